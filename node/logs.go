@@ -1,6 +1,7 @@
 package node
 
 import (
+	"bytes"
 	"context"
 	"io"
 	"log/slog"
@@ -45,11 +46,16 @@ func (l *logs) run() {
 	}
 }
 
-// Write takes one record.
+// Write takes one record, and calls its time "ts". The handler could, but would ask about
+// every attribute of every request.
 func (l *logs) Write(record []byte) (int, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.buffer = append(l.buffer, record...)
+	rest, timed := bytes.CutPrefix(record, []byte(`{"time"`))
+	if timed {
+		l.buffer = append(l.buffer, `{"ts"`...)
+	}
+	l.buffer = append(l.buffer, rest...)
 	if l.closed || len(l.buffer) >= logBuffer {
 		l.writeOut()
 	}
@@ -87,16 +93,7 @@ func (l *logs) close() {
 // what is left.
 func NewLogger(out io.Writer, level slog.Level) (logger *slog.Logger, closeLogs func()) {
 	l := newLogs(out)
-	handler := slog.NewJSONHandler(l, &slog.HandlerOptions{Level: level, ReplaceAttr: func(groups []string, a slog.Attr) slog.Attr {
-		switch {
-		case len(groups) > 0:
-		case a.Key == slog.TimeKey:
-			a.Key = "ts"
-		case a.Key == slog.LevelKey:
-			a.Value = slog.StringValue(a.Value.String()) // else encoding/json writes it, slowly
-		}
-		return a
-	}})
+	handler := slog.NewJSONHandler(l, &slog.HandlerOptions{Level: level})
 	return slog.New(urgent{handler, l}), l.close
 }
 

@@ -38,12 +38,13 @@ type Batch struct {
 	drops    []partitionDrop
 	dropped  int // of drops, those before this command
 
-	memory  arena          // of rows of journals
-	scratch []byte         // the write set, as the digest sees it
-	encoded []byte         // one row at a time
-	near    btree.PathHint // where the row before went: rows come sorted
-	room    [8]byte        // for the key of a journal row
-	tried   []byte         // a key that is checked
+	memory  arena                                     // of rows of journals
+	scratch []byte                                    // the write set, as the digest sees it
+	encoded []byte                                    // one row at a time
+	near    btree.PathHint                            // where the row before went: rows come sorted
+	room    [8]byte                                   // for the key of a journal row
+	tried   []byte                                    // a key that is checked
+	keys    struct{ primary, before, after [96]byte } // of a row and its entries in one index
 }
 
 // cellSet is the type-erased side of the rows of one bucket.

@@ -80,13 +80,12 @@ func (x *Unique[K, T, X]) update(b *Batch, primary []byte, before, after *T) {
 func updateEntry[T any](b *Batch, x indexOf[T], primary []byte, before, after *T) {
 	var oldKey, newKey, newValue []byte
 	var had, has bool
-	var oldRoom, newRoom [96]byte
 	rank := b.db.schema.rank(x.declared())
 	if before != nil {
-		oldKey, _, had = x.entry(appendRank(oldRoom[:0], rank), before, primary)
+		oldKey, _, had = x.entry(appendRank(b.keys.before[:0], rank), before, primary)
 	}
 	if after != nil {
-		newKey, newValue, has = x.entry(appendRank(newRoom[:0], rank), after, primary)
+		newKey, newValue, has = x.entry(appendRank(b.keys.after[:0], rank), after, primary)
 	}
 	if had && has && bytes.Equal(oldKey, newKey) {
 		return

@@ -113,8 +113,7 @@ func (t *Table[K, T]) reindex(b *Batch, key K, c *cell[T], after *T) {
 	if c.exists {
 		before = &c.row
 	}
-	var room [64]byte
-	primary := key.appendKey(room[:0])
+	primary := key.appendKey(b.keys.primary[:0])
 	for _, index := range t.indexes {
 		index.update(b, primary, before, after)
 	}

@@ -2,6 +2,7 @@ package wallet
 
 import (
 	"cmp"
+	"sync"
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
@@ -37,7 +38,10 @@ func moving(ctx *fsm.Context, op *Operation, booking *Booking, work func(*mover)
 		tenant = "" // theirs may be a platform
 	}
 	return ledger.Append(ctx, func(poster *ledger.Poster) error {
-		m := &mover{ctx: ctx, op: op, booking: booking, user: user, tenant: tenant, poster: poster}
+		m := movers.Get().(*mover)
+		defer movers.Put(m)
+		room := ledger.Transaction{Postings: m.current.Postings[:0], Public: m.current.Public[:0], Private: m.current.Private[:0]}
+		*m = mover{ctx: ctx, op: op, booking: booking, user: user, tenant: tenant, poster: poster, current: room}
 		m.totals.tallies, m.totals.notices = m.people[:0], m.notices[:0]
 		m.hide = ctx.DryRun || settings.HideBalance.Of(ctx) // looking costs nothing, so it must not tell
 		if op.Fee && !booking.Exempt {
@@ -50,6 +54,8 @@ func moving(ctx *fsm.Context, op *Operation, booking *Booking, work func(*mover)
 		return nil
 	})
 }
+
+var movers = sync.Pool{New: func() any { return new(mover) }}
 
 // mover moves money within one command.
 type mover struct {

@@ -63,7 +63,11 @@ func (d *delivering) work(ctx context.Context) {
 		case <-ctx.Done():
 		case <-timer.C:
 		case <-signal:
-			pause(ctx, reportWait)
+			if len(d.lanes) > 0 {
+				pause(ctx, reportWait)
+			} else {
+				pause(ctx, min(next, untilBeat()))
+			}
 		case first := <-d.reports:
 			d.record(ctx, first)
 		}

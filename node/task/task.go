@@ -83,13 +83,15 @@ func (t Task) run(ctx context.Context, lead Lead, logger *slog.Logger) {
 		case <-ctx.Done():
 		case <-timer.C:
 		case <-signal:
-			// Many entries a second must not mean many looks a second. All tasks look on one
-			// beat and so share a view: each new one costs the writer a copy.
-			pause(ctx, min(wait, time.Until(time.Now().Truncate(beat).Add(beat))))
+			pause(ctx, min(wait, untilBeat()))
 		}
 		timer.Stop()
 	}
 }
+
+// untilBeat is the wait after an entry: many entries a second must not mean many looks.
+// All tasks look on one beat and so share a view, since each new one costs the writer a copy.
+func untilBeat() time.Duration { return time.Until(time.Now().Truncate(beat).Add(beat)) }
 
 func pause(ctx context.Context, d time.Duration) {
 	timer := time.NewTimer(d)
