@@ -12,12 +12,14 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/settings"
 	"coffer/http/api"
+	"coffer/http/console"
 	"coffer/store"
 )
 
 // Options are what the server needs from its node.
 type Options struct {
 	api.Services
+	Console  console.Options // what the console knows of the node
 	Epoch    func() uint32
 	BodyHash func(message []byte) [32]byte
 
@@ -60,7 +62,7 @@ func New(o Options) (*Server, error) {
 	}
 	var err error
 	s.mux, err = api.NewMux(api.Options{
-		Surfaces: able, Reader: o.Reader, Proposer: o.Proposer, Authorise: authorise, BodyHash: o.BodyHash, From: o.Personal.From, Reason: o.Personal.Reason, Epoch: o.Epoch,
+		Surfaces: append(able, s.console()), Reader: o.Reader, Proposer: o.Proposer, Authorise: authorise, BodyHash: o.BodyHash, From: o.Personal.From, Reason: o.Personal.Reason, Epoch: o.Epoch,
 		Proxies: api.Proxies{LastHop: o.TrustProxy}, Hosts: o.Hosts, Logger: o.Access, Observe: o.Observe, Fatal: o.Fatal, Strict: o.Strict,
 	})
 	if err != nil {

@@ -3,14 +3,18 @@ package http
 import (
 	"coffer/http/aevion"
 	"coffer/http/api"
+	"coffer/http/console"
 	"coffer/http/qash"
 )
 
 // surfaces lists every surface. The first one answers shared paths that no other
 // claims.
-var surfaces = []func(api.Services) api.Surface{
-	aevion.New,
-	qash.New,
+var surfaces = []struct {
+	api     func(api.Services) api.Surface
+	console func(api.Services) console.Part
+}{
+	{aevion.New, aevion.Console},
+	{qash.New, qash.Console},
 }
 
 // Trials are how operators try the surfaces of a running server.
@@ -20,7 +24,17 @@ var Trials = []api.Trial{aevion.Trial}
 func Surfaces(s api.Services) []api.Surface {
 	all := make([]api.Surface, len(surfaces))
 	for i, surface := range surfaces {
-		all[i] = surface(s)
+		all[i] = surface.api(s)
 	}
 	return all
+}
+
+// console makes the web console with the pages of all surfaces.
+func (s *Server) console() api.Surface {
+	o := s.options.Console
+	o.Services, o.Surfaces = s.options.Services, s.On
+	for _, surface := range surfaces {
+		o.Parts = append(o.Parts, surface.console(o.Services))
+	}
+	return console.New(o)
 }

@@ -47,6 +47,7 @@ var rules = []rule{
 	{"http/stripe/double", nil, list("github.com/stripe/stripe-go/v85/...")},
 	{"http/bankfile", list("http/api fsm/ledger fsm/payment fsm/settings"), list("golang.org/x/text/...")},
 	{"http/page", nil, nil},
+	{"http/console", list("http/admin http/api http/page http/personal http/secret fsm/... store ledgerchain"), nil},
 	{"http/openapi", list("http/api http/secret fsm store fsm/identity fsm/settings"), list("github.com/swaggest/... github.com/go-json-experiment/json/...")},
 	{"http/admin", list("http/api http/bankfile http/personal http/secret fsm/... store"), list("github.com/go-json-experiment/json/jsontext")},
 	{"http", list("http/... fsm/... store"), list("github.com/swaggest/swgui/...")},
@@ -84,7 +85,7 @@ func allowed(folder, path string) bool {
 // but no other surface.
 func allowedInSurface(surface, path string) bool {
 	name, _, _ := strings.Cut(surface, "/")
-	patterns := list("coffer/http/api coffer/http/auth coffer/http/notice coffer/http/openapi coffer/http/page coffer/http/secret coffer/http/personal coffer/http/stripe coffer/fsm/... coffer/store coffer/ledgerchain " +
+	patterns := list("coffer/http/api coffer/http/auth coffer/http/console coffer/http/notice coffer/http/openapi coffer/http/page coffer/http/secret coffer/http/personal coffer/http/stripe coffer/fsm/... coffer/store coffer/ledgerchain " +
 		"github.com/go-json-experiment/json/... coffer/http/" + name + "/...")
 	return slices.ContainsFunc(patterns, func(p string) bool { return matches(p, path) })
 }

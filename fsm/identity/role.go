@@ -17,6 +17,12 @@ const (
 	Auditor        = "auditor"
 )
 
+// The roles of staff who sign in to the console as users of AEVION.
+const (
+	OnCall       = "on-call"       // looks after nodes, and sees no customer
+	QashOperator = "qash-operator" // acts as an operator of Qash
+)
+
 // role is a right beyond one's own account, in one tenant.
 type role struct {
 	tenant, name string
@@ -29,6 +35,8 @@ var roles = []role{
 	{AEVION, QChainGovAdmin, settings.QChainGovAdmins},
 	{AEVION, QGoodAdmin, settings.QGoodAdmins},
 	{AEVION, Auditor, settings.Words{}},
+	{AEVION, OnCall, settings.Words{}},
+	{AEVION, QashOperator, settings.Words{}},
 }
 
 // grant is a role that an operator has given to a user.

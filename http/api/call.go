@@ -30,6 +30,7 @@ type Call struct {
 	body    string
 	actor   fsm.Actor
 	refused *Problem // why its credential opens no protected route
+	relay   *relay   // nil for what has come over the network
 
 	exchange Exchange // with the codec of the area
 	unread   bool     // parts of the body are still to come

@@ -121,6 +121,15 @@ func (c *Call) refuse(p *Problem) {
 	if p.RetryAfter > 0 {
 		c.set(headerRetryAfter, strconv.FormatInt(int64((p.RetryAfter+time.Second-1)/time.Second), 10))
 	}
+	if c.relay != nil {
+		c.status, c.sent, c.relay.refusal = answer.Status, true, &Refusal{answer, p}
+		return
+	}
+	if c.area.Refuse != nil {
+		c.status = answer.Status
+		c.area.Refuse(c, &response{call: c}, c.request, &Refusal{answer, p})
+		return
+	}
 	media := mediaJSON
 	if c.area.ProblemMedia != "" {
 		media = []string{c.area.ProblemMedia}

@@ -45,8 +45,12 @@ func (r *response) Flush() {
 func (c *Call) serveRaw(h http.Handler) {
 	delete(c.header, headerCache)
 	c.status = http.StatusOK
+	c.setPathValues()
+	h.ServeHTTP(&response{call: c}, c.request)
+}
+
+func (c *Call) setPathValues() {
 	for i, name := range c.target.params {
 		c.request.SetPathValue(name, c.params[i])
 	}
-	h.ServeHTTP(&response{call: c}, c.request)
 }

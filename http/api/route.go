@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"net/http"
 	"reflect"
 
@@ -69,6 +70,8 @@ type Route struct {
 	run func(*Call, *binder) (out any, err error)
 	fit func(*Call, *binder) (Fit, error) // see Recognise
 	raw http.Handler
+
+	unbound bool // its handler reads the request
 }
 
 // Empty is the input or output of a route that has none.
@@ -104,6 +107,17 @@ func Delete[In, Out any](pattern string, handle func(*Call, In) (Out, error), sp
 // Its pattern may end with a parameter like {rest...} for all that follows.
 func Raw(pattern string, handler http.Handler, spec Spec) Route {
 	return Route{Method: http.MethodGet, Pattern: pattern, Spec: spec, In: emptyType, Out: emptyType, raw: handler}
+}
+
+// Unbound declares a route whose handler reads the request itself, such as a page with
+// forms. All checks before the body are made, and the body is cut at its limit.
+func Unbound(method, pattern string, handle func(*Call, *http.Request) (Responder, error), spec Spec) Route {
+	run := func(c *Call, _ *binder) (any, error) {
+		c.setPathValues()
+		c.request.Body = http.MaxBytesReader(c.writer, c.request.Body, int64(cmp.Or(spec.BodyLimit, BodyLimit)))
+		return handle(c, c.request)
+	}
+	return Route{Method: method, Pattern: pattern, Spec: spec, In: emptyType, Out: emptyType, run: run, unbound: true}
 }
 
 var emptyType = reflect.TypeFor[Empty]()

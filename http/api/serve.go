@@ -15,10 +15,14 @@ import (
 
 // ServeHTTP answers one request.
 func (m *Mux) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	c := &Call{
+	m.answer(&Call{
 		Context: r.Context(), mux: m, area: m.fallback, request: r, writer: w, header: w.Header(),
 		start: m.options.Now(), trace: traceOf(r.Header), ip: m.options.Proxies.Client(r),
-	}
+	})
+}
+
+// answer takes a call from its first header to its line in the log.
+func (m *Mux) answer(c *Call) {
 	c.header[headerNoSniff] = noSniff
 	c.header[headerCache] = noStore
 	c.set(headerTrace, c.trace)
@@ -80,7 +84,7 @@ func (m *Mux) serve(c *Call) {
 
 // admit finds out who asks, and counts the request.
 func (c *Call) admit() *Problem {
-	c.actor, c.refused = identify(c.request, c.target.schemes)
+	c.actor, c.refused = c.identify()
 	if c.actor.Kind == fsm.Key && c.target.Spec.Auth.Public() {
 		c.actor = fsm.Actor{} // nobody will prove it, so it has no limit of its own
 	}

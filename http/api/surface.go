@@ -61,6 +61,8 @@ type Area struct {
 	KeepRejections bool
 	// ProblemMedia is the media type of problems, JSON when empty.
 	ProblemMedia string
+	// Refuse writes refusals in place of the envelope, for areas that people read.
+	Refuse func(*Call, http.ResponseWriter, *http.Request, *Refusal)
 	// Headers sets what all answers of its routes have, refusals too; nil for nothing.
 	Headers func(http.Header)
 	// Origins chooses the web origin that may read an answer. Nil allows all.

@@ -51,7 +51,7 @@ func (m *Mux) target(at *area, r Route, plans compiler, classes classNumbers) (*
 			t.params = append(t.params, s.text)
 		}
 	}
-	if r.raw == nil {
+	if r.raw == nil && !r.unbound {
 		if t.binder, err = plans.newBinder(&t.Route, &at.Area, t.params); err != nil {
 			mistakes = append(mistakes, err)
 		}

@@ -1,0 +1,158 @@
+package console
+
+import (
+	"cmp"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"maps"
+	"net/http"
+	"net/url"
+	"strings"
+
+	"coffer/fsm/ledger"
+	"coffer/http/api"
+)
+
+// Ask is a button, the question that follows it, and the act that a yes means.
+type Ask struct {
+	Open     string `json:"-"` // opens the question, such as "Approve…"; without it Button acts at once
+	Question HTML   // the facts, and what happens next
+	Fields   []Field
+	Button   string // repeats the act, such as "Send 480,000.00 KZT"
+	Grave    bool   // it harms and cannot be undone
+
+	Request Request
+	Done    HTML   // stands on the next page, such as "<b>Sent 480,000.00 KZT.</b>"
+	Refused string // begins the headline of a refusal, such as "Not sent"
+	Then    string // path of the next page; the one that asks when empty
+
+	// To is the path of a Page whose Do acts, in place of a Request. Its form has the
+	// fields, and an idempotency key as "key".
+	To string `json:"-"`
+}
+
+// Request is a call of the API.
+type Request struct {
+	Method, Path string
+	Body         map[string]any
+	As           Desk // the signed-in user when zero
+}
+
+// Post is a request with the method POST; its body may be nil.
+func Post(path string, body map[string]any) Request {
+	return Request{Method: http.MethodPost, Path: path, Body: body}
+}
+
+// Desk lets who holds a role call routes of a scheme as an operator of a platform. The
+// operator's name is the id of the user.
+type Desk struct{ Role, Scheme, Platform string }
+
+// Request is a call as the operator.
+func (d Desk) Request(method, path string, body map[string]any) Request {
+	return Request{Method: method, Path: path, Body: body, As: d}
+}
+
+const actPath = "/act"
+
+// act is an Ask on its way through the browser, signed for one session.
+type act struct {
+	Ask
+	Key  string // for idempotency: a double click acts once
+	Back string
+}
+
+// question is an act as its form shows it.
+type question struct {
+	act
+	ID, Action, Signed string
+	Shown              bool // without being opened
+}
+
+func (question) name() string { return "question" }
+
+// Questions makes the forms of asks.
+func (s scope) Questions(asks []Ask) []question {
+	list := make([]question, len(asks))
+	for i, ask := range asks {
+		list[i] = s.v.question(act{ask, rand.Text(), s.v.Request.URL.RequestURI()})
+	}
+	return list
+}
+
+// question names a form by what it does: a page that is loaded anew never opens another.
+func (v *Visit) question(a act) question {
+	sum := sha256.Sum256(fmt.Append(nil, a.To, a.Request, a.Button))
+	q := question{act: a, ID: "ask-" + hex.EncodeToString(sum[:6]), Action: cmp.Or(a.To, Prefix+actPath)}
+	if a.To == "" {
+		q.Signed = v.console.sign("act "+v.who.Session, a)
+	}
+	return q
+}
+
+// relayAct sends the request of an Ask to the API.
+func relayAct(v *Visit) (api.Responder, error) {
+	var a act
+	if !v.console.verify("act "+v.who.Session, v.Request.PostFormValue("act"), &a) {
+		return v.Answer(http.StatusBadRequest, Content{
+			Headline: "Nothing was done", Lead: "The form is from an earlier sign-in. Load its page again.",
+		}), nil
+	}
+	var answer recorder
+	request, err := a.fill(v.Request.PostForm)
+	if err == nil {
+		err = v.relay(&answer, request, a.Key)
+	}
+	switch {
+	case err != nil:
+		return v.askAgain(a, err), nil
+	case answer.status == http.StatusAccepted:
+		return v.Done(a.Back, "<b>A second person has to agree.</b> Nothing changes before."), nil
+	}
+	return v.Done(cmp.Or(a.Then, a.Back), a.Done), nil
+}
+
+// fill keeps what was typed, and returns the request with it.
+func (a *act) fill(form url.Values) (r Request, err error) {
+	r = a.Request
+	r.Body = map[string]any{}
+	maps.Copy(r.Body, a.Request.Body)
+	for i := range a.Fields {
+		f := &a.Fields[i]
+		if f.Value = form.Get(f.Name); f.Value == "" {
+			continue
+		}
+		r.Body[f.Name] = f.Value
+		if f.Currency == "" {
+			continue
+		}
+		units, ok := ledger.ParseDecimal(strings.TrimSpace(f.Value), ledger.Decimals(f.Currency))
+		if r.Body[f.Name] = units; !ok {
+			err = api.Invalid(f.Name, "must be an amount such as 1250.50")
+		}
+	}
+	return r, err
+}
+
+// askAgain says why an act has not happened, and offers it once more. The key stays the
+// same, since nobody may know whether it has.
+func (v *Visit) askAgain(a act, err error) api.Responder {
+	r := refusalOf(err)
+	content := Content{Headline: cmp.Or(a.Refused, "Nothing was done"), Blocks: []Block{v.Explain(err)}}
+	switch r.Problem.Code {
+	case api.CodeOutcomeUnknown:
+		content = Content{Headline: "The answer got lost on its way", Lead: Text("Press “%v” once more. It cannot happen twice.", a.Button)}
+	case api.CodeKeyReused:
+		return v.Done(a.Back, "<b>This form was sent before, with other words.</b> The first one counts.")
+	}
+	for i := range a.Fields {
+		if f := &a.Fields[i]; detail(r.Problem, "field") == f.Name {
+			f.Wrong = "This " + detail(r.Problem, "reason") + "."
+		}
+	}
+	q := v.question(a)
+	q.Shown = true
+	content.Blocks = append(content.Blocks, q)
+	return v.Answer(r.Answer.Status, content)
+}

@@ -1,0 +1,106 @@
+// Package console is the web console: pages for developers, operations, on-call and
+// auditors, rendered on the server.
+//
+// A [Page] is one declaration. It reads in one view, with the roles of who has signed in,
+// and returns [Content]: a headline that answers the page's question, and blocks below it.
+// It writes nothing itself. An [Ask] names a route of the API, which is called as the
+// signed-in user: validation, roles, idempotency and second persons are the API's.
+// A surface adds pages, queues and finders of its own as a [Part].
+package console
+
+import (
+	"embed"
+	"fmt"
+	"slices"
+
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/http/api"
+	"coffer/http/page"
+	"coffer/http/secret"
+)
+
+// Prefix is the path below which all pages lie.
+const Prefix = "/console"
+
+// Options are what the console is made of.
+type Options struct {
+	api.Services
+	Parts    []Part
+	Surfaces func() []*api.Surface // that answer now
+}
+
+// Part is what one surface adds to the console.
+type Part struct {
+	Platform string   // the tenant that it is about, with its partners
+	Staff    []string // roles that see its customers and their money, as auditors do
+	Pages    []Page
+}
+
+// Console serves the pages.
+type Console struct {
+	Options
+	pages []Page
+	keys  *secret.Tokens // sign cookies and forms
+}
+
+// own lists the pages that belong to no surface, in the order of the menu.
+func (c *Console) own() []Page {
+	return slices.Concat(
+		c.sessionPages(),
+	)
+}
+
+//go:embed console.css console.js *.html
+var files embed.FS
+
+// New makes the console: a surface whose clients are browsers.
+func New(o Options) api.Surface {
+	surface := api.Surface{Name: "console", Tenant: identity.AEVION, Limits: limits}
+	keys, err := secret.NewTokens([]byte(o.Secret("AUTH_JWT_SECRET")), nil)
+	if err != nil {
+		surface.Off = fmt.Sprintf("AUTH_JWT_SECRET: %v", err)
+		return surface
+	}
+	c := &Console{Options: o, keys: keys}
+	c.pages = append(c.own(), Page{Path: actPath, Anybody: true, Do: relayAct})
+	for _, part := range o.Parts {
+		c.pages = append(c.pages, part.Pages...)
+	}
+	area := api.Area{
+		Name: "console", Prefix: Prefix, Envelope: api.ProblemDetails{}, NoKeys: true, Refuse: c.refuse,
+		Origins: func(string) string { return "" }, Routes: []api.Route{asset("console.css"), asset("console.js")},
+	}
+	for i := range c.pages {
+		area.Routes = append(area.Routes, c.routes(&c.pages[i])...)
+	}
+	surface.Schemes, surface.Areas = []api.Scheme{{Name: cookieScheme, Identify: c.identify}}, []api.Area{area}
+	return surface
+}
+
+func asset(name string) api.Route {
+	content, err := files.ReadFile(name)
+	if err != nil {
+		panic(err) // it depends on nothing but the program
+	}
+	return api.Raw("/"+name, page.File(name, content), api.Spec{Auth: api.Public, Hidden: true})
+}
+
+// limits lets one person keep many screens open. Acts count at the API, too.
+func limits(_ api.Rate, who *fsm.Actor) api.Limit {
+	if who.Kind == fsm.Anonymous {
+		return api.Limit{Requests: 300}
+	}
+	return api.Limit{Requests: 3000, ByUser: true}
+}
+
+// staff lists the roles that see the customers of some platform.
+func (c *Console) staff() (roles []string) {
+	for _, part := range c.Parts {
+		roles = append(roles, part.Staff...)
+	}
+	return roles
+}
+
+// everyRole lists the roles of all who work with the console.
+func everyRole() []string { return identity.RoleNames(identity.AEVION) }

@@ -1,0 +1,183 @@
+package console
+
+import (
+	"time"
+)
+
+// Content is what a page says. Strings are escaped when they are shown.
+type Content struct {
+	Headline string // answers the question of the page
+	Lead     HTML
+	Acts     []Ask // beside the headline
+	Blocks   []Block
+	Aside    Facts
+	// Live is how often the script asks for the page again; never when zero.
+	Live time.Duration
+	// Door shows the page without a menu, as a narrow column.
+	Door bool
+	// Redirect is a path that answers the question better, such as an exact hit.
+	Redirect string
+}
+
+// Block is one component of a page. Its markup is the template of its name.
+type Block interface{ name() string }
+
+// Section is blocks under a heading.
+type Section struct {
+	ID     string // for links to it; may be empty
+	Title  string
+	Note   HTML // beside the title
+	Blocks []Block
+}
+
+// Titled is a section with nothing but a title and blocks.
+func Titled(title string, blocks ...Block) Section { return Section{Title: title, Blocks: blocks} }
+
+// Paragraph is running text.
+type Paragraph HTML
+
+// Markup is shown as it is.
+type Markup HTML
+
+// Fact is a label with its value. One without a value is left out.
+type Fact struct {
+	Label string
+	Value HTML
+}
+
+// F makes a Fact of any value.
+func F(label string, value any) Fact { return Fact{label, Plain(value)} }
+
+// Facts are listed below each other.
+type Facts []Fact
+
+// Figures are the key facts of a page, side by side.
+type Figures []Fact
+
+// Table has rows in one order.
+type Table struct {
+	Columns []Column
+	Rows    [][]HTML
+	Empty   string // what it says without rows
+	Older   string // address of the rows behind these
+}
+
+// Add appends a row with a value for each column.
+func (t *Table) Add(cells ...any) {
+	row := make([]HTML, len(cells))
+	for i, cell := range cells {
+		row[i] = Plain(cell)
+	}
+	t.Rows = append(t.Rows, row)
+}
+
+// Column is the head of a column, and how its cells are set.
+type Column struct {
+	Head    string
+	Class   string
+	Labeled bool // a narrow screen repeats the head in each row
+}
+
+// Main is the column whose words open the row.
+func Main(head string) Column { return Column{Head: head, Class: "what free"} }
+
+// Free is a column of text.
+func Free(head string) Column { return Column{Head: head, Class: "free", Labeled: true} }
+
+// State is a column of what is only worth knowing, such as times and states.
+func State(head string) Column { return Column{Head: head, Class: "state quiet"} }
+
+// Numeric is a column of numbers or further amounts.
+func Numeric(head string) Column { return Column{Head: head, Class: "num", Labeled: true} }
+
+// Amounts is the column of the main amount.
+func Amounts(head string) Column { return Column{Head: head, Class: "num amount"} }
+
+// Tone is how much attention a notice asks for; none when empty.
+type Tone string
+
+// The tones of notices.
+const (
+	LookAt Tone = "look-at"
+	Failed Tone = "failed"
+)
+
+// Notice is something that the reader has to know.
+type Notice struct {
+	Tone  Tone
+	Title string
+	Text  HTML
+}
+
+// Code is text to be copied.
+type Code struct {
+	Label string // what it is, such as "Request"
+	Copy  string // words of its button; "Copy" when empty
+	Text  string
+}
+
+// Progress says how far work has come that takes a while.
+type Progress struct {
+	Text        string
+	Done, Total uint64
+}
+
+// Card is one decision with all facts for it.
+type Card struct {
+	ID      string
+	Title   HTML
+	Asked   HTML // who has asked, when, and how many approvals it takes
+	Sum     HTML
+	Facts   Facts
+	Unusual []HTML // to be looked at first
+	Checked []HTML // shown when nothing is unusual
+	Acts    []Ask
+	Note    HTML // what happens without a decision
+}
+
+// Acts is a row of buttons, each with its question.
+type Acts []Ask
+
+// Form is fields that are always shown. It goes to Page.Do, or with Get to Page.Show.
+type Form struct {
+	Path   string
+	Get    bool
+	Fields []Field
+	Button string
+}
+
+// Field is one input. In an Ask it becomes a member of the request, unless it stays empty.
+type Field struct {
+	Name     string
+	Label    string
+	Hint     string   `json:",omitzero"`
+	Value    string   `json:",omitzero"`
+	Type     string   `json:",omitzero"` // of HTML; text when empty
+	Complete string   `json:",omitzero"` // autocomplete of HTML; off when empty
+	Choices  []Choice `json:",omitzero"`
+	Currency string   `json:",omitzero"` // it is typed as a decimal and sent in minor units
+	Optional bool     `json:",omitzero"`
+	Wrong    string   `json:"-"` // why the value was refused
+}
+
+// Choice is one value that a field may have.
+type Choice struct{ Value, Label string }
+
+func (Section) name() string   { return "section" }
+func (Paragraph) name() string { return "paragraph" }
+func (Markup) name() string    { return "markup" }
+func (Facts) name() string     { return "facts" }
+func (Figures) name() string   { return "figures" }
+func (Table) name() string     { return "table" }
+func (Notice) name() string    { return "notice" }
+func (Code) name() string      { return "code" }
+func (Progress) name() string  { return "progress" }
+func (Card) name() string      { return "card" }
+func (Acts) name() string      { return "acts" }
+func (Form) name() string      { return "form" }
+
+// HTML is the text for templates.
+func (p Paragraph) HTML() HTML { return HTML(p) }
+
+// HTML is the markup for templates.
+func (m Markup) HTML() HTML { return HTML(m) }

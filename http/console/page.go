@@ -1,0 +1,136 @@
+package console
+
+import (
+	"fmt"
+	"net/http"
+	"net/url"
+
+	"coffer/fsm"
+	"coffer/http/api"
+)
+
+// Page is one address of the console. It says who may open it, or no node starts.
+type Page struct {
+	Path  string // below Prefix, with parameters in braces
+	Title string // in the menu and the browser's tab
+	Menu  Group  // where the menu lists it; nowhere when zero
+	Under string // Path of the page that lists what this one shows
+
+	Roles   []string // one of them opens it; auditors read every page
+	Anybody bool     // who has signed in opens it, without a role
+	Public  bool     // it needs no sign-in
+	Stale   bool     // it answers from this node's state, also without a leader
+
+	// Show answers GET, in one view of the state.
+	Show func(*Visit) (Content, error)
+	// Serve answers GET with what is no page, such as a file. It has no view: see Visit.Read.
+	Serve func(*Visit) (api.Responder, error)
+	// Do answers POST, for the few acts that the API has no route for. It has no view either.
+	Do func(*Visit) (api.Responder, error)
+	// Count is the number beside its name in the menu of every page, so it must be cheap.
+	Count func(*Visit) int
+}
+
+// Group is a section of the menu.
+type Group int
+
+// The sections of the menu, from the top.
+const (
+	Top Group = iota + 1
+	Money
+	People
+	Platform
+	Build
+)
+
+var groupNames = [...]string{Money: "Money", People: "People", Platform: "Platform", Build: "Build"}
+
+// ErrNotFound is the answer of a page whose object does not exist for its reader.
+var ErrNotFound = &api.Problem{Kind: fsm.NotFound, Code: api.CodeNotFound}
+
+// formLimit bounds the body of a form, in bytes.
+const formLimit = 256 << 10
+
+func (c *Console) routes(p *Page) (routes []api.Route) {
+	spec := api.Spec{Roles: p.Roles, Hidden: true, BodyLimit: formLimit}
+	switch {
+	case p.Public:
+		spec.Auth = api.Public
+	case p.Anybody || len(p.Roles) > 0:
+		spec.Auth = api.Require(cookieScheme)
+	}
+	if p.Stale || p.Public {
+		spec.Read = fsm.Stale
+	}
+	add := func(method string, answer func(*Visit) (api.Responder, error)) {
+		routes = append(routes, api.Unbound(method, p.Path, func(call *api.Call, r *http.Request) (api.Responder, error) {
+			return answer(c.visit(call, r, p))
+		}, spec))
+	}
+	if p.Show != nil {
+		add(http.MethodGet, p.show)
+	}
+	if p.Serve != nil {
+		add(http.MethodGet, p.serve)
+	}
+	if p.Do != nil {
+		spec.NoDryRun = true
+		add(http.MethodPost, p.do)
+	}
+	return routes
+}
+
+func (p *Page) show(v *Visit) (api.Responder, error) {
+	var content Content
+	err := v.Read(func() (err error) {
+		content, err = p.Show(v)
+		return err
+	})
+	if content.Redirect != "" {
+		return Redirect(content.Redirect), err
+	}
+	return v.Answer(http.StatusOK, content), err
+}
+
+func (p *Page) serve(v *Visit) (api.Responder, error) {
+	if err := v.Read(func() error { return nil }); err != nil {
+		return nil, err
+	}
+	return p.Serve(v)
+}
+
+var sameOrigin = http.NewCrossOriginProtection()
+
+func (p *Page) do(v *Visit) (api.Responder, error) {
+	if sameOrigin.Check(v.Request) != nil {
+		return v.Answer(http.StatusForbidden, Content{
+			Headline: "Nothing was done", Lead: "Another site has sent this form. Open the console yourself and try there.",
+		}), v.Read(func() error { return nil })
+	}
+	if v.Request.ParseForm() != nil {
+		return nil, api.Invalid("form", "cannot be read")
+	}
+	if err := v.Read(func() error { return nil }); err != nil {
+		return nil, err
+	}
+	return p.Do(v)
+}
+
+// Redirect sends the browser to another path of this server.
+type Redirect string
+
+// Respond answers 303, so that a form is not sent again.
+func (to Redirect) Respond(_ *api.Call, w http.ResponseWriter) error {
+	w.Header().Set("Location", string(to))
+	w.WriteHeader(http.StatusSeeOther)
+	return nil
+}
+
+// Path is the address of a page: its parts, each escaped, below Prefix.
+func Path(parts ...any) string {
+	path := Prefix
+	for _, part := range parts {
+		path += "/" + url.PathEscape(fmt.Sprint(part))
+	}
+	return path
+}

@@ -1,0 +1,83 @@
+package console
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"net/http"
+	"strings"
+	"time"
+
+	"coffer/fsm"
+	"coffer/http/api"
+	"coffer/store"
+)
+
+// refusalOf gives words to any error.
+func refusalOf(err error) *api.Refusal {
+	if r, ok := errors.AsType[*api.Refusal](err); ok {
+		return r
+	}
+	p := api.ProblemOf(err, true)
+	return &api.Refusal{Answer: api.Codes{}.Answer(p), Problem: p}
+}
+
+func detail(p *api.Problem, name string) string {
+	for _, f := range p.Fields {
+		if f.Name == name {
+			return fmt.Sprint(f.Value)
+		}
+	}
+	return ""
+}
+
+// Explain says why something was refused. Code and trace id follow for whoever asks support.
+func (v *Visit) Explain(err error) Notice {
+	r := refusalOf(err)
+	facts := []string{r.Problem.Code}
+	for _, f := range r.Problem.Fields {
+		facts = append(facts, fmt.Sprint(f.Name, " ", f.Value))
+	}
+	notice := Notice{Tone: LookAt, Title: cmp.Or(r.Answer.Message, Words(r.Answer.Code)), Text: Mono(strings.Join(append(facts, "trace "+v.Call.Trace()), " · "))}
+	if r.Answer.Status >= http.StatusInternalServerError {
+		notice.Tone = Failed
+	}
+	return notice
+}
+
+// refuse answers for a page that cannot be shown.
+func (c *Console) refuse(call *api.Call, w http.ResponseWriter, r *http.Request, refusal *api.Refusal) {
+	v := c.visit(call, r, &Page{})
+	var answer api.Responder
+	switch refusal.Problem.Code {
+	case api.CodeAuthRequired:
+		answer = Redirect(signInFor(r))
+	case api.CodeWeakSession:
+		answer = Redirect(Path("second-factor"))
+	default:
+		if refusal.Answer.Status != http.StatusInternalServerError && refusal.Problem.Code != api.CodeRateLimit {
+			// Without a state the page has no menu.
+			_ = c.Reader.Read(r.Context(), fsm.Stale, func(view *store.View) error { return v.in(view, func() error { return nil }) })
+		}
+		answer = v.Answer(refusal.Answer.Status, v.whyNot(refusal))
+	}
+	if err := answer.Respond(call, w); err != nil {
+		c.Logger.Warn("a refusal was not shown", "err", err)
+	}
+}
+
+func (v *Visit) whyNot(r *api.Refusal) Content {
+	switch {
+	case r.Problem.Code == api.CodeForbidden:
+		return Content{Headline: "This page is for another role", Lead: Text(
+			"You are signed in as %v. If you need it, an operator gives you one of its roles with %v: %v.",
+			v.name, Mono("coffer user grant"), strings.Join(v.Call.Route().Spec.Roles, ", "))}
+	case r.Problem.Kind == fsm.NotFound:
+		return Content{Headline: "There is no such page", Lead: Text("Check the address, or start at the %v.", Link(Prefix, "overview"))}
+	case r.Problem.Code == api.CodeUnavailable && v.Request.Method == http.MethodGet:
+		return Content{Headline: "No payment is accepted here at the moment", Live: 5 * time.Second, Blocks: []Block{Notice{
+			Tone: Failed, Title: "This node reaches no leader", Text: Text("Nothing is lost. %v", Link(Path("cluster"), "See the cluster")),
+		}}}
+	}
+	return Content{Headline: "This page cannot be shown", Blocks: []Block{v.Explain(r)}}
+}

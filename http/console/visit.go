@@ -1,0 +1,140 @@
+package console
+
+import (
+	"cmp"
+	"encoding/hex"
+	"iter"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/settings"
+	"coffer/http/api"
+	"coffer/http/personal"
+	"coffer/store"
+)
+
+// Visit is one request for a page, and who makes it.
+type Visit struct {
+	Call    *api.Call
+	Request *http.Request
+	// View and People are there in Page.Show and within Read.
+	View   *store.View
+	People *personal.Reader
+
+	console *Console
+	page    *Page
+	who     fsm.Actor // nobody without a session that holds
+	name    string
+	roles   []string // that count in this session
+	menu    []menuGroup
+	zone    *time.Location
+	theme   string
+	ids     int // of elements on the page so far
+
+	environment string
+}
+
+func (c *Console) visit(call *api.Call, r *http.Request, p *Page) *Visit {
+	return &Visit{Call: call, Request: r, console: c, page: p, zone: time.UTC}
+}
+
+// Read opens View and People. Session and role are checked in the same view.
+func (v *Visit) Read(read func() error) error {
+	return v.Call.Read(func(view *store.View) error { return v.in(view, read) })
+}
+
+func (v *Visit) in(view *store.View, read func() error) error {
+	v.View, v.People = view, v.console.Personal.In(view)
+	defer func() { v.View, v.People = nil, nil }()
+	if v.menu == nil {
+		v.recognise()
+		v.menu, v.environment = v.console.menu(v), environment(view)
+	}
+	v.People.Auditor = v.Holds(identity.Auditor)
+	return read()
+}
+
+// environment says whether money is real here.
+func environment(r store.Reader) string {
+	switch {
+	case settings.Mode.Of(r) != settings.Production:
+		return "Development"
+	case settings.Sandbox.Of(r):
+		return "Sandbox"
+	}
+	return "Production"
+}
+
+// recognise notes who reads: public pages and refusals have their menu, too.
+func (v *Visit) recognise() {
+	who, err := v.console.identify(v.Request)
+	if err != nil || identity.Authorize(v.View, who) != nil {
+		return
+	}
+	u, _ := identity.Active(v.View, who.Tenant, store.ID(who.ID))
+	who.Email, who.Proved = v.People.Text(u.Address), identity.Proved(v.View, u)
+	v.who, v.name = who, cmp.Or(v.People.Text(u.Name), who.Email)
+	if identity.Strong(v.View, who) {
+		v.roles = identity.RolesOf(v.View, u)
+	}
+}
+
+// Actor is who has signed in.
+func (v *Visit) Actor() fsm.Actor { return v.who }
+
+// Holds tells whether the reader has one of the roles. Offer an act only to who may do it.
+func (v *Visit) Holds(roles ...string) bool {
+	return slices.ContainsFunc(roles, func(role string) bool { return slices.Contains(v.roles, role) })
+}
+
+// Reads tells whether the reader may see what one of the roles sees.
+func (v *Visit) Reads(roles ...string) bool { return v.Holds(roles...) || v.Holds(identity.Auditor) }
+
+// Sees tells whether the reader may see the customers and the money of a tenant.
+func (v *Visit) Sees(tenant string) bool {
+	platform := identity.PlatformOf(v.View, tenant)
+	return slices.ContainsFunc(v.console.Parts, func(p Part) bool { return p.Platform == platform && v.Reads(p.Staff...) })
+}
+
+// longestParameter bounds what pages look up, in bytes.
+const longestParameter = 300
+
+// Param is a parameter of the path, else of the query. What could be no key of a row is empty.
+func (v *Visit) Param(name string) string {
+	text := cmp.Or(v.Request.PathValue(name), strings.TrimSpace(v.Request.URL.Query().Get(name)))
+	if len(text) > longestParameter || strings.ContainsRune(text, 0) || !utf8.ValidString(text) {
+		return ""
+	}
+	return text
+}
+
+// PageRows is how many rows a table shows before it offers older ones.
+const PageRows = 50
+
+// Paged returns the next rows of a scan, and the address of those behind them for
+// Table.Older.
+func Paged[T any](v *Visit, scan func(after store.Cursor) iter.Seq2[store.Cursor, T]) (rows []T, older string) {
+	last, err := hex.AppendDecode(nil, []byte(v.Param("after")))
+	if err != nil {
+		last = nil
+	}
+	for cursor, row := range scan(slices.Clone(last)) {
+		if len(rows) == PageRows {
+			return rows, v.With("after", hex.EncodeToString(last))
+		}
+		rows, last = append(rows, row), append(last[:0], cursor...)
+	}
+	return rows, ""
+}
+
+// With is the address of this page with one parameter of its query changed.
+func (v *Visit) With(name, value string) string {
+	query := v.Request.URL.Query()
+	query.Set(name, value)
+	return v.Request.URL.EscapedPath() + "?" + query.Encode()
+}
