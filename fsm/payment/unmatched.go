@@ -123,3 +123,17 @@ func endUnmatched(ctx *fsm.Context, c Ending) (Unmatched, error) {
 		fsm.Text("unmatchedId", string(u.ID)), fsm.Text("externalRef", u.External))
 	return u, nil
 }
+
+// GetUnmatched returns such money of a tenant.
+func GetUnmatched(r store.Reader, tenant string, id store.ID) (Unmatched, bool) {
+	u, ok := unmatchedByID.Get(r, id)
+	if !ok || u.Tenant != tenant {
+		return Unmatched{}, false
+	}
+	return u, true
+}
+
+// FindUnmatched returns such money by the id that its rail has for it.
+func FindUnmatched(r store.Reader, tenant, rail, external string) (Unmatched, bool) {
+	return unmatched.Get(r, externalOf(tenant, rail, external))
+}

@@ -111,3 +111,13 @@ func refundable(m *ledger.Movement) bool {
 	}
 	return false
 }
+
+// Refundable is how much of a movement an administrator may still order back. Its rail
+// may refuse that.
+func Refundable(r store.Reader, m *ledger.Movement) ledger.Amount {
+	sum, _ := givenBacks.Get(r, store.Uint64(m.Height))
+	if sum.Final || !refundable(m) {
+		return 0
+	}
+	return ledger.Amount(m.Amount) - sum.Amount
+}
