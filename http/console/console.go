@@ -35,6 +35,7 @@ type Part struct {
 	Platform string   // the tenant that it is about, with its partners
 	Staff    []string // roles that see its customers and their money, as auditors do
 	Pages    []Page
+	Queues   []Queue // of "Waiting for you"
 }
 
 // Console serves the pages.
@@ -48,6 +49,7 @@ type Console struct {
 func (c *Console) own() []Page {
 	return slices.Concat(
 		c.sessionPages(),
+		c.waitingPages(),
 	)
 }
 

@@ -1,0 +1,51 @@
+package console
+
+import (
+	"iter"
+
+	"coffer/fsm"
+	"coffer/fsm/approval"
+	"coffer/fsm/identity"
+	"coffer/store"
+)
+
+func alarmQueue() Queue {
+	return QueueOf[fsm.Alarm]{
+		Roles: []string{identity.OnCall},
+		Rows: func(v *Visit) iter.Seq2[store.Cursor, fsm.Alarm] {
+			return func(yield func(store.Cursor, fsm.Alarm) bool) {
+				for _, a := range fsm.Alarms(v.View) {
+					if !yield(nil, a) {
+						return
+					}
+				}
+			}
+		},
+		Matter: func(_ *Visit, a fsm.Alarm) Matter {
+			return Matter{ID: store.ID(a.Kind + "-" + a.Node), Since: a.Raised}
+		},
+		Head: func(v *Visit, a fsm.Alarm) Card {
+			return Card{Title: Text("Alarm: %v", Words(a.Kind)), Asked: Text("Raised %v.", v.When(a.Raised))}
+		},
+		Fill: func(_ *Visit, a fsm.Alarm, c *Card) {
+			c.Facts, c.Note = Facts{F("About", a.Node), F("Reason", a.Reason)}, Link(Path("cluster"), "See the cluster")
+		},
+	}
+}
+
+// dangerQueue is what operators have asked for at a machine, where it is decided too. Its
+// details may name customers, whom on-call does not see.
+func dangerQueue() Queue {
+	return QueueOf[approval.Wish]{
+		Roles:  []string{identity.OnCall},
+		Rows:   Wishes(""),
+		Matter: func(_ *Visit, w approval.Wish) Matter { return Matter{ID: w.ID, Since: w.CreatedAt, Others: true} },
+		Head: func(v *Visit, w approval.Wish) Card {
+			return Card{Title: Text("Dangerous act of %v", w.From), Asked: Text("Asked for %v. A second operator decides, at a node.", v.When(w.CreatedAt))}
+		},
+		Fill: func(v *Visit, w approval.Wish, c *Card) {
+			c.Facts = Facts{F("Command", Mono(w.Act.Command)), F("Read it", Mono("coffer approval list")), F("Agree", Mono("coffer approval approve "+w.ID))}
+			c.Note = v.WishEnds(w)
+		},
+	}
+}

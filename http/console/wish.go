@@ -1,0 +1,36 @@
+package console
+
+import (
+	"iter"
+
+	"coffer/fsm/approval"
+	"coffer/fsm/identity"
+	"coffer/fsm/settings"
+	"coffer/store"
+)
+
+// Wishes are the rows of a queue of what waits for a second person in a tenant.
+func Wishes(tenant string) func(*Visit) iter.Seq2[store.Cursor, approval.Wish] {
+	return func(v *Visit) iter.Seq2[store.Cursor, approval.Wish] {
+		return approval.In(v.View, tenant, approval.Waiting, nil)
+	}
+}
+
+// Concerned tells that the reader is a user, and so leaves decisions on them to another.
+func (v *Visit) Concerned(user store.ID) bool {
+	return string(user) == v.who.ID && settings.FourEyes.Of(v.View)
+}
+
+// WishAsked says who has asked and when, for the head of a card.
+func (v *Visit) WishAsked(w approval.Wish) HTML {
+	name := v.Name(identity.AEVION, w.AskedBy)
+	if string(w.AskedBy) == v.who.ID {
+		name = "You"
+	}
+	return Text("%v asked %v. It takes a second person.", name, v.When(w.CreatedAt))
+}
+
+// WishEnds says what happens to a wish without a decision.
+func (v *Visit) WishEnds(w approval.Wish) HTML {
+	return Text("Without a decision the request ends %v. Nothing changes before.", v.When(w.ExpiresAt))
+}
