@@ -47,6 +47,7 @@ var rules = []rule{
 	{"http/stripe/double", nil, list("github.com/stripe/stripe-go/v85/...")},
 	{"http/bankfile", list("http/api fsm/ledger fsm/payment fsm/settings"), list("golang.org/x/text/...")},
 	{"http/page", nil, nil},
+	{"http/page/pagetest", list("node http/secret fsm/identity fsm/settings"), list("github.com/chromedp/... golang.org/x/net/html")},
 	{"http/console", list("http/admin http/api http/page http/personal http/secret fsm/... store ledgerchain"), nil},
 	{"http/openapi", list("http/api http/secret fsm store fsm/identity fsm/settings"), list("github.com/swaggest/... github.com/go-json-experiment/json/...")},
 	{"http/admin", list("http/api http/bankfile http/personal http/secret fsm/... store"), list("github.com/go-json-experiment/json/jsontext")},
@@ -297,7 +298,7 @@ var skips = map[string]string{
 	"node/rig/disk_test.go diskErrors":                            "needs strace",
 	"node/rig/disk_test.go mount":                                 "needs the right to mount a disk",
 	"node/rig/tracer_test.go tracing":                             "needs strace, and a system that lets it kill",
-	"http/aevion/pages/browser_test.go newReader":                 "needs Chromium",
+	"http/page/pagetest/reader.go NewReader":                      "needs Chromium",
 	"http/bankfile/schema_test.go schemaOf":                       "needs xmllint, and a schema as ISO has published it",
 	"http/contract/clients_test.go TestGeneratedClientsMoveMoney": "make clients runs it",
 	"http/contract/road_test.go walkRoads":                        "-run or -update has left out what it needs",
@@ -308,7 +309,7 @@ func TestEverySkipIsListed(t *testing.T) {
 	for _, s := range sources(t) {
 		for _, declaration := range s.file.Decls {
 			function, ok := declaration.(*ast.FuncDecl)
-			if !ok || !s.test {
+			if !ok || !s.test && !strings.HasSuffix(s.folder, "test") {
 				continue
 			}
 			name := filepath.ToSlash(s.path) + " " + function.Name.Name

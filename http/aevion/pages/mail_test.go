@@ -8,82 +8,84 @@ import (
 	"time"
 
 	"coffer/http/secret"
+
+	"coffer/http/page/pagetest"
 )
 
 // mail is the link of the latest mail with a subject.
-func (b *bank) mail(subject string) string {
-	b.t.Helper()
-	request, err := http.NewRequest(http.MethodGet, b.url+"/dev/mail", nil)
+func mail(b *pagetest.Bank, subject string) string {
+	b.T.Helper()
+	request, err := http.NewRequest(http.MethodGet, b.URL+"/dev/mail", nil)
 	if err != nil {
-		b.t.Fatal(err)
+		b.T.Fatal(err)
 	}
 	request.Header.Set("Accept", "application/json")
 	var latest struct {
 		Mails []struct{ Subject, Link string }
 	}
-	if err := json.Unmarshal(b.answer(request), &latest); err != nil {
-		b.t.Fatal(err)
+	if err := json.Unmarshal(b.Answer(request), &latest); err != nil {
+		b.T.Fatal(err)
 	}
 	for _, m := range latest.Mails {
 		if m.Subject == subject {
 			return m.Link
 		}
 	}
-	b.t.Fatalf("there is no mail %q", subject)
+	b.T.Fatalf("there is no mail %q", subject)
 	return ""
 }
 
 func TestALinkConfirmsAnAddress(t *testing.T) {
-	r, b := newReader(t), openBank(t)
-	ann, bob := b.joins("ann"), b.joins("bob") // whose mail is the latest
-	link := b.mail("Confirm your e-mail address")
+	r, b := pagetest.NewReader(t), pagetest.Open(t)
+	ann, bob := b.Joins("ann"), b.Joins("bob") // whose mail is the latest
+	link := mail(b, "Confirm your e-mail address")
 
-	r.open(link)
-	r.reads("Sign in to show that the account is yours")
-	if shown := ask[string](r, "location.href"); strings.Contains(shown, "token") {
+	r.Open(link)
+	r.Reads("Sign in to show that the account is yours")
+	if shown := pagetest.Ask[string](r, "location.href"); strings.Contains(shown, "token") {
 		t.Errorf("the address goes on showing %s", shown)
 	}
-	r.looks("verify")
-	r.signsIn(ann)
-	r.reads("This link does not work any more")
-	r.looks("verify-of-others")
-	r.presses("Sign out") // and the page still knows the token
-	r.signsIn(bob)
-	r.reads("Your address is confirmed")
-	r.looks("verified")
+	r.Fits("verify")
+	r.SignsIn(ann)
+	r.Reads("This link does not work any more")
+	r.Fits("verify-of-others")
+	r.Presses("Sign out") // and the page still knows the token
+	r.SignsIn(bob)
+	r.Reads("Your address is confirmed")
+	r.Fits("verified")
 }
 
 func TestALinkLeadsToANewPassword(t *testing.T) {
-	r, b := newReader(t), openBank(t)
-	ann := b.joins("ann")
-	app := call[struct{ Secret string }](b, ann, "/api/auth/mfa", map[string]string{"password": password}).Secret
+	r, b := pagetest.NewReader(t), pagetest.Open(t)
+	ann := b.Joins("ann")
+	app := pagetest.Call[struct{ Secret string }](b, ann, "/api/auth/mfa", map[string]string{"password": pagetest.Password}).Secret
 	code, err := secret.AppCode(app, time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}
-	recovery := call[struct{ RecoveryCodes []string }](b, ann, "/api/auth/mfa/confirm", map[string]string{"code": code}).RecoveryCodes
-	b.send(http.MethodPost, ann, "/api/auth/password/reset/request", map[string]string{"email": ann.email})
-	link := b.mail("Choose a new password")
+	recovery := pagetest.Call[struct{ RecoveryCodes []string }](b, ann, "/api/auth/mfa/confirm", map[string]string{"code": code}).RecoveryCodes
+	b.Send(http.MethodPost, ann, "/api/auth/password/reset/request", map[string]string{"email": ann.Email})
+	link := mail(b, "Choose a new password")
 
-	r.open(link)
-	r.reads("You will be signed out everywhere")
-	r.looks("reset")
-	r.writes("New password", "12345")
-	r.presses("Change the password")
-	r.reads("Your password is not changed", "The password")
-	r.looks("reset-weak")
-	r.writes("New password", "another horse battery")
-	r.presses("Change the password")
-	r.reads("Six digits from your authenticator app")
-	r.looks("reset-code")
-	r.writes("Code", recovery[0])
-	r.presses("Change the password")
-	r.reads("Your password is changed")
-	r.open(link)
-	r.writes("New password", "third horse battery")
-	r.presses("Change the password")
-	r.reads("This link does not work any more")
-	r.presses("Send a new one")
-	r.reads("A mail is on its way")
-	r.looks("reset-again")
+	r.Open(link)
+	r.Reads("You will be signed out everywhere")
+	r.Fits("reset")
+	r.Writes("New password", "12345")
+	r.Presses("Change the password")
+	r.Reads("Your password is not changed", "The password")
+	r.Fits("reset-weak")
+	r.Writes("New password", "another horse battery")
+	r.Presses("Change the password")
+	r.Reads("Six digits from your authenticator app")
+	r.Fits("reset-code")
+	r.Writes("Code", recovery[0])
+	r.Presses("Change the password")
+	r.Reads("Your password is changed")
+	r.Open(link)
+	r.Writes("New password", "third horse battery")
+	r.Presses("Change the password")
+	r.Reads("This link does not work any more")
+	r.Presses("Send a new one")
+	r.Reads("A mail is on its way")
+	r.Fits("reset-again")
 }

@@ -1,0 +1,151 @@
+package pagetest
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os/exec"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/cdproto/log"
+	"github.com/chromedp/cdproto/network"
+	"github.com/chromedp/cdproto/runtime"
+	"github.com/chromedp/chromedp"
+)
+
+// patience is how long a person waits for a page.
+const patience = 20 * time.Second
+
+// noBreak stands between a number and its currency.
+const noBreak = "\u00a0"
+
+// Reader is a person with a browser. Pages are read, filled in and pressed by the words
+// that they show.
+type Reader struct {
+	t   *testing.T
+	ctx context.Context
+}
+
+// NewReader starts a browser with nothing in it. It fails the test for whatever a page
+// does wrong by itself: an exception, a call to another host, or something that its policy forbids.
+func NewReader(t *testing.T) *Reader {
+	t.Helper()
+	ctx, stop := chromedp.NewContext(t.Context(), chromedp.WithAllocatorOptions(chromedp.NoSandbox), chromedp.WithListener(func(event any) {
+		switch event := event.(type) {
+		case *runtime.EventExceptionThrown:
+			t.Errorf("the page throws %s", event.ExceptionDetails.Exception.Description)
+		case *network.EventRequestWillBeSent:
+			if to := event.Request.URL; !strings.Contains(to, "://127.0.0.1:") && !strings.HasPrefix(to, "data:") {
+				t.Errorf("the page calls %s", to)
+			}
+		case *log.EventEntryAdded:
+			if e := event.Entry; e.Level == log.EntryLevelError && !refusal(e) {
+				t.Errorf("the browser says %s %s", e.Text, e.URL)
+			}
+		}
+	}))
+	t.Cleanup(stop)
+	if err := chromedp.Do(ctx); errors.Is(err, exec.ErrNotFound) {
+		t.Skip("there is no Chromium")
+	}
+	r := &Reader{t, ctx}
+	r.do(chromedp.EmulateViewport(wide, high))
+	return r
+}
+
+// refusal tells that the API or a page of the console has said no, as they may.
+func refusal(e *log.Entry) bool {
+	return strings.Contains(e.URL, "/api/") || strings.Contains(e.URL, "/console") && !strings.Contains(e.URL, "/console.") && strings.Contains(e.Text, "a status of 4")
+}
+
+func (r *Reader) do(steps ...chromedp.Action[chromedp.Void]) {
+	r.t.Helper()
+	ctx, stop := context.WithTimeout(r.ctx, patience)
+	defer stop()
+	if err := chromedp.Do(ctx, steps...); err != nil {
+		text, _ := chromedp.Run(r.ctx, chromedp.Evaluate[string]("document.body.innerText"))
+		r.t.Fatalf("%v; the page says:\n%s", err, text)
+	}
+}
+
+// Open goes to an address.
+func (r *Reader) Open(url string) {
+	r.t.Helper()
+	r.do(chromedp.Navigate(url))
+}
+
+// Ask evaluates an expression on the page.
+func Ask[T any](r *Reader, expression string) T {
+	r.t.Helper()
+	answer, err := chromedp.Run(r.ctx, chromedp.Evaluate[T](expression))
+	if err != nil {
+		r.t.Fatal(err)
+	}
+	return answer
+}
+
+// Reads waits until the page shows all texts.
+func (r *Reader) Reads(texts ...string) {
+	r.t.Helper()
+	shown := ""
+	for end := time.Now().Add(patience); time.Now().Before(end); time.Sleep(20 * time.Millisecond) {
+		shown, _ = chromedp.Run(r.ctx, chromedp.Evaluate[string]("document.readyState == 'complete' ? document.body.innerText : ''")) // fails between two pages
+		shown = strings.ReplaceAll(shown, noBreak, " ")
+		missing := false
+		for _, text := range texts {
+			missing = missing || !strings.Contains(shown, text)
+		}
+		if !missing {
+			return
+		}
+	}
+	r.t.Fatalf("the page does not say %q, but:\n%s", texts, shown)
+}
+
+// Writes fills in the field with a label, over what is there.
+func (r *Reader) Writes(label, text string) {
+	r.t.Helper()
+	r.focus(label, fmt.Sprintf(`[...document.querySelectorAll("label")].filter((e) => e.textContent == %q).map((e) => e.control)`, label))
+	Ask[any](r, "document.activeElement.select()")
+	r.do(chromedp.KeyEvent(text))
+}
+
+// focus waits for the first of some elements that can be used, and goes there.
+func (r *Reader) focus(name, elements string) {
+	r.t.Helper()
+	script := `document.readyState == "complete" && ` + elements + `.some((e) => (e.focus(), e == document.activeElement))`
+	for end := time.Now().Add(patience); time.Now().Before(end); time.Sleep(20 * time.Millisecond) {
+		if found, _ := chromedp.Run(r.ctx, chromedp.Evaluate[bool](script)); found { // fails between two pages
+			return
+		}
+	}
+	r.t.Fatalf("the page has no %q; it says:\n%s", name, Ask[string](r, "document.body.innerText"))
+}
+
+// Presses uses, by the keyboard, the first button or link whose words begin so.
+func (r *Reader) Presses(words string) {
+	r.t.Helper()
+	r.focus(words, fmt.Sprintf(`[...document.querySelectorAll("button, a")].filter((e) => e.textContent.replaceAll(%q, " ").startsWith(%q))`, noBreak, words))
+	r.do(chromedp.KeyEvent("\r"))
+}
+
+// SignsIn fills in the form that every page shows to strangers.
+func (r *Reader) SignsIn(who Person) {
+	r.t.Helper()
+	r.Writes("E-mail", who.Email)
+	r.Writes("Password", Password)
+	if code := who.code(); code != "" {
+		r.Writes("Code", code)
+	}
+	r.Presses("Sign in")
+}
+
+// Enters signs in to the console.
+func (r *Reader) Enters(b *Bank, who Person) {
+	r.t.Helper()
+	r.Open(b.URL + "/console/sign-in")
+	r.SignsIn(who)
+	r.Reads("Sign out")
+}
