@@ -121,6 +121,7 @@ func (a *application) request(ordinal uint32, encoded store.Raw) (Outcome, error
 	batch := m.db.Begin()
 	if outcome, seen := m.remembered(batch, &r); seen {
 		batch.Discard()
+		a.answered(ordinal, &r, now, outcome)
 		return outcome, nil
 	}
 	ctx := m.context(batch, &r, now, m.applied.Version)
@@ -133,7 +134,20 @@ func (a *application) request(ordinal uint32, encoded store.Raw) (Outcome, error
 		}
 		m.applied.Version = ctx.activate
 	}
-	return a.settle(ctx, h, &r, result, err)
+	outcome, err := a.settle(ctx, h, &r, result, err)
+	if err == nil {
+		a.answered(ordinal, &r, now, outcome)
+	}
+	return outcome, err
+}
+
+func (a *application) answered(ordinal uint32, r *Request, at store.Time, o Outcome) {
+	if observe := a.machine.options.Observe.Answered; observe != nil {
+		observe(Answered{
+			Index: a.index, Ordinal: ordinal, Command: r.Command, Actor: r.Actor, RequestID: r.RequestID,
+			At: at, Until: a.machine.applied.Time, Rejection: o.Rejection, Replayed: o.Replayed,
+		})
+	}
 }
 
 // unreadable refuses a request that no program can read. One that a newer

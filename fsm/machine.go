@@ -38,6 +38,21 @@ type Observer struct {
 	Diverged func(index uint64)
 	// Compared is told the result of each assertion that this node applies.
 	Compared func(Comparison)
+	// Answered is told of each request, before views show its entry. Applying waits for it.
+	Answered func(Answered)
+}
+
+// Answered is what became of a request, without its payload and result.
+type Answered struct {
+	Index     uint64 // of its log entry
+	Ordinal   uint32 // within that entry
+	Command   string
+	Actor     Actor
+	RequestID RequestID
+	// At and Until are its first and last log time: chain entries of that span are its own.
+	At, Until store.Time
+	Rejection *Rejection
+	Replayed  bool
 }
 
 // Machine applies log entries to the store. Raft calls it from one goroutine;

@@ -66,3 +66,24 @@ func hashesBelow(v *store.View, level, number uint64) iter.Seq[Hash] {
 		}
 	}
 }
+
+// StoredTiles is the TileReader of a state. Only full tiles are stored: the last one of
+// each level is computed from what is below it.
+type StoredTiles struct{ State store.Reader }
+
+// ReadTile implements TileReader for trees of at most Size leaves.
+func (s StoredTiles) ReadTile(level int, index uint64, width int) ([]Hash, error) {
+	tile, _ := tiles.Get(s.State, store.PairOf(store.Uint64(level), store.Uint64(index)))
+	hashes := make([]Hash, width)
+	for i := range hashes {
+		switch below := index*TileWidth + uint64(i); {
+		case len(tile.Hashes) == TileWidth*HashSize:
+			hashes[i] = Hash(tile.Hashes[i*HashSize:])
+		case level == 0:
+			hashes[i] = Leaf(RowAt(s.State, below).Entry)
+		default:
+			hashes[i] = tileRoot(s.State, uint64(level-1), below)
+		}
+	}
+	return hashes, nil
+}

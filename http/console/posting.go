@@ -1,0 +1,79 @@
+package console
+
+import (
+	"cmp"
+
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/fsm/wallet"
+	"coffer/store"
+)
+
+// entryPath is the address of a ledger entry.
+func entryPath(f *ledger.Fact) string { return Path("ledger", f.Entry.Index+1) }
+
+// entryTenant says in whose books an entry is. What moves no money and has no actor is
+// AEVION's, whose API shows the chain.
+func entryTenant(r store.Reader, f *ledger.Fact) string {
+	if len(f.Legs) == 0 {
+		return cmp.Or(identity.TenantOf(r, f.Actor()), identity.AEVION)
+	}
+	account, _ := ledger.Get(r, f.Legs[0].Account)
+	return account.Tenant
+}
+
+func (v *Visit) seesEntry(f *ledger.Fact) bool { return v.Sees(entryTenant(v.View, f)) }
+
+var entryKinds = map[string]string{"escrow-lock": "Payout requested", "escrow-release": "Payout taken back"}
+
+// entryKind is what an entry is called. Customers choose the kind of their own notes, which
+// must never pass for payments.
+func entryKind(f *ledger.Fact) string {
+	switch {
+	case f.Module == ledger.ExternalModule:
+		return "External note"
+	case f.Kind == "settlement" && cmp.Or(f.PublicText(wallet.ChargeID), f.PrivateText("merchantKeyId")) != "":
+		return "Charge"
+	}
+	return cmp.Or(entryKinds[f.Kind], Words(f.Kind))
+}
+
+// entryLine is an entry in a row of a table.
+func (v *Visit) entryLine(f *ledger.Fact) HTML {
+	return Text("%v %v", Link(entryPath(f), entryKind(f)), Quiet(v.entryStory(f)))
+}
+
+// entryStory says who paid whom, and what for: "Bob to Ann: Rent".
+func (v *Visit) entryStory(f *ledger.Fact) string {
+	if len(f.Legs) < 2 {
+		return v.Name(entryTenant(v.View, f), f.Actor())
+	}
+	story := v.holderName(f.Legs[0].Account) + " to " + v.holderName(f.Legs[1].Account)
+	if memo := v.People.Text(f.PrivateText("memo")); memo != "" {
+		story += ": " + memo
+	}
+	return story
+}
+
+var systemAccounts = map[string]string{
+	ledger.Funding: "Outside", ledger.Payout: "Outside", ledger.Leaving: "Payouts under way", ledger.Treasury: "Campaign",
+	ledger.Matching: "Matching pool", ledger.Waiting: "Waiting for a wallet", ledger.Settlement: "Settlement balance",
+}
+
+// holderName is the owner of a wallet, or what another account is for.
+func (v *Visit) holderName(id store.ID) string {
+	account, _ := ledger.Get(v.View, id)
+	if account.Owner == "" {
+		return cmp.Or(systemAccounts[account.Code], Words(account.Code))
+	}
+	return v.Name(account.Tenant, account.Owner)
+}
+
+// accountName tells the accounts of one holder apart: "Ann, KZT wallet".
+func (v *Visit) accountName(id store.ID) string {
+	account, _ := ledger.Get(v.View, id)
+	if w, ok := wallet.Get(v.View, account.Tenant, id); ok {
+		return v.Name(w.Tenant, w.Owner) + ", " + cmp.Or(v.People.Text(w.Name), w.Currency+" wallet")
+	}
+	return v.holderName(id)
+}
