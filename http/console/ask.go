@@ -81,10 +81,14 @@ func (s scope) Questions(asks []Ask) []question {
 	return list
 }
 
-// question names a form by what it does: a page that is loaded anew never opens another.
-func (v *Visit) question(a act) question {
+// id names a form by what it does: a page that is loaded anew never opens another.
+func (a *Ask) id() string {
 	sum := sha256.Sum256(fmt.Append(nil, a.To, a.Request, a.Button))
-	q := question{act: a, ID: "ask-" + hex.EncodeToString(sum[:6]), Action: cmp.Or(a.To, Prefix+actPath)}
+	return "ask-" + hex.EncodeToString(sum[:6])
+}
+
+func (v *Visit) question(a act) question {
+	q := question{act: a, ID: a.id(), Action: cmp.Or(a.To, Prefix+actPath)}
 	if a.To == "" {
 		q.Signed = v.console.sign("act "+v.who.Session, a)
 	}

@@ -34,6 +34,7 @@ type Options struct {
 type Part struct {
 	Platform string   // the tenant that it is about, with its partners
 	Staff    []string // roles that see its customers and their money, as auditors do
+	Support  Support
 	Pages    []Page
 	Queues   []Queue // of "Waiting for you"
 }
@@ -50,6 +51,8 @@ func (c *Console) own() []Page {
 	return slices.Concat(
 		c.sessionPages(),
 		c.waitingPages(),
+		c.customerPages(),
+		c.deliveryPages(),
 	)
 }
 

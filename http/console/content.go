@@ -1,6 +1,7 @@
 package console
 
 import (
+	"slices"
 	"time"
 )
 
@@ -60,6 +61,7 @@ type Table struct {
 	Rows    [][]HTML
 	Empty   string // what it says without rows
 	Older   string // address of the rows behind these
+	Asks    []Ask  // of its rows, see Offer
 }
 
 // Add appends a row with a value for each column.
@@ -69,6 +71,31 @@ func (t *Table) Add(cells ...any) {
 		row[i] = Plain(cell)
 	}
 	t.Rows = append(t.Rows, row)
+}
+
+// Offer puts acts at the end of the latest row. Their questions open below the table.
+func (t *Table) Offer(asks ...Ask) {
+	if len(asks) == 0 {
+		return
+	}
+	var links HTML
+	for _, ask := range asks {
+		links += Link("#"+ask.id(), ask.Open) + " "
+	}
+	t.Asks = append(t.Asks, asks...)
+	t.Rows[len(t.Rows)-1] = append(t.Rows[len(t.Rows)-1], links)
+}
+
+// Complete is the table with a column for acts, if a row offers any.
+func (t Table) Complete() Table {
+	if len(t.Asks) == 0 {
+		return t
+	}
+	t.Columns = append(slices.Clip(t.Columns), Column{Head: "Act", Class: "state num"})
+	for i, row := range t.Rows {
+		t.Rows[i] = append(row, make([]HTML, len(t.Columns)-len(row))...)
+	}
+	return t
 }
 
 // Column is the head of a column, and how its cells are set.

@@ -119,17 +119,23 @@ const PageRows = 50
 // Paged returns the next rows of a scan, and the address of those behind them for
 // Table.Older.
 func Paged[T any](v *Visit, scan func(after store.Cursor) iter.Seq2[store.Cursor, T]) (rows []T, older string) {
-	last, err := hex.AppendDecode(nil, []byte(v.Param("after")))
-	if err != nil {
-		last = nil
-	}
-	for cursor, row := range scan(slices.Clone(last)) {
+	var last store.Cursor
+	for cursor, row := range scan(v.after()) {
 		if len(rows) == PageRows {
 			return rows, v.With("after", hex.EncodeToString(last))
 		}
 		rows, last = append(rows, row), append(last[:0], cursor...)
 	}
 	return rows, ""
+}
+
+// after is where the page before has ended.
+func (v *Visit) after() store.Cursor {
+	cursor, err := hex.AppendDecode(nil, []byte(v.Param("after")))
+	if err != nil {
+		return nil
+	}
+	return cursor
 }
 
 // With is the address of this page with one parameter of its query changed.

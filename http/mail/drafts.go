@@ -46,6 +46,9 @@ var drafts = map[string]draft{
 	},
 }
 
+// Subject is that of all mails of a kind. It holds no secret.
+func Subject(kind string) string { return drafts[kind].Subject }
+
 var textPart = template.Must(template.New("text").Parse(`{{.Draft.Before}}
 {{with .Link}}
 {{.}}

@@ -120,6 +120,11 @@ func (o *Office) Deliver(ctx context.Context, due []outbox.Waiting, now store.Ti
 	return posted, nil
 }
 
+// Written is a mail as it reads if it is sent at once; false if there is nothing to say any more.
+func (o *Office) Written(ctx context.Context, v *store.View, number uint64) (Message, bool, error) {
+	return o.write(ctx, v, number, outbox.MailAt(v, number).At)
+}
+
 // kept is how many mails developers see.
 const kept = 100
 
@@ -129,7 +134,7 @@ func (o *Office) Latest(ctx context.Context, from uint64) (latest []Message, nex
 	err = o.Reader.Read(ctx, fsm.Linearizable, func(v *store.View) error {
 		next = outbox.Mails(v)
 		for number := next; number > from && len(latest) < kept; number-- {
-			m, ok, err := o.write(ctx, v, number-1, outbox.MailAt(v, number-1).At)
+			m, ok, err := o.Written(ctx, v, number-1)
 			if err != nil {
 				return err
 			}

@@ -1,0 +1,68 @@
+package console
+
+import (
+	"iter"
+
+	"coffer/fsm/identity"
+	"coffer/fsm/kyc"
+	"coffer/store"
+)
+
+func (c *Console) customerPages() []Page {
+	return []Page{
+		{Path: "/customers", Title: "Customers", Menu: People, Roles: c.staff(), Show: showCustomers},
+		{Path: "/customers/{id}", Title: "Customer", Under: "/customers", Roles: c.staff(), Show: showCustomer},
+	}
+}
+
+// CustomerCount is how many users a tenant has who have not left.
+func (v *Visit) CustomerCount(tenant string) int64 {
+	_, total := identity.UsersIn(v.View, tenant, "", 0, 0)
+	return total
+}
+
+func showCustomers(v *Visit) (Content, error) {
+	tenant, err := v.chooseTenant()
+	if err != nil {
+		return Content{}, err
+	}
+	accounts, list := v.Choose("accounts", "Accounts", Choice{"open", "Open"}, Choice{"deleted", "Deleted"}), identity.Users
+	if accounts.Value == "deleted" {
+		list = identity.FormerUsers
+	}
+	users, older := Paged(v, func(after store.Cursor) iter.Seq2[store.Cursor, identity.User] {
+		return list(v.View, tenant.Value, after)
+	})
+	table := Table{
+		Columns: []Column{Main("Name"), Free("E-mail"), Free("Identity"), State("State"), State("Since")},
+		Empty:   "There is no " + accounts.Value + " account.", Older: older,
+	}
+	for _, u := range users {
+		table.Add(v.Person(u.Tenant, u.ID), v.People.Text(u.Address), checkWords[kyc.StatusOf(v.View, u.Tenant, u.ID)], customerState(&u), v.Time(u.CreatedAt))
+	}
+	return Content{
+		Headline: v.tenantLabel(tenant.Value) + " has " + Count(v.CustomerCount(tenant.Value), "customer", "customers"),
+		Lead:     "The newest first. The search finds one by e-mail address or id.",
+		Blocks:   []Block{v.Filter(tenant, accounts), table},
+	}, nil
+}
+
+// checkWords are the states of an identity check.
+var checkWords = map[kyc.Status]HTML{
+	kyc.None: Quiet("Not checked"), kyc.Created: Quiet("Waits for documents"), kyc.Pending: Look("Waits for review"),
+	kyc.Verified: "Verified", kyc.Rejected: Fail("Rejected"),
+}
+
+func customerState(u *identity.User) HTML {
+	switch {
+	case u.DeletedAt != 0:
+		return "Deleted"
+	case u.Status == identity.UserBanned:
+		return Fail("Banned")
+	case u.SuspendedAt != 0:
+		return Look("Suspended")
+	case u.Status == identity.UserPending:
+		return "Not active yet"
+	}
+	return "Active"
+}
