@@ -1,6 +1,10 @@
 package cluster
 
-import "fmt"
+import (
+	"fmt"
+
+	"github.com/hashicorp/raft"
+)
 
 // One deletion's transaction has at most so many entries and bytes; a giant one would hold the write lock and stall appends.
 const (
@@ -46,6 +50,8 @@ func (s *logStore) deleteOldest(low, high uint64) error {
 }
 
 func (s *logStore) deleteNewest(low, high uint64) error {
+	s.appending.Lock()
+	defer s.appending.Unlock()
 	for high >= low && high > 0 {
 		s.mu.Lock()
 		start, left := s.extent.chunk(high, low, -1), uint64(0)
@@ -64,6 +70,21 @@ func (s *logStore) deleteNewest(low, high uint64) error {
 		s.extent.dropNewest(start)
 		s.mu.Unlock()
 		high = start - 1
+	}
+	return s.pinEnd()
+}
+
+// pinEnd notes in the watermark where a cut has left the log.
+func (s *logStore) pinEnd() error {
+	var newest raft.Log
+	if _, last, _ := s.measure(); last > 0 {
+		if err := s.GetLog(last, &newest); err != nil {
+			return err
+		}
+	}
+	err := storageCall(s.failure, s.limit, "delete", s.observe.Storage, func() error { return s.watermark.pin(newest.Index, newest.Term) })
+	if err != nil {
+		return s.fail(err)
 	}
 	return nil
 }

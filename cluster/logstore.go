@@ -22,7 +22,7 @@ type logStore struct {
 	watermark *watermark        // nil for a file that is only read
 	durable   func([]*raft.Log) // told after a batch is on disk, before raft goes on
 	deleting  sync.Mutex        // one deletion at a time
-	appending sync.Mutex        // one append at a time; guards the two buffers
+	appending sync.Mutex        // one append or cut at a time; guards the watermark and the two buffers
 	sealed    []raft.Log        // reused by StoreLogs
 	batch     []*raft.Log       // reused by StoreLogs
 
@@ -83,11 +83,14 @@ func (s *logStore) StoreLogs(logs []*raft.Log) error {
 	}
 	batch, size := s.seal(logs)
 	err := storageCall(s.failure, s.limit, "store", s.observe.Storage, func() error {
+		if err := s.watermark.release(); err != nil {
+			return err
+		}
 		if err := s.inner.StoreLogs(batch); err != nil {
 			return err
 		}
 		newest := logs[len(logs)-1]
-		return s.watermark.raise(logEnd{newest.Index, newest.Term})
+		return s.watermark.raise(logEnd{index: newest.Index, term: newest.Term})
 	})
 	clear(s.sealed) // do not keep the entries' data alive
 	if err != nil {

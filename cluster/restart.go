@@ -80,7 +80,7 @@ func judgeFile(cfg Config, path string, snapshots raft.SnapshotStore, f *failure
 	return finding{held, torn, decided}, err
 }
 
-// reaches refuses a log without an entry that is known to have been in it.
+// reaches refuses a log without an entry that is known to have been in it, or with one that was cut off.
 func (s *storage) reaches(dir string) error {
 	end, err := readWatermark(dir)
 	if err != nil {
@@ -89,6 +89,9 @@ func (s *storage) reaches(dir string) error {
 	first, last, _ := s.logs.measure()
 	if end.index > last {
 		return refuse(nil, "the log ends at entry %d but has reached entry %d: entries are lost", last, end.index)
+	}
+	if end.exact && last > end.index {
+		return refuse(nil, "the log ends at entry %d but was cut at entry %d: the log is an older one", last, end.index)
 	}
 	if end.term == 0 || end.index < first {
 		return nil

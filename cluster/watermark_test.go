@@ -6,6 +6,8 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"github.com/hashicorp/raft"
 )
 
 // markedLog is a used raft.db and the mark of its end.
@@ -32,20 +34,23 @@ func marked(t *testing.T, end logEnd) []byte {
 
 func TestALogThatDoesNotReachItsMarkIsRefused(t *testing.T) {
 	content, mark := markedLog(t)
-	if !bytes.Equal(mark, marked(t, logEnd{index: 194})) {
+	if !bytes.Equal(mark, marked(t, logEnd{index: 194, term: 2, exact: true})) {
 		t.Errorf("after a deletion the mark is %x", mark)
 	}
 	for _, c := range []struct {
 		mark    logEnd
 		refused bool
 	}{
-		{logEnd{194, 2}, false},
-		{logEnd{100, 2}, false}, // an older mark, as after a power cut
-		{logEnd{10, 7}, false},  // of an entry that is truncated
-		{logEnd{195, 0}, true},
-		{logEnd{1 << 40, 2}, true},
-		{logEnd{194, 1}, true}, // the log of before another leader's
-		{logEnd{100, 3}, true},
+		{logEnd{index: 194, term: 2}, false},
+		{logEnd{index: 100, term: 2}, false}, // an older mark, as after a power cut
+		{logEnd{index: 10, term: 7}, false},  // of an entry that is truncated
+		{logEnd{index: 195, term: 0}, true},
+		{logEnd{index: 1 << 40, term: 2}, true},
+		{logEnd{index: 194, term: 1}, true}, // the log of before another leader's
+		{logEnd{index: 100, term: 3}, true},
+		{logEnd{index: 194, term: 2, exact: true}, false},
+		{logEnd{index: 193, term: 2, exact: true}, true},
+		{logEnd{exact: true}, true},
 	} {
 		files, err := tryOpenMarked(t, content, marked(t, c.mark), 30)
 		var refusal *Refused
@@ -71,11 +76,82 @@ func TestAWatermarkThatCannotBeReadShowsNothing(t *testing.T) {
 		must(t, files.logs.StoreLogs(testLogs(195, 3, 2, 10)))
 		end, err := readWatermark(filepath.Dir(files.logs.watermark.file.Name()))
 		must(t, err)
-		if end != (logEnd{197, 2}) {
+		if end != (logEnd{index: 197, term: 2}) {
 			t.Errorf("after an append the mark is %+v", end)
 		}
 		must(t, files.close())
 	}
+}
+
+// A page number lost one bit and named a free page: the last leaf as it was before a cut.
+func TestEntriesThatWereCutOffDoNotComeBack(t *testing.T) {
+	t.Parallel()
+	content, mark := markedLog(t)
+	files, err := tryOpenMarked(t, content, mark, 30)
+	must(t, err)
+	must(t, files.logs.StoreLogs(testLogs(195, 2, 2, 10)))
+	must(t, files.logs.DeleteRange(196, 196))
+	must(t, files.close())
+	path := files.logs.watermark.file.Name()
+	mark, err = os.ReadFile(path)
+	must(t, err)
+	content, err = os.ReadFile(filepath.Join(filepath.Dir(path), fileName))
+	must(t, err)
+	f, err := openBoltFile(bytes.NewReader(content), int64(len(content)))
+	must(t, err)
+	var branch []byte
+	must(t, f.tree(f.root, nil, nil, 0, func(bucket item) error {
+		value, err := bucket.value()
+		if string(bucket.key) == bucketLog {
+			branch = content[int64(order.Uint64(value))*f.pageSize:]
+		}
+		return err
+	}))
+	lastChild := branch[headerSize+int(order.Uint16(branch[10:]))*elementSize-8:]
+	for id := range f.pages {
+		order.PutUint64(lastChild, id)
+		if held, _, err := inspect(bytes.NewReader(content), int64(len(content))); err != nil || held.last() != 196 {
+			continue
+		}
+		var refusal *Refused
+		if _, err := tryOpenMarked(t, content, mark, 30); !errors.As(err, &refusal) || !contains(err, "was cut at entry 195") {
+			t.Errorf("with page %d as the last leaf: error %v, want a refusal", id, err)
+		}
+		return
+	}
+	t.Error("no free page holds the entry: the test proves nothing")
+}
+
+// afterAppend calls look when entries are durable and not yet noted in the watermark.
+type afterAppend struct {
+	raft.LogStore
+	look func()
+}
+
+func (a afterAppend) StoreLogs(logs []*raft.Log) error {
+	defer a.look()
+	return a.LogStore.StoreLogs(logs)
+}
+
+func TestACrashInTheFirstAppendAfterACutIsSurvived(t *testing.T) {
+	t.Parallel()
+	content, mark := markedLog(t)
+	files, err := tryOpenMarked(t, content, mark, 30)
+	must(t, err)
+	path := files.logs.watermark.file.Name()
+	files.logs.inner = afterAppend{files.logs.inner, func() {
+		mark, err := os.ReadFile(path)
+		must(t, err)
+		content, err := os.ReadFile(filepath.Join(filepath.Dir(path), fileName))
+		must(t, err)
+		crashed, err := tryOpenMarked(t, content, mark, 30)
+		must(t, err)
+		must(t, crashed.close())
+	}}
+	must(t, files.logs.StoreLogs(testLogs(195, 3, 2, 10))) // the cut was before the start
+	must(t, files.logs.DeleteRange(196, 197))
+	must(t, files.logs.StoreLogs(testLogs(196, 3, 2, 10)))
+	must(t, files.close())
 }
 
 func FuzzReadWatermark(f *testing.F) {
