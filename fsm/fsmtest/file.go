@@ -20,13 +20,13 @@ func (m *Machine) Dump() []string {
 	if err := m.db.Flush(); err != nil {
 		m.Fatal(err)
 	}
-	return m.fileRows()
+	return m.fileRows(copyFile(m, m.file(), filepath.Join(m.TempDir(), "copy.db"))) // an open file is locked
 }
 
-// fileRows reads a copy of the file, since an open one is locked.
-func (m *Machine) fileRows() (rows []string) {
+// fileRows reads a file that no store has open.
+func (m *Machine) fileRows(path string) (rows []string) {
 	m.Helper()
-	file, err := bbolt.Open(copyFile(m, m.file(), filepath.Join(m.TempDir(), "copy.db")), 0o600, &bbolt.Options{ReadOnly: true})
+	file, err := bbolt.Open(path, 0o600, &bbolt.Options{ReadOnly: true})
 	if err != nil {
 		m.Fatal(err)
 	}

@@ -26,7 +26,7 @@ func (m *Machine) finish() {
 	if err := m.db.Close(); err != nil {
 		m.Error(err)
 	}
-	rows := m.fileRows()
+	rows := m.fileRows(m.file())
 	for _, variant := range []struct {
 		batch      int
 		flushBytes int64
@@ -80,7 +80,7 @@ func (m *Machine) replay(batch int, flushBytes int64, want [32]byte, rows []stri
 	if err := second.db.Close(); err != nil {
 		m.Error(err)
 	}
-	if difference := FirstDifference(second.fileRows(), rows); difference != "" {
+	if difference := FirstDifference(second.fileRows(second.file()), rows); difference != "" {
 		m.Errorf("replayed in batches of %d with flushes of %d bytes: %s", batch, flushBytes, difference)
 	}
 }
