@@ -4,10 +4,12 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 )
 
@@ -67,9 +69,25 @@ type archive struct {
 // archiveID is long, so that a branch page holds few.
 func archiveID(i int) ID { return ID(fmt.Sprintf("note-%05d-%0100d", i*7, i)) }
 
-// newArchive builds a file with trees of three levels, overflow pages, a free
-// list, partitions inline and of many pages.
+// firstArchive is built once for all tests: they get copies.
+var firstArchive struct {
+	once  sync.Once
+	built *archive
+}
+
+// newArchive returns an archive that the test may change.
 func newArchive(t testing.TB) *archive {
+	firstArchive.once.Do(func() { firstArchive.built = buildArchive(t) })
+	a := firstArchive.built
+	if a == nil {
+		t.Fatal("the test that was to build the archive has failed")
+	}
+	return &archive{atlas: newAtlas(t), notesCount: a.notesCount, file: bytes.Clone(a.file), states: maps.Clone(a.states)}
+}
+
+// buildArchive builds a file with trees of three levels, overflow pages, a free
+// list, partitions inline and of many pages.
+func buildArchive(t testing.TB) *archive {
 	a := &archive{atlas: newAtlas(t), notesCount: 600, states: map[uint64]string{}}
 	path := filepath.Join(t.TempDir(), "state.db")
 	db := a.open(t, path, 1<<30)
