@@ -25,19 +25,15 @@ build: ## Build bin/coffer.
 	$(GO) build $(FLAGS) -o bin/ .
 
 check: ## Test domains and API without the race detector: for the daily loop.
-	$(GO) test -trimpath -tags $(TAGS) ./fsm/... ./ledgerchain ./http/...
-	$(GO) test -trimpath -tags $(TAGS) ./node -run '$(SOURCES)'
-
-# The tests that read the source: who imports whom, what may skip.
-SOURCES := Architecture|KnownDirectories|BelowTheLog|EveryExportedName|EverySkip
+	$(GO) test -trimpath -tags $(TAGS) ./fsm/... ./ledgerchain ./http/... ./node/architecture
 
 # The program that tests start as a process, built once: without the race detector, with the switches of the tag rig.
 PROGRAM := $(CURDIR)/bin/test/coffer
 
 # Under the race detector these take five to ten times as long, and it has little to find:
-# domains start no goroutine, scripts make one call at a time, the others drive PROGRAM or a
-# browser. make test runs them without it, make race with it.
-SERIAL_PACKAGES := ^coffer(/fsm/.*|/node/(bench|rig)|/http/(openapi|aevion/pages))?$$
+# domains and readers of the source start no goroutine, scripts make one call at a time, the
+# others drive PROGRAM or a browser. make test runs them without it, make race with it.
+SERIAL_PACKAGES := ^coffer(/fsm/.*|/node/(architecture|bench|rig)|/http/(openapi|aevion/pages))?$$
 SERIAL_TESTS    := ^Test(API|OpenAPI|OpenAPIForPartners|AppendedTilesFollowFromTheRows)$$
 TEST            := COFFER_TEST_PROGRAM=$(PROGRAM) $(GO) test -count=1 -trimpath -vet=off -tags $(TAGS) -timeout 30m
 

@@ -22,7 +22,7 @@ func readAlerts(t *testing.T) (rules []alert) {
 		t.Fatal(err)
 	}
 	defer file.Close()
-	frame := list("groups: rules: labels: annotations:")
+	frame := strings.Fields("groups: rules: labels: annotations:")
 	lines := bufio.NewScanner(file)
 	for lines.Scan() {
 		line := strings.TrimSpace(lines.Text())
@@ -76,7 +76,7 @@ func TestAlertsAreAboutWhatNodesExport(t *testing.T) {
 			t.Errorf("%s: %s is no condition", a.name, a.expr)
 		}
 	}
-	want := list("CofferNoLeader CofferLeaderChanges CofferLogStoreSlow CofferLogTooShort CofferDiverged CofferBackupOld CofferConservationError CofferCertificateEnds")
+	want := strings.Fields("CofferNoLeader CofferLeaderChanges CofferLogStoreSlow CofferLogTooShort CofferDiverged CofferBackupOld CofferConservationError CofferCertificateEnds")
 	if !slices.Equal(have, want) {
 		t.Errorf("alerts %v, want %v", have, want)
 	}

@@ -130,9 +130,18 @@ func filesOf(t testing.TB, dir string) dirImage {
 		if err != nil {
 			t.Fatal(err)
 		}
-		image[name] = fileImage{bytes.TrimRight(content, "\x00"), int64(len(content))}
+		image[name] = fileImage{trimZeros(content), int64(len(content))}
 	}
 	return image
+}
+
+// trimZeros copies content without the zeros at its end. It goes by pages: there are
+// 16 MiB of them, and the race detector would look at each byte.
+func trimZeros(content []byte) []byte {
+	for zeros := make([]byte, pageSize); bytes.HasSuffix(content, zeros); {
+		content = content[:len(content)-pageSize]
+	}
+	return bytes.Clone(bytes.TrimRight(content, "\x00"))
 }
 
 // with is the image with another file in the place of one.

@@ -85,7 +85,7 @@ func TestMetricsOfASoleNode(t *testing.T) {
 	before.within(t, "coffer_raft_fsm_queue", 0, 128)
 	before.within(t, "coffer_raft_restore_seconds", 0, 0)
 	before.within(t, "coffer_raft_oldest_log_age_seconds", 0, time.Since(began).Seconds())
-	for _, name := range list("coffer_raft_last_contact_seconds coffer_raft_peer_lag_entries coffer_clock_offset_seconds") {
+	for _, name := range strings.Fields("coffer_raft_last_contact_seconds coffer_raft_peer_lag_entries coffer_clock_offset_seconds") {
 		if found := before.series(name); len(found) > 0 {
 			t.Errorf("%s%v of a node without peers", name, found)
 		}
@@ -137,7 +137,7 @@ func countsComparisons(t *testing.T, h *hosted) {
 		}
 	}
 	after := h.scrape(t)
-	for _, result := range list("equal not_comparable") {
+	for _, result := range strings.Fields("equal not_comparable") {
 		series := `coffer_digest_checks_total{result="` + result + `"}`
 		if after[series] < before[series]+1 {
 			t.Errorf("%s went from %v to %v", series, before[series], after[series])

@@ -21,7 +21,7 @@ func lostQuorum(t *testing.T) (dir string, salt Secret) {
 	c, nodes := hostCluster(t)
 	c.promoteBoth()
 	dir = nodes["node-1"].config.DataDir
-	for _, id := range list("node-3 node-2 node-1") { // the first one last: it has all of the log
+	for _, id := range strings.Fields("node-3 node-2 node-1") { // the first one last: it has all of the log
 		nodes[id].end(t)
 	}
 	stored, err := StoredSalt(dir, "", func(string) (string, bool) { return "", false })
@@ -151,7 +151,7 @@ func TestRecoverRefuses(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if strings.TrimRight(string(after), "\x00") != string(before.content) {
+		if string(trimZeros(after)) != string(before.content) {
 			t.Errorf("%s was changed", name)
 		}
 	}
@@ -163,7 +163,7 @@ func TestTheReportOfARecoveryKeepsItsNames(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, name := range list("before epoch unprovenFrom unprovenTo unprovenCommands ledgerFrom ledgerTo lostMembers digest clusterAddress lastTerm lastIndex applied") {
+	for _, name := range strings.Fields("before epoch unprovenFrom unprovenTo unprovenCommands ledgerFrom ledgerTo lostMembers digest clusterAddress lastTerm lastIndex applied") {
 		if !strings.Contains(string(text), `"`+name+`":`) {
 			t.Errorf("no %s in %s", name, text)
 		}

@@ -1,4 +1,5 @@
-package node
+// Package architecture tests the source itself: who imports whom, what may skip, what is documented.
+package architecture
 
 import (
 	"go/ast"
@@ -12,6 +13,9 @@ import (
 	"strings"
 	"testing"
 )
+
+// root is the top of the repository.
+const root = "../.."
 
 // rule says what one folder may import: ours, then theirs. A name ending in /...
 // stands for everything below.
@@ -124,23 +128,23 @@ type source struct {
 func sources(t *testing.T) []source {
 	t.Helper()
 	var all []source
-	err := filepath.WalkDir("..", func(path string, entry fs.DirEntry, err error) error {
+	err := filepath.WalkDir(root, func(path string, entry fs.DirEntry, err error) error {
 		if err != nil {
 			return err
 		}
 		name := entry.Name()
-		if entry.IsDir() && path != ".." && (strings.HasPrefix(name, ".") || name == "testdata" || name == "bin") {
+		if entry.IsDir() && path != root && (strings.HasPrefix(name, ".") || name == "testdata" || name == "bin") {
 			return filepath.SkipDir
 		}
 		if entry.IsDir() || !strings.HasSuffix(name, ".go") {
 			return nil
 		}
 		set := token.NewFileSet()
-		file, err := parser.ParseFile(set, path, nil, parser.ParseComments)
+		file, err := parser.ParseFile(set, path, nil, parser.ParseComments|parser.SkipObjectResolution)
 		if err != nil {
 			return err
 		}
-		relative, err := filepath.Rel("..", path)
+		relative, err := filepath.Rel(root, path)
 		folder := filepath.ToSlash(filepath.Dir(relative))
 		if folder == "." {
 			folder = ""
@@ -182,7 +186,7 @@ func TestImportsFollowTheArchitecture(t *testing.T) {
 func TestTopLevelHasOnlyKnownDirectories(t *testing.T) {
 	folders := list("main.go main_test.go node fsm store http ledgerchain snapshot cluster testdata go.mod go.sum Makefile README.md LICENSE docs")
 	made := list("bin coffer-data") // by make
-	entries, err := os.ReadDir("..")
+	entries, err := os.ReadDir(root)
 	if err != nil {
 		t.Fatal(err)
 	}
