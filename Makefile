@@ -31,10 +31,13 @@ check: ## Test domains and API without the race detector: for the daily loop.
 PROGRAM := $(CURDIR)/bin/test/coffer
 
 # Under the race detector these take five to ten times as long, and it has little to find:
-# domains and readers of the source start no goroutine, scripts make one call at a time, the
-# others drive PROGRAM or a browser. make test runs them without it, make race with it.
+# domains and readers of the source start no goroutine, scripts and tests of files make one
+# call at a time, the others drive PROGRAM or a browser.
+# make test runs them without it, make race with it.
 SERIAL_PACKAGES := ^coffer(/fsm/.*|/node/(architecture|bench|rig)|/http/(openapi|aevion/pages))?$$
-SERIAL_TESTS    := ^Test(API|OpenAPI|OpenAPIForPartners|AppendedTilesFollowFromTheRows)$$
+PROGRAM_TESTS   := T3Kill|StopStorm|TheProgramRefusesForeignFiles
+FILE_TESTS      := T14VerifyFlippedBits|T14FlippedBitsNeverPanicNorLie|T14EveryFlippedBitOfTheTreeIsNoticed|ACountThatLostABitIsNoticed|VerifyReadsWhatNoStartReads|NoFileThatWasWrittenIsRefused|DeletionsGoInChunksFromTheRightEnd
+SERIAL_TESTS    := ^Test(API|OpenAPI|OpenAPIForPartners|AppendedTilesFollowFromTheRows|$(PROGRAM_TESTS)|$(FILE_TESTS))$$
 TEST            := COFFER_TEST_PROGRAM=$(PROGRAM) $(GO) test -count=1 -trimpath -vet=off -tags $(TAGS) -timeout 30m
 
 program:
@@ -43,7 +46,7 @@ program:
 
 test: lint program ## Run all tests but the long ones of make faults; concurrent code with the race detector if there is a C compiler.
 	$(TEST) $$($(GO) list ./... | grep -E '$(SERIAL_PACKAGES)')
-	$(TEST) -run '$(SERIAL_TESTS)' ./http/contract ./ledgerchain
+	$(TEST) -run '$(SERIAL_TESTS)' ./http/contract ./ledgerchain ./cluster ./node
 	@if $(GO) test -trimpath -race -run '^$$' errors >/dev/null 2>&1; then race=-race; else \
 	  echo "The race detector needs a C compiler: the tests run without it."; fi; \
 	$(TEST) $$race -skip '$(SERIAL_TESTS)' $$($(GO) list ./... | grep -vE '$(SERIAL_PACKAGES)')
