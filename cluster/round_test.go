@@ -89,6 +89,17 @@ func TestANonvoterConfirmsNoRead(t *testing.T) {
 	g.network.isolate(leader.id, false, ids(rest)...)
 }
 
+// watchedContext tells when somebody begins to wait on it.
+type watchedContext struct {
+	context.Context
+	waits func()
+}
+
+func (c watchedContext) Done() <-chan struct{} {
+	c.waits()
+	return c.Context.Done()
+}
+
 func TestReadsThatWaitShareOneRound(t *testing.T) {
 	t.Parallel()
 	var rounds atomic.Int64
@@ -109,8 +120,10 @@ func TestReadsThatWaitShareOneRound(t *testing.T) {
 	}
 	before := rounds.Load()
 	var reading sync.WaitGroup
+	var waiting atomic.Int64
 	read := func() {
-		if _, err := leader.ReadIndex(g.within(20 * time.Second)); err != nil {
+		ctx := watchedContext{g.within(20 * time.Second), sync.OnceFunc(func() { waiting.Add(1) })}
+		if _, err := leader.ReadIndex(ctx); err != nil {
 			t.Error(err)
 		}
 	}
@@ -126,7 +139,7 @@ func TestReadsThatWaitShareOneRound(t *testing.T) {
 	eventually(t, "the others wait", func() bool {
 		leader.rounds.mu.Lock()
 		defer leader.rounds.mu.Unlock()
-		return leader.rounds.next != nil
+		return leader.rounds.next != nil && waiting.Load() == 31
 	})
 	for _, m := range rest {
 		g.network.hold(m.id, leader.id, false)
