@@ -38,6 +38,7 @@ func (d *dataDir) shown(t *testing.T) *cluster.Credentials {
 // A crash between any two steps of a renewal leaves a node that starts, and that
 // can be renewed again.
 func TestARenewalMayEndBehindAnyStep(t *testing.T) {
+	t.Parallel()
 	for ends := range 5 {
 		d := credentialed(t)
 		authority, err := d.readAuthority()

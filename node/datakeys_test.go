@@ -50,6 +50,7 @@ func withDataKeys(keys string) func(*Config) {
 // The hash of a number of twelve digits is no secret to who can try them all. Salt and
 // state are not enough for that, and a new data key changes no hash.
 func TestHashesOfPeopleDependOnTheDataKeyOfTheirAppliance(t *testing.T) {
+	t.Parallel()
 	root := t.TempDir()
 	hash := func(name, keys string, use func()) string {
 		h := mustHost(t, filepath.Join(root, name), withDataKeys(keys))
@@ -78,6 +79,7 @@ func TestHashesOfPeopleDependOnTheDataKeyOfTheirAppliance(t *testing.T) {
 
 // After a crash state.db is older than the log, which holds the end of the old key.
 func TestANodeNeedsNoDataKeyThatItsLogHasReplaced(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "data")
 	mustHost(t, dir, withDataKeys(oldKey)).end(t)
 	h := mustHost(t, dir, withDataKeys(newKey+","+oldKey))

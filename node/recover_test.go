@@ -56,6 +56,7 @@ func stateOf(t *testing.T, dir string) store.Applied {
 
 // A state that holds the whole log already still gets the new membership.
 func TestRecoveryOfAStateWithoutALogBehindIt(t *testing.T) {
+	t.Parallel()
 	dir, salt := lostQuorum(t)
 	before, err := InspectStopped(dir)
 	if err != nil {
@@ -92,6 +93,7 @@ func TestRecoveryOfAStateWithoutALogBehindIt(t *testing.T) {
 // A crash after the note and before the state leaves a node as it was; the
 // recovery is repeated.
 func TestARecoveryIsRepeatedAfterACrash(t *testing.T) {
+	t.Parallel()
 	dir, salt := lostQuorum(t)
 	id, err := readIdentity(dir)
 	if err != nil {
@@ -116,6 +118,7 @@ func TestARecoveryIsRepeatedAfterACrash(t *testing.T) {
 }
 
 func TestRecoverRefuses(t *testing.T) {
+	t.Parallel()
 	dir, salt := lostQuorum(t)
 	id, err := readIdentity(dir)
 	if err != nil {
