@@ -16,6 +16,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/modules"
+	"coffer/http/console"
 	"coffer/http/mail"
 	"coffer/http/personal"
 	"coffer/http/secret"
@@ -41,6 +42,7 @@ type Node struct {
 	alerts   chan string  // to the operator's URL
 	db       *store.DB
 	machine  *fsm.Machine
+	recent   *console.Recent  // what it has applied last
 	cluster  *cluster.Cluster // from opened on
 	opened   chan struct{}    // closed when cluster is set: joining nodes and the machine may be earlier
 	metrics  *metrics
@@ -237,9 +239,12 @@ func (n *Node) openState() error {
 	if err := errors.Join(checkSalt(n.db, n.salt), n.checkOwnFiles()); err != nil {
 		return err
 	}
+	n.recent = console.NewRecent()
+	observe := n.metrics.machine(n.diverged)
+	observe.Answered = n.recent.Answered
 	n.machine, err = fsm.NewMachine(fsm.Options{
 		DB: n.db, Modules: modules.All(), Salt: n.salt, Node: n.dir.Identity.NodeID,
-		Retention: modules.Retention, Logger: n.logger, Halt: n.fatal, Observe: n.metrics.machine(n.diverged),
+		Retention: modules.Retention, Logger: n.logger, Halt: n.fatal, Observe: observe,
 	})
 	return err
 }

@@ -80,6 +80,7 @@ func (n *Node) publicHandler(metrics http.Handler) (*coffer.Server, error) {
 	if !services.Production {
 		o.Metrics, o.Mails = metrics, n.office
 	}
+	o.Console.Recent = n.recent
 	return coffer.New(o)
 }
 
@@ -101,6 +102,7 @@ func (n *Node) services() (api.Services, error) {
 	}
 	if !services.Production {
 		services.MakeSecret = n.deriveSecret
+		services.Proposer = n.recent.KeepCalls(services.Proposer)
 	}
 	private := api.Settings(services, func(v *store.View) bool { return settings.PrivateTargets.Of(v) })
 	n.egress = egress.New(egress.Options{Private: func() bool { return *private() }})

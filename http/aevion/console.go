@@ -2,11 +2,16 @@ package aevion
 
 import (
 	"coffer/fsm/identity"
+	"coffer/http/aevion/staff"
 	"coffer/http/api"
 	"coffer/http/console"
 )
 
 // Console is what the surface adds to the console.
-func Console(api.Services) console.Part {
-	return console.Part{Platform: identity.AEVION, Staff: []string{identity.QPayNetAdmin}}
+func Console(s api.Services) console.Part {
+	part := console.Part{Platform: identity.AEVION, Staff: []string{identity.QPayNetAdmin}}
+	if !s.Production {
+		part.Pages, part.Offers = append(part.Pages, staff.TestPayment), staff.OfferTestPayment
+	}
+	return part
 }

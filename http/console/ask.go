@@ -38,6 +38,8 @@ type Request struct {
 	Method, Path string
 	Body         map[string]any
 	As           Desk // the signed-in user when zero
+	// Step tells apart the calls of one path that Send makes for one form.
+	Step string `json:"-"`
 }
 
 // Post is a request with the method POST; its body may be nil.

@@ -26,6 +26,7 @@ const Prefix = "/console"
 // Options are what the console is made of.
 type Options struct {
 	api.Services
+	Recent   *Recent // an empty one when nil
 	Parts    []Part
 	Surfaces func() []*api.Surface // that answer now
 }
@@ -37,6 +38,8 @@ type Part struct {
 	Support  Support
 	Pages    []Page
 	Queues   []Queue // of "Waiting for you"
+
+	Offers func(*Visit) []Ask // buttons of the overview; may be nil
 }
 
 // Console serves the pages.
@@ -50,7 +53,9 @@ type Console struct {
 func (c *Console) own() []Page {
 	return slices.Concat(
 		c.sessionPages(),
+		c.overviewPages(),
 		c.waitingPages(),
+		c.moneyPages(),
 		c.customerPages(),
 		c.deliveryPages(),
 	)
@@ -66,6 +71,9 @@ func New(o Options) api.Surface {
 	if err != nil {
 		surface.Off = fmt.Sprintf("AUTH_JWT_SECRET: %v", err)
 		return surface
+	}
+	if o.Recent == nil {
+		o.Recent = NewRecent()
 	}
 	c := &Console{Options: o, keys: keys}
 	c.pages = append(c.own(), Page{Path: actPath, Anybody: true, Do: relayAct})

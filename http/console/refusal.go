@@ -45,6 +45,11 @@ func (v *Visit) Explain(err error) Notice {
 	return notice
 }
 
+// Refused is the page of an act that the API has not done, for Page.Do.
+func (v *Visit) Refused(headline string, err error) api.Responder {
+	return v.Answer(refusalOf(err).Answer.Status, Content{Headline: headline, Blocks: []Block{v.Explain(err)}})
+}
+
 // refuse answers for a page that cannot be shown.
 func (c *Console) refuse(call *api.Call, w http.ResponseWriter, r *http.Request, refusal *api.Refusal) {
 	v := c.visit(call, r, &Page{})

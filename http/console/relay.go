@@ -48,7 +48,7 @@ func (v *Visit) relay(w http.ResponseWriter, r Request, key string) error {
 	}
 	request.Header.Set("Content-Type", "application/json")
 	if key != "" {
-		request.Header.Set("Idempotency-Key", key)
+		request.Header.Set("Idempotency-Key", key+r.Step)
 	}
 	return v.Call.Relay(w, request, as)
 }

@@ -1,0 +1,129 @@
+package console
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/ledgerchain"
+	"coffer/store"
+)
+
+// exactTime is the layout of the time of a command or an entry.
+const exactTime = "on 2 January 2006 at 15:04:05.000 MST"
+
+func commandID(a fsm.Answered) string { return fmt.Sprintf("%d-%d", a.Index, a.Ordinal) }
+
+var commandTitles = map[string]string{
+	"wallet.transfer": "Transfer", "wallet.transfer_many": "Batch of transfers", "wallet.deposit": "Deposit", "wallet.withdraw": "Withdrawal",
+	"wallet.open": "New wallet", "wallet.open_account": "New wallet", "wallet.charge": "Charge", "wallet.issue_refunds": "Refund",
+	"identity.register": "Registration", "identity.enrol": "Registration", "identity.start_session": "Sign-in",
+	"identity.record_failure": "Wrong password or code", "identity.revoke_session": "Sign-out",
+	"payment.request_payout": "Payout request", "payment.order_payout": "Payout request", "exchange.execute": "Exchange",
+}
+
+// commandTitle is what a command is called, with its fate unless that is the normal one.
+func commandTitle(a fsm.Answered) string {
+	name, _, _ := strings.Cut(a.Command, "/")
+	title := cmp.Or(commandTitles[name], plainWords(strings.Replace(name, ".", ": ", 1)))
+	switch {
+	case a.Rejection != nil:
+		return title + " refused"
+	case a.Replayed:
+		return title + " sent again"
+	}
+	return title
+}
+
+var abbreviations = strings.NewReplacer("Kyc", "KYC", "kyc", "KYC")
+
+func plainWords(code string) string { return abbreviations.Replace(Words(code)) }
+
+// commandFate explains a title that is not the normal one.
+func commandFate(a fsm.Answered) string {
+	switch {
+	case a.Rejection != nil:
+		return plainWords(a.Rejection.Code) + ". Nothing moved."
+	case a.Replayed:
+		return "Same key, same answer. Nothing happened twice."
+	}
+	return ""
+}
+
+// commandActor is who has asked. Who votes is no business of those who see money.
+func (v *Visit) commandActor(a fsm.Answered) HTML {
+	switch who := a.Actor; {
+	case who.Kind == fsm.Anonymous || strings.HasPrefix(a.Command, "governance."):
+		return ""
+	case who.Kind == fsm.User:
+		return Plain(v.Name(who.Tenant, store.ID(who.ID)))
+	}
+	return actorKinds[a.Actor.Kind]
+}
+
+var actorKinds = map[fsm.ActorKind]HTML{fsm.Service: "A service", fsm.Node: "The cluster", fsm.Operator: "An operator", fsm.Key: "An API key"}
+
+// commandEntries returns what the reader sees of the first entries that a command has
+// written, and whether it has written more.
+func (v *Visit) commandEntries(a fsm.Answered, most uint64) (entries []ledger.Fact, more bool) {
+	first := ledger.HeightAfter(v.View, a.At-1) - 1
+	for index := first; index < ledger.Size(v.View); index++ {
+		if e, _ := ledgerchain.EntryAt(v.View, index); store.Time(e.Time) > a.Until {
+			break
+		}
+		if index == first+most {
+			return entries, true
+		}
+		if f := ledger.FactAt(v.View, index); v.seesEntry(&f) {
+			entries = append(entries, f)
+		}
+	}
+	return entries, false
+}
+
+func showCommand(v *Visit) (Content, error) {
+	id := v.Param("id")
+	a, found := v.findCommand(func(a fsm.Answered) bool { return commandID(a) == id })
+	if !found {
+		return Content{Headline: "This node does not remember that command", Lead: Text(
+			"It keeps the last %v since its start. What has moved money stays among the %v.", Number(keptCommands), Link(Path("transactions"), "transactions"))}, nil
+	}
+	content := Content{
+		Headline: commandTitle(a), Lead: Text("Answered %v. %v", v.TimeAs(a.At, exactTime), commandFate(a)),
+		Aside: Facts{F("Asked by", v.commandActor(a)), F("Log index", Number(a.Index)), F("Command", Mono(a.Command)), F("Request id", Mono(a.RequestID))},
+	}
+	if a.Rejection != nil {
+		content.Blocks = []Block{Section{Title: "Refusal", Note: "Amounts in minor units", Blocks: []Block{Paragraph(Mono(a.Rejection))}}}
+	} else {
+		entries, more := v.commandEntries(a, PageRows)
+		section := Titled("Ledger entries", v.entryTable(entries, "It has moved no money."))
+		if more {
+			section.Note = Text("The first %v", PageRows)
+		}
+		content.Blocks = []Block{section}
+	}
+	content.Blocks = append(content.Blocks, v.requestBlocks(a)...)
+	return content, nil
+}
+
+// requestBlocks show how a command was asked for, as far as this node knows.
+func (v *Visit) requestBlocks(a fsm.Answered) (blocks []Block) {
+	if line, kept := v.curl(a); kept {
+		blocks = append(blocks, Code{Label: "$TOKEN stands for the token of who has asked", Copy: "Copy as curl", Text: line})
+	}
+	repeats := 0
+	for later := range v.console.Recent.business.all {
+		if later.At > a.At && later.Replayed && later.RequestID == a.RequestID {
+			repeats++
+		}
+	}
+	if repeats > 0 {
+		blocks = append(blocks, Paragraph(Text("The same request came %v. It got the same answer and moved nothing.", Count(repeats, "more time", "more times"))))
+	}
+	if blocks == nil {
+		return nil
+	}
+	return []Block{Titled("Request", blocks...)}
+}

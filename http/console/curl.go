@@ -1,0 +1,68 @@
+package console
+
+import (
+	"context"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/fsm/wallet"
+	"coffer/http/api"
+)
+
+// keptCall is the HTTP request behind a command, without its credential.
+type keptCall struct {
+	id                      fsm.RequestID
+	index                   uint64
+	method, path, key, body string
+}
+
+// harmless lists the commands whose requests hold no password, token, card or document.
+// No other request is ever kept.
+var harmless = map[string]bool{
+	wallet.TransferFunds.Name: true, wallet.TransferMany.Name: true, wallet.DepositFunds.Name: true, wallet.WithdrawFunds.Name: true,
+	wallet.OpenWallet.Name: true, wallet.CloseWallet.Name: true,
+}
+
+// longestKeptBody bounds a request that is kept, in bytes.
+const longestKeptBody = 4096
+
+// KeepCalls returns a proposer that notes the HTTP requests behind commands. They hold
+// memos and addresses in clear, so it is for development only.
+func (r *Recent) KeepCalls(p fsm.Proposer) fsm.Proposer { return callKeeper{p, r} }
+
+type callKeeper struct {
+	fsm.Proposer
+	recent *Recent
+}
+
+// Propose notes the call of a user with a session, unless it repeats an idempotency key.
+func (k callKeeper) Propose(ctx context.Context, r fsm.Request) (fsm.Outcome, error) {
+	outcome, err := k.Proposer.Propose(ctx, r)
+	c, isCall := ctx.(*api.Call)
+	repeated := outcome.Replayed || outcome.Rejection != nil && fsm.ErrKeyReused.Is(outcome.Rejection)
+	if err == nil && isCall && !repeated && r.Actor.Key == "" && harmless[r.Command] && len(c.Body()) <= longestKeptBody {
+		k.recent.calls.add(keptCall{r.RequestID, outcome.Index, c.Route().Method, c.Path(), c.Header("Idempotency-Key"), c.Body()})
+	}
+	return outcome, err
+}
+
+// curl is the request behind a command as a line for a shell, if it was kept.
+func (v *Visit) curl(a fsm.Answered) (string, bool) {
+	for c := range v.console.Recent.calls.all {
+		if c.id != a.RequestID || c.index != a.Index {
+			continue
+		}
+		origin := "http://" + v.Request.Host
+		if v.Request.TLS != nil {
+			origin = "https://" + v.Request.Host
+		}
+		lines := []string{"curl -X " + c.method + " " + shellWord(origin+c.path), `-H "Authorization: Bearer $TOKEN"`}
+		if c.key != "" {
+			lines = append(lines, "-H "+shellWord("Idempotency-Key: "+c.key))
+		}
+		return strings.Join(append(lines, "-H 'Content-Type: application/json'", "--data-raw "+shellWord(c.body)), " \\\n  "), true
+	}
+	return "", false
+}
+
+func shellWord(text string) string { return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'" }

@@ -1,0 +1,121 @@
+package console
+
+import (
+	"math"
+	"net/url"
+	"strconv"
+
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/fsm/payment"
+	"coffer/fsm/wallet"
+	"coffer/store"
+)
+
+// entryAt reads the entry of a height, if the reader sees it.
+func (v *Visit) entryAt(digits string) (ledger.Fact, bool) {
+	height, err := strconv.ParseUint(digits, 10, 64)
+	if err != nil || height == 0 || height > ledger.Size(v.View) {
+		return ledger.Fact{}, false
+	}
+	f := ledger.FactAt(v.View, height-1)
+	return f, v.seesEntry(&f)
+}
+
+func showEntry(v *Visit) (Content, error) {
+	f, found := v.entryAt(v.Param("height"))
+	if !found {
+		return Content{}, ErrNotFound
+	}
+	at := store.Time(f.Entry.Time)
+	content := Content{
+		Headline: v.entryHeadline(&f), Lead: Text("Entry %v, written %v.", Number(f.Entry.Index+1), v.TimeAs(at, exactTime)),
+		Aside: v.entryFacts(&f), Blocks: []Block{Titled("Postings", v.postingTable(&f))},
+	}
+	if a, kept := v.findCommand(func(a fsm.Answered) bool { return a.At <= at && at <= a.Until }); kept {
+		content.Aside = append(content.Aside, F("Log index", Link(Path("commands", commandID(a)), Number(a.Index))))
+		content.Blocks = append(content.Blocks, v.requestBlocks(a)...)
+	}
+	p, err := v.prove(&f)
+	if err != nil {
+		broken := Notice{Tone: Failed, Title: "This entry cannot be proved", Text: Text("Tell whoever is on call. %v", Mono(err))}
+		content.Blocks = append([]Block{broken}, content.Blocks...)
+		return content, nil
+	}
+	content.Lead += " Its hash and its proof were checked just now."
+	content.Blocks = append(content.Blocks, v.proofSection(&f, p))
+	return content, nil
+}
+
+func (v *Visit) entryHeadline(f *ledger.Fact) string {
+	if len(f.Legs) < 2 {
+		return entryKind(f)
+	}
+	from, to, sum := v.holderName(f.Legs[0].Account), v.holderName(f.Legs[1].Account), Sum(f.Amount, f.Currency)
+	payer, _ := ledger.Get(v.View, f.Legs[0].Account)
+	payee, _ := ledger.Get(v.View, f.Legs[1].Account)
+	switch {
+	case f.Kind != "transfer":
+		return entryKind(f) + ": " + sum + " from " + from + " to " + to
+	case payer.Owner == payee.Owner:
+		return from + " moved " + sum + " between own wallets"
+	}
+	return from + " sent " + to + " " + sum
+}
+
+func (v *Visit) entryFacts(f *ledger.Fact) Facts {
+	facts := Facts{
+		F("Memo", v.People.Text(f.PrivateText("memo"))), F("Reference", f.PrivateText("paymentRef")),
+		F("Asked by", v.Person(identity.TenantOf(v.View, f.Actor()), f.Actor())), F("Module", f.Module),
+	}
+	if m, moves := ledger.Find(v.View, f.Transaction()); moves {
+		facts = append(facts, F("Transaction", Mono(m.ID)))
+		if p, ok := payment.OfMovement(v.View, &m); ok {
+			facts = append(facts, F("Payout", Text("%v by now<br>%v", Words(p.Status), Mono(p.ID))))
+		}
+		if refunded := wallet.RefundedOf(v.View, &m); refunded > 0 {
+			facts = append(facts, F("Refunded", Sum(refunded, f.Currency)))
+		}
+		if original, ok := ledger.Find(v.View, wallet.OriginalOf(&m)); ok && original.Height != m.Height {
+			facts = append(facts, F("Refund of", Link(Path("ledger", original.Height), "Entry "+Number(original.Height))))
+		}
+	}
+	return append(facts, F("Ledger entry", Mono(f.ID)))
+}
+
+func accountPath(id store.ID) string {
+	return Path("transactions") + "?wallet=" + url.QueryEscape(string(id))
+}
+
+func (v *Visit) postingTable(f *ledger.Fact) Table {
+	table := Table{Columns: []Column{Main("Account"), Amounts("Change"), Numeric("Balance after")}, Empty: "It has moved no money."}
+	for _, leg := range f.Legs {
+		after := Quiet("Too far back")
+		if balance, known := balanceAfter(v.View, leg.Account, f.Entry.Index); known {
+			after = Amount(balance, f.Currency)
+		}
+		table.Add(Link(accountPath(leg.Account), v.accountName(leg.Account)), Change(leg.Net, f.Currency), after)
+	}
+	return table
+}
+
+// mostUndone bounds the later entries from which an earlier balance is worked out.
+const mostUndone = 300
+
+// balanceAfter takes back from the present balance what has come since an entry.
+func balanceAfter(r store.Reader, account store.ID, index uint64) (balance ledger.Amount, known bool) {
+	balance, undone := wallet.Balance(r, account), 0
+	for f := range ledger.HistoryOf(r, account).Entries(math.MaxUint64) {
+		if f.Entry.Index == index || undone == mostUndone {
+			return balance, f.Entry.Index == index
+		}
+		for _, leg := range f.Legs {
+			if leg.Account == account {
+				balance -= leg.Net
+			}
+		}
+		undone++
+	}
+	return 0, false
+}

@@ -1,0 +1,78 @@
+package console
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"coffer/fsm"
+	"coffer/store"
+)
+
+// The feed shows so many commands, each with the postings of so many entries.
+const feedCommands, feedEntries = 20, 2
+
+// feed is the newest commands.
+type feed []feedCommand
+
+func (feed) name() string { return "feed" }
+
+type feedCommand struct {
+	ID, Index, Title, Path string
+	Refused                bool
+	Time, Story, Hash      HTML
+	Postings               Facts // by account
+}
+
+// feedSection says what has just happened.
+func (v *Visit) feedSection() Section {
+	commands := v.newestCommands(&v.console.Recent.business)
+	note := Text("Newest first, without housekeeping. %v", Link(v.With("show", "all"), "Show all"))
+	if v.Param("show") == "all" {
+		commands = append(commands, v.newestCommands(&v.console.Recent.housekeeping)...)
+		slices.SortFunc(commands, func(a, b fsm.Answered) int { return cmp.Compare(b.At, a.At) })
+		note = Text("Newest first. %v", Link(Prefix, "Leave out housekeeping"))
+	}
+	var rows feed
+	for _, a := range commands[:min(len(commands), feedCommands)] {
+		rows = append(rows, v.feedRow(a))
+	}
+	return Section{Title: "Commands", Note: note, Blocks: []Block{rows}}
+}
+
+func (v *Visit) newestCommands(kept *latest[fsm.Answered]) (commands []fsm.Answered) {
+	for a := range v.commands(kept) {
+		if commands = append(commands, a); len(commands) == feedCommands {
+			break
+		}
+	}
+	return commands
+}
+
+func (v *Visit) feedRow(a fsm.Answered) feedCommand {
+	row := feedCommand{
+		ID: commandID(a), Index: Number(a.Index), Title: commandTitle(a), Path: Path("commands", commandID(a)),
+		Refused: a.Rejection != nil, Time: v.TimeAs(a.At, time.TimeOnly), Story: v.commandActor(a),
+	}
+	if a.At.Add(12*store.Hour) < v.Now() {
+		row.Time = v.Time(a.At)
+	}
+	if fate := commandFate(a); fate != "" {
+		row.Story = Text("%v: %v", cmp.Or(row.Story, "Somebody"), fate)
+		return row
+	}
+	entries, more := v.commandEntries(a, feedEntries)
+	for _, f := range entries {
+		row.Hash = Hash(f.Entry.Chain)
+		for _, leg := range f.Legs {
+			row.Postings = append(row.Postings, Fact{v.accountName(leg.Account), Change(leg.Net, f.Currency)})
+		}
+	}
+	switch {
+	case more:
+		row.Story = Text("%v: the first %v of its entries", row.Story, feedEntries)
+	case len(entries) == 1:
+		row.Path, row.Story = entryPath(&entries[0]), Plain(v.entryStory(&entries[0]))
+	}
+	return row
+}
