@@ -1,7 +1,6 @@
 package http
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -70,20 +69,20 @@ func (o *AdminOptions) backup(w http.ResponseWriter, r *http.Request) {
 		o.refuseBackup(w, err)
 		return
 	}
-	started := &backupWriter{Writer: w, control: http.NewResponseController(w), stall: cmp.Or(o.Stall, defaultStall)}
+	started := admin.NewBackupWriter(w, o.Stall)
 	w.Header().Set("Content-Type", "application/octet-stream")
 	w.Header().Set("Trailer", trailer)
 	recipients := r.URL.Query()["recipient"]
 	sum, err := o.Backup(r.Context(), started, recipients)
-	if started.done { // it has left the node
+	if started.Begun { // it has left the node
 		about := fmt.Sprintf("sha256 %s for %d recipients", sum, len(recipients))
 		o.Deps.Note(r.Context(), who, r.Header.Get(api.HeaderReason), "backup", about, err)
-		err = errors.Join(err, started.move())
+		err = errors.Join(err, started.Extend())
 	}
 	switch {
 	case err == nil:
 		w.Header().Set(trailer, sum)
-	case !started.done:
+	case !started.Begun:
 		w.Header().Del("Trailer")
 		o.refuseBackup(w, err)
 	default:
@@ -121,33 +120,4 @@ func (o *AdminOptions) refuseBackup(w http.ResponseWriter, err error) {
 	if err := json.NewEncoder(w).Encode(problem); err != nil {
 		o.Logger.Warn("a refusal was not sent", "err", err)
 	}
-}
-
-// backupWriter notes that something was written, and lets a client take as long
-// as it likes while it takes something at all: whoever stops would keep the only
-// backup of the node for ever.
-type backupWriter struct {
-	io.Writer
-	control *http.ResponseController
-	stall   time.Duration
-	done    bool
-}
-
-// defaultStall is how long a client may take nothing.
-const defaultStall = 30 * time.Second
-
-// move gives the client the whole time again.
-func (b *backupWriter) move() error {
-	if err := b.control.SetWriteDeadline(time.Now().Add(b.stall)); err != nil {
-		return fmt.Errorf("move the limit of a write: %w", err)
-	}
-	return nil
-}
-
-func (b *backupWriter) Write(p []byte) (int, error) {
-	if err := b.move(); err != nil {
-		return 0, err
-	}
-	b.done = true
-	return b.Writer.Write(p)
 }

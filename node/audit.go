@@ -1,6 +1,7 @@
 package node
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -32,7 +33,9 @@ func (n *Node) describe(command string, input []byte) ([]byte, error) {
 		return nil, err
 	}
 	var value any
-	if err := json.Unmarshal(text, &value); err != nil {
+	decoder := json.NewDecoder(bytes.NewReader(text))
+	decoder.UseNumber() // amounts never pass through floats
+	if err := decoder.Decode(&value); err != nil {
 		return nil, err
 	}
 	return json.Marshal(lowered(value))

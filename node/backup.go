@@ -28,7 +28,10 @@ func (n *Node) Backup(ctx context.Context, to io.Writer, recipients []string) (s
 		n.logger.Warn("the backup may lack the latest writes", "err", err)
 	}
 	hash := sha256.New()
-	summary, err := n.snaps.Backup(ctx, io.MultiWriter(to, hash), recipients, nil)
+	summary, err := n.snaps.Backup(ctx, io.MultiWriter(to, hash), recipients, n.jobs.backingUp)
+	if !errors.Is(err, snapshot.ErrBusy) {
+		n.jobs.backedUp(summary.Bytes, err)
+	}
 	if err != nil {
 		return "", backupError(err)
 	}

@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -73,7 +74,11 @@ func (n *Node) recordMembers() task.Task {
 func (n *Node) askPeers(ctx context.Context) []cluster.Peer {
 	ctx, cancel := context.WithTimeout(ctx, probeInterval)
 	defer cancel()
-	return n.cluster.Peers(ctx)
+	peers := n.cluster.Peers(ctx)
+	if !errors.Is(ctx.Err(), context.Canceled) { // else their silence says nothing
+		n.lastPeers.Store(&peers)
+	}
+	return peers
 }
 
 // recordMember submits what has changed about a member.

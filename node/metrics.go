@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"strconv"
+	"sync/atomic"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -11,13 +12,15 @@ import (
 
 	"coffer/cluster"
 	"coffer/fsm"
+	"coffer/http/console"
 	"coffer/snapshot"
 	"coffer/store"
 )
 
 // metrics are what this node counts and measures (reliability, section 1.8).
 type metrics struct {
-	registry *prometheus.Registry
+	registry  *prometheus.Registry
+	lastFlush atomic.Pointer[console.Flush]
 
 	flushSeconds  prometheus.Histogram
 	flushBytes    prometheus.Counter
@@ -46,7 +49,9 @@ type metrics struct {
 	alerts        prometheus.Counter
 }
 
-var fastBuckets = prometheus.ExponentialBuckets(0.00005, 2.5, 14) // 50 µs to about 7 s
+const fastBucketCount = 14
+
+var fastBuckets = prometheus.ExponentialBuckets(0.00005, 2.5, fastBucketCount) // 50 µs to about 7 s
 
 func newMetrics(version string) *metrics {
 	m := &metrics{registry: prometheus.NewRegistry()}
@@ -113,6 +118,7 @@ func (m *metrics) counters(name, help string, labels ...string) *prometheus.Coun
 }
 
 func (m *metrics) flushed(f store.Flushed) {
+	m.lastFlush.Store(&console.Flush{At: store.TimeOf(time.Now()), Took: f.Took})
 	m.flushSeconds.Observe(f.Took.Seconds())
 	m.flushBytes.Add(float64(f.Bytes))
 }

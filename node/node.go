@@ -66,6 +66,9 @@ type Node struct {
 	leaderProbe atomic.Pointer[leaderProbe] // nil until the leader has answered
 
 	peerStatuses peerStatuses
+	lastPeers    atomic.Pointer[[]cluster.Peer] // as they have answered last, nil before
+	samples      samples
+	jobs         jobs
 	imbalance    atomic.Pointer[ledger.Amount] // of the books at the last look, nil before
 
 	stopping   chan struct{} // closed when Stop begins
@@ -128,9 +131,11 @@ func (n *Node) start(ctx context.Context) error {
 	n.background.Go(n.reload)
 	n.background.Go(n.guardDisk)
 	n.background.Go(n.watchTrialBalance)
+	n.background.Go(n.keepSamples)
 	if n.port != nil {
 		// The others may not be there yet: this node serves what it can meanwhile.
 		n.background.Go(n.probePeers)
+		n.background.Go(n.probeWithoutLeader)
 		n.background.Go(n.awaitPeers)
 		n.background.Go(n.keepCertified)
 		return nil

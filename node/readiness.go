@@ -124,9 +124,7 @@ func (n *Node) probePeers() {
 
 // probeOnce asks once, and tells whether the leader has answered.
 func (n *Node) probeOnce(leader string) bool {
-	ctx, cancel := context.WithTimeout(context.Background(), probeInterval)
-	defer cancel()
-	peers := n.cluster.Peers(ctx)
+	peers := n.askPeers(context.Background())
 	for _, p := range peers {
 		if p.ID == leader && p.Status != nil {
 			n.leaderProbe.Store(&leaderProbe{at: time.Now(), commit: p.Status.Commit, clock: clockOff(peers, n.dir.Identity.NodeID, leader)})

@@ -81,6 +81,7 @@ func (n *Node) publicHandler(metrics http.Handler) (*coffer.Server, error) {
 		o.Metrics, o.Mails = metrics, n.office
 	}
 	o.Console.Recent = n.recent
+	o.Console.Node = n.forStaff()
 	return coffer.New(o)
 }
 

@@ -27,6 +27,7 @@ const Prefix = "/console"
 type Options struct {
 	api.Services
 	Recent   *Recent // an empty one when nil
+	Node     *Node
 	Parts    []Part
 	Surfaces func() []*api.Surface // that answer now
 }
@@ -57,7 +58,11 @@ func (c *Console) own() []Page {
 		c.waitingPages(),
 		c.moneyPages(),
 		c.customerPages(),
+		c.chainPages(),
+		c.clusterPages(),
 		c.deliveryPages(),
+		settingsPages(),
+		c.recordPages(),
 	)
 }
 

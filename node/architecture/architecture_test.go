@@ -52,7 +52,7 @@ var rules = []rule{
 	{"http/bankfile", list("http/api fsm/ledger fsm/payment fsm/settings"), list("golang.org/x/text/...")},
 	{"http/page", nil, nil},
 	{"http/page/pagetest", list("node http/secret fsm/identity fsm/settings"), list("github.com/chromedp/... golang.org/x/net/html")},
-	{"http/console", list("http/admin http/api http/mail http/page http/personal http/secret fsm/... store ledgerchain"), list("github.com/mileusna/useragent")},
+	{"http/console", list("http/admin http/api http/mail http/page http/personal http/secret fsm/... store ledgerchain"), list("github.com/mileusna/useragent github.com/dustin/go-humanize")},
 	{"http/openapi", list("http/api http/secret fsm store fsm/identity fsm/settings"), list("github.com/swaggest/... github.com/go-json-experiment/json/...")},
 	{"http/admin", list("http/api http/bankfile http/personal http/secret fsm/... store"), list("github.com/go-json-experiment/json/jsontext")},
 	{"http", list("http/... fsm/... store"), list("github.com/swaggest/swgui/...")},

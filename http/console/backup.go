@@ -1,0 +1,66 @@
+package console
+
+import (
+	"errors"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/dustin/go-humanize"
+
+	"coffer/http/admin"
+	"coffer/http/api"
+)
+
+// backupState is the backup under way, whoever has asked for it, and the last one.
+func (v *Visit) backupState(jobs Jobs) (blocks []Block) {
+	switch jobs.Backup.Step {
+	case "copy":
+		blocks = append(blocks, jobs.Backup.progress("Step 1 of 2, copying", humanize.IBytes))
+	case "send":
+		blocks = append(blocks, jobs.Backup.progress("Step 2 of 2, sending", humanize.IBytes))
+	}
+	if jobs.BackupAt == 0 {
+		return append(blocks, Paragraph("This node has completed none since its start."))
+	}
+	return append(blocks, Paragraph(Text("Last complete one of this node: %v, %v.", v.When(jobs.BackupAt), byteSize(jobs.BackupBytes))))
+}
+
+func backupAsk() Ask {
+	return Ask{
+		Open: "Download a backup…", Button: "Download the whole state", To: Path("backup"),
+		Question: "The file holds every account and payment, and the hashes of passwords. Personal data in it stays encrypted. The node makes a copy first, then the download begins.",
+		Fields: []Field{recordedReason, {
+			Name: "recipient", Label: "Encrypt to", Optional: true, Hint: "The recipient that “coffer backup key FILE” prints. Without one the file is not encrypted.",
+		}},
+	}
+}
+
+func (c *Console) downloadBackup(v *Visit) (api.Responder, error) {
+	return ResponderFunc(func(w http.ResponseWriter) error {
+		file := admin.NewBackupWriter(w, 0)
+		err := c.sendBackup(v, w, file)
+		switch {
+		case err == nil:
+			return file.Extend()
+		case file.Begun: // the connection is cut, so that no browser takes a part for the whole
+			return errors.Join(err, http.NewResponseController(w).SetWriteDeadline(time.Unix(1, 0)))
+		}
+		w.Header().Del("Content-Disposition")
+		return errors.Join(file.Extend(), v.notDone("No backup was made", Path("ledger"), err).Respond(v.Call, w))
+	}), nil
+}
+
+func (c *Console) sendBackup(v *Visit, w http.ResponseWriter, file *admin.BackupWriter) error {
+	by, err := v.requester()
+	if err != nil {
+		return err
+	}
+	// The copy before the first byte may take longer than any answer.
+	if err := http.NewResponseController(w).SetWriteDeadline(time.Time{}); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/octet-stream")
+	w.Header().Set("Content-Disposition", "attachment; filename="+v.Call.Time().UTC().Format("20060102T150405Z")+".coffer")
+	return c.Node.Backup(v.Request.Context(), by, file, strings.Fields(v.Request.PostFormValue("recipient")))
+}

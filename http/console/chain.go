@@ -1,0 +1,103 @@
+package console
+
+import (
+	"cmp"
+	"time"
+
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/fsm/settings"
+	"coffer/http/api"
+	"coffer/ledgerchain"
+)
+
+func (c *Console) chainPages() []Page {
+	auditors := []string{identity.Auditor}
+	return c.withNode(
+		Page{Path: "/ledger", Title: "Ledger", Menu: Money, Roles: auditors, Show: c.showChain, Do: c.verifyChain},
+		Page{Path: "/backup", Under: "/ledger", Roles: auditors, Do: c.downloadBackup},
+	)
+}
+
+// showChain answers: is the history whole?
+func (c *Console) showChain(v *Visit) (Content, error) {
+	state, err := ledgerchain.StateOf(v.View)
+	if err != nil {
+		return Content{}, err
+	}
+	name, err := ledgerchain.LedgerID(v.View)
+	jobs, size := c.Node.Jobs(), state.Head.Size
+	recorded, _ := ledger.LatestScan(v.View)
+	content := Content{Live: 5 * time.Second}
+	content.Headline, content.Lead = chainVerdict(size, recorded, jobs.Verified)
+	if jobs.Verification.Step == "" {
+		content.Acts = []Ask{{Button: "Verify now", To: Path("ledger")}}
+	} else {
+		content.Live, content.Blocks = time.Second, []Block{jobs.Verification.progress("Verifying entries", Number[uint64])}
+	}
+	if jobs.Unverified {
+		content.Blocks = append(content.Blocks, Notice{Failed, "The last verification came to no end", "The log of this node says why."})
+	}
+	end := Facts{F("Ledger", name), F("Entries", Number(size)), {"Chain hash", Mono(state.Head.Chain)}, {"Merkle root", Mono(state.Tree.Root())}}
+	if size > 0 {
+		end = append(end, Fact{"Newest", Link(Path("ledger", size), "Entry "+Number(size))}, Fact{"Id of the salt", Mono(state.Head.SaltID)})
+	}
+	schedule := HTML("Switched off")
+	if settings.ChainScan.Of(v.View) > 0 {
+		schedule = Text("Every %v, if the chain has grown", settings.ChainScan.Text(v.View))
+	}
+	content.Blocks = append(content.Blocks,
+		Titled("Last full verification", Facts{
+			{"Chain", cmp.Or(v.scanResult(recorded), "None yet")},
+			{"With the root", cmp.Or(v.scanResult(jobs.Verified), "None since this node has started: “Verify now” does it")},
+			{"Schedule", schedule},
+		}),
+		Titled("Chain and tree", end),
+		Titled("Backup", append(v.backupState(jobs),
+			Paragraph(Text("%v recomputes chain, tree and books on your own machine.", Mono("coffer backup verify FILE"))), Acts{backupAsk()})...),
+	)
+	return content, err
+}
+
+// chainVerdict claims no more than scans have found. A fault outweighs any success.
+func chainVerdict(size uint64, scans ...ledger.Scan) (string, HTML) {
+	var verified uint64
+	for _, scan := range scans {
+		if scan.At != 0 && !scan.OK {
+			return "The chain is broken at entry " + Number(scan.BrokenAt), Text("%v. Have %v run on every node.", Fail(Words(scan.Reason)), Mono("coffer verify"))
+		}
+		verified = max(verified, scan.To)
+	}
+	switch {
+	case size == 0:
+		return "The ledger has no entry yet", "The first money that moves makes one."
+	case verified == 0:
+		return "The history is not verified yet", Text("It has %v.", Count(size, "entry", "entries"))
+	case verified < size:
+		return "The history is whole up to entry " + Number(verified), Text("%v not verified yet.", Count(size-verified, "newer entry is", "newer entries are"))
+	}
+	return "The history is whole", "Every entry was recomputed, and follows from the one before."
+}
+
+func (v *Visit) scanResult(scan ledger.Scan) HTML {
+	switch {
+	case scan.At == 0:
+		return ""
+	case !scan.OK:
+		return Fail(Text("Broken at entry %v, found %v", Number(scan.BrokenAt), v.When(scan.Recorded)))
+	case scan.Extends:
+		return Text("No fault %v; continued up to entry %v %v", v.When(scan.At), Number(scan.To), v.When(scan.Recorded))
+	}
+	return Text("No fault in %v, %v", Count(scan.To, "entry", "entries"), v.When(scan.At))
+}
+
+func (c *Console) verifyChain(v *Visit) (api.Responder, error) {
+	by, err := v.requester()
+	if err == nil {
+		err = c.Node.Verify(v.Call, by)
+	}
+	if err != nil {
+		return v.notDone("The verification has not begun", Path("ledger"), err), nil
+	}
+	return v.Done(Path("ledger"), "<b>The verification was started.</b> Its result comes below, and on the operators’ record."), nil
+}

@@ -1,0 +1,129 @@
+package console
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"strings"
+	"time"
+
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/http/api"
+)
+
+func (c *Console) clusterPages() []Page {
+	return c.withNode(Page{
+		Path: "/cluster", Title: "Cluster", Menu: Platform, Roles: []string{identity.OnCall}, Stale: true, Serve: c.serveCluster, Do: c.moveLeader,
+	})
+}
+
+// serveCluster answers: would payments survive a failure now?
+func (c *Console) serveCluster(v *Visit) (api.Responder, error) {
+	var alarms []fsm.Alarm
+	if err := v.Read(func() error { alarms = fsm.Alarms(v.View); return nil }); err != nil {
+		return nil, err
+	}
+	h, jobs := c.Node.Health(), c.Node.Jobs()
+	content := Content{Live: 5 * time.Second}
+	content.Headline, content.Lead = h.verdict(alarms)
+	if v.Holds(identity.OnCall) {
+		content.Acts = h.leaderAsks()
+	}
+	if len(h.Reasons) > 0 {
+		content.Blocks = append(content.Blocks, Notice{LookAt, h.NodeID + ", which answers you, is not ready", Plain(strings.Join(h.Reasons, "; "))})
+	}
+	for _, a := range alarms {
+		content.Blocks = append(content.Blocks, Notice{Failed, Words(a.Kind) + ": " + cmp.Or(a.Node, "the cluster"), Text(
+			"Raised %v: %v. When its cause is gone, end it on a node: %v", v.When(a.Raised), cmp.Or(a.Reason, "no reason given"), Mono("coffer alarm disarm "+a.Kind+" "+a.Node))})
+	}
+	content.Blocks = append(content.Blocks, h.memberTable())
+	for _, m := range h.Members {
+		if !m.Reachable {
+			content.Blocks = append(content.Blocks, Notice{LookAt, m.ID + " does not answer at " + m.Address, Text(
+				"Start it again, and it catches up. If its disk is lost, remove it on another node: %v<br>%v", Mono("coffer cluster remove "+m.ID), Quiet(m.Problem))})
+		}
+	}
+	content.Blocks = append(content.Blocks, v.lastHour(h), sideBySide{
+		Titled("Backup", append(v.backupState(jobs), Paragraph(Text("Make one on a node: %v", Mono("coffer backup create FILE"))))...),
+		Titled("Storage", v.storageFacts(h)),
+	})
+	return v.Answer(http.StatusOK, content), nil
+}
+
+// sideBySide is two sections in one row.
+type sideBySide [2]Section
+
+func (sideBySide) name() string { return "sideBySide" }
+
+func (h Health) memberTable() Table {
+	t := Table{Empty: "The members are being asked.", Columns: []Column{
+		Main("Node"), Free("Role"), Numeric("Log index"), Numeric("Behind"), Numeric("Round trip"), Numeric("Clock off by"), Numeric("Disk free"), Free("Version"),
+	}}
+	for _, m := range h.Members {
+		if !m.Reachable {
+			t.Add(m.ID, Fail("Does not answer"), "–", "–", "–", "–", "–", "–")
+			continue
+		}
+		role, behind := m.State, Plain(Number(h.behind(m)))
+		trip, clock := fmt.Sprintf("%.1f ms", m.RoundTrip), strings.Replace(fmt.Sprintf("%.1f ms", m.Offset), "-", "−", 1)
+		if !m.Voter {
+			role += " without a vote"
+		}
+		if m.ID == h.NodeID {
+			role, trip, clock = role+", answers you", "–", "–"
+		}
+		if !h.keepsUp(m) {
+			behind = Look(behind)
+		}
+		t.Add(m.ID, role, Number(m.Applied), behind, trip, clock, byteSize(m.DiskFree), m.Version)
+	}
+	return t
+}
+
+func (v *Visit) storageFacts(h Health) Facts {
+	flush := HTML("None since this node has started")
+	if h.Flush.At != 0 {
+		flush = Text("%v, took %v", v.TimeAs(h.Flush.At, "2 Jan, 15:04:05"), latency(h.Flush.Took.Seconds()))
+	}
+	return Facts{
+		{"State", Text("%v on disk, %v still in memory", byteSize(h.StateBytes), byteSize(h.Unflushed))},
+		{"Log", Text("%v of %v", byteSize(h.LogBytes), byteSize(h.LogBudget))},
+		{"Last flush", flush},
+		{"Flushed up to", Text("log index %v", Number(h.Flushed))},
+	}
+}
+
+// leaderAsks offers the voters that could lead, if there are any.
+func (h Health) leaderAsks() []Ask {
+	var able []Choice
+	for _, m := range h.Members {
+		if m.Voter && m.ID != h.Leader && h.keepsUp(m) {
+			able = append(able, Choice{m.ID, m.ID})
+		}
+	}
+	if len(able) == 0 || h.Leader == "" {
+		return nil
+	}
+	return []Ask{{
+		Open: "Change leader…", Button: "Hand over the lead", To: Path("cluster"),
+		Question: Text("%v leads now. Payments wait while it hands over, and none is lost.", h.Leader),
+		Fields:   []Field{{Name: "node", Label: "Next leader", Choices: able}, recordedReason},
+	}}
+}
+
+// moveLeader names the next leader, so that a form which is sent twice moves it once.
+func (c *Console) moveLeader(v *Visit) (api.Responder, error) {
+	h, next := c.Node.Health(), v.Request.PostFormValue("node")
+	by, err := v.requester()
+	if !h.hasMember(next) {
+		err = api.Invalid("node", "must be a member")
+	}
+	if err == nil && next != h.Leader {
+		err = c.Node.Transfer(v.Call, by, next)
+	}
+	if err != nil {
+		return v.notDone("The change of leader is not confirmed", Path("cluster"), err), nil
+	}
+	return v.Done(Path("cluster"), Text("<b>The lead was handed to %v.</b>", next)), nil
+}

@@ -1,0 +1,68 @@
+package console
+
+import (
+	"fmt"
+	"slices"
+
+	"coffer/fsm"
+	"coffer/http/admin"
+)
+
+// maxBehind is how many entries a member may lag, as for its readiness.
+const maxBehind = 1000
+
+// behind is how many entries a member has applied less than the foremost.
+func (h Health) behind(m admin.Member) uint64 {
+	newest := m.Applied
+	for _, other := range h.Members {
+		newest = max(newest, other.Applied)
+	}
+	return newest - m.Applied
+}
+
+func (h Health) keepsUp(m admin.Member) bool { return m.Reachable && h.behind(m) <= maxBehind }
+
+func (h Health) hasMember(id string) bool {
+	return slices.ContainsFunc(h.Members, func(m admin.Member) bool { return m.ID == id })
+}
+
+// quorum counts the members that keep up, and the voters among them beyond a majority.
+func (h Health) quorum() (healthy, spare int) {
+	voters := 0
+	for _, m := range h.Members {
+		if m.Voter {
+			voters++
+		}
+		if h.keepsUp(m) {
+			healthy++
+		}
+		if m.Voter && h.keepsUp(m) {
+			spare++
+		}
+	}
+	return healthy, spare - (voters/2 + 1)
+}
+
+// verdict says the worst that is true of the cluster, and what one more failure would mean.
+func (h Health) verdict(alarms []fsm.Alarm) (headline string, outlook HTML) {
+	healthy, spare := h.quorum()
+	outlook = "No voter can be spared: if one fails now, payments stop until it is back."
+	if spare > 0 {
+		outlook = Text("If %v, payments go on after a few seconds.", Count(spare, "node fails", "nodes fail"))
+	}
+	switch all := len(h.Members); {
+	case h.Leader == "":
+		return "This node reaches no leader", "It accepts no payment until most voters reach each other. Nothing that was confirmed is lost."
+	case len(alarms) > 0:
+		return Count(len(alarms), "alarm is raised", "alarms are raised"), "No payment is accepted while a disk is full or a node has diverged."
+	case all == 0:
+		return "This node has just started", ""
+	case healthy < all:
+		return fmt.Sprintf("Only %d of %d nodes %s healthy", healthy, all, map[bool]string{true: "is", false: "are"}[healthy == 1]), outlook
+	case len(h.Reasons) > 0:
+		return "This node is not ready", ""
+	case all == 1:
+		return "The only node is healthy", "If it fails, payments stop until it is back. No alarm is raised."
+	}
+	return fmt.Sprintf("All %d nodes are healthy", healthy), outlook + " No alarm is raised."
+}

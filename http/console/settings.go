@@ -1,0 +1,111 @@
+package console
+
+import (
+	"fmt"
+	"net/url"
+	"slices"
+
+	"coffer/fsm/identity"
+	"coffer/fsm/settings"
+)
+
+func settingsPages() []Page {
+	roles := []string{identity.OnCall}
+	return []Page{
+		{Path: "/settings", Title: "Settings", Menu: Platform, Roles: roles, Show: showSettings},
+		{Path: "/settings/{name}", Under: "/settings", Roles: roles, Show: showSetting},
+	}
+}
+
+// showSettings answers: what is in force, since when, by whom?
+func showSettings(v *Visit) (Content, error) {
+	const latest = 10
+	set := Table{Columns: []Column{Main("Setting"), Free("In force"), Free("Set by"), State("Since")}, Empty: "Nobody has set anything."}
+	defaults := Table{Columns: []Column{Main("Setting"), Free("In force"), Free("Meaning")}, Empty: "Everything was set."}
+	all := settings.List(v.View)
+	for _, s := range all {
+		if link := settingLink(s.Setting.Name); s.At != 0 {
+			set.Add(link, v.inForce(s), s.Origin, v.Time(s.At))
+		} else {
+			defaults.Add(link, v.inForce(s), Quiet(s.Setting.Doc))
+		}
+	}
+	return Content{
+		Headline: fmt.Sprintf("%s, %d follow their defaults", Count(len(set.Rows), "setting was set", "settings were set"), len(defaults.Rows)),
+		Lead:     "They hold for all nodes at once. Open one for its history, and for the command that changes it.",
+		Blocks:   []Block{set, Titled("Latest changes", v.settingChanges(settings.History(v.View, latest))), Titled("Defaults", defaults)},
+	}, nil
+}
+
+// changesSearched bounds the look into the history of all settings.
+const changesSearched = 2000
+
+func showSetting(v *Visit) (Content, error) {
+	all, name := settings.List(v.View), v.Param("name")
+	at := slices.IndexFunc(all, func(s settings.Current) bool { return s.Setting.Name == name })
+	if at < 0 {
+		return Content{}, ErrNotFound
+	}
+	s := all[at]
+	changes := slices.DeleteFunc(settings.History(v.View, changesSearched), func(c settings.Changed) bool { return c.Name != name })
+	history := Section{Title: "History", Note: "Newest first", Blocks: []Block{v.settingChanges(changes[:min(len(changes), PageRows)])}}
+	if len(changes) > PageRows || settings.Revision(v.View) > changesSearched {
+		history.Note = Text("Older changes by operators are on %v", Link(Path("record")+"?q="+name, "their record"))
+	}
+	facts := Facts{{"In force", v.inForce(s)}, F("Meaning", s.Setting.Doc), F("Default", settingText(name, s.Setting.Default(settings.Mode.Of(v.View)))), F("Dangerous", s.Setting.Danger())}
+	content := Content{Headline: name + " follows its default"}
+	if s.At != 0 {
+		content = Content{Headline: name + " was set", Lead: Text("By %v, %v.", s.Origin, v.When(s.At))}
+	}
+	label := "An operator runs this on a node"
+	if s.Setting.Danger() != "" && settings.DualControl.Of(v.View) {
+		label += ", and a second one has to approve it"
+	}
+	content.Blocks = []Block{facts, history, Titled("Change it", Code{Label: label, Text: "coffer settings set " + name + " VALUE"})}
+	return content, nil
+}
+
+func settingLink(name string) HTML { return Link(Path("settings", name), name) }
+
+func (v *Visit) settingChanges(changes []settings.Changed) Table {
+	t := Table{Columns: []Column{Main("Setting"), Free("From"), Free("To"), Free("By"), State("When")}, Empty: "No change is found."}
+	for _, c := range changes {
+		before, after := Plain(settingText(c.Name, c.Before)), Plain(settingText(c.Name, c.After))
+		if c.Before == "" {
+			before = Quiet("default or empty") // the history does not tell them apart
+		}
+		if c.Reset {
+			after = Quiet("default")
+		}
+		t.Add(settingLink(c.Name), before, after, c.By, v.Time(c.At))
+	}
+	return t
+}
+
+// inForce is the value of a setting. Only auditors read the addresses in it.
+func (v *Visit) inForce(s settings.Current) HTML {
+	if s.Shown != "" && v.Holds(identity.Auditor) {
+		return Plain(v.People.Text(s.Shown))
+	}
+	return Plain(settingText(s.Setting.Name, s.Text))
+}
+
+// settingText is a value without hashes of addresses. Of a URL that nodes call it keeps
+// the host: the rest is often a credential.
+func settingText(name, text string) string {
+	s, known := settings.Find(name)
+	switch {
+	case text == "":
+		return "empty"
+	case !known:
+		return "not shown"
+	case s.Personal():
+		return Count(len(settings.Words{}.Parse(text)), "address", "addresses")
+	case s == settings.AlertURL.Setting, s == settings.QashRate.Setting && (text[0] < '0' || text[0] > '9'):
+		if u, err := url.Parse(text); err == nil && u.Host != "" {
+			return u.Scheme + "://" + u.Host + "/…"
+		}
+		return "not shown"
+	}
+	return text
+}

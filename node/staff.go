@@ -1,0 +1,74 @@
+package node
+
+import (
+	"context"
+	"fmt"
+	"io"
+
+	"coffer/fsm"
+	"coffer/http/admin"
+	"coffer/http/console"
+)
+
+// forStaff is what this node offers to those who work with the console.
+func (n *Node) forStaff() *console.Node {
+	return &console.Node{Health: n.health, Jobs: n.jobs.get, Describe: n.describe, Transfer: n.transferFor, Verify: n.verifyFor, Backup: n.backupFor}
+}
+
+// health asks no peer: it tells what they have answered last.
+func (n *Node) health() console.Health {
+	h := console.Health{Status: n.status(), Samples: n.samples.list(), Unflushed: n.db.Unflushed(), LogBudget: n.config.LogBudget}
+	if n.port == nil {
+		h.Members = n.Peers(context.Background()).Members
+	} else if peers := n.lastPeers.Load(); peers != nil {
+		for _, p := range *peers {
+			h.Members = append(h.Members, memberView(p))
+		}
+	}
+	if flush := n.metrics.lastFlush.Load(); flush != nil {
+		h.Flush = *flush
+	}
+	file, err := n.db.FileStats()
+	if err != nil {
+		n.logger.Warn("state.db is not measured", "err", err)
+	}
+	h.StateBytes = file.Bytes
+	return h
+}
+
+// probeWithoutLeader keeps the answers of peers fresh while probePeers has nobody to follow.
+func (n *Node) probeWithoutLeader() {
+	n.every(probeInterval, func() {
+		if n.cluster.Status().Leader == "" {
+			n.askPeers(context.Background())
+		}
+	})
+}
+
+func (n *Node) transferFor(ctx context.Context, by console.Requester, node string) error {
+	err := n.Transfer(caller{ctx, fsm.Origin{Actor: by.Actor}}, node)
+	n.recordResult(ctx, by, "transfer", node, err)
+	return err
+}
+
+func (n *Node) backupFor(ctx context.Context, by console.Requester, to io.Writer, recipients []string) error {
+	if err := n.recordRequest(ctx, by, "backup"); err != nil {
+		return err
+	}
+	sum, err := n.Backup(ctx, to, recipients)
+	n.recordResult(ctx, by, "backup", fmt.Sprintf("sha256 %s for %d recipients", orDash(sum), len(recipients)), err)
+	return err
+}
+
+// recordRequest puts an action on the record before it begins, which it must not after an error.
+func (n *Node) recordRequest(ctx context.Context, by console.Requester, action string) error {
+	ctx, cancel := context.WithTimeout(ctx, readPatience)
+	defer cancel()
+	origin := fsm.Origin{Actor: by.Actor, RequestID: fsm.NewRequestID(), Reason: n.personal.Reason(ctx, by.Reason)}
+	_, err := fsm.RecordAction.Submit(caller{ctx, origin}, n, fsm.Note{Action: action, About: "asked for"})
+	return err
+}
+
+func (n *Node) recordResult(ctx context.Context, by console.Requester, action, about string, failed error) {
+	admin.Deps{Proposer: n, Personal: n.personal, Logger: n.logger}.Note(ctx, by.Actor, by.Reason, action, about, failed)
+}
