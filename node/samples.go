@@ -23,10 +23,20 @@ type samples struct {
 // writeCounts says for each of fastBuckets how many writes took no longer. The last is all.
 type writeCounts [fastBucketCount + 1]uint64
 
-// keepSamples takes one each step, until the node stops.
-func (n *Node) keepSamples() { n.every(console.SampleStep, n.sample) }
+// keepSamples takes one each step, until the node stops. The first step is short, so
+// that a new node has its charts at once.
+func (n *Node) keepSamples() {
+	n.sample()
+	select {
+	case <-time.After(time.Second):
+		n.every(console.SampleStep, n.sample)
+	case <-n.stopping:
+	}
+}
 
 func (n *Node) sample() {
+	n.samples.mu.Lock()
+	defer n.samples.mu.Unlock()
 	counts, err := n.metrics.writes()
 	if err != nil {
 		n.logger.Warn("no sample for the charts", "err", err)
@@ -91,10 +101,8 @@ func (c writeCounts) quantile(q float64) float64 {
 	return low
 }
 
-// add keeps what was counted since the call before.
+// add keeps what was counted since the call before. The caller holds mu.
 func (s *samples) add(now time.Time, leader string, counts writeCounts) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
 	step, began := counts, s.at
 	for i := range step {
 		step[i] -= s.before[i]

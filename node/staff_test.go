@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/http/console"
 	"coffer/ledgerchain"
@@ -66,6 +67,8 @@ func TestTheClusterPageFollowsThreeNodesDownToOne(t *testing.T) {
 	if _, err := io.Copy(io.Discard, stream); err != nil {
 		t.Error(err)
 	}
+	first.raiseAlarm(fsm.Diverged, "another digest")
+	says("1 alarm is raised", "another digest", "coffer alarm disarm diverged node-1")
 	nodes["node-2"].end(t)
 	says("This node reaches no leader", "node-2 does not answer", "Last complete one")
 }

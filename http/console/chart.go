@@ -45,7 +45,7 @@ func (h hour) x(s Sample) float64 { return 100 - 100*h.last().At.Sub(s.At).Hours
 func (v *Visit) lastHour(health Health) Section {
 	section, h := Titled("Last hour at this node"), hour(health.Samples)
 	if len(h) == 0 {
-		section.Blocks = []Block{Paragraph(Quiet("The charts begin 15 seconds after the start of a node."))}
+		section.Blocks = []Block{Paragraph(Quiet("This node has just started: the charts begin in a second."))}
 		return section
 	}
 	h = h[slices.IndexFunc(h, func(s Sample) bool { return h.x(s) >= 0 }):]

@@ -3,6 +3,7 @@ package console
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"net/http"
 	"strings"
 	"time"
@@ -66,7 +67,7 @@ func (h Health) memberTable() Table {
 			continue
 		}
 		role, behind := m.State, Plain(Number(h.behind(m)))
-		trip, clock := fmt.Sprintf("%.1f ms", m.RoundTrip), strings.Replace(fmt.Sprintf("%.1f ms", m.Offset), "-", "−", 1)
+		trip, clock := fmt.Sprintf("%.1f ms", m.RoundTrip), fmt.Sprintf("%.1f ms", math.Abs(m.Offset))
 		if !m.Voter {
 			role += " without a vote"
 		}
@@ -90,7 +91,7 @@ func (v *Visit) storageFacts(h Health) Facts {
 		{"State", Text("%v on disk, %v still in memory", byteSize(h.StateBytes), byteSize(h.Unflushed))},
 		{"Log", Text("%v of %v", byteSize(h.LogBytes), byteSize(h.LogBudget))},
 		{"Last flush", flush},
-		{"Flushed up to", Text("log index %v", Number(h.Flushed))},
+		{"Flushed", Text("up to log index %v", Number(h.Flushed))},
 	}
 }
 

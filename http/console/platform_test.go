@@ -35,7 +35,7 @@ func TestAnAuditorVerifiesAndReadsTheRecord(t *testing.T) {
 	r.Reads("The history is whole", "No fault in")
 	r.Looks("ledger")
 	r.Presses("Cluster")
-	r.Reads("The only node is healthy", "Last complete one")
+	r.Reads("The only node is healthy", "Writes a second", "Last complete one")
 	r.Looks("cluster")
 	r.Presses("Settings")
 	r.Reads("follow their defaults", pagetest.Hostile)

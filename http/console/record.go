@@ -23,6 +23,7 @@ func (c *Console) recordPages() []Page {
 type recordLine struct {
 	action, about, who, reason, refused string
 
+	user string // id of who has acted, since people choose their names
 	at   store.Time
 	cost int // of reading it, beyond that of any row
 }
@@ -81,16 +82,19 @@ func (v *Visit) searchRecord(source recordSource) Table {
 		if spent += 1 + line.cost; line.action == "" || !line.has(wanted) {
 			continue
 		}
-		action := Plain(line.action)
+		action, who := Plain(line.action), Plain(line.who)
+		if line.user != "" {
+			who = Text("%v %v", who, Hash(line.user))
+		}
 		if line.refused != "" {
 			action = Text("%v<br>%v", action, Fail(line.refused))
 		}
-		t.Add(action, line.about, line.who, line.reason, v.Time(line.at), Quiet(Number(number)))
+		t.Add(action, line.about, who, line.reason, v.Time(line.at), Quiet(Number(number)))
 	}
 	return t
 }
 
 func (l recordLine) has(words []string) bool {
-	text := strings.ToLower(strings.Join([]string{l.action, l.about, l.who, l.reason, l.refused}, " "))
+	text := strings.ToLower(strings.Join([]string{l.action, l.about, l.who, l.user, l.reason, l.refused}, " "))
 	return !slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(text, word) })
 }

@@ -59,7 +59,8 @@ func (v *Visit) operatorLine(r fsm.AuditRecord) recordLine {
 	if !ofNodes && !v.Holds(identity.Auditor) {
 		return recordLine{}
 	}
-	line.who, line.reason = v.operatorName(r.Actor), v.People.Text(r.Reason)
+	line.who, line.user = v.operatorName(r.Actor)
+	line.reason = v.People.Text(r.Reason)
 	if r.Second != "" {
 		line.who += " and " + r.Second
 	}
@@ -71,13 +72,13 @@ func (v *Visit) operatorLine(r fsm.AuditRecord) recordLine {
 
 // operatorName resolves a user's id only where the console has vouched for it: at the
 // admin socket a name is a claim.
-func (v *Visit) operatorName(who fsm.Actor) string {
+func (v *Visit) operatorName(who fsm.Actor) (name, user string) {
 	if who.From == fromConsole || who.Tenant != "" {
 		if name := v.Name(identity.AEVION, store.ID(who.ID)); name != who.ID {
-			return name + " (" + who.ID + ")"
+			return name, who.ID
 		}
 	}
-	return fsm.Signature(who)
+	return fsm.Signature(who), ""
 }
 
 func describeUpdate(update settings.Update) string {
@@ -152,7 +153,7 @@ func (v *Visit) administratorLine(row identity.AuditRow) recordLine {
 	if !known || row.Actor == "" && !strings.HasPrefix(row.Action, "approval_") && len(identity.RolesOf(v.View, actor)) == 0 {
 		return recordLine{cost: lineCost / 2}
 	}
-	line := recordLine{action: Words(row.Action), who: v.Name(identity.AEVION, actor.ID), at: row.At, cost: lineCost}
+	line := recordLine{action: Words(row.Action), who: v.Name(identity.AEVION, actor.ID), user: string(actor.ID), at: row.At, cost: lineCost}
 	about := []string{v.Name(identity.AEVION, row.User) + " (" + string(row.User) + ")"}
 	for _, d := range row.Details {
 		switch {

@@ -21,7 +21,7 @@ func settingsPages() []Page {
 func showSettings(v *Visit) (Content, error) {
 	const latest = 10
 	set := Table{Columns: []Column{Main("Setting"), Free("In force"), Free("Set by"), State("Since")}, Empty: "Nobody has set anything."}
-	defaults := Table{Columns: []Column{Main("Setting"), Free("In force"), Free("Meaning")}, Empty: "Everything was set."}
+	defaults := Table{Columns: []Column{{Head: "Setting", Class: "what"}, Free("In force"), Free("Meaning")}, Empty: "Everything was set."}
 	all := settings.List(v.View)
 	for _, s := range all {
 		if link := settingLink(s.Setting.Name); s.At != 0 {
