@@ -9,7 +9,10 @@ import (
 
 // Console is what the surface adds to the console.
 func Console(s api.Services) console.Part {
-	part := console.Part{Platform: identity.AEVION, Staff: []string{identity.QPayNetAdmin}}
+	part := console.Part{
+		Platform: identity.AEVION, Staff: []string{identity.QPayNetAdmin},
+		Pages: []console.Page{staff.RefundPage()}, Queues: staff.Queues(), EntryFacts: staff.OfferRefund,
+	}
 	if !s.Production {
 		part.Pages, part.Offers = append(part.Pages, staff.TestPayment), staff.OfferTestPayment
 	}

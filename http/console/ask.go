@@ -114,7 +114,7 @@ func relayAct(v *Visit) (api.Responder, error) {
 	case err != nil:
 		return v.askAgain(a, err), nil
 	case answer.status == http.StatusAccepted:
-		return v.Done(a.Back, "<b>A second person has to agree.</b> Nothing changes before."), nil
+		return v.Done(cmp.Or(a.Then, a.Back), "<b>A second person has to agree.</b> Nothing changes before."), nil
 	}
 	return v.Done(cmp.Or(a.Then, a.Back), a.Done), nil
 }

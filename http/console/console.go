@@ -39,6 +39,8 @@ type Part struct {
 	Support  Support
 	Pages    []Page
 	Queues   []Queue // of "Waiting for you"
+	// EntryFacts adds to the page of any entry that moves money, such as a link to its refund.
+	EntryFacts func(v *Visit, transaction string) Facts
 
 	Offers func(*Visit) []Ask // buttons of the overview; may be nil
 }

@@ -77,6 +77,11 @@ func (v *Visit) entryFacts(f *ledger.Fact) Facts {
 		if refunded := wallet.RefundedOf(v.View, &m); refunded > 0 {
 			facts = append(facts, F("Refunded", Sum(refunded, f.Currency)))
 		}
+		for _, part := range v.console.Parts {
+			if part.EntryFacts != nil {
+				facts = append(facts, part.EntryFacts(v, m.ID)...)
+			}
+		}
 		if original, ok := ledger.Find(v.View, wallet.OriginalOf(&m)); ok && original.Height != m.Height {
 			facts = append(facts, F("Refund of", Link(Path("ledger", original.Height), "Entry "+Number(original.Height))))
 		}

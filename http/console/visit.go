@@ -37,6 +37,7 @@ type Visit struct {
 	ids     int // of elements on the page so far
 
 	environment string
+	bookings    map[string]map[store.ID]bool // by tenant, see Booking
 }
 
 func (c *Console) visit(call *api.Call, r *http.Request, p *Page) *Visit {

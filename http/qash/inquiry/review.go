@@ -41,7 +41,7 @@ type inquirySummary struct {
 
 type inquiryView struct {
 	inquirySummary
-	applicant
+	Applicant
 	DocumentType   string         `json:"documentType,omitzero"`
 	DocumentNumber string         `json:"documentNumber,omitzero"`
 	Documents      []documentView `json:"documents"`
@@ -59,7 +59,7 @@ func summaryOf(k kyc.Case, reason string) inquirySummary {
 
 func viewOf(k kyc.Case, people *personal.Reader) inquiryView {
 	view := inquiryView{
-		inquirySummary: summaryOf(k, people.Text(k.Reason)), applicant: personal.Value[applicant](people, k.Details),
+		inquirySummary: summaryOf(k, people.Text(k.Reason)), Applicant: personal.Value[Applicant](people, k.Details),
 		DocumentType: people.Text(k.NumberKind), DocumentNumber: people.Text(k.Number),
 	}
 	for _, d := range k.Documents {

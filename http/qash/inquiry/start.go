@@ -19,8 +19,8 @@ func (a *area) startRoutes() []api.Route {
 	})}
 }
 
-// applicant is who the partner says that the user is. State holds it encrypted.
-type applicant struct {
+// Applicant is who the partner says that the user is. State holds it encrypted.
+type Applicant struct {
 	FirstName string `json:"firstName" mod:"trim" validate:"required,min=1,max=100"`
 	LastName  string `json:"lastName" mod:"trim" validate:"required,min=1,max=100"`
 	Email     string `json:"email" mod:"mail" validate:"required,mail"`
@@ -30,7 +30,7 @@ type applicant struct {
 
 type startRequest struct {
 	User store.ID `json:"userId" validate:"required,max=100"`
-	applicant
+	Applicant
 }
 
 type startResponse struct {
@@ -50,7 +50,7 @@ func (a *area) start(c *api.Call, in startRequest) (startResponse, error) {
 		return startResponse{}, err
 	}
 	k, err := kyc.OpenCase.Submit(c, a.Proposer, kyc.Open{
-		User: in.User, FullName: key.Seal(in.FirstName + " " + in.LastName), Details: personal.SealValue(key, in.applicant),
+		User: in.User, FullName: key.Seal(in.FirstName + " " + in.LastName), Details: personal.SealValue(key, in.Applicant),
 		Sandbox: sandboxVerdict(in.LastName),
 	})
 	return startResponse{true, a.Link(*a.origin(), "/verify/"+string(k.ID)), k.ID}, err

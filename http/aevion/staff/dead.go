@@ -1,0 +1,42 @@
+package staff
+
+import (
+	"iter"
+
+	"coffer/fsm/identity"
+	"coffer/fsm/outbox"
+	"coffer/http/console"
+	"coffer/store"
+)
+
+// deadQueue is the webhooks that were given up, and whose receiver still wants them.
+func deadQueue() console.Queue {
+	return console.QueueOf[outbox.Delivery]{
+		Roles: payAdmins, Fill: fillDead,
+		Rows: func(v *console.Visit) iter.Seq2[store.Cursor, outbox.Delivery] {
+			return outbox.DeliveriesIn(v.View, identity.AEVION, outbox.Dead, nil)
+		},
+		Matter: func(v *console.Visit, d outbox.Delivery) console.Matter {
+			if s, _ := outbox.GetSubscription(v.View, d.Subscription); s.RevokedAt != 0 {
+				return console.Matter{}
+			}
+			return console.Matter{ID: d.ID, Since: d.CreatedAt}
+		},
+		Head: func(v *console.Visit, d outbox.Delivery) console.Card {
+			return console.Card{
+				Title: console.Text("Webhook %v did not arrive", d.Type),
+				Asked: console.Text("Written %v, given up after %v.", v.When(d.CreatedAt), console.Count(d.Attempts, "attempt", "attempts")),
+			}
+		},
+	}
+}
+
+func fillDead(v *console.Visit, d outbox.Delivery, c *console.Card) {
+	s, _ := outbox.GetSubscription(v.View, d.Subscription)
+	c.Facts = console.Facts{console.F("To", v.People.Text(s.URL)), console.F("For", v.Person(d.Tenant, s.Owner)), console.F("Last answer", d.LastError)}
+	c.Acts = []console.Ask{{
+		Button: "Send again", Request: decision("webhook-deliveries", d.ID, "retry", nil), Refused: "Not sent again",
+		Done: console.Text("<b>The webhook is on its way again.</b> %v", console.Link(console.Path("deliveries"), "See deliveries")),
+	}}
+	c.Note = "It keeps its id, so the receiver can tell a repeat."
+}

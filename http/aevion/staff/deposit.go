@@ -1,0 +1,61 @@
+package staff
+
+import (
+	"iter"
+
+	"coffer/fsm/identity"
+	"coffer/fsm/payment"
+	"coffer/http/console"
+	"coffer/store"
+)
+
+var bankID = console.Field{Name: "externalRef", Label: "Bank’s id", Hint: "As the statement has it. It counts once."}
+
+// depositQueue is the transfers that customers have announced.
+func depositQueue() console.Queue {
+	return console.QueueOf[payment.Payment]{
+		Roles: payAdmins, Bank: true, Matter: paymentMatter,
+		Rows: func(v *console.Visit) iter.Seq2[store.Cursor, payment.Payment] {
+			return payment.ByStatus(v.View, identity.AEVION, payment.In, payment.Requested, nil)
+		},
+		Head: func(v *console.Visit, p payment.Payment) console.Card {
+			return console.Card{
+				Title: console.Text("Deposit %v of %v", p.In.Reference, v.Name(p.Tenant, p.Owner)), Sum: console.Amount(p.Amount, p.Currency),
+				Asked: console.Text("The customer announced it %v.", v.When(p.CreatedAt)),
+			}
+		},
+		Fill: func(v *console.Visit, p payment.Payment, c *console.Card) {
+			ask := creditDeposit(v, &p, "what has arrived", nil)
+			ask.Fields = []console.Field{bankID, {Name: "amount", Label: "Amount in " + p.Currency, Currency: p.Currency, Hint: "As the statement has it."}}
+			c.Facts, c.Acts, c.Note = depositFacts(v, &p), []console.Ask{ask}, console.Text("Without money it ends %v.", v.When(p.In.ExpiresAt))
+		},
+	}
+}
+
+func depositFacts(v *console.Visit, p *payment.Payment) console.Facts {
+	return console.Facts{console.F("To", console.Text("%v, %v wallet", v.Person(p.Tenant, p.Owner), p.Currency)), console.F("Reference", console.Mono(p.In.Reference))}
+}
+
+func creditDeposit(v *console.Visit, p *payment.Payment, sum string, body map[string]any) console.Ask {
+	return console.Ask{
+		Open: "Credit…", Question: console.Text("Credit <b>%v</b> to %v? %v", sum, v.Name(p.Tenant, p.Owner), whenItCounts(v)), Button: "Credit " + sum,
+		Request: decision("deposits", p.ID, "confirm", body), Refused: "Not credited",
+		Done: console.Text("<b>Credited %v</b> to %v.", sum, v.Person(p.Tenant, p.Owner)),
+	}
+}
+
+func offerForLine(v *console.Visit, u payment.Unmatched, c *console.Card) {
+	p, known := payment.Get(v.View, u.Tenant, u.Payment)
+	switch {
+	case u.Debit || u.Rail != payment.Bank:
+	case known && p.Direction == payment.In && p.External == "" && p.Currency == u.Currency:
+		c.Acts = []console.Ask{creditDeposit(v, &p, console.Sum(u.Amount, u.Currency), map[string]any{"externalRef": u.External, "amount": int64(u.Amount)})}
+	default:
+		c.Note = "To credit it, open its deposit under “Waiting for the bank”."
+	}
+	c.Acts = append(c.Acts, console.Ask{
+		Open: "Close…", Question: console.Text("Close this line? No balance changes, and it can never be credited. %v", whenItCounts(v)),
+		Fields: []console.Field{{Name: "reason", Label: "What was done", Hint: "Such as: sent back to the payer. Staff and auditors will read this."}},
+		Button: "Close line", Request: decision("unmatched", u.ID, "end", nil), Done: "<b>Closed the line.</b>", Refused: "Not closed",
+	})
+}

@@ -1,0 +1,94 @@
+package staff
+
+import (
+	"cmp"
+	"iter"
+
+	"coffer/fsm/identity"
+	"coffer/fsm/payment"
+	"coffer/fsm/wallet"
+	"coffer/http/console"
+	"coffer/store"
+)
+
+func payoutsLike(s payment.Status) func(*console.Visit) iter.Seq2[store.Cursor, payment.Payment] {
+	return func(v *console.Visit) iter.Seq2[store.Cursor, payment.Payment] {
+		return payment.PayoutsLike(v.View, identity.AEVION, s, nil)
+	}
+}
+
+// payoutQueue is the payouts that nobody has approved yet.
+func payoutQueue() console.Queue {
+	return console.QueueOf[payment.Payment]{Roles: payAdmins, Rows: payoutsLike(payment.Requested), Matter: paymentMatter, Head: payoutHead, Fill: fillPayout}
+}
+
+// sentQueue is those that are on their way.
+func sentQueue() console.Queue {
+	return console.QueueOf[payment.Payment]{Roles: payAdmins, Bank: true, Rows: payoutsLike(payment.Approved), Matter: paymentMatter, Head: payoutHead, Fill: fillSent}
+}
+
+func paymentMatter(v *console.Visit, p payment.Payment) console.Matter {
+	if v.Booking(p.Tenant, p.ID) || p.Direction == payment.In && p.Rail != payment.Bank {
+		return console.Matter{}
+	}
+	return console.Matter{ID: p.ID, Since: p.CreatedAt, Others: v.Concerned(p.Owner)}
+}
+
+func payoutHead(v *console.Visit, p payment.Payment) console.Card {
+	approval := console.HTML("One approval is enough.")
+	if p.DecidedBy != "" {
+		approval = console.Text("%v approved %v.", v.Name(p.Tenant, p.DecidedBy), v.When(p.ApprovedAt))
+	}
+	return console.Card{
+		Title: console.Text("Payout to %v", v.Name(p.Tenant, p.Owner)), Sum: console.Amount(p.Amount, p.Currency),
+		Asked: console.Text("The customer asked %v. %v", v.When(p.CreatedAt), approval),
+	}
+}
+
+var payoutMethods = map[string]string{"card": "card", "kaspi": "Kaspi account"}
+
+func destination(v *console.Visit, p *payment.Payment) string {
+	return cmp.Or(payoutMethods[p.Method], "account") + " " + v.People.Text(p.Destination)
+}
+
+func payoutFacts(v *console.Visit, p *payment.Payment) console.Facts {
+	return console.Facts{
+		console.F("To", destination(v, p)),
+		console.F("In the name of", v.People.Text(p.Out.Payee)),
+		console.F("From", console.Text("%v, %v wallet, which keeps %v", v.Person(p.Tenant, p.Owner), p.Currency, console.Sum(wallet.Balance(v.View, p.Wallet), p.Currency))),
+		console.F("Fee", console.Sum(p.Fee, p.Currency)+", already held with the amount"),
+		console.F("Memo", v.People.Text(p.Memo)),
+	}
+}
+
+func fillPayout(v *console.Visit, p payment.Payment, c *console.Card) {
+	c.Facts, c.Note = payoutFacts(v, &p), "The money is held until someone decides."
+	checkPayout(v, &p, c)
+	sum, next := console.Sum(p.Amount, p.Currency), "It goes to the bank with the next file. Then you cannot take it back."
+	if p.Rail == payment.Sandbox {
+		next = "This is the sandbox: no real money moves."
+	}
+	c.Acts = []console.Ask{{
+		Open: "Approve…", Question: console.Text("Send <b>%v</b> to the %v? %v", sum, destination(v, &p), next), Button: "Send " + sum,
+		Request: decision("payouts", p.ID, "approve", nil), Refused: "Not sent",
+		Done: console.Text("<b>Approved %v to %v.</b> %v", sum, v.Name(p.Tenant, p.Owner), entryOf(v, p.Transaction, "See the entry")),
+	}, rejectPayout(v, &p)}
+}
+
+func rejectPayout(v *console.Visit, p *payment.Payment) console.Ask {
+	hint := v.Name(p.Tenant, p.Owner) + " will read this. " + console.Sum(p.Amount+p.Fee, p.Currency) + " go back to the wallet."
+	return rejection("payout", hint, decision("payouts", p.ID, "reject", nil))
+}
+
+func fillSent(v *console.Visit, p payment.Payment, c *console.Card) {
+	sum := console.Sum(p.Amount, p.Currency)
+	c.Facts, c.Note = payoutFacts(v, &p), console.Text("File %v has taken it to the bank.", p.Out.Batch)
+	c.Acts = []console.Ask{{
+		Open: "Mark paid…", Question: console.Text("Has the bank paid <b>%v</b> to the %v? %v", sum, destination(v, &p), whenItCounts(v)),
+		Fields: []console.Field{bankID}, Button: "Mark " + sum + " paid",
+		Request: decision("payouts", p.ID, "mark-paid", nil), Done: console.Text("<b>Marked %v paid.</b>", sum), Refused: "Not marked paid",
+	}}
+	if p.Status == payment.Approved {
+		c.Acts, c.Note = append(c.Acts, rejectPayout(v, &p)), "No file has taken it to the bank yet."
+	}
+}

@@ -1,0 +1,46 @@
+package staff
+
+import (
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/fsm/settings"
+	"coffer/http/console"
+	"coffer/store"
+)
+
+// Queues are what waits for the administrators of AEVION.
+func Queues() []console.Queue {
+	return []console.Queue{
+		payoutQueue(), sentQueue(), depositQueue(), console.LineQueue(identity.AEVION, payAdmins, offerForLine), submissionQueue(),
+		wishQueue(identity.QPayNetAdmin), wishQueue(identity.QGoodAdmin), reviewQueue(), deadQueue(),
+	}
+}
+
+var payAdmins = []string{identity.QPayNetAdmin}
+
+// decision is a request of an administrator of QPayNet about one object.
+func decision(objects string, id store.ID, verb string, body map[string]any) console.Request {
+	return console.Post("/api/qpaynet/admin/"+objects+"/"+string(id)+"/"+verb, body)
+}
+
+// rejection asks for a reason. The hint says who reads it, and what happens.
+func rejection(noun, hint string, r console.Request) console.Ask {
+	return console.Ask{
+		Open: "Reject…", Fields: []console.Field{{Name: "reason", Label: "Reason", Hint: hint}}, Button: "Reject " + noun,
+		Request: r, Done: console.Text("<b>Rejected the %v.</b>", noun), Refused: "Not rejected",
+	}
+}
+
+// whenItCounts ends the question of an act that may need two people.
+func whenItCounts(v *console.Visit) string {
+	if settings.FourEyes.Of(v.View) {
+		return "A second person has to agree."
+	}
+	return "It counts at once."
+}
+
+// entryOf leads to the entry of a transaction.
+func entryOf(v *console.Visit, transaction string, words any) console.HTML {
+	m, _ := ledger.Find(v.View, transaction)
+	return console.Link(console.Path("ledger", m.Height), words)
+}

@@ -1,0 +1,89 @@
+package staff
+
+import (
+	"iter"
+
+	"coffer/fsm/approval"
+	"coffer/fsm/donation"
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/http/console"
+	"coffer/store"
+)
+
+// reviewQueue is the campaigns that nobody sees yet.
+func reviewQueue() console.Queue {
+	return console.QueueOf[donation.Campaign]{
+		Roles: []string{identity.QGoodAdmin}, Fill: fillReview,
+		Rows: func(v *console.Visit) iter.Seq2[store.Cursor, donation.Campaign] {
+			return donation.List(v.View, donation.Filter{Tenant: identity.AEVION, Status: donation.Pending}, nil)
+		},
+		Matter: func(v *console.Visit, k donation.Campaign) console.Matter {
+			return console.Matter{ID: k.ID, Since: k.CreatedAt, Others: v.Concerned(k.Organizer)}
+		},
+		Head: func(v *console.Visit, k donation.Campaign) console.Card {
+			return console.Card{
+				Title: console.Text("Campaign “%v”", v.People.Text(k.Texts.Title)), Sum: console.Amount(k.Target, k.Currency),
+				Asked: console.Text("The organizer asked %v. One approval is enough.", v.When(k.CreatedAt)),
+			}
+		},
+	}
+}
+
+// participant is an organizer or a donor. Who only reviews campaigns knows them by id.
+func participant(v *console.Visit, user store.ID) console.HTML {
+	if !v.Sees(identity.AEVION) {
+		return console.Mono(user)
+	}
+	return v.Person(identity.AEVION, user)
+}
+
+func fillReview(v *console.Visit, k donation.Campaign, c *console.Card) {
+	c.Facts = console.Facts{
+		console.F("Organizer", participant(v, k.Organizer)), console.F("Category", console.Words(k.Category)), console.F("Country", v.People.Text(k.Texts.Country)),
+		console.F("Description", v.People.Text(k.Texts.Description)), console.F("Picture", v.People.Text(k.Texts.Image)),
+	}
+	rejected := donation.Total(v.View, donation.Filter{Tenant: k.Tenant, Organizer: k.Organizer, Status: donation.Rejected})
+	c.Check(rejected > 0, console.Text("The organizer had %v rejected", console.Count(rejected, "campaign", "campaigns")), "No campaign of the organizer was rejected")
+	path, title := "/api/qgood/campaigns/"+string(k.ID), v.People.Text(k.Texts.Title)
+	c.Acts = []console.Ask{{
+		Open: "Approve…", Question: console.Text("Publish <b>%v</b>? Everybody can see it and donate at once.", title), Button: "Publish campaign",
+		Request: console.Post(path+"/approve", nil), Refused: "Not published",
+		Done: console.Text("<b>Published the campaign.</b> %v", console.Link(console.Path("campaigns"), "See campaigns")),
+	}, rejection("campaign", "The organizer will read this.", console.Post(path+"/reject", nil))}
+	c.Note = "Nobody can donate until someone decides."
+}
+
+func disbursementWish(v *console.Visit, act approval.Act) wish {
+	in := approval.InputOf(act, donation.DisburseCampaign)
+	k, _ := donation.Find(v.View, v.Actor(), in.ID)
+	sum := console.Sum(in.Amount, k.Currency)
+	return wish{
+		title: "Payment out of “" + v.People.Text(k.Texts.Title) + "”", sum: console.Amount(in.Amount, k.Currency),
+		button: "Pay " + sum, done: "Paid " + sum, rest: console.Text("to %v", participant(v, k.Organizer)), next: movesAtOnce,
+		fill: func(c *console.Card) {
+			c.Facts = console.Facts{console.F("Organizer", participant(v, k.Organizer)), console.F("Memo", v.People.Text(in.Memo))}
+			checkTreasury(&k, in.Amount, c)
+		},
+	}
+}
+
+func donationWish(v *console.Visit, act approval.Act) wish {
+	in := approval.InputOf(act, donation.RefundDonation)
+	d, k, _ := donation.Receipt(v.View, v.Actor(), in.ID)
+	sum := console.Sum(d.Amount, d.Currency)
+	return wish{
+		title: "Refund of a donation to “" + v.People.Text(k.Texts.Title) + "”", sum: console.Amount(d.Amount, d.Currency),
+		button: "Refund " + sum, done: "Refunded " + sum, rest: "to the donor", next: movesAtOnce,
+		fill: func(c *console.Card) {
+			c.Facts = console.Facts{console.F("Reason", v.People.Text(in.Reason)), console.F("Donation", console.Text("%v, given %v", console.Mono(d.ID), v.When(d.CreatedAt)))}
+			c.Check(d.RefundedAt != 0, "It has been refunded since", "It was not refunded before")
+			checkTreasury(&k, d.Amount+d.Match, c)
+		},
+	}
+}
+
+func checkTreasury(k *donation.Campaign, leaving ledger.Amount, c *console.Card) {
+	c.Facts = append(c.Facts, console.F("Campaign", "Raised "+console.Sum(k.Raised, k.Currency)+", then has "+console.Sum(k.Left()-leaving, k.Currency)))
+	c.Check(leaving > k.Left(), "The campaign no longer has the money", "The campaign has the money")
+}

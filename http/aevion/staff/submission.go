@@ -1,0 +1,48 @@
+package staff
+
+import (
+	"iter"
+	"strings"
+
+	"coffer/fsm/identity"
+	"coffer/fsm/kyc"
+	"coffer/http/console"
+	"coffer/store"
+)
+
+// submissionQueue is the customers who want to be verified.
+func submissionQueue() console.Queue {
+	return console.QueueOf[kyc.Case]{
+		Roles: payAdmins, Fill: fillSubmission,
+		Rows: func(v *console.Visit) iter.Seq2[store.Cursor, kyc.Case] {
+			return kyc.SubmissionsIn(v.View, identity.AEVION, kyc.Pending, nil)
+		},
+		Matter: func(v *console.Visit, k kyc.Case) console.Matter {
+			return console.Matter{ID: k.ID, Since: k.SubmittedAt, Others: string(k.User) == v.Actor().ID}
+		},
+		Head: func(v *console.Visit, k kyc.Case) console.Card {
+			return console.Card{
+				Title: console.Text("Identity of %v", v.Name(k.Tenant, k.User)),
+				Asked: console.Text("The customer asked %v. One approval is enough.", v.When(k.SubmittedAt)),
+			}
+		},
+	}
+}
+
+func fillSubmission(v *console.Visit, k kyc.Case, c *console.Card) {
+	u, _ := identity.Get(v.View, k.Tenant, k.User)
+	name, number := v.People.Text(k.FullName), v.People.Text(k.Number)
+	c.Facts = console.Facts{
+		console.F("Full name", name), console.F("IIN", number), console.F("Address", v.People.Text(k.Address)),
+		console.F("Customer", console.Text("%v, since %v", v.Person(k.Tenant, k.User), v.Day(u.CreatedAt))),
+	}
+	c.Check(!strings.EqualFold(name, v.People.Text(u.Name)), "The account has another name", "The account has the same name")
+	c.Check(!identity.Proved(v.View, u), "The e-mail address is not proved", "")
+	seen := map[string]any{"submittedAt": k.SubmittedAt.String()} // a later submission is not decided on
+	c.Acts = []console.Ask{{
+		Open: "Approve…", Question: console.Text("Verify <b>%v</b> with the IIN %v? The monthly limit of unverified customers ends at once.", name, number),
+		Button: "Verify customer", Request: decision("kyc", k.User, "verify", seen), Refused: "Not verified",
+		Done: console.Text("<b>Verified</b> %v.", v.Person(k.Tenant, k.User)),
+	}, rejection("submission", "The customer will read this, and may submit again.", decision("kyc", k.User, "reject", seen))}
+	c.Note = "The monthly limit holds until someone decides."
+}

@@ -1,0 +1,98 @@
+package console
+
+import (
+	"cmp"
+	"iter"
+
+	"coffer/fsm/approval"
+	"coffer/fsm/payment"
+	"coffer/store"
+)
+
+// Booking tells that a wish waits to book a payment or a bank's line, by any id of theirs.
+// The wish then stands in its place.
+func (v *Visit) Booking(tenant string, id store.ID) bool {
+	if v.bookings == nil {
+		v.bookings = map[string]map[store.ID]bool{}
+	}
+	if v.bookings[tenant] == nil {
+		v.bookings[tenant] = bookings(v, tenant)
+	}
+	return v.bookings[tenant][id]
+}
+
+func bookings(v *Visit, tenant string) map[store.ID]bool {
+	ids := map[store.ID]bool{}
+	wishes, _ := store.Collect(Wishes(tenant)(v), mostCounted)
+	for _, w := range wishes {
+		deposit, manual := approval.InputOf(w.Act, payment.ConfirmCheckout), approval.InputOf(w.Act, payment.BookByHand)
+		ids[cmp.Or(deposit.ID, manual.Payout, approval.InputOf(w.Act, payment.SettlePayout).ID, approval.InputOf(w.Act, payment.EndUnmatched).ID)] = true
+		ids[store.ID(cmp.Or(deposit.External, manual.External))] = true
+	}
+	return ids
+}
+
+// LineQueue is the lines of a platform's statements that fit no payment. What can be done
+// about one is the surface's to offer.
+func LineQueue(platform string, roles []string, offer func(*Visit, payment.Unmatched, *Card)) Queue {
+	return QueueOf[payment.Unmatched]{
+		Roles: roles,
+		Rows: func(v *Visit) iter.Seq2[store.Cursor, payment.Unmatched] {
+			return payment.AllUnmatched(v.View, platform, true, nil)
+		},
+		Matter: func(v *Visit, u payment.Unmatched) Matter {
+			if v.Booking(platform, u.ID) || v.Booking(platform, store.ID(u.External)) {
+				return Matter{}
+			}
+			return Matter{ID: u.ID, Since: u.At}
+		},
+		Head: func(v *Visit, u payment.Unmatched) Card {
+			return Card{
+				Title: Text("Unmatched %v %v", side(u.Debit), u.External), Sum: Amount(u.Amount, u.Currency),
+				Asked: Text("Stated %v. No balance has changed.", v.When(u.At)),
+			}
+		},
+		Fill: func(v *Visit, u payment.Unmatched, c *Card) {
+			v.DescribeLine(u, c)
+			offer(v, u, c)
+		},
+	}
+}
+
+func side(debit bool) string {
+	if debit {
+		return "debit"
+	}
+	return "credit"
+}
+
+var whyUnmatched = map[string]string{
+	payment.NoCheckout:    "No deposit has its reference",
+	payment.PaidBefore:    "Other money has paid its deposit before",
+	payment.OtherAmount:   "The amount is not the expected one",
+	payment.OtherCurrency: "The currency is not the expected one",
+	payment.WalletClosed:  "The wallet has been closed",
+	payment.OtherFacts:    "The bank’s id came before, with other facts",
+	payment.RefundFailed:  "A refund did not reach the card",
+	payment.NoPayout:      "It names no payout",
+	payment.OtherState:    "Its payout has ended in another way",
+	payment.NoReturn:      "It names a payout, but the bank does not call it a return",
+	payment.NoPartner:     "No partner has its reference",
+}
+
+// DescribeLine adds to a card what is known of an unmatched line.
+func (v *Visit) DescribeLine(u payment.Unmatched, c *Card) {
+	c.Facts = append(c.Facts, F("Rail", Words(u.Rail)), F("Its id there", Mono(u.External)), F("Reference", u.Reference))
+	if p, ok := payment.Get(v.View, u.Tenant, u.Payment); ok && p.Owner != "" {
+		c.Facts = append(c.Facts, F("Seems to be", Text("%v that %v asked for %v", Sum(p.Amount, p.Currency), v.Person(p.Tenant, p.Owner), v.When(p.CreatedAt))))
+	}
+	c.Unusual = append(c.Unusual, Plain(cmp.Or(whyUnmatched[u.Reason], Words(u.Reason))))
+}
+
+// CheckLine adds to a card what statements say of a booking that a person has typed in.
+func (v *Visit) CheckLine(platform, external string, c *Card) {
+	u, stated := payment.FindUnmatched(v.View, platform, payment.Bank, external)
+	c.Facts = append(c.Facts, F("Bank’s id", external))
+	c.Check(!stated, "No imported statement shows this. Find it at the bank before you agree",
+		Text("A statement has a %v of %v under this id", side(u.Debit), Sum(u.Amount, u.Currency)))
+}

@@ -1,0 +1,174 @@
+package console_test
+
+import (
+	"io"
+	"net/http"
+	"net/url"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"coffer/fsm/identity"
+	"coffer/http/page/pagetest"
+)
+
+const waitingPath = "/console/waiting"
+
+// office is a bank in production with two administrators, and a customer who has 10,000 KZT.
+type office struct {
+	*pagetest.Bank
+	dana, timur, ann pagetest.Person
+	wallet           string
+}
+
+func openOffice(t *testing.T, variables ...string) *office {
+	b := pagetest.OpenProduction(t, append(variables, "QPAYNET_BANK_ACCOUNT", "Example LLP;KZ86125KZT5004100100;KCJBKZKX")...)
+	roles := []string{identity.QPayNetAdmin, identity.QGoodAdmin}
+	o := &office{Bank: b, dana: b.Hires("dana", roles...), timur: b.Hires("timur", roles...), ann: b.Joins("ann")}
+	o.wallet = b.Wallet(o.ann, 0)
+	bankStates(b, identity.AEVION, "FIRST,1000000,KZT,"+o.announce(1_000_000))
+	return o
+}
+
+// bankStates imports rows of a statement.
+func bankStates(b *pagetest.Bank, tenant, rows string) {
+	b.T.Helper()
+	path := filepath.Join(b.T.TempDir(), "statement.csv")
+	if err := os.WriteFile(path, []byte("reference,amount_minor,currency,details\n"+rows+"\n"), 0o600); err != nil {
+		b.T.Fatal(err)
+	}
+	if _, err := b.Operator.ImportFile(b.T.Context(), tenant, path); err != nil {
+		b.T.Fatal(err)
+	}
+}
+
+func (o *office) announce(amount int) (reference string) {
+	return pagetest.Call[struct{ Bank struct{ Reference string } }](o.Bank, o.ann, "/api/qpaynet/deposit/checkout",
+		map[string]any{"walletId": o.wallet, "amountKzt": amount}).Bank.Reference
+}
+
+func (o *office) create(path string, body map[string]any) (id string) {
+	o.T.Helper()
+	return pagetest.Call[struct{ ID string }](o.Bank, o.ann, path, body).ID
+}
+
+func (o *office) payout(amount int) (card string) {
+	return waitingPath + "/" + o.create("/api/qpaynet/payouts",
+		map[string]any{"walletId": o.wallet, "amountKzt": amount, "method": "kaspi", "destination": "+77015554821", "memo": pagetest.Hostile})
+}
+
+func (o *office) transfer(to string, amount int) (transaction string) {
+	return pagetest.Call[struct{ TransactionID string }](o.Bank, o.ann, "/api/qpaynet/transfer",
+		map[string]any{"fromWalletId": o.wallet, "toWalletId": to, "amountKzt": amount}).TransactionID
+}
+
+func TestTwoPeopleDecideOnARefundAndAPayout(t *testing.T) {
+	r, o := pagetest.NewReader(t), openOffice(t)
+	paid, timur := o.transfer(o.Wallet(o.Joins("bob"), 0), 100_000), o.Enters(o.timur)
+	payout := o.payout(200_000)
+
+	r.Enters(o.Bank, o.dana)
+	r.Open(o.URL + "/console/search?q=" + paid)
+	r.Presses("Refund up to")
+	r.Reads("1,000.00 KZT can be refunded", "1.00 KZT, not refunded")
+	r.Presses("Refund a part…")
+	r.Writes("Amount in KZT", "400.50")
+	r.Writes("Reason", pagetest.Hostile)
+	r.Looks("refund")
+	r.Presses("Refund this part")
+	r.Reads("A second person has to agree", "1 decision waits for you", "First payout to this account", "keeps 6,997.00 KZT", pagetest.Hostile, "Waiting for another person")
+	r.Looks("waiting")
+	r.Presses("Approve…")
+	r.Presses("Send 2,000.00 KZT")
+	r.Reads("Approved 2,000.00 KZT to ann", "Nothing waits for you", "Waiting for the bank")
+
+	card := timur.Get(waitingPath).Reads("Waiting for you 1", "dana asked today", pagetest.Hostile, "bob, who then has 599.50 KZT")
+	for range 2 {
+		card.Presses("Refund 400.50 KZT").Reads("Refunded 400.50 KZT from bob to ann")
+	}
+	timur.Get("/console/refund/" + paid).Reads("Nothing of this payment can be refunded")
+	if _, err := o.Operator.ExportPayouts(t.Context(), identity.AEVION, "csv", 0, io.Discard); err != nil {
+		t.Fatal(err)
+	}
+	card = timur.Get(payout).Reads("keeps 7,397.50 KZT", "File 1 has taken it").Lacks("Reject…")
+	card.Presses("Mark 2,000.00 KZT paid", "externalRef", "BANK-7")
+	card.Presses("Mark 2,000.00 KZT paid", "externalRef", "BANK-7").Follows("Paid by hand").Reads("This waits for another person", "You asked").Lacks("Approve…", "Reject…")
+
+	r.Open(o.URL + waitingPath)
+	r.Reads("1 decision waits for you")
+	r.Presses("Paid by hand")
+	r.Reads("This waits for you", "BANK-7", "No imported statement shows this")
+	r.Presses("Approve…")
+	r.Looks("waiting-card")
+	r.Presses("Mark 2,000.00 KZT paid")
+	r.Reads("Marked 2,000.00 KZT paid", "Nothing waits for you")
+	timur.Get(payout).Reads("This does not wait for you")
+}
+
+func TestEveryQueueIsWorkedOff(t *testing.T) {
+	o := openOffice(t, "AEVION_WEBHOOK_ALLOW_PRIVATE", "1", "QPAYNET_WEBHOOK_RETRY", "1s")
+	dana, timur := o.Enters(o.dana), o.Enters(o.timur)
+
+	bankStates(o.Bank, identity.AEVION, "LESS,40000,KZT,"+o.announce(50_000)+"\nSTRAY,700,KZT,gift")
+	dana.Get(waitingPath).Reads("The amount is not the expected one").Presses("Credit 400.00 KZT").
+		Presses("Close line", "reason", pagetest.Hostile).Reads("Nothing waits for you")
+	timur.Get(waitingPath).Reads("2 decisions wait", "The customer announced 500.00 KZT", pagetest.Hostile).
+		Presses("Credit 400.00 KZT").Reads("Credited 400.00 KZT to ann").Presses("Close line").Reads("Nothing waits for you")
+	deposit := "Deposit " + o.announce(30_000)
+	dana.Get(waitingPath).Follows(deposit).Presses("Credit", "externalRef", "SEEN", "amount", "300").Lacks(deposit)
+	timur.Get(waitingPath).Reads("Credit 300.00 KZT").Presses("Reject request", "reason", "not on the statement").Reads(deposit)
+
+	submission := map[string]any{"fullName": pagetest.Hostile, "iin": "900101300123"}
+	o.create("/api/qpaynet/kyc/submit", submission)
+	stale := dana.Get(waitingPath).Reads("900101300123", "The account has another name")
+	stale.Presses("Reject submission", "reason", "no name").Reads("Rejected the submission")
+	o.create("/api/qpaynet/kyc/submit", submission)
+	stale.Presses("Verify customer").Reads("Not verified")
+	dana.Get(waitingPath).Presses("Verify customer").Reads("Verified ann")
+
+	campaign := "/api/qgood/campaigns/" + o.create("/api/qgood/campaigns", map[string]any{"title": pagetest.Hostile, "targetKzt": 2_000_000, "description": "A library for a village by the sea."})
+	dana.Get(waitingPath).Reads("A library").Presses("Publish campaign").Reads("Published the campaign")
+	bob := o.Joins("bob")
+	paid := o.transfer(o.Wallet(bob, 0), 100_000)
+	gift := pagetest.Call[struct{ ID string }](o.Bank, bob, campaign+"/donations", map[string]any{"amountKzt": 50_000}).ID
+	o.Send(http.MethodPost, o.dana, campaign+"/disburse", map[string]any{"amountKzt": 20_000})
+	o.Send(http.MethodPost, o.dana, "/api/qgood/donations/"+gift+"/refund", map[string]any{"reason": "by mistake"})
+	o.Send(http.MethodPost, o.dana, "/api/qpaynet/admin/refund/bulk", map[string]any{"items": []any{map[string]any{"txId": paid}}})
+	timur.Get(waitingPath).Presses("Pay 200.00 KZT").Reads("Paid 200.00 KZT", "The campaign no longer has the money", "Refund 1: This much can no longer be refunded")
+	dana.Get("/console/refund/" + paid).Reads("The balance would fall below zero")
+
+	o.create("/api/qpaynet/webhook-subs/"+o.create("/api/qpaynet/webhook-subs", map[string]any{"url": "https://127.0.0.1:1/hook"})+"/test", map[string]any{})
+	for end := time.Now().Add(20 * time.Second); !strings.Contains(dana.Get(waitingPath).Text, "did not arrive") && time.Now().Before(end); {
+		time.Sleep(100 * time.Millisecond)
+	}
+	dana.Get(waitingPath).Reads("127.0.0.1:1/hook").Presses("Send again").Reads("on its way again")
+}
+
+func TestPayoutsAreShownOldestFirstAndOnlyToWhoMaySeeThem(t *testing.T) {
+	o := openOffice(t)
+	dana := o.Enters(o.dana)
+	dana.Get(o.payout(10_000)).Presses("Send 100.00 KZT")
+	usual, large := o.payout(30_000), o.payout(40_000)
+	dana.Get(usual).Reads("Checked", "1 payout in 90 days").Lacks("Look at this first")
+	for i := range 4 {
+		o.payout(10_001 + i)
+	}
+	o.Send(http.MethodPost, o.ann, "/api/auth/password/change", map[string]string{"currentPassword": pagetest.Password, "newPassword": "another long sentence"})
+	o.Stranger().Do(http.MethodPost, "/console/sign-in", url.Values{"email": {o.ann.Email}, "password": {"another long sentence"}}, "User-Agent", "Thief/1")
+	dana.Get(large).Reads("4 times the largest", "Password changed today", "from a new device today")
+
+	dana.Get(waitingPath).Reads("6 decisions wait", "Waiting for you 6").Lacks("Approve…").Follows("Payout to ann").Reads("Send 300.00 KZT").
+		Presses("Reject payout", "reason", "call us").Reads("5 decisions wait", "Approve…")
+
+	o.Enters(o.Hires("audrey", identity.Auditor)).Get(large).Reads("+77015554821").Lacks("Approve…", "Reject…")
+	other := o.Enters(o.Hires("otto", identity.OnCall, identity.QGoodAdmin, identity.QashOperator))
+	other.Get(waitingPath).Lacks("Payout")
+	for path, status := range map[string]int{large: http.StatusNotFound, "/console/refund/tx_1": http.StatusForbidden} {
+		if got := other.Get(path).Status; got != status {
+			t.Errorf("%s answers %d to other roles, not %d", path, got, status)
+		}
+	}
+	dana.Get("/console/refund/tx_1").Reads("There is no such page")
+}

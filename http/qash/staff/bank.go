@@ -1,0 +1,95 @@
+package staff
+
+import (
+	"iter"
+	"maps"
+	"net/http"
+	"strings"
+
+	"coffer/fsm/identity"
+	"coffer/fsm/payment"
+	"coffer/fsm/settlement"
+	"coffer/http/console"
+	"coffer/http/personal"
+	"coffer/store"
+)
+
+// enterFact asks a second operator to book what the bank says.
+func enterFact(kind payment.ManualKind, sum string, facts map[string]any, fields ...console.Field) console.Ask {
+	body, words := maps.Clone(facts), strings.ToLower(console.Words(kind))
+	body["type"] = strings.ToUpper(string(kind))
+	return console.Ask{
+		Open: "Enter as " + words + "…", Question: console.Text("Enter <b>%v</b> as %v? A second operator has to agree.", sum, words), Fields: fields,
+		Button: "Enter " + sum, Request: asOperator(http.MethodPost, "/entries", body), Refused: "Not entered",
+		Done: "<b>A second operator has to agree.</b> Nothing changes before.",
+	}
+}
+
+// payoutQueue is the payouts that are on their way.
+func payoutQueue() console.Queue {
+	return console.QueueOf[payment.Payment]{
+		Roles: deciders, Bank: true, Fill: fillPayout,
+		Rows: func(v *console.Visit) iter.Seq2[store.Cursor, payment.Payment] {
+			return payment.PayoutsLike(v.View, identity.Qash, payment.Approved, nil)
+		},
+		Matter: func(v *console.Visit, p payment.Payment) console.Matter {
+			if v.Booking(identity.Qash, p.ID) {
+				return console.Matter{}
+			}
+			return console.Matter{ID: p.ID, Since: p.CreatedAt, Look: lookAt("/payouts", p.ID)}
+		},
+		Head: func(v *console.Visit, p payment.Payment) console.Card {
+			return console.Card{
+				Title: console.Text("Payout %v of %v", p.Out.Reference, nameOfPartner(v, p.Tenant)), Sum: console.Amount(p.Amount, p.Currency),
+				Asked: console.Text("The partner ordered it %v.", v.When(p.CreatedAt)),
+			}
+		},
+	}
+}
+
+func fillPayout(v *console.Visit, p payment.Payment, c *console.Card) {
+	to := personal.Value[payment.BankAccount](v.People, p.Destination)
+	account := "Checking account "
+	if to.Savings {
+		account = "Savings account "
+	}
+	c.Facts = console.Facts{
+		console.F("To", account+to.Number), console.F("Bank", strings.TrimSpace(to.BankName+" "+to.BankCode)),
+		console.F("In the name of", to.Owner+", "+to.DocumentType+" "+to.DocumentNumber), console.F("From", v.Person(p.Tenant, p.Owner)), console.F("Payout", console.Mono(p.ID)),
+	}
+	c.Check(p.Out.Batch != 0, console.Text("File %v has taken it to the bank: do not pay it by hand", p.Out.Batch), "No file has taken it to the bank")
+	c.Check(!settlement.Covered(v.View, p.Tenant), "The partner’s money does not cover it: do not pay it by hand", "The partner’s money covers it")
+	sum, facts := console.Sum(p.Amount, p.Currency), map[string]any{"paymentId": p.ID}
+	id := console.Field{Name: "bankReference", Label: "Bank’s id", Hint: "As the statement has it. It counts once."}
+	c.Acts = []console.Ask{enterFact(payment.PayoutSettled, sum, facts, id), enterFact(payment.PayoutReturned, sum, facts, id)}
+	c.Note = "If you pay it by hand, enter that before the next file is exported."
+}
+
+func offerForLine(v *console.Visit, u payment.Unmatched, c *console.Card) {
+	c.Note = console.Text("If it is none of these, an operator ends it at a node: %v", console.Mono("coffer payment dismiss "+u.ID+" --reason …"))
+	ofPayout, ofPartner := payment.PayoutReturned, []payment.ManualKind{payment.Funded}
+	if u.Debit {
+		ofPayout, ofPartner = payment.PayoutSettled, []payment.ManualKind{payment.Withdrawn, payment.FundingReversed}
+	}
+	if p, ok := payment.Get(v.View, identity.Qash, u.Payment); ok && p.Direction == payment.Out {
+		c.Acts = []console.Ask{enterFact(ofPayout, console.Sum(p.Amount, p.Currency), map[string]any{"paymentId": p.ID, "bankReference": u.External})}
+		return
+	}
+	facts, partner := map[string]any{"amount": int64(u.Amount), "asset": u.Currency, "bankReference": u.External}, partnerField(v)
+	for _, kind := range ofPartner {
+		c.Acts = append(c.Acts, enterFact(kind, console.Sum(u.Amount, u.Currency), facts, partner))
+	}
+}
+
+// partnerField offers the partners by name, or asks for an id where they are too many.
+func partnerField(v *console.Visit) console.Field {
+	partners, next := store.Collect(identity.Partners(v.View, identity.Qash, nil), console.PageRows)
+	if len(next) > 0 {
+		return console.Field{Name: "partnerId", Label: "Partner’s id"}
+	}
+	field := console.Field{Name: "partnerId", Label: "Partner", Choices: []console.Choice{{Label: "Choose one"}}}
+	for _, p := range partners {
+		field.Choices = append(field.Choices, console.Choice{Value: string(p.ID), Label: p.Name})
+	}
+	return field
+}

@@ -1,0 +1,33 @@
+// Package staff is what the operators of Qash see and do in the console.
+package staff
+
+import (
+	"net/http"
+
+	"coffer/fsm/identity"
+	"coffer/http/console"
+	"coffer/http/qash/wire"
+	"coffer/store"
+)
+
+// Queues are what waits for the operators of Qash.
+func Queues() []console.Queue {
+	return []console.Queue{inquiryQueue(), entryQueue(), payoutQueue(), console.LineQueue(identity.Qash, deciders, offerForLine)}
+}
+
+var deciders = []string{identity.QashOperator}
+
+func asOperator(method, path string, body map[string]any) console.Request {
+	return console.Desk{Role: identity.QashOperator, Scheme: wire.Operator.Schemes()[0], Platform: identity.Qash}.Request(method, "/api/v1/admin/qash"+path, body)
+}
+
+// lookAt is the audited read of the list that has an object. The record keeps its address,
+// and with it the id.
+func lookAt(list string, id store.ID) console.Request {
+	return asOperator(http.MethodGet, list+"?limit=1&about="+string(id), nil)
+}
+
+func nameOfPartner(v *console.Visit, tenant string) string {
+	partner, _ := identity.Partner(v.View, identity.Qash, store.ID(tenant))
+	return partner.Name
+}

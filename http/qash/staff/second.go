@@ -1,0 +1,74 @@
+package staff
+
+import (
+	"net/http"
+
+	"coffer/fsm/approval"
+	"coffer/fsm/identity"
+	"coffer/fsm/payment"
+	"coffer/fsm/settings"
+	"coffer/fsm/settlement"
+	"coffer/http/console"
+	"coffer/store"
+)
+
+// entryQueue is what one operator has entered, and a second one decides.
+func entryQueue() console.Queue {
+	return console.QueueOf[approval.Wish]{
+		Roles: deciders, Rows: console.Wishes(identity.Qash), Fill: fillEntry,
+		Matter: func(v *console.Visit, w approval.Wish) console.Matter {
+			apart := settings.Mode.Of(v.View) != settings.Development || settings.FourEyes.Of(v.View)
+			return console.Matter{ID: w.ID, Since: w.CreatedAt, Others: apart && string(w.AskedBy) == v.Actor().ID}
+		},
+		Head: func(v *console.Visit, w approval.Wish) console.Card {
+			m := manualOf(v, w)
+			return console.Card{
+				Title: console.Text("%v: %v", console.Words(m.Kind), nameOfPartner(v, string(m.Partner))), Sum: console.Amount(m.Amount, m.Currency), Asked: v.WishAsked(w),
+			}
+		},
+	}
+}
+
+// manualOf is an entry, with partner and amount of its payout if it has one.
+func manualOf(v *console.Visit, w approval.Wish) payment.Manual {
+	m := approval.InputOf(w.Act, payment.BookByHand)
+	if p, ok := payment.Get(v.View, identity.Qash, m.Payout); ok {
+		m.Partner, m.Amount, m.Currency = store.ID(p.Tenant), p.Amount, p.Currency
+	}
+	return m
+}
+
+var consequences = map[payment.ManualKind]string{
+	payment.Funded:          "The partner can give it to its users at once.",
+	payment.FundingReversed: "It leaves the settlement balance at once.",
+	payment.Withdrawn:       "It leaves the settlement balance at once.",
+	payment.CreditLimit:     "The settlement balance may then fall that far below zero.",
+	payment.PayoutSettled:   "The partner is told that the money has arrived.",
+	payment.PayoutReturned:  "The money goes back to the user at once.",
+}
+
+func fillEntry(v *console.Visit, w approval.Wish, c *console.Card) {
+	m := manualOf(v, w)
+	partner, sum := console.Link(console.Path("partners"), nameOfPartner(v, string(m.Partner))), console.Sum(m.Amount, m.Currency)
+	position := settlement.PositionOf(v.View, string(m.Partner), m.Currency)
+	c.Facts = console.Facts{
+		console.F("Partner", partner), console.F("Payout", m.Payout),
+		console.F("Balance now", console.Sum(position.Balance, m.Currency)), console.F("Credit limit now", console.Sum(position.CreditLimit, m.Currency)),
+	}
+	if m.Kind != payment.CreditLimit {
+		v.CheckLine(identity.Qash, m.External, c)
+	}
+	c.Check(m.Kind == payment.CreditLimit && m.Amount > position.CreditLimit, "The platform would lend more than before", "")
+	c.Check(m.Kind == payment.FundingReversed && m.Amount > position.Balance, "The balance would fall below zero", "")
+	decide := func(approve bool) console.Request {
+		return asOperator(http.MethodPost, "/entries/"+string(w.ID)+"/decision", map[string]any{"approve": approve})
+	}
+	c.Acts = []console.Ask{{
+		Open: "Approve…", Question: console.Text("Book <b>%v</b> as “%v” for %v? %v", sum, console.Words(m.Kind), partner, consequences[m.Kind]),
+		Button: "Book " + sum, Request: decide(true), Done: console.Text("<b>Booked %v</b> for %v.", sum, partner), Refused: "Not booked",
+	}, {
+		Open: "Reject…", Question: "No money moves, and it can be entered again.",
+		Button: "Reject entry", Request: decide(false), Done: "<b>Rejected the entry.</b>", Refused: "Not rejected",
+	}}
+	c.Note = v.WishEnds(w)
+}
