@@ -10,7 +10,7 @@ ifeq ($(shell command -v $(firstword $(shell $(GO) env CC))),)
 export CGO_ENABLED = 0
 endif
 
-.PHONY: help run cluster build check program test race lint bench golden faults fuzz clients clean
+.PHONY: help run cluster build check program test race lint bench golden faults fuzz clients screenshots clean
 
 help: ## Show the targets.
 	@grep -hE '^[a-z]+:.*##' $(MAKEFILE_LIST) | sed 's/:.*## /\t/' | expand -t 12
@@ -34,7 +34,7 @@ PROGRAM := $(CURDIR)/bin/test/coffer
 # domains and readers of the source start no goroutine, scripts and tests of files make one
 # call at a time, the others drive PROGRAM or a browser.
 # make test runs them without it, make race with it.
-SERIAL_PACKAGES := ^coffer(/fsm/.*|/node/(architecture|bench|rig)|/http/(openapi|aevion/pages))?$$
+SERIAL_PACKAGES := ^coffer(/fsm/.*|/node/(architecture|bench|rig)|/http/(openapi|console|aevion/pages))?$$
 PROGRAM_TESTS   := T3Kill|StopStorm|TheProgramRefusesForeignFiles
 FILE_TESTS      := T14VerifyFlippedBits|T14FlippedBitsNeverPanicNorLie|T14EveryFlippedBitOfTheTreeIsNoticed|ACountThatLostABitIsNoticed|VerifyReadsWhatNoStartReads|NoFileThatWasWrittenIsRefused|TheLogStaysContiguous|DeletionsGoInChunksFromTheRightEnd
 SERIAL_TESTS    := ^Test(API|OpenAPI|OpenAPIForPartners|AppendedTilesFollowFromTheRows|$(PROGRAM_TESTS)|$(FILE_TESTS))$$
@@ -53,6 +53,9 @@ test: lint program ## Run all tests but the long ones of make faults; concurrent
 
 race: program ## Run the tests of make test, all with the race detector.
 	$(TEST) -race ./...
+
+screenshots: ## Picture every page, wide and narrow, light and dark, into screenshots/. Needs Chromium.
+	SCREENSHOTS=$(CURDIR)/screenshots $(GO) test -count=1 -trimpath -tags $(TAGS) ./http/console ./http/aevion/pages
 
 clients: ## Generate clients of the API with two public generators, and move money with them.
 	CLIENTS=1 $(GO) test -trimpath -tags $(TAGS) ./http/contract -run GeneratedClients

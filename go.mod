@@ -51,6 +51,7 @@ require (
 
 require (
 	cloud.google.com/go v0.121.2 // indirect
+	github.com/boombuler/barcode v1.2.0
 	github.com/moov-io/base v0.55.0 // indirect
 	github.com/rickar/cal/v2 v2.1.23 // indirect
 )

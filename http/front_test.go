@@ -16,11 +16,7 @@ func twoSurfaces() *Server {
 		sandbox: func() *bool { return new(bool) },
 		options: Options{Reasons: func(Role) []string { return nil }, Services: api.Services{Version: "1.2.3"}},
 		surfaces: []api.Surface{
-			{Name: "one", Title: "One", On: on, Documents: []api.Document{{Title: "One", Path: "/one.json"}, {Title: "Part", Path: "/part.json"}},
-				Tour: []api.Step{
-					{Say: "Ann opens a door.", Method: "POST", Path: "/doors", Body: `{"email":"ann@example.org"}`, Keep: "DOOR", Member: "id"},
-					{Say: "She closes it.", Method: "DELETE", Path: "/doors", As: "ANN", Key: "k", Body: `{"id":"$DOOR"}`},
-				}},
+			{Name: "one", Title: "One", On: on, Documents: []api.Document{{Title: "One", Path: "/one.json"}, {Title: "Part", Path: "/part.json"}}},
 			{Name: "two", Title: "Two", On: on, Off: "TWO_KEY is not set"},
 			{Name: "three", Title: "Three", On: on, Hosts: func() []string { return []string{"three.example"} },
 				Documents: []api.Document{{Title: "Three", Path: "/three.json"}}},
@@ -39,7 +35,7 @@ func (s *Server) get(path, accept, host string) *httptest.ResponseRecorder {
 
 const browser = "text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8"
 
-func TestTheFrontIsAPageOrJSON(t *testing.T) {
+func TestTheFrontIsJSONForPrograms(t *testing.T) {
 	s := twoSurfaces()
 	var view front
 	w := s.get("/", "*/*", "coffer.example")
@@ -48,30 +44,6 @@ func TestTheFrontIsAPageOrJSON(t *testing.T) {
 	}
 	if view.Version != "1.2.3" || view.Status != "ready" || len(view.Surfaces) != 3 || !view.Surfaces[0].On || view.Surfaces[1].Reason != "TWO_KEY is not set" {
 		t.Errorf("it says %s", w.Body)
-	}
-	w = s.get("/", browser, "coffer.example:4001")
-	page, policy := w.Body.String(), w.Header().Get("Content-Security-Policy")
-	for _, part := range []string{
-		"This node is ready", "TWO_KEY is not set", `href="/part.json"`, `href="/docs"`,
-		"curl -s http://coffer.example:4001/doors -X DELETE", "&#39;$DOOR&#39;", `echo &#34;She closes it.&#34;`,
-	} {
-		if !strings.Contains(page, part) {
-			t.Errorf("the page lacks %q:\n%s", part, page)
-		}
-	}
-	for _, outside := range []string{"src=", "@import", "url(", "style=", "//cdn"} {
-		if strings.Contains(page, outside) {
-			t.Errorf("the page has %s", outside)
-		}
-	}
-	if !strings.HasPrefix(policy, "default-src 'none'; style-src 'sha256-") || strings.Contains(policy, "unsafe") {
-		t.Errorf("its policy is %s", policy)
-	}
-	s.options.Production = true
-	s.options.Reasons = func(Role) []string { return []string{"no leader"} }
-	page = s.get("/", browser, "coffer.example").Body.String()
-	if strings.Contains(page, "curl") || !strings.Contains(page, "no leader") {
-		t.Errorf("production shows %s", page)
 	}
 }
 

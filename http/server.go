@@ -113,6 +113,10 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch path := r.URL.Path; {
 	case path == "/" && (r.Method == http.MethodGet || r.Method == http.MethodHead):
 		s.front(w, r)
+	case path == console.Prefix+"/":
+		s.page(w, r, "")
+	case path == "/developers" || strings.HasPrefix(path, "/developers/"):
+		s.page(w, r, strings.TrimSuffix(path, "/"))
 	case path == "/livez" || path == "/readyz":
 		s.health.ServeHTTP(w, r)
 	case path == "/metrics" && s.options.Metrics != nil:
@@ -142,4 +146,14 @@ func whyOff(surface *api.Surface) string {
 		return settings.Surfaces.Name + " does not name it"
 	}
 	return surface.Off
+}
+
+// off says of each surface that does not answer why.
+func (s *Server) off() (reasons []string) {
+	for i := range s.surfaces {
+		if why := whyOff(&s.surfaces[i]); why != "" {
+			reasons = append(reasons, s.surfaces[i].Title+" is off: "+why)
+		}
+	}
+	return reasons
 }

@@ -33,6 +33,8 @@ func Surfaces(s api.Services) []api.Surface {
 func (s *Server) console() api.Surface {
 	o := s.options.Console
 	o.Services, o.Surfaces = s.options.Services, s.On
+	o.Reasons = func() []string { return s.options.Reasons(RoleAny) }
+	o.Off = s.off
 	for _, surface := range surfaces {
 		o.Parts = append(o.Parts, surface.console(o.Services))
 	}

@@ -313,6 +313,7 @@ func (f *localCluster) printAddresses() {
 	for _, m := range f.nodes {
 		fmt.Fprintf(f.out, "curl -s http://%s/api/veilnetx-ledger/chain/head   # %s, log %s.log\n", m.http, m.id, m.dir)
 	}
+	fmt.Fprintf(f.out, "\ngrep 'The console' %s.log | tail -1   # the link that signs you in\n", f.nodes[0].dir)
 	fmt.Fprintf(f.out, "\n%s cluster status --data-dir %s\n\nCtrl-C stops all of them; the next start goes on.\n", f.program, f.nodes[0].dir)
 }
 

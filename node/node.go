@@ -54,6 +54,8 @@ type Node struct {
 	snaps    *snapshot.Virtual
 	attempts *attempts // of others to join here
 
+	invitation *console.Invitation // of a developer; nil in production
+
 	public      atomic.Pointer[tls.Certificate] // of the public API, nil without TLS
 	reloadables []*reloadable
 	hangups     chan os.Signal

@@ -80,8 +80,8 @@ func (n *Node) publicHandler(metrics http.Handler) (*coffer.Server, error) {
 	if !services.Production {
 		o.Metrics, o.Mails = metrics, n.office
 	}
-	o.Console.Recent = n.recent
-	o.Console.Node = n.forStaff()
+	n.invitation = n.invite()
+	o.Console.Recent, o.Console.Node, o.Console.Invitation = n.recent, n.forStaff(), n.invitation
 	return coffer.New(o)
 }
 

@@ -87,6 +87,7 @@ func MAC(secret, timestamp string, body []byte) string {
 // Webhooks is how a surface writes letters to targets outside, and proves to them that
 // it has.
 type Webhooks struct {
+	Types []string // of letters, for developers
 	Write func(l Letter) ([]byte, error)
 	Sign  func(h http.Header, s Signing)
 }

@@ -13,6 +13,7 @@ type Spec struct {
 	Summary     string
 	Description string
 	Operation   string // operationId of OpenAPI; made of method and path when empty
+	Since       string // the release that has brought it; empty for the first
 	Deprecated  bool
 
 	Auth  Auth     // must be given
@@ -149,3 +150,6 @@ func (r Route) Writes() bool { return r.HasBody() && !r.Spec.ReadOnly }
 
 // HasBody tells that the route takes a body.
 func (r Route) HasBody() bool { return r.Method != http.MethodGet }
+
+// Rate is the class whose limit counts the requests of the route.
+func (r Route) Rate() Rate { return rateOf(r.Method, r.Spec.Rate) }

@@ -12,6 +12,7 @@ import (
 	"embed"
 	"fmt"
 	"slices"
+	"sync"
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
@@ -30,6 +31,10 @@ type Options struct {
 	Node     *Node
 	Parts    []Part
 	Surfaces func() []*api.Surface // that answer now
+	Off      func() []string       // why the others do not
+	Reasons  func() []string       // why this node is not ready
+
+	Invitation *Invitation // nil in production
 }
 
 // Part is what one surface adds to the console.
@@ -50,6 +55,8 @@ type Console struct {
 	Options
 	pages []Page
 	keys  *secret.Tokens // sign cookies and forms
+
+	codeTables sync.Map // Table of error codes, by the name of a surface
 }
 
 // own lists the pages that belong to no surface, in the order of the menu.
@@ -65,6 +72,7 @@ func (c *Console) own() []Page {
 		c.deliveryPages(),
 		settingsPages(),
 		c.recordPages(),
+		developerPages(),
 	)
 }
 

@@ -35,6 +35,7 @@ func (c *Console) sessionPages() []Page {
 	return []Page{
 		{Path: "/sign-in", Title: "Sign in", Public: true, Show: showSignIn, Do: signIn},
 		{Path: "/sign-out", Public: true, Do: signOut},
+		passwordPage(), factorPage(), preferencesPage(), invitationPage(),
 	}
 }
 
@@ -57,12 +58,16 @@ func (v *Visit) next() string {
 func showSignIn(v *Visit) (Content, error) { return v.signInForm(), nil }
 
 func (v *Visit) signInForm(above ...Block) Content {
+	if v.console.Invitation != nil {
+		above = append(above, developersWay)
+	}
 	return Content{Door: true, Headline: "Sign in to Coffer", Lead: Text("%v, %v", v.environment, v.Request.Host), Blocks: append(above,
 		Form{Path: v.Request.URL.RequestURI(), Button: "Sign in", Fields: []Field{
 			{Name: "email", Label: "E-mail", Type: "email", Complete: "username", Value: v.Request.PostFormValue("email")},
 			{Name: "password", Label: "Password", Type: "password", Complete: "current-password"},
 			{Name: "code", Label: "Code", Complete: "one-time-code", Optional: true, Hint: "Six digits from your authenticator app, or a recovery code"},
 		}},
+		Paragraph(Text("%v · %v", Link(Path("password"), "Forgot your password?"), Link("/developers", "For developers"))),
 	)}
 }
 

@@ -41,7 +41,9 @@ type Visit struct {
 }
 
 func (c *Console) visit(call *api.Call, r *http.Request, p *Page) *Visit {
-	return &Visit{Call: call, Request: r, console: c, page: p, zone: time.UTC}
+	v := &Visit{Call: call, Request: r, console: c, page: p}
+	v.zone, v.theme = c.preferred(r)
+	return v
 }
 
 // Read opens View and People. Session and role are checked in the same view.

@@ -52,7 +52,7 @@ var rules = []rule{
 	{"http/bankfile", list("http/api fsm/ledger fsm/payment fsm/settings"), list("golang.org/x/text/...")},
 	{"http/page", nil, nil},
 	{"http/page/pagetest", list("node http/secret fsm/identity fsm/settings"), list("github.com/chromedp/... golang.org/x/net/html")},
-	{"http/console", list("http/admin http/api http/mail http/page http/personal http/secret fsm/... store ledgerchain"), list("github.com/mileusna/useragent github.com/dustin/go-humanize")},
+	{"http/console", list("http/admin http/api http/mail http/page http/personal http/secret fsm/... store ledgerchain"), list("github.com/mileusna/useragent github.com/boombuler/barcode/qr github.com/dustin/go-humanize")},
 	{"http/openapi", list("http/api http/secret fsm store fsm/identity fsm/settings"), list("github.com/swaggest/... github.com/go-json-experiment/json/...")},
 	{"http/admin", list("http/api http/bankfile http/personal http/secret fsm/... store"), list("github.com/go-json-experiment/json/jsontext")},
 	{"http", list("http/... fsm/... store"), list("github.com/swaggest/swgui/...")},
@@ -296,16 +296,17 @@ func mapsOf(file *ast.File) map[string]bool {
 // skips are the functions that may skip a test, and why. Whatever else skips would
 // look like a test that passes.
 var skips = map[string]string{
-	"cluster/linear_test.go TestLongHistories":                    "make faults runs it",
-	"cluster/votestorm_test.go TestT10StockHeartbeats":            "make faults runs it",
-	"node/rig/rig_test.go needsTime":                              "make faults runs what calls it",
-	"node/rig/disk_test.go diskErrors":                            "needs strace",
-	"node/rig/disk_test.go mount":                                 "needs the right to mount a disk",
-	"node/rig/tracer_test.go tracing":                             "needs strace, and a system that lets it kill",
-	"http/page/pagetest/reader.go NewReader":                      "needs Chromium",
-	"http/bankfile/schema_test.go schemaOf":                       "needs xmllint, and a schema as ISO has published it",
-	"http/contract/clients_test.go TestGeneratedClientsMoveMoney": "make clients runs it",
-	"http/contract/road_test.go walkRoads":                        "-run or -update has left out what it needs",
+	"http/console/developers_test.go TestTheExamplesRunAsTheyAreWritten": "needs curl, Node.js and Python",
+	"cluster/linear_test.go TestLongHistories":                           "make faults runs it",
+	"cluster/votestorm_test.go TestT10StockHeartbeats":                   "make faults runs it",
+	"node/rig/rig_test.go needsTime":                                     "make faults runs what calls it",
+	"node/rig/disk_test.go diskErrors":                                   "needs strace",
+	"node/rig/disk_test.go mount":                                        "needs the right to mount a disk",
+	"node/rig/tracer_test.go tracing":                                    "needs strace, and a system that lets it kill",
+	"http/page/pagetest/reader.go NewReader":                             "needs Chromium",
+	"http/bankfile/schema_test.go schemaOf":                              "needs xmllint, and a schema as ISO has published it",
+	"http/contract/clients_test.go TestGeneratedClientsMoveMoney":        "make clients runs it",
+	"http/contract/road_test.go walkRoads":                               "-run or -update has left out what it needs",
 }
 
 func TestEverySkipIsListed(t *testing.T) {

@@ -2,6 +2,7 @@ package command
 
 import (
 	"context"
+	"fmt"
 	"os"
 
 	"coffer/node"
@@ -27,11 +28,15 @@ func (d *devCommand) Run(ctx context.Context, build Build) error {
 	if d.Nodes > 1 {
 		return node.RunLocalCluster(ctx, d.Config, d.Nodes, os.Stdout)
 	}
-	var serving func(context.Context, *node.Node) error
-	if d.Tour {
-		serving = func(ctx context.Context, n *node.Node) error { return node.Tour(ctx, n, os.Stdout) }
-	}
-	return node.Run(ctx, d.Config, serving)
+	return node.Run(ctx, d.Config, func(ctx context.Context, n *node.Node) error {
+		if d.Tour {
+			if err := node.Tour(ctx, n, os.Stdout); err != nil {
+				return err
+			}
+		}
+		fmt.Printf("# The console: %s\n", n.ConsoleLink())
+		return nil
+	})
 }
 
 type serveCommand struct {

@@ -54,15 +54,6 @@ func (a *Area) webhookRoutes() []api.Route {
 	}
 }
 
-// eventTypes are what a subscription may name (contract, section 11).
-var eventTypes = []string{
-	"transfer.completed", "deposit.completed", "withdrawal.completed", "balance.updated", "refund.issued",
-	"payout.requested", "payout.approved", "payout.paid", "payout.rejected", "request.paid", "request.expired", "request.cancelled",
-	"merchant.charge.success", "wallet.frozen", "wallet.unfrozen", "kyc.verified", "kyc.rejected",
-	"mask.created", "mask.revoked", "charge.authorized", "charge.declined", "proposal.opened", "proposal.passed", "proposal.rejected",
-	"campaign.approved", "donation.received", "campaign.goal_reached", "rank.promoted", "rank.demoted",
-}
-
 // allEvents is how a client writes that it wants to hear of everything.
 const allEvents = "*"
 
@@ -85,8 +76,8 @@ func (e *eventChoice) Check() *api.Violation {
 		e.types = nil
 	}
 	for _, name := range e.types {
-		if !slices.Contains(eventTypes, name) {
-			return api.NotOneOf("events", eventTypes)
+		if !slices.Contains(wire.Webhooks.Types, name) {
+			return api.NotOneOf("events", wire.Webhooks.Types)
 		}
 	}
 	slices.Sort(e.types)
@@ -259,7 +250,7 @@ func (a *Area) testSubscription(c *api.Call, in subscriptionRequest) (sentAgain,
 // Webhooks is the contract of deliveries as partners read it.
 func Webhooks() map[string]any {
 	return map[string]any{
-		"eventTypes": eventTypes,
+		"eventTypes": wire.Webhooks.Types,
 		"headers": map[string]string{
 			wire.HeaderEvent: "type of the event", wire.HeaderEventID: "id of the event: drop those seen before",
 			wire.HeaderTimestamp: "Unix seconds of this attempt: refuse what is older than 300", wire.HeaderSignature: "sha256= and the signature in hex",

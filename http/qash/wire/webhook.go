@@ -9,7 +9,9 @@ import (
 )
 
 // Webhooks is how this surface writes and signs events (contract, section 7).
-var Webhooks = api.Webhooks{Write: writeEvent, Sign: signEvent}
+var Webhooks = api.Webhooks{Write: writeEvent, Sign: signEvent, Types: []string{
+	"user.status_changed", "kyc.updated", "transaction.completed", "payout.completed", "payout.failed", "settlement.funded",
+}}
 
 type event struct {
 	ID        store.ID `json:"id"`

@@ -1,0 +1,222 @@
+package console
+
+import (
+	"cmp"
+	"errors"
+	"iter"
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/http/api"
+)
+
+// developerPages are written from the tables of routes and codes, so they cannot go stale.
+func developerPages() []Page {
+	return []Page{
+		{Path: "/start", Title: "Quickstart", Public: true, Show: start},
+		{Path: "/developers", Title: "Quickstart", Menu: Build, Public: true, Show: quickstart},
+		{Path: "/developers/reference", Title: "API reference", Menu: Build, Public: true, Serve: func(*Visit) (api.Responder, error) { return Redirect("/docs"), nil }},
+		{Path: "/developers/errors", Title: "Error codes", Menu: Build, Public: true, Show: errorCodes},
+		{Path: "/developers/webhooks", Title: "Webhooks", Menu: Build, Public: true, Show: webhookGuide},
+		{Path: "/developers/limits", Title: "Rate limits", Menu: Build, Public: true, Show: rateLimits},
+		{Path: "/developers/changelog", Title: "Changelog", Menu: Build, Public: true, Show: changelog},
+	}
+}
+
+// start is what a browser gets at /. A developer needs no sign-in to begin.
+func start(v *Visit) (Content, error) {
+	if v.name != "" || v.console.Production {
+		return Content{Redirect: Prefix}, nil
+	}
+	content, err := quickstart(v)
+	content.Blocks = slices.Insert(content.Blocks, 0, Block(developersWay))
+	return content, err
+}
+
+func quickstart(v *Visit) (Content, error) {
+	c := v.console
+	content := Content{Headline: "This node is ready for your first call", Lead: Text(
+		"Coffer %v keeps users, wallets and a provable ledger. Try every call in the %v.", c.Version, Link("/docs", "API reference"))}
+	reasons := c.Reasons()
+	if len(reasons) > 0 {
+		content.Headline = "This node runs, but is not ready"
+	}
+	for _, reason := range slices.Concat(reasons, c.Off()) {
+		content.Blocks = append(content.Blocks, Notice{Tone: LookAt, Title: reason})
+	}
+	var documents Facts
+	var steps []api.Step
+	for _, s := range c.Surfaces() {
+		var links []HTML
+		for _, d := range s.Documents {
+			links = append(links, Link(d.Path, d.Title))
+		}
+		documents, steps = append(documents, F(s.Title, dotted(links))), append(steps, s.Tour...)
+	}
+	content.Blocks = append(content.Blocks, Titled("OpenAPI documents", documents))
+	if len(steps) == 0 {
+		return content, nil
+	}
+	example, err := v.example(steps)
+	content.Blocks = append(content.Blocks, example)
+	return content, err
+}
+
+// dotted sets parts in one line.
+func dotted(parts []HTML) (line HTML) {
+	for i, part := range parts {
+		if i > 0 {
+			line += " · "
+		}
+		line += part
+	}
+	return line
+}
+
+// published visits the routes that a surface documents.
+func published(s *api.Surface) iter.Seq2[*api.Area, api.Route] {
+	return func(yield func(*api.Area, api.Route) bool) {
+		for i := range s.Areas {
+			for _, route := range s.Areas[i].Routes {
+				if !route.Spec.Hidden && !yield(&s.Areas[i], route) {
+					return
+				}
+			}
+		}
+	}
+}
+
+func routeName(area *api.Area, route api.Route) string {
+	return route.Method + " " + area.Prefix + route.Pattern
+}
+
+// bySurface is a page with a section for one surface, and links to the others.
+func (v *Visit) bySurface(content Content, blocks func(*api.Surface) ([]Block, error)) (Content, error) {
+	all := v.console.Surfaces()
+	if len(all) == 0 {
+		return content, nil
+	}
+	chosen := all[max(0, slices.IndexFunc(all, func(s *api.Surface) bool { return s.Name == v.Param("api") }))]
+	var others []HTML
+	for _, s := range all {
+		if s != chosen {
+			others = append(others, Link(v.With("api", s.Name), s.Title))
+		}
+	}
+	shown, err := blocks(chosen)
+	content.Blocks = []Block{Section{Title: chosen.Title, Note: dotted(others), Blocks: shown}}
+	return content, err
+}
+
+func errorCodes(v *Visit) (Content, error) {
+	content := Content{Headline: "Codes are stable, messages are not", Lead: Text("The %v says which route answers which.", Link("/docs", "API reference"))}
+	return v.bySurface(content, func(s *api.Surface) ([]Block, error) {
+		table, known := v.console.codeTables.Load(s.Name)
+		if !known {
+			made, err := codeTable(s)
+			if err != nil {
+				return nil, err
+			}
+			table, _ = v.console.codeTables.LoadOrStore(s.Name, made)
+		}
+		return []Block{table.(Table)}, nil
+	})
+}
+
+func codeTable(s *api.Surface) (Table, error) {
+	var all []api.Answer
+	for area, route := range published(s) {
+		answers, err := area.Answers(route)
+		if err != nil {
+			return Table{}, err
+		}
+		all = append(all, answers...)
+	}
+	slices.SortFunc(all, func(a, b api.Answer) int {
+		return cmp.Or(cmp.Compare(a.Status, b.Status), cmp.Compare(a.Code, b.Code), cmp.Compare(a.Message, b.Message))
+	})
+	table := Table{Columns: []Column{Main("Code"), Numeric("Status"), State("Message")}}
+	for _, a := range slices.Compact(all) {
+		table.Add(Mono(a.Code), a.Status, a.Message)
+	}
+	return table, nil
+}
+
+func webhookGuide(v *Visit) (Content, error) {
+	return v.bySurface(Content{
+		Headline: "Every event arrives at least once, signed",
+		Lead: "Answer with a status of 2xx, or it is sent again for three days. Drop ids that you have seen. " +
+			"The signature is HMAC-SHA-256 with your secret over the timestamp, a dot and the raw body.",
+	}, func(s *api.Surface) ([]Block, error) {
+		if len(s.Webhooks.Types) == 0 {
+			return []Block{Paragraph("This API sends no webhooks.")}, nil
+		}
+		const key = "whsec_example"
+		letter := api.Letter{ID: "evt_1", Type: s.Webhooks.Types[0], At: v.Now(), Data: struct{}{}}
+		body, err := s.Webhooks.Write(letter)
+		header, text := http.Header{}, new(strings.Builder)
+		s.Webhooks.Sign(header, api.Signing{ID: letter.ID, Type: letter.Type, At: v.Call.Time(), Secrets: []string{key}, Body: body})
+		err = errors.Join(err, header.Write(text))
+		return []Block{
+			Code{Label: "An empty event to test your receiver, signed with the secret " + key, Text: text.String() + "\n" + string(body)},
+			Code{Label: "Types of events", Text: strings.Join(s.Webhooks.Types, "\n")},
+		}, err
+	})
+}
+
+func rateLimits(v *Visit) (Content, error) {
+	return v.bySurface(Content{
+		Headline: "Each node counts requests by the minute", Lead: "These limits are in force now. Beyond them the answer is 429 with Retry-After.",
+	}, func(s *api.Surface) ([]Block, error) {
+		routes := map[api.Rate][]string{}
+		for area, route := range published(s) {
+			routes[route.Rate()] = append(routes[route.Rate()], routeName(area, route))
+		}
+		table := Table{Columns: []Column{Main("Class"), Numeric("With a credential"), Numeric("Without"), Free("Routes")}}
+		for _, class := range slices.Sorted(maps.Keys(routes)) {
+			table.Add(class, limitOf(s, class, fsm.Key), limitOf(s, class, fsm.Anonymous), routeList(routes[class]))
+		}
+		return []Block{table}, nil
+	})
+}
+
+func limitOf(s *api.Surface, class api.Rate, caller fsm.ActorKind) string {
+	var limit api.Limit
+	if s.Limits != nil {
+		limit = s.Limits(class, &fsm.Actor{Kind: caller})
+	}
+	switch {
+	case limit.Requests == 0:
+		return "No limit"
+	case limit.ByUser && caller != fsm.Anonymous:
+		return Number(limit.Requests) + " for each caller"
+	}
+	return Number(limit.Requests) + " for each address"
+}
+
+func routeList(routes []string) HTML {
+	return Text(`<details><summary>%v</summary><code class="lines">%v</code></details>`, Count(len(routes), "route", "routes"), strings.Join(routes, "\n"))
+}
+
+func changelog(v *Visit) (Content, error) {
+	return v.bySurface(Content{
+		Headline: "This node runs Coffer " + v.console.Version, Lead: "Which release has brought which routes, and which of them will go.",
+	}, func(s *api.Surface) ([]Block, error) {
+		routes := map[[2]string][]string{}
+		for area, route := range published(s) {
+			change := [2]string{"Added in " + cmp.Or(route.Spec.Since, "the first release"), area.Tag}
+			if route.Spec.Deprecated {
+				change[0] = "Deprecated"
+			}
+			routes[change] = append(routes[change], routeName(area, route))
+		}
+		table := Table{Columns: []Column{Main("Area"), State("Change"), Free("Routes")}}
+		for _, change := range slices.SortedFunc(maps.Keys(routes), func(a, b [2]string) int { return cmp.Or(cmp.Compare(b[0], a[0]), cmp.Compare(a[1], b[1])) }) {
+			table.Add(change[1], change[0], routeList(routes[change]))
+		}
+		return []Block{table}, nil
+	})
+}

@@ -1,0 +1,31 @@
+package node
+
+import (
+	"context"
+
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/settings"
+	"coffer/http/console"
+	"coffer/store"
+)
+
+// invite makes the link with which a developer enters the console; nil in production.
+func (n *Node) invite() *console.Invitation {
+	if n.config.Mode == settings.Production {
+		return nil
+	}
+	return console.NewInvitation(func(ctx context.Context, user store.ID, role string) error {
+		terminal := caller{ctx, fsm.Origin{Actor: fsm.Actor{Kind: fsm.Operator, ID: "coffer dev"}, RequestID: fsm.NewRequestID()}}
+		_, err := identity.GrantRole.Submit(terminal, n, identity.RoleChange{Subject: identity.Subject{Tenant: identity.AEVION, User: user}, Role: role})
+		return err
+	})
+}
+
+// ConsoleLink opens the console. In development it signs in once, as administrator.
+func (n *Node) ConsoleLink() string {
+	if n.invitation == nil {
+		return n.url + console.Prefix
+	}
+	return n.url + n.invitation.Path()
+}
