@@ -11,7 +11,8 @@ import (
 func Console(s api.Services) console.Part {
 	part := console.Part{
 		Platform: identity.AEVION, Staff: []string{identity.QPayNetAdmin},
-		Pages: []console.Page{staff.RefundPage()}, Queues: staff.Queues(), EntryFacts: staff.OfferRefund,
+		Queues: staff.Queues(), EntryFacts: staff.OfferRefund,
+		Support: staff.Support, Pages: append(staff.CampaignPages(), staff.RefundPage()),
 	}
 	if !s.Production {
 		part.Pages, part.Offers = append(part.Pages, staff.TestPayment), staff.OfferTestPayment

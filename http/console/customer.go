@@ -56,7 +56,7 @@ func (v *Visit) customerFacts(u *identity.User) Facts {
 	return Facts{
 		F("E-mail", v.People.Text(u.Address)),
 		F("Customer of", Text("%v, since %v", Link(OfTenant("customers", u.Tenant), v.tenantLabel(u.Tenant)), v.Day(u.CreatedAt))),
-		F("Identity", identified), F("Name in the check", v.People.Text(check.FullName)),
+		F("Identity", identified),
 		F("Roles", strings.Join(identity.RolesOf(v.View, *u), ", ")),
 	}
 }

@@ -5,12 +5,14 @@ import (
 	"coffer/http/api"
 	"coffer/http/console"
 	"coffer/http/qash/staff"
+	"coffer/http/qash/wire"
 )
 
 // Console is what the surface adds to the console.
-func Console(api.Services) console.Part {
+func Console(s api.Services) console.Part {
 	return console.Part{
 		Platform: identity.Qash, Staff: []string{identity.QashOperator},
-		Pages: []console.Page{staff.DocumentPage()}, Queues: staff.Queues(),
+		Queues:  staff.Queues(),
+		Support: staff.Support, Pages: append(staff.PartnerPages(wire.NewKeys(s.Tokens)), staff.DocumentPage()),
 	}
 }

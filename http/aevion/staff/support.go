@@ -1,0 +1,61 @@
+package staff
+
+import (
+	"coffer/fsm/identity"
+	"coffer/fsm/outbox"
+	"coffer/fsm/wallet"
+	"coffer/http/console"
+)
+
+// trailReason asks why something is done to a customer.
+var trailReason = []console.Field{{Name: "reason", Label: "Reason", Hint: "At least 5 characters. The customer can read it."}}
+
+func customerActs(v *console.Visit, u *identity.User) []console.Ask {
+	if !v.Holds(identity.QPayNetAdmin) || u.DeletedAt != 0 || string(u.ID) == v.Actor().ID {
+		return nil
+	}
+	path, name := "/api/qpaynet/admin/users/"+string(u.ID), v.Name(u.Tenant, u.ID)
+	if u.SuspendedAt != 0 {
+		return []console.Ask{{
+			Open: "Restore…", Question: console.Text("%v can sign in and move money again. Frozen wallets stay frozen.", name),
+			Fields: trailReason, Button: "Restore the account", Request: console.Post(path+"/restore", nil),
+			Done: "<b>Restored the account.</b> The customer signs in anew.", Refused: "Not restored",
+		}}
+	}
+	return []console.Ask{{
+		Open: "Suspend…", Question: console.Text("All sessions of %v end at once. Until the account is restored, nobody signs in to it and no money goes in or out.", name),
+		Fields: trailReason, Button: "Suspend the account", Request: console.Post(path+"/suspend", nil),
+		Done: "<b>Suspended the account.</b> Its sessions have ended.", Refused: "Not suspended",
+	}}
+}
+
+func walletActs(v *console.Visit, w *wallet.Wallet) []console.Ask {
+	if !v.Holds(identity.QPayNetAdmin) || w.Status == wallet.Closed {
+		return nil
+	}
+	path := "/api/qpaynet/admin/wallets/" + string(w.ID)
+	holds := console.Text("“%v” holds %v.", v.WalletLabel(w), console.Sum(wallet.Balance(v.View, w.ID), w.Currency))
+	if w.Status == wallet.Frozen {
+		return []console.Ask{{
+			Open: "Unfreeze…", Question: holds + " Money can go in and out of it again, unless its owner is suspended.",
+			Fields: trailReason, Button: "Unfreeze the wallet", Request: console.Post(path+"/unfreeze", nil),
+			Done: "<b>The wallet is no longer frozen.</b>", Refused: "Not unfrozen",
+		}}
+	}
+	return []console.Ask{{
+		Open: "Freeze…", Question: holds + " No money goes in or out of it until it is unfrozen.",
+		Fields: trailReason, Button: "Freeze the wallet", Request: console.Post(path+"/freeze", nil),
+		Done: "<b>The wallet is frozen.</b>", Refused: "Not frozen",
+	}}
+}
+
+func deliveryActs(v *console.Visit, d *outbox.Delivery) []console.Ask {
+	if !v.Holds(identity.QPayNetAdmin) {
+		return nil
+	}
+	return []console.Ask{{
+		Open: "Send again…", Question: "The receiver gets the same body with the same event id at once. If that fails, all attempts begin anew.",
+		Button: "Send the webhook again", Request: console.Post("/api/qpaynet/admin/webhook-deliveries/"+string(d.ID)+"/retry", nil),
+		Done: "<b>The webhook is sent again.</b>", Refused: "Not sent again",
+	}}
+}

@@ -1,0 +1,54 @@
+package console_test
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"coffer/fsm/identity"
+	"coffer/http/page/pagetest"
+)
+
+// hookAndMail lets a webhook and a mail with a link go out for somebody.
+func hookAndMail(b *pagetest.Bank, who pagetest.Person, target string) {
+	subscription := pagetest.Call[struct{ ID string }](b, who, "/api/qpaynet/webhook-subs", map[string]string{"url": target}).ID
+	b.Send(http.MethodPost, who, "/api/qpaynet/webhook-subs/"+subscription+"/test", struct{}{})
+	b.Send(http.MethodPost, who, "/api/auth/password/reset/request", map[string]string{"email": who.Email})
+}
+
+func TestAWebhookThatWasGivenUpIsSentAgain(t *testing.T) {
+	var mended atomic.Bool
+	receiver := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		if !mended.Load() {
+			w.WriteHeader(http.StatusBadGateway)
+		}
+	}))
+	defer receiver.Close()
+	b := pagetest.Open(t, "QPAYNET_WEBHOOK_RETRY", "1s")
+	timur := b.Joins("timur")
+	b.Grants(timur, identity.QPayNetAdmin)
+	hookAndMail(b, timur, receiver.URL)
+	staff := b.Enters(timur)
+	awaits := func(path, text string) *pagetest.Page {
+		for end := time.Now().Add(20 * time.Second); !strings.Contains(staff.Get(path).Text, text) && time.Now().Before(end); {
+			time.Sleep(50 * time.Millisecond)
+		}
+		return staff.Get(path).Reads(text)
+	}
+	page := awaits("/console/deliveries", "1 webhook did not arrive").Follows("1 given up").Follows("test").Reads("Attempts 2", "502", `{"`)
+	mended.Store(true)
+	awaits(page.Presses("Send the webhook again").Path, "has arrived")
+}
+
+func TestProductionShowsNoTextOfAMailOrWebhook(t *testing.T) {
+	b := pagetest.OpenProduction(t, "SMTP_HOST", "127.0.0.1", "SMTP_PORT", "1", "SMTP_FROM", "bank@example.org")
+	timur := b.Hires("timur", identity.QPayNetAdmin, identity.Auditor)
+	hookAndMail(b, timur, "https://hooks.example.org/private-path")
+	staff := b.Enters(timur)
+	staff.Get("/console/deliveries").Reads("Choose a new password").Lacks("token", "private-path").
+		Follows("test").Reads("hooks.example.org").Lacks("private-path", `{"`)
+	staff.Get("/console/mails/0").Reads("There is no such page")
+}

@@ -1,0 +1,50 @@
+package staff
+
+import (
+	"net/http"
+
+	"coffer/fsm/identity"
+	"coffer/http/console"
+	"coffer/http/personal"
+	"coffer/http/qash/wire"
+)
+
+// Support is what Qash adds to the pages about the users of its partners.
+var Support = console.Support{Customer: describeCustomer}
+
+func describeCustomer(v *console.Visit, u *identity.User, page *console.Content) {
+	profile := personal.Value[wire.Profile](v.People, u.Profile)
+	page.Aside = append(page.Aside, console.F("Kind", console.Words(profile.UserType)), console.F("Country", profile.CountryCode),
+		console.F("Limits", console.Text("None here: %v answers for its users", console.Link(console.Path("partners", u.Tenant), "the partner"))))
+	if !v.Holds(identity.QashOperator) || u.DeletedAt != 0 {
+		return
+	}
+	for _, status := range nextStatuses[u.Status] {
+		ask := statusAsks[status]
+		ask.Fields = []console.Field{{Name: "reason", Label: "Reason", Hint: "It is kept for auditors."}}
+		ask.Request = asOperator(http.MethodPut, "/users/"+string(u.ID)+"/status", map[string]any{"status": status})
+		page.Acts = append(page.Acts, ask)
+	}
+}
+
+// nextStatuses are those that an operator can give to a user in a status.
+var nextStatuses = map[identity.Status][]identity.Status{
+	identity.UserPending:   {identity.UserBanned},
+	identity.UserActive:    {identity.UserSuspended, identity.UserBanned},
+	identity.UserSuspended: {identity.UserActive, identity.UserBanned},
+}
+
+var statusAsks = map[identity.Status]console.Ask{
+	identity.UserActive: {
+		Open: "Restore…", Question: "The customer can move money again. The partner's webhook hears of it.",
+		Button: "Restore the account", Done: "<b>Restored the account.</b>", Refused: "Not restored",
+	},
+	identity.UserSuspended: {
+		Open: "Suspend…", Question: "No money goes in or out until the account is restored. The partner's webhook hears of it.",
+		Button: "Suspend the account", Done: "<b>Suspended the account.</b>", Refused: "Not suspended",
+	},
+	identity.UserBanned: {
+		Open: "Ban…", Question: "No money goes in or out of this account ever again. Nobody can undo a ban.", Grave: true,
+		Button: "Ban for ever", Done: "<b>Banned the customer.</b>", Refused: "Not banned",
+	},
+}

@@ -1,0 +1,61 @@
+package staff
+
+import (
+	"cmp"
+	"net/http"
+	"net/url"
+
+	"coffer/fsm/identity"
+	"coffer/http/api"
+	"coffer/http/auth"
+	"coffer/http/console"
+	"coffer/store"
+)
+
+func keyTable(v *console.Visit, tenant string, keys *auth.Keys) console.Table {
+	table := console.Table{Empty: "It has no key, so it cannot call the API.", Columns: []console.Column{
+		console.Main("Key"), console.Free("Issued"), console.Free("Last write"), console.State("State"),
+	}}
+	issued, _ := store.Collect(identity.Keys(v.View, tenant, ""), identity.MaxKeys)
+	for _, k := range issued {
+		shown, state := console.Mono(keys.Shown(k.ID)), console.HTML("Active")
+		if k.RevokedAt != 0 {
+			state = console.Text("Revoked %v", v.Time(k.RevokedAt))
+		}
+		table.Add(shown, v.Time(k.CreatedAt), cmp.Or(v.Time(k.LastUsed), "Never"), state)
+		if k.RevokedAt == 0 && v.Holds(identity.QashOperator) {
+			table.Offer(console.Ask{
+				Open: "Revoke…", Question: console.Text("Calls with %v are refused from now on, for good. Tokens of users go on with another key.", shown),
+				Button: "Revoke the key", Grave: true, Done: "<b>Revoked the key.</b>", Refused: "Not revoked",
+				Request: asOperator(http.MethodDelete, "/partners/"+tenant+"/keys/"+string(k.ID), nil),
+			})
+		}
+	}
+	return table
+}
+
+func askForKey(p *identity.Tenant) console.Ask {
+	return console.Ask{
+		Open: "Issue a key…", Question: console.Text("Whoever has the key acts for %v and all its users. The next page shows its secret, once.", p.Name),
+		Button: "Issue the key", To: console.Path("partners", p.ID),
+	}
+}
+
+// issueKey answers with the secret itself: on the way through a redirect it would be kept.
+func issueKey(v *console.Visit) (api.Responder, error) {
+	var issued struct {
+		Data struct{ APIKey, APISecret string }
+	}
+	partner := v.Param("id")
+	if err := v.Send(asOperator(http.MethodPost, "/partners/"+url.PathEscape(partner)+"/keys", nil), &issued); err != nil {
+		return nil, err
+	}
+	back := console.Path("partners", partner)
+	if issued.Data.APISecret == "" {
+		return v.Done(back, "<b>This key was issued before.</b> If you do not have its secret, revoke it and issue another."), nil
+	}
+	return v.Answer(http.StatusOK, console.Content{
+		Headline: "The key is issued", Lead: console.Text("Copy its secret now: it is not shown again. %v", console.Link(back, "Back to the partner")),
+		Blocks: []console.Block{console.Code{Label: "Key", Text: issued.Data.APIKey}, console.Code{Label: "Secret", Text: issued.Data.APISecret}},
+	}), nil
+}
