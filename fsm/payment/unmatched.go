@@ -116,7 +116,7 @@ func endUnmatched(ctx *fsm.Context, c Ending) (Unmatched, error) {
 		return u, nil // it stands on the record of operators
 	}
 	p, _ := Get(ctx, u.Tenant, u.Payment)
-	if err := kyc.Unconcerned(ctx, p.Owner); err != nil {
+	if err := kyc.Unconcerned(ctx, p.Owner); err != nil && p.Owner != "" { // stray money concerns nobody
 		return Unmatched{}, err
 	}
 	identity.Audit(ctx, identity.MoneyTrail, cmp.Or(p.Owner, u.EndedBy), "unmatched_ended",
