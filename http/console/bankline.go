@@ -93,6 +93,8 @@ func (v *Visit) DescribeLine(u payment.Unmatched, c *Card) {
 func (v *Visit) CheckLine(platform, external string, c *Card) {
 	u, stated := payment.FindUnmatched(v.View, platform, payment.Bank, external)
 	c.Facts = append(c.Facts, F("Bank’s id", external))
-	c.Check(!stated, "No imported statement shows this. Find it at the bank before you agree",
-		Text("A statement has a %v of %v under this id", side(u.Debit), Sum(u.Amount, u.Currency)))
+	if c.Check(!stated, "No imported statement shows this. Find it at the bank before you agree", ""); stated {
+		line := Text("A statement has a %v of %v under this id", side(u.Debit), Sum(u.Amount, u.Currency))
+		c.Check(Amount(u.Amount, u.Currency) != c.Sum, line, line)
+	}
 }

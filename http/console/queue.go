@@ -32,8 +32,9 @@ type Matter struct {
 	ID     store.ID
 	Since  store.Time
 	Others bool // the reader may not decide it, such as what they have asked for
-	// Look is a read that the API puts on the record. It is sent before any fact is shown.
-	Look Request
+	// Audited is for facts whose readers the API records: the look goes on the record of
+	// operators, as this desk's, before any is shown.
+	Audited *Desk
 }
 
 // item is a matter of any queue.
@@ -114,7 +115,7 @@ func (it *item) decidable(v *Visit) bool { return !it.Others && v.Holds(it.queue
 func (it *item) card(v *Visit, recorded bool) Card {
 	c := it.head()
 	c.ID = string(it.ID)
-	if it.Look.Path != "" && !recorded {
+	if it.Audited != nil && !recorded {
 		if c.Note = "Only who decides sees its personal data."; it.decidable(v) {
 			c.Note = Text("%v. Your look goes on the operators’ record.", Link(Path("waiting", it.ID), "Show the facts"))
 		}

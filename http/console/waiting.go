@@ -89,7 +89,7 @@ func matterTable(v *Visit, items []item, parameter string) []Block {
 
 // serveMatter shows one card, after the look at it is on the record where that is due.
 func serveMatter(v *Visit) (api.Responder, error) {
-	var look Request
+	var desk *Desk
 	status, page := http.StatusNotFound, Content{Headline: "This does not wait for you", Lead: "Somebody may have decided it, or it has ended."}
 	err := v.Read(func() error {
 		all, _ := queued(v)
@@ -100,13 +100,13 @@ func serveMatter(v *Visit) (api.Responder, error) {
 		}
 		it := &all[i]
 		if it.decidable(v) {
-			look = it.Look
+			desk = it.Audited
 		}
-		status, page = http.StatusOK, Content{Headline: it.headline(v), Blocks: []Block{it.card(v, look.Path != "")}}
+		status, page = http.StatusOK, Content{Headline: it.headline(v), Blocks: []Block{it.card(v, desk != nil)}}
 		return nil
 	})
-	if err == nil && look.Path != "" {
-		err = v.Send(look, nil)
+	if err == nil && desk != nil {
+		err = v.recordLook(*desk)
 	}
 	if err != nil {
 		return nil, err

@@ -137,7 +137,7 @@ func TestEveryQueueIsWorkedOff(t *testing.T) {
 	o.Send(http.MethodPost, o.dana, "/api/qgood/donations/"+gift+"/refund", map[string]any{"reason": "by mistake"})
 	o.Send(http.MethodPost, o.dana, "/api/qpaynet/admin/refund/bulk", map[string]any{"items": []any{map[string]any{"txId": paid}}})
 	timur.Get(waitingPath).Presses("Pay 200.00 KZT").Reads("Paid 200.00 KZT", "The campaign no longer has the money", "Refund 1: This much can no longer be refunded")
-	dana.Get("/console/refund/" + paid).Reads("The balance would fall below zero")
+	dana.Get("/console/refund/"+paid).Reads("The balance would fall below zero").Presses("Refund this part", "reason", "no amount").Reads("Not refunded", "field amount")
 
 	o.create("/api/qpaynet/webhook-subs/"+o.create("/api/qpaynet/webhook-subs", map[string]any{"url": "https://127.0.0.1:1/hook"})+"/test", map[string]any{})
 	for end := time.Now().Add(20 * time.Second); !strings.Contains(dana.Get(waitingPath).Text, "did not arrive") && time.Now().Before(end); {
@@ -162,13 +162,18 @@ func TestPayoutsAreShownOldestFirstAndOnlyToWhoMaySeeThem(t *testing.T) {
 	dana.Get(waitingPath).Reads("6 decisions wait", "Waiting for you 6").Lacks("Approve…").Follows("Payout to ann").Reads("Send 300.00 KZT").
 		Presses("Reject payout", "reason", "call us").Reads("5 decisions wait", "Approve…")
 
-	o.Enters(o.Hires("audrey", identity.Auditor)).Get(large).Reads("+77015554821").Lacks("Approve…", "Reject…")
-	other := o.Enters(o.Hires("otto", identity.OnCall, identity.QGoodAdmin, identity.QashOperator))
+	if _, err := o.Operator.ChangeUser(t.Context(), "revoke", identity.AEVION, o.timur.ID, identity.QPayNetAdmin); err != nil {
+		t.Fatal(err)
+	}
+	o.Grants(o.timur, identity.OnCall, identity.QashOperator)
+	other := o.Enters(o.timur)
 	other.Get(waitingPath).Lacks("Payout")
 	for path, status := range map[string]int{large: http.StatusNotFound, "/console/refund/tx_1": http.StatusForbidden} {
 		if got := other.Get(path).Status; got != status {
 			t.Errorf("%s answers %d to other roles, not %d", path, got, status)
 		}
 	}
+	o.Grants(o.timur, identity.Auditor)
+	other.Get(large).Reads("+77015554821").Lacks("Approve…", "Reject…")
 	dana.Get("/console/refund/tx_1").Reads("There is no such page")
 }

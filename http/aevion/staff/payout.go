@@ -54,7 +54,7 @@ func destination(v *console.Visit, p *payment.Payment) string {
 func payoutFacts(v *console.Visit, p *payment.Payment) console.Facts {
 	return console.Facts{
 		console.F("To", destination(v, p)),
-		console.F("In the name of", v.People.Text(p.Out.Payee)),
+		console.F("Payee", v.People.Text(p.Out.Payee)),
 		console.F("From", console.Text("%v, %v wallet, which keeps %v", v.Person(p.Tenant, p.Owner), p.Currency, console.Sum(wallet.Balance(v.View, p.Wallet), p.Currency))),
 		console.F("Fee", console.Sum(p.Fee, p.Currency)+", already held with the amount"),
 		console.F("Memo", v.People.Text(p.Memo)),

@@ -1,3 +1,4 @@
+// Package staff is what the administrators of AEVION see and do in the console.
 package staff
 
 import (

@@ -108,6 +108,7 @@ func showRefund(v *console.Visit) (console.Content, error) {
 	if r.fill(v, &card); v.Holds(payAdmins...) {
 		card.Acts = []console.Ask{r.ask(v, "Refund all…", r.sum()), r.ask(v, "Refund a part…", "this part",
 			console.Field{Name: "amount", Label: "Amount in " + r.Currency, Currency: r.Currency, Hint: "At most " + r.sum() + "."})}
+		card.Acts[1].Request.Body["amount"] = 0 // so an empty field is refused, and not taken for all
 	}
 	return console.Content{Headline: r.sum() + " can be refunded", Blocks: []console.Block{card}}, nil
 }

@@ -36,7 +36,7 @@ func payoutQueue() console.Queue {
 			if v.Booking(identity.Qash, p.ID) {
 				return console.Matter{}
 			}
-			return console.Matter{ID: p.ID, Since: p.CreatedAt, Look: lookAt("/payouts", p.ID)}
+			return console.Matter{ID: p.ID, Since: p.CreatedAt, Audited: &desk}
 		},
 		Head: func(v *console.Visit, p payment.Payment) console.Card {
 			return console.Card{
@@ -55,7 +55,7 @@ func fillPayout(v *console.Visit, p payment.Payment, c *console.Card) {
 	}
 	c.Facts = console.Facts{
 		console.F("To", account+to.Number), console.F("Bank", strings.TrimSpace(to.BankName+" "+to.BankCode)),
-		console.F("In the name of", to.Owner+", "+to.DocumentType+" "+to.DocumentNumber), console.F("From", v.Person(p.Tenant, p.Owner)), console.F("Payout", console.Mono(p.ID)),
+		console.F("Payee", to.Owner+", "+to.DocumentType+" "+to.DocumentNumber), console.F("From", v.Person(p.Tenant, p.Owner)), console.F("Payout", console.Mono(p.ID)),
 	}
 	c.Check(p.Out.Batch != 0, console.Text("File %v has taken it to the bank: do not pay it by hand", p.Out.Batch), "No file has taken it to the bank")
 	c.Check(!settlement.Covered(v.View, p.Tenant), "The partner’s money does not cover it: do not pay it by hand", "The partner’s money covers it")

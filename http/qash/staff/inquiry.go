@@ -29,7 +29,7 @@ func inquiryQueue() console.Queue {
 			return kyc.OnPlatform(v.View, identity.Qash, kyc.Pending, nil)
 		},
 		Matter: func(_ *console.Visit, k kyc.Case) console.Matter {
-			return console.Matter{ID: k.ID, Since: k.UpdatedAt(), Look: lookAt("/kyc", k.ID)}
+			return console.Matter{ID: k.ID, Since: k.UpdatedAt(), Audited: &desk}
 		},
 		Head: func(v *console.Visit, k kyc.Case) console.Card {
 			return console.Card{

@@ -2,8 +2,6 @@
 package staff
 
 import (
-	"net/http"
-
 	"coffer/fsm/identity"
 	"coffer/http/console"
 	"coffer/http/qash/wire"
@@ -17,14 +15,10 @@ func Queues() []console.Queue {
 
 var deciders = []string{identity.QashOperator}
 
-func asOperator(method, path string, body map[string]any) console.Request {
-	return console.Desk{Role: identity.QashOperator, Scheme: wire.Operator.Schemes()[0], Platform: identity.Qash}.Request(method, "/api/v1/admin/qash"+path, body)
-}
+var desk = console.Desk{Role: identity.QashOperator, Scheme: wire.Operator.Schemes()[0], Platform: identity.Qash}
 
-// lookAt is the audited read of the list that has an object. The record keeps its address,
-// and with it the id.
-func lookAt(list string, id store.ID) console.Request {
-	return asOperator(http.MethodGet, list+"?limit=1&about="+string(id), nil)
+func asOperator(method, path string, body map[string]any) console.Request {
+	return desk.Request(method, "/api/v1/admin/qash"+path, body)
 }
 
 func nameOfPartner(v *console.Visit, tenant string) string {
