@@ -10,8 +10,11 @@ import (
 	"testing"
 	"time"
 
+	"coffer/fsm"
 	"coffer/fsm/identity"
+	"coffer/fsm/settings"
 	"coffer/http/page/pagetest"
+	"coffer/store"
 )
 
 const waitingPath = "/console/waiting"
@@ -132,7 +135,7 @@ func TestEveryQueueIsWorkedOff(t *testing.T) {
 	dana.Get(waitingPath).Reads("A library").Presses("Publish campaign").Reads("Published the campaign")
 	bob := o.Joins("bob")
 	paid := o.transfer(o.Wallet(bob, 0), 100_000)
-	gift := pagetest.Call[struct{ ID string }](o.Bank, bob, campaign+"/donations", map[string]any{"amountKzt": 50_000}).ID
+	gift := pagetest.Call[struct{ DonationID string }](o.Bank, bob, campaign+"/donations", map[string]any{"amountKzt": 50_000}).DonationID
 	o.Send(http.MethodPost, o.dana, campaign+"/disburse", map[string]any{"amountKzt": 20_000})
 	o.Send(http.MethodPost, o.dana, "/api/qgood/donations/"+gift+"/refund", map[string]any{"reason": "by mistake"})
 	o.Send(http.MethodPost, o.dana, "/api/qpaynet/admin/refund/bulk", map[string]any{"items": []any{map[string]any{"txId": paid}}})
@@ -143,7 +146,7 @@ func TestEveryQueueIsWorkedOff(t *testing.T) {
 	for end := time.Now().Add(20 * time.Second); !strings.Contains(dana.Get(waitingPath).Text, "did not arrive") && time.Now().Before(end); {
 		time.Sleep(100 * time.Millisecond)
 	}
-	dana.Get(waitingPath).Reads("127.0.0.1:1/hook").Presses("Send again").Reads("on its way again")
+	dana.Get(waitingPath).Reads("127.0.0.1:1/hook").Presses("Send the webhook again").Reads("is sent again")
 }
 
 func TestPayoutsAreShownOldestFirstAndOnlyToWhoMaySeeThem(t *testing.T) {
@@ -176,4 +179,22 @@ func TestPayoutsAreShownOldestFirstAndOnlyToWhoMaySeeThem(t *testing.T) {
 	o.Grants(o.timur, identity.Auditor)
 	other.Get(large).Reads("+77015554821").Lacks("Approve…", "Reject…")
 	dana.Get("/console/refund/tx_1").Reads("There is no such page")
+}
+
+func TestAlarmsAndDangerousActsWaitForOnCall(t *testing.T) {
+	b := pagetest.Open(t)
+	onCall := b.Enters(b.Hires("otto", identity.OnCall))
+	operate := func(command string, input []byte) {
+		olga := fsm.Actor{Kind: fsm.Operator, ID: "olga", From: "olga@n1"}
+		if _, err := b.Node.Propose(t.Context(), fsm.Request{RequestID: fsm.NewRequestID(), Actor: olga, Command: command, Payload: input}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, value := range []string{"1", "0"} { // to end dual control takes two
+		operate(settings.UpdateSettings.Name, store.Encode(&settings.Update{Changes: []settings.Change{{Name: settings.DualControl.Name, Text: value}}}))
+	}
+	operate(fsm.RaiseAlarm.Name, store.Encode(&fsm.AlarmChange{Kind: fsm.ActsAlone, Node: "n1", Reason: pagetest.Hostile}))
+	page := onCall.Get(waitingPath).Reads("1 decision waits")
+	page.Follows("Alarm").Reads(pagetest.Hostile, "See the cluster")
+	page.Follows("Dangerous act of olga@n1").Reads("coffer approval approve apr_")
 }
