@@ -34,9 +34,5 @@ func deadQueue() console.Queue {
 func fillDead(v *console.Visit, d outbox.Delivery, c *console.Card) {
 	s, _ := outbox.GetSubscription(v.View, d.Subscription)
 	c.Facts = console.Facts{console.F("To", v.People.Text(s.URL)), console.F("For", v.Person(d.Tenant, s.Owner)), console.F("Last answer", d.LastError)}
-	c.Acts = []console.Ask{{
-		Button: "Send again", Request: decision("webhook-deliveries", d.ID, "retry", nil), Refused: "Not sent again",
-		Done: console.Text("<b>The webhook is on its way again.</b> %v", console.Link(console.Path("deliveries"), "See deliveries")),
-	}}
-	c.Note = "It keeps its id, so the receiver can tell a repeat."
+	c.Acts = deliveryActs(v, &d)
 }

@@ -30,17 +30,9 @@ func reviewQueue() console.Queue {
 	}
 }
 
-// participant is an organizer or a donor. Who only reviews campaigns knows them by id.
-func participant(v *console.Visit, user store.ID) console.HTML {
-	if !v.Sees(identity.AEVION) {
-		return console.Mono(user)
-	}
-	return v.Person(identity.AEVION, user)
-}
-
 func fillReview(v *console.Visit, k donation.Campaign, c *console.Card) {
 	c.Facts = console.Facts{
-		console.F("Organizer", participant(v, k.Organizer)), console.F("Category", console.Words(k.Category)), console.F("Country", v.People.Text(k.Texts.Country)),
+		console.F("Organizer", publicPerson(v, k.Organizer)), console.F("Category", console.Words(k.Category)), console.F("Country", v.People.Text(k.Texts.Country)),
 		console.F("Description", v.People.Text(k.Texts.Description)), console.F("Picture", v.People.Text(k.Texts.Image)),
 	}
 	rejected := donation.Total(v.View, donation.Filter{Tenant: k.Tenant, Organizer: k.Organizer, Status: donation.Rejected})
@@ -60,9 +52,9 @@ func disbursementWish(v *console.Visit, act approval.Act) wish {
 	sum := console.Sum(in.Amount, k.Currency)
 	return wish{
 		title: "Payment out of “" + v.People.Text(k.Texts.Title) + "”", sum: console.Amount(in.Amount, k.Currency),
-		button: "Pay " + sum, done: "Paid " + sum, rest: console.Text("to %v", participant(v, k.Organizer)), next: movesAtOnce,
+		button: "Pay " + sum, done: "Paid " + sum, rest: console.Text("to %v", publicPerson(v, k.Organizer)), next: movesAtOnce,
 		fill: func(c *console.Card) {
-			c.Facts = console.Facts{console.F("Organizer", participant(v, k.Organizer)), console.F("Memo", v.People.Text(in.Memo))}
+			c.Facts = console.Facts{console.F("Organizer", publicPerson(v, k.Organizer)), console.F("Memo", v.People.Text(in.Memo))}
 			checkTreasury(&k, in.Amount, c)
 		},
 	}
