@@ -80,7 +80,7 @@ func (t *Table) Offer(asks ...Ask) {
 	}
 	var links HTML
 	for _, ask := range asks {
-		links += Link("#"+ask.id(), ask.Open) + " "
+		links += Text(`<a class="plain" href="#%v">%v</a> `, ask.id(), ask.Open)
 	}
 	t.Asks = append(t.Asks, asks...)
 	t.Rows[len(t.Rows)-1] = append(t.Rows[len(t.Rows)-1], links)

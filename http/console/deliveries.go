@@ -2,6 +2,7 @@ package console
 
 import (
 	"encoding/hex"
+	"encoding/json"
 	"net/url"
 
 	"coffer/fsm/identity"
@@ -120,19 +121,25 @@ func showDelivery(v *Visit) (Content, error) {
 	if s.Owner != "" {
 		subscriber = v.Person(d.Tenant, s.Owner)
 	}
-	page := Content{Headline: "The webhook " + d.Type + " " + deliveryOutcomes[d.Status], Blocks: []Block{Facts{
+	page := Content{Headline: "The webhook “" + d.Type + "” " + deliveryOutcomes[d.Status], Blocks: []Block{Facts{
 		F("To", v.receiver(&s)), F("Subscriber", subscriber), F("Unsubscribed", v.Time(s.RevokedAt)),
 		F("Written", v.Time(d.CreatedAt)), F("Arrived", v.Time(d.DeliveredAt)),
 		F("Attempts", d.Attempts), F("Last error", d.LastError), F("Next attempt", v.Time(d.NextAt)),
 		F("Event id", Mono(d.Letter)), F("Id", Mono(d.ID)),
 	}}}
 	if !v.console.Production {
-		page.Blocks = append(page.Blocks, Section{Title: "Body", Note: "Shown in development only", Blocks: []Block{
-			Code{Label: "POST " + v.People.Text(s.URL), Text: v.People.Text(outbox.LetterOf(v.View, d).Body)},
-		}})
+		page.Blocks = append(page.Blocks, v.deliveryBody(&s, outbox.LetterOf(v.View, d)))
 	}
 	if acts := v.support(d.Tenant).Delivery; acts != nil && s.RevokedAt == 0 {
 		page.Acts = acts(v, &d)
 	}
 	return page, nil
+}
+
+func (v *Visit) deliveryBody(s *outbox.Subscription, letter outbox.Letter) Section {
+	body := v.People.Text(letter.Body)
+	if lines, err := json.MarshalIndent(json.RawMessage(body), "", "  "); err == nil {
+		body = string(lines)
+	}
+	return Section{Title: "Body", Note: "Indented here, and shown in development only", Blocks: []Block{Code{Label: "POST " + v.People.Text(s.URL), Text: body}}}
 }

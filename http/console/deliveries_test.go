@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"coffer/fsm/identity"
+	"coffer/http/console"
 	"coffer/http/page/pagetest"
 )
 
@@ -32,15 +33,9 @@ func TestAWebhookThatWasGivenUpIsSentAgain(t *testing.T) {
 	b.Grants(timur, identity.QPayNetAdmin)
 	hookAndMail(b, timur, receiver.URL)
 	staff := b.Enters(timur)
-	awaits := func(path, text string) *pagetest.Page {
-		for end := time.Now().Add(20 * time.Second); !strings.Contains(staff.Get(path).Text, text) && time.Now().Before(end); {
-			time.Sleep(50 * time.Millisecond)
-		}
-		return staff.Get(path).Reads(text)
-	}
-	page := awaits("/console/deliveries", "1 webhook did not arrive").Follows("1 given up").Follows("test").Reads("Attempts 2", "502", `{"`)
+	page := comesToRead(staff, "/console/deliveries", "1 webhook did not arrive").Follows("1 given up").Follows("test").Reads("Attempts 2", "502", `"sentAt"`)
 	mended.Store(true)
-	awaits(page.Presses("Send the webhook again").Path, "has arrived")
+	comesToRead(staff, page.Presses("Send the webhook again").Path, "has arrived")
 }
 
 func TestProductionShowsNoTextOfAMailOrWebhook(t *testing.T) {
@@ -49,6 +44,29 @@ func TestProductionShowsNoTextOfAMailOrWebhook(t *testing.T) {
 	hookAndMail(b, timur, "https://hooks.example.org/private-path")
 	staff := b.Enters(timur)
 	staff.Get("/console/deliveries").Reads("Choose a new password").Lacks("token", "private-path").
-		Follows("test").Reads("hooks.example.org").Lacks("private-path", `{"`)
+		Follows("test").Reads("hooks.example.org").Lacks("private-path", `"sentAt"`)
 	staff.Get("/console/mails/0").Reads("There is no such page")
+}
+
+func TestOlderWebhooksStandOnTheNextPage(t *testing.T) {
+	b := pagetest.Open(t, "AEVION_RATE_WRITE", "1000", "AEVION_RATE_MONEY", "1000", "AEVION_RATE_STRICT", "1000")
+	timur := b.Joins("timur")
+	b.Grants(timur, identity.QPayNetAdmin)
+	wallet := b.Wallet(timur, 0)
+	hookAndMail(b, timur, b.URL+"/nobody")
+	staff := b.Enters(timur)
+	for range console.PageRows / 2 {
+		for _, act := range []string{"/freeze", "/unfreeze"} {
+			b.Send(http.MethodPost, timur, "/api/qpaynet/admin/wallets/"+wallet+act, map[string]string{"reason": "for an event"})
+		}
+	}
+	comesToRead(staff, "/console/deliveries", "Older").Follows("Older").Reads(" test ").Lacks("Older", "wallet.unfrozen")
+}
+
+// comesToRead loads a page until it says a text.
+func comesToRead(c *pagetest.Client, path, text string) *pagetest.Page {
+	for end := time.Now().Add(20 * time.Second); !strings.Contains(c.Get(path).Text, text) && time.Now().Before(end); {
+		time.Sleep(50 * time.Millisecond)
+	}
+	return c.Get(path).Reads(text)
 }

@@ -63,7 +63,7 @@ func TestStaffLookAfterPeople(t *testing.T) {
 	goes("Colour", "vote", "First choices", "green")
 	goes("Partners of Qash", "partners", "Qash has 1 partner", "−1,500.00 USD")
 	goes("Acme", "partner", "Its users hold", "Revoke…")
-	goes("Mails and webhooks", "deliveries", "Choose a new password")
+	goes("Mails and webhooks", "deliveries", "All mails")
 	goes("test", "delivery", "Event id", "/nobody")
 	r.Presses("Mails and webhooks")
 	goes("All mails", "mails", " written")

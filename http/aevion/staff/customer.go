@@ -42,7 +42,7 @@ func limitFacts(v *console.Visit, u *identity.User) console.Facts {
 // maskSection leaves out what is the owner's alone: number, label and merchants.
 func maskSection(v *console.Visit, u *identity.User, masks []card.Card) console.Section {
 	table := console.Table{Columns: []console.Column{
-		console.Main("Kind"), console.Free("Issued"), console.State("State"), console.Numeric("Paid"), console.Numeric("Declined"), console.Amounts("Left"),
+		console.Main("Kind"), console.Free("Issued"), console.State("State"), console.Numeric("Charges"), console.Numeric("Declined"), console.Amounts("Left"),
 	}}
 	for _, m := range masks {
 		usage := card.UsageOf(v.View, m.ID)

@@ -15,7 +15,7 @@ func campaignsIn(status donation.Status) func(*console.Visit) console.Table {
 		campaigns, older := console.Paged(v, func(after store.Cursor) iter.Seq2[store.Cursor, donation.Campaign] {
 			return donation.List(v.View, donation.Filter{Tenant: identity.AEVION, Status: status}, after)
 		})
-		table := console.Table{Empty: "There is no such campaign.", Older: older, Columns: []console.Column{
+		table := console.Table{Empty: "There are none.", Older: older, Columns: []console.Column{
 			console.Main("Campaign"), console.Numeric("Donors"), console.Numeric("Not paid out"), console.Numeric("Target"), console.Amounts("Raised"),
 		}}
 		for _, c := range campaigns {

@@ -55,7 +55,7 @@ func deliveryActs(v *console.Visit, d *outbox.Delivery) []console.Ask {
 	}
 	return []console.Ask{{
 		Open: "Send again…", Question: "The receiver gets the same body with the same event id at once. If that fails, all attempts begin anew.",
-		Button: "Send the webhook again", Request: console.Post("/api/qpaynet/admin/webhook-deliveries/"+string(d.ID)+"/retry", nil),
+		Button: "Send the webhook again", Request: decision("webhook-deliveries", d.ID, "retry", nil),
 		Done: "<b>The webhook is sent again.</b>", Refused: "Not sent again",
 	}}
 }

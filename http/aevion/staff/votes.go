@@ -16,7 +16,7 @@ func votesIn(status governance.Status) func(*console.Visit) console.Table {
 		proposals, older := console.Paged(v, func(after store.Cursor) iter.Seq2[store.Cursor, governance.Proposal] {
 			return governance.List(v.View, identity.AEVION, governance.Filter{Status: status}, after)
 		})
-		table := console.Table{Empty: "There is no such proposal.", Older: older, Columns: []console.Column{
+		table := console.Table{Empty: "There are none.", Older: older, Columns: []console.Column{
 			console.Main("Proposal"), console.Free("State"), console.Free("End"), console.Numeric("Ballots"),
 		}}
 		for _, p := range proposals {
