@@ -1,7 +1,9 @@
 package console
 
 import (
+	"bytes"
 	"context"
+	"encoding/json"
 	"strings"
 
 	"coffer/fsm"
@@ -60,9 +62,18 @@ func (v *Visit) curl(a fsm.Answered) (string, bool) {
 		if c.key != "" {
 			lines = append(lines, "-H "+shellWord("Idempotency-Key: "+c.key))
 		}
-		return strings.Join(append(lines, "-H 'Content-Type: application/json'", "--data-raw "+shellWord(c.body)), " \\\n  "), true
+		return strings.Join(append(lines, "-H 'Content-Type: application/json'", "--data-raw "+shellWord(readableBody(c.body))), " \\\n  "), true
 	}
 	return "", false
+}
+
+// readableBody puts each member on a line. To an idempotency key it stays the same body.
+func readableBody(body string) string {
+	var lines bytes.Buffer
+	if json.Indent(&lines, []byte(body), "  ", "  ") != nil {
+		return body
+	}
+	return lines.String()
 }
 
 func shellWord(text string) string { return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'" }

@@ -43,7 +43,7 @@ func showEntry(v *Visit) (Content, error) {
 		content.Blocks = append([]Block{broken}, content.Blocks...)
 		return content, nil
 	}
-	content.Lead += " Its hash and its proof were checked just now."
+	content.Lead += " Proof checked just now."
 	content.Blocks = append(content.Blocks, v.proofSection(&f, p))
 	return content, nil
 }
@@ -67,7 +67,7 @@ func (v *Visit) entryHeadline(f *ledger.Fact) string {
 func (v *Visit) entryFacts(f *ledger.Fact) Facts {
 	facts := Facts{
 		F("Memo", v.People.Text(f.PrivateText("memo"))), F("Reference", f.PrivateText("paymentRef")),
-		F("Asked by", v.Person(identity.TenantOf(v.View, f.Actor()), f.Actor())), F("Module", f.Module),
+		F("On behalf of", v.Person(identity.TenantOf(v.View, f.Actor()), f.Actor())), F("Module", f.Module),
 	}
 	if m, moves := ledger.Find(v.View, f.Transaction()); moves {
 		facts = append(facts, F("Transaction", Mono(m.ID)))

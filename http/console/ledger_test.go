@@ -53,7 +53,7 @@ func TestTheFeedShowsRefusalsAndRepeatsButNoSecrets(t *testing.T) {
 	if body := overview.Follows("Registration").Reads("identity.register/1").Body; strings.Contains(body, pagetest.Password) {
 		t.Error("a password is shown")
 	}
-	if curl := overview.Follows("Transfer").Code()[0]; strings.Contains(curl, ann.Token) || !strings.Contains(curl, `"memo":"Ann'\''s `) {
+	if curl := overview.Follows("Transfer").Code()[0]; strings.Contains(curl, ann.Token) || !strings.Contains(curl, `"memo": "Ann'\''s `) {
 		t.Errorf("a token is shown, or a memo ends its quotes: %s", curl)
 	}
 	overview.Follows("Show all").Reads("The cluster")
@@ -65,7 +65,7 @@ func TestTheFeedShowsRefusalsAndRepeatsButNoSecrets(t *testing.T) {
 	if response, err := http.DefaultClient.Do(request); err != nil || response.Body.Close() != nil {
 		t.Fatal(err)
 	}
-	dana.Get("/console").Reads("Transfer sent again", "ann: Insufficient balance").Follows("Withdrawal refused").Reads("balance=749750", `"amountKzt":900000`)
+	dana.Get("/console").Reads("Transfer sent again", "ann: Insufficient balance").Follows("Withdrawal refused").Reads("balance=749750", `"amountKzt": 900000`)
 	dana.Get("/console/commands/0-0").Reads("does not remember")
 }
 

@@ -64,8 +64,8 @@ func (v *Visit) customerFigures() Figures {
 		}
 		for _, tenant := range tenants {
 			customers += v.CustomerCount(tenant)
-			for s := range ledger.Supplies(v.View, tenant) {
-				addUp(sumFor(held, s.Currency), s.Amount, -earnedBy(v.View, tenant, s.Currency))
+			for _, b := range booksOf(v.View, platform, tenant) {
+				addUp(sumFor(held, b.Currency), b.Supply, -earnedBy(v.View, tenant, b.Currency))
 			}
 		}
 	}
@@ -82,7 +82,7 @@ func (v *Visit) chainFigures() Figures {
 	case scanned && !scan.OK:
 		chain = Fail("Broken at entry " + Number(scan.BrokenAt))
 	case scan.To > 0:
-		chain = Text("Verified to entry %v, %v", Number(scan.To), v.Time(scan.Recorded))
+		chain = Text("Verified %v", v.When(scan.Recorded))
 	}
 	return Figures{F("Ledger entries", Number(ledger.Size(v.View))), F("Chain", chain)}
 }

@@ -34,6 +34,17 @@ func tenantsOn(r store.Reader, platform string) (tenants []string, complete bool
 	return tenants, next == nil
 }
 
+// booksOf adds the currencies that never came from outside: customers have bought them.
+func booksOf(r store.Reader, platform, tenant string) []payment.Books {
+	books := payment.BooksOf(r, tenant)
+	for _, currency := range payment.Currencies(platform) {
+		if !slices.ContainsFunc(books, func(b payment.Books) bool { return b.Currency == currency }) && earnedBy(r, tenant, currency) != 0 {
+			books = append(books, payment.Books{Currency: currency})
+		}
+	}
+	return books
+}
+
 // earnedBy is the part of the supply that is owed to nobody.
 func earnedBy(r store.Reader, tenant, currency string) ledger.Amount {
 	return ledger.SystemBalance(r, tenant, ledger.Fees, currency) + ledger.SystemBalance(r, tenant, ledger.Exchange, currency)
@@ -76,6 +87,15 @@ func (p *platformBooks) add(r store.Reader, tenant string, b payment.Books) {
 	}
 }
 
+func (p *platformBooks) railDiffers() bool {
+	for i := range p.rails {
+		if p.rails[i].stated.Cmp(&p.rails[i].booked) != 0 {
+			return true
+		}
+	}
+	return false
+}
+
 func showSupply(v *Visit) (Content, error) {
 	content := Content{
 		Headline: "The books hold what we owe",
@@ -83,7 +103,7 @@ func showSupply(v *Visit) (Content, error) {
 	}
 	for _, platform := range v.seenPlatforms() {
 		books, notices := reconcile(v.View, platform)
-		if len(notices) > 0 {
+		if len(notices) > 0 || slices.ContainsFunc(slices.Collect(maps.Values(books)), (*platformBooks).railDiffers) {
 			content.Headline = "The books need a look"
 		}
 		content.Blocks = append(content.Blocks, Titled(v.tenantLabel(platform), append(notices, supplyTables(books)...)...))
@@ -99,7 +119,7 @@ func reconcile(r store.Reader, platform string) (books map[string]*platformBooks
 		notices = append(notices, Notice{Tone: LookAt, Title: "Only the oldest " + Number(mostSummed) + " partners are added up here"})
 	}
 	for _, tenant := range tenants {
-		for _, b := range payment.BooksOf(r, tenant) {
+		for _, b := range booksOf(r, platform, tenant) {
 			sumFor(books, b.Currency).add(r, tenant, b)
 		}
 		for _, fault := range payment.Faults(r, tenant) {
