@@ -23,6 +23,7 @@ type partnerAnswer struct {
 	Data                                        struct {
 		Partner, User     struct{ ID string }
 		APIKey, APISecret string
+		Signature         string
 	}
 }
 

@@ -1,0 +1,42 @@
+package console_test
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+
+	"coffer/fsm/identity"
+	"coffer/http/page/pagetest"
+)
+
+func TestTheSupplyOfAPlatformHasWhatItsPartnersUsersBought(t *testing.T) {
+	const token = "2c8e4a6f1d3b5970e1c7a5930b6d4f28"
+	b := pagetest.OpenProduction(t, "QASH_ADMIN_TOKEN", "root:"+token, "QASH_BANK_ACCOUNT", "Qash SAS;0012345678;COLOCOBM", "QASH_TRM", "4200")
+	ana := b.Enters(b.Hires("ana", identity.QashOperator))
+	s := partnerServer{b, http.Header{"X-Admin-Token": {token}}}
+	partner := s.postf("/admin/qash/partners", `{"name":"Acme"}`).Data.Partner.ID
+	s.postf("/admin/qash/entries", `{"type":"FUNDING","partnerId":%q,"amount":50000,"asset":"USD","bankReference":"WIRE-1"}`, partner)
+	ana.Get(waitingPath).Presses("Book 500.00 USD")
+	key := s.postf("/admin/qash/partners/"+partner+"/keys", `{}`).Data
+	s.header = http.Header{"X-Api-Key": {key.APIKey}, "X-Api-Secret": {key.APISecret}}
+	user := s.postf("/partner/users", `{"userType":"personal","email":"eva@example.org","countryCode":"CO"}`).Data.User.ID
+	inquiry := s.postf("/partner/kyc", `{"userId":%q,"firstName":"Eva","lastName":"Ruiz","email":"eva@example.org"}`, user)
+	s.send(inquiry.VerificationURL, "multipart/form-data; boundary=b", []byte(strings.ReplaceAll(passportForm, "\n", "\r\n")))
+	ana.Get("/console").Reads("1 decision waits for you").Follows("See what waits").Follows("Show the facts").Presses("Verify user", "reason", "it is her")
+
+	s.header.Set("Authorization", "Bearer "+s.postf("/partner/auth/token", `{"userId":%q}`, user).AccessToken)
+	s.postf("/user/accounts", `{"description":"pesos","asset":"COP"}`)
+	dollars := s.postf("/user/accounts", `{"description":"dollars","asset":"USD"}`).ID
+	s.postf("/user/deposit", `{"toAccountId":%q,"amount":20000,"currency":"USD","provider":"irisbank","description":"Top-up","metadata":{"externalId":"1"}}`, dollars)
+	quote := s.postf("/user/exchange/calculate", `{"fromAsset":"USD","toAsset":"COP","fromAmount":100}`).Data.Signature
+	s.postf("/user/exchange/execute", `{"signature":%q,"signatureVersion":"v1"}`, quote)
+
+	ana.Get("/console/supply").Reads("The books hold what we owe", "−415,800.00 COP 415,800.00 COP None", "500.00 USD 0.00 USD 100.00 USD 400.00 USD None")
+	ana.Get("/console").Reads("dollars −100.00 USD", "pesos +415,800.00 COP")
+	ana.Get("/console/search?q=WIRE-1").Reads("500.00 USD from Outside to Settlement balance")
+	ana.Get("/console/search?q=eva@example.org").Reads("Top-up")
+	b.Enters(b.Hires("timur", identity.QPayNetAdmin)).Get("/console").Lacks("USD", "COP", "Exchange")
+
+	bankStates(b, identity.Qash, "WIRE-2,5000000,COP,no reference")
+	ana.Get("/console/supply").Reads("The books need a look", "fits no payment")
+}
