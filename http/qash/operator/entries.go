@@ -136,6 +136,9 @@ type decisionRequest struct {
 func (a *area) decide(c *api.Call, in decisionRequest) (wire.Data[oneEntry], error) {
 	decision := approval.RejectWish
 	if *in.Approve {
+		if err := checkApart(c, in.ID); err != nil {
+			return wire.Data[oneEntry]{}, err
+		}
 		decision = approval.ApproveWish
 	}
 	w, err := decision.Submit(c, a.Proposer, approval.Decide{ID: in.ID})
