@@ -5,6 +5,7 @@ import (
 	"iter"
 
 	"coffer/fsm/approval"
+	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/store"
 )
@@ -89,12 +90,22 @@ func (v *Visit) DescribeLine(u payment.Unmatched, c *Card) {
 	c.Unusual = append(c.Unusual, Plain(cmp.Or(whyUnmatched[u.Reason], Words(u.Reason))))
 }
 
-// CheckLine adds to a card what statements say of a booking that a person has typed in.
-func (v *Visit) CheckLine(platform, external string, c *Card) {
-	u, stated := payment.FindUnmatched(v.View, platform, payment.Bank, external)
-	c.Facts = append(c.Facts, F("Bank’s id", external))
-	if c.Check(!stated, "No imported statement shows this. Find it at the bank before you agree", ""); stated {
-		line := Text("A statement has a %v of %v under this id", side(u.Debit), Sum(u.Amount, u.Currency))
-		c.Check(Amount(u.Amount, u.Currency) != c.Sum, line, line)
+// Line is what a person has typed in as a line of a statement.
+type Line struct {
+	External string
+	Debit    bool
+	Amount   ledger.Amount
+	Currency string
+}
+
+// CheckLine adds to a card whether a statement says the same.
+func (v *Visit) CheckLine(platform string, typed Line, c *Card) {
+	c.Facts = append(c.Facts, F("Bank’s id", typed.External))
+	u, stated := payment.FindUnmatched(v.View, platform, payment.Bank, typed.External)
+	if !stated {
+		c.Unusual = append(c.Unusual, "No imported statement shows this. Find it at the bank before you agree")
+		return
 	}
+	says := Text("A statement has a %v of %v under this id", side(u.Debit), Sum(u.Amount, u.Currency))
+	c.Check(typed != Line{typed.External, u.Debit, u.Amount, u.Currency}, says+", which is not what would be booked", says)
 }

@@ -82,7 +82,7 @@ func paidWish(v *console.Visit, act approval.Act) wish {
 		next: "The customer is told that the money has arrived.",
 		fill: func(c *console.Card) {
 			c.Facts = payoutFacts(v, &p)
-			v.CheckLine(p.Tenant, in.External, c)
+			v.CheckLine(p.Tenant, console.Line{External: in.External, Debit: true, Amount: p.Amount, Currency: p.Currency}, c)
 			c.Check(p.Out.Batch == 0, "No file has taken it to the bank", console.Text("File %v has taken it to the bank", p.Out.Batch))
 		},
 	}
@@ -97,7 +97,7 @@ func depositWish(v *console.Visit, act approval.Act) wish {
 		button: "Credit " + sum, done: "Credited " + sum, rest: console.Text("to %v", v.Person(p.Tenant, p.Owner)), next: "The customer can spend it at once.",
 		fill: func(c *console.Card) {
 			c.Facts = depositFacts(v, &p)
-			v.CheckLine(p.Tenant, in.External, c)
+			v.CheckLine(p.Tenant, console.Line{External: in.External, Amount: in.Amount, Currency: p.Currency}, c)
 			c.Check(in.Amount != p.Amount, console.Text("The customer announced %v", console.Sum(p.Amount, p.Currency)), "The customer announced this amount")
 		},
 	}

@@ -6,9 +6,9 @@ import (
 	"coffer/fsm/approval"
 	"coffer/fsm/identity"
 	"coffer/fsm/payment"
-	"coffer/fsm/settings"
 	"coffer/fsm/settlement"
 	"coffer/http/console"
+	"coffer/http/qash/operator"
 	"coffer/store"
 )
 
@@ -17,8 +17,7 @@ func entryQueue() console.Queue {
 	return console.QueueOf[approval.Wish]{
 		Roles: deciders, Rows: console.Wishes(identity.Qash), Fill: fillEntry,
 		Matter: func(v *console.Visit, w approval.Wish) console.Matter {
-			apart := settings.Mode.Of(v.View) != settings.Development || settings.FourEyes.Of(v.View)
-			return console.Matter{ID: w.ID, Since: w.CreatedAt, Others: apart && string(w.AskedBy) == v.Actor().ID}
+			return console.Matter{ID: w.ID, Since: w.CreatedAt, Others: operator.MayBeAsker(v.View, v.Actor(), w)}
 		},
 		Head: func(v *console.Visit, w approval.Wish) console.Card {
 			m := manualOf(v, w)
@@ -56,7 +55,8 @@ func fillEntry(v *console.Visit, w approval.Wish, c *console.Card) {
 		console.F("Balance now", console.Sum(position.Balance, m.Currency)), console.F("Credit limit now", console.Sum(position.CreditLimit, m.Currency)),
 	}
 	if m.Kind != payment.CreditLimit {
-		v.CheckLine(identity.Qash, m.External, c)
+		debit := m.Kind != payment.Funded && m.Kind != payment.PayoutReturned
+		v.CheckLine(identity.Qash, console.Line{External: m.External, Debit: debit, Amount: m.Amount, Currency: m.Currency}, c)
 	}
 	c.Check(m.Kind == payment.CreditLimit && m.Amount > position.CreditLimit, "The platform would lend more than before", "")
 	c.Check(m.Kind == payment.FundingReversed && m.Amount > position.Balance, "The balance would fall below zero", "")
@@ -71,4 +71,7 @@ func fillEntry(v *console.Visit, w approval.Wish, c *console.Card) {
 		Button: "Reject entry", Request: decide(false), Done: "<b>Rejected the entry.</b>", Refused: "Not rejected",
 	}}
 	c.Note = v.WishEnds(w)
+	if identity.TenantOf(v.View, w.AskedBy) == "" && operator.MayBeAsker(v.View, v.Actor(), w) {
+		c.Note += " It was entered with a token, so it takes another token to approve it."
+	}
 }
