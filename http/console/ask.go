@@ -126,8 +126,8 @@ func (a *act) fill(form url.Values) (r Request, err error) {
 	maps.Copy(r.Body, a.Request.Body)
 	for i := range a.Fields {
 		f := &a.Fields[i]
-		if f.Value = form.Get(f.Name); f.Value == "" {
-			continue
+		if f.Value = form.Get(f.Name); f.Value == "" && (f.Optional || f.Currency == "") {
+			continue // not an amount: without one, the API may take all
 		}
 		r.Body[f.Name] = f.Value
 		if f.Currency == "" {
