@@ -22,7 +22,12 @@ func (v *Visit) Send(r Request, out any) error {
 
 // Forward answers with what the API answers, such as a file whose readers are recorded.
 func (v *Visit) Forward(r Request) api.Responder {
-	return ResponderFunc(func(w http.ResponseWriter) error { return v.relay(w, r, "") })
+	return ResponderFunc(func(w http.ResponseWriter) error {
+		if err := v.relay(w, r, ""); err != nil {
+			return v.Refused("This cannot be shown", err).Respond(v.Call, w)
+		}
+		return nil
+	})
 }
 
 // ResponderFunc writes an answer itself.

@@ -1,0 +1,79 @@
+package console_test
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+
+	"coffer/fsm/identity"
+	"coffer/http/page/pagetest"
+)
+
+func TestATokenAndAnAccountAreNotTwoPeople(t *testing.T) {
+	t.Parallel()
+	const token = "7f3a9c1e5b8d2046e1c7a5930b6d4f28"
+	b := pagetest.OpenProduction(t, "QASH_ADMIN_TOKEN", "ana:"+token, "QASH_BANK_ACCOUNT", "Qash SAS;0012345678;COLOCOBM")
+	ana, s := b.Enters(b.Hires("ana", identity.QashOperator)), partnerServer{b, http.Header{"X-Admin-Token": {token}}}
+	partner := s.postf("/admin/qash/partners", `{"name":"Acme"}`).Data.Partner.ID
+	s.postf("/admin/qash/entries", `{"type":"CREDIT_LIMIT","partnerId":%q,"amount":100,"asset":"COP"}`, partner)
+	ana.Get(waitingPath).Follows("Credit limit").Lacks("Approve…")
+
+	bankStates(b, identity.Qash, "WIRE-1,5000000,COP,no reference")
+	card := ana.Get(waitingPath).Presses("Enter 50,000.00 COP", "partnerId", partner).Follows("Funding")
+	path := strings.Replace(card.Path, waitingPath, "/api/v1/admin/qash/entries", 1) + "/decision"
+	request, _ := http.NewRequest(http.MethodPost, b.URL+path, strings.NewReader(`{"approve":true}`))
+	request.Header = s.header
+	response, err := http.DefaultClient.Do(request)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer response.Body.Close()
+	if response.StatusCode != http.StatusForbidden {
+		t.Errorf("her own approval is answered %s", response.Status)
+	}
+	ana.Get(card.Path).Reads("This waits for another person")
+}
+
+func TestAPartWithoutAnAmountIsNotTheWhole(t *testing.T) {
+	t.Parallel()
+	o := openOffice(t)
+	form := o.Enters(o.dana).Get("/console/refund/" + o.transfer(o.Wallet(o.Joins("bob"), 0), 100_000))
+	for _, amount := range []string{"0", " ", ""} {
+		form.Presses("Refund this part", "amount", amount, "reason", "by mistake").Reads("Not refunded")
+	}
+}
+
+func TestALineWithOtherFactsVouchesForNoBooking(t *testing.T) {
+	t.Parallel()
+	o := openOffice(t)
+	dana, timur := o.Enters(o.dana), o.Enters(o.timur)
+	deposit := "Deposit " + o.announce(70_000)
+	dana.Get(waitingPath).Follows(deposit).Presses("Credit", "externalRef", "SMALL", "amount", "700")
+	bankStates(o.Bank, identity.AEVION, "SMALL,700,KZT,gift")
+	timur.Get(waitingPath).Reads("Look at this first", "7.00 KZT under this id, which is not what would be booked")
+}
+
+func TestNoTextTurnsTheLineRound(t *testing.T) {
+	t.Parallel()
+	o := openOffice(t)
+	o.create("/api/qpaynet/kyc/submit", map[string]any{"fullName": "Ann Lee\u202e", "iin": "900101300123"})
+	o.Enters(o.dana).Get(waitingPath).Reads("Ann Lee", "900101300123").Lacks("\u202e")
+}
+
+func TestNoParameterBreaksAPage(t *testing.T) {
+	t.Parallel()
+	b := pagetest.Open(t)
+	ann, wallet, _, _ := annPaysBob(b)
+	c := b.Enters(b.Hires("root", identity.RoleNames(identity.AEVION)...))
+	pages := strings.Fields(`ledger/* ledger/*/proof commands/* mails/* mails?before=* search?q=* search?q=x&below=* settings/* refund/*
+		transactions?below=* transactions?day=* transactions?wallet=* transactions?customer=* record?below=* record?of=administrators&below=*
+		customers/* customers?after=* customers?tenant=* deliveries?after=* deliveries/*/* waiting/* waiting?from=* inquiries/*/*
+		partners/* partners?after=* campaigns/* campaigns?after=* votes/* customers/` + ann.ID + `?after=* transactions?after=*&wallet=` + wallet)
+	for _, page := range pages {
+		for _, value := range strings.Fields("0 1 00 -1 18446744073709551615 %00 %ff 0000-01-01 9999-12-31 AAAAAAAAAAAA " + strings.Repeat("f", 300)) {
+			if p := c.Get("/console/" + strings.ReplaceAll(page, "*", value)); p.Status >= http.StatusTooManyRequests {
+				t.Errorf("%s answers %d", p.Path, p.Status)
+			}
+		}
+	}
+}
