@@ -16,7 +16,7 @@ func (n *Node) invite() *console.Invitation {
 		return nil
 	}
 	return console.NewInvitation(func(ctx context.Context, user store.ID, role string) error {
-		terminal := caller{ctx, fsm.Origin{Actor: fsm.Actor{Kind: fsm.Operator, ID: "coffer dev"}, RequestID: fsm.NewRequestID()}}
+		terminal := caller{ctx, fsm.Origin{Actor: fsm.Actor{Kind: fsm.Operator, ID: console.Inviter}, RequestID: fsm.NewRequestID()}}
 		_, err := identity.GrantRole.Submit(terminal, n, identity.RoleChange{Subject: identity.Subject{Tenant: identity.AEVION, User: user}, Role: role})
 		return err
 	})

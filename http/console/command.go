@@ -22,6 +22,10 @@ var commandTitles = map[string]string{
 	"identity.register": "Registration", "identity.enrol": "Registration", "identity.start_session": "Sign-in",
 	"identity.record_failure": "Wrong password or code", "identity.revoke_session": "Sign-out",
 	"payment.request_payout": "Payout request", "payment.order_payout": "Payout request", "exchange.execute": "Exchange",
+	"payment.approve_payout": "Payout approval", "payment.reject_payout": "Payout rejection", "payment.export": "File for the bank",
+	"payment.open_checkout": "New checkout", "identity.grant_role": "New role", "identity.verify_email": "E-mail confirmation",
+	"approval.ask_for": "Request of staff", "approval.approve": "Approval", "approval.reject": "Rejection",
+	"identity.offer_factor": "Key for a second factor", "identity.confirm_factor": "New second factor",
 }
 
 // commandTitle is what a command is called, with its fate unless that is the normal one.

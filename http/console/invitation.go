@@ -12,6 +12,9 @@ import (
 	"coffer/store"
 )
 
+// Inviter is the operator who grants the roles of an Invitation.
+const Inviter = "coffer dev"
+
 // Invitation signs a developer in once, with every role.
 type Invitation struct {
 	token string

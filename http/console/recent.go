@@ -56,7 +56,7 @@ func NewRecent() *Recent {
 // Answered notes a command. It is for fsm.Observer, and allocates nothing.
 func (r *Recent) Answered(a fsm.Answered) {
 	a.Actor.Session, a.Actor.From = "", ""
-	if a.Actor.Kind == fsm.Node && !strings.HasPrefix(a.Command, "payment.") || a.Command == fsm.RecordAction.Name {
+	if a.Actor.Kind == fsm.Node && !strings.HasPrefix(a.Command, "payment.") || a.Command == fsm.RecordAction.Name || a.Actor.ID == Inviter {
 		r.housekeeping.add(a)
 		return
 	}

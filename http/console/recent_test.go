@@ -28,3 +28,13 @@ func TestNotingACommandAllocatesNothing(t *testing.T) {
 		t.Errorf("%v allocations", n)
 	}
 }
+
+func TestTheRolesOfAnInvitationDoNotBuryTheTour(t *testing.T) {
+	r := NewRecent()
+	for _, operator := range []string{"ann", Inviter} {
+		r.Answered(fsm.Answered{Command: "identity.grant_role/1", Actor: fsm.Actor{Kind: fsm.Operator, ID: operator}})
+	}
+	if shown := slices.Collect(r.business.all); len(shown) != 1 || shown[0].Actor.ID != "ann" {
+		t.Errorf("the feed shows %v", shown)
+	}
+}
