@@ -152,6 +152,9 @@ func (v *Visit) askAgain(a act, err error) api.Responder {
 	case api.CodeKeyReused:
 		return v.Done(a.Back, "<b>This form was sent before, with other words.</b> The first one counts.")
 	}
+	if detail(r.Problem, "currentStatus") != "" { // the same button would be refused again
+		return v.notDone("Nothing was changed", cmp.Or(a.Then, a.Back), err)
+	}
 	for i := range a.Fields {
 		if f := &a.Fields[i]; detail(r.Problem, "field") == f.Name {
 			f.Wrong = "This " + detail(r.Problem, "reason") + "."

@@ -68,10 +68,10 @@ func codeForm(above ...Block) Content {
 func confirmFactor(v *Visit) api.Responder {
 	var done struct{ RecoveryCodes []string }
 	if err := v.Send(Post("/api/auth/mfa/confirm", map[string]any{"code": v.Request.PostFormValue("code")}), &done); err != nil {
-		return v.Answer(refusalOf(err).Answer.Status, codeForm(v.Explain(err)))
+		return v.Answer(refusalOf(err).Answer.Status, codeForm(v.Explain(err), Paragraph(Link(Path("second-factor"), "Start again with a new key"))))
 	}
 	return v.Answer(http.StatusOK, Content{
 		Door: true, Headline: "Your second factor is on", Lead: "Keep these codes. Each signs you in once without the app. They are not shown again.",
-		Blocks: []Block{Code{Label: "Recovery codes", Text: strings.Join(done.RecoveryCodes, "\n")}, Paragraph(Link(Path("sign-in"), "Sign in with the next code of the app"))},
+		Blocks: []Block{Code{Label: "Recovery codes", Text: strings.Join(done.RecoveryCodes, "\n")}, Paragraph(Link(v.startOf(v.who.ID), "Open the console"))},
 	})
 }

@@ -31,6 +31,18 @@ func detail(p *api.Problem, name string) string {
 	return ""
 }
 
+// cause is the sentence for a person, where the API leaves it to the details.
+func cause(r *api.Refusal) string {
+	field, reason, status := detail(r.Problem, "field"), detail(r.Problem, "reason"), detail(r.Problem, "currentStatus")
+	switch {
+	case field != "" && strings.HasPrefix(reason, "must "):
+		return "The " + field + " " + reason + "."
+	case status != "":
+		return "Its status is “" + Words(status) + "” now. Somebody may have decided it before you."
+	}
+	return cmp.Or(r.Answer.Message, Words(r.Answer.Code))
+}
+
 // Explain says why something was refused. Code and trace id follow for whoever asks support.
 func (v *Visit) Explain(err error) Notice {
 	r := refusalOf(err)
@@ -38,7 +50,7 @@ func (v *Visit) Explain(err error) Notice {
 	for _, f := range r.Problem.Fields {
 		facts = append(facts, fmt.Sprint(f.Name, " ", f.Value))
 	}
-	notice := Notice{Tone: LookAt, Title: cmp.Or(r.Answer.Message, Words(r.Answer.Code)), Text: Mono(strings.Join(append(facts, "trace "+v.Call.Trace()), " · "))}
+	notice := Notice{Tone: LookAt, Title: cause(r), Text: Mono(strings.Join(append(facts, "trace "+v.Call.Trace()), " · "))}
 	if r.Answer.Status >= http.StatusInternalServerError {
 		notice.Tone = Failed
 	}

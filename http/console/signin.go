@@ -1,6 +1,7 @@
 package console
 
 import (
+	"cmp"
 	"net/http"
 	"net/url"
 	"strings"
@@ -9,6 +10,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/http/api"
+	"coffer/store"
 )
 
 const (
@@ -48,11 +50,29 @@ func signInFor(r *http.Request) string {
 }
 
 // next is the page that a sign-in leads to, which is always one of the console.
-func (v *Visit) next() string {
+func (v *Visit) next(user string) string {
 	if next := v.Param("next"); strings.HasPrefix(next, Prefix+"/") {
 		return next
 	}
-	return Prefix
+	return v.startOf(user)
+}
+
+// startPages are what people with only one role come for.
+var startPages = map[string]string{identity.Auditor: Path("ledger"), identity.OnCall: Path("cluster")}
+
+// startOf is the first page of a user; the overview where their roles cannot be read.
+func (v *Visit) startOf(id string) string {
+	var roles []string
+	err := v.console.Reader.Read(v.Request.Context(), fsm.Stale, func(view *store.View) error {
+		if user, known := identity.Get(view, identity.AEVION, store.ID(id)); known {
+			roles = identity.RolesOf(view, user)
+		}
+		return nil
+	})
+	if err != nil || len(roles) != 1 || v.console.Node == nil {
+		return Prefix
+	}
+	return cmp.Or(startPages[roles[0]], Prefix)
 }
 
 func showSignIn(v *Visit) (Content, error) { return v.signInForm(), nil }
@@ -91,7 +111,7 @@ func signIn(v *Visit) (api.Responder, error) {
 func (v *Visit) enter(done loggedIn) api.Responder {
 	return ResponderFunc(func(w http.ResponseWriter) error {
 		v.keep(w, sessionCookie, session{done.User.ID, done.SessionID, v.Call.Time().Add(sessionLife)}, 0)
-		return Redirect(v.next()).Respond(v.Call, w)
+		return Redirect(v.next(done.User.ID)).Respond(v.Call, w)
 	})
 }
 
