@@ -31,6 +31,12 @@ func TestWhoComesSecondHearsOfTheFirst(t *testing.T) {
 	o := openOffice(t)
 	dana, timur, payout := o.Enters(o.dana), o.Enters(o.timur), o.payout(200_000)
 	late := timur.Get(payout)
-	dana.Get(payout).Presses("Send 2,000.00 KZT")
+	dana.Get(payout).Presses("Send 2,000.00 KZT").Reads("coffer payment export")
 	late.Presses("Send 2,000.00 KZT").Reads("Its status is “Approved” now").Lacks("Not sent", "Send 2,000.00 KZT").Follows("Back").Reads("Nothing waits for you")
+
+	till := o.Wallet(o.Joins("bob"), 0)
+	refund := "/console/refund/" + o.transfer(till, 100_000)
+	dana.Get(refund).Presses("Refund 1,000.00 KZT", "reason", "wrong goods")
+	timur.Get(refund).Reads("dana asked").Follows("A refund of this payment waits already").Reads("This waits for you")
+	timur.Get("/console/refund/" + o.transfer(till, 100)).Lacks("waits already")
 }

@@ -21,6 +21,9 @@ func (c *Console) waitingPages() []Page {
 	}
 }
 
+var bankSteps = Paragraph(Text("Payouts reach the bank only in the file of %v. An operator brings its answers in with %v.",
+	Mono("coffer payment export"), Mono("coffer payment import")))
+
 // mostCards is how many decisions a page shows with their facts.
 const mostCards = 5
 
@@ -51,7 +54,7 @@ func showWaiting(v *Visit) (Content, error) {
 	}
 	if len(bank) > 0 {
 		page.Blocks = append(page.Blocks, Section{
-			Title: "Waiting for the bank", Note: "Its statement settles these. Open one to confirm it by hand.", Blocks: matterTable(v, bank, "bank"),
+			Title: "Waiting for the bank", Note: "Open one to confirm it by hand.", Blocks: append(matterTable(v, bank, "bank"), bankSteps),
 		})
 	}
 	return page, nil

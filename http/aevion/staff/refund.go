@@ -2,6 +2,7 @@ package staff
 
 import (
 	"cmp"
+	"slices"
 
 	"coffer/fsm/approval"
 	"coffer/fsm/identity"
@@ -9,6 +10,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet"
 	"coffer/http/console"
+	"coffer/store"
 )
 
 // RefundPage is where an administrator asks for the refund of a transaction.
@@ -105,12 +107,25 @@ func showRefund(v *console.Visit) (console.Content, error) {
 		ID: "refund", Title: console.Plain(r.title(v)), Asked: console.Plain(whenItCounts(v)), Sum: console.Amount(r.Amount, r.Currency),
 		Note: "Staff refund a payment once, in part or in full.",
 	}
+	r.noteWishes(v, &card)
 	if r.fill(v, &card); v.Holds(payAdmins...) {
 		card.Acts = []console.Ask{r.ask(v, "Refund all…", r.sum()), r.ask(v, "Refund a part…", "this part",
 			console.Field{Name: "amount", Label: "Amount in " + r.Currency, Currency: r.Currency, Hint: "At most " + r.sum() + "."})}
 		card.Acts[1].Request.Body["amount"] = 0 // so an empty field is refused, and not taken for all
 	}
 	return console.Content{Headline: r.sum() + " can be refunded", Blocks: []console.Block{card}}, nil
+}
+
+// noteWishes warns of the newest requests that wait to refund the same payment.
+func (r *refund) noteWishes(v *console.Visit, c *console.Card) {
+	const examined = 100
+	wishes, _ := store.Collect(console.Wishes(identity.AEVION)(v), examined)
+	same := func(order wallet.RefundOrder) bool { return order.Transaction == r.Transaction }
+	for _, w := range wishes {
+		if slices.ContainsFunc(approval.InputOf(w.Act, wallet.IssueRefunds).Rows, same) {
+			c.Unusual = append(c.Unusual, console.Text("%v. %v", console.Link(console.Path("waiting", w.ID), "A refund of this payment waits already"), v.WishAsked(w)))
+		}
+	}
 }
 
 func (r *refund) ask(v *console.Visit, open, what string, fields ...console.Field) console.Ask {
