@@ -60,6 +60,8 @@ func (v *Visit) deliverySummary(tenants []Choice) Content {
 		page.Headline = Count(dead, "webhook", "webhooks") + " did not arrive"
 	case waiting > 0:
 		page.Headline = Count(waiting, "webhook has", "webhooks have") + " not arrived yet"
+	case v.console.NoMail && v.Reads(mailReaders...) && outbox.MailsWaiting(v.View) > 0:
+		page.Headline = Count(outbox.MailsWaiting(v.View), "mail", "mails") + " cannot be sent"
 	}
 	return page
 }

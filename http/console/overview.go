@@ -81,6 +81,8 @@ func (v *Visit) chainFigures() Figures {
 	switch scan, scanned := ledger.LatestScan(v.View); {
 	case scanned && !scan.OK:
 		chain = Fail("Broken at entry " + Number(scan.BrokenAt))
+	case scan.To > 0 && scan.To < ledger.Size(v.View):
+		chain = Text("Verified up to entry %v", Number(scan.To))
 	case scan.To > 0:
 		chain = Text("Verified %v", v.When(scan.Recorded))
 	}
