@@ -2,6 +2,7 @@ package console_test
 
 import (
 	"net/http"
+	"path"
 	"strings"
 	"testing"
 
@@ -11,12 +12,13 @@ import (
 
 func TestTheSupplyOfAPlatformHasWhatItsPartnersUsersBought(t *testing.T) {
 	const token = "2c8e4a6f1d3b5970e1c7a5930b6d4f28"
-	b := pagetest.OpenProduction(t, "QASH_ADMIN_TOKEN", "root:"+token, "QASH_BANK_ACCOUNT", "Qash SAS;0012345678;COLOCOBM", "QASH_TRM", "4200")
+	b := pagetest.OpenProduction(t, "QASH_ADMIN_TOKEN", "root:"+token+",ben:b"+token, "QASH_BANK_ACCOUNT", "Qash SAS;0012345678;COLOCOBM", "QASH_TRM", "4200")
 	ana := b.Enters(b.Hires("ana", identity.QashOperator))
 	s := partnerServer{b, http.Header{"X-Admin-Token": {token}}}
 	partner := s.postf("/admin/qash/partners", `{"name":"Acme"}`).Data.Partner.ID
 	s.postf("/admin/qash/entries", `{"type":"FUNDING","partnerId":%q,"amount":50000,"asset":"USD","bankReference":"WIRE-1"}`, partner)
-	ana.Get(waitingPath).Presses("Book 500.00 USD")
+	entry := path.Base(ana.Get(waitingPath).Follows("Funding").Path)
+	partnerServer{b, http.Header{"X-Admin-Token": {"b" + token}}}.postf("/admin/qash/entries/"+entry+"/decision", `{"approve":true}`)
 	key := s.postf("/admin/qash/partners/"+partner+"/keys", `{}`).Data
 	s.header = http.Header{"X-Api-Key": {key.APIKey}, "X-Api-Secret": {key.APISecret}}
 	user := s.postf("/partner/users", `{"userType":"personal","email":"eva@example.org","countryCode":"CO"}`).Data.User.ID
