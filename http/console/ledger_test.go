@@ -43,6 +43,12 @@ func TestADeveloperFollowsAPayment(t *testing.T) {
 	r.Presses("Money supply")
 	r.Reads("The books hold what we owe", "19,996.30")
 	r.Looks("supply")
+	r.Presses("Overview")
+	r.Presses("New wallet")
+	r.Reads("wallet.open")
+	r.Looks("command")
+	r.Open(b.URL + "/console/search?q=" + pagetest.Hostile)
+	r.Looks("search")
 }
 
 func TestTheFeedShowsRefusalsAndRepeatsButNoSecrets(t *testing.T) {

@@ -20,6 +20,8 @@ func TestNewStaffSetUpASecondFactorAndSignIn(t *testing.T) {
 	b.Grants(timur, identity.QPayNetAdmin)
 
 	r := pagetest.NewReader(t)
+	r.Open(b.URL + "/console/password")
+	r.Looks("password")
 	r.Open(b.URL)
 	r.Looks("sign-in")
 	r.SignsIn(timur)
