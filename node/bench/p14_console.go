@@ -52,8 +52,8 @@ type screen struct {
 
 var (
 	invitation = regexp.MustCompile(`/console/enter\S+`)
-	pageLink   = regexp.MustCompile(`href="(/console/[^"#.]*)`)
-	objectID   = regexp.MustCompile(`[\w-]*\d[\w-]*`)
+	pageLink   = regexp.MustCompile(`href="(/console/[^"#.]*)["#]`)
+	objectID   = regexp.MustCompile(`[\w-]*[\dA-Z][\w-]*`)
 	liveEvery  = regexp.MustCompile(`data-live="(\d+)"`)
 )
 
