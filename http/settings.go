@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"coffer/fsm/settings"
 	"coffer/http/api"
@@ -22,7 +23,26 @@ func Canonical(s *settings.Setting, text string) (string, error) {
 			}
 		}
 	}
+	if s.Name == settings.DayOffset.Name {
+		text = fixedOffset(text)
+	}
 	return s.Canonical(text, api.CanonicalMail)
+}
+
+// fixedOffset turns the name of a zone that keeps its offset into that offset.
+func fixedOffset(name string) string {
+	zone, err := time.LoadLocation(name)
+	if err != nil || zone == time.UTC || zone == time.Local {
+		return name
+	}
+	const layout = "-07:00"
+	now := time.Now().In(zone)
+	for month := range 12 {
+		if now.AddDate(0, month, 0).Format(layout) != now.Format(layout) {
+			return name
+		}
+	}
+	return now.Format(layout)
 }
 
 // surfaceNames lists all surfaces. Without secrets they are off, and have names.

@@ -103,8 +103,8 @@ func (c *Config) validate() error {
 		if !known {
 			continue
 		}
-		_, err := coffer.Canonical(setting, text)
-		if err := cmp.Or(setting.Check(text), err); err != nil {
+		canonical, err := coffer.Canonical(setting, text)
+		if err := cmp.Or(setting.Check(cmp.Or(canonical, text)), err); err != nil {
 			mistakes = append(mistakes, fmt.Errorf("%s %q: %w", name, text, err))
 		}
 	}

@@ -19,8 +19,9 @@ const (
 
 // The roles of staff who sign in to the console as users of AEVION.
 const (
-	OnCall       = "on-call"       // looks after nodes, and sees no customer
-	QashOperator = "qash-operator" // acts as an operator of Qash
+	OnCall       = "on-call"         // looks after nodes, and sees no customer
+	QashOperator = "qash-operator"   // acts as an operator of Qash
+	CardStaff    = "vaultspay-staff" // sees the holders and cards of all apps
 )
 
 // role is a right beyond one's own account, in one tenant.
@@ -36,6 +37,7 @@ var roles = []role{
 	{AEVION, QGoodAdmin, settings.QGoodAdmins},
 	{AEVION, Auditor, settings.Words{}},
 	{AEVION, OnCall, settings.Words{}},
+	{AEVION, CardStaff, settings.Words{}},
 	{AEVION, QashOperator, settings.Words{}},
 }
 

@@ -12,7 +12,8 @@ const (
 	AEVION     = "aevion"
 	VirtuOZ    = "virtuoz"
 	MyPayVerse = "mypayverse"
-	Qash       = "qash" // has no users itself: its partners have
+	Qash       = "qash"      // has no users itself: its partners have
+	VaultsPay  = "vaultspay" // likewise; they are called apps
 )
 
 // Tenant is one closed world of users, accounts, files and events. A partner is a
@@ -54,7 +55,7 @@ func Operates(r store.Reader, who fsm.Actor, tenant string) bool {
 // HasTenant tells whether a tenant exists.
 func HasTenant(r store.Reader, id string) bool {
 	switch id {
-	case AEVION, VirtuOZ, MyPayVerse, Qash:
+	case AEVION, VirtuOZ, MyPayVerse, Qash, VaultsPay:
 		return true
 	case "":
 		return false

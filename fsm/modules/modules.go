@@ -16,6 +16,7 @@ import (
 	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
 	"coffer/fsm/reputation"
+	"coffer/fsm/serial"
 	"coffer/fsm/settings"
 	"coffer/fsm/settlement"
 	"coffer/fsm/wallet"
@@ -26,6 +27,7 @@ import (
 func All() []fsm.Module {
 	return []fsm.Module{
 		settings.Module(),
+		serial.Module(),
 		identity.Module(),
 		limits.Module(),
 		outbox.Module(),

@@ -13,7 +13,11 @@ var banks = []struct {
 	tenant     string
 	account    settings.BankOf
 	currencies []string // in which partners pay in
-}{{identity.AEVION, settings.BankAccount, nil}, {identity.Qash, settings.QashBankAccount, []string{"USD", "COP", "USDC"}}}
+}{
+	{identity.AEVION, settings.BankAccount, nil},
+	{identity.VaultsPay, settings.IssuerAccount, nil},
+	{identity.Qash, settings.QashBankAccount, []string{"USD", "COP", "USDC"}},
+}
 
 // Currencies are those in which the partners of a platform have settlement balances.
 func Currencies(platform string) []string {

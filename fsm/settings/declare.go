@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"sync/atomic"
 
 	"coffer/store"
 )
@@ -137,14 +136,13 @@ func durations(name, development, production, doc string) Durations {
 
 // pairList declares name:number items; extra may refuse a list as a whole.
 func pairList(name, value, doc string, extra func([]Pair) error) Pairs {
-	declared := declare(Setting{Name: name, Doc: doc, development: value, production: value, check: func(text string) error {
+	return Pairs{parsed(name, value, "", doc, func(text string) ([]Pair, error) {
 		pairs, err := parsePairs(text)
 		if err != nil {
-			return err
+			return nil, err
 		}
-		return extra(pairs)
-	}})
-	return Pairs{Setting: declared, parsed: new(atomic.Pointer[parsedPairs])}
+		return pairs, extra(pairs)
+	})}
 }
 
 // addressPairs declares address:number items.

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	"coffer/store"
@@ -192,34 +191,12 @@ func parseDurations(text string) (list []int64, err error) {
 }
 
 // Pairs is a list of name:number items.
-type Pairs struct {
-	*Setting
-	parsed *atomic.Pointer[parsedPairs]
-}
+type Pairs struct{ Parsed[[]Pair] }
 
 // Pair is one item of Pairs.
 type Pair struct {
 	Name   string
 	Number int64
-}
-
-// parsedPairs is the latest text with what it means: a memory of a pure
-// function, no state.
-type parsedPairs struct {
-	text  string
-	pairs []Pair
-}
-
-// Of returns the value in force, in the order given. It belongs to the setting.
-func (s Pairs) Of(r store.Reader) []Pair {
-	text := s.Text(r)
-	if latest := s.parsed.Load(); latest != nil && latest.text == text {
-		return latest.pairs
-	}
-	pairs, err := parsePairs(text)
-	mustParse(s.Setting, err)
-	s.parsed.Store(&parsedPairs{text, pairs})
-	return pairs
 }
 
 // Number returns the number of a name.

@@ -111,6 +111,26 @@ var (
 	QashHosts       = wordList("COFFER_HOST_QASH", "", "names of the Qash API; in production its links lead to the first, without one to the node that answers")
 )
 
+// Values of the VaultsPay surface (contract, section 13).
+var (
+	FirstApp      = integer("VAULTSPAY_APP_ID", 17, 1, 999_999_999, "number of the operator's own app")
+	IssuerAccount = accountOf("VAULTSPAY_BANK_ACCOUNT", "name;number or IBAN;BIC of the account that holds the money of all apps; empty means no bank", anyNumber)
+	BINs          = parsed("VAULTSPAY_BINS", "", "MASTERCARD=11111100,VISA=11111200", "first eight digits of card numbers, such as VISA=11111200; empty means no cards but on the sandbox", parseBINs)
+	IBANBankCode  = parsed("VAULTSPAY_IBAN_BANK_CODE", "", "998", "bank code in the IBANs of accounts; empty means none but on the sandbox", matching(`|\d{3}`, "three digits"))
+	VerifyHolders = parsed("VAULTSPAY_KYC_AUTO_VERIFY", "", "true", "a complete identification is verified by itself; empty is true on the sandbox only", parseSwitch)
+	HomeCountry   = parsed("VAULTSPAY_HOME_COUNTRY", "ARE", "", "merchants elsewhere are abroad", matching(`[A-Z]{3}`, "a code of ISO 3166-1 alpha-3"))
+	DayOffset     = parsed("VAULTSPAY_TIMEZONE", "UTC", "", "when days of limits and settlement begin: a zone without summer time, or an offset such as +04:00", parseOffset)
+	CardsPerUser  = integer("VAULTSPAY_MAX_CARDS_PER_USER", 10, 1, 1000, "cards of a user that are neither closed nor expired")
+	AppRequests   = integer("VAULTSPAY_RATE_LIMIT_RPM", 600, 0, maxCount, "requests a minute and app; 0 is no limit")
+	FrameOrigins  = wordList("VAULTSPAY_FRAME_ORIGINS", "", "web origins that may frame the card page")
+	Tiers         = parsed("VAULTSPAY_TIERS", "", "", "kinds of cards, as JSON; empty is the three standard ones", parseTiers)
+	Limits        = parsed("VAULTSPAY_LIMITS", "", "", "limits of cards and transfers, as JSON; empty is the standard ones", parseLimits)
+	Charges       = parsed("VAULTSPAY_CHARGES", "", "", "what payments cost on top of their amount, as JSON", listOf[Charge])
+	CardRates     = parsed("VAULTSPAY_RATES", "", sandboxRates, `rates for card payments in other currencies, such as {"USD/AED":"3.6725"}`, parseRates)
+	Banks         = parsed("VAULTSPAY_BANKS", "", sandboxBanks, "names and BICs of banks by their codes, as JSON", fromJSON[map[string]Bank])
+	IssuerHosts   = wordList("COFFER_HOST_VAULTSPAY", "", "names of the VaultsPay API; in production its links lead to the first, without one to the node that answers")
+)
+
 // Frontend is where people open links; it is empty for the node's own address.
 func Frontend(r store.Reader) string {
 	if text := FrontendURL.Of(r); text != "" || !BackendURL.IsSet(r) {
@@ -142,6 +162,13 @@ var dangers = []struct {
 	{QashSpread.Setting, "every exchange pays it"},
 	{QashPosition.Setting, "it bounds what a wrong rate can cost"},
 	{QashHosts.Setting, "people are sent there with their identity documents"},
+	{IssuerAccount.Setting, "transfers of apps leave from the account that it names"},
+	{IBANBankCode.Setting, "people pay to the bank that it names"},
+	{VerifyHolders.Setting, "nobody looks at the documents of card holders any more"},
+	{Charges.Setting, "every card holder pays them"},
+	{CardRates.Setting, "cards pay at the rates that it names"},
+	{FrameOrigins.Setting, "the sites that it names show card numbers and ask for PINs"},
+	{IssuerHosts.Setting, "people are sent there with their PINs"},
 	{TransferFee.Setting, "every customer pays it"},
 	{FrontendURL.Setting, "mails send people there with links that open their accounts"},
 	{BackendURL.Setting, "programs of customers send their credentials there"},
