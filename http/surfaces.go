@@ -5,6 +5,7 @@ import (
 	"coffer/http/api"
 	"coffer/http/console"
 	"coffer/http/qash"
+	"coffer/http/vaultspay"
 )
 
 // surfaces lists every surface. The first one answers shared paths that no other
@@ -15,6 +16,7 @@ var surfaces = []struct {
 }{
 	{aevion.New, aevion.Console},
 	{qash.New, qash.Console},
+	{vaultspay.New, nil},
 }
 
 // Trials are how operators try the surfaces of a running server.
@@ -36,7 +38,9 @@ func (s *Server) console() api.Surface {
 	o.Reasons = func() []string { return s.options.Reasons(RoleAny) }
 	o.Off = s.off
 	for _, surface := range surfaces {
-		o.Parts = append(o.Parts, surface.console(o.Services))
+		if surface.console != nil {
+			o.Parts = append(o.Parts, surface.console(o.Services))
+		}
 	}
 	return console.New(o)
 }

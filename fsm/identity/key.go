@@ -195,6 +195,22 @@ func revokeKey(ctx *fsm.Context, c EndKey) (Key, error) {
 	return endKey(ctx, ctx.Actor.Tenant, owner, c.ID)
 }
 
+// FindKey returns the key of an id, whether it holds or not.
+func FindKey(r store.Reader, id store.ID) (Key, bool) { return keys.Get(r, id) }
+
+// EndTenantKey revokes a key of a tenant itself. Who calls it has checked the right to that.
+func EndTenantKey(ctx *fsm.Context, tenant string, id store.ID) (Key, error) {
+	return endKey(ctx, tenant, "", id)
+}
+
+// UseKey notes that the secret of a key was shown, as at a login.
+func UseKey(ctx *fsm.Context, k Key) error { return useKey(ctx, k.Actor()) }
+
+// Actor is who acts with the key.
+func (k *Key) Actor() fsm.Actor {
+	return fsm.Actor{Kind: fsm.Key, ID: string(k.ID), Session: k.Hash, Tenant: k.Tenant}
+}
+
 func endKey(ctx *fsm.Context, tenant string, owner, id store.ID) (Key, error) {
 	k, known := keys.Get(ctx, id)
 	if !known || k.Tenant != tenant || k.Owner != owner || k.RevokedAt != 0 {

@@ -48,14 +48,27 @@ func addPartner(ctx *fsm.Context, c NewPartner) (Tenant, error) {
 	if ctx.Actor.Kind != fsm.Operator || !HasTenant(ctx, ctx.Actor.Tenant) {
 		return Tenant{}, fsm.ErrNotPermitted
 	}
-	t := Tenant{ID: ctx.NewID("ptn"), Name: c.Name, CreatedAt: ctx.Now, Platform: ctx.Actor.Tenant}
-	for taken := true; taken; {
+	return OpenPartner(ctx, ctx.Actor.Tenant, c.Name, 0), nil
+}
+
+// OpenPartner opens a tenant on a platform. Its number is drawn unless a free one is given.
+func OpenPartner(ctx *fsm.Context, platform, name string, number uint64) Tenant {
+	t := Tenant{ID: ctx.NewID("ptn"), Name: name, CreatedAt: ctx.Now, Platform: platform, Number: number}
+	for !NumberFree(ctx, t.Number) {
 		t.Number = ctx.Draw(1_000_000_000)
-		_, taken = partnerNumbers.Get(ctx, store.Uint64(t.Number))
 	}
 	tenants.Put(ctx, t)
-	return t, nil
+	return t
 }
+
+// NumberFree tells that a partner may take a number.
+func NumberFree(r store.Reader, number uint64) bool {
+	_, taken := partnerNumbers.Get(r, store.Uint64(number))
+	return number != 0 && !taken
+}
+
+// SavePartner stores a changed partner. Who calls it has checked the right to that.
+func SavePartner(ctx *fsm.Context, t Tenant) { tenants.Put(ctx, t) }
 
 // PartnerChange is the input of SuspendPartner.
 type PartnerChange struct {

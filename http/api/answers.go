@@ -18,12 +18,20 @@ func (a *Area) Answers(r Route) ([]Answer, error) {
 	}
 	var answers []Answer
 	for _, p := range problems {
-		answers = append(answers, a.Codes.Answer(p))
+		answers = append(answers, a.Answer(&r, p))
 	}
 	slices.SortFunc(answers, func(x, y Answer) int {
 		return cmp.Or(cmp.Compare(x.Status, y.Status), strings.Compare(x.Code, y.Code))
 	})
 	return slices.CompactFunc(answers, func(x, y Answer) bool { return x.Status == y.Status && x.Code == y.Code }), nil
+}
+
+// Answer is how a route of the area puts a problem on the wire.
+func (a *Area) Answer(r *Route, p *Problem) Answer {
+	if _, own := r.Spec.Words[p.Code]; own {
+		return r.Spec.Words.Answer(p)
+	}
+	return a.Codes.Answer(p)
 }
 
 // problems are those of the road and those of the route.
@@ -63,7 +71,7 @@ func (a *Area) problems(r Route) ([]*Problem, error) {
 	if r.HasBody() {
 		add(fsm.Invalid, CodePayloadTooLarge)
 		if !r.Spec.RawBody {
-			add(fsm.Invalid, CodeMediaType)
+			add(fsm.Invalid, CodeMediaType, cmp.Or(a.Malformed, CodeValidation))
 		}
 		if a.StrictFields {
 			add(fsm.Invalid, CodeUnknownField)

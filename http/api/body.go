@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"errors"
 	"io"
 	"mime"
@@ -52,7 +53,9 @@ func (b *binder) readBody(c *Call, v reflect.Value, f *found) *Problem {
 	if err := b.decode(c, body, v, f); err != nil {
 		says := reason("must be valid JSON")
 		errors.As(err, &says)
-		return badRequest("body", string(says), err)
+		problem := badRequest("body", string(says), err)
+		problem.Code = cmp.Or(c.area.Malformed, problem.Code)
+		return problem
 	}
 	return nil
 }
@@ -128,4 +131,12 @@ func isJSON(h http.Header) bool {
 	media, parameters, err := mime.ParseMediaType(types[0])
 	charset, given := parameters["charset"]
 	return err == nil && media == "application/json" && (!given || strings.EqualFold(charset, "utf-8"))
+}
+
+// CheckSize refuses a body that is announced as larger than its route takes.
+func (c *Call) CheckSize() error {
+	if t := c.target; t != nil && t.binder != nil && t.HasBody() && c.request.ContentLength > t.binder.limit {
+		return tooLarge(c)
+	}
+	return nil
 }

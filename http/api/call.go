@@ -179,6 +179,9 @@ func (c *Call) Settled(o fsm.Outcome) {
 	c.reached(o.Index)
 	if o.Replayed && c.key != "" {
 		c.header[headerReplayed] = headerTrue
+		if name := c.area.Replayed; name != "" {
+			c.header[name] = headerTrue
+		}
 	}
 	reused := o.Rejection != nil && fsm.ErrKeyReused.Is(o.Rejection)
 	c.replayed = c.key != "" && (o.Replayed || reused)

@@ -129,3 +129,13 @@ func SourceOf(ip string) string {
 	}
 	return network.String()
 }
+
+// Secure tells that a request has come over TLS: to this node, or to a trusted proxy
+// that says so in X-Forwarded-Proto.
+func (c *Call) Secure() bool {
+	if c.request.TLS != nil {
+		return true
+	}
+	proxies, said := &c.mux.options.Proxies, strings.Join(c.request.Header["X-Forwarded-Proto"], ",")
+	return (proxies.LastHop || proxies.trusts(host(c.request.RemoteAddr))) && strings.EqualFold(strings.TrimSpace(lastHop(said)), "https")
+}

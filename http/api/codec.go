@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"coffer/fsm"
+	"coffer/store"
 )
 
 // Codec changes the bodies of an area on their way in and out, as encryption
@@ -20,11 +21,19 @@ type Codec struct {
 // Exchange is one request with its answer under a codec. Nil functions change
 // nothing.
 type Exchange struct {
+	// State is the codec's own; handlers find it by Call.Exchange.
+	State any
+	// Authorise takes the place of Options.Authorise.
+	Authorise func(*Call, *store.View) error
+	// Admit is asked once the caller has the right to the route, before Claim.
+	Admit func(*Call) error
 	// Claim is asked on writes, as soon as it is known who asks: what guards
 	// against replay is claimed here, and stays claimed when the call is refused.
 	Claim func(*Call) error
 	// Decode makes JSON of a body as it came.
 	Decode func(body []byte) ([]byte, error)
+	// Early decodes the body before any credential is looked at.
+	Early bool
 	// Encode makes what is sent of the body of an answer. It may set headers.
 	// Results that write themselves do not pass here, but Call.JSON does.
 	Encode func(c *Call, body []byte) ([]byte, error)
@@ -40,15 +49,32 @@ func (c *Call) open() *Problem {
 		return ProblemOf(err, false)
 	}
 	c.exchange = exchange
-	return nil
+	if !exchange.Early || !c.target.HasBody() {
+		return nil
+	}
+	body, problem := c.readPlain(nil, c.target.binder.limit)
+	c.rewind(body)
+	c.exchange.Decode = nil
+	return problem
 }
 
 // claim lets the exchange of a write guard against replay.
 func (c *Call) claim() *Problem {
-	if c.exchange.Claim == nil || !c.target.Writes() {
+	if problem := c.ask(c.exchange.Admit); problem != nil || !c.target.Writes() {
+		return problem
+	}
+	return c.ask(c.exchange.Claim)
+}
+
+// Exchange is what the codec of the area has begun for this call.
+func (c *Call) Exchange() Exchange { return c.exchange }
+
+// ask runs a check that an area may have.
+func (c *Call) ask(check func(*Call) error) *Problem {
+	if check == nil {
 		return nil
 	}
-	if err := c.exchange.Claim(c); err != nil {
+	if err := check(c); err != nil {
 		return ProblemOf(err, false)
 	}
 	return nil

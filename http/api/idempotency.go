@@ -82,6 +82,7 @@ func (c *Call) vetReplay() error {
 	}
 	if refused != nil {
 		delete(c.header, headerReplayed)
+		delete(c.header, c.area.Replayed)
 	}
 	return refused
 }

@@ -15,6 +15,7 @@ type Problem struct {
 	Kind       fsm.Kind
 	Code       string
 	Fields     []Field       // public
+	List       string        // whose row has the field at fault, if that is one of a row
 	RetryAfter time.Duration // when trying again makes sense, else zero
 	Cause      error         // logged, never sent
 }

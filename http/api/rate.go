@@ -27,6 +27,8 @@ const (
 type Limit struct {
 	Requests int  // 0 is no limit
 	ByUser   bool // counts the actor instead of the client address
+	// ByTenant counts all callers of a tenant together, once they have the right to the route.
+	ByTenant bool
 }
 
 // Limits looks up the limit of a class for a caller. It runs for every request.
@@ -71,6 +73,34 @@ func (c *Call) limit(limits Limits, of class) *Problem {
 		return nil
 	}
 	allowed := limits(of.name, &c.actor)
+	if allowed.ByTenant {
+		return nil // see LimitTenant
+	}
+	return c.enforce(of, allowed)
+}
+
+// LimitTenant counts a request whose limit is that of its tenant. It is an Exchange.Admit.
+func (c *Call) LimitTenant() error {
+	allowed := c.area.surface.Limits(c.target.class.name, &c.actor)
+	if !allowed.ByTenant {
+		return nil
+	}
+	if problem := c.enforce(c.target.class, allowed); problem != nil {
+		return problem
+	}
+	return nil
+}
+
+// Ration refuses whoever asks for something costly more than so many times a minute; 0 is
+// no limit. Its headers are none of the answer's.
+func (c *Call) Ration(what string, times int) error {
+	if times > 0 && int(c.mux.limiter.add(c.area.write.number, what+" "+c.clientKey(true), 1, c.start)) > times {
+		return &Problem{Kind: fsm.Limited, Code: CodeRateLimit, RetryAfter: c.start.Truncate(window).Add(window).Sub(c.start)}
+	}
+	return nil
+}
+
+func (c *Call) enforce(of class, allowed Limit) *Problem {
 	if allowed.Requests <= 0 {
 		return nil
 	}
@@ -82,7 +112,7 @@ func (c *Call) limit(limits Limits, of class) *Problem {
 	if used <= allowed.Requests {
 		return nil
 	}
-	if !allowed.ByUser {
+	if !allowed.ByUser && !allowed.ByTenant {
 		c.hintAtProxy()
 	}
 	return &Problem{Kind: fsm.Limited, Code: CodeRateLimit, RetryAfter: time.Duration(reset) * time.Second}
@@ -109,8 +139,11 @@ func (c *Call) Charge(requests int) {
 // count adds to what a client has used of a limit, and tells them. The window ends
 // in reset seconds.
 func (c *Call) count(of class, allowed Limit, cost uint32) (used int, reset int64) {
-	now := c.start
-	used = int(c.mux.limiter.add(of.number, c.clientKey(allowed.ByUser), cost, now))
+	now, client := c.start, c.actor.Tenant
+	if !allowed.ByTenant {
+		client = c.clientKey(allowed.ByUser)
+	}
+	used = int(c.mux.limiter.add(of.number, client, cost, now))
 	end := now.Truncate(window).Add(window)
 	reset = int64(end.Sub(now)+time.Second-1) / int64(time.Second)
 	remaining := max(0, allowed.Requests-used)

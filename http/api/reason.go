@@ -18,6 +18,9 @@ type reason string
 
 func (r reason) Error() string { return string(r) }
 
+// Reason is the error with which a type that decodes itself tells clients what is wrong.
+func Reason(text string) error { return reason(text) }
+
 func wrong(reason string) *Violation { return &Violation{Reason: reason} }
 
 const (

@@ -113,7 +113,8 @@ func (c *Call) refuse(p *Problem) {
 	if c.mux.options.Strict && c.target != nil && !c.target.known[p.Code] {
 		p = &Problem{Kind: fsm.Internal, Code: CodeInternal, Cause: errors.Join(errUndeclared, p)}
 	}
-	answer := c.area.Codes.Answer(p)
+	route := c.Route()
+	answer := c.area.Answer(&route, p)
 	c.code, c.cause = answer.Code, p.Cause
 	if strings.Contains(c.code, " ") {
 		c.code = p.Code // logs have no sentences

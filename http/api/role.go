@@ -53,6 +53,9 @@ func (c *Call) permitted(level fsm.Level) (refused error) {
 
 // authorise checks in a view that the caller may use the route now.
 func (c *Call) authorise(v *store.View) error {
+	if c.exchange.Authorise != nil {
+		return c.exchange.Authorise(c, v)
+	}
 	return c.mux.options.Authorise(v, &c.actor, &c.target.Route)
 }
 

@@ -33,6 +33,7 @@ type Spec struct {
 	Rejections fsm.Rejections // what the handler may answer besides its result
 	Acts       fsm.Rejections // of what it lets happen, whose own routes answer them too
 	Codes      []string       // of problems made by the handler or a Checker itself
+	Words      Codes          // where the route answers otherwise than its area
 	NotFound   *fsm.Rejection // for a malformed id in the path; else CodeNotFound
 	Read       fsm.Level      // of Call.Read; the zero value is the strictest
 	Status     int            // of success, 200 when zero

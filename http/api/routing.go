@@ -54,7 +54,7 @@ func (c *Call) findRoute() *Problem {
 		c.target = nil
 		return m.unrouted(c, &Problem{Kind: fsm.NotFound, Code: CodeNotFound})
 	}
-	return nil
+	return c.ask(c.area.Guard)
 }
 
 // mean makes a target the one that answers.
@@ -119,6 +119,9 @@ func (m *Mux) unrouted(c *Call, problem *Problem) *Problem {
 		}
 	}
 	c.allowOrigin(c.area.Origins)
+	if refused := c.ask(c.area.Guard); refused != nil {
+		return refused
+	}
 	if limited := c.limitUnrouted(); limited != nil {
 		return limited
 	}

@@ -59,6 +59,12 @@ type Area struct {
 	NoKeys bool
 	// KeepRejections remembers rejections under idempotency keys too.
 	KeepRejections bool
+	// Malformed is the code of a body that is no JSON object, CodeValidation when empty.
+	Malformed string
+	// Replayed is a second name of the header Idempotent-Replayed, in canonical form.
+	Replayed string
+	// Guard may refuse a request before it is counted, also one that no route answers.
+	Guard func(*Call) error
 	// ProblemMedia is the media type of problems, JSON when empty.
 	ProblemMedia string
 	// Refuse writes refusals in place of the envelope, for areas that people read.

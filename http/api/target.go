@@ -149,7 +149,7 @@ func (t *target) codes() (map[string]bool, error) {
 	for _, rejection := range declared {
 		known[rejection.Code] = true
 	}
-	for _, code := range slices.Concat(t.area.Codec.Codes, t.Spec.Codes, []string{t.Spec.Auth.Missing()}) {
+	for _, code := range slices.Concat(t.area.Codec.Codes, t.Spec.Codes, []string{t.Spec.Auth.Missing(), cmp.Or(t.area.Malformed, CodeValidation)}) {
 		known[code] = true
 	}
 	if t.binder != nil && t.binder.plan != nil {
@@ -157,7 +157,7 @@ func (t *target) codes() (map[string]bool, error) {
 	}
 	var missing []error
 	for _, code := range slices.Sorted(maps.Keys(known)) {
-		if !t.area.Codes.covers(code) {
+		if !t.area.Codes.covers(code) && !t.Spec.Words.covers(code) {
 			missing = append(missing, fmt.Errorf("code %s is not in the table of area %s", code, t.area.Name))
 		}
 	}

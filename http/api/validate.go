@@ -145,6 +145,8 @@ func (m *member) named(v *Violation) *Violation {
 		v.Field = m.name
 	case !v.Indexed:
 		v.Field = m.name + "." + v.Field
+	default:
+		v.list = m.name
 	}
 	if v.Code == "" {
 		code, own := m.codes[v.tag]

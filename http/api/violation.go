@@ -15,7 +15,8 @@ type Violation struct {
 	Indexed bool    // the member belongs to a row of a list
 	Fields  []Field // further public members of the answer
 
-	tag string // of the rule, to choose the code of a member
+	list string // whose row has the member
+	tag  string // of the rule, to choose the code of a member
 }
 
 // NotOneOf is the violation of a member that holds none of the allowed words.
@@ -38,7 +39,7 @@ func (v *Violation) atRow(index int) *Violation {
 
 // Problem is the answer to the violation, for rules that need a view.
 func (v *Violation) Problem() *Problem {
-	p := &Problem{Kind: fsm.Invalid, Code: v.Code}
+	p := &Problem{Kind: fsm.Invalid, Code: v.Code, List: v.list}
 	if p.Code == "" {
 		p.Code = CodeValidation
 	}

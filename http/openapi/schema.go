@@ -11,13 +11,14 @@ import (
 	"github.com/swaggest/openapi-go/openapi31"
 
 	"coffer/http/api"
+	"coffer/store"
 )
 
 const schemas = "#/components/schemas/"
 
 var (
 	integerType = reflect.TypeFor[api.Integer]()
-	timeType    = reflect.TypeFor[api.Time]()
+	timeType    = reflect.TypeFor[interface{ Store() store.Time }]() // api.Time and its like
 	cursorType  = reflect.TypeFor[api.Cursor]()
 	rawType     = reflect.TypeFor[jsontext.Value]()
 )
@@ -55,16 +56,16 @@ func (d *document) known(p jsonschema.InterceptSchemaParams) (stop bool, err err
 		}
 		return false, nil
 	}
-	switch t {
-	case integerType:
+	switch {
+	case t == integerType:
 		p.Schema.AddType(jsonschema.Integer)
 		p.Schema.WithMinimum(-api.MaxInteger).WithMaximum(api.MaxInteger).WithFormat("int64")
-	case timeType:
+	case t.Implements(timeType):
 		p.Schema.AddType(jsonschema.String)
 		p.Schema.WithFormat("date-time")
-	case cursorType:
+	case t == cursorType:
 		p.Schema.AddType(jsonschema.String)
-	case rawType:
+	case t == rawType:
 		p.Schema.Type = nil
 	default:
 		if t.Kind() == reflect.Struct {

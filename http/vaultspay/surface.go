@@ -1,0 +1,32 @@
+// Package vaultspay is the VaultsPay surface: the servers of partners verify their users,
+// open wallets, pay to IBANs and issue cards. Each partner is an app, and a tenant.
+package vaultspay
+
+import (
+	"coffer/fsm/identity"
+	"coffer/http/api"
+	"coffer/http/vaultspay/wire"
+)
+
+// areas stand in the order of the contract.
+var areas = []func(api.Services) []api.Area{
+	// Users, places and KYC.
+
+	// Accounts and transactions.
+
+	// Transfers.
+
+	// Cards.
+
+	// Rules, the card network and disputes.
+
+	// Webhooks.
+}
+
+// New makes the surface.
+func New(s api.Services) api.Surface {
+	surface := api.Surface{Name: wire.Surface, Title: "VaultsPay card issuing", Tenant: identity.VaultsPay}
+
+	surface.Off = "VAULTSPAY_CLIENT_ID is not set"
+	return surface
+}

@@ -1,0 +1,124 @@
+package wire
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+
+	"coffer/fsm/serial"
+	"coffer/http/api"
+	"coffer/store"
+)
+
+// Paging is the query of a list, to be embedded beside its filters.
+type Paging struct {
+	Page    ID   `query:"page" validate:"max=1000000000"`
+	PerPage ID   `query:"perPage" validate:"max=100" doc:"20 unless given"`
+	Start   Time `query:"startDate" doc:"Or a date"`
+	End     End  `query:"endDate" doc:"Or a date; inclusive"`
+}
+
+// Covers tells that a time is between the dates.
+func (p Paging) Covers(at store.Time) bool {
+	return at >= p.Start.Store() && (p.End == 0 || at <= p.End.Store())
+}
+
+// Window is how many rows lie before the page, and how many it holds at most.
+func (p Paging) Window() (skip, size int) {
+	size = int(cmp.Or(p.PerPage, 20))
+	return int(cmp.Or(p.Page, 1)-1) * size, size
+}
+
+// Pagination says where a page stands.
+type Pagination struct {
+	CurrentPage int    `json:"currentPage"`
+	PerPage     int    `json:"perPage"`
+	TotalPages  int    `json:"totalPages"`
+	TotalCount  int    `json:"totalCount"`
+	Sort        string `json:"sort"`
+}
+
+// List is the result of a route with Paging.
+type List[View any] struct {
+	Whole      `json:"-"`
+	Data       []View     `json:"data"`
+	Pagination Pagination `json:"pagination"`
+}
+
+// ListOf is a page that its caller has cut by Paging.Window, of so many rows in all.
+func ListOf[View any](p Paging, page []View, total int) List[View] {
+	skip, size := p.Window()
+	return List[View]{Data: page, Pagination: Pagination{skip/size + 1, size, (total + size - 1) / size, total, "id: DESC"}}
+}
+
+// Slice pages through a few rows that are in order. At gives their dates; nil for none.
+func Slice[Row, View any](p Paging, rows []Row, at func(Row) store.Time, show func(Row) View) List[View] {
+	if at != nil {
+		rows = slices.DeleteFunc(slices.Clone(rows), func(row Row) bool { return !p.Covers(at(row)) })
+	}
+	skip, size := p.Window()
+	var page []View
+	for _, row := range rows[min(skip, len(rows)):min(skip+size, len(rows))] {
+		page = append(page, show(row))
+	}
+	return ListOf(p, page, len(rows))
+}
+
+// Rows are those behind a list of numbers.
+type Rows[Row any] struct {
+	List        serial.List
+	Get         func(number uint64) Row
+	At          func(Row) store.Time // never falls along the list; nil for rows without a date
+	Keep        func(Row) bool       // nil without filters, and then only the page is read
+	OldestFirst bool
+}
+
+// MaxFiltered is how many rows a filter may have to look at.
+const MaxFiltered = 100_000
+
+// Page shows one page of rows. A filter over more than MaxFiltered of them is refused, since
+// a total that is cut short would hide rows.
+func Page[Row, View any](c *api.Call, r store.Reader, p Paging, rows Rows[Row], show func(Row) View) (List[View], error) {
+	total, nth := rows.between(r, p)
+	skip, size := p.Window()
+	var page []View
+	switch all := total; {
+	case rows.Keep == nil:
+		for i := skip; i < min(skip+size, all); i++ {
+			page = append(page, show(nth(i)))
+		}
+	case all > MaxFiltered:
+		return List[View]{}, api.Invalid("startDate", "must leave at most 100000 rows to these filters, with endDate")
+	default:
+		c.Examined(all)
+		total = 0
+		for i := range all {
+			if row := nth(i); rows.Keep(row) {
+				if total++; total > skip && len(page) < size {
+					page = append(page, show(row))
+				}
+			}
+		}
+	}
+	list := ListOf(p, page, total)
+	if rows.OldestFirst {
+		list.Pagination.Sort = "id: ASC"
+	}
+	return list, nil
+}
+
+// between finds the rows between the dates, in the order in which they are shown.
+func (rows Rows[Row]) between(r store.Reader, p Paging) (count int, nth func(int) Row) {
+	get := func(i int) Row { return rows.Get(rows.List.At(r, i)) }
+	from, to := 0, rows.List.Len(r)
+	if rows.At != nil && p.End != 0 {
+		to = sort.Search(to, func(i int) bool { return rows.At(get(i)) > p.End.Store() })
+	}
+	if rows.At != nil && p.Start != 0 {
+		from = sort.Search(to, func(i int) bool { return rows.At(get(i)) >= p.Start.Store() })
+	}
+	if rows.OldestFirst {
+		return to - from, func(i int) Row { return get(from + i) }
+	}
+	return to - from, func(i int) Row { return get(to - 1 - i) }
+}
