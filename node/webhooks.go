@@ -18,7 +18,7 @@ func (n *Node) webhooks() []task.Task {
 		Lag:       func(lane outbox.Lane, events uint64) { n.untold[lane].Store(events) },
 		Attempted: n.noteWebhook,
 	}
-	return []task.Task{courier.Tell(outbox.Singles), courier.Tell(outbox.Batches), courier.Deliver(), task.Forget()}
+	return []task.Task{courier.Tell(outbox.Singles), courier.Tell(outbox.Batches), courier.Tell(outbox.Published), courier.Deliver(), task.Forget()}
 }
 
 // noteWebhook counts an attempt to deliver, and shows it to a developer.

@@ -14,6 +14,9 @@ type Attempt struct {
 	Error    string   `cbor:"3,keyasint,omitempty"` // empty if it was taken
 	Gone     bool     `cbor:"4,keyasint,omitempty"` // nobody is there to hear of it any more
 	Silent   bool     `cbor:"5,keyasint,omitempty"` // the target did not answer at all
+	// Answer is the HTTP status. Only the log of an endpoint keeps it and the duration.
+	Answer         int64 `cbor:"6,keyasint,omitempty"`
+	DurationMillis int64 `cbor:"7,keyasint,omitempty"`
 }
 
 // Attempts is the input of RecordAttempts.
@@ -48,12 +51,16 @@ func recordAttempts(ctx *fsm.Context, c Attempts) (done Recorded, err error) {
 			d.try(a, ctx.Now, pauses)
 			put(ctx, d)
 		}
+		advanceLine(ctx, &d)
 		if d.Status == Dead {
 			done.Dead = append(done.Dead, d.ID)
 		}
 		if s, ok := subscriptions.Get(ctx, d.Subscription); ok {
 			s.heard(&d, a.Silent, ctx.Now)
 			subscriptions.Put(ctx, s)
+			if s.Number != 0 && !a.Gone {
+				logAttempt(ctx, &d, a)
+			}
 		}
 		if !seen[d.Subscription] {
 			seen[d.Subscription] = true
@@ -155,7 +162,7 @@ func sendTest(ctx *fsm.Context, c Test) (Delivery, error) {
 		return Delivery{}, ErrNoSubscription
 	}
 	c.Letter.Copies, s.RestsUntil = 0, 0
-	d := enqueue(ctx, &s, &c.Letter)
+	d := enqueue(ctx, &s, &c.Letter, Archived{})
 	letters.Put(ctx, c.Letter)
 	return d, nil
 }

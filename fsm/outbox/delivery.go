@@ -23,7 +23,7 @@ const (
 func (s Status) waits() bool { return s == Pending || s == Retrying }
 
 // Letter is a message as it was written: every attempt for everybody sends the same
-// bytes. It is kept as long as one of its deliveries.
+// bytes. It is kept as long as one of its deliveries, or the archive, has it.
 type Letter struct {
 	ID     store.ID `cbor:"1,keyasint"` // by which receivers know the event
 	Type   string   `cbor:"2,keyasint"` // "transfer.completed"
@@ -44,6 +44,9 @@ type Delivery struct {
 	NextAt       store.Time `cbor:"9,keyasint,omitempty"` // the next attempt, while it waits
 	DeliveredAt  store.Time `cbor:"10,keyasint,omitempty"`
 	CreatedAt    store.Time `cbor:"11,keyasint"`
+	// Deliveries with one Order arrive by their Place: NextAt is 0 while an earlier one waits.
+	Order store.ID `cbor:"12,keyasint,omitempty"`
+	Place uint64   `cbor:"13,keyasint,omitempty"`
 }
 
 type standing = store.Pair[store.Pair[store.Text, store.Text], store.Newest]
@@ -53,7 +56,7 @@ var (
 	deliveries = store.NewTable("outbox.deliveries", func(d *Delivery) store.ID { return d.ID })
 	// due is the queue of each subscription. Others' never has to be walked through.
 	due = store.AddIndex(deliveries, "due", func(d *Delivery) (store.Pair[store.ID, store.Time], bool) {
-		return store.PairOf(d.Subscription, d.NextAt), d.Status.waits()
+		return store.PairOf(d.Subscription, d.NextAt), d.Status.waits() && d.NextAt != 0
 	})
 	bySubscription = store.AddIndex(deliveries, "subscription", func(d *Delivery) (store.Pair[store.ID, store.Newest], bool) {
 		return store.PairOf(d.Subscription, store.Newest(d.CreatedAt)), true
@@ -71,6 +74,7 @@ type Counts struct {
 	Waiting       int64  `cbor:"3,keyasint,omitempty"` // deliveries
 	Dead          int64  `cbor:"4,keyasint,omitempty"` // deliveries
 	Refused       int64  `cbor:"5,keyasint,omitempty"` // deliveries that were never queued, see MaxWaiting
+	Endpoints     int64  `cbor:"6,keyasint,omitempty"` // among the subscriptions
 }
 
 // CountsOf returns the counts of a tenant.
@@ -166,14 +170,18 @@ func Due(r store.Reader, subscription store.ID) iter.Seq2[store.Cursor, Delivery
 	return due.Scan(r, subscription, nil)
 }
 
-// enqueue puts a delivery at the end of its queue.
-func enqueue(ctx *fsm.Context, s *Subscription, l *Letter) Delivery {
+// enqueue puts a delivery at the end of its queue, and of its line if a names an order.
+func enqueue(ctx *fsm.Context, s *Subscription, l *Letter, a Archived) Delivery {
 	d := Delivery{
 		ID: ctx.NewID("whd"), Tenant: s.Tenant, Subscription: s.ID, Letter: l.ID, Type: l.Type,
-		Status: Pending, NextAt: ctx.Now, CreatedAt: ctx.Now,
+		Status: Pending, NextAt: ctx.Now, CreatedAt: ctx.Now, Order: a.Order, Place: a.Number,
+	}
+	_, behind := firstInLine(ctx, &d)
+	if behind {
+		d.NextAt = 0
 	}
 	put(ctx, d)
-	if next := max(d.NextAt, s.RestsUntil); s.NextAt == 0 || s.NextAt > next {
+	if next := max(d.NextAt, s.RestsUntil); !behind && (s.NextAt == 0 || s.NextAt > next) {
 		s.NextAt = next
 		subscriptions.Put(ctx, *s)
 	}
@@ -185,7 +193,9 @@ func enqueue(ctx *fsm.Context, s *Subscription, l *Letter) Delivery {
 func reschedule(ctx *fsm.Context, s Subscription) {
 	s.NextAt = 0
 	for key := range due.Keys(ctx, s.ID, nil) {
-		s.NextAt = max(key.Second, s.RestsUntil)
+		if !s.Disabled {
+			s.NextAt = max(key.Second, s.RestsUntil)
+		}
 		break
 	}
 	subscriptions.Put(ctx, s)

@@ -32,18 +32,32 @@ func (p Position) Next(r store.Reader) (Event, Position) {
 	return e, Position{Event: p.Event + 1}
 }
 
-// Lane is one of two ways through all events, each with a position of its own: nobody
+// Lane is a way through events, with a position of its own: nobody
 // waits behind a batch of somebody else.
 type Lane uint8
 
 // The lanes.
 const (
-	Singles Lane = iota // tells events of one movement, or of none
-	Batches             // tells events of many
+	Singles   Lane = iota // tells events of one movement, or of none
+	Batches               // tells events of many
+	Published             // tells what Publish has queued, and archives it
 )
 
 // String is the lane in words.
-func (l Lane) String() string { return [...]string{"singles", "batches"}[l] }
+func (l Lane) String() string { return [...]string{"singles", "batches", "published"}[l] }
+
+func (l Lane) journal() *store.Journal[Event] {
+	if l == Published {
+		return published
+	}
+	return events
+}
+
+// Length is how many events the lane goes through.
+func (l Lane) Length(r store.Reader) uint64 { return l.journal().Length(r) }
+
+// At returns the event of a number below the lane's Length.
+func (l Lane) At(r store.Reader, number uint64) Event { return l.journal().At(r, number) }
 
 // Tells says whether a lane tells events of so many movements.
 func (l Lane) Tells(movements uint64) bool { return (movements > 1) == (l == Batches) }
@@ -62,10 +76,10 @@ func Told(r store.Reader, l Lane) Position {
 	return p.Told
 }
 
-// Listened tells whether anybody wants to hear of events.
+// Listened tells whether anybody wants to hear of what Emit queues.
 func Listened(r store.Reader) bool {
 	for _, c := range AllCounts(r) {
-		if c.Subscriptions > 0 {
+		if c.Subscriptions > c.Endpoints {
 			return true
 		}
 	}
@@ -79,6 +93,10 @@ func Listened(r store.Reader) bool {
 type Addressed struct {
 	Letter        Letter     `cbor:"1,keyasint"`
 	Subscriptions []store.ID `cbor:"2,keyasint"`
+	// The others are for the archive, in the lane Published.
+	Tenant string     `cbor:"3,keyasint,omitempty"`
+	At     store.Time `cbor:"4,keyasint,omitempty"`
+	Order  store.ID   `cbor:"5,keyasint,omitempty"`
 }
 
 // Dispatch is the input of DispatchLetters: what the events between two positions
@@ -111,21 +129,27 @@ func dispatch(ctx *fsm.Context, c Dispatch) (fsm.Nothing, error) {
 		if known, sent := letters.Get(ctx, l.ID); sent {
 			*l = known
 		}
+		var archived Archived
+		if c.Lane == Published {
+			archived = keep(ctx, &c.Letters[i])
+		}
 		for _, id := range c.Letters[i].Subscriptions {
 			s, ok := subscriptions.Get(ctx, id)
 			switch {
-			case !ok || s.RevokedAt != 0:
+			case !ok || s.RevokedAt != 0 || s.Disabled:
 			case Backlog(ctx, id) >= MaxWaiting:
 				refuse(ctx, &s)
 			default:
-				enqueue(ctx, &s, l)
+				enqueue(ctx, &s, l, archived)
 			}
 		}
 		if l.Copies > 0 {
 			letters.Put(ctx, *l)
 		}
 	}
-	forgetOnces(ctx, &c)
+	if c.Lane != Published {
+		forgetOnces(ctx, &c)
+	}
 	positions.Put(ctx, progress{Lane: c.Lane, Told: c.To})
 	return fsm.Nothing{}, nil
 }

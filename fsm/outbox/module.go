@@ -12,11 +12,12 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "outbox",
-		Tables: []store.Shape{events, notices, inboxes, marks, sweeps, subscriptions, letters, deliveries, backlogs, counts, days, positions, mails, waiting, postboxes, digests},
+		Tables: []store.Shape{events, notices, inboxes, marks, sweeps, subscriptions, letters, deliveries, backlogs, counts, days, positions, mails, waiting, postboxes, digests, published, archive, attemptLog},
 		Commands: []fsm.Handler{
 			fsm.Handle(AddSubscription, subscribe), fsm.Handle(ChangeSubscription, changeSubscription), fsm.Handle(SetTarget, setTarget),
 			fsm.Handle(RevokeSubscription, revokeSubscription), fsm.Handle(DispatchLetters, dispatch),
 			fsm.Handle(RecordAttempts, recordAttempts), fsm.Handle(ResendDelivery, resend), fsm.Handle(SendTest, sendTest),
+			fsm.Handle(AddEndpoint, addEndpoint), fsm.Handle(ChangeEndpoint, changeEndpoint), fsm.Handle(RemoveEndpoint, removeEndpoint), fsm.Handle(ResendLetter, resendLetter),
 			fsm.Handle(ForgetDeliveries, forget), fsm.Handle(RecordMails, recordMails),
 			fsm.Handle(MailNews, mailNews), fsm.Handle(ReadNotice, readNotice), fsm.Handle(ReadNotices, readNotices), fsm.Handle(ChangePreferences, changePreferences),
 		},
@@ -28,6 +29,8 @@ func Module() fsm.Module {
 			{Name: "subscriptions and deliveries are counted", Check: countsRight},
 			{Name: "what waits for a subscription is counted", Check: backlogsRight},
 			{Name: "deliveries are counted by day", Check: daysCounted},
+			{Name: "the first delivery of a line is due", Check: linesMove},
+			{Name: "archived letters are listed", Check: archiveListed},
 			{Name: "waiting mails are counted", Check: countedMails},
 			{Name: "unread notices are counted", Check: unreadCounted},
 		},
@@ -41,6 +44,9 @@ func deliveriesWhole(v *store.View) error {
 			return fmt.Errorf("delivery %s goes to no subscription of %q: %s", d.ID, d.Tenant, d.Subscription)
 		}
 		copies[d.Letter]++
+	}
+	for _, a := range archive.Scan(v, store.All{}, nil) {
+		copies[a.Letter]++
 	}
 	kept := 0
 	for _, l := range letters.Scan(v, store.All{}, nil) {
@@ -58,7 +64,9 @@ func queuesScheduled(v *store.View) error {
 	for _, s := range subscriptions.Scan(v, store.All{}, nil) {
 		var next store.Time
 		for _, d := range Due(v, s.ID) {
-			next = max(d.NextAt, s.RestsUntil)
+			if !s.Disabled {
+				next = max(d.NextAt, s.RestsUntil)
+			}
 			break
 		}
 		if s.NextAt != next {
@@ -79,6 +87,9 @@ func countsRight(v *store.View) error {
 	for _, s := range subscriptions.Scan(v, store.All{}, nil) {
 		if s.RevokedAt == 0 && s.Subject == "" {
 			of(s.Tenant).Subscriptions++
+		}
+		if s.RevokedAt == 0 && s.Number != 0 {
+			of(s.Tenant).Endpoints++
 		}
 	}
 	for _, d := range deliveries.Scan(v, store.All{}, nil) {

@@ -33,6 +33,14 @@ type Subscription struct {
 	Event   uint64   `cbor:"15,keyasint,omitempty"` // number + 1 of the event, 0 once it is told
 	// RestsUntil keeps a target that did not answer, or had its turn, out of the way of others.
 	RestsUntil store.Time `cbor:"16,keyasint,omitempty"`
+
+	// The others are set for an endpoint, see AddEndpoint.
+	Number           uint64     `cbor:"17,keyasint,omitempty"`
+	Description      string     `cbor:"18,keyasint,omitempty"` // encrypted
+	Disabled         bool       `cbor:"19,keyasint,omitempty"`
+	SwitchedAt       store.Time `cbor:"20,keyasint,omitempty"` // on or off
+	TimeoutMillis    int64      `cbor:"21,keyasint,omitempty"` // how long a decision may take
+	ApproveOnTimeout bool       `cbor:"22,keyasint,omitempty"`
 }
 
 // SecretOverlap is how long a secret that was replaced signs beside the new one.
@@ -40,7 +48,15 @@ const SecretOverlap = store.Day
 
 // Wants tells whether a subscription hears of a type of events.
 func (s *Subscription) Wants(kind string) bool {
-	return len(s.Events) == 0 || slices.Contains(s.Events, kind)
+	return len(s.Events) == 0 || slices.Contains(s.Events, kind) || s.Number != 0 && slices.Contains(s.Events, AllTypes)
+}
+
+// Secrets are those that sign at a time, the newest first, as open decrypts them.
+func (s *Subscription) Secrets(now store.Time, open func(string) string) []string {
+	if s.Previous != "" && s.ChangedAt.Add(SecretOverlap) > now {
+		return []string{open(s.Secret), open(s.Previous)}
+	}
+	return []string{open(s.Secret)}
 }
 
 // MaxSubscriptions is how many a user may have at a time.
@@ -205,7 +221,12 @@ func revokeSubscription(ctx *fsm.Context, c Subject) (fsm.Nothing, error) {
 func revoke(ctx *fsm.Context, s Subscription) {
 	s.RevokedAt = ctx.Now
 	subscriptions.Put(ctx, s)
-	tally(ctx, s.Tenant, func(c *Counts) { c.Subscriptions-- })
+	tally(ctx, s.Tenant, func(c *Counts) {
+		c.Subscriptions--
+		if s.Number != 0 {
+			c.Endpoints--
+		}
+	})
 }
 
 // ownerLeaves ends the subscriptions of somebody whose account is over, or is another's.

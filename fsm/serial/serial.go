@@ -15,13 +15,14 @@ func Module() fsm.Module {
 type counter struct {
 	Name  store.Text `cbor:"1,keyasint"`
 	Count uint64     `cbor:"2,keyasint"`
+	First uint64     `cbor:"3,keyasint,omitempty"` // place at which a list begins
 }
 
 var counters = store.NewTable("serial.counters", func(c *counter) store.Text { return c.Name })
 
 func count(ctx *fsm.Context, name store.Text) uint64 {
 	c, _ := counters.Get(ctx, name)
-	counters.Put(ctx, counter{name, c.Count + 1})
+	counters.Put(ctx, counter{name, c.Count + 1, c.First})
 	return c.Count + 1
 }
 
@@ -92,14 +93,23 @@ func (l List) Add(ctx *fsm.Context, number uint64) {
 	places.Put(ctx, place{l, count(ctx, store.Text(l)) - 1, number})
 }
 
+// Shift removes the oldest number of a list that is not empty.
+func (l List) Shift(ctx *fsm.Context) {
+	c, _ := counters.Get(ctx, store.Text(l))
+	places.Delete(ctx, KeyOf(string(l), c.First))
+	c.First++
+	counters.Put(ctx, c)
+}
+
 // Len is how many numbers the list has.
 func (l List) Len(r store.Reader) int {
 	c, _ := counters.Get(r, store.Text(l))
-	return int(c.Count)
+	return int(c.Count - c.First)
 }
 
 // At returns the number at a place from 0 to Len - 1, the oldest first.
 func (l List) At(r store.Reader, i int) uint64 {
-	p, _ := places.Get(r, KeyOf(string(l), uint64(i)))
+	c, _ := counters.Get(r, store.Text(l))
+	p, _ := places.Get(r, KeyOf(string(l), c.First+uint64(i)))
 	return p.Number
 }

@@ -1,6 +1,8 @@
 package api
 
 import (
+	"bytes"
+	"context"
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/hex"
@@ -59,6 +61,9 @@ func (s *Surface) Tell(v *store.View, e outbox.Event, entry uint64) (letters []L
 			for _, m := range tell(v, e) {
 				hash := sha256.Sum256(fmt.Appendf(nil, "%s %s %d %d", s.Name, e.ID, entry, len(letters)))
 				id := store.ID("evt_" + hex.EncodeToString(hash[:16])) // the same whoever tells it
+				if s.Webhooks.ID != nil {
+					id = s.Webhooks.ID(e.At, hash)
+				}
 				letters = append(letters, Letter{ID: id, User: m.User, Type: m.Type, Module: area.Name, At: e.At, Data: m.Data})
 			}
 		}
@@ -90,4 +95,18 @@ type Webhooks struct {
 	Types []string // of letters, for developers
 	Write func(l Letter) ([]byte, error)
 	Sign  func(h http.Header, s Signing)
+	// ID makes the id of a letter where a contract shows its own form; may be nil.
+	ID func(at store.Time, random [32]byte) store.ID
+}
+
+// Request is the signed request that brings a letter to a target.
+func (w *Webhooks) Request(ctx context.Context, url string, s Signing) (*http.Request, error) {
+	request, err := http.NewRequestWithContext(ctx, http.MethodPost, url, bytes.NewReader(s.Body))
+	if err != nil {
+		return nil, err
+	}
+	request.Header.Set("Content-Type", "application/json")
+	request.Header.Set("User-Agent", "Coffer")
+	w.Sign(request.Header, s)
+	return request, nil
 }

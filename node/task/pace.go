@@ -31,7 +31,7 @@ const (
 func (p *pace) look(v *store.View) (perSecond int) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	events, now := outbox.Length(v), time.Now()
+	events, now := outbox.Length(v)+outbox.Published.Length(v), time.Now()
 	if passed := now.Sub(p.looked); passed >= paceWindow {
 		p.rate = float64(events-min(p.events, events)) / passed.Seconds()
 		if p.looked.IsZero() {

@@ -1,7 +1,6 @@
 package task
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"io"
@@ -35,7 +34,9 @@ type lane struct {
 // parcel is one delivery, ready to go.
 type parcel struct {
 	outbox.Delivery
-	body string
+	body   string
+	erased bool // with the key of whom it was about
+	answer int  // HTTP status, once it is sent
 }
 
 // load reads what is due to a subscription. Without a surface that is on it waits.
@@ -62,15 +63,13 @@ func (d *delivering) load(v *store.View, s outbox.Subscription, now store.Time, 
 	if err != nil {
 		return l, err
 	}
-	l.url, l.secrets = key.Text(s.URL), []string{key.Text(s.Secret)}
-	if s.Previous != "" && s.ChangedAt.Add(outbox.SecretOverlap) > now {
-		l.secrets = append(l.secrets, key.Text(s.Previous))
-	}
+	l.url, l.secrets = key.Text(s.URL), s.Secrets(now, key.Text)
 	people := d.Personal.In(v) // the letters of a whole tenant are about many
 	for i := range l.parcels {
 		if l.parcels[i].body, err = people.Open(outbox.LetterOf(v, l.parcels[i].Delivery).Body); err != nil {
 			return l, err
 		}
+		l.parcels[i].erased = l.parcels[i].body == ""
 	}
 	return l, nil
 }
@@ -87,13 +86,14 @@ func (l *lane) send(ctx context.Context, d *delivering) {
 				p := &l.parcels[at-1]
 				r := report{subscription: l.subscription.ID, Attempt: outbox.Attempt{Delivery: p.ID, Before: p.Attempts}}
 				switch {
-				case l.gone:
+				case l.gone || p.erased:
 					r.Gone = true
 				case slow.Load():
 					r.unsent = true
 				default:
 					begun := time.Now()
 					r.Error, r.Silent = l.post(ctx, d.Client, p)
+					r.Answer, r.DurationMillis = int64(p.answer), time.Since(begun).Milliseconds()
 					if r.slow = r.Silent || time.Since(begun) > promptly; r.slow {
 						slow.Store(true)
 					}
@@ -114,19 +114,16 @@ func (l *lane) send(ctx context.Context, d *delivering) {
 func (l *lane) post(ctx context.Context, client *http.Client, p *parcel) (failure string, silent bool) {
 	ctx, cancel := context.WithTimeout(ctx, answerWithin)
 	defer cancel()
-	body := []byte(p.body)
-	request, err := http.NewRequestWithContext(ctx, http.MethodPost, l.url, bytes.NewReader(body))
+	request, err := l.surface.Webhooks.Request(ctx, l.url, api.Signing{ID: p.Letter, Type: p.Type, At: time.Now(), Secrets: l.secrets, Body: []byte(p.body)})
 	if err != nil {
 		return "the address is not valid", false
 	}
-	request.Header.Set("Content-Type", "application/json")
-	request.Header.Set("User-Agent", "Coffer")
-	l.surface.Webhooks.Sign(request.Header, api.Signing{ID: p.Letter, Type: p.Type, At: time.Now(), Secrets: l.secrets, Body: body})
 	answer, err := client.Do(request)
 	if err != nil {
 		return egress.Reason(err), true
 	}
 	defer answer.Body.Close()
+	p.answer = answer.StatusCode
 	_, _ = io.CopyN(io.Discard, answer.Body, answerRead) // it was taken, however the answer ends
 	if answer.StatusCode < 200 || answer.StatusCode > 299 {
 		return fmt.Sprintf("status %d", answer.StatusCode), false

@@ -37,12 +37,17 @@ type telling struct {
 }
 
 func (c *telling) nextEvent(r store.Reader, now store.Time) (store.Time, bool) {
-	length, listened := outbox.Length(r), outbox.Listened(r)
+	length, listened := c.lane.Length(r), c.listened(r)
 	untold := length - min(length, c.from(r).Event)
 	if c.Lag != nil && listened {
 		c.Lag(c.lane, untold)
 	}
 	return now, untold > 0 && (listened || length-outbox.Told(r, c.lane).Event >= unheardAtLeast)
+}
+
+// listened tells that the events of the lane have to be read.
+func (c *telling) listened(r store.Reader) bool {
+	return c.lane == outbox.Published || outbox.Listened(r)
 }
 
 // from is the next place to read. This leader may know that events behind the position
@@ -83,9 +88,9 @@ func (c *telling) tell(ctx context.Context, lead Lead) error {
 // gather reads events from the position on and writes what they mean to subscribers,
 // until so many deliveries come of it.
 func (c *telling) gather(v *store.View, most int) (outbox.Dispatch, int, error) {
-	length := outbox.Length(v)
+	length := c.lane.Length(v)
 	d := outbox.Dispatch{Lane: c.lane, From: outbox.Told(v, c.lane), To: c.from(v)}
-	if !outbox.Listened(v) {
+	if !c.listened(v) {
 		d.To = outbox.Position{Event: length}
 		return d, 0, nil
 	}
@@ -118,6 +123,9 @@ type listener struct {
 
 // next adds what one event means, or one entry of an event that has many.
 func (g *gathering) next(d *outbox.Dispatch) error {
+	if d.Lane == outbox.Published {
+		return g.nextPublished(d)
+	}
 	at := d.To
 	e, behind := at.Next(g.view)
 	d.To = outbox.Position{Event: at.Event + 1}
@@ -132,8 +140,15 @@ func (g *gathering) next(d *outbox.Dispatch) error {
 		return nil
 	}
 	d.To = behind
+	return g.letters(e, at.Entry, func(surface *api.Surface, l api.Letter) error {
+		return g.address(d, surface, l, g.tenantOf(&e), targets)
+	})
+}
+
+// letters visits what the surfaces make of an event.
+func (g *gathering) letters(e outbox.Event, entry uint64, each func(*api.Surface, api.Letter) error) error {
 	for _, surface := range g.Surfaces() {
-		letters, err := surface.Tell(g.view, e, at.Entry)
+		letters, err := surface.Tell(g.view, e, entry)
 		if errors.Is(err, secret.ErrDataKey) {
 			return err
 		}
@@ -141,7 +156,7 @@ func (g *gathering) next(d *outbox.Dispatch) error {
 			g.Alert("an event cannot be told", "event", e.ID, "kind", e.Kind, "err", err)
 		}
 		for _, l := range letters {
-			if err := g.address(d, surface, l, g.tenantOf(&e), targets); err != nil {
+			if err := each(surface, l); err != nil {
 				return err
 			}
 		}
@@ -186,17 +201,21 @@ func present(r store.Reader, s outbox.Subscription) bool {
 	return s.RevokedAt == 0 && (s.Owner == "" || ok && u.SuspendedAt == 0)
 }
 
+// hearing lists the endpoints, or else the other subscriptions, of a user or a tenant
+// that want a letter.
+func (g *gathering) hearing(who store.ID, surface *api.Surface, l api.Letter, endpoints bool) (to []store.ID) {
+	for _, s := range g.of(who).subscriptions {
+		if s.Surface == surface.Name && (s.Number != 0) == endpoints && max(s.CreatedAt, s.SwitchedAt) <= l.At && s.Wants(l.Type) {
+			to = append(to, s.ID)
+		}
+	}
+	return to
+}
+
 // address writes a message for the subscriptions that want it, and for a target of its
 // own.
 func (g *gathering) address(d *outbox.Dispatch, surface *api.Surface, l api.Letter, tenant store.ID, targets []outbox.Subscription) error {
-	var to []store.ID
-	for _, user := range []store.ID{l.User, tenant} {
-		for _, s := range g.of(user).subscriptions {
-			if s.Surface == surface.Name && s.CreatedAt <= l.At && s.Wants(l.Type) {
-				to = append(to, s.ID)
-			}
-		}
-	}
+	to := append(g.hearing(l.User, surface, l, false), g.hearing(tenant, surface, l, false)...)
 	write := func(l api.Letter, to []store.ID) error {
 		letter, err := g.write(surface, l)
 		d.Letters = append(d.Letters, outbox.Addressed{Letter: letter, Subscriptions: to})

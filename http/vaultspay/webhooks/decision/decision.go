@@ -1,0 +1,99 @@
+// Package decision asks a partner about a card payment while its money is on hold.
+package decision
+
+import (
+	"context"
+	"crypto/rand"
+	"io"
+	"net/http"
+	"time"
+
+	"github.com/go-json-experiment/json"
+
+	"coffer/fsm"
+	"coffer/fsm/outbox"
+	"coffer/http/api"
+	"coffer/http/vaultspay/webhooks/letter"
+	"coffer/store"
+)
+
+const (
+	maxAnswerBytes = 16 << 10
+	maxReasonRunes = 120
+)
+
+// Verdict is what a partner has said.
+type Verdict struct {
+	Answered bool // in time and in due form; else the endpoint's default decides
+	Approved bool
+	Reason   string // the partner's own words, in the clear
+}
+
+// Ask calls the endpoint that outbox.Decider has named, once, and waits no longer than
+// its timeout. The members of data make the body.
+func Ask(ctx context.Context, s api.Services, subscription store.ID, data any) Verdict {
+	var to target
+	err := s.Reader.Read(ctx, fsm.Linearizable, func(v *store.View) error {
+		key, err := s.Personal.Find(v, "")
+		if e, ok := outbox.GetSubscription(v, subscription); ok && err == nil {
+			to = target{key.Text(e.URL), e.Secrets(store.TimeOf(time.Now()), key.Text), time.Duration(e.TimeoutMillis) * time.Millisecond}
+		}
+		return err
+	})
+	if err != nil {
+		s.Logger.Warn("a partner cannot be asked for a decision", "subscription", subscription, "err", err)
+		return Verdict{}
+	}
+	return to.ask(ctx, s.Egress, data)
+}
+
+// target is an endpoint in the clear.
+type target struct {
+	url     string
+	secrets []string
+	timeout time.Duration
+}
+
+func (t target) ask(ctx context.Context, client *http.Client, data any) Verdict {
+	// A processor that hangs up must not turn the partner's refusal into the default.
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), t.timeout)
+	defer cancel()
+	request, err := t.request(ctx, data)
+	if err != nil {
+		return Verdict{}
+	}
+	answer, err := client.Do(request)
+	if err != nil {
+		return Verdict{}
+	}
+	defer answer.Body.Close()
+	if answer.StatusCode != http.StatusOK {
+		return Verdict{}
+	}
+	return read(answer.Body)
+}
+
+func (t target) request(ctx context.Context, data any) (*http.Request, error) {
+	var random [32]byte
+	rand.Read(random[:])
+	now := store.TimeOf(time.Now())
+	l := api.Letter{ID: letter.Webhooks.ID(now, random), Type: outbox.DecisionRequest, At: now, Data: data}
+	body, err := letter.Webhooks.Write(l)
+	if err != nil {
+		return nil, err
+	}
+	return letter.Webhooks.Request(ctx, t.url, api.Signing{ID: l.ID, Type: l.Type, At: now.Std(), Secrets: t.secrets, Body: body})
+}
+
+func read(body io.Reader) Verdict {
+	var said struct {
+		Approved *bool `json:"approved"`
+		Reason   any   `json:"reason"` // a refusal counts whatever it gives as its reason
+	}
+	if json.UnmarshalRead(io.LimitReader(body, maxAnswerBytes), &said) != nil || said.Approved == nil {
+		return Verdict{}
+	}
+	text, _ := said.Reason.(string)
+	reason := []rune(text)
+	return Verdict{Answered: true, Approved: *said.Approved, Reason: string(reason[:min(len(reason), maxReasonRunes)])}
+}
