@@ -64,7 +64,7 @@ var (
 	byCreated = store.AddIndex(wishes, "created", func(w *Wish) (store.Pair[store.Text, store.Newest], bool) {
 		return store.PairOf(store.Text(w.Tenant), store.Newest(w.CreatedAt)), true
 	})
-	byDue = store.AddIndex(wishes, "due", func(w *Wish) (store.Time, bool) { return w.ExpiresAt, w.Status == Waiting })
+	byDue = store.AddIndex(wishes, "due", func(w *Wish) (store.Time, bool) { return w.ExpiresAt, w.Status == Waiting && w.ExpiresAt != 0 })
 )
 
 // Get returns a wish of a tenant.

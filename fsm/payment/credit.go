@@ -20,6 +20,7 @@ type Receipt struct {
 	Payout    string        `cbor:"8,keyasint,omitempty"`  // that it names, see PayoutByDigits
 	Reason    string        `cbor:"9,keyasint,omitempty"`  // of a return, encrypted
 	PartOf    string        `cbor:"10,keyasint,omitempty"` // the id of an entry that has several
+	Account   string        `cbor:"11,keyasint,omitempty"` // number of the account of ours that it names
 }
 
 // Receipts is the input of CreditReceipts: lines of a statement, or one event.
@@ -56,9 +57,10 @@ const (
 	OtherState    = "state_mismatch" // of its payout, such as one that was returned before
 	NoReturn      = "not_a_return"   // a credit names a payout, and the bank does not say that it came back
 	NoPartner     = "no_partner"
+	NoAccount     = "no_account"
 )
 
-// CreditReceipts books each receipt for the checkout, payout or partner that it names, once,
+// CreditReceipts books each receipt for the checkout, payout, partner or account that it names, once,
 // whatever comes again. What fits none waits for a person.
 var CreditReceipts = fsm.Command[Receipts, Credits]{
 	Name: "payment.credit/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ledger.ErrUnfounded, ErrUnanswered},

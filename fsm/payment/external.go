@@ -22,7 +22,7 @@ func booked(r store.Reader, id externalID) (p Payment, debit, ok bool) {
 		return p, p.Direction == Out || p.Direction == Funding && p.Status != Credited, true
 	}
 	p, ok = byReturn.Get(r, id)
-	return p, false, ok
+	return p, p.Direction == In, ok
 }
 
 // taken tells that the rail of a payment has given an id to some fact already.

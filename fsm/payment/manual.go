@@ -74,7 +74,7 @@ func (c *Manual) ofPartner(ctx *fsm.Context) error {
 	if err != nil {
 		return err
 	}
-	return c.explains(ctx, &p, c.Kind != Funded)
+	return p.explains(ctx, c.External, c.Kind != Funded)
 }
 
 // mayWithdraw tells that the partner has the money, and owes none in another currency.
@@ -96,20 +96,25 @@ func (c *Manual) ofPayout(ctx *fsm.Context) error {
 	if _, err := p.conclude(ctx, &Outcome{Returned: c.Kind == PayoutReturned, External: c.External, Reason: ReturnedByBank}); err != nil {
 		return err
 	}
-	return c.explains(ctx, &p, c.Kind == PayoutSettled)
+	return p.explains(ctx, c.External, c.Kind == PayoutSettled)
 }
 
-// explains ends the wait of the statement's line that a person has booked. The line must
-// say the same; only for a payout that it names may the bank have kept charges.
-func (c *Manual) explains(ctx *fsm.Context, p *Payment, debit bool) error {
-	u, stated := unmatched.Get(ctx, externalOf(p.holder(), p.Rail, c.External))
+// explains ends the wait of the statement's line that a person has booked.
+func (p *Payment) explains(ctx *fsm.Context, external string, debit bool) error {
+	u, stated := unmatched.Get(ctx, externalOf(p.holder(), p.Rail, external))
 	switch {
 	case !stated:
 		return nil
-	case !u.Waits() || u.Debit != debit || u.Payment != p.ID && (u.Amount != p.Amount || u.Currency != p.Currency):
+	case !u.fits(p, debit):
 		return wallet.ErrRefConflict
 	}
 	u.Payment, u.EndedAt, u.EndedBy = p.ID, ctx.Now, store.ID(ctx.Actor.ID)
 	unmatched.Put(ctx, u)
 	return nil
+}
+
+// fits tells that a line waits, and says the same as a payment. Only for a payout that it
+// names may the bank have kept charges.
+func (u *Unmatched) fits(p *Payment, debit bool) bool {
+	return u.Waits() && u.Debit == debit && (p.Direction == Out && u.Payment == p.ID || u.Amount == p.Amount && u.Currency == p.Currency)
 }

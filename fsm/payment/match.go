@@ -40,6 +40,9 @@ func match(ctx *fsm.Context, tenant, rail string, r *Receipt) (Credit, error) {
 	if undone.Direction == Out {
 		return undone.matchPayout(ctx, r)
 	}
+	if undone.Carried() {
+		return undone.matchRecall(ctx, r)
+	}
 	if undone.Direction == Funding && undone.Currency == r.Currency {
 		partner, _ := identity.Partner(ctx, tenant, store.ID(undone.Tenant))
 		return matchFunding(ctx, partner, r)
@@ -51,6 +54,9 @@ func match(ctx *fsm.Context, tenant, rail string, r *Receipt) (Credit, error) {
 func matchText(ctx *fsm.Context, tenant, rail string, r *Receipt) (Credit, error) {
 	if p, ok := PayoutByDigits(ctx, tenant, r.Payout); ok && p.Rail == rail {
 		return p.matchPayout(ctx, r)
+	}
+	if HasAccountNumbers(tenant) && !r.Debit {
+		return matchAccount(ctx, r)
 	}
 	// Money that comes back is no funding, and a plain debit takes none back.
 	if partner, ok := payingPartner(ctx, tenant, r.Reference); ok && r.Debit == r.Reversal {
@@ -105,13 +111,16 @@ func (r *Receipt) undoes(ctx *fsm.Context, tenant, rail string) (p Payment) {
 	return p
 }
 
-// mayMean tells that a receipt names no other payment, and no other partner.
+// mayMean tells that a receipt names no other payment, partner or account.
 func (r *Receipt) mayMean(ctx *fsm.Context, p *Payment) bool {
 	if named, ok := PayoutByDigits(ctx, p.holder(), r.Payout); ok {
 		return named.ID == p.ID
 	}
 	if partner, ok := payingPartner(ctx, p.holder(), r.Reference); ok && p.Direction == Funding {
 		return string(partner.ID) == p.Tenant
+	}
+	if r.Account != "" && p.In.Account != "" {
+		return r.Account == p.In.Account
 	}
 	return r.Checkout == "" || r.Checkout == p.ID
 }

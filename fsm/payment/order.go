@@ -21,6 +21,8 @@ type BankAccount struct {
 	Owner          string `json:"owner"`
 	DocumentType   string `json:"documentType,omitempty"` // of the owner, such as "CC"
 	DocumentNumber string `json:"documentNumber,omitempty"`
+	BIC            string `json:"bic,omitempty"`
+	Note           string `json:"note,omitempty"` // for the owner to read
 }
 
 // Order is the input of OrderPayout. Outgoing explains its members.

@@ -28,6 +28,10 @@ func (p *Payment) settle(ctx *fsm.Context, external string) error {
 	if err := p.name(ctx, external); err != nil {
 		return err
 	}
+	if p.Carried() {
+		p.EndedAt = ctx.Now
+		return p.becomes(ctx, Settled)
+	}
 	account := func(code string) store.ID { return ledger.System(p.Tenant, code, p.Currency) }
 	public, private := p.members()
 	t := ledger.Transaction{
@@ -56,6 +60,9 @@ func (p *Payment) settle(ctx *fsm.Context, external string) error {
 
 // release gives amount and fee back, to a frozen wallet too: they are the customer's.
 func (p *Payment) release(ctx *fsm.Context, reason, external string) error {
+	if p.Carried() {
+		return p.comesBack(ctx, reason, external)
+	}
 	if w, _ := wallet.Get(ctx, p.Tenant, p.Wallet); w.Status == wallet.Closed {
 		return ErrWalletClosed
 	}

@@ -94,7 +94,9 @@ type Outgoing struct {
 	Facts      string         `cbor:"8,keyasint,omitempty"` // keyed hash of the destination
 	Fails      string         `cbor:"9,keyasint,omitempty"` // why the sandbox will refuse it
 	// Bounced says that a statement has shown its return, but not yet that it left.
-	Bounced bool `cbor:"10,keyasint,omitempty"`
+	Bounced bool   `cbor:"10,keyasint,omitempty"`
+	Record  uint64 `cbor:"11,keyasint,omitempty"` // see Carried
+	Claims  int64  `cbor:"12,keyasint,omitempty"` // see Withhold
 }
 
 // Incoming is what only money in has.
@@ -104,6 +106,8 @@ type Incoming struct {
 	TakenBack ledger.Amount  `cbor:"3,keyasint,omitempty"` // of what was credited
 	Booking   wallet.Booking `cbor:"4,keyasint"`           // of its movements
 	ExpiresAt store.Time     `cbor:"5,keyasint,omitempty"`
+	Record    uint64         `cbor:"6,keyasint,omitempty"` // see Carried
+	Account   string         `cbor:"7,keyasint,omitempty"` // number of its wallet, where that has one
 }
 
 type (

@@ -29,6 +29,9 @@ func Currencies(platform string) []string {
 	return nil
 }
 
+// HasAccountNumbers tells that payers name the wallets on a platform by numbers of their own.
+func HasAccountNumbers(platform string) bool { return platform == identity.VaultsPay }
+
 // BankOf returns the bank account of a tenant, or of its platform. Without one, the
 // refusal names the setting that is missing.
 func BankOf(r store.Reader, tenant string) (settings.Account, error) {

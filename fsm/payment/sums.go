@@ -75,7 +75,7 @@ func sumsAddUp(v *store.View) error {
 func leavingAddsUp(v *store.View) error {
 	owed := map[store.ID]ledger.Amount{}
 	for _, p := range payments.Scan(v, store.All{}, nil) {
-		if p.Direction != Out {
+		if p.Direction != Out || p.Carried() {
 			continue
 		}
 		account := ledger.System(p.Tenant, ledger.Leaving, p.Currency)

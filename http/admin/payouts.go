@@ -25,7 +25,7 @@ var payoutCodes = api.Codes{
 	payment.ErrNoUnmatched.Code:     {Message: "No such line waits: see coffer payment waiting."},
 	errNoBatch.Code:                 {Message: "There is no such batch."},
 	errFile.Code:                    {Status: http.StatusUnprocessableEntity, Message: "Nothing was taken from the file:"},
-	payment.ErrNothingApproved.Code: {Message: "No approved payout waits for the bank. Those of partners need --tenant qash."},
+	payment.ErrNothingApproved.Code: {Message: "No approved payout waits for the bank. Those of partners need --tenant qash or vaultspay."},
 	payment.ErrNoPayout.Code:        {Message: "Nothing was taken from the file: there is no such payout at a bank."},
 	payment.ErrPayoutState.Code:     {Message: "Nothing was taken from the file: the payout is in another state."},
 	payment.ErrWalletClosed.Code:    {Message: "Nothing was taken from the file: the wallet to which the money returns is closed."},

@@ -86,7 +86,7 @@ func (f *File) addBooking(line int, cells []string) error {
 	}
 	f.Bookings = append(f.Bookings, Booking{
 		Line: line, External: bankID(cells[0]), Amount: ledger.Amount(amount), Currency: cells[2], Debit: debit,
-		Reference: findReference(cells[3]), Payout: findPayout(cells[3]),
+		Reference: findReference(cells[3]), Payout: findPayout(cells[3]), Accounts: findAccounts(cells[3]),
 	})
 	return nil
 }

@@ -30,6 +30,8 @@ type transaction struct {
 	Amount       money    `xml:"Amt"` // from version 03
 	Detailed     money    `xml:"AmtDtls>TxAmt>Amt"`
 	Indicator    string   `xml:"CdtDbtInd"`
+	IBAN         string   `xml:"RltdPties>CdtrAcct>Id>IBAN"`
+	Number       string   `xml:"RltdPties>CdtrAcct>Id>Othr>Id"`
 	Structured   []string `xml:"RmtInf>Strd>CdtrRefInf>Ref"`
 	Unstructured []string `xml:"RmtInf>Ustrd"`
 	Return       *struct {
@@ -111,6 +113,7 @@ func (b *Booking) describe(t *transaction, entryText string) {
 	free := []string{strings.Join(t.Unstructured, " "), strings.Join(t.Unstructured, ""), t.Text, entryText}
 	b.Reference = cmp.Or(findReference(t.Structured...), findReference(free...), findReference(t.EndToEnd))
 	b.Payout = cmp.Or(findPayout(t.EndToEnd), findPayout(free...))
+	b.Creditor, b.Accounts = findAccounts(t.IBAN, t.Number), findAccounts(slices.Concat(t.Structured, free)...)
 	if r := t.Return; r != nil {
 		b.Reversal, b.Reason = true, clip(cmp.Or(r.Code, r.Proprietary)+" "+strings.Join(r.Texts, " "), 140)
 	}

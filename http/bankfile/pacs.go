@@ -117,9 +117,9 @@ func (b *Batch) total() (total *money) {
 func (p *Payout) transfer(debtor settings.Account) transfer {
 	digits := findPayout(p.ID)
 	t := transfer{
-		EndToEnd: digits, ID: digits, Remittance: digits, Amount: moneyOf(p.Amount, p.Currency), ChargeBearer: "DEBT",
+		EndToEnd: digits, ID: digits, Remittance: clip(digits+" "+p.To.Note, 140), Amount: moneyOf(p.Amount, p.Currency), ChargeBearer: "DEBT",
 		Debtor: party{Name: clip(debtor.Name, 140)}, DebtorAccount: accountOf(debtor.Number, ""), DebtorAgent: agent{BIC: debtor.BIC},
-		CreditorAgent: agent{Code: given(p.To.BankCode), Name: clip(p.To.BankName, 140)},
+		CreditorAgent: agent{BIC: bicForm.FindString(p.To.BIC), Code: given(p.To.BankCode), Name: clip(p.To.BankName, 140)},
 		Creditor:      party{Name: cmp.Or(clip(p.To.Owner, 140), notProvided)}, CreditorAccount: accountOf(p.To.Number, p.Method),
 	}
 	if kind := p.accountType(); kind != "" {

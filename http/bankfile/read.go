@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"golang.org/x/text/encoding/unicode"
@@ -24,7 +25,7 @@ type File struct {
 }
 
 // Booking is money that has entered or left the account. Of what its payer has written
-// only Reference and Payout are kept.
+// only Reference, Payout and Accounts are kept.
 type Booking struct {
 	Line      int
 	External  string        // the bank's id of it, the same in every file
@@ -36,6 +37,8 @@ type Booking struct {
 	Reason    string // of a return; may be personal
 	Reference string // as payment.FindReference has found it
 	Payout    string // 32 hexadecimal digits in lower case, which may be those of a payout
+	Creditor  string // the account that the bank names as credited, if it may be one of ours
+	Accounts  string // such accounts in what the payer has written, with spaces between them
 }
 
 // Outcome is what became of a payout.
@@ -92,6 +95,21 @@ func findPayout(texts ...string) string {
 		}
 	}
 	return ""
+}
+
+var accountForm = regexp.MustCompile(`(?i)\b(AE(?: ?\d){21}|\d{14})\b`)
+
+// findAccounts returns what looks like the IBAN or the number of an account of ours, at
+// most eight of each text.
+func findAccounts(texts ...string) string {
+	var found []string
+	for _, text := range texts {
+		for _, number := range accountForm.FindAllString(text, 8) {
+			found = append(found, compact(number))
+		}
+	}
+	slices.Sort(found)
+	return strings.Join(slices.Compact(found), " ")
 }
 
 func findReference(texts ...string) string {

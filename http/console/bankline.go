@@ -78,6 +78,7 @@ var whyUnmatched = map[string]string{
 	payment.NoPayout:      "It names no payout",
 	payment.OtherState:    "Its payout has ended in another way",
 	payment.NoReturn:      "It names a payout, but the bank does not call it a return",
+	payment.NoAccount:     "It names no account of ours, or several",
 	payment.NoPartner:     "No partner has its reference",
 }
 

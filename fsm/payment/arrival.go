@@ -1,0 +1,58 @@
+package payment
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+)
+
+// Arrival is a credit of a statement to a wallet that has an account number of its own.
+type Arrival struct {
+	Receipt Receipt
+	Deposit Payment // a carried one, which the listener fills in
+	Reason  string  // why the listener has credited nobody
+}
+
+// Arriving asks the domain of such wallets to credit one.
+var Arriving = fsm.NewHook[*Arrival]("payment.arriving")
+
+// matchAccount credits a receipt to the wallet that it names, or says why not.
+func matchAccount(ctx *fsm.Context, r *Receipt) (Credit, error) {
+	a := Arrival{Receipt: *r}
+	if err := Arriving.Fire(ctx, &a); err != nil || a.Reason != "" {
+		return Credit{Reason: a.Reason}, err
+	}
+	a.Deposit.arrive(ctx, r.External)
+	return Credit{Payment: a.Deposit.ID}, nil
+}
+
+// matchRecall takes back a carried deposit that the bank reverses under its own id.
+func (p *Payment) matchRecall(ctx *fsm.Context, r *Receipt) (Credit, error) {
+	switch {
+	case r.Currency != p.Currency:
+		return Credit{Payment: p.ID, Reason: OtherCurrency}, nil
+	case r.Amount != p.Amount:
+		return Credit{Payment: p.ID, Reason: OtherAmount}, nil
+	case p.Status != Credited:
+		return Credit{Payment: p.ID, Reason: OtherState}, nil
+	}
+	err := p.recall(ctx, r.External)
+	if ledger.ErrTooLarge.Is(err) {
+		return Credit{Payment: p.ID, Reason: ledger.ErrTooLarge.Code}, nil
+	}
+	return Credit{Payment: p.ID}, err
+}
+
+func (p *Payment) arrive(ctx *fsm.Context, external string) {
+	p.ID, p.Direction, p.Status, p.External, p.CreatedAt, p.EndedAt = ctx.NewID("dep"), In, Credited, external, ctx.Now, ctx.Now
+	payments.Put(ctx, *p)
+	total(ctx, p, p.Amount, 0)
+}
+
+func (p *Payment) recall(ctx *fsm.Context, external string) error {
+	p.Status, p.Out.ReturnedAt, p.Out.ReturnedBy = Reversed, ctx.Now, external
+	if err := Concluded.Fire(ctx, *p); err != nil {
+		return err
+	}
+	p.hasGoneBack(ctx, p.Amount)
+	return nil
+}
