@@ -43,7 +43,7 @@ func write(l api.Letter) ([]byte, error) {
 	}
 	return api.AppendJSON(nil, struct {
 		Head
-		Members api.JSON `json:",inline"`
+		Members api.JSON `json:",embed"`
 	}{HeadOf(l.ID, l.Type, l.At), members})
 }
 
