@@ -31,6 +31,8 @@ type Account struct {
 	Flags    Flags    `cbor:"9,keyasint,omitempty"`
 	Last     uint64   `cbor:"10,keyasint,omitempty"` // height of the latest entry on it
 	Tenant   string   `cbor:"11,keyasint,omitempty"` // whose books it is in
+	// CreditLimit is how far an account with NoOverdraft may go below zero.
+	CreditLimit Amount `cbor:"12,keyasint,omitempty"`
 }
 
 // Flags restrict an account.
@@ -43,7 +45,7 @@ const (
 	// ledger itself posts on it: what is owed is owed.
 	Inactive Flags = 2
 	// Overdrawn marks an account that a forced transaction took below zero, until it is
-	// above again. Nothing else overdraws an account with NoOverdraft.
+	// above again. Only a lowered credit limit does so too.
 	Overdrawn Flags = 4
 )
 
@@ -54,7 +56,16 @@ func (a *Account) Balance() Amount { return a.Credits - a.Debits }
 func (a *Account) Available() Amount { return a.Balance() - a.Pending }
 
 // short tells that more was taken from an account than it may be short of.
-func (a *Account) short() bool { return a.Flags&NoOverdraft != 0 && a.Available() < 0 }
+func (a *Account) short() bool { return a.Flags&NoOverdraft != 0 && a.Available() < -a.CreditLimit }
+
+// save stores an account whose holds or credit limit have changed.
+func (a *Account) save(ctx *fsm.Context) {
+	if a.short() != (a.Flags&Overdrawn != 0) {
+		a.Flags ^= Overdrawn
+		a.owes(ctx)
+	}
+	accounts.Put(ctx, *a)
+}
 
 // owner is where the history of a user goes on: of all accounts, and of what
 // the user did besides.
@@ -132,6 +143,13 @@ func SetInactive(ctx *fsm.Context, id store.ID, inactive bool) {
 	}
 	a.Flags ^= Inactive
 	accounts.Put(ctx, a)
+}
+
+// SetCreditLimit says how far an account may go below zero from now on.
+func SetCreditLimit(ctx *fsm.Context, id store.ID, limit Amount) {
+	a, _ := accounts.Get(ctx, id)
+	a.CreditLimit = limit
+	a.save(ctx)
 }
 
 // The chart of accounts.

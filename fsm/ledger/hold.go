@@ -54,22 +54,50 @@ func Reserve(ctx *fsm.Context, account store.ID, amount Amount, reference string
 	if amount <= 0 || amount > MaxAmount {
 		panic(fmt.Sprintf("ledger: a hold of %d makes no sense", amount))
 	}
-	a, ok := accounts.Get(ctx, account)
-	if !ok {
-		panic("ledger: account " + string(account) + " is unknown")
+	if err := pend(ctx, account, amount); err != nil {
+		return Hold{}, err
 	}
-	if a.Flags&NoOverdraft != 0 && a.Available() < amount {
-		return Hold{}, ErrInsufficient.With(fsm.Number("required", int64(amount)), fsm.Number("balance", int64(a.Available())))
-	}
-	var err error
-	if a.Pending, err = a.Pending.Plus(amount); err != nil {
-		return Hold{}, ErrTooLarge
-	}
-	accounts.Put(ctx, a)
 	h := Hold{ID: ctx.NewID("hld"), Account: account, Amount: amount, Status: Held, Reference: reference,
 		CreatedAt: ctx.Now, ExpiresAt: expiresAt}
 	holds.Put(ctx, h)
 	return h, nil
+}
+
+// SetHold makes a hold of the caller's own id as large as an amount. At zero nothing stays
+// of it: its history and its expiry are the caller's. Only growth may be refused.
+func SetHold(ctx *fsm.Context, id, account store.ID, amount Amount) error {
+	if amount < 0 {
+		panic(fmt.Sprintf("ledger: a hold of %d makes no sense", amount))
+	}
+	h, ok := holds.Get(ctx, id)
+	if !ok {
+		h = Hold{ID: id, Account: account, Status: Held, CreatedAt: ctx.Now}
+	}
+	if err := pend(ctx, h.Account, amount-h.Amount); err != nil {
+		return err
+	}
+	if h.Amount = amount; amount == 0 {
+		holds.Delete(ctx, id)
+	} else {
+		holds.Put(ctx, h)
+	}
+	return nil
+}
+
+// pend changes what is reserved on an account.
+func pend(ctx *fsm.Context, account store.ID, more Amount) (err error) {
+	a, ok := accounts.Get(ctx, account)
+	if !ok {
+		panic("ledger: account " + string(account) + " is unknown")
+	}
+	if more > 0 && a.Flags&NoOverdraft != 0 && a.Available() < more-a.CreditLimit {
+		return ErrInsufficient.With(fsm.Number("required", int64(more)), fsm.Number("balance", int64(a.Available())))
+	}
+	if a.Pending, err = a.Pending.Plus(more); err != nil {
+		return ErrTooLarge
+	}
+	a.save(ctx)
+	return nil
 }
 
 // Release gives what is reserved back.
@@ -116,13 +144,9 @@ func end(ctx *fsm.Context, id store.ID, status HoldStatus) (Hold, error) {
 	if err != nil {
 		return Hold{}, err
 	}
-	a, _ := accounts.Get(ctx, h.Account)
-	a.Pending -= h.Amount
-	if a.Flags&Overdrawn != 0 && !a.short() {
-		a.Flags &^= Overdrawn
-		a.owes(ctx)
+	if err := pend(ctx, h.Account, -h.Amount); err != nil {
+		return Hold{}, err
 	}
-	accounts.Put(ctx, a)
 	h.Status, h.EndedAt = status, ctx.Now
 	holds.Put(ctx, h)
 	return h, nil

@@ -3,6 +3,7 @@ package modules
 
 import (
 	"coffer/fsm"
+	"coffer/fsm/account"
 	"coffer/fsm/approval"
 	"coffer/fsm/card"
 	"coffer/fsm/donation"
@@ -39,6 +40,7 @@ func All() []fsm.Module {
 		approval.Module(),
 		settlement.Module(),
 		payment.Module(),
+		account.Module(),
 		donation.Module(),
 		governance.Module(),
 		card.Module(),

@@ -59,8 +59,11 @@ func (b *Books) Expected() ledger.Amount {
 	return b.Funded - b.Refunded - b.Withdrawn - b.PaidOut - b.Fees
 }
 
+// Network is the rail on which cards that are issued here pay. It has no payments of its own.
+const Network = "network"
+
 // rails have accounts of their own; money without a rail is in the one without.
-var rails = []string{"", Sandbox, Bank, Stripe}
+var rails = []string{"", Sandbox, Bank, Stripe, Network}
 
 // BooksOf returns the books of a tenant, by currency.
 func BooksOf(r store.Reader, tenant string) (list []Books) {

@@ -34,8 +34,8 @@ func moving(ctx *fsm.Context, op *Operation, booking *Booking, work func(*mover)
 		return identity.ErrAuthRequired
 	}
 	tenant := ctx.Actor.Tenant
-	if ctx.Actor.Kind == fsm.Operator {
-		tenant = "" // theirs may be a platform
+	if ctx.Actor.Kind == fsm.Operator || op.Tenant != "" {
+		tenant = op.Tenant // an operator's may be a platform
 	}
 	return ledger.Append(ctx, func(poster *ledger.Poster) error {
 		m := movers.Get().(*mover)

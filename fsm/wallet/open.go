@@ -69,7 +69,12 @@ func openAccount(ctx *fsm.Context, c Account) (Wallet, error) {
 	if held, _ := store.Collect(ByOwner(ctx, owner, nil), int(c.Most)); int64(len(held)) >= c.Most {
 		return Wallet{}, ErrTooMany
 	}
-	return add(ctx, owner, Wallet{ID: ctx.NewID("acc"), Currency: c.Currency, Name: c.Name, Charges: Deny})
+	return OpenFor(ctx, owner, c.Currency, c.Name)
+}
+
+// OpenFor opens a wallet that no merchant may charge, for a user of the actor's tenant.
+func OpenFor(ctx *fsm.Context, owner store.ID, currency, name string) (Wallet, error) {
+	return add(ctx, owner, Wallet{ID: ctx.NewID("acc"), Currency: currency, Name: name, Charges: Deny})
 }
 
 // add opens a wallet with its account in the ledger.

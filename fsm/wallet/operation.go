@@ -32,6 +32,7 @@ type Operation struct {
 
 	// What a command says in its own copy.
 	By      store.ID        // for whom it is done where no user asks, such as the owner of an API key
+	Tenant  string          // whose books it is in, where they need not be the actor's
 	Private []ledger.Member // of the chain entry, never published
 	Facts   []fsm.Detail    // of the event
 	// From and To name the two sides of the chain entry where its wallets do not.
