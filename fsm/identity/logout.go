@@ -80,6 +80,11 @@ func deleteAccount(ctx *fsm.Context, c Delete) (fsm.Nothing, error) {
 	if err != nil {
 		return fsm.Nothing{}, err
 	}
+	return fsm.Nothing{}, Remove(ctx, u)
+}
+
+// Remove deletes a user who is not enrolled. The caller has checked who asks.
+func Remove(ctx *fsm.Context, u User) error {
 	u.Email, u.Address, u.Name, u.DeletedAt = "", "", "", ctx.Now
 	users.Put(ctx, u)
 	credentials.Delete(ctx, u.ID)
@@ -90,7 +95,7 @@ func deleteAccount(ctx *fsm.Context, c Delete) (fsm.Nothing, error) {
 	countUser(ctx, &u, -1)
 	Audit(ctx, AuthTrail, u.ID, "account.delete")
 	if err := AccountDeleted.Fire(ctx, u.ID); err != nil {
-		return fsm.Nothing{}, err
+		return err
 	}
-	return fsm.Nothing{}, eraseData(ctx, u.ID)
+	return eraseData(ctx, u.ID)
 }

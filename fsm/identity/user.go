@@ -52,6 +52,18 @@ var (
 	credentials = store.NewTable("identity.credentials", func(c *Credential) store.ID { return c.User })
 )
 
+// Add creates a user who owns things but never acts. No address finds them: their id
+// takes its place. Key has encrypted the name.
+func Add(ctx *fsm.Context, tenant, name string, key WrappedKey) User {
+	id := ctx.NewID("usr")
+	u := User{ID: id, Tenant: tenant, Email: string(id), Name: name, CreatedAt: ctx.Now}
+	users.Put(ctx, u)
+	addDataKey(ctx, id, key)
+	countUser(ctx, &u, 1)
+	Audit(ctx, AuthTrail, id, "register")
+	return u
+}
+
 // Get returns a user of a tenant, a deleted one too. Those of other tenants do
 // not exist.
 func Get(r store.Reader, tenant string, id store.ID) (User, bool) {

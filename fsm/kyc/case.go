@@ -6,6 +6,9 @@
 // A user who submits begins at pending. A case that a tenant's server opens waits for
 // documents first, and may be decided without them. After a rejection a new case may
 // begin. One person is verified once in a tenant.
+//
+// An ongoing case is never replaced: new documents reopen it, and so does the end of the
+// last one. See Revise.
 package kyc
 
 import (
@@ -50,6 +53,9 @@ type Case struct {
 	NumberKind string     `cbor:"17,keyasint,omitempty"` // such as a passport
 	Details    string     `cbor:"18,keyasint,omitempty"` // what else a surface asks for, in its own form
 	ExpiresAt  store.Time `cbor:"19,keyasint,omitempty"` // of the wait for documents; zero if the user began the case
+
+	Ongoing bool       `cbor:"20,keyasint,omitempty"`
+	LeftAt  store.Time `cbor:"21,keyasint,omitempty"` // when the user of an ongoing case was deleted
 }
 
 // UpdatedAt is when the case came into its state.
@@ -82,7 +88,7 @@ var (
 	byPlatform = store.AddIndex(cases, "platform", func(k *Case) (listKey, bool) {
 		return store.PairOf(store.PairOf(store.Text(k.Platform), order[k.Status]), store.Newest(k.CreatedAt)), true
 	})
-	due      = store.AddIndex(cases, "due", func(k *Case) (store.Time, bool) { return k.ExpiresAt, k.Status == Created })
+	due      = store.AddIndex(cases, "due", (*Case).dueAt)
 	byPerson = store.AddUnique(cases, "person", func(k *Case) (store.Pair[store.Text, store.Text], bool) {
 		return store.PairOf(store.Text(k.Tenant), store.Text(k.Person)), k.Status == Verified && k.Person != ""
 	})

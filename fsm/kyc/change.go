@@ -35,8 +35,8 @@ func begin(ctx *fsm.Context, u identity.User) Case {
 	return Case{ID: ctx.NewID("inq"), Tenant: u.Tenant, Platform: identity.PlatformOf(ctx, u.Tenant), User: u.ID, CreatedAt: ctx.Now}
 }
 
-// change stores a user's latest case in a new state, and tells of it.
-func change(ctx *fsm.Context, k *Case, to Status) error {
+// put stores a user's latest case in a new state.
+func (k *Case) put(ctx *fsm.Context, to Status) {
 	k.Status = to
 	switch to {
 	case Pending:
@@ -48,6 +48,11 @@ func change(ctx *fsm.Context, k *Case, to Status) error {
 	}
 	cases.Put(ctx, *k)
 	standings.Put(ctx, standing{User: k.User, Tenant: k.Tenant, Case: k.ID, Status: to})
+}
+
+// change stores a user's latest case in a new state, and tells of it.
+func change(ctx *fsm.Context, k *Case, to Status) error {
+	k.put(ctx, to)
 	outbox.Emit(ctx, outbox.Event{
 		Kind: to.Event(), Users: []store.ID{k.User},
 		Facts: []fsm.Detail{fsm.Text("case", string(k.ID)), fsm.Text("status", string(to))},
@@ -75,7 +80,11 @@ func userLeaves(ctx *fsm.Context, user store.ID) error {
 	if len(all) == 0 {
 		return nil
 	}
-	if latest := all[0]; latest.Status == Verified {
+	if latest := all[0]; latest.VerifiedAt != 0 {
+		if latest.Ongoing {
+			latest.LeftAt = ctx.Now
+			release(ctx, user)
+		}
 		latest.Person = ""
 		cases.Put(ctx, latest)
 		identity.Retain(ctx, user)

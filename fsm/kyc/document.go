@@ -18,6 +18,11 @@ type Document struct {
 	Type      string   `cbor:"1,keyasint"`
 	Reference string   `cbor:"2,keyasint,omitempty"` // if it is kept elsewhere
 	File      store.ID `cbor:"3,keyasint,omitempty"` // if it is kept here
+	// What those of an ongoing case have besides.
+	Details    string     `cbor:"4,keyasint,omitempty"` // in the words of a surface, encrypted
+	Person     string     `cbor:"5,keyasint,omitempty"` // keyed hash of the number, if it proves an identity
+	ValidUntil store.Time `cbor:"6,keyasint,omitempty"` // likewise
+	AddedAt    store.Time `cbor:"7,keyasint,omitempty"`
 }
 
 // Rejections of what is done to a case by its id.
@@ -44,7 +49,7 @@ var AddDocuments = fsm.Command[Papers, fsm.Nothing]{
 
 func addDocuments(ctx *fsm.Context, c Papers) (fsm.Nothing, error) {
 	k, ok := Get(ctx, ctx.Actor.Tenant, c.Case)
-	if !ok {
+	if !ok || k.Ongoing {
 		return fsm.Nothing{}, ErrNoCase
 	}
 	if k.Status != Created || k.Expired(ctx.Now) {

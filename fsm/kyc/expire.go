@@ -16,7 +16,15 @@ const expiredAtOnce = 256
 
 // Expired tells that no documents have come in time, whether the leader has noticed or not.
 func (k *Case) Expired(now store.Time) bool {
-	return k.Status == Created && k.ExpiresAt <= now || k.Reason == reasonExpired
+	return k.Status == Created && !k.Ongoing && k.ExpiresAt <= now || k.Reason == reasonExpired
+}
+
+// dueAt is when time alone changes a case; false for never.
+func (k *Case) dueAt() (store.Time, bool) {
+	if k.Ongoing {
+		return k.validUntil(), k.LeftAt == 0 && (k.Status == Pending || k.Status == Verified)
+	}
+	return k.ExpiresAt, k.Status == Created
 }
 
 // NextExpiry is when ExpireCases has something to do; false for never.
@@ -27,7 +35,8 @@ func NextExpiry(r store.Reader) (store.Time, bool) {
 	return 0, false
 }
 
-// ExpireCases rejects some of the cases that have waited too long. Only nodes ask for it.
+// ExpireCases rejects some of the cases that have waited too long, and reopens ongoing
+// ones without a valid document. Only nodes ask for it.
 var ExpireCases = fsm.Command[fsm.Nothing, fsm.Nothing]{Name: "kyc.expire/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted}}
 
 func expireCases(ctx *fsm.Context, _ fsm.Nothing) (fsm.Nothing, error) {
@@ -43,9 +52,13 @@ func expireCases(ctx *fsm.Context, _ fsm.Nothing) (fsm.Nothing, error) {
 	return fsm.Nothing{}, nil
 }
 
-// expire rejects a case if it is due.
+// expire changes a case if it is due.
 func expire(ctx *fsm.Context, k *Case) error {
-	if k.Status != Created || !k.Expired(ctx.Now) {
+	if at, ever := k.dueAt(); !ever || at > ctx.Now {
+		return nil
+	}
+	if k.Ongoing {
+		k.move(ctx, Created, reasonLapsed)
 		return nil
 	}
 	return decide(ctx, k, false, reasonExpired)

@@ -37,7 +37,7 @@ func openCase(ctx *fsm.Context, c Open) (Case, error) {
 	if err := expire(ctx, &latest); err != nil {
 		return Case{}, err
 	}
-	if latest.Status != None && latest.Status != Rejected {
+	if latest.Ongoing || latest.Status != None && latest.Status != Rejected {
 		return Case{}, ErrInProgress
 	}
 	k := begin(ctx, u)

@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/exchange"
 	"coffer/fsm/file"
 	"coffer/fsm/governance"
+	"coffer/fsm/holder"
 	"coffer/fsm/identity"
 	"coffer/fsm/kyc"
 	"coffer/fsm/ledger"
@@ -41,6 +42,7 @@ func All() []fsm.Module {
 		settlement.Module(),
 		payment.Module(),
 		account.Module(),
+		holder.Module(),
 		donation.Module(),
 		governance.Module(),
 		card.Module(),
