@@ -15,7 +15,7 @@ import (
 // Status says whether an account begins new payments. Facts are posted in each.
 type Status string
 
-// The states of an account. Closed is final.
+// The states of an account. Each may follow any other.
 const (
 	Active  Status = "ACTIVE"
 	Blocked Status = "BLOCK"
@@ -32,7 +32,7 @@ type Account struct {
 	Currency  string     `cbor:"6,keyasint"`
 	Digits    string     `cbor:"7,keyasint"` // by which banks know it: fourteen, the last a Luhn digit
 	Status    Status     `cbor:"8,keyasint"`
-	Primary   bool       `cbor:"9,keyasint,omitempty"` // the holder's first in its currency that is not closed
+	Primary   bool       `cbor:"9,keyasint,omitempty"` // the holder's first in its currency
 	CreatedAt store.Time `cbor:"10,keyasint"`
 }
 
@@ -65,7 +65,7 @@ func All(tenant string) serial.List { return accountNumbers.In(tenant) }
 
 // OfHolder returns the accounts of a holder, closed ones too, the oldest first.
 func OfHolder(r store.Reader, tenant string, holder uint64) []Account {
-	list, _ := store.Collect(byHolder.Scan(r, serial.KeyOf(tenant, holder), nil), mostEver)
+	list, _ := store.Collect(byHolder.Scan(r, serial.KeyOf(tenant, holder), nil), mostAccounts)
 	return list
 }
 

@@ -5,6 +5,8 @@ package account
 
 import (
 	"coffer/fsm"
+	"coffer/fsm/holder"
+	"coffer/fsm/wallet"
 	"coffer/store"
 )
 
@@ -13,7 +15,8 @@ func Module() fsm.Module {
 	return fsm.Module{
 		Name:     "account",
 		Tables:   []store.Shape{accounts, transactions, lines, days, calendars, allowances, references},
-		Commands: []fsm.Handler{fsm.Handle(CloseDays, closeDays)},
+		Commands: []fsm.Handler{fsm.Handle(OpenAccount, open), fsm.Handle(UpdateAccount, update), fsm.Handle(CloseDays, closeDays)},
+		Listens:  []fsm.Listener{holder.Leaving.Listen(holderLeaves), wallet.Closing.Listen(walletCloses)},
 		Invariants: []fsm.Invariant{
 			{Name: "held and available are what is posted", Check: fundsAddUp},
 			{Name: "settlement days add up their lines", Check: daysAddUp},

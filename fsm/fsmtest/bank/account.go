@@ -1,0 +1,28 @@
+package bank
+
+import (
+	"coffer/fsm/account"
+	"coffer/fsm/ledger"
+	"coffer/store"
+)
+
+// Account opens an empty one for a holder.
+func (a *App) Account(holder uint64, currency string) account.Account {
+	a.Helper()
+	return By(a.Bank, a.Server, account.OpenAccount, account.Open{Holder: holder, Currency: currency}).Account
+}
+
+// Funds is the money of an account.
+func (a *App) Funds(number uint64) (funds account.Funds) {
+	a.Read(func(v *store.View) {
+		found, _ := account.Get(v, a.Server.Tenant, number)
+		funds = found.Funds(v)
+	})
+	return funds
+}
+
+// Lend sets the credit limit of an account.
+func (a *App) Lend(number uint64, limit ledger.Amount) {
+	a.Helper()
+	By(a.Bank, a.Server, account.UpdateAccount, account.Update{Account: number, SetCredit: true, CreditLimit: limit})
+}
