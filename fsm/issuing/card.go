@@ -105,7 +105,7 @@ var (
 	byPAN   = store.AddUnique(cards, "pan", func(c *Card) (serial.Key, bool) { return serial.KeyOf(c.PAN.Hash, uint64(c.Issue)), true })
 )
 
-// ErrNoCard names in "field" what has found no card: cardId or cardToken.
+// ErrNoCard answers for a card that does not exist, or is of another tenant.
 var ErrNoCard = fsm.Reject(fsm.NotFound, "issued_card_not_found")
 
 // Get returns a card of a tenant.
@@ -128,9 +128,7 @@ func Issues(r store.Reader, tenant, hash string) (list []Card) {
 		if !ok || c.Tenant != tenant {
 			return list
 		}
-		if list = append(list, c); c.Successor == 0 {
-			return list
-		}
+		list = append(list, c)
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"coffer/fsm/governance"
 	"coffer/fsm/holder"
 	"coffer/fsm/identity"
+	"coffer/fsm/issuing"
 	"coffer/fsm/kyc"
 	"coffer/fsm/ledger"
 	"coffer/fsm/limits"
@@ -43,6 +44,7 @@ func All() []fsm.Module {
 		payment.Module(),
 		account.Module(),
 		holder.Module(),
+		issuing.Module(),
 		donation.Module(),
 		governance.Module(),
 		card.Module(),

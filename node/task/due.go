@@ -5,6 +5,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/file"
+	"coffer/fsm/issuing"
 	"coffer/fsm/kyc"
 	"coffer/fsm/payment"
 	"coffer/store"
@@ -15,6 +16,9 @@ func Files() Task { return whenDue("files", file.NextSweep, file.Sweep) }
 
 // Cases ends the identity checks for which no documents have come in time.
 func Cases() Task { return whenDue("cases", kyc.NextExpiry, kyc.ExpireCases) }
+
+// Issuing renews and expires payment cards.
+func Issuing() Task { return whenDue("issuing", issuing.NextDue, issuing.AttendDue) }
 
 // Sandbox plays the bank for payouts on the sandbox rail.
 func Sandbox() Task { return whenDue("sandbox", payment.NextPlay, payment.PlaySandbox) }
