@@ -37,6 +37,7 @@ func everything(b *bank.Bank) {
 	fsmtest.Must(b.Machine, reputation.ClaimStreak, reputation.Claim{Kind: "streak", Source: "bank", Weight: 1})
 	fsmtest.Must(b.Machine, ledger.AppendExternal, ledger.External{Kind: "mint", From: "a", To: "b", Amount: -5, Currency: "EUR", Meta: []byte(`{"n":[1,"x",true]}`)})
 	messages(b)
+	endpoints(b)
 	notices(b)
 	partnerBanking(b)
 	b.As(fsm.Actor{Kind: fsm.Service, Tenant: identity.AEVION, ID: "ztide"})

@@ -114,6 +114,8 @@ func TestEveryInvariantFindsWhatItIsFor(t *testing.T) {
 		{"a letter that nobody gets", "outbox.letters", once(anyRow, 4, uint64(9)), "deliveries belong to subscriptions and letters"},
 		{"a queue that nobody looks at", "outbox.subscriptions", once(anyRow, 13, uint64(5)), "queues know their next delivery"},
 		{"a delivery too many", "outbox.counts", once(anyRow, 3, uint64(99)), "subscriptions and deliveries are counted"},
+		{"a line that stands still", "outbox.deliveries", once(func(row fields) bool { return row[4] == "01b" }, 12, "usr_2"), "the first delivery of a line is due"},
+		{"a letter in no list", "outbox.archive", once(anyRow, 4, "ping"), "archived letters are listed"},
 		{"a backlog too long", "outbox.backlogs", once(anyRow, 2, uint64(99)), "what waits for a subscription is counted"},
 		{"a day on which nothing was told", "outbox.days", once(anyRow, 3, uint64(0)), "deliveries are counted by day"},
 		{"a user who is verified without a case", "kyc.standings", once(with(4, "rejected"), 4, "verified"), "users stand as their latest case says"},

@@ -279,6 +279,14 @@ func TestEveryRejectionOfTheOutboxIsReached(t *testing.T) {
 	}
 	bank.CheckRefusals(t, "outbox.", []bank.Refusal{
 		bank.OfPartner(outbox.SetTarget, "invalid_api_key", func(*bank.Partner) outbox.Subscribe { return outbox.Subscribe{} }),
+		bank.On("outbox.add_endpoint/1", "not_permitted", stranger(func(b *bank.Bank) error { return bank.Submit(b, outbox.AddEndpoint, outbox.Endpoint{}) })),
+		ofEndpoints(5, outbox.AddEndpoint, outbox.Endpoint{}, outbox.ErrTooMany),
+		ofEndpoints(1, outbox.AddEndpoint, outbox.Endpoint{Events: []string{outbox.DecisionRequest}}, outbox.ErrSecondDecider),
+		ofEndpoints(2, outbox.ChangeEndpoint, outbox.Endpoint{Number: 3, Events: []string{outbox.DecisionRequest}}, outbox.ErrSecondDecider),
+		ofEndpoints(1, outbox.ChangeEndpoint, outbox.Endpoint{Number: 1}, outbox.ErrNoSubscription),
+		ofEndpoints(1, outbox.RemoveEndpoint, outbox.Endpoint{Number: 1}, outbox.ErrNoSubscription),
+		ofEndpoints(1, outbox.ResendLetter, outbox.Repeat{Letter: "a1"}, outbox.ErrNoLetter),
+		ofEndpoints(1, outbox.ResendLetter, outbox.Repeat{Letter: "b1", Endpoint: 1}, outbox.ErrNoRecipient),
 		bank.On("outbox.record_mails/1", "not_permitted", func(b *bank.Bank) error {
 			return bank.Submit(b, outbox.RecordMails, outbox.PostedMails{})
 		}),

@@ -54,7 +54,7 @@ func TestEveryEventIsToldOrSilent(t *testing.T) {
 		t.Fatal(err)
 	}
 	emitted := map[string]bool{}
-	for _, row := range regexp.MustCompile(`(?m)^outbox\.events \w+ = \{1: "\w+", 2: "([^"]+)"`).FindAllSubmatch(rows, -1) {
+	for _, row := range regexp.MustCompile(`(?m)^outbox\.(?:events|published) \w+ = \{1: "\w+", 2: "([^"]+)"`).FindAllSubmatch(rows, -1) {
 		emitted[string(row[1])] = true
 	}
 	tellers := map[string]bool{}

@@ -38,15 +38,10 @@ type Options struct {
 // New makes a client that checks each address when it is dialled: no later answer of
 // a name server gets round that. It follows no redirects and uses no proxy.
 func New(o Options) *http.Client {
-	public := ssrf.New(ssrf.WithAnyPort())
-	private := ssrf.New(ssrf.WithAnyPort(), ssrf.WithAllowedV4Prefixes(privateV4...), ssrf.WithAllowedV6Prefixes(privateV6...))
 	dialer := &net.Dialer{
 		Timeout: dialTimeout, Resolver: o.Resolver,
 		ControlContext: func(_ context.Context, network, address string, c syscall.RawConn) error {
-			if o.Private() {
-				return private.Safe(network, address, c)
-			}
-			return public.Safe(network, address, c)
+			return guard(o.Private()).Safe(network, address, c)
 		},
 	}
 	return &http.Client{
@@ -65,6 +60,18 @@ var (
 	privateV4 = prefixes("127.0.0.0/8", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10")
 	privateV6 = prefixes("::1/128", "fc00::/7")
 )
+
+var (
+	publicGuard  = ssrf.New(ssrf.WithAnyPort())
+	privateGuard = ssrf.New(ssrf.WithAnyPort(), ssrf.WithAllowedV4Prefixes(privateV4...), ssrf.WithAllowedV6Prefixes(privateV6...))
+)
+
+func guard(private bool) *ssrf.Guardian {
+	if private {
+		return privateGuard
+	}
+	return publicGuard
+}
 
 func prefixes(texts ...string) (all []netip.Prefix) {
 	for _, text := range texts {

@@ -5,6 +5,8 @@ package vaultspay
 import (
 	"coffer/fsm/identity"
 	"coffer/http/api"
+	"coffer/http/vaultspay/webhooks"
+	"coffer/http/vaultspay/webhooks/letter"
 	"coffer/http/vaultspay/wire"
 )
 
@@ -21,11 +23,12 @@ var areas = []func(api.Services) []api.Area{
 	// Rules, the card network and disputes.
 
 	// Webhooks.
+	webhooks.New,
 }
 
 // New makes the surface.
 func New(s api.Services) api.Surface {
-	surface := api.Surface{Name: wire.Surface, Title: "VaultsPay card issuing", Tenant: identity.VaultsPay}
+	surface := api.Surface{Name: wire.Surface, Title: "VaultsPay card issuing", Tenant: identity.VaultsPay, Webhooks: letter.Webhooks}
 
 	surface.Off = "VAULTSPAY_CLIENT_ID is not set"
 	return surface

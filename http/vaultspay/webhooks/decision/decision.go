@@ -32,8 +32,11 @@ type Verdict struct {
 // Ask calls the endpoint that outbox.Decider has named, once, and waits no longer than
 // its timeout. The members of data make the body.
 func Ask(ctx context.Context, s api.Services, subscription store.ID, data any) Verdict {
+	ctx = context.WithoutCancel(ctx) // a processor that hangs up must not turn a refusal into the default
+	reading, cancel := context.WithTimeout(ctx, time.Second)
+	defer cancel()
 	var to target
-	err := s.Reader.Read(ctx, fsm.Linearizable, func(v *store.View) error {
+	err := s.Reader.Read(reading, fsm.Linearizable, func(v *store.View) error {
 		key, err := s.Personal.Find(v, "")
 		if e, ok := outbox.GetSubscription(v, subscription); ok && err == nil {
 			to = target{key.Text(e.URL), e.Secrets(store.TimeOf(time.Now()), key.Text), time.Duration(e.TimeoutMillis) * time.Millisecond}
@@ -55,8 +58,7 @@ type target struct {
 }
 
 func (t target) ask(ctx context.Context, client *http.Client, data any) Verdict {
-	// A processor that hangs up must not turn the partner's refusal into the default.
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), t.timeout)
+	ctx, cancel := context.WithTimeout(ctx, t.timeout)
 	defer cancel()
 	request, err := t.request(ctx, data)
 	if err != nil {
