@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"coffer/fsm"
+	"coffer/fsm/holder"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/serial"
@@ -108,8 +109,12 @@ func (a *Account) IBAN(r store.Reader) string {
 	return fmt.Sprintf("AE%02d%s", 98-(number%97*1_000_000+country)%97, national)
 }
 
-// Title is the name of the holder, encrypted.
+// Title is the name of the holder, encrypted unless that is the app itself.
 func (a *Account) Title(r store.Reader) string {
+	if h, _ := holder.Get(r, a.Tenant, a.Holder); h.Own {
+		app, _ := identity.Partner(r, identity.VaultsPay, store.ID(a.Tenant))
+		return app.Name
+	}
 	u, _ := identity.Get(r, a.Tenant, a.Owner)
 	return u.Name
 }

@@ -56,6 +56,16 @@ func DayOf(r store.Reader, tenant string, date store.Time) Day {
 	return Day{Tenant: tenant, Date: date}
 }
 
+const linesPerPart = 20_000
+
+// Parts is how many files the day fills; an empty day has one.
+func (d *Day) Parts() uint64 { return max(1, (d.Lines+linesPerPart-1)/linesPerPart) }
+
+// Part returns the numbers of the first and the last line of a part, from 1 to Parts.
+func (d *Day) Part(part uint64) (first, last uint64) {
+	return d.Before + (part-1)*linesPerPart + 1, d.Before + min(part*linesPerPart, d.Lines)
+}
+
 // followedBy is a day without lines that opens as this one closes.
 func (d *Day) followedBy(date store.Time) Day {
 	next := Day{Tenant: d.Tenant, Date: date, Before: d.Before + d.Lines}

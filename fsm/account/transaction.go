@@ -90,6 +90,11 @@ func Begin(ctx *fsm.Context, a *Account, of Type) Transaction {
 	return t
 }
 
+// Incoming tells that its account gets the money, from outside the tenant.
+func (t *Transaction) Incoming() bool {
+	return t.Type == Deposit || t.Type == Refund || t.Type == Dispute
+}
+
 // Save stores the transaction.
 func (t *Transaction) Save(ctx *fsm.Context) { transactions.Put(ctx, *t) }
 

@@ -5,6 +5,7 @@ package vaultspay
 import (
 	"coffer/fsm/identity"
 	"coffer/http/api"
+	"coffer/http/vaultspay/accounts"
 	"coffer/http/vaultspay/webhooks"
 	"coffer/http/vaultspay/webhooks/letter"
 	"coffer/http/vaultspay/wire"
@@ -15,6 +16,7 @@ var areas = []func(api.Services) []api.Area{
 	// Users, places and KYC.
 
 	// Accounts and transactions.
+	accounts.New,
 
 	// Transfers.
 

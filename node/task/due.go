@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"coffer/fsm"
+	"coffer/fsm/account"
 	"coffer/fsm/file"
 	"coffer/fsm/issuing"
 	"coffer/fsm/kyc"
@@ -19,6 +20,9 @@ func Cases() Task { return whenDue("cases", kyc.NextExpiry, kyc.ExpireCases) }
 
 // Issuing renews and expires payment cards.
 func Issuing() Task { return whenDue("issuing", issuing.NextDue, issuing.AttendDue) }
+
+// Settlements makes the days of card issuers final.
+func Settlements() Task { return whenDue("settlements", account.NextClose, account.CloseDays) }
 
 // Sandbox plays the bank for payouts on the sandbox rail.
 func Sandbox() Task { return whenDue("sandbox", payment.NextPlay, payment.PlaySandbox) }

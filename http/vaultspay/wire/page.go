@@ -67,6 +67,7 @@ func Slice[Row, View any](p Paging, rows []Row, at func(Row) store.Time, show fu
 // Rows are those behind a list of numbers.
 type Rows[Row any] struct {
 	List        serial.List
+	More        []serial.List // are merged with it by their numbers, which counts as a filter
 	Get         func(number uint64) Row
 	At          func(Row) store.Time // never falls along the list; nil for rows without a date
 	Keep        func(Row) bool       // nil without filters, and then only the page is read
@@ -79,16 +80,18 @@ const MaxFiltered = 100_000
 // Page shows one page of rows. A filter over more than MaxFiltered of them is refused, since
 // a total that is cut short would hide rows.
 func Page[Row, View any](c *api.Call, r store.Reader, p Paging, rows Rows[Row], show func(Row) View) (List[View], error) {
-	total, nth := rows.between(r, p)
+	total, nth, err := rows.between(c, r, p)
 	skip, size := p.Window()
 	var page []View
 	switch all := total; {
+	case err != nil:
+		return List[View]{}, err
 	case rows.Keep == nil:
 		for i := skip; i < min(skip+size, all); i++ {
 			page = append(page, show(nth(i)))
 		}
 	case all > MaxFiltered:
-		return List[View]{}, api.Invalid("startDate", "must leave at most 100000 rows to these filters, with endDate")
+		return List[View]{}, tooWide()
 	default:
 		c.Examined(all)
 		total = 0
@@ -107,18 +110,58 @@ func Page[Row, View any](c *api.Call, r store.Reader, p Paging, rows Rows[Row], 
 	return list, nil
 }
 
+func tooWide() error {
+	return api.Invalid("startDate", "must leave at most 100000 rows to these filters, with endDate")
+}
+
 // between finds the rows between the dates, in the order in which they are shown.
-func (rows Rows[Row]) between(r store.Reader, p Paging) (count int, nth func(int) Row) {
-	get := func(i int) Row { return rows.Get(rows.List.At(r, i)) }
-	from, to := 0, rows.List.Len(r)
-	if rows.At != nil && p.End != 0 {
-		to = sort.Search(to, func(i int) bool { return rows.At(get(i)) > p.End.Store() })
+func (rows Rows[Row]) between(c *api.Call, r store.Reader, p Paging) (count int, nth func(int) Row, err error) {
+	var spans []span
+	for _, list := range append([]serial.List{rows.List}, rows.More...) {
+		if s := rows.spanOf(r, p, list); s.from < s.to {
+			spans, count = append(spans, s), count+s.to-s.from
+		}
 	}
-	if rows.At != nil && p.Start != 0 {
-		from = sort.Search(to, func(i int) bool { return rows.At(get(i)) >= p.Start.Store() })
+	number := func(i int) uint64 { return spans[0].list.At(r, spans[0].from+i) }
+	if len(spans) > 1 {
+		if count > MaxFiltered {
+			return 0, nil, tooWide()
+		}
+		c.Examined(count)
+		numbers := merge(r, spans)
+		count, number = len(numbers), func(i int) uint64 { return numbers[i] }
 	}
 	if rows.OldestFirst {
-		return to - from, func(i int) Row { return get(from + i) }
+		return count, func(i int) Row { return rows.Get(number(i)) }, nil
 	}
-	return to - from, func(i int) Row { return get(to - 1 - i) }
+	return count, func(i int) Row { return rows.Get(number(count - 1 - i)) }, nil
+}
+
+// span is the places of a list from one up to, but not including, another.
+type span struct {
+	list     serial.List
+	from, to int
+}
+
+func (rows Rows[Row]) spanOf(r store.Reader, p Paging, list serial.List) span {
+	at := func(i int) store.Time { return rows.At(rows.Get(list.At(r, i))) }
+	s := span{list, 0, list.Len(r)}
+	if rows.At != nil && p.End != 0 {
+		s.to = sort.Search(s.to, func(i int) bool { return at(i) > p.End.Store() })
+	}
+	if rows.At != nil && p.Start != 0 {
+		s.from = sort.Search(s.to, func(i int) bool { return at(i) >= p.Start.Store() })
+	}
+	return s
+}
+
+// merge returns the numbers of all spans in order, each once.
+func merge(r store.Reader, spans []span) (numbers []uint64) {
+	for _, s := range spans {
+		for i := s.from; i < s.to; i++ {
+			numbers = append(numbers, s.list.At(r, i))
+		}
+	}
+	slices.Sort(numbers)
+	return slices.Compact(numbers)
 }

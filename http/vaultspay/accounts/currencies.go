@@ -1,0 +1,46 @@
+package accounts
+
+import (
+	"slices"
+
+	"coffer/fsm/account"
+	"coffer/fsm/ledger"
+	"coffer/http/api"
+	"coffer/http/vaultspay/wire"
+)
+
+func currencyRoutes() []api.Route {
+	return []api.Route{api.Get("/currencies", currencies, api.Spec{Summary: "Currencies that accounts may have", Scope: wire.Read})}
+}
+
+// Currency is one that accounts may have.
+type Currency struct {
+	ID       int    `json:"id"`
+	Name     string `json:"name"`
+	Code     string `json:"code"`
+	Numeric  string `json:"isoCode" doc:"The three digits of ISO 4217"`
+	Decimals int    `json:"decimalPoint"`
+	Type     string `json:"type"`
+	Symbol   string `json:"symbol"`
+	Offered  bool   `json:"status"`
+}
+
+var currencyNames = map[string]struct{ name, numeric, symbol string }{
+	"USD": {"US Dollar", "840", "$"}, "AED": {"UAE Dirham", "784", "د.إ"},
+	"EUR": {"Euro", "978", "€"}, "GBP": {"Pound Sterling", "826", "£"},
+	"SAR": {"Saudi Riyal", "682", "ر.س"},
+	"PKR": {"Pakistan Rupee", "586", "₨"}, "INR": {"Indian Rupee", "356", "₹"}, "KZT": {"Tenge", "398", "₸"},
+}
+
+// CurrencyOf describes one of account.Currencies.
+func CurrencyOf(code string) Currency {
+	n := currencyNames[code]
+	return Currency{slices.Index(account.Currencies, code) + 1, n.name, code, n.numeric, ledger.Decimals(code), "FIAT", n.symbol, true}
+}
+
+func currencies(*api.Call, api.Empty) (list []Currency, err error) {
+	for _, code := range account.Currencies {
+		list = append(list, CurrencyOf(code))
+	}
+	return list, nil
+}
