@@ -23,6 +23,9 @@ func fundsAddUp(v *store.View) error {
 		if f := a.Funds(v); f.Held != held[a.Number] || f.Held+f.Available != posted[a.Number] {
 			return fmt.Errorf("account %d has %+v; its transactions hold %d, its lines post %d", a.Number, f, held[a.Number], posted[a.Number])
 		}
+		if listed := overdrafts.Has(v, store.Uint64(a.Number)); listed != (posted[a.Number] < 0) {
+			return fmt.Errorf("account %d has %d; listed as an overdraft: %t", a.Number, posted[a.Number], listed)
+		}
 	}
 	return nil
 }

@@ -62,6 +62,7 @@ func (t *Transaction) addLine(ctx *fsm.Context, a *Account, l Line) error {
 	l.Reference, l.Previous, t.LastLine = cmp.Or(l.Reference, t.Reference), t.LastLine, l.Number
 	days.Put(ctx, day)
 	lines.Put(ctx, l)
+	noteOverdraft(ctx, &l)
 	a.Lines().Add(ctx, l.Number)
 	return nil
 }

@@ -14,7 +14,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:     "account",
-		Tables:   []store.Shape{accounts, transactions, lines, days, calendars, allowances, references},
+		Tables:   []store.Shape{accounts, transactions, lines, overdrafts, days, calendars, allowances, references},
 		Commands: []fsm.Handler{fsm.Handle(OpenAccount, open), fsm.Handle(UpdateAccount, update), fsm.Handle(CloseDays, closeDays)},
 		Listens:  []fsm.Listener{holder.Leaving.Listen(holderLeaves), wallet.Closing.Listen(walletCloses)},
 		Invariants: []fsm.Invariant{
