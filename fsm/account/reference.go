@@ -51,6 +51,14 @@ func (k References[T]) Keep(ctx *fsm.Context, tenant, text, facts string, answer
 	}
 }
 
+// Revise replaces the answer of a reference that is used up, and leaves its facts.
+func (k References[T]) Revise(ctx *fsm.Context, tenant, text string, answer T) {
+	if row, used := references.Get(ctx, k.name(tenant, text)); used {
+		row.Answer = store.Encode(&answer)
+		references.Put(ctx, row)
+	}
+}
+
 // name is not hashed: references that count up are stored side by side.
 func (k References[T]) name(tenant, text string) store.Text {
 	return store.Text(tenant + "/" + string(k) + "/" + text)

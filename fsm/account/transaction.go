@@ -95,6 +95,11 @@ func (t *Transaction) Incoming() bool {
 	return t.Type == Deposit || t.Type == Refund || t.Type == Dispute
 }
 
+// Unlisted numbers a message that can move no money, such as an inquiry. It must not be saved.
+func Unlisted(ctx *fsm.Context, tenant string, of Type) Transaction {
+	return Transaction{Number: transactionNumbers.Next(ctx), Tenant: tenant, Tag: ctx.Draw(1 << 60), Type: of, At: ctx.Now}
+}
+
 // Save stores the transaction.
 func (t *Transaction) Save(ctx *fsm.Context) { transactions.Put(ctx, *t) }
 
