@@ -54,7 +54,7 @@ func (c *Console) showChain(v *Visit) (Content, error) {
 		}),
 		Titled("Chain and tree", end),
 		Titled("Backup", append(v.backupState(jobs),
-			Paragraph(Text("%v recomputes chain, tree and books on your own machine.", Mono("coffer backup verify FILE"))), Acts{backupAsk()})...),
+			Paragraph(Text("%v recomputes chain, tree and books on your own machine; the keyed hashes only with the salt.", Mono("coffer backup verify FILE"))), Acts{backupAsk()})...),
 	)
 	return content, err
 }
