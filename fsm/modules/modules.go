@@ -6,6 +6,7 @@ import (
 	"coffer/fsm/account"
 	"coffer/fsm/approval"
 	"coffer/fsm/card"
+	"coffer/fsm/client"
 	"coffer/fsm/donation"
 	"coffer/fsm/exchange"
 	"coffer/fsm/file"
@@ -47,6 +48,7 @@ func All() []fsm.Module {
 		issuing.Module(),
 		donation.Module(),
 		governance.Module(),
+		client.Module(),
 		card.Module(),
 		exchange.Module(),
 	}

@@ -23,7 +23,7 @@ var kinds = map[string]string{
 	"text":   `[\s\S]+`,
 	"number": `-?[0-9]+(?:\.[0-9]+)?`,
 	"bool":   `true|false`,
-	"time":   `[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}\.[0-9]{3}Z`,
+	"time":   `[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}\.[0-9]{3}(?:Z|\+00:00)`,
 	"day":    `[0-9]{4}-[0-9]{2}-[0-9]{2}`,
 	"id":     `[a-z]{2,5}_[0-9a-f]{8,64}`,
 	"uuid":   `[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}`,
@@ -155,6 +155,8 @@ func (v variables) generalize(got string) string {
 		return "<day>"
 	case isKind("id", got):
 		return "<" + got[:strings.IndexByte(got, '_')] + ">"
+	case isKind("uuid", got):
+		return "<uuid>"
 	case isKind("hash", got):
 		return "<hash>"
 	case strings.HasPrefix(got, "eyJ") && strings.Count(got, ".") == 2:

@@ -174,6 +174,10 @@ func (c *apiContract) note(e *endpoint, answered string, status int, sent apiExc
 	}
 	if known, has := c.good[e]; !has || sent.origin < known.origin {
 		sent.header.Del("Authorization")
+		if e.takesHeaders() { // roads choose whether to encrypt
+			sent.header.Del("X-Session-Nonce")
+			sent.header.Set(headerEncryption, "false")
+		}
 		c.good[e] = sent
 	}
 }
@@ -199,6 +203,9 @@ func (c *apiContract) userOf(sent *http.Request) string {
 	}
 	if sent.Header.Get("Authorization") == "" {
 		return "partner"
+	}
+	if sent.Header.Get("X-Device-Id") != "" {
+		return "app"
 	}
 	return "ann"
 }

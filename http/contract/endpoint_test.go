@@ -73,7 +73,7 @@ func (e *endpoint) declared() []api.Answer {
 
 // refusal is what a code of package api looks like here.
 func (e *endpoint) refusal(code string) api.Answer {
-	return e.area.Codes.Answer(&api.Problem{Kind: fsm.Internal, Code: code})
+	return e.area.Answer(&e.route, &api.Problem{Kind: fsm.Internal, Code: code})
 }
 
 var parts = regexp.MustCompile(`<\w+>`)
@@ -130,7 +130,7 @@ func (e *endpoint) answer(status int, code string) string {
 func (e *endpoint) ofAct(a api.Answer) bool {
 	in := func(list fsm.Rejections) bool {
 		return slices.ContainsFunc(list, func(r *fsm.Rejection) bool {
-			return a == e.area.Codes.Answer(&api.Problem{Kind: r.Kind, Code: r.Code})
+			return a == e.area.Answer(&e.route, &api.Problem{Kind: r.Kind, Code: r.Code})
 		})
 	}
 	return in(e.route.Spec.Acts) && !in(e.route.Spec.Rejections)

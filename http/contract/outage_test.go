@@ -32,7 +32,7 @@ func walkFrozen(t *testing.T, c *apiContract) {
 			t.Fatal(err)
 		}
 		for _, e := range c.writes() {
-			request, body := r.request(e)
+			request, body := r.asInProduction(e)
 			r.refused(e, request, body, frozen.code)
 			if !e.route.Spec.NoDryRun {
 				request.URL.RawQuery = "dryRun=true"
@@ -56,7 +56,7 @@ func walkClosed(t *testing.T, c *apiContract) {
 		t.Fatal(err)
 	}
 	for _, e := range c.reached() {
-		request, body := r.request(e)
+		request, body := r.asInProduction(e)
 		request.Header.Set("Coffer-Consistency", "linearizable")
 		r.refused(e, request, body, api.CodeUnavailable)
 	}

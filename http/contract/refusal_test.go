@@ -149,6 +149,9 @@ func walkLimits(t *testing.T, c *apiContract) {
 	for _, e := range c.reached() {
 		for range attempts {
 			request, body := r.request(e)
+			if e.route.Spec.Scope == "network" { // only strangers are limited
+				request.Header.Del("Authorization")
+			}
 			response, answer := r.send(request, body)
 			if response == nil {
 				return

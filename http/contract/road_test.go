@@ -33,6 +33,9 @@ func walkRoads(t *testing.T, c *apiContract) (left int) {
 		"masks":       walkExpiredMask,
 		"quotes":      walkExpiredQuote,
 		"turnover":    walkTurnover,
+		"encryption":  walkEncryption,
+		"paths":       walkPaths,
+		"transport":   walkTransport,
 	}
 	left = len(roads)
 	for name, walk := range roads {
@@ -58,8 +61,14 @@ type apiRoad struct {
 	users map[string]apitest.User // by surface and name
 }
 
+func bareRoad(t *testing.T, c *apiContract, n *node.Node) *apiRoad {
+	offerTestPair(t, n)
+	return &apiRoad{t: t, contract: c, node: n, users: map[string]apitest.User{}}
+}
+
+// newRoad makes beforehand all that the successes need.
 func newRoad(t *testing.T, c *apiContract, n *node.Node) *apiRoad {
-	r := &apiRoad{t: t, contract: c, node: n, users: map[string]apitest.User{}}
+	r := bareRoad(t, c, n)
 	for _, e := range c.reached() {
 		if name := c.good[e].user; name != "" {
 			r.user(e.surface.Name, name)
@@ -108,7 +117,7 @@ func (r *apiRoad) request(e *endpoint) (request *http.Request, body string) {
 	if sent.user != "" {
 		maps.Copy(request.Header, r.user(e.surface.Name, sent.user).Header)
 	}
-	if own, ok := doors[e.surface.Name]; ok {
+	if own, ok := doors[e.surface.Name]; ok && own.renew != nil {
 		return request, own.renew(r, e, sent.body)
 	}
 	return request, sent.body

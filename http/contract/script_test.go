@@ -65,6 +65,9 @@ func playScript(t *testing.T, path string, contract *apiContract) {
 		awaitWindow()
 	}
 	surface := filepath.Base(filepath.Dir(filepath.Dir(path)))
+	if surface == "vaultspay" {
+		offerTestPair(t, n)
+	}
 	server := apiServer(n, surface, contract)
 	server.Client = &http.Client{
 		Transport:     signer{&apiWitness{t: t, contract: contract, node: n, surface: surface, origin: originOf(path, environment), once: limited(environment)}},

@@ -35,8 +35,12 @@ func (w *apiWitness) anotherTenant() string {
 	return identity.VirtuOZ
 }
 
-// shared are objects that strangers may use: a path holds a secret, or everybody votes.
-var shared = map[string]bool{"POST /api/qpaynet/requests/{id}/pay": true, "POST /api/qchaingov/proposals/{id}/votes": true}
+// shared are objects that strangers may use: a path holds a secret, everybody votes, or it
+// names a place or a day.
+var shared = map[string]bool{
+	"POST /api/qpaynet/requests/{id}/pay": true, "POST /api/qchaingov/proposals/{id}/votes": true,
+	"GET /us/api/v1/states/{countryId}": true, "GET /us/api/v1/cities/{stateId}": true, "GET /tme/api/v1/settlements/{date}": true,
+}
 
 // common is what everybody of a tenant knows of. Those of another tenant do not.
 var common = map[string]bool{
@@ -104,6 +108,9 @@ func (e *endpoint) unknown(path string) string {
 	for i, wanted := range strings.Split(pattern, "/") {
 		if strings.HasPrefix(wanted, "{") {
 			segments[i] = idForm.ReplaceAllStringFunc(segments[i], func(known string) string {
+				if known == segments[i] && e.ofApps() {
+					return "987654321" // small numbers are all taken
+				}
 				return strings.Map(func(rune) rune { return rune("123456789"[rand.Text()[0]%9]) }, known)
 			})
 		}

@@ -24,14 +24,16 @@ type door struct {
 	account func(t testing.TB, n *node.Node, name string) apitest.User
 	// walk tries every protected route without good credentials.
 	walk func(r *apiRoad, e *endpoint)
-	// renew makes the body of a success fit for another node.
+	// renew makes the body of a success fit for another node; nil if all are.
 	renew func(r *apiRoad, e *endpoint, body string) string
 }
 
 // doors are by surface.
 var doors map[string]door
 
-func init() { doors = map[string]door{"qash": {qashAccount, walkQashCredentials, renewQuote}} }
+func init() {
+	doors = map[string]door{"qash": {qashAccount, walkQashCredentials, renewQuote}, "vaultspay": {appAccount, walkAppCredentials, nil}}
+}
 
 // credentialOf is all that proves who sends a request.
 func credentialOf(h http.Header) string {

@@ -70,7 +70,7 @@ func (w *apiWitness) RoundTrip(r *http.Request) (*http.Response, error) {
 }
 
 // shownOnce are the members of answers that a repeated request does not get.
-var shownOnce = regexp.MustCompile(`,"(secret|key|notifySecret|apiSecret|signingSecret)":"[^"]*"`)
+var shownOnce = regexp.MustCompile(`,"(secret|key|notifySecret|apiSecret|signingSecret|clientSecret|signing_secret)":"[^"]*"`)
 
 // repeat sends a write again under its key: the same answer, and nothing else.
 func (w *apiWitness) repeat(r *http.Request, body string, first []byte) {
@@ -107,13 +107,13 @@ func (w *apiWitness) reuse(r *http.Request, body string) {
 // before. A dry run looks at no keys.
 func fromKey(r *http.Response, body []byte) bool {
 	return r.Header.Get("Idempotent-Replayed") == "true" || bytes.Contains(body, []byte("idempotency_key_body_mismatch")) ||
-		bytes.Contains(body, []byte("Idempotency-Key already used"))
+		bytes.Contains(body, []byte("Idempotency-Key already used")) || bytes.Contains(body, []byte("IDEMPOTENCY_KEY_IN_USE"))
 }
 
 // dries tells whether a request is a write that can be dry and is not already.
 func (w *apiWitness) dries(r *http.Request) bool {
 	writes := slices.Contains([]string{http.MethodPost, http.MethodPut, http.MethodPatch, http.MethodDelete}, r.Method)
-	return writes && !w.once && !strings.Contains(r.URL.RawQuery, "dryRun") && !w.contract.neverDry(r)
+	return writes && !w.once && !encrypts(r) && !strings.Contains(r.URL.RawQuery, "dryRun") && !w.contract.neverDry(r)
 }
 
 // dryAttempts is how often a dry run is watched: the leader may append an entry of
@@ -153,6 +153,9 @@ func (w *apiWitness) checkDry(r *http.Request, response *http.Response) {
 func apiSend(r *http.Request, body string) (*http.Response, []byte, error) {
 	r = r.Clone(r.Context())
 	r.Body, r.ContentLength = nil, 0
+	if encrypts(r) {
+		body = encrypt(r, body)
+	}
 	if body != "" {
 		r.Body, r.ContentLength = io.NopCloser(strings.NewReader(body)), int64(len(body))
 	}
@@ -162,6 +165,9 @@ func apiSend(r *http.Request, body string) (*http.Response, []byte, error) {
 	}
 	defer response.Body.Close()
 	answer, err := io.ReadAll(response.Body)
+	if err == nil {
+		answer, err = decrypt(response, answer)
+	}
 	if err != nil {
 		return nil, nil, err
 	}
@@ -175,5 +181,5 @@ var passingParts = regexp.MustCompile(`"url":"[^"]*/(qpaynet/deposit\?|pay/cs_)[
 
 // answerText is an answer without what differs from call to call.
 func answerText(r *http.Response, body []byte) string {
-	return r.Status + " " + passingParts.ReplaceAllString(string(body), "…")
+	return r.Status + " " + passingParts.ReplaceAllString(withoutDrawn(string(body)), "…")
 }

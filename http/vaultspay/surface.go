@@ -5,6 +5,8 @@ package vaultspay
 import (
 	"coffer/fsm/identity"
 	"coffer/http/api"
+	"coffer/http/openapi"
+	"coffer/http/vaultspay/access"
 	"coffer/http/vaultspay/accounts"
 	"coffer/http/vaultspay/webhooks"
 	"coffer/http/vaultspay/webhooks/letter"
@@ -31,7 +33,26 @@ var areas = []func(api.Services) []api.Area{
 // New makes the surface.
 func New(s api.Services) api.Surface {
 	surface := api.Surface{Name: wire.Surface, Title: "VaultsPay card issuing", Tenant: identity.VaultsPay, Webhooks: letter.Webhooks}
-
-	surface.Off = "VAULTSPAY_CLIENT_ID is not set"
+	door, err := access.New(s)
+	if err != nil {
+		surface.Off = err.Error()
+		return surface
+	}
+	surface.Schemes, surface.Areas = door.Schemes(), door.Areas()
+	for _, more := range areas {
+		surface.Areas = append(surface.Areas, more(s)...)
+	}
+	openapi.Serve(&surface, openapi.Served{Area: surface.Areas[0].Name, Pattern: "/openapi.json", Options: func(string) openapi.Options {
+		return openapi.Options{Title: surface.Title, Version: s.Version, Description: description, Tags: tags, Servers: []string{"/"}}
+	}})
+	door.Guard(&surface)
 	return surface
+}
+
+const description = "Bodies are shown in plain, as the sandbox takes them with `x-enable-encryption: false`. Else both ways carry " +
+	"`encryptedData` in AES-256-GCM, with the IV in `x-session-nonce` and the key, wrapped with RSA-OAEP-256, in `x-auth-signature`. " +
+	"Amounts are integers in minor units. Every write with a token takes Idempotency-Key."
+
+var tags = []openapi.Tag{
+	{Name: "Access", Description: "Login, the public key, credentials and apps"},
 }

@@ -91,7 +91,7 @@ func allowed(folder, path string) bool {
 func allowedInSurface(surface, path string) bool {
 	name, _, _ := strings.Cut(surface, "/")
 	patterns := list("coffer/http/api coffer/http/auth coffer/http/console coffer/http/egress coffer/http/notice coffer/http/openapi coffer/http/page coffer/http/secret coffer/http/personal coffer/http/stripe coffer/fsm/... coffer/store coffer/ledgerchain " +
-		"github.com/go-json-experiment/json/... coffer/http/" + name + "/...")
+		"github.com/hashicorp/golang-lru/v2 github.com/go-json-experiment/json/... coffer/http/" + name + "/...")
 	return slices.ContainsFunc(patterns, func(p string) bool { return matches(p, path) })
 }
 

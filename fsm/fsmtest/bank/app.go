@@ -2,6 +2,7 @@ package bank
 
 import (
 	"coffer/fsm"
+	"coffer/fsm/client"
 	"coffer/fsm/identity"
 )
 
@@ -9,19 +10,24 @@ import (
 type App struct {
 	*Bank
 	Tenant         identity.Tenant
+	Own            uint64 // number of its own user
 	Server, Second fsm.Actor
 }
 
-// NewApp makes one, and acts as its server from now on.
+// NewApp makes one, and acts as its server from now on. The first is the operator's, whose
+// server has the scope platform beside all others.
 func (b *Bank) NewApp() *App {
 	b.Helper()
-	operator := fsm.Actor{Kind: fsm.Operator, ID: "ana", Tenant: identity.VaultsPay}
-	a := &App{Bank: b, Tenant: By(b, operator, identity.AddPartner, identity.NewPartner{Name: "Example LLC"})}
-	scopes := []string{"read", "issuing", "transfer", "reveal", "cardpage", "fulfilment", "kyc", "treasury", "network", "admin"}
-	for _, who := range []*fsm.Actor{&a.Server, &a.Second} {
-		k := By(b, operator, identity.IssuePartnerKey, identity.NewPartnerKey{Partner: a.Tenant.ID, Key: identity.NewKey{Prefix: "cid", Hash: "proof", Scopes: scopes}})
-		*who = k.Actor()
+	app := client.NewApp{Name: "Example LLC", Credential: identity.NewKey{Hash: "proof", Scopes: client.Scopes[:len(client.Scopes)-1]}}
+	v := b.View()
+	first, founded := identity.FindKey(v, client.Founded(v).Key)
+	v.Close()
+	who, open := fsm.Actor{Kind: fsm.Node, ID: "node-1"}, client.FoundApp
+	if founded {
+		who, open = first.Actor(), client.CreateApp
 	}
-	b.As(a.Server)
-	return a
+	made := By(b, who, open, app)
+	b.As(made.Credential.Key.Actor())
+	second := By(b, b.Actor, client.CreateCredential, app.Credential)
+	return &App{b, made.App.Tenant, made.App.User, b.Actor, second.Key.Actor()}
 }
