@@ -8,6 +8,8 @@ import (
 	"coffer/http/openapi"
 	"coffer/http/vaultspay/access"
 	"coffer/http/vaultspay/accounts"
+	"coffer/http/vaultspay/places"
+	"coffer/http/vaultspay/users"
 	"coffer/http/vaultspay/webhooks"
 	"coffer/http/vaultspay/webhooks/letter"
 	"coffer/http/vaultspay/wire"
@@ -16,6 +18,7 @@ import (
 // areas stand in the order of the contract.
 var areas = []func(api.Services) []api.Area{
 	// Users, places and KYC.
+	users.New, places.New,
 
 	// Accounts and transactions.
 	accounts.New,

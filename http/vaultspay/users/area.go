@@ -1,0 +1,103 @@
+// Package users is the users of an app and their KYC records (contract, sections 4 and 5).
+package users
+
+import (
+	"fmt"
+	"iter"
+
+	"coffer/fsm/file"
+	"coffer/fsm/holder"
+	"coffer/fsm/kyc"
+	"coffer/http/api"
+	"coffer/http/personal"
+	"coffer/http/secret"
+	"coffer/http/vaultspay/wire"
+	"coffer/store"
+)
+
+type area struct{ api.Services }
+
+var words = wire.Words{
+	holder.ErrNoHolder:      wire.Unknown("userId"),
+	holder.ErrEmailTaken:    wire.DuplicateResource.At("email", "is taken"),
+	holder.ErrPhoneTaken:    wire.DuplicateResource.At("phone", "is taken"),
+	holder.ErrInUse:         wire.InvalidState,
+	holder.ErrStated:        wire.DuplicateResource,
+	holder.ErrUnstated:      wire.InvalidState,
+	holder.ErrLocked:        wire.KYCLocked,
+	holder.ErrVerifiedTwice: wire.InvalidState.At("number", "belongs to another verified user"),
+	kyc.ErrSamePerson:       wire.DuplicateResource.At("number", "belongs to another verified user"),
+	kyc.ErrClosed:           wire.InvalidState,
+	file.ErrNoFile:          wire.ResourceNotFound,
+}
+
+// New makes the areas.
+func New(s api.Services) []api.Area {
+	a := &area{s}
+	records := wire.Area("kyc", "/us/api/v1", "KYC", words, a.personalRoutes(), a.addressRoutes(), a.documentRoutes(), a.reviewRoutes())
+	records.Tellers = map[string]api.Teller{kyc.Reassessed: a.tell}
+	return []api.Area{wire.Area("users", "/as/api/v1", "Users", words, a.userRoutes()), records}
+}
+
+// reader is a view with the personal data in it.
+type reader struct {
+	view   *store.View
+	people *personal.Reader
+}
+
+func (a *area) read(c *api.Call, look func(reader) error) error {
+	return c.Read(func(v *store.View) error { return look(reader{v, a.Personal.In(v)}) })
+}
+
+// find shows a holder of the caller to a function, which may be nil, and returns their key.
+func (a *area) find(c *api.Call, number uint64, look func(reader, holder.Holder)) (key *secret.Key, err error) {
+	err = a.read(c, func(r reader) error {
+		h, ok := holder.Get(r.view, c.Actor().Tenant, number)
+		if !ok {
+			return holder.ErrNoHolder
+		}
+		if look != nil {
+			look(r, h)
+		}
+		key, err = a.Personal.Find(r.view, h.User)
+		return err
+	})
+	return key, err
+}
+
+// answer decrypts the result of a command, unless it was refused. If that fails the
+// command has happened all the same.
+func answer[Out any](a *area, c *api.Call, refused error, show func(reader) Out) (out Out, err error) {
+	if refused != nil {
+		return out, refused
+	}
+	if err := a.read(c, func(r reader) error { out = show(r); return nil }); err != nil {
+		return out, fmt.Errorf("%w: read a result: %v", api.ErrOutcomeUnknown, err)
+	}
+	return out, nil
+}
+
+// maxKeys is how many keys of an index a list counts.
+const maxKeys = 1_000_000
+
+// page counts the keys between the dates, and shows those of one page.
+func page[Key, View any](c *api.Call, p wire.Paging, show func(Key) View, lists ...iter.Seq2[store.Time, Key]) wire.List[View] {
+	skip, size := p.Window()
+	var shown []View
+	var seen, total int
+	for _, list := range lists {
+		for at, key := range list {
+			if seen++; seen > maxKeys {
+				break
+			}
+			if !p.Covers(at) {
+				continue
+			}
+			if total++; total > skip && len(shown) < size {
+				shown = append(shown, show(key))
+			}
+		}
+	}
+	c.Examined(seen / 10) // a key is far cheaper than a row
+	return wire.ListOf(p, shown, total)
+}

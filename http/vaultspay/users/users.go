@@ -1,0 +1,198 @@
+package users
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/fsm/holder"
+	"coffer/http/api"
+	"coffer/http/personal"
+	"coffer/http/secret"
+	"coffer/http/vaultspay/person"
+	"coffer/http/vaultspay/wire"
+)
+
+func (a *area) userRoutes() []api.Route {
+	return []api.Route{
+		api.Post("/users", a.register, api.Spec{
+			Summary: "Create a user", Description: "With email, or countryCode and phone, or all three",
+			Scope: wire.Issuing, Rejections: holder.Register.Rejects, NoDryRun: true,
+		}),
+		api.Get("/users", a.users, api.Spec{Summary: "List users", Description: "The app's own user is their parent, and not among them", Scope: wire.Read}),
+		api.Get("/users/{id}", a.user, api.Spec{Summary: "Read a user", Scope: wire.Read, Rejections: fsm.Rejections{holder.ErrNoHolder}}),
+		api.Patch("/users/{id}", a.update, api.Spec{Summary: "Change status or contacts of a user", Scope: wire.Issuing, Rejections: holder.Update.Rejects}),
+		api.Delete("/users/{id}", a.remove, api.Spec{
+			Summary: "Forget a user's personal data", Description: "Not while a card, an account or a dispute is open. Money rows stay",
+			Scope: wire.Issuing, Rejections: holder.Delete.Rejects,
+		}),
+	}
+}
+
+const userType = "USER"
+
+type userSummary struct {
+	ID          uint64        `json:"id"`
+	ParentID    *uint64       `json:"parentId"`
+	SessionID   *string       `json:"sessionId" doc:"Always null"`
+	UserType    string        `json:"userType"`
+	FirstName   string        `json:"firstName"`
+	LastName    string        `json:"lastName"`
+	FullName    string        `json:"fullName"`
+	Email       *string       `json:"email"`
+	Username    string        `json:"username"`
+	CountryCode *string       `json:"countryCode"`
+	Phone       *string       `json:"phone"`
+	PhoneNumber *string       `json:"phoneNumber" doc:"countryCode and phone"`
+	Status      holder.Status `json:"status"`
+}
+
+type userView struct {
+	userSummary
+	Parent *userSummary `json:"parent" doc:"The app's own user"`
+}
+
+func (r reader) summary(h holder.Holder) userSummary {
+	p := person.Of(r.view, r.people, h)
+	s := userSummary{
+		ID: p.ID, UserType: userType, FirstName: p.FirstName, LastName: p.LastName, FullName: p.FullName(), Email: p.Email,
+		Username: "user" + strconv.FormatUint(p.ID, 10), CountryCode: p.CountryCode, Phone: p.Phone, Status: h.Status,
+	}
+	if p.Phone != nil {
+		s.PhoneNumber = new(*p.CountryCode + *p.Phone)
+	}
+	return s
+}
+
+func (r reader) user(h holder.Holder) userView {
+	u := userView{userSummary: r.summary(h)}
+	if own, ok := holder.Own(r.view, h.Tenant); ok && !h.Own {
+		u.ParentID, u.Parent = &own.Number, new(r.summary(own))
+	}
+	return u
+}
+
+type contacts struct {
+	Email       string `json:"email,omitempty" mod:"mail" validate:"omitempty,max=120,mail"`
+	CountryCode digits `json:"countryCode,omitempty" validate:"max=4"`
+	Phone       digits `json:"phone,omitempty" validate:"omitempty,min=4,max=14"`
+}
+
+// The kinds of hashes of a telephone number, with and without its country.
+const (
+	wholePhone personal.Kind = "phone"
+	localPhone personal.Kind = "local phone"
+)
+
+// hash is keyed, and another one in each app. That of nothing is empty.
+func (a *area) hash(c *api.Call, kind personal.Kind, text string) (string, error) {
+	if text == "" {
+		return "", nil
+	}
+	return a.Personal.Hash(c, kind, c.Actor().Tenant+" "+text)
+}
+
+// seal makes contacts as the log may hold them.
+func (a *area) seal(c *api.Call, key *secret.Key, in contacts) (email, phone holder.Contact, err error) {
+	switch {
+	case in.Phone != "" && in.CountryCode == "":
+		return email, phone, api.Invalid("countryCode", "is required with phone")
+	case in.Phone == "" && in.CountryCode != "":
+		return email, phone, api.Invalid("phone", "is required with countryCode")
+	case in.Phone != "":
+		phone.Sealed = key.Seal(string(in.CountryCode + " " + in.Phone))
+	}
+	if in.Email != "" {
+		email.Sealed = key.Seal(in.Email)
+	}
+	var failed [3]error
+	email.Hash, failed[0] = a.hash(c, personal.Mail, in.Email)
+	phone.Hash, failed[1] = a.hash(c, wholePhone, string(in.CountryCode+in.Phone))
+	phone.Local, failed[2] = a.hash(c, localPhone, string(in.Phone))
+	return email, phone, cmp.Or(failed[:]...)
+}
+
+type registerRequest struct {
+	FirstName string        `json:"firstName" mod:"trim" validate:"required,max=120"`
+	LastName  string        `json:"lastName" mod:"trim" validate:"required,max=120"`
+	Status    holder.Status `json:"status" validate:"required,oneof=ACTIVE PENDING BLOCK"`
+	contacts
+}
+
+func (a *area) register(c *api.Call, in registerRequest) (userView, error) {
+	if in.contacts == (contacts{}) {
+		return userView{}, api.Invalid("email", "is required without countryCode and phone")
+	}
+	key, wrapped, err := a.Personal.Draw(c)
+	if err != nil {
+		return userView{}, err
+	}
+	email, phone, err := a.seal(c, key, in.contacts)
+	if err != nil {
+		return userView{}, err
+	}
+	h, err := holder.Register.Submit(c, a.Proposer, holder.Registration{
+		Status: in.Status, FirstName: key.Seal(in.FirstName), LastName: key.Seal(in.LastName), FullName: key.Seal(in.FirstName + " " + in.LastName),
+		Email: email, Phone: phone, Key: wrapped,
+	})
+	return answer(a, c, err, func(r reader) userView { return r.user(h) })
+}
+
+type usersRequest struct {
+	Email  string        `query:"email" mod:"mail" validate:"omitempty,mail" doc:"A whole address"`
+	Phone  string        `query:"phone" validate:"omitempty,number,max=14" doc:"Without its countryCode"`
+	Status holder.Status `query:"status" validate:"omitempty,oneof=ACTIVE PENDING BLOCK"`
+	wire.Paging
+}
+
+func (a *area) users(c *api.Call, in usersRequest) (out wire.List[userView], err error) {
+	tenant, filter := c.Actor().Tenant, holder.Filter{Status: in.Status}
+	if filter.Email, err = a.hash(c, personal.Mail, in.Email); err != nil {
+		return out, err
+	}
+	if filter.Phone, err = a.hash(c, localPhone, in.Phone); err != nil {
+		return out, err
+	}
+	err = a.read(c, func(r reader) error {
+		out = page(c, in.Paging, func(number uint64) userView {
+			h, _ := holder.Get(r.view, tenant, number)
+			return r.user(h)
+		}, holder.List(r.view, tenant, filter))
+		return nil
+	})
+	return out, err
+}
+
+func (a *area) user(c *api.Call, in wire.ByID) (out userView, err error) {
+	_, err = a.find(c, uint64(in.ID), func(r reader, h holder.Holder) { out = r.user(h) })
+	return out, err
+}
+
+type updateRequest struct {
+	wire.ByID
+	Status holder.Status `json:"status,omitempty" validate:"omitempty,oneof=ACTIVE PENDING BLOCK"`
+	contacts
+}
+
+func (a *area) update(c *api.Call, in updateRequest) (userView, error) {
+	key, err := a.find(c, uint64(in.ID), func(r reader, h holder.Holder) {
+		if code, phone, _ := strings.Cut(r.people.Text(h.Phone.Sealed), " "); in.CountryCode+in.Phone != "" {
+			in.CountryCode, in.Phone = cmp.Or(in.CountryCode, digits(code)), cmp.Or(in.Phone, digits(phone))
+		}
+	})
+	if err != nil {
+		return userView{}, err
+	}
+	email, phone, err := a.seal(c, key, in.contacts)
+	if err != nil {
+		return userView{}, err
+	}
+	h, err := holder.Update.Submit(c, a.Proposer, holder.Change{Holder: uint64(in.ID), Status: in.Status, Email: email, Phone: phone})
+	return answer(a, c, err, func(r reader) userView { return r.user(h) })
+}
+
+func (a *area) remove(c *api.Call, in wire.ByID) (wire.Deleted, error) {
+	_, err := holder.Delete.Submit(c, a.Proposer, holder.Deletion{Holder: uint64(in.ID)})
+	return wire.Deleted{ID: uint64(in.ID), Deleted: true}, err
+}
