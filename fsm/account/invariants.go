@@ -3,6 +3,7 @@ package account
 import (
 	"bytes"
 	"fmt"
+	"iter"
 
 	"coffer/fsm/ledger"
 	"coffer/store"
@@ -53,4 +54,9 @@ func daysAddUp(v *store.View) error {
 		return fmt.Errorf("%d lines belong to no day", left)
 	}
 	return nil
+}
+
+// EveryTransaction visits those of all tenants, for the invariants of other domains.
+func EveryTransaction(v *store.View) iter.Seq2[store.Cursor, Transaction] {
+	return transactions.Scan(v, store.All{}, nil)
 }
