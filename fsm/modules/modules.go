@@ -6,6 +6,7 @@ import (
 	"coffer/fsm/account"
 	"coffer/fsm/approval"
 	"coffer/fsm/card"
+	"coffer/fsm/clearing"
 	"coffer/fsm/client"
 	"coffer/fsm/donation"
 	"coffer/fsm/exchange"
@@ -50,6 +51,7 @@ func All() []fsm.Module {
 		governance.Module(),
 		client.Module(),
 		card.Module(),
+		clearing.Module(),
 		exchange.Module(),
 	}
 }

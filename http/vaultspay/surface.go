@@ -8,7 +8,10 @@ import (
 	"coffer/http/openapi"
 	"coffer/http/vaultspay/access"
 	"coffer/http/vaultspay/accounts"
+	"coffer/http/vaultspay/disputes"
+	"coffer/http/vaultspay/network"
 	"coffer/http/vaultspay/places"
+	"coffer/http/vaultspay/rules"
 	"coffer/http/vaultspay/users"
 	"coffer/http/vaultspay/webhooks"
 	"coffer/http/vaultspay/webhooks/letter"
@@ -28,6 +31,7 @@ var areas = []func(api.Services) []api.Area{
 	// Cards.
 
 	// Rules, the card network and disputes.
+	rules.New, network.New, disputes.New,
 
 	// Webhooks.
 	webhooks.New,

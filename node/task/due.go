@@ -5,6 +5,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/account"
+	"coffer/fsm/clearing"
 	"coffer/fsm/file"
 	"coffer/fsm/issuing"
 	"coffer/fsm/kyc"
@@ -23,6 +24,9 @@ func Issuing() Task { return whenDue("issuing", issuing.NextDue, issuing.AttendD
 
 // Settlements makes the days of card issuers final.
 func Settlements() Task { return whenDue("settlements", account.NextClose, account.CloseDays) }
+
+// Authorizations ends the holds of card payments, and the decisions that a failed node has left open.
+func Authorizations() Task { return whenDue("authorizations", clearing.NextExpiry, clearing.Expire) }
 
 // Sandbox plays the bank for payouts on the sandbox rail.
 func Sandbox() Task { return whenDue("sandbox", payment.NextPlay, payment.PlaySandbox) }
