@@ -44,6 +44,7 @@ func everything(b *bank.Bank) {
 	fsmtest.Must(b.Machine, reputation.IngestEvent, reputation.Ingest{User: "usr_elsewhere", Kind: "bureau-cert", Source: "bureau", Weight: 60, Meta: `{}`})
 	dataKeys(b)
 	identityChecks(b)
+	holders(b)
 	proofs(b)
 	b.AsNode(func() {
 		fsmtest.Must(b.Machine, ledger.RecordScan, ledger.Scan{To: 3, OK: true, Head: []byte{1, 2}})

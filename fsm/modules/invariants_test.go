@@ -99,6 +99,7 @@ func TestEveryInvariantFindsWhatItIsFor(t *testing.T) {
 		{"a user too many", "identity.census", once(anyRow, 1, uint64(99)), "the census counts the active users"},
 		{"a deleted user with an e-mail", "identity.users", once(with(3, "ann@example.org"), 7, uint64(5)), "the census counts the active users"},
 		{"a session of nobody", "identity.sessions", once(anyRow, 2, "usr_0"), "sessions belong to users"},
+		{"a holder who is deleted alone", "holder.holders", once(anyRow, 11, uint64(5)), "holders are users of their apps"},
 		{"a role that does not exist", "identity.grants", once(anyRow, 2, "root"), "roles belong to users"},
 		{"a key of nobody", "identity.keys", once(anyRow, 3, "usr_0"), "API keys belong to tenants and their users"},
 		{"a second factor of nobody", "identity.second_factors", once(anyRow, 1, "usr_0"), "second factors belong to users"},

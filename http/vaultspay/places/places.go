@@ -7,6 +7,7 @@ import (
 	"coffer/http/vaultspay/atlas"
 	"coffer/http/vaultspay/person"
 	"coffer/http/vaultspay/wire"
+	"coffer/store"
 )
 
 // New makes the area.
@@ -21,7 +22,10 @@ func New(api.Services) []api.Area {
 	})}
 }
 
-func countries(*api.Call, struct{}) ([]atlas.Country, error) { return atlas.Countries(), nil }
+// vouch checks that the caller's credential still holds, as every read of state does.
+func vouch(c *api.Call) error { return c.Read(func(*store.View) error { return nil }) }
+
+func countries(c *api.Call, _ struct{}) ([]atlas.Country, error) { return atlas.Countries(), vouch(c) }
 
 type statesRequest struct {
 	Country wire.PathID `path:"countryId"`
@@ -32,7 +36,7 @@ type stateView struct {
 	CountryID uint64 `json:"countryId"`
 }
 
-func states(_ *api.Call, in statesRequest) (out []stateView, err error) {
+func states(c *api.Call, in statesRequest) (out []stateView, err error) {
 	country, ok := atlas.FindCountry(uint64(in.Country))
 	if !ok {
 		return nil, wire.ErrNotFound
@@ -40,7 +44,7 @@ func states(_ *api.Call, in statesRequest) (out []stateView, err error) {
 	for _, state := range atlas.States(country) {
 		out = append(out, stateView{state, country.ID})
 	}
-	return out, nil
+	return out, vouch(c)
 }
 
 type citiesRequest struct {
@@ -53,7 +57,7 @@ type cityView struct {
 	State   person.Named `json:"state"`
 }
 
-func cities(_ *api.Call, in citiesRequest) (out []cityView, err error) {
+func cities(c *api.Call, in citiesRequest) (out []cityView, err error) {
 	state, ok := atlas.FindState(uint64(in.State))
 	if !ok {
 		return nil, wire.ErrNotFound
@@ -62,5 +66,5 @@ func cities(_ *api.Call, in citiesRequest) (out []cityView, err error) {
 	for _, city := range atlas.Cities(state) {
 		out = append(out, cityView{city, person.Named{ID: country.ID, Name: country.Name}, person.Named{ID: state.ID, Name: state.Name}})
 	}
-	return out, nil
+	return out, vouch(c)
 }
