@@ -17,11 +17,16 @@ type Record struct {
 	Holder  Holder   `cbor:"1,keyasint"`
 	Profile Profile  `cbor:"2,keyasint"`
 	Case    kyc.Case `cbor:"3,keyasint"`
+	Files   []uint64 `cbor:"4,keyasint,omitempty"` // the number of each document of the case
 }
 
 // Record returns that of a holder.
 func (h Holder) Record(r store.Reader) Record {
-	return Record{h, h.Profile(r), kyc.Of(r, h.Tenant, h.User)}
+	record := Record{Holder: h, Profile: h.Profile(r), Case: kyc.Of(r, h.Tenant, h.User)}
+	for _, d := range record.Case.Documents {
+		record.Files = append(record.Files, serial.Of(r, d.File))
+	}
+	return record
 }
 
 // revise lets the case follow a part that has changed.
@@ -67,14 +72,13 @@ func handIn(ctx *fsm.Context, c Papers) (Record, error) {
 	if err := c.Check(ctx, h); err != nil {
 		return Record{}, err
 	}
-	record, err := h.revise(ctx, "documents", c.Documents)
-	if err != nil {
+	if _, err := h.revise(ctx, "documents", c.Documents); err != nil {
 		return Record{}, err
 	}
 	for _, d := range c.Documents {
 		Files.Assign(ctx, h.Tenant, d.File)
 	}
-	return record, nil
+	return h.Record(ctx), nil
 }
 
 // ErrVerifiedTwice refuses to verify a document with which somebody else was verified

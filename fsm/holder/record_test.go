@@ -12,7 +12,6 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/kyc"
 	"coffer/fsm/outbox"
-	"coffer/fsm/serial"
 	"coffer/store"
 )
 
@@ -28,7 +27,7 @@ func appIn(b *bank.Bank) app {
 
 // look is at the first document of a holder.
 func (a app) look(h holder.Holder) (look holder.Look) {
-	a.Read(func(v *store.View) { look.File = serial.Of(v, h.Record(v).Case.Documents[0].File) })
+	a.Read(func(v *store.View) { look.File = h.Record(v).Files[0] })
 	return look
 }
 

@@ -4,7 +4,6 @@ import (
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/holder"
-	"coffer/fsm/serial"
 	"coffer/store"
 )
 
@@ -14,7 +13,7 @@ func holders(b *bank.Bank) {
 	b.NewApp()
 	stays, leaves := b.VerifiedHolder("stays"), b.VerifiedHolder("leaves")
 	var look holder.Look
-	b.Read(func(v *store.View) { look.File = serial.Of(v, leaves.Record(v).Case.Documents[0].File) })
+	b.Read(func(v *store.View) { look.File = leaves.Record(v).Files[0] })
 	fsmtest.Must(b.Machine, holder.Update, holder.Change{Holder: stays.Number, Status: holder.Blocked})
 	fsmtest.Must(b.Machine, holder.ViewFile, look)
 	fsmtest.Must(b.Machine, holder.Decide, holder.Decision{Holder: leaves.Number, Reason: "sealed"})

@@ -3,7 +3,6 @@ package person
 import (
 	"coffer/fsm/holder"
 	"coffer/http/api"
-	"coffer/http/personal"
 	"coffer/http/vaultspay/atlas"
 )
 
@@ -58,14 +57,14 @@ type Address struct {
 }
 
 // ReadAddress reads one.
-func ReadAddress(people *personal.Reader, stored holder.Address) Address {
+func ReadAddress(people Texts, stored holder.Address) Address {
 	a := open(people, stored.Fields, Address{ID: stored.Number, Type: stored.Type, Status: true})
 	a.CountryID, a.StateID, a.CityID, a.StateName, a.CityName = a.Country.ID, a.State.ID, a.City.ID, a.State.Name, a.City.Name
 	return a
 }
 
 // AddressOf reads the address of a profile that has an id.
-func AddressOf(people *personal.Reader, p holder.Profile, id uint64) (Address, bool) {
+func AddressOf(people Texts, p holder.Profile, id uint64) (Address, bool) {
 	for _, stored := range p.Addresses {
 		if stored.Number == id {
 			return ReadAddress(people, stored), true

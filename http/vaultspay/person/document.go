@@ -1,11 +1,11 @@
 package person
 
 import (
-	"coffer/fsm/kyc"
-	"coffer/fsm/serial"
-	"coffer/http/personal"
+	"cmp"
+	"encoding/json"
+
+	"coffer/fsm/holder"
 	"coffer/http/vaultspay/wire"
-	"coffer/store"
 )
 
 // Document is one of a KYC record.
@@ -29,17 +29,17 @@ type File struct {
 	UploadedAt wire.Time `json:"uploadedAt"`
 }
 
-// DocumentsOf reads those of a case. There a front has the details of its whole document,
+// DocumentsOf reads those of a record. There a front has the details of its whole document,
 // and the back follows it.
-func DocumentsOf(r store.Reader, people *personal.Reader, k kyc.Case) (all []Document) {
+func DocumentsOf(people Texts, record holder.Record) (all []Document) {
 	var side *File
-	for _, d := range k.Documents {
+	for i, d := range record.Case.Documents {
 		if d.Details != "" {
-			all = append(all, personal.Value[Document](people, d.Details))
+			all = append(all, convert(json.RawMessage(cmp.Or(people.Text(d.Details), "{}")), Document{}))
 			side = &all[len(all)-1].Front
 		}
 		if side != nil {
-			side.ID, side.UploadedAt = serial.Of(r, d.File), wire.Time(d.AddedAt)
+			side.ID, side.UploadedAt = record.Files[i], wire.Time(d.AddedAt)
 			side = all[len(all)-1].Back
 		}
 	}

@@ -7,9 +7,26 @@ import (
 	"slices"
 
 	"coffer/fsm/holder"
-	"coffer/http/personal"
 	"coffer/http/secret"
 )
+
+// Texts decrypts: a personal.Reader in a view, or Under.
+type Texts interface{ Text(stored string) string }
+
+// Under reads the result of a command with the key of its holder, and without a view.
+type Under struct{ Key *secret.Key }
+
+// Text returns a text as it was written.
+func (u Under) Text(stored string) string {
+	if _, sealed := secret.KeyOf(stored); !sealed {
+		return stored
+	}
+	text, err := u.Key.Open(stored)
+	if err != nil {
+		panic(err) // better no answer than one without names
+	}
+	return text
+}
 
 // Seal encrypts each member of a record that is not null by itself.
 func Seal(key *secret.Key, record any) (fields []holder.Field) {
@@ -23,7 +40,7 @@ func Seal(key *secret.Key, record any) (fields []holder.Field) {
 }
 
 // open reads what Seal wrote over some defaults.
-func open[T any](people *personal.Reader, fields []holder.Field, defaults T) T {
+func open[T any](people Texts, fields []holder.Field, defaults T) T {
 	members := map[string]json.RawMessage{}
 	for _, f := range fields {
 		if value := people.Text(f.Sealed); value != "" {

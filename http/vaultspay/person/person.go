@@ -8,7 +8,6 @@ import (
 
 	"coffer/fsm/holder"
 	"coffer/fsm/identity"
-	"coffer/http/personal"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
 )
@@ -24,14 +23,19 @@ type Person struct {
 	Language    *string `json:"language"`
 }
 
-// Of reads a holder. An app's own has the name of the app.
-func Of(r store.Reader, people *personal.Reader, h holder.Holder) Person {
+// Registered reads what the row of a holder says itself: no language, no name of an app.
+func Registered(people Texts, h holder.Holder) Person {
 	code, phone, _ := strings.Cut(people.Text(h.Phone.Sealed), " ")
-	p := Person{
+	return Person{
 		ID: h.Number, FirstName: people.Text(h.FirstName), LastName: people.Text(h.LastName),
 		Email: wire.OrNull(people.Text(h.Email.Sealed)), CountryCode: wire.OrNull(code), Phone: wire.OrNull(phone),
-		Language: PersonalOf(people, h.Profile(r)).Language,
 	}
+}
+
+// Of reads a holder. An app's own has the name of the app.
+func Of(r store.Reader, people Texts, h holder.Holder) Person {
+	p := Registered(people, h)
+	p.Language = PersonalOf(people, h.Profile(r)).Language
 	if h.Own {
 		app, _ := identity.Partner(r, identity.VaultsPay, store.ID(h.Tenant))
 		p.FirstName = app.Name
@@ -58,7 +62,7 @@ type Personal struct {
 }
 
 // PersonalOf reads it. It is zero until the app has sent it.
-func PersonalOf(people *personal.Reader, p holder.Profile) Personal {
+func PersonalOf(people Texts, p holder.Profile) Personal {
 	return open(people, p.Personal, Personal{})
 }
 

@@ -81,7 +81,7 @@ func (a *area) amendAddress(c *api.Call, in addressChange) (addressView, error) 
 
 func (a *area) stateAddress(c *api.Call, in addressChange, amend bool) (addressView, error) {
 	var old person.Address
-	key, err := a.find(c, uint64(in.UserID), func(r reader, h holder.Holder) { old = r.address(h.Profile(r.view), in.Type) })
+	key, err := a.find(c, uint64(in.UserID), func(r reader, h holder.Holder) { old = addressOf(r.people, h.Profile(r.view), in.Type) })
 	if err != nil {
 		return addressView{}, err
 	}
@@ -97,15 +97,13 @@ func (a *area) stateAddress(c *api.Call, in addressChange, amend bool) (addressV
 		fields.Location = &at
 	}
 	record, err := holder.StateAddress.Submit(c, a.Proposer, holder.Statement{Holder: uint64(in.UserID), Amend: amend, Type: in.Type, Fields: person.Seal(key, fields)})
-	return answer(a, c, err, func(r reader) addressView {
-		return addressView{r.address(record.Profile, in.Type), record.Holder.Number}
-	})
+	return addressView{addressOf(person.Under{Key: key}, record.Profile, in.Type), record.Holder.Number}, err
 }
 
-// address is that of a type; zero without one.
-func (r reader) address(p holder.Profile, kind string) person.Address {
+// addressOf is that of a type; zero without one.
+func addressOf(people person.Texts, p holder.Profile, kind string) person.Address {
 	if at := p.AddressAt(kind); at >= 0 {
-		return person.ReadAddress(r.people, p.Addresses[at])
+		return person.ReadAddress(people, p.Addresses[at])
 	}
 	return person.Address{}
 }

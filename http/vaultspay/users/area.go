@@ -2,7 +2,6 @@
 package users
 
 import (
-	"fmt"
 	"iter"
 
 	"coffer/fsm/file"
@@ -63,18 +62,6 @@ func (a *area) find(c *api.Call, number uint64, look func(reader, holder.Holder)
 		return err
 	})
 	return key, err
-}
-
-// answer decrypts the result of a command, unless it was refused. If that fails the
-// command has happened all the same.
-func answer[Out any](a *area, c *api.Call, refused error, show func(reader) Out) (out Out, err error) {
-	if refused != nil {
-		return out, refused
-	}
-	if err := a.read(c, func(r reader) error { out = show(r); return nil }); err != nil {
-		return out, fmt.Errorf("%w: read a result: %v", api.ErrOutcomeUnknown, err)
-	}
-	return out, nil
 }
 
 // maxKeys is how many keys of an index a list counts.

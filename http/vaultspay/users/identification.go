@@ -12,6 +12,7 @@ import (
 	"coffer/fsm/kyc"
 	"coffer/http/api"
 	"coffer/http/personal"
+	"coffer/http/secret"
 	"coffer/http/vaultspay/person"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
@@ -64,7 +65,11 @@ func (a *area) identify(c *api.Call, in identificationRequest, amend bool) (iden
 		return identificationView{}, err
 	}
 	c.Insist() // a large body has used up the time of the call
-	sides, scans, err := a.sides(c, in)
+	key, err := a.find(c, uint64(in.UserID), nil)
+	if err != nil {
+		return identificationView{}, err
+	}
+	sides, scans, err := a.sides(c, key, in)
 	if err != nil {
 		return identificationView{}, err
 	}
@@ -73,17 +78,11 @@ func (a *area) identify(c *api.Call, in identificationRequest, amend bool) (iden
 		return identificationView{}, retryable(err)
 	}
 	record, err := holder.HandIn.Submit(c, a.Proposer, papers)
-	return answer(a, c, retryable(err), func(r reader) identificationView {
-		return identificationView{record.Holder.Number, verdict(record.Case.Status), person.DocumentsOf(r.view, r.people, record.Case)}
-	})
+	return identificationView{record.Holder.Number, verdict(record.Case.Status), person.DocumentsOf(person.Under{Key: key}, record)}, retryable(err)
 }
 
 // sides are documents as person.DocumentsOf reads them, and the scan of each.
-func (a *area) sides(c *api.Call, in identificationRequest) (sides []kyc.Document, scans []*scan, err error) {
-	key, err := a.find(c, uint64(in.UserID), nil)
-	if err != nil {
-		return nil, nil, err
-	}
+func (a *area) sides(c *api.Call, key *secret.Key, in identificationRequest) (sides []kyc.Document, scans []*scan, err error) {
 	for _, d := range in.Documents {
 		front := kyc.Document{Type: d.Type, Details: personal.SealValue(key, d.describe())}
 		if d.identifies() {

@@ -74,8 +74,8 @@ type personalView struct {
 	Status string `json:"status"`
 }
 
-func (r reader) personal(record holder.Record) personalView {
-	return personalView{record.Holder.Number, person.PersonalOf(r.people, record.Profile), verdict(record.Case.Status)}
+func personalOf(people person.Texts, record holder.Record) personalView {
+	return personalView{record.Holder.Number, person.PersonalOf(people, record.Profile), verdict(record.Case.Status)}
 }
 
 func (a *area) addPersonal(c *api.Call, in personalRequest) (personalView, error) {
@@ -100,5 +100,5 @@ func (a *area) statePersonal(c *api.Call, in personalChange, amend bool) (person
 	record, err := holder.StatePersonal.Submit(c, a.Proposer, holder.Statement{
 		Holder: uint64(in.UserID), Amend: amend, Fields: append(person.Seal(key, in.someEssentials), person.Seal(key, in.extras)...),
 	})
-	return answer(a, c, err, func(r reader) personalView { return r.personal(record) })
+	return personalOf(person.Under{Key: key}, record), err
 }

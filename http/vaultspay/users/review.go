@@ -46,20 +46,20 @@ type recordView struct {
 	Reason         *string       `json:"rejectionReason"`
 }
 
-func (r reader) record(record holder.Record) recordView {
-	p := person.Of(r.view, r.people, record.Holder)
+func recordOf(people person.Texts, record holder.Record) recordView {
+	p := person.Registered(people, record.Holder)
 	out := recordView{
 		UserID: p.ID, UserType: userType, Email: p.Email, Phone: p.Phone, CountryCode: p.CountryCode,
-		Identification: documentList{person.DocumentsOf(r.view, r.people, record.Case)}, Status: verdict(record.Case.Status),
+		Identification: documentList{person.DocumentsOf(people, record)}, Status: verdict(record.Case.Status),
 	}
 	if len(record.Profile.Personal) > 0 {
-		out.Personal = new(r.personal(record))
+		out.Personal = new(personalOf(people, record))
 	}
 	for _, address := range record.Profile.Addresses {
-		out.Addresses = append(out.Addresses, addressView{person.ReadAddress(r.people, address), p.ID})
+		out.Addresses = append(out.Addresses, addressView{person.ReadAddress(people, address), p.ID})
 	}
 	if record.Case.Status == kyc.Rejected {
-		out.Reason = new(r.people.Text(record.Case.Reason))
+		out.Reason = new(people.Text(record.Case.Reason))
 	}
 	return out
 }
@@ -69,7 +69,7 @@ type recordRequest struct {
 }
 
 func (a *area) record(c *api.Call, in recordRequest) (out recordView, err error) {
-	_, err = a.find(c, uint64(in.User), func(r reader, h holder.Holder) { out = r.record(h.Record(r.view)) })
+	_, err = a.find(c, uint64(in.User), func(r reader, h holder.Holder) { out = recordOf(r.people, h.Record(r.view)) })
 	return out, err
 }
 
@@ -89,7 +89,7 @@ func (a *area) queue(c *api.Call, in queueRequest) (out wire.List[recordView], e
 		out = page(c, in.Paging, func(id store.ID) recordView {
 			k, _ := kyc.Get(r.view, c.Actor().Tenant, id)
 			h, _ := holder.OfUser(r.view, k.User)
-			return r.record(h.Record(r.view))
+			return recordOf(r.people, h.Record(r.view))
 		}, lists...)
 		return nil
 	})
@@ -137,7 +137,7 @@ func (a *area) decide(c *api.Call, in decisionRequest) (recordView, error) {
 		return recordView{}, err
 	}
 	record, err := holder.Decide.Submit(c, a.Proposer, holder.Decision{Holder: uint64(in.User), Verify: verify, Reason: key.Seal(in.Reason)})
-	return answer(a, c, err, func(r reader) recordView { return r.record(record) })
+	return recordOf(person.Under{Key: key}, record), err
 }
 
 type statusChanged struct {

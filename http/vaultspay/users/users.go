@@ -18,7 +18,7 @@ func (a *area) userRoutes() []api.Route {
 	return []api.Route{
 		api.Post("/users", a.register, api.Spec{
 			Summary: "Create a user", Description: "With email, or countryCode and phone, or all three",
-			Scope: wire.Issuing, Rejections: holder.Register.Rejects, NoDryRun: true,
+			Scope: wire.Issuing, Rejections: holder.Register.Rejects,
 		}),
 		api.Get("/users", a.users, api.Spec{Summary: "List users", Description: "The app's own user is their parent, and not among them", Scope: wire.Read}),
 		api.Get("/users/{id}", a.user, api.Spec{Summary: "Read a user", Scope: wire.Read, Rejections: fsm.Rejections{holder.ErrNoHolder}}),
@@ -53,8 +53,8 @@ type userView struct {
 	Parent *userSummary `json:"parent" doc:"The app's own user"`
 }
 
-func (r reader) summary(h holder.Holder) userSummary {
-	p := person.Of(r.view, r.people, h)
+func summaryOf(people person.Texts, h holder.Holder) userSummary {
+	p := person.Registered(people, h)
 	s := userSummary{
 		ID: p.ID, UserType: userType, FirstName: p.FirstName, LastName: p.LastName, FullName: p.FullName(), Email: p.Email,
 		Username: "user" + strconv.FormatUint(p.ID, 10), CountryCode: p.CountryCode, Phone: p.Phone, Status: h.Status,
@@ -65,10 +65,20 @@ func (r reader) summary(h holder.Holder) userSummary {
 	return s
 }
 
-func (r reader) user(h holder.Holder) userView {
-	u := userView{userSummary: r.summary(h)}
-	if own, ok := holder.Own(r.view, h.Tenant); ok && !h.Own {
-		u.ParentID, u.Parent = &own.Number, new(r.summary(own))
+// parent is an app's own user.
+func (r reader) parent(tenant string) userSummary {
+	own, _ := holder.Own(r.view, tenant)
+	s, name := summaryOf(r.people, own), person.Of(r.view, r.people, own).FullName()
+	s.FirstName, s.FullName = name, name
+	return s
+}
+
+func userOf(people person.Texts, h holder.Holder, parent userSummary) userView {
+	u := userView{userSummary: summaryOf(people, h)}
+	if h.Own {
+		u.FirstName, u.FullName = parent.FirstName, parent.FullName
+	} else {
+		u.ParentID, u.Parent = &parent.ID, &parent
 	}
 	return u
 }
@@ -124,6 +134,10 @@ func (a *area) register(c *api.Call, in registerRequest) (userView, error) {
 	if in.contacts == (contacts{}) {
 		return userView{}, api.Invalid("email", "is required without countryCode and phone")
 	}
+	var parent userSummary
+	if err := a.read(c, func(r reader) error { parent = r.parent(c.Actor().Tenant); return nil }); err != nil {
+		return userView{}, err
+	}
 	key, wrapped, err := a.Personal.Draw(c)
 	if err != nil {
 		return userView{}, err
@@ -132,11 +146,13 @@ func (a *area) register(c *api.Call, in registerRequest) (userView, error) {
 	if err != nil {
 		return userView{}, err
 	}
-	h, err := holder.Register.Submit(c, a.Proposer, holder.Registration{
+	sent := holder.Registration{
 		Status: in.Status, FirstName: key.Seal(in.FirstName), LastName: key.Seal(in.LastName), FullName: key.Seal(in.FirstName + " " + in.LastName),
 		Email: email, Phone: phone, Key: wrapped,
-	})
-	return answer(a, c, err, func(r reader) userView { return r.user(h) })
+	}
+	h, err := holder.Register.Submit(c, a.Proposer, sent)
+	h.FirstName, h.LastName, h.Email, h.Phone = sent.FirstName, sent.LastName, email, phone // a replay has them under the first key
+	return userOf(person.Under{Key: key}, h, parent), err
 }
 
 type usersRequest struct {
@@ -155,9 +171,10 @@ func (a *area) users(c *api.Call, in usersRequest) (out wire.List[userView], err
 		return out, err
 	}
 	err = a.read(c, func(r reader) error {
+		parent := r.parent(tenant)
 		out = page(c, in.Paging, func(number uint64) userView {
 			h, _ := holder.Get(r.view, tenant, number)
-			return r.user(h)
+			return userOf(r.people, h, parent)
 		}, holder.List(r.view, tenant, filter))
 		return nil
 	})
@@ -165,7 +182,7 @@ func (a *area) users(c *api.Call, in usersRequest) (out wire.List[userView], err
 }
 
 func (a *area) user(c *api.Call, in wire.ByID) (out userView, err error) {
-	_, err = a.find(c, uint64(in.ID), func(r reader, h holder.Holder) { out = r.user(h) })
+	_, err = a.find(c, uint64(in.ID), func(r reader, h holder.Holder) { out = userOf(r.people, h, r.parent(h.Tenant)) })
 	return out, err
 }
 
@@ -176,7 +193,9 @@ type updateRequest struct {
 }
 
 func (a *area) update(c *api.Call, in updateRequest) (userView, error) {
+	var parent userSummary
 	key, err := a.find(c, uint64(in.ID), func(r reader, h holder.Holder) {
+		parent = r.parent(h.Tenant)
 		if code, phone, _ := strings.Cut(r.people.Text(h.Phone.Sealed), " "); in.CountryCode+in.Phone != "" {
 			in.CountryCode, in.Phone = cmp.Or(in.CountryCode, digits(code)), cmp.Or(in.Phone, digits(phone))
 		}
@@ -189,7 +208,7 @@ func (a *area) update(c *api.Call, in updateRequest) (userView, error) {
 		return userView{}, err
 	}
 	h, err := holder.Update.Submit(c, a.Proposer, holder.Change{Holder: uint64(in.ID), Status: in.Status, Email: email, Phone: phone})
-	return answer(a, c, err, func(r reader) userView { return r.user(h) })
+	return userOf(person.Under{Key: key}, h, parent), err
 }
 
 func (a *area) remove(c *api.Call, in wire.ByID) (wire.Deleted, error) {
