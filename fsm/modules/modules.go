@@ -24,6 +24,7 @@ import (
 	"coffer/fsm/serial"
 	"coffer/fsm/settings"
 	"coffer/fsm/settlement"
+	"coffer/fsm/transfer"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )
@@ -53,6 +54,7 @@ func All() []fsm.Module {
 		card.Module(),
 		clearing.Module(),
 		exchange.Module(),
+		transfer.Module(),
 	}
 }
 

@@ -1,9 +1,6 @@
 package payment
 
-import (
-	"coffer/fsm"
-	"coffer/fsm/ledger"
-)
+import "coffer/fsm"
 
 // Arrival is a credit of a statement to a wallet that has an account number of its own.
 type Arrival struct {
@@ -35,11 +32,7 @@ func (p *Payment) matchRecall(ctx *fsm.Context, r *Receipt) (Credit, error) {
 	case p.Status != Credited:
 		return Credit{Payment: p.ID, Reason: OtherState}, nil
 	}
-	err := p.recall(ctx, r.External)
-	if ledger.ErrTooLarge.Is(err) {
-		return Credit{Payment: p.ID, Reason: ledger.ErrTooLarge.Code}, nil
-	}
-	return Credit{Payment: p.ID}, err
+	return Credit{Payment: p.ID}, p.recall(ctx, r.External)
 }
 
 func (p *Payment) arrive(ctx *fsm.Context, external string) {

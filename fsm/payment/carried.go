@@ -12,7 +12,7 @@ import (
 func (p *Payment) Carried() bool { return p.In.Record != 0 || p.Out.Record != 0 }
 
 // Concluded is fired when a carried payment becomes Settled, Failed, Returned or Reversed.
-// The listener moves the money, or refuses before it writes.
+// The listener moves the money.
 var Concluded = fsm.NewHook[Payment]("payment.concluded")
 
 // Dispatch hands a carried payout to its rail. The caller has put its money on hold.

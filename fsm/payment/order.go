@@ -22,6 +22,7 @@ type BankAccount struct {
 	DocumentType   string `json:"documentType,omitempty"` // of the owner, such as "CC"
 	DocumentNumber string `json:"documentNumber,omitempty"`
 	BIC            string `json:"bic,omitempty"`
+	Purpose        string `json:"purpose,omitempty"`
 	Note           string `json:"note,omitempty"` // for the owner to read
 }
 

@@ -42,7 +42,7 @@ func checkAccount(text string, plain bool) error {
 	if len(parts) != 3 || parts[0] == "" {
 		return errors.New("is not name;IBAN;BIC")
 	}
-	if !isIBAN(parts[1]) && !(plain && accountNumber.MatchString(parts[1])) {
+	if !IsIBAN(parts[1]) && !(plain && accountNumber.MatchString(parts[1])) {
 		return errors.New("has an IBAN whose check digits are wrong")
 	}
 	if length := len(parts[2]); length != 8 && length != 11 {
@@ -51,9 +51,9 @@ func checkAccount(text string, plain bool) error {
 	return printable(text)
 }
 
-// isIBAN checks the form and the check digits (ISO 13616): what a typing error turns
+// IsIBAN checks the form and the check digits (ISO 13616): what a typing error turns
 // into another account would get everybody's money.
-func isIBAN(text string) bool {
+func IsIBAN(text string) bool {
 	if len(text) < 15 || len(text) > 34 {
 		return false
 	}

@@ -5,8 +5,10 @@ import (
 	"encoding/base64"
 	"errors"
 	"fmt"
+	"strings"
 
 	"coffer/fsm"
+	"coffer/fsm/account"
 	"coffer/fsm/payment"
 	"coffer/http/api"
 	"coffer/http/bankfile"
@@ -111,6 +113,9 @@ func (a *area) importBookings(c *api.Call, tenant string, bookings []bankfile.Bo
 // reason that is about none, stay outside.
 func (a *area) receiptOf(v *store.View, tenant string, b *bankfile.Booking) (payment.Receipt, error) {
 	r := payment.Receipt{External: b.External, PartOf: b.PartOf, Reference: b.Reference, Amount: b.Amount, Currency: b.Currency, Debit: b.Debit, Reversal: b.Reversal}
+	if payment.HasAccountNumbers(tenant) && !b.Debit {
+		r.Account = cmp.Or(onlyAccount(v, b.Creditor), onlyAccount(v, b.Accounts))
+	}
 	p, ok := payment.PayoutByDigits(v, tenant, b.Payout)
 	if !ok {
 		return r, nil
@@ -121,6 +126,22 @@ func (a *area) receiptOf(v *store.View, tenant string, b *bankfile.Booking) (pay
 	}
 	r.Payout, r.Reason = b.Payout, key.Seal(b.Reason)
 	return r, nil
+}
+
+// onlyAccount returns the number of the one account of ours among numbers and IBANs.
+// Between two a person has to choose.
+func onlyAccount(v *store.View, numbers string) (digits string) {
+	for number := range strings.FieldsSeq(numbers) {
+		a, ok := account.ByIBAN(v, number)
+		if !ok {
+			a, ok = account.ByDigits(v, number)
+		}
+		if ok && digits != "" && digits != a.Digits {
+			return ""
+		}
+		digits = cmp.Or(digits, a.Digits)
+	}
+	return digits
 }
 
 func onLine(number int) fsm.Detail { return fsm.Text("name", fmt.Sprintf("line %d", number)) }

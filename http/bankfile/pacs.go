@@ -45,6 +45,7 @@ type transfer struct {
 	CreditorAgent   agent   `xml:"CdtrAgt>FinInstnId"`
 	Creditor        party   `xml:"Cdtr"`
 	CreditorAccount account `xml:"CdtrAcct"`
+	Purpose         *string `xml:"Purp>Prtry"`
 	Remittance      string  `xml:"RmtInf>Ustrd"`
 }
 
@@ -118,7 +119,7 @@ func (p *Payout) transfer(debtor settings.Account) transfer {
 	digits := findPayout(p.ID)
 	t := transfer{
 		EndToEnd: digits, ID: digits, Remittance: clip(digits+" "+p.To.Note, 140), Amount: moneyOf(p.Amount, p.Currency), ChargeBearer: "DEBT",
-		Debtor: party{Name: clip(debtor.Name, 140)}, DebtorAccount: accountOf(debtor.Number, ""), DebtorAgent: agent{BIC: debtor.BIC},
+		Purpose: given(p.To.Purpose), Debtor: party{Name: clip(debtor.Name, 140)}, DebtorAccount: accountOf(debtor.Number, ""), DebtorAgent: agent{BIC: debtor.BIC},
 		CreditorAgent: agent{BIC: bicForm.FindString(p.To.BIC), Code: given(p.To.BankCode), Name: clip(p.To.BankName, 140)},
 		Creditor:      party{Name: cmp.Or(clip(p.To.Owner, 140), notProvided)}, CreditorAccount: accountOf(p.To.Number, p.Method),
 	}

@@ -12,6 +12,7 @@ import (
 	"coffer/http/vaultspay/network"
 	"coffer/http/vaultspay/places"
 	"coffer/http/vaultspay/rules"
+	"coffer/http/vaultspay/transfers"
 	"coffer/http/vaultspay/users"
 	"coffer/http/vaultspay/webhooks"
 	"coffer/http/vaultspay/webhooks/letter"
@@ -27,6 +28,7 @@ var areas = []func(api.Services) []api.Area{
 	accounts.New,
 
 	// Transfers.
+	transfers.New,
 
 	// Cards.
 

@@ -1,8 +1,11 @@
 package bank
 
 import (
+	"strconv"
+
 	"coffer/fsm/account"
 	"coffer/fsm/ledger"
+	"coffer/fsm/transfer"
 	"coffer/store"
 )
 
@@ -25,4 +28,10 @@ func (a *App) Funds(number uint64) (funds account.Funds) {
 func (a *App) Lend(number uint64, limit ledger.Amount) {
 	a.Helper()
 	By(a.Bank, a.Server, account.UpdateAccount, account.Update{Account: number, SetCredit: true, CreditLimit: limit})
+}
+
+// Fund puts money of the sandbox into an account.
+func (a *App) Fund(number uint64, amount ledger.Amount) transfer.Funded {
+	a.Helper()
+	return By(a.Bank, a.Server, transfer.FundSandbox, transfer.Funding{Account: number, Amount: amount, Reference: strconv.Itoa(len(a.History()))})
 }

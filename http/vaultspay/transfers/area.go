@@ -1,0 +1,83 @@
+// Package transfers is money between accounts and banks: contacts, transfers, bank entries and
+// the funding of the sandbox (contract, sections 6 and 7).
+package transfers
+
+import (
+	"coffer/fsm/account"
+	"coffer/fsm/holder"
+	"coffer/fsm/ledger"
+	"coffer/fsm/outbox"
+	"coffer/fsm/payment"
+	"coffer/fsm/transfer"
+	"coffer/fsm/wallet"
+	"coffer/http/api"
+	"coffer/http/secret"
+	"coffer/http/vaultspay/wire"
+	"coffer/store"
+)
+
+type area struct{ api.Services }
+
+var words = wire.Words{
+	errIBAN:                   wire.BadRequest.At("iban", "is not valid"),
+	transfer.ErrContactExists: wire.BadRequest.At("iban", "is a contact already"),
+	transfer.ErrManyContacts:  wire.BadRequest.At("userId", "has too many contacts"),
+	transfer.ErrNoContact:     wire.Unknown("paymentContactId"),
+	transfer.ErrNoReceiver:    wire.Unknown("receiverAccountId"),
+	transfer.ErrNoEntry:       wire.ResourceNotFound,
+	transfer.ErrLimit:         wire.LimitExceeded.At("amount", "<slug>"),
+	holder.ErrNoHolder:        wire.Unknown("userId"),
+	holder.ErrNotActive:       wire.UserNotActive,
+	holder.ErrUnverified:      wire.KYCIncomplete,
+	account.ErrNotFound:       wire.Unknown("senderAccountId", "accountId"),
+	account.ErrNoTransaction:  wire.Unknown("transactionId"),
+	account.ErrInactive:       wire.AccountNotActive,
+	account.ErrCurrency:       wire.CurrencyNotSupported,
+	account.ErrReference:      wire.ReferenceConflict,
+	payment.ErrOtherAmount:    wire.InvalidPayload.At("amount", "must be that of the transaction"),
+	payment.ErrPayoutState:    wire.InvalidState,
+	wallet.ErrRefConflict:     wire.ReferenceConflict,
+	wallet.ErrSameWallet:      wire.InvalidPayload.At("receiverAccountId", "must not be the sender"),
+	wallet.ErrNoRail:          wire.RailUnavailable.At("<missing>", "is not set"),
+	wallet.ErrStubDeposit:     wire.EndpointNotFound,
+	ledger.ErrInsufficient:    wire.InsufficientFunds,
+	ledger.ErrTooLarge:        wire.InvalidPayload.At("amount", "is more than the account can take"),
+}
+
+// New makes the areas.
+func New(s api.Services) []api.Area {
+	a := &area{s}
+	sending := wire.Area("transfers", "/tc/api/v1", "Transfers", words, a.sendRoutes())
+	sending.Tellers = map[string]api.Teller{transfer.PerformedEvent: tellPerformed}
+	return []api.Area{
+		wire.Area("bank", "/be/api/v1", "Bank entries", words, a.entryRoutes()),
+		wire.Area("funding", "/sim/api/v1", "Sandbox", words, a.fundingRoutes()),
+		wire.Area("contacts", "/be/api/v1", "Contacts", words, a.contactRoutes()),
+		sending,
+	}
+}
+
+// keyOf returns the data key of an account's holder. Commands refuse an account that is not
+// there, so any key will do for it.
+func (a *area) keyOf(c *api.Call, number func(*store.View) uint64) (key *secret.Key, err error) {
+	err = c.Read(func(v *store.View) error {
+		of, _ := account.Get(v, c.Actor().Tenant, number(v))
+		key, err = a.Personal.Find(v, of.Owner)
+		return err
+	})
+	return key, err
+}
+
+type performed struct {
+	TransactionID string  `json:"transactionId"`
+	Amount        int64   `json:"amount"`
+	Currency      string  `json:"currencyCode"`
+	Status        string  `json:"status"`
+	Reference     *string `json:"refId"`
+}
+
+func tellPerformed(v *store.View, e outbox.Event) []api.Message {
+	t, _ := account.FindTransaction(v, e.Tenant, e.Text("transaction"))
+	data := performed{t.UUID(), int64(t.Amount), t.Currency, e.Text("state"), wire.OrNull(t.Reference)}
+	return []api.Message{{User: e.Users[0], Type: "TRANSACTION_PERFORMED", Data: data}}
+}

@@ -1,0 +1,124 @@
+package transfers
+
+import (
+	"context"
+
+	"coffer/fsm"
+	"coffer/fsm/holder"
+	"coffer/fsm/payment"
+	"coffer/fsm/transfer"
+	"coffer/http/api"
+	"coffer/http/personal"
+	"coffer/http/secret"
+	"coffer/http/vaultspay/iban"
+	"coffer/http/vaultspay/wire"
+	"coffer/store"
+)
+
+func (a *area) contactRoutes() []api.Route {
+	const path = "/direct-payment-contact"
+	return []api.Route{
+		api.Post("/validate-iban", a.validateIBAN, api.Spec{
+			Summary: "Check an IBAN and look up its title", Scope: wire.Transfer, ReadOnly: true, Rejections: fsm.Rejections{errIBAN},
+		}),
+		api.Post(path, a.addContact, api.Spec{Summary: "Keep an IBAN to pay to", Scope: wire.Transfer, Rejections: transfer.AddContact.Rejects.And(errIBAN)}),
+		api.Get(path, a.listContacts, api.Spec{Summary: "List contacts", Scope: wire.Read, Rejections: fsm.Rejections{holder.ErrNoHolder}}),
+		api.Delete(path+"/{id}", a.removeContact, api.Spec{Summary: "Remove a contact", Scope: wire.Transfer, Rejections: transfer.RemoveContact.Rejects}),
+	}
+}
+
+type contactRequest struct {
+	Title string `json:"title" mod:"trim" validate:"required,max=120"`
+	ibanRequest
+	User wire.ID `json:"userId,omitempty" doc:"Without one it serves all accounts of the app"`
+}
+
+type paymentContact struct {
+	ID      uint64       `json:"id"`
+	Title   string       `json:"title"`
+	User    *uint64      `json:"userId"`
+	Details payeeDetails `json:"details"`
+	Status  bool         `json:"status"`
+}
+
+// hashIBAN differs from app to app, so state does not show whom two of them pay.
+func (a *area) hashIBAN(ctx context.Context, tenant, number string) (string, error) {
+	return a.Personal.Hash(ctx, personal.Facts, tenant+" "+number)
+}
+
+func (a *area) addContact(c *api.Call, in contactRequest) (paymentContact, error) {
+	var payee payment.BankAccount
+	var key *secret.Key
+	err := c.Read(func(v *store.View) (err error) {
+		if payee, err = a.lookUp(v, in.ibanRequest); err != nil {
+			return err
+		}
+		owner, ok := holder.Get(v, c.Actor().Tenant, uint64(in.User))
+		if !ok {
+			owner, _ = holder.Own(v, c.Actor().Tenant)
+		}
+		key, err = a.Personal.Find(v, owner.User)
+		return err
+	})
+	if err != nil {
+		return paymentContact{}, err
+	}
+	made := transfer.Contact{Holder: uint64(in.User), Title: key.Seal(in.Title), Payee: personal.SealValue(key, payee)}
+	if made.IBAN, err = a.hashIBAN(c, c.Actor().Tenant, payee.Number); err != nil {
+		return paymentContact{}, err
+	}
+	made, err = transfer.AddContact.Submit(c, a.Proposer, made)
+	return paymentContact{made.Number, in.Title, wire.OrNull(made.Holder), detailsOf(payee), true}, err
+}
+
+type contactsRequest struct {
+	User wire.ID `query:"userId"`
+	IBAN string  `query:"iban" validate:"max=120"`
+	wire.Paging
+}
+
+func (a *area) listContacts(c *api.Call, in contactsRequest) (out wire.List[paymentContact], err error) {
+	tenant, hash := c.Actor().Tenant, ""
+	if in.IBAN != "" {
+		number, _ := iban.Parse(in.IBAN) // no contact has one that is not valid
+		if hash, err = a.hashIBAN(c, tenant, string(number)); err != nil {
+			return out, err
+		}
+	}
+	err = c.Read(func(v *store.View) error {
+		if _, ok := holder.Get(v, tenant, uint64(in.User)); !ok && in.User != 0 {
+			return holder.ErrNoHolder
+		}
+		numbers, err := in.find(c, v, hash)
+		people := a.Personal.In(v)
+		out = wire.Slice(in.Paging, numbers, nil, func(number uint64) paymentContact {
+			row, _ := transfer.ContactOf(v, tenant, number)
+			return paymentContact{number, people.Text(row.Title), wire.OrNull(row.Holder), detailsOf(personal.Value[payment.BankAccount](people, row.Payee)), true}
+		})
+		return err
+	})
+	return out, err
+}
+
+// find returns the numbers of all contacts that are asked for. It reads none of their rows.
+func (in *contactsRequest) find(c *api.Call, v *store.View, hash string) (numbers []uint64, err error) {
+	seen := 0
+	for at, number := range transfer.Contacts(v, c.Actor().Tenant, uint64(in.User), hash) {
+		if at < in.Start.Store() {
+			break
+		}
+		if seen++; seen > wire.MaxFiltered {
+			return nil, api.Invalid("userId", "or iban or startDate must leave at most 100000 contacts")
+		}
+		if in.Covers(at) {
+			numbers = append(numbers, number)
+		}
+	}
+	c.Examined(seen)
+	return numbers, nil
+}
+
+func (a *area) removeContact(c *api.Call, in wire.ByID) (wire.Deleted, error) {
+	_, err := transfer.RemoveContact.Submit(c, a.Proposer, transfer.Removal{Contact: uint64(in.ID)})
+	return wire.Deleted{ID: uint64(in.ID), Deleted: true}, err
+}
