@@ -3,6 +3,7 @@ package access
 import (
 	"cmp"
 	"strconv"
+	"strings"
 
 	"coffer/fsm"
 	"coffer/fsm/client"
@@ -58,6 +59,9 @@ func (d *Door) checkTransport(c *api.Call) error {
 	c.SetHeader(headerEncryption, "false")
 	if d.Production && !c.Secure() {
 		return errNoTLS
+	}
+	if strings.HasPrefix(c.Path(), wire.Simulator) && !d.rules().sandbox {
+		return wire.ErrNoEndpoint
 	}
 	return c.CheckSize()
 }

@@ -51,7 +51,7 @@ func New(s api.Services) []api.Area {
 	sending.Tellers = map[string]api.Teller{transfer.PerformedEvent: tellPerformed}
 	return []api.Area{
 		wire.Area("bank", "/be/api/v1", "Bank entries", words, a.entryRoutes()),
-		wire.Area("funding", "/sim/api/v1", "Sandbox", words, a.fundingRoutes()),
+		wire.Area("funding", wire.Simulator, "Sandbox", words, a.fundingRoutes()),
 		wire.Area("contacts", "/be/api/v1", "Contacts", words, a.contactRoutes()),
 		sending,
 	}

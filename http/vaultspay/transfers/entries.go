@@ -111,14 +111,7 @@ func (a *area) reportEntry(c *api.Call, in entryRequest) (bankEntry, error) {
 	}
 	report.Narration = key.Seal(in.Narration)
 	e, err := transfer.ReportEntry.Submit(c, a.Proposer, report)
-	return a.show(e), err
-}
-
-// show reads an entry's texts as lists do: those of a user who has left stay locked.
-func (a *area) show(e transfer.Entry) bankEntry {
-	v := a.Latest()
-	defer v.Close()
-	return entryOf(e, a.Personal.In(v).Text)
+	return entryOf(e, key.Text), err
 }
 
 type entryDecision struct {
@@ -136,7 +129,7 @@ func (a *area) decideEntry(c *api.Call, in entryDecision) (bankEntry, error) {
 		return bankEntry{}, err
 	}
 	e, err := transfer.DecideEntry.Submit(c, a.Proposer, transfer.Decision{Entry: uint64(in.ID), Approve: in.Status == "APPROVED", Remarks: key.Seal(in.Remarks)})
-	return a.show(e), err
+	return entryOf(e, key.Text), err
 }
 
 type entriesRequest struct {

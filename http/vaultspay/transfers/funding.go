@@ -11,7 +11,7 @@ import (
 
 func (a *area) fundingRoutes() []api.Route {
 	return []api.Route{api.Post("/account-funding", a.fund, api.Spec{
-		Summary: "Put test money into an account, on the sandbox only", Scope: wire.Treasury, Rejections: transfer.FundSandbox.Rejects,
+		Summary: "Put test money into an account, on the sandbox only", Scope: wire.Treasury, Rejections: transfer.FundSandbox.Rejects.And(wire.ErrNoEndpoint),
 	})}
 }
 

@@ -13,6 +13,9 @@ import (
 // Surface names it in settings, subscriptions and chain entries.
 const Surface = "vaultspay"
 
+// Simulator begins the paths that only the sandbox has.
+const Simulator = "/sim/api/v1"
+
 // Scheme names the access token in the OpenAPI document.
 const Scheme = "accessToken"
 
