@@ -61,6 +61,11 @@ type Tier struct {
 	Months   int64  `cbor:"8,keyasint"`
 }
 
+// TierOf is what a new card keeps of a tier.
+func TierOf(t settings.Tier) Tier {
+	return Tier{t.ID, t.Title, t.Network, t.Currency, t.Funding, t.Category, t.Consumer, t.Months}
+}
+
 // PAN is a card number as state may hold it.
 type PAN struct {
 	Hash     string `cbor:"1,keyasint"` // keyed

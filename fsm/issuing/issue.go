@@ -49,8 +49,7 @@ func issue(ctx *fsm.Context, in Order) (Card, error) {
 	}
 	c := Card{
 		Tenant: h.Tenant, User: h.User, Holder: h.Number, Account: in.Account, Type: in.Type, Name: in.Name,
-		Tier:   Tier{t.ID, t.Title, t.Network, t.Currency, t.Funding, t.Category, t.Consumer, t.Months},
-		Expiry: MonthOf(ctx.Now) + Month(t.Months), Enrolled: t.ThreeDS, Plastic: Plastic{Address: in.Address},
+		Tier: TierOf(t), Expiry: MonthOf(ctx.Now) + Month(t.Months), Enrolled: t.ThreeDS, Plastic: Plastic{Address: in.Address},
 	}
 	unfit, inactive := c.checkAccount(ctx)
 	if err := cmp.Or(unfit, unless(in.Name != "", ErrName), eligible(ctx, &c), inactive, withinQuotas(ctx, &c)); err != nil {

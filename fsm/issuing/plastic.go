@@ -2,11 +2,9 @@ package issuing
 
 import (
 	"cmp"
-	"iter"
 	"slices"
 
 	"coffer/fsm"
-	"coffer/fsm/serial"
 	"coffer/store"
 )
 
@@ -72,17 +70,18 @@ func (c *Card) toBeMade() bool {
 	return wanted && c.Plastic.Manufacturing.Stage != Manufactured
 }
 
-var production = store.AddIndex(cards, "production", func(c *Card) (serial.Key, bool) { return serial.KeyOf(c.Tenant, ^c.Number), c.toBeMade() })
+var production = store.AddIndex(cards, "production", func(c *Card) (store.Text, bool) { return store.Text(c.Tenant), c.toBeMade() })
 
-// InProduction visits the numbers of a tenant's cards that are to be made, the newest first.
-func InProduction(r store.Reader, tenant string) iter.Seq[uint64] {
-	return func(yield func(uint64) bool) {
-		for _, key := range production.Keys(r, store.Text(tenant), nil) {
-			if !yield(uint64(key.Second)) {
-				return
-			}
+// InProduction lists the numbers of a tenant's cards that are to be made, the newest first.
+// Of too many it takes those that have waited longest.
+func InProduction(r store.Reader, tenant string, most int) (numbers []uint64) {
+	for _, key := range production.Keys(r, store.Text(tenant), nil) {
+		if numbers = append(numbers, uint64(key.Second)); len(numbers) == most {
+			break
 		}
 	}
+	slices.Reverse(numbers)
+	return numbers
 }
 
 // Step is what the bureau or the carrier says of a card.

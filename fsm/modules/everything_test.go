@@ -46,6 +46,7 @@ func everything(b *bank.Bank) {
 	dataKeys(b)
 	identityChecks(b)
 	holders(b)
+	issuedCards(b)
 	proofs(b)
 	b.AsNode(func() {
 		fsmtest.Must(b.Machine, ledger.RecordScan, ledger.Scan{To: 3, OK: true, Head: []byte{1, 2}})

@@ -145,6 +145,8 @@ func TestEveryInvariantFindsWhatItIsFor(t *testing.T) {
 		{"a voter too many", "governance.stats", once(anyRow, 3, uint64(99)), "votes and voters are counted"},
 		{"a pending user too many", "identity.status_counts", once(anyRow, 3, uint64(99)), "enrolled users are counted by status"},
 		{"a line of nothing", "wallet.lines", once(anyRow, 3, "tx_0"), "lines are numbered without a gap"},
+		{"an issued card too many", "issuing.stocks", once(anyRow, 2, uint64(99)), "issued cards are counted"},
+		{"a stolen card that pays", "issuing.cards", once(with(15, "ACTIVE"), 20, "STOLEN"), "an active card is unreported, and the only one of its number"},
 		{"a line too many", "wallet.line_counts", once(anyRow, 2, uint64(99)), "lines are numbered without a gap"},
 		{"a statement with another balance", "wallet.lines", once(with(4, uint64(900_000)), 4, uint64(1)), "statements add up to settlement balances"},
 		{"a trade of somebody else", "exchange.trades", once(anyRow, 2, "aevion"), "accounts of exchanges hold what trades have left"},

@@ -8,6 +8,7 @@ import (
 	_ "embed"
 	"encoding/hex"
 	"net/http"
+	"strings"
 	"time"
 )
 
@@ -27,6 +28,14 @@ func Guard(h http.Header) {
 	h.Set("Referrer-Policy", "no-referrer") // addresses hold tokens
 	h.Set("Cross-Origin-Opener-Policy", "same-origin")
 	h.Set("X-Content-Type-Options", "nosniff")
+}
+
+// GuardFramed is Guard for a page that some web origins may frame.
+func GuardFramed(h http.Header, origins []string) {
+	Guard(h)
+	if len(origins) > 0 {
+		h.Set("Content-Security-Policy", strings.Replace(policy, "frame-ancestors 'none'", "frame-ancestors "+strings.Join(origins, " "), 1))
+	}
 }
 
 // File answers a page, or a file that pages load. The name says its type. Browsers ask

@@ -8,6 +8,7 @@ import (
 	"coffer/http/openapi"
 	"coffer/http/vaultspay/access"
 	"coffer/http/vaultspay/accounts"
+	"coffer/http/vaultspay/cards"
 	"coffer/http/vaultspay/disputes"
 	"coffer/http/vaultspay/network"
 	"coffer/http/vaultspay/places"
@@ -31,6 +32,7 @@ var areas = []func(api.Services) []api.Area{
 	transfers.New,
 
 	// Cards.
+	cards.New,
 
 	// Rules, the card network and disputes.
 	rules.New, network.New, disputes.New,

@@ -50,6 +50,7 @@ var rules = []rule{
 	{"http/stripe", list("fsm/ledger fsm/payment store"), list("github.com/stripe/stripe-go/v85/...")},
 	{"http/stripe/double", nil, list("github.com/stripe/stripe-go/v85/...")},
 	{"http/bankfile", list("http/api fsm/ledger fsm/payment fsm/settings"), list("golang.org/x/text/...")},
+	{"http/vaultspay/carddata", list("http/personal http/secret fsm/account fsm/issuing fsm/settings store"), list("github.com/gosimple/unidecode")},
 	{"http/page", nil, nil},
 	{"http/page/pagetest", list("node http/secret fsm/identity fsm/settings"), list("github.com/chromedp/... golang.org/x/net/html")},
 	{"http/console", list("http/admin http/api http/mail http/page http/personal http/secret fsm/... store ledgerchain"), list("github.com/mileusna/useragent github.com/boombuler/barcode/qr github.com/dustin/go-humanize")},

@@ -5,13 +5,14 @@ import (
 	"crypto/subtle"
 	"encoding/hex"
 	"regexp"
+	"strconv"
 	"strings"
 )
 
 // Guessable tells that a PIN of four digits is one that thieves try first.
-func Guessable(pin, pan, yearOfBirth string) bool {
+func Guessable(pin, pan string, yearOfBirth int) bool {
 	return strings.Count(pin, pin[:1]) == len(pin) || strings.Contains("0123456789 9876543210", pin) ||
-		strings.HasSuffix(pan, pin) || pin == yearOfBirth
+		strings.HasSuffix(pan, pin) || pin == strconv.Itoa(yearOfBirth)
 }
 
 // pinField is the first half of a plain block: format, length, digits, fill.

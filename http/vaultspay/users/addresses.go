@@ -32,13 +32,7 @@ type addressExtras struct {
 
 // Check wants coordinates on earth.
 func (e *addressExtras) Check() *api.Violation {
-	switch {
-	case !isAngle(e.Longitude, 180):
-		return &api.Violation{Field: "longitude", Reason: "must be a decimal from -180 to 180"}
-	case !isAngle(e.Latitude, 90):
-		return &api.Violation{Field: "latitude", Reason: "must be a decimal from -90 to 90"}
-	}
-	return nil
+	return person.CheckCoordinates(e.Longitude, e.Latitude)
 }
 
 type addressRequest struct {

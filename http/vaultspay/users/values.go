@@ -1,9 +1,6 @@
 package users
 
 import (
-	"math"
-	"regexp"
-	"strconv"
 	"strings"
 	"time"
 
@@ -55,12 +52,4 @@ func (d *date) UnmarshalJSON(value []byte) error {
 func (d date) end() time.Time {
 	begin, _ := time.Parse(time.DateOnly, string(d))
 	return begin.AddDate(0, 0, 1)
-}
-
-var decimal = regexp.MustCompile(`^-?\d{1,3}(\.\d{1,20})?$`)
-
-// isAngle tells that a value is absent, or a decimal of at most so many degrees either way.
-func isAngle(value api.JSON, most float64) bool {
-	degrees, _ := strconv.ParseFloat(unquoted(value), 64)
-	return len(value) == 0 || string(value) == "null" || decimal.MatchString(unquoted(value)) && math.Abs(degrees) <= most
 }
