@@ -3,6 +3,7 @@ package account
 import (
 	"fmt"
 	"strconv"
+	"strings"
 
 	"coffer/fsm"
 	"coffer/fsm/holder"
@@ -113,7 +114,7 @@ func (a *Account) IBAN(r store.Reader) string {
 func (a *Account) Title(r store.Reader) string {
 	if h, _ := holder.Get(r, a.Tenant, a.Holder); h.Own {
 		app, _ := identity.Partner(r, identity.VaultsPay, store.ID(a.Tenant))
-		return app.Name
+		return strings.ReplaceAll(app.Name, ":", " ") // so it is never taken for an encrypted text
 	}
 	u, _ := identity.Get(r, a.Tenant, a.Owner)
 	return u.Name
