@@ -78,12 +78,12 @@ func (c *client) exchange(request []byte) ([]byte, error) {
 }
 
 // call makes one request outside a measured loop and decodes its answer.
-func (c *client) call(method, path, token string, in, out any) error {
+func (c *client) call(method, path, token string, in, out any, headers ...string) error {
 	body, err := json.Marshal(in)
 	if err != nil {
 		return err
 	}
-	answer, err := c.exchange(appendRequest(nil, method, path, token, body))
+	answer, err := c.exchange(appendRequest(nil, method, path, token, body, headers...))
 	if err == nil {
 		err = json.Unmarshal(answer, out)
 	}
@@ -105,8 +105,11 @@ func ask(ctx context.Context, address, path string, out any) error {
 
 // appendRequest renders a request; all but a GET have a body and a new
 // idempotency key.
-func appendRequest(to []byte, method, path, token string, body []byte) []byte {
+func appendRequest(to []byte, method, path, token string, body []byte, headers ...string) []byte {
 	to = fmt.Appendf(to, "%s %s HTTP/1.1\r\nHost: localhost\r\n", method, path)
+	for _, header := range headers {
+		to = append(append(to, header...), "\r\n"...)
+	}
 	if token != "" {
 		to = append(append(append(to, "Authorization: Bearer "...), token...), "\r\n"...)
 	}
