@@ -144,6 +144,8 @@ func TestEveryInvariantFindsWhatItIsFor(t *testing.T) {
 		{"a ballot that says something else", "governance.ballots", once(anyRow, 5, []byte{0}), "results follow from the ballots"},
 		{"a voter too many", "governance.stats", once(anyRow, 3, uint64(99)), "votes and voters are counted"},
 		{"a pending user too many", "identity.status_counts", once(anyRow, 3, uint64(99)), "enrolled users are counted by status"},
+		{"a hold that the ledger does not know", "account.transactions", once(anyRow, 17, uint64(99)), "held and available are what is posted"},
+		{"a day that begins elsewhere", "account.days", once(anyRow, 3, uint64(99)), "settlement days add up their lines"},
 		{"a line of nothing", "wallet.lines", once(anyRow, 3, "tx_0"), "lines are numbered without a gap"},
 		{"an issued card too many", "issuing.stocks", once(anyRow, 2, uint64(99)), "issued cards are counted"},
 		{"a stolen card that pays", "issuing.cards", once(with(15, "ACTIVE"), 20, "STOLEN"), "an active card is unreported, and the only one of its number"},

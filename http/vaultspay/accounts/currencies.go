@@ -7,10 +7,11 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
+	"coffer/store"
 )
 
 func currencyRoutes() []api.Route {
-	return []api.Route{api.Get("/currencies", currencies, api.Spec{Summary: "Currencies that accounts may have", Scope: wire.Read})}
+	return []api.Route{api.Get("/currencies", reading(currencies), api.Spec{Summary: "Currencies that accounts may have", Scope: wire.Read})}
 }
 
 // Currency is one that accounts may have.
@@ -38,7 +39,7 @@ func CurrencyOf(code string) Currency {
 	return Currency{slices.Index(account.Currencies, code) + 1, n.name, code, n.numeric, ledger.Decimals(code), "FIAT", n.symbol, true}
 }
 
-func currencies(*api.Call, api.Empty) (list []Currency, err error) {
+func currencies(*api.Call, *store.View, api.Empty) (list []Currency, err error) {
 	for _, code := range account.Currencies {
 		list = append(list, CurrencyOf(code))
 	}

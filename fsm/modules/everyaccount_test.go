@@ -1,0 +1,18 @@
+package modules_test
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/account"
+	"coffer/fsm/fsmtest"
+	"coffer/fsm/fsmtest/bank"
+)
+
+// numberedAccounts opens one, lends to it and funds it.
+func numberedAccounts(b *bank.Bank) {
+	defer b.As(b.Actor)
+	app := b.NewApp()
+	opened := app.Account(b.Holder("Amal").Number, "AED")
+	app.Lend(opened.Number, 500)
+	app.Fund(opened.Number, 1000)
+	b.AsNode(func() { fsmtest.Must(b.Machine, account.CloseDays, fsm.Nothing{}) })
+}
