@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/holder"
 	"coffer/fsm/ledger"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/secret"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
 )
@@ -44,26 +44,28 @@ type accountView struct {
 	Status       account.Status `json:"status"`
 }
 
-func showAccount(people *personal.Reader, s account.Standing) accountView {
+func showAccount(open func(string) string, s account.Standing) accountView {
 	of := &s.Account
 	return accountView{
 		ID: of.Number, User: of.Holder, Type: accountType, CurrencyCode: of.Currency, Currency: CurrencyOf(of.Currency),
-		Title: people.Text(s.Title), Digits: of.Digits, IBAN: wire.OrNull(s.IBAN), Available: s.Funds.Available, Held: s.Funds.Held,
+		Title: open(s.Title), Digits: of.Digits, IBAN: wire.OrNull(s.IBAN), Available: s.Funds.Available, Held: s.Funds.Held,
 		CreditLimit: s.Funds.CreditLimit, Transactions: s.Transactions, Primary: of.Primary, Status: of.Status,
 	}
 }
 
-// change submits a command, and shows the account as that has left it.
-func change[In any](a *area, c *api.Call, command fsm.Command[In, account.Standing], in In) (out accountView, err error) {
-	standing, err := command.Submit(c, a.Proposer, in)
-	if err != nil {
-		return out, err
-	}
-	err = c.Read(func(v *store.View) error {
-		out = showAccount(a.Personal.In(v), standing)
-		return nil
+// change submits a command, and shows the account as that has left it. The key to its title
+// is read first, so that nothing fails afterwards.
+func change[In any](a *area, c *api.Call, owner func(*store.View) store.ID, command fsm.Command[In, account.Standing], in In) (accountView, error) {
+	var key *secret.Key
+	err := c.Read(func(v *store.View) (err error) {
+		key, err = a.Personal.Find(v, owner(v))
+		return err
 	})
-	return out, err
+	if err != nil {
+		return accountView{}, err
+	}
+	standing, err := command.Submit(c, a.Proposer, in)
+	return showAccount(key.Text, standing), err
 }
 
 type openRequest struct {
@@ -94,7 +96,11 @@ func (in *openRequest) currency() string {
 }
 
 func (a *area) open(c *api.Call, in openRequest) (accountView, error) {
-	return change(a, c, account.OpenAccount, account.Open{Holder: uint64(in.User), Currency: in.currency()})
+	owner := func(v *store.View) store.ID {
+		h, _ := holder.Get(v, c.Actor().Tenant, uint64(in.User))
+		return h.User
+	}
+	return change(a, c, owner, account.OpenAccount, account.Open{Holder: uint64(in.User), Currency: in.currency()})
 }
 
 type updateRequest struct {
@@ -104,7 +110,11 @@ type updateRequest struct {
 }
 
 func (a *area) update(c *api.Call, in updateRequest) (accountView, error) {
-	return change(a, c, account.UpdateAccount, account.Update{
+	owner := func(v *store.View) store.ID {
+		found, _ := account.Get(v, c.Actor().Tenant, uint64(in.ID))
+		return found.Owner
+	}
+	return change(a, c, owner, account.UpdateAccount, account.Update{
 		Account: uint64(in.ID), Status: in.Status, SetCredit: in.CreditLimit.Set, CreditLimit: ledger.Amount(in.CreditLimit.Value),
 	})
 }
@@ -114,7 +124,7 @@ func (a *area) account(c *api.Call, v *store.View, in wire.ByID) (accountView, e
 	if !ok {
 		return accountView{}, account.ErrNotFound
 	}
-	return showAccount(a.Personal.In(v), found.Standing(v)), nil
+	return showAccount(a.Personal.In(v).Text, found.Standing(v)), nil
 }
 
 type accountsRequest struct {
@@ -131,7 +141,7 @@ func (in *accountsRequest) keeps(a account.Account) bool {
 
 func (a *area) accounts(c *api.Call, v *store.View, in accountsRequest) (wire.List[accountView], error) {
 	tenant, people := c.Actor().Tenant, a.Personal.In(v)
-	show := func(row account.Account) accountView { return showAccount(people, row.Standing(v)) }
+	show := func(row account.Account) accountView { return showAccount(people.Text, row.Standing(v)) }
 	created := func(row account.Account) store.Time { return row.CreatedAt }
 	if in.User != 0 {
 		own, err := accountsOf(v, tenant, uint64(in.User))
