@@ -58,7 +58,7 @@ func stripe() {
 //	take-line NAME REGEXP   set a variable to what the first group finds in stdout
 //	try CODE COMMAND...     repeat a program until it ends with this exit code
 //	unset VARIABLE...       start what follows without it
-//	signal NAME SIGNAL      send TERM, INT, HUP or KILL
+//	signal NAME SIGNAL      send TERM, INT, HUP, QUIT or KILL
 //	exits NAME CODE         wait for the end; CODE is a number or the name of a signal
 //	status CODE COMMAND...  run a program to its end and expect its exit code
 //	call METHOD PATH ...    make an API call; as=TOKEN, key=KEY, X-HEADER=VALUE, body=JSON, status=CODE (else 200 or 201), times=N
@@ -294,7 +294,7 @@ func unset(ts *testscript.TestScript, args []string) {
 
 func sendSignal(ts *testscript.TestScript, args []string) {
 	arguments(ts, args, 2, "signal NAME SIGNAL")
-	number, known := map[string]syscall.Signal{"TERM": syscall.SIGTERM, "INT": syscall.SIGINT, "HUP": syscall.SIGHUP, "KILL": syscall.SIGKILL}[args[1]]
+	number, known := map[string]syscall.Signal{"TERM": syscall.SIGTERM, "INT": syscall.SIGINT, "HUP": syscall.SIGHUP, "QUIT": syscall.SIGQUIT, "KILL": syscall.SIGKILL}[args[1]]
 	if !known {
 		ts.Fatalf("unknown signal %s", args[1])
 	}
