@@ -14,16 +14,16 @@ import (
 )
 
 type openRequest struct {
-	Transaction string      `json:"transactionId" validate:"required,max=36"`
-	Reason      string      `json:"reason" validate:"required,oneof=FRAUD NOT_RECEIVED NOT_AS_DESCRIBED DUPLICATE CANCELLED OTHER"`
-	Amount      api.Integer `json:"amount,omitempty" validate:"min=1" doc:"All that is cleared and not refunded, unless given"`
-	Description string      `json:"description" validate:"required,max=120"`
+	Transaction wire.TransactionID `json:"transactionId" validate:"required,max=36"`
+	Reason      string             `json:"reason" validate:"required,oneof=FRAUD NOT_RECEIVED NOT_AS_DESCRIBED DUPLICATE CANCELLED OTHER"`
+	Amount      api.Integer        `json:"amount,omitempty" validate:"min=1" doc:"All that is cleared and not refunded, unless given"`
+	Description string             `json:"description" validate:"required,max=120"`
 }
 
 func (a *area) open(c *api.Call, in openRequest) (dispute, error) {
 	claim := clearing.Claim{Reason: in.Reason, Amount: ledger.Amount(in.Amount.Value)}
 	err := c.Read(func(v *store.View) error {
-		t, _ := account.FindTransaction(v, c.Actor().Tenant, in.Transaction)
+		t, _ := account.FindTransaction(v, c.Actor().Tenant, string(in.Transaction))
 		paying, _ := account.Get(v, c.Actor().Tenant, t.Account)
 		key, err := a.Personal.Find(v, paying.Owner)
 		if err == nil {

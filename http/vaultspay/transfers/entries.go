@@ -1,7 +1,6 @@
 package transfers
 
 import (
-	"strings"
 	"time"
 
 	"coffer/fsm/approval"
@@ -28,14 +27,14 @@ func (a *area) entryRoutes() []api.Route {
 }
 
 type entryRequest struct {
-	Type        string        `json:"type" validate:"required,oneof=CREDIT CREDIT_REVERSED TRANSFER_SETTLED TRANSFER_RETURNED"`
-	Account     wire.ID       `json:"accountId,omitempty" doc:"For CREDIT"`
-	Transaction transactionID `json:"transactionId,omitempty" validate:"max=120" doc:"For all other types"`
-	Amount      api.Integer   `json:"amount" validate:"required,min=1"`
-	Currency    string        `json:"currencyCode" validate:"required,len=3"`
-	Reference   string        `json:"bankReference" mod:"trim" validate:"required,max=120" doc:"As the statement has it, so that its line counts once"`
-	ValueDate   wire.Time     `json:"valueDate,omitempty"`
-	Narration   string        `json:"narration,omitempty" validate:"max=120"`
+	Type        string             `json:"type" validate:"required,oneof=CREDIT CREDIT_REVERSED TRANSFER_SETTLED TRANSFER_RETURNED"`
+	Account     wire.ID            `json:"accountId,omitempty" doc:"For CREDIT"`
+	Transaction wire.TransactionID `json:"transactionId,omitempty" validate:"max=120" doc:"For all other types"`
+	Amount      api.Integer        `json:"amount" validate:"required,min=1"`
+	Currency    string             `json:"currencyCode" validate:"required,len=3"`
+	Reference   string             `json:"bankReference" mod:"trim" validate:"required,max=120" doc:"As the statement has it, so that its line counts once"`
+	ValueDate   wire.Time          `json:"valueDate,omitempty"`
+	Narration   string             `json:"narration,omitempty" validate:"max=120"`
 }
 
 // Check wants what the type names.
@@ -45,17 +44,6 @@ func (in *entryRequest) Check() *api.Violation {
 		return &api.Violation{Field: "accountId", Reason: "is required for CREDIT"}
 	case credit != (in.Transaction == ""):
 		return &api.Violation{Field: "transactionId", Reason: "belongs to all types but CREDIT"}
-	}
-	return nil
-}
-
-// transactionID is a UUID, or the id of a record.
-type transactionID string
-
-// UnmarshalJSON takes a number too. What is neither names no transaction.
-func (id *transactionID) UnmarshalJSON(value []byte) error {
-	if string(value) != "null" {
-		*id = transactionID(strings.Trim(string(value), `"`))
 	}
 	return nil
 }

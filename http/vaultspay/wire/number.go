@@ -50,3 +50,14 @@ func OrNull[T comparable](value T) *T {
 	}
 	return &value
 }
+
+// TransactionID is a UUID, or the id of a record.
+type TransactionID string
+
+// UnmarshalJSON takes a number too. What is neither names no transaction.
+func (id *TransactionID) UnmarshalJSON(value []byte) error {
+	if string(value) != "null" {
+		*id = TransactionID(strings.Trim(string(value), `"`))
+	}
+	return nil
+}
