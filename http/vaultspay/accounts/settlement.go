@@ -23,9 +23,19 @@ func settlementRoutes() []api.Route {
 	})}
 }
 
+// pathDate is a date that exists. Anything else is a malformed path.
+type pathDate string
+
+// UnmarshalJSON reads a string of one.
+func (d *pathDate) UnmarshalJSON(value []byte) error {
+	*d = pathDate(bytes.Trim(value, `"`))
+	_, err := time.Parse(time.DateOnly, string(*d))
+	return err
+}
+
 type settlementRequest struct {
-	Date string  `path:"date" doc:"Such as 2026-05-04"`
-	Part wire.ID `query:"part" doc:"1 unless given"`
+	Date pathDate `path:"date" doc:"Such as 2026-05-04"`
+	Part wire.ID  `query:"part" doc:"1 unless given"`
 }
 
 type settlementView struct {
@@ -53,17 +63,14 @@ type movementTotal struct {
 }
 
 func settlement(c *api.Call, v *store.View, in settlementRequest) (settlementView, error) {
-	parsed, err := time.Parse(time.DateOnly, in.Date)
-	if err != nil {
-		return settlementView{}, api.Invalid("date", "must be like 2026-05-04")
-	}
+	parsed, _ := time.Parse(time.DateOnly, string(in.Date))
 	tenant, date, now := c.Actor().Tenant, store.TimeOf(parsed), store.TimeOf(c.Time())
 	running := account.Running(v, tenant, now)
 	if date > max(running, account.DateOf(v, now)) {
 		return settlementView{}, wire.ErrNotFound
 	}
 	day := account.DayOf(v, tenant, date)
-	out := settlementView{Date: in.Date, Final: date < running, Positions: positions(&day), Part: uint64(max(1, in.Part)), Parts: day.Parts()}
+	out := settlementView{Date: string(in.Date), Final: date < running, Positions: positions(&day), Part: uint64(max(1, in.Part)), Parts: day.Parts()}
 	if out.Part > out.Parts {
 		return settlementView{}, unknown("part")
 	}
