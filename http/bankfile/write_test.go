@@ -24,7 +24,8 @@ func batch() *Batch {
 				Savings: true, BankCode: "007", DocumentType: "CC", DocumentNumber: "1020304050"}},
 			{ID: "pay_" + second, Amount: 5, Currency: "COP", Method: payment.ToAccount, To: payment.BankAccount{Number: "4711", Owner: "=A & <B>",
 				BankName: "@Banco", DocumentType: "NIT", DocumentNumber: "900123456"}},
-			{ID: "po_" + first, Amount: 100, Currency: "COP", Method: "bank_transfer", To: payment.BankAccount{Number: "kz86 125K ZT50 0410 0100"}},
+			{ID: "po_" + first, Amount: 100, Currency: "COP", Method: "bank_transfer", To: payment.BankAccount{Number: "kz86 125K ZT50 0410 0100",
+				BIC: "HSBKKZKX", Purpose: "RENT", Note: "May"}},
 			{ID: "po_" + second, Amount: 100, Currency: "COP", Method: "card", To: payment.BankAccount{Number: strings.Repeat("9", 200), Owner: strings.Repeat("я", 200)}},
 		},
 	}
@@ -52,6 +53,7 @@ func TestAnotherReaderUnderstandsOurPacs(t *testing.T) {
 		"Ana Muñoz": *ana.Cdtr.Nm, "00123456789": ana.CdtrAcct.Id.Othr.Id, "SVGS": *ana.CdtrAcct.Tp.Cd,
 		"007": ana.CdtrAgt.FinInstnId.ClrSysMmbId.MmbId, "1020304050": ana.Cdtr.Id.PrvtId.Othr[0].Id,
 		"0.05": firm.IntrBkSttlmAmt.Value, "=A & <B>": *firm.Cdtr.Nm, "@Banco": *firm.CdtrAgt.FinInstnId.Nm, "900123456": firm.Cdtr.Id.OrgId.Othr[0].Id,
+		"HSBKKZKX": *all[2].CdtrAgt.FinInstnId.BICFI, "RENT": *all[2].Purp.Prtry,
 		"KZ86125KZT5004100100": *all[2].CdtrAcct.Id.IBAN, strings.Repeat("9", 200): all[3].CdtrAcct.Prxy.Id,
 	} {
 		if fmt.Sprint(got) != want {

@@ -57,11 +57,14 @@ func New(s api.Services) []api.Area {
 	}
 }
 
-// keyOf returns the data key of an account's holder. Commands refuse an account that is not
-// there, so any key will do for it.
+// keyOf returns the data key of an account's holder. Without one it is that of the appliance,
+// so the texts of a user who has left stay locked.
 func (a *area) keyOf(c *api.Call, number func(*store.View) uint64) (key *secret.Key, err error) {
 	err = c.Read(func(v *store.View) error {
 		of, _ := account.Get(v, c.Actor().Tenant, number(v))
+		if _, there := holder.Get(v, of.Tenant, of.Holder); !there {
+			of.Owner = ""
+		}
 		key, err = a.Personal.Find(v, of.Owner)
 		return err
 	})
