@@ -114,7 +114,7 @@ func TestTheMoneyOfAnAppComesAndLeavesByBankFiles(t *testing.T) {
 	first, second := post("/be/api/v1/accounts", wallet), post("/be/api/v1/accounts", wallet)
 	b.imports(fmt.Sprintf(railStatement, first.IBAN[:4]+" "+first.IBAN[4:], first.AccountNumber, second.IBAN), "2 0 [currency_mismatch no_account no_account] 10500 0")
 
-	post("/be/api/v1/direct-payment-contact", `{"title":"Landlord","iban":"AE220300000000000000042","accountTitle":"Omar"}`)
+	railCall[any](b, "POST", "/be/api/v1/direct-payment-contact", `{"title":"Landlord","iban":"AE220300000000000000042","accountTitle":"Omar"}`)
 	var sent [3]string
 	for i := range sent {
 		sent[i] = post("/tc/api/v1/direct-transfer", `{"currencyCode":"AED","paymentContactId":1,"purpose":"RENT","description":"May","amount":1000}`).GatewayRefID
