@@ -40,7 +40,7 @@ func everything(b *bank.Bank) {
 	endpoints(b)
 	notices(b)
 	partnerBanking(b)
-	bankTransfers(b)
+	directTransfers(b)
 	b.As(fsm.Actor{Kind: fsm.Service, Tenant: identity.AEVION, ID: "ztide"})
 	fsmtest.Must(b.Machine, reputation.IngestEvent, reputation.Ingest{User: "usr_elsewhere", Kind: "bureau-cert", Source: "bureau", Weight: 60, Meta: `{}`})
 	dataKeys(b)

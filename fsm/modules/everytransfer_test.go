@@ -6,8 +6,8 @@ import (
 	"coffer/fsm/transfer"
 )
 
-// bankTransfers pays to a contact, and has two credentials say that it arrived.
-func bankTransfers(b *bank.Bank) {
+// directTransfers pays to a contact, and has two credentials say that it arrived.
+func directTransfers(b *bank.Bank) {
 	defer b.As(b.Actor)
 	app := b.NewApp()
 	from := app.Account(b.VerifiedHolder("Tariq").Number, "AED")
