@@ -19,7 +19,7 @@ import (
 
 var (
 	seed      = flag.Uint64("seed", fsmtest.RandomSeed(), "of the random histories")
-	histories = flag.Int("histories", 4, "how many of them at least")
+	histories = flag.Int("histories", 10, "how many of them at least")
 )
 
 const (
@@ -253,7 +253,9 @@ func TestHeldPostedAndAvailableAddUpInRandomHistories(t *testing.T) {
 	counts, i := map[string]int{}, 0
 	for ; (i < *histories || len(counts) < kindsOfStep && i < 100) && !t.Failed(); i++ {
 		t.Run("", func(t *testing.T) {
-			m := &model{shop: newShop(t), Rand: rand.New(rand.NewPCG(*seed, uint64(i)))}
+			b := bank.New(t, fsmtest.Options{Unchecked: i > 0}) // a replay costs far more than its history
+			defer b.CheckInvariants()
+			m := &model{shop: shopIn(b), Rand: rand.New(rand.NewPCG(*seed, uint64(i)))}
 			m.Set("VAULTSPAY_CHARGES", `[{"transactionType":"PURCHASE","fixed":10,"percent":"2"}]`)
 			m.Set("VAULTSPAY_LIMITS", `[{"transactionType":"PURCHASE","frequency":"DAILY","limitType":"LIMIT","limit":9000000,"allowedLimit":9000000}]`)
 			m.endpoint = m.askPartner(i%2 == 0)
