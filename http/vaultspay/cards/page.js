@@ -45,7 +45,7 @@ function warn(text) {
 
 function showCard(card) {
   say('Your card', 'These details are shown once, for two minutes.', 'details')
-  const facts = {'Card number': card.pan.replace(/\d{4}\B/g, '$& '), 'Expiry date': card.expiry, CVV: card.cvv, PIN: card.pin, Name: card.cardHolderName}
+  const facts = {Number: card.pan.replace(/\d{4}\B/g, '$& '), 'Expiry date': card.expiry, CVV: card.cvv, PIN: card.pin, Name: card.cardHolderName}
   const tagged = (tag, textContent) => Object.assign(document.createElement(tag), {textContent})
   for (const [name, value] of Object.entries(facts)) {
     if (value) element('details').append(tagged('dt', name), tagged('dd', value))

@@ -67,10 +67,11 @@ func TestAHolderSetsThePINActivatesAndSeesTheCardOnce(t *testing.T) {
 	}
 
 	open(p.link("SET_PIN"))
+	r.Reads("Choose your PIN")
+	r.Fits("card-pin")
 	for _, try := range [][3]string{{pin, "9071", "not the same"}, {"1234", "1234", "too easy"}, {pin, pin, "Your PIN is set"}} {
 		r.Writes("New PIN", try[0])
 		r.Writes("Repeat the PIN", try[1])
-		r.Fits("card-pin")
 		r.Presses("Set PIN")
 		r.Reads(try[2])
 	}
