@@ -55,7 +55,7 @@ race: program ## Run the tests of make test, all with the race detector.
 	$(TEST) -race ./...
 
 screenshots: ## Picture every page, wide and narrow, light and dark, into screenshots/. Needs Chromium.
-	SCREENSHOTS=$(CURDIR)/screenshots $(GO) test -count=1 -trimpath -tags $(TAGS) ./http/console ./http/aevion/pages
+	SCREENSHOTS=$(CURDIR)/screenshots $(GO) test -count=1 -trimpath -tags $(TAGS) ./http/console ./http/aevion/pages ./http/vaultspay
 
 clients: ## Generate clients of the API with two public generators, and move money with them.
 	CLIENTS=1 $(GO) test -trimpath -tags $(TAGS) ./http/contract -run GeneratedClients

@@ -16,7 +16,7 @@ var surfaces = []struct {
 }{
 	{aevion.New, aevion.Console},
 	{qash.New, qash.Console},
-	{vaultspay.New, nil},
+	{vaultspay.New, vaultspay.Console},
 }
 
 // Trials are how operators try the surfaces of a running server.

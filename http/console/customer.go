@@ -44,7 +44,7 @@ func (v *Visit) customerLead(u *identity.User) HTML {
 	case u.SuspendedAt != 0:
 		return Text("%v %v: no access, no money in or out.", customerState(u), v.When(u.SuspendedAt))
 	}
-	return Text("%v. Identity: %v.", customerState(u), checkWords[kyc.StatusOf(v.View, u.Tenant, u.ID)])
+	return Text("%v. Identity: %v.", v.profile(u).State, checkWords[kyc.StatusOf(v.View, u.Tenant, u.ID)])
 }
 
 func (v *Visit) customerFacts(u *identity.User) Facts {
@@ -54,7 +54,7 @@ func (v *Visit) customerFacts(u *identity.User) Facts {
 		identified += Text(", %v", v.Day(check.UpdatedAt()))
 	}
 	return Facts{
-		F("E-mail", v.People.Text(u.Address)),
+		F("E-mail", v.profile(u).Email),
 		F("Customer of", Text("%v, since %v", Link(OfTenant("customers", u.Tenant), v.tenantLabel(u.Tenant)), v.Day(u.CreatedAt))),
 		F("Identity", identified),
 		F("Roles", strings.Join(identity.RolesOf(v.View, *u), ", ")),
@@ -85,6 +85,9 @@ func (v *Visit) WalletLabel(w *wallet.Wallet) string {
 }
 
 func (v *Visit) walletState(w *wallet.Wallet) HTML {
+	if own := v.support(w.Tenant).WalletState; own != nil {
+		return own(v, w)
+	}
 	switch {
 	case w.Status == wallet.Frozen:
 		return Text("%v<small>%v</small>", Look("Frozen"), v.People.Text(w.FrozenReason))

@@ -38,7 +38,8 @@ func showCustomers(v *Visit) (Content, error) {
 		Empty:   "There is no " + accounts.Value + " account.", Older: older,
 	}
 	for _, u := range users {
-		table.Add(v.Person(u.Tenant, u.ID), v.People.Text(u.Address), checkWords[kyc.StatusOf(v.View, u.Tenant, u.ID)], customerState(&u), v.Time(u.CreatedAt))
+		p := v.profile(&u)
+		table.Add(v.Person(u.Tenant, u.ID), p.Email, checkWords[kyc.StatusOf(v.View, u.Tenant, u.ID)], p.State, v.Time(u.CreatedAt))
 	}
 	return Content{
 		Headline: v.tenantLabel(tenant.Value) + " has " + Count(v.CustomerCount(tenant.Value), "customer", "customers"),

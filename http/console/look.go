@@ -7,6 +7,20 @@ import (
 	"coffer/http/api"
 )
 
+// audit holds the answers of an audited page back until the look is on record.
+func (p *Page) audit(get func(*Visit) (api.Responder, error)) func(*Visit) (api.Responder, error) {
+	return func(v *Visit) (api.Responder, error) {
+		answer, err := get(v)
+		if err == nil && p.Audited != nil {
+			err = v.recordLook(*p.Audited)
+		}
+		if err != nil {
+			return nil, err
+		}
+		return answer, nil
+	}
+}
+
 // recordLook puts the address of this page on the record of operators. No view may be open.
 func (v *Visit) recordLook(d Desk) error {
 	as, err := v.credential(d)

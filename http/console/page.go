@@ -20,6 +20,9 @@ type Page struct {
 	Anybody bool     // who has signed in opens it, without a role
 	Public  bool     // it needs no sign-in
 	Stale   bool     // it answers from this node's state, also without a leader
+	// Audited puts each GET on the record of operators before anything is shown. Only who
+	// holds the desk's role gets an answer.
+	Audited *Desk
 
 	// Show answers GET, in one view of the state.
 	Show func(*Visit) (Content, error)
@@ -68,10 +71,10 @@ func (c *Console) routes(p *Page) (routes []api.Route) {
 		}, spec))
 	}
 	if p.Show != nil {
-		add(http.MethodGet, p.show)
+		add(http.MethodGet, p.audit(p.show))
 	}
 	if p.Serve != nil {
-		add(http.MethodGet, p.serve)
+		add(http.MethodGet, p.audit(p.serve))
 	}
 	if p.Do != nil {
 		spec.NoDryRun = true

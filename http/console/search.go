@@ -1,6 +1,7 @@
 package console
 
 import (
+	"cmp"
 	"net/http"
 	"slices"
 	"strconv"
@@ -85,7 +86,7 @@ func (s *search) addEntry(f ledger.Fact) {
 
 func (s *search) addUser(u identity.User, found bool) {
 	if found {
-		s.add(u.Tenant, Path("customers", u.ID), s.Name(u.Tenant, u.ID), s.People.Text(u.Address))
+		s.add(u.Tenant, Path("customers", u.ID), s.Name(u.Tenant, u.ID), s.profile(&u).Email)
 	}
 }
 
@@ -100,7 +101,7 @@ func (s *search) addPayment(p payment.Payment, found bool) {
 
 func (s *search) addPartner(t identity.Tenant, found bool) {
 	if found {
-		s.add(string(t.ID), Path("partners", t.ID), t.Name, "Partner")
+		s.add(string(t.ID), Path(cmp.Or(s.support(t.Platform).Partners, "partners"), t.ID), t.Name, "Partner")
 	}
 }
 
@@ -132,10 +133,17 @@ func (s *search) onPlatform(platform string) {
 	tenants, _ := tenantsOn(s.View, platform)
 	for _, tenant := range tenants {
 		if s.email != "" {
-			s.addUser(identity.ByEmail(s.View, tenant, s.email))
+			s.addUser(s.byEmail(tenant))
 		}
 		s.addPayment(payment.Ordered(s.View, tenant, s.text))
 	}
+}
+
+func (s *search) byEmail(tenant string) (identity.User, bool) {
+	if own := s.support(tenant).ByEmail; own != nil {
+		return identity.Get(s.View, tenant, own(s.Visit, tenant, s.email))
+	}
+	return identity.ByEmail(s.View, tenant, s.email)
 }
 
 // onChain looks for what has no index, which would cost every transfer.

@@ -18,6 +18,25 @@ type Support struct {
 	Customer func(v *Visit, u *identity.User, page *Content) // adds sections, facts and acts
 	Wallet   func(v *Visit, w *wallet.Wallet) []Ask
 	Delivery func(v *Visit, d *outbox.Delivery) []Ask
+
+	// For a surface that keeps these facts in rows of its own.
+	Profile     func(v *Visit, u *identity.User) Profile
+	ByEmail     func(v *Visit, tenant, hash string) store.ID
+	WalletState func(v *Visit, w *wallet.Wallet) HTML
+	Partners    string // first part of the path of a partner's page; "partners" when empty
+}
+
+// Profile is how a customer is named and reached, and how they stand.
+type Profile struct {
+	Name, Email string
+	State       HTML
+}
+
+func (v *Visit) profile(u *identity.User) Profile {
+	if own := v.support(u.Tenant).Profile; own != nil && u.DeletedAt == 0 {
+		return own(v, u)
+	}
+	return Profile{v.People.Text(u.Name), v.People.Text(u.Address), customerState(u)}
 }
 
 func (v *Visit) support(tenant string) Support {

@@ -159,7 +159,8 @@ func (v *Visit) Name(tenant string, user store.ID) string {
 	if name := v.People.Text(u.Name); name != "" {
 		return name
 	}
-	return cmp.Or(v.People.Text(u.Address), string(user))
+	p := v.profile(&u)
+	return cmp.Or(p.Name, p.Email, string(user))
 }
 
 // Person is the name of a user, which leads to their page if the reader may open it.

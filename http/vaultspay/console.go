@@ -1,0 +1,13 @@
+package vaultspay
+
+import (
+	"coffer/fsm/identity"
+	"coffer/http/api"
+	"coffer/http/console"
+	"coffer/http/vaultspay/staff"
+)
+
+// Console is what the surface adds to the console.
+func Console(api.Services) console.Part {
+	return console.Part{Platform: identity.VaultsPay, Staff: []string{identity.CardStaff}, Support: staff.Support, Pages: staff.Pages()}
+}
