@@ -77,7 +77,7 @@ type addRequest struct {
 
 type endpointWithSecret struct {
 	Endpoint
-	SigningSecret string `json:"signing_secret" doc:"Shown this once"`
+	SigningSecret string `json:"signing_secret,omitzero" doc:"Shown this once"`
 }
 
 func (a *area) add(c *api.Call, in addRequest) (endpointWithSecret, error) {
@@ -122,7 +122,11 @@ func (a *area) submit(c *api.Call, command fsm.Command[outbox.Endpoint, outbox.S
 	if err != nil {
 		return out, err
 	}
-	return endpointWithSecret{showEndpoint(s, key.Text), key.Text(s.Secret)}, nil
+	out.Endpoint = showEndpoint(s, key.Text)
+	if s.Secret == e.Secret { // else it has not changed, or the request is repeated
+		out.SigningSecret = key.Text(s.Secret)
+	}
+	return out, nil
 }
 
 func (a *area) remove(c *api.Call, in wire.ByID) (wire.Deleted, error) {
