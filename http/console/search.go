@@ -141,7 +141,8 @@ func (s *search) onPlatform(platform string) {
 
 func (s *search) byEmail(tenant string) (identity.User, bool) {
 	if own := s.support(tenant).ByEmail; own != nil {
-		return identity.Get(s.View, tenant, own(s.Visit, tenant, s.email))
+		address, _ := api.CanonicalMail(s.text)
+		return identity.Get(s.View, tenant, own(s.Visit, tenant, address))
 	}
 	return identity.ByEmail(s.View, tenant, s.email)
 }

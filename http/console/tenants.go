@@ -21,7 +21,7 @@ type Support struct {
 
 	// For a surface that keeps these facts in rows of its own.
 	Profile     func(v *Visit, u *identity.User) Profile
-	ByEmail     func(v *Visit, tenant, hash string) store.ID
+	ByEmail     func(v *Visit, tenant, address string) store.ID // the address is canonical
 	WalletState func(v *Visit, w *wallet.Wallet) HTML
 	Partners    string // first part of the path of a partner's page; "partners" when empty
 }

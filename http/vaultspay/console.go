@@ -8,6 +8,8 @@ import (
 )
 
 // Console is what the surface adds to the console.
-func Console(api.Services) console.Part {
-	return console.Part{Platform: identity.VaultsPay, Staff: []string{identity.CardStaff}, Support: staff.Support, Pages: staff.Pages()}
+func Console(s api.Services) console.Part {
+	return console.Part{
+		Platform: identity.VaultsPay, Staff: []string{identity.CardStaff}, Support: staff.Support(s.Personal), Pages: staff.Pages(), Queues: staff.Queues(),
+	}
 }

@@ -22,7 +22,10 @@ func TestStaffSeeWhatAnAppHasDone(t *testing.T) {
 	staff := p.Enters(sara)
 	app := staff.Get("/console/apps").Reads("has 1 app").Follows("Operator")
 	application := app.Follows("Applications").Lacks("1990").Follows("Show the documents").Reads("is verified", "1990-04-05", "AB1234567", pagetest.Hostile)
-	document := application.Follows("Passport").Reads(passport)
+	document := application.Follows("Passport")
+	if document.Body != passport {
+		t.Errorf("the document is %q", document.Body)
+	}
 	pages := map[string]*pagetest.Page{
 		"app": app, "application": application,
 		"card":       app.Follows("1 card").Follows("Mastercard ending in " + pan[12:]).Reads("is active"),

@@ -63,7 +63,6 @@ func (r *receiver) hears(types ...string) string {
 		if !strings.HasPrefix(string(a.body), head) || a.header.Get("VaultsPay-Signature") != signature {
 			r.Fatalf("want %s, got %v %s", want, a.header, a.body)
 		}
-		r.Logf("%s", a.body)
 	}
 	return string(a.body)
 }

@@ -8,12 +8,18 @@ import (
 	"coffer/fsm/kyc"
 	"coffer/fsm/wallet"
 	"coffer/http/console"
+	"coffer/http/personal"
 	"coffer/http/vaultspay/person"
 	"coffer/store"
 )
 
 // Support is what VaultsPay adds to the pages about the users of its apps.
-var Support = console.Support{Customer: describeCustomer, Profile: profile, ByEmail: byEmail, WalletState: accountState, Partners: "apps"}
+func Support(keys *personal.Keys) console.Support {
+	return console.Support{
+		Customer: describeCustomer, Profile: profile, WalletState: accountState, Partners: "apps",
+		ByEmail: func(v *console.Visit, tenant, address string) store.ID { return byEmail(v, keys, tenant, address) },
+	}
+}
 
 func describeCustomer(v *console.Visit, u *identity.User, page *console.Content) {
 	a, _ := findApp(v, u.Tenant)
@@ -35,7 +41,12 @@ func profile(v *console.Visit, u *identity.User) console.Profile {
 	return console.Profile{Name: person.Of(v.View, v.People, h).FullName(), Email: v.People.Text(h.Email.Sealed), State: holderStates[h.Status]}
 }
 
-func byEmail(v *console.Visit, tenant, hash string) store.ID {
+// byEmail hashes an address as its app does. The search has loaded the key before its view.
+func byEmail(v *console.Visit, keys *personal.Keys, tenant, address string) store.ID {
+	hash, err := keys.Hash(v.Call, personal.Mail, tenant+" "+address)
+	if err != nil {
+		return ""
+	}
 	for _, number := range holder.List(v.View, tenant, holder.Filter{Email: hash}) {
 		h, _ := holder.Get(v.View, tenant, number)
 		return h.User

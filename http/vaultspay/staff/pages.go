@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"coffer/fsm/identity"
+	"coffer/fsm/payment"
 	"coffer/fsm/serial"
 	"coffer/http/console"
 	"coffer/store"
@@ -33,6 +34,13 @@ func Pages() []console.Page {
 		}
 	}
 	return pages
+}
+
+// Queues show the lines of statements that fit no account, of which no app hears.
+func Queues() []console.Queue {
+	return []console.Queue{console.LineQueue(identity.VaultsPay, []string{identity.CardStaff}, func(_ *console.Visit, _ payment.Unmatched, c *console.Card) {
+		c.Note = console.Text("Once it is booked or sent back, an operator ends its wait with %v on a node.", console.Mono("coffer payment dismiss"))
+	})}
 }
 
 // app is the tenant that a page is about.
