@@ -49,6 +49,7 @@ func everything(b *bank.Bank) {
 	holders(b)
 	issuedCards(b)
 	proofs(b)
+	directTransfers(b)
 	cardPayments(b)
 	b.AsNode(func() {
 		fsmtest.Must(b.Machine, ledger.RecordScan, ledger.Scan{To: 3, OK: true, Head: []byte{1, 2}})
