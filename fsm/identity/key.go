@@ -99,6 +99,9 @@ func Keys(r store.Reader, tenant string, owner store.ID) iter.Seq2[store.Cursor,
 // MaxKeys is how many keys an owner may have. Revoked ones make room for new ones.
 const MaxKeys = 100
 
+// MaxAppKeys is the same for an app of VaultsPay, which has one for each desk.
+const MaxAppKeys = 1000
+
 // NewKey is the input of CreateKey. The door has drawn the secret and hashed it.
 type NewKey struct {
 	Prefix    string     `cbor:"1,keyasint"` // of the id, as the surface has them
@@ -160,16 +163,18 @@ func ownerOfKeys(ctx *fsm.Context) (store.ID, error) {
 // makeRoom forgets the oldest revoked key if an owner has as many as allowed. It
 // returns false if none is revoked.
 func makeRoom(ctx *fsm.Context, tenant string, owner store.ID) bool {
-	var oldest store.ID
 	count := 0
-	for _, k := range Keys(ctx, tenant, owner) {
+	for range keysByOwner.Keys(ctx, store.PairOf(store.Text(tenant), owner), nil) {
 		count++
+	}
+	if count < MaxKeys || count < MaxAppKeys && Within(ctx, tenant, VaultsPay) {
+		return true
+	}
+	var oldest store.ID
+	for _, k := range Keys(ctx, tenant, owner) {
 		if k.RevokedAt != 0 {
 			oldest = k.ID
 		}
-	}
-	if count < MaxKeys {
-		return true
 	}
 	if oldest != "" {
 		keys.Delete(ctx, oldest)

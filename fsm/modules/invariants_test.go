@@ -104,6 +104,7 @@ func TestEveryInvariantFindsWhatItIsFor(t *testing.T) {
 		{"a session of nobody", "identity.sessions", once(anyRow, 2, "usr_0"), "sessions belong to users"},
 		{"a holder who is deleted alone", "holder.holders", once(anyRow, 11, uint64(5)), "holders are users of their apps"},
 		{"a role that does not exist", "identity.grants", once(anyRow, 2, "root"), "roles belong to users"},
+		{"refresh tokens of nobody", "client.logins", once(anyRow, 1, "cid_0"), "refresh tokens belong to credentials"},
 		{"a key of nobody", "identity.keys", once(anyRow, 3, "usr_0"), "API keys belong to tenants and their users"},
 		{"a second factor of nobody", "identity.second_factors", once(anyRow, 1, "usr_0"), "second factors belong to users"},
 		{"a mail too many", "outbox.postbox", once(anyRow, 1, uint64(99)), "waiting mails are counted"},

@@ -28,7 +28,8 @@ var someNode = fsm.Actor{Kind: fsm.Node, ID: "test"}
 // appAccount makes whom scripts of VaultsPay name with as=. app and second are credentials
 // of the first app with every scope, and the name of a scope is one with that alone. visitor
 // has headers but no token. Any other name is another app, with all scopes but platform.
-// $app is the number of app, $appUser that of its own user.
+// $app is the number of app, $appUser that of its own user. expired, deleted, suspended and
+// full are what they say.
 func appAccount(t testing.TB, n *node.Node, name string) apitest.User {
 	t.Helper()
 	made := submit(t, n, someNode, apps.FoundApp, newApp(t, n, "Operator", identity.NewKey{Name: "Settings", Hash: keyHashes(t).Hash(apiTokenKey + "\n" + apiTokenKey)}))
@@ -55,6 +56,16 @@ func appAccount(t testing.TB, n *node.Node, name string) apitest.User {
 	switch name {
 	case "visitor":
 		header.Del("Authorization")
+	case "full":
+		var all sync.WaitGroup
+		for range identity.MaxAppKeys - 1 {
+			all.Go(func() {
+				if _, err := apps.CreateCredential.Submit(askedBy(t, made.Credential.Key.Actor()), n, identity.NewKey{}); err != nil {
+					t.Error(err)
+				}
+			})
+		}
+		all.Wait()
 	case "deleted":
 		submit(t, n, first, apps.DeleteCredential, apps.Deletion{Number: made.Credential.Number})
 	case "suspended":

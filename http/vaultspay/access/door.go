@@ -66,7 +66,7 @@ func (d *Door) Areas() []api.Area {
 	words := wire.Words{
 		identity.ErrBadCredentials: wire.InvalidCredentials, client.ErrBadToken: wire.TokenInvalid,
 		identity.ErrNoKey: wire.ResourceNotFound, identity.ErrNoPartner: wire.ResourceNotFound,
-		identity.ErrTooManyKeys: wire.InvalidState.At("name", "the app has 100 credentials"),
+		identity.ErrTooManyKeys: wire.InvalidState.At("name", fmt.Sprintf("the app has %d credentials", identity.MaxAppKeys)),
 		client.ErrLastAdmin:     wire.InvalidState.At("id", "is the last credential with admin"),
 		client.ErrFirstApp:      wire.InvalidState.At("status", "the first app cannot be suspended"),
 	}
