@@ -246,9 +246,15 @@ var parameterForm = regexp.MustCompile(`\{[^}]*\}`)
 // checkMethods asks the node itself which methods the path of each operation
 // answers: those of the document and no other.
 func checkMethods(t *testing.T, n *node.Node, document *openapi3.T) {
-	for path, item := range document.Paths.Map() {
-		want := append(slices.Collect(maps.Keys(item.Operations())), http.MethodOptions)
-		if item.Get != nil {
+	all := operations(document)
+	for path := range document.Paths.Map() {
+		want := []string{http.MethodOptions}
+		for _, o := range all { // /kyc/personal is a path of /kyc/{userId}, too
+			if _, fits := pathFits(o.path, path); fits && !slices.Contains(want, o.method) {
+				want = append(want, o.method)
+			}
+		}
+		if slices.Contains(want, http.MethodGet) {
 			want = append(want, http.MethodHead)
 		}
 		slices.Sort(want)

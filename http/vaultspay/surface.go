@@ -66,4 +66,18 @@ const description = "Bodies are shown in plain, as the sandbox takes them with `
 
 var tags = []openapi.Tag{
 	{Name: "Access", Description: "Login, the public key, credentials and apps"},
+	{Name: "Users", Description: "The people to whom an app issues accounts and cards"},
+	{Name: "Places", Description: "Countries, states and cities for addresses"},
+	{Name: "KYC", Description: "What users say of themselves, their documents, and the decision"},
+	{Name: "Accounts", Description: "Wallets and their ledgers"},
+	{Name: "Bank entries", Description: "What the bank says, once a second credential approves"},
+	{Name: "Sandbox", Description: "Money for tests"},
+	{Name: "Contacts", Description: "IBANs and payees"},
+	{Name: "Transfers", Description: "To an IBAN, or to an account of the app"},
+	{Name: "Transactions", Description: "What has moved, and the settlement of each day"},
+	{Name: "Disputes", Description: "Card payments that their holder contests"},
+	{Name: "Cards", Description: "From issuing to replacement"},
+	{Name: "Rules", Description: "Security settings, controls and limits"},
+	{Name: "Card network", Description: "Messages of the card processor"},
+	{Name: "Webhooks", Description: "Endpoints, events and deliveries"},
 }
