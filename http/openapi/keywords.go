@@ -87,10 +87,6 @@ func keyword(schema *jsonschema.Schema, tag, param string) error {
 		schema.AddType(jsonschema.Object)
 	case "numeric":
 		schema.AddType(jsonschema.Number)
-	case "latitude", "longitude": // of an answer that shows them as they were sent
-		schema.AddType(jsonschema.Number)
-		schema.AddType(jsonschema.String)
-		schema.AddType(jsonschema.Null)
 	case "unique":
 		schema.WithUniqueItems(true)
 	case "oneof":
