@@ -106,7 +106,10 @@ func walkTransport(t *testing.T, c *apiContract) {
 		}
 		request, body := r.request(e)
 		r.refused(e, request, body, "https_required")
-		if request.Header.Set("X-Forwarded-Proto", "https"); e.takesHeaders() {
+		switch request.Header.Set("X-Forwarded-Proto", "https"); {
+		case e.area.Prefix == wire.Simulator:
+			r.refused(e, request, body, api.CodeNotFound)
+		case e.takesHeaders():
 			r.refused(e, request, body, "encryption_required")
 		}
 	}

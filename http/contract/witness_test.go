@@ -46,7 +46,8 @@ func (w *apiWitness) RoundTrip(r *http.Request) (*http.Response, error) {
 		expected = answerText(tried, answer)
 		w.isolate(r, body, tried) // before the write, which may be the end of its object
 	}
-	keyed := (w.dries(r) || r.Method == http.MethodPut) && r.Header["Idempotency-Key"] == nil && w.contract.takesKey(r)
+	ofApp := w.surface == "vaultspay" && !w.once && !encrypts(r) && w.contract.neverDry(r)
+	keyed := (w.dries(r) || ofApp || r.Method == http.MethodPut) && r.Header["Idempotency-Key"] == nil && w.contract.takesKey(r)
 	if keyed {
 		r.Header.Set("Idempotency-Key", rand.Text())
 	}

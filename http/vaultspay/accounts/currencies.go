@@ -39,7 +39,7 @@ func CurrencyOf(code string) Currency {
 	return Currency{slices.Index(account.Currencies, code) + 1, n.name, code, n.numeric, ledger.Decimals(code), "FIAT", n.symbol, true}
 }
 
-func currencies(*api.Call, *store.View, api.Empty) (list []Currency, err error) {
+func currencies(*api.Call, *store.View, wire.Unpaged) (list []Currency, err error) {
 	for _, code := range account.Currencies {
 		list = append(list, CurrencyOf(code))
 	}

@@ -26,7 +26,7 @@ func (a *area) issueRoutes() []api.Route {
 	}
 }
 
-func tiers(c *api.Call, _ api.Empty) (list []settings.Tier, err error) {
+func tiers(c *api.Call, _ wire.Unpaged) (list []settings.Tier, err error) {
 	err = c.Read(func(v *store.View) error {
 		list = slices.Clone(settings.Tiers.Of(v))
 		return nil

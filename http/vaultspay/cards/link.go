@@ -105,14 +105,11 @@ func (a *area) follow(c *api.Call, token string, more func(*store.View, *subject
 		return l, nil, err
 	}
 	id, signed := keys.LinkOf(token)
-	if !signed {
-		return l, nil, issuing.ErrNoLink
-	}
 	s, err = a.read(c, func(v *store.View) (issuing.Card, error) {
 		app, _ := identity.PartnerByNumber(v, identity.VaultsPay, wire.SessionOf(c).App)
 		l, _ = issuing.FindLink(v, id)
 		card, found := issuing.Get(v, string(app.ID), l.Card)
-		if !found {
+		if !signed || !found {
 			return card, issuing.ErrNoLink
 		}
 		return card, nil

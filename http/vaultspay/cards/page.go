@@ -4,6 +4,7 @@ import (
 	_ "embed"
 	"net/http"
 
+	"coffer/fsm"
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/page"
@@ -24,17 +25,28 @@ var (
 )
 
 func (a *area) pageRoutes() []api.Route {
-	framers := api.Settings(a.Services, func(v *store.View) []string { return settings.FrameOrigins.Of(v) })
-	show := func(w http.ResponseWriter, _ *http.Request) {
-		page.GuardFramed(w.Header(), *framers())
-		w.Header().Set("Content-Type", mediaHTML)
-		w.Header().Set("Cache-Control", "no-store")
-		_, _ = w.Write(markup) // nobody is left to tell
-	}
 	file := api.Spec{Scope: wire.None, Hidden: true}
 	return []api.Route{
-		api.Raw("", http.HandlerFunc(show), api.Spec{Summary: "The page that hostedUrl leads to", Scope: wire.None, Media: []string{mediaHTML}}),
+		api.Get("", showPage, api.Spec{Summary: "The page that hostedUrl leads to", Scope: wire.None, Read: fsm.Stale, Media: []string{mediaHTML}}),
 		api.Raw("/page.js", page.File("page.js", script), file),
 		api.Raw("/style.css", page.File("style.css", page.Style), file),
 	}
+}
+
+// hostedPage is the markup with the origins that may frame it.
+type hostedPage struct{ framers []string }
+
+func showPage(c *api.Call, _ api.Empty) (out hostedPage, err error) {
+	err = c.Read(func(v *store.View) error {
+		out.framers = settings.FrameOrigins.Of(v)
+		return nil
+	})
+	return out, err
+}
+
+// Respond writes the page.
+func (p hostedPage) Respond(c *api.Call, w http.ResponseWriter) error {
+	page.GuardFramed(w.Header(), p.framers)
+	w.Header().Set("Cache-Control", "no-store")
+	return api.Content{Media: mediaHTML, Body: markup}.Respond(c, w)
 }

@@ -28,6 +28,7 @@ func vouch(c *api.Call) error { return c.Read(func(*store.View) error { return n
 func countries(c *api.Call, _ struct{}) ([]atlas.Country, error) { return atlas.Countries(), vouch(c) }
 
 type statesRequest struct {
+	wire.Unpaged
 	Country wire.PathID `path:"countryId"`
 }
 
@@ -48,6 +49,7 @@ func states(c *api.Call, in statesRequest) (out []stateView, err error) {
 }
 
 type citiesRequest struct {
+	wire.Unpaged
 	State wire.PathID `path:"stateId"`
 }
 

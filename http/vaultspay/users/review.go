@@ -2,6 +2,7 @@ package users
 
 import (
 	"encoding/base64"
+	"errors"
 	"iter"
 	"strings"
 
@@ -108,7 +109,13 @@ type fileView struct {
 }
 
 func (a *area) file(c *api.Call, in fileRequest) (out fileView, err error) {
+	if err := c.Read(func(*store.View) error { return nil }); err != nil { // no look is noted that cannot happen
+		return out, err
+	}
 	noted, err := holder.ViewFile.Submit(c.Aside(), a.Proposer, holder.Look{File: uint64(in.File)})
+	if errors.Is(err, api.ErrOutcomeUnknown) {
+		err = api.ErrNotApplied // nothing was shown
+	}
 	if err != nil {
 		return out, err
 	}

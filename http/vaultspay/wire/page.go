@@ -18,6 +18,12 @@ type Paging struct {
 	End     End  `query:"endDate" doc:"Or a date; inclusive"`
 }
 
+// Unpaged is the query of a list that always comes whole. Filters are refused, as on all lists.
+type Unpaged struct {
+	Page    string `query:"page" doc:"Ignored"`
+	PerPage string `query:"perPage" doc:"Ignored"`
+}
+
 // Covers tells that a time is between the dates.
 func (p Paging) Covers(at store.Time) bool {
 	return at >= p.Start.Store() && (p.End == 0 || at <= p.End.Store())
