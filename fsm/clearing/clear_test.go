@@ -75,6 +75,23 @@ func TestAHolderStaysUntilTheDisputeEnds(t *testing.T) {
 	must(s, holder.Delete, leave)
 }
 
+func TestADisputeDoesNotPayAgainWhatWasRefundedMeanwhile(t *testing.T) {
+	s := newShop(t)
+	d := must(s, clearing.OpenDispute, clearing.Claim{Payment: s.paid(100)})
+	for _, status := range []clearing.DisputeStatus{clearing.Credited, clearing.Won} {
+		must(s, clearing.Refund, s.after(d.Payment, 30))
+		d = bank.By(s.Bank, s.Second, clearing.DecideDispute, clearing.Ruling{Dispute: d.Number, Status: status})
+		s.Equal(s.Funds(s.card.Account).Available, ledger.Amount(0))
+	}
+	s.Equal(d.Amount, ledger.Amount(40))
+
+	d = must(s, clearing.OpenDispute, clearing.Claim{Payment: s.paid(100)})
+	must(s, clearing.Refund, s.after(d.Payment, 100))
+	s.As(s.Second)
+	fsmtest.Rejects(s.Machine, clearing.DecideDispute, clearing.Ruling{Dispute: d.Number, Status: clearing.Won}, clearing.ErrDisputeState)
+	must(s, clearing.DecideDispute, clearing.Ruling{Dispute: d.Number, Status: clearing.Withdrawn})
+}
+
 func TestTheDefaultDecidesWhatAFailedNodeLeftOpen(t *testing.T) {
 	for approve, want := range map[bool]clearing.Standing{
 		true:  {Stage: clearing.Captured, DecidedBy: clearing.ByTimeout, Captured: 100},

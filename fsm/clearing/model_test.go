@@ -200,9 +200,13 @@ func (m *model) dispute(s *sale) string {
 		*d = clearing.Dispute{Number: must(m.shop, clearing.OpenDispute, claim).Number, Amount: s.captured - s.refunded, Status: clearing.Open}
 	}
 	fsmtest.Rejects(m.Machine, clearing.OpenDispute, claim, clearing.ErrIndisputable)
-	if ruling := (clearing.Ruling{Dispute: d.Number, Status: next}); d.Status == clearing.Open || d.Status == clearing.Credited && next != d.Status {
+	amount := d.Amount
+	if next == clearing.Credited || next == clearing.Won {
+		amount = min(amount, s.captured-s.refunded)
+	}
+	if ruling := (clearing.Ruling{Dispute: d.Number, Status: next}); amount > 0 && (d.Status == clearing.Open || d.Status == clearing.Credited && next != d.Status) {
 		bank.By(m.Bank, m.Second, clearing.DecideDispute, ruling)
-		d.Status = next
+		d.Status, d.Amount = next, amount
 		return "ruling"
 	} else if d.Number != 0 {
 		fsmtest.Rejects(m.Machine, clearing.DecideDispute, ruling, clearing.ErrDisputeState)

@@ -56,12 +56,35 @@ func decideDispute(ctx *fsm.Context, c Ruling) (Dispute, error) {
 	case c.Status.favoursHolder() && ctx.Actor.ID == d.OpenedBy:
 		return Dispute{}, identity.ErrSecondPerson
 	}
+	if c.Status.favoursHolder() {
+		if err := d.deductRefunds(ctx); err != nil {
+			return Dispute{}, err
+		}
+	}
 	if err := d.move(ctx, movement); err != nil {
 		return Dispute{}, err
 	}
 	d.DecidedBy, d.Remarks = ctx.Actor.ID, c.Remarks
 	d.become(ctx, c.Status)
 	return d, nil
+}
+
+// deductRefunds lowers the claim, and a credit for it, to what the merchant still has.
+// The dispute of a payment that is all refunded can only be lost or withdrawn.
+func (d *Dispute) deductRefunds(ctx *fsm.Context) error {
+	paid, _ := account.TransactionOf(ctx, d.Tenant, d.Payment)
+	excess := max(0, d.Amount-paid.Card.Captured.Less(paid.Card.Refunded).Billed)
+	if d.Amount -= excess; d.Amount == 0 {
+		return ErrDisputeState
+	}
+	if excess == 0 || d.Status != Credited {
+		return nil
+	}
+	credit, _ := account.TransactionOf(ctx, d.Tenant, d.Credit)
+	credit.Amount = d.Amount
+	err := credit.Post(ctx, account.Posting{Movement: account.DisputeDebit, Amount: excess})
+	credit.Save(ctx)
+	return err
 }
 
 // move credits the account that has paid, or takes that back on the same record.
