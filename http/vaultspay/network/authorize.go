@@ -49,7 +49,8 @@ func (a *area) authorize(c *api.Call, in authorizeRequest) (authorization, error
 		number:  in.cardNumber, data: carddata.Clear{Expiry: in.Expiry, CVV: in.CVV, PIN: in.PIN}, pinBlock: in.PINBlock,
 		needsCVV: in.Entry.Remote() && !in.MerchantInitiated, merchant: &in.Merchant, content: &in,
 	}
-	in.PIN, in.PINBlock = "", ""
+	// Were these among the facts, repeating a reference would test guesses that nobody counts.
+	in.CVV, in.PIN, in.PINBlock = "", "", ""
 	if err := a.seal(c, &d); err != nil {
 		return authorization{}, err
 	}

@@ -85,7 +85,7 @@ func (in *reverseRequest) Check() *api.Violation {
 func (a *area) reverse(c *api.Call, in reverseRequest) (_ authorization, err error) {
 	m := in.message(in.named)
 	m.Money = money(in.Amount, "")
-	if m.Facts, err = a.facts(c, "", &in); err != nil {
+	if m.Facts, err = a.facts(c, &in); err != nil {
 		return authorization{}, err
 	}
 	answer, err := clearing.Reverse.Submit(c, a.Proposer, m)

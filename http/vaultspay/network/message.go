@@ -78,7 +78,7 @@ type draft struct {
 	pinBlock string
 	needsCVV bool
 	merchant *merchant
-	content  any // the request; a PIN block is left out, since each retry has another
+	content  any // the request without CVV and PIN
 
 	card issuing.Card // once it is sealed; zero if there is none
 }
@@ -105,17 +105,17 @@ func (a *area) seal(c *api.Call, d *draft) error {
 		sealed := personal.SealValue(key, account.Merchant{Name: m.Name, MCC: m.MCC, City: m.City, Country: m.Country})
 		d.Merchant = clearing.Merchant{Sealed: sealed, MCC: m.MCC, Country: m.Country, Acceptor: m.Acceptor}
 	}
-	d.Facts, err = a.facts(c, d.Card.PIN, d.content)
+	d.Facts, err = a.facts(c, d.content)
 	return err
 }
 
 // facts is the keyed hash by which a message is known again.
-func (a *area) facts(c *api.Call, pin string, content any) (string, error) {
+func (a *area) facts(c *api.Call, content any) (string, error) {
 	hashes, err := a.Personal.Hashes(c)
 	if err != nil {
 		return "", err
 	}
-	text, err := api.AppendJSON(append(make([]byte, 0, 512), c.Route().Pattern+" "+pin...), content)
+	text, err := api.AppendJSON(append(make([]byte, 0, 512), c.Route().Pattern+" "...), content)
 	name := hashes.Name(string(text))
 	return base64.RawStdEncoding.EncodeToString(name[:]), err
 }
