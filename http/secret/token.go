@@ -9,14 +9,16 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"hash"
 	"io"
+	"sync"
 )
 
 // Tokens draws random tokens and hashes them under a key, so that whoever reads
 // state can neither use a token nor test a guess. It is safe for concurrent use.
 type Tokens struct {
 	random io.Reader
-	key    func() []byte // hidden from fmt and encoders
+	macs   *sync.Pool // of hash.Hash; the key is hidden there from fmt and encoders
 }
 
 // minKey is the shortest key of token hashes, in bytes.
@@ -32,7 +34,7 @@ func NewTokens(key []byte, random io.Reader) (*Tokens, error) {
 		random = rand.Reader
 	}
 	own := append([]byte(nil), key...)
-	return &Tokens{random: random, key: func() []byte { return own }}, nil
+	return &Tokens{random: random, macs: &sync.Pool{New: func() any { return hmac.New(sha256.New, own) }}}, nil
 }
 
 // New returns a token: the prefix and as many random bytes, at least 16, in
@@ -57,7 +59,9 @@ func (t *Tokens) Hash(token string) string { return hex.EncodeToString(t.sum(tok
 func (t *Tokens) Name(text string) [16]byte { return [16]byte(t.sum("name\n" + text)) }
 
 func (t *Tokens) sum(text string) []byte {
-	mac := hmac.New(sha256.New, t.key())
+	mac := t.macs.Get().(hash.Hash)
+	defer t.macs.Put(mac)
+	mac.Reset()
 	_, _ = io.WriteString(mac, text) // a hash takes everything
 	return mac.Sum(nil)
 }

@@ -42,7 +42,7 @@ var rules = []rule{
 	{"http/apitest", list("http/secret"), list("github.com/google/go-cmp/...")},
 	{"http/secret", nil, list("golang.org/x/crypto/... github.com/trustelem/zxcvbn/frequency")},
 	{"http/personal", list("http/secret fsm store fsm/identity fsm/file"), list("github.com/hashicorp/golang-lru/v2")},
-	{"http/auth", list("http/api http/personal http/secret fsm store fsm/identity fsm/settings"), list("github.com/golang-jwt/jwt/v5")},
+	{"http/auth", list("http/api http/personal http/secret fsm store fsm/identity fsm/settings"), list("github.com/golang-jwt/jwt/v5 github.com/hashicorp/golang-lru/v2")},
 	{"http/notice", list("fsm/outbox"), nil},
 	{"http/egress", nil, list("code.dny.dev/ssrf")},
 	{"http/mail", list("http/auth http/notice http/personal fsm store fsm/identity fsm/outbox fsm/settings"), list("github.com/wneessen/go-mail")},
