@@ -25,7 +25,9 @@ func New(api.Services) []api.Area {
 // vouch checks that the caller's credential still holds, as every read of state does.
 func vouch(c *api.Call) error { return c.Read(func(*store.View) error { return nil }) }
 
-func countries(c *api.Call, _ wire.Unpaged) ([]atlas.Country, error) { return atlas.Countries(), vouch(c) }
+func countries(c *api.Call, _ wire.Unpaged) ([]atlas.Country, error) {
+	return atlas.Countries(), vouch(c)
+}
 
 type statesRequest struct {
 	wire.Unpaged
