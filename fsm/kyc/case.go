@@ -8,7 +8,8 @@
 // begin. One person is verified once in a tenant.
 //
 // An ongoing case is never replaced: new documents reopen it, and so does the end of the
-// last one. See Revise.
+// last one. See Revise. A periodic case is verified for a term, after which a new one is
+// needed. See Apply.
 package kyc
 
 import (
@@ -27,6 +28,10 @@ const (
 	Pending  Status = "pending" // in review
 	Verified Status = "verified"
 	Rejected Status = "rejected" // by a person, or because no documents came
+
+	// Only periodic cases come into these.
+	InfoRequested Status = "info_requested"
+	Lapsed        Status = "expired" // the term is over
 )
 
 // Case is one attempt to identify a user. Personal data is as the door has encrypted it.
@@ -55,7 +60,10 @@ type Case struct {
 	ExpiresAt  store.Time `cbor:"19,keyasint,omitempty"` // of the wait for documents; zero if the user began the case
 
 	Ongoing bool       `cbor:"20,keyasint,omitempty"`
-	LeftAt  store.Time `cbor:"21,keyasint,omitempty"` // when the user of an ongoing case was deleted
+	LeftAt  store.Time `cbor:"21,keyasint,omitempty"` // when the user of an ongoing or periodic case was deleted
+
+	Steps []Step     `cbor:"22,keyasint,omitempty"` // of a periodic case: three at most
+	Until store.Time `cbor:"23,keyasint,omitempty"` // the end of its term
 }
 
 // UpdatedAt is when the case came into its state.
@@ -65,14 +73,15 @@ func (k *Case) UpdatedAt() store.Time {
 
 // standing points at a user's latest case. Every movement of money reads it, so it is small.
 type standing struct {
-	User   store.ID `cbor:"1,keyasint"`
-	Tenant string   `cbor:"2,keyasint"`
-	Case   store.ID `cbor:"3,keyasint"`
-	Status Status   `cbor:"4,keyasint"`
+	User   store.ID   `cbor:"1,keyasint"`
+	Tenant string     `cbor:"2,keyasint"`
+	Case   store.ID   `cbor:"3,keyasint"`
+	Status Status     `cbor:"4,keyasint"`
+	Until  store.Time `cbor:"5,keyasint,omitempty"`
 }
 
 // order puts the cases first that wait for a decision.
-var order = map[Status]store.Uint64{Pending: 0, Created: 1, Verified: 2, Rejected: 3}
+var order = map[Status]store.Uint64{Pending: 0, Created: 1, Verified: 2, Rejected: 3, InfoRequested: 4, Lapsed: 5}
 
 type listKey = store.Pair[store.Pair[store.Text, store.Uint64], store.Newest]
 

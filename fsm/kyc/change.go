@@ -15,15 +15,15 @@ const MaxCases = 10
 // are "case" and "status".
 func (s Status) Event() string { return "kyc." + string(s) }
 
-// history lists the cases of a user, newest first.
-func history(r store.Reader, user store.ID) []Case {
+// casesOf lists the cases of a user, newest first.
+func casesOf(r store.Reader, user store.ID) []Case {
 	all, _ := store.Collect(byUser.Scan(r, user, nil), MaxCases)
 	return all
 }
 
 // begin makes a case that takes the place of a user's latest. The caller stores it with change.
 func begin(ctx *fsm.Context, u identity.User) Case {
-	for i, earlier := range history(ctx, u.ID) {
+	for i, earlier := range casesOf(ctx, u.ID) {
 		switch i {
 		case 0:
 			earlier.Replaced, earlier.Person = true, ""
@@ -47,7 +47,7 @@ func (k *Case) put(ctx *fsm.Context, to Status) {
 		k.RejectedAt = ctx.Now
 	}
 	cases.Put(ctx, *k)
-	standings.Put(ctx, standing{User: k.User, Tenant: k.Tenant, Case: k.ID, Status: to})
+	standings.Put(ctx, standing{User: k.User, Tenant: k.Tenant, Case: k.ID, Status: to, Until: k.Until})
 }
 
 // change stores a user's latest case in a new state, and tells of it.
@@ -73,15 +73,15 @@ func drop(ctx *fsm.Context, k Case) {
 	cases.Delete(ctx, k.ID)
 }
 
-// userLeaves removes the cases of somebody who leaves. Who was verified is kept,
-// encrypted, and may come back under another account.
+// userLeaves removes the cases of somebody who leaves. Who was verified, or has a periodic
+// case, is kept, encrypted, and may come back under another account.
 func userLeaves(ctx *fsm.Context, user store.ID) error {
-	all := history(ctx, user)
+	all := casesOf(ctx, user)
 	if len(all) == 0 {
 		return nil
 	}
-	if latest := all[0]; latest.VerifiedAt != 0 {
-		if latest.Ongoing {
+	if latest := all[0]; latest.VerifiedAt != 0 || latest.periodic() {
+		if latest.Ongoing || latest.periodic() {
 			latest.LeftAt = ctx.Now
 			release(ctx, user)
 		}

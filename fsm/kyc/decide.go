@@ -57,7 +57,7 @@ var DecideCase = fsm.Command[Decision, Case]{Name: "kyc.decide/1", Rejects: fsm.
 
 func decideCase(ctx *fsm.Context, c Decision) (Case, error) {
 	k, ok := cases.Get(ctx, c.Case)
-	if !ok || k.Ongoing || !identity.Operates(ctx, ctx.Actor, k.Tenant) {
+	if !ok || k.Ongoing || k.periodic() || !identity.Operates(ctx, ctx.Actor, k.Tenant) {
 		return Case{}, ErrNoCase
 	}
 	if k.Status != Created && k.Status != Pending || k.Expired(ctx.Now) {

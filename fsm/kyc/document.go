@@ -82,7 +82,7 @@ func attach(ctx *fsm.Context, k *Case, documents []Document) error {
 
 // userErased forgets the documents whose files go with the user's key.
 func userErased(ctx *fsm.Context, user store.ID) error {
-	for _, k := range history(ctx, user) {
+	for _, k := range casesOf(ctx, user) {
 		k.Documents = nil
 		cases.Put(ctx, k)
 	}

@@ -24,6 +24,9 @@ func (k *Case) dueAt() (store.Time, bool) {
 	if k.Ongoing {
 		return k.validUntil(), k.LeftAt == 0 && (k.Status == Pending || k.Status == Verified)
 	}
+	if k.periodic() {
+		return k.Until, k.LeftAt == 0 && k.Status == Verified
+	}
 	return k.ExpiresAt, k.Status == Created
 }
 
@@ -35,8 +38,8 @@ func NextExpiry(r store.Reader) (store.Time, bool) {
 	return 0, false
 }
 
-// ExpireCases rejects some of the cases that have waited too long, and reopens ongoing
-// ones without a valid document. Only nodes ask for it.
+// ExpireCases rejects some of the cases that have waited too long, ends terms, and reopens
+// ongoing ones without a valid document. Only nodes ask for it.
 var ExpireCases = fsm.Command[fsm.Nothing, fsm.Nothing]{Name: "kyc.expire/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted}}
 
 func expireCases(ctx *fsm.Context, _ fsm.Nothing) (fsm.Nothing, error) {
@@ -60,6 +63,9 @@ func expire(ctx *fsm.Context, k *Case) error {
 	if k.Ongoing {
 		k.move(ctx, Created, reasonLapsed)
 		return nil
+	}
+	if k.periodic() {
+		return k.step(ctx, Step{Status: Lapsed})
 	}
 	return decide(ctx, k, false, reasonExpired)
 }

@@ -29,13 +29,13 @@ func Module() fsm.Module {
 
 func standingsRight(v *store.View) error {
 	for _, s := range standings.Scan(v, store.All{}, nil) {
-		if k, _ := cases.Get(v, s.Case); k.User != s.User || k.Tenant != s.Tenant || k.Status != s.Status {
+		if k, _ := cases.Get(v, s.Case); k.User != s.User || k.Tenant != s.Tenant || k.Status != s.Status || k.Until != s.Until {
 			return fmt.Errorf("%s of %q is %s by a case that says: %q of %q is %q", s.User, s.Tenant, s.Status, k.User, k.Tenant, k.Status)
 		}
 	}
 	for _, k := range cases.Scan(v, store.All{}, nil) {
 		s, ok := standings.Get(v, k.User)
-		if latest := s.Case == k.ID; !ok || k.Replaced == latest || k.Replaced && k.Status != Rejected {
+		if latest := s.Case == k.ID; !ok || k.Replaced == latest || k.Replaced && !k.Status.over() {
 			return fmt.Errorf("a case of %s is %s: replaced %v, the latest %v", k.User, k.Status, k.Replaced, latest)
 		}
 	}

@@ -27,7 +27,11 @@ const maxSides = 16
 type queueKey = store.Pair[store.Pair[store.Text, store.Uint64], store.Time]
 
 var queue = store.AddIndex(cases, "queue", func(k *Case) (queueKey, bool) {
-	return store.PairOf(store.PairOf(store.Text(k.Tenant), order[k.Status]), k.UpdatedAt()), k.Ongoing && k.LeftAt == 0
+	state := store.PairOf(store.Text(k.Tenant), order[k.Status])
+	if k.periodic() {
+		return store.PairOf(state, k.SubmittedAt), !k.Replaced && k.LeftAt == 0
+	}
+	return store.PairOf(state, k.UpdatedAt()), k.Ongoing && k.LeftAt == 0
 })
 
 // Queue visits the ongoing cases of a tenant in one state with their UpdatedAt, the
