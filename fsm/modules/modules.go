@@ -12,6 +12,7 @@ import (
 	"coffer/fsm/exchange"
 	"coffer/fsm/file"
 	"coffer/fsm/governance"
+	"coffer/fsm/history"
 	"coffer/fsm/holder"
 	"coffer/fsm/identity"
 	"coffer/fsm/issuing"
@@ -37,6 +38,7 @@ func All() []fsm.Module {
 		identity.Module(),
 		limits.Module(),
 		outbox.Module(),
+		history.Module(),
 		file.Module(),
 		kyc.Module(),
 		reputation.Module(),
