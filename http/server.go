@@ -93,6 +93,9 @@ func authorise(v *store.View, who *fsm.Actor, route *api.Route) error {
 	if err := identity.Authorize(v, *who); err != nil {
 		return err
 	}
+	if p := route.Spec.Permission; p != nil {
+		return p.Check(v, *who, store.TimeOf(time.Now()))
+	}
 	roles := route.Spec.Roles
 	if len(roles) == 0 || who.Kind == fsm.Service {
 		return nil

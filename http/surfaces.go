@@ -6,6 +6,7 @@ import (
 	"coffer/http/console"
 	"coffer/http/qash"
 	"coffer/http/vaultspay"
+	"coffer/http/virtuoz"
 )
 
 // surfaces lists every surface. The first one answers shared paths that no other
@@ -17,6 +18,7 @@ var surfaces = []struct {
 	{aevion.New, aevion.Console},
 	{qash.New, qash.Console},
 	{vaultspay.New, vaultspay.Console},
+	{virtuoz.New, nil},
 }
 
 // Trials are how operators try the surfaces of a running server.

@@ -24,6 +24,15 @@ const (
 	CardStaff    = "vaultspay-staff" // sees the holders and cards of all apps
 )
 
+// The staff roles of VirtuOZ, beside Auditor. Package rbac says what they may do.
+const (
+	Support    = "support"
+	Editor     = "editor"
+	Compliance = "compliance"
+	Operator   = "operator"
+	Admin      = "admin"
+)
+
 // role is a right beyond one's own account, in one tenant.
 type role struct {
 	tenant, name string
@@ -39,6 +48,12 @@ var roles = []role{
 	{AEVION, OnCall, settings.Words{}},
 	{AEVION, CardStaff, settings.Words{}},
 	{AEVION, QashOperator, settings.Words{}},
+	{VirtuOZ, Support, settings.Words{}},
+	{VirtuOZ, Editor, settings.Words{}},
+	{VirtuOZ, Compliance, settings.Words{}},
+	{VirtuOZ, Operator, settings.Words{}},
+	{VirtuOZ, Auditor, settings.Words{}},
+	{VirtuOZ, Admin, settings.VirtuOZAdmins},
 }
 
 // grant is a role that an operator has given to a user.
@@ -117,4 +132,13 @@ func RoleNames(tenant string) []string {
 		}
 	}
 	return names
+}
+
+// FactorShownAt is when the session of an actor has last seen a code of a second factor,
+// 0 for never.
+func FactorShownAt(r store.Reader, who fsm.Actor, f SecondFactor) store.Time {
+	if s, _ := sessions.Get(r, store.ID(who.Session)); s.Factor == f.Since {
+		return s.FactorAt
+	}
+	return 0
 }

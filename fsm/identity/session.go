@@ -19,6 +19,8 @@ type Session struct {
 	RevokedAt  store.Time `cbor:"7,keyasint,omitempty"`
 	// Factor is since when the second factor is in force that has opened it, 0 without.
 	Factor store.Time `cbor:"8,keyasint,omitempty"`
+	// FactorAt is when a code of it was shown last.
+	FactorAt store.Time `cbor:"9,keyasint,omitempty"`
 }
 
 var (

@@ -13,8 +13,12 @@ func Decimals(currency string) int {
 		return 0
 	case "BHD", "IQD", "JOD", "KWD", "LYD", "OMR", "TND":
 		return 3
-	case "USDC":
+	case "TRX", "USDC", "USDT":
 		return 6
+	case "BTC":
+		return 8
+	case "ETH": // in gwei
+		return 9
 	}
 	return 2
 }

@@ -16,6 +16,7 @@ var banks = []struct {
 }{
 	{identity.AEVION, settings.BankAccount, nil},
 	{identity.VaultsPay, settings.IssuerAccount, nil},
+	{identity.VirtuOZ, settings.VirtuOZBankAccount, nil},
 	{identity.Qash, settings.QashBankAccount, []string{"USD", "COP", "USDC"}},
 }
 

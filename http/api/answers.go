@@ -57,7 +57,7 @@ func (a *Area) problems(r Route) ([]*Problem, error) {
 		add(fsm.Invalid, CodeValidation)
 		add(fsm.Unavailable, CodeUnavailable)
 	}
-	if len(r.Spec.Roles) > 0 {
+	if len(r.Spec.Roles) > 0 && r.Spec.Permission == nil {
 		add(fsm.Forbidden, CodeForbidden, CodeWeakSession)
 	}
 	if r.Spec.NoDryRun {

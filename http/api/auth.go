@@ -28,9 +28,10 @@ type Scheme struct {
 	User func(*http.Request) (id string, err error)
 
 	// How OpenAPI describes it: either a bearer token with its format, or the
-	// header that carries a key.
+	// header or the cookie that carries a key.
 	BearerFormat string
 	Header       string
+	Cookie       string
 	Description  string
 	With         []Scheme // further headers that belong to the credential, described likewise
 }
@@ -69,6 +70,13 @@ func Require(schemes ...string) Auth {
 // Saying is the policy with a code of its own for requests without a credential.
 func (a Auth) Saying(code string) Auth {
 	a.missing = code
+	return a
+}
+
+// OrNobody is the policy that also answers requests without an Authorization header, whose
+// handlers see nobody unless another credential holds.
+func (a Auth) OrNobody() Auth {
+	a.optional = true
 	return a
 }
 

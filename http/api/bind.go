@@ -19,6 +19,7 @@ type binder struct {
 	parts    bool     // the body is multipart
 	query    bool     // takes parameters of the query
 	closed   bool     // takes no others, see unknown
+	common   []string // see Area.Parameters
 	path     []string // names of the parameters, in the order of the pattern
 	notFound *Problem // for a path that breaks a rule
 }
@@ -46,7 +47,7 @@ func (b *binder) bind(c *Call, v reflect.Value) *Problem {
 
 // newBinder compiles the input of a route with parameters path.
 func (c compiler) newBinder(r *Route, area *Area, path []string) (*binder, error) {
-	b := &binder{strict: area.StrictFields, limit: BodyLimit, writes: r.HasBody(), path: path}
+	b := &binder{strict: area.StrictFields, limit: BodyLimit, writes: r.HasBody(), path: path, common: area.Parameters}
 	b.raw, b.parts = r.Spec.RawBody, len(r.Spec.Parts) > 0
 	if r.Spec.BodyLimit > 0 {
 		b.limit = int64(r.Spec.BodyLimit)

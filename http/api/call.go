@@ -81,6 +81,12 @@ func (c *Call) set(name, value string) {
 // SetHeader sets a header field of the answer, such as Cache-Control.
 func (c *Call) SetHeader(name, value string) { c.header.Set(name, value) }
 
+// SetCookie adds a cookie to the answer.
+func (c *Call) SetCookie(cookie *http.Cookie) { c.header.Add("Set-Cookie", cookie.String()) }
+
+// Request is the request as it came, for its cookies and its connection. Its body is taken.
+func (c *Call) Request() *http.Request { return c.request }
+
 // Header returns a header field of the request; the name is in canonical form.
 func (c *Call) Header(name string) string {
 	if values := c.request.Header[name]; len(values) > 0 {

@@ -3,7 +3,7 @@ package api
 import "net/http"
 
 // Origins chooses what a web origin may read: "*" for anybody, the origin
-// itself, or "" for nothing. Credentials of browsers are never allowed.
+// itself, or "" for nothing. Credentials of browsers need Area.Cookies.
 type Origins func(origin string) string
 
 const (
@@ -51,6 +51,9 @@ func (c *Call) allowChosen(origins Origins) bool {
 		return false
 	}
 	c.set(headerAllowOrigin, origin)
+	if c.area.Cookies {
+		c.header["Access-Control-Allow-Credentials"] = headerTrue
+	}
 	return true
 }
 

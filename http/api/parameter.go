@@ -44,7 +44,7 @@ func (b *binder) unknown(query url.Values) *Violation {
 	if !b.closed {
 		return nil
 	}
-	allowed := []string{}
+	allowed := append([]string{}, b.common...)
 	for i := range b.plan.steps {
 		if s := &b.plan.steps[i]; !s.check && s.source == fromQuery {
 			allowed = append(allowed, s.name)

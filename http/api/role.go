@@ -7,6 +7,11 @@ import (
 	"coffer/store"
 )
 
+// Permission is a right that depends on more than a role. Its route declares its refusals.
+type Permission interface {
+	Check(r store.Reader, who fsm.Actor, now store.Time) error
+}
+
 // checkRights refuses who lacks the roles or the scope of a route, before the body
 // is read. Most routes ask users for none, and their sessions are checked later. The
 // state of this node may be a little old: what it refuses is asked again of the

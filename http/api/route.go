@@ -19,6 +19,8 @@ type Spec struct {
 	Auth  Auth     // must be given
 	Roles []string // a user needs one of them; the names are those of Options.Authorise
 	Scope string   // an API key needs it; without one the route takes no keys
+	// Permission decides in place of the Roles, which then only describe it.
+	Permission Permission
 	// AnyStatus lets a tenant read for a user of its own who is not active.
 	AnyStatus bool
 	// Audited puts each read on the record of operators, before anything is shown.

@@ -23,6 +23,8 @@ type Services struct {
 	// Watch signals that this node has a newer state, until cancel is called.
 	Watch    func() (signal <-chan struct{}, cancel func())
 	Stopping <-chan struct{} // closed when this node begins to stop
+	// Faults is what this node knows to be wrong, without looking anew.
+	Faults func() Faults
 
 	Passwords *secret.Passwords
 	Tokens    *secret.Tokens           // draws API keys and hashes them as state does
@@ -44,6 +46,9 @@ type Services struct {
 	Version    string // of the program
 	Logger     *slog.Logger
 }
+
+// Faults says in words for the public what is wrong with each part of a node; empty is nothing.
+type Faults struct{ Storage, Raft, Disk, Ledger, Mail string }
 
 // Settings keeps what a surface makes of the settings in state. The result is
 // called for every request: it opens a view only when a setting has changed.

@@ -27,6 +27,8 @@ type Surface struct {
 	Webhooks  Webhooks   // for surfaces whose areas have tellers
 	Documents []Document // OpenAPI documents that its routes serve
 	Tour      []Step     // its main job, for developers
+	// Browsed is what the API browser shows now; nil for the Documents.
+	Browsed func() []Document
 	// Off says which secret or setting is missing. The surface then has no routes.
 	Off string
 }
@@ -67,12 +69,16 @@ type Area struct {
 	Guard func(*Call) error
 	// ProblemMedia is the media type of problems, JSON when empty.
 	ProblemMedia string
-	// Refuse writes refusals in place of the envelope, for areas that people read.
+	// Refuse writes refusals in place of the envelope, where they depend on the request.
 	Refuse func(*Call, http.ResponseWriter, *http.Request, *Refusal)
 	// Headers sets what all answers of its routes have, refusals too; nil for nothing.
 	Headers func(http.Header)
 	// Origins chooses the web origin that may read an answer. Nil allows all.
 	Origins Origins
+	// Cookies lets an origin that was chosen by its name send them.
+	Cookies bool
+	// Parameters are those of the query that every route takes beside its own.
+	Parameters []string
 	// Tellers say what the area tells outside, by the kind of event.
 	Tellers map[string]Teller
 	Routes  []Route

@@ -18,6 +18,7 @@ type Options struct {
 	Title       string
 	Version     string
 	Description string
+	Contact     string   // e-mail address; may be empty
 	Servers     []string // URLs
 	Tags        []Tag    // in the order of the document; others follow
 	Areas       []string // by name; all when empty
@@ -93,6 +94,9 @@ func (d *document) describe() error {
 		spec.Info.WithDescription(d.options.Description)
 	}
 	spec.Info.WithContact(*new(openapi31.Contact).WithName("Operator of this appliance"))
+	if d.options.Contact != "" {
+		spec.Info.Contact.WithEmail(d.options.Contact)
+	}
 	for _, url := range d.options.Servers {
 		spec.Servers = append(spec.Servers, openapi31.Server{URL: url})
 	}
@@ -114,6 +118,8 @@ func describeSchemes(spec *openapi31.Spec, schemes []api.Scheme) error {
 		switch {
 		case scheme.Header != "":
 			described.WithAPIKey(openapi31.SecuritySchemeAPIKey{Name: scheme.Header, In: openapi31.SecuritySchemeAPIKeyInHeader})
+		case scheme.Cookie != "":
+			described.WithAPIKey(openapi31.SecuritySchemeAPIKey{Name: scheme.Cookie, In: openapi31.SecuritySchemeAPIKeyInCookie})
 		case scheme.BearerFormat != "":
 			described.WithHTTPBearer(openapi31.SecuritySchemeHTTPBearer{Scheme: "bearer", BearerFormat: &scheme.BearerFormat})
 		default:

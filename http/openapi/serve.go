@@ -14,6 +14,8 @@ import (
 type Served struct {
 	Area    string // whose route it is
 	Pattern string // below the prefix of that area
+	// Offered tells that the document is there now; nil for always.
+	Offered func(store.Reader) bool
 	// Options may depend on the public address of the server.
 	Options func(address string) Options
 }
@@ -49,9 +51,17 @@ type library struct {
 }
 
 func (l *library) route(number int) api.Route {
+	spec := api.Spec{Summary: "OpenAPI document", Auth: api.Public, Read: fsm.Stale, AnyOrigin: true, Media: []string{"application/json"}}
+	offered := l.documents[number].Offered
+	if offered != nil {
+		spec.Codes = []string{api.CodeNotFound}
+	}
 	return api.Get(l.documents[number].Pattern, func(c *api.Call, _ api.Empty) (api.Content, error) {
 		address := ""
 		err := c.Read(func(v *store.View) error {
+			if offered != nil && !offered(v) {
+				return &api.Problem{Kind: fsm.NotFound, Code: api.CodeNotFound}
+			}
 			address = settings.BackendURL.Of(v)
 			return nil
 		})
@@ -61,7 +71,7 @@ func (l *library) route(number int) api.Route {
 		body, err := l.body(number, address)
 		c.SetHeader("Cache-Control", "public, max-age=300")
 		return api.Content{Media: "application/json; charset=utf-8", Body: body}, err
-	}, api.Spec{Summary: "OpenAPI document", Auth: api.Public, Read: fsm.Stale, AnyOrigin: true, Media: []string{"application/json"}})
+	}, spec)
 }
 
 // body is one document that names an address.

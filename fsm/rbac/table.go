@@ -1,0 +1,41 @@
+package rbac
+
+// What everybody does with what is their own. Domains decide whose an object is.
+var (
+	HearEvents = read("events.hear", "follow the event stream", Customer, Support, Editor, Compliance, Operator)
+
+	UseWallet     = read("wallet.use", "see one's balances", Customer)
+	ReadActivity  = read("wallet.read", "read activity and payouts", Customer, Support, Compliance, Operator)
+	RequestPayout = write("payout.request", "ask for a payout", Customer).stepUp(Customer)
+	SubmitKYC     = write("kyc.submit", "hand in identity documents", Customer)
+
+	UseEscrow      = write("escrow.use", "create, list, fund, release, cancel and dispute one's contracts", Customer)
+	ReadEscrow     = read("escrow.read", "read a contract, its history and evidence", Customer, Support, Compliance, Operator)
+	HandleEvidence = write("evidence.handle", "add and delete evidence", Customer, Compliance)
+	DecideDispute  = write("dispute.decide", "resolve or reject a dispute; parties only give in", Customer, Compliance).stepUp(Compliance)
+)
+
+// What only staff do.
+var (
+	ListEscrows = read("escrow.list", "list the contracts of all customers", Support, Compliance, Operator)
+
+	ReadUsers   = read("users.read", "find and read users", Support, Compliance, Operator)
+	SetStatus   = write("users.status", "suspend and resume customers", Compliance, Operator).stepUp(Compliance, Operator)
+	ResetMFA    = write("users.mfa_reset", "reset the second factor of a customer", Compliance).stepUp(Compliance)
+	ManageUsers = write("users.manage", "give roles, close and erase accounts, act on staff accounts", Admin).stepUp(Admin)
+
+	ReadKYC         = read("kyc.read", "read KYC cases and their files", Compliance)
+	DecideKYC       = write("kyc.decide", "decide KYC cases", Compliance)
+	ReadCompliance  = read("compliance.read", "read reports and Travel Rule transfers", Compliance)
+	WriteCompliance = write("compliance.write", "write reports and Travel Rule transfers", Compliance)
+
+	ReadTransactions     = read("transactions.read", "read transactions", Compliance, Operator)
+	EnterTransaction     = write("transactions.enter", "make manual entries", Operator).stepUp(Operator)
+	FlagTransaction      = write("transactions.flag", "flag and hold transactions", Compliance, Operator)
+	ResolveTransaction   = write("transactions.resolve", "decide pending and flagged transactions", Compliance, Operator).stepUp(Compliance, Operator)
+	ReconcileTransaction = write("transactions.reconcile", "match transactions with the bank's lines", Operator)
+
+	ExportEvents    = read("events.export", "export the events of an object", Compliance)
+	ReplayEvents    = write("events.replay", "compare an object with its events", Operator)
+	OperatePlatform = write("platform.operate", "raise the epoch of roles", Operator)
+)

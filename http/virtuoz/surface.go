@@ -1,0 +1,43 @@
+// Package virtuoz is the VirtuOZ surface: wallets, escrow with disputes, and the back
+// office that watches over them.
+package virtuoz
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/settings"
+	"coffer/http/api"
+	"coffer/http/virtuoz/wire"
+	"coffer/store"
+)
+
+// areas lists what makes the parts of the surface.
+var areas = []func(api.Services) []api.Area{}
+
+// New makes the surface.
+func New(s api.Services) api.Surface {
+	hosts := api.Settings(s, func(v *store.View) []string { return settings.VirtuOZHosts.Of(v) })
+	surface := api.Surface{
+		Name: wire.Surface, Title: "VirtuOZ", Tenant: identity.VirtuOZ,
+		Limits: limits(s), Hosts: func() []string { return *hosts() },
+	}
+
+	for _, part := range areas {
+		surface.Areas = append(surface.Areas, part(s)...)
+	}
+	wire.Complete(s, surface.Areas)
+	return surface
+}
+
+// limits counts by user, and by address where nobody is known or passwords are tried.
+func limits(s api.Services) api.Limits {
+	classes := api.Settings(s, func(v *store.View) map[api.Rate]int64 {
+		return map[api.Rate]int64{
+			api.RateRead: settings.VirtuOZRateRead.Of(v), api.RateWrite: settings.VirtuOZRateWrite.Of(v),
+			api.RateMoney: settings.VirtuOZRateMoney.Of(v), api.RateStrict: settings.VirtuOZRateStrict.Of(v),
+		}
+	})
+	return func(class api.Rate, who *fsm.Actor) api.Limit {
+		return api.Limit{Requests: int((*classes())[class]), ByUser: who.Kind == fsm.User && class != api.RateStrict}
+	}
+}
