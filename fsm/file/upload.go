@@ -52,11 +52,19 @@ func beginUpload(ctx *fsm.Context, c Upload) (File, error) {
 		}
 	}
 	f := File{
-		ID: ctx.NewID("fil"), Tenant: c.Tenant, Owner: c.Owner, Purpose: c.Purpose, Name: c.Name, Media: c.Media,
+		ID: ctx.NewID(prefixOf(c.Tenant)), Tenant: c.Tenant, Owner: c.Owner, Purpose: c.Purpose, Name: c.Name, Media: c.Media,
 		Size: c.Size, Digest: c.Digest, CreatedAt: ctx.Now, SweepAt: ctx.Now.Add(UploadLifetime),
 	}
 	files.Put(ctx, f)
 	return f, nil
+}
+
+// prefixOf is how the ids of a tenant's files begin: one contract has its own form.
+func prefixOf(tenant string) string {
+	if tenant == identity.VirtuOZ {
+		return "file"
+	}
+	return "fil"
 }
 
 // actsFor tells whether the actor may upload for an owner. Of a visitor the door has
