@@ -164,6 +164,9 @@ const (
 	Waiting    = "waiting"    // paid to somebody who has no wallet yet, one part for each
 	Settlement = "settlement" // paid in by a partner, and not yet given to its users
 	Exchange   = "exchange"   // what the operator has bought of a currency, less what it has sold
+	Escrow     = "escrow"     // paid by buyers, and owed to whom their contracts say
+	Suspense   = "suspense"   // came for nobody who can take it, one part for each transaction
+	Receivable = "receivable" // taken back from customers who had spent it: it lessens what is owed, as an overdraft does
 )
 
 // System returns the id of one of a tenant's own accounts; it is opened at its
@@ -202,6 +205,7 @@ var systemKinds = []struct {
 	{Fees, Revenue, 0}, {Funding, Asset, 0}, {Payout, Asset, 0}, {Leaving, Liability, 0},
 	{Treasury, Liability, NoOverdraft}, {Matching, Liability, NoOverdraft}, {Waiting, Liability, NoOverdraft},
 	{Settlement, Liability, 0}, {Exchange, Revenue, 0},
+	{Escrow, Liability, NoOverdraft}, {Suspense, Liability, NoOverdraft}, {Receivable, Liability, 0},
 }
 
 // systemAccount returns a new account for a system id in the books of a tenant.

@@ -2,8 +2,9 @@ package payment
 
 import "coffer/fsm"
 
-// Arrival is a credit of a statement to a wallet that has an account number of its own.
+// Arrival is a credit of a statement to a wallet that has an account number or a reference of its own.
 type Arrival struct {
+	Holder  string // of the bank account: a tenant or a platform
 	Receipt Receipt
 	Deposit Payment // a carried one, which the listener fills in
 	Reason  string  // why the listener has credited nobody
@@ -13,8 +14,8 @@ type Arrival struct {
 var Arriving = fsm.NewHook[*Arrival]("payment.arriving")
 
 // matchAccount credits a receipt to the wallet that it names, or says why not.
-func matchAccount(ctx *fsm.Context, r *Receipt) (Credit, error) {
-	a := Arrival{Receipt: *r}
+func matchAccount(ctx *fsm.Context, holder string, r *Receipt) (Credit, error) {
+	a := Arrival{Holder: holder, Receipt: *r}
 	if err := Arriving.Fire(ctx, &a); err != nil || a.Reason != "" {
 		return Credit{Reason: a.Reason}, err
 	}

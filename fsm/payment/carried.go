@@ -1,6 +1,8 @@
 package payment
 
 import (
+	"cmp"
+
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/wallet"
@@ -15,9 +17,10 @@ func (p *Payment) Carried() bool { return p.In.Record != 0 || p.Out.Record != 0 
 // The listener moves the money.
 var Concluded = fsm.NewHook[Payment]("payment.concluded")
 
-// Dispatch hands a carried payout to its rail. The caller has put its money on hold.
+// Dispatch hands a carried payout to its rail. The caller has put its money on hold,
+// and may have given it an id.
 func Dispatch(ctx *fsm.Context, p Payment) Payment {
-	p.ID, p.Platform, p.Direction, p.Method = ctx.NewID("pay"), identity.PlatformOf(ctx, p.Tenant), Out, ToAccount
+	p.ID, p.Platform, p.Direction, p.Method = cmp.Or(p.ID, ctx.NewID("pay")), identity.PlatformOf(ctx, p.Tenant), Out, ToAccount
 	p.Status, p.CreatedAt, p.ApprovedAt = Approved, ctx.Now, ctx.Now
 	p.save(ctx)
 	return p

@@ -55,8 +55,8 @@ func matchText(ctx *fsm.Context, tenant, rail string, r *Receipt) (Credit, error
 	if p, ok := PayoutByDigits(ctx, tenant, r.Payout); ok && p.Rail == rail {
 		return p.matchPayout(ctx, r)
 	}
-	if HasAccountNumbers(tenant) && !r.Debit {
-		return matchAccount(ctx, r)
+	if (HasAccountNumbers(tenant) || hasStandingReferences(tenant) && rail == Bank) && !r.Debit {
+		return matchAccount(ctx, tenant, r)
 	}
 	// Money that comes back is no funding, and a plain debit takes none back.
 	if partner, ok := payingPartner(ctx, tenant, r.Reference); ok && r.Debit == r.Reversal {

@@ -23,6 +23,7 @@ type BankAccount struct {
 	DocumentNumber string `json:"documentNumber,omitempty"`
 	BIC            string `json:"bic,omitempty"`
 	Purpose        string `json:"purpose,omitempty"`
+	Country        string `json:"country,omitempty"`
 	Note           string `json:"note,omitempty"` // for the owner to read
 }
 

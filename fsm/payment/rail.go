@@ -18,6 +18,7 @@ var banks = []struct {
 	{identity.VaultsPay, settings.IssuerAccount, nil},
 	{identity.VirtuOZ, settings.VirtuOZBankAccount, nil},
 	{identity.Qash, settings.QashBankAccount, []string{"USD", "COP", "USDC"}},
+	{identity.VirtuOZ, settings.VirtuOZBankAccount, nil},
 }
 
 // Currencies are those in which the partners of a platform have settlement balances.
@@ -32,6 +33,9 @@ func Currencies(platform string) []string {
 
 // HasAccountNumbers tells that payers name the wallets on a platform by numbers of their own.
 func HasAccountNumbers(platform string) bool { return platform == identity.VaultsPay }
+
+// hasStandingReferences tells that each customer of a tenant has one reference for all transfers.
+func hasStandingReferences(tenant string) bool { return tenant == identity.VirtuOZ }
 
 // BankOf returns the bank account of a tenant, or of its platform. Without one, the
 // refusal names the setting that is missing.

@@ -23,10 +23,13 @@ func referenceOf(number uint64) string {
 	return fmt.Sprintf("%s%02d%0*d", referenceMark, 98-(number*1_000_000+271_500)%97, referenceDigits, number)
 }
 
+// DrawReference draws a reference, which somebody may have already.
+func DrawReference(ctx *fsm.Context) string { return referenceOf(ctx.Draw(1_000_000_000)) }
+
 // newReference draws a reference that nobody has.
 func newReference(ctx *fsm.Context) string {
 	for {
-		reference := referenceOf(ctx.Draw(1_000_000_000))
+		reference := DrawReference(ctx)
 		if _, taken := byReference.Get(ctx, store.Text(reference)); !taken {
 			return reference
 		}

@@ -97,11 +97,11 @@ func reviewed(ctx *fsm.Context, id store.ID, states ...Status) (Payment, error) 
 // stopped tells that nothing may leave the wallet now: it is frozen, or its owner is
 // suspended. What a partner has ordered stops only while its money is not covered.
 func (p *Payment) stopped(r store.Reader) bool {
-	if p.Carried() {
-		return p.Out.Claims > 0
+	if p.Out.Claims > 0 {
+		return true
 	}
-	if p.Platform != "" {
-		return p.Rail != Sandbox && !settlement.Covered(r, p.Tenant)
+	if p.holder() != p.Tenant {
+		return !p.Carried() && p.Rail != Sandbox && !settlement.Covered(r, p.Tenant)
 	}
 	a, _ := ledger.Get(r, p.Wallet)
 	return a.Flags&ledger.Inactive != 0

@@ -5,6 +5,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/account"
+	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/fsm/settings"
@@ -55,6 +56,9 @@ func deposit(ctx *fsm.Context, p *payment.Payment, reference, narration string) 
 
 // arriving credits a line of a statement. A return is no deposit, whichever account it names.
 func arriving(ctx *fsm.Context, in *payment.Arrival) error {
+	if in.Holder != identity.VaultsPay {
+		return nil
+	}
 	r := &in.Receipt
 	a, ok := account.ByDigits(ctx, r.Account)
 	switch {

@@ -37,6 +37,9 @@ func recordOf(r store.Reader, p *payment.Payment) account.Transaction {
 // concluded moves the money of a payment whose rail has spoken. Should that fail, all of
 // the command does.
 func concluded(ctx *fsm.Context, p payment.Payment) error {
+	if p.Platform != identity.VaultsPay {
+		return nil
+	}
 	t := recordOf(ctx, &p)
 	a, _ := account.Get(ctx, t.Tenant, t.Account)
 	kind, posting := outcomeOf(&p)

@@ -268,6 +268,7 @@ func (m *mover) transaction(c *Transfer, fee ledger.Amount) *ledger.Transaction 
 		}
 		t.Postings = append(t.Postings, posting)
 	}
+	t.Postings = append(t.Postings, m.op.Beside...)
 	if c.Memo != "" {
 		t.Private = append(t.Private, ledger.Text("memo", c.Memo))
 	}

@@ -77,10 +77,17 @@ func OpenFor(ctx *fsm.Context, owner store.ID, currency, name string) (Wallet, e
 	return add(ctx, owner, Wallet{ID: ctx.NewID("acc"), Currency: currency, Name: name, Charges: Deny})
 }
 
+// OpenIn is OpenFor where the actor need not be of the owner's tenant.
+func OpenIn(ctx *fsm.Context, tenant string, owner store.ID, currency string, suspended bool) (Wallet, error) {
+	w, err := add(ctx, owner, Wallet{ID: ctx.NewID("acc"), Tenant: tenant, Currency: currency, Charges: Deny, Suspended: suspended})
+	ledger.SetInactive(ctx, w.ID, suspended)
+	return w, err
+}
+
 // add opens a wallet with its account in the ledger.
 func add(ctx *fsm.Context, owner store.ID, w Wallet) (Wallet, error) {
 	_, has := Primary(ctx, owner, w.Currency)
-	w.Owner, w.Tenant, w.Status, w.Primary, w.CreatedAt = owner, ctx.Actor.Tenant, Active, !has, ctx.Now
+	w.Owner, w.Tenant, w.Status, w.Primary, w.CreatedAt = owner, cmp.Or(w.Tenant, ctx.Actor.Tenant), Active, !has, ctx.Now
 	if w.Primary {
 		w.Waited = Balance(ctx, w.waitingFor())
 	}

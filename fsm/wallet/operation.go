@@ -37,6 +37,8 @@ type Operation struct {
 	Facts   []fsm.Detail    // of the event
 	// From and To name the two sides of the chain entry where its wallets do not.
 	From, To string
+	// Beside are further postings of the same entry, such as the other shares of a split.
+	Beside []ledger.Posting
 }
 
 // Side says who may stand on one side of an operation: a customer's wallet, or
