@@ -18,7 +18,6 @@ var banks = []struct {
 	{identity.VaultsPay, settings.IssuerAccount, nil},
 	{identity.VirtuOZ, settings.VirtuOZBankAccount, nil},
 	{identity.Qash, settings.QashBankAccount, []string{"USD", "COP", "USDC"}},
-	{identity.VirtuOZ, settings.VirtuOZBankAccount, nil},
 }
 
 // Currencies are those in which the partners of a platform have settlement balances.
