@@ -38,20 +38,42 @@ var RegisterUser = fsm.Command[Register, LoggedIn]{
 }
 
 func register(ctx *fsm.Context, c Register) (LoggedIn, error) {
+	u, err := create(ctx, c)
+	if err != nil {
+		return LoggedIn{}, err
+	}
+	s := open(ctx, u, 0)
+	Audit(ctx, AuthTrail, u.ID, "register")
+	return LoggedIn{User: u, Session: s.ID, At: int64(ctx.Now)}, MailDue.Fire(ctx, Letter{User: u, Kind: VerifyAddress})
+}
+
+// SignUp creates a user without a session, and mails the code that proves their address.
+// Where any address counts, it is proved at once.
+func SignUp(ctx *fsm.Context, c Register) (User, error) {
+	u, err := create(ctx, c)
+	if err != nil {
+		return User{}, err
+	}
+	Audit(ctx, AuthTrail, u.ID, "register")
+	if anyAddress(ctx) {
+		proveAddress(ctx, &u)
+	}
+	return u, MailDue.Fire(ctx, letterTo(ctx, u, EmailCode))
+}
+
+func create(ctx *fsm.Context, c Register) (User, error) {
 	if !HasTenant(ctx, ctx.Actor.Tenant) {
-		return LoggedIn{}, ErrAuthRequired // nodes and operators belong to none
+		return User{}, ErrAuthRequired // nodes and operators belong to none
 	}
 	if _, taken := ByEmail(ctx, ctx.Actor.Tenant, c.Email); taken {
-		return LoggedIn{}, ErrEmailTaken
+		return User{}, ErrEmailTaken
 	}
 	u := User{ID: ctx.NewID("usr"), Tenant: ctx.Actor.Tenant, Email: c.Email, Address: c.Address, Name: c.Name, CreatedAt: ctx.Now}
 	users.Put(ctx, u)
 	credentials.Put(ctx, Credential{User: u.ID, Hash: c.Hash, Version: 1, ChangedAt: ctx.Now, Visits: []store.Bytes16{c.Visit}})
 	addDataKey(ctx, u.ID, c.Key)
 	countUser(ctx, &u, 1)
-	s := open(ctx, u, 0)
-	Audit(ctx, AuthTrail, u.ID, "register")
-	return LoggedIn{User: u, Session: s.ID, At: int64(ctx.Now)}, MailDue.Fire(ctx, Letter{User: u, Kind: VerifyAddress})
+	return u, nil
 }
 
 // Login is the input of StartSession: the door has verified the password
@@ -146,7 +168,7 @@ func setPassword(ctx *fsm.Context, c ChangePassword) (fsm.Nothing, error) {
 		return fsm.Nothing{}, err
 	}
 	credential.replace(ctx, c.Hash)
-	revoke(ctx, u.ID, store.ID(ctx.Actor.Session))
+	RevokeAll(ctx, u.ID, store.ID(ctx.Actor.Session))
 	Audit(ctx, AuthTrail, u.ID, "password.change")
 	return fsm.Nothing{}, nil
 }
@@ -155,4 +177,6 @@ func setPassword(ctx *fsm.Context, c ChangePassword) (fsm.Nothing, error) {
 func (c Credential) replace(ctx *fsm.Context, hash string) {
 	c.Hash, c.Version, c.ChangedAt = hash, c.Version+1, ctx.Now
 	credentials.Put(ctx, c)
+	closeChallenges(ctx, c.User, func(open Challenge) bool { return open.Kind != EmailCode })
+	tell(ctx, Changed, Change{User: c.User, Of: OfPassword})
 }

@@ -112,6 +112,14 @@ func eraseData(ctx *fsm.Context, user store.ID) error {
 	return nil
 }
 
+// Erase destroys the data key of a deleted user, also one that is retained.
+func Erase(ctx *fsm.Context, user store.ID) error {
+	if k, ok := DataKeyOf(ctx, user); ok && k.LockedAt != 0 {
+		return dropDataKey(ctx, k)
+	}
+	return nil
+}
+
 // Due is the input of DestroyDataKeys.
 type Due struct {
 	Keys []store.ID `cbor:"1,keyasint"`

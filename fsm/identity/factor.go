@@ -127,6 +127,7 @@ func confirmFactor(ctx *fsm.Context, c Confirmation) (fsm.Nothing, error) {
 	s.Factor = f.Since
 	sessions.Put(ctx, s)
 	Audit(ctx, AuthTrail, u.ID, "mfa.enable")
+	tell(ctx, Changed, Change{User: u.ID, Of: OfFactor})
 	return fsm.Nothing{}, nil
 }
 
@@ -141,7 +142,7 @@ func removeFactor(ctx *fsm.Context, c Delete) (fsm.Nothing, error) {
 	if err != nil {
 		return fsm.Nothing{}, err
 	}
-	forgetFactor(ctx, u.ID)
+	ForgetFactor(ctx, u.ID)
 	return fsm.Nothing{}, nil
 }
 
@@ -158,15 +159,19 @@ func resetFactor(ctx *fsm.Context, c Subject) (Standing, error) {
 	if err := ResetFactor.Agreed(ctx, c); err != nil {
 		return Standing{}, err
 	}
-	forgetFactor(ctx, u.ID)
+	ForgetFactor(ctx, u.ID)
 	return StandingOf(ctx, u), nil
 }
 
-func forgetFactor(ctx *fsm.Context, user store.ID) {
-	if f, _ := FactorOf(ctx, user); f.Since != 0 {
-		Audit(ctx, AuthTrail, user, "mfa.disable")
-	}
+// ForgetFactor ends the second factor of a user. The caller has checked who asks.
+func ForgetFactor(ctx *fsm.Context, user store.ID) {
+	f, _ := FactorOf(ctx, user)
 	factors.Delete(ctx, user)
+	if f.Since != 0 {
+		Audit(ctx, AuthTrail, user, "mfa.disable")
+		closeChallenges(ctx, user, func(open Challenge) bool { return open.Kind == LoginChallenge })
+		tell(ctx, Changed, Change{User: user, Of: OfFactor})
+	}
 }
 
 // Strong tells whether the session of an actor is as strong as what asks for a role

@@ -104,6 +104,7 @@ type Failure struct {
 	User    store.ID `cbor:"1,keyasint"` // empty for an address without an account
 	Action  string   `cbor:"2,keyasint"` // such as "login.failed"
 	Attempt Attempt  `cbor:"3,keyasint"`
+	Nonce   int64    `cbor:"4,keyasint,omitempty"` // of the challenge that it was to answer
 }
 
 // RecordFailure counts a wrong password or code, and puts it on the trail of the user
@@ -117,6 +118,7 @@ func recordFailure(ctx *fsm.Context, c Failure) (fsm.Nothing, error) {
 	c.Attempt.charge(ctx)
 	if _, ok := Active(ctx, ctx.Actor.Tenant, c.User); ok {
 		Audit(ctx, AuthTrail, c.User, c.Action)
+		miss(ctx, c.User, c.Nonce)
 	}
 	return fsm.Nothing{}, nil
 }

@@ -47,12 +47,20 @@ func requestLetter(ctx *fsm.Context, c Request) (fsm.Nothing, error) {
 		return fsm.Nothing{}, nil
 	}
 	Audit(ctx, AuthTrail, u.ID, c.Kind+".request")
-	letter := Letter{User: u, Kind: c.Kind}
-	if c.Kind == ResetPassword {
+	return fsm.Nothing{}, MailDue.Fire(ctx, letterTo(ctx, u, c.Kind))
+}
+
+// letterTo has the facts of which its token or its code is derived.
+func letterTo(ctx *fsm.Context, u User, kind string) Letter {
+	letter := Letter{User: u, Kind: kind}
+	switch kind {
+	case EmailCode, PasswordCode:
+		letter.Facts = []fsm.Detail{fsm.Number(NonceFact, challenge(ctx, u.ID, kind).Nonce)}
+	case ResetPassword:
 		credential, _ := CredentialOf(ctx, u)
 		letter.Facts = []fsm.Detail{fsm.Number(VersionFact, int64(credential.Version))}
 	}
-	return fsm.Nothing{}, MailDue.Fire(ctx, letter)
+	return letter
 }
 
 // ErrWrongToken answers a link that was used, has expired, or never was one.
@@ -89,7 +97,7 @@ func replacePassword(ctx *fsm.Context, c Reset) (fsm.Nothing, error) {
 		return fsm.Nothing{}, err
 	}
 	credential.replace(ctx, c.Hash)
-	revoke(ctx, u.ID, "")
+	RevokeAll(ctx, u.ID, "")
 	Audit(ctx, AuthTrail, u.ID, "password.reset")
 	proveAddress(ctx, &u)
 	return fsm.Nothing{}, nil
@@ -99,7 +107,7 @@ func replacePassword(ctx *fsm.Context, c Reset) (fsm.Nothing, error) {
 func claim(ctx *fsm.Context, u User, c *Reset) error {
 	if !Proved(ctx, u) {
 		forgetKeys(ctx, u)
-		forgetFactor(ctx, u.ID)
+		ForgetFactor(ctx, u.ID)
 		return Claimed.Fire(ctx, u.ID)
 	}
 	if f, _ := FactorOf(ctx, u.ID); f.Since != 0 { // only codes can be guessed
@@ -143,4 +151,5 @@ func proveAddress(ctx *fsm.Context, u *User) {
 	countUser(ctx, u, 1)
 	users.Put(ctx, *u)
 	Audit(ctx, AuthTrail, u.ID, "email.verify")
+	tell(ctx, Changed, Change{User: u.ID, Of: OfAddress})
 }

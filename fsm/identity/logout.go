@@ -21,9 +21,7 @@ func revokeSession(ctx *fsm.Context, c EndSession) (fsm.Nothing, error) {
 	if !ok || ctx.Actor.Kind != fsm.User || s.User != store.ID(ctx.Actor.ID) || s.RevokedAt != 0 {
 		return fsm.Nothing{}, ErrNoSession
 	}
-	s.RevokedAt = ctx.Now
-	sessions.Put(ctx, s)
-	Audit(ctx, AuthTrail, s.User, c.Action, fsm.Text("sessionId", string(s.ID)))
+	s.Revoke(ctx, c.Action)
 	return fsm.Nothing{}, nil
 }
 
@@ -40,7 +38,7 @@ func revokeOthers(ctx *fsm.Context, _ fsm.Nothing) (Revoked, error) {
 	if err != nil {
 		return Revoked{}, err
 	}
-	count := revoke(ctx, u.ID, store.ID(ctx.Actor.Session))
+	count := RevokeAll(ctx, u.ID, store.ID(ctx.Actor.Session))
 	Audit(ctx, AuthTrail, u.ID, "logout-all", fsm.Number("revokedCount", count))
 	return Revoked{Count: count}, nil
 }
@@ -89,9 +87,10 @@ func Remove(ctx *fsm.Context, u User) error {
 	users.Put(ctx, u)
 	credentials.Delete(ctx, u.ID)
 	factors.Delete(ctx, u.ID)
+	closeChallenges(ctx, u.ID, func(Challenge) bool { return true })
 	forgetGrants(ctx, u.ID)
 	forgetKeys(ctx, u)
-	revoke(ctx, u.ID, "")
+	RevokeAll(ctx, u.ID, "")
 	countUser(ctx, &u, -1)
 	Audit(ctx, AuthTrail, u.ID, "account.delete")
 	if err := AccountDeleted.Fire(ctx, u.ID); err != nil {

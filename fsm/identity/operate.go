@@ -68,6 +68,7 @@ func grantRole(ctx *fsm.Context, c RoleChange) (Standing, error) {
 		}
 		grants.Put(ctx, grant{User: u.ID, Role: c.Role, At: ctx.Now})
 		Audit(ctx, AuthTrail, u.ID, "role.grant", fsm.Text("role", c.Role))
+		tell(ctx, Changed, Change{User: u.ID, Of: OfRole, Granted: c.Role})
 	}
 	return StandingOf(ctx, u), nil
 }
@@ -89,7 +90,16 @@ func revokeRole(ctx *fsm.Context, c RoleChange) (Standing, error) {
 	}
 	grants.Delete(ctx, key)
 	Audit(ctx, AuthTrail, u.ID, "role.revoke", fsm.Text("role", c.Role))
+	tell(ctx, Changed, Change{User: u.ID, Of: OfRole})
 	return StandingOf(ctx, u), nil
+}
+
+// GrantOnly leaves a user one granted role, or none for "". The caller has checked who asks.
+func GrantOnly(ctx *fsm.Context, user store.ID, role string) {
+	forgetGrants(ctx, user)
+	if role != "" {
+		grants.Put(ctx, grant{User: user, Role: role, At: ctx.Now})
+	}
 }
 
 // forgetGrants takes all roles from a user.

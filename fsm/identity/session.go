@@ -19,8 +19,11 @@ type Session struct {
 	RevokedAt  store.Time `cbor:"7,keyasint,omitempty"`
 	// Factor is since when the second factor is in force that has opened it, 0 without.
 	Factor store.Time `cbor:"8,keyasint,omitempty"`
-	// FactorAt is when a code of it was shown last.
-	FactorAt store.Time `cbor:"9,keyasint,omitempty"`
+	// What only sessions under a Lease have. Times are those of the leader's clock.
+	ExpiresAt   store.Time `cbor:"9,keyasint,omitempty"`
+	RefreshedAt store.Time `cbor:"10,keyasint,omitempty"`
+	Refreshes   uint64     `cbor:"11,keyasint,omitempty"` // its refresh token is derived from this number
+	CodeAt      store.Time `cbor:"12,keyasint,omitempty"` // when it last showed the second factor
 }
 
 var (
@@ -35,12 +38,15 @@ var ErrAuthRequired = fsm.Reject(fsm.Unauthenticated, "auth_required")
 
 // Authorize checks in one view that an actor's session holds, and that it is one
 // of the actor's tenant. Actors without a session are none of its business.
-func Authorize(r store.Reader, who fsm.Actor) error {
+func Authorize(r store.Reader, who fsm.Actor) error { return AuthorizeAt(r, who, 0) }
+
+// AuthorizeAt also refuses a session whose lease has run out at a time.
+func AuthorizeAt(r store.Reader, who fsm.Actor, now store.Time) error {
 	if who.Kind != fsm.User {
 		return nil
 	}
 	s, ok := sessions.Get(r, store.ID(who.Session))
-	if !ok || s.RevokedAt != 0 || s.User != store.ID(who.ID) || s.Tenant != who.Tenant {
+	if !ok || !s.Live(now) || s.User != store.ID(who.ID) || s.Tenant != who.Tenant {
 		return ErrAuthRequired
 	}
 	return nil
@@ -69,7 +75,7 @@ func before(ctx *fsm.Context) error {
 		}
 		return useKey(ctx, keyBehind(ctx.Actor))
 	}
-	if err := Authorize(ctx, ctx.Actor); err != nil {
+	if err := AuthorizeAt(ctx, ctx.Actor, ctx.Clock); err != nil {
 		return err
 	}
 	s, _ := sessions.Get(ctx, store.ID(ctx.Actor.Session))
@@ -112,7 +118,7 @@ func forgetSession(ctx *fsm.Context, user store.ID) {
 	var oldest, ended store.ID
 	for _, s := range sessionsByUser.Scan(ctx, user, nil) { // newest first
 		kept, oldest = kept+1, s.ID
-		if s.RevokedAt != 0 {
+		if !s.Live(ctx.Clock) {
 			ended = s.ID
 		}
 	}
@@ -121,8 +127,8 @@ func forgetSession(ctx *fsm.Context, user store.ID) {
 	}
 }
 
-// revoke ends a user's sessions except one; it returns how many.
-func revoke(ctx *fsm.Context, user, except store.ID) int64 {
+// RevokeAll ends a user's sessions except one; it returns how many were live.
+func RevokeAll(ctx *fsm.Context, user, except store.ID) (live int64) {
 	var open []Session
 	for _, s := range sessionsByUser.Scan(ctx, user, nil) {
 		if s.RevokedAt == 0 && s.ID != except {
@@ -130,8 +136,25 @@ func revoke(ctx *fsm.Context, user, except store.ID) int64 {
 		}
 	}
 	for _, s := range open {
-		s.RevokedAt = ctx.Now
-		sessions.Put(ctx, s)
+		if s.end(ctx, "") {
+			live++
+		}
 	}
-	return int64(len(open))
+	return live
+}
+
+// Revoke ends a session, and says why on the trail of its user.
+func (s *Session) Revoke(ctx *fsm.Context, action string) {
+	s.end(ctx, action)
+	Audit(ctx, AuthTrail, s.User, action, fsm.Text("sessionId", string(s.ID)))
+}
+
+func (s *Session) end(ctx *fsm.Context, action string) (wasLive bool) {
+	wasLive = s.Live(ctx.Clock)
+	s.RevokedAt = ctx.Now
+	sessions.Put(ctx, *s)
+	if wasLive {
+		tell(ctx, SessionEnded, Ending{Session: *s, Reused: action == tokenReused})
+	}
+	return wasLive
 }

@@ -132,7 +132,7 @@ func changeStatus(ctx *fsm.Context, c StatusChange) (User, error) {
 		return User{}, ErrStatusChange.With(fsm.Text("status", string(u.Status)))
 	}
 	Audit(ctx, MoneyTrail, u.ID, "user_"+string(c.Status), fsm.Text("reason", c.Reason))
-	now, err := setSuspended(ctx, u, c.Status != UserActive)
+	now, err := SetSuspended(ctx, u, c.Status != UserActive)
 	return now.User, err
 }
 

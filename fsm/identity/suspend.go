@@ -29,15 +29,15 @@ func suspendUser(ctx *fsm.Context, c Subject) (Standing, error) {
 		return StandingOf(ctx, u), err
 	}
 	Audit(ctx, AuthTrail, u.ID, "account.suspend")
-	return setSuspended(ctx, u, true)
+	return SetSuspended(ctx, u, true)
 }
 
-// setSuspended begins or ends a suspension.
-func setSuspended(ctx *fsm.Context, u User, suspended bool) (Standing, error) {
+// SetSuspended begins or ends a suspension.
+func SetSuspended(ctx *fsm.Context, u User, suspended bool) (Standing, error) {
 	u.SuspendedAt = 0
 	if suspended {
 		u.SuspendedAt = ctx.Now
-		revoke(ctx, u.ID, "")
+		RevokeAll(ctx, u.ID, "")
 	}
 	if err := u.save(ctx, u.follows()); err != nil {
 		return Standing{}, err
@@ -56,7 +56,7 @@ func resumeUser(ctx *fsm.Context, c Subject) (Standing, error) {
 		return StandingOf(ctx, u), err
 	}
 	Audit(ctx, AuthTrail, u.ID, "account.resume")
-	return setSuspended(ctx, u, false)
+	return SetSuspended(ctx, u, false)
 }
 
 // ErrPending refuses what the present state does not allow; a detail names that state.
@@ -96,5 +96,5 @@ func judgeUser(ctx *fsm.Context, c Verdict) (Standing, error) {
 		return Standing{}, ErrPending.With(fsm.Text("currentStatus", status))
 	}
 	Audit(ctx, MoneyTrail, u.ID, action, fsm.Text("reason", c.Reason))
-	return setSuspended(ctx, u, c.Suspend)
+	return SetSuspended(ctx, u, c.Suspend)
 }

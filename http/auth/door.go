@@ -74,7 +74,7 @@ func (d *Door) proveCode(c *api.Call, a *attempt, code, action string) (Proof, e
 // fail counts a wrong guess and returns what to answer. What is aimed at nobody goes to
 // the log too: else the time of an answer would tell which addresses have accounts.
 func (d *Door) fail(c *api.Call, a *attempt, action string, answer error) error {
-	failure := identity.Failure{User: a.user.ID, Action: action, Attempt: a.Attempt}
+	failure := identity.Failure{User: a.user.ID, Action: action, Attempt: a.Attempt, Nonce: a.nonce}
 	if _, err := identity.RecordFailure.Submit(c, d.services.Proposer, failure); err != nil {
 		return err
 	}
@@ -129,6 +129,7 @@ type attempt struct {
 	credential identity.Credential
 	factor     identity.SecondFactor
 	key        *secret.Key // of the user's data, or the appliance's
+	nonce      int64       // of the challenge that it answers
 	early      error       // why it has to wait, nil if a guess is due
 }
 
@@ -143,19 +144,28 @@ func (d *Door) begin(c *api.Call, address string) (attempt, error) {
 
 // find names an attempt at the account of an address, or at that of the acting user.
 func (d *Door) find(c *api.Call, address string) (a attempt, err error) {
-	a.tenant, a.source = c.Actor().Tenant, c.Source()
 	if a.email, err = d.services.Personal.Hash(c, personal.Mail, address); err != nil {
 		return a, err
 	}
+	return d.aim(c, a)
+}
+
+// aim completes an attempt of which the user's id or the address is known.
+func (d *Door) aim(c *api.Call, a attempt) (_ attempt, err error) {
+	a.tenant, a.source = c.Actor().Tenant, c.Source()
 	if a.hashes, err = d.services.Personal.Hashes(c); err != nil {
 		return a, err
 	}
 	err = c.Read(func(v *store.View) (err error) {
-		session := c.Actor().Kind == fsm.User // it holds, or there were no view
-		if session {
+		session := c.Actor().Kind == fsm.User && a.user.ID == "" // it holds, or there were no view
+		switch {
+		case session:
 			a.user, _ = identity.Active(v, a.tenant, store.ID(c.Actor().ID))
 			a.email, a.source = a.user.Email, c.Actor().Session
-		} else {
+		case a.user.ID != "":
+			a.user, _ = identity.Active(v, a.tenant, a.user.ID)
+			a.email = a.user.Email
+		default:
 			a.user, _ = identity.ByEmail(v, a.tenant, a.email)
 		}
 		a.credential, _ = identity.CredentialOf(v, a.user)

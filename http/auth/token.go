@@ -149,6 +149,15 @@ func (t *Tokens) Verify(token string) (Claims, error) {
 	return v.Claims, nil
 }
 
+// Inspect is Verify, but also returns what a token says that has expired.
+func (t *Tokens) Inspect(token string) (c Claims, expired bool, err error) {
+	if c, err = t.Verify(token); !errors.Is(err, errExpired) {
+		return c, false, err
+	}
+	v, err := t.parse(token)
+	return v.Claims, true, err
+}
+
 // Read is Verify for the token of an Authorization header.
 func (t *Tokens) Read(authorization string) (Claims, error) {
 	token, err := cutBearer(authorization)
