@@ -8,7 +8,7 @@ import (
 // What of an account can change.
 const (
 	OfPassword = "password"
-	OfFactor   = "second_factor"
+	OfFactor   = "mfa"
 	OfAddress  = "email"
 	OfRole     = "role"
 )

@@ -60,7 +60,7 @@ func (l Lease) Start(ctx *fsm.Context, c Login) (Session, Challenge, error) {
 	}
 	s, _ := sessions.Get(ctx, in.Session)
 	if s.Factor != 0 {
-		s.CodeAt = ctx.Clock
+		s.FactorAt = ctx.Clock
 	}
 	l.renew(ctx, &s)
 	return s, Challenge{}, nil

@@ -23,7 +23,7 @@ type Session struct {
 	ExpiresAt   store.Time `cbor:"9,keyasint,omitempty"`
 	RefreshedAt store.Time `cbor:"10,keyasint,omitempty"`
 	Refreshes   uint64     `cbor:"11,keyasint,omitempty"` // its refresh token is derived from this number
-	CodeAt      store.Time `cbor:"12,keyasint,omitempty"` // when it last showed the second factor
+	FactorAt    store.Time `cbor:"12,keyasint,omitempty"` // when it last showed the second factor
 }
 
 var (

@@ -28,7 +28,7 @@ func ShowCode(ctx *fsm.Context, c Confirmation) (Session, error) {
 	}
 	f, _ := FactorOf(ctx, user)
 	s, _ := sessions.Get(ctx, store.ID(ctx.Actor.Session))
-	s.Factor, s.CodeAt = f.Since, ctx.Clock
+	s.Factor, s.FactorAt = f.Since, ctx.Clock
 	sessions.Put(ctx, s)
 	return s, nil
 }
