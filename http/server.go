@@ -90,7 +90,7 @@ func authorise(v *store.View, who *fsm.Actor, route *api.Route) error {
 		}
 		return err
 	}
-	if err := identity.Authorize(v, *who); err != nil {
+	if err := identity.AuthorizeAt(v, *who, store.TimeOf(time.Now())); err != nil {
 		return err
 	}
 	if p := route.Spec.Permission; p != nil {

@@ -19,6 +19,7 @@ import (
 	"coffer/fsm/kyc"
 	"coffer/fsm/ledger"
 	"coffer/fsm/limits"
+	"coffer/fsm/member"
 	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
 	"coffer/fsm/reputation"
@@ -47,6 +48,7 @@ func All() []fsm.Module {
 		approval.Module(),
 		settlement.Module(),
 		payment.Module(),
+		member.Module(),
 		holder.Module(),
 		account.Module(),
 		issuing.Module(),

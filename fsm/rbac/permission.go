@@ -47,7 +47,7 @@ func (p *Permission) Rejections() fsm.Rejections {
 }
 
 // Require is Check for the actor of a command.
-func (p *Permission) Require(ctx *fsm.Context) error { return p.Check(ctx, ctx.Actor, ctx.Now) }
+func (p *Permission) Require(ctx *fsm.Context) error { return p.Check(ctx, ctx.Actor, ctx.Clock) }
 
 // Check refuses an actor without the role, or without the second factor that it needs.
 // That the session holds, the caller has made sure.

@@ -98,6 +98,9 @@ func (c *Call) Header(name string) string {
 // Actor is who asks. On a public route it is nobody.
 func (c *Call) Actor() fsm.Actor { return c.actor }
 
+// AsNobody drops the credential on a route that needs none, when the body brings its own.
+func (c *Call) AsNobody() { c.actor = fsm.Actor{Tenant: c.actor.Tenant} }
+
 // IP is the client's address by the rule for proxies.
 func (c *Call) IP() string { return c.ip }
 
