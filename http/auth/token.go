@@ -23,6 +23,7 @@ type Claims struct {
 	Proved  bool // the address was proved to be the user's when the token was issued
 	Role    string
 	Session string
+	ID      string // tells tokens of one second apart; written only
 	Issued  time.Time
 	Expires time.Time
 }
@@ -119,6 +120,7 @@ func (t *Tokens) Issue(c Claims) (string, error) {
 		RegisteredClaims: jwt.RegisteredClaims{
 			Issuer:    t.options.Issuer,
 			Subject:   c.Subject,
+			ID:        c.ID,
 			IssuedAt:  jwt.NewNumericDate(c.Issued),
 			ExpiresAt: jwt.NewNumericDate(c.Expires),
 		},
