@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 	"net/http"
+	"sync"
 	"time"
 
 	"coffer/fsm"
@@ -23,6 +24,37 @@ type Stream struct {
 	// Next appends the events that a view has more than the one before, in a bounded
 	// number. More says that some are left.
 	Next func(v *store.View, dst []byte) (events []byte, more bool, err error)
+	// Last returns the events with which a stream ends whose caller is refused; may be nil.
+	Last func(v *store.View) []byte
+}
+
+// Listeners counts the open streams of each user on one node. Its zero value is ready.
+type Listeners struct {
+	mu   sync.Mutex
+	open map[string]int
+}
+
+// Join counts a stream, unless the caller has as many as are allowed.
+func (l *Listeners) Join(c *Call, most int) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.open[c.actor.ID] >= most {
+		return false
+	}
+	if l.open == nil {
+		l.open = map[string]int{}
+	}
+	l.open[c.actor.ID]++
+	return true
+}
+
+// Leave takes back what Join has counted.
+func (l *Listeners) Leave(c *Call) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.open[c.actor.ID]--; l.open[c.actor.ID] == 0 {
+		delete(l.open, c.actor.ID)
+	}
 }
 
 // Respond sends events until the client leaves, the session or the role of the caller
@@ -42,12 +74,18 @@ func (s Stream) Respond(c *Call, w http.ResponseWriter) error {
 	defer heartbeat.Stop()
 	for buffer := []byte(nil); ; {
 		var more bool
+		var last []byte
 		err := c.mux.options.Reader.Read(ctx, fsm.Stale, func(v *store.View) (err error) {
 			if err = c.authorise(v); err == nil {
 				buffer, more, err = s.Next(v, buffer[:0])
+			} else if s.Last != nil && c.sent {
+				last = s.Last(v)
 			}
 			return err
 		})
+		if len(last) > 0 {
+			return push(connection, w, last)
+		}
 		if err != nil {
 			return err
 		}

@@ -21,7 +21,7 @@ type Area struct {
 	sandbox func() *bool        // payments settle without any money
 	cards   func() *stripe.Rail // nil while there is no key of Stripe
 	keys    *auth.Keys          // of merchants
-	streams streams             // of administrators
+	streams api.Listeners       // of administrators
 }
 
 // How movements of this area are booked.

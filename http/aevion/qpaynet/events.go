@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"net/http"
 	"strings"
-	"sync"
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
@@ -31,28 +30,6 @@ func (a *Area) eventRoutes() []api.Route {
 
 // mostStreams is how many an administrator may have open on one node.
 const mostStreams = 5
-
-// streams counts open streams by user.
-type streams struct {
-	mu   sync.Mutex
-	open map[store.ID]int
-}
-
-// add counts streams that begin or end. It refuses one that is too many.
-func (s *streams) add(user store.ID, change int) bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.open[user]+change > mostStreams {
-		return false
-	}
-	if s.open == nil {
-		s.open = map[store.ID]int{}
-	}
-	if s.open[user] += change; s.open[user] == 0 {
-		delete(s.open, user)
-	}
-	return true
-}
 
 // eventStream is one administrator's.
 type eventStream struct {
@@ -86,10 +63,10 @@ func resume(v *store.View, last string) outbox.Position {
 
 // Respond streams until one side ends it.
 func (s *eventStream) Respond(c *api.Call, w http.ResponseWriter) error {
-	if !s.streams.add(user(c), 1) {
+	if !s.streams.Join(c, mostStreams) {
 		return &api.Problem{Kind: fsm.Limited, Code: codeStreams}
 	}
-	defer s.streams.add(user(c), -1)
+	defer s.streams.Leave(c)
 	return api.Stream{Services: s.Services, Next: s.news}.Respond(c, w)
 }
 
