@@ -2,12 +2,14 @@ package mail
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	html "html/template"
 	"net/url"
 	"strings"
 	"text/template"
 
+	"coffer/fsm/history"
 	"coffer/fsm/identity"
 	"coffer/fsm/outbox"
 	"coffer/http/notice"
@@ -20,13 +22,26 @@ type draft struct {
 	Button  string
 	After   string
 	link    func(token, address string) string // below the frontend; nil for a mail without
+	code    bool                               // six digits stand in place of a link
 }
 
-// drafts are all kinds of mails.
+// drafts are the kinds of mails that tell of no event.
 var drafts = map[string]draft{
 	outbox.NewsMail: {
 		Subject: "You have new notifications",
 		After:   "You choose what you hear of, and how, in the settings of your notifications.",
+	},
+	identity.EmailCode: {
+		Subject: "Your code to confirm your e-mail address",
+		Before:  "Somebody has opened an account with this address. If it was you, confirm it with this code within 30 minutes:",
+		After:   "If it was not you, do nothing.",
+		code:    true,
+	},
+	identity.PasswordCode: {
+		Subject: "Your code for a new password",
+		Before:  "Somebody has asked for a new password for your account. If it was you, choose one with this code within 30 minutes:",
+		After:   "If it was not you, do nothing: your password stays as it is.",
+		code:    true,
 	},
 	identity.VerifyAddress: {
 		Subject: "Confirm your e-mail address",
@@ -47,10 +62,12 @@ var drafts = map[string]draft{
 }
 
 // Subject is that of all mails of a kind. It holds no secret.
-func Subject(kind string) string { return drafts[kind].Subject }
+func Subject(kind string) string {
+	return cmp.Or(drafts[kind].Subject, eventDrafts[history.Kind(kind)].Subject)
+}
 
 var textPart = template.Must(template.New("text").Parse(`{{.Draft.Before}}
-{{with .Link}}
+{{with or .Link .Code}}
 {{.}}
 {{end}}
 {{.Draft.After}}
@@ -62,16 +79,17 @@ var htmlPart = html.Must(html.New("html").Parse(`<!doctype html>
 <p style="white-space:pre-line">{{.Draft.Before}}</p>
 {{if .Link}}<p><a href="{{.Link}}" style="display:inline-block;padding:.6em 1.2em;background:#14532d;color:#fff;border-radius:.3em;text-decoration:none">{{.Draft.Button}}</a></p>
 <p style="color:#555;word-break:break-all">{{.Link}}</p>
+{{end}}{{with .Code}}<p style="font:bold 24px monospace">{{.}}</p>
 {{end}}<p>{{.Draft.After}}</p>
 </body></html>
 `))
 
 // fill makes both parts of a mail.
-func (d draft) fill(link string) (text, page string, err error) {
+func (d draft) fill(link, code string) (text, page string, err error) {
 	data := struct {
-		Draft draft
-		Link  string
-	}{d, link}
+		Draft      draft
+		Link, Code string
+	}{d, link, code}
 	var plain, marked bytes.Buffer
 	if err := textPart.Execute(&plain, data); err != nil {
 		return "", "", fmt.Errorf("write %q as text: %w", d.Subject, err)

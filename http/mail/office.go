@@ -3,6 +3,7 @@
 package mail
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 	"time"
 
 	"coffer/fsm"
+	"coffer/fsm/history"
 	"coffer/fsm/identity"
 	"coffer/fsm/outbox"
 	"coffer/fsm/settings"
@@ -32,6 +34,7 @@ type Message struct {
 	To      string     `json:"to"`
 	Subject string     `json:"subject"`
 	Link    string     `json:"link"`
+	Code    string     `json:"code,omitempty"`
 	Text    string     `json:"-"`
 	HTML    string     `json:"-"`
 	At      store.Time `json:"-"`
@@ -47,6 +50,10 @@ func (o *Office) write(ctx context.Context, v *store.View, number uint64, from s
 		draft.Before = news(row.News(v))
 		ok = ok && draft.Before != "" // else all is read
 	}
+	if told, isEvent := eventDrafts[history.Kind(row.Kind)]; isEvent {
+		draft, known = told.about(history.At(v, uint64(row.Number(history.EventFact)))), true
+		ok = ok && identity.Proved(v, u) // else a stranger may read it
+	}
 	if !ok || !known {
 		return Message{}, false, nil
 	}
@@ -56,7 +63,14 @@ func (o *Office) write(ctx context.Context, v *store.View, number uint64, from s
 		return Message{}, false, err
 	}
 	m := Message{ID: fmt.Sprintf("%d.%d", number, row.At), To: address, Subject: draft.Subject, Link: link, At: row.At}
-	m.Text, m.HTML, err = draft.fill(link)
+	if draft.code {
+		hashes, err := o.Personal.Hashes(ctx)
+		if err != nil {
+			return Message{}, false, err
+		}
+		m.Code = auth.MailedCode(hashes, row.Kind, u, row.Number(identity.NonceFact))
+	}
+	m.Text, m.HTML, err = draft.fill(link, m.Code)
 	return m, true, err
 }
 
@@ -149,5 +163,5 @@ func (o *Office) Latest(ctx context.Context, from uint64) (latest []Message, nex
 
 // String is a line for a terminal.
 func (m Message) String() string {
-	return strings.Join([]string{"mail to " + m.To, m.Subject, m.Link}, " | ")
+	return strings.TrimSuffix("mail to "+m.To+" | "+m.Subject+" | "+cmp.Or(m.Link, m.Code), " | ")
 }
