@@ -17,8 +17,11 @@ func SealValue(key *secret.Key, value any) string {
 }
 
 // Value reads what SealValue wrote. It is zero once its key is destroyed.
-func Value[T any](r *Reader, stored string) (value T) {
-	if text := r.Text(stored); text != "" && json.Unmarshal([]byte(text), &value) != nil {
+func Value[T any](r *Reader, stored string) T { return Parse[T](r.Text(stored)) }
+
+// Parse is Value for a text that is decrypted already, as in the result of a command.
+func Parse[T any](text string) (value T) {
+	if text != "" && json.Unmarshal([]byte(text), &value) != nil {
 		panic(fmt.Errorf("an encrypted text is no %T", value)) // the error would quote it
 	}
 	return value
