@@ -26,9 +26,7 @@ func register(ctx *fsm.Context, c Registration) (Member, error) {
 	}
 	a := account{User: u.ID, CreatedAt: u.CreatedAt, Role: rbac.RoleOf(ctx, u), Status: Active, Locale: c.Locale}
 	a.save(ctx, history.Registered)
-	if a.Role == rbac.Customer {
-		err = Registered.Fire(ctx, u.ID)
-	}
+	err = Registered.Fire(ctx, u.ID)
 	return current(ctx, u.ID), err
 }
 

@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/donation"
 	"coffer/fsm/exchange"
 	"coffer/fsm/file"
+	"coffer/fsm/funds"
 	"coffer/fsm/governance"
 	"coffer/fsm/history"
 	"coffer/fsm/holder"
@@ -49,6 +50,7 @@ func All() []fsm.Module {
 		settlement.Module(),
 		payment.Module(),
 		member.Module(),
+		funds.Module(),
 		holder.Module(),
 		account.Module(),
 		issuing.Module(),

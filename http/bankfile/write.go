@@ -68,7 +68,7 @@ func writeCSV(b *Batch) ([]byte, error) {
 	}}
 	for _, p := range b.Payouts {
 		row := []string{strconv.FormatUint(b.Number, 10), p.ID, strconv.FormatInt(int64(p.Amount), 10), p.Currency, p.Method}
-		for _, text := range []string{p.To.Number, p.To.Owner, p.accountType(), cmp.Or(p.To.BankCode, p.To.BankName), p.To.DocumentType, p.To.DocumentNumber} {
+		for _, text := range []string{p.To.Number, p.To.Owner, p.accountType(), cmp.Or(p.To.BankCode, p.To.BankName, p.To.BIC), p.To.DocumentType, p.To.DocumentNumber} {
 			row = append(row, escapeFormula(oneLine(text)))
 		}
 		rows = append(rows, row)

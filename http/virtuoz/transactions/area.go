@@ -1,0 +1,94 @@
+// Package transactions is what staff do with money: manual entries, approvals, flags and
+// reconciliation (contract, section 13).
+package transactions
+
+import (
+	"iter"
+	"net/http"
+
+	"coffer/fsm"
+	"coffer/fsm/funds"
+	"coffer/fsm/rbac"
+	"coffer/http/api"
+	"coffer/http/personal"
+	"coffer/http/virtuoz/wire"
+	"coffer/store"
+)
+
+type area struct{ api.Services }
+
+var words = api.Codes{funds.ErrNotFound.Code: wire.NotFound, funds.ErrNoCustomer.Code: wire.NotFound, funds.ErrReference.Code: wire.AlreadyExists}
+
+// New makes the area.
+func New(s api.Services) []api.Area {
+	const all, one = "/admin/transactions", "/admin/transactions/{tx_id}"
+	a := &area{s}
+	return []api.Area{wire.Area("transactions", "Transactions", words,
+		api.Get(all, a.list, api.Spec{Summary: "List what waits for staff, or all transactions of a customer", Permission: rbac.ReadTransactions}),
+		api.Post(all, a.enter, api.Spec{
+			Summary: "Enter a manual credit or debit", Permission: rbac.EnterTransaction, Status: http.StatusCreated, Rate: api.RateMoney,
+			Description: "It waits for a second person; a debit is held meanwhile.", Rejections: funds.Enter.Rejects,
+		}),
+		api.Get(one, a.get, api.Spec{Summary: "Read a transaction", Permission: rbac.ReadTransactions, Rejections: fsm.Rejections{funds.ErrNotFound}}),
+		api.Post(one+"/flag", a.flag, api.Spec{
+			Summary: "Flag a transaction for review", Permission: rbac.FlagTransaction, Rejections: funds.Flag.Rejects,
+			Description: "The customer is not told. While it is flagged, a pending transaction is neither approved nor given to the bank.",
+		}),
+		api.Post(one+"/resolve", a.resolve, api.Spec{
+			Summary: "Decide a pending or flagged transaction", Permission: rbac.ResolveTransaction, Rate: api.RateMoney, Rejections: funds.Resolve.Rejects,
+			Description: "Money in suspense is not cleared: it is reversed, or given to a customer by a manual credit.",
+		}),
+		api.Post(one+"/reconcile", a.reconcile, api.Spec{
+			Summary: "Compare a transaction with a line of a statement", Permission: rbac.ReconcileTransaction, Rejections: funds.Reconcile.Rejects,
+			Description: "A match settles a submitted payout.",
+		}),
+	)}
+}
+
+// people reads texts as long as they are kept: a review outlasts the account of its writer.
+func (a *area) people(v *store.View) *personal.Reader {
+	people := a.Personal.In(v)
+	people.Auditor = true
+	return people
+}
+
+type listRequest struct {
+	wire.Page
+	Status funds.Queue `query:"status" validate:"omitempty,oneof=pending flagged"`
+	User   store.ID    `query:"user" validate:"max=100"`
+}
+
+func (in *listRequest) rows(v *store.View) iter.Seq2[store.Cursor, funds.Transaction] {
+	switch {
+	case in.User == "":
+		return funds.Waiting(v, in.Status, in.Cursor.Store())
+	case in.Status == "":
+		return funds.OfUser(v, in.User, in.Cursor.Store())
+	}
+	return funds.WaitingOf(v, in.User, in.Status, in.Cursor.Store())
+}
+
+func (a *area) list(c *api.Call, in listRequest) (out wire.List[Transaction], err error) {
+	err = c.Read(func(v *store.View) error {
+		people := a.people(v)
+		out = wire.ListOf(in.rows(v), in.Page, func(t funds.Transaction) Transaction { return Show(t, people.Text) })
+		return nil
+	})
+	return out, err
+}
+
+type byID struct {
+	ID store.ID `path:"tx_id"`
+}
+
+func (a *area) get(c *api.Call, in byID) (out Transaction, err error) {
+	err = c.Read(func(v *store.View) error {
+		t, ok := funds.Get(v, in.ID)
+		if !ok {
+			return funds.ErrNotFound
+		}
+		out = Show(t, a.people(v).Text)
+		return nil
+	})
+	return out, err
+}
