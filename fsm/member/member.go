@@ -99,6 +99,12 @@ func ActiveCustomer(r store.Reader, id store.ID) (Member, bool) {
 	return m, m.Status == Active && !m.Staff()
 }
 
+// Barred tells that no money may leave an account now, see ResetFactor.
+func Barred(r store.Reader, id store.ID, now store.Time) bool {
+	a, _ := accounts.Get(r, id)
+	return a.BarredUntil > now
+}
+
 // Acting returns the member behind an actor whose session has been checked.
 func Acting(r store.Reader, who fsm.Actor) Member {
 	m, _ := Get(r, store.ID(who.ID))

@@ -9,6 +9,7 @@ import (
 	"coffer/fsm/clearing"
 	"coffer/fsm/client"
 	"coffer/fsm/donation"
+	"coffer/fsm/escrow"
 	"coffer/fsm/exchange"
 	"coffer/fsm/file"
 	"coffer/fsm/funds"
@@ -59,6 +60,7 @@ func All() []fsm.Module {
 		client.Module(),
 		card.Module(),
 		clearing.Module(),
+		escrow.Module(),
 		exchange.Module(),
 		transfer.Module(),
 	}
