@@ -6,6 +6,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/outbox"
+	"coffer/fsm/rbac"
 	"coffer/store"
 )
 
@@ -65,10 +66,10 @@ type audience struct {
 }
 
 var (
-	contractStaff = []string{"support", "compliance", "operator"}
-	moneyStaff    = []string{"compliance", "operator"}
-	compliance    = []string{"compliance"}
-	whenFinal     = whenIn("settled", "failed", "returned", "credited", "posted", "declined", "reversed")
+	contractStaff = []string{rbac.Support, rbac.Compliance, rbac.Operator}
+	moneyStaff    = []string{rbac.Compliance, rbac.Operator}
+	compliance    = []string{rbac.Compliance}
+	whenFinal     = whenIn("settled", "failed", "returned", "posted", "declined", "reversed")
 )
 
 var audiences = map[Kind]audience{
@@ -86,13 +87,13 @@ var audiences = map[Kind]audience{
 	PayoutUpdated:      {Transaction, true, moneyStaff, whenFinal},
 	DepositUpdated:     {Transaction, true, moneyStaff, whenFinal},
 	KYCUpdated:         {User, true, compliance, whenIn("approved", "rejected", "info_requested")},
-	AccountUpdated:     {User, true, []string{"admin"}, whenChanged},
+	AccountUpdated:     {User, true, []string{rbac.Admin}, whenChanged},
 	SessionRevoked:     {User, true, nil, whenReused},
 	TransactionUpdated: {Transaction, false, moneyStaff, nil},
 	ReportUpdated:      {Report, false, compliance, nil},
 	TravelRuleUpdated:  {TravelRule, false, compliance, nil},
 	KYCViewed:          {User, false, compliance, nil},
-	PlatformUpdated:    {Platform, false, []string{"editor", "operator"}, nil},
+	PlatformUpdated:    {Platform, false, []string{rbac.Editor, rbac.Operator}, nil},
 }
 
 func toOthers(e Event, to store.ID) bool { return to != e.Actor }
@@ -115,7 +116,7 @@ func (e *Event) HeardBy(user store.ID, role string) bool {
 	if user == e.Owner || user == e.Other {
 		return a.parties
 	}
-	return slices.Contains(a.staff, role) || len(a.staff) > 0 && (role == "admin" || role == identity.Auditor)
+	return slices.Contains(a.staff, role) || len(a.staff) > 0 && (role == rbac.Admin || role == rbac.Auditor)
 }
 
 // EventFact is the fact of a mail that holds the number of its event. The two have one kind.

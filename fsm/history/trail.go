@@ -1,6 +1,7 @@
 package history
 
 import (
+	"cmp"
 	"slices"
 
 	"coffer/fsm"
@@ -18,6 +19,7 @@ type Trail struct {
 type head struct {
 	Object store.ID `cbor:"1,keyasint"`
 	Trail  Trail    `cbor:"2,keyasint"`
+	Status string   `cbor:"3,keyasint,omitempty"` // of an account, for its events that name none
 }
 
 // markEvery is how many events lie between two marks, at which a long trail is entered.
@@ -33,7 +35,11 @@ var (
 // Record writes the next event of an object whose trail is kept here. Who hears of it
 // and who is mailed follows from its kind.
 func Record(ctx *fsm.Context, e Event) {
-	h := head{e.Object, TrailOf(ctx, e.Object)}
+	h, _ := heads.Get(ctx, e.Object)
+	if e.Kind == AccountUpdated {
+		h.Status = e.Status
+	}
+	h.Object, e.Status = e.Object, cmp.Or(e.Status, h.Status)
 	h.Trail.Record(ctx, e)
 	heads.Put(ctx, h)
 }
@@ -52,7 +58,7 @@ func (t *Trail) Record(ctx *fsm.Context, e Event) {
 	e.ActorKind, e.Actor = ctx.Actor.Kind, store.ID(ctx.Actor.ID)
 	t.Last = events.Add(ctx, e) + 1
 	if t.Count%markEvery == 0 {
-		marks.Put(ctx, head{e.Object, *t})
+		marks.Put(ctx, head{Object: e.Object, Trail: *t})
 	}
 	e.mail(ctx, t.Last-1)
 }

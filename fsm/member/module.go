@@ -12,12 +12,13 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "member",
-		Tables: []store.Shape{accounts},
+		Tables: []store.Shape{accounts, nominations},
 		Commands: []fsm.Handler{
 			fsm.Handle(Register, register), fsm.Handle(ConfirmEmail, confirmEmail), fsm.Handle(ResetPassword, resetPassword),
 			fsm.Handle(LogIn, logIn), fsm.Handle(FinishLogin, finishLogin), fsm.Handle(Refresh, refresh),
 			fsm.Handle(EndSession, endSession), fsm.Handle(EndSessions, endSessions),
 			fsm.Handle(EnrolFactor, identity.OfferBriefly), fsm.Handle(ShowCode, showCode), fsm.Handle(DisableFactor, identity.DropFactor),
+			fsm.Handle(Appoint, appoint), fsm.Handle(ChangeStatus, changeStatus), fsm.Handle(RemoveFactor, removeFactor),
 		},
 		Listens: []fsm.Listener{
 			identity.Changed.Listen(userChanged), identity.SessionEnded.Listen(sessionEnded), identity.Suspended.Listen(userSuspended),

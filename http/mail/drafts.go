@@ -11,6 +11,7 @@ import (
 
 	"coffer/fsm/history"
 	"coffer/fsm/identity"
+	"coffer/fsm/member"
 	"coffer/fsm/outbox"
 	"coffer/http/notice"
 )
@@ -42,6 +43,11 @@ var drafts = map[string]draft{
 		Before:  "Somebody has asked for a new password for your account. If it was you, choose one with this code within 30 minutes:",
 		After:   "If it was not you, do nothing: your password stays as it is.",
 		code:    true,
+	},
+	member.ClosedMail: {
+		Subject: "Your account was closed",
+		Before:  "Your account was closed, and nobody can sign in to it any more.",
+		After:   "If you did not expect this, contact support.",
 	},
 	identity.VerifyAddress: {
 		Subject: "Confirm your e-mail address",

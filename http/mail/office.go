@@ -13,6 +13,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/history"
 	"coffer/fsm/identity"
+	"coffer/fsm/member"
 	"coffer/fsm/outbox"
 	"coffer/fsm/settings"
 	"coffer/http/auth"
@@ -54,10 +55,15 @@ func (o *Office) write(ctx context.Context, v *store.View, number uint64, from s
 		draft, known = told.about(history.At(v, uint64(row.Number(history.EventFact)))), true
 		ok = ok && identity.Proved(v, u) // else a stranger may read it
 	}
+	texts := o.Personal.In(v)
+	if row.Kind == member.ClosedMail {
+		u.Address, texts.Auditor = row.Facts[0].Text, true
+		ok = texts.Text(u.Address) != "" // else it is erased
+	}
 	if !ok || !known {
 		return Message{}, false, nil
 	}
-	address := o.Personal.In(v).Text(u.Address)
+	address := texts.Text(u.Address)
 	link, err := o.link(ctx, v, row.Kind, u, address, uint64(row.Number(identity.VersionFact)), from)
 	if err != nil {
 		return Message{}, false, err

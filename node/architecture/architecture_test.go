@@ -45,7 +45,7 @@ var rules = []rule{
 	{"http/auth", list("http/api http/personal http/secret fsm store fsm/identity fsm/settings"), list("github.com/golang-jwt/jwt/v5 github.com/hashicorp/golang-lru/v2")},
 	{"http/notice", list("fsm/outbox"), nil},
 	{"http/egress", nil, list("code.dny.dev/ssrf")},
-	{"http/mail", list("http/auth http/notice http/personal fsm store fsm/asset fsm/history fsm/identity fsm/ledger fsm/outbox fsm/settings"), list("github.com/wneessen/go-mail")},
+	{"http/mail", list("http/auth http/notice http/personal fsm store fsm/asset fsm/history fsm/identity fsm/ledger fsm/member fsm/outbox fsm/settings"), list("github.com/wneessen/go-mail")},
 	{"http/mail/smtptest", nil, list("github.com/emersion/...")},
 	{"http/stripe", list("fsm/ledger fsm/payment store"), list("github.com/stripe/stripe-go/v85/...")},
 	{"http/stripe/double", nil, list("github.com/stripe/stripe-go/v85/...")},
