@@ -7,6 +7,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/settings"
 	"coffer/http/api"
+	"coffer/http/virtuoz/auth"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
 )
@@ -21,7 +22,11 @@ func New(s api.Services) api.Surface {
 		Name: wire.Surface, Title: "VirtuOZ", Tenant: identity.VirtuOZ,
 		Limits: limits(s), Hosts: func() []string { return *hosts() },
 	}
-
+	var err error
+	if surface.Areas, surface.Schemes, err = auth.New(s); err != nil {
+		surface.Off = err.Error()
+		return surface
+	}
 	for _, part := range areas {
 		surface.Areas = append(surface.Areas, part(s)...)
 	}

@@ -2,6 +2,7 @@ package auth
 
 import (
 	"net/http"
+	"strings"
 
 	"coffer/fsm/identity"
 	"coffer/fsm/member"
@@ -27,9 +28,17 @@ func (a *area) passwordRoutes() []api.Route {
 	}
 }
 
+// guessable also knows how people stretch a common password to twelve characters.
 func guessable(field, password, address string) *api.Violation {
 	if reason := secret.Guessable(password, address); reason != "" {
 		return &api.Violation{Field: field, Reason: reason}
+	}
+	stem := strings.TrimRight(password, "0123456789")
+	if half := password[:len(password)/2]; half+half == password {
+		stem = half
+	}
+	if secret.Guessable(stem, address) != "" {
+		return &api.Violation{Field: field, Reason: "must not be a common one, doubled or filled up with digits"}
 	}
 	return nil
 }
