@@ -51,6 +51,7 @@ func everything(b *bank.Bank) {
 	proofs(b)
 	directTransfers(b)
 	cardPayments(b)
+	signIns(b)
 	b.AsNode(func() {
 		fsmtest.Must(b.Machine, ledger.RecordScan, ledger.Scan{To: 3, OK: true, Head: []byte{1, 2}})
 		fsmtest.Must(b.Machine, reputation.CloseDays, fsm.Nothing{})
