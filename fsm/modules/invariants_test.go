@@ -125,6 +125,8 @@ func TestEveryInvariantFindsWhatItIsFor(t *testing.T) {
 		{"a backlog too long", "outbox.backlogs", once(anyRow, 2, uint64(99)), "what waits for a subscription is counted"},
 		{"a day on which nothing was told", "outbox.days", once(anyRow, 3, uint64(0)), "deliveries are counted by day"},
 		{"a user who is verified without a case", "kyc.standings", once(with(4, "rejected"), 4, "verified"), "users stand as their latest case says"},
+		{"a report that stands beside its successor", "compliance.reports", once(with(2, "superseded"), 2, "draft"), "superseded reports and their successors name each other"},
+		{"a version that nobody wrote", "compliance.transfers", once(anyRow, 6, uint64(9)), "Travel Rule transfers are complete, with an event for each version"},
 		{"a document that is evidence", "file.files", once(with(11, nil), 4, "evidence"), "the files of cases are kept"},
 		{"a file of nobody", "file.files", once(anyRow, 3, "usr_0"), "kept files are whole, and their owners have keys"},
 		{"a chunk that is cut", "file.chunks", once(anyRow, 3, []byte{1}), "chunks add up to their files"},

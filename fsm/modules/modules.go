@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/card"
 	"coffer/fsm/clearing"
 	"coffer/fsm/client"
+	"coffer/fsm/compliance"
 	"coffer/fsm/donation"
 	"coffer/fsm/escrow"
 	"coffer/fsm/exchange"
@@ -55,6 +56,7 @@ func All() []fsm.Module {
 		holder.Module(),
 		account.Module(),
 		issuing.Module(),
+		compliance.Module(),
 		donation.Module(),
 		governance.Module(),
 		client.Module(),
