@@ -51,6 +51,7 @@ func everything(b *bank.Bank) {
 	issuedCards(b)
 	proofs(b)
 	directTransfers(b)
+	customerFunds(b)
 	cardPayments(b)
 	signIns(b)
 	b.AsNode(func() {

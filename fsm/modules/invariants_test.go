@@ -96,6 +96,8 @@ func TestEveryInvariantFindsWhatItIsFor(t *testing.T) {
 		{"a checkout nobody waits for", "limits.windows", once(anyRow, 3, uint64(99)), "what limits expect is what open checkouts are for"},
 		{"a rail that says more than it has", "payment.totals", once(anyRow, 4, uint64(99)), "totals of rails are the sums of their payments"},
 		{"a transfer that has come back unnoticed", "payment.payments", once(with(9, uint64(4321)), 5, "returned"), "transactions follow their payments"},
+		{"money in escrow that nobody paid", "funds.positions", once(anyRow, 4, uint64(99)), "escrow holds what buyers have in it"},
+		{"a declined payout that keeps its hold", "funds.transactions", once(with(2, "bank_payout"), 3, "declined"), "transactions agree with holds, suspense and rails"},
 		{"a history that ends elsewhere", "ledger.accounts", once(customer, 10, uint64(1)), "balances are the sums of the postings in the chain"},
 		{"an owner's history that ends elsewhere", "ledger.owners", once(anyRow, 2, uint64(1)), "balances are the sums of the postings in the chain"},
 		{"a count too many", "ledger.counts", once(anyRow, 3, uint64(99)), "entries are counted by hour and module"},

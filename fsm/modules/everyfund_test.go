@@ -1,0 +1,27 @@
+package modules_test
+
+import (
+	"coffer/fsm/compliance"
+	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/funds"
+	"coffer/fsm/kyc"
+	"coffer/fsm/rbac"
+	"coffer/store"
+)
+
+// customerFunds enters, reconciles and flags a credit, some of which is to be paid out.
+func customerFunds(b *bank.Bank) {
+	defer b.As(b.Actor)
+	operator, officer, customer := b.Staff("Otto", rbac.Operator), b.Staff("Olga", rbac.Compliance), b.Customer("Fay")
+	user := store.ID(customer.ID)
+	credit := bank.By(b, operator, funds.Enter, funds.Entry{User: user, Amount: 700, Currency: "EUR", External: "line", Description: "sealed"})
+	bank.By(b, officer, funds.Resolve, funds.Decision{ID: credit.ID, Outcome: funds.Approve, Note: "sealed"})
+	bank.By(b, operator, funds.Reconcile, funds.StatementLine{ID: credit.ID, External: "line", Amount: 700, Currency: "EUR", ValueDate: "2026-01-05"})
+
+	bank.By(b, customer, compliance.SubmitKYC, kyc.Application{
+		FullName: "sealed", Details: "sealed", Person: "Fay", Documents: []kyc.Document{{File: b.Upload(customer, kyc.Purpose)}},
+	})
+	bank.By(b, officer, compliance.DecideKYC, compliance.Decision{User: user, Status: kyc.Verified})
+	bank.By(b, customer, funds.RequestPayout, funds.Payout{Amount: 300, Currency: "EUR", Destination: "sealed", Description: "sealed"})
+	bank.By(b, officer, funds.Flag, funds.Doubt{ID: credit.ID, Reason: "fraud", Note: "sealed", Hold: true})
+}
