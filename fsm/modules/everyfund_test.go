@@ -18,9 +18,7 @@ func customerFunds(b *bank.Bank) {
 	bank.By(b, officer, funds.Resolve, funds.Decision{ID: credit.ID, Outcome: funds.Approve, Note: "sealed"})
 	bank.By(b, operator, funds.Reconcile, funds.StatementLine{ID: credit.ID, External: "line", Amount: 700, Currency: "EUR", ValueDate: "2026-01-05"})
 
-	bank.By(b, customer, compliance.SubmitKYC, kyc.Application{
-		FullName: "sealed", Details: "sealed", Person: "Fay", Documents: []kyc.Document{{File: b.Upload(customer, kyc.Purpose)}},
-	})
+	bank.By(b, customer, compliance.SubmitKYC, b.Application(customer, "Fay"))
 	bank.By(b, officer, compliance.DecideKYC, compliance.Decision{User: user, Status: kyc.Verified})
 	bank.By(b, customer, funds.RequestPayout, funds.Payout{Amount: 300, Currency: "EUR", Destination: "sealed", Description: "sealed"})
 	bank.By(b, officer, funds.Flag, funds.Doubt{ID: credit.ID, Reason: "fraud", Note: "sealed", Hold: true})

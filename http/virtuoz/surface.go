@@ -8,12 +8,17 @@ import (
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/virtuoz/auth"
+	"coffer/http/virtuoz/transactions"
+	"coffer/http/virtuoz/wallet"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
 )
 
 // areas lists what makes the parts of the surface.
-var areas = []func(api.Services) []api.Area{}
+var areas = []func(api.Services) []api.Area{
+	wallet.New,
+	transactions.New,
+}
 
 // New makes the surface.
 func New(s api.Services) api.Surface {
