@@ -1,0 +1,147 @@
+package platform
+
+import (
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"coffer/fsm"
+	"coffer/store"
+)
+
+// TextsPurpose is that of a payload for ReloadTexts.
+const TextsPurpose = "i18n.reload"
+
+// English is the language of built-in texts, to which all others fall back.
+const English = "en"
+
+const (
+	maxLocales = 100
+	maxTexts   = 10_000 // of all locales together
+	maxLetters = 4000   // of one text
+)
+
+// Text is one translation. It holds {name} for values.
+type Text struct {
+	Locale string `cbor:"1,keyasint"`
+	Key    string `cbor:"2,keyasint"`
+	Words  string `cbor:"3,keyasint"`
+}
+
+func (t *Text) key() store.Pair[store.Text, store.Text] {
+	return store.PairOf(store.Text(t.Locale), store.Text(t.Key))
+}
+
+var (
+	texts      = store.NewTable("platform.texts", (*Text).key)
+	localeForm = regexp.MustCompile(`^[A-Za-z]{2,3}(-[A-Za-z0-9]{2,8}){0,3}$`)
+	keyForm    = regexp.MustCompile(`^[ -~]{1,120}$`)
+)
+
+// Translate finds a text in the first locale that has it; tr-TR falls back to tr, and all
+// to English. Locales behind English do not count: its readers have built-in texts.
+func Translate(r store.Reader, key string, locales ...string) (Text, bool) {
+	for _, wanted := range append(slices.Clip(locales), English) {
+		for t := (Text{Locale: canonical(wanted), Key: key}); t.Locale != ""; t.Locale = t.Locale[:max(0, strings.LastIndexByte(t.Locale, '-'))] {
+			if found, ok := texts.Get(r, t.key()); ok || t.Locale == English {
+				return found, ok
+			}
+		}
+	}
+	return Text{}, false
+}
+
+// canonical writes a locale as BCP 47 does, such as zh-Hant-TW. What is none becomes empty.
+func canonical(locale string) string {
+	if !localeForm.MatchString(locale) {
+		return ""
+	}
+	parts := strings.Split(strings.ToLower(locale), "-")
+	for i, part := range parts[1:] {
+		switch len(part) {
+		case 2:
+			parts[i+1] = strings.ToUpper(part)
+		case 4:
+			parts[i+1] = strings.ToUpper(part[:1]) + part[1:]
+		}
+	}
+	return strings.Join(parts, "-")
+}
+
+// bundles is the body of ReloadTexts.
+type bundles struct {
+	Bundles      map[string]map[string]string
+	Mode, Source string
+}
+
+// texts lists what the body brings, in a fixed order.
+func (b *bundles) texts() (list []Text, err error) {
+	switch {
+	case b.Mode != "merge" && b.Mode != "replace":
+		return nil, invalid("body.mode", "must be one of merge, replace")
+	case b.Source != "inline":
+		return nil, invalid("body.source", "must be inline")
+	case b.Bundles == nil:
+		return nil, invalid("body.bundles", "is required")
+	}
+	for _, name := range slices.Sorted(maps.Keys(b.Bundles)) {
+		locale := canonical(name)
+		if locale == "" {
+			return nil, invalid("body.bundles", "must have locales such as tr or tr-TR")
+		}
+		for _, key := range slices.Sorted(maps.Keys(b.Bundles[name])) {
+			words := b.Bundles[name][key]
+			if !keyForm.MatchString(key) || words == "" || utf8.RuneCountInString(words) > maxLetters {
+				return nil, invalid("body.bundles."+name, fmt.Sprintf("must have keys of 1 to 120 ASCII characters and texts of 1 to %d", maxLetters))
+			}
+			list = append(list, Text{locale, key, words})
+		}
+	}
+	return list, nil
+}
+
+// ReloadTexts adds translations, or puts them in the place of all earlier ones.
+var ReloadTexts = fsm.Command[Signed, State]{Name: "platform.reload_texts/1", Rejects: signedRejections}
+
+func reloadTexts(ctx *fsm.Context, c Signed) (State, error) {
+	body := bundles{Mode: "merge", Source: "inline"}
+	if err := c.redeem(ctx, TextsPurpose, &body, "bundles", "mode", "source"); err != nil {
+		return State{}, err
+	}
+	list, err := body.texts()
+	if err != nil {
+		return State{}, err
+	}
+	if body.Mode == "replace" {
+		for _, t := range allTexts(ctx) {
+			texts.Delete(ctx, t.key())
+		}
+	}
+	for _, t := range list {
+		texts.Put(ctx, t)
+	}
+	all, s := allTexts(ctx), Current(ctx)
+	s.Bundle, s.Locales = s.Bundle+1, localesOf(all)
+	if len(all) > maxTexts || len(s.Locales) > maxLocales {
+		return State{}, invalid("body.bundles", fmt.Sprintf("must leave at most %d texts in %d locales", maxTexts, maxLocales))
+	}
+	return s.save(ctx, TextsPurpose, fsm.Number("bundle_version", s.Bundle), fsm.Text("key_id", c.Key)), nil
+}
+
+// allTexts reads at most one more than there may be.
+func allTexts(r store.Reader) []Text {
+	all, _ := store.Collect(texts.Scan(r, nil, nil), maxTexts+1)
+	return all
+}
+
+func localesOf(all []Text) []string {
+	locales := []string{English}
+	for _, t := range all {
+		locales = append(locales, t.Locale)
+	}
+	slices.Sort(locales)
+	return slices.Compact(locales)
+}
