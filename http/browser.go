@@ -43,10 +43,14 @@ func (s *Server) browse(w http.ResponseWriter, r *http.Request) {
 // documents are those that a client of a host looks for.
 func (s *Server) documents(host string) (all []api.Document) {
 	for _, surface := range s.On() {
-		if surface.Owns(host) {
-			return surface.Documents
+		own := surface.Documents
+		if surface.Browsed != nil {
+			own = surface.Browsed()
 		}
-		all = append(all, surface.Documents...)
+		if surface.Owns(host) {
+			return own
+		}
+		all = append(all, own...)
 	}
 	return all
 }

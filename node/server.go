@@ -98,7 +98,7 @@ func (n *Node) services() (api.Services, error) {
 	}
 	services := api.Services{
 		Proposer: api.FourEyes(n, n.personal), Reader: n, Tokens: tokens, Latest: n.db.Latest, Revision: n.machine.Revision, Watch: n.machine.Watch, Stopping: n.stopping, Passwords: passwords, Personal: n.personal,
-		Secret: n.secret, Name: n.salt.Name, ChainKeys: n.salts, Link: n.link, NoMail: n.mailIsOff(),
+		Secret: n.secret, Name: n.salt.Name, ChainKeys: n.salts, Link: n.link, NoMail: n.mailIsOff(), Faults: n.faults,
 		Production: n.config.Mode == settings.Production, Version: n.config.Version, Logger: n.logger,
 	}
 	if !services.Production {

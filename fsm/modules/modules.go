@@ -25,6 +25,7 @@ import (
 	"coffer/fsm/member"
 	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
+	"coffer/fsm/platform"
 	"coffer/fsm/reputation"
 	"coffer/fsm/serial"
 	"coffer/fsm/settings"
@@ -59,6 +60,7 @@ func All() []fsm.Module {
 		compliance.Module(),
 		donation.Module(),
 		governance.Module(),
+		platform.Module(),
 		client.Module(),
 		card.Module(),
 		clearing.Module(),

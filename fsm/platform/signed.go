@@ -5,9 +5,9 @@ import (
 	"crypto/ed25519"
 	"encoding/base64"
 	"encoding/json"
-	"regexp"
 	"maps"
-"slices"
+	"regexp"
+	"slices"
 	"time"
 
 	"coffer/fsm"

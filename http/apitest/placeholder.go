@@ -157,6 +157,8 @@ func (v variables) generalize(got string) string {
 		return "<" + got[:strings.IndexByte(got, '_')] + ">"
 	case isKind("uuid", got):
 		return "<uuid>"
+	case len(got) == 32 && isKind("hex", got): // the id of a request
+		return "<hex>"
 	case isKind("hash", got):
 		return "<hash>"
 	case strings.HasPrefix(got, "eyJ") && strings.Count(got, ".") == 2:

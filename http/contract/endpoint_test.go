@@ -142,7 +142,8 @@ func (e *endpoint) success() string { return e.answer(max(e.route.Spec.Status, h
 // isDown tells that a health route answers its result with the status of a
 // failure (contract, health).
 func isDown(status int, answer []byte) bool {
-	return status == http.StatusServiceUnavailable && bytes.HasPrefix(answer, []byte(`{"status":"down",`))
+	return status == http.StatusServiceUnavailable &&
+		(bytes.HasPrefix(answer, []byte(`{"status":"down",`)) || bytes.HasPrefix(answer, []byte(`{"status":"not_ready",`)))
 }
 
 // fits checks a body against its schema.

@@ -20,6 +20,8 @@ func walkRoads(t *testing.T, c *apiContract) (left int) {
 	roads := map[string]func(*testing.T, *apiContract){
 		"credentials": walkCredentials,
 		"roles":       walkRoles,
+		"permissions": walkPermissions,
+		"inputs":      walkMemberInputs,
 		"filters":     walkFilters,
 		"bodies":      walkBodies,
 		"limits":      walkLimits,
@@ -108,6 +110,8 @@ func (r *apiRoad) request(e *endpoint) (request *http.Request, body string) {
 		r.t.Fatal(err)
 	}
 	request.Header = sent.header.Clone()
+	request.Host = sent.header.Get("Host")
+	request.Header.Del("Cookie")
 	if sent.body != "" && request.Header.Get("Content-Type") == "" {
 		request.Header.Set("Content-Type", "application/json")
 	}

@@ -51,6 +51,9 @@ func walkRoles(t *testing.T, c *apiContract) {
 			}
 			continue
 		}
+		if e.route.Spec.Permission != nil {
+			continue // see walkPermissions
+		}
 		walked++
 		asked, body := strict.request(e)
 		asked.Header.Del("X-Ztide-Service-Key")

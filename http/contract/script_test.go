@@ -70,7 +70,7 @@ func playScript(t *testing.T, path string, contract *apiContract) {
 	}
 	server := apiServer(n, surface, contract)
 	server.Client = &http.Client{
-		Transport:     signer{&apiWitness{t: t, contract: contract, node: n, surface: surface, origin: originOf(path, environment), once: limited(environment)}},
+		Transport:     payloadSigner{signer{&apiWitness{t: t, contract: contract, node: n, surface: surface, origin: originOf(path, environment), once: limited(environment)}}},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
 	apitest.RunFile(t, path, server)
@@ -135,6 +135,7 @@ const (
 var apiEnvironment = withLimits("0", withSecrets(map[string]string{
 	"AEVION_CHAIN_VERIFY_INTERVAL": "0", "FRONTEND_URL": "https://aevion.app", "QMASKCARD_OFF_HOURS": "",
 	"QPAYNET_ADMIN_EMAILS": "admin@example.org", "ZTIDE_ADMIN_EMAILS": "admin@example.org", "QGOOD_ADMIN_EMAILS": "admin@example.org", "QCHAINGOV_ADMIN_EMAILS": "admin@example.org",
+	"VIRTUOZ_OPERATOR_KEYS": operatorKeys, "VIRTUOZ_CLUSTER_ID": "virtuoz-test", "COFFER_HOST_VIRTUOZ": virtuozHost,
 	"QASH_ADMIN_TOKEN":  "ana:ana-" + apiTokenKey + ",ben:ben-" + apiTokenKey,
 	"ZTIDE_SERVICE_KEY": apiServiceKey, "AUTH_JWT_SECRET": apiTokenKey, "VEILNETX_SALT": apiSalt, "COFFER_DATA_KEY": apiDataKey,
 }))

@@ -17,7 +17,7 @@ import (
 	"coffer/node"
 )
 
-// door is how tests get into a surface whose callers are not users with sessions.
+// door is how tests get into a surface whose callers are not users as AEVION has them.
 type door struct {
 	// account is that of the function below. It knows "stranger", and "foreign-stranger" of
 	// another tenant.
@@ -32,7 +32,10 @@ type door struct {
 var doors map[string]door
 
 func init() {
-	doors = map[string]door{"qash": {qashAccount, walkQashCredentials, renewQuote}, "vaultspay": {appAccount, walkAppCredentials, nil}}
+	doors = map[string]door{
+		"qash": {qashAccount, walkQashCredentials, renewQuote}, "vaultspay": {appAccount, walkAppCredentials, nil},
+		virtuoz: {memberAccount, walkMemberCredentials, renewMemberBody},
+	}
 }
 
 // credentialOf is all that proves who sends a request.
@@ -82,6 +85,16 @@ func signUp(t testing.TB, n *node.Node, name string) apiUser {
 // signUpIn makes a user of any tenant, with a token of package auth.
 func signUpIn(t testing.TB, n *node.Node, tenant, name string) apiUser {
 	t.Helper()
+	user, key := registration(t, n, name)
+	in := submit(t, n, fsm.Actor{Tenant: tenant, From: key.Seal("127.0.0.1 test")}, identity.RegisterUser, user)
+	who := apiUser{id: string(in.User.ID), session: string(in.Session), email: name + "@example.org"}
+	who.token = sign(t, who)
+	return who
+}
+
+// registration is what a door makes of a name, with the key of the user's data.
+func registration(t testing.TB, n *node.Node, name string) (identity.Register, *secret.Key) {
+	t.Helper()
 	cheap, err := secret.NewPasswords(secret.PasswordOptions{Cost: secret.Cost{MemoryKiB: 8, Passes: 1, Threads: 1}})
 	if err != nil {
 		t.Fatal(err)
@@ -99,16 +112,7 @@ func signUpIn(t testing.TB, n *node.Node, tenant, name string) apiUser {
 	if err != nil {
 		t.Fatal(err)
 	}
-	door := askedBy(t, fsm.Actor{Tenant: tenant, From: key.Seal("127.0.0.1 test")})
-	in, err := identity.RegisterUser.Submit(door, n, identity.Register{
-		Email: address, Address: key.Seal(email), Name: key.Seal(name), Hash: hash, Key: wrapped,
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	who := apiUser{id: string(in.User.ID), session: string(in.Session), email: email}
-	who.token = sign(t, who)
-	return who
+	return identity.Register{Email: address, Address: key.Seal(email), Name: key.Seal(name), Hash: hash, Key: wrapped}, key
 }
 
 // askedBy asks for a command as somebody.

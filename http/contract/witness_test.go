@@ -46,7 +46,7 @@ func (w *apiWitness) RoundTrip(r *http.Request) (*http.Response, error) {
 		expected = answerText(tried, answer)
 		w.isolate(r, body, tried) // before the write, which may be the end of its object
 	}
-	ofApp := w.surface == "vaultspay" && !w.once && !encrypts(r) && w.contract.neverDry(r)
+	ofApp := (w.surface == "vaultspay" || w.surface == virtuoz) && !w.once && !encrypts(r) && w.contract.neverDry(r)
 	keyed := (w.dries(r) || ofApp || r.Method == http.MethodPut) && r.Header["Idempotency-Key"] == nil && w.contract.takesKey(r)
 	if keyed {
 		r.Header.Set("Idempotency-Key", rand.Text())
@@ -87,6 +87,10 @@ func (w *apiWitness) repeat(r *http.Request, body string, first []byte) {
 
 // reuse sends another write under the key of one that went well.
 func (w *apiWitness) reuse(r *http.Request, body string) {
+	if w.surface == virtuoz {
+		w.reuseStrictly(w.contract.find(r)[0], r, body)
+		return
+	}
 	other := `{"another":1}`
 	if strings.HasPrefix(body, "{") && len(body) > len("{}") {
 		other = `{"another":1,` + body[1:]
@@ -108,6 +112,7 @@ func (w *apiWitness) reuse(r *http.Request, body string) {
 // before. A dry run looks at no keys.
 func fromKey(r *http.Response, body []byte) bool {
 	return r.Header.Get("Idempotent-Replayed") == "true" || bytes.Contains(body, []byte("idempotency_key_body_mismatch")) ||
+		bytes.Contains(body, []byte(`"code":"idempotency_key_reused"`)) ||
 		bytes.Contains(body, []byte("Idempotency-Key already used")) || bytes.Contains(body, []byte("IDEMPOTENCY_KEY_IN_USE"))
 }
 
@@ -178,7 +183,7 @@ func apiSend(r *http.Request, body string) (*http.Response, []byte, error) {
 
 // passingParts are the parts of an answer that differ from call to call. A dry run
 // hides the balance of a payee, and opens no page at Stripe.
-var passingParts = regexp.MustCompile(`"url":"[^"]*/(qpaynet/deposit\?|pay/cs_)[^"]*"|\bRF\d{11}\b|"toBalance(Kzt|Cents)":(\d+|null)|eyJ[A-Za-z0-9_.-]+|(qpn_live|qash_key_live|qash_secret_live|whsec)_[A-Za-z0-9_-]+|aev-mask-[0-9a-f]+|\b[a-z]{2,5}_[0-9a-f]{32}\b|\b[0-9a-f]{64}\b|\d{4}-\d\d-\d\dT[\d:.]+Z`)
+var passingParts = regexp.MustCompile(`"request_id":"[^"]*"|"url":"[^"]*/(qpaynet/deposit\?|pay/cs_)[^"]*"|\bRF\d{11}\b|"toBalance(Kzt|Cents)":(\d+|null)|eyJ[A-Za-z0-9_.-]+|(qpn_live|qash_key_live|qash_secret_live|whsec)_[A-Za-z0-9_-]+|aev-mask-[0-9a-f]+|\b[a-z]{2,5}_[0-9a-f]{32}\b|\b[0-9a-f]{64}\b|\d{4}-\d\d-\d\dT[\d:.]+Z`)
 
 // answerText is an answer without what differs from call to call.
 func answerText(r *http.Response, body []byte) string {

@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/virtuoz/auth"
+	"coffer/http/virtuoz/platform"
 	"coffer/http/virtuoz/transactions"
 	"coffer/http/virtuoz/wallet"
 	"coffer/http/virtuoz/wire"
@@ -18,6 +19,7 @@ import (
 var areas = []func(api.Services) []api.Area{
 	wallet.New,
 	transactions.New,
+	platform.New,
 }
 
 // New makes the surface.
@@ -36,6 +38,7 @@ func New(s api.Services) api.Surface {
 		surface.Areas = append(surface.Areas, part(s)...)
 	}
 	wire.Complete(s, surface.Areas)
+	describe(s, &surface)
 	return surface
 }
 

@@ -35,6 +35,7 @@ type program struct {
 	Keys     keysCommand     `cmd:"" help:"See and replace the key to what people say of themselves."`
 	Verify   verifyCommand   `cmd:"" help:"Recompute everything that can be recomputed from the files of a stopped node."`
 	User     userCommand     `cmd:"" help:"See users, give them roles, suspend them."`
+	Roles    rolesCommand    `cmd:"" help:"Print which role of VirtuOZ has which permission."`
 	Payment  paymentCommand  `cmd:"" help:"Files of payouts for the bank, and what it says of them and of money that has come."`
 	Settings settingsCommand `cmd:"" help:"Show and change the business values of a running node."`
 	Smoke    smokeCommand    `cmd:"" help:"Walk the critical path of each module of a running server."`

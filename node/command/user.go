@@ -49,7 +49,7 @@ func (s *userShowCommand) Run(ctx context.Context, u *userCommand) error {
 
 type userRoleCommand struct {
 	User string `arg:"" help:"E-mail address or id."`
-	Role string `arg:"" help:"Such as qpaynet-admin, ztide-admin, qchaingov-admin, qgood-admin, or auditor, who may read what they read."`
+	Role string `arg:"" help:"Such as qpaynet-admin, ztide-admin, qchaingov-admin, qgood-admin, or auditor, who may read what they read. Those of virtuoz: coffer roles."`
 }
 
 func (r *userRoleCommand) Run(ctx context.Context, parsed *kong.Context, u *userCommand) error {
@@ -84,3 +84,7 @@ func (r *userResetCommand) Run(ctx context.Context, u *userCommand) error {
 	}
 	return err
 }
+
+type rolesCommand struct{}
+
+func (rolesCommand) Run() error { return node.PrintRoles(os.Stdout) }

@@ -12,8 +12,6 @@ import (
 	"coffer/http/api"
 )
 
-const localeParameter = "vtoz_locale"
-
 type problem struct {
 	Error fault `json:"error"`
 }
@@ -36,6 +34,9 @@ type refuser struct{ api.Services }
 func (s refuser) refuse(c *api.Call, w http.ResponseWriter, r *http.Request, refusal *api.Refusal) {
 	f := faultOf(refusal)
 	f.RequestID = c.Trace()
+	if f.Code != api.CodeInternal { // the state may be what has failed
+		s.translate(&f, r)
+	}
 	body, _ := api.AppendJSON(nil, problem{f}) // valid text always encodes
 	// A client that has left does not need the rest.
 	_ = api.Content{Media: "application/json; charset=utf-8", Body: body}.Respond(c, w)

@@ -1,0 +1,71 @@
+package contract
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/member"
+	"coffer/fsm/rbac"
+	"coffer/http/apitest"
+	"coffer/http/auth"
+	"coffer/http/secret"
+	"coffer/node"
+	"coffer/store"
+)
+
+const virtuoz, virtuozHost = identity.VirtuOZ, "virtuoz.test"
+
+func (e *endpoint) ofMembers() bool { return e.surface.Name == virtuoz }
+
+// memberAccount signs somebody in at VirtuOZ. A name that begins with a role has it, such as
+// compliance2. One that ends in 2fa has shown a second factor just now, whose secret is
+// $ann2faSecret; in stale2fa, not in this session.
+func memberAccount(t testing.TB, n *node.Node, name string) apitest.User {
+	t.Helper()
+	if name == "foreign-stranger" {
+		return withMemberToken(t, signUp(t, n, name), 0).inScripts(name)
+	}
+	user, key := registration(t, n, name)
+	visitor := fsm.Actor{Tenant: virtuoz, From: key.Seal("127.0.0.1 test")}
+	id := submit(t, n, visitor, member.Register, member.Registration{User: user}).User.ID
+	if at := slices.IndexFunc(rbac.Roles, func(role string) bool { return role != rbac.Customer && strings.HasPrefix(name, role) }); at >= 0 {
+		operate(t, n, identity.GrantRole, identity.RoleChange{Subject: identity.Subject{Tenant: virtuoz, User: id}, Role: rbac.Roles[at]})
+	}
+	session := submit(t, n, visitor, member.LogIn, identity.Login{User: id, Version: 1}).Session.ID
+	self, factor := fsm.Actor{Kind: fsm.User, Tenant: virtuoz, ID: string(id), Session: string(session)}, secret.NewAppSecret()
+	if sealed := key.Seal(factor); strings.HasSuffix(name, "2fa") {
+		submit(t, n, self, member.EnrolFactor, identity.NewFactor{Version: 1, Secret: sealed})
+		submit(t, n, self, member.ShowCode, identity.Confirmation{Secret: sealed, Code: identity.Code{Step: 1}})
+	}
+	var age time.Duration
+	switch {
+	case strings.HasSuffix(name, "stale2fa"):
+		session = submit(t, n, visitor, identity.StartSession, identity.Login{User: id, Version: 1, Code: identity.Code{Step: 2}}).Session
+	case name == "gone":
+		submit(t, n, self, member.EndSessions, fsm.Nothing{})
+	case name == "suspended":
+		operate(t, n, identity.SuspendUser, identity.Subject{Tenant: virtuoz, User: store.ID(self.ID)})
+	case name == "expired":
+		age = 16 * time.Minute
+	}
+	who := withMemberToken(t, apiUser{id: self.ID, session: string(session)}, age).inScripts(name)
+	who.Vars[name+"Secret"] = factor
+	return who
+}
+
+// withMemberToken claims the highest role for everybody: only the state may count.
+func withMemberToken(t testing.TB, who apiUser, age time.Duration) apiUser {
+	t.Helper()
+	tokens, err := auth.NewTokens(auth.Options{Secret: []byte(apiTokenKey), Issuer: virtuoz, Lifetime: func() time.Duration { return 15 * time.Minute }})
+	if err == nil {
+		who.token, err = tokens.Issue(auth.Claims{Subject: who.id, Role: rbac.Admin, Session: who.session, Issued: time.Now().Add(-age)})
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return who
+}
