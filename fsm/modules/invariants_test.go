@@ -159,6 +159,8 @@ func TestEveryInvariantFindsWhatItIsFor(t *testing.T) {
 		{"a stolen card that pays", "issuing.cards", once(with(15, "ACTIVE"), 20, "STOLEN"), "an active card is unreported, and the only one of its number"},
 		{"a line too many", "wallet.line_counts", once(anyRow, 2, uint64(99)), "lines are numbered without a gap"},
 		{"a statement with another balance", "wallet.lines", once(with(4, uint64(900_000)), 4, uint64(1)), "statements add up to settlement balances"},
+		{"a contract that was never paid out", "escrow.contracts", once(with(2, "resolved"), 2, "funded"), "escrow holds the money of funded contracts"},
+		{"a release that nobody has asked for", "escrow.contracts", once(with(2, "cancelled"), 2, "released"), "contracts stand where their events lead"},
 		{"a trade of somebody else", "exchange.trades", once(anyRow, 2, "aevion"), "accounts of exchanges hold what trades have left"},
 		{"a token for ever", "system.tokens", once(anyRow, 3, uint64(1)<<62), "join tokens expire"},
 		{"a record of another command", "system.audit", once(with(5, "system.create_token/1"), 5, "system.assert/1"), "the audit of operators is a chain"},

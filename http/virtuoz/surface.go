@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/virtuoz/auth"
+	"coffer/http/virtuoz/escrow"
 	"coffer/http/virtuoz/platform"
 	"coffer/http/virtuoz/transactions"
 	"coffer/http/virtuoz/wallet"
@@ -17,6 +18,7 @@ import (
 
 // areas lists what makes the parts of the surface.
 var areas = []func(api.Services) []api.Area{
+	escrow.New,
 	wallet.New,
 	transactions.New,
 	platform.New,
