@@ -91,6 +91,9 @@ func (o *Office) link(ctx context.Context, v *store.View, kind string, u identit
 		return "", err
 	}
 	token := auth.LetterToken(hashes, kind, u, version, from.Add(auth.Lifetimes[kind]))
+	if u.Tenant == identity.VirtuOZ {
+		return token, nil // it has no pages, and takes the token in place of a mailed code
+	}
 	return o.Link(settings.Frontend(v), drafts[kind].link(token, address)), nil
 }
 

@@ -52,6 +52,7 @@ var codes = api.Codes{
 	identity.ErrEmailTaken.Code:   wire.AlreadyExists,
 	identity.ErrCodeRequired.Code: wire.CodeInvalid,
 	identity.ErrWrongCode.Code:    wire.CodeInvalid,
+	identity.ErrWrongToken.Code:   wire.CodeInvalid,
 	identity.ErrFactorActive.Code: wire.InvalidState,
 	identity.ErrNoFactor.Code:     wire.InvalidState,
 	identity.ErrNoSession.Code:    wire.NotFound,

@@ -20,7 +20,7 @@ func (a *area) passwordRoutes() []api.Route {
 		}),
 		guarded("/auth/password/reset", a.reset, api.Spec{
 			Summary: "Set a new password with the mailed code", Description: "All sessions end, the e-mail is confirmed, and MFA stays on.",
-			Auth: api.Public, Status: http.StatusNoContent, Rejections: member.ResetPassword.Rejects,
+			Auth: api.Public, Status: http.StatusNoContent, Rejections: member.ResetPassword.Rejects.And(identity.ReplacePassword.Rejects...),
 		}),
 		guarded("/auth/password/change", a.change, api.Spec{
 			Summary: "Change one's password; other sessions end", Auth: wire.User, Status: http.StatusNoContent, Rejections: identity.SetPassword.Rejects,
@@ -58,7 +58,7 @@ func (a *area) forgot(c *api.Call, in forgotRequest) (api.Empty, error) {
 
 type resetRequest struct {
 	Email string `json:"email" validate:"required,mail" mod:"mail"`
-	Code  string `json:"code" validate:"required,max=64" mod:"trim" doc:"The six digits of the latest mail; it dies after 5 wrong tries"`
+	Code  string `json:"code" validate:"required,max=200" mod:"trim" doc:"The six digits of the latest mail; it dies after 5 wrong tries. Or what coffer user reset-password prints"`
 	New   string `json:"new_password" validate:"required,min=12,max=128" mod:"nfkc" doc:"Neither a common one nor the e-mail"`
 }
 
@@ -71,12 +71,28 @@ func (a *area) reset(c *api.Call, in resetRequest) (api.Empty, error) {
 	if err != nil {
 		return api.Empty{}, err
 	}
+	if len(in.Code) > longestTyped {
+		return api.Empty{}, a.resetByToken(c, in, hash)
+	}
 	recovery, err := a.door.Mailed(c, identity.PasswordCode, in.Email, in.Code)
 	if err == nil {
 		recovery.Hash = hash
 		_, err = member.ResetPassword.Submit(c, a.Proposer, recovery)
 	}
 	return api.Empty{}, err
+}
+
+// longestTyped parts the codes of mails from the tokens of operators.
+const longestTyped = 64
+
+// resetByToken is the way back in for whom no mail reaches.
+func (a *area) resetByToken(c *api.Call, in resetRequest, hash string) error {
+	reset, err := a.door.Reset(c, in.Email, in.Code, "")
+	if err == nil {
+		reset.Hash = hash
+		_, err = identity.ReplacePassword.Submit(c, a.Proposer, reset)
+	}
+	return err
 }
 
 type changeRequest struct {
