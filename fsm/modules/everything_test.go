@@ -48,6 +48,7 @@ func everything(b *bank.Bank) {
 	complianceWork(b)
 	numberedAccounts(b)
 	holders(b)
+	reloads(b)
 	issuedCards(b)
 	proofs(b)
 	directTransfers(b)

@@ -133,7 +133,7 @@ func reloadTexts(ctx *fsm.Context, c Signed) (State, error) {
 
 // allTexts reads at most one more than there may be.
 func allTexts(r store.Reader) []Text {
-	all, _ := store.Collect(texts.Scan(r, nil, nil), maxTexts+1)
+	all, _ := store.Collect(texts.Scan(r, store.All, nil), maxTexts+1)
 	return all
 }
 
