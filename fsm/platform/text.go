@@ -131,9 +131,11 @@ func reloadTexts(ctx *fsm.Context, c Signed) (State, error) {
 	return s.save(ctx, TextsPurpose, fsm.Number("bundle_version", s.Bundle), fsm.Text("key_id", c.Key)), nil
 }
 
-// allTexts reads at most one more than there may be.
-func allTexts(r store.Reader) []Text {
-	all, _ := store.Collect(texts.Scan(r, store.All, nil), maxTexts+1)
+// allTexts are at most maxTexts, and those of one payload.
+func allTexts(r store.Reader) (all []Text) {
+	for _, t := range texts.Scan(r, store.All{}, nil) {
+		all = append(all, t)
+	}
 	return all
 }
 

@@ -11,6 +11,7 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 
+	"coffer/fsm/rbac"
 	"coffer/http/api"
 )
 
@@ -177,6 +178,9 @@ func (c *apiContract) note(e *endpoint, answered string, status int, sent apiExc
 		if e.takesHeaders() { // roads choose whether to encrypt
 			sent.header.Del("X-Session-Nonce")
 			sent.header.Set(headerEncryption, "false")
+		}
+		if e.ofMembers() && e.protected() && roleOf(sent.user) == rbac.Customer {
+			sent.user = roadCustomer
 		}
 		c.good[e] = sent
 	}

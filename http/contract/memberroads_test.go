@@ -15,6 +15,9 @@ import (
 	"coffer/http/api"
 )
 
+// roadCustomer stands on roads for every customer, however scripts have signed them in.
+const roadCustomer = "ann2fa"
+
 // requestAs is the success of a route of VirtuOZ, sent by somebody else.
 func (r *apiRoad) requestAs(e *endpoint, name string) (*http.Request, string) {
 	request, body := r.request(e)
@@ -149,6 +152,10 @@ func renewMemberBody(r *apiRoad, e *endpoint, body string) string {
 	switch path.Base(e.name) {
 	case "reload":
 		return signPayload(e.name, `{"body":{}}`)
+	case "refresh":
+		return `{"refresh_token":"` + r.user(virtuoz, roadCustomer).Vars[roadCustomer+"Refresh"] + `"}`
+	case "verify":
+		return `{"code":"000000"}`
 	}
 	return body
 }

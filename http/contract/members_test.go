@@ -14,7 +14,6 @@ import (
 	"coffer/http/auth"
 	"coffer/http/secret"
 	"coffer/node"
-	"coffer/store"
 )
 
 const virtuoz, virtuozHost = identity.VirtuOZ, "virtuoz.test"
@@ -32,8 +31,8 @@ func memberAccount(t testing.TB, n *node.Node, name string) apitest.User {
 	user, key := registration(t, n, name)
 	visitor := fsm.Actor{Tenant: virtuoz, From: key.Seal("127.0.0.1 test")}
 	id := submit(t, n, visitor, member.Register, member.Registration{User: user}).User.ID
-	if at := slices.IndexFunc(rbac.Roles, func(role string) bool { return role != rbac.Customer && strings.HasPrefix(name, role) }); at >= 0 {
-		operate(t, n, identity.GrantRole, identity.RoleChange{Subject: identity.Subject{Tenant: virtuoz, User: id}, Role: rbac.Roles[at]})
+	if role := roleOf(name); role != rbac.Customer {
+		operate(t, n, identity.GrantRole, identity.RoleChange{Subject: identity.Subject{Tenant: virtuoz, User: id}, Role: role})
 	}
 	session := submit(t, n, visitor, member.LogIn, identity.Login{User: id, Version: 1}).Session.ID
 	self, factor := fsm.Actor{Kind: fsm.User, Tenant: virtuoz, ID: string(id), Session: string(session)}, secret.NewAppSecret()
@@ -48,13 +47,22 @@ func memberAccount(t testing.TB, n *node.Node, name string) apitest.User {
 	case name == "gone":
 		submit(t, n, self, member.EndSessions, fsm.Nothing{})
 	case name == "suspended":
-		operate(t, n, identity.SuspendUser, identity.Subject{Tenant: virtuoz, User: store.ID(self.ID)})
+		operate(t, n, identity.SuspendUser, identity.Subject{Tenant: virtuoz, User: id})
 	case name == "expired":
 		age = 16 * time.Minute
 	}
 	who := withMemberToken(t, apiUser{id: self.ID, session: string(session)}, age).inScripts(name)
-	who.Vars[name+"Secret"] = factor
+	hashes, err := n.Personal().Hashes(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	who.Vars[name+"Secret"], who.Vars[name+"Refresh"] = factor, auth.RefreshToken(hashes, identity.Session{ID: session})
 	return who
+}
+
+// roleOf is the role with which a name begins, else the first: customer.
+func roleOf(name string) string {
+	return rbac.Roles[max(0, slices.IndexFunc(rbac.Roles, func(role string) bool { return strings.HasPrefix(name, role) }))]
 }
 
 // withMemberToken claims the highest role for everybody: only the state may count.
