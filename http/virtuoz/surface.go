@@ -8,7 +8,9 @@ import (
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/virtuoz/auth"
+	"coffer/http/virtuoz/compliance"
 	"coffer/http/virtuoz/escrow"
+	"coffer/http/virtuoz/kyc"
 	"coffer/http/virtuoz/platform"
 	"coffer/http/virtuoz/transactions"
 	"coffer/http/virtuoz/wallet"
@@ -21,6 +23,8 @@ var areas = []func(api.Services) []api.Area{
 	escrow.New,
 	wallet.New,
 	transactions.New,
+	kyc.New,
+	compliance.New,
 	platform.New,
 }
 

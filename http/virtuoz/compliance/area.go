@@ -1,0 +1,47 @@
+// Package compliance is reports to authorities and Travel Rule exchanges (contract, section 9).
+package compliance
+
+import (
+	"net/http"
+
+	"coffer/fsm/compliance"
+	"coffer/fsm/rbac"
+	"coffer/http/api"
+	"coffer/http/virtuoz/wire"
+)
+
+// institution stands for the appliance where a data key is asked for.
+const institution = ""
+
+type area struct{ api.Services }
+
+var words = api.Codes{
+	compliance.ErrNoReport.Code:      wire.NotFound,
+	compliance.ErrNoTransaction.Code: wire.NotFound,
+	compliance.ErrSuperseded.Code:    wire.InvalidState,
+	compliance.ErrNoTransfer.Code:    wire.NotFound,
+	compliance.ErrIncomplete.Code:    wire.ValidationFailed,
+	compliance.ErrFactsChanged.Code:  wire.InvalidState,
+	compliance.ErrVersion.Code:       wire.VersionConflict,
+}
+
+// New makes the area.
+func New(s api.Services) []api.Area {
+	a := area{s}
+	return []api.Area{wire.Area("compliance", "Compliance", words,
+		api.Post("/compliance/reports", a.addReport, api.Spec{
+			Summary: "Record a regulatory report", Permission: rbac.WriteCompliance, Status: http.StatusCreated, Rejections: compliance.AddReport.Rejects,
+			Description: "Reports do not change: a draft is replaced by a new report that supersedes it.",
+		}),
+		api.Get("/compliance/reports/{jurisdiction}", a.reportsOfJurisdiction, api.Spec{
+			Summary: "List the reports of one jurisdiction", Permission: rbac.ReadCompliance, NotFound: compliance.ErrNoReport,
+		}),
+		api.Get("/admin/compliance/reports", a.allReports, api.Spec{Summary: "List the reports of all jurisdictions", Permission: rbac.ReadCompliance}),
+		api.Post("/compliance/travel-rule", a.saveTransfer, api.Spec{
+			Summary: "Create or update a Travel Rule exchange", Permission: rbac.WriteCompliance, Status: http.StatusCreated, Repeats: true,
+			Description: "A new one needs direction, asset, network and amount, which never change. An update answers 200 and keeps what it leaves out.",
+			Rejections:  compliance.SaveTransfer.Rejects, Codes: []string{wire.CurrencyUnsupported.Code},
+		}),
+		api.Get("/compliance/travel-rule/recent", a.transfers, api.Spec{Summary: "List the latest Travel Rule exchanges", Permission: rbac.ReadCompliance}),
+	)}
+}

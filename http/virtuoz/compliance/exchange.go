@@ -1,0 +1,111 @@
+package compliance
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+
+	"coffer/fsm/asset"
+	"coffer/fsm/compliance"
+	"coffer/http/api"
+	"coffer/http/personal"
+	"coffer/http/secret"
+	"coffer/http/virtuoz/wire"
+	"coffer/store"
+)
+
+type exchangeRequest struct {
+	Transfer    store.ID                  `json:"transfer_id" validate:"omitempty,id"`
+	ExternalID  string                    `json:"external_id" validate:"max=100" doc:"The other side's id; a known one names its transfer"`
+	Direction   string                    `json:"direction" validate:"omitempty,oneof=outgoing incoming"`
+	Asset       string                    `json:"asset" doc:"A currency that has networks"`
+	Network     string                    `json:"network" validate:"max=40"`
+	Amount      *wire.Amount              `json:"amount" code:"amount_invalid"`
+	Originator  *Person                   `json:"originator"`
+	Beneficiary *Person                   `json:"beneficiary"`
+	VASP        *VASP                     `json:"counterparty_vasp"`
+	TxID        string                    `json:"txid" validate:"max=128"`
+	Status      compliance.TransferStatus `json:"status" validate:"omitempty,oneof=pending accepted rejected" doc:"accepted needs originator and beneficiary"`
+	Note        string                    `json:"note" mod:"trim" validate:"max=1000"`
+	Version     api.Integer               `json:"version" validate:"min=0" doc:"The latest that the caller has seen; 0 for none"`
+}
+
+// Check refuses an asset that does not move on the network.
+func (r *exchangeRequest) Check() *api.Violation {
+	switch a, _ := asset.Find(r.Asset); {
+	case r.Asset == "":
+	case !a.Crypto():
+		return &api.Violation{Field: "asset", Reason: "must be a currency that has networks", Code: wire.CurrencyUnsupported.Code}
+	case r.Network != "" && !slices.Contains(a.Networks, r.Network):
+		return api.NotOneOf("network", a.Networks)
+	}
+	return nil
+}
+
+// seal makes the exchange, but for the amount and the hash of the external id.
+func (r *exchangeRequest) seal(key *secret.Key) compliance.Exchange {
+	e := compliance.Exchange{
+		Transfer: r.Transfer, Status: r.Status, Facts: compliance.Facts{Direction: r.Direction, Asset: r.Asset, Network: r.Network},
+		Particulars: compliance.Particulars{
+			ExternalID: key.Seal(r.ExternalID), Originator: sealGiven(key, r.Originator), Beneficiary: sealGiven(key, r.Beneficiary),
+			VASP: sealGiven(key, r.VASP), TxID: key.Seal(r.TxID), Note: key.Seal(r.Note),
+		},
+	}
+	if r.Version.Set {
+		e.Version = uint64(r.Version.Value) + 1
+	}
+	return e
+}
+
+func sealGiven[T any](key *secret.Key, value *T) string {
+	if value == nil {
+		return ""
+	}
+	return personal.SealValue(key, value)
+}
+
+type savedTransfer struct{ Transfer }
+
+// StatusCode tells a new transfer from an update.
+func (s savedTransfer) StatusCode() int {
+	if s.Version == 1 {
+		return http.StatusCreated
+	}
+	return http.StatusOK
+}
+
+func (a area) saveTransfer(c *api.Call, in exchangeRequest) (savedTransfer, error) {
+	key, err := a.Personal.Of(c, institution)
+	if err != nil {
+		return savedTransfer{}, err
+	}
+	e := in.seal(key)
+	if in.ExternalID != "" {
+		e.Facts.External, err = a.Personal.Hash(c, personal.Facts, "travel rule "+in.ExternalID)
+	}
+	if err == nil && in.Amount != nil {
+		err = c.Read(func(v *store.View) error { return setAmount(v, &e, *in.Amount) })
+	}
+	if err != nil {
+		return savedTransfer{}, err
+	}
+	t, err := compliance.SaveTransfer.Submit(c, a.Proposer, e)
+	return savedTransfer{ShowTransfer(t, key.Text)}, err
+}
+
+// setAmount reads an amount in the asset of an exchange, which an update may leave out.
+func setAmount(v *store.View, e *compliance.Exchange, amount wire.Amount) error {
+	t, found := e.Named(v)
+	currency := cmp.Or(e.Facts.Asset, t.Facts.Asset)
+	if !found && e.Transfer != "" {
+		return compliance.ErrNoTransfer
+	}
+	if currency == "" {
+		return api.Invalid("asset", "is required")
+	}
+	var wrong *api.Violation
+	if e.Facts.Amount, wrong = amount.In(currency, "amount"); wrong != nil {
+		return wrong.Problem()
+	}
+	return nil
+}

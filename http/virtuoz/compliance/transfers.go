@@ -1,0 +1,76 @@
+package compliance
+
+import (
+	"coffer/fsm/asset"
+	"coffer/fsm/compliance"
+	"coffer/http/api"
+	"coffer/http/personal"
+	"coffer/http/virtuoz/wire"
+	"coffer/store"
+)
+
+// Person is the originator or the beneficiary of a transfer.
+type Person struct {
+	Name    string  `json:"name" mod:"trim" validate:"required,max=140"`
+	Account string  `json:"account" mod:"trim" validate:"required,max=100"`
+	Address *string `json:"address" mod:"trim" validate:"min=1,max=300"`
+}
+
+// VASP is the provider on the other side.
+type VASP struct {
+	Name    string `json:"name" mod:"trim" validate:"required,max=140"`
+	Country string `json:"country" validate:"required,iso3166_1_alpha2"`
+}
+
+// Transfer is a Travel Rule exchange in the clear.
+type Transfer struct {
+	ID          store.ID                  `json:"transfer_id"`
+	ExternalID  *string                   `json:"external_id"`
+	Direction   string                    `json:"direction" validate:"oneof=outgoing incoming"`
+	Asset       string                    `json:"asset"`
+	Network     string                    `json:"network"`
+	Amount      string                    `json:"amount"`
+	Originator  *Person                   `json:"originator"`
+	Beneficiary *Person                   `json:"beneficiary"`
+	VASP        *VASP                     `json:"counterparty_vasp"`
+	TxID        *string                   `json:"txid"`
+	Status      compliance.TransferStatus `json:"status" validate:"oneof=pending accepted rejected"`
+	Note        *string                   `json:"note"`
+	USD         *string                   `json:"usd_value" doc:"When it was made; null without a rate"`
+	Withdrawal  *string                   `json:"withdrawal_id" doc:"null for one that an officer has made"`
+	Version     uint64                    `json:"version"`
+	UpdatedBy   *string                   `json:"updated_by"`
+	CreatedAt   api.Time                  `json:"created_at"`
+	UpdatedAt   api.Time                  `json:"updated_at"`
+}
+
+// ShowTransfer shows a transfer. Text decrypts.
+func ShowTransfer(t compliance.Transfer, text func(string) string) Transfer {
+	f, p := t.Facts, t.Particulars
+	shown := Transfer{
+		ID: t.ID, ExternalID: wire.Text(text(p.ExternalID)), Direction: f.Direction, Asset: f.Asset, Network: f.Network, Amount: wire.Format(f.Amount, f.Asset),
+		Originator: personal.Parse[*Person](text(p.Originator)), Beneficiary: personal.Parse[*Person](text(p.Beneficiary)),
+		VASP: personal.Parse[*VASP](text(p.VASP)), TxID: wire.Text(text(p.TxID)), Status: t.Status, Note: wire.Text(text(p.Note)),
+		Version: t.Version, UpdatedBy: wire.Text(t.UpdatedBy), CreatedAt: api.Time(t.CreatedAt), UpdatedAt: api.Time(t.UpdatedAt),
+	}
+	if t.USD != asset.Unrated {
+		shown.USD = wire.Text(wire.Format(t.USD, "USD"))
+	}
+	return shown
+}
+
+type transferQuery struct {
+	Status compliance.TransferStatus `query:"status" validate:"omitempty,oneof=pending accepted rejected"`
+	wire.Page
+}
+
+func (a area) transfers(c *api.Call, in transferQuery) (out wire.List[Transfer], err error) {
+	err = c.Read(func(v *store.View) error {
+		people := a.Personal.In(v)
+		out = wire.ListOf(compliance.Transfers(v, in.Status, in.Cursor.Store()), in.Page, func(t compliance.Transfer) Transfer {
+			return ShowTransfer(t, people.Text)
+		})
+		return nil
+	})
+	return out, err
+}
