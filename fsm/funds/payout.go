@@ -66,7 +66,7 @@ func requestPayout(ctx *fsm.Context, c Payout) (Transaction, error) {
 	}
 	t.Approvals.Required = t.people(ctx)
 	t.become(ctx, Pending, 0)
-	tellOwner(ctx, t.wallet(ctx))
+	tellOwner(ctx, t.wallet(ctx), 0)
 	return t, nil
 }
 

@@ -86,10 +86,11 @@ func covers(r store.Reader, account store.ID, amount ledger.Amount, currency str
 	return nil
 }
 
-// tellOwner tells a customer how a wallet stands. Holds by staff never call it.
-func tellOwner(ctx *fsm.Context, account store.ID) {
+// tellOwner tells a customer how a wallet stands, after the chain entry at a height if money
+// has moved. Holds by staff never call it.
+func tellOwner(ctx *fsm.Context, account store.ID, height uint64) {
 	a, _ := ledger.Get(ctx, account)
-	history.Record(ctx, history.Event{Kind: history.WalletUpdated, Object: a.Owner, Owner: a.Owner, Currency: a.Currency,
+	history.Record(ctx, history.Event{Kind: history.WalletUpdated, Object: a.Owner, Owner: a.Owner, Currency: a.Currency, Height: height,
 		Facts: []fsm.Detail{fsm.Number("available", int64(a.Available())), fsm.Number("held", int64(a.Pending))}})
 }
 

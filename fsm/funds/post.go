@@ -61,7 +61,7 @@ func move(ctx *fsm.Context, kind Type, memo string, private []ledger.Member, pos
 	for _, p := range postings {
 		for _, account := range [...]store.ID{p.Debit, p.Credit} {
 			if !ledger.IsSystem(account) {
-				tellOwner(ctx, account)
+				tellOwner(ctx, account, ledger.Size(ctx))
 			}
 		}
 	}

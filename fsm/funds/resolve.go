@@ -127,7 +127,7 @@ func (t *Transaction) decline(ctx *fsm.Context) error {
 	}
 	err := t.release(ctx)
 	if t.Type == BankPayout {
-		tellOwner(ctx, t.wallet(ctx))
+		tellOwner(ctx, t.wallet(ctx), 0)
 	}
 	return err
 }

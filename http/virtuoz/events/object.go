@@ -1,0 +1,98 @@
+package events
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/compliance"
+	"coffer/fsm/escrow"
+	"coffer/fsm/funds"
+	"coffer/fsm/history"
+	"coffer/fsm/ledger"
+	"coffer/fsm/member"
+	"coffer/http/virtuoz/wire"
+	"coffer/store"
+)
+
+var errNoObject = fsm.Reject(fsm.NotFound, "aggregate_not_found")
+
+// Address names an object in a path.
+type Address struct {
+	Type history.Aggregate `path:"aggregate_type" validate:"oneof=user escrow transaction withdrawal report travel_rule ticket document"`
+	ID   store.ID          `path:"aggregate_id" validate:"id"`
+}
+
+// object is anything with events.
+type object struct {
+	origin   []history.Event // stand before those of the trail
+	trail    history.Trail
+	keptFrom store.ID // the person concerned, who may be staff by now
+	replay   func(store.Reader) *history.Replay
+}
+
+var finders = map[history.Aggregate]func(store.Reader, store.ID) (object, bool){
+	history.User: findUser, history.Escrow: findEscrow, history.Transaction: findTransaction,
+	history.Report: findReport, history.TravelRule: findTransfer,
+}
+
+func (a Address) find(r store.Reader, who fsm.Actor) (object, error) {
+	if find := finders[a.Type]; find != nil {
+		if o, ok := find(r, a.ID); ok && o.keptFrom != store.ID(who.ID) {
+			return o, nil
+		}
+	}
+	return object{}, errNoObject
+}
+
+func findUser(r store.Reader, id store.ID) (object, bool) {
+	_, ok := member.Get(r, id)
+	return object{trail: history.TrailOf(r, id), replay: func(r store.Reader) *history.Replay {
+		p := member.Replay(r, id)
+		funds.ReplayWallets(r, id, p)
+		return p
+	}}, ok
+}
+
+func findEscrow(r store.Reader, id store.ID) (object, bool) {
+	c, ok := escrow.Get(r, id)
+	return object{trail: c.Trail, replay: c.Replay}, ok
+}
+
+func findTransaction(r store.Reader, id store.ID) (object, bool) {
+	t, ok := funds.Get(r, id)
+	return object{origin: t.Origin(r), trail: history.TrailOf(r, id), keptFrom: t.User, replay: t.Replay}, ok
+}
+
+func findReport(r store.Reader, id store.ID) (object, bool) {
+	report, ok := compliance.GetReport(r, id)
+	trail := history.TrailOf(r, id)
+	return object{trail: trail, keptFrom: report.Filing.Subject, replay: func(r store.Reader) *history.Replay {
+		p := trail.Replay(r)
+		e, _ := p.Latest(history.ReportUpdated)
+		p.Compare("status", e.Status, string(report.Status))
+		return p
+	}}, ok
+}
+
+func findTransfer(r store.Reader, id store.ID) (object, bool) {
+	t, ok := compliance.GetTransfer(r, id)
+	trail := history.TrailOf(r, id)
+	return object{trail: trail, replay: func(r store.Reader) *history.Replay {
+		p := trail.Replay(r)
+		e, _ := p.Latest(history.TravelRuleUpdated)
+		p.Compare("status", e.Status, string(t.Status))
+		p.Compare("asset", e.Currency, t.Facts.Asset)
+		p.Compare("amount", wire.Format(ledger.Amount(e.Amount), e.Currency), wire.Format(t.Facts.Amount, t.Facts.Asset))
+		return p
+	}}, ok
+}
+
+// page returns up to limit events behind a sequence number, and tells whether more follow.
+func (o *object) page(r store.Reader, after uint64, limit int) (page []history.Event, more bool) {
+	shift := uint64(len(o.origin))
+	page = append(page, o.origin[min(after, shift):]...)
+	for _, e := range o.trail.Page(r, max(after, shift)-shift, limit) {
+		e.Sequence += shift
+		page = append(page, e)
+	}
+	page = page[:min(len(page), limit)]
+	return page, after+uint64(len(page)) < shift+o.trail.Count
+}
