@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"coffer/fsm/asset"
 	"coffer/fsm/funds"
 	"coffer/fsm/history"
 	"coffer/fsm/ledger"
@@ -27,7 +26,7 @@ func (c *Contract) Replay(r store.Reader) *history.Replay {
 		}
 	}
 	compare := func(field string, replayed, stored ledger.Amount) {
-		p.Compare(field, asset.Format(replayed, c.Terms.Currency), asset.Format(stored, c.Terms.Currency))
+		p.Compare(field, funds.FormatNet(replayed, c.Terms.Currency), funds.FormatNet(stored, c.Terms.Currency))
 	}
 	p.Compare("status", string(status), string(c.Status))
 	p.Compare("currency", last.Currency, c.Terms.Currency)

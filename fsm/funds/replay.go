@@ -59,7 +59,7 @@ func (t *Transaction) Replay(r store.Reader) *history.Replay {
 func (t *Transaction) describe(legs []Leg) string {
 	var words []string
 	for _, leg := range legs {
-		words = append(words, string(leg.Account)+" "+asset.Format(leg.Net, t.Currency))
+		words = append(words, string(leg.Account)+" "+FormatNet(leg.Net, t.Currency))
 	}
 	return strings.Join(words, ", ")
 }
@@ -70,7 +70,7 @@ func ReplayWallets(r store.Reader, user store.ID, p *history.Replay) {
 	for _, own := range positionsOf(r, user) {
 		stored, _ := ledger.Get(r, own.Wallet)
 		compare := func(field string, replayed ledger.Amount) {
-			p.Compare(field+"."+own.Currency, asset.Format(replayed, own.Currency), asset.Format(stored.Balance(), own.Currency))
+			p.Compare(field+"."+own.Currency, FormatNet(replayed, own.Currency), asset.Format(stored.Balance(), own.Currency))
 		}
 		last, posted := own.replay(r, p.Events)
 		if p.Whole || last.Kind != "" {
@@ -96,4 +96,12 @@ func (p *position) replay(r store.Reader, events []history.Event) (last history.
 		last = e
 	}
 	return last, posted
+}
+
+// FormatNet writes an amount that may be below zero.
+func FormatNet(net ledger.Amount, currency string) string {
+	if net < 0 {
+		return "-" + asset.Format(-net, currency)
+	}
+	return asset.Format(net, currency)
 }

@@ -83,4 +83,6 @@ var accessRefusals = []bank.Refusal{
 	refusedTo(member.DisableFactor, identity.ErrNoFactor, byVisitor),
 }
 
-func TestRefusals(t *testing.T) { bank.CheckRefusals(t, "member.", accessRefusals) }
+func TestRefusals(t *testing.T) {
+	bank.CheckRefusals(t, "member.", append(accessRefusals, orderRefusals...))
+}
