@@ -55,6 +55,7 @@ func everything(b *bank.Bank) {
 	customerFunds(b)
 	cardPayments(b)
 	signIns(b)
+	staffOrders(b)
 	escrows(b)
 	b.AsNode(func() {
 		fsmtest.Must(b.Machine, ledger.RecordScan, ledger.Scan{To: 3, OK: true, Head: []byte{1, 2}})

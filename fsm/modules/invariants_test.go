@@ -87,6 +87,7 @@ func TestEveryInvariantFindsWhatItIsFor(t *testing.T) {
 	}{
 		{"money out of nothing", "ledger.accounts", once(customer, 7, uint64(123_456)), "debits equal credits for each tenant and currency"},
 		{"a balance the chain does not know", "ledger.accounts", once(customer, 7, uint64(123_456)), "balances are the sums of the postings in the chain"},
+		{"a gap among events", "history.events", once(anyRow, 10, uint64(2)), "the events of an object follow each other"},
 		{"a debit beyond the balance", "ledger.accounts", once(customer, 6, uint64(1<<40)), "no account is overdrawn"},
 		{"a closed member who can sign in", "member.accounts", once(with(4, "active"), 4, "closed"), "members stand as their users do"},
 		{"a card payment without its lines", "account.transactions", once(func(f fields) bool { return f[12] == "purchase" && f[4] == "PURCHASE" }, 19, uint64(0)), "card payments hold and have posted what they say"},

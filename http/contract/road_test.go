@@ -30,6 +30,7 @@ func walkRoads(t *testing.T, c *apiContract) (left int) {
 		"dying":       walkDying,
 		"overflow":    walkOverflow,
 		"streams":     walkStreams,
+		"hearing":     walkNotifications,
 		"late":        walkLate,
 		"expired":     walkExpired,
 		"masks":       walkExpiredMask,

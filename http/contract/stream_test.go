@@ -25,9 +25,14 @@ type apiStream struct {
 // listen opens the stream of an administrator behind an event.
 func listen(t testing.TB, n *node.Node, token, last string) *apiStream {
 	t.Helper()
+	return listenAt(t, n.URL()+"/api/qpaynet/admin/events", token, last)
+}
+
+func listenAt(t testing.TB, url, token, last string) *apiStream {
+	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
 	t.Cleanup(cancel)
-	r, err := http.NewRequestWithContext(ctx, http.MethodGet, n.URL()+"/api/qpaynet/admin/events", nil)
+	r, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

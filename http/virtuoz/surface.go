@@ -10,9 +10,11 @@ import (
 	"coffer/http/virtuoz/auth"
 	"coffer/http/virtuoz/compliance"
 	"coffer/http/virtuoz/escrow"
+	"coffer/http/virtuoz/events"
 	"coffer/http/virtuoz/kyc"
 	"coffer/http/virtuoz/platform"
 	"coffer/http/virtuoz/transactions"
+	"coffer/http/virtuoz/users"
 	"coffer/http/virtuoz/wallet"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
@@ -25,6 +27,8 @@ var areas = []func(api.Services) []api.Area{
 	transactions.New,
 	kyc.New,
 	compliance.New,
+	users.New,
+	events.New,
 	platform.New,
 }
 

@@ -16,7 +16,7 @@ var errNoObject = fsm.Reject(fsm.NotFound, "aggregate_not_found")
 
 // Address names an object in a path.
 type Address struct {
-	Type history.Aggregate `path:"aggregate_type" validate:"oneof=user escrow transaction withdrawal report travel_rule ticket document"`
+	Type history.Aggregate `path:"aggregate_type" doc:"user, escrow, transaction, report or travel_rule"`
 	ID   store.ID          `path:"aggregate_id" validate:"id"`
 }
 
