@@ -38,7 +38,7 @@ func memberAccount(t testing.TB, n *node.Node, name string) apitest.User {
 	self, factor := fsm.Actor{Kind: fsm.User, Tenant: virtuoz, ID: string(id), Session: string(session)}, secret.NewAppSecret()
 	if sealed := key.Seal(factor); strings.HasSuffix(name, "2fa") {
 		submit(t, n, self, member.EnrolFactor, identity.NewFactor{Version: 1, Secret: sealed})
-		submit(t, n, self, member.ShowCode, identity.Confirmation{Secret: sealed, Code: identity.Code{Step: 1}})
+		submit(t, n, self, member.ShowCode, identity.Confirmation{Secret: sealed, Code: identity.Code{Step: 1}, Recovery: []string{"unknown"}})
 	}
 	var age time.Duration
 	switch {
