@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
-	"path"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -17,6 +17,16 @@ import (
 
 // roadCustomer stands on roads for every customer, however scripts have signed them in.
 const roadCustomer = "ann2fa"
+
+var escrowID = regexp.MustCompile(`esc_[0-9a-f]+`)
+
+// openEscrow makes a contract for the routes that read theirs before they write.
+func (r *apiRoad) openEscrow() string {
+	c := newClient(r.node.URL())
+	defer c.close()
+	token := r.user(virtuoz, roadCustomer).Vars[roadCustomer+"Token"]
+	return fmt.Sprint(must[map[string]any](r.t, c, "POST", "/api/v1/escrow", token, `{"title":"Road","amount":"1.00","currency":"USD"}`)["escrow_id"])
+}
 
 // requestAs is the success of a route of VirtuOZ, sent by somebody else.
 func (r *apiRoad) requestAs(e *endpoint, name string) (*http.Request, string) {
@@ -149,12 +159,12 @@ func (e *endpoint) variations(body string) (bodies []string) {
 
 // renewMemberBody makes anew what holds on one node only, or for minutes.
 func renewMemberBody(r *apiRoad, e *endpoint, body string) string {
-	switch path.Base(e.name) {
-	case "reload":
+	switch strings.TrimPrefix(e.route.Pattern, "/auth/") {
+	case "i18n/reload", "readiness-policy/reload":
 		return signPayload(e.name, `{"body":{}}`)
 	case "refresh":
 		return `{"refresh_token":"` + r.user(virtuoz, roadCustomer).Vars[roadCustomer+"Refresh"] + `"}`
-	case "verify":
+	case "mfa/verify":
 		return `{"code":"000000"}`
 	}
 	return body

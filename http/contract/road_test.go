@@ -59,6 +59,7 @@ type apiRoad struct {
 
 	merchant string // key of a shop
 	link     string // path of a page that waits for documents
+	escrow   string // a contract of roadCustomer
 
 	mu    sync.Mutex
 	users map[string]apitest.User // by surface and name
@@ -81,6 +82,9 @@ func newRoad(t *testing.T, c *apiContract, n *node.Node) *apiRoad {
 		}
 		if e.name == handIn {
 			r.link = openLink(t, n)
+		}
+		if e.name == "POST /api/v1/escrow" {
+			r.escrow = r.openEscrow()
 		}
 	}
 	return r
@@ -106,7 +110,7 @@ func (r *apiRoad) request(e *endpoint) (request *http.Request, body string) {
 	if e.name == handIn {
 		sent.path = r.link
 	}
-	request, err := http.NewRequest(e.route.Method, r.node.URL()+sent.path, nil)
+	request, err := http.NewRequest(e.route.Method, r.node.URL()+escrowID.ReplaceAllString(sent.path, r.escrow), nil)
 	if err != nil {
 		r.t.Fatal(err)
 	}
