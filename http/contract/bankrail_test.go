@@ -17,6 +17,7 @@ import (
 // bankRail is an app whose money comes and leaves by the files of a bank.
 type bankRail struct {
 	*testing.T
+	tenant   string
 	node     *node.Node
 	operator *node.Operator
 	header   http.Header
@@ -43,29 +44,38 @@ func railCall[Data any](b *bankRail, method, path, body string) Data {
 	return answer.Data
 }
 
-// imports wants how many lines are new and known, why others wait, and then the balance and
-// the hold of the first account.
-func (b *bankRail) imports(file, want string) {
+// importFile says how many lines are new and known, and why others wait.
+func (b *bankRail) importFile(file string) string {
 	b.Helper()
 	path := filepath.Join(b.TempDir(), "file")
 	if err := os.WriteFile(path, []byte(file), 0o600); err != nil {
 		b.Fatal(err)
 	}
-	done, err := b.operator.ImportFile(b.Context(), identity.VaultsPay, path)
+	done, err := b.operator.ImportFile(b.Context(), b.tenant, path)
+	if err != nil {
+		b.Fatal(err)
+	}
 	var reasons []string
 	for _, line := range done.Waiting {
 		reasons = append(reasons, line.Reason)
 	}
+	return fmt.Sprint(done.New, done.Known, reasons)
+}
+
+// imports wants what importFile says, and then the balance and the hold of the first account.
+func (b *bankRail) imports(file, want string) {
+	b.Helper()
+	done := b.importFile(file)
 	a := railCall[railAnswer](b, "GET", "/be/api/v1/accounts/1", "")
-	if got := fmt.Sprint(done.New, done.Known, reasons, a.Balance, a.BalanceOnHold); err != nil || got != want {
-		b.Fatalf("got %s, %v; want %s", got, err, want)
+	if got := fmt.Sprint(done, " ", a.Balance, a.BalanceOnHold); got != want {
+		b.Fatalf("got %s, want %s", got, want)
 	}
 }
 
 func (b *bankRail) exports(format string, batch uint64, wants ...string) {
 	b.Helper()
 	var file strings.Builder
-	_, err := b.operator.ExportPayouts(b.Context(), identity.VaultsPay, format, batch, &file)
+	_, err := b.operator.ExportPayouts(b.Context(), b.tenant, format, batch, &file)
 	for _, want := range wants {
 		if !strings.Contains(file.String(), want) {
 			b.Fatalf("no %s in %s, %v", want, &file, err)
@@ -106,7 +116,7 @@ func TestTheMoneyOfAnAppComesAndLeavesByBankFiles(t *testing.T) {
 		"VAULTSPAY_BANKS": `{"030":{"bankName":"INVESTBANK","swiftCode":"IBTFAEASXXX"}}`, "VAULTSPAY_CHARGES": `[{"transactionType":"TRANSFER","fixed":10}]`,
 	})
 	offerTestPair(t, n)
-	b := &bankRail{t, n, node.NewOperator(dir), appAccount(t, n, "app").Header}
+	b := &bankRail{t, identity.VaultsPay, n, node.NewOperator(dir), appAccount(t, n, "app").Header}
 	b.header.Set(headerEncryption, "true")
 	b.header.Set("Content-Type", "application/json")
 	post := func(path, body string) railAnswer { return railCall[railAnswer](b, "POST", path, body) }
