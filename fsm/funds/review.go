@@ -68,13 +68,13 @@ func flag(ctx *fsm.Context, c Doubt) (Transaction, error) {
 	return t, nil
 }
 
-// find returns a transaction to staff who are permitted.
+// find returns a transaction to staff who are permitted, and whom it does not concern.
 func find(ctx *fsm.Context, p *rbac.Permission, id store.ID) (Transaction, error) {
 	if err := p.Require(ctx); err != nil {
 		return Transaction{}, err
 	}
 	t, ok := Get(ctx, id)
-	if !ok {
+	if !ok || t.Concerns(actingUser(ctx)) {
 		return t, ErrNotFound
 	}
 	return t, nil

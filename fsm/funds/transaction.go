@@ -2,6 +2,7 @@ package funds
 
 import (
 	"cmp"
+	"slices"
 
 	"coffer/fsm"
 	"coffer/fsm/approval"
@@ -115,6 +116,11 @@ func Get(r store.Reader, id store.ID) (Transaction, bool) {
 		return Transaction{}, false
 	}
 	return ofEscrow(r, &m), true
+}
+
+// Concerns tells that it moves a user's money. Who has become staff since sees no review of it.
+func (t *Transaction) Concerns(user store.ID) bool {
+	return t.User == user || slices.ContainsFunc(t.Legs, func(leg Leg) bool { return leg.Owner == user })
 }
 
 // begin makes a pending transaction that is its own reference, and lists it for its customer.

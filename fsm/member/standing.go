@@ -12,7 +12,7 @@ import (
 
 // Hooks by which later domains follow a customer, in the same batch.
 var (
-	// Registered tells of a new one.
+	// Registered tells of a new member, staff too: they may become customers.
 	Registered = fsm.NewHook[store.ID]("member.registered")
 	// Leaving asks whether one may become staff or be closed. Listeners write nothing, and
 	// answer ErrState while there is money or open business.

@@ -71,7 +71,13 @@ func (in *listRequest) rows(v *store.View) iter.Seq2[store.Cursor, funds.Transac
 func (a *area) list(c *api.Call, in listRequest) (out wire.List[Transaction], err error) {
 	err = c.Read(func(v *store.View) error {
 		people := a.people(v)
-		out = wire.ListOf(in.rows(v), in.Page, func(t funds.Transaction) Transaction { return Show(t, people.Text) })
+		page, next := store.Collect(in.rows(v), in.Size())
+		for _, t := range page {
+			if !t.Concerns(store.ID(c.Actor().ID)) {
+				out.Items = append(out.Items, Show(t, people.Text))
+			}
+		}
+		out.Next = wire.Text(next.String())
 		return nil
 	})
 	return out, err
@@ -84,7 +90,7 @@ type byID struct {
 func (a *area) get(c *api.Call, in byID) (out Transaction, err error) {
 	err = c.Read(func(v *store.View) error {
 		t, ok := funds.Get(v, in.ID)
-		if !ok {
+		if !ok || t.Concerns(store.ID(c.Actor().ID)) {
 			return funds.ErrNotFound
 		}
 		out = Show(t, a.people(v).Text)
