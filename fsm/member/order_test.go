@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"coffer/fsm"
+	"coffer/fsm/compliance"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
@@ -72,4 +73,24 @@ func TestAFactorRemovedByStaffBarsMoneyForADay(t *testing.T) {
 	got := bank.By(b, b.Staff("cleo", rbac.Compliance), member.RemoveFactor, member.Order{User: ann})
 	b.Equal(got.MFA, false)
 	b.Equal(int64(got.BarredUntil-got.User.CreatedAt)/store.Hour, int64(24))
+}
+
+func TestKYCDataIsNotErasedBeforeFiveYears(t *testing.T) {
+	b := bank.New(t, fsmtest.Options{})
+	ann := b.Customer("ann")
+	bank.By(b, ann, compliance.SubmitKYC, b.Application(ann, "P1"))
+	ada := b.Staff("ada", rbac.Admin)
+	erasure := member.StatusChange{Order: member.Order{User: store.ID(ann.ID)}, Status: member.Erased}
+	fsmtest.Must(b.Machine, member.ChangeStatus, closing(erasure.Order))
+	b.Advance(5 * 364 * store.Day)
+	b.LogIn(ada)
+	fsmtest.Rejects(b.Machine, member.ChangeStatus, erasure, member.ErrState)
+	b.Advance(10 * store.Day)
+	b.LogIn(ada)
+	b.Equal(fsmtest.Must(b.Machine, member.ChangeStatus, erasure).Status, member.Erased)
+	b.Read(func(v *store.View) {
+		_, kept := identity.DataKeyOf(v, erasure.Order.User)
+		b.Equal(kept, false)
+		b.Equal(len(member.Replay(v, erasure.Order.User).Differences), 0)
+	})
 }
