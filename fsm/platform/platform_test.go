@@ -92,7 +92,7 @@ func FuzzBodies(f *testing.F) {
 	f.Add(`{"version":1,"required":[]}`)
 	f.Fuzz(func(t *testing.T, body string) {
 		if !json.Valid([]byte(body)) {
-			t.Skip()
+			return
 		}
 		b := newBank(t)
 		b.Equal(fsm.ErrInternal.Is(bank.Submit(b, platform.ReloadTexts, b.Signed(texts, body))), false)

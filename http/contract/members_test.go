@@ -30,7 +30,7 @@ func memberAccount(t testing.TB, n *node.Node, name string) apitest.User {
 	}
 	user, key := registration(t, n, name)
 	visitor := fsm.Actor{Tenant: virtuoz, From: key.Seal("127.0.0.1 test")}
-	id := submit(t, n, visitor, member.Register, member.Registration{User: user}).User.ID
+	id := submit(t, n, visitor, member.Register, member.Registration{User: user, Locale: "en"}).User.ID
 	if role := roleOf(name); role != rbac.Customer {
 		operate(t, n, identity.GrantRole, identity.RoleChange{Subject: identity.Subject{Tenant: virtuoz, User: id}, Role: role})
 	}
