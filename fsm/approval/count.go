@@ -12,7 +12,7 @@ import (
 // object's row, and is zero while nobody is awaited.
 type Count struct {
 	Call     string      `cbor:"1,keyasint,omitempty"`
-	Required int         `cbor:"2,keyasint,omitempty"`
+	Required int64       `cbor:"2,keyasint,omitempty"`
 	By       []Agreement `cbor:"3,keyasint,omitempty"` // oldest first
 }
 
@@ -49,9 +49,9 @@ func (c *Count) Agree(ctx *fsm.Context, call Call) (enough bool, err error) {
 	if !counted {
 		by = append(by, Agreement{User: actor, At: ctx.Now})
 	}
-	*c = Count{Call: call.What, Required: call.Required, By: by}
+	*c = Count{Call: call.What, Required: int64(call.Required), By: by}
 	return !c.Waits(), nil
 }
 
 // Waits tells that somebody else has to agree.
-func (c Count) Waits() bool { return len(c.By) < c.Required }
+func (c Count) Waits() bool { return int64(len(c.By)) < c.Required }

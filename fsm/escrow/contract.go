@@ -36,9 +36,9 @@ type Contract struct {
 	Fee        ledger.Amount  `cbor:"7,keyasint,omitempty"` // that the seller has paid
 	CreatedAt  store.Time     `cbor:"8,keyasint"`
 	UpdatedAt  store.Time     `cbor:"9,keyasint"`
-	Dispute    Dispute        `cbor:"10,keyasint"` // the latest; zero for none
-	Resolution Resolution     `cbor:"11,keyasint"` // zero unless resolved
-	Approvals  approval.Count `cbor:"12,keyasint"` // of a resolution that waits
+	Dispute    Dispute        `cbor:"10,keyasint,omitempty"` // the latest; zero for none
+	Resolution Resolution     `cbor:"11,keyasint,omitempty"` // zero unless resolved
+	Approvals  approval.Count `cbor:"12,keyasint,omitempty"` // of a resolution that waits
 	Trail      history.Trail  `cbor:"13,keyasint"`
 }
 

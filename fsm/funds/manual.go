@@ -49,7 +49,7 @@ func enter(ctx *fsm.Context, c Entry) (t Transaction, err error) {
 	if err != nil {
 		return t, err
 	}
-	t.Approvals.Required = t.people(ctx)
+	t.Approvals.Required = int64(t.people(ctx))
 	t.become(ctx, Pending, 0)
 	return t, nil
 }

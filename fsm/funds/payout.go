@@ -64,7 +64,7 @@ func requestPayout(ctx *fsm.Context, c Payout) (Transaction, error) {
 	if err := cmp.Or(mayTakeOut(ctx, t.User, t.Counted), t.hold(ctx)); err != nil {
 		return t, err
 	}
-	t.Approvals.Required = t.people(ctx)
+	t.Approvals.Required = int64(t.people(ctx))
 	t.become(ctx, Pending, 0)
 	tellOwner(ctx, t.wallet(ctx), 0)
 	return t, nil

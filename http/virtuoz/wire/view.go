@@ -40,7 +40,7 @@ func ApprovalsOf(count approval.Count, staff bool) *Approvals {
 	if count.Required == 0 {
 		return nil
 	}
-	shown := &Approvals{Required: count.Required, Given: len(count.By)}
+	shown := &Approvals{Required: int(count.Required), Given: len(count.By)}
 	if staff {
 		shown.By = new([]Approver)
 		for _, a := range count.By {
