@@ -35,16 +35,19 @@ func (n *Node) logMail() {
 	}
 }
 
+// printPause follows each printed mail, so that of a flood only the latest are written out.
+const printPause = 10 * store.Millisecond
+
 // printMails shows a developer the mails that are written while this node leads.
 func (n *Node) printMails() task.Task {
-	printed, begun := uint64(0), false
+	printed, begun, pausedUntil := uint64(0), false, store.Time(0)
 	return task.Task{
 		Name: "print mails",
 		Next: func(r store.Reader, now store.Time) (store.Time, bool) {
 			if !begun {
 				printed, begun = outbox.Mails(r), true
 			}
-			return now, outbox.Mails(r) > printed
+			return max(now, pausedUntil), outbox.Mails(r) > printed
 		},
 		Pass: func(ctx context.Context, _ task.Lead) error {
 			latest, next, err := n.office.Latest(ctx, printed)
@@ -54,7 +57,7 @@ func (n *Node) printMails() task.Task {
 			for i := range latest {
 				fmt.Fprintln(n.config.Terminal, latest[len(latest)-1-i])
 			}
-			printed = next
+			printed, pausedUntil = next, store.TimeOf(time.Now()).Add(int64(len(latest))*printPause)
 			return nil
 		},
 	}
