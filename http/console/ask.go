@@ -6,12 +6,9 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
-	"maps"
 	"net/http"
-	"net/url"
-	"strings"
+	"slices"
 
-	"coffer/fsm/ledger"
 	"coffer/http/api"
 )
 
@@ -63,6 +60,8 @@ type act struct {
 	Ask
 	Key  string // for idempotency: a double click acts once
 	Back string
+
+	NeedsCode bool // the API has asked for a fresh second factor
 }
 
 // question is an act as its form shows it.
@@ -78,7 +77,7 @@ func (question) name() string { return "question" }
 func (s scope) Questions(asks []Ask) []question {
 	list := make([]question, len(asks))
 	for i, ask := range asks {
-		list[i] = s.v.question(act{ask, rand.Text(), s.v.Request.URL.RequestURI()})
+		list[i] = s.v.question(act{Ask: ask, Key: rand.Text(), Back: s.v.Request.URL.RequestURI()})
 	}
 	return list
 }
@@ -90,9 +89,12 @@ func (a *Ask) id() string {
 }
 
 func (v *Visit) question(a act) question {
-	q := question{act: a, ID: a.id(), Action: cmp.Or(a.To, Prefix+actPath)}
+	q := question{act: a, ID: a.id(), Action: cmp.Or(a.To, v.console.root+actPath)}
 	if a.To == "" {
 		q.Signed = v.console.sign("act "+v.who.Session, a)
+	}
+	if a.NeedsCode {
+		q.Fields = append(slices.Clip(q.Fields), stepUpField)
 	}
 	return q
 }
@@ -108,6 +110,9 @@ func relayAct(v *Visit) (api.Responder, error) {
 	var answer recorder
 	request, err := a.fill(v.Request.PostForm)
 	if err == nil {
+		err = v.stepUp(&a)
+	}
+	if err == nil {
 		err = v.relay(&answer, request, a.Key)
 	}
 	switch {
@@ -115,36 +120,19 @@ func relayAct(v *Visit) (api.Responder, error) {
 		return v.askAgain(a, err), nil
 	case answer.status == http.StatusAccepted:
 		return v.Done(cmp.Or(a.Then, a.Back), "<b>A second person has to agree.</b> Nothing changes before."), nil
+	case v.console.office.Waits != nil && v.console.office.Waits(answer.Bytes()):
+		return v.Done(cmp.Or(a.Then, a.Back), "<b>Another person has to agree.</b> No money moves and no role changes before."), nil
 	}
 	return v.Done(cmp.Or(a.Then, a.Back), a.Done), nil
-}
-
-// fill keeps what was typed, and returns the request with it.
-func (a *act) fill(form url.Values) (r Request, err error) {
-	r = a.Request
-	r.Body = map[string]any{}
-	maps.Copy(r.Body, a.Request.Body)
-	for i := range a.Fields {
-		f := &a.Fields[i]
-		if f.Value = form.Get(f.Name); f.Value == "" && (f.Optional || f.Currency == "") {
-			continue // not an amount: without one, the API may take all
-		}
-		r.Body[f.Name] = f.Value
-		if f.Currency == "" {
-			continue
-		}
-		units, ok := ledger.ParseDecimal(strings.TrimSpace(f.Value), ledger.Decimals(f.Currency))
-		if r.Body[f.Name] = units; !ok {
-			err = api.Invalid(f.Name, "must be an amount such as 1250.50")
-		}
-	}
-	return r, err
 }
 
 // askAgain says why an act has not happened, and offers it once more. The key stays the
 // same, since nobody may know whether it has.
 func (v *Visit) askAgain(a act, err error) api.Responder {
 	r := refusalOf(err)
+	if office := v.console.office; office.StepUp != nil && r.Answer.Code == office.StepUpCode {
+		return v.askForCode(a, r)
+	}
 	content := Content{Headline: cmp.Or(a.Refused, "Nothing was done"), Blocks: []Block{v.Explain(err)}}
 	switch r.Problem.Code {
 	case api.CodeOutcomeUnknown:

@@ -5,7 +5,8 @@
 // and returns [Content]: a headline that answers the page's question, and blocks below it.
 // It writes nothing itself. An [Ask] names a route of the API, which is called as the
 // signed-in user: validation, roles, idempotency and second persons are the API's.
-// A surface adds pages, queues and finders of its own as a [Part].
+// A surface adds pages, queues and finders of its own as a [Part]. With an [Office] its
+// own users are its staff, in a console apart.
 package console
 
 import (
@@ -41,6 +42,7 @@ type Options struct {
 type Part struct {
 	Platform string   // the tenant that it is about, with its partners
 	Staff    []string // roles that see its customers and their money, as auditors do
+	Office   *Office  // nil where staff are users of AEVION
 	Support  Support
 	Pages    []Page
 	Queues   []Queue // of "Waiting for you"
@@ -56,13 +58,19 @@ type Console struct {
 	pages []Page
 	keys  *secret.Tokens // sign cookies and forms
 
+	office   *Office
+	tenant   string     // of who signs in
+	root     string     // path of its first page
+	branches []*Console // of the parts that have offices
+
 	codeTables sync.Map // Table of error codes, by the name of a surface
 }
 
 // own lists the pages that belong to no surface, in the order of the menu.
 func (c *Console) own() []Page {
 	return slices.Concat(
-		c.sessionPages(),
+		sessionPages(),
+		[]Page{passwordPage(), invitationPage()},
 		c.overviewPages(),
 		c.waitingPages(),
 		c.moneyPages(),
@@ -90,20 +98,33 @@ func New(o Options) api.Surface {
 	if o.Recent == nil {
 		o.Recent = NewRecent()
 	}
-	c := &Console{Options: o, keys: keys}
-	c.pages = append(c.own(), Page{Path: actPath, Anybody: true, Do: relayAct})
+	c := &Console{Options: o, keys: keys, office: mainOffice, tenant: identity.AEVION, root: Prefix}
+	c.Parts = slices.DeleteFunc(slices.Clone(o.Parts), func(p Part) bool { return p.Office != nil })
+	c.pages = c.own()
 	for _, part := range o.Parts {
-		c.pages = append(c.pages, part.Pages...)
+		if part.Office != nil {
+			c.branches = append(c.branches, c.branch(part))
+		} else {
+			c.pages = append(c.pages, part.Pages...)
+		}
 	}
-	area := api.Area{
-		Name: "console", Prefix: Prefix, Envelope: api.ProblemDetails{}, NoKeys: true, Refuse: c.refuse,
-		Origins: func(string) string { return "" }, Routes: []api.Route{asset("console.css"), asset("console.js")},
+	c.addTo(&surface, asset("console.css"), asset("console.js"))
+	for _, b := range c.branches {
+		b.addTo(&surface)
 	}
-	for i := range c.pages {
-		area.Routes = append(area.Routes, c.routes(&c.pages[i])...)
-	}
-	surface.Schemes, surface.Areas = []api.Scheme{{Name: cookieScheme, Identify: c.identify}}, []api.Area{area}
 	return surface
+}
+
+// addTo gives a surface the pages of the console, and the one scheme that opens them.
+func (c *Console) addTo(surface *api.Surface, routes ...api.Route) {
+	for i := range c.pages {
+		routes = append(routes, c.routes(&c.pages[i])...)
+	}
+	surface.Schemes = append(surface.Schemes, api.Scheme{Name: c.named(cookieScheme), Identify: c.identify})
+	surface.Areas = append(surface.Areas, api.Area{
+		Name: c.named("console"), Prefix: c.root, Envelope: api.ProblemDetails{}, NoKeys: true, Refuse: c.refuse,
+		Origins: func(string) string { return "" }, Routes: routes,
+	})
 }
 
 func asset(name string) api.Route {
@@ -130,5 +151,5 @@ func (c *Console) staff() (roles []string) {
 	return roles
 }
 
-// everyRole lists the roles of all who work with the console.
+// everyRole lists the roles of all who work with the main console.
 func everyRole() []string { return identity.RoleNames(identity.AEVION) }

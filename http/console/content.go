@@ -175,14 +175,16 @@ type Form struct {
 
 // Field is one input. In an Ask it becomes a member of the request, unless it stays empty.
 type Field struct {
-	Name     string
+	Name     string // "a.b" is the member b of the object a
 	Label    string
 	Hint     string   `json:",omitzero"`
 	Value    string   `json:",omitzero"`
-	Type     string   `json:",omitzero"` // of HTML; text when empty
+	Type     string   `json:",omitzero"` // of HTML, or "textarea"; text when empty
 	Complete string   `json:",omitzero"` // autocomplete of HTML; off when empty
 	Choices  []Choice `json:",omitzero"`
 	Currency string   `json:",omitzero"` // it is typed as a decimal and sent in minor units
+	Flag     bool     `json:",omitzero"` // it is sent as whether its value is "true"
+	List     bool     `json:",omitzero"` // it is sent as the list of its words
 	Optional bool     `json:",omitzero"`
 	Wrong    string   `json:"-"` // why the value was refused
 }

@@ -51,7 +51,7 @@ func accept(v *Visit) (api.Responder, error) {
 		i.used.Store(false)
 		return v.Answer(refusalOf(err).Answer.Status, Content{Door: true, Headline: "Not signed in", Blocks: []Block{v.Explain(err)}}), nil
 	}
-	return v.enter(done), nil
+	return v.enter(done.session()), nil
 }
 
 // signInDeveloper opens a session of an account whose password nobody is told.

@@ -11,7 +11,7 @@ import (
 
 // Page is one address of the console. It says who may open it, or no node starts.
 type Page struct {
-	Path  string // below Prefix, with parameters in braces
+	Path  string // below Prefix or that of its Office, with parameters in braces
 	Title string // in the menu and the browser's tab
 	Menu  Group  // where the menu lists it; nowhere when zero
 	Under string // Path of the page that lists what this one shows
@@ -60,14 +60,16 @@ func (c *Console) routes(p *Page) (routes []api.Route) {
 	case p.Public:
 		spec.Auth = api.Public
 	case p.Anybody || len(p.Roles) > 0:
-		spec.Auth = api.Require(cookieScheme)
+		spec.Auth = api.Require(c.named(cookieScheme))
 	}
 	if p.Stale || p.Public {
 		spec.Read = fsm.Stale
 	}
 	add := func(method string, answer func(*Visit) (api.Responder, error)) {
 		routes = append(routes, api.Unbound(method, p.Path, func(call *api.Call, r *http.Request) (api.Responder, error) {
-			return answer(c.visit(call, r, p))
+			v := c.visit(call, r, p)
+			v.renew()
+			return answer(v)
 		}, spec))
 	}
 	if p.Show != nil {

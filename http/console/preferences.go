@@ -37,7 +37,7 @@ var themes = []Choice{{"", "As the system has it"}, {"light", "Light"}, {"dark",
 
 func (v *Visit) preferencesForm(p preferences, wrong string) Content {
 	return Content{Headline: "Times are shown in " + v.zoneName(), Lead: "This browser keeps what you choose here.", Blocks: []Block{
-		Form{Path: Path("preferences"), Button: "Save", Fields: []Field{
+		Form{Path: v.path("preferences"), Button: "Save", Fields: []Field{
 			{Name: "zone", Label: "Time zone", Value: p.Zone, Hint: "Such as Asia/Almaty, America/Bogota or UTC.", Wrong: wrong},
 			{Name: "theme", Label: "Colours", Value: p.Theme, Choices: themes},
 		}},
@@ -54,6 +54,6 @@ func prefer(v *Visit) (api.Responder, error) {
 	}
 	return ResponderFunc(func(w http.ResponseWriter) error {
 		v.keep(w, preferencesCookie, p, preferencesLife)
-		return v.Done(Path("preferences"), "<b>Saved.</b>").Respond(v.Call, w)
+		return v.Done(v.path("preferences"), "<b>Saved.</b>").Respond(v.Call, w)
 	}), nil
 }

@@ -59,7 +59,10 @@ func (q QueueOf[T]) items(v *Visit) iter.Seq[item] {
 }
 
 func (c *Console) queues() []Queue {
-	all := []Queue{alarmQueue(), dangerQueue()}
+	var all []Queue
+	if c.main() {
+		all = []Queue{alarmQueue(), dangerQueue()}
+	}
 	for _, part := range c.Parts {
 		all = append(all, part.Queues...)
 	}
@@ -117,7 +120,7 @@ func (it *item) card(v *Visit, recorded bool) Card {
 	c.ID = string(it.ID)
 	if it.Audited != nil && !recorded {
 		if c.Note = "Only who decides sees its personal data."; it.decidable(v) {
-			c.Note = Text("%v. Your look goes on the operators’ record.", Link(Path("waiting", it.ID), "Show the facts"))
+			c.Note = Text("%v. Your look goes on the operators’ record.", Link(v.path("waiting", it.ID), "Show the facts"))
 		}
 		return c
 	}
@@ -125,7 +128,7 @@ func (it *item) card(v *Visit, recorded bool) Card {
 		c.Acts = nil
 	}
 	for i := range c.Acts {
-		c.Acts[i].Then = Path("waiting")
+		c.Acts[i].Then = v.path("waiting")
 	}
 	return c
 }

@@ -56,7 +56,7 @@ func (v *Visit) operatorLine(r fsm.AuditRecord) recordLine {
 	default:
 		line.about = v.describeInput(r)
 	}
-	if !ofNodes && !v.Holds(identity.Auditor) {
+	if v.console.apart(r.Actor.Tenant) || !ofNodes && !v.Holds(identity.Auditor) {
 		return recordLine{}
 	}
 	line.who, line.user = v.operatorName(r.Actor)

@@ -68,9 +68,9 @@ func (c *Console) refuse(call *api.Call, w http.ResponseWriter, r *http.Request,
 	var answer api.Responder
 	switch refusal.Problem.Code {
 	case api.CodeAuthRequired:
-		answer = Redirect(signInFor(r))
+		answer = Redirect(v.signInFor(r))
 	case api.CodeWeakSession:
-		answer = Redirect(Path("second-factor"))
+		answer = Redirect(v.path("second-factor"))
 	default:
 		if refusal.Answer.Status != http.StatusInternalServerError && refusal.Problem.Code != api.CodeRateLimit {
 			// Without a state the page has no menu.
@@ -90,8 +90,8 @@ func (v *Visit) whyNot(r *api.Refusal) Content {
 			"You are signed in as %v. If you need it, an operator gives you one of its roles with %v: %v.",
 			v.name, Mono("coffer user grant"), strings.Join(v.Call.Route().Spec.Roles, ", "))}
 	case r.Problem.Kind == fsm.NotFound:
-		return Content{Headline: "There is no such page", Lead: Text("Check the address, or start at the %v.", Link(Prefix, "overview"))}
-	case r.Problem.Code == api.CodeUnavailable && v.Request.Method == http.MethodGet:
+		return Content{Headline: "There is no such page", Lead: Text("Check the address, or start at the %v.", Link(v.console.root, "overview"))}
+	case r.Problem.Code == api.CodeUnavailable && v.Request.Method == http.MethodGet && v.console.main():
 		return Content{Headline: "No payment is accepted here at the moment", Live: 5 * time.Second, Blocks: []Block{Notice{
 			Tone: Failed, Title: "This node reaches no leader", Text: Text("Nothing is lost. %v", Link(Path("cluster"), "See the cluster")),
 		}}}

@@ -45,6 +45,7 @@ func (s scope) ID() string {
 type frame struct {
 	Content
 	Title, Environment, Theme, Zone string
+	Brand, Root                     string // of the console
 	Name, Roles                     string // of the reader
 	Menu                            []menuGroup
 	Under                           *Page
@@ -60,10 +61,10 @@ type frame struct {
 func (v *Visit) Answer(status int, content Content) api.Responder {
 	f := &frame{
 		Content: content, Title: cmp.Or(v.page.Title, content.Headline), Environment: v.environment, Theme: v.theme, Zone: v.zoneName(),
-		Name: v.name, Roles: strings.Join(v.roles, ", "), Menu: v.menu, Searches: v.Reads(v.console.staff()...),
-		AsOf: v.TimeAs(v.Now(), time.TimeOnly), status: status, v: v,
+		Name: v.name, Roles: strings.Join(v.roles, ", "), Menu: v.menu, Searches: v.console.main() && v.Reads(v.console.staff()...),
+		Brand: v.console.office.Name, Root: v.console.root, AsOf: v.TimeAs(v.Now(), time.TimeOnly), status: status, v: v,
 	}
-	if len(v.roles) == len(everyRole()) {
+	if v.console.main() && len(v.roles) == len(everyRole()) {
 		f.Roles = "Administrator"
 	}
 	if i := slices.IndexFunc(v.console.pages, func(p Page) bool { return p.Path == v.page.Under }); i >= 0 && v.page.Under != "" {
@@ -125,7 +126,7 @@ func (c *Console) menu(v *Visit) []menuGroup {
 		if p.Menu == 0 || !p.Public && !v.Reads(p.Roles...) {
 			continue
 		}
-		item := menuItem{Title: p.Title, Path: Prefix + p.Path, Current: p == v.page || p.Path != "" && p.Path == v.page.Under}
+		item := menuItem{Title: p.Title, Path: c.root + p.Path, Current: p == v.page || p.Path != "" && p.Path == v.page.Under}
 		if p.Count != nil {
 			item.Count = p.Count(v)
 		}

@@ -21,37 +21,39 @@ const (
 
 // session is what the cookie says. Whether it still holds is state.
 type session struct {
-	User, ID string
-	Until    time.Time
+	Session
+	Until time.Time
 }
 
 func (c *Console) identify(r *http.Request) (fsm.Actor, error) {
 	var s session
-	if !c.kept(r, sessionCookie, &s) || !time.Now().Before(s.Until) {
+	if !c.kept(r, c.named(sessionCookie), &s) || !time.Now().Before(s.Until) {
 		return fsm.Actor{}, api.ErrNoCredential
 	}
-	return fsm.Actor{Kind: fsm.User, ID: s.User, Session: s.ID, Tenant: identity.AEVION}, nil
+	return fsm.Actor{Kind: fsm.User, ID: s.User, Session: s.ID, Tenant: c.tenant}, nil
 }
 
-func (c *Console) sessionPages() []Page {
+// sessionPages are those that every console has.
+func sessionPages() []Page {
 	return []Page{
 		{Path: "/sign-in", Title: "Sign in", Public: true, Show: showSignIn, Do: signIn},
 		{Path: "/sign-out", Public: true, Do: signOut},
-		passwordPage(), factorPage(), preferencesPage(), invitationPage(),
+		{Path: actPath, Anybody: true, Do: relayAct},
+		factorPage(), preferencesPage(),
 	}
 }
 
 // signInFor is where a stranger signs in to come back to a page.
-func signInFor(r *http.Request) string {
-	if r.Method != http.MethodGet || r.URL.Path == Prefix {
-		return Path("sign-in")
+func (v *Visit) signInFor(r *http.Request) string {
+	if r.Method != http.MethodGet || r.URL.Path == v.console.root {
+		return v.path("sign-in")
 	}
-	return Path("sign-in") + "?" + url.Values{"next": {r.URL.RequestURI()}}.Encode()
+	return v.path("sign-in") + "?" + url.Values{"next": {r.URL.RequestURI()}}.Encode()
 }
 
 // next is the page that a sign-in leads to, which is always one of the console.
 func (v *Visit) next(user string) string {
-	if next := v.Param("next"); strings.HasPrefix(next, Prefix+"/") {
+	if next := v.Param("next"); strings.HasPrefix(next, v.console.root+"/") {
 		return next
 	}
 	return v.startOf(user)
@@ -64,13 +66,13 @@ var startPages = map[string]string{identity.Auditor: Path("ledger"), identity.On
 func (v *Visit) startOf(id string) string {
 	var roles []string
 	err := v.console.Reader.Read(v.Request.Context(), fsm.Stale, func(view *store.View) error {
-		if user, known := identity.Get(view, identity.AEVION, store.ID(id)); known {
+		if user, known := identity.Get(view, v.console.tenant, store.ID(id)); known {
 			roles = identity.RolesOf(view, user)
 		}
 		return nil
 	})
 	if err != nil || len(roles) != 1 || v.console.Node == nil {
-		return Prefix
+		return v.console.root
 	}
 	return cmp.Or(startPages[roles[0]], Prefix)
 }
@@ -81,26 +83,23 @@ func (v *Visit) signInForm(above ...Block) Content {
 	if v.console.Invitation != nil {
 		above = append(above, developersWay)
 	}
-	return Content{Door: true, Headline: "Sign in to Coffer", Lead: Text("%v, %v", v.environment, v.Request.Host), Blocks: append(above,
+	links := []HTML{Link(v.path("password"), "Forgot your password?"), Link("/developers", "For developers")}
+	for _, b := range v.console.branches {
+		links = append(links, Link(b.root+"/sign-in", "For staff of "+b.office.Name))
+	}
+	return Content{Door: true, Headline: "Sign in to " + v.console.office.Name, Lead: Text("%v, %v", v.environment, v.Request.Host), Blocks: append(above,
 		Form{Path: v.Request.URL.RequestURI(), Button: "Sign in", Fields: []Field{
 			{Name: "email", Label: "E-mail", Type: "email", Complete: "username", Value: v.Request.PostFormValue("email")},
 			{Name: "password", Label: "Password", Type: "password", Complete: "current-password"},
-			{Name: "code", Label: "Code", Complete: "one-time-code", Optional: true, Hint: "Six digits from your authenticator app, or a recovery code"},
+			{Name: "code", Label: "Code", Complete: "one-time-code", Optional: true, Hint: codeHint},
 		}},
-		Paragraph(Text("%v · %v", Link(Path("password"), "Forgot your password?"), Link("/developers", "For developers"))),
+		Paragraph(dotted(links)),
 	)}
-}
-
-// loggedIn is what the API answers to a login.
-type loggedIn struct {
-	SessionID string
-	User      struct{ ID string }
 }
 
 func signIn(v *Visit) (api.Responder, error) {
 	form := v.Request.PostForm
-	var done loggedIn
-	err := v.Send(Post("/api/auth/login", map[string]any{"email": form.Get("email"), "password": form.Get("password"), "code": form.Get("code")}), &done)
+	done, err := v.console.office.SignIn(v, form.Get("email"), form.Get("password"), form.Get("code"))
 	if err != nil {
 		return v.Answer(refusalOf(err).Answer.Status, v.signInForm(v.Explain(err))), nil
 	}
@@ -108,21 +107,31 @@ func signIn(v *Visit) (api.Responder, error) {
 }
 
 // enter leaves the session with the browser.
-func (v *Visit) enter(done loggedIn) api.Responder {
+func (v *Visit) enter(done Session) api.Responder {
 	return ResponderFunc(func(w http.ResponseWriter) error {
-		v.keep(w, sessionCookie, session{done.User.ID, done.SessionID, v.Call.Time().Add(sessionLife)}, 0)
-		return Redirect(v.next(done.User.ID)).Respond(v.Call, w)
+		v.keep(w, v.console.named(sessionCookie), session{done, v.Call.Time().Add(sessionLife)}, 0)
+		return Redirect(v.next(done.User)).Respond(v.Call, w)
 	})
+}
+
+// renew lets a visit count as work. Without it the page is still shown, while the session lasts.
+func (v *Visit) renew() {
+	if v.console.office.Renew == nil || v.page.Public {
+		return
+	}
+	if err := v.console.office.Renew(v); err != nil {
+		v.console.Logger.Debug("a session was not renewed", "err", err)
+	}
 }
 
 // signOut takes the cookie back even if the session cannot be ended now.
 func signOut(v *Visit) (api.Responder, error) {
 	words := HTML("<b>You are signed out.</b>")
-	if err := v.Send(Post("/api/auth/logout", nil), nil); err != nil && refusalOf(err).Problem.Code != api.CodeAuthRequired {
+	if err := v.Send(Post(v.console.office.Logout, nil), nil); err != nil && refusalOf(err).Problem.Code != api.CodeAuthRequired {
 		words = "<b>This browser is signed out.</b> The cluster could not end the session; it ends within 12 hours."
 	}
 	return ResponderFunc(func(w http.ResponseWriter) error {
-		v.forget(w, sessionCookie)
-		return v.Done(Path("sign-in"), words).Respond(v.Call, w)
+		v.forget(w, v.console.named(sessionCookie))
+		return v.Done(v.path("sign-in"), words).Respond(v.Call, w)
 	}), nil
 }

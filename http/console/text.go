@@ -48,6 +48,14 @@ func Look(words any) HTML { return Text(`<span class="look">%v</span>`, words) }
 // Fail is what has failed.
 func Fail(words any) HTML { return Text(`<span class="fail">%v</span>`, words) }
 
+// Typed is a long text that somebody has written, with its lines. An empty one is nothing.
+func Typed(text string) HTML {
+	if text == "" {
+		return ""
+	}
+	return Text(`<span class="typed">%v</span>`, text)
+}
+
 // Hash shows the beginning of a hash; find and copy get all of it.
 func Hash(value any) HTML { return Text(`<code class="hash">%v</code>`, value) }
 

@@ -46,7 +46,7 @@ func showWaiting(v *Visit) (Content, error) {
 	}
 	if more {
 		page.Blocks = []Block{Notice{Tone: LookAt, Title: "More wait than this page lists", Text: Text(
-			"It has the newest %v of each kind. Older ones appear as these are decided.", mostQueued)}}
+			"It has %v of each kind. The others appear as these are decided.", mostQueued)}}
 	}
 	page.Blocks = append(page.Blocks, decisions(v, yours)...)
 	if len(others) > 0 {
@@ -66,7 +66,7 @@ func decisions(v *Visit, items []item) (cards []Block) {
 	}
 	for _, it := range items {
 		card := it.card(v, false)
-		card.Title = Link(Path("waiting", it.ID), card.Title)
+		card.Title = Link(v.path("waiting", it.ID), card.Title)
 		cards = append(cards, card)
 	}
 	return cards
@@ -82,7 +82,7 @@ func matterTable(v *Visit, items []item, parameter string) []Block {
 	table := Table{Columns: []Column{Main("What"), State("Since"), Amounts("Amount")}}
 	for _, it := range items[from:to] {
 		head := it.head()
-		table.Add(Link(Path("waiting", it.ID), head.Title), v.Time(it.Since), head.Sum)
+		table.Add(Link(v.path("waiting", it.ID), head.Title), v.Time(it.Since), head.Sum)
 	}
 	if to == len(items) {
 		return []Block{table}

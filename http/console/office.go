@@ -1,0 +1,74 @@
+package console
+
+import (
+	"slices"
+	"strings"
+
+	"coffer/fsm/identity"
+)
+
+// Office is how the users of one tenant sign in. A Part that has one gets a console of its
+// own below /console/<platform>, with its own cookie and only its own pages. Roles of two
+// tenants may share a name, so no page is ever open to both.
+type Office struct {
+	Name   string // of what one signs in to
+	Logout string // path of the API that ends a session
+
+	// These call the API with Visit.Send. A code is the app's, or a recovery code.
+	SignIn        func(v *Visit, email, password, code string) (Session, error)
+	OfferFactor   func(v *Visit, password string) (secret, uri string, err error)
+	ConfirmFactor func(v *Visit, code string) (recoveryCodes []string, err error)
+
+	// StepUp renews the second factor after the API has refused an act with StepUpCode.
+	StepUp     func(v *Visit, code string) error
+	StepUpCode string
+	// Renew keeps the session of somebody who works from ending as idle; it may be nil.
+	Renew func(v *Visit) error
+	// Waits tells from the answer to an act that more people have to agree; it may be nil.
+	Waits func(answer []byte) bool
+}
+
+// Session is one that the API has opened.
+type Session struct{ User, ID string }
+
+// branch makes the console of a part that has an office.
+func (c *Console) branch(part Part) *Console {
+	b := &Console{
+		Options: Options{Services: c.Services, Parts: []Part{part}},
+		keys:    c.keys, office: part.Office, tenant: part.Platform, root: Path(part.Platform),
+	}
+	start := Page{Title: part.Office.Name, Roles: part.Staff, Show: firstPage}
+	b.pages = slices.Concat(sessionPages(), []Page{start}, b.waitingPages(), part.Pages)
+	return b
+}
+
+// firstPage leads to the top of the reader's menu.
+func firstPage(v *Visit) (Content, error) {
+	for _, group := range v.menu {
+		if len(group.Items) > 0 {
+			return Content{Redirect: group.Items[0].Path}, nil
+		}
+	}
+	return Content{Headline: "The console has no page for your role"}, nil
+}
+
+// main tells that this is the console of the appliance, and no branch.
+func (c *Console) main() bool { return c.tenant == identity.AEVION }
+
+// apart tells that what is done in a tenant is for its own staff only.
+func (c *Console) apart(tenant string) bool {
+	return slices.ContainsFunc(c.branches, func(b *Console) bool { return b.tenant == tenant })
+}
+
+// named tells a cookie, a scheme or an area from those of other consoles.
+func (c *Console) named(name string) string {
+	if c.main() {
+		return name
+	}
+	return name + "-" + c.tenant
+}
+
+// path is Path within the reader's console.
+func (v *Visit) path(parts ...any) string {
+	return v.console.root + strings.TrimPrefix(Path(parts...), Prefix)
+}
