@@ -18,7 +18,7 @@ var surfaces = []struct {
 	{aevion.New, aevion.Console},
 	{qash.New, qash.Console},
 	{vaultspay.New, vaultspay.Console},
-	{virtuoz.New, nil},
+	{virtuoz.New, virtuoz.Console},
 }
 
 // Trials are how operators try the surfaces of a running server.

@@ -2,6 +2,7 @@ package escrow
 
 import (
 	"fmt"
+	"strings"
 
 	"coffer/fsm"
 	"coffer/fsm/approval"
@@ -96,6 +97,16 @@ func (d *Decision) shares(amount ledger.Amount) (s funds.Shares, whole bool) {
 	}
 	whole = d.Outcome == Split && d.Buyer > 0 && d.Seller > 0 && d.Seller == amount-d.Buyer
 	return funds.Shares{Type: funds.EscrowSplit, Buyer: d.Buyer, Seller: d.Seller}, whole
+}
+
+// Proposed returns the resolution that waits for more staff, as callFor has written it.
+func (c *Contract) Proposed() (r Resolution, waits bool) {
+	words := strings.Fields(c.Approvals.Call)
+	if len(words) != 3 {
+		return r, false
+	}
+	buyer, _ := ledger.ParseDecimal(words[1], ledger.Decimals(c.Terms.Currency))
+	return Resolution{Outcome: Outcome(words[0]), Buyer: ledger.Amount(buyer), Seller: c.Terms.Amount - ledger.Amount(buyer)}, true
 }
 
 // callFor is what staff agree on. Whoever has lost the role since then counts no more.

@@ -71,9 +71,9 @@ func requestPayout(ctx *fsm.Context, c Payout) (Transaction, error) {
 }
 
 // stopped tells that no money may leave for the owner of a payout now.
-func (t *Transaction) stopped(ctx *fsm.Context) bool {
-	m, active := member.ActiveCustomer(ctx, t.User)
-	return !active || m.BarredUntil > ctx.Now || !kyc.Approved(ctx, identity.VirtuOZ, t.User, ctx.Now)
+func (t *Transaction) stopped(r store.Reader, now store.Time) bool {
+	m, active := member.ActiveCustomer(r, t.User)
+	return !active || m.BarredUntil > now || !kyc.Approved(r, identity.VirtuOZ, t.User, now)
 }
 
 // dispatch hands an approved payout to its rail.

@@ -40,7 +40,7 @@ func resolve(ctx *fsm.Context, c Decision) (Transaction, error) {
 	if err != nil {
 		return t, err
 	}
-	if !t.allows(ctx, c.Outcome) {
+	if !t.Allows(ctx, c.Outcome, ctx.Now) {
 		return t, t.wrongState()
 	}
 	enough, err := t.agree(ctx, c.Outcome)
@@ -61,18 +61,18 @@ func resolve(ctx *fsm.Context, c Decision) (Transaction, error) {
 	return t, err
 }
 
-// allows tells that a transaction is in the state for an outcome. Money in suspense stays
+// Allows tells that a transaction is in the state for an outcome. Money in suspense stays
 // flagged; an approved payout can be declined while it is held up and no bank has it.
-func (t *Transaction) allows(ctx *fsm.Context, o Outcome) bool {
+func (t *Transaction) Allows(r store.Reader, o Outcome, now store.Time) bool {
 	switch {
 	case o == Clear:
-		return isFlagged(t) && t.InSuspense(ctx) == 0
+		return isFlagged(t) && t.InSuspense(r) == 0
 	case o == Reverse:
 		return isFlagged(t) && t.Reversible()
 	case t.Submitted():
-		return o == Decline && t.carrier(ctx).Status == payment.Approved && (isFlagged(t) || t.stopped(ctx))
+		return o == Decline && t.carrier(r).Status == payment.Approved && (isFlagged(t) || t.stopped(r, now))
 	case o == Approve:
-		return isPending(t) && !isFlagged(t) && (t.Type != BankPayout || !t.stopped(ctx))
+		return isPending(t) && !isFlagged(t) && (t.Type != BankPayout || !t.stopped(r, now))
 	}
 	return o == Decline && isPending(t)
 }
@@ -85,14 +85,19 @@ func (t *Transaction) people(r store.Reader) int {
 	return 1
 }
 
+// Askers are those who may not decide on a transaction now.
+func (t *Transaction) Askers() []store.ID {
+	if isFlagged(t) {
+		return []store.ID{t.User, t.CreatedBy, t.Review.By}
+	}
+	return []store.ID{t.User, t.CreatedBy}
+}
+
 // agree counts the actor. A review is not counted in the row, where a customer would see it.
 func (t *Transaction) agree(ctx *fsm.Context, o Outcome) (enough bool, err error) {
-	call := approval.Call{What: string(o), Required: 1, Askers: []store.ID{t.User, t.CreatedBy}, Stands: func(user store.ID) bool {
+	call := approval.Call{What: string(o), Required: 1, Askers: t.Askers(), Stands: func(user store.ID) bool {
 		return rbac.ResolveTransaction.HeldBy(ctx, user)
 	}}
-	if isFlagged(t) {
-		call.Askers = append(call.Askers, t.Review.By)
-	}
 	if o == Clear || o == Reverse || t.Submitted() {
 		return new(approval.Count).Agree(ctx, call)
 	}

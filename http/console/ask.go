@@ -21,6 +21,7 @@ type Ask struct {
 	Grave    bool   // it harms and cannot be undone
 
 	Request Request
+	Counts  bool   `json:",omitzero"` // it may be one approval of several, see Office.Waits
 	Done    HTML   // stands on the next page, such as "<b>Sent 480,000.00 KZT.</b>"
 	Refused string // begins the headline of a refusal, such as "Not sent"
 	Then    string // path of the next page; the one that asks when empty
@@ -110,18 +111,15 @@ func relayAct(v *Visit) (api.Responder, error) {
 	var answer recorder
 	request, err := a.fill(v.Request.PostForm)
 	if err == nil {
-		err = v.stepUp(&a)
-	}
-	if err == nil {
-		err = v.relay(&answer, request, a.Key)
+		err = v.steppingUp(&a, func() error { return v.relay(&answer, request, a.Key) })
 	}
 	switch {
 	case err != nil:
 		return v.askAgain(a, err), nil
 	case answer.status == http.StatusAccepted:
 		return v.Done(cmp.Or(a.Then, a.Back), "<b>A second person has to agree.</b> Nothing changes before."), nil
-	case v.console.office.Waits != nil && v.console.office.Waits(answer.Bytes()):
-		return v.Done(cmp.Or(a.Then, a.Back), "<b>Another person has to agree.</b> No money moves and no role changes before."), nil
+	case a.Counts && v.console.office.Waits(answer.Bytes()):
+		return v.Done(cmp.Or(a.Then, a.Back), "<b>Another person has to agree.</b> Nothing changes before."), nil
 	}
 	return v.Done(cmp.Or(a.Then, a.Back), a.Done), nil
 }
@@ -130,7 +128,7 @@ func relayAct(v *Visit) (api.Responder, error) {
 // same, since nobody may know whether it has.
 func (v *Visit) askAgain(a act, err error) api.Responder {
 	r := refusalOf(err)
-	if office := v.console.office; office.StepUp != nil && r.Answer.Code == office.StepUpCode {
+	if v.wantsCode(err) {
 		return v.askForCode(a, r)
 	}
 	content := Content{Headline: cmp.Or(a.Refused, "Nothing was done"), Blocks: []Block{v.Explain(err)}}

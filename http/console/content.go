@@ -185,6 +185,7 @@ type Field struct {
 	Currency string   `json:",omitzero"` // it is typed as a decimal and sent in minor units
 	Flag     bool     `json:",omitzero"` // it is sent as whether its value is "true"
 	List     bool     `json:",omitzero"` // it is sent as the list of its words
+	Suffix   string   `json:",omitzero"` // is sent behind the text, such as the time of a date
 	Optional bool     `json:",omitzero"`
 	Wrong    string   `json:"-"` // why the value was refused
 }

@@ -37,7 +37,7 @@ func (f *Field) member() (value any, ok bool) {
 	case f.List:
 		return strings.Fields(strings.ReplaceAll(f.Value, ",", " ")), true
 	}
-	return strings.ReplaceAll(f.Value, "\r\n", "\n"), true
+	return strings.ReplaceAll(f.Value, "\r\n", "\n") + f.Suffix, true
 }
 
 // setMember takes "a.b" for the member b of the object a.

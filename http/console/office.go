@@ -4,7 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"coffer/fsm"
 	"coffer/fsm/identity"
+	"coffer/store"
 )
 
 // Office is how the users of one tenant sign in. A Part that has one gets a console of its
@@ -13,6 +15,10 @@ import (
 type Office struct {
 	Name   string // of what one signs in to
 	Logout string // path of the API that ends a session
+
+	// Role is the one role of somebody whose session holds, or why none counts. When nil,
+	// package identity says which they hold.
+	Role func(r store.Reader, who fsm.Actor, now store.Time) (string, error)
 
 	// These call the API with Visit.Send. A code is the app's, or a recovery code.
 	SignIn        func(v *Visit, email, password, code string) (Session, error)
@@ -24,12 +30,41 @@ type Office struct {
 	StepUpCode string
 	// Renew keeps the session of somebody who works from ending as idle; it may be nil.
 	Renew func(v *Visit) error
-	// Waits tells from the answer to an act that more people have to agree; it may be nil.
+	// Waits tells from the answer to an Ask that Counts whether more people have to agree.
 	Waits func(answer []byte) bool
 }
 
 // Session is one that the API has opened.
 type Session struct{ User, ID string }
+
+// roles are those that count in a session.
+func (o *Office) roles(r store.Reader, who fsm.Actor, u identity.User, now store.Time) []string {
+	if o.Role == nil && identity.Strong(r, who) {
+		return identity.RolesOf(r, u)
+	}
+	if o.Role != nil {
+		if role, err := o.Role(r, who, now); err == nil {
+			return []string{role}
+		}
+	}
+	return nil
+}
+
+// permission opens a page by Office.Role.
+type permission struct {
+	office *Office
+	roles  []string
+	reads  bool // which auditors may, too
+}
+
+// Check refuses who has none of the roles.
+func (p permission) Check(r store.Reader, who fsm.Actor, now store.Time) error {
+	role, err := p.office.Role(r, who, now)
+	if err != nil || slices.Contains(p.roles, role) || p.reads && role == identity.Auditor {
+		return err
+	}
+	return identity.ErrForbidden
+}
 
 // branch makes the console of a part that has an office.
 func (c *Console) branch(part Part) *Console {

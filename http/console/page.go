@@ -66,6 +66,9 @@ func (c *Console) routes(p *Page) (routes []api.Route) {
 		spec.Read = fsm.Stale
 	}
 	add := func(method string, answer func(*Visit) (api.Responder, error)) {
+		if c.office.Role != nil && len(p.Roles) > 0 {
+			spec.Permission = permission{c.office, p.Roles, method == http.MethodGet}
+		}
 		routes = append(routes, api.Unbound(method, p.Path, func(call *api.Call, r *http.Request) (api.Responder, error) {
 			v := c.visit(call, r, p)
 			v.renew()

@@ -116,7 +116,7 @@ func (v *Visit) enter(done Session) api.Responder {
 
 // renew lets a visit count as work. Without it the page is still shown, while the session lasts.
 func (v *Visit) renew() {
-	if v.console.office.Renew == nil || v.page.Public {
+	if v.console.office.Renew == nil || v.page.Public || v.Request.Method != http.MethodGet {
 		return
 	}
 	if err := v.console.office.Renew(v); err != nil {

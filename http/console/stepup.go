@@ -9,18 +9,27 @@ const codeHint = "Six digits from your authenticator app, or a recovery code"
 
 // askForCode repeats a question with all that was typed, and a field for the code.
 func (v *Visit) askForCode(a act, r *api.Refusal) api.Responder {
-	a.NeedsCode = true
 	q := v.question(a)
 	q.Shown = true
 	return v.Answer(r.Answer.Status, Content{Headline: "This needs a new code", Lead: "Nothing was done yet. Give the code to go on.", Blocks: []Block{q}})
 }
 
-// stepUp renews the second factor, if the question has asked for a code.
-func (v *Visit) stepUp(a *act) error {
-	if !a.NeedsCode {
-		return nil
+// wantsCode tells that the API has refused a second factor that is too old.
+func (v *Visit) wantsCode(err error) bool {
+	office := v.console.office
+	return err != nil && office.StepUp != nil && refusalOf(err).Answer.Code == office.StepUpCode
+}
+
+// steppingUp sends an act, after the code if its question has asked for one. It does so
+// even if the code is refused: the first of two clicks has used it up, and the API decides.
+func (v *Visit) steppingUp(a *act, send func() error) error {
+	var wrong error
+	if a.NeedsCode {
+		wrong = v.console.office.StepUp(v, v.Request.PostFormValue(stepUpField.Name))
 	}
-	err := v.console.office.StepUp(v, v.Request.PostFormValue(stepUpField.Name))
-	a.NeedsCode = err != nil
+	err := send()
+	if a.NeedsCode = v.wantsCode(err); a.NeedsCode && wrong != nil {
+		return wrong
+	}
 	return err
 }

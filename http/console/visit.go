@@ -58,7 +58,7 @@ func (v *Visit) in(view *store.View, read func() error) error {
 		v.recognise()
 		v.menu, v.environment = v.console.menu(v), environment(view)
 	}
-	v.People.Auditor = v.Holds(identity.Auditor)
+	v.People.Auditor = v.console.main() && v.Holds(identity.Auditor)
 	return read()
 }
 
@@ -76,15 +76,13 @@ func environment(r store.Reader) string {
 // recognise notes who reads: public pages and refusals have their menu, too.
 func (v *Visit) recognise() {
 	who, err := v.console.identify(v.Request)
-	if err != nil || identity.Authorize(v.View, who) != nil {
+	if err != nil || identity.AuthorizeAt(v.View, who, v.Now()) != nil {
 		return
 	}
 	u, _ := identity.Active(v.View, who.Tenant, store.ID(who.ID))
 	who.Email, who.Proved = v.People.Text(u.Address), identity.Proved(v.View, u)
 	v.who, v.name = who, cmp.Or(v.People.Text(u.Name), who.Email)
-	if identity.Strong(v.View, who) {
-		v.roles = identity.RolesOf(v.View, u)
-	}
+	v.roles = v.console.office.roles(v.View, who, u, v.Now())
 }
 
 // Actor is who has signed in.

@@ -38,9 +38,15 @@ type Bank struct {
 // Open starts a node, whose environment has names and values in turns.
 func Open(t *testing.T, variables ...string) *Bank {
 	t.Helper()
+	return OpenAt(t, nil, variables...)
+}
+
+// OpenAt is Open with a clock for the entries of the log.
+func OpenAt(t *testing.T, clock func() time.Time, variables ...string) *Bank {
+	t.Helper()
 	c := node.Config{
 		DataDir: t.TempDir(), HTTPAddr: "127.0.0.1:0", Version: "test", Strict: true, Logger: slog.New(slog.DiscardHandler),
-		FlushBytes: 64 << 20, FlushEvery: time.Minute, LogBudget: 1 << 30,
+		FlushBytes: 64 << 20, FlushEvery: time.Minute, LogBudget: 1 << 30, Clock: clock,
 		Exit: func(code int) { t.Errorf("the node ends the process with code %d", code) },
 	}
 	if err := c.Complete(settings.Development, func(name string) (string, bool) {

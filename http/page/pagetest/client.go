@@ -170,6 +170,15 @@ func (p *Page) Form(button string, fields ...string) (path string, values url.Va
 		for _, input := range elements(form, "input") {
 			values.Set(attribute(input, "name"), attribute(input, "value"))
 		}
+		for _, area := range elements(form, "textarea") {
+			values.Set(attribute(area, "name"), text(area))
+		}
+		for _, option := range elements(form, "option") {
+			name := attribute(option.Parent, "name")
+			if !values.Has(name) || slices.Contains(option.Attr, html.Attribute{Key: "selected"}) {
+				values.Set(name, attribute(option, "value"))
+			}
+		}
 		for pair := range slices.Chunk(fields, 2) {
 			values.Set(pair[0], pair[1])
 		}

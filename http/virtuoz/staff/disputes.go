@@ -1,0 +1,73 @@
+package staff
+
+import (
+	"cmp"
+
+	"coffer/fsm/asset"
+	"coffer/fsm/escrow"
+	"coffer/fsm/rbac"
+	"coffer/http/console"
+	"coffer/store"
+)
+
+func disputeQueue() console.Queue {
+	return console.QueueOf[escrow.Contract]{
+		Roles: rolesOf(rbac.DecideDispute), Head: contractHead, Fill: fillDispute,
+		Rows: func(v *console.Visit) escrow.Rows { return escrow.Queue(v.View, "", nil) },
+		Matter: func(v *console.Visit, c escrow.Contract) console.Matter {
+			return console.Matter{ID: c.ID, Since: c.Dispute.OpenedAt, Others: awaitsOthers(v, c.Approvals)}
+		},
+	}
+}
+
+// fillDispute adds as many files as the three sides can have in one dispute.
+func fillDispute(v *console.Visit, c escrow.Contract, card *console.Card) {
+	fillContract(v, c, card)
+	var links console.HTML
+	files, _ := store.Collect(escrow.EvidenceOf(v.View, c.ID, nil), 3*escrow.MaxEvidence)
+	for _, e := range files {
+		links += console.Text("<div>%v %v</div>", evidenceLink(v, &e), console.Quiet("from the "+e.Side))
+	}
+	card.Facts = append(card.Facts, console.F("Evidence", cmp.Or(links, "None")))
+	card.Note = console.Link(path("contracts", c.ID), "Open the contract")
+}
+
+var partiesNote = note("Both parties read it, but not who wrote it.")
+
+// disputeActs are the ways out of escrow. A contract needs no dispute to be unwound.
+func disputeActs(v *console.Visit, c *escrow.Contract) []console.Ask {
+	if !c.Status.Holds() {
+		return nil
+	}
+	acts := []console.Ask{resolution(c, escrow.ToBuyer, "Refund", console.Text("All of it goes back to %v.", nameOf(v, c.Buyer)))}
+	if c.Seller != "" {
+		acts = append(acts, resolution(c, escrow.ToSeller, "Release", console.Text("All of it goes to %v, less the fee.", nameOf(v, c.Seller))), split(c))
+	}
+	if c.Status != escrow.Disputed {
+		return acts
+	}
+	return append(acts, console.Ask{
+		Open: "Reject…", Question: "The money stays in escrow, and the buyer can release it again.", Fields: []console.Field{partiesNote}, Button: "Reject the dispute",
+		Request: console.Post(route("/escrow/%v/dispute/reject", c.ID), nil), Done: "<b>Rejected the dispute.</b>", Refused: "Not rejected",
+	})
+}
+
+// split is filled in with the shares that somebody has proposed.
+func split(c *escrow.Contract) console.Ask {
+	currency := c.Terms.Currency
+	buyer := console.Field{Name: "buyer_amount", Label: "To the buyer, in " + currency, Hint: amountHint}
+	seller := console.Field{Name: "seller_amount", Label: "To the seller, in " + currency, Hint: "Before the fee"}
+	if r, _ := c.Proposed(); r.Outcome == escrow.Split {
+		buyer.Value, seller.Value = asset.Format(r.Buyer, currency), asset.Format(r.Seller, currency)
+	}
+	return resolution(c, escrow.Split, "Split", "The two shares add up to the whole.", buyer, seller)
+}
+
+func resolution(c *escrow.Contract, outcome escrow.Outcome, verb string, effect console.HTML, fields ...console.Field) console.Ask {
+	sum := console.Sum(c.Terms.Amount, c.Terms.Currency)
+	return console.Ask{
+		Open: verb + "…", Question: effect + " The money moves when the last person agrees, and for good.", Fields: append(fields, partiesNote),
+		Button: verb + " " + sum, Request: console.Post(route("/escrow/%v/dispute/resolve", c.ID), body{"outcome": outcome}), Counts: true,
+		Done: console.Text("<b>Paid out %v.</b> %v", sum, console.Link(path("contracts", c.ID), "See the contract")), Refused: "Not resolved",
+	}
+}

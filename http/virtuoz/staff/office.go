@@ -1,0 +1,108 @@
+package staff
+
+import (
+	"encoding/json"
+	"errors"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/rbac"
+	"coffer/http/api"
+	"coffer/http/auth"
+	"coffer/http/console"
+	"coffer/http/personal"
+	"coffer/http/virtuoz/wire"
+	"coffer/store"
+)
+
+// Office lets staff in through the login, second factor and sessions of VirtuOZ.
+func Office(s api.Services) *console.Office {
+	return &console.Office{
+		Name: "VirtuOZ", Logout: route("/auth/logout"), Role: role, SignIn: signIn, OfferFactor: enrol, ConfirmFactor: verify,
+		StepUpCode: wire.StepUpRequired.Code, Waits: waits,
+		StepUp: func(v *console.Visit, code string) error {
+			_, err := verify(v, code)
+			return err
+		},
+		Renew: func(v *console.Visit) error { return renew(v, s.Personal) },
+	}
+}
+
+// role refuses customers, and staff who owe a second factor.
+func role(r store.Reader, who fsm.Actor, now store.Time) (string, error) {
+	staff := rbac.Permission{Roles: Roles}
+	return rbac.Role(r, who), staff.Check(r, who, now)
+}
+
+// withCode adds the app's six digits under a name, and anything else as a recovery code.
+func withCode(b body, name, code string) body {
+	switch code = strings.ReplaceAll(code, " ", ""); len(code) {
+	case 0:
+	case 6:
+		b[name] = code
+	default:
+		b["recovery_code"] = code
+	}
+	return b
+}
+
+func signIn(v *console.Visit, email, password, code string) (console.Session, error) {
+	var done struct {
+		Session struct {
+			ID string `json:"session_id"`
+		}
+		User struct {
+			ID string `json:"user_id"`
+		}
+	}
+	err := v.Send(console.Post(route("/auth/login"), withCode(body{"email": email, "password": password}, "otp", code)), &done)
+	if r, ok := errors.AsType[*api.Refusal](err); ok && r.Answer.Code == wire.MFARequired.Code {
+		r.Answer.Message, r.Problem.Fields = "Give the code of your second factor, too.", nil // no page shows the challenge
+	}
+	return console.Session{User: done.User.ID, ID: done.Session.ID}, err
+}
+
+func enrol(v *console.Visit, password string) (secret, uri string, err error) {
+	var offered struct {
+		Secret string
+		URI    string `json:"otpauth_uri"`
+	}
+	err = v.Send(console.Post(route("/auth/mfa/enroll"), body{"password": password}), &offered)
+	return offered.Secret, offered.URI, err
+}
+
+func verify(v *console.Visit, code string) (recoveryCodes []string, err error) {
+	var done struct {
+		Codes []string `json:"recovery_codes"`
+	}
+	err = v.Send(console.Post(route("/auth/mfa/verify"), withCode(body{}, "code", code)), &done)
+	return done.Codes, err
+}
+
+// renewEvery bounds the refreshes of a session.
+const renewEvery = store.Minute
+
+// renew refreshes the reader's session. The token is derived here, so no cookie of the
+// console holds what opens the API.
+func renew(v *console.Visit, keys *personal.Keys) error {
+	var s identity.Session
+	err := v.Call.Read(func(view *store.View) error {
+		s, _ = identity.FindSession(view, identity.VirtuOZ, store.ID(v.Call.Actor().Session))
+		return nil
+	})
+	if err != nil || v.Now() < s.RefreshedAt.Add(renewEvery) {
+		return err
+	}
+	hashes, err := keys.Hashes(v.Call)
+	if err != nil {
+		return err
+	}
+	return v.Send(console.Post(route("/auth/refresh"), body{"refresh_token": auth.RefreshToken(hashes, s)}), nil)
+}
+
+// waits tells that an answer shows fewer approvals than are required.
+func waits(answer []byte) bool {
+	var object struct{ Approvals struct{ Required, Given int } }
+	return json.Unmarshal(answer, &object) == nil && object.Approvals.Given < object.Approvals.Required
+}

@@ -1,0 +1,102 @@
+package staff
+
+import (
+	"slices"
+
+	"coffer/fsm/asset"
+	"coffer/fsm/funds"
+	"coffer/fsm/rbac"
+	"coffer/http/console"
+	"coffer/store"
+)
+
+// outcomes are the words for the decisions on a transaction.
+var outcomes = []struct {
+	funds.Outcome
+	verb   string
+	effect console.HTML
+}{
+	{funds.Approve, "Approve", "With the last approval the money moves."},
+	{funds.Decline, "Decline", "No money moves, and what is held for it is free again."},
+	{funds.Clear, "Clear", "The flag ends, and what it holds is free again."},
+	{funds.Reverse, "Reverse", "The money goes back to where it came from. This cannot be undone."},
+}
+
+func resolveActs(v *console.Visit, t *funds.Transaction) (acts []console.Ask) {
+	if !may(v, rbac.ResolveTransaction) || slices.Contains(t.Askers(), reader(v)) {
+		return nil
+	}
+	sum := console.Sum(t.Amount, t.Currency)
+	for _, o := range outcomes {
+		if !t.Allows(v.View, o.Outcome, v.Now()) || t.Approvals.Call == string(o.Outcome) && awaitsOthers(v, t.Approvals) {
+			continue
+		}
+		acts = append(acts, console.Ask{
+			Open: o.verb + "…", Question: o.effect, Fields: []console.Field{note("Only staff read it.")}, Button: o.verb + " " + sum, Grave: o.Outcome == funds.Reverse,
+			Request: console.Post(route("/admin/transactions/%v/resolve", t.ID), body{"outcome": o.Outcome}),
+			Counts:  !t.Submitted() && (o.Outcome == funds.Approve || o.Outcome == funds.Decline),
+			Done:    console.Text("<b>%v %v.</b>", console.Words(o.Outcome), console.Link(path("transactions", t.ID), sum)), Refused: "Not " + string(o.Outcome),
+		})
+	}
+	return acts
+}
+
+func flagActs(v *console.Visit, t *funds.Transaction) []console.Ask {
+	if flagged(t) || t.Status == funds.Declined || t.Status == funds.Reversed {
+		return nil
+	}
+	return offer(v, rbac.FlagTransaction, console.Ask{
+		Open: "Flag…", Question: "Another person has to review it. The customer is not told.",
+		Fields: []console.Field{
+			{Name: "reason", Label: "Reason", Choices: choices("other", "structuring", "velocity", "sanctions", "fraud", "mismatch")},
+			{Name: "hold", Label: "What is left of it in the wallet", Flag: true, Choices: []console.Choice{{Value: "false", Label: "Stays free"}, {Value: "true", Label: "Is held"}}},
+			note("Only staff read it."),
+		},
+		Button: "Flag the transaction", Request: console.Post(route("/admin/transactions/%v/flag", t.ID), nil),
+		Done: "<b>Flagged the transaction.</b>", Refused: "Not flagged",
+	})
+}
+
+func reconcileActs(v *console.Visit, t *funds.Transaction) []console.Ask {
+	if t.Status != funds.Posted && !t.Submitted() || t.Reconciliation.Status == funds.Matched || t.Reference.Type == funds.OfEscrow {
+		return nil
+	}
+	return offer(v, rbac.ReconcileTransaction, console.Ask{
+		Open: "Reconcile…", Question: "Copy the line from the bank’s statement. A match settles a payout; a difference flags the transaction.",
+		Fields: []console.Field{
+			{Name: "external_reference", Label: "Bank’s reference"}, {Name: "external_amount", Label: "Amount", Hint: amountHint},
+			{Name: "external_currency", Label: "Currency", Value: t.Currency, Choices: currencies(false)}, {Name: "value_date", Label: "Value date", Type: "date"},
+		},
+		Button: "Compare with the line", Request: console.Post(route("/admin/transactions/%v/reconcile", t.ID), nil),
+		Done: "<b>Compared it with the line.</b>", Refused: "Not compared",
+	})
+}
+
+const amountHint = "Such as 1250.50"
+
+func suspenseActs(v *console.Visit, t *funds.Transaction) []console.Ask {
+	waiting := t.InSuspense(v.View)
+	if waiting == 0 {
+		return nil
+	}
+	return entryActs(v, "Credit to a customer…", body{"type": funds.ManualCredit, "source_tx_id": t.ID, "currency": t.Currency},
+		console.Field{Name: "user_id", Label: "Id of the customer"}, console.Field{Name: "amount", Label: "Amount in " + t.Currency, Value: asset.Format(waiting, t.Currency)})
+}
+
+func manualActs(v *console.Visit, customer store.ID) []console.Ask {
+	return entryActs(v, "Manual entry…", body{"user_id": customer},
+		console.Field{Name: "type", Label: "Type", Choices: choices(funds.ManualCredit, funds.ManualDebit)},
+		console.Field{Name: "amount", Label: "Amount", Hint: amountHint}, console.Field{Name: "currency", Label: "Currency", Choices: currencies(false)})
+}
+
+// entryActs offer a manual entry, with fields for what is not known.
+func entryActs(v *console.Visit, open string, known body, fields ...console.Field) []console.Ask {
+	return offer(v, rbac.EnterTransaction, console.Ask{
+		Open: open, Question: "It is booked once another person approves it. A debit is held meanwhile.",
+		Fields: append(fields,
+			console.Field{Name: "external_reference", Label: "Bank’s reference", Hint: "Each can be used once."},
+			console.Field{Name: "description", Label: "Description", Hint: "The customer reads it."}),
+		Button: "Make the entry", Request: console.Post(route("/admin/transactions"), known),
+		Done: "<b>Made the entry.</b> Another person has to approve it.", Refused: "Not entered", Then: path("transactions"),
+	})
+}

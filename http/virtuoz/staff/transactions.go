@@ -1,0 +1,154 @@
+package staff
+
+import (
+	"cmp"
+	"iter"
+	"slices"
+
+	"coffer/fsm/funds"
+	"coffer/fsm/identity"
+	"coffer/fsm/kyc"
+	"coffer/fsm/payment"
+	"coffer/fsm/rbac"
+	"coffer/http/console"
+	"coffer/http/personal"
+	"coffer/http/virtuoz/transactions"
+	"coffer/store"
+)
+
+func transactionPages() []console.Page {
+	roles := rolesOf(rbac.ReadTransactions)
+	return []console.Page{
+		{Path: "/transactions", Title: "Transactions", Menu: console.Money, Roles: roles, Show: showTransactions},
+		{Path: "/transactions/{id}", Title: "Transaction", Under: "/transactions", Roles: roles, Show: showTransaction},
+	}
+}
+
+func transactionQueue() console.Queue {
+	return console.QueueOf[funds.Transaction]{
+		Roles: rolesOf(rbac.ResolveTransaction), Head: transactionHead, Fill: fillTransaction,
+		Rows: func(v *console.Visit) iter.Seq2[store.Cursor, funds.Transaction] {
+			return funds.Waiting(v.View, funds.AllWaiting, nil)
+		},
+		Matter: func(v *console.Visit, t funds.Transaction) console.Matter {
+			if withBank := t.Submitted() && !flagged(&t); withBank || t.Concerns(reader(v)) {
+				return console.Matter{}
+			}
+			return console.Matter{ID: t.ID, Since: t.CreatedAt, Others: slices.Contains(t.Askers(), reader(v)) || !flagged(&t) && awaitsOthers(v, t.Approvals)}
+		},
+	}
+}
+
+func flagged(t *funds.Transaction) bool { return t.Review.Status == funds.Flagged }
+
+func transactionState(t *funds.Transaction) console.HTML {
+	switch {
+	case flagged(t):
+		return console.Look(console.Words(t.Status) + ", flagged")
+	case t.Submitted():
+		return "Waits for the bank"
+	}
+	return state(t.Status)
+}
+
+func showTransactions(v *console.Visit) (console.Content, error) {
+	if id := v.Param("id"); id != "" {
+		return console.Content{Redirect: path("transactions", id)}, nil
+	}
+	readRetained(v)
+	status := v.Choose("status", "Status", choices(funds.AllWaiting, funds.PendingQueue, funds.FlaggedQueue)...)
+	user, queue := param(v, "user"), funds.Queue(status.Value)
+	rows, older := console.Paged(v, func(after store.Cursor) iter.Seq2[store.Cursor, funds.Transaction] {
+		switch {
+		case user == "":
+			return funds.Waiting(v.View, queue, after)
+		case queue == funds.AllWaiting:
+			return funds.OfUser(v.View, user, after)
+		}
+		return funds.WaitingOf(v.View, user, queue, after)
+	})
+	rows = slices.DeleteFunc(rows, func(t funds.Transaction) bool { return t.Concerns(reader(v)) })
+	table := console.Table{Empty: "There is no such transaction.", Older: older, Columns: []console.Column{
+		console.Main("What"), console.Free("Customer"), console.State("Status"), console.State("Since"), console.Amounts("Amount"),
+	}}
+	for _, t := range rows {
+		table.Add(console.Link(path("transactions", t.ID), console.Words(t.Type)), person(v, t.User), transactionState(&t), v.Time(t.CreatedAt), console.Amount(t.Amount, t.Currency))
+	}
+	form := filter(v, status)
+	form.Fields = append(form.Fields, console.Field{Name: "id", Label: "Or the id of any one", Optional: true})
+	page := console.Content{Headline: counted(v, len(rows), older, "transaction", "transactions"), Lead: "The newest first.", Blocks: []console.Block{form, table}}
+	if user == "" {
+		page.Headline = counted(v, len(rows), older, "transaction waits", "transactions wait")
+		page.Lead += " The page of a customer leads to all of theirs, and takes manual entries."
+	}
+	return page, nil
+}
+
+func showTransaction(v *console.Visit) (console.Content, error) {
+	t, ok := funds.Get(v.View, param(v, "id"))
+	if !ok || t.Concerns(reader(v)) {
+		return console.Content{}, console.ErrNotFound
+	}
+	card := transactionHead(v, t)
+	fillTransaction(v, t, &card)
+	postings := console.Table{Columns: []console.Column{console.Main("Account"), console.Amounts("Change")}, Empty: "It has moved no money."}
+	for i, p := range transactions.Show(t, v.People.Text).Postings {
+		postings.Add(cmp.Or(person(v, t.Legs[i].Owner), console.Plain(console.Words(p.Account))), console.Change(t.Legs[i].Net, t.Currency))
+	}
+	return console.Content{
+		Headline: console.Words(t.Type) + " of " + console.Sum(t.Amount, t.Currency), Lead: transactionState(&t) + ".",
+		Acts: replayActs(v, "transaction", t.ID), Blocks: []console.Block{card, console.Titled("Postings", postings), trace(v, "transaction", t.ID)},
+	}, nil
+}
+
+func transactionHead(v *console.Visit, t funds.Transaction) console.Card {
+	readRetained(v)
+	c := console.Card{
+		ID: string(t.ID), Title: console.Text("%v: %v", console.Words(t.Type), cmp.Or(nameOf(v, t.User), "no customer")), Sum: console.Amount(t.Amount, t.Currency),
+		Asked: console.Text("Made by %v %v.", cmp.Or(nameOf(v, t.CreatedBy), "the system"), v.When(t.CreatedAt)),
+	}
+	if t.Status == funds.Pending && t.Approvals.Waits() {
+		c.Asked += console.Text(" It takes %v.", console.Count(t.Approvals.Required, "approval", "approvals"))
+	}
+	return c
+}
+
+func fillTransaction(v *console.Visit, t funds.Transaction, c *console.Card) {
+	c.Facts = console.Facts{
+		console.F("Customer", person(v, t.User)), console.F("Description", v.People.Text(t.Description)), console.F("Bank’s reference", t.External),
+		console.F("Out of suspense", linkTo("transactions", t.Source)), console.F(console.Words(t.Approvals.Call)+" by", agreed(v, t.Approvals.By)),
+	}
+	if t.Reference.Type == funds.OfEscrow {
+		c.Facts = append(c.Facts, console.F("Contract", linkTo("contracts", t.Reference.ID)))
+	}
+	if t.Type == funds.BankPayout {
+		addDestination(v, &t, c)
+	}
+	addReview(v, &t, c)
+	checkCustomer(v, t.User, c)
+	c.Acts = slices.Concat(resolveActs(v, &t), flagActs(v, &t), reconcileActs(v, &t), suspenseActs(v, &t))
+	if (flagged(&t) || t.Status == funds.Pending) && slices.Contains(t.Askers(), reader(v)) {
+		c.Note = "You have entered or flagged it, so another person decides."
+	}
+}
+
+func addDestination(v *console.Visit, t *funds.Transaction, c *console.Card) {
+	to := personal.Value[payment.BankAccount](v.People, t.Destination)
+	c.Facts = append(c.Facts, console.F("To", to.Owner), console.F("Account", to.Number), console.F("Bank", cmp.Or(to.BIC, to.BankCode)), console.F("Country", to.Country))
+	c.Check(!kyc.Approved(v.View, identity.VirtuOZ, t.User, v.Now()), "The customer’s identity is no longer approved", "The customer’s identity is approved")
+}
+
+func addReview(v *console.Visit, t *funds.Transaction, c *console.Card) {
+	r, line, waiting := t.Review, t.Reconciliation, t.InSuspense(v.View)
+	if r.Status != "" {
+		by := console.Text("%v by %v %v", console.Words(r.Status), cmp.Or(person(v, r.By), "the system"), v.When(r.At))
+		c.Facts = append(c.Facts, console.F("Review", by), console.F("Note", console.Typed(v.People.Text(r.Note))))
+	}
+	if line.Status != "" {
+		c.Facts = append(c.Facts, console.F("Statement", console.Text("%v with %v", state(line.Status), line.External)))
+	}
+	c.Check(flagged(t), console.Text("Flagged: %v", r.Reason), "")
+	c.Check(r.Held > 0, console.Text("%v are held in the wallet", console.Sum(r.Held, t.Currency)), "")
+	c.Check(line.Difference != 0, console.Text("The statement differs by %v", console.Sum(line.Difference, t.Currency)), "")
+	c.Check(waiting > 0, console.Text("%v wait in suspense", console.Sum(waiting, t.Currency)), "")
+}

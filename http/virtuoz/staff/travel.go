@@ -1,0 +1,145 @@
+package staff
+
+import (
+	"cmp"
+	"iter"
+	"slices"
+	"strings"
+
+	"coffer/fsm/asset"
+	"coffer/fsm/compliance"
+	"coffer/fsm/rbac"
+	"coffer/http/console"
+	complianceapi "coffer/http/virtuoz/compliance"
+	"coffer/store"
+)
+
+func travelPages() []console.Page {
+	roles := rolesOf(rbac.ReadCompliance)
+	return []console.Page{
+		{Path: "/travel-rule", Title: "Travel Rule", Menu: console.Money, Roles: roles, Show: showTransfers},
+		{Path: "/travel-rule/{id}", Title: "Transfer", Under: "/travel-rule", Roles: roles, Show: showTransfer},
+	}
+}
+
+func travelQueue() console.Queue {
+	return console.QueueOf[compliance.Transfer]{
+		Roles: rolesOf(rbac.WriteCompliance), Head: transferHead, Fill: fillTransfer,
+		Rows: func(v *console.Visit) iter.Seq2[store.Cursor, compliance.Transfer] {
+			return compliance.Transfers(v.View, compliance.Pending, nil)
+		},
+		Matter: func(_ *console.Visit, t compliance.Transfer) console.Matter {
+			return console.Matter{ID: t.ID, Since: t.CreatedAt}
+		},
+	}
+}
+
+func showTransfers(v *console.Visit) (console.Content, error) {
+	status := v.Choose("status", "Status", choices("", compliance.Pending, compliance.Accepted, compliance.Rejected)...)
+	rows, older := console.Paged(v, func(after store.Cursor) iter.Seq2[store.Cursor, compliance.Transfer] {
+		return compliance.Transfers(v.View, compliance.TransferStatus(status.Value), after)
+	})
+	table := console.Table{Empty: "There is no such transfer.", Older: older, Columns: []console.Column{
+		console.Main("What"), console.Free("From"), console.Free("To"), console.State("Status"), console.State("Since"), console.Amounts("Amount"),
+	}}
+	for _, t := range rows {
+		head, shown := transferHead(v, t), complianceapi.ShowTransfer(t, v.People.Text)
+		table.Add(console.Link(path("travel-rule", t.ID), head.Title), given(shown.Originator).Name, given(shown.Beneficiary).Name, state(t.Status), v.Time(t.CreatedAt), head.Sum)
+	}
+	return console.Content{
+		Headline: counted(v, len(rows), older, "transfer", "transfers"), Lead: "Who pays whom on a chain. The newest first.",
+		Acts: offer(v, rbac.WriteCompliance, newTransfer()), Blocks: []console.Block{v.Filter(status), table},
+	}, nil
+}
+
+func showTransfer(v *console.Visit) (console.Content, error) {
+	t, ok := compliance.GetTransfer(v.View, param(v, "id"))
+	if !ok {
+		return console.Content{}, console.ErrNotFound
+	}
+	card := transferHead(v, t)
+	fillTransfer(v, t, &card)
+	return console.Content{Headline: "This transfer is " + string(t.Status), Blocks: []console.Block{card, trace(v, "travel_rule", t.ID)}}, nil
+}
+
+func transferHead(v *console.Visit, t compliance.Transfer) console.Card {
+	return console.Card{
+		ID: string(t.ID), Title: console.Text("%v transfer on %v", console.Words(t.Facts.Direction), t.Facts.Network), Sum: console.Amount(t.Facts.Amount, t.Facts.Asset),
+		Asked: console.Text("Travel Rule. Last changed by %v %v.", cmp.Or(nameOf(v, t.UpdatedBy), "the system"), v.When(t.UpdatedAt)),
+	}
+}
+
+func fillTransfer(v *console.Visit, row compliance.Transfer, c *console.Card) {
+	t := complianceapi.ShowTransfer(row, v.People.Text)
+	side := func(p complianceapi.Person) console.HTML {
+		return console.Typed(strings.TrimSpace(p.Name + "\n" + p.Account + "\n" + given(p.Address)))
+	}
+	c.Facts = console.Facts{
+		console.F("Originator", side(given(t.Originator))), console.F("Beneficiary", side(given(t.Beneficiary))),
+		console.F("Other provider", given(t.VASP).Name), console.F("Its country", given(t.VASP).Country), console.F("Its id", given(t.ExternalID)),
+		console.F("On the chain", given(t.TxID)), console.F("Note", given(t.Note)),
+	}
+	if row.USD != asset.Unrated {
+		c.Facts = append(c.Facts, console.F("Worth", console.Sum(row.USD, "USD")))
+	}
+	c.Check(t.Originator == nil || t.Beneficiary == nil, "It needs name and account of both sides to be accepted", "Both sides are named")
+	c.Acts = offer(v, rbac.WriteCompliance, transferActs(&t)...)
+}
+
+// transferActs name the version that the reader sees: a change since then refuses them.
+func transferActs(t *complianceapi.Transfer) []console.Ask {
+	save := func(status compliance.TransferStatus) console.Request {
+		return console.Post(route("/compliance/travel-rule"), body{"transfer_id": t.ID, "version": t.Version, "status": status})
+	}
+	acts := []console.Ask{{
+		Open: "Complete…", Question: "Each side needs name and account together.", Fields: particulars(t),
+		Button: "Save the transfer", Request: save(t.Status), Done: "<b>Saved the transfer.</b>", Refused: "Not saved",
+	}}
+	if t.Status != compliance.Accepted && t.Originator != nil && t.Beneficiary != nil {
+		acts = append(acts, console.Ask{
+			Open: "Accept…", Question: console.Text("It is on record that %v pays %v.", t.Originator.Name, t.Beneficiary.Name),
+			Button: "Accept the transfer", Request: save(compliance.Accepted), Done: "<b>Accepted the transfer.</b>", Refused: "Not accepted",
+		})
+	}
+	if t.Status != compliance.Rejected {
+		acts = append(acts, console.Ask{
+			Open: "Reject…", Question: "It stays on record as rejected.", Fields: []console.Field{note("No customer reads it.")},
+			Button: "Reject the transfer", Request: save(compliance.Rejected), Done: "<b>Rejected the transfer.</b>", Refused: "Not rejected",
+		})
+	}
+	return acts
+}
+
+func particulars(t *complianceapi.Transfer) (fields []console.Field) {
+	add := func(name, label, value string) {
+		fields = append(fields, console.Field{Name: name, Label: label, Value: value, Optional: true})
+	}
+	addSide := func(side string, p complianceapi.Person) {
+		add(side+".name", "Name of the "+side, p.Name)
+		add(side+".account", "Account of the "+side, p.Account)
+		add(side+".address", "Address of the "+side, given(p.Address))
+	}
+	addSide("originator", given(t.Originator))
+	addSide("beneficiary", given(t.Beneficiary))
+	add("counterparty_vasp.name", "Other provider", given(t.VASP).Name)
+	add("counterparty_vasp.country", "Its country, such as DE", given(t.VASP).Country)
+	add("txid", "Transaction on the chain", given(t.TxID))
+	return fields
+}
+
+func newTransfer() console.Ask {
+	var networks []string
+	for _, a := range asset.All {
+		networks = append(networks, a.Networks...)
+	}
+	slices.Sort(networks)
+	return console.Ask{
+		Open: "Add a transfer…", Question: "These facts cannot be changed later. It waits until both sides are named and it is accepted.",
+		Fields: []console.Field{
+			{Name: "direction", Label: "Direction", Choices: choices("incoming", "outgoing")}, {Name: "asset", Label: "Asset", Choices: currencies(true)},
+			{Name: "network", Label: "Network", Choices: choices(slices.Compact(networks)...)}, {Name: "amount", Label: "Amount", Hint: amountHint},
+			{Name: "external_id", Label: "The other provider’s id of it", Optional: true},
+		},
+		Button: "Add the transfer", Request: console.Post(route("/compliance/travel-rule"), nil), Done: "<b>Added the transfer.</b>", Refused: "Not added",
+	}
+}
