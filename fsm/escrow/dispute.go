@@ -85,6 +85,9 @@ func rejectDispute(ctx *fsm.Context, in Dismissal) (Shown, error) {
 	if side != Staff && side != c.Dispute.OpenedBy {
 		return Shown{}, identity.ErrForbidden
 	}
+	if side != Staff && c.Approvals.Waits() { // else who is about to lose could void the count, again and again
+		return Shown{}, member.InState(c.Status).With(fsm.Text("reason", "staff are deciding it"))
+	}
 	c.Dispute.end(status, in.Note, ctx.Now)
 	c.advance(ctx, event, 0)
 	return Show(ctx, c, ctx.Now), nil

@@ -151,3 +151,28 @@ func TestEvidenceCountsBySideAndDispute(t *testing.T) {
 	fsmtest.Must(m.Machine, escrow.AddEvidence, m.exhibit(id))
 	fsmtest.Rejects(m.Machine, escrow.DeleteEvidence, last, member.ErrState)
 }
+
+func TestAPartyCannotVoidADecisionUnderWay(t *testing.T) {
+	m := open(bank.New(t, fsmtest.Options{}))
+	pay := escrow.Decision{ID: m.disputed(1_000_00), Outcome: escrow.ToSeller}
+	bank.By(m.Bank, m.judge, escrow.Resolve, pay)
+	fsmtest.Rejects(m.Machine, escrow.RejectDispute, escrow.Dismissal{ID: pay.ID}, member.ErrState)
+	m.Equal(bank.By(m.Bank, m.Staff("second", rbac.Compliance), escrow.Resolve, pay).Contract.Status, escrow.Resolved)
+}
+
+// takeOver talks staff into removing a customer's second factor, and signs in.
+func (m *market) takeOver(who fsm.Actor) {
+	bank.By(m.Bank, m.judge, member.RemoveFactor, member.Order{User: store.ID(who.ID)})
+	m.LogIn(who)
+}
+
+func TestNoPartyGivesMoneyAwayForADayAfterAResetOfItsFactor(t *testing.T) {
+	m := open(bank.New(t, fsmtest.Options{}))
+	id := m.funded(1)
+	m.takeOver(m.bob)
+	fsmtest.Rejects(m.Machine, escrow.Resolve, escrow.Decision{ID: id, Outcome: escrow.ToBuyer}, funds.ErrLimit)
+	m.takeOver(m.ann)
+	fsmtest.Rejects(m.Machine, escrow.Release, escrow.Subject{ID: id}, funds.ErrLimit)
+	m.Advance(store.Day + store.Minute)
+	bank.By(m.Bank, m.LogIn(m.ann), escrow.Release, escrow.Subject{ID: id})
+}

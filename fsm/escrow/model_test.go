@@ -99,6 +99,8 @@ func (m *model) reject(t *trade, who string) string {
 		return wrongState
 	case t.party(who) && who != t.opener:
 		return forbidden
+	case t.party(who) && t.agreed != nil:
+		return wrongState
 	}
 	return m.move(t, "funded")
 }

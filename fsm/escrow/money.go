@@ -31,7 +31,7 @@ func fund(ctx *fsm.Context, s Subject) (Shown, error) {
 	if err := funds.WithinEscrowLimit(ctx, c.Buyer, c.Terms.Amount, c.Terms.Currency); err != nil {
 		return Shown{}, err
 	}
-	if c.Seller != "" && member.Barred(ctx, c.Buyer, ctx.Now) { // who has taken an account over could name an accomplice
+	if c.barred(ctx) {
 		return Shown{}, funds.ErrLimit
 	}
 	tx, err := funds.Lock(ctx, c.stake())
@@ -43,18 +43,27 @@ func fund(ctx *fsm.Context, s Subject) (Shown, error) {
 }
 
 // Release pays the seller. A self-held contract pays the buyer back, free of charge.
-var Release = fsm.Command[Subject, Shown]{Name: "escrow.release/1", Rejects: rejectionsOf(rbac.UseEscrow)}
+var Release = fsm.Command[Subject, Shown]{Name: "escrow.release/1", Rejects: rejectionsOf(rbac.UseEscrow).And(funds.ErrLimit)}
 
 func release(ctx *fsm.Context, s Subject) (Shown, error) {
 	c, _, err := begin(ctx, rbac.UseEscrow, s.ID, history.EscrowReleased)
 	if err != nil {
 		return Shown{}, err
 	}
+	if c.barred(ctx) {
+		return Shown{}, funds.ErrLimit
+	}
 	shares := funds.Shares{Type: funds.EscrowRelease, Seller: c.Terms.Amount}
 	if c.Seller == "" {
 		shares.Buyer, shares.Seller = c.Terms.Amount, 0
 	}
 	return c.payOut(ctx, history.EscrowReleased, shares)
+}
+
+// barred tells that the acting party may give the other one no money now: that one, or an
+// accomplice, could have taken the account over.
+func (c *Contract) barred(ctx *fsm.Context) bool {
+	return c.Seller != "" && member.Barred(ctx, store.ID(ctx.Actor.ID), ctx.Now)
 }
 
 func (c *Contract) stake() funds.Stake {

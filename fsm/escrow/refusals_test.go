@@ -82,6 +82,8 @@ func TestRefusals(t *testing.T) {
 		on(escrow.Fund, funds.ErrKYCRequired, func(m *market) escrow.Subject { return offered(m, 10_000_01) }),
 		on(escrow.Fund, funds.ErrLimit, func(m *market) escrow.Subject { m.approve(); return offered(m, 1_000_000_01) }),
 		on(escrow.Fund, funds.ErrInsufficient, func(m *market) escrow.Subject { m.funded(1); return offered(m, opening) }),
+		on(escrow.Release, funds.ErrLimit, func(m *market) escrow.Subject { defer m.takeOver(m.ann); return named(m.funded(1)) }),
+		on(escrow.Resolve, funds.ErrLimit, func(m *market) escrow.Decision { defer m.takeOver(m.ann); return giveIn(m.funded(1)) }),
 		on(escrow.Expire, fsm.ErrNotPermitted, func(*market) fsm.Nothing { return fsm.Nothing{} }),
 		on(escrow.Resolve, escrow.ErrShares, func(m *market) escrow.Decision {
 			m.As(m.judge)

@@ -54,7 +54,7 @@ var ErrShares = fsm.Reject(fsm.Invalid, "escrow_shares_invalid")
 // Resolve pays a contract out, disputed or not: at once where a party gives in, else when
 // as many staff as its value asks for have sent the same decision.
 var Resolve = fsm.Command[Decision, Shown]{
-	Name: "escrow.resolve/1", Rejects: rejectionsOf(rbac.DecideDispute).And(ErrShares, identity.ErrSecondPerson),
+	Name: "escrow.resolve/1", Rejects: rejectionsOf(rbac.DecideDispute).And(ErrShares, identity.ErrSecondPerson, funds.ErrLimit),
 }
 
 func resolve(ctx *fsm.Context, d Decision) (Shown, error) {
@@ -65,6 +65,8 @@ func resolve(ctx *fsm.Context, d Decision) (Shown, error) {
 		return Shown{}, err
 	case side != Staff && d.Outcome != concessions[side]:
 		return Shown{}, identity.ErrForbidden
+	case side != Staff && c.barred(ctx):
+		return Shown{}, funds.ErrLimit
 	case !whole:
 		return Shown{}, ErrShares.With(fsm.Text("field", "seller_amount"), fsm.Text("reason", "must add up with buyer_amount to the contract's amount"))
 	case c.Seller == "" && shares.Seller > 0:

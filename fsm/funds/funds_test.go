@@ -3,11 +3,13 @@ package funds_test
 import (
 	"testing"
 
+	"coffer/fsm/compliance"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/funds"
 	"coffer/fsm/history"
 	"coffer/fsm/identity"
+	"coffer/fsm/kyc"
 	"coffer/fsm/ledger"
 	"coffer/fsm/member"
 	"coffer/fsm/payment"
@@ -147,4 +149,14 @@ func TestMoneyOutCountsFor24HoursUnlessItStays(t *testing.T) {
 	f.Advance(2 * store.Hour)
 	f.ann = f.LogIn(f.ann)
 	f.payout(300)
+}
+
+func TestAnApprovedPayoutReachesNoBankOnceKYCIsWithdrawn(t *testing.T) {
+	f := start(t)
+	id := f.resolve(f.payout(100), funds.Approve)
+	bank.By(f.Bank, f.officer, compliance.DecideKYC, compliance.Decision{User: f.user, Status: kyc.Rejected})
+	f.As(bank.Root)
+	fsmtest.Rejects(f.Machine, payment.ExportPayouts, payment.Export{Tenant: identity.VirtuOZ}, payment.ErrNothingApproved)
+	f.resolve(id, funds.Decline)
+	f.has(1000, 0)
 }

@@ -8,6 +8,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
+	"coffer/fsm/kyc"
 	"coffer/fsm/ledger"
 	"coffer/fsm/member"
 	"coffer/fsm/payment"
@@ -25,7 +26,7 @@ func Module() fsm.Module {
 		},
 		Listens: []fsm.Listener{
 			member.Registered.Listen(registered), member.Leaving.Listen(leaving), member.Left.Listen(left),
-			payment.Arriving.Listen(arriving), payment.Concluded.Listen(concluded),
+			payment.Arriving.Listen(arriving), payment.Concluded.Listen(concluded), kyc.Stepped.Listen(identityJudged),
 		},
 		Invariants: []fsm.Invariant{
 			{Name: "escrow holds what buyers have in it", Check: escrowAddsUp},

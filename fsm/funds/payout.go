@@ -85,3 +85,21 @@ func (t *Transaction) dispatch(ctx *fsm.Context) {
 	payment.Dispatch(ctx, p)
 	t.become(ctx, Pending, 0)
 }
+
+// identityJudged flags the approved payouts of a customer whose identity is rejected, so
+// that the next file for the bank leaves them out.
+func identityJudged(ctx *fsm.Context, k kyc.Case) error {
+	if k.Status != kyc.Rejected {
+		return nil
+	}
+	var approved []Transaction
+	for _, t := range WaitingOf(ctx, k.User, PendingQueue, nil) {
+		if t.Submitted() && t.carrier(ctx).Status == payment.Approved {
+			approved = append(approved, t)
+		}
+	}
+	for _, t := range approved {
+		t.raise(ctx, "")
+	}
+	return nil
+}

@@ -72,12 +72,15 @@ func appoint(ctx *fsm.Context, c Appointment) (Appointed, error) {
 	if err := MayTake(ctx, m, c.Role); err != nil {
 		return Appointed{}, err
 	}
-	if c.Role != rbac.Customer && c.Role != m.Role && hasSecondAdmin(ctx, m.User.ID) {
+	if c.Role != rbac.Customer && c.Role != m.Role && (hasOusted(ctx) || hasSecondAdmin(ctx, m.User.ID)) {
 		if count, err := c.second(ctx); err != nil || count.Waits() {
 			return Appointed{current(ctx, m.User.ID), count}, err
 		}
 	}
 	c.Order.conclude(ctx, "role.set", fsm.Text("role", c.Role))
+	if c.Role != rbac.Admin {
+		oust(ctx, m)
+	}
 	m, err = SetRole(ctx, m, c.Role)
 	return Appointed{Member: m}, err
 }
@@ -109,4 +112,19 @@ func hasSecondAdmin(ctx *fsm.Context, concerned store.ID) bool {
 		m, _ := ByEmail(ctx, hash)
 		return other(m)
 	})
+}
+
+// oust keeps who puts an administrator out from giving roles alone for a day, in which that
+// one reads their mail. Else one person could appoint all the eyes that money needs.
+func oust(ctx *fsm.Context, m Member) {
+	if m.Role == rbac.Admin && m.Status == Active {
+		a, _ := accounts.Get(ctx, store.ID(ctx.Actor.ID))
+		a.AloneFrom = ctx.Now.Add(store.Day)
+		accounts.Put(ctx, a)
+	}
+}
+
+func hasOusted(ctx *fsm.Context) bool {
+	a, _ := accounts.Get(ctx, store.ID(ctx.Actor.ID))
+	return ctx.Now < a.AloneFrom
 }

@@ -53,6 +53,7 @@ type account struct {
 	Status      Status     `cbor:"4,keyasint"`
 	Locale      string     `cbor:"5,keyasint,omitempty"`
 	BarredUntil store.Time `cbor:"6,keyasint,omitempty"`
+	AloneFrom   store.Time `cbor:"7,keyasint,omitempty"` // gives no role alone before, see oust
 }
 
 type listKey = store.Pair[store.Text, store.Newest]

@@ -63,6 +63,7 @@ func changeStatus(ctx *fsm.Context, c StatusChange) (Member, error) {
 		return Member{}, err
 	}
 	c.Order.conclude(ctx, "status.set", fsm.Text("status", string(c.Status)))
+	oust(ctx, before)
 	m, err := SetStatus(ctx, before, c.Status)
 	if err == nil && c.Status == Closed && identity.Proved(ctx, before.User) {
 		outbox.SendMail(ctx, outbox.Mail{

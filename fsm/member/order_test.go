@@ -94,3 +94,22 @@ func TestKYCDataIsNotErasedBeforeFiveYears(t *testing.T) {
 		b.Equal(len(member.Replay(v, erasure.Order.User).Differences), 0)
 	})
 }
+
+func TestWhoOustsTheOtherAdministratorGivesNoRoleAloneForADay(t *testing.T) {
+	for name, oust := range map[string]func(*bank.Bank, member.Order){
+		"suspended": func(b *bank.Bank, o member.Order) {
+			fsmtest.Must(b.Machine, member.ChangeStatus, member.StatusChange{Order: o, Status: member.Suspended})
+		},
+		"demoted": func(b *bank.Bank, o member.Order) { fsmtest.Must(b.Machine, member.Appoint, asSupport(o)) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := bank.New(t, fsmtest.Options{})
+			puppet := asSupport(member.Order{User: b.Join("ann")})
+			ada, abe := b.Staff("ada", rbac.Admin), b.Staff("abe", rbac.Admin)
+			oust(b, member.Order{User: store.ID(ada.ID)})
+			b.Equal(bank.By(b, abe, member.Appoint, puppet).Member.Role, rbac.Customer)
+			b.Advance(store.Day + store.Minute)
+			b.Equal(bank.By(b, b.LogIn(abe), member.Appoint, puppet).Member.Role, rbac.Support)
+		})
+	}
+}
