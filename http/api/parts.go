@@ -86,7 +86,11 @@ func (c *Call) take(next *multipart.Part, counts map[string]int, digest hash.Has
 	name := next.FormName()
 	at := slices.IndexFunc(c.target.Spec.Parts, func(p Part) bool { return p.Name == name })
 	if at < 0 {
-		return (&Violation{Field: name, Reason: "is not known"}).Problem()
+		unknown := Invalid(name, "is not known")
+		if c.area.StrictFields {
+			unknown.Code = CodeUnknownField
+		}
+		return unknown
 	}
 	file, media := next.FileName(), next.Header.Get(headerContentType)
 	if !utf8.ValidString(file+media) || strings.ContainsFunc(file+media, unicode.IsControl) {

@@ -105,6 +105,10 @@ func walkMemberInputs(t *testing.T, c *apiContract) {
 			request.Header.Set("Content-Type", "application/json")
 			r.refused(e, request, `{"misspelt":1}`, api.CodeUnknownField)
 		}
+		if request, _ := r.request(e); len(e.route.Spec.Parts) > 0 {
+			request.Header.Set("Content-Type", "multipart/form-data; boundary=x")
+			r.refused(e, request, "--x\r\nContent-Disposition: form-data; name=misspelt\r\n\r\n1\r\n--x--\r\n", api.CodeUnknownField)
+		}
 		if request, body := r.request(e); e.described.Parameters.GetByInAndName("query", "cursor") != nil {
 			request.URL.RawQuery = "cursor=!&vtoz_locale=tr"
 			r.refused(e, request, body, api.CodeInvalidCursor)
