@@ -12,10 +12,22 @@ import (
 const description = "Money is two strings, such as `8000.00` and `USD`. Every write of a signed-in caller takes Idempotency-Key. " +
 	"Errors are worded in the language of `?vtoz_locale=` or Accept-Language. `x-roles` says who may call."
 
+var tags = []openapi.Tag{
+	{Name: "Auth", Description: "Accounts, sessions and the second factor"},
+	{Name: "Wallet", Description: "Balances, activity and payouts"},
+	{Name: "Escrow", Description: "Contracts between a buyer and a seller, and their disputes"},
+	{Name: "Identity checks", Description: "A customer hands in documents, compliance decides"},
+	{Name: "Compliance", Description: "Regulatory reports and Travel Rule transfers"},
+	{Name: "Transactions", Description: "What staff enter, flag, decide and reconcile"},
+	{Name: "Users", Description: "Roles and status of accounts"},
+	{Name: "Events", Description: "The live stream, and the history of each object"},
+	{Name: "Platform", Description: "Status, readiness, signed reloads and this document"},
+}
+
 // describe serves the OpenAPI document twice: for programs, and for the API browser,
 // which can be switched off.
 func describe(s api.Services, surface *api.Surface) {
-	options := openapi.Options{Title: surface.Title, Version: s.Version, Description: description, Contact: "support@evopay.biz", Servers: []string{"/"}}
+	options := openapi.Options{Title: surface.Title, Version: s.Version, Description: description, Tags: tags, Contact: "support@evopay.biz", Servers: []string{"/"}}
 	document := openapi.Served{Area: "virtuoz-platform", Pattern: "/openapi.json", Options: func(string) openapi.Options { return options }}
 	forBrowser := document
 	forBrowser.Pattern, forBrowser.Offered = "/openapi-ui.json", settings.VirtuOZDocs.Of
