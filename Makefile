@@ -24,8 +24,11 @@ cluster: build ## Build and run three nodes on loopback; Ctrl-C stops all.
 build: ## Build bin/coffer.
 	$(GO) build $(FLAGS) -o bin/ .
 
+# The packages whose tests drive a browser.
+PAGES := /http/(console|aevion/pages|vaultspay|vaultspay/cards|virtuoz/staff)
+
 check: ## Test domains and API without the race detector: for the daily loop.
-	$(GO) test -trimpath -tags $(TAGS) ./fsm/... ./ledgerchain ./http/... ./node/architecture
+	$(GO) test -trimpath -tags $(TAGS) ./fsm/... ./ledgerchain ./node/architecture $$($(GO) list ./http/... | grep -vE '$(PAGES)$$')
 
 # The program that tests start as a process, built once: without the race detector, with the switches of the tag rig.
 PROGRAM := $(CURDIR)/bin/test/coffer
@@ -34,7 +37,7 @@ PROGRAM := $(CURDIR)/bin/test/coffer
 # domains and readers of the source start no goroutine, scripts and tests of files make one
 # call at a time, the others drive PROGRAM or a browser.
 # make test runs them without it, make race with it.
-SERIAL_PACKAGES := ^coffer(/fsm/.*|/node/(architecture|bench|rig)|/http/(openapi|console|aevion/pages))?$$
+SERIAL_PACKAGES := ^coffer(/fsm/.*|/node/(architecture|bench|rig)|/http/openapi|$(PAGES))?$$
 PROGRAM_TESTS   := T3Kill|StopStorm|TheProgramRefusesForeignFiles
 FILE_TESTS      := T14VerifyFlippedBits|T14FlippedBitsNeverPanicNorLie|T14EveryFlippedBitOfTheTreeIsNoticed|ACountThatLostABitIsNoticed|VerifyReadsWhatNoStartReads|NoFileThatWasWrittenIsRefused|TheLogStaysContiguous|DeletionsGoInChunksFromTheRightEnd
 SERIAL_TESTS    := ^Test(API|OpenAPI|OpenAPIForPartners|AppendedTilesFollowFromTheRows|$(PROGRAM_TESTS)|$(FILE_TESTS))$$
@@ -55,7 +58,7 @@ race: program ## Run the tests of make test, all with the race detector.
 	$(TEST) -race ./...
 
 screenshots: ## Picture every page, wide and narrow, light and dark, into screenshots/. Needs Chromium.
-	SCREENSHOTS=$(CURDIR)/screenshots $(GO) test -count=1 -trimpath -tags $(TAGS) ./http/console ./http/aevion/pages ./http/vaultspay
+	SCREENSHOTS=$(CURDIR)/screenshots $(GO) test -count=1 -trimpath -tags $(TAGS) $$($(GO) list ./http/... | grep -E '$(PAGES)$$') ./http/vaultspay
 
 clients: ## Generate clients of the API with two public generators, and move money with them.
 	CLIENTS=1 $(GO) test -trimpath -tags $(TAGS) ./http/contract -run GeneratedClients
