@@ -40,12 +40,24 @@ type callKeeper struct {
 // Propose notes the call of a user with a session, unless it repeats an idempotency key.
 func (k callKeeper) Propose(ctx context.Context, r fsm.Request) (fsm.Outcome, error) {
 	outcome, err := k.Proposer.Propose(ctx, r)
+	if k.recent.crowded(outcome.Index) {
+		return outcome, err
+	}
 	c, isCall := ctx.(*api.Call)
 	repeated := outcome.Replayed || outcome.Rejection != nil && fsm.ErrKeyReused.Is(outcome.Rejection)
 	if err == nil && isCall && !repeated && r.Actor.Key == "" && harmless[r.Command] && len(c.Body()) <= longestKeptBody {
 		k.recent.calls.add(keptCall{r.RequestID, outcome.Index, c.Route().Method, c.Path(), c.Header("Idempotency-Key"), c.Body()})
 	}
 	return outcome, err
+}
+
+// crowded tells that enough calls of a log entry have been looked at: nobody reads those of a load.
+func (r *Recent) crowded(index uint64) bool {
+	const most = 4
+	if r.entry.Swap(index) != index {
+		r.ofEntry.Store(0)
+	}
+	return r.ofEntry.Add(1) > most
 }
 
 // curl is the request behind a command as a line for a shell, if it was kept.

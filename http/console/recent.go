@@ -4,6 +4,7 @@ import (
 	"iter"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"coffer/fsm"
 )
@@ -41,6 +42,7 @@ func (l *latest[T]) all(yield func(T) bool) {
 type Recent struct {
 	business, housekeeping latest[fsm.Answered]
 	calls                  latest[keptCall]
+	entry, ofEntry         atomic.Uint64 // log index of the last call, and how many have had it
 }
 
 const keptCommands, keptHousekeeping, keptCalls = 4096, 256, 512
