@@ -41,11 +41,12 @@ SERIAL_PACKAGES := ^coffer(/fsm/.*|/node/(architecture|bench|rig)|/http/openapi|
 PROGRAM_TESTS   := T3Kill|StopStorm|TheProgramRefusesForeignFiles
 FILE_TESTS      := T14VerifyFlippedBits|T14FlippedBitsNeverPanicNorLie|T14EveryFlippedBitOfTheTreeIsNoticed|ACountThatLostABitIsNoticed|VerifyReadsWhatNoStartReads|NoFileThatWasWrittenIsRefused|TheLogStaysContiguous|DeletionsGoInChunksFromTheRightEnd
 SERIAL_TESTS    := ^Test(API|OpenAPI|OpenAPIForPartners|AppendedTilesFollowFromTheRows|$(PROGRAM_TESTS)|$(FILE_TESTS))$$
-TEST            := COFFER_TEST_PROGRAM=$(PROGRAM) $(GO) test -count=1 -trimpath -vet=off -tags $(TAGS) -timeout 30m
+# Compiler and linker collect less garbage; the tests run with the defaults.
+TEST            := COFFER_TEST_PROGRAM=$(PROGRAM) GOGC=300 $(GO) test -exec 'env -u GOGC' -count=1 -trimpath -vet=off -tags $(TAGS) -timeout 30m
 
 program:
 	@command -v strace >/dev/null || echo "There is no strace: no node is killed at a chosen system call."
-	$(GO) build -trimpath -tags $(TAGS),rig -o $(PROGRAM) .
+	GOGC=300 $(GO) build -trimpath -tags $(TAGS),rig -o $(PROGRAM) .
 
 test: lint program ## Run all tests but the long ones of make faults; concurrent code with the race detector if there is a C compiler.
 	$(TEST) $$($(GO) list ./... | grep -E '$(SERIAL_PACKAGES)')
@@ -58,7 +59,7 @@ race: program ## Run the tests of make test, all with the race detector.
 	$(TEST) -race ./...
 
 screenshots: ## Picture every page, wide and narrow, light and dark, into screenshots/. Needs Chromium.
-	SCREENSHOTS=$(CURDIR)/screenshots $(GO) test -count=1 -trimpath -tags $(TAGS) $$($(GO) list ./http/... | grep -E '$(PAGES)$$') ./http/vaultspay
+	SCREENSHOTS=$(CURDIR)/screenshots $(GO) test -count=1 -trimpath -tags $(TAGS) $$($(GO) list ./http/... | grep -E '$(PAGES)$$')
 
 clients: ## Generate clients of the API with two public generators, and move money with them.
 	CLIENTS=1 $(GO) test -trimpath -tags $(TAGS) ./http/contract -run GeneratedClients
