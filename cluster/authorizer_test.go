@@ -105,8 +105,7 @@ func TestANodeThatWasAwayObeysALeaderThatAMemberVouchesFor(t *testing.T) {
 	t.Parallel()
 	g := newGroup(t, 3, nil)
 	leader := g.leader()
-	away, witness := g.followers(leader)[0], g.followers(leader)[1]
-	eventually(t, "it knows the witness as a voter, else it takes no word of it", func() bool { return standingOf(away.servers(), witness.id) == isVoter })
+	away := g.followers(leader)[0]
 	g.stop(away)
 	newcomer := g.add("node-4")
 	g.start(newcomer, false)

@@ -58,6 +58,11 @@ func newGroup(t testing.TB, count int, edit func(*Config)) *group {
 	if len(ids) > 0 {
 		g.promote(ids...)
 	}
+	for _, m := range g.members { // a majority has committed the votes; who lags takes no word of a new voter
+		for _, id := range ids {
+			eventually(t, m.id+" knows the vote of "+id, func() bool { return standingOf(m.servers(), id) == isVoter })
+		}
+	}
 	return g
 }
 
