@@ -170,6 +170,9 @@ type verifications struct {
 // share of a core is what verifying for everybody may take, one part in so many.
 const share = 10
 
+// shortChain is verified for each caller: if that is slow, the machine was busy.
+const shortChain = 32
+
 func (s *verifications) share(verify func() (verifyResponse, error)) (verifyResponse, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -178,7 +181,7 @@ func (s *verifications) share(verify func() (verifyResponse, error)) (verifyResp
 	}
 	started := time.Now()
 	s.latest, s.err = verify()
-	if took := time.Since(started); took > 5*time.Millisecond && s.err == nil {
+	if took := time.Since(started); took > 5*time.Millisecond && s.latest.Height > shortChain && s.err == nil {
 		s.until = time.Now().Add(share * took)
 	}
 	return s.latest, s.err
