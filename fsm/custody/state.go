@@ -1,0 +1,50 @@
+// Package custody keeps money on chains. States, confirmations and exact amounts are the
+// same for every signer; rows and commands are those of the external one, which has the keys.
+package custody
+
+import "slices"
+
+// State says what is certain of a withdrawal.
+type State string
+
+// The states of a withdrawal.
+const (
+	Requested State = "requested" // people have to decide; no transaction exists
+	Approved  State = "approved"  // decided; still no transaction
+	Submitted State = "submitted" // a signed transaction can reach the chain at any moment
+	Mined     State = "mined"     // in a block that is not deep enough
+	Settled   State = "settled"   // paid, for ever
+	Failed    State = "failed"    // not paid, and never will be
+)
+
+// steps lead back to Requested where people have to decide anew: the payment may have been
+// made before a restore, or its transaction has moved no token.
+var steps = map[State][]State{
+	Requested: {Approved, Submitted, Failed},
+	Approved:  {Submitted, Requested, Failed},
+	Submitted: {Mined, Failed},
+	Mined:     {Settled, Submitted, Requested, Failed},
+}
+
+// Allows tells that one step leads to the next state.
+func (s State) Allows(next State) bool { return slices.Contains(steps[s], next) }
+
+// Final tells that no step leads on.
+func (s State) Final() bool { return s == Settled || s == Failed }
+
+// InFlight tells that the money may have left. Only a proof frees it, never time or a person.
+func (s State) InFlight() bool { return s == Submitted || s == Mined }
+
+// Confirmations is how many blocks make a transaction final on an EVM chain, unless a setting
+// says otherwise. Its own block is the first.
+func Confirmations(chainID uint64) uint64 {
+	switch chainID {
+	case 56, 97: // BNB Smart Chain
+		return 15
+	case 137: // Polygon
+		return 128
+	case 1337, 31337: // development chains make no blocks while idle
+		return 1
+	}
+	return 32
+}
