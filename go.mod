@@ -51,6 +51,15 @@ require (
 )
 
 require (
+	github.com/btcsuite/btcd v0.24.2
+	github.com/btcsuite/btcd/btcec/v2 v2.3.5
+	github.com/btcsuite/btcd/btcutil v1.2.0
+	github.com/btcsuite/btcd/chaincfg/chainhash v1.1.0 // indirect
+	github.com/decred/dcrd/dcrec/secp256k1/v4 v4.4.1 // indirect
+	github.com/kcalvinalvin/anet v0.0.0-20251112173137-d8ddc1f6dbee // indirect
+)
+
+require (
 	cloud.google.com/go v0.121.2 // indirect
 	github.com/boombuler/barcode v1.2.0
 	github.com/moov-io/base v0.55.0 // indirect

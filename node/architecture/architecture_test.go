@@ -35,6 +35,7 @@ var rules = []rule{
 	{"ledgerchain", list("store"), list("golang.org/x/mod/sumdb/...")},
 	{"snapshot", list("store ledgerchain store/osfile"), list("github.com/hashicorp/raft filippo.io/age golang.org/x/time/rate")},
 	{"fsm", list("store snapshot ledgerchain"), list("github.com/hashicorp/raft github.com/fxamacker/cbor/v2")},
+	{"fsm/address", nil, list("github.com/btcsuite/btcd/... golang.org/x/crypto/sha3")},
 	{"fsm/modules", list("fsm/... store"), nil},
 	{"fsm/fsmtest/...", list("fsm/... store ledgerchain"), list("github.com/... go.etcd.io/bbolt/...")},
 	{"cluster", list("store/osfile"), list("github.com/hashicorp/... go.etcd.io/bbolt/...")},
@@ -71,7 +72,7 @@ func list(names string) []string { return strings.Fields(names) }
 
 // allowed applies the rule of a folder to one import.
 func allowed(folder, path string) bool {
-	if core, ok := strings.CutPrefix(folder, "fsm/"); ok && folder != "fsm/modules" && !strings.HasPrefix(folder, "fsm/fsmtest") {
+	if core, ok := strings.CutPrefix(folder, "fsm/"); ok && folder != "fsm/modules" && folder != "fsm/address" && !strings.HasPrefix(folder, "fsm/fsmtest") {
 		return allowedBelowTheLog(core, path)
 	}
 	for _, r := range rules {
@@ -99,7 +100,7 @@ func allowedInSurface(surface, path string) bool {
 // allowedBelowTheLog: a core knows the cores before it, a product domain all
 // cores, and no product domain knows another.
 func allowedBelowTheLog(domain, path string) bool {
-	if path == "coffer/fsm" || path == "coffer/store" || path == "coffer/ledgerchain" {
+	if path == "coffer/fsm" || path == "coffer/store" || path == "coffer/ledgerchain" || path == "coffer/fsm/address" {
 		return true
 	}
 	other, ok := strings.CutPrefix(path, "coffer/fsm/")
