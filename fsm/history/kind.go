@@ -36,11 +36,16 @@ const (
 	ReportUpdated      Kind = "report.updated"
 	TravelRuleUpdated  Kind = "travel_rule.updated"
 	PlatformUpdated    Kind = "platform.updated"
+	WithdrawalUpdated  Kind = "withdrawal.updated"
+	TicketUpdated      Kind = "ticket.updated" // fact "change"
+	TicketNoted        Kind = "ticket.noted"   // likewise
+	DocumentUpdated    Kind = "document.updated"
 )
 
 // Values of facts that decide on a mail.
 const (
 	Registered  = "registered"           // the "change" with which an account begins
+	Answered    = "answered"             // the "change" of a ticket on which staff comment
 	TokenReused = "refresh_token_reused" // a "reason" for which a session ends
 )
 
@@ -55,6 +60,9 @@ const (
 	Report      Aggregate = "report"
 	TravelRule  Aggregate = "travel_rule"
 	Platform    Aggregate = "platform"
+	Withdrawal  Aggregate = "withdrawal"
+	Ticket      Aggregate = "ticket"
+	Document    Aggregate = "document"
 )
 
 // audience says who learns of the events of a kind.
@@ -69,7 +77,7 @@ var (
 	contractStaff = []string{rbac.Support, rbac.Compliance, rbac.Operator}
 	moneyStaff    = []string{rbac.Compliance, rbac.Operator}
 	compliance    = []string{rbac.Compliance}
-	whenFinal     = whenIn("settled", "failed", "returned", "posted", "declined", "reversed")
+	whenFinal     = whenIn("settled", "failed", "returned", "posted", "declined", "reversed", "credited", "confirmed", "rolled_back")
 )
 
 var audiences = map[Kind]audience{
@@ -94,11 +102,17 @@ var audiences = map[Kind]audience{
 	TravelRuleUpdated:  {TravelRule, false, compliance, nil},
 	KYCViewed:          {User, false, compliance, nil},
 	PlatformUpdated:    {Platform, false, []string{rbac.Editor, rbac.Operator}, nil},
+	DocumentUpdated:    {Document, false, []string{rbac.Editor, rbac.Operator}, nil},
+	WithdrawalUpdated:  {Withdrawal, true, moneyStaff, whenFinal},
+	TicketUpdated:      {Ticket, true, contractStaff, whenAnswered},
+	TicketNoted:        {Ticket, false, contractStaff, nil},
 }
 
 func toOthers(e Event, to store.ID) bool { return to != e.Actor }
 
 func whenChanged(e Event, _ store.ID) bool { return e.Fact("change").Text != Registered }
+
+func whenAnswered(e Event, _ store.ID) bool { return e.Fact("change").Text == Answered }
 
 func whenReused(e Event, _ store.ID) bool { return e.Fact("reason").Text == TokenReused }
 

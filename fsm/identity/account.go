@@ -58,7 +58,7 @@ func SignUp(ctx *fsm.Context, c Register) (User, error) {
 	if anyAddress(ctx) {
 		proveAddress(ctx, &u)
 	}
-	return u, MailDue.Fire(ctx, letterTo(ctx, u, EmailCode))
+	return u, MailDue.Fire(ctx, letterTo(ctx, u, EmailCode, false))
 }
 
 func create(ctx *fsm.Context, c Register) (User, error) {

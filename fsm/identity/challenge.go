@@ -36,6 +36,7 @@ type Challenge struct {
 	Nonce  int64      `cbor:"2,keyasint,omitempty"`
 	Until  store.Time `cbor:"3,keyasint,omitempty"` // by the leader's clock
 	Misses int64      `cbor:"4,keyasint,omitempty"`
+	Known  bool       `cbor:"5,keyasint,omitempty"` // a source that has signed in before asked for this code
 }
 
 type challenges struct {
@@ -52,11 +53,15 @@ func Challenges(r store.Reader, user store.ID, kind string, now store.Time) []Ch
 }
 
 func challenge(ctx *fsm.Context, user store.ID, kind string) Challenge {
-	rule := challengeKinds[kind]
+	return Challenge{Kind: kind}.open(ctx, user)
+}
+
+func (c Challenge) open(ctx *fsm.Context, user store.ID) Challenge {
+	kind, rule := c.Kind, challengeKinds[c.Kind]
 	kept := Challenges(ctx, user, kind, ctx.Clock)
 	kept = kept[:min(len(kept), int(rule.most)-1)]
 	closeChallenges(ctx, user, func(c Challenge) bool { return c.Kind == kind && !slices.Contains(kept, c) })
-	c := Challenge{Kind: kind, Nonce: 1 + int64(ctx.Draw(1<<53)), Until: ctx.Clock.Add(rule.life)}
+	c.Nonce, c.Until = 1+int64(ctx.Draw(1<<53)), ctx.Clock.Add(rule.life)
 	row, _ := challenged.Get(ctx, user)
 	challenged.Put(ctx, challenges{User: user, Open: append([]Challenge{c}, row.Open...)})
 	return c
@@ -68,16 +73,6 @@ func closeChallenges(ctx *fsm.Context, user store.ID, closes func(Challenge) boo
 		challenged.Put(ctx, row)
 	} else if some {
 		challenged.Delete(ctx, user)
-	}
-}
-
-// miss counts a wrong answer.
-func miss(ctx *fsm.Context, user store.ID, nonce int64) {
-	row, _ := challenged.Get(ctx, user)
-	if i := slices.IndexFunc(row.Open, func(c Challenge) bool { return c.Nonce == nonce }); i >= 0 {
-		row.Open = slices.Clone(row.Open)
-		row.Open[i].Misses++
-		challenged.Put(ctx, row)
 	}
 }
 
@@ -113,6 +108,11 @@ func (a *Answer) Redeem(ctx *fsm.Context, kind string) error {
 		return ErrWrongCode
 	}
 	a.close(ctx)
+	if kind == PasswordCode && !Proved(ctx, u) {
+		if err := evict(ctx, u); err != nil {
+			return err
+		}
+	}
 	proveAddress(ctx, &u)
 	return nil
 }
@@ -124,7 +124,8 @@ type Recovery struct {
 	Visit  store.Bytes16 `cbor:"3,keyasint"` // becomes known, so that strangers' guesses do not keep the owner out
 }
 
-// Recover replaces a forgotten password and ends all sessions. The second factor stays.
+// Recover replaces a forgotten password and ends all sessions. The second factor stays,
+// unless the address was never proved: then it may be a stranger's.
 func Recover(ctx *fsm.Context, c Recovery) error {
 	if err := c.Answer.Redeem(ctx, PasswordCode); err != nil {
 		return err

@@ -71,10 +71,14 @@ var ErrTooManyGuesses = fsm.Reject(fsm.Limited, "rate_limit_exceeded")
 func (a *Attempt) Due(r store.Reader, now store.Time) error {
 	for _, t := range a.Tallies() {
 		if left, wait := t.Left(r, now); left <= 0 {
-			return ErrTooManyGuesses.With(fsm.Number("retryAfterSeconds", (wait+store.Second-1)/store.Second))
+			return tooManyFor(wait)
 		}
 	}
 	return nil
+}
+
+func tooManyFor(wait int64) error {
+	return ErrTooManyGuesses.With(fsm.Number("retryAfterSeconds", (wait+store.Second-1)/store.Second))
 }
 
 // due judges an attempt anew: many doors may have let one in where one guess was free,

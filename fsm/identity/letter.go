@@ -46,16 +46,22 @@ func requestLetter(ctx *fsm.Context, c Request) (fsm.Nothing, error) {
 	if !ok || u.SuspendedAt != 0 {
 		return fsm.Nothing{}, nil
 	}
+	switch wait := codeWait(ctx, u.ID, c.Kind, c.Attempt.Known); {
+	case wait > 0 && c.Kind == PasswordCode: // a refusal would tell that there is an account
+		return fsm.Nothing{}, nil
+	case wait > 0:
+		return fsm.Nothing{}, tooManyFor(wait)
+	}
 	Audit(ctx, AuthTrail, u.ID, c.Kind+".request")
-	return fsm.Nothing{}, MailDue.Fire(ctx, letterTo(ctx, u, c.Kind))
+	return fsm.Nothing{}, MailDue.Fire(ctx, letterTo(ctx, u, c.Kind, c.Attempt.Known))
 }
 
 // letterTo has the facts of which its token or its code is derived.
-func letterTo(ctx *fsm.Context, u User, kind string) Letter {
+func letterTo(ctx *fsm.Context, u User, kind string, known bool) Letter {
 	letter := Letter{User: u, Kind: kind}
 	switch kind {
 	case EmailCode, PasswordCode:
-		letter.Facts = []fsm.Detail{fsm.Number(NonceFact, challenge(ctx, u.ID, kind).Nonce)}
+		letter.Facts = []fsm.Detail{fsm.Number(NonceFact, Challenge{Kind: kind, Known: known}.open(ctx, u.ID).Nonce)}
 	case ResetPassword:
 		credential, _ := CredentialOf(ctx, u)
 		letter.Facts = []fsm.Detail{fsm.Number(VersionFact, int64(credential.Version))}
@@ -106,9 +112,7 @@ func replacePassword(ctx *fsm.Context, c Reset) (fsm.Nothing, error) {
 // claim takes the second factor of a user, or ends what may be a stranger's.
 func claim(ctx *fsm.Context, u User, c *Reset) error {
 	if !Proved(ctx, u) {
-		forgetKeys(ctx, u)
-		ForgetFactor(ctx, u.ID)
-		return Claimed.Fire(ctx, u.ID)
+		return evict(ctx, u)
 	}
 	if f, _ := FactorOf(ctx, u.ID); f.Since != 0 { // only codes can be guessed
 		if err := c.Attempt.due(ctx); err != nil {
@@ -117,6 +121,13 @@ func claim(ctx *fsm.Context, u User, c *Reset) error {
 	}
 	_, err := spend(ctx, u.ID, c.Attempt, c.Code)
 	return err
+}
+
+// evict ends what somebody has set up under an address that they never proved.
+func evict(ctx *fsm.Context, u User) error {
+	forgetKeys(ctx, u)
+	ForgetFactor(ctx, u.ID)
+	return Claimed.Fire(ctx, u.ID)
 }
 
 // Verification is the input of ProveAddress: the door has verified the token.

@@ -88,6 +88,9 @@ func Remove(ctx *fsm.Context, u User) error {
 	credentials.Delete(ctx, u.ID)
 	factors.Delete(ctx, u.ID)
 	closeChallenges(ctx, u.ID, func(Challenge) bool { return true })
+	if missed.Has(ctx, u.ID) {
+		missed.Delete(ctx, u.ID)
+	}
 	forgetGrants(ctx, u.ID)
 	forgetKeys(ctx, u)
 	RevokeAll(ctx, u.ID, "")

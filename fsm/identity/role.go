@@ -30,7 +30,7 @@ const (
 	Editor     = "editor"
 	Compliance = "compliance"
 	Operator   = "operator"
-	Admin      = "admin"
+	Admin      = "admin" // MyPayVerse has one too
 )
 
 // role is a right beyond one's own account, in one tenant.
@@ -54,6 +54,7 @@ var roles = []role{
 	{VirtuOZ, Operator, settings.Words{}},
 	{VirtuOZ, Auditor, settings.Words{}},
 	{VirtuOZ, Admin, settings.VirtuOZAdmins},
+	{MyPayVerse, Admin, settings.MyPayVerseAdmins},
 }
 
 // grant is a role that an operator has given to a user.

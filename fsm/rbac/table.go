@@ -37,5 +37,30 @@ var (
 
 	ExportEvents    = read("events.export", "export the events of an object", Compliance)
 	ReplayEvents    = write("events.replay", "compare an object with its events", Operator)
-	OperatePlatform = write("platform.operate", "raise the epoch of roles", Operator)
+	OperatePlatform = write("platform.operate", "raise the epoch of roles, compute paths of files", Operator)
+)
+
+// Published texts. Compliance approves the legal ones, operators the others.
+var (
+	ReadContent    = read("content.read", "read all versions of texts", Editor, Compliance, Operator)
+	EditContent    = write("content.edit", "draft texts and take them through review", Editor, Compliance, Operator)
+	PublishContent = write("content.publish", "publish and roll back texts of the kinds that one approves", Compliance, Operator)
+	PreviewMail    = write("content.preview", "preview mails and send tests of them", Editor, Operator)
+	Translate      = write("content.translate", "look translated messages up", Support, Editor, Compliance, Operator, Auditor)
+)
+
+// The helpdesk. Everybody may ask for help.
+var (
+	UseHelpdesk = write("tickets.use", "open, read and answer one's own tickets", Customer, Support, Editor, Compliance, Operator, Auditor)
+	WorkTickets = write("tickets.work", "answer, note and link the tickets of others", Support, Compliance, Operator)
+	ComputeSLA  = write("tickets.sla", "compute due dates", Support, Operator)
+)
+
+// Crypto custody. What the chains say is reported by the machine, which has no role.
+var (
+	AllocateAddress    = write("address.allocate", "get a deposit address", Customer, Operator)
+	RequestWithdrawal  = write("withdrawal.request", "ask for a withdrawal", Customer).stepUp(Customer)
+	ReadWithdrawals    = read("withdrawal.read", "read withdrawals", Customer, Support, Compliance, Operator)
+	SignWithdrawal     = write("withdrawal.sign", "approve withdrawals", Compliance, Operator).stepUp(Compliance, Operator)
+	RollBackWithdrawal = write("withdrawal.rollback", "take a withdrawal back", Customer, Compliance, Operator).stepUp(Compliance, Operator)
 )

@@ -32,6 +32,8 @@ var eventDrafts = map[history.Kind]draft{
 		Subject: "One of your sessions was ended",
 		Before:  "An old token of one of your sessions was used again. Somebody may have copied it, so that session has ended.", After: notYou,
 	},
+	history.WithdrawalUpdated: {Subject: "News of your withdrawal", Before: "Your withdrawal {{id}} of {{amount}} {{currency}} has the status {{status}}.", After: signIn},
+	history.TicketUpdated:     {Subject: "Support has answered", Before: "Your ticket {{id}} has an answer, and is {{status}}.", After: signIn},
 }
 
 // changes say what has happened to an account.

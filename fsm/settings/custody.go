@@ -1,0 +1,50 @@
+package settings
+
+import (
+	"cmp"
+	"strconv"
+
+	"coffer/fsm/address"
+)
+
+// Values of custody with an outside signer (contract of VirtuOZ, section 15).
+var (
+	BitcoinKey     = accountKey("VIRTUOZ_XPUB_BITCOIN", "bitcoin")
+	EthereumKey    = accountKey("VIRTUOZ_XPUB_ETHEREUM", "ethereum")
+	TronKey        = accountKey("VIRTUOZ_XPUB_TRON", "tron")
+	WithdrawalFees = parsed("VIRTUOZ_WITHDRAWAL_FEES", "", "", "what a withdrawal costs on top of its amount, such as BTC:0.00010000", parseFigures)
+	TravelRuleUSD  = integer("VIRTUOZ_TRAVEL_RULE_USD", 1000, 0, maxDollars, "whole USD from which the Travel Rule applies; 0 is every transfer")
+)
+
+// Values of the MyPayVerse surface and its chains (contract, section 9).
+var (
+	MyPayVerseAdmins   = addressList("MYPAYVERSE_ADMIN_EMAILS", "MyPayVerse administrators, once their addresses are verified; empty means nobody")
+	MyPayVerseHosts    = wordList("COFFER_HOST_MYPAYVERSE", "api.mypayverse.xyz,api.mypayverse.com", "names of the MyPayVerse API: there it answers the paths that surfaces share")
+	MyPayVerseWait     = duration("MYPAYVERSE_SYNC_WAIT", "10s", "how long the answer to a payout waits for the chain")
+	MyPayVerseRequests = integer("MYPAYVERSE_RATE_LIMIT_PER_MIN", 60, 0, maxCount, "requests a minute and client; 0 is no limit, for keys too")
+
+	ChainConfirmations = pairList("COFFER_CHAIN_CONFIRMATIONS", "", "confirmations until final by chain id, such as 56:20; other chains keep their usual ones", byChain)
+	ChainPoll          = duration("COFFER_CHAIN_POLL", "3s", "how often a chain is asked for news")
+	ChainStuckAfter    = duration("COFFER_CHAIN_STUCK_AFTER", "90s", "when a transaction that is not mined gets higher fees")
+	ChainMaxGas        = integer("COFFER_CHAIN_MAX_GAS_GWEI", 100, 1, 1_000_000, "price of gas above which payouts wait")
+)
+
+// accountKey declares the extended public key of a network. A private one is refused.
+func accountKey(name, network string) Parsed[string] {
+	return parsed(name, "", "", "extended public key from which "+network+" addresses are derived; empty means none but a test key in development",
+		func(text string) (string, error) {
+			if text == "" {
+				return "", nil
+			}
+			return text, address.CheckKey(network, text)
+		})
+}
+
+func byChain(pairs []Pair) error {
+	err := cmp.Or(positive(pairs), distinct(pairs, func(p Pair) string { return p.Name }))
+	for _, p := range pairs {
+		id, _ := strconv.ParseUint(p.Name, 10, 64)
+		err = cmp.Or(err, unless(strconv.FormatUint(id, 10) == p.Name, p.Name+" is no chain id"))
+	}
+	return err
+}
