@@ -208,6 +208,7 @@ func (n *Node) openDir() (err error) {
 	if n.given, err = secret.NewDataKeys(string(n.config.Secrets.Data)); err != nil {
 		return err
 	}
+	n.makeChainKey()
 	n.salts, err = ledgerchain.NewKeyRing(n.salt)
 	n.logger.Info("starting", "version", n.config.Version, "node", n.dir.Identity.NodeID, "cluster", n.dir.Identity.ClusterID,
 		"ledger", n.dir.Identity.LedgerID, "config", n.config.summary())

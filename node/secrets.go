@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"coffer/fsm/settings"
+	"coffer/http/evm"
 	"coffer/http/secret"
 )
 
@@ -20,6 +21,7 @@ type Secrets struct {
 	JWT      Secret // signs session tokens; equal on all nodes
 	Salt     Secret // of the chain; equal on all nodes
 	Data     Secret // data keys, the newest first; equal on all nodes
+	Chain    Secret // master keys of hot wallets, the newest first; equal on all nodes
 	ZTideKey Secret // service key of reputation events; empty matches nothing
 
 	lookup func(string) (string, bool) // where all others are; nil for none
@@ -55,18 +57,21 @@ func SecretsFrom(lookup func(string) (string, bool)) (Secrets, error) {
 		JWT:      read("AUTH_JWT_SECRET"),
 		Salt:     read(saltNames...),
 		Data:     read("COFFER_DATA_KEY", "QPAYNET_ENCRYPTION_KEY"),
+		Chain:    read(evm.KeyVariable),
 		ZTideKey: read("ZTIDE_SERVICE_KEY"),
 		lookup:   lookup,
 	}
 	return s, errors.Join(mistakes...)
 }
 
-// named is the secret of a variable; it is empty if nobody has set it. The key of
-// tokens may have been generated.
+// named is the secret of a variable; it is empty if nobody has set it. The keys of
+// tokens and chains may have been generated.
 func (s *Secrets) named(name string) (Secret, error) {
 	switch {
 	case name == "AUTH_JWT_SECRET":
 		return s.JWT, nil
+	case name == evm.KeyVariable:
+		return s.Chain, nil
 	case s.lookup == nil:
 		return "", nil
 	}
@@ -127,6 +132,9 @@ func (s *Secrets) check(mode string) error {
 		if _, err := secret.NewDataKeys(string(s.Data)); err != nil {
 			mistakes = append(mistakes, fmt.Errorf("COFFER_DATA_KEY: %w", err))
 		}
+	}
+	if _, err := evm.NewKeys(string(s.Chain)); err != nil && s.Chain != "" {
+		mistakes = append(mistakes, fmt.Errorf("%s: %w", evm.KeyVariable, err))
 	}
 	if s.ZTideKey != "" && len(s.ZTideKey) < shortestSecret && production {
 		mistakes = append(mistakes, fmt.Errorf("ZTIDE_SERVICE_KEY is shorter than %d characters", shortestSecret))
@@ -219,17 +227,22 @@ func makeSecret(path string) (Secret, error) {
 }
 
 // deriveSecret makes up a secret for development, the same on all nodes and at each start.
-// Its file is for the developer; no node reads it.
 func (n *Node) deriveSecret(name string) string {
 	sum := n.salt.BodyHash([]byte(name + "\n" + string(n.config.Secrets.JWT)))
-	text, path := base64.RawURLEncoding.EncodeToString(sum[:]), n.dir.file(filepath.Join(secretsDir, strings.ToLower(name)))
+	text := base64.RawURLEncoding.EncodeToString(sum[:])
+	n.showSecret(name, text)
+	return text
+}
+
+// showSecret writes a secret to a file for the developer; no node reads it.
+func (n *Node) showSecret(name, text string) {
+	path := n.dir.file(filepath.Join(secretsDir, strings.ToLower(name)))
 	if n.config.Terminal == nil {
-		return text
+		return
 	}
 	if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte(text+"\n"), 0o600)); err != nil {
 		n.logger.Warn("a secret for development cannot be written", "name", name, "err", err)
-		return text
+		return
 	}
 	fmt.Fprintf(n.config.Terminal, "# %s lies in %s\n", name, path)
-	return text
 }

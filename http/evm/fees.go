@@ -1,0 +1,56 @@
+package evm
+
+import "math/big"
+
+// fees are what a transaction offers for a unit of gas, in wei.
+type fees struct {
+	price *big.Int // at most
+	tip   *big.Int // of it for whoever makes the block; nil on chains without a base fee
+}
+
+// offer makes fees of the price that a node suggests. They last until the base fee has doubled.
+// It returns false if the suggested price is above the limit.
+func offer(suggested, base, limit *big.Int) (fees, bool) {
+	if base == nil {
+		return fees{price: suggested}, suggested.Cmp(limit) <= 0
+	}
+	suggested = larger(suggested, base)
+	price := smaller(new(big.Int).Add(suggested, base), limit)
+	tip := larger(new(big.Int).Sub(suggested, base), big.NewInt(1))
+	return fees{price, smaller(tip, price)}, suggested.Cmp(limit) <= 0
+}
+
+// raised are the fees of a variant: all up by 12.5 %, or to those of the market if that is more.
+func (f fees) raised(market fees) fees {
+	next := fees{price: larger(plusAnEighth(f.price), market.price)}
+	if f.tip != nil {
+		next.tip = plusAnEighth(f.tip)
+	}
+	if f.tip != nil && market.tip != nil {
+		next.tip = larger(next.tip, market.tip)
+	}
+	return next
+}
+
+func plusAnEighth(n *big.Int) *big.Int {
+	eighth := new(big.Int).Rsh(new(big.Int).Add(n, big.NewInt(7)), 3)
+	return eighth.Add(n, larger(eighth, big.NewInt(1)))
+}
+
+func times(n *big.Int, factor uint64) *big.Int {
+	return new(big.Int).Mul(n, new(big.Int).SetUint64(factor))
+}
+
+func larger(a, b *big.Int) *big.Int {
+	if a.Cmp(b) < 0 {
+		return b
+	}
+	return a
+}
+
+func smaller(a, b *big.Int) *big.Int {
+	if a.Cmp(b) > 0 {
+		return b
+	}
+	return a
+}
