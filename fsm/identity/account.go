@@ -68,7 +68,7 @@ func create(ctx *fsm.Context, c Register) (User, error) {
 	if _, taken := ByEmail(ctx, ctx.Actor.Tenant, c.Email); taken {
 		return User{}, ErrEmailTaken
 	}
-	u := User{ID: ctx.NewID("usr"), Tenant: ctx.Actor.Tenant, Email: c.Email, Address: c.Address, Name: c.Name, CreatedAt: ctx.Now}
+	u := User{ID: newUserID(ctx), Tenant: ctx.Actor.Tenant, Email: c.Email, Address: c.Address, Name: c.Name, CreatedAt: ctx.Now}
 	users.Put(ctx, u)
 	credentials.Put(ctx, Credential{User: u.ID, Hash: c.Hash, Version: 1, ChangedAt: ctx.Now, Visits: []store.Bytes16{c.Visit}})
 	addDataKey(ctx, u.ID, c.Key)

@@ -61,6 +61,9 @@ func (c Challenge) open(ctx *fsm.Context, user store.ID) Challenge {
 	kept := Challenges(ctx, user, kind, ctx.Clock)
 	kept = kept[:min(len(kept), int(rule.most)-1)]
 	closeChallenges(ctx, user, func(c Challenge) bool { return c.Kind == kind && !slices.Contains(kept, c) })
+	if mailed(kind) && ctx.Actor.Tenant == MyPayVerse {
+		rule.life = OTPLife
+	}
 	c.Nonce, c.Until = 1+int64(ctx.Draw(1<<53)), ctx.Clock.Add(rule.life)
 	row, _ := challenged.Get(ctx, user)
 	challenged.Put(ctx, challenges{User: user, Open: append([]Challenge{c}, row.Open...)})

@@ -12,7 +12,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "identity",
-		Tables: []store.Shape{tenants, users, grants, keys, credentials, factors, guessed, challenged, missed, sessions, dataKeys, keyVersions, auditRows, trailEnds, censuses, statusCounts},
+		Tables: []store.Shape{tenants, users, grants, keys, credentials, factors, guessed, challenged, missed, paced, sessions, dataKeys, keyVersions, auditRows, trailEnds, censuses, statusCounts},
 		Commands: []fsm.Handler{
 			fsm.Handle(CreateTenant, createTenant), fsm.Handle(VerifyEmail, verifyEmail),
 			fsm.Handle(GrantRole, grantRole), fsm.Handle(RevokeRole, revokeRole),
@@ -30,6 +30,8 @@ func Module() fsm.Module {
 			fsm.Handle(ProveAddress, proveAddressOf),
 			fsm.Handle(AddPartner, addPartner), fsm.Handle(SuspendPartner, suspendPartner),
 			fsm.Handle(IssuePartnerKey, issuePartnerKey), fsm.Handle(RevokePartnerKey, revokePartnerKey),
+			fsm.Handle(Apply, apply), fsm.Handle(RequestOTP, requestOTP), fsm.Handle(RedeemOTP, redeemOTP),
+			fsm.Handle(StartVerified, startVerified), fsm.Handle(ResetByOTP, resetByOTP),
 			fsm.Handle(EnrolUser, enrol), fsm.Handle(ChangeStatus, changeStatus),
 		},
 		Before:   before,

@@ -3,6 +3,7 @@ package modules
 
 import (
 	"coffer/fsm"
+	"coffer/fsm/access"
 	"coffer/fsm/account"
 	"coffer/fsm/approval"
 	"coffer/fsm/card"
@@ -50,6 +51,7 @@ func All() []fsm.Module {
 		ledger.Module(),
 		wallet.Module(),
 		approval.Module(),
+		access.Module(),
 		settlement.Module(),
 		payment.Module(),
 		member.Module(),

@@ -144,8 +144,12 @@ func subscribe(ctx *fsm.Context, c Subscribe) (Subscription, error) {
 }
 
 func add(ctx *fsm.Context, owner store.ID, c Subscribe) Subscription {
+	return addIn(ctx, ctx.Actor.Tenant, owner, c)
+}
+
+func addIn(ctx *fsm.Context, tenant string, owner store.ID, c Subscribe) Subscription {
 	s := Subscription{
-		ID: ctx.NewID("whs"), Tenant: ctx.Actor.Tenant, Surface: c.Surface, Owner: owner,
+		ID: ctx.NewID("whs"), Tenant: tenant, Surface: c.Surface, Owner: owner,
 		URL: c.URL, Secret: c.Secret, Events: c.Events, CreatedAt: ctx.Now,
 	}
 	subscriptions.Put(ctx, s)

@@ -14,13 +14,17 @@ func setTarget(ctx *fsm.Context, c Subscribe) (Subscription, error) {
 	if !identity.IsTenant(ctx) {
 		return Subscription{}, identity.ErrInvalidKey
 	}
-	tenant := store.ID(ctx.Actor.Tenant)
+	return Target(ctx, ctx.Actor.Tenant, c)
+}
+
+// Target is SetTarget for any tenant. Who calls it has checked the right to that.
+func Target(ctx *fsm.Context, tenant string, c Subscribe) (Subscription, error) {
 	if c.URL == "" {
-		return Subscription{}, ownerLeaves(ctx, tenant)
+		return Subscription{}, ownerLeaves(ctx, store.ID(tenant))
 	}
-	known, _ := store.Collect(Subscribers(ctx, tenant), 1)
+	known, _ := store.Collect(Subscribers(ctx, store.ID(tenant)), 1)
 	if len(known) == 0 {
-		return add(ctx, "", c), nil
+		return addIn(ctx, tenant, "", c), nil
 	}
 	return known[0].change(ctx, Change{URL: c.URL, Secret: c.Secret}), nil
 }

@@ -29,8 +29,9 @@ type Call struct {
 	params  []string // of the path, in order
 	body    string
 	actor   fsm.Actor
-	refused *Problem // why its credential opens no protected route
-	relay   *relay   // nil for what has come over the network
+	refused *Problem     // why its credential opens no protected route
+	relay   *relay       // nil for what has come over the network
+	miss    func() error // see OnMiss
 
 	exchange Exchange // with the codec of the area
 	unread   bool     // parts of the body are still to come

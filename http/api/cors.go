@@ -62,6 +62,9 @@ func (c *Call) preflight(allow string) {
 	c.set(headerAllow, allow)
 	c.set(headerAllowMethods, allow)
 	c.header[headerAllowHeaders] = allowedHeaders
+	if own := c.area.RequestHeaders; own != "" {
+		c.set(headerAllowHeaders, allowedHeaders[0]+", "+own)
+	}
 	c.header[headerMaxAge] = preflightMaxAge
 	c.send(http.StatusNoContent, nil, nil)
 }

@@ -106,5 +106,12 @@ func (c *Call) fingerprint(canonical []byte) {
 	buffers.Put(buffer)
 }
 
+// DependsOn makes a text beside path, query and body part of what an idempotency key stands for.
+func (c *Call) DependsOn(text string) {
+	if c.key != "" {
+		c.bodyHash = c.mux.options.BodyHash(append(appendSized(nil, text), c.bodyHash[:]...))
+	}
+}
+
 // buffers are bytes for bodies on their way in and out.
 var buffers = sync.Pool{New: func() any { return new(make([]byte, 0, 4096)) }}

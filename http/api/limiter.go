@@ -11,8 +11,9 @@ import (
 // Its memory is bounded: clients beyond the exact counters of a shard share
 // hashed ones, which may only count too much.
 type limiter struct {
-	seed   maphash.Seed
-	shards [limiterShards]limiterShard
+	seed    maphash.Seed
+	shards  [limiterShards]limiterShard
+	buckets buckets
 }
 
 const (

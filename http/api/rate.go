@@ -29,6 +29,8 @@ type Limit struct {
 	ByUser   bool // counts the actor instead of the client address
 	// ByTenant counts all callers of a tenant together, once they have the right to the route.
 	ByTenant bool
+	// Bucket gives requests back one by one instead of in windows. All classes of the surface share it.
+	Bucket bool
 }
 
 // Limits looks up the limit of a class for a caller. It runs for every request.
@@ -143,8 +145,12 @@ func (c *Call) count(of class, allowed Limit, cost uint32) (used int, reset int6
 	if !allowed.ByTenant {
 		client = c.clientKey(allowed.ByUser)
 	}
-	used = int(c.mux.limiter.add(of.number, client, cost, now))
 	end := now.Truncate(window).Add(window)
+	if allowed.Bucket {
+		used, end = c.mux.limiter.draw(c.area.write.number, client, allowed.Requests, cost, now)
+	} else {
+		used = int(c.mux.limiter.add(of.number, client, cost, now))
+	}
 	reset = int64(end.Sub(now)+time.Second-1) / int64(time.Second)
 	remaining := max(0, allowed.Requests-used)
 

@@ -13,6 +13,7 @@ import (
 type Credential struct {
 	Scheme string
 	Actor  fsm.Actor
+	Tenant string // whose surface is meant where paths are shared; may be empty
 }
 
 // Refusal is a problem with the words that its area has for it.

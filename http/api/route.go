@@ -27,6 +27,8 @@ type Spec struct {
 	Audited bool
 	// ReadOnly is for a POST that takes a body and changes nothing.
 	ReadOnly bool
+	// Follows lets a write answer what has become of its command, see Call.Follow.
+	Follows bool
 	// FourEyes names an act that waits for a second person while settings want one.
 	// That person needs one of the Roles; see Waiting.
 	FourEyes string

@@ -49,7 +49,7 @@ func (c *Call) findRoute() *Problem {
 	if c.target == nil {
 		return m.otherMethod(c, path)
 	}
-	c.mean(c.target.byHost(c.request.Host))
+	c.mean(c.named())
 	if encoded && !c.decodeParams() {
 		c.target = nil
 		return m.unrouted(c, &Problem{Kind: fsm.NotFound, Code: CodeNotFound})

@@ -19,13 +19,14 @@ import (
 // fits best; else the first surface of the list.
 
 // Fit is how well a request fits the users of a surface.
-type Fit uint8
+type Fit int8
 
 // The fits that Recognise tells apart, worst first.
 const (
-	Stranger Fit = iota // fits nobody, or somebody who has to wait before the next try
-	Known               // somebody has the name, but another password
-	Proved              // the password is right
+	Absent   Fit = iota - 1 // nobody has the name, on a surface that makes no secret of that
+	Stranger                // fits nobody, or somebody who has to wait before the next try
+	Known                   // somebody has the name, but another password
+	Proved                  // the password is right
 )
 
 // Recognise makes a shared route say how well a request fits its users. It is
@@ -89,21 +90,29 @@ func bodyMembers(in reflect.Type) (names []string) {
 	return names
 }
 
-// byHost is the rival whose host is asked, else the target itself.
-func (t *target) byHost(host string) *target {
-	for _, rival := range t.rivals {
-		if rival.area.surface.on() && rival.area.surface.Owns(host) {
+// named is the rival whose surface the call names, else its target.
+func (c *Call) named() *target {
+	for _, rival := range c.target.rivals {
+		if rival.area.surface.on() && c.names(rival.area.surface) {
 			return rival
 		}
 	}
-	return t
+	return c.target
+}
+
+// names tells that a surface is meant by the host, or by who relays the call.
+func (c *Call) names(s *Surface) bool {
+	if c.relay != nil && c.relay.as.Tenant != "" {
+		return c.relay.as.Tenant == s.Tenant
+	}
+	return s.Owns(c.request.Host)
 }
 
 // choose finds out which surface a shared write means. The request has been
 // counted by the first of them, and then counts for the chosen one too.
 func (c *Call) choose() *Problem {
 	first := c.target
-	if len(first.rivals) == 0 || !first.Writes() || first.area.surface.Owns(c.request.Host) {
+	if len(first.rivals) == 0 || !first.Writes() || c.names(first.area.surface) {
 		return nil
 	}
 	body, problem := readAll(c, nil, first.binder.limit)
@@ -131,7 +140,7 @@ func (c *Call) rewind(body []byte) { c.request.Body = io.NopCloser(bytes.NewRead
 
 // meant looks at the body, and at the users that it may fit.
 func (c *Call) meant(body []byte) (*target, error) {
-	best, fit := c.target, Stranger
+	best := c.target
 	var members map[string]jsontext.Value
 	if err := json.Unmarshal(body, &members); err != nil {
 		return best, nil // to be refused
@@ -142,18 +151,36 @@ func (c *Call) meant(body []byte) (*target, error) {
 			return t, nil
 		}
 	}
-	for _, t := range rivals { // all of them, so that the time tells nothing
-		if t.fit == nil {
+	return c.fittest(rivals, body)
+}
+
+// OnMiss says how a route that recognises a wrong password counts it, if it is wrong everywhere
+// and another surface answers. After an error the route answers itself.
+func (c *Call) OnMiss(count func() error) { c.miss = count }
+
+// fittest asks all rivals, so that the time tells nothing. The first is spared where nobody contests it.
+func (c *Call) fittest(rivals []*target, body []byte) (*target, error) {
+	first := c.target
+	best, fit, contested := first, Known, false
+	misses := make([]func() error, len(rivals))
+	for i, t := range slices.Backward(rivals) {
+		if t.fit == nil || t == first && !contested {
 			continue
 		}
 		c.rewind(body)
-		c.target, c.area, c.actor = t, t.area, fsm.Actor{Tenant: t.area.surface.Tenant}
+		c.target, c.area, c.actor, c.miss = t, t.area, fsm.Actor{Tenant: t.area.surface.Tenant}, nil
 		found, err := t.fit(c, t.binder)
 		if err != nil {
 			return nil, err
 		}
-		if found > fit {
+		misses[i], contested = c.miss, contested || found != Absent
+		if found >= fit {
 			best, fit = t, found
+		}
+	}
+	for i, t := range rivals {
+		if fit != Proved && t != best && misses[i] != nil && misses[i]() != nil {
+			return t, nil
 		}
 	}
 	return best, nil

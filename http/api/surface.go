@@ -77,6 +77,8 @@ type Area struct {
 	Origins Origins
 	// Cookies lets an origin that was chosen by its name send them.
 	Cookies bool
+	// RequestHeaders are those of its own that web pages may send, with commas.
+	RequestHeaders string
 	// Parameters are those of the query that every route takes beside its own.
 	Parameters []string
 	// Tellers say what the area tells outside, by the kind of event.

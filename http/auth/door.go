@@ -82,7 +82,7 @@ func (d *Door) fail(c *api.Call, a *attempt, action string, answer error) error 
 }
 
 // Recognise tells how well an address and a password fit the users of this surface.
-// It counts nothing: the handler that is chosen does.
+// The handler that is chosen counts a wrong password; see api.Call.OnMiss for the others.
 func (d *Door) Recognise(c *api.Call, address, password string) (api.Fit, error) {
 	a, err := d.begin(c, address)
 	if identity.ErrTooManyGuesses.Is(err) {
@@ -98,6 +98,12 @@ func (d *Door) Recognise(c *api.Call, address, password string) (api.Fit, error)
 	case right:
 		return api.Proved, nil
 	}
+	c.SetFrom(a.key.Seal)
+	caller := c.Aside()
+	c.OnMiss(func() error {
+		_, err := identity.RecordFailure.Submit(caller, d.services.Proposer, identity.Failure{User: a.user.ID, Action: "login.failed", Attempt: a.Attempt})
+		return err
+	})
 	return api.Known, nil
 }
 

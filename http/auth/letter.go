@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/http/api"
 	"coffer/http/secret"
@@ -34,6 +35,11 @@ func readToken(hashes *secret.Tokens, kind string, u identity.User, version uint
 // Request asks for a mail of a kind, to an address or for "" to the acting user. Answer
 // and time are the same whether there is such a user. It takes the command of the call.
 func (d *Door) Request(c *api.Call, kind, address string) error {
+	return d.RequestBy(c, identity.RequestLetter, kind, address)
+}
+
+// RequestBy is Request with another command.
+func (d *Door) RequestBy(c *api.Call, command fsm.Command[identity.Request, fsm.Nothing], kind, address string) error {
 	a, err := d.find(c, address)
 	if err != nil {
 		return err
@@ -41,7 +47,7 @@ func (d *Door) Request(c *api.Call, kind, address string) error {
 	c.SetFrom(a.key.Seal)
 	in := identity.Request{User: a.user.ID, Kind: kind, Attempt: a.named(kind + " ")}
 	in.Attempt.Known = a.Known && address != "" // a user has many sessions, and maybe not the address
-	_, err = identity.RequestLetter.Submit(c, d.services.Proposer, in)
+	_, err = command.Submit(c, d.services.Proposer, in)
 	return err
 }
 
