@@ -10,7 +10,7 @@ ifeq ($(shell command -v $(firstword $(shell $(GO) env CC))),)
 export CGO_ENABLED = 0
 endif
 
-.PHONY: help run cluster build check program test race lint bench golden faults fuzz clients screenshots clean
+.PHONY: help run cluster build check program test race lint bench golden geth faults fuzz clients screenshots clean
 
 help: ## Show the targets.
 	@grep -hE '^[a-z]+:.*##' $(MAKEFILE_LIST) | sed 's/:.*## /\t/' | expand -t 12
@@ -46,6 +46,7 @@ TEST            := COFFER_TEST_PROGRAM=$(PROGRAM) GOGC=300 $(GO) test -exec 'env
 
 program:
 	@command -v strace >/dev/null || echo "There is no strace: no node is killed at a chosen system call."
+	@test -x "$(GETH_DIR)/geth" || echo "There is no geth: no payout meets a real chain. make geth builds it."
 	GOGC=300 $(GO) build -trimpath -tags $(TAGS),rig -o $(PROGRAM) .
 
 test: lint program ## Run all tests but the long ones of make faults; concurrent code with the race detector if there is a C compiler.
@@ -81,13 +82,21 @@ golden: ## Rewrite all goldens; read the diff.
 	$(GO) test -trimpath -tags $(TAGS) ./fsm/modules ./node ./http/contract -run 'Golden|Wire|Permanent|OldLog|API' -update
 	$(GO) test -trimpath -tags $(TAGS) . -run TestScripts/version -update
 
+# Where http/evm/gethtest looks for it: below the cache directory of the user.
+GETH_VERSION := 1.16.9
+USER_CACHE   := $(if $(filter Darwin,$(shell uname)),$(HOME)/Library/Caches,$(or $(XDG_CACHE_HOME),$(HOME)/.cache))
+GETH_DIR     := $(USER_CACHE)/coffer/geth-$(GETH_VERSION)
+
+geth: ## Build geth once, in about five minutes. Without it the tests on a real chain are skipped.
+	test -x "$(GETH_DIR)/geth" || GOBIN="$(GETH_DIR)" CGO_ENABLED=0 $(GO) install -trimpath github.com/ethereum/go-ethereum/cmd/geth@v$(GETH_VERSION)
+
 # With FAULTS a fault runs as often as it is stated, in lanes: clusters side by side,
 # each renewed after a few rounds. FAULT=T8 picks one fault, COUNT=20 how often, over
 # all lanes, LANES=6 how many lanes instead of the fault's own number, MINUTES=40
 # begins no lap later than that (of each fault; a lap takes one to three minutes),
 # SEED=1 the first seed. Every fault ends with a line "FAULTS ...": counts, violations
 # and figures, also when its time was over. Of a lap that failed the files stay.
-faults: ## Long fault loops on every package. FAULT=T8 COUNT=20 MINUTES=40 LANES=6 SEED=1: see above.
+faults: geth ## Long fault loops on every package. FAULT=T8 COUNT=20 MINUTES=40 LANES=6 SEED=1: see above.
 	@if [ -n "$(FAULT)" ]; then \
 	  grep -rqE 'func Test$(FAULT)[A-Z]|"$(FAULT)_' --include=*_test.go store cluster node || { echo "there is no fault $(FAULT)"; exit 2; }; \
 	  FAULTS=1 $(GO) test -count=1 -tags $(TAGS) -timeout 24h ./store ./cluster ./node ./node/rig -run '^TestFaults$$/^$(FAULT)_|^Test$(FAULT)[A-Z]' -v; \

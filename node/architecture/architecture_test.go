@@ -306,6 +306,7 @@ var skips = map[string]string{
 	"node/rig/disk_test.go diskErrors":                                   "needs strace",
 	"node/rig/disk_test.go mount":                                        "needs the right to mount a disk",
 	"node/rig/tracer_test.go tracing":                                    "needs strace, and a system that lets it kill",
+	"http/evm/gethtest/geth.go program":                                  "needs geth, which make geth builds",
 	"http/page/pagetest/reader.go NewReader":                             "needs Chromium",
 	"http/bankfile/schema_test.go schemaOf":                              "needs xmllint, and a schema as ISO has published it",
 	"http/contract/clients_test.go TestGeneratedClientsMoveMoney":        "make clients runs it",

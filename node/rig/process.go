@@ -4,6 +4,7 @@ package rig
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"os"
 	"os/exec"
@@ -28,6 +29,7 @@ type Node struct {
 	place  int    // decides the addresses
 	known  string // address of the cluster port that the members know; relays know the true one
 	relay  string // address of its relay
+	verb   string // that starts it; dev when empty
 	flags  []string
 	env    []string // variables beside those of every node
 	prefix []string // what the program is started with, such as a tracer
@@ -81,7 +83,7 @@ var unlimited = []string{
 // Launch starts the process and does not wait until it serves.
 func (n *Node) Launch(flags ...string) {
 	n.t.Helper()
-	arguments := []string{"dev", "--data-dir", n.Dir, "--http-addr", n.HTTP, "--no-access-log"}
+	arguments := []string{cmp.Or(n.verb, "dev"), "--data-dir", n.Dir, "--http-addr", n.HTTP, "--no-access-log"}
 	if n.Port != "" {
 		arguments = append(arguments, "--cluster-addr", n.Port)
 	}
