@@ -18,6 +18,7 @@ import (
 	"coffer/fsm/governance"
 	"coffer/fsm/history"
 	"coffer/fsm/holder"
+	"coffer/fsm/hotwallet"
 	"coffer/fsm/identity"
 	"coffer/fsm/issuing"
 	"coffer/fsm/kyc"
@@ -56,6 +57,7 @@ func All() []fsm.Module {
 		payment.Module(),
 		member.Module(),
 		funds.Module(),
+		hotwallet.Module(),
 		holder.Module(),
 		account.Module(),
 		issuing.Module(),

@@ -62,14 +62,18 @@ func (b *Books) Expected() ledger.Amount {
 // Network is the rail on which cards that are issued here pay. It has no payments of its own.
 const Network = "network"
 
+// Custody is the rail of chains, likewise. Its part of the fees is what they have taken.
+const Custody = "custody"
+
 // rails have accounts of their own; money without a rail is in the one without.
-var rails = []string{"", Sandbox, Bank, Stripe, Network}
+var rails = []string{"", Sandbox, Bank, Stripe, Network, Custody}
 
 // BooksOf returns the books of a tenant, by currency.
 func BooksOf(r store.Reader, tenant string) (list []Books) {
 	for s := range ledger.Supplies(r, tenant) {
 		fees, _ := ledger.Get(r, ledger.System(tenant, ledger.Fees, s.Currency))
-		b := Books{Currency: s.Currency, Supply: s.Amount, Fees: fees.Balance()}
+		spent, _ := ledger.Get(r, ledger.Clearing(tenant, ledger.Fees, s.Currency, Custody))
+		b := Books{Currency: s.Currency, Supply: s.Amount, Fees: fees.Balance() + spent.Balance()}
 		for _, rail := range rails {
 			in, _ := ledger.Get(r, ledger.Clearing(tenant, ledger.Funding, s.Currency, rail))
 			out, _ := ledger.Get(r, ledger.Clearing(tenant, ledger.Payout, s.Currency, rail))
