@@ -47,6 +47,7 @@ type metrics struct {
 	transfers     *prometheus.CounterVec
 	restoreTime   prometheus.Gauge
 	webhooks      *prometheus.CounterVec
+	broadcasts    *prometheus.CounterVec
 	alerts        prometheus.Counter
 }
 
@@ -243,6 +244,7 @@ func (m *metrics) watch(n *Node) {
 	m.watchMails(n)
 	m.watchTrialBalance(n)
 	m.watchWebhooks(n)
+	m.watchChains(n)
 	gauge("coffer_settings_disagreement", "Settings that this node's environment wants otherwise.", func() float64 {
 		v := n.db.Latest()
 		defer v.Close()

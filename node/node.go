@@ -17,6 +17,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/modules"
 	"coffer/http/console"
+	"coffer/http/evm"
 	"coffer/http/mail"
 	"coffer/http/personal"
 	"coffer/http/secret"
@@ -39,6 +40,7 @@ type Node struct {
 	given    *secret.DataKeys
 	personal *personal.Keys
 	egress   *http.Client // for all calls to others
+	rail     *evm.Rail    // to the chains of customers
 	alerts   chan string  // to the operator's URL
 	db       *store.DB
 	machine  *fsm.Machine
@@ -154,6 +156,7 @@ func (n *Node) logReady() {
 		n.logger.Error("an alarm is raised", "kind", alarm.Kind, "about", alarm.Node, "reason", alarm.Reason)
 	}
 	n.logMail()
+	n.checkChainKeys()
 	var surfaces []string
 	for _, surface := range n.server.api.On() {
 		surfaces = append(surfaces, surface.Name)
@@ -364,6 +367,7 @@ func (n *Node) tasks() []task.Task {
 	all := []task.Task{task.Expiry(), task.Checkouts(), task.Requests(), task.Votes(), task.Cards(), task.Erasure(), task.Approvals(), task.Assertion(), task.ChainScan(n.salts), task.Days(), n.rewrapDataKeys(),
 		task.Files(), task.Cases(), task.Escrows(), task.Issuing(), task.Authorizations(), task.Sandbox(), task.Settlements(), task.Rates(n.egress), task.Alerts(n.egress, n.alerts, n.logger)}
 	all = append(all, n.webhooks()...)
+	all = append(all, n.chains()...)
 	if cards := stripe.Open(n.secret, n.egress); cards != nil {
 		all = append(all, task.Refunds(cards.Refund, n.alert))
 	}

@@ -108,6 +108,7 @@ func (n *Node) services() (api.Services, error) {
 	private := api.Settings(services, func(v *store.View) bool { return settings.PrivateTargets.Of(v) })
 	n.egress = egress.New(egress.Options{Private: func() bool { return *private() }})
 	services.Egress = n.egress
+	n.openRail(services)
 	return services, nil
 }
 

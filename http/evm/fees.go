@@ -1,6 +1,9 @@
 package evm
 
-import "math/big"
+import (
+	"context"
+	"math/big"
+)
 
 // fees are what a transaction offers for a unit of gas, in wei.
 type fees struct {
@@ -8,16 +11,26 @@ type fees struct {
 	tip   *big.Int // of it for whoever makes the block; nil on chains without a base fee
 }
 
+// market is the fees for a new transaction. They are never above the cap.
+type market struct {
+	fees
+	tooHigh bool // the chain asks for more
+}
+
+func (c client) market(ctx context.Context, head header, limit *big.Int) (market, error) {
+	suggested, err := c.amount(ctx, "eth_gasPrice")
+	return offer(suggested, head.BaseFeePerGas.ToInt(), limit), err
+}
+
 // offer makes fees of the price that a node suggests. They last until the base fee has doubled.
-// It returns false if the suggested price is above the limit.
-func offer(suggested, base, limit *big.Int) (fees, bool) {
+func offer(suggested, base, limit *big.Int) market {
 	if base == nil {
-		return fees{price: suggested}, suggested.Cmp(limit) <= 0
+		return market{fees{price: smaller(suggested, limit)}, suggested.Cmp(limit) > 0}
 	}
 	suggested = larger(suggested, base)
 	price := smaller(new(big.Int).Add(suggested, base), limit)
 	tip := larger(new(big.Int).Sub(suggested, base), big.NewInt(1))
-	return fees{price, smaller(tip, price)}, suggested.Cmp(limit) <= 0
+	return market{fees{price, smaller(tip, price)}, suggested.Cmp(limit) > 0}
 }
 
 // raised are the fees of a variant: all up by 12.5 %, or to those of the market if that is more.

@@ -7,6 +7,7 @@ import (
 	"coffer/fsm/account"
 	"coffer/fsm/clearing"
 	"coffer/fsm/file"
+	"coffer/fsm/hotwallet"
 	"coffer/fsm/issuing"
 	"coffer/fsm/kyc"
 	"coffer/fsm/payment"
@@ -21,6 +22,9 @@ func Cases() Task { return whenDue("cases", kyc.NextExpiry, kyc.ExpireCases) }
 
 // Issuing renews and expires payment cards.
 func Issuing() Task { return whenDue("issuing", issuing.NextDue, issuing.AttendDue) }
+
+// Unsigned ends the payouts of hot wallets that were not decided or signed in time.
+func Unsigned() Task { return whenDue("unsigned", hotwallet.NextExpiry, hotwallet.Expire) }
 
 // Settlements makes the days of card issuers final.
 func Settlements() Task { return whenDue("settlements", account.NextClose, account.CloseDays) }
