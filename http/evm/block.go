@@ -1,8 +1,10 @@
 package evm
 
 import (
+	"cmp"
 	"context"
 	"encoding/binary"
+	"slices"
 	"time"
 
 	"github.com/ethereum/go-ethereum/common"
@@ -98,6 +100,13 @@ func (c client) before(ctx context.Context, h header, limit time.Time) (header, 
 		h = older
 	}
 	return h, nil
+}
+
+// distinct lists blocks once each, the oldest first.
+func distinct(blocks []hotwallet.Block, more ...hotwallet.Block) []hotwallet.Block {
+	all := slices.Concat(blocks, more)
+	slices.SortFunc(all, func(a, b hotwallet.Block) int { return cmp.Compare(a.Number, b.Number) })
+	return slices.Compact(all)
 }
 
 // below subtracts, down to the first block.

@@ -26,8 +26,8 @@ type scanner struct {
 	refusedAt time.Time
 }
 
-// scan returns the transfers from the first block up to one that is at most the last.
-func (s *scanner) scan(ctx context.Context, node client, token string, first, last uint64) (logs []hotwallet.Log, reached uint64, err error) {
+// scan returns the token's events from the first block up to one that is at most the last.
+func (s *scanner) scan(ctx context.Context, node client, token string, first, last uint64) (logs []logEntry, reached uint64, err error) {
 	for time.Since(s.refusedAt) > logsRest {
 		reached = min(last, first+s.span-1)
 		if logs, err = node.logs(ctx, token, first, reached); err == nil {
@@ -57,7 +57,7 @@ func (p *pass) addLogs(ctx context.Context, r *hotwallet.Report) error {
 	if p.Settings.Token == "" || first > r.To.Number {
 		return nil
 	}
-	logs, reached, err := p.scanner.scan(ctx, p.node, p.Settings.Token, first, r.To.Number)
+	entries, reached, err := p.scanner.scan(ctx, p.node, p.Settings.Token, first, r.To.Number)
 	if refusal(err) {
 		p.found[hotwallet.DepositsOff], r.Gap = true, first
 		return nil
@@ -65,6 +65,7 @@ func (p *pass) addLogs(ctx context.Context, r *hotwallet.Report) error {
 	if err != nil {
 		return err
 	}
+	logs := transfers(p.Settings.Token, entries)
 	if slices.ContainsFunc(logs, func(l hotwallet.Log) bool { return l.Block < first || l.Block > reached }) {
 		return errMoved
 	}
@@ -75,7 +76,7 @@ func (p *pass) addLogs(ctx context.Context, r *hotwallet.Report) error {
 		reached = r.Logs[maxLogs].Block
 		r.Logs = slices.DeleteFunc(r.Logs, func(l hotwallet.Log) bool { return l.Block > reached })
 	}
-	p.found[hotwallet.DepositsOff] = false
+	p.found[hotwallet.DepositsOff], r.Blocks = false, blocksOf(r.Logs, entries)
 	return p.endLogs(ctx, r, reached)
 }
 

@@ -17,12 +17,12 @@ var transferTopic = common.HexToHash("0xddf252ad1be2c89b69c2b068fc378daa952ba7f1
 
 // logEntry is an event of any contract.
 type logEntry struct {
-	Address               common.Address
-	Topics                []common.Hash
-	Data                  hexutil.Bytes
-	TransactionHash       common.Hash
-	BlockNumber, LogIndex hexutil.Uint64
-	Removed               bool
+	Address                    common.Address
+	Topics                     []common.Hash
+	Data                       hexutil.Bytes
+	TransactionHash, BlockHash common.Hash
+	BlockNumber, LogIndex      hexutil.Uint64
+	Removed                    bool
 }
 
 // receipt is what a transaction has done.
@@ -40,7 +40,7 @@ func transfers(token string, entries []logEntry) (logs []hotwallet.Log) {
 	order := func(a, b logEntry) int {
 		return cmp.Or(cmp.Compare(a.BlockNumber, b.BlockNumber), cmp.Compare(a.LogIndex, b.LogIndex), a.TransactionHash.Cmp(b.TransactionHash))
 	}
-	entries = slices.DeleteFunc(slices.Clone(entries), func(e logEntry) bool { return e.Removed || lower(e.Address) != token })
+	entries = ofToken(token, entries)
 	slices.SortFunc(entries, order)
 	places := map[common.Hash]uint64{}
 	for _, e := range slices.CompactFunc(entries, func(a, b logEntry) bool { return order(a, b) == 0 }) {
@@ -56,11 +56,10 @@ func transfers(token string, entries []logEntry) (logs []hotwallet.Log) {
 	return logs
 }
 
-// logs asks for all transfers of a token in some blocks. It names no wallet, so their number costs nothing.
-func (c client) logs(ctx context.Context, token string, first, last uint64) ([]hotwallet.Log, error) {
+// logs asks for all events of a token in some blocks. It names no wallet, so their number costs nothing.
+func (c client) logs(ctx context.Context, token string, first, last uint64) ([]logEntry, error) {
 	filter := map[string]any{"address": token, "fromBlock": hexutil.Uint64(first), "toBlock": hexutil.Uint64(last)}
-	entries, err := ask[[]logEntry](ctx, c, "eth_getLogs", filter)
-	return transfers(token, entries), err
+	return ask[[]logEntry](ctx, c, "eth_getLogs", filter)
 }
 
 func (c client) receipts(ctx context.Context, block uint64) ([]receipt, error) {
@@ -68,17 +67,35 @@ func (c client) receipts(ctx context.Context, block uint64) ([]receipt, error) {
 }
 
 // logsOfReceipts is logs for a node that refuses them.
-func (c client) logsOfReceipts(ctx context.Context, token string, first, last uint64) (logs []hotwallet.Log, err error) {
+func (c client) logsOfReceipts(ctx context.Context, token string, first, last uint64) (logs []logEntry, err error) {
 	for block := first; block <= last; block++ {
 		receipts, err := c.receipts(ctx, block)
 		if err != nil {
 			return nil, err
 		}
 		for _, r := range receipts {
-			logs = append(logs, transfers(token, r.Logs)...)
+			logs = append(logs, ofToken(token, r.Logs)...)
 		}
 	}
 	return logs, nil
+}
+
+func ofToken(token string, entries []logEntry) []logEntry {
+	return slices.DeleteFunc(slices.Clone(entries), func(e logEntry) bool { return e.Removed || lower(e.Address) != token })
+}
+
+// blocksOf lists the blocks in which a node says that it has found some transfers.
+func blocksOf(logs []hotwallet.Log, entries []logEntry) (blocks []hotwallet.Block) {
+	wanted := map[uint64]bool{}
+	for _, l := range logs {
+		wanted[l.Block] = true
+	}
+	for _, e := range entries {
+		if wanted[uint64(e.BlockNumber)] && !e.Removed {
+			blocks = append(blocks, hotwallet.Block{Number: uint64(e.BlockNumber), Hash: e.BlockHash.Hex()})
+		}
+	}
+	return slices.Compact(blocks)
 }
 
 func logsOf(hash string, logs []hotwallet.Log) []hotwallet.Log {

@@ -37,7 +37,8 @@ func (p *pass) observe(ctx context.Context) error {
 	if market, err := p.market(); err == nil { // blocks are booked without a price too
 		r.PayoutCost = custody.NativeOf(times(market.price, payoutGas))
 	}
-	if err := p.node.confirm(ctx, r.After, end.block()); err != nil {
+	r.Blocks = distinct(r.Blocks)
+	if err := p.node.confirm(ctx, distinct(r.Blocks, r.After, end.block())...); err != nil {
 		return err
 	}
 	p.reportedAt, p.reported = time.Now(), true

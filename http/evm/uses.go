@@ -26,28 +26,40 @@ func missing(err error) error {
 // not be made: its blocks are not read again.
 func (p *pass) addUses(ctx context.Context, r *hotwallet.Report) error {
 	for _, slot := range p.slots {
-		at := slices.IndexFunc(r.Accounts, func(a hotwallet.Account) bool { return a.Address == slot.Sender })
-		if at >= 0 && r.Accounts[at].Nonce <= slot.Nonce {
+		nonce, exact, err := p.nonceAfter(ctx, r, slot.Sender)
+		if err != nil {
+			return err
+		}
+		if nonce <= slot.Nonce {
 			continue
 		}
 		after := r.After.Number
-		if at >= 0 { // it is used, maybe while a node denied that
+		if exact { // it may have been used while a node denied that
 			after = min(after, max(slot.SignedAfter, below(after, maxSpan)))
 		}
 		use, err := p.useOf(ctx, slot, after, r.To.Number)
 		switch within := use.Block != 0 && use.Block <= r.To.Number; {
 		case err != nil:
 			return err
-		case !within && at >= 0:
+		case !within && exact:
 			return errHistory
 		case len(logsOf(use.Hash, r.Logs)) > len(use.Logs):
 			return errMoved // the receipt denies a payment that the logs show
 		case within:
 			use.Sender, use.Nonce = slot.Sender, slot.Nonce
-			r.Uses = append(r.Uses, use)
+			r.Uses, r.Blocks = append(r.Uses, use), append(r.Blocks, p.confirmed[use.Block])
 		}
 	}
 	return nil
+}
+
+// nonceAfter is a sender's nonce exactly at the end of a report, or else at the head.
+func (p *pass) nonceAfter(ctx context.Context, r *hotwallet.Report, sender string) (nonce uint64, exact bool, err error) {
+	if at := slices.IndexFunc(r.Accounts, func(a hotwallet.Account) bool { return a.Address == sender }); at >= 0 {
+		return r.Accounts[at].Nonce, true, nil
+	}
+	nonce, err = p.node.nonce(ctx, sender, r.Head)
+	return nonce, false, err
 }
 
 // useOf finds the receipt of a variant, or else reads blocks. It is zero if they have no such nonce.
@@ -89,16 +101,21 @@ func (p *pass) useBy(ctx context.Context, r receipt) (hotwallet.Use, error) {
 	if !use.Reverted {
 		use.Logs = transfers(p.Settings.Token, r.Logs)
 	}
-	if r.BlockHash == p.head.Hash {
-		return use, nil
+	block := hotwallet.Block{Number: use.Block, Hash: r.BlockHash.Hex()}
+	if p.confirmed[use.Block] != block {
+		if err := p.node.confirm(ctx, block); err != nil {
+			return use, err
+		}
 	}
-	return use, p.node.confirm(ctx, hotwallet.Block{Number: use.Block, Hash: r.BlockHash.Hex()})
+	p.confirmed[use.Block] = block
+	return use, nil
 }
 
 // useIn finds out what a transaction of a block has done. A node that shows no log at all
 // may have lost them, so only the block's bloom or other logs prove that it paid nothing.
 func (p *pass) useIn(ctx context.Context, h header, t included) (hotwallet.Use, error) {
 	use := hotwallet.Use{Hash: t.Hash.Hex(), Block: uint64(h.Number)}
+	p.confirmed[use.Block] = h.block()
 	receipts, _ := p.node.receipts(ctx, use.Block) // the logs can do without
 	if at := slices.IndexFunc(receipts, func(r receipt) bool { return r.TransactionHash == t.Hash }); at >= 0 {
 		return p.useBy(ctx, receipts[at])
@@ -110,7 +127,7 @@ func (p *pass) useIn(ctx context.Context, h header, t included) (hotwallet.Use, 
 	if err == nil && len(logs) == 0 {
 		err = errHistory
 	}
-	use.Logs = logsOf(use.Hash, logs)
+	use.Logs = logsOf(use.Hash, transfers(p.Settings.Token, logs))
 	use.Reverted = len(use.Logs) == 0
 	return use, missing(err)
 }

@@ -36,9 +36,10 @@ type worker struct {
 type pass struct {
 	*worker
 	books
-	head   header
-	market func() (market, error) // asks once
-	bodies map[uint64]body
+	head      header
+	market    func() (market, error) // asks once
+	bodies    map[uint64]body
+	confirmed map[uint64]hotwallet.Block // in which nonces were used
 
 	found    map[hotwallet.Code]bool // problems that are there, or certainly not
 	waits    []hotwallet.Wait
@@ -58,7 +59,7 @@ func (w *worker) work(ctx context.Context, wake <-chan struct{}) {
 
 // pass does what is due and says when to come again.
 func (w *worker) pass(ctx context.Context) time.Duration {
-	p := &pass{worker: w, bodies: map[uint64]body{}, found: map[hotwallet.Code]bool{}}
+	p := &pass{worker: w, bodies: map[uint64]body{}, confirmed: map[uint64]hotwallet.Block{}, found: map[hotwallet.Code]bool{}}
 	p.market = sync.OnceValues(func() (market, error) { return p.node.market(ctx, p.head, p.maxPrice) })
 	if p.load(ctx) != nil {
 		return time.Second // the node stops, or says why itself
