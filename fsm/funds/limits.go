@@ -22,7 +22,7 @@ const maxOutgoing = 1000
 
 // outgoing leaves out money that has stayed, or has come back.
 var outgoing = indexByUser("outgoing", func(t *Transaction) bool {
-	return t.Type == BankPayout && (t.Status == Pending || t.Status == Posted)
+	return (t.Type == BankPayout || t.Type == CryptoWithdrawal) && (t.Status == Pending || t.Status == Posted)
 })
 
 // LimitsOf returns the limits of a customer at a time.

@@ -40,9 +40,11 @@ func indexByUser(name string, has func(*Transaction) bool) *store.Index[store.ID
 func isPending(t *Transaction) bool { return t.Status == Pending }
 func isFlagged(t *Transaction) bool { return t.Review.Status == Flagged }
 
+func awaitsStaff(t *Transaction) bool { return isPending(t) && !t.Type.onChain() }
+
 var queues = map[Queue]queue{
-	AllWaiting:   {all: indexOfAll("waiting", func(t *Transaction) bool { return isPending(t) || isFlagged(t) })},
-	PendingQueue: {indexOfAll("pending", isPending), indexByUser("user_pending", isPending)},
+	AllWaiting:   {all: indexOfAll("waiting", func(t *Transaction) bool { return awaitsStaff(t) || isFlagged(t) })},
+	PendingQueue: {indexOfAll("pending", awaitsStaff), indexByUser("user_pending", isPending)},
 	FlaggedQueue: {indexOfAll("flagged", isFlagged), indexByUser("user_flagged", isFlagged)},
 }
 

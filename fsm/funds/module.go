@@ -57,7 +57,7 @@ var carriedAs = map[payment.Status]Status{
 func transactionsAgree(v *store.View) error {
 	for _, t := range transactions.Scan(v, store.All{}, nil) {
 		want := t.Review.Held
-		if t.Status == Pending && t.Type != ManualCredit {
+		if t.Status == Pending && t.Type != ManualCredit && t.Type != CryptoDeposit {
 			want += t.Amount
 		}
 		switch p := t.carrier(v); {

@@ -17,6 +17,7 @@ type position struct {
 	Wallet   store.ID      `cbor:"3,keyasint"`
 	InEscrow ledger.Amount `cbor:"4,keyasint,omitempty"` // as a buyer
 	Opening  store.ID      `cbor:"5,keyasint,omitempty"` // the transaction, until it is taken back
+	Incoming ledger.Amount `cbor:"6,keyasint,omitempty"`
 }
 
 var positions = store.NewTable("funds.positions", func(p *position) store.Pair[store.ID, store.Text] {
@@ -57,6 +58,7 @@ type Balance struct {
 	Available ledger.Amount `cbor:"2,keyasint,omitempty"`
 	Held      ledger.Amount `cbor:"3,keyasint,omitempty"` // for whatever reason
 	InEscrow  ledger.Amount `cbor:"4,keyasint,omitempty"` // paid into contracts that are open
+	Incoming  ledger.Amount `cbor:"5,keyasint,omitempty"` // seen on a chain, not yet credited
 }
 
 // BalancesOf returns the balance in USD, then those in all other currencies that a customer ever had.
@@ -64,7 +66,7 @@ func BalancesOf(r store.Reader, user store.ID) []Balance {
 	all := []Balance{{Currency: "USD"}}
 	for _, p := range positionsOf(r, user) {
 		a, _ := ledger.Get(r, p.Wallet)
-		if b := (Balance{p.Currency, a.Available(), a.Pending, p.InEscrow}); b.Currency == all[0].Currency {
+		if b := (Balance{p.Currency, a.Available(), a.Pending, p.InEscrow, p.Incoming}); b.Currency == all[0].Currency {
 			all[0] = b
 		} else {
 			all = append(all, b)

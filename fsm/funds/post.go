@@ -25,6 +25,7 @@ const (
 var kinds = map[Type]string{
 	EscrowFund: "contract-funding", EscrowRelease: "contract-release", EscrowRefund: "contract-refund", EscrowSplit: "contract-split",
 	BankDeposit: "deposit", ManualCredit: "deposit", Opening: "deposit", BankPayout: "withdrawal", ManualDebit: "withdrawal", Reversal: "refund",
+	CryptoDeposit: "deposit", CryptoWithdrawal: "withdrawal", NetworkFee: "fee",
 }
 
 // house returns one of the tenant's own accounts, or a part of it.

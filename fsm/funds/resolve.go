@@ -69,6 +69,8 @@ func (t *Transaction) Allows(r store.Reader, o Outcome, now store.Time) bool {
 		return isFlagged(t) && t.InSuspense(r) == 0
 	case o == Reverse:
 		return isFlagged(t) && t.Reversible()
+	case t.Type.onChain():
+		return false
 	case t.Submitted():
 		return o == Decline && t.carrier(r).Status == payment.Approved && (isFlagged(t) || t.stopped(r, now))
 	case o == Approve:

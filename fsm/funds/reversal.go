@@ -14,7 +14,7 @@ func (t *Transaction) InSuspense(r store.Reader) ledger.Amount { return availabl
 
 // Reversible tells that staff may take a transaction back.
 func (t *Transaction) Reversible() bool {
-	return t.Status == Posted && (t.Type == BankDeposit || t.Type.Manual())
+	return t.Status == Posted && (t.Type == BankDeposit || t.Type == CryptoDeposit || t.Type.Manual())
 }
 
 // reverse takes money of a transaction with two legs back as far as it is there; the rest
@@ -28,7 +28,7 @@ func (t *Transaction) reverse(ctx *fsm.Context, amount ledger.Amount) error {
 	if CodeOf(from) != ledger.Payout {
 		there = min(amount, available(ctx, from))
 	}
-	owed := ledger.Posting{Debit: house(ledger.Receivable, t.Currency, string(t.User)), Credit: to, Amount: amount - there}
+	owed := ledger.Posting{Debit: t.receivable(), Credit: to, Amount: amount - there}
 	if err := back.post(ctx, ledger.Posting{Debit: from, Credit: to, Amount: there}, owed); err != nil {
 		return err
 	}

@@ -28,7 +28,14 @@ const (
 	ManualDebit   Type = "manual_debit"
 	Opening       Type = "opening"
 	Reversal      Type = "reversal"
+
+	CryptoDeposit    Type = "crypto_deposit"
+	CryptoWithdrawal Type = "crypto_withdrawal" // its amount includes the fee
+	NetworkFee       Type = "network_fee"
 )
+
+// onChain tells that a chain concludes such transactions, never a decision on them.
+func (t Type) onChain() bool { return t == CryptoDeposit || t == CryptoWithdrawal }
 
 // Manual tells that staff enter such transactions.
 func (t Type) Manual() bool { return t == ManualCredit || t == ManualDebit }
@@ -52,10 +59,11 @@ type Reference struct {
 
 // The types of references.
 const (
-	OfEscrow  = "escrow"
-	OfDeposit = "deposit"
-	OfPayout  = "payout"
-	OfEntry   = "entry"
+	OfEscrow     = "escrow"
+	OfDeposit    = "deposit"
+	OfPayout     = "payout"
+	OfWithdrawal = "withdrawal"
+	OfEntry      = "entry"
 )
 
 // Leg is what a transaction has done to one account.
@@ -75,7 +83,7 @@ type Transaction struct {
 	Amount         ledger.Amount  `cbor:"5,keyasint"`
 	Currency       string         `cbor:"6,keyasint"`
 	Reference      Reference      `cbor:"7,keyasint,omitempty"`
-	External       string         `cbor:"8,keyasint,omitempty"` // the bank's id of it
+	External       string         `cbor:"8,keyasint,omitempty"` // the bank's or the chain's id of it
 	Description    string         `cbor:"9,keyasint,omitempty"` // encrypted; the customer reads it
 	Legs           []Leg          `cbor:"10,keyasint,omitempty"`
 	Height         uint64         `cbor:"11,keyasint,omitempty"` // of its chain entry
@@ -148,7 +156,7 @@ func (t *Transaction) become(ctx *fsm.Context, s Status, height uint64) {
 	switch e.Height = height; t.Type {
 	case BankPayout:
 		e.Kind, e.Status = history.PayoutUpdated, string(t.PayoutStatus())
-	case BankDeposit:
+	case BankDeposit, CryptoDeposit:
 		e.Kind = history.DepositUpdated
 	}
 	transactions.Put(ctx, *t)

@@ -1,0 +1,94 @@
+package custody
+
+import (
+	"cmp"
+
+	"coffer/fsm"
+	"coffer/fsm/address"
+	"coffer/fsm/asset"
+	"coffer/fsm/settings"
+	"coffer/store"
+)
+
+// Watch is how far a network has come: its addresses, and the scanner's reports.
+type Watch struct {
+	Network   string     `cbor:"1,keyasint"`
+	NextIndex uint32     `cbor:"2,keyasint,omitempty"` // of the next address
+	Epoch     uint32     `cbor:"3,keyasint"`           // in which it was counted
+	Height    uint64     `cbor:"4,keyasint,omitempty"` // the highest block reported
+	HeardAt   store.Time `cbor:"5,keyasint,omitempty"`
+}
+
+var watches = store.NewTable("custody.watches", func(w *Watch) store.Text { return store.Text(w.Network) })
+
+const (
+	firstEpoch = 1
+	skipped    = 1000 // addresses, for each restore
+	// MaxSilence is how long the scanner may say nothing of a network.
+	MaxSilence = 10 * store.Minute
+)
+
+// WatchOf returns how a network stands.
+func WatchOf(r store.Reader, network string) Watch {
+	w, _ := watches.Get(r, store.Text(network))
+	w.Network, w.Epoch = network, max(w.Epoch, firstEpoch)
+	return w
+}
+
+// Silent names the networks that have a key in the settings and no recent report, and counts all with a key.
+func Silent(r store.Reader, now store.Time) (silent []string, configured int) {
+	for _, n := range asset.Networks {
+		if n.Key.Of(r) == "" {
+			continue
+		}
+		if configured++; WatchOf(r, n.Name).HeardAt.Add(MaxSilence) <= now {
+			silent = append(silent, n.Name)
+		}
+	}
+	return silent, configured
+}
+
+// accountKey is empty where a network has none. Everybody can spend from the test keys, so
+// production never takes them.
+func accountKey(r store.Reader, n asset.Network) string {
+	key := cmp.Or(n.Key.Of(r), address.TestKey(n.Name))
+	if settings.Mode.Of(r) == settings.Production && address.IsTestKey(key) {
+		return ""
+	}
+	return key
+}
+
+// watchIn returns how a network stands in an epoch, or in a later one that is on record. A
+// restore may have forgotten owners, so the next addresses become nobody's.
+func watchIn(ctx *fsm.Context, n asset.Network, epoch uint32) Watch {
+	for _, e := range fsm.Epochs(ctx) {
+		epoch = max(epoch, e.Epoch)
+	}
+	w := WatchOf(ctx, n.Name)
+	for ; w.Epoch < epoch; w.Epoch++ {
+		key := accountKey(ctx, n)
+		for range skipped {
+			w.derive(ctx, key, "")
+		}
+	}
+	return w
+}
+
+// derive uses the next index up, and stores its address. Without a key there is none.
+func (w *Watch) derive(ctx *fsm.Context, key string, owner store.ID) (a Address, ok bool) {
+	text, err := address.Derive(w.Network, key, w.NextIndex)
+	a = Address{Text: text, Network: w.Network, Index: w.NextIndex, Owner: owner}
+	if w.NextIndex++; err == nil {
+		addresses.Put(ctx, a)
+	}
+	return a, err == nil
+}
+
+// networkOf returns a network on which a currency moves.
+func networkOf(name, currency string) (asset.Network, error) {
+	n, _ := asset.FindNetwork(name)
+	if a, _ := asset.Find(currency); !a.On(name) {
+		return n, ErrAsset.With(fsm.Text("field", "asset"), fsm.Text("reason", "must move on the network"))
+	}
+	return n, nil
+}

@@ -1,0 +1,79 @@
+package custody
+
+import (
+	"cmp"
+
+	"coffer/fsm"
+	"coffer/fsm/address"
+	"coffer/fsm/asset"
+	"coffer/fsm/funds"
+	"coffer/fsm/ledger"
+	"coffer/fsm/rbac"
+	"coffer/fsm/settings"
+	"coffer/store"
+)
+
+// Order is the input of Request.
+type Order struct {
+	Terms   Terms   `cbor:"1,keyasint"`
+	Parties Parties `cbor:"2,keyasint"`
+}
+
+// Request holds amount and fee of a withdrawal of the acting customer.
+var Request = fsm.Command[Order, Withdrawal]{
+	Name:    "custody.request/1",
+	Rejects: rbac.Rejections.And(ErrAsset, ErrAddress, ErrAmount, ErrBeneficiary, funds.ErrKYCRequired, funds.ErrLimit, funds.ErrInsufficient),
+}
+
+func request(ctx *fsm.Context, c Order) (w Withdrawal, err error) {
+	t := c.Terms
+	w = Withdrawal{ID: ctx.NewID("wd"), User: store.ID(ctx.Actor.ID), Terms: t, Fee: feeOf(ctx, t.Asset), CreatedAt: ctx.Now}
+	if err := cmp.Or(rbac.RequestWithdrawal.Require(ctx), w.checkTerms(ctx)); err != nil {
+		return w, err
+	}
+	if w.Transaction, err = w.outflow().Hold(ctx); err != nil {
+		return w, err
+	}
+	w.Approvals.Required = int64(asset.People(ctx, t.Amount, t.Asset))
+	w.Transfer, err = travel(ctx, Movement{Withdrawal: w.ID, Asset: t.Asset, Network: t.Network, Amount: t.Amount, Parties: c.Parties})
+	switch w.TravelOpen = w.Transfer != ""; {
+	case !w.TravelOpen:
+		w.awaitSignatures(ctx)
+	case t.Beneficiary == "":
+		return w, ErrBeneficiary.With(fsm.Text("field", "beneficiary"), fsm.Text("reason", "is required for this amount"))
+	default:
+		w.become(ctx, AwaitingTravelRule)
+	}
+	return w, err
+}
+
+func (w *Withdrawal) checkTerms(r store.Reader) error {
+	t := &w.Terms
+	if _, err := networkOf(t.Network, t.Asset); err != nil {
+		return err
+	}
+	switch to, err := address.Parse(t.Network, t.To); {
+	case err != nil:
+		return ErrAddress.With(fsm.Text("field", "to_address"), fsm.Text("reason", "must be an address of the network, with its checksum"))
+	case addresses.Has(r, store.Text(to)):
+		return ErrAddress.With(fsm.Text("field", "to_address"), fsm.Text("reason", "must not be one of ours"))
+	case t.Amount <= 0 || t.Amount > ledger.MaxAmount-w.Fee:
+		return ErrAmount.With(fsm.Text("field", "amount"))
+	}
+	return nil
+}
+
+func (w *Withdrawal) awaitSignatures(ctx *fsm.Context) {
+	w.ExpiresAt = ctx.Now.Add(store.Day)
+	w.become(ctx, AwaitingSignatures)
+}
+
+// feeOf is what a withdrawal costs, cut to minor units.
+func feeOf(r store.Reader, currency string) ledger.Amount {
+	for _, f := range settings.WithdrawalFees.Of(r) {
+		if f.Currency == currency {
+			return ledger.Amount(f.Billionths / tenTo(settings.FigureDecimals-ledger.Decimals(currency)).Int64())
+		}
+	}
+	return 0
+}
