@@ -5,6 +5,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/asset"
+	"coffer/fsm/custody"
 	"coffer/fsm/history"
 	"coffer/fsm/rbac"
 	"coffer/store"
@@ -45,24 +46,37 @@ func saveTransfer(ctx *fsm.Context, c Exchange) (Transfer, error) {
 		return Transfer{}, err
 	}
 	t, found := c.Named(ctx)
+	w, governs := custody.GetWithdrawal(ctx, t.Withdrawal)
 	switch {
 	case !found && c.Transfer != "":
 		return Transfer{}, ErrNoTransfer
 	case c.Version != 0 && c.Version != t.Version+1:
 		return Transfer{}, ErrVersion.With(fsm.Number("version", int64(t.Version)))
 	case !found:
-		t = Transfer{ID: ctx.NewID("trv"), Status: Pending, Facts: c.Facts, USD: asset.USD(ctx, c.Facts.Amount, c.Facts.Asset), CreatedAt: ctx.Now}
-	case c.Facts.or(t.Facts) != t.Facts:
+		t = newTransfer(ctx, ctx.NewID("trv"), c.Facts)
+	case c.Facts.or(t.Facts) != t.Facts, w.Left() && c.alters(&t):
 		return Transfer{}, ErrFactsChanged.With(fsm.Text("status", string(t.Status)))
 	}
 	t.Status, t.Particulars = cmp.Or(c.Status, t.Status), c.Particulars.or(t.Particulars)
 	if missing := t.lacks(); missing != "" {
 		return Transfer{}, ErrIncomplete.With(fsm.Text("field", missing), fsm.Text("reason", "is required"))
 	}
-	t.Version, t.UpdatedBy, t.UpdatedAt = t.Version+1, store.ID(ctx.Actor.ID), ctx.Now
-	transfers.Put(ctx, t)
+	t.save(ctx, store.ID(ctx.Actor.ID))
+	if !governs {
+		return t, nil
+	}
+	return t, t.govern(ctx, &w)
+}
+
+func newTransfer(ctx *fsm.Context, id store.ID, f Facts) Transfer {
+	return Transfer{ID: id, Status: Pending, Facts: f, USD: asset.USD(ctx, f.Amount, f.Asset), CreatedAt: ctx.Now}
+}
+
+// save stores the next version.
+func (t *Transfer) save(ctx *fsm.Context, by store.ID) {
+	t.Version, t.UpdatedBy, t.UpdatedAt = t.Version+1, by, ctx.Now
+	transfers.Put(ctx, *t)
 	history.Record(ctx, history.Event{
 		Kind: history.TravelRuleUpdated, Object: t.ID, Status: string(t.Status), Amount: int64(t.Facts.Amount), Currency: t.Facts.Asset,
 	})
-	return t, nil
 }

@@ -7,6 +7,7 @@ import (
 	"fmt"
 
 	"coffer/fsm"
+	"coffer/fsm/custody"
 	"coffer/fsm/history"
 	"coffer/fsm/kyc"
 	"coffer/store"
@@ -21,7 +22,7 @@ func Module() fsm.Module {
 			fsm.Handle(SubmitKYC, submitKYC), fsm.Handle(DecideKYC, decideKYC), fsm.Handle(ViewKYC, viewKYC),
 			fsm.Handle(AddReport, addReport), fsm.Handle(SaveTransfer, saveTransfer),
 		},
-		Listens: []fsm.Listener{kyc.Stepped.Listen(recordStep)},
+		Listens: []fsm.Listener{kyc.Stepped.Listen(recordStep), custody.Travelling.Listen(travelling)},
 		Invariants: []fsm.Invariant{
 			{Name: "superseded reports and their successors name each other", Check: reportsLinked},
 			{Name: "Travel Rule transfers are complete, with an event for each version", Check: transfersRecorded},

@@ -11,7 +11,7 @@ import (
 // TransferStatus is what has become of a Travel Rule exchange.
 type TransferStatus string
 
-// The states of a transfer. An officer may change any into any other.
+// The states of a transfer. An officer may change any into any other, until its withdrawal has left.
 const (
 	Pending  TransferStatus = "pending"
 	Accepted TransferStatus = "accepted"
@@ -63,6 +63,7 @@ type Transfer struct {
 	UpdatedBy   store.ID       `cbor:"7,keyasint,omitempty"`
 	CreatedAt   store.Time     `cbor:"8,keyasint"`
 	UpdatedAt   store.Time     `cbor:"9,keyasint"`
+	Withdrawal  store.ID       `cbor:"10,keyasint,omitempty"` // that waits for it
 }
 
 // lacks names the first thing that the transfer needs in its state; "" for nothing.

@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/clearing"
 	"coffer/fsm/client"
 	"coffer/fsm/compliance"
+	"coffer/fsm/custody"
 	"coffer/fsm/donation"
 	"coffer/fsm/escrow"
 	"coffer/fsm/exchange"
@@ -57,6 +58,7 @@ func All() []fsm.Module {
 		payment.Module(),
 		member.Module(),
 		funds.Module(),
+		custody.Module(),
 		hotwallet.Module(),
 		holder.Module(),
 		account.Module(),

@@ -1,0 +1,78 @@
+package custody
+
+import (
+	"coffer/fsm/custody"
+	"coffer/fsm/identity"
+	"coffer/fsm/kyc"
+	"coffer/fsm/ledger"
+	"coffer/http/api"
+	"coffer/http/personal"
+	"coffer/http/secret"
+	"coffer/http/virtuoz/compliance"
+	"coffer/http/virtuoz/wire"
+	"coffer/store"
+)
+
+type order struct {
+	coin
+	Amount      wire.Amount  `json:"amount" validate:"required" code:"amount_invalid" doc:"What arrives, such as 0.25"`
+	To          string       `json:"to_address" validate:"required,max=100"`
+	Beneficiary *Beneficiary `json:"beneficiary" doc:"Needed where the Travel Rule applies"`
+	Note        string       `json:"note" mod:"trim" validate:"max=500"`
+
+	minor ledger.Amount
+}
+
+// Check reads the amount in its asset.
+func (in *order) Check() (wrong *api.Violation) {
+	if wrong = wire.CheckCurrency(in.Asset, "asset"); wrong == nil {
+		in.minor, wrong = in.Amount.In(in.Asset, "amount")
+	}
+	return wrong
+}
+
+func (a area) request(c *api.Call, in order) (Withdrawal, error) {
+	key, err := a.Personal.Of(c, store.ID(c.Actor().ID))
+	if err != nil {
+		return Withdrawal{}, err
+	}
+	o := custody.Order{Terms: custody.Terms{Asset: in.Asset, Network: in.Network, Amount: in.minor, To: in.To, Note: key.Seal(in.Note)}}
+	if in.Beneficiary != nil {
+		o.Terms.Beneficiary = personal.SealValue(key, in.Beneficiary)
+		if o.Parties, err = a.parties(c, in.Beneficiary, in.To); err != nil {
+			return Withdrawal{}, err
+		}
+	}
+	w, err := custody.Request.Submit(c, a.Proposer, o)
+	return Viewer{text: key.Text}.Show(w), err
+}
+
+// parties are the caller and a beneficiary, for the Travel Rule.
+func (a area) parties(c *api.Call, b *Beneficiary, account string) (p custody.Parties, err error) {
+	key, err := a.Personal.Of(c, institution)
+	if err != nil {
+		return p, err
+	}
+	p.Beneficiary = personal.SealValue(key, compliance.Person{Name: b.Name, Account: account})
+	if b.VASP != nil {
+		p.VASP = personal.SealValue(key, compliance.Provider{Name: *b.VASP, Country: b.Country})
+	}
+	err = c.Read(func(v *store.View) error {
+		p.Originator = a.sealCustomer(v, key, store.ID(c.Actor().ID), store.TimeOf(c.Time()))
+		return nil
+	})
+	return p, err
+}
+
+// sealCustomer is our side of a transfer. Without approved KYC it is left to an officer.
+func (a area) sealCustomer(v *store.View, key *secret.Key, user store.ID, now store.Time) string {
+	if user == "" || !kyc.Approved(v, identity.VirtuOZ, user, now) {
+		return ""
+	}
+	people, k := a.Personal.In(v), kyc.Of(v, identity.VirtuOZ, user)
+	p := compliance.Person{Name: people.Text(k.FullName), Account: string(user), Address: wire.Text(people.Text(k.Address))}
+	if p.Name == "" { // the account is closed
+		return ""
+	}
+	return personal.SealValue(key, p)
+}
