@@ -93,7 +93,7 @@ func authorise(v *store.View, who *fsm.Actor, route *api.Route) error {
 	if err := identity.AuthorizeAt(v, *who, store.TimeOf(time.Now())); err != nil {
 		return err
 	}
-	if p := route.Spec.Permission; p != nil {
+	if p := route.Spec.Permission; p != nil && who.Kind != fsm.Service { // a service comes only where a route names its key
 		return p.Check(v, *who, store.TimeOf(time.Now()))
 	}
 	roles := route.Spec.Roles

@@ -365,7 +365,7 @@ func (n *Node) requestOf(actor fsm.Actor, command string, payload []byte) []byte
 
 func (n *Node) tasks() []task.Task {
 	all := []task.Task{task.Expiry(), task.Checkouts(), task.Requests(), task.Votes(), task.Cards(), task.Erasure(), task.Approvals(), task.Assertion(), task.ChainScan(n.salts), task.Days(), n.rewrapDataKeys(),
-		task.Files(), task.Cases(), task.Escrows(), task.Issuing(), task.Authorizations(), task.Sandbox(), task.Settlements(), task.Rates(n.egress), task.Alerts(n.egress, n.alerts, n.logger)}
+		task.Files(), task.Cases(), task.Escrows(), task.Withdrawals(), task.Issuing(), task.Authorizations(), task.Sandbox(), task.Settlements(), task.Rates(n.egress), task.Alerts(n.egress, n.alerts, n.logger)}
 	all = append(all, n.webhooks()...)
 	all = append(all, n.chains()...)
 	if cards := stripe.Open(n.secret, n.egress); cards != nil {

@@ -153,7 +153,7 @@ func (c *Config) Complete(usual string, lookup func(string) (string, bool)) erro
 			c.Environment[s.Name] = text
 		}
 	}
-	if err := errors.Join(append(mistakes, c.validate())...); err != nil {
+	if err := errors.Join(append(mistakes, c.validate(), c.checkCustody())...); err != nil {
 		return Usage{fmt.Errorf("configuration:\n%w", err)}
 	}
 	return nil

@@ -179,7 +179,7 @@ func (c *apiContract) note(e *endpoint, answered string, status int, sent apiExc
 			sent.header.Del("X-Session-Nonce")
 			sent.header.Set(headerEncryption, "false")
 		}
-		if e.ofMembers() && e.protected() && roleOf(sent.user) == rbac.Customer {
+		if e.ofMembers() && e.protected() && roleOf(sent.user) == rbac.Customer && sent.user != machine {
 			sent.user = roadCustomer
 		}
 		c.good[e] = sent

@@ -13,6 +13,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/rbac"
 	"coffer/http/api"
+	"coffer/http/virtuoz/wire"
 )
 
 // roadCustomer stands on roads for every customer, however scripts have signed them in.
@@ -48,6 +49,16 @@ func walkMemberCredentials(r *apiRoad, e *endpoint) {
 		r.refused(e, request, body, code)
 	}
 	good, missing := token(virtuoz, "ann"), e.route.Spec.Auth.Missing()
+	if e.route.Pattern == wire.IngestPath {
+		try(missing)
+		try(missing, "Authorization", "Bearer "+token(virtuoz, machine)+"x")
+		try(api.CodeForbidden, "Authorization", "Bearer "+token(virtuoz, "admin"))
+		try(api.CodeForbidden, "Cookie", "vtz_access="+good)
+		return
+	}
+	if !slices.Contains(e.route.Spec.Auth.Schemes(), wire.MachineScheme) {
+		try(missing, "Authorization", "Bearer "+token(virtuoz, machine))
+	}
 	for bad, code := range map[string]string{good + "x": missing, token("aevion", "ann"): missing, token(virtuoz, "expired"): "token_expired"} {
 		appendsNothing(r.t, r.node, func() {
 			try(code, "Authorization", "Bearer "+bad, "Cookie", "vtz_access="+good)

@@ -18,6 +18,9 @@ import (
 
 const virtuoz, virtuozHost = identity.VirtuOZ, "virtuoz.test"
 
+// machine is who has the service key.
+const machine = "machine"
+
 func (e *endpoint) ofMembers() bool { return e.surface.Name == virtuoz }
 
 // memberAccount signs somebody in at VirtuOZ. A name that begins with a role has it, such as
@@ -25,6 +28,9 @@ func (e *endpoint) ofMembers() bool { return e.surface.Name == virtuoz }
 // $ann2faSecret; in stale2fa, not in this session.
 func memberAccount(t testing.TB, n *node.Node, name string) apitest.User {
 	t.Helper()
+	if name == machine {
+		return apiUser{token: apiEnvironment["VIRTUOZ_SERVICE_KEY"]}.inScripts(name)
+	}
 	if name == "foreign-stranger" {
 		return withMemberToken(t, signUp(t, n, name), 0).inScripts(name)
 	}

@@ -9,6 +9,7 @@ import (
 	"coffer/http/api"
 	"coffer/http/virtuoz/auth"
 	"coffer/http/virtuoz/compliance"
+	"coffer/http/virtuoz/custody"
 	"coffer/http/virtuoz/escrow"
 	"coffer/http/virtuoz/events"
 	"coffer/http/virtuoz/kyc"
@@ -24,6 +25,7 @@ import (
 var areas = []func(api.Services) []api.Area{
 	escrow.New,
 	wallet.New,
+	custody.New,
 	transactions.New,
 	kyc.New,
 	compliance.New,
@@ -61,6 +63,9 @@ func limits(s api.Services) api.Limits {
 		}
 	})
 	return func(class api.Rate, who *fsm.Actor) api.Limit {
+		if who.Kind == fsm.Service { // what chains say is always taken
+			return api.Limit{}
+		}
 		return api.Limit{Requests: int((*classes())[class]), ByUser: who.Kind == fsm.User && class != api.RateStrict}
 	}
 }

@@ -2,6 +2,7 @@ package virtuoz
 
 import (
 	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -57,6 +58,13 @@ var who = map[string]string{
 	"POST escrow/{escrow_id}/dispute/evidence/{file_id}/delete": "customer; compliance",
 	"POST escrow/{escrow_id}/dispute/resolve":                   "compliance (2F); customer",
 	"POST escrow/{escrow_id}/dispute/reject":                    "compliance (2F); customer",
+	"POST platform/crypto/address/allocate":                     "customer; operator",
+	"POST platform/crypto/withdrawals/request":                  "customer (2F)",
+	"GET platform/crypto/withdrawals":                           "customer; support, compliance, operator; machine",
+	"GET platform/crypto/withdrawals/{withdrawal_id}":           "customer; support, compliance, operator; machine",
+	"POST platform/crypto/withdrawals/{withdrawal_id}/sign":     "compliance, operator (2F)",
+	"POST platform/crypto/withdrawals/{withdrawal_id}/rollback": "customer; compliance, operator (2F)",
+	"POST platform/crypto/scanner/ingest":                       "machine",
 	"POST compliance/reports":                                   "compliance",
 	"GET compliance/reports/{jurisdiction}":                     "compliance",
 	"POST compliance/travel-rule":                               "compliance",
@@ -91,7 +99,7 @@ func promised(route, cell string) callers {
 	for group := range strings.SplitSeq(cell, "; ") {
 		roles, fresh := strings.CutSuffix(group, " (2F)")
 		for role := range strings.SplitSeq(roles, ", ") {
-			if all[role] = fresh; role == "public" || role == "user" || role == rbac.Customer {
+			if all[role] = fresh; role == "public" || role == "user" || role == "machine" || role == rbac.Customer {
 				continue
 			}
 			if all[rbac.Admin] = fresh; strings.HasPrefix(route, "GET ") {
@@ -107,10 +115,15 @@ func admitted(spec api.Spec) callers {
 	switch {
 	case spec.Auth.Public():
 		return callers{"public": false}
+	case slices.Equal(spec.Auth.Schemes(), wire.Machine.Schemes()):
+		return callers{"machine": false}
 	case !asked:
 		return callers{"user": false}
 	}
 	all := callers{}
+	if slices.Contains(spec.Auth.Schemes(), wire.MachineScheme) {
+		all["machine"] = false
+	}
 	for _, role := range p.Roles {
 		all[role] = false
 	}

@@ -6,6 +6,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/account"
 	"coffer/fsm/clearing"
+	"coffer/fsm/custody"
 	"coffer/fsm/file"
 	"coffer/fsm/hotwallet"
 	"coffer/fsm/issuing"
@@ -31,6 +32,9 @@ func Settlements() Task { return whenDue("settlements", account.NextClose, accou
 
 // Authorizations ends the holds of card payments, and the decisions that a failed node has left open.
 func Authorizations() Task { return whenDue("authorizations", clearing.NextExpiry, clearing.Expire) }
+
+// Withdrawals ends those that were not signed in time, and plays the signer on the sandbox.
+func Withdrawals() Task { return whenDue("withdrawals", custody.NextDue, custody.AttendDue) }
 
 // Sandbox plays the bank for payouts on the sandbox rail.
 func Sandbox() Task { return whenDue("sandbox", payment.NextPlay, payment.PlaySandbox) }

@@ -19,6 +19,7 @@ func (a *area) schemes() []api.Scheme {
 	return []api.Scheme{
 		{Name: wire.BearerScheme, Identify: a.byHeader, BearerFormat: "JWT", Description: "Access token of a login. It holds for 15 minutes, and ends with its session."},
 		{Name: wire.CookieScheme, Identify: a.byCookie, Cookie: accessCookie.name, Description: "The same token. Over TLS the name begins with __Host-."},
+		a.machineScheme(),
 	}
 }
 

@@ -22,6 +22,12 @@ type VASP struct {
 	Country string `json:"country" validate:"required,iso3166_1_alpha2"`
 }
 
+// Provider is a VASP as it is shown: a customer need not name its country.
+type Provider struct {
+	Name    string  `json:"name"`
+	Country *string `json:"country"`
+}
+
 // Transfer is a Travel Rule exchange in the clear.
 type Transfer struct {
 	ID          store.ID                  `json:"transfer_id"`
@@ -32,12 +38,12 @@ type Transfer struct {
 	Amount      string                    `json:"amount"`
 	Originator  *Person                   `json:"originator"`
 	Beneficiary *Person                   `json:"beneficiary"`
-	VASP        *VASP                     `json:"counterparty_vasp"`
+	VASP        *Provider                 `json:"counterparty_vasp"`
 	TxID        *string                   `json:"txid"`
 	Status      compliance.TransferStatus `json:"status" validate:"oneof=pending accepted rejected"`
 	Note        *string                   `json:"note"`
 	USD         *string                   `json:"usd_value" doc:"When it was made; null without a rate"`
-	Withdrawal  *string                   `json:"withdrawal_id" doc:"null for one that an officer has made"`
+	Withdrawal  *string                   `json:"withdrawal_id" doc:"null for a deposit, and for one that an officer has made"`
 	Version     uint64                    `json:"version"`
 	UpdatedBy   *string                   `json:"updated_by"`
 	CreatedAt   api.Time                  `json:"created_at"`
@@ -50,8 +56,8 @@ func ShowTransfer(t compliance.Transfer, text func(string) string) Transfer {
 	shown := Transfer{
 		ID: t.ID, ExternalID: wire.Text(text(p.ExternalID)), Direction: f.Direction, Asset: f.Asset, Network: f.Network, Amount: wire.Format(f.Amount, f.Asset),
 		Originator: personal.Parse[*Person](text(p.Originator)), Beneficiary: personal.Parse[*Person](text(p.Beneficiary)),
-		VASP: personal.Parse[*VASP](text(p.VASP)), TxID: wire.Text(text(p.TxID)), Status: t.Status, Note: wire.Text(text(p.Note)),
-		Version: t.Version, UpdatedBy: wire.Text(t.UpdatedBy), CreatedAt: api.Time(t.CreatedAt), UpdatedAt: api.Time(t.UpdatedAt),
+		VASP: personal.Parse[*Provider](text(p.VASP)), TxID: wire.Text(text(p.TxID)), Status: t.Status, Note: wire.Text(text(p.Note)),
+		Withdrawal: wire.Text(t.Withdrawal), Version: t.Version, UpdatedBy: wire.Text(t.UpdatedBy), CreatedAt: api.Time(t.CreatedAt), UpdatedAt: api.Time(t.UpdatedAt),
 	}
 	if t.USD != asset.Unrated {
 		shown.USD = wire.Text(wire.Format(t.USD, "USD"))

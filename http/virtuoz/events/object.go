@@ -3,6 +3,7 @@ package events
 import (
 	"coffer/fsm"
 	"coffer/fsm/compliance"
+	"coffer/fsm/custody"
 	"coffer/fsm/escrow"
 	"coffer/fsm/funds"
 	"coffer/fsm/history"
@@ -16,7 +17,7 @@ var errNoObject = fsm.Reject(fsm.NotFound, "aggregate_not_found")
 
 // Address names an object in a path.
 type Address struct {
-	Type history.Aggregate `path:"aggregate_type" doc:"user, escrow, transaction, report or travel_rule"`
+	Type history.Aggregate `path:"aggregate_type" doc:"user, escrow, transaction, withdrawal, report or travel_rule"`
 	ID   store.ID          `path:"aggregate_id" validate:"id"`
 }
 
@@ -29,7 +30,7 @@ type object struct {
 }
 
 var finders = map[history.Aggregate]func(store.Reader, store.ID) (object, bool){
-	history.User: findUser, history.Escrow: findEscrow, history.Transaction: findTransaction,
+	history.User: findUser, history.Escrow: findEscrow, history.Transaction: findTransaction, history.Withdrawal: findWithdrawal,
 	history.Report: findReport, history.TravelRule: findTransfer,
 }
 
@@ -59,6 +60,11 @@ func findEscrow(r store.Reader, id store.ID) (object, bool) {
 func findTransaction(r store.Reader, id store.ID) (object, bool) {
 	t, ok := funds.Get(r, id)
 	return object{origin: t.Origin(r), trail: history.TrailOf(r, id), keptFrom: t.User, replay: t.Replay}, ok
+}
+
+func findWithdrawal(r store.Reader, id store.ID) (object, bool) {
+	w, ok := custody.GetWithdrawal(r, id)
+	return object{trail: history.TrailOf(r, id), replay: w.Replay}, ok
 }
 
 func findReport(r store.Reader, id store.ID) (object, bool) {

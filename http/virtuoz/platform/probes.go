@@ -3,8 +3,10 @@ package platform
 import (
 	"net/http"
 	"slices"
+	"strings"
 
 	"coffer/fsm"
+	"coffer/fsm/custody"
 	"coffer/fsm/platform"
 	"coffer/http/api"
 	"coffer/store"
@@ -56,23 +58,36 @@ func (r readiness) StatusCode() int {
 func (a area) readiness(c *api.Call, _ api.Empty) (out readiness, err error) {
 	faults := a.Faults()
 	err = c.Read(func(v *store.View) error {
-		out = judge(faults, platform.Current(v))
+		out = judge(faults, machine(v, store.TimeOf(c.Time())), platform.Current(v))
 		return nil
 	})
 	return out, err
 }
 
+// finding is what is wrong with a part, and what is said when nothing is.
+type finding struct{ name, fault, fine string }
+
+func machine(r store.Reader, now store.Time) finding {
+	switch silent, configured := custody.Silent(r, now); {
+	case configured == 0:
+		return finding{platform.Machine, "", "no network is configured"}
+	case len(silent) > 0:
+		return finding{platform.Machine, "no report within 10 minutes of " + strings.Join(silent, ", "), ""}
+	}
+	return finding{platform.Machine, "", "every network is reported on"}
+}
+
 // judge holds what is wrong with a node against the policy.
-func judge(f api.Faults, s platform.State) readiness {
+func judge(f api.Faults, machine finding, s platform.State) readiness {
 	out := readiness{Status: ready, Policy: s.Policy}
 	required := append([]string{"storage", "raft"}, s.Required...)
-	for _, part := range []struct{ name, fault, fine string }{
+	for _, part := range []finding{
 		{"storage", f.Storage, "the state can be read"},
 		{"raft", f.Raft, "this node keeps up with the log"},
 		{platform.Disk, f.Disk, "every voter has room"},
 		{platform.Ledger, f.Ledger, "no scan has found a fault"},
 		{platform.Mail, f.Mail, "no mail is stuck"},
-		{platform.Machine, "", "no network is configured"},
+		machine,
 	} {
 		found := check{part.name, "warn", part.fault}
 		switch {

@@ -76,7 +76,7 @@ func fillTransfer(v *console.Visit, row compliance.Transfer, c *console.Card) {
 	}
 	c.Facts = console.Facts{
 		console.F("Originator", side(given(t.Originator))), console.F("Beneficiary", side(given(t.Beneficiary))),
-		console.F("Other provider", given(t.VASP).Name), console.F("Its country", given(t.VASP).Country), console.F("Its id", given(t.ExternalID)),
+		console.F("Other provider", given(t.VASP).Name), console.F("Its country", given(given(t.VASP).Country)), console.F("Its id", given(t.ExternalID)),
 		console.F("On the chain", given(t.TxID)), console.F("Note", given(t.Note)),
 	}
 	if row.USD != asset.Unrated {
@@ -122,7 +122,7 @@ func particulars(t *complianceapi.Transfer) (fields []console.Field) {
 	addSide("originator", given(t.Originator))
 	addSide("beneficiary", given(t.Beneficiary))
 	add("counterparty_vasp.name", "Other provider", given(t.VASP).Name)
-	add("counterparty_vasp.country", "Its country, such as DE", given(t.VASP).Country)
+	add("counterparty_vasp.country", "Its country, such as DE", given(given(t.VASP).Country))
 	add("txid", "Transaction on the chain", given(t.TxID))
 	return fields
 }

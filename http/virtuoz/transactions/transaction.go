@@ -32,7 +32,7 @@ type Transaction struct {
 }
 
 type posting struct {
-	Account string `json:"account" doc:"customer:<user_id>, escrow, fees, clearing, suspense, receivable or sandbox"`
+	Account string `json:"account" doc:"customer:<user_id>, escrow, fees, clearing, suspense, receivable, custody, network_fees or sandbox"`
 	Side    string `json:"side" validate:"oneof=debit credit"`
 	Amount  string `json:"amount"`
 }
@@ -79,6 +79,10 @@ func accountOf(leg funds.Leg) string {
 	switch code := funds.CodeOf(leg.Account); {
 	case code == ledger.Customer:
 		return code + ":" + string(leg.Owner)
+	case code == ledger.Fees && ledger.RailOf(leg.Account) == payment.Custody:
+		return "network_fees"
+	case ledger.RailOf(leg.Account) == payment.Custody:
+		return payment.Custody
 	case code == ledger.Funding && ledger.RailOf(leg.Account) == payment.Sandbox:
 		return payment.Sandbox
 	case code == ledger.Funding, code == ledger.Payout:

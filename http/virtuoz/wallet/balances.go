@@ -23,7 +23,7 @@ type Balance struct {
 func Balances(r store.Reader, user store.ID) (all []Balance) {
 	for _, b := range funds.BalancesOf(r, user) {
 		money := func(amount ledger.Amount) string { return wire.Format(amount, b.Currency) }
-		all = append(all, Balance{b.Currency, money(b.Available), money(b.Held), money(b.InEscrow), money(0)})
+		all = append(all, Balance{b.Currency, money(b.Available), money(b.Held), money(b.InEscrow), money(b.Incoming)})
 	}
 	return all
 }

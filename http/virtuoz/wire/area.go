@@ -30,6 +30,15 @@ var Session = api.Require(BearerScheme, CookieScheme).Saying(codeNoCredential).R
 // User opens a route to whoever is signed in. Routes with a permission have it by themselves.
 var User = Session.Refusing(ErrTokenExpired)
 
+// MachineScheme is the service key; IngestPath is the route that takes nothing else.
+const MachineScheme, IngestPath = "serviceKey", "/platform/crypto/scanner/ingest"
+
+// The routes that the service key opens. It needs no permission there.
+var (
+	Machine       = api.Require(MachineScheme).Saying(codeNoCredential)
+	UserOrMachine = api.Require(MachineScheme, BearerScheme, CookieScheme).Saying(codeNoCredential).Refusing(User.Refusals()...)
+)
+
 // Area makes a part of the surface, with its words for rejections beside the common ones.
 // A route names its row of package rbac as its Permission, and takes its roles from there.
 func Area(name, tag string, words api.Codes, routes ...api.Route) api.Area {

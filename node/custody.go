@@ -1,0 +1,29 @@
+package node
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	"coffer/fsm/address"
+	"coffer/fsm/asset"
+	"coffer/fsm/settings"
+)
+
+// checkCustody refuses a service key that can be guessed, and in production account keys from
+// which everybody can spend.
+func (c *Config) checkCustody() error {
+	const serviceKey = "VIRTUOZ_SERVICE_KEY"
+	keys, err := c.Secrets.named(serviceKey)
+	for key := range strings.SplitSeq(string(keys), ",") {
+		if keys != "" && len(strings.TrimSpace(key)) < shortestSecret {
+			err = fmt.Errorf("%s has a key that is shorter than %d characters", serviceKey, shortestSecret)
+		}
+	}
+	for _, n := range asset.Networks {
+		if c.Mode == settings.Production && address.IsTestKey(c.Environment[n.Key.Name]) {
+			err = errors.Join(err, fmt.Errorf("%s is a published test key: it is not for production", n.Key.Name))
+		}
+	}
+	return err
+}
