@@ -30,6 +30,9 @@ const (
 	RolledBack         Status = "rolled_back"
 )
 
+// Statuses lists them all.
+var Statuses = []Status{AwaitingTravelRule, AwaitingSignatures, Signed, Cancelling, Broadcast, Confirmed, RolledBack}
+
 var states = map[Status]State{
 	AwaitingTravelRule: Requested, AwaitingSignatures: Requested, Signed: Submitted, Cancelling: Submitted,
 	Broadcast: Mined, Confirmed: Settled, RolledBack: Failed,
@@ -118,11 +121,16 @@ func Sees(r store.Reader, who fsm.Actor, customer store.ID) bool {
 	return store.ID(who.ID) == customer || isMachine(who) || rbac.IsStaff(r, who)
 }
 
-// Digest binds a signature to what its giver has seen.
-func (w *Withdrawal) Digest() string {
+// Text is what people sign.
+func (w *Withdrawal) Text() string {
 	t := &w.Terms
 	lines := []string{"virtuoz-withdrawal-v1", string(w.ID), t.Asset, t.Network, t.To, "", asset.Format(t.Amount, t.Asset), w.CreatedAt.String()}
-	sum := sha256.Sum256([]byte(strings.Join(lines, "\n")))
+	return strings.Join(lines, "\n")
+}
+
+// Digest binds a signature to what its giver has seen.
+func (w *Withdrawal) Digest() string {
+	sum := sha256.Sum256([]byte(w.Text()))
 	return hex.EncodeToString(sum[:])
 }
 

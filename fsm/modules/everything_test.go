@@ -53,6 +53,7 @@ func everything(b *bank.Bank) {
 	proofs(b)
 	directTransfers(b)
 	customerFunds(b)
+	watchedCoins(b)
 	cardPayments(b)
 	signIns(b)
 	staffOrders(b)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"coffer/fsm/custody"
 	"coffer/http/api"
@@ -28,6 +29,9 @@ type observation struct {
 
 	amount, fee custody.Native
 }
+
+// maxAhead bounds the scanner's clock: a report from the future would outrank all that follow.
+const maxAhead = time.Hour
 
 // needs are the members without which a type says nothing.
 var needs = map[string][]string{
@@ -83,6 +87,9 @@ type ingested struct {
 }
 
 func (a area) ingest(c *api.Call, in observation) (ingested, error) {
+	if in.At.Store() > store.TimeOf(c.Time().Add(maxAhead)) {
+		return ingested{}, api.Invalid("observed_at", "must not be in the future")
+	}
 	key, viewer, err := a.prepare(c, in.Withdrawal)
 	if err != nil {
 		return ingested{}, err
