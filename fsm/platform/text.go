@@ -41,21 +41,37 @@ var (
 	keyForm    = regexp.MustCompile(`^[ -~]{1,120}$`)
 )
 
-// Translate finds a text in the first locale that has it; tr-TR falls back to tr, and all
-// to English. Locales behind English do not count: its readers have built-in texts.
+// Translate finds a text in the first of the Fallbacks of some locales that has it.
 func Translate(r store.Reader, key string, locales ...string) (Text, bool) {
-	for _, wanted := range append(slices.Clip(locales), English) {
-		for t := (Text{Locale: canonical(wanted), Key: key}); t.Locale != ""; t.Locale = t.Locale[:max(0, strings.LastIndexByte(t.Locale, '-'))] {
-			if found, ok := texts.Get(r, t.key()); ok || t.Locale == English {
-				return found, ok
-			}
+	if !keyForm.MatchString(key) {
+		return Text{}, false
+	}
+	for _, locale := range Fallbacks(locales...) {
+		if found, ok := texts.Get(r, (&Text{Locale: locale, Key: key}).key()); ok {
+			return found, true
 		}
 	}
 	return Text{}, false
 }
 
-// canonical writes a locale as BCP 47 does, such as zh-Hant-TW. What is none becomes empty.
-func canonical(locale string) string {
+// Fallbacks lists where to look for a text: tr-TR falls back to tr, and all to English.
+// Locales behind English do not count: its readers have built-in texts.
+func Fallbacks(locales ...string) (order []string) {
+	for _, wanted := range locales {
+		for locale := Canonical(wanted); locale != ""; locale = locale[:max(0, strings.LastIndexByte(locale, '-'))] {
+			if locale == English {
+				return append(order, English)
+			}
+			if !slices.Contains(order, locale) {
+				order = append(order, locale)
+			}
+		}
+	}
+	return append(order, English)
+}
+
+// Canonical writes a locale as BCP 47 does, such as zh-Hant-TW. What is none becomes empty.
+func Canonical(locale string) string {
 	if !localeForm.MatchString(locale) {
 		return ""
 	}
@@ -88,7 +104,7 @@ func (b *bundles) texts() (list []Text, err error) {
 		return nil, invalid("body.bundles", "is required")
 	}
 	for _, name := range slices.Sorted(maps.Keys(b.Bundles)) {
-		locale := canonical(name)
+		locale := Canonical(name)
 		if locale == "" {
 			return nil, invalid("body.bundles", "must have locales such as tr or tr-TR")
 		}

@@ -43,8 +43,11 @@ var (
 // Published texts. Compliance approves the legal ones, operators the others.
 var (
 	ReadContent    = read("content.read", "read all versions of texts", Editor, Compliance, Operator)
-	EditContent    = write("content.edit", "draft texts and take them through review", Editor, Compliance, Operator)
-	PublishContent = write("content.publish", "publish and roll back texts of the kinds that one approves", Compliance, Operator)
+	EditContent    = write("content.edit", "draft and submit help articles, mails and landing pages", Editor, Operator)
+	PublishContent = write("content.publish", "approve, publish, archive and roll back help articles, mails and landing pages", Operator)
+	EditLegal      = write("legal.edit", "draft and submit legal texts", Editor, Compliance)
+	PublishLegal   = write("legal.publish", "approve, publish, archive and roll back legal texts", Compliance)
+	AskWorkflow    = write("content.workflow", "ask which editorial steps are possible", Editor, Compliance, Operator)
 	PreviewMail    = write("content.preview", "preview mails and send tests of them", Editor, Operator)
 	Translate      = write("content.translate", "look translated messages up", Support, Editor, Compliance, Operator, Auditor)
 )

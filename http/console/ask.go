@@ -22,6 +22,7 @@ type Ask struct {
 
 	Request Request
 	Counts  bool   `json:",omitzero"` // it may be one approval of several, see Office.Waits
+	Queues  bool   `json:",omitzero"` // its 202 means done, not that a second person has to agree
 	Done    HTML   // stands on the next page, such as "<b>Sent 480,000.00 KZT.</b>"
 	Refused string // begins the headline of a refusal, such as "Not sent"
 	Then    string // path of the next page; the one that asks when empty
@@ -116,7 +117,7 @@ func relayAct(v *Visit) (api.Responder, error) {
 	switch {
 	case err != nil:
 		return v.askAgain(a, err), nil
-	case answer.status == http.StatusAccepted:
+	case answer.status == http.StatusAccepted && !a.Queues:
 		return v.Done(cmp.Or(a.Then, a.Back), "<b>A second person has to agree.</b> Nothing changes before."), nil
 	case a.Counts && v.console.office.Waits(answer.Bytes()):
 		return v.Done(cmp.Or(a.Then, a.Back), "<b>Another person has to agree.</b> Nothing changes before."), nil

@@ -171,6 +171,8 @@ type Form struct {
 	Get    bool
 	Fields []Field
 	Button string
+	// Preview makes it an editor of long texts, with a second button that sends "preview" too.
+	Preview bool
 }
 
 // Field is one input. In an Ask it becomes a member of the request, unless it stays empty.

@@ -30,6 +30,8 @@ type Page struct {
 	Serve func(*Visit) (api.Responder, error)
 	// Do answers POST, for the few acts that the API has no route for. It has no view either.
 	Do func(*Visit) (api.Responder, error)
+	// FormLimit lets the form of Do have more than 256 KiB.
+	FormLimit int
 	// Count is the number beside its name in the menu of every page, so it must be cheap.
 	Count func(*Visit) int
 }
@@ -55,7 +57,7 @@ var ErrNotFound = &api.Problem{Kind: fsm.NotFound, Code: api.CodeNotFound}
 const formLimit = 256 << 10
 
 func (c *Console) routes(p *Page) (routes []api.Route) {
-	spec := api.Spec{Roles: p.Roles, Hidden: true, BodyLimit: formLimit}
+	spec := api.Spec{Roles: p.Roles, Hidden: true, BodyLimit: max(formLimit, p.FormLimit)}
 	switch {
 	case p.Public:
 		spec.Auth = api.Public

@@ -54,6 +54,9 @@ func faultOf(r *api.Refusal) fault {
 	}
 	for _, field := range r.Problem.Fields {
 		switch value := field.Value.(type) {
+		case []string: // made by a handler, in the contract's words
+			f.Details[field.Name] = value
+			continue
 		case string:
 			field.Value = strings.ToValidUTF8(value, "?")
 		case int64:

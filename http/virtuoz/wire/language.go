@@ -34,7 +34,7 @@ func Locales(r *http.Request) (locales []string) {
 }
 
 // Fill puts values where a text has their {names}.
-func Fill(text string, values map[string]any) string {
+func Fill[V any](text string, values map[string]V) string {
 	var pairs []string
 	for name, value := range values {
 		pairs = append(pairs, "{"+name+"}", fmt.Sprint(value))
