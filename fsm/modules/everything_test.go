@@ -45,6 +45,7 @@ func everything(b *bank.Bank) {
 	fsmtest.Must(b.Machine, reputation.IngestEvent, reputation.Ingest{User: "usr_elsewhere", Kind: "bureau-cert", Source: "bureau", Weight: 60, Meta: `{}`})
 	dataKeys(b)
 	identityChecks(b)
+	editorialWork(b)
 	complianceWork(b)
 	numberedAccounts(b)
 	holders(b)

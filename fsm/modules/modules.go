@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/clearing"
 	"coffer/fsm/client"
 	"coffer/fsm/compliance"
+	"coffer/fsm/content"
 	"coffer/fsm/custody"
 	"coffer/fsm/donation"
 	"coffer/fsm/escrow"
@@ -67,6 +68,7 @@ func All() []fsm.Module {
 		donation.Module(),
 		governance.Module(),
 		platform.Module(),
+		content.Module(),
 		client.Module(),
 		card.Module(),
 		clearing.Module(),

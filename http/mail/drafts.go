@@ -9,6 +9,7 @@ import (
 	"strings"
 	"text/template"
 
+	"coffer/fsm/content"
 	"coffer/fsm/history"
 	"coffer/fsm/identity"
 	"coffer/fsm/member"
@@ -44,6 +45,7 @@ var drafts = map[string]draft{
 		After:   "If it was not you, do nothing: your password stays as it is.",
 		code:    true,
 	},
+	content.TrialMail: {Subject: "A test of a template"},
 	member.ClosedMail: {
 		Subject: "Your account was closed",
 		Before:  "Your account was closed, and nobody can sign in to it any more.",
@@ -67,7 +69,7 @@ var drafts = map[string]draft{
 	},
 }
 
-// Subject is that of all mails of a kind. It holds no secret.
+// Subject is the built-in one of a kind of mails. It holds no secret.
 func Subject(kind string) string {
 	return cmp.Or(drafts[kind].Subject, eventDrafts[history.Kind(kind)].Subject)
 }

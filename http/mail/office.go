@@ -76,6 +76,10 @@ func (o *Office) write(ctx context.Context, v *store.View, number uint64, from s
 		}
 		m.Code = auth.MailedCode(hashes, row.Kind, u, row.Number(identity.NonceFact))
 	}
+	if own, ok := edited(v, texts, row, m.Code); ok {
+		m.Subject, m.Text, m.HTML = own.Subject, own.Text+"\n", string(own.HTML)
+		return m, true, nil
+	}
 	m.Text, m.HTML, err = draft.fill(link, m.Code)
 	return m, true, err
 }

@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/virtuoz/auth"
+	"coffer/http/virtuoz/cms"
 	"coffer/http/virtuoz/compliance"
 	"coffer/http/virtuoz/custody"
 	"coffer/http/virtuoz/escrow"
@@ -28,6 +29,7 @@ var areas = []func(api.Services) []api.Area{
 	custody.New,
 	transactions.New,
 	kyc.New,
+	cms.New,
 	compliance.New,
 	users.New,
 	events.New,

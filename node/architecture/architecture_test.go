@@ -46,7 +46,8 @@ var rules = []rule{
 	{"http/auth", list("http/api http/personal http/secret fsm store fsm/identity fsm/settings"), list("github.com/golang-jwt/jwt/v5 github.com/hashicorp/golang-lru/v2")},
 	{"http/notice", list("fsm/outbox"), nil},
 	{"http/egress", nil, list("code.dny.dev/ssrf")},
-	{"http/mail", list("http/auth http/notice http/personal fsm store fsm/asset fsm/history fsm/identity fsm/ledger fsm/member fsm/outbox fsm/settings"), list("github.com/wneessen/go-mail")},
+	{"http/markdown", list("fsm/content"), list("github.com/yuin/goldmark/... github.com/microcosm-cc/bluemonday golang.org/x/net/html")},
+	{"http/mail", list("http/auth http/markdown http/notice http/personal fsm store fsm/asset fsm/content fsm/history fsm/identity fsm/ledger fsm/member fsm/outbox fsm/platform fsm/settings"), list("github.com/wneessen/go-mail")},
 	{"http/mail/smtptest", nil, list("github.com/emersion/...")},
 	{"http/evm", list("http/api http/egress http/personal fsm fsm/custody fsm/hotwallet fsm/settings store"), list("github.com/ethereum/go-ethereum/rpc github.com/ethereum/go-ethereum/rlp github.com/ethereum/go-ethereum/common/... github.com/btcsuite/btcd/btcec/v2/... golang.org/x/crypto/sha3")},
 	{"http/stripe", list("fsm/ledger fsm/payment store"), list("github.com/stripe/stripe-go/v85/...")},
@@ -93,7 +94,7 @@ func allowed(folder, path string) bool {
 // but no other surface.
 func allowedInSurface(surface, path string) bool {
 	name, _, _ := strings.Cut(surface, "/")
-	patterns := list("coffer/http/api coffer/http/auth coffer/http/console coffer/http/egress coffer/http/evm coffer/http/notice coffer/http/openapi coffer/http/page coffer/http/secret coffer/http/personal coffer/http/stripe coffer/fsm/... coffer/store coffer/ledgerchain " +
+	patterns := list("coffer/http/api coffer/http/auth coffer/http/console coffer/http/egress coffer/http/evm coffer/http/markdown coffer/http/notice coffer/http/openapi coffer/http/page coffer/http/secret coffer/http/personal coffer/http/stripe coffer/fsm/... coffer/store coffer/ledgerchain " +
 		"github.com/hashicorp/golang-lru/v2 github.com/go-json-experiment/json/... coffer/http/" + name + "/...")
 	return slices.ContainsFunc(patterns, func(p string) bool { return matches(p, path) })
 }

@@ -59,7 +59,7 @@ type benchmark struct {
 
 // benchmarks stand in the order in which they run.
 var benchmarks = []benchmark{
-	transfers, postgres, latency, reads, batches, growth, backups, restarts, verification, webhooks, votes, masks, console, authorizations, escrows,
+	transfers, postgres, latency, reads, batches, growth, backups, restarts, verification, webhooks, votes, masks, console, authorizations, escrows, texts,
 	clusterTransfers, clusterBatches, failover, rejoin,
 }
 

@@ -3,12 +3,14 @@ package events
 import (
 	"coffer/fsm"
 	"coffer/fsm/compliance"
+	"coffer/fsm/content"
 	"coffer/fsm/custody"
 	"coffer/fsm/escrow"
 	"coffer/fsm/funds"
 	"coffer/fsm/history"
 	"coffer/fsm/ledger"
 	"coffer/fsm/member"
+	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
 )
@@ -17,8 +19,8 @@ var errNoObject = fsm.Reject(fsm.NotFound, "aggregate_not_found")
 
 // Address names an object in a path.
 type Address struct {
-	Type history.Aggregate `path:"aggregate_type" doc:"user, escrow, transaction, withdrawal, report or travel_rule"`
-	ID   store.ID          `path:"aggregate_id" validate:"id"`
+	Type history.Aggregate `path:"aggregate_type" doc:"user, escrow, transaction, withdrawal, document, report or travel_rule"`
+	ID   store.ID          `path:"aggregate_id" doc:"Of a document: kind:slug:locale"`
 }
 
 // object is anything with events.
@@ -31,11 +33,12 @@ type object struct {
 
 var finders = map[history.Aggregate]func(store.Reader, store.ID) (object, bool){
 	history.User: findUser, history.Escrow: findEscrow, history.Transaction: findTransaction, history.Withdrawal: findWithdrawal,
-	history.Report: findReport, history.TravelRule: findTransfer,
+	history.Document: findDocument,
+	history.Report:   findReport, history.TravelRule: findTransfer,
 }
 
 func (a Address) find(r store.Reader, who fsm.Actor) (object, error) {
-	if find := finders[a.Type]; find != nil {
+	if find := finders[a.Type]; find != nil && (a.Type == history.Document || api.IsID(string(a.ID))) {
 		if o, ok := find(r, a.ID); ok && o.keptFrom != store.ID(who.ID) {
 			return o, nil
 		}
@@ -50,6 +53,11 @@ func findUser(r store.Reader, id store.ID) (object, bool) {
 		funds.ReplayWallets(r, id, p)
 		return p
 	}}, ok
+}
+
+func findDocument(r store.Reader, id store.ID) (object, bool) {
+	d, ok := content.Get(r, id)
+	return object{trail: history.TrailOf(r, d.Name.ID()), replay: d.Replay}, ok
 }
 
 func findEscrow(r store.Reader, id store.ID) (object, bool) {

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"coffer/fsm/content"
 	"coffer/fsm/identity"
 	"coffer/fsm/rbac"
 	"coffer/http/api"
@@ -22,12 +23,15 @@ var Roles = slices.DeleteFunc(slices.Clone(rbac.Roles), func(role string) bool {
 
 // Pages lists all pages, in the order of the menu.
 func Pages() []console.Page {
-	return slices.Concat(transactionPages(), contractPages(), travelPages(), userPages(), kycPages(), reportPages(), historyPages(), passwordPages())
+	return slices.Concat(transactionPages(), contractPages(), travelPages(), userPages(), kycPages(), reportPages(), textPages(), historyPages(), passwordPages())
 }
 
 // Queues are what waits for a decision.
 func Queues() []console.Queue {
-	return []console.Queue{kycQueue(), transactionQueue(), disputeQueue(), travelQueue(), roleQueue()}
+	return []console.Queue{
+		kycQueue(), transactionQueue(), disputeQueue(), travelQueue(), roleQueue(),
+		reviewQueue(content.Legal), reviewQueue(content.Help), reviewQueue(content.Email), reviewQueue(content.Landing),
+	}
 }
 
 // rolesOf lists the staff who have a permission.

@@ -1,0 +1,104 @@
+package markdown
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/text"
+
+	"coffer/fsm/content"
+)
+
+// Limits of what costs more to render than its length suggests.
+const (
+	maxMarks     = 4000    // in one paragraph
+	maxNesting   = 32      // quotes and lists that begin in one line
+	maxCells     = 50_000  // of all tables
+	maxLinkBytes = 1 << 20 // of all addresses and titles, as often as they are referred to
+	maxVariables = 500
+	maxPasses    = 5 // dropping a tag may join the halves of another
+)
+
+// ErrIntricate refuses a text beyond these limits. It reads as a reason behind the name of a field.
+var ErrIntricate = errors.New("has too much markup: nesting, table cells, links or variables")
+
+// Clean returns content without raw HTML in its bodies. Code keeps its tags, which are shown as text.
+func Clean(c content.Content) (_ content.Content, err error) {
+	c.Sections = slices.Clone(c.Sections)
+	for i := range c.Sections {
+		if c.Sections[i].Body, err = clean(c.Sections[i].Body); err != nil {
+			return c, err
+		}
+	}
+	c.Body, err = clean(c.Body)
+	return c, err
+}
+
+func clean(source string) (string, error) {
+	for pass := 0; pass < maxPasses && !intricate(source); pass++ {
+		raw, linkBytes := inspect(source)
+		if linkBytes > maxLinkBytes {
+			break
+		}
+		if len(raw) == 0 {
+			return source, nil
+		}
+		source = without(source, raw)
+	}
+	return "", ErrIntricate
+}
+
+// intricate judges without parsing, since parsing is what would take long.
+func intricate(source string) bool {
+	var marks, columns, cells int
+	for line := range strings.Lines(source) {
+		if strings.Trim(line, " \t\r\n") == "" {
+			marks, columns = 0, 0
+		}
+		for _, mark := range []string{"[", "<", "*", "_", "~", "`"} {
+			marks += strings.Count(line, mark)
+		}
+		columns = max(columns, strings.Count(line, "|"))
+		lead := line[:len(line)-len(strings.TrimLeft(line, ">-+*.)0123456789 \t"))]
+		if cells += columns; marks > maxMarks || cells > maxCells || max(strings.Count(lead, ">"), len(strings.Fields(lead))) > maxNesting {
+			return true
+		}
+	}
+	return strings.Count(source, "{{") > maxVariables
+}
+
+// inspect finds the raw HTML of a source, and weighs its links.
+func inspect(source string) (raw []text.Segment, linkBytes int) {
+	_ = ast.Walk(converter.Parser().Parse(text.NewReader([]byte(source))), func(node ast.Node, entering bool) (ast.WalkStatus, error) { // it never fails
+		if !entering {
+			return ast.WalkContinue, nil
+		}
+		switch n := node.(type) {
+		case *ast.RawHTML:
+			raw = append(raw, n.Segments.Sliced(0, n.Segments.Len())...)
+		case *ast.HTMLBlock:
+			if raw = append(raw, n.Lines().Sliced(0, n.Lines().Len())...); n.HasClosure() {
+				raw = append(raw, n.ClosureLine)
+			}
+		case *ast.Link:
+			linkBytes += len(n.Destination) + len(n.Title)
+		case *ast.Image:
+			linkBytes += len(n.Destination) + len(n.Title)
+		}
+		return ast.WalkContinue, nil
+	})
+	return raw, linkBytes
+}
+
+// without cuts parts out of a source. Their line ends stay, so that paragraphs stay apart.
+func without(source string, parts []text.Segment) string {
+	var kept strings.Builder
+	from := 0
+	for _, part := range parts {
+		kept.WriteString(source[from:max(from, part.Start)])
+		from = max(from, len(strings.TrimSuffix(source[:part.Stop], "\n")))
+	}
+	return kept.String() + source[from:]
+}

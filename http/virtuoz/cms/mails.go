@@ -1,0 +1,110 @@
+package cms
+
+import (
+	"cmp"
+	"errors"
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/fsm/content"
+	"coffer/fsm/rbac"
+	"coffer/http/api"
+	"coffer/http/markdown"
+	"coffer/http/personal"
+	"coffer/http/virtuoz/wire"
+	"coffer/store"
+)
+
+var errNoServer = fsm.Reject(fsm.Unavailable, "mail_server_missing")
+
+func (a area) mailRoutes() []api.Route {
+	return []api.Route{
+		api.Post("/cms/email/{slug}/preview", preview, api.Spec{
+			Summary: "Fill in a template without sending it", Permission: rbac.PreviewMail, ReadOnly: true,
+			Rejections: fsm.Rejections{content.ErrNoDocument, content.ErrVariables},
+		}),
+		api.Post("/cms/email/{slug}/test-send", a.sendTrial, api.Spec{
+			Summary: "Mail a template to a member of staff", Permission: rbac.PreviewMail, Status: http.StatusAccepted,
+			Rejections: content.SendTrial.Rejects.And(errNoServer), Words: api.Codes{errNoServer.Code: wire.NotConfigured},
+		}),
+	}
+}
+
+type previewRequest struct {
+	slugPath
+	Variables api.JSON `json:"variables" validate:"object,max=16384" doc:"Texts, numbers or flags by name"`
+	language
+	Version *int64 `json:"version" validate:"min=1" doc:"The published one by default"`
+}
+
+func (r previewRequest) choice(c *api.Call, values map[string]string) content.Choice {
+	return content.Choice{Slug: r.Slug, Locales: r.locales(c), Number: given(r.Version), Given: slices.Sorted(maps.Keys(values))}
+}
+
+type previewResponse struct {
+	Subject string `json:"subject"`
+	HTML    string `json:"html" doc:"Values are escaped"`
+	Text    string `json:"text"`
+	Version int64  `json:"version"`
+}
+
+func preview(c *api.Call, in previewRequest) (previewResponse, error) {
+	values, err := valuesOf("variables", in.Variables)
+	if err != nil {
+		return previewResponse{}, err
+	}
+	var chosen content.Version
+	var template content.Content
+	err = c.Read(func(v *store.View) (err error) {
+		chosen, template, err = in.choice(c, values).Template(v)
+		return err
+	})
+	m := markdown.Fill(template, values)
+	return previewResponse{m.Subject, string(m.HTML), m.Text, chosen.Number}, listMissing(err)
+}
+
+type trialRequest struct {
+	previewRequest
+	To *string `json:"to" mod:"mail" validate:"mail" doc:"Of a member of staff; one's own by default"`
+}
+
+type trialResponse struct {
+	To      string `json:"to"`
+	Subject string `json:"subject" doc:"Begins with [TEST]"`
+}
+
+func (a area) sendTrial(c *api.Call, in trialRequest) (out trialResponse, err error) {
+	values, err := valuesOf("variables", in.Variables)
+	if err != nil {
+		return out, err
+	}
+	if a.NoMail {
+		return out, errNoServer.With(fsm.Text("setting", "SMTP_HOST"))
+	}
+	key, err := a.Personal.Of(c, store.ID(c.Actor().ID))
+	if err != nil {
+		return out, err
+	}
+	encoded, _ := api.AppendJSON(nil, values) // valid text always encodes
+	trial := content.Trial{Choice: in.choice(c, values), Values: key.Seal(string(encoded))}
+	if in.To != nil {
+		if trial.To, err = a.Personal.Hash(c, personal.Mail, *in.To); err != nil {
+			return out, err
+		}
+	}
+	queued, err := content.SendTrial.Submit(c, a.Proposer, trial)
+	return trialResponse{cmp.Or(given(in.To), key.Text(queued.Address)), markdown.Subject(content.TrialMark+queued.Subject, values)}, listMissing(err)
+}
+
+// listMissing shows the names of missing variables as a list. Other errors pass.
+func listMissing(err error) error {
+	if !errors.Is(err, content.ErrVariables) {
+		return err
+	}
+	p := api.ProblemOf(err, false)
+	p.Fields[0].Value = strings.Fields(p.Fields[0].Value.(string))
+	return p
+}
