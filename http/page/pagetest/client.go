@@ -170,6 +170,11 @@ func (p *Page) Form(button string, fields ...string) (path string, values url.Va
 		for _, input := range elements(form, "input") {
 			values.Set(attribute(input, "name"), attribute(input, "value"))
 		}
+		for _, pressed := range elements(form, "button") {
+			if name := attribute(pressed, "name"); name != "" && strings.HasPrefix(words(pressed), button) {
+				values.Set(name, attribute(pressed, "value"))
+			}
+		}
 		for _, area := range elements(form, "textarea") {
 			values.Set(attribute(area, "name"), text(area))
 		}

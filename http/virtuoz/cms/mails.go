@@ -1,7 +1,6 @@
 package cms
 
 import (
-	"cmp"
 	"errors"
 	"maps"
 	"net/http"
@@ -96,7 +95,10 @@ func (a area) sendTrial(c *api.Call, in trialRequest) (out trialResponse, err er
 		}
 	}
 	queued, err := content.SendTrial.Submit(c, a.Proposer, trial)
-	return trialResponse{cmp.Or(given(in.To), key.Text(queued.Address)), markdown.Subject(content.TrialMark+queued.Subject, values)}, listMissing(err)
+	if in.To == nil {
+		in.To = new(key.Text(queued.Address))
+	}
+	return trialResponse{*in.To, markdown.Subject(content.TrialMark+queued.Subject, values)}, listMissing(err)
 }
 
 // listMissing shows the names of missing variables as a list. Other errors pass.
