@@ -64,7 +64,7 @@ func save(ctx *fsm.Context, c Saving) (Edited, error) {
 		return Edited{}, err
 	}
 	if key := c.Content.Category + c.Content.Title; !IsID(c.Name.ID()) || len(key) > store.MaxKey/2 || strings.ContainsRune(key, 0) {
-		return Edited{}, ErrUnlistable.With(fsm.Text("field", "content"), fsm.Text("reason", "must have a title and a category without zero bytes"))
+		return Edited{}, ErrUnlistable
 	}
 	d, ok := documents.Get(ctx, c.Name.ID())
 	if !ok {

@@ -43,9 +43,6 @@ var (
 
 // Translate finds a text in the first of the Fallbacks of some locales that has it.
 func Translate(r store.Reader, key string, locales ...string) (Text, bool) {
-	if !keyForm.MatchString(key) {
-		return Text{}, false
-	}
 	for _, locale := range Fallbacks(locales...) {
 		if found, ok := texts.Get(r, (&Text{Locale: locale, Key: key}).key()); ok {
 			return found, true

@@ -1,8 +1,6 @@
 package cms
 
 import (
-	"strings"
-
 	"coffer/fsm"
 	"coffer/fsm/content"
 	"coffer/http/api"
@@ -67,14 +65,6 @@ func (a area) read(c *api.Call, kind content.Kind, slug string) (out ready, err 
 type indexQuery struct {
 	Category string `query:"category" validate:"max=60"`
 	wire.Page
-}
-
-// Check refuses what no key may hold.
-func (q *indexQuery) Check() *api.Violation {
-	if strings.ContainsRune(q.Category, 0) {
-		return &api.Violation{Field: "category", Reason: "must have no zero byte"}
-	}
-	return nil
 }
 
 type helpEntry struct {
