@@ -88,11 +88,7 @@ func (h house) trades() (b business) {
 	h.post(b.buyer, "/escrow/"+b.contract+"/fund", body{}, "")
 	h.post(b.buyer, "/escrow/"+b.contract+"/dispute", body{"reason": "not_as_described", "description": "Four units fail.\n" + hostile}, "")
 	h.handsIn(b.buyer, b.contract)
-	h.post(b.buyer, "/me/kyc", body{
-		"full_name": "Zarina " + hostile, "birth_date": "1990-04-01", "country": "KZ", "address": hostile,
-		"document": body{"type": "passport", "number": "N1234567", "country": "KZ", "expires_on": "2099-01-01"},
-		"files":    []body{{"kind": "front", "filename": "passport.pdf", "data": []byte(scan)}},
-	}, "")
+	h.showsPassport(b.buyer)
 	b.entry = h.post(b.admin, "/admin/transactions", body{
 		"type": "manual_credit", "user_id": b.buyer.ID, "amount": "250.00", "currency": "USD", "external_reference": "line 1", "description": hostile,
 	}, "tx_id")
@@ -104,6 +100,14 @@ func (h house) trades() (b business) {
 		"direction": "incoming", "asset": "BTC", "network": "bitcoin", "amount": "0.25", "originator": body{"name": hostile, "account": "a-1"},
 	}, "transfer_id")
 	return b
+}
+
+func (h house) showsPassport(who pagetest.Person) {
+	h.post(who, "/me/kyc", body{
+		"full_name": "Zarina " + hostile, "birth_date": "1990-04-01", "country": "KZ", "address": hostile,
+		"document": body{"type": "passport", "number": "N1234567", "country": "KZ", "expires_on": "2099-01-01"},
+		"files":    []body{{"kind": "front", "filename": "passport.pdf", "data": []byte(scan)}},
+	}, "")
 }
 
 func (h house) handsIn(who pagetest.Person, contract string) {

@@ -23,13 +23,13 @@ var Roles = slices.DeleteFunc(slices.Clone(rbac.Roles), func(role string) bool {
 
 // Pages lists all pages, in the order of the menu.
 func Pages() []console.Page {
-	return slices.Concat(transactionPages(), contractPages(), travelPages(), userPages(), kycPages(), reportPages(), textPages(), historyPages(), passwordPages())
+	return slices.Concat(transactionPages(), contractPages(), custodyPages(), travelPages(), userPages(), kycPages(), reportPages(), textPages(), historyPages(), passwordPages())
 }
 
 // Queues are what waits for a decision.
 func Queues() []console.Queue {
 	return []console.Queue{
-		kycQueue(), transactionQueue(), disputeQueue(), travelQueue(), roleQueue(),
+		kycQueue(), transactionQueue(), disputeQueue(), signatureQueue(), travelQueue(), roleQueue(),
 		reviewQueue(content.Legal), reviewQueue(content.Help), reviewQueue(content.Email), reviewQueue(content.Landing),
 	}
 }

@@ -65,7 +65,7 @@ func reconcileActs(v *console.Visit, t *funds.Transaction) []console.Ask {
 		Open: "Reconcile…", Question: "Copy the line from the bank’s statement. A match settles a payout; a difference flags the transaction.",
 		Fields: []console.Field{
 			{Name: "external_reference", Label: "Bank’s reference"}, {Name: "external_amount", Label: "Amount", Hint: amountHint},
-			{Name: "external_currency", Label: "Currency", Value: t.Currency, Choices: currencies(false)}, {Name: "value_date", Label: "Value date", Type: "date"},
+			{Name: "external_currency", Label: "Currency", Value: t.Currency, Choices: append(currencies(false), currencies(true)...)}, {Name: "value_date", Label: "Value date", Type: "date"},
 		},
 		Button: "Compare with the line", Request: console.Post(route("/admin/transactions/%v/reconcile", t.ID), nil),
 		Done: "<b>Compared it with the line.</b>", Refused: "Not compared",

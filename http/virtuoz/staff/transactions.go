@@ -5,6 +5,7 @@ import (
 	"iter"
 	"slices"
 
+	"coffer/fsm/asset"
 	"coffer/fsm/funds"
 	"coffer/fsm/identity"
 	"coffer/fsm/kyc"
@@ -115,11 +116,14 @@ func transactionHead(v *console.Visit, t funds.Transaction) console.Card {
 
 func fillTransaction(v *console.Visit, t funds.Transaction, c *console.Card) {
 	c.Facts = console.Facts{
-		console.F("Customer", person(v, t.User)), console.F("Description", v.People.Text(t.Description)), console.F("Bank’s reference", t.External),
+		console.F("Customer", person(v, t.User)), console.F("Description", v.People.Text(t.Description)), externalFact(&t),
 		console.F("Out of suspense", linkTo("transactions", t.Source)), console.F(console.Words(t.Approvals.Call)+" by", agreed(v, t.Approvals.By)),
 	}
 	if t.Reference.Type == funds.OfEscrow {
 		c.Facts = append(c.Facts, console.F("Contract", linkTo("contracts", t.Reference.ID)))
+	}
+	if t.Reference.Type == funds.OfWithdrawal {
+		c.Facts = append(c.Facts, console.F("Withdrawal", linkTo("withdrawals", t.Reference.ID)))
 	}
 	if t.Type == funds.BankPayout {
 		addDestination(v, &t, c)
@@ -130,6 +134,14 @@ func fillTransaction(v *console.Visit, t funds.Transaction, c *console.Card) {
 	if (flagged(&t) || t.Status == funds.Pending) && slices.Contains(t.Askers(), reader(v)) {
 		c.Note = "You have entered or flagged it, so another person decides."
 	}
+}
+
+// externalFact is the id that the bank or the chain has given.
+func externalFact(t *funds.Transaction) console.Fact {
+	if a, _ := asset.Find(t.Currency); a.Crypto() && t.External != "" {
+		return console.F("On the chain", console.Mono(t.External))
+	}
+	return console.F("Bank’s reference", t.External)
 }
 
 func addDestination(v *console.Visit, t *funds.Transaction, c *console.Card) {

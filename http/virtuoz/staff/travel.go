@@ -77,7 +77,7 @@ func fillTransfer(v *console.Visit, row compliance.Transfer, c *console.Card) {
 	c.Facts = console.Facts{
 		console.F("Originator", side(given(t.Originator))), console.F("Beneficiary", side(given(t.Beneficiary))),
 		console.F("Other provider", given(t.VASP).Name), console.F("Its country", given(given(t.VASP).Country)), console.F("Its id", given(t.ExternalID)),
-		console.F("On the chain", given(t.TxID)), console.F("Note", given(t.Note)),
+		console.F("On the chain", given(t.TxID)), console.F("Note", given(t.Note)), console.F("Withdrawal", linkTo("withdrawals", row.Withdrawal)),
 	}
 	if row.USD != asset.Unrated {
 		c.Facts = append(c.Facts, console.F("Worth", console.Sum(row.USD, "USD")))

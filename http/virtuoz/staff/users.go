@@ -86,14 +86,16 @@ func userFacts(v *console.Visit, m member.Member) console.Facts {
 	}
 	return append(console.Facts{
 		console.F("E-mail", email), console.F("Since", v.Day(m.User.CreatedAt)), console.F("Identity", identified), console.F("Second factor", factor),
-		console.F("Business", all(rbac.ListEscrows, "contracts")+all(rbac.ReadTransactions, "transactions")+all(rbac.ReadCompliance, "reports")),
+		console.F("Business", all(rbac.ListEscrows, "contracts")+all(rbac.ReadWithdrawals, "withdrawals")+all(rbac.ReadTransactions, "transactions")+all(rbac.ReadCompliance, "reports")),
 	}, trace(v, "user", id)...)
 }
 
 func balanceTable(v *console.Visit, user store.ID) console.Table {
-	table := console.Table{Columns: []console.Column{console.Main("Currency"), console.Amounts("Available"), console.Numeric("Held"), console.Numeric("In escrow")}}
+	table := console.Table{Columns: []console.Column{
+		console.Main("Currency"), console.Amounts("Available"), console.Numeric("Held"), console.Numeric("In escrow"), console.Numeric("Incoming"),
+	}}
 	for _, b := range funds.BalancesOf(v.View, user) {
-		table.Add(b.Currency, console.Amount(b.Available, b.Currency), console.Amount(b.Held, b.Currency), console.Amount(b.InEscrow, b.Currency))
+		table.Add(b.Currency, console.Amount(b.Available, b.Currency), console.Amount(b.Held, b.Currency), console.Amount(b.InEscrow, b.Currency), console.Amount(b.Incoming, b.Currency))
 	}
 	return table
 }

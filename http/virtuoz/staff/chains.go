@@ -1,0 +1,84 @@
+package staff
+
+import (
+	"cmp"
+	"iter"
+	"slices"
+	"strings"
+
+	"coffer/fsm/asset"
+	"coffer/fsm/custody"
+	"coffer/http/console"
+	"coffer/store"
+)
+
+func showChains(v *console.Visit) (console.Content, error) {
+	readRetained(v)
+	silent, configured := custody.Silent(v.View, v.Now())
+	page := console.Content{
+		Headline: "The scanner is reporting", Lead: "All that is known of a chain comes from its reports.",
+		Blocks: []console.Block{networkTable(v, silent), console.Titled("Deposits", depositTable(v))},
+	}
+	switch {
+	case configured == 0:
+		page.Headline = "No network has an account key"
+	case len(silent) > 0:
+		page.Headline, page.Lead = "The scanner is silent on "+strings.Join(silent, ", "), "Until it reports, no deposit is credited there and no withdrawal is confirmed."
+	}
+	return page, nil
+}
+
+func networkTable(v *console.Visit, silent []string) console.Table {
+	table := console.Table{Columns: []console.Column{
+		{Head: "Network", Class: "what"}, console.Free("Scanner"), console.State("Last report"), console.Numeric("Block"), console.Numeric("Addresses"),
+	}}
+	for _, n := range asset.Networks {
+		w, scanner, block := custody.WatchOf(v.View, n.Name), console.HTML("Reporting"), ""
+		switch {
+		case n.Key.Of(v.View) == "":
+			scanner = console.Quiet(n.Key.Name + " is not set")
+		case slices.Contains(silent, n.Name):
+			scanner = console.Fail("Silent")
+		}
+		if w.Height > 0 {
+			block = console.Number(w.Height)
+		}
+		table.Add(console.Words(n.Name), scanner, cmp.Or(v.Time(w.HeardAt), "Never"), block, console.Number(int64(w.NextIndex)))
+	}
+	return table
+}
+
+func depositTable(v *console.Visit) console.Table {
+	deposits, older := console.Paged(v, func(after store.Cursor) iter.Seq2[store.Cursor, custody.Deposit] {
+		return custody.Deposits(v.View, after)
+	})
+	table := console.Table{Empty: "No deposit has been reported.", Older: older, Columns: []console.Column{
+		console.Main("What"), console.Free("Customer"), console.Free("On the chain"), console.State("Status"), console.State("Seen"), console.Amounts("Amount"),
+	}}
+	for _, d := range deposits {
+		what := console.Text("%v on %v", d.Asset, d.Network)
+		if d.Transaction != "" {
+			what = console.Link(path("transactions", d.Transaction), what)
+		}
+		table.Add(what, cmp.Or(person(v, d.User), "Nobody"), console.Hash(d.TxID), depositState(&d), v.Time(d.CreatedAt), console.Amount(d.Amount, d.Asset))
+	}
+	return table
+}
+
+func depositState(d *custody.Deposit) console.HTML {
+	switch d.Status() {
+	case custody.Incoming:
+		return console.Text("%v confirmations", depth(d.Network, d.Confirmations))
+	case custody.Gone:
+		return console.Look("Gone from the chain")
+	}
+	return state(d.Status())
+}
+
+// depth is a count of confirmations, and until it is final how many that takes.
+func depth(network string, confirmations int64) string {
+	if n, _ := asset.FindNetwork(network); confirmations < n.Confirmations {
+		return console.Number(confirmations) + " of " + console.Number(n.Confirmations)
+	}
+	return console.Number(confirmations)
+}
