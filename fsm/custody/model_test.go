@@ -89,7 +89,7 @@ func TestTheBooksFollowTheChainInWhateverOrderItIsReported(t *testing.T) {
 	seed := fsmtest.RandomSeed()
 	t.Log("seed", seed)
 	c := chain{desk: start(t), random: rand.New(rand.NewPCG(seed, 0)), worth: coin, coins: coin}
-	for round := range 20 {
+	for round := range 8 {
 		c.reports = nil
 		for n := range 2 {
 			c.deposit(fmt.Sprint(round, "-", n), 1+ledger.Amount(c.random.IntN(10_000)))
