@@ -46,6 +46,7 @@ func everything(b *bank.Bank) {
 	dataKeys(b)
 	identityChecks(b)
 	editorialWork(b)
+	helpdeskWork(b)
 	complianceWork(b)
 	numberedAccounts(b)
 	holders(b)

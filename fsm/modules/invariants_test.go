@@ -133,6 +133,7 @@ func TestEveryInvariantFindsWhatItIsFor(t *testing.T) {
 		{"a user who is verified without a case", "kyc.standings", once(with(4, "rejected"), 4, "verified"), "users stand as their latest case says"},
 		{"a second published version", "content.versions", once(with(3, "superseded"), 3, "published"), "readers see the approved version that the events of a document lead to"},
 		{"a text that was changed afterwards", "content.contents", once(anyRow, 2, fields{1: "Other terms"}), "versions say what was saved"},
+		{"an entry that nobody wrote", "ticket.tickets", once(anyRow, 14, uint64(9)), "tickets agree with their threads, clocks and events"},
 		{"a report that stands beside its successor", "compliance.reports", once(with(2, "superseded"), 2, "draft"), "superseded reports and their successors name each other"},
 		{"a version that nobody wrote", "compliance.transfers", once(anyRow, 6, uint64(9)), "Travel Rule transfers are complete, with an event for each version"},
 		{"a document that is evidence", "file.files", once(with(11, nil), 4, "evidence"), "the files of cases are kept"},

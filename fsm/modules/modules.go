@@ -34,6 +34,7 @@ import (
 	"coffer/fsm/serial"
 	"coffer/fsm/settings"
 	"coffer/fsm/settlement"
+	"coffer/fsm/ticket"
 	"coffer/fsm/transfer"
 	"coffer/fsm/wallet"
 	"coffer/store"
@@ -75,6 +76,7 @@ func All() []fsm.Module {
 		escrow.Module(),
 		exchange.Module(),
 		transfer.Module(),
+		ticket.Module(),
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"coffer/http/virtuoz/custody"
 	"coffer/http/virtuoz/escrow"
 	"coffer/http/virtuoz/events"
+	"coffer/http/virtuoz/helpdesk"
 	"coffer/http/virtuoz/kyc"
 	"coffer/http/virtuoz/platform"
 	"coffer/http/virtuoz/transactions"
@@ -32,6 +33,7 @@ var areas = []func(api.Services) []api.Area{
 	cms.New,
 	compliance.New,
 	users.New,
+	helpdesk.New,
 	events.New,
 	platform.New,
 }

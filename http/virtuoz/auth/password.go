@@ -19,7 +19,7 @@ func (a *area) passwordRoutes() []api.Route {
 			Auth: api.Public, Rate: api.RateStrict, Status: http.StatusAccepted, NoDryRun: true,
 		}),
 		guarded("/auth/password/reset", a.reset, api.Spec{
-			Summary: "Set a new password with the mailed code", Description: "All sessions end, the e-mail is confirmed, and MFA stays on.",
+			Summary: "Set a new password with the mailed code", Description: "All sessions end, the e-mail is confirmed, and MFA stays on unless the e-mail was never confirmed before.",
 			Auth: api.Public, Status: http.StatusNoContent, Rejections: member.ResetPassword.Rejects.And(identity.ReplacePassword.Rejects...),
 		}),
 		guarded("/auth/password/change", a.change, api.Spec{

@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/history"
 	"coffer/fsm/ledger"
 	"coffer/fsm/member"
+	"coffer/fsm/ticket"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
@@ -19,7 +20,7 @@ var errNoObject = fsm.Reject(fsm.NotFound, "aggregate_not_found")
 
 // Address names an object in a path.
 type Address struct {
-	Type history.Aggregate `path:"aggregate_type" doc:"user, escrow, transaction, withdrawal, document, report or travel_rule"`
+	Type history.Aggregate `path:"aggregate_type" doc:"user, escrow, transaction, withdrawal, ticket, document, report or travel_rule"`
 	ID   store.ID          `path:"aggregate_id" doc:"Of a document: kind:slug:locale"`
 }
 
@@ -33,8 +34,8 @@ type object struct {
 
 var finders = map[history.Aggregate]func(store.Reader, store.ID) (object, bool){
 	history.User: findUser, history.Escrow: findEscrow, history.Transaction: findTransaction, history.Withdrawal: findWithdrawal,
-	history.Document: findDocument,
-	history.Report:   findReport, history.TravelRule: findTransfer,
+	history.Document: findDocument, history.Ticket: findTicket,
+	history.Report: findReport, history.TravelRule: findTransfer,
 }
 
 func (a Address) find(r store.Reader, who fsm.Actor) (object, error) {
@@ -44,6 +45,12 @@ func (a Address) find(r store.Reader, who fsm.Actor) (object, error) {
 		}
 	}
 	return object{}, errNoObject
+}
+
+// Exists tells that there is such an object for a member of staff.
+func (a Address) Exists(r store.Reader, who fsm.Actor) bool {
+	_, err := a.find(r, who)
+	return err == nil
 }
 
 func findUser(r store.Reader, id store.ID) (object, bool) {
@@ -73,6 +80,11 @@ func findTransaction(r store.Reader, id store.ID) (object, bool) {
 func findWithdrawal(r store.Reader, id store.ID) (object, bool) {
 	w, ok := custody.GetWithdrawal(r, id)
 	return object{trail: history.TrailOf(r, id), replay: w.Replay}, ok
+}
+
+func findTicket(r store.Reader, id store.ID) (object, bool) {
+	t, ok := ticket.Get(r, id)
+	return object{trail: t.Trail, keptFrom: t.Requester, replay: t.Replay}, ok
 }
 
 func findReport(r store.Reader, id store.ID) (object, bool) {

@@ -7,6 +7,7 @@ import (
 	"coffer/fsm/asset"
 	"coffer/fsm/ledger"
 	"coffer/fsm/platform"
+	"coffer/fsm/rbac"
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
@@ -23,7 +24,10 @@ func New(s api.Services) []api.Area {
 	probes := wire.Area("probes", tag, nil, a.probeRoutes()...)
 	probes.Prefix = ""
 	status := api.Get("/status", a.status, api.Spec{Summary: "Version, languages and currencies", Auth: api.Public, Read: fsm.Stale, AnyOrigin: true})
-	return []api.Area{wire.Area("platform", tag, words, append(a.reloadRoutes(), status)...), probes}
+	shard := api.Post("/platform/storage/shard-path", computeShardPath, api.Spec{
+		Summary: "Compute where tools put a file that they copy out", Permission: rbac.OperatePlatform, ReadOnly: true,
+	})
+	return []api.Area{wire.Area("platform", tag, words, append(a.reloadRoutes(), status, shard)...), probes}
 }
 
 type status struct {

@@ -30,7 +30,7 @@ func historyPages() []console.Page {
 }
 
 // listOfType names the pages of the objects that have a history.
-var listOfType = map[string]string{"user": "users", "document": "texts", "escrow": "contracts", "withdrawal": "withdrawals", "transaction": "transactions", "report": "reports", "travel_rule": "travel-rule"}
+var listOfType = map[string]string{"user": "users", "document": "texts", "escrow": "contracts", "withdrawal": "withdrawals", "transaction": "transactions", "ticket": "tickets", "report": "reports", "travel_rule": "travel-rule"}
 
 // subject leads back to the object of a history.
 func subject(v *console.Visit) console.HTML {

@@ -23,7 +23,7 @@ var Roles = slices.DeleteFunc(slices.Clone(rbac.Roles), func(role string) bool {
 
 // Pages lists all pages, in the order of the menu.
 func Pages() []console.Page {
-	return slices.Concat(transactionPages(), contractPages(), custodyPages(), travelPages(), userPages(), kycPages(), reportPages(), textPages(), historyPages(), passwordPages())
+	return slices.Concat(transactionPages(), contractPages(), custodyPages(), travelPages(), userPages(), ticketPages(), kycPages(), reportPages(), textPages(), historyPages(), passwordPages())
 }
 
 // Queues are what waits for a decision.

@@ -86,7 +86,8 @@ func userFacts(v *console.Visit, m member.Member) console.Facts {
 	}
 	return append(console.Facts{
 		console.F("E-mail", email), console.F("Since", v.Day(m.User.CreatedAt)), console.F("Identity", identified), console.F("Second factor", factor),
-		console.F("Business", all(rbac.ListEscrows, "contracts")+all(rbac.ReadWithdrawals, "withdrawals")+all(rbac.ReadTransactions, "transactions")+all(rbac.ReadCompliance, "reports")),
+		console.F("Business", all(rbac.ListEscrows, "contracts")+all(rbac.ReadWithdrawals, "withdrawals")+
+			all(rbac.ReadUsers, "tickets")+all(rbac.ReadTransactions, "transactions")+all(rbac.ReadCompliance, "reports")),
 	}, trace(v, "user", id)...)
 }
 

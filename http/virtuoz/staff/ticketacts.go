@@ -1,0 +1,75 @@
+package staff
+
+import (
+	"coffer/fsm/member"
+	"coffer/fsm/rbac"
+	"coffer/fsm/ticket"
+	"coffer/http/console"
+	"coffer/store"
+)
+
+var priorities = choices(ticket.Low, ticket.Normal, ticket.High, ticket.Urgent)
+
+var ticketStates = []console.Choice{
+	{Value: string(ticket.Pending), Label: "Pending: the requester’s turn"}, {Value: string(ticket.Open), Label: "Open: our turn"},
+	{Value: string(ticket.Solved), Label: "Solved"},
+}
+
+func openTicket(v *console.Visit, requester store.ID) console.Ask {
+	return console.Ask{
+		Open: "Open a ticket…", Question: console.Text("%v reads it, and can answer.", nameOf(v, requester)),
+		Fields: []console.Field{
+			{Name: "subject", Label: "Subject"}, {Name: "body", Label: "Request", Type: "textarea"},
+			{Name: "category", Label: "Category", Choices: choices("general", "account", "payment", "escrow", "kyc", "crypto", "integration")},
+			{Name: "priority", Label: "Priority", Value: string(ticket.Normal), Choices: priorities},
+		},
+		Button: "Open the ticket", Request: console.Post(route("/helpdesk/tickets"), body{"requester_user_id": requester}), Done: "<b>Opened the ticket.</b>", Refused: "Not opened",
+	}
+}
+
+func ticketActs(v *console.Visit, t *ticket.Ticket) []console.Ask {
+	post := func(part string) console.Request { return console.Post(route("/helpdesk/tickets/%v/"+part, t.ID), nil) }
+	return []console.Ask{{
+		Open: "Answer…", Question: console.Text("%v reads it, but not who wrote it.", nameOf(v, t.Requester)),
+		Fields: []console.Field{{Name: "body", Label: "Answer", Type: "textarea"}, {Name: "status", Label: "Status afterwards", Choices: ticketStates}},
+		Button: "Send the answer", Request: post("comments"), Done: "<b>Sent the answer.</b>", Refused: "Not sent",
+	}, {
+		Open: "Note or assign…", Question: "The requester sees status and priority, never the note.",
+		Fields: []console.Field{
+			{Name: "body", Label: "Note", Type: "textarea"}, unchangedOr("status", "Status", ticketStates),
+			unchangedOr("priority", "Priority", priorities), unchangedOr("assignee_user_id", "Assigned to", agents(v)),
+		},
+		Button: "Save the note", Request: post("internal-notes"), Done: "<b>Saved the note.</b>", Refused: "Not saved",
+	}, {
+		Open: "Link…", Question: "Only staff see what a ticket is linked to.",
+		Fields: []console.Field{
+			{Name: "type", Label: "Type", Choices: choices("escrow", "transaction", "withdrawal", "user")}, {Name: "id", Label: "Its id"},
+			{Name: "label", Label: "Label", Optional: true},
+		},
+		Button: "Add the link", Request: post("context-links"), Done: "<b>Added the link.</b>", Refused: "Not linked",
+	}}
+}
+
+// unchangedOr sends nothing unless asked to, so that an old page undoes nobody's change.
+func unchangedOr(name, label string, others []console.Choice) console.Field {
+	return console.Field{Name: name, Label: label, Optional: true, Choices: append([]console.Choice{{Label: "Unchanged"}}, others...)}
+}
+
+// maxAgents bounds how many people of one role are looked at for a choice.
+const maxAgents = 200
+
+// agents are those to whom a ticket can be assigned.
+func agents(v *console.Visit) (all []console.Choice) {
+	for _, role := range rolesOf(rbac.WorkTickets) {
+		seen := 0
+		for _, m := range member.WithRole(v.View, role, nil) {
+			if seen++; seen > maxAgents {
+				break
+			}
+			if m.Status == member.Active {
+				all = append(all, console.Choice{Value: string(m.User.ID), Label: nameOf(v, m.User.ID) + ", " + role})
+			}
+		}
+	}
+	return all
+}

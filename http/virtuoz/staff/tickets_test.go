@@ -1,0 +1,41 @@
+package staff_test
+
+import (
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"coffer/fsm/rbac"
+	"coffer/http/page/pagetest"
+)
+
+func TestSupportWorksOffALateTicket(t *testing.T) {
+	var lag atomic.Int64 // of the log's clock, so that an urgent ticket is late at once
+	lag.Store(int64(time.Hour))
+	h := open(t, func() time.Time { return time.Now().Add(-time.Duration(lag.Load())) })
+	zarina := h.joins("zarina", rbac.Customer)
+	id := h.post(zarina, "/helpdesk/tickets", body{"subject": "No payout " + hostile, "body": "Where is it?\n" + hostile}, "ticket_id")
+	lag.Store(0)
+	sam := h.registers("sam", rbac.Support)
+	c := h.enters(sam)
+	page := c.Get(root).Follows("Tickets").Reads("1 ticket").Lacks("Late since").Follows("#1").Reads("Where is it? "+hostile).
+		Presses("Save the note", "body", "Ask the bank", "priority", "urgent", "assignee_user_id", sam.ID).Reads("Internal note Ask the bank", "Assigned to sam", "First reply Late").
+		Presses("Add the link", "id", zarina.ID).Reads("Not linked").
+		Presses("Add the link", "type", "user", "label", "Her account").Reads("Her account")
+	page.Follows(zarina.ID).Follows("Their tickets").Presses("Open the ticket", "subject", "A call", "body", "She rang.").Reads("2 tickets of zarina")
+	c.Get(root+"/tickets?assignee="+sam.ID).Reads("1 ticket", "Late since")
+	h.enters(h.registers("audrey", rbac.Auditor)).Get(root + "/tickets/" + id).Reads("Ask the bank").Lacks("Answer…").Follows("All events").Reads("ticket.noted sam")
+	h.enters(h.registers("ed", rbac.Editor)).Get(root + "/tickets/" + id).Lacks("No payout")
+	page.Presses("Send the answer", "body", "It has arrived.", "status", "solved").Reads("Solved. Asked by zarina", "Resolution Met")
+
+	t.Run("in a browser", func(t *testing.T) {
+		r := pagetest.NewReader(t)
+		r.Open(h.URL + root + "/tickets")
+		r.SignsIn(sam)
+		r.Reads("2 tickets")
+		r.Looks("virtuoz-tickets")
+		r.Open(h.URL + root + "/tickets/" + id)
+		r.Presses("Note or assign…")
+		r.Looks("virtuoz-ticket")
+	})
+}
