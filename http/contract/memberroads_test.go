@@ -29,6 +29,16 @@ func (r *apiRoad) openEscrow() string {
 	return fmt.Sprint(must[map[string]any](r.t, c, "POST", "/api/v1/escrow", token, `{"title":"Road","amount":"1.00","currency":"USD"}`)["escrow_id"])
 }
 
+var ticketID = regexp.MustCompile(`tkt_[0-9a-f]+`)
+
+// openTicket does the same for the helpdesk.
+func (r *apiRoad) openTicket() string {
+	c := newClient(r.node.URL())
+	defer c.close()
+	token := r.user(virtuoz, roadCustomer).Vars[roadCustomer+"Token"]
+	return fmt.Sprint(must[map[string]any](r.t, c, "POST", "/api/v1/helpdesk/tickets", token, `{"subject":"Road","body":"Help"}`)["ticket_id"])
+}
+
 // requestAs is the success of a route of VirtuOZ, sent by somebody else.
 func (r *apiRoad) requestAs(e *endpoint, name string) (*http.Request, string) {
 	request, body := r.request(e)
@@ -179,6 +189,8 @@ func renewMemberBody(r *apiRoad, e *endpoint, body string) string {
 		return signPayload(e.name, `{"body":{}}`)
 	case "refresh":
 		return `{"refresh_token":"` + r.user(virtuoz, roadCustomer).Vars[roadCustomer+"Refresh"] + `"}`
+	case "/helpdesk/tickets/{ticket_id}/context-links":
+		return `{"type":"user","id":"` + r.user(virtuoz, roadCustomer).Vars[roadCustomer] + `"}`
 	case "mfa/verify":
 		return `{"code":"000000"}`
 	}

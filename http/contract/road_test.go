@@ -60,6 +60,7 @@ type apiRoad struct {
 	merchant string // key of a shop
 	link     string // path of a page that waits for documents
 	escrow   string // a contract of roadCustomer
+	ticket   string // and a ticket
 
 	mu    sync.Mutex
 	users map[string]apitest.User // by surface and name
@@ -86,6 +87,9 @@ func newRoad(t *testing.T, c *apiContract, n *node.Node) *apiRoad {
 		if e.name == "POST /api/v1/escrow" {
 			r.escrow = r.openEscrow()
 		}
+		if e.name == "POST /api/v1/helpdesk/tickets" {
+			r.ticket = r.openTicket()
+		}
 	}
 	return r
 }
@@ -110,7 +114,7 @@ func (r *apiRoad) request(e *endpoint) (request *http.Request, body string) {
 	if e.name == handIn {
 		sent.path = r.link
 	}
-	request, err := http.NewRequest(e.route.Method, r.node.URL()+escrowID.ReplaceAllString(sent.path, r.escrow), nil)
+	request, err := http.NewRequest(e.route.Method, r.node.URL()+ticketID.ReplaceAllString(escrowID.ReplaceAllString(sent.path, r.escrow), r.ticket), nil)
 	if err != nil {
 		r.t.Fatal(err)
 	}

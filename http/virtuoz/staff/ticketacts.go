@@ -5,7 +5,6 @@ import (
 	"coffer/fsm/rbac"
 	"coffer/fsm/ticket"
 	"coffer/http/console"
-	"coffer/store"
 )
 
 var priorities = choices(ticket.Low, ticket.Normal, ticket.High, ticket.Urgent)
@@ -13,18 +12,6 @@ var priorities = choices(ticket.Low, ticket.Normal, ticket.High, ticket.Urgent)
 var ticketStates = []console.Choice{
 	{Value: string(ticket.Pending), Label: "Pending: the requester’s turn"}, {Value: string(ticket.Open), Label: "Open: our turn"},
 	{Value: string(ticket.Solved), Label: "Solved"},
-}
-
-func openTicket(v *console.Visit, requester store.ID) console.Ask {
-	return console.Ask{
-		Open: "Open a ticket…", Question: console.Text("%v reads it, and can answer.", nameOf(v, requester)),
-		Fields: []console.Field{
-			{Name: "subject", Label: "Subject"}, {Name: "body", Label: "Request", Type: "textarea"},
-			{Name: "category", Label: "Category", Choices: choices("general", "account", "payment", "escrow", "kyc", "crypto", "integration")},
-			{Name: "priority", Label: "Priority", Value: string(ticket.Normal), Choices: priorities},
-		},
-		Button: "Open the ticket", Request: console.Post(route("/helpdesk/tickets"), body{"requester_user_id": requester}), Done: "<b>Opened the ticket.</b>", Refused: "Not opened",
-	}
 }
 
 func ticketActs(v *console.Visit, t *ticket.Ticket) []console.Ask {

@@ -37,9 +37,6 @@ func showTickets(v *console.Visit) (console.Content, error) {
 	if more != "" {
 		page.Blocks = append(page.Blocks, console.Paragraph(console.Link(more, "Less urgent")))
 	}
-	if f.Requester != "" {
-		page.Acts = offer(v, rbac.WorkTickets, openTicket(v, f.Requester))
-	}
 	return page, nil
 }
 
@@ -77,7 +74,7 @@ func showTicket(v *console.Visit) (console.Content, error) {
 	page := console.Content{
 		Headline: ticketTitle(v, &t), Lead: console.Text("%v. Asked by %v %v.", console.Words(t.Status), person(v, t.Requester), v.When(t.CreatedAt)),
 		Aside: console.Facts{
-			console.F("Category", console.Words(t.Category)), console.F("Priority", console.Words(t.Priority)), console.F("Assigned to", person(v, t.Assignee)),
+			console.F("Category", t.Category), console.F("Priority", console.Words(t.Priority)), console.F("Assigned to", person(v, t.Assignee)),
 			console.F("First reply", serviceClock(v, t.FirstReply(v.Now()))), console.F("Resolution", serviceClock(v, t.Resolution(v.Now()))),
 		},
 	}

@@ -22,7 +22,8 @@ func TestSupportWorksOffALateTicket(t *testing.T) {
 		Presses("Save the note", "body", "Ask the bank", "priority", "urgent", "assignee_user_id", sam.ID).Reads("Internal note Ask the bank", "Assigned to sam", "First reply Late").
 		Presses("Add the link", "id", zarina.ID).Reads("Not linked").
 		Presses("Add the link", "type", "user", "label", "Her account").Reads("Her account")
-	page.Follows(zarina.ID).Follows("Their tickets").Presses("Open the ticket", "subject", "A call", "body", "She rang.").Reads("2 tickets of zarina")
+	h.post(h.joins("bolat", rbac.Customer), "/helpdesk/tickets", body{"subject": "Fees", "body": "How much?"}, "")
+	page.Follows(zarina.ID).Follows("Their tickets").Reads("1 ticket of zarina")
 	c.Get(root+"/tickets?assignee="+sam.ID).Reads("1 ticket", "Late since")
 	h.enters(h.registers("audrey", rbac.Auditor)).Get(root + "/tickets/" + id).Reads("Ask the bank").Lacks("Answer…").Follows("All events").Reads("ticket.noted sam")
 	h.enters(h.registers("ed", rbac.Editor)).Get(root + "/tickets/" + id).Lacks("No payout")
