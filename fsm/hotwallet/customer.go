@@ -35,6 +35,8 @@ type Customer struct {
 	PayoutCost custody.Native `cbor:"14,keyasint,omitempty"` // in coins
 	CreatedAt  store.Time     `cbor:"15,keyasint"`
 	Gap        uint64         `cbor:"16,keyasint,omitempty"` // see Report
+	Forgotten  uint64         `cbor:"17,keyasint,omitempty"` // first block that the last restored backup had not read
+	Recalls    bool           `cbor:"18,keyasint,omitempty"` // logs are to be read again from there
 }
 
 // Chain is what never changes of a chain and its token.
@@ -97,21 +99,6 @@ func (c Customer) Finality(r store.Reader) uint64 {
 		return uint64(set)
 	}
 	return custody.Confirmations(c.Chain.ID)
-}
-
-func (c *Customer) noticeRestore(e fsm.EpochBegun) {
-	if c.Epoch != e.Epoch && !c.BuiltIn {
-		c.Epoch = e.Epoch
-		c.halt(Restored, e.Time)
-	}
-}
-
-func lastEpoch(r store.Reader) fsm.EpochBegun {
-	all := fsm.Epochs(r)
-	if len(all) == 0 {
-		return fsm.EpochBegun{}
-	}
-	return all[len(all)-1]
 }
 
 // books is one customer while a command works on it.

@@ -82,7 +82,7 @@ func (b *books) bookDeparture(l Log) (t Transaction, fresh bool) {
 	if !ok || b.bookedAs(Withdraw, l).Moved {
 		return t, false
 	}
-	if t, fresh = b.see(Debit, w.User, l); fresh && w.User != "" {
+	if t, fresh = b.see(Debit, w.User, l); fresh && w.User != "" && l.Block > w.MadeAfter {
 		b.halt(ForeignTransaction, b.ctx.Now)
 	}
 	return t, fresh

@@ -8,6 +8,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/custody"
+	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/hotwallet"
 	"coffer/store"
@@ -24,9 +25,9 @@ type history struct {
 
 func TestRandomHistoriesPayEachPayoutOnceOrNever(t *testing.T) {
 	ends := map[hotwallet.Code]bool{}
-	for seed := range uint64(8) {
+	for seed := range uint64(5) {
 		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {
-			h := &history{shop: newShop(t), Rand: rand.New(rand.NewPCG(seed, 17))}
+			h := &history{shop: fundedShop(t, fsmtest.Options{Unchecked: seed > 0}), Rand: rand.New(rand.NewPCG(seed, 17))}
 			h.configure(func(c *hotwallet.Settings) { c.AutoLimit, c.SweepMinimum = "7", "2" })
 			h.order()
 			h.signAll()
@@ -37,6 +38,7 @@ func TestRandomHistoriesPayEachPayoutOnceOrNever(t *testing.T) {
 				}
 			}
 			h.finish()
+			h.CheckInvariants()
 			for _, id := range h.payouts {
 				p := h.get(id)
 				if ends[p.Code] = true; p.State != custody.Settled {

@@ -39,6 +39,20 @@ func TestARestoredBackupPaysNothingTwiceByItself(t *testing.T) {
 	s.shows(s.pay("30"), hotwallet.Pending, "")
 }
 
+func TestAForgottenWalletGetsItsDepositsBack(t *testing.T) {
+	s := newShop(t)
+	backup := s.head().Number
+	must(s, fsm.BeginEpoch, fsm.EpochReason{Epoch: 2})
+	s.settle(s.transfer(stranger, bobs, tokens("9")), s.transfer(bobs, hot, tokens("4")))
+	must(s, provision, hotwallet.Key{Address: bobs})
+	s.observe() // it knows nothing of the gap
+	s.Equal(must(s, pause, false).Gap, backup+1)
+	s.observe(func(r *hotwallet.Report) { r.Uses = s.usesAfter(backup) })
+	s.Equal([]any{s.customer().Gap, s.customer().Paused()}, []any{uint64(0), false})
+	s.Equal(must(s, sweep, "").Amount, tokens("5"))
+	s.holds("1004", "0")
+}
+
 func TestWhatTheBooksCannotExplainPauses(t *testing.T) {
 	lie := func(edit func(*hotwallet.Account)) func(*shop) {
 		return func(s *shop) { s.observe(func(r *hotwallet.Report) { edit(&r.Accounts[0]) }) }
@@ -73,6 +87,19 @@ func TestWhatTheBooksCannotExplainPauses(t *testing.T) {
 			s.Read(func(v *store.View) { s.Equal(now.Standing(v).Held, tokens(c.held)) })
 		})
 	}
+}
+
+func TestANodeThatDeniesAPaymentFreesNothing(t *testing.T) {
+	s := newShop(t)
+	id := s.pay("10")
+	s.mine(s.sign(id))
+	s.mine()
+	s.mine()
+	s.observe(func(r *hotwallet.Report) { r.Logs, r.Uses[0].Logs, r.Uses[0].Reverted = nil, nil, true })
+	s.shows(id, hotwallet.Pending, "")
+	refused(s, pause, false, hotwallet.ErrUnread)
+	s.observe()
+	s.Equal(s.told(), []string{"CHAIN_CHANGED", "withdraw.completed COMPLETED"})
 }
 
 func TestFactsThatComeLateAreBookedOnce(t *testing.T) {

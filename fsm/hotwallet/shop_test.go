@@ -1,6 +1,7 @@
 package hotwallet_test
 
 import (
+	"cmp"
 	"slices"
 	"testing"
 
@@ -19,7 +20,7 @@ const (
 )
 
 var (
-	token, hot, nextHot, anns, payee, stranger = address(1), address(2), address(3), address(4), address(5), address(6)
+	token, hot, nextHot, anns, payee, stranger, bobs = address(1), address(2), address(3), address(4), address(5), address(6), address(7)
 
 	testChain = hotwallet.Chain{ID: 56, Genesis: "0x01", TokenKnown: true, Decimals: 18}
 	desk      = fsm.Module{Name: "desk"}
@@ -32,7 +33,7 @@ var (
 	pause     = ofCustomer("pause", hotwallet.SetPaused)
 	sweep     = ofCustomer("sweep", hotwallet.Sweep)
 	provision = command("provision", func(ctx *fsm.Context, k hotwallet.Key) (hotwallet.Wallet, error) {
-		return hotwallet.Provision(ctx, customer, "ann", k)
+		return hotwallet.Provision(ctx, customer, cmp.Or(map[string]string{bobs: "bob"}[k.Address], "ann"), k)
 	})
 	rotate = command("rotate", func(ctx *fsm.Context, name string) (hotwallet.Customer, error) {
 		return hotwallet.Rotate(ctx, customer, name, hotwallet.Key{Address: nextHot})
@@ -69,8 +70,10 @@ func openShop(b *bank.Bank, builtIn bool, token string) *shop {
 }
 
 // newShop has 1,000 tokens in its hot wallet.
-func newShop(t *testing.T) *shop {
-	s := openShop(bank.New(t, fsmtest.Options{}, desk), false, token)
+func newShop(t *testing.T) *shop { return fundedShop(t, fsmtest.Options{}) }
+
+func fundedShop(t *testing.T, o fsmtest.Options) *shop {
+	s := openShop(bank.New(t, o, desk), false, token)
 	must(s, hotwallet.Pin, hotwallet.Contact{Customer: customer, Chain: testChain, Start: s.head()})
 	s.settle(s.transfer(stranger, hot, tokens("1000")))
 	return s

@@ -31,6 +31,7 @@ type Wallet struct {
 	RestsTill store.Time     `cbor:"9,keyasint,omitempty"` // no sweep starts by itself so soon after one has failed
 	CreatedAt store.Time     `cbor:"10,keyasint"`
 	UpdatedAt store.Time     `cbor:"11,keyasint"`
+	MadeAfter uint64         `cbor:"12,keyasint,omitempty"` // the block that was read then
 }
 
 type named = store.Pair[store.Text, store.Text]
@@ -93,6 +94,7 @@ func Provision(ctx *fsm.Context, customer, user string, key Key) (Wallet, error)
 		if !isWord(user) || !b.addWallet(key, UserName(user), user) {
 			return Wallet{}, invalid("userId")
 		}
+		b.recall()
 		w, _ := b.wallet(key.Address)
 		return w, nil
 	})
@@ -105,7 +107,10 @@ func (b *books) addWallet(key Key, name, user string) bool {
 	if !isAddress(key.Address) || wallets.Has(b.ctx, nameIn(b.ID, key.Address)) {
 		return false
 	}
-	wallets.Put(b.ctx, Wallet{ID: access.NewID(b.ctx), Customer: b.ID, Key: key, Name: name, User: user, CreatedAt: b.ctx.Now, UpdatedAt: b.ctx.Now})
+	wallets.Put(b.ctx, Wallet{
+		ID: access.NewID(b.ctx), Customer: b.ID, Key: key, Name: name, User: user,
+		CreatedAt: b.ctx.Now, UpdatedAt: b.ctx.Now, MadeAfter: b.Read.Number,
+	})
 	if isWord(key.Fingerprint) {
 		fingerprints.Put(b.ctx, fingerprint{b.ID, key.Fingerprint})
 	}
