@@ -149,7 +149,7 @@ func walkLimits(t *testing.T, c *apiContract) {
 	for _, e := range c.reached() {
 		for range attempts {
 			request, body := r.request(e)
-			if e.route.Spec.Scope == "network" { // only strangers are limited
+			if e.route.Spec.Scope == "network" || c.good[e].user == machine { // only strangers are limited
 				request.Header.Del("Authorization")
 			}
 			response, answer := r.send(request, body)
