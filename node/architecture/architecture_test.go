@@ -49,7 +49,7 @@ var rules = []rule{
 	{"http/markdown", list("fsm/content"), list("github.com/yuin/goldmark/... github.com/microcosm-cc/bluemonday golang.org/x/net/html")},
 	{"http/mail", list("http/auth http/markdown http/notice http/personal fsm store fsm/asset fsm/content fsm/history fsm/identity fsm/ledger fsm/member fsm/outbox fsm/platform fsm/settings"), list("github.com/wneessen/go-mail")},
 	{"http/mail/smtptest", nil, list("github.com/emersion/...")},
-	{"http/evm", list("http/api http/egress http/personal fsm fsm/custody fsm/hotwallet fsm/settings store"), list("github.com/ethereum/go-ethereum/rpc github.com/ethereum/go-ethereum/rlp github.com/ethereum/go-ethereum/common/... github.com/btcsuite/btcd/btcec/v2/... golang.org/x/crypto/sha3")},
+	{"http/evm/...", list("http/api http/egress http/personal fsm fsm/custody fsm/hotwallet fsm/settings store"), list("github.com/ethereum/go-ethereum/rpc github.com/ethereum/go-ethereum/rlp github.com/ethereum/go-ethereum/common/... github.com/btcsuite/btcd/btcec/v2/... golang.org/x/crypto/sha3")},
 	{"http/stripe", list("fsm/ledger fsm/payment store"), list("github.com/stripe/stripe-go/v85/...")},
 	{"http/stripe/double", nil, list("github.com/stripe/stripe-go/v85/...")},
 	{"http/bankfile", list("http/api fsm/ledger fsm/payment fsm/settings"), list("golang.org/x/text/...")},

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"math/big"
 	"net/http"
+	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -30,16 +31,22 @@ type Chain struct {
 	Issuer string // holds all coins and tokens at first
 
 	t       testing.TB
+	front   *httptest.Server // of all proxies: no other test gets a port that is still called
+	proxies *http.ServeMux
 	sending *sync.Mutex   // one transaction of the issuer at a time
 	visible *sync.RWMutex // proxies wait for the end of a reorganisation
 }
+
+var client = &http.Client{Timeout: patience, Transport: &http.Transport{MaxIdleConnsPerHost: 32, IdleConnTimeout: patience, DisableCompression: true}}
 
 var listening = regexp.MustCompile(`HTTP server started\s+endpoint=(\S+) auth=false`)
 
 // Start runs geth until the test ends, and deploys the token.
 func Start(t testing.TB, flags ...string) *Chain {
 	t.Helper()
-	c := &Chain{t: t, sending: new(sync.Mutex), visible: new(sync.RWMutex)}
+	c := &Chain{t: t, sending: new(sync.Mutex), visible: new(sync.RWMutex), proxies: http.NewServeMux()}
+	c.front = httptest.NewServer(c.proxies)
+	t.Cleanup(func() { _ = c.front.Config.Close() }) // without waiting for calls that hang
 	command := exec.Command(program(t), append([]string{
 		"--dev", "--http", "--http.port=0", "--http.api=eth,net,dev,debug", "--ipcdisable", "--cache=64", "--txpool.nolocals", "--history.logs.disable",
 	}, flags...)...)
@@ -97,7 +104,7 @@ func Ask[T any](c *Chain, method string, params ...any) (result T) {
 // Try makes a call that may fail.
 func (c *Chain) Try(method string, params ...any) (answer Answer) {
 	body, _ := json.Marshal(map[string]any{"jsonrpc": "2.0", "id": 1, "method": method, "params": params}) // plain values
-	response, err := (&http.Client{Timeout: patience}).Post(c.URL, "application/json", bytes.NewReader(body))
+	response, err := client.Post(c.URL, "application/json", bytes.NewReader(body))
 	if err != nil {
 		return Refusal(err.Error())
 	}

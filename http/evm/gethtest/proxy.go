@@ -2,11 +2,11 @@ package gethtest
 
 import (
 	"bytes"
+	"crypto/rand"
 	"encoding/json"
 	"io"
 	"maps"
 	"net/http"
-	"net/http/httptest"
 	"slices"
 	"sync"
 )
@@ -58,6 +58,12 @@ func Refusal(message string) Answer { return Answer{Error: &Failure{Code: -32000
 // Fault answers in place of the node, many calls at once.
 type Fault func(Call) Answer
 
+// Hang never answers.
+func Hang(call Call) Answer {
+	<-call.Gone
+	return Answer{}
+}
+
 // Proxy stands before a chain, and remembers what it was asked.
 type Proxy struct {
 	URL string
@@ -73,10 +79,10 @@ type Proxy struct {
 
 // NewProxy serves until the chain's test ends.
 func NewProxy(c *Chain) *Proxy {
-	p := &Proxy{chain: c, calls: map[string]int{}}
-	server := httptest.NewServer(http.HandlerFunc(p.serve))
-	c.t.Cleanup(func() { _ = server.Config.Close() }) // without waiting for calls that hang
-	p.URL = server.URL
+	path := "/" + rand.Text()
+	p := &Proxy{URL: c.front.URL + path, chain: c, calls: map[string]int{}}
+	c.proxies.HandleFunc(path, p.serve)
+	c.t.Cleanup(func() { p.Inject(Hang) })
 	return p
 }
 

@@ -73,23 +73,25 @@ func (c *Chain) Seize(from, amount string) {
 // Treat decides what becomes of transfers to a recipient.
 func (c *Chain) Treat(recipient string, how Treatment) { c.send(c.call(treat, number(recipient), how)) }
 
-// TransferData is the input of a transfer, in hex, for whoever signs it.
-func (c *Chain) TransferData(to, amount string) string {
-	return c.call(transfer, number(to), base(amount))["data"]
-}
-
 // Balance is the tokens of an address.
 func (c *Chain) Balance(holder string) string {
 	return whole(Ask[string](c, "eth_call", c.call(balanceOf, number(holder)), "latest"))
 }
 
 // TransfersFrom are all that the present chain shows of a sender, the oldest first.
-func (c *Chain) TransfersFrom(sender string) (all []Transfer) {
+func (c *Chain) TransfersFrom(sender string) []Transfer { return c.transfers(sender, "0x0", "latest") }
+
+// TransfersIn are those of a sender in one block.
+func (c *Chain) TransfersIn(block uint64, sender string) []Transfer {
+	return c.transfers(sender, fmt.Sprintf("%#x", block), fmt.Sprintf("%#x", block))
+}
+
+func (c *Chain) transfers(sender, first, last string) (all []Transfer) {
 	type log struct {
 		Topics                             []string
 		Data, TransactionHash, BlockNumber string
 	}
-	filter := map[string]any{"fromBlock": "0x0", "address": c.Token, "topics": []string{transferTopic, fmt.Sprintf("0x%064x", number(sender))}}
+	filter := map[string]any{"fromBlock": first, "toBlock": last, "address": c.Token, "topics": []string{transferTopic, fmt.Sprintf("0x%064x", number(sender))}}
 	for _, l := range Ask[[]log](c, "eth_getLogs", filter) {
 		all = append(all, Transfer{sender, "0x" + l.Topics[2][26:], whole(l.Data), l.TransactionHash, number(l.BlockNumber).Uint64()})
 	}
