@@ -205,20 +205,15 @@ func (b *Batch) writeRank(r rank) {
 // sealed here.
 func (b *Batch) set(r rank, declared *bucket, key, value []byte) {
 	g := b.db.live.active
-	memory := g.memory.grow(rankLength + len(key) + len(value) + checksumLength)
-	memory = append(appendRank(memory, r), key...)
-	split := len(memory)
+	memory := append(g.memory.grow(len(key)+len(value)+checksumLength), key...)
 	memory = declared.appendSealed(memory, key, value)
-	g.memory.bytes += rowOverhead
-	g.tree.SetHint(item{key: textOf(memory[:split]), value: memory[split:len(memory):len(memory)]}, &b.near)
+	g.set(r, item{key: textOf(memory[:len(key)]), value: slices.Clip(memory[len(key):])}, &b.near)
 	b.record(opPut, declared, key, value)
 }
 
 func (b *Batch) remove(r rank, declared *bucket, key []byte) {
 	g := b.db.live.active
-	memory := append(appendRank(g.memory.grow(rankLength+len(key)), r), key...)
-	g.memory.bytes += rowOverhead
-	g.tree.SetHint(item{key: textOf(memory)}, &b.near)
+	g.set(r, item{key: textOf(append(g.memory.grow(len(key)), key...))}, &b.near)
 	b.record(opDelete, declared, key, nil)
 }
 

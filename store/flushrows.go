@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/binary"
 
+	"github.com/tidwall/btree"
 	"go.etcd.io/bbolt"
 )
 
@@ -14,10 +15,10 @@ const appendFill = 0.95
 // it finds in the pages it changes, so these are verified first: else a damaged
 // page would be made whole around the rows it has lost.
 func (db *DB) writeRows(tx *bbolt.Tx, g *generation) error {
-	if err := db.writeTree(tx, g); err != nil {
-		return err
-	}
 	for i := range db.schema.ranked {
+		if err := writeTree(tx, db.base.rows[i], g.trees[i], g.floors[i]); err != nil {
+			return err
+		}
 		if err := writeTail(tx, db.base.rows[i], g.tails[i]); err != nil {
 			return err
 		}
@@ -28,23 +29,24 @@ func (db *DB) writeRows(tx *bbolt.Tx, g *generation) error {
 	return putMeta(tx.Bucket([]byte(metaBucket)), appliedKey, Encode(g.applied))
 }
 
-// writeTree puts the rows of tables, indexes and partitions in key order.
-func (db *DB) writeTree(tx *bbolt.Tx, g *generation) error {
-	w := treeWriter{tx: tx, base: db.base, floors: g.floors, rank: -1}
-	var err error
-	g.tree.Scan(func(it item) bool {
+// writeTree puts the rows of a table, an index or partitions in key order.
+func writeTree(tx *bbolt.Tx, stored fileRows, tree *btree.BTreeG[item], floor int64) (err error) {
+	if tree == nil {
+		return nil
+	}
+	rows := tx.Bucket([]byte(stored.bucket.name))
+	w := treeWriter{stored: stored, floor: floor, bucket: rows, hour: -1, hours: rows, covered: coverage{rows: stored}}
+	tree.Scan(func(it item) bool {
 		err = w.write(it)
 		return err == nil
 	})
 	return err
 }
 
-// treeWriter remembers the bucket of the row before, since rows come sorted.
+// treeWriter remembers the partition of the row before, since rows come sorted.
 type treeWriter struct {
-	tx      *bbolt.Tx
-	base    *base // the file as it is before
-	floors  []int64
-	rank    int
+	stored  fileRows // the file as it is before
+	floor   int64
 	bucket  *bbolt.Bucket
 	hour    int64
 	hours   *bbolt.Bucket // parent of the partitions, for a partitioned bucket
@@ -52,16 +54,10 @@ type treeWriter struct {
 }
 
 func (w *treeWriter) write(it item) error {
-	r := int(it.key[0])<<8 | int(it.key[1])
-	stored := w.base.rows[r]
-	key := bytesOf(it.key[rankLength:]) // bbolt copies it
-	if r != w.rank {
-		w.rank, w.hour, w.bucket = r, -1, w.tx.Bucket([]byte(stored.bucket.name))
-		w.hours, w.covered = w.bucket, coverage{rows: stored}
-	}
-	if stored.parent {
+	key := bytesOf(it.key) // bbolt copies it
+	if w.stored.parent {
 		hour := int64(binary.BigEndian.Uint64(key))
-		if hour < w.floors[r] {
+		if hour < w.floor {
 			return nil
 		}
 		if err := w.openPartition(hour, key[:8]); err != nil {
@@ -82,7 +78,7 @@ func (w *treeWriter) openPartition(hour int64, name []byte) (err error) {
 		return nil
 	}
 	w.hour = hour
-	stored, found := w.base.rows[w.rank].partition(name)
+	stored, found := w.stored.partition(name)
 	w.covered = coverage{rows: stored, done: !found}
 	w.bucket, err = w.hours.CreateBucketIfNotExists(name)
 	return err

@@ -7,8 +7,7 @@ import (
 	"github.com/tidwall/btree"
 )
 
-// item is one row of a generation: the key starts with the bucket's rank, a
-// nil value is a tombstone.
+// item is one row of a generation. A nil value is a tombstone.
 type item struct {
 	key   string
 	value []byte
@@ -33,17 +32,17 @@ func (t tail) end() uint64 { return t.first + uint64(len(t.rows)) }
 // generation holds what was applied since the one before it was frozen. The
 // writer changes it under the database's mutex; once frozen it never changes.
 type generation struct {
-	tree    *btree.BTreeG[item]
-	tails   []tail  // by rank; only journals use theirs
-	floors  []int64 // by rank; partitions below are dropped
-	applied Applied // of its last entry
+	trees   []*btree.BTreeG[item] // by rank; nil without rows
+	tails   []tail                // by rank; only journals use theirs
+	floors  []int64               // by rank; partitions below are dropped
+	applied Applied               // of its last entry
 	memory  arena
 	born    time.Time // of its first row; zero while empty
 }
 
 func newGeneration(before *generation) *generation {
 	g := &generation{
-		tree:    newTree(),
+		trees:   make([]*btree.BTreeG[item], len(before.tails)),
 		tails:   make([]tail, len(before.tails)),
 		floors:  append([]int64(nil), before.floors...),
 		applied: before.applied,
@@ -58,7 +57,12 @@ func newGeneration(before *generation) *generation {
 // database's mutex: two copies of one tree at once would race.
 func (g *generation) snapshot() *generation {
 	copied := *g
-	copied.tree = g.tree.Copy()
+	copied.trees = make([]*btree.BTreeG[item], len(g.trees))
+	for r, tree := range g.trees {
+		if tree != nil {
+			copied.trees[r] = tree.Copy()
+		}
+	}
 	copied.tails = append([]tail(nil), g.tails...)
 	copied.floors = append([]int64(nil), g.floors...)
 	copied.memory = arena{}
@@ -67,10 +71,25 @@ func (g *generation) snapshot() *generation {
 
 func (g *generation) empty() bool { return g.born.IsZero() }
 
-// get returns the row under a ranked key; a tombstone is found with nil.
-func (g *generation) get(ranked []byte) (value []byte, found bool) {
-	it, found := g.tree.Get(item{key: textOf(ranked)})
+// holds tells that there is a generation, with rows of a bucket.
+func (g *generation) holds(r rank) bool { return g != nil && g.trees[r] != nil }
+
+// get returns the row under a key; a tombstone is found with nil.
+func (g *generation) get(r rank, key []byte) (value []byte, found bool) {
+	if !g.holds(r) {
+		return nil, false
+	}
+	it, found := g.trees[r].Get(item{key: textOf(key)})
 	return it.value, found
+}
+
+// set puts a row whose bytes are in the generation's memory.
+func (g *generation) set(r rank, it item, near *btree.PathHint) {
+	if g.trees[r] == nil {
+		g.trees[r] = newTree()
+	}
+	g.memory.bytes += rowOverhead
+	g.trees[r].SetHint(it, near)
 }
 
 // arena hands out memory in blocks, because what is in a generation dies as a
@@ -98,11 +117,6 @@ func (a *arena) grow(n int) []byte {
 	a.block = a.block[:start+n]
 	return a.block[start : start : start+n]
 }
-
-// appendRank starts a ranked key.
-func appendRank(dst []byte, r rank) []byte { return append(dst, byte(r>>8), byte(r)) }
-
-const rankLength = 2
 
 // rowOverhead is what one row costs in a tree besides its bytes.
 const rowOverhead = 64

@@ -38,20 +38,20 @@ func (o *overlay) get(ranked string) (value []byte, found bool) {
 
 // put adds an entry that is not there: entries are put when a row gets them.
 func (o *overlay) put(ranked string, value []byte) {
-	before, found := o.tree.Get(overlaid{key: ranked})
+	before, found := o.tree.Set(overlaid{key: ranked, value: value})
 	o.save(before, found, ranked)
-	o.tree.Set(overlaid{key: ranked, value: value, existed: found && before.existed})
+	if before.existed {
+		o.tree.Set(overlaid{key: ranked, value: value, existed: true})
+	}
 }
 
 // remove takes an entry away.
 func (o *overlay) remove(ranked string) {
-	before, found := o.tree.Get(overlaid{key: ranked})
+	before, found := o.tree.Set(overlaid{key: ranked, existed: true})
 	o.save(before, found, ranked)
 	if found && !before.existed {
 		o.tree.Delete(overlaid{key: ranked})
-		return
 	}
-	o.tree.Set(overlaid{key: ranked, existed: true})
 }
 
 func (o *overlay) save(before overlaid, found bool, ranked string) {
@@ -107,7 +107,7 @@ func (o *overlay) each(prefix string, visit func(key string, value []byte)) {
 
 func (b *Batch) writeIndex(r rank, declared *bucket) {
 	b.index.each(string(appendRank(nil, r)), func(ranked string, value []byte) {
-		key := []byte(ranked[rankLength:])
+		key := bytesOf(ranked[rankLength:])
 		if value == nil {
 			b.remove(r, declared, key)
 			return
@@ -115,5 +115,10 @@ func (b *Batch) writeIndex(r rank, declared *bucket) {
 		b.set(r, declared, key, value)
 	})
 }
+
+// appendRank starts a ranked key.
+func appendRank(dst []byte, r rank) []byte { return append(dst, byte(r>>8), byte(r)) }
+
+const rankLength = 2
 
 func rankOf(key string) rank { return rank(key[0])<<8 | rank(key[1]) }

@@ -148,7 +148,7 @@ func (p *Partitioned[K, T]) hoursToAsk(v *View, b *Batch, key []byte) []int64 {
 func (v *View) hours(r rank) []int64 {
 	hours := v.base.rows[r].hours()
 	for _, g := range []*generation{v.frozen, v.active} {
-		if g != nil {
+		if g.holds(r) {
 			hours = append(hours, g.hours(r)...)
 		}
 	}
@@ -161,33 +161,25 @@ func (v *View) hours(r rank) []int64 {
 // hours lists the partitions with rows in a generation; it skips from one to
 // the next.
 func (g *generation) hours(r rank) (hours []int64) {
-	from := appendRank(nil, r)
+	var from []byte
 	for {
 		found := false
-		g.tree.Ascend(item{key: string(from)}, func(it item) bool {
-			if rankOf(it.key) == r {
-				hours, found = append(hours, int64(binary.BigEndian.Uint64(bytesOf(it.key[rankLength:])))), true
-			}
+		g.trees[r].Ascend(item{key: string(from)}, func(it item) bool {
+			hours, found = append(hours, int64(binary.BigEndian.Uint64(bytesOf(it.key)))), true
 			return false
 		})
 		if !found {
 			return hours
 		}
-		from = appendHour(appendRank(nil, r), hours[len(hours)-1]+1)
+		from = appendHour(nil, hours[len(hours)-1]+1)
 	}
 }
 
 // getPartition returns the sealed row under hour and key, newest layer first.
 func (v *View) getPartition(declared *bucket, key []byte) ([]byte, bool) {
 	r := v.db.schema.rank(declared)
-	ranked := append(appendRank(make([]byte, 0, rankLength+len(key)), r), key...)
-	if value, found := v.active.get(ranked); found {
+	if value, found := v.unflushed(r, key); found {
 		return value, value != nil
-	}
-	if v.frozen != nil {
-		if value, found := v.frozen.get(ranked); found {
-			return value, value != nil
-		}
 	}
 	partition, found := v.base.rows[r].partition(key[:8])
 	if !found {

@@ -45,9 +45,10 @@ func (v *View) openLayers(b *bucket, prefix []byte, after Cursor, above []item) 
 	if len(above) > 0 {
 		layers = append(layers, openSlice(above, start))
 	}
-	layers = append(layers, openTree(v.active.tree, r, start))
-	if v.frozen != nil {
-		layers = append(layers, openTree(v.frozen.tree, r, start))
+	for _, g := range [...]*generation{v.active, v.frozen} {
+		if g.holds(r) {
+			layers = append(layers, openTree(g.trees[r], start))
+		}
 	}
 	return append(layers, v.base.rows[r].seek(start))
 }
@@ -101,13 +102,12 @@ func (l *sliceLayer) close() {}
 // treeLayer is a generation.
 type treeLayer struct {
 	rows btree.IterG[item]
-	rank rank
 	more bool
 }
 
-func openTree(tree *btree.BTreeG[item], r rank, start []byte) *treeLayer {
-	l := &treeLayer{rows: tree.Iter(), rank: r}
-	l.more = l.rows.Seek(item{key: string(append(appendRank(nil, r), start...))})
+func openTree(tree *btree.BTreeG[item], start []byte) *treeLayer {
+	l := &treeLayer{rows: tree.Iter()}
+	l.more = l.rows.Seek(item{key: textOf(start)})
 	return l
 }
 
@@ -116,10 +116,7 @@ func (l *treeLayer) peek() (key, value []byte, ok bool) {
 		return nil, nil, false
 	}
 	it := l.rows.Item()
-	if rankOf(it.key) != l.rank {
-		return nil, nil, false
-	}
-	return bytesOf(it.key[rankLength:]), it.value, true
+	return bytesOf(it.key), it.value, true
 }
 
 func (l *treeLayer) next()  { l.more = l.rows.Next() }

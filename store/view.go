@@ -44,17 +44,19 @@ func (v *View) Close() {
 
 // get returns the sealed row under key, newest layer first.
 func (v *View) get(b *bucket, key []byte) ([]byte, bool) {
-	var room [96]byte
-	ranked := append(appendRank(room[:0], v.db.schema.rank(b)), key...)
-	if value, found := v.active.get(ranked); found {
+	r := v.db.schema.rank(b)
+	if value, found := v.unflushed(r, key); found {
 		return value, value != nil
 	}
-	if v.frozen != nil {
-		if value, found := v.frozen.get(ranked); found {
-			return value, value != nil
-		}
+	return v.base.rows[r].get(key)
+}
+
+// unflushed asks the generations; a tombstone is found with nil.
+func (v *View) unflushed(r rank, key []byte) (value []byte, found bool) {
+	if value, found = v.active.get(r, key); found {
+		return value, true
 	}
-	return v.base.rows[v.db.schema.rank(b)].get(key)
+	return v.frozen.get(r, key)
 }
 
 // View opens a snapshot of at least the given index, which must be published.
