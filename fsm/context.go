@@ -51,7 +51,18 @@ func (ctx *Context) random() [32]byte {
 
 // NewID returns a new id of 128 random bits: the prefix, "_" and 32 hex digits.
 func (ctx *Context) NewID(prefix string) store.ID {
+	return idOf(prefix, ctx.random())
+}
+
+// NewOrderedID is NewID with 48 bits of log time first, as in UUID version 7. Rows made
+// together then share pages. It tells its millisecond to whoever sees it.
+func (ctx *Context) NewOrderedID(prefix string) store.ID {
 	bits := ctx.random()
+	binary.BigEndian.PutUint64(bits[:], uint64(ctx.Now/1000)<<16|uint64(binary.BigEndian.Uint16(bits[6:])))
+	return idOf(prefix, bits)
+}
+
+func idOf(prefix string, bits [32]byte) store.ID {
 	var room [48]byte
 	return store.ID(hex.AppendEncode(append(append(room[:0], prefix...), '_'), bits[:16]))
 }

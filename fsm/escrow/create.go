@@ -43,7 +43,7 @@ func create(ctx *fsm.Context, d Draft) (Shown, error) {
 		return Shown{}, err
 	}
 	c := Contract{
-		ID: ctx.NewID("esc"), Buyer: store.ID(ctx.Actor.ID), Seller: other, Terms: d.Terms,
+		ID: ctx.NewOrderedID("esc"), Buyer: store.ID(ctx.Actor.ID), Seller: other, Terms: d.Terms,
 		FeeBPS: settings.EscrowFee.Of(ctx), CreatedAt: ctx.Now,
 	}
 	if d.Selling {
