@@ -43,10 +43,10 @@ func (t Time) MarshalJSONTo(e *jsontext.Encoder) error {
 	if t == 0 {
 		return e.WriteToken(jsontext.Null)
 	}
-	var room [len(timeLayout) + 2]byte
-	quoted := append(room[:0], '"')
-	quoted = store.Time(t).Std().AppendFormat(quoted, timeLayout)
-	return e.WriteValue(append(quoted, '"'))
+	at := t.Store().Std()
+	quoted := at.AppendFormat(append(e.AvailableBuffer(), '"'), time.RFC3339) // the one layout that is not interpreted
+	ms := at.Nanosecond() / 1e6
+	return e.WriteValue(append(quoted[:len(quoted)-1], '.', '0'+byte(ms/100), '0'+byte(ms/10%10), '0'+byte(ms%10), 'Z', '"'))
 }
 
 // UnmarshalJSON reads a timestamp or null.
