@@ -100,6 +100,7 @@ type fileRows struct {
 	hour   []byte // of a partition: its checksums cover it
 	parent bool   // its rows are partitions
 	rows   *bbolt.Bucket
+	path   *path // of a scan that has left its first leaf
 }
 
 // get reads one row of the file. bbolt asserts what its pages must look like;
@@ -120,7 +121,7 @@ func (f fileRows) cover(key []byte, leaves int, wide bool) (next []byte) {
 		return nil // an inline bucket was verified with the page it is in
 	}
 	w := newWalk(f.base.pages)
-	w.from, w.leaves, w.wide = key, leaves, wide
+	w.from, w.leaves, w.wide, w.path = key, leaves, wide, f.path
 	w.report = func(key []byte, err error) {
 		Corrupt(f.bucket.name, append(append([]byte(nil), f.hour...), key...), err)
 	}
@@ -209,6 +210,9 @@ func (l *fileLayer) next() {
 // coverMore keeps the leaf ahead of the current one verified.
 func (l *fileLayer) coverMore() {
 	for l.end != nil && l.key != nil && bytes.Compare(l.key, l.end) >= 0 {
+		if l.rows.path == nil {
+			l.rows.path = new(path)
+		}
 		l.coverNext()
 	}
 }

@@ -26,6 +26,7 @@ type walk struct {
 	report func(key []byte, err error)
 
 	buffers [maxHeight][]byte
+	path    *path // of a scan, whose walks come the same way; may be nil
 }
 
 const allLeaves = -1
@@ -39,13 +40,9 @@ func (w *walk) visit(depth int, id uint64, low, high []byte) {
 		w.report(low, fmt.Errorf("page %d: %w", id, errHeight))
 		return
 	}
-	page, err := w.pages.read(&w.buffers[depth], id)
+	page, err := w.read(depth, id, low, high)
 	if err != nil {
 		w.report(low, err)
-		return
-	}
-	if err := page.verifyKeys(low, high); err != nil {
-		w.report(low, fmt.Errorf("page %d: %w", id, err))
 		return
 	}
 	if page.kind() == leafPage {
@@ -60,6 +57,33 @@ func (w *walk) visit(depth int, id uint64, low, high []byte) {
 		}
 		w.visit(depth+1, child, key, bound)
 	}
+}
+
+// path holds the branches on the way to the latest leaf, verified between their bounds.
+type path [maxHeight]struct {
+	page      filePage
+	low, high []byte
+}
+
+// read returns a page whose layout and keys are verified.
+func (w *walk) read(depth int, id uint64, low, high []byte) (filePage, error) {
+	if w.path != nil {
+		if known := &w.path[depth]; known.page != nil && known.page.id() == id && bytes.Equal(known.low, low) && bytes.Equal(known.high, high) {
+			return known.page, nil
+		}
+	}
+	page, err := w.pages.read(&w.buffers[depth], id)
+	if err != nil {
+		return nil, err
+	}
+	if err := page.verifyKeys(low, high); err != nil {
+		return nil, fmt.Errorf("page %d: %w", id, err)
+	}
+	if w.path != nil && page.kind() == branchPage {
+		known := &w.path[depth]
+		known.page, known.low, known.high = bytes.Clone(page), bytes.Clone(low), bytes.Clone(high)
+	}
+	return page, nil
 }
 
 // start is the child that covers from, or the one before it.
