@@ -49,14 +49,19 @@ type Proposer interface {
 // error when the outcome is not known or the request certainly did not apply.
 func (c Command[In, Out]) Submit(caller Caller, p Proposer, in In) (Out, error) {
 	var out Out
+	err := submit(caller, p, c.Name, store.Encode(&in), &out)
+	return out, err
+}
+
+func submit(caller Caller, p Proposer, name string, payload []byte, out any) error {
 	origin := caller.Origin()
 	request := Request{
-		Command:       c.Name,
+		Command:       name,
 		Actor:         origin.Actor,
 		RequestID:     origin.RequestID,
 		BodyHash:      origin.BodyHash,
 		KeepRejection: origin.KeepRejection,
-		Payload:       store.Encode(&in),
+		Payload:       payload,
 		Reason:        origin.Reason,
 	}
 	run := p.Propose
@@ -65,16 +70,16 @@ func (c Command[In, Out]) Submit(caller Caller, p Proposer, in In) (Out, error) 
 	}
 	outcome, err := run(caller, request)
 	if err != nil {
-		return out, fmt.Errorf("submit %s: %w", c.Name, err)
+		return fmt.Errorf("submit %s: %w", name, err)
 	}
 	caller.Settled(outcome)
 	if outcome.Rejection != nil {
-		return out, outcome.Rejection
+		return outcome.Rejection
 	}
-	if err := store.Decode(outcome.Result, &out); err != nil {
-		return out, fmt.Errorf("result of %s: %w", c.Name, err)
+	if err := store.Decode(outcome.Result, out); err != nil {
+		return fmt.Errorf("result of %s: %w", name, err)
 	}
-	return out, nil
+	return nil
 }
 
 // Handler is a command with the function that runs it, types erased.

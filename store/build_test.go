@@ -37,7 +37,7 @@ func (a *archive) buildOptions(path string) Options {
 
 func TestBuildMakesTheSameState(t *testing.T) {
 	a, db := lived(t, 11, func(entry int) bool { return entry%2 == 0 })
-	rows, applied := rowsOf(t, db)
+	rows, applied := exportedRows(t, db)
 	path := filepath.Join(t.TempDir(), "built.db")
 	a.built(t, path, rows, applied)
 	other := a.openAt(t, path)
@@ -48,7 +48,7 @@ func TestBuildMakesTheSameState(t *testing.T) {
 	if got := a.dump(v); got != a.states[13] || v.Index() != 13 {
 		t.Error("the built file reads otherwise")
 	}
-	again, _ := rowsOf(t, other)
+	again, _ := exportedRows(t, other)
 	if !slices.EqualFunc(again, rows, sameRow) {
 		t.Error("the built file is exported otherwise")
 	}
@@ -60,8 +60,8 @@ func TestBuildMakesTheSameState(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	first, _ := rowsOf(t, db)
-	second, _ := rowsOf(t, other)
+	first, _ := exportedRows(t, db)
+	second, _ := exportedRows(t, other)
 	if !slices.EqualFunc(first, second, sameRow) {
 		t.Error("the built file went another way")
 	}
@@ -172,7 +172,7 @@ func (a *archive) refusesRows(t *testing.T, rows []Row, want error) {
 
 func TestAnUnfinishedFileIsEmpty(t *testing.T) {
 	a, db := lived(t, 2, func(int) bool { return false })
-	rows, _ := rowsOf(t, db)
+	rows, _ := exportedRows(t, db)
 	path := filepath.Join(t.TempDir(), "built.db")
 	b, err := Build(a.buildOptions(path))
 	if err != nil {

@@ -153,30 +153,30 @@ func (s *cells[C, T]) reset() {
 	s.age()
 }
 
-// keyed is a cell under its encoded key.
-type keyed[T any] struct {
-	key  []byte
-	cell *cell[T]
+// keyed is the encoded key of a changed cell.
+type keyed struct {
+	key   []byte
+	place int // among the changed
 }
 
-// sorter lists cells in the order of their encoded keys; it reuses its memory.
-type sorter[C comparable, T any] struct {
-	list []keyed[T]
+// sorter lists changed cells in the order of their encoded keys; it reuses its memory.
+type sorter struct {
+	list []keyed
 	keys []byte
 }
 
-func (o *sorter[C, T]) sort(changed []keyedCell[C, T], appendKey func(dst []byte, key C) []byte) []keyed[T] {
+func (o *sorter) sort(changed int, appendKey func(dst []byte, place int) []byte) []keyed {
 	if cap(o.list) > 4*keptCells {
 		o.list, o.keys = nil, nil
 	}
 	clear(o.list)
 	list, keys := o.list[:0], o.keys[:0]
-	for _, k := range changed {
+	for place := range changed {
 		start := len(keys)
-		keys = appendKey(keys, k.key)
-		list = append(list, keyed[T]{key: keys[start:len(keys):len(keys)], cell: k.cell})
+		keys = appendKey(keys, place)
+		list = append(list, keyed{key: slices.Clip(keys[start:]), place: place})
 	}
-	slices.SortFunc(list, func(a, b keyed[T]) int { return bytes.Compare(a.key, b.key) })
+	slices.SortFunc(list, func(a, b keyed) int { return bytes.Compare(a.key, b.key) })
 	o.list, o.keys = list, keys
 	return list
 }

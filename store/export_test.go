@@ -9,8 +9,8 @@ import (
 	"testing"
 )
 
-// rowsOf lists a whole state as it is exported.
-func rowsOf(t testing.TB, db *DB) (rows []Row, applied Applied) {
+// exportedRows lists a whole state as it is exported.
+func exportedRows(t testing.TB, db *DB) (rows []Row, applied Applied) {
 	t.Helper()
 	e, err := db.Export()
 	if err != nil {
@@ -79,12 +79,12 @@ func TestExportDoesNotDependOnFlushes(t *testing.T) {
 		_, never := lived(t, seed, func(int) bool { return false })
 		random := rand.New(rand.NewPCG(seed, 2))
 		_, some := lived(t, seed, func(int) bool { return random.IntN(3) == 0 })
-		want, applied := rowsOf(t, every)
+		want, applied := exportedRows(t, every)
 		if applied.Index != 13 || len(want) < 300 {
 			t.Fatalf("seed %d: %d rows at %d", seed, len(want), applied.Index)
 		}
 		for _, other := range []*DB{never, some} {
-			got, _ := rowsOf(t, other)
+			got, _ := exportedRows(t, other)
 			if !slices.EqualFunc(got, want, sameRow) {
 				t.Fatalf("seed %d: two histories of flushes export differently", seed)
 			}
@@ -94,7 +94,7 @@ func TestExportDoesNotDependOnFlushes(t *testing.T) {
 
 func TestExportIsSortedAndSealed(t *testing.T) {
 	_, db := lived(t, 7, func(int) bool { return true })
-	rows, _ := rowsOf(t, db)
+	rows, _ := exportedRows(t, db)
 	buckets := map[string]int{}
 	for i, r := range rows {
 		buckets[r.Bucket]++
@@ -185,7 +185,7 @@ func TestExportNeverGivesDamagedRows(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer sound.Close()
-	want, _ := rowsOf(t, sound)
+	want, _ := exportedRows(t, sound)
 	refused, count := 0, max(20, longCount(60))
 	for seed := range uint64(count) {
 		random := rand.New(rand.NewPCG(seed, 9))

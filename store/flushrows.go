@@ -16,7 +16,7 @@ const appendFill = 0.95
 // page would be made whole around the rows it has lost.
 func (db *DB) writeRows(tx *bbolt.Tx, g *generation) error {
 	for i := range db.schema.ranked {
-		if err := writeTree(tx, db.base.rows[i], g.trees[i], g.floors[i]); err != nil {
+		if err := writeTree(tx, db.base.rows[i], rowsOf(g.trees[i]), g.floors[i]); err != nil {
 			return err
 		}
 		if err := writeTail(tx, db.base.rows[i], g.tails[i]); err != nil {

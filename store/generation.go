@@ -16,6 +16,16 @@ type item struct {
 // treeDegree weighs search depth against what a write after a copy must copy.
 const treeDegree = 16
 
+// opaque holds a tree without naming its type. Go compiles all methods of a generic
+// type anew in each package whose imports lead to it: here, in two hundred.
+type opaque any
+
+// rowsOf returns a tree of a generation, nil for none. A method would name the type again.
+func rowsOf(tree opaque) *btree.BTreeG[item] {
+	rows, _ := tree.(*btree.BTreeG[item])
+	return rows
+}
+
 func newTree() *btree.BTreeG[item] {
 	return btree.NewBTreeGOptions(func(a, b item) bool { return a.key < b.key },
 		btree.Options{NoLocks: true, Degree: treeDegree})
@@ -32,17 +42,17 @@ func (t tail) end() uint64 { return t.first + uint64(len(t.rows)) }
 // generation holds what was applied since the one before it was frozen. The
 // writer changes it under the database's mutex; once frozen it never changes.
 type generation struct {
-	trees   []*btree.BTreeG[item] // by rank; nil without rows
-	tails   []tail                // by rank; only journals use theirs
-	floors  []int64               // by rank; partitions below are dropped
-	applied Applied               // of its last entry
+	trees   []opaque // by rank; nil without rows
+	tails   []tail   // by rank; only journals use theirs
+	floors  []int64  // by rank; partitions below are dropped
+	applied Applied  // of its last entry
 	memory  arena
 	born    time.Time // of its first row; zero while empty
 }
 
 func newGeneration(before *generation) *generation {
 	g := &generation{
-		trees:   make([]*btree.BTreeG[item], len(before.tails)),
+		trees:   make([]opaque, len(before.tails)),
 		tails:   make([]tail, len(before.tails)),
 		floors:  append([]int64(nil), before.floors...),
 		applied: before.applied,
@@ -57,10 +67,10 @@ func newGeneration(before *generation) *generation {
 // database's mutex: two copies of one tree at once would race.
 func (g *generation) snapshot() *generation {
 	copied := *g
-	copied.trees = make([]*btree.BTreeG[item], len(g.trees))
+	copied.trees = make([]opaque, len(g.trees))
 	for r, tree := range g.trees {
 		if tree != nil {
-			copied.trees[r] = tree.Copy()
+			copied.trees[r] = rowsOf(tree).Copy()
 		}
 	}
 	copied.tails = append([]tail(nil), g.tails...)
@@ -79,7 +89,7 @@ func (g *generation) get(r rank, key []byte) (value []byte, found bool) {
 	if !g.holds(r) {
 		return nil, false
 	}
-	it, found := g.trees[r].Get(item{key: textOf(key)})
+	it, found := rowsOf(g.trees[r]).Get(item{key: textOf(key)})
 	return it.value, found
 }
 
@@ -89,7 +99,7 @@ func (g *generation) set(r rank, it item, near *btree.PathHint) {
 		g.trees[r] = newTree()
 	}
 	g.memory.bytes += rowOverhead
-	g.trees[r].SetHint(it, near)
+	rowsOf(g.trees[r]).SetHint(it, near)
 }
 
 // arena hands out memory in blocks, because what is in a generation dies as a

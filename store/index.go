@@ -101,7 +101,7 @@ func updateEntry[T any](b *Batch, x indexOf[T], primary []byte, before, after *T
 
 // indexed returns the value of an index entry as this batch sees it.
 func (b *Batch) indexed(declared *bucket, key []byte) (value []byte, found bool) {
-	if b.index.tree.Len() > 0 {
+	if entriesOf(b.index).Len() > 0 {
 		ranked := append(appendRank(nil, b.db.schema.rank(declared)), key...)
 		if value, found := b.index.get(textOf(ranked)); found {
 			return value, value != nil
@@ -198,7 +198,7 @@ func (x *Index[K, T, X]) row(r Reader, key []byte) T {
 
 func scanIndex(r Reader, declared *bucket, prefix []byte, after Cursor) iter.Seq2[[]byte, []byte] {
 	var above []item
-	if b := r.batch(); b != nil && b.index.tree.Len() > 0 {
+	if b := r.batch(); b != nil && entriesOf(b.index).Len() > 0 {
 		above = b.indexOverlay(declared, prefix)
 	}
 	return r.layers().scan(declared, prefix, after, above)

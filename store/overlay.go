@@ -9,8 +9,8 @@ import (
 // overlay holds the index entries an entry of the log has changed, under ranked
 // keys. A key that was put and removed again within the entry leaves nothing.
 type overlay struct {
-	tree *btree.BTreeG[overlaid]
-	undo []overlayUndo
+	entries opaque
+	undo    []overlayUndo
 }
 
 // overlaid is one changed index entry. A nil value is a removed one; existed
@@ -27,30 +27,32 @@ type overlayUndo struct {
 }
 
 func newOverlay() *overlay {
-	return &overlay{tree: btree.NewBTreeGOptions(func(a, b overlaid) bool { return a.key < b.key },
+	return &overlay{entries: btree.NewBTreeGOptions(func(a, b overlaid) bool { return a.key < b.key },
 		btree.Options{NoLocks: true, Degree: treeDegree})}
 }
 
+func entriesOf(o *overlay) *btree.BTreeG[overlaid] { return o.entries.(*btree.BTreeG[overlaid]) }
+
 func (o *overlay) get(ranked string) (value []byte, found bool) {
-	e, found := o.tree.Get(overlaid{key: ranked})
+	e, found := entriesOf(o).Get(overlaid{key: ranked})
 	return e.value, found
 }
 
 // put adds an entry that is not there: entries are put when a row gets them.
 func (o *overlay) put(ranked string, value []byte) {
-	before, found := o.tree.Set(overlaid{key: ranked, value: value})
+	before, found := entriesOf(o).Set(overlaid{key: ranked, value: value})
 	o.save(before, found, ranked)
 	if before.existed {
-		o.tree.Set(overlaid{key: ranked, value: value, existed: true})
+		entriesOf(o).Set(overlaid{key: ranked, value: value, existed: true})
 	}
 }
 
 // remove takes an entry away.
 func (o *overlay) remove(ranked string) {
-	before, found := o.tree.Set(overlaid{key: ranked, existed: true})
+	before, found := entriesOf(o).Set(overlaid{key: ranked, existed: true})
 	o.save(before, found, ranked)
 	if found && !before.existed {
-		o.tree.Delete(overlaid{key: ranked})
+		entriesOf(o).Delete(overlaid{key: ranked})
 	}
 }
 
@@ -66,17 +68,17 @@ func (o *overlay) keep() { o.undo = o.undo[:0] }
 func (o *overlay) restore() {
 	for _, u := range slices.Backward(o.undo) {
 		if u.absent {
-			o.tree.Delete(u.before)
+			entriesOf(o).Delete(u.before)
 		} else {
-			o.tree.Set(u.before)
+			entriesOf(o).Set(u.before)
 		}
 	}
 	o.keep()
 }
 
 func (o *overlay) reset() {
-	if o.tree.Len() > 0 {
-		o.tree.Clear()
+	if entriesOf(o).Len() > 0 {
+		entriesOf(o).Clear()
 	}
 	clear(o.undo)
 	o.undo = o.undo[:0]
@@ -85,7 +87,7 @@ func (o *overlay) reset() {
 // ranks adds the rank of every index with changes.
 func (o *overlay) ranks(order []rank) []rank {
 	last := -1
-	o.tree.Scan(func(e overlaid) bool {
+	entriesOf(o).Scan(func(e overlaid) bool {
 		if r := rankOf(e.key); int(r) != last {
 			order, last = append(order, r), int(r)
 		}
@@ -96,7 +98,7 @@ func (o *overlay) ranks(order []rank) []rank {
 
 // each visits the changes below a ranked prefix, in order.
 func (o *overlay) each(prefix string, visit func(key string, value []byte)) {
-	o.tree.Ascend(overlaid{key: prefix}, func(e overlaid) bool {
+	entriesOf(o).Ascend(overlaid{key: prefix}, func(e overlaid) bool {
 		if len(e.key) < len(prefix) || e.key[:len(prefix)] != prefix {
 			return false
 		}

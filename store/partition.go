@@ -35,7 +35,7 @@ type partitionCells[K Key[K], T any] struct {
 	cells[partitionKey[K], T]
 	table *Partitioned[K, T]
 	hours []int64 // that rows were put into
-	order sorter[partitionKey[K], T]
+	order sorter
 }
 
 func hourOf(at Time) int64 { return max(0, int64(at)/Hour) }
@@ -164,7 +164,7 @@ func (g *generation) hours(r rank) (hours []int64) {
 	var from []byte
 	for {
 		found := false
-		g.trees[r].Ascend(item{key: string(from)}, func(it item) bool {
+		rowsOf(g.trees[r]).Ascend(item{key: string(from)}, func(it item) bool {
 			hours, found = append(hours, int64(binary.BigEndian.Uint64(bytesOf(it.key)))), true
 			return false
 		})
@@ -203,11 +203,12 @@ func (b *Batch) writeDrops(r rank, declared *bucket) {
 func (s *partitionCells[K, T]) write(b *Batch) {
 	declared := s.table.bucket
 	r := b.db.schema.rank(declared)
-	sorted := s.order.sort(s.changed, func(dst []byte, key partitionKey[K]) []byte {
+	sorted := s.order.sort(len(s.changed), func(dst []byte, i int) []byte {
+		key := s.changed[i].key
 		return key.key.appendKey(appendHour(dst, key.hour))
 	})
 	for _, k := range sorted {
-		b.encoded = appendEncoded(b.encoded[:0], &k.cell.row)
+		b.encoded = appendEncoded(b.encoded[:0], &s.changed[k.place].cell.row)
 		b.set(r, declared, k.key, b.encoded)
 		b.db.filters[r].add(int64(binary.BigEndian.Uint64(k.key)), k.key[8:])
 	}

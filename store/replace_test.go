@@ -14,7 +14,7 @@ import (
 func replacement(t testing.TB, a *archive, dir string, index uint64) (path string, rows []Row, dump string) {
 	t.Helper()
 	b, db := lived(t, 42, func(int) bool { return false })
-	rows, applied := rowsOf(t, db)
+	rows, applied := exportedRows(t, db)
 	applied.Index, applied.Term, applied.Installed = index, 5, true
 	path = filepath.Join(dir, "next.db")
 	a.built(t, path, rows, applied)
@@ -64,8 +64,8 @@ func goesOn(t *testing.T, a *archive, db *DB, rows []Row) {
 			t.Fatal(err)
 		}
 	}
-	want, _ := rowsOf(t, alone)
-	got, _ := rowsOf(t, db)
+	want, _ := exportedRows(t, alone)
+	got, _ := exportedRows(t, db)
 	if !slices.EqualFunc(got, want, sameRow) {
 		t.Error("the replaced state went another way")
 	}
@@ -73,7 +73,7 @@ func goesOn(t *testing.T, a *archive, db *DB, rows []Row) {
 		t.Fatal(err)
 	}
 	again := a.openAt(t, db.options.Path)
-	if got, applied := rowsOf(t, again); !slices.EqualFunc(got, want, sameRow) || applied.Index != 23 {
+	if got, applied := exportedRows(t, again); !slices.EqualFunc(got, want, sameRow) || applied.Index != 23 {
 		t.Errorf("opened again at index %d", applied.Index)
 	}
 }

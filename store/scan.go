@@ -47,7 +47,7 @@ func (v *View) openLayers(b *bucket, prefix []byte, after Cursor, above []item) 
 	}
 	for _, g := range [...]*generation{v.active, v.frozen} {
 		if g.holds(r) {
-			layers = append(layers, openTree(g.trees[r], start))
+			layers = append(layers, openTree(rowsOf(g.trees[r]), start))
 		}
 	}
 	return append(layers, v.base.rows[r].seek(start))

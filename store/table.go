@@ -146,7 +146,7 @@ type tableCells[K Key[K], T any] struct {
 	cells[K, T]
 	table    *Table[K, T]
 	incoming T // the row being put: keeps Put free of allocations
-	order    sorter[K, T]
+	order    sorter
 }
 
 func (t *Table[K, T]) cells(b *Batch) *tableCells[K, T] {
@@ -167,18 +167,19 @@ func (t *Table[K, T]) touched(b *Batch) *tableCells[K, T] {
 	return set
 }
 
-func (s *tableCells[K, T]) sorted() []keyed[T] {
-	return s.order.sort(s.changed, func(dst []byte, key K) []byte { return key.appendKey(dst) })
+func (s *tableCells[K, T]) sorted() []keyed {
+	return s.order.sort(len(s.changed), func(dst []byte, i int) []byte { return s.changed[i].key.appendKey(dst) })
 }
 
 func (s *tableCells[K, T]) write(b *Batch) {
 	r := b.db.schema.rank(s.table.bucket)
 	for _, k := range s.sorted() {
-		if !k.cell.exists {
+		c := s.changed[k.place].cell
+		if !c.exists {
 			b.remove(r, s.table.bucket, k.key)
 			continue
 		}
-		b.encoded = appendEncoded(b.encoded[:0], &k.cell.row)
+		b.encoded = appendEncoded(b.encoded[:0], &c.row)
 		b.set(r, s.table.bucket, k.key, b.encoded)
 	}
 }
@@ -189,8 +190,8 @@ func (s *tableCells[K, T]) overlay(declared *bucket) []item {
 	rows := make([]item, 0, len(s.changed))
 	for _, k := range s.sorted() {
 		it := item{key: string(k.key)}
-		if k.cell.exists {
-			it.value = declared.appendSealed(nil, k.key, Encode(&k.cell.row))
+		if c := s.changed[k.place].cell; c.exists {
+			it.value = declared.appendSealed(nil, k.key, Encode(&c.row))
 		}
 		rows = append(rows, it)
 	}

@@ -25,7 +25,7 @@ type Options struct {
 // Keys are the data keys of everybody. They are safe for concurrent use.
 type Keys struct {
 	Options
-	owners *lru.Cache[store.ID, *owner]
+	owners ownerCache
 	hashes atomic.Pointer[secret.Tokens] // nil until the first hash
 	bodies atomic.Pointer[[16]byte]      // nil until the first fingerprint
 }
@@ -194,4 +194,10 @@ func (k *Keys) Draw(ctx context.Context) (key *secret.Key, wrapped identity.Wrap
 func (k *Keys) wrap(key *secret.Key, version identity.KeyVersion) (identity.WrappedKey, error) {
 	wrapped, err := k.Given.Wrap(version.Fingerprint, key)
 	return identity.WrappedKey{ID: store.ID(key.ID()), Version: version.Number, Wrapped: wrapped}, err
+}
+
+// ownerCache hides a generic type, which each importer would compile anew.
+type ownerCache interface {
+	Get(store.ID) (*owner, bool)
+	Add(store.ID, *owner) (evicted bool)
 }
