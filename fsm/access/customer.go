@@ -8,20 +8,21 @@ import (
 	"coffer/store"
 )
 
-// NewID draws an id as MyPayVerse shows them: 24 hexadecimal digits.
-func NewID(ctx *fsm.Context) store.ID { return ctx.NewID("")[1 : 1+identity.ShortDigits] }
+// newID draws an id as MyPayVerse shows them: 24 hexadecimal digits.
+func newID(ctx *fsm.Context) store.ID { return ctx.NewID("")[1 : 1+identity.ShortDigits] }
 
-// Open opens the tenant of a new customer. Only administrators may.
-func Open(ctx *fsm.Context, name string) (store.ID, error) {
-	if !IsAdmin(ctx, ctx.Actor) {
-		return "", identity.ErrForbidden
+// Open opens the tenant of a new customer. Only administrators may. Its id is drawn
+// before the log, since its keys are derived from it.
+func Open(ctx *fsm.Context, id store.ID, name string) error {
+	if !IsAdmin(ctx, ctx.Actor) || !IsID(string(id)) || identity.HasTenant(ctx, string(id)) {
+		return identity.ErrForbidden
 	}
-	t := identity.Tenant{ID: NewID(ctx), Name: name, CreatedAt: ctx.Now, Platform: identity.MyPayVerse}
+	t := identity.Tenant{ID: id, Name: name, CreatedAt: ctx.Now, Platform: identity.MyPayVerse}
 	for !identity.NumberFree(ctx, t.Number) {
 		t.Number = ctx.Draw(1_000_000_000)
 	}
 	identity.SavePartner(ctx, t)
-	return t.ID, nil
+	return nil
 }
 
 // Rename gives a customer another name. Who calls it has checked the right to that.
@@ -41,7 +42,7 @@ func IsAccount(r store.Reader, id string) bool {
 	return ok
 }
 
-// IsID tells that a text has the form of NewID.
+// IsID tells that a text has the form of newID.
 func IsID(text string) bool {
 	for _, digit := range text {
 		if (digit < '0' || digit > '9') && (digit < 'a' || digit > 'f') {

@@ -1,6 +1,7 @@
 package access
 
 import (
+	"cmp"
 	"slices"
 
 	"coffer/fsm"
@@ -89,11 +90,9 @@ func grant(ctx *fsm.Context, c NewGrant) (done Granted, err error) {
 		if done.Key, err = identity.AddKey(ctx, c.Key, identity.Key{Tenant: string(c.Customer)}); err != nil {
 			return Granted{}, ErrFull
 		}
-		g.Holder = done.Key.ID
+		g.Holder, g.ID = done.Key.ID, done.Key.ID[len(c.Key.Prefix)+1:][:identity.ShortDigits] // so payouts name it alike
 	}
-	if g.ID == "" {
-		g.ID, g.Customer, g.CreatedAt = NewID(ctx), c.Customer, ctx.Now
-	}
+	g.ID, g.Customer, g.CreatedAt = cmp.Or(g.ID, newID(ctx)), c.Customer, cmp.Or(g.CreatedAt, ctx.Now)
 	g.Role, g.By = c.Role, store.ID(ctx.Actor.ID)
 	grants.Put(ctx, g)
 	g.audit(ctx, "access.grant")
@@ -105,7 +104,7 @@ func grant(ctx *fsm.Context, c NewGrant) (done Granted, err error) {
 func (c *NewGrant) present(r store.Reader) (Grant, error) {
 	switch {
 	case !c.Role.May(Read), c.Email == "" && c.Role == Owner:
-		return Grant{}, ErrRole
+		return Grant{}, ErrRole.With(fsm.Text("field", "role"))
 	case c.Email == "":
 		return Grant{}, nil
 	}
@@ -116,11 +115,6 @@ func (c *NewGrant) present(r store.Reader) (Grant, error) {
 	g, _ := grants.Get(r, store.PairOf(u.ID, c.Customer))
 	g.Holder = u.ID
 	return g, nil
-}
-
-// GrantOf returns the grant of a person or a key in a customer.
-func GrantOf(r store.Reader, holder, customer store.ID) (Grant, bool) {
-	return grants.Get(r, store.PairOf(holder, customer))
 }
 
 // Revocation is the input of RevokeAccess.

@@ -1,0 +1,109 @@
+package accounts
+
+import (
+	"cmp"
+
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/http/api"
+	"coffer/http/mypayverse/wire"
+	"coffer/store"
+)
+
+func (a *area) otpRoutes() []api.Route {
+	spec := func(summary string, rejections fsm.Rejections) api.Spec {
+		return api.Spec{Summary: summary, Auth: api.Public, NoDryRun: true, Rejections: rejections}
+	}
+	return []api.Route{
+		api.Post("/resend-otp", a.resend, spec("Mail a new one-time password", identity.RequestOTP.Rejects.And(identity.ErrNoUser, identity.ErrVerifiedAlready))),
+		api.Post("/verify-otp", a.verify, spec("Prove the address and sign in",
+			identity.RedeemOTP.Rejects.And(identity.ErrNoUser, identity.ErrOTPLocked, identity.ErrOTPExpired))),
+		api.Post("/forgot-password", a.forgot, spec("Mail a one-time password for a new password", identity.RequestOTP.Rejects)),
+		api.Post("/reset-password", a.reset, spec("Choose a new password and end all sessions",
+			identity.ResetByOTP.Rejects.And(wire.ErrShortPassword, identity.ErrOTPLocked, identity.ErrOTPExpired))),
+	}
+}
+
+func unverified(_ *store.View, u identity.User) error {
+	switch {
+	case u.ID == "":
+		return identity.ErrNoUser
+	case u.VerifiedAt != 0:
+		return identity.ErrVerifiedAlready
+	}
+	return nil
+}
+
+func (a *area) resend(c *api.Call, in addressed) (message, error) {
+	if err := a.look(c, in.Email, unverified); err != nil {
+		return message{}, err
+	}
+	return message{"OTP sent successfully"}, a.door.RequestBy(c, identity.RequestOTP, identity.EmailCode, in.Email)
+}
+
+type otpRequest struct {
+	addressed
+	OTP string `json:"otp" validate:"required" mod:"trim" code:"required=fields_required" doc:"The six digits of the mail"`
+}
+
+type verifiedUser struct {
+	ID         string `json:"id"`
+	Email      string `json:"email"`
+	IsVerified bool   `json:"isVerified"`
+	KYCStatus  string `json:"kycStatus" doc:"Says that the address was checked, and no more"`
+}
+
+type verified struct {
+	Message string       `json:"message"`
+	Token   string       `json:"token"`
+	User    verifiedUser `json:"user"`
+}
+
+func (a *area) verify(c *api.Call, in otpRequest) (out verified, err error) {
+	err = a.look(c, in.Email, func(v *store.View, u identity.User) error {
+		return cmp.Or(unverified(v, u), identity.CheckOTP(v, u.ID, identity.EmailCode, store.TimeOf(c.Time())))
+	})
+	if err != nil {
+		return out, err
+	}
+	proof, err := a.door.Mailed(c, identity.EmailCode, in.Email, in.OTP)
+	if err != nil {
+		return out, err
+	}
+	done, err := identity.RedeemOTP.Submit(c, a.Proposer, proof.Answer)
+	if err != nil {
+		return out, err
+	}
+	token, err := a.token(done, in.Email)
+	return verified{"Email verified successfully", token, verifiedUser{wire.ID(done.User.ID), in.Email, true, "verified"}}, err
+}
+
+func (a *area) forgot(c *api.Call, in addressed) (message, error) {
+	return message{"If the account exists, an OTP was sent"}, a.door.RequestBy(c, identity.RequestOTP, identity.PasswordCode, in.Email)
+}
+
+type resetRequest struct {
+	otpRequest
+	newPassword
+}
+
+func (a *area) reset(c *api.Call, in resetRequest) (out message, err error) {
+	if in.short() {
+		return out, wire.ErrShortPassword
+	}
+	err = a.look(c, in.Email, func(v *store.View, u identity.User) error {
+		return identity.CheckOTP(v, u.ID, identity.PasswordCode, store.TimeOf(c.Time()))
+	})
+	if err != nil {
+		return out, err
+	}
+	recovery, err := a.door.Mailed(c, identity.PasswordCode, in.Email, in.OTP)
+	if err != nil {
+		return out, err
+	}
+	if recovery.Hash, err = a.door.Hash(c, in.Password); err != nil {
+		return out, err
+	}
+	_, err = identity.ResetByOTP.Submit(c, a.Proposer, recovery)
+	return message{"Password changed"}, err
+}

@@ -1,0 +1,37 @@
+// Package payouts is /api/v1/assetsTransaction of MyPayVerse: payouts are asked for, decided,
+// cancelled, and listed with all other transactions.
+package payouts
+
+import (
+	"time"
+
+	"coffer/fsm/hotwallet"
+	"coffer/fsm/outbox"
+	"coffer/fsm/settings"
+	"coffer/fsm/treasury"
+	"coffer/http/api"
+	"coffer/http/evm"
+	"coffer/http/mypayverse/wire"
+	"coffer/store"
+)
+
+type area struct {
+	api.Services
+	rail *evm.Rail
+	wait func() *time.Duration
+}
+
+type reply = wire.Reply[wire.Transaction]
+
+// New makes the area.
+func New(s api.Services, rail *evm.Rail) api.Area {
+	a := &area{s, rail, api.Settings(s, func(v *store.View) time.Duration { return time.Duration(settings.MyPayVerseWait.Of(v)) * time.Microsecond })}
+	made := wire.Area("assetsTransaction", "Transactions", a.withdrawRoutes(), listRoutes())
+	made.Tellers = map[string]api.Teller{hotwallet.TransactionEvent: tell}
+	return made
+}
+
+func tell(v *store.View, e outbox.Event) []api.Message {
+	t := hotwallet.TransactionIn(v, e)
+	return []api.Message{{Type: e.Text("type"), Data: wire.TransactionOf(treasury.CustomerOf(v, t).Show(t))}}
+}

@@ -1,0 +1,121 @@
+package payouts
+
+import (
+	"cmp"
+
+	"coffer/fsm/access"
+	"coffer/fsm/hotwallet"
+	"coffer/fsm/treasury"
+	"coffer/http/api"
+	"coffer/http/mypayverse/wire"
+	"coffer/http/personal"
+	"coffer/store"
+)
+
+func (a *area) withdrawRoutes() []api.Route {
+	const waits = "Waits up to 10 seconds for the chain, and answers the payout as it stands. So does a repeat under its Idempotency-Key."
+	return []api.Route{
+		api.Post("/WithdrawAsset", a.withdraw, api.Spec{
+			Summary: "Pay tokens out", Description: waits, Follows: true, Rejections: treasury.Pay.Rejects.And(wire.ErrTwoCustomers, wire.ErrReverts),
+		}),
+		api.Post("/withdraw/approve", a.decide, api.Spec{
+			Summary: "Approve or reject a payout", Description: waits, Follows: true, Rejections: treasury.Decide.Rejects.And(wire.ErrTwoCustomers, wire.ErrReverts),
+		}),
+		api.Post("/withdraw/cancel", a.cancel, api.Spec{Summary: "Cancel a payout", Rejections: treasury.Cancel.Rejects.And(wire.ErrTwoCustomers)}),
+	}
+}
+
+type withdrawRequest struct {
+	To         wire.Address `json:"walletAddress" validate:"required"`
+	User       string       `json:"userId" validate:"required,max=128"`
+	CustomerID string       `json:"customerId,omitempty"`
+	Amount     api.JSON     `json:"amount" required:"true" doc:"Whole tokens, as a number or as text"`
+	wire.CustomerHeader
+}
+
+func (a *area) order(c *api.Call, in withdrawRequest) (o hotwallet.Order, err error) {
+	id, idErr := in.Customer(c, in.CustomerID)
+	amount, amountErr := wire.Tokens("amount", in.Amount)
+	switch err := cmp.Or(idErr, amountErr); {
+	case err != nil:
+		return o, err
+	case amount == "":
+		return o, api.Invalid("amount", wire.Required)
+	case amount == "0":
+		return o, api.Invalid("amount", "must be more than 0")
+	}
+	c.DependsOn(string(amount)) // to its last digit
+	o = hotwallet.Order{Customer: string(id), User: in.User, To: string(in.To), Amount: amount}
+	if key := c.Header("Idempotency-Key"); key != "" {
+		o.Key, err = a.Personal.Hash(c, personal.Facts, key)
+	}
+	return o, err
+}
+
+func (a *area) withdraw(c *api.Call, in withdrawRequest) (reply, error) {
+	o, err := a.order(c, in)
+	if err != nil {
+		return reply{}, err
+	}
+	o.Sight, err = a.look(c, func(v *store.View) (hotwallet.Customer, bool) {
+		found, refused := treasury.Get(v, c.Actor(), store.ID(o.Customer), access.Pay)
+		h := found.Custody
+		waits := h.Chain.TokenKnown && o.Amount.Above(h.Settings.AutoLimit)
+		return h, refused == nil && h.Settings.Token != "" && !waits && !h.Covers(v, o.Amount)
+	})
+	if err != nil {
+		return reply{}, err
+	}
+	payout, err := treasury.Pay.Submit(c, a.Proposer, o)
+	if err != nil {
+		return reply{}, err
+	}
+	return outcome(a.follow(c, payout), "Withdraw completed", "Withdraw pending")
+}
+
+type subjectRequest struct {
+	ID         store.ID `json:"transactionId" validate:"required,len=24,hexadecimal"`
+	CustomerID string   `json:"customerId,omitempty"`
+	wire.CustomerHeader
+}
+
+func (in subjectRequest) subject(c *api.Call) (treasury.Subject, error) {
+	customer, err := in.Optional(c, in.CustomerID)
+	return treasury.Subject{ID: in.ID, Customer: customer}, err
+}
+
+type decisionRequest struct {
+	subjectRequest
+	Approve *bool `json:"approve" validate:"required" nullable:"false"`
+}
+
+func (a *area) decide(c *api.Call, in decisionRequest) (reply, error) {
+	s, err := in.subject(c)
+	if err != nil {
+		return reply{}, err
+	}
+	sight, err := a.look(c, func(v *store.View) (hotwallet.Customer, bool) {
+		found, t, refused := treasury.Find(v, c.Actor(), s, access.Decide)
+		return found.Custody, refused == nil && *in.Approve && t.Status() == hotwallet.Waiting && !found.Custody.Covers(v, found.Tokens(t.Amount))
+	})
+	if err != nil {
+		return reply{}, err
+	}
+	payout, err := treasury.Decide.Submit(c, a.Proposer, treasury.Decision{Subject: s, Approve: *in.Approve, Sight: sight})
+	if err != nil {
+		return reply{}, err
+	}
+	return outcome(a.follow(c, payout), "Withdraw approved and completed", "Withdraw approved, transfer pending")
+}
+
+func (a *area) cancel(c *api.Call, in subjectRequest) (reply, error) {
+	s, err := in.subject(c)
+	if err != nil {
+		return reply{}, err
+	}
+	payout, err := treasury.Cancel.Submit(c, a.Proposer, s)
+	if payout.Transaction.Status() == hotwallet.Pending {
+		return wire.Say("Withdraw cancellation pending", wire.TransactionOf(payout)), err
+	}
+	return wire.Say("Withdraw cancelled", wire.TransactionOf(payout)), err
+}

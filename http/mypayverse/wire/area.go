@@ -1,0 +1,32 @@
+// Package wire is what all areas of MyPayVerse share: credentials, envelopes, error texts,
+// and the objects that several of them show.
+package wire
+
+import (
+	"slices"
+
+	"coffer/fsm/access"
+	"coffer/fsm/identity"
+	"coffer/http/api"
+)
+
+// Surface names it in settings and subscriptions.
+const Surface = identity.MyPayVerse
+
+// Area makes a part of /api/v1. Its routes take tokens and keys alike; roles depend on the
+// customer, so reads and commands check them.
+func Area(name, tag string, routes ...[]api.Route) api.Area {
+	a := api.Area{
+		Name: Surface + "-" + name, Prefix: "/api/v1/" + name, Tag: tag, Envelope: envelope{}, Codes: codes,
+		RequestHeaders: "X-Customer-Id", Routes: slices.Concat(routes...),
+	}
+	for i := range a.Routes {
+		a.Routes[i].Spec.Auth, a.Routes[i].Spec.Scope = Bearer, access.Scope
+	}
+	return a
+}
+
+// Accounts makes the area /api/auth, whose answers are flat.
+func Accounts(routes ...[]api.Route) api.Area {
+	return api.Area{Name: Surface + "-auth", Prefix: "/api/auth", Tag: "Accounts", Envelope: flat{}, Codes: codes, NoKeys: true, Routes: slices.Concat(routes...)}
+}

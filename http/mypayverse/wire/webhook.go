@@ -1,0 +1,34 @@
+package wire
+
+import (
+	"net/http"
+	"strconv"
+
+	"coffer/http/api"
+	"coffer/store"
+)
+
+// Webhooks is how this surface writes and signs events (contract, section 8).
+var Webhooks = api.Webhooks{Write: writeEvent, Sign: signEvent, Types: []string{
+	"deposit.pending", "deposit.completed", "deposit.cancelled",
+	"withdraw.waiting", "withdraw.completed", "withdraw.rejected", "withdraw.cancelled", "customer.problem",
+}}
+
+type event struct {
+	ID        store.ID `json:"id"`
+	Type      string   `json:"type"`
+	CreatedAt api.Time `json:"createdAt"`
+	Data      any      `json:"data"`
+}
+
+func writeEvent(l api.Letter) ([]byte, error) {
+	return api.AppendJSON(nil, event{l.ID, l.Type, api.Time(l.At), l.Data})
+}
+
+// signEvent signs with the newest secret, and in a header of its own with one that was replaced lately.
+func signEvent(h http.Header, s api.Signing) {
+	timestamp := strconv.FormatInt(s.At.Unix(), 10)
+	for i, header := range []string{"X-MyPayVerse-Signature", "X-MyPayVerse-Signature-Previous"}[:len(s.Secrets)] {
+		h.Set(header, "t="+timestamp+",v1="+api.MAC(s.Secrets[i], timestamp, s.Body))
+	}
+}
