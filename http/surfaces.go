@@ -4,6 +4,7 @@ import (
 	"coffer/http/aevion"
 	"coffer/http/api"
 	"coffer/http/console"
+	"coffer/http/mypayverse"
 	"coffer/http/qash"
 	"coffer/http/vaultspay"
 	"coffer/http/virtuoz"
@@ -19,6 +20,7 @@ var surfaces = []struct {
 	{qash.New, qash.Console},
 	{vaultspay.New, vaultspay.Console},
 	{virtuoz.New, virtuoz.Console},
+	{mypayverse.New, nil},
 }
 
 // Trials are how operators try the surfaces of a running server.

@@ -8,8 +8,8 @@ import (
 	"coffer/store"
 )
 
-// newID draws an id as MyPayVerse shows them: 24 hexadecimal digits.
-func newID(ctx *fsm.Context) store.ID { return ctx.NewID("")[1 : 1+identity.ShortDigits] }
+// NewID draws an id as MyPayVerse shows them: 24 hexadecimal digits.
+func NewID(ctx *fsm.Context) store.ID { return ctx.NewID("")[1 : 1+identity.ShortDigits] }
 
 // Open opens the tenant of a new customer. Only administrators may. Its id is drawn
 // before the log, since its keys are derived from it.
@@ -42,7 +42,7 @@ func IsAccount(r store.Reader, id string) bool {
 	return ok
 }
 
-// IsID tells that a text has the form of newID.
+// IsID tells that a text has the form of NewID.
 func IsID(text string) bool {
 	for _, digit := range text {
 		if (digit < '0' || digit > '9') && (digit < 'a' || digit > 'f') {

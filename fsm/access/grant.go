@@ -92,7 +92,7 @@ func grant(ctx *fsm.Context, c NewGrant) (done Granted, err error) {
 		}
 		g.Holder, g.ID = done.Key.ID, done.Key.ID[len(c.Key.Prefix)+1:][:identity.ShortDigits] // so payouts name it alike
 	}
-	g.ID, g.Customer, g.CreatedAt = cmp.Or(g.ID, newID(ctx)), c.Customer, cmp.Or(g.CreatedAt, ctx.Now)
+	g.ID, g.Customer, g.CreatedAt = cmp.Or(g.ID, NewID(ctx)), c.Customer, cmp.Or(g.CreatedAt, ctx.Now)
 	g.Role, g.By = c.Role, store.ID(ctx.Actor.ID)
 	grants.Put(ctx, g)
 	g.audit(ctx, "access.grant")

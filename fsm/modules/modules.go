@@ -36,6 +36,7 @@ import (
 	"coffer/fsm/settlement"
 	"coffer/fsm/ticket"
 	"coffer/fsm/transfer"
+	"coffer/fsm/treasury"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )
@@ -77,6 +78,7 @@ func All() []fsm.Module {
 		exchange.Module(),
 		transfer.Module(),
 		ticket.Module(),
+		treasury.Module(),
 	}
 }
 

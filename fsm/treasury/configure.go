@@ -1,8 +1,8 @@
 package treasury
 
 import (
+	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"coffer/fsm"
@@ -66,14 +66,19 @@ func configure(ctx *fsm.Context, c Change) (Changed, error) {
 	}
 	ctx.Undo() // it was a trial, so that nobody waits for what would be refused
 	what := "configure " + c.Fingerprint
-	if pause := before.Custody.Pause; resumes { // a yes to the end of one pause is none to the next
-		what += " " + strconv.FormatInt(int64(pause.Since), 10) + string(pause.Reason)
+	if resumes {
+		what += pauseOf(before.Custody)
 	}
 	if !access.Agree(ctx, id, what) {
 		return Changed{Waiting: true}, nil
 	}
 	after, err = c.apply(ctx, before)
 	return Changed{Customer: after}, err
+}
+
+// pauseOf names a pause with its causes: a yes to the end of one is none to the next.
+func pauseOf(c hotwallet.Customer) string {
+	return fmt.Sprint(" ", int64(c.Pause.Since), c.Has(hotwallet.Restored), c.Has(hotwallet.ForeignTransaction), c.Has(hotwallet.ChainChanged))
 }
 
 func (c *Change) has(field string) bool { return slices.Contains(c.Fields, field) }

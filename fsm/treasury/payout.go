@@ -18,7 +18,6 @@ func pay(ctx *fsm.Context, o hotwallet.Order) (Shown, error) {
 	if _, known := hotwallet.WalletOf(ctx, o.Customer, o.User); !known && !access.IsAccount(ctx, o.User) {
 		return Shown{}, identity.ErrNoUser
 	}
-	o.Person = access.Person(ctx, ctx.Actor)
 	t, err := hotwallet.Pay(ctx, o)
 	return CustomerOf(ctx, t).Show(t), err
 }
@@ -31,19 +30,14 @@ type Decision struct {
 }
 
 // Decide approves or rejects a payout that somebody else has asked for.
-var Decide = fsm.Command[Decision, Shown]{Name: "treasury.decide/1", Rejects: fsm.Rejections{
-	hotwallet.ErrNoTransaction, identity.ErrForbidden, identity.ErrSecondPerson, hotwallet.ErrNotWaiting, hotwallet.ErrDestination, hotwallet.ErrInsufficient,
-}}
+var Decide = fsm.Command[Decision, Shown]{Name: "treasury.decide/1", Rejects: hotwallet.DecideRejects.And(identity.ErrForbidden)}
 
 func decide(ctx *fsm.Context, d Decision) (Shown, error) {
 	_, t, err := Find(ctx, ctx.Actor, d.Subject, access.Decide)
-	if err == nil && t.Status() == hotwallet.Waiting {
-		err = access.Apart(ctx, t.Request.Person)
-	}
 	if err != nil {
 		return Shown{}, err
 	}
-	t, err = hotwallet.Decide(ctx, hotwallet.Decision{ID: t.ID, Approve: d.Approve, Person: access.Person(ctx, ctx.Actor), Sight: d.Sight})
+	t, err = hotwallet.Decide(ctx, hotwallet.Decision{ID: t.ID, Approve: d.Approve, Sight: d.Sight})
 	return CustomerOf(ctx, t).Show(t), err
 }
 

@@ -21,7 +21,9 @@ func (c Customer) Show(t hotwallet.Transaction) Shown {
 }
 
 // CustomerOf returns whose a transaction is. The caller has checked who may see it.
-func CustomerOf(r store.Reader, t hotwallet.Transaction) Customer { return load(r, store.ID(t.Customer)) }
+func CustomerOf(r store.Reader, t hotwallet.Transaction) Customer {
+	return load(r, store.ID(t.Customer))
+}
 
 // Subject names a transaction.
 type Subject struct {

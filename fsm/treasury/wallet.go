@@ -85,5 +85,5 @@ func sweep(ctx *fsm.Context, in Sweeping) (Swept, error) {
 	}
 	audit(ctx, "customer.sweep", in.Customer)
 	done, err := hotwallet.Sweep(ctx, c.Custody.ID, in.Minimum)
-	return Swept{int64(done.Wallets), c.Tokens(done.Amount)}, err
+	return Swept{done.Wallets, c.Tokens(done.Amount)}, err
 }

@@ -56,7 +56,7 @@ func endpointsOf(document func(path string) *openapi3.T) (all []*endpoint) {
 
 // declaredSurfaces are those of every node, with secrets enough to be on.
 func declaredSurfaces() []api.Surface {
-	return coffer.Surfaces(api.Services{Secret: func(string) string { return apiTokenKey }})
+	return coffer.Surfaces(api.Services{Secret: anySecret})
 }
 
 func (e *endpoint) String() string { return e.surface.Name + " " + e.name }
@@ -82,7 +82,7 @@ var parts = regexp.MustCompile(`<\w+>`)
 // is a sentence may have <parts> that stand for any words.
 func says(body string, a api.Answer) bool {
 	if strings.Contains(a.Code, "<") {
-		return regexp.MustCompile(`"` + parts.ReplaceAllString(regexp.QuoteMeta(a.Code), `[^"]+`) + `"`).MatchString(body)
+		return regexp.MustCompile(parts.ReplaceAllString(regexp.QuoteMeta(strconv.Quote(a.Code)), `[^"]+`)).MatchString(body)
 	}
 	return strings.Contains(body, strconv.Quote(a.Code)) || strings.Contains(body, ":"+a.Code+",") || strings.Contains(body, ":"+a.Code+"}")
 }

@@ -178,10 +178,14 @@ func checkLimitHeaders(t *testing.T, operation string, response *http.Response) 
 		return value
 	}
 	reset, until := number("RateLimit-Reset"), number("X-RateLimit-Reset")
+	onTime := until%60 == 0
+	if date, err := http.ParseTime(response.Header.Get("Date")); err == nil && strings.HasPrefix(operation, mypayverse) {
+		onTime = until > date.Add(-patience).Unix() && until <= date.Unix()+reset // a bucket knows no full minutes
+	}
 	right := number("RateLimit-Limit") == 1 && number("X-RateLimit-Limit") == 1 &&
 		number("RateLimit-Remaining") == 0 && number("X-RateLimit-Remaining") == 0 &&
 		response.Header.Get("RateLimit-Policy") == "1;w=60" &&
-		reset >= 1 && reset <= 60 && until%60 == 0
+		reset >= 1 && reset <= 60 && onTime
 	if response.StatusCode == http.StatusTooManyRequests {
 		right = right && number("Retry-After") == reset
 	}

@@ -33,6 +33,7 @@ func walkRoads(t *testing.T, c *apiContract) (left int) {
 		"hearing":     walkNotifications,
 		"late":        walkLate,
 		"expired":     walkExpired,
+		"otp":         walkExpiredOTP,
 		"masks":       walkExpiredMask,
 		"quotes":      walkExpiredQuote,
 		"turnover":    walkTurnover,
@@ -80,6 +81,9 @@ func newRoad(t *testing.T, c *apiContract, n *node.Node) *apiRoad {
 		}
 		if r.merchant == "" && c.good[e].header.Get(headerMerchant) != "" {
 			_, r.merchant = openShop(t, n)
+		}
+		if e.route.Pattern == "/verify-otp" {
+			r.user(mypayverse, "pending")
 		}
 		if e.name == handIn {
 			r.link = openLink(t, n)

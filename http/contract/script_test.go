@@ -144,7 +144,7 @@ var apiEnvironment = withLimits("0", withSecrets(map[string]string{
 func withSecrets(environment map[string]string) map[string]string {
 	coffer.Surfaces(api.Services{Secret: func(name string) string {
 		if environment[name] == "" {
-			environment[name] = apiTokenKey
+			environment[name] = anySecret(name)
 		}
 		return environment[name]
 	}})
@@ -168,13 +168,16 @@ func startAPI(t testing.TB, environment map[string]string) *node.Node {
 	return startAPIIn(t, t.TempDir(), environment)
 }
 
-func startAPIIn(t testing.TB, dir string, environment map[string]string) *node.Node {
+func startAPIIn(t testing.TB, dir string, environment map[string]string, changes ...func(*node.Config)) *node.Node {
 	t.Helper()
 	c := node.Config{
 		DataDir: dir, HTTPAddr: "127.0.0.1:0", Strict: true, Version: "test", Logger: apiLog(t),
 		FlushBytes: 64 << 20, FlushEvery: time.Minute, LogBudget: 1 << 30,
 		TrustProxy: environment["AEVION_TRUST_PROXY"] == "1",
 		Exit:       func(code int) { t.Errorf("the node ends the process with code %d", code) },
+	}
+	for _, change := range changes {
+		change(&c)
 	}
 	err := c.Complete(settings.Development, func(name string) (string, bool) {
 		if text, own := environment[name]; own {

@@ -17,7 +17,7 @@ import (
 // told lists what the surfaces make of all events, and calls see with each message.
 func told(t *testing.T, n *node.Node, see func(m api.Message, data []byte)) {
 	t.Helper()
-	surfaces := coffer.Surfaces(api.Services{Secret: func(string) string { return apiTokenKey }, Personal: n.Personal()})
+	surfaces := coffer.Surfaces(api.Services{Secret: anySecret, Personal: n.Personal()})
 	look(t, n, func(v *store.View) {
 		for number := range outbox.Length(v) {
 			e := outbox.At(v, number)

@@ -58,7 +58,7 @@ func TestEveryEventIsToldOrSilent(t *testing.T) {
 		emitted[string(row[1])] = true
 	}
 	tellers := map[string]bool{}
-	for _, surface := range coffer.Surfaces(api.Services{Secret: func(string) string { return apiTokenKey }}) {
+	for _, surface := range coffer.Surfaces(api.Services{Secret: anySecret}) {
 		for _, area := range surface.Areas {
 			for kind := range area.Tellers {
 				tellers[kind] = true

@@ -34,7 +34,7 @@ var doors map[string]door
 func init() {
 	doors = map[string]door{
 		"qash": {qashAccount, walkQashCredentials, renewQuote}, "vaultspay": {appAccount, walkAppCredentials, nil},
-		virtuoz: {memberAccount, walkMemberCredentials, renewMemberBody},
+		virtuoz: {memberAccount, walkMemberCredentials, renewMemberBody}, mypayverse: {personAccount, walkPersonCredentials, nil},
 	}
 }
 

@@ -71,7 +71,7 @@ func (w *apiWitness) RoundTrip(r *http.Request) (*http.Response, error) {
 }
 
 // shownOnce are the members of answers that a repeated request does not get.
-var shownOnce = regexp.MustCompile(`,"(secret|key|notifySecret|apiSecret|signingSecret|clientSecret|signing_secret)":"[^"]*"`)
+var shownOnce = regexp.MustCompile(`,"(secret|key|notifySecret|apiSecret|signingSecret|clientSecret|signing_secret|webhookSecret)":"[^"]*"|,"token":"mpv_live_[^"]*"`)
 
 // repeat sends a write again under its key: the same answer, and nothing else.
 func (w *apiWitness) repeat(r *http.Request, body string, first []byte) {
@@ -112,7 +112,7 @@ func (w *apiWitness) reuse(r *http.Request, body string) {
 // before. A dry run looks at no keys.
 func fromKey(r *http.Response, body []byte) bool {
 	return r.Header.Get("Idempotent-Replayed") == "true" || bytes.Contains(body, []byte("idempotency_key_body_mismatch")) ||
-		bytes.Contains(body, []byte(`"code":"idempotency_key_reused"`)) ||
+		bytes.Contains(body, []byte(`"code":"idempotency_key_reused"`)) || bytes.Contains(body, []byte("Idempotency key reused")) ||
 		bytes.Contains(body, []byte("Idempotency-Key already used")) || bytes.Contains(body, []byte("IDEMPOTENCY_KEY_IN_USE"))
 }
 
@@ -187,5 +187,5 @@ var passingParts = regexp.MustCompile(`"request_id":"[^"]*"|"url":"[^"]*/(qpayne
 
 // answerText is an answer without what differs from call to call.
 func answerText(r *http.Response, body []byte) string {
-	return r.Status + " " + passingParts.ReplaceAllString(withoutDrawn(string(body)), "…")
+	return r.Status + " " + passingParts.ReplaceAllString(withoutDrawn(withoutShortIDs(string(body))), "…")
 }

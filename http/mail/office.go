@@ -47,6 +47,9 @@ func (o *Office) write(ctx context.Context, v *store.View, number uint64, from s
 	row := outbox.MailAt(v, number)
 	u, ok := identity.Active(v, row.Tenant, row.User)
 	draft, known := drafts[row.Kind]
+	if row.Tenant == identity.MyPayVerse {
+		draft.Before = strings.Replace(draft.Before, "30 minutes", fmt.Sprint(identity.OTPLife/store.Minute, " minutes"), 1)
+	}
 	if row.Kind == outbox.NewsMail {
 		draft.Before = news(row.News(v))
 		ok = ok && draft.Before != "" // else all is read

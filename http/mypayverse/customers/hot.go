@@ -1,8 +1,6 @@
 package customers
 
 import (
-	"cmp"
-
 	"coffer/fsm/access"
 	"coffer/fsm/hotwallet"
 	"coffer/fsm/outbox"
@@ -55,7 +53,7 @@ type problem struct {
 func problemOf(p hotwallet.Problem) problem { return problem{p.Code, api.Time(p.Since), p.Text()} }
 
 func tellProblem(_ *store.View, e outbox.Event) []api.Message {
-	return []api.Message{{Type: e.Text("type"), Data: problemOf(hotwallet.ProblemIn(e))}}
+	return []api.Message{{Type: e.Text("type"), Data: problemOf(hotwallet.ProblemIn(&e))}}
 }
 
 func (a *area) status(c *api.Call, in named) (wire.Reply[status], error) {
@@ -63,8 +61,8 @@ func (a *area) status(c *api.Call, in named) (wire.Reply[status], error) {
 		h, s := found.Custody, found.Custody.Standing(v)
 		out := status{
 			Chain: chain{h.Chain.ID, h.Head, api.Time(h.HeardAt)},
-			Hot:   hotWallet{h.Hot, wire.Number(found.Tokens(s.Balance)), wire.Number(found.Tokens(s.Held)), wire.Coins(h.Coins), int64(s.PayoutsLeft)},
-			Open:  openPayouts{int64(s.Waiting), int64(s.Pending)},
+			Hot:   hotWallet{h.Hot, wire.Number(found.Tokens(s.Balance)), wire.Number(found.Tokens(s.Held)), wire.Coins(h.Coins), s.PayoutsLeft},
+			Open:  openPayouts{s.Waiting, s.Pending},
 		}
 		for _, p := range h.Problems {
 			out.Problems = append(out.Problems, problemOf(p))
@@ -88,7 +86,7 @@ func (a *area) sweep(c *api.Call, in sweepRequest) (out wire.Reply[swept], err e
 	if err != nil {
 		return out, err
 	}
-	done, err := treasury.Sweep.Submit(c, a.Proposer, treasury.Sweeping{Customer: in.ID, Minimum: cmp.Or(minimum, "0")})
+	done, err := treasury.Sweep.Submit(c, a.Proposer, treasury.Sweeping{Customer: in.ID, Minimum: minimum})
 	return wire.Success(swept{done.Wallets, wire.Number(done.Amount)}), err
 }
 

@@ -25,13 +25,15 @@ type reply = wire.Reply[wire.Transaction]
 
 // New makes the area.
 func New(s api.Services, rail *evm.Rail) api.Area {
-	a := &area{s, rail, api.Settings(s, func(v *store.View) time.Duration { return time.Duration(settings.MyPayVerseWait.Of(v)) * time.Microsecond })}
+	a := &area{s, rail, api.Settings(s, func(v *store.View) time.Duration {
+		return time.Duration(settings.MyPayVerseWait.Of(v)) * time.Microsecond
+	})}
 	made := wire.Area("assetsTransaction", "Transactions", a.withdrawRoutes(), listRoutes())
 	made.Tellers = map[string]api.Teller{hotwallet.TransactionEvent: tell}
 	return made
 }
 
 func tell(v *store.View, e outbox.Event) []api.Message {
-	t := hotwallet.TransactionIn(v, e)
+	t := hotwallet.TransactionIn(v, &e)
 	return []api.Message{{Type: e.Text("type"), Data: wire.TransactionOf(treasury.CustomerOf(v, t).Show(t))}}
 }

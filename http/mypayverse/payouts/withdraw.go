@@ -61,7 +61,7 @@ func (a *area) withdraw(c *api.Call, in withdrawRequest) (reply, error) {
 		found, refused := treasury.Get(v, c.Actor(), store.ID(o.Customer), access.Pay)
 		h := found.Custody
 		waits := h.Chain.TokenKnown && o.Amount.Above(h.Settings.AutoLimit)
-		return h, refused == nil && h.Settings.Token != "" && !waits && !h.Covers(v, o.Amount)
+		return h, refused == nil && !waits && !h.Covers(v, o.Amount)
 	})
 	if err != nil {
 		return reply{}, err

@@ -11,7 +11,7 @@ import (
 
 // Reply is every success below /api/v1.
 type Reply[T any] struct {
-	Result  T     `json:"result,omitzero"`
+	Result  T      `json:"result,omitzero"`
 	Message string `json:"responseMessage"`
 	Status  int    `json:"statusCode"`
 }
