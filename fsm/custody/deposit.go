@@ -42,6 +42,7 @@ type Deposit struct {
 	SeenAt  store.Time `cbor:"14,keyasint,omitempty"`
 	FinalAt store.Time `cbor:"15,keyasint,omitempty"`
 	GoneAt  store.Time `cbor:"16,keyasint,omitempty"`
+	Depth   int64      `cbor:"17,keyasint,omitempty"` // its confirmations at SeenAt
 }
 
 func (d *Deposit) key() store.Pair[store.Pair[store.Text, store.Text], store.Uint64] {
@@ -77,9 +78,7 @@ func observeDeposit(ctx *fsm.Context, o *Observation) (d Deposit, applied bool, 
 		d = before
 	}
 	if o.Type == TransferInGone {
-		if d.GoneAt = max(d.GoneAt, o.At); d.Status() != before.Status() {
-			d.Confirmations = 0
-		}
+		d.lose(o.At)
 	} else if err := d.see(ctx, o); err != nil {
 		return d, false, err
 	}
@@ -89,6 +88,16 @@ func observeDeposit(ctx *fsm.Context, o *Observation) (d Deposit, applied bool, 
 	}
 	deposits.Put(ctx, d)
 	return d, changed || !known || d.Confirmations != before.Confirmations, err
+}
+
+// lose takes a reorganisation. Only confirmations that were seen after it count on.
+func (d *Deposit) lose(at store.Time) {
+	if at <= d.GoneAt {
+		return
+	}
+	if d.GoneAt, d.Confirmations = at, d.Depth; d.Status() == Gone {
+		d.Confirmations = 0
+	}
 }
 
 // see takes the facts of a transfer in, which never change.
@@ -109,7 +118,10 @@ func (d *Deposit) see(r store.Reader, o *Observation) error {
 	if o.At <= d.GoneAt {
 		return nil
 	}
-	d.SeenAt, d.Confirmations = max(d.SeenAt, o.At), max(d.Confirmations, o.Confirmations)
+	if o.At >= d.SeenAt {
+		d.SeenAt, d.Depth = o.At, o.Confirmations
+	}
+	d.Confirmations = max(d.Confirmations, o.Confirmations)
 	if o.Confirmations >= n.Confirmations {
 		d.FinalAt = max(d.FinalAt, o.At)
 	}

@@ -106,6 +106,14 @@ func TestTheBooksFollowTheChainInWhateverOrderItIsReported(t *testing.T) {
 	}
 }
 
+func TestALateReorganisationLeavesWhatWasSeenSince(t *testing.T) {
+	d := start(t)
+	d.report(d.in(3, "first", coin, 1))
+	d.Equal(d.report(gone(2, "first")).Deposit.Confirmations, int64(1))
+	d.Equal(d.report(d.in(3, "first", coin, 1)).Applied, false)
+	d.Equal(d.books(), books{Incoming: coin})
+}
+
 func TestAnOlderFailureFreesNothingThatIsOnTheChain(t *testing.T) {
 	d := start(t)
 	id := d.signed(100)
