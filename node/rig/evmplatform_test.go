@@ -40,7 +40,7 @@ func newPlatform(t *testing.T, chain *gethtest.Chain, nodes int, variables ...st
 	p.setEnv(append([]string{
 		"AUTH_JWT_SECRET=token-key-of-the-platform-of-payouts", "VEILNETX_SALT=chain-salt-of-the-platform-of-payouts",
 		"COFFER_DATA_KEY=data-key-of-the-platform-of-payouts", "COFFER_CHAIN_KEY=" + chainKey, "COFFER_PROBATION=100ms",
-		"SMTP_HOST=" + mailHost, "SMTP_PORT=" + mailPort, "SMTP_FROM=no-reply@example.org", "AEVION_WEBHOOK_ALLOW_PRIVATE=true",
+		"SMTP_HOST=" + mailHost, "SMTP_PORT=" + mailPort, "SMTP_FROM=no-reply@example.org", "AEVION_WEBHOOK_ALLOW_PRIVATE=1",
 		"MYPAYVERSE_ADMIN_EMAILS=ada@example.org", "MYPAYVERSE_RATE_LIMIT_PER_MIN=0", "MYPAYVERSE_SYNC_WAIT=0", "COFFER_CHAIN_POLL=100ms",
 	}, variables...)...)
 	mustRun(t, "init", "--data-dir", filepath.Join(p.dir, "n1"))

@@ -107,7 +107,7 @@ func rpcIsAnotherChain(b *business, _ int) {
 
 func TestEVMPrivateAddressIsNeverCalled(t *testing.T) {
 	t.Parallel()
-	p := newPlatform(t, gethtest.Start(t), 1, "AEVION_WEBHOOK_ALLOW_PRIVATE=false")
+	p := newPlatform(t, gethtest.Start(t), 1, "AEVION_WEBHOOK_ALLOW_PRIVATE=0")
 	done, count := 0, rounds(1, 20)
 	for report(t, &done, count); done < count; done++ {
 		b := p.register(t, p.chain)
