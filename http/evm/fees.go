@@ -34,7 +34,10 @@ func offer(suggested, base, limit *big.Int) market {
 }
 
 // raised are the fees of a variant: all up by 12.5 %, or to those of the market if that is more.
-func (f fees) raised(market fees) fees {
+func (f fees) raised(market market) fees {
+	if market.tooHigh {
+		market.fees = f // a leap to the cap would buy nothing
+	}
 	next := fees{price: larger(plusAnEighth(f.price), market.price)}
 	if f.tip != nil {
 		next.tip = plusAnEighth(f.tip)

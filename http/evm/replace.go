@@ -36,7 +36,7 @@ func (s *signing) replace(ctx context.Context, slot hotwallet.Slot, filler bool)
 	if err != nil {
 		return err
 	}
-	next, fees := last, last.raised(market.fees)
+	next, fees := last, last.raised(market)
 	if filler && !slot.Last().Filler {
 		if next, err = s.draft(ctx, slot.Sender, slot.Sender, nil); err != nil {
 			return err

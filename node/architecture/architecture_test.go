@@ -309,6 +309,7 @@ var skips = map[string]string{
 	"node/rig/tracer_test.go tracing":                                    "needs strace, and a system that lets it kill",
 	"http/evm/gethtest/geth.go program":                                  "needs geth, which make geth builds",
 	"http/page/pagetest/reader.go NewReader":                             "needs Chromium",
+	"http/evm/keys_test.go recoverKeys":                                  "needs openssl",
 	"http/bankfile/schema_test.go schemaOf":                              "needs xmllint, and a schema as ISO has published it",
 	"http/contract/clients_test.go TestGeneratedClientsMoveMoney":        "make clients runs it",
 	"http/contract/road_test.go walkRoads":                               "-run or -update has left out what it needs",
