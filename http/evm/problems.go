@@ -47,6 +47,8 @@ func (p *pass) diagnose(failure error) {
 	case errors.Is(failure, errOtherChain):
 		p.found[hotwallet.ChainChanged] = true
 	case p.failures < patience:
+	case errors.Is(failure, errDenied):
+		p.found[hotwallet.ChainChanged] = true
 	case errors.Is(failure, errHistory):
 		p.found[hotwallet.HistoryMissing], p.found[hotwallet.RPCUnavailable] = true, byNode
 	case byNode, errors.Is(failure, hotwallet.ErrInvalid):

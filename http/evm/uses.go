@@ -14,6 +14,9 @@ import (
 // errHistory means that the node does not show what has happened. Nothing is booked meanwhile.
 var errHistory = errors.New("the node lacks blocks or receipts")
 
+// errDenied is a lie that would have a payout made twice. If it lasts, a person has to look.
+var errDenied = errors.New("a receipt denies a payment that the logs show")
+
 // missing takes a node's refusal for a lack of history.
 func missing(err error) error {
 	if refusal(err) {
@@ -44,7 +47,7 @@ func (p *pass) addUses(ctx context.Context, r *hotwallet.Report) error {
 		case !within && exact:
 			return errHistory
 		case len(logsOf(use.Hash, r.Logs)) > len(use.Logs):
-			return errMoved // the receipt denies a payment that the logs show
+			return errDenied
 		case within:
 			use.Sender, use.Nonce = slot.Sender, slot.Nonce
 			r.Uses, r.Blocks = append(r.Uses, use), append(r.Blocks, p.confirmed[use.Block])
