@@ -1,6 +1,8 @@
 package hotwallet
 
 import (
+	"cmp"
+
 	"coffer/fsm"
 	"coffer/fsm/access"
 	"coffer/fsm/custody"
@@ -81,11 +83,12 @@ func (b *books) reconsider(remark func(Transaction) string) {
 	}
 }
 
+// barred keeps an earlier remark, which may warn of a second payment.
 func (b *books) barred(t Transaction) string {
 	if b.mayPay(t.To) {
 		return ""
 	}
-	return "The destination was taken off the list"
+	return cmp.Or(t.Remark, "The destination was taken off the list")
 }
 
 // Expire ends some transactions that nobody has decided or signed in time. Signed ones never expire.

@@ -57,6 +57,7 @@ func everything(b *bank.Bank) {
 	customerFunds(b)
 	watchedCoins(b)
 	cardPayments(b)
+	hotWallets(b)
 	signIns(b)
 	staffOrders(b)
 	escrows(b)
