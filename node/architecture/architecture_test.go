@@ -68,7 +68,7 @@ var rules = []rule{
 }
 
 // cores stand in the order in which they may know each other.
-var cores = list("settings serial identity rbac limits outbox history file kyc reputation ledger asset wallet approval access settlement payment member funds custody holder account issuing")
+var cores = list("settings serial identity rbac limits outbox history file kyc reputation ledger asset wallet approval access settlement payment member funds custody hotwallet holder account issuing")
 
 func list(names string) []string { return strings.Fields(names) }
 
