@@ -7,6 +7,7 @@ import (
 	"coffer/fsm/account"
 	"coffer/fsm/approval"
 	"coffer/fsm/card"
+	"coffer/fsm/checkpoint"
 	"coffer/fsm/clearing"
 	"coffer/fsm/client"
 	"coffer/fsm/compliance"
@@ -79,6 +80,7 @@ func All() []fsm.Module {
 		transfer.Module(),
 		ticket.Module(),
 		treasury.Module(),
+		checkpoint.Module(),
 	}
 }
 
