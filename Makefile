@@ -25,7 +25,7 @@ build: ## Build bin/coffer.
 	$(GO) build $(FLAGS) -o bin/ .
 
 # The packages whose tests drive a browser.
-PAGES := /http/(console|aevion/pages|vaultspay|vaultspay/cards|virtuoz/staff)
+PAGES := /http/(console|aevion/pages|vaultspay|vaultspay/cards|virtuoz/staff|mypayverse)
 
 check: ## Test domains and API without the race detector: for the daily loop.
 	$(GO) test -trimpath -tags $(TAGS) ./fsm/... ./ledgerchain ./node/architecture $$($(GO) list ./http/... | grep -vE '$(PAGES)$$')

@@ -20,7 +20,7 @@ var surfaces = []struct {
 	{qash.New, qash.Console},
 	{vaultspay.New, vaultspay.Console},
 	{virtuoz.New, virtuoz.Console},
-	{mypayverse.New, nil},
+	{mypayverse.New, mypayverse.Console},
 }
 
 // Trials are how operators try the surfaces of a running server.
@@ -42,8 +42,8 @@ func (s *Server) console() api.Surface {
 	o.Reasons = func() []string { return s.options.Reasons(RoleAny) }
 	o.Off = s.off
 	for _, surface := range surfaces {
-		if surface.console != nil {
-			o.Parts = append(o.Parts, surface.console(o.Services))
+		if part := surface.console(o.Services); part.Platform != "" {
+			o.Parts = append(o.Parts, part)
 		}
 	}
 	return console.New(o)

@@ -75,7 +75,7 @@ func TestEveryRejectionOfIdentityIsReached(t *testing.T) {
 			return ask(b, ann)
 		}
 	}
-	cases := slices.Concat(keyRefusals(), factorRefusals(), letterRefusals(), guessRefusals(), judgeRefusals())
+	cases := slices.Concat(keyRefusals(), factorRefusals(), letterRefusals(), guessRefusals(), judgeRefusals(), otpRefusals())
 	for _, command := range []fsm.Command[identity.Subject, identity.Standing]{identity.VerifyEmail, identity.SuspendUser, identity.ResumeUser, identity.ResetFactor, identity.OfferReset} {
 		cases = append(cases, bank.On(command.Name, "not_permitted", ann(func(b *bank.Bank) error {
 			return bank.Submit(b, command, subject(b.Actor))

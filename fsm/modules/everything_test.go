@@ -61,6 +61,7 @@ func everything(b *bank.Bank) {
 	signIns(b)
 	staffOrders(b)
 	escrows(b)
+	payers(b)
 	b.AsNode(func() {
 		fsmtest.Must(b.Machine, ledger.RecordScan, ledger.Scan{To: 3, OK: true, Head: []byte{1, 2}})
 		fsmtest.Must(b.Machine, reputation.CloseDays, fsm.Nothing{})

@@ -85,6 +85,8 @@ func TestEveryInvariantFindsWhatItIsFor(t *testing.T) {
 		change       func(f fields) bool
 		want         string
 	}{
+		{"a role that nobody knows", "access.grants", once(anyRow, 4, "king"), "roles in customers belong to people or to their own keys"},
+		{"a customer of two names", "treasury.profiles", once(anyRow, 2, "Other"), "customers are tenants with hot wallets"},
 		{"money out of nothing", "ledger.accounts", once(customer, 7, uint64(123_456)), "debits equal credits for each tenant and currency"},
 		{"a balance the chain does not know", "ledger.accounts", once(customer, 7, uint64(123_456)), "balances are the sums of the postings in the chain"},
 		{"a gap among events", "history.events", once(anyRow, 10, uint64(2)), "the events of an object follow each other"},

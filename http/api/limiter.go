@@ -44,6 +44,17 @@ func (l *limiter) add(class uint16, client string, cost uint32, now time.Time) u
 	return l.shards[key%limiterShards].add(key, cost, now.Unix()/int64(window/time.Second))
 }
 
+// refund takes back one request that was counted exactly at a time.
+func (l *limiter) refund(class uint16, client string, at time.Time) {
+	key := l.key(class, client)
+	s := &l.shards[key%limiterShards]
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.window == at.Unix()/int64(window/time.Second) && s.exact[key] > 0 {
+		s.exact[key]--
+	}
+}
+
 // key is a hash under a seed that no client knows, so none can collide on
 // purpose.
 func (l *limiter) key(class uint16, client string) uint64 {

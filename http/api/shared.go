@@ -109,7 +109,7 @@ func (c *Call) names(s *Surface) bool {
 }
 
 // choose finds out which surface a shared write means. The request has been
-// counted by the first of them, and then counts for the chosen one too.
+// counted by the first of them, which gives it back once the limits of the chosen one admit it.
 func (c *Call) choose() *Problem {
 	first := c.target
 	if len(first.rivals) == 0 || !first.Writes() || c.names(first.area.surface) {
@@ -119,7 +119,7 @@ func (c *Call) choose() *Problem {
 	if problem != nil {
 		return problem
 	}
-	who := c.actor
+	who, counted := c.actor, c.countedAs()
 	meant, err := c.meant(body)
 	c.rewind(body)
 	c.actor = who
@@ -132,7 +132,19 @@ func (c *Call) choose() *Problem {
 	if meant == first {
 		return nil
 	}
-	return c.admit()
+	problem = c.admit()
+	if problem == nil && meant.area.surface.Limits != nil && counted != "" {
+		c.mux.limiter.refund(first.class.number, counted, c.start)
+	}
+	return problem
+}
+
+// countedAs is the client whom the limit of the target has counted, empty without limits.
+func (c *Call) countedAs() string {
+	if limits := c.area.surface.Limits; limits != nil {
+		return c.clientKey(limits(c.target.class.name, &c.actor).ByUser)
+	}
+	return ""
 }
 
 // rewind lets the body be read once more.

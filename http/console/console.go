@@ -69,7 +69,7 @@ type Console struct {
 // own lists the pages that belong to no surface, in the order of the menu.
 func (c *Console) own() []Page {
 	return slices.Concat(
-		sessionPages(),
+		c.sessionPages(),
 		[]Page{passwordPage(), invitationPage()},
 		c.overviewPages(),
 		c.waitingPages(),

@@ -20,7 +20,8 @@ type Office struct {
 	// package identity says which they hold.
 	Role func(r store.Reader, who fsm.Actor, now store.Time) (string, error)
 
-	// These call the API with Visit.Send. A code is the app's, or a recovery code.
+	// These call the API with Visit.Send. A code is the app's, or a recovery code. The last two
+	// are nil where accounts have no second factor.
 	SignIn        func(v *Visit, email, password, code string) (Session, error)
 	OfferFactor   func(v *Visit, password string) (secret, uri string, err error)
 	ConfirmFactor func(v *Visit, code string) (recoveryCodes []string, err error)
@@ -73,7 +74,7 @@ func (c *Console) branch(part Part) *Console {
 		keys:    c.keys, office: part.Office, tenant: part.Platform, root: Path(part.Platform),
 	}
 	start := Page{Title: part.Office.Name, Roles: part.Staff, Show: firstPage}
-	b.pages = slices.Concat(sessionPages(), []Page{start}, b.waitingPages(), part.Pages)
+	b.pages = slices.Concat(b.sessionPages(), []Page{start}, b.waitingPages(), part.Pages)
 	return b
 }
 

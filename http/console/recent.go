@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 
 	"coffer/fsm"
+	"coffer/fsm/identity"
 )
 
 // latest keeps the last values that were added.
@@ -81,7 +82,7 @@ func (v *Visit) commands(kept ...*latest[fsm.Answered]) iter.Seq[fsm.Answered] {
 // seesActor leaves what is done at the admin socket to auditors, and what is done in
 // a tenant with an office to nobody.
 func (v *Visit) seesActor(who fsm.Actor) bool {
-	return !v.console.apart(who.Tenant) && (v.Reads() || who.Kind == fsm.Node || v.Sees(who.Tenant))
+	return !v.console.apart(identity.PlatformOf(v.View, who.Tenant)) && (v.Reads() || who.Kind == fsm.Node || v.Sees(who.Tenant))
 }
 
 // findCommand returns the newest command that fits.

@@ -41,6 +41,7 @@ func (v *Visit) relay(w http.ResponseWriter, r Request, key string) error {
 	if err != nil {
 		return err
 	}
+	as.Tenant = v.console.tenant
 	var body []byte
 	if len(r.Body) > 0 {
 		if body, err = json.Marshal(r.Body); err != nil {

@@ -106,3 +106,9 @@ func waits(answer []byte) bool {
 	var object struct{ Approvals struct{ Required, Given int } }
 	return json.Unmarshal(answer, &object) == nil && object.Approvals.Given < object.Approvals.Required
 }
+
+func passwordPages() []console.Page {
+	return console.Recovery{
+		Forgot: route("/auth/password/forgot"), Reset: route("/auth/password/reset"), Code: "code", Password: "new_password", Hint: "At least 12 characters",
+	}.Pages()
+}

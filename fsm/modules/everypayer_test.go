@@ -1,0 +1,32 @@
+package modules_test
+
+import (
+	"coffer/fsm/access"
+	"coffer/fsm/fsmtest"
+	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/hotwallet"
+	"coffer/fsm/identity"
+	"coffer/fsm/treasury"
+	"coffer/store"
+)
+
+// payers leaves a customer of MyPayVerse with people, a key, payouts, and a change that waits.
+func payers(b *bank.Bank) {
+	defer b.As(b.Actor)
+	f := b.NewFirm(true)
+	who, role := f.Hires("vic", access.Viewer)
+	vic := store.ID(who.ID)
+	bank.By(b, bank.Applicant, identity.StartVerified, identity.Login{User: vic, Version: 1})
+	bank.By(b, bank.Applicant, identity.RequestOTP, identity.Request{User: vic, Kind: identity.PasswordCode})
+	bank.By(b, bank.Applicant, identity.ResetByOTP, identity.Recovery{Answer: b.OTP(vic, identity.PasswordCode), Hash: "$argon2id$new"})
+	fsmtest.Must(b.Machine, access.RevokeAccess, role)
+	fsmtest.Must(b.Machine, access.GrantAccess, f.NewKey(access.Payer))
+	fsmtest.Must(b.Machine, treasury.Configure, f.Change(treasury.AutoLimit, hotwallet.Settings{AutoLimit: "10"}))
+	fsmtest.Must(b.Machine, treasury.Decide, treasury.Decision{Subject: f.Pays("50"), Approve: true})
+	fsmtest.Must(b.Machine, treasury.Cancel, f.Pays("60"))
+	fsmtest.Must(b.Machine, treasury.Sweep, treasury.Sweeping{Customer: f.ID})
+	fsmtest.Must(b.Machine, treasury.Rotate, f.NewWallet(hotwallet.HotName(1)))
+	b.Set("AEVION_FOUR_EYES", "1")
+	fsmtest.Must(b.Machine, access.GrantAccess, f.NewKey(access.Approver))
+	b.Set("AEVION_FOUR_EYES", "0")
+}

@@ -1,0 +1,129 @@
+package staff
+
+import (
+	"cmp"
+	"math"
+	"net/http"
+	"slices"
+	"strconv"
+
+	"coffer/fsm/access"
+	"coffer/fsm/hotwallet"
+	"coffer/fsm/treasury"
+	"coffer/http/console"
+	"coffer/http/mypayverse/wire"
+	"coffer/store"
+)
+
+func customerPages() []console.Page {
+	return []console.Page{
+		{Path: "/customers", Title: "Customers", Menu: console.People, Roles: members, Show: showCustomers},
+		{Path: "/customers/{id}", Under: "/customers", Roles: members, Show: showCustomer},
+	}
+}
+
+// troubles are the pause and the problems of a customer, in a word each.
+func troubles(c hotwallet.Customer) (words console.HTML) {
+	if c.Paused() {
+		words = console.Look("Paused") + " "
+	}
+	for _, p := range c.Problems {
+		words += console.Look(p.Code) + " "
+	}
+	return words
+}
+
+// showCustomers reads all of the reader's, so that no problem hides on a later page. Only
+// administrators add to them.
+func showCustomers(v *console.Visit) (console.Content, error) {
+	all, total := treasury.List(v.View, v.Actor(), 0, math.MaxInt32)
+	if total == 0 {
+		return console.Content{Headline: "You have a role in no customer", Lead: "An owner gives you one."}, nil
+	}
+	var troubled, well []treasury.Customer
+	for _, c := range all {
+		if troubles(c.Custody) != "" {
+			troubled = append(troubled, c)
+		} else {
+			well = append(well, c)
+		}
+	}
+	table := console.Table{Older: older(v, total), Columns: []console.Column{
+		console.Main("Customer"), console.Free("Problems"), console.Numeric("Waiting"), console.Numeric("On their way"), console.Amounts("Hot wallet"),
+	}}
+	for _, c := range slices.Concat(troubled, well)[min(skipped(v), total):min(skipped(v)+console.PageRows, total)] {
+		s := c.Custody.Standing(v.View)
+		table.Add(customerLink(c), cmp.Or(troubles(c.Custody), console.Quiet("None")), s.Waiting, s.Pending, sum(c, s.Balance))
+	}
+	page := console.Content{Headline: "No customer has a problem", Blocks: []console.Block{table}}
+	if len(troubled) > 0 {
+		page.Headline = console.Count(len(troubled), "customer needs", "customers need") + " a look"
+	}
+	return page, nil
+}
+
+func showCustomer(v *console.Visit) (console.Content, error) {
+	c, err := treasury.Get(v.View, v.Actor(), store.ID(v.Param("id")), access.Read)
+	if err != nil {
+		return console.Content{}, console.ErrNotFound
+	}
+	h, s := c.Custody, c.Custody.Standing(v.View)
+	page := console.Content{Headline: c.Profile.Name, Aside: particulars(v, c), Live: live}
+	if h.Paused() {
+		page.Headline, page.Lead = page.Headline+" is paused", console.Text("It began %v. Requests are taken and wait.", v.When(h.Pause.Since))
+	}
+	if h.Pause.Unread {
+		page.Lead += " It can be ended once the chain is read to its head."
+	}
+	for _, p := range h.Problems {
+		page.Blocks = append(page.Blocks, console.Notice{Tone: console.LookAt, Title: p.Text(), Text: console.Text("%v began %v.", p.Code, v.When(p.Since))})
+	}
+	table, _ := transactionTable(v, visible(v, c.Profile.ID, ""))
+	page.Blocks = append(page.Blocks, console.Figures{
+		console.F("Hot wallet", sum(c, s.Balance)), console.F("Held for payouts", sum(c, s.Held)),
+		console.F("Gas is enough for", console.Count(s.PayoutsLeft, "payout", "payouts")),
+	}, console.Titled("Transactions", table))
+	if may(v, c, access.Own) {
+		page.Acts = ownerActs(h)
+	}
+	return page, nil
+}
+
+func particulars(v *console.Visit, c treasury.Customer) console.Facts {
+	h, chain := c.Custody, "Never reached"
+	if h.BuiltIn {
+		chain = "Built in: no money moves"
+	} else if h.Chain.ID != 0 {
+		chain = strconv.FormatUint(h.Chain.ID, 10) + ", read to block " + console.Number(h.Read.Number) + " of " + console.Number(h.Head)
+	}
+	return console.Facts{
+		console.F("Your role", access.RoleOf(v.View, v.Actor(), c.Profile.ID)), console.F("Chain", chain), console.F("Last heard", v.Time(h.HeardAt)),
+		console.F("Hot wallet", mono(h.Hot)), console.F("Coins for gas", wire.Coins(h.Coins)), console.F("Token", mono(h.Settings.Token)),
+		console.F("Paid at once up to", h.Settings.AutoLimit), console.F("A day, for one user", h.Settings.DailyUserLimit),
+		console.F("A day, for all", h.Settings.DailyLimit), console.F("Id", mono(h.ID)),
+	}
+}
+
+func ownerActs(c hotwallet.Customer) (acts []console.Ask) {
+	route := "/api/v1/customers/" + c.ID
+	toggle := console.Request{Method: http.MethodPatch, Path: route, Body: body{"paused": !c.Paused()}}
+	switch {
+	case !c.Paused():
+		acts = append(acts, console.Ask{
+			Open: "Pause…", Question: "Sign nothing new? What is signed already may still be paid.",
+			Button: "Pause payouts", Request: toggle, Done: "<b>Paused.</b>", Refused: "Not paused",
+		})
+	case !c.Pause.Unread:
+		acts = append(acts, console.Ask{
+			Open: "End the pause…", Question: "All approved payouts are sent. Check first that none of them was paid in another way.",
+			Button: "Resume payouts", Request: toggle, Counts: true, Done: "<b>Payouts go on.</b>", Refused: "Still paused",
+		})
+	}
+	return append(acts, console.Ask{
+		Open: "Sweep…", Question: "Move confirmed deposits to the hot wallet? It pays the gas.",
+		Button: "Sweep deposits", Request: console.Post(route+"/sweep", nil), Done: "<b>Confirmed deposits are being swept.</b>", Refused: "Not swept",
+	}, console.Ask{
+		Open: "Rotate…", Question: "Make a new hot wallet? The old one pays what it has signed, and is then swept into it.", Grave: true,
+		Button: "Rotate the hot wallet", Request: console.Post(route+"/rotate", nil), Counts: true, Done: "<b>There is a new hot wallet.</b>", Refused: "Not rotated",
+	})
+}

@@ -1,0 +1,100 @@
+package staff
+
+import (
+	"iter"
+
+	"coffer/fsm/access"
+	"coffer/fsm/hotwallet"
+	"coffer/fsm/identity"
+	"coffer/fsm/treasury"
+	"coffer/http/console"
+	"coffer/store"
+)
+
+func decisions() console.Queue {
+	return console.QueueOf[hotwallet.Transaction]{
+		Roles: members, Rows: undecided, Fill: fill,
+		Matter: func(v *console.Visit, t hotwallet.Transaction) console.Matter {
+			return console.Matter{ID: t.ID, Since: t.CreatedAt, Others: !decides(v, t)}
+		},
+		Head: func(v *console.Visit, t hotwallet.Transaction) console.Card {
+			c := treasury.CustomerOf(v.View, t)
+			return console.Card{Title: console.Text("Payout of %v", c.Profile.Name), Asked: asked(v, t), Sum: console.Plain(sum(c, t.Amount))}
+		},
+	}
+}
+
+// undecided reads page by page, since the menu wants only the first.
+func undecided(v *console.Visit) iter.Seq2[store.Cursor, hotwallet.Transaction] {
+	const rows = 128
+	return func(yield func(store.Cursor, hotwallet.Transaction) bool) {
+		f := visible(v, "", hotwallet.Waiting)
+		for skip, total := 0, 1; skip < total; skip += rows {
+			var page []hotwallet.Transaction
+			page, total = hotwallet.List(v.View, f, skip, rows)
+			for _, t := range page {
+				if !yield(nil, t) {
+					return
+				}
+			}
+		}
+	}
+}
+
+func decides(v *console.Visit, t hotwallet.Transaction) bool {
+	own := access.TwoPeople(v.View) && string(t.Request.Person) == v.Actor().ID
+	return t.Status() == hotwallet.Waiting && !own && access.RoleOf(v.View, v.Actor(), store.ID(t.Customer)).May(access.Decide)
+}
+
+func asked(v *console.Visit, t hotwallet.Transaction) console.HTML {
+	if t.Request.By == "" {
+		return ""
+	}
+	if _, byKey := identity.FindKey(v.View, t.Request.By); byKey {
+		return console.Text("Asked %v by %v, which %v has made.", v.When(t.CreatedAt), name(v, t.Request.By), name(v, t.Request.Person))
+	}
+	return console.Text("Asked %v by %v.", v.When(t.CreatedAt), name(v, t.Request.By))
+}
+
+func fill(v *console.Visit, t hotwallet.Transaction, card *console.Card) {
+	c := treasury.CustomerOf(v.View, t)
+	totals := c.Custody.TotalsOf(v.View, t.User)
+	card.Facts = console.Facts{
+		console.F("To", mono(t.To)), console.F("Customer", customerLink(c)), console.F("User", t.User),
+		console.F("The user has deposited", sum(c, totals.Deposited)), console.F("The user was paid", sum(c, totals.Spent)),
+		console.F("Payout", console.Link(path("transactions", t.ID), t.ID)),
+	}
+	card.Check(t.Remark != "", console.Plain(t.Remark), "")
+	card.Check(!c.Custody.Covers(v.View, c.Tokens(t.Amount)), "The hot wallet holds too little for it.", "The hot wallet holds enough.")
+	card.Check(c.Custody.Paused(), "The customer is paused: nothing is signed before that ends.", "")
+	for _, p := range c.Custody.Problems {
+		card.Unusual = append(card.Unusual, console.Plain(p.Text()))
+	}
+	card.Acts, card.Note = verdicts(c, t), console.Text("Without a decision it ends %v.", v.When(t.ExpiresAt))
+}
+
+const withdrawals = "/api/v1/assetsTransaction/withdraw/"
+
+func verdicts(c treasury.Customer, t hotwallet.Transaction) []console.Ask {
+	amount := sum(c, t.Amount)
+	verdict := func(approve bool) console.Request {
+		return console.Post(withdrawals+"approve", body{"transactionId": t.ID, "approve": approve})
+	}
+	return []console.Ask{{
+		Open: "Approve…", Question: console.Text("Send %v to %v? It cannot be called back.", amount, mono(t.To)),
+		Button: "Send " + amount, Request: verdict(true), Refused: "Not sent",
+		Done: console.Text("<b>Approved %v.</b> %v", amount, console.Link(path("transactions", t.ID), "Watch the payout")),
+	}, {
+		Open: "Reject…", Question: console.Text("Reject the payout of %v? Nothing is sent.", amount),
+		Button: "Reject the payout", Grave: true, Request: verdict(false), Refused: "Not rejected", Done: "<b>Rejected.</b>",
+	}}
+}
+
+// cancellation promises nothing: the payout may be signed before the button is pressed.
+func cancellation(t hotwallet.Transaction) console.Ask {
+	return console.Ask{
+		Open: "Cancel…", Question: "Cancel this payout? Once it is signed the chain decides, and it may still be paid.",
+		Button: "Cancel the payout", Grave: true, Request: console.Post(withdrawals+"cancel", body{"transactionId": t.ID}),
+		Refused: "Not cancelled", Done: "<b>The cancellation is taken.</b> Pay anew only when the payout says “cancelled”.",
+	}
+}

@@ -1,0 +1,62 @@
+// Package staff is the console of MyPayVerse: people decide and watch the payouts of the
+// customers in which they have a role.
+package staff
+
+import (
+	"encoding/json"
+	"slices"
+	"time"
+
+	"coffer/fsm"
+	"coffer/fsm/access"
+	"coffer/fsm/identity"
+	"coffer/fsm/treasury"
+	"coffer/http/auth"
+	"coffer/http/console"
+	"coffer/http/mypayverse/wire"
+	"coffer/store"
+)
+
+type body = map[string]any
+
+// members is the one role of the console, which everybody has. What a page shows and offers
+// depends on the reader's role in each customer.
+var members = []string{"member"}
+
+// live is how often pages follow the chain.
+const live = 5 * time.Second
+
+// Part makes the console.
+func Part(tokens *auth.Tokens) console.Part {
+	recovery := console.Recovery{Forgot: "/api/auth/forgot-password", Reset: "/api/auth/reset-password", Code: "otp", Password: "password", Hint: "At least 6 characters"}
+	return console.Part{
+		Platform: identity.MyPayVerse, Staff: members, Office: office(tokens), Queues: []console.Queue{decisions()},
+		Pages: slices.Concat(recovery.Pages(), listPages(), []console.Page{transactionPage()}, customerPages()),
+	}
+}
+
+func office(tokens *auth.Tokens) *console.Office {
+	return &console.Office{
+		Name: "MyPayVerse", Logout: "/api/auth/sign-out", Waits: waits,
+		Role: func(store.Reader, fsm.Actor, store.Time) (string, error) { return members[0], nil },
+		SignIn: func(v *console.Visit, email, password, _ string) (console.Session, error) {
+			var done struct{ Token string }
+			if err := v.Send(console.Post("/api/auth/login", body{"email": email, "password": password}), &done); err != nil {
+				return console.Session{}, err
+			}
+			claims, err := tokens.Verify(done.Token)
+			return console.Session{User: claims.Subject, ID: claims.Session}, err
+		},
+	}
+}
+
+func waits(answer []byte) bool {
+	var reply struct{ ResponseMessage string }
+	return json.Unmarshal(answer, &reply) == nil && reply.ResponseMessage == wire.SecondPerson
+}
+
+func path(parts ...any) string { return console.Path(append([]any{identity.MyPayVerse}, parts...)...) }
+
+func may(v *console.Visit, c treasury.Customer, right access.Right) bool {
+	return access.RoleOf(v.View, v.Actor(), c.Profile.ID).May(right)
+}

@@ -1,0 +1,72 @@
+package staff
+
+import (
+	"strings"
+
+	"coffer/fsm/access"
+	"coffer/fsm/hotwallet"
+	"coffer/fsm/treasury"
+	"coffer/http/console"
+	"coffer/http/mypayverse/wire"
+	"coffer/store"
+)
+
+func transactionPage() console.Page {
+	return console.Page{Path: "/transactions/{id}", Under: "/transactions", Roles: members, Show: showTransaction}
+}
+
+func showTransaction(v *console.Visit) (console.Content, error) {
+	c, t, err := treasury.Find(v.View, v.Actor(), treasury.Subject{ID: store.ID(v.Param("id"))}, access.Read)
+	if err != nil {
+		return console.Content{}, console.ErrNotFound
+	}
+	page := console.Content{Headline: kinds[t.Kind] + " of " + sum(c, t.Amount) + ": " + strings.ToLower(console.Words(t.Status())), Lead: asked(v, t)}
+	if t.Remark != "" {
+		page.Blocks = append(page.Blocks, console.Notice{Tone: console.LookAt, Title: "Look at this first", Text: console.Typed(t.Remark)})
+	}
+	page.Blocks = append(page.Blocks, facts(v, c, t))
+	if s, _ := hotwallet.SlotOf(v.View, t.Customer, t.From, t.Nonce); s.Transaction == t.ID {
+		page.Blocks = append(page.Blocks, signed(v, s))
+	}
+	if !t.State.Final() {
+		page.Live = live
+	}
+	if decides(v, t) {
+		page.Acts = verdicts(c, t)
+	}
+	open := t.Status() == hotwallet.Waiting || t.Status() == hotwallet.Pending
+	if t.Kind == hotwallet.Withdraw && open && !t.Request.Cancelling && may(v, c, access.Pay) {
+		page.Acts = append(page.Acts, cancellation(t))
+	}
+	return page, nil
+}
+
+func facts(v *console.Visit, c treasury.Customer, t hotwallet.Transaction) console.Facts {
+	list := console.Facts{
+		console.F("Where it stands", standing(v, c, t)), console.F("Customer", customerLink(c)), console.F("User", t.User),
+		console.F("From", mono(t.From)), console.F("To", mono(t.To)), console.F("Hash", mono(t.Hash)),
+		console.F("Decided by", name(v, t.Request.DecidedBy)), console.F("Decided", v.Time(t.Request.DecidedAt)),
+		console.F("Changed", v.Time(t.UpdatedAt)), console.F("Ends if unsigned", v.Time(t.ExpiresAt)), console.F("Id", mono(string(t.ID))),
+	}
+	if t.Block != 0 {
+		list = append(list, console.F("Block", console.Number(t.Block)))
+	}
+	if t.Fee != "" {
+		list = append(list, console.F("Fee in coins", wire.Coins(t.Fee)))
+	}
+	return list
+}
+
+func signed(v *console.Visit, s hotwallet.Slot) console.Section {
+	table := console.Table{Columns: []console.Column{console.Main("What"), console.Free("Hash"), console.State("Signed")}}
+	for i, variant := range s.Variants {
+		what := "The transfer"
+		if variant.Filler {
+			what = "A cancellation"
+		} else if i > 0 {
+			what = "The same with a higher fee"
+		}
+		table.Add(what, console.Hash(variant.Hash), v.Time(variant.At))
+	}
+	return console.Section{Title: "Signed with nonce " + console.Number(s.Nonce), Note: "At most one of them gets into a block.", Blocks: []console.Block{table}}
+}

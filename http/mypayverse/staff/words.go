@@ -1,0 +1,90 @@
+package staff
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+
+	"coffer/fsm/custody"
+	"coffer/fsm/hotwallet"
+	"coffer/fsm/identity"
+	"coffer/fsm/treasury"
+	"coffer/http/console"
+	"coffer/store"
+)
+
+var kinds = map[hotwallet.Kind]string{
+	hotwallet.Withdraw: "Payout", hotwallet.Deposit: "Deposit", hotwallet.Transfer: "Sweep",
+	hotwallet.Credit: "Funding", hotwallet.Debit: "Transfer by somebody else",
+}
+
+// failures have words for the codes that are no problem of a customer.
+var failures = map[hotwallet.Code]string{
+	hotwallet.Paused:             "The customer is paused",
+	hotwallet.WouldRevert:        "The token refuses the transfer",
+	hotwallet.RevertedOnChain:    "The token has refused the transfer in a block",
+	hotwallet.Expired:            "It was not decided or signed in time",
+	hotwallet.CancelledByRequest: "Cancelled by request",
+}
+
+var states = map[custody.State]string{
+	custody.Requested: "Waits for a decision", custody.Approved: "Waits to be signed", custody.Submitted: "Signed, and in no block yet",
+}
+
+// standing says where a transaction is, and what holds it there.
+func standing(v *console.Visit, c treasury.Customer, t hotwallet.Transaction) console.HTML {
+	code := c.Custody.FailureOf(t)
+	why := cmp.Or(failures[code], hotwallet.Problem{Code: code}.Text())
+	switch {
+	case why != "" && !t.State.Final():
+		return console.Look(why)
+	case t.State == custody.Submitted && t.Request.Cancelling:
+		return "Being cancelled: the chain decides"
+	case t.State == custody.Mined:
+		return console.Text("In a block, %v of %v confirmations", c.Custody.ConfirmationsOf(t), c.Custody.Finality(v.View))
+	}
+	return console.Plain(cmp.Or(why, states[t.State], console.Words(t.Status())))
+}
+
+// sum is an exact amount of the customer's token, such as "1,200.5 USDT".
+func sum(c treasury.Customer, amount custody.Native) string {
+	digits := string(c.Tokens(amount))
+	for at := strings.IndexByte(digits+".", '.') - 3; at > 0; at -= 3 {
+		digits = digits[:at] + "," + digits[at:]
+	}
+	return digits + " " + cmp.Or(c.Custody.Chain.Symbol, "tokens")
+}
+
+func mono(text string) console.HTML {
+	if text == "" {
+		return ""
+	}
+	return console.Mono(text)
+}
+
+func customerLink(c treasury.Customer) console.HTML {
+	return console.Link(path("customers", c.Profile.ID), c.Profile.Name)
+}
+
+// name is that of a person or a key, and empty for nobody.
+func name(v *console.Visit, id store.ID) string {
+	if k, isKey := identity.FindKey(v.View, id); isKey {
+		return "the key " + v.People.Text(k.Name)
+	}
+	u, _ := identity.Get(v.View, identity.MyPayVerse, id)
+	return cmp.Or(v.People.Text(u.Address), string(id))
+}
+
+// skipped is how many rows stand before this page of a list.
+func skipped(v *console.Visit) int {
+	from, _ := strconv.Atoi(v.Param("from")) // what is no number is the beginning
+	return min(max(from, 0), hotwallet.MaxListed)
+}
+
+// older is the address of the next page, if there is one.
+func older(v *console.Visit, total int) string {
+	if next := skipped(v) + console.PageRows; next < total {
+		return v.With("from", strconv.Itoa(next))
+	}
+	return ""
+}
