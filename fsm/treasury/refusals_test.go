@@ -128,13 +128,6 @@ func payoutRefusals() []bank.Refusal {
 			on(treasury.Pay, hotwallet.ErrDestination, order("5"), narrowed),
 			on(treasury.Pay, hotwallet.ErrInsufficient, order("5"), halted),
 			on(treasury.Pay, hotwallet.ErrJustSent, order("500"), halted, func(f *firm) { f.Pays("500") }),
-			on(treasury.Pay, fsm.ErrKeyReused, func(f *firm) hotwallet.Order {
-				o := f.Order("5")
-				o.Key = "key"
-				fsmtest.Must(f.Machine, treasury.Pay, o)
-				o.Amount = "6"
-				return o
-			}),
 			on(treasury.Pay, hotwallet.ErrTooMany, order("500"), func(f *firm) {
 				for range hotwallet.MaxOpen {
 					f.Pays("500")

@@ -27,18 +27,14 @@ func TestABucketGivesOneBackEachSecond(t *testing.T) {
 	}
 }
 
-// What the chosen surface refuses stays counted at the first, so no password is hashed without a bound.
-func TestASharedPathCountsWhereItIsAdmitted(t *testing.T) {
-	_, second, surfaces := twoClubs()
+func TestARegistrationCountsAtItsOwnSurface(t *testing.T) {
+	_, _, surfaces := twoClubs()
 	surfaces[0].Limits = func(Rate, *fsm.Actor) Limit { return Limit{Requests: 1} }
 	surfaces[1].Limits = func(Rate, *fsm.Actor) Limit { return Limit{Requests: 3, Bucket: true} }
 	b, now := newBank(t), time.Now()
 	b.options.Surfaces, b.options.Now = surfaces, func() time.Time { return now }
 	m := b.mux()
-	for _, status := range []int{200, 200, 200, 429, 429, 429} {
-		do(t, m, "POST", "/login", `{"email":"bob@x","password":"two"}`).is(t, status)
-	}
-	if second.tries != 4 {
-		t.Errorf("%d tries, want 4", second.tries)
+	for _, status := range []int{200, 200, 200, 429} {
+		do(t, m, "POST", "/register", `{"email":"bob@x","password":"two","country":"KZ"}`).is(t, status)
 	}
 }

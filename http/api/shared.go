@@ -109,7 +109,8 @@ func (c *Call) names(s *Surface) bool {
 }
 
 // choose finds out which surface a shared write means. The request has been
-// counted by the first of them, which gives it back once the limits of the chosen one admit it.
+// counted by the first of them, and then counts for the chosen one. The first gives it
+// back, unless it may have looked at a password.
 func (c *Call) choose() *Problem {
 	first := c.target
 	if len(first.rivals) == 0 || !first.Writes() || c.names(first.area.surface) {
@@ -133,7 +134,7 @@ func (c *Call) choose() *Problem {
 		return nil
 	}
 	problem = c.admit()
-	if problem == nil && meant.area.surface.Limits != nil && counted != "" {
+	if problem == nil && first.fit == nil && counted != "" {
 		c.mux.limiter.refund(first.class.number, counted, c.start)
 	}
 	return problem

@@ -68,7 +68,7 @@ func showCustomer(v *console.Visit) (console.Content, error) {
 		return console.Content{}, console.ErrNotFound
 	}
 	h, s := c.Custody, c.Custody.Standing(v.View)
-	page := console.Content{Headline: c.Profile.Name, Aside: particulars(v, c), Live: live}
+	page := console.Content{Headline: c.Profile.Name, Aside: particulars(v, c)} // not live: that brings a second "Pause"
 	if h.Paused() {
 		page.Headline, page.Lead = page.Headline+" is paused", console.Text("It began %v. Requests are taken and wait.", v.When(h.Pause.Since))
 	}

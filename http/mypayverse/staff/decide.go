@@ -62,7 +62,7 @@ func fill(v *console.Visit, t hotwallet.Transaction, card *console.Card) {
 	card.Facts = console.Facts{
 		console.F("To", mono(t.To)), console.F("Customer", customerLink(c)), console.F("User", t.User),
 		console.F("The user has deposited", sum(c, totals.Deposited)), console.F("The user was paid", sum(c, totals.Spent)),
-		console.F("Payout", console.Link(path("transactions", t.ID), t.ID)),
+		console.F("Exact amount", mono(string(c.Tokens(t.Amount)))), console.F("Payout", console.Link(path("transactions", t.ID), t.ID)),
 	}
 	card.Check(t.Remark != "", console.Plain(t.Remark), "")
 	card.Check(!c.Custody.Covers(v.View, c.Tokens(t.Amount)), "The hot wallet holds too little for it.", "The hot wallet holds enough.")

@@ -46,10 +46,14 @@ func standing(v *console.Visit, c treasury.Customer, t hotwallet.Transaction) co
 	return console.Plain(cmp.Or(why, states[t.State], console.Words(t.Status())))
 }
 
-// sum is an exact amount of the customer's token, such as "1,200.5 USDT".
+// sum is an amount of the customer's token, such as "1,200.5 USDT". Dots stand for what is behind six decimals.
 func sum(c treasury.Customer, amount custody.Native) string {
 	digits := string(c.Tokens(amount))
-	for at := strings.IndexByte(digits+".", '.') - 3; at > 0; at -= 3 {
+	point := strings.IndexByte(digits+".", '.')
+	if end := point + 1 + custody.TokenDecimals; len(digits) > end {
+		digits = digits[:end] + "…"
+	}
+	for at := point - 3; at > 0; at -= 3 {
 		digits = digits[:at] + "," + digits[at:]
 	}
 	return digits + " " + cmp.Or(c.Custody.Chain.Symbol, "tokens")
