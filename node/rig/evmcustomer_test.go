@@ -48,8 +48,14 @@ type businessSettings struct {
 
 // register makes a customer with an empty hot wallet. Its node has a host name.
 func (p *platform) register(t *testing.T, chain *gethtest.Chain) *business {
+	return p.registerUnder(t, chain, gethtest.Call.Forward)
+}
+
+// registerUnder has the customer's node fail from its first call on.
+func (p *platform) registerUnder(t *testing.T, chain *gethtest.Chain, fault gethtest.Fault) *business {
 	b := &business{T: t, platform: p, chain: chain.For(t)}
 	b.rpc = gethtest.NewProxy(b.chain)
+	b.rpc.Inject(fault)
 	url := strings.Replace(b.rpc.URL, "127.0.0.1", "localhost", 1)
 	b.id = resultOf[struct{ CustomerID string }](t, b.ask(p.ada, "POST customers/create", object{"name": "Arcade", "rpcUrl": url, "tokenAddress": chain.Token})).CustomerID
 	b.says(b.ask(p.ada, "POST customers/{id}/access", object{"email": "bob@example.org", "role": "owner"}), "SUCCESS")
