@@ -49,6 +49,20 @@ func TestOnlyTheTokenEndsAPayoutAndNoErrorShowsTheURL(t *testing.T) {
 	}
 }
 
+func TestSilenceAboutTheHeadIsCheckedByItsHash(t *testing.T) {
+	for members, want := range map[string]bool{
+		`"error":{"code":-32000,"message":"unknown block"}`: true,
+		`"result":[{}]`: true,
+		`"result":[]`:   false,
+		`"error":{"code":-32602,"message":"invalid params"}`: false,
+	} {
+		p := &pass{worker: &worker{node: answering(t, 200, members)}, head: header{Number: oneTransfer.BlockNumber + 1}}
+		equal(t, members, p.lacksHead(t.Context(), []logEntry{oneTransfer}), want)
+		p.head.LogsBloom = make([]byte, bloomBytes)
+		equal(t, "a head without logs", p.lacksHead(t.Context(), nil), false)
+	}
+}
+
 func TestBuiltInStandsForPublicHosts(t *testing.T) {
 	for url, want := range map[string]bool{
 		"https://bsc-dataseed.binance.org/": true, "http://user:key@node.example.org:8545": true, "http://8.8.8.8": true,

@@ -26,9 +26,11 @@ type scanner struct {
 	refusedAt time.Time
 }
 
+func (s *scanner) asksForLogs() bool { return time.Since(s.refusedAt) > logsRest }
+
 // scan returns the token's events from the first block up to one that is at most the last.
 func (s *scanner) scan(ctx context.Context, node client, token string, first, last uint64) (logs []logEntry, reached uint64, err error) {
-	for time.Since(s.refusedAt) > logsRest {
+	for s.asksForLogs() {
 		reached = min(last, first+s.span-1)
 		if logs, err = node.logs(ctx, token, first, reached); err == nil {
 			s.span = min(2*s.span, maxSpan)
@@ -65,6 +67,9 @@ func (p *pass) addLogs(ctx context.Context, r *hotwallet.Report) error {
 	if err != nil {
 		return err
 	}
+	if reached == uint64(p.head.Number) && p.lacksHead(ctx, entries) {
+		return errBehind
+	}
 	logs := transfers(p.Settings.Token, entries)
 	if slices.ContainsFunc(logs, func(l hotwallet.Log) bool { return l.Block < first || l.Block > reached }) {
 		return errMoved
@@ -78,6 +83,17 @@ func (p *pass) addLogs(ctx context.Context, r *hotwallet.Report) error {
 	}
 	p.found[hotwallet.DepositsOff], r.Blocks = false, blocksOf(r.Logs, entries)
 	return p.endLogs(ctx, r, reached)
+}
+
+// lacksHead tells that events came without those of the head. Behind a balancer a node that lags
+// answers a range with what it has, but cannot do so for a hash.
+func (p *pass) lacksHead(ctx context.Context, entries []logEntry) bool {
+	shown := slices.ContainsFunc(entries, func(e logEntry) bool { return e.BlockNumber == p.head.Number })
+	if shown || p.head.excludes(p.Settings.Token) || !p.scanner.asksForLogs() {
+		return false
+	}
+	own, err := ask[[]logEntry](ctx, p.node, "eth_getLogs", map[string]any{"address": p.Settings.Token, "blockHash": p.head.Hash})
+	return len(own) > 0 || refusal(err, "unknown block", "not found") || err != nil && !refusal(err)
 }
 
 // endLogs makes a report say that its transfers reach only so far.

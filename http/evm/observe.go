@@ -42,7 +42,9 @@ func (p *pass) observe(ctx context.Context) error {
 		return err
 	}
 	p.reportedAt, p.reported = time.Now(), true
-	return submit(ctx, p, hotwallet.Observe, r)
+	err = submit(ctx, p, hotwallet.Observe, r)
+	p.more = p.more && p.Read == r.To && p.Gap == r.Gap // a report that was not believed is no reason to hurry
+	return err
 }
 
 // wantsReport tells that the books need one though no block is new.
