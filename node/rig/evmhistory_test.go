@@ -85,6 +85,7 @@ func rpcReturnsWithoutOldState(b *business, _ int) {
 	}, "eth_getLogs", "eth_getTransactionCount", "eth_getBalance", "eth_call")
 	b.paid(tx)
 	b.becomes(b.booked("DEPOSIT", hash), "COMPLETED")
+	b.rpc.Heal()
 }
 
 // depositBeforeFirstContact reaches an address while the node has never answered.
