@@ -127,6 +127,10 @@ func (a *application) request(ordinal uint32, encoded store.Raw) (Outcome, error
 	ctx := m.context(batch, &r, now, m.applied.Version)
 	ctx.Index, ctx.Clock, ctx.seed, ctx.ordinal = a.index, a.entry.Time, a.entry.Seed, ordinal
 	result, err := m.run(ctx, h, &r)
+	if ctx.halt != nil {
+		ctx.Batch.Discard()
+		return Outcome{}, ctx.halt
+	}
 	m.applied.Time = max(ctx.last, now)
 	if err == nil && ctx.activate > 0 {
 		if ctx.activate > NewestVersion {

@@ -30,6 +30,24 @@ type Context struct {
 	ordinal  uint32 // of the request in its entry
 	counter  uint32 // of random values drawn
 	last     store.Time
+	halt     error // see Halt
+}
+
+// Salts are those that this node has. Others may have more: a missing one is a reason to Halt, never to refuse.
+func (ctx *Context) Salts() *ledgerchain.KeyRing { return ctx.machine.options.Salts }
+
+// Halt stops this node, which cannot do what the others will. The handler returns the result;
+// nothing of the log entry is kept, and the next start applies it again.
+func (ctx *Context) Halt(why error) error {
+	ctx.halt = why
+	return ErrInternal
+}
+
+// Diverged says that this node's state is not the leader's: it stops serving, as after a failed Assert.
+func (ctx *Context) Diverged() {
+	if tell := ctx.machine.options.Observe.Diverged; tell != nil && !ctx.DryRun {
+		tell(ctx.Index)
+	}
 }
 
 // Tick returns the log time of the next chain entry of this request: Now for

@@ -14,8 +14,9 @@ import (
 type Options struct {
 	DB      *store.DB // opened with the Schema of the same modules
 	Modules []Module
-	Salt    *ledgerchain.Salt
-	Node    string // this node's id, for logs
+	Salt    *ledgerchain.Salt    // under which the ledger was founded
+	Salts   *ledgerchain.KeyRing // to which it may rotate; nil for none
+	Node    string               // this node's id, for logs
 	// Retention is how long request ids are remembered, in microseconds.
 	Retention func(store.Reader) int64
 	Logger    *slog.Logger // slog.Default when nil

@@ -32,6 +32,21 @@ func (a *Appender) Open(w store.Writer, salt *Salt) error {
 	return nil
 }
 
+// FollowRotation goes on under the salt that the head names, if that is another one.
+// It fails with ErrSalt if the ring lacks it.
+func (a *Appender) FollowRotation(ring *KeyRing) error {
+	head := &a.state.Head
+	if head.AnySalt || head.SaltID == a.salt.id {
+		return nil
+	}
+	salt, known := ring.Salt(head.SaltID)
+	if !known {
+		return fmt.Errorf("%w: have %s, want %s", ErrSalt, a.salt.id, head.SaltID)
+	}
+	a.salt = salt
+	return nil
+}
+
 // openTiles reads the hashes of the unfinished tiles back, after a restart:
 // leaves of stored rows, above them the roots of stored tiles.
 func openTiles(r store.Reader, size uint64) [][]Hash {

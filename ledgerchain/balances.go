@@ -1,8 +1,10 @@
 package ledgerchain
 
 import (
+	"cmp"
 	"crypto/hmac"
 	"crypto/sha256"
+	"slices"
 )
 
 // Balance is one account's sum in one currency, in minor units, as a balances tree commits to it.
@@ -27,4 +29,20 @@ func (b Balance) Leaf(sealKey *[32]byte) Hash {
 	keyed.Write(append(message, b.Account...))
 	blind := keyed.Sum(nil)[:BlindSize]
 	return Leaf(b.AppendLine(blind))
+}
+
+// SortBalances puts balances in the order of their tree: by currency, then account.
+func SortBalances(balances []Balance) {
+	slices.SortFunc(balances, func(a, b Balance) int {
+		return cmp.Or(cmp.Compare(a.Currency, b.Currency), cmp.Compare(a.Account, b.Account))
+	})
+}
+
+// BalancesRoot returns the root over sorted balances.
+func BalancesRoot(balances []Balance, sealKey *[32]byte) Hash {
+	var tree Tree
+	for _, b := range balances {
+		tree.Append(b.Leaf(sealKey))
+	}
+	return tree.Root()
 }

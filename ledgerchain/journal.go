@@ -108,3 +108,10 @@ func VerifyRows(v *store.View, run *Run, to uint64) {
 		}
 	}
 }
+
+// Erase takes blind and payload out of a row below Size. Entry and links stay, and so does every hash.
+func Erase(w store.Writer, index uint64) {
+	row := RowAt(w, index)
+	erased := append(AppendTileOpening(AppendTileEntry(nil, row.Entry), nil), byte(row.Links()))
+	rows.Rewrite(w, index, append(erased, row.links...))
+}

@@ -89,7 +89,7 @@ func TestAppendedTilesFollowFromTheRows(t *testing.T) {
 		t.Fatalf("size %d, want %d: %v", Size(v), size, err)
 	}
 	for _, leaf := range []uint64{0, TileWidth*TileWidth + 1, size - TileWidth, size - 1} {
-		proof, err := InclusionProof(StoredTiles{v}, size, leaf)
+		proof, err := InclusionProof(StoredTiles{State: v}, size, leaf)
 		if err != nil || CheckInclusion(proof, size, state.Tree.Root(), leaf, Leaf(RowAt(v, leaf).Entry)) != nil {
 			t.Errorf("the stored tiles do not prove leaf %d: %v", leaf, err)
 		}

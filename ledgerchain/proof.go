@@ -13,6 +13,18 @@ type TileReader interface {
 	ReadTile(level int, index uint64, width int) ([]Hash, error)
 }
 
+// RootAt returns the root that the tree had at the given size.
+func RootAt(tiles TileReader, size uint64) (Hash, error) {
+	if size > MaxSize {
+		return Hash{}, ErrNoTile
+	}
+	if size == 0 {
+		return new(Tree).Root(), nil
+	}
+	root, err := tlog.TreeHash(int64(size), &tileHashes{tiles: tiles, size: size})
+	return Hash(root), err
+}
+
 // InclusionProof returns the audit path of the leaf at index in the tree of the given size, the leaf's sibling first.
 func InclusionProof(tiles TileReader, size, index uint64) ([]Hash, error) {
 	if size > MaxSize || index >= size {

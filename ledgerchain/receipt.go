@@ -20,7 +20,7 @@ const (
 type Receipt struct {
 	Index      uint64
 	Entry      []byte // the bytes of the entry
-	Opening    []byte // blind and payload
+	Opening    []byte // blind and payload; empty where the content is not shown
 	Proof      []Hash // the leaf's sibling first
 	Checkpoint []byte // the signed note
 }
@@ -74,7 +74,7 @@ func splitExtra(extra []byte) (entry, opening []byte, err error) {
 		return nil, nil, errors.New("extra line is too short")
 	}
 	end := entryFixed + int(extra[kindLengthAt])
-	if len(extra) <= end+BlindSize || len(extra) > end+maxOpening {
+	if len(extra) != end && len(extra) <= end+BlindSize || len(extra) > end+maxOpening {
 		return nil, nil, errors.New("extra line holds no entry with its opening")
 	}
 	return extra[:end], extra[end:], checkEntry(extra[:end])
@@ -83,7 +83,7 @@ func splitExtra(extra []byte) (entry, opening []byte, err error) {
 // VerifiedReceipt is what an accepted receipt proves.
 type VerifiedReceipt struct {
 	Entry      Entry
-	Payload    []byte
+	Payload    []byte // nil where the content is not shown
 	Checkpoint SignedCheckpoint
 }
 
@@ -94,15 +94,12 @@ func (r *Receipt) Verify(log note.Verifier, witnesses ...note.Verifier) (Verifie
 	if err != nil {
 		return VerifiedReceipt{}, fmt.Errorf("verify receipt: %w", err)
 	}
-	if len(r.Opening) <= BlindSize {
-		return VerifiedReceipt{}, errors.New("verify receipt: no payload")
-	}
 	if entry.Index != r.Index {
-		return VerifiedReceipt{}, fmt.Errorf("verify receipt: entry %d under index %d", entry.Index, r.Index)
+		return VerifiedReceipt{}, fmt.Errorf("verify receipt: entry %d under index %d: %w", entry.Index, r.Index, ErrProof)
 	}
-	payload := r.Opening[BlindSize:]
-	if Commitment(Blind(r.Opening[:BlindSize]), payload) != entry.Commit {
-		return VerifiedReceipt{}, errors.New("verify receipt: payload does not fit the entry's commitment")
+	payload, err := r.payload(entry.Commit)
+	if err != nil {
+		return VerifiedReceipt{}, fmt.Errorf("verify receipt: %w", err)
 	}
 	checkpoint, err := OpenCheckpoint(r.Checkpoint, log, witnesses...)
 	if err != nil {
@@ -112,6 +109,19 @@ func (r *Receipt) Verify(log note.Verifier, witnesses ...note.Verifier) (Verifie
 		return VerifiedReceipt{}, fmt.Errorf("verify receipt: %w", err)
 	}
 	return VerifiedReceipt{Entry: entry, Payload: payload, Checkpoint: checkpoint}, nil
+}
+
+// ErrCommitment is wrapped by the refusal of an opening that is not its entry's.
+var ErrCommitment = errors.New("payload does not fit the entry's commitment")
+
+func (r *Receipt) payload(commit Hash) ([]byte, error) {
+	if len(r.Opening) == 0 {
+		return nil, nil
+	}
+	if len(r.Opening) <= BlindSize || Commitment(Blind(r.Opening), r.Opening[BlindSize:]) != commit {
+		return nil, ErrCommitment
+	}
+	return r.Opening[BlindSize:], nil
 }
 
 func appendHashLines(dst []byte, hashes []Hash) []byte {

@@ -53,7 +53,7 @@ func TestVerifyReceiptRefusesOtherParts(t *testing.T) {
 		"entry":         func(r *Receipt) { r.Entry = first.Entry },
 		"opening":       func(r *Receipt) { r.Opening = first.Opening },
 		"no payload":    func(r *Receipt) { r.Opening = r.Opening[:BlindSize] },
-		"no opening":    func(r *Receipt) { r.Opening = nil },
+		"bare other":    func(r *Receipt) { r.Entry, r.Opening, r.Index = first.Entry, nil, 0 },
 		"both":          func(r *Receipt) { r.Entry, r.Opening = first.Entry, first.Opening },
 		"all of 0":      func(r *Receipt) { r.Entry, r.Opening, r.Index = first.Entry, first.Opening, 0 },
 		"short proof":   func(r *Receipt) { r.Proof = r.Proof[:1] },
@@ -75,6 +75,19 @@ func TestVerifyReceiptRefusesOtherParts(t *testing.T) {
 	good.Proof = []Hash{sealed[1].Leaf, sealed[2].Leaf}
 	if _, err := good.Verify(log); err != nil {
 		t.Error(err)
+	}
+}
+
+func TestAReceiptWithoutItsOpeningProvesNoContent(t *testing.T) {
+	text, log, _ := vectorReceipt(t)
+	receipt, _ := ParseReceipt(text)
+	receipt.Opening = nil
+	bare, err := ParseReceipt(receipt.Append(nil))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if verified, err := bare.Verify(log); err != nil || verified.Payload != nil || verified.Entry.Index != 1 {
+		t.Errorf("verified %+v, %v", verified, err)
 	}
 }
 

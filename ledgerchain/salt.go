@@ -127,6 +127,14 @@ func NewKeyRing(salts ...*Salt) (*KeyRing, error) {
 	return ring, nil
 }
 
+// IDs names the salts of the ring, in the order in which they were given.
+func (r *KeyRing) IDs() (ids []SaltID) {
+	for _, s := range r.salts {
+		ids = append(ids, s.id)
+	}
+	return ids
+}
+
 // Salt returns the salt with the given id. A nil ring knows none.
 func (r *KeyRing) Salt(id SaltID) (*Salt, bool) {
 	if r == nil {

@@ -109,3 +109,12 @@ func decodeBase64(s string) ([]byte, bool) {
 	raw, err := base64.StdEncoding.Strict().DecodeString(s)
 	return raw, err == nil && len(s) == base64.StdEncoding.EncodedLen(len(raw))
 }
+
+// NewCosignatureVerifier is NewVerifier for the key of a witness, and refuses that of a log.
+func NewCosignatureVerifier(vkey string) (note.Verifier, error) {
+	verifier, err := NewVerifier(vkey)
+	if _, cosigns := verifier.(*cosignatureVerifier); err == nil && !cosigns {
+		return nil, fmt.Errorf("verifier key %q: not that of a witness", vkey)
+	}
+	return verifier, err
+}

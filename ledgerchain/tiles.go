@@ -1,6 +1,7 @@
 package ledgerchain
 
 import (
+	"errors"
 	"fmt"
 	"iter"
 
@@ -67,23 +68,35 @@ func hashesBelow(v *store.View, level, number uint64) iter.Seq[Hash] {
 	}
 }
 
-// StoredTiles is the TileReader of a state. Only full tiles are stored: the last one of
-// each level is computed from what is below it.
-type StoredTiles struct{ State store.Reader }
-
-// ReadTile implements TileReader for trees of at most Size leaves.
-func (s StoredTiles) ReadTile(level int, index uint64, width int) ([]Hash, error) {
-	tile, _ := tiles.Get(s.State, store.PairOf(store.Uint64(level), store.Uint64(index)))
-	hashes := make([]Hash, width)
-	for i := range hashes {
-		switch below := index*TileWidth + uint64(i); {
-		case len(tile.Hashes) == TileWidth*HashSize:
-			hashes[i] = Hash(tile.Hashes[i*HashSize:])
-		case level == 0:
-			hashes[i] = Leaf(RowAt(s.State, below).Entry)
-		default:
-			hashes[i] = tileRoot(s.State, uint64(level-1), below)
+// VerifyTree compares the tiles that the entries from..to-1 complete with what is below them.
+// At the end of the chain it compares the stored head and root too. It returns nil if all fit.
+func VerifyTree(v *store.View, from, to uint64) *Fault {
+	for level, span := uint64(0), uint64(TileWidth); level < maxTile && span <= to; level, span = level+1, span*TileWidth {
+		for number := from / span; number < to/span; number++ {
+			tile, _ := tiles.Get(v, store.PairOf(store.Uint64(level), store.Uint64(number)))
+			tile.Level, tile.Number = level, number // of a missing one too
+			if err := checkTile(v, &tile); err != nil {
+				return &Fault{Index: number * span, Reason: RootMismatch, Expected: "the tile of these entries", Found: err.Error()}
+			}
 		}
 	}
-	return hashes, nil
+	if to == 0 || to != Size(v) {
+		return nil
+	}
+	return verifyEnd(v, to)
+}
+
+func verifyEnd(v *store.View, size uint64) *Fault {
+	state, noState := StateOf(v)
+	head, noHead := HeadBefore(v, size)
+	root, noRoot := RootAt(StoredTiles{State: v}, size)
+	switch err := errors.Join(noState, noHead, noRoot); {
+	case err != nil:
+		return NewDamagedRow(size-1, err)
+	case head != state.Head:
+		return &Fault{Index: size, Reason: HeadMismatch, Expected: state.Head.String(), Found: head.String()}
+	case root != state.Tree.Root():
+		return &Fault{Index: size, Reason: RootMismatch, Expected: state.Tree.Root().String(), Found: root.String()}
+	}
+	return nil
 }

@@ -110,7 +110,7 @@ func (b *Batch) Discard() {
 	}
 	b.index.restore()
 	for _, mark := range slices.Backward(b.marks) {
-		b.journals[mark.rank].cut(mark.rows)
+		b.journals[mark.rank].cut(mark)
 	}
 	b.drops = b.drops[:b.dropped]
 	b.close()
@@ -133,7 +133,7 @@ func (b *Batch) forget() {
 		b.tables[r].reset()
 	}
 	for _, r := range b.appended {
-		b.journals[r].cut(0)
+		b.journals[r].cut(journalMark{})
 	}
 	b.index.reset()
 	b.touched, b.appended, b.drops = b.touched[:0], b.appended[:0], b.drops[:0]

@@ -16,10 +16,11 @@ const appendFill = 0.95
 // page would be made whole around the rows it has lost.
 func (db *DB) writeRows(tx *bbolt.Tx, g *generation) error {
 	for i := range db.schema.ranked {
-		if err := writeTree(tx, db.base.rows[i], rowsOf(g.trees[i]), g.floors[i]); err != nil {
+		if err := writeTail(tx, db.base.rows[i], g.tails[i]); err != nil {
 			return err
 		}
-		if err := writeTail(tx, db.base.rows[i], g.tails[i]); err != nil {
+		// The tree of a journal holds rewritten rows, which may be of that tail.
+		if err := writeTree(tx, db.base.rows[i], rowsOf(g.trees[i]), g.floors[i]); err != nil {
 			return err
 		}
 		if err := writeFloor(tx, db.base.rows[i], g.floors[i]); err != nil {

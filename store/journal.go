@@ -94,6 +94,9 @@ func journalKey(sequence uint64) []byte {
 func (j *RawJournal) find(r Reader, sequence uint64) (sealed []byte) {
 	v := r.layers()
 	rank := v.db.schema.rank(j.bucket)
+	if sealed = rewritten(r, rank, sequence); sealed != nil {
+		return sealed
+	}
 	if sequence < v.base.ends[rank] {
 		sealed, _ = v.base.rows[rank].get(journalKey(sequence))
 		return sealed
@@ -116,14 +119,16 @@ func (j *RawJournal) find(r Reader, sequence uint64) (sealed []byte) {
 
 // pendingTail is what an entry has appended to a journal, sealed.
 type pendingTail struct {
-	rows    [][]byte
-	command uint64 // that has marked it
+	rows     [][]byte
+	rewrites []rewrite
+	command  uint64 // that has marked it
 }
 
 // journalMark is how many rows a journal had before a command.
 type journalMark struct {
-	rank rank
-	rows int
+	rank     rank
+	rows     int
+	rewrites int
 }
 
 // mark notes once per command how long the journal is.
@@ -135,13 +140,13 @@ func (p *pendingTail) mark(b *Batch, r rank) {
 	if len(p.rows) == 0 {
 		b.appended = append(b.appended, r)
 	}
-	b.marks = append(b.marks, journalMark{rank: r, rows: len(p.rows)})
+	b.marks = append(b.marks, journalMark{rank: r, rows: len(p.rows), rewrites: len(p.rewrites)})
 }
 
-// cut drops the rows from a number on.
-func (p *pendingTail) cut(rows int) {
-	clear(p.rows[rows:])
-	p.rows = p.rows[:rows]
+// cut drops what was written behind a mark.
+func (p *pendingTail) cut(mark journalMark) {
+	clear(p.rows[mark.rows:])
+	p.rows, p.rewrites = p.rows[:mark.rows], p.rewrites[:mark.rewrites]
 }
 
 // Scan visits the rows from number from up to, but not including, to, with
@@ -158,6 +163,9 @@ func (j *RawJournal) Scan(v *View, from, to uint64) iter.Seq2[uint64, JournalRow
 				if len(stored.key) == 8 && binary.BigEndian.Uint64(stored.key) == sequence {
 					row.Bytes, row.Err = j.bucket.open(stored.key, stored.value)
 					stored.next()
+				}
+				if rewritten(v, rank, sequence) != nil {
+					row.Bytes, row.Err = j.Raw(v, sequence)
 				}
 				if !yield(sequence, row) {
 					return
@@ -188,5 +196,8 @@ func (b *Batch) writeJournal(r rank, declared *bucket) {
 		g.memory.bytes += int64(len(sealed)) + rowOverhead
 		key := binary.BigEndian.AppendUint64(b.room[:0], first+uint64(i))
 		b.record(opPut, declared, key, sealed[:len(sealed)-checksumLength])
+	}
+	for _, w := range b.journals[r].rewrites {
+		b.set(r, declared, journalKey(w.sequence), w.sealed[:len(w.sealed)-checksumLength])
 	}
 }

@@ -48,7 +48,7 @@ func refund(ctx *fsm.Context, in Refund) (GivenBack, error) {
 		return GivenBack{}, ErrNoCharge
 	}
 	left := c.Amount - c.Refunded
-	if c.Refusal != "" {
+	if paid, _ := ledger.FindEntry(ctx, c.Entry); c.Refusal != "" || paid.Erased {
 		left = 0
 	}
 	in.Amount = cmp.Or(in.Amount, left)

@@ -81,7 +81,10 @@ func donate(ctx *fsm.Context, c Gift) (Given, error) {
 		return Given{}, err
 	}
 	if done.Repeated {
-		first, _ := ledger.Find(ctx, done.Out)
+		first, found := ledger.Find(ctx, done.Out)
+		if !found { // erased, and its reference stays taken
+			return Given{}, wallet.ErrRefConflict
+		}
 		d, _ = donations.Get(ctx, store.ID(first.PublicText(donationID)))
 		return Given{Donation: d, Repeated: true, Frontend: settings.Frontend(ctx)}, nil
 	}

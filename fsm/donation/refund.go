@@ -37,7 +37,7 @@ func refund(ctx *fsm.Context, c Return) (Returned, error) {
 		return Returned{}, identity.ErrForbidden
 	}
 	d, from, ok := Receipt(ctx, ctx.Actor, c.ID)
-	if !ok {
+	if !ok || ledger.Erased(ctx, d.Transaction) {
 		return Returned{}, ErrNoDonation
 	}
 	for _, user := range [...]store.ID{d.Donor, from.Organizer} {

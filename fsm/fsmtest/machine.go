@@ -44,6 +44,7 @@ type Machine struct {
 type Options struct {
 	Modules    []fsm.Module
 	Retention  func(store.Reader) int64
+	Salts      *ledgerchain.KeyRing // to which the chain may rotate
 	FlushBytes int64
 	FlushEach  bool // every entry is in the file before it is answered
 	Observe    fsm.Observer
@@ -111,7 +112,7 @@ func (m *Machine) open() {
 		m.Fatal(err)
 	}
 	m.fsm, err = fsm.NewMachine(fsm.Options{
-		DB: m.db, Modules: m.options.Modules, Salt: m.salt(), Node: "node-1", Retention: m.options.Retention,
+		DB: m.db, Modules: m.options.Modules, Salt: m.salt(), Salts: m.options.Salts, Node: "node-1", Retention: m.options.Retention,
 		Logger: slog.New(slog.DiscardHandler), Strict: !m.options.Lenient, Observe: m.options.Observe,
 		Halt: m.halted,
 	})

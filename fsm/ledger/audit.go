@@ -11,22 +11,27 @@ import (
 
 // Replay adds the books up again from the chain, entry by entry, and compares
 // the result with the accounts. It needs every row from the first one on.
+// Accounts with erased entries are held against a seal instead.
 type Replay struct {
 	sums   map[store.ID]replayed
 	owners map[store.ID]uint64 // latest height of each owner
 	of     map[store.ID]store.ID
-	erased uint64
+	erased map[uint64]bool // by height
 }
 
 type replayed struct {
 	debits, credits Amount
 	currency        string
 	last            uint64
+	partial         bool // some of its entries are erased
 }
 
 // NewReplay starts a replay of a view's chain.
 func NewReplay(v *store.View) *Replay {
-	p := &Replay{sums: map[store.ID]replayed{}, owners: map[store.ID]uint64{}, of: map[store.ID]store.ID{}}
+	p := &Replay{sums: map[store.ID]replayed{}, owners: map[store.ID]uint64{}, of: map[store.ID]store.ID{}, erased: map[uint64]bool{}}
+	for _, e := range erasures.Scan(v, store.All{}, nil) {
+		p.erased[e.Index+1] = true
+	}
 	for _, a := range accounts.Scan(v, store.All{}, nil) {
 		p.of[a.ID] = a.Owner
 	}
@@ -36,11 +41,13 @@ func NewReplay(v *store.View) *Replay {
 // Add takes the next entry. It reports postings that do not sum to zero and
 // links that do not lead to the rows before.
 func (p *Replay) Add(f *Fact) error {
+	height := f.Entry.Index + 1
+	if f.Erased != p.erased[height] {
+		return fmt.Errorf("entry %d: its opening is erased: %v, its erasure is on record: %v", f.Entry.Index, f.Erased, !f.Erased)
+	}
 	if f.Erased {
-		p.erased++
 		return nil
 	}
-	height := f.Entry.Index + 1
 	var sum Amount
 	actor := f.Actor()
 	for i, leg := range f.Legs {
@@ -52,14 +59,15 @@ func (p *Replay) Add(f *Fact) error {
 				actor = "" // the leg's link leads on for him
 			}
 		}
-		if got := f.row.Link(i); got != want {
+		got := f.row.Link(i)
+		if !p.leadsTo(got.Account, want.Account) || !p.leadsTo(got.Owner, want.Owner) {
 			return fmt.Errorf("entry %d, leg %d: links to %+v, the rows before are %+v", f.Entry.Index, i, got, want)
 		}
 		if s.currency != "" && s.currency != f.Currency {
 			return fmt.Errorf("entry %d moves %s on account %s of %s", f.Entry.Index, f.Currency, leg.Account, s.currency)
 		}
 		sum += leg.Net
-		s.currency, s.last = f.Currency, height
+		s.currency, s.last, s.partial = f.Currency, height, s.partial || got.Account != want.Account
 		if leg.Net < 0 {
 			s.debits -= leg.Net
 		} else {
@@ -81,6 +89,11 @@ func (p *Replay) Add(f *Fact) error {
 	return nil
 }
 
+// leadsTo tells that a link names the latest row that was seen, or an erased one behind it.
+func (p *Replay) leadsTo(link, seen uint64) bool {
+	return link == seen || link > seen && p.erased[link]
+}
+
 // addActor takes the link of an actor who owns none of the accounts.
 func (p *Replay) addActor(f *Fact, actor store.ID) error {
 	legs := len(f.Legs)
@@ -90,7 +103,7 @@ func (p *Replay) addActor(f *Fact, actor store.ID) error {
 	if actor == "" {
 		return nil
 	}
-	if got, want := f.row.Link(legs), (ledgerchain.Link{Owner: p.owners[actor]}); got != want {
+	if got, want := f.row.Link(legs), (ledgerchain.Link{Owner: p.owners[actor]}); got.Account != 0 || !p.leadsTo(got.Owner, want.Owner) {
 		return fmt.Errorf("entry %d, actor: links to %+v, the row before is %+v", f.Entry.Index, got, want)
 	}
 	p.owners[actor] = f.Entry.Index + 1
@@ -99,16 +112,17 @@ func (p *Replay) addActor(f *Fact, actor store.ID) error {
 
 // Compare tells whether the accounts hold exactly what the chain says.
 func (p *Replay) Compare(v *store.View) error {
-	if p.erased > 0 {
-		return fmt.Errorf("%d openings are erased: the books cannot be added up from the start", p.erased)
-	}
 	seen := 0
 	for _, a := range accounts.Scan(v, store.All{}, nil) {
 		s, moved := p.sums[a.ID]
 		if moved {
 			seen++
 		}
-		if s.debits != a.Debits || s.credits != a.Credits || s.last != a.Last || moved && s.currency != a.Currency {
+		fits := s.debits == a.Debits && s.credits == a.Credits
+		if s.partial || s.last != a.Last {
+			fits = s.debits <= a.Debits && s.credits <= a.Credits // the seal answers for the rest
+		}
+		if !fits || !p.leadsTo(a.Last, s.last) || moved && s.currency != a.Currency {
 			return fmt.Errorf("account %s holds debits %d, credits %d, last %d; the chain says %d, %d, %d",
 				a.ID, a.Debits, a.Credits, a.Last, s.debits, s.credits, s.last)
 		}
@@ -116,14 +130,30 @@ func (p *Replay) Compare(v *store.View) error {
 	if seen != len(p.sums) {
 		return fmt.Errorf("the chain moves %d accounts, %d exist", len(p.sums), seen)
 	}
-	return p.compareOwners(v)
+	return cmp.Or(p.compareOwners(v), p.compareSeal(v))
+}
+
+// compareSeal checks the seal that stands for erased entries, else the latest.
+func (p *Replay) compareSeal(v *store.View) error {
+	if base, ok := BaseSeal(v); ok {
+		return base.check(v)
+	}
+	if len(p.erased) > 0 {
+		return fmt.Errorf("%d openings are erased, and no seal covers them all", len(p.erased))
+	}
+	if latest, ok := LatestSeal(v); ok {
+		return latest.check(v)
+	}
+	return nil
 }
 
 func (p *Replay) compareOwners(v *store.View) error {
 	seen := 0
 	for _, o := range owners.Scan(v, store.All{}, nil) {
-		seen++
-		if p.owners[o.ID] != o.Last {
+		if p.owners[o.ID] != 0 || !p.erased[o.Last] {
+			seen++
+		}
+		if !p.leadsTo(o.Last, p.owners[o.ID]) {
 			return fmt.Errorf("history of %s goes on at %d, the chain says %d", o.ID, o.Last, p.owners[o.ID])
 		}
 	}

@@ -9,7 +9,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:     "ledger",
-		Tables:   append(ledgerchain.Tables(), accounts, owners, debtors, holds, scans, counts, kindSums, supplies),
+		Tables:   append(ledgerchain.Tables(), accounts, owners, debtors, holds, scans, counts, kindSums, supplies, seals, erasures),
 		Commands: []fsm.Handler{fsm.Handle(ExpireHold, expireHold), fsm.Handle(RecordScan, recordScan), fsm.Handle(AppendExternal, appendExternal)},
 		Invariants: []fsm.Invariant{
 			{Name: "debits equal credits for each tenant and currency", Check: booksBalance},

@@ -22,6 +22,9 @@ func (p *Poster) payload(t *Transaction) ([]byte, error) {
 		e.Key("private")
 		encodeObject(e, private)
 	}
+	if t.nextSalt != "" {
+		e.Key("saltId").String(t.nextSalt)
+	}
 	e.EndObject()
 	payload, err := e.Bytes()
 	p.buffer = payload

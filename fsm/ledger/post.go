@@ -65,6 +65,9 @@ func Append(ctx *fsm.Context, work func(*Poster) error) error {
 	if err != nil {
 		return err
 	}
+	if err := p.chain.FollowRotation(ctx.Salts()); err != nil {
+		return ctx.Halt(err)
+	}
 	p.ctx, p.tallies = ctx, p.tallies[:0]
 	err = work(p)
 	if len(p.tallies) > 0 {

@@ -30,6 +30,8 @@ type Transaction struct {
 	// Overdraft lets accounts fall below zero that may not otherwise: what was taken
 	// back outside is owed, whatever is left.
 	Overdraft bool
+
+	nextSalt string // id of the salt that a rotation names
 }
 
 // Member is one member of a JSON object: a text, a number or a canonical

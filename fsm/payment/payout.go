@@ -64,7 +64,10 @@ func (p Payment) hold(ctx *fsm.Context, c Payout) (PaidOut, error) {
 		return PaidOut{}, err
 	}
 	if done.Repeated {
-		first, _ := ledger.Find(ctx, done.Out)
+		first, found := ledger.Find(ctx, done.Out)
+		if !found { // erased, and its reference stays taken
+			return PaidOut{}, wallet.ErrRefConflict
+		}
 		p, _ = payments.Get(ctx, store.ID(first.PublicText(payoutID)))
 		return PaidOut{Payment: p, Moved: done}, nil
 	}

@@ -83,7 +83,7 @@ var (
 	CORSOrigins    = wordList("CORS_ALLOWED_ORIGINS", "*", "origins that browsers may call from")
 	WebhookPauses  = durations("QPAYNET_WEBHOOK_RETRY", "1s,30m,2h,8h,24h,37h", "5m,30m,2h,8h,24h,37h", "pauses before a webhook that was not taken is sent again")
 	PrivateTargets = boolean("AEVION_WEBHOOK_ALLOW_PRIVATE", true, false, "calls to others, such as webhooks, may go to loopback and private networks")
-	ChainScan      = duration("AEVION_CHAIN_VERIFY_INTERVAL", "1h", "how often the whole chain is verified; 0 is never")
+	ChainScan      = duration("AEVION_CHAIN_VERIFY_INTERVAL", "1h", "how often the whole chain is verified, daily at least; 0 is never")
 	Retention      = duration("COFFER_RETENTION", "1826d", "how long data of a verified customer stays readable for auditors once the account is deleted")
 )
 
@@ -192,6 +192,8 @@ var dangers = []struct {
 	{BackendURL.Setting, "programs of customers send their credentials there"},
 	{AlertURL.Setting, "without it nobody hears of an alarm"},
 	{PrivateTargets.Setting, "customers could reach machines of the internal network"},
+	{Witnesses.Setting, "without them nobody outside sees that history is rewritten"},
+	{CheckpointEvery.Setting, "what is not signed can be rewritten"},
 	{Retention.Setting, "what auditors still need would be destroyed"},
 }
 

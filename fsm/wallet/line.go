@@ -61,11 +61,12 @@ func FindLine(r store.Reader, holder store.ID, transaction string) (ledger.Movem
 }
 
 // Lines visits some lines of an account or a user, newest first, behind the newest so many.
+// Erased ones are left out.
 func Lines(r store.Reader, holder store.ID, offset, limit int64) iter.Seq[ledger.Movement] {
 	return func(yield func(ledger.Movement) bool) {
 		first := LineCount(r, holder) - offset
 		for number := first; number > max(0, first-limit); number-- {
-			if m, _ := Line(r, holder, number); !yield(m) {
+			if m, _ := Line(r, holder, number); m.ID != "" && !yield(m) {
 				return
 			}
 		}
@@ -94,7 +95,8 @@ func (m *mover) holders() (all []store.ID) {
 
 func linesWhole(v *store.View) error {
 	for _, l := range lines.Scan(v, store.All{}, nil) {
-		if _, found := ledger.Find(v, l.Transaction); !found || l.Number != 1 && !lines.Has(v, lineAt(l.Holder, l.Number-1)) {
+		_, found := ledger.Find(v, l.Transaction)
+		if !found && !ledger.Erased(v, l.Transaction) || l.Number != 1 && !lines.Has(v, lineAt(l.Holder, l.Number-1)) {
 			return fmt.Errorf("line %d of %s follows no other, or names no transaction: %s", l.Number, l.Holder, l.Transaction)
 		}
 	}

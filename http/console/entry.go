@@ -95,6 +95,9 @@ func accountPath(id store.ID) string {
 
 func (v *Visit) postingTable(f *ledger.Fact) Table {
 	table := Table{Columns: []Column{Main("Account"), Amounts("Change"), Numeric("Balance after")}, Empty: "It has moved no money."}
+	if f.Erased {
+		table.Empty = "Its content was erased."
+	}
 	for _, leg := range f.Legs {
 		after := Quiet("Too far back")
 		if balance, known := balanceAfter(v.View, leg.Account, f.Entry.Index); known {

@@ -30,6 +30,8 @@ var entryKinds = map[string]string{"escrow-lock": "Payout requested", "escrow-re
 // must never pass for payments.
 func entryKind(f *ledger.Fact) string {
 	switch {
+	case f.Erased:
+		return "Erased entry"
 	case f.Module == ledger.ExternalModule:
 		return "External note"
 	case f.Kind == "settlement" && cmp.Or(f.PublicText(wallet.ChargeID), f.PrivateText("merchantKeyId")) != "":

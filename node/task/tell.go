@@ -8,6 +8,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
 	"coffer/http/api"
 	"coffer/http/secret"
@@ -147,6 +148,9 @@ func (g *gathering) next(d *outbox.Dispatch) error {
 
 // letters visits what the surfaces make of an event.
 func (g *gathering) letters(e outbox.Event, entry uint64, each func(*api.Surface, api.Letter) error) error {
+	if e.Count > 0 && ledger.ErasedAt(g.view, e.First) {
+		return nil
+	}
 	for _, surface := range g.Surfaces() {
 		letters, err := surface.Tell(g.view, e, entry)
 		if errors.Is(err, secret.ErrDataKey) {

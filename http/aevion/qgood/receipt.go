@@ -30,7 +30,7 @@ type receiptResponse struct {
 func (a *Area) receipt(c *api.Call, in donationRequest) (out receiptResponse, err error) {
 	err = c.Read(func(v *store.View) error {
 		d, to, ok := donation.Receipt(v, c.Actor(), in.ID)
-		if !ok {
+		if !ok || ledger.Erased(v, d.Transaction) {
 			return donation.ErrNoDonation
 		}
 		people := a.Personal.In(v)
