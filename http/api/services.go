@@ -25,6 +25,7 @@ type Services struct {
 	Stopping <-chan struct{} // closed when this node begins to stop
 	// Faults is what this node knows to be wrong, without looking anew.
 	Faults func() Faults
+	Export Exporter // for auditors
 
 	Passwords *secret.Passwords
 	Tokens    *secret.Tokens           // draws API keys and hashes them as state does

@@ -1,0 +1,56 @@
+package api
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"time"
+
+	"coffer/fsm"
+)
+
+// TarMedia is the media type of an Archive.
+const TarMedia = "application/x-tar"
+
+// ErrUnsigned says that no snapshot can be signed now; its field reason says why.
+var ErrUnsigned = fsm.Reject(fsm.Conflict, "snapshot_unsigned")
+
+// Exporter writes a snapshot of the ledger whose checkpoint so many witnesses have cosigned.
+// The context bounds the wait for it, not the writing.
+type Exporter func(ctx context.Context, witnesses int, to io.Writer) error
+
+// ExportQuery asks for a snapshot.
+type ExportQuery struct {
+	Witnesses int `query:"witnesses" validate:"min=0,max=16" doc:"Cosignatures that the checkpoint must have"`
+}
+
+// Archive is a result of any length: a snapshot of the ledger as tar.
+type Archive struct {
+	Export    Exporter
+	Witnesses int
+}
+
+// Respond streams the archive. A failure halfway cuts the connection, so that no client takes it for whole.
+func (a Archive) Respond(c *Call, w http.ResponseWriter) error {
+	w.Header().Set(headerContentType, TarMedia)
+	if c.request.Method == http.MethodHead {
+		return nil
+	}
+	err := a.Export(c, a.Witnesses, pusher{w})
+	if err != nil && c.sent {
+		c.cause = err
+		panic(http.ErrAbortHandler)
+	}
+	return err
+}
+
+// archiveStall is how long the client of an archive may take nothing.
+const archiveStall = 30 * time.Second
+
+// pusher gives a client the whole time again with each write.
+type pusher struct{ to http.ResponseWriter }
+
+func (p pusher) Write(part []byte) (int, error) {
+	_ = http.NewResponseController(p.to).SetWriteDeadline(time.Now().Add(archiveStall)) // else that of the server counts
+	return p.to.Write(part)
+}
