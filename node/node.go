@@ -211,7 +211,6 @@ func (n *Node) openDir() (err error) {
 	if n.given, err = secret.NewDataKeys(string(n.config.Secrets.Data)); err != nil {
 		return err
 	}
-	n.makeChainKey()
 	n.salts, err = ledgerchain.NewKeyRing(n.salt)
 	n.logger.Info("starting", "version", n.config.Version, "node", n.dir.Identity.NodeID, "cluster", n.dir.Identity.ClusterID,
 		"ledger", n.dir.Identity.LedgerID, "config", n.config.summary())
@@ -250,6 +249,7 @@ func (n *Node) openState() error {
 	if err := errors.Join(checkSalt(n.db, n.salt), n.checkOwnFiles()); err != nil {
 		return err
 	}
+	n.makeChainKey() // of a salt that is known to be right
 	n.recent = console.NewRecent()
 	observe := n.metrics.machine(n.diverged)
 	observe.Answered = n.recent.Answered
