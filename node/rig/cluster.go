@@ -30,6 +30,8 @@ type Cluster struct {
 	free []int    // places of nodes that were removed, whose addresses may
 	mu   sync.Mutex
 	all  []*Node // Nodes, for clients
+
+	production bool // its nodes serve, and so dial each other without relays
 }
 
 // host is the loopback network of this process: ports of other tests, and those
@@ -152,6 +154,9 @@ func (c *Cluster) add(place int, flags []string) *Node {
 		ID: fmt.Sprintf("node-%d", c.made), Dir: filepath.Join(c.dir, fmt.Sprintf("n%d", c.made)), place: place,
 		HTTP: c.address(place), Port: fmt.Sprint(host, place+1, ":", c.port+3000), known: fmt.Sprint(host, place+1, ":7001"),
 		t: c.t, flags: flags, env: c.env,
+	}
+	if c.production {
+		n.verb, n.known = "serve", n.Port
 	}
 	if text, err := os.ReadFile(n.File("node.json")); err == nil {
 		var identity node.Identity

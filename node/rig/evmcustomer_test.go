@@ -36,7 +36,7 @@ type chainTransaction struct {
 
 type businessStatus struct {
 	Chain     struct{ Head uint64 }
-	HotWallet struct{ Balance, Held json.Number }
+	HotWallet struct{ Balance, Held, PayoutsLeft json.Number }
 	Open      map[string]int
 	Problems  []struct{ Code string }
 }

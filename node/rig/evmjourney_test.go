@@ -5,8 +5,11 @@ package rig
 import (
 	"encoding/json"
 	"fmt"
+	"net/http"
+	"net/http/httptest"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"coffer/http/evm/gethtest"
@@ -16,17 +19,33 @@ func TestEVMJourneys(t *testing.T) {
 	t.Parallel()
 	p := newPlatform(t, gethtest.Start(t), 1, "MYPAYVERSE_SYNC_WAIT=25s", "COFFER_CHAIN_STUCK_AFTER=1s")
 	b := p.register(t, p.chain)
+	heard := b.listen()
 	b.awaitHead()
 	b.takeDeposits()
 	b.payOut()
-	p.Nodes[0].Stop()
-	p.setEnv(append(p.env, "MYPAYVERSE_SYNC_WAIT=0")...)
-	p.Nodes[0].Start()
+	p.restart("MYPAYVERSE_SYNC_WAIT=0")
 	b.outbidWhatIsStuck()
 	b.cancelWhatIsStuck()
 	b.pausePayouts()
 	b.rotateKey()
+	for _, event := range strings.Fields("deposit.completed withdraw.waiting withdraw.completed withdraw.rejected withdraw.cancelled customer.problem") {
+		b.await("a webhook "+event, func() bool { _, ok := heard.Load(event); return ok })
+	}
 	p.finish()
+}
+
+// listen collects the types of the customer's webhooks.
+func (b *business) listen() *sync.Map {
+	heard := new(sync.Map)
+	server := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		var event struct{ Type string }
+		if json.NewDecoder(r.Body).Decode(&event) == nil {
+			heard.Store(event.Type, true)
+		}
+	}))
+	b.Cleanup(server.Close)
+	b.says(b.ask(b.platform.bob, "PATCH customers/{id}", object{"webhookUrl": server.URL}), "SUCCESS")
+	return heard
 }
 
 func (b *business) takeDeposits() {
@@ -35,8 +54,9 @@ func (b *business) takeDeposits() {
 	b.becomes(b.booked("DEPOSIT", b.chain.Give("50.5", b.provision("ben"))), "COMPLETED")
 	b.equal("deposits", []string{b.deposited("ann"), b.deposited("ben")}, []string{"400", "50.5"})
 
-	b.await("a warning of gas", func() bool { return b.has("GAS_LOW") })
 	b.says(b.ask(b.platform.bob, "POST customers/{id}/sweep", object{}), "Not enough gas")
+	b.chain.Fund(b.hot, "0.0002")
+	b.await("a warning while gas is left", func() bool { return b.status().HotWallet.PayoutsLeft != "0" && b.has("GAS_LOW") })
 	b.chain.Fund(b.hot, "10")
 	b.await("the warning ends", func() bool { return !b.has("GAS_LOW") })
 	swept := resultOf[map[string]json.Number](b.T, b.ask(b.platform.bob, "POST customers/{id}/sweep", object{}))

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -26,8 +27,10 @@ func (b *business) says(got envelope, message string) {
 
 func (b *business) await(what string, holds func() bool) {
 	b.Helper()
-	if !within(Patience, holds) {
-		b.Fatalf("%s: not within %v\n%s", what, Patience, b.situation())
+	for began := time.Now(); !holds(); time.Sleep(20*time.Millisecond + time.Since(began)/8) { // asking costs the node time
+		if time.Since(began) > Patience {
+			b.Fatalf("%s: not within %v\n%s", what, Patience, b.situation())
+		}
 	}
 }
 

@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -43,10 +42,12 @@ func useKeyElsewhere(b *business, _ int) {
 	b.paid(b.pay("1"))
 }
 
-func TestEVMRestoredBackup(t *testing.T) {
+func TestEVMStarts(t *testing.T) {
 	t.Parallel()
 	p := newPlatform(t, gethtest.Start(t), 1)
-	p.register(t, p.chain).funded().endure(1, 20, restoreBackup)
+	p.run(t, "restored_backup", func(t *testing.T) { p.register(t, p.chain).funded().endure(1, 20, restoreBackup) })
+	p.run(t, "wrong_secret", func(t *testing.T) { p.register(t, p.chain).funded().endure(1, 10, startWithWrongSecret) })
+	p.run(t, "rpc_resolves_to_a_private_address", p.refusePrivateAddresses)
 	p.finish()
 }
 
@@ -81,22 +82,10 @@ func restoreBackup(b *business, round int) {
 	}
 }
 
-func TestEVMWrongSecret(t *testing.T) {
-	t.Parallel()
-	p := newPlatform(t, gethtest.Start(t), 1)
-	p.register(t, p.chain).funded().endure(1, 10, startWithWrongSecret)
-	p.finish()
-}
-
 // startWithWrongSecret signs nothing until the right one stands behind it.
 func startWithWrongSecret(b *business, round int) {
 	n, wrong := b.platform.Nodes[0], fmt.Sprintf("%x", sha256.Sum256(fmt.Append(nil, round)))
-	restart := func(secret string) {
-		n.Stop()
-		n.env = append(slices.Clone(b.platform.env), "COFFER_CHAIN_KEY="+secret)
-		n.Start()
-	}
-	restart(wrong)
+	b.platform.restart("COFFER_CHAIN_KEY=" + wrong)
 	b.await("the log names the variable", func() bool { return strings.Contains(n.run.log.String(), "COFFER_CHAIN_KEY") })
 	b.await("the status says so", func() bool { return b.has("KEYS_MISSING") })
 	tx := b.pay("1")
@@ -104,7 +93,7 @@ func startWithWrongSecret(b *business, round int) {
 	b.awaitHead()
 	b.unsigned(tx)
 	b.equal("the log holds the secret", strings.Contains(n.run.log.String(), wrong), false)
-	restart(wrong + "," + chainKey)
+	b.platform.restart("COFFER_CHAIN_KEY=" + wrong + "," + chainKey)
 	b.paid(tx)
 	b.await("the problem ends", func() bool { return !b.has("KEYS_MISSING") })
 }

@@ -44,22 +44,19 @@ func newPlatform(t *testing.T, chain *gethtest.Chain, nodes int, variables ...st
 		"MYPAYVERSE_ADMIN_EMAILS=ada@example.org", "MYPAYVERSE_RATE_LIMIT_PER_MIN=0", "MYPAYVERSE_SYNC_WAIT=0", "COFFER_CHAIN_POLL=100ms",
 	}, variables...)...)
 	mustRun(t, "init", "--data-dir", filepath.Join(p.dir, "n1"))
-	serve(p.add(0, nil))
+	p.production = true
+	p.add(0, nil).Start()
 	var joined []string
 	for range nodes - 1 {
-		joined = append(joined, serve(p.Join()).ID)
+		n := p.Join()
+		n.Start()
+		joined = append(joined, n.ID)
 	}
 	if joined != nil {
 		p.Promote(joined...)
 	}
 	p.ada, p.bob = p.signUp("ada@example.org"), p.signUp("bob@example.org")
 	return p
-}
-
-func serve(n *Node) *Node {
-	n.verb = "serve"
-	n.Start()
-	return n
 }
 
 var mailedCode = regexp.MustCompile(`(?m)^\s*(\d{6})\s*$`)
@@ -80,6 +77,23 @@ func (p *platform) signUp(email string) string {
 		})
 	})
 	return post("verify-otp", object{"email": email, "otp": code[1]})
+}
+
+// restart gives a sole node more variables, for this one start.
+func (p *platform) restart(variables ...string) {
+	n := p.Nodes[0]
+	n.Stop()
+	n.env = slices.Concat(p.env, variables)
+	n.Start()
+}
+
+// run is a subtest that stops and starts nodes.
+func (p *platform) run(t *testing.T, name string, test func(t *testing.T)) {
+	t.Run(name, func(t *testing.T) {
+		defer p.hand(p.t)
+		p.hand(t)
+		test(t)
+	})
 }
 
 // finish stops all nodes and verifies their books from the files.

@@ -111,9 +111,8 @@ func rpcIsAnotherChain(b *business, _ int) {
 	b.stoppedBy("CHAIN_CHANGED", func(call gethtest.Call) gethtest.Answer { return other.Try(call.Method, call.Params...) })
 }
 
-func TestEVMPrivateAddressIsNeverCalled(t *testing.T) {
-	t.Parallel()
-	p := newPlatform(t, gethtest.Start(t), 1, "AEVION_WEBHOOK_ALLOW_PRIVATE=0")
+func (p *platform) refusePrivateAddresses(t *testing.T) {
+	p.restart("AEVION_WEBHOOK_ALLOW_PRIVATE=0")
 	done, count := 0, rounds(1, 20)
 	for report(t, &done, count); done < count; done++ {
 		b := p.register(t, p.chain)

@@ -103,7 +103,9 @@ func (b *business) watchAddresses() {
 		}
 		return call.Forward()
 	})
-	before, head := b.rpc.Calls(), b.chain.Head()
+	head := b.chain.Head()
+	b.awaitHead()
+	before := b.rpc.Calls()
 	for block := range blocks {
 		first := block * len(addresses) / blocks
 		b.chain.Give("1", addresses[first:first+deposits]...)
