@@ -56,6 +56,14 @@ groups:
         annotations:
           summary: Debits and credits of {{ $labels.job }} differ.
           action: Stop the payments in front of it and keep all directories. Run coffer verify on a copy of each state.
+      - alert: CofferHistoryUnsigned
+        expr: min by (job) (coffer_checkpoint_lag_seconds) > 60 or min by (job) (coffer_checkpoint_can_sign) == 0
+        for: 5m
+        labels:
+          severity: page
+        annotations:
+          summary: New entries of {{ $labels.job }} get no checkpoint, or one of its nodes could not sign them.
+          action: After a restore run coffer audit begin-origin. Else give every node the keys in force, see docs/checkpoints.md.
       - alert: CofferCertificateEnds
         expr: min by (job, instance) (coffer_cert_expiry_seconds) < 7 * 86400
         labels:

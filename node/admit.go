@@ -81,6 +81,7 @@ func (n *Node) joinReply(r cluster.JoinRequest) (reply cluster.JoinReply, err er
 		return reply, fmt.Errorf("certificate: %w", err)
 	}
 	shared := joinSecrets{LedgerID: n.dir.Identity.LedgerID, SaltID: n.salt.ID(), DataKey: n.keyInUse().Fingerprint}
+	shared.LogKey, shared.SnapshotKey = n.keyForJoiner(logKey), n.keyForJoiner(snapshotKey)
 	if n.config.Mode == settings.Development {
 		own := n.config.Secrets
 		shared.JWT, shared.Salt, shared.Data = string(own.JWT), string(own.Salt), string(own.Data)

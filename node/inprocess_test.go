@@ -55,7 +55,7 @@ func host(t testing.TB, dir string, change ...func(*Config)) (*hosted, error) {
 		Logger: slog.New(slog.NewJSONHandler(h.log, nil)),
 		Exit:   func(code int) { h.code.CompareAndSwap(-1, int64(code)) },
 	}
-	environment := map[string]string{"AEVION_CHAIN_VERIFY_INTERVAL": "0"} // nothing writes by itself
+	environment := map[string]string{"AEVION_CHAIN_VERIFY_INTERVAL": "0", "COFFER_CHECKPOINT_INTERVAL": "0"} // nothing writes by itself
 	for _, wish := range unlimited {
 		name, value, _ := strings.Cut(wish, "=")
 		environment[name] = value

@@ -68,6 +68,8 @@ type joinSecrets struct {
 	LedgerID string
 	SaltID   ledgerchain.SaltID
 	DataKey  string // fingerprint of the one in use
+	// The keys of the audit trail, where they are files of the data directory.
+	LogKey, SnapshotKey string `json:",omitempty"`
 	// What development has made up; production brings its own.
 	JWT, Salt, Data string `json:",omitempty"`
 }

@@ -242,6 +242,7 @@ func (m *metrics) watch(n *Node) {
 	m.watchLog(n)
 	m.watchFiles(n)
 	m.watchMails(n)
+	m.watchCheckpoints(n)
 	m.watchTrialBalance(n)
 	m.watchWebhooks(n)
 	m.watchChains(n)

@@ -126,7 +126,7 @@ func (n *Node) Cluster() *cluster.Cluster { return n.cluster }
 // start goes config, store, machine, cluster, HTTP; each step leaves what it
 // opened to stop.
 func (n *Node) start(ctx context.Context) error {
-	for _, step := range []func() error{n.openDir, n.openState, n.openCluster, n.openServer} {
+	for _, step := range []func() error{n.openDir, n.openState, n.generateAuditKeys, n.openCluster, n.openServer} {
 		if err := step(); err != nil {
 			return err
 		}
@@ -366,6 +366,7 @@ func (n *Node) requestOf(actor fsm.Actor, command string, payload []byte) []byte
 func (n *Node) tasks() []task.Task {
 	all := []task.Task{task.Expiry(), task.Checkouts(), task.Requests(), task.Votes(), task.Cards(), task.Erasure(), task.Approvals(), task.Assertion(), task.ChainScan(n.salts), task.Days(), n.rewrapDataKeys(),
 		task.Files(), task.Cases(), task.Escrows(), task.Withdrawals(), task.Issuing(), task.Authorizations(), task.Sandbox(), task.Settlements(), task.Rates(n.egress), task.Alerts(n.egress, n.alerts, n.logger)}
+	all = append(all, n.publishCheckpoints())
 	all = append(all, n.webhooks()...)
 	all = append(all, n.chains()...)
 	if cards := stripe.Open(n.secret, n.egress); cards != nil {

@@ -199,12 +199,12 @@ func storedSecret(path string) (Secret, error) {
 	return secret, nil
 }
 
-// keepSecrets stores what the first node of a development cluster has made up.
+// keepSecrets stores what the first node of a cluster has made up.
 func (d *dataDir) keepSecrets(shared joinSecrets) error {
 	if err := makeDir(d.file(secretsDir)); err != nil {
 		return fmt.Errorf("make secrets: %w", err)
 	}
-	for name, text := range map[string]string{tokenKeyFile: shared.JWT, saltFile: shared.Salt, dataKeyFile: shared.Data} {
+	for name, text := range map[string]string{tokenKeyFile: shared.JWT, saltFile: shared.Salt, dataKeyFile: shared.Data, logKey.file: shared.LogKey, snapshotKey.file: shared.SnapshotKey} {
 		if text == "" {
 			continue
 		}

@@ -49,6 +49,20 @@ func Covering(r store.Reader, size uint64) (Signed, bool) {
 	return best, ok && best.Size >= size
 }
 
+// Cosigned returns the newest checkpoint of at least a size that has so many cosignatures.
+func Cosigned(r store.Reader, size uint64, cosignatures int) (newest Signed, found bool) {
+	latest, ok := Latest(r)
+	if len(latest.Witnesses) >= cosignatures {
+		return latest, ok && latest.Size >= size
+	}
+	for _, w := range Witnesses(r) {
+		if s := w.Checkpoint; s.Size >= max(size, newest.Size) && s.Signer == latest.Signer && len(s.Witnesses) >= cosignatures {
+			newest, found = s, true
+		}
+	}
+	return newest, found
+}
+
 // Cosignature is the input of Cosign.
 type Cosignature struct {
 	Note []byte `cbor:"1,keyasint"` // with the lines of the log and of the witness
@@ -89,7 +103,7 @@ func published(ctx *fsm.Context, signer Signer, note []byte) (Signed, bool) {
 		return Signed{}, false
 	}
 	if stored, ok := At(ctx, given.Size); ok {
-		return stored, stored.Origin == given.Origin && stored.Root == given.Root
+		return stored, stored.Signer == given.Signer && stored.Root == given.Root
 	}
 	h, _ := heads.Get(ctx, onlyHead)
 	given.At = h.Kept

@@ -42,8 +42,7 @@ func beginOrigin(ctx *fsm.Context, c Beginning) (Signer, error) {
 	if err := BeginOrigin.Agreed(ctx, c); err != nil {
 		return Signer{}, err
 	}
-	entry := ledger.Transaction{Module: "ledger", Kind: ledgerchain.KindEpoch, Public: []ledger.Member{ledger.Text("origin", next.Origin()), ledger.Text("checkpoint", last.Text())}}
-	if _, err := ledger.Post(ctx, &entry); err != nil {
+	if _, err := ledger.AppendEpoch(ctx, next.Origin(), last); err != nil {
 		return Signer{}, err
 	}
 	return putInForce(ctx, next), nil

@@ -31,6 +31,12 @@ var Publish = fsm.Command[Publication, fsm.Nothing]{
 	Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrBadNote, ErrOtherKeys, ErrNewEpoch, ErrOutdated, ErrOtherTree},
 }
 
+// Due tells that the tree has grown since the latest checkpoint, or has another signer.
+func Due(r store.Reader) bool {
+	latest, ok := Latest(r)
+	return !ok || latest.Size != ledgerchain.Size(r) || signers.Has(r, store.Uint64(latest.Signer+1))
+}
+
 // longestTail is how many entries a checkpoint may be behind when it is applied.
 const longestTail = 1 << 18
 
@@ -51,6 +57,7 @@ func publish(ctx *fsm.Context, c Publication) (none fsm.Nothing, err error) {
 		return none, ErrOutdated
 	}
 	if !isPrefix(ctx, tree) {
+		ctx.Diverged()
 		return none, ErrOtherTree
 	}
 	if !signers.Has(ctx, store.Uint64(signer.Number)) {

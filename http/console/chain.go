@@ -53,6 +53,7 @@ func (c *Console) showChain(v *Visit) (Content, error) {
 			{"Schedule", schedule},
 		}),
 		Titled("Chain and tree", end),
+		Titled("Checkpoint", v.checkpointState(size)...),
 		Titled("Backup", append(v.backupState(jobs),
 			Paragraph(Text("%v recomputes chain, tree and books on your own machine; the keyed hashes only with the salt.", Mono("coffer backup verify FILE"))), Acts{backupAsk()})...),
 	)

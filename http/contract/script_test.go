@@ -133,7 +133,7 @@ const (
 // administrator of all modules. No background scan writes between two calls,
 // and no risk score depends on the hour at which the tests run.
 var apiEnvironment = withLimits("0", withSecrets(map[string]string{
-	"AEVION_CHAIN_VERIFY_INTERVAL": "0", "FRONTEND_URL": "https://aevion.app", "QMASKCARD_OFF_HOURS": "",
+	"AEVION_CHAIN_VERIFY_INTERVAL": "0", "COFFER_CHECKPOINT_INTERVAL": "0", "FRONTEND_URL": "https://aevion.app", "QMASKCARD_OFF_HOURS": "",
 	"QPAYNET_ADMIN_EMAILS": "admin@example.org", "ZTIDE_ADMIN_EMAILS": "admin@example.org", "QGOOD_ADMIN_EMAILS": "admin@example.org", "QCHAINGOV_ADMIN_EMAILS": "admin@example.org",
 	"VIRTUOZ_OPERATOR_KEYS": operatorKeys, "VIRTUOZ_CLUSTER_ID": "virtuoz-test", "COFFER_HOST_VIRTUOZ": virtuozHost,
 	"QASH_ADMIN_TOKEN":  "ana:ana-" + apiTokenKey + ",ben:ben-" + apiTokenKey,

@@ -33,7 +33,6 @@ var rules = []rule{
 	{"store/osfile", nil, list("golang.org/x/sys/...")},
 	{"store", list("store/osfile"), list("go.etcd.io/bbolt/... github.com/fxamacker/cbor/v2 github.com/tidwall/btree")},
 	{"ledgerchain", list("store"), list("golang.org/x/mod/sumdb/...")},
-	{"ledgerchain/tilecache", list("store ledgerchain"), nil},
 	{"snapshot", list("store ledgerchain store/osfile"), list("github.com/hashicorp/raft filippo.io/age golang.org/x/time/rate")},
 	{"fsm", list("store snapshot ledgerchain"), list("github.com/hashicorp/raft github.com/fxamacker/cbor/v2")},
 	{"fsm/address", nil, list("github.com/btcsuite/btcd/... golang.org/x/crypto/sha3")},
@@ -95,7 +94,7 @@ func allowed(folder, path string) bool {
 // but no other surface.
 func allowedInSurface(surface, path string) bool {
 	name, _, _ := strings.Cut(surface, "/")
-	patterns := list("coffer/http/api coffer/http/auth coffer/http/console coffer/http/egress coffer/http/evm coffer/http/markdown coffer/http/notice coffer/http/openapi coffer/http/page coffer/http/secret coffer/http/personal coffer/http/stripe coffer/fsm/... coffer/store coffer/ledgerchain coffer/ledgerchain/tilecache " +
+	patterns := list("coffer/http/api coffer/http/auth coffer/http/console coffer/http/egress coffer/http/evm coffer/http/markdown coffer/http/notice coffer/http/openapi coffer/http/page coffer/http/secret coffer/http/personal coffer/http/stripe coffer/fsm/... coffer/store coffer/ledgerchain " +
 		"github.com/hashicorp/golang-lru/v2 github.com/go-json-experiment/json/... coffer/http/" + name + "/...")
 	return slices.ContainsFunc(patterns, func(p string) bool { return matches(p, path) })
 }

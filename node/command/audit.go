@@ -10,6 +10,11 @@ import (
 type auditCommand struct {
 	running
 	List auditListCommand `cmd:"" help:"What operators have asked, oldest first. COFFER_REASON in the environment of a command says why it was given."`
+
+	MakeKeys    makeAuditKeysCommand   `cmd:"" help:"Make the log key and the snapshot key, where this node has none. Nodes that join afterwards get them."`
+	Policy      auditPolicyCommand     `cmd:"" help:"Print the policy file for verifiers: the public keys of log, snapshots and witnesses."`
+	BeginOrigin beginOriginCommand     `cmd:"" help:"Sign checkpoints again after a restore or a recovery, under the origin of the new epoch."`
+	RotateKeys  rotateAuditKeysCommand `cmd:"" help:"Put the log key and the snapshot key of this node in force. Replace them on every node first."`
 }
 
 type auditListCommand struct {

@@ -8,18 +8,21 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/http/api"
+	"coffer/ledgerchain"
 )
 
 // Area answers /api/veilnetx-ledger and the legacy /api/veilnetx.
 type Area struct {
 	api.Services
 	verifications verifications
+	tiles         ledgerchain.TileCache
 }
 
 // New makes the area and the one of the legacy paths.
 func New(s api.Services) []api.Area {
 	a := &Area{Services: s}
 	routes := append(a.entryRoutes(), a.chainRoutes()...)
+	routes = append(routes, a.logRoutes()...)
 	area := func(name, prefix string, routes []api.Route) api.Area {
 		return api.Area{
 			Name: name, Prefix: prefix, Tag: "VeilNetX Ledger", Codes: codes, Routes: routes,
@@ -35,6 +38,9 @@ func New(s api.Services) []api.Area {
 var codes = api.Codes{
 	"entry_not_found":    {Status: http.StatusNotFound, Message: "There is no such entry."},
 	api.CodeForbidden:    {Status: http.StatusForbidden, Code: "not_admin", Message: "This needs an administrator of QPayNet."},
+	"tile_not_found":     {Status: http.StatusNotFound, Message: "There is no such tile."},
+	"tree_not_found":     {Status: http.StatusNotFound, Message: "The tree has not reached this size."},
+	"checkpoint_pending": {Status: http.StatusConflict, Message: "No such checkpoint is signed yet: ask again, or with wait=true. None comes while the node lacks COFFER_LOG_KEY."},
 	"module_reserved":    {Status: http.StatusForbidden, Message: "Only the platform writes entries of this module."},
 	"invalid_module":     {Status: http.StatusBadRequest, Message: "This module is not known."},
 	"invalid_kind":       {Status: http.StatusBadRequest, Message: "This kind is not known."},

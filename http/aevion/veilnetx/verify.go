@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"coffer/fsm"
+	"coffer/fsm/checkpoint"
 	"coffer/fsm/ledger"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
@@ -28,6 +29,7 @@ type verifyResponse struct {
 	To               uint64   `json:"to" doc:"Height of the last entry recomputed now"`
 	TreeSize         *uint64  `json:"treeSize,omitzero" nullable:"false"`
 	RootHash         string   `json:"rootHash,omitzero"`
+	CheckpointSize   uint64   `json:"checkpointSize" doc:"Entries that the latest signed checkpoint covers"`
 	BrokenAt         *uint64  `json:"brokenAt"`
 	Reason           string   `json:"reason,omitzero"`
 	ExpectedPrevHash string   `json:"expectedPrevHash,omitzero"`
@@ -105,9 +107,10 @@ func (a *Area) verified(c *api.Call, v *store.View, from, to uint64) (verifyResp
 	if err != nil {
 		return verifyResponse{}, err
 	}
+	signed, _ := checkpoint.Latest(v)
 	out := verifyResponse{
 		Valid: found.Fault == nil, Height: ledger.Size(v), VerifiedAt: wire.Now(c), From: from, To: to,
-		Milliseconds: time.Since(started).Milliseconds(),
+		Milliseconds: time.Since(started).Milliseconds(), CheckpointSize: signed.Size,
 	}
 	if out.Valid {
 		h, err := ledger.HeadOf(v)

@@ -1,0 +1,133 @@
+package admin
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/fsm/checkpoint"
+	"coffer/fsm/settings"
+	"coffer/http/api"
+	"coffer/store"
+)
+
+var errAuditKeys = fsm.Reject(fsm.Conflict, "audit_keys_unusable")
+
+var signerCodes = api.Codes{
+	errAuditKeys.Code:            {Status: http.StatusConflict, Message: "This node cannot use its log key or its snapshot key."},
+	checkpoint.ErrNewEpoch.Code:  {Status: http.StatusConflict, Message: "This state was restored or recovered: run coffer audit begin-origin."},
+	checkpoint.ErrSameEpoch.Code: {Status: http.StatusConflict, Message: "This epoch has its origin already."},
+	checkpoint.ErrSameKeys.Code:  {Status: http.StatusConflict, Message: "The keys of this node are in force already: replace them on every node first."},
+	checkpoint.ErrBadNote.Code:   {Status: http.StatusUnprocessableEntity, Message: "This is no checkpoint of this ledger, or the state holds a later one."},
+}
+
+func (a *area) signerRoutes() []api.Route {
+	auth := api.Require(operator)
+	return []api.Route{
+		api.Get("/audit/policy", a.policy, api.Spec{
+			Summary: "The public keys of log and witnesses", Auth: auth, Rejections: fsm.Rejections{errAuditKeys, checkpoint.ErrNewEpoch},
+		}),
+		api.Post("/audit/origin", a.beginOrigin, api.Spec{
+			Summary: "Sign again after a restore, under a new origin", Auth: auth, Rejections: checkpoint.BeginOrigin.Rejects.And(errAuditKeys),
+		}),
+		api.Post("/audit/keys", a.rotateAuditKeys, api.Spec{
+			Summary: "Put the log key and the snapshot key of this node in force", Auth: auth, Rejections: checkpoint.RotateKeys.Rejects.And(errAuditKeys),
+		}),
+	}
+}
+
+// Policy is a file of C2SP tlog-policy.
+type Policy struct {
+	Text string `json:"text"`
+}
+
+func (a *area) policy(c *api.Call, _ api.Empty) (out Policy, err error) {
+	err = c.Read(func(v *store.View) error {
+		signers, err := a.signers(v)
+		out.Text = logLines(signers) + witnessLines(settings.Witnesses.Of(v))
+		return err
+	})
+	return out, err
+}
+
+// signers are those on record or, before the first checkpoint, the one that will sign it.
+func (a *area) signers(v *store.View) ([]checkpoint.Signer, error) {
+	if all := checkpoint.Signers(v); len(all) > 0 {
+		return all, nil
+	}
+	keys, err := a.ownAuditKeys()
+	if err != nil {
+		return nil, err
+	}
+	first, err := checkpoint.SignerFor(v, keys)
+	return []checkpoint.Signer{first}, err
+}
+
+// logLines name every key that has ever signed: old receipts need theirs.
+func logLines(signers []checkpoint.Signer) string {
+	var lines []string
+	for _, s := range signers {
+		for _, key := range []string{s.LogKey(), s.SnapshotKey()} {
+			if line := "log " + key + "\n"; !slices.Contains(lines, line) {
+				lines = append(lines, line)
+			}
+		}
+	}
+	return strings.Join(lines, "")
+}
+
+// witnessLines want a majority of the witnesses: two histories cannot both have one.
+func witnessLines(witnesses []settings.Witness) (lines string) {
+	if len(witnesses) == 0 {
+		return "quorum none\n"
+	}
+	group := fmt.Sprintf("group majority %d", len(witnesses)/2+1)
+	for i, w := range witnesses {
+		lines += fmt.Sprintf("witness w%d %s\n", i+1, w.Key)
+		group += fmt.Sprintf(" w%d", i+1)
+	}
+	return lines + group + "\nquorum majority\n"
+}
+
+// NewOrigin asks to sign again after a restore.
+type NewOrigin struct {
+	Last []string `json:"last,omitempty" validate:"max=3,dive,max=300" doc:"The three lines of the last known checkpoint"`
+}
+
+// Signer holds the verifier keys that are in force.
+type Signer struct {
+	LogKey      string `json:"logKey"`
+	SnapshotKey string `json:"snapshotKey"`
+}
+
+func (a *area) beginOrigin(c *api.Call, in NewOrigin) (Signer, error) {
+	keys, err := a.ownAuditKeys()
+	if err != nil {
+		return Signer{}, err
+	}
+	beginning := checkpoint.Beginning{Keys: keys}
+	for _, line := range in.Last {
+		beginning.Last += line + "\n"
+	}
+	s, err := checkpoint.BeginOrigin.Submit(c, a.Proposer, beginning)
+	return Signer{s.LogKey(), s.SnapshotKey()}, err
+}
+
+func (a *area) rotateAuditKeys(c *api.Call, _ api.Empty) (Signer, error) {
+	keys, err := a.ownAuditKeys()
+	if err != nil {
+		return Signer{}, err
+	}
+	s, err := checkpoint.RotateKeys.Submit(c, a.Proposer, keys)
+	return Signer{s.LogKey(), s.SnapshotKey()}, err
+}
+
+func (a *area) ownAuditKeys() (checkpoint.Keys, error) {
+	keys, err := a.AuditKeys()
+	if err != nil {
+		return keys, errAuditKeys.With(fsm.Text("reason", err.Error()))
+	}
+	return keys, nil
+}

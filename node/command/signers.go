@@ -1,0 +1,34 @@
+package command
+
+import (
+	"context"
+	"os"
+
+	"coffer/node"
+)
+
+type makeAuditKeysCommand struct{}
+
+func (*makeAuditKeysCommand) Run(a *auditCommand) error {
+	return node.MakeAuditKeys(a.DataDir, os.Stdout)
+}
+
+type auditPolicyCommand struct{}
+
+func (*auditPolicyCommand) Run(ctx context.Context, a *auditCommand) error {
+	return node.ShowPolicy(ctx, a.DataDir, os.Stdout)
+}
+
+type beginOriginCommand struct {
+	Last string `placeholder:"FILE" help:"The last checkpoint that an auditor or a witness holds; else that of the restored state is named."`
+}
+
+func (b *beginOriginCommand) Run(ctx context.Context, a *auditCommand) error {
+	return node.BeginOrigin(ctx, a.DataDir, b.Last, os.Stdout)
+}
+
+type rotateAuditKeysCommand struct{}
+
+func (*rotateAuditKeysCommand) Run(ctx context.Context, a *auditCommand) error {
+	return node.RotateAuditKeys(ctx, a.DataDir, os.Stdout)
+}
