@@ -92,6 +92,12 @@ func cosign(ctx *fsm.Context, c Cosignature) (none fsm.Nothing, err error) {
 		s.Note, s.Witnesses = append(slices.Clip(s.Note), line...), append(slices.Clip(s.Witnesses), c.Key)
 		notes.Put(ctx, s)
 	}
+	for _, other := range Witnesses(ctx) {
+		if other.Checkpoint.Size == s.Size && slices.Contains(s.Witnesses, other.Key) {
+			other.Checkpoint = s
+			witnesses.Put(ctx, other)
+		}
+	}
 	remember(ctx, Witness{Key: c.Key, Name: name, Checkpoint: s, At: ctx.Now})
 	return none, nil
 }

@@ -86,6 +86,7 @@ func everything(b *bank.Bank) {
 	b.AsNode(func() { fsmtest.Must(b.Machine, fsm.Admit, fsm.Admission{Node: "node-2", Token: "aa"}) })
 	fsmtest.Must(b.Machine, fsm.LetVote, fsm.Voters{Nodes: []string{"node-2"}})
 	fsmtest.Must(b.Machine, fsm.RemoveMember, fsm.Removal{Node: "node-2"})
+	checkpoints(b)
 	b.As(before)
 }
 

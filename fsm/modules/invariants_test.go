@@ -174,6 +174,7 @@ func TestEveryInvariantFindsWhatItIsFor(t *testing.T) {
 		{"a contract that was never paid out", "escrow.contracts", once(with(2, "resolved"), 2, "funded"), "escrow holds the money of funded contracts"},
 		{"a release that nobody has asked for", "escrow.contracts", once(with(2, "cancelled"), 2, "released"), "contracts stand where their events lead"},
 		{"a trade of somebody else", "exchange.trades", once(anyRow, 2, "aevion"), "accounts of exchanges hold what trades have left"},
+		{"a checkpoint of another tree", "checkpoint.notes", once(anyRow, 3, make([]byte, 32)), "the tree extends the latest checkpoint"},
 		{"a token for ever", "system.tokens", once(anyRow, 3, uint64(1)<<62), "join tokens expire"},
 		{"a record of another command", "system.audit", once(with(5, "system.create_token/1"), 5, "system.assert/1"), "the audit of operators is a chain"},
 		{"a record of somebody else", "system.audit", once(anyRow, 3, fields{1: uint64(4), 2: "eve"}), "the audit of operators is a chain"},

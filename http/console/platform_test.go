@@ -32,7 +32,7 @@ func TestAnAuditorVerifiesAndReadsTheRecord(t *testing.T) {
 	r.SignsIn(dana)
 	r.Reads("The history is not verified yet")
 	r.Presses("Verify now")
-	r.Reads("The history is whole", "No fault in")
+	r.Reads("The history is whole", "No fault in", "Signed root", "No witness is named")
 	r.Looks("ledger")
 	r.Presses("Cluster")
 	r.Reads("The only node is healthy", "Writes a second", "Last complete one")

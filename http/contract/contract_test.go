@@ -66,6 +66,9 @@ func (c *apiContract) find(r *http.Request) (found []*endpoint) {
 // there literally.
 func pathFits(pattern, path string) (literals int, ok bool) {
 	want, got := strings.Split(pattern, "/"), strings.Split(path, "/")
+	if strings.HasSuffix(pattern, "/{path}") { // which holds slashes
+		got = strings.SplitN(path, "/", len(want))
+	}
 	if len(want) != len(got) {
 		return 0, false
 	}

@@ -40,6 +40,7 @@ func (w *apiWitness) anotherTenant() string {
 var shared = map[string]bool{
 	"POST /api/qpaynet/requests/{id}/pay": true, "POST /api/qchaingov/proposals/{id}/votes": true,
 	"GET /us/api/v1/states/{countryId}": true, "GET /us/api/v1/cities/{stateId}": true, "GET /tme/api/v1/settlements/{date}": true,
+	"GET /api/veilnetx-ledger/entries/{id}/proof": true, // public, but for its content
 }
 
 // common is what everybody of a tenant knows of. Those of another tenant do not.

@@ -59,7 +59,7 @@ type benchmark struct {
 
 // benchmarks stand in the order in which they run.
 var benchmarks = []benchmark{
-	transfers, postgres, latency, reads, batches, growth, backups, restarts, verification, webhooks, votes, masks, console, authorizations, escrows, texts,
+	transfers, postgres, latency, reads, batches, growth, backups, restarts, verification, webhooks, votes, masks, console, authorizations, escrows, texts, checkpoints,
 	clusterTransfers, clusterBatches, failover, rejoin,
 }
 
