@@ -28,6 +28,7 @@ type Announcement struct {
 	Boot        uint64 // counts starts of this data directory
 	Epoch       uint64
 	DataKeys    []string // fingerprints of those it was given
+	Salts       []string // ids of those it was given
 }
 
 // PeerStatus is what a node says about itself.

@@ -80,7 +80,7 @@ func (n *Node) joinReply(r cluster.JoinRequest) (reply cluster.JoinReply, err er
 	if reply.Certificate, err = authority.IssueFor(r.NodeID, r.Request, time.Now()); err != nil {
 		return reply, fmt.Errorf("certificate: %w", err)
 	}
-	shared := joinSecrets{LedgerID: n.dir.Identity.LedgerID, SaltID: n.salt.ID(), DataKey: n.keyInUse().Fingerprint}
+	shared := joinSecrets{LedgerID: n.dir.Identity.LedgerID, SaltID: n.salt.ID(), Salts: usedSalts(n.db), DataKey: n.keyInUse().Fingerprint}
 	shared.LogKey, shared.SnapshotKey = n.keyForJoiner(logKey), n.keyForJoiner(snapshotKey)
 	if n.config.Mode == settings.Development {
 		own := n.config.Secrets

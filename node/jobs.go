@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -76,23 +77,24 @@ func (n *Node) verifyFor(ctx context.Context, by console.Requester) error {
 // segment has a view of its own, so that pages of the file are let go.
 func (n *Node) scanUpTo(ledgerID string, end *ledgerchain.State) (ledger.Scan, error) {
 	run := ledgerchain.NewRun(ledgerchain.GenesisHead(ledgerID), n.salts)
+	var inTree *ledgerchain.Fault
 	for from := uint64(0); from < end.Head.Size && run.Fault() == nil; from += segmentSize {
 		if !n.running() {
 			return ledger.Scan{}, cluster.ErrStopping
 		}
-		n.scanSegment(run, min(from+segmentSize, end.Head.Size))
+		inTree = cmp.Or(inTree, n.scanSegment(run, min(from+segmentSize, end.Head.Size)))
 		n.jobs.change(func(all *console.Jobs) { all.Verification.Done = run.End().Size })
 	}
 	err, head, now := run.CheckEnd(end), run.End(), store.TimeOf(time.Now())
 	scan := ledger.Scan{OK: err == nil, To: head.Size, Head: head.Chain[:], At: now, Recorded: now}
-	if fault := run.Fault(); fault != nil {
-		scan.BrokenAt, scan.Reason, err = fault.Index+1, string(fault.Reason), nil
+	if fault := cmp.Or(run.Fault(), inTree); fault != nil {
+		scan.OK, scan.BrokenAt, scan.Reason, err = false, fault.Index+1, string(fault.Reason), nil
 	}
 	return scan, err
 }
 
-// scanSegment takes damaged pages for damaged rows.
-func (n *Node) scanSegment(run *ledgerchain.Run, to uint64) {
+// scanSegment takes damaged pages for damaged rows. It returns what is wrong with their tiles.
+func (n *Node) scanSegment(run *ledgerchain.Run, to uint64) *ledgerchain.Fault {
 	v := n.db.Latest()
 	defer v.Close()
 	defer func() {
@@ -100,7 +102,9 @@ func (n *Node) scanSegment(run *ledgerchain.Run, to uint64) {
 			run.Damaged(fmt.Errorf("%v", fault))
 		}
 	}()
+	from := run.End().Size
 	ledgerchain.VerifyRows(v, run, to)
+	return ledgerchain.VerifyTree(v, from, run.End().Size)
 }
 
 // endVerification records a result. A follower's success does not become the cluster's

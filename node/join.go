@@ -67,7 +67,8 @@ type JoinFlags struct {
 type joinSecrets struct {
 	LedgerID string
 	SaltID   ledgerchain.SaltID
-	DataKey  string // fingerprint of the one in use
+	Salts    []ledgerchain.SaltID // all that the chain has used
+	DataKey  string               // fingerprint of the one in use
 	// The keys of the audit trail, where they are files of the data directory.
 	LogKey, SnapshotKey string `json:",omitempty"`
 	// What development has made up; production brings its own.
@@ -159,14 +160,14 @@ func (s Secrets) fit(shared joinSecrets) error {
 	if s.Salt == "" {
 		return nil
 	}
-	salt, err := ledgerchain.NewSalt([]byte(s.Salt))
+	salt, salts, err := parseSalts(s.Salt)
 	if err != nil {
 		return err
 	}
 	if salt.ID() != shared.SaltID {
 		return refused("VEILNETX_SALT is %s, the cluster has %s", salt.ID(), shared.SaltID)
 	}
-	return nil
+	return holdsSalts(salts, shared.Salts)
 }
 
 // tokenHash is how the state knows the secret of a join token.

@@ -205,16 +205,15 @@ func (n *Node) openDir() (err error) {
 	if len(made) > 0 {
 		n.logger.Info("secrets generated for development", "files", made)
 	}
-	if n.salt, err = ledgerchain.NewSalt([]byte(n.config.Secrets.Salt)); err != nil {
+	if n.salt, n.salts, err = parseSalts(n.config.Secrets.Salt); err != nil {
 		return err
 	}
 	if n.given, err = secret.NewDataKeys(string(n.config.Secrets.Data)); err != nil {
 		return err
 	}
-	n.salts, err = ledgerchain.NewKeyRing(n.salt)
 	n.logger.Info("starting", "version", n.config.Version, "node", n.dir.Identity.NodeID, "cluster", n.dir.Identity.ClusterID,
 		"ledger", n.dir.Identity.LedgerID, "config", n.config.summary())
-	return err
+	return nil
 }
 
 // clean removes what a process that ended in the middle of a transfer has left.
@@ -246,7 +245,7 @@ func (n *Node) openState() error {
 	if err != nil {
 		return refused("%v", err)
 	}
-	if err := errors.Join(checkSalt(n.db, n.salt), n.checkOwnFiles()); err != nil {
+	if err := errors.Join(checkSalts(n.db, n.salts), n.checkOwnFiles()); err != nil {
 		return err
 	}
 	n.makeChainKey() // of a salt that is known to be right
@@ -254,31 +253,10 @@ func (n *Node) openState() error {
 	observe := n.metrics.machine(n.diverged)
 	observe.Answered = n.recent.Answered
 	n.machine, err = fsm.NewMachine(fsm.Options{
-		DB: n.db, Modules: modules.All(), Salt: n.salt, Node: n.dir.Identity.NodeID,
+		DB: n.db, Modules: modules.All(), Salt: n.salt, Salts: n.salts, Node: n.dir.Identity.NodeID,
 		Retention: modules.Retention, Logger: n.logger, Halt: n.fatal, Observe: observe,
 	})
 	return err
-}
-
-// checkSalt refuses a state that was written under another salt, and names both: it
-// must not look like a broken chain.
-func checkSalt(db *store.DB, salt *ledgerchain.Salt) error {
-	v := db.Latest()
-	defer v.Close()
-	state, err := ledgerchain.StateOf(v)
-	if errors.Is(err, ledgerchain.ErrNotFounded) {
-		return nil
-	}
-	if err != nil {
-		return err
-	}
-	if own := salt.ID(); !state.Head.AnySalt && state.Head.SaltID != own {
-		return refused("the chain was written under salt %s, VEILNETX_SALT is %s", state.Head.SaltID, own)
-	}
-	if named, ok := fsm.ClusterOf(v); ok && state.Head.AnySalt && named.SaltID != salt.ID() {
-		return refused("the ledger was founded under salt %s, VEILNETX_SALT is %s", named.SaltID, salt.ID())
-	}
-	return nil
 }
 
 func (n *Node) openCluster() error {
@@ -364,7 +342,7 @@ func (n *Node) requestOf(actor fsm.Actor, command string, payload []byte) []byte
 }
 
 func (n *Node) tasks() []task.Task {
-	all := []task.Task{task.Expiry(), task.Checkouts(), task.Requests(), task.Votes(), task.Cards(), task.Erasure(), task.Approvals(), task.Assertion(), task.ChainScan(n.salts), task.Days(), n.rewrapDataKeys(),
+	all := []task.Task{task.Expiry(), task.Checkouts(), task.Requests(), task.Votes(), task.Cards(), task.Erasure(), task.Approvals(), task.Assertion(), task.ChainScan(n.salts), task.Seals(), task.Days(), n.rewrapDataKeys(),
 		task.Files(), task.Cases(), task.Escrows(), task.Withdrawals(), task.Issuing(), task.Authorizations(), task.Sandbox(), task.Settlements(), task.Rates(n.egress), task.Alerts(n.egress, n.alerts, n.logger)}
 	all = append(all, n.publishCheckpoints())
 	all = append(all, n.webhooks()...)

@@ -138,7 +138,7 @@ func (n *Node) announcement() cluster.Announcement {
 	a := cluster.Announcement{
 		Version: n.config.Version, MachineMin: fsm.FirstVersion, MachineMax: fsm.NewestVersion,
 		DiskFree: n.disk.free(), Boot: n.boot, Epoch: uint64(v.Applied().Epoch),
-		DataKeys: n.given.Fingerprints(),
+		DataKeys: n.given.Fingerprints(), Salts: saltIDs(n.salts),
 	}
 	if index, digest, ok := n.machine.Digest(); ok {
 		a.DigestIndex, a.Digest = index, bytes.Clone(digest[:])

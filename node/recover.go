@@ -209,7 +209,7 @@ func (r *recovery) open() error {
 	if err != nil {
 		return err
 	}
-	salt, err := ledgerchain.NewSalt([]byte(r.flags.Salt))
+	salt, salts, err := parseSalts(r.flags.Salt)
 	if err != nil {
 		return Usage{fmt.Errorf("VEILNETX_SALT or --salt-file: %w", err)}
 	}
@@ -225,18 +225,18 @@ func (r *recovery) open() error {
 	if err != nil {
 		return refused("%v", err)
 	}
-	if err := r.openLog(salt); err != nil {
+	if err := r.openLog(salt, salts); err != nil {
 		return errors.Join(err, r.db.Abandon())
 	}
 	return nil
 }
 
-func (r *recovery) openLog(salt *ledgerchain.Salt) (err error) {
-	if err := checkSalt(r.db, salt); err != nil {
+func (r *recovery) openLog(salt *ledgerchain.Salt, salts *ledgerchain.KeyRing) (err error) {
+	if err := checkSalts(r.db, salts); err != nil {
 		return err
 	}
 	r.machine, err = fsm.NewMachine(fsm.Options{
-		DB: r.db, Modules: modules.All(), Salt: salt, Node: r.dir.Identity.NodeID, Retention: modules.Retention,
+		DB: r.db, Modules: modules.All(), Salt: salt, Salts: salts, Node: r.dir.Identity.NodeID, Retention: modules.Retention,
 		Logger: slog.New(slog.DiscardHandler), Halt: r.halted,
 	})
 	if err != nil {

@@ -125,6 +125,10 @@ func (s *Secrets) check(mode string) error {
 		mistakes = append(mistakes, errors.New("VEILNETX_SALT is not set: production does not generate it"))
 	case s.Salt != "" && len(s.Salt) < shortestSecret:
 		mistakes = append(mistakes, fmt.Errorf("VEILNETX_SALT is shorter than %d bytes", shortestSecret))
+	default:
+		if _, err := keyRing(s.Salt); err != nil {
+			mistakes = append(mistakes, fmt.Errorf("VEILNETX_SALT: %w", err))
+		}
 	}
 	if s.Data == "" && production {
 		mistakes = append(mistakes, errors.New("COFFER_DATA_KEY is not set: production does not generate it"))

@@ -53,7 +53,7 @@ func (n *Node) openServer() error {
 		return err
 	}
 	operators, err := coffer.NewAdmin(coffer.AdminOptions{
-		Reader: n, Deps: admin.Deps{Proposer: n, Personal: n.personal, AuditKeys: n.publicAuditKeys, ResetLink: n.office.ResetLink, Status: n.status, Cluster: n, User: userOf, Describe: n.describe, Logger: n.logger}, Epoch: n.epoch, Reasons: n.Reasons,
+		Reader: n, Deps: admin.Deps{Proposer: n, Personal: n.personal, AuditKeys: n.publicAuditKeys, NewestSalt: n.newestSalt(), ResetLink: n.office.ResetLink, Status: n.status, Cluster: n, User: userOf, Describe: n.describe, Logger: n.logger}, Epoch: n.epoch, Reasons: n.Reasons,
 		Backup: n.Backup, Metrics: metrics, Profiles: n.config.Pprof, Logger: n.logger, Fatal: n.fatal,
 	})
 	if err != nil {

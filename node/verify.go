@@ -201,17 +201,6 @@ func (r *VerifyReport) unreadable(err error) error {
 	return nil
 }
 
-func keyRing(salt Secret) (*ledgerchain.KeyRing, error) {
-	if salt == "" {
-		return nil, nil
-	}
-	s, err := ledgerchain.NewSalt([]byte(salt))
-	if err != nil {
-		return nil, err
-	}
-	return ledgerchain.NewKeyRing(s)
-}
-
 func (v *verifier) run() error {
 	v.describe()
 	for _, c := range checks {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"runtime"
 	"runtime/debug"
+	"strings"
 	"sync"
 	"sync/atomic"
 
@@ -39,7 +40,7 @@ func (v *verifier) chain(done *Check) error {
 	}
 	if n := run.Unkeyed(); n > 0 && v.salts != nil {
 		done.add(fmt.Errorf("%d entries are under another salt than %s, the one given; the chain goes on under %s",
-			n, v.saltID(), run.End().SaltID))
+			n, strings.Join(saltIDs(v.salts), " or "), run.End().SaltID))
 	}
 	return nil
 }
@@ -85,14 +86,6 @@ func (v *verifier) tree(done *Check) error {
 		done.add(err)
 	}
 	return nil
-}
-
-func (v *verifier) saltID() ledgerchain.SaltID {
-	salt, err := ledgerchain.NewSalt([]byte(v.given.Salt))
-	if err != nil {
-		return ledgerchain.SaltID{}
-	}
-	return salt.ID()
 }
 
 // verifyChain verifies segments of the chain on all processors and joins them

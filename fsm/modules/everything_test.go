@@ -36,6 +36,7 @@ func everything(b *bank.Bank) {
 	b.As(ann)
 	fsmtest.Must(b.Machine, reputation.ClaimStreak, reputation.Claim{Kind: "streak", Source: "bank", Weight: 1})
 	fsmtest.Must(b.Machine, ledger.AppendExternal, ledger.External{Kind: "mint", From: "a", To: "b", Amount: -5, Currency: "EUR", Meta: []byte(`{"n":[1,"x",true]}`)})
+	sealedPeriod(b)
 	clients(b)
 	messages(b)
 	endpoints(b)

@@ -32,6 +32,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/platform"
 	"coffer/fsm/reputation"
+	"coffer/fsm/seal"
 	"coffer/fsm/serial"
 	"coffer/fsm/settings"
 	"coffer/fsm/settlement"
@@ -78,6 +79,7 @@ func All() []fsm.Module {
 		escrow.Module(),
 		exchange.Module(),
 		transfer.Module(),
+		seal.Module(),
 		ticket.Module(),
 		treasury.Module(),
 		checkpoint.Module(),

@@ -8,6 +8,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/approval"
 	"coffer/fsm/identity"
+	"coffer/fsm/seal"
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/personal"
@@ -36,7 +37,8 @@ func (a *area) approvalRoutes() []api.Route {
 		api.Get("/approvals", a.approvals, api.Spec{Summary: "Dangerous acts that wait for a second operator", Auth: auth}),
 		api.Post("/approvals/approve", a.approve, api.Spec{
 			Summary: "Let an act of another operator happen", Auth: auth, Rejections: decisions,
-			Acts: changeRejections.And(settings.UpdateSettings.Rejects...).And(identity.GrantRole.Rejects...).And(fsm.DisarmAlarm.Rejects...),
+			Acts: changeRejections.And(seal.ErrNeeded, seal.ErrSaltUsed, errSaltMissing).
+				And(settings.UpdateSettings.Rejects...).And(identity.GrantRole.Rejects...).And(fsm.DisarmAlarm.Rejects...),
 		}),
 		api.Post("/approvals/reject", a.reject, api.Spec{Summary: "End the wish of another operator", Auth: auth, Rejections: decisions}),
 		api.Post("/approvals/alone", a.alone, api.Spec{
@@ -106,6 +108,10 @@ func (a *area) describeAct(v *store.View, people *personal.Reader, act approval.
 		var change identity.RoleChange
 		err := store.Decode(act.Payload, &change)
 		return "give " + change.Role + " to " + subjectOf(v, people, change.Subject), err
+	case seal.EraseOpenings.Name:
+		return "erase for good the openings of " + strings.Join(approval.InputOf(act, seal.EraseOpenings).Entries, ", "), nil
+	case seal.RotateSalt.Name:
+		return "rotate the chain to salt " + approval.InputOf(act, seal.RotateSalt).ID, nil
 	case identity.ResetFactor.Name, identity.VerifyEmail.Name, identity.OfferReset.Name:
 		var subject identity.Subject
 		err := store.Decode(act.Payload, &subject)
@@ -167,6 +173,11 @@ func (a *area) approve(c *api.Call, in decision) (out Approval, err error) {
 			err = identity.ErrSecondPerson
 		}
 		return out, err
+	}
+	if w.Act.Command == seal.RotateSalt.Name && waits { // members may have changed since it was asked for
+		if err := a.allHaveSalt(c, approval.InputOf(w.Act, seal.RotateSalt).ID); err != nil {
+			return out, err
+		}
 	}
 	if _, err = approval.ApproveDanger.Submit(c, a.Proposer, approval.Decide{ID: in.ID}); err != nil || w.Act.Command != identity.OfferReset.Name {
 		return out, err

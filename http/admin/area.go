@@ -30,6 +30,8 @@ type Deps struct {
 	Hide      func(ctx context.Context, p *personal.Keys, c settings.Change) (settings.Change, error)
 	// AuditKeys returns the public halves of this node's log key and snapshot key.
 	AuditKeys func() (checkpoint.Keys, error)
+	// NewestSalt is the id of the last salt that this node was given.
+	NewestSalt string
 	// ResetLink is where a user chooses a new password.
 	ResetLink func(ctx context.Context, s identity.Subject) (string, error)
 	// User names the user behind a connection as the system knows them; may be nil.
@@ -74,7 +76,7 @@ func Surface(deps Deps) api.Surface {
 			Name: "admin", Prefix: "/admin/v1", Tag: "Admin", StrictFields: true, NoKeys: true,
 			Envelope: api.ProblemDetails{}, ProblemMedia: api.ProblemDetailsMedia,
 			Codes: codes(), Rejections: fsm.Rejections{fsm.ErrNoVote, fsm.ErrSecondOperator, fsm.ErrUnknownOperator},
-			Routes: append(slices.Concat(a.clusterRoutes(), a.userRoutes(), a.keyRoutes(), a.signerRoutes(), a.payoutRoutes(), a.approvalRoutes(), a.reportRoutes()),
+			Routes: append(slices.Concat(a.clusterRoutes(), a.userRoutes(), a.keyRoutes(), a.sealRoutes(), a.signerRoutes(), a.payoutRoutes(), a.approvalRoutes(), a.reportRoutes()),
 				a.auditRoute(),
 				api.Get("/status", a.status, api.Spec{Summary: "This node and its part in the cluster", Auth: api.Require(operator), Read: fsm.Stale}),
 				api.Get("/settings", a.list, api.Spec{Summary: "All settings with default and origin", Auth: api.Require(operator)}),
@@ -95,6 +97,7 @@ func codes() api.Codes {
 		"not_permitted":    {Status: http.StatusForbidden, Message: "Only operators may do this."},
 	}
 	maps.Copy(all, clusterCodes)
+	maps.Copy(all, sealCodes)
 	maps.Copy(all, userCodes)
 	maps.Copy(all, signerCodes)
 	maps.Copy(all, payoutCodes)

@@ -100,6 +100,7 @@ type Member struct {
 	DiskFree  int64    `json:"diskFreeBytes,omitzero"`
 	Healthy   float64  `json:"healthySeconds,omitzero" doc:"Known to the leader only"`
 	Alarms    []string `json:"alarms,omitempty"`
+	Salts     []string `json:"salts,omitempty" doc:"Ids of the chain salts that it was given"`
 	DataKeys  []string `json:"dataKeys,omitempty" doc:"Fingerprints of the data keys that it was given"`
 }
 

@@ -18,25 +18,44 @@ const stepEntries = 32 << 10
 // scanPause keeps a chain that grows fast from being verified all the time.
 const scanPause = 30 * store.Second
 
-// ChainScan verifies the whole chain in the background and puts the result on
+// longestUnscanned leaves a scan four hours to end within a day of the one before.
+const longestUnscanned = 20 * store.Hour
+
+// restPerWork paces a scan: it takes at most a third of a core, and of the disk's time.
+const restPerWork = 2
+
+// ChainScan verifies chain, tiles and Merkle root in the background and puts the result on
 // record, so that chain/verify need not start at the first entry.
 func ChainScan(salts *ledgerchain.KeyRing) Task {
+	settling := Interval{Length: 10 * time.Minute}
+	settling.Begin()
 	return Task{
 		Name: "chainscan",
-		Next: nextScan,
-		Pass: func(ctx context.Context, lead Lead) error { return scanChain(ctx, lead, salts) },
+		Next: func(r store.Reader, now store.Time) (store.Time, bool) {
+			settled, _ := settling.Next(r, now)
+			return nextScan(r, now, settled)
+		},
+		Pass: func(ctx context.Context, lead Lead) error {
+			settling.Begin()
+			return scanChain(ctx, lead, salts)
+		},
 	}
 }
 
+func scanInterval(r store.Reader) int64 { return min(settings.ChainScan.Of(r), longestUnscanned) }
+
 // nextScan is due when the interval is over and the chain has grown, or when
-// too much of it is not verified yet.
-func nextScan(r store.Reader, now store.Time) (store.Time, bool) {
-	interval := settings.ChainScan.Of(r)
+// too much of it is not verified yet. A chain that has not grown is scanned daily,
+// but not before a new leader has settled.
+func nextScan(r store.Reader, now, settled store.Time) (store.Time, bool) {
+	interval := scanInterval(r)
 	size := ledgerchain.Size(r)
 	latest, scanned := ledger.LatestScan(r)
 	switch {
-	case interval == 0 || size == 0 || latest.To == size:
+	case interval == 0 || size == 0:
 		return 0, false
+	case latest.To == size:
+		return max(latest.At.Add(longestUnscanned), settled), true
 	case !scanned:
 		return now, true
 	case latest.OK && size-latest.To > ledger.ScanTail:
@@ -47,18 +66,22 @@ func nextScan(r store.Reader, now store.Time) (store.Time, bool) {
 
 func scanChain(ctx context.Context, lead Lead, salts *ledgerchain.KeyRing) error {
 	var result ledger.Scan
+	var size uint64
 	err := lead.Read(ctx, fsm.Stale, func(v *store.View) error {
-		result = scanStart(v, store.TimeOf(time.Now()))
+		result, size = scanStart(v, store.TimeOf(time.Now())), ledgerchain.Size(v)
 		return nil
 	})
 	if err != nil {
 		return err
 	}
 	for done := false; !done; {
+		began := time.Now()
 		if done, err = scanStep(ctx, lead, salts, &result); err != nil {
 			return err
 		}
-		pause(ctx, time.Millisecond)
+		if !done && result.To < size { // what came since is in memory, and has to be caught up with
+			pause(ctx, restPerWork*time.Since(began))
+		}
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
@@ -71,7 +94,7 @@ func scanChain(ctx context.Context, lead Lead, salts *ledgerchain.KeyRing) error
 // where the scan before ended.
 func scanStart(v *store.View, now store.Time) ledger.Scan {
 	latest, scanned := ledger.LatestScan(v)
-	if !scanned || !latest.OK || latest.At.Add(settings.ChainScan.Of(v)) <= now {
+	if !scanned || !latest.OK || latest.At.Add(scanInterval(v)) <= now {
 		return ledger.Scan{OK: true}
 	}
 	latest.Extends = true
@@ -86,8 +109,11 @@ func scanStep(ctx context.Context, lead Lead, salts *ledgerchain.KeyRing, result
 		if err != nil {
 			return err
 		}
+		if found.Fault == nil {
+			found.Fault = ledgerchain.VerifyTree(v, found.From, found.To)
+		}
 		if found.Fault != nil {
-			result.OK, result.BrokenAt, result.Reason = false, found.Fault.Index+1, string(found.Fault.Reason)
+			result.OK, result.BrokenAt, result.Reason = false, min(found.Fault.Index+1, found.To), string(found.Fault.Reason)
 			done = true
 			return nil
 		}

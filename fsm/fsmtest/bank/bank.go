@@ -15,6 +15,7 @@ import (
 	"coffer/fsm/reputation"
 	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
+	"coffer/ledgerchain"
 	"coffer/store"
 )
 
@@ -38,6 +39,9 @@ func New(t testing.TB, o fsmtest.Options, more ...fsm.Module) *Bank {
 	o.Modules = append(modules.All(), more...)
 	if o.Retention == nil {
 		o.Retention = modules.Retention
+	}
+	if o.Salts == nil {
+		o.Salts, _ = ledgerchain.NewKeyRing(NextSalt)
 	}
 	b := &Bank{Machine: fsmtest.New(t, o)}
 	b.As(fsm.Actor{Tenant: identity.AEVION})

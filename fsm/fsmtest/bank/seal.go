@@ -1,0 +1,24 @@
+package bank
+
+import (
+	"coffer/fsm/fsmtest"
+	"coffer/fsm/seal"
+	"coffer/ledgerchain"
+	"coffer/store"
+)
+
+// NextSalt is a salt to which every bank may rotate.
+var NextSalt, _ = ledgerchain.NewSalt([]byte("the-second-salt-of-all-test-banks"))
+
+// Period is what a seal would commit to now.
+func (b *Bank) Period() (p seal.Period) {
+	b.Read(func(v *store.View) { p = seal.PeriodOf(v, [32]byte{byte(v.Index())}) })
+	return p
+}
+
+// Seal closes the period and returns the id of the entry.
+func (b *Bank) Seal() (entry string) {
+	b.Helper()
+	b.AsNode(func() { entry = fsmtest.Must(b.Machine, seal.ClosePeriod, b.Period()).Entry })
+	return entry
+}

@@ -1,0 +1,100 @@
+package seal
+
+import (
+	"slices"
+
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/fsm/payment"
+	"coffer/fsm/wallet"
+	"coffer/store"
+)
+
+// Rejections of an erasure. Their detail name is the entry.
+var (
+	ErrNoEntry  = fsm.Reject(fsm.NotFound, "no_such_entry")
+	ErrUnsealed = fsm.Reject(fsm.Conflict, "entry_not_sealed")
+	ErrNeeded   = fsm.Reject(fsm.Conflict, "opening_needed")
+)
+
+// Erasure is the input of EraseOpenings.
+type Erasure struct {
+	Entries []string `cbor:"1,keyasint"` // by API id
+}
+
+// Erased counts the openings that were still there.
+type Erased struct {
+	Count int64 `cbor:"1,keyasint"`
+}
+
+// EraseOpenings destroys blinds and payloads for good, all or none. Every hash and balance stays.
+var EraseOpenings = fsm.Command[Erasure, Erased]{
+	Name: "seal.erase_openings/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoEntry, ErrUnsealed, ErrNeeded},
+}
+
+func eraseOpenings(ctx *fsm.Context, c Erasure) (Erased, error) {
+	if ctx.Actor.Kind != fsm.Operator {
+		return Erased{}, fsm.ErrNotPermitted
+	}
+	var indexes []uint64
+	for _, id := range c.Entries {
+		f, err := erasable(ctx, id)
+		if err != nil {
+			return Erased{}, err
+		}
+		if !f.Erased && !slices.Contains(indexes, f.Entry.Index) {
+			indexes = append(indexes, f.Entry.Index)
+		}
+	}
+	if err := EraseOpenings.Agreed(ctx, c); err != nil {
+		return Erased{}, err
+	}
+	for _, index := range indexes {
+		ledger.Erase(ctx, index)
+	}
+	return Erased{Count: int64(len(indexes))}, nil
+}
+
+func erasable(r store.Reader, id string) (ledger.Fact, error) {
+	name := fsm.Text("name", id)
+	f, found := ledger.FindEntry(r, id)
+	if !found {
+		return f, ErrNoEntry.With(name)
+	}
+	if why := needOf(r, &f); why != "" {
+		return f, ErrNeeded.With(name, fsm.Text("reason", why))
+	}
+	if latest, _ := ledger.LatestSeal(r); f.Entry.Index >= latest.Size {
+		return f, ErrUnsealed.With(name)
+	}
+	return f, nil
+}
+
+// needOf says why the books cannot do without an opening; it is empty if they can.
+func needOf(r store.Reader, f *ledger.Fact) string {
+	if f.Module == ledger.AuditModule {
+		return "is read by every verification"
+	}
+	for _, leg := range f.Legs {
+		switch a, _ := ledger.Get(r, leg.Account); {
+		case a.Tenant == identity.VirtuOZ:
+			return "is part of a history that is replayed"
+		case a.Code == ledger.Settlement:
+			return "is a line of a partner's statement"
+		case a.Code == ledger.Waiting && a.Balance() > 0:
+			return "is of money that waits for a wallet"
+		}
+	}
+	if len(f.Legs) == 0 {
+		return ""
+	}
+	if f.PublicText("originalTransactionId") != "" || wallet.RefundedOf(r, &ledger.Movement{Height: f.Entry.Index + 1}) > 0 {
+		return "is a refund, or what one gave back"
+	}
+	m, _ := ledger.Find(r, f.Transaction())
+	if p, ok := payment.OfMovement(r, &m); ok && p.EndedAt == 0 {
+		return "is of a payout under way"
+	}
+	return ""
+}

@@ -1,0 +1,63 @@
+package seal
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/ledgerchain"
+	"coffer/store"
+)
+
+// ErrStale answers balances that do not follow the latest seal, by size or key, or lie beyond the chain.
+var ErrStale = fsm.Reject(fsm.Conflict, "seal_stale")
+
+// Period is the input of ClosePeriod. The record of operators shows neither root nor key.
+type Period struct {
+	Size     uint64           `cbor:"1,keyasint"`
+	Balances uint64           `cbor:"2,keyasint"`
+	Root     ledgerchain.Hash `cbor:"3,keyasint" json:"-"`
+	Key      [32]byte         `cbor:"4,keyasint" json:"-"`
+}
+
+// PeriodOf reads all balances of a view. The random key is for the first seal; the others keep
+// that one, so that the seal key of a snapshot opens them all.
+func PeriodOf(v *store.View, key [32]byte) Period {
+	if latest, sealed := ledger.LatestSeal(v); sealed {
+		key = latest.Key
+	}
+	s := ledger.SealOf(v, key)
+	return Period{Size: s.Size, Balances: s.Balances, Root: s.Root, Key: s.Key}
+}
+
+// ClosePeriod writes an entry of kind seal. Payments go on while its root is computed.
+var ClosePeriod = fsm.Command[Period, Appended]{
+	Name: "seal.close_period/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrStale, ledger.ErrUnfounded},
+}
+
+func closePeriod(ctx *fsm.Context, c Period) (Appended, error) {
+	if ctx.Actor.Kind != fsm.Operator && ctx.Actor.Kind != fsm.Node {
+		return Appended{}, fsm.ErrNotPermitted
+	}
+	latest, sealed := ledger.LatestSeal(ctx)
+	if c.Size < latest.Height || c.Size > ledger.Size(ctx) || sealed && c.Key != latest.Key {
+		return Appended{}, ErrStale
+	}
+	posted, err := ledger.AppendSeal(ctx, ledger.Seal{Size: c.Size, Balances: c.Balances, Root: c.Root, Key: c.Key})
+	if err != nil {
+		return Appended{}, err
+	}
+	return Appended{posted.Entry()}, nil
+}
+
+// OpenSince returns the time of the first entry that no seal covers. A seal alone opens no period.
+func OpenSince(r store.Reader) (store.Time, bool) {
+	latest, _ := ledger.LatestSeal(r)
+	first := latest.Size
+	if first+1 == latest.Height {
+		first++
+	}
+	if first >= ledger.Size(r) {
+		return 0, false
+	}
+	entry, _ := ledgerchain.EntryAt(r, first)
+	return store.Time(entry.Time), true
+}

@@ -1,0 +1,101 @@
+package admin
+
+import (
+	"crypto/rand"
+	"net/http"
+	"slices"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/fsm/seal"
+	"coffer/http/api"
+	"coffer/store"
+)
+
+func (a *area) sealRoutes() []api.Route {
+	auth := api.Require(operator)
+	return []api.Route{
+		api.Post("/audit/seal", a.sealBalances, api.Spec{Summary: "Commit all balances to the chain", Auth: auth, Rejections: seal.ClosePeriod.Rejects}),
+		api.Post("/audit/erase", a.eraseOpenings, api.Spec{Summary: "Erase openings that a seal covers", Auth: auth, Rejections: seal.EraseOpenings.Rejects}),
+		api.Post("/audit/rotate-salt", a.rotateSalt, api.Spec{
+			Summary: "Go on under the newest salt of this node", Auth: auth, Rejections: seal.RotateSalt.Rejects.And(errSaltMissing),
+		}),
+	}
+}
+
+// errSaltMissing keeps members from stopping at a rotation.
+var errSaltMissing = fsm.Reject(fsm.Conflict, "salt_missing")
+
+var sealCodes = api.Codes{
+	ledger.ErrUnfounded.Code: {Status: http.StatusServiceUnavailable, Message: "The ledger is not founded yet."},
+	seal.ErrStale.Code:       {Status: http.StatusConflict, Message: "Another seal was written meanwhile."},
+	seal.ErrNoEntry.Code:     {Status: http.StatusNotFound, Message: "The chain has no such entry:"},
+	seal.ErrUnsealed.Code:    {Status: http.StatusConflict, Message: "Run coffer audit seal first. No seal covers"},
+	seal.ErrNeeded.Code:      {Status: http.StatusConflict, Message: "Nothing was erased:"},
+	seal.ErrSaltUsed.Code:    {Status: http.StatusConflict, Message: "Add a line 'next: SALT' to VEILNETX_SALT and restart. The chain has used"},
+	errSaltMissing.Code:      {Status: http.StatusConflict, Message: "These members lack the new salt, or do not answer:"},
+}
+
+// Sealed is an entry that commits to all balances.
+type Sealed struct {
+	Entry    string `json:"entry"`
+	Size     uint64 `json:"size" doc:"The balances are those after so many entries"`
+	Balances uint64 `json:"balances" doc:"How many are not zero"`
+}
+
+func (a *area) sealBalances(c *api.Call, _ api.Empty) (Sealed, error) {
+	var period seal.Period
+	_, _ = rand.Read(period.Key[:]) // it never fails
+	err := c.Read(func(v *store.View) error {
+		period = seal.PeriodOf(v, period.Key)
+		return nil
+	})
+	if err != nil {
+		return Sealed{}, err
+	}
+	done, err := seal.ClosePeriod.Submit(c, a.Proposer, period)
+	return Sealed{done.Entry, period.Size, period.Balances}, err
+}
+
+// Erasure names entries by their ids.
+type Erasure struct {
+	Entries []string `json:"entries" validate:"required,min=1,max=100,dive,max=100"`
+}
+
+// Erased is the answer to an Erasure.
+type Erased struct {
+	Count int64 `json:"erased" doc:"Without those that were erased before"`
+}
+
+func (a *area) eraseOpenings(c *api.Call, in Erasure) (Erased, error) {
+	done, err := seal.EraseOpenings.Submit(c, a.Proposer, seal.Erasure(in))
+	return Erased(done), err
+}
+
+// SaltRotated is the last entry under a salt.
+type SaltRotated struct {
+	Entry  string `json:"entry"`
+	SaltID string `json:"saltId" doc:"Of the next entry"`
+}
+
+func (a *area) rotateSalt(c *api.Call, _ api.Empty) (SaltRotated, error) {
+	if err := a.allHaveSalt(c, a.NewestSalt); err != nil {
+		return SaltRotated{}, err
+	}
+	done, err := seal.RotateSalt.Submit(c, a.Proposer, seal.NextSalt{ID: a.NewestSalt})
+	return SaltRotated{done.Entry, a.NewestSalt}, err
+}
+
+func (a *area) allHaveSalt(c *api.Call, id string) error {
+	var without []string
+	for _, m := range a.Cluster.Peers(c).Members {
+		if !slices.Contains(m.Salts, id) {
+			without = append(without, m.ID)
+		}
+	}
+	if len(without) > 0 {
+		return errSaltMissing.With(fsm.Text("name", strings.Join(without, ", ")))
+	}
+	return nil
+}

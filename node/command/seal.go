@@ -1,0 +1,47 @@
+package command
+
+import (
+	"context"
+	"fmt"
+
+	"coffer/node"
+)
+
+// sealCommands are those of coffer audit that write to the chain.
+type sealCommands struct {
+	Seal       sealCommand       `cmd:"" help:"Commit all balances to the chain. The setting COFFER_SEAL_EVERY does so each day or month."`
+	Erase      eraseCommand      `cmd:"" help:"Destroy for good the content of entries that a seal covers. The histories of their accounts end there."`
+	RotateSalt rotateSaltCommand `cmd:"" help:"Go on under the last line 'next: SALT' of VEILNETX_SALT. All nodes must have it."`
+}
+
+type sealCommand struct{}
+
+func (sealCommand) Run(ctx context.Context, a *auditCommand) error {
+	done, err := node.NewOperator(a.DataDir).Seal(ctx)
+	if err == nil {
+		fmt.Printf("entry %s seals %d balances after %d entries\n", done.Entry, done.Balances, done.Size)
+	}
+	return err
+}
+
+type eraseCommand struct {
+	Entries []string `arg:"" name:"entry" help:"Up to 100 ids that begin with vnx_."`
+}
+
+func (e *eraseCommand) Run(ctx context.Context, a *auditCommand) error {
+	done, err := node.NewOperator(a.DataDir).Erase(ctx, e.Entries)
+	if err == nil {
+		fmt.Printf("%d openings erased\n", done.Count)
+	}
+	return err
+}
+
+type rotateSaltCommand struct{}
+
+func (rotateSaltCommand) Run(ctx context.Context, a *auditCommand) error {
+	done, err := node.NewOperator(a.DataDir).RotateSalt(ctx)
+	if err == nil {
+		fmt.Printf("after entry %s the chain goes on under salt %s\n", done.Entry, done.SaltID)
+	}
+	return err
+}
