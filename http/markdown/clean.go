@@ -15,6 +15,7 @@ import (
 const (
 	maxMarks     = 4000    // in one paragraph
 	maxNesting   = 32      // quotes and lists that begin in one line
+	maxIndent    = 256     // columns before a line's text: lists nest by them, and each later line visits all
 	maxCells     = 50_000  // of all tables
 	maxLinkBytes = 1 << 20 // of all addresses and titles, as often as they are referred to
 	maxVariables = 500
@@ -27,27 +28,47 @@ var ErrIntricate = errors.New("has too much markup: nesting, table cells, links 
 // Clean returns content without raw HTML in its bodies. Code keeps its tags, which are shown as text.
 func Clean(c content.Content) (_ content.Content, err error) {
 	c.Sections = slices.Clone(c.Sections)
+	var spent weight
 	for i := range c.Sections {
-		if c.Sections[i].Body, err = clean(c.Sections[i].Body); err != nil {
+		if c.Sections[i].Body, err = spent.clean(c.Sections[i].Body); err != nil {
 			return c, err
 		}
 	}
-	c.Body, err = clean(c.Body)
+	c.Body, err = spent.clean(c.Body)
 	return c, err
 }
 
-func clean(source string) (string, error) {
+// weight is what the links of a document come to, each as often as it is referred to.
+type weight struct{ bytes, variables int }
+
+func (w *weight) link(address, title []byte) {
+	if w.bytes += len(address) + len(title); w.bytes <= maxLinkBytes {
+		w.variables += strings.Count(string(address)+string(title), standIn)
+	}
+}
+
+func (w *weight) clean(source string) (string, error) {
 	for pass := 0; pass < maxPasses && !intricate(source); pass++ {
-		raw, linkBytes := inspect(source)
-		if linkBytes > maxLinkBytes {
-			break
-		}
+		raw, links := inspect(source)
 		if len(raw) == 0 {
-			return source, nil
+			return source, w.add(source, links)
 		}
 		source = without(source, raw)
 	}
 	return "", ErrIntricate
+}
+
+// add counts the links of a source, also as Fill reads it: without braces and blanks more is a link.
+func (w *weight) add(source string, links weight) error {
+	var filled weight
+	if text := content.Fill(source, func(string) string { return standIn }); text != source {
+		_, filled = inspect(text)
+	}
+	w.bytes, w.variables = w.bytes+max(links.bytes, filled.bytes), w.variables+filled.variables
+	if w.bytes > maxLinkBytes || w.variables > maxVariables {
+		return ErrIntricate
+	}
+	return nil
 }
 
 // intricate judges without parsing, since parsing is what would take long.
@@ -61,16 +82,21 @@ func intricate(source string) bool {
 			marks += strings.Count(line, mark)
 		}
 		columns = max(columns, strings.Count(line, "|"))
-		lead := line[:len(line)-len(strings.TrimLeft(line, ">-+*.)0123456789 \t"))]
-		if cells += columns; marks > maxMarks || cells > maxCells || max(strings.Count(lead, ">"), len(strings.Fields(lead))) > maxNesting {
+		if cells += columns; marks > maxMarks || cells > maxCells || deep(line) {
 			return true
 		}
 	}
 	return strings.Count(source, "{{") > maxVariables
 }
 
+// deep tells that a line begins or continues too many quotes and lists.
+func deep(line string) bool {
+	lead := line[:len(line)-len(strings.TrimLeft(line, ">-+*.)0123456789 \t"))]
+	return max(strings.Count(lead, ">"), len(strings.Fields(lead))) > maxNesting || strings.Count(lead, " ")+4*strings.Count(lead, "\t") > maxIndent
+}
+
 // inspect finds the raw HTML of a source, and weighs its links.
-func inspect(source string) (raw []text.Segment, linkBytes int) {
+func inspect(source string) (raw []text.Segment, links weight) {
 	_ = ast.Walk(converter.Parser().Parse(text.NewReader([]byte(source))), func(node ast.Node, entering bool) (ast.WalkStatus, error) { // it never fails
 		if !entering {
 			return ast.WalkContinue, nil
@@ -83,13 +109,13 @@ func inspect(source string) (raw []text.Segment, linkBytes int) {
 				raw = append(raw, n.ClosureLine)
 			}
 		case *ast.Link:
-			linkBytes += len(n.Destination) + len(n.Title)
+			links.link(n.Destination, n.Title)
 		case *ast.Image:
-			linkBytes += len(n.Destination) + len(n.Title)
+			links.link(n.Destination, n.Title)
 		}
 		return ast.WalkContinue, nil
 	})
-	return raw, linkBytes
+	return raw, links
 }
 
 // without cuts parts out of a source. Their line ends stay, so that paragraphs stay apart.

@@ -17,7 +17,7 @@ func TestRawHTMLIsDroppedAndCodeIsKept(t *testing.T) {
 		"|a|\n|-|\n|<i>b|":                     "|a|\n|-|\n|b|",
 		"`<b>` <https://a.example>\n\n    <i>": "`<b>` <https://a.example>\n\n    <i>",
 	} {
-		if got, err := clean(source); got != want || err != nil {
+		if got, err := new(weight).clean(source); got != want || err != nil {
 			t.Errorf("%q becomes %q, %v", source, got, err)
 		}
 	}
@@ -25,14 +25,30 @@ func TestRawHTMLIsDroppedAndCodeIsKept(t *testing.T) {
 
 func TestWhatWouldBlowUpIsRefused(t *testing.T) {
 	many := strings.Repeat
+	var stairs string
+	for step := range 20 {
+		stairs += many("\t", 16*step) + many("- ", 32) + "a\n"
+	}
 	for name, source := range map[string]string{
 		"quotes": many(">", 1000), "lists": many("- ", 1000) + "a", "brackets": many("[a](", 50_000), "variables": many("{{a}}", 1000),
-		"cells":      many("|a", 1000) + "\n" + many("|-", 1000) + many("\nb", 1000),
-		"references": "[a]: /" + many("x", 10_000) + many("\n\n[a]", 1000),
+		"cells":                     many("|a", 1000) + "\n" + many("|-", 1000) + many("\nb", 1000),
+		"references":                "[a]: /" + many("x", 10_000) + many("\n\n[a]", 1000),
+		"references to variables":   "[a]: /" + many("{{v}}", 100) + many("\n\n[a]", 100),
+		"references once filled in": "[a]: /{{ v }}" + many("x", 10_000) + many("\n\n[a]", 400),
+		"lists over many lines":     stairs,
 	} {
-		if _, err := clean(source); !errors.Is(err, ErrIntricate) {
+		if _, err := new(weight).clean(source); !errors.Is(err, ErrIntricate) {
 			t.Errorf("%s: %v", name, err)
 		}
+	}
+}
+
+func TestSectionsShareOneLimit(t *testing.T) {
+	heavy := content.Section{Body: "[a]: /" + strings.Repeat("x", 1000) + strings.Repeat("\n\n[a]", 600)}
+	_, one := Clean(content.Content{Sections: []content.Section{heavy}})
+	_, two := Clean(content.Content{Sections: []content.Section{heavy, heavy}})
+	if one != nil || !errors.Is(two, ErrIntricate) {
+		t.Errorf("one: %v, two: %v", one, two)
 	}
 }
 
@@ -55,7 +71,7 @@ func FuzzNothingRuns(f *testing.F) {
 	f.Add("<svg onload=x>\n\n[a](JaVa&#115;cript:x) ![](data:image/svg+xml;base64,AA) [b](java{{v}})", "script:x")
 	f.Add(`[a](/ "{{v}}") {{v}}`, `" onclick="x"><script>`)
 	f.Fuzz(func(t *testing.T, source, value string) {
-		cleaned, err := clean(source)
+		cleaned, err := new(weight).clean(source)
 		if err != nil {
 			return
 		}
