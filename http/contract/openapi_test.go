@@ -41,10 +41,30 @@ func TestOpenAPI(t *testing.T) {
 					checkDocument(t, loadDocument(t, body), whole, path.Dir(d.Path))
 				})
 			}
+			for _, path := range ofServer[surface.Name] {
+				checkPlain(t, n, whole, path)
+				whole.Paths.Delete(path)
+			}
 			t.Run("routes", func(t *testing.T) { checkInventory(t, &surface, whole) })
 			t.Run("methods", func(t *testing.T) { checkMethods(t, n, whole) })
 			t.Run("tags", func(t *testing.T) { checkTags(t, whole) })
 		})
+	}
+}
+
+// ofServer are the paths in a surface's document that the server answers without a route.
+var ofServer = map[string][]string{"virtuoz": {"/docs", "/metrics"}}
+
+// checkPlain wants the node to answer such a path as the document says.
+func checkPlain(t *testing.T, n *node.Node, document *openapi3.T, path string) {
+	response, err := http.Get(n.URL() + path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	response.Body.Close()
+	item, media := document.Paths.Value(path), response.Header.Get("Content-Type")
+	if item == nil || response.StatusCode != http.StatusOK || item.Get.Responses.Status(http.StatusOK).Value.Content.Get(media) == nil {
+		t.Errorf("%s answers %s as %s, which the document does not say", path, response.Status, media)
 	}
 }
 

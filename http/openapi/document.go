@@ -27,6 +27,8 @@ type Options struct {
 	Relative bool
 	// Without leaves out routes below these paths, as they are written.
 	Without []string
+	// Plain are further paths, which have no route.
+	Plain []Plain
 	// Extra are further members of the document. Their names begin with x-.
 	Extra map[string]any
 }
@@ -50,6 +52,11 @@ func Document(s api.Surface, o Options) ([]byte, error) {
 	}
 	if err := d.routes(d.add); err != nil {
 		return nil, err
+	}
+	for _, p := range o.Plain {
+		if err := d.addPlain(p); err != nil {
+			return nil, err
+		}
 	}
 	return d.bytes()
 }

@@ -27,10 +27,16 @@ var tags = []openapi.Tag{
 	{Name: "Platform", Description: "Status, readiness, signed reloads and this document"},
 }
 
+// ofServer are the paths of the contract that the server answers for all surfaces.
+var ofServer = []openapi.Plain{
+	{Path: "/docs", Tag: "Platform", Summary: "API browser", Media: "text/html", Absent: "VIRTUOZ_DOCS_ENABLED is false"},
+	{Path: "/metrics", Tag: "Platform", Summary: "Metrics for Prometheus", Media: "text/plain", Absent: "In production only the operators' listener has them"},
+}
+
 // describe serves the OpenAPI document twice: for programs, and for the API browser,
 // which can be switched off.
 func describe(s api.Services, surface *api.Surface) {
-	options := openapi.Options{Title: surface.Title, Version: s.Version, Description: description, Tags: tags, Contact: "support@evopay.biz", Servers: []string{"/"}}
+	options := openapi.Options{Title: surface.Title, Version: s.Version, Description: description, Tags: tags, Contact: "support@evopay.biz", Servers: []string{"/"}, Plain: ofServer}
 	document := openapi.Served{Area: "virtuoz-platform", Pattern: "/openapi.json", Options: func(string) openapi.Options { return options }}
 	forBrowser := document
 	forBrowser.Pattern, forBrowser.Offered = "/openapi-ui.json", settings.VirtuOZDocs.Of
