@@ -59,7 +59,8 @@ func (w *Withdrawal) Signable(r store.Reader, now store.Time) bool {
 // Rollback is the input of RollBack.
 type Rollback struct {
 	ID     store.ID `cbor:"1,keyasint"`
-	Reason string   `cbor:"2,keyasint"` // encrypted; the owner reads it
+	Reason string   `cbor:"2,keyasint"`           // encrypted; the owner reads it
+	Epoch  uint32   `cbor:"3,keyasint,omitempty"` // as that of an Allocation
 }
 
 // RollBack frees the money of an unsigned withdrawal. Of a signed one staff can only ask the signer.
@@ -70,7 +71,7 @@ func rollBack(ctx *fsm.Context, c Rollback) (Withdrawal, error) {
 	switch w.Reason = c.Reason; {
 	case err != nil:
 	case w.Status.State() == Requested:
-		err = w.free(ctx)
+		err = w.abandon(ctx, c.Epoch)
 	case w.Status == Signed && store.ID(ctx.Actor.ID) != w.User:
 		w.become(ctx, Cancelling)
 	default:

@@ -53,7 +53,7 @@ func (w *Withdrawal) attend(ctx *fsm.Context) error {
 	switch w.PlayAt = 0; {
 	case w.Status == AwaitingSignatures:
 		w.Cause = "expired"
-		return w.free(ctx)
+		return w.abandon(ctx, firstEpoch)
 	case !w.onSandbox(ctx): // a real signer has come meanwhile
 		withdrawals.Put(ctx, *w)
 		return nil

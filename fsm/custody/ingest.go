@@ -42,6 +42,7 @@ type Observation struct {
 	Reason        string     `cbor:"12,keyasint,omitempty"` // encrypted
 	Height        uint64     `cbor:"13,keyasint,omitempty"`
 	Parties       Parties    `cbor:"14,keyasint,omitempty"`
+	Epoch         uint32     `cbor:"15,keyasint,omitempty"` // as that of an Allocation
 }
 
 // Ingested is the result of Ingest.
@@ -65,12 +66,16 @@ func ingest(ctx *fsm.Context, o Observation) (out Ingested, err error) {
 	case !known:
 		return out, ErrAsset
 	}
-	w := watchIn(ctx, n, firstEpoch)
+	w := watchIn(ctx, n, o.Epoch)
 	switch o.At = max(o.At, 1); o.Type { // zero is never
 	case TransferIn, TransferInGone:
 		out.Deposit, out.Applied, err = observeDeposit(ctx, &o)
 	case TransferOut, TransferOutFailed:
-		out.Withdrawal, out.Applied, err = observeWithdrawal(ctx, &o)
+		if w.Epoch > firstEpoch && !withdrawals.Has(ctx, o.Withdrawal) {
+			out.Applied, err = observeForgotten(ctx, n, &o)
+		} else {
+			out.Withdrawal, out.Applied, err = observeWithdrawal(ctx, &o)
+		}
 	default:
 		out.Applied, w.Height = w.HeardAt == 0 || o.Height > w.Height, max(w.Height, o.Height)
 	}

@@ -24,6 +24,7 @@ var watches = store.NewTable("custody.watches", func(w *Watch) store.Text { retu
 const (
 	firstEpoch = 1
 	skipped    = 1000 // addresses, for each restore
+	maxSkips   = 8    // at once: an operator may name any epoch, and deriving holds up the log
 	// MaxSilence is how long the scanner may say nothing of a network.
 	MaxSilence = 10 * store.Minute
 )
@@ -65,11 +66,12 @@ func watchIn(ctx *fsm.Context, n asset.Network, epoch uint32) Watch {
 		epoch = max(epoch, e.Epoch)
 	}
 	w := WatchOf(ctx, n.Name)
-	for ; w.Epoch < epoch; w.Epoch++ {
+	if w.Epoch < epoch {
 		key := accountKey(ctx, n)
-		for range skipped {
+		for range skipped * min(epoch-w.Epoch, maxSkips) {
 			w.derive(ctx, key, "")
 		}
+		w.Epoch = epoch
 	}
 	return w
 }

@@ -59,5 +59,5 @@ func (w *Withdrawal) Decline(ctx *fsm.Context) error {
 		return nil
 	}
 	w.Cause = "declined"
-	return w.free(ctx)
+	return w.abandon(ctx, firstEpoch)
 }

@@ -44,7 +44,7 @@ func CreditDeposit(ctx *fsm.Context, id store.ID, owed ledger.Amount) error {
 		t.raise(ctx, "")
 	}
 	err := t.post(ctx, ledger.Posting{Debit: house(ledger.Funding, t.Currency, payment.Custody), Credit: to, Amount: t.Amount})
-	if owed = min(owed, t.debt(ctx)); err != nil || owed <= 0 {
+	if owed = min(owed, t.Debt(ctx)); err != nil || owed <= 0 {
 		return err
 	}
 	rest := begin(ctx, "tx", Transaction{Type: Reversal, User: t.User, Amount: owed, Currency: t.Currency, Reference: t.Reference})
@@ -59,12 +59,12 @@ func RevokeDeposit(ctx *fsm.Context, id store.ID) (owed ledger.Amount, err error
 		t.become(ctx, Declined, 0)
 		return 0, t.expect(ctx, -t.Amount)
 	}
-	before := t.debt(ctx)
+	before := t.Debt(ctx)
 	if t.Status == Posted { // else staff have taken it back
 		err = t.reverse(ctx, t.Amount)
 	}
 	t.raise(ctx, "")
-	if owed = t.debt(ctx) - before; owed > 0 {
+	if owed = t.Debt(ctx) - before; owed > 0 {
 		t.doubtWithdrawals(ctx)
 	}
 	return owed, err
@@ -84,5 +84,5 @@ func (t *Transaction) receivable() store.ID {
 	return house(ledger.Receivable, t.Currency, string(t.User))
 }
 
-// debt is all that the customer of a transaction owes in its currency.
-func (t *Transaction) debt(r store.Reader) ledger.Amount { return -available(r, t.receivable()) }
+// Debt is all that the customer of a transaction owes in its currency.
+func (t *Transaction) Debt(r store.Reader) ledger.Amount { return -available(r, t.receivable()) }

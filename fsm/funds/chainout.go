@@ -70,6 +70,13 @@ func (o Outflow) Claim(ctx *fsm.Context) (store.ID, error) {
 	return t.ID, err
 }
 
+// FlagForgotten shows staff that a chain has a withdrawal of an unknown owner and amount. It moves no money.
+func (o Outflow) FlagForgotten(ctx *fsm.Context) {
+	t := o.begin(ctx, CryptoWithdrawal)
+	t.become(ctx, Posted, 0)
+	t.raise(ctx, "")
+}
+
 // Waive reverses the transaction of Claim, whose money has stayed after all.
 func (o Outflow) Waive(ctx *fsm.Context, claim store.ID) error {
 	t, _ := transactions.Get(ctx, claim)

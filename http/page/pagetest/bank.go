@@ -4,7 +4,6 @@ package pagetest
 import (
 	"bytes"
 	"context"
-	"crypto/rand"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -33,6 +32,8 @@ type Bank struct {
 	URL      string
 	Node     *node.Node
 	Operator *node.Operator
+
+	config node.Config
 }
 
 // Open starts a node, whose environment has names and values in turns.
@@ -59,6 +60,11 @@ func OpenAt(t *testing.T, clock func() time.Time, variables ...string) *Bank {
 	}); err != nil {
 		t.Fatal(err)
 	}
+	return start(t, c)
+}
+
+func start(t *testing.T, c node.Config) *Bank {
+	t.Helper()
 	n, err := node.Start(t.Context(), c)
 	if err != nil {
 		t.Fatal(err)
@@ -68,15 +74,13 @@ func OpenAt(t *testing.T, clock func() time.Time, variables ...string) *Bank {
 			t.Error(err)
 		}
 	})
-	return &Bank{t, n.URL(), n, node.NewOperator(c.DataDir)}
+	return &Bank{t, n.URL(), n, node.NewOperator(c.DataDir), c}
 }
 
 // OpenProduction starts a node without a sandbox, whose staff need second factors.
 func OpenProduction(t *testing.T, variables ...string) *Bank {
 	t.Helper()
-	for _, name := range []string{"AUTH_JWT_SECRET", "VEILNETX_SALT", "COFFER_DATA_KEY"} {
-		variables = append(variables, name, rand.Text()+rand.Text())
-	}
+	variables = append(variables, Secrets()...)
 	return Open(t, append(variables, "AEVION_ENV", settings.Production)...)
 }
 

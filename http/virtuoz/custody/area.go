@@ -58,7 +58,8 @@ func New(s api.Services) []api.Area {
 		}),
 		api.Post(wire.IngestPath, a.ingest, api.Spec{
 			Summary: "Report what a chain says", Auth: wire.Machine, Rejections: custody.Ingest.Rejects,
-			Description: "Reports may come again and in any order: of two that contradict each other, observed_at decides.",
+			Description: "Reports may come again and in any order: of two that contradict each other, observed_at decides. " +
+				"One on a withdrawal that a restore has lost is recorded and flagged; withdrawal is null then.",
 		}),
 	)}
 }

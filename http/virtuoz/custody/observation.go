@@ -98,13 +98,13 @@ func (a area) ingest(c *api.Call, in observation) (ingested, error) {
 		Type: in.Type, Network: in.Network, At: in.At.Store(), TxID: in.TxID, Output: uint64(in.Output.Value), Asset: in.Asset, Address: in.Address, Amount: in.amount,
 		Confirmations: in.Confirmations.Value, Withdrawal: in.Withdrawal, NetworkFee: in.fee, Reason: key.Seal(in.Reason), Height: uint64(in.Height.Value),
 	}
-	if in.Type == custody.TransferIn {
-		err = c.Read(func(v *store.View) error {
+	err = c.Read(func(v *store.View) error {
+		if o.Epoch = v.Applied().Epoch; in.Type == custody.TransferIn {
 			to, _ := custody.FindAddress(v, in.Network, in.Address)
 			o.Parties = custody.Parties{Beneficiary: a.sealCustomer(v, key, to.Owner, store.TimeOf(c.Time())), TxID: key.Seal(in.TxID)}
-			return nil
-		})
-	}
+		}
+		return nil
+	})
 	if err != nil {
 		return ingested{}, err
 	}

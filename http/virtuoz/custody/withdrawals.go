@@ -73,6 +73,10 @@ func (a area) rollBack(c *api.Call, in rollback) (Withdrawal, error) {
 	if err != nil {
 		return Withdrawal{}, err
 	}
-	w, err := custody.RollBack.Submit(c, a.Proposer, custody.Rollback{ID: in.ID, Reason: key.Seal(in.Reason)})
+	order := custody.Rollback{ID: in.ID, Reason: key.Seal(in.Reason)}
+	if err := c.Read(func(v *store.View) error { order.Epoch = v.Applied().Epoch; return nil }); err != nil {
+		return Withdrawal{}, err
+	}
+	w, err := custody.RollBack.Submit(c, a.Proposer, order)
 	return viewer.Show(w), err
 }

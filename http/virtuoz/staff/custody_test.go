@@ -24,8 +24,8 @@ type custodian struct {
 	address           string
 }
 
-func openCustodian(t *testing.T) custodian {
-	h := open(t, time.Now, "VIRTUOZ_SERVICE_KEY", serviceKey, "VIRTUOZ_XPUB_BITCOIN", accountKey, "VIRTUOZ_WITHDRAWAL_FEES", "BTC:0.0001")
+func openCustodian(t *testing.T, variables ...string) custodian {
+	h := open(t, time.Now, append(variables, "VIRTUOZ_SERVICE_KEY", serviceKey, "VIRTUOZ_XPUB_BITCOIN", accountKey, "VIRTUOZ_WITHDRAWAL_FEES", "BTC:0.0001")...)
 	customer, officer := h.joins("zarina", rbac.Customer), h.joins("dana", rbac.Compliance)
 	h.showsPassport(customer)
 	h.post(officer, "/admin/kyc/"+customer.ID+"/decision", body{"decision": "approve"}, "")

@@ -36,6 +36,8 @@ func checkWithdrawal(v *console.Visit, w *custody.Withdrawal, c *console.Card) {
 	t, _ := funds.Get(v.View, w.Transaction)
 	silent, _ := custody.Silent(v.View, v.Now())
 	c.Check(flagged(&t), "Its transaction is flagged", "")
+	owed := t.Debt(v.View)
+	c.Check(owed > 0, console.Text("The customer owes %v", console.Sum(owed, t.Currency)), "")
 	c.Check(!kyc.Approved(v.View, identity.VirtuOZ, w.User, v.Now()), "The customer’s identity is no longer approved", "The customer’s identity is approved")
 	if w.Transfer != "" {
 		c.Check(w.TravelOpen, "Its Travel Rule transfer is not accepted", "Its Travel Rule transfer is accepted")
@@ -65,7 +67,7 @@ func rollbackActs(v *console.Visit, w *custody.Withdrawal) []console.Ask {
 	}
 	return offer(v, rbac.RollBackWithdrawal, console.Ask{
 		Open: "Roll back…", Button: "Roll back " + console.Sum(w.Terms.Amount, w.Terms.Asset), Refused: "Not rolled back",
-		Question: "Before the last signature the money is free at once. After it, it stays held until the signer says that nothing was sent.",
+		Question: "Before the last signature the money is free at once. After it, or after a restored backup, it stays held until the signer says that nothing was sent.",
 		Fields:   []console.Field{{Name: "reason", Label: "Reason", Hint: "The customer reads it."}},
 		Request:  console.Post(route("/platform/crypto/withdrawals/%v/rollback", w.ID), nil),
 		Done:     "<b>Asked for the rollback.</b>", Then: path("withdrawals", w.ID),

@@ -1,6 +1,8 @@
 package staff_test
 
 import (
+	"net/http"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -39,4 +41,27 @@ func TestSupportWorksOffALateTicket(t *testing.T) {
 		r.Presses("Note or assign…")
 		r.Looks("virtuoz-ticket")
 	})
+}
+
+func TestATicketLinksToMoneyUnseenByItsRequester(t *testing.T) {
+	c := openCustodian(t)
+	c.receives(1, 3)
+	admin, seller := c.joins("aigul", rbac.Admin), c.joins("bolat", rbac.Customer)
+	ticket := "/tickets/" + c.post(c.customer, "/helpdesk/tickets", body{"subject": "Money", "body": "Where is it?"}, "ticket_id")
+	officer := c.enters(c.officer)
+	for kind, id := range map[string]string{
+		"withdrawal": c.withdraws("0.01"),
+		"escrow":     c.post(c.customer, "/escrow", body{"title": "Servers", "description": "Four", "amount": "80.00", "currency": "USD", "counterparty_email": seller.Email}, "escrow_id"),
+		"transaction": c.post(admin, "/admin/transactions", body{
+			"type": "manual_credit", "user_id": c.customer.ID, "amount": "2.00", "currency": "USD", "external_reference": "line 1", "description": "Late",
+		}, "tx_id"),
+	} {
+		officer.Get(root+ticket).Presses("Add the link", "type", kind, "id", seller.ID).Reads("Not linked")
+		if page := officer.Get(root+ticket).Presses("Add the link", "type", kind, "id", id).Follows(id); page.Status != http.StatusOK {
+			t.Errorf("the link to a %s answers %d", kind, page.Status)
+		}
+		if own := c.Send(http.MethodGet, c.customer, "/api/v1/helpdesk"+ticket, nil); strings.Contains(string(own), id) {
+			t.Errorf("the requester reads %s", own)
+		}
+	}
 }

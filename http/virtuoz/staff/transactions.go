@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"coffer/fsm/asset"
+	"coffer/fsm/custody"
 	"coffer/fsm/funds"
 	"coffer/fsm/identity"
 	"coffer/fsm/kyc"
@@ -122,7 +123,10 @@ func fillTransaction(v *console.Visit, t funds.Transaction, c *console.Card) {
 	if t.Reference.Type == funds.OfEscrow {
 		c.Facts = append(c.Facts, console.F("Contract", linkTo("contracts", t.Reference.ID)))
 	}
-	if t.Reference.Type == funds.OfWithdrawal {
+	if custody.Forgotten(v.View, &t) {
+		c.Facts = append(c.Facts, console.F("Withdrawal", console.Mono(string(t.Reference.ID))))
+		c.Check(flagged(&t), "A restore has lost this withdrawal: its money is back in a wallet. Ask the signer whose it was, and debit it by hand", "")
+	} else if t.Reference.Type == funds.OfWithdrawal {
 		c.Facts = append(c.Facts, console.F("Withdrawal", linkTo("withdrawals", t.Reference.ID)))
 	}
 	if t.Type == funds.BankPayout {

@@ -1,0 +1,37 @@
+package pagetest
+
+import (
+	"crypto/rand"
+	"path/filepath"
+
+	"coffer/node"
+)
+
+// Secrets are variables for a node that must not make its own: in production, or to be restored.
+func Secrets() (variables []string) {
+	for _, name := range []string{"AUTH_JWT_SECRET", "VEILNETX_SALT", "COFFER_DATA_KEY"} {
+		variables = append(variables, name, rand.Text()+rand.Text())
+	}
+	return variables
+}
+
+// BacksUp returns the path of a new backup.
+func (b *Bank) BacksUp() string {
+	b.T.Helper()
+	path := filepath.Join(b.T.TempDir(), "backup")
+	if _, err := node.CreateBackup(b.T.Context(), b.config.DataDir, path, nil, nil); err != nil {
+		b.T.Fatal(err)
+	}
+	return path
+}
+
+// Restored starts another node with the same environment from a backup.
+func (b *Bank) Restored(backup string) *Bank {
+	b.T.Helper()
+	c := b.config
+	c.DataDir = b.T.TempDir()
+	if _, err := node.RestoreBackup(b.T.Context(), node.RestoreFlags{DataDir: c.DataDir, File: backup}); err != nil {
+		b.T.Fatal(err)
+	}
+	return start(b.T, c)
+}
