@@ -1,0 +1,63 @@
+package audit
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+
+	"coffer/ledgerchain"
+	"coffer/store/osfile"
+)
+
+// readPin returns the pinned checkpoint, which has no origin while there is none.
+func (v *verification) readPin() (ledgerchain.Checkpoint, *Finding) {
+	if _, err := os.Lstat(v.Pin); v.Pin == "" || errors.Is(err, os.ErrNotExist) {
+		return ledgerchain.Checkpoint{}, nil
+	}
+	return v.Policy.readEarlier(v.Pin)
+}
+
+// readEarlier reads a checkpoint that the auditor has kept.
+func (p *Policy) readEarlier(path string) (ledgerchain.Checkpoint, *Finding) {
+	signed, wrong := readGiven(path)
+	if wrong != nil {
+		return ledgerchain.Checkpoint{}, wrong
+	}
+	c, wrong := p.openCheckpoint(path, signed)
+	return c.Checkpoint, wrong
+}
+
+// checkPin moves the pin forward if the entries begin with those it covers, whatever their epoch.
+func (v *verification) checkPin() (string, *Finding) {
+	note := fmt.Sprintf("moved from %d to %d", v.pinned.Size, v.manifest.size)
+	switch {
+	case v.badPin != nil:
+		return "", v.badPin
+	case v.Pin == "":
+		return "none given: a rollback would not be seen", nil
+	case v.pinned.Origin == "":
+		note = fmt.Sprintf("none yet: set to %d", v.manifest.size)
+	case v.pinned.Size > v.manifest.size:
+		return "", rollback(v.pinned.Size, v.manifest.size)
+	case v.pinnedRoot() != v.pinned.Root:
+		return "", found(ExitPin, "fork", describeTree(v.pinned.Size, v.pinned.Root), v.pinnedRoot())
+	}
+	if err := osfile.WriteDurably(v.Pin, v.signed); err != nil {
+		return "", failedIO(err)
+	}
+	return note, nil
+}
+
+// pinnedRoot is the root that the entries give at the size of the pin.
+func (v *verification) pinnedRoot() ledgerchain.Hash {
+	roots := slices.Clip(v.roots[:v.pinned.Size/tileWidth])
+	for _, s := range v.stretches {
+		roots = append(roots, s.pinnedPart...)
+	}
+	return rootOf(roots)
+}
+
+func rollback(earlier, later uint64) *Finding {
+	return found(ExitPin, "rollback", fmt.Sprintf("at least %d entries", earlier), later).at(later)
+}

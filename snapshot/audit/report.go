@@ -1,0 +1,151 @@
+package audit
+
+import (
+	"encoding/json"
+	"fmt"
+	"io"
+	"strings"
+	"unicode"
+)
+
+// The exit codes of a verification.
+const (
+	ExitOK        = 0
+	ExitUsage     = 1 // usage or I/O
+	ExitSignature = 2 // signature or policy
+	ExitTree      = 3
+	ExitChain     = 4 // chain or commitment
+	ExitAccounts  = 5
+	ExitPin       = 6 // rollback or fork
+	ExitDamaged   = 7
+)
+
+// Report is the result of a verification. Its checks end with the first that fails.
+type Report struct {
+	OK        bool     `json:"ok"`
+	ExitCode  int      `json:"exitCode"`
+	Origin    string   `json:"origin,omitempty"`
+	Entries   uint64   `json:"entries"`
+	Root      string   `json:"rootHash,omitempty"`
+	Witnesses []string `json:"witnesses,omitempty"`
+	Erased    uint64   `json:"erased"`
+	Checks    []Check  `json:"checks"`
+	Entry     *Proven  `json:"entry,omitempty"` // of a receipt
+	Finding   *Finding `json:"finding,omitempty"`
+}
+
+// Check is one step of a verification.
+type Check struct {
+	Name string `json:"name"`
+	OK   bool   `json:"ok"`
+	Note string `json:"note,omitempty"`
+}
+
+// Proven is the entry of a receipt.
+type Proven struct {
+	ID      string          `json:"id"`
+	Index   uint64          `json:"index"`
+	Kind    string          `json:"kind"`
+	Time    string          `json:"time"`
+	Payload json.RawMessage `json:"payload,omitempty"`
+}
+
+// Finding is the first thing that a verification has found wrong.
+type Finding struct {
+	Reason   string  `json:"reason"`
+	File     string  `json:"file,omitempty"`
+	Index    *uint64 `json:"index,omitempty"` // of the first bad entry
+	Expected string  `json:"expected"`
+	Found    string  `json:"found"`
+
+	code int
+}
+
+func found(code int, reason string, expected, actual any) *Finding {
+	return &Finding{code: code, Reason: reason, Expected: fmt.Sprint(expected), Found: fmt.Sprint(actual)}
+}
+
+func damaged(file string, cause any) *Finding {
+	return found(ExitDamaged, "damaged_file", "a well-formed file", cause).in(file)
+}
+
+func failedIO(err error) *Finding { return found(ExitUsage, "io", "access to the file", err) }
+
+func (f *Finding) in(file string) *Finding {
+	f.File = file
+	return f
+}
+
+func (f *Finding) at(index uint64) *Finding {
+	f.Index = &index
+	return f
+}
+
+func (f *Finding) String() string {
+	text := fmt.Sprintf("%s: expected %s, found %s", f.Reason, f.Expected, f.Found)
+	if f.Index != nil {
+		text = fmt.Sprintf("entry %d: %s", *f.Index, text)
+	}
+	if f.File != "" {
+		text = f.File + ": " + text
+	}
+	return text
+}
+
+// step is a check that has not run yet. Its note counts only if nothing is wrong.
+type step struct {
+	name  string
+	check func() (note string, wrong *Finding)
+}
+
+func (r *Report) run(steps []step) *Report {
+	for _, s := range steps {
+		note, wrong := s.check()
+		if wrong != nil {
+			r.Checks = append(r.Checks, Check{Name: s.name, Note: wrong.String()})
+			r.Finding, r.ExitCode = wrong, wrong.code
+			return r
+		}
+		r.Checks = append(r.Checks, Check{Name: s.name, OK: true, Note: note})
+	}
+	r.OK = true
+	return r
+}
+
+func (r *Report) signers() string {
+	if len(r.Witnesses) == 0 {
+		return "signed by " + r.Origin + ", no witness"
+	}
+	return "signed by " + r.Origin + ", cosigned by " + strings.Join(r.Witnesses, ", ")
+}
+
+// Print writes a line for each check, the entry of a receipt, and the verdict.
+func (r *Report) Print(out io.Writer) error {
+	var text strings.Builder
+	for _, c := range r.Checks {
+		verdict := "ok"
+		if !c.OK {
+			verdict = "FAILED"
+		}
+		fmt.Fprintf(&text, "%-11s %-6s %s\n", c.Name, verdict, printable(c.Note))
+	}
+	if e := r.Entry; e != nil {
+		fmt.Fprintln(&text, strings.TrimSpace(fmt.Sprintf("%s %s %s %s", e.ID, e.Time, e.Kind, printable(string(e.Payload)))))
+	}
+	verdict := "verified\n"
+	if !r.OK {
+		verdict = "REFUSED\n"
+	}
+	_, err := io.WriteString(out, text.String()+verdict)
+	return err
+}
+
+// printable keeps what a file says from moving the cursor of a terminal over the verdict.
+func printable(text string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsGraphic(r) {
+			return r
+		}
+		return unicode.ReplacementChar
+	}, text)
+}

@@ -1,0 +1,186 @@
+package audit
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"io/fs"
+	"sync/atomic"
+
+	"coffer/ledgerchain"
+)
+
+// Snapshot says what to verify, and against what.
+type Snapshot struct {
+	Dir      fs.FS
+	Policy   *Policy
+	Pin      string               // file of the checkpoint that was verified last; may be empty
+	Cosigned string               // file of the same checkpoint with later cosignatures; may be empty
+	Salts    *ledgerchain.KeyRing // nil leaves keyed hashes unchecked
+	Cores    int                  // all when zero
+	// Progress is called from several goroutines; may be nil.
+	Progress func(check string, done, all uint64)
+}
+
+// verification is what the checks of one snapshot hand on to each other.
+type verification struct {
+	Snapshot
+	ctx       context.Context
+	report    Report
+	manifest  manifest
+	signed    []byte // the checkpoint
+	pinned    ledgerchain.Checkpoint
+	sealKey   [32]byte
+	badPin    *Finding
+	stretches []*stretch
+	faults    faults
+	roots     []ledgerchain.Hash // of the tiles of level 0
+	done      atomic.Uint64
+}
+
+// Verify runs the seven checks in their order. It writes nothing but the pin.
+func (s Snapshot) Verify(ctx context.Context) *Report {
+	v := &verification{Snapshot: s, ctx: ctx}
+	v.pinned, v.badPin = v.readPin()
+	return v.report.run([]step{
+		{"manifest", v.checkManifest}, {"checkpoint", v.checkCheckpoint}, {"entries", v.checkEntries}, {"pin", v.checkPin},
+		{"openings", v.checkOpenings}, {"keyed", v.checkKeyed}, {"balances", v.checkBalances},
+	})
+}
+
+// advance counts entries as done, and tells when the auditor has given up.
+func (v *verification) advance(check string, entries int) *Finding {
+	if v.Progress != nil {
+		v.Progress(check, v.done.Add(uint64(entries)), v.manifest.size)
+	}
+	if err := v.ctx.Err(); err != nil {
+		return found(ExitUsage, "interrupted", "time to finish", err)
+	}
+	return nil
+}
+
+func (v *verification) checkManifest() (string, *Finding) {
+	if wrong := v.openManifest(); wrong != nil {
+		return "", wrong
+	}
+	needed := []string{balancesFile, checkpointFile, sealKeyFile}
+	if _, err := fs.Stat(v.Dir, stateFile); err == nil {
+		needed = append(needed, stateFile)
+	}
+	for _, path := range needed {
+		if !v.manifest.lists(path) {
+			return "", found(ExitDamaged, "unlisted_file", "a line in the manifest", "none").in(path)
+		}
+	}
+	for _, file := range v.manifest.files {
+		if wrong := file.check(v.Dir); wrong != nil {
+			return "", wrong
+		}
+	}
+	return fmt.Sprintf("ledger %s, %d files", v.manifest.ledgerID, len(v.manifest.files)), nil
+}
+
+func (v *verification) openManifest() *Finding {
+	if _, err := fs.Stat(v.Dir, manifestFile); err != nil { // this is no snapshot at all
+		return failedIO(err)
+	}
+	signed, wrong := readFile(v.Dir, manifestFile, new(bytes.Buffer))
+	if wrong != nil {
+		return wrong
+	}
+	opened, wrong := v.Policy.open(manifestFile, signed)
+	if wrong != nil {
+		return wrong
+	}
+	var err error
+	if v.manifest, err = parseManifest(opened.Text); err != nil {
+		return damaged(manifestFile, err)
+	}
+	return v.Policy.requireSigner(manifestFile, opened, v.manifest.ledgerID+snapshotKeySuffix)
+}
+
+func (v *verification) checkCheckpoint() (note string, wrong *Finding) {
+	if v.Cosigned == "" {
+		v.signed, wrong = readFile(v.Dir, checkpointFile, new(bytes.Buffer))
+	} else {
+		v.signed, wrong = readGiven(v.Cosigned)
+	}
+	if wrong != nil {
+		return "", wrong
+	}
+	c, wrong := v.Policy.accept(&v.report, checkpointFile, v.signed)
+	switch m := &v.manifest; {
+	case wrong != nil:
+		return "", wrong
+	case !isOriginOf(m.ledgerID, c.Origin):
+		return "", found(ExitSignature, "wrong_origin", m.ledgerID, c.Origin).in(checkpointFile)
+	case c.Size != m.size || c.Root != m.root:
+		return "", found(ExitTree, "tree_mismatch", describeTree(c.Size, c.Root), describeTree(m.size, m.root)).in(manifestFile)
+	}
+	return v.report.signers(), nil
+}
+
+func describeTree(size uint64, root ledgerchain.Hash) string {
+	return fmt.Sprintf("size %d with root %s", size, root)
+}
+
+func (v *verification) checkEntries() (string, *Finding) {
+	m := &v.manifest
+	head := ledgerchain.GenesisHead(m.ledgerID)
+	v.stretches = v.spread(0, tileCount(m.size), (*stretch).scan)
+	for _, s := range v.stretches {
+		v.faults.join(s.faults)
+		v.roots, head = append(v.roots, s.roots...), s.run.End()
+	}
+	if wrong := v.checkTree(); wrong != nil {
+		return "", wrong
+	}
+	if v.faults.chain == nil && (head.Chain != m.head || !head.AnySalt && head.SaltID != m.saltID) {
+		return "", found(ExitChain, "head_mismatch", fmt.Sprint(head.Chain, head.SaltID), fmt.Sprint(m.head, m.saltID)).in(manifestFile)
+	}
+	return fmt.Sprintf("%d in one chain give the signed root", m.size), v.faults.chain
+}
+
+func (v *verification) checkTree() *Finding {
+	if v.faults.tree != nil {
+		return v.faults.tree
+	}
+	var reader tileReader
+	for tile, hashes := range upperTiles(v.roots[:v.manifest.size/tileWidth]) {
+		if wrong := reader.compare(v.Dir, tile, hashes); wrong != nil {
+			return wrong
+		}
+	}
+	if root := rootOf(v.roots); root != v.manifest.root {
+		return found(ExitTree, "root_mismatch", v.manifest.root, root)
+	}
+	return nil
+}
+
+func (v *verification) checkOpenings() (string, *Finding) {
+	if v.faults.opening != nil {
+		return "", v.faults.opening
+	}
+	for _, s := range v.stretches {
+		v.report.Erased += s.erased
+	}
+	return fmt.Sprintf("%d match, %d erased", v.manifest.size-v.report.Erased, v.report.Erased), nil
+}
+
+func (v *verification) checkKeyed() (string, *Finding) {
+	var unkeyed uint64
+	for _, s := range v.stretches {
+		unkeyed += s.run.Unkeyed()
+	}
+	switch {
+	case v.faults.keyed != nil:
+		return "", v.faults.keyed
+	case v.Salts == nil:
+		return "keyed check not done", nil
+	case unkeyed == 0:
+		return fmt.Sprintf("%d recomputed", v.manifest.size), nil
+	case unkeyed == v.manifest.size:
+		return "", found(ExitChain, "salt_mismatch", "a salt of this ledger, such as "+v.manifest.saltID.String(), "one that no entry names").at(0)
+	}
+	return fmt.Sprintf("%d recomputed, keyed check not done for %d under other salts", v.manifest.size-unkeyed, unkeyed), nil
+}
