@@ -62,20 +62,11 @@ func (o *Operator) Disarm(ctx context.Context, kind, node string) error {
 // away after an error.
 func (o *Operator) Backup(ctx context.Context, to io.Writer, recipients []string, progress func(received int64)) (sum string, err error) {
 	query := url.Values{"recipient": recipients}
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://admin/admin/v1/backup?"+query.Encode(), nil)
+	response, err := o.stream(ctx, "/admin/v1/backup?"+query.Encode())
 	if err != nil {
 		return "", err
 	}
-	o.sign(request)
-	response, err := o.streaming.Do(request)
-	if err != nil {
-		return "", fmt.Errorf("%w through %s: %w", ErrUnreachable, o.socket, err)
-	}
 	defer response.Body.Close()
-	if response.StatusCode >= http.StatusMultipleChoices {
-		text, err := io.ReadAll(io.LimitReader(response.Body, 1<<16))
-		return "", errors.Join(refusal(response.StatusCode, text), err)
-	}
 	hash := sha256.New()
 	if _, err := io.Copy(io.MultiWriter(to, hash, &counter{progress: progress}), response.Body); err != nil {
 		return "", fmt.Errorf("receive backup: %w", err)
@@ -85,6 +76,24 @@ func (o *Operator) Backup(ctx context.Context, to io.Writer, recipients []string
 		return "", fmt.Errorf("the backup is not whole: its SHA-256 is %s, the node says %q", sum, told)
 	}
 	return sum, nil
+}
+
+// stream asks for an answer of any length, whose body the caller closes.
+func (o *Operator) stream(ctx context.Context, path string) (*http.Response, error) {
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://admin"+path, nil)
+	if err != nil {
+		return nil, err
+	}
+	o.sign(request)
+	response, err := o.streaming.Do(request)
+	if err != nil {
+		return nil, fmt.Errorf("%w through %s: %w", ErrUnreachable, o.socket, err)
+	}
+	if response.StatusCode >= http.StatusMultipleChoices {
+		text, err := io.ReadAll(io.LimitReader(response.Body, 1<<16))
+		return nil, errors.Join(refusal(response.StatusCode, text), err, response.Body.Close())
+	}
+	return response, nil
 }
 
 const backupTrailer = "Coffer-Backup-Sha256"

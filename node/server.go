@@ -53,7 +53,7 @@ func (n *Node) openServer() error {
 		return err
 	}
 	operators, err := coffer.NewAdmin(coffer.AdminOptions{
-		Reader: n, Deps: admin.Deps{Proposer: n, Personal: n.personal, AuditKeys: n.publicAuditKeys, NewestSalt: n.newestSalt(), ResetLink: n.office.ResetLink, Status: n.status, Cluster: n, User: userOf, Describe: n.describe, Logger: n.logger}, Epoch: n.epoch, Reasons: n.Reasons,
+		Reader: n, Deps: admin.Deps{Proposer: n, Personal: n.personal, AuditKeys: n.publicAuditKeys, NewestSalt: n.newestSalt(), ResetLink: n.office.ResetLink, Export: n.exporter(), Status: n.status, Cluster: n, User: userOf, Describe: n.describe, Logger: n.logger}, Epoch: n.epoch, Reasons: n.Reasons,
 		Backup: n.Backup, Metrics: metrics, Profiles: n.config.Pprof, Logger: n.logger, Fatal: n.fatal,
 	})
 	if err != nil {
@@ -98,7 +98,7 @@ func (n *Node) services() (api.Services, error) {
 	}
 	services := api.Services{
 		Proposer: api.FourEyes(n, n.personal), Reader: n, Tokens: tokens, Latest: n.db.Latest, Revision: n.machine.Revision, Watch: n.machine.Watch, Stopping: n.stopping, Passwords: passwords, Personal: n.personal,
-		Secret: n.secret, Name: n.salt.Name, ChainKeys: n.salts, Link: n.link, NoMail: n.mailIsOff(), Faults: n.faults,
+		Secret: n.secret, Name: n.salt.Name, ChainKeys: n.salts, Link: n.link, NoMail: n.mailIsOff(), Faults: n.faults, Export: n.exporter(),
 		Production: n.config.Mode == settings.Production, Version: n.config.Version, Logger: n.logger,
 	}
 	if !services.Production {

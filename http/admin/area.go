@@ -38,6 +38,7 @@ type Deps struct {
 	User func(ctx context.Context) string
 	// Describe shows the input of a command as JSON.
 	Describe func(command string, input []byte) ([]byte, error)
+	Export   api.Exporter
 	Logger   *slog.Logger
 }
 
@@ -77,7 +78,7 @@ func Surface(deps Deps) api.Surface {
 			Envelope: api.ProblemDetails{}, ProblemMedia: api.ProblemDetailsMedia,
 			Codes: codes(), Rejections: fsm.Rejections{fsm.ErrNoVote, fsm.ErrSecondOperator, fsm.ErrUnknownOperator},
 			Routes: append(slices.Concat(a.clusterRoutes(), a.userRoutes(), a.keyRoutes(), a.sealRoutes(), a.signerRoutes(), a.payoutRoutes(), a.approvalRoutes(), a.reportRoutes()),
-				a.auditRoute(),
+				a.auditRoute(), a.snapshotRoute(),
 				api.Get("/status", a.status, api.Spec{Summary: "This node and its part in the cluster", Auth: api.Require(operator), Read: fsm.Stale}),
 				api.Get("/settings", a.list, api.Spec{Summary: "All settings with default and origin", Auth: api.Require(operator)}),
 				api.Post("/settings", a.update, api.Spec{
@@ -90,11 +91,12 @@ func Surface(deps Deps) api.Surface {
 
 func codes() api.Codes {
 	all := api.Codes{
-		"unknown_setting":  {Status: http.StatusNotFound, Message: "There is no such setting."},
-		"invalid_setting":  {Status: http.StatusUnprocessableEntity, Message: "The setting does not take this value."},
-		"invalid_operator": {Status: http.StatusBadRequest, Message: "The name of the operator, or the reason, cannot be recorded."},
-		fsm.ErrNoVote.Code: {Status: http.StatusForbidden, Message: "This node has no vote, and takes no orders for the cluster: ask one that has."},
-		"not_permitted":    {Status: http.StatusForbidden, Message: "Only operators may do this."},
+		"unknown_setting":    {Status: http.StatusNotFound, Message: "There is no such setting."},
+		"invalid_setting":    {Status: http.StatusUnprocessableEntity, Message: "The setting does not take this value."},
+		"invalid_operator":   {Status: http.StatusBadRequest, Message: "The name of the operator, or the reason, cannot be recorded."},
+		fsm.ErrNoVote.Code:   {Status: http.StatusForbidden, Message: "This node has no vote, and takes no orders for the cluster: ask one that has."},
+		api.ErrUnsigned.Code: {Status: http.StatusConflict, Message: "No such snapshot can be signed now:"},
+		"not_permitted":      {Status: http.StatusForbidden, Message: "Only operators may do this."},
 	}
 	maps.Copy(all, clusterCodes)
 	maps.Copy(all, sealCodes)

@@ -29,7 +29,7 @@ func subject(who apiUser) identity.Subject {
 // of them and write none.
 func walkRoles(t *testing.T, c *apiContract) {
 	r := newRoad(t, c, startAPI(t, nil))
-	auditor := signUp(t, r.node, "auditor")
+	auditor := signUp(t, r.node, "reader")
 	operate(t, r.node, identity.GrantRole, identity.RoleChange{Subject: subject(auditor), Role: identity.Auditor})
 	plain := signUp(t, r.node, "plain")
 	request := func(e *endpoint, who apiUser) (*http.Request, string) {
@@ -37,6 +37,12 @@ func walkRoles(t *testing.T, c *apiContract) {
 		asked.Header.Del("X-Ztide-Service-Key")
 		asked.Header.Set("Authorization", "Bearer "+who.token)
 		return asked, body
+	}
+	reads := func(e *endpoint) {
+		asked, body := request(e, auditor)
+		if response, answer := r.send(asked, body); response != nil && response.StatusCode != http.StatusOK {
+			t.Errorf("%s answers an auditor %d %s", e, response.StatusCode, answer)
+		}
 	}
 	strict := newRoad(t, c, startAPI(t, map[string]string{"AEVION_ADMIN_REQUIRE_MFA": "1"}))
 	weak := signUp(t, strict.node, "weak")
@@ -70,11 +76,13 @@ func walkRoles(t *testing.T, c *apiContract) {
 				r.refused(e, asked, body, api.CodeForbidden)
 				return
 			}
-			asked, body = request(e, auditor)
-			if response, answer := r.send(asked, body); response != nil && response.StatusCode != http.StatusOK {
-				t.Errorf("%s answers an auditor %d %s", e, response.StatusCode, answer)
+			if !e.route.Spec.Audited {
+				reads(e)
 			}
 		})
+		if e.route.Spec.Audited { // which puts the read on record
+			reads(e)
+		}
 	}
 	if walked == 0 {
 		t.Error("no route asks for a role")

@@ -57,6 +57,9 @@ func account(t testing.TB, n *node.Node, surface, name string) apitest.User {
 		t.Fatalf("there is no surface %s", surface)
 	}
 	who := signUpIn(t, n, all[at].Tenant, name)
+	if name == "auditor" {
+		operate(t, n, identity.GrantRole, identity.RoleChange{Subject: subject(who), Role: identity.Auditor})
+	}
 	if name == "suspended" {
 		operate(t, n, identity.SuspendUser, subject(who))
 	}

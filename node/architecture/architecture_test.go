@@ -28,12 +28,13 @@ type rule struct {
 // rules are the architecture. The first rule whose folder matches counts.
 var rules = []rule{
 	{"", list("node/command"), nil},
-	{"node/command", list("node node/probe"), list("github.com/alecthomas/kong github.com/dustin/go-humanize")},
+	{"node/command", list("node snapshot/audit node/probe"), list("github.com/alecthomas/kong github.com/dustin/go-humanize")},
 	{"node/probe", list("node http http/api"), nil},
 	{"store/osfile", nil, list("golang.org/x/sys/...")},
 	{"store", list("store/osfile"), list("go.etcd.io/bbolt/... github.com/fxamacker/cbor/v2 github.com/tidwall/btree")},
 	{"ledgerchain", list("store"), list("golang.org/x/mod/sumdb/...")},
 	{"snapshot", list("store ledgerchain store/osfile"), list("github.com/hashicorp/raft filippo.io/age golang.org/x/time/rate")},
+	{"snapshot/audit", list("ledgerchain store/osfile"), list("golang.org/x/mod/sumdb/note")},
 	{"fsm", list("store snapshot ledgerchain"), list("github.com/hashicorp/raft github.com/fxamacker/cbor/v2")},
 	{"fsm/address", nil, list("github.com/btcsuite/btcd/... golang.org/x/crypto/sha3")},
 	{"fsm/modules", list("fsm/... store"), nil},
@@ -309,6 +310,7 @@ var skips = map[string]string{
 	"node/rig/tracer_test.go tracing":                                    "needs strace, and a system that lets it kill",
 	"http/evm/gethtest/geth.go program":                                  "needs geth, which make geth builds",
 	"http/page/pagetest/reader.go NewReader":                             "needs Chromium",
+	"snapshot/audit/interop_test.go TestTheSecondVerifierAgrees":         "needs Python",
 	"http/evm/keys_test.go recoverKeys":                                  "needs openssl",
 	"http/bankfile/schema_test.go schemaOf":                              "needs xmllint, and a schema as ISO has published it",
 	"http/contract/clients_test.go TestGeneratedClientsMoveMoney":        "make clients runs it",

@@ -34,7 +34,7 @@ type options struct {
 	Duration  time.Duration `default:"20s" help:"Of a timed phase; P3 takes three times as long."`
 	Clients   int           `default:"64" help:"Connections with one request each under way; batches take 4."`
 	Wallets   int           `default:"10000" help:"Wallets, of 4 owners."`
-	Transfers int64         `default:"10000000" help:"Transfers on disk for P7 and P8; P6 and P9 take a tenth, P16 a hundredth as contracts."`
+	Transfers int64         `default:"10000000" help:"Transfers on disk for P7 and P8; P6, P9 and P21 take a tenth, P16 a hundredth as contracts."`
 	State     int64         `default:"1073741824" help:"Bytes of state that a follower lacks when it joins again."`
 	Kills     int           `default:"10" help:"How often the leader is killed."`
 	Dir       string        `placeholder:"DIR" type:"existingdir" help:"Where temporary files go. Default the system's directory, or the working one if that is in memory."`
@@ -59,7 +59,7 @@ type benchmark struct {
 
 // benchmarks stand in the order in which they run.
 var benchmarks = []benchmark{
-	transfers, postgres, latency, reads, batches, growth, backups, restarts, verification, webhooks, votes, masks, console, authorizations, escrows, texts, checkpoints,
+	transfers, postgres, latency, reads, batches, growth, backups, restarts, verification, snapshots, webhooks, votes, masks, console, authorizations, escrows, texts, checkpoints,
 	clusterTransfers, clusterBatches, failover, rejoin,
 }
 

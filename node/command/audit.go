@@ -10,6 +10,8 @@ import (
 type auditCommand struct {
 	running
 	sealCommands
+	Export auditExportCommand `cmd:"" help:"Write the ledger as files that an auditor verifies without a node."`
+
 	List auditListCommand `cmd:"" help:"What operators have asked, oldest first. COFFER_REASON in the environment of a command says why it was given."`
 
 	MakeKeys    makeAuditKeysCommand   `cmd:"" help:"Make the log key and the snapshot key, where this node has none. Nodes that join afterwards get them."`

@@ -33,7 +33,7 @@ type program struct {
 	Check    checkCommand    `cmd:"" help:"Check files of a stopped node: pages, rows, log and invariants."`
 	Compact  compactCommand  `cmd:"" help:"Write the state of a stopped node anew, without free pages."`
 	Keys     keysCommand     `cmd:"" help:"See and replace the key to what people say of themselves."`
-	Verify   verifyCommand   `cmd:"" help:"Recompute everything that can be recomputed from the files of a stopped node."`
+	Verify   verifyCommand   `cmd:"" help:"Verify files: those of a stopped node, a snapshot, a receipt, or two checkpoints."`
 	User     userCommand     `cmd:"" help:"See users, give them roles, suspend them."`
 	Roles    rolesCommand    `cmd:"" help:"Print which role of VirtuOZ has which permission."`
 	Payment  paymentCommand  `cmd:"" help:"Files of payouts for the bank, and what it says of them and of money that has come."`
@@ -66,6 +66,9 @@ func Run(ctx context.Context, build Build, arguments []string) int {
 	parsed, err := parser.Parse(arguments)
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "coffer:", err)
+		if len(arguments) > 0 && arguments[0] == "verify" {
+			return node.VerifyUsage // its 2 would blame a signature
+		}
 		return node.ExitUsage
 	}
 	if err := checkSystem(runtime.GOOS, parsed.Command()); err != nil {

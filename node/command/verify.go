@@ -9,13 +9,25 @@ import (
 )
 
 type verifyCommand struct {
+	Node        verifyNodeCommand        `cmd:"" default:"withargs" help:"Recompute everything that can be recomputed from the files of a stopped node. The default: coffer verify --data-dir DIR."`
+	Snapshot    verifySnapshotCommand    `cmd:"" help:"Check an exported ledger: signatures, tree, chain, openings and balances."`
+	Receipt     verifyReceiptCommand     `cmd:"" help:"Check that an entry is in the signed ledger."`
+	Consistency verifyConsistencyCommand `cmd:"" help:"Check that one checkpoint extends another."`
+}
+
+// Help lists the exit codes.
+func (verifyCommand) Help() string {
+	return "Exit codes: 0 ok, 1 usage or I/O, 2 signature or policy, 3 tree, 4 chain or commitment, 5 accounts, 6 rollback or fork, 7 damaged file."
+}
+
+type verifyNodeCommand struct {
 	DataDir  string   `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory of the stopped node."`
 	SaltFile string   `name:"salt-file" placeholder:"FILE" help:"Chain salt. Default: VEILNETX_SALT, else the one development made."`
 	Only     []string `placeholder:"CHECK" help:"Checks to run: pages, rows, log, chain, tree, balances, invariants. Default all."`
 	JSON     bool     `name:"json" help:"Print the report as JSON."`
 }
 
-func (v *verifyCommand) Run(ctx context.Context) error {
+func (v *verifyNodeCommand) Run(ctx context.Context) error {
 	code, err := node.VerifyCommand(ctx, node.VerifyFlags{
 		DataDir: v.DataDir, SaltFile: v.SaltFile, Only: v.Only, JSON: v.JSON, Out: os.Stdout, Progress: os.Stderr,
 	}, os.LookupEnv)
@@ -31,7 +43,7 @@ type checkCommand struct {
 }
 
 func (c *checkCommand) Run(ctx context.Context) error {
-	v := verifyCommand{DataDir: c.DataDir, Only: node.QuickChecks(), JSON: c.JSON}
+	v := verifyNodeCommand{DataDir: c.DataDir, Only: node.QuickChecks(), JSON: c.JSON}
 	return v.Run(ctx)
 }
 

@@ -17,6 +17,7 @@ func (a *Area) chainRoutes() []api.Route {
 				"plus everything after it; from and to verify a stretch of at most 65,536 entries.",
 			Auth: api.Public,
 		}),
+		a.snapshotRoute(),
 		a.statsRoute("/stats", "getLedgerStats"),
 		a.healthRoute("/health", "getLedgerHealth"),
 	}

@@ -1,0 +1,79 @@
+package command
+
+import (
+	"context"
+	"os"
+
+	"coffer/node"
+	"coffer/snapshot/audit"
+)
+
+type auditExportCommand struct {
+	Dir       string `arg:"" help:"A new directory. It will name all accounts and amounts."`
+	Witnesses int    `placeholder:"N" help:"Wait until so many witnesses have cosigned its checkpoint."`
+}
+
+func (e *auditExportCommand) Run(ctx context.Context, a *auditCommand) error {
+	return node.ExportSnapshot(ctx, a.DataDir, e.Dir, e.Witnesses, os.Stderr)
+}
+
+// offline are the flags of every verification that trusts only a policy.
+type offline struct {
+	Policy string `required:"" placeholder:"FILE" help:"Whose signatures count (C2SP tlog-policy), as coffer audit policy prints it."`
+	JSON   bool   `name:"json" help:"Print the report as JSON."`
+}
+
+// run prints the report of a verification, and ends with its exit code.
+func (o offline) run(verify func(*audit.Policy) (*audit.Report, error)) (err error) {
+	policy, report := audit.ReadPolicy(o.Policy)
+	if policy != nil {
+		if report, err = verify(policy); err != nil {
+			return coded{audit.ExitUsage, err}
+		}
+	}
+	if o.JSON {
+		err = node.PrintJSON(os.Stdout, report)
+	} else {
+		err = report.Print(os.Stdout)
+	}
+	if err != nil {
+		return coded{audit.ExitUsage, err}
+	}
+	return coded{code: report.ExitCode}
+}
+
+type verifySnapshotCommand struct {
+	offline
+	Dir        string `arg:"" help:"What coffer audit export has written."`
+	Pin        string `placeholder:"FILE" help:"The checkpoint verified last, which the snapshot must extend. It is moved forward, or made."`
+	SaltFile   string `name:"salt-file" placeholder:"FILE" help:"Chain salt. Without it keyed hashes are not checked."`
+	Checkpoint string `placeholder:"FILE" help:"The checkpoint of the snapshot with cosignatures that came later."`
+}
+
+func (v *verifySnapshotCommand) Run(ctx context.Context) error {
+	return v.run(func(policy *audit.Policy) (*audit.Report, error) {
+		return node.VerifySnapshot(ctx, audit.Snapshot{Dir: os.DirFS(v.Dir), Policy: policy, Pin: v.Pin, Cosigned: v.Checkpoint}, v.SaltFile, os.Stderr)
+	})
+}
+
+type verifyReceiptCommand struct {
+	offline
+	File string `arg:"" help:"A .tlog-proof file."`
+}
+
+func (v *verifyReceiptCommand) Run() error {
+	return v.run(func(policy *audit.Policy) (*audit.Report, error) { return audit.VerifyReceipt(policy, v.File), nil })
+}
+
+type verifyConsistencyCommand struct {
+	offline
+	Old   string `arg:"" help:"File of the earlier checkpoint."`
+	New   string `arg:"" help:"File of the later checkpoint."`
+	Proof string `arg:"" help:"File with the answer of consistency?old=&new=."`
+}
+
+func (v *verifyConsistencyCommand) Run() error {
+	return v.run(func(policy *audit.Policy) (*audit.Report, error) {
+		return audit.VerifyConsistency(policy, v.Old, v.New, v.Proof), nil
+	})
+}
