@@ -3,6 +3,7 @@ package ledgerchain
 import (
 	"crypto/sha256"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"path/filepath"
@@ -61,6 +62,8 @@ func TestAppendedTilesFollowFromTheRows(t *testing.T) {
 	index := uint64(1)
 	db.Commit(store.Applied{Index: index})
 	size := uint64(0)
+	var cache TileCache
+	roots := map[uint64]Hash{}
 	for size < 2*TileWidth*TileWidth+3*TileWidth {
 		entries := 1 + random.IntN(4000)
 		b := db.Begin()
@@ -69,10 +72,17 @@ func TestAppendedTilesFollowFromTheRows(t *testing.T) {
 			b.Discard()
 			continue
 		}
+		end, _ := StateOf(b)
+		roots[end.Head.Size] = end.Tree.Root()
+		wantRoots(t, StoredTiles{State: b}, roots)
 		b.Merge()
 		index++
 		db.Commit(store.Applied{Index: index})
 		size += uint64(entries)
+		v := db.Latest()
+		wantRoots(t, StoredTiles{v, &cache}, roots)
+		v.Close()
+		delete(roots, size-uint64(entries))
 		if random.IntN(10) == 0 {
 			if err := db.Close(); err != nil {
 				t.Fatal(err)
@@ -83,6 +93,12 @@ func TestAppendedTilesFollowFromTheRows(t *testing.T) {
 	v := db.Latest()
 	if err := CheckTiles(v); err != nil {
 		t.Errorf("seed %d: %v", seed, err)
+	}
+	if fault := VerifyTree(v, 0, size); fault != nil {
+		t.Error(fault)
+	}
+	if _, err := RootAt(StoredTiles{v, &cache}, size+1); !errors.Is(err, ErrNoTile) {
+		t.Errorf("a root beyond the tree: %v", err)
 	}
 	state, err := StateOf(v)
 	if err != nil || Size(v) != size {
@@ -110,5 +126,14 @@ func TestAppendedTilesFollowFromTheRows(t *testing.T) {
 	v.Close()
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
+	}
+}
+
+func wantRoots(t *testing.T, tiles StoredTiles, bySize map[uint64]Hash) {
+	t.Helper()
+	for size, want := range bySize {
+		if root, err := RootAt(tiles, size); err != nil || root != want {
+			t.Errorf("root at %d is %s, want %s: %v", size, root, want, err)
+		}
 	}
 }

@@ -244,6 +244,14 @@ func TestARefundGivesTheLimitBack(t *testing.T) {
 	fsmtest.Rejects(s.Machine, card.RefundCharge, card.Refund{Charge: paid.ID}, wallet.ErrRefundExceeds)
 }
 
+func TestAnErasedChargeIsNotRefunded(t *testing.T) {
+	s := open(bank.New(t, fsmtest.Options{}))
+	paid := s.pay(s.issue(nil), 3000)
+	s.Erase(paid.Entry)
+	s.As(s.bob)
+	fsmtest.Rejects(s.Machine, card.RefundCharge, card.Refund{Charge: paid.ID}, wallet.ErrRefundExceeds)
+}
+
 func TestMoneyWaitsForAMerchantWithoutAWallet(t *testing.T) {
 	s := open(bank.New(t, fsmtest.Options{}))
 	s.bob = s.Register("new@example.org")

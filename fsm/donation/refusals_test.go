@@ -99,6 +99,18 @@ func TestEveryRejectionIsReached(t *testing.T) {
 		gift.Campaign = c.collects(100)
 		return give(c, c.donor, gift)
 	})
+	on("donate", "payment_ref_conflict", func(c *charity, id, _ store.ID) error {
+		gift := c.gift(id, 1)
+		gift.Reference = "erased"
+		c.Erase(fsmtest.Must(c.Machine, donation.Donate, gift).Donation.Entry)
+		return give(c, c.donor, gift)
+	})
+	on("refund", donation.ErrNoDonation.Code, func(c *charity, id, _ store.ID) error {
+		given := fsmtest.Must(c.Machine, donation.Donate, c.gift(id, 1)).Donation
+		c.Erase(given.Entry)
+		c.As(c.Admin())
+		return bank.Submit(c.Bank, donation.RefundDonation, donation.Return{ID: given.ID})
+	})
 	on("donate", "currency_mismatch", func(c *charity, id, _ store.ID) error {
 		c.wallet = c.Open("USD", "", 10)
 		return give(c, c.donor, c.gift(id, 1))

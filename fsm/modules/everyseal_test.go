@@ -17,8 +17,7 @@ var archivist = fsm.Actor{Kind: fsm.Operator, ID: "root"}
 // sealedPeriod erases a note of the acting user, and goes on under another salt.
 func sealedPeriod(b *bank.Bank) {
 	note := fsmtest.Must(b.Machine, ledger.AppendExternal, ledger.External{Kind: "mint", Amount: 1, Currency: "EUR"})
-	b.Seal()
-	bank.By(b, archivist, seal.EraseOpenings, seal.Erasure{Entries: []string{note.ID}})
+	b.Erase(note.ID)
 	bank.By(b, archivist, seal.RotateSalt, seal.NextSalt{ID: bank.NextSalt.ID().String()})
 }
 

@@ -1,6 +1,7 @@
 package bank
 
 import (
+	"coffer/fsm"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/seal"
 	"coffer/ledgerchain"
@@ -21,4 +22,11 @@ func (b *Bank) Seal() (entry string) {
 	b.Helper()
 	b.AsNode(func() { entry = fsmtest.Must(b.Machine, seal.ClosePeriod, b.Period()).Entry })
 	return entry
+}
+
+// Erase seals, and has an operator erase the opening of an entry.
+func (b *Bank) Erase(entry string) {
+	b.Helper()
+	b.Seal()
+	By(b, fsm.Actor{Kind: fsm.Operator, ID: "root"}, seal.EraseOpenings, seal.Erasure{Entries: []string{entry}})
 }
