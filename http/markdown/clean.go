@@ -13,11 +13,12 @@ import (
 
 // Limits of what costs more to render than its length suggests.
 const (
-	maxMarks     = 4000    // in one paragraph
-	maxNesting   = 32      // quotes and lists that begin in one line
-	maxIndent    = 256     // columns before a line's text: lists nest by them, and each later line visits all
-	maxCells     = 50_000  // of all tables
-	maxLinkBytes = 1 << 20 // of all addresses and titles, as often as they are referred to
+	maxMarks     = 4000        // in one paragraph
+	maxNesting   = 32          // quotes and lists that begin in one line
+	maxIndent    = 256         // columns before a line's text: lists nest by them, and each later line visits all
+	maxCells     = 50_000      // of all tables
+	maxLinkBytes = 1 << 20     // of all addresses and titles, as often as they are referred to
+	maxSteps     = 200_000_000 // of parsing a whole document: about a second
 	maxVariables = 500
 	maxPasses    = 5 // dropping a tag may join the halves of another
 )
@@ -38,8 +39,8 @@ func Clean(c content.Content) (_ content.Content, err error) {
 	return c, err
 }
 
-// weight is what the links of a document come to, each as often as it is referred to.
-type weight struct{ bytes, variables int }
+// weight is what a document comes to: its parsing, and its links as often as they are referred to.
+type weight struct{ steps, bytes, variables int }
 
 func (w *weight) link(address, title []byte) {
 	if w.bytes += len(address) + len(title); w.bytes <= maxLinkBytes {
@@ -49,6 +50,9 @@ func (w *weight) link(address, title []byte) {
 
 func (w *weight) clean(source string) (string, error) {
 	for pass := 0; pass < maxPasses && !intricate(source); pass++ {
+		if w.steps += steps(source); w.steps > maxSteps {
+			break
+		}
 		raw, links := inspect(source)
 		if len(raw) == 0 {
 			return source, w.add(source, links)
@@ -91,8 +95,29 @@ func intricate(source string) bool {
 
 // deep tells that a line begins or continues too many quotes and lists.
 func deep(line string) bool {
-	lead := line[:len(line)-len(strings.TrimLeft(line, ">-+*.)0123456789 \t"))]
-	return max(strings.Count(lead, ">"), len(strings.Fields(lead))) > maxNesting || strings.Count(lead, " ")+4*strings.Count(lead, "\t") > maxIndent
+	lead := leadOf(line)
+	return max(strings.Count(lead, ">"), len(strings.Fields(lead))) > maxNesting || indent(lead) > maxIndent
+}
+
+func leadOf(line string) string {
+	return line[:len(line)-len(strings.TrimLeft(line, ">-+*.)0123456789 \t"))]
+}
+
+func indent(lead string) int { return strings.Count(lead, " ") + 4*strings.Count(lead, "\t") }
+
+// steps estimates the worst of parsing: each bracket searches the rest of its paragraph, and each
+// line visits all open lists.
+func steps(source string) (sum int) {
+	const visit = 16
+	var brackets, deepest int
+	for line := range strings.Lines(source) {
+		if strings.Trim(line, " \t\r\n") == "" {
+			brackets = 0
+		}
+		brackets, deepest = brackets+strings.Count(line, "["), max(deepest, indent(leadOf(line)))
+		sum += brackets*len(line) + visit*deepest
+	}
+	return sum
 }
 
 // inspect finds the raw HTML of a source, and weighs its links.

@@ -31,15 +31,24 @@ func TestWhatWouldBlowUpIsRefused(t *testing.T) {
 	}
 	for name, source := range map[string]string{
 		"quotes": many(">", 1000), "lists": many("- ", 1000) + "a", "brackets": many("[a](", 50_000), "variables": many("{{a}}", 1000),
-		"cells":                     many("|a", 1000) + "\n" + many("|-", 1000) + many("\nb", 1000),
-		"references":                "[a]: /" + many("x", 10_000) + many("\n\n[a]", 1000),
-		"references to variables":   "[a]: /" + many("{{v}}", 100) + many("\n\n[a]", 100),
-		"references once filled in": "[a]: /{{ v }}" + many("x", 10_000) + many("\n\n[a]", 400),
-		"lists over many lines":     stairs,
+		"cells":                       many("|a", 1000) + "\n" + many("|-", 1000) + many("\nb", 1000),
+		"references":                  "[a]: /" + many("x", 10_000) + many("\n\n[a]", 1000),
+		"references to variables":     "[a]: /" + many("{{v}}", 100) + many("\n\n[a]", 100),
+		"references once filled in":   "[a]: /{{ v }}" + many("x", 10_000) + many("\n\n[a]", 400),
+		"lists over many lines":       stairs,
+		"brackets before a long text": many("[a](", 3900) + many("x", 180_000),
+		"lines in deep lists":         stairs[:strings.Index(stairs, many("\t", 64))] + many("\n", 190_000),
 	} {
 		if _, err := new(weight).clean(source); !errors.Is(err, ErrIntricate) {
 			t.Errorf("%s: %v", name, err)
 		}
+	}
+}
+
+func TestALongOrdinaryTextPasses(t *testing.T) {
+	clause := "1. The *seller* pays [the fee](/fees).\n    - " + strings.Repeat("And so on. ", 14) + "\n"
+	if _, err := Clean(content.Content{Body: strings.Repeat(clause, 980)}); err != nil {
+		t.Error(err)
 	}
 }
 
