@@ -64,6 +64,14 @@ groups:
         annotations:
           summary: New entries of {{ $labels.job }} get no checkpoint, or one of its nodes could not sign them.
           action: After a restore run coffer audit begin-origin. Else give every node the keys in force, see docs/checkpoints.md.
+      - alert: CofferWitnessBehind
+        expr: min by (job, witness) (coffer_witness_lag_seconds{via="http"}) > 3600
+        for: 5m
+        labels:
+          severity: page
+        annotations:
+          summary: The witness {{ $labels.witness }} is an hour behind {{ $labels.job }}. Payments go on.
+          action: The leader's log says whether it is away or refuses. Follow the table in docs/witness.md.
       - alert: CofferCertificateEnds
         expr: min by (job, instance) (coffer_cert_expiry_seconds) < 7 * 86400
         labels:

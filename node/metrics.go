@@ -243,6 +243,7 @@ func (m *metrics) watch(n *Node) {
 	m.watchFiles(n)
 	m.watchMails(n)
 	m.watchCheckpoints(n)
+	m.watchWitnesses(n)
 	m.watchTrialBalance(n)
 	m.watchWebhooks(n)
 	m.watchChains(n)

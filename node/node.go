@@ -347,6 +347,7 @@ func (n *Node) tasks() []task.Task {
 	all = append(all, n.publishCheckpoints())
 	all = append(all, n.webhooks()...)
 	all = append(all, n.chains()...)
+	all = append(all, n.cosignatures())
 	if cards := stripe.Open(n.secret, n.egress); cards != nil {
 		all = append(all, task.Refunds(cards.Refund, n.alert))
 	}

@@ -28,7 +28,7 @@ type rule struct {
 // rules are the architecture. The first rule whose folder matches counts.
 var rules = []rule{
 	{"", list("node/command"), nil},
-	{"node/command", list("node snapshot/audit node/probe"), list("github.com/alecthomas/kong github.com/dustin/go-humanize")},
+	{"node/command", list("node snapshot/audit node/probe node/witness"), list("github.com/alecthomas/kong github.com/dustin/go-humanize")},
 	{"node/probe", list("node http http/api"), nil},
 	{"store/osfile", nil, list("golang.org/x/sys/...")},
 	{"store", list("store/osfile"), list("go.etcd.io/bbolt/... github.com/fxamacker/cbor/v2 github.com/tidwall/btree")},
@@ -59,10 +59,11 @@ var rules = []rule{
 	{"http/page/pagetest", list("node http/secret fsm/identity fsm/settings"), list("github.com/chromedp/... golang.org/x/net/html")},
 	{"http/console", list("http/admin http/api http/mail http/page http/personal http/secret fsm/... store ledgerchain"), list("github.com/mileusna/useragent github.com/boombuler/barcode/qr github.com/dustin/go-humanize")},
 	{"http/openapi", list("http/api http/secret fsm store fsm/identity fsm/settings"), list("github.com/swaggest/... github.com/go-json-experiment/json/...")},
-	{"http/admin", list("http/api http/bankfile http/personal http/secret fsm/... store"), list("github.com/go-json-experiment/json/jsontext")},
+	{"http/admin", list("http/api http/bankfile http/personal http/secret fsm/... store ledgerchain"), list("github.com/go-json-experiment/json/jsontext golang.org/x/mod/sumdb/note")},
 	{"http", list("http/... fsm/... store"), list("github.com/swaggest/swgui/...")},
 	{"node/task", list("fsm/... store ledgerchain http/api http/egress http/personal http/secret"), nil},
 	{"node/bench", nil, list("go.etcd.io/bbolt/... github.com/alecthomas/kong github.com/prometheus/procfs")},
+	{"node/witness", list("fsm fsm/checkpoint fsm/settings ledgerchain node/task store store/osfile"), list("golang.org/x/mod/sumdb/note golang.org/x/net/netutil")},
 	{"node/vet", nil, list("golang.org/x/tools/...")},
 	{"node/rig", list("node http/admin"), list("github.com/anishathalye/porcupine")},
 	{"node", list("..."), list("...")},

@@ -38,6 +38,7 @@ type program struct {
 	Roles    rolesCommand    `cmd:"" help:"Print which role of VirtuOZ has which permission."`
 	Payment  paymentCommand  `cmd:"" help:"Files of payouts for the bank, and what it says of them and of money that has come."`
 	Settings settingsCommand `cmd:"" help:"Show and change the business values of a running node."`
+	Witness  witnessCommand  `cmd:"" help:"Cosign checkpoints on an auditor's machine, over HTTP or by files."`
 	Smoke    smokeCommand    `cmd:"" help:"Walk the critical path of each module of a running server."`
 	Watch    watchCommand    `cmd:"" help:"Show health and response times of all modules of running servers."`
 	Report   reportCommand   `cmd:"" help:"Write what the latest days have brought as Markdown or JSON."`

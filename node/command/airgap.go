@@ -1,0 +1,69 @@
+package command
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+
+	"coffer/node"
+	"coffer/node/witness"
+)
+
+type witnessRequestCommand struct {
+	running
+	Name string  `arg:"" help:"Name of a witness in COFFER_WITNESSES."`
+	Old  *uint64 `placeholder:"SIZE" help:"What the witness has cosigned last, if its reply was lost."`
+	Size *uint64 `placeholder:"SIZE" help:"Of the checkpoint, such as that of a snapshot. Default: the latest."`
+}
+
+func (c *witnessRequestCommand) Run(ctx context.Context) error {
+	request, err := c.operator().WitnessRequest(ctx, c.Name, c.Old, c.Size)
+	if err != nil {
+		return err
+	}
+	_, err = os.Stdout.Write(request)
+	return err
+}
+
+type witnessCosignCommand struct {
+	witnessDir
+	Request *os.File `arg:"" help:"What coffer witness request has printed; - is standard input."`
+}
+
+func (c *witnessCosignCommand) Run() error {
+	defer c.Request.Close()
+	return c.use(func(w *witness.Witness) error {
+		reply, err := w.CosignFrom(c.Request)
+		switch refusal, refused := errors.AsType[witness.Refusal](err); {
+		case refusal.Status == http.StatusConflict:
+			return coded{node.ExitRefused, fmt.Errorf("%w: ask for a request with --old %d", err, refusal.Size)}
+		case refused:
+			return coded{node.ExitRefused, err}
+		case err != nil:
+			return err
+		}
+		_, err = os.Stdout.Write(reply)
+		return err
+	})
+}
+
+type witnessAcceptCommand struct {
+	running
+	Reply *os.File `arg:"" help:"What coffer witness cosign has printed; - is standard input."`
+}
+
+func (c *witnessAcceptCommand) Run(ctx context.Context) error {
+	defer c.Reply.Close()
+	reply, err := io.ReadAll(io.LimitReader(c.Reply, witness.MaxMessage+1))
+	if err != nil {
+		return err
+	}
+	done, err := c.operator().WitnessReply(ctx, reply)
+	if err == nil {
+		fmt.Println("cosigned by", done.Name)
+	}
+	return err
+}

@@ -1,0 +1,120 @@
+package command
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"maps"
+	"net"
+	"os"
+	"slices"
+
+	"coffer/node"
+	"coffer/node/witness"
+)
+
+type witnessCommand struct {
+	Init       witnessInitCommand       `cmd:"" help:"Make a witness with a new key, and print the public key."`
+	Follow     witnessFollowCommand     `cmd:"" help:"Let a stopped witness trust the key of a log."`
+	Serve      witnessServeCommand      `cmd:"" default:"withargs" help:"Cosign over HTTP: C2SP tlog-witness."`
+	Status     witnessStatusCommand     `cmd:"" help:"The public key, and how far each log is cosigned. Exit code 3 if one has shown a fork."`
+	Checkpoint witnessCheckpointCommand `cmd:"" help:"Print the checkpoint that was cosigned last: a pin for coffer verify snapshot."`
+	Request    witnessRequestCommand    `cmd:"" help:"Air gap, at the node: print the request to carry to a witness."`
+	Cosign     witnessCosignCommand     `cmd:"" help:"Air gap, at the witness: print the reply to a request."`
+	Accept     witnessAcceptCommand     `cmd:"" help:"Air gap, at the node: keep the cosignature of a reply."`
+}
+
+type witnessDir struct {
+	Dir string `env:"COFFER_WITNESS_DIR" default:"./coffer-witness" placeholder:"DIR" help:"Directory of the witness's key and state."`
+}
+
+func (d witnessDir) use(work func(*witness.Witness) error) error {
+	w, err := witness.Open(d.Dir)
+	if err != nil {
+		return err
+	}
+	return errors.Join(work(w), w.Close())
+}
+
+type witnessInitCommand struct {
+	witnessDir
+	Name string `arg:"" help:"Permanent name, such as auditor.example.org/w1."`
+}
+
+func (c *witnessInitCommand) Run() error {
+	key, err := witness.Init(c.Dir, c.Name)
+	if err == nil {
+		fmt.Println(key)
+	}
+	return err
+}
+
+type witnessFollowCommand struct {
+	witnessDir
+	Key string `arg:"" help:"The public key, as in a log line of coffer audit policy."`
+}
+
+func (c *witnessFollowCommand) Run() error {
+	return c.use(func(w *witness.Witness) error {
+		origin, err := w.Follow(c.Key)
+		if err == nil {
+			fmt.Println("following", origin)
+		}
+		return err
+	})
+}
+
+type witnessServeCommand struct {
+	witnessDir
+	HTTPAddr string `name:"http-addr" env:"COFFER_WITNESS_ADDR" default:"127.0.0.1:7380" placeholder:"HOST:PORT" help:"Address to listen on. Plain HTTP: all that passes is public and signed."`
+}
+
+func (c *witnessServeCommand) Run(ctx context.Context) error {
+	return c.use(func(w *witness.Witness) error {
+		listener, err := net.Listen("tcp", c.HTTPAddr)
+		if err != nil {
+			return fmt.Errorf("--http-addr: %w", err)
+		}
+		logger := slog.New(slog.NewJSONHandler(os.Stderr, nil))
+		logger.Info("ready", "url", "http://"+listener.Addr().String())
+		return w.Serve(ctx, listener, logger)
+	})
+}
+
+type witnessStatusCommand struct{ witnessDir }
+
+func (c *witnessStatusCommand) Run() error {
+	state, err := witness.ReadState(c.Dir)
+	if err != nil {
+		return err
+	}
+	fmt.Println(state.Key)
+	for _, origin := range slices.Sorted(maps.Keys(state.Logs)) {
+		log := state.Logs[origin]
+		fmt.Printf("%s is cosigned up to size %d\n", origin, log.Size())
+		for _, signed := range log.Fork {
+			fmt.Print("\n", signed)
+			err = coded{node.ExitRefused, fmt.Errorf("%s has signed two trees of one size", origin)}
+		}
+	}
+	return err
+}
+
+type witnessCheckpointCommand struct {
+	witnessDir
+	Origin string `arg:"" help:"The first line of the log's checkpoints."`
+}
+
+func (c *witnessCheckpointCommand) Run() error {
+	state, err := witness.ReadState(c.Dir)
+	if err != nil {
+		return err
+	}
+	log := state.Logs[c.Origin]
+	if log == nil || log.Checkpoint == "" {
+		return fmt.Errorf("nothing of %s is cosigned", c.Origin)
+	}
+	_, err = fmt.Print(log.Checkpoint)
+	return err
+}

@@ -1,0 +1,61 @@
+package node
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"coffer/fsm/checkpoint"
+	"coffer/fsm/settings"
+	"coffer/http/admin"
+	"coffer/http/egress"
+	"coffer/ledgerchain"
+	"coffer/node/task"
+	"coffer/node/witness"
+)
+
+// witnessPatience is how long an answer of a witness may take.
+const witnessPatience = 5 * time.Second
+
+// cosignatures is the work of asking witnesses. Only operators name them, so they may be in a private network.
+func (n *Node) cosignatures() task.Task {
+	client := egress.New(egress.Options{Private: func() bool { return true }})
+	client.Timeout = witnessPatience
+	return witness.Collector{Client: client, Tiles: new(ledgerchain.TileCache), Logger: n.logger, Alert: n.alert}.Task()
+}
+
+// watchWitnesses exports how far each witness is behind.
+func (m *metrics) watchWitnesses(n *Node) {
+	entries := describe("coffer_witness_lag_entries", "Entries of the latest checkpoint that a witness has not cosigned.", "witness", "via")
+	seconds := describe("coffer_witness_lag_seconds", "Age of the oldest checkpoint beyond what a witness has cosigned; 0 without one.", "witness", "via")
+	m.registry.MustRegister(&optionalGauges{[]*prometheus.Desc{entries, seconds}, func(export exporter) {
+		v := n.db.Latest()
+		defer v.Close()
+		for _, w := range settings.Witnesses.Of(v) {
+			via, age := "http", time.Duration(0)
+			if w.URL == "" {
+				via = "files"
+			}
+			lag, behind := checkpoint.LagOf(v, w.Key)
+			if behind {
+				age = max(0, time.Since(time.UnixMicro(int64(lag.Since))))
+			}
+			export(entries, float64(lag.Entries), witness.Label(w.Key), via)
+			export(seconds, age.Seconds(), witness.Label(w.Key), via)
+		}
+	}})
+}
+
+// WitnessRequest returns the file that is carried to a witness behind an air gap.
+func (o *Operator) WitnessRequest(ctx context.Context, name string, old, size *uint64) ([]byte, error) {
+	var request admin.WitnessFile
+	err := o.call(ctx, http.MethodPost, "/admin/v1/witnesses/request", admin.WitnessQuery{Name: name, Old: old, Size: size}, &request)
+	return []byte(request.Content), err
+}
+
+// WitnessReply hands in the file that was carried back.
+func (o *Operator) WitnessReply(ctx context.Context, reply []byte) (done admin.Cosigned, err error) {
+	return done, o.call(ctx, http.MethodPost, "/admin/v1/witnesses/reply", admin.WitnessFile{Content: string(reply)}, &done)
+}
