@@ -49,7 +49,7 @@ func (m *metrics) watchWitnesses(n *Node) {
 }
 
 // WitnessRequest returns the file that is carried to a witness behind an air gap.
-func (o *Operator) WitnessRequest(ctx context.Context, name string, old, size *uint64) ([]byte, error) {
+func (o *Operator) WitnessRequest(ctx context.Context, name string, old, size *int64) ([]byte, error) {
 	var request admin.WitnessFile
 	err := o.call(ctx, http.MethodPost, "/admin/v1/witnesses/request", admin.WitnessQuery{Name: name, Old: old, Size: size}, &request)
 	return []byte(request.Content), err

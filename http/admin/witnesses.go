@@ -41,9 +41,9 @@ func (a *area) witnessRoutes() []api.Route {
 
 // WitnessQuery says which witness is to cosign which checkpoint.
 type WitnessQuery struct {
-	Name string  `json:"name" validate:"required,max=300"`
-	Old  *uint64 `json:"old" doc:"The size that it has cosigned last; null for that of its last reply"`
-	Size *uint64 `json:"size" doc:"Of the checkpoint; null for the latest"`
+	Name string `json:"name" validate:"required,max=300"`
+	Old  *int64 `json:"old" validate:"omitempty,min=0" doc:"The size that it has cosigned last; null for that of its last reply"`
+	Size *int64 `json:"size" validate:"omitempty,min=0" doc:"Of the checkpoint; null for the latest"`
 }
 
 // WitnessFile crosses an air gap: an add-checkpoint request out, a cosigned note back.
@@ -73,14 +73,14 @@ func (q WitnessQuery) request(v *store.View) ([]byte, error) {
 	}
 	signed, ok := checkpoint.Latest(v)
 	if q.Size != nil {
-		signed, ok = checkpoint.At(v, *q.Size)
+		signed, ok = checkpoint.At(v, uint64(*q.Size))
 	}
 	if !ok {
 		return nil, checkpoint.ErrUnknown
 	}
 	old := signed.OldSize(v, all[at].Key)
 	if q.Old != nil {
-		old = *q.Old
+		old = uint64(*q.Old)
 	}
 	if old > signed.Size {
 		return nil, errWitnessAhead

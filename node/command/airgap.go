@@ -14,9 +14,9 @@ import (
 
 type witnessRequestCommand struct {
 	running
-	Name string  `arg:"" help:"Name of a witness in COFFER_WITNESSES."`
-	Old  *uint64 `placeholder:"SIZE" help:"What the witness has cosigned last, if its reply was lost."`
-	Size *uint64 `placeholder:"SIZE" help:"Of the checkpoint, such as that of a snapshot. Default: the latest."`
+	Name string `arg:"" help:"Name of a witness in COFFER_WITNESSES."`
+	Old  *int64 `placeholder:"SIZE" help:"What the witness has cosigned last, if its reply was lost."`
+	Size *int64 `placeholder:"SIZE" help:"Of the checkpoint, such as that of a snapshot. Default: the latest."`
 }
 
 func (c *witnessRequestCommand) Run(ctx context.Context) error {
