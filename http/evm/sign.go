@@ -19,6 +19,7 @@ const (
 type signing struct {
 	*pass
 	senders    map[string]*sender
+	drafts     ahead[transaction]
 	signatures []hotwallet.Signature
 }
 
@@ -36,10 +37,12 @@ func (p *pass) sign(ctx context.Context) error {
 }
 
 func (s *signing) signQueue(ctx context.Context) error {
-	if len(s.slotsOf(s.Hot)) >= hotwallet.Window || !s.Chain.TokenKnown {
+	room := hotwallet.Window - len(s.slotsOf(s.Hot))
+	if room <= 0 || !s.Chain.TokenKnown {
 		return nil
 	}
 	queue, err := s.queue(ctx)
+	s.drafts = s.draftsAhead(ctx, queue, room)
 	for _, t := range queue {
 		if t.Kind != hotwallet.Withdraw && len(s.slots) >= maxSlots {
 			break
@@ -75,7 +78,7 @@ func (s *signing) signTransfer(ctx context.Context, t hotwallet.Transaction) (ho
 	case from.dry && t.Code == hotwallet.InsufficientGas:
 		return t.Code, nil
 	}
-	transfer, err := s.draft(ctx, t.From, s.Settings.Token, transferData(t.To, t.Amount))
+	transfer, err := s.draftTransfer(ctx, t)
 	switch {
 	case errors.Is(err, errReverts):
 		return hotwallet.WouldRevert, nil

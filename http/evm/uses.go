@@ -28,6 +28,7 @@ func missing(err error) error {
 // addUses gives a report what has used the nonces of open slots. Without it the report must
 // not be made: its blocks are not read again.
 func (p *pass) addUses(ctx context.Context, r *hotwallet.Report) error {
+	p.receipts = p.receiptsAhead(ctx, r.Accounts)
 	for _, slot := range p.slots {
 		nonce, exact, err := p.nonceAfter(ctx, r, slot.Sender)
 		if err != nil {
@@ -68,7 +69,7 @@ func (p *pass) nonceAfter(ctx context.Context, r *hotwallet.Report, sender strin
 // useOf finds the receipt of a variant, or else reads blocks. It is zero if they have no such nonce.
 func (p *pass) useOf(ctx context.Context, slot hotwallet.Slot, after, last uint64) (hotwallet.Use, error) {
 	for _, variant := range slices.Backward(slot.Variants) {
-		r, err := ask[receipt](ctx, p.node, "eth_getTransactionReceipt", variant.Hash)
+		r, err := p.receipt(ctx, variant.Hash)
 		if err == nil && r.TransactionHash.Hex() == variant.Hash {
 			if use, err := p.useBy(ctx, r); err == nil {
 				return use, nil

@@ -39,6 +39,7 @@ type pass struct {
 	head      header
 	market    func() (market, error) // asks once
 	bodies    map[uint64]body
+	receipts  ahead[receipt]
 	confirmed map[uint64]hotwallet.Block // in which nonces were used
 
 	found    map[hotwallet.Code]bool // problems that are there, or certainly not
@@ -108,7 +109,7 @@ func (p *pass) rest() time.Duration {
 	rest := p.poll
 	for _, slot := range p.slots {
 		if age := time.Since(timeOf(slot.Last().At)); age < freshFor {
-			rest = min(rest, max(age, beat), freshPoll)
+			rest = min(rest, max(age/8, beat), freshPoll)
 		}
 	}
 	return rest
