@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/checkpoint"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/ledgerchain"
 	"coffer/store"
@@ -28,7 +29,7 @@ const (
 // awaitCoverage returns once a checkpoint reaches a size, the time is up, or client or node leave.
 func (a *Area) awaitCoverage(c *api.Call, wanted coverage, size uint64) {
 	defer c.Insist() // waiting has used up the time of the call
-	for time.Since(c.Time()) < coveragePatience && !a.covers(wanted, size) {
+	for time.Since(c.Time()) < coveragePatience && a.worthWaiting(wanted, size) {
 		select {
 		case <-time.After(time.Until(time.Now().Truncate(coverageBeat).Add(coverageBeat))):
 		case <-a.Stopping:
@@ -39,11 +40,12 @@ func (a *Area) awaitCoverage(c *api.Call, wanted coverage, size uint64) {
 	}
 }
 
-func (a *Area) covers(wanted coverage, size uint64) bool {
+// worthWaiting tells that a checkpoint is missing, and may come without an operator.
+func (a *Area) worthWaiting(wanted coverage, size uint64) bool {
 	v := a.Latest()
 	defer v.Close()
 	_, ok := checkpoint.Cosigned(v, size, wanted.Witnesses)
-	return ok
+	return !ok && settings.CheckpointEvery.Of(v) > 0 && !checkpoint.NeedsOrigin(v)
 }
 
 func pending(c *api.Call) error {

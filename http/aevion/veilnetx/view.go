@@ -39,7 +39,7 @@ func (a *Area) viewOf(f *ledger.Fact) entryView {
 		AmountCents: f.Amount, Currency: f.Currency, Meta: jsontext.Value(f.Meta),
 		PrevHash: f.Entry.Prev.String(), EntryHash: f.Entry.Chain.String(), CreatedAt: api.Time(f.Entry.Time),
 	}
-	if !f.Erased && !isPublic(f.Module) {
+	if !f.Erased && !isPublic(f.Module) && f.Kind != ledgerchain.KindEpoch { // a restore is everybody's concern
 		view.Module, view.AmountCents, view.Currency, view.Meta = "private", 0, "", jsontext.Value("{}")
 		return view
 	}
