@@ -11,7 +11,10 @@ import (
 func checkpoints(b *bank.Bank) {
 	defer b.As(b.Actor)
 	b.As(fsm.Actor{Kind: fsm.Operator, ID: "root"})
+	frozen := fsm.AlarmChange{Kind: fsm.Diverged, Node: "node-2"} // no entry is written while it lasts
+	fsmtest.Must(b.Machine, fsm.DisarmAlarm, frozen)
 	fsmtest.Must(b.Machine, checkpoint.BeginOrigin, checkpoint.Beginning{Keys: bank.AuditKeys(1)})
+	b.AsNode(func() { fsmtest.Must(b.Machine, fsm.RaiseAlarm, frozen) })
 	fsmtest.Must(b.Machine, checkpoint.RotateKeys, bank.AuditKeys(2))
 	signed := b.Checkpoint(2)
 	b.AsNode(func() { fsmtest.Must(b.Machine, checkpoint.Publish, signed) })

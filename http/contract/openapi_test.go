@@ -227,7 +227,7 @@ func checkInventory(t *testing.T, surface *api.Surface, document *openapi3.T) {
 	for _, area := range surface.Areas {
 		for _, route := range area.Routes {
 			if !route.Spec.Hidden {
-				declared = append(declared, route.Method+" "+area.Prefix+route.Pattern+" ["+strings.Join(needed(surface, route), " ")+"]")
+				declared = append(declared, route.Method+" "+area.Prefix+strings.ReplaceAll(route.Pattern, "...}", "}")+" ["+strings.Join(needed(surface, route), " ")+"]")
 			}
 		}
 	}
