@@ -17,7 +17,11 @@ func (c *Call) record() error {
 		about = c.request.URL.RequestURI()
 	}
 	note := fsm.Note{Action: "look", About: strings.ToValidUTF8(about[:min(len(about), longestLook)], "")}
-	if _, err := fsm.RecordAction.Submit(c.Aside(), c.mux.options.Proposer, note); err != nil {
+	reader := c.actor
+	if reader.Kind == fsm.User { // staff stand there as they do for the console
+		reader = fsm.Actor{Kind: fsm.Operator, ID: reader.ID, From: reader.ID + "@" + reader.Tenant, Tenant: reader.Tenant}
+	}
+	if _, err := fsm.RecordAction.Submit(aside{c, reader}, c.mux.options.Proposer, note); err != nil {
 		return fmt.Errorf("%w: record a look: %v", ErrNotApplied, err)
 	}
 	return nil
