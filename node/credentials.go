@@ -51,7 +51,7 @@ func (d *dataDir) saveCredentials(f credentialFiles) error {
 }
 
 func (d *dataDir) writeSecret(name string, content []byte) error {
-	return writeDurably(d.file(secretFile(name)), content)
+	return osfile.WriteDurably(d.file(secretFile(name)), content)
 }
 
 // readCredentials reads what a node shows and whom it trusts. Of two keys it

@@ -70,7 +70,7 @@ const (
 	logFile      = "raft.db"
 	secretsDir   = "secrets"
 	snapshotDir  = "snap"
-	unfinished   = ".new" // ends the name of a file while it is written
+	unfinished   = osfile.Unfinished // ends the name of a file while it is written
 	// makingFile is there while a directory is made, until it has a node.json: until
 	// then all in it is nobody's. It holds the id that the node is to have.
 	makingFile = "making"
@@ -144,7 +144,7 @@ func (d *dataDir) startMaking(nodeID string) error {
 		nodeID = "node-" + randomHex(4)
 	}
 	d.Identity.NodeID = nodeID
-	return writeDurably(d.file(makingFile), []byte(nodeID+"\n"))
+	return osfile.WriteDurably(d.file(makingFile), []byte(nodeID+"\n"))
 }
 
 // isHalfMade returns for whom a directory was begun, empty if it was not, or is
@@ -330,7 +330,7 @@ func (d *dataDir) save() error {
 	if err != nil {
 		return fmt.Errorf("encode %s: %w", identityFile, err)
 	}
-	return writeDurably(d.file(identityFile), append(encoded, '\n'))
+	return osfile.WriteDurably(d.file(identityFile), append(encoded, '\n'))
 }
 
 func readIdentity(dir string) (Identity, error) {
@@ -353,22 +353,4 @@ func randomHex(bytes int) string {
 	// crypto/rand never fails: the runtime stops the program instead.
 	_, _ = rand.Read(random)
 	return hex.EncodeToString(random)
-}
-
-// writeDurably writes a small file whole or not at all: aside, fsync, rename,
-// fsync of the directory.
-func writeDurably(path string, content []byte) error {
-	temporary := path + unfinished
-	file, err := os.OpenFile(temporary, os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o600)
-	if err != nil {
-		return fmt.Errorf("write %s: %w", path, err)
-	}
-	_, err = file.Write(content)
-	if err := errors.Join(err, file.Sync(), file.Close()); err != nil {
-		return fmt.Errorf("write %s: %w", path, err)
-	}
-	if err := os.Rename(temporary, path); err != nil {
-		return fmt.Errorf("write %s: %w", path, err)
-	}
-	return osfile.SyncDir(filepath.Dir(path))
 }

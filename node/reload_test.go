@@ -23,6 +23,7 @@ import (
 	"time"
 
 	"coffer/cluster"
+	"coffer/store/osfile"
 )
 
 // pair writes a self-signed certificate and its key.
@@ -43,7 +44,7 @@ func pair(t *testing.T, dir string, serial int64, until time.Time) (certificate,
 	}
 	certificate, key = filepath.Join(dir, "api.crt"), filepath.Join(dir, "api.key")
 	for path, content := range map[string][]byte{certificate: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: raw}), key: encoded} {
-		if err := writeDurably(path, content); err != nil {
+		if err := osfile.WriteDurably(path, content); err != nil {
 			t.Fatal(err)
 		}
 	}

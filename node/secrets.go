@@ -13,6 +13,7 @@ import (
 	"coffer/fsm/settings"
 	"coffer/http/evm"
 	"coffer/http/secret"
+	"coffer/store/osfile"
 )
 
 // Secrets are the keys of this node. They come from the environment or from
@@ -212,7 +213,7 @@ func (d *dataDir) keepSecrets(shared joinSecrets) error {
 		if text == "" {
 			continue
 		}
-		if err := writeDurably(d.file(filepath.Join(secretsDir, name)), []byte(text+"\n")); err != nil {
+		if err := osfile.WriteDurably(d.file(filepath.Join(secretsDir, name)), []byte(text+"\n")); err != nil {
 			return err
 		}
 	}
@@ -227,7 +228,7 @@ func makeSecret(path string) (Secret, error) {
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return "", fmt.Errorf("make secret: %w", err)
 	}
-	return secret, writeDurably(path, []byte(secret+"\n"))
+	return secret, osfile.WriteDurably(path, []byte(secret+"\n"))
 }
 
 // deriveSecret makes up a secret for development, the same on all nodes and at each start.
