@@ -39,15 +39,19 @@ func addChecked(sum *int64, amount int64) *Finding {
 // post adds the postings of a canonical payload, which must sum to zero in each currency.
 func (b *books) post(payload []byte) *Finding {
 	currency, postings := postingsOf(payload)
-	if postings == nil {
+	if postings == nil || bytes.HasPrefix(postings, []byte("[]")) {
 		return nil
 	}
-	if postings[0] != '[' {
+	if !begins(postings, '[') {
 		return malformedPostings()
 	}
 	b.nets = b.nets[:0]
-	for posting := range ledgerchain.Items(postings) {
-		if wrong := b.postOne(posting, currency); wrong != nil {
+	for more := true; more; more = begins(postings, ',') {
+		parts, ok := [3][]byte{2: currency}, false
+		if postings, ok = cutPosting(postings[1:], &parts); !ok {
+			return malformedPostings()
+		}
+		if wrong := b.postOne(parts[0], parts[1], parts[2]); wrong != nil {
 			return wrong
 		}
 	}
@@ -59,30 +63,9 @@ func (b *books) post(payload []byte) *Finding {
 	return nil
 }
 
-func postingsOf(payload []byte) (currency, postings []byte) {
-	for name, value := range ledgerchain.Members(payload) {
-		switch string(name) {
-		case "currency":
-			currency = value
-		case "postings":
-			return currency, value
-		}
-	}
-	return nil, nil
-}
-
-func (b *books) postOne(posting, currency []byte) *Finding {
-	parts, count := [3][]byte{2: currency}, 0
-	for part := range ledgerchain.Items(posting) {
-		if count == len(parts) {
-			return malformedPostings()
-		}
-		parts[count] = part
-		count++
-	}
-	account, currency := parts[0], parts[2]
-	amount, ok := ledgerchain.ParseInt(parts[1])
-	if !ok || account[0] != '"' || len(currency) == 0 || currency[0] != '"' {
+func (b *books) postOne(account, digits, currency []byte) *Finding {
+	amount, ok := ledgerchain.ParseInt(digits)
+	if !ok || !begins(account, '"') || !begins(currency, '"') {
 		return malformedPostings()
 	}
 	b.key = append(append(append(b.key[:0], currency...), 0), account...)
