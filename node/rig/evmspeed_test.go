@@ -65,13 +65,14 @@ func fillWindows(b *business, _ int) {
 }
 
 // TestEVMBlocksOnAClockAreFull runs alone. The first block is cut wherever the pause
-// ends, and the last has the rest.
+// ends, and the last has the rest. PERIOD is the seconds between blocks.
 func TestEVMBlocksOnAClockAreFull(t *testing.T) {
 	needsTime(t)
-	p := newPlatform(t, gethtest.Start(t, "--dev.period=1"), 1, "COFFER_CHAIN_POLL=3s")
+	period := wish("PERIOD", 3)
+	p := newPlatform(t, gethtest.Start(t, fmt.Sprint("--dev.period=", period)), 1, "COFFER_CHAIN_POLL=3s")
 	b := p.register(t, p.chain).funded()
 	counts := b.perBlock(b.queue(20 * window))
-	t.Logf("FAULTS EVM payouts in blocks of one second: %v", counts)
+	t.Logf("FAULTS EVM payouts in blocks of %d s: %v", period, counts)
 	b.equal("payouts by block", counts[1:len(counts)-1], slices.Repeat([]int{window}, len(counts)-2))
 	b.audit()
 }
