@@ -48,6 +48,7 @@ var (
 	ErrJustSent      = fsm.Reject(fsm.Conflict, "payout_just_sent")
 	ErrNotWaiting    = fsm.Reject(fsm.Conflict, "payout_not_waiting")
 	ErrCompleted     = fsm.Reject(fsm.Conflict, "payout_completed")
+	ErrNotStuck      = fsm.Reject(fsm.Conflict, "fee_cannot_rise")
 	ErrNoGas         = fsm.Reject(fsm.Conflict, "not_enough_gas")
 	ErrTooMany       = fsm.Reject(fsm.Limited, "hot_wallet_limit_reached") // open payouts, or rotations
 )

@@ -91,7 +91,8 @@ func (b *books) barred(t Transaction) string {
 	return cmp.Or(t.Remark, "The destination was taken off the list")
 }
 
-// Expire ends some transactions that nobody has decided or signed in time. Signed ones never expire.
+// Expire ends some transactions that nobody has decided or signed in time. Signed ones never expire,
+// and none does in the pause after a restore.
 var Expire = fsm.Command[fsm.Nothing, fsm.Nothing]{Name: "hotwallet.expire/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted}}
 
 var expiring = store.AddIndex(transactions, "expiry", func(t *Transaction) (store.Time, bool) { return t.ExpiresAt, t.ExpiresAt != 0 })
@@ -108,7 +109,12 @@ func expire(ctx *fsm.Context, done fsm.Nothing) (fsm.Nothing, error) {
 	}
 	due := func(t Transaction, count int) bool { return t.ExpiresAt <= ctx.Now && count < store.MaxLimit }
 	end := func(b *books, t Transaction) (Transaction, error) {
-		b.enter(&t, custody.Failed, Expired)
+		if b.Has(Restored) { // it may have been paid since the backup
+			t.ExpiresAt = expiry(t.State, ctx.Now)
+			b.save(&t)
+		} else {
+			b.enter(&t, custody.Failed, Expired)
+		}
 		return t, nil
 	}
 	for _, t := range rowsWhile(expiring.Scan(ctx, store.All{}, nil), due) {

@@ -73,7 +73,7 @@ func paidOnce(v *store.View) error {
 		if w, _ := WalletAt(v, s.Customer, s.Sender); s.Nonce >= w.Nonce {
 			return fmt.Errorf("nonce %d of %s is signed and would be given again", s.Nonce, s.Sender)
 		}
-		if s.Coins != "" || s.Final && s.Outcome != paid {
+		if s.Coins != "" || s.Stopgap() || s.Final && s.Outcome != paid {
 			continue
 		}
 		if _, twice := live[s.Transaction]; twice {

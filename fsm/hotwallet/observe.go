@@ -80,5 +80,8 @@ func (b *books) book(r Report) {
 			}
 		}
 	}
+	for _, a := range r.Accounts {
+		b.dropStopgaps(a)
+	}
 	b.bookLogs(logs)
 }

@@ -73,6 +73,9 @@ func (b *books) recount(a Account) uint64 {
 	if w.Counted && a.Nonce > w.Nonce {
 		b.halt(ForeignTransaction, b.ctx.Now)
 	}
+	if !w.Counted && a.Nonce > 0 && w.Name != HotName(0) {
+		b.recallRotation()
+	}
 	if _, ahead := b.slotFrom(a); !ahead && (!w.Counted || w.Nonce != a.Nonce) {
 		w.Nonce, w.Counted = a.Nonce, true
 		wallets.Put(b.ctx, w)

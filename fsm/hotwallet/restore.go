@@ -1,6 +1,8 @@
 package hotwallet
 
 import (
+	"cmp"
+
 	"coffer/fsm"
 	"coffer/store"
 )
@@ -40,4 +42,13 @@ func (b *books) reopenGap() bool {
 		b.Gap = b.Forgotten
 	}
 	return true
+}
+
+// recallRotation pauses for a new hot wallet that has sent before. A backup has forgotten its
+// rotation, so its payouts are unknown until the blocks since then are read again.
+func (b *books) recallRotation() {
+	b.halt(ForeignTransaction, b.ctx.Now)
+	if b.Forgotten != 0 && b.Forgotten <= b.Read.Number {
+		b.Gap = min(cmp.Or(b.Gap, b.Forgotten), b.Forgotten)
+	}
 }

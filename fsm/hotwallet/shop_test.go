@@ -29,6 +29,7 @@ var (
 	pay       = command("pay", hotwallet.Pay)
 	decide    = command("decide", hotwallet.Decide)
 	cancel    = command("cancel", hotwallet.Cancel)
+	speedUp   = command("speed_up", hotwallet.SpeedUp)
 	configure = ofCustomer("configure", hotwallet.Configure)
 	pause     = ofCustomer("pause", hotwallet.SetPaused)
 	sweep     = ofCustomer("sweep", hotwallet.Sweep)
@@ -43,7 +44,7 @@ var (
 // command lets anybody call a function of the domain.
 func command[In, Out any](name string, run func(*fsm.Context, In) (Out, error)) fsm.Command[In, Out] {
 	c := fsm.Command[In, Out]{Name: "desk." + name + "/1", Rejects: slices.Concat(hotwallet.PayRejects, hotwallet.DecideRejects, fsm.Rejections{
-		hotwallet.ErrCompleted, hotwallet.ErrTokenFixed, hotwallet.ErrUnread, hotwallet.ErrNoGas, hotwallet.ErrStale,
+		hotwallet.ErrCompleted, hotwallet.ErrTokenFixed, hotwallet.ErrUnread, hotwallet.ErrNoGas, hotwallet.ErrNotStuck, hotwallet.ErrStale,
 	})}
 	desk.Commands = append(desk.Commands, fsm.Handle(c, run))
 	return c

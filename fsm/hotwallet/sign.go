@@ -19,6 +19,7 @@ type Signing struct {
 type Signature struct {
 	Sender string `cbor:"1,keyasint"`
 	// Nonce is Wallet.Nonce of a hot wallet. For a user's wallet it may be higher, as the chain says.
+	// That of a Stopgap is lower.
 	Nonce       uint64   `cbor:"2,keyasint,omitempty"`
 	Transaction store.ID `cbor:"3,keyasint,omitempty"`
 	// Coins are sent in place of tokens: by the hot wallet to the wallet of the sweep that
@@ -50,6 +51,8 @@ func sign(ctx *fsm.Context, in Signing) (fsm.Nothing, error) {
 			keep := b.openSlot
 			if s.Replaces != "" {
 				keep = b.addVariant
+			} else if s.Variant.Filler {
+				keep = b.openStopgap
 			}
 			if s.Variant.At = ctx.Now; !keep(s) {
 				return ErrStale
@@ -62,7 +65,7 @@ func sign(ctx *fsm.Context, in Signing) (fsm.Nothing, error) {
 func (b *books) openSlot(s Signature) bool {
 	w, known := b.wallet(s.Sender)
 	next := w.Counted && s.Nonce == w.Nonce || w.User != "" && s.Nonce >= w.Nonce
-	if !known || !next || b.Paused() || s.Variant.Filler || len(b.openOf(s.Sender)) >= Window {
+	if !known || !next || b.Paused() || len(b.openOf(s.Sender)) >= Window {
 		return false
 	}
 	w.Nonce = s.Nonce + 1
@@ -100,12 +103,12 @@ func (b *books) submit(s Signature) bool {
 
 func (b *books) addVariant(s Signature) bool {
 	slot, ok := SlotOf(b.ctx, b.ID, s.Sender, s.Nonce)
-	if _, again := slot.Variant(s.Variant.Hash); !ok || again || slot.Block != 0 || slot.Last().Hash != s.Replaces {
+	if _, again := slot.Variant(s.Variant.Hash); !ok || again || slot.Last().Hash != s.Replaces {
 		return false
 	}
 	t, carries := slot.carried(b.ctx)
-	filler, count := s.Variant.Filler, len(slot.Variants)
-	if filler != t.Request.Cancelling || count >= 2*MaxVariants || !filler && (b.Paused() || count >= MaxVariants) {
+	filler := s.Variant.Filler
+	if filler != (t.Request.Cancelling || slot.Stopgap()) || !b.MayVary(slot, filler) {
 		return false
 	}
 	slot.Variants = append(slices.Clip(slot.Variants), s.Variant)

@@ -73,6 +73,7 @@ type Request struct {
 	DecidedAt  store.Time `cbor:"6,keyasint,omitempty"`
 	Rejected   bool       `cbor:"7,keyasint,omitempty"`
 	Cancelling bool       `cbor:"8,keyasint,omitempty"` // its slot wants a filler
+	Outbid     string     `cbor:"9,keyasint,omitempty"` // hash of the variant that is to get a higher fee at once
 }
 
 // Fuel is about the coins that a sweep's wallet gets for gas.

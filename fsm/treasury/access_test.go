@@ -64,6 +64,7 @@ func TestEveryRejectionOfAccessIsReached(t *testing.T) {
 		return role
 	}
 	bank.CheckRefusals(t, "access.", slices.Concat(
+		claimRefusals(),
 		guarded(access.GrantAccess, access.ErrNoCustomer, access.Approver, key),
 		guarded(access.RevokeAccess, access.ErrNoCustomer, access.Payer, owner),
 		[]bank.Refusal{
@@ -79,4 +80,27 @@ func TestEveryRejectionOfAccessIsReached(t *testing.T) {
 			on(access.RevokeAccess, access.ErrNoGrant, func(f *firm) access.Revocation { return access.Revocation{Customer: f.ID} }),
 		},
 	))
+}
+
+func claimRefusals() []bank.Refusal {
+	after := func(want *fsm.Rejection, happen func(*firm, *identity.Answer)) bank.Refusal {
+		return on(access.ClaimAccount, want, func(f *firm) identity.Recovery {
+			f.As(bank.Applicant)
+			answer := f.Applies("ann")
+			happen(f, &answer)
+			return identity.Recovery{Answer: answer, Hash: "$argon2id$new"}
+		})
+	}
+	return []bank.Refusal{
+		after(identity.ErrWrongCode, func(_ *firm, a *identity.Answer) { a.Nonce++ }),
+		after(identity.ErrVerifiedAlready, func(f *firm, a *identity.Answer) { fsmtest.Must(f.Machine, identity.RedeemOTP, *a) }),
+		after(identity.ErrSuspended, func(f *firm, a *identity.Answer) {
+			bank.By(f.Bank, bank.Root, identity.SuspendUser, identity.Subject{Tenant: identity.MyPayVerse, User: a.User})
+		}),
+		after(identity.ErrTooManyGuesses, func(f *firm, _ *identity.Answer) {
+			for range 10 {
+				_ = bank.Submit(f.Bank, identity.RecordFailure, identity.Failure{})
+			}
+		}),
+	}
 }

@@ -19,7 +19,7 @@ func Module() fsm.Module {
 		Commands: []fsm.Handler{
 			fsm.Handle(Create, create), fsm.Handle(Configure, configure),
 			fsm.Handle(Provision, provision), fsm.Handle(Sweep, sweep), fsm.Handle(Rotate, rotate),
-			fsm.Handle(Pay, pay), fsm.Handle(Decide, decide), fsm.Handle(Cancel, cancel),
+			fsm.Handle(Pay, pay), fsm.Handle(Decide, decide), fsm.Handle(Cancel, cancel), fsm.Handle(SpeedUp, speedUp),
 		},
 		Invariants: []fsm.Invariant{{Name: "customers are tenants with hot wallets", Check: customersWhole}},
 	}

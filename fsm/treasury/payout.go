@@ -54,3 +54,17 @@ func cancel(ctx *fsm.Context, s Subject) (Shown, error) {
 	t, err = hotwallet.Cancel(ctx, t.ID)
 	return c.Show(t), err
 }
+
+// SpeedUp asks for a higher fee now, for a payout or a sweep that no block has taken.
+var SpeedUp = fsm.Command[Subject, Shown]{
+	Name: "treasury.speed_up/1", Rejects: fsm.Rejections{hotwallet.ErrNoTransaction, identity.ErrForbidden, hotwallet.ErrNotStuck},
+}
+
+func speedUp(ctx *fsm.Context, s Subject) (Shown, error) {
+	c, t, err := Find(ctx, ctx.Actor, s, access.Pay)
+	if err != nil {
+		return Shown{}, err
+	}
+	t, err = hotwallet.SpeedUp(ctx, t.ID)
+	return c.Show(t), err
+}

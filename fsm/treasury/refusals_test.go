@@ -119,6 +119,7 @@ func payoutRefusals() []bank.Refusal {
 	return slices.Concat(
 		guarded(treasury.Pay, access.ErrNoCustomer, access.Approver, order("5")),
 		guarded(treasury.Decide, hotwallet.ErrNoTransaction, access.Payer, yes("500")),
+		guarded(treasury.SpeedUp, hotwallet.ErrNoTransaction, access.Approver, paid),
 		guarded(treasury.Cancel, hotwallet.ErrNoTransaction, access.Approver, paid),
 		[]bank.Refusal{
 			on(treasury.Pay, identity.ErrNoUser, func(f *firm) hotwallet.Order { return hotwallet.Order{Customer: string(f.ID), User: "u2"} }),
@@ -140,6 +141,7 @@ func payoutRefusals() []bank.Refusal {
 				defer narrowed(f)
 				return yes("500")(f)
 			}),
+			on(treasury.SpeedUp, hotwallet.ErrNotStuck, paid),
 			on(treasury.Cancel, hotwallet.ErrCompleted, paid),
 		},
 	)
