@@ -11,11 +11,10 @@ import (
 // replaceStuck signs a filler for what was cancelled, and higher fees for what has waited too long.
 func (s *signing) replaceStuck(ctx context.Context) error {
 	for _, slot := range s.slots {
-		last, count := slot.Last(), len(slot.Variants)
-		filler := slot.Coins == "" && s.carried[slot.Transaction].Request.Cancelling
-		due := filler != last.Filler || time.Since(timeOf(last.At)) >= s.stuckAfter
-		allowed := filler && count < 2*hotwallet.MaxVariants || !s.Paused() && count < hotwallet.MaxVariants
-		if !due || !allowed || last.Filler && !filler {
+		last, asked := slot.Last(), s.requestOf(slot)
+		filler := asked.Cancelling || slot.Stopgap()
+		due := filler != last.Filler || s.overdue(slot, last)
+		if !due || !s.MayVary(slot, filler) || last.Filler && !filler {
 			continue
 		}
 		if err := s.replace(ctx, slot, filler); err != nil {
@@ -23,6 +22,18 @@ func (s *signing) replaceStuck(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+func (b *books) requestOf(slot hotwallet.Slot) hotwallet.Request {
+	if slot.Coins != "" {
+		return hotwallet.Request{}
+	}
+	return b.carried[slot.Transaction].Request
+}
+
+// overdue tells that a slot has waited too long since a variant, for the settings or for a person.
+func (b *books) overdue(slot hotwallet.Slot, since hotwallet.Variant) bool {
+	return time.Since(timeOf(since.At)) >= b.stuckAfter || b.requestOf(slot).Outbid == slot.Last().Hash
 }
 
 // replace signs the next variant if cap and coins allow it. It is made of the stored bytes, so

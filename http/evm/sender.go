@@ -19,6 +19,7 @@ type sender struct {
 	address string
 	key     *btcec.PrivateKey
 	nonce   uint64 // the next one
+	mined   uint64 // nonces that blocks have used
 	room    int    // in its window
 	tokens  custody.Native
 	coins   *big.Int
@@ -40,7 +41,7 @@ func (s *signing) sender(ctx context.Context, address string) (*sender, error) {
 	if err != nil {
 		return nil, err
 	}
-	from := &sender{address: address, key: key, nonce: max(wallet.Nonce, a.Nonce), room: hotwallet.Window - len(open), tokens: a.Tokens, coins: a.Coins.Big()}
+	from := &sender{address: address, key: key, mined: a.Nonce, nonce: max(wallet.Nonce, a.Nonce), room: hotwallet.Window - len(open), tokens: a.Tokens, coins: a.Coins.Big()}
 	if wallet.User == "" && (!wallet.Counted || a.Nonce > wallet.Nonce) {
 		from.room = 0 // until a report has said whose those nonces are
 	}

@@ -26,7 +26,7 @@ type signing struct {
 // sign commits variants and new transactions. Those signed before a failure count too.
 func (p *pass) sign(ctx context.Context) error {
 	s := &signing{pass: p, senders: map[string]*sender{}}
-	err := s.replaceStuck(ctx)
+	err := errors.Join(s.stopGaps(ctx), s.replaceStuck(ctx))
 	if err == nil && !p.Paused() {
 		err = errors.Join(s.signQueue(ctx), s.drain(ctx))
 	}

@@ -45,7 +45,7 @@ func (p *pass) addUses(ctx context.Context, r *hotwallet.Report) error {
 		switch within := use.Block != 0 && use.Block <= r.To.Number; {
 		case err != nil:
 			return err
-		case !within && exact:
+		case !within && exact && !slot.Stopgap():
 			return errHistory
 		case len(logsOf(use.Hash, r.Logs)) > len(use.Logs):
 			return errDenied

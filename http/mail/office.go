@@ -98,8 +98,8 @@ func (o *Office) link(ctx context.Context, v *store.View, kind string, u identit
 		return "", err
 	}
 	token := auth.LetterToken(hashes, kind, u, version, from.Add(auth.Lifetimes[kind]))
-	if u.Tenant == identity.VirtuOZ {
-		return token, nil // it has no pages, and takes the token in place of a mailed code
+	if u.Tenant == identity.VirtuOZ || u.Tenant == identity.MyPayVerse {
+		return token, nil // they have no page for a link, and take the token in place of a mailed code
 	}
 	return o.Link(settings.Frontend(v), drafts[kind].link(token, address)), nil
 }

@@ -75,6 +75,13 @@ func (f *firm) stuck() string {
 	return id
 }
 
+func TestAPayerAsksForAHigherFee(t *testing.T) {
+	f := open(t, away)
+	page := root + "/transactions/" + f.stuck()
+	f.enters(f.joins("vic", "viewer")).Get(page).Reads("Signed with nonce 0").Lacks("Speed up…")
+	f.enters(f.joins("pat", "payer")).Get(page).Presses("Raise the fee").Reads("A higher fee is asked for")
+}
+
 func TestAStuckPayoutSaysWhyInABrowser(t *testing.T) {
 	f := open(t, away)
 	id := f.stuck()

@@ -22,7 +22,7 @@ type userCommand struct {
 	Suspend userChangeCommand `cmd:"" help:"End a user's sessions, lock the wallets, and let nobody in."`
 	Resume  userChangeCommand `cmd:"" help:"End a suspension."`
 	MFA     userChangeCommand `cmd:"" name:"reset-mfa" help:"End a second factor that was lost."`
-	Reset   userResetCommand  `cmd:"" name:"reset-password" help:"Print a link that replaces a password once, for whom no mail reaches. It holds for an hour. For virtuoz it is a code, taken while the second factor is off."`
+	Reset   userResetCommand  `cmd:"" name:"reset-password" help:"Print a link that replaces a password once, for whom no mail reaches. It holds for an hour. For virtuoz and mypayverse it is a code, taken while the second factor is off."`
 }
 
 type userListCommand struct{}

@@ -2,8 +2,10 @@ package accounts
 
 import (
 	"cmp"
+	"crypto/rand"
 
 	"coffer/fsm"
+	"coffer/fsm/access"
 	"coffer/fsm/identity"
 	"coffer/http/api"
 	"coffer/http/mypayverse/wire"
@@ -20,7 +22,7 @@ func (a *area) otpRoutes() []api.Route {
 			identity.RedeemOTP.Rejects.And(identity.ErrNoUser, identity.ErrOTPLocked, identity.ErrOTPExpired))),
 		api.Post("/forgot-password", a.forgot, spec("Mail a one-time password for a new password", identity.RequestOTP.Rejects)),
 		api.Post("/reset-password", a.reset, spec("Choose a new password and end all sessions",
-			identity.ResetByOTP.Rejects.And(wire.ErrShortPassword, identity.ErrOTPLocked, identity.ErrOTPExpired))),
+			identity.ResetByOTP.Rejects.And(wire.ErrShortPassword, identity.ErrWrongToken, identity.ErrOTPLocked, identity.ErrOTPExpired))),
 	}
 }
 
@@ -59,8 +61,15 @@ type verified struct {
 	User    verifiedUser `json:"user"`
 }
 
-func (a *area) verify(c *api.Call, in otpRequest) (out verified, err error) {
+type verifyRequest struct {
+	otpRequest
+	Password string `json:"password,omitempty" validate:"omitempty,min=6,max=128" mod:"nfkc" doc:"Replaces that of the registration, which in production holds only if it came from the same IP address"`
+}
+
+func (a *area) verify(c *api.Call, in verifyRequest) (out verified, err error) {
+	trusting := false
 	err = a.look(c, in.Email, func(v *store.View, u identity.User) error {
+		trusting = identity.Proved(v, u) // development believes every address
 		return cmp.Or(unverified(v, u), identity.CheckOTP(v, u.ID, identity.EmailCode, store.TimeOf(c.Time())))
 	})
 	if err != nil {
@@ -70,12 +79,26 @@ func (a *area) verify(c *api.Call, in otpRequest) (out verified, err error) {
 	if err != nil {
 		return out, err
 	}
-	done, err := identity.RedeemOTP.Submit(c, a.Proposer, proof.Answer)
+	if in.Password == "" && !trusting && !proof.Answer.Attempt.Known {
+		in.Password = rand.Text() // a stranger may have chosen the present one
+	}
+	done, err := a.redeem(c, proof, in.Password)
 	if err != nil {
 		return out, err
 	}
 	token, err := a.token(done, in.Email)
 	return verified{"Email verified successfully", token, verifiedUser{wire.ID(done.User.ID), in.Email, true, "verified"}}, err
+}
+
+// redeem replaces the password too, if one is given.
+func (a *area) redeem(c *api.Call, proof identity.Recovery, password string) (done identity.LoggedIn, err error) {
+	if password == "" {
+		return identity.RedeemOTP.Submit(c, a.Proposer, proof.Answer)
+	}
+	if proof.Hash, err = a.door.Hash(c, password); err != nil {
+		return done, err
+	}
+	return access.ClaimAccount.Submit(c, a.Proposer, proof)
 }
 
 func (a *area) forgot(c *api.Call, in addressed) (message, error) {
@@ -90,6 +113,9 @@ type resetRequest struct {
 func (a *area) reset(c *api.Call, in resetRequest) (out message, err error) {
 	if in.short() {
 		return out, wire.ErrShortPassword
+	}
+	if len(in.OTP) > longestTyped {
+		return message{"Password changed"}, a.resetByToken(c, in)
 	}
 	err = a.look(c, in.Email, func(v *store.View, u identity.User) error {
 		return identity.CheckOTP(v, u.ID, identity.PasswordCode, store.TimeOf(c.Time()))
@@ -106,4 +132,19 @@ func (a *area) reset(c *api.Call, in resetRequest) (out message, err error) {
 	}
 	_, err = identity.ResetByOTP.Submit(c, a.Proposer, recovery)
 	return message{"Password changed"}, err
+}
+
+// longestTyped parts the codes of mails from the tokens of operators.
+const longestTyped = 64
+
+// resetByToken is the way back in for whom no mail reaches.
+func (a *area) resetByToken(c *api.Call, in resetRequest) error {
+	reset, err := a.door.Reset(c, in.Email, in.OTP, "")
+	if err != nil {
+		return err
+	}
+	if reset.Hash, err = a.door.Hash(c, in.Password); err == nil {
+		_, err = identity.ReplacePassword.Submit(c, a.Proposer, reset)
+	}
+	return err
 }

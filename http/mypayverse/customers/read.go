@@ -1,6 +1,9 @@
 package customers
 
 import (
+	"net/url"
+	"regexp"
+
 	"coffer/fsm/access"
 	"coffer/fsm/hotwallet"
 	"coffer/fsm/treasury"
@@ -19,7 +22,7 @@ func (a *area) readRoutes() []api.Route {
 type customer struct {
 	ID             store.ID       `json:"_id"`
 	Name           string         `json:"name"`
-	RPC            string         `json:"rpcUrl"`
+	RPC            string         `json:"rpcUrl" doc:"Only owners see credentials in it"`
 	Token          string         `json:"tokenAddress,omitzero"`
 	Vault          string         `json:"vaultContractAddress,omitzero"`
 	Admin          string         `json:"adminAddress,omitzero"`
@@ -54,9 +57,29 @@ func customerOf(c treasury.Customer, open func(string) string) customer {
 	return out
 }
 
+// show keeps the credentials in URLs from all but owners.
+func (a *area) show(c *api.Call, v *store.View, found treasury.Customer) customer {
+	out := customerOf(found, a.Personal.In(v).Text)
+	if !access.RoleOf(v, c.Actor(), out.ID).May(access.Own) {
+		out.RPC, out.Webhook = withoutCredentials(out.RPC), withoutCredentials(out.Webhook)
+	}
+	return out
+}
+
+// pathKey is a part of a path that is long enough for an API key.
+var pathKey = regexp.MustCompile(`[^/]{16,}`)
+
+func withoutCredentials(text string) string {
+	u, err := url.Parse(text)
+	if err != nil {
+		return ""
+	}
+	return (&url.URL{Scheme: u.Scheme, Host: u.Host, Path: pathKey.ReplaceAllString(u.Path, "hidden")}).String()
+}
+
 func (a *area) get(c *api.Call, in named) (wire.Reply[customer], error) {
 	return read(c, in.ID, func(v *store.View, found treasury.Customer) (customer, error) {
-		return customerOf(found, a.Personal.In(v).Text), nil
+		return a.show(c, v, found), nil
 	})
 }
 
@@ -68,10 +91,10 @@ type customerPage struct {
 func (a *area) list(c *api.Call, in wire.Paging) (wire.Reply[customerPage], error) {
 	var out customerPage
 	err := c.Read(func(v *store.View) error {
-		wanted, texts := in.Of(0), a.Personal.In(v)
+		wanted := in.Of(0)
 		page, total := treasury.List(v, c.Actor(), wanted.Skipped(), wanted.Limit)
 		for _, found := range page {
-			out.Customers = append(out.Customers, customerOf(found, texts.Text))
+			out.Customers = append(out.Customers, a.show(c, v, found))
 		}
 		out.Page = in.Of(total)
 		c.Examined(total)

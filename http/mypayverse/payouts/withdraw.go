@@ -21,6 +21,10 @@ func (a *area) withdrawRoutes() []api.Route {
 		api.Post("/withdraw/approve", a.decide, api.Spec{
 			Summary: "Approve or reject a payout", Description: waits, Follows: true, Rejections: treasury.Decide.Rejects.And(wire.ErrTwoCustomers, wire.ErrReverts),
 		}),
+		api.Post("/withdraw/speed-up", a.speedUp, api.Spec{
+			Summary: "Replace a signed payout by one with a higher fee", Rejections: treasury.SpeedUp.Rejects.And(wire.ErrTwoCustomers),
+			Description: "The fee rises by at least 12.5 % at the next look at the chain, if cap and coins allow it. The nonce stays, so only one of them can pay.",
+		}),
 		api.Post("/withdraw/cancel", a.cancel, api.Spec{Summary: "Cancel a payout", Rejections: treasury.Cancel.Rejects.And(wire.ErrTwoCustomers)}),
 	}
 }
@@ -118,4 +122,13 @@ func (a *area) cancel(c *api.Call, in subjectRequest) (reply, error) {
 		return wire.Say("Withdraw cancellation pending", wire.TransactionOf(payout)), err
 	}
 	return wire.Say("Withdraw cancelled", wire.TransactionOf(payout)), err
+}
+
+func (a *area) speedUp(c *api.Call, in subjectRequest) (reply, error) {
+	s, err := in.subject(c)
+	if err != nil {
+		return reply{}, err
+	}
+	payout, err := treasury.SpeedUp.Submit(c, a.Proposer, s)
+	return wire.Say("Higher fee requested", wire.TransactionOf(payout)), err
 }

@@ -98,3 +98,11 @@ func cancellation(t hotwallet.Transaction) console.Ask {
 		Refused: "Not cancelled", Done: "<b>The cancellation is taken.</b> Pay anew only when the payout says “cancelled”.",
 	}
 }
+
+func higherFee(t hotwallet.Transaction) console.Ask {
+	return console.Ask{
+		Open: "Speed up…", Question: "Send it again with a fee that is at least 12.5 % higher? Only one of them can get into a block.",
+		Button: "Raise the fee", Request: console.Post(withdrawals+"speed-up", body{"transactionId": t.ID}),
+		Refused: "Not raised", Done: "<b>A higher fee is asked for.</b> It is signed if the cap and the coins for gas allow it.",
+	}
+}

@@ -41,7 +41,7 @@ func showPending(v *console.Visit) (console.Content, error) {
 	}
 	return console.Content{
 		Headline: console.Count(total, "transaction is on its way", "transactions are on their way"),
-		Lead:     "What no block takes gets a higher fee by itself. Open a payout to cancel it.", Blocks: []console.Block{table}, Live: live,
+		Lead:     "What no block takes gets a higher fee by itself. Open a payout to speed it up or cancel it.", Blocks: []console.Block{table}, Live: live,
 	}, nil
 }
 

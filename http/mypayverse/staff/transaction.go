@@ -34,6 +34,9 @@ func showTransaction(v *console.Visit) (console.Content, error) {
 	if decides(v, t) {
 		page.Acts = verdicts(c, t)
 	}
+	if c.Custody.MaySpeedUp(v.View, t) && may(v, c, access.Pay) {
+		page.Acts = append(page.Acts, higherFee(t))
+	}
 	open := t.Status() == hotwallet.Waiting || t.Status() == hotwallet.Pending
 	if t.Kind == hotwallet.Withdraw && open && !t.Request.Cancelling && may(v, c, access.Pay) {
 		page.Acts = append(page.Acts, cancellation(t))
