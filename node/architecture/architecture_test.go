@@ -313,6 +313,7 @@ var skips = map[string]string{
 	"http/page/pagetest/reader.go NewReader":                             "needs Chromium",
 	"snapshot/audit/interop_test.go TestTheSecondVerifierAgrees":         "needs Python",
 	"http/evm/keys_test.go recoverKeys":                                  "needs openssl",
+	"http/mypayverse/strangers_test.go elsewhere":                        "needs a second loopback address",
 	"http/bankfile/schema_test.go schemaOf":                              "needs xmllint, and a schema as ISO has published it",
 	"http/contract/clients_test.go TestGeneratedClientsMoveMoney":        "make clients runs it",
 	"http/contract/road_test.go walkRoads":                               "-run or -update has left out what it needs",

@@ -80,6 +80,7 @@ func (b *business) payOut() {
 	for _, treatment := range []gethtest.Treatment{gethtest.Revert, gethtest.ReturnFalse} {
 		blocked := gethtest.NewAddress()
 		b.chain.Treat(blocked, treatment)
+		b.awaitHead() // else the trial call may be made at the block before
 		b.says(b.withdraw(blocked, "1", ""), "Transfer would revert")
 	}
 	b.audit()
