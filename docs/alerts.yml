@@ -48,7 +48,14 @@ groups:
           severity: page
         annotations:
           summary: No node of {{ $labels.job }} has made a backup for 26 hours.
-          action: Run coffer backup create and coffer backup verify, then repair what makes them each day.
+          action: Run coffer backup create and coffer backup verify, then see that a node has --backup-dir and a leader.
+      - alert: CofferBackupFailing
+        expr: coffer_backup_failing > 0
+        labels:
+          severity: page
+        annotations:
+          summary: The scheduled backup of {{ $labels.instance }} has failed.
+          action: Its log says why. Make room or mend the directory, and it tries again within an hour. If verification has failed, stop the node and run coffer verify.
       - alert: CofferConservationError
         expr: max by (job) (coffer_conservation_error) > 0
         labels:

@@ -124,7 +124,12 @@ func InspectBackup(path string, secrets []string) (r BackupReport, err error) {
 // VerifyBackup recomputes everything in a container that can be: the frames, the
 // rows, the chain, the books and the invariants. It needs neither a node nor,
 // but for keyed hashes, a key.
-func VerifyBackup(ctx context.Context, path string, secrets []string, salt Secret, terminal *os.File) (r BackupReport, err error) {
+func VerifyBackup(ctx context.Context, path string, secrets []string, salt Secret, terminal *os.File) (BackupReport, error) {
+	return verifyBackupIn(ctx, filepath.Dir(path), path, secrets, salt, terminal)
+}
+
+// verifyBackupIn builds the state of the container in a scratch directory.
+func verifyBackupIn(ctx context.Context, scratch, path string, secrets []string, salt Secret, terminal *os.File) (r BackupReport, err error) {
 	schema, err := fsm.Schema(modules.All())
 	if err != nil {
 		return r, err
@@ -143,7 +148,7 @@ func VerifyBackup(ctx context.Context, path string, secrets []string, salt Secre
 	bar, whole := newProgressBar(terminal), sha256.New()
 	read := io.TeeReader(file, whole)
 	summary, err := snapshot.Verify(ctx, read, snapshot.Verification{
-		Dir: filepath.Dir(path), Schema: schema, Sums: Sums, Newest: fsm.NewestVersion, Secrets: secrets,
+		Dir: scratch, Schema: schema, Sums: Sums, Newest: fsm.NewestVersion, Secrets: secrets,
 		Progress: func(step string, done, total int64) { bar.show(step, uint64(done), uint64(max(0, total))) },
 		Check:    checkState(ctx, salt),
 	})

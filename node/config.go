@@ -44,6 +44,8 @@ type Config struct {
 	IdleTimeout time.Duration `name:"idle-timeout" env:"COFFER_IDLE_TIMEOUT" default:"75s" help:"How long a connection without a request stays open. Let it be longer than your balancer keeps one."`
 	MaxMemory   int64         `name:"max-memory" env:"COFFER_MAX_MEMORY" type:"size" default:"768MiB" help:"Soft limit of the heap, at most half of what the container or the machine has; 0 is none."`
 
+	Backups BackupPlan `embed:""`
+
 	// Probation is for rehearsals and tests: a cluster that nobody can bring up in seconds is not rehearsed.
 	Probation time.Duration `name:"probation" env:"COFFER_PROBATION" default:"10s" hidden:"" help:"How long a node must be healthy before it may vote. Shorter only in rehearsals."`
 
@@ -97,7 +99,7 @@ func (c *Config) validate() error {
 		"AEVION_ENV %q is neither %s nor %s", c.Mode, settings.Development, settings.Production)
 	require(c.Mode != settings.Production || runtime.GOOS == "linux",
 		"AEVION_ENV %s needs Linux: only there crashes, full disks and lost peers are tested. On %s run coffer dev", c.Mode, runtime.GOOS)
-	mistakes = append(mistakes, c.checkAddress())
+	mistakes = append(mistakes, c.checkAddress(), c.Backups.check())
 	for name, text := range c.Environment {
 		setting, known := settings.Find(name)
 		if !known {

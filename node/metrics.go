@@ -41,6 +41,8 @@ type metrics struct {
 	forwards      *prometheus.CounterVec
 	rebuilt       prometheus.Counter
 	backups       prometheus.Gauge
+	backupsKept   prometheus.Gauge
+	backupFailing prometheus.Gauge
 	reads         map[fsm.Level]prometheus.Observer
 	rounds        prometheus.Histogram
 	comparisons   *prometheus.CounterVec
@@ -76,7 +78,9 @@ func newMetrics(version string) *metrics {
 	m.rebuilt = m.counter("coffer_raft_rebuilt_total", "Times raft was replaced because a received state contradicted the log.")
 	m.backups = prometheus.NewGauge(prometheus.GaugeOpts{Name: "coffer_backup_last_success_timestamp_seconds", Help: "When this node last made a backup."})
 	m.restoreTime = prometheus.NewGauge(prometheus.GaugeOpts{Name: "coffer_raft_restore_seconds", Help: "Time of the last received state from its first byte until it was installed; 0 before the first."})
-	m.registry.MustRegister(m.backups, m.restoreTime)
+	m.backupsKept = prometheus.NewGauge(prometheus.GaugeOpts{Name: "coffer_backups_kept", Help: "Scheduled backups of this node, each verified when it was written."})
+	m.backupFailing = prometheus.NewGauge(prometheus.GaugeOpts{Name: "coffer_backup_failing", Help: "1 while the last scheduled backup of this node has failed."})
+	m.registry.MustRegister(m.backups, m.backupsKept, m.backupFailing, m.restoreTime)
 	m.rounds = m.histogram("coffer_readindex_round_seconds", "Time of questions to the voters for read indexes, unanswered ones included.", fastBuckets)
 	m.webhooks = m.counters("coffer_webhook_attempts_total", "Attempts to deliver a webhook.", "result")
 	m.alerts = m.counter("coffer_alerts_total", "What the operator was told of because it needs a person.")

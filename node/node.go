@@ -135,6 +135,7 @@ func (n *Node) start(ctx context.Context) error {
 	n.background.Go(n.reload)
 	n.background.Go(n.guardDisk)
 	n.background.Go(n.watchTrialBalance)
+	n.background.Go(n.backUpOnSchedule)
 	n.background.Go(n.keepSamples)
 	if n.port != nil {
 		// The others may not be there yet: this node serves what it can meanwhile.

@@ -20,10 +20,23 @@ func (v *Visit) backupState(jobs Jobs) (blocks []Block) {
 	case "send":
 		blocks = append(blocks, jobs.Backup.progress("Step 2 of 2, sending", humanize.IBytes))
 	}
+	blocks = append(blocks, v.backupSchedule(jobs.Schedule))
 	if jobs.BackupAt == 0 {
 		return append(blocks, Paragraph("This node has completed none since its start."))
 	}
 	return append(blocks, Paragraph(Text("Last complete one of this node: %v, %v.", v.When(jobs.BackupAt), byteSize(jobs.BackupBytes))))
+}
+
+func (v *Visit) backupSchedule(s BackupSchedule) Block {
+	switch {
+	case s.Next == 0:
+		return Paragraph(Text("This node has no schedule: %v gives it one.", Mono("--backup-dir")))
+	case s.Failed:
+		return Notice{LookAt, "The scheduled backup has failed", Text("The log of this node says why. Next attempt: %v.", v.When(s.Next))}
+	case s.Kept == 0:
+		return Paragraph("A scheduled backup is due.")
+	}
+	return Paragraph(Text("Scheduled: %v kept. Newest: %v. Next: %v.", Count(s.Kept, "verified backup", "verified backups"), v.When(s.Newest), v.When(s.Next)))
 }
 
 func backupAsk() Ask {

@@ -74,10 +74,18 @@ type Jobs struct {
 	Backup      Job // in bytes
 	BackupAt    store.Time
 	BackupBytes int64 // of the last complete one
+	Schedule    BackupSchedule
 
 	Verification Job         // in entries
 	Verified     ledger.Scan // what the last one has found
 	Unverified   bool        // the last one came to no end
+}
+
+// BackupSchedule is how the scheduled backups of a node stand; zero without any.
+type BackupSchedule struct {
+	Newest, Next store.Time
+	Kept         int
+	Failed       bool // the last attempt
 }
 
 // Job is a step of work under way; none when zero.

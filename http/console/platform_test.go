@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"coffer/fsm/identity"
 	"coffer/http/page/pagetest"
@@ -60,7 +61,7 @@ func TestADownloadedBackupVerifiesAndIsOnTheRecord(t *testing.T) {
 	if refused := ledger.Presses("Download", "recipient", "nobody").Reads("No backup was made", "invalid_recipient"); refused.Header.Get("Content-Disposition") != "" {
 		t.Error("a refusal is saved as a backup")
 	}
-	c.Get("/console/cluster").Reads("completed none").Lacks("Step 1")
+	c.Get("/console/cluster").Reads("completed none", "has no schedule").Lacks("Step 1")
 
 	file := filepath.Join(t.TempDir(), "backup")
 	if err := os.WriteFile(file, []byte(ledger.Presses("Download", "reason", "Year end").Body), 0o600); err != nil {
@@ -71,6 +72,18 @@ func TestADownloadedBackupVerifiesAndIsOnTheRecord(t *testing.T) {
 		t.Fatalf("the backup has %d entries: %v", report.Entries, err)
 	}
 	c.Get("/console/record?q="+report.SHA256).Reads("1 act of", "Year end", dana.ID)
+}
+
+func TestTheClusterPageTellsOfScheduledBackups(t *testing.T) {
+	b := pagetest.Open(t, pagetest.Secrets()...)
+	saule, backup := b.Hires("saule", identity.OnCall), b.BacksUp()
+	for dir, says := range map[string]string{t.TempDir(): " kept. Newest: ", filepath.Join(t.TempDir(), "missing"): "The scheduled backup has failed"} {
+		c := b.Restored(backup, func(c *node.Config) { c.Backups = node.BackupPlan{Dir: dir, Every: 24 * time.Hour, Keep: 1} }).Enters(saule)
+		for end := time.Now().Add(time.Minute); time.Now().Before(end) && !strings.Contains(c.Get("/console/cluster").Body, says); {
+			time.Sleep(50 * time.Millisecond)
+		}
+		c.Get("/console/cluster").Reads(says)
+	}
 }
 
 func TestPlatformPagesKeepToRoles(t *testing.T) {

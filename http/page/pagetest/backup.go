@@ -26,12 +26,15 @@ func (b *Bank) BacksUp() string {
 }
 
 // Restored starts another node with the same environment from a backup.
-func (b *Bank) Restored(backup string) *Bank {
+func (b *Bank) Restored(backup string, changes ...func(*node.Config)) *Bank {
 	b.T.Helper()
 	c := b.config
 	c.DataDir = b.T.TempDir()
 	if _, err := node.RestoreBackup(b.T.Context(), node.RestoreFlags{DataDir: c.DataDir, File: backup}); err != nil {
 		b.T.Fatal(err)
+	}
+	for _, change := range changes {
+		change(&c)
 	}
 	return start(b.T, c)
 }
