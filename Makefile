@@ -10,7 +10,7 @@ ifeq ($(shell command -v $(firstword $(shell $(GO) env CC))),)
 export CGO_ENABLED = 0
 endif
 
-.PHONY: help run cluster build check program test race lint bench golden geth faults fuzz clients screenshots clean
+.PHONY: help run cluster build dist check program test race lint bench golden geth faults fuzz clients screenshots clean
 
 help: ## Show the targets.
 	@grep -hE '^[a-z]+:.*##' $(MAKEFILE_LIST) | sed 's/:.*## /\t/' | expand -t 12
@@ -23,6 +23,12 @@ cluster: build ## Build and run three nodes on loopback; Ctrl-C stops all.
 
 build: ## Build bin/coffer.
 	$(GO) build $(FLAGS) -o bin/ .
+
+SOURCE_DATE_EPOCH ?= $(shell git log -1 --format=%ct 2>/dev/null || echo 0)
+
+dist: ## Build static programs and Debian packages for amd64 and arm64 into bin/dist, reproducibly.
+	rm -rf bin/dist
+	$(GO) run -trimpath ./node/dist -version $(VERSION) -tags $(TAGS) -time $(SOURCE_DATE_EPOCH) -out bin/dist
 
 # The packages whose tests drive a browser.
 PAGES := /http/(console|aevion/pages|vaultspay|vaultspay/cards|virtuoz/staff|mypayverse)
@@ -37,17 +43,18 @@ PROGRAM := $(CURDIR)/bin/test/coffer
 # domains and readers of the source start no goroutine, scripts and tests of files make one
 # call at a time, the others drive PROGRAM or a browser.
 # make test runs them without it, make race with it.
-SERIAL_PACKAGES := ^coffer(/fsm/.*|/node/(architecture|bench|rig)|/http/openapi|$(PAGES))?$$
+SERIAL_PACKAGES := ^coffer(/fsm/.*|/node/(architecture|bench|dist|rig|vet)|/http/openapi|$(PAGES))?$$
 PROGRAM_TESTS   := T3Kill|StopStorm|TheProgramRefusesForeignFiles
 FILE_TESTS      := T14VerifyFlippedBits|T14FlippedBitsNeverPanicNorLie|T14EveryFlippedBitOfTheTreeIsNoticed|ACountThatLostABitIsNoticed|VerifyReadsWhatNoStartReads|NoFileThatWasWrittenIsRefused|TheLogStaysContiguous|DeletionsGoInChunksFromTheRightEnd
 SERIAL_TESTS    := ^Test(API|OpenAPI|OpenAPIForPartners|AppendedTilesFollowFromTheRows|$(PROGRAM_TESTS)|$(FILE_TESTS))$$
-# Compiler and linker collect less garbage; the tests run with the defaults.
-TEST            := COFFER_TEST_PROGRAM=$(PROGRAM) GOGC=300 $(GO) test -exec 'env -u GOGC' -count=1 -trimpath -vet=off -tags $(TAGS) -timeout 30m
+# Compiler and linker collect less garbage; the tests as much as a node (node/memory.go).
+# The race detector would wait a whole second at the end of every process.
+TEST            := COFFER_TEST_PROGRAM=$(PROGRAM) GOGC=300 $(GO) test -exec 'env GOGC=400 GORACE=atexit_sleep_ms=100' -count=1 -trimpath -vet=off -tags $(TAGS) -timeout 30m
 
 program:
 	@command -v strace >/dev/null || echo "There is no strace: no node is killed at a chosen system call."
 	@test -x "$(GETH_DIR)/geth" || echo "There is no geth: no payout meets a real chain. make geth builds it."
-	GOGC=300 $(GO) build -trimpath -tags $(TAGS),rig -o $(PROGRAM) .
+	GOGC=300 $(GO) build -trimpath -tags $(TAGS),rig -ldflags=-w -o $(PROGRAM) .
 
 test: lint program ## Run all tests but the long ones of make faults; concurrent code with the race detector if there is a C compiler.
 	$(TEST) $$($(GO) list ./... | grep -E '$(SERIAL_PACKAGES)')
@@ -69,11 +76,7 @@ lint: export GOGC = 300
 lint: ## Check format, and vet for Linux, macOS and Windows.
 	@test -z "$$(gofmt -l .)" || { gofmt -l .; echo "gofmt these files"; exit 1; }
 	$(GO) build -trimpath -tags $(TAGS) -o bin/ ./node/vet
-	CGO_ENABLED=0 GOFLAGS=-tags=$(TAGS) bin/vet ./...
-	CGO_ENABLED=0 GOFLAGS=-tags=$(TAGS),rig bin/vet ./node ./cluster
-	CGO_ENABLED=0 GOFLAGS=-tags=$(TAGS) GOOS=linux GOARCH=arm64 bin/vet ./...
-	CGO_ENABLED=0 GOFLAGS=-tags=$(TAGS) GOOS=darwin GOARCH=arm64 bin/vet ./...
-	CGO_ENABLED=0 GOFLAGS=-tags=$(TAGS) GOOS=windows GOARCH=amd64 bin/vet ./...
+	bin/vet linux/amd64,$(TAGS) linux/amd64,$(TAGS),rig linux/arm64,$(TAGS) darwin/arm64,$(TAGS) windows/amd64,$(TAGS)
 
 bench: build ## Measure. BENCH="--only P1,P3 --against OTHER/coffer" compares two builds in pairs; --help lists the rest.
 	$(GO) run ./node/bench $(BENCH)

@@ -1,10 +1,84 @@
-// Command vet runs the analyzers of go vet from source. It compiles nothing, so
-// that other operating systems are as cheap as this one.
+// Command vet runs the analyzers of go vet from source, for each target OS/ARCH[,TAG...].
+// It compiles nothing. Every target has the whole module type-checked; a package is
+// analyzed once for each set of files that it has.
 package main
 
 import (
-	"golang.org/x/tools/go/analysis/multichecker"
+	"errors"
+	"fmt"
+	"go/token"
+	"log"
+	"os"
+	"strings"
+	"sync"
+
+	"golang.org/x/tools/go/analysis/checker"
 	"golang.org/x/tools/go/analysis/suite/vet"
+	"golang.org/x/tools/go/packages"
 )
 
-func main() { multichecker.Main(vet.Suite...) }
+func main() {
+	log.SetFlags(0)
+	if len(os.Args) < 2 {
+		log.Fatal("usage: vet OS/ARCH[,TAG...] ...")
+	}
+	if err := run(".", os.Args[1:]...); err != nil {
+		log.Fatal(err)
+	}
+}
+
+// module is what all targets share.
+type module struct {
+	dir      string
+	set      *token.FileSet
+	parsed   sync.Map        // by path, a function that parses once
+	analyzed map[string]bool // lists of files
+}
+
+func run(dir string, targets ...string) error {
+	m := &module{dir: dir, set: token.NewFileSet(), analyzed: map[string]bool{}}
+	for _, target := range targets {
+		if err := m.vet(target); err != nil {
+			return fmt.Errorf("%s:\n%w", target, err)
+		}
+	}
+	return nil
+}
+
+// vet reads the function bodies of all libraries for the first target only.
+func (m *module) vet(target string) error {
+	ours, err := m.list(target)
+	if err != nil {
+		return err
+	}
+	var fresh []*packages.Package
+	whole := map[*packages.Package]bool{}
+	if len(m.analyzed) == 0 {
+		packages.Visit(ours, nil, func(p *packages.Package) { whole[p] = true })
+	}
+	for _, p := range ours {
+		whole[p] = true
+		if files := strings.Join(p.GoFiles, " "); !m.analyzed[files] {
+			m.analyzed[files], fresh = true, append(fresh, p)
+			for _, imported := range p.Imports {
+				whole[imported] = true // its bodies tell which functions are like Printf
+			}
+		}
+	}
+	if err := m.checkAll(ours, whole); err != nil {
+		return err
+	}
+	return analyze(fresh)
+}
+
+func analyze(fresh []*packages.Package) error {
+	graph, err := checker.Analyze(vet.Suite, fresh, nil)
+	if err != nil {
+		return err
+	}
+	var findings strings.Builder
+	if err := graph.PrintText(&findings, -1); err != nil || findings.Len() == 0 {
+		return err
+	}
+	return errors.New(findings.String())
+}
