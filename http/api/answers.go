@@ -89,7 +89,7 @@ func (a *Area) problems(r Route) ([]*Problem, error) {
 
 // inputProblems are those of the members of the input.
 func (a *Area) inputProblems(r Route) (problems []*Problem, err error) {
-	p, err := compiler{}.plan(r.In)
+	p, err := planOf(r.In)
 	if err != nil {
 		return nil, err
 	}

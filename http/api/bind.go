@@ -46,7 +46,7 @@ func (b *binder) bind(c *Call, v reflect.Value) *Problem {
 }
 
 // newBinder compiles the input of a route with parameters path.
-func (c compiler) newBinder(r *Route, area *Area, path []string) (*binder, error) {
+func newBinder(r *Route, area *Area, path []string) (*binder, error) {
 	b := &binder{strict: area.StrictFields, limit: BodyLimit, writes: r.HasBody(), path: path, common: area.Parameters}
 	b.raw, b.parts = r.Spec.RawBody, len(r.Spec.Parts) > 0
 	if r.Spec.BodyLimit > 0 {
@@ -60,7 +60,7 @@ func (c compiler) newBinder(r *Route, area *Area, path []string) (*binder, error
 		return nil, fmt.Errorf("input %s is no struct", r.In)
 	}
 	var err error
-	if b.plan, err = c.plan(r.In); err != nil {
+	if b.plan, err = planOf(r.In); err != nil {
 		return nil, err
 	}
 	err = b.matches(path)

@@ -114,7 +114,7 @@ func (m *Mux) epoch() uint32 { return m.options.Epoch() }
 // compile makes areas and targets of the surfaces.
 func (m *Mux) compile() (targets []*target, err error) {
 	var mistakes []error
-	plans, classes := compiler{}, classNumbers{}
+	classes := classNumbers{}
 	names := map[string]bool{}
 	for i := range m.options.Surfaces {
 		surface := &m.options.Surfaces[i]
@@ -128,7 +128,7 @@ func (m *Mux) compile() (targets []*target, err error) {
 				continue
 			}
 			for _, route := range declared.Routes {
-				made, err := m.target(at, route, plans, classes)
+				made, err := m.target(at, route, classes)
 				if err != nil {
 					mistakes = append(mistakes, fmt.Errorf("%s %s%s: %w", route.Method, at.Prefix, route.Pattern, err))
 					continue

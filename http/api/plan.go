@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"reflect"
 	"strings"
+	"sync"
 )
 
 // plan is a request type, compiled: its members in declaration order, those of
@@ -52,6 +53,21 @@ const (
 // sourceTags are the struct tags that name the sources.
 var sourceTags = [...]string{
 	fromBody: "json", fromPath: "path", fromQuery: "query", fromHeader: "header", fromForm: "form",
+}
+
+// plans are those of all inputs, by type. A plan never changes.
+var plans sync.Map
+
+// planOf compiles an input once for all its routes and documents.
+func planOf(t reflect.Type) (*plan, error) {
+	if p, known := plans.Load(t); known {
+		return p.(*plan), nil
+	}
+	p, err := compiler{}.plan(t)
+	if err == nil {
+		plans.Store(t, p)
+	}
+	return p, err
 }
 
 // compiler makes plans and keeps those it has made.

@@ -110,7 +110,7 @@ func (c *Call) respond(r Responder) {
 
 // refuse sends a problem.
 func (c *Call) refuse(p *Problem) {
-	if c.mux.options.Strict && c.target != nil && !c.target.known[p.Code] {
+	if _, common := standard[p.Code]; c.mux.options.Strict && c.target != nil && !common && !c.target.known[p.Code] {
 		p = &Problem{Kind: fsm.Internal, Code: CodeInternal, Cause: errors.Join(errUndeclared, p)}
 	}
 	route := c.Route()

@@ -22,11 +22,11 @@ type target struct {
 	schemes []Scheme        // in the order they are tried
 	rivals  []*target       // all that answer this method and path, if there are several
 	only    []string        // members of a body that no rival knows
-	known   map[string]bool // codes it may answer
+	known   map[string]bool // codes it may answer, beside the standard ones
 }
 
 // target checks one route and makes it work.
-func (m *Mux) target(at *area, r Route, plans compiler, classes classNumbers) (*target, error) {
+func (m *Mux) target(at *area, r Route, classes classNumbers) (*target, error) {
 	t := &target{Route: r, area: at, full: at.Prefix + r.Pattern}
 	t.label = r.Method + " " + t.full
 	t.keyed = at.Idempotent(r)
@@ -52,7 +52,7 @@ func (m *Mux) target(at *area, r Route, plans compiler, classes classNumbers) (*
 		}
 	}
 	if r.raw == nil && !r.unbound {
-		if t.binder, err = plans.newBinder(&t.Route, &at.Area, t.params); err != nil {
+		if t.binder, err = newBinder(&t.Route, &at.Area, t.params); err != nil {
 			mistakes = append(mistakes, err)
 		}
 		if err := checkOutput(r.Out); err != nil {
@@ -136,12 +136,9 @@ func limitOf(s Spec) int {
 	return MaxBodyLimit
 }
 
-// codes are those the route may answer. Each must be in the area's table.
+// codes are those the route may answer beside the standard ones. Each must be in the area's table.
 func (t *target) codes() (map[string]bool, error) {
 	known := map[string]bool{}
-	for code := range standard {
-		known[code] = true
-	}
 	declared := t.Spec.rejections().And(t.area.Rejections...)
 	if t.Spec.NotFound != nil {
 		declared = declared.And(t.Spec.NotFound)

@@ -65,6 +65,9 @@ func (c *apiContract) find(r *http.Request) (found []*endpoint) {
 // pathFits tells whether a path fits a pattern, and how many of its segments are
 // there literally.
 func pathFits(pattern, path string) (literals int, ok bool) {
+	if fixed, _, _ := strings.Cut(pattern, "{"); !strings.HasPrefix(path, fixed) {
+		return 0, false
+	}
 	want, got := strings.Split(pattern, "/"), strings.Split(path, "/")
 	if strings.HasSuffix(pattern, "/{path}") { // which holds slashes
 		got = strings.SplitN(path, "/", len(want))

@@ -26,6 +26,7 @@ type endpoint struct {
 	area      *api.Area
 	route     api.Route
 	described *openapi3.Operation
+	schemas   *schemas
 	answers   func() []api.Answer // every refusal that the route declares
 }
 
@@ -34,6 +35,7 @@ type endpoint struct {
 func endpointsOf(document func(path string) *openapi3.T) (all []*endpoint) {
 	for _, surface := range declaredSurfaces() {
 		described := document(surface.Documents[0].Path)
+		schemas := schemasOf(described)
 		for i := range surface.Areas {
 			area := &surface.Areas[i]
 			for _, route := range area.Routes {
@@ -41,7 +43,7 @@ func endpointsOf(document func(path string) *openapi3.T) (all []*endpoint) {
 					continue
 				}
 				path := strings.ReplaceAll(area.Prefix+route.Pattern, "...}", "}")
-				e := &endpoint{name: route.Method + " " + path, surface: &surface, area: area, route: route}
+				e := &endpoint{name: route.Method + " " + path, surface: &surface, area: area, route: route, schemas: schemas}
 				e.answers = sync.OnceValue(e.declared)
 				if item := described.Paths.Value(path); item != nil {
 					e.described = item.GetOperation(route.Method)
@@ -55,9 +57,9 @@ func endpointsOf(document func(path string) *openapi3.T) (all []*endpoint) {
 }
 
 // declaredSurfaces are those of every node, with secrets enough to be on.
-func declaredSurfaces() []api.Surface {
+var declaredSurfaces = sync.OnceValue(func() []api.Surface {
 	return coffer.Surfaces(api.Services{Secret: anySecret})
-}
+})
 
 func (e *endpoint) String() string { return e.surface.Name + " " + e.name }
 
@@ -157,7 +159,7 @@ func (e *endpoint) fits(schema *openapi3.SchemaRef, body []byte) error {
 	if schema == nil {
 		return errors.New(e.String() + " answers JSON without a schema")
 	}
-	if err := schema.Value.VisitJSON(value, openapi3.EnableJSONSchema2020()); err != nil {
+	if err := e.schemas.validate(schema.Value, value); err != nil {
 		return fmt.Errorf("%s answers what its schema does not allow: %w\n%s", e, err, body)
 	}
 	return nil

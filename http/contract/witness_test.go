@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"coffer/http/apitest"
@@ -64,7 +65,10 @@ func (w *apiWitness) RoundTrip(r *http.Request) (*http.Response, error) {
 	if r.Method == http.MethodGet || w.contract.neverDry(r) {
 		w.isolate(r, body, response)
 	}
-	if got := answerText(response, answer); expected != "" && got != expected && !fromKey(response, answer) {
+	if expected == "" {
+		return response, nil
+	}
+	if got := answerText(response, answer); got != expected && !fromKey(response, answer) {
 		w.t.Errorf("%s %s: the dry run answered\n%s\nthe call answered\n%s", r.Method, r.URL.Path, expected, got)
 	}
 	return response, nil
@@ -187,5 +191,20 @@ var passingParts = regexp.MustCompile(`"request_id":"[^"]*"|"url":"[^"]*/(qpayne
 
 // answerText is an answer without what differs from call to call.
 func answerText(r *http.Response, body []byte) string {
-	return r.Status + " " + passingParts.ReplaceAllString(withoutDrawn(withoutShortIDs(string(body))), "…")
+	members := strings.Split(withoutDrawn(withoutShortIDs(string(body))), `,"`)
+	for i, member := range members {
+		if i > 0 {
+			member = `,"` + member
+		}
+		text, known := steadyMembers.Load(member)
+		if !known {
+			text = passingParts.ReplaceAllString(member, "…")
+			steadyMembers.Store(member, text)
+		}
+		members[i] = text.(string)
+	}
+	return r.Status + " " + strings.Join(members, "")
 }
+
+// steadyMembers remembers members without their passingParts: most come again, and the search is slow.
+var steadyMembers sync.Map

@@ -21,6 +21,10 @@ const patience = 20 * time.Second
 // noBreak stands between a number and its currency.
 const noBreak = "\u00a0"
 
+// withoutOwnPages spares Chromium the pages of its address bar, which cost more than all the
+// rest of its start. The first two features are those that chromedp disables.
+var withoutOwnPages = chromedp.Flag("disable-features", "Translate,BlinkGenPropertyTrees,WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,PreloadTopChromeWebUI")
+
 // Reader is a person with a browser. Pages are read, filled in and pressed by the words
 // that they show.
 type Reader struct {
@@ -32,7 +36,7 @@ type Reader struct {
 // does wrong by itself: an exception, a call to another host, or something that its policy forbids.
 func NewReader(t *testing.T) *Reader {
 	t.Helper()
-	ctx, stop := chromedp.NewContext(t.Context(), chromedp.WithAllocatorOptions(chromedp.NoSandbox), chromedp.WithListener(func(event any) {
+	ctx, stop := chromedp.NewContext(t.Context(), chromedp.WithAllocatorOptions(chromedp.NoSandbox, withoutOwnPages), chromedp.WithListener(func(event any) {
 		switch event := event.(type) {
 		case *runtime.EventExceptionThrown:
 			t.Errorf("the page throws %s", event.ExceptionDetails.Exception.Description)

@@ -59,7 +59,7 @@ func (u unknown) answer(in reflect.Type) api.Answer {
 
 // Saying gives a route words of its own, which count before those of its area.
 func Saying(words Words, r api.Route) api.Route {
-	own := api.Codes{}
+	own := make(api.Codes, len(words)+len(r.Spec.Words))
 	for rejection, word := range words {
 		own[rejection.Code] = word.answer(r.In)
 	}
