@@ -253,7 +253,7 @@ func TestOldDepositsAreForgotten(t *testing.T) {
 // Volumes are for caps and dashboards: huge ones stop growing, they do not turn
 // negative.
 func TestHugeVolumesDoNotOverflow(t *testing.T) {
-	b := bank.New(t, fsmtest.Options{}, treasury())
+	b := bank.New(t, fsmtest.Options{}, bursary())
 	b.Register("ann@example.org")
 	b.Verify()
 	var ids []store.ID

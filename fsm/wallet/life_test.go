@@ -142,7 +142,7 @@ func TestAFrozenPrimaryKeepsItsPlace(t *testing.T) {
 }
 
 func TestMoneySetAsideKeepsAWalletOpen(t *testing.T) {
-	b := bank.New(t, fsmtest.Options{}, treasury())
+	b := bank.New(t, fsmtest.Options{}, bursary())
 	b.Register("ann@example.org")
 	id := b.Open("KZT", "", 1000)
 	fsmtest.Must(b.Machine, reserveMoney, reserve{Account: id, Amount: 1000})

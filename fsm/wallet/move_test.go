@@ -19,7 +19,7 @@ func TestAnotherDomainMovesACustomersMoney(t *testing.T) {
 		"a key of the tenant": {Kind: fsm.Service, Tenant: identity.AEVION, ID: "key"}, "a node": {Kind: fsm.Node, ID: "node-1"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			b := bank.New(t, fsmtest.Options{}, treasury())
+			b := bank.New(t, fsmtest.Options{}, bursary())
 			from, to := two(b)
 			ann := store.ID(b.Actor.ID)
 			b.Set("QPAYNET_KYC_THRESHOLD", "100") // 10,000 tiyin

@@ -31,7 +31,7 @@ func TestEveryRejectionOfAWalletIsReached(t *testing.T) {
 	cases = append(cases,
 		bank.OfPartner(wallet.OpenAccount, "too_many_wallets", func(*bank.Partner) wallet.Account { return wallet.Account{Currency: "COP", Most: 2} }),
 		bank.OfPartner(wallet.OpenAccount, "auth_required", func(p *bank.Partner) wallet.Account { p.As(p.Server); return wallet.Account{} }))
-	bank.CheckRefusals(t, "wallet.", cases, treasury())
+	bank.CheckRefusals(t, "wallet.", cases, bursary())
 }
 
 func lifeRefusals() []bank.Refusal {

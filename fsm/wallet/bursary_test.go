@@ -17,7 +17,7 @@ type flood struct {
 	Times    int64    `cbor:"4,keyasint"`
 }
 
-var floodAccount = fsm.Command[flood, fsm.Nothing]{Name: "treasury.flood/1"}
+var floodAccount = fsm.Command[flood, fsm.Nothing]{Name: "bursary.flood/1"}
 
 // reserve holds money on a wallet, as a card payment would.
 type reserve struct {
@@ -25,29 +25,29 @@ type reserve struct {
 	Amount  ledger.Amount `cbor:"2,keyasint"`
 }
 
-var reserveMoney = fsm.Command[reserve, ledger.Hold]{Name: "treasury.reserve/1", Rejects: fsm.Rejections{ledger.ErrInsufficient}}
+var reserveMoney = fsm.Command[reserve, ledger.Hold]{Name: "bursary.reserve/1", Rejects: fsm.Rejections{ledger.ErrInsufficient}}
 
 // chargeWallet is how another domain moves money: a merchant's key debits a
 // wallet that is not the caller's.
-var chargeWallet = fsm.Command[wallet.Transfer, wallet.Moved]{Name: "treasury.charge/1", Rejects: fsm.Rejections{
+var chargeWallet = fsm.Command[wallet.Transfer, wallet.Moved]{Name: "bursary.charge/1", Rejects: fsm.Rejections{
 	errCharge, wallet.ErrNotFound, wallet.ErrInactive, wallet.ErrKYCRequired, wallet.ErrRefConflict, ledger.ErrInsufficient,
 }}
 
 var errCharge = fsm.Reject(fsm.Limited, "charge_exceeds_max")
 
 var charging = wallet.Operation{
-	Kind: "settlement", Action: "merchant_charge", Event: "treasury.charged", Fee: true, Cap: errCharge,
+	Kind: "settlement", Action: "merchant_charge", Event: "bursary.charged", Fee: true, Cap: errCharge,
 	Payer: wallet.Side{Missing: wallet.ErrNotFound, Inactive: wallet.ErrInactive},
 	Payee: wallet.Side{Missing: wallet.ErrNotFound, Inactive: wallet.ErrInactive},
 }
 
-func treasury() fsm.Module {
-	return fsm.Module{Name: "treasury", Commands: []fsm.Handler{
+func bursary() fsm.Module {
+	return fsm.Module{Name: "bursary", Commands: []fsm.Handler{
 		fsm.Handle(chargeWallet, func(ctx *fsm.Context, c wallet.Transfer) (wallet.Moved, error) {
 			return wallet.Move(ctx, &charging, &c)
 		}),
 		fsm.Handle(floodAccount, func(ctx *fsm.Context, c flood) (fsm.Nothing, error) {
-			t := ledger.Transaction{Tenant: identity.AEVION, Module: "treasury", Kind: "settlement", Currency: c.Currency}
+			t := ledger.Transaction{Tenant: identity.AEVION, Module: "bursary", Kind: "settlement", Currency: c.Currency}
 			for range c.Times {
 				t.Postings = append(t.Postings, ledger.Posting{Debit: c.Debit, Credit: c.Credit, Amount: ledger.MaxAmount})
 			}
