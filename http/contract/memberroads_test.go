@@ -31,12 +31,12 @@ func (r *apiRoad) openEscrow() string {
 
 var ticketID = regexp.MustCompile(`tkt_[0-9a-f]+`)
 
-// openTicket does the same for the helpdesk.
+// openTicket does the same for the helpdesk. Staff open it: the customer may have one write a minute.
 func (r *apiRoad) openTicket() string {
 	c := newClient(r.node.URL())
 	defer c.close()
-	token := r.user(virtuoz, roadCustomer).Vars[roadCustomer+"Token"]
-	return fmt.Sprint(must[map[string]any](r.t, c, "POST", "/api/v1/helpdesk/tickets", token, `{"subject":"Road","body":"Help"}`)["ticket_id"])
+	body := `{"subject":"Road","body":"Help","requester_user_id":"` + r.user(virtuoz, roadCustomer).Vars[roadCustomer] + `"}`
+	return fmt.Sprint(must[map[string]any](r.t, c, "POST", "/api/v1/helpdesk/tickets", r.user(virtuoz, "admin").Vars["adminToken"], body)["ticket_id"])
 }
 
 // requestAs is the success of a route of VirtuOZ, sent by somebody else.
