@@ -132,11 +132,12 @@ func TestASurfaceThatIsOffSharesNothing(t *testing.T) {
 	do(t, m, "POST", "/login", `{"email":"bob@x","password":"two"}`).is(t, 200, "surface", "first")
 	off["first"], off["second"], second.err = true, false, nil
 	do(t, m, "POST", "/register", `{"email":"ann@x","password":"one","nick":"a"}`).is(t, 200, "surface", "second")
+	do(t, m, "POST", "/login", `{"email":"ann@x","password":"one"}`).is(t, 200, "surface", "second")
 	off["second"] = true
 	do(t, m, "GET", "/health", "").is(t, 404)
 	do(t, m, "OPTIONS", "/health", "").is(t, 404)
-	if first.tries != 2 {
-		t.Errorf("a surface that is off is asked %d times", first.tries)
+	if first.tries != 0 {
+		t.Errorf("a surface that is off, or that nobody contests, is asked %d times", first.tries)
 	}
 }
 
