@@ -48,8 +48,7 @@ PROGRAM_TESTS   := T3Kill|StopStorm|TheProgramRefusesForeignFiles
 FILE_TESTS      := T14VerifyFlippedBits|T14FlippedBitsNeverPanicNorLie|T14EveryFlippedBitOfTheTreeIsNoticed|ACountThatLostABitIsNoticed|VerifyReadsWhatNoStartReads|NoFileThatWasWrittenIsRefused|TheLogStaysContiguous|DeletionsGoInChunksFromTheRightEnd
 SERIAL_TESTS    := ^Test(API|OpenAPI|OpenAPIForPartners|AppendedTilesFollowFromTheRows|$(PROGRAM_TESTS)|$(FILE_TESTS))$$
 # Compiler and linker collect less garbage; the tests as much as a node (node/memory.go).
-# The race detector would wait a whole second at the end of every process.
-TEST            := COFFER_TEST_PROGRAM=$(PROGRAM) GOGC=300 $(GO) test -exec 'env GOGC=400 GORACE=atexit_sleep_ms=100' -count=1 -trimpath -vet=off -tags $(TAGS) -timeout 30m
+TEST            := COFFER_TEST_PROGRAM=$(PROGRAM) GOGC=300 $(GO) test -exec 'env GOGC=400' -count=1 -trimpath -vet=off -tags $(TAGS) -timeout 30m
 
 program:
 	@command -v strace >/dev/null || echo "There is no strace: no node is killed at a chosen system call."
