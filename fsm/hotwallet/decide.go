@@ -42,7 +42,7 @@ func Decide(ctx *fsm.Context, d Decision) (Transaction, error) {
 }
 
 // Cancel ends an unsigned payout. For a signed one it asks for a filler, and a block decides.
-// It may answer ErrNoTransaction and ErrCompleted.
+// It may answer ErrNoTransaction, ErrCompleted and ErrUnread.
 func Cancel(ctx *fsm.Context, id store.ID) (Transaction, error) {
 	return changeOne(ctx, id, func(b *books, t Transaction) (Transaction, error) {
 		switch {
@@ -50,6 +50,8 @@ func Cancel(ctx *fsm.Context, id store.ID) (Transaction, error) {
 			return t, ErrCompleted
 		case t.Kind != Withdraw:
 			return t, ErrNoTransaction
+		case t.unsigned() && b.Pause.Unread: // a transaction that the books forgot may have paid it
+			return t, ErrUnread
 		case t.unsigned():
 			b.enter(&t, custody.Failed, CancelledByRequest)
 		default:

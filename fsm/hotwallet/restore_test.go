@@ -14,6 +14,7 @@ func TestAnOldBackupCancelsNothingThatMayHaveBeenPaid(t *testing.T) {
 	s.Advance(2 * store.Day)
 	must(s, fsm.BeginEpoch, fsm.EpochReason{Epoch: 2})
 	must(s, hotwallet.Expire, fsm.Nothing{})
+	refused(s, cancel, id, hotwallet.ErrUnread)
 	s.shows(id, hotwallet.Pending, hotwallet.Paused)
 	s.observe()
 	must(s, pause, false)
