@@ -93,12 +93,12 @@ func FuzzAnyPayload(f *testing.F) {
 	a := newAnvil(f)
 	names := sortedKeys(a.Machine.Machine().Handlers())
 	for i, name := range names {
-		f.Add(uint8(i), uint8(6), store.Encode(example(a.Machine.Machine().Handlers()[name])))
-		f.Add(uint8(i), uint8(i), store.Encode(a.Machine.Machine().Handlers()[name].Input()))
+		f.Add(uint16(i), uint8(6), store.Encode(example(a.Machine.Machine().Handlers()[name])))
+		f.Add(uint16(i), uint8(i), store.Encode(a.Machine.Machine().Handlers()[name].Input()))
 	}
 	for _, payload := range [][]byte{{0xf6}, {0xa0}, {0xa1, 0x01, 0xf6}, {0xa1, 0x01, 0x61, 0x00}, {0xa1, 0x01, 0x61, 0xff}, {0x80}, {0x9f, 0xff}} {
-		f.Add(uint8(0), uint8(2), payload)
-		f.Add(uint8(len(names)-1), uint8(6), payload)
+		f.Add(uint16(0), uint8(2), payload)
+		f.Add(uint16(len(names)-1), uint8(6), payload)
 	}
 	for _, amount := range []ledger.Amount{0, -1, -1 << 63, 1<<63 - 1, ledger.MaxAmount, ledger.MaxAmount + 1} {
 		f.Add(indexOf(names, wallet.TransferFunds.Name), uint8(6), store.Encode(&wallet.Transfer{From: a.from, To: a.to, Amount: amount, Memo: "m", Reference: "r\x00"}))
@@ -106,7 +106,7 @@ func FuzzAnyPayload(f *testing.F) {
 		f.Add(indexOf(names, wallet.WithdrawFunds.Name), uint8(6), store.Encode(&wallet.Payment{Wallet: a.from, Amount: amount, Currency: "\x00"}))
 		f.Add(indexOf(names, wallet.TransferMany.Name), uint8(6), store.Encode(&wallet.Transfers{Rows: []wallet.Transfer{{From: a.from, To: a.to, Amount: 5}, {From: a.from, To: a.to, Amount: amount}}}))
 	}
-	f.Fuzz(func(t *testing.T, command, who uint8, payload []byte) {
+	f.Fuzz(func(t *testing.T, command uint16, who uint8, payload []byte) {
 		if len(payload) == 0 || len(payload) > 8<<10 || !carried(payload) {
 			return
 		}
@@ -118,10 +118,10 @@ func FuzzAnyPayload(f *testing.F) {
 	})
 }
 
-func indexOf(names []string, name string) uint8 {
+func indexOf(names []string, name string) uint16 {
 	for i := range names {
 		if names[i] == name {
-			return uint8(i)
+			return uint16(i)
 		}
 	}
 	panic(name)

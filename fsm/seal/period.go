@@ -7,7 +7,8 @@ import (
 	"coffer/store"
 )
 
-// ErrStale answers balances that do not follow the latest seal, by size or key, or lie beyond the chain.
+// ErrStale answers balances that do not follow the latest seal, by size or key, lie beyond the chain,
+// or cannot have their root. Whether they do have it, verification tells.
 var ErrStale = fsm.Reject(fsm.Conflict, "seal_stale")
 
 // Period is the input of ClosePeriod. The record of operators shows neither root nor key.
@@ -38,7 +39,7 @@ func closePeriod(ctx *fsm.Context, c Period) (Appended, error) {
 		return Appended{}, fsm.ErrNotPermitted
 	}
 	latest, sealed := ledger.LatestSeal(ctx)
-	if c.Size < latest.Height || c.Size > ledger.Size(ctx) || sealed && c.Key != latest.Key {
+	if c.Size < latest.Height || c.Size > ledger.Size(ctx) || sealed && c.Key != latest.Key || !c.plausible() {
 		return Appended{}, ErrStale
 	}
 	posted, err := ledger.AppendSeal(ctx, ledger.Seal{Size: c.Size, Balances: c.Balances, Root: c.Root, Key: c.Key})
@@ -46,6 +47,12 @@ func closePeriod(ctx *fsm.Context, c Period) (Appended, error) {
 		return Appended{}, err
 	}
 	return Appended{posted.Entry()}, nil
+}
+
+// plausible tells that no entries make no balances, and that only these have the empty root.
+func (p Period) plausible() bool {
+	none := p.Balances == 0
+	return none == (p.Root == ledgerchain.BalancesRoot(nil, &p.Key)) && (none || p.Size > 0)
 }
 
 // OpenSince returns the time of the first entry that no seal covers. A seal alone opens no period.

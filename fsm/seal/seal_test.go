@@ -53,14 +53,15 @@ func TestRefusals(t *testing.T) {
 	bank.CheckRefusals(t, "seal.", []bank.Refusal{
 		refusal(seal.ClosePeriod, fsm.ErrNotPermitted, (*bank.Bank).Period),
 		refusal(seal.ClosePeriod, ledger.ErrUnfounded, (*bank.Bank).Period),
-		refusal(seal.ClosePeriod, seal.ErrStale, given(seal.Period{Size: 1})),
+		refusal(seal.ClosePeriod, seal.ErrStale, given(seal.Period{Size: 1, Balances: 1})),
+		refusal(seal.ClosePeriod, seal.ErrStale, given(seal.Period{})),
 		refusal(seal.ClosePeriod, seal.ErrStale, func(b *bank.Bank) seal.Period {
 			defer b.Seal()
 			return b.Period()
 		}),
 		refusal(seal.ClosePeriod, seal.ErrStale, func(b *bank.Bank) seal.Period {
 			b.Seal()
-			return seal.Period{Size: 1} // under another key
+			return seal.Period{Size: 1, Balances: 1} // under another key
 		}),
 		refusal(seal.EraseOpenings, fsm.ErrNotPermitted, given(erasure())),
 		refusal(seal.EraseOpenings, seal.ErrNoEntry, given(erasure("vnx_0"))),
