@@ -90,7 +90,7 @@ func TestALoginReachesTheSurfaceOfItsUser(t *testing.T) {
 			}),
 	}}}}
 	mux, err := api.NewMux(api.Options{
-		Surfaces: []api.Surface{aevion.New(s), rival}, Reader: s.Reader, Logger: s.Logger, Fatal: func(err error) { t.Error(err) },
+		Surfaces: []api.Surface{aevion.New(s), rival}, Reader: s.Reader, Proposer: s.Proposer, Logger: s.Logger, Fatal: func(err error) { t.Error(err) },
 		Authorise: func(*store.View, *fsm.Actor, *api.Route) error { return nil }, BodyHash: func([]byte) [32]byte { return [32]byte{} },
 	})
 	if err != nil {

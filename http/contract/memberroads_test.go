@@ -36,7 +36,7 @@ func (r *apiRoad) openTicket() string {
 	c := newClient(r.node.URL())
 	defer c.close()
 	body := `{"subject":"Road","body":"Help","requester_user_id":"` + r.user(virtuoz, roadCustomer).Vars[roadCustomer] + `"}`
-	return fmt.Sprint(must[map[string]any](r.t, c, "POST", "/api/v1/helpdesk/tickets", r.user(virtuoz, "admin").Vars["adminToken"], body)["ticket_id"])
+	return fmt.Sprint(must[map[string]any](r.t, c, "POST", "/api/v1/helpdesk/tickets", r.user(virtuoz, "admin2fa").Vars["admin2faToken"], body)["ticket_id"])
 }
 
 // requestAs is the success of a route of VirtuOZ, sent by somebody else.

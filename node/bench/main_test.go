@@ -71,7 +71,7 @@ func TestTwoBuildsTakeTurns(t *testing.T) {
 	if err := o.run(t.Context(), &output); err != nil {
 		t.Fatalf("%v\n%s", err, &output)
 	}
-	line := regexp.MustCompile(`P1 +single transfers, durable +/s +A +[\d,]+ +[\d,]+ +B +[\d,]+ +[\d,]+ +A/B \d+\.\d\d x`)
+	line := regexp.MustCompile(`P1 +single transfers, durable +/s +A +[\d,.]+ +[\d,.]+ +B +[\d,.]+ +[\d,.]+ +A/B \d+\.\d\d x`)
 	if !line.MatchString(output.String()) {
 		t.Errorf("no two figures of each build with their ratio:\n%s", &output)
 	}
