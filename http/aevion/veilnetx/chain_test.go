@@ -53,7 +53,7 @@ func newChain(t *testing.T) *chain {
 		return fsm.Actor{}, api.ErrNoCredential
 	}}
 	c.mux, err = api.NewMux(api.Options{
-		Surfaces: []api.Surface{{Name: "aevion", Areas: areas, Schemes: []api.Scheme{nobody}}}, Reader: c, Proposer: c.Machine,
+		Surfaces: []api.Surface{{Name: "aevion", Areas: areas, Schemes: []api.Scheme{nobody}}}, Reader: c, Proposer: c.Proposer(),
 		Authorise: func(*store.View, *fsm.Actor, *api.Route) error { return nil }, Fatal: func(err error) { t.Error(err) }, Strict: true,
 		BodyHash: func([]byte) [32]byte { return [32]byte{} }, Logger: slog.New(slog.DiscardHandler),
 	})
