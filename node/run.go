@@ -27,7 +27,7 @@ const stopLimit = 30 * time.Second
 func Run(ctx context.Context, c Config, serving func(ctx context.Context, n *Node) error) error {
 	defer c.exitAtSecondSignal()()
 	addProcessor()
-	preferHugePages(min(256<<20, availableMemory()/8))
+	preferHugePages(min(1<<30, availableMemory()/8))
 	if !c.Pprof {
 		runtime.MemProfileRate = 0 // nobody can ask for that profile
 	}
