@@ -99,7 +99,7 @@ func (t *Table[K, T]) open(b *Batch, set *tableCells[K, T], key K) *cell[T] {
 			row, exists = t.load(b.under, key)
 		}
 		c = set.add(key, row, exists)
-		c.read = len(t.indexes) > 0
+		c.read = exists // a new row may never be asked for
 	}
 	set.save(b, b.db.schema.rank(t.bucket), key, c, absent)
 	return c
