@@ -16,6 +16,7 @@ type Run struct {
 	salt    *Salt // the salt of the latest entry, nil if it is not in the key ring
 	hasher  *hasher
 	strict  bool
+	noTree  bool
 	erased  uint64
 	unkeyed uint64
 	fault   *Fault
@@ -31,6 +32,9 @@ func NewRun(start Head, salts *KeyRing) *Run {
 
 // RequireCanonical makes the run also refuse payloads that are not in canonical form.
 func (r *Run) RequireCanonical() { r.strict = true }
+
+// SkipTree is for a caller that hashes the leaves itself. Leaves stays empty, so Join and CheckEnd fail.
+func (r *Run) SkipTree() { r.noTree = true }
 
 // Start returns the head the run started behind.
 func (r *Run) Start() Head { return r.start }
@@ -90,7 +94,9 @@ func (r *Run) add(row *Row) bool {
 		r.erased++
 	}
 	r.end = end
-	r.leaves.Append(Leaf(entry))
+	if !r.noTree {
+		r.leaves.Append(Leaf(entry))
+	}
 	return true
 }
 

@@ -83,6 +83,7 @@ func (s *stretch) startRun(head ledgerchain.Head) {
 	}
 	s.run = ledgerchain.NewRun(head, salts)
 	s.run.RequireCanonical()
+	s.run.SkipTree()
 }
 
 func (s *stretch) scanTile(number uint64) *Finding {
