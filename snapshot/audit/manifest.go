@@ -16,6 +16,7 @@ const (
 	manifestHeadLines = 7
 	manifestTotal     = "total %s %d %d\n"
 	manifestListed    = "file %s %d %s\n"
+	maxManifestLine   = 1024 // the time to read a total grows with the square of its digits
 )
 
 // manifest is what the snapshot key signs.
@@ -77,7 +78,7 @@ func parseManifest(text string) (m manifest, err error) {
 	m.head, _ = ledgerchain.ParseHash(head)
 	m.saltID, _ = ledgerchain.ParseSaltID(saltID)
 	for i, line := range lines[manifestHeadLines:] {
-		if !m.parseTotal(line) && !m.parseFile(line) {
+		if len(line) > maxManifestLine || !m.parseTotal(line) && !m.parseFile(line) {
 			return m, fmt.Errorf("line %d is neither a total nor a file of the snapshot", manifestHeadLines+i+1)
 		}
 	}

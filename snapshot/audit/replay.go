@@ -15,10 +15,21 @@ type sealEntry struct {
 	index uint64
 }
 
-// isSeal reads the kind of a well-formed entry in place.
-func isSeal(entry []byte) bool {
+// kindOf reads the kind of a well-formed entry in place.
+func kindOf(entry []byte) []byte {
 	const kindAt = 25
-	return string(entry[kindAt:len(entry)-3*ledgerchain.HashSize]) == ledgerchain.KindSeal
+	return entry[kindAt : len(entry)-3*ledgerchain.HashSize]
+}
+
+func isSeal(entry []byte) bool { return string(kindOf(entry)) == ledgerchain.KindSeal }
+
+// noteErased refuses what no node erases: without a true seal, a false one behind it would be believed.
+func (s *stretch) noteErased(index uint64, entry []byte) {
+	s.erased, s.erasedBelow = s.erased+1, index+1
+	switch kind := kindOf(entry); string(kind) {
+	case ledgerchain.KindSeal, ledgerchain.KindSaltRotate, ledgerchain.KindEpoch:
+		s.postings = cmp.Or(s.postings, found(ExitAccounts, "opening_needed", "the content of every "+string(kind), "none").at(index))
+	}
 }
 
 func (s *stretch) noteSeal(index uint64, payload []byte) {
@@ -45,7 +56,7 @@ func (v *verification) checkBalances() (string, *Finding) {
 	case len(seals) == 0:
 		wrong = found(ExitAccounts, "erased_without_seal", "a seal that covers the erased opening", "none").at(erasedBelow - 1)
 	default:
-		from = fmt.Sprint("the seal at entry ", seals[0].index)
+		from = fmt.Sprint("the seal at entry ", seals[0].index, ", which is taken on trust")
 	}
 	if wrong != nil {
 		return "", wrong

@@ -133,7 +133,7 @@ func (s *stretch) add(index uint64, entry, opening []byte) {
 		s.startRun(s.run.End())
 	}
 	if len(opening) == 0 {
-		s.erased, s.erasedBelow = s.erased+1, index+1
+		s.noteErased(index, entry)
 		return
 	}
 	s.post(index, opening)
