@@ -4,9 +4,11 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"slices"
 	"strings"
 
 	"coffer/fsm"
+	"coffer/fsm/ledger"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
 )
@@ -63,7 +65,7 @@ func (r *Recent) crowded(index uint64) bool {
 // curl is the request behind a command as a line for a shell, if it was kept.
 func (v *Visit) curl(a fsm.Answered) (string, bool) {
 	for c := range v.console.Recent.calls.all {
-		if c.id != a.RequestID || c.index != a.Index {
+		if c.id != a.RequestID || c.index != a.Index || v.wroteErased(a) {
 			continue
 		}
 		origin := "http://" + v.Request.Host
@@ -89,3 +91,9 @@ func readableBody(body string) string {
 }
 
 func shellWord(text string) string { return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'" }
+
+// wroteErased tells that a kept request would show erased content. It has fewer entries than bytes.
+func (v *Visit) wroteErased(a fsm.Answered) bool {
+	entries, _ := v.commandEntries(a, longestKeptBody)
+	return slices.ContainsFunc(entries, func(f ledger.Fact) bool { return f.Erased })
+}
