@@ -133,7 +133,9 @@ func (r *Report) Print(out io.Writer) error {
 		fmt.Fprintln(&text, strings.TrimSpace(fmt.Sprintf("%s %s %s %s", e.ID, e.Time, e.Kind, printable(string(e.Payload)))))
 	}
 	verdict := "verified\n"
-	if !r.OK {
+	if r.ExitCode == ExitUsage {
+		verdict = "NOT JUDGED\n"
+	} else if !r.OK {
 		verdict = "REFUSED\n"
 	}
 	_, err := io.WriteString(out, text.String()+verdict)
