@@ -25,8 +25,17 @@ func (m *module) list(target string) ([]*packages.Package, error) {
 	return slices.DeleteFunc(ours, func(p *packages.Package) bool { return strings.HasSuffix(p.ID, ".test") && p.Errors == nil }), err // generated
 }
 
+// depth is how much of a package is read.
+type depth int
+
+const (
+	declarations depth = iota // are type-checked
+	bodies                    // of functions too
+	source                    // and analyzers see all of it
+)
+
 // checkAll type-checks packages and all they import, each as soon as its imports are done.
-func (m *module) checkAll(ours []*packages.Package, whole map[*packages.Package]bool) error {
+func (m *module) checkAll(ours []*packages.Package, depths map[*packages.Package]depth) error {
 	checks := map[*packages.Package]func() error{}
 	for p := range packages.Postorder(ours) {
 		checks[p] = sync.OnceValue(func() error {
@@ -35,7 +44,7 @@ func (m *module) checkAll(ours []*packages.Package, whole map[*packages.Package]
 					return err
 				}
 			}
-			return m.check(p, whole[p])
+			return m.check(p, depths[p])
 		})
 	}
 	var all sync.WaitGroup
@@ -52,9 +61,8 @@ func (m *module) checkAll(ours []*packages.Package, whole map[*packages.Package]
 	return errors.Join(failures...)
 }
 
-// check type-checks a package. Of one that is not whole it takes the declarations, and
-// analyzers see no source.
-func (m *module) check(p *packages.Package, whole bool) error {
+// check type-checks one package.
+func (m *module) check(p *packages.Package, read depth) error {
 	p.Fset, p.Types, p.TypesInfo = m.set, types.Unsafe, newInfo()
 	if p.PkgPath == "unsafe" {
 		return nil
@@ -71,12 +79,12 @@ func (m *module) check(p *packages.Package, whole bool) error {
 	if err := errors.Join(failures...); err != nil {
 		return err
 	}
-	config := types.Config{Importer: imports(p.Imports), Sizes: p.TypesSizes, IgnoreFuncBodies: !whole, Error: func(err error) { failures = append(failures, err) }}
+	config := types.Config{Importer: imports(p.Imports), Sizes: p.TypesSizes, IgnoreFuncBodies: read == declarations, Error: func(err error) { failures = append(failures, err) }}
 	if p.Module != nil && p.Module.GoVersion != "" {
 		config.GoVersion = "go" + p.Module.GoVersion
 	}
 	var info *types.Info
-	if whole {
+	if read == source {
 		p.Syntax, info = files, p.TypesInfo
 	}
 	p.Types, _ = config.Check(p.PkgPath, m.set, files, info) // the first of failures

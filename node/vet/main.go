@@ -52,20 +52,23 @@ func (m *module) vet(target string) error {
 		return err
 	}
 	var fresh []*packages.Package
-	whole := map[*packages.Package]bool{}
+	depths, checked := map[*packages.Package]depth{}, map[string]bool{}
 	if len(m.analyzed) == 0 {
-		packages.Visit(ours, nil, func(p *packages.Package) { whole[p] = true })
+		packages.Visit(ours, nil, func(p *packages.Package) { depths[p] = source })
 	}
 	for _, p := range ours {
-		whole[p] = true
-		if files := strings.Join(p.GoFiles, " "); !m.analyzed[files] {
-			m.analyzed[files], fresh = true, append(fresh, p)
+		files := strings.Join(p.GoFiles, " ")
+		if !checked[files] {
+			checked[files], depths[p] = true, max(depths[p], bodies)
+		}
+		if !m.analyzed[files] {
+			m.analyzed[files], depths[p], fresh = true, source, append(fresh, p)
 			for _, imported := range p.Imports {
-				whole[imported] = true // its bodies tell which functions are like Printf
+				depths[imported] = source // its bodies tell which functions are like Printf
 			}
 		}
 	}
-	if err := m.checkAll(ours, whole); err != nil {
+	if err := m.checkAll(ours, depths); err != nil {
 		return err
 	}
 	return analyze(fresh)
