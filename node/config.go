@@ -15,6 +15,7 @@ import (
 	"coffer/fsm/settings"
 	coffer "coffer/http"
 	"coffer/http/mail"
+	"coffer/http/secret"
 )
 
 // Config holds facts of this machine. Business values are settings in the
@@ -59,6 +60,8 @@ type Config struct {
 	Strict      bool              `kong:"-"` // for tests: answers that a route does not declare are failures
 	// Clock is the time of log entries and what peers compare theirs with; time.Now when nil.
 	Clock func() time.Time `kong:"-"`
+	// PasswordCost is what a new hash takes; secret.DefaultCost when zero. Tests lower it.
+	PasswordCost secret.Cost `kong:"-"`
 	// Exit ends the process after a storage failure; os.Exit when nil.
 	Exit func(code int) `kong:"-"`
 }

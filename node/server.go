@@ -87,7 +87,7 @@ func (n *Node) publicHandler(metrics http.Handler) (*coffer.Server, error) {
 
 // services are what this node offers to the surfaces of its API.
 func (n *Node) services() (api.Services, error) {
-	passwords, err := secret.NewPasswords(secret.PasswordOptions{})
+	passwords, err := secret.NewPasswords(secret.PasswordOptions{Cost: n.config.PasswordCost})
 	if err != nil {
 		return api.Services{}, err
 	}

@@ -21,6 +21,7 @@ import (
 	coffer "coffer/http"
 	"coffer/http/api"
 	"coffer/http/apitest"
+	"coffer/http/secret"
 	"coffer/ledgerchain"
 	"coffer/node"
 	"coffer/store"
@@ -171,6 +172,8 @@ func startAPI(t testing.TB, environment map[string]string) *node.Node {
 func startAPIIn(t testing.TB, dir string, environment map[string]string, changes ...func(*node.Config)) *node.Node {
 	t.Helper()
 	c := node.Config{
+		PasswordCost: secret.Cost{MemoryKiB: 256, Passes: 1, Threads: 1},
+
 		DataDir: dir, HTTPAddr: "127.0.0.1:0", Strict: true, Version: "test", Logger: apiLog(t),
 		FlushBytes: 64 << 20, FlushEvery: time.Minute, LogBudget: 1 << 30,
 		TrustProxy: environment["AEVION_TRUST_PROXY"] == "1",
