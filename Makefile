@@ -3,7 +3,11 @@
 GO      ?= go
 TAGS    := hashicorpmetrics
 VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
-FLAGS   := -trimpath -tags $(TAGS) -ldflags "-X main.version=$(VERSION)"
+
+# One set of flags, so that all targets share what is compiled. Tables for a debugger
+# would double the time of each link; stack traces and profiles need none.
+GIVEN_FLAGS    := $(shell $(GO) env GOFLAGS)
+export GOFLAGS := $(GIVEN_FLAGS) -trimpath -tags=$(TAGS) -gcflags=all=-dwarf=false
 
 # Go does without a C compiler where there is none, but not where CC names none.
 ifeq ($(shell command -v $(firstword $(shell $(GO) env CC))),)
@@ -22,19 +26,19 @@ cluster: build ## Build and run three nodes on loopback; Ctrl-C stops all.
 	bin/coffer dev --nodes 3 --data-dir coffer-cluster
 
 build: ## Build bin/coffer.
-	$(GO) build $(FLAGS) -o bin/ .
+	GOGC=400 $(GO) build -ldflags "-w -X main.version=$(VERSION)" -o bin/ .
 
 SOURCE_DATE_EPOCH ?= $(shell git log -1 --format=%ct 2>/dev/null || echo 0)
 
 dist: ## Build static programs and Debian packages for amd64 and arm64 into bin/dist, reproducibly.
 	rm -rf bin/dist
-	$(GO) run -trimpath ./node/dist -version $(VERSION) -tags $(TAGS) -time $(SOURCE_DATE_EPOCH) -out bin/dist
+	GOFLAGS='$(GIVEN_FLAGS)' $(GO) run -trimpath ./node/dist -version $(VERSION) -tags $(TAGS) -time $(SOURCE_DATE_EPOCH) -out bin/dist
 
 # The packages whose tests drive a browser.
 PAGES := /http/(console|aevion/pages|vaultspay|vaultspay/cards|virtuoz/staff|mypayverse)
 
 check: ## Test domains and API without the race detector: for the daily loop.
-	$(GO) test -trimpath -tags $(TAGS) ./fsm/... ./ledgerchain ./node/architecture $$($(GO) list ./http/... | grep -vE '$(PAGES)$$')
+	GOGC=400 $(GO) test -vet=off -p 3 ./fsm/... ./ledgerchain ./node/architecture $$($(GO) list ./http/... | grep -vE '$(PAGES)$$')
 
 # The program that tests start as a process, built once: without the race detector, with the switches of the tag rig.
 PROGRAM := $(CURDIR)/bin/test/coffer
@@ -46,19 +50,23 @@ PROGRAM := $(CURDIR)/bin/test/coffer
 SERIAL_PACKAGES := ^coffer(/fsm/.*|/node/(architecture|bench|dist|rig|vet)|/http/openapi|$(PAGES))?$$
 PROGRAM_TESTS   := T3Kill|StopStorm|TheProgramRefusesForeignFiles
 FILE_TESTS      := T14VerifyFlippedBits|T14FlippedBitsNeverPanicNorLie|T14EveryFlippedBitOfTheTreeIsNoticed|ACountThatLostABitIsNoticed|VerifyReadsWhatNoStartReads|NoFileThatWasWrittenIsRefused|TheLogStaysContiguous|DeletionsGoInChunksFromTheRightEnd
-SERIAL_TESTS    := ^Test(API|OpenAPI|OpenAPIForPartners|AppendedTilesFollowFromTheRows|$(PROGRAM_TESTS)|$(FILE_TESTS))$$
-# Compiler and linker collect less garbage; the tests as much as a node (node/memory.go).
-TEST            := COFFER_TEST_PROGRAM=$(PROGRAM) GOGC=300 $(GO) test -exec 'env GOGC=400' -count=1 -trimpath -vet=off -tags $(TAGS) -timeout 30m
+FILE_TESTS      := $(FILE_TESTS)|EveryFlippedByte.*|NoByteOfAReceiptCanBeFlipped|FlippedBytes|T5PowerLoss.*|MismatchedFiles
+HASH_TESTS      := AppendedTilesFollowFromTheRows|ProofsOverTiles|AStockVerifierReadsThreeLevelsOfTiles|AScanOfManyStepsComparesTilesAndRoot
+SERIAL_TESTS    := ^Test(API|OpenAPI|OpenAPIForPartners|$(PROGRAM_TESTS)|$(FILE_TESTS)|$(HASH_TESTS))$$
+# Their packages are looked up, so that no test falls between the two runs.
+SERIAL_HOMES     = $(shell grep -rlE --include='*_test.go' '^func $(SERIAL_TESTS:^%$$=%)\b' * | sed -E 's|^|coffer/|; s|/[^/]*$$||' | sort -u | grep -vE '$(SERIAL_PACKAGES)')
+# Three packages at a time, since tests of clusters wait a lot. Garbage is collected as by a node (node/memory.go).
+TEST            := COFFER_TEST_PROGRAM=$(PROGRAM) GOGC=400 GORACE=atexit_sleep_ms=0 $(GO) test -count=1 -vet=off -p 3 -timeout 30m
 
 program:
 	@command -v strace >/dev/null || echo "There is no strace: no node is killed at a chosen system call."
 	@test -x "$(GETH_DIR)/geth" || echo "There is no geth: no payout meets a real chain. make geth builds it."
-	GOGC=300 $(GO) build -trimpath -tags $(TAGS),rig -ldflags=-w -o $(PROGRAM) .
+	GOGC=400 $(GO) build -tags $(TAGS),rig -ldflags=-w -o $(PROGRAM) .
 
 test: lint program ## Run all tests but the long ones of make faults; concurrent code with the race detector if there is a C compiler.
-	$(TEST) $$($(GO) list ./... | grep -E '$(SERIAL_PACKAGES)')
-	$(TEST) -run '$(SERIAL_TESTS)' ./http/contract ./ledgerchain ./cluster ./node
-	@if $(GO) test -trimpath -race -run '^$$' errors >/dev/null 2>&1; then race=-race; else \
+	$(TEST) $$($(GO) list ./node/rig ./fsm/... ./... | grep -E '$(SERIAL_PACKAGES)')
+	$(TEST) -run '$(SERIAL_TESTS)' $(SERIAL_HOMES)
+	@if $(GO) test -race -run '^$$' errors >/dev/null 2>&1; then race=-race; else \
 	  echo "The race detector needs a C compiler: the tests run without it."; fi; \
 	$(TEST) $$race -skip '$(SERIAL_TESTS)' $$($(GO) list ./... | grep -vE '$(SERIAL_PACKAGES)')
 
@@ -66,23 +74,23 @@ race: program ## Run the tests of make test, all with the race detector.
 	$(TEST) -race ./...
 
 screenshots: ## Picture every page, wide and narrow, light and dark, into screenshots/. Needs Chromium.
-	SCREENSHOTS=$(CURDIR)/screenshots $(GO) test -count=1 -trimpath -tags $(TAGS) $$($(GO) list ./http/... | grep -E '$(PAGES)$$')
+	SCREENSHOTS=$(CURDIR)/screenshots $(GO) test -count=1 $$($(GO) list ./http/... | grep -E '$(PAGES)$$')
 
 clients: ## Generate clients of the API with two public generators, and move money with them.
-	CLIENTS=1 $(GO) test -trimpath -tags $(TAGS) ./http/contract -run GeneratedClients
+	CLIENTS=1 $(GO) test ./http/contract -run GeneratedClients
 
-lint: export GOGC = 300
+lint: export GOGC = 400
 lint: ## Check format, and vet for Linux, macOS and Windows.
 	@test -z "$$(gofmt -l .)" || { gofmt -l .; echo "gofmt these files"; exit 1; }
-	$(GO) build -trimpath -tags $(TAGS) -o bin/ ./node/vet
+	$(GO) build -o bin/ ./node/vet
 	bin/vet linux/amd64,$(TAGS) linux/amd64,$(TAGS),rig linux/arm64,$(TAGS) darwin/arm64,$(TAGS) windows/amd64,$(TAGS)
 
 bench: build ## Measure. BENCH="--only P1,P3 --against OTHER/coffer" compares two builds in pairs; --help lists the rest.
 	$(GO) run ./node/bench $(BENCH)
 
 golden: ## Rewrite all goldens; read the diff.
-	$(GO) test -trimpath -tags $(TAGS) ./fsm/modules ./node ./http/contract -run 'Golden|Wire|Permanent|OldLog|API' -update
-	$(GO) test -trimpath -tags $(TAGS) . -run TestScripts/version -update
+	$(GO) test ./fsm/modules ./node ./http/contract -run 'Golden|Wire|Permanent|OldLog|API' -update
+	$(GO) test . -run TestScripts/version -update
 
 # Where http/evm/gethtest looks for it: below the cache directory of the user.
 GETH_VERSION := 1.16.9
@@ -90,7 +98,7 @@ USER_CACHE   := $(if $(filter Darwin,$(shell uname)),$(HOME)/Library/Caches,$(or
 GETH_DIR     := $(USER_CACHE)/coffer/geth-$(GETH_VERSION)
 
 geth: ## Build geth once, in about five minutes. Without it the tests on a real chain are skipped.
-	test -x "$(GETH_DIR)/geth" || GOBIN="$(GETH_DIR)" CGO_ENABLED=0 $(GO) install -trimpath github.com/ethereum/go-ethereum/cmd/geth@v$(GETH_VERSION)
+	test -x "$(GETH_DIR)/geth" || GOBIN="$(GETH_DIR)" GOFLAGS='$(GIVEN_FLAGS)' CGO_ENABLED=0 $(GO) install -trimpath github.com/ethereum/go-ethereum/cmd/geth@v$(GETH_VERSION)
 
 # With FAULTS a fault runs as often as it is stated, in lanes: clusters side by side,
 # each renewed after a few rounds. FAULT=T8 picks one fault, COUNT=20 how often, over
@@ -101,16 +109,16 @@ geth: ## Build geth once, in about five minutes. Without it the tests on a real 
 faults: geth ## Long fault loops on every package. FAULT=T8 COUNT=20 MINUTES=40 LANES=6 SEED=1: see above.
 	@if [ -n "$(FAULT)" ]; then \
 	  grep -rqE 'func Test$(FAULT)[A-Z]|"$(FAULT)_' --include=*_test.go store cluster node || { echo "there is no fault $(FAULT)"; exit 2; }; \
-	  FAULTS=1 $(GO) test -count=1 -tags $(TAGS) -timeout 24h ./store ./cluster ./node ./node/rig -run '^TestFaults$$/^$(FAULT)_|^Test$(FAULT)[A-Z]' -v; \
+	  FAULTS=1 $(GO) test -count=1 -timeout 24h ./store ./cluster ./node ./node/rig -run '^TestFaults$$/^$(FAULT)_|^Test$(FAULT)[A-Z]' -v; \
 	else \
-	  FAULTS=1 $(GO) test -count=1 -tags $(TAGS) -timeout 96h ./store ./cluster ./node ./node/rig -v; \
+	  FAULTS=1 $(GO) test -count=1 -timeout 96h ./store ./cluster ./node ./node/rig -v; \
 	fi
 
 fuzz: ## Fuzz every decoder for FUZZTIME each.
 	@for package in $$($(GO) list ./...); do \
-	  for target in $$($(GO) test -trimpath -tags $(TAGS) -list '^Fuzz' $$package | grep '^Fuzz'); do \
+	  for target in $$($(GO) test -list '^Fuzz' $$package | grep '^Fuzz'); do \
 	    echo "== $$package $$target"; \
-	    $(GO) test -trimpath -tags $(TAGS) -run '^$$' -fuzz "^$$target\$$" -fuzztime $${FUZZTIME:-30s} -fuzzminimizetime 10x $$package || exit 1; \
+	    $(GO) test -run '^$$' -fuzz "^$$target\$$" -fuzztime $${FUZZTIME:-30s} -fuzzminimizetime 10x $$package || exit 1; \
 	  done; \
 	done
 
