@@ -92,6 +92,9 @@ func (c tampering) tamper(t *testing.T, dir string) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	if err := file.Update(fsmtest.UnpackBlocks); err != nil {
+		t.Fatal(err)
+	}
 	err = file.Update(func(tx *bbolt.Tx) error {
 		bucket := tx.Bucket([]byte(c.bucket))
 		if c.key == nil { // a row that is not there

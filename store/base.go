@@ -172,7 +172,7 @@ func (f fileRows) journalEnd() uint64 {
 	if last == nil {
 		return 0
 	}
-	if len(last) != 8 {
+	if _, packed := blockStart(last); !packed && len(last) != 8 {
 		Corrupt(f.bucket.name, last, errJournalKey)
 	}
 	return binary.BigEndian.Uint64(last) + 1
@@ -186,6 +186,10 @@ type fileLayer struct {
 	key, value []byte
 	end        []byte // first key behind the current leaf; nil if there is none, or nothing to verify
 	ahead      []byte // first key behind the leaf after it
+
+	block    block   // of a journal, while the current row is in one
+	sequence uint64  // of that row
+	room     [8]byte // for its key
 }
 
 // seek starts at the first key that is not before start.
@@ -195,16 +199,35 @@ func (f fileRows) seek(start []byte) *fileLayer {
 	defer asCorruption(f.bucket, start)
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	l.cursor = f.rows.Cursor()
-	l.key, l.value = l.cursor.Seek(start)
-	l.coverMore()
+	l.arrive(l.cursor.Seek(start))
+	for l.block != nil && bytes.Compare(l.key, start) < 0 {
+		l.next()
+	}
 	return l
 }
 
 func (l *fileLayer) next() {
+	if l.block != nil && (l.sequence+1)%blockRows != 0 {
+		l.unpack(l.sequence + 1)
+		return
+	}
 	defer asCorruption(l.rows.bucket, l.key)
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
-	l.key, l.value = l.cursor.Next()
+	l.arrive(l.cursor.Next())
+}
+
+// arrive stands at the first row of what the cursor has found.
+func (l *fileLayer) arrive(key, value []byte) {
+	l.key, l.value, l.block = key, value, nil
 	l.coverMore()
+	if first, packed := blockStart(key); packed && l.rows.bucket.kind == journalBucket {
+		l.block = value
+		l.unpack(first)
+	}
+}
+
+func (l *fileLayer) unpack(sequence uint64) {
+	l.sequence, l.key, l.value = sequence, binary.BigEndian.AppendUint64(l.room[:0], sequence), l.block.row(sequence)
 }
 
 // coverMore keeps the leaf ahead of the current one verified.

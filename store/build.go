@@ -27,6 +27,7 @@ type Builder struct {
 	rows     *bbolt.Bucket // of the bucket or partition
 	hour     []byte        // of the partition
 	last     []byte        // key of the row before, in the same bucket
+	tail     tail          // of a journal: rows that are not put yet
 	first    map[*bucket]int64
 	floors   map[*bucket]int64
 }
@@ -88,7 +89,7 @@ func (b *Builder) add(r Row) error {
 	key := r.Key
 	switch b.declared.kind {
 	case journalBucket:
-		if len(key) != 8 || binary.BigEndian.Uint64(key) != b.sequence() {
+		if len(key) != 8 || binary.BigEndian.Uint64(key) != b.tail.end() {
 			return errJournalKey
 		}
 	case partitionBucket:
@@ -99,9 +100,12 @@ func (b *Builder) add(r Row) error {
 	}
 	if b.rows == nil {
 		b.rows = b.tx.Bucket([]byte(b.declared.name))
-		b.rows.FillPercent = b.fill()
+		b.rows.FillPercent = buildFill
 	}
-	if err := b.rows.Put(key, append(b.memory.grow(len(r.Sealed)), r.Sealed...)); err != nil {
+	sealed := append(b.memory.grow(len(r.Sealed)), r.Sealed...)
+	if b.declared.kind == journalBucket {
+		b.tail.rows = append(b.tail.rows, sealed)
+	} else if err := b.rows.Put(key, sealed); err != nil {
 		return err
 	}
 	b.last = append(b.last[:0], r.Key...)
@@ -126,23 +130,19 @@ func (b *Builder) enter(r Row) error {
 	if declared == nil {
 		return errors.New("unknown bucket: written by a newer program?")
 	}
-	b.declared, b.rows, b.hour, b.last = declared, nil, nil, b.last[:0]
-	return nil
+	err := b.putTail()
+	b.declared, b.rows, b.hour, b.last, b.tail = declared, nil, nil, b.last[:0], tail{}
+	return err
 }
 
-// sequence is what the next key of a journal must be.
-func (b *Builder) sequence() uint64 {
-	if len(b.last) == 0 {
-		return 0
+// putTail puts the rows that have gathered of a journal.
+func (b *Builder) putTail() error {
+	gathered := b.tail
+	if len(gathered.rows) == 0 {
+		return nil
 	}
-	return binary.BigEndian.Uint64(b.last) + 1
-}
-
-func (b *Builder) fill() float64 {
-	if b.declared.kind == journalBucket {
-		return appendFill
-	}
-	return buildFill
+	b.tail = tail{first: gathered.end()}
+	return putTail(b.rows, gathered)
 }
 
 func (b *Builder) begin() (err error) {
@@ -165,7 +165,7 @@ func (b *Builder) openPartition(key []byte) (err error) {
 	b.hour = append(b.hour[:0], key[:8]...)
 	b.rows, err = b.tx.Bucket([]byte(b.declared.name)).CreateBucketIfNotExists(b.hour)
 	if err == nil {
-		b.rows.FillPercent = b.fill()
+		b.rows.FillPercent = buildFill
 	}
 	return err
 }
@@ -188,6 +188,9 @@ func (b *Builder) addFloor(r Row) error {
 func (b *Builder) commit() error {
 	if b.tx == nil {
 		return nil
+	}
+	if err := b.putTail(); err != nil {
+		return err
 	}
 	tx := b.tx
 	b.tx, b.rows, b.bytes, b.memory = nil, nil, 0, arena{}

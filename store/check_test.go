@@ -30,9 +30,13 @@ func TestCheck(t *testing.T) {
 			[]string{"atlas.cities/code: " + errMissingEntry.Error(), "atlas.cities/code: 49 entries for 50 rows"}},
 		"an index entry of another row": {a.sealed(a.byCode.bucket, Text(city4.Code).appendKey(nil), Text("city-0006").appendKey(nil)),
 			[]string{"atlas.cities/code: " + errMissingEntry.Error()}},
-		"a gap in a journal": {a.removed(a.log.bucket, journalKey(100)),
+		"a row beside its block": {a.sealed(a.log.bucket, journalKey(100), Encode(&visit{})),
 			[]string{"atlas.log: " + errJournalKey.Error()}},
-		"a journal row that cannot be read": {a.sealed(a.log.bucket, journalKey(100), []byte{0xff}),
+		"a block missing": {a.removed(a.log.bucket, blockKey(100)),
+			[]string{"atlas.log: " + errJournalKey.Error()}},
+		"a gap in a journal": {a.removed(a.log.bucket, journalKey(195)),
+			[]string{"atlas.log: " + errJournalKey.Error()}},
+		"a journal row that cannot be read": {a.sealed(a.log.bucket, journalKey(195), []byte{0xff}),
 			[]string{"atlas.log: decode"}},
 		"a partition that is no hour": {func(tx *bbolt.Tx) error {
 			_, err := tx.Bucket([]byte("atlas.visits")).CreateBucket([]byte("later"))

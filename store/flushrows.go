@@ -71,6 +71,11 @@ func (w *treeWriter) write(it item) error {
 		return w.bucket.Delete(key)
 	}
 	w.covered.put(key)
+	if w.stored.bucket.kind == journalBucket {
+		sequence := binary.BigEndian.Uint64(key)
+		w.stored.cover(blockKey(sequence), 1, false)
+		return putRewritten(w.bucket, sequence, it.value)
+	}
 	return w.bucket.Put(key, it.value)
 }
 
@@ -112,16 +117,7 @@ func writeTail(tx *bbolt.Tx, stored fileRows, t tail) error {
 	if len(t.rows) == 0 {
 		return nil
 	}
-	rows := tx.Bucket([]byte(stored.bucket.name))
-	rows.FillPercent = appendFill
-	key := make([]byte, 8) // bbolt copies it
-	for i, row := range t.rows {
-		binary.BigEndian.PutUint64(key, t.first+uint64(i))
-		if err := rows.Put(key, row); err != nil {
-			return err
-		}
-	}
-	return nil
+	return putTail(tx.Bucket([]byte(stored.bucket.name)), t)
 }
 
 // writeFloor deletes the partitions below the floor, whole.

@@ -98,8 +98,7 @@ func (j *RawJournal) find(r Reader, sequence uint64) (sealed []byte) {
 		return sealed
 	}
 	if sequence < v.base.ends[rank] {
-		sealed, _ = v.base.rows[rank].get(journalKey(sequence))
-		return sealed
+		return v.base.rows[rank].journalRow(sequence)
 	}
 	if v.frozen != nil {
 		if t := v.frozen.tails[rank]; sequence >= t.first && sequence < t.end() {

@@ -6,12 +6,12 @@ type rewrite struct {
 	sealed   []byte
 }
 
-// Rewrite replaces the row of a number below Length; it is meant for erasure.
+// Rewrite erases: it replaces the row of a number below Length by one that is not longer.
 // The old bytes stay in free pages of the file until those are reused.
 func (j *RawJournal) Rewrite(w Writer, sequence uint64, row []byte) {
 	b := w.writable()
-	if sequence >= j.Length(b) {
-		panic("store: only a row that exists is rewritten")
+	if sequence >= j.Length(b) || len(row) > len(j.Get(b, sequence)) {
+		panic("store: only a row that exists is rewritten, and none grows")
 	}
 	rank := b.db.schema.rank(j.bucket)
 	pending := &b.journals[rank]

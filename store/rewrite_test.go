@@ -26,7 +26,7 @@ func TestARewrittenRowIsTheSameInEveryLayer(t *testing.T) {
 	}
 	b.Merge()
 	b = d.Begin()
-	d.pages.Rewrite(b, 1, []byte("refused"))
+	d.pages.Rewrite(b, 1, []byte("!"))
 	b.Discard()
 	d.Commit(Applied{Index: d.Published() + 1})
 	d.reads(t, before, "abc")

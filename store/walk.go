@@ -109,12 +109,22 @@ func (w *walk) visitLeaf(page filePage, high []byte) {
 
 func (w *walk) verifyRows(page filePage, b *bucket, prefix []byte) {
 	for i := range page.count() {
-		flags, key, sealed := page.leaf(i)
-		if flags != rowElement {
+		switch flags, key, value := page.leaf(i); {
+		case flags != rowElement:
 			w.report(key, errElement)
-		} else if err := b.verify(prefix, key, sealed); err != nil {
-			w.report(key, err)
+		case b.kind == journalBucket:
+			for key, sealed := range Unpack(key, value) {
+				w.verifyRow(b, nil, key, sealed)
+			}
+		default:
+			w.verifyRow(b, prefix, key, value)
 		}
+	}
+}
+
+func (w *walk) verifyRow(b *bucket, prefix, key, sealed []byte) {
+	if err := b.verify(prefix, key, sealed); err != nil {
+		w.report(key, err)
 	}
 }
 

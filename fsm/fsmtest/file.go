@@ -3,6 +3,7 @@ package fsmtest
 import (
 	"bytes"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"hash/crc32"
 	"io"
@@ -11,6 +12,8 @@ import (
 	"testing"
 
 	"go.etcd.io/bbolt"
+
+	"coffer/store"
 )
 
 // Dump lists every row of the state file after a flush: bucket, key and stored
@@ -45,7 +48,9 @@ func listRows(path string, b *bbolt.Bucket, rows *[]string) error {
 		if nested := b.Bucket(key); nested != nil {
 			return listRows(fmt.Sprintf("%s/%x", path, key), nested, rows)
 		}
-		*rows = append(*rows, fmt.Sprintf("%s %x = %x", path, key, value))
+		for key, sealed := range store.Unpack(key, value) {
+			*rows = append(*rows, fmt.Sprintf("%s %x = %x", path, key, sealed))
+		}
 		return nil
 	})
 }
@@ -100,7 +105,7 @@ func (m *Machine) Copy(t testing.TB) *Machine {
 }
 
 // Edit flushes and closes the store, changes the file and opens it again
-// without replaying anything, as if the disk had changed by itself.
+// without replaying anything, as if the disk had changed by itself. The edit finds each row under its own key.
 func (m *Machine) Edit(edit func(tx *bbolt.Tx) error) {
 	m.Helper()
 	if err := m.db.Close(); err != nil {
@@ -110,13 +115,32 @@ func (m *Machine) Edit(edit func(tx *bbolt.Tx) error) {
 	if err != nil {
 		m.Fatal(err)
 	}
-	if err := file.Update(edit); err != nil {
+	if err := errors.Join(file.Update(UnpackBlocks), file.Update(edit)); err != nil {
 		m.Fatal(err)
 	}
 	if err := file.Close(); err != nil {
 		m.Fatal(err)
 	}
 	m.open()
+}
+
+// UnpackBlocks stores the rows of journals one by one, for an edit of the file.
+func UnpackBlocks(tx *bbolt.Tx) error {
+	return tx.ForEach(func(_ []byte, b *bbolt.Bucket) error {
+		var stored [][2][]byte
+		err := b.ForEach(func(key, value []byte) error {
+			stored = append(stored, [2][]byte{key, value})
+			return nil
+		})
+		for _, pair := range stored {
+			for key, sealed := range store.Unpack(pair[0], pair[1]) {
+				if !bytes.Equal(key, pair[0]) {
+					err = errors.Join(err, b.Delete(pair[0]), b.Put(key, bytes.Clone(sealed)))
+				}
+			}
+		}
+		return err
+	})
 }
 
 // Rot flips a bit of every place in the file that holds these bytes, under the

@@ -1,0 +1,137 @@
+package store
+
+import (
+	"encoding/binary"
+	"iter"
+	"math"
+
+	"go.etcd.io/bbolt"
+)
+
+// A busy journal is stored in blocks: bbolt pays for each key, and makes a system
+// call for each leaf. Blocks are no part of the state. Rows that reach the file
+// a few at a time, or are large, stand under their own keys.
+const (
+	blockRows   = 32            // from a multiple of it on
+	blockHeader = 2 * blockRows // where each row ends, as u16
+	blockMark   = 0xff          // ends the key, behind the number of the last row
+)
+
+// block is its header, then its rows, sealed. Their checksums vouch for header and key.
+type block []byte
+
+// blockKey is the key of the block that would hold a row.
+func blockKey(sequence uint64) []byte {
+	return append(binary.BigEndian.AppendUint64(make([]byte, 0, 9), sequence|(blockRows-1)), blockMark)
+}
+
+// blockStart returns the number of the first row, if key is that of a block.
+func blockStart(key []byte) (first uint64, ok bool) {
+	if len(key) != 9 || key[8] != blockMark || key[7]%blockRows != blockRows-1 {
+		return 0, false
+	}
+	return binary.BigEndian.Uint64(key) - (blockRows - 1), true
+}
+
+// pack returns the block of so many sealed rows, nil if they are too large.
+func pack(rows *[blockRows][]byte) block {
+	size := blockHeader
+	for _, row := range rows {
+		size += len(row)
+	}
+	if size > math.MaxUint16 {
+		return nil
+	}
+	b := make(block, blockHeader, size)
+	for i, row := range rows {
+		b = append(b, row...)
+		binary.BigEndian.PutUint16(b[2*i:], uint16(len(b)))
+	}
+	return b
+}
+
+// row returns a sealed row. Where the header is damaged it is empty, and so fails its checksum.
+func (b block) row(sequence uint64) []byte {
+	if len(b) < blockHeader || b.end(blockRows-1) != len(b) {
+		return []byte{}
+	}
+	place, start := sequence%blockRows, blockHeader
+	if place > 0 {
+		start = b.end(place - 1)
+	}
+	end := b.end(place)
+	if start > end || end > len(b) {
+		return []byte{}
+	}
+	return b[start:end:end]
+}
+
+func (b block) end(place uint64) int { return int(binary.BigEndian.Uint16(b[2*place:])) }
+
+// Unpack visits the sealed rows under one key of a journal's bbolt bucket: one, or
+// those of a block. Each key is good until the next.
+func Unpack(key, value []byte) iter.Seq2[[]byte, []byte] {
+	return func(yield func(key, sealed []byte) bool) {
+		first, packed := blockStart(key)
+		if !packed {
+			yield(key, value)
+			return
+		}
+		own := make([]byte, 8)
+		for place := range uint64(blockRows) {
+			binary.BigEndian.PutUint64(own, first+place)
+			if !yield(own, block(value).row(place)) {
+				return
+			}
+		}
+	}
+}
+
+// putTail appends rows to the bucket of a journal.
+func putTail(to *bbolt.Bucket, t tail) error {
+	to.FillPercent = appendFill
+	for len(t.rows) > 0 {
+		key, value, count := t.front()
+		if err := to.Put(key, value); err != nil {
+			return err
+		}
+		t = tail{t.first + uint64(count), t.rows[count:]}
+	}
+	return nil
+}
+
+// front is what the file gets next, and how many rows that are.
+func (t tail) front() (key, value []byte, count int) {
+	if t.first%blockRows == 0 && len(t.rows) >= blockRows {
+		if b := pack((*[blockRows][]byte)(t.rows)); b != nil {
+			return blockKey(t.first), b, blockRows
+		}
+	}
+	return journalKey(t.first), t.rows[0], 1
+}
+
+// putRewritten replaces a row in the bucket of a journal by one that is not longer.
+func putRewritten(to *bbolt.Bucket, sequence uint64, sealed []byte) error {
+	before := block(to.Get(blockKey(sequence)))
+	if before == nil {
+		return to.Put(journalKey(sequence), sealed)
+	}
+	var rows [blockRows][]byte
+	for place := range rows {
+		rows[place] = before.row(uint64(place))
+	}
+	rows[sequence%blockRows] = sealed
+	return to.Put(blockKey(sequence), pack(&rows))
+}
+
+// journalRow reads one sealed row of a journal from the file, nil for none. It looks
+// in the order of keys: no forged block shows a reader what a scan has not verified.
+func (f fileRows) journalRow(sequence uint64) []byte {
+	if sealed, found := f.get(journalKey(sequence)); found {
+		return sealed
+	}
+	if b, found := f.get(blockKey(sequence)); found {
+		return block(b).row(sequence)
+	}
+	return nil
+}
