@@ -50,7 +50,7 @@ PROGRAM := $(CURDIR)/bin/test/coffer
 SERIAL_PACKAGES := ^coffer(/fsm/.*|/node/(architecture|bench|dist|rig|vet)|/http/openapi|$(PAGES))?$$
 PROGRAM_TESTS   := T3Kill|StopStorm|TheProgramRefusesForeignFiles
 FILE_TESTS      := T14VerifyFlippedBits|T14FlippedBitsNeverPanicNorLie|T14EveryFlippedBitOfTheTreeIsNoticed|ACountThatLostABitIsNoticed|VerifyReadsWhatNoStartReads|NoFileThatWasWrittenIsRefused|TheLogStaysContiguous|DeletionsGoInChunksFromTheRightEnd
-FILE_TESTS      := $(FILE_TESTS)|EveryFlippedByte.*|NoByteOfAReceiptCanBeFlipped|FlippedBytes|T5PowerLoss.*|MismatchedFiles
+FILE_TESTS      := $(FILE_TESTS)|EveryFlippedByte.*|NoByteOfAReceiptCanBeFlipped|FlippedBytes|T5PowerLoss.*|AnAppendTakesOneSync.*|MismatchedFiles
 HASH_TESTS      := AppendedTilesFollowFromTheRows|ProofsOverTiles|AStockVerifierReadsThreeLevelsOfTiles|AScanOfManyStepsComparesTilesAndRoot
 SERIAL_TESTS    := ^Test(API|OpenAPI|OpenAPIForPartners|$(PROGRAM_TESTS)|$(FILE_TESTS)|$(HASH_TESTS))$$
 # Their packages are looked up, so that no test falls between the two runs.

@@ -8,7 +8,6 @@ import (
 	"io/fs"
 	"os"
 
-	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 	bbolterrors "go.etcd.io/bbolt/errors"
 )
 
@@ -20,19 +19,30 @@ const (
 
 // openInspected opens raft.db for reading, under a lock that keeps writers away, and inspects all its pages.
 // It returns the extent of its log and whether the last write was torn.
-func openInspected(path string) (bolt *raftboltdb.BoltStore, held extent, torn bool, err error) {
-	bolt, err = openReadOnly(path)
+func openInspected(path string) (_ raftFile, held extent, torn bool, err error) {
+	bolt, err := openReadOnly(path)
 	if errors.Is(err, bbolterrors.ErrTimeout) {
 		return nil, extent{}, false, refuse(err, "raft.db is in use by another process")
 	}
 	if err != nil {
 		return nil, extent{}, false, judgeError(err)
 	}
-	held, torn, err = inspectFile(path)
+	file, err := os.Open(path)
 	if err != nil {
 		return nil, extent{}, false, errors.Join(judgeError(err), bolt.Close())
 	}
-	return bolt, held, torn, nil
+	f, err := boltFileOf(file)
+	if err == nil {
+		held, err = f.log()
+	}
+	if err != nil {
+		return nil, extent{}, false, errors.Join(judgeError(err), file.Close(), bolt.Close())
+	}
+	if f.unfinished != nil {
+		return rolledBack{bolt, file, f}, held, true, nil
+	}
+	_ = file.Close() // it was only read
+	return bolt, held, f.damaged, nil
 }
 
 // judgeError tells a file that cannot be read just now from one that is damaged.
@@ -44,31 +54,7 @@ func judgeError(err error) error {
 	return refuse(err, "raft.db is damaged or not a raft log")
 }
 
-func inspectFile(path string) (held extent, torn bool, err error) {
-	file, err := os.Open(path)
-	if err != nil {
-		return extent{}, false, err
-	}
-	defer file.Close()
-	info, err := file.Stat()
-	if err != nil {
-		return extent{}, false, err
-	}
-	return inspect(file, info.Size())
-}
-
-// inspect verifies the structure of the file and that its log has no holes.
-// A torn meta page is no damage: the last write never finished, bbolt falls back to the one before.
-func inspect(file io.ReaderAt, size int64) (held extent, torn bool, err error) {
-	f, err := openBoltFile(file, size)
-	if err != nil {
-		return extent{}, false, err
-	}
-	held, err = f.log()
-	return held, f.damaged, err
-}
-
-// log walks all pages and returns the extent of the log.
+// log verifies the structure of all pages and returns the extent of the log, which has no holes.
 func (f *boltFile) log() (held extent, err error) {
 	found := 0
 	err = f.tree(f.root, nil, nil, 0, func(bucket item) error {

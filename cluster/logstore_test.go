@@ -13,19 +13,18 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/hashicorp/raft"
-	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 )
 
 // recordedLogs notes every deletion and what the log looks like after it.
 type recordedLogs struct {
-	*raftboltdb.BoltStore
+	*boltStore
 	deletions [][2]uint64
 	after     [][2]uint64
 }
 
 func (r *recordedLogs) DeleteRange(low, high uint64) error {
 	r.deletions = append(r.deletions, [2]uint64{low, high})
-	if err := r.BoltStore.DeleteRange(low, high); err != nil {
+	if err := r.boltStore.DeleteRange(low, high); err != nil {
 		return err
 	}
 	first, _ := r.FirstIndex()
@@ -45,7 +44,7 @@ func openLogs(t *testing.T) (*logStore, *recordedLogs) {
 	bolt, err := openBolt(filepath.Join(t.TempDir(), fileName))
 	must(t, err)
 	t.Cleanup(func() { closeBolt(t, bolt) })
-	inner := &recordedLogs{BoltStore: bolt}
+	inner := &recordedLogs{boltStore: bolt}
 	f := newFailure(func(err error) { t.Error(err) })
 	return newLogStore(inner, extent{}, f, watchdogLimit, Observe{}.complete()), inner
 }
@@ -66,7 +65,7 @@ func TestEntriesComeBackAsTheyWere(t *testing.T) {
 			t.Error("raft's own log was changed")
 		}
 		var stored raft.Log
-		must(t, inner.BoltStore.GetLog(log.Index, &stored))
+		must(t, inner.boltStore.GetLog(log.Index, &stored))
 		if len(stored.Extensions) != checksumSize {
 			t.Errorf("entry %d is stored without a checksum", log.Index)
 		}
@@ -228,7 +227,7 @@ func TestDamagedEntriesAreNoticed(t *testing.T) {
 	logs, inner := openLogs(t)
 	must(t, logs.StoreLogs(testLogs(1, 1, 2, 100)))
 	var stored raft.Log
-	must(t, inner.BoltStore.GetLog(1, &stored))
+	must(t, inner.boltStore.GetLog(1, &stored))
 	for name, damage := range map[string]func(*raft.Log){
 		"data":              func(l *raft.Log) { l.Data[20] ^= 1 },
 		"term":              func(l *raft.Log) { l.Term ^= 1 },

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"hash/fnv"
 	"io"
+	"os"
 )
 
 // raft.db is a bbolt file without a stored free list, so bbolt walks all its pages at open, in a goroutine of its own
@@ -38,11 +39,23 @@ type boltFile struct {
 	root     uint64
 	pages    uint64                   // high-water mark: all pages in use are below it
 	seen     []uint64                 // one bit per page, set when first referenced
-	damaged  bool                     // one of the two meta pages is invalid
+	damaged  bool                     // one of the two meta pages is invalid, or unfinished
 	heads    [2 * maxTreeDepth][]byte // one page buffer per level
+
+	commit     *commit // that counts
+	unfinished *commit // a newer one, or nil
+	raw        []byte  // see read
 }
 
-// openBoltFile finds the newer valid meta page, as bbolt does.
+func boltFileOf(file *os.File) (*boltFile, error) {
+	info, err := file.Stat()
+	if err != nil {
+		return nil, err
+	}
+	return openBoltFile(file, info.Size())
+}
+
+// openBoltFile finds the commit that counts.
 func openBoltFile(file io.ReaderAt, size int64) (*boltFile, error) {
 	f := &boltFile{file: file, size: size}
 	pageSize, err := f.findPageSize()
@@ -50,26 +63,12 @@ func openBoltFile(file io.ReaderAt, size int64) (*boltFile, error) {
 		return nil, err
 	}
 	f.pageSize = pageSize
-	var newest []byte
-	for i := range int64(2) {
-		meta, err := f.meta(i * pageSize)
-		if err != nil {
-			f.damaged = true
-			continue
-		}
-		if newest == nil || order.Uint64(meta[48:]) > order.Uint64(newest[48:]) {
-			newest = meta
-		}
+	if err := f.chooseCommit(); err != nil {
+		return nil, err
 	}
-	if newest == nil {
-		return nil, errors.New("both meta pages are invalid")
-	}
-	f.root, f.pages = order.Uint64(newest[16:]), order.Uint64(newest[40:])
-	if order.Uint64(newest[32:]) != noFreelist {
+	f.root, f.pages = f.commit.root(), f.commit.pages()
+	if f.commit.freelist() != noFreelist {
 		return nil, errors.New("file stores a free list, another program wrote it")
-	}
-	if f.pages > uint64(size/pageSize) {
-		return nil, fmt.Errorf("file is truncated: %d bytes, %d pages of %d bytes are in use", size, f.pages, pageSize)
 	}
 	f.seen = make([]uint64, f.pages/64+1)
 	return f, nil
@@ -82,11 +81,11 @@ func (f *boltFile) findPageSize() (int64, error) {
 		if shift >= 0 {
 			offset = 1024 << shift
 		}
-		meta, err := f.meta(offset)
-		if err != nil {
+		c, err := f.commitAt(offset)
+		if c == nil || err != nil {
 			continue
 		}
-		size := int64(order.Uint32(meta[8:]))
+		size := int64(order.Uint32(c.meta[8:]))
 		if size < 1024 || size > 65536 || size&(size-1) != 0 || (offset > 0 && offset != size) {
 			return 0, fmt.Errorf("meta page names a page size of %d bytes", size)
 		}
@@ -95,18 +94,18 @@ func (f *boltFile) findPageSize() (int64, error) {
 	return 0, errors.New("no valid meta page, this is not a raft log")
 }
 
-// meta returns the verified meta record of the page at offset.
-func (f *boltFile) meta(offset int64) ([]byte, error) {
-	meta := make([]byte, metaSize)
-	if _, err := f.file.ReadAt(meta, offset+headerSize); err != nil {
+// commitAt returns the meta page at offset, nil if it is invalid.
+func (f *boltFile) commitAt(offset int64) (*commit, error) {
+	sector := make([]byte, sectorSize)
+	if _, err := f.file.ReadAt(sector, offset); err != nil {
 		return nil, err
 	}
-	sum := fnv.New64a()
+	meta, sum := sector[headerSize:recordAt], fnv.New64a()
 	sum.Write(meta[:metaSize-8])
 	if order.Uint32(meta) != boltMagic || order.Uint32(meta[4:]) != boltVersion || order.Uint64(meta[56:]) != sum.Sum64() {
-		return nil, errors.New("invalid meta page")
+		return nil, nil
 	}
-	return meta, nil
+	return &commit{offset: offset, meta: meta, record: sector[recordAt:]}, nil
 }
 
 // item is one key of a leaf with the place of its value.

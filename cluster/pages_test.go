@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"bytes"
+	"io"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -139,4 +140,26 @@ func accepts(t *testing.T, content, mark []byte, want extent) (held extent, lied
 	}
 	must(t, files.close())
 	return held, held.last() != want.last()
+}
+
+func inspect(file io.ReaderAt, size int64) (held extent, torn bool, err error) {
+	f, err := openBoltFile(file, size)
+	if err != nil {
+		return extent{}, false, err
+	}
+	held, err = f.log()
+	return held, f.damaged, err
+}
+
+func inspectFile(path string) (held extent, torn bool, err error) {
+	file, err := os.Open(path)
+	if err != nil {
+		return extent{}, false, err
+	}
+	defer file.Close()
+	size, err := file.Seek(0, io.SeekEnd)
+	if err != nil {
+		return extent{}, false, err
+	}
+	return inspect(file, size)
 }

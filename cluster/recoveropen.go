@@ -37,9 +37,9 @@ func openRecovery(cfg Config, snapshots raft.SnapshotStore) (*Recovery, error) {
 	if err != nil {
 		return nil, err
 	}
-	bolt, err := openReadOnly(path)
+	bolt, _, _, err := openInspected(path)
 	if err != nil {
-		return nil, fmt.Errorf("open raft.db: %w", err)
+		return nil, err
 	}
 	files, err := wrap(bolt, found.held, cfg, f, testHooks{})
 	if err != nil {

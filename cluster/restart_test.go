@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"github.com/hashicorp/raft"
-	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 )
 
 // logFile describes a raft.db to construct.
@@ -90,7 +89,7 @@ func must(t testing.TB, err error) {
 	}
 }
 
-func closeBolt(t testing.TB, bolt *raftboltdb.BoltStore) {
+func closeBolt(t testing.TB, bolt raftFile) {
 	t.Helper()
 	must(t, bolt.Close())
 }

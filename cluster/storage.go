@@ -34,9 +34,17 @@ type testHooks struct {
 	budget   time.Duration // see budgetPeriod
 }
 
+// raftFile is raft.db, open for writing or for reading only.
+type raftFile interface {
+	raft.LogStore
+	raft.StableStore
+	Stats() bbolt.Stats
+	Close() error
+}
+
 // storage is the open raft.db with both wrappers.
 type storage struct {
-	bolt  *raftboltdb.BoltStore
+	bolt  raftFile
 	logs  *logStore
 	votes *voteStore
 }
@@ -91,7 +99,7 @@ func prepareFile(cfg Config) error {
 }
 
 // wrap puts both wrappers around an open file whose log has the extent held.
-func wrap(bolt *raftboltdb.BoltStore, held extent, cfg Config, f *failure, s testHooks) (*storage, error) {
+func wrap(bolt raftFile, held extent, cfg Config, f *failure, s testHooks) (*storage, error) {
 	limit := watchdogLimit
 	if s.watchdog > 0 {
 		limit = s.watchdog
@@ -111,7 +119,7 @@ func wrap(bolt *raftboltdb.BoltStore, held extent, cfg Config, f *failure, s tes
 }
 
 // wrapForWriting also notes from now on how far the log reaches. It closes the file if it fails.
-func wrapForWriting(bolt *raftboltdb.BoltStore, held extent, cfg Config, f *failure, s testHooks) (*storage, error) {
+func wrapForWriting(bolt raftFile, held extent, cfg Config, f *failure, s testHooks) (*storage, error) {
 	files, err := wrap(bolt, held, cfg, f, s)
 	if err != nil {
 		return nil, errors.Join(err, bolt.Close())
@@ -139,26 +147,12 @@ func createFile(cfg Config) error {
 	return osfile.SyncDir(cfg.Dir)
 }
 
-// openBolt opens raft.db for writing. Its pages must have been inspected before.
-func openBolt(path string) (*raftboltdb.BoltStore, error) {
-	return raftboltdb.New(raftboltdb.Options{
-		Path: path,
-		BoltOptions: &bbolt.Options{
-			Timeout:         lockTimeout,
-			NoFreelistSync:  true,
-			FreelistType:    bbolt.FreelistMapType,
-			InitialMmapSize: osfile.MapRoom(1 << 30),
-		},
-		MsgpackUseNewTimeFormat: false, // frozen: both formats are read, only this one is written
-	})
-}
-
 // identity binds raft.db to one node of one cluster: two logs may well agree on index and term.
 func identity(cfg Config) []byte {
 	return []byte(cfg.ClusterID + "\x00" + cfg.NodeID)
 }
 
-func checkIdentity(bolt *raftboltdb.BoltStore, cfg Config) error {
+func checkIdentity(bolt raftFile, cfg Config) error {
 	sealed, err := bolt.Get([]byte(keyIdentity))
 	if errors.Is(err, raftboltdb.ErrKeyNotFound) {
 		return refuse(nil, "raft.db names no owner, another program wrote it")

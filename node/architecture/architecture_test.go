@@ -39,7 +39,7 @@ var rules = []rule{
 	{"fsm/address", nil, list("github.com/btcsuite/btcd/... golang.org/x/crypto/sha3")},
 	{"fsm/modules", list("fsm/... store"), nil},
 	{"fsm/fsmtest/...", list("fsm/... store ledgerchain"), list("github.com/... go.etcd.io/bbolt/...")},
-	{"cluster", list("store/osfile"), list("github.com/hashicorp/... go.etcd.io/bbolt/...")},
+	{"cluster", list("store/osfile"), list("github.com/hashicorp/... go.etcd.io/bbolt/... github.com/cespare/xxhash/v2")},
 	{"http/api", list("fsm fsm/identity fsm/outbox fsm/approval store ledgerchain http/secret http/personal"), list("github.com/julienschmidt/httprouter github.com/go-playground/validator/v10 github.com/go-json-experiment/json/... golang.org/x/net/idna golang.org/x/text/secure/precis golang.org/x/text/unicode/norm")},
 	{"http/apitest", list("http/secret"), list("github.com/google/go-cmp/...")},
 	{"http/secret", nil, list("golang.org/x/crypto/... github.com/trustelem/zxcvbn/frequency")},

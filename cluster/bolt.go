@@ -1,0 +1,136 @@
+package cluster
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"sync"
+
+	"github.com/hashicorp/raft"
+	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
+	"go.etcd.io/bbolt"
+
+	"coffer/store/osfile"
+)
+
+// boltStore is raft.db, open for writing. Every change is durable when it returns.
+// bbolt syncs nothing: an append takes one sync here, where bbolt needs two (commitrecord.go).
+type boltStore struct {
+	*raftboltdb.BoltStore
+	file *os.File     // the one that bbolt has open
+	sync func() error // of that file
+
+	mu    sync.Mutex // from a commit until it is durable: the next one reuses pages of the one before
+	pages *boltFile
+	kept  []uint64 // see appended; nil unless the last commit was listed
+}
+
+// openBolt opens raft.db for writing, or creates it. Its pages must have been inspected before.
+func openBolt(path string) (s *boltStore, err error) {
+	if err := settleLastCommit(path); err != nil {
+		return nil, err
+	}
+	s = new(boltStore)
+	s.BoltStore, err = raftboltdb.New(raftboltdb.Options{
+		Path: path, NoSync: true,
+		BoltOptions: &bbolt.Options{
+			Timeout:         lockTimeout,
+			NoFreelistSync:  true,
+			FreelistType:    bbolt.FreelistMapType,
+			InitialMmapSize: osfile.MapRoom(1 << 30),
+			OpenFile: func(name string, flag int, mode os.FileMode) (_ *os.File, err error) {
+				s.file, err = os.OpenFile(name, flag, mode)
+				return s.file, err
+			},
+		},
+		MsgpackUseNewTimeFormat: false, // frozen: both formats are read, only this one is written
+	})
+	if err != nil {
+		return nil, err
+	}
+	s.sync, s.pages = s.Sync, &boltFile{file: s.file}
+	if s.pages.pageSize, err = s.pages.findPageSize(); err == nil {
+		err = s.finish(false) // raft-boltdb has committed its buckets
+	}
+	if err != nil {
+		return nil, errors.Join(err, s.Close())
+	}
+	return s, nil
+}
+
+// maxListedBytes is how much an append may hold before a second sync is cheaper than reading its pages.
+const maxListedBytes = 256 << 10
+
+// StoreLogs appends entries behind all others.
+func (s *boltStore) StoreLogs(logs []*raft.Log) error {
+	size := 0
+	for _, log := range logs {
+		size += len(log.Data)
+	}
+	return s.commit(size <= maxListedBytes, func() error { return s.BoltStore.StoreLogs(logs) })
+}
+
+// StoreLog appends one entry.
+func (s *boltStore) StoreLog(log *raft.Log) error { return s.StoreLogs([]*raft.Log{log}) }
+
+// DeleteRange removes the entries from low to high.
+func (s *boltStore) DeleteRange(low, high uint64) error {
+	return s.commit(false, func() error { return s.BoltStore.DeleteRange(low, high) })
+}
+
+// Set stores a value beside the log.
+func (s *boltStore) Set(key, value []byte) error {
+	return s.commit(false, func() error { return s.BoltStore.Set(key, value) })
+}
+
+// SetUint64 stores a number beside the log.
+func (s *boltStore) SetUint64(key []byte, value uint64) error {
+	return s.commit(false, func() error { return s.BoltStore.SetUint64(key, value) })
+}
+
+// commit makes a transaction durable. Only an append may ask that its pages be listed.
+func (s *boltStore) commit(listed bool, transaction func() error) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if err := transaction(); err != nil {
+		return err
+	}
+	return s.finish(listed)
+}
+
+// finish gives the newest commit its record and makes both durable. One that fails is
+// voided: after a failed sync the page cache shows a restart what the disk may never get.
+func (s *boltStore) finish(listed bool) (err error) {
+	newest, _, err := s.pages.commits()
+	if err != nil {
+		return err
+	}
+	defer func() {
+		if err != nil {
+			err = errors.Join(fmt.Errorf("finish a commit: %w", err), newest.void(s.file))
+		}
+	}()
+	written, err := s.written(newest, listed)
+	if err != nil {
+		return err
+	}
+	if _, err := s.file.WriteAt(written.record(), newest.offset+recordAt); err != nil {
+		return err
+	}
+	return s.sync()
+}
+
+// written lists the pages of a commit that are not durable yet. Where it cannot tell
+// which they are, it syncs: then there are none.
+func (s *boltStore) written(c *commit, listed bool) (*pageList, error) {
+	before := s.kept
+	s.kept = nil
+	if listed {
+		list, kept, err := s.pages.appended(c, before)
+		s.kept = kept
+		if err != nil || before != nil && len(list.ids) <= maxListed {
+			return list, err
+		}
+	}
+	return s.pages.newList(c), s.sync()
+}

@@ -1,0 +1,135 @@
+package cluster
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+
+	"github.com/cespare/xxhash/v2"
+)
+
+// With one sync, a power cut may leave the meta page of a commit without all of its other pages.
+// What stands in their place may well be a sound page of an earlier commit. So a commit counts
+// only with its record, in the unused bytes behind the meta record:
+//
+//	u64 count, u64 id of each page that is not durable yet, u64 XXH64 of meta record and those pages
+//
+// Else the commit before counts, whose pages bbolt never overwrites. The sum is no CRC32C, since
+// entries end in theirs and would cancel much of it.
+const (
+	sectorSize = 512
+	recordAt   = headerSize + metaSize
+	maxListed  = (sectorSize-recordAt)/8 - 2
+)
+
+// commit is a valid meta page.
+type commit struct {
+	offset       int64 // in the file
+	meta, record []byte
+}
+
+func (c *commit) root() uint64        { return order.Uint64(c.meta[16:]) }
+func (c *commit) freelist() uint64    { return order.Uint64(c.meta[32:]) }
+func (c *commit) pages() uint64       { return order.Uint64(c.meta[40:]) }
+func (c *commit) transaction() uint64 { return order.Uint64(c.meta[48:]) }
+
+// void makes bbolt take the other meta page.
+func (c *commit) void(file io.WriterAt) error {
+	_, err := file.WriteAt(make([]byte, sectorSize), c.offset)
+	return err
+}
+
+// commits reads both meta pages. Older is nil if one is invalid.
+func (f *boltFile) commits() (newer, older *commit, err error) {
+	if newer, err = f.commitAt(0); err == nil {
+		older, err = f.commitAt(f.pageSize)
+	}
+	if newer == nil || older != nil && older.transaction() > newer.transaction() {
+		newer, older = older, newer
+	}
+	if newer == nil && err == nil {
+		err = errors.New("both meta pages are invalid")
+	}
+	return newer, older, err
+}
+
+// finished tells that a commit has its record, and all pages that this lists.
+func (f *boltFile) finished(c *commit) (bool, error) {
+	if c.pages() > uint64(f.size/f.pageSize) { // no power cut does that: bbolt syncs when the file grows
+		return false, fmt.Errorf("file is truncated: %d bytes, %d pages of %d bytes are in use", f.size, c.pages(), f.pageSize)
+	}
+	count := order.Uint64(c.record)
+	if count > maxListed {
+		return false, nil
+	}
+	list := f.newList(c)
+	for i := range count {
+		if _, err := list.add(order.Uint64(c.record[8+8*i:])); errors.Is(err, errPageRange) {
+			return false, nil
+		} else if err != nil {
+			return false, err
+		}
+	}
+	return bytes.HasPrefix(c.record, list.record()), nil
+}
+
+// pageList is the record of a commit in the making.
+type pageList struct {
+	file   *boltFile
+	commit *commit
+	ids    []uint64
+	sum    *xxhash.Digest
+}
+
+func (f *boltFile) newList(c *commit) *pageList {
+	l := &pageList{file: f, commit: c, sum: xxhash.New()}
+	_, _ = l.sum.Write(c.meta) // never fails
+	return l
+}
+
+// add lists a page and returns it, good until the next one is read.
+func (l *pageList) add(id uint64) (rawPage, error) {
+	p, err := l.file.read(l.commit, id)
+	l.ids = append(l.ids, id)
+	_, _ = l.sum.Write(p)
+	return p, err
+}
+
+func (l *pageList) record() []byte {
+	record := order.AppendUint64(make([]byte, 0, 8*(len(l.ids)+2)), uint64(len(l.ids)))
+	for _, id := range l.ids {
+		record = order.AppendUint64(record, id)
+	}
+	return order.AppendUint64(record, l.sum.Sum64())
+}
+
+// appended lists the pages that an append has written: the root, and the right edge of the log's
+// tree as far as to the pages that were there before. Kept are the children of that edge, the
+// before of the next append. Without before, only they are of use.
+func (f *boltFile) appended(c *commit, before []uint64) (list *pageList, kept []uint64, err error) {
+	list, kept = f.newList(c), make([]uint64, 0, len(before)+maxTreeDepth)
+	root, err := list.add(c.root())
+	if err != nil {
+		return nil, nil, err
+	}
+	edge := []uint64{order.Uint64(root.value([]byte(bucketLog)))}
+	for ; len(edge) > 0 && edge[0] != 0; edge = edge[1:] { // a small log lies in the root
+		p, err := list.add(edge[0])
+		if err != nil {
+			return nil, nil, err
+		}
+		first := len(kept)
+		kept = p.appendChildren(kept)
+		for _, child := range slices.Backward(kept[first:]) {
+			if slices.Contains(before, child) {
+				break
+			}
+			if edge = append(edge, child); before == nil {
+				break
+			}
+		}
+	}
+	return list, kept, nil
+}

@@ -1,0 +1,115 @@
+package cluster
+
+import (
+	"bytes"
+	"encoding/binary"
+	"errors"
+	"os"
+
+	"github.com/hashicorp/go-msgpack/v2/codec"
+	"github.com/hashicorp/raft"
+	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
+)
+
+// chooseCommit takes the newer commit, unless only the older one has finished. Where neither
+// has a record, bbolt has synced them itself.
+func (f *boltFile) chooseCommit() error {
+	newer, older, err := f.commits()
+	if err != nil {
+		return err
+	}
+	f.commit, f.damaged = newer, older == nil
+	if whole, err := f.finished(newer); whole || older == nil || err != nil {
+		return err
+	}
+	whole, err := f.finished(older)
+	if whole {
+		f.commit, f.unfinished, f.damaged = older, newer, true
+	}
+	return err
+}
+
+// settleLastCommit leaves the newest meta page of a file, if there is one, finished and
+// durable: the next commit may have to fall back on it. A crash meanwhile changes nothing.
+func settleLastCommit(path string) (err error) {
+	file, err := os.OpenFile(path, os.O_RDWR, 0)
+	if errors.Is(err, os.ErrNotExist) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, file.Close()) }()
+	lock, err := openReadOnly(path)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, lock.Close()) }()
+	f, err := boltFileOf(file)
+	if err != nil {
+		return err
+	}
+	switch whole, err := f.finished(f.commit); {
+	case err != nil:
+		return err
+	case f.unfinished != nil:
+		return errors.Join(f.unfinished.void(file), file.Sync())
+	case !whole:
+		_, err := file.WriteAt(f.newList(f.commit).record(), f.commit.offset+recordAt)
+		return errors.Join(err, file.Sync())
+	}
+	return file.Sync()
+}
+
+// rolledBack reads raft.db as it was before an unfinished commit. bbolt cannot, unless the file
+// is changed; but a file is judged, and verified, without that. It is for one goroutine.
+type rolledBack struct {
+	*raftboltdb.BoltStore // holds the lock, and refuses to write
+	file                  *os.File
+	pages                 *boltFile // inspected
+}
+
+// GetLog reads one entry as raft-boltdb has encoded it.
+func (r rolledBack) GetLog(index uint64, log *raft.Log) error {
+	value, err := r.get(bucketLog, binary.BigEndian.AppendUint64(nil, index), raft.ErrLogNotFound)
+	if err != nil {
+		return err
+	}
+	return codec.NewDecoderBytes(value, new(codec.MsgpackHandle)).Decode(log)
+}
+
+// Get reads a value beside the log.
+func (r rolledBack) Get(key []byte) ([]byte, error) {
+	return r.get(bucketConf, key, raftboltdb.ErrKeyNotFound)
+}
+
+// Close lets go of the file.
+func (r rolledBack) Close() error { return errors.Join(r.file.Close(), r.BoltStore.Close()) }
+
+func (r rolledBack) get(bucket string, key []byte, missing error) (value []byte, err error) {
+	header, err := r.find(r.pages.commit.root(), []byte(bucket))
+	if err != nil {
+		return nil, err
+	}
+	if root := order.Uint64(header); root == 0 {
+		value = rawPage(header[bucketSize:]).value(key)
+	} else {
+		value, err = r.find(root, key)
+	}
+	if err == nil && value == nil {
+		return nil, missing
+	}
+	return bytes.Clone(value), err
+}
+
+// find returns the value of key in the tree below a page, or nil.
+func (r rolledBack) find(id uint64, key []byte) ([]byte, error) {
+	p, err := r.pages.read(r.pages.commit, id)
+	if err != nil {
+		return nil, err
+	}
+	if p.isLeaf() {
+		return p.value(key), nil
+	}
+	return r.find(p.childFor(key), key)
+}
