@@ -10,7 +10,7 @@ import (
 // The ledger's tables: the chain itself, where it ends, and full tiles of the
 // Merkle tree.
 var (
-	rows  = store.NewRawJournal("ledgerchain.entries")
+	rows  = store.NewChainedJournal("ledgerchain.entries")
 	ends  = store.NewTable("ledgerchain.end", func(*end) store.ID { return "end" })
 	tiles = store.NewTable("ledgerchain.tiles", func(t *storedTile) store.Pair[store.Uint64, store.Uint64] {
 		return store.PairOf(store.Uint64(t.Level), store.Uint64(t.Number))
@@ -61,6 +61,31 @@ func StateOf(r store.Reader) (State, error) {
 		return State{}, ErrNotFounded
 	}
 	return *e.State, nil
+}
+
+// IsPrefix tells that a tree becomes the stored one with the entries behind it.
+func IsPrefix(r store.Reader, tree Tree) bool {
+	own, err := StateOf(r)
+	for tree.size < own.Tree.size {
+		if root, known := recentTileRoot(r, tree.size); known {
+			tree.push(tileHeight, root)
+		} else {
+			tree.Append(Leaf(RowAt(r, tree.size).Entry))
+		}
+	}
+	return err == nil && tree.size == own.Tree.size && tree.Root() == own.Tree.Root()
+}
+
+// recentTileRoot is the root of the full tile that begins at an index, if the appender still has it.
+func recentTileRoot(r store.Reader, index uint64) (root Hash, known bool) {
+	if index%TileWidth != 0 {
+		return root, false
+	}
+	number := index / TileWidth
+	if roots := (StoredTiles{State: r}).known(1, number/TileWidth); int(number%TileWidth) < len(roots) {
+		return roots[number%TileWidth], true
+	}
+	return root, false
 }
 
 // Size returns the number of entries.

@@ -18,6 +18,14 @@ func NewRawJournal(name string) *RawJournal {
 	return &RawJournal{bucket: newBucket(name, journalBucket)}
 }
 
+// NewChainedJournal is NewRawJournal for rows whose hash chain ends in another row of the
+// state. The digest has that one, and of these only the checksums.
+func NewChainedJournal(name string) *RawJournal {
+	j := NewRawJournal(name)
+	j.bucket.chained = true
+	return j
+}
+
 // Journal is an append-only list of rows of type T, numbered from 0.
 type Journal[T any] struct {
 	RawJournal
@@ -194,7 +202,11 @@ func (b *Batch) writeJournal(r rank, declared *bucket) {
 	for i, sealed := range pending {
 		g.memory.bytes += int64(len(sealed)) + rowOverhead
 		key := binary.BigEndian.AppendUint64(b.room[:0], first+uint64(i))
-		b.record(opPut, declared, key, sealed[:len(sealed)-checksumLength])
+		if split := len(sealed) - checksumLength; declared.chained {
+			b.record(opPut, declared, key, sealed[split:])
+		} else {
+			b.record(opPut, declared, key, sealed[:split])
+		}
 	}
 	for _, w := range b.journals[r].rewrites {
 		b.set(r, declared, journalKey(w.sequence), w.sealed[:len(w.sealed)-checksumLength])

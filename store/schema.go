@@ -29,6 +29,8 @@ type bucket struct {
 	kind bucketKind
 	seed uint32       // checksum of the name, where every row checksum starts
 	slot atomic.Int32 // its rank in the schema used last: a hint, always verified
+
+	chained bool // see NewChainedJournal
 }
 
 func newBucket(name string, kind bucketKind) *bucket {

@@ -56,7 +56,7 @@ func publish(ctx *fsm.Context, c Publication) (none fsm.Nothing, err error) {
 	if signed.Size < signer.From || signed.Size+longestTail < ledgerchain.Size(ctx) {
 		return none, ErrOutdated
 	}
-	if !isPrefix(ctx, tree) {
+	if !ledgerchain.IsPrefix(ctx, tree) {
 		ctx.Diverged()
 		return none, ErrOtherTree
 	}
@@ -69,13 +69,4 @@ func publish(ctx *fsm.Context, c Publication) (none fsm.Nothing, err error) {
 		keep(ctx, signed)
 	}
 	return none, nil
-}
-
-// isPrefix tells that a tree becomes the stored one with the entries behind it.
-func isPrefix(r store.Reader, tree ledgerchain.Tree) bool {
-	own, err := ledgerchain.StateOf(r)
-	for tree.Size() < own.Tree.Size() {
-		tree.Append(ledgerchain.Leaf(ledgerchain.RowAt(r, tree.Size()).Entry))
-	}
-	return err == nil && tree.Size() == own.Tree.Size() && tree.Root() == own.Tree.Root()
 }
