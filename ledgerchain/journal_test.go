@@ -67,6 +67,7 @@ func TestAppendedTilesFollowFromTheRows(t *testing.T) {
 	for size < 2*TileWidth*TileWidth+3*TileWidth {
 		entries := 1 + random.IntN(4000)
 		b := db.Begin()
+		start, _ := StateOf(b)
 		appendBatch(t, b, salt, entries)
 		if random.IntN(4) == 0 {
 			b.Discard()
@@ -75,6 +76,10 @@ func TestAppendedTilesFollowFromTheRows(t *testing.T) {
 		end, _ := StateOf(b)
 		roots[end.Head.Size] = end.Tree.Root()
 		wantRoots(t, StoredTiles{State: b}, roots)
+		forked := start.Tree
+		if forked.Append(Hash{}); !IsPrefix(b, start.Tree) || IsPrefix(b, forked) {
+			t.Fatalf("seed %d: the tree of size %d is no prefix, or a fork of it is one", seed, size)
+		}
 		b.Merge()
 		index++
 		db.Commit(store.Applied{Index: index})

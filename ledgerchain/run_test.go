@@ -357,7 +357,7 @@ func TestJoinNoticesDifferentRowsBetweenRuns(t *testing.T) {
 func TestCheckEndComparesTheRoot(t *testing.T) {
 	salt := mustSalt(t, vectorSecret)
 	state, rows := testChain(t, salt, 5)
-	state.Tree.hashes[0][0] ^= 1
+	state.Tree.at(0)[0] ^= 1
 	if _, fault := verify(state, mustRing(t, salt), rows); fault == nil || fault.Reason != RootMismatch {
 		t.Errorf("another root: %v", fault)
 	}

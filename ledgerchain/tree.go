@@ -14,8 +14,25 @@ const maxLevel = 56
 // Tree is the compact range of an RFC 6962 tree from its first leaf on: one hash per bit of its size.
 // The zero value is the empty tree, and a copy is independent.
 type Tree struct {
-	size   uint64
-	hashes [maxLevel + 1]Hash // hashes[l] is the latest full subtree of 2^l leaves; where bit l of size is set it is part of the range
+	size uint64
+	low  [tileHeight]Hash
+	high *[maxLevel + 1 - tileHeight]Hash // never changed, only replaced: each command copies a tree
+}
+
+// at is the latest full subtree of 2^level leaves. Where that bit of size is set, it is part of the range.
+func (t *Tree) at(level int) *Hash {
+	if level < tileHeight {
+		return &t.low[level]
+	}
+	return &t.high[level-tileHeight]
+}
+
+// unshare gives the tree high levels of its own, before they change.
+func (t *Tree) unshare() {
+	shared := t.high
+	if t.high = new([maxLevel + 1 - tileHeight]Hash); shared != nil {
+		*t.high = *shared
+	}
 }
 
 // Size returns the number of leaves.
@@ -27,18 +44,21 @@ func (t *Tree) Append(leaf Hash) { t.push(0, leaf) }
 // push adds a perfect subtree of 2^level leaves; the size must be a multiple of that.
 func (t *Tree) push(level int, root Hash) {
 	size := t.size + 1<<level
+	if size%TileWidth == 0 {
+		t.unshare()
+	}
 	for ; t.size>>level&1 == 1; level++ {
-		left := t.hashes[level]
-		t.hashes[level] = root
+		left := *t.at(level)
+		*t.at(level) = root
 		root = nodeHash(&left, &root)
 	}
-	t.hashes[level] = root
+	*t.at(level) = root
 	t.size = size
 }
 
 // Completed returns the root of the subtree of 2^level leaves that the latest Append filled.
 // It is for the level-8 hash of a full tile; ask right after that Append, because a parsed tree does not know it.
-func (t *Tree) Completed(level int) Hash { return t.hashes[level] }
+func (t *Tree) Completed(level int) Hash { return *t.at(level) }
 
 // AppendRange adds the leaves of a range, which has to begin where the tree ends.
 func (t *Tree) AppendRange(r *Range) error {
@@ -57,10 +77,10 @@ func (t *Tree) Root() Hash {
 		return sha256.Sum256(nil)
 	}
 	level := bits.TrailingZeros64(t.size)
-	root := t.hashes[level]
+	root := *t.at(level)
 	for level++; level <= maxLevel; level++ {
 		if t.size>>level&1 == 1 {
-			root = nodeHash(&t.hashes[level], &root)
+			root = nodeHash(t.at(level), &root)
 		}
 	}
 	return root
@@ -71,7 +91,7 @@ func (t *Tree) AppendBytes(dst []byte) []byte {
 	dst = binary.BigEndian.AppendUint64(dst, t.size)
 	for level := maxLevel; level >= 0; level-- {
 		if t.size>>level&1 == 1 {
-			dst = append(dst, t.hashes[level][:]...)
+			dst = append(dst, t.at(level)[:]...)
 		}
 	}
 	return dst
@@ -87,9 +107,12 @@ func ParseTree(b []byte) (Tree, error) {
 	if t.size > MaxSize || len(b) != bits.OnesCount64(t.size)*HashSize {
 		return Tree{}, fmt.Errorf("parse tree: size %d with %d bytes of hashes", t.size, len(b))
 	}
+	if t.size >= TileWidth {
+		t.unshare()
+	}
 	for level := maxLevel; level >= 0; level-- {
 		if t.size>>level&1 == 1 {
-			t.hashes[level] = Hash(b[:HashSize])
+			*t.at(level) = Hash(b[:HashSize])
 			b = b[HashSize:]
 		}
 	}

@@ -122,6 +122,10 @@ func WellFormed(data []byte) error {
 	return nil
 }
 
+// maxShared is the size up to which the texts of a value share one allocation.
+// Each of them keeps all of it alive.
+const maxShared = 512
+
 // Decode reads exactly one value to where value points, a zero value. Unknown
 // fields, duplicate keys, tags, indefinite lengths, other types and trailing
 // bytes are errors. A value in a longer form than Encode's is read: what must be
@@ -129,7 +133,11 @@ func WellFormed(data []byte) error {
 func Decode(data []byte, value any) error {
 	to := reflect.ValueOf(value)
 	if p := planOf(to.Type()); p != nil {
-		if rest, ok := p.read(data, to.UnsafePointer(), 0); ok && len(rest) == 0 {
+		own := p.texts > 1 && len(data) <= maxShared
+		if own {
+			data = bytes.Clone(data)
+		}
+		if rest, ok := p.read(data, to.UnsafePointer(), 0, own); ok && len(rest) == 0 {
 			return nil
 		}
 	}

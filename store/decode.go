@@ -79,8 +79,9 @@ func skip(data []byte, values uint64, depth int) (rest []byte, ok bool) {
 
 // read reads a value to an address, where a zero value of p.typ lies, and
 // returns what follows. It takes what Encode writes and gives up at anything
-// else, be it wrong or only unusual: the library tells which.
-func (p *plan) read(data []byte, to unsafe.Pointer, depth int) (rest []byte, ok bool) {
+// else, be it wrong or only unusual: the library tells which. Data that is its own
+// never changes, so texts may lie in it.
+func (p *plan) read(data []byte, to unsafe.Pointer, depth int, own bool) (rest []byte, ok bool) {
 	var n uint64
 	switch p.form {
 	case formBool:
@@ -99,7 +100,7 @@ func (p *plan) read(data []byte, to unsafe.Pointer, depth int) (rest []byte, ok 
 		n, rest, ok = cutUnsigned(data, math.MaxUint8)
 		*(*uint8)(to) = uint8(n)
 	case formText, formBytes, formArray, formBinary:
-		return p.readString(data, to)
+		return p.readString(data, to, own)
 	case formRaw, formRawCopy:
 		rest, ok = skip(data, 1, depth)
 		raw := data[: len(data)-len(rest) : len(data)-len(rest)]
@@ -108,21 +109,21 @@ func (p *plan) read(data []byte, to unsafe.Pointer, depth int) (rest []byte, ok 
 		}
 		*(*[]byte)(to) = raw
 	case formList:
-		return p.readList(data, to, depth)
+		return p.readList(data, to, depth, own)
 	case formPointer:
 		if len(data) > 0 && data[0] == headNull {
 			return data[1:], true
 		}
 		target := reflect.New(p.element.typ).UnsafePointer()
 		*(*unsafe.Pointer)(to) = target
-		return p.element.read(data, target, depth)
+		return p.element.read(data, target, depth, own)
 	default:
-		return p.readFields(data, to, depth)
+		return p.readFields(data, to, depth, own)
 	}
 	return rest, ok
 }
 
-func (p *plan) readString(data []byte, to unsafe.Pointer) (rest []byte, ok bool) {
+func (p *plan) readString(data []byte, to unsafe.Pointer, own bool) (rest []byte, ok bool) {
 	want := byte(headBytes)
 	if p.form == formText {
 		want = headText
@@ -134,7 +135,11 @@ func (p *plan) readString(data []byte, to unsafe.Pointer) (rest []byte, ok bool)
 	s, rest := rest[:n], rest[n:]
 	switch p.form {
 	case formText:
-		*(*string)(to) = string(s)
+		if own {
+			*(*string)(to) = textOf(s)
+		} else {
+			*(*string)(to) = string(s)
+		}
 		return rest, utf8.Valid(s)
 	case formBytes:
 		*(*[]byte)(to) = append([]byte{}, s...)
@@ -148,7 +153,7 @@ func (p *plan) readString(data []byte, to unsafe.Pointer) (rest []byte, ok bool)
 	}
 }
 
-func (p *plan) readList(data []byte, to unsafe.Pointer, depth int) (rest []byte, ok bool) {
+func (p *plan) readList(data []byte, to unsafe.Pointer, depth int, own bool) (rest []byte, ok bool) {
 	head, n, rest, ok := cutHead(data)
 	if !ok || head != headList || n > min(MaxElements, uint64(len(rest))) || depth == MaxNesting {
 		return nil, false
@@ -159,13 +164,13 @@ func (p *plan) readList(data []byte, to unsafe.Pointer, depth int) (rest []byte,
 	list.SetLen(int(n))
 	element := list.UnsafePointer()
 	for i := uintptr(0); i < uintptr(n) && ok; i++ {
-		rest, ok = p.element.read(rest, unsafe.Add(element, i*p.element.size), depth+1)
+		rest, ok = p.element.read(rest, unsafe.Add(element, i*p.element.size), depth+1, own)
 	}
 	return rest, ok
 }
 
 // readFields wants keys in ascending order, so none comes twice.
-func (p *plan) readFields(data []byte, to unsafe.Pointer, depth int) (rest []byte, ok bool) {
+func (p *plan) readFields(data []byte, to unsafe.Pointer, depth int, own bool) (rest []byte, ok bool) {
 	head, n, rest, ok := cutHead(data)
 	if !ok || head != headMap || depth == MaxNesting {
 		return nil, false
@@ -181,7 +186,7 @@ func (p *plan) readFields(data []byte, to unsafe.Pointer, depth int) (rest []byt
 		if len(next) == 0 || next[0].key != rest[0] {
 			return nil, false
 		}
-		if rest, ok = next[0].read(rest[1:], unsafe.Add(to, next[0].offset), depth+1); !ok {
+		if rest, ok = next[0].read(rest[1:], unsafe.Add(to, next[0].offset), depth+1, own); !ok {
 			return nil, false
 		}
 		next = next[1:]

@@ -39,7 +39,12 @@ func NewJournal[T any](name string) *Journal[T] {
 // Add appends a row and returns its number.
 func (j *Journal[T]) Add(w Writer, row T) uint64 {
 	b := w.writable()
-	b.encoded = appendEncoded(b.encoded[:0], &row)
+	pending := &b.journals[b.db.schema.rank(j.bucket)]
+	if pending.incoming == nil {
+		pending.incoming = new(T)
+	}
+	*pending.incoming.(*T) = row
+	b.encoded = appendEncoded(b.encoded[:0], pending.incoming)
 	return j.Append(w, b.encoded)
 }
 
@@ -129,6 +134,7 @@ type pendingTail struct {
 	rows     [][]byte
 	rewrites []rewrite
 	command  uint64 // that has marked it
+	incoming any    // a *T, the row being added: keeps Add free of allocations
 }
 
 // journalMark is how many rows a journal had before a command.

@@ -36,6 +36,8 @@ type partitionCells[K Key[K], T any] struct {
 	table *Partitioned[K, T]
 	hours []int64 // that rows were put into
 	order sorter
+
+	incoming T // see tableCells
 }
 
 func hourOf(at Time) int64 { return max(0, int64(at)/Hour) }
@@ -53,7 +55,8 @@ func (p *Partitioned[K, T]) Put(w Writer, at Time, row T) {
 		set = &partitionCells[K, T]{table: p, cells: newCells[partitionKey[K], T](b)}
 		b.tables[r] = set
 	}
-	key := partitionKey[K]{hourOf(at), p.key(&row)}
+	set.incoming = row
+	key := partitionKey[K]{hourOf(at), p.key(&set.incoming)}
 	if !slices.Contains(set.hours, key.hour) {
 		set.hours = append(set.hours, key.hour)
 	}

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/fxamacker/cbor/v2"
@@ -25,6 +26,8 @@ type plan struct {
 	fields  []field      // of a structure, by ascending key
 	element *plan        // of a list, or what a pointer points to
 	typ     reflect.Type // what is planned
+	pointer reflect.Type // by which planOf knows it
+	texts   int          // fields that are texts, those of inner structures too
 }
 
 // field is a member of a structure.
@@ -64,15 +67,29 @@ var forms = map[reflect.Kind]form{
 
 var plans sync.Map // by type of the pointer to a value; a nil *plan for the library
 
+// recentPlans spares most calls the map: a transfer makes twenty.
+var recentPlans [1021]atomic.Pointer[plan]
+
 // planOf returns the plan for what a pointer points to, or nil.
 func planOf(pointer reflect.Type) *plan {
+	recent := &recentPlans[reflect.ValueOf(pointer).Pointer()%uintptr(len(recentPlans))]
+	p := recent.Load()
+	if p == nil || p.pointer != pointer {
+		p = findPlan(pointer)
+		recent.Store(p)
+	}
+	return p
+}
+
+func findPlan(pointer reflect.Type) *plan {
 	if known, ok := plans.Load(pointer); ok {
 		return known.(*plan)
 	}
 	var p *plan
 	if pointer.Kind() == reflect.Pointer {
 		planner := planner{plans: map[reflect.Type]*plan{}}
-		if p = planner.plan(pointer.Elem()); planner.strange {
+		p = planner.plan(pointer.Elem())
+		if p.pointer = pointer; planner.strange {
 			p = nil
 		}
 	}
@@ -115,6 +132,8 @@ func (l *planner) plan(t reflect.Type) *plan {
 	}
 	l.strange = l.strange || !known
 	switch p.form {
+	case formText:
+		p.texts = 1
 	case formList, formPointer:
 		p.element = l.plan(t.Elem())
 	case formStructure:
@@ -153,6 +172,7 @@ func (l *planner) planFields(p *plan) {
 	}
 	slices.SortFunc(p.fields, func(a, b field) int { return int(a.key) - int(b.key) })
 	for i, f := range p.fields {
+		p.texts += f.texts
 		twice := i > 0 && p.fields[i-1].key == f.key
 		l.strange = l.strange || twice || f.omitEmpty && f.form == formBinary // which may be empty in its own way
 	}

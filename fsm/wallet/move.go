@@ -103,7 +103,7 @@ func (m *mover) move(c *Transfer) (Moved, error) {
 	}
 	done, err := m.post(c)
 	if err == nil && c.Reference != "" {
-		m.remember(c, &done)
+		m.remember(c, done)
 	}
 	return done, err
 }

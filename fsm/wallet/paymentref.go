@@ -58,9 +58,9 @@ func (m *mover) repeated(first *paymentRef, c *Transfer) (done Moved, err error)
 }
 
 // remember keeps the result of a payment under its reference.
-func (m *mover) remember(c *Transfer, done *Moved) {
+func (m *mover) remember(c *Transfer, done Moved) {
 	ref := m.refOf(c)
-	ref.Result = store.Encode(done)
+	ref.Result = store.Encode(&done)
 	paymentRefs.Put(m.ctx, ref)
 }
 

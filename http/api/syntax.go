@@ -15,12 +15,20 @@ func IsID(text string) bool {
 		return false
 	}
 	for i := range len(digits) {
-		if c := digits[i]; (c < '0' || c > '9') && (c < 'a' || c > 'f') {
+		if !hexDigit[digits[i]] {
 			return false
 		}
 	}
 	return true
 }
+
+// hexDigit is looked up: of random digits no processor can predict a comparison.
+var hexDigit = func() (is [256]bool) {
+	for _, c := range "0123456789abcdef" {
+		is[c] = true
+	}
+	return is
+}()
 
 // isUUID accepts upper-case digits too (RFC 9562, section 4).
 func isUUID(text string) bool {
