@@ -1,6 +1,7 @@
 package store
 
 import (
+	"bytes"
 	"encoding/binary"
 	"iter"
 	"math"
@@ -124,14 +125,19 @@ func putRewritten(to *bbolt.Bucket, sequence uint64, sealed []byte) error {
 	return to.Put(blockKey(sequence), pack(&rows))
 }
 
-// journalRow reads one sealed row of a journal from the file, nil for none. It looks
-// in the order of keys: no forged block shows a reader what a scan has not verified.
-func (f fileRows) journalRow(sequence uint64) []byte {
-	if sealed, found := f.get(journalKey(sequence)); found {
-		return sealed
+// journalRow reads one sealed row of a journal from the file, nil for none. The block
+// is remembered, since most readers ask for a neighbour next.
+func (b *base) journalRow(r rank, sequence uint64) []byte {
+	if l := b.blocks[r].Load(); l != nil && l.sequence/blockRows == sequence/blockRows {
+		return l.block.row(sequence)
 	}
-	if b, found := f.get(blockKey(sequence)); found {
-		return block(b).row(sequence)
+	key := journalKey(sequence)
+	l := b.rows[r].seek(key)
+	if !bytes.Equal(l.key, key) {
+		return nil
 	}
-	return nil
+	if l.block != nil {
+		b.blocks[r].Store(l)
+	}
+	return l.value
 }

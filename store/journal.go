@@ -111,7 +111,7 @@ func (j *RawJournal) find(r Reader, sequence uint64) (sealed []byte) {
 		return sealed
 	}
 	if sequence < v.base.ends[rank] {
-		return v.base.rows[rank].journalRow(sequence)
+		return v.base.journalRow(rank, sequence)
 	}
 	if v.frozen != nil {
 		if t := v.frozen.tails[rank]; sequence >= t.first && sequence < t.end() {
