@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -111,4 +112,16 @@ func (c *cluster) kill() {
 	for _, n := range c.nodes {
 		n.kill()
 	}
+}
+
+// verify kills all nodes and recomputes what they leave behind.
+func (c *cluster) verify(ctx context.Context) error {
+	c.kill()
+	for _, n := range c.nodes {
+		if _, err := c.execute(ctx, "verify", "--data-dir", n.dir); err != nil {
+			return err
+		}
+		fmt.Fprintf(os.Stderr, "  the files of %s are verified\n", n.id)
+	}
+	return nil
 }

@@ -37,6 +37,7 @@ type options struct {
 	Transfers int64         `default:"10000000" help:"Transfers on disk for P7 and P8; P6, P9 and P21 take a tenth, P16 a hundredth as contracts."`
 	State     int64         `default:"1073741824" help:"Bytes of state that a follower lacks when it joins again."`
 	Kills     int           `default:"10" help:"How often the leader is killed."`
+	Verify    bool          `help:"After each benchmark, kill its nodes and run coffer verify on their files."`
 	Dir       string        `placeholder:"DIR" type:"existingdir" help:"Where temporary files go. Default the system's directory, or the working one if that is in memory."`
 }
 
@@ -59,11 +60,12 @@ type benchmark struct {
 
 // benchmarks stand in the order in which they run.
 var benchmarks = []benchmark{
-	transfers, postgres, latency, reads, batches, growth, backups, restarts, verification, snapshots, webhooks, votes, masks, console, authorizations, escrows, texts, checkpoints,
+	transfers, floor, postgres, latency, reads, batches, growth, backups, restarts, verification, snapshots, webhooks, votes, masks, console, authorizations, escrows, texts, checkpoints,
 	clusterTransfers, clusterBatches, failover, rejoin,
 }
 
 func main() {
+	serveFloor()
 	// One processor is enough for the generator and keeps the scheduler of a
 	// second one from spinning on the core that the program needs.
 	runtime.GOMAXPROCS(1)
@@ -144,5 +146,8 @@ func (o options) measure(ctx context.Context, b benchmark, program string) (figu
 	if err := ledger.open(ctx, o.Wallets); err != nil {
 		return nil, err
 	}
-	return b.measure(ctx, ledger)
+	if figures, err = b.measure(ctx, ledger); err != nil || !o.Verify {
+		return figures, err
+	}
+	return figures, ledger.verify(ctx)
 }

@@ -14,6 +14,11 @@ import (
 	"github.com/alecthomas/kong"
 )
 
+func TestMain(m *testing.M) {
+	serveFloor()
+	m.Run()
+}
+
 // small are options with which the real program is measured for a moment:
 // figures mean nothing, but every step is taken.
 func small(t *testing.T, flags ...string) options {
@@ -40,7 +45,7 @@ func small(t *testing.T, flags ...string) options {
 }
 
 func TestBenchmarksRunOnTheRealProgram(t *testing.T) {
-	o := small(t, "--only", "P1,P5,P6,P8,P9,P10,P12,P13,P15,P16,P17,P21,failover")
+	o := small(t, "--only", "P1,floor,P5,P6,P8,P9,P10,P12,P13,P15,P16,P17,P21,failover")
 	chosen, err := o.chosen()
 	if err != nil {
 		t.Fatal(err)
@@ -65,7 +70,7 @@ func TestBenchmarksRunOnTheRealProgram(t *testing.T) {
 }
 
 func TestTwoBuildsTakeTurns(t *testing.T) {
-	o := small(t, "--only", "P1", "--pairs", "2")
+	o := small(t, "--only", "P1", "--pairs", "2", "--verify")
 	o.Against = o.Program
 	var output strings.Builder
 	if err := o.run(t.Context(), &output); err != nil {

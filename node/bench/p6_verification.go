@@ -7,7 +7,7 @@ import (
 )
 
 // verification is P6: the chain of a stopped node, verified from its files by
-// `coffer verify`. Target: 1,000,000 entries a second on two cores.
+// `coffer verify`. Target: 1,200,000 entries a second on two cores.
 var verification = benchmark{id: "P6", measure: func(ctx context.Context, b *bank) ([]figure, error) {
 	if err := b.fill(ctx, b.Transfers/10); err != nil {
 		return nil, err
@@ -27,7 +27,7 @@ var verification = benchmark{id: "P6", measure: func(ctx context.Context, b *ban
 	}
 	chain := report.Checks[0]
 	return []figure{{
-		what: "chain entries verified from disk", value: chain.Rows / chain.Seconds, unit: "/s", atLeast: 1_000_000,
+		what: "chain entries verified from disk", value: chain.Rows / chain.Seconds, unit: "/s", atLeast: 1_200_000,
 		note: fmt.Sprintf("%s entries in %.2f s", number(chain.Rows), chain.Seconds),
 	}}, nil
 }}
