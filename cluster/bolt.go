@@ -20,9 +20,10 @@ type boltStore struct {
 	file *os.File     // the one that bbolt has open
 	sync func() error // of that file
 
-	mu    sync.Mutex // from a commit until it is durable: the next one reuses pages of the one before
-	pages *boltFile
-	kept  []uint64 // see appended; nil unless the last commit was listed
+	mu       sync.Mutex // from a commit until it is durable: the next one reuses pages of the one before
+	pages    *boltFile
+	children []uint64 // see appended; nil unless the last commit was listed
+	failed   error    // ends all writing: bbolt would count pages as free that a voided commit has let go
 }
 
 // openBolt opens raft.db for writing, or creates it. Its pages must have been inspected before.
@@ -92,10 +93,13 @@ func (s *boltStore) SetUint64(key []byte, value uint64) error {
 func (s *boltStore) commit(listed bool, transaction func() error) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if err := transaction(); err != nil {
-		return err
+	if s.failed == nil {
+		s.failed = transaction()
 	}
-	return s.finish(listed)
+	if s.failed == nil {
+		s.failed = s.finish(listed)
+	}
+	return s.failed
 }
 
 // finish gives the newest commit its record and makes both durable. One that fails is
@@ -110,7 +114,7 @@ func (s *boltStore) finish(listed bool) (err error) {
 			err = errors.Join(fmt.Errorf("finish a commit: %w", err), newest.void(s.file))
 		}
 	}()
-	written, err := s.written(newest, listed)
+	written, err := s.listOrSync(newest, listed)
 	if err != nil {
 		return err
 	}
@@ -120,14 +124,14 @@ func (s *boltStore) finish(listed bool) (err error) {
 	return s.sync()
 }
 
-// written lists the pages of a commit that are not durable yet. Where it cannot tell
+// listOrSync lists the pages of a commit that are not durable yet. Where it cannot tell
 // which they are, it syncs: then there are none.
-func (s *boltStore) written(c *commit, listed bool) (*pageList, error) {
-	before := s.kept
-	s.kept = nil
+func (s *boltStore) listOrSync(c *metaPage, listed bool) (*pageList, error) {
+	before := s.children
+	s.children = nil
 	if listed {
-		list, kept, err := s.pages.appended(c, before)
-		s.kept = kept
+		list, children, err := s.pages.appended(c, before)
+		s.children = children
 		if err != nil || before != nil && len(list.ids) <= maxListed {
 			return list, err
 		}

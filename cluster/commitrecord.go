@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"runtime"
 	"slices"
 
 	"github.com/cespare/xxhash/v2"
@@ -24,27 +25,38 @@ const (
 	maxListed  = (sectorSize-recordAt)/8 - 2
 )
 
-// commit is a valid meta page.
-type commit struct {
+// metaPage is a valid one of the two, and stands for a commit.
+type metaPage struct {
 	offset       int64 // in the file
 	meta, record []byte
 }
 
-func (c *commit) root() uint64        { return order.Uint64(c.meta[16:]) }
-func (c *commit) freelist() uint64    { return order.Uint64(c.meta[32:]) }
-func (c *commit) pages() uint64       { return order.Uint64(c.meta[40:]) }
-func (c *commit) transaction() uint64 { return order.Uint64(c.meta[48:]) }
+func (c *metaPage) root() uint64        { return order.Uint64(c.meta[16:]) }
+func (c *metaPage) freelist() uint64    { return order.Uint64(c.meta[32:]) }
+func (c *metaPage) pages() uint64       { return order.Uint64(c.meta[40:]) }
+func (c *metaPage) transaction() uint64 { return order.Uint64(c.meta[48:]) }
+
+// plain tells that there is no record, as bbolt leaves a meta page.
+func (c *metaPage) plain() bool { return len(bytes.TrimLeft(c.record, "\x00")) == 0 }
+
+// listed are the pages that the record names.
+func (c *metaPage) listed() (ids []uint64) {
+	for i := range min(order.Uint64(c.record), maxListed) {
+		ids = append(ids, order.Uint64(c.record[8+8*i:]))
+	}
+	return ids
+}
 
 // void makes bbolt take the other meta page.
-func (c *commit) void(file io.WriterAt) error {
+func (c *metaPage) void(file io.WriterAt) error {
 	_, err := file.WriteAt(make([]byte, sectorSize), c.offset)
 	return err
 }
 
 // commits reads both meta pages. Older is nil if one is invalid.
-func (f *boltFile) commits() (newer, older *commit, err error) {
-	if newer, err = f.commitAt(0); err == nil {
-		older, err = f.commitAt(f.pageSize)
+func (f *boltFile) commits() (newer, older *metaPage, err error) {
+	if newer, err = f.metaAt(0); err == nil {
+		older, err = f.metaAt(f.pageSize)
 	}
 	if newer == nil || older != nil && older.transaction() > newer.transaction() {
 		newer, older = older, newer
@@ -56,17 +68,16 @@ func (f *boltFile) commits() (newer, older *commit, err error) {
 }
 
 // finished tells that a commit has its record, and all pages that this lists.
-func (f *boltFile) finished(c *commit) (bool, error) {
-	if c.pages() > uint64(f.size/f.pageSize) { // no power cut does that: bbolt syncs when the file grows
+func (f *boltFile) finished(c *metaPage) (bool, error) {
+	if c.pages() > uint64(f.size/f.pageSize) {
+		if runtime.GOOS == "windows" { // elsewhere bbolt syncs when the file grows
+			return false, nil
+		}
 		return false, fmt.Errorf("file is truncated: %d bytes, %d pages of %d bytes are in use", f.size, c.pages(), f.pageSize)
 	}
-	count := order.Uint64(c.record)
-	if count > maxListed {
-		return false, nil
-	}
 	list := f.newList(c)
-	for i := range count {
-		if _, err := list.add(order.Uint64(c.record[8+8*i:])); errors.Is(err, errPageRange) {
+	for _, id := range c.listed() {
+		if _, err := list.add(id); errors.Is(err, errNoPage) {
 			return false, nil
 		} else if err != nil {
 			return false, err
@@ -78,12 +89,12 @@ func (f *boltFile) finished(c *commit) (bool, error) {
 // pageList is the record of a commit in the making.
 type pageList struct {
 	file   *boltFile
-	commit *commit
+	commit *metaPage
 	ids    []uint64
 	sum    *xxhash.Digest
 }
 
-func (f *boltFile) newList(c *commit) *pageList {
+func (f *boltFile) newList(c *metaPage) *pageList {
 	l := &pageList{file: f, commit: c, sum: xxhash.New()}
 	_, _ = l.sum.Write(c.meta) // never fails
 	return l
@@ -106,10 +117,10 @@ func (l *pageList) record() []byte {
 }
 
 // appended lists the pages that an append has written: the root, and the right edge of the log's
-// tree as far as to the pages that were there before. Kept are the children of that edge, the
+// tree as far as to the pages that were there before. The children of that edge are the
 // before of the next append. Without before, only they are of use.
-func (f *boltFile) appended(c *commit, before []uint64) (list *pageList, kept []uint64, err error) {
-	list, kept = f.newList(c), make([]uint64, 0, len(before)+maxTreeDepth)
+func (f *boltFile) appended(c *metaPage, before []uint64) (list *pageList, children []uint64, err error) {
+	list, children = f.newList(c), make([]uint64, 0, len(before)+maxTreeDepth)
 	root, err := list.add(c.root())
 	if err != nil {
 		return nil, nil, err
@@ -120,9 +131,9 @@ func (f *boltFile) appended(c *commit, before []uint64) (list *pageList, kept []
 		if err != nil {
 			return nil, nil, err
 		}
-		first := len(kept)
-		kept = p.appendChildren(kept)
-		for _, child := range slices.Backward(kept[first:]) {
+		first := len(children)
+		children = p.appendChildren(children)
+		for _, child := range slices.Backward(children[first:]) {
 			if slices.Contains(before, child) {
 				break
 			}
@@ -131,5 +142,5 @@ func (f *boltFile) appended(c *commit, before []uint64) (list *pageList, kept []
 			}
 		}
 	}
-	return list, kept, nil
+	return list, children, nil
 }

@@ -39,10 +39,10 @@ func openInspected(path string) (_ raftFile, held extent, torn bool, err error) 
 		return nil, extent{}, false, errors.Join(judgeError(err), file.Close(), bolt.Close())
 	}
 	if f.unfinished != nil {
-		return rolledBack{bolt, file, f}, held, true, nil
+		return rolledBack{bolt, file, f, held}, held, true, nil
 	}
 	_ = file.Close() // it was only read
-	return bolt, held, f.damaged, nil
+	return bolt, held, f.torn, nil
 }
 
 // judgeError tells a file that cannot be read just now from one that is damaged.

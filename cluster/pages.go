@@ -39,12 +39,13 @@ type boltFile struct {
 	root     uint64
 	pages    uint64                   // high-water mark: all pages in use are below it
 	seen     []uint64                 // one bit per page, set when first referenced
-	damaged  bool                     // one of the two meta pages is invalid, or unfinished
+	torn     bool                     // one of the two meta pages is invalid, or unfinished
 	heads    [2 * maxTreeDepth][]byte // one page buffer per level
 
-	commit     *commit // that counts
-	unfinished *commit // a newer one, or nil
-	raw        []byte  // see read
+	commit     *metaPage // that counts
+	unfinished *metaPage // a newer one, or nil
+	legacy     bool      // the file has no records yet: bbolt has synced it
+	raw        []byte    // see read
 }
 
 func boltFileOf(file *os.File) (*boltFile, error) {
@@ -81,7 +82,7 @@ func (f *boltFile) findPageSize() (int64, error) {
 		if shift >= 0 {
 			offset = 1024 << shift
 		}
-		c, err := f.commitAt(offset)
+		c, err := f.metaAt(offset)
 		if c == nil || err != nil {
 			continue
 		}
@@ -94,8 +95,8 @@ func (f *boltFile) findPageSize() (int64, error) {
 	return 0, errors.New("no valid meta page, this is not a raft log")
 }
 
-// commitAt returns the meta page at offset, nil if it is invalid.
-func (f *boltFile) commitAt(offset int64) (*commit, error) {
+// metaAt returns the meta page at offset, nil if it is invalid.
+func (f *boltFile) metaAt(offset int64) (*metaPage, error) {
 	sector := make([]byte, sectorSize)
 	if _, err := f.file.ReadAt(sector, offset); err != nil {
 		return nil, err
@@ -105,7 +106,7 @@ func (f *boltFile) commitAt(offset int64) (*commit, error) {
 	if order.Uint32(meta) != boltMagic || order.Uint32(meta[4:]) != boltVersion || order.Uint64(meta[56:]) != sum.Sum64() {
 		return nil, nil
 	}
-	return &commit{offset: offset, meta: meta, record: sector[recordAt:]}, nil
+	return &metaPage{offset: offset, meta: meta, record: sector[recordAt:]}, nil
 }
 
 // item is one key of a leaf with the place of its value.

@@ -148,7 +148,7 @@ func inspect(file io.ReaderAt, size int64) (held extent, torn bool, err error) {
 		return extent{}, false, err
 	}
 	held, err = f.log()
-	return held, f.damaged, err
+	return held, f.torn, err
 }
 
 func inspectFile(path string) (held extent, torn bool, err error) {

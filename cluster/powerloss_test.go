@@ -241,6 +241,20 @@ func TestACommitWhoseSyncFailedDoesNotCount(t *testing.T) {
 	if err := o.bolt.StoreLog(&raft.Log{Index: 4}); err == nil || !maps.Equal(o.restart(o.content()), o.now) {
 		t.Errorf("error %v; a restart must not believe the page cache", err)
 	}
+	before := o.content()
+	o.bolt.sync = o.bolt.Sync
+	if err := o.bolt.DeleteRange(1, 1); err == nil || !bytes.Equal(o.content(), before) {
+		t.Errorf("error %v; nothing may be written behind a voided commit", err)
+	}
+}
+
+func TestAFileWithoutAWholeCommitIsRefused(t *testing.T) {
+	_, content := usedFile(t, 40, 10)
+	content[recordAt+8] ^= 1
+	content[os.Getpagesize()+recordAt+8] ^= 1
+	if _, err := tryOpen(t, content, 30); !errors.Is(err, errNoCommit) {
+		t.Errorf("error %v, want a refusal", err)
+	}
 }
 
 // Damage in the last append looks like a power cut. The watermark tells them apart.

@@ -10,24 +10,27 @@ import (
 // rawPage is a page with its overflow. Its methods trust it: it was inspected, or just written.
 type rawPage []byte
 
-var errPageRange = errors.New("a page lies outside of the file")
+var errNoPage = errors.New("there is no page of that number")
 
 // read returns a page of a commit, good until the next one is read.
-func (f *boltFile) read(c *commit, id uint64) (rawPage, error) {
+func (f *boltFile) read(c *metaPage, id uint64) (rawPage, error) {
 	f.raw = f.raw[:0]
 	if err := f.readMore(c, id, 1); err != nil {
 		return nil, err
+	}
+	if order.Uint64(f.raw) != id {
+		return nil, errNoPage
 	}
 	err := f.readMore(c, id+1, uint64(order.Uint32(f.raw[12:])))
 	return f.raw, err
 }
 
-func (f *boltFile) readMore(c *commit, id, count uint64) error {
+func (f *boltFile) readMore(c *metaPage, id, count uint64) error {
 	if count == 0 {
 		return nil
 	}
 	if id >= c.pages() || count > c.pages()-id {
-		return errPageRange
+		return errNoPage
 	}
 	have, more := len(f.raw), int(count)*int(f.pageSize)
 	f.raw = slices.Grow(f.raw, more)[:have+more]

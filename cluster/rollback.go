@@ -2,8 +2,10 @@ package cluster
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/binary"
 	"errors"
+	"io"
 	"os"
 
 	"github.com/hashicorp/go-msgpack/v2/codec"
@@ -11,23 +13,30 @@ import (
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 )
 
-// chooseCommit takes the newer commit, unless only the older one has finished. Where neither
-// has a record, bbolt has synced them itself.
+// chooseCommit takes the newest commit that has finished.
 func (f *boltFile) chooseCommit() error {
 	newer, older, err := f.commits()
 	if err != nil {
 		return err
 	}
-	f.commit, f.damaged = newer, older == nil
-	if whole, err := f.finished(newer); whole || older == nil || err != nil {
+	f.commit, f.torn = newer, older == nil
+	if whole, err := f.finished(newer); whole || err != nil {
 		return err
 	}
-	whole, err := f.finished(older)
-	if whole {
-		f.commit, f.unfinished, f.damaged = older, newer, true
+	if f.legacy = cmp.Or(older, newer).plain(); f.legacy {
+		return nil
 	}
-	return err
+	if older == nil {
+		return errNoCommit
+	}
+	f.commit, f.unfinished, f.torn = older, newer, true
+	if whole, err := f.finished(older); whole || err != nil {
+		return err
+	}
+	return errNoCommit
 }
+
+var errNoCommit = errors.New("neither of the last two commits is whole")
 
 // settleLastCommit leaves the newest meta page of a file, if there is one, finished and
 // durable: the next commit may have to fall back on it. A crash meanwhile changes nothing.
@@ -49,16 +58,31 @@ func settleLastCommit(path string) (err error) {
 	if err != nil {
 		return err
 	}
-	switch whole, err := f.finished(f.commit); {
-	case err != nil:
-		return err
+	switch {
 	case f.unfinished != nil:
-		return errors.Join(f.unfinished.void(file), file.Sync())
-	case !whole:
-		_, err := file.WriteAt(f.newList(f.commit).record(), f.commit.offset+recordAt)
-		return errors.Join(err, file.Sync())
+		err = f.unfinished.void(file)
+	case f.legacy:
+		_, err = file.WriteAt(f.newList(f.commit).record(), f.commit.offset+recordAt)
+	default:
+		err = f.writeAgain(file)
 	}
-	return file.Sync()
+	return errors.Join(err, file.Sync())
+}
+
+// writeAgain hands the last commit to the system once more. Its process may have died in a
+// sync that failed later: then the page cache has it, and no sync would write it.
+func (f *boltFile) writeAgain(file io.WriterAt) error {
+	for _, id := range f.commit.listed() {
+		p, err := f.read(f.commit, id)
+		if err != nil {
+			return err
+		}
+		if _, err := file.WriteAt(p, int64(id)*f.pageSize); err != nil {
+			return err
+		}
+	}
+	_, err := file.WriteAt(f.commit.record, f.commit.offset+recordAt)
+	return err
 }
 
 // rolledBack reads raft.db as it was before an unfinished commit. bbolt cannot, unless the file
@@ -67,7 +91,17 @@ type rolledBack struct {
 	*raftboltdb.BoltStore // holds the lock, and refuses to write
 	file                  *os.File
 	pages                 *boltFile // inspected
+	held                  extent
 }
+
+// FirstIndex is that of the oldest entry, 0 for none.
+func (r rolledBack) FirstIndex() (uint64, error) { return r.held.first, nil }
+
+// LastIndex is that of the newest entry, 0 for none.
+func (r rolledBack) LastIndex() (uint64, error) { return r.held.last(), nil }
+
+// GetUint64 is refused: values beside the log carry checksums.
+func (r rolledBack) GetUint64([]byte) (uint64, error) { return 0, errors.ErrUnsupported }
 
 // GetLog reads one entry as raft-boltdb has encoded it.
 func (r rolledBack) GetLog(index uint64, log *raft.Log) error {
