@@ -192,7 +192,7 @@ type fileLayer struct {
 
 	block    block   // of a journal, while the current row is in one
 	sequence uint64  // of that row
-	room     [8]byte // for its key
+	room     [8]byte // for its key, which next overwrites
 }
 
 // seek starts at the first key that is not before start.

@@ -112,14 +112,15 @@ func (t tail) front() (key, value []byte, count int) {
 }
 
 // putRewritten replaces a row in the bucket of a journal by one that is not longer.
-func putRewritten(to *bbolt.Bucket, sequence uint64, sealed []byte) error {
+func putRewritten(to *bbolt.Bucket, journal *bucket, sequence uint64, sealed []byte) error {
 	before := block(to.Get(blockKey(sequence)))
 	if before == nil {
 		return to.Put(journalKey(sequence), sealed)
 	}
 	var rows [blockRows][]byte
-	for place := range rows {
-		rows[place] = before.row(uint64(place))
+	for key, row := range Unpack(blockKey(sequence), before) {
+		journal.mustOpen(key, row) // a damaged header could keep erased bytes in a neighbour
+		rows[binary.BigEndian.Uint64(key)%blockRows] = row
 	}
 	rows[sequence%blockRows] = sealed
 	return to.Put(blockKey(sequence), pack(&rows))

@@ -103,7 +103,8 @@ func TestEveryFlippedBitOfABlockIsNoticed(t *testing.T) {
 
 func FuzzBlock(f *testing.F) {
 	journal := newBucket("diary.pages", journalBucket)
-	f.Add(exampleBlock(journal))
+	key, value := exampleBlock(journal)
+	f.Add(key, value)
 	f.Fuzz(func(t *testing.T, key, value []byte) {
 		if soundRows(journal, key, value) < blockRows {
 			return

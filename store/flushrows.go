@@ -74,7 +74,7 @@ func (w *treeWriter) write(it item) error {
 	if w.stored.bucket.kind == journalBucket {
 		sequence := binary.BigEndian.Uint64(key)
 		w.stored.cover(blockKey(sequence), 1, false)
-		return putRewritten(w.bucket, sequence, it.value)
+		return putRewritten(w.bucket, w.stored.bucket, sequence, it.value)
 	}
 	return w.bucket.Put(key, it.value)
 }
