@@ -67,7 +67,7 @@ type Requester struct {
 
 type requesterKey struct{}
 
-// WithRequester notes in a context who asks for changes of the membership: the leader logs it and hands it to Config.Bury.
+// WithRequester notes in a context who asks for changes of the membership: the leader logs it and hands it to Config.RemoveMember.
 func WithRequester(ctx context.Context, by Requester) context.Context {
 	return context.WithValue(ctx, requesterKey{}, by)
 }

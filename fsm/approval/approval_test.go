@@ -34,7 +34,7 @@ func open(b *bank.Bank) *office {
 
 func (o *office) freezing() approval.Act {
 	return approval.Act{
-		Kind: "wallet_frozen", Roles: []string{identity.QPayNetAdmin}, Request: "sealed",
+		Kind: "wallet_frozen", Roles: []string{identity.MoneyAdmin}, Request: "sealed",
 		Command: wallet.FreezeWallet.Name, Payload: store.Encode(&wallet.Freeze{ID: o.wallet, Reason: "sealed"}),
 	}
 }

@@ -122,11 +122,11 @@ func TestARefusedLoginUsesItsCodeUp(t *testing.T) {
 func TestRolesAskForASessionWithTheSecondFactor(t *testing.T) {
 	b := newBank(t)
 	ann := b.Register("ann@example.org")
-	operate(b, identity.GrantRole, identity.RoleChange{Subject: subject(ann), Role: identity.QPayNetAdmin})
+	operate(b, identity.GrantRole, identity.RoleChange{Subject: subject(ann), Role: identity.MoneyAdmin})
 	b.Set("AEVION_ADMIN_REQUIRE_MFA", "1")
 	permits := func(who fsm.Actor, want error) {
 		t.Helper()
-		b.Read(func(v *store.View) { b.Equal(identity.Permit(v, who, identity.QPayNetAdmin), want) })
+		b.Read(func(v *store.View) { b.Equal(identity.Permit(v, who, identity.MoneyAdmin), want) })
 	}
 	before := login(b)
 	permits(ann, identity.ErrWeakSession)

@@ -10,7 +10,7 @@ import (
 
 // The roles of AEVION. An auditor may read what every administrator reads.
 const (
-	QPayNetAdmin   = "qpaynet-admin"
+	MoneyAdmin     = "qpaynet-admin"
 	ZTideAdmin     = "ztide-admin"
 	QChainGovAdmin = "qchaingov-admin"
 	QGoodAdmin     = "qgood-admin"
@@ -40,7 +40,7 @@ type role struct {
 }
 
 var roles = []role{
-	{AEVION, QPayNetAdmin, settings.QPayNetAdmins},
+	{AEVION, MoneyAdmin, settings.MoneyAdmins},
 	{AEVION, ZTideAdmin, settings.ZTideAdmins},
 	{AEVION, QChainGovAdmin, settings.QChainGovAdmins},
 	{AEVION, QGoodAdmin, settings.QGoodAdmins},

@@ -45,7 +45,7 @@ func TestAListNamesAdministratorsByTheirProvedAddress(t *testing.T) {
 	b.Set("QPAYNET_ADMIN_EMAILS", "xadmin@example.org, admin@example.orgx,,")
 	b.Equal(rolesOf(b, admin), none)
 	b.Set("QPAYNET_ADMIN_EMAILS", ", admin@example.org ")
-	b.Equal(rolesOf(b, admin), []string{identity.QPayNetAdmin})
+	b.Equal(rolesOf(b, admin), []string{identity.MoneyAdmin})
 	b.Set("AEVION_REQUIRE_VERIFIED_EMAIL", "1")
 	b.Equal(rolesOf(b, admin), none)
 	// In production nobody is administrator by being the first to register.
@@ -53,14 +53,14 @@ func TestAListNamesAdministratorsByTheirProvedAddress(t *testing.T) {
 	b.Set("AEVION_ADMIN_REQUIRE_MFA", "0")
 	b.Set("AEVION_ENV", "production")
 	b.Equal(rolesOf(b, admin), none)
-	b.Equal(operate(b, identity.VerifyEmail, subject(admin)).Roles, []string{identity.QPayNetAdmin})
-	b.Equal(rolesOf(b, admin), []string{identity.QPayNetAdmin})
+	b.Equal(operate(b, identity.VerifyEmail, subject(admin)).Roles, []string{identity.MoneyAdmin})
+	b.Equal(rolesOf(b, admin), []string{identity.MoneyAdmin})
 
 	b.Read(func(v *store.View) {
 		service, abroad, claims := admin, admin, b.Actor
 		service.Kind, abroad.Tenant, claims.ID = fsm.Service, identity.VirtuOZ, "usr_0"
 		for _, who := range []fsm.Actor{service, abroad, claims, operator, {}} {
-			b.Equal(identity.Holds(v, who, identity.QPayNetAdmin), false)
+			b.Equal(identity.Holds(v, who, identity.MoneyAdmin), false)
 		}
 	})
 	// Whoever registers the address after its owner has left is somebody else.

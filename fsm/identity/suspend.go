@@ -75,7 +75,7 @@ var JudgeUser = fsm.Command[Verdict, Standing]{
 }
 
 func judgeUser(ctx *fsm.Context, c Verdict) (Standing, error) {
-	if !Holds(ctx, ctx.Actor, QPayNetAdmin) {
+	if !Holds(ctx, ctx.Actor, MoneyAdmin) {
 		return Standing{}, ErrForbidden
 	}
 	u, ok := Active(ctx, ctx.Actor.Tenant, c.User)

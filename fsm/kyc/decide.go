@@ -22,15 +22,15 @@ type Decide struct {
 	SubmittedAt store.Time `cbor:"4,keyasint,omitempty"`
 }
 
-// DecideSubmission verifies or rejects a user's pending case. Only administrators of
-// QPayNet may, and never their own.
+// DecideSubmission verifies or rejects a user's pending case. Only an
+// identity.MoneyAdmin may, and never their own.
 var DecideSubmission = fsm.Command[Decide, fsm.Nothing]{
 	Name:    "kyc.decide_submission/1",
 	Rejects: fsm.Rejections{identity.ErrForbidden, ErrNotPending, identity.ErrSecondPerson, ErrSamePerson},
 }
 
 func decideSubmission(ctx *fsm.Context, c Decide) (fsm.Nothing, error) {
-	if !identity.Holds(ctx, ctx.Actor, identity.QPayNetAdmin) {
+	if !identity.Holds(ctx, ctx.Actor, identity.MoneyAdmin) {
 		return fsm.Nothing{}, identity.ErrForbidden
 	}
 	k := Of(ctx, ctx.Actor.Tenant, c.User)

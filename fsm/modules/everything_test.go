@@ -96,7 +96,7 @@ func approvals(b *bank.Bank, ann, admin fsm.Actor) {
 	frozen := b.Open("KZT", "frozen", 0)
 	b.As(admin)
 	b.Set("AEVION_FOUR_EYES", "1")
-	freeze := approval.Act{Kind: "wallet_frozen", Roles: []string{identity.QPayNetAdmin}, Request: "sealed",
+	freeze := approval.Act{Kind: "wallet_frozen", Roles: []string{identity.MoneyAdmin}, Request: "sealed",
 		Command: wallet.FreezeWallet.Name, Payload: store.Encode(&wallet.Freeze{ID: frozen, Reason: "sealed"})}
 	first := fsmtest.Must(b.Machine, approval.AskFor, freeze).Wish.ID
 	second := fsmtest.Must(b.Machine, approval.AskFor, freeze).Wish.ID

@@ -119,13 +119,13 @@ type Resend struct {
 }
 
 // ResendDelivery sends a delivery again at once, whatever became of it, with all
-// attempts before it. Owners may, and administrators of QPayNet.
+// attempts before it. Owners may, and an identity.MoneyAdmin.
 var ResendDelivery = fsm.Command[Resend, Delivery]{
 	Name: "outbox.resend/1", Rejects: fsm.Rejections{identity.ErrForbidden, ErrNoDelivery},
 }
 
 func resend(ctx *fsm.Context, c Resend) (Delivery, error) {
-	if c.Subscription == "" && !identity.Holds(ctx, ctx.Actor, identity.QPayNetAdmin) {
+	if c.Subscription == "" && !identity.Holds(ctx, ctx.Actor, identity.MoneyAdmin) {
 		return Delivery{}, identity.ErrForbidden
 	}
 	d, ok := GetDelivery(ctx, ctx.Actor.Tenant, c.Delivery)

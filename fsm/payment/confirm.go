@@ -27,7 +27,7 @@ var ConfirmCheckout = fsm.Command[Confirm, Payment]{
 }
 
 func confirmCheckout(ctx *fsm.Context, c Confirm) (Payment, error) {
-	if !identity.Holds(ctx, ctx.Actor, identity.QPayNetAdmin) {
+	if !identity.Holds(ctx, ctx.Actor, identity.MoneyAdmin) {
 		return Payment{}, identity.ErrForbidden
 	}
 	p, ok := Get(ctx, ctx.Actor.Tenant, c.ID)

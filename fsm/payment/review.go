@@ -76,7 +76,7 @@ func rejectPayout(ctx *fsm.Context, c Review) (Payment, error) {
 // reviewed returns a payout in one of some states to an administrator whom it does
 // not concern.
 func reviewed(ctx *fsm.Context, id store.ID, states ...Status) (Payment, error) {
-	if !identity.Holds(ctx, ctx.Actor, identity.QPayNetAdmin) {
+	if !identity.Holds(ctx, ctx.Actor, identity.MoneyAdmin) {
 		return Payment{}, identity.ErrForbidden
 	}
 	p, ok := Get(ctx, ctx.Actor.Tenant, id)

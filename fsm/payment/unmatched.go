@@ -103,7 +103,7 @@ var EndUnmatched = fsm.Command[Ending, Unmatched]{
 
 func endUnmatched(ctx *fsm.Context, c Ending) (Unmatched, error) {
 	operator := ctx.Actor.Kind == fsm.Operator
-	if !operator && !identity.Holds(ctx, ctx.Actor, identity.QPayNetAdmin) {
+	if !operator && !identity.Holds(ctx, ctx.Actor, identity.MoneyAdmin) {
 		return Unmatched{}, identity.ErrForbidden
 	}
 	u, ok := unmatchedByID.Get(ctx, c.ID)

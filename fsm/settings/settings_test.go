@@ -237,9 +237,9 @@ func TestWordsAndPairs(t *testing.T) {
 	b := bank.New(t, fsmtest.Options{})
 	must(b, set("QPAYNET_ADMIN_EMAILS", " ann@x.org,, bob@x.org ,"), set("QPAYNET_CAP_RATES", "USD:500,A:B:7,USD:9"))
 	b.Read(func(v *store.View) {
-		b.Equal(settings.QPayNetAdmins.Of(v), []string{"ann@x.org", "bob@x.org"})
+		b.Equal(settings.MoneyAdmins.Of(v), []string{"ann@x.org", "bob@x.org"})
 		for word, want := range map[string]bool{"ann@x.org": true, "bob@x.org": true, "BOB@X.ORG": false, "": false, "ann@x.or": false, "nn@x.org": false, " bob@x.org": false} {
-			b.Equal(settings.QPayNetAdmins.Has(v, word), want)
+			b.Equal(settings.MoneyAdmins.Has(v, word), want)
 		}
 		b.Equal(settings.CapRates.Of(v), []settings.Pair{{Name: "USD", Number: 500}, {Name: "A:B", Number: 7}, {Name: "USD", Number: 9}})
 		for name, want := range map[string]int64{"USD": 500, "A:B": 7, "usd": 0, "A": 0} {

@@ -50,7 +50,7 @@ var (
 			formerly("AEVION_ADMIN_REQUIRE_VERIFIED_EMAIL")
 	RequireFactor = boolean("AEVION_ADMIN_REQUIRE_MFA", false, true, "what asks for a role wants a session that was opened with a second factor")
 
-	QPayNetAdmins   = addressList("QPAYNET_ADMIN_EMAILS", "QPayNet administrators; empty means nobody")
+	MoneyAdmins     = addressList("QPAYNET_ADMIN_EMAILS", "QPayNet administrators; empty means nobody")
 	ZTideAdmins     = addressList("ZTIDE_ADMIN_EMAILS", "Z-Tide administrators; empty means nobody")
 	QChainGovAdmins = addressList("QCHAINGOV_ADMIN_EMAILS", "QChainGov administrators; empty means nobody")
 	QGoodAdmins     = addressList("QGOOD_ADMIN_EMAILS", "QGood administrators; empty means nobody")
@@ -150,7 +150,7 @@ var dangers = []struct {
 	{FourEyes.Setting, "one administrator alone would move the money of others"},
 	{RequireVerified.Setting, "whoever registers an administrator's address would be one"},
 	{RequireFactor.Setting, "a stolen password would be enough for a role"},
-	{QPayNetAdmins.Setting, "it names who decides on money"},
+	{MoneyAdmins.Setting, "it names who decides on money"},
 	{ZTideAdmins.Setting, "it names who decides on reputation"},
 	{QChainGovAdmins.Setting, "it names who decides on proposals"},
 	{QGoodAdmins.Setting, "it names who decides on donations"},

@@ -90,8 +90,8 @@ type Freeze struct {
 	Reason string   `cbor:"2,keyasint"`
 }
 
-// FreezeWallet stops every debit and credit of a wallet. Only administrators of
-// QPayNet may.
+// FreezeWallet stops every debit and credit of a wallet. Only an
+// identity.MoneyAdmin may.
 var FreezeWallet = fsm.Command[Freeze, fsm.Nothing]{
 	Name: "wallet.freeze/1", Rejects: fsm.Rejections{identity.ErrForbidden, ErrNotActive, identity.ErrSecondPerson},
 }
@@ -131,7 +131,7 @@ func unfreeze(ctx *fsm.Context, c Freeze) (fsm.Nothing, error) {
 // administered returns a wallet in the wanted state to an administrator whom it does
 // not concern.
 func administered(ctx *fsm.Context, id store.ID, status Status, otherwise *fsm.Rejection) (Wallet, error) {
-	if !identity.Holds(ctx, ctx.Actor, identity.QPayNetAdmin) {
+	if !identity.Holds(ctx, ctx.Actor, identity.MoneyAdmin) {
 		return Wallet{}, identity.ErrForbidden
 	}
 	w, ok := Get(ctx, ctx.Actor.Tenant, id)

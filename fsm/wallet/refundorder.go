@@ -44,7 +44,7 @@ var IssueRefunds = fsm.Command[RefundOrders, IssuedRefunds]{
 }
 
 func issueRefunds(ctx *fsm.Context, c RefundOrders) (IssuedRefunds, error) {
-	if !identity.Holds(ctx, ctx.Actor, identity.QPayNetAdmin) {
+	if !identity.Holds(ctx, ctx.Actor, identity.MoneyAdmin) {
 		return IssuedRefunds{}, identity.ErrForbidden
 	}
 	out := IssuedRefunds{Rows: make([]IssuedRefund, len(c.Rows))}

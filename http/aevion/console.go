@@ -10,7 +10,7 @@ import (
 // Console is what the surface adds to the console.
 func Console(s api.Services) console.Part {
 	part := console.Part{
-		Platform: identity.AEVION, Staff: []string{identity.QPayNetAdmin},
+		Platform: identity.AEVION, Staff: []string{identity.MoneyAdmin},
 		Queues: staff.Queues(), EntryFacts: staff.OfferRefund,
 		Support: staff.Support, Pages: append(staff.CampaignPages(), staff.RefundPage()),
 	}

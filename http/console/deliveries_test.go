@@ -30,7 +30,7 @@ func TestAWebhookThatWasGivenUpIsSentAgain(t *testing.T) {
 	defer receiver.Close()
 	b := pagetest.Open(t, "QPAYNET_WEBHOOK_RETRY", "1s")
 	timur := b.Joins("timur")
-	b.Grants(timur, identity.QPayNetAdmin)
+	b.Grants(timur, identity.MoneyAdmin)
 	hookAndMail(b, timur, receiver.URL)
 	staff := b.Enters(timur)
 	page := comesToRead(staff, "/console/deliveries", "1 webhook did not arrive").Follows("1 given up").Follows("test").Reads("Attempts 2", "502", `"sentAt"`)
@@ -40,7 +40,7 @@ func TestAWebhookThatWasGivenUpIsSentAgain(t *testing.T) {
 
 func TestProductionShowsNoTextOfAMailOrWebhook(t *testing.T) {
 	b := pagetest.OpenProduction(t, "SMTP_HOST", "127.0.0.1", "SMTP_PORT", "1", "SMTP_FROM", "bank@example.org")
-	timur := b.Hires("timur", identity.QPayNetAdmin, identity.Auditor)
+	timur := b.Hires("timur", identity.MoneyAdmin, identity.Auditor)
 	hookAndMail(b, timur, "https://hooks.example.org/private-path")
 	staff := b.Enters(timur)
 	staff.Get("/console/deliveries").Reads("Choose a new password").Lacks("token", "private-path").
@@ -51,7 +51,7 @@ func TestProductionShowsNoTextOfAMailOrWebhook(t *testing.T) {
 func TestOlderWebhooksStandOnTheNextPage(t *testing.T) {
 	b := pagetest.Open(t, "AEVION_RATE_WRITE", "1000", "AEVION_RATE_MONEY", "1000", "AEVION_RATE_STRICT", "1000")
 	timur := b.Joins("timur")
-	b.Grants(timur, identity.QPayNetAdmin)
+	b.Grants(timur, identity.MoneyAdmin)
 	wallet := b.Wallet(timur, 0)
 	hookAndMail(b, timur, b.URL+"/nobody")
 	staff := b.Enters(timur)

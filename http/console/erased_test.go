@@ -29,7 +29,7 @@ func sealAndErase(b *pagetest.Bank, entry string) {
 func TestPagesShowNothingOfAnErasedEntry(t *testing.T) {
 	b := pagetest.Open(t)
 	_, from, _, done := annPaysBob(b)
-	dana := b.Enters(b.Hires("dana", identity.QPayNetAdmin))
+	dana := b.Enters(b.Hires("dana", identity.MoneyAdmin))
 	dana.Get("/console/ledger/2").Reads("order-17", "--data-raw")
 	sealAndErase(b, done.LedgerEntryID)
 	dana.Get("/console/ledger/2").Reads("Its content was erased", "checked just now").Lacks("order-17", "--data-raw")

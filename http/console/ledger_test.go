@@ -29,7 +29,7 @@ func annPaysBob(b *pagetest.Bank) (ann pagetest.Person, from, to string, done tr
 func TestADeveloperFollowsAPayment(t *testing.T) {
 	b := pagetest.Open(t)
 	r := pagetest.NewReader(t)
-	r.Enters(b, b.Hires("dana", identity.QPayNetAdmin))
+	r.Enters(b, b.Hires("dana", identity.MoneyAdmin))
 	r.Reads("Your node is running", "Live")
 	annPaysBob(b)
 	r.Reads("ann to bob: Ann's "+pagetest.Hostile, "−2,502.50") // without being loaded anew
@@ -54,7 +54,7 @@ func TestADeveloperFollowsAPayment(t *testing.T) {
 func TestTheFeedShowsRefusalsAndRepeatsButNoSecrets(t *testing.T) {
 	b := pagetest.Open(t)
 	ann, from, _, _ := annPaysBob(b)
-	dana := b.Enters(b.Hires("dana", identity.QPayNetAdmin))
+	dana := b.Enters(b.Hires("dana", identity.MoneyAdmin))
 	overview := dana.Get("/console").Reads("Held for customers 9,997.50 KZT").Lacks("System: found")
 	if body := overview.Follows("Registration").Reads("identity.register/1").Body; strings.Contains(body, pagetest.Password) {
 		t.Error("a password is shown")
@@ -77,7 +77,7 @@ func TestTheFeedShowsRefusalsAndRepeatsButNoSecrets(t *testing.T) {
 
 func TestProductionKeepsNoRequestsAndMakesNoTestPayments(t *testing.T) {
 	b := pagetest.OpenProduction(t)
-	timur := b.Hires("timur", identity.QPayNetAdmin)
+	timur := b.Hires("timur", identity.MoneyAdmin)
 	b.Wallet(timur, 0)
 	c := b.Enters(timur)
 	c.Get("/console").Reads("Nothing waits for you").Lacks("test payment").Follows("New wallet").Reads("wallet.open/1").Lacks("curl")
@@ -143,7 +143,7 @@ func provedEntry(t *testing.T, c *pagetest.Client, path string) ledgerchain.Entr
 func TestALongLedgerIsReadInParts(t *testing.T) {
 	b := pagetest.Open(t)
 	ann, from, to, _ := annPaysBob(b)
-	c := b.Enters(b.Hires("dana", identity.QPayNetAdmin))
+	c := b.Enters(b.Hires("dana", identity.MoneyAdmin))
 	c.Get("/console/ledger/1").Reads("+10,000.00 KZT 10,000.00 KZT") // not what it holds now
 	row := map[string]any{"fromWalletId": from, "toWalletId": to, "amountKzt": 100}
 	b.Send(http.MethodPost, ann, "/api/qpaynet/transfers/batch", map[string]any{"transfers": slices.Repeat([]any{row}, 2100), "atomic": true})
@@ -158,7 +158,7 @@ func TestALongLedgerIsReadInParts(t *testing.T) {
 
 func TestTheSupplyIsExactBeyondFloats(t *testing.T) {
 	b := pagetest.Open(t, "QPAYNET_DAILY_DEPOSIT_CAP", "1000000000000000")
-	dana := b.Hires("dana", identity.QPayNetAdmin)
+	dana := b.Hires("dana", identity.MoneyAdmin)
 	b.Wallet(dana, 1<<53-1)
 	b.Wallet(b.Joins("ann"), 102)
 	c := b.Enters(dana)

@@ -10,7 +10,7 @@ import (
 )
 
 // mailReaders are the staff of the platforms whose users get mails.
-var mailReaders = []string{identity.QPayNetAdmin}
+var mailReaders = []string{identity.MoneyAdmin}
 
 // mailsInSummary is how many mails stand above the webhooks.
 const mailsInSummary = 5

@@ -39,7 +39,7 @@ func newCommunity(b *pagetest.Bank, admin pagetest.Person) community {
 func TestStaffLookAfterPeople(t *testing.T) {
 	b := pagetest.Open(t, "QPAYNET_WEBHOOK_RETRY", "1s")
 	timur := b.Joins("timur")
-	b.Grants(timur, identity.QPayNetAdmin, identity.QGoodAdmin, identity.QChainGovAdmin, identity.QashOperator)
+	b.Grants(timur, identity.MoneyAdmin, identity.QGoodAdmin, identity.QChainGovAdmin, identity.QashOperator)
 	c := newCommunity(b, timur)
 	hookAndMail(b, c.ann, b.URL+"/nobody")
 	enrolAtPartner(b, b.Enters(timur))
@@ -75,7 +75,7 @@ func TestStaffLookAfterPeople(t *testing.T) {
 func TestACustomerIsSuspendedAndRestored(t *testing.T) {
 	b := pagetest.Open(t)
 	ann, timur := b.Joins("ann"), b.Joins("timur")
-	b.Grants(timur, identity.QPayNetAdmin)
+	b.Grants(timur, identity.MoneyAdmin)
 	b.Wallet(ann, 100)
 	b.Enters(timur).Get("/console/customers/"+ann.ID).Lacks("Ended ").
 		Presses("Suspend the account", "reason", "no").Reads("Not suspended").
@@ -111,7 +111,7 @@ func TestEachRoleSeesItsOwnPeople(t *testing.T) {
 	hookAndMail(b, c.ann, b.URL+"/nobody")
 	delivery := all.Get("/console/deliveries").Follows("test").Path[len("/console"):]
 	pages := map[string][]string{
-		identity.QPayNetAdmin: {"/customers?tenant=aevion", "/customers/" + c.ann.ID, "/deliveries?tenant=aevion", delivery, "/mails?which=waiting", "/mails/0"},
+		identity.MoneyAdmin:   {"/customers?tenant=aevion", "/customers/" + c.ann.ID, "/deliveries?tenant=aevion", delivery, "/mails?which=waiting", "/mails/0"},
 		identity.QashOperator: {"/customers?tenant=" + partner, "/customers/" + user, "/deliveries?tenant=" + partner, "/partners", "/partners/" + partner},
 		identity.QGoodAdmin:   {"/campaigns", "/campaigns/" + c.campaign, "/votes/" + c.vote},
 		identity.OnCall:       nil,

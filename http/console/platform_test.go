@@ -88,7 +88,7 @@ func TestTheClusterPageTellsOfScheduledBackups(t *testing.T) {
 
 func TestPlatformPagesKeepToRoles(t *testing.T) {
 	b := pagetest.Open(t)
-	ann, timur := b.Joins("ann"), b.Hires("timur", identity.QPayNetAdmin)
+	ann, timur := b.Joins("ann"), b.Hires("timur", identity.MoneyAdmin)
 	wallet := b.Wallet(ann, 100)
 	b.Send(http.MethodPost, timur, "/api/qpaynet/admin/wallets/"+wallet+"/freeze", map[string]string{"reason": pagetest.Hostile})
 	operatorSets(b, "QPAYNET_RATE_TIERS", ann.Email+":5")

@@ -14,7 +14,7 @@ import (
 
 func (c *Console) recordPages() []Page {
 	return c.withNode(Page{
-		Path: "/record", Title: "Operators’ record", Menu: Platform, Roles: []string{identity.OnCall, identity.QPayNetAdmin}, Show: showRecord,
+		Path: "/record", Title: "Operators’ record", Menu: Platform, Roles: []string{identity.OnCall, identity.MoneyAdmin}, Show: showRecord,
 	})
 }
 
@@ -42,7 +42,7 @@ type recordSource struct {
 
 var recordSources = []recordSource{
 	{Choice{"operators", "Operators"}, identity.OnCall, "What operators have asked for, newest first. Only auditors see what concerns customers.", operatorLines},
-	{Choice{"administrators", "Administrators"}, identity.QPayNetAdmin, "What administrators did through the API or the console, newest first.", administratorLines},
+	{Choice{"administrators", "Administrators"}, identity.MoneyAdmin, "What administrators did through the API or the console, newest first.", administratorLines},
 }
 
 // showRecord answers: who did what, and why?

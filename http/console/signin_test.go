@@ -17,7 +17,7 @@ func TestNewStaffSetUpASecondFactorAndSignIn(t *testing.T) {
 	t.Parallel()
 	b := pagetest.OpenProduction(t)
 	timur := b.Joins("timur")
-	b.Grants(timur, identity.QPayNetAdmin)
+	b.Grants(timur, identity.MoneyAdmin)
 
 	r := pagetest.NewReader(t)
 	r.Open(b.URL + "/console/password")
@@ -93,7 +93,7 @@ func TestNoLinkLeadsWhereItsReaderMayNotGo(t *testing.T) {
 			if policy := page.Header.Get("Content-Security-Policy"); !strings.HasPrefix(policy, "default-src 'none'") || strings.Contains(policy, "unsafe") || strings.Contains(page.Body, " style=") {
 				t.Errorf("%s has a style of its own, or the policy %s", paths[i], policy)
 			}
-			if role != identity.QPayNetAdmin && role != identity.Auditor {
+			if role != identity.MoneyAdmin && role != identity.Auditor {
 				page.Lacks("zarina")
 			}
 			for _, link := range page.Links() {

@@ -37,7 +37,7 @@ func TestTheSupplyOfAPlatformHasWhatItsPartnersUsersBought(t *testing.T) {
 	ana.Get("/console").Reads("dollars −100.00 USD", "pesos +415,800.00 COP")
 	ana.Get("/console/search?q=WIRE-1").Reads("500.00 USD from Outside to Settlement balance")
 	ana.Get("/console/search?q=eva@example.org").Reads("Top-up")
-	b.Enters(b.Hires("timur", identity.QPayNetAdmin)).Get("/console").Lacks("USD", "COP", "Exchange")
+	b.Enters(b.Hires("timur", identity.MoneyAdmin)).Get("/console").Lacks("USD", "COP", "Exchange")
 
 	bankStates(b, identity.Qash, "WIRE-2,5000000,COP,no reference")
 	ana.Get("/console/supply").Reads("The books need a look", "fits no payment")

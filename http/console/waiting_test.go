@@ -28,7 +28,7 @@ type office struct {
 
 func openOffice(t *testing.T, variables ...string) *office {
 	b := pagetest.OpenProduction(t, append(variables, "QPAYNET_BANK_ACCOUNT", "Example LLP;KZ86125KZT5004100100;KCJBKZKX")...)
-	roles := []string{identity.QPayNetAdmin, identity.QGoodAdmin}
+	roles := []string{identity.MoneyAdmin, identity.QGoodAdmin}
 	o := &office{Bank: b, dana: b.Hires("dana", roles...), timur: b.Hires("timur", roles...), ann: b.Joins("ann")}
 	o.wallet = b.Wallet(o.ann, 0)
 	bankStates(b, identity.AEVION, "FIRST,1000000,KZT,"+o.announce(1_000_000))
@@ -165,7 +165,7 @@ func TestPayoutsAreShownOldestFirstAndOnlyToWhoMaySeeThem(t *testing.T) {
 	dana.Get(waitingPath).Reads("6 decisions wait", "Waiting for you 6").Lacks("Approve…").Follows("Payout to ann").Reads("Send 300.00 KZT").
 		Presses("Reject payout", "reason", "call us").Reads("5 decisions wait", "Approve…")
 
-	if _, err := o.Operator.ChangeUser(t.Context(), "revoke", identity.AEVION, o.timur.ID, identity.QPayNetAdmin); err != nil {
+	if _, err := o.Operator.ChangeUser(t.Context(), "revoke", identity.AEVION, o.timur.ID, identity.MoneyAdmin); err != nil {
 		t.Fatal(err)
 	}
 	o.Grants(o.timur, identity.OnCall, identity.QashOperator)

@@ -18,7 +18,7 @@ import (
 )
 
 // deciders find wishes here, each those that their own role covers.
-var deciders = []string{identity.QPayNetAdmin, identity.QGoodAdmin}
+var deciders = []string{identity.MoneyAdmin, identity.QGoodAdmin}
 
 // approvalRoutes answer what the acts of other routes answer, too.
 func (a *Area) approvalRoutes(others []api.Route) []api.Route {

@@ -80,4 +80,4 @@ func New(s api.Services, keys *auth.Keys) api.Area {
 func user(c *api.Call) store.ID { return store.ID(c.Actor().ID) }
 
 // administrators is what routes below /admin ask for.
-var administrators = []string{identity.QPayNetAdmin}
+var administrators = []string{identity.MoneyAdmin}

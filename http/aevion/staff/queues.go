@@ -13,11 +13,11 @@ import (
 func Queues() []console.Queue {
 	return []console.Queue{
 		payoutQueue(), sentQueue(), depositQueue(), console.LineQueue(identity.AEVION, payAdmins, offerForLine), submissionQueue(),
-		wishQueue(identity.QPayNetAdmin), wishQueue(identity.QGoodAdmin), reviewQueue(), deadQueue(),
+		wishQueue(identity.MoneyAdmin), wishQueue(identity.QGoodAdmin), reviewQueue(), deadQueue(),
 	}
 }
 
-var payAdmins = []string{identity.QPayNetAdmin}
+var payAdmins = []string{identity.MoneyAdmin}
 
 // decision is a request of an administrator of QPayNet about one object.
 func decision(objects string, id store.ID, verb string, body map[string]any) console.Request {

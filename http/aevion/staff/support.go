@@ -11,7 +11,7 @@ import (
 var trailReason = []console.Field{{Name: "reason", Label: "Reason", Hint: "At least 5 characters. The customer can read it."}}
 
 func customerActs(v *console.Visit, u *identity.User) []console.Ask {
-	if !v.Holds(identity.QPayNetAdmin) || u.DeletedAt != 0 || string(u.ID) == v.Actor().ID {
+	if !v.Holds(identity.MoneyAdmin) || u.DeletedAt != 0 || string(u.ID) == v.Actor().ID {
 		return nil
 	}
 	path, name := "/api/qpaynet/admin/users/"+string(u.ID), v.Name(u.Tenant, u.ID)
@@ -30,7 +30,7 @@ func customerActs(v *console.Visit, u *identity.User) []console.Ask {
 }
 
 func walletActs(v *console.Visit, w *wallet.Wallet) []console.Ask {
-	if !v.Holds(identity.QPayNetAdmin) || w.Status == wallet.Closed {
+	if !v.Holds(identity.MoneyAdmin) || w.Status == wallet.Closed {
 		return nil
 	}
 	path := "/api/qpaynet/admin/wallets/" + string(w.ID)
@@ -50,7 +50,7 @@ func walletActs(v *console.Visit, w *wallet.Wallet) []console.Ask {
 }
 
 func deliveryActs(v *console.Visit, d *outbox.Delivery) []console.Ask {
-	if !v.Holds(identity.QPayNetAdmin) {
+	if !v.Holds(identity.MoneyAdmin) {
 		return nil
 	}
 	return []console.Ask{{

@@ -15,7 +15,7 @@ const testAmount, testDeposit = 1_200_00, 10_000_00
 
 // TestPayment moves money between two wallets of the reader by the calls that any client
 // makes. It is for development, where a deposit needs no bank.
-var TestPayment = console.Page{Path: "/test-payment", Roles: []string{identity.QPayNetAdmin}, Do: payForTest}
+var TestPayment = console.Page{Path: "/test-payment", Roles: []string{identity.MoneyAdmin}, Do: payForTest}
 
 // OfferTestPayment is the button of TestPayment.
 func OfferTestPayment(v *console.Visit) []console.Ask {

@@ -95,7 +95,7 @@ func (a *Area) source(v *store.View, who fsm.Actor, in *entriesRequest, f *filte
 	if who.Kind != fsm.User {
 		return nil, identity.ErrAuthRequired
 	}
-	admin := identity.Holds(v, who, identity.QPayNetAdmin, identity.Auditor)
+	admin := identity.Holds(v, who, identity.MoneyAdmin, identity.Auditor)
 	if in.ActorUserID != "" && string(in.ActorUserID) != who.ID && !admin {
 		return nil, identity.ErrForbidden
 	}
