@@ -37,8 +37,11 @@ dist: ## Build static programs and Debian packages for amd64 and arm64 into bin/
 # The packages whose tests drive a browser.
 PAGES := /http/(console|aevion/pages|vaultspay|vaultspay/cards|virtuoz/staff|mypayverse)
 
+# One package more at a time than there are cores: tests wait for disks and timers.
+OVERLAP = -p $$(($$(getconf _NPROCESSORS_ONLN) + 1))
+
 check: ## Test domains and API without the race detector: for the daily loop.
-	GOGC=400 $(GO) test -vet=off -p 3 ./fsm/... ./ledgerchain ./node/architecture $$($(GO) list ./http/... | grep -vE '$(PAGES)$$')
+	GOGC=400 $(GO) test -vet=off $(OVERLAP) ./fsm/... ./ledgerchain ./node/architecture $$($(GO) list ./http/... | grep -vE '$(PAGES)$$')
 
 # The program that tests start as a process, built once: without the race detector, with the switches of the tag rig.
 PROGRAM := $(CURDIR)/bin/test/coffer
@@ -48,15 +51,17 @@ PROGRAM := $(CURDIR)/bin/test/coffer
 # call at a time, the others drive PROGRAM or a browser.
 # make test runs them without it, make race with it.
 SERIAL_PACKAGES := ^coffer(/fsm/.*|/node/(architecture|bench|dist|rig|vet)|/http/openapi|$(PAGES))?$$
-PROGRAM_TESTS   := T3Kill|StopStorm|TheProgramRefusesForeignFiles
-FILE_TESTS      := T14VerifyFlippedBits|T14FlippedBitsNeverPanicNorLie|T14EveryFlippedBitOfTheTreeIsNoticed|ACountThatLostABitIsNoticed|VerifyReadsWhatNoStartReads|NoFileThatWasWrittenIsRefused|TheLogStaysContiguous|DeletionsGoInChunksFromTheRightEnd
-FILE_TESTS      := $(FILE_TESTS)|EveryFlippedByte.*|NoByteOfAReceiptCanBeFlipped|FlippedBytes|T5PowerLoss.*|AnAppendTakesOneSync.*|MismatchedFiles
-HASH_TESTS      := AppendedTilesFollowFromTheRows|ProofsOverTiles|AStockVerifierReadsThreeLevelsOfTiles|AScanOfManyStepsComparesTilesAndRoot
-SERIAL_TESTS    := ^Test(API|OpenAPI|OpenAPIForPartners|$(PROGRAM_TESTS)|$(FILE_TESTS)|$(HASH_TESTS))$$
+PROGRAM_TESTS   := T3Kill StopStorm TheProgramRefusesForeignFiles
+API_TESTS       := API OpenAPI OpenAPIForPartners AnOutsiderCannotFollowAPayer BadEvidenceNeverReachesTheLog TheSizeOfABatch
+DAMAGE_TESTS    := T14.*Flipped.* EveryFlippedByte.* FlippedBytes NoByteOfAReceiptCanBeFlipped ACountThatLostABitIsNoticed \
+                   T5PowerLoss.* MismatchedFiles ALostLogWrite VerifyReadsWhatNoStartReads VerifyNamesWhatWasChanged VerifyLooksAtEveryInvariant
+LOG_TESTS       := NoFileThatWasWrittenIsRefused TheLogStaysContiguous DeletionsGoInChunksFromTheRightEnd AnAppendTakesOneSync.*
+TILE_TESTS      := AppendedTilesFollowFromTheRows ProofsOverTiles AStockVerifierReadsThreeLevelsOfTiles AScanOfManyStepsComparesTilesAndRoot
+SERIAL_TESTS    := ^Test($(subst $() ,|,$(PROGRAM_TESTS) $(API_TESTS) $(DAMAGE_TESTS) $(LOG_TESTS) $(TILE_TESTS)))$$
 # Their packages are looked up, so that no test falls between the two runs.
 SERIAL_HOMES     = $(shell grep -rlE --include='*_test.go' '^func $(SERIAL_TESTS:^%$$=%)\b' * | sed -E 's|^|coffer/|; s|/[^/]*$$||' | sort -u | grep -vE '$(SERIAL_PACKAGES)')
-# Three packages at a time, since tests of clusters wait a lot. Garbage is collected as by a node (node/memory.go).
-TEST            := COFFER_TEST_PROGRAM=$(PROGRAM) GOGC=400 GORACE=atexit_sleep_ms=0 $(GO) test -count=1 -vet=off -p 3 -timeout 30m
+# Garbage is collected as by a node (node/memory.go).
+TEST            := COFFER_TEST_PROGRAM=$(PROGRAM) GOGC=400 GORACE=atexit_sleep_ms=0 $(GO) test -count=1 -vet=off -timeout 30m
 
 program:
 	@command -v strace >/dev/null || echo "There is no strace: no node is killed at a chosen system call."
@@ -64,8 +69,8 @@ program:
 	GOGC=400 $(GO) build -tags $(TAGS),rig -ldflags=-w -o $(PROGRAM) .
 
 test: lint program ## Run all tests but the long ones of make faults; concurrent code with the race detector if there is a C compiler.
-	$(TEST) $$($(GO) list ./node/rig ./fsm/... ./... | grep -E '$(SERIAL_PACKAGES)')
-	$(TEST) -run '$(SERIAL_TESTS)' $(SERIAL_HOMES)
+	$(TEST) $(OVERLAP) $$($(GO) list ./node/rig ./fsm/... ./... | grep -E '$(SERIAL_PACKAGES)')
+	$(TEST) $(OVERLAP) -run '$(SERIAL_TESTS)' $(SERIAL_HOMES)
 	@if $(GO) test -race -run '^$$' errors >/dev/null 2>&1; then race=-race; else \
 	  echo "The race detector needs a C compiler: the tests run without it."; fi; \
 	$(TEST) $$race -skip '$(SERIAL_TESTS)' $$($(GO) list ./... | grep -vE '$(SERIAL_PACKAGES)')
