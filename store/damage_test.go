@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"math/rand/v2"
 	"os"
+	"path/filepath"
 	"slices"
 	"sync"
 	"testing"
@@ -319,5 +320,52 @@ func TestCutOffWhileOpen(t *testing.T) {
 	}
 	if flushed == nil || fatal.get() == nil || found == 0 {
 		t.Errorf("flush: %v, Fatal: %v, %d findings", flushed, fatal.get(), found)
+	}
+}
+
+// A key of a branch became a little smaller and still stood in order. bbolt did not find the
+// child's place by it, and the next flush left the child there twice.
+func TestABranchKeyThatIsNotTheFirstOfItsChildIsDamage(t *testing.T) {
+	a := newArchive(t)
+	damaged := slices.Clone(a.file)
+	p := pagesOf(t, a.file)
+	for _, b := range p.verifyBuckets(a.schema, panicOn) {
+		if string(b.name) == a.notes.bucket.name {
+			key, _ := filePage(damaged[int(b.root)*p.size:]).branch(1)
+			key[len(key)-2]--
+		}
+	}
+	if v, err := a.inspect(t, a.place(t, damaged)); v != found {
+		t.Errorf("%s, %v", v, err)
+	}
+}
+
+// However bbolt splits and merges pages, what it writes passes the checks of pages.
+func TestNoTreeThatWasWrittenIsRefused(t *testing.T) {
+	t.Parallel()
+	seed, a := rand.Uint64(), newAtlas(t)
+	random := rand.New(rand.NewPCG(seed, 0))
+	db := a.open(t, filepath.Join(t.TempDir(), "state.db"), 1<<30)
+	defer db.Close()
+	for range longCount(100) {
+		b := db.Begin()
+		for range 3 {
+			from, count, step, removes := random.IntN(2000), random.IntN(2<<random.IntN(11)), 1+random.IntN(2), random.IntN(2) == 0
+			for i := from; i < from+count; i += step {
+				if id := archiveID(i % 2000); removes {
+					a.notes.Delete(b, id)
+				} else {
+					a.notes.Put(b, visit{ID: string(id)})
+				}
+			}
+		}
+		b.Merge()
+		db.Commit(Applied{Index: db.Published() + 1})
+		if err := db.Flush(); err != nil {
+			t.Fatalf("seed %d: %v", seed, err)
+		}
+		v := db.Latest()
+		v.CheckPages(func(err error) { t.Errorf("seed %d: %v", seed, err) })
+		v.Close()
 	}
 }

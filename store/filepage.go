@@ -120,11 +120,12 @@ func (p filePage) key(i int) []byte {
 }
 
 // verifyKeys makes sure that keys ascend, from low up to, but not including,
-// high, where nil is no bound.
+// high, where nil is no bound. The first is low itself: by it bbolt finds the
+// page's place in its parent.
 func (p filePage) verifyKeys(low, high []byte) error {
 	for i := range p.count() {
 		key := p.key(i)
-		if order := bytes.Compare(key, low); order < 0 || order == 0 && i > 0 {
+		if low != nil && bytes.Compare(key, low) != min(i, 1) {
 			return errKeyOrder
 		}
 		low = key
