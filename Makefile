@@ -5,7 +5,7 @@ TAGS    := hashicorpmetrics
 VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
 
 # One set of flags, so that all targets share what is compiled. Tables for a debugger
-# would double the time of each link; stack traces and profiles need none.
+# slow down each of a hundred links; stack traces and profiles need none.
 GIVEN_FLAGS    := $(shell $(GO) env GOFLAGS)
 export GOFLAGS := $(GIVEN_FLAGS) -trimpath -tags=$(TAGS) -gcflags=all=-dwarf=false
 

@@ -14,7 +14,7 @@ import (
 )
 
 // boltStore is raft.db, open for writing. Every change is durable when it returns.
-// bbolt syncs nothing: an append takes one sync here, where bbolt needs two (commitrecord.go).
+// bbolt syncs no commit: an append takes one sync here, where bbolt needs two (commitrecord.go).
 type boltStore struct {
 	*raftboltdb.BoltStore
 	file *os.File     // the one that bbolt has open

@@ -59,7 +59,11 @@ func tryOpenMarked(t *testing.T, content, mark []byte, state uint64) (*storage, 
 	cfg, err := benchmarkConfig(dir).completeForTest()
 	must(t, err)
 	cfg.State = State{Index: state, Term: 2}
-	return openStorage(cfg, testSnapshots{&stateFile{state: cfg.State}}, newFailure(cfg.Fatal), testHooks{})
+	files, err := openStorage(cfg, testSnapshots{&stateFile{state: cfg.State}}, newFailure(cfg.Fatal), testHooks{})
+	if err != nil {
+		must(t, os.RemoveAll(dir)) // one test has tens of thousands refused
+	}
+	return files, err
 }
 
 func TestAnUndamagedFileIsAccepted(t *testing.T) {
