@@ -75,6 +75,9 @@ func newCrashedDir(t testing.TB) *crashedDir {
 	if code, s.report = verifyDir(t, copied); code != VerifyOK {
 		t.Fatalf("exit code %d: %+v", code, s.report)
 	}
+	if !strings.Contains(fmt.Sprint(s.report.Checks), "entries are newer than the state") {
+		t.Errorf("verify is silent about what was not flushed: %+v", s.report.Checks)
+	}
 	return s
 }
 

@@ -296,6 +296,8 @@ func (v *verifier) log(done *Check) error {
 		return err
 	case held.Torn:
 		done.Note = "the last write never finished"
+	case held.Last > applied.Index:
+		done.Note = fmt.Sprintf("%d entries are newer than the state that is verified; the next start applies those that are committed", held.Last-applied.Index)
 	}
 	if held.Last > 0 {
 		done.Rows = held.Last - held.First + 1
