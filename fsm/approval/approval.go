@@ -5,8 +5,6 @@ package approval
 import (
 	"iter"
 
-	"coffer/fsm"
-	"coffer/fsm/identity"
 	"coffer/store"
 )
 
@@ -88,17 +86,3 @@ func All(r store.Reader, tenant string, after store.Cursor) iter.Seq2[store.Curs
 
 // Due visits the wishes that wait, the first to expire first.
 func Due(r store.Reader) iter.Seq2[store.Cursor, Wish] { return byDue.Scan(r, store.All{}, nil) }
-
-// Module is the domain for the list of all domains.
-func Module() fsm.Module {
-	return fsm.Module{
-		Name:   "approval",
-		Tables: []store.Shape{wishes},
-		Commands: []fsm.Handler{
-			fsm.Handle(AskFor, askFor), fsm.Handle(ApproveWish, approve), fsm.Handle(RejectWish, reject), fsm.Handle(ExpireWishes, expire),
-			fsm.Handle(ApproveDanger, approve), fsm.Handle(RejectDanger, reject), fsm.Handle(PrepareAlone, prepareAlone),
-		},
-		Listens:    []fsm.Listener{identity.AccountDeleted.Listen(askerDeleted), fsm.Dangerous.Listen(secondOperator)},
-		Invariants: []fsm.Invariant{{Name: "decisions name who has made them", Check: decisionsWhole}},
-	}
-}

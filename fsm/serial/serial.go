@@ -7,11 +7,6 @@ import (
 	"coffer/store"
 )
 
-// Module is the domain for the list of all domains.
-func Module() fsm.Module {
-	return fsm.Module{Name: "serial", Tables: []store.Shape{counters, aliases, places}}
-}
-
 type counter struct {
 	Name  store.Text `cbor:"1,keyasint"`
 	Count uint64     `cbor:"2,keyasint"`

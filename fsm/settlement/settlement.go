@@ -83,16 +83,6 @@ func AddLine(ctx *fsm.Context, tenant, currency, transaction string) {
 	wallet.AddLine(ctx, transaction, Account(tenant, currency))
 }
 
-// Module is the domain for the list of all domains.
-func Module() fsm.Module {
-	return fsm.Module{
-		Name:       "settlement",
-		Tables:     []store.Shape{creditLimits, deposits},
-		Commands:   []fsm.Handler{fsm.Handle(DepositFunds, deposit), fsm.Handle(ReverseDeposit, reverse)},
-		Invariants: []fsm.Invariant{{Name: "statements add up to settlement balances", Check: statementsAddUp}},
-	}
-}
-
 func statementsAddUp(v *store.View) error {
 	for _, l := range creditLimits.Scan(v, store.All{}, nil) {
 		account, sum := Account(l.Tenant, l.Currency), ledger.Amount(0)

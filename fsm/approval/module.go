@@ -1,0 +1,21 @@
+package approval
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/store"
+)
+
+// Module is the domain for the list of all domains.
+func Module() fsm.Module {
+	return fsm.Module{
+		Name:   "approval",
+		Tables: []store.Shape{wishes},
+		Commands: []fsm.Handler{
+			fsm.Handle(AskFor, askFor), fsm.Handle(ApproveWish, approve), fsm.Handle(RejectWish, reject), fsm.Handle(ExpireWishes, expire),
+			fsm.Handle(ApproveDanger, approve), fsm.Handle(RejectDanger, reject), fsm.Handle(PrepareAlone, prepareAlone),
+		},
+		Listens:    []fsm.Listener{identity.AccountDeleted.Listen(askerDeleted), fsm.Dangerous.Listen(secondOperator)},
+		Invariants: []fsm.Invariant{{Name: "decisions name who has made them", Check: decisionsWhole}},
+	}
+}

@@ -1,0 +1,16 @@
+package settlement
+
+import (
+	"coffer/fsm"
+	"coffer/store"
+)
+
+// Module is the domain for the list of all domains.
+func Module() fsm.Module {
+	return fsm.Module{
+		Name:       "settlement",
+		Tables:     []store.Shape{creditLimits, deposits},
+		Commands:   []fsm.Handler{fsm.Handle(DepositFunds, deposit), fsm.Handle(ReverseDeposit, reverse)},
+		Invariants: []fsm.Invariant{{Name: "statements add up to settlement balances", Check: statementsAddUp}},
+	}
+}
