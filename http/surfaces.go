@@ -14,7 +14,7 @@ import (
 // claims.
 var surfaces = []struct {
 	api     func(api.Services) api.Surface
-	console func(api.Services) console.Part
+	console func(api.Services) console.Part // nil without pages for staff
 }{
 	{aevion.New, aevion.Console},
 	{qash.New, qash.Console},
@@ -42,6 +42,9 @@ func (s *Server) console() api.Surface {
 	o.Reasons = func() []string { return s.options.Reasons(RoleAny) }
 	o.Off = s.off
 	for _, surface := range surfaces {
+		if surface.console == nil {
+			continue
+		}
 		if part := surface.console(o.Services); part.Platform != "" {
 			o.Parts = append(o.Parts, part)
 		}
