@@ -56,17 +56,17 @@ func TestANodeWithoutAVoteCannotLead(t *testing.T) {
 	g := newGroup(t, 3, nil)
 	leader := g.leader()
 	term := leader.Status().Term
-	guest := testPort(t, g.authority, "guest", nil)
-	_, err := leader.AddNonvoter(g.within(10*time.Second), 0, "guest", guest.Addr().String())
+	nonvoter := testPort(t, g.authority, "nonvoter", nil)
+	_, err := leader.AddNonvoter(g.within(10*time.Second), 0, "nonvoter", nonvoter.Addr().String())
 	must(t, err)
-	eventually(t, "all know the guest", func() bool {
-		return !slices.ContainsFunc(g.members, func(m *groupMember) bool { return !m.Membership().has("guest") })
+	eventually(t, "all know the nonvoter", func() bool {
+		return !slices.ContainsFunc(g.members, func(m *groupMember) bool { return !m.Membership().has("nonvoter") })
 	})
 	for _, m := range g.members {
-		if err := g.rule(guest, m); err == nil {
+		if err := g.rule(nonvoter, m); err == nil {
 			t.Errorf("%s obeys a node without a vote", m.id)
 		}
-		if err := g.asker(testCredentials(t, g.authority, "guest"), nil); err != nil {
+		if err := g.asker(testCredentials(t, g.authority, "nonvoter"), nil); err != nil {
 			t.Errorf("%s does not talk with a member: %v", m.id, err)
 		}
 		if s := m.Status(); s.Term != term || s.Leader != leader.id {

@@ -101,20 +101,20 @@ func TestANodeWithoutAVoteChangesNoMembership(t *testing.T) {
 	g := newGroup(t, 3, func(cfg *Config) {
 		cfg.RefuseChange = func(what string, by Requester) []byte { return []byte("once " + by.Node + " may not " + what) }
 	})
-	guest := g.add("node-4")
-	g.start(guest, false)
+	nonvoter := g.add("node-4")
+	g.start(nonvoter, false)
 	leader := g.leader()
-	_, err := leader.AddNonvoter(g.within(10*time.Second), 0, guest.id, guest.address)
+	_, err := leader.AddNonvoter(g.within(10*time.Second), 0, nonvoter.id, nonvoter.address)
 	must(t, err)
-	g.connected(guest)
+	g.connected(nonvoter)
 	ctx := WithRequester(g.within(20*time.Second), Requester{Name: "ann", Node: leader.id})
 	for what, ask := range map[string]func() (uint64, error){
-		"promote node-4":  func() (uint64, error) { return guest.Promote(ctx, 0, guest.id) },
-		"demote node-2":   func() (uint64, error) { return guest.Demote(ctx, 0, "node-2") },
-		"remove node-3":   func() (uint64, error) { return guest.Remove(ctx, 0, "node-3") },
-		"add node-3":      func() (uint64, error) { return guest.AddNonvoter(ctx, 0, "node-3", "127.0.0.1:1") },
-		"add node-5":      func() (uint64, error) { return guest.AddNonvoter(ctx, 0, "node-5", "127.0.0.1:1") },
-		"transfer node-2": func() (uint64, error) { return 0, guest.Transfer(ctx, "node-2") },
+		"promote node-4":  func() (uint64, error) { return nonvoter.Promote(ctx, 0, nonvoter.id) },
+		"demote node-2":   func() (uint64, error) { return nonvoter.Demote(ctx, 0, "node-2") },
+		"remove node-3":   func() (uint64, error) { return nonvoter.Remove(ctx, 0, "node-3") },
+		"add node-3":      func() (uint64, error) { return nonvoter.AddNonvoter(ctx, 0, "node-3", "127.0.0.1:1") },
+		"add node-5":      func() (uint64, error) { return nonvoter.AddNonvoter(ctx, 0, "node-5", "127.0.0.1:1") },
+		"transfer node-2": func() (uint64, error) { return 0, nonvoter.Transfer(ctx, "node-2") },
 	} {
 		if _, err := ask(); !errors.Is(err, ErrNoVote) {
 			t.Errorf("%s: %v", what, err)
@@ -123,7 +123,7 @@ func TestANodeWithoutAVoteChangesNoMembership(t *testing.T) {
 			t.Errorf("not on record: %s", what)
 		}
 	}
-	if _, err := guest.AddNonvoter(ctx, 0, guest.id, guest.address); err != nil {
+	if _, err := nonvoter.AddNonvoter(ctx, 0, nonvoter.id, nonvoter.address); err != nil {
 		t.Errorf("its own address: %v", err)
 	}
 	if got := len(g.voters()); got != 3 {

@@ -87,13 +87,13 @@ func TestOperatorsAreOnTheRecord(t *testing.T) {
 func TestANodeWithoutAVoteTakesNoOrders(t *testing.T) {
 	t.Parallel()
 	c, nodes := hostCluster(t)
-	guest := nodes["node-2"]
+	nonvoter := nodes["node-2"]
 	for _, h := range nodes {
 		defer h.end(t)
 	}
 	change := settings.Update{By: "boss", Changes: []settings.Change{{Name: "QPAYNET_FEE_PPM", Text: "0"}}}
-	forged := guest.requestOf(fsm.Actor{Kind: fsm.Operator, ID: "boss", Node: "node-1"}, settings.UpdateSettings.Name, store.Encode(&change))
-	answer, err := guest.cluster.Propose(t.Context(), forged)
+	forged := nonvoter.requestOf(fsm.Actor{Kind: fsm.Operator, ID: "boss", Node: "node-1"}, settings.UpdateSettings.Name, store.Encode(&change))
+	answer, err := nonvoter.cluster.Propose(t.Context(), forged)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -101,7 +101,7 @@ func TestANodeWithoutAVoteTakesNoOrders(t *testing.T) {
 	if err != nil || !errors.Is(outcome.Rejection, fsm.ErrNoVote) {
 		t.Errorf("a forged command: %+v, %v", outcome, err)
 	}
-	own := operators{t, NewOperator(guest.config.DataDir)}
+	own := operators{t, NewOperator(nonvoter.config.DataDir)}
 	own.ask(403, "node_without_vote", "POST", "/admin/v1/settings", `{"changes":[{"name":"QPAYNET_FEE_PPM","value":"0"}]}`)
 	own.ask(403, "node_without_vote", "POST", "/admin/v1/cluster/promote", `{"nodes":["node-2"]}`)
 	page, err := c.o.Audit(t.Context(), 0)

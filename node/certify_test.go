@@ -13,25 +13,25 @@ func TestTheAuthoritysKeyComesWithAVote(t *testing.T) {
 	for _, h := range nodes {
 		defer h.end(t)
 	}
-	guest := nodes["node-2"]
-	before, err := guest.dir.readSecret(certificateFile)
+	nonvoter := nodes["node-2"]
+	before, err := nonvoter.dir.readSecret(certificateFile)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if guest.lacksCertificate() {
+	if nonvoter.lacksCertificate() {
 		t.Error("a node that has just joined wants another certificate")
 	}
-	if err := guest.askCertificate(); err != nil {
+	if err := nonvoter.askCertificate(); err != nil {
 		t.Fatal(err)
 	}
-	after, err := guest.dir.readSecret(certificateFile)
+	after, err := nonvoter.dir.readSecret(certificateFile)
 	if err != nil || bytes.Equal(before, after) {
 		t.Errorf("the certificate is the old one, %v", err)
 	}
-	if expires, err := guest.rotate(); err != nil || !expires.Equal(guest.port.Expiry()) {
+	if expires, err := nonvoter.rotate(); err != nil || !expires.Equal(nonvoter.port.Expiry()) {
 		t.Errorf("the new certificate does not hold: %v", err)
 	}
-	if guest.dir.has(secretFile(authorityKeyFile)) {
+	if nonvoter.dir.has(secretFile(authorityKeyFile)) {
 		t.Error("a node without a vote has the authority's key")
 	}
 	c.promoteBoth()

@@ -18,7 +18,7 @@ func TestTheClockOfMostVotersIsRight(t *testing.T) {
 	peer := func(id string, offset, roundTrip time.Duration) cluster.Peer {
 		return cluster.Peer{Member: cluster.Member{ID: id, Voter: true}, Status: &cluster.PeerStatus{}, ClockOffset: offset, RoundTrip: roundTrip}
 	}
-	guest := func(id string, offset time.Duration) cluster.Peer {
+	nonvoter := func(id string, offset time.Duration) cluster.Peer {
 		p := peer(id, offset, 0)
 		p.Voter = false
 		return p
@@ -41,8 +41,8 @@ func TestTheClockOfMostVotersIsRight(t *testing.T) {
 		"of two not the leader's":   {[]cluster.Peer{peer("a", 2*s, 0), own, silent}, "b", 0},
 		"of four not one":           {[]cluster.Peer{own, peer("a", 0, 0), peer("c", 0, 0), peer("d", 7*s, 0)}, "a", 0},
 		"of four not the follower":  {[]cluster.Peer{own, peer("a", 0, 0), peer("c", -7*s, 0), peer("d", 7*s, 0)}, "a", 0},
-		"without a vote no say":     {[]cluster.Peer{own, peer("a", 0, 0), peer("c", 0, 0), guest("d", 7*s), guest("e", 7*s), guest("f", 7*s)}, "a", 0},
-		"a guest's own":             {[]cluster.Peer{guest("b", 0), peer("a", 5*s, 0), peer("c", 5*s, 0), peer("d", 5*s, 0)}, "a", -5 * s},
+		"without a vote no say":     {[]cluster.Peer{own, peer("a", 0, 0), peer("c", 0, 0), nonvoter("d", 7*s), nonvoter("e", 7*s), nonvoter("f", 7*s)}, "a", 0},
+		"a nonvoter's own":          {[]cluster.Peer{nonvoter("b", 0), peer("a", 5*s, 0), peer("c", 5*s, 0), peer("d", 5*s, 0)}, "a", -5 * s},
 		"a slow answer is no proof": {[]cluster.Peer{peer("a", 2*s, 4*s), own}, "a", 0},
 		"half of it is":             {[]cluster.Peer{peer("a", 2*s, 2*s), own}, "a", -s},
 	} {
