@@ -102,18 +102,23 @@ func (s *boltStore) commit(listed bool, transaction func() error) error {
 	return s.failed
 }
 
-// finish gives the newest commit its record and makes both durable. One that fails is
-// voided: after a failed sync the page cache shows a restart what the disk may never get.
-func (s *boltStore) finish(listed bool) (err error) {
+// finish makes the newest commit durable. One that fails is voided: after a failed
+// sync the page cache shows a restart what the disk may never get.
+func (s *boltStore) finish(listed bool) error {
 	newest, _, err := s.pages.commits()
 	if err != nil {
 		return err
 	}
-	defer func() {
-		if err != nil {
-			err = errors.Join(fmt.Errorf("finish a commit: %w", err), newest.void(s.file))
-		}
-	}()
+	if err := s.record(newest, listed); err != nil {
+		return errors.Join(fmt.Errorf("finish a commit: %w", err), newest.void(s.file))
+	}
+	older := s.pages.pageSize - newest.offset
+	_, err = s.file.WriteAt(order.AppendUint64(nil, newest.transaction()), older+successorAt)
+	return err
+}
+
+// record writes the record of a commit, durably.
+func (s *boltStore) record(newest *metaPage, listed bool) error {
 	written, err := s.listOrSync(newest, listed)
 	if err != nil {
 		return err

@@ -19,10 +19,14 @@ import (
 //
 // Else the commit before counts, whose pages bbolt never overwrites. The sum is no CRC32C, since
 // entries end in theirs and would cancel much of it.
+//
+// After the sync, the older meta page gets the number of the commit, unsynced: from then on a wrong
+// sum is damage. The next commit overwrites that page anyway, and the newer one is not touched.
 const (
-	sectorSize = 512
-	recordAt   = headerSize + metaSize
-	maxListed  = (sectorSize-recordAt)/8 - 2
+	sectorSize  = 512
+	recordAt    = headerSize + metaSize
+	successorAt = sectorSize - 8
+	maxListed   = (successorAt-recordAt)/8 - 2
 )
 
 // metaPage is a valid one of the two, and stands for a commit.
@@ -35,6 +39,9 @@ func (c *metaPage) root() uint64        { return order.Uint64(c.meta[16:]) }
 func (c *metaPage) freelist() uint64    { return order.Uint64(c.meta[32:]) }
 func (c *metaPage) pages() uint64       { return order.Uint64(c.meta[40:]) }
 func (c *metaPage) transaction() uint64 { return order.Uint64(c.meta[48:]) }
+
+// successor is the transaction that is known to have become durable after this one.
+func (c *metaPage) successor() uint64 { return order.Uint64(c.record[successorAt-recordAt:]) }
 
 // plain tells that there is no record, as bbolt leaves a meta page.
 func (c *metaPage) plain() bool { return len(bytes.TrimLeft(c.record, "\x00")) == 0 }

@@ -8,7 +8,6 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
-	"slices"
 	"testing"
 
 	"github.com/hashicorp/raft"
@@ -75,6 +74,9 @@ func (o *outage) content() []byte {
 // call makes one random change. Entries that were cut off come again, as long as they were.
 func (o *outage) call() {
 	o.synced = o.synced[len(o.synced)-1:]
+	if o.random.IntN(2) == 0 {
+		o.synced[0] = o.content() // with what the call before wrote behind its sync
+	}
 	first, _ := o.bolt.FirstIndex()
 	last, _ := o.bolt.LastIndex()
 	switch choice := o.random.IntN(16); {
@@ -257,26 +259,30 @@ func TestAFileWithoutAWholeCommitIsRefused(t *testing.T) {
 	}
 }
 
-// Damage in the last append looks like a power cut. The watermark tells them apart.
+// A bit flipped in the last append was taken for a power cut, and an acknowledged transfer was gone.
 func TestOnlyAnAppendThatWasNeverAcknowledgedIsRolledBack(t *testing.T) {
 	content, mark := markedLog(t)
 	files, err := tryOpenMarked(t, content, mark, 30)
 	must(t, err)
 	must(t, files.logs.StoreLogs(testLogs(195, 1, 2, 10)))
-	last := testLogs(196, 1, 2, 10)
-	must(t, errors.Join(files.logs.StoreLogs(last), files.close()))
-	content, err = os.ReadFile(filepath.Join(filepath.Dir(files.logs.watermark.file.Name()), fileName))
-	must(t, err)
-	content = bytes.ReplaceAll(content, last[0].Data, slices.Repeat([]byte{0}, len(last[0].Data)))
-	if _, err := tryOpenMarked(t, content, marked(t, logEnd{index: 196, term: 2}), 30); !contains(err, "entries are lost") {
-		t.Errorf("error %v, want a refusal", err)
+	o, last := outage{T: t, bolt: files.bolt.(*boltStore)}, testLogs(196, 1, 2, 10)
+	damaged := func() []byte { return bytes.ReplaceAll(o.content(), last[0].Data, make([]byte, len(last[0].Data))) }
+	var inSync []byte
+	o.bolt.sync = func() error { inSync = damaged(); return nil }
+	must(t, files.logs.StoreLogs(last))
+	if _, err := tryOpen(t, damaged(), 30); !errors.Is(err, errNoCommit) {
+		t.Errorf("raft.db knows that it was synced: error %v, want a refusal", err)
 	}
-	files, err = tryOpenMarked(t, content, marked(t, logEnd{index: 195, term: 2}), 30)
+	must(t, files.close())
+	if _, err := tryOpenMarked(t, inSync, marked(t, logEnd{index: 196, term: 2}), 30); !contains(err, "entries are lost") {
+		t.Errorf("the watermark knows it: error %v, want a refusal", err)
+	}
+	files, err = tryOpenMarked(t, inSync, marked(t, logEnd{index: 195, term: 2}), 30)
 	must(t, err)
 	must(t, errors.Join(files.logs.StoreLogs(last), files.close()))
 }
 
-// FuzzCommitRecord writes anything behind the meta records: the log is as after one of the last two commits.
+// FuzzCommitRecord writes anything behind the meta records: the log is refused, or as it was.
 func FuzzCommitRecord(f *testing.F) {
 	_, content := usedFile(f, 40, 3000)
 	f.Add(true, order.AppendUint64(order.AppendUint64(nil, 1), 5))
@@ -286,8 +292,8 @@ func FuzzCommitRecord(f *testing.F) {
 			at = os.Getpagesize()
 		}
 		copy(changed[at+recordAt:at+sectorSize], record)
-		if held, _, err := inspect(bytes.NewReader(changed), int64(len(changed))); err != nil || held.last() != 34 {
-			t.Errorf("the log ends at %d: %v", held.last(), err)
+		if held, _, err := inspect(bytes.NewReader(changed), int64(len(changed))); err == nil && (held.first != 21 || held.last() != 34) {
+			t.Errorf("log from %d to %d", held.first, held.last())
 		}
 	})
 }

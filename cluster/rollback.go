@@ -26,7 +26,7 @@ func (f *boltFile) chooseCommit() error {
 	if f.legacy = cmp.Or(older, newer).plain(); f.legacy {
 		return nil
 	}
-	if older == nil {
+	if older == nil || older.successor() == newer.transaction() {
 		return errNoCommit
 	}
 	f.commit, f.unfinished, f.torn = older, newer, true
@@ -36,7 +36,7 @@ func (f *boltFile) chooseCommit() error {
 	return errNoCommit
 }
 
-var errNoCommit = errors.New("neither of the last two commits is whole")
+var errNoCommit = errors.New("the last commit that became durable is not whole")
 
 // settleLastCommit leaves the newest meta page of a file, if there is one, finished and
 // durable: the next commit may have to fall back on it. A crash meanwhile changes nothing.
