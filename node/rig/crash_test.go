@@ -178,8 +178,12 @@ func (c *Cluster) killed(tracer string, s scenario, victim *Node, call string, n
 	check(c.t, attached.Start())
 	defer func() {
 		_ = attached.Process.Signal(syscall.SIGTERM) // it ends with what it traces, or lets go of it
-		_ = attached.Wait()                          // its code is that of what it traced
-		text = out.String()
+		// strace waits for good if what it lets go of is dying just then.
+		defer time.AfterFunc(lasts, func() { _ = attached.Process.Kill() }).Stop()
+		_ = attached.Wait() // its code is that of what it traced
+		if text = out.String(); !ended && s.over == nil {
+			ended = victim.dying()
+		}
 	}()
 	Eventually(c.t, "the tracer is attached", func() bool { return strings.Contains(out.String(), "attached") })
 	ctx, cancel := context.WithTimeout(c.t.Context(), 2*lasts)
@@ -244,4 +248,13 @@ func (c *Cluster) restoreVotes() {
 			}
 		}
 	}
+}
+
+// dying tells that a tracer has killed the node in its last moment, and waits for the end.
+func (n *Node) dying() bool {
+	within(lasts, func() bool {
+		_, err := n.Status()
+		return err == nil || !n.Running()
+	})
+	return !n.Running()
 }
