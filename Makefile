@@ -38,7 +38,7 @@ dist: ## Build static programs and Debian packages for amd64 and arm64 into bin/
 PAGES := /http/(console|aevion/pages|vaultspay|vaultspay/cards|virtuoz/staff|mypayverse)
 
 # One package more at a time than there are cores: tests wait for disks and timers.
-OVERLAP = -p $$(($$(getconf _NPROCESSORS_ONLN) + 1))
+OVERLAP = -p $$(($$(getconf _NPROCESSORS_ONLN 2>/dev/null || echo 2) + 1))
 
 check: ## Test domains and API without the race detector: for the daily loop.
 	GOGC=400 $(GO) test -vet=off $(OVERLAP) ./fsm/... ./ledgerchain ./node/architecture $$($(GO) list ./http/... | grep -vE '$(PAGES)$$')
