@@ -77,7 +77,7 @@ func TestAReleaseIsStaticReproducibleAndLicensed(t *testing.T) {
 }
 
 func TestDebianReadsThePackage(t *testing.T) {
-	if !exists("/usr/bin/dpkg-deb") {
+	if _, err := exec.LookPath("dpkg-deb"); err != nil {
 		t.Skip("there is no dpkg-deb")
 	}
 	if err := write(".", built(t)); err != nil {
