@@ -93,8 +93,8 @@ lint: ## Check format, and vet for Linux, macOS and Windows.
 bench: build ## Measure. BENCH="--only P1,P3 --against OTHER/coffer" compares two builds in pairs; --help lists the rest.
 	$(GO) run ./node/bench $(BENCH)
 
-golden: ## Rewrite all goldens; read the diff.
-	$(GO) test ./fsm/modules ./node ./http/contract -run 'Golden|Wire|Permanent|OldLog|API' -update
+golden: ## Rewrite all goldens; read the diff. What is in testdata/releases is never rewritten.
+	$(GO) test ./fsm/modules ./http/contract -run 'Golden|Wire|Permanent|OldLog|API' -update
 	$(GO) test . -run TestScripts/version -update
 
 # Where http/evm/gethtest looks for it: below the cache directory of the user.
