@@ -14,7 +14,7 @@ ifeq ($(shell command -v $(firstword $(shell $(GO) env CC))),)
 export CGO_ENABLED = 0
 endif
 
-.PHONY: help run cluster build dist check program test race lint bench golden geth faults fuzz clients screenshots clean
+.PHONY: help run cluster build dist check program test race lint bench golden geth previous faults fuzz clients screenshots clean
 
 help: ## Show the targets.
 	@grep -hE '^[a-z]+:.*##' $(MAKEFILE_LIST) | sed 's/:.*## /\t/' | expand -t 12
@@ -105,13 +105,25 @@ GETH_DIR     := $(USER_CACHE)/coffer/geth-$(GETH_VERSION)
 geth: ## Build geth once, in about five minutes. Without it the tests on a real chain are skipped.
 	test -x "$(GETH_DIR)/geth" || GOBIN="$(GETH_DIR)" GOFLAGS='$(GIVEN_FLAGS)' CGO_ENABLED=0 $(GO) install -trimpath github.com/ethereum/go-ethereum/cmd/geth@v$(GETH_VERSION)
 
+# The release that shares a cluster with these sources in fault T23. node/rig looks for it there.
+PREVIOUS     := b52b99c
+PREVIOUS_DIR := $(USER_CACHE)/coffer/release-$(PREVIOUS)
+
+previous: ## Build the previous release once, from the history of git, for the mixed cluster of make faults.
+	@test -x "$(PREVIOUS_DIR)/coffer" && exit; \
+	git cat-file -e '$(PREVIOUS)^{commit}' 2>/dev/null || { \
+	  echo "The mixed cluster needs release $(PREVIOUS), and the history of git lacks that commit here: use a full clone, or git fetch --unshallow."; exit 2; }; \
+	mkdir -p "$(PREVIOUS_DIR)" && sources=$$(mktemp -d "$(PREVIOUS_DIR)/sources.XXXXXX") && trap 'rm -rf "$$sources"' EXIT && \
+	git archive $(PREVIOUS) | tar -x -C "$$sources" && cd "$$sources" && \
+	GOGC=400 $(GO) build -buildvcs=false -ldflags "-w -X main.version=$(PREVIOUS)" -o bin/ . && mv bin/coffer "$(PREVIOUS_DIR)/coffer"
+
 # With FAULTS a fault runs as often as it is stated, in lanes: clusters side by side,
 # each renewed after a few rounds. FAULT=T8 picks one fault, COUNT=20 how often, over
 # all lanes, LANES=6 how many lanes instead of the fault's own number, MINUTES=40
 # begins no lap later than that (of each fault; a lap takes one to three minutes),
 # SEED=1 the first seed. Every fault ends with a line "FAULTS ...": counts, violations
 # and figures, also when its time was over. Of a lap that failed the files stay.
-faults: geth ## Long fault loops on every package. FAULT=T8 COUNT=20 MINUTES=40 LANES=6 SEED=1: see above.
+faults: $(if $(filter T23,$(FAULT)),,geth) $(if $(filter-out T23,$(FAULT)),,previous) ## Long fault loops on every package. FAULT=T8 COUNT=20 MINUTES=40 LANES=6 SEED=1: see above.
 	@if [ -n "$(FAULT)" ]; then \
 	  grep -rqE 'func Test$(FAULT)[A-Z]|"$(FAULT)_' --include=*_test.go store cluster node || { echo "there is no fault $(FAULT)"; exit 2; }; \
 	  FAULTS=1 $(GO) test -count=1 -timeout 24h ./store ./cluster ./node ./node/rig -run '^TestFaults$$/^$(FAULT)_|^Test$(FAULT)[A-Z]' -v; \

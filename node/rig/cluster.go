@@ -31,7 +31,8 @@ type Cluster struct {
 	mu   sync.Mutex
 	all  []*Node // Nodes, for clients
 
-	production bool // its nodes serve, and so dial each other without relays
+	production bool   // its nodes serve, and so dial each other without relays
+	program    string // path of the release that further nodes run; empty for the program under test
 }
 
 // host is the loopback network of this process: ports of other tests, and those
@@ -153,7 +154,7 @@ func (c *Cluster) add(place int, flags []string) *Node {
 	n := &Node{
 		ID: fmt.Sprintf("node-%d", c.made), Dir: filepath.Join(c.dir, fmt.Sprintf("n%d", c.made)), place: place,
 		HTTP: c.address(place), Port: fmt.Sprint(host, place+1, ":", c.port+3000), known: fmt.Sprint(host, place+1, ":7001"),
-		t: c.t, flags: flags, env: c.env,
+		t: c.t, flags: flags, env: c.env, program: c.program,
 	}
 	if c.production {
 		n.verb, n.known = "serve", n.Port
@@ -202,8 +203,8 @@ func (c *Cluster) Join(flags ...string) *Node {
 		place, c.free = c.free[0], c.free[1:]
 	}
 	n := c.add(place, flags)
-	token := strings.TrimSpace(mustRun(c.t, "token", "create", "--data-dir", leader.Dir, "--node-id", n.ID))
-	mustRun(c.t, "join", "--data-dir", n.Dir, "--token", token, "--peer", leader.Port, "--cluster-addr", n.known, "--node-id", n.ID)
+	token := strings.TrimSpace(mustRunProgram(c.t, leader.executable(), "token", "create", "--data-dir", leader.Dir, "--node-id", n.ID))
+	mustRunProgram(c.t, n.executable(), "join", "--data-dir", n.Dir, "--token", token, "--peer", leader.Port, "--cluster-addr", n.known, "--node-id", n.ID)
 	return n
 }
 

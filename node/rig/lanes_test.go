@@ -101,16 +101,25 @@ func (s *longRun) lap(t *testing.T, lap, count int) {
 		}
 		s.done += count
 	}()
-	c := Prepare(t, drained...)
-	if s.fault.stock {
-		c.setEnv("COFFER_TEST_READS=stock")
-	}
-	c.begin()
+	c := s.fault.cluster(t)
 	l = NewLoad(t, c, seed)
 	l.Pace, l.Tolerant = s.fault.pace, s.fault.stock
 	defer l.Stop()
 	s.fault.inflict(t, c, l, randomOf(seed), count)
 	c.Finish(l)
+}
+
+// cluster starts the cluster of one lap.
+func (f fault) cluster(t *testing.T) *Cluster {
+	if f.found != nil {
+		return f.found(t)
+	}
+	c := Prepare(t, drained...)
+	if f.stock {
+		c.setEnv("COFFER_TEST_READS=stock")
+	}
+	c.begin()
+	return c
 }
 
 // firstSeed is the seed of the first lap of every fault; SEED repeats a run.

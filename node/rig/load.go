@@ -69,6 +69,7 @@ type Counts struct {
 	Stale                  int // linearizable reads that missed an acknowledged write
 	Chapters               int // histories checked
 	Dropped                int // connections that ended without an answer
+	Unsent                 int // sendings that found nobody listening
 }
 
 // Write is one request, from its first sending to its last answer.
@@ -261,6 +262,8 @@ func (l *Load) send(ctx context.Context, n *Node, w *Write) bool {
 			if !errors.As(err, &refused) || !refused.Timeout() {
 				l.Counts.Dropped++
 			}
+		} else {
+			l.Counts.Unsent++
 		}
 		return false
 	case r.status == http.StatusServiceUnavailable && r.doubtful():

@@ -34,6 +34,8 @@ type Node struct {
 	env    []string // variables beside those of every node
 	prefix []string // what the program is started with, such as a tracer
 	run    *process
+
+	program string // path of the release that it runs; empty for the program under test
 }
 
 // process is one life of a node.
@@ -91,7 +93,7 @@ func (n *Node) Launch(flags ...string) {
 		arguments = append(arguments, "--cluster-advertise", n.known)
 	}
 	arguments = append(append(arguments, n.flags...), flags...)
-	line := append(append(append([]string{}, n.prefix...), Program(n.t)), arguments...)
+	line := append(append(append([]string{}, n.prefix...), n.executable()), arguments...)
 	p := &process{command: exec.Command(line[0], line[1:]...), ended: make(chan struct{})}
 	p.command.Env = append([]string{"PATH=" + os.Getenv("PATH"), "COFFER_TEST_RELAY=" + n.relay}, append(unlimited, n.env...)...)
 	p.command.Stderr, p.command.Stdout = &p.log, &p.log
@@ -104,6 +106,15 @@ func (n *Node) Launch(flags ...string) {
 		_ = p.command.Wait() // ProcessState says how it ended
 		close(p.ended)
 	}()
+}
+
+// executable is the path of the program that the node starts next.
+func (n *Node) executable() string {
+	n.t.Helper()
+	if n.program != "" {
+		return n.program
+	}
+	return Program(n.t)
 }
 
 // Start launches the process and waits until it is ready.

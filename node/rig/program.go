@@ -67,7 +67,13 @@ func Program(t testing.TB) string {
 // Run runs a verb of the program to its end and returns exit code and output.
 func Run(t testing.TB, arguments ...string) (code int, output string) {
 	t.Helper()
-	command := exec.Command(Program(t), arguments...)
+	return runProgram(t, Program(t), arguments...)
+}
+
+// runProgram is Run for the program at a path, such as an earlier release.
+func runProgram(t testing.TB, path string, arguments ...string) (code int, output string) {
+	t.Helper()
+	command := exec.Command(path, arguments...)
 	command.Env = []string{"PATH=" + os.Getenv("PATH")}
 	out, err := command.CombinedOutput()
 	if command.ProcessState == nil {
@@ -80,7 +86,13 @@ func Run(t testing.TB, arguments ...string) (code int, output string) {
 // mustRun runs a verb that has to succeed.
 func mustRun(t testing.TB, arguments ...string) string {
 	t.Helper()
-	code, out := Run(t, arguments...)
+	return mustRunProgram(t, Program(t), arguments...)
+}
+
+// mustRunProgram is mustRun for the program at a path.
+func mustRunProgram(t testing.TB, path string, arguments ...string) string {
+	t.Helper()
+	code, out := runProgram(t, path, arguments...)
 	if code != 0 {
 		t.Fatalf("coffer %s: exit code %d\n%s", strings.Join(arguments, " "), code, out)
 	}
