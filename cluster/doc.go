@@ -9,6 +9,7 @@
 //   - transport.go: heartbeats run on raft's main goroutine, because beside it they change term and state under a leader.
 //   - votestore.go: a vote is one value on disk, so a crash cannot pair a new term with an old candidate.
 //   - watermark.go, pages.go: the end of the log is noted beside raft.db, whose pages are judged before bbolt sees them.
+//   - termbounds.go: so are its newest changes of term, so that entries which were cut off cannot return unnoticed.
 //   - bolt.go, commitrecord.go, rollback.go: an append takes one sync; a commit that a power cut has torn does not count.
 //   - stickiness.go: a leader that is silent does not keep its follower from granting a vote.
 //   - logstore.go: every entry carries checksums, the log never has a hole, a failed or hung disk ends the process.

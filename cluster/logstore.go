@@ -89,8 +89,7 @@ func (s *logStore) StoreLogs(logs []*raft.Log) error {
 		if err := s.inner.StoreLogs(batch); err != nil {
 			return err
 		}
-		newest := logs[len(logs)-1]
-		return s.watermark.raise(logEnd{index: newest.Index, term: newest.Term})
+		return s.watermark.advance(logs)
 	})
 	clear(s.sealed) // do not keep the entries' data alive
 	if err != nil {

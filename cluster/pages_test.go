@@ -29,6 +29,9 @@ func pastOf(t *testing.T, random *rand.Rand, dir string, calls, largest int, loo
 			must(t, files.votes.SetUint64([]byte(keyCurrentTerm), elections+uint64(call)))
 		case choice < 3 && last > 0: // after a snapshot
 			must(t, files.logs.DeleteRange(first, first+random.Uint64N(last-first+1)))
+			if _, left, _ := files.logs.measure(); left == 0 {
+				term++ // the indexes begin again, and raft never gives two entries one index and term
+			}
 		case choice < 5 && last > 0: // of another leader
 			must(t, files.logs.DeleteRange(last-random.Uint64N(min(last-first+1, 1<<random.IntN(10))), last))
 			term++
@@ -124,6 +127,38 @@ func TestT14EveryFlippedBitOfTheTreeIsNoticed(t *testing.T) {
 	}
 	if flips == 0 {
 		t.Errorf("seed %d: nothing was flipped", seed)
+	}
+}
+
+// The past of this seed ends with a cut from 502 to 463 entries. One flipped bit in the number of the last leaf then
+// named a free leaf that ends with entry 464. bbolt places pages by chance, so every number is tried.
+func TestAFlippedPageNumberDoesNotUndoACut(t *testing.T) {
+	t.Parallel()
+	const seed, calls = 7455484923082807443, 20
+	var content, mark []byte
+	pastOf(t, rand.New(rand.NewPCG(seed, 0)), t.TempDir(), calls, 9, func(files *storage, call int) {
+		if call == calls-1 {
+			content, mark = filesOf(t, files)
+		}
+	})
+	f, err := openBoltFile(bytes.NewReader(content), int64(len(content)))
+	must(t, err)
+	want, err := f.log()
+	must(t, err)
+	root := order.Uint64(rawPage(content[int64(f.root)*f.pageSize:]).value([]byte(bucketLog)))
+	branch, longer := rawPage(content[int64(root)*f.pageSize:]), 0
+	for id := range f.pages {
+		order.PutUint64(branch.element(branch.count() - 1)[8:], id)
+		held, lied := accepts(t, content, mark, want)
+		if lied {
+			t.Errorf("with page %d as the last leaf a log to %d was accepted for one to %d", id, held.last(), want.last())
+		}
+		if held.last() > want.last() {
+			longer++
+		}
+	}
+	if longer == 0 {
+		t.Error("no free page holds an entry that was cut off: the test proves nothing")
 	}
 }
 

@@ -93,14 +93,20 @@ func (s *storage) reaches(dir string) error {
 	if end.exact && last > end.index {
 		return refuse(nil, "the log ends at entry %d but was cut at entry %d: the log is an older one", last, end.index)
 	}
-	if end.term == 0 || end.index < first {
-		return nil
+	bounds, err := readTermBounds(dir)
+	if err != nil {
+		return err
 	}
-	switch term, err := s.logs.termAt(end.index); {
-	case err != nil:
-		return refuse(err, "the log is damaged at entry %d", end.index)
-	case term != end.term:
-		return refuse(nil, "entry %d has term %d but had term %d: the log is an older one", end.index, term, end.term)
+	for _, known := range append(termBounds{end}, bounds.upTo(end.index)...) {
+		if known.term == 0 || known.index < first {
+			continue
+		}
+		switch term, err := s.logs.termAt(known.index); {
+		case err != nil:
+			return refuse(err, "the log is damaged at entry %d", known.index)
+		case term != known.term:
+			return refuse(nil, "entry %d has term %d but had term %d: the log is an older one", known.index, term, known.term)
+		}
 	}
 	return nil
 }

@@ -8,6 +8,8 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+
+	"github.com/hashicorp/raft"
 )
 
 const (
@@ -30,14 +32,21 @@ type logEnd struct {
 // cut may leave an older one, which shows less and never too much.
 //
 // Entries that were cut off stay in free pages, where a damaged page number can find them. So from a cut to the next append
-// the watermark is exact. After that the term of the newest entry tells the two logs apart.
+// the watermark is exact. After that their terms tell the two logs apart (termbounds.go).
 type watermark struct {
 	file *os.File
 	cut  *logEnd // not nil while the disk may hold an exact end; guarded by logStore.appending
+
+	end    logEnd // what was noted last; guarded like cut, as are the bounds
+	bounds termBounds
 }
 
 func openWatermark(dir string) (*watermark, error) {
 	end, err := readWatermark(dir)
+	if err != nil {
+		return nil, err
+	}
+	bounds, err := readTermBounds(dir)
 	if err != nil {
 		return nil, err
 	}
@@ -46,7 +55,7 @@ func openWatermark(dir string) (*watermark, error) {
 		return nil, fmt.Errorf("open the log's watermark: %w", err)
 	}
 	// Whatever was read, the disk may hold an exact end: the last process may have died in release, before the sync.
-	return &watermark{file: file, cut: &end}, nil
+	return &watermark{file: file, cut: &end, end: end, bounds: bounds}, nil
 }
 
 // readWatermark returns what was noted, the zero end for nothing or for a watermark that cannot be read.
@@ -74,6 +83,16 @@ func readWatermark(dir string) (end logEnd, err error) {
 	return logEnd{binary.BigEndian.Uint64(numbers), binary.BigEndian.Uint64(numbers[8:]), title == cutTitle}, nil
 }
 
+// advance notes entries that were appended, once they are durable. Without a file it does nothing.
+func (m *watermark) advance(logs []*raft.Log) error {
+	if m == nil {
+		return nil
+	}
+	m.bounds = m.bounds.extend(m.end, logs)
+	newest := logs[len(logs)-1]
+	return m.raise(logEnd{index: newest.Index, term: newest.Term})
+}
+
 // raise notes the newest entry once it is durable. Without a file it does nothing.
 func (m *watermark) raise(end logEnd) error {
 	if m == nil {
@@ -83,9 +102,12 @@ func (m *watermark) raise(end logEnd) error {
 	if end.exact {
 		title = cutTitle
 	}
-	mark := binary.BigEndian.AppendUint64(append(make([]byte, 0, watermarkSize), title...), end.index)
+	mark := binary.BigEndian.AppendUint64(append(make([]byte, 0, sectorSize), title...), end.index)
 	mark = binary.BigEndian.AppendUint64(mark, end.term)
 	mark = binary.BigEndian.AppendUint32(mark, crc32.Checksum(mark, castagnoli))
+	if m.end = end; end.term != 0 { // an end without a term fits other logs too, so no bounds are tied to it
+		mark = m.bounds.appendTo(mark)
+	}
 	if _, err := m.file.WriteAt(mark, 0); err != nil {
 		return fmt.Errorf("note the end of the raft log: %w", err)
 	}
@@ -97,7 +119,7 @@ func (m *watermark) lower(last uint64) error {
 	if m == nil {
 		return nil
 	}
-	m.cut = nil
+	m.cut, m.bounds = nil, m.bounds.upTo(last)
 	return m.persist(logEnd{index: last})
 }
 
