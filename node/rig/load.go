@@ -105,7 +105,9 @@ func NewLoad(t testing.TB, c *Cluster, seed uint64) *Load {
 	l.end = func() {}
 	t.Cleanup(l.Stop)
 	n := c.Leader()
-	l.token = must[struct{ Token string }](t, l.client, n, call{method: "POST", path: "/api/auth/register",
+	patient := newClient(Patience) // hashing a password takes seconds when many clusters share the cores
+	defer patient.http.CloseIdleConnections()
+	l.token = must[struct{ Token string }](t, patient, n, call{method: "POST", path: "/api/auth/register",
 		body: fmt.Appendf(nil, `{"email":"customer%d@example.org","password":%q}`, seed, password)}).Token
 	for i := range l.wallets {
 		l.wallets[i] = must[struct{ ID string }](t, l.client, n, call{method: "POST", path: "/api/qpaynet/wallets", token: l.token,
