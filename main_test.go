@@ -81,6 +81,7 @@ func TestScripts(t *testing.T) {
 			env.Values[stageKey{}] = &stage{nodes: map[string]*background{}}
 			docs, err := filepath.Abs("docs")
 			env.Setenv("DOCS", docs)
+			env.Setenv("COFFER_ISOLATED", "1")
 			return errors.Join(err, useProgram(env))
 		},
 		Condition: func(name string) (bool, error) {

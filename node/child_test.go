@@ -94,7 +94,7 @@ func launch(t testing.TB, dir string, environment []string, args ...string) *chi
 	}
 	c := &child{t: t, dir: dir, log: &record{ready: make(chan struct{})}, ended: make(chan struct{})}
 	c.cmd = exec.Command(path, append([]string{"dev", "--data-dir", dir, "--http-addr", "127.0.0.1:0"}, args...)...)
-	c.cmd.Env = append([]string{"PATH=" + os.Getenv("PATH"), "HOME=" + scratch}, environment...)
+	c.cmd.Env = append([]string{"PATH=" + os.Getenv("PATH"), "HOME=" + scratch, "COFFER_ISOLATED=1"}, environment...)
 	c.cmd.Stderr = c.log
 	if err := c.cmd.Start(); err != nil {
 		t.Fatal(err)

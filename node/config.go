@@ -49,6 +49,8 @@ type Config struct {
 
 	// Probation is for rehearsals and tests: a cluster that nobody can bring up in seconds is not rehearsed.
 	Probation time.Duration `name:"probation" env:"COFFER_PROBATION" default:"10s" hidden:"" help:"How long a node must be healthy before it may vote. Shorter only in rehearsals."`
+	// Isolated is for rehearsals and tests too: their webhooks, chains and alerts name hosts that must never be called.
+	Isolated bool `name:"isolated" env:"COFFER_ISOLATED" hidden:"" help:"Make HTTP calls to loopback addresses only, and ask no name server for them."`
 
 	Mode        string            `kong:"-"` // settings.Development or settings.Production
 	Secrets     Secrets           `kong:"-"`

@@ -50,7 +50,7 @@ func host(t testing.TB, dir string, change ...func(*Config)) (*hosted, error) {
 	h := &hosted{log: &journalled{}}
 	h.code.Store(-1)
 	c := Config{
-		DataDir: dir, HTTPAddr: "127.0.0.1:0", Version: "test", Strict: true, AccessLog: false,
+		DataDir: dir, HTTPAddr: "127.0.0.1:0", Isolated: true, Version: "test", Strict: true, AccessLog: false,
 		FlushBytes: 1 << 30, FlushEvery: time.Minute, LogBudget: 1 << 30,
 		Logger: slog.New(slog.NewJSONHandler(h.log, nil)),
 		Exit:   func(code int) { h.code.CompareAndSwap(-1, int64(code)) },

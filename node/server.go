@@ -106,10 +106,19 @@ func (n *Node) services() (api.Services, error) {
 		services.Proposer = n.recent.KeepCalls(services.Proposer)
 	}
 	private := api.Settings(services, func(v *store.View) bool { return settings.PrivateTargets.Of(v) })
-	n.egress = egress.New(egress.Options{Private: func() bool { return *private() }})
+	n.egress = n.newEgress(func() bool { return *private() })
 	services.Egress = n.egress
 	n.openRail(services)
 	return services, nil
+}
+
+// newEgress makes a client for calls to others. That of an isolated node reaches this machine alone.
+func (n *Node) newEgress(private func() bool) *http.Client {
+	o := egress.Options{Private: private}
+	if n.config.Isolated {
+		o.Dial = egress.Fence(egress.Loopback)
+	}
+	return egress.New(o)
 }
 
 // secret is one of those that surfaces ask for by their names.

@@ -10,7 +10,6 @@ import (
 	"coffer/fsm/checkpoint"
 	"coffer/fsm/settings"
 	"coffer/http/admin"
-	"coffer/http/egress"
 	"coffer/ledgerchain"
 	"coffer/node/task"
 	"coffer/node/witness"
@@ -21,7 +20,7 @@ const witnessPatience = 5 * time.Second
 
 // cosignatures is the work of asking witnesses. Only operators name them, so they may be in a private network.
 func (n *Node) cosignatures() task.Task {
-	client := egress.New(egress.Options{Private: func() bool { return true }})
+	client := n.newEgress(func() bool { return true })
 	client.Timeout = witnessPatience
 	return witness.Collector{Client: client, Tiles: new(ledgerchain.TileCache), Logger: n.logger, Alert: n.alert}.Task()
 }

@@ -67,7 +67,7 @@ func walkClosed(t *testing.T, c *apiContract) {
 func dyingNode(t *testing.T, dir string, exit func(code int)) *node.Node {
 	t.Helper()
 	c := node.Config{
-		DataDir: dir, HTTPAddr: "127.0.0.1:0", Strict: true, Version: "test", Logger: apiLog(t),
+		DataDir: dir, HTTPAddr: "127.0.0.1:0", Isolated: true, Strict: true, Version: "test", Logger: apiLog(t),
 		FlushBytes: 64 << 20, FlushEvery: time.Minute, LogBudget: 1 << 30, Exit: exit,
 	}
 	err := c.Complete(settings.Development, func(name string) (string, bool) {

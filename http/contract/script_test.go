@@ -174,7 +174,7 @@ func startAPIIn(t testing.TB, dir string, environment map[string]string, changes
 	c := node.Config{
 		PasswordCost: secret.Cost{MemoryKiB: 256, Passes: 1, Threads: 1},
 
-		DataDir: dir, HTTPAddr: "127.0.0.1:0", Strict: true, Version: "test", Logger: apiLog(t),
+		DataDir: dir, HTTPAddr: "127.0.0.1:0", Isolated: true, Strict: true, Version: "test", Logger: apiLog(t),
 		FlushBytes: 64 << 20, FlushEvery: time.Minute, LogBudget: 1 << 30,
 		TrustProxy: environment["AEVION_TRUST_PROXY"] == "1",
 		Exit:       func(code int) { t.Errorf("the node ends the process with code %d", code) },

@@ -33,6 +33,8 @@ type Options struct {
 	Private func() bool
 	// Resolver looks names up; nil for that of the system.
 	Resolver *net.Resolver
+	// Dial makes the connections, such as within a Fence; nil leaves that to the guarded dialer.
+	Dial Dial
 }
 
 // New makes a client that checks each address when it is dialled: no later answer of
@@ -44,11 +46,17 @@ func New(o Options) *http.Client {
 			return guard(o.Private()).Safe(network, address, c)
 		},
 	}
+	dial := dialer.DialContext
+	if o.Dial != nil {
+		dial = func(ctx context.Context, network, address string) (net.Conn, error) {
+			return o.Dial(ctx, *dialer, network, address)
+		}
+	}
 	return &http.Client{
 		Timeout:       Timeout,
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 		Transport: limited{&http.Transport{
-			DialContext: dialer.DialContext, TLSHandshakeTimeout: dialTimeout, MaxResponseHeaderBytes: MaxHeaders,
+			DialContext: dial, TLSHandshakeTimeout: dialTimeout, MaxResponseHeaderBytes: MaxHeaders,
 			MaxIdleConnsPerHost: idlePerHost, IdleConnTimeout: idleTimeout,
 			DisableCompression: true, // a small answer stays small
 		}},

@@ -44,12 +44,13 @@ func TestInnerAddressesAreNotCalled(t *testing.T) {
 	inner := httptest.NewServer(http.NotFoundHandler())
 	defer inner.Close()
 	_, port, _ := net.SplitHostPort(inner.Listener.Addr().String())
+	c := fenced(t, egress.Options{Private: always(false)}, inner)
 	for _, host := range []string{
 		"127.0.0.1", "127.9.9.9", "localhost", "0.0.0.0", "[::]", "[::1]", "[::ffff:127.0.0.1]", "[::ffff:7f00:1]", "[64:ff9b::7f00:1]", "[2002:7f00:1::]",
 		"10.0.0.1", "172.16.0.1", "192.168.0.1", "100.64.0.1", "169.254.169.254", "[fe80::1]", "[fd00:ec2::254]", "224.0.0.1", "[ff02::1]", "255.255.255.255",
 		"2130706433", "0x7f000001",
 	} {
-		got := ask(t, egress.New(egress.Options{Private: always(false)}), "http://"+host+":"+port)
+		got := ask(t, c, "http://"+host+":"+port)
 		if got != "address not allowed" && got != "host not found" {
 			t.Errorf("%s: %s", host, got)
 		}
@@ -60,7 +61,7 @@ func TestOperatorsMayOpenPrivateNetworks(t *testing.T) {
 	inner := httptest.NewServer(http.NotFoundHandler())
 	defer inner.Close()
 	var open atomic.Bool
-	c := egress.New(egress.Options{Private: open.Load})
+	c := fenced(t, egress.Options{Private: open.Load}, inner)
 	if got := ask(t, c, inner.URL); got != "address not allowed" {
 		t.Error(got)
 	}
@@ -86,10 +87,10 @@ func TestANameCannotChangeItsMind(t *testing.T) {
 	if err != nil || looked[0] != "198.41.0.4" {
 		t.Fatal(looked, err)
 	}
-	if got := ask(t, egress.New(egress.Options{Private: always(false), Resolver: names}), "http://shop.example:"+port); got != "address not allowed" {
+	if got := ask(t, fenced(t, egress.Options{Private: always(false), Resolver: names}, inner), "http://shop.example:"+port); got != "address not allowed" {
 		t.Error(got)
 	}
-	if got := ask(t, egress.New(egress.Options{Private: always(true), Resolver: names}), "http://shop.example:"+port); got != "404 Not Found" {
+	if got := ask(t, fenced(t, egress.Options{Private: always(true), Resolver: names}, inner), "http://shop.example:"+port); got != "404 Not Found" {
 		t.Error("the name does not lead to the server:", got)
 	}
 }
@@ -147,7 +148,7 @@ func TestRedirectsProxiesAndLongAnswersLeadNowhere(t *testing.T) {
 		}
 	}))
 	defer target.Close()
-	c := egress.New(egress.Options{Private: always(true)})
+	c := fenced(t, egress.Options{Private: always(true)}, target)
 	for path, want := range map[string]string{"/redirect": "307 Temporary Redirect", "/headers": "connection failed", "/hangs": "no answer in time"} {
 		if got := ask(t, c, target.URL+path); got != want {
 			t.Errorf("%s: %s", path, got)
@@ -171,7 +172,7 @@ func TestCertificatesAreVerified(t *testing.T) {
 	target := httptest.NewTLSServer(http.NotFoundHandler())
 	defer target.Close()
 	target.Config.ErrorLog = nil
-	if got := ask(t, egress.New(egress.Options{Private: always(true)}), target.URL); got != "certificate not valid" {
+	if got := ask(t, fenced(t, egress.Options{Private: always(true)}, target), target.URL); got != "certificate not valid" {
 		t.Error(got)
 	}
 }

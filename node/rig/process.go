@@ -95,7 +95,7 @@ func (n *Node) Launch(flags ...string) {
 	arguments = append(append(arguments, n.flags...), flags...)
 	line := append(append(append([]string{}, n.prefix...), n.executable()), arguments...)
 	p := &process{command: exec.Command(line[0], line[1:]...), ended: make(chan struct{})}
-	p.command.Env = append([]string{"PATH=" + os.Getenv("PATH"), "COFFER_TEST_RELAY=" + n.relay}, append(unlimited, n.env...)...)
+	p.command.Env = append([]string{"PATH=" + os.Getenv("PATH"), "COFFER_ISOLATED=1", "COFFER_TEST_RELAY=" + n.relay}, append(unlimited, n.env...)...)
 	p.command.Stderr, p.command.Stdout = &p.log, &p.log
 	p.command.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	if err := p.command.Start(); err != nil {

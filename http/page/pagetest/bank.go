@@ -46,7 +46,7 @@ func Open(t *testing.T, variables ...string) *Bank {
 func OpenAt(t *testing.T, clock func() time.Time, variables ...string) *Bank {
 	t.Helper()
 	c := node.Config{
-		DataDir: t.TempDir(), HTTPAddr: "127.0.0.1:0", Version: "test", Strict: true, Logger: slog.New(slog.DiscardHandler),
+		DataDir: t.TempDir(), HTTPAddr: "127.0.0.1:0", Isolated: true, Version: "test", Strict: true, Logger: slog.New(slog.DiscardHandler),
 		FlushBytes: 64 << 20, FlushEvery: time.Minute, LogBudget: 1 << 30, Clock: clock, PasswordCost: secret.Cost{MemoryKiB: 256, Passes: 1, Threads: 1},
 		Exit: func(code int) { t.Errorf("the node ends the process with code %d", code) },
 	}
