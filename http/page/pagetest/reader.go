@@ -25,6 +25,9 @@ const noBreak = "\u00a0"
 // rest of its start. The first two features are those that chromedp disables.
 var withoutOwnPages = chromedp.Flag("disable-features", "Translate,BlinkGenPropertyTrees,WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,PreloadTopChromeWebUI")
 
+// withoutOtherHosts keeps a page that names another host from reaching it.
+var withoutOtherHosts = chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1")
+
 // Reader is a person with a browser. Pages are read, filled in and pressed by the words
 // that they show.
 type Reader struct {
@@ -36,7 +39,7 @@ type Reader struct {
 // does wrong by itself: an exception, a call to another host, or something that its policy forbids.
 func NewReader(t *testing.T) *Reader {
 	t.Helper()
-	ctx, stop := chromedp.NewContext(t.Context(), chromedp.WithAllocatorOptions(chromedp.NoSandbox, withoutOwnPages), chromedp.WithListener(func(event any) {
+	ctx, stop := chromedp.NewContext(t.Context(), chromedp.WithAllocatorOptions(chromedp.NoSandbox, withoutOwnPages, withoutOtherHosts), chromedp.WithListener(func(event any) {
 		switch event := event.(type) {
 		case *runtime.EventExceptionThrown:
 			t.Errorf("the page throws %s", event.ExceptionDetails.Exception.Description)
