@@ -5,12 +5,13 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/hashicorp/go-metrics"
+	metrics "github.com/hashicorp/go-metrics/compat"
 )
 
 // Saturation is how busy raft's two goroutines were when they last said so: 0 for idle, 1 for always at work. A goroutine
 // speaks once a second while there is something to do. Raft reports per process: several nodes in one share the values.
-// Nil is for never; the program must be built with the tag hashicorpmetrics.
+// Nil is for never. Raft reports to one of two libraries, which the build tag hashicorpmetrics chooses; package compat
+// is the same one either way.
 type Saturation struct{ Main, Machine *float64 }
 
 // Saturations returns what raft has said last in this process.

@@ -1,12 +1,10 @@
-//go:build hashicorpmetrics
-
 package cluster
 
 import (
 	"fmt"
 	"testing"
 
-	"github.com/hashicorp/go-metrics"
+	metrics "github.com/hashicorp/go-metrics/compat"
 )
 
 func TestRaftSaysHowBusyItIs(t *testing.T) {
