@@ -134,10 +134,15 @@ func (a *area) list(c *api.Call, _ api.Empty) (out Settings, err error) {
 			if s.Shown != "" {
 				value = people.Text(s.Shown)
 			}
-			out.Settings = append(out.Settings, Setting{
+			shown := Setting{
 				Name: s.Setting.Name, Value: value, Default: s.Setting.Default(mode), Origin: s.Origin,
 				SetAt: api.Time(s.At), Doc: s.Setting.Doc, Danger: s.Setting.Danger(),
-			})
+			}
+			out.Settings = append(out.Settings, shown)
+			if s.Setting.Former != "" { // older programs look for a setting in this list
+				shown.Name, shown.Doc = s.Setting.Former, "the former name of "+s.Setting.Name
+				out.Settings = append(out.Settings, shown)
+			}
 		}
 		return nil
 	})
@@ -162,6 +167,7 @@ type Updated struct {
 
 // hidden is one change as it may enter the log.
 func (a *area) hidden(ctx context.Context, wanted Change) (settings.Change, error) {
+	wanted.Name = settings.PresentName(wanted.Name)
 	s, known := settings.Find(wanted.Name)
 	if wanted.Value == nil || !known {
 		return settings.Change{Name: wanted.Name, Reset: wanted.Value == nil}, nil // the command refuses unknown names
