@@ -58,7 +58,8 @@ func New(s api.Services) api.Surface {
 	surface.Areas = append([]api.Area{platform.New(), pages.New(), auth.New(s, tokens), qpaynet.New(s, merchants), qmaskcard.New(s), ztide.New(s), qgood.New(s), qchaingov.New(s)}, veilnetx.New(s)...)
 	for i := range surface.Areas {
 		area := &surface.Areas[i]
-		area.Envelope = wire.Envelope{Legacy: func() bool { return values().legacy }}
+		envelope := wire.Envelope{Legacy: func() bool { return values().legacy }, Prefix: area.Prefix}
+		area.Envelope, area.Codec, area.SpacesInKeys = envelope, api.Codec{Open: envelope.Open}, true
 		area.Origins = func(origin string) string { return values().origin(origin) }
 		area.Codes = withShared(area.Codes)
 	}

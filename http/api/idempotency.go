@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
+	"strings"
 	"sync"
 
 	"coffer/fsm"
@@ -15,7 +16,10 @@ const headerKey = "Idempotency-Key"
 // maxKey is the longest idempotency key, in characters.
 const maxKey = 255
 
-const reasonKey = "must be 1 to 255 visible ASCII characters, once"
+const (
+	reasonKey           = "must be 1 to 255 visible ASCII characters, once"
+	reasonKeyWithSpaces = "must be 1 to 255 printable ASCII characters, once"
+)
 
 // Idempotent tells that a route of the area honours Idempotency-Key. On a public
 // one nobody knows whose key it is.
@@ -24,12 +28,16 @@ func (a *Area) Idempotent(r Route) bool { return r.Writes() && !r.Spec.Auth.Publ
 // readKey reads the idempotency key of a route that honours one. Callers without a
 // credential have none in common.
 func (c *Call) readKey() *Problem {
-	values, given := c.request.Header[headerKey]
-	if !given || !c.target.keyed || c.actor.Kind == fsm.Anonymous {
+	values := c.request.Header[headerKey]
+	if len(values) == 0 || !c.target.keyed || c.actor.Kind == fsm.Anonymous {
 		return nil
 	}
-	if len(values) != 1 || !isKey(values[0]) {
-		return badRequest(headerKey, reasonKey, nil)
+	visible, reason := values[0], reasonKey
+	if c.area.SpacesInKeys {
+		visible, reason = strings.ReplaceAll(visible, " ", "_"), reasonKeyWithSpaces
+	}
+	if len(values) != 1 || !isKey(visible) {
+		return badRequest(headerKey, reason, nil)
 	}
 	c.key = values[0]
 	return nil

@@ -39,7 +39,7 @@ func (b *binder) readParameters(c *Call, v reflect.Value, f *found) *Problem {
 }
 
 // unknown finds a parameter that a read does not take: a filter that is written wrong
-// would show everything. What begins with _ keeps caches away and is no filter.
+// would show everything. What begins with _ keeps caches away and is no filter, and so does t.
 func (b *binder) unknown(query url.Values) *Violation {
 	if !b.closed {
 		return nil
@@ -51,7 +51,7 @@ func (b *binder) unknown(query url.Values) *Violation {
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(query)) {
-		if !slices.Contains(allowed, name) && !strings.HasPrefix(name, "_") {
+		if !slices.Contains(allowed, name) && !strings.HasPrefix(name, "_") && name != "t" {
 			return &Violation{Field: name, Reason: "is no parameter here", Fields: []Field{{"allowed", allowed}}}
 		}
 	}

@@ -59,6 +59,8 @@ type Area struct {
 	// NoKeys ignores Idempotency-Key, which all other writes of known callers honour:
 	// an answer that holds a credential must not be given twice.
 	NoKeys bool
+	// SpacesInKeys lets an Idempotency-Key hold spaces.
+	SpacesInKeys bool
 	// KeepRejections remembers rejections under idempotency keys too.
 	KeepRejections bool
 	// Malformed is the code of a body that is no JSON object, CodeValidation when empty.

@@ -32,6 +32,10 @@ func walkFilters(t *testing.T, c *apiContract) {
 		if _, answer := r.send(asked, body); strings.Contains(answer, `"_`) {
 			t.Errorf("%s refuses what keeps caches away: %s", e, answer)
 		}
+		asked, body = more("t=1")
+		if _, answer := r.send(asked, body); strings.Contains(answer, `"t"`) || strings.Contains(answer, `"t\"`) {
+			t.Errorf("%s refuses t, which keeps caches away: %s", e, answer)
+		}
 	}
 	if walked == 0 {
 		t.Error("no route is a list")

@@ -18,9 +18,7 @@ var (
 		"Coffer-Min-Index": parameter("Coffer-Min-Index", "header",
 			"A Coffer-Index that the client has seen: the answer is no older, not even a stale one.",
 			map[string]any{"type": "string", "pattern": indexPattern}),
-		"Idempotency-Key": parameter("Idempotency-Key", "header",
-			"Repeating a request with its key repeats the answer and nothing else.",
-			map[string]any{"type": "string", "minLength": 1, "maxLength": 255, "pattern": "^[!-~]+$"}),
+		"Idempotency-Key": keyHeader("^[!-~]+$"),
 	}
 	answeredHeaders = map[string]openapi31.Header{
 		"Coffer-Consistency": header("How fresh the answer is.", map[string]any{"type": "string"}),
@@ -36,6 +34,11 @@ const indexPattern = "^[0-9]+:[0-9]+$"
 
 func header(description string, schema map[string]any) openapi31.Header {
 	return openapi31.Header{Description: &description, Schema: schema}
+}
+
+func keyHeader(pattern string) openapi31.ParameterOrReference {
+	return parameter("Idempotency-Key", "header", "Repeating a request with its key repeats the answer and nothing else.",
+		map[string]any{"type": "string", "minLength": 1, "maxLength": 255, "pattern": pattern})
 }
 
 // addSent names headers that clients of an operation may send.

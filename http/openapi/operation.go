@@ -93,6 +93,9 @@ func (d *document) addRequest(o *openapi31.Operation, area *api.Area, route api.
 	}
 	if area.Idempotent(route) {
 		d.addSent(o, "Idempotency-Key")
+		if area.SpacesInKeys { // the areas of one document agree in this
+			d.reflector.Spec.ComponentsEns().WithParametersItem("Idempotency-Key", keyHeader("^[ -~]+$"))
+		}
 	}
 	if !route.Spec.NoDryRun {
 		o.Parameters = append(o.Parameters, parameter("dryRun", "query",

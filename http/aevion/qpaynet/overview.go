@@ -96,7 +96,7 @@ func (a *Area) dashboard(c *api.Call, _ api.Empty) (out dashboardResponse, err e
 		out.Unread = outbox.InboxOf(v, owner).Unread
 		out.KYC.Status = kyc.StatusOf(v, c.Actor().Tenant, owner)
 		out.Reputation.Score = reputation.Of(v, c.Actor().Tenant, owner).Score
-		out.Reputation.Rank = reputation.RankOf(reputation.Ladder(v), out.Reputation.Score).ID
+		out.Reputation.Rank = reputation.RankOf(wire.Ladder(v), out.Reputation.Score).ID
 		return nil
 	})
 	return out, err

@@ -1,6 +1,7 @@
 package qpaynet
 
 import (
+	"cmp"
 	"strings"
 
 	"coffer/fsm"
@@ -41,6 +42,7 @@ type transactionView struct {
 	ID        string   `json:"id"`
 	WalletID  store.ID `json:"walletId"`
 	Type      string   `json:"type"`
+	Kind      string   `json:"kind" doc:"The same as type"`
 	Direction string   `json:"direction"`
 	wire.AmountSum
 	wire.FeeSum
@@ -119,7 +121,7 @@ func current(v *store.View, m *ledger.Movement, people *personal.Reader) transac
 // writer's key.
 func transactionOf(m *ledger.Movement, people *personal.Reader) transactionView {
 	t := transactionView{
-		ID: m.ID, WalletID: m.Account, Type: typeOf(m), Direction: "in", Currency: m.Currency,
+		ID: m.ID, WalletID: m.Account, Type: typeOf(m), Kind: typeOf(m), Direction: "in", Currency: m.Currency,
 		AmountSum: wire.AmountSum(wire.In(m.Currency, m.Amount)), FeeSum: wire.FeeSum(wire.In(m.Currency, feeOf(m))),
 		Memo: people.Text(m.PrivateText("memo")), Status: "completed", LedgerEntryID: &m.Entry, CreatedAt: api.Time(m.At),
 	}
@@ -170,12 +172,14 @@ type historyRequest struct {
 type historyFilter struct {
 	WalletID store.ID `query:"walletId" validate:"omitempty,id"`
 	Type     string   `query:"type" validate:"omitempty,oneof=deposit withdraw payout payout_reversal transfer_in transfer_out merchant_charge merchant_credit donation donation_in disbursement mask_charge mask_credit refund"`
+	Kind     string   `query:"kind" validate:"omitempty,oneof=deposit withdraw payout payout_reversal transfer_in transfer_out merchant_charge merchant_credit donation donation_in disbursement mask_charge mask_credit refund" doc:"The same as type, which counts if both are given"`
 	Since    api.Time `query:"since"`
 	Until    api.Time `query:"until"`
 }
 
 func (f *historyFilter) keep(m *ledger.Movement) bool {
-	return (f.Type == "" || typeOf(m) == f.Type) && (f.Until.IsZero() || m.At <= f.Until.Store())
+	wanted := cmp.Or(f.Type, f.Kind)
+	return (wanted == "" || typeOf(m) == wanted) && (f.Until.IsZero() || m.At <= f.Until.Store())
 }
 
 type historyResponse struct {

@@ -84,7 +84,12 @@ type transferResponse struct {
 	ReceiptURL    string   `json:"receiptUrl"`
 	CreatedAt     api.Time `json:"createdAt"`
 	Idempotent    bool     `json:"idempotent,omitzero" doc:"Answered from the paymentRef"`
+
+	received string // for legacy clients
 }
+
+// LegacyMember is the id of the transaction as its receiver sees it.
+func (r transferResponse) LegacyMember() (name string, value any) { return "txInId", r.received }
 
 func (a *Area) transfer(c *api.Call, in transferRequest) (transferResponse, error) {
 	memo, err := a.memo(c, in.Memo.Text())
@@ -136,6 +141,7 @@ func (a *Area) transferred(done wallet.Moved) transferResponse {
 		FromBalanceSum: wire.FromBalanceSum(wire.In(done.Currency, done.FromBalance)),
 		ToBalanceSum:   wire.ToBalance(done.Currency, done.ToBalance, done.HideTo),
 		ReceiptURL:     a.receiptURL(done.Frontend, done.Out), CreatedAt: api.Time(done.At), Idempotent: done.Repeated,
+		received: done.In,
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"coffer/fsm/limits"
 	"coffer/fsm/reputation"
 	"coffer/fsm/settings"
+	"coffer/http/aevion/wire"
 	"coffer/http/console"
 	"coffer/store"
 )
@@ -17,7 +18,7 @@ var Support = console.Support{Customer: describeCustomer, Wallet: walletActs, De
 func describeCustomer(v *console.Visit, u *identity.User, page *console.Content) {
 	page.Acts = customerActs(v, u)
 	score := reputation.Of(v.View, u.Tenant, u.ID).Public().Score
-	rank := reputation.RankOf(reputation.Ladder(v.View), score)
+	rank := reputation.RankOf(wire.Ladder(v.View), score)
 	page.Aside = append(page.Aside, limitFacts(v, u)...)
 	page.Aside = append(page.Aside, console.F("Reputation", console.Count(score, "point", "points")+", "+rank.ID))
 	if masks, _ := store.Collect(card.Of(v.View, u.ID, true, nil), console.LatestRows); len(masks) > 0 {

@@ -12,6 +12,24 @@ import (
 type Envelope struct {
 	// Legacy tells that answers carry the names of legacy clients too; nil never.
 	Legacy func() bool
+	// Prefix is that of the area.
+	Prefix string
+}
+
+// Open is the codec of the area: it understands the requests of legacy clients.
+func (e Envelope) Open(c *api.Call) (api.Exchange, error) {
+	if e.Legacy == nil || !e.Legacy() {
+		return api.Exchange{}, nil
+	}
+	if spoken := e.dialectOf(c); spoken.request != nil {
+		return api.Exchange{Decode: spoken.translateRequest}, nil
+	}
+	return api.Exchange{}, nil
+}
+
+func (e Envelope) dialectOf(c *api.Call) dialect {
+	route := c.Route()
+	return dialects[route.Method+" "+e.Prefix+route.Pattern]
 }
 
 // Result appends out itself.
@@ -19,7 +37,7 @@ func (e Envelope) Result(dst []byte, c *api.Call, out any) ([]byte, error) {
 	if e.Legacy == nil || !e.Legacy() {
 		return api.AppendJSON(dst, out)
 	}
-	body, err := api.AppendJSON(nil, out)
+	body, err := e.dialectOf(c).encodeAnswer(out)
 	if err != nil {
 		return dst, err
 	}

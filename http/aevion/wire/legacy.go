@@ -22,7 +22,6 @@ var legacyNames = []struct {
 	{"/api/veilnetx-ledger/chain", legacyHead},
 	{"/api/veilnetx-ledger/head", legacyHead},
 	{"/api/veilnetx/chain", legacyHead},
-	{"/api/ztide/leaderboard", map[string]string{"leaderboard": "entries"}},
 }
 
 var legacyHead = map[string]string{"hash": "head", "headHash": "head", "height": "length", "valid": "verified"}
@@ -37,7 +36,8 @@ func appendLegacy(dst, body []byte, path string) ([]byte, error) {
 	return append(dst, body...), nil
 }
 
-// appendRenamed repeats the members of all objects that have another name.
+// appendRenamed repeats the members of all objects that have another name. Metadata is the
+// client's own, and stays as it was given.
 func appendRenamed(dst, body []byte, names map[string]string) ([]byte, error) {
 	renamed := bytes.NewBuffer(dst)
 	from, to := jsontext.NewDecoder(bytes.NewReader(body)), jsontext.NewEncoder(renamed)
@@ -49,21 +49,24 @@ func appendRenamed(dst, body []byte, names map[string]string) ([]byte, error) {
 		if err != nil {
 			return dst, err
 		}
-		legacy := ""
+		legacy, metadata := "", false
 		if in, members := from.StackIndex(from.StackDepth()); in == '{' && members%2 == 1 {
-			legacy = names[token.String()]
+			legacy, metadata = names[token.String()], token.String() == "metadata"
 		}
 		if err := to.WriteToken(token); err != nil {
 			return dst, err
 		}
-		if legacy == "" {
+		if legacy == "" && !metadata {
 			continue
 		}
 		value, err := from.ReadValue()
 		if err != nil {
 			return dst, err
 		}
-		if err := errors.Join(to.WriteValue(value), to.WriteToken(jsontext.String(legacy)), to.WriteValue(value)); err != nil {
+		if err = to.WriteValue(value); !metadata {
+			err = errors.Join(err, to.WriteToken(jsontext.String(legacy)), to.WriteValue(value))
+		}
+		if err != nil {
 			return dst, err
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
+	"coffer/fsm/reputation"
 	"coffer/http/api"
 )
 
@@ -15,6 +16,8 @@ type Area struct {
 	api.Services
 	statistics statistics
 	spans      spans
+
+	legacyLadder func() *[]reputation.Rank
 }
 
 // ServiceKey is the scheme of the key that other services ingest events with.
@@ -22,7 +25,7 @@ const ServiceKey = "serviceKey"
 
 // New makes the area.
 func New(s api.Services) api.Area {
-	a := &Area{Services: s}
+	a := &Area{Services: s, legacyLadder: api.Settings(s, legacyLadderOf)}
 	routes := append(a.eventRoutes(), a.boardRoutes()...)
 	return api.Area{
 		Name: "ztide", Prefix: "/api/ztide", Tag: "Z-Tide", Codes: codes, Routes: routes,

@@ -24,7 +24,7 @@ func (a *Area) boardRoutes() []api.Route {
 
 type boardRequest struct {
 	Cursor api.Cursor `query:"cursor"`
-	Limit  int        `query:"limit" clamp:"50,100" doc:"Users per page, at most 100"`
+	Limit  int        `query:"limit" clamp:"50,10000" doc:"Users per page, at most 100; 10,000 with AEVION_COMPAT=legacy"`
 	Rank   string     `query:"rank" validate:"max=64" doc:"Label of a rank, in any letter case"`
 	Since  api.Time   `query:"since" doc:"A day (UTC): ranks by what was earned since it began, at most 31 days back"`
 }
@@ -40,6 +40,7 @@ type leaderView struct {
 
 type boardResponse struct {
 	Leaderboard []leaderView `json:"leaderboard"`
+	Entries     []leaderView `json:"entries" doc:"The same as leaderboard"`
 	Total       int64        `json:"total"`
 	Next        api.Cursor   `json:"nextCursor,omitzero"`
 }
@@ -81,7 +82,8 @@ func (a *Area) leaderboard(c *api.Call, in boardRequest) (out boardResponse, err
 	}
 	tenant := c.Actor().Tenant
 	err = c.Read(func(v *store.View) (err error) {
-		ladder := reputation.Ladder(v)
+		in.Limit = min(in.Limit, pageLimitOf(v))
+		ladder := wire.Ladder(v)
 		if in.Rank, err = rankNamed(ladder, in.Rank); err != nil {
 			return err
 		}
@@ -105,6 +107,7 @@ func (a *Area) leaderboard(c *api.Call, in boardRequest) (out boardResponse, err
 		out = boardOf(ranked, ladder, start, in.Limit, wanted)
 		return nil
 	})
+	out.Entries = out.Leaderboard
 	return out, err
 }
 
@@ -189,7 +192,7 @@ type rankResponse struct {
 func (a *Area) rank(c *api.Call, in rankRequest) (out rankResponse, err error) {
 	err = c.Read(func(v *store.View) error {
 		s := reputation.Of(v, c.Actor().Tenant, store.ID(in.UserID)).Public()
-		rank := reputation.RankOf(reputation.Ladder(v), s.Score)
+		rank := reputation.RankOf(wire.Ladder(v), s.Score)
 		out = rankResponse{in.UserID, s.Score, s.Events, rankOf(rank), label(rank.ID), api.Time(s.LastAt.Day())}
 		return nil
 	})

@@ -109,6 +109,8 @@ type eventResponse struct {
 	SourceModule string   `json:"sourceModule"`
 	Weight       int64    `json:"weight"`
 	CreatedAt    api.Time `json:"createdAt"`
+
+	rank reputation.Rank // for legacy clients
 }
 
 func (a *Area) ingest(c *api.Call, in eventRequest) (eventResponse, error) {
@@ -123,10 +125,12 @@ func (a *Area) ingest(c *api.Call, in eventRequest) (eventResponse, error) {
 	done, err := reputation.IngestEvent.Submit(c, a.Proposer, reputation.Ingest{
 		User: store.ID(in.UserID), Kind: in.Kind, Source: in.SourceModule, Weight: weight, Meta: key.Seal(string(in.Meta)),
 	})
+	done = a.shown(done, weight)
 	return eventResponse{
 		EventID: done.Event, NewScore: done.Score, PreviousRank: done.Previous.ID, NewRank: done.Rank.ID,
 		Promoted: done.Rank.Min > done.Previous.Min, Demoted: done.Rank.Min < done.Previous.Min,
 		UserID: in.UserID, Kind: in.Kind, SourceModule: in.SourceModule, Weight: weight, CreatedAt: api.Time(done.At),
+		rank: done.Rank,
 	}, err
 }
 
@@ -182,7 +186,7 @@ func (a *Area) me(c *api.Call, _ api.Empty) (out meResponse, err error) {
 	tenant, id := c.Actor().Tenant, store.ID(c.Actor().ID)
 	err = c.Read(func(v *store.View) error {
 		s := reputation.Of(v, tenant, id)
-		rank := reputation.RankOf(reputation.Ladder(v), s.Score)
+		rank := reputation.RankOf(wire.Ladder(v), s.Score)
 		out = meResponse{UserID: string(id), Score: s.Score, Rank: rankOf(rank), RankLabel: label(rank.ID),
 			EventCount: s.Events, LastEventAt: api.Time(s.LastAt), RecentEvents: []eventView{}}
 		own := a.Personal.In(v)
@@ -217,5 +221,6 @@ type claimResponse struct {
 func (a *Area) claim(c *api.Call, _ api.Empty) (claimResponse, error) {
 	streak := reputation.Claim{Kind: "login-streak", Source: "auth", Weight: wire.Weights["login-streak"]}
 	done, err := reputation.ClaimStreak.Submit(c, a.Proposer, streak)
+	done = a.shown(done, streak.Weight)
 	return claimResponse{OK: true, UserID: c.Actor().ID, Kind: streak.Kind, Weight: streak.Weight, Score: done.Score, Rank: rankOf(done.Rank)}, err
 }

@@ -81,7 +81,7 @@ func (s *statistics) in(v *store.View, tenant string) (d *distribution, examined
 }
 
 func distribute(v *store.View, totals reputation.Totals) *distribution {
-	d := &distribution{totals: totals, ranks: reputation.Ladder(v), perRank: map[string]int64{}}
+	d := &distribution{totals: totals, ranks: wire.Ladder(v), perRank: map[string]int64{}}
 	for _, rank := range d.ranks {
 		d.perRank[rank.ID] = 0
 	}
