@@ -11,12 +11,12 @@ import (
 	"coffer/node/command"
 )
 
-// version is set by the build.
-var version = "dev"
+// version is set by make. Without it the program names the commit that Go has noted.
+var version string
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	code := command.Run(ctx, command.Build{Version: version}, os.Args[1:])
+	code := command.Run(ctx, command.BuildOf(version), os.Args[1:])
 	stop()
 	os.Exit(code)
 }
