@@ -14,7 +14,7 @@ ifeq ($(shell command -v $(firstword $(shell $(GO) env CC))),)
 export CGO_ENABLED = 0
 endif
 
-.PHONY: help run cluster build dist check program test race lint bench golden geth previous faults fuzz clients screenshots clean
+.PHONY: help run cluster build dist check program test race lint bench golden geth previous faults soak fuzz clients screenshots clean
 
 help: ## Show the targets.
 	@grep -hE '^[a-z]+:.*##' $(MAKEFILE_LIST) | sed 's/:.*## /\t/' | expand -t 12
@@ -91,7 +91,7 @@ lint: ## Check format, and vet for Linux, macOS and Windows.
 	bin/vet linux/amd64,$(TAGS) linux/amd64,$(TAGS),rig linux/arm64,$(TAGS) darwin/arm64,$(TAGS) windows/amd64,$(TAGS)
 
 bench: build ## Measure. BENCH="--only P1,P3 --against OTHER/coffer" compares two builds in pairs; --help lists the rest.
-	$(GO) run ./node/bench $(BENCH)
+	$(GO) run ./node/bench/measure $(BENCH)
 
 golden: ## Rewrite all goldens; read the diff. What is in testdata/releases is never rewritten.
 	$(GO) test ./fsm/modules ./http/contract -run 'Golden|Wire|Permanent|OldLog|API' -update
@@ -130,6 +130,8 @@ faults: $(if $(filter T23,$(FAULT)),,geth) $(if $(filter-out T23,$(FAULT)),,prev
 	else \
 	  FAULTS=1 $(GO) test -count=1 -timeout 96h ./store ./cluster ./node ./node/rig -v; \
 	fi
+
+soak: faults ## The former name of make faults.
 
 fuzz: ## Fuzz every decoder for FUZZTIME each.
 	@for package in $$($(GO) list ./...); do \

@@ -28,7 +28,7 @@ type rule struct {
 // rules are the architecture. The first rule whose folder matches counts.
 var rules = []rule{
 	{"", list("node/command"), nil},
-	{"node/command", list("node snapshot/audit node/probe node/witness"), list("github.com/alecthomas/kong github.com/dustin/go-humanize")},
+	{"node/command", list("node snapshot/audit node/bench node/probe node/witness"), list("github.com/alecthomas/kong github.com/dustin/go-humanize")},
 	{"node/probe", list("node http http/api"), nil},
 	{"store/osfile", nil, list("golang.org/x/sys/...")},
 	{"store", list("store/osfile"), list("go.etcd.io/bbolt/... github.com/fxamacker/cbor/v2 github.com/tidwall/btree")},
@@ -62,6 +62,7 @@ var rules = []rule{
 	{"http/admin", list("http/api http/bankfile http/personal http/secret fsm/... store ledgerchain"), list("github.com/go-json-experiment/json/jsontext golang.org/x/mod/sumdb/note")},
 	{"http", list("http/... fsm/... store"), list("github.com/swaggest/swgui/...")},
 	{"node/task", list("fsm/... store ledgerchain http/api http/egress http/personal http/secret"), nil},
+	{"node/bench/measure", list("node/bench"), nil},
 	{"node/bench", nil, list("go.etcd.io/bbolt/... github.com/alecthomas/kong github.com/prometheus/procfs")},
 	{"node/witness", list("fsm fsm/checkpoint fsm/settings ledgerchain node/task store store/osfile"), list("golang.org/x/mod/sumdb/note golang.org/x/net/netutil")},
 	{"node/dist", nil, nil},

@@ -1,11 +1,13 @@
-package main
+package bench
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math/rand/v2"
 	"strconv"
 	"sync"
+	"time"
 )
 
 const (
@@ -19,8 +21,16 @@ const (
 type bank struct {
 	options
 	cluster
-	tokens  []string // one for each owner
-	wallets []string
+	sizes
+	mailSuffix string   // makes the addresses of the owners unique on a server that is not ours
+	tokens     []string // one for each owner
+	wallets    []string
+}
+
+// sizes are what only `coffer bench` lets choose. Zero is what the targets are for.
+type sizes struct {
+	users, batchClients, growthWallets int
+	batchDuration                      time.Duration
 }
 
 // open registers the owners, once, and opens so many more wallets with money in each.
@@ -30,9 +40,10 @@ func (b *bank) open(ctx context.Context, wallets int) error {
 		return err
 	}
 	defer c.close()
+	owners := cmp.Or(b.users, owners)
 	for i := len(b.tokens); i < owners; i++ {
 		var registered struct{ Token string }
-		owner := map[string]string{"email": fmt.Sprintf("bench-%d@example.org", i), "password": "correct horse battery staple"}
+		owner := map[string]string{"email": fmt.Sprintf("bench-%d%s@example.org", i, b.mailSuffix), "password": "correct horse battery staple"}
 		if err := c.call("POST", "/api/auth/register", "", owner, &registered); err != nil {
 			return err
 		}
@@ -69,7 +80,7 @@ func (b *bank) each(ctx context.Context, times int, do func(c *client, i int) er
 // openWallet opens the wallet at a place and puts money in it.
 func (b *bank) openWallet(c *client, i int) error {
 	var opened struct{ ID string }
-	token := b.tokens[i%owners]
+	token := b.tokens[i%len(b.tokens)]
 	if err := c.call("POST", "/api/qpaynet/wallets", token, map[string]string{"currency": "KZT", "name": strconv.Itoa(i)}, &opened); err != nil {
 		return err
 	}
@@ -85,7 +96,7 @@ type stream func() (request []byte, wanted string)
 func (b *bank) singleTransfers() stream {
 	var request, body []byte
 	return func() ([]byte, string) {
-		owner := rand.IntN(owners)
+		owner := rand.IntN(len(b.tokens))
 		body = b.appendTransfer(body[:0], owner)
 		request = appendRequest(request[:0], "POST", "/api/qpaynet/transfer", b.tokens[owner], body)
 		return request, `"transactionId":"`
@@ -96,7 +107,7 @@ func (b *bank) singleTransfers() stream {
 func (b *bank) batchesOf(rows int) func() stream {
 	return func() stream {
 		var request, body []byte
-		owner, wanted := rand.IntN(owners), fmt.Sprintf(`"succeededCount":%d`, rows)
+		owner, wanted := rand.IntN(len(b.tokens)), fmt.Sprintf(`"succeededCount":%d`, rows)
 		return func() ([]byte, string) {
 			body = append(body[:0], `{"transfers":[`...)
 			for range rows {
@@ -112,6 +123,7 @@ func (b *bank) batchesOf(rows int) func() stream {
 // appendTransfer renders a random transfer to a wallet of another owner: only
 // then does it touch two reputations.
 func (b *bank) appendTransfer(to []byte, owner int) []byte {
+	owners := len(b.tokens)
 	random := func(owner int) string { return b.wallets[rand.IntN(len(b.wallets)/owners)*owners+owner%owners] }
 	to = append(append(to, `{"fromWalletId":"`...), random(owner)...)
 	to = append(append(to, `","toWalletId":"`...), random(owner+1+rand.IntN(owners-1))...)

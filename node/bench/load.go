@@ -1,7 +1,8 @@
-package main
+package bench
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -14,6 +15,9 @@ import (
 
 // answerLimit is how long after its end a phase waits for open answers.
 const answerLimit = 30 * time.Second
+
+// warmUp is the most that a phase loads before it counts.
+const warmUp = 2 * time.Second
 
 // phase is a closed loop: each client sends its next request when the answer to
 // its last has arrived.
@@ -31,6 +35,9 @@ type measured struct {
 	acknowledged      int64 // transfers or reads, those of the warm-up too
 	latencies         []time.Duration
 	server, generator float64 // microseconds of processor time for a transfer or read
+	phase             phase
+	series            []int64 // transfers or reads that were answered in each second
+	memory            uint64  // highest anonymous memory of a node, in bytes
 }
 
 // singles is the phase of P1.
@@ -40,13 +47,13 @@ func (b *bank) singles() phase {
 
 // batched is the phase of P3.
 func (b *bank) batched() phase {
-	return phase{4, 3 * b.Duration, b.batchesOf(batchRows), batchRows, b.nodes[:1]}
+	return phase{cmp.Or(b.batchClients, 4), cmp.Or(b.batchDuration, 3*b.Duration), b.batchesOf(batchRows), batchRows, b.nodes[:1]}
 }
 
 // load runs a phase. An answer that is refused or not as wanted ends it: it
 // would make the rate worthless.
 func (b *bank) load(ctx context.Context, p phase) (measured, error) {
-	from := time.Now().Add(min(2*time.Second, p.duration))
+	from := time.Now().Add(min(warmUp, p.duration))
 	until := from.Add(p.duration)
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
@@ -62,15 +69,20 @@ func (b *bank) load(ctx context.Context, p phase) (measured, error) {
 	}
 	pause(ctx, time.Until(from))
 	server, generator := b.processorSeconds(), processorSeconds(os.Getpid())
-	pause(ctx, time.Until(until))
+	m := measured{phase: p, series: make([]int64, (p.duration+time.Second-1)/time.Second)}
+	for ; ctx.Err() == nil && time.Now().Before(until); pause(ctx, min(time.Second, time.Until(until))) {
+		m.memory = max(m.memory, b.largestMemory())
+	}
 	server, generator = b.processorSeconds()-server, processorSeconds(os.Getpid())-generator
 	clients.Wait()
-	var m measured
 	count := 0.0
 	for _, t := range tallies {
 		m.latencies = append(m.latencies, t.latencies...)
 		m.acknowledged += t.answers * int64(p.weight)
 		count += t.within * float64(p.weight)
+		for second, answers := range t.series {
+			m.series[second] += answers * int64(p.weight)
+		}
 	}
 	slices.Sort(m.latencies)
 	m.perSecond, m.server, m.generator = count/p.duration.Seconds(), server*1e6/count, generator*1e6/count
@@ -96,6 +108,7 @@ type tally struct {
 	answers   int64
 	latencies []time.Duration // of requests that were under way within the phase
 	within    float64         // how many those were; one that began before or ended after counts in part
+	series    []int64         // answers in each second of the phase
 }
 
 // send is one client, until the phase is over.
@@ -119,6 +132,11 @@ func (t *tally) send(ctx context.Context, address string, next stream, from time
 		if part := partWithin(phase, sent, done); part > 0 {
 			t.latencies = append(t.latencies, done-sent)
 			t.within += part
+		}
+		if 0 <= done && done < phase {
+			second := int(done / time.Second)
+			t.series = append(t.series, make([]int64, second+1-len(t.series))...)
+			t.series[second]++
 		}
 	}
 }
@@ -201,15 +219,22 @@ func unrest(ctx context.Context, p phase) (end func() int64) {
 
 func (b *bank) processorSeconds() (total float64) {
 	for _, n := range b.nodes {
-		total += processorSeconds(n.running.Process.Pid)
+		total += processorSeconds(n.pid())
 	}
 	return total
+}
+
+func (b *bank) largestMemory() (bytes uint64) {
+	for _, n := range b.nodes {
+		bytes = max(bytes, memory(n.pid()))
+	}
+	return bytes
 }
 
 // rate is the figure of a phase, and what the program's part of it costs.
 func (m measured) rate(what string, target float64) []figure {
 	return []figure{
-		{what: what, value: m.perSecond, unit: "/s", atLeast: target, note: fmt.Sprintf("p50 %.2f ms, p99 %.2f ms",
+		{what: what, value: m.perSecond, unit: "/s", atLeast: target, phases: []measured{m}, note: fmt.Sprintf("p50 %.2f ms, p99 %.2f ms",
 			millis(percentile(m.latencies, 50)), millis(percentile(m.latencies, 99)))},
 		{what: "  processor time of the program for each", value: m.server, unit: "us", note: fmt.Sprintf("generator %.1f us", m.generator)},
 	}

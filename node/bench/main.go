@@ -1,11 +1,14 @@
-// Command bench measures builds of coffer. It starts them as real processes,
+// Package bench measures builds of coffer. It starts them as real processes,
 // loads them over HTTP like any client, and prints each figure beside its target.
 //
 // Each benchmark is one file: what it measures, with which settings, and what
 // must be reached. Each starts with an empty ledger on nodes of its own. The load
 // generator shares the machine with them, so it sends ready-made bytes and costs a
 // few microseconds a request.
-package main
+//
+// Main runs all of them for developers. Command is `coffer bench`, which runs some of them
+// on the program itself and has a report of its own.
+package bench
 
 import (
 	"cmp"
@@ -64,7 +67,8 @@ var benchmarks = []benchmark{
 	clusterTransfers, clusterBatches, failover, rejoin,
 }
 
-func main() {
+// Main is the command line of `make bench`.
+func Main() {
 	serveFloor()
 	// One processor is enough for the generator and keeps the scheduler of a
 	// second one from spinning on the core that the program needs.
@@ -83,10 +87,7 @@ func (o options) run(ctx context.Context, w io.Writer) error {
 		return err
 	}
 	if o.Dir == "" {
-		o.Dir = os.TempDir()
-		if filesystemOf(o.Dir) == "tmpfs" {
-			o.Dir = "."
-		}
+		o.Dir = onDisk()
 	}
 	if err := o.describe(w); err != nil {
 		return err
@@ -109,6 +110,14 @@ func (o options) run(ctx context.Context, w io.Writer) error {
 		}
 	}
 	return errors.Join(failures...)
+}
+
+// onDisk is the system's directory for temporary files, or the working one if that is in memory.
+func onDisk() string {
+	if filesystemOf(os.TempDir()) == "tmpfs" {
+		return "."
+	}
+	return os.TempDir()
 }
 
 // chosen are the benchmarks that the options name.

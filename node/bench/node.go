@@ -1,7 +1,8 @@
-package main
+package bench
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -23,7 +24,7 @@ type node struct {
 	id, dir string
 	address string // host:port of the public API
 	flags   []string
-	running *process
+	running *process // nil for a server that is not ours
 }
 
 type process struct {
@@ -71,10 +72,19 @@ func (c *cluster) start(n *node) error {
 	return nil
 }
 
+// pid is the id of the process; for a server that is not ours one that no process has.
+func (n *node) pid() int {
+	if n.running == nil {
+		return -1
+	}
+	return n.running.Process.Pid
+}
+
 // await repeats a question until it is answered without an error.
 func (n *node) await(ctx context.Context, question func(context.Context) error) error {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
+	running := cmp.Or(n.running, new(process)) // which never exits, and has no log
 	for {
 		err := question(ctx)
 		if err == nil {
@@ -82,10 +92,10 @@ func (n *node) await(ctx context.Context, question func(context.Context) error) 
 		}
 		select {
 		case <-time.After(5 * time.Millisecond):
-		case <-n.running.exited:
-			return fmt.Errorf("%s has ended: %s", n.id, n.running.tail())
+		case <-running.exited:
+			return fmt.Errorf("%s has ended: %s", n.id, running.tail())
 		case <-ctx.Done():
-			return fmt.Errorf("%s: %w: %s", n.id, err, n.running.tail())
+			return fmt.Errorf("%s: %w: %s", n.id, err, running.tail())
 		}
 	}
 }

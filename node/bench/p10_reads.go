@@ -1,4 +1,4 @@
-package main
+package bench
 
 import (
 	"context"
@@ -27,7 +27,7 @@ var reads = benchmark{id: "P10", measure: func(ctx context.Context, b *bank) ([]
 			var request []byte
 			return func() ([]byte, string) {
 				i := rand.IntN(len(of.ids))
-				request = appendRequest(request[:0], "GET", of.path+of.ids[i], b.tokens[i%owners], nil)
+				request = appendRequest(request[:0], "GET", of.path+of.ids[i], b.tokens[i%len(b.tokens)], nil)
 				return request, of.ids[i]
 			}
 		}
@@ -49,8 +49,8 @@ func (b *bank) transactions(ctx context.Context, count int) (ids []string, err e
 	defer c.close()
 	for i := range count {
 		var made struct{ TransactionID string }
-		transfer := json.RawMessage(b.appendTransfer(nil, i%owners))
-		if err := c.call("POST", "/api/qpaynet/transfer", b.tokens[i%owners], transfer, &made); err != nil {
+		transfer := json.RawMessage(b.appendTransfer(nil, i%len(b.tokens)))
+		if err := c.call("POST", "/api/qpaynet/transfer", b.tokens[i%len(b.tokens)], transfer, &made); err != nil {
 			return nil, fmt.Errorf("make a transaction to read: %w", err)
 		}
 		ids = append(ids, made.TransactionID)

@@ -1,4 +1,4 @@
-package main
+package bench
 
 import (
 	"context"
@@ -44,7 +44,8 @@ var latency = benchmark{id: "P5", measure: func(ctx context.Context, b *bank) ([
 	baseline := millis(percentile(commits, 50))
 	return []figure{{
 		what: "one transfer of one client, p50", value: millis(percentile(transfers, 50)), unit: "ms", atMost: 1.3*baseline + 0.5,
-		note: fmt.Sprintf("p99 %.2f ms; bbolt commit of 1 KiB: p50 %.2f ms", millis(percentile(transfers, 99)), baseline),
+		note:   fmt.Sprintf("p99 %.2f ms; bbolt commit of 1 KiB: p50 %.2f ms", millis(percentile(transfers, 99)), baseline),
+		phases: []measured{oneByOne(transfers, b.Duration), oneByOne(commits, b.Duration)},
 	}}, nil
 }}
 

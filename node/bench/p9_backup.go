@@ -1,4 +1,4 @@
-package main
+package bench
 
 import (
 	"context"
@@ -35,10 +35,11 @@ var backups = benchmark{id: "P9", measure: func(ctx context.Context, b *bank) ([
 	}
 	after, err := b.transfer(ctx, b.singles())
 	p99 := func(m measured) float64 { return millis(percentile(m.latencies, 99)) }
+	phases := []measured{before, beside, after}
 	return []figure{
 		{what: "single transfers beside hot backups, rate", value: 2 * beside.perSecond / (before.perSecond + after.perSecond),
-			unit: "x", atLeast: 0.8, note: fmt.Sprintf("%d backups", made)},
-		{what: "single transfers beside hot backups, p99", value: 2 * p99(beside) / (p99(before) + p99(after)), unit: "x", atMost: 3},
+			unit: "x", atLeast: 0.8, phases: phases, note: fmt.Sprintf("%d backups", made)},
+		{what: "single transfers beside hot backups, p99", value: 2 * p99(beside) / (p99(before) + p99(after)), unit: "x", atMost: 3, phases: phases},
 	}, err
 }}
 

@@ -1,4 +1,4 @@
-package main
+package bench
 
 import (
 	"context"
@@ -16,11 +16,7 @@ import (
 // disk right after it, at its best number of clients. Target: 10 times its rate.
 // It needs initdb, pg_ctl, psql and pgbench in PATH or where distributions keep them.
 var postgres = benchmark{id: "postgres", measure: func(ctx context.Context, b *bank) (figures []figure, err error) {
-	installed, _ := filepath.Glob("/usr/lib/postgresql/*/bin") // the pattern is well formed
-	if err := os.Setenv("PATH", strings.Join(append(installed, os.Getenv("PATH")), ":")); err != nil {
-		return nil, err
-	}
-	if _, err := exec.LookPath("initdb"); err != nil {
+	if findPostgres() != nil {
 		return []figure{{what: "transfers as a multiple of PostgreSQL's", note: "not installed"}}, nil
 	}
 	ours, err := b.transfer(ctx, b.singles())
@@ -32,9 +28,26 @@ var postgres = benchmark{id: "postgres", measure: func(ctx context.Context, b *b
 	if err != nil {
 		return nil, err
 	}
-	theirs, note, err := p.transfer(ctx, b.Wallets)
-	return []figure{{what: "transfers as a multiple of PostgreSQL's", value: ours.perSecond / theirs, unit: "x", atLeast: 10, note: note}}, err
+	runs, err := p.transfer(ctx, b.Wallets)
+	if err != nil {
+		return nil, err
+	}
+	best := fastest(runs)
+	note := fmt.Sprintf("PostgreSQL with %d clients: %s/s", best.Clients, number(best.PerSecond))
+	return []figure{{what: "transfers as a multiple of PostgreSQL's", value: ours.perSecond / best.PerSecond, unit: "x", atLeast: postgresTarget, note: note}}, nil
 }}
+
+const postgresTarget = 10
+
+// findPostgres puts the programs of PostgreSQL into PATH, and fails if they are not installed.
+func findPostgres() error {
+	installed, _ := filepath.Glob("/usr/lib/postgresql/*/bin") // the pattern is well formed
+	if err := os.Setenv("PATH", strings.Join(append(installed, os.Getenv("PATH")), string(filepath.ListSeparator))); err != nil {
+		return err
+	}
+	_, err := exec.LookPath("initdb")
+	return err
+}
 
 // tuned are the settings of a server that loses no commit. What is not named has
 // its default, full_page_writes included.
@@ -80,33 +93,36 @@ func (s server) stop() error {
 	return errors.Join(err, os.RemoveAll(s.dir))
 }
 
-// transfer returns the best rate of 1, 16 and 64 clients, each for five seconds.
-func (s server) transfer(ctx context.Context, wallets int) (best float64, note string, err error) {
+// transfer runs 1, 16 and 64 clients, each for five seconds.
+func (s server) transfer(ctx context.Context, wallets int) (runs []peerRun, err error) {
 	psql := []string{"-h", s.dir, "-U", "bench", "-d", "postgres", "-qtAX", "-v", "ON_ERROR_STOP=1", "-v", "wallets=" + strconv.Itoa(wallets), "-f", "-"}
 	if _, err := s.run(ctx, schemaSQL+transferSQL, "psql", psql...); err != nil {
-		return 0, "", err
+		return nil, err
 	}
-	for _, clients := range []string{"1", "16", "64"} {
-		output, err := s.run(ctx, workloadSQL, "pgbench", "-h", s.dir, "-U", "bench", "-n", "-M", "prepared", "-c", clients, "-j", "1",
-			"-T", "5", "-D", "wallets="+strconv.Itoa(wallets), "-f", "-", "postgres")
+	for _, clients := range []int{1, 16, 64} {
+		logs := filepath.Join(s.dir, "latency-"+strconv.Itoa(clients))
+		output, err := s.run(ctx, workloadSQL, "pgbench", "-h", s.dir, "-U", "bench", "-n", "-M", "prepared", "-c", strconv.Itoa(clients), "-j", "1",
+			"-T", "5", "-l", "--log-prefix="+logs, "-D", "wallets="+strconv.Itoa(wallets), "-f", "-", "postgres")
 		if err != nil {
-			return 0, "", err
+			return nil, err
 		}
 		_, after, _ := strings.Cut(output, "\ntps = ")
 		text, _, _ := strings.Cut(after, " ")
 		rate, err := strconv.ParseFloat(text, 64)
 		if err != nil {
-			return 0, "", fmt.Errorf("read the rate of pgbench: %w: %s", err, output)
+			return nil, fmt.Errorf("read the rate of pgbench: %w: %s", err, output)
 		}
-		if rate > best {
-			best, note = rate, fmt.Sprintf("PostgreSQL with %s clients: %s/s", clients, number(rate))
+		latencies, err := readLatencies(logs)
+		if err != nil {
+			return nil, err
 		}
+		runs = append(runs, peerRun{clients, rate, latencies})
 	}
 	complete, err := s.run(ctx, checkSQL, "psql", psql...)
 	if err == nil && complete != "t" {
 		err = errors.New("PostgreSQL did not do the whole job: check.sql is not true")
 	}
-	return best, note, err
+	return runs, err
 }
 
 // run executes a program to its end, not as root, which PostgreSQL refuses.

@@ -1,4 +1,4 @@
-package main
+package bench
 
 import (
 	"fmt"
@@ -19,6 +19,7 @@ type figure struct {
 	unit            string
 	atLeast, atMost float64
 	note            string
+	phases          []measured // that it was worked out from
 }
 
 func (f figure) line(id string) string {
@@ -50,16 +51,18 @@ func number(value float64) string {
 
 // describe says where the figures come from; without it they mean nothing.
 func (o options) describe(w io.Writer) error {
-	sync, err := syncTime(o.Dir)
+	syncs, err := syncTimes(o.Dir)
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(w, "machine   %s; %d cores; %s; %s, fsync p50 %.2f ms\n", said("sh", "-c", "lscpu | sed -n 's/^Model name: *//p'"),
-		runtime.NumCPU(), said("uname", "-srm"), filesystemOf(o.Dir), millis(sync))
+	fmt.Fprintf(w, "machine   %s; %d cores; %s; %s, fsync p50 %.2f ms\n", processorName(),
+		runtime.NumCPU(), said("uname", "-srm"), filesystemOf(o.Dir), millis(percentile(syncs, 50)))
 	_, err = fmt.Fprintf(w, "settings  phases of %v, %d clients, %d wallets, %s transfers, %s bytes of state; the targets are for the defaults\n\n",
 		o.Duration, o.Clients, o.Wallets, number(float64(o.Transfers)), number(float64(o.State)))
 	return err
 }
+
+func processorName() string { return said("sh", "-c", "lscpu | sed -n 's/^Model name: *//p'") }
 
 func filesystemOf(dir string) string { return said("findmnt", "-no", "FSTYPE", "-T", dir) }
 
@@ -72,11 +75,11 @@ func said(program string, arguments ...string) string {
 	return strings.TrimSpace(string(output))
 }
 
-// syncTime is the median of 200 appends of 4 KiB, each with an fsync.
-func syncTime(dir string) (time.Duration, error) {
+// syncTimes are those of 200 appends of 4 KiB, each with an fsync, sorted.
+func syncTimes(dir string) ([]time.Duration, error) {
 	file, err := os.CreateTemp(dir, "coffer-bench-")
 	if err != nil {
-		return 0, err
+		return nil, err
 	}
 	defer os.Remove(file.Name())
 	defer file.Close()
@@ -84,15 +87,15 @@ func syncTime(dir string) (time.Duration, error) {
 	for range 200 {
 		began := time.Now()
 		if _, err := file.Write(make([]byte, 4<<10)); err != nil {
-			return 0, err
+			return nil, err
 		}
 		if err := file.Sync(); err != nil {
-			return 0, err
+			return nil, err
 		}
 		took = append(took, time.Since(began))
 	}
 	slices.Sort(took)
-	return percentile(took, 50), nil
+	return took, nil
 }
 
 // percentile of sorted durations; zero without any.

@@ -14,6 +14,7 @@ import (
 	"github.com/alecthomas/kong"
 
 	"coffer/node"
+	"coffer/node/bench"
 )
 
 // program is the command line: flags, environment and help in one struct.
@@ -42,6 +43,7 @@ type program struct {
 	Smoke    smokeCommand    `cmd:"" help:"Walk the critical path of each module of a running server."`
 	Watch    watchCommand    `cmd:"" help:"Show health and response times of all modules of running servers."`
 	Report   reportCommand   `cmd:"" help:"Write what the latest days have brought as Markdown or JSON."`
+	Bench    bench.Command   `cmd:"" help:"Measure a node: rates, latencies, ratios to PostgreSQL."`
 	Version  versionCommand  `cmd:"" help:"Print the version."`
 }
 

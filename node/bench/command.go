@@ -1,0 +1,160 @@
+package bench
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+	"time"
+)
+
+// Command is `coffer bench`: the program measures itself, or a running server. Its flags and
+// its report are a promise to the scripts of operators. A flag that is zero takes its default.
+type Command struct {
+	Only          []string      `placeholder:"ID" help:"Benchmarks to run, such as P1,P3. Default all."`
+	URL           string        `name:"url" placeholder:"URL" help:"Measure a running node instead of one of our own."`
+	Dir           string        `placeholder:"DIR" help:"Where temporary directories go."`
+	Keep          bool          `help:"Leave the temporary directory behind."`
+	JSON          bool          `name:"json" help:"Print the report as JSON."`
+	Users         int           `help:"Owners of all wallets." default:"4"`
+	Wallets       int           `help:"Wallets of P1, P3 and P10." default:"10000"`
+	GrowthWallets int           `help:"Wallets of P7." default:"100000"`
+	Growth        int64         `help:"Transfers that P7 loads." default:"10000000"`
+	Load          int64         `help:"Least transfers on disk for P6 and P8." default:"1000000"`
+	Clients       int           `help:"Connections of P1 and P10." default:"64"`
+	BatchClients  int           `help:"Batch requests in flight." default:"4"`
+	Duration      time.Duration `help:"Of P1 and P10, each." default:"20s"`
+	BatchDuration time.Duration `help:"Of P3." default:"60s"`
+	State         int64         `name:"state" placeholder:"BYTES" help:"State that a follower lacks when it joins again." default:"268435456"`
+	NoPostgres    bool          `name:"no-postgres" help:"Do not measure PostgreSQL even if it is installed."`
+	Nodes         int           `placeholder:"N" help:"Measure a cluster of so many nodes on this machine instead: P2, P4, P9, failover, rejoin."`
+}
+
+// Run prints the report. Rows that were finished are printed also when one fails or ctx
+// ends, and no process is left running. A missed target is no error.
+func (c *Command) Run(ctx context.Context) error {
+	program, err := os.Executable()
+	if err != nil {
+		return fmt.Errorf("find this program: %w", err)
+	}
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1)) // see Main
+	return c.run(ctx, program, os.Stdout)
+}
+
+func (c Command) run(ctx context.Context, program string, out io.Writer) (err error) {
+	c.setDefaults()
+	chosen, err := c.chosen()
+	if err := errors.Join(err, c.check()); err != nil {
+		return fmt.Errorf("bench options: %w", err)
+	}
+	s := session{Command: c, program: program, report: report{Started: time.Now().UTC(), Settings: c.settings(), Rows: []row{}}}
+	if s.dir, err = makeDir(c.Dir); err != nil {
+		return fmt.Errorf("make bench directory: %w", err)
+	}
+	defer func() {
+		if c.Keep {
+			fmt.Fprintln(os.Stderr, "kept", s.dir)
+			return
+		}
+		err = errors.Join(err, os.RemoveAll(s.dir))
+	}()
+	if s.report.Machine, err = describeMachine(s.dir); err != nil {
+		return err
+	}
+	failed := s.measureAll(ctx, chosen)
+	s.report.Machine.PulseAfter, err = takePulse(s.dir)
+	return errors.Join(failed, err, s.report.write(out, c.JSON))
+}
+
+// What the targets of the report are for.
+const (
+	targetBatchDuration = time.Minute
+	targetTransfers     = 10_000_000
+	targetWallets       = 100_000
+	targetNodes         = 3
+)
+
+func (c *Command) setDefaults() {
+	c.Users, c.Wallets, c.GrowthWallets = cmp.Or(c.Users, owners), cmp.Or(c.Wallets, 10_000), cmp.Or(c.GrowthWallets, targetWallets)
+	c.Growth, c.Load, c.State = cmp.Or(c.Growth, targetTransfers), cmp.Or(c.Load, 1_000_000), cmp.Or(c.State, 256<<20)
+	c.Clients, c.BatchClients = cmp.Or(c.Clients, 64), cmp.Or(c.BatchClients, 4)
+	c.Duration, c.BatchDuration = cmp.Or(c.Duration, 20*time.Second), cmp.Or(c.BatchDuration, targetBatchDuration)
+}
+
+// check reports every mistake at once.
+func (c *Command) check() error {
+	var mistakes []error
+	refuse := func(wrong bool, text string) {
+		if wrong {
+			mistakes = append(mistakes, errors.New(text))
+		}
+	}
+	refuse(c.Users < 2, "users below 2")
+	refuse(min(c.Wallets, c.GrowthWallets) < c.Users, "fewer wallets than users")
+	refuse(min(c.Clients, c.BatchClients) < 1, "clients below 1")
+	refuse(min(c.Duration, c.BatchDuration) < 0, "negative duration")
+	refuse(min(c.Growth, c.Load, c.State) < 1, "growth, load or state below 1")
+	refuse(c.Nodes < 0 || c.Nodes == 2 || c.Nodes > 7, "nodes neither 1 nor 3 to 7")
+	refuse(c.Nodes > 1 && c.URL != "", "a cluster is made of nodes of our own, without url")
+	if c.URL != "" {
+		_, err := addressOf(c.URL)
+		mistakes = append(mistakes, err)
+	}
+	return errors.Join(mistakes...)
+}
+
+// chosen are the benchmarks that --only names, in the order in which they run.
+func (c *Command) chosen() ([]reported, error) {
+	all := ofOneNode
+	if c.Nodes > 1 {
+		all = ofACluster
+	}
+	for _, id := range c.Only {
+		if !slices.ContainsFunc(all, func(b reported) bool { return strings.EqualFold(b.id, id) }) {
+			return nil, fmt.Errorf("no benchmark %q for this number of nodes; one node has %s, three have %s", id, idsOf(ofOneNode), idsOf(ofACluster))
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(b reported) bool {
+		return len(c.Only) > 0 && !slices.ContainsFunc(c.Only, func(id string) bool { return strings.EqualFold(b.id, id) })
+	}), nil
+}
+
+func idsOf(all []reported) string {
+	var ids []string
+	for _, b := range all {
+		ids = append(ids, b.id)
+	}
+	return strings.Join(ids, ", ")
+}
+
+// settings lists the choices that figures depend on.
+func (c *Command) settings() []setting {
+	all := []setting{
+		{"server", cmp.Or(c.URL, fmt.Sprintf("own nodes, %d on this machine: dev", max(1, c.Nodes)))},
+		{"users, wallets", fmt.Sprintf("%d, %s (growth: %s)", c.Users, whole(float64(c.Wallets)), whole(float64(c.GrowthWallets)))},
+		{"clients", fmt.Sprintf("%d single, %d with batches of %d", c.Clients, c.BatchClients, batchRows)},
+		{"durations", fmt.Sprintf("%v (batches %v) after %v of warm-up", c.Duration, c.BatchDuration, min(warmUp, c.Duration))},
+	}
+	if c.Nodes > 1 {
+		all = append(all, setting{"cluster", fmt.Sprintf("%d times failover, rejoin with %s of state", failovers, binarySize(float64(c.State)))})
+	}
+	if c.URL == "" {
+		all = append(all, setting{"environment", strings.Join(unlimited, " ")})
+	}
+	return all
+}
+
+// makeDir makes the directory of a run below parent, or else on a disk.
+func makeDir(parent string) (string, error) {
+	parent, err := filepath.Abs(cmp.Or(parent, onDisk()))
+	if err != nil {
+		return "", err
+	}
+	return os.MkdirTemp(parent, "coffer-bench-")
+}
