@@ -50,7 +50,7 @@ PROGRAM := $(CURDIR)/bin/test/coffer
 # domains and readers of the source start no goroutine, scripts and tests of files make one
 # call at a time, the others drive PROGRAM or a browser.
 # make test runs them without it, make race with it.
-SERIAL_PACKAGES := ^coffer(/fsm/.*|/node/(architecture|bench|dist|rig|vet)|/http/openapi|$(PAGES))?$$
+SERIAL_PACKAGES := ^coffer(/fsm/.*|/node/(architecture|bench|dist|release|rig|vet)|/http/openapi|$(PAGES))?$$
 PROGRAM_TESTS   := T3Kill StopStorm TheProgramRefusesForeignFiles
 API_TESTS       := API OpenAPI OpenAPIForPartners AnOutsiderCannotFollowAPayer BadEvidenceNeverReachesTheLog TheSizeOfABatch
 DAMAGE_TESTS    := T14.*Flipped.* EveryFlippedByte.* FlippedBytes NoByteOfAReceiptCanBeFlipped ACountThatLostABitIsNoticed \

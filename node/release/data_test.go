@@ -1,0 +1,141 @@
+//go:build linux
+
+package release
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+)
+
+// exchange is a call with what the release answered to it. The answer lacks the
+// members that depend on the clock or on chance.
+type exchange struct {
+	call
+	Answer answer `json:"answer"`
+	// NotBefore is set for a call with an old token. A node refuses a token from its
+	// future, so a machine whose clock is earlier leaves that call out.
+	NotBefore time.Time `json:"notBefore,omitzero"`
+}
+
+// ask makes a call, and adds to its answer whether the node had remembered it.
+func (s *server) ask(c call) answer {
+	s.t.Helper()
+	body, header := s.send(c)
+	a := flatten(decode[any](s.t, body))
+	a["Idempotent-Replayed"] = header.Get("Idempotent-Replayed")
+	return a
+}
+
+// serveAndCompare starts coffer serve on a directory, repeats the calls that the
+// release has answered, and verifies the directory afterwards. The calls read from
+// all five APIs with old credentials, repeat an idempotency key, and make a new transfer.
+func serveAndCompare(t *testing.T, folder, dir string, first ...func()) {
+	t.Helper()
+	p := programFor(t, folder)
+	s := p.start("serve", dir)
+	for _, step := range first {
+		step()
+	}
+	for _, e := range decode[[]exchange](t, read(t, filepath.Join(folder, "answers.json.gz"))) {
+		if time.Now().Before(e.NotBefore) {
+			t.Logf("%s is left out: the clock is before %s", e.Request, e.NotBefore)
+			continue
+		}
+		for _, change := range e.Answer.changedIn(s.ask(e.call)) {
+			t.Errorf("%s: %s", e.Request, change)
+		}
+	}
+	s.stop()
+	p.run("verify", "--data-dir", dir)
+}
+
+// eachWithData runs a parallel subtest for every release that TestRecord has recorded
+// whole. Data of 8e3049b needs coffer upgrade, and has tests of its own.
+func eachWithData(t *testing.T, test func(t *testing.T, folder string)) {
+	t.Parallel()
+	eachFixture(t, "reports.json.gz", func(t *testing.T, path string) { test(t, filepath.Dir(path)) })
+}
+
+func TestAStoppedDirectoryHasEverything(t *testing.T) {
+	eachWithData(t, func(t *testing.T, folder string) {
+		serveAndCompare(t, folder, unpack(t, filepath.Join(folder, "stopped.tar.gz")))
+	})
+}
+
+func TestAKilledDirectoryHasEverything(t *testing.T) {
+	eachWithData(t, func(t *testing.T, folder string) {
+		dir := unpack(t, filepath.Join(folder, "killed.tar.gz"))
+		state := programFor(t, folder).run("recover", "--inspect", "--data-dir", dir)
+		if member(t, state, "applied") == member(t, state, "lastIndex") {
+			t.Fatalf("the log has no tail: %s", state)
+		}
+		serveAndCompare(t, folder, dir)
+	})
+}
+
+// unpackBackup returns the path of a release's backup as the release wrote it.
+func unpackBackup(t *testing.T, folder string) string {
+	path := filepath.Join(t.TempDir(), "backup.coffer")
+	check(t, os.WriteFile(path, read(t, filepath.Join(folder, "backup.coffer.gz")), 0o600))
+	return path
+}
+
+func TestARestoredBackupHasEverything(t *testing.T) {
+	eachWithData(t, func(t *testing.T, folder string) {
+		dir := filepath.Join(shortDir(t), "restored")
+		programFor(t, folder).run("backup", "restore", unpackBackup(t, folder), "--data-dir", dir)
+		serveAndCompare(t, folder, dir)
+	})
+}
+
+func TestACompactedDirectoryHasEverything(t *testing.T) {
+	eachWithData(t, func(t *testing.T, folder string) {
+		dir := unpack(t, filepath.Join(folder, "killed.tar.gz"))
+		programFor(t, folder).run("compact", "--data-dir", dir)
+		serveAndCompare(t, folder, dir)
+	})
+}
+
+// reports runs the commands that read a release's files without a node. Each must
+// exit with 0. It returns what they print, by a name for each run.
+func reports(t *testing.T, folder string) map[string]answer {
+	p, all := programFor(t, folder), map[string]answer{}
+	report := func(name string, arguments ...string) []byte {
+		out := p.run(arguments...)
+		all[name] = flatten(decode[any](t, out))
+		return out
+	}
+	for _, name := range []string{"stopped", "killed"} {
+		dir := unpack(t, filepath.Join(folder, name+".tar.gz"))
+		report("verify "+name, "verify", "--json", "--data-dir", dir)
+		report("check "+name, "check", "--json", "--data-dir", dir)
+		report("inspect "+name, "recover", "--inspect", "--data-dir", dir)
+		p.run("compact", "--data-dir", dir)
+		report("inspect compacted "+name, "recover", "--inspect", "--data-dir", dir)
+	}
+
+	survivor := unpack(t, filepath.Join(folder, "survivor.tar.gz"))
+	cluster := member(t, report("inspect survivor", "recover", "--inspect", "--data-dir", survivor), "clusterId")
+	report("recover", "recover", "--i-have-lost-quorum", "--cluster-id", cluster, "--data-dir", survivor)
+	report("inspect recovered", "recover", "--inspect", "--data-dir", survivor)
+	report("verify recovered", "verify", "--json", "--data-dir", survivor)
+
+	report("backup verify", "backup", "verify", unpackBackup(t, folder))
+	policy := filepath.Join(folder, "policy.txt")
+	report("verify snapshot", "verify", "snapshot", "--json", "--policy", policy, unpack(t, filepath.Join(folder, "export.tar.gz")))
+	report("verify receipt", "verify", "receipt", "--json", "--policy", policy, filepath.Join(folder, "receipt.tlog-proof"))
+	return all
+}
+
+func TestOfflineCommandsReportWhatTheReleaseReported(t *testing.T) {
+	eachWithData(t, func(t *testing.T, folder string) {
+		today := reports(t, folder)
+		for name, released := range decode[map[string]answer](t, read(t, filepath.Join(folder, "reports.json.gz"))) {
+			for _, change := range released.changedIn(today[name]) {
+				t.Errorf("%s: %s", name, change)
+			}
+		}
+	})
+}

@@ -1,0 +1,56 @@
+package release
+
+import (
+	"regexp"
+	"slices"
+	"testing"
+)
+
+// difference is a known break with a release: a pattern for the lines that report it, and its reason.
+type difference struct{ pattern, reason string }
+
+// expectOnly fails for every break that no difference explains, and for every
+// difference that explains none.
+func expectOnly(t *testing.T, known []difference, breaks []string) {
+	t.Helper()
+	unexplained := slices.Clone(breaks)
+	for _, d := range known {
+		explains := regexp.MustCompile(d.pattern).MatchString
+		if !slices.ContainsFunc(breaks, explains) {
+			t.Errorf("%q (%s) matches nothing: take it off the list", d.pattern, d.reason)
+		}
+		unexplained = slices.DeleteFunc(unexplained, explains)
+	}
+	for _, line := range unexplained {
+		t.Error(line)
+	}
+}
+
+// storedDifferences are by release. Only a field that is renamed in Go, and keeps its meaning, belongs here.
+var storedDifferences = map[string][]difference{}
+
+// offeredDifferences are by release. Where 8e3049b and b52b99c contradict each other, b52b99c stands.
+var offeredDifferences = map[string][]difference{
+	"8e3049b": {
+		{`setting AEVION_ADMIN_REQUIRE_VERIFIED_EMAIL in `, "it is the former name of AEVION_REQUIRE_VERIFIED_EMAIL, and is still accepted"},
+		{`setting FRONTEND_URL in `, "without it, links lead to the node and not to https://aevion.app"},
+		{`setting QPAYNET_HIDE_COUNTERPARTY_BALANCE in production `, "a payer could learn the balance of any payee"},
+	},
+}
+
+var keyWithSpaces = difference{"`Idempotency-Key` from " + regexp.QuoteMeta("`^[!-~]+$` to `^[ -~]+$`"), "the new pattern takes all that the old one took"}
+
+// apiDifferences are by release. The document for partners has the paths of QPayNet without their prefix.
+var apiDifferences = map[string][]difference{
+	"b52b99c": {keyWithSpaces},
+	"8e3049b": {
+		keyWithSpaces,
+		{`^DELETE /api/auth/account: request-(body|property)-became-`, "a token alone could delete an account: now it takes the password"},
+		{"^\\w+ /api/auth/(register|login|password/change|account): request-parameter-removed: .*`dryRun`", "a dry run could guess passwords without a trace"},
+		{"/kyc/status: response-property-became-nullable: .*`remainingKztBeforeKycRequired`", "it is null for a verified user"},
+		{"/(transactions|wallets): request-parameter-became-enum: .*`(type|kind|status)`", "an unknown value of a filter answers 400"},
+		{"/kyc/submit: request-property-became-required: .*`iin`", "only the document has changed: 8e3049b refused a request without it"},
+		{"/wallets(/{id})?: request-property-type-changed: the `metadata` .* from `any` to `object`", "only the document has changed: 8e3049b took nothing but an object"},
+		{"request-property-type-changed: the `[a-z/]*(amount|amountCents|amountKzt|weight)` .* from `none` to `int64`", "only the document has changed: these were 64-bit numbers"},
+	},
+}

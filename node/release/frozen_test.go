@@ -1,0 +1,55 @@
+package release
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"io/fs"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+// frozen is the SHA-256 of every fixture, as sha256sum prints it. A new release adds
+// lines. No line ever changes or goes: if a fixture no longer opens, the code is wrong.
+const frozen = `
+f583ad623caf6d82b3fb24696eaaaa27f508203c3d9444b262f91736d73c98cf  8e3049b/offered.txt
+8cca4b32d2e2c59cb723c5789b596151c3d6feb3136dce3ab71d4ef34ee33833  8e3049b/openapi.json.gz
+0b68defca928200e75a965349bcfb8bcb88b6df7b598432b3b43eea3fa325a8d  b52b99c/answers.json.gz
+e364db90a185eea4cf71e606408144920961e7518240fe072143decbc5e32936  b52b99c/backup.coffer.gz
+c526a915f20a94848fe30baa76173a01dd2e1d8919fa02c89b42f2ecd3f63989  b52b99c/commands.log.gz
+a24c382201e10f422f25ffca3716f4531ce5f57cfa46b611e155036b95d33e1c  b52b99c/environment.txt
+568acf352a83dc875ef94537bc9f17667892abfe471db54cf1ab03cac03eca45  b52b99c/export.tar.gz
+a6aa35c55ec1135f3ee3d8d638866513d0269990f3bb760d378c86749f63dc20  b52b99c/inputs.txt.gz
+5194c65e9ffe1155fab69b591f6cffaa5c6b6afea6b5e76fd0fc402fa8954568  b52b99c/killed.tar.gz
+8f32bcd4eae959d89e854b83f9be50eb63268393bd3974976dc180b03ab97597  b52b99c/offered.txt
+4c59fa3fddcbf7c351295867241d7251343eba9b551a36ae0f3a032504ca5937  b52b99c/openapi.json.gz
+f31f8b48a24a9181072ba119943200689db4b9c6b7a1abc45fcb84fe4afbff9c  b52b99c/policy.txt
+d53c5b0c2348a1102900091c39b44927a138b71526af797a4dbf9de3d174d4ca  b52b99c/receipt.tlog-proof
+0e7cd1c243336e0cda97ab9e0af724552fa6bdb201bf80355d6d371848f1a113  b52b99c/reports.json.gz
+6ca5dd522808585fb83f27861c46851f36cd6e3aefdd1a03308ab426893b674c  b52b99c/stopped.tar.gz
+8331e9c34937da7f8c93708dbff6ca379e6714980f7bb122b8f6b025b4d4eb88  b52b99c/stored.txt.gz
+2d008277f038cf4bee3661d4c01b72747bc9ca065476487877a38b4d8e43b7cb  b52b99c/survivor.tar.gz
+ac402be486504066c054e6000adf254859d26f8d3fa270ac83d4c630856a5b84  b52b99c/version-1.log
+`
+
+func TestNoFixtureChanges(t *testing.T) {
+	want, got := map[string]string{}, map[string]string{}
+	for line := range strings.Lines(strings.TrimSpace(frozen)) {
+		sum, path, _ := strings.Cut(strings.TrimSpace(line), "  ")
+		want[path] = sum
+	}
+	folders := os.DirFS(releases)
+	check(t, fs.WalkDir(folders, ".", func(path string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() || !strings.Contains(path, "/") {
+			return err
+		}
+		content, err := fs.ReadFile(folders, path)
+		got[path] = fmt.Sprintf("%x", sha256.Sum256(content))
+		return err
+	}))
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("the fixtures are not those that were recorded (-pinned +found):\n%s", diff)
+	}
+}

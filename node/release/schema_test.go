@@ -1,0 +1,130 @@
+package release
+
+import (
+	"fmt"
+	"reflect"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"coffer/fsm"
+	"coffer/fsm/fsmtest"
+	"coffer/fsm/modules"
+	"coffer/fsm/settings"
+	"coffer/snapshot"
+	"coffer/store"
+)
+
+// schema lists what a program puts into its log, its state and its backups, each
+// fact with the state-machine version that declares it. As in an inventory, the form
+// of a line must never change.
+type schema map[string]uint32
+
+func (s schema) add(since uint32, format string, values ...any) {
+	s[fmt.Sprintf(format, values...)] = max(since, fsm.FirstVersion)
+}
+
+// handlers returns today's commands by name.
+func handlers(t *testing.T) map[string]fsm.Handler {
+	return fsmtest.New(t, fsmtest.Options{Modules: modules.All(), Unchecked: true}).Machine().Handlers()
+}
+
+// stored lists today's schema.
+func stored(t *testing.T) schema {
+	s := schema{}
+	for name, envelope := range map[string]any{
+		"request": fsm.Request{}, "entry": fsm.Entry{}, "outcome": fsm.Outcome{}, "applied": store.Applied{},
+		"backup-header": snapshot.Header{}, "backup-footer": snapshot.Footer{},
+	} {
+		s.addMembers(fsm.FirstVersion, name+" ", reflect.TypeOf(envelope))
+	}
+	for name, h := range handlers(t) {
+		since := commandSince(h)
+		s.add(since, "command %s", name)
+		s.addMembers(since, name+" input ", reflect.TypeOf(h.Input()))
+		s.addMembers(since, name+" result ", reflect.TypeOf(h.Result()))
+		for _, r := range h.Rejects() {
+			s.add(since, "rejection %s %s of kind %d", name, r.Code, r.Kind)
+		}
+	}
+	for _, module := range fsm.WithSystem(modules.All()) {
+		for _, r := range module.Refusals {
+			s.add(fsm.FirstVersion, "rejection * %s of kind %d", r.Code, r.Kind)
+		}
+		for _, table := range module.Tables {
+			s.addTable(reflect.ValueOf(table).Elem())
+		}
+	}
+	for _, setting := range settings.All() {
+		s.add(settingSince(setting), "setting %s", setting.Name)
+	}
+	return s
+}
+
+// addTable lists a table or a journal. It reads the declaration by reflection,
+// because package store shows no types of keys and rows.
+func (s schema) addTable(table reflect.Value) {
+	name, since := s.addBucket(fsm.FirstVersion, "table", table, "key")
+	if key := table.FieldByName("key"); key.IsValid() {
+		s.addMembers(since, name+" ", key.Type().In(0))
+	} else if at := table.Addr().MethodByName("At"); at.IsValid() {
+		s.addMembers(since, name+" ", at.Type().Out(0))
+	}
+	if indexes := table.FieldByName("indexes"); indexes.IsValid() {
+		for i := range indexes.Len() {
+			s.addBucket(since, "index", indexes.Index(i).Elem().Elem(), "of")
+		}
+	}
+}
+
+var packagePath = regexp.MustCompile(`[\w/]+\.`)
+
+// addBucket lists the name and the kind of a declaration, and the type that its
+// function keyField returns. A journal has no such function.
+func (s schema) addBucket(ownerSince uint32, what string, declaration reflect.Value, keyField string) (name string, since uint32) {
+	bucket := declaration.FieldByName("bucket").Elem()
+	name, since = bucket.FieldByName("name").String(), max(ownerSince, bucketSince(bucket))
+	kind, _, _ := strings.Cut(declaration.Type().Name(), "[")
+	if key := declaration.FieldByName(keyField); key.IsValid() {
+		kind += " by " + packagePath.ReplaceAllString(key.Type().Out(0).String(), "")
+	}
+	s.add(since, "%s %s: %s", what, name, kind)
+	return name, since
+}
+
+// addMembers lists the members of a structure at every depth. A line has the name
+// of the field too: a number that is reused for another text would not show otherwise.
+func (s schema) addMembers(ownerSince uint32, path string, typ reflect.Type, within ...reflect.Type) {
+	for typ.Kind() == reflect.Pointer || typ.Kind() == reflect.Slice {
+		typ = typ.Elem()
+	}
+	if typ.Kind() != reflect.Struct || slices.Contains(within, typ) {
+		return
+	}
+	for field := range typ.Fields() {
+		number, options, _ := strings.Cut(field.Tag.Get("cbor"), ",")
+		if !field.IsExported() || number == "-" {
+			continue
+		}
+		declared, _ := strconv.ParseUint(field.Tag.Get("since"), 10, 32) // Without a valid tag it declares no version.
+		since := max(ownerSince, uint32(declared))
+		s.add(since, "member %s%s: %s %s%s", path, number, field.Name, formOf(field.Type), strings.TrimPrefix(options, "keyasint"))
+		s.addMembers(since, path+number+".", field.Type, append(within, typ)...)
+	}
+}
+
+// formOf describes a type without the names that Go code gives it.
+func formOf(typ reflect.Type) string {
+	switch typ.Kind() {
+	case reflect.Pointer:
+		return "*" + formOf(typ.Elem())
+	case reflect.Slice:
+		return "[]" + formOf(typ.Elem())
+	case reflect.Array:
+		return fmt.Sprintf("[%d]%s", typ.Len(), formOf(typ.Elem()))
+	default:
+		return typ.Kind().String()
+	}
+}
