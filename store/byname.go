@@ -1,0 +1,67 @@
+package store
+
+import (
+	"fmt"
+	"runtime/debug"
+)
+
+// Values visits the encoded rows of one bucket in order of their keys, each verified
+// against its checksum. A value is good until the next one. It ends with the first
+// error; damage is a Corruption.
+func (e *Export) Values(name string, visit func(value []byte) error) (err error) {
+	schema := e.view.db.schema
+	declared := schema.names[name]
+	if declared == nil || declared == metaRows {
+		return fmt.Errorf("there is no bucket %q", name)
+	}
+	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
+	defer onCorruption(func(damage Corruption) { err = damage })
+	x := exporter{base: e.view.base, visit: func(r Row) error { return visit(r.Sealed[:len(r.Sealed)-checksumLength]) }}
+	return x.bucket(schema.rank(declared), declared)
+}
+
+// Importer is a table or journal that takes rows in their encoded form. It lets a
+// migration fill the tables of all domains without knowing their types.
+type Importer interface {
+	// Import writes one row and updates every index. A table refuses a value that is
+	// no row of its type. The time chooses the partition of a partitioned table; other
+	// shapes ignore it.
+	Import(w Writer, at Time, value []byte) error
+}
+
+// Importers returns all tables and journals by their names.
+func (s *Schema) Importers() map[string]Importer {
+	all := map[string]Importer{}
+	for _, shape := range s.shapes {
+		if importer, ok := shape.(Importer); ok {
+			all[shape.buckets()[0].name] = importer
+		}
+	}
+	return all
+}
+
+// Import is Put for an encoded row.
+func (t *Table[K, T]) Import(w Writer, _ Time, value []byte) error {
+	var row T
+	if err := Decode(value, &row); err != nil {
+		return err
+	}
+	t.Put(w, row)
+	return nil
+}
+
+// Import is Put for an encoded row.
+func (p *Partitioned[K, T]) Import(w Writer, at Time, value []byte) error {
+	var row T
+	if err := Decode(value, &row); err != nil {
+		return err
+	}
+	p.Put(w, at, row)
+	return nil
+}
+
+// Import is Append: the row keeps its bytes.
+func (j *RawJournal) Import(w Writer, _ Time, value []byte) error {
+	j.Append(w, value)
+	return nil
+}
