@@ -118,6 +118,8 @@ type Verification struct {
 	// Check verifies what the state means: the chain, the books, invariants. The
 	// database is open for reading only. May be nil.
 	Check func(*store.DB) error
+	// Legacy converts a container of LegacyRelease, which is refused without it.
+	Legacy *Migration
 }
 
 // Verify reads a container to its end and builds its state aside: frames,
@@ -135,7 +137,7 @@ func Verify(ctx context.Context, from io.Reader, o Verification) (summary Summar
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
 	p := &plan{
 		options: store.Options{Path: filepath.Join(dir, "state.db"), Schema: o.Schema, Stamp: []byte("verify")},
-		source:  Source{Sums: o.Sums}, newest: o.Newest, check: o.Check,
+		source:  Source{Sums: o.Sums}, newest: o.Newest, check: o.Check, legacy: o.Legacy,
 		admit:    func(h Header) (store.Applied, error) { return h.applied(), nil },
 		progress: o.Progress.bytes("read"),
 	}

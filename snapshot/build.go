@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"slices"
 
 	"coffer/store"
@@ -19,6 +20,7 @@ type plan struct {
 	admit    func(Header) (store.Applied, error)
 	progress func(bytes int64)     // may be nil
 	check    func(*store.DB) error // of the finished file; may be nil
+	legacy   *Migration            // nil refuses a legacy stream
 }
 
 // ErrNewer is returned for a state that only a newer program can go on with.
@@ -31,27 +33,41 @@ func (p *plan) build(from io.Reader) (Summary, error) {
 	if err != nil {
 		return Summary{}, err
 	}
-	if h := r.Header(); h.Version > p.newest {
-		return Summary{}, fmt.Errorf("%w: it has version %d, this program knows up to %d", ErrNewer, h.Version, p.newest)
+	h := r.Header()
+	if h.Version > p.newest {
+		return Summary{}, tooNew(h.Program, fmt.Sprintf("it has version %d, this program knows up to %d", h.Version, p.newest))
 	}
-	applied, err := p.admit(r.Header())
+	if h.Legacy && p.legacy == nil {
+		return Summary{}, ErrOlder
+	}
+	applied, err := p.admit(h)
 	if err != nil {
 		return Summary{}, err
 	}
-	file, err := store.Build(p.options)
+	if h.Legacy {
+		err = p.migrate(r, applied)
+	} else {
+		err = p.write(p.options, r, applied)
+	}
 	if err != nil {
-		return Summary{}, err
-	}
-	if err := p.fill(file, r); err != nil {
-		return Summary{}, errors.Join(err, file.Discard())
-	}
-	if err := file.Finish(applied); err != nil {
 		return Summary{}, err
 	}
 	if err := p.verify(r.Summary(), applied); err != nil {
-		return Summary{}, errors.Join(err, file.Discard())
+		return Summary{}, errors.Join(err, os.Remove(p.options.Path))
 	}
 	return r.Summary(), nil
+}
+
+// write makes a durable file of the rows of a stream, or none.
+func (p *plan) write(o store.Options, r *Reader, applied store.Applied) error {
+	file, err := store.Build(o)
+	if err != nil {
+		return err
+	}
+	if err := p.fill(file, r); err != nil {
+		return errors.Join(err, file.Discard())
+	}
+	return file.Finish(applied)
 }
 
 // fill copies rows until the stream has ended as it must.

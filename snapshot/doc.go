@@ -12,6 +12,10 @@
 // it to 64 KiB. Rows are sorted by bucket and key. Values carry the checksums
 // of the state file; in a bucket of partitions the key starts with the hour.
 //
+// From state-machine version 2 on the header names the program that wrote it, so
+// that an older one can say whose stream is too new for it. A backup of release
+// 8e3049b is read through a Migration.
+//
 // To raft state.db is the snapshot: what raft lists is what the file says about
 // itself, and there is no second index that could disagree with it.
 //

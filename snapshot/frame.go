@@ -121,7 +121,7 @@ func newFrameReader(from io.Reader) (*frameReader, error) {
 	case string(line) == firstLine:
 		return r, nil
 	case string(line[:len(title)]) == title:
-		return nil, r.damaged(fmt.Errorf("its format is %q, this program knows 1", line[len(title):]))
+		return nil, r.judgeFormat(line)
 	}
 	return nil, r.damaged(errForm)
 }

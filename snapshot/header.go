@@ -9,8 +9,8 @@ import (
 	"coffer/store"
 )
 
-// Header says which state a stream holds. It says nothing about the node that
-// wrote it.
+// Header says which state a stream holds. Of the node that wrote it, it names only
+// the program.
 type Header struct {
 	ClusterID       string     `cbor:"1,keyasint"`
 	Epoch           uint32     `cbor:"2,keyasint"` // raised by every restore and recovery
@@ -24,6 +24,12 @@ type Header struct {
 	Chain           Chain      `cbor:"10,keyasint"`
 	Clock           store.Time `cbor:"11,keyasint"` // of the leader, in the last entry with requests
 	Elapsed         store.Time `cbor:"12,keyasint"` // by which request ids are forgotten
+
+	// Program is the version of the program that wrote the stream. It is empty below
+	// state-machine version 2.
+	Program string `cbor:"13,keyasint,omitempty"`
+	// Legacy tells that LegacyRelease wrote the stream.
+	Legacy bool `cbor:"-"`
 }
 
 // Chain is the end of the hash chain; all zero before the ledger is founded.
@@ -100,7 +106,10 @@ func decodeHeader(payload []byte) (Header, error) {
 	if err := store.Decode(payload, &h); err != nil {
 		return Header{}, fmt.Errorf("header: %w", err)
 	}
-	if !bytes.Equal(store.Encode(&h), payload) {
+	canonical := store.Encode(&h)
+	if h.Legacy = isLegacy(payload, canonical); h.Legacy {
+		h.Clock, h.Elapsed = h.Time, h.Time // that release forgot requests by the log time
+	} else if !bytes.Equal(canonical, payload) {
 		return Header{}, errors.New("the header is not in its canonical form")
 	}
 	return h, h.validate()

@@ -51,7 +51,7 @@ func NewReader(from io.Reader) (*Reader, error) {
 		return nil, frames.damaged(errOrder)
 	}
 	if r.header, err = decodeHeader(payload); err != nil {
-		return nil, frames.damaged(err)
+		return nil, frames.judgeHeader(payload, err)
 	}
 	return r, nil
 }

@@ -33,6 +33,7 @@ type Restoration struct {
 
 	Progress Progress              // may be nil
 	Check    func(*store.DB) error // as in Verification; may be nil
+	Legacy   *Migration            // likewise
 }
 
 // ErrNotEmpty is returned for a data directory with files in it.
@@ -71,7 +72,7 @@ func restore(ctx context.Context, from io.Reader, o *Restoration) (summary Summa
 	path := filepath.Join(aside, stateFile)
 	p := &plan{
 		options: store.Options{Path: path, Schema: o.Schema, Stamp: o.Stamp},
-		source:  Source{Sums: o.Sums}, newest: o.Newest, check: o.Check, progress: o.Progress.bytes("read"),
+		source:  Source{Sums: o.Sums}, newest: o.Newest, check: o.Check, legacy: o.Legacy, progress: o.Progress.bytes("read"),
 		admit: func(h Header) (store.Applied, error) {
 			applied, err = o.admit(h)
 			return applied, err

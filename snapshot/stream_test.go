@@ -330,7 +330,7 @@ func FuzzReader(f *testing.F) {
 	f.Fuzz(func(t *testing.T, stream []byte) {
 		_, summary, err := readAll(bytes.NewReader(stream))
 		var damage *DamageError
-		if err != nil && !errors.As(err, &damage) {
+		if err != nil && !errors.As(err, &damage) && !errors.Is(err, ErrNewer) {
 			t.Fatalf("an error of another kind: %v", err)
 		}
 		if err == nil && summary.Bytes != int64(len(stream)) {
@@ -355,7 +355,7 @@ func FuzzFrames(f *testing.F) {
 		forged := join(parts)
 		rows, _, err := readAll(bytes.NewReader(forged))
 		var damage *DamageError
-		if err != nil && !errors.As(err, &damage) {
+		if err != nil && !errors.As(err, &damage) && !errors.Is(err, ErrNewer) {
 			t.Fatalf("an error of another kind: %v", err)
 		}
 		if err == nil && changed && i != 0 && i != len(parts)-2 {
@@ -369,7 +369,7 @@ func FuzzHeader(f *testing.F) {
 	f.Add(split(f, stream)[0].payload)
 	f.Fuzz(func(t *testing.T, payload []byte) {
 		h, err := decodeHeader(payload)
-		if err == nil && !bytes.Equal(store.Encode(&h), payload) {
+		if err == nil && !h.Legacy && !bytes.Equal(store.Encode(&h), payload) {
 			t.Fatal("two forms of one header")
 		}
 	})

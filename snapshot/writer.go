@@ -13,6 +13,7 @@ import (
 // Source says what a stream tells besides the rows of a state.
 type Source struct {
 	ClusterID string
+	Program   string // version of this program, see Header
 	// Sums adds up the books of a state by currency, sorted. A stream is refused
 	// if its sums are not what its own rows give. Nil for none.
 	Sums func(*store.View) ([]Sum, error)
@@ -50,6 +51,9 @@ func (s Source) describe(e *store.Export) (summary Summary, err error) {
 			return err
 		}
 		summary.Header = newHeader(s.ClusterID, applied, chain)
+		if applied.Version >= firstNamed {
+			summary.Header.Program = s.Program
+		}
 		if s.Sums == nil {
 			return nil
 		}
