@@ -22,6 +22,7 @@ type Options struct {
 	Console  console.Options // what the console knows of the node
 	Epoch    func() uint32
 	BodyHash func(message []byte) [32]byte
+	Legacy   func(fsm.RequestID) bool // see api.Options
 
 	TrustProxy bool
 	Hosts      []string            // names this server answers for; all when empty
@@ -63,7 +64,7 @@ func New(o Options) (*Server, error) {
 	var err error
 	s.mux, err = api.NewMux(api.Options{
 		Surfaces: append(able, s.console()), Reader: o.Reader, Proposer: o.Proposer, Authorise: authorise, BodyHash: o.BodyHash, From: o.Personal.From, Reason: o.Personal.Reason, Epoch: o.Epoch,
-		Proxies: api.Proxies{LastHop: o.TrustProxy}, Hosts: o.Hosts, Logger: o.Access, Observe: o.Observe, Fatal: o.Fatal, Strict: o.Strict,
+		Proxies: api.Proxies{LastHop: o.TrustProxy}, Hosts: o.Hosts, Logger: o.Access, Observe: o.Observe, Fatal: o.Fatal, Strict: o.Strict, Legacy: o.Legacy,
 	})
 	if err != nil {
 		return nil, fmt.Errorf("routes: %w", err)

@@ -97,6 +97,7 @@ type Fact struct {
 	Private  []byte // canonical object or nil
 	Legs     []Leg
 	Erased   bool // the opening is gone: only the entry is left
+	Legacy   bool // release 8e3049b wrote it
 
 	row ledgerchain.Row
 }
@@ -169,6 +170,8 @@ func parseFact(e ledgerchain.Entry, row ledgerchain.Row) (Fact, error) {
 		switch string(name) {
 		case "amountCents":
 			f.Amount, ok = ledgerchain.ParseInt(value)
+		case "blindedFrom":
+			f.Legacy = true
 		case "currency":
 			f.Currency, ok = ledgerchain.ParseString(value)
 		case "meta":

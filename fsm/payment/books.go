@@ -84,6 +84,9 @@ func BooksOf(r store.Reader, tenant string) (list []Books) {
 				b.PaidOut += out.Balance()
 			}
 		}
+		funding := ledger.Legacy(r, tenant, ledger.Funding, s.Currency)
+		earned, paid := ledger.Legacy(r, tenant, ledger.Fees, s.Currency), ledger.Legacy(r, tenant, ledger.Payout, s.Currency)
+		b.Funded, b.Fees, b.Withdrawn = b.Funded+funding.Debits, b.Fees+earned.Balance(), b.Withdrawn+paid.Balance()
 		list = append(list, b)
 	}
 	return list

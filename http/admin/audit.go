@@ -73,6 +73,9 @@ func (a *area) show(number uint64, r fsm.AuditRecord, reason string) (AuditRecor
 		return AuditRecord{}, fmt.Errorf("audit record %d: %w", number, err)
 	}
 	hash := r.Hash()
+	if strings.HasPrefix(r.Actor.Node, "uid ") { // release 8e3049b had the user under this member's number
+		r.Actor.From, r.Actor.Node = r.Actor.Node, ""
+	}
 	return AuditRecord{
 		Number: number, Index: r.Index, Time: api.Time(r.Time), Actor: r.Actor.ID, User: r.Actor.From, Node: r.Actor.Node, Reason: reason,
 		Command: r.Command, Input: input, Refused: r.Refused, Second: r.Second,

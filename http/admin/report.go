@@ -180,6 +180,9 @@ func (p *MovedPage) add(v *store.View, tenant string, f *ledger.Fact) {
 	}
 	m := Moved{Kind: f.Kind, Currency: f.Currency, Count: 1, Amount: ledger.Amount(max(f.Amount, -f.Amount))}
 	fees := ledger.System(tenant, ledger.Fees, f.Currency)
+	if f.Legacy {
+		fees = ledger.Legacy(v, tenant, ledger.Fees, f.Currency).ID
+	}
 	for _, leg := range f.Legs {
 		if leg.Account == fees {
 			m.Fees += leg.Net

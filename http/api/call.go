@@ -180,6 +180,9 @@ func (c *Call) Origin() fsm.Origin {
 		return origin
 	}
 	origin.RequestID = requestID(c.area.Name, c.actor, c.target.Method, c.target.full, c.key)
+	if c.RepeatsLegacy() {
+		origin.RequestID = c.legacyRequestID()
+	}
 	return origin
 }
 

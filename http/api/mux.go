@@ -31,6 +31,8 @@ type Options struct {
 	Authorise func(v *store.View, actor *fsm.Actor, route *Route) error
 	// BodyHash is the keyed hash of fingerprints; idempotent routes need it.
 	BodyHash func(message []byte) [32]byte
+	// Legacy tells whether a request of release 8e3049b is remembered under an id; may be nil.
+	Legacy func(fsm.RequestID) bool
 	// From encrypts where a user asks from; nil keeps it out of the log.
 	From func(ctx context.Context, user store.ID, address, program string) string
 	// Reason encrypts why an operator asks; nil takes it as it is.

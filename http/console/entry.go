@@ -65,9 +65,10 @@ func (v *Visit) entryHeadline(f *ledger.Fact) string {
 }
 
 func (v *Visit) entryFacts(f *ledger.Fact) Facts {
+	actor := ledger.ActorOf(v.View, f)
 	facts := Facts{
 		F("Memo", v.People.Text(f.PrivateText("memo"))), F("Reference", f.PrivateText("paymentRef")),
-		F("On behalf of", v.Person(identity.TenantOf(v.View, f.Actor()), f.Actor())), F("Module", f.Module),
+		F("On behalf of", v.Person(identity.TenantOf(v.View, actor), actor)), F("Module", f.Module),
 	}
 	if m, moves := ledger.Find(v.View, f.Transaction()); moves {
 		facts = append(facts, F("Transaction", Mono(m.ID)))

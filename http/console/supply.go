@@ -47,7 +47,8 @@ func booksOf(r store.Reader, platform, tenant string) []payment.Books {
 
 // earnedBy is the part of the supply that is owed to nobody.
 func earnedBy(r store.Reader, tenant, currency string) ledger.Amount {
-	return ledger.SystemBalance(r, tenant, ledger.Fees, currency) + ledger.SystemBalance(r, tenant, ledger.Exchange, currency)
+	legacy := ledger.Legacy(r, tenant, ledger.Fees, currency)
+	return legacy.Balance() + ledger.SystemBalance(r, tenant, ledger.Fees, currency) + ledger.SystemBalance(r, tenant, ledger.Exchange, currency)
 }
 
 func sumFor[T any](sums map[string]*T, currency string) *T {

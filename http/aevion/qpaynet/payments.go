@@ -84,7 +84,7 @@ type withdrawResponse struct {
 
 // withdraw settles at once on the sandbox. On a real rail it is a payout.
 func (a *Area) withdraw(c *api.Call, in withdrawRequest) (out withdrawResponse, err error) {
-	if !*a.sandbox() {
+	if !*a.sandbox() && !c.RepeatsLegacy() { // 8e3049b settled at once everywhere
 		return a.withdrawOnRail(c, &in)
 	}
 	memo, err := a.memo(c, in.Memo.Text())

@@ -50,6 +50,10 @@ type filter struct {
 	actor        store.ID
 	from         string // account, or hidden name
 	since, until store.Time
+
+	// For legacy entries: from as the caller has named it, and the salts that hide names.
+	identifier string
+	salts      *ledgerchain.KeyRing
 }
 
 // platformKinds are the kinds that only the platform writes.
@@ -57,7 +61,7 @@ var platformKinds = []string{"mask-charge", "governance-decision", "match", "sea
 
 // count tells how many entries match, if that is known without looking at them.
 func (f *filter) count(v *store.View) (all uint64, known bool) {
-	if *f != (filter{kind: f.kind, module: f.module}) {
+	if *f != (filter{kind: f.kind, module: f.module, salts: f.salts}) {
 		return 0, false
 	}
 	for _, sum := range ledger.KindSums(v) {
@@ -79,7 +83,7 @@ func (f *filter) matches(e *ledger.Fact) bool {
 	}
 	from, _ := e.Sides()
 	paid := from == f.from || len(e.Legs) > 0 && string(e.Legs[0].Account) == f.from // donors and masks are named beside the wallet
-	return (f.from == "" || paid) && (f.actor == "" || e.Actor() == f.actor)
+	return (f.from == "" || paid || legacyFrom(f.salts, e, f.identifier)) && (f.actor == "" || causedBy(f.salts, e, f.actor))
 }
 
 // entriesOf visits entries below a height, newest first.
@@ -122,7 +126,7 @@ func (a *Area) source(v *store.View, who fsm.Actor, in *entriesRequest, f *filte
 	default:
 		f.actor = store.ID(who.ID)
 	}
-	return ledger.HistoryOfOwner(v, f.actor).Entries, nil
+	return ofActor(v, f), nil
 }
 
 // nowhere is where to look for what belongs to another tenant, or to nobody.
@@ -136,6 +140,7 @@ func (a *Area) name(identifier string) string {
 
 func (a *Area) entries(c *api.Call, in entriesRequest) (out entriesResponse, err error) {
 	wanted := filter{kind: in.Kind, module: in.Module, since: in.Since.Store(), until: in.Until.Store(), actor: in.ActorUserID}
+	wanted.identifier, wanted.salts = in.FromIdentifier, a.ChainKeys
 	err = c.Read(func(v *store.View) error {
 		source, err := a.source(v, c.Actor(), &in, &wanted)
 		if err != nil {

@@ -94,7 +94,7 @@ func (a *Area) receiptIn(c *api.Call, v *store.View, in receiptRequest) ([]byte,
 	if receipt.Proof, err = ledgerchain.InclusionProof(a.tilesOf(v), signed.Size, index); err != nil {
 		return nil, err
 	}
-	if mayOpen(v, c.Actor(), &f) {
+	if a.mayOpen(v, c.Actor(), &f) {
 		receipt.Opening = row.Opening
 	}
 	c.SetHeader("Content-Disposition", `attachment; filename="`+f.ID+`.tlog-proof"`)
@@ -114,7 +114,7 @@ func factOf(v *store.View, id string) (ledger.Fact, error) {
 
 // mayOpen tells who sees the accounts that an entry names. Only a transfer is open to both
 // sides: a donor or the holder of a mask stays hidden from whom they pay.
-func mayOpen(v *store.View, who fsm.Actor, f *ledger.Fact) bool {
+func (a *Area) mayOpen(v *store.View, who fsm.Actor, f *ledger.Fact) bool {
 	if who.Kind != fsm.User {
 		return false
 	}
@@ -122,5 +122,5 @@ func mayOpen(v *store.View, who fsm.Actor, f *ledger.Fact) bool {
 		account, _ := ledger.Get(v, leg.Account)
 		return string(account.Owner) == who.ID
 	}
-	return string(f.Actor()) == who.ID || f.Kind == "transfer" && slices.ContainsFunc(f.Legs, owns) || identity.Holds(v, who, identity.Auditor)
+	return causedBy(a.ChainKeys, f, store.ID(who.ID)) || f.Kind == "transfer" && slices.ContainsFunc(f.Legs, owns) || identity.Holds(v, who, identity.Auditor)
 }

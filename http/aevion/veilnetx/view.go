@@ -44,11 +44,16 @@ func (a *Area) viewOf(f *ledger.Fact) entryView {
 		return view
 	}
 	var more []ledger.Member
-	if transaction := f.Transaction(); transaction != "" {
+	if transaction := f.Transaction(); transaction != "" && !f.Legacy { // whose meta has it
 		more = append(more, ledger.Text("transactionId", transaction))
 	}
 	from, to := f.Sides()
-	a.blind(&view, f.Entry.SaltID, from, to, f.Actor(), more...)
+	actor := f.Actor()
+	if f.Legacy { // its hashes are blinded once more, or they would link the entries of a person
+		from, to = f.BlindedSides()
+		actor = store.ID(f.PublicText("actor"))
+	}
+	a.blind(&view, f.Entry.SaltID, from, to, actor, more...)
 	return view
 }
 

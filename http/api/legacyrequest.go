@@ -1,0 +1,28 @@
+package api
+
+import (
+	"crypto/sha256"
+	"encoding/binary"
+
+	"coffer/fsm"
+)
+
+// RepeatsLegacy tells that release 8e3049b has answered a request with this idempotency
+// key, and that the answer is still remembered. The log then gives that answer, whatever
+// command the handler submits.
+func (c *Call) RepeatsLegacy() bool {
+	return c.key != "" && c.mux.options.Legacy != nil && c.mux.options.Legacy(c.legacyRequestID())
+}
+
+// legacyRequestID is requestID as 8e3049b derived it: without the tenant.
+func (c *Call) legacyRequestID() fsm.RequestID {
+	var room [512]byte
+	message := appendSized(room[:0], c.area.Name)
+	message = binary.BigEndian.AppendUint32(message, uint32(1+len(c.actor.ID)))
+	message = append(append(message, byte(c.actor.Kind)), c.actor.ID...)
+	for _, text := range [...]string{c.target.Method, c.target.full, c.key} {
+		message = appendSized(message, text)
+	}
+	sum := sha256.Sum256(message)
+	return fsm.RequestID(sum[:16])
+}
