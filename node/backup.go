@@ -93,6 +93,7 @@ type BackupReport struct {
 	Term      uint64           `json:"term"`
 	Time      time.Time        `json:"time"`
 	Version   uint32           `json:"version"`
+	WrittenBy string           `json:"writtenBy,omitempty"` // the release; not known for b52b99c and others at version 1
 	Digest    string           `json:"digest"`
 	Entries   uint64           `json:"entries"`
 	Head      string           `json:"headHash"`
@@ -104,9 +105,12 @@ type BackupReport struct {
 }
 
 func reportOf(path string, h snapshot.Header, encrypted bool) BackupReport {
+	if h.Legacy {
+		h.Program = snapshot.LegacyRelease
+	}
 	return BackupReport{
 		File: path, Encrypted: encrypted, ClusterID: h.ClusterID, LedgerID: h.Chain.LedgerID, Epoch: max(snapshot.FirstEpoch, h.Epoch), Index: h.Index, Term: h.Term,
-		Time: h.Time.Std(), Version: h.Version, Digest: hex.EncodeToString(h.Digest[:]), Entries: h.Chain.Entries,
+		Time: h.Time.Std(), Version: h.Version, WrittenBy: h.Program, Digest: hex.EncodeToString(h.Digest[:]), Entries: h.Chain.Entries,
 		Head: hex.EncodeToString(h.Chain.Head[:]), Root: hex.EncodeToString(h.Chain.Root[:]),
 	}
 }
@@ -150,7 +154,7 @@ func verifyBackupIn(ctx context.Context, scratch, path string, secrets []string,
 	summary, err := snapshot.Verify(ctx, read, snapshot.Verification{
 		Dir: scratch, Schema: schema, Sums: Sums, Newest: fsm.NewestVersion, Secrets: secrets,
 		Progress: func(step string, done, total int64) { bar.show(step, uint64(done), uint64(max(0, total))) },
-		Check:    checkState(ctx, salt),
+		Check:    checkState(ctx, salt), Legacy: (&conversion{progress: newProgressLines(nil)}).migration(ctx),
 	})
 	bar.clear()
 	if err == nil {

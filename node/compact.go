@@ -17,6 +17,9 @@ func Compact(ctx context.Context, dir string, terminal *os.File) (before, after 
 	if err != nil {
 		return 0, 0, err
 	}
+	if err := checkRelease(dir); err != nil {
+		return 0, 0, errors.New(err.Error()) // compact exits with 1 for every state that it cannot open
+	}
 	lock, err := lockDir(dir, os.O_RDWR)
 	if err != nil {
 		return 0, 0, err

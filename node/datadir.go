@@ -80,6 +80,9 @@ const (
 
 // openDataDir locks the directory and reads or makes its identity.
 func openDataDir(path, ledgerID string) (*dataDir, error) {
+	if err := checkRelease(path); err != nil {
+		return nil, err
+	}
 	if err := makeDir(path); err != nil {
 		return nil, fmt.Errorf("make data directory: %w", err)
 	}

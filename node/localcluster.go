@@ -130,6 +130,11 @@ func (f *localCluster) address(offset int) string {
 // startAll starts all nodes; those without a directory join first.
 func (f *localCluster) startAll(ctx context.Context) error {
 	founder := f.nodes[0]
+	for _, m := range f.nodes {
+		if err := checkRelease(m.dir); err != nil {
+			return err
+		}
+	}
 	if _, err := readIdentity(founder.dir); errors.Is(err, os.ErrNotExist) {
 		if _, err := initAs(InitFlags{DataDir: founder.dir}, founder.id); err != nil {
 			return err

@@ -74,6 +74,9 @@ func InspectStopped(dir string) (s RecoveryCandidate, err error) {
 	if err != nil {
 		return s, err
 	}
+	if err := checkRelease(dir); err != nil {
+		return s, err
+	}
 	unlock, err := lockToRead(dir)
 	if err != nil {
 		return s, err
@@ -147,6 +150,9 @@ func Recover(ctx context.Context, f RecoverFlags) (done Recovered, err error) {
 	}
 	id, err := readIdentity(f.DataDir)
 	if err != nil {
+		return done, err
+	}
+	if err := checkRelease(f.DataDir); err != nil {
 		return done, err
 	}
 	if f.ClusterID != id.ClusterID {

@@ -27,6 +27,8 @@ type RestoreFlags struct {
 	Epoch       uint32 // with SameCluster, above that of every node
 	Advertise   string // of the cluster port; empty for a node without peers
 	Terminal    *os.File
+	// Lookup is the environment, which has the keys for a backup of 8e3049b; nil for none.
+	Lookup func(string) (string, bool)
 }
 
 // RestoreBackup makes the directory of a sole voter from a container. It is a
@@ -85,14 +87,22 @@ func (d *dataDir) restore(ctx context.Context, f RestoreFlags, r *BackupReport) 
 	if err != nil {
 		return applied, Usage{err}
 	}
-	bar := newProgressBar(f.Terminal)
+	c := &conversion{dir: d, lookup: f.Lookup, progress: newProgressLines(orDiscard(f.Terminal))}
+	show, finish := c.progress.show, func() {}
+	if r.WrittenBy != snapshot.LegacyRelease {
+		bar := newProgressBar(f.Terminal)
+		show, finish = bar.show, bar.clear
+	}
 	summary, applied, err := snapshot.Restore(ctx, file, snapshot.Restoration{
 		DataDir: d.path, Ignore: []string{lockFile, makingFile, volumeDir}, Schema: schema, Stamp: d.Identity.stamp(), Sums: Sums, Newest: fsm.NewestVersion,
 		Secrets: f.Secrets, ClusterID: d.Identity.ClusterID, SameCluster: f.SameCluster, Epoch: f.Epoch,
-		NodeID: d.Identity.NodeID, Address: address, Check: checkState(ctx, f.Salt),
-		Progress: func(step string, done, total int64) { bar.show(step, uint64(done), uint64(max(0, total))) },
+		NodeID: d.Identity.NodeID, Address: address, Check: checkState(ctx, f.Salt), Legacy: c.migration(ctx),
+		Progress: func(step string, done, total int64) { show(step, uint64(done), uint64(max(0, total))) },
 	})
-	bar.clear()
+	finish()
+	if err == nil {
+		err = c.keepSalt(f.Salt)
+	}
 	r.SHA256, r.Bytes, r.Verified = hex.EncodeToString(summary.SHA256[:]), summary.Bytes, err == nil
 	return applied, errors.Join(containerError(err), file.Close())
 }
@@ -118,7 +128,7 @@ func (d *dataDir) begin(applied store.Applied, reason string) error {
 func containerError(err error) error {
 	var system *fs.PathError
 	switch {
-	case err == nil, errors.As(err, &system), errors.Is(err, snapshot.ErrNoSpace), errors.Is(err, context.Canceled):
+	case err == nil, errors.As(err, &system), errors.As(err, new(Usage)), errors.Is(err, snapshot.ErrNoSpace), errors.Is(err, context.Canceled):
 		return err
 	case errors.Is(err, snapshot.ErrEncrypted):
 		return Usage{fmt.Errorf("%w: give --key-file", err)}

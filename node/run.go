@@ -121,6 +121,9 @@ var ErrUnreachable = errors.New("the node cannot be reached")
 // Complete fills in what only the environment says: mode, secrets and
 // values of settings. Usual is the mode of the verb.
 func (c *Config) Complete(usual string, lookup func(string) (string, bool)) error {
+	if err := checkRelease(c.DataDir); err != nil {
+		return err // ahead of the secrets that 8e3049b did not ask for
+	}
 	var mistakes []error
 	c.Mode = usual
 	for _, name := range []string{"NODE_ENV", "AEVION_ENV"} {

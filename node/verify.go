@@ -137,6 +137,9 @@ func Verify(ctx context.Context, given Verification) (*VerifyReport, error) {
 		return nil, err
 	}
 	report.NodeID, report.LedgerID = identity.NodeID, identity.LedgerID
+	if err := checkRelease(given.DataDir); err != nil {
+		return report, report.unreadable(err)
+	}
 	unlock, err := lockToRead(given.DataDir)
 	if err != nil {
 		return nil, err

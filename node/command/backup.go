@@ -97,7 +97,7 @@ func (b *backupRestoreCommand) Run(ctx context.Context) error {
 	}
 	report, err := node.RestoreBackup(ctx, node.RestoreFlags{
 		DataDir: b.DataDir, File: b.File, Secrets: secrets, Salt: salt, SameCluster: b.SameCluster, Epoch: b.Epoch,
-		Advertise: b.Advertise, Terminal: os.Stderr,
+		Advertise: b.Advertise, Terminal: os.Stderr, Lookup: os.LookupEnv,
 	})
 	if err != nil {
 		return err

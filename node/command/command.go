@@ -33,6 +33,7 @@ type program struct {
 	Recover  recoverCommand  `cmd:"" help:"After a lost quorum: see what a stopped node has left, or go on with it alone."`
 	Check    checkCommand    `cmd:"" help:"Check files of a stopped node: pages, rows, log and invariants."`
 	Compact  compactCommand  `cmd:"" help:"Write the state of a stopped node anew, without free pages."`
+	Upgrade  upgradeCommand  `cmd:"" help:"Convert the directory of a stopped node of release 8e3049b."`
 	Keys     keysCommand     `cmd:"" help:"See and replace the key to what people say of themselves."`
 	Verify   verifyCommand   `cmd:"" help:"Verify files: those of a stopped node, a snapshot, a receipt, or two checkpoints."`
 	User     userCommand     `cmd:"" help:"See users, give them roles, suspend them."`

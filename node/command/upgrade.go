@@ -1,0 +1,24 @@
+package command
+
+import (
+	"context"
+	"os"
+
+	"coffer/node"
+)
+
+type upgradeCommand struct {
+	DataDir  string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory of the stopped node."`
+	SaltFile string `name:"salt-file" placeholder:"FILE" help:"Chain salt. Default: VEILNETX_SALT, else the one development made; without one keyed hashes are not checked."`
+}
+
+// Help says what the command needs and leaves.
+func (upgradeCommand) Help() string {
+	return "Production data needs COFFER_DATA_KEY, and QPAYNET_ENCRYPTION_KEY if 8e3049b had one. The old files stay until the new ones verify, " +
+		"and are removed then. If the command is interrupted, run it again. Of a cluster, upgrade one node and let the others join anew. " +
+		"On data of a later release it does nothing."
+}
+
+func (u *upgradeCommand) Run(ctx context.Context) error {
+	return node.Upgrade(ctx, node.UpgradeFlags{DataDir: u.DataDir, SaltFile: u.SaltFile, Lookup: os.LookupEnv, Out: os.Stdout, Progress: os.Stderr})
+}

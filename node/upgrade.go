@@ -1,0 +1,311 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/hashicorp/raft"
+
+	"coffer/cluster"
+	"coffer/fsm"
+	"coffer/fsm/modules"
+	"coffer/ledgerchain"
+	"coffer/snapshot"
+	"coffer/store"
+	"coffer/store/osfile"
+)
+
+// UpgradeFlags are those of `coffer upgrade`.
+type UpgradeFlags struct {
+	DataDir  string
+	SaltFile string
+	Lookup   func(string) (string, bool) // the environment, with the secrets of the node
+	Out      io.Writer                   // the result, and what to do next
+	Progress io.Writer                   // may be nil
+
+	free  func(string) (int64, error) // bytes on the disk; asks the system when nil
+	reach func(step string)           // for tests; may be nil
+}
+
+// An upgrade builds and verifies a whole directory in buildingDir, and renames that to
+// builtDir. Until it removes the old raft.db nothing counts: 8e3049b still opens the
+// directory, and the next upgrade begins anew. From then on no release opens it, until the
+// new raft.db comes, as the last file.
+const (
+	buildingDir = "upgrading"
+	builtDir    = "upgraded"
+	logEndFile  = "raft.end" // says how far the old log has reached
+)
+
+// Upgrade converts the directory of a stopped node of release 8e3049b to state-machine
+// version 1. A node that had peers becomes the sole voter of a new epoch. It changes
+// nothing in a directory of a later release. After a crash it is run again.
+func Upgrade(ctx context.Context, f UpgradeFlags) (err error) {
+	id, err := readIdentity(f.DataDir)
+	if err != nil {
+		return err
+	}
+	unlock, err := lockToRead(f.DataDir)
+	if err != nil {
+		return err
+	}
+	defer unlock()
+	u := &upgrading{UpgradeFlags: f, dir: &dataDir{path: f.DataDir, Identity: id}, progress: newProgressLines(f.Progress)}
+	if u.dir.isHalfSwapped() {
+		return u.swap()
+	}
+	if !id.Started && !u.dir.has(stateFile) {
+		return u.tell("%s holds no data yet: there is nothing to upgrade.", f.DataDir)
+	}
+	if err := missing(f.DataDir, id); err != nil {
+		return err
+	}
+	old, err := u.dir.inspectLegacy()
+	if err != nil {
+		return u.leaveAlone(err)
+	}
+	// Windows replaces no file that is open.
+	if err := errors.Join(u.build(ctx, old), old.Close()); err != nil {
+		return errors.Join(upgradeError(err), os.RemoveAll(u.dir.file(buildingDir)))
+	}
+	return u.swap()
+}
+
+// isHalfSwapped tells that an upgrade has given up the old files and not placed all new ones.
+func (d *dataDir) isHalfSwapped() bool {
+	return !d.has(logFile) && d.has(filepath.Join(builtDir, logFile))
+}
+
+// upgradeError gives an error the class that decides the exit code. Whatever is wrong with
+// the old files is a refusal.
+func upgradeError(err error) error {
+	var system *fs.PathError
+	switch {
+	case errors.Is(err, snapshot.ErrNoSpace):
+		return fmt.Errorf("%w: %w", errDiskFull, err)
+	case CodeOf(err) != ExitFailed, errors.As(err, &system), errors.Is(err, context.Canceled):
+		return err
+	}
+	return refused("%v", err)
+}
+
+// upgrading is an upgrade under way.
+type upgrading struct {
+	UpgradeFlags
+	dir      *dataDir
+	progress *progressLines
+}
+
+func (u *upgrading) reached(step string) {
+	if u.reach != nil {
+		u.reach(step)
+	}
+}
+
+func (u *upgrading) tell(format string, values ...any) error {
+	_, err := fmt.Fprintf(u.Out, format+"\n", values...)
+	return err
+}
+
+// leaveAlone ends the upgrade of a state that did not open as one of 8e3049b, for the
+// reason given: it is of a later release, or it cannot be read at all.
+func (u *upgrading) leaveAlone(notLegacy error) error {
+	db, err := u.inspect()
+	if err == nil {
+		// A crash behind the last step of an upgrade leaves this folder, empty.
+		_ = os.Remove(u.dir.file(builtDir))
+		return errors.Join(db.Close(), u.tell("%s is of release b52b99c or later: there is nothing to upgrade.", u.DataDir))
+	}
+	if strings.Contains(err.Error(), "too new") {
+		return u.tell("There is nothing to upgrade: %v.", err)
+	}
+	if !strings.Contains(notLegacy.Error(), "unknown bucket") {
+		err = notLegacy
+	}
+	return upgradeError(err)
+}
+
+// inspect opens state.db for reading, as one of this program.
+func (u *upgrading) inspect() (*store.DB, error) {
+	schema, err := fsm.Schema(modules.All())
+	if err != nil {
+		return nil, err
+	}
+	return store.Inspect(store.Options{Path: u.dir.file(stateFile), Schema: schema, Stamp: u.dir.Identity.stamp()})
+}
+
+// build makes a verified directory in buildingDir, and renames it to builtDir.
+func (u *upgrading) build(ctx context.Context, old *store.DB) error {
+	u.progress.show("read the files of "+snapshot.LegacyRelease, 0, 0)
+	next := &dataDir{path: u.dir.file(buildingDir), Identity: u.dir.Identity}
+	applied, term, err := u.plan(ctx, old, &next.Identity)
+	if err != nil {
+		return err
+	}
+	salt, err := StoredSalt(u.DataDir, u.SaltFile, u.Lookup)
+	if err != nil {
+		return err
+	}
+	schema, err := fsm.Schema(modules.All())
+	if err != nil {
+		return err
+	}
+	if err := errors.Join(os.RemoveAll(u.dir.file(builtDir)), os.RemoveAll(next.path), makeDir(next.path)); err != nil {
+		return err
+	}
+	u.reached("begun")
+	c := &conversion{dir: u.dir, lookup: u.Lookup, progress: u.progress, free: u.free}
+	if err := c.convert(ctx, old, store.Options{Path: next.file(stateFile), Schema: schema, Stamp: next.Identity.stamp()}, applied); err != nil {
+		return err
+	}
+	u.reached("converted")
+	files := clusterFiles(next.path, next.Identity, applied)
+	files.State.Term = term
+	if err := errors.Join(cluster.Create(files), next.save()); err != nil {
+		return err
+	}
+	u.reached("completed")
+	if err := u.verify(ctx, next.path, salt); err != nil {
+		return err
+	}
+	u.reached("verified")
+	return u.move(buildingDir, builtDir)
+}
+
+// plan refuses a log with commands that the state lacks: only 8e3049b can apply them. It
+// returns what the new state records and the term that the node is in, and changes id to
+// what the node will be.
+func (u *upgrading) plan(ctx context.Context, old *store.DB, id *Identity) (applied store.Applied, term uint64, err error) {
+	if applied, err = old.DurableApplied(); err != nil {
+		return applied, 0, err
+	}
+	log, err := cluster.OpenRecovery(clusterFiles(u.DataDir, *id, applied), snapshot.NewExchange(snapshot.Config{DB: old}))
+	if err != nil {
+		return applied, 0, err
+	}
+	held := log.Summary()
+	tail, err := log.Replay(ctx, skipping{}, nil)
+	if err := errors.Join(err, log.Close()); err != nil {
+		return applied, 0, err
+	}
+	if tail > 0 {
+		return applied, 0, refused("%d entries in the log of %s are not in its state yet, and only the release that wrote them can apply them: "+
+			"start %s once and stop it (in a cluster together with its peers), then run coffer upgrade again", tail, u.DataDir, snapshot.LegacyRelease)
+	}
+	members, err := newestMembers(applied, held)
+	if err != nil {
+		return applied, 0, err
+	}
+	own := slices.IndexFunc(members.Members, func(m cluster.Member) bool { return m.ID == id.NodeID })
+	if own < 0 {
+		return applied, 0, refused("%s is no member of its cluster: upgrade one that is, and let this node join anew", id.NodeID)
+	}
+	applied.Version, applied.Installed, applied.Clock, applied.Elapsed = fsm.FirstVersion, true, applied.Time, applied.Time
+	applied.Membership, applied.MembershipIndex = cluster.SoleVoter(id.NodeID, members.Members[own].Address), applied.Index
+	id.Started, id.Joined = true, false
+	if len(members.Members) > 1 {
+		applied.Epoch = max(snapshot.FirstEpoch, applied.Epoch) + 1
+		id.Epoch = &EpochNote{Number: applied.Epoch, Reason: fmt.Sprintf("%s at entry %d, without its peers", upgradedFrom, applied.Index)}
+	}
+	return applied, max(held.CurrentTerm, applied.Term), nil
+}
+
+// upgradedFrom begins the reason of an epoch that an upgrade has begun.
+const upgradedFrom = "upgraded from release " + snapshot.LegacyRelease
+
+// skipping is a state machine that applies nothing.
+type skipping struct{ raft.FSM }
+
+// Apply ignores an entry.
+func (skipping) Apply(*raft.Log) any { return nil }
+
+// verify does all that `coffer verify` does.
+func (u *upgrading) verify(ctx context.Context, dir string, salt Secret) error {
+	report, err := Verify(ctx, Verification{DataDir: dir, Salt: salt, Progress: func(check string, done, total uint64) {
+		u.progress.show("verify "+check, done, total)
+	}})
+	if err != nil {
+		return err
+	}
+	for _, c := range report.Checks {
+		if !c.OK {
+			return refused("the converted state does not verify, and the old files stay as they are: %s: %s", c.Name, strings.Join(c.Problems, "; "))
+		}
+		if c.Note != "" {
+			u.progress.say("%s: %s", c.Name, c.Note)
+		}
+	}
+	return nil
+}
+
+// swap puts the files of builtDir in the place of the old ones. Each step may have been
+// done before.
+func (u *upgrading) swap() error {
+	u.progress.show("replace the old files", 0, 0)
+	for _, name := range []string{logFile, logEndFile} {
+		if err := os.Remove(u.dir.file(name)); err != nil && !errors.Is(err, os.ErrNotExist) {
+			return err
+		}
+		if err := osfile.SyncDir(u.DataDir); err != nil {
+			return err
+		}
+		u.reached("removed " + name)
+	}
+	for _, name := range []string{stateFile, identityFile, logFile} {
+		if built := filepath.Join(builtDir, name); u.dir.has(built) {
+			if err := u.move(built, name); err != nil {
+				return err
+			}
+		}
+	}
+	if err := os.RemoveAll(u.dir.file(builtDir)); err != nil {
+		return err
+	}
+	return u.report()
+}
+
+// move renames within the directory, durably.
+func (u *upgrading) move(from, to string) error {
+	if err := os.Rename(u.dir.file(from), u.dir.file(to)); err != nil {
+		return err
+	}
+	if err := osfile.SyncDir(u.DataDir); err != nil {
+		return err
+	}
+	u.reached("moved " + to)
+	return nil
+}
+
+// report says what the directory holds now, and what the operator does next.
+func (u *upgrading) report() error {
+	id, err := readIdentity(u.DataDir)
+	if err != nil {
+		return err
+	}
+	db, err := u.inspect()
+	if err != nil {
+		return err
+	}
+	v := db.Latest()
+	index := v.Index()
+	chain, err := ledgerchain.StateOf(v)
+	v.Close()
+	if err := errors.Join(err, db.Close()); err != nil {
+		return err
+	}
+	text := fmt.Sprintf("%s is %s at log index %d: %d entries, head %s.\n"+
+		"Its state has version %d. Start the node, then run coffer cluster finalize-upgrade; coffer dev does that by itself.",
+		u.DataDir, upgradedFrom, index, chain.Head.Size, chain.Head.Chain, fsm.FirstVersion)
+	if id.Epoch != nil && strings.HasPrefix(id.Epoch.Reason, upgradedFrom) {
+		text += fmt.Sprintf("\n%s is now the only voter of its cluster, in epoch %d. Never start or upgrade the directories of its peers: "+
+			"let them join anew, each in an empty directory and under a new id.", id.NodeID, id.Epoch.Number)
+	}
+	return u.tell("%s", text)
+}
