@@ -85,10 +85,10 @@ func openPages(file *stateFile, tx *bbolt.Tx) (*pages, error) {
 func (b *base) openRows(r rank, declared *bucket) error {
 	defer asCorruption(declared, nil)
 	rows := b.tx.Bucket([]byte(declared.name))
-	if rows == nil {
-		return fmt.Errorf("bucket %s is missing", declared.name)
-	}
 	b.rows[r] = fileRows{base: b, bucket: declared, rows: rows, parent: declared.kind == partitionBucket}
+	if rows == nil {
+		return checkAbsent(b.tx, declared)
+	}
 	if declared.kind == journalBucket {
 		b.ends[r] = b.rows[r].journalEnd()
 	}
@@ -100,15 +100,18 @@ func (b *base) openRows(r rank, declared *bucket) error {
 type fileRows struct {
 	base   *base
 	bucket *bucket
-	hour   []byte // of a partition: its checksums cover it
-	parent bool   // its rows are partitions
-	rows   *bbolt.Bucket
-	path   *path // of a scan that has left its first leaf
+	hour   []byte        // of a partition: its checksums cover it
+	parent bool          // its rows are partitions
+	rows   *bbolt.Bucket // nil before its version: it reads as empty
+	path   *path         // of a scan that has left its first leaf
 }
 
 // get reads one row of the file. bbolt asserts what its pages must look like;
 // such a panic is damage.
 func (f fileRows) get(key []byte) (value []byte, found bool) {
+	if f.rows == nil {
+		return nil, false
+	}
 	f.cover(key, 1, false)
 	defer asCorruption(f.bucket, key)
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
@@ -120,7 +123,7 @@ func (f fileRows) get(key []byte) (value []byte, found bool) {
 // leaves, that many from it on. It returns the first key not covered, nil at
 // the end. In a sound file there is nothing to do.
 func (f fileRows) cover(key []byte, leaves int, wide bool) (next []byte) {
-	if f.base.file.sound.Load() || f.rows.Root() == 0 {
+	if f.base.file.sound.Load() || f.rows == nil || f.rows.Root() == 0 {
 		return nil // an inline bucket was verified with the page it is in
 	}
 	w := newWalk(f.base.pages)
@@ -139,6 +142,9 @@ func (f fileRows) cover(key []byte, leaves int, wide bool) (next []byte) {
 // partition returns one partition; found is false if the file has none of that
 // hour.
 func (f fileRows) partition(hour []byte) (p fileRows, found bool) {
+	if f.rows == nil {
+		return fileRows{base: f.base, bucket: f.bucket, hour: hour}, false
+	}
 	f.cover(hour, 1, false)
 	defer asCorruption(f.bucket, hour)
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
@@ -198,6 +204,9 @@ type fileLayer struct {
 // seek starts at the first key that is not before start.
 func (f fileRows) seek(start []byte) *fileLayer {
 	l := &fileLayer{rows: f, ahead: f.cover(start, 1, false)}
+	if f.rows == nil {
+		return l
+	}
 	l.coverNext()
 	defer asCorruption(f.bucket, start)
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))

@@ -27,6 +27,8 @@ type Batch struct {
 	isLive  bool  // the writer's own: may merge
 	open    bool  // between Begin and Merge or Discard
 	command uint64
+	version uint32 // in force, see Activate
+	merged  uint32 // version in force before this command
 
 	tables   []cellSet     // by rank, of tables and partitions; nil until touched
 	touched  []rank        // those with rows of this entry
@@ -80,6 +82,8 @@ func (db *DB) Begin() *Batch {
 		b.under, b.isLive = db.pin(db.live), true
 		db.viewMu.Unlock()
 		db.mu.Unlock()
+		b.version = VersionOf(b.under)
+		b.merged = b.version
 	}
 	return b
 }
@@ -88,6 +92,7 @@ func (db *DB) Begin() *Batch {
 func (v *View) Try() *Batch {
 	b := newBatch(v.db)
 	b.under, b.open, b.command = v, true, 1
+	b.version, b.merged = VersionOf(v), VersionOf(v)
 	return b
 }
 
@@ -100,6 +105,7 @@ func (b *Batch) Merge() {
 		b.tables[r].keep()
 	}
 	b.index.keep()
+	b.merged = b.version
 	b.close()
 }
 
@@ -112,7 +118,7 @@ func (b *Batch) Discard() {
 	for _, mark := range slices.Backward(b.marks) {
 		b.journals[mark.rank].cut(mark)
 	}
-	b.drops = b.drops[:b.dropped]
+	b.drops, b.version = b.drops[:b.dropped], b.merged
 	b.close()
 }
 

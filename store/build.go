@@ -30,6 +30,7 @@ type Builder struct {
 	tail     tail          // of a journal: rows that are not put yet
 	first    map[*bucket]int64
 	floors   map[*bucket]int64
+	needs    uint32 // highest version of a bucket with rows
 }
 
 // buildBytes is how much a transaction of a Builder takes: memory is bounded.
@@ -86,6 +87,12 @@ func (b *Builder) add(r Row) error {
 	if err := b.begin(); err != nil {
 		return err
 	}
+	if b.rows == nil && b.declared.since > FirstVersion {
+		b.needs = max(b.needs, b.declared.since)
+		if err := putBucket(b.tx, b.declared); err != nil {
+			return err
+		}
+	}
 	key := r.Key
 	switch b.declared.kind {
 	case journalBucket:
@@ -128,7 +135,7 @@ func (b *Builder) enter(r Row) error {
 	}
 	declared := b.options.Schema.names[r.Bucket]
 	if declared == nil {
-		return errors.New("unknown bucket: written by a newer program?")
+		return errUnknownBucket
 	}
 	err := b.putTail()
 	b.declared, b.rows, b.hour, b.last, b.tail = declared, nil, nil, b.last[:0], tail{}
@@ -212,7 +219,13 @@ func (b *Builder) Finish(applied Applied) (err error) {
 			return fmt.Errorf("%s: %w", declared.name, errBelow)
 		}
 	}
+	if b.needs > max(applied.Version, FirstVersion) {
+		return fmt.Errorf("a state of version %d has rows of version %d", applied.Version, b.needs)
+	}
 	if err := b.begin(); err != nil {
+		return err
+	}
+	if err := putVersion(b.tx, b.options, applied.Version); err != nil {
 		return err
 	}
 	meta := b.tx.Bucket([]byte(metaBucket))

@@ -72,7 +72,7 @@ func (t *Table[K, T]) check(v *View, report func(Problem)) (rows uint64) {
 			continue
 		}
 		for i, index := range t.indexes {
-			if checkEntry(v, index, row, key, report) {
+			if covers(v, t.bucket, index.declared(), key) && checkEntry(v, index, row, key, report) {
 				entries[i]++
 			}
 		}

@@ -24,6 +24,7 @@ type DB struct {
 	torn      bool          // the last entry was never ended: half of it must not be seen
 	published atomic.Uint64 // index of the last committed entry
 	epoch     atomic.Uint32 // of that entry
+	version   atomic.Uint32 // in force after that entry
 	durable   atomic.Uint64 // index of the last flushed entry
 	unflushed atomic.Int64  // bytes of both generations
 
@@ -58,6 +59,7 @@ func (db *DB) Epoch() uint32 { return db.epoch.Load() }
 // publish lets views show the state of applied.
 func (db *DB) publish(applied *Applied) {
 	db.epoch.Store(applied.Epoch)
+	db.version.Store(max(applied.Version, FirstVersion))
 	db.published.Store(applied.Index)
 }
 

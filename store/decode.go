@@ -180,6 +180,12 @@ func (p *plan) readFields(data []byte, to unsafe.Pointer, depth int, own bool) (
 		if len(rest) == 0 {
 			return nil, false
 		}
+		if rest[0] > maxShort {
+			if rest[0] != headUnsigned|24 || len(rest) < 2 {
+				return nil, false
+			}
+			rest = rest[1:]
+		}
 		for len(next) > 0 && next[0].key < rest[0] {
 			next = next[1:]
 		}

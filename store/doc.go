@@ -14,4 +14,8 @@
 // rows. So every page of the file is verified before it is first relied on:
 // all at open in a small file, in a large one each as it is read or rewritten,
 // and the rest by a scrub in the background.
+//
+// A table, an index or a member of a row may say since which version of the
+// state machine it exists. Until that version is in force it stays empty, writes
+// to it are left out, and the file is one that the release before can open.
 package store

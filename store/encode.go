@@ -117,7 +117,7 @@ func (p *plan) appendList(dst []byte, at unsafe.Pointer) []byte {
 }
 
 func (p *plan) appendFields(dst []byte, at unsafe.Pointer) []byte {
-	head := len(dst)
+	head, members := len(dst), uint64(0)
 	dst = append(dst, headMap)
 	for i := range p.fields {
 		f := &p.fields[i]
@@ -125,9 +125,17 @@ func (p *plan) appendFields(dst []byte, at unsafe.Pointer) []byte {
 		if f.omitEmpty && f.empty(value) {
 			continue
 		}
+		if f.key > maxShort {
+			dst = append(dst, headUnsigned|24)
+		}
 		dst = f.append(append(dst, f.key), value)
-		dst[head]++
+		members++
 	}
+	if members > maxShort {
+		var room [9]byte
+		return slices.Replace(dst, head, head+1, appendHead(room[:0], headMap, members)...)
+	}
+	dst[head] |= byte(members)
 	return dst
 }
 

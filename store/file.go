@@ -44,7 +44,7 @@ func openState(o Options, mapped int) (*stateFile, error) {
 			return nil, fmt.Errorf("create %s: %w", o.Path, err)
 		}
 	}
-	examined, err := examine(o)
+	sound, err := examine(o)
 	if err != nil {
 		return nil, err
 	}
@@ -52,10 +52,7 @@ func openState(o Options, mapped int) (*stateFile, error) {
 	if err != nil {
 		return nil, err
 	}
-	file.sound.Store(examined.sound)
-	if err := createBuckets(file.bolt, examined.missing); err != nil {
-		return nil, errors.Join(fmt.Errorf("open %s: %w", o.Path, err), file.bolt.Close())
-	}
+	file.sound.Store(sound)
 	return file, nil
 }
 
@@ -154,25 +151,23 @@ func (file *stateFile) check(o Options) error {
 		if err != nil {
 			return err
 		}
-		p.verifyBuckets(o.Schema, panicOn)
+		var unknown []Problem // damage, unless a newer program has written the file
+		p.verifyBuckets(o.Schema, func(found Problem) {
+			if !errors.Is(found.Err, errUnknownBucket) {
+				panicOn(found)
+			}
+			unknown = append(unknown, found)
+		})
+		if err := checkVersion(tx, o.Schema); err != nil {
+			return err
+		}
+		if len(unknown) > 0 {
+			panicOn(unknown[0])
+		}
 		if _, err := p.freePages(); err != nil {
 			return err
 		}
 		return checkMeta(tx, o.Stamp)
-	})
-}
-
-func createBuckets(file *bbolt.DB, names []string) error {
-	if len(names) == 0 {
-		return nil
-	}
-	return file.Update(func(tx *bbolt.Tx) error {
-		for _, name := range names {
-			if _, err := tx.CreateBucket([]byte(name)); err != nil {
-				return fmt.Errorf("create bucket %s: %w", name, err)
-			}
-		}
-		return nil
 	})
 }
 

@@ -15,6 +15,9 @@ const appendFill = 0.95
 // it finds in the pages it changes, so these are verified first: else a damaged
 // page would be made whole around the rows it has lost.
 func (db *DB) writeRows(tx *bbolt.Tx, g *generation) error {
+	if err := putVersion(tx, db.options, g.applied.Version); err != nil {
+		return err
+	}
 	for i := range db.schema.ranked {
 		if err := writeTail(tx, db.base.rows[i], g.tails[i]); err != nil {
 			return err

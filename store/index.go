@@ -24,7 +24,7 @@ type Unique[K Key[K], T any, X Key[X]] struct {
 
 // AddIndex declares an index on a table.
 func AddIndex[K Key[K], T any, X Key[X]](t *Table[K, T], name string, of func(*T) (X, bool)) *Index[K, T, X] {
-	index := &Index[K, T, X]{bucket: newBucket(t.bucket.name+"/"+name, indexBucket), table: t, of: of}
+	index := &Index[K, T, X]{bucket: newIndexBucket(t.bucket, name), table: t, of: of}
 	t.indexes = append(t.indexes, index)
 	return index
 }
@@ -32,7 +32,7 @@ func AddIndex[K Key[K], T any, X Key[X]](t *Table[K, T], name string, of func(*T
 // AddUnique declares a unique index on a table. A second row of one key is a
 // programming error and panics: handlers look before they write.
 func AddUnique[K Key[K], T any, X Key[X]](t *Table[K, T], name string, of func(*T) (X, bool)) *Unique[K, T, X] {
-	index := &Unique[K, T, X]{bucket: newBucket(t.bucket.name+"/"+name, indexBucket), table: t, of: of}
+	index := &Unique[K, T, X]{bucket: newIndexBucket(t.bucket, name), table: t, of: of}
 	t.indexes = append(t.indexes, index)
 	return index
 }
@@ -116,6 +116,7 @@ func (b *Batch) indexed(declared *bucket, key []byte) (value []byte, found bool)
 
 // Get returns the one row with this index key.
 func (x *Unique[K, T, X]) Get(r Reader, key X) (row T, ok bool) {
+	mustBeReady(r, x.table.bucket, x.bucket)
 	primary, ok := x.primary(r, key.appendKey(nil))
 	if !ok {
 		return row, false
@@ -153,6 +154,7 @@ func (x *Unique[K, T, X]) primary(r Reader, key []byte) (primary K, ok bool) {
 // from after the cursor on.
 func (x *Index[K, T, X]) Scan(r Reader, prefix Prefix, after Cursor) iter.Seq2[Cursor, T] {
 	return func(yield func(Cursor, T) bool) {
+		mustBeReady(r, x.table.bucket, x.bucket)
 		start := prefix.appendKey(nil)
 		for key, sealed := range scanIndex(r, x.bucket, start, after) {
 			x.bucket.mustOpen(key, sealed)
@@ -167,6 +169,7 @@ func (x *Index[K, T, X]) Scan(r Reader, prefix Prefix, after Cursor) iter.Seq2[C
 // the rows.
 func (x *Index[K, T, X]) Keys(r Reader, prefix Prefix, after Cursor) iter.Seq2[X, K] {
 	return func(yield func(X, K) bool) {
+		mustBeReady(r, x.table.bucket, x.bucket)
 		for key, sealed := range scanIndex(r, x.bucket, prefix.appendKey(nil), after) {
 			x.bucket.mustOpen(key, sealed)
 			if !yield(x.cut(key)) {

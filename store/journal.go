@@ -33,7 +33,7 @@ type Journal[T any] struct {
 
 // NewJournal declares a journal.
 func NewJournal[T any](name string) *Journal[T] {
-	return &Journal[T]{RawJournal: *NewRawJournal(name)}
+	return &Journal[T]{RawJournal{bucket: newBucketOf[T](name, journalBucket)}}
 }
 
 // Add appends a row and returns its number.
@@ -44,6 +44,9 @@ func (j *Journal[T]) Add(w Writer, row T) uint64 {
 		pending.incoming = new(T)
 	}
 	*pending.incoming.(*T) = row
+	if j.bucket.members > b.version {
+		Trim(pending.incoming, b.version)
+	}
 	b.encoded = appendEncoded(b.encoded[:0], pending.incoming)
 	return j.Append(w, b.encoded)
 }
@@ -75,6 +78,9 @@ func (j *RawJournal) Length(r Reader) uint64 {
 // Append adds a row and returns its number. The bytes are copied.
 func (j *RawJournal) Append(w Writer, row []byte) uint64 {
 	b := w.writable()
+	if b.lacks(j.bucket) {
+		return 0
+	}
 	sequence := j.Length(b)
 	rank := b.db.schema.rank(j.bucket)
 	pending := &b.journals[rank]

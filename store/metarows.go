@@ -11,7 +11,7 @@ import (
 // The meta bucket holds what is known about the whole file.
 const (
 	metaBucket = "store.meta"
-	fileFormat = 1
+	fileFormat = 1 // of a state of the first version; see versionedFormat
 )
 
 var (
@@ -37,6 +37,9 @@ func initialise(tx *bbolt.Tx, o Options) error {
 		return err
 	}
 	for _, b := range o.Schema.ranked {
+		if b.since > FirstVersion {
+			continue // see putVersion
+		}
 		if _, err := tx.CreateBucket([]byte(b.name)); err != nil {
 			return err
 		}
@@ -49,8 +52,8 @@ func checkMeta(tx *bbolt.Tx, stamp []byte) error {
 	if err != nil {
 		return err
 	}
-	if len(format) != 4 || binary.BigEndian.Uint32(format) != fileFormat {
-		return fmt.Errorf("file format %x is not %d, the one this program knows", format, fileFormat)
+	if len(format) != 4 || binary.BigEndian.Uint32(format) < fileFormat {
+		return fmt.Errorf("file format %x is none that a program has written", format)
 	}
 	stored, err := readMeta(tx, stampKey)
 	if err != nil {

@@ -14,7 +14,7 @@ type Partitioned[K Key[K], T any] struct {
 
 // NewPartitioned declares a partitioned table.
 func NewPartitioned[K Key[K], T any](name string, key func(*T) K) *Partitioned[K, T] {
-	return &Partitioned[K, T]{bucket: newBucket(name, partitionBucket), key: key}
+	return &Partitioned[K, T]{bucket: newBucketOf[T](name, partitionBucket), key: key}
 }
 
 func (p *Partitioned[K, T]) buckets() []*bucket { return []*bucket{p.bucket} }
@@ -49,6 +49,9 @@ func appendHour(dst []byte, hour int64) []byte {
 // Put writes row into the partition of the given log time.
 func (p *Partitioned[K, T]) Put(w Writer, at Time, row T) {
 	b := w.writable()
+	if b.lacks(p.bucket) {
+		return
+	}
 	r := b.db.schema.rank(p.bucket)
 	set, ok := b.tables[r].(*partitionCells[K, T])
 	if !ok {
@@ -56,6 +59,10 @@ func (p *Partitioned[K, T]) Put(w Writer, at Time, row T) {
 		b.tables[r] = set
 	}
 	set.incoming = row
+	if p.bucket.members > b.version {
+		Trim(&set.incoming, b.version)
+		row = set.incoming
+	}
 	key := partitionKey[K]{hourOf(at), p.key(&set.incoming)}
 	if !slices.Contains(set.hours, key.hour) {
 		set.hours = append(set.hours, key.hour)
@@ -74,7 +81,7 @@ func (p *Partitioned[K, T]) Put(w Writer, at Time, row T) {
 func (p *Partitioned[K, T]) Drop(w Writer, before Time) {
 	b := w.writable()
 	r := b.db.schema.rank(p.bucket)
-	if floor := hourOf(before); floor > p.floor(b) {
+	if floor := hourOf(before); floor > p.floor(b) && !b.lacks(p.bucket) {
 		b.drops = append(b.drops, partitionDrop{rank: r, floor: floor})
 	}
 }

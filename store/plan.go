@@ -28,13 +28,15 @@ type plan struct {
 	typ     reflect.Type // what is planned
 	pointer reflect.Type // by which planOf knows it
 	texts   int          // fields that are texts, those of inner structures too
+	newest  uint32       // highest version that a member declares, at any depth; set where planOf finds it
 }
 
 // field is a member of a structure.
 type field struct {
 	*plan
-	key       byte // in one byte, as small numbers are
+	key       byte
 	omitEmpty bool
+	since     uint32 // version from which it is stored; 0 for all
 	offset    uintptr
 }
 
@@ -89,7 +91,10 @@ func findPlan(pointer reflect.Type) *plan {
 	if pointer.Kind() == reflect.Pointer {
 		planner := planner{plans: map[reflect.Type]*plan{}}
 		p = planner.plan(pointer.Elem())
-		if p.pointer = pointer; planner.strange {
+		if planner.strange && planner.newest > 0 {
+			panic("store: " + pointer.String() + " has members of later versions, and a type that needs the library")
+		}
+		if p.pointer, p.newest = pointer, planner.newest; planner.strange {
 			p = nil
 		}
 	}
@@ -105,6 +110,7 @@ func Planned(pointer any) bool { return planOf(reflect.TypeOf(pointer)) != nil }
 type planner struct {
 	plans   map[reflect.Type]*plan // a type may contain itself
 	strange bool                   // something is for the library
+	newest  uint32                 // highest version that a member declares
 }
 
 func (l *planner) plan(t reflect.Type) *plan {
@@ -146,11 +152,9 @@ func implements[Interface any](t reflect.Type) bool {
 	return reflect.PointerTo(t).Implements(reflect.TypeFor[Interface]())
 }
 
-// What fits into one byte each: a key, and the head of a structure.
-const (
-	maxKey    = 23
-	maxFields = 23
-)
+// maxShort is the highest number that fits into the first byte of a value. The
+// number of a member goes up to 255, and takes a second byte above maxShort.
+const maxShort = 23
 
 // planFields wants numbered fields: names, embedded types and other options are
 // for the library.
@@ -164,11 +168,13 @@ func (l *planner) planFields(p *plan) {
 		number, options, _ := strings.Cut(tag, ",")
 		key, err := strconv.ParseUint(number, 10, 8)
 		omitEmpty := options == "keyasint,omitempty"
-		if err != nil || key > maxKey || f.Anonymous || !omitEmpty && options != "keyasint" {
+		if err != nil || f.Anonymous || !omitEmpty && options != "keyasint" {
 			l.strange = true
 			return
 		}
-		p.fields = append(p.fields, field{plan: l.plan(f.Type), key: byte(key), omitEmpty: omitEmpty, offset: f.Offset})
+		member := field{plan: l.plan(f.Type), key: byte(key), omitEmpty: omitEmpty, offset: f.Offset}
+		member.since = memberSince(p.typ, f, member)
+		p.fields, l.newest = append(p.fields, member), max(l.newest, member.since)
 	}
 	slices.SortFunc(p.fields, func(a, b field) int { return int(a.key) - int(b.key) })
 	for i, f := range p.fields {
@@ -177,5 +183,5 @@ func (l *planner) planFields(p *plan) {
 		l.strange = l.strange || twice || f.omitEmpty && f.form == formBinary // which may be empty in its own way
 	}
 	hides := len(p.fields) == 0 && p.typ.NumField() > 0 // as big.Int does
-	l.strange = l.strange || hides || len(p.fields) > maxFields
+	l.strange = l.strange || hides
 }

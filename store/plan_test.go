@@ -46,7 +46,7 @@ func TestUnusualTypesGoThroughTheLibrary(t *testing.T) {
 		"fields in turn":        &inTurn{A: 5},
 		"a key used twice":      &twice{1, 2},
 		"a long key": &struct {
-			A int64 `cbor:"24,keyasint"`
+			A int64 `cbor:"256,keyasint"`
 		}{5},
 		"a field without zero": &struct {
 			A int64 `cbor:"1,keyasint,omitzero"`

@@ -33,7 +33,7 @@ func TestRefused(t *testing.T) {
 		"zeros":                  {make([]byte, 100_000), "invalid database"},
 		"a text":                 {[]byte(strings.Repeat("state ", 5000)), "invalid database"},
 		"no meta page":           {headless, "invalid database"},
-		"another format":         {a.edited(t, setFormat(2)), "file format 00000002 is not 1"},
+		"another format":         {a.edited(t, setFormat(3)), "too new"},
 		"a format of five bytes": {a.edited(t, setFormatBytes([]byte{0, 0, 0, 1, 1})), "file format"},
 		"an unknown bucket":      {a.edited(t, createBucket("atlas.rivers")), `unknown bucket "atlas.rivers"`},
 		"no meta bucket":         {a.edited(t, deleteBucket(metaBucket)), "store.meta is missing"},
@@ -168,31 +168,5 @@ func TestOpenTwice(t *testing.T) {
 	}
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
-	}
-}
-
-// TestNewBuckets opens a file with a schema that declares more, small or large.
-func TestNewBuckets(t *testing.T) {
-	a := newArchive(t)
-	rivers := NewTable("atlas.rivers", func(v *visit) ID { return ID(v.ID) })
-	schema, err := NewSchema(append([]Shape{rivers}, a.schema.shapes...)...)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, limit := range []int64{0, -1} {
-		path := a.place(t, a.file)
-		db, err := Open(Options{Path: path, Schema: schema, Stamp: []byte("atlas"), verifyLimit: limit})
-		if err != nil {
-			t.Fatal(err)
-		}
-		v := db.Latest()
-		if got := a.dump(v); got != a.states[v.Index()] || rivers.Has(v, "volga") {
-			t.Fatal("the old rows do not read as before")
-		}
-		v.Close()
-		if err := db.Close(); err != nil {
-			t.Fatal(err)
-		}
-		a.refuses(t, mustRead(t, path), "atlas", `unknown bucket "atlas.rivers"`)
 	}
 }

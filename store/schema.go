@@ -30,7 +30,9 @@ type bucket struct {
 	seed uint32       // checksum of the name, where every row checksum starts
 	slot atomic.Int32 // its rank in the schema used last: a hint, always verified
 
-	chained bool // see NewChainedJournal
+	chained bool   // see NewChainedJournal
+	since   uint32 // version from which it exists; 0 for all
+	members uint32 // highest version that a member of its rows declares
 }
 
 func newBucket(name string, kind bucketKind) *bucket {
@@ -46,6 +48,8 @@ type Schema struct {
 	ranked []*bucket
 	ranks  map[*bucket]rank
 	names  map[string]*bucket // the meta bucket is one of them
+	late   []lateIndex        // by name
+	newest uint32             // see UpTo
 }
 
 // rank is the place of a bucket among all of its schema, in name order.
@@ -54,7 +58,8 @@ type rank uint16
 // NewSchema collects shapes; two of one name are refused.
 func NewSchema(shapes ...Shape) (*Schema, error) {
 	s := &Schema{shapes: shapes, ranks: map[*bucket]rank{}, names: map[string]*bucket{metaBucket: metaRows}}
-	for _, shape := range shapes {
+	s.addLateIndexes()
+	for _, shape := range s.shapes {
 		s.ranked = append(s.ranked, shape.buckets()...)
 	}
 	slices.SortFunc(s.ranked, func(a, b *bucket) int { return strings.Compare(a.name, b.name) })

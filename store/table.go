@@ -22,7 +22,7 @@ type indexOf[T any] interface {
 // NewTable declares a table. The name is permanent: it is part of the file and
 // of every digest.
 func NewTable[K Key[K], T any](name string, key func(*T) K) *Table[K, T] {
-	return &Table[K, T]{bucket: newBucket(name, rowBucket), key: key}
+	return &Table[K, T]{bucket: newBucketOf[T](name, rowBucket), key: key}
 }
 
 func (t *Table[K, T]) buckets() []*bucket {
@@ -68,17 +68,26 @@ func (t *Table[K, T]) load(v *View, key K) (row T, ok bool) {
 // Put writes row under its own key and updates every index.
 func (t *Table[K, T]) Put(w Writer, row T) {
 	b := w.writable()
+	if b.lacks(t.bucket) {
+		return
+	}
 	set := t.cells(b)
 	set.incoming = row
+	if t.bucket.members > b.version {
+		Trim(&set.incoming, b.version)
+	}
 	key := t.key(&set.incoming)
 	c := t.open(b, set, key)
 	t.reindex(b, key, c, &set.incoming)
-	c.row, c.exists = row, true
+	c.row, c.exists = set.incoming, true
 }
 
 // Delete removes the row under key and its index entries, if it is there.
 func (t *Table[K, T]) Delete(w Writer, key K) {
 	b := w.writable()
+	if b.lacks(t.bucket) {
+		return
+	}
 	c := t.open(b, t.cells(b), key)
 	t.reindex(b, key, c, nil)
 	var none T
@@ -115,7 +124,9 @@ func (t *Table[K, T]) reindex(b *Batch, key K, c *cell[T], after *T) {
 	}
 	primary := key.appendKey(b.keys.primary[:0])
 	for _, index := range t.indexes {
-		index.update(b, primary, before, after)
+		if covers(b, t.bucket, index.declared(), primary) {
+			index.update(b, primary, before, after)
+		}
 	}
 }
 

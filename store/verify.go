@@ -38,7 +38,7 @@ func (p *pages) verifyBuckets(schema *Schema, report func(Problem)) (found []pla
 		if b := schema.named(name); b != nil {
 			return b, nil, nil
 		}
-		return nil, nil, fmt.Errorf("unknown bucket %q: written by a newer program?", name)
+		return nil, nil, fmt.Errorf("%w %q", errUnknownBucket, name)
 	}
 	w.found = func(name []byte, root uint64) { found = append(found, place{bytes.Clone(name), root}) }
 	w.run(p.head.root)

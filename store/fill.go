@@ -1,0 +1,126 @@
+package store
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+)
+
+// fill says how far an index over an older table has come. The index holds the entries of
+// exactly those rows whose key is not behind Last, and follows their changes. So it can be
+// checked at any time, and a step never has to know what happened since the one before.
+type fill struct {
+	Index string `cbor:"1,keyasint"`
+	Last  []byte `cbor:"2,keyasint,omitempty"` // primary key of the last row that was entered
+	Done  bool   `cbor:"3,keyasint,omitempty"` // every row is in the index
+}
+
+// fills is part of every schema that has a late index.
+var fills = NewTable("store.fills", func(f *fill) Text { return Text(f.Index) }).Since(FirstVersion + 1)
+
+// lateIndex is an index of a later version than its table.
+type lateIndex struct {
+	bucket *bucket
+	// enter adds up to so many rows to the index, and tells how many it has added.
+	enter func(b *Batch, rows int) int
+}
+
+// addLateIndexes finds the late indexes of a schema, and the table for their progress.
+func (s *Schema) addLateIndexes() {
+	for _, shape := range s.shapes {
+		if table, ok := shape.(interface{ lateIndexes() []lateIndex }); ok {
+			s.late = append(s.late, table.lateIndexes()...)
+		}
+	}
+	slices.SortFunc(s.late, func(a, b lateIndex) int { return strings.Compare(a.bucket.name, b.bucket.name) })
+	if len(s.late) > 0 && !slices.Contains(s.shapes, Shape(fills)) {
+		s.shapes = append(slices.Clone(s.shapes), fills)
+	}
+}
+
+func (t *Table[K, T]) lateIndexes() (late []lateIndex) {
+	for _, index := range t.indexes {
+		if isLate(t.bucket, index.declared()) {
+			late = append(late, lateIndex{index.declared(), func(b *Batch, rows int) int { return t.enter(b, index, rows) }})
+		}
+	}
+	return late
+}
+
+func isLate(table, index *bucket) bool {
+	return index.since > FirstVersion && index.since > table.since
+}
+
+func progressOf(r Reader, index *bucket) fill {
+	progress, _ := fills.Get(r, Text(index.name))
+	return progress
+}
+
+// fillRowBytes is how much of a large row counts as one more, so that a step stays short.
+const fillRowBytes = 1 << 10
+
+// enter adds the next rows of the table to one of its indexes.
+func (t *Table[K, T]) enter(b *Batch, index indexOf[T], rows int) (entered int) {
+	progress := progressOf(b, index.declared())
+	progress.Index, progress.Done = index.declared().name, true
+	for key, sealed := range t.scanRows(b, nil, progress.Last) {
+		if entered >= rows {
+			progress.Done = false
+			break
+		}
+		row := decodeRow[T](t.bucket, key, sealed)
+		progress.Last = bytes.Clone(key)
+		index.update(b, progress.Last, nil, &row)
+		entered += 1 + len(sealed)/fillRowBytes
+	}
+	fills.Put(b, progress)
+	return entered
+}
+
+// FillIndexes enters up to so many rows into the indexes that are Filling. It is one
+// deterministic step, to be taken inside a command; other commands may change the tables
+// between two steps.
+func FillIndexes(w Writer, rows int) {
+	b := w.writable()
+	for _, index := range b.db.schema.late {
+		if !b.lacks(index.bucket) && !progressOf(b, index.bucket).Done {
+			rows -= index.enter(b, rows)
+		}
+	}
+}
+
+// Filling names the indexes whose version is in force and that still lack older rows.
+func Filling(r Reader) (names []string) {
+	for _, index := range r.layers().db.schema.late {
+		if index.bucket.since <= VersionOf(r) && !progressOf(r, index.bucket).Done {
+			names = append(names, index.bucket.name)
+		}
+	}
+	return names
+}
+
+// covers tells whether an index has to hold the entry of the row under a primary key.
+func covers(r Reader, table, index *bucket, primary []byte) bool {
+	if !isLate(table, index) {
+		return true
+	}
+	progress := progressOf(r, index)
+	return progress.Done || len(progress.Last) > 0 && bytes.Compare(primary, progress.Last) <= 0
+}
+
+// Ready tells whether the index holds every row of its table. Reading one that does not
+// panics, because its answer would lack rows without saying so.
+func (x *Index[K, T, X]) Ready(r Reader) bool { return ready(r, x.table.bucket, x.bucket) }
+
+// Ready tells whether the index holds every row of its table, as that of Index does.
+func (x *Unique[K, T, X]) Ready(r Reader) bool { return ready(r, x.table.bucket, x.bucket) }
+
+func ready(r Reader, table, index *bucket) bool {
+	return !isLate(table, index) || progressOf(r, index).Done
+}
+
+func mustBeReady(r Reader, table, index *bucket) {
+	if !ready(r, table, index) {
+		panic("store: the index " + index.name + " is read before it is ready")
+	}
+}
