@@ -20,9 +20,13 @@ type Setting struct {
 	production  string
 	check       func(text string) error
 	addresses   bool // its items begin with an e-mail address
+
+	since    uint32         // version that adds it; 0 for all
+	defaults []laterDefault // oldest first
 }
 
-// Default is the value while nobody has set it; some depend on the mode.
+// Default is the value at the first version while nobody has set it; some depend on the
+// mode. DefaultIn is the one in force.
 func (s *Setting) Default(mode string) string {
 	if mode == Production {
 		return s.production
@@ -73,10 +77,10 @@ func (s *Setting) Text(r store.Reader) string {
 	if row, ok := values.Get(r, store.ID(s.Name)); ok {
 		return row.Text
 	}
-	if s.development == s.production {
+	if s.development == s.production && len(s.defaults) == 0 {
 		return s.development
 	}
-	return s.Default(Mode.Of(r))
+	return s.DefaultIn(r, Mode.Of(r))
 }
 
 // IsSet tells whether somebody has set a value, be it the default.

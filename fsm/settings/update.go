@@ -74,7 +74,7 @@ func update(ctx *fsm.Context, c Update) (Updated, error) {
 	dangerous := false
 	for _, change := range c.Changes {
 		setting, known := Find(change.Name)
-		if !known {
+		if !known || setting.since > ctx.Version { // as the release before has answered
 			return Updated{}, ErrUnknown.With(fsm.Text("name", change.Name))
 		}
 		if err := setting.Check(change.Text); err != nil && !change.Reset {
