@@ -1,0 +1,167 @@
+package node
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+	"time"
+
+	"coffer/fsm"
+	"coffer/node/task"
+	"coffer/store"
+)
+
+// announcePatience is how long finalizing waits for the leader to record what members run.
+const announcePatience = recordInterval + 2*probeInterval
+
+// Finalize puts a version in force for good. Every member must answer now, with a program
+// that can run it. The log alone is not enough: it may not know yet that a member has gone
+// back to the release before, and that member would stop at the next entry.
+func (n *Node) Finalize(asker fsm.Caller, version uint32) error {
+	by := requesterOf(asker)
+	if err := n.catchUp(by, fsm.Linearizable); err != nil {
+		return err
+	}
+	if version > n.machine.Version() {
+		if err := n.awaitAllCanRun(by, version); err != nil {
+			n.report(by, "finalize-upgrade", nil, err)
+			return err
+		}
+	}
+	_, err := fsm.FinalizeUpgrade.Submit(caller(by), n, fsm.Upgrade{Version: version})
+	if refusal, ok := fsm.AsRejection(err); ok && errors.Is(err, fsm.ErrMemberTooOld) {
+		member, _ := refusal.Detail("node")
+		err = refusal.With(fsm.Text("reason", fmt.Sprintf("Node %s has not told the leader that it can. Start it on the new release, or remove it.", member.Text)))
+	}
+	n.report(by, "finalize-upgrade", nil, err)
+	return err
+}
+
+// awaitAllCanRun refuses at once unless all members can run a version. It then waits a
+// little until the log says so too, and asks them once more.
+func (n *Node) awaitAllCanRun(ctx context.Context, version uint32) error {
+	for until := time.Now().Add(announcePatience); ; {
+		if err := n.checkAllCanRun(ctx, version); err != nil {
+			return err
+		}
+		v := n.db.Latest()
+		_, unrecorded := fsm.TooOld(v, version)
+		v.Close()
+		if !unrecorded || time.Now().After(until) {
+			return nil // the log has the last word
+		}
+		select {
+		case <-time.After(probeInterval / 10):
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+}
+
+// checkAllCanRun asks every member, voter or not, which versions its program can run.
+func (n *Node) checkAllCanRun(ctx context.Context, version uint32) error {
+	if version > fsm.NewestVersion {
+		return tooOld(n.dir.Identity.NodeID, n.config.Version, fsm.NewestVersion)
+	}
+	if n.port == nil {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, peersLimit)
+	defer cancel()
+	for _, p := range n.cluster.Peers(ctx) {
+		switch {
+		case p.Status == nil:
+			return fsm.ErrMemberTooOld.With(fsm.Text("node", p.ID),
+				fsm.Text("reason", fmt.Sprintf("Node %s does not answer, so its release is unknown. Start it, or remove it.", p.ID)))
+		case p.Status.MachineMax < uint64(version):
+			return tooOld(p.ID, p.Status.Version, uint32(p.Status.MachineMax))
+		}
+	}
+	return nil
+}
+
+func tooOld(nodeID, release string, newest uint32) *fsm.Rejection {
+	return fsm.ErrMemberTooOld.With(fsm.Text("node", nodeID), fsm.Number("newest", int64(newest)), fsm.Text("reason", runsRelease(nodeID, release, newest)))
+}
+
+func runsRelease(nodeID, release string, newest uint32) string {
+	return fmt.Sprintf("Node %s runs release %s, which knows versions up to %d. Restart it on a newer release first.", nodeID, release, newest)
+}
+
+// finalizeAlone finalizes for a developer's only node before it is ready.
+func (n *Node) finalizeAlone(ctx context.Context) error {
+	if !n.config.Finalize || n.port != nil {
+		return nil
+	}
+	return n.finalizeIfAllCan(ctx)
+}
+
+// finalizeWhenAllCan finalizes for a developer's cluster once its last node is upgraded.
+func (n *Node) finalizeWhenAllCan() task.Task {
+	interval := &task.Interval{Length: probeInterval}
+	return task.Task{
+		Name: "finalize",
+		Next: func(r store.Reader, now store.Time) (store.Time, bool) {
+			due, _ := interval.Next(r, now)
+			return due, store.VersionOf(r) < fsm.NewestVersion
+		},
+		Pass: func(ctx context.Context, _ task.Lead) error {
+			interval.Begin()
+			return n.finalizeIfAllCan(ctx)
+		},
+	}
+}
+
+// finalizeIfAllCan leaves no refusal in the audit log while a member is still too old.
+func (n *Node) finalizeIfAllCan(ctx context.Context) error {
+	v := n.db.Latest()
+	_, waits := fsm.TooOld(v, fsm.NewestVersion)
+	v.Close()
+	if waits || n.machine.Version() == fsm.NewestVersion || n.checkAllCanRun(ctx, fsm.NewestVersion) != nil {
+		return nil
+	}
+	developer := fsm.Actor{Kind: fsm.Operator, ID: "dev"}
+	return n.Finalize(caller{ctx, fsm.Origin{Actor: developer, RequestID: fsm.NewRequestID()}}, fsm.NewestVersion)
+}
+
+// FinalizeUpgrade asks a running node to put a version in force. With version 0 it is the
+// newest of this program, and a cluster that has it already is no error.
+func FinalizeUpgrade(ctx context.Context, dataDir string, version int64, out io.Writer) error {
+	o := NewOperator(dataDir)
+	s, err := o.Status(ctx)
+	if err != nil {
+		return err
+	}
+	wanted := cmp.Or(version, fsm.NewestVersion)
+	// The first release does not say what it can run. Asked for a later version, a sole
+	// node of it would log the request and stop at it.
+	if newest := max(s.NewestMachineVersion, fsm.FirstVersion); wanted > int64(newest) {
+		return refused("%s (%s)", runsRelease(s.NodeID, s.Version, newest), fsm.ErrMemberTooOld.Code)
+	}
+	if version == 0 && int64(s.MachineVersion) >= wanted {
+		_, err = fmt.Fprintf(out, "state-machine version %d is in force already\n", s.MachineVersion)
+		return err
+	}
+	if err := o.FinalizeUpgrade(ctx, wanted); err != nil {
+		return err
+	}
+	_, err = fmt.Fprintf(out, "state-machine version %d is in force\n", wanted)
+	return err
+}
+
+// showUpgrade prints what is left of an upgrade, and nothing when none is under way.
+func showUpgrade(ctx context.Context, o *Operator, out io.Writer) error {
+	s, err := o.Status(ctx)
+	switch {
+	case err != nil:
+	case s.MachineVersion < s.NewestMachineVersion:
+		_, err = fmt.Fprintf(out, "state-machine version %d is in force: when every node can run %d, run coffer cluster finalize-upgrade\n",
+			s.MachineVersion, s.NewestMachineVersion)
+	case len(s.Filling) > 0:
+		_, err = fmt.Fprintf(out, "new indexes are being filled: %s\n", strings.Join(s.Filling, ", "))
+	}
+	return err
+}

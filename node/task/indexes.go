@@ -1,0 +1,36 @@
+package task
+
+import (
+	"context"
+	"log/slog"
+	"slices"
+	"time"
+
+	"coffer/fsm"
+	"coffer/store"
+)
+
+// betweenFills is the rest after each step, in which payments have the log to themselves.
+const betweenFills = 5 * time.Millisecond
+
+// Indexes enters older rows into the indexes that an upgrade has added, one short step at a
+// time. The progress is part of the state, so the next leader goes on where this one stopped.
+func Indexes(logger *slog.Logger) Task {
+	var told []string
+	return Task{
+		Name: "indexes",
+		Next: func(r store.Reader, now store.Time) (store.Time, bool) {
+			filling := store.Filling(r)
+			if !slices.Equal(filling, told) {
+				told = filling
+				logger.Info("new indexes are filled with older rows", "left", filling)
+			}
+			return now, len(filling) > 0
+		},
+		Pass: func(ctx context.Context, lead Lead) error {
+			_, err := fsm.FillIndexes.Submit(lead.Caller(ctx), lead, fsm.Nothing{})
+			pause(ctx, betweenFills)
+			return err
+		},
+	}
+}
