@@ -132,13 +132,10 @@ func (a *application) request(ordinal uint32, encoded store.Raw) (Outcome, error
 		return Outcome{}, ctx.halt
 	}
 	m.applied.Time = max(ctx.last, now)
-	if err == nil && ctx.activate > 0 {
-		if ctx.activate > NewestVersion {
-			return Outcome{}, fmt.Errorf("version %d is put in force, this program knows up to %d", ctx.activate, NewestVersion)
-		}
-		m.applied.Version = ctx.activate
-	}
 	outcome, err := a.settle(ctx, h, &r, result, err)
+	if version := store.VersionOf(ctx); version != m.applied.Version {
+		m.applied.Version, a.configures = version, true // defaults of settings depend on it
+	}
 	if err == nil {
 		a.answered(ordinal, &r, now, outcome)
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"reflect"
 
 	"coffer/store"
 )
@@ -15,6 +16,7 @@ type Command[In, Out any] struct {
 	Rejects Rejections // what it may answer besides Out
 	System  bool       // runs while an alarm has frozen business writes
 	Audited bool       // goes on the record of operators, whoever asks
+	Since   uint32     // version that adds it; until then it answers ErrNotFinalized and is not logged
 
 	Configures bool // changes settings, of which others keep copies
 	Performs   bool // runs other commands, and answers what they do
@@ -93,11 +95,19 @@ type Handler struct {
 	run        func(ctx *Context, payload []byte) (result []byte, err error)
 	input      func() any // a new input, for wire goldens
 	result     func() any // a new result
+
+	since       uint32 // of the command
+	inputSince  uint32 // of the newest member of its input
+	resultSince uint32 // of the newest member of its result
+	inspect     bool   // the version that a request needs depends on its input
 }
 
 // Handle joins a command and its handler; the compiler checks both ends.
 func Handle[In, Out any](c Command[In, Out], handle func(*Context, In) (Out, error)) Handler {
+	inputSince, resultSince := store.NewestMember(reflect.TypeFor[In]()), store.NewestMember(reflect.TypeFor[Out]())
 	return Handler{
+		since: c.Since, inputSince: inputSince, resultSince: resultSince, inspect: inputSince > 0 || needsInspection(new(In)),
+
 		name:       c.Name,
 		rejects:    c.Rejects,
 		system:     c.System,
@@ -111,9 +121,20 @@ func Handle[In, Out any](c Command[In, Out], handle func(*Context, In) (Out, err
 			if err := store.Decode(payload, &in); err != nil {
 				return nil, undecodable{err}
 			}
+			if c.Since > ctx.Version && c.Name != beginLedgerName {
+				return nil, notFinalized(c.Since)
+			}
+			if inputSince > ctx.Version {
+				if needed := store.VersionNeeded(&in); needed > ctx.Version {
+					return nil, notFinalized(needed)
+				}
+			}
 			out, err := handle(ctx, in)
 			if err != nil {
 				return nil, err
+			}
+			if resultSince > ctx.Version {
+				store.Trim(&out, ctx.Version) // a result is remembered, so replicas must agree on its bytes
 			}
 			return store.Encode(&out), nil
 		},
@@ -122,6 +143,9 @@ func Handle[In, Out any](c Command[In, Out], handle func(*Context, In) (Out, err
 
 // Name is the command's permanent name.
 func (h Handler) Name() string { return h.name }
+
+// Since is the version that adds the command.
+func (h Handler) Since() uint32 { return max(h.since, FirstVersion) }
 
 // Rejects lists the command's declared rejections.
 func (h Handler) Rejects() Rejections { return h.rejects }

@@ -24,13 +24,12 @@ type Context struct {
 	// Approver is the user or operator who lets Actor do this, where a second person has to.
 	Approver store.ID
 
-	machine  *Machine
-	activate uint32 // version to be in force from the next request on
-	seed     [16]byte
-	ordinal  uint32 // of the request in its entry
-	counter  uint32 // of random values drawn
-	last     store.Time
-	halt     error // see Halt
+	machine *Machine
+	seed    [16]byte
+	ordinal uint32 // of the request in its entry
+	counter uint32 // of random values drawn
+	last    store.Time
+	halt    error // see Halt
 }
 
 // Salts are those that this node has. Others may have more: a missing one is a reason to Halt, never to refuse.

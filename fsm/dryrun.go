@@ -13,6 +13,9 @@ func (m *Machine) Try(v *store.View, r Request, at store.Time, seed [16]byte) (o
 	if err != nil {
 		return Outcome{}, err
 	}
+	if refusal := m.Premature(&r, store.VersionOf(v)); refusal != nil {
+		return Outcome{Index: v.Index(), Rejection: refusal}, nil
+	}
 	applied := v.Applied()
 	ctx := m.context(v.Try(), &r, max(at, applied.Time+1), max(applied.Version, FirstVersion))
 	ctx.Index, ctx.Clock, ctx.seed, ctx.DryRun = applied.Index, at, seed, true

@@ -94,7 +94,7 @@ func NewMachine(o Options) (*Machine, error) {
 		db:        o.DB,
 		handlers:  map[string]Handler{},
 		listeners: map[string][]func(*Context, any) error{},
-		refusals:  Rejections{ErrKeyReused, ErrInternal, ErrWriteFrozen, ErrNoSpace, ErrNoVote, ErrSecondOperator, ErrUnknownOperator},
+		refusals:  Rejections{ErrKeyReused, ErrInternal, ErrWriteFrozen, ErrNoSpace, ErrNoVote, ErrSecondOperator, ErrUnknownOperator, ErrNotFinalized},
 	}
 	names := map[string]bool{}
 	for _, module := range WithSystem(o.Modules) {
@@ -121,14 +121,17 @@ func NewMachine(o Options) (*Machine, error) {
 // The state-machine versions this program can run. A command of a higher one
 // stops the node before it is applied.
 const (
-	FirstVersion  = 1
-	NewestVersion = 1
+	FirstVersion  = store.FirstVersion
+	NewestVersion = 2
 )
 
 func (m *Machine) add(module Module) error {
 	for _, h := range module.Commands {
 		if _, taken := m.handlers[h.name]; taken {
 			return fmt.Errorf("command %s is registered twice", h.name)
+		}
+		if needed := max(h.since, h.inputSince, h.resultSince); needed > NewestVersion {
+			return fmt.Errorf("command %s declares version %d, this program knows up to %d", h.name, needed, NewestVersion)
 		}
 		m.handlers[h.name] = h
 	}

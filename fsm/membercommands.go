@@ -188,13 +188,10 @@ func finalizeUpgrade(ctx *Context, c Upgrade) (Nothing, error) {
 	if c.Version <= ctx.Version {
 		return Nothing{}, ErrNotNewer.With(Number("version", int64(ctx.Version)))
 	}
-	for _, m := range Members(ctx) {
-		if m.Removed == 0 && m.Seen.Newest < c.Version {
-			return Nothing{}, ErrMemberTooOld.With(Text("node", m.ID), Number("newest", int64(m.Seen.Newest)))
-		}
+	if m, found := TooOld(ctx, c.Version); found {
+		return Nothing{}, ErrMemberTooOld.With(Text("node", m.ID), Number("newest", int64(m.Seen.Newest)))
 	}
-	ctx.activate = c.Version // a node whose program cannot run it stops here
-	return Nothing{}, nil
+	return Nothing{}, ctx.activate(c.Version)
 }
 
 // EpochReason is the input of BeginEpoch.

@@ -55,5 +55,9 @@ func Schema(modules []Module) (*store.Schema, error) {
 	for _, module := range WithSystem(modules) {
 		shapes = append(shapes, module.Tables...)
 	}
-	return store.NewSchema(shapes...)
+	schema, err := store.NewSchema(shapes...)
+	if err != nil {
+		return nil, err
+	}
+	return schema.UpTo(NewestVersion), nil
 }

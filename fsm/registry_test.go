@@ -74,7 +74,7 @@ func TestAStateOfANewerProgramIsRefused(t *testing.T) {
 func TestHandlersAreListed(t *testing.T) {
 	p := newProbe(t, fsmtest.Options{})
 	handlers := p.Machine.Machine().Handlers()
-	p.Equal(len(handlers), 13+4)
+	p.Equal(len(handlers), 15+4)
 	h := handlers["probe.add/1"]
 	p.Equal(h.Name(), "probe.add/1")
 	p.Equal(len(h.Rejects()), 1)
@@ -90,7 +90,7 @@ func TestHandlersAreListed(t *testing.T) {
 func TestHandlersKnowTheVersionInForce(t *testing.T) {
 	var versions []uint32
 	look := fsm.Command[add, added]{Name: "version.look/1"}
-	p := newProbe(t, fsmtest.Options{Unchecked: true, Modules: []fsm.Module{module(), {Name: "version", Commands: []fsm.Handler{
+	p := newProbe(t, fsmtest.Options{Unchecked: true, Version: fsm.FirstVersion, Modules: []fsm.Module{module(), {Name: "version", Commands: []fsm.Handler{
 		fsm.Handle(look, func(ctx *fsm.Context, _ add) (added, error) {
 			versions = append(versions, ctx.Version)
 			return added{}, nil

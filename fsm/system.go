@@ -94,13 +94,13 @@ func Alarms(r store.Reader) []Alarm {
 func WithSystem(modules []Module) []Module {
 	return append([]Module{{
 		Name:   "system",
-		Tables: []store.Shape{clusters, terms, alarms, freezes, requests, members, tokens, epochs, audit, auditEnds},
+		Tables: []store.Shape{clusters, terms, alarms, freezes, requests, members, tokens, epochs, audit, auditEnds, beginnings},
 		Commands: []Handler{
 			Handle(Found, found), Handle(BeginTerm, beginTerm), Handle(Assert, assert),
 			Handle(RaiseAlarm, raiseAlarm), Handle(DisarmAlarm, disarmAlarm),
 			Handle(CreateToken, createToken), Handle(Admit, admit), Handle(RemoveMember, removeMember), Handle(LetVote, letVote),
 			Handle(Announce, announce), Handle(FinalizeUpgrade, finalizeUpgrade), Handle(BeginEpoch, beginEpoch),
-			Handle(RecordAction, recordAction),
+			Handle(RecordAction, recordAction), Handle(BeginLedger, beginLedger), Handle(FillIndexes, fillIndexes),
 		},
 		Invariants: []Invariant{
 			{Name: "the freeze counts the alarms", Check: freezeCounts},

@@ -27,6 +27,9 @@ func (m *Machine) Vet(encoded []byte, node string, votes func() bool) ([]byte, e
 	if err := store.Decode(r.Payload, h.Input()); err != nil {
 		return nil, err
 	}
+	if refusal := m.Premature(&r, m.Version()); refusal != nil {
+		return nil, refusal
+	}
 	switch r.Actor.Kind {
 	case Node:
 		r.Actor.ID = node

@@ -59,6 +59,7 @@ type Config struct {
 	Terminal    io.Writer         `kong:"-"` // of a developer, who reads mails there; nil for none
 	Logger      *slog.Logger      `kong:"-"` // made from LogLevel when nil
 	Version     string            `kong:"-"` // of the program
+	Finalize    bool              `kong:"-"` // an upgrade is finalized without an operator, as soon as all members can
 	Strict      bool              `kong:"-"` // for tests: answers that a route does not declare are failures
 	// Clock is the time of log entries and what peers compare theirs with; time.Now when nil.
 	Clock func() time.Time `kong:"-"`

@@ -18,14 +18,15 @@ import (
 // environment, found a new cluster, then run the leader tasks. Customers write once
 // there is a cluster, so no request meets the settings of another mode.
 func (n *Node) leaderLoop(ctx context.Context) {
-	for _, step := range []func(context.Context) error{n.beginDataKey, n.applyEnvironment, n.foundCluster, n.beginEpoch, n.admitSelf} {
+	environment := &environment{node: n}
+	for _, step := range []func(context.Context) error{n.beginLedger, n.beginDataKey, environment.apply, n.foundCluster, n.beginEpoch, n.admitSelf, n.finalizeAlone} {
 		if !n.retryStep(ctx, step) {
 			return
 		}
 	}
 	n.prepared.Store(true)
 	defer n.prepared.Store(false)
-	task.Run(ctx, n.tasks(), lead{n}, n.logger)
+	task.Run(ctx, append(n.tasks(), environment.task()), lead{n}, n.logger)
 }
 
 // retryStep repeats a step until it succeeds or the leadership ends: a new leader
@@ -58,13 +59,15 @@ func (n *Node) foundCluster(ctx context.Context) error {
 	return err
 }
 
-// applyEnvironment submits the environment's values for settings that differ.
-func (n *Node) applyEnvironment(ctx context.Context) error {
+// applyEnvironment submits the environment's values for settings that differ, of those
+// that the versions after one and up to another have added.
+func (n *Node) applyEnvironment(ctx context.Context, after, upTo uint32) error {
 	var changes []settings.Change
 	err := n.Read(ctx, fsm.Linearizable, func(v *store.View) (err error) {
 		changes, err = n.environmentChanges(ctx, v)
 		return err
 	})
+	changes = slices.DeleteFunc(changes, func(c settings.Change) bool { return c.Since() <= after || c.Since() > upTo })
 	if err != nil || len(changes) == 0 {
 		return err
 	}
@@ -92,7 +95,7 @@ func (n *Node) applyEnvironment(ctx context.Context) error {
 func (n *Node) environmentChanges(ctx context.Context, v *store.View) (changes []settings.Change, err error) {
 	for _, s := range settings.All() {
 		text, given := n.config.Environment[s.Name]
-		current := s.Default(n.config.Mode)
+		current := s.DefaultIn(v, n.config.Mode)
 		if s.IsSet(v) {
 			current = s.Text(v)
 		}
@@ -101,7 +104,7 @@ func (n *Node) environmentChanges(ctx context.Context, v *store.View) (changes [
 		if err != nil {
 			return nil, err
 		}
-		if given && current != hashed {
+		if given && (current != hashed || !s.IsSet(v) && s.DefaultWillChange(v)) {
 			changes = append(changes, settings.Change{Name: s.Name, Text: text})
 		}
 	}

@@ -156,6 +156,7 @@ func (n *Node) logReady() {
 	for _, alarm := range n.alarms() {
 		n.logger.Error("an alarm is raised", "kind", alarm.Kind, "about", alarm.Node, "reason", alarm.Reason)
 	}
+	n.logUpgrade()
 	n.logMail()
 	n.checkChainKeys()
 	var surfaces []string
@@ -239,7 +240,7 @@ func (n *Node) openState() error {
 		interval = -1
 	}
 	n.db, err = store.Open(store.Options{
-		Path: n.dir.file(stateFile), Schema: schema, Stamp: n.dir.Identity.stamp(),
+		Path: n.dir.file(stateFile), Schema: schema, Stamp: n.dir.Identity.stamp(), Program: n.config.Version,
 		FlushBytes: n.config.FlushBytes, FlushInterval: interval,
 		Logger: n.logger, Fatal: n.fatal, Observe: n.metrics.flushed,
 	})
@@ -345,7 +346,7 @@ func (n *Node) requestOf(actor fsm.Actor, command string, payload []byte) []byte
 func (n *Node) tasks() []task.Task {
 	all := []task.Task{task.Expiry(), task.Checkouts(), task.Requests(), task.Votes(), task.Cards(), task.Erasure(), task.Approvals(), task.Assertion(), task.ChainScan(n.salts), task.Seals(), task.Days(), n.rewrapDataKeys(),
 		task.Files(), task.Cases(), task.Escrows(), task.Withdrawals(), task.Issuing(), task.Authorizations(), task.Sandbox(), task.Settlements(), task.Rates(n.egress), task.Alerts(n.egress, n.alerts, n.logger)}
-	all = append(all, n.publishCheckpoints())
+	all = append(all, n.publishCheckpoints(), task.Indexes(n.logger))
 	all = append(all, n.webhooks()...)
 	all = append(all, n.chains()...)
 	all = append(all, n.cosignatures())
@@ -363,6 +364,9 @@ func (n *Node) tasks() []task.Task {
 	}
 	if n.port != nil {
 		all = append(all, n.recordMembers())
+	}
+	if n.config.Finalize {
+		all = append(all, n.finalizeWhenAllCan())
 	}
 	return all
 }

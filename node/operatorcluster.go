@@ -136,7 +136,10 @@ func ShowCluster(ctx context.Context, dataDir string, out io.Writer) error {
 			float64(one.DiskFree)/(1<<30), one.Machine, one.Version, orDash(strings.Join(one.Alarms, ", ")))
 	}
 	fmt.Fprintf(table, "membership of entry %d, leader %s\n", m.Index, orDash(m.Leader))
-	return table.Flush()
+	if err := table.Flush(); err != nil {
+		return err
+	}
+	return showUpgrade(ctx, o, out)
 }
 
 func digestLabel(m admin.Member) string {

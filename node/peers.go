@@ -136,7 +136,7 @@ func (n *Node) announcement() cluster.Announcement {
 	v := n.db.Latest()
 	defer v.Close()
 	a := cluster.Announcement{
-		Version: n.config.Version, MachineMin: fsm.FirstVersion, MachineMax: fsm.NewestVersion,
+		Version: n.config.Version, MachineMin: uint64(store.VersionOf(v)), MachineMax: fsm.NewestVersion,
 		DiskFree: n.disk.free(), Boot: n.boot, Epoch: uint64(v.Applied().Epoch),
 		DataKeys: n.given.Fingerprints(), Salts: saltIDs(n.salts),
 	}

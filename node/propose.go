@@ -43,6 +43,9 @@ func (n *Node) Propose(ctx context.Context, r fsm.Request) (fsm.Outcome, error) 
 			return fsm.Outcome{}, fmt.Errorf("%w: the cluster is not founded yet", api.ErrNotApplied)
 		}
 	}
+	if refusal, err := n.premature(ctx, &r); refusal != nil || err != nil {
+		return fsm.Outcome{Index: n.machine.Applied(), Rejection: refusal}, err
+	}
 	if r.BodyHash != [32]byte{} {
 		var err error
 		if r.BodyHash, err = n.personal.Fingerprint(ctx, r.BodyHash); err != nil {

@@ -12,6 +12,9 @@ func ActOf[In, Out any](kind string, command fsm.Command[In, Out], in In) Act {
 	return Act{Kind: kind, Command: command.Name, Payload: store.Encode(&in)}
 }
 
+// Carried names the command that the act runs, which may need a later version than AskFor.
+func (a Act) Carried() (command string, payload []byte) { return a.Command, a.Payload }
+
 // InputOf is the input of the command that an act runs. It is zero for another command.
 func InputOf[In, Out any](a Act, command fsm.Command[In, Out]) (in In) {
 	if a.Command != command.Name {

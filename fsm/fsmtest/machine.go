@@ -11,6 +11,7 @@ import (
 	"encoding/binary"
 	"log/slog"
 	"path/filepath"
+	"slices"
 	"testing"
 	"time"
 
@@ -52,6 +53,7 @@ type Options struct {
 	Unchecked  bool        // a benchmark, or a file with damage: no replay at the end
 	Lenient    bool        // do not fail on undeclared rejections and panics
 	Unfounded  bool        // the ledger has no name yet
+	Version    uint32      // at which the ledger begins; fsm.NewestVersion when zero
 }
 
 // Start is the first log time of all test machines.
@@ -67,13 +69,34 @@ func New(t testing.TB, o Options) *Machine {
 	m.open()
 	t.Cleanup(m.finish)
 	m.asNode(func() {
-		Must(m, fsm.BeginTerm, fsm.TermBegun{Term: 1, Node: "node-1"})
+		m.begin()
 		if o.Unfounded {
 			return
 		}
 		Must(m, fsm.Found, fsm.FoundCluster{ID: "test", LedgerID: "ledger.example.com/main", SaltID: m.salt().ID()})
 	})
 	return m
+}
+
+// begin applies the first entry: the term, and the version of a ledger past the first. Later
+// entries have the same indexes, request ids and times at every version.
+func (m *Machine) begin() {
+	m.Helper()
+	requests := []fsm.Request{Request(m, fsm.BeginTerm, fsm.TermBegun{Term: 1, Node: "node-1"})}
+	beginning := fsm.Beginning{Version: m.options.Version}
+	if beginning.Version == 0 {
+		beginning.Version = fsm.NewestVersion
+	}
+	if beginning.Version > fsm.FirstVersion {
+		requests = slices.Insert(requests, 0, fsm.Request{Command: fsm.BeginLedger.Name, Actor: m.Actor, RequestID: fsm.RequestID{15: 1}, Payload: store.Encode(&beginning)})
+	}
+	entry := m.Entry(requests...)
+	entry.Time -= store.Time(len(requests) - 1)
+	for _, outcome := range m.Outcomes(m.Deliver(m.Log(raft.LogCommand, fsm.Seal(entry)))[0]) {
+		if outcome.Rejection != nil {
+			m.Fatal(outcome.Rejection)
+		}
+	}
 }
 
 func (m *Machine) salt() *ledgerchain.Salt {

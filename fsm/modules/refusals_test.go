@@ -52,6 +52,8 @@ func TestEveryRejectionOfTheMachineIsReached(t *testing.T) {
 	finalize := func(version uint32) func(*bank.Bank) error {
 		return func(b *bank.Bank) error { return bank.Submit(b, fsm.FinalizeUpgrade, fsm.Upgrade{Version: version}) }
 	}
+	beginLedger := func(b *bank.Bank) error { return bank.Submit(b, fsm.BeginLedger, fsm.Beginning{Version: 2}) }
+	fill := func(b *bank.Bank) error { return bank.Submit(b, fsm.FillIndexes, fsm.Nothing{}) }
 	epoch := func(b *bank.Bank) error { return bank.Submit(b, fsm.BeginEpoch, fsm.EpochReason{Epoch: 2}) }
 	note := func(b *bank.Bank) error { return bank.Submit(b, fsm.RecordAction, fsm.Note{}) }
 	// after submits one command of a node before another.
@@ -81,7 +83,10 @@ func TestEveryRejectionOfTheMachineIsReached(t *testing.T) {
 		bank.On("system.announce/1", "member_removed", after(admit, after(remove, announce))),
 		bank.On("system.finalize_upgrade/1", "not_permitted", by(fsm.Node, finalize(2))),
 		bank.On("system.finalize_upgrade/1", "version_not_newer", by(fsm.Operator, finalize(1))),
-		bank.On("system.finalize_upgrade/1", "member_too_old", after(admit, by(fsm.Operator, finalize(2)))),
+		bank.On("system.finalize_upgrade/1", "member_too_old", after(admit, by(fsm.Operator, finalize(fsm.NewestVersion+1)))),
+		bank.On("system.begin_ledger/1", "not_permitted", by(fsm.Operator, beginLedger)),
+		bank.On("system.begin_ledger/1", "already_founded", by(fsm.Node, beginLedger)),
+		bank.On("system.fill_indexes/1", "not_permitted", by(fsm.Operator, fill)),
 		bank.On("system.begin_epoch/1", "not_permitted", by(fsm.Operator, epoch)),
 		bank.On("system.begin_epoch/1", "epoch_exists", after(epoch, epoch)),
 		bank.On("system.record_action/1", "not_permitted", by(fsm.Node, note)),

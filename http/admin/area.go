@@ -59,6 +59,10 @@ type Status struct {
 	LogLast   uint64   `json:"logLast"`
 	LogBytes  int64    `json:"logBytes"`
 	Reasons   []string `json:"notReady" doc:"Why the node is not ready; empty when it is"`
+
+	MachineVersion       uint32   `json:"machineVersion" doc:"State-machine version in force"`
+	NewestMachineVersion uint32   `json:"newestMachineVersion" doc:"Newest version that the program of this node can run"`
+	Filling              []string `json:"fillingIndexes,omitempty" doc:"New indexes that still lack older rows"`
 }
 
 // area answers /admin/v1.
@@ -135,7 +139,7 @@ func (a *area) list(c *api.Call, _ api.Empty) (out Settings, err error) {
 				value = people.Text(s.Shown)
 			}
 			shown := Setting{
-				Name: s.Setting.Name, Value: value, Default: s.Setting.Default(mode), Origin: s.Origin,
+				Name: s.Setting.Name, Value: value, Default: s.Setting.DefaultIn(v, mode), Origin: s.Origin,
 				SetAt: api.Time(s.At), Doc: s.Setting.Doc, Danger: s.Setting.Danger(),
 			}
 			out.Settings = append(out.Settings, shown)

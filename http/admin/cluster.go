@@ -20,6 +20,7 @@ type Cluster interface {
 	Peers(ctx context.Context) Members
 	Change(caller fsm.Caller, change MemberChange) (index uint64, err error)
 	Transfer(caller fsm.Caller, nodeID string) error
+	Finalize(caller fsm.Caller, version uint32) error
 	NewToken(caller fsm.Caller, nodeID string, lifetime time.Duration) (string, error)
 }
 
@@ -166,8 +167,7 @@ type Finalize struct {
 }
 
 func (a *area) finalize(c *api.Call, in Finalize) (api.Empty, error) {
-	_, err := fsm.FinalizeUpgrade.Submit(c, a.Proposer, fsm.Upgrade{Version: uint32(in.Version)})
-	return api.Empty{}, err
+	return api.Empty{}, a.Cluster.Finalize(c, uint32(in.Version))
 }
 
 // TokenWanted asks for a join token.

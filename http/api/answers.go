@@ -60,6 +60,9 @@ func (a *Area) problems(r Route) ([]*Problem, error) {
 	if len(r.Spec.Roles) > 0 && r.Spec.Permission == nil {
 		add(fsm.Forbidden, CodeForbidden, CodeWeakSession)
 	}
+	if r.Spec.Version > fsm.FirstVersion {
+		add(fsm.Conflict, CodeNotFinalized)
+	}
 	if r.Spec.NoDryRun {
 		add(fsm.Invalid, CodeNoDryRun)
 	}

@@ -39,6 +39,7 @@ var standard = Codes{
 	CodeKeyReused:        {http.StatusConflict, CodeKeyReused, "The Idempotency-Key was used with another request."},
 	CodeWritesFrozen:     {http.StatusServiceUnavailable, CodeWritesFrozen, "Writes are stopped until an operator acts."},
 	CodeNoSpace:          {http.StatusInsufficientStorage, CodeNoSpace, "A disk is nearly full: nothing is written until an operator has made room."},
+	CodeNotFinalized:     {http.StatusConflict, CodeNotFinalized, NotFinalized},
 }
 
 // statuses are the default statuses of the kinds.

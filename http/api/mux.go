@@ -69,6 +69,8 @@ type Mux struct {
 	limiter  *limiter
 	hinted   atomic.Int64 // when the log named an unknown proxy last, Unix seconds
 	hosts    map[string]bool
+
+	version atomic.Uint32 // of the state machine, as checkVersion has seen it
 }
 
 // area is an Area at work.

@@ -50,6 +50,7 @@ const (
 	CodeKeyReused        = "idempotency_key_reused" // fsm.ErrKeyReused
 	CodeWritesFrozen     = "writes_frozen"          // fsm.ErrWriteFrozen
 	CodeNoSpace          = "no_space"               // fsm.ErrNoSpace
+	CodeNotFinalized     = "upgrade_not_finalized"  // fsm.ErrNotFinalized
 )
 
 // What a Proposer and a Reader say about requests that were not carried out.

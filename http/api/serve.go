@@ -42,6 +42,7 @@ var checks = [...]func(*Call) *Problem{
 	(*Call).readDryRun,   // before anybody looks at a password
 	(*Call).choose,       // between surfaces that share a path
 	(*Call).open,         // the codec of its area
+	(*Call).checkVersion, // of the state machine, which a new credential needs too
 	(*Call).authenticate, // the credential
 	(*Call).checkRights,  // roles and scopes
 	(*Call).actFor,       // the user whom a key names

@@ -52,7 +52,7 @@ func showSetting(v *Visit) (Content, error) {
 	if len(changes) > PageRows || settings.Revision(v.View) > changesSearched {
 		history.Note = Text("Older changes by operators are on %v", Link(Path("record")+"?q="+name, "their record"))
 	}
-	facts := Facts{{"In force", v.inForce(s)}, F("Meaning", s.Setting.Doc), F("Default", settingText(name, s.Setting.Default(settings.Mode.Of(v.View)))), F("Dangerous", s.Setting.Danger())}
+	facts := Facts{{"In force", v.inForce(s)}, F("Meaning", s.Setting.Doc), F("Default", settingText(name, s.Setting.DefaultIn(v.View, settings.Mode.Of(v.View)))), F("Dangerous", s.Setting.Danger())}
 	content := Content{Headline: name + " follows its default"}
 	if s.At != 0 {
 		content = Content{Headline: name + " was set", Lead: Text("By %v, %v.", s.Origin, v.When(s.At))}

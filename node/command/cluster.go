@@ -25,7 +25,7 @@ type clusterCommand struct {
 	Demote   clusterChangeCommand   `cmd:"" help:"Take a node's vote away."`
 	Remove   clusterChangeCommand   `cmd:"" help:"Remove a node for good: its id never comes back."`
 	Transfer clusterTransferCommand `cmd:"" help:"Let another voter lead."`
-	Finalize clusterFinalizeCommand `cmd:"" name:"finalize-upgrade" help:"Put a state-machine version in force. There is no way back."`
+	Finalize clusterFinalizeCommand `cmd:"" name:"finalize-upgrade" help:"Switch on what the new release brings, once every node runs it. There is no way back to the old release afterwards."`
 }
 
 type clusterStatusCommand struct {
@@ -71,9 +71,9 @@ func (t *clusterTransferCommand) Run(ctx context.Context, c *clusterCommand) err
 }
 
 type clusterFinalizeCommand struct {
-	Version int64 `arg:"" help:"State-machine version."`
+	Version int64 `arg:"" optional:"" help:"State-machine version. Default: the newest that this program knows."`
 }
 
 func (f *clusterFinalizeCommand) Run(ctx context.Context, c *clusterCommand) error {
-	return c.operator().FinalizeUpgrade(ctx, f.Version)
+	return node.FinalizeUpgrade(ctx, c.DataDir, f.Version, os.Stdout)
 }

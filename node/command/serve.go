@@ -21,6 +21,7 @@ func (d *devCommand) Run(ctx context.Context, build Build) error {
 		return err
 	}
 	d.Version = build.Version
+	d.Finalize = d.Mode == node.Development
 	d.Terminal = os.Stdout
 	if d.Attached {
 		ctx = node.Attach(ctx)

@@ -54,6 +54,7 @@ var codes = api.Codes{
 	api.CodeUnavailable:      unavailable,
 	api.CodeWritesFrozen:     unavailable,
 	api.CodeNoSpace:          unavailable,
+	api.CodeNotFinalized:     {Code: api.NotFinalized},
 	api.CodeOutcomeUnknown:   {Code: "Outcome unknown, repeat with the same Idempotency-Key"},
 
 	"fields_required":                bad("All fields are required"),

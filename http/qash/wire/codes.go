@@ -43,6 +43,7 @@ var codes = api.Codes{
 	api.CodeUnavailable:      {Status: http.StatusServiceUnavailable, Code: "Service unavailable"},
 	api.CodeWritesFrozen:     {Status: http.StatusServiceUnavailable, Code: "Service unavailable"},
 	api.CodeNoSpace:          {Status: http.StatusServiceUnavailable, Code: "Service unavailable"},
+	api.CodeNotFinalized:     {Status: http.StatusConflict, Code: api.NotFinalized},
 	api.CodeOutcomeUnknown:   {Status: http.StatusServiceUnavailable, Code: "Outcome unknown, repeat with the same Idempotency-Key"},
 	fsm.ErrNoVote.Code:       {Status: http.StatusForbidden, Code: "Operators must ask a node that has a vote"},
 

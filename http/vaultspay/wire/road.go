@@ -32,6 +32,7 @@ func common() api.Codes {
 	} {
 		codes[name] = code.answer(nil)
 	}
+	codes[api.CodeNotFinalized] = ServiceUnavailable.At("upgrade", api.NotFinalized).answer(nil)
 	codes[identity.ErrScopeMissing.Code] = Forbidden.At("scope", "<required> is required").answer(nil)
 	return codes
 }
