@@ -14,7 +14,7 @@ ifeq ($(shell command -v $(firstword $(shell $(GO) env CC))),)
 export CGO_ENABLED = 0
 endif
 
-.PHONY: help run cluster build dist check program test race lint bench golden geth previous faults soak fuzz clients screenshots clean
+.PHONY: help run cluster build dist check program test race lint golangci bench golden geth previous faults soak fuzz clients screenshots clean
 
 help: ## Show the targets.
 	@grep -hE '^[a-z]+:.*##' $(MAKEFILE_LIST) | sed 's/:.*## /\t/' | expand -t 12
@@ -89,6 +89,9 @@ lint: ## Check format, and vet for Linux, macOS and Windows.
 	@test -z "$$(gofmt -l .)" || { gofmt -l .; echo "gofmt these files"; exit 1; }
 	$(GO) build -o bin/ ./node/vet
 	bin/vet linux/amd64,$(TAGS) linux/amd64,$(TAGS),rig linux/arm64,$(TAGS) darwin/arm64,$(TAGS) windows/amd64,$(TAGS)
+
+golangci: ## Run golangci-lint on the Go files added after the release b52b99c; installs it once.
+	GOGC=400 GOMEMLIMIT=3GiB .ci/golangci
 
 bench: build ## Measure. BENCH="--only P1,P3 --against OTHER/coffer" compares two builds in pairs; --help lists the rest.
 	$(GO) run ./node/bench/measure $(BENCH)
