@@ -96,7 +96,7 @@ func (c *conversion) convert(ctx context.Context, old *store.DB, to store.Option
 	}
 	err = upgrade.Convert(ctx, old, to, applied, upgrade.Options{
 		DataKeys: c.dataKeys, FieldKey: string(fieldKey), Trial: c.dir == nil, Free: c.free,
-		Progress: func(done, total uint64) { c.progress.show("convert", done, total) },
+		Progress: c.progress.show,
 		Warn:     func(text string) { c.progress.say("warning: %s", text) },
 	})
 	if errors.Is(err, upgrade.ErrFieldKey) {

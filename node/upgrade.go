@@ -47,12 +47,12 @@ const (
 // Upgrade converts the directory of a stopped node of release 8e3049b to state-machine
 // version 1. A node that had peers becomes the sole voter of a new epoch. It changes
 // nothing in a directory of a later release. After a crash it is run again.
-func Upgrade(ctx context.Context, f UpgradeFlags) (err error) {
+func Upgrade(ctx context.Context, f UpgradeFlags) error {
 	id, err := readIdentity(f.DataDir)
 	if err != nil {
 		return err
 	}
-	unlock, err := lockToRead(f.DataDir)
+	unlock, err := lockToUpgrade(f.DataDir)
 	if err != nil {
 		return err
 	}
@@ -76,6 +76,19 @@ func Upgrade(ctx context.Context, f UpgradeFlags) (err error) {
 		return errors.Join(upgradeError(err), os.RemoveAll(u.dir.file(buildingDir)))
 	}
 	return u.swap()
+}
+
+// lockToUpgrade keeps other processes out. A copy of a directory may lack the lock file,
+// which is made only if there is something to upgrade.
+func lockToUpgrade(dir string) (unlock func(), err error) {
+	if checkRelease(dir) == nil {
+		return lockToRead(dir)
+	}
+	lock, err := lockDir(dir, os.O_CREATE|os.O_RDWR)
+	if err != nil {
+		return nil, err
+	}
+	return func() { _ = lock.Close() }, nil // nothing was written to it
 }
 
 // isHalfSwapped tells that an upgrade has given up the old files and not placed all new ones.
@@ -123,13 +136,16 @@ func (u *upgrading) leaveAlone(notLegacy error) error {
 		_ = os.Remove(u.dir.file(builtDir))
 		return errors.Join(db.Close(), u.tell("%s is of release b52b99c or later: there is nothing to upgrade.", u.DataDir))
 	}
-	if strings.Contains(err.Error(), "too new") {
+	var system *fs.PathError
+	switch _, tooNew := errors.AsType[*store.TooNewError](err); {
+	case tooNew:
 		return u.tell("There is nothing to upgrade: %v.", err)
+	case errors.As(err, &system), errors.Is(err, store.ErrInUse):
+		return upgradeError(err)
+	case err.Error() == notLegacy.Error():
+		return refused("%s is damaged or not this node's: %v", stateFile, err)
 	}
-	if !strings.Contains(notLegacy.Error(), "unknown bucket") {
-		err = notLegacy
-	}
-	return upgradeError(err)
+	return refused("%s is damaged or not this node's. As a state of %s: %v. As a later one: %v", stateFile, snapshot.LegacyRelease, notLegacy, err)
 }
 
 // inspect opens state.db for reading, as one of this program.

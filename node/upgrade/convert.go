@@ -28,7 +28,9 @@ type Options struct {
 	// that was encrypted is taken as it stands.
 	Trial bool
 
-	Progress func(done, total uint64)        // told of old rows; may be nil
+	// Progress is told of old rows, in the steps "check" and "convert"; may be nil. The
+	// total is 0 while it is not known.
+	Progress func(step string, done, total uint64)
 	Warn     func(text string)               // told of what an operator must see to; may be nil
 	Free     func(dir string) (int64, error) // bytes on the disk; asks the system when nil
 }
@@ -107,11 +109,11 @@ func Convert(ctx context.Context, old *store.DB, to store.Options, applied store
 // that is too small, a key that is missing.
 func (c *converter) prepare(dir string) error {
 	for _, t := range tables {
-		before := c.total
 		if t.convert == nil {
 			continue
 		}
-		if err := c.old.Values(t.name, func([]byte) error { c.total++; return nil }); err != nil {
+		before := c.total
+		if err := c.old.Values(t.name, c.count); err != nil {
 			return err
 		}
 		if t.name == "system.cluster" && c.total == before {
@@ -134,6 +136,15 @@ func (c *converter) prepare(dir string) error {
 	}
 	c.given, err = c.DataKeys(production)
 	return err
+}
+
+// count counts an old row that has passed its checksum.
+func (c *converter) count([]byte) error {
+	if c.total++; c.total%entryRows != 0 {
+		return nil
+	}
+	c.progress("check", c.total, 0)
+	return c.ctx.Err()
 }
 
 // checkRoom wants twice the room of the old rows: encrypted texts are longer, and there
@@ -184,17 +195,18 @@ func (c *converter) run() (err error) {
 	}
 	c.batch.Merge()
 	c.db.Commit(c.applied)
-	c.progress(c.total)
+	c.progress("convert", c.total, c.total)
 	return nil
 }
 
-// commit ends the batch and begins the next. All but the last commit are of one index
-// below the last, which the flush at the end waits for. So views stay at the first.
+// commit ends the batch and begins the next. All commits but the last have the same index,
+// one below that of the last, so that the flush at the end waits for it. Views may therefore
+// lag behind: the new state is read through the batch.
 func (c *converter) commit() error {
 	c.batch.Merge()
 	c.db.Commit(store.Applied{Index: c.applied.Index - 1, Version: fsm.FirstVersion})
 	c.batch, c.rows, c.bytes = c.db.Begin(), 0, 0
-	c.progress(c.done)
+	c.progress("convert", c.done, c.total)
 	select {
 	case err := <-c.failed:
 		return err
@@ -203,9 +215,9 @@ func (c *converter) commit() error {
 	}
 }
 
-func (c *converter) progress(done uint64) {
+func (c *converter) progress(step string, done, total uint64) {
 	if c.Progress != nil {
-		c.Progress(done, c.total)
+		c.Progress(step, done, total)
 	}
 }
 

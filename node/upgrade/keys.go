@@ -12,8 +12,8 @@ import (
 	"coffer/store"
 )
 
-// Read shows the new state as of its first commit, which holds the key of the appliance.
-// That is all that personal.Keys is asked for here.
+// Read shows the new state from its first commit on. That holds the key version and the key
+// of the appliance, which is all that personal.Keys needs here.
 func (c *converter) Read(_ context.Context, _ fsm.Level, read func(*store.View) error) error {
 	v := c.db.Latest()
 	defer v.Close()
