@@ -57,7 +57,8 @@ DAMAGE_TESTS    := T14.*Flipped.* EveryFlippedByte.* FlippedBytes NoByteOfARecei
                    T5PowerLoss.* MismatchedFiles ALostLogWrite VerifyReadsWhatNoStartReads VerifyNamesWhatWasChanged VerifyLooksAtEveryInvariant
 LOG_TESTS       := NoFileThatWasWrittenIsRefused TheLogStaysContiguous DeletionsGoInChunksFromTheRightEnd AnAppendTakesOneSync.*
 TILE_TESTS      := AppendedTilesFollowFromTheRows ProofsOverTiles AStockVerifierReadsThreeLevelsOfTiles AScanOfManyStepsComparesTilesAndRoot
-SERIAL_TESTS    := ^Test($(subst $() ,|,$(PROGRAM_TESTS) $(API_TESTS) $(DAMAGE_TESTS) $(LOG_TESTS) $(TILE_TESTS)))$$
+UPGRADE_TESTS   := Legacy(Data|Backups|Entries|Follower|Upgrade).* MoreRowsThanOneCommitHoldsAllArrive
+SERIAL_TESTS    := ^Test($(subst $() ,|,$(UPGRADE_TESTS) $(PROGRAM_TESTS) $(API_TESTS) $(DAMAGE_TESTS) $(LOG_TESTS) $(TILE_TESTS)))$$
 # Their packages are looked up, so that no test falls between the two runs.
 SERIAL_HOMES     = $(shell grep -rlE --include='*_test.go' '^func $(SERIAL_TESTS:^%$$=%)\b' * | sed -E 's|^|coffer/|; s|/[^/]*$$||' | sort -u | grep -vE '$(SERIAL_PACKAGES)')
 # Garbage is collected as by a node (node/memory.go).
