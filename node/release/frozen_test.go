@@ -14,8 +14,18 @@ import (
 // frozen is the SHA-256 of every fixture, as sha256sum prints it. A new release adds
 // lines. No line ever changes or goes: if a fixture no longer opens, the code is wrong.
 const frozen = `
+efe7ba0d982905ad27efaf5640a580456df7fed37a30d67ee9901917bc736bb2  8e3049b/README.md
+12ec9e0f01495193826bcdebce4de25e88d5133d1dbf83b6415336f6c4066faf  8e3049b/dev.backup.gz
+6e98604405d107053449efb375d6e81a4270bad6d4baa57a6486557132e59c3d  8e3049b/dev.json.gz
+72cd178ce38fad3d1f5580515aed0db1e0ae4d3fa5dcec4280d49b926e289dbd  8e3049b/dev.tar.gz
+b6df4628914fc660838b9417ed3ddb408dad907adcb81c292466fb6eb796923b  8e3049b/follower.tar.gz
 f583ad623caf6d82b3fb24696eaaaa27f508203c3d9444b262f91736d73c98cf  8e3049b/offered.txt
 8cca4b32d2e2c59cb723c5789b596151c3d6feb3136dce3ab71d4ef34ee33833  8e3049b/openapi.json.gz
+df06686838afd7c858b95d33914aed6b50292c940ecec16eb1f67270450c3d86  8e3049b/serve.backup.age
+d7bd15361b548d5306ed8dcdb17dc80a4823b862e2dbb2ae1a37c693c6088873  8e3049b/serve.backup.key
+87cfe2e8d3d9541958b7c8035ebfa8129e60faead44e22369ee54e289303eaa2  8e3049b/serve.json.gz
+25398862f139bb5ec99b409789acbb3a9598424210847ef07408d4406f9f2de4  8e3049b/serve.tar.gz
+897a7b75e961baca0768be01828c41e2f7cda820c2c4050b31598667fc07228b  8e3049b/tail.tar.gz
 0b68defca928200e75a965349bcfb8bcb88b6df7b598432b3b43eea3fa325a8d  b52b99c/answers.json.gz
 e364db90a185eea4cf71e606408144920961e7518240fe072143decbc5e32936  b52b99c/backup.coffer.gz
 c526a915f20a94848fe30baa76173a01dd2e1d8919fa02c89b42f2ecd3f63989  b52b99c/commands.log.gz
