@@ -129,7 +129,9 @@ func (c *conversion) dataKeys(production bool) (*secret.DataKeys, error) {
 			c.progress.say("COFFER_DATA_KEY is not set, so QPAYNET_ENCRYPTION_KEY is the data key from now on")
 			return keys, nil
 		}
-		c.progress.say("QPAYNET_ENCRYPTION_KEY is too weak for a data key (%v): start the node without it", err)
+		if !production { // a start would take it before the file
+			c.progress.say("QPAYNET_ENCRYPTION_KEY is too weak for a data key (%v): start the node without it", err)
+		}
 	}
 	if production {
 		return nil, Usage{fmt.Errorf("COFFER_DATA_KEY is not set: this is production data of release %s, whose personal data is now encrypted under that key. "+
