@@ -38,7 +38,7 @@ var faults = []fault{
 	{name: "T20_repeats", few: 400, stated: 1_000_000, inflict: repeatWrites, lap: 50_000},
 	{name: "T21_backup", few: 1, stated: 20, inflict: backUp, lap: 3},
 	{name: "T17_membership", stated: 100, inflict: changeMembers, lap: 2, lanes: 2, pace: 20 * time.Millisecond},
-	{name: "T23_mixed_releases", stated: 50, inflict: mixReleases, lap: 13, pace: 20 * time.Millisecond, found: foundByPrevious},
+	{name: "T23_mixed_releases", stated: 50, inflict: mixReleases, lap: 25, pace: 20 * time.Millisecond, found: foundByPrevious},
 }
 
 // TestFaults inflicts all of them. As a test they meet two clusters, one after the

@@ -69,7 +69,7 @@ func foundByPrevious(t *testing.T) *Cluster {
 
 // mixReleases takes a cluster of the previous release through a whole upgrade under load.
 // States and backups cross the releases in both directions, nodes are upgraded and go
-// back count times each.
+// back count times each, and in the end the upgrade is finalized.
 func mixReleases(t *testing.T, c *Cluster, l *Load, random *rand.Rand, count int) {
 	m := &mixed{Cluster: c, load: l, random: random,
 		previous: release{previousRelease, previousProgram(t)}, current: release{"the new program", Program(t)}}
@@ -83,6 +83,13 @@ func mixReleases(t *testing.T, c *Cluster, l *Load, random *rand.Rand, count int
 	m.exchangeStates(t, f, m.current, m.previous)
 	m.upgradeAndReturn(count)
 	m.agree()
+	m.refuseToFinalize()
+	outdated := m.finalize()
+	m.surviveKills()
+	m.refuseReturn()
+	m.agree()
+	m.joinTooOld()
+	m.startOutdated(outdated)
 }
 
 // upgradeAndReturn changes the release of random nodes, count times in each direction.
@@ -195,8 +202,12 @@ func (m *mixed) gracefully(act func()) {
 	before := m.load.Counts
 	failed := m.underLoad(act)
 	m.load.Tally("failed writes without a kill", failed)
-	if failed > 0 {
-		m.t.Errorf("seed %d: %d writes failed although no node was killed:\nbefore %#v\nafter  %#v", m.load.Seed, failed, before, m.load.Counts)
+	if failed == 0 {
+		return
+	}
+	m.t.Errorf("seed %d: %d writes failed although no node was killed:\nbefore %#v\nafter  %#v", m.load.Seed, failed, before, m.load.Counts)
+	for _, n := range m.Others(nil) { // their next start would lose these logs
+		m.t.Logf("end of the log of %s:\n%s", n.ID, n.Log())
 	}
 }
 

@@ -3,10 +3,14 @@
 package rig
 
 import (
+	"context"
 	"errors"
 	"os"
 	"path/filepath"
+	"slices"
+	"sync"
 	"testing"
+	"time"
 )
 
 // exchangeStates hands the whole state from one release to the other in all three ways:
@@ -31,11 +35,32 @@ func (m *mixed) catchUp(t *testing.T, f *filler, from, to release) (receiver *No
 	receiver = aFollower(m.Cluster, m.random)
 	receiver.Stop()
 	held := inspectStopped(t, receiver.Dir).LastIndex
-	f.outgrow(t, held)
+	m.forget(f, held)
 	m.install(receiver, to)
 	m.gracefully(func() { receiver.Start() })
 	m.countInstall(receiver, held, from)
 	return receiver
+}
+
+// forget sends refused requests until the logs of all running nodes begin behind an entry.
+// Their answers do not matter, so a machine that is too busy for them fails no test.
+func (m *mixed) forget(f *filler, index uint64) {
+	ctx, cancel := context.WithCancel(m.t.Context())
+	var pouring sync.WaitGroup
+	pouring.Go(func() { f.pour(ctx) })
+	forgotten := within(10*Patience, func() bool {
+		Pass(200 * time.Millisecond)
+		return !slices.ContainsFunc(m.Others(nil), func(n *Node) bool {
+			status, err := n.Status()
+			return err != nil || status.LogFirst <= index
+		})
+	})
+	cancel()
+	pouring.Wait()
+	if !forgotten {
+		m.t.Fatalf("the logs do not forget entry %d within %v", index, 10*Patience)
+	}
+	m.AwaitLevel()
 }
 
 // join lets a node of a release join under a leader of the other one, gives it a vote,
