@@ -27,7 +27,7 @@ type Header struct {
 
 	// Program is the version of the program that wrote the stream. It is empty below
 	// state-machine version 2.
-	Program string `cbor:"13,keyasint,omitempty"`
+	Program string `cbor:"13,keyasint,omitempty" since:"2"`
 	// Legacy tells that LegacyRelease wrote the stream.
 	Legacy bool `cbor:"-"`
 }

@@ -5,8 +5,11 @@ package release
 import (
 	"os"
 	"path/filepath"
+	"regexp"
 	"testing"
 	"time"
+
+	"coffer/fsm"
 )
 
 // exchange is a call with what the release answered to it. The answer lacks the
@@ -31,6 +34,7 @@ func (s *server) ask(c call) answer {
 // serveAndCompare starts coffer serve on a directory, repeats the calls that the
 // release has answered, and verifies the directory afterwards. The calls read from
 // all five APIs with old credentials, repeat an idempotency key, and make a new transfer.
+// Further steps run on the started node, before the calls.
 func serveAndCompare(t *testing.T, folder, dir string, first ...func()) {
 	t.Helper()
 	p := programFor(t, folder)
@@ -74,6 +78,25 @@ func TestAKilledDirectoryHasEverything(t *testing.T) {
 		serveAndCompare(t, folder, dir)
 	})
 }
+
+// The command line also gives its reason here, by the one variable that no node reads.
+func TestAFinalizedDirectoryHasEverything(t *testing.T) {
+	eachWithData(t, func(t *testing.T, folder string) {
+		dir := unpack(t, filepath.Join(folder, "stopped.tar.gz"))
+		p := programFor(t, folder).with("COFFER_DATA_DIR="+dir, "COFFER_REASON=all-nodes-are-upgraded")
+		serveAndCompare(t, folder, dir, func() {
+			if versionOf(t, folder) == fsm.NewestVersion {
+				return
+			}
+			p.run("cluster", "finalize-upgrade")
+			if record := p.run("audit", "list"); !finalized.Match(record) {
+				t.Errorf("the record of operators has no upgrade with its reason:\n%s", record)
+			}
+		})
+	})
+}
+
+var finalized = regexp.MustCompile(`finalize_upgrade.*all-nodes-are-upgraded`)
 
 // unpackBackup returns the path of a release's backup as the release wrote it.
 func unpackBackup(t *testing.T, folder string) string {

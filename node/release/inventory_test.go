@@ -28,6 +28,7 @@ import (
 	"coffer/node"
 	"coffer/node/command"
 	"coffer/snapshot/audit"
+	"coffer/store"
 )
 
 // inventory is a set of facts about a program, each one line of text. The same code
@@ -50,11 +51,7 @@ func offered(t *testing.T, version uint32) inventory {
 		in.addCommand(child.Name, child)
 	}
 	in.addNode(t)
-	for _, s := range settings.All() {
-		for _, mode := range []string{settings.Development, settings.Production} {
-			in.add("setting %s in %s defaults to %q", s.Name, mode, defaultAt(s, mode, version))
-		}
-	}
+	in.addSettings(t, version)
 	for meaning, code := range exitCodes {
 		in.add("exit %s: %d", meaning, code)
 	}
@@ -62,6 +59,19 @@ func offered(t *testing.T, version uint32) inventory {
 		in.add("make %s", target[1])
 	}
 	return in
+}
+
+func (in inventory) addSettings(t *testing.T, version uint32) {
+	db := emptyStore(t)
+	defer func() { check(t, db.Abandon()) }()
+	db.Commit(store.Applied{Index: 1, Version: version})
+	v := db.Latest()
+	defer v.Close()
+	for _, s := range settings.All() {
+		for _, mode := range []string{settings.Development, settings.Production} {
+			in.add("setting %s in %s defaults to %q", s.Name, mode, s.DefaultIn(v, mode))
+		}
+	}
 }
 
 var makeTarget = regexp.MustCompile(`(?m)^([a-z][a-z-]*):`)

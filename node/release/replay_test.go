@@ -63,6 +63,18 @@ func stateOf(t *testing.T, v *store.View) string {
 	return fmt.Sprintf("time %d\nindex %d digest %x head %s root %s\n", applied.Time, applied.Index, applied.Digest, chain.Head.Chain, chain.Tree.Root())
 }
 
+// emptyStore opens a store with today's tables, which has applied nothing. The caller abandons it.
+func emptyStore(t *testing.T) *store.DB {
+	tables, err := fsm.Schema(modules.All())
+	check(t, err)
+	db, err := store.Open(store.Options{
+		Path: filepath.Join(t.TempDir(), "state.db"), Schema: tables, Stamp: []byte("replay"), FlushInterval: time.Hour,
+		Fatal: func(err error) { t.Error(err) },
+	})
+	check(t, err)
+	return db
+}
+
 // replayed is the result of a replay.
 type replayed struct {
 	state     string
@@ -74,19 +86,13 @@ type replayed struct {
 // must not halt, and its state must hold all invariants.
 func (r recording) replay(t *testing.T, batch int) replayed {
 	t.Helper()
-	tables, err := fsm.Schema(modules.All())
-	check(t, err)
-	fail := func(err error) { t.Error(err) }
-	db, err := store.Open(store.Options{
-		Path: filepath.Join(t.TempDir(), "state.db"), Schema: tables, Stamp: []byte("replay"), FlushInterval: time.Hour, Fatal: fail,
-	})
-	check(t, err)
+	db := emptyStore(t)
 	salts, err := ledgerchain.NewKeyRing(r.salts...)
 	check(t, err)
 	succeeded := map[string]bool{}
 	machine, err := fsm.NewMachine(fsm.Options{
 		DB: db, Modules: modules.All(), Salt: r.salts[0], Salts: salts, Node: "replay", Retention: modules.Retention,
-		Logger: slog.New(slog.DiscardHandler), Halt: fail, Strict: true,
+		Logger: slog.New(slog.DiscardHandler), Halt: func(err error) { t.Error(err) }, Strict: true,
 		Observe: fsm.Observer{Answered: func(a fsm.Answered) { succeeded[a.Command] = succeeded[a.Command] || a.Rejection == nil }},
 	})
 	check(t, err)

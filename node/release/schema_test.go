@@ -41,7 +41,7 @@ func stored(t *testing.T) schema {
 		s.addMembers(fsm.FirstVersion, name+" ", reflect.TypeOf(envelope))
 	}
 	for name, h := range handlers(t) {
-		since := commandSince(h)
+		since := h.Since()
 		s.add(since, "command %s", name)
 		s.addMembers(since, name+" input ", reflect.TypeOf(h.Input()))
 		s.addMembers(since, name+" result ", reflect.TypeOf(h.Result()))
@@ -58,7 +58,7 @@ func stored(t *testing.T) schema {
 		}
 	}
 	for _, setting := range settings.All() {
-		s.add(settingSince(setting), "setting %s", setting.Name)
+		s.add(setting.Since(), "setting %s", setting.Name)
 	}
 	return s
 }
@@ -85,7 +85,7 @@ var packagePath = regexp.MustCompile(`[\w/]+\.`)
 // function keyField returns. A journal has no such function.
 func (s schema) addBucket(ownerSince uint32, what string, declaration reflect.Value, keyField string) (name string, since uint32) {
 	bucket := declaration.FieldByName("bucket").Elem()
-	name, since = bucket.FieldByName("name").String(), max(ownerSince, bucketSince(bucket))
+	name, since = bucket.FieldByName("name").String(), max(ownerSince, uint32(bucket.FieldByName("since").Uint()))
 	kind, _, _ := strings.Cut(declaration.Type().Name(), "[")
 	if key := declaration.FieldByName(keyField); key.IsValid() {
 		kind += " by " + packagePath.ReplaceAllString(key.Type().Out(0).String(), "")
