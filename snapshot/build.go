@@ -60,6 +60,7 @@ func (p *plan) build(from io.Reader) (Summary, error) {
 
 // write makes a durable file of the rows of a stream, or none.
 func (p *plan) write(o store.Options, r *Reader, applied store.Applied) error {
+	o.Program = r.Header().Program
 	file, err := store.Build(o)
 	if err != nil {
 		return err

@@ -66,6 +66,7 @@ func (c *compaction) copy(db *store.DB) error {
 	if err := (&Config{Dir: filepath.Dir(c.next.Path)}).roomFor(used); err != nil {
 		return err
 	}
+	c.next.Program = e.Program()
 	file, err := store.Build(c.next)
 	if err != nil {
 		return err

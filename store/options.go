@@ -13,7 +13,7 @@ type Options struct {
 	Path          string        // of state.db
 	Schema        *Schema       // every bucket the file may hold
 	Stamp         []byte        // of the data directory; a file stamped otherwise is refused
-	Program       string        // release that writes, which an older one names when it refuses the file
+	Program       string        // release that writes, for an older one to name when it refuses the file; empty keeps the name
 	FlushBytes    int64         // size at which a generation is frozen; 64 MiB when zero
 	FlushInterval time.Duration // age at which it is; 1 s when zero, every entry when negative
 	Logger        *slog.Logger  // slog.Default when nil

@@ -201,6 +201,10 @@ func TestADiscardedCommandPutsNoVersionInForce(t *testing.T) {
 
 func TestDataOfALaterVersionIsCalledTooNew(t *testing.T) {
 	old, a := finalized(t)
+	a.options.Program = "" // a tool that writes without a name leaves the one that is there
+	db := a.open(t)
+	commitEntry(db, a.writeAll)
+	must(t, db.Close())
 	for name, open := range map[string]func(Options) (*DB, error){"open": Open, "inspect": Inspect} {
 		_, err := open(Options{Path: a.options.Path, Schema: old.schema.UpTo(1), Stamp: []byte("atlas")})
 		got, tooNew := errors.AsType[*TooNewError](err)

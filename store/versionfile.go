@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -48,9 +49,7 @@ func checkVersion(tx *bbolt.Tx, schema *Schema) error {
 	if format, err := readMeta(tx, formatKey); err == nil && len(format) == 4 {
 		found.Format = binary.BigEndian.Uint32(format)
 	}
-	if writer, err := readMeta(tx, writerKey); err == nil && len(writer) >= 4 {
-		found.Version, found.Release = binary.BigEndian.Uint32(writer), string(writer[4:])
-	}
+	found.Version, found.Release = readWriter(tx)
 	if found.Format > versionedFormat || schema.newest > 0 && found.Version > schema.newest {
 		return &found
 	}
@@ -74,7 +73,23 @@ func putVersion(tx *bbolt.Tx, o Options, version uint32) error {
 	if err := putMeta(meta, formatKey, binary.BigEndian.AppendUint32(nil, versionedFormat)); err != nil {
 		return err
 	}
-	return putMeta(meta, writerKey, append(binary.BigEndian.AppendUint32(nil, version), o.Program...))
+	_, before := readWriter(tx)
+	return putMeta(meta, writerKey, append(binary.BigEndian.AppendUint32(nil, version), cmp.Or(o.Program, before)...))
+}
+
+// readWriter returns what the writer row says, and nothing for a file without one.
+func readWriter(tx *bbolt.Tx) (version uint32, release string) {
+	writer, err := readMeta(tx, writerKey)
+	if err != nil || len(writer) < 4 {
+		return 0, ""
+	}
+	return binary.BigEndian.Uint32(writer), string(writer[4:])
+}
+
+// Program is the release that wrote the state. A state of the first version names none.
+func (e *Export) Program() string {
+	_, release := readWriter(e.view.base.tx)
+	return release
 }
 
 // putBucket creates a bucket of a later version unless it is there.
