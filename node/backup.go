@@ -219,7 +219,7 @@ func VerifyCode(err error) int {
 		return VerifyOK
 	case errors.As(err, &found):
 		return found.code
-	case errors.As(err, &usage), !errors.As(err, &refusal):
+	case errors.As(err, &usage), errors.Is(err, snapshot.ErrNewer), !errors.As(err, &refusal):
 		return VerifyUsage
 	}
 	return VerifyDamaged

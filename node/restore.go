@@ -133,6 +133,9 @@ func containerError(err error) error {
 	case errors.Is(err, snapshot.ErrEncrypted):
 		return Usage{fmt.Errorf("%w: give --key-file", err)}
 	}
+	if errors.Is(err, snapshot.ErrNewer) {
+		return &RefusedError{Reason: err.Error(), cause: snapshot.ErrNewer}
+	}
 	var found *invalidState
 	if errors.As(err, &found) {
 		return &RefusedError{Reason: err.Error(), cause: found}

@@ -362,10 +362,10 @@ func TestLegacyDataIsCalledTooOld(t *testing.T) {
 		wantRefusal(t, err, ExitFailed, words...)
 		var report strings.Builder
 		code, err := VerifyCommand(t.Context(), VerifyFlags{DataDir: dir, Out: &report}, nothing)
-		if err != nil || code != VerifyDamaged {
+		if code != VerifyUsage {
 			t.Errorf("verify ends with %d: %v", code, err)
 		}
-		wantRefusal(t, refused("%s", report.String()), ExitRefused, words...)
+		wantRefusal(t, err, ExitRefused, words...)
 		wantUnchanged(t, dir, before)
 	}
 }

@@ -138,7 +138,7 @@ func Verify(ctx context.Context, given Verification) (*VerifyReport, error) {
 	}
 	report.NodeID, report.LedgerID = identity.NodeID, identity.LedgerID
 	if err := checkRelease(given.DataDir); err != nil {
-		return report, report.unreadable(err)
+		return nil, err // data that is too old is no finding of damage
 	}
 	unlock, err := lockToRead(given.DataDir)
 	if err != nil {
@@ -197,7 +197,7 @@ func missing(dir string, i Identity) error {
 // the system refuses is no damage but an error.
 func (r *VerifyReport) unreadable(err error) error {
 	var system *fs.PathError
-	if errors.As(err, &system) || errors.Is(err, store.ErrInUse) {
+	if errors.As(err, &system) || errors.Is(err, store.ErrInUse) || errors.As(err, new(*store.TooNewError)) {
 		return err
 	}
 	r.Checks = []Check{{Name: "open", Code: VerifyDamaged, Problems: []string{err.Error()}}}

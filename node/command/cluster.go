@@ -25,7 +25,7 @@ type clusterCommand struct {
 	Demote   clusterChangeCommand   `cmd:"" help:"Take a node's vote away."`
 	Remove   clusterChangeCommand   `cmd:"" help:"Remove a node for good: its id never comes back."`
 	Transfer clusterTransferCommand `cmd:"" help:"Let another voter lead."`
-	Finalize clusterFinalizeCommand `cmd:"" name:"finalize-upgrade" help:"Switch on what the new release brings, once every node runs it. There is no way back to the old release afterwards."`
+	Finalize clusterFinalizeCommand `cmd:"" name:"finalize-upgrade" help:"Put a state-machine version in force. There is no way back."`
 }
 
 type clusterStatusCommand struct {
