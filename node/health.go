@@ -50,6 +50,7 @@ func (n *Node) awaitReady(ctx context.Context, limit time.Duration) error {
 	if err := n.checkDataKeys(ctx); err != nil {
 		return err
 	}
+	n.caughtUp.Store(true)
 	signal, stop := n.machine.Watch()
 	defer stop()
 	ticker := time.NewTicker(10 * time.Millisecond)

@@ -65,6 +65,7 @@ type Node struct {
 	prepared    atomic.Bool      // this leader has founded the ledger and applied its environment
 	founded     atomic.Bool      // the cluster has its name
 	untold      [3]atomic.Uint64 // events of which subscribers have not heard yet, by lane
+	caughtUp    atomic.Bool      // it has applied what was committed when it started
 	draining    atomic.Bool
 	broken      atomic.Pointer[error]
 	leaderProbe atomic.Pointer[leaderProbe] // nil until the leader has answered

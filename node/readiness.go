@@ -32,6 +32,7 @@ type readiness struct {
 	heartbeat time.Duration
 	probed    bool   // the leader has said lately how far it is
 	behind    uint64 // entries
+	starting  bool   // it has not caught up since its start
 	clock     time.Duration
 	alarms    []fsm.Alarm
 }
@@ -52,6 +53,7 @@ func (n *Node) readiness() readiness {
 		commit = max(commit, o.commit)
 	}
 	v.probed = v.probed || v.leads || n.port == nil
+	v.starting = !n.caughtUp.Load()
 	v.behind = commit - min(commit, s.Applied)
 	return v
 }
@@ -70,6 +72,9 @@ func (v readiness) reasons(role coffer.Role) []string {
 	add(role == coffer.RoleLeader && !v.leads, "this node does not lead")
 	if role != coffer.RoleStaleRead {
 		add(v.leader == "", "no leader")
+		// A leader waits up to ten seconds before it sends entries again to a node that was
+		// away, and the requests of that node would wait as long, however little it lacks.
+		add(v.starting, "catching up after its start")
 		add(v.leads && !v.prepared, "this leader has not begun its term")
 		add(v.clock.Abs() >= maxClock, "the clock is %v off those of the others", v.clock.Round(time.Millisecond))
 	}

@@ -45,6 +45,7 @@ func TestReadinessOfEachRole(t *testing.T) {
 		"silence of itself": {func(v *readiness) { lead(v); v.silence = time.Hour }, "", nil},
 		"no look":           {func(v *readiness) { v.probed = false }, "has not said yet", []coffer.Role{usual, leading, stale}},
 		"behind":            {func(v *readiness) { v.behind++ }, "1001 entries behind", []coffer.Role{usual, leading, stale}},
+		"just started":      {func(v *readiness) { v.starting, v.behind = true, 1 }, "catching up", []coffer.Role{usual, leading}},
 		"a fast clock":      {func(v *readiness) { lead(v); v.clock = maxClock }, "clock is 500ms off", []coffer.Role{usual, leading}},
 		"a slow clock":      {func(v *readiness) { lead(v); v.clock = -maxClock }, "clock is -500ms off", []coffer.Role{usual, leading}},
 		"no space":          {func(v *readiness) { lead(v); alarm(fsm.NoSpace, "c")(v) }, "alarm no_space of c", []coffer.Role{usual, leading}},
