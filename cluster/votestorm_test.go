@@ -20,7 +20,9 @@ func heals(t *testing.T, seed uint64, count int, stock bool) []string {
 		}
 	}
 	terms := s.term()
-	s.end()
+	if !stock { // see TestT10StockHeartbeats
+		s.end()
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if terms < uint64(count) {
@@ -63,7 +65,8 @@ func TestT10StockHeartbeats(t *testing.T) {
 		for _, fault := range heals(t, seed, each, true) {
 			t.Logf("stock: %s", fault)
 		}
-		return
+		// Stock raft can be left with replication goroutines that nothing stops, and its Shutdown then waits for ever.
+		os.Exit(0)
 	}
 	if os.Getenv("FAULTS") == "" {
 		t.Skip("the comparison with the stock transport takes long: run it with make faults")
