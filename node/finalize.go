@@ -1,7 +1,6 @@
 package node
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -127,21 +126,24 @@ func (n *Node) finalizeIfAllCan(ctx context.Context) error {
 	return n.Finalize(caller{ctx, fsm.Origin{Actor: developer, RequestID: fsm.NewRequestID()}}, fsm.NewestVersion)
 }
 
-// FinalizeUpgrade asks a running node to put a version in force. With version 0 it is the
-// newest of this program, and a cluster that has it already is no error.
-func FinalizeUpgrade(ctx context.Context, dataDir string, version int64, out io.Writer) error {
+// FinalizeUpgrade asks a running node to put a version in force. Without a version it is
+// the newest of this program. That an upgrade to it was finalized before is no error.
+func FinalizeUpgrade(ctx context.Context, dataDir string, version *int64, out io.Writer) error {
 	o := NewOperator(dataDir)
 	s, err := o.Status(ctx)
 	if err != nil {
 		return err
 	}
-	wanted := cmp.Or(version, fsm.NewestVersion)
+	wanted := int64(fsm.NewestVersion)
+	if version != nil {
+		wanted = *version
+	}
 	// The first release does not say what it can run. Asked for a later version, a sole
 	// node of it would log the request and stop at it.
 	if newest := max(s.NewestMachineVersion, fsm.FirstVersion); wanted > int64(newest) {
 		return refused("%s (%s)", runsRelease(s.NodeID, s.Version, newest), fsm.ErrMemberTooOld.Code)
 	}
-	if version == 0 && int64(s.MachineVersion) >= wanted {
+	if wanted == fsm.NewestVersion && int64(s.MachineVersion) >= wanted {
 		_, err = fmt.Fprintf(out, "state-machine version %d is in force already\n", s.MachineVersion)
 		return err
 	}

@@ -71,7 +71,7 @@ func (t *clusterTransferCommand) Run(ctx context.Context, c *clusterCommand) err
 }
 
 type clusterFinalizeCommand struct {
-	Version int64 `arg:"" optional:"" help:"State-machine version. Default: the newest that this program knows."`
+	Version *int64 `arg:"" optional:"" help:"State-machine version. Default: the newest that this program knows."`
 }
 
 func (f *clusterFinalizeCommand) Run(ctx context.Context, c *clusterCommand) error {

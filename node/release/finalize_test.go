@@ -45,6 +45,9 @@ func TestServeLeavesFinalizingToTheOperator(t *testing.T) {
 	if code, text := p.refusal("cluster", "finalize-upgrade", strconv.Itoa(fsm.NewestVersion+1)); code != node.ExitRefused || !strings.Contains(text, "member_too_old") {
 		t.Errorf("an unknown version ends with %d: %s", code, text)
 	}
+	if code, text := p.refusal("cluster", "finalize-upgrade", "0"); code != node.ExitUsage {
+		t.Errorf("version 0 ends with %d: %s", code, text)
+	}
 	if status := string(p.run("cluster", "status")); !strings.Contains(status, "version 1 is in force") || !strings.Contains(status, "coffer cluster finalize-upgrade") {
 		t.Errorf("the status does not remind the operator:\n%s", status)
 	}
