@@ -80,7 +80,7 @@ type conversion struct {
 
 // migration converts the state of a backup.
 func (c *conversion) migration(ctx context.Context) *snapshot.Migration {
-	return &snapshot.Migration{Schema: upgrade.Schema(), Convert: func(old *store.DB, to store.Options, applied store.Applied) error {
+	return &snapshot.Migration{Schema: upgrade.Schema(), Version: upgrade.Version, Convert: func(old *store.DB, to store.Options, applied store.Applied) error {
 		return c.convert(ctx, old, to, applied)
 	}}
 }

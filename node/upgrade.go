@@ -17,6 +17,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/modules"
 	"coffer/ledgerchain"
+	"coffer/node/upgrade"
 	"coffer/snapshot"
 	"coffer/store"
 	"coffer/store/osfile"
@@ -45,10 +46,13 @@ const (
 )
 
 // Upgrade converts the directory of a stopped node of release 8e3049b to state-machine
-// version 1. A node that had peers becomes the sole voter of a new epoch. It changes
+// version 2. A node that had peers becomes the sole voter of a new epoch. It changes
 // nothing in a directory of a later release. After a crash it is run again.
 func Upgrade(ctx context.Context, f UpgradeFlags) error {
 	id, err := readIdentity(f.DataDir)
+	if errors.Is(err, os.ErrNotExist) {
+		return fmt.Errorf("%s is not the data directory of a node: %w", f.DataDir, err)
+	}
 	if err != nil {
 		return err
 	}
@@ -223,7 +227,7 @@ func (u *upgrading) plan(ctx context.Context, old *store.DB, id *Identity) (appl
 	if own < 0 {
 		return applied, 0, refused("%s is no member of its cluster: upgrade one that is, and let this node join anew", id.NodeID)
 	}
-	applied.Version, applied.Installed, applied.Clock, applied.Elapsed = fsm.FirstVersion, true, applied.Time, applied.Time
+	applied.Version, applied.Installed, applied.Clock, applied.Elapsed = upgrade.Version, true, applied.Time, applied.Time
 	applied.Membership, applied.MembershipIndex = cluster.SoleVoter(id.NodeID, members.Members[own].Address), applied.Index
 	id.Started, id.Joined = true, false
 	if len(members.Members) > 1 {
@@ -317,8 +321,8 @@ func (u *upgrading) report() error {
 		return err
 	}
 	text := fmt.Sprintf("%s is %s at log index %d: %d entries, head %s.\n"+
-		"Its state has version %d. Start the node, then run coffer cluster finalize-upgrade; coffer dev does that by itself.",
-		u.DataDir, upgradedFrom, index, chain.Head.Size, chain.Head.Chain, fsm.FirstVersion)
+		"Its state has version %d. Start the node with this program.",
+		u.DataDir, upgradedFrom, index, chain.Head.Size, chain.Head.Chain, upgrade.Version)
 	if id.Epoch != nil && strings.HasPrefix(id.Epoch.Reason, upgradedFrom) {
 		text += fmt.Sprintf("\n%s is now the only voter of its cluster, in epoch %d. Never start or upgrade the directories of its peers: "+
 			"let them join anew, each in an empty directory and under a new id.", id.NodeID, id.Epoch.Number)

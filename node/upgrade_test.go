@@ -147,7 +147,7 @@ func TestLegacyDataIsUpgraded(t *testing.T) {
 			l, dir := readLegacyNode(t, name), legacyDir(t, name)
 			said, err := l.upgrade(t, dir)
 			succeed(t, err)
-			for _, want := range []string{"convert: ", "verify invariants", "an IIN that another verified user has", "finalize-upgrade"} {
+			for _, want := range []string{"convert: ", "verify invariants", "an IIN that another verified user has", "Its state has version 2"} {
 				if !strings.Contains(said, want) {
 					t.Errorf("the upgrade does not say %q:\n%s", want, said)
 				}
@@ -160,7 +160,7 @@ func TestLegacyDataIsUpgraded(t *testing.T) {
 			applied, err := db.DurableApplied()
 			succeed(t, err)
 			succeed(t, db.Close())
-			if applied.Version != fsm.FirstVersion || applied.Epoch > 1 {
+			if applied.Version != 2 || applied.Epoch > 1 {
 				t.Errorf("the state has version %d in epoch %d", applied.Version, applied.Epoch)
 			}
 			delete(l.Environment, "QPAYNET_ENCRYPTION_KEY")

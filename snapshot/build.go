@@ -45,6 +45,7 @@ func (p *plan) build(from io.Reader) (Summary, error) {
 		return Summary{}, err
 	}
 	if h.Legacy {
+		applied.Version = p.legacy.Version
 		err = p.migrate(r, applied)
 	} else {
 		err = p.write(p.options, r, applied)

@@ -26,7 +26,8 @@ const firstNamed = 2
 
 // Migration is how the state of a legacy stream becomes one of this program.
 type Migration struct {
-	Schema *store.Schema // of LegacyRelease
+	Schema  *store.Schema // of LegacyRelease
+	Version uint32        // of the converted state
 	// Convert makes a durable file of the state in old, which records applied. On an
 	// error there is no such file.
 	Convert func(old *store.DB, to store.Options, applied store.Applied) error

@@ -35,6 +35,11 @@ type Options struct {
 	Free     func(dir string) (int64, error) // bytes on the disk; asks the system when nil
 }
 
+// Version is the state-machine version of a converted state. Its rows are those of version 1,
+// but b52b99c must refuse it: that release does not find the requests that 8e3049b has
+// remembered, and would pay them a second time.
+const Version = 2
+
 // ErrUnfounded is returned for a state that no ledger was founded in.
 var ErrUnfounded = errors.New("the state holds no ledger")
 
@@ -75,7 +80,7 @@ type converter struct {
 }
 
 // Convert writes the state in old, which was opened with Schema, to a new durable file
-// that records applied. That must be of version 1, with Clock and Elapsed at the old log
+// that records applied. That must be of Version, with Clock and Elapsed at the old log
 // time. The old file is only read. After an error there is no new file; after a crash
 // there may be a part of one. The caller verifies the result.
 //

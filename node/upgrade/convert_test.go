@@ -23,7 +23,7 @@ func converted(t *testing.T, fill func(put func(name string, key store.ID, row a
 			t.Fatal(err)
 		}
 	}
-	applied := store.Applied{Index: 5, Term: 1, Version: fsm.FirstVersion, Time: store.Time(2 * store.Day), Elapsed: store.Time(2 * store.Day)}
+	applied := store.Applied{Index: 5, Term: 1, Version: Version, Time: store.Time(2 * store.Day), Elapsed: store.Time(2 * store.Day)}
 	var shapes []store.Shape
 	writers := map[string]func(*store.Batch, store.ID, any){}
 	for _, old := range tables {

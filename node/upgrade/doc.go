@@ -1,5 +1,5 @@
 // Package upgrade converts the state of release 8e3049b into one of state-machine
-// version 1, which release b52b99c and all later ones open. `coffer upgrade` and the
+// version 2, which every release after b52b99c opens. `coffer upgrade` and the
 // commands that read backups both do it with Convert.
 //
 // The two releases use the same numbers for different members of many rows, so the old
