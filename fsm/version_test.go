@@ -147,7 +147,7 @@ func TestADryRunFinalizesNothing(t *testing.T) {
 	p := laterShop(t, 1)
 	tried, err := p.Proposer().Try(t.Context(), p.finalizing())
 	p.Equal([]any{code(tried), err}, []any{"", nil})
-	fsmtest.Rejects(p.Machine, unlist, item{}, fsm.ErrNotFinalized)
+	p.Equal(code(p.Apply(fsmtest.Request(p.Machine, unlist, item{}))[0]), fsm.ErrNotFinalized.Code)
 }
 
 func TestAnIndexIsFilledInStepsBetweenOtherCommands(t *testing.T) {

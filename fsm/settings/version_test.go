@@ -56,7 +56,7 @@ func TestANewSettingIsNotSetBeforeItsVersion(t *testing.T) {
 		t.Errorf("it may enter the log: %v", refusal)
 	}
 	// The release before has logged such requests, and has answered them so.
-	fsmtest.Rejects(m, settings.UpdateSettings, updateOf(limit.Name, "9"), settings.ErrUnknown)
+	m.Equal(m.Apply(r)[0].Rejection, settings.ErrUnknown.With(fsm.Text("name", limit.Name)))
 	fsmtest.Must(m, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 2})
 	fsmtest.Must(m, settings.UpdateSettings, updateOf(limit.Name, "9"))
 	m.Read(func(v *store.View) { m.Equal(limit.Of(v), int64(9)) })
