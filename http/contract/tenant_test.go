@@ -59,7 +59,7 @@ func TestScoresStayInTheirTenant(t *testing.T) {
 		t.Fatal(err)
 	}
 	for path, want := range map[string]string{
-		"/api/ztide/leaderboard":    `{"leaderboard":[],"total":0}`,
+		"/api/ztide/leaderboard":    `{"leaderboard":[],"entries":[],"total":0}`,
 		"/api/ztide/rank/" + far.id: `{"userId":"` + far.id + `","score":0,`,
 	} {
 		if r, err := c.do("GET", path, "", "", nil); err != nil || !strings.HasPrefix(string(r.body), want) {
