@@ -49,6 +49,9 @@ func (n *Node) recordMembers() task.Task {
 		Name: "members",
 		Next: interval.Next,
 		Pass: func(ctx context.Context, lead task.Lead) error {
+			// An answer that is recorded after a later one would look like a node that was rolled back.
+			n.recording.Lock()
+			defer n.recording.Unlock()
 			interval.Begin()
 			ctx, cancel := context.WithTimeout(ctx, recordInterval)
 			defer cancel()

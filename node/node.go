@@ -70,6 +70,7 @@ type Node struct {
 	broken      atomic.Pointer[error]
 	leaderProbe atomic.Pointer[leaderProbe] // nil until the leader has answered
 
+	recording    sync.Mutex // one pass of recordMembers at a time
 	peerStatuses peerStatuses
 	lastPeers    atomic.Pointer[[]cluster.Peer] // as they have answered last, nil before
 	samples      samples
