@@ -79,15 +79,6 @@ func (x *Unique[K, T, X]) Since(version uint32) *Unique[K, T, X] {
 	return x
 }
 
-// Buckets maps the name of every table, index and journal to the version that adds it.
-func (s *Schema) Buckets() map[string]uint32 {
-	all := make(map[string]uint32, len(s.ranked))
-	for _, declared := range s.ranked {
-		all[declared.name] = max(declared.since, FirstVersion)
-	}
-	return all
-}
-
 // newBucketOf declares a bucket for rows of type T.
 func newBucketOf[T any](name string, kind bucketKind) *bucket {
 	declared := newBucket(name, kind)
