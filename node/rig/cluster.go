@@ -82,7 +82,7 @@ func Prepare(t testing.TB, flags ...string) *Cluster {
 		t.Fatal("there is no template of a cluster")
 	}
 	c := newCluster(t)
-	if err := os.CopyFS(c.dir, os.DirFS(template.dir)); err != nil {
+	if err := copyPrivately(c.dir, template.dir); err != nil {
 		t.Fatal(err)
 	}
 	for i := range 3 {
@@ -188,7 +188,7 @@ func found(t testing.TB) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := os.CopyFS(dir, os.DirFS(c.dir)); err != nil {
+	if err := copyPrivately(dir, c.dir); err != nil {
 		t.Fatal(err)
 	}
 	return dir

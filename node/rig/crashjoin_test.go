@@ -16,7 +16,7 @@ func (b *verbBench) invite(t *testing.T) {
 		b.member = &Node{ID: "member", Dir: filepath.Join(filepath.Dir(b.dir), "member"), t: t,
 			HTTP: host + "241:4001", Port: host + "241:7001"}
 		check(t, os.RemoveAll(b.member.Dir))
-		check(t, os.CopyFS(b.member.Dir, os.DirFS(b.sole)))
+		check(t, copyPrivately(b.member.Dir, b.sole))
 		b.member.Start()
 		t.Cleanup(b.member.Kill)
 	}

@@ -200,7 +200,7 @@ func (b *verbBench) prepare(t *testing.T, v verb) {
 		v.before(t, b)
 	}
 	if v.from != nil {
-		check(t, os.CopyFS(b.dir, os.DirFS(v.from(b))))
+		check(t, copyPrivately(b.dir, v.from(b)))
 		b.was = inspectStopped(t, b.dir)
 	}
 }
@@ -306,7 +306,7 @@ func newVerbBench(t *testing.T) *verbBench {
 	mustRun(t, "backup", "create", "--data-dir", n.Dir, b.backup)
 	b.entries = reportOf(t, mustRun(t, "backup", "verify", b.backup)).Entries
 	n.Stop()
-	check(t, os.CopyFS(b.sole, os.DirFS(n.Dir)))
+	check(t, copyPrivately(b.sole, n.Dir))
 	return b
 }
 

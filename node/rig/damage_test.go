@@ -81,7 +81,7 @@ func TestT15OldCopy(t *testing.T) {
 	victim := c.Others(c.Leader())[0]
 	victim.Stop()
 	copied := victim.Dir + ".old"
-	check(t, os.CopyFS(copied, os.DirFS(victim.Dir)))
+	check(t, copyPrivately(copied, victim.Dir))
 	for _, lasts := range []time.Duration{0, 6 * time.Second} { // the leader notes every five seconds who has said what
 		victim.Start()
 		l.AwaitProgress(20)
