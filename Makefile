@@ -50,7 +50,7 @@ PROGRAM := $(CURDIR)/bin/test/coffer
 # domains and readers of the source start no goroutine, scripts and tests of files make one
 # call at a time, the others drive PROGRAM or a browser.
 # make test runs them without it, make race with it.
-SERIAL_PACKAGES := ^coffer(/fsm/.*|/node/(architecture|bench|dist|release|rig|vet)|/http/openapi|$(PAGES))?$$
+SERIAL_PACKAGES := ^coffer(/fsm/.*|/node/(architecture|bench|dist|manual|release|rig|vet)|/http/openapi|$(PAGES))?$$
 PROGRAM_TESTS   := T3Kill StopStorm TheProgramRefusesForeignFiles
 API_TESTS       := API OpenAPI OpenAPIForPartners AnOutsiderCannotFollowAPayer BadEvidenceNeverReachesTheLog TheSizeOfABatch
 DAMAGE_TESTS    := T14.*Flipped.* EveryFlippedByte.* FlippedBytes NoByteOfAReceiptCanBeFlipped ACountThatLostABitIsNoticed \
@@ -100,6 +100,7 @@ bench: build ## Measure. BENCH="--only P1,P3 --against OTHER/coffer" compares tw
 golden: ## Rewrite all goldens; read the diff. What is in testdata/releases is never rewritten.
 	$(GO) test ./fsm/modules ./http/contract -run 'Golden|Wire|Permanent|OldLog|API' -update
 	$(GO) test . -run TestScripts/version -update
+	$(GO) test ./node/manual -run Reference -update
 
 # Where http/evm/gethtest looks for it: below the cache directory of the user.
 GETH_VERSION := 1.16.9

@@ -1,5 +1,5 @@
 # Prometheus rules: what somebody must be woken for. Scrape all nodes of one
-# cluster under one job. docs/operations.md has the procedures.
+# cluster under one job. docs/recovery.md has the procedures.
 groups:
   - name: coffer
     rules:

@@ -8,7 +8,7 @@ import (
 
 type paymentCommand struct {
 	running
-	Tenant  string                `name:"tenant" default:"aevion" placeholder:"ID" help:"Whose payments: aevion (default) or qash, with all its partners."`
+	Tenant  string                `name:"tenant" default:"aevion" placeholder:"ID" help:"Whose bank account: aevion (default), qash, vaultspay or virtuoz."`
 	Export  paymentExportCommand  `cmd:"" help:"Write approved payouts as a file for the bank, which has them from then on."`
 	Import  paymentImportCommand  `cmd:"" help:"Take what the bank says of payouts, or a statement of the account, all of a file or nothing."`
 	Waiting paymentWaitingCommand `cmd:"" help:"List money that fits no payment and waits for a person."`

@@ -1,0 +1,77 @@
+package manual
+
+import (
+	"testing"
+
+	"github.com/dustin/go-humanize"
+
+	"coffer/fsm/access"
+	"coffer/fsm/checkpoint"
+	"coffer/fsm/client"
+	"coffer/fsm/escrow"
+	"coffer/fsm/hotwallet"
+	"coffer/fsm/identity"
+	"coffer/fsm/kyc"
+	"coffer/fsm/ledger"
+	"coffer/fsm/outbox"
+	"coffer/fsm/payment"
+	"coffer/fsm/ticket"
+	"coffer/fsm/transfer"
+	"coffer/fsm/wallet"
+	"coffer/http/api"
+	"coffer/http/bankfile"
+	"coffer/http/egress"
+	"coffer/http/secret"
+	virtuoz "coffer/http/virtuoz/wire"
+	"coffer/ledgerchain"
+)
+
+func TestTheReferenceOfLimitsIsCurrent(t *testing.T) {
+	var p page
+	section := func(heading string) {
+		p.printf("\n## %s\n", heading)
+		p.table("what", "at most")
+	}
+	count := func(what string, most int64) { p.row(what, humanize.Comma(most)) }
+	size := func(what string, most uint64) { p.row(what, humanize.IBytes(most)) }
+
+	section("Requests")
+	size("Request line and headers", api.MaxHeaderBytes)
+	size("Body, on most routes", api.BodyLimit)
+	size("Body, on routes that take batches or documents", api.MaxBodyLimit)
+	count("Nesting of JSON", api.MaxDepth)
+	count("An integer in JSON", api.MaxInteger)
+	count("Streams of one HTTP/2 connection", api.MaxStreams)
+	size("Password", secret.MaxPassword)
+
+	section("Money")
+	count("One amount, in minor units", int64(ledger.MaxAmount))
+	size("Content of one ledger entry", ledgerchain.MaxPayload)
+	count("Transfers in one batch", wallet.MaxTransfers)
+	size("A file from the bank", bankfile.MaxBytes)
+	count("Rows of a bank file", payment.MaxBatch)
+
+	section("Users")
+	count("Sessions of a user; a new one replaces an old one", identity.MaxSessions)
+	count("API keys of one owner", identity.MaxKeys)
+	count("Identity checks that are kept for a user", kyc.MaxCases)
+	count("Documents in one identity check", kyc.MaxDocuments)
+
+	section("Outgoing calls")
+	count("Webhook subscriptions of a user", outbox.MaxSubscriptions)
+	count("Webhooks that wait for one subscription", outbox.MaxWaiting)
+	size("Response that Coffer reads from another server", egress.MaxBody)
+	count("Witnesses", checkpoint.MaxWitnesses)
+
+	section("Single APIs")
+	count("VaultsPay: credentials of an app", identity.MaxAppKeys)
+	count("VaultsPay: refresh tokens of a credential", client.MaxTokens)
+	count("VaultsPay: contacts of a user", transfer.MaxContacts)
+	size("VirtuOZ: an uploaded file", virtuoz.MaxFile)
+	count("VirtuOZ: files of one party in a dispute", escrow.MaxEvidence)
+	count("VirtuOZ: entries of one side in a ticket", ticket.MaxEntries)
+	count("MyPayVerse: people and keys of a customer", access.MaxGrants)
+	count("MyPayVerse: open payouts of a customer", hotwallet.MaxOpen)
+	count("MyPayVerse: allowed destinations of a customer", hotwallet.MaxDestinations)
+	p.expectIn(t, "limits.md")
+}
