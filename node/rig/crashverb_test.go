@@ -93,12 +93,12 @@ var verbs = []verb{
 }
 
 // TestT4CrashedVerbs kills the program at the calls of verbs and of starts that
-// need no other node: COUNT times at each of them with FAULTS.
+// need no other node: COUNT times at each of them with FAULTS. Each verb is a subtest,
+// so that a run of an hour can be taken in parts.
 func TestT4CrashedVerbs(t *testing.T) {
 	t.Parallel()
 	tracer := tracing(t)
 	seed, random := newSeed()
-	c := newCrashes(seed)
 	b := newVerbBench(t)
 	some := verbs
 	if !atLength {
@@ -106,9 +106,11 @@ func TestT4CrashedVerbs(t *testing.T) {
 		some = verbs[one : one+1]
 	}
 	for _, v := range some {
-		before := c.total()
-		b.crash(t, tracer, v, c, random)
-		t.Logf("%s: %d crashes", v.name, c.total()-before)
+		t.Run(v.name, func(t *testing.T) {
+			c := newCrashes(seed)
+			b.crash(t, tracer, v, c, random)
+			c.report(t)
+		})
 		if b.member != nil {
 			b.member.Kill()
 			b.member = nil
@@ -117,7 +119,6 @@ func TestT4CrashedVerbs(t *testing.T) {
 			break
 		}
 	}
-	c.report(t)
 }
 
 // aim is how to meet a site: at the n-th call of one thread.
