@@ -24,7 +24,7 @@ const marker = "<!-- make golden generates everything below from the code. -->\n
 // page is the generated part of a reference page.
 type page struct{ strings.Builder }
 
-func (p *page) printf(format string, values ...any) { p.WriteString(fmt.Sprintf(format, values...)) }
+func (p *page) printf(format string, values ...any) { fmt.Fprintf(&p.Builder, format, values...) }
 
 // table begins a table with the given column headings.
 func (p *page) table(headings ...string) {
