@@ -21,15 +21,12 @@ func (c *Cluster) Agree(l *Load) {
 	c.t.Helper()
 	c.AwaitLevel()
 	first := l.Head(c.Others(nil)[0])
-	// A verification reads the whole chain, so it takes longer the longer a fault has run.
-	patient := newClient(Patience)
-	defer patient.http.CloseIdleConnections()
 	for _, n := range c.Others(nil) {
 		told := must[struct {
 			Valid    bool
 			Height   uint64
 			HeadHash string
-		}](c.t, patient, n, call{method: "GET", path: "/api/veilnetx-ledger/chain/verify", consistency: "linearizable"})
+		}](c.t, l.client, n, call{method: "GET", path: "/api/veilnetx-ledger/chain/verify", consistency: "linearizable"})
 		if !told.Valid || told.Height == first.Height && told.HeadHash != first.Hash {
 			c.t.Errorf("the chain of %s: %+v, the head is %+v", n.ID, told, first)
 		}
