@@ -196,7 +196,7 @@ func mount(t *testing.T, n *Node, size int) {
 			t.Errorf("unmount: %v", err)
 		}
 	})
-	check(t, os.CopyFS(n.Dir, os.DirFS(aside)))
+	check(t, copyPrivately(n.Dir, aside))
 }
 
 // fill makes a file grow until only so many bytes are left.
