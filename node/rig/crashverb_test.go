@@ -11,7 +11,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 	"syscall"
 	"testing"
@@ -121,13 +120,16 @@ func TestT4CrashedVerbs(t *testing.T) {
 	}
 }
 
-// aim is how to meet a site: at the n-th call of one thread.
+// aim is how to meet a site: at the n-th call of one thread. Only calls to path
+// count, if there is one. Goroutines change threads, so the fewer calls count, the
+// more often the aim is met.
 type aim struct {
-	site, call string
-	nth        int
+	site, call, path string
+	nth              int
 }
 
-// crash kills a verb at each of its calls.
+// crash kills a verb at each of its sites. No site is aimed at more than three
+// times as often as it is to be met, so that a rare one does not use up the run.
 func (b *verbBench) crash(t *testing.T, tracer string, v verb, c *crashes, random *rand.Rand) {
 	b.prepare(t, v)
 	text, killed := b.run(t, tracer, v, nil)
@@ -139,22 +141,14 @@ func (b *verbBench) crash(t *testing.T, tracer string, v verb, c *crashes, rando
 		t.Fatalf("%s changes nothing\n%s", v.name, text)
 	}
 	goal := rounds(1, 40)
-	sites := map[string]bool{}
-	for _, a := range aims {
-		sites[a.site] = true
-	}
-	for tries := range 3 * goal * len(sites) {
-		least := slices.MinFunc(aims, func(p, q aim) int { return c.at[v.name+", "+p.site] - c.at[v.name+", "+q.site] })
-		if c.at[v.name+", "+least.site] >= goal || !atLength && tries == 2 {
+	tries := map[string]int{}
+	for atLength || c.aimed < 2 {
+		aims = slices.DeleteFunc(aims, func(a aim) bool { return c.at[v.name+", "+a.site] >= goal || tries[a.site] >= 3*goal })
+		if len(aims) == 0 {
 			return
 		}
 		a := aims[random.IntN(len(aims))]
-		for range 20 {
-			if c.at[v.name+", "+a.site] < goal {
-				break
-			}
-			a = aims[random.IntN(len(aims))]
-		}
+		tries[a.site]++
 		b.prepare(t, v)
 		c.aimed++
 		text, _ := b.run(t, tracer, v, &a)
@@ -170,24 +164,26 @@ func (b *verbBench) crash(t *testing.T, tracer string, v verb, c *crashes, rando
 	}
 }
 
-// aimsOf lists what a trace shows, counted for each thread as the tracer counts.
+// aimsOf lists what a trace shows, counted as the tracer counts: for each thread,
+// and for each file whose name is the same in every run.
 func aimsOf(text, dir string) (aims []aim) {
-	places := placesOf(text, dir)
+	var places []place
 	seen := map[string]int{}
-	inside := map[string][]int{}
 	for line := range strings.Lines(text) {
-		if found := callLine.FindStringSubmatch(line); found != nil {
-			who := found[1] + found[2] + " " + found[3]
-			seen[who]++
-			if len(placesOf(line, dir)) == 1 {
-				inside[who] = append(inside[who], seen[who])
-			}
+		found := callLine.FindStringSubmatch(line)
+		if found == nil {
+			continue
 		}
-	}
-	for i, p := range places {
-		who := p.thread + " " + p.call
-		aims = append(aims, aim{site: p.name(places[:i]), call: p.call, nth: inside[who][0]})
-		inside[who] = inside[who][1:]
+		who := found[1] + found[2] + " " + found[3]
+		seen[who]++
+		for _, p := range placesOf(line, dir) {
+			a := aim{site: p.name(places), call: p.call, nth: seen[who]}
+			if !namedFile.MatchString(line) {
+				seen[who+" "+p.file]++
+				a.path, a.nth = filepath.Join(dir, p.file), seen[who+" "+p.file]
+			}
+			aims, places = append(aims, a), append(places, p)
+		}
 	}
 	return aims
 }
@@ -214,7 +210,12 @@ func (b *verbBench) run(t *testing.T, tracer string, v verb, a *aim) (text strin
 	line := []string{"-f", "-y", "-s", "0", "-o", into, "-e", "trace=" + persistent}
 	if a != nil {
 		line = append(killAt(a.call, a.nth), "-o", into)
+		if a.path != "" {
+			line = append(line, "-P", a.path)
+		}
 	}
+	// The command's process is the program's, and its output ends when the tracer has.
+	line = append(line, "-D")
 	ctx, cancel := context.WithTimeout(t.Context(), Patience)
 	defer cancel()
 	command := exec.CommandContext(ctx, tracer, append(append(line, Program(t)), v.arguments(b)...)...)
@@ -234,24 +235,13 @@ func (b *verbBench) run(t *testing.T, tracer string, v verb, a *aim) (text strin
 		return over || v.serves && strings.Contains(out.String(), `"msg":"ready"`)
 	})
 	if !over {
-		b.stopServing(t)
+		_ = command.Process.Signal(syscall.SIGTERM) // the tracer may have killed it just now
 		<-ended
 	}
 	written, err := os.ReadFile(into)
 	check(t, err)
 	checkOutput(t, out.String())
 	return string(written), over && strings.Contains(string(written), "killed by SIGKILL")
-}
-
-// stopServing asks the traced node to stop: its tracer ends with it.
-func (b *verbBench) stopServing(t *testing.T) {
-	t.Helper()
-	text, err := os.ReadFile(filepath.Join(filepath.Dir(b.dir), "trace"))
-	check(t, err)
-	first, _, _ := strings.Cut(string(text), " ")
-	pid, err := strconv.Atoi(first)
-	check(t, err)
-	check(t, syscall.Kill(pid, syscall.SIGTERM))
 }
 
 func (b *verbBench) start() []string {
