@@ -16,6 +16,14 @@ type Appender struct {
 	salt   *Salt
 	row    []byte
 	copied bool // the list of open tiles is our own
+
+	rebuilt *rebuiltTiles // outlives the command, which may be refused
+}
+
+// rebuiltTiles are the unfinished tiles of the tree with a root. They never change.
+type rebuiltTiles struct {
+	root Hash
+	open [][]Hash
 }
 
 // Open starts appending under a salt.
@@ -25,11 +33,25 @@ func (a *Appender) Open(w store.Writer, salt *Salt) error {
 		return ErrNotFounded
 	}
 	if e.open == nil {
-		e.open = openTiles(w, e.State.Head.Size)
+		e.open = a.rebuild(w, e.State)
 	}
 	state := *e.State
-	*a = Appender{w: w, end: e, state: &state, salt: salt, row: a.row}
+	*a = Appender{w: w, end: e, state: &state, salt: salt, row: a.row, rebuilt: a.rebuilt}
 	return nil
+}
+
+// rebuild returns a copy of the unfinished tiles. The state keeps them only with an
+// entry that is appended, so without this memory every refused command after a
+// restart would compute up to 65,000 hashes for each level again.
+func (a *Appender) rebuild(r store.Reader, state *State) [][]Hash {
+	if root := state.Tree.Root(); a.rebuilt == nil || a.rebuilt.root != root {
+		a.rebuilt = &rebuiltTiles{root: root, open: openTiles(r, state.Head.Size)}
+	}
+	open := make([][]Hash, len(a.rebuilt.open))
+	for level, hashes := range a.rebuilt.open {
+		open[level] = append(make([]Hash, 0, TileWidth), hashes...)
+	}
+	return open
 }
 
 // FollowRotation goes on under the salt that the head names, if that is another one.
