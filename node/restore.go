@@ -104,6 +104,7 @@ func (d *dataDir) restore(ctx context.Context, f RestoreFlags, r *BackupReport) 
 		err = c.keepSalt(f.Salt)
 	}
 	r.SHA256, r.Bytes, r.Verified = hex.EncodeToString(summary.SHA256[:]), summary.Bytes, err == nil
+	r.Keyed = r.Verified && f.Salt != ""
 	return applied, errors.Join(containerError(err), file.Close())
 }
 
