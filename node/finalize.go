@@ -141,6 +141,10 @@ func FinalizeUpgrade(ctx context.Context, dataDir string, version *int64, out io
 	// The first release does not say what it can run. Asked for a later version, a sole
 	// node of it would log the request and stop at it.
 	if newest := max(s.NewestMachineVersion, fsm.FirstVersion); wanted > int64(newest) {
+		if wanted > fsm.NewestVersion {
+			return refused("Neither this program nor node %s knows a version %d. Leave the number out to finalize version %d. (%s)",
+				s.NodeID, wanted, fsm.NewestVersion, fsm.ErrMemberTooOld.Code)
+		}
 		return refused("%s (%s)", runsRelease(s.NodeID, s.Version, newest), fsm.ErrMemberTooOld.Code)
 	}
 	if wanted == fsm.NewestVersion && int64(s.MachineVersion) >= wanted {

@@ -135,7 +135,7 @@ func (c *conversion) dataKeys(production bool) (*secret.DataKeys, error) {
 	}
 	if production {
 		return nil, Usage{fmt.Errorf("COFFER_DATA_KEY is not set: this is production data of release %s, whose personal data is now encrypted under that key. "+
-			"Draw one, as with openssl rand -base64 32, and keep it: coffer serve needs the same", snapshot.LegacyRelease)}
+			"Draw one, as with openssl rand -hex 32, and keep it: coffer serve needs the same", snapshot.LegacyRelease)}
 	}
 	return c.developmentKey()
 }

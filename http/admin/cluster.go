@@ -49,7 +49,7 @@ var clusterCodes = api.Codes{
 	fsm.ErrTokenLifetime.Code: {Status: http.StatusUnprocessableEntity, Message: "A token is good for up to 24 hours."},
 	fsm.ErrAlarmNotFound.Code: {Status: http.StatusNotFound, Message: "There is no such alarm."},
 	fsm.ErrNotNewer.Code:      {Status: http.StatusConflict, Message: "A version only goes up."},
-	fsm.ErrMemberTooOld.Code:  {Status: http.StatusConflict, Message: "A member cannot run this version."},
+	fsm.ErrMemberTooOld.Code:  {Status: http.StatusConflict, Message: "Not every member is ready for this version."},
 }
 
 func (a *area) clusterRoutes() []api.Route {

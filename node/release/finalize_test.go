@@ -42,7 +42,8 @@ func TestServeLeavesFinalizingToTheOperator(t *testing.T) {
 	p, dir := stoppedNode(t)
 	s := p.start("serve", dir)
 	// A sole node that logged a version which it cannot run would never start again.
-	if code, text := p.refusal("cluster", "finalize-upgrade", strconv.Itoa(fsm.NewestVersion+1)); code != node.ExitRefused || !strings.Contains(text, "member_too_old") {
+	if code, text := p.refusal("cluster", "finalize-upgrade", strconv.Itoa(fsm.NewestVersion+1)); code != node.ExitRefused || !strings.Contains(text, "Leave the number out") ||
+		!strings.Contains(text, "member_too_old") {
 		t.Errorf("an unknown version ends with %d: %s", code, text)
 	}
 	if code, text := p.refusal("cluster", "finalize-upgrade", "0"); code != node.ExitUsage {
