@@ -66,7 +66,7 @@ func (m *mixed) finalize() outdatedCopy {
 	outdated := outdatedCopy{of: last, dir: filepath.Join(m.dir, "outdated")}
 	m.gracefully(func() {
 		last.Stop()
-		check(m.t, os.CopyFS(outdated.dir, os.DirFS(last.Dir)))
+		check(m.t, copyPrivately(outdated.dir, last.Dir))
 		m.install(last, m.current)
 		last.Start("--flush-interval", "1m")
 		mustRun(m.t, "cluster", "finalize-upgrade", "--data-dir", anyOf(m.random, m.Nodes).Dir)
