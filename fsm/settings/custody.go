@@ -12,21 +12,21 @@ var (
 	BitcoinKey     = accountKey("VIRTUOZ_XPUB_BITCOIN", "bitcoin")
 	EthereumKey    = accountKey("VIRTUOZ_XPUB_ETHEREUM", "ethereum")
 	TronKey        = accountKey("VIRTUOZ_XPUB_TRON", "tron")
-	WithdrawalFees = parsed("VIRTUOZ_WITHDRAWAL_FEES", "", "", "what a withdrawal costs on top of its amount, such as BTC:0.00010000", parseFigures)
+	WithdrawalFees = parsed("VIRTUOZ_WITHDRAWAL_FEES", "", "", "fee on top of the amount of a withdrawal, such as BTC:0.00010000", parseFigures)
 	TravelRuleUSD  = integer("VIRTUOZ_TRAVEL_RULE_USD", 1000, 0, maxDollars, "whole USD from which the Travel Rule applies; 0 is every transfer")
 )
 
 // Values of the MyPayVerse surface and its chains (contract, section 9).
 var (
 	MyPayVerseAdmins   = addressList("MYPAYVERSE_ADMIN_EMAILS", "MyPayVerse administrators, once their addresses are verified; empty means nobody")
-	MyPayVerseHosts    = wordList("COFFER_HOST_MYPAYVERSE", "api.mypayverse.xyz,api.mypayverse.com", "names of the MyPayVerse API: there it answers the paths that surfaces share")
-	MyPayVerseWait     = duration("MYPAYVERSE_SYNC_WAIT", "10s", "how long the answer to a payout waits for the chain")
-	MyPayVerseRequests = integer("MYPAYVERSE_RATE_LIMIT_PER_MIN", 60, 0, maxCount, "requests a minute and client; 0 is no limit, for keys too")
+	MyPayVerseHosts    = wordList("COFFER_HOST_MYPAYVERSE", "api.mypayverse.xyz,api.mypayverse.com", "host names of the MyPayVerse API; on these it serves the paths that it shares with other APIs")
+	MyPayVerseWait     = duration("MYPAYVERSE_SYNC_WAIT", "10s", "how long the response to a payout waits for the blockchain")
+	MyPayVerseRequests = integer("MYPAYVERSE_RATE_LIMIT_PER_MIN", 60, 0, maxCount, "requests per minute for each client; 0 is no limit, for API keys too")
 
-	ChainConfirmations = pairList("COFFER_CHAIN_CONFIRMATIONS", "", "confirmations until final by chain id, such as 56:20; other chains keep their usual ones", byChain)
-	ChainPoll          = duration("COFFER_CHAIN_POLL", "3s", "how often a chain is asked for news")
-	ChainStuckAfter    = duration("COFFER_CHAIN_STUCK_AFTER", "90s", "when a transaction that is not mined gets higher fees")
-	ChainMaxGas        = integer("COFFER_CHAIN_MAX_GAS_GWEI", 100, 1, 1_000_000, "price of gas above which payouts wait")
+	ChainConfirmations = pairList("COFFER_CHAIN_CONFIRMATIONS", "", "confirmations after which a transaction is final, by chain id, such as 56:20; other blockchains keep their defaults", byChain)
+	ChainPoll          = duration("COFFER_CHAIN_POLL", "3s", "how often a blockchain is polled")
+	ChainStuckAfter    = duration("COFFER_CHAIN_STUCK_AFTER", "90s", "time after which a transaction that is not mined gets higher fees")
+	ChainMaxGas        = integer("COFFER_CHAIN_MAX_GAS_GWEI", 100, 1, 1_000_000, "gas price in gwei above which payouts wait")
 )
 
 // accountKey declares the extended public key of a network. A private one is refused.

@@ -19,9 +19,9 @@ const (
 
 // Values of the audit trail.
 var (
-	CheckpointEvery = duration("COFFER_CHECKPOINT_INTERVAL", "1s", "how often a tree that has grown is signed; 0 is never")
-	SealEvery       = oneOf("COFFER_SEAL_EVERY", Never, Never, "balances are sealed at the end of each day or month (UTC), or never by themselves", Never, Day, Month)
-	Witnesses       = parsed("COFFER_WITNESSES", "", "", "who cosigns checkpoints, separated by commas: a public key and, unless files are carried, a space and its address", parseWitnesses)
+	CheckpointEvery = duration("COFFER_CHECKPOINT_INTERVAL", "1s", "how often a checkpoint is signed while the ledger grows; 0 is never")
+	SealEvery       = oneOf("COFFER_SEAL_EVERY", Never, Never, "whether balances are sealed automatically at the end of each day or month (UTC)", Never, Day, Month)
+	Witnesses       = parsed("COFFER_WITNESSES", "", "", "witnesses that cosign checkpoints, separated by commas; each is a public key, then a space and its URL unless it works offline", parseWitnesses)
 )
 
 // Witness is somebody who cosigns checkpoints.

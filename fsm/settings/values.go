@@ -21,7 +21,7 @@ const (
 )
 
 // Mode is development or production; defaults of others depend on it.
-var Mode = oneOf("AEVION_ENV", Development, Development, "mode: production switches strict defaults on", Development, Production)
+var Mode = oneOf("AEVION_ENV", Development, Development, "development or production; production turns the strict defaults on", Development, Production)
 
 const maxCount = 1 << 50
 
@@ -30,25 +30,25 @@ const maxCount = 1 << 50
 const leastKept = 10 * store.Minute
 
 // Sandbox makes an appliance a test installation: payments settle without any money.
-var Sandbox = boolean("COFFER_SANDBOX", true, false, "payments on the sandbox rail; in production this makes a test installation")
+var Sandbox = boolean("COFFER_SANDBOX", true, false, "payments settle without real money; in production this makes the installation a test system")
 
 // FourEyes lets nobody decide alone what moves the money of others.
-var FourEyes = boolean("AEVION_FOUR_EYES", false, true, "a second person has to approve what administrators do with money")
+var FourEyes = boolean("AEVION_FOUR_EYES", false, true, "dual control for administrators: a second one must approve what they do with money")
 
 // DualControl lets no operator do alone what could put money or its guards in one hand.
-var DualControl = boolean("COFFER_DUAL_CONTROL", false, false, "dangerous acts of operators wait until a second operator approves them")
+var DualControl = boolean("COFFER_DUAL_CONTROL", false, false, "dual control for operators: a second one must approve their dangerous commands")
 
 // Surfaces switches APIs off that could answer.
-var Surfaces = wordList("COFFER_SURFACES", "", "surfaces that answer; empty means all whose secrets are set")
+var Surfaces = wordList("COFFER_SURFACES", "", "APIs that are served; empty means all whose secrets are set")
 
 // Values of the AEVION surface (contract, Configuration).
 var (
-	Compat = oneOf("AEVION_COMPAT", Seed, Seed, "legacy repeats some members of answers under their older names", Seed, Legacy)
+	Compat = oneOf("AEVION_COMPAT", Seed, Seed, "legacy repeats some response fields under their older names", Seed, Legacy)
 
 	TokenLifetime   = durationFrom(store.Minute, "AUTH_JWT_EXPIRES_IN", "7d", "lifetime of a session token, at least a minute")
-	RequireVerified = boolean("AEVION_REQUIRE_VERIFIED_EMAIL", false, true, "roles and payments to an address ask for a verified e-mail; in production always").
+	RequireVerified = boolean("AEVION_REQUIRE_VERIFIED_EMAIL", false, true, "roles, and payments to an e-mail address, require that it is verified; always on in production").
 			formerly("AEVION_ADMIN_REQUIRE_VERIFIED_EMAIL")
-	RequireFactor = boolean("AEVION_ADMIN_REQUIRE_MFA", false, true, "what asks for a role wants a session that was opened with a second factor")
+	RequireFactor = boolean("AEVION_ADMIN_REQUIRE_MFA", false, true, "routes that need a role also need a login with a second factor")
 
 	MoneyAdmins     = addressList("QPAYNET_ADMIN_EMAILS", "QPayNet administrators; empty means nobody")
 	ZTideAdmins     = addressList("ZTIDE_ADMIN_EMAILS", "Z-Tide administrators; empty means nobody")
@@ -58,77 +58,77 @@ var (
 	DailyDepositCap = integer("QPAYNET_DAILY_DEPOSIT_CAP", 500_000, 0, maxCount, "whole KZT a user may deposit in 24 h before KYC")
 	MaxTransfer     = integer("QPAYNET_MAX_TRANSFER", 100_000, 0, maxCount, "whole KZT per transfer before KYC")
 	KYCThreshold    = integer("QPAYNET_KYC_THRESHOLD", 1_000_000, 0, maxCount, "whole KZT a user may send in a month before KYC")
-	VerifiedFactor  = integer("QPAYNET_VERIFIED_FACTOR", 1000, 1, 1_000_000, "how many times the caps of deposits and transfers are as high after KYC")
-	CapRates        = pairList("QPAYNET_CAP_RATES", "USD:500", "tiyin that one minor unit of a currency counts for caps", positive)
+	VerifiedFactor  = integer("QPAYNET_VERIFIED_FACTOR", 1000, 1, 1_000_000, "factor by which KYC raises the limits of deposits and transfers")
+	CapRates        = pairList("QPAYNET_CAP_RATES", "USD:500", "value of one minor unit of each currency in tiyin (1/100 KZT), used for limits only", positive)
 	Currencies      = wordList("QPAYNET_CURRENCIES", "KZT,USD", "currencies of wallets")
 	AutoVerify      = boolean("QPAYNET_KYC_AUTO_VERIFY", false, false, "KYC is verified on submission")
-	BankAccount     = accountOf("QPAYNET_BANK_ACCOUNT", "name;IBAN;BIC of the account that takes transfers to the platform and pays out; empty means no bank", onlyIBAN)
+	BankAccount     = accountOf("QPAYNET_BANK_ACCOUNT", "name;IBAN;BIC of the bank account for deposits and payouts; empty means no bank", onlyIBAN)
 	StubDeposit     = boolean("QPAYNET_STUB_DEPOSIT", true, false, "deposits without a payment provider")
-	MerchantCharges = oneOf("QPAYNET_MERCHANT_CHARGES", "allow", "listed", "who may charge a new wallet: every merchant, those it lists, or nobody", "allow", "listed", "deny")
+	MerchantCharges = oneOf("QPAYNET_MERCHANT_CHARGES", "allow", "listed", "which merchants may charge a new wallet: all (allow), those on its list (listed) or none (deny)", "allow", "listed", "deny")
 	HideBalance     = boolean("QPAYNET_HIDE_COUNTERPARTY_BALANCE", false, true, "a transfer does not show the receiver's balance")
 	TransferFee     = integer("QPAYNET_FEE_PPM", 1000, 0, 1_000_000, "fee of transfers and withdrawals, parts per million, rounded up")
 
-	OffHours = hours("QMASKCARD_OFF_HOURS", "2-5", "hours (UTC, both included) at which a mask charge is unusual; empty is never")
+	OffHours = hours("QMASKCARD_OFF_HOURS", "2-5", "hours (UTC, both included) in which a charge to a virtual card counts as unusual; empty means none")
 
 	RankLadder = pairList("ZTIDE_RANKS", "seedling:0,sprout:50,steady:140,strong:500,titan:1500", "reputation ranks and their lowest scores", ladder)
 	// PublicScores says what outsiders see of scores: a live one that rises leads to
 	// the newest entry of the chain.
-	PublicScores = oneOf("ZTIDE_PUBLIC_SCORES", Live, Daily, "scores that everybody sees: live, or those of the last midnight (UTC)", Live, Daily)
+	PublicScores = oneOf("ZTIDE_PUBLIC_SCORES", Live, Daily, "which reputation scores are public: the current ones (live) or those of the last midnight UTC (daily)", Live, Daily)
 
-	VotingDays = integer("QCHAINGOV_VOTING_DAYS", 7, 1, 3650, "days that a vote is open unless whoever opens it says more")
+	VotingDays = integer("QCHAINGOV_VOTING_DAYS", 7, 1, 3650, "days that a vote stays open, unless it is given another end")
 
-	FrontendURL    = freeText("FRONTEND_URL", "", "start of links in receipts and mails; empty is PUBLIC_BACKEND_URL if that is set, else the node's own address")
-	BackendURL     = freeText("PUBLIC_BACKEND_URL", "https://api.aevion.app", "server of the OpenAPI documents")
-	AlertURL       = freeText("QPAYNET_ALERT_URL", "", "gets {text} on a drift, a dead delivery, a broken chain or an alarm; empty tells nobody")
+	FrontendURL    = freeText("FRONTEND_URL", "", "base URL of links in receipts and mails; empty means PUBLIC_BACKEND_URL if that is set, or else the node's own address")
+	BackendURL     = freeText("PUBLIC_BACKEND_URL", "https://api.aevion.app", "server URL in the OpenAPI documents")
+	AlertURL       = freeText("QPAYNET_ALERT_URL", "", "URL that gets {text} on a reconciliation difference, a webhook that failed for good, a broken chain or an alarm; empty sends no alerts")
 	CORSOrigins    = wordList("CORS_ALLOWED_ORIGINS", "*", "origins that browsers may call from")
-	WebhookPauses  = durations("QPAYNET_WEBHOOK_RETRY", "1s,30m,2h,8h,24h,37h", "5m,30m,2h,8h,24h,37h", "pauses before a webhook that was not taken is sent again")
-	PrivateTargets = boolean("AEVION_WEBHOOK_ALLOW_PRIVATE", true, false, "calls to others, such as webhooks, may go to loopback and private networks")
+	WebhookPauses  = durations("QPAYNET_WEBHOOK_RETRY", "1s,30m,2h,8h,24h,37h", "5m,30m,2h,8h,24h,37h", "delays between the retries of a failed webhook")
+	PrivateTargets = boolean("AEVION_WEBHOOK_ALLOW_PRIVATE", true, false, "outgoing calls, such as webhooks, may go to loopback and private networks")
 	ChainScan      = duration("AEVION_CHAIN_VERIFY_INTERVAL", "1h", "how often the whole chain is verified, daily at least; 0 is never")
-	Retention      = duration("COFFER_RETENTION", "1826d", "how long data of a verified customer stays readable for auditors once the account is deleted")
+	Retention      = duration("COFFER_RETENTION", "1826d", "how long auditors can read a verified customer's data after the account is deleted")
 )
 
 // Rate classes of the AEVION surface: requests a minute, 0 switches a class
 // off.
 var (
-	RateRead    = integer("AEVION_RATE_READ", 240, 0, maxCount, "reads a minute and client")
-	RateWrite   = integer("AEVION_RATE_WRITE", 60, 0, maxCount, "writes a minute and client")
-	RateStrict  = integer("AEVION_RATE_STRICT", 20, 0, maxCount, "strict writes, such as logins, a minute and client")
-	RateMoney   = integer("AEVION_RATE_MONEY", 30, 0, maxCount, "money movements a minute and client")
-	RatePublic  = integer("AEVION_RATE_PUBLIC", 60, 0, maxCount, "public wallet cards a minute and client")
-	RateEvents  = integer("AEVION_RATE_EVENTS", 6000, 0, maxCount, "signed events of payment providers a minute and client")
-	RateCSV     = integer("AEVION_RATE_CSV", 5, 0, maxCount, "CSV exports a minute and user")
-	RateTiers   = addressPairs("QPAYNET_RATE_TIERS", "money limits of single users by e-mail, which production wants verified before they sign in", positive)
+	RateRead    = integer("AEVION_RATE_READ", 240, 0, maxCount, "reads per minute for each client")
+	RateWrite   = integer("AEVION_RATE_WRITE", 60, 0, maxCount, "writes per minute for each client")
+	RateStrict  = integer("AEVION_RATE_STRICT", 20, 0, maxCount, "sensitive writes, such as logins, per minute for each client")
+	RateMoney   = integer("AEVION_RATE_MONEY", 30, 0, maxCount, "money movements per minute for each client")
+	RatePublic  = integer("AEVION_RATE_PUBLIC", 60, 0, maxCount, "reads of public wallet pages per minute for each client")
+	RateEvents  = integer("AEVION_RATE_EVENTS", 6000, 0, maxCount, "signed events from payment providers per minute for each client")
+	RateCSV     = integer("AEVION_RATE_CSV", 5, 0, maxCount, "CSV exports per minute for each user")
+	RateTiers   = addressPairs("QPAYNET_RATE_TIERS", "money movements per minute for single users, by e-mail address; in production the address must be verified before the login", positive)
 	RequestKeep = durationFrom(leastKept, "COFFER_REQUEST_RETENTION", "24h", "how long request ids and idempotency keys are remembered")
 )
 
 // Values of the Qash surface (contract, Settings).
 var (
 	QashBankAccount = accountOf("QASH_BANK_ACCOUNT", "name;number or IBAN;BIC of the account that partners pay into and that pays out; empty means no bank", anyNumber)
-	QashRate        = rateOf("QASH_TRM", "COP for one USD, or the address of a feed of them; empty is 4200.00 on the sandbox, else no rate")
-	QashSpread      = integer("QASH_FX_SPREAD_BPS", 100, 0, 5000, "what an exchange to or from COP costs, in hundredths of a percent")
-	QashPosition    = integer("QASH_FX_LIMIT", 10_000, 0, 1_000_000_000, "whole USD that a partner may exchange in a day, net of the way back")
-	QashRequests    = integer("QASH_RATE_LIMIT_PER_MIN", 600, 0, maxCount, "requests a minute and key of a partner; 0 is no limit")
-	QashHosts       = wordList("COFFER_HOST_QASH", "", "names of the Qash API; in production its links lead to the first, without one to the node that answers")
+	QashRate        = rateOf("QASH_TRM", "COP for one USD, or the URL of a rate feed; empty means 4200.00 on the sandbox, and otherwise no rate")
+	QashSpread      = integer("QASH_FX_SPREAD_BPS", 100, 0, 5000, "spread of an exchange to or from COP, in basis points")
+	QashPosition    = integer("QASH_FX_LIMIT", 10_000, 0, 1_000_000_000, "whole USD that a partner may exchange in a day, net of exchanges in the other direction")
+	QashRequests    = integer("QASH_RATE_LIMIT_PER_MIN", 600, 0, maxCount, "requests per minute for each key of a partner; 0 is no limit")
+	QashHosts       = wordList("COFFER_HOST_QASH", "", "host names of the Qash API; in production its links use the first, or the responding node's address if there is none")
 )
 
 // Values of the VaultsPay surface (contract, section 13).
 var (
 	FirstApp      = integer("VAULTSPAY_APP_ID", 17, 1, 999_999_999, "number of the operator's own app")
 	IssuerAccount = accountOf("VAULTSPAY_BANK_ACCOUNT", "name;number or IBAN;BIC of the account that holds the money of all apps; empty means no bank", anyNumber)
-	BINs          = parsed("VAULTSPAY_BINS", "", "MASTERCARD=11111100,VISA=11111200", "first eight digits of card numbers, such as VISA=11111200; empty means no cards but on the sandbox", parseBINs)
-	IBANBankCode  = parsed("VAULTSPAY_IBAN_BANK_CODE", "", "998", "bank code in the IBANs of accounts; empty means none but on the sandbox", matching(`|\d{3}`, "three digits"))
-	VerifyHolders = parsed("VAULTSPAY_KYC_AUTO_VERIFY", "", "true", "a complete identification is verified by itself; empty is true on the sandbox only", parseSwitch)
-	HomeCountry   = parsed("VAULTSPAY_HOME_COUNTRY", "ARE", "", "merchants elsewhere are abroad", matching(`[A-Z]{3}`, "a code of ISO 3166-1 alpha-3"))
-	DayOffset     = parsed("VAULTSPAY_TIMEZONE", "UTC", "", "when days of limits and settlement begin: a zone without summer time, or an offset such as +04:00", parseOffset)
-	CardsPerUser  = integer("VAULTSPAY_MAX_CARDS_PER_USER", 10, 1, 1000, "cards of a user that are neither closed nor expired")
-	AppRequests   = integer("VAULTSPAY_RATE_LIMIT_RPM", 600, 0, maxCount, "requests a minute and app; 0 is no limit")
+	BINs          = parsed("VAULTSPAY_BINS", "", "MASTERCARD=11111100,VISA=11111200", "first eight digits of card numbers, such as VISA=11111200; if empty, only the sandbox issues cards", parseBINs)
+	IBANBankCode  = parsed("VAULTSPAY_IBAN_BANK_CODE", "", "998", "bank code in the IBANs of accounts; if empty, only accounts on the sandbox have IBANs", matching(`|\d{3}`, "three digits"))
+	VerifyHolders = parsed("VAULTSPAY_KYC_AUTO_VERIFY", "", "true", "complete KYC data is verified automatically; empty means true on the sandbox only", parseSwitch)
+	HomeCountry   = parsed("VAULTSPAY_HOME_COUNTRY", "ARE", "", "home country; payments to merchants elsewhere are foreign", matching(`[A-Z]{3}`, "a code of ISO 3166-1 alpha-3"))
+	DayOffset     = parsed("VAULTSPAY_TIMEZONE", "UTC", "", "time zone of the days of limits and settlement: a zone without summer time, or an offset such as +04:00", parseOffset)
+	CardsPerUser  = integer("VAULTSPAY_MAX_CARDS_PER_USER", 10, 1, 1000, "most cards of a user that are neither closed nor expired")
+	AppRequests   = integer("VAULTSPAY_RATE_LIMIT_RPM", 600, 0, maxCount, "requests per minute for each app; 0 is no limit")
 	FrameOrigins  = wordList("VAULTSPAY_FRAME_ORIGINS", "", "web origins that may frame the card page")
-	Tiers         = parsed("VAULTSPAY_TIERS", "", "", "kinds of cards, as JSON; empty is the three standard ones", parseTiers)
+	Tiers         = parsed("VAULTSPAY_TIERS", "", "", "card tiers, as JSON; empty means the three standard ones", parseTiers)
 	Limits        = parsed("VAULTSPAY_LIMITS", "", "", "limits of cards and transfers, as JSON; empty is the standard ones", parseLimits)
-	Charges       = parsed("VAULTSPAY_CHARGES", "", "", "what payments cost on top of their amount, as JSON", listOf[Charge])
+	Charges       = parsed("VAULTSPAY_CHARGES", "", "", "fees on top of the amounts of payments, as JSON", listOf[Charge])
 	CardRates     = parsed("VAULTSPAY_RATES", "", sandboxRates, `rates for card payments in other currencies, such as {"USD/AED":"3.6725"}`, parseRates)
 	Banks         = parsed("VAULTSPAY_BANKS", "", sandboxBanks, "names and BICs of banks by their codes, as JSON", fromJSON[map[string]Bank])
-	IssuerHosts   = wordList("COFFER_HOST_VAULTSPAY", "", "names of the VaultsPay API; in production its links lead to the first, without one to the node that answers")
+	IssuerHosts   = wordList("COFFER_HOST_VAULTSPAY", "", "host names of the VaultsPay API; in production its links use the first, or the responding node's address if there is none")
 )
 
 // Frontend is where people open links; it is empty for the node's own address.

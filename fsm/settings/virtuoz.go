@@ -14,25 +14,25 @@ import (
 var (
 	VirtuOZAdmins      = addressList("VIRTUOZ_ADMIN_EMAILS", "VirtuOZ administrators, once their addresses are confirmed; empty means nobody")
 	VirtuOZBankAccount = accountOf("VIRTUOZ_BANK_ACCOUNT", "name;number or IBAN;BIC of the account that customers pay into and that pays out; empty means no bank", anyNumber)
-	VirtuOZHosts       = wordList("COFFER_HOST_VIRTUOZ", "", "names of the VirtuOZ API: there it answers the paths that surfaces share")
+	VirtuOZHosts       = wordList("COFFER_HOST_VIRTUOZ", "", "host names of the VirtuOZ API; on these it serves the paths that it shares with other APIs")
 	VirtuOZOrigins     = wordList("VIRTUOZ_ALLOWED_ORIGINS", "", "further web origins that may use cookies")
 	VirtuOZDocs        = truth("VIRTUOZ_DOCS_ENABLED", true, true, "the API browser shows VirtuOZ")
 
-	OperatorKeys = parsed("VIRTUOZ_OPERATOR_KEYS", "", "", "who signs reloads: key_id:public key of Ed25519 in base64url", parseKeys)
+	OperatorKeys = parsed("VIRTUOZ_OPERATOR_KEYS", "", "", "keys that may sign reloads, each as key_id:Ed25519 public key in base64url", parseKeys)
 	Audience     = freeText("VIRTUOZ_CLUSTER_ID", "", "audience of signed payloads; empty is the name of the ledger")
 	StaffMFA     = truth("VIRTUOZ_STAFF_MFA_REQUIRED", false, true, "staff without a second factor reach only their own account")
 
-	OpeningBalance = parsed("VIRTUOZ_OPENING_BALANCE", "USD:10000.00", "", "what each new customer gets on the sandbox", parseFigures)
-	EscrowFee      = integer("VIRTUOZ_ESCROW_FEE_BPS", 0, 0, 500, "what the seller of a contract pays, in hundredths of a percent")
-	EscrowLimits   = parsed("VIRTUOZ_ESCROW_LIMITS", "10000,1000000", "", "whole USD of one contract, before and after KYC", parseBounds)
+	OpeningBalance = parsed("VIRTUOZ_OPENING_BALANCE", "USD:10000.00", "", "opening balance of each new customer on the sandbox", parseFigures)
+	EscrowFee      = integer("VIRTUOZ_ESCROW_FEE_BPS", 0, 0, 500, "fee that the seller of an escrow contract pays, in basis points")
+	EscrowLimits   = parsed("VIRTUOZ_ESCROW_LIMITS", "10000,1000000", "", "largest contract in whole USD, before and after KYC", parseBounds)
 	OutLimit       = integer("VIRTUOZ_OUT_LIMIT", 100_000, 0, maxDollars, "whole USD that a verified customer may send out in 24 h")
-	Approvals      = parsed("VIRTUOZ_APPROVALS", "0:1,1000:2,50000:3", "", "from how many whole USD how many people decide", parseQuorums)
+	Approvals      = parsed("VIRTUOZ_APPROVALS", "0:1,1000:2,50000:3", "", "approvals that an amount needs, as pairs of lowest amount in whole USD and number of people", parseQuorums)
 	USDRates       = parsed("VIRTUOZ_USD_RATES", usdRates, "", "USD for one unit of a currency; for limits only, never for money", parseUSDRates)
 
-	VirtuOZRateRead   = integer("VIRTUOZ_RATE_READ", 240, 0, maxCount, "reads a minute and client; 0 is no limit")
-	VirtuOZRateWrite  = integer("VIRTUOZ_RATE_WRITE", 60, 0, maxCount, "writes a minute and client; 0 is no limit")
-	VirtuOZRateMoney  = integer("VIRTUOZ_RATE_MONEY", 30, 0, maxCount, "money movements a minute and client; 0 is no limit")
-	VirtuOZRateStrict = integer("VIRTUOZ_RATE_STRICT", 20, 0, maxCount, "passwords and codes a minute and client; 0 is no limit")
+	VirtuOZRateRead   = integer("VIRTUOZ_RATE_READ", 240, 0, maxCount, "reads per minute for each client; 0 is no limit")
+	VirtuOZRateWrite  = integer("VIRTUOZ_RATE_WRITE", 60, 0, maxCount, "writes per minute for each client; 0 is no limit")
+	VirtuOZRateMoney  = integer("VIRTUOZ_RATE_MONEY", 30, 0, maxCount, "money movements per minute for each client; 0 is no limit")
+	VirtuOZRateStrict = integer("VIRTUOZ_RATE_STRICT", 20, 0, maxCount, "attempts with passwords and codes per minute for each client; 0 is no limit")
 )
 
 const (

@@ -15,8 +15,8 @@ import (
 type witnessRequestCommand struct {
 	running
 	Name string `arg:"" help:"Name of a witness in COFFER_WITNESSES."`
-	Old  *int64 `placeholder:"SIZE" help:"What the witness has cosigned last, if its reply was lost."`
-	Size *int64 `placeholder:"SIZE" help:"Of the checkpoint, such as that of a snapshot. Default: the latest."`
+	Old  *int64 `placeholder:"SIZE" help:"Size of the checkpoint that the witness cosigned last, if its reply was lost."`
+	Size *int64 `placeholder:"SIZE" help:"Size of the checkpoint to cosign, such as that of a snapshot. Default: the latest."`
 }
 
 func (c *witnessRequestCommand) Run(ctx context.Context) error {
@@ -30,7 +30,7 @@ func (c *witnessRequestCommand) Run(ctx context.Context) error {
 
 type witnessCosignCommand struct {
 	witnessDir
-	Request *os.File `arg:"" help:"What coffer witness request has printed; - is standard input."`
+	Request *os.File `arg:"" help:"File with the output of coffer witness request; - is standard input."`
 }
 
 func (c *witnessCosignCommand) Run() error {
@@ -52,7 +52,7 @@ func (c *witnessCosignCommand) Run() error {
 
 type witnessAcceptCommand struct {
 	running
-	Reply *os.File `arg:"" help:"What coffer witness cosign has printed; - is standard input."`
+	Reply *os.File `arg:"" help:"File with the output of coffer witness cosign; - is standard input."`
 }
 
 func (c *witnessAcceptCommand) Run(ctx context.Context) error {

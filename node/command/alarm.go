@@ -9,8 +9,8 @@ import (
 
 type alarmCommand struct {
 	running
-	List   alarmListCommand   `cmd:"" help:"What is raised."`
-	Disarm alarmDisarmCommand `cmd:"" help:"End an alarm whose cause is gone."`
+	List   alarmListCommand   `cmd:"" help:"List the active alarms."`
+	Disarm alarmDisarmCommand `cmd:"" help:"Clear an alarm whose cause is gone."`
 }
 
 type alarmListCommand struct{}
@@ -20,7 +20,7 @@ func (alarmListCommand) Run(ctx context.Context, a *alarmCommand) error {
 }
 
 type alarmDisarmCommand struct {
-	Kind string `arg:"" help:"Such as no_space."`
+	Kind string `arg:"" help:"Name of the alarm, such as no_space."`
 	Node string `arg:"" optional:"" help:"Node that the alarm is about."`
 }
 

@@ -12,10 +12,10 @@ import (
 
 type approvalCommand struct {
 	running
-	List    approvalListCommand   `cmd:"" help:"What waits, who has asked, and until when."`
-	Approve approvalDecideCommand `cmd:"" help:"Let it happen, now. You must not be who has asked."`
-	Reject  approvalDecideCommand `cmd:"" help:"End it. Nothing happens."`
-	Alone   approvalDecideCommand `cmd:"" help:"In an emergency without a second operator: raise an alarm now, and be allowed to approve your own wish an hour later. COFFER_REASON has to say why."`
+	List    approvalListCommand   `cmd:"" help:"List the pending requests, who made them and when they expire."`
+	Approve approvalDecideCommand `cmd:"" help:"Approve another operator's request and carry it out."`
+	Reject  approvalDecideCommand `cmd:"" help:"Reject a request without carrying it out."`
+	Alone   approvalDecideCommand `cmd:"" help:"For an emergency without a second operator. Raises an alarm now, and lets you approve your own request an hour later. COFFER_REASON must say why."`
 }
 
 type approvalListCommand struct{}

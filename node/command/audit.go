@@ -12,7 +12,7 @@ type auditCommand struct {
 	sealCommands
 	Export auditExportCommand `cmd:"" help:"Write the ledger as files that an auditor verifies without a node."`
 
-	List auditListCommand `cmd:"" help:"What operators have asked, oldest first. COFFER_REASON in the environment of a command says why it was given."`
+	List auditListCommand `cmd:"" help:"Print the audit log of operators' commands, oldest first, with the COFFER_REASON that each was given."`
 
 	MakeKeys    makeAuditKeysCommand   `cmd:"" help:"Make the log key and the snapshot key, where this node has none. Nodes that join afterwards get them."`
 	Policy      auditPolicyCommand     `cmd:"" help:"Print the policy file for verifiers: the public keys of log, snapshots and witnesses."`
@@ -21,7 +21,7 @@ type auditCommand struct {
 }
 
 type auditListCommand struct {
-	After uint64 `placeholder:"NUMBER" help:"Only what comes after this record."`
+	After uint64 `placeholder:"NUMBER" help:"List only the records after this one."`
 }
 
 func (l *auditListCommand) Run(ctx context.Context, a *auditCommand) error {

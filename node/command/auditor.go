@@ -9,8 +9,8 @@ import (
 )
 
 type auditExportCommand struct {
-	Dir       string `arg:"" help:"A new directory. It will name all accounts and amounts."`
-	Witnesses int    `placeholder:"N" help:"Wait until so many witnesses have cosigned its checkpoint."`
+	Dir       string `arg:"" help:"A new directory. The export contains all accounts and amounts."`
+	Witnesses int    `placeholder:"N" help:"Wait until this many witnesses have cosigned the export's checkpoint."`
 }
 
 func (e *auditExportCommand) Run(ctx context.Context, a *auditCommand) error {
@@ -19,7 +19,7 @@ func (e *auditExportCommand) Run(ctx context.Context, a *auditCommand) error {
 
 // offline are the flags of every verification that trusts only a policy.
 type offline struct {
-	Policy string `required:"" placeholder:"FILE" help:"Whose signatures count (C2SP tlog-policy), as coffer audit policy prints it."`
+	Policy string `required:"" placeholder:"FILE" help:"File with the trusted keys (C2SP tlog-policy), as coffer audit policy prints it."`
 	JSON   bool   `name:"json" help:"Print the report as JSON."`
 }
 
@@ -44,10 +44,10 @@ func (o offline) run(verify func(*audit.Policy) (*audit.Report, error)) (err err
 
 type verifySnapshotCommand struct {
 	offline
-	Dir        string `arg:"" help:"What coffer audit export has written."`
-	Pin        string `placeholder:"FILE" help:"The checkpoint verified last, which the snapshot must extend. It is moved forward, or made."`
+	Dir        string `arg:"" help:"Directory that coffer audit export wrote."`
+	Pin        string `placeholder:"FILE" help:"File with the last verified checkpoint, which the snapshot must extend. It is updated, or created."`
 	SaltFile   string `name:"salt-file" placeholder:"FILE" help:"Chain salt. Without it keyed hashes are not checked."`
-	Checkpoint string `placeholder:"FILE" help:"The checkpoint of the snapshot with cosignatures that came later."`
+	Checkpoint string `placeholder:"FILE" help:"File with the snapshot's checkpoint and cosignatures that were added later."`
 }
 
 func (v *verifySnapshotCommand) Run(ctx context.Context) error {
@@ -69,7 +69,7 @@ type verifyConsistencyCommand struct {
 	offline
 	Old   string `arg:"" help:"File of the earlier checkpoint."`
 	New   string `arg:"" help:"File of the later checkpoint."`
-	Proof string `arg:"" help:"File with the answer of consistency?old=&new=."`
+	Proof string `arg:"" help:"File with the response of consistency?old=&new=."`
 }
 
 func (v *verifyConsistencyCommand) Run() error {

@@ -10,9 +10,9 @@ import (
 
 type backupCommand struct {
 	Create  backupCreateCommand  `cmd:"" help:"Copy the state of a running node into a file."`
-	Inspect backupInspectCommand `cmd:"" help:"Print what a backup says about itself, unchecked."`
-	Verify  backupVerifyCommand  `cmd:"" help:"Recompute everything in a backup, without a node."`
-	Restore backupRestoreCommand `cmd:"" help:"Make the directory of a new sole node from a backup."`
+	Inspect backupInspectCommand `cmd:"" help:"Print a backup's description without verifying it."`
+	Verify  backupVerifyCommand  `cmd:"" help:"Verify everything in a backup, without a node."`
+	Restore backupRestoreCommand `cmd:"" help:"Create the data directory of a new single node from a backup."`
 	Key     backupKeyCommand     `cmd:"" help:"Make a key for encrypted backups."`
 }
 
@@ -85,9 +85,9 @@ func (b *backupVerifyCommand) Run(ctx context.Context) error {
 type backupRestoreCommand struct {
 	verifiable
 	DataDir     string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory to make."`
-	SameCluster bool   `name:"same-cluster" help:"Go on as the cluster of the backup: none of its nodes may ever start again."`
-	Epoch       uint32 `help:"With --same-cluster: above the epoch of every node of the cluster."`
-	Advertise   string `name:"cluster-addr" env:"COFFER_CLUSTER_ADVERTISE,COFFER_CLUSTER_ADDR" placeholder:"HOST:PORT" help:"For a node that will take peers."`
+	SameCluster bool   `name:"same-cluster" help:"Keep the identity of the backup's cluster. None of its old nodes may ever start again."`
+	Epoch       uint32 `help:"With --same-cluster: the new epoch, which must be higher than that of every old node."`
+	Advertise   string `name:"cluster-addr" env:"COFFER_CLUSTER_ADVERTISE,COFFER_CLUSTER_ADDR" placeholder:"HOST:PORT" help:"Address of the cluster port, for a node that will have peers."`
 }
 
 func (b *backupRestoreCommand) Run(ctx context.Context) error {

@@ -14,8 +14,8 @@ type member struct {
 
 type certCommand struct {
 	member
-	Renew     certRenewCommand     `cmd:"" help:"Give a node a new key and certificate. A running node takes them by itself."`
-	Authority certAuthorityCommand `cmd:"" help:"Replace the authority that signs the certificates of all nodes."`
+	Renew     certRenewCommand     `cmd:"" help:"Give a node a new key and certificate. A running node loads them without a restart."`
+	Authority certAuthorityCommand `cmd:"" help:"Replace the certificate authority (CA) that signs the certificates of all nodes."`
 }
 
 type certRenewCommand struct{}
@@ -29,15 +29,15 @@ func (certRenewCommand) Run(c *certCommand) error {
 }
 
 type certAuthorityCommand struct {
-	New   authorityNewCommand   `cmd:"" help:"First: make a new authority in a file, to copy to every node."`
-	Trust authorityTrustCommand `cmd:"" help:"Then on every node: trust it beside the old one."`
-	Use   authorityUseCommand   `cmd:"" help:"Then on every node: sign with it, and get a certificate of it."`
-	Drop  authorityDropCommand  `cmd:"" help:"Last on every node: trust the old one no more."`
+	New   authorityNewCommand   `cmd:"" help:"Step 1: write a new CA to a file, which you copy to every node."`
+	Trust authorityTrustCommand `cmd:"" help:"Step 2, on every node: trust the new CA as well as the old one."`
+	Use   authorityUseCommand   `cmd:"" help:"Step 3, on every node: sign with the new CA, and get a certificate from it."`
+	Drop  authorityDropCommand  `cmd:"" help:"Step 4, on every node: stop trusting the old CA."`
 }
 
 // authorityFile is what one node has made and every node gets.
 type authorityFile struct {
-	File string `arg:"" type:"path" help:"The file of the new authority."`
+	File string `arg:"" type:"path" help:"File of the new CA."`
 }
 
 type authorityNewCommand struct{ authorityFile }
@@ -58,7 +58,7 @@ func (a *authorityTrustCommand) Run(c *certCommand) error {
 
 type authorityUseCommand struct {
 	authorityFile
-	KeepKey bool `help:"Keep the key on a node that had none, if no other node has it any more."`
+	KeepKey bool `help:"Store the CA's key on a node that had none, if no other node has it any more."`
 }
 
 func (a *authorityUseCommand) Run(c *certCommand) error {
@@ -70,7 +70,7 @@ func (a *authorityUseCommand) Run(c *certCommand) error {
 }
 
 type authorityDropCommand struct {
-	New bool `help:"Give the change up instead: trust the new one no more. Too late once the node uses it."`
+	New bool `help:"Cancel the change and stop trusting the new CA. This fails once the node uses it."`
 }
 
 func (a *authorityDropCommand) Run(c *certCommand) error {

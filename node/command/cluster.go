@@ -19,17 +19,17 @@ func (r running) operator() *node.Operator { return node.NewOperator(r.DataDir) 
 
 type clusterCommand struct {
 	running
-	Status   clusterStatusCommand   `cmd:"" help:"All members and what they say of themselves."`
-	Members  clusterMembersCommand  `cmd:"" help:"One line per member, for scripts."`
-	Promote  clusterChangeCommand   `cmd:"" help:"Give non-voters a vote, back to back."`
-	Demote   clusterChangeCommand   `cmd:"" help:"Take a node's vote away."`
-	Remove   clusterChangeCommand   `cmd:"" help:"Remove a node for good: its id never comes back."`
-	Transfer clusterTransferCommand `cmd:"" help:"Let another voter lead."`
+	Status   clusterStatusCommand   `cmd:"" help:"Show all members and the status that each reports."`
+	Members  clusterMembersCommand  `cmd:"" help:"Print one line per member, for scripts."`
+	Promote  clusterChangeCommand   `cmd:"" help:"Make non-voters voters, one right after another."`
+	Demote   clusterChangeCommand   `cmd:"" help:"Make a voter a non-voter."`
+	Remove   clusterChangeCommand   `cmd:"" help:"Remove a node permanently. Its id cannot be used again."`
+	Transfer clusterTransferCommand `cmd:"" help:"Transfer leadership to another voter."`
 	Finalize clusterFinalizeCommand `cmd:"" name:"finalize-upgrade" help:"Put a state-machine version in force. There is no way back."`
 }
 
 type clusterStatusCommand struct {
-	JSON bool `name:"json" help:"Print all that is known as JSON."`
+	JSON bool `name:"json" help:"Print the full status as JSON."`
 }
 
 func (s *clusterStatusCommand) Run(ctx context.Context, c *clusterCommand) error {
@@ -51,7 +51,7 @@ func (clusterMembersCommand) Run(ctx context.Context, c *clusterCommand) error {
 
 type clusterChangeCommand struct {
 	Nodes []string `arg:"" help:"Ids of the nodes."`
-	Prev  int64    `name:"prev-index" help:"Only if the membership is still that of this log entry. Default: what it is now."`
+	Prev  int64    `name:"prev-index" help:"Fail if the membership has changed since this log index. Default: the current one."`
 }
 
 func (p *clusterChangeCommand) Run(ctx context.Context, parsed *kong.Context, c *clusterCommand) error {
@@ -63,7 +63,7 @@ func (p *clusterChangeCommand) Run(ctx context.Context, parsed *kong.Context, c 
 }
 
 type clusterTransferCommand struct {
-	Node string `arg:"" optional:"" help:"Who shall lead. Default: the best voter."`
+	Node string `arg:"" optional:"" help:"Id of the new leader. Default: the best voter."`
 }
 
 func (t *clusterTransferCommand) Run(ctx context.Context, c *clusterCommand) error {

@@ -19,31 +19,31 @@ import (
 
 // program is the command line: flags, environment and help in one struct.
 type program struct {
-	Dev      devCommand      `cmd:"" help:"Run one voter in development mode, the same code as production."`
+	Dev      devCommand      `cmd:"" help:"Run a single node in development mode, with the same code as in production."`
 	Serve    serveCommand    `cmd:"" help:"Run a node in production mode."`
-	Init     initCommand     `cmd:"" help:"Make the first node of a cluster, or let a stopped sole node take peers."`
-	Join     joinCommand     `cmd:"" help:"Make a further node of a cluster, with a token."`
+	Init     initCommand     `cmd:"" help:"Create the first node of a cluster, or prepare a stopped single node for peers."`
+	Join     joinCommand     `cmd:"" help:"Create another node of a cluster, with a join token."`
 	Token    tokenCommand    `cmd:"" help:"Let another node join."`
-	Cluster  clusterCommand  `cmd:"" help:"See and change who belongs to the cluster."`
+	Cluster  clusterCommand  `cmd:"" help:"Show and change the members of the cluster."`
 	Backup   backupCommand   `cmd:"" help:"Make, inspect, verify and restore backups."`
-	Approval approvalCommand `cmd:"" help:"Dangerous acts that wait for a second operator: see, approve and reject them."`
-	Audit    auditCommand    `cmd:"" help:"See what operators have asked."`
-	Alarm    alarmCommand    `cmd:"" help:"See and end alarms."`
-	Cert     certCommand     `cmd:"" help:"Certificates of the cluster port."`
-	Recover  recoverCommand  `cmd:"" help:"After a lost quorum: see what a stopped node has left, or go on with it alone."`
+	Approval approvalCommand `cmd:"" help:"List, approve and reject the requests that wait for a second operator (dual control)."`
+	Audit    auditCommand    `cmd:"" help:"Read the audit log, export the ledger for auditors, and manage seals and signing keys."`
+	Alarm    alarmCommand    `cmd:"" help:"List and clear alarms."`
+	Cert     certCommand     `cmd:"" help:"Renew the certificates of the cluster port, or replace their certificate authority."`
+	Recover  recoverCommand  `cmd:"" help:"After a lost quorum, inspect a stopped node or continue with it alone."`
 	Check    checkCommand    `cmd:"" help:"Check files of a stopped node: pages, rows, log and invariants."`
-	Compact  compactCommand  `cmd:"" help:"Write the state of a stopped node anew, without free pages."`
+	Compact  compactCommand  `cmd:"" help:"Rewrite the state of a stopped node without its free pages."`
 	Upgrade  upgradeCommand  `cmd:"" help:"Convert the directory of a stopped node of release 8e3049b."`
-	Keys     keysCommand     `cmd:"" help:"See and replace the key to what people say of themselves."`
+	Keys     keysCommand     `cmd:"" help:"Show and rotate the key that encrypts personal data."`
 	Verify   verifyCommand   `cmd:"" help:"Verify files: those of a stopped node, a snapshot, a receipt, or two checkpoints."`
-	User     userCommand     `cmd:"" help:"See users, give them roles, suspend them."`
+	User     userCommand     `cmd:"" help:"List users, give them roles and suspend them."`
 	Roles    rolesCommand    `cmd:"" help:"Print which role of VirtuOZ has which permission."`
-	Payment  paymentCommand  `cmd:"" help:"Files of payouts for the bank, and what it says of them and of money that has come."`
-	Settings settingsCommand `cmd:"" help:"Show and change the business values of a running node."`
+	Payment  paymentCommand  `cmd:"" help:"Export payout files for the bank, and import its results and statements."`
+	Settings settingsCommand `cmd:"" help:"Show and change the settings of a running cluster."`
 	Witness  witnessCommand  `cmd:"" help:"Cosign checkpoints on an auditor's machine, over HTTP or by files."`
-	Smoke    smokeCommand    `cmd:"" help:"Walk the critical path of each module of a running server."`
+	Smoke    smokeCommand    `cmd:"" help:"Run a smoke test of each module of a running server."`
 	Watch    watchCommand    `cmd:"" help:"Show health and response times of all modules of running servers."`
-	Report   reportCommand   `cmd:"" help:"Write what the latest days have brought as Markdown or JSON."`
+	Report   reportCommand   `cmd:"" help:"Print a report of the last days as Markdown or JSON."`
 	Bench    bench.Command   `cmd:"" help:"Measure a node: rates, latencies, ratios to PostgreSQL."`
 	Version  versionCommand  `cmd:"" help:"Print the version."`
 }

@@ -28,11 +28,11 @@ func (c *initCommand) Run() error {
 
 type joinCommand struct {
 	DataDir   string        `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory to make."`
-	Token     string        `env:"COFFER_TOKEN" placeholder:"TOKEN" help:"From coffer token create. On a command line others can see it: better in the environment or a file."`
+	Token     string        `env:"COFFER_TOKEN" placeholder:"TOKEN" help:"Token from coffer token create. Other users can see a command line, so prefer the variable or a file."`
 	TokenFile string        `name:"token-file" placeholder:"FILE" help:"File that holds the token, - for standard input."`
 	Peer      string        `required:"" placeholder:"HOST:PORT" help:"Cluster port of a member."`
 	Advertise string        `name:"cluster-addr" env:"COFFER_CLUSTER_ADVERTISE,COFFER_CLUSTER_ADDR" required:"" placeholder:"HOST:PORT" help:"Address under which the members will reach this node."`
-	NodeID    string        `name:"node-id" placeholder:"ID" help:"Name of this node for good. Default: made up."`
+	NodeID    string        `name:"node-id" placeholder:"ID" help:"Permanent id of this node. Default: a random one."`
 	Timeout   time.Duration `default:"30s" help:"How long the cluster may take to answer."`
 }
 
@@ -86,7 +86,7 @@ func (c *joinCommand) token(input io.Reader) (string, error) {
 type tokenCommand struct {
 	Create struct {
 		running
-		TTL    time.Duration `name:"ttl" default:"30m" help:"How long the token is good, up to 24h."`
+		TTL    time.Duration `name:"ttl" default:"30m" help:"How long the token is valid, up to 24h."`
 		NodeID string        `name:"node-id" placeholder:"ID" help:"The only node that may use it."`
 	} `cmd:"" help:"Print a token that lets one node join. It is shown once."`
 }

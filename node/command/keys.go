@@ -9,8 +9,8 @@ import (
 
 type keysCommand struct {
 	running
-	List   keysListCommand   `cmd:"" help:"Versions of the data key, the one in use last, and how many people's keys need each."`
-	Rotate keysRotateCommand `cmd:"" help:"Put the first key of COFFER_DATA_KEY in use. All nodes must have it."`
+	List   keysListCommand   `cmd:"" help:"List the versions of the data key, the current one last, and how many users' keys each encrypts."`
+	Rotate keysRotateCommand `cmd:"" help:"Start to use the first key of COFFER_DATA_KEY. All nodes must have it."`
 }
 
 type keysListCommand struct{}

@@ -9,15 +9,15 @@ import (
 type paymentCommand struct {
 	running
 	Tenant  string                `name:"tenant" default:"aevion" placeholder:"ID" help:"Whose bank account: aevion (default), qash, vaultspay or virtuoz."`
-	Export  paymentExportCommand  `cmd:"" help:"Write approved payouts as a file for the bank, which has them from then on."`
-	Import  paymentImportCommand  `cmd:"" help:"Take what the bank says of payouts, or a statement of the account, all of a file or nothing."`
-	Waiting paymentWaitingCommand `cmd:"" help:"List money that fits no payment and waits for a person."`
-	Dismiss paymentDismissCommand `cmd:"" help:"Take a line off that list for good; no balance changes."`
+	Export  paymentExportCommand  `cmd:"" help:"Write the approved payouts to a file for the bank. From then on they count as sent."`
+	Import  paymentImportCommand  `cmd:"" help:"Import the bank's payout results or an account statement. A file is imported completely or not at all."`
+	Waiting paymentWaitingCommand `cmd:"" help:"List the statement lines that match no payment and need a decision."`
+	Dismiss paymentDismissCommand `cmd:"" help:"Remove a line from that list permanently. No balance changes."`
 }
 
 type paymentExportCommand struct {
 	Format string `name:"format" enum:"csv,pacs.008" default:"csv" placeholder:"NAME" help:"csv (default) or pacs.008 (ISO 20022, version 001.08)."`
-	Batch  uint64 `name:"batch" placeholder:"N" help:"Write this batch again instead of a new one; its bytes are the same."`
+	Batch  uint64 `name:"batch" placeholder:"N" help:"Write this earlier batch again, byte for byte, instead of a new one."`
 }
 
 func (e *paymentExportCommand) Run(ctx context.Context, p *paymentCommand) error {
@@ -51,8 +51,8 @@ func (*paymentWaitingCommand) Run(ctx context.Context, p *paymentCommand) error 
 }
 
 type paymentDismissCommand struct {
-	ID     string `arg:"" help:"Of the line, as coffer payment waiting shows it."`
-	Reason string `name:"reason" env:"COFFER_REASON" required:"" placeholder:"TEXT" help:"What it was, or what was done about it."`
+	ID     string `arg:"" help:"Id of the line, as coffer payment waiting shows it."`
+	Reason string `name:"reason" env:"COFFER_REASON" required:"" placeholder:"TEXT" help:"A note on what the line was, or what was done about it."`
 }
 
 func (d *paymentDismissCommand) Run(ctx context.Context, p *paymentCommand) error {

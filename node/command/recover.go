@@ -9,11 +9,11 @@ import (
 
 type recoverCommand struct {
 	DataDir    string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory of the stopped node."`
-	Inspect    bool   `xor:"what" required:"" help:"Print what the node has left and change nothing."`
-	LostQuorum bool   `name:"i-have-lost-quorum" xor:"what" required:"" help:"Make this node the only voter. What only the others had is gone; none of them may ever start again."`
-	ClusterID  string `name:"cluster-id" placeholder:"ID" help:"With --i-have-lost-quorum: id of the cluster, typed."`
-	Advertise  string `name:"cluster-addr" env:"COFFER_CLUSTER_ADVERTISE,COFFER_CLUSTER_ADDR" placeholder:"HOST:PORT" help:"Address of the cluster port, if it is another than before."`
-	SaltFile   string `name:"salt-file" placeholder:"FILE" help:"Chain salt. Default: VEILNETX_SALT, else the one development made."`
+	Inspect    bool   `xor:"what" required:"" help:"Print what the node's files hold, and change nothing."`
+	LostQuorum bool   `name:"i-have-lost-quorum" xor:"what" required:"" help:"Make this node the only voter. Writes that only the other nodes had are lost, and none of those may ever start again."`
+	ClusterID  string `name:"cluster-id" placeholder:"ID" help:"With --i-have-lost-quorum: the id of the cluster, as a confirmation."`
+	Advertise  string `name:"cluster-addr" env:"COFFER_CLUSTER_ADVERTISE,COFFER_CLUSTER_ADDR" placeholder:"HOST:PORT" help:"New address of the cluster port, if it has changed."`
+	SaltFile   string `name:"salt-file" placeholder:"FILE" help:"Chain salt. Default: VEILNETX_SALT, or else the one that coffer dev created."`
 }
 
 func (r *recoverCommand) Run(ctx context.Context) error {

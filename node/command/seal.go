@@ -10,8 +10,8 @@ import (
 // sealCommands are those of coffer audit that write to the chain.
 type sealCommands struct {
 	Seal       sealCommand       `cmd:"" help:"Commit all balances to the chain. The setting COFFER_SEAL_EVERY does so each day or month."`
-	Erase      eraseCommand      `cmd:"" help:"Destroy for good the content of entries that a seal covers. The histories of their accounts end there."`
-	RotateSalt rotateSaltCommand `cmd:"" help:"Go on under the last line 'next: SALT' of VEILNETX_SALT. All nodes must have it."`
+	Erase      eraseCommand      `cmd:"" help:"Permanently erase the content of entries that a seal covers. The history of their accounts ends at them."`
+	RotateSalt rotateSaltCommand `cmd:"" help:"Switch the chain to the salt in the last line 'next: SALT' of VEILNETX_SALT. All nodes must have it."`
 }
 
 type sealCommand struct{}

@@ -10,8 +10,8 @@ import (
 
 type devCommand struct {
 	node.Config
-	Nodes int  `placeholder:"N" help:"Run a cluster of so many nodes on this machine, each in a directory below the data directory."`
-	Tour  bool `help:"Walk the main job once through the API and print each call; on an empty directory only."`
+	Nodes int  `placeholder:"N" help:"Run a cluster of this many nodes on this machine, each in a directory below the data directory."`
+	Tour  bool `help:"Make a first transfer through the API and print each call. This happens only on an empty directory."`
 
 	Attached bool `hidden:"" help:"Stop when standard input ends, and leave Ctrl-C to the process that holds it."`
 }

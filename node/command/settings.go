@@ -9,10 +9,10 @@ import (
 
 type settingsCommand struct {
 	DataDir string               `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory of the running node."`
-	List    settingsListCommand  `cmd:"" help:"All settings with default and origin."`
-	Get     settingsGetCommand   `cmd:"" help:"One value."`
-	Set     settingsSetCommand   `cmd:"" help:"Change one value for all nodes at once."`
-	Reset   settingsResetCommand `cmd:"" help:"Take one value back to its default."`
+	List    settingsListCommand  `cmd:"" help:"List all settings with their defaults and who set them."`
+	Get     settingsGetCommand   `cmd:"" help:"Print the value of one setting."`
+	Set     settingsSetCommand   `cmd:"" help:"Change one setting on all nodes at once."`
+	Reset   settingsResetCommand `cmd:"" help:"Reset one setting to its default."`
 }
 
 type settingsListCommand struct{}

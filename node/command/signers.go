@@ -20,7 +20,7 @@ func (*auditPolicyCommand) Run(ctx context.Context, a *auditCommand) error {
 }
 
 type beginOriginCommand struct {
-	Last string `placeholder:"FILE" help:"The last checkpoint that an auditor or a witness holds; else that of the restored state is named."`
+	Last string `placeholder:"FILE" help:"File with the last checkpoint that an auditor or a witness holds. Default: that of the restored state."`
 }
 
 func (b *beginOriginCommand) Run(ctx context.Context, a *auditCommand) error {

@@ -13,9 +13,9 @@ import (
 
 type smokeCommand struct {
 	Base     string   `required:"" env:"COFFER_BASE" placeholder:"URL" help:"Where the server answers, such as https://api.bank.example."`
-	Accounts string   `env:"COFFER_SMOKE_ACCOUNTS" placeholder:"FILE" help:"Accounts to act with, a line for each: payer, payee or admin, address, password. Without second factor."`
+	Accounts string   `env:"COFFER_SMOKE_ACCOUNTS" placeholder:"FILE" help:"File of test accounts without a second factor. Each line has payer, payee or admin, then an e-mail address and a password."`
 	JSON     bool     `name:"json" help:"Print all steps as JSON at the end."`
-	Modules  []string `arg:"" optional:"" name:"module" help:"Only these, such as qpaynet; all without any. One that the server lacks is a failure then."`
+	Modules  []string `arg:"" optional:"" name:"module" help:"Modules to test, such as qpaynet. A named module that the server lacks fails. Default: all."`
 }
 
 // Help says what a test leaves behind, for whoever wants to run it against production.

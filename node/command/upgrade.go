@@ -9,7 +9,7 @@ import (
 
 type upgradeCommand struct {
 	DataDir  string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory of the stopped node."`
-	SaltFile string `name:"salt-file" placeholder:"FILE" help:"Chain salt. Default: VEILNETX_SALT, else the one development made; without one keyed hashes are not checked."`
+	SaltFile string `name:"salt-file" placeholder:"FILE" help:"Chain salt. Default: VEILNETX_SALT, or else the one that coffer dev created. Without one, keyed hashes are not checked."`
 }
 
 // Help says what the command needs and leaves.

@@ -14,15 +14,15 @@ type userCommand struct {
 	running
 	Tenant  string            `name:"tenant" default:"aevion" placeholder:"ID" help:"Whose users: aevion (default), virtuoz, mypayverse or another tenant."`
 	JSON    bool              `name:"json" help:"Print users as JSON."`
-	List    userListCommand   `cmd:"" help:"All users, newest first, with their roles."`
-	Show    userShowCommand   `cmd:"" help:"One user."`
-	Grant   userRoleCommand   `cmd:"" help:"Give a user a role; so a new node gets its first administrator."`
-	Revoke  userRoleCommand   `cmd:"" help:"Take a granted role back."`
-	Verify  userChangeCommand `cmd:"" help:"Take a user's e-mail address for proved, without mail."`
-	Suspend userChangeCommand `cmd:"" help:"End a user's sessions, lock the wallets, and let nobody in."`
+	List    userListCommand   `cmd:"" help:"List all users with their roles, newest first."`
+	Show    userShowCommand   `cmd:"" help:"Show one user."`
+	Grant   userRoleCommand   `cmd:"" help:"Give a user a role. This is how a new installation gets its first administrator."`
+	Revoke  userRoleCommand   `cmd:"" help:"Revoke a role."`
+	Verify  userChangeCommand `cmd:"" help:"Mark a user's e-mail address as verified, without sending mail."`
+	Suspend userChangeCommand `cmd:"" help:"End a user's sessions, lock the wallets and refuse further logins."`
 	Resume  userChangeCommand `cmd:"" help:"End a suspension."`
-	MFA     userChangeCommand `cmd:"" name:"reset-mfa" help:"End a second factor that was lost."`
-	Reset   userResetCommand  `cmd:"" name:"reset-password" help:"Print a link that replaces a password once, for whom no mail reaches. It holds for an hour. For virtuoz and mypayverse it is a code, taken while the second factor is off."`
+	MFA     userChangeCommand `cmd:"" name:"reset-mfa" help:"Remove a second factor that the user has lost."`
+	Reset   userResetCommand  `cmd:"" name:"reset-password" help:"Print a password reset link for a user who cannot receive mail. It works once, within an hour. For virtuoz and mypayverse it is a code, which works only while the second factor is off."`
 }
 
 type userListCommand struct{}
@@ -49,7 +49,7 @@ func (s *userShowCommand) Run(ctx context.Context, u *userCommand) error {
 
 type userRoleCommand struct {
 	User string `arg:"" help:"E-mail address or id."`
-	Role string `arg:"" help:"Such as qpaynet-admin, ztide-admin, qchaingov-admin, qgood-admin, or auditor, who may read what they read. Those of virtuoz: coffer roles."`
+	Role string `arg:"" help:"A role such as qpaynet-admin, ztide-admin, qchaingov-admin, qgood-admin, or auditor, who has read access to the same data. coffer roles lists those of virtuoz."`
 }
 
 func (r *userRoleCommand) Run(ctx context.Context, parsed *kong.Context, u *userCommand) error {

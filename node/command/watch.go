@@ -13,8 +13,8 @@ import (
 
 type watchCommand struct {
 	Base  []string      `required:"" env:"COFFER_BASE" placeholder:"URL,..." help:"Where the servers answer, such as https://a.bank.example,https://b.bank.example."`
-	Every time.Duration `default:"5s" help:"Time between two questions to a module, at least a second. They count for the rate limit of reads."`
-	Once  bool          `help:"Ask ten times and print the table; if something is not healthy, print it at once and end with 1."`
+	Every time.Duration `default:"5s" help:"Time between two requests to a module, at least a second. They count towards the rate limit of reads."`
+	Once  bool          `help:"Send ten requests and print the table. If something is not healthy, print it at once and exit with 1."`
 }
 
 // Help says what the times are.

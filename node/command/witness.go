@@ -18,7 +18,7 @@ type witnessCommand struct {
 	Init       witnessInitCommand       `cmd:"" help:"Make a witness with a new key, and print the public key."`
 	Follow     witnessFollowCommand     `cmd:"" help:"Let a stopped witness trust the key of a log."`
 	Serve      witnessServeCommand      `cmd:"" default:"withargs" help:"Cosign over HTTP: C2SP tlog-witness."`
-	Status     witnessStatusCommand     `cmd:"" help:"The public key, and how far each log is cosigned. Exit code 3 if one has shown a fork."`
+	Status     witnessStatusCommand     `cmd:"" help:"Print the public key and how far each log is cosigned. The exit code is 3 if a log has forked."`
 	Checkpoint witnessCheckpointCommand `cmd:"" help:"Print the checkpoint that was cosigned last: a pin for coffer verify snapshot."`
 	Request    witnessRequestCommand    `cmd:"" help:"Air gap, at the node: print the request to carry to a witness."`
 	Cosign     witnessCosignCommand     `cmd:"" help:"Air gap, at the witness: print the reply to a request."`
@@ -67,7 +67,7 @@ func (c *witnessFollowCommand) Run() error {
 
 type witnessServeCommand struct {
 	witnessDir
-	HTTPAddr string `name:"http-addr" env:"COFFER_WITNESS_ADDR" default:"127.0.0.1:7380" placeholder:"HOST:PORT" help:"Address to listen on. Plain HTTP: all that passes is public and signed."`
+	HTTPAddr string `name:"http-addr" env:"COFFER_WITNESS_ADDR" default:"127.0.0.1:7380" placeholder:"HOST:PORT" help:"Address to listen on. It uses plain HTTP, because all messages are public and signed."`
 }
 
 func (c *witnessServeCommand) Run(ctx context.Context) error {
