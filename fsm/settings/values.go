@@ -94,7 +94,7 @@ var (
 	RateWrite   = integer("AEVION_RATE_WRITE", 60, 0, maxCount, "writes per minute for each client")
 	RateStrict  = integer("AEVION_RATE_STRICT", 20, 0, maxCount, "sensitive writes, such as logins, per minute for each client")
 	RateMoney   = integer("AEVION_RATE_MONEY", 30, 0, maxCount, "money movements per minute for each client")
-	RatePublic  = integer("AEVION_RATE_PUBLIC", 60, 0, maxCount, "reads of public wallet pages per minute for each client")
+	RatePublic  = integer("AEVION_RATE_PUBLIC", 60, 0, maxCount, "public reads of wallets, payment requests and web pages per minute for each client")
 	RateEvents  = integer("AEVION_RATE_EVENTS", 6000, 0, maxCount, "signed events from payment providers per minute for each client")
 	RateCSV     = integer("AEVION_RATE_CSV", 5, 0, maxCount, "CSV exports per minute for each user")
 	RateTiers   = addressPairs("QPAYNET_RATE_TIERS", "money movements per minute for single users, by e-mail address; in production the address must be verified before the login", positive)
