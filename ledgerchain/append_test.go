@@ -31,7 +31,7 @@ func restartedLedger(t *testing.T, salt *Salt, entries int) *store.DB {
 }
 
 // TestRefusedCommandsAfterARestartHashTheTilesOnce guards a follower against falling
-// behind: hashing the tiles again takes a thousand times as long as a refusal.
+// behind, because hashing the tiles takes much longer than a refusal.
 func TestRefusedCommandsAfterARestartHashTheTilesOnce(t *testing.T) {
 	salt, err := NewSalt([]byte("example-salt-not-for-production!"))
 	if err != nil {
