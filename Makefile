@@ -102,7 +102,7 @@ golden: ## Rewrite all goldens; read the diff. What is in testdata/releases is n
 	$(GO) test . -run TestScripts/version -update
 	$(GO) test ./node/manual -run Reference -update
 
-# Where http/evm/gethtest looks for it: below the cache directory of the user.
+# Where http/rail/evm/gethtest looks for it: below the cache directory of the user.
 GETH_VERSION := 1.16.9
 USER_CACHE   := $(if $(filter Darwin,$(shell uname)),$(HOME)/Library/Caches,$(or $(XDG_CACHE_HOME),$(HOME)/.cache))
 GETH_DIR     := $(USER_CACHE)/coffer/geth-$(GETH_VERSION)

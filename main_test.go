@@ -26,7 +26,7 @@ import (
 
 	"coffer/http/mail/smtptest"
 	"coffer/http/secret"
-	"coffer/http/stripe/double"
+	"coffer/http/rail/stripe/double"
 )
 
 var update = flag.Bool("update", false, "write what scripts compare into the scripts")

@@ -12,7 +12,7 @@ import (
 
 	"golang.org/x/mod/sumdb/note"
 
-	"coffer/fsm/checkpoint"
+	"coffer/fsm/audit/checkpoint"
 	"coffer/fsm/settings"
 	"coffer/ledgerchain"
 	"coffer/store"

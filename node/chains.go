@@ -7,10 +7,10 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"coffer/fsm/hotwallet"
+	"coffer/fsm/custody/hotwallet"
 	"coffer/fsm/settings"
 	"coffer/http/api"
-	"coffer/http/evm"
+	"coffer/http/rail/evm"
 	"coffer/node/task"
 )
 

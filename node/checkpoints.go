@@ -7,7 +7,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"coffer/fsm"
-	"coffer/fsm/checkpoint"
+	"coffer/fsm/audit/checkpoint"
 	"coffer/fsm/settings"
 	"coffer/ledgerchain"
 	"coffer/node/task"

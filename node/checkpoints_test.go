@@ -12,7 +12,7 @@ import (
 	"golang.org/x/mod/sumdb/tlog"
 
 	"coffer/fsm"
-	"coffer/fsm/checkpoint"
+	"coffer/fsm/audit/checkpoint"
 	"coffer/ledgerchain"
 	"coffer/store"
 )

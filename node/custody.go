@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"strings"
 
-	"coffer/fsm/address"
-	"coffer/fsm/asset"
+	"coffer/fsm/custody/address"
+	"coffer/fsm/money/asset"
 	"coffer/fsm/settings"
 )
 

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/checkpoint"
+	"coffer/fsm/audit/checkpoint"
 	"coffer/fsm/ledger"
 	"coffer/fsm/settings"
 	"coffer/http/api"

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"coffer/fsm"
-	"coffer/fsm/card"
+	"coffer/fsm/card/mask"
 	"coffer/store"
 )
 
@@ -19,7 +19,7 @@ func TestTheSaltAloneConfirmsNoGuessAtARequest(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
 	h := mustHost(t, dir, withDataKeys(oldKey))
 	request := fsm.Request{
-		Command: card.RenewCard.Name, Payload: store.Encode(&card.Subject{ID: "msk_1"}), Actor: fsm.Actor{Kind: fsm.Node},
+		Command: mask.RenewCard.Name, Payload: store.Encode(&mask.Subject{ID: "msk_1"}), Actor: fsm.Actor{Kind: fsm.Node},
 		RequestID: fsm.RequestID([]byte("a repeated order")), BodyHash: h.salt.BodyHash([]byte("ann@example.org")), KeepRejection: true,
 	}
 	_, err := h.Propose(t.Context(), request)

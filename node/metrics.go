@@ -12,7 +12,7 @@ import (
 
 	"coffer/cluster"
 	"coffer/fsm"
-	"coffer/fsm/account"
+	"coffer/fsm/wallet/account"
 	"coffer/http/console"
 	"coffer/snapshot"
 	"coffer/store"

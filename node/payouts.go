@@ -11,7 +11,7 @@ import (
 	"text/tabwriter"
 
 	"coffer/http/admin"
-	"coffer/http/bankfile"
+	"coffer/http/rail/bankfile"
 )
 
 // ExportPayouts writes the file of a batch for the bank. Number 0 makes a new one of

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
 )
 
 // PrintRoles writes the table that routes and commands of VirtuOZ ask.

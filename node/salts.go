@@ -3,7 +3,7 @@ package node
 import (
 	"strings"
 
-	"coffer/fsm/seal"
+	"coffer/fsm/audit/seal"
 	"coffer/ledgerchain"
 	"coffer/store"
 )

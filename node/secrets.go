@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"coffer/fsm/settings"
-	"coffer/http/evm"
+	"coffer/http/rail/evm"
 	"coffer/http/secret"
 	"coffer/store/osfile"
 )

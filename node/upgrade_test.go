@@ -15,8 +15,8 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/limits"
 	"coffer/fsm/payment"
+	"coffer/fsm/wallet/limits"
 	"coffer/snapshot/audit"
 	"coffer/store"
 )

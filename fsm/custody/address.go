@@ -4,11 +4,11 @@ import (
 	"cmp"
 
 	"coffer/fsm"
-	"coffer/fsm/address"
-	"coffer/fsm/funds"
-	"coffer/fsm/member"
-	"coffer/fsm/rbac"
+	"coffer/fsm/custody/address"
+	"coffer/fsm/identity/member"
+	"coffer/fsm/identity/rbac"
 	"coffer/fsm/wallet"
+	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
 

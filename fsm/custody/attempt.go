@@ -4,9 +4,9 @@ import (
 	"cmp"
 
 	"coffer/fsm"
-	"coffer/fsm/asset"
-	"coffer/fsm/funds"
 	"coffer/fsm/ledger"
+	"coffer/fsm/money/asset"
+	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
 

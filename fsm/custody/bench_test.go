@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"testing"
 
-	"coffer/fsm/address"
 	"coffer/fsm/custody"
+	"coffer/fsm/custody/address"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
 )
 
 // BenchmarkObservation is P18: the time to credit a deposit, by the number of watched addresses.

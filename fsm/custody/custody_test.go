@@ -5,15 +5,15 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/address"
-	"coffer/fsm/compliance"
 	"coffer/fsm/custody"
+	"coffer/fsm/custody/address"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/funds"
+	"coffer/fsm/identity/member"
+	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
-	"coffer/fsm/member"
-	"coffer/fsm/rbac"
+	"coffer/fsm/product/compliance"
+	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
 

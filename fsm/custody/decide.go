@@ -3,11 +3,11 @@ package custody
 import (
 	"coffer/fsm"
 	"coffer/fsm/approval"
-	"coffer/fsm/asset"
-	"coffer/fsm/funds"
 	"coffer/fsm/identity"
-	"coffer/fsm/member"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/member"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/money/asset"
+	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
 

@@ -5,9 +5,9 @@ import (
 	"iter"
 
 	"coffer/fsm"
-	"coffer/fsm/asset"
-	"coffer/fsm/funds"
 	"coffer/fsm/ledger"
+	"coffer/fsm/money/asset"
+	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
 

@@ -2,7 +2,7 @@ package custody
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/asset"
+	"coffer/fsm/money/asset"
 	"coffer/fsm/settings"
 	"coffer/store"
 )

@@ -5,17 +5,17 @@ import (
 	"testing"
 
 	"coffer/fsm"
-	"coffer/fsm/address"
-	"coffer/fsm/compliance"
 	"coffer/fsm/custody"
+	"coffer/fsm/custody/address"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/funds"
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
+	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
-	"coffer/fsm/rbac"
+	"coffer/fsm/product/compliance"
+	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
 

@@ -4,9 +4,9 @@ import (
 	"strings"
 
 	"coffer/fsm"
-	"coffer/fsm/asset"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/fsm/money/asset"
 	"coffer/store"
 )
 

@@ -4,10 +4,10 @@ import (
 	"fmt"
 
 	"coffer/fsm"
-	"coffer/fsm/asset"
-	"coffer/fsm/funds"
-	"coffer/fsm/history"
 	"coffer/fsm/ledger"
+	"coffer/fsm/money/asset"
+	"coffer/fsm/outbox/history"
+	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
 

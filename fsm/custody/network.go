@@ -4,8 +4,8 @@ import (
 	"cmp"
 
 	"coffer/fsm"
-	"coffer/fsm/address"
-	"coffer/fsm/asset"
+	"coffer/fsm/custody/address"
+	"coffer/fsm/money/asset"
 	"coffer/fsm/settings"
 	"coffer/store"
 )

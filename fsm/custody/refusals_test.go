@@ -5,15 +5,15 @@ import (
 	"testing"
 
 	"coffer/fsm"
-	"coffer/fsm/compliance"
 	"coffer/fsm/custody"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/funds"
 	"coffer/fsm/identity"
+	"coffer/fsm/identity/member"
+	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
-	"coffer/fsm/member"
-	"coffer/fsm/rbac"
+	"coffer/fsm/product/compliance"
 	"coffer/fsm/wallet"
+	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
 

@@ -4,12 +4,12 @@ import (
 	"cmp"
 
 	"coffer/fsm"
-	"coffer/fsm/address"
-	"coffer/fsm/asset"
-	"coffer/fsm/funds"
+	"coffer/fsm/custody/address"
+	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
-	"coffer/fsm/rbac"
+	"coffer/fsm/money/asset"
 	"coffer/fsm/settings"
+	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
 

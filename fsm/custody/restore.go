@@ -2,8 +2,8 @@ package custody
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/asset"
-	"coffer/fsm/funds"
+	"coffer/fsm/money/asset"
+	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
 

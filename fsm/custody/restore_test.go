@@ -4,11 +4,11 @@ import (
 	"testing"
 
 	"coffer/fsm"
-	"coffer/fsm/compliance"
 	"coffer/fsm/custody"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/funds"
+	"coffer/fsm/product/compliance"
+	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
 

@@ -2,8 +2,8 @@ package custody
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/asset"
 	"coffer/fsm/ledger"
+	"coffer/fsm/money/asset"
 	"coffer/fsm/settings"
 	"coffer/store"
 )

@@ -8,11 +8,11 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/approval"
-	"coffer/fsm/asset"
-	"coffer/fsm/funds"
-	"coffer/fsm/history"
+	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
-	"coffer/fsm/rbac"
+	"coffer/fsm/money/asset"
+	"coffer/fsm/outbox/history"
+	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
 

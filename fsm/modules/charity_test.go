@@ -2,9 +2,9 @@ package modules_test
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/donation"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/product/donation"
 	"coffer/fsm/wallet"
 )
 

@@ -2,9 +2,9 @@ package modules_test
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/account"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/wallet/account"
 	"coffer/store"
 )
 

@@ -2,7 +2,7 @@ package modules_test
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/checkpoint"
+	"coffer/fsm/audit/checkpoint"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 )

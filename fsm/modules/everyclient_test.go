@@ -1,10 +1,10 @@
 package modules_test
 
 import (
-	"coffer/fsm/client"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
+	"coffer/fsm/identity/client"
 	"coffer/store"
 )
 

@@ -2,12 +2,12 @@ package modules_test
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/compliance"
 	"coffer/fsm/custody"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/kyc"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/kyc"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/compliance"
 	"coffer/store"
 )
 

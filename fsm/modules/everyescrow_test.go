@@ -2,10 +2,10 @@ package modules_test
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/escrow"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/escrow"
 )
 
 // escrows leaves contracts created, cancelled, released, split, and in dispute with evidence.

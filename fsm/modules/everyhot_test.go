@@ -4,11 +4,11 @@ import (
 	"fmt"
 
 	"coffer/fsm"
+	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/custody/treasury"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/hotwallet"
 	"coffer/fsm/identity"
-	"coffer/fsm/treasury"
 	"coffer/store"
 )
 

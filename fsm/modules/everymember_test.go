@@ -4,7 +4,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
-	"coffer/fsm/member"
+	"coffer/fsm/identity/member"
 	"coffer/store"
 )
 

@@ -3,13 +3,13 @@ package modules_test
 import (
 	"coffer/fsm"
 	"coffer/fsm/approval"
-	"coffer/fsm/exchange"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
 	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
-	"coffer/fsm/settlement"
+	"coffer/fsm/payment/exchange"
+	"coffer/fsm/payment/settlement"
 	"coffer/store"
 )
 

@@ -1,12 +1,12 @@
 package modules_test
 
 import (
-	"coffer/fsm/access"
+	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/custody/treasury"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/hotwallet"
 	"coffer/fsm/identity"
-	"coffer/fsm/treasury"
+	"coffer/fsm/identity/access"
 	"coffer/store"
 )
 

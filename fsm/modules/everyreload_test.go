@@ -2,8 +2,8 @@ package modules_test
 
 import (
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/platform"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/platform"
 )
 
 // reloads are what the operators of VirtuOZ change while it runs.

@@ -1,11 +1,11 @@
 package modules_test
 
 import (
-	"coffer/fsm/compliance"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/kyc"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/kyc"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/compliance"
 	"coffer/store"
 )
 

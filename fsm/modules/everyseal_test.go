@@ -5,10 +5,10 @@ import (
 	"testing"
 
 	"coffer/fsm"
+	"coffer/fsm/audit/seal"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/ledger"
-	"coffer/fsm/seal"
 	"coffer/store"
 )
 

@@ -1,10 +1,10 @@
 package modules_test
 
 import (
-	"coffer/fsm/content"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/content"
 )
 
 // editorialWork publishes an article and rolls it back, and tries a mail that waits for review.

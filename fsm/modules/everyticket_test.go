@@ -2,8 +2,8 @@ package modules_test
 
 import (
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/rbac"
-	"coffer/fsm/ticket"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/ticket"
 	"coffer/store"
 )
 

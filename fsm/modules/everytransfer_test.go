@@ -3,7 +3,7 @@ package modules_test
 import (
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/transfer"
+	"coffer/fsm/payment/transfer"
 )
 
 // directTransfers pays to a contact, and has two credentials say that it arrived.

@@ -4,7 +4,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/governance"
+	"coffer/fsm/product/governance"
 	"coffer/store"
 )
 

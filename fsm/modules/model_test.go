@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"coffer/fsm"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
 	"coffer/fsm/wallet"
 	"coffer/store"

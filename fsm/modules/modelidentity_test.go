@@ -6,8 +6,8 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
-	"coffer/fsm/reputation"
+	"coffer/fsm/identity/kyc"
+	"coffer/fsm/identity/reputation"
 	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
 	"coffer/store"

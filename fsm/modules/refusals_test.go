@@ -18,7 +18,8 @@ func TestEveryCommandHasAChecklist(t *testing.T) {
 	listed := map[string]bool{}
 	checklist := regexp.MustCompile(`CheckRefusals\(t, "(\w+)\."`)
 	paths, _ := filepath.Glob("../*/*_test.go")
-	for _, path := range paths {
+	grouped, _ := filepath.Glob("../*/*/*_test.go")
+	for _, path := range append(paths, grouped...) {
 		source, err := os.ReadFile(path)
 		if err != nil {
 			t.Fatal(err)
@@ -29,7 +30,7 @@ func TestEveryCommandHasAChecklist(t *testing.T) {
 	}
 	for name := range handlers(t) {
 		if domain, _, _ := strings.Cut(name, "."); !listed[domain] {
-			t.Errorf("nobody checks that the rejections of %s are reached: call bank.CheckRefusals in fsm/%s", name, domain)
+			t.Errorf("nobody checks that the rejections of %s are reached: call bank.CheckRefusals in the tests of %s", name, domain)
 		}
 	}
 }

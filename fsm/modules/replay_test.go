@@ -4,12 +4,12 @@ import (
 	"slices"
 	"testing"
 
-	"coffer/fsm/escrow"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/funds"
-	"coffer/fsm/history"
-	"coffer/fsm/member"
+	"coffer/fsm/identity/member"
+	"coffer/fsm/outbox/history"
+	"coffer/fsm/product/escrow"
+	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
 

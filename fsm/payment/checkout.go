@@ -7,9 +7,9 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
-	"coffer/fsm/limits"
 	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
+	"coffer/fsm/wallet/limits"
 	"coffer/store"
 )
 

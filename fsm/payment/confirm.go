@@ -3,7 +3,7 @@ package payment
 import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
 	"coffer/fsm/settings"
 	"coffer/fsm/wallet"

@@ -7,7 +7,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
-	"coffer/fsm/settlement"
+	"coffer/fsm/payment/settlement"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )

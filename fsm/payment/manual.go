@@ -4,8 +4,8 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/fsm/payment/settlement"
 	"coffer/fsm/settings"
-	"coffer/fsm/settlement"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )

@@ -4,7 +4,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
-	"coffer/fsm/settlement"
+	"coffer/fsm/payment/settlement"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )

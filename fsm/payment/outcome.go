@@ -3,11 +3,11 @@ package payment
 import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
+	"coffer/fsm/identity/reputation"
 	"coffer/fsm/ledger"
-	"coffer/fsm/limits"
 	"coffer/fsm/outbox"
-	"coffer/fsm/reputation"
 	"coffer/fsm/wallet"
+	"coffer/fsm/wallet/limits"
 	"coffer/store"
 )
 

@@ -12,7 +12,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
-	"coffer/fsm/settlement"
+	"coffer/fsm/payment/settlement"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )

@@ -3,10 +3,10 @@ package payment
 import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
-	"coffer/fsm/settlement"
+	"coffer/fsm/payment/settlement"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )

@@ -7,7 +7,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
-	"coffer/fsm/limits"
+	"coffer/fsm/wallet/limits"
 	"coffer/store"
 )
 

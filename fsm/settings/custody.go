@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strconv"
 
-	"coffer/fsm/address"
+	"coffer/fsm/custody/address"
 )
 
 // Values of custody with an outside signer (contract of VirtuOZ, section 15).

@@ -8,11 +8,11 @@ import (
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
+	"coffer/fsm/identity/reputation"
 	"coffer/fsm/ledger"
-	"coffer/fsm/limits"
 	"coffer/fsm/outbox"
-	"coffer/fsm/reputation"
 	"coffer/fsm/wallet"
+	"coffer/fsm/wallet/limits"
 	"coffer/ledgerchain"
 	"coffer/store"
 )

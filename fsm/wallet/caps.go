@@ -2,10 +2,10 @@ package wallet
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
-	"coffer/fsm/limits"
 	"coffer/fsm/settings"
+	"coffer/fsm/wallet/limits"
 	"coffer/store"
 )
 

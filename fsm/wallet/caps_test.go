@@ -11,8 +11,8 @@ import (
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
-	"coffer/fsm/limits"
 	"coffer/fsm/wallet"
+	"coffer/fsm/wallet/limits"
 	"coffer/store"
 )
 

@@ -7,8 +7,8 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
-	"coffer/fsm/limits"
 	"coffer/fsm/settings"
+	"coffer/fsm/wallet/limits"
 	"coffer/store"
 )
 

@@ -3,7 +3,7 @@ package wallet
 import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
 	"coffer/store"
 )

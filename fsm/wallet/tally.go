@@ -6,10 +6,10 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
+	"coffer/fsm/identity/reputation"
 	"coffer/fsm/ledger"
-	"coffer/fsm/limits"
 	"coffer/fsm/outbox"
-	"coffer/fsm/reputation"
+	"coffer/fsm/wallet/limits"
 	"coffer/store"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/approval"
+	"coffer/fsm/audit/seal"
 	"coffer/fsm/identity"
-	"coffer/fsm/seal"
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/personal"

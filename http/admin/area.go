@@ -10,7 +10,7 @@ import (
 	"slices"
 
 	"coffer/fsm"
-	"coffer/fsm/checkpoint"
+	"coffer/fsm/audit/checkpoint"
 	"coffer/fsm/identity"
 	"coffer/fsm/settings"
 	"coffer/http/api"

@@ -6,8 +6,8 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/payment"
 	"coffer/http/api"
-	"coffer/http/bankfile"
 	"coffer/http/personal"
+	"coffer/http/rail/bankfile"
 	"coffer/store"
 )
 

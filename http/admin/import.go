@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	"coffer/fsm"
-	"coffer/fsm/account"
 	"coffer/fsm/payment"
+	"coffer/fsm/wallet/account"
 	"coffer/http/api"
-	"coffer/http/bankfile"
+	"coffer/http/rail/bankfile"
 	"coffer/store"
 )
 

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"coffer/fsm"
+	"coffer/fsm/audit/seal"
 	"coffer/fsm/ledger"
-	"coffer/fsm/seal"
 	"coffer/http/api"
 	"coffer/store"
 )

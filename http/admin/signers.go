@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"coffer/fsm"
-	"coffer/fsm/checkpoint"
+	"coffer/fsm/audit/checkpoint"
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/store"

@@ -8,7 +8,7 @@ import (
 	"golang.org/x/mod/sumdb/note"
 
 	"coffer/fsm"
-	"coffer/fsm/checkpoint"
+	"coffer/fsm/audit/checkpoint"
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/ledgerchain"

@@ -3,7 +3,7 @@ package console
 import (
 	"strings"
 
-	"coffer/fsm/checkpoint"
+	"coffer/fsm/audit/checkpoint"
 	"coffer/fsm/settings"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )

@@ -4,7 +4,7 @@ import (
 	"iter"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
 	"coffer/store"
 )
 

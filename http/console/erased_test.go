@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"coffer/fsm"
+	"coffer/fsm/audit/seal"
 	"coffer/fsm/identity"
-	"coffer/fsm/seal"
 	"coffer/http/page/pagetest"
 	"coffer/store"
 )

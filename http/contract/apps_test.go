@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"coffer/fsm"
-	apps "coffer/fsm/client"
 	"coffer/fsm/identity"
+	apps "coffer/fsm/identity/client"
 	"coffer/http/apitest"
 	"coffer/http/vaultspay/access"
 	"coffer/http/vaultspay/session"

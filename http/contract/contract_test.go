@@ -11,7 +11,7 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
 	"coffer/http/api"
 )
 

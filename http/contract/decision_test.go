@@ -10,10 +10,10 @@ import (
 	"sync"
 	"testing"
 
-	"coffer/fsm/clearing"
-	apps "coffer/fsm/client"
+	"coffer/fsm/card/clearing"
+	"coffer/fsm/card/issuing"
 	"coffer/fsm/identity"
-	"coffer/fsm/issuing"
+	apps "coffer/fsm/identity/client"
 	"coffer/node"
 	"coffer/store"
 )

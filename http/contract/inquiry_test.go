@@ -14,7 +14,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/file"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
 	"coffer/node"
 	"coffer/store"
 )

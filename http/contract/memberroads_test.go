@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 )

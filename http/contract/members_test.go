@@ -8,8 +8,8 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/member"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/member"
+	"coffer/fsm/identity/rbac"
 	"coffer/http/apitest"
 	"coffer/http/auth"
 	"coffer/http/secret"

@@ -8,14 +8,14 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/hotwallet"
+	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/custody/treasury"
 	"coffer/fsm/identity"
-	"coffer/fsm/treasury"
 	"coffer/http/api"
 	"coffer/http/apitest"
 	"coffer/http/auth"
-	"coffer/http/evm"
 	"coffer/http/mypayverse/wire"
+	"coffer/http/rail/evm"
 	"coffer/node"
 	"coffer/store"
 )

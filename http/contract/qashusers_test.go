@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/exchange"
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
+	"coffer/fsm/payment/exchange"
 	"coffer/http/apitest"
 	"coffer/http/auth"
 	"coffer/http/personal"

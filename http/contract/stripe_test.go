@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"coffer/fsm/payment"
-	"coffer/http/stripe/double"
+	"coffer/http/rail/stripe/double"
 )
 
 // believing is the environment of nodes that believe the events of scripts.

@@ -6,7 +6,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/reputation"
+	"coffer/fsm/identity/reputation"
 	"coffer/fsm/wallet"
 	"coffer/node"
 )

@@ -14,8 +14,8 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/fsmtest"
-	"coffer/fsm/governance"
 	"coffer/fsm/identity"
+	"coffer/fsm/product/governance"
 	"coffer/http/api"
 	"coffer/node"
 	"coffer/store"

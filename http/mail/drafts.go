@@ -9,11 +9,11 @@ import (
 	"strings"
 	"text/template"
 
-	"coffer/fsm/content"
-	"coffer/fsm/history"
 	"coffer/fsm/identity"
-	"coffer/fsm/member"
+	"coffer/fsm/identity/member"
 	"coffer/fsm/outbox"
+	"coffer/fsm/outbox/history"
+	"coffer/fsm/product/content"
 	"coffer/http/notice"
 )
 

@@ -3,9 +3,9 @@ package mail
 import (
 	"strings"
 
-	"coffer/fsm/asset"
-	"coffer/fsm/history"
 	"coffer/fsm/ledger"
+	"coffer/fsm/money/asset"
+	"coffer/fsm/outbox/history"
 )
 
 const (

@@ -11,10 +11,10 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/history"
 	"coffer/fsm/identity"
-	"coffer/fsm/member"
+	"coffer/fsm/identity/member"
 	"coffer/fsm/outbox"
+	"coffer/fsm/outbox/history"
 	"coffer/fsm/settings"
 	"coffer/http/auth"
 	"coffer/http/personal"

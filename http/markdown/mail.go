@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/net/html"
 
-	"coffer/fsm/content"
+	"coffer/fsm/product/content"
 )
 
 // Mail is a template that is filled in.

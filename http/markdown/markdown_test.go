@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/fsm/content"
+	"coffer/fsm/product/content"
 )
 
 func TestRawHTMLIsDroppedAndCodeIsKept(t *testing.T) {

@@ -3,9 +3,9 @@ package mypayverse
 import (
 	"coffer/http/api"
 	"coffer/http/console"
-	"coffer/http/evm"
 	"coffer/http/mypayverse/staff"
 	"coffer/http/mypayverse/wire"
+	"coffer/http/rail/evm"
 )
 
 // Console is that of the people of customers, apart from the appliance's. It is zero while

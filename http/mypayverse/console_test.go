@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/fsm/hotwallet"
+	"coffer/fsm/custody/hotwallet"
 	"coffer/http/page/pagetest"
 	"coffer/store"
 )

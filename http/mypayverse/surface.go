@@ -9,12 +9,12 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/settings"
 	"coffer/http/api"
-	"coffer/http/evm"
 	"coffer/http/mypayverse/accounts"
 	"coffer/http/mypayverse/customers"
 	"coffer/http/mypayverse/payouts"
 	"coffer/http/mypayverse/wire"
 	"coffer/http/openapi"
+	"coffer/http/rail/evm"
 	"coffer/store"
 )
 

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"coffer/fsm/hotwallet"
+	"coffer/fsm/custody/hotwallet"
 	"coffer/http/api"
 	"coffer/http/mypayverse/wire"
 )

@@ -36,7 +36,7 @@ var rules = []rule{
 	{"snapshot", list("store ledgerchain store/osfile"), list("github.com/hashicorp/raft filippo.io/age golang.org/x/time/rate github.com/fxamacker/cbor/v2")},
 	{"snapshot/audit", list("ledgerchain store/osfile"), list("golang.org/x/mod/sumdb/note")},
 	{"fsm", list("store snapshot ledgerchain"), list("github.com/hashicorp/raft github.com/fxamacker/cbor/v2")},
-	{"fsm/address", nil, list("github.com/btcsuite/btcd/... golang.org/x/crypto/sha3")},
+	{"fsm/custody/address", nil, list("github.com/btcsuite/btcd/... golang.org/x/crypto/sha3")},
 	{"fsm/modules", list("fsm/... store"), nil},
 	{"fsm/fsmtest/...", list("fsm/... store ledgerchain"), list("github.com/... go.etcd.io/bbolt/...")},
 	{"cluster", list("store/osfile"), list("github.com/hashicorp/... go.etcd.io/bbolt/... github.com/cespare/xxhash/v2")},
@@ -47,24 +47,24 @@ var rules = []rule{
 	{"http/auth", list("http/api http/personal http/secret fsm store fsm/identity fsm/settings"), list("github.com/golang-jwt/jwt/v5 github.com/hashicorp/golang-lru/v2")},
 	{"http/notice", list("fsm/outbox"), nil},
 	{"http/egress", nil, list("code.dny.dev/ssrf")},
-	{"http/markdown", list("fsm/content"), list("github.com/yuin/goldmark/... github.com/microcosm-cc/bluemonday golang.org/x/net/html")},
-	{"http/mail", list("http/auth http/markdown http/notice http/personal fsm store fsm/asset fsm/content fsm/history fsm/identity fsm/ledger fsm/member fsm/outbox fsm/platform fsm/settings"), list("github.com/wneessen/go-mail")},
+	{"http/markdown", list("fsm/product/content"), list("github.com/yuin/goldmark/... github.com/microcosm-cc/bluemonday golang.org/x/net/html")},
+	{"http/mail", list("http/auth http/markdown http/notice http/personal fsm store fsm/money/asset fsm/product/content fsm/outbox/history fsm/identity fsm/ledger fsm/identity/member fsm/outbox fsm/product/platform fsm/settings"), list("github.com/wneessen/go-mail")},
 	{"http/mail/smtptest", nil, list("github.com/emersion/...")},
-	{"http/evm/...", list("http/api http/egress http/personal fsm fsm/custody fsm/hotwallet fsm/settings store"), list("github.com/ethereum/go-ethereum/rpc github.com/ethereum/go-ethereum/rlp github.com/ethereum/go-ethereum/common/... github.com/btcsuite/btcd/btcec/v2/... golang.org/x/crypto/sha3")},
-	{"http/stripe", list("fsm/ledger fsm/payment store"), list("github.com/stripe/stripe-go/v85/...")},
-	{"http/stripe/double", nil, list("github.com/stripe/stripe-go/v85/...")},
-	{"http/bankfile", list("http/api fsm/ledger fsm/payment fsm/settings"), list("golang.org/x/text/...")},
-	{"http/vaultspay/carddata", list("http/personal http/secret fsm/account fsm/issuing fsm/settings store"), list("github.com/gosimple/unidecode")},
+	{"http/rail/evm/...", list("http/api http/egress http/personal fsm fsm/custody fsm/custody/hotwallet fsm/settings store"), list("github.com/ethereum/go-ethereum/rpc github.com/ethereum/go-ethereum/rlp github.com/ethereum/go-ethereum/common/... github.com/btcsuite/btcd/btcec/v2/... golang.org/x/crypto/sha3")},
+	{"http/rail/stripe", list("fsm/ledger fsm/payment store"), list("github.com/stripe/stripe-go/v85/...")},
+	{"http/rail/stripe/double", nil, list("github.com/stripe/stripe-go/v85/...")},
+	{"http/rail/bankfile", list("http/api fsm/ledger fsm/payment fsm/settings"), list("golang.org/x/text/...")},
+	{"http/vaultspay/carddata", list("http/personal http/secret fsm/wallet/account fsm/card/issuing fsm/settings store"), list("github.com/gosimple/unidecode")},
 	{"http/page", nil, nil},
 	{"http/page/pagetest", list("node http/secret fsm/identity fsm/settings"), list("github.com/chromedp/... golang.org/x/net/html")},
 	{"http/console", list("http/admin http/api http/mail http/page http/personal http/secret fsm/... store ledgerchain"), list("github.com/mileusna/useragent github.com/boombuler/barcode/qr github.com/dustin/go-humanize")},
 	{"http/openapi", list("http/api http/secret fsm store fsm/identity fsm/settings"), list("github.com/swaggest/... github.com/go-json-experiment/json/...")},
-	{"http/admin", list("http/api http/bankfile http/personal http/secret fsm/... store ledgerchain"), list("github.com/go-json-experiment/json/jsontext golang.org/x/mod/sumdb/note")},
+	{"http/admin", list("http/api http/rail/bankfile http/personal http/secret fsm/... store ledgerchain"), list("github.com/go-json-experiment/json/jsontext golang.org/x/mod/sumdb/note")},
 	{"http", list("http/... fsm/... store"), list("github.com/swaggest/swgui/...")},
 	{"node/task", list("fsm/... store ledgerchain http/api http/egress http/personal http/secret"), nil},
 	{"node/bench/measure", list("node/bench"), nil},
 	{"node/bench", nil, list("go.etcd.io/bbolt/... github.com/alecthomas/kong github.com/prometheus/procfs")},
-	{"node/witness", list("fsm fsm/checkpoint fsm/settings ledgerchain node/task store store/osfile"), list("golang.org/x/mod/sumdb/note golang.org/x/net/netutil")},
+	{"node/witness", list("fsm fsm/audit/checkpoint fsm/settings ledgerchain node/task store store/osfile"), list("golang.org/x/mod/sumdb/note golang.org/x/net/netutil")},
 	{"node/upgrade", list("fsm/... store store/osfile snapshot http http/api http/personal http/secret ledgerchain"), nil},
 	{"node/dist", nil, nil},
 	{"node/vet", nil, list("golang.org/x/tools/...")},
@@ -73,14 +73,15 @@ var rules = []rule{
 }
 
 // cores stand in the order in which they may know each other.
-var cores = list("settings serial identity rbac limits outbox history file kyc reputation ledger asset wallet approval access settlement payment member funds custody hotwallet holder account issuing")
+var cores = list("settings serial identity identity/rbac wallet/limits outbox outbox/history file identity/kyc identity/reputation ledger money/asset wallet approval " +
+	"identity/access payment/settlement payment identity/member wallet/funds custody custody/hotwallet identity/holder wallet/account card/issuing")
 
 func list(names string) []string { return strings.Fields(names) }
 
 // allowed applies the rule of a folder to one import.
 func allowed(folder, path string) bool {
-	if core, ok := strings.CutPrefix(folder, "fsm/"); ok && folder != "fsm/modules" && folder != "fsm/address" && !strings.HasPrefix(folder, "fsm/fsmtest") {
-		return allowedBelowTheLog(core, path)
+	if domain, ok := strings.CutPrefix(folder, "fsm/"); ok && folder != "fsm/modules" && folder != "fsm/custody/address" && !strings.HasPrefix(folder, "fsm/fsmtest") {
+		return allowedBelowTheLog(domain, path)
 	}
 	for _, r := range rules {
 		if !matches(r.folder, folder) {
@@ -99,7 +100,7 @@ func allowed(folder, path string) bool {
 // but no other surface.
 func allowedInSurface(surface, path string) bool {
 	name, _, _ := strings.Cut(surface, "/")
-	patterns := list("coffer/http/api coffer/http/auth coffer/http/console coffer/http/egress coffer/http/evm coffer/http/markdown coffer/http/notice coffer/http/openapi coffer/http/page coffer/http/secret coffer/http/personal coffer/http/stripe coffer/fsm/... coffer/store coffer/ledgerchain " +
+	patterns := list("coffer/http/api coffer/http/auth coffer/http/console coffer/http/egress coffer/http/rail/evm coffer/http/markdown coffer/http/notice coffer/http/openapi coffer/http/page coffer/http/secret coffer/http/personal coffer/http/rail/stripe coffer/fsm/... coffer/store coffer/ledgerchain " +
 		"github.com/hashicorp/golang-lru/v2 github.com/go-json-experiment/json/... coffer/http/" + name + "/...")
 	return slices.ContainsFunc(patterns, func(p string) bool { return matches(p, path) })
 }
@@ -107,7 +108,7 @@ func allowedInSurface(surface, path string) bool {
 // allowedBelowTheLog: a core knows the cores before it, a product domain all
 // cores, and no product domain knows another.
 func allowedBelowTheLog(domain, path string) bool {
-	if path == "coffer/fsm" || path == "coffer/store" || path == "coffer/ledgerchain" || path == "coffer/fsm/address" {
+	if path == "coffer/fsm" || path == "coffer/store" || path == "coffer/ledgerchain" || path == "coffer/fsm/custody/address" {
 		return true
 	}
 	other, ok := strings.CutPrefix(path, "coffer/fsm/")
@@ -315,12 +316,12 @@ var skips = map[string]string{
 	"node/rig/disk_test.go diskErrors":                                   "needs strace",
 	"node/rig/disk_test.go mount":                                        "needs the right to mount a disk",
 	"node/rig/tracer_test.go tracing":                                    "needs strace, and a system that lets it kill",
-	"http/evm/gethtest/geth.go program":                                  "needs geth, which make geth builds",
+	"http/rail/evm/gethtest/geth.go program":                             "needs geth, which make geth builds",
 	"http/page/pagetest/reader.go NewReader":                             "needs Chromium",
 	"snapshot/audit/interop_test.go TestTheSecondVerifierAgrees":         "needs Python",
-	"http/evm/keys_test.go recoverKeys":                                  "needs openssl",
+	"http/rail/evm/keys_test.go recoverKeys":                             "needs openssl",
 	"http/mypayverse/strangers_test.go elsewhere":                        "needs a second loopback address",
-	"http/bankfile/schema_test.go schemaOf":                              "needs xmllint, and a schema as ISO has published it",
+	"http/rail/bankfile/schema_test.go schemaOf":                         "needs xmllint, and a schema as ISO has published it",
 	"http/contract/clients_test.go TestGeneratedClientsMoveMoney":        "make clients runs it",
 	"http/contract/road_test.go walkRoads":                               "-run or -update has left out what it needs",
 }

@@ -24,7 +24,7 @@ import (
 	"coffer/http/admin"
 	"coffer/http/api"
 	"coffer/http/openapi"
-	"coffer/http/stripe"
+	"coffer/http/rail/stripe"
 	"coffer/node"
 	"coffer/node/command"
 	"coffer/snapshot/audit"

@@ -10,10 +10,10 @@ import (
 	"testing"
 	"time"
 
-	"coffer/fsm/asset"
 	"coffer/fsm/identity"
+	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
-	"coffer/fsm/rbac"
+	"coffer/fsm/money/asset"
 	"coffer/http/secret"
 )
 

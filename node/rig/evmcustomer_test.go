@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/http/evm/gethtest"
+	"coffer/http/rail/evm/gethtest"
 )
 
 // business is a customer of the platform. It reaches the chain through a proxy of its own.

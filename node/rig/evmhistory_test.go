@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"testing"
 
-	"coffer/http/evm/gethtest"
+	"coffer/http/rail/evm/gethtest"
 )
 
 var receiptMethods = []string{"eth_getTransactionReceipt", "eth_getBlockReceipts"}

@@ -12,7 +12,7 @@ import (
 	"sync"
 	"testing"
 
-	"coffer/http/evm/gethtest"
+	"coffer/http/rail/evm/gethtest"
 )
 
 func TestEVMJourneys(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/http/evm/gethtest"
+	"coffer/http/rail/evm/gethtest"
 )
 
 // spendElsewhere pays out of the hot wallet with nothing but the master secret and the contract's formula.

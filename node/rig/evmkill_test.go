@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"coffer/http/evm/gethtest"
+	"coffer/http/rail/evm/gethtest"
 )
 
 // moment is when, around the broadcast of a payout, its sender is killed. It calls

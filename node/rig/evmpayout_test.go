@@ -9,7 +9,7 @@ import (
 	"sync"
 	"testing"
 
-	"coffer/http/evm/gethtest"
+	"coffer/http/rail/evm/gethtest"
 )
 
 // lackGas needs a new hot wallet each time.

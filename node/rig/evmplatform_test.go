@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
-	"coffer/http/evm/gethtest"
 	"coffer/http/mail/smtptest"
+	"coffer/http/rail/evm/gethtest"
 )
 
 const (

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"coffer/http/evm/gethtest"
+	"coffer/http/rail/evm/gethtest"
 )
 
 // chainFaults each meet a customer of their own, on one platform.

@@ -9,7 +9,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"coffer/http/evm/gethtest"
+	"coffer/http/rail/evm/gethtest"
 )
 
 // window is how many payouts of one hot wallet are under way at once.

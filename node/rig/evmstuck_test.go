@@ -5,7 +5,7 @@ package rig
 import (
 	"testing"
 
-	"coffer/http/evm/gethtest"
+	"coffer/http/rail/evm/gethtest"
 )
 
 // TestEVMStuck lets no fee rise by itself.

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"coffer/fsm"
-	"coffer/fsm/reputation"
+	"coffer/fsm/identity/reputation"
 	"coffer/store"
 )
 

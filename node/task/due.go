@@ -4,14 +4,14 @@ import (
 	"context"
 
 	"coffer/fsm"
-	"coffer/fsm/account"
-	"coffer/fsm/clearing"
+	"coffer/fsm/card/clearing"
+	"coffer/fsm/card/issuing"
 	"coffer/fsm/custody"
+	"coffer/fsm/custody/hotwallet"
 	"coffer/fsm/file"
-	"coffer/fsm/hotwallet"
-	"coffer/fsm/issuing"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
 	"coffer/fsm/payment"
+	"coffer/fsm/wallet/account"
 	"coffer/store"
 )
 

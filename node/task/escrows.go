@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"coffer/fsm"
-	"coffer/fsm/escrow"
+	"coffer/fsm/product/escrow"
 	"coffer/store"
 )
 

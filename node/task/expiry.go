@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/card"
+	"coffer/fsm/card/mask"
 	"coffer/fsm/ledger"
 	"coffer/fsm/wallet"
 	"coffer/store"
@@ -34,9 +34,9 @@ func Requests() Task {
 // Cards brings cards into the state that they have by now: expired, or active again in a
 // new month.
 func Cards() Task {
-	return expiry("cards", card.Due, func(c card.Card) (store.ID, store.Time) { return c.ID, c.Due },
-		card.ErrNotDue, func(c fsm.Caller, lead Lead, id store.ID) error {
-			_, err := card.RenewCard.Submit(c, lead, card.Subject{ID: id})
+	return expiry("cards", mask.Due, func(c mask.Card) (store.ID, store.Time) { return c.ID, c.Due },
+		mask.ErrNotDue, func(c fsm.Caller, lead Lead, id store.ID) error {
+			_, err := mask.RenewCard.Submit(c, lead, mask.Subject{ID: id})
 			return err
 		})
 }

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/exchange"
 	"coffer/fsm/ledger"
+	"coffer/fsm/payment/exchange"
 	"coffer/fsm/settings"
 	"coffer/http/egress"
 	"coffer/store"

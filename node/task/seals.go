@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/seal"
+	"coffer/fsm/audit/seal"
 	"coffer/fsm/settings"
 	"coffer/store"
 )

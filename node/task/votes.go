@@ -2,7 +2,7 @@ package task
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/governance"
+	"coffer/fsm/product/governance"
 	"coffer/store"
 )
 

@@ -4,9 +4,9 @@ import (
 	"strings"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
+	"coffer/fsm/identity/reputation"
 	"coffer/fsm/outbox"
-	"coffer/fsm/reputation"
 )
 
 func (c *converter) reputationEvent(e *reputation.Event) error {

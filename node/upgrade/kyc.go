@@ -13,7 +13,7 @@ import (
 	"strings"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
 	"coffer/fsm/settings"
 	"coffer/http/personal"
 	"coffer/store"

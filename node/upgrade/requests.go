@@ -4,8 +4,8 @@ import (
 	"errors"
 
 	"coffer/fsm"
+	"coffer/fsm/identity/reputation"
 	"coffer/fsm/modules"
-	"coffer/fsm/reputation"
 	"coffer/fsm/wallet"
 	"coffer/ledgerchain"
 	"coffer/store"

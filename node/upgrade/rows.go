@@ -3,7 +3,7 @@ package upgrade
 import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
 	"coffer/store"

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/checkpoint"
+	"coffer/fsm/audit/checkpoint"
 	"coffer/fsm/settings"
 	"coffer/ledgerchain"
 	"coffer/node/task"

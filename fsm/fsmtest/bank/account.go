@@ -3,9 +3,9 @@ package bank
 import (
 	"strconv"
 
-	"coffer/fsm/account"
 	"coffer/fsm/ledger"
-	"coffer/fsm/transfer"
+	"coffer/fsm/payment/transfer"
+	"coffer/fsm/wallet/account"
 	"coffer/store"
 )
 

@@ -2,8 +2,8 @@ package bank
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/client"
 	"coffer/fsm/identity"
+	"coffer/fsm/identity/client"
 )
 
 // App is a tenant of VaultsPay with two credentials.

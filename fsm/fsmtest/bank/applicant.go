@@ -2,7 +2,7 @@ package bank
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
 )
 
 // Application uploads what a customer of VirtuOZ hands in for KYC, with the number of a document.

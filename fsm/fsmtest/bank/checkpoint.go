@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"crypto/ed25519"
 
-	"coffer/fsm/checkpoint"
+	"coffer/fsm/audit/checkpoint"
 	"coffer/ledgerchain"
 	"coffer/store"
 )

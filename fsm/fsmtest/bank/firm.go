@@ -4,10 +4,10 @@ import (
 	"fmt"
 
 	"coffer/fsm"
-	"coffer/fsm/access"
-	"coffer/fsm/hotwallet"
+	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/custody/treasury"
 	"coffer/fsm/identity"
-	"coffer/fsm/treasury"
+	"coffer/fsm/identity/access"
 	"coffer/store"
 )
 

@@ -3,9 +3,9 @@ package bank
 import (
 	"coffer/fsm"
 	"coffer/fsm/fsmtest"
-	"coffer/fsm/holder"
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/holder"
+	"coffer/fsm/identity/kyc"
 	"coffer/store"
 )
 

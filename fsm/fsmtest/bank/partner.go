@@ -6,10 +6,10 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
-	"coffer/fsm/settlement"
+	"coffer/fsm/payment/settlement"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"time"
 
-	"coffer/fsm/platform"
+	"coffer/fsm/product/platform"
 )
 
 // Payload is one that holds now, for the ledger of the bank.

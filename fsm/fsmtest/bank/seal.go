@@ -2,8 +2,8 @@ package bank
 
 import (
 	"coffer/fsm"
+	"coffer/fsm/audit/seal"
 	"coffer/fsm/fsmtest"
-	"coffer/fsm/seal"
 	"coffer/ledgerchain"
 	"coffer/store"
 )

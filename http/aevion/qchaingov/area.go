@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"coffer/fsm"
-	"coffer/fsm/governance"
 	"coffer/fsm/identity"
+	"coffer/fsm/product/governance"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/store"

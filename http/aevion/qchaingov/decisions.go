@@ -5,7 +5,7 @@ import (
 
 	"github.com/go-json-experiment/json/jsontext"
 
-	"coffer/fsm/governance"
+	"coffer/fsm/product/governance"
 	"coffer/http/api"
 	"coffer/store"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"coffer/fsm/governance"
+	"coffer/fsm/product/governance"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/store"

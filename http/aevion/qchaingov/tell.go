@@ -1,9 +1,9 @@
 package qchaingov
 
 import (
-	"coffer/fsm/governance"
 	"coffer/fsm/identity"
 	"coffer/fsm/outbox"
+	"coffer/fsm/product/governance"
 	"coffer/http/api"
 	"coffer/store"
 )

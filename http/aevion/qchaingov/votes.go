@@ -9,7 +9,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/fsm"
-	"coffer/fsm/governance"
+	"coffer/fsm/product/governance"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/store"

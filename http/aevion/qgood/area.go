@@ -6,8 +6,8 @@ import (
 	"net/http"
 
 	"coffer/fsm"
-	"coffer/fsm/donation"
 	"coffer/fsm/identity"
+	"coffer/fsm/product/donation"
 	"coffer/fsm/wallet"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"

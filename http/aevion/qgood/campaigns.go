@@ -5,9 +5,9 @@ import (
 	"net/http"
 
 	"coffer/fsm"
-	"coffer/fsm/donation"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/fsm/product/donation"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/store"

@@ -1,8 +1,8 @@
 package qgood
 
 import (
-	"coffer/fsm/donation"
 	"coffer/fsm/ledger"
+	"coffer/fsm/product/donation"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/store"

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
-	"coffer/fsm/donation"
 	"coffer/fsm/ledger"
+	"coffer/fsm/product/donation"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/store"

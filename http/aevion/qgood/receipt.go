@@ -1,9 +1,9 @@
 package qgood
 
 import (
-	"coffer/fsm/donation"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/fsm/product/donation"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/store"

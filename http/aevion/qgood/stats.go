@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"coffer/fsm"
-	"coffer/fsm/donation"
 	"coffer/fsm/ledger"
-	"coffer/fsm/limits"
+	"coffer/fsm/product/donation"
+	"coffer/fsm/wallet/limits"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/store"

@@ -1,8 +1,8 @@
 package qgood
 
 import (
-	"coffer/fsm/donation"
 	"coffer/fsm/outbox"
+	"coffer/fsm/product/donation"
 	"coffer/http/api"
 	"coffer/store"
 )

@@ -6,7 +6,7 @@ import (
 	"net/http"
 
 	"coffer/fsm"
-	"coffer/fsm/card"
+	"coffer/fsm/card/mask"
 	"coffer/fsm/ledger"
 	"coffer/fsm/wallet"
 	"coffer/http/aevion/wire"
@@ -36,8 +36,8 @@ func New(s api.Services) api.Area {
 	return api.Area{
 		Name: name, Prefix: "/api/qmaskcard", Tag: "QMaskCard", Codes: codes, Routes: append(append(routes, a.maskRoutes()...), a.chargeRoutes()...),
 		Tellers: map[string]api.Teller{
-			card.IssuedEvent: a.tellIssued, card.RevokedEvent: a.tellRevoked,
-			card.AuthorizedEvent: a.tellCharge, card.DeclinedEvent: a.tellCharge,
+			mask.IssuedEvent: a.tellIssued, mask.RevokedEvent: a.tellRevoked,
+			mask.AuthorizedEvent: a.tellCharge, mask.DeclinedEvent: a.tellCharge,
 		},
 	}
 }
@@ -48,23 +48,23 @@ var codes = api.Codes{
 	"wallet_not_found":          {Status: http.StatusNotFound, Message: "You have no such wallet."},
 	ledger.ErrCurrency.Code:     {Status: http.StatusUnprocessableEntity, Message: "The currencies do not match."},
 	"invalid_kind":              {Status: http.StatusBadRequest, Message: "There is no such kind of mask."},
-	card.ErrNoCard.Code:         {Status: http.StatusNotFound, Code: "mask_not_found", Message: "There is no such mask."},
-	card.ErrNotOpen.Code:        {Status: http.StatusNotFound, Code: "mask_not_found_or_already_revoked", Message: "You have no such mask in force."},
-	card.ErrNotOwner.Code:       {Status: http.StatusForbidden, Code: "not_mask_owner", Message: "Only its owner charges a mask by its id; merchants use the virtualPan."},
+	mask.ErrNoCard.Code:         {Status: http.StatusNotFound, Code: "mask_not_found", Message: "There is no such mask."},
+	mask.ErrNotOpen.Code:        {Status: http.StatusNotFound, Code: "mask_not_found_or_already_revoked", Message: "You have no such mask in force."},
+	mask.ErrNotOwner.Code:       {Status: http.StatusForbidden, Code: "not_mask_owner", Message: "Only its owner charges a mask by its id; merchants use the virtualPan."},
 	"payment_ref_conflict":      {Status: http.StatusConflict, Message: "The reference was used for another payment."},
 	ledger.ErrUnfounded.Code:    {Status: http.StatusServiceUnavailable, Code: api.CodeUnavailable, Message: "Nothing was changed; try again later."},
-	card.ErrNoCharge.Code:       {Status: http.StatusNotFound, Message: "You have made no such charge."},
+	mask.ErrNoCharge.Code:       {Status: http.StatusNotFound, Message: "You have made no such charge."},
 	"refund_exceeds_original":   {Status: http.StatusBadRequest, Message: "So much is not left of the charge."},
 	ledger.ErrInsufficient.Code: {Status: http.StatusBadRequest, Message: "Your wallet does not hold the amount."},
 	"wallet_inactive":           {Status: http.StatusBadRequest, Message: "A wallet is frozen or closed."},
-	card.ErrRevoked.Code:        {Status: http.StatusPaymentRequired, Code: "mask_revoked", Message: "The mask has been revoked."},
-	card.ErrExpired.Code:        {Status: http.StatusPaymentRequired, Code: "mask_expired", Message: "The mask has expired."},
-	card.ErrCurrency.Code:       {Status: http.StatusPaymentRequired, Code: "currency_mismatch", Message: "The mask pays in another currency."},
-	card.ErrMerchant.Code:       {Status: http.StatusPaymentRequired, Code: "merchant_locked", Message: "The mask is for another merchant."},
-	card.ErrCategory.Code:       {Status: http.StatusPaymentRequired, Code: "category_locked", Message: "The mask is for another category."},
-	card.ErrAboveLimit.Code:     {Status: http.StatusPaymentRequired, Code: "insufficient_balance", Message: "So much is not left on the mask."},
-	card.ErrRisk.Code:           {Status: http.StatusPaymentRequired, Message: "The charge looks too unusual."},
-	card.ErrNoFunds.Code:        {Status: http.StatusPaymentRequired, Message: "The mask cannot pay at present."},
+	mask.ErrRevoked.Code:        {Status: http.StatusPaymentRequired, Code: "mask_revoked", Message: "The mask has been revoked."},
+	mask.ErrExpired.Code:        {Status: http.StatusPaymentRequired, Code: "mask_expired", Message: "The mask has expired."},
+	mask.ErrCurrency.Code:       {Status: http.StatusPaymentRequired, Code: "currency_mismatch", Message: "The mask pays in another currency."},
+	mask.ErrMerchant.Code:       {Status: http.StatusPaymentRequired, Code: "merchant_locked", Message: "The mask is for another merchant."},
+	mask.ErrCategory.Code:       {Status: http.StatusPaymentRequired, Code: "category_locked", Message: "The mask is for another category."},
+	mask.ErrAboveLimit.Code:     {Status: http.StatusPaymentRequired, Code: "insufficient_balance", Message: "So much is not left on the mask."},
+	mask.ErrRisk.Code:           {Status: http.StatusPaymentRequired, Message: "The charge looks too unusual."},
+	mask.ErrNoFunds.Code:        {Status: http.StatusPaymentRequired, Message: "The mask cannot pay at present."},
 }
 
 // user is the id of whoever asks.

@@ -5,7 +5,7 @@ import (
 	"net/http"
 
 	"coffer/fsm"
-	"coffer/fsm/card"
+	"coffer/fsm/card/mask"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/wallet"
@@ -21,8 +21,8 @@ func (a *Area) chargeRoutes() []api.Route {
 			Summary:     "Charge a mask",
 			Description: "A merchant names its virtualPan, the owner its id. A declined charge is listed, uses up nothing and is remembered by no key.",
 			Auth:        api.Bearer, Rate: api.RateMoney, Status: http.StatusCreated, Repeats: true, NoDryRun: true,
-			Rejections: fsm.Rejections{identity.ErrAuthRequired, card.ErrNoCard, card.ErrNotOwner, wallet.ErrRefConflict, card.ErrRevoked, card.ErrExpired,
-				card.ErrCurrency, card.ErrMerchant, card.ErrCategory, card.ErrAboveLimit, card.ErrRisk, card.ErrNoFunds},
+			Rejections: fsm.Rejections{identity.ErrAuthRequired, mask.ErrNoCard, mask.ErrNotOwner, wallet.ErrRefConflict, mask.ErrRevoked, mask.ErrExpired,
+				mask.ErrCurrency, mask.ErrMerchant, mask.ErrCategory, mask.ErrAboveLimit, mask.ErrRisk, mask.ErrNoFunds},
 		}),
 		api.Get("/charges", a.charges, api.Spec{
 			Summary: "Charges of own masks, or those that the caller has made, newest first", Auth: api.Bearer,
@@ -30,7 +30,7 @@ func (a *Area) chargeRoutes() []api.Route {
 		}),
 		api.Post("/charges/{id}/refund", a.refund, api.Spec{
 			Summary: "Give money of a charge back", Description: "By who has charged: in parts or at once, in all never more than was paid.",
-			Auth: api.Bearer, Rate: api.RateMoney, Rejections: card.RefundCharge.Rejects, NotFound: card.ErrNoCharge,
+			Auth: api.Bearer, Rate: api.RateMoney, Rejections: mask.RefundCharge.Rejects, NotFound: mask.ErrNoCharge,
 		}),
 	}
 }
@@ -63,7 +63,7 @@ func (r *chargeRequest) Check() *api.Violation {
 type chargeResponse struct {
 	ID             store.ID          `json:"id"`
 	MaskID         store.ID          `json:"maskId"`
-	Status         card.ChargeStatus `json:"status"`
+	Status         mask.ChargeStatus `json:"status"`
 	AmountCents    ledger.Amount     `json:"amountCents"`
 	Currency       string            `json:"currency"`
 	RiskScore      int64             `json:"riskScore"`
@@ -89,15 +89,15 @@ func (a *Area) charge(c *api.Call, in chargeRequest) (chargeResponse, error) {
 	if err != nil {
 		return chargeResponse{}, err
 	}
-	done, err := card.ChargeCard.Submit(c, a.Proposer, order)
+	done, err := mask.ChargeCard.Submit(c, a.Proposer, order)
 	if err != nil {
-		if card.ErrNoCard.Is(err) {
+		if mask.ErrNoCard.Is(err) {
 			c.Charge(wire.GuessCost)
 		}
 		return chargeResponse{}, declined(err)
 	}
 	return chargeResponse{
-		ID: done.ID, MaskID: done.Card, Status: card.Authorized, AmountCents: done.Amount, Currency: done.Currency, RiskScore: done.Risk,
+		ID: done.ID, MaskID: done.Card, Status: mask.Authorized, AmountCents: done.Amount, Currency: done.Currency, RiskScore: done.Risk,
 		RemainingCents: done.Left, AutoRevoked: done.Ended, Flagged: done.Flagged, TransactionID: wire.Given(done.Transaction),
 		LedgerEntryID: done.Entry, CreatedAt: api.Time(done.At), Idempotent: done.Repeated,
 	}, nil
@@ -105,14 +105,14 @@ func (a *Area) charge(c *api.Call, in chargeRequest) (chargeResponse, error) {
 
 // order puts a charge into the domain's words. Names are hashed for locks and for
 // the chain, and encrypted under the key of who writes them.
-func (a *Area) order(c *api.Call, in *chargeRequest) (order card.Order, err error) {
+func (a *Area) order(c *api.Call, in *chargeRequest) (order mask.Order, err error) {
 	key, err := a.Personal.Of(c, user(c))
 	if err != nil {
 		return order, err
 	}
-	order = card.Order{
+	order = mask.Order{
 		Card: in.MaskID, Amount: ledger.Amount(in.Minor()), Currency: cmp.Or(in.currency.Currency, in.Amount.Currency()),
-		Merchant: card.Name{Text: key.Seal(in.MerchantName)}, Category: card.Name{Text: key.Seal(in.MerchantCategory)},
+		Merchant: mask.Name{Text: key.Seal(in.MerchantName)}, Category: mask.Name{Text: key.Seal(in.MerchantCategory)},
 		Country: in.GeoCountry, Channel: "online", Reference: in.PaymentRef, Booking: payments,
 	}
 	if in.VirtualPAN != "" {
@@ -137,7 +137,7 @@ func declined(err error) error {
 		return err
 	}
 	return &api.Problem{Kind: refusal.Kind, Code: refusal.Code, Fields: []api.Field{
-		{Name: "id", Value: id.Text}, {Name: "maskId", Value: detail("cardId").Text}, {Name: "status", Value: string(card.Declined)},
+		{Name: "id", Value: id.Text}, {Name: "maskId", Value: detail("cardId").Text}, {Name: "status", Value: string(mask.Declined)},
 		{Name: "reason", Value: reasonOf(refusal.Code)}, {Name: "amountCents", Value: detail("amount").Number},
 		{Name: "currency", Value: detail("currency").Text}, {Name: "riskScore", Value: detail("riskScore").Number},
 	}}
@@ -161,7 +161,7 @@ type refundResponse struct {
 }
 
 func (a *Area) refund(c *api.Call, in refundRequest) (refundResponse, error) {
-	done, err := card.RefundCharge.Submit(c, a.Proposer, card.Refund{Charge: in.ID, Amount: ledger.Amount(in.Minor()), Currency: in.Currency(), Booking: refunds})
+	done, err := mask.RefundCharge.Submit(c, a.Proposer, mask.Refund{Charge: in.ID, Amount: ledger.Amount(in.Minor()), Currency: in.Currency(), Booking: refunds})
 	return refundResponse{
 		OK: true, ChargeID: in.ID, RefundedCents: done.Amount, RemainingCents: done.Left, TransactionID: wire.Given(done.Transaction), LedgerEntryID: done.Entry,
 	}, wire.Money(err)

@@ -6,7 +6,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/fsm"
-	"coffer/fsm/card"
+	"coffer/fsm/card/mask"
 	"coffer/fsm/ledger"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
@@ -16,7 +16,7 @@ import (
 type chargesRequest struct {
 	wire.Page
 	MaskID store.ID          `query:"maskId" validate:"omitempty,id"`
-	Status card.ChargeStatus `query:"status" validate:"omitempty,oneof=authorized declined refunded"`
+	Status mask.ChargeStatus `query:"status" validate:"omitempty,oneof=authorized declined refunded"`
 	Role   string            `query:"role" validate:"omitempty,oneof=owner merchant" doc:"merchant lists charges that the caller has made"`
 }
 
@@ -29,7 +29,7 @@ type chargeView struct {
 	MerchantName     string            `json:"merchantName"`
 	MerchantCategory string            `json:"merchantCategory"`
 	GeoCountry       *string           `json:"geoCountry"`
-	Status           card.ChargeStatus `json:"status"`
+	Status           mask.ChargeStatus `json:"status"`
 	DeclineReason    *string           `json:"declineReason"`
 	RiskScore        int64             `json:"riskScore"`
 	RiskRules        []string          `json:"riskRules,omitzero" doc:"What makes up the score, for the owner of the mask"`
@@ -40,7 +40,7 @@ type chargeView struct {
 }
 
 // chargeOf shows a charge to one of its two sides.
-func chargeOf(c *card.Charge, to store.ID, text func(string) string) chargeView {
+func chargeOf(c *mask.Charge, to store.ID, text func(string) string) chargeView {
 	view := chargeView{
 		ID: c.ID, MaskID: c.Card, AmountCents: c.Amount, RefundedCents: c.Refunded, Currency: c.Currency,
 		MerchantName: text(c.Merchant), MerchantCategory: text(c.Category), GeoCountry: wire.Given(c.Country), Status: c.Status(),
@@ -65,16 +65,16 @@ type chargesResponse struct {
 }
 
 // source is the list in which to look.
-func (r *chargesRequest) source(v *store.View, who store.ID) card.List {
-	switch _, own := card.Owned(v, who, r.MaskID); {
+func (r *chargesRequest) source(v *store.View, who store.ID) mask.List {
+	switch _, own := mask.Owned(v, who, r.MaskID); {
 	case r.Role == "merchant":
-		return card.ChargesBy(v, who)
+		return mask.ChargesBy(v, who)
 	case r.MaskID == "":
-		return card.ChargesOf(v, who)
+		return mask.ChargesOf(v, who)
 	case own:
-		return card.ChargesOn(v, r.MaskID)
+		return mask.ChargesOn(v, r.MaskID)
 	}
-	return card.ChargesOn(v, "") // what is not the caller's does not exist
+	return mask.ChargesOn(v, "") // what is not the caller's does not exist
 }
 
 func (a *Area) charges(c *api.Call, in chargesRequest) (chargesResponse, error) {
@@ -116,7 +116,7 @@ type statsResponse struct {
 
 func (a *Area) stats(c *api.Call, _ api.Empty) (out statsResponse, err error) {
 	err = c.Read(func(v *store.View) (err error) {
-		s := card.StatsOf(v, user(c))
+		s := mask.StatsOf(v, user(c))
 		declined, all := s.Charges.Declined, s.Charges.Of("")
 		out = statsResponse{
 			Service: name, ActiveMasks: s.Active, TotalMasks: s.Cards("", true), AuthorizedCharges: all - declined, DeclinedCharges: declined,

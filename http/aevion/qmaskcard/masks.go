@@ -7,7 +7,7 @@ import (
 	"net/http"
 	"strings"
 
-	"coffer/fsm/card"
+	"coffer/fsm/card/mask"
 	"coffer/fsm/ledger"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
@@ -20,14 +20,14 @@ func (a *Area) maskRoutes() []api.Route {
 		api.Post("/masks", a.issue, api.Spec{
 			Summary:     "Issue a mask",
 			Description: "Give its virtualPan to the merchant. A single-use mask ends with its first payment; locks hold whatever the kind.",
-			Auth:        api.Bearer, Rate: api.RateStrict, Status: http.StatusCreated, Rejections: card.IssueCard.Rejects, Codes: []string{"invalid_kind"},
+			Auth:        api.Bearer, Rate: api.RateStrict, Status: http.StatusCreated, Rejections: mask.IssueCard.Rejects, Codes: []string{"invalid_kind"},
 		}),
 		api.Get("/masks", a.masks, api.Spec{
 			Summary: "List own masks, newest first", Auth: api.Bearer,
 			Description: "Those that can pay, unless status or includeRevoked asks for others. A call examines at most 5,000 masks, so a filtered page may be short and still carry nextCursor.",
 		}),
 		api.Post("/masks/{id}/revoke", a.revoke, api.Spec{
-			Summary: "End a mask for good", Auth: api.Bearer, Rate: api.RateStrict, Rejections: card.RevokeCard.Rejects, NotFound: card.ErrNotOpen,
+			Summary: "End a mask for good", Auth: api.Bearer, Rate: api.RateStrict, Rejections: mask.RevokeCard.Rejects, NotFound: mask.ErrNotOpen,
 		}),
 	}
 }
@@ -46,7 +46,7 @@ type issueRequest struct {
 	LockedToCategory string `json:"lockedToCategory,omitempty" mod:"trim" validate:"max=50" doc:"The same for merchantCategory"`
 	currency
 	SpendLimit      api.Integer `json:"spendLimitCents" validate:"required,min=100,max=100000000" doc:"Minor units"`
-	LimitPeriod     card.Window `json:"limitPeriod,omitempty" validate:"omitempty,oneof=total month" doc:"month starts anew on the first, in UTC; default total"`
+	LimitPeriod     mask.Window `json:"limitPeriod,omitempty" validate:"omitempty,oneof=total month" doc:"month starts anew on the first, in UTC; default total"`
 	ExpiresAt       api.Time    `json:"expiresAt,omitzero" doc:"At most 5 years from now"`
 	TTL             api.Integer `json:"ttlHours,omitzero" validate:"min=1,max=43800" doc:"Instead of expiresAt; default 168"`
 	ExpectedCountry string      `json:"expectedCountry,omitempty" mod:"trim,upper" validate:"omitempty,len=2,alpha" doc:"Charges from elsewhere are risky"`
@@ -105,34 +105,34 @@ func (a *Area) issue(c *api.Call, in issueRequest) (maskView, error) {
 	var bits [16]byte
 	_, _ = rand.Read(bits[:]) // never fails: the runtime stops the program instead
 	number := "aev-mask-" + hex.EncodeToString(bits[:])
-	terms := card.Terms{
+	terms := mask.Terms{
 		Kind: cmp.Or(in.Kind, singleUse), Label: key.Seal(in.Label), Number: key.Seal(number), Proof: a.proof(number),
 		Currency: cmp.Or(in.Currency, "USD"), Wallet: in.WalletID, Country: in.ExpectedCountry,
-		Limits: []card.Limit{{Window: cmp.Or(in.LimitPeriod, card.Total), Amount: ledger.Amount(in.SpendLimit.Value)}},
+		Limits: []mask.Limit{{Window: cmp.Or(in.LimitPeriod, mask.Total), Amount: ledger.Amount(in.SpendLimit.Value)}},
 	}
 	terms.Once, terms.Loyal = terms.Kind == singleUse, terms.Kind == merchantLocked
 	for _, lock := range []struct {
-		fact card.Fact
+		fact mask.Fact
 		kind personal.Kind
 		name string
-	}{{card.Merchant, personal.Merchant, in.LockedToMerchant}, {card.Category, personal.Category, in.LockedToCategory}} {
+	}{{mask.Merchant, personal.Merchant, in.LockedToMerchant}, {mask.Category, personal.Category, in.LockedToCategory}} {
 		value, err := a.hidden(c, lock.kind, lock.name)
 		if err != nil {
 			return maskView{}, err
 		}
 		if value != "" {
-			terms.Controls = append(terms.Controls, card.Control{Fact: lock.fact, Values: []string{value}, Shown: key.Seal(lock.name)})
+			terms.Controls = append(terms.Controls, mask.Control{Fact: lock.fact, Values: []string{value}, Shown: key.Seal(lock.name)})
 		}
 	}
 	hours := int64(usualHours)
 	if in.TTL.Set {
 		hours = in.TTL.Value
 	}
-	issued, err := card.IssueCard.Submit(c, a.Proposer, card.Issue{Terms: terms, ExpiresAt: in.ExpiresAt.Store(), Lifetime: hours * store.Hour})
+	issued, err := mask.IssueCard.Submit(c, a.Proposer, mask.Issue{Terms: terms, ExpiresAt: in.ExpiresAt.Store(), Lifetime: hours * store.Hour})
 	if err != nil {
 		return maskView{}, err
 	}
-	return maskOf(&issued, &card.Usage{}, issued.CreatedAt, key.Text), nil
+	return maskOf(&issued, &mask.Usage{}, issued.CreatedAt, key.Text), nil
 }
 
 type maskView struct {
@@ -144,22 +144,22 @@ type maskView struct {
 	LockedToCategory *string       `json:"lockedToCategory"`
 	Currency         string        `json:"currency"`
 	SpendLimitCents  ledger.Amount `json:"spendLimitCents"`
-	LimitPeriod      card.Window   `json:"limitPeriod"`
+	LimitPeriod      mask.Window   `json:"limitPeriod"`
 	RemainingCents   ledger.Amount `json:"remainingCents"`
 	ExpectedCountry  *string       `json:"expectedCountry"`
 	WalletID         *store.ID     `json:"walletId"`
-	Status           card.Status   `json:"status"`
+	Status           mask.Status   `json:"status"`
 	ExpiresAt        api.Time      `json:"expiresAt"`
 	RevokedAt        api.Time      `json:"revokedAt" nullable:"true"`
 	CreatedAt        api.Time      `json:"createdAt"`
 }
 
 // maskOf shows a mask to its owner, whose texts are read by text.
-func maskOf(m *card.Card, used *card.Usage, now store.Time, text func(string) string) maskView {
+func maskOf(m *mask.Card, used *mask.Usage, now store.Time, text func(string) string) maskView {
 	t, left := &m.Terms, used.Left(m, now)
 	return maskView{
 		ID: m.ID, Label: text(t.Label), VirtualPAN: text(t.Number), Kind: t.Kind,
-		LockedToMerchant: wire.Given(text(t.Shown(card.Merchant))), LockedToCategory: wire.Given(text(t.Shown(card.Category))),
+		LockedToMerchant: wire.Given(text(t.Shown(mask.Merchant))), LockedToCategory: wire.Given(text(t.Shown(mask.Category))),
 		Currency: t.Currency, SpendLimitCents: t.Limits[0].Amount, LimitPeriod: t.Limits[0].Window, RemainingCents: left,
 		ExpectedCountry: wire.Given(t.Country), WalletID: wire.Given(t.Wallet), Status: m.StatusAt(left, now),
 		ExpiresAt: api.Time(m.ExpiresAt), RevokedAt: api.Time(m.RevokedAt), CreatedAt: api.Time(m.CreatedAt),
@@ -168,7 +168,7 @@ func maskOf(m *card.Card, used *card.Usage, now store.Time, text func(string) st
 
 type masksRequest struct {
 	wire.Page
-	Status         card.Status `query:"status" validate:"omitempty,oneof=active exhausted expired revoked"`
+	Status         mask.Status `query:"status" validate:"omitempty,oneof=active exhausted expired revoked"`
 	IncludeRevoked string      `query:"includeRevoked" validate:"omitempty,oneof=0 1" doc:"1 lists expired and revoked masks, too"`
 }
 
@@ -180,11 +180,11 @@ type masksResponse struct {
 
 func (a *Area) masks(c *api.Call, in masksRequest) (masksResponse, error) {
 	out := masksResponse{Masks: []maskView{}}
-	all := in.IncludeRevoked == "1" || in.Status == card.Expired || in.Status == card.Revoked
+	all := in.IncludeRevoked == "1" || in.Status == mask.Expired || in.Status == mask.Revoked
 	err := c.Read(func(v *store.View) error {
 		own, now, examined := a.Personal.In(v), wire.Now(c).Store(), 0
 		var last store.Cursor
-		for cursor, m := range card.Of(v, user(c), all, in.After()) {
+		for cursor, m := range mask.Of(v, user(c), all, in.After()) {
 			if len(out.Masks) == in.Limit || examined == ledger.MaxExamined {
 				out.Next = api.Cursor(last)
 				break
@@ -192,12 +192,12 @@ func (a *Area) masks(c *api.Call, in masksRequest) (masksResponse, error) {
 			examined++
 			last = append(last[:0], cursor...)
 			if in.Status == "" || in.Status == m.Status {
-				used := card.UsageOf(v, m.ID)
+				used := mask.UsageOf(v, m.ID)
 				out.Masks = append(out.Masks, maskOf(&m, &used, now, own.Text))
 			}
 		}
 		c.Examined(examined)
-		out.Total = card.StatsOf(v, user(c)).Cards(in.Status, all)
+		out.Total = mask.StatsOf(v, user(c)).Cards(in.Status, all)
 		return nil
 	})
 	return out, err
@@ -214,6 +214,6 @@ type revokeResponse struct {
 }
 
 func (a *Area) revoke(c *api.Call, in revokeRequest) (revokeResponse, error) {
-	m, err := card.RevokeCard.Submit(c, a.Proposer, card.Subject{ID: in.ID})
+	m, err := mask.RevokeCard.Submit(c, a.Proposer, mask.Subject{ID: in.ID})
 	return revokeResponse{OK: true, RevokedID: m.ID, RevokedAt: api.Time(m.RevokedAt)}, err
 }

@@ -1,7 +1,7 @@
 package qmaskcard
 
 import (
-	"coffer/fsm/card"
+	"coffer/fsm/card/mask"
 	"coffer/fsm/outbox"
 	"coffer/http/api"
 	"coffer/store"
@@ -11,29 +11,29 @@ const revoked = "mask.revoked"
 
 // tellIssued tells an owner of a new mask, as it was then.
 func (a *Area) tellIssued(v *store.View, e outbox.Event) []api.Message {
-	m := card.OfEvent(v, &e)
+	m := mask.OfEvent(v, &e)
 	m.RevokedAt = 0
-	return []api.Message{{User: m.Owner, Type: "mask.created", Data: maskOf(&m, &card.Usage{}, e.At, a.Personal.In(v).Text)}}
+	return []api.Message{{User: m.Owner, Type: "mask.created", Data: maskOf(&m, &mask.Usage{}, e.At, a.Personal.In(v).Text)}}
 }
 
 // tellRevoked tells an owner that a mask has ended.
 func (a *Area) tellRevoked(v *store.View, e outbox.Event) []api.Message {
-	m := card.OfEvent(v, &e)
+	m := mask.OfEvent(v, &e)
 	return []api.Message{{User: m.Owner, Type: revoked, Data: a.endOf(v, &m, e.At)}}
 }
 
-func (a *Area) endOf(v *store.View, m *card.Card, at store.Time) maskView {
-	used := card.UsageOf(v, m.ID)
+func (a *Area) endOf(v *store.View, m *mask.Card, at store.Time) maskView {
+	used := mask.UsageOf(v, m.ID)
 	return maskOf(m, &used, at, a.Personal.In(v).Text)
 }
 
 // tellCharge tells the owner of a mask of a charge, and of the end of the mask if it was
 // for one payment.
 func (a *Area) tellCharge(v *store.View, e outbox.Event) []api.Message {
-	c := card.ChargeOfEvent(v, &e)
+	c := mask.ChargeOfEvent(v, &e)
 	told := []api.Message{{User: c.Owner, Type: "charge." + string(c.Status()), Data: chargeOf(&c, c.Owner, a.Personal.In(v).Text)}}
 	if c.Ended {
-		m, _ := card.Owned(v, c.Owner, c.Card)
+		m, _ := mask.Owned(v, c.Owner, c.Card)
 		told = append(told, api.Message{User: c.Owner, Type: revoked, Data: a.endOf(v, &m, e.At)})
 	}
 	return told

@@ -7,10 +7,10 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/fsm/approval"
-	"coffer/fsm/donation"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
+	"coffer/fsm/product/donation"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/http/personal"

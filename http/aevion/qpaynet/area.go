@@ -11,7 +11,7 @@ import (
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/http/auth"
-	"coffer/http/stripe"
+	"coffer/http/rail/stripe"
 	"coffer/store"
 )
 

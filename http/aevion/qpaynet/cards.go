@@ -7,7 +7,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
-	"coffer/http/stripe"
+	"coffer/http/rail/stripe"
 )
 
 func (a *Area) cardRoutes() []api.Route {

@@ -5,9 +5,9 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
-	"coffer/fsm/limits"
+	"coffer/fsm/identity/kyc"
 	"coffer/fsm/settings"
+	"coffer/fsm/wallet/limits"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/http/personal"

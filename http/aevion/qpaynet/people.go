@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/store"

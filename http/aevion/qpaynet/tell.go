@@ -1,13 +1,13 @@
 package qpaynet
 
 import (
-	"coffer/fsm/card"
-	"coffer/fsm/donation"
+	"coffer/fsm/card/mask"
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
+	"coffer/fsm/product/donation"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
 	"coffer/http/personal"
@@ -23,7 +23,7 @@ func (a *Area) tellers() map[string]api.Teller {
 		"wallet.charged":           a.tellMovement("merchant.charge.success"),
 		"wallet.refunded":          a.tellMovement("refund.issued"),
 		"wallet.passed_on":         a.tellBalances,
-		card.AuthorizedEvent:       a.tellBalances,
+		mask.AuthorizedEvent:       a.tellBalances,
 		"wallet.request_paid":      a.tellRequest(requestPaid),
 		"wallet.request_expired":   a.tellRequest("request.expired"),
 		"wallet.request_cancelled": a.tellRequest("request.cancelled"),

@@ -4,9 +4,9 @@ import (
 	"iter"
 	"strings"
 
-	"coffer/fsm/donation"
-	"coffer/fsm/governance"
 	"coffer/fsm/identity"
+	"coffer/fsm/product/donation"
+	"coffer/fsm/product/governance"
 	"coffer/http/console"
 	"coffer/store"
 )

@@ -1,12 +1,12 @@
 package staff
 
 import (
-	"coffer/fsm/card"
+	"coffer/fsm/card/mask"
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
-	"coffer/fsm/limits"
-	"coffer/fsm/reputation"
+	"coffer/fsm/identity/kyc"
+	"coffer/fsm/identity/reputation"
 	"coffer/fsm/settings"
+	"coffer/fsm/wallet/limits"
 	"coffer/http/aevion/wire"
 	"coffer/http/console"
 	"coffer/store"
@@ -21,7 +21,7 @@ func describeCustomer(v *console.Visit, u *identity.User, page *console.Content)
 	rank := reputation.RankOf(wire.Ladder(v.View), score)
 	page.Aside = append(page.Aside, limitFacts(v, u)...)
 	page.Aside = append(page.Aside, console.F("Reputation", console.Count(score, "point", "points")+", "+rank.ID))
-	if masks, _ := store.Collect(card.Of(v.View, u.ID, true, nil), console.LatestRows); len(masks) > 0 {
+	if masks, _ := store.Collect(mask.Of(v.View, u.ID, true, nil), console.LatestRows); len(masks) > 0 {
 		page.Blocks = append(page.Blocks, maskSection(v, u, masks))
 	}
 }
@@ -41,17 +41,17 @@ func limitFacts(v *console.Visit, u *identity.User) console.Facts {
 }
 
 // maskSection leaves out what is the owner's alone: number, label and merchants.
-func maskSection(v *console.Visit, u *identity.User, masks []card.Card) console.Section {
+func maskSection(v *console.Visit, u *identity.User, masks []mask.Card) console.Section {
 	table := console.Table{Columns: []console.Column{
 		console.Main("Kind"), console.Free("Issued"), console.State("State"), console.Numeric("Charges"), console.Numeric("Declined"), console.Amounts("Left"),
 	}}
 	for _, m := range masks {
-		usage := card.UsageOf(v.View, m.ID)
+		usage := mask.UsageOf(v.View, m.ID)
 		left := usage.Left(&m, v.Now())
 		table.Add(console.Words(m.Terms.Kind), v.Time(m.CreatedAt), console.Words(m.StatusAt(left, v.Now())),
 			console.Number(usage.Charges.Authorized), console.Number(usage.Charges.Declined), console.Amount(left, m.Terms.Currency))
 	}
-	stats := card.StatsOf(v.View, u.ID)
+	stats := mask.StatsOf(v.View, u.ID)
 	return console.Section{
 		Title: "Payment masks", Blocks: []console.Block{table},
 		Note: console.Text("%v of %v active, the newest first", console.Number(stats.Active), console.Number(stats.Cards("", true))),

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"iter"
 
-	"coffer/fsm/donation"
 	"coffer/fsm/identity"
+	"coffer/fsm/product/donation"
 	"coffer/http/console"
 	"coffer/store"
 )

@@ -2,7 +2,7 @@ package staff
 
 import (
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/http/console"

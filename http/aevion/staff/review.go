@@ -4,9 +4,9 @@ import (
 	"iter"
 
 	"coffer/fsm/approval"
-	"coffer/fsm/donation"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/fsm/product/donation"
 	"coffer/http/console"
 	"coffer/store"
 )

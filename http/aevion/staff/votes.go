@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"iter"
 
-	"coffer/fsm/governance"
 	"coffer/fsm/identity"
+	"coffer/fsm/product/governance"
 	"coffer/fsm/settings"
 	"coffer/http/console"
 	"coffer/store"

@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"coffer/fsm/approval"
-	"coffer/fsm/donation"
 	"coffer/fsm/identity"
 	"coffer/fsm/payment"
+	"coffer/fsm/product/donation"
 	"coffer/fsm/wallet"
 	"coffer/http/console"
 )

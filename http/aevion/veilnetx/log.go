@@ -5,7 +5,7 @@ import (
 	"errors"
 
 	"coffer/fsm"
-	"coffer/fsm/checkpoint"
+	"coffer/fsm/audit/checkpoint"
 	"coffer/http/api"
 	"coffer/ledgerchain"
 	"coffer/store"

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/checkpoint"
+	"coffer/fsm/audit/checkpoint"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/settings"

@@ -1,7 +1,7 @@
 package wire
 
 import (
-	"coffer/fsm/reputation"
+	"coffer/fsm/identity/reputation"
 	"coffer/fsm/settings"
 	"coffer/store"
 )

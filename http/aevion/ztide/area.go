@@ -7,7 +7,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/reputation"
+	"coffer/fsm/identity/reputation"
 	"coffer/http/api"
 )
 

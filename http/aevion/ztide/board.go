@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"coffer/fsm"
-	"coffer/fsm/reputation"
+	"coffer/fsm/identity/reputation"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/store"

@@ -8,7 +8,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/reputation"
+	"coffer/fsm/identity/reputation"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/store"

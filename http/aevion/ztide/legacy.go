@@ -1,7 +1,7 @@
 package ztide
 
 import (
-	"coffer/fsm/reputation"
+	"coffer/fsm/identity/reputation"
 	"coffer/fsm/settings"
 	"coffer/http/aevion/wire"
 	"coffer/store"

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sync"
 
-	"coffer/fsm/reputation"
+	"coffer/fsm/identity/reputation"
 	"coffer/fsm/settings"
 	"coffer/store"
 )

@@ -8,7 +8,7 @@ import (
 
 	"github.com/go-json-experiment/json/jsontext"
 
-	"coffer/fsm/reputation"
+	"coffer/fsm/identity/reputation"
 	"coffer/fsm/settings"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"

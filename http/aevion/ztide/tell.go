@@ -3,8 +3,8 @@ package ztide
 import (
 	"slices"
 
+	"coffer/fsm/identity/reputation"
 	"coffer/fsm/outbox"
-	"coffer/fsm/reputation"
 	"coffer/http/api"
 	"coffer/store"
 )

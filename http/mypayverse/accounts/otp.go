@@ -5,8 +5,8 @@ import (
 	"crypto/rand"
 
 	"coffer/fsm"
-	"coffer/fsm/access"
 	"coffer/fsm/identity"
+	"coffer/fsm/identity/access"
 	"coffer/http/api"
 	"coffer/http/mypayverse/wire"
 	"coffer/store"

@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"coffer/fsm"
-	"coffer/fsm/access"
 	"coffer/fsm/identity"
+	"coffer/fsm/identity/access"
 	"coffer/http/api"
 	"coffer/http/mypayverse/wire"
 	"coffer/http/personal"

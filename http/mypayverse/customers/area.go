@@ -6,14 +6,14 @@ import (
 	"errors"
 
 	"coffer/fsm"
-	"coffer/fsm/access"
-	"coffer/fsm/hotwallet"
+	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/custody/treasury"
+	"coffer/fsm/identity/access"
 	"coffer/fsm/settings"
-	"coffer/fsm/treasury"
 	"coffer/http/api"
 	"coffer/http/auth"
-	"coffer/http/evm"
 	"coffer/http/mypayverse/wire"
+	"coffer/http/rail/evm"
 	"coffer/store"
 )
 

@@ -6,13 +6,13 @@ import (
 	"encoding/hex"
 
 	"coffer/fsm"
-	"coffer/fsm/hotwallet"
+	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/custody/treasury"
 	"coffer/fsm/identity"
-	"coffer/fsm/treasury"
 	"coffer/http/api"
-	"coffer/http/evm"
 	"coffer/http/mypayverse/wire"
 	"coffer/http/personal"
+	"coffer/http/rail/evm"
 	"coffer/http/secret"
 	"coffer/store"
 )

@@ -1,10 +1,10 @@
 package customers
 
 import (
-	"coffer/fsm/access"
-	"coffer/fsm/hotwallet"
+	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/custody/treasury"
+	"coffer/fsm/identity/access"
 	"coffer/fsm/outbox"
-	"coffer/fsm/treasury"
 	"coffer/http/api"
 	"coffer/http/mypayverse/wire"
 	"coffer/store"

@@ -4,9 +4,9 @@ import (
 	"net/url"
 	"regexp"
 
-	"coffer/fsm/access"
-	"coffer/fsm/hotwallet"
-	"coffer/fsm/treasury"
+	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/custody/treasury"
+	"coffer/fsm/identity/access"
 	"coffer/http/api"
 	"coffer/http/mypayverse/wire"
 	"coffer/store"

@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"coffer/fsm"
-	"coffer/fsm/access"
-	"coffer/fsm/hotwallet"
-	"coffer/fsm/treasury"
+	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/custody/treasury"
+	"coffer/fsm/identity/access"
 	"coffer/http/api"
 	"coffer/http/egress"
 	"coffer/http/mypayverse/wire"

@@ -5,13 +5,13 @@ package payouts
 import (
 	"time"
 
-	"coffer/fsm/hotwallet"
+	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/custody/treasury"
 	"coffer/fsm/outbox"
 	"coffer/fsm/settings"
-	"coffer/fsm/treasury"
 	"coffer/http/api"
-	"coffer/http/evm"
 	"coffer/http/mypayverse/wire"
+	"coffer/http/rail/evm"
 	"coffer/store"
 )
 

@@ -5,9 +5,9 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/access"
-	"coffer/fsm/hotwallet"
-	"coffer/fsm/treasury"
+	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/custody/treasury"
+	"coffer/fsm/identity/access"
 	"coffer/http/api"
 	"coffer/http/mypayverse/wire"
 	"coffer/store"

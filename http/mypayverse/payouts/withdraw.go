@@ -3,9 +3,9 @@ package payouts
 import (
 	"cmp"
 
-	"coffer/fsm/access"
-	"coffer/fsm/hotwallet"
-	"coffer/fsm/treasury"
+	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/custody/treasury"
+	"coffer/fsm/identity/access"
 	"coffer/http/api"
 	"coffer/http/mypayverse/wire"
 	"coffer/http/personal"

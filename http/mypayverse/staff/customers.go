@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strconv"
 
-	"coffer/fsm/access"
-	"coffer/fsm/hotwallet"
-	"coffer/fsm/treasury"
+	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/custody/treasury"
+	"coffer/fsm/identity/access"
 	"coffer/http/console"
 	"coffer/http/mypayverse/wire"
 	"coffer/store"

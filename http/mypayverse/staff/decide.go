@@ -3,10 +3,10 @@ package staff
 import (
 	"iter"
 
-	"coffer/fsm/access"
-	"coffer/fsm/hotwallet"
+	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/custody/treasury"
 	"coffer/fsm/identity"
-	"coffer/fsm/treasury"
+	"coffer/fsm/identity/access"
 	"coffer/http/console"
 	"coffer/store"
 )

@@ -1,8 +1,8 @@
 package staff
 
 import (
-	"coffer/fsm/hotwallet"
-	"coffer/fsm/treasury"
+	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/custody/treasury"
 	"coffer/http/console"
 	"coffer/store"
 )

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/access"
+	"coffer/fsm/custody/treasury"
 	"coffer/fsm/identity"
-	"coffer/fsm/treasury"
+	"coffer/fsm/identity/access"
 	"coffer/http/auth"
 	"coffer/http/console"
 	"coffer/http/mypayverse/wire"

@@ -3,9 +3,9 @@ package staff
 import (
 	"strings"
 
-	"coffer/fsm/access"
-	"coffer/fsm/hotwallet"
-	"coffer/fsm/treasury"
+	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/custody/treasury"
+	"coffer/fsm/identity/access"
 	"coffer/http/console"
 	"coffer/http/mypayverse/wire"
 	"coffer/store"

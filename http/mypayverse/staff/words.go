@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"coffer/fsm/custody"
-	"coffer/fsm/hotwallet"
+	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/custody/treasury"
 	"coffer/fsm/identity"
-	"coffer/fsm/treasury"
 	"coffer/http/console"
 	"coffer/store"
 )

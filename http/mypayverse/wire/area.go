@@ -5,8 +5,8 @@ package wire
 import (
 	"slices"
 
-	"coffer/fsm/access"
 	"coffer/fsm/identity"
+	"coffer/fsm/identity/access"
 	"coffer/http/api"
 )
 

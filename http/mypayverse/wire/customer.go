@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"coffer/fsm"
-	"coffer/fsm/access"
+	"coffer/fsm/identity/access"
 	"coffer/http/api"
 	"coffer/store"
 )

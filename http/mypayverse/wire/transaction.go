@@ -2,8 +2,8 @@ package wire
 
 import (
 	"coffer/fsm/custody"
-	"coffer/fsm/hotwallet"
-	"coffer/fsm/treasury"
+	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/custody/treasury"
 	"coffer/http/api"
 	"coffer/store"
 )

@@ -7,8 +7,8 @@ import (
 
 	"github.com/go-json-experiment/json"
 
-	"coffer/fsm/address"
-	"coffer/fsm/hotwallet"
+	"coffer/fsm/custody/address"
+	"coffer/fsm/custody/hotwallet"
 	"coffer/http/api"
 )
 

@@ -3,7 +3,7 @@
 package inquiry
 
 import (
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/qash/wire"

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"testing"
 
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
 	"coffer/store"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"coffer/fsm/file"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/qash/wire"

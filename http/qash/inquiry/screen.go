@@ -9,7 +9,7 @@ import (
 	"reflect"
 
 	"coffer/fsm/file"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
 	"coffer/http/api"
 	"coffer/store"
 )

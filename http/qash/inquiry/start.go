@@ -3,7 +3,7 @@ package inquiry
 import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/qash/wire"

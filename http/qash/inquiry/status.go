@@ -2,7 +2,7 @@ package inquiry
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
 	"coffer/fsm/outbox"
 	"coffer/http/api"
 	"coffer/http/qash/wire"

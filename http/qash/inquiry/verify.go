@@ -5,7 +5,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/file"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
 	"coffer/http/api"
 	"coffer/http/page"
 	"coffer/http/personal"

@@ -8,7 +8,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/payment"
-	"coffer/fsm/settlement"
+	"coffer/fsm/payment/settlement"
 	"coffer/http/console"
 	"coffer/http/personal"
 	"coffer/store"

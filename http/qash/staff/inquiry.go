@@ -6,7 +6,7 @@ import (
 	"net/url"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
 	"coffer/http/api"
 	"coffer/http/console"
 	"coffer/http/personal"

@@ -7,7 +7,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
-	"coffer/fsm/settlement"
+	"coffer/fsm/payment/settlement"
 	"coffer/http/auth"
 	"coffer/http/console"
 	"coffer/store"

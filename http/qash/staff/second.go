@@ -6,7 +6,7 @@ import (
 	"coffer/fsm/approval"
 	"coffer/fsm/identity"
 	"coffer/fsm/payment"
-	"coffer/fsm/settlement"
+	"coffer/fsm/payment/settlement"
 	"coffer/http/console"
 	"coffer/http/qash/operator"
 	"coffer/store"

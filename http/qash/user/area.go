@@ -2,10 +2,10 @@
 package user
 
 import (
-	"coffer/fsm/exchange"
 	"coffer/fsm/payment"
+	"coffer/fsm/payment/exchange"
+	"coffer/fsm/payment/settlement"
 	"coffer/fsm/settings"
-	"coffer/fsm/settlement"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
 	"coffer/http/auth"

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"net/http"
 
-	"coffer/fsm/exchange"
 	"coffer/fsm/ledger"
+	"coffer/fsm/payment/exchange"
 	"coffer/http/api"
 	"coffer/http/qash/wire"
 	"coffer/store"

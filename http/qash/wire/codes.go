@@ -5,13 +5,13 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/approval"
-	"coffer/fsm/exchange"
 	"coffer/fsm/file"
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
-	"coffer/fsm/settlement"
+	"coffer/fsm/payment/exchange"
+	"coffer/fsm/payment/settlement"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
 )

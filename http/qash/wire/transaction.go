@@ -1,10 +1,10 @@
 package wire
 
 import (
-	"coffer/fsm/exchange"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
-	"coffer/fsm/settlement"
+	"coffer/fsm/payment/exchange"
+	"coffer/fsm/payment/settlement"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
 	"coffer/http/personal"

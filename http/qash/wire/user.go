@@ -2,7 +2,7 @@ package wire
 
 import (
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/store"

@@ -1,8 +1,8 @@
 package access
 
 import (
-	"coffer/fsm/client"
 	"coffer/fsm/identity"
+	"coffer/fsm/identity/client"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"

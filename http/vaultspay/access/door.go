@@ -9,8 +9,8 @@ import (
 	"slices"
 
 	"coffer/fsm"
-	"coffer/fsm/client"
 	"coffer/fsm/identity"
+	"coffer/fsm/identity/client"
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"

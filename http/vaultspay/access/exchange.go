@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"coffer/fsm"
-	"coffer/fsm/client"
 	"coffer/fsm/identity"
+	"coffer/fsm/identity/client"
 	"coffer/http/api"
 	"coffer/http/vaultspay/session"
 	"coffer/http/vaultspay/wire"

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"strings"
 
-	"coffer/fsm/client"
 	"coffer/fsm/identity"
+	"coffer/fsm/identity/client"
 	"coffer/http/api"
 	"coffer/http/secret"
 	"coffer/http/vaultspay/wire"

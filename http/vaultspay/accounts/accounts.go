@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"coffer/fsm"
-	"coffer/fsm/account"
-	"coffer/fsm/holder"
+	"coffer/fsm/identity/holder"
 	"coffer/fsm/ledger"
+	"coffer/fsm/wallet/account"
 	"coffer/http/api"
 	"coffer/http/secret"
 	"coffer/http/vaultspay/wire"

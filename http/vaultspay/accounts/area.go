@@ -3,8 +3,8 @@
 package accounts
 
 import (
-	"coffer/fsm/account"
-	"coffer/fsm/holder"
+	"coffer/fsm/identity/holder"
+	"coffer/fsm/wallet/account"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"

@@ -3,8 +3,8 @@ package accounts
 import (
 	"slices"
 
-	"coffer/fsm/account"
 	"coffer/fsm/ledger"
+	"coffer/fsm/wallet/account"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"

@@ -2,8 +2,8 @@ package accounts
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/account"
 	"coffer/fsm/ledger"
+	"coffer/fsm/wallet/account"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/vaultspay/wire"

@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/account"
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
+	"coffer/fsm/wallet/account"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"

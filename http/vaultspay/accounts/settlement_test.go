@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"testing"
 
-	"coffer/fsm/account"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/wallet/account"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
 )

@@ -3,9 +3,9 @@ package accounts
 import (
 	"cmp"
 
-	"coffer/fsm/account"
-	"coffer/fsm/issuing"
+	"coffer/fsm/card/issuing"
 	"coffer/fsm/ledger"
+	"coffer/fsm/wallet/account"
 	"coffer/http/personal"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"coffer/fsm"
-	"coffer/fsm/account"
-	"coffer/fsm/issuing"
+	"coffer/fsm/card/issuing"
+	"coffer/fsm/wallet/account"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"

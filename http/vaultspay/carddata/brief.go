@@ -1,6 +1,6 @@
 package carddata
 
-import "coffer/fsm/issuing"
+import "coffer/fsm/card/issuing"
 
 // Brief is a card as webhooks show it.
 type Brief struct {

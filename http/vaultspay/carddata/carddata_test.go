@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/fsm/issuing"
+	"coffer/fsm/card/issuing"
 	"coffer/http/secret"
 )
 

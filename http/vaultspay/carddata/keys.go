@@ -11,7 +11,7 @@ import (
 	"fmt"
 	"time"
 
-	"coffer/fsm/issuing"
+	"coffer/fsm/card/issuing"
 	"coffer/http/personal"
 	"coffer/http/secret"
 	"coffer/store"

@@ -5,9 +5,9 @@ import (
 	"encoding/binary"
 	"fmt"
 
-	"coffer/fsm/account"
-	"coffer/fsm/issuing"
+	"coffer/fsm/card/issuing"
 	"coffer/fsm/settings"
+	"coffer/fsm/wallet/account"
 	"coffer/http/secret"
 	"coffer/store"
 )

@@ -3,7 +3,7 @@ package carddata
 import (
 	"strings"
 
-	"coffer/fsm/issuing"
+	"coffer/fsm/card/issuing"
 	"coffer/http/secret"
 	"coffer/store"
 )

@@ -3,8 +3,8 @@ package cards
 import (
 	"encoding/json"
 
-	"coffer/fsm/holder"
-	"coffer/fsm/issuing"
+	"coffer/fsm/card/issuing"
+	"coffer/fsm/identity/holder"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/vaultspay/atlas"

@@ -1,7 +1,7 @@
 package cards
 
 import (
-	"coffer/fsm/issuing"
+	"coffer/fsm/card/issuing"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/vaultspay/wire"

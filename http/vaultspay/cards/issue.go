@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"coffer/fsm"
-	"coffer/fsm/holder"
-	"coffer/fsm/issuing"
+	"coffer/fsm/card/issuing"
+	"coffer/fsm/identity/holder"
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/personal"

@@ -2,7 +2,7 @@ package cards
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/issuing"
+	"coffer/fsm/card/issuing"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 )

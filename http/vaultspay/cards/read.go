@@ -4,10 +4,10 @@ import (
 	"cmp"
 
 	"coffer/fsm"
-	"coffer/fsm/account"
-	"coffer/fsm/holder"
-	"coffer/fsm/issuing"
+	"coffer/fsm/card/issuing"
+	"coffer/fsm/identity/holder"
 	"coffer/fsm/serial"
+	"coffer/fsm/wallet/account"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"

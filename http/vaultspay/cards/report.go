@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"coffer/fsm"
-	"coffer/fsm/issuing"
+	"coffer/fsm/card/issuing"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 )

@@ -3,7 +3,7 @@ package cards
 import (
 	"fmt"
 
-	"coffer/fsm/issuing"
+	"coffer/fsm/card/issuing"
 	"coffer/http/api"
 	"coffer/http/vaultspay/carddata"
 	"coffer/http/vaultspay/wire"

@@ -3,7 +3,7 @@ package cards
 import (
 	"strings"
 
-	"coffer/fsm/issuing"
+	"coffer/fsm/card/issuing"
 	"coffer/fsm/outbox"
 	"coffer/http/api"
 	"coffer/http/vaultspay/carddata"

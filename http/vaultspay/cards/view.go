@@ -3,9 +3,9 @@ package cards
 import (
 	"strings"
 
-	"coffer/fsm/account"
-	"coffer/fsm/holder"
-	"coffer/fsm/issuing"
+	"coffer/fsm/card/issuing"
+	"coffer/fsm/identity/holder"
+	"coffer/fsm/wallet/account"
 	"coffer/http/personal"
 	"coffer/http/vaultspay/person"
 	"coffer/http/vaultspay/wire"

@@ -3,12 +3,12 @@ package disputes
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/account"
-	"coffer/fsm/clearing"
-	"coffer/fsm/holder"
-	"coffer/fsm/issuing"
+	"coffer/fsm/card/clearing"
+	"coffer/fsm/card/issuing"
+	"coffer/fsm/identity/holder"
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
+	"coffer/fsm/wallet/account"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"

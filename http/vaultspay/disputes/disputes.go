@@ -3,11 +3,11 @@ package disputes
 import (
 	"cmp"
 
-	"coffer/fsm/account"
-	"coffer/fsm/clearing"
-	"coffer/fsm/holder"
-	"coffer/fsm/issuing"
+	"coffer/fsm/card/clearing"
+	"coffer/fsm/card/issuing"
+	"coffer/fsm/identity/holder"
 	"coffer/fsm/ledger"
+	"coffer/fsm/wallet/account"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"

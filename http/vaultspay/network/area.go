@@ -3,9 +3,9 @@ package network
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/account"
-	"coffer/fsm/clearing"
+	"coffer/fsm/card/clearing"
 	"coffer/fsm/ledger"
+	"coffer/fsm/wallet/account"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 )

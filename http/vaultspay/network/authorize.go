@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"math/rand/v2"
 
-	"coffer/fsm/account"
-	"coffer/fsm/clearing"
+	"coffer/fsm/card/clearing"
 	"coffer/fsm/ledger"
+	"coffer/fsm/wallet/account"
 	"coffer/http/api"
 	"coffer/http/vaultspay/carddata"
 	"coffer/http/vaultspay/wire"

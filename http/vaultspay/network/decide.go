@@ -4,10 +4,10 @@ import (
 	"fmt"
 
 	"coffer/fsm"
-	"coffer/fsm/account"
-	"coffer/fsm/clearing"
-	"coffer/fsm/issuing"
+	"coffer/fsm/card/clearing"
+	"coffer/fsm/card/issuing"
 	"coffer/fsm/ledger"
+	"coffer/fsm/wallet/account"
 	"coffer/http/api"
 	"coffer/http/vaultspay/carddata"
 	"coffer/http/vaultspay/webhooks/decision"

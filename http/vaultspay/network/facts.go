@@ -2,7 +2,7 @@ package network
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/clearing"
+	"coffer/fsm/card/clearing"
 	"coffer/fsm/ledger"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"

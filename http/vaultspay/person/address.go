@@ -1,7 +1,7 @@
 package person
 
 import (
-	"coffer/fsm/holder"
+	"coffer/fsm/identity/holder"
 	"coffer/http/api"
 	"coffer/http/vaultspay/atlas"
 )

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 
-	"coffer/fsm/holder"
+	"coffer/fsm/identity/holder"
 	"coffer/http/vaultspay/wire"
 )
 

@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"coffer/fsm/holder"
+	"coffer/fsm/identity/holder"
 	"coffer/http/secret"
 )
 

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"coffer/fsm/holder"
 	"coffer/fsm/identity"
+	"coffer/fsm/identity/holder"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
 )

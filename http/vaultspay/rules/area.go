@@ -3,9 +3,9 @@ package rules
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/clearing"
-	"coffer/fsm/holder"
-	"coffer/fsm/issuing"
+	"coffer/fsm/card/clearing"
+	"coffer/fsm/card/issuing"
+	"coffer/fsm/identity/holder"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"

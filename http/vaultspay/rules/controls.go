@@ -1,8 +1,8 @@
 package rules
 
 import (
-	"coffer/fsm/clearing"
-	"coffer/fsm/issuing"
+	"coffer/fsm/card/clearing"
+	"coffer/fsm/card/issuing"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"

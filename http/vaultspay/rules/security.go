@@ -1,9 +1,9 @@
 package rules
 
 import (
-	"coffer/fsm/account"
-	"coffer/fsm/clearing"
-	"coffer/fsm/issuing"
+	"coffer/fsm/card/clearing"
+	"coffer/fsm/card/issuing"
+	"coffer/fsm/wallet/account"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"coffer/fsm/holder"
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/holder"
+	"coffer/fsm/identity/kyc"
 	"coffer/http/api"
 	"coffer/http/console"
 	"coffer/http/personal"

@@ -3,11 +3,11 @@ package staff
 import (
 	"strings"
 
-	"coffer/fsm/account"
-	"coffer/fsm/clearing"
-	"coffer/fsm/client"
-	"coffer/fsm/issuing"
+	"coffer/fsm/card/clearing"
+	"coffer/fsm/card/issuing"
+	"coffer/fsm/identity/client"
 	"coffer/fsm/outbox"
+	"coffer/fsm/wallet/account"
 	"coffer/http/console"
 )
 

@@ -1,9 +1,9 @@
 package staff
 
 import (
-	"coffer/fsm/account"
-	"coffer/fsm/issuing"
+	"coffer/fsm/card/issuing"
 	"coffer/fsm/serial"
+	"coffer/fsm/wallet/account"
 	"coffer/http/console"
 )
 

@@ -1,12 +1,12 @@
 package staff
 
 import (
-	"coffer/fsm/account"
-	"coffer/fsm/holder"
+	"coffer/fsm/card/issuing"
 	"coffer/fsm/identity"
-	"coffer/fsm/issuing"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/holder"
+	"coffer/fsm/identity/kyc"
 	"coffer/fsm/wallet"
+	"coffer/fsm/wallet/account"
 	"coffer/http/console"
 	"coffer/http/personal"
 	"coffer/http/vaultspay/person"

@@ -1,7 +1,7 @@
 package staff
 
 import (
-	"coffer/fsm/clearing"
+	"coffer/fsm/card/clearing"
 	"coffer/http/console"
 )
 

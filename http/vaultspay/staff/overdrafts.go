@@ -3,7 +3,7 @@ package staff
 import (
 	"iter"
 
-	"coffer/fsm/account"
+	"coffer/fsm/wallet/account"
 	"coffer/http/console"
 	"coffer/store"
 )

@@ -3,7 +3,7 @@ package staff
 import (
 	"time"
 
-	"coffer/fsm/account"
+	"coffer/fsm/wallet/account"
 	"coffer/http/api"
 	"coffer/http/console"
 	"coffer/store"

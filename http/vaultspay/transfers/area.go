@@ -3,13 +3,13 @@
 package transfers
 
 import (
-	"coffer/fsm/account"
-	"coffer/fsm/holder"
+	"coffer/fsm/identity/holder"
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
-	"coffer/fsm/transfer"
+	"coffer/fsm/payment/transfer"
 	"coffer/fsm/wallet"
+	"coffer/fsm/wallet/account"
 	"coffer/http/api"
 	"coffer/http/secret"
 	"coffer/http/vaultspay/wire"

@@ -4,9 +4,9 @@ import (
 	"context"
 
 	"coffer/fsm"
-	"coffer/fsm/holder"
+	"coffer/fsm/identity/holder"
 	"coffer/fsm/payment"
-	"coffer/fsm/transfer"
+	"coffer/fsm/payment/transfer"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/secret"

@@ -5,7 +5,7 @@ import (
 
 	"coffer/fsm/approval"
 	"coffer/fsm/ledger"
-	"coffer/fsm/transfer"
+	"coffer/fsm/payment/transfer"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"

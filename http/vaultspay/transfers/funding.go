@@ -1,9 +1,9 @@
 package transfers
 
 import (
-	"coffer/fsm/account"
 	"coffer/fsm/ledger"
-	"coffer/fsm/transfer"
+	"coffer/fsm/payment/transfer"
+	"coffer/fsm/wallet/account"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"

@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"coffer/fsm"
-	"coffer/fsm/account"
 	"coffer/fsm/payment"
 	"coffer/fsm/settings"
+	"coffer/fsm/wallet/account"
 	"coffer/http/api"
 	"coffer/http/vaultspay/iban"
 	"coffer/http/vaultspay/wire"

@@ -5,8 +5,8 @@ import (
 	"iter"
 
 	"coffer/fsm/file"
-	"coffer/fsm/holder"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/holder"
+	"coffer/fsm/identity/kyc"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/secret"

@@ -3,7 +3,7 @@ package users
 import (
 	"cmp"
 
-	"coffer/fsm/holder"
+	"coffer/fsm/identity/holder"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/secret"

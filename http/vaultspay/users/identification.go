@@ -7,9 +7,9 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/file"
-	"coffer/fsm/holder"
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/holder"
+	"coffer/fsm/identity/kyc"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/secret"

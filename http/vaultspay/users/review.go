@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"coffer/fsm"
-	"coffer/fsm/holder"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/holder"
+	"coffer/fsm/identity/kyc"
 	"coffer/fsm/outbox"
 	"coffer/http/api"
 	"coffer/http/vaultspay/person"

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"coffer/fsm"
-	"coffer/fsm/holder"
+	"coffer/fsm/identity/holder"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/vaultspay/person"

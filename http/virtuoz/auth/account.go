@@ -5,9 +5,9 @@ import (
 	"net/http"
 	"regexp"
 
-	"coffer/fsm/funds"
 	"coffer/fsm/identity"
-	"coffer/fsm/member"
+	"coffer/fsm/identity/member"
+	"coffer/fsm/wallet/funds"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/virtuoz/wire"

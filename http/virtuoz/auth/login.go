@@ -7,7 +7,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/member"
+	"coffer/fsm/identity/member"
 	"coffer/http/api"
 	"coffer/http/auth"
 	"coffer/store"

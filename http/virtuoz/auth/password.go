@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/member"
+	"coffer/fsm/identity/member"
 	"coffer/http/api"
 	"coffer/http/auth"
 	"coffer/http/secret"

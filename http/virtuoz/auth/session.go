@@ -9,7 +9,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/member"
+	"coffer/fsm/identity/member"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

@@ -1,7 +1,7 @@
 package auth
 
 import (
-	"coffer/fsm/member"
+	"coffer/fsm/identity/member"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

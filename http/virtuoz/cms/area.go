@@ -5,8 +5,8 @@ import (
 	"net/http"
 	"slices"
 
-	"coffer/fsm/content"
-	"coffer/fsm/platform"
+	"coffer/fsm/product/content"
+	"coffer/fsm/product/platform"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 )

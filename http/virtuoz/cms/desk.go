@@ -3,9 +3,9 @@ package cms
 import (
 	"net/http"
 
-	"coffer/fsm/content"
-	"coffer/fsm/platform"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/content"
+	"coffer/fsm/product/platform"
 	"coffer/http/api"
 	"coffer/http/markdown"
 )

@@ -1,7 +1,7 @@
 package cms
 
 import (
-	"coffer/fsm/content"
+	"coffer/fsm/product/content"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

@@ -4,7 +4,7 @@ import (
 	"net/url"
 	"strings"
 
-	"coffer/fsm/content"
+	"coffer/fsm/product/content"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 )

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"coffer/fsm"
-	"coffer/fsm/content"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/content"
 	"coffer/http/api"
 	"coffer/http/markdown"
 	"coffer/http/personal"

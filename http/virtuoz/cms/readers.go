@@ -2,7 +2,7 @@ package cms
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/content"
+	"coffer/fsm/product/content"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

@@ -6,7 +6,7 @@ import (
 	"html/template"
 	"net/http"
 
-	"coffer/fsm/content"
+	"coffer/fsm/product/content"
 	"coffer/http/api"
 	"coffer/http/markdown"
 	"coffer/http/page"

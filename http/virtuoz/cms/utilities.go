@@ -4,9 +4,9 @@ import (
 	"encoding/json"
 
 	"coffer/fsm"
-	"coffer/fsm/content"
-	"coffer/fsm/platform"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/content"
+	"coffer/fsm/product/platform"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

@@ -4,8 +4,8 @@ package compliance
 import (
 	"net/http"
 
-	"coffer/fsm/compliance"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/compliance"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 )

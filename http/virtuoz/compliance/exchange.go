@@ -5,8 +5,8 @@ import (
 	"net/http"
 	"slices"
 
-	"coffer/fsm/asset"
-	"coffer/fsm/compliance"
+	"coffer/fsm/money/asset"
+	"coffer/fsm/product/compliance"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/secret"

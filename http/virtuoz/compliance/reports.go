@@ -1,7 +1,7 @@
 package compliance
 
 import (
-	"coffer/fsm/compliance"
+	"coffer/fsm/product/compliance"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

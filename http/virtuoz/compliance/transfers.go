@@ -1,8 +1,8 @@
 package compliance
 
 import (
-	"coffer/fsm/asset"
-	"coffer/fsm/compliance"
+	"coffer/fsm/money/asset"
+	"coffer/fsm/product/compliance"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/virtuoz/wire"

@@ -4,7 +4,7 @@ import (
 	"net/http"
 
 	"coffer/fsm/custody"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
 	"coffer/http/api"
 	"coffer/store"
 )

@@ -7,9 +7,9 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/custody"
-	"coffer/fsm/funds"
 	"coffer/fsm/identity"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/wallet/funds"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 )

@@ -3,7 +3,7 @@ package custody
 import (
 	"coffer/fsm/custody"
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
 	"coffer/http/api"
 	"coffer/http/personal"

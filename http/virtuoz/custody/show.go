@@ -5,7 +5,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/custody"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/secret"

@@ -6,7 +6,7 @@ import (
 
 	"coffer/fsm/custody"
 	"coffer/fsm/identity"
-	"coffer/fsm/member"
+	"coffer/fsm/identity/member"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"coffer/fsm"
-	"coffer/fsm/escrow"
 	"coffer/fsm/file"
+	"coffer/fsm/product/escrow"
 	"coffer/http/api"
 	"coffer/http/secret"
 	"coffer/http/virtuoz/wire"

@@ -4,8 +4,8 @@ import (
 	"net/http"
 
 	"coffer/fsm"
-	"coffer/fsm/escrow"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/escrow"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/virtuoz/wire"

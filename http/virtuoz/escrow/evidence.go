@@ -8,10 +8,10 @@ import (
 	"net/http"
 	"unicode/utf8"
 
-	"coffer/fsm/escrow"
 	"coffer/fsm/file"
 	"coffer/fsm/identity"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/escrow"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/virtuoz/wire"

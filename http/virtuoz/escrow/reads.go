@@ -4,8 +4,8 @@ import (
 	"encoding/binary"
 	"strings"
 
-	"coffer/fsm/escrow"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/escrow"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/virtuoz/events"

@@ -2,7 +2,7 @@ package escrow
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/escrow"
+	"coffer/fsm/product/escrow"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

@@ -4,7 +4,7 @@ package events
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 )

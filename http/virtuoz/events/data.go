@@ -3,8 +3,8 @@ package events
 import (
 	"strconv"
 
-	"coffer/fsm/history"
 	"coffer/fsm/ledger"
+	"coffer/fsm/outbox/history"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/ledgerchain"

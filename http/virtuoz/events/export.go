@@ -4,8 +4,8 @@ import (
 	"encoding/binary"
 
 	"coffer/fsm"
-	"coffer/fsm/history"
 	"coffer/fsm/ledger"
+	"coffer/fsm/outbox/history"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

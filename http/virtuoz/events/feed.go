@@ -6,8 +6,8 @@ import (
 	"strconv"
 
 	"coffer/fsm"
-	"coffer/fsm/history"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/outbox/history"
 	"coffer/store"
 )
 

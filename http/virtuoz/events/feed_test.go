@@ -7,12 +7,12 @@ import (
 	"testing"
 
 	"coffer/fsm"
-	"coffer/fsm/escrow"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
-	"coffer/fsm/funds"
-	"coffer/fsm/member"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/member"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/escrow"
+	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
 

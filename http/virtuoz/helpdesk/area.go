@@ -5,8 +5,8 @@ import (
 	"net/http"
 
 	"coffer/fsm"
-	"coffer/fsm/rbac"
-	"coffer/fsm/ticket"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/ticket"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 )

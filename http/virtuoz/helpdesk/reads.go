@@ -2,8 +2,8 @@ package helpdesk
 
 import (
 	"coffer/fsm/identity"
-	"coffer/fsm/rbac"
-	"coffer/fsm/ticket"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/ticket"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/virtuoz/wire"

@@ -1,7 +1,7 @@
 package helpdesk
 
 import (
-	"coffer/fsm/ticket"
+	"coffer/fsm/product/ticket"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

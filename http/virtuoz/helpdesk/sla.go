@@ -3,7 +3,7 @@ package helpdesk
 import (
 	"cmp"
 
-	"coffer/fsm/ticket"
+	"coffer/fsm/product/ticket"
 	"coffer/http/api"
 	"coffer/store"
 )

@@ -4,8 +4,8 @@ import (
 	"cmp"
 
 	"coffer/fsm"
-	"coffer/fsm/history"
-	"coffer/fsm/ticket"
+	"coffer/fsm/outbox/history"
+	"coffer/fsm/product/ticket"
 	"coffer/http/api"
 	"coffer/http/secret"
 	"coffer/http/virtuoz/events"

@@ -6,10 +6,10 @@ import (
 	"net/http"
 
 	"coffer/fsm"
-	"coffer/fsm/compliance"
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/kyc"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/compliance"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 )

@@ -4,10 +4,10 @@ import (
 	"errors"
 	"slices"
 
-	"coffer/fsm/compliance"
 	"coffer/fsm/file"
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
+	"coffer/fsm/product/compliance"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/virtuoz/wire"

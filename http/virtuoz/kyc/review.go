@@ -1,9 +1,9 @@
 package kyc
 
 import (
-	"coffer/fsm/compliance"
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
+	"coffer/fsm/product/compliance"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/virtuoz/wire"

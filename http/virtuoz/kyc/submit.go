@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"strings"
 
-	"coffer/fsm/compliance"
 	"coffer/fsm/file"
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
+	"coffer/fsm/identity/kyc"
+	"coffer/fsm/product/compliance"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/store"

@@ -4,10 +4,10 @@ package platform
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/asset"
+	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
-	"coffer/fsm/platform"
-	"coffer/fsm/rbac"
+	"coffer/fsm/money/asset"
+	"coffer/fsm/product/platform"
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"

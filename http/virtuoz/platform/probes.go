@@ -7,7 +7,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/custody"
-	"coffer/fsm/platform"
+	"coffer/fsm/product/platform"
 	"coffer/http/api"
 	"coffer/store"
 )

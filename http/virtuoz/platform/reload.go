@@ -4,8 +4,8 @@ import (
 	"net/http"
 
 	"coffer/fsm"
-	"coffer/fsm/platform"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/platform"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

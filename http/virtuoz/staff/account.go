@@ -3,8 +3,8 @@ package staff
 import (
 	"iter"
 
-	"coffer/fsm/member"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/member"
+	"coffer/fsm/identity/rbac"
 	"coffer/http/console"
 	"coffer/store"
 )

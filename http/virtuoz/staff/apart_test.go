@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
 	"coffer/http/aevion"
 	"coffer/http/api"
 	"coffer/http/console"

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"coffer/fsm/asset"
 	"coffer/fsm/custody"
+	"coffer/fsm/money/asset"
 	"coffer/http/console"
 	"coffer/store"
 )

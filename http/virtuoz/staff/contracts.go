@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"iter"
 
-	"coffer/fsm/asset"
-	"coffer/fsm/escrow"
+	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
-	"coffer/fsm/rbac"
+	"coffer/fsm/money/asset"
+	"coffer/fsm/product/escrow"
 	"coffer/http/console"
 	"coffer/store"
 )

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/fsm/address"
-	"coffer/fsm/rbac"
+	"coffer/fsm/custody/address"
+	"coffer/fsm/identity/rbac"
 	"coffer/fsm/settings"
 	"coffer/http/page/pagetest"
 	"coffer/node"

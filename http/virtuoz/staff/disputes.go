@@ -3,9 +3,9 @@ package staff
 import (
 	"cmp"
 
-	"coffer/fsm/asset"
-	"coffer/fsm/escrow"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/money/asset"
+	"coffer/fsm/product/escrow"
 	"coffer/http/console"
 	"coffer/store"
 )

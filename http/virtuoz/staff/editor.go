@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"coffer/fsm/content"
-	"coffer/fsm/platform"
+	"coffer/fsm/product/content"
+	"coffer/fsm/product/platform"
 	"coffer/http/api"
 	"coffer/http/console"
 	"coffer/http/markdown"

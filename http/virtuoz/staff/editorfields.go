@@ -3,7 +3,7 @@ package staff
 import (
 	"fmt"
 
-	"coffer/fsm/content"
+	"coffer/fsm/product/content"
 	"coffer/http/console"
 )
 

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"coffer/fsm/member"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/member"
+	"coffer/fsm/identity/rbac"
 	"coffer/http/api"
 	"coffer/http/console"
 	"coffer/store"

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
 	"coffer/http/page/pagetest"
 	"coffer/http/secret"
 )

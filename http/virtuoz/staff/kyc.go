@@ -5,8 +5,8 @@ import (
 	"iter"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/kyc"
+	"coffer/fsm/identity/rbac"
 	"coffer/http/console"
 	kycapi "coffer/http/virtuoz/kyc"
 	"coffer/store"

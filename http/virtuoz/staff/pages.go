@@ -9,9 +9,9 @@ import (
 	"strconv"
 	"strings"
 
-	"coffer/fsm/content"
 	"coffer/fsm/identity"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/content"
 	"coffer/http/api"
 	"coffer/http/console"
 	"coffer/http/virtuoz/wire"

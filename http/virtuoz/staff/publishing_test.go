@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
 	"coffer/http/page/pagetest"
 )
 

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
-	"coffer/fsm/compliance"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/compliance"
 	"coffer/http/console"
 	"coffer/store"
 )

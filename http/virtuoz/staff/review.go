@@ -3,9 +3,9 @@ package staff
 import (
 	"slices"
 
-	"coffer/fsm/asset"
-	"coffer/fsm/funds"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/money/asset"
+	"coffer/fsm/wallet/funds"
 	"coffer/http/console"
 	"coffer/store"
 )

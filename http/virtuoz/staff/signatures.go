@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"coffer/fsm/custody"
-	"coffer/fsm/funds"
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/kyc"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/wallet/funds"
 	"coffer/http/console"
 )
 

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"iter"
 
-	"coffer/fsm/content"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/content"
 	"coffer/http/console"
 	"coffer/store"
 )

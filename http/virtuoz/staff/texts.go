@@ -6,8 +6,8 @@ import (
 	"iter"
 	"strconv"
 
-	"coffer/fsm/content"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/content"
 	"coffer/http/console"
 	"coffer/http/markdown"
 	"coffer/store"

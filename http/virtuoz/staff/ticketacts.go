@@ -1,9 +1,9 @@
 package staff
 
 import (
-	"coffer/fsm/member"
-	"coffer/fsm/rbac"
-	"coffer/fsm/ticket"
+	"coffer/fsm/identity/member"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/ticket"
 	"coffer/http/console"
 )
 

@@ -4,8 +4,8 @@ import (
 	"iter"
 	"slices"
 
-	"coffer/fsm/rbac"
-	"coffer/fsm/ticket"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/product/ticket"
 	"coffer/http/console"
 	"coffer/store"
 )

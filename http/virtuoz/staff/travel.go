@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"coffer/fsm/asset"
-	"coffer/fsm/compliance"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/money/asset"
+	"coffer/fsm/product/compliance"
 	"coffer/http/console"
 	complianceapi "coffer/http/virtuoz/compliance"
 	"coffer/store"

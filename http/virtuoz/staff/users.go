@@ -1,11 +1,11 @@
 package staff
 
 import (
-	"coffer/fsm/funds"
 	"coffer/fsm/identity"
-	"coffer/fsm/kyc"
-	"coffer/fsm/member"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/kyc"
+	"coffer/fsm/identity/member"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/wallet/funds"
 	"coffer/http/console"
 	"coffer/store"
 )

@@ -5,7 +5,7 @@ import (
 	"iter"
 
 	"coffer/fsm/custody"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
 	"coffer/http/console"
 	"coffer/http/personal"
 	custodyapi "coffer/http/virtuoz/custody"

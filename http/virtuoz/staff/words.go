@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"coffer/fsm/approval"
-	"coffer/fsm/asset"
 	"coffer/fsm/identity"
+	"coffer/fsm/money/asset"
 	"coffer/http/console"
 	"coffer/store"
 )

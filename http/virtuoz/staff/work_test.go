@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
 	"coffer/http/page/pagetest"
 )
 

@@ -7,8 +7,8 @@ import (
 	"net/http"
 
 	"coffer/fsm"
-	"coffer/fsm/funds"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/wallet/funds"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/virtuoz/wire"

@@ -1,8 +1,8 @@
 package transactions
 
 import (
-	"coffer/fsm/funds"
-	"coffer/fsm/member"
+	"coffer/fsm/identity/member"
+	"coffer/fsm/wallet/funds"
 	"coffer/http/api"
 	"coffer/http/secret"
 	"coffer/http/virtuoz/wire"

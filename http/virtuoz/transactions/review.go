@@ -4,8 +4,8 @@ import (
 	"cmp"
 
 	"coffer/fsm"
-	"coffer/fsm/funds"
 	"coffer/fsm/ledger"
+	"coffer/fsm/wallet/funds"
 	"coffer/http/api"
 	"coffer/http/secret"
 	"coffer/http/virtuoz/wire"

@@ -3,9 +3,9 @@ package transactions
 import (
 	"cmp"
 
-	"coffer/fsm/funds"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
+	"coffer/fsm/wallet/funds"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wallet"
 	"coffer/http/virtuoz/wire"

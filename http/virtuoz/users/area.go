@@ -4,8 +4,8 @@ package users
 import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/member"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/member"
+	"coffer/fsm/identity/rbac"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"coffer/fsm/member"
+	"coffer/fsm/identity/member"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/virtuoz/auth"

@@ -1,8 +1,8 @@
 package wallet
 
 import (
-	"coffer/fsm/funds"
 	"coffer/fsm/ledger"
+	"coffer/fsm/wallet/funds"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

@@ -6,10 +6,10 @@ import (
 	"net/http"
 
 	"coffer/fsm"
-	"coffer/fsm/funds"
 	"coffer/fsm/identity"
-	"coffer/fsm/member"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/member"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/wallet/funds"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

@@ -1,10 +1,10 @@
 package wallet
 
 import (
-	"coffer/fsm/funds"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
+	"coffer/fsm/wallet/funds"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

@@ -9,7 +9,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/rbac"
+	"coffer/fsm/identity/rbac"
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/store"

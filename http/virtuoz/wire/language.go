@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"coffer/fsm/platform"
+	"coffer/fsm/product/platform"
 )
 
 const (

@@ -5,8 +5,8 @@ import (
 	"regexp"
 	"strings"
 
-	"coffer/fsm/asset"
 	"coffer/fsm/ledger"
+	"coffer/fsm/money/asset"
 	"coffer/http/api"
 )
 

@@ -1,0 +1,59 @@
+// Package transfer moves money between numbered accounts and banks: contacts, transfers, and
+// the entries by which a bank's word comes in. Package account keeps the money, package
+// payment its way over a rail.
+package transfer
+
+import (
+	"fmt"
+
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/identity/holder"
+	"coffer/fsm/ledger"
+	"coffer/fsm/payment"
+	"coffer/fsm/wallet/account"
+	"coffer/store"
+)
+
+// Module is the domain for the list of all domains.
+func Module() fsm.Module {
+	return fsm.Module{
+		Name:   "transfer",
+		Tables: []store.Shape{contacts, entries},
+		Commands: []fsm.Handler{
+			fsm.Handle(AddContact, addContact), fsm.Handle(RemoveContact, removeContact), fsm.Handle(Send, send),
+			fsm.Handle(ReportEntry, reportEntry), fsm.Handle(DecideEntry, decideEntry), fsm.Handle(FundSandbox, fundSandbox),
+		},
+		Listens:    []fsm.Listener{payment.Arriving.Listen(arriving), payment.Concluded.Listen(concluded), holder.Leaving.Listen(holderLeaves)},
+		Invariants: []fsm.Invariant{{Name: "transactions follow their payments", Check: transactionsFollow}},
+	}
+}
+
+func transactionsFollow(v *store.View) error {
+	for _, d := range []payment.Direction{payment.In, payment.Out} {
+		for _, p := range payment.All(v, identity.VaultsPay, d, nil) {
+			t := recordOf(v, &p)
+			var posted ledger.Amount
+			for l := range t.Lines(v) {
+				posted += l.Amount
+			}
+			if state, held, want := expected(&p); t.State != state || t.Held != held || posted != want {
+				return fmt.Errorf("payment %s of %d is %s; its transaction is %s, holds %d and posts %d", p.ID, p.Amount, p.Status, t.State, t.Held, posted)
+			}
+		}
+	}
+	return nil
+}
+
+// expected is how the transaction of a payment has to stand.
+func expected(p *payment.Payment) (state account.State, held, posted ledger.Amount) {
+	switch p.Status {
+	case payment.Approved, payment.Submitted:
+		return account.Pending, p.Amount + p.Fee, 0
+	case payment.Settled:
+		return account.Succeeded, 0, -p.Amount - p.Fee
+	case payment.Credited:
+		return account.Succeeded, 0, p.Amount
+	}
+	return account.Reversed, 0, 0
+}

@@ -1,0 +1,105 @@
+package funds
+
+import (
+	"cmp"
+	"iter"
+
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/identity/kyc"
+	"coffer/fsm/identity/member"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/ledger"
+	"coffer/fsm/money/asset"
+	"coffer/fsm/payment"
+	"coffer/fsm/settings"
+	"coffer/fsm/wallet"
+	"coffer/store"
+)
+
+// Payout is the input of RequestPayout. Transaction explains its members.
+type Payout struct {
+	Amount      ledger.Amount `cbor:"1,keyasint"`
+	Currency    string        `cbor:"2,keyasint"`
+	Destination string        `cbor:"3,keyasint"`
+	Description string        `cbor:"4,keyasint,omitempty"`
+}
+
+var payouts = indexByUser("payouts", func(t *Transaction) bool { return t.Type == BankPayout })
+
+// PayoutsOf visits the payouts of a customer, newest first.
+func PayoutsOf(r store.Reader, user store.ID, after store.Cursor) iter.Seq2[store.Cursor, Transaction] {
+	return payouts.Scan(r, user, after)
+}
+
+var payoutStates = map[Status]payment.Status{Pending: payment.Requested, Posted: payment.Settled, Declined: payment.Failed, Reversed: payment.Returned}
+
+// PayoutStatus is the state of a payout in the words of rails.
+func (t *Transaction) PayoutStatus() payment.Status {
+	if t.Submitted() {
+		return payment.Submitted
+	}
+	return payoutStates[t.Status]
+}
+
+// Submitted tells that staff have approved a payout, and its rail has not answered yet.
+func (t *Transaction) Submitted() bool { return t.Status == Pending && t.Record != 0 }
+
+// RequestPayout holds money of the acting customer until staff have decided and the bank has paid.
+var RequestPayout = fsm.Command[Payout, Transaction]{
+	Name: "funds.request_payout/1", Rejects: rbac.Rejections.And(wallet.ErrNoRail, ErrKYCRequired, ErrLimit, ErrInsufficient),
+}
+
+func requestPayout(ctx *fsm.Context, c Payout) (Transaction, error) {
+	if err := rbac.RequestPayout.Require(ctx); err != nil {
+		return Transaction{}, err
+	}
+	t := begin(ctx, "pay", Transaction{
+		Type: BankPayout, User: actingUser(ctx), Amount: c.Amount, Currency: c.Currency, Reference: Reference{Type: OfPayout},
+		Destination: c.Destination, Description: c.Description, Counted: asset.USD(ctx, c.Amount, c.Currency),
+	})
+	if _, err := payment.RailOf(ctx, identity.VirtuOZ); err != nil {
+		return t, wallet.ErrNoRail.With(fsm.Text("setting", settings.VirtuOZBankAccount.Name))
+	}
+	if err := cmp.Or(mayTakeOut(ctx, t.User, t.Counted), t.hold(ctx)); err != nil {
+		return t, err
+	}
+	t.Approvals.Required = int64(t.people(ctx))
+	t.become(ctx, Pending, 0)
+	tellOwner(ctx, t.wallet(ctx), 0)
+	return t, nil
+}
+
+// stopped tells that no money may leave for the owner of a payout now.
+func (t *Transaction) stopped(r store.Reader, now store.Time) bool {
+	m, active := member.ActiveCustomer(r, t.User)
+	return !active || m.BarredUntil > now || !kyc.Approved(r, identity.VirtuOZ, t.User, now)
+}
+
+// dispatch hands an approved payout to its rail.
+func (t *Transaction) dispatch(ctx *fsm.Context) {
+	t.Record = records.Next(ctx)
+	p := t.newPayment(ctx)
+	p.Rail, _ = payment.RailOf(ctx, identity.VirtuOZ) // without a bank account it waits for one
+	p.ID, p.Destination, p.Out.Record = t.ID, t.Destination, t.Record
+	payment.Dispatch(ctx, p)
+	t.become(ctx, Pending, 0)
+}
+
+// identityJudged flags the approved payouts of a customer whose identity is rejected, so
+// that the next file for the bank leaves them out.
+func identityJudged(ctx *fsm.Context, k kyc.Case) error {
+	if k.Status != kyc.Rejected {
+		return nil
+	}
+	var approved []Transaction
+	for _, t := range WaitingOf(ctx, k.User, PendingQueue, nil) {
+		if t.Submitted() && t.carrier(ctx).Status == payment.Approved {
+			approved = append(approved, t)
+		}
+	}
+	for _, t := range approved {
+		t.raise(ctx, "")
+	}
+	return nil
+}

@@ -1,0 +1,124 @@
+package evm
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"time"
+
+	"coffer/fsm"
+	"coffer/fsm/custody/hotwallet"
+)
+
+// A fresh transaction is looked for more often than the chain is polled: somebody waits for it,
+// and the next block has room for its successor.
+const (
+	freshFor  = 15 * time.Second
+	freshPoll = 250 * time.Millisecond
+)
+
+// worker serves one customer at one URL. What it remembers saves calls; losing it loses nothing.
+type worker struct {
+	rail     *Rail
+	lead     Lead
+	observer Observer
+	customer string
+
+	node       client
+	scanner    scanner
+	attempts   map[string]attempt // by hash
+	reportedAt time.Time
+	failures   int                 // passes in a row
+	alerted    []hotwallet.Problem // of which the operator has heard
+}
+
+// pass is one round of a worker: read the chain, sign, send.
+type pass struct {
+	*worker
+	books
+	head      header
+	market    func() (market, error) // asks once
+	bodies    map[uint64]body
+	receipts  ahead[receipt]
+	confirmed map[uint64]hotwallet.Block // in which nonces were used
+
+	found    map[hotwallet.Code]bool // problems that are there, or certainly not
+	waits    []hotwallet.Wait
+	reported bool
+	more     bool // there is more to do at once
+}
+
+func newWorker(r *Rail, lead Lead, o Observer, customer string) *worker {
+	return &worker{rail: r, lead: lead, observer: o, customer: customer, scanner: scanner{span: maxSpan}}
+}
+
+func (w *worker) work(ctx context.Context, wake <-chan struct{}) {
+	for ctx.Err() == nil {
+		await(ctx, w.pass(ctx), wake)
+	}
+}
+
+// pass does what is due and says when to come again.
+func (w *worker) pass(ctx context.Context) time.Duration {
+	p := &pass{worker: w, bodies: map[uint64]body{}, confirmed: map[uint64]hotwallet.Block{}, found: map[hotwallet.Code]bool{}}
+	p.market = sync.OnceValues(func() (market, error) { return p.node.market(ctx, p.head, p.maxPrice) })
+	if p.load(ctx) != nil {
+		return time.Second // the node stops, or says why itself
+	}
+	p.found[hotwallet.KeysMissing] = p.lacksKeys
+	err := p.serve(ctx)
+	switch {
+	case ctx.Err() != nil:
+		return 0
+	case errors.Is(err, hotwallet.ErrStale): // somebody has paused or cancelled meanwhile
+		return min(p.poll, freshPoll)
+	}
+	p.conclude(ctx, err)
+	return p.rest()
+}
+
+// serve signs only when the books have reached the head. Stored bytes are sent whenever the
+// chain is the right one.
+func (p *pass) serve(ctx context.Context) error {
+	if err := p.connect(ctx); err != nil {
+		return err
+	}
+	err := p.follow(ctx)
+	if errors.Is(err, errOtherChain) {
+		return err
+	}
+	if err == nil {
+		err = p.observe(ctx)
+	}
+	if err == nil {
+		p.found[hotwallet.HistoryMissing] = false
+	}
+	if err == nil && p.Read == p.head.block() && !p.lacksKeys {
+		err = p.sign(ctx)
+	}
+	return errors.Join(err, p.broadcast(ctx))
+}
+
+func (p *pass) rest() time.Duration {
+	if p.failures > 0 {
+		return min(p.poll, time.Duration(p.failures)*freshPoll)
+	}
+	if p.more {
+		return 0
+	}
+	rest := p.poll
+	for _, slot := range p.slots {
+		if age := time.Since(timeOf(slot.Last().At)); age < freshFor {
+			rest = min(rest, max(age/8, beat), freshPoll)
+		}
+	}
+	return rest
+}
+
+// submit commits a command and reads the books anew.
+func submit[In any](ctx context.Context, p *pass, command fsm.Command[In, fsm.Nothing], in In) error {
+	if _, err := command.Submit(p.lead.Caller(ctx), p.lead, in); err != nil {
+		return err
+	}
+	return p.load(ctx)
+}
