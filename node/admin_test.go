@@ -15,12 +15,14 @@ import (
 	"time"
 
 	"coffer/http/admin"
+	"coffer/node/keystore"
+	"coffer/node/operator"
 )
 
 // operators talks to the admin socket of a hosted node.
 type operators struct {
 	t *testing.T
-	o *Operator
+	o *operator.Operator
 }
 
 // ask makes one call and compares the status and, of a refusal, the code.
@@ -33,7 +35,7 @@ func (c operators) ask(status int, code, method, path, body string) []byte {
 	if body != "" {
 		request.Header.Set("Content-Type", "application/json")
 	}
-	response, err := c.o.client.Do(request)
+	response, err := c.o.Client.Do(request)
 	if err != nil {
 		c.t.Fatal(err)
 	}
@@ -74,7 +76,7 @@ func TestAdminOfASoleNode(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
 	h := mustHost(t, dir)
 	defer h.end(t)
-	c := operators{t, NewOperator(dir)}
+	c := operators{t, operator.NewOperator(dir)}
 	var status admin.Status
 	if err := json.Unmarshal(c.done("GET", "/admin/v1/status", ""), &status); err != nil {
 		t.Fatal(err)
@@ -139,12 +141,12 @@ func TestOneBackupAtATime(t *testing.T) {
 		finished <- err
 	}()
 	<-began
-	operators{t, NewOperator(dir)}.ask(409, "backup_busy", "GET", "/admin/v1/backup", "")
+	operators{t, operator.NewOperator(dir)}.ask(409, "backup_busy", "GET", "/admin/v1/backup", "")
 	close(goOn)
 	if err := <-finished; err != nil {
 		t.Error(err)
 	}
-	operators{t, NewOperator(dir)}.done("GET", "/admin/v1/backup", "")
+	operators{t, operator.NewOperator(dir)}.done("GET", "/admin/v1/backup", "")
 }
 
 type writer func([]byte) (int, error)
@@ -169,7 +171,7 @@ func hostPeer(t *testing.T, dir, address string, change ...func(*Config)) *hoste
 	t.Helper()
 	h := mustHost(t, dir, append([]func(*Config){func(c *Config) {
 		c.Cluster, c.Probation = address, time.Millisecond
-		c.Secrets = Secrets{} // those in the directory
+		c.Secrets = keystore.Secrets{} // those in the directory
 	}}, change...)...)
 	if err := h.awaitReady(t.Context(), 20*time.Second); err != nil {
 		t.Fatal(err)
@@ -186,7 +188,7 @@ func hostCluster(t *testing.T, change ...func(*Config)) (operators, map[string]*
 		t.Fatal(err)
 	}
 	nodes := map[string]*hosted{"node-1": hostPeer(t, dir, address, change...)}
-	c := operators{t, NewOperator(dir)}
+	c := operators{t, operator.NewOperator(dir)}
 	for _, id := range []string{"node-2", "node-3"} {
 		var made admin.TokenMade
 		if err := json.Unmarshal(c.done("POST", "/admin/v1/tokens", `{"seconds":60,"node":"`+id+`"}`), &made); err != nil {
@@ -210,7 +212,7 @@ func (c operators) promoteBoth() {
 	c.t.Helper()
 	both := fmt.Sprintf(`{"nodes":["node-2","node-3"],"prevIndex":%d}`, c.members().Index)
 	until := time.Now().Add(20 * time.Second)
-	for c.o.call(c.t.Context(), http.MethodPost, "/admin/v1/cluster/promote", json.RawMessage(both), &struct{}{}) != nil {
+	for c.o.Call(c.t.Context(), http.MethodPost, "/admin/v1/cluster/promote", json.RawMessage(both), &struct{}{}) != nil {
 		if time.Now().After(until) {
 			c.t.Fatal("the newcomers are not promoted")
 		}

@@ -10,6 +10,8 @@ import (
 	"coffer/cluster"
 	"coffer/fsm"
 	"coffer/fsm/settings"
+	"coffer/node/keystore"
+	"coffer/node/pki"
 	"coffer/store"
 )
 
@@ -69,9 +71,9 @@ func (n *Node) checkToken(ctx context.Context, token store.ID, nodeID string) er
 
 // joinReply is what a node gets that is let in.
 func (n *Node) joinReply(r cluster.JoinRequest) (reply cluster.JoinReply, err error) {
-	authority, err := n.dir.readAuthority()
+	authority, err := pki.ReadAuthority(n.dir)
 	if err == nil {
-		reply.Authority, err = n.dir.readSecret(authorityFile)
+		reply.Authority, err = pki.ReadSecret(n.dir, pki.AuthorityFile)
 	}
 	if err != nil {
 		n.logger.Error("this node cannot let another one join", "id", r.NodeID, "err", err)
@@ -80,8 +82,8 @@ func (n *Node) joinReply(r cluster.JoinRequest) (reply cluster.JoinReply, err er
 	if reply.Certificate, err = authority.IssueFor(r.NodeID, r.Request, time.Now()); err != nil {
 		return reply, fmt.Errorf("certificate: %w", err)
 	}
-	shared := joinSecrets{LedgerID: n.dir.Identity.LedgerID, SaltID: n.salt.ID(), Salts: usedSalts(n.db), DataKey: n.keyInUse().Fingerprint}
-	shared.LogKey, shared.SnapshotKey = n.keyForJoiner(logKey), n.keyForJoiner(snapshotKey)
+	shared := keystore.JoinSecrets{LedgerID: n.dir.Identity.LedgerID, SaltID: n.salt.ID(), Salts: keystore.UsedSalts(n.db), DataKey: n.keyInUse().Fingerprint}
+	shared.LogKey, shared.SnapshotKey = n.keyForJoiner(keystore.LogKey), n.keyForJoiner(keystore.SnapshotKey)
 	if n.config.Mode == settings.Development {
 		own := n.config.Secrets
 		shared.JWT, shared.Salt, shared.Data = string(own.JWT), string(own.Salt), string(own.Data)

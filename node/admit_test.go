@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"coffer/cluster"
+	"coffer/node/datadir"
+	"coffer/node/pki"
 )
 
 // TestAStrangerFindsANodeThatStarts knocks with a token that nobody made, from
@@ -19,8 +21,8 @@ func TestAStrangerFindsANodeThatStarts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	d := &dataDir{path: dir, Identity: id}
-	trusted, err := d.readSecret(authorityFile)
+	d := &datadir.DataDir{Path: dir, Identity: id}
+	trusted, err := pki.ReadSecret(d, pki.AuthorityFile)
 	if err != nil {
 		t.Fatal(err)
 	}

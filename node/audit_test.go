@@ -15,6 +15,9 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/settings"
 	"coffer/http/admin"
+	"coffer/node/datadir"
+	"coffer/node/exit"
+	"coffer/node/operator"
 	"coffer/store"
 )
 
@@ -25,13 +28,13 @@ func TestOperatorsAreOnTheRecord(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
 	h := mustHost(t, dir)
 	defer h.end(t)
-	c := operators{t, NewOperator(dir)}
-	c.o.name, c.o.reason = "Жанна", "a rehearsal"
+	c := operators{t, operator.NewOperator(dir)}
+	c.o.Name, c.o.Reason = "Жанна", "a rehearsal"
 	value := "2000"
 	if _, err := c.o.Change(t.Context(), "QPAYNET_FEE_PPM", &value); err != nil {
 		t.Fatal(err)
 	}
-	var refusal *RefusedError
+	var refusal *exit.RefusedError
 	if err := c.o.FinalizeUpgrade(t.Context(), 1); !errors.As(err, &refusal) {
 		t.Errorf("finalize: %v", err)
 	}
@@ -71,7 +74,7 @@ func TestOperatorsAreOnTheRecord(t *testing.T) {
 		t.Errorf("the last page is %+v, %v", page, err)
 	}
 	var shown bytes.Buffer
-	if err := ShowAudit(t.Context(), dir, 0, &shown); err != nil || strings.Count(shown.String(), "\n") != 6 {
+	if err := operator.ShowAudit(t.Context(), dir, 0, &shown); err != nil || strings.Count(shown.String(), "\n") != 6 {
 		t.Errorf("shown is %s, %v", shown.String(), err)
 	}
 	c.ask(409, "not_eligible", "POST", "/admin/v1/cluster/promote", `{"nodes":["`+strings.Repeat("ж", 1000)+`"]}`)
@@ -101,7 +104,7 @@ func TestANodeWithoutAVoteTakesNoOrders(t *testing.T) {
 	if err != nil || !errors.Is(outcome.Rejection, fsm.ErrNoVote) {
 		t.Errorf("a forged command: %+v, %v", outcome, err)
 	}
-	own := operators{t, NewOperator(nonvoter.config.DataDir)}
+	own := operators{t, operator.NewOperator(nonvoter.config.DataDir)}
 	own.ask(403, "node_without_vote", "POST", "/admin/v1/settings", `{"changes":[{"name":"QPAYNET_FEE_PPM","value":"0"}]}`)
 	own.ask(403, "node_without_vote", "POST", "/admin/v1/cluster/promote", `{"nodes":["node-2"]}`)
 	page, err := c.o.Audit(t.Context(), 0)
@@ -143,7 +146,7 @@ func TestAChangedAuditIsRefused(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
-			socket, err := net.Listen("unix", filepath.Join(dir, adminSocket))
+			socket, err := net.Listen("unix", filepath.Join(dir, datadir.AdminSocket))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -160,7 +163,7 @@ func TestAChangedAuditIsRefused(t *testing.T) {
 			})}
 			go func() { _ = s.Serve(socket) }() // until it is closed
 			defer s.Close()
-			err = ShowAudit(t.Context(), dir, 0, &bytes.Buffer{})
+			err = operator.ShowAudit(t.Context(), dir, 0, &bytes.Buffer{})
 			if c.want == "" && err != nil || c.want != "" && (err == nil || !strings.Contains(err.Error(), c.want)) {
 				t.Errorf("the audit is shown with %v, want %q", err, c.want)
 			}

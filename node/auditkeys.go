@@ -5,46 +5,17 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
-	"io"
 	"os"
-	"path/filepath"
-	"runtime"
 
 	"golang.org/x/mod/sumdb/note"
 
 	"coffer/fsm/audit/checkpoint"
 	"coffer/fsm/settings"
 	"coffer/ledgerchain"
+	"coffer/node/keystore"
+	"coffer/node/pki"
 	"coffer/store"
 )
-
-// auditKey says where a key of the audit trail is: in a variable, else in a file below secrets.
-type auditKey struct{ variable, file string }
-
-var (
-	logKey      = auditKey{"COFFER_LOG_KEY", "log.key"}
-	snapshotKey = auditKey{"COFFER_SNAPSHOT_KEY", "snapshot.key"}
-)
-
-// MakeAuditKeys writes the key files that a node lacks, which may be running. It replaces none.
-func MakeAuditKeys(dataDir string, out io.Writer) error {
-	if _, err := readIdentity(dataDir); err != nil {
-		return err
-	}
-	for _, key := range []auditKey{logKey, snapshotKey} {
-		path, verb := filepath.Join(dataDir, secretFile(key.file)), "kept"
-		text, err := storedSecret(path)
-		if err == nil && text == "" {
-			_, err = makeSecret(path)
-			verb = "made"
-		}
-		if err != nil {
-			return err
-		}
-		fmt.Fprintln(out, verb, path)
-	}
-	return nil
-}
 
 // generateAuditKeys gives a founder or a restored node of development the keys that it lacks.
 // Others get them when they join; to replace lost ones is an operator's decision.
@@ -57,10 +28,10 @@ func (n *Node) generateAuditKeys() error {
 	if signer, bound := checkpoint.InForce(v); n.dir.Identity.Joined || bound && signer.Epoch >= v.Applied().Epoch {
 		return nil
 	}
-	for _, key := range []auditKey{logKey, snapshotKey} {
-		given, err := n.config.Secrets.named(key.variable)
-		if err == nil && given == "" && !n.dir.has(secretFile(key.file)) {
-			_, err = makeSecret(n.dir.file(secretFile(key.file)))
+	for _, key := range []keystore.AuditKey{keystore.LogKey, keystore.SnapshotKey} {
+		given, err := n.config.Secrets.Named(key.Variable)
+		if err == nil && given == "" && !n.dir.Has(pki.SecretFile(key.File)) {
+			_, err = keystore.MakeSecret(n.dir.File(pki.SecretFile(key.File)))
 		}
 		if err != nil {
 			return err
@@ -70,66 +41,47 @@ func (n *Node) generateAuditKeys() error {
 }
 
 // keyForJoiner is the text of a key's file. What the environment gives, every node brings itself.
-func (n *Node) keyForJoiner(key auditKey) string {
-	if given, err := n.config.Secrets.named(key.variable); err != nil || given != "" {
+func (n *Node) keyForJoiner(key keystore.AuditKey) string {
+	if given, err := n.config.Secrets.Named(key.Variable); err != nil || given != "" {
 		return ""
 	}
-	text, err := storedSecret(n.dir.file(secretFile(key.file)))
+	text, err := keystore.StoredSecret(n.dir.File(pki.SecretFile(key.File)))
 	if err != nil || text == "" {
-		n.logger.Warn("a node joins without a key of the audit trail", "file", key.file, "err", err)
+		n.logger.Warn("a node joins without a key of the audit trail", "file", key.File, "err", err)
 	}
 	return string(text)
 }
 
 // privateKey reads a key anew, so that a replaced file needs no restart. Its seed is the SHA-256 of its text.
-func (n *Node) privateKey(key auditKey) (ed25519.PrivateKey, error) {
-	text, err := n.config.Secrets.named(key.variable)
+func (n *Node) privateKey(key keystore.AuditKey) (ed25519.PrivateKey, error) {
+	text, err := n.config.Secrets.Named(key.Variable)
 	if err == nil && text == "" {
-		text, err = privateSecret(n.dir.file(secretFile(key.file)))
+		text, err = keystore.PrivateSecret(n.dir.File(pki.SecretFile(key.File)))
 	}
 	if errors.Is(err, os.ErrNotExist) {
-		return nil, fmt.Errorf("%w: set %s, copy the file from another node, or run coffer audit make-keys", err, key.variable)
+		return nil, fmt.Errorf("%w: set %s, copy the file from another node, or run coffer audit make-keys", err, key.Variable)
 	}
 	if err != nil {
 		return nil, err
 	}
-	if len(text) < shortestSecret {
-		return nil, fmt.Errorf("%s is shorter than %d characters", key.variable, shortestSecret)
+	if len(text) < keystore.ShortestSecret {
+		return nil, fmt.Errorf("%s is shorter than %d characters", key.Variable, keystore.ShortestSecret)
 	}
 	seed := sha256.Sum256([]byte(text))
 	return ed25519.NewKeyFromSeed(seed[:]), nil
 }
 
-// privateSecret reads a file that must be there, and that nobody but its owner may open.
-func privateSecret(path string) (Secret, error) {
-	info, err := os.Stat(path)
-	if err != nil {
-		return "", err
-	}
-	if info.Mode().Perm()&0o077 != 0 && runtime.GOOS != "windows" {
-		return "", fmt.Errorf("%s has mode %04o, not 0600", path, info.Mode().Perm())
-	}
-	return storedSecret(path)
-}
-
-// auditKeys are the two private keys of a node.
-type auditKeys struct{ log, snapshot ed25519.PrivateKey }
-
-func (n *Node) auditKeys() (keys auditKeys, err error) {
-	if keys.log, err = n.privateKey(logKey); err != nil {
+func (n *Node) auditKeys() (keys keystore.AuditKeys, err error) {
+	if keys.Log, err = n.privateKey(keystore.LogKey); err != nil {
 		return keys, fmt.Errorf("read the log key: %w", err)
 	}
-	if keys.snapshot, err = n.privateKey(snapshotKey); err != nil {
+	if keys.Snapshot, err = n.privateKey(keystore.SnapshotKey); err != nil {
 		return keys, fmt.Errorf("read the snapshot key: %w", err)
 	}
-	if keys.log.Equal(keys.snapshot) {
+	if keys.Log.Equal(keys.Snapshot) {
 		return keys, errors.New("the log key must not be the snapshot key")
 	}
 	return keys, nil
-}
-
-func (k auditKeys) public() checkpoint.Keys {
-	return checkpoint.Keys{Log: [32]byte(k.log[ed25519.SeedSize:]), Snapshot: [32]byte(k.snapshot[ed25519.SeedSize:])}
 }
 
 // publicAuditKeys is what an operator puts in force at this node.
@@ -138,16 +90,16 @@ func (n *Node) publicAuditKeys() (checkpoint.Keys, error) {
 	if err != nil {
 		return checkpoint.Keys{}, err
 	}
-	return keys.public(), nil
+	return keys.Public(), nil
 }
 
 // signerIn says as whom this node signs in a state, or what an operator has to do first.
-func (n *Node) signerIn(v *store.View) (checkpoint.Signer, auditKeys, error) {
+func (n *Node) signerIn(v *store.View) (checkpoint.Signer, keystore.AuditKeys, error) {
 	keys, err := n.auditKeys()
 	if err != nil {
 		return checkpoint.Signer{}, keys, err
 	}
-	signer, err := checkpoint.SignerFor(v, keys.public())
+	signer, err := checkpoint.SignerFor(v, keys.Public())
 	switch {
 	case errors.Is(err, checkpoint.ErrOtherKeys):
 		err = fmt.Errorf("%w: give this node the keys in force, or run coffer audit rotate-keys", err)
@@ -163,5 +115,5 @@ func (n *Node) snapshotSigner(v *store.View) (note.Signer, error) {
 	if err != nil {
 		return nil, err
 	}
-	return ledgerchain.NewSigner(signer.SnapshotName(), keys.snapshot)
+	return ledgerchain.NewSigner(signer.SnapshotName(), keys.Snapshot)
 }

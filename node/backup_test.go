@@ -8,6 +8,8 @@ import (
 	"sync"
 	"testing"
 
+	"coffer/node/exit"
+	"coffer/node/offline"
 	"coffer/snapshot"
 )
 
@@ -19,12 +21,12 @@ func TestOneOfManyKeysOfOneNameIsMade(t *testing.T) {
 	recipients, failures := make([]string, 8), make([]error, 8)
 	var makers sync.WaitGroup
 	for i := range recipients {
-		makers.Go(func() { recipients[i], failures[i] = MakeBackupKey(path) })
+		makers.Go(func() { recipients[i], failures[i] = offline.MakeBackupKey(path) })
 	}
 	makers.Wait()
 	made := ""
 	for i, err := range failures {
-		var refusal *RefusedError
+		var refusal *exit.RefusedError
 		switch {
 		case err == nil && made == "":
 			made = recipients[i]

@@ -11,6 +11,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/http/console"
+	"coffer/node/offline"
 	"coffer/snapshot"
 	"coffer/store"
 	"coffer/store/osfile"
@@ -126,7 +127,7 @@ func (s *backupSchedule) list(now time.Time) (made []time.Time, err error) {
 // create writes a backup aside and publishes it. What a crash leaves, the next one removes.
 func (s *backupSchedule) create(ctx context.Context, path string) (err error) {
 	aside := filepath.Join(s.plan.Dir, s.prefix+"unverified")
-	clean := func() error { return errors.Join(os.RemoveAll(aside), os.RemoveAll(s.node.dir.file(backupScratch))) }
+	clean := func() error { return errors.Join(os.RemoveAll(aside), os.RemoveAll(s.node.dir.File(backupScratch))) }
 	defer func() { err = errors.Join(err, clean()) }()
 	recipients, secrets, err := s.plan.keys()
 	if err := errors.Join(err, clean(), s.checkRoom(s.plan.Dir), s.checkRoom(s.node.config.DataDir)); err != nil {
@@ -161,11 +162,11 @@ func (s *backupSchedule) checkRoom(dir string) error {
 
 // publish gives a file its name if it passes all of `coffer backup verify`.
 func (s *backupSchedule) publish(ctx context.Context, aside, path string, secrets []string) error {
-	n, scratch := s.node, s.node.dir.file(backupScratch)
+	n, scratch := s.node, s.node.dir.File(backupScratch)
 	if err := os.MkdirAll(scratch, 0o700); err != nil {
 		return err
 	}
-	report, err := verifyBackupIn(ctx, scratch, aside, secrets, n.config.Secrets.Salt, nil)
+	report, err := offline.VerifyBackupIn(ctx, scratch, aside, secrets, n.config.Secrets.Salt, nil)
 	if err != nil {
 		return fmt.Errorf("verify the backup: %w", err)
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"coffer/node/offline"
 	"coffer/snapshot"
 )
 
@@ -63,7 +64,7 @@ func TestANodeBacksUpByItself(t *testing.T) {
 	defer h.end(t)
 	eventually(t, "a backup", func() bool { return h.jobs.get().Schedule.Kept > 0 })
 	files, _ := filepath.Glob(filepath.Join(plan.Dir, "*.coffer"))
-	if report, err := VerifyBackup(t.Context(), files[0], []string{secret}, h.config.Secrets.Salt, nil); err != nil || !report.Encrypted || !report.Keyed {
+	if report, err := offline.VerifyBackup(t.Context(), files[0], []string{secret}, h.config.Secrets.Salt, nil); err != nil || !report.Encrypted || !report.Keyed {
 		t.Errorf("%+v, %v", report, err)
 	}
 }
@@ -82,14 +83,14 @@ func TestOnlyAVerifiedBackupReplacesAnother(t *testing.T) {
 	if err := errors.Join(os.WriteFile(ahead, nil, 0o600), os.WriteFile(foreign, nil, 0o600), os.WriteFile(aside, damaged, 0o600)); err != nil {
 		t.Fatal(err)
 	}
-	if err := s.publish(t.Context(), aside, s.path(hour(1)), nil); VerifyCode(err) != VerifyDamaged {
+	if err := s.publish(t.Context(), aside, s.path(hour(1)), nil); offline.VerifyCode(err) != offline.VerifyDamaged {
 		t.Errorf("a damaged backup: %v", err)
 	}
 	step := func(now, kept, next int, failing float64) {
 		t.Helper()
 		eventually(t, "a step", func() bool { s.step(t.Context(), hour(now)); return s.next.Equal(hour(next)) })
 		files, _ := filepath.Glob(filepath.Join(plan.Dir, "*"))
-		got := []any{files, h.gauge(t, "coffer_backups_kept"), h.gauge(t, "coffer_backup_failing"), h.dir.has(backupScratch)}
+		got := []any{files, h.gauge(t, "coffer_backups_kept"), h.gauge(t, "coffer_backup_failing"), h.dir.Has(backupScratch)}
 		if diff := cmp.Diff([]any{[]string{s.path(hour(kept)), ahead, foreign}, 1.0, failing, false}, got); diff != "" {
 			t.Fatalf("hour %d (-want +got):\n%s%s", now, diff, h.log)
 		}

@@ -7,11 +7,13 @@ import (
 	"path/filepath"
 	"strconv"
 	"testing"
+
+	"coffer/node/listen"
 )
 
 // Who opens the socket cannot choose the user that is noted.
 func TestTheUserBehindASocketIsWhoTheSystemSays(t *testing.T) {
-	listener, err := listenSocket(filepath.Join(t.TempDir(), "socket"))
+	listener, err := listen.ListenSocket(filepath.Join(t.TempDir(), "socket"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"coffer/cluster"
+	"coffer/node/datadir"
+	"coffer/node/pki"
 )
 
 // The key of the cluster's authority is on the nodes with a vote, which let others
@@ -28,7 +30,7 @@ type certified struct {
 
 // certify signs a certificate for a member, in the name that it has proven.
 func (n *Node) certify(peer string, votes bool, request []byte) ([]byte, error) {
-	authority, err := n.dir.readAuthority()
+	authority, err := pki.ReadAuthority(n.dir)
 	if err != nil {
 		return nil, err
 	}
@@ -75,7 +77,7 @@ func (n *Node) keepCertified() {
 // lacksCertificate tells whether this node needs something of the others. One that
 // has the authority's key needs nothing.
 func (n *Node) lacksCertificate() bool {
-	return !n.dir.has(secretFile(authorityKeyFile)) && (n.votes() || time.Until(n.port.Expiry()) < renewAhead)
+	return !n.dir.Has(pki.SecretFile(pki.AuthorityKeyFile)) && (n.votes() || time.Until(n.port.Expiry()) < renewAhead)
 }
 
 // askCertificate gets a new key and certificate, and with a vote the authority's key.
@@ -118,13 +120,13 @@ func (n *Node) takeCertificate(key crypto.Signer, text []byte) error {
 	if err != nil {
 		return err
 	}
-	return changeSecrets(n.dir.path, func(d *dataDir) error {
-		if _, err := d.replace(credentialFiles{key: encoded, certificate: reply.Certificate}, time.Now()); err != nil {
+	return pki.ChangeSecrets(n.dir.Path, func(d *datadir.DataDir) error {
+		if _, err := pki.Replace(d, pki.CredentialFiles{Key: encoded, Certificate: reply.Certificate}, time.Now()); err != nil {
 			return err
 		}
 		if len(reply.AuthorityKey) == 0 {
 			return nil
 		}
-		return d.writeSecret(authorityKeyFile, reply.AuthorityKey)
+		return pki.WriteSecret(d, pki.AuthorityKeyFile, reply.AuthorityKey)
 	})
 }

@@ -3,6 +3,8 @@ package node
 import (
 	"bytes"
 	"testing"
+
+	"coffer/node/pki"
 )
 
 // The key that lets nodes in comes with a vote. A node without one gets a certificate
@@ -14,7 +16,7 @@ func TestTheAuthoritysKeyComesWithAVote(t *testing.T) {
 		defer h.end(t)
 	}
 	nonvoter := nodes["node-2"]
-	before, err := nonvoter.dir.readSecret(certificateFile)
+	before, err := pki.ReadSecret(nonvoter.dir, pki.CertificateFile)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -24,20 +26,20 @@ func TestTheAuthoritysKeyComesWithAVote(t *testing.T) {
 	if err := nonvoter.askCertificate(); err != nil {
 		t.Fatal(err)
 	}
-	after, err := nonvoter.dir.readSecret(certificateFile)
+	after, err := pki.ReadSecret(nonvoter.dir, pki.CertificateFile)
 	if err != nil || bytes.Equal(before, after) {
 		t.Errorf("the certificate is the old one, %v", err)
 	}
 	if expires, err := nonvoter.rotate(); err != nil || !expires.Equal(nonvoter.port.Expiry()) {
 		t.Errorf("the new certificate does not hold: %v", err)
 	}
-	if nonvoter.dir.has(secretFile(authorityKeyFile)) {
+	if nonvoter.dir.Has(pki.SecretFile(pki.AuthorityKeyFile)) {
 		t.Error("a node without a vote has the authority's key")
 	}
 	c.promoteBoth()
 	for _, id := range []string{"node-2", "node-3"} {
 		eventually(t, id+" can let others in", func() bool {
-			_, err := nodes[id].dir.readAuthority()
+			_, err := pki.ReadAuthority(nodes[id].dir)
 			return err == nil
 		})
 	}

@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/rail/evm"
+	"coffer/node/keystore"
 	"coffer/node/task"
 )
 
@@ -21,7 +22,7 @@ func (n *Node) makeChainKey() {
 		return
 	}
 	sum := n.salt.BodyHash([]byte(evm.KeyVariable + "\n"))
-	n.config.Secrets.Chain = Secret(hex.EncodeToString(sum[:]))
+	n.config.Secrets.Chain = keystore.Secret(hex.EncodeToString(sum[:]))
 	n.showSecret(evm.KeyVariable, string(n.config.Secrets.Chain))
 }
 

@@ -64,12 +64,12 @@ func (n *Node) signCheckpoint(v *store.View, tiles ledgerchain.TileReader) (none
 	if err != nil {
 		return none, err
 	}
-	key, err := ledgerchain.NewSigner(signer.Origin(), keys.log)
+	key, err := ledgerchain.NewSigner(signer.Origin(), keys.Log)
 	if err != nil {
 		return none, err
 	}
 	note, err := ledgerchain.Checkpoint{Origin: signer.Origin(), Size: state.Tree.Size(), Root: state.Tree.Root()}.Sign(key)
-	return checkpoint.Publication{Note: note, Tree: state.Tree.AppendBytes(nil), Keys: keys.public()}, err
+	return checkpoint.Publication{Note: note, Tree: state.Tree.AppendBytes(nil), Keys: keys.Public()}, err
 }
 
 // onDamage is deferred by a reader that gives up at a damaged row, which the scan of the chain reports.

@@ -14,6 +14,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/audit/checkpoint"
 	"coffer/ledgerchain"
+	"coffer/node/operator"
 	"coffer/store"
 )
 
@@ -28,7 +29,7 @@ type outsider struct {
 
 func newOutsider(t *testing.T, h *hosted) outsider {
 	var policy strings.Builder
-	eventually(t, "a policy", func() bool { return ShowPolicy(t.Context(), h.config.DataDir, &policy) == nil })
+	eventually(t, "a policy", func() bool { return operator.ShowPolicy(t.Context(), h.config.DataDir, &policy) == nil })
 	key, err := note.NewVerifier(strings.Fields(policy.String())[1])
 	if err != nil {
 		t.Fatal(err)
@@ -96,7 +97,7 @@ func TestEveryLeaderExtendsTheSameTree(t *testing.T) {
 	for _, id := range []string{"node-2", "node-3", "node-1"} {
 		o.insist("POST", "entries", ann.token, anyEntry)
 		eventually(t, id+" leads", func() bool {
-			_ = c.o.call(t.Context(), "POST", "/admin/v1/cluster/transfer", map[string]string{"node": id}, &struct{}{}) // or again
+			_ = c.o.Call(t.Context(), "POST", "/admin/v1/cluster/transfer", map[string]string{"node": id}, &struct{}{}) // or again
 			return nodes[id].cluster.Status().Leader == id
 		})
 		o.insist("POST", "entries", ann.token, anyEntry)
@@ -142,7 +143,7 @@ func TestReceiptsOpenForPartiesAndAuditors(t *testing.T) {
 	opens(sent.TransactionID, "", false)
 	opens(deposit.LedgerEntryID, ann.token, true)
 	opens(deposit.LedgerEntryID, bob.token, false)
-	operators{t, NewOperator(h.config.DataDir)}.done("POST", "/admin/v1/user/grant?tenant=aevion&user=eve@example.org", `{"role":"auditor"}`)
+	operators{t, operator.NewOperator(h.config.DataDir)}.done("POST", "/admin/v1/user/grant?tenant=aevion&user=eve@example.org", `{"role":"auditor"}`)
 	opens(deposit.LedgerEntryID, eve.token, true)
 }
 

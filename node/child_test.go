@@ -12,6 +12,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"coffer/node/exit"
 )
 
 // scratch holds what all tests of this package share.
@@ -154,7 +156,7 @@ func (c *child) stop() {
 	if err := c.cmd.Process.Signal(syscall.SIGTERM); err != nil {
 		c.t.Fatal(err)
 	}
-	if code := c.wait(); code != ExitOK {
+	if code := c.wait(); code != exit.ExitOK {
 		c.t.Fatalf("exit code %d after SIGTERM, want 0\n%s", code, c.log)
 	}
 }

@@ -16,6 +16,8 @@ import (
 	coffer "coffer/http"
 	"coffer/http/mail"
 	"coffer/http/secret"
+	"coffer/node/keystore"
+	"coffer/node/listen"
 )
 
 // Config holds facts of this machine. Business values are settings in the
@@ -53,7 +55,7 @@ type Config struct {
 	Isolated bool `name:"isolated" env:"COFFER_ISOLATED" hidden:"" help:"Make HTTP calls to loopback addresses only, and ask no name server for them."`
 
 	Mode        string            `kong:"-"` // settings.Development or settings.Production
-	Secrets     Secrets           `kong:"-"`
+	Secrets     keystore.Secrets  `kong:"-"`
 	Environment map[string]string `kong:"-"` // proposed values of settings, by name
 	Mail        *mail.Server      `kong:"-"` // nil while mail is off
 	Terminal    io.Writer         `kong:"-"` // of a developer, who reads mails there; nil for none
@@ -88,9 +90,9 @@ func (c *Config) validate() error {
 		"--ledger-id %q: 1 to 200 printable characters without space and +", c.LedgerID)
 	require(c.Cluster != "" || c.Advertise == "" && !c.WAN && len(c.Peers) == 0, "--cluster-advertise, --cluster-peers and --wan need --cluster-addr")
 	for _, peer := range c.Peers {
-		mistakes = append(mistakes, checkHostPort("--cluster-peers", peer))
+		mistakes = append(mistakes, listen.CheckHostPort("--cluster-peers", peer))
 	}
-	mistakes = append(mistakes, checkHostPort("--cluster-addr", c.Cluster), checkHostPort("--cluster-advertise", c.Advertise))
+	mistakes = append(mistakes, listen.CheckHostPort("--cluster-addr", c.Cluster), listen.CheckHostPort("--cluster-advertise", c.Advertise))
 	require((c.TLSCert == "") == (c.TLSKey == ""), "--tls-cert and --tls-key belong together")
 	require(c.FlushBytes >= minFlushBytes && c.FlushBytes <= 1<<30, "--flush-bytes %d is not between 1 MiB and 1 GiB", c.FlushBytes)
 	require(c.FlushEvery >= 0 && c.FlushEvery <= time.Minute, "--flush-interval %v is not between 0 and 1m", c.FlushEvery)
@@ -116,19 +118,8 @@ func (c *Config) validate() error {
 			mistakes = append(mistakes, fmt.Errorf("%s %q: %w", name, text, err))
 		}
 	}
-	mistakes = append(mistakes, c.Secrets.check(c.Mode))
+	mistakes = append(mistakes, c.Secrets.Check(c.Mode))
 	return errors.Join(mistakes...)
-}
-
-// checkHostPort takes an address, or none.
-func checkHostPort(flag, address string) error {
-	if address == "" {
-		return nil
-	}
-	if _, _, err := net.SplitHostPort(address); err != nil {
-		return fmt.Errorf("%s %q is not HOST:PORT", flag, address)
-	}
-	return nil
 }
 
 // checkAddress allows plain HTTP on loopback only, unless told otherwise.

@@ -9,6 +9,9 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"coffer/node/exit"
+	"coffer/node/offline"
 )
 
 // crashedDir is a directory as a crash leaves it: state.db holds the first part of
@@ -17,8 +20,8 @@ type crashedDir struct {
 	image     dirImage
 	older     dirImage // of the same node, before state.db was flushed
 	customers []*customer
-	answers   map[string]string // to all questions, of the node when it was well
-	report    VerifyReport      // of the image when it was well
+	answers   map[string]string    // to all questions, of the node when it was well
+	report    offline.VerifyReport // of the image when it was well
 }
 
 // crashedDirs are of two nodes, made once for all tests: they change copies.
@@ -72,7 +75,7 @@ func newCrashedDir(t testing.TB) *crashedDir {
 	copied := t.TempDir()
 	s.image.write(t, copied)
 	var code int
-	if code, s.report = verifyDir(t, copied); code != VerifyOK {
+	if code, s.report = verifyDir(t, copied); code != offline.VerifyOK {
 		t.Fatalf("exit code %d: %+v", code, s.report)
 	}
 	if !strings.Contains(fmt.Sprint(s.report.Checks), "entries are newer than the state") {
@@ -126,7 +129,7 @@ func (s *crashedDir) try(t *testing.T, name string, image dirImage, counts *tall
 	}()
 	if err != nil {
 		code := h.exitCode(err)
-		if code != ExitRefused && code != ExitStorage || strings.TrimSpace(err.Error()) == "" {
+		if code != exit.ExitRefused && code != exit.ExitStorage || strings.TrimSpace(err.Error()) == "" {
 			t.Errorf("%s: refused with exit code %d: %v", name, code, err)
 		}
 		checkOutput(t, err.Error())
@@ -139,7 +142,7 @@ func (s *crashedDir) try(t *testing.T, name string, image dirImage, counts *tall
 	c.close()
 	stopErr := h.Stop(t.Context())
 	switch {
-	case h.code.Load() == ExitStorage:
+	case h.code.Load() == exit.ExitStorage:
 		counts.stopped++
 	case h.code.Load() >= 0:
 		t.Errorf("%s: exit code %d", name, h.code.Load())
@@ -164,9 +167,9 @@ func (s *crashedDir) verify(t *testing.T, name, dir string, counts *tally) {
 	t.Helper()
 	code, report := verifyDir(t, dir)
 	switch code {
-	case VerifyTree, VerifyChain, VerifyAccounts, VerifyDamaged:
+	case offline.VerifyTree, offline.VerifyChain, offline.VerifyAccounts, offline.VerifyDamaged:
 		counts.refused++
-	case VerifyOK:
+	case offline.VerifyOK:
 		counts.served++
 		if report.Index != s.report.Index || report.Entries != s.report.Entries || report.HeadHash != s.report.HeadHash || report.RootHash != s.report.RootHash {
 			t.Errorf("%s: verify is content with %+v, it was %+v", name, report, s.report)

@@ -8,27 +8,30 @@ import (
 	"time"
 
 	"coffer/cluster"
+	"coffer/node/datadir"
+	"coffer/node/exit"
+	"coffer/node/pki"
 )
 
 // credentialed makes the directory of a node that may have peers.
-func credentialed(t *testing.T) *dataDir {
+func credentialed(t *testing.T) *datadir.DataDir {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "data")
 	id, err := Init(InitFlags{DataDir: dir})
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &dataDir{path: dir, Identity: id}
+	return &datadir.DataDir{Path: dir, Identity: id}
 }
 
 // shown is the node's certificate, which must hold.
-func (d *dataDir) shown(t *testing.T) *cluster.Credentials {
+func shown(d *datadir.DataDir, t *testing.T) *cluster.Credentials {
 	t.Helper()
-	f, err := d.readCredentials()
+	f, err := pki.ReadCredentials(d)
 	if err != nil {
 		t.Fatal(err)
 	}
-	c, err := f.credentials(time.Now())
+	c, err := f.Credentials(time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -41,41 +44,41 @@ func TestARenewalMayEndBehindAnyStep(t *testing.T) {
 	t.Parallel()
 	for ends := range 5 {
 		d := credentialed(t)
-		authority, err := d.readAuthority()
+		authority, err := pki.ReadAuthority(d)
 		if err != nil {
 			t.Fatal(err)
 		}
-		before, err := d.readSecret(authorityFile)
+		before, err := pki.ReadSecret(d, pki.AuthorityFile)
 		if err != nil {
 			t.Fatal(err)
 		}
 		for again := range 5 { // the next one may be interrupted, too
-			f := credentialFiles{authority: before}
-			if err := f.issue(authority, d.Identity.NodeID, time.Now()); err != nil {
+			f := pki.CredentialFiles{Authority: before}
+			if err := f.Issue(authority, d.Identity.NodeID, time.Now()); err != nil {
 				t.Fatal(err)
 			}
-			steps := d.renewal(f)
+			steps := pki.Renewal(d, f)
 			for i, step := range steps[:min(ends, len(steps))] {
 				if err := step(); err != nil {
 					t.Fatalf("step %d: %v", i, err)
 				}
-				d.shown(t)
+				shown(d, t)
 			}
 			for i, step := range steps[:min(again, len(steps))] {
 				if err := step(); err != nil {
 					t.Fatalf("step %d behind %d: %v", i, ends, err)
 				}
-				d.shown(t)
+				shown(d, t)
 			}
-			if _, err := Renew(d.path); err != nil {
+			if _, err := pki.Renew(d.Path); err != nil {
 				t.Fatalf("a renewal behind %d and %d steps: %v", ends, again, err)
 			}
-			d.shown(t)
-			if d.has(secretFile(nextKeyFile)) {
+			shown(d, t)
+			if d.Has(pki.SecretFile(pki.NextKeyFile)) {
 				t.Errorf("behind %d and %d steps, a renewal leaves a key behind", ends, again)
 			}
 		}
-		after, err := d.readSecret(authorityFile)
+		after, err := pki.ReadSecret(d, pki.AuthorityFile)
 		if err != nil || string(after) != string(before) {
 			t.Errorf("a renewal changed the authority: %v", err)
 		}
@@ -84,12 +87,12 @@ func TestARenewalMayEndBehindAnyStep(t *testing.T) {
 
 func TestANodeWithoutTheAuthoritysKeyStartsAndSignsNothing(t *testing.T) {
 	d := credentialed(t)
-	if err := os.Remove(d.file(secretFile(authorityKeyFile))); err != nil {
+	if err := os.Remove(d.File(pki.SecretFile(pki.AuthorityKeyFile))); err != nil {
 		t.Fatal(err)
 	}
-	d.shown(t)
-	var no *RefusedError
-	if _, err := Renew(d.path); !errors.As(err, &no) {
+	shown(d, t)
+	var no *exit.RefusedError
+	if _, err := pki.Renew(d.Path); !errors.As(err, &no) {
 		t.Errorf("a renewal without the key: %v", err)
 	}
 }
@@ -101,52 +104,52 @@ func TestAnAuthorityIsReplacedStepByStep(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "next")
 	refusal := func(what string, err error) {
 		t.Helper()
-		var no *RefusedError
+		var no *exit.RefusedError
 		if !errors.As(err, &no) {
 			t.Errorf("%s: %v", what, err)
 		}
-		d.shown(t)
+		shown(d, t)
 	}
 	must := func(err error) {
 		t.Helper()
 		if err != nil {
 			t.Fatal(err)
 		}
-		d.shown(t)
+		shown(d, t)
 	}
-	old, err := d.trusted()
+	old, err := pki.Trusted(d)
 	must(err)
-	must(MakeAuthority(d.path, file))
-	refusal("to make it where one is", MakeAuthority(d.path, file))
-	refusal("to drop the only one", DropAuthority(d.path))
-	refusal("to keep the only one", KeepAuthority(d.path))
-	_, err = UseAuthority(d.path, file, false)
+	must(pki.MakeAuthority(d.Path, file))
+	refusal("to make it where one is", pki.MakeAuthority(d.Path, file))
+	refusal("to drop the only one", pki.DropAuthority(d.Path))
+	refusal("to keep the only one", pki.KeepAuthority(d.Path))
+	_, err = pki.UseAuthority(d.Path, file, false)
 	refusal("to use what is not trusted", err)
 
-	must(TrustAuthority(d.path, file))
-	must(TrustAuthority(d.path, file)) // again changes nothing
-	refusal("to drop what is in use", DropAuthority(d.path))
+	must(pki.TrustAuthority(d.Path, file))
+	must(pki.TrustAuthority(d.Path, file)) // again changes nothing
+	refusal("to drop what is in use", pki.DropAuthority(d.Path))
 	other := filepath.Join(t.TempDir(), "other")
-	must(MakeAuthority(d.path, other))
-	refusal("a third one", TrustAuthority(d.path, other))
-	must(KeepAuthority(d.path))
-	if now, err := d.trusted(); err != nil || len(now) != 1 || string(now[0]) != string(old[0]) {
+	must(pki.MakeAuthority(d.Path, other))
+	refusal("a third one", pki.TrustAuthority(d.Path, other))
+	must(pki.KeepAuthority(d.Path))
+	if now, err := pki.Trusted(d); err != nil || len(now) != 1 || string(now[0]) != string(old[0]) {
 		t.Errorf("behind a change that was given up, %d are trusted: %v", len(now), err)
 	}
 
-	must(TrustAuthority(d.path, file))
-	_, err = UseAuthority(d.path, file, false)
+	must(pki.TrustAuthority(d.Path, file))
+	_, err = pki.UseAuthority(d.Path, file, false)
 	must(err)
-	refusal("to give up a change that is made", KeepAuthority(d.path))
-	must(DropAuthority(d.path))
-	now, err := d.trusted()
+	refusal("to give up a change that is made", pki.KeepAuthority(d.Path))
+	must(pki.DropAuthority(d.Path))
+	now, err := pki.Trusted(d)
 	must(err)
-	if len(now) != 1 || string(now[0]) == string(old[0]) || !d.shown(t).SignedBy(now[0]) {
+	if len(now) != 1 || string(now[0]) == string(old[0]) || !shown(d, t).SignedBy(now[0]) {
 		t.Errorf("%d authorities are trusted in the end", len(now))
 	}
-	_, err = Renew(d.path) // the key belongs to the new one
+	_, err = pki.Renew(d.Path) // the key belongs to the new one
 	must(err)
-	if !d.shown(t).SignedBy(now[0]) {
+	if !shown(d, t).SignedBy(now[0]) {
 		t.Error("a renewal goes back to the old authority")
 	}
 }
@@ -154,19 +157,19 @@ func TestAnAuthorityIsReplacedStepByStep(t *testing.T) {
 func TestTheAuthorityOfAnotherClusterIsRefused(t *testing.T) {
 	d, other := credentialed(t), credentialed(t)
 	file := filepath.Join(t.TempDir(), "next")
-	if err := MakeAuthority(other.path, file); err != nil {
+	if err := pki.MakeAuthority(other.Path, file); err != nil {
 		t.Fatal(err)
 	}
 	for name, path := range map[string]string{
 		"another cluster's": file,
-		"a certificate":     d.file(secretFile(certificateFile)),
-		"a key alone":       d.file(secretFile(authorityKeyFile)),
-		"a backup":          d.file(identityFile),
+		"a certificate":     d.File(pki.SecretFile(pki.CertificateFile)),
+		"a key alone":       d.File(pki.SecretFile(pki.AuthorityKeyFile)),
+		"a backup":          d.File(datadir.IdentityFile),
 	} {
-		var no *RefusedError
-		if err := TrustAuthority(d.path, path); !errors.As(err, &no) {
+		var no *exit.RefusedError
+		if err := pki.TrustAuthority(d.Path, path); !errors.As(err, &no) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	d.shown(t)
+	shown(d, t)
 }

@@ -8,16 +8,17 @@ import (
 	"coffer/fsm/custody/address"
 	"coffer/fsm/money/asset"
 	"coffer/fsm/settings"
+	"coffer/node/keystore"
 )
 
 // checkCustody refuses a service key that can be guessed, and in production account keys from
 // which everybody can spend.
 func (c *Config) checkCustody() error {
 	const serviceKey = "VIRTUOZ_SERVICE_KEY"
-	keys, err := c.Secrets.named(serviceKey)
+	keys, err := c.Secrets.Named(serviceKey)
 	for key := range strings.SplitSeq(string(keys), ",") {
-		if keys != "" && len(strings.TrimSpace(key)) < shortestSecret {
-			err = fmt.Errorf("%s has a key that is shorter than %d characters", serviceKey, shortestSecret)
+		if keys != "" && len(strings.TrimSpace(key)) < keystore.ShortestSecret {
+			err = fmt.Errorf("%s has a key that is shorter than %d characters", serviceKey, keystore.ShortestSecret)
 		}
 	}
 	for _, n := range asset.Networks {

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"coffer/fsm/fsmtest"
+	"coffer/node/datadir"
 )
 
 // rounds is how many random cases a test tries.
@@ -53,11 +54,11 @@ func TestT14FlippedBits(t *testing.T) {
 	seed := fsmtest.RandomSeed()
 	random := rand.New(rand.NewPCG(seed, 2))
 	var all tally
-	for _, file := range []string{stateFile, logFile} {
+	for _, file := range []string{datadir.StateFile, datadir.LogFile} {
 		var counts tally
 		for range rounds(12) {
 			changed, at := flipped(random, s.image[file])
-			if file == logFile && at/pageSize == newestMeta(s.image[file]) {
+			if file == datadir.LogFile && at/pageSize == newestMeta(s.image[file]) {
 				continue // TestALostLogWrite
 			}
 			s.try(t, fmt.Sprintf("seed %d: %s with a flipped bit at %d", seed, file, at), s.image.with(file, changed), &counts)
@@ -77,7 +78,7 @@ func TestT14VerifyFlippedBits(t *testing.T) {
 	s := crashedDirOf(t, 0)
 	dir := t.TempDir()
 	s.image.write(t, dir)
-	for _, name := range []string{stateFile, logFile} {
+	for _, name := range []string{datadir.StateFile, datadir.LogFile} {
 		s.verifyFlipped(t, dir, name, fsmtest.RandomSeed())
 	}
 }
@@ -117,7 +118,7 @@ func TestT14Truncated(t *testing.T) {
 	s := crashedDirOf(t, 0)
 	seed := fsmtest.RandomSeed()
 	random := rand.New(rand.NewPCG(seed, 4))
-	for _, name := range []string{stateFile, logFile} {
+	for _, name := range []string{datadir.StateFile, datadir.LogFile} {
 		whole := s.image[name]
 		used := len(whole.content)
 		lengths := []int64{0, 1, 100, pageSize, 2 * pageSize, 3*pageSize - 1, int64(used/2) &^ (pageSize - 1), int64(used) - 1}
@@ -129,14 +130,14 @@ func TestT14Truncated(t *testing.T) {
 			cut := s.image.with(name, fileImage{whole.content[:length], length})
 			what := fmt.Sprintf("seed %d: %s cut off at %d of %d", seed, name, length, used)
 			s.try(t, what, cut, &counts)
-			if name == stateFile {
+			if name == datadir.StateFile {
 				dir := t.TempDir()
 				cut.write(t, dir)
 				s.verify(t, what, dir, &verified)
 			}
 		}
 		t.Logf("seed %d: %s cut off: %d refused, %d stopped, %d served as before", seed, name, counts.refused, counts.stopped, counts.served)
-		if counts.refused == 0 || name == stateFile && verified.refused == 0 {
+		if counts.refused == 0 || name == datadir.StateFile && verified.refused == 0 {
 			t.Errorf("seed %d: %+v, %+v proves too little", seed, counts, verified)
 		}
 	}
@@ -151,10 +152,10 @@ func TestALostLogWrite(t *testing.T) {
 	whole := t.TempDir()
 	s.image.write(t, whole)
 	_, before := readLog(t, whole, nil)
-	changed := bytes.Clone(s.image[logFile].content)
-	changed[newestMeta(s.image[logFile])*pageSize+64] ^= 1
+	changed := bytes.Clone(s.image[datadir.LogFile].content)
+	changed[newestMeta(s.image[datadir.LogFile])*pageSize+64] ^= 1
 	dir := t.TempDir()
-	s.image.with(logFile, fileImage{changed, s.image[logFile].size}).write(t, dir)
+	s.image.with(datadir.LogFile, fileImage{changed, s.image[datadir.LogFile].size}).write(t, dir)
 	_, after := readLog(t, dir, nil)
 	if after != before && after != before-1 {
 		t.Errorf("the log ended at entry %d, now at %d", before, after)

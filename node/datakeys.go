@@ -14,6 +14,8 @@ import (
 	"coffer/fsm/identity"
 	"coffer/http/personal"
 	"coffer/http/secret"
+	"coffer/node/exit"
+	"coffer/node/offline"
 	"coffer/node/task"
 	"coffer/snapshot"
 	"coffer/store"
@@ -28,14 +30,14 @@ func (n *Node) checkOwnFiles() error {
 	if missing == "" || n.config.Cluster != "" {
 		return nil
 	}
-	log, err := cluster.OpenRecovery(clusterFiles(n.dir.path, n.dir.Identity, v.Applied()), snapshot.NewExchange(snapshot.Config{DB: n.db}))
+	log, err := cluster.OpenRecovery(offline.ClusterFiles(n.dir.Path, n.dir.Identity, v.Applied()), snapshot.NewExchange(snapshot.Config{DB: n.db}))
 	if err != nil {
 		return err
 	}
 	rewrapping := &search{text: []byte(identity.RewrapDataKeys.Name)}
 	_, err = log.Replay(context.Background(), rewrapping, nil)
 	if err = errors.Join(err, log.Close()); err == nil && !rewrapping.found {
-		err = refused("%s", missing)
+		err = exit.Refused("%s", missing)
 	}
 	return err
 }
@@ -61,11 +63,11 @@ func (n *Node) checkDataKeys(ctx context.Context) error {
 	for {
 		err := n.Read(ctx, fsm.Linearizable, func(v *store.View) error {
 			if missing := missingDataKey(v, n.given); missing != "" {
-				return refused("%s", missing)
+				return exit.Refused("%s", missing)
 			}
 			return nil
 		})
-		if _, refusal := errors.AsType[*RefusedError](err); err == nil || refusal {
+		if _, refusal := errors.AsType[*exit.RefusedError](err); err == nil || refusal {
 			return err
 		}
 		if broken := n.broken.Load(); broken != nil {

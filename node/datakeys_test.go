@@ -10,6 +10,10 @@ import (
 
 	"coffer/http/admin"
 	"coffer/http/personal"
+	"coffer/node/datadir"
+	"coffer/node/exit"
+	"coffer/node/keystore"
+	"coffer/node/operator"
 )
 
 // What an operator writes was never encrypted: it is shown as it is, even where it is
@@ -22,7 +26,7 @@ func TestASettingThatLooksEncryptedIsNeverDecrypted(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	c := operators{t, NewOperator(dir)}
+	c := operators{t, operator.NewOperator(dir)}
 	sealed := key.Seal("somebody's name")
 	for _, value := range []string{sealed, sealed[:len("enc1:")+len(key.ID())] + "AAAA"} {
 		c.done("POST", "/admin/v1/settings", `{"changes":[{"name":"FRONTEND_URL","value":"`+value+`"},{"name":"QPAYNET_ADMIN_EMAILS","value":"ann@example.org"}]}`)
@@ -44,7 +48,9 @@ const oldKey, newKey = "an-old-data-key-of-32-characters-or-so", "a-new-data-key
 
 // withDataKeys gives a node data keys of the test.
 func withDataKeys(keys string) func(*Config) {
-	return func(c *Config) { c.Secrets.Salt, c.Secrets.Data = "a-chain-salt-of-32-characters-or-so", Secret(keys) }
+	return func(c *Config) {
+		c.Secrets.Salt, c.Secrets.Data = "a-chain-salt-of-32-characters-or-so", keystore.Secret(keys)
+	}
 }
 
 // The hash of a number of twelve digits is no secret to who can try them all. Salt and
@@ -68,7 +74,7 @@ func TestHashesOfPeopleDependOnTheDataKeyOfTheirAppliance(t *testing.T) {
 		t.Error("two appliances with the same secrets have the same hashes")
 	}
 	replaced := hash("one", newKey+","+oldKey, func() {
-		if err := RotateKeys(t.Context(), filepath.Join(root, "one"), io.Discard); err != nil {
+		if err := operator.RotateKeys(t.Context(), filepath.Join(root, "one"), io.Discard); err != nil {
 			t.Fatal(err)
 		}
 	})
@@ -83,19 +89,19 @@ func TestANodeNeedsNoDataKeyThatItsLogHasReplaced(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
 	mustHost(t, dir, withDataKeys(oldKey)).end(t)
 	h := mustHost(t, dir, withDataKeys(newKey+","+oldKey))
-	if err := RotateKeys(t.Context(), dir, io.Discard); err != nil {
+	if err := operator.RotateKeys(t.Context(), dir, io.Discard); err != nil {
 		t.Fatal(err)
 	}
-	before, err := os.ReadFile(filepath.Join(dir, stateFile)) // nothing is flushed yet
+	before, err := os.ReadFile(filepath.Join(dir, datadir.StateFile)) // nothing is flushed yet
 	if err != nil {
 		t.Fatal(err)
 	}
 	h.end(t)
-	if err := os.WriteFile(filepath.Join(dir, stateFile), before, 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(dir, datadir.StateFile), before, 0o600); err != nil {
 		t.Fatal(err)
 	}
 	mustHost(t, dir, withDataKeys(newKey)).end(t)
-	if h, err := host(t, dir, withDataKeys(oldKey)); h.exitCode(err) != ExitRefused {
+	if h, err := host(t, dir, withDataKeys(oldKey)); h.exitCode(err) != exit.ExitRefused {
 		t.Errorf("with the old key alone: %v", err)
 	}
 }
@@ -112,11 +118,11 @@ func TestNoDataKeyIsPutInUseThatAMemberLacks(t *testing.T) {
 	giveBoth := func(id string) {
 		dir, address := nodes[id].config.DataDir, nodes[id].port.Addr().String()
 		nodes[id].end(t)
-		old, err := os.ReadFile(filepath.Join(dir, secretsDir, dataKeyFile))
+		old, err := os.ReadFile(filepath.Join(dir, datadir.SecretsDir, keystore.DataKeyFile))
 		if err != nil {
 			t.Fatal(err)
 		}
-		nodes[id] = hostPeer(t, dir, address, func(c *Config) { c.Secrets.Data = Secret(newKey + "," + string(old)) })
+		nodes[id] = hostPeer(t, dir, address, func(c *Config) { c.Secrets.Data = keystore.Secret(newKey + "," + string(old)) })
 	}
 	for _, step := range [][2]string{{"node-1", `"node-2, node-3"`}, {"node-2", `"node-3"`}} {
 		giveBoth(step[0])

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"coffer/fsm"
+	"coffer/node/exit"
 	"coffer/store/osfile"
 )
 
@@ -33,9 +34,6 @@ const (
 	ballastFile = "ballast"
 	diskStep    = time.Second // between two looks
 )
-
-// errDiskFull stops a node while it can still write what ends it well.
-var errDiskFull = errors.New("the disk is nearly full")
 
 // free is the room in bytes that this process may use. When the file system does
 // not say, it is what it was before.
@@ -79,7 +77,7 @@ func (d *disk) prepare() error {
 	}
 	switch err := os.Remove(filepath.Join(d.dir, ballastFile)); {
 	case errors.Is(err, os.ErrNotExist):
-		return fmt.Errorf("%w: %d bytes are left in %s, --disk-reserve is %d", errDiskFull, d.free(), d.dir, d.reserve)
+		return fmt.Errorf("%w: %d bytes are left in %s, --disk-reserve is %d", exit.ErrDiskFull, d.free(), d.dir, d.reserve)
 	case err != nil:
 		return fmt.Errorf("release ballast: %w", err)
 	}
@@ -155,7 +153,7 @@ func (n *Node) stopDiskFull() {
 	if err := n.disk.removeBallast(); err != nil {
 		n.logger.Error("the ballast is not released", "err", err)
 	}
-	n.end(errDiskFull)
+	n.end(exit.ErrDiskFull)
 }
 
 // raiseAlarm tells the cluster of a condition of this node; it reports whether the

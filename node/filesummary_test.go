@@ -12,12 +12,14 @@ import (
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 	"go.etcd.io/bbolt"
 
+	"coffer/node/datadir"
+	"coffer/node/offline"
 	"coffer/store"
 )
 
 // fileSummary are what the files of a dead node say.
 type fileSummary struct {
-	report  VerifyReport
+	report  offline.VerifyReport
 	last    uint64 // newest entry of the log
 	written uint64 // newest entry that state.db speaks of, also in pages of a flush that never finished
 }
@@ -27,14 +29,14 @@ type fileSummary struct {
 func summarizeFiles(t testing.TB, dir string) (r fileSummary) {
 	t.Helper()
 	code, out := verifyFiles(t, dir, "--json")
-	if code != VerifyOK {
+	if code != offline.VerifyOK {
 		t.Fatalf("verify exits with %d\n%s", code, out)
 	}
 	if err := json.Unmarshal([]byte(out), &r.report); err != nil {
 		t.Fatalf("verify printed %s: %v", out, err)
 	}
 	_, r.last = readLog(t, dir, nil)
-	r.written = newestWritten(t, filepath.Join(dir, stateFile))
+	r.written = newestWritten(t, filepath.Join(dir, datadir.StateFile))
 	return r
 }
 
@@ -42,7 +44,7 @@ func summarizeFiles(t testing.TB, dir string) (r fileSummary) {
 // entries unless visit is nil.
 func readLog(t testing.TB, dir string, visit func(*raft.Log)) (first, last uint64) {
 	t.Helper()
-	bolt, err := raftboltdb.New(raftboltdb.Options{Path: filepath.Join(dir, logFile), BoltOptions: &bbolt.Options{ReadOnly: true}})
+	bolt, err := raftboltdb.New(raftboltdb.Options{Path: filepath.Join(dir, datadir.LogFile), BoltOptions: &bbolt.Options{ReadOnly: true}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,6 +10,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/card/mask"
+	"coffer/node/operator"
 	"coffer/store"
 )
 
@@ -33,7 +34,7 @@ func TestTheSaltAloneConfirmsNoGuessAtARequest(t *testing.T) {
 	}
 	h = mustHost(t, dir, withDataKeys(newKey+","+oldKey))
 	defer h.end(t)
-	if err := RotateKeys(t.Context(), dir, io.Discard); err != nil {
+	if err := operator.RotateKeys(t.Context(), dir, io.Discard); err != nil {
 		t.Fatal(err)
 	}
 	if again, err := h.Propose(t.Context(), request); err != nil || !again.Replayed {

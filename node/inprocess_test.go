@@ -16,6 +16,9 @@ import (
 	"time"
 
 	"coffer/fsm/settings"
+	"coffer/node/datadir"
+	"coffer/node/exit"
+	"coffer/node/keystore"
 )
 
 // hosted is a node within the test's own process.
@@ -97,7 +100,7 @@ func (h *hosted) exitCode(err error) int {
 	if code := h.code.Load(); code >= 0 {
 		return int(code)
 	}
-	return CodeOf(err)
+	return exit.CodeOf(err)
 }
 
 // dirImage is the content of a data directory. Zeros at the end of a file are
@@ -125,7 +128,7 @@ func imageOf(t testing.TB, dir string) dirImage {
 func filesOf(t testing.TB, dir string) dirImage {
 	t.Helper()
 	image := dirImage{}
-	for _, name := range []string{identityFile, stateFile, logFile, filepath.Join(secretsDir, saltFile), filepath.Join(secretsDir, tokenKeyFile), filepath.Join(secretsDir, dataKeyFile)} {
+	for _, name := range []string{datadir.IdentityFile, datadir.StateFile, datadir.LogFile, filepath.Join(datadir.SecretsDir, keystore.SaltFile), filepath.Join(datadir.SecretsDir, keystore.TokenKeyFile), filepath.Join(datadir.SecretsDir, keystore.DataKeyFile)} {
 		content, err := os.ReadFile(filepath.Join(dir, name))
 		if err != nil {
 			t.Fatal(err)
@@ -161,7 +164,7 @@ func (d dirImage) without(name string) dirImage {
 // write makes a directory of the image.
 func (d dirImage) write(t testing.TB, dir string) {
 	t.Helper()
-	if err := os.MkdirAll(filepath.Join(dir, secretsDir), 0o700); err != nil {
+	if err := os.MkdirAll(filepath.Join(dir, datadir.SecretsDir), 0o700); err != nil {
 		t.Fatal(err)
 	}
 	for name, file := range d {

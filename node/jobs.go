@@ -12,6 +12,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/http/console"
 	"coffer/ledgerchain"
+	"coffer/node/offline"
 	"coffer/store"
 )
 
@@ -78,11 +79,11 @@ func (n *Node) verifyFor(ctx context.Context, by console.Requester) error {
 func (n *Node) scanUpTo(ledgerID string, end *ledgerchain.State) (ledger.Scan, error) {
 	run := ledgerchain.NewRun(ledgerchain.GenesisHead(ledgerID), n.salts)
 	var inTree *ledgerchain.Fault
-	for from := uint64(0); from < end.Head.Size && run.Fault() == nil; from += segmentSize {
+	for from := uint64(0); from < end.Head.Size && run.Fault() == nil; from += offline.SegmentSize {
 		if !n.running() {
 			return ledger.Scan{}, cluster.ErrStopping
 		}
-		inTree = cmp.Or(inTree, n.scanSegment(run, min(from+segmentSize, end.Head.Size)))
+		inTree = cmp.Or(inTree, n.scanSegment(run, min(from+offline.SegmentSize, end.Head.Size)))
 		n.jobs.change(func(all *console.Jobs) { all.Verification.Done = run.End().Size })
 	}
 	err, head, now := run.CheckEnd(end), run.End(), store.TimeOf(time.Now())

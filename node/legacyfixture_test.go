@@ -20,6 +20,9 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"coffer/node/offline"
+	"coffer/node/operator"
 )
 
 // legacyFiles holds what release 8e3049b has written; its README says how.
@@ -128,10 +131,10 @@ type legacyExchange struct {
 // readLegacyNode reads the record of "dev" or "serve". Production gets a data key.
 func readLegacyNode(t testing.TB, name string) *legacyNode {
 	t.Helper()
-	l := &legacyNode{mode: Development}
+	l := &legacyNode{mode: operator.Development}
 	succeed(t, json.Unmarshal(gunzipLegacy(t, name+".json.gz"), l))
 	if name == "serve" {
-		l.mode, l.Environment["COFFER_DATA_KEY"] = Production, legacyDataKey
+		l.mode, l.Environment["COFFER_DATA_KEY"] = operator.Production, legacyDataKey
 	}
 	return l
 }
@@ -142,13 +145,13 @@ func (l *legacyNode) lookup(name string) (string, bool) {
 }
 
 // upgrade runs `coffer upgrade` in the environment of the node, and returns all it has said.
-func (l *legacyNode) upgrade(t testing.TB, dir string, change ...func(*UpgradeFlags)) (string, error) {
+func (l *legacyNode) upgrade(t testing.TB, dir string, change ...func(*offline.UpgradeFlags)) (string, error) {
 	var said strings.Builder
-	f := UpgradeFlags{DataDir: dir, Lookup: l.lookup, Out: &said, Progress: &said}
+	f := offline.UpgradeFlags{DataDir: dir, Lookup: l.lookup, Out: &said, Progress: &said}
 	for _, edit := range change {
 		edit(&f)
 	}
-	err := Upgrade(t.Context(), f)
+	err := offline.Upgrade(t.Context(), f)
 	return said.String(), err
 }
 
@@ -207,7 +210,7 @@ func (l *legacyNode) compare(t *testing.T, h *hosted, c *client) {
 		succeed(t, err)
 		var got any
 		succeed(t, errors.Join(json.NewDecoder(response.Body).Decode(&got), response.Body.Close()))
-		if l.mode == Production && strings.Contains(e.Path, "/admin/") {
+		if l.mode == operator.Production && strings.Contains(e.Path, "/admin/") {
 			e.Status, e.Answer = http.StatusForbidden, map[string]any{"error": "not_admin"} // until the address is proved
 		}
 		if response.StatusCode != e.Status {
@@ -249,7 +252,7 @@ func (l *legacyNode) differences(path string, old, got any) (found []string) {
 
 // converted is what a member of an old answer is meant to have become.
 func (l *legacyNode) converted(name string, old any, object map[string]any) any {
-	production := l.mode == Production
+	production := l.mode == operator.Production
 	switch {
 	case name == "ownerEmail" && old == "fay@bücher.example":
 		return "fay@xn--bcher-kva.example"

@@ -17,6 +17,10 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"coffer/node/datadir"
+	"coffer/node/exit"
+	"coffer/node/operator"
 )
 
 // localCluster is a cluster of development nodes on this machine, each a process of its
@@ -51,18 +55,18 @@ const (
 // only starts them again.
 func RunLocalCluster(ctx context.Context, c Config, size int, out io.Writer) error {
 	if runtime.GOOS == "windows" {
-		return Usage{errors.New("--nodes: Windows keeps open files in their place, and a node that is far behind replaces its state while it serves")}
+		return exit.Usage{Err: errors.New("--nodes: Windows keeps open files in their place, and a node that is far behind replaces its state while it serves")}
 	}
 	host, port, err := net.SplitHostPort(c.HTTPAddr)
 	if err != nil {
-		return Usage{err}
+		return exit.Usage{Err: err}
 	}
 	first, err := strconv.Atoi(port)
 	if err != nil || first == 0 {
-		return Usage{fmt.Errorf("--nodes needs a port in --http-addr, not %q", port)}
+		return exit.Usage{Err: fmt.Errorf("--nodes needs a port in --http-addr, not %q", port)}
 	}
 	if last := first + clusterPorts + size - 1; first < 1 || last > highestPort {
-		return Usage{fmt.Errorf("--nodes %d needs the ports %d to %d and %d to %d, and there is none above %d: give a lower one in --http-addr",
+		return exit.Usage{Err: fmt.Errorf("--nodes %d needs the ports %d to %d and %d to %d, and there is none above %d: give a lower one in --http-addr",
 			size, first, first+size-1, first+clusterPorts, last, highestPort)}
 	}
 	program, err := os.Executable()
@@ -131,17 +135,17 @@ func (f *localCluster) address(offset int) string {
 func (f *localCluster) startAll(ctx context.Context) error {
 	founder := f.nodes[0]
 	for _, m := range f.nodes {
-		if err := checkRelease(m.dir); err != nil {
+		if err := datadir.CheckRelease(m.dir); err != nil {
 			return err
 		}
 	}
-	if _, err := readIdentity(founder.dir); errors.Is(err, os.ErrNotExist) {
+	if _, err := datadir.ReadIdentity(founder.dir); errors.Is(err, os.ErrNotExist) {
 		if _, err := initAs(InitFlags{DataDir: founder.dir}, founder.id); err != nil {
 			return err
 		}
 	}
 	for _, m := range f.nodes {
-		_, err := readIdentity(m.dir)
+		_, err := datadir.ReadIdentity(m.dir)
 		fresh := errors.Is(err, os.ErrNotExist)
 		if fresh {
 			if err := f.join(ctx, m); err != nil {
@@ -171,7 +175,7 @@ func (f *localCluster) join(ctx context.Context, m *member) error {
 	if err := f.awaitNode(ctx, founder); err != nil {
 		return err
 	}
-	token, err := NewOperator(founder.dir).NewToken(ctx, m.id, time.Minute)
+	token, err := operator.NewOperator(founder.dir).NewToken(ctx, m.id, time.Minute)
 	if err != nil {
 		return err
 	}
@@ -182,7 +186,7 @@ func (f *localCluster) join(ctx context.Context, m *member) error {
 // promote gives the nodes that have no vote one, once they have been healthy for
 // long enough: new ones, and those whose first start was cut short.
 func (f *localCluster) promote(ctx context.Context) error {
-	operator := NewOperator(f.nodes[0].dir)
+	operator := operator.NewOperator(f.nodes[0].dir)
 	var asked []string
 	for tell := time.Now().Add(3 * tellAfter); ; {
 		waiting, err := f.nonVoters(ctx, operator)
@@ -210,7 +214,7 @@ func (f *localCluster) promote(ctx context.Context) error {
 }
 
 // nonVoters are the nodes that follow without a vote.
-func (f *localCluster) nonVoters(ctx context.Context, operator *Operator) (ids []string, err error) {
+func (f *localCluster) nonVoters(ctx context.Context, operator *operator.Operator) (ids []string, err error) {
 	all, err := operator.Members(ctx)
 	if err != nil {
 		return nil, err
@@ -287,7 +291,7 @@ const tellAfter = 5 * time.Second
 func (f *localCluster) awaitNode(ctx context.Context, m *member) error {
 	tell := time.Now().Add(tellAfter)
 	for {
-		status, err := NewOperator(m.dir).Status(ctx)
+		status, err := operator.NewOperator(m.dir).Status(ctx)
 		if err == nil && len(status.Reasons) == 0 {
 			return nil
 		}
@@ -311,7 +315,7 @@ func whyNot(reasons []string, err error) string {
 // printAddresses says where everything is.
 func (f *localCluster) printAddresses() {
 	leader := "the leader"
-	if s, err := NewOperator(f.nodes[0].dir).Status(context.Background()); err == nil {
+	if s, err := operator.NewOperator(f.nodes[0].dir).Status(context.Background()); err == nil {
 		leader = s.Leader
 	}
 	fmt.Fprintf(f.out, "\n%d nodes, led by %s. Talk to any of them:\n\n", len(f.nodes), leader)

@@ -16,6 +16,8 @@ import (
 
 	"coffer/cluster"
 	"coffer/fsm"
+	"coffer/node/datadir"
+	"coffer/node/operator"
 	"coffer/store"
 )
 
@@ -26,7 +28,7 @@ type scraped map[string]float64
 func (h *hosted) scrape(t *testing.T) scraped {
 	t.Helper()
 	values := scraped{}
-	lines := bufio.NewScanner(bytes.NewReader(operators{t, NewOperator(h.dir.path)}.done("GET", "/metrics", "")))
+	lines := bufio.NewScanner(bytes.NewReader(operators{t, operator.NewOperator(h.dir.Path)}.done("GET", "/metrics", "")))
 	for lines.Scan() {
 		at := strings.LastIndexByte(lines.Text(), ' ') // labels may have others
 		if at < 0 || strings.HasPrefix(lines.Text(), "#") {
@@ -90,7 +92,7 @@ func TestMetricsOfASoleNode(t *testing.T) {
 			t.Errorf("%s%v of a node without peers", name, found)
 		}
 	}
-	for db, file := range map[string]string{"state": stateFile, "raft": logFile} {
+	for db, file := range map[string]string{"state": datadir.StateFile, "raft": datadir.LogFile} {
 		info, err := os.Stat(filepath.Join(dir, file))
 		if err != nil {
 			t.Fatal(err)

@@ -9,6 +9,11 @@ import (
 	"testing"
 
 	"go.etcd.io/bbolt"
+
+	"coffer/node/datadir"
+	"coffer/node/exit"
+	"coffer/node/keystore"
+	"coffer/node/offline"
 )
 
 // mismatchCase is a directory that does not belong together, and what is said
@@ -25,37 +30,37 @@ func mismatchCases(t *testing.T, s, other *crashedDir) []mismatchCase {
 	zeros := fileImage{nil, 1 << 20}
 	empty := fileImage{}
 	bolt := unrelatedBolt(t)
-	salt, node := filepath.Join(secretsDir, saltFile), identityFile
+	salt, node := filepath.Join(datadir.SecretsDir, keystore.SaltFile), datadir.IdentityFile
 	wrongSalt := fileImage{[]byte("another-salt-of-at-least-32-bytes-here\n"), 39}
 	ledger := fileImage{bytes.Replace(s.image[node].content, []byte("coffer.local/"), []byte("coffer.other/"), 1), s.image[node].size}
 	cluster := s.image.with(node, other.image[node])
 	return []mismatchCase{
-		{"state.db of another node", s.image.with(stateFile, other.image[stateFile]), "belongs to another data directory", "belongs to another data directory"},
-		{"raft.db of another node", s.image.with(logFile, other.image[logFile]), "raft.db belongs to node", "raft.db belongs to node"},
+		{"state.db of another node", s.image.with(datadir.StateFile, other.image[datadir.StateFile]), "belongs to another data directory", "belongs to another data directory"},
+		{"raft.db of another node", s.image.with(datadir.LogFile, other.image[datadir.LogFile]), "raft.db belongs to node", "raft.db belongs to node"},
 		{"node.json of another node", cluster, "belongs to another data directory", "belongs to another data directory"},
 		{"node.json with another ledger", s.image.with(node, ledger), "belongs to another data directory", "belongs to another data directory"},
-		{"both databases of another node", cluster.with(node, s.image[node]).with(stateFile, other.image[stateFile]).with(logFile, other.image[logFile]),
+		{"both databases of another node", cluster.with(node, s.image[node]).with(datadir.StateFile, other.image[datadir.StateFile]).with(datadir.LogFile, other.image[datadir.LogFile]),
 			"belongs to another data directory", "belongs to another data directory"},
 		{"another salt", s.image.with(salt, wrongSalt), "the chain was written under salt", "are under another salt than"},
 		{"the salt of another node", s.image.with(salt, other.image[salt]), "the chain was written under salt", "are under another salt than"},
-		{"another data key", s.image.with(filepath.Join(secretsDir, dataKeyFile), wrongSalt), "personal data needs the data key", ""},
+		{"another data key", s.image.with(filepath.Join(datadir.SecretsDir, keystore.DataKeyFile), wrongSalt), "personal data needs the data key", ""},
 		{"no salt", s.image.without(salt), "has a state already", ""},
 		{"a short salt", s.image.with(salt, fileImage{[]byte("short\n"), 6}), "is damaged: it is shorter", "usage"},
-		{"an older state.db", s.image.with(stateFile, s.older[stateFile]), "", "older"},
-		{"an older raft.db", s.image.with(logFile, s.older[logFile]), "entries are lost", "entries are lost"},
-		{"no state.db", s.image.without(stateFile), "state.db has vanished", "state.db has vanished"},
-		{"no raft.db", s.image.without(logFile), "raft.db has vanished", "raft.db has vanished"},
+		{"an older state.db", s.image.with(datadir.StateFile, s.older[datadir.StateFile]), "", "older"},
+		{"an older raft.db", s.image.with(datadir.LogFile, s.older[datadir.LogFile]), "entries are lost", "entries are lost"},
+		{"no state.db", s.image.without(datadir.StateFile), "state.db has vanished", "state.db has vanished"},
+		{"no raft.db", s.image.without(datadir.LogFile), "raft.db has vanished", "raft.db has vanished"},
 		{"no node.json", s.image.without(node), "holds data but no node.json", "usage"},
-		{"an empty state.db", s.image.with(stateFile, empty), "the file is empty", "the file is empty"},
-		{"an empty raft.db", s.image.with(logFile, empty), "raft.db is empty", "raft.db is empty"},
-		{"a text as state.db", s.image.with(stateFile, text), "invalid database", "invalid database"},
-		{"a text as raft.db", s.image.with(logFile, text), "raft.db is damaged or not a raft log", "raft.db is damaged or not a raft log"},
+		{"an empty state.db", s.image.with(datadir.StateFile, empty), "the file is empty", "the file is empty"},
+		{"an empty raft.db", s.image.with(datadir.LogFile, empty), "raft.db is empty", "raft.db is empty"},
+		{"a text as state.db", s.image.with(datadir.StateFile, text), "invalid database", "invalid database"},
+		{"a text as raft.db", s.image.with(datadir.LogFile, text), "raft.db is damaged or not a raft log", "raft.db is damaged or not a raft log"},
 		{"a text as node.json", s.image.with(node, text), "node.json is damaged", "node.json is damaged"},
-		{"zeros as state.db", s.image.with(stateFile, zeros), "invalid database", "invalid database"},
-		{"zeros as raft.db", s.image.with(logFile, zeros), "raft.db is damaged or not a raft log", "raft.db is damaged or not a raft log"},
-		{"another program's database as state.db", s.image.with(stateFile, bolt), `unknown bucket "files"`, `unknown bucket "files"`},
-		{"another program's database as raft.db", s.image.with(logFile, bolt), "raft.db is damaged or not a raft log", "raft.db is damaged or not a raft log"},
-		{"the databases exchanged", s.image.with(stateFile, s.image[logFile]).with(logFile, s.image[stateFile]), "unknown bucket", "unknown bucket"},
+		{"zeros as state.db", s.image.with(datadir.StateFile, zeros), "invalid database", "invalid database"},
+		{"zeros as raft.db", s.image.with(datadir.LogFile, zeros), "raft.db is damaged or not a raft log", "raft.db is damaged or not a raft log"},
+		{"another program's database as state.db", s.image.with(datadir.StateFile, bolt), `unknown bucket "files"`, `unknown bucket "files"`},
+		{"another program's database as raft.db", s.image.with(datadir.LogFile, bolt), "raft.db is damaged or not a raft log", "raft.db is damaged or not a raft log"},
+		{"the databases exchanged", s.image.with(datadir.StateFile, s.image[datadir.LogFile]).with(datadir.LogFile, s.image[datadir.StateFile]), "unknown bucket", "unknown bucket"},
 	}
 }
 
@@ -118,8 +123,8 @@ func (c *mismatchCase) refused(t *testing.T) {
 		h.end(t)
 		t.Fatal("the node starts")
 	}
-	if code := h.exitCode(err); code != ExitRefused || !strings.Contains(err.Error(), c.start) {
-		t.Errorf("exit code %d: %v, want %d and %q", code, err, ExitRefused, c.start)
+	if code := h.exitCode(err); code != exit.ExitRefused || !strings.Contains(err.Error(), c.start) {
+		t.Errorf("exit code %d: %v, want %d and %q", code, err, exit.ExitRefused, c.start)
 	}
 	checkOutput(t, h.log.String())
 	for name, file := range c.image {
@@ -138,18 +143,18 @@ func (c *mismatchCase) verified(t *testing.T, s *crashedDir) {
 	found := fmt.Sprint(report.Checks)
 	switch {
 	case c.verify == "usage":
-		if code != VerifyUsage {
+		if code != offline.VerifyUsage {
 			t.Errorf("verify exits with %d: %s", code, found)
 		}
 	case c.verify == "older":
-		if code != VerifyOK || report.Index >= s.report.Index {
+		if code != offline.VerifyOK || report.Index >= s.report.Index {
 			t.Errorf("verify exits with %d at entry %d: %s", code, report.Index, found)
 		}
 	case c.verify == "":
-		if code != VerifyOK || report.HeadHash != s.report.HeadHash {
+		if code != offline.VerifyOK || report.HeadHash != s.report.HeadHash {
 			t.Errorf("verify exits with %d: %s", code, found)
 		}
-	case code == VerifyOK || !strings.Contains(found, c.verify):
+	case code == offline.VerifyOK || !strings.Contains(found, c.verify):
 		t.Errorf("verify exits with %d: %s, want %q", code, found, c.verify)
 	}
 }
@@ -166,8 +171,8 @@ func TestTheProgramRefusesForeignFiles(t *testing.T) {
 		dir := t.TempDir()
 		c.image.write(t, dir)
 		n := launch(t, dir, unlimited)
-		if code := n.wait(); code != ExitRefused || !strings.Contains(n.log.String(), c.start) {
-			t.Errorf("%s: exit code %d, want %d and %q\n%s", c.name, code, ExitRefused, c.start, n.log)
+		if code := n.wait(); code != exit.ExitRefused || !strings.Contains(n.log.String(), c.start) {
+			t.Errorf("%s: exit code %d, want %d and %q\n%s", c.name, code, exit.ExitRefused, c.start, n.log)
 		}
 		n.checkLog()
 	}

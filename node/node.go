@@ -23,6 +23,10 @@ import (
 	"coffer/http/rail/stripe"
 	"coffer/http/secret"
 	"coffer/ledgerchain"
+	"coffer/node/datadir"
+	"coffer/node/exit"
+	"coffer/node/keystore"
+	"coffer/node/logging"
 	"coffer/node/task"
 	"coffer/snapshot"
 	"coffer/store"
@@ -33,7 +37,7 @@ type Node struct {
 	config   Config
 	logger   *slog.Logger
 	flushLog func()
-	dir      *dataDir
+	dir      *datadir.DataDir
 	boot     uint64 // number of this start; the directory gets it once the files have been found good
 	salt     *ledgerchain.Salt
 	salts    *ledgerchain.KeyRing
@@ -83,19 +87,6 @@ type Node struct {
 	ended      chan error     // why the node wants to be stopped
 }
 
-// The exit codes of the program (reliability, section 1.1).
-const (
-	ExitOK          = 0
-	ExitFailed      = 1
-	ExitUsage       = 2
-	ExitRefused     = 3
-	ExitUnreachable = 4
-	ExitStorage     = 70
-	ExitDiskFull    = 75
-
-	exitSignal = 128 // and the number of the signal that has ended the process
-)
-
 // Start opens the files, joins the cluster and serves. When it returns without
 // an error, the node is ready.
 func Start(ctx context.Context, c Config) (*Node, error) {
@@ -111,7 +102,7 @@ func Start(ctx context.Context, c Config) (*Node, error) {
 	}
 	n.hearHangups()
 	if n.logger == nil {
-		n.logger, n.flushLog = NewLogger(os.Stderr, c.LogLevel)
+		n.logger, n.flushLog = logging.NewLogger(os.Stderr, c.LogLevel)
 	}
 	n.disk = newDisk(c.DataDir, c.DiskReserve, n.logger)
 	n.config.limitMemory()
@@ -182,7 +173,7 @@ func (n *Node) awaitPeers() {
 	n.logger.Info("waiting for peers", "url", n.URL(), "cluster", n.port.Addr().String())
 	n.background.Go(func() { n.announceAddress(ctx) }) // without it the others may never be heard
 	if err := n.awaitReady(ctx, 0); err != nil {
-		if _, refusal := errors.AsType[*RefusedError](err); refusal {
+		if _, refusal := errors.AsType[*exit.RefusedError](err); refusal {
 			n.logger.Error("this node cannot serve", "err", err)
 			n.end(err)
 		}
@@ -193,7 +184,7 @@ func (n *Node) awaitPeers() {
 }
 
 func (n *Node) openDir() (err error) {
-	if n.dir, err = openDataDir(n.config.DataDir, n.config.LedgerID); err != nil {
+	if n.dir, err = datadir.OpenDataDir(n.config.DataDir, n.config.LedgerID); err != nil {
 		return err
 	}
 	if err := n.disk.prepare(); err != nil {
@@ -202,14 +193,14 @@ func (n *Node) openDir() (err error) {
 	if err := n.clean(); err != nil {
 		return err
 	}
-	made, err := n.config.Secrets.generate(n.config.DataDir)
+	made, err := n.config.Secrets.Generate(n.config.DataDir)
 	if err != nil {
 		return err
 	}
 	if len(made) > 0 {
 		n.logger.Info("secrets generated for development", "files", made)
 	}
-	if n.salt, n.salts, err = parseSalts(n.config.Secrets.Salt); err != nil {
+	if n.salt, n.salts, err = keystore.ParseSalts(n.config.Secrets.Salt); err != nil {
 		return err
 	}
 	if n.given, err = secret.NewDataKeys(string(n.config.Secrets.Data)); err != nil {
@@ -222,9 +213,9 @@ func (n *Node) openDir() (err error) {
 
 // clean removes what a process that ended in the middle of a transfer has left.
 func (n *Node) clean() error {
-	left, err := snapshot.Clean(n.dir.file(snapshotDir))
+	left, err := snapshot.Clean(n.dir.File(datadir.SnapshotDir))
 	if err != nil {
-		return fmt.Errorf("clean %s: %w", snapshotDir, err)
+		return fmt.Errorf("clean %s: %w", datadir.SnapshotDir, err)
 	}
 	if len(left.Files) > 0 {
 		n.logger.Warn("unfinished transfers of states were removed", "files", left.Files, "install", left.Install)
@@ -242,14 +233,14 @@ func (n *Node) openState() error {
 		interval = -1
 	}
 	n.db, err = store.Open(store.Options{
-		Path: n.dir.file(stateFile), Schema: schema, Stamp: n.dir.Identity.stamp(), Program: n.config.Version,
+		Path: n.dir.File(datadir.StateFile), Schema: schema, Stamp: n.dir.Identity.Stamp(), Program: n.config.Version,
 		FlushBytes: n.config.FlushBytes, FlushInterval: interval,
 		Logger: n.logger, Fatal: n.fatal, Observe: n.metrics.flushed,
 	})
 	if err != nil {
-		return refused("%v", err)
+		return exit.Refused("%v", err)
 	}
-	if err := errors.Join(checkSalts(n.db, n.salts), n.checkOwnFiles()); err != nil {
+	if err := errors.Join(keystore.CheckSalts(n.db, n.salts), n.checkOwnFiles()); err != nil {
 		return err
 	}
 	n.makeChainKey() // of a salt that is known to be right
@@ -303,7 +294,7 @@ func (n *Node) openCluster() error {
 		return err
 	}
 	close(n.opened)
-	return n.dir.markStarted(n.boot)
+	return n.dir.MarkStarted(n.boot)
 }
 
 // hasOpened waits for a cluster to ask. It returns false if there will be none, or

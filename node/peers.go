@@ -13,8 +13,12 @@ import (
 
 	"coffer/cluster"
 	"coffer/fsm"
-	"coffer/fsm/ledger"
 	"coffer/fsm/modules"
+	"coffer/node/datadir"
+	"coffer/node/exit"
+	"coffer/node/keystore"
+	"coffer/node/offline"
+	"coffer/node/pki"
 	"coffer/snapshot"
 	"coffer/store"
 )
@@ -23,21 +27,21 @@ import (
 // the only one of its cluster.
 func (n *Node) stream() (raft.StreamLayer, error) {
 	switch {
-	case !n.dir.hasCredentials() && n.config.Cluster == "":
+	case !pki.HasCredentials(n.dir) && n.config.Cluster == "":
 		return cluster.NoPeers(n.dir.Identity.NodeID), nil
-	case !n.dir.hasCredentials():
-		return nil, refused("%s is no member of a cluster: run coffer init or coffer join first", n.config.DataDir)
+	case !pki.HasCredentials(n.dir):
+		return nil, exit.Refused("%s is no member of a cluster: run coffer init or coffer join first", n.config.DataDir)
 	case n.config.Cluster == "":
-		return nil, refused("%s is a member of a cluster: give --cluster-addr", n.config.DataDir)
+		return nil, exit.Refused("%s is a member of a cluster: give --cluster-addr", n.config.DataDir)
 	}
 	n.watchPeerCredentials()
-	files, err := n.dir.readCredentials()
+	files, err := pki.ReadCredentials(n.dir)
 	if err != nil {
-		return nil, refused("the credentials do not hold: %v", err)
+		return nil, exit.Refused("the credentials do not hold: %v", err)
 	}
-	credentials, err := files.credentials(time.Now())
+	credentials, err := files.Credentials(time.Now())
 	if err != nil {
-		return nil, refused("the credentials do not hold: %v", err)
+		return nil, exit.Refused("the credentials do not hold: %v", err)
 	}
 	listener, err := net.Listen("tcp", n.config.Cluster)
 	if err != nil {
@@ -62,24 +66,10 @@ func (n *Node) exchange() (*snapshot.Virtual, error) {
 		return nil, err
 	}
 	return snapshot.NewExchange(snapshot.Config{
-		DB: n.db, Schema: schema, Stamp: n.dir.Identity.stamp(), Dir: n.dir.file(snapshotDir),
-		Source: snapshot.Source{ClusterID: n.dir.Identity.ClusterID, Program: n.config.Version, Sums: Sums}, Newest: fsm.NewestVersion, BackupRate: n.config.BackupRate,
+		DB: n.db, Schema: schema, Stamp: n.dir.Identity.Stamp(), Dir: n.dir.File(datadir.SnapshotDir),
+		Source: snapshot.Source{ClusterID: n.dir.Identity.ClusterID, Program: n.config.Version, Sums: offline.Sums}, Newest: fsm.NewestVersion, BackupRate: n.config.BackupRate,
 		Logger: n.logger, Observe: n.metrics.exchange(),
 	}), nil
-}
-
-// Sums adds up all balances of a state by currency, for the footer of a
-// snapshot.
-func Sums(v *store.View) ([]snapshot.Sum, error) {
-	var sums []snapshot.Sum
-	for _, t := range ledger.TrialBalances(v) { // those of a currency stand together
-		if n := len(sums); n == 0 || sums[n-1].Currency != t.Currency {
-			sums = append(sums, snapshot.Sum{Currency: t.Currency})
-		}
-		sum := &sums[len(sums)-1]
-		sum.Positive, sum.Negative = sum.Positive+int64(t.Positive), sum.Negative+int64(t.Negative)
-	}
-	return sums, nil
 }
 
 // recorded is what state.db holds, in the words of the log.
@@ -138,7 +128,7 @@ func (n *Node) announcement() cluster.Announcement {
 	a := cluster.Announcement{
 		Version: n.config.Version, MachineMin: uint64(store.VersionOf(v)), MachineMax: fsm.NewestVersion,
 		DiskFree: n.disk.free(), Boot: n.boot, Epoch: uint64(v.Applied().Epoch),
-		DataKeys: n.given.Fingerprints(), Salts: saltIDs(n.salts),
+		DataKeys: n.given.Fingerprints(), Salts: keystore.SaltIDs(n.salts),
 	}
 	if index, digest, ok := n.machine.Digest(); ok {
 		a.DigestIndex, a.Digest = index, bytes.Clone(digest[:])

@@ -14,6 +14,8 @@ import (
 	"coffer/fsm"
 	coffer "coffer/http"
 	"coffer/http/admin"
+	"coffer/node/keystore"
+	"coffer/node/operator"
 )
 
 // healthyFollower is a follower against which nothing speaks.
@@ -119,7 +121,7 @@ func TestReadinessOfACluster(t *testing.T) {
 	}
 	all.Wait()
 	far := leader.cluster.Status().Commit
-	c := operators{t, NewOperator(first)}
+	c := operators{t, operator.NewOperator(first)}
 	var made admin.TokenMade
 	if err := json.Unmarshal(c.done("POST", "/admin/v1/tokens", `{"seconds":60}`), &made); err != nil {
 		t.Fatal(err)
@@ -128,7 +130,7 @@ func TestReadinessOfACluster(t *testing.T) {
 	if _, err := Join(t.Context(), JoinFlags{DataDir: second, Token: made.Token, Peer: address, Advertise: own, NodeID: "b"}); err != nil {
 		t.Fatal(err)
 	}
-	follower := mustHost(t, second, func(c *Config) { c.Cluster, c.Secrets = own, Secrets{} })
+	follower := mustHost(t, second, func(c *Config) { c.Cluster, c.Secrets = own, keystore.Secrets{} })
 	defer follower.end(t)
 	eventually(t, "the follower is ready", func() bool { return len(follower.Reasons(coffer.RoleStaleRead)) == 0 })
 	if at := follower.machine.Applied(); at+maxBehind < far {

@@ -12,11 +12,15 @@ import (
 	"coffer/cluster"
 	"coffer/fsm"
 	"coffer/fsm/modules"
+	"coffer/node/datadir"
+	"coffer/node/exit"
+	"coffer/node/keystore"
+	"coffer/node/offline"
 	"coffer/store"
 )
 
 // lostQuorum makes the directory of a node whose two peers are lost.
-func lostQuorum(t *testing.T) (dir string, salt Secret) {
+func lostQuorum(t *testing.T) (dir string, salt keystore.Secret) {
 	t.Helper()
 	c, nodes := hostCluster(t)
 	c.promoteBoth()
@@ -24,7 +28,7 @@ func lostQuorum(t *testing.T) (dir string, salt Secret) {
 	for _, id := range strings.Fields("node-3 node-2 node-1") { // the first one last: it has all of the log
 		nodes[id].end(t)
 	}
-	stored, err := StoredSalt(dir, "", func(string) (string, bool) { return "", false })
+	stored, err := offline.StoredSalt(dir, "", func(string) (string, bool) { return "", false })
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -33,7 +37,7 @@ func lostQuorum(t *testing.T) (dir string, salt Secret) {
 
 func stateOf(t *testing.T, dir string) store.Applied {
 	t.Helper()
-	id, err := readIdentity(dir)
+	id, err := datadir.ReadIdentity(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -41,7 +45,7 @@ func stateOf(t *testing.T, dir string) store.Applied {
 	if err != nil {
 		t.Fatal(err)
 	}
-	db, err := store.Inspect(store.Options{Path: filepath.Join(dir, stateFile), Schema: schema, Stamp: id.stamp()})
+	db, err := store.Inspect(store.Options{Path: filepath.Join(dir, datadir.StateFile), Schema: schema, Stamp: id.Stamp()})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -58,14 +62,14 @@ func stateOf(t *testing.T, dir string) store.Applied {
 func TestRecoveryOfAStateWithoutALogBehindIt(t *testing.T) {
 	t.Parallel()
 	dir, salt := lostQuorum(t)
-	before, err := InspectStopped(dir)
+	before, err := offline.InspectStopped(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if before.Applied != before.LastIndex || len(before.Members) != 3 {
 		t.Fatalf("before: %+v", before)
 	}
-	done, err := Recover(t.Context(), RecoverFlags{DataDir: dir, ClusterID: before.ClusterID, Salt: salt})
+	done, err := offline.Recover(t.Context(), offline.RecoverFlags{DataDir: dir, ClusterID: before.ClusterID, Salt: salt})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -95,21 +99,21 @@ func TestRecoveryOfAStateWithoutALogBehindIt(t *testing.T) {
 func TestARecoveryIsRepeatedAfterACrash(t *testing.T) {
 	t.Parallel()
 	dir, salt := lostQuorum(t)
-	id, err := readIdentity(dir)
+	id, err := datadir.ReadIdentity(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
-	d := &dataDir{path: dir, Identity: id}
-	d.Identity.Epoch = &EpochNote{Number: 2, Reason: "a crash came"}
-	if err := d.save(); err != nil {
+	d := &datadir.DataDir{Path: dir, Identity: id}
+	d.Identity.Epoch = &datadir.EpochNote{Number: 2, Reason: "a crash came"}
+	if err := d.Save(); err != nil {
 		t.Fatal(err)
 	}
 	cancelled, cancel := context.WithCancel(t.Context())
 	cancel()
-	if _, err := Recover(cancelled, RecoverFlags{DataDir: dir, ClusterID: id.ClusterID, Salt: salt}); err != nil && !errors.Is(err, context.Canceled) {
+	if _, err := offline.Recover(cancelled, offline.RecoverFlags{DataDir: dir, ClusterID: id.ClusterID, Salt: salt}); err != nil && !errors.Is(err, context.Canceled) {
 		t.Fatal(err)
 	}
-	if _, err := Recover(t.Context(), RecoverFlags{DataDir: dir, ClusterID: id.ClusterID, Salt: salt}); err != nil && !strings.Contains(err.Error(), "lost no quorum") {
+	if _, err := offline.Recover(t.Context(), offline.RecoverFlags{DataDir: dir, ClusterID: id.ClusterID, Salt: salt}); err != nil && !strings.Contains(err.Error(), "lost no quorum") {
 		t.Fatal(err)
 	}
 	if applied := stateOf(t, dir); applied.Epoch != 2 {
@@ -120,7 +124,7 @@ func TestARecoveryIsRepeatedAfterACrash(t *testing.T) {
 func TestRecoverRefuses(t *testing.T) {
 	t.Parallel()
 	dir, salt := lostQuorum(t)
-	id, err := readIdentity(dir)
+	id, err := datadir.ReadIdentity(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -128,24 +132,24 @@ func TestRecoverRefuses(t *testing.T) {
 	alone := filepath.Join(t.TempDir(), "alone")
 	h := mustHost(t, alone)
 	h.end(t)
-	aloneSalt, err := StoredSalt(alone, "", func(string) (string, bool) { return "", false })
+	aloneSalt, err := offline.StoredSalt(alone, "", func(string) (string, bool) { return "", false })
 	if err != nil {
 		t.Fatal(err)
 	}
 	for name, l := range map[string]struct {
-		flags RecoverFlags
+		flags offline.RecoverFlags
 		code  int
 	}{
-		"another cluster": {RecoverFlags{DataDir: dir, ClusterID: "another", Salt: salt}, ExitRefused},
-		"no salt":         {RecoverFlags{DataDir: dir, ClusterID: id.ClusterID}, ExitUsage},
-		"another salt":    {RecoverFlags{DataDir: dir, ClusterID: id.ClusterID, Salt: "another-salt-of-at-least-32-bytes-here"}, ExitRefused},
-		"no address":      {RecoverFlags{DataDir: dir, ClusterID: id.ClusterID, Salt: salt, Advertise: "nowhere"}, ExitUsage},
-		"a sole node":     {RecoverFlags{DataDir: alone, ClusterID: h.dir.Identity.ClusterID, Salt: aloneSalt}, ExitRefused},
-		"no directory":    {RecoverFlags{DataDir: filepath.Join(dir, "none"), ClusterID: id.ClusterID, Salt: salt}, ExitFailed},
+		"another cluster": {offline.RecoverFlags{DataDir: dir, ClusterID: "another", Salt: salt}, exit.ExitRefused},
+		"no salt":         {offline.RecoverFlags{DataDir: dir, ClusterID: id.ClusterID}, exit.ExitUsage},
+		"another salt":    {offline.RecoverFlags{DataDir: dir, ClusterID: id.ClusterID, Salt: "another-salt-of-at-least-32-bytes-here"}, exit.ExitRefused},
+		"no address":      {offline.RecoverFlags{DataDir: dir, ClusterID: id.ClusterID, Salt: salt, Advertise: "nowhere"}, exit.ExitUsage},
+		"a sole node":     {offline.RecoverFlags{DataDir: alone, ClusterID: h.dir.Identity.ClusterID, Salt: aloneSalt}, exit.ExitRefused},
+		"no directory":    {offline.RecoverFlags{DataDir: filepath.Join(dir, "none"), ClusterID: id.ClusterID, Salt: salt}, exit.ExitFailed},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if _, err := Recover(t.Context(), l.flags); err == nil || CodeOf(err) != l.code {
-				t.Errorf("error %v with code %d, want code %d", err, CodeOf(err), l.code)
+			if _, err := offline.Recover(t.Context(), l.flags); err == nil || exit.CodeOf(err) != l.code {
+				t.Errorf("error %v with code %d, want code %d", err, exit.CodeOf(err), l.code)
 			}
 		})
 	}
@@ -162,7 +166,7 @@ func TestRecoverRefuses(t *testing.T) {
 
 // What only a hand can know is in the report, under names that do not change.
 func TestTheReportOfARecoveryKeepsItsNames(t *testing.T) {
-	text, err := json.Marshal(Recovered{})
+	text, err := json.Marshal(offline.Recovered{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"syscall"
 	"time"
+
+	"coffer/node/pki"
 )
 
 // reloadEvery is how often a node looks whether its certificates have changed.
@@ -107,20 +109,20 @@ func (n *Node) take(r *reloadable) {
 
 // watchPeerCredentials is about what this node shows to its peers.
 func (n *Node) watchPeerCredentials() {
-	names := []string{authorityFile, nodeKeyFile, nextKeyFile, certificateFile}
+	names := []string{pki.AuthorityFile, pki.NodeKeyFile, pki.NextKeyFile, pki.CertificateFile}
 	for i, name := range names {
-		names[i] = n.dir.file(secretFile(name))
+		names[i] = n.dir.File(pki.SecretFile(name))
 	}
 	n.watchFiles(reloadable{what: "cluster", files: names, load: n.rotate, expires: func() time.Time { return n.port.Expiry() }})
 }
 
 // rotate takes the credentials in the data directory for new connections.
 func (n *Node) rotate() (expires time.Time, err error) {
-	files, err := n.dir.readCredentials()
+	files, err := pki.ReadCredentials(n.dir)
 	if err != nil {
 		return expires, err
 	}
-	credentials, err := files.credentials(time.Now())
+	credentials, err := files.Credentials(time.Now())
 	if err != nil {
 		return expires, err
 	}

@@ -144,7 +144,7 @@ func TestAFailedStartLeavesNothingRunning(t *testing.T) {
 	mark := pprof.Labels("test", t.Name()) // goroutines hand it on to those that they start
 	pprof.Do(t.Context(), mark, func(ctx context.Context) {
 		var sole Config
-		_, err := host(t, d.path, func(c *Config) {
+		_, err := host(t, d.Path, func(c *Config) {
 			sole = *c
 			c.Cluster, c.HTTPAddr = port, taken.Addr().String()
 		})
@@ -171,6 +171,6 @@ func TestAFailedStartLeavesNothingRunning(t *testing.T) {
 	} else if err := again.Close(); err != nil {
 		t.Error(err)
 	}
-	h := mustHost(t, d.path, func(c *Config) { c.Cluster = port })
+	h := mustHost(t, d.Path, func(c *Config) { c.Cluster = port })
 	h.end(t)
 }

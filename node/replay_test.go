@@ -14,6 +14,8 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/modules"
 	"coffer/ledgerchain"
+	"coffer/node/datadir"
+	"coffer/node/keystore"
 	"coffer/store"
 )
 
@@ -41,7 +43,7 @@ func (o outcome) equal(other outcome) bool {
 
 // applyLog applies log entries to a new machine, in batches of a size, and
 // returns where that leads. The state must hold all invariants.
-func applyLog(t testing.TB, salt Secret, logs []*raft.Log, batch int) (reached outcome, err error) {
+func applyLog(t testing.TB, salt keystore.Secret, logs []*raft.Log, batch int) (reached outcome, err error) {
 	t.Helper()
 	chainSalt, err := ledgerchain.NewSalt([]byte(salt))
 	if err != nil {
@@ -54,7 +56,7 @@ func applyLog(t testing.TB, salt Secret, logs []*raft.Log, batch int) (reached o
 	var problems []error
 	fatal := func(err error) { problems = append(problems, err) }
 	db, err := store.Open(store.Options{
-		Path: filepath.Join(t.TempDir(), stateFile), Schema: schema, Stamp: []byte("replay"), FlushInterval: time.Hour, Fatal: fatal,
+		Path: filepath.Join(t.TempDir(), datadir.StateFile), Schema: schema, Stamp: []byte("replay"), FlushInterval: time.Hour, Fatal: fatal,
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -102,7 +104,7 @@ func delivered(t testing.TB, dir string) (logs []*raft.Log) {
 // inspected opens the state of a stopped node.
 func inspected(t testing.TB, dir string, read func(v *store.View)) {
 	t.Helper()
-	identity, err := readIdentity(dir)
+	identity, err := datadir.ReadIdentity(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -110,7 +112,7 @@ func inspected(t testing.TB, dir string, read func(v *store.View)) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	db, err := store.Inspect(store.Options{Path: filepath.Join(dir, stateFile), Schema: schema, Stamp: identity.stamp()})
+	db, err := store.Inspect(store.Options{Path: filepath.Join(dir, datadir.StateFile), Schema: schema, Stamp: identity.Stamp()})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -126,7 +128,7 @@ func inspected(t testing.TB, dir string, read func(v *store.View)) {
 // never interrupted: both must have come to the same state.
 func checkReplay(t testing.TB, dir string) {
 	t.Helper()
-	salt, err := storedSecret(filepath.Join(dir, secretsDir, saltFile))
+	salt, err := keystore.StoredSecret(filepath.Join(dir, datadir.SecretsDir, keystore.SaltFile))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"coffer/http/admin"
+	"coffer/node/operator"
 )
 
 func TestWhatHasMovedIsTheSameInPartsAndAtOnce(t *testing.T) {
@@ -19,7 +20,7 @@ func TestWhatHasMovedIsTheSameInPartsAndAtOnce(t *testing.T) {
 	if err := Tour(t.Context(), h.Node, io.Discard); err != nil {
 		t.Fatal(err)
 	}
-	c := operators{t, NewOperator(dir)}
+	c := operators{t, operator.NewOperator(dir)}
 	whole, err := c.o.Report(t.Context(), "aevion", 1)
 	if err != nil {
 		t.Fatal(err)

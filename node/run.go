@@ -13,9 +13,11 @@ import (
 	"syscall"
 	"time"
 
-	"coffer/cluster"
 	"coffer/fsm/settings"
 	"coffer/http/mail"
+	"coffer/node/datadir"
+	"coffer/node/exit"
+	"coffer/node/keystore"
 )
 
 // stopLimit is how long a graceful stop may take behind its drain delay.
@@ -51,7 +53,7 @@ func Run(ctx context.Context, c Config, serving func(ctx context.Context, n *Nod
 		}
 	}
 	limit := stopLimit + c.DrainDelay
-	defer time.AfterFunc(limit+time.Second, func() { c.exit(ExitFailed) }).Stop()
+	defer time.AfterFunc(limit+time.Second, func() { c.exit(exit.ExitFailed) }).Stop()
 	stopping, cancel := context.WithTimeout(context.WithoutCancel(ctx), limit)
 	defer cancel()
 	return errors.Join(err, n.Stop(stopping))
@@ -71,7 +73,7 @@ func (c *Config) exitAtSecondSignal() (cancel func()) {
 				return
 			}
 		}
-		c.exit(exitSignal + int(latest.(syscall.Signal)))
+		c.exit(exit.ExitSignal + int(latest.(syscall.Signal)))
 	}()
 	return func() {
 		signal.Stop(signals)
@@ -87,41 +89,10 @@ func addProcessor() {
 	}
 }
 
-// Usage is a mistake in flags or environment.
-type Usage struct{ Err error }
-
-func (u Usage) Error() string { return u.Err.Error() }
-
-// Unwrap returns what is wrong.
-func (u Usage) Unwrap() error { return u.Err }
-
-// CodeOf is the exit code of an error.
-func CodeOf(err error) int {
-	var usage Usage
-	var own *RefusedError
-	var log *cluster.Refused
-	switch {
-	case err == nil:
-		return ExitOK
-	case errors.As(err, &usage):
-		return ExitUsage
-	case errors.As(err, &own), errors.As(err, &log):
-		return ExitRefused
-	case errors.Is(err, ErrUnreachable):
-		return ExitUnreachable
-	case errors.Is(err, errDiskFull):
-		return ExitDiskFull
-	}
-	return ExitFailed
-}
-
-// ErrUnreachable is returned when no node answers.
-var ErrUnreachable = errors.New("the node cannot be reached")
-
 // Complete fills in what only the environment says: mode, secrets and
 // values of settings. Usual is the mode of the verb.
 func (c *Config) Complete(usual string, lookup func(string) (string, bool)) error {
-	if err := checkRelease(c.DataDir); err != nil {
+	if err := datadir.CheckRelease(c.DataDir); err != nil {
 		return err // ahead of the secrets that 8e3049b did not ask for
 	}
 	var mistakes []error
@@ -138,10 +109,10 @@ func (c *Config) Complete(usual string, lookup func(string) (string, bool)) erro
 		c.HTTPAddr = net.JoinHostPort("127.0.0.1", port)
 	}
 	var err error
-	c.Secrets, err = SecretsFrom(lookup)
+	c.Secrets, err = keystore.SecretsFrom(lookup)
 	mistakes = append(mistakes, err)
 	c.Mail, err = mail.NewServer(func(name string) string {
-		text, err := lookupSecret(lookup, name)
+		text, err := keystore.LookupSecret(lookup, name)
 		mistakes = append(mistakes, err)
 		return text
 	})
@@ -158,7 +129,7 @@ func (c *Config) Complete(usual string, lookup func(string) (string, bool)) erro
 		}
 	}
 	if err := errors.Join(append(mistakes, c.validate(), c.checkCustody())...); err != nil {
-		return Usage{fmt.Errorf("configuration:\n%w", err)}
+		return exit.Usage{Err: fmt.Errorf("configuration:\n%w", err)}
 	}
 	return nil
 }

@@ -1,78 +1,8 @@
 package node
 
-import (
-	"strings"
-
-	"coffer/fsm/audit/seal"
-	"coffer/ledgerchain"
-	"coffer/store"
-)
-
-// nextSalt begins each later salt in VEILNETX_SALT. A mere comma or line break may be part of a salt.
-const nextSalt = "\nnext: "
-
-// parseSalts reads a key ring. Its first salt founded the ledger and goes on to key what
-// must outlast a rotation, such as the hashes of API keys.
-func parseSalts(text Secret) (first *ledgerchain.Salt, ring *ledgerchain.KeyRing, err error) {
-	var salts []*ledgerchain.Salt
-	for part := range strings.SplitSeq(string(text), nextSalt) {
-		salt, err := ledgerchain.NewSalt([]byte(part))
-		if err != nil {
-			return nil, nil, err
-		}
-		salts = append(salts, salt)
-	}
-	ring, err = ledgerchain.NewKeyRing(salts...)
-	return salts[0], ring, err
-}
-
-// keyRing is nil without any salt.
-func keyRing(text Secret) (*ledgerchain.KeyRing, error) {
-	if text == "" {
-		return nil, nil
-	}
-	_, ring, err := parseSalts(text)
-	return ring, err
-}
-
-func saltIDs(ring *ledgerchain.KeyRing) (ids []string) {
-	for _, id := range ring.IDs() {
-		ids = append(ids, id.String())
-	}
-	return ids
-}
+import "coffer/node/keystore"
 
 func (n *Node) newestSalt() string {
-	ids := saltIDs(n.salts)
+	ids := keystore.SaltIDs(n.salts)
 	return ids[len(ids)-1]
-}
-
-func usedSalts(db *store.DB) []ledgerchain.SaltID {
-	v := db.Latest()
-	defer v.Close()
-	return seal.Salts(v)
-}
-
-// checkSalts refuses a state that was written under another salt, and names both: it
-// must not look like a broken chain.
-func checkSalts(db *store.DB, ring *ledgerchain.KeyRing) error {
-	v := db.Latest()
-	defer v.Close()
-	switch used, first := seal.Salts(v), ring.IDs()[0]; {
-	case len(used) == 0 || used[0] == first:
-		return holdsSalts(ring, used)
-	case len(used) == 1 && ledgerchain.Size(v) > 0:
-		return refused("the chain was written under salt %s, VEILNETX_SALT is %s", used[0], first)
-	default:
-		return refused("the ledger was founded under salt %s, VEILNETX_SALT is %s", used[0], first)
-	}
-}
-
-func holdsSalts(ring *ledgerchain.KeyRing, used []ledgerchain.SaltID) error {
-	for _, id := range used {
-		if _, known := ring.Salt(id); !known {
-			return refused("the chain was rotated to salt %s, VEILNETX_SALT holds %s", id, strings.Join(saltIDs(ring), ", "))
-		}
-	}
-	return nil
 }

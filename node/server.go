@@ -24,6 +24,8 @@ import (
 	"coffer/http/mail"
 	"coffer/http/personal"
 	"coffer/http/secret"
+	"coffer/node/datadir"
+	"coffer/node/listen"
 	"coffer/store"
 )
 
@@ -33,8 +35,6 @@ type server struct {
 	api           *coffer.Server // behind the public one
 	socket        string
 }
-
-const adminSocket = "admin.sock"
 
 // openServer serves both listeners. The public one answers health and refuses
 // the rest until the node is ready.
@@ -124,7 +124,7 @@ func (n *Node) newEgress(private func() bool) *http.Client {
 
 // secret is one of those that surfaces ask for by their names.
 func (n *Node) secret(name string) string {
-	text, err := n.config.Secrets.named(name)
+	text, err := n.config.Secrets.Named(name)
 	if err != nil {
 		n.logger.Error("a secret cannot be read", "err", err)
 	}
@@ -143,16 +143,16 @@ func (n *Node) listen(public *coffer.Server, operators http.Handler) (*server, e
 	if err != nil {
 		return nil, fmt.Errorf("--http-addr: %w (%s is in order for the next start)", err, n.config.DataDir)
 	}
-	listener := limitConnections(port, n.config.Connections)
+	listener := listen.LimitConnections(port, n.config.Connections)
 	s := &server{
-		api: public, public: api.NewHTTPServer(markBusy(public), n.logger), admin: api.NewHTTPServer(operators, n.logger),
-		socket: n.dir.file(adminSocket),
+		api: public, public: api.NewHTTPServer(listen.MarkBusy(public), n.logger), admin: api.NewHTTPServer(operators, n.logger),
+		socket: n.dir.File(datadir.AdminSocket),
 	}
 	s.admin.ConnContext = withUser
-	s.public.ConnContext, s.public.ConnState = listener.name, listener.watch
+	s.public.ConnContext, s.public.ConnState = listener.Name, listener.Watch
 	s.public.IdleTimeout = cmp.Or(n.config.IdleTimeout, api.IdleTimeout)
 	n.url = n.urlOf(listener.Addr())
-	socket, err := listenSocket(s.socket)
+	socket, err := listen.ListenSocket(s.socket)
 	if err != nil {
 		return nil, errors.Join(err, listener.Close())
 	}

@@ -8,6 +8,7 @@ import (
 	"coffer/fsm"
 	"coffer/http/admin"
 	"coffer/http/console"
+	"coffer/node/display"
 )
 
 // forStaff is what this node offers to those who work with the console.
@@ -56,7 +57,7 @@ func (n *Node) backupFor(ctx context.Context, by console.Requester, to io.Writer
 		return err
 	}
 	sum, err := n.Backup(ctx, to, recipients)
-	n.recordResult(ctx, by, "backup", fmt.Sprintf("sha256 %s for %d recipients", orDash(sum), len(recipients)), err)
+	n.recordResult(ctx, by, "backup", fmt.Sprintf("sha256 %s for %d recipients", display.OrDash(sum), len(recipients)), err)
 	return err
 }
 

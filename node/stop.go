@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"coffer/fsm"
+	"coffer/node/exit"
 )
 
 // fatal ends the process: after a failed write the disk's state is unknown, and
@@ -16,7 +17,7 @@ func (n *Node) fatal(err error) {
 	n.broken.CompareAndSwap(nil, &err)
 	n.logger.Error("stopping at once", "err", err)
 	n.flushLog()
-	n.config.exit(ExitStorage)
+	n.config.exit(exit.ExitStorage)
 }
 
 // diverged stops serving and tells the others.
@@ -100,7 +101,7 @@ func (n *Node) closeInOrder(ctx context.Context) error {
 		failures = append(failures, n.db.Close())
 	}
 	if n.dir != nil {
-		failures = append(failures, n.dir.close())
+		failures = append(failures, n.dir.Close())
 	}
 	return errors.Join(failures...)
 }

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"coffer/fsm/fsmtest"
+	"coffer/node/exit"
 )
 
 // TestStopStorm asks the real program to stop while many customers move money.
@@ -40,7 +41,7 @@ func TestStopStorm(t *testing.T) {
 			t.Fatal(err)
 		}
 		l.workers.Wait()
-		if code := n.wait(); code != ExitOK {
+		if code := n.wait(); code != exit.ExitOK {
 			t.Fatalf("seed %d, cycle %d: exit code %d\n%s", seed, cycle, code, n.log)
 		}
 		c.close()
@@ -104,7 +105,7 @@ func TestAStopThatIsCutLeavesTheFilesOpen(t *testing.T) {
 	}
 	v := h.db.Latest()
 	v.Close()
-	if _, err := host(t, dir); CodeOf(err) != ExitRefused {
+	if _, err := host(t, dir); exit.CodeOf(err) != exit.ExitRefused {
 		t.Errorf("another node on the same files: %v", err)
 	}
 	h.end(t)

@@ -17,18 +17,25 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet/limits"
+	"coffer/node/datadir"
+	"coffer/node/display"
+	"coffer/node/exit"
+	"coffer/node/keystore"
+	"coffer/node/offline"
+	"coffer/node/operator"
+	"coffer/node/pki"
 	"coffer/snapshot/audit"
 	"coffer/store"
 )
 
 // legacyEntries is the length of the chain in the files of dev and of serve.
-var legacyEntries = map[string]uint64{Development: 271, Production: 270}
+var legacyEntries = map[string]uint64{operator.Development: 271, operator.Production: 270}
 
-func mustVerify(t *testing.T, dir string) *VerifyReport {
+func mustVerify(t *testing.T, dir string) *offline.VerifyReport {
 	t.Helper()
-	report, err := Verify(t.Context(), Verification{DataDir: dir})
+	report, err := offline.Verify(t.Context(), offline.Verification{DataDir: dir})
 	succeed(t, err)
-	if report.Code() != VerifyOK {
+	if report.Code() != offline.VerifyOK {
 		t.Fatalf("verify: %+v", report.Checks)
 	}
 	return report
@@ -36,8 +43,8 @@ func mustVerify(t *testing.T, dir string) *VerifyReport {
 
 func wantRefusal(t *testing.T, err error, code int, words ...string) {
 	t.Helper()
-	if CodeOf(err) != code {
-		t.Fatalf("exit code %d, not %d: %v", CodeOf(err), code, err)
+	if exit.CodeOf(err) != code {
+		t.Fatalf("exit code %d, not %d: %v", exit.CodeOf(err), code, err)
 	}
 	for _, word := range words {
 		if !strings.Contains(err.Error(), word) {
@@ -64,7 +71,7 @@ func (l *legacyNode) goOn(t *testing.T, dir string) {
 		"ann@example.org", "leo@example.org", "Archer", "Departed", "Evelyn", "900101300123", "Abay", "N0123456", "passport", "Blurred",
 		"Holiday", "Lisbon", "Court order", "Harbour", "referrer", "Fixture Browser", "enc:v1:",
 	} {
-		if bytes.Contains(files[stateFile].content, []byte(text)) || bytes.Contains(files[logFile].content, []byte(text)) {
+		if bytes.Contains(files[datadir.StateFile].content, []byte(text)) || bytes.Contains(files[datadir.LogFile].content, []byte(text)) {
 			t.Errorf("%q is stored in clear", text)
 		}
 	}
@@ -97,7 +104,7 @@ func (l *legacyNode) goOn(t *testing.T, dir string) {
 // checkState looks at what the public API does not show.
 func (l *legacyNode) checkState(t *testing.T, h *hosted) {
 	t.Helper()
-	operator := NewOperator(h.config.DataDir)
+	operator := operator.NewOperator(h.config.DataDir)
 	all, err := operator.Settings(t.Context())
 	succeed(t, err)
 	set := map[string]string{}
@@ -152,10 +159,10 @@ func TestLegacyDataIsUpgraded(t *testing.T) {
 					t.Errorf("the upgrade does not say %q:\n%s", want, said)
 				}
 			}
-			if _, made := treeOf(t, dir)[secretFile(dataKeyFile)]; made != (name == "dev") {
+			if _, made := treeOf(t, dir)[pki.SecretFile(keystore.DataKeyFile)]; made != (name == "dev") {
 				t.Errorf("a data key was made: %v", made)
 			}
-			db, err := (&upgrading{dir: &dataDir{path: dir, Identity: identityIn(t, dir)}}).inspect()
+			db, err := (&offline.Upgrading{Dir: &datadir.DataDir{Path: dir, Identity: identityIn(t, dir)}}).Inspect()
 			succeed(t, err)
 			applied, err := db.DurableApplied()
 			succeed(t, err)
@@ -169,9 +176,9 @@ func TestLegacyDataIsUpgraded(t *testing.T) {
 	}
 }
 
-func identityIn(t *testing.T, dir string) Identity {
+func identityIn(t *testing.T, dir string) datadir.Identity {
 	t.Helper()
-	id, err := readIdentity(dir)
+	id, err := datadir.ReadIdentity(dir)
 	succeed(t, err)
 	return id
 }
@@ -181,29 +188,29 @@ func TestLegacyBackupsAreRestored(t *testing.T) {
 		l, old, dir := readLegacyNode(t, "dev"), legacyDir(t, "dev"), filepath.Join(t.TempDir(), "restored")
 		backup := filepath.Join(t.TempDir(), "backup")
 		succeed(t, os.WriteFile(backup, gunzipLegacy(t, "dev.backup.gz"), 0o600))
-		salt, err := StoredSalt(old, "", l.lookup)
+		salt, err := offline.StoredSalt(old, "", l.lookup)
 		succeed(t, err)
-		_, err = RestoreBackup(t.Context(), RestoreFlags{DataDir: dir, File: backup, Salt: salt, Lookup: l.lookup})
+		_, err = offline.RestoreBackup(t.Context(), offline.RestoreFlags{DataDir: dir, File: backup, Salt: salt, Lookup: l.lookup})
 		succeed(t, err)
-		succeed(t, os.Rename(filepath.Join(old, secretFile(tokenKeyFile)), filepath.Join(dir, secretFile(tokenKeyFile))))
+		succeed(t, os.Rename(filepath.Join(old, pki.SecretFile(keystore.TokenKeyFile)), filepath.Join(dir, pki.SecretFile(keystore.TokenKeyFile))))
 		l.goOn(t, dir)
 	})
 	t.Run("serve, encrypted", func(t *testing.T) {
 		l, dir := readLegacyNode(t, "serve"), filepath.Join(t.TempDir(), "restored")
 		backup := filepath.Join(legacyFiles, "serve.backup.age")
-		keys, err := ReadBackupKeys(filepath.Join(legacyFiles, "serve.backup.key"))
+		keys, err := offline.ReadBackupKeys(filepath.Join(legacyFiles, "serve.backup.key"))
 		succeed(t, err)
-		report, err := verifyBackupIn(t.Context(), t.TempDir(), backup, keys, "", nil) // needs none of the node's secrets
+		report, err := offline.VerifyBackupIn(t.Context(), t.TempDir(), backup, keys, "", nil) // needs none of the node's secrets
 		succeed(t, err)
-		if !report.Verified || report.WrittenBy != "8e3049b" || report.Entries != legacyEntries[Production] {
+		if !report.Verified || report.WrittenBy != "8e3049b" || report.Entries != legacyEntries[operator.Production] {
 			t.Errorf("verify reports %+v", report)
 		}
-		flags := RestoreFlags{DataDir: dir, File: backup, Secrets: keys, Lookup: l.lookup}
+		flags := offline.RestoreFlags{DataDir: dir, File: backup, Secrets: keys, Lookup: l.lookup}
 		delete(l.Environment, "COFFER_DATA_KEY")
-		_, err = RestoreBackup(t.Context(), flags)
-		wantRefusal(t, err, ExitUsage, "COFFER_DATA_KEY is not set")
+		_, err = offline.RestoreBackup(t.Context(), flags)
+		wantRefusal(t, err, exit.ExitUsage, "COFFER_DATA_KEY is not set")
 		l.Environment["COFFER_DATA_KEY"] = legacyDataKey
-		_, err = RestoreBackup(t.Context(), flags)
+		_, err = offline.RestoreBackup(t.Context(), flags)
 		succeed(t, err)
 		l.goOn(t, dir)
 	})
@@ -216,17 +223,17 @@ func TestLegacyEntriesAreProvedAndShown(t *testing.T) {
 	l.Environment["COFFER_CHECKPOINT_INTERVAL"] = "20ms"
 	h, c := l.start(t, dir)
 	defer h.end(t)
-	_, err = NewOperator(dir).Seal(t.Context())
+	_, err = operator.NewOperator(dir).Seal(t.Context())
 	succeed(t, err)
 	var text bytes.Buffer
-	eventually(t, "a policy", func() bool { return ShowPolicy(t.Context(), dir, &text) == nil })
+	eventually(t, "a policy", func() bool { return operator.ShowPolicy(t.Context(), dir, &text) == nil })
 	policy, err := audit.ParsePolicy(text.Bytes())
 	succeed(t, err)
 
 	export := filepath.Join(t.TempDir(), "export")
-	succeed(t, ExportSnapshot(t.Context(), dir, export, 0, nil))
-	report, err := VerifySnapshot(t.Context(), audit.Snapshot{Dir: os.DirFS(export), Policy: policy}, filepath.Join(dir, secretFile(saltFile)), nil)
-	if err != nil || !report.OK || report.Entries <= legacyEntries[Development] {
+	succeed(t, operator.ExportSnapshot(t.Context(), dir, export, 0, nil))
+	report, err := offline.VerifySnapshot(t.Context(), audit.Snapshot{Dir: os.DirFS(export), Policy: policy}, filepath.Join(dir, pki.SecretFile(keystore.SaltFile)), nil)
+	if err != nil || !report.OK || report.Entries <= legacyEntries[operator.Development] {
 		t.Errorf("the export: %+v, %v", report, err)
 	}
 
@@ -267,7 +274,7 @@ func TestLegacyEntriesAreProvedAndShown(t *testing.T) {
 func reportText(t *testing.T, report *audit.Report) string {
 	t.Helper()
 	var text strings.Builder
-	succeed(t, PrintJSON(&text, report))
+	succeed(t, display.PrintJSON(&text, report))
 	return text.String()
 }
 
@@ -278,8 +285,8 @@ func TestLegacyFollowerBecomesTheOnlyVoter(t *testing.T) {
 	if !strings.Contains(said, "only voter of its cluster, in epoch 2") {
 		t.Errorf("the upgrade says:\n%s", said)
 	}
-	for _, name := range []string{authorityFile, authorityKeyFile, nodeKeyFile, certificateFile} {
-		succeed(t, os.Remove(filepath.Join(dir, secretFile(name)))) // they would expire one day
+	for _, name := range []string{pki.AuthorityFile, pki.AuthorityKeyFile, pki.NodeKeyFile, pki.CertificateFile} {
+		succeed(t, os.Remove(filepath.Join(dir, pki.SecretFile(name)))) // they would expire one day
 	}
 	h, c := l.start(t, dir)
 	must[struct{}](t, c, "POST", "/api/auth/login", "", `{"email":"ann@example.org","password":"ann-first-password"}`)
@@ -300,43 +307,43 @@ func TestLegacyUpgradeSurvivesAKillAtEveryStep(t *testing.T) {
 	old := treeOf(t, dir)
 	var steps []string
 	left := map[string]dirImage{}
-	_, err := l.upgrade(t, dir, func(f *UpgradeFlags) {
-		f.reach = func(step string) { steps, left[step] = append(steps, step), treeOf(t, dir) }
+	_, err := l.upgrade(t, dir, func(f *offline.UpgradeFlags) {
+		f.Reach = func(step string) { steps, left[step] = append(steps, step), treeOf(t, dir) }
 	})
 	succeed(t, err)
 	head := mustVerify(t, dir).HeadHash
-	building := filepath.Join(buildingDir, stateFile)
+	building := filepath.Join(datadir.BuildingDir, datadir.StateFile)
 	steps, left["converting"] = append([]string{"converting"}, steps...), left["converted"].with(building, fileImage{left["converted"][building].content[:5000], 5000})
 
-	givenUp, done := slices.Index(steps, "removed "+logFile), slices.Index(steps, "moved "+logFile)
+	givenUp, done := slices.Index(steps, "removed "+datadir.LogFile), slices.Index(steps, "moved "+datadir.LogFile)
 	if givenUp <= slices.Index(steps, "verified") || done != len(steps)-1 {
 		t.Fatalf("the steps are %q", steps)
 	}
 	for i, step := range steps {
 		t.Run(step, func(t *testing.T) {
 			dir := writeTree(t, left[step])
-			started := new(Config{DataDir: dir}).Complete(Production, l.lookup)
+			started := new(Config{DataDir: dir}).Complete(operator.Production, l.lookup)
 			switch {
 			case i < givenUp:
-				wantRefusal(t, started, ExitRefused, "too old")
+				wantRefusal(t, started, exit.ExitRefused, "too old")
 				for name, file := range old {
 					if !reflect.DeepEqual(left[step][name], file) {
 						t.Errorf("the old %s has changed", name)
 					}
 				}
 			case i < done:
-				wantRefusal(t, started, ExitRefused, "was interrupted", "coffer upgrade --data-dir "+dir+" again")
+				wantRefusal(t, started, exit.ExitRefused, "was interrupted", "coffer upgrade --data-dir "+dir+" again")
 			}
 			_, err := l.upgrade(t, dir)
 			succeed(t, err)
 			if got := mustVerify(t, dir).HeadHash; got != head {
 				t.Errorf("the head is %s, not %s", got, head)
 			}
-			d := &dataDir{path: dir}
-			if d.has(buildingDir) || d.has(builtDir) || d.has(logEndFile) {
+			d := &datadir.DataDir{Path: dir}
+			if d.Has(datadir.BuildingDir) || d.Has(datadir.BuiltDir) || d.Has(datadir.LogEndFile) {
 				t.Error("files of the upgrade or of the old log are left")
 			}
-			if step == "converted" || step == "moved "+stateFile { // the data key is still the right one
+			if step == "converted" || step == "moved "+datadir.StateFile { // the data key is still the right one
 				h, c := l.start(t, dir)
 				defer h.end(t)
 				l.compare(t, h, c)
@@ -350,65 +357,65 @@ func TestLegacyDataIsCalledTooOld(t *testing.T) {
 		dir := legacyDir(t, name)
 		before, nothing := treeOf(t, dir), func(string) (string, bool) { return "", false }
 		words := []string{"too old", "8e3049b", "coffer upgrade --data-dir " + dir}
-		wantRefusal(t, new(Config{DataDir: dir}).Complete(Production, nothing), ExitRefused, words...)
-		wantRefusal(t, new(Config{DataDir: dir}).Complete(Development, nothing), ExitRefused, words...)
+		wantRefusal(t, new(Config{DataDir: dir}).Complete(operator.Production, nothing), exit.ExitRefused, words...)
+		wantRefusal(t, new(Config{DataDir: dir}).Complete(operator.Development, nothing), exit.ExitRefused, words...)
 		_, err := Init(InitFlags{DataDir: dir})
-		wantRefusal(t, err, ExitRefused, words...)
-		_, err = InspectStopped(dir)
-		wantRefusal(t, err, ExitRefused, words...)
-		_, err = Recover(t.Context(), RecoverFlags{DataDir: dir, ClusterID: identityIn(t, dir).ClusterID})
-		wantRefusal(t, err, ExitRefused, words...)
-		_, _, err = Compact(t.Context(), dir, nil)
-		wantRefusal(t, err, ExitFailed, words...)
+		wantRefusal(t, err, exit.ExitRefused, words...)
+		_, err = offline.InspectStopped(dir)
+		wantRefusal(t, err, exit.ExitRefused, words...)
+		_, err = offline.Recover(t.Context(), offline.RecoverFlags{DataDir: dir, ClusterID: identityIn(t, dir).ClusterID})
+		wantRefusal(t, err, exit.ExitRefused, words...)
+		_, _, err = offline.Compact(t.Context(), dir, nil)
+		wantRefusal(t, err, exit.ExitFailed, words...)
 		var report strings.Builder
-		code, err := VerifyCommand(t.Context(), VerifyFlags{DataDir: dir, Out: &report}, nothing)
-		if code != VerifyUsage {
+		code, err := offline.VerifyCommand(t.Context(), offline.VerifyFlags{DataDir: dir, Out: &report}, nothing)
+		if code != offline.VerifyUsage {
 			t.Errorf("verify ends with %d: %v", code, err)
 		}
-		wantRefusal(t, err, ExitRefused, words...)
+		wantRefusal(t, err, exit.ExitRefused, words...)
 		wantUnchanged(t, dir, before)
 	}
 }
 
 func TestLegacyUpgradeRefusesAndKeepsTheOldFiles(t *testing.T) {
-	flip := func(name, text string) func(*legacyNode, dirImage, *UpgradeFlags) {
-		return func(_ *legacyNode, files dirImage, _ *UpgradeFlags) {
+	flip := func(name, text string) func(*legacyNode, dirImage, *offline.UpgradeFlags) {
+		return func(_ *legacyNode, files dirImage, _ *offline.UpgradeFlags) {
 			changed := "\x01" + text[1:]
 			files[name] = fileImage{bytes.ReplaceAll(files[name].content, []byte(text), []byte(changed)), files[name].size}
 		}
 	}
-	setting := func(name, value string) func(*legacyNode, dirImage, *UpgradeFlags) {
-		return func(l *legacyNode, _ dirImage, _ *UpgradeFlags) { l.Environment[name] = value }
+	setting := func(name, value string) func(*legacyNode, dirImage, *offline.UpgradeFlags) {
+		return func(l *legacyNode, _ dirImage, _ *offline.UpgradeFlags) { l.Environment[name] = value }
 	}
 	for name, c := range map[string]struct {
 		files  string
-		change func(*legacyNode, dirImage, *UpgradeFlags)
+		change func(*legacyNode, dirImage, *offline.UpgradeFlags)
 		code   int
 		says   string
 	}{
-		"a tail in the log":    {"tail", setting("", ""), ExitRefused, "start 8e3049b once and stop it"},
-		"no data key":          {"serve", setting("COFFER_DATA_KEY", ""), ExitUsage, "COFFER_DATA_KEY is not set"},
-		"a short data key":     {"serve", setting("COFFER_DATA_KEY", "short"), ExitUsage, "COFFER_DATA_KEY: a data key has 5 bytes"},
-		"no key for KYC data":  {"serve", setting("QPAYNET_ENCRYPTION_KEY", ""), ExitUsage, "set QPAYNET_ENCRYPTION_KEY"},
-		"another key for it":   {"serve", setting("QPAYNET_ENCRYPTION_KEY", "another"), ExitUsage, "does not decrypt"},
-		"another salt":         {"serve", setting("VEILNETX_SALT", legacyDataKey), ExitRefused, "under another salt"},
-		"a damaged row":        {"serve", flip(stateFile, "Holiday savings"), ExitRefused, "damaged"},
-		"a damaged entry":      {"serve", flip(stateFile, "salary"), ExitRefused, "damaged"},
-		"a damaged table name": {"serve", flip(stateFile, "identity.kyc"), ExitRefused, "damaged"},
-		"a damaged log":        {"serve", flip(logFile, "CurrentTerm"), ExitRefused, "damaged"},
-		"a state that is cut off": {"serve", func(_ *legacyNode, files dirImage, _ *UpgradeFlags) {
-			files[stateFile] = fileImage{trimZeros(files[stateFile].content[:16<<10]), 16 << 10}
-		}, ExitRefused, "damaged"},
-		"a disk that is too small": {"serve", func(_ *legacyNode, _ dirImage, f *UpgradeFlags) {
-			f.free = func(string) (int64, error) { return 1 << 20, nil }
-		}, ExitDiskFull, "1048576 are free"},
+		"a tail in the log":    {"tail", setting("", ""), exit.ExitRefused, "start 8e3049b once and stop it"},
+		"no data key":          {"serve", setting("COFFER_DATA_KEY", ""), exit.ExitUsage, "COFFER_DATA_KEY is not set"},
+		"a short data key":     {"serve", setting("COFFER_DATA_KEY", "short"), exit.ExitUsage, "COFFER_DATA_KEY: a data key has 5 bytes"},
+		"no key for KYC data":  {"serve", setting("QPAYNET_ENCRYPTION_KEY", ""), exit.ExitUsage, "set QPAYNET_ENCRYPTION_KEY"},
+		"another key for it":   {"serve", setting("QPAYNET_ENCRYPTION_KEY", "another"), exit.ExitUsage, "does not decrypt"},
+		"another salt":         {"serve", setting("VEILNETX_SALT", legacyDataKey), exit.ExitRefused, "under another salt"},
+		"a damaged row":        {"serve", flip(datadir.StateFile, "Holiday savings"), exit.ExitRefused, "damaged"},
+		"a damaged entry":      {"serve", flip(datadir.StateFile, "salary"), exit.ExitRefused, "damaged"},
+		"a damaged table name": {"serve", flip(datadir.StateFile, "identity.kyc"), exit.ExitRefused, "damaged"},
+		"a damaged log":        {"serve", flip(datadir.LogFile, "CurrentTerm"), exit.ExitRefused, "damaged"},
+		"a state that is cut off": {"serve", func(_ *legacyNode, files dirImage, _ *offline.UpgradeFlags) {
+			files[datadir.StateFile] = fileImage{trimZeros(files[datadir.StateFile].content[:16<<10]), 16 << 10}
+		}, exit.ExitRefused, "damaged"},
+		"a disk that is too small": {"serve", func(_ *legacyNode, _ dirImage, f *offline.UpgradeFlags) {
+			f.Free = func(string) (int64, error) { return 1 << 20, nil }
+		}, exit.ExitDiskFull, "1048576 are free"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			l, files := readLegacyNode(t, "serve"), treeOf(t, legacyDir(t, c.files))
-			f := UpgradeFlags{Lookup: l.lookup, Out: io.Discard}
+			f := offline.UpgradeFlags{Lookup: l.lookup, Out: io.Discard}
 			c.change(l, files, &f)
 			f.DataDir = writeTree(t, files)
-			wantRefusal(t, Upgrade(t.Context(), f), c.code, c.says)
+			wantRefusal(t, offline.Upgrade(t.Context(), f), c.code, c.says)
 			wantUnchanged(t, f.DataDir, files)
 		})
 	}
@@ -420,10 +427,10 @@ func TestUpgradeLeavesLaterDataAlone(t *testing.T) {
 	killed := writeTree(t, imageOf(t, dir)) // all is in the log, and nothing flushed
 	nobody := &legacyNode{}
 	_, err := nobody.upgrade(t, dir)
-	wantRefusal(t, err, ExitRefused, "in use")
+	wantRefusal(t, err, exit.ExitRefused, "in use")
 	h.end(t)
 	for _, dir := range []string{dir, killed} {
-		succeed(t, os.RemoveAll(filepath.Join(dir, secretsDir)))
+		succeed(t, os.RemoveAll(filepath.Join(dir, datadir.SecretsDir)))
 		before := treeOf(t, dir)
 		if said, err := nobody.upgrade(t, dir); err != nil || !strings.Contains(said, "nothing to upgrade") {
 			t.Errorf("%s%v", said, err)

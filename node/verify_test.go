@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"go.etcd.io/bbolt"
 
@@ -15,6 +14,8 @@ import (
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/ledger"
 	"coffer/fsm/modules"
+	"coffer/node/datadir"
+	"coffer/node/offline"
 	"coffer/store"
 )
 
@@ -52,9 +53,9 @@ func tamperings(wallet string) []tampering {
 	}
 	entry := string([]byte{0, 0, 0, 0, 0, 0, 0, 7})
 	return []tampering{
-		{"a stored tile", "ledgerchain.tiles", func([]byte) bool { return true }, flip(60), VerifyTree, "tree", "tile"},
-		{"an entry", "ledgerchain.entries", is(entry), flip(40), VerifyChain, "chain", "entry 7"},
-		{"an opening", "ledgerchain.entries", is(entry), func(value []byte) []byte { return flip(len(value) - 20)(value) }, VerifyChain, "chain", "entry 7"},
+		{"a stored tile", "ledgerchain.tiles", func([]byte) bool { return true }, flip(60), offline.VerifyTree, "tree", "tile"},
+		{"an entry", "ledgerchain.entries", is(entry), flip(40), offline.VerifyChain, "chain", "entry 7"},
+		{"an opening", "ledgerchain.entries", is(entry), func(value []byte) []byte { return flip(len(value) - 20)(value) }, offline.VerifyChain, "chain", "entry 7"},
 		{"a balance", "ledger.accounts", is(wallet + "\x00"), func(value []byte) []byte {
 			var a ledger.Account
 			if err := store.Decode(value, &a); err != nil {
@@ -62,13 +63,13 @@ func tamperings(wallet string) []tampering {
 			}
 			a.Credits += 100
 			return store.Encode(&a)
-		}, VerifyAccounts, "balances", wallet},
-		{"an account", "ledger.accounts", is("fees:aevion:KZT\x00"), nil, VerifyAccounts, "balances", "4 accounts, 3 exist"},
+		}, offline.VerifyAccounts, "balances", wallet},
+		{"an account", "ledger.accounts", is("fees:aevion:KZT\x00"), nil, offline.VerifyAccounts, "balances", "4 accounts, 3 exist"},
 		{"the freeze", "system.freeze", nil, func([]byte) []byte {
 			return store.Encode(&struct {
 				Alarms int64 `cbor:"1,keyasint"`
 			}{1})
-		}, VerifyDamaged, "invariants", "the freeze counts the alarms"},
+		}, offline.VerifyDamaged, "invariants", "the freeze counts the alarms"},
 		{"the ledger's name", "system.cluster", is("cluster\x00"), func(value []byte) []byte {
 			var c fsm.Cluster
 			if err := store.Decode(value, &c); err != nil {
@@ -76,19 +77,19 @@ func tamperings(wallet string) []tampering {
 			}
 			c.ID = "another"
 			return store.Encode(&c)
-		}, VerifyDamaged, "invariants", "the state is of ledger"},
-		{"an index entry", "wallet.wallets/owner", func([]byte) bool { return true }, nil, VerifyDamaged, "rows", "index entry"},
-		{"a row in another form", "wallet.wallets", is(wallet + "\x00"), func([]byte) []byte { return []byte{0xa0, 0} }, VerifyDamaged, "rows", "wallet.wallets"},
+		}, offline.VerifyDamaged, "invariants", "the state is of ledger"},
+		{"an index entry", "wallet.wallets/owner", func([]byte) bool { return true }, nil, offline.VerifyDamaged, "rows", "index entry"},
+		{"a row in another form", "wallet.wallets", is(wallet + "\x00"), func([]byte) []byte { return []byte{0xa0, 0} }, offline.VerifyDamaged, "rows", "wallet.wallets"},
 		{"a row under another key", "wallet.wallets", is(wallet + "\x00"), func(value []byte) []byte {
 			return bytes.Replace(value, []byte("wal_"), []byte("waz_"), 1)
-		}, VerifyDamaged, "rows", "wallet.wallets"},
+		}, offline.VerifyDamaged, "rows", "wallet.wallets"},
 	}
 }
 
 // tamper carries out a change on the state file of a directory.
 func (c tampering) tamper(t *testing.T, dir string) {
 	t.Helper()
-	file, err := bbolt.Open(filepath.Join(dir, stateFile), 0o600, nil)
+	file, err := bbolt.Open(filepath.Join(dir, datadir.StateFile), 0o600, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -122,10 +123,10 @@ func (c tampering) tamper(t *testing.T, dir string) {
 
 // verifyDir verifies in this process, as the program does, with the salt of the
 // directory.
-func verifyDir(t testing.TB, dir string) (code int, report VerifyReport) {
+func verifyDir(t testing.TB, dir string) (code int, report offline.VerifyReport) {
 	t.Helper()
 	var out bytes.Buffer
-	code, err := VerifyCommand(t.Context(), VerifyFlags{DataDir: dir, JSON: true, Out: &out}, func(string) (string, bool) { return "", false })
+	code, err := offline.VerifyCommand(t.Context(), offline.VerifyFlags{DataDir: dir, JSON: true, Out: &out}, func(string) (string, bool) { return "", false })
 	if err != nil {
 		return code, report
 	}
@@ -146,7 +147,7 @@ func TestVerifyNamesWhatWasChanged(t *testing.T) {
 	image, wallet := grown(t)
 	good := t.TempDir()
 	image.write(t, good)
-	if code, report := verifyDir(t, good); code != VerifyOK || report.Entries != 301 {
+	if code, report := verifyDir(t, good); code != offline.VerifyOK || report.Entries != 301 {
 		t.Fatalf("a good directory: exit code %d, %+v", code, report)
 	}
 	for _, c := range tamperings(wallet) {
@@ -200,13 +201,13 @@ func TestVerifyShowsProgress(t *testing.T) {
 	image.write(t, dir)
 	type step struct{ done, total uint64 }
 	shown := map[string][]step{}
-	_, err := Verify(t.Context(), Verification{DataDir: dir, Progress: func(check string, done, total uint64) {
+	_, err := offline.Verify(t.Context(), offline.Verification{DataDir: dir, Progress: func(check string, done, total uint64) {
 		shown[check] = append(shown[check], step{done, total})
 	}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, name := range CheckNames() {
+	for _, name := range offline.CheckNames() {
 		steps := shown[name]
 		if len(steps) == 0 || steps[0] != (step{}) {
 			t.Errorf("%s was not announced: %v", name, steps)
@@ -220,14 +221,5 @@ func TestVerifyShowsProgress(t *testing.T) {
 		if last := steps[len(steps)-1]; name != "pages" && name != "tree" && last.done == 0 {
 			t.Errorf("%s made no progress: %v", name, steps)
 		}
-	}
-}
-
-// TestTheBarMovesByItself draws a check that has nothing to tell.
-func TestTheBarMovesByItself(t *testing.T) {
-	b := &progressBar{check: "pages"}
-	first, second := b.line(time.Second), b.line(2*time.Second)
-	if first == second || !strings.HasPrefix(second, "pages") {
-		t.Errorf("%q, then %q", first, second)
 	}
 }

@@ -1,15 +1,12 @@
 package node
 
 import (
-	"context"
-	"net/http"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 
 	"coffer/fsm/audit/checkpoint"
 	"coffer/fsm/settings"
-	"coffer/http/admin"
 	"coffer/ledgerchain"
 	"coffer/node/task"
 	"coffer/node/witness"
@@ -45,16 +42,4 @@ func (m *metrics) watchWitnesses(n *Node) {
 			export(seconds, age.Seconds(), witness.Label(w.Key), via)
 		}
 	}})
-}
-
-// WitnessRequest returns the file that is carried to a witness behind an air gap.
-func (o *Operator) WitnessRequest(ctx context.Context, name string, old, size *int64) ([]byte, error) {
-	var request admin.WitnessFile
-	err := o.call(ctx, http.MethodPost, "/admin/v1/witnesses/request", admin.WitnessQuery{Name: name, Old: old, Size: size}, &request)
-	return []byte(request.Content), err
-}
-
-// WitnessReply hands in the file that was carried back.
-func (o *Operator) WitnessReply(ctx context.Context, reply []byte) (done admin.Cosigned, err error) {
-	return done, o.call(ctx, http.MethodPost, "/admin/v1/witnesses/reply", admin.WitnessFile{Content: string(reply)}, &done)
 }

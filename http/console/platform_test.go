@@ -12,6 +12,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/http/page/pagetest"
 	"coffer/node"
+	"coffer/node/offline"
 )
 
 func operatorSets(b *pagetest.Bank, name, value string) {
@@ -67,7 +68,7 @@ func TestADownloadedBackupVerifiesAndIsOnTheRecord(t *testing.T) {
 	if err := os.WriteFile(file, []byte(ledger.Presses("Download", "reason", "Year end").Body), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	report, err := node.VerifyBackup(t.Context(), file, nil, "", nil)
+	report, err := offline.VerifyBackup(t.Context(), file, nil, "", nil)
 	if err != nil || report.Entries == 0 {
 		t.Fatalf("the backup has %d entries: %v", report.Entries, err)
 	}

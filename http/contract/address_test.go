@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"coffer/node"
+	"coffer/node/operator"
 )
 
 // An operator can name everybody by address who could register it.
@@ -16,7 +16,7 @@ func TestOperatorsFindEveryAddress(t *testing.T) {
 	t.Cleanup(c.close)
 	for _, address := range []string{"a?b#c%2f@example.org", "a/b@example.org"} {
 		must[any](t, c, "POST", "/api/auth/register", "", fmt.Sprintf(`{"email":%q,"password":"correct horse"}`, address))
-		if _, err := node.NewOperator(dir).ChangeUser(t.Context(), "suspend", "aevion", address, ""); err != nil {
+		if _, err := operator.NewOperator(dir).ChangeUser(t.Context(), "suspend", "aevion", address, ""); err != nil {
 			t.Errorf("suspend %s: %v", address, err)
 		}
 	}

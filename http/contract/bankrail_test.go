@@ -12,6 +12,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/node"
+	"coffer/node/operator"
 )
 
 // bankRail is an app whose money comes and leaves by the files of a bank.
@@ -19,7 +20,7 @@ type bankRail struct {
 	*testing.T
 	tenant   string
 	node     *node.Node
-	operator *node.Operator
+	operator *operator.Operator
 	header   http.Header
 }
 
@@ -116,7 +117,7 @@ func TestTheMoneyOfAnAppComesAndLeavesByBankFiles(t *testing.T) {
 		"VAULTSPAY_BANKS": `{"030":{"bankName":"INVESTBANK","swiftCode":"IBTFAEASXXX"}}`, "VAULTSPAY_CHARGES": `[{"transactionType":"TRANSFER","fixed":10}]`,
 	})
 	offerTestPair(t, n)
-	b := &bankRail{t, identity.VaultsPay, n, node.NewOperator(dir), appAccount(t, n, "app").Header}
+	b := &bankRail{t, identity.VaultsPay, n, operator.NewOperator(dir), appAccount(t, n, "app").Header}
 	b.header.Set(headerEncryption, "true")
 	b.header.Set("Content-Type", "application/json")
 	post := func(path, body string) railAnswer { return railCall[railAnswer](b, "POST", path, body) }

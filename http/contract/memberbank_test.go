@@ -9,7 +9,7 @@ import (
 
 	"coffer/fsm/payment"
 	"coffer/fsm/settings"
-	"coffer/node"
+	"coffer/node/operator"
 	"coffer/store"
 )
 
@@ -57,7 +57,7 @@ func TestTheMoneyOfCustomersComesAndLeavesByBankFilesInProduction(t *testing.T) 
 	t.Parallel()
 	dir := t.TempDir()
 	n := startAPIIn(t, dir, map[string]string{"AEVION_ENV": settings.Production, "VIRTUOZ_BANK_ACCOUNT": "VirtuOZ LLC;AE070331234567890123456;BOMLAEAD"})
-	b := &memberRail{bankRail{T: t, tenant: virtuoz, node: n, operator: node.NewOperator(dir)}, map[string]http.Header{}}
+	b := &memberRail{bankRail{T: t, tenant: virtuoz, node: n, operator: operator.NewOperator(dir)}, map[string]http.Header{}}
 	reference := b.call("ann", "GET", "wallet/balances", "", `"available":"0.00".*"beneficiary":"VirtuOZ LLC".*"reference":"(RF\d+)"`)
 	b.imports(fmt.Sprintf(memberStatement, strings.ToLower(reference)), "2 0 [currency_mismatch]", "105.00", "0.00")
 

@@ -17,6 +17,7 @@ import (
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/node"
+	"coffer/node/exit"
 	"coffer/store"
 )
 
@@ -62,13 +63,13 @@ func walkClosed(t *testing.T, c *apiContract) {
 	}
 }
 
-// dyingNode starts a node whose end is in the hands of the test: exit is called
+// dyingNode starts a node whose end is in the hands of the test: exited is called
 // where the process would end.
-func dyingNode(t *testing.T, dir string, exit func(code int)) *node.Node {
+func dyingNode(t *testing.T, dir string, exited func(code int)) *node.Node {
 	t.Helper()
 	c := node.Config{
 		DataDir: dir, HTTPAddr: "127.0.0.1:0", Isolated: true, Strict: true, Version: "test", Logger: apiLog(t),
-		FlushBytes: 64 << 20, FlushEvery: time.Minute, LogBudget: 1 << 30, Exit: exit,
+		FlushBytes: 64 << 20, FlushEvery: time.Minute, LogBudget: 1 << 30, Exit: exited,
 	}
 	err := c.Complete(settings.Development, func(name string) (string, bool) {
 		if text, own := believing[name]; own {
@@ -98,14 +99,14 @@ func poison(ctx context.Context, n *node.Node) {
 // process: what it reads cannot be trusted any more, what it writes stays in the
 // log without an answer.
 func walkDying(t *testing.T, c *apiContract) {
-	dir, exit, end := t.TempDir(), make(chan int), make(chan struct{})
+	dir, exited, end := t.TempDir(), make(chan int), make(chan struct{})
 	n := dyingNode(t, dir, func(code int) {
-		exit <- code
+		exited <- code
 		<-end
 	})
 	r := newRoad(t, c, n)
 	go poison(t.Context(), n)
-	if code := <-exit; code != node.ExitStorage {
+	if code := <-exited; code != exit.ExitStorage {
 		t.Errorf("the node ends with code %d", code)
 	}
 	poisoned := n.Cluster().Status().LogLast

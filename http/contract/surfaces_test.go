@@ -6,6 +6,7 @@ import (
 
 	"coffer/fsm/settings"
 	"coffer/node"
+	"coffer/node/operator"
 )
 
 // A slip of the pen would switch the whole API off, so it is refused wherever
@@ -20,7 +21,7 @@ func TestAMisspeltSurfaceIsRefused(t *testing.T) {
 	dir := t.TempDir()
 	startAPIIn(t, dir, map[string]string{settings.Surfaces.Name: " aevion,"})
 	for text, right := range map[string]bool{"aevion": true, "": true, "aevion,aevoin": false} {
-		if _, err := node.NewOperator(dir).Change(t.Context(), settings.Surfaces.Name, &text); (err == nil) != right {
+		if _, err := operator.NewOperator(dir).Change(t.Context(), settings.Surfaces.Name, &text); (err == nil) != right {
 			t.Errorf("an operator sets %q: %v", text, err)
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"testing"
 
-	"coffer/node"
+	"coffer/node/operator"
 )
 
 // A list of addresses gives nothing to whoever registers one of them first, and in
@@ -37,7 +37,7 @@ func TestTiersAreForVerifiedAddresses(t *testing.T) {
 		return must[struct{ Token string }](t, c, http.MethodPost, "/api/auth/login", "", body).Token
 	}
 	expect(login(), "30")
-	if _, err := node.NewOperator(dir).ChangeUser(t.Context(), "verify", "aevion", vip.email, ""); err != nil {
+	if _, err := operator.NewOperator(dir).ChangeUser(t.Context(), "verify", "aevion", vip.email, ""); err != nil {
 		t.Fatal(err)
 	}
 	expect(login(), "5000")

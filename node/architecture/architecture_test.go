@@ -28,8 +28,8 @@ type rule struct {
 // rules are the architecture. The first rule whose folder matches counts.
 var rules = []rule{
 	{"", list("node/command"), nil},
-	{"node/command", list("node snapshot/audit node/bench node/probe node/witness"), list("github.com/alecthomas/kong github.com/dustin/go-humanize")},
-	{"node/probe", list("node http http/api"), nil},
+	{"node/command", list("node node/display node/exit node/keystore node/offline node/operator node/pki snapshot/audit node/bench node/probe node/witness"), list("github.com/alecthomas/kong github.com/dustin/go-humanize")},
+	{"node/probe", list("node node/exit http http/api"), nil},
 	{"store/osfile", nil, list("golang.org/x/sys/...")},
 	{"store", list("store/osfile"), list("go.etcd.io/bbolt/... github.com/fxamacker/cbor/v2 github.com/tidwall/btree")},
 	{"ledgerchain", list("store"), list("golang.org/x/mod/sumdb/...")},
@@ -56,7 +56,7 @@ var rules = []rule{
 	{"http/rail/bankfile", list("http/api fsm/ledger fsm/payment fsm/settings"), list("golang.org/x/text/...")},
 	{"http/vaultspay/carddata", list("http/personal http/secret fsm/wallet/account fsm/card/issuing fsm/settings store"), list("github.com/gosimple/unidecode")},
 	{"http/page", nil, nil},
-	{"http/page/pagetest", list("node http/secret fsm/identity fsm/settings"), list("github.com/chromedp/... golang.org/x/net/html")},
+	{"http/page/pagetest", list("node node/offline node/operator http/secret fsm/identity fsm/settings"), list("github.com/chromedp/... golang.org/x/net/html")},
 	{"http/console", list("http/admin http/api http/mail http/page http/personal http/secret fsm/... store ledgerchain"), list("github.com/mileusna/useragent github.com/boombuler/barcode/qr github.com/dustin/go-humanize")},
 	{"http/openapi", list("http/api http/secret fsm store fsm/identity fsm/settings"), list("github.com/swaggest/... github.com/go-json-experiment/json/...")},
 	{"http/admin", list("http/api http/rail/bankfile http/personal http/secret fsm/... store ledgerchain"), list("github.com/go-json-experiment/json/jsontext golang.org/x/mod/sumdb/note")},
@@ -68,7 +68,16 @@ var rules = []rule{
 	{"node/upgrade", list("fsm/... store store/osfile snapshot http http/api http/personal http/secret ledgerchain"), nil},
 	{"node/dist", nil, nil},
 	{"node/vet", nil, list("golang.org/x/tools/...")},
-	{"node/rig", list("node http/admin"), list("github.com/anishathalye/porcupine")},
+	{"node/rig", list("node node/datadir node/exit node/offline node/operator http/admin"), list("github.com/anishathalye/porcupine")},
+	{"node/exit", list("cluster"), nil},
+	{"node/display", nil, nil},
+	{"node/logging", nil, nil},
+	{"node/listen", list("http/api store/osfile"), nil},
+	{"node/datadir", list("node/exit node/upgrade snapshot store store/osfile"), nil},
+	{"node/pki", list("node/datadir node/exit cluster store/osfile"), nil},
+	{"node/keystore", list("node/datadir node/exit node/pki fsm/audit/... fsm/settings http/rail/evm http/secret ledgerchain store store/osfile"), nil},
+	{"node/operator", list("node/datadir node/display node/exit http/admin http/api http/rail/bankfile fsm/... snapshot/... store/..."), nil},
+	{"node/offline", list("node/datadir node/display node/exit node/keystore node/listen node/pki node/upgrade cluster fsm/... http/secret ledgerchain snapshot/... store/..."), list("github.com/hashicorp/raft")},
 	{"node", list("..."), list("...")},
 }
 

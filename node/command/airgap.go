@@ -8,7 +8,7 @@ import (
 	"net/http"
 	"os"
 
-	"coffer/node"
+	"coffer/node/exit"
 	"coffer/node/witness"
 )
 
@@ -39,9 +39,9 @@ func (c *witnessCosignCommand) Run() error {
 		reply, err := w.CosignFrom(c.Request)
 		switch refusal, refused := errors.AsType[witness.Refusal](err); {
 		case refusal.Status == http.StatusConflict:
-			return coded{node.ExitRefused, fmt.Errorf("%w: ask for a request with --old %d", err, refusal.Size)}
+			return coded{exit.ExitRefused, fmt.Errorf("%w: ask for a request with --old %d", err, refusal.Size)}
 		case refused:
-			return coded{node.ExitRefused, err}
+			return coded{exit.ExitRefused, err}
 		case err != nil:
 			return err
 		}

@@ -4,7 +4,7 @@ import (
 	"context"
 	"os"
 
-	"coffer/node"
+	"coffer/node/operator"
 )
 
 type alarmCommand struct {
@@ -16,7 +16,7 @@ type alarmCommand struct {
 type alarmListCommand struct{}
 
 func (alarmListCommand) Run(ctx context.Context, a *alarmCommand) error {
-	return node.ShowAlarms(ctx, a.DataDir, os.Stdout)
+	return operator.ShowAlarms(ctx, a.DataDir, os.Stdout)
 }
 
 type alarmDisarmCommand struct {

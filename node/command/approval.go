@@ -7,7 +7,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"coffer/node"
+	"coffer/node/operator"
 )
 
 type approvalCommand struct {
@@ -21,7 +21,7 @@ type approvalCommand struct {
 type approvalListCommand struct{}
 
 func (approvalListCommand) Run(ctx context.Context, a *approvalCommand) error {
-	return node.ShowApprovals(ctx, a.DataDir, os.Stdout)
+	return operator.ShowApprovals(ctx, a.DataDir, os.Stdout)
 }
 
 type approvalDecideCommand struct {

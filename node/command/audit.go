@@ -4,7 +4,7 @@ import (
 	"context"
 	"os"
 
-	"coffer/node"
+	"coffer/node/operator"
 )
 
 type auditCommand struct {
@@ -25,5 +25,5 @@ type auditListCommand struct {
 }
 
 func (l *auditListCommand) Run(ctx context.Context, a *auditCommand) error {
-	return node.ShowAudit(ctx, a.DataDir, l.After, os.Stdout)
+	return operator.ShowAudit(ctx, a.DataDir, l.After, os.Stdout)
 }

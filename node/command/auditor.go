@@ -4,7 +4,9 @@ import (
 	"context"
 	"os"
 
-	"coffer/node"
+	"coffer/node/display"
+	"coffer/node/offline"
+	"coffer/node/operator"
 	"coffer/snapshot/audit"
 )
 
@@ -14,17 +16,17 @@ type auditExportCommand struct {
 }
 
 func (e *auditExportCommand) Run(ctx context.Context, a *auditCommand) error {
-	return node.ExportSnapshot(ctx, a.DataDir, e.Dir, e.Witnesses, os.Stderr)
+	return operator.ExportSnapshot(ctx, a.DataDir, e.Dir, e.Witnesses, os.Stderr)
 }
 
-// offline are the flags of every verification that trusts only a policy.
-type offline struct {
+// offlineFlags are the flags of every verification that trusts only a policy.
+type offlineFlags struct {
 	Policy string `required:"" placeholder:"FILE" help:"File with the trusted keys (C2SP tlog-policy), as coffer audit policy prints it."`
 	JSON   bool   `name:"json" help:"Print the report as JSON."`
 }
 
 // run prints the report of a verification, and ends with its exit code.
-func (o offline) run(verify func(*audit.Policy) (*audit.Report, error)) (err error) {
+func (o offlineFlags) run(verify func(*audit.Policy) (*audit.Report, error)) (err error) {
 	policy, report := audit.ReadPolicy(o.Policy)
 	if policy != nil {
 		if report, err = verify(policy); err != nil {
@@ -32,7 +34,7 @@ func (o offline) run(verify func(*audit.Policy) (*audit.Report, error)) (err err
 		}
 	}
 	if o.JSON {
-		err = node.PrintJSON(os.Stdout, report)
+		err = display.PrintJSON(os.Stdout, report)
 	} else {
 		err = report.Print(os.Stdout)
 	}
@@ -43,7 +45,7 @@ func (o offline) run(verify func(*audit.Policy) (*audit.Report, error)) (err err
 }
 
 type verifySnapshotCommand struct {
-	offline
+	offlineFlags
 	Dir        string `arg:"" help:"Directory that coffer audit export wrote."`
 	Pin        string `placeholder:"FILE" help:"File with the last verified checkpoint, which the snapshot must extend. It is updated, or created."`
 	SaltFile   string `name:"salt-file" placeholder:"FILE" help:"Chain salt. Without it keyed hashes are not checked."`
@@ -52,12 +54,12 @@ type verifySnapshotCommand struct {
 
 func (v *verifySnapshotCommand) Run(ctx context.Context) error {
 	return v.run(func(policy *audit.Policy) (*audit.Report, error) {
-		return node.VerifySnapshot(ctx, audit.Snapshot{Dir: os.DirFS(v.Dir), Policy: policy, Pin: v.Pin, Cosigned: v.Checkpoint}, v.SaltFile, os.Stderr)
+		return offline.VerifySnapshot(ctx, audit.Snapshot{Dir: os.DirFS(v.Dir), Policy: policy, Pin: v.Pin, Cosigned: v.Checkpoint}, v.SaltFile, os.Stderr)
 	})
 }
 
 type verifyReceiptCommand struct {
-	offline
+	offlineFlags
 	File string `arg:"" help:"A .tlog-proof file."`
 }
 
@@ -66,7 +68,7 @@ func (v *verifyReceiptCommand) Run() error {
 }
 
 type verifyConsistencyCommand struct {
-	offline
+	offlineFlags
 	Old   string `arg:"" help:"File of the earlier checkpoint."`
 	New   string `arg:"" help:"File of the later checkpoint."`
 	Proof string `arg:"" help:"File with the response of consistency?old=&new=."`

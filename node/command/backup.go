@@ -5,7 +5,9 @@ import (
 	"fmt"
 	"os"
 
-	"coffer/node"
+	"coffer/node/keystore"
+	"coffer/node/offline"
+	"coffer/node/operator"
 )
 
 type backupCommand struct {
@@ -23,7 +25,7 @@ type backupCreateCommand struct {
 }
 
 func (b *backupCreateCommand) Run(ctx context.Context) error {
-	sum, err := node.CreateBackup(ctx, b.DataDir, b.File, b.Recipients, os.Stderr)
+	sum, err := operator.CreateBackup(ctx, b.DataDir, b.File, b.Recipients, os.Stderr)
 	if err == nil {
 		fmt.Printf("%s  %s\n", sum, b.File)
 	}
@@ -37,7 +39,7 @@ type container struct {
 }
 
 // secrets reads the keys of the backup.
-func (c container) secrets() ([]string, error) { return node.ReadBackupKeys(c.Key) }
+func (c container) secrets() ([]string, error) { return offline.ReadBackupKeys(c.Key) }
 
 // verifiable is a backup whose keyed hashes can be checked too.
 type verifiable struct {
@@ -46,11 +48,11 @@ type verifiable struct {
 }
 
 // read reads the keys of the backup and the salt.
-func (v verifiable) read() (secrets []string, salt node.Secret, err error) {
+func (v verifiable) read() (secrets []string, salt keystore.Secret, err error) {
 	if secrets, err = v.secrets(); err != nil {
 		return nil, "", err
 	}
-	salt, err = node.ReadSalt(v.SaltFile, os.LookupEnv)
+	salt, err = offline.ReadSalt(v.SaltFile, os.LookupEnv)
 	return secrets, salt, err
 }
 
@@ -61,7 +63,7 @@ func (b *backupInspectCommand) Run() error {
 	if err != nil {
 		return err
 	}
-	report, err := node.InspectBackup(b.File, secrets)
+	report, err := offline.InspectBackup(b.File, secrets)
 	if err != nil {
 		return err
 	}
@@ -75,9 +77,9 @@ func (b *backupVerifyCommand) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	report, err := node.VerifyBackup(ctx, b.File, secrets, salt, os.Stderr)
+	report, err := offline.VerifyBackup(ctx, b.File, secrets, salt, os.Stderr)
 	if err != nil {
-		return coded{node.VerifyCode(err), err}
+		return coded{offline.VerifyCode(err), err}
 	}
 	return report.Print(os.Stdout)
 }
@@ -95,7 +97,7 @@ func (b *backupRestoreCommand) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	report, err := node.RestoreBackup(ctx, node.RestoreFlags{
+	report, err := offline.RestoreBackup(ctx, offline.RestoreFlags{
 		DataDir: b.DataDir, File: b.File, Secrets: secrets, Salt: salt, SameCluster: b.SameCluster, Epoch: b.Epoch,
 		Advertise: b.Advertise, Terminal: os.Stderr, Lookup: os.LookupEnv,
 	})
@@ -110,7 +112,7 @@ type backupKeyCommand struct {
 }
 
 func (b *backupKeyCommand) Run() error {
-	recipient, err := node.MakeBackupKey(b.File)
+	recipient, err := offline.MakeBackupKey(b.File)
 	if err == nil {
 		fmt.Println(recipient)
 	}

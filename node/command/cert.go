@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"coffer/node"
+	"coffer/node/pki"
 )
 
 // member names the directory of a node, which may be running.
@@ -21,7 +21,7 @@ type certCommand struct {
 type certRenewCommand struct{}
 
 func (certRenewCommand) Run(c *certCommand) error {
-	expires, err := node.Renew(c.DataDir)
+	expires, err := pki.Renew(c.DataDir)
 	if err == nil {
 		sayValid(expires)
 	}
@@ -43,7 +43,7 @@ type authorityFile struct {
 type authorityNewCommand struct{ authorityFile }
 
 func (a *authorityNewCommand) Run(c *certCommand) error {
-	if err := node.MakeAuthority(c.DataDir, a.File); err != nil {
+	if err := pki.MakeAuthority(c.DataDir, a.File); err != nil {
 		return err
 	}
 	fmt.Printf("%s holds a new authority and its key: whoever has it can add nodes.\n", a.File)
@@ -53,7 +53,7 @@ func (a *authorityNewCommand) Run(c *certCommand) error {
 type authorityTrustCommand struct{ authorityFile }
 
 func (a *authorityTrustCommand) Run(c *certCommand) error {
-	return node.TrustAuthority(c.DataDir, a.File)
+	return pki.TrustAuthority(c.DataDir, a.File)
 }
 
 type authorityUseCommand struct {
@@ -62,7 +62,7 @@ type authorityUseCommand struct {
 }
 
 func (a *authorityUseCommand) Run(c *certCommand) error {
-	expires, err := node.UseAuthority(c.DataDir, a.File, a.KeepKey)
+	expires, err := pki.UseAuthority(c.DataDir, a.File, a.KeepKey)
 	if err == nil {
 		sayValid(expires)
 	}
@@ -75,9 +75,9 @@ type authorityDropCommand struct {
 
 func (a *authorityDropCommand) Run(c *certCommand) error {
 	if a.New {
-		return node.KeepAuthority(c.DataDir)
+		return pki.KeepAuthority(c.DataDir)
 	}
-	return node.DropAuthority(c.DataDir)
+	return pki.DropAuthority(c.DataDir)
 }
 
 func sayValid(expires time.Time) { fmt.Println("valid until", expires.UTC().Format(time.RFC3339)) }

@@ -7,7 +7,8 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"coffer/node"
+	"coffer/node/display"
+	"coffer/node/operator"
 )
 
 // running names the node that a command talks to.
@@ -15,7 +16,7 @@ type running struct {
 	DataDir string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory of a running node."`
 }
 
-func (r running) operator() *node.Operator { return node.NewOperator(r.DataDir) }
+func (r running) operator() *operator.Operator { return operator.NewOperator(r.DataDir) }
 
 type clusterCommand struct {
 	running
@@ -38,15 +39,15 @@ func (s *clusterStatusCommand) Run(ctx context.Context, c *clusterCommand) error
 		if err != nil {
 			return err
 		}
-		return node.PrintJSON(os.Stdout, members)
+		return display.PrintJSON(os.Stdout, members)
 	}
-	return node.ShowCluster(ctx, c.DataDir, os.Stdout)
+	return operator.ShowCluster(ctx, c.DataDir, os.Stdout)
 }
 
 type clusterMembersCommand struct{}
 
 func (clusterMembersCommand) Run(ctx context.Context, c *clusterCommand) error {
-	return node.ShowMembers(ctx, c.DataDir, os.Stdout)
+	return operator.ShowMembers(ctx, c.DataDir, os.Stdout)
 }
 
 type clusterChangeCommand struct {
@@ -75,5 +76,5 @@ type clusterFinalizeCommand struct {
 }
 
 func (f *clusterFinalizeCommand) Run(ctx context.Context, c *clusterCommand) error {
-	return node.FinalizeUpgrade(ctx, c.DataDir, f.Version, os.Stdout)
+	return operator.FinalizeUpgrade(ctx, c.DataDir, f.Version, os.Stdout)
 }

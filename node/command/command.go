@@ -13,8 +13,9 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"coffer/node"
 	"coffer/node/bench"
+	"coffer/node/exit"
+	"coffer/node/offline"
 )
 
 // program is the command line: flags, environment and help in one struct.
@@ -65,15 +66,15 @@ func Run(ctx context.Context, build Build, arguments []string) int {
 	)
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "coffer:", err)
-		return node.ExitFailed
+		return exit.ExitFailed
 	}
 	parsed, err := parser.Parse(arguments)
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "coffer:", err)
 		if len(arguments) > 0 && arguments[0] == "verify" {
-			return node.VerifyUsage // its 2 would blame a signature
+			return offline.VerifyUsage // its 2 would blame a signature
 		}
-		return node.ExitUsage
+		return exit.ExitUsage
 	}
 	if err := checkSystem(runtime.GOOS, parsed.Command()); err != nil {
 		return exitCode(err)
@@ -88,7 +89,7 @@ func checkSystem(system, command string) error {
 	if system == "linux" || !slices.Contains([]string{"serve", "init", "join", "recover"}, verb) {
 		return nil
 	}
-	return node.Usage{Err: fmt.Errorf("coffer %s needs Linux: only there crashes, full disks and lost peers are tested. On %s run coffer dev", verb, system)}
+	return exit.Usage{Err: fmt.Errorf("coffer %s needs Linux: only there crashes, full disks and lost peers are tested. On %s run coffer dev", verb, system)}
 }
 
 // coded is an error with an exit code of its own. Its text is printed already
@@ -109,7 +110,7 @@ func exitCode(err error) int {
 	var c coded
 	switch {
 	case err == nil:
-		return node.ExitOK
+		return exit.ExitOK
 	case errors.As(err, &c):
 		if c.err != nil {
 			fmt.Fprintln(os.Stderr, "coffer:", c.err)
@@ -117,10 +118,10 @@ func exitCode(err error) int {
 		return c.code
 	}
 	fmt.Fprintln(os.Stderr, "coffer:", err)
-	if errors.Is(err, node.ErrStorage) {
-		return node.ExitStorage
+	if errors.Is(err, offline.ErrStorage) {
+		return exit.ExitStorage
 	}
-	return node.CodeOf(err)
+	return exit.CodeOf(err)
 }
 
 type versionCommand struct{}

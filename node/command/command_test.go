@@ -3,7 +3,7 @@ package command
 import (
 	"testing"
 
-	"coffer/node"
+	"coffer/node/exit"
 )
 
 func TestNodesThatAreMeantToLastNeedLinux(t *testing.T) {
@@ -11,13 +11,13 @@ func TestNodesThatAreMeantToLastNeedLinux(t *testing.T) {
 		system, command string
 		code            int
 	}{
-		{"linux", "serve", node.ExitOK},
-		{"darwin", "serve", node.ExitUsage},
-		{"windows", "join", node.ExitUsage},
-		{"windows", "dev", node.ExitOK},
-		{"darwin", "backup create <file>", node.ExitOK},
+		{"linux", "serve", exit.ExitOK},
+		{"darwin", "serve", exit.ExitUsage},
+		{"windows", "join", exit.ExitUsage},
+		{"windows", "dev", exit.ExitOK},
+		{"darwin", "backup create <file>", exit.ExitOK},
 	} {
-		if got := node.CodeOf(checkSystem(c.system, c.command)); got != c.code {
+		if got := exit.CodeOf(checkSystem(c.system, c.command)); got != c.code {
 			t.Errorf("coffer %s on %s ends with code %d, want %d", c.command, c.system, got, c.code)
 		}
 	}

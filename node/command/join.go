@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"coffer/node"
+	"coffer/node/exit"
+	"coffer/node/keystore"
 )
 
 type initCommand struct {
@@ -37,13 +39,13 @@ type joinCommand struct {
 }
 
 func (c *joinCommand) Run(ctx context.Context) error {
-	secrets, err := node.SecretsFrom(os.LookupEnv)
+	secrets, err := keystore.SecretsFrom(os.LookupEnv)
 	if err != nil {
-		return node.Usage{Err: err}
+		return exit.Usage{Err: err}
 	}
 	token, err := c.token(os.Stdin)
 	if err != nil {
-		return node.Usage{Err: err}
+		return exit.Usage{Err: err}
 	}
 	ctx, cancel := context.WithTimeout(ctx, c.Timeout)
 	defer cancel()

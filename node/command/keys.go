@@ -4,7 +4,7 @@ import (
 	"context"
 	"os"
 
-	"coffer/node"
+	"coffer/node/operator"
 )
 
 type keysCommand struct {
@@ -16,11 +16,11 @@ type keysCommand struct {
 type keysListCommand struct{}
 
 func (keysListCommand) Run(ctx context.Context, k *keysCommand) error {
-	return node.ShowKeys(ctx, k.DataDir, os.Stdout)
+	return operator.ShowKeys(ctx, k.DataDir, os.Stdout)
 }
 
 type keysRotateCommand struct{}
 
 func (keysRotateCommand) Run(ctx context.Context, k *keysCommand) error {
-	return node.RotateKeys(ctx, k.DataDir, os.Stdout)
+	return operator.RotateKeys(ctx, k.DataDir, os.Stdout)
 }

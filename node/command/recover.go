@@ -4,7 +4,8 @@ import (
 	"context"
 	"os"
 
-	"coffer/node"
+	"coffer/node/display"
+	"coffer/node/offline"
 )
 
 type recoverCommand struct {
@@ -18,21 +19,21 @@ type recoverCommand struct {
 
 func (r *recoverCommand) Run(ctx context.Context) error {
 	if r.Inspect {
-		left, err := node.InspectStopped(r.DataDir)
+		left, err := offline.InspectStopped(r.DataDir)
 		if err != nil {
 			return err
 		}
-		return node.PrintJSON(os.Stdout, left)
+		return display.PrintJSON(os.Stdout, left)
 	}
-	salt, err := node.StoredSalt(r.DataDir, r.SaltFile, os.LookupEnv)
+	salt, err := offline.StoredSalt(r.DataDir, r.SaltFile, os.LookupEnv)
 	if err != nil {
 		return err
 	}
-	report, err := node.Recover(ctx, node.RecoverFlags{
+	report, err := offline.Recover(ctx, offline.RecoverFlags{
 		DataDir: r.DataDir, ClusterID: r.ClusterID, Advertise: r.Advertise, Salt: salt, Terminal: os.Stderr,
 	})
 	if err != nil {
 		return err
 	}
-	return node.PrintJSON(os.Stdout, report)
+	return display.PrintJSON(os.Stdout, report)
 }

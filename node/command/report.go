@@ -5,7 +5,8 @@ import (
 	"errors"
 	"os"
 
-	"coffer/node"
+	"coffer/node/exit"
+	"coffer/node/operator"
 )
 
 type reportCommand struct {
@@ -24,11 +25,11 @@ small parts with pauses between them: a million entries take about half a minute
 
 func (r *reportCommand) Run(ctx context.Context) error {
 	if r.Days < 1 || r.Days > 366 {
-		return node.Usage{Err: errors.New("--days must be between 1 and 366")}
+		return exit.Usage{Err: errors.New("--days must be between 1 and 366")}
 	}
 	digest, err := r.operator().Report(ctx, r.Tenant, r.Days)
 	if err != nil {
 		return err
 	}
-	return node.PrintReport(os.Stdout, r.JSON, &digest)
+	return operator.PrintReport(os.Stdout, r.JSON, &digest)
 }

@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"coffer/node"
+	"coffer/node/operator"
 )
 
 // sealCommands are those of coffer audit that write to the chain.
@@ -17,7 +17,7 @@ type sealCommands struct {
 type sealCommand struct{}
 
 func (sealCommand) Run(ctx context.Context, a *auditCommand) error {
-	done, err := node.NewOperator(a.DataDir).Seal(ctx)
+	done, err := operator.NewOperator(a.DataDir).Seal(ctx)
 	if err == nil {
 		fmt.Printf("entry %s seals %d balances after %d entries\n", done.Entry, done.Balances, done.Size)
 	}
@@ -29,7 +29,7 @@ type eraseCommand struct {
 }
 
 func (e *eraseCommand) Run(ctx context.Context, a *auditCommand) error {
-	done, err := node.NewOperator(a.DataDir).Erase(ctx, e.Entries)
+	done, err := operator.NewOperator(a.DataDir).Erase(ctx, e.Entries)
 	if err == nil {
 		fmt.Printf("%d openings erased\n", done.Count)
 	}
@@ -39,7 +39,7 @@ func (e *eraseCommand) Run(ctx context.Context, a *auditCommand) error {
 type rotateSaltCommand struct{}
 
 func (rotateSaltCommand) Run(ctx context.Context, a *auditCommand) error {
-	done, err := node.NewOperator(a.DataDir).RotateSalt(ctx)
+	done, err := operator.NewOperator(a.DataDir).RotateSalt(ctx)
 	if err == nil {
 		fmt.Printf("after entry %s the chain goes on under salt %s\n", done.Entry, done.SaltID)
 	}

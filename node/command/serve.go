@@ -6,6 +6,7 @@ import (
 	"os"
 
 	"coffer/node"
+	"coffer/node/operator"
 )
 
 type devCommand struct {
@@ -17,11 +18,11 @@ type devCommand struct {
 }
 
 func (d *devCommand) Run(ctx context.Context, build Build) error {
-	if err := d.Complete(node.Development, os.LookupEnv); err != nil {
+	if err := d.Complete(operator.Development, os.LookupEnv); err != nil {
 		return err
 	}
 	d.Version = build.Version
-	d.Finalize = d.Mode == node.Development
+	d.Finalize = d.Mode == operator.Development
 	d.Terminal = os.Stdout
 	if d.Attached {
 		ctx = node.Attach(ctx)
@@ -45,7 +46,7 @@ type serveCommand struct {
 }
 
 func (s *serveCommand) Run(ctx context.Context, build Build) error {
-	if err := s.Complete(node.Production, os.LookupEnv); err != nil {
+	if err := s.Complete(operator.Production, os.LookupEnv); err != nil {
 		return err
 	}
 	s.Version = build.Version

@@ -4,7 +4,7 @@ import (
 	"context"
 	"os"
 
-	"coffer/node"
+	"coffer/node/operator"
 )
 
 type settingsCommand struct {
@@ -18,7 +18,7 @@ type settingsCommand struct {
 type settingsListCommand struct{}
 
 func (settingsListCommand) Run(ctx context.Context, s *settingsCommand) error {
-	return node.ListSettings(ctx, s.DataDir, os.Stdout)
+	return operator.ListSettings(ctx, s.DataDir, os.Stdout)
 }
 
 type settingsGetCommand struct {
@@ -26,7 +26,7 @@ type settingsGetCommand struct {
 }
 
 func (g *settingsGetCommand) Run(ctx context.Context, s *settingsCommand) error {
-	return node.GetSetting(ctx, s.DataDir, g.Name, os.Stdout)
+	return operator.GetSetting(ctx, s.DataDir, g.Name, os.Stdout)
 }
 
 type settingsSetCommand struct {
@@ -35,7 +35,7 @@ type settingsSetCommand struct {
 }
 
 func (c *settingsSetCommand) Run(ctx context.Context, s *settingsCommand) error {
-	return node.SetSetting(ctx, s.DataDir, c.Name, &c.Value, os.Stdout)
+	return operator.SetSetting(ctx, s.DataDir, c.Name, &c.Value, os.Stdout)
 }
 
 type settingsResetCommand struct {
@@ -43,5 +43,5 @@ type settingsResetCommand struct {
 }
 
 func (c *settingsResetCommand) Run(ctx context.Context, s *settingsCommand) error {
-	return node.SetSetting(ctx, s.DataDir, c.Name, nil, os.Stdout)
+	return operator.SetSetting(ctx, s.DataDir, c.Name, nil, os.Stdout)
 }

@@ -4,19 +4,20 @@ import (
 	"context"
 	"os"
 
-	"coffer/node"
+	"coffer/node/keystore"
+	"coffer/node/operator"
 )
 
 type makeAuditKeysCommand struct{}
 
 func (*makeAuditKeysCommand) Run(a *auditCommand) error {
-	return node.MakeAuditKeys(a.DataDir, os.Stdout)
+	return keystore.MakeAuditKeys(a.DataDir, os.Stdout)
 }
 
 type auditPolicyCommand struct{}
 
 func (*auditPolicyCommand) Run(ctx context.Context, a *auditCommand) error {
-	return node.ShowPolicy(ctx, a.DataDir, os.Stdout)
+	return operator.ShowPolicy(ctx, a.DataDir, os.Stdout)
 }
 
 type beginOriginCommand struct {
@@ -24,11 +25,11 @@ type beginOriginCommand struct {
 }
 
 func (b *beginOriginCommand) Run(ctx context.Context, a *auditCommand) error {
-	return node.BeginOrigin(ctx, a.DataDir, b.Last, os.Stdout)
+	return operator.BeginOrigin(ctx, a.DataDir, b.Last, os.Stdout)
 }
 
 type rotateAuditKeysCommand struct{}
 
 func (*rotateAuditKeysCommand) Run(ctx context.Context, a *auditCommand) error {
-	return node.RotateAuditKeys(ctx, a.DataDir, os.Stdout)
+	return operator.RotateAuditKeys(ctx, a.DataDir, os.Stdout)
 }

@@ -7,7 +7,8 @@ import (
 	"os"
 	"strings"
 
-	"coffer/node"
+	"coffer/node/display"
+	"coffer/node/exit"
 	"coffer/node/probe"
 )
 
@@ -39,7 +40,7 @@ func (s *smokeCommand) Run(ctx context.Context) error {
 	if s.Accounts != "" {
 		text, err := os.ReadFile(s.Accounts)
 		if err != nil {
-			return node.Usage{Err: err}
+			return exit.Usage{Err: err}
 		}
 		if test.Accounts, err = probe.ReadAccounts(string(text)); err != nil {
 			return err
@@ -53,10 +54,10 @@ func (s *smokeCommand) Run(ctx context.Context) error {
 		return err
 	}
 	if s.JSON {
-		err = node.PrintJSON(os.Stdout, report)
+		err = display.PrintJSON(os.Stdout, report)
 	}
 	if err == nil && !report.OK {
-		return coded{node.ExitFailed, fmt.Errorf("%s fails", report.Base)}
+		return coded{exit.ExitFailed, fmt.Errorf("%s fails", report.Base)}
 	}
 	return err
 }

@@ -4,7 +4,7 @@ import (
 	"context"
 	"os"
 
-	"coffer/node"
+	"coffer/node/offline"
 )
 
 type upgradeCommand struct {
@@ -20,5 +20,5 @@ func (upgradeCommand) Help() string {
 }
 
 func (u *upgradeCommand) Run(ctx context.Context) error {
-	return node.Upgrade(ctx, node.UpgradeFlags{DataDir: u.DataDir, SaltFile: u.SaltFile, Lookup: os.LookupEnv, Out: os.Stdout, Progress: os.Stderr})
+	return offline.Upgrade(ctx, offline.UpgradeFlags{DataDir: u.DataDir, SaltFile: u.SaltFile, Lookup: os.LookupEnv, Out: os.Stdout, Progress: os.Stderr})
 }

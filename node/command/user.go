@@ -7,7 +7,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"coffer/node"
+	"coffer/node/operator"
 )
 
 type userCommand struct {
@@ -32,7 +32,7 @@ func (userListCommand) Run(ctx context.Context, u *userCommand) error {
 	if err != nil {
 		return err
 	}
-	return node.PrintUsers(os.Stdout, u.JSON, users...)
+	return operator.PrintUsers(os.Stdout, u.JSON, users...)
 }
 
 type userShowCommand struct {
@@ -44,7 +44,7 @@ func (s *userShowCommand) Run(ctx context.Context, u *userCommand) error {
 	if err != nil {
 		return err
 	}
-	return node.PrintUsers(os.Stdout, u.JSON, user)
+	return operator.PrintUsers(os.Stdout, u.JSON, user)
 }
 
 type userRoleCommand struct {
@@ -70,7 +70,7 @@ func (u *userCommand) change(ctx context.Context, parsed *kong.Context, who, rol
 	if err != nil {
 		return err
 	}
-	return node.PrintUsers(os.Stdout, u.JSON, user)
+	return operator.PrintUsers(os.Stdout, u.JSON, user)
 }
 
 type userResetCommand struct {
@@ -87,4 +87,4 @@ func (r *userResetCommand) Run(ctx context.Context, u *userCommand) error {
 
 type rolesCommand struct{}
 
-func (rolesCommand) Run() error { return node.PrintRoles(os.Stdout) }
+func (rolesCommand) Run() error { return operator.PrintRoles(os.Stdout) }

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"os"
 
-	"coffer/node"
+	"coffer/node/offline"
 )
 
 type verifyCommand struct {
@@ -28,7 +28,7 @@ type verifyNodeCommand struct {
 }
 
 func (v *verifyNodeCommand) Run(ctx context.Context) error {
-	code, err := node.VerifyCommand(ctx, node.VerifyFlags{
+	code, err := offline.VerifyCommand(ctx, offline.VerifyFlags{
 		DataDir: v.DataDir, SaltFile: v.SaltFile, Only: v.Only, JSON: v.JSON, Out: os.Stdout, Progress: os.Stderr,
 	}, os.LookupEnv)
 	if err != nil || code != 0 {
@@ -43,7 +43,7 @@ type checkCommand struct {
 }
 
 func (c *checkCommand) Run(ctx context.Context) error {
-	v := verifyNodeCommand{DataDir: c.DataDir, Only: node.QuickChecks(), JSON: c.JSON}
+	v := verifyNodeCommand{DataDir: c.DataDir, Only: offline.QuickChecks(), JSON: c.JSON}
 	return v.Run(ctx)
 }
 
@@ -52,7 +52,7 @@ type compactCommand struct {
 }
 
 func (c *compactCommand) Run(ctx context.Context) error {
-	before, after, err := node.Compact(ctx, c.DataDir, os.Stderr)
+	before, after, err := offline.Compact(ctx, c.DataDir, os.Stderr)
 	if err == nil {
 		fmt.Printf("state.db had %d bytes and has %d\n", before, after)
 	}

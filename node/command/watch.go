@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"coffer/node"
+	"coffer/node/exit"
 	"coffer/node/probe"
 )
 
@@ -27,7 +27,7 @@ On a terminal the table is drawn anew; else there is a line for each module. Ctr
 
 func (w *watchCommand) Run(ctx context.Context) error {
 	if w.Every < time.Second {
-		return node.Usage{Err: errors.New("--every must be at least 1s")}
+		return exit.Usage{Err: errors.New("--every must be at least 1s")}
 	}
 	info, err := os.Stdout.Stat()
 	watch := probe.Watch{Every: w.Every, Out: os.Stdout, Terminal: err == nil && info.Mode()&os.ModeCharDevice != 0}

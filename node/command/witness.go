@@ -10,7 +10,7 @@ import (
 	"os"
 	"slices"
 
-	"coffer/node"
+	"coffer/node/exit"
 	"coffer/node/witness"
 )
 
@@ -95,7 +95,7 @@ func (c *witnessStatusCommand) Run() error {
 		fmt.Printf("%s is cosigned up to size %d\n", origin, log.Size())
 		for _, signed := range log.Fork {
 			fmt.Print("\n", signed)
-			err = coded{node.ExitRefused, fmt.Errorf("%s has signed two trees of one size", origin)}
+			err = coded{exit.ExitRefused, fmt.Errorf("%s has signed two trees of one size", origin)}
 		}
 	}
 	return err

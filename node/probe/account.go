@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"coffer/node"
+	"coffer/node/exit"
 )
 
 // Account is one that an operator lends to a test.
@@ -22,7 +22,7 @@ func ReadAccounts(text string) (map[string]*Account, error) {
 		who, rest, _ := strings.Cut(line, " ")
 		email, password, complete := strings.Cut(strings.TrimSpace(rest), " ")
 		if !complete {
-			return nil, node.Usage{Err: fmt.Errorf("line %d of the accounts is not like: payer ann@example.org PASSWORD", i+1)}
+			return nil, exit.Usage{Err: fmt.Errorf("line %d of the accounts is not like: payer ann@example.org PASSWORD", i+1)}
 		}
 		accounts[strings.ToUpper(who)] = &Account{email, strings.TrimSpace(password)}
 	}

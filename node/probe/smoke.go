@@ -13,7 +13,7 @@ import (
 
 	coffer "coffer/http"
 	"coffer/http/api"
-	"coffer/node"
+	"coffer/node/exit"
 )
 
 // Smoke walks the critical paths of modules. The help of its command says what they leave
@@ -102,7 +102,7 @@ func known(modules []string) error {
 	}
 	for _, name := range modules {
 		if !slices.Contains(names, name) {
-			return node.Usage{Err: fmt.Errorf("there is no module %s: choose from %s", name, strings.Join(names, ", "))}
+			return exit.Usage{Err: fmt.Errorf("there is no module %s: choose from %s", name, strings.Join(names, ", "))}
 		}
 	}
 	return nil

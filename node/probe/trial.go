@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"coffer/http/api"
-	"coffer/node"
+	"coffer/node/exit"
 )
 
 // trial is one surface while it is tried.
@@ -63,7 +63,7 @@ func (t *trial) walk(ctx context.Context, w *api.Walk, m *Module) error {
 	a := t.ask(ctx, health.Step)
 	switch {
 	case a.err != nil && len(t.report.Modules) == 1 && ctx.Err() == nil:
-		return fmt.Errorf("%w: %w", node.ErrUnreachable, a.err)
+		return fmt.Errorf("%w: %w", exit.ErrUnreachable, a.err)
 	case a.status == http.StatusNotFound:
 		t.smoke.end(m, Absent, "this server does not have the module")
 		return nil
@@ -98,7 +98,7 @@ func (t *trial) enter(ctx context.Context, m *Module, who string) (bool, error) 
 		t.smoke.end(m, Partly, "the rest needs an account for "+name+" in --accounts")
 		return false, nil
 	case !t.fresh():
-		return false, node.Usage{Err: fmt.Errorf("%s needs an account for %s: name it in --accounts. New ones are made on test installations only", m.Name, name)}
+		return false, exit.Usage{Err: fmt.Errorf("%s needs an account for %s: name it in --accounts. New ones are made on test installations only", m.Name, name)}
 	default:
 		p.registered, p.Account = true, &Account{"smoke-" + t.kept["RUN"].text + "-" + name + "@example.org", rand.Text()}
 		step = t.Register

@@ -16,7 +16,8 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/fsmtest"
-	"coffer/node"
+	"coffer/node/exit"
+	"coffer/node/offline"
 )
 
 // refusal runs a command that must fail, and returns its exit code and all that it printed.
@@ -42,11 +43,11 @@ func TestServeLeavesFinalizingToTheOperator(t *testing.T) {
 	p, dir := stoppedNode(t)
 	s := p.start("serve", dir)
 	// A sole node that logged a version which it cannot run would never start again.
-	if code, text := p.refusal("cluster", "finalize-upgrade", strconv.Itoa(fsm.NewestVersion+1)); code != node.ExitRefused || !strings.Contains(text, "Leave the number out") ||
+	if code, text := p.refusal("cluster", "finalize-upgrade", strconv.Itoa(fsm.NewestVersion+1)); code != exit.ExitRefused || !strings.Contains(text, "Leave the number out") ||
 		!strings.Contains(text, "member_too_old") {
 		t.Errorf("an unknown version ends with %d: %s", code, text)
 	}
-	if code, text := p.refusal("cluster", "finalize-upgrade", "0"); code != node.ExitUsage {
+	if code, text := p.refusal("cluster", "finalize-upgrade", "0"); code != exit.ExitUsage {
 		t.Errorf("version 0 ends with %d: %s", code, text)
 	}
 	if status := string(p.run("cluster", "status")); !strings.Contains(status, "version 1 is in force") || !strings.Contains(status, "coffer cluster finalize-upgrade") {
@@ -82,7 +83,7 @@ func TestDataOfALaterReleaseIsCalledTooNew(t *testing.T) {
 	}), file.Close()))
 	for _, command := range [][]string{{"serve", "--http-addr", "127.0.0.1:0"}, {"verify"}, {"check"}, {"compact"}, {"recover", "--inspect"}} {
 		code, text := p.refusal(append(command, "--data-dir", dir)...)
-		if code == node.VerifyDamaged || !strings.Contains(text, "too new") || !strings.Contains(text, "v9.0.0") || strings.Contains(text, "damaged") {
+		if code == offline.VerifyDamaged || !strings.Contains(text, "too new") || !strings.Contains(text, "v9.0.0") || strings.Contains(text, "damaged") {
 			t.Errorf("%s: %s", command[0], text)
 		}
 	}
@@ -95,7 +96,7 @@ func TestABackupOfALaterReleaseIsCalledTooNew(t *testing.T) {
 	path := unpackBackup(t, folder)
 	title, rest, _ := strings.Cut(string(read(t, path)), "1\n")
 	check(t, os.WriteFile(path, []byte(title+"2\n"+rest), 0o600))
-	if code, text := programFor(t, folder).refusal("backup", "verify", path); code != node.VerifyUsage || !strings.Contains(text, "too new") {
+	if code, text := programFor(t, folder).refusal("backup", "verify", path); code != offline.VerifyUsage || !strings.Contains(text, "too new") {
 		t.Errorf("it ends with %d: %s", code, text)
 	}
 }

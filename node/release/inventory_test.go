@@ -27,6 +27,8 @@ import (
 	"coffer/http/rail/stripe"
 	"coffer/node"
 	"coffer/node/command"
+	"coffer/node/exit"
+	"coffer/node/offline"
 	"coffer/snapshot/audit"
 	"coffer/store"
 )
@@ -77,11 +79,11 @@ func (in inventory) addSettings(t *testing.T, version uint32) {
 var makeTarget = regexp.MustCompile(`(?m)^([a-z][a-z-]*):`)
 
 var exitCodes = map[string]int{
-	"ok": node.ExitOK, "failed": node.ExitFailed, "usage": node.ExitUsage, "refused": node.ExitRefused,
-	"unreachable": node.ExitUnreachable, "storage": node.ExitStorage, "disk full": node.ExitDiskFull,
+	"ok": exit.ExitOK, "failed": exit.ExitFailed, "usage": exit.ExitUsage, "refused": exit.ExitRefused,
+	"unreachable": exit.ExitUnreachable, "storage": exit.ExitStorage, "disk full": exit.ExitDiskFull,
 
-	"verify ok": node.VerifyOK, "verify usage": node.VerifyUsage, "verify tree": node.VerifyTree,
-	"verify chain": node.VerifyChain, "verify accounts": node.VerifyAccounts, "verify damaged": node.VerifyDamaged,
+	"verify ok": offline.VerifyOK, "verify usage": offline.VerifyUsage, "verify tree": offline.VerifyTree,
+	"verify chain": offline.VerifyChain, "verify accounts": offline.VerifyAccounts, "verify damaged": offline.VerifyDamaged,
 
 	"audit usage": audit.ExitUsage, "audit signature": audit.ExitSignature, "audit tree": audit.ExitTree, "audit chain": audit.ExitChain,
 	"audit accounts": audit.ExitAccounts, "audit pin": audit.ExitPin, "audit damaged": audit.ExitDamaged,

@@ -11,7 +11,8 @@ import (
 	"sync"
 	"testing"
 
-	"coffer/node"
+	"coffer/node/offline"
+	"coffer/node/operator"
 )
 
 // Agree checks that all running nodes are one: the chain verifies on each with
@@ -64,10 +65,10 @@ func (c *Cluster) copiesAgree() {
 }
 
 // copies takes one backup of every running node at once.
-func (c *Cluster) copies() map[string]node.BackupReport {
+func (c *Cluster) copies() map[string]offline.BackupReport {
 	c.t.Helper()
 	var mu sync.Mutex
-	reports := map[string]node.BackupReport{}
+	reports := map[string]offline.BackupReport{}
 	var all sync.WaitGroup
 	for _, n := range c.Others(nil) {
 		all.Go(func() {
@@ -89,12 +90,12 @@ func (c *Cluster) copies() map[string]node.BackupReport {
 }
 
 // Copy takes a backup of a node into a file.
-func Copy(ctx context.Context, n *Node, path string) (node.BackupReport, error) {
-	sum, err := node.CreateBackup(ctx, n.Dir, path, nil, nil)
+func Copy(ctx context.Context, n *Node, path string) (offline.BackupReport, error) {
+	sum, err := operator.CreateBackup(ctx, n.Dir, path, nil, nil)
 	if err != nil {
-		return node.BackupReport{}, err
+		return offline.BackupReport{}, err
 	}
-	report, err := node.InspectBackup(path, nil)
+	report, err := offline.InspectBackup(path, nil)
 	report.SHA256 = sum
 	return report, err
 }

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/node"
+	"coffer/node/offline"
 )
 
 // backUp takes a backup of every node under load, verifies it without a
@@ -49,7 +49,7 @@ func backUp(t *testing.T, c *Cluster, l *Load, _ *rand.Rand, count int) {
 	}
 }
 
-func reportOf(t testing.TB, output string) (r node.BackupReport) {
+func reportOf(t testing.TB, output string) (r offline.BackupReport) {
 	t.Helper()
 	begin, end := strings.Index(output, "{"), strings.LastIndex(output, "}")
 	if begin < 0 || json.Unmarshal([]byte(output[begin:end+1]), &r) != nil {
@@ -60,7 +60,7 @@ func reportOf(t testing.TB, output string) (r node.BackupReport) {
 
 // restored makes a new cluster of a backup: another id, a higher epoch, the same
 // chain and the same money.
-func (c *Cluster) restored(l *Load, path string, r node.BackupReport) {
+func (c *Cluster) restored(l *Load, path string, r offline.BackupReport) {
 	c.t.Helper()
 	second := path + ".again"
 	n := &Node{ID: "restored", Dir: filepath.Join(c.dir, "r"), HTTP: c.address(249), t: c.t}

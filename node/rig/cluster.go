@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"coffer/node"
+	"coffer/node/datadir"
 )
 
 // Cluster is some nodes on this machine, and the network between them.
@@ -160,7 +160,7 @@ func (c *Cluster) add(place int, flags []string) *Node {
 		n.verb, n.known = "serve", n.Port
 	}
 	if text, err := os.ReadFile(n.File("node.json")); err == nil {
-		var identity node.Identity
+		var identity datadir.Identity
 		if err := json.Unmarshal(text, &identity); err != nil {
 			c.t.Fatal(err)
 		}

@@ -15,7 +15,8 @@ import (
 	"syscall"
 	"testing"
 
-	"coffer/node"
+	"coffer/node/exit"
+	"coffer/node/offline"
 )
 
 // verb is something a program does to a directory while no node runs in it. It
@@ -36,11 +37,11 @@ type verbBench struct {
 	sole    string // a stopped sole node with something in it
 	lost    string // a stopped node of a cluster of three
 	backup  string
-	entries uint64                 // of the ledger in the backup
-	member  *Node                  // which admits nodes, while a join is tried
-	token   string                 // for the next join
-	names   int                    // of nodes that have joined
-	was     node.RecoveryCandidate // of what the verb began with
+	entries uint64                    // of the ledger in the backup
+	member  *Node                     // which admits nodes, while a join is tried
+	token   string                    // for the next join
+	names   int                       // of nodes that have joined
+	was     offline.RecoveryCandidate // of what the verb began with
 }
 
 var verbs = []verb{
@@ -192,7 +193,7 @@ func aimsOf(text, dir string) (aims []aim) {
 func (b *verbBench) prepare(t *testing.T, v verb) {
 	t.Helper()
 	check(t, os.RemoveAll(b.dir))
-	b.was = node.RecoveryCandidate{}
+	b.was = offline.RecoveryCandidate{}
 	if v.before != nil {
 		v.before(t, b)
 	}
@@ -309,7 +310,7 @@ func (b *verbBench) restoreAgain(t *testing.T) {
 		return
 	}
 	if _, err := os.Stat(filepath.Join(b.dir, "making")); err == nil {
-		if code, out := Run(t, b.start()...); code != node.ExitRefused {
+		if code, out := Run(t, b.start()...); code != exit.ExitRefused {
 			t.Errorf("a start: exit code %d\n%s", code, out)
 		}
 	}
@@ -325,7 +326,7 @@ func (b *verbBench) same(t *testing.T) {
 }
 
 // inspectStopped is what a stopped node says of itself.
-func inspectStopped(t testing.TB, dir string) (s node.RecoveryCandidate) {
+func inspectStopped(t testing.TB, dir string) (s offline.RecoveryCandidate) {
 	t.Helper()
 	check(t, json.Unmarshal([]byte(mustRun(t, "recover", "--inspect", "--data-dir", dir)), &s))
 	return s

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"coffer/node"
+	"coffer/node/exit"
 )
 
 // TestT15Foreign gives a node files that are not what it had: without its log,
@@ -40,7 +40,7 @@ func TestT15Foreign(t *testing.T) {
 			one.damage(t, c, victim)
 			l.Start(3, 1)
 			victim.Launch()
-			if code := victim.Wait(); code != node.ExitRefused || !strings.Contains(victim.Log(), one.says) {
+			if code := victim.Wait(); code != exit.ExitRefused || !strings.Contains(victim.Log(), one.says) {
 				t.Errorf("seed %d: exit code %d, the log does not speak of %s\n%s", seed, code, one.says, victim.Log())
 			}
 			l.AwaitProgress(50)

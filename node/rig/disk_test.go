@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"coffer/node"
+	"coffer/node/exit"
 )
 
 // diskErrors lets the n-th write or sync of one file of a node fail under
@@ -46,7 +46,7 @@ func diskErrors(t *testing.T, c *Cluster, l *Load, random *rand.Rand, count int)
 		took := inject(t, tracer, victim, file, fault, nth)
 		slowest = max(slowest, took)
 		l.Measure("a node lives on after its disk failed", took)
-		if code := victim.Wait(); code != node.ExitStorage {
+		if code := victim.Wait(); code != exit.ExitStorage {
 			t.Errorf("seed %d: exit code %d after %s of %s", l.Seed, code, fault, file)
 		}
 		l.AwaitProgress(20)
@@ -131,7 +131,7 @@ func TestT12DiskFull(t *testing.T) {
 		}
 		if round%2 == 0 { // and further, until the node gives up
 			fill(t, stuffing, victim.Dir, reserve/2)
-			if code := victim.Wait(); code != node.ExitDiskFull {
+			if code := victim.Wait(); code != exit.ExitDiskFull {
 				t.Errorf("seed %d: exit code %d", seed, code)
 			}
 		}

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"coffer/node"
+	"coffer/node/offline"
 )
 
 // cutting is one way to cut the transfer of a state.
@@ -110,7 +110,7 @@ func (c *Cluster) cutInstall(t *testing.T, one cutting, f *filler, l *Load, rand
 // leaveBehind stops a follower until the others have forgotten where it stopped.
 // It returns what the
 // follower holds.
-func (c *Cluster) leaveBehind(t *testing.T, f *filler, random *rand.Rand) (follower *Node, left node.RecoveryCandidate) {
+func (c *Cluster) leaveBehind(t *testing.T, f *filler, random *rand.Rand) (follower *Node, left offline.RecoveryCandidate) {
 	t.Helper()
 	follower = aFollower(c, random)
 	if random.IntN(2) == 0 {

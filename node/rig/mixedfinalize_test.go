@@ -14,7 +14,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"coffer/node"
+	"coffer/node/exit"
 )
 
 // recordTime is longer than a leader takes to write down which release its members run.
@@ -52,7 +52,7 @@ func (m *mixed) expectRefusal(culprit *Node, why string) {
 	m.t.Helper()
 	for _, asked := range m.Others(culprit) {
 		code, out := Run(m.t, "cluster", "finalize-upgrade", "--data-dir", asked.Dir)
-		if code != node.ExitRefused || !strings.Contains(out, culprit.ID) {
+		if code != exit.ExitRefused || !strings.Contains(out, culprit.ID) {
 			m.t.Fatalf("seed %d: %s %s, and finalize-upgrade at %s ended with exit code %d:\n%s", m.load.Seed, culprit.ID, why, asked.ID, code, out)
 		}
 		m.load.Tally("refusals to finalize while a member "+why, 1)
@@ -86,7 +86,7 @@ func (m *mixed) expectEnd(n *Node) (code int) {
 	m.t.Helper()
 	n.program = m.previous.program
 	n.Launch()
-	if code = n.Wait(); code == node.ExitOK {
+	if code = n.Wait(); code == exit.ExitOK {
 		m.t.Fatalf("%s of %s has ended without an error\n%s", n.ID, m.previous.name, n.Log())
 	}
 	n.program = m.current.program
@@ -114,7 +114,7 @@ func (m *mixed) refuseReturn() {
 	m.gracefully(func() {
 		n.Stop()
 		before := hashFiles(m.t, n.Dir)
-		if code := m.expectEnd(n); code != node.ExitRefused {
+		if code := m.expectEnd(n); code != exit.ExitRefused {
 			m.t.Errorf("%s has ended with exit code %d on a finalized directory\n%s", m.previous.name, code, n.Log())
 		}
 		if diff := cmp.Diff(before, hashFiles(m.t, n.Dir)); diff != "" {

@@ -15,7 +15,8 @@ import (
 	"time"
 
 	"coffer/http/admin"
-	"coffer/node"
+	"coffer/node/exit"
+	"coffer/node/operator"
 )
 
 // Node is one member of a cluster: a directory and, mostly, a process.
@@ -185,7 +186,7 @@ func (n *Node) Stop() {
 		text := n.run.log.String()
 		n.t.Fatalf("%s did not stop within %v\n%s", n.ID, stopLimit, text[max(0, len(text)-100_000):])
 	}
-	if code := n.Wait(); code != node.ExitOK {
+	if code := n.Wait(); code != exit.ExitOK {
 		n.t.Fatalf("%s: exit code %d after SIGTERM\n%s", n.ID, code, n.Log())
 	}
 }
@@ -218,7 +219,7 @@ func (n *Node) checkLog() {
 }
 
 // Operator talks to the admin socket.
-func (n *Node) Operator() *node.Operator { return node.NewOperator(n.Dir) }
+func (n *Node) Operator() *operator.Operator { return operator.NewOperator(n.Dir) }
 
 // Status is what the node says of itself, soon or not at all.
 func (n *Node) Status() (admin.Status, error) {

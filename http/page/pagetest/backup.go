@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 
 	"coffer/node"
+	"coffer/node/offline"
+	"coffer/node/operator"
 )
 
 // Secrets are variables for a node that must not make its own: in production, or to be restored.
@@ -19,7 +21,7 @@ func Secrets() (variables []string) {
 func (b *Bank) BacksUp() string {
 	b.T.Helper()
 	path := filepath.Join(b.T.TempDir(), "backup")
-	if _, err := node.CreateBackup(b.T.Context(), b.config.DataDir, path, nil, nil); err != nil {
+	if _, err := operator.CreateBackup(b.T.Context(), b.config.DataDir, path, nil, nil); err != nil {
 		b.T.Fatal(err)
 	}
 	return path
@@ -30,7 +32,7 @@ func (b *Bank) Restored(backup string, changes ...func(*node.Config)) *Bank {
 	b.T.Helper()
 	c := b.config
 	c.DataDir = b.T.TempDir()
-	if _, err := node.RestoreBackup(b.T.Context(), node.RestoreFlags{DataDir: c.DataDir, File: backup}); err != nil {
+	if _, err := offline.RestoreBackup(b.T.Context(), offline.RestoreFlags{DataDir: c.DataDir, File: backup}); err != nil {
 		b.T.Fatal(err)
 	}
 	for _, change := range changes {

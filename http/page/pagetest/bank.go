@@ -18,6 +18,7 @@ import (
 	"coffer/fsm/settings"
 	"coffer/http/secret"
 	"coffer/node"
+	"coffer/node/operator"
 )
 
 // Password is everybody's.
@@ -31,7 +32,7 @@ type Bank struct {
 	T        *testing.T
 	URL      string
 	Node     *node.Node
-	Operator *node.Operator
+	Operator *operator.Operator
 
 	config node.Config
 }
@@ -74,7 +75,7 @@ func start(t *testing.T, c node.Config) *Bank {
 			t.Error(err)
 		}
 	})
-	return &Bank{t, n.URL(), n, node.NewOperator(c.DataDir), c}
+	return &Bank{t, n.URL(), n, operator.NewOperator(c.DataDir), c}
 }
 
 // OpenProduction starts a node without a sandbox, whose staff need second factors.

@@ -1,0 +1,372 @@
+package datadir
+
+import (
+	"crypto/rand"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"coffer/node/exit"
+	"coffer/store/osfile"
+)
+
+// Identity is what node.json says: who this data directory belongs to.
+type Identity struct {
+	NodeID    string `json:"nodeId"`
+	ClusterID string `json:"clusterId"`
+	LedgerID  string `json:"ledgerId"`
+	// Joined tells that the node did not found its cluster: it waits to be added.
+	Joined bool `json:"joined,omitempty"`
+	// Boots counts the starts. A count below what peers have seen says that the
+	// directory is an old copy.
+	Boots uint64 `json:"boots"`
+	// Started is set once the node has opened its files: from then on they must
+	// be there.
+	Started bool `json:"started"`
+	// Epoch says why the directory was made anew, for the record that its first
+	// leader makes; nil if it was not.
+	Epoch *EpochNote `json:"epoch,omitempty"`
+}
+
+// EpochNote is what began an epoch: a restore or a recovery.
+type EpochNote struct {
+	Number uint32 `json:"number"`
+	Reason string `json:"reason"`
+}
+
+// Stamp binds state.db to its directory and to every id in node.json.
+func (i Identity) Stamp() []byte { return []byte(i.ClusterID + "/" + i.NodeID + "/" + i.LedgerID) }
+
+// DataDir is an opened and locked data directory.
+type DataDir struct {
+	Path     string
+	made     bool // the directory itself, by an attempt to fill it
+	Lock     *os.File
+	Identity Identity
+}
+
+// The names of the files and folders in a data directory.
+const (
+	IdentityFile = "node.json"
+	LockFile     = "lock"
+	StateFile    = "state.db"
+	LogFile      = "raft.db"
+	SecretsDir   = "secrets"
+	SnapshotDir  = "snap"
+	Unfinished   = osfile.Unfinished // ends the name of a file while it is written
+	// MakingFile is there while a directory is made, until it has a node.json: until
+	// then all in it is nobody's. It holds the id that the node is to have.
+	MakingFile = "making"
+	// VolumeDir is on every new file system, and nobody's concern.
+	VolumeDir = "lost+found"
+)
+
+// OpenDataDir locks the directory and reads or makes its identity.
+func OpenDataDir(path, ledgerID string) (*DataDir, error) {
+	if err := CheckRelease(path); err != nil {
+		return nil, err
+	}
+	if err := MakeDir(path); err != nil {
+		return nil, fmt.Errorf("make data directory: %w", err)
+	}
+	lock, err := LockDir(path, os.O_CREATE|os.O_RDWR)
+	if err != nil {
+		return nil, err
+	}
+	d := &DataDir{Path: path, Lock: lock}
+	err = d.removeUnfinished()
+	if err == nil {
+		err = d.checkMade()
+	}
+	if err == nil {
+		err = d.identify(ledgerID)
+	}
+	if err != nil {
+		return nil, errors.Join(err, d.Close())
+	}
+	return d, nil
+}
+
+// EmptyDataDir locks a directory that is no node's yet, and notes that it is being
+// made for that id, or for one of its own. What an attempt before this one has
+// left is removed; without a given name it had the same id.
+func EmptyDataDir(path, nodeID string) (*DataDir, error) {
+	_, err := os.Stat(path)
+	made := errors.Is(err, os.ErrNotExist)
+	if err := MakeDir(path); err != nil {
+		return nil, fmt.Errorf("make data directory: %w", err)
+	}
+	lock, err := LockDir(path, os.O_CREATE|os.O_RDWR)
+	if err != nil {
+		return nil, err
+	}
+	d := &DataDir{Path: path, made: made, Lock: lock}
+	if err := d.startMaking(nodeID); err != nil {
+		return nil, errors.Join(err, d.Leave())
+	}
+	return d, nil
+}
+
+func (d *DataDir) startMaking(nodeID string) error {
+	if err := d.removeUnfinished(); err != nil {
+		return err
+	}
+	before, err := d.isHalfMade()
+	if err != nil {
+		return err
+	}
+	if nodeID == "" {
+		nodeID = before
+	}
+	if before != "" {
+		if err := d.Clear(); err != nil {
+			return err
+		}
+	}
+	if name, found := d.hasFiles(); found {
+		return exit.Refused("%s is not empty: it holds %s", d.Path, name)
+	}
+	if nodeID == "" {
+		nodeID = "node-" + RandomHex(4)
+	}
+	d.Identity.NodeID = nodeID
+	return osfile.WriteDurably(d.File(MakingFile), []byte(nodeID+"\n"))
+}
+
+// isHalfMade returns for whom a directory was begun, empty if it was not, or is
+// complete.
+func (d *DataDir) isHalfMade() (nodeID string, err error) {
+	text, err := os.ReadFile(d.File(MakingFile))
+	if errors.Is(err, os.ErrNotExist) {
+		return "", nil
+	}
+	if err != nil {
+		return "", fmt.Errorf("read %s: %w", MakingFile, err)
+	}
+	if d.Has(IdentityFile) {
+		return "", nil
+	}
+	return strings.TrimSpace(string(text)), nil
+}
+
+// Clear removes everything but the lock; the note of the making goes last.
+func (d *DataDir) Clear() error {
+	entries, err := os.ReadDir(d.Path)
+	if err != nil {
+		return fmt.Errorf("clear %s: %w", d.Path, err)
+	}
+	for _, entry := range entries {
+		if name := entry.Name(); name != LockFile && name != MakingFile && name != VolumeDir {
+			if err := os.RemoveAll(d.File(name)); err != nil {
+				return fmt.Errorf("clear %s: %w", d.Path, err)
+			}
+		}
+	}
+	return d.removeMaking()
+}
+
+// Leave gives back a directory that was to be filled and was not. Nothing of the
+// attempt stays, unless the system keeps what is open.
+func (d *DataDir) Leave() error {
+	if !d.Has(IdentityFile) {
+		_ = os.Remove(d.File(LockFile)) // while it is held: see lockDir
+		if d.made {
+			_ = os.Remove(d.Path) // fails if somebody has put something there
+		}
+	}
+	return d.Close()
+}
+
+// Finish makes the directory a node's: its identity is the last thing it gets.
+func (d *DataDir) Finish() error {
+	if err := d.Save(); err != nil {
+		return err
+	}
+	return d.removeMaking()
+}
+
+func (d *DataDir) removeMaking() error {
+	if err := os.Remove(d.File(MakingFile)); err != nil && !errors.Is(err, os.ErrNotExist) {
+		return fmt.Errorf("remove %s: %w", MakingFile, err)
+	}
+	return osfile.SyncDir(d.Path)
+}
+
+// MakeDir makes a directory whose name is as durable as what will be in it.
+func MakeDir(path string) error {
+	if _, err := os.Stat(path); !errors.Is(err, os.ErrNotExist) {
+		return err
+	}
+	if err := os.MkdirAll(path, 0o700); err != nil {
+		return err
+	}
+	return osfile.SyncDir(filepath.Dir(filepath.Clean(path)))
+}
+
+// LockDir keeps every other process out of the directory until the lock is
+// closed, or this process ends.
+func LockDir(path string, flags int) (*os.File, error) {
+	lock, err := os.OpenFile(filepath.Join(path, LockFile), flags, 0o600)
+	if err != nil {
+		return nil, fmt.Errorf("lock data directory: %w", err)
+	}
+	err = osfile.Lock(lock)
+	if err == nil && !isThere(lock) {
+		err = osfile.ErrLocked // by who has removed the file meanwhile
+	}
+	switch {
+	case err == nil:
+		return lock, nil
+	case errors.Is(err, osfile.ErrLocked):
+		err = exit.Refused("data directory %s is in use by another process", path)
+	default:
+		err = fmt.Errorf("lock data directory: %w", err)
+	}
+	return nil, errors.Join(err, lock.Close())
+}
+
+// isThere tells that an open file still is the one of its name.
+func isThere(file *os.File) bool {
+	own, err := file.Stat()
+	named, err2 := os.Stat(file.Name())
+	return err == nil && err2 == nil && os.SameFile(own, named)
+}
+
+// removeUnfinished removes small files that a crash has left half written.
+func (d *DataDir) removeUnfinished() error {
+	for _, pattern := range []string{IdentityFile, MakingFile, filepath.Join(SecretsDir, "*")} {
+		left, err := filepath.Glob(d.File(pattern + Unfinished))
+		if err != nil {
+			return fmt.Errorf("look for unfinished files: %w", err)
+		}
+		for _, path := range left {
+			if err := os.Remove(path); err != nil {
+				return fmt.Errorf("remove unfinished file: %w", err)
+			}
+		}
+	}
+	return nil
+}
+
+// checkMade refuses a directory that was begun by a join or a restore and is not
+// complete.
+func (d *DataDir) checkMade() error {
+	begun, err := d.isHalfMade()
+	switch {
+	case err != nil:
+		return err
+	case begun != "":
+		return exit.Refused("%s was never completed for %s: join or restore once more, which removes what is left, or empty it", d.Path, begun)
+	case d.Has(MakingFile):
+		return d.removeMaking()
+	}
+	return nil
+}
+
+// Close gives the lock back.
+func (d *DataDir) Close() error { return d.Lock.Close() }
+
+// File returns the path of a file in the directory.
+func (d *DataDir) File(name string) string { return filepath.Join(d.Path, name) }
+
+// Has reports whether the directory holds a file of that name.
+func (d *DataDir) Has(name string) bool {
+	_, err := os.Stat(d.File(name))
+	return err == nil
+}
+
+// identify reads node.json, or makes one in a directory without files.
+func (d *DataDir) identify(ledgerID string) error {
+	stored, err := ReadIdentity(d.Path)
+	switch {
+	case err == nil:
+		d.Identity = stored
+		return d.CheckIdentity(ledgerID)
+	case !errors.Is(err, os.ErrNotExist):
+		return err
+	case d.Has(StateFile) || d.Has(LogFile):
+		return exit.Refused("%s holds data but no %s: is a file missing?", d.Path, IdentityFile)
+	}
+	d.Identity = Identity{NodeID: "node-" + RandomHex(4), ClusterID: RandomHex(16), LedgerID: ledgerID}
+	if ledgerID == "" {
+		d.Identity.LedgerID = "coffer.local/" + d.Identity.ClusterID
+	}
+	return d.Save()
+}
+
+// CheckIdentity refuses another ledger's id, and a directory that has lost its state or its log.
+func (d *DataDir) CheckIdentity(ledgerID string) error {
+	if ledgerID != "" && ledgerID != d.Identity.LedgerID {
+		return exit.Refused("the ledger is %s and never gets another name, --ledger-id says %s", d.Identity.LedgerID, ledgerID)
+	}
+	for _, name := range []string{StateFile, LogFile} {
+		if d.Identity.Started && !d.Has(name) {
+			return exit.Refused("%s has vanished from %s: this node has forgotten what it promised and must not come back under its id", name, d.Path)
+		}
+	}
+	return nil
+}
+
+// MarkStarted notes that both files exist from now on, and the number of the
+// start.
+func (d *DataDir) MarkStarted(boot uint64) error {
+	d.Identity.Started, d.Identity.Boots = true, boot
+	return d.Save()
+}
+
+// Save writes the identity durably.
+func (d *DataDir) Save() error {
+	encoded, err := json.MarshalIndent(d.Identity, "", "  ")
+	if err != nil {
+		return fmt.Errorf("encode %s: %w", IdentityFile, err)
+	}
+	return osfile.WriteDurably(d.File(IdentityFile), append(encoded, '\n'))
+}
+
+// ReadIdentity reads the identity of a directory without locking it.
+func ReadIdentity(dir string) (Identity, error) {
+	var i Identity
+	text, err := os.ReadFile(filepath.Join(dir, IdentityFile))
+	if err != nil {
+		return i, fmt.Errorf("read %s: %w", IdentityFile, err)
+	}
+	if err := json.Unmarshal(text, &i); err != nil {
+		return i, exit.Refused("%s is damaged: %v", IdentityFile, err)
+	}
+	if i.NodeID == "" || i.ClusterID == "" || i.LedgerID == "" {
+		return i, exit.Refused("%s is damaged: an id is missing", IdentityFile)
+	}
+	return i, nil
+}
+
+// RandomHex returns that many random bytes in hexadecimal.
+func RandomHex(bytes int) string {
+	random := make([]byte, bytes)
+	// crypto/rand never fails: the runtime stops the program instead.
+	_, _ = rand.Read(random)
+	return hex.EncodeToString(random)
+}
+
+// hasFiles names the files that make a directory a node's.
+func (d *DataDir) hasFiles() (name string, found bool) {
+	for _, name := range []string{IdentityFile, StateFile, LogFile, SecretsDir} {
+		if d.Has(name) {
+			return name, true
+		}
+	}
+	left, err := filepath.Glob(d.File("*"))
+	for _, path := range left {
+		if base := filepath.Base(path); err == nil && !slices.Contains([]string{LockFile, SnapshotDir, VolumeDir}, base) {
+			return base, true
+		}
+	}
+	return "", false
+}
+
+// AdminSocket is the name of the socket through which operators reach a running node.
+const AdminSocket = "admin.sock"

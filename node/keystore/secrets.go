@@ -1,0 +1,238 @@
+package keystore
+
+import (
+	"crypto/rand"
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"coffer/fsm/settings"
+	"coffer/http/rail/evm"
+	"coffer/http/secret"
+	"coffer/node/datadir"
+	"coffer/node/exit"
+	"coffer/store/osfile"
+)
+
+// Secrets are the keys of this node. They come from the environment or from
+// key files and never enter log, state or metrics.
+type Secrets struct {
+	JWT      Secret // signs session tokens; equal on all nodes
+	Salt     Secret // of the chain; equal on all nodes
+	Data     Secret // data keys, the newest first; equal on all nodes
+	Chain    Secret // master keys of hot wallets, the newest first; equal on all nodes
+	ZTideKey Secret // service key of reputation events; empty matches nothing
+
+	lookup func(string) (string, bool) // where all others are; nil for none
+}
+
+// Secret is a text that prints as nothing.
+type Secret string
+
+// String hides the secret.
+func (Secret) String() string { return "[secret]" }
+
+// GoString hides the secret.
+func (Secret) GoString() string { return "[secret]" }
+
+// LogValue hides the secret.
+func (Secret) LogValue() slog.Value { return slog.StringValue("[secret]") }
+
+// MarshalText hides the secret from encoders.
+func (Secret) MarshalText() ([]byte, error) { return []byte("[secret]"), nil }
+
+// ShortestSecret is the least length of a secret, in bytes.
+const ShortestSecret = 32
+
+// SecretsFrom reads the secrets from an environment. Each may also be in a file
+// that the variable with _FILE behind its name points to.
+func SecretsFrom(lookup func(string) (string, bool)) (Secrets, error) {
+	var mistakes []error
+	read := func(names ...string) Secret {
+		secret, err := ReadSecret(lookup, names...)
+		mistakes = append(mistakes, err)
+		return secret
+	}
+	s := Secrets{
+		JWT:      read("AUTH_JWT_SECRET"),
+		Salt:     read(SaltNames...),
+		Data:     read("COFFER_DATA_KEY", "QPAYNET_ENCRYPTION_KEY"),
+		Chain:    read(evm.KeyVariable),
+		ZTideKey: read("ZTIDE_SERVICE_KEY"),
+		lookup:   lookup,
+	}
+	return s, errors.Join(mistakes...)
+}
+
+// Named is the secret of a variable; it is empty if nobody has set it. The keys of
+// tokens and chains may have been generated.
+func (s *Secrets) Named(name string) (Secret, error) {
+	switch {
+	case name == "AUTH_JWT_SECRET":
+		return s.JWT, nil
+	case name == evm.KeyVariable:
+		return s.Chain, nil
+	case s.lookup == nil:
+		return "", nil
+	}
+	return ReadSecret(s.lookup, name)
+}
+
+// SaltNames are the variables that may hold the chain's salt.
+var SaltNames = []string{"VEILNETX_SALT", "SHARD_HMAC_SECRET"}
+
+// ReadSecret is the first of some variables that is set.
+func ReadSecret(lookup func(string) (string, bool), names ...string) (Secret, error) {
+	for _, name := range names {
+		text, err := LookupSecret(lookup, name)
+		if err != nil || text != "" {
+			return Secret(text), err
+		}
+	}
+	return "", nil
+}
+
+// LookupSecret reads a secret from its variable, or from the file that NAME_FILE names.
+func LookupSecret(lookup func(string) (string, bool), name string) (string, error) {
+	if text, ok := lookup(name); ok && text != "" {
+		return text, nil
+	}
+	path, ok := lookup(name + "_FILE")
+	if !ok || path == "" {
+		return "", nil
+	}
+	text, err := os.ReadFile(path)
+	if err != nil {
+		return "", fmt.Errorf("%s_FILE: %w", name, err)
+	}
+	return strings.TrimSuffix(string(text), "\n"), nil
+}
+
+// Check says what a mode does not accept. Missing secrets are generated in
+// development.
+func (s *Secrets) Check(mode string) error {
+	var mistakes []error
+	production := mode == settings.Production
+	switch {
+	case s.JWT == "" && production:
+		mistakes = append(mistakes, errors.New("AUTH_JWT_SECRET is not set: production does not generate it"))
+	case s.JWT != "" && len(s.JWT) < ShortestSecret:
+		mistakes = append(mistakes, fmt.Errorf("AUTH_JWT_SECRET is shorter than %d characters", ShortestSecret))
+	case production && strings.HasPrefix(string(s.JWT), "dev-"):
+		mistakes = append(mistakes, errors.New("AUTH_JWT_SECRET starts with dev-: it is not for production"))
+	}
+	switch {
+	case s.Salt == "" && production:
+		mistakes = append(mistakes, errors.New("VEILNETX_SALT is not set: production does not generate it"))
+	case s.Salt != "" && len(s.Salt) < ShortestSecret:
+		mistakes = append(mistakes, fmt.Errorf("VEILNETX_SALT is shorter than %d bytes", ShortestSecret))
+	default:
+		if _, err := KeyRing(s.Salt); err != nil {
+			mistakes = append(mistakes, fmt.Errorf("VEILNETX_SALT: %w", err))
+		}
+	}
+	if s.Data == "" && production {
+		mistakes = append(mistakes, errors.New("COFFER_DATA_KEY is not set: production does not generate it"))
+	} else if s.Data != "" {
+		if _, err := secret.NewDataKeys(string(s.Data)); err != nil {
+			mistakes = append(mistakes, fmt.Errorf("COFFER_DATA_KEY: %w", err))
+		}
+	}
+	if _, err := evm.NewKeys(string(s.Chain)); err != nil && s.Chain != "" {
+		mistakes = append(mistakes, fmt.Errorf("%s: %w", evm.KeyVariable, err))
+	}
+	if s.ZTideKey != "" && len(s.ZTideKey) < ShortestSecret && production {
+		mistakes = append(mistakes, fmt.Errorf("ZTIDE_SERVICE_KEY is shorter than %d characters", ShortestSecret))
+	}
+	return errors.Join(mistakes...)
+}
+
+// The files in which a node keeps the secrets that it has generated.
+const (
+	TokenKeyFile = "jwt.key"
+	SaltFile     = "chain.salt"
+	DataKeyFile  = "data.key"
+)
+
+// Generate fills in what development may make up, from files under the data
+// directory that survive a restart. It returns the files it has made. Salt and data
+// key are made for a new directory only: nothing goes on under other ones.
+func (s *Secrets) Generate(dir string) (made []string, err error) {
+	_, err = os.Stat(filepath.Join(dir, datadir.StateFile))
+	fresh := errors.Is(err, os.ErrNotExist)
+	for _, kept := range []struct {
+		name, variable string
+		text           *Secret
+		make           bool
+	}{
+		{TokenKeyFile, "AUTH_JWT_SECRET", &s.JWT, true}, {SaltFile, "VEILNETX_SALT", &s.Salt, fresh}, {DataKeyFile, "COFFER_DATA_KEY", &s.Data, fresh},
+	} {
+		if *kept.text != "" {
+			continue
+		}
+		path := filepath.Join(dir, datadir.SecretsDir, kept.name)
+		*kept.text, err = StoredSecret(path)
+		if err != nil {
+			return made, err
+		}
+		if *kept.text != "" {
+			continue
+		}
+		if !kept.make {
+			return made, exit.Refused("%s has a state already: %s is not set and there is no %s", dir, kept.variable, path)
+		}
+		if *kept.text, err = MakeSecret(path); err != nil {
+			return made, err
+		}
+		made = append(made, path)
+	}
+	return made, nil
+}
+
+// StoredSecret reads a secret from its file; it is empty if there is none.
+func StoredSecret(path string) (Secret, error) {
+	text, err := os.ReadFile(path)
+	if errors.Is(err, os.ErrNotExist) {
+		return "", nil
+	}
+	if err != nil {
+		return "", fmt.Errorf("read secret: %w", err)
+	}
+	secret := Secret(strings.TrimSuffix(string(text), "\n"))
+	if len(secret) < ShortestSecret {
+		return "", exit.Refused("%s is damaged: it is shorter than %d characters", path, ShortestSecret)
+	}
+	return secret, nil
+}
+
+// KeepSecrets stores what the first node of a cluster has made up.
+func KeepSecrets(d *datadir.DataDir, shared JoinSecrets) error {
+	if err := datadir.MakeDir(d.File(datadir.SecretsDir)); err != nil {
+		return fmt.Errorf("make secrets: %w", err)
+	}
+	for name, text := range map[string]string{TokenKeyFile: shared.JWT, SaltFile: shared.Salt, DataKeyFile: shared.Data, LogKey.File: shared.LogKey, SnapshotKey.File: shared.SnapshotKey} {
+		if text == "" {
+			continue
+		}
+		if err := osfile.WriteDurably(d.File(filepath.Join(datadir.SecretsDir, name)), []byte(text+"\n")); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// MakeSecret generates a secret and writes it to a file.
+func MakeSecret(path string) (Secret, error) {
+	var random [32]byte
+	// crypto/rand never fails: the runtime stops the program instead.
+	_, _ = rand.Read(random[:])
+	secret := Secret(base64.RawURLEncoding.EncodeToString(random[:]))
+	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
+		return "", fmt.Errorf("make secret: %w", err)
+	}
+	return secret, osfile.WriteDurably(path, []byte(secret+"\n"))
+}

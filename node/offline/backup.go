@@ -1,0 +1,223 @@
+package offline
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"coffer/fsm"
+	"coffer/fsm/modules"
+	"coffer/node/datadir"
+	"coffer/node/display"
+	"coffer/node/exit"
+	"coffer/node/keystore"
+	"coffer/snapshot"
+	"coffer/store"
+	"coffer/store/osfile"
+)
+
+// BackupReport is what a container says, and what was checked about it.
+type BackupReport struct {
+	File      string           `json:"file"`
+	Encrypted bool             `json:"encrypted"`
+	Verified  bool             `json:"verified"`
+	Keyed     bool             `json:"keyedHashesVerified"` // which takes the salt
+	ClusterID string           `json:"clusterId"`
+	LedgerID  string           `json:"ledgerId"`
+	Epoch     uint32           `json:"epoch"`
+	Index     uint64           `json:"index"`
+	Term      uint64           `json:"term"`
+	Time      time.Time        `json:"time"`
+	Version   uint32           `json:"version"`
+	WrittenBy string           `json:"writtenBy,omitempty"` // the release; not known for b52b99c and others at version 1
+	Digest    string           `json:"digest"`
+	Entries   uint64           `json:"entries"`
+	Head      string           `json:"headHash"`
+	Root      string           `json:"rootHash"`
+	SHA256    string           `json:"sha256,omitempty"` // of the file
+	Bytes     int64            `json:"bytes,omitempty"`
+	Sums      []snapshot.Sum   `json:"sums,omitempty"`
+	Rows      []snapshot.Count `json:"rows,omitempty"`
+}
+
+func reportOf(path string, h snapshot.Header, encrypted bool) BackupReport {
+	if h.Legacy {
+		h.Program = snapshot.LegacyRelease
+	}
+	return BackupReport{
+		File: path, Encrypted: encrypted, ClusterID: h.ClusterID, LedgerID: h.Chain.LedgerID, Epoch: max(snapshot.FirstEpoch, h.Epoch), Index: h.Index, Term: h.Term,
+		Time: h.Time.Std(), Version: h.Version, WrittenBy: h.Program, Digest: hex.EncodeToString(h.Digest[:]), Entries: h.Chain.Entries,
+		Head: hex.EncodeToString(h.Chain.Head[:]), Root: hex.EncodeToString(h.Chain.Root[:]),
+	}
+}
+
+// InspectBackup reads what a container says about itself, and believes it.
+func InspectBackup(path string, secrets []string) (r BackupReport, err error) {
+	file, err := os.Open(path)
+	if err != nil {
+		return r, exit.Usage{Err: err}
+	}
+	h, encrypted, err := snapshot.Inspect(file, secrets)
+	return reportOf(path, h, encrypted), errors.Join(containerError(err), file.Close())
+}
+
+// VerifyBackup recomputes everything in a container that can be: the frames, the
+// rows, the chain, the books and the invariants. It needs neither a node nor,
+// but for keyed hashes, a key.
+func VerifyBackup(ctx context.Context, path string, secrets []string, salt keystore.Secret, terminal *os.File) (BackupReport, error) {
+	return VerifyBackupIn(ctx, filepath.Dir(path), path, secrets, salt, terminal)
+}
+
+// VerifyBackupIn builds the state of the container in a scratch directory.
+func VerifyBackupIn(ctx context.Context, scratch, path string, secrets []string, salt keystore.Secret, terminal *os.File) (r BackupReport, err error) {
+	schema, err := fsm.Schema(modules.All())
+	if err != nil {
+		return r, err
+	}
+	file, err := os.Open(path)
+	if err != nil {
+		return r, exit.Usage{Err: err}
+	}
+	_, encrypted, err := snapshot.Inspect(file, secrets)
+	if err == nil {
+		_, err = file.Seek(0, io.SeekStart)
+	}
+	if err != nil {
+		return BackupReport{File: path, Encrypted: encrypted}, errors.Join(containerError(err), file.Close())
+	}
+	bar, whole := display.NewProgressBar(terminal), sha256.New()
+	read := io.TeeReader(file, whole)
+	summary, err := snapshot.Verify(ctx, read, snapshot.Verification{
+		Dir: scratch, Schema: schema, Sums: Sums, Newest: fsm.NewestVersion, Secrets: secrets,
+		Progress: func(step string, done, total int64) { bar.Show(step, uint64(done), uint64(max(0, total))) },
+		Check:    checkState(ctx, salt), Legacy: (&conversion{progress: display.NewProgressLines(nil)}).migration(ctx),
+	})
+	bar.Clear()
+	if err == nil {
+		_, err = io.Copy(io.Discard, read) // what encryption has behind the end
+	}
+	r = reportOf(path, summary.Header, encrypted)
+	r.SHA256, r.Bytes, r.Sums, r.Rows = hex.EncodeToString(whole.Sum(nil)), summary.Bytes, summary.Footer.Sums, summary.Footer.Counts
+	r.Verified = err == nil
+	r.Keyed = r.Verified && salt != ""
+	return r, errors.Join(containerError(err), file.Close())
+}
+
+// Print writes the report as JSON, for people and programs alike.
+func (r BackupReport) Print(out io.Writer) error {
+	return display.PrintJSON(out, r)
+}
+
+// checkState is what a container's rows mean, checked as `coffer verify` does.
+func checkState(ctx context.Context, salt keystore.Secret) func(*store.DB) error {
+	return func(db *store.DB) error {
+		salts, err := keystore.KeyRing(salt)
+		if err != nil {
+			return err
+		}
+		v := &verifier{ctx: ctx, given: Verification{Only: []string{"chain", "tree", "balances", "invariants"}},
+			db: db, view: db.Latest(), salts: salts, report: &VerifyReport{}}
+		defer v.view.Close()
+		if founded, ok := fsm.ClusterOf(v.view); ok {
+			v.identity = datadir.Identity{ClusterID: founded.ID, LedgerID: founded.LedgerID}
+		}
+		if err := v.run(); err != nil {
+			return err
+		}
+		var wrong []error
+		for _, c := range v.report.Checks {
+			for _, problem := range c.Problems {
+				wrong = append(wrong, fmt.Errorf("%s: %s", c.Name, problem))
+			}
+		}
+		if len(wrong) == 0 {
+			return nil
+		}
+		return &invalidState{v.report.Code(), errors.Join(wrong...)}
+	}
+}
+
+// invalidState is what a check has found in a container that is whole.
+type invalidState struct {
+	code int
+	err  error
+}
+
+func (u *invalidState) Error() string { return u.err.Error() }
+
+// VerifyCode is the exit code of a verified container, in the family of verify.
+func VerifyCode(err error) int {
+	var usage exit.Usage
+	var found *invalidState
+	var refusal *exit.RefusedError
+	switch {
+	case err == nil:
+		return VerifyOK
+	case errors.As(err, &found):
+		return found.code
+	case errors.As(err, &usage), errors.Is(err, snapshot.ErrNewer), !errors.As(err, &refusal):
+		return VerifyUsage
+	}
+	return VerifyDamaged
+}
+
+// ReadBackupKeys reads the secret keys of encrypted backups, one a line; lines
+// that begin with # do not count. Without a path there are none.
+func ReadBackupKeys(path string) ([]string, error) {
+	if path == "" {
+		return nil, nil
+	}
+	text, err := os.ReadFile(path)
+	if err != nil {
+		return nil, exit.Usage{Err: err}
+	}
+	var keys []string
+	for line := range strings.Lines(string(text)) {
+		if line = strings.TrimSpace(line); line != "" && !strings.HasPrefix(line, "#") {
+			keys = append(keys, line)
+		}
+	}
+	return keys, nil
+}
+
+// MakeBackupKey makes a key for backups in a new file and returns its recipient,
+// which is no secret.
+func MakeBackupKey(path string) (recipient string, err error) {
+	file, err := os.OpenFile(path, os.O_CREATE|os.O_WRONLY|os.O_EXCL, 0o600)
+	if errors.Is(err, os.ErrExist) {
+		return "", exit.Refused("%s exists: a key is never overwritten", path)
+	}
+	if err != nil {
+		return "", fmt.Errorf("make key: %w", err)
+	}
+	secret, recipient, err := snapshot.GenerateKey()
+	if err == nil {
+		_, err = file.WriteString("# recipient: " + recipient + "\n" + secret + "\n")
+	}
+	if err == nil {
+		err = file.Sync()
+	}
+	if err := errors.Join(err, file.Close()); err != nil {
+		return "", errors.Join(fmt.Errorf("make key: %w", err), os.Remove(path))
+	}
+	return recipient, osfile.SyncDir(filepath.Dir(filepath.Clean(path)))
+}
+
+// ReadSalt reads the chain salt from a file or the environment; empty for none.
+func ReadSalt(path string, lookup func(string) (string, bool)) (keystore.Secret, error) {
+	if path == "" {
+		return keystore.ReadSecret(lookup, keystore.SaltNames...)
+	}
+	text, err := os.ReadFile(path)
+	if err != nil {
+		return "", exit.Usage{Err: err}
+	}
+	return keystore.Secret(strings.TrimSuffix(string(text), "\n")), nil
+}

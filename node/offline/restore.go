@@ -1,0 +1,148 @@
+package offline
+
+import (
+	"context"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+
+	"coffer/cluster"
+	"coffer/fsm"
+	"coffer/fsm/modules"
+	"coffer/node/datadir"
+	"coffer/node/display"
+	"coffer/node/exit"
+	"coffer/node/keystore"
+	"coffer/node/listen"
+	"coffer/snapshot"
+	"coffer/store"
+)
+
+// RestoreFlags are those of `coffer backup restore`.
+type RestoreFlags struct {
+	DataDir     string
+	File        string
+	Secrets     []string
+	Salt        keystore.Secret
+	SameCluster bool   // keep the cluster's id; its old nodes must never start again
+	Epoch       uint32 // with SameCluster, above that of every node
+	Advertise   string // of the cluster port; empty for a node without peers
+	Terminal    *os.File
+	// Lookup is the environment, which has the keys for a backup of 8e3049b; nil for none.
+	Lookup func(string) (string, bool)
+}
+
+// RestoreBackup makes the directory of a sole voter from a container. It is a
+// new cluster unless the flags say that the old one is gone. What it refuses has
+// changed nothing.
+func RestoreBackup(ctx context.Context, f RestoreFlags) (r BackupReport, err error) {
+	if err := f.check(); err != nil {
+		return r, err
+	}
+	if r, err = InspectBackup(f.File, f.Secrets); err != nil {
+		return r, err
+	}
+	d, err := datadir.EmptyDataDir(f.DataDir, "")
+	if err != nil {
+		return r, err
+	}
+	d.Identity = datadir.Identity{NodeID: d.Identity.NodeID, ClusterID: datadir.RandomHex(16), LedgerID: r.LedgerID}
+	if f.SameCluster {
+		d.Identity.ClusterID = r.ClusterID
+	}
+	applied, err := restore(d, ctx, f, &r)
+	if err == nil {
+		err = begin(d, applied, fmt.Sprintf("restored from a backup of cluster %s at entry %d", r.ClusterID, r.Index))
+		r.ClusterID, r.Epoch = d.Identity.ClusterID, applied.Epoch
+	}
+	if err != nil {
+		return r, errors.Join(err, d.Clear(), d.Leave())
+	}
+	return r, d.Close()
+}
+
+func (f *RestoreFlags) check() error {
+	if f.SameCluster && f.Epoch == 0 {
+		return exit.Usage{Err: errors.New("--same-cluster needs --epoch: a number above the epoch of every node of the cluster")}
+	}
+	if !f.SameCluster && f.Epoch > 0 {
+		return exit.Usage{Err: errors.New("--epoch needs --same-cluster: a new cluster counts on by itself")}
+	}
+	if err := listen.CheckHostPort("--cluster-addr", f.Advertise); err != nil {
+		return exit.Usage{Err: err}
+	}
+	return nil
+}
+
+// restore builds state.db.
+func restore(d *datadir.DataDir, ctx context.Context, f RestoreFlags, r *BackupReport) (applied store.Applied, err error) {
+	schema, err := fsm.Schema(modules.All())
+	if err != nil {
+		return applied, err
+	}
+	address := f.Advertise
+	if address == "" {
+		address = d.Identity.NodeID
+	}
+	file, err := os.Open(f.File)
+	if err != nil {
+		return applied, exit.Usage{Err: err}
+	}
+	c := &conversion{dir: d, lookup: f.Lookup, progress: display.NewProgressLines(orDiscard(f.Terminal))}
+	show, finish := c.progress.Show, func() {}
+	if r.WrittenBy != snapshot.LegacyRelease {
+		bar := display.NewProgressBar(f.Terminal)
+		show, finish = bar.Show, bar.Clear
+	}
+	summary, applied, err := snapshot.Restore(ctx, file, snapshot.Restoration{
+		DataDir: d.Path, Ignore: []string{datadir.LockFile, datadir.MakingFile, datadir.VolumeDir}, Schema: schema, Stamp: d.Identity.Stamp(), Sums: Sums, Newest: fsm.NewestVersion,
+		Secrets: f.Secrets, ClusterID: d.Identity.ClusterID, SameCluster: f.SameCluster, Epoch: f.Epoch,
+		NodeID: d.Identity.NodeID, Address: address, Check: checkState(ctx, f.Salt), Legacy: c.migration(ctx),
+		Progress: func(step string, done, total int64) { show(step, uint64(done), uint64(max(0, total))) },
+	})
+	finish()
+	if err == nil {
+		err = c.keepSalt(f.Salt)
+	}
+	r.SHA256, r.Bytes, r.Verified = hex.EncodeToString(summary.SHA256[:]), summary.Bytes, err == nil
+	r.Keyed = r.Verified && f.Salt != ""
+	return applied, errors.Join(containerError(err), file.Close())
+}
+
+// begin completes a directory whose state.db was restored: an empty log, and a
+// name. Without the name the directory is nobody's, so it comes last.
+func begin(d *datadir.DataDir, applied store.Applied, reason string) error {
+	err := cluster.Create(cluster.Config{
+		NodeID: d.Identity.NodeID, ClusterID: d.Identity.ClusterID, Dir: d.Path,
+		State: cluster.State{Index: applied.Index, Term: applied.Term, Installed: applied.Installed},
+	})
+	if err != nil {
+		return err
+	}
+	d.Identity.Started = true
+	d.Identity.Epoch = &datadir.EpochNote{Number: applied.Epoch, Reason: reason}
+	return d.Finish()
+}
+
+// containerError gives what is wrong with a container the class that decides the
+// exit code: a missing key is a mistake of the caller, damage is refused, and
+// what the system says is neither.
+func containerError(err error) error {
+	var system *fs.PathError
+	switch {
+	case err == nil, errors.As(err, &system), errors.As(err, new(exit.Usage)), errors.Is(err, snapshot.ErrNoSpace), errors.Is(err, context.Canceled):
+		return err
+	case errors.Is(err, snapshot.ErrEncrypted):
+		return exit.Usage{Err: fmt.Errorf("%w: give --key-file", err)}
+	}
+	if errors.Is(err, snapshot.ErrNewer) {
+		return &exit.RefusedError{Reason: err.Error(), Cause: snapshot.ErrNewer}
+	}
+	var found *invalidState
+	if errors.As(err, &found) {
+		return &exit.RefusedError{Reason: err.Error(), Cause: found}
+	}
+	return exit.Refused("%v", err)
+}

@@ -1,0 +1,42 @@
+package operator
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+
+	"coffer/node/datadir"
+	"coffer/node/display"
+	"coffer/node/exit"
+	"coffer/store/osfile"
+)
+
+// CreateBackup asks a running node for a backup and leaves it in a file, which
+// appears when it is whole and durable.
+func CreateBackup(ctx context.Context, dataDir, path string, recipients []string, terminal *os.File) (sum string, err error) {
+	if _, err := os.Lstat(path); !errors.Is(err, os.ErrNotExist) {
+		return "", errors.Join(exit.Refused("%s exists: a backup is never overwritten", path), err)
+	}
+	file, err := os.OpenFile(path+datadir.Unfinished, os.O_CREATE|os.O_WRONLY|os.O_EXCL, 0o600)
+	if errors.Is(err, os.ErrExist) {
+		return "", exit.Refused("%s exists: another backup writes it, or one has left it behind", path+datadir.Unfinished)
+	}
+	if err != nil {
+		return "", fmt.Errorf("make backup: %w", err)
+	}
+	bar := display.NewProgressBar(terminal)
+	sum, err = NewOperator(dataDir).Backup(ctx, file, recipients, func(received int64) { bar.Show("backup", uint64(received), 0) })
+	bar.Clear()
+	if err == nil {
+		err = file.Sync()
+	}
+	if err := errors.Join(err, file.Close()); err != nil {
+		return "", errors.Join(err, os.Remove(path+datadir.Unfinished))
+	}
+	if err := os.Rename(path+datadir.Unfinished, path); err != nil {
+		return "", fmt.Errorf("make backup: %w", err)
+	}
+	return sum, osfile.SyncDir(filepath.Dir(filepath.Clean(path)))
+}

@@ -1,0 +1,79 @@
+package operator
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"os"
+	"strconv"
+	"text/tabwriter"
+
+	"coffer/http/admin"
+	"coffer/http/rail/bankfile"
+	"coffer/node/display"
+	"coffer/node/exit"
+)
+
+// ExportPayouts writes the file of a batch for the bank. Number 0 makes a new one of
+// all approved payouts; what is written says which it is.
+func (o *Operator) ExportPayouts(ctx context.Context, tenant, format string, number uint64, out io.Writer) (b admin.Batch, err error) {
+	query := url.Values{"tenant": {tenant}, "format": {format}}
+	if number == 0 {
+		if err := o.Call(ctx, http.MethodPost, "/admin/v1/payouts/export?"+query.Encode(), struct{}{}, &b); err != nil {
+			return b, err
+		}
+		number = b.Number
+	}
+	query.Set("number", strconv.FormatUint(number, 10))
+	if err := o.Call(ctx, http.MethodGet, "/admin/v1/payouts/batch?"+query.Encode(), nil, &b); err != nil {
+		return b, fmt.Errorf("batch %d: %w", number, err)
+	}
+	if _, err := io.WriteString(out, b.File); err != nil {
+		return b, fmt.Errorf("batch %d is made, write it again with --batch %[1]d: %w", number, err)
+	}
+	return b, nil
+}
+
+// ImportFile takes a file in which the bank says what became of payouts, or what money
+// has come and left.
+func (o *Operator) ImportFile(ctx context.Context, tenant, path string) (done admin.Imported, err error) {
+	file, err := os.Open(path)
+	if err != nil {
+		return done, exit.Usage{Err: err}
+	}
+	defer file.Close()
+	data, err := io.ReadAll(io.LimitReader(file, bankfile.MaxBytes+1)) // enough to be refused
+	if err != nil {
+		return done, exit.Usage{Err: err}
+	}
+	query := url.Values{"tenant": {tenant}}
+	return done, o.Call(ctx, http.MethodPost, "/admin/v1/payments/import?"+query.Encode(), map[string][]byte{"file": data}, &done)
+}
+
+// ShowWaiting prints all money that fits no payment, newest first.
+func (o *Operator) ShowWaiting(ctx context.Context, tenant string, out io.Writer) error {
+	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(table, "ID\tSINCE\tRAIL\tREFERENCE\tMINOR UNITS\tREASON\tPAYMENT")
+	for query := (url.Values{"tenant": {tenant}}); ; {
+		var page admin.WaitingLines
+		if err := o.Call(ctx, http.MethodGet, "/admin/v1/payments/waiting?"+query.Encode(), nil, &page); err != nil {
+			return err
+		}
+		for _, w := range page.Lines {
+			fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%d %s\t%s\t%s\n", w.ID, w.Since.Store(), w.Rail, w.Reference, w.Amount, w.Currency, w.Reason, display.OrDash(string(w.Payment)))
+		}
+		if page.Next == "" {
+			return table.Flush()
+		}
+		query.Set("after", page.Next)
+	}
+}
+
+// DismissLine ends the wait of a line, and says what was done about it.
+func (o *Operator) DismissLine(ctx context.Context, id, reason string) (line admin.WaitingLine, err error) {
+	signed := *o
+	signed.Reason = reason // so that the record of operators shows it
+	return line, signed.Call(ctx, http.MethodPost, "/admin/v1/payments/dismiss", map[string]string{"id": id, "reason": reason}, &line)
+}

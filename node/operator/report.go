@@ -1,0 +1,98 @@
+package operator
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"strconv"
+	"strings"
+	"time"
+
+	"coffer/http/admin"
+	"coffer/http/api"
+	"coffer/node/display"
+	"coffer/store"
+)
+
+// Report is the digest of a tenant's latest days.
+func (o *Operator) Report(ctx context.Context, tenant string, days int) (r admin.Report, err error) {
+	since := store.TimeOf(time.Now()).Add(-int64(days) * store.Day)
+	query := url.Values{"tenant": {tenant}, "since": {since.String()}}
+	if err := o.Call(ctx, http.MethodGet, "/admin/v1/report?"+query.Encode(), nil, &r); err != nil {
+		return r, err
+	}
+	for {
+		began := time.Now()
+		var page admin.MovedPage
+		if err := o.Call(ctx, http.MethodGet, "/admin/v1/report/moved?"+query.Encode(), nil, &page); err != nil {
+			return r, err
+		}
+		for _, m := range page.Moved {
+			r.Moved = admin.AddMoved(r.Moved, m)
+		}
+		if page.Below == 0 {
+			return r, nil
+		}
+		query.Set("below", strconv.FormatUint(page.Below, 10))
+		select {
+		case <-time.After(time.Since(began)): // half of a core at most: customers come first
+		case <-ctx.Done():
+			return r, ctx.Err()
+		}
+	}
+}
+
+// PrintReport writes a digest as Markdown, or as JSON.
+func PrintReport(out io.Writer, asJSON bool, r *admin.Report) error {
+	if asJSON {
+		text, err := api.AppendJSON(nil, *r)
+		if err != nil {
+			return err
+		}
+		return display.PrintJSON(out, json.RawMessage(text))
+	}
+	var text strings.Builder
+	day := func(at api.Time) string { return at.Store().Std().Format("2006-01-02 15:04") }
+	fmt.Fprintf(&text, "# %s, %s to %s (UTC)\n\n| Money moved | Number | Amount | Fees |\n|---|--:|--:|--:|\n", r.Tenant, day(r.Since), day(r.Until))
+	for _, m := range r.Moved {
+		fmt.Fprintf(&text, "| %s | %d | %s %s | %s |\n", m.Kind, m.Count, units(int64(m.Amount)), m.Currency, units(int64(m.Fees)))
+	}
+	fmt.Fprintf(&text, "\n| Books | Owed to customers | Drift | Drift of cards |\n|---|--:|--:|--:|\n")
+	for _, b := range r.Books {
+		fmt.Fprintf(&text, "| %s | %s | %s | %s |\n", b.Currency, units(int64(b.Owed)), units(int64(b.Drift)), units(int64(b.Cards)))
+	}
+	fmt.Fprintf(&text, "\n* New users: %d\n", r.NewUsers)
+	fmt.Fprintf(&text, "* Wallets: %d active, %d frozen, %d in all\n", r.Wallets.Active, r.Wallets.Frozen, r.Wallets.Total)
+	fmt.Fprintf(&text, "* Payouts that wait: %d for an administrator, %d for a file, %d for the bank\n",
+		r.Payouts.Requested, r.Payouts.Approved, r.Payouts.Submitted)
+	fmt.Fprintf(&text, "* Webhook deliveries: %d dead, %d on their way\n", r.Deliveries.Dead, r.Deliveries.Waiting)
+	fmt.Fprintf(&text, "* Chain: %s\n", chainLine(&r.Chain))
+	fmt.Fprintf(&text, "* Alarms: %d\n", len(r.Alarms))
+	for _, a := range r.Alarms {
+		fmt.Fprintf(&text, "  * %s about %s since %s: %s\n", a.Kind, a.Node, day(a.Raised), a.Reason)
+	}
+	_, err := io.WriteString(out, text.String())
+	return err
+}
+
+func chainLine(c *admin.ChainReport) string {
+	switch {
+	case c.BrokenAt > 0:
+		return fmt.Sprintf("BROKEN at height %d of %d: %s", c.BrokenAt, c.Height, c.Reason)
+	case c.VerifiedAt == 0:
+		return fmt.Sprintf("height %d, not verified yet", c.Height)
+	}
+	return fmt.Sprintf("height %d, verified up to %d at %s", c.Height, c.Verified, c.VerifiedAt.Store().Std().Format("2006-01-02 15:04"))
+}
+
+// units are minor units as people write them.
+func units(minor int64) string {
+	sign := ""
+	if minor < 0 {
+		sign, minor = "-", -minor
+	}
+	return fmt.Sprintf("%s%d.%02d", sign, minor/100, minor%100)
+}

@@ -1,0 +1,23 @@
+package operator
+
+import (
+	"context"
+	"net/http"
+
+	"coffer/http/admin"
+)
+
+// Seal commits all balances to the chain.
+func (o *Operator) Seal(ctx context.Context) (done admin.Sealed, err error) {
+	return done, o.Call(ctx, http.MethodPost, "/admin/v1/audit/seal", nil, &done)
+}
+
+// Erase destroys the openings of entries that a seal covers.
+func (o *Operator) Erase(ctx context.Context, entries []string) (done admin.Erased, err error) {
+	return done, o.Call(ctx, http.MethodPost, "/admin/v1/audit/erase", admin.Erasure{Entries: entries}, &done)
+}
+
+// RotateSalt lets the chain go on under the node's newest salt.
+func (o *Operator) RotateSalt(ctx context.Context) (done admin.SaltRotated, err error) {
+	return done, o.Call(ctx, http.MethodPost, "/admin/v1/audit/rotate-salt", nil, &done)
+}

@@ -1,0 +1,81 @@
+package operator
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"strings"
+	"text/tabwriter"
+
+	"coffer/http/admin"
+	"coffer/http/api"
+	"coffer/node/display"
+)
+
+// Users returns all users of a tenant, newest first.
+func (o *Operator) Users(ctx context.Context, tenant string) ([]admin.User, error) {
+	all := []admin.User{}
+	for query := (url.Values{"tenant": {tenant}, "limit": {"1000"}}); ; {
+		var page admin.Users
+		if err := o.Call(ctx, http.MethodGet, "/admin/v1/users?"+query.Encode(), nil, &page); err != nil {
+			return nil, err
+		}
+		all = append(all, page.Users...)
+		if len(page.Next) == 0 {
+			return all, nil
+		}
+		query.Set("cursor", page.Next.Store().String())
+	}
+}
+
+// User returns the user of a tenant with an id or an e-mail address.
+func (o *Operator) User(ctx context.Context, tenant, who string) (u admin.User, err error) {
+	return u, o.Call(ctx, http.MethodGet, userPath(tenant, who, ""), nil, &u)
+}
+
+// ResetLink makes a link with which a user chooses a new password.
+func (o *Operator) ResetLink(ctx context.Context, tenant, who string) (out admin.ResetLink, err error) {
+	return out, o.Call(ctx, http.MethodPost, userPath(tenant, who, "/reset-password"), map[string]string{}, &out)
+}
+
+// ChangeUser does one of grant, revoke, verify, suspend, resume and reset-mfa to a user and
+// returns how they stand then. Only the first two take a role.
+func (o *Operator) ChangeUser(ctx context.Context, verb, tenant, who, role string) (u admin.User, err error) {
+	in := map[string]string{}
+	if role != "" {
+		in["role"] = role
+	}
+	return u, o.Call(ctx, http.MethodPost, userPath(tenant, who, "/"+verb), in, &u)
+}
+
+func userPath(tenant, who, verb string) string {
+	return "/admin/v1/user" + verb + "?" + url.Values{"tenant": {tenant}, "user": {who}}.Encode()
+}
+
+// PrintUsers prints one line for each user, or all as JSON.
+func PrintUsers(out io.Writer, asJSON bool, users ...admin.User) error {
+	if asJSON {
+		text, err := api.AppendJSON(nil, admin.Users{Users: users})
+		if err != nil {
+			return err
+		}
+		return display.PrintJSON(out, json.RawMessage(text))
+	}
+	table := tabwriter.NewWriter(out, 0, 4, 2, ' ', 0)
+	fmt.Fprintln(table, "ID\tEMAIL\tVERIFIED\tROLES\tSTATE\tCREATED")
+	for _, u := range users {
+		state, verified := "active", "no"
+		if u.SuspendedAt != 0 {
+			state = "suspended"
+		}
+		if u.VerifiedAt != 0 {
+			verified = "yes"
+		}
+		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\t%s\n",
+			u.ID, u.Email, verified, display.OrDash(strings.Join(u.Roles, ",")), state, u.CreatedAt.Store())
+	}
+	return table.Flush()
+}

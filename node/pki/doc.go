@@ -1,0 +1,2 @@
+// Package pki holds the certificate authority of a cluster and the certificates of its nodes.
+package pki
