@@ -9,6 +9,7 @@ import (
 
 	"coffer/fsm/settings"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/http/personal"
 )
 
@@ -26,7 +27,7 @@ func Canonical(s *settings.Setting, text string) (string, error) {
 	if s.Name == settings.DayOffset.Name {
 		text = fixedOffset(text)
 	}
-	return s.Canonical(text, api.CanonicalMail)
+	return s.Canonical(text, binding.CanonicalMail)
 }
 
 // fixedOffset turns the name of a zone that keeps its offset into that offset.

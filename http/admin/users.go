@@ -7,6 +7,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/http/personal"
 	"coffer/http/secret"
 	"coffer/store"
@@ -91,7 +92,7 @@ func (a *area) find(ctx context.Context, v *store.View, in userRequest) (identit
 		return identity.User{}, errNoTenant
 	}
 	u, ok := identity.Active(v, in.Tenant, store.ID(in.User))
-	if address, is := api.CanonicalMail(in.User); is {
+	if address, is := binding.CanonicalMail(in.User); is {
 		hash, err := a.Personal.Hash(ctx, personal.Mail, address)
 		if err != nil {
 			return u, err

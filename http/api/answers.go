@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"coffer/fsm"
+	"coffer/http/api/binding"
 )
 
 // Answers lists what a route may answer besides its result, as its area puts it
@@ -92,13 +93,13 @@ func (a *Area) problems(r Route) ([]*Problem, error) {
 
 // inputProblems are those of the members of the input.
 func (a *Area) inputProblems(r Route) (problems []*Problem, err error) {
-	p, err := planOf(r.In)
+	p, err := binding.PlanOf(r.In)
 	if err != nil {
 		return nil, err
 	}
 	add := func(kind fsm.Kind, code string) { problems = append(problems, &Problem{Kind: kind, Code: code}) }
 	known := map[string]bool{}
-	p.codes(known)
+	p.Codes(known)
 	for code := range known {
 		add(fsm.Invalid, code)
 	}

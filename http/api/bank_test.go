@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"coffer/fsm"
+	"coffer/http/api/binding"
 	"coffer/store"
 )
 
@@ -140,13 +141,13 @@ var (
 // with their code as "error".
 type flat struct{}
 
-func (flat) Result(dst []byte, _ *Call, out any) ([]byte, error) { return AppendJSON(dst, out) }
+func (flat) Result(dst []byte, _ *Call, out any) ([]byte, error) { return binding.AppendJSON(dst, out) }
 
 func (flat) Problem(dst []byte, answer Answer, p *Problem) []byte {
 	dst = append(dst, `{"error":`...)
-	dst = appendText(dst, answer.Code)
+	dst = binding.AppendText(dst, answer.Code)
 	dst = append(dst, `,"message":`...)
-	dst = appendText(dst, answer.Message)
+	dst = binding.AppendText(dst, answer.Message)
 	return append(p.AppendFields(dst), '}')
 }
 

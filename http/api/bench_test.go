@@ -19,6 +19,9 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"coffer/http/api/binding"
+	"coffer/http/api/ratelimit"
 )
 
 // processor reports processor time, which other work on the machine disturbs
@@ -131,7 +134,7 @@ func batchBody(rows int) string {
 // BenchmarkBatchDecode is what the design asks at most 12 ms for.
 func BenchmarkBatchDecode(b *testing.B) {
 	body := []byte(batchBody(8190))
-	p, err := compiler{}.plan(reflect.TypeFor[batchRequest]())
+	p, err := binding.PlanOf(reflect.TypeFor[batchRequest]())
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -141,7 +144,9 @@ func BenchmarkBatchDecode(b *testing.B) {
 	for b.Loop() {
 		in := new(batchRequest)
 		v := reflect.ValueOf(in).Elem()
-		if violation, err := decodeBody(p, body, v, false); violation != nil || err != nil {
+		var seen binding.Found
+		err := (&binder{plan: p}).decode(&Call{body: string(body)}, body, v, &seen)
+		if violation, _ := p.Check(v, seen); violation != nil || err != nil {
 			b.Fatal(violation, err)
 		}
 		if len(in.Transfers) != 8190 {
@@ -156,13 +161,13 @@ func BenchmarkBatchWithKey(b *testing.B) {
 }
 
 func BenchmarkLimiter(b *testing.B) {
-	l := newLimiter()
+	l := ratelimit.NewLimiter()
 	now := time.Now()
 	b.ReportAllocs()
 	b.SetParallelism(32)
 	b.RunParallel(func(pb *testing.PB) {
 		for pb.Next() {
-			l.add(3, "203.0.113.7", 1, now)
+			l.Add(3, "203.0.113.7", 1, now)
 		}
 	})
 }
@@ -173,7 +178,7 @@ func BenchmarkRoute(b *testing.B) {
 	c := &Call{request: r}
 	b.ReportAllocs()
 	for b.Loop() {
-		if t, _ := m.tree.find(&c.slot, r.Method, r.URL.Path); t == nil {
+		if t, _ := m.tree.Find(&c.slot, r.Method, r.URL.Path); t == nil {
 			b.Fatal("no target")
 		}
 	}

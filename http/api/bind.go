@@ -6,11 +6,12 @@ import (
 	"reflect"
 
 	"coffer/fsm"
+	"coffer/http/api/binding"
 )
 
 // binder fills the input of one route from requests.
 type binder struct {
-	plan     *plan
+	plan     *binding.Plan
 	strict   bool
 	limit    int64    // bytes of a body
 	writes   bool     // takes a body
@@ -26,7 +27,7 @@ type binder struct {
 
 // bind reads, decodes and validates the request into v.
 func (b *binder) bind(c *Call, v reflect.Value) *Problem {
-	var f found
+	var f binding.Found
 	if b.writes {
 		if problem := b.readBody(c, v, &f); problem != nil {
 			return problem
@@ -35,14 +36,14 @@ func (b *binder) bind(c *Call, v reflect.Value) *Problem {
 	if problem := b.readParameters(c, v, &f); problem != nil {
 		return problem
 	}
-	violation, from := b.plan.check(v, f)
+	violation, from := b.plan.Check(v, f)
 	switch {
 	case violation == nil:
 		return nil
-	case from == fromPath:
+	case from == binding.FromPath:
 		return b.notFound
 	}
-	return violation.Problem()
+	return Violated(violation)
 }
 
 // newBinder compiles the input of a route with parameters path.
@@ -60,7 +61,7 @@ func newBinder(r *Route, area *Area, path []string) (*binder, error) {
 		return nil, fmt.Errorf("input %s is no struct", r.In)
 	}
 	var err error
-	if b.plan, err = planOf(r.In); err != nil {
+	if b.plan, err = binding.PlanOf(r.In); err != nil {
 		return nil, err
 	}
 	err = b.matches(path)
@@ -72,34 +73,34 @@ func newBinder(r *Route, area *Area, path []string) (*binder, error) {
 func (b *binder) matches(path []string) error {
 	taken := map[string]bool{}
 	json := false
-	for i := range b.plan.steps {
-		s := &b.plan.steps[i]
+	for i := range b.plan.Steps {
+		s := &b.plan.Steps[i]
 		switch {
-		case s.check:
-		case s.source == fromPath:
-			taken[s.name] = true
-		case s.source == fromQuery:
+		case s.Check:
+		case s.Source == binding.FromPath:
+			taken[s.Name] = true
+		case s.Source == binding.FromQuery:
 			b.query = true
-		case s.source == fromHeader && http.CanonicalHeaderKey(s.name) != s.name:
-			return fmt.Errorf("header %s is written %s", s.name, http.CanonicalHeaderKey(s.name))
-		case s.source == fromForm:
+		case s.Source == binding.FromHeader && http.CanonicalHeaderKey(s.Name) != s.Name:
+			return fmt.Errorf("header %s is written %s", s.Name, http.CanonicalHeaderKey(s.Name))
+		case s.Source == binding.FromForm:
 			b.form = true
-		case s.source == fromBody:
+		case s.Source == binding.FromBody:
 			json = true
 		}
 	}
 	if (json || b.form) && !b.writes {
-		return fmt.Errorf("%s has members of a body, but a GET has none", b.plan.of)
+		return fmt.Errorf("%s has members of a body, but a GET has none", b.plan.Of)
 	}
 	if (json || b.form) && (b.raw || b.parts) {
-		return fmt.Errorf("%s has members of a body that is not decoded", b.plan.of)
+		return fmt.Errorf("%s has members of a body that is not decoded", b.plan.Of)
 	}
 	if json && b.form {
-		return fmt.Errorf("%s has members of JSON and of a form", b.plan.of)
+		return fmt.Errorf("%s has members of JSON and of a form", b.plan.Of)
 	}
 	for _, name := range path {
 		if !taken[name] {
-			return fmt.Errorf("no member of %s takes the path parameter %s", b.plan.of, name)
+			return fmt.Errorf("no member of %s takes the path parameter %s", b.plan.Of, name)
 		}
 		delete(taken, name)
 	}

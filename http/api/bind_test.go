@@ -92,15 +92,15 @@ func TestBindTypes(t *testing.T) {
 	b.takes(`{}`, everything{})
 	b.takes(``, everything{})
 	b.takes(` { "text" : "x" , "flag" : true , "int":-7,"small":127, "amount":5 } `,
-		everything{Text: "x", Flag: true, Int: -7, Small: 127, Amount: Integer{5, true}})
+		everything{Text: "x", Flag: true, Int: -7, Small: 127, Amount: Integer{Value: 5, Set: true}})
 	b.takes(`{"text":null,"flag":null,"int":null,"amount":null,"at":null,"pointer":null,"list":null,"rows":null,"nested":null}`, everything{})
 	b.takes(`{"amount":"12","at":"2026-03-04T06:06:07.0895+01:00","pointer":"","typed":"wal_1"}`,
-		everything{Amount: Integer{12, true}, At: 1772600767089500, Pointer: pointerText(""), Typed: "wal_1"})
+		everything{Amount: Integer{Value: 12, Set: true}, At: 1772600767089500, Pointer: pointerText(""), Typed: "wal_1"})
 	b.takes(`{"maybe":null,"number":3}`, everything{Maybe: Optional[string]{Set: true, Null: true}, Number: Optional[int]{Set: true, Value: 3}})
 	b.takes(`{"maybe":""}`, everything{Maybe: Optional[string]{Set: true}})
 	b.takes(`{"list":[],"rows":[]}`, everything{List: []string{}, Rows: []inner{}})
 	b.takes(`{"list":["a","b"],"rows":[{"a":"x","b":1},{}],"nested":{"a":"y"},"words":{"k":"v"}}`, everything{
-		List: []string{"a", "b"}, Rows: []inner{{"x", Integer{1, true}}, {}}, Nested: inner{A: "y"}, Words: map[string]string{"k": "v"},
+		List: []string{"a", "b"}, Rows: []inner{{"x", Integer{Value: 1, Set: true}}, {}}, Nested: inner{A: "y"}, Words: map[string]string{"k": "v"},
 	})
 	b.takes(`{"text":"a\"b\\\\\"c\/\b\f\n\r\té😀\\u0000","cursor":"AQID"}`,
 		everything{Text: "a\"b\\\\\"c/\b\f\n\r\té😀\\u0000", Cursor: Cursor{1, 2, 3}})
@@ -192,7 +192,7 @@ func TestBindParameters(t *testing.T) {
 	yes := true
 	get(id+"?cursor=AQID&limit=7&since=2026-03-04T05:06:07Z&active=1&amount=9&kind=B&_=x", header("X-Agent", "abc")).is(t, 200)
 	want := parameters{
-		ID: id, Cursor: Cursor{1, 2, 3}, Limit: 7, Since: 1772600767000000, Active: &yes, Amount: Integer{9, true}, Kind: "b", Agent: "abc",
+		ID: id, Cursor: Cursor{1, 2, 3}, Limit: 7, Since: 1772600767000000, Active: &yes, Amount: Integer{Value: 9, Set: true}, Kind: "b", Agent: "abc",
 	}
 	if diff := cmp.Diff(want, b.last); diff != "" {
 		t.Fatal(diff)

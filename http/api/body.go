@@ -13,6 +13,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/fsm"
+	"coffer/http/api/binding"
 )
 
 // readOther takes a body that is neither JSON nor a form.
@@ -30,7 +31,7 @@ func (b *binder) readOther(c *Call) *Problem {
 
 // readBody reads the body and its members; with an idempotency key it also
 // makes the fingerprint.
-func (b *binder) readBody(c *Call, v reflect.Value, f *found) *Problem {
+func (b *binder) readBody(c *Call, v reflect.Value, f *binding.Found) *Problem {
 	if b.raw || b.parts {
 		return b.readOther(c)
 	}
@@ -51,7 +52,7 @@ func (b *binder) readBody(c *Call, v reflect.Value, f *found) *Problem {
 	}
 	c.body = string(body)
 	if err := b.decode(c, body, v, f); err != nil {
-		says := reason("must be valid JSON")
+		says := binding.Because("must be valid JSON")
 		errors.As(err, &says)
 		problem := badRequest("body", string(says), err)
 		problem.Code = cmp.Or(c.area.Malformed, problem.Code)
@@ -61,24 +62,24 @@ func (b *binder) readBody(c *Call, v reflect.Value, f *found) *Problem {
 }
 
 // decode refuses bodies that are not strict JSON objects.
-func (b *binder) decode(c *Call, body []byte, v reflect.Value, f *found) (err error) {
+func (b *binder) decode(c *Call, body []byte, v reflect.Value, f *binding.Found) (err error) {
 	if c.key != "" {
 		buffer := buffers.Get().(*[]byte)
 		defer buffers.Put(buffer)
-		canonical, err := canonicalJSON((*buffer)[:0], body)
+		canonical, err := binding.CanonicalJSON((*buffer)[:0], body)
 		*buffer = canonical[:0]
 		if err != nil {
 			return err
 		}
 		c.fingerprint(canonical)
 	}
-	r := reading{plan: b.plan, into: v, text: c.body, strict: b.strict}
+	r := binding.Reading{Plan: b.plan, Into: v, Text: c.body, Strict: b.strict}
 	checked := c.key != "" // the canonical form has refused both
 	if err := json.Unmarshal(body, &r, jsontext.AllowDuplicateNames(checked), jsontext.AllowInvalidUTF8(checked)); err != nil {
 		return err
 	}
-	*f = r.found
-	return checkShape(body)
+	*f = r.Found
+	return binding.CheckShape(body)
 }
 
 // readAll reads at most limit bytes. A longer body is refused, before it is

@@ -118,7 +118,7 @@ func TestBindForms(t *testing.T) {
 		r.Header.Set("Content-Type", "application/x-www-form-urlencoded; charset=utf-8")
 	}
 	b.post("user=+ann&count=3&other=x", asForm).is(t, 200)
-	if diff := cmp.Diff(form{User: "ann", Count: Integer{3, true}}, b.last); diff != "" {
+	if diff := cmp.Diff(form{User: "ann", Count: Integer{Value: 3, Set: true}}, b.last); diff != "" {
 		t.Fatal(diff)
 	}
 	b.post("count=1", asForm).is(t, 400, "field", "user", "reason", "is required")

@@ -5,17 +5,18 @@ import (
 	"time"
 
 	"coffer/fsm"
+	"coffer/http/api/ratelimit"
 )
 
 func TestABucketGivesOneBackEachSecond(t *testing.T) {
-	l, start := newLimiter(), time.Unix(1_700_000_000, 0)
+	l, start := ratelimit.NewLimiter(), time.Unix(1_700_000_000, 0)
 	for _, step := range []struct {
 		after    time.Duration
 		admitted int
 	}{{0, 60}, {999 * time.Millisecond, 0}, {time.Second, 1}, {11 * time.Second, 10}, {time.Hour, 60}} {
 		admitted, now := 0, start.Add(step.after)
 		for range 100 {
-			if used, next := l.draw(0, "ann", 60, 1, now); used <= 60 {
+			if used, next := l.Draw(0, "ann", 60, 1, now); used <= 60 {
 				admitted++
 			} else if want := now.Truncate(time.Second).Add(time.Second); !next.Equal(want) {
 				t.Fatalf("the next one is back at %v, want %v", next, want)

@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"coffer/fsm"
+	"coffer/http/api/router"
 	"coffer/store"
 )
 
@@ -60,7 +61,7 @@ type Call struct {
 	cancel     context.CancelFunc
 	until      time.Time // the deadline of a call that insists
 
-	slot   slot
+	slot   router.Slot[*target]
 	values [headerRoom]string // backs the header fields of the answer
 	used   int
 }

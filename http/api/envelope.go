@@ -1,6 +1,10 @@
 package api
 
-import "reflect"
+import (
+	"reflect"
+
+	"coffer/http/api/binding"
+)
 
 // Envelope is how an area wraps its bodies. Out is a pointer to what a handler
 // returned. A replay must give the same bytes, so neither method may look at
@@ -26,7 +30,7 @@ const ProblemDetailsMedia = "application/problem+json"
 
 // Result appends out itself.
 func (ProblemDetails) Result(dst []byte, _ *Call, out any) ([]byte, error) {
-	return AppendJSON(dst, out)
+	return binding.AppendJSON(dst, out)
 }
 
 // Problem appends the members of RFC 9457 and those of the problem.
@@ -34,9 +38,9 @@ func (ProblemDetails) Problem(dst []byte, answer Answer, p *Problem) []byte {
 	dst = append(dst, `{"type":"about:blank","status":`...)
 	dst = appendValue(dst, int64(answer.Status))
 	dst = append(dst, `,"code":`...)
-	dst = appendText(dst, answer.Code)
+	dst = binding.AppendText(dst, answer.Code)
 	dst = append(dst, `,"title":`...)
-	dst = appendText(dst, answer.Message)
+	dst = binding.AppendText(dst, answer.Message)
 	return append(p.AppendFields(dst), '}')
 }
 
@@ -57,7 +61,7 @@ type problemDetails struct {
 func (p *Problem) AppendFields(dst []byte) []byte {
 	for _, field := range p.Fields {
 		dst = append(dst, ',')
-		dst = appendText(dst, field.Name)
+		dst = binding.AppendText(dst, field.Name)
 		dst = append(dst, ':')
 		dst = appendValue(dst, field.Value)
 	}
@@ -65,7 +69,7 @@ func (p *Problem) AppendFields(dst []byte) []byte {
 }
 
 func appendValue(dst []byte, value any) []byte {
-	appended, err := AppendJSON(dst, value)
+	appended, err := binding.AppendJSON(dst, value)
 	if err != nil {
 		return append(dst, "null"...)
 	}

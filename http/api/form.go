@@ -7,13 +7,14 @@ import (
 	"reflect"
 
 	"coffer/fsm"
+	"coffer/http/api/binding"
 )
 
 const formMedia = "application/x-www-form-urlencoded"
 
 // readForm reads an HTML form instead of JSON. Its fingerprint is over the
 // fields in the order of their names.
-func (b *binder) readForm(c *Call, body []byte, f *found, v reflect.Value) *Problem {
+func (b *binder) readForm(c *Call, body []byte, f *binding.Found, v reflect.Value) *Problem {
 	if len(body) > 0 && !isForm(c.request.Header) {
 		return &Problem{Kind: fsm.Invalid, Code: CodeMediaType}
 	}
@@ -25,17 +26,17 @@ func (b *binder) readForm(c *Call, body []byte, f *found, v reflect.Value) *Prob
 	if c.key != "" {
 		c.fingerprint([]byte(fields.Encode()))
 	}
-	for i := range b.plan.steps {
-		s := &b.plan.steps[i]
-		values := fields[s.name]
-		if s.check || s.source != fromForm || len(values) == 0 {
+	for i := range b.plan.Steps {
+		s := &b.plan.Steps[i]
+		values := fields[s.Name]
+		if s.Check || s.Source != binding.FromForm || len(values) == 0 {
 			continue
 		}
 		if len(values) > 1 {
-			f.note(i, wrong(reasonOnce))
+			f.Note(i, binding.Wrong(reasonOnce))
 			continue
 		}
-		f.note(i, s.parse(values[0], at(v, s.index)))
+		f.Note(i, s.Parse(values[0], binding.At(v, s.Index)))
 	}
 	return nil
 }

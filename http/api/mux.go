@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"coffer/fsm"
+	"coffer/http/api/ratelimit"
+	"coffer/http/api/router"
 	"coffer/store"
 )
 
@@ -63,10 +65,10 @@ const defaultDeadline = 10 * time.Second
 // Mux is the handler of all surfaces.
 type Mux struct {
 	options  Options
-	tree     *tree
+	tree     *router.Tree[*target]
 	areas    []*area // longest prefix first
 	fallback *area
-	limiter  *limiter
+	limiter  *ratelimit.Limiter
 	hinted   atomic.Int64 // when the log named an unknown proxy last, Unix seconds
 	hosts    map[string]bool
 
@@ -98,7 +100,7 @@ func NewMux(o Options) (*Mux, error) {
 	if o.Fallback == nil {
 		fallback = Area{Envelope: ProblemDetails{}, ProblemMedia: ProblemDetailsMedia}
 	}
-	m := &Mux{options: o, limiter: newLimiter(), fallback: &area{Area: fallback, surface: &Surface{}}}
+	m := &Mux{options: o, limiter: ratelimit.NewLimiter(), fallback: &area{Area: fallback, surface: &Surface{}}}
 	if len(o.Hosts) > 0 {
 		m.hosts = map[string]bool{}
 		for _, name := range o.Hosts {
@@ -109,7 +111,7 @@ func NewMux(o Options) (*Mux, error) {
 	if err != nil {
 		return nil, err
 	}
-	m.tree, err = newTree(targets)
+	m.tree, err = router.NewTree(targets)
 	return m, err
 }
 
@@ -155,7 +157,7 @@ func (a *area) check(names map[string]bool) error {
 		return fmt.Errorf("area %s has no envelope", a.Name)
 	}
 	names[a.Name] = true
-	if _, err := parsePattern(cmp.Or(a.Prefix, "/")); err != nil {
+	if _, err := router.ParsePattern(cmp.Or(a.Prefix, "/")); err != nil {
 		return fmt.Errorf("prefix of area %s: %w", a.Name, err)
 	}
 	return nil

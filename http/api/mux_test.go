@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"coffer/http/api/router"
 )
 
 // named answers with the pattern that was chosen and its parameters.
@@ -183,7 +185,7 @@ func TestPatternsThatCannotBe(t *testing.T) {
 			t.Errorf("%s is accepted", name)
 		}
 	}
-	_, err := newTree([]*target{{Route: Route{Method: "GET"}, full: "/api/a/{a}/c"}, {Route: Route{Method: "GET"}, full: "/api/a/{b}/c"}})
+	_, err := router.NewTree([]*target{{Route: Route{Method: "GET"}, full: "/api/a/{a}/c"}, {Route: Route{Method: "GET"}, full: "/api/a/{b}/c"}})
 	if err == nil || !strings.Contains(err.Error(), "/api/a/{a}/c and /api/a/{b}/c") {
 		t.Errorf("the error does not name both: %v", err)
 	}
@@ -302,7 +304,7 @@ func FuzzMux(f *testing.F) {
 		for _, p := range patterns {
 			targets = append(targets, &target{Route: Route{Method: "GET"}, full: p, area: &area{surface: &Surface{}}})
 		}
-		tree, err := newTree(targets)
+		tree, err := router.NewTree(targets)
 		if err != nil {
 			t.Fatalf("%v: %v", patterns, err)
 		}
@@ -311,8 +313,8 @@ func FuzzMux(f *testing.F) {
 			if path == "" {
 				continue
 			}
-			var s slot
-			found, values := tree.find(&s, "GET", path)
+			var s router.Slot[*target]
+			found, values := tree.Find(&s, "GET", path)
 			got := ""
 			if found != nil {
 				got = found.full

@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/go-json-experiment/json/jsontext"
+	"coffer/http/api/binding"
 )
 
 // readParameters reads what comes from path, query and headers.
-func (b *binder) readParameters(c *Call, v reflect.Value, f *found) *Problem {
+func (b *binder) readParameters(c *Call, v reflect.Value, f *binding.Found) *Problem {
 	var query url.Values
 	if (b.query || b.closed) && c.request.URL.RawQuery != "" {
 		var err error
@@ -19,20 +19,20 @@ func (b *binder) readParameters(c *Call, v reflect.Value, f *found) *Problem {
 			return badRequest("query", "must be percent-encoded", err)
 		}
 		if violation := b.unknown(query); violation != nil {
-			return violation.Problem()
+			return Violated(violation)
 		}
 	}
-	for i := range b.plan.steps {
-		s := &b.plan.steps[i]
-		if s.check || s.source == fromBody || s.source == fromForm {
+	for i := range b.plan.Steps {
+		s := &b.plan.Steps[i]
+		if s.Check || s.Source == binding.FromBody || s.Source == binding.FromForm {
 			continue
 		}
-		text, times := s.text(c, b.path, query)
+		text, times := text(&s.Member, c, b.path, query)
 		switch {
 		case times > 1:
-			f.note(i, wrong(reasonOnce))
-		case times == 1, s.clamp != nil:
-			f.note(i, s.parse(text, at(v, s.index)))
+			f.Note(i, binding.Wrong(reasonOnce))
+		case times == 1, s.Clamp != nil:
+			f.Note(i, s.Parse(text, binding.At(v, s.Index)))
 		}
 	}
 	return nil
@@ -45,14 +45,14 @@ func (b *binder) unknown(query url.Values) *Violation {
 		return nil
 	}
 	allowed := append([]string{}, b.common...)
-	for i := range b.plan.steps {
-		if s := &b.plan.steps[i]; !s.check && s.source == fromQuery {
-			allowed = append(allowed, s.name)
+	for i := range b.plan.Steps {
+		if s := &b.plan.Steps[i]; !s.Check && s.Source == binding.FromQuery {
+			allowed = append(allowed, s.Name)
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(query)) {
 		if !slices.Contains(allowed, name) && !strings.HasPrefix(name, "_") && name != "t" {
-			return &Violation{Field: name, Reason: "is no parameter here", Fields: []Field{{"allowed", allowed}}}
+			return &Violation{Field: name, Reason: "is no parameter here", Fields: []Field{{Name: "allowed", Value: allowed}}}
 		}
 	}
 	return nil
@@ -68,9 +68,9 @@ func hasRows(answer reflect.Type) bool {
 // taken are the parameters of a query that the input has members for, sorted.
 func (b *binder) taken(query url.Values) string {
 	own := url.Values{}
-	for i := range b.plan.steps {
-		if s := &b.plan.steps[i]; !s.check && s.source == fromQuery && query[s.name] != nil {
-			own[s.name] = query[s.name]
+	for i := range b.plan.Steps {
+		if s := &b.plan.Steps[i]; !s.Check && s.Source == binding.FromQuery && query[s.Name] != nil {
+			own[s.Name] = query[s.Name]
 		}
 	}
 	return own.Encode()
@@ -78,51 +78,16 @@ func (b *binder) taken(query url.Values) string {
 
 const reasonOnce = "must be there once"
 
-// parse reads the text of a parameter into its member.
-func (m *member) parse(text string, v reflect.Value) *Violation {
-	if m.clamp != nil {
-		v.SetInt(m.clamp.number(text))
-		return nil
-	}
-	quoted, err := jsontext.AppendQuote(nil, text)
-	if err != nil || strings.IndexByte(text, 0) >= 0 {
-		return wrong("must be valid text")
-	}
-	if m.plain {
-		v.SetString(text)
-	} else if violation := decode(unquoted(text, quoted, inside(v.Type()).Kind()), v, false); violation != nil {
-		return violation
-	}
-	if m.modify != nil {
-		m.apply(v)
-	}
-	return nil
-}
-
-// unquoted is how a body would write a parameter for a type of some kind: a
-// string, unless the text is a number or a truth.
-func unquoted(text string, quoted jsontext.Value, kind reflect.Kind) jsontext.Value {
-	switch {
-	case kind == reflect.Bool && (text == "true" || text == "1"):
-		return jsontext.Value("true")
-	case kind == reflect.Bool && (text == "false" || text == "0"):
-		return jsontext.Value("false")
-	case isInteger(text) && kind >= reflect.Int && kind <= reflect.Int64:
-		return jsontext.Value(text)
-	}
-	return quoted
-}
-
 // text finds a parameter in the request and how often it is there.
-func (m *member) text(c *Call, path []string, query url.Values) (text string, times int) {
+func text(m *binding.Member, c *Call, path []string, query url.Values) (text string, times int) {
 	var values []string
-	switch m.source {
-	case fromPath:
-		return c.params[slices.Index(path, m.name)], 1
-	case fromQuery:
-		values = query[m.name]
-	case fromHeader:
-		values = c.request.Header[m.name]
+	switch m.Source {
+	case binding.FromPath:
+		return c.params[slices.Index(path, m.Name)], 1
+	case binding.FromQuery:
+		values = query[m.Name]
+	case binding.FromHeader:
+		values = c.request.Header[m.Name]
 	}
 	if len(values) == 0 {
 		return "", 0

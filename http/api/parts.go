@@ -16,6 +16,7 @@ import (
 	"unicode/utf8"
 
 	"coffer/fsm"
+	"coffer/http/api/binding"
 )
 
 // Part declares one part of a multipart body (multipart/form-data).
@@ -71,7 +72,7 @@ func (c *Call) Parts(each func(*Arrived) error) error {
 	}
 	for _, declared := range c.target.Spec.Parts {
 		if counts[declared.Name] == 0 && !declared.Optional {
-			return (&Violation{Field: declared.Name, Reason: "is required"}).Problem()
+			return Violated(&Violation{Field: declared.Name, Reason: "is required"})
 		}
 	}
 	if c.key != "" {
@@ -94,11 +95,11 @@ func (c *Call) take(next *multipart.Part, counts map[string]int, digest hash.Has
 	}
 	file, media := next.FileName(), next.Header.Get(headerContentType)
 	if !utf8.ValidString(file+media) || strings.ContainsFunc(file+media, unicode.IsControl) {
-		return (&Violation{Field: name, Reason: "has a file name or media type that is no text"}).Problem()
+		return Violated(&Violation{Field: name, Reason: "has a file name or media type that is no text"})
 	}
 	declared := c.target.Spec.Parts[at]
 	if counts[name]++; counts[name] > max(1, declared.Most) {
-		return (&Violation{Field: name, Reason: atMost(max(1, declared.Most), "items")}).Problem()
+		return Violated(&Violation{Field: name, Reason: binding.AtMost(max(1, declared.Most), "items")})
 	}
 	// The boundary differs when a request is repeated, so the digest has the parts.
 	digest.Write(appendSized(appendSized(appendSized(nil, name), file), media))
@@ -110,7 +111,7 @@ func (c *Call) take(next *multipart.Part, counts map[string]int, digest hash.Has
 			return brokenParts(err)
 		}
 		if !utf8.Valid(text) || bytes.IndexByte(text, 0) >= 0 {
-			return (&Violation{Field: name, Reason: "must be valid text"}).Problem()
+			return Violated(&Violation{Field: name, Reason: "must be valid text"})
 		}
 		bounded = bytes.NewReader(text)
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"coffer/fsm"
+	"coffer/http/api/binding"
 	"coffer/store"
 )
 
@@ -20,19 +21,12 @@ type Problem struct {
 	Cause      error         // logged, never sent
 }
 
-// Field is one public member of a problem beside its code. Its value is a
-// string, an int64, a bool or a []string.
-type Field struct {
-	Name  string
-	Value any
-}
-
 // Codes of the problems this package finds by itself. An area may give them
 // other wire codes and statuses in its table.
 const (
 	CodeValidation       = "validation_failed"
-	CodeInvalidCursor    = "invalid_cursor"
-	CodeUnknownField     = "unknown_field"
+	CodeInvalidCursor    = binding.InvalidCursor
+	CodeUnknownField     = binding.UnknownField
 	CodeNoDryRun         = "dry_run_not_possible"
 	CodeAuthRequired     = "auth_required"
 	CodeForbidden        = "forbidden"
@@ -118,22 +112,37 @@ func rejected(r *fsm.Rejection) *Problem {
 			p.RetryAfter = time.Duration(detail.Number) * time.Second
 		}
 		if detail.IsText {
-			p.Fields = append(p.Fields, Field{detail.Name, detail.Text})
+			p.Fields = append(p.Fields, Field{Name: detail.Name, Value: detail.Text})
 			continue
 		}
-		p.Fields = append(p.Fields, Field{detail.Name, detail.Number})
+		p.Fields = append(p.Fields, Field{Name: detail.Name, Value: detail.Number})
 	}
 	return p
 }
 
 // Invalid refuses a member that only its handler can judge.
 func Invalid(field, reason string) *Problem {
-	return (&Violation{Field: field, Reason: reason}).Problem()
+	return Violated(&Violation{Field: field, Reason: reason})
 }
 
 // badRequest refuses a part of the request that has no member of its own.
 func badRequest(field, reason string, cause error) *Problem {
 	p := Invalid(field, reason)
 	p.Cause = cause
+	return p
+}
+
+// Violated is the answer to the violation, for rules that need a view.
+func Violated(v *Violation) *Problem {
+	p := &Problem{Kind: fsm.Invalid, Code: v.Code, List: v.List}
+	if p.Code == "" {
+		p.Code = CodeValidation
+	}
+	p.Fields = make([]Field, 0, 3+len(v.Fields))
+	p.Fields = append(p.Fields, Field{Name: "field", Value: v.Field}, Field{Name: "reason", Value: v.Reason})
+	if v.Indexed {
+		p.Fields = append(p.Fields, Field{Name: "index", Value: int64(v.Index)})
+	}
+	p.Fields = append(p.Fields, v.Fields...)
 	return p
 }

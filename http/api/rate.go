@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"coffer/fsm"
+	"coffer/http/api/ratelimit"
 )
 
 // Rate names a class of routes that are counted together. Numbers live in
@@ -35,9 +36,6 @@ type Limit struct {
 
 // Limits looks up the limit of a class for a caller. It runs for every request.
 type Limits func(class Rate, actor *fsm.Actor) Limit
-
-// window is the time over which requests are counted.
-const window = time.Minute
 
 // class is a Rate of one surface, numbered for the counters.
 type class struct {
@@ -96,8 +94,8 @@ func (c *Call) LimitTenant() error {
 // Ration refuses whoever asks for something costly more than so many times a minute; 0 is
 // no limit. Its headers are none of the answer's.
 func (c *Call) Ration(what string, times int) error {
-	if times > 0 && int(c.mux.limiter.add(c.area.write.number, what+" "+c.clientKey(true), 1, c.start)) > times {
-		return &Problem{Kind: fsm.Limited, Code: CodeRateLimit, RetryAfter: c.start.Truncate(window).Add(window).Sub(c.start)}
+	if times > 0 && int(c.mux.limiter.Add(c.area.write.number, what+" "+c.clientKey(true), 1, c.start)) > times {
+		return &Problem{Kind: fsm.Limited, Code: CodeRateLimit, RetryAfter: c.start.Truncate(ratelimit.Window).Add(ratelimit.Window).Sub(c.start)}
 	}
 	return nil
 }
@@ -145,11 +143,11 @@ func (c *Call) count(of class, allowed Limit, cost uint32) (used int, reset int6
 	if !allowed.ByTenant {
 		client = c.clientKey(allowed.ByUser)
 	}
-	end := now.Truncate(window).Add(window)
+	end := now.Truncate(ratelimit.Window).Add(ratelimit.Window)
 	if allowed.Bucket {
-		used, end = c.mux.limiter.draw(c.area.write.number, client, allowed.Requests, cost, now)
+		used, end = c.mux.limiter.Draw(c.area.write.number, client, allowed.Requests, cost, now)
 	} else {
-		used = int(c.mux.limiter.add(of.number, client, cost, now))
+		used = int(c.mux.limiter.Add(of.number, client, cost, now))
 	}
 	reset = int64(end.Sub(now)+time.Second-1) / int64(time.Second)
 	remaining := max(0, allowed.Requests-used)

@@ -2,7 +2,6 @@ package api
 
 import (
 	"fmt"
-	"math"
 	"net/http"
 	"strconv"
 	"strings"
@@ -11,6 +10,7 @@ import (
 	"time"
 
 	"coffer/fsm"
+	"coffer/http/api/ratelimit"
 )
 
 func from(remote string) edit { return func(r *http.Request) { r.RemoteAddr = remote } }
@@ -140,70 +140,26 @@ func TestRateOffAndPreflight(t *testing.T) {
 }
 
 func TestLimiterCountsExactlyUnderConcurrency(t *testing.T) {
-	l := newLimiter()
+	l := ratelimit.NewLimiter()
 	now := time.Unix(1_000_000, 0)
 	var clients sync.WaitGroup
 	for range 64 {
 		clients.Go(func() {
 			for i := range 1000 {
-				l.add(1, strconv.Itoa(i%7), 1, now)
+				l.Add(1, strconv.Itoa(i%7), 1, now)
 			}
 		})
 	}
 	clients.Wait()
 	total := uint32(0)
 	for i := range 7 {
-		total += l.add(1, strconv.Itoa(i), 0, now)
+		total += l.Add(1, strconv.Itoa(i), 0, now)
 	}
 	if total != 64_000 {
 		t.Fatalf("%d of 64000 were counted", total)
 	}
-	if got := l.add(1, "3", 1, now.Add(window)); got != 1 {
+	if got := l.Add(1, "3", 1, now.Add(ratelimit.Window)); got != 1 {
 		t.Fatalf("the next window begins with %d", got)
-	}
-}
-
-// A flood of clients cannot take more memory, nor free the counter of any.
-func TestLimiterIsBounded(t *testing.T) {
-	l := newLimiter()
-	now := time.Unix(1_000_000, 0)
-	const clients = limiterShards * shardClients * 2
-	for i := range 100 {
-		for range i {
-			l.add(1, "early"+strconv.Itoa(i), 1, now)
-		}
-	}
-	for i := range clients {
-		if l.add(1, strconv.Itoa(i), 1, now) == 0 {
-			t.Fatal("a request is not counted")
-		}
-	}
-	exact := 0
-	for i := range l.shards {
-		exact += len(l.shards[i].exact)
-		if len(l.shards[i].exact) > shardClients || len(l.shards[i].overflow) > shardOverflow {
-			t.Fatalf("shard %d has %d exact and %d shared counters", i, len(l.shards[i].exact), len(l.shards[i].overflow))
-		}
-	}
-	if exact > limiterShards*shardClients {
-		t.Fatalf("%d clients are counted exactly", exact)
-	}
-	for i := 1; i < 100; i++ {
-		if got := l.add(1, "early"+strconv.Itoa(i), 0, now); got != uint32(i) {
-			t.Fatalf("the flood has changed a counter from %d to %d", i, got)
-		}
-	}
-	for range 5 {
-		l.add(1, "late", 1, now)
-	}
-	if got := l.add(1, "late", 0, now); got < 5 {
-		t.Fatalf("a late client is counted too little: %d", got)
-	}
-}
-
-func TestLimiterDoesNotWrap(t *testing.T) {
-	if grow(math.MaxUint32, 1) != math.MaxUint32 || grow(math.MaxUint32-1, 1) != math.MaxUint32 || grow(1, 1) != 2 {
-		t.Fatal("a counter wraps around")
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"coffer/fsm"
+	"coffer/http/api/router"
 )
 
 // maxURL is the longest request target, in bytes.
@@ -38,14 +39,14 @@ func (c *Call) findRoute() *Problem {
 	if c.request.URL.RawPath != "" {
 		path, encoded = c.request.URL.RawPath, true
 	}
-	if !isPlainPath(path) {
+	if !router.IsPlainPath(path) {
 		return m.unrouted(c, &Problem{Kind: fsm.NotFound, Code: CodeNotFound})
 	}
 	method := c.request.Method
 	if method == http.MethodHead {
 		method = http.MethodGet
 	}
-	c.target, c.params = m.tree.find(&c.slot, method, path)
+	c.target, c.params = m.tree.Find(&c.slot, method, path)
 	if c.target == nil {
 		return m.otherMethod(c, path)
 	}
@@ -91,7 +92,7 @@ func (c *Call) decodeParams() bool {
 // 405 for a known path, else 404.
 func (m *Mux) otherMethod(c *Call, path string) *Problem {
 	c.target = nil
-	methods, of := m.tree.allowed(&c.slot, path)
+	methods, of := m.tree.Allowed(&c.slot, path)
 	if of == nil {
 		return m.unrouted(c, &Problem{Kind: fsm.NotFound, Code: CodeNotFound})
 	}

@@ -28,7 +28,7 @@ func TestBindRules(t *testing.T) {
 		Name: "ann", Mail: "a@b.example", One: "x", Must: &yes, Patch: Optional[string]{Set: true, Value: "p"},
 	})
 	b.takes(`{"name":"пятьх","two":"x","must":true,"kind":"b","owner":"wal_0123456789abcdef","count":2,"site":"https://x.example/y","words":["ab"],"patch":null}`, ruled{
-		Name: "пятьх", Two: "x", Must: &yes, Kind: "b", Owner: "wal_0123456789abcdef", Count: Integer{2, true},
+		Name: "пятьх", Two: "x", Must: &yes, Kind: "b", Owner: "wal_0123456789abcdef", Count: Integer{Value: 2, Set: true},
 		Site: "https://x.example/y", Words: []string{"ab"}, Patch: Optional[string]{Set: true, Null: true},
 	})
 	const good = `"name":"ann","one":"x","must":true`

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"coffer/fsm"
+	"coffer/http/api/binding"
 	"coffer/store"
 )
 
@@ -143,7 +144,7 @@ func (c *Call) readDryRun() *Problem {
 		c.header[headerDryRun] = headerTrue
 		return nil
 	}
-	return badRequest("dryRun", reasonBool+", once", nil)
+	return badRequest("dryRun", binding.ReasonBool+", once", nil)
 }
 
 // end recovers, logs and observes. Nothing about a panic leaves the process.

@@ -46,31 +46,14 @@ func Recognise[In any](r Route, fit func(*Call, In) (Fit, error)) Route {
 	return r
 }
 
-// share tells that two targets of one pattern are chosen between. Whether there is a
+// Shares tells that two targets of one pattern are chosen between. Whether there is a
 // dry run is settled before that, so they agree on it.
-func share(a, b *target) bool {
-	return a.Spec.Shared && b.Spec.Shared && a.Spec.NoDryRun == b.Spec.NoDryRun && a.area.surface != b.area.surface
+func (t *target) Shares(b *target) bool {
+	return t.Spec.Shared && b.Spec.Shared && t.Spec.NoDryRun == b.Spec.NoDryRun && t.area.surface != b.area.surface
 }
 
-// joinRivals tells sorted candidates of equal patterns of each other.
-func joinRivals(sorted []candidate) {
-	for from := 0; from < len(sorted); {
-		to := from + 1
-		for to < len(sorted) && slices.Equal(sorted[from].expect, sorted[to].expect) {
-			to++
-		}
-		if to > from+1 {
-			rivals := make([]*target, 0, to-from)
-			for _, c := range sorted[from:to] {
-				rivals = append(rivals, c.target)
-			}
-			for _, t := range rivals {
-				t.rivals, t.only = rivals, membersOnlyOf(t, rivals)
-			}
-		}
-		from = to
-	}
-}
+// Rivals tells a target of all that share its pattern.
+func (t *target) Rivals(all []*target) { t.rivals, t.only = all, membersOnlyOf(t, all) }
 
 // membersOnlyOf are the members of a body that one of the rivals alone knows.
 func membersOnlyOf(t *target, rivals []*target) []string {
@@ -135,7 +118,7 @@ func (c *Call) choose() *Problem {
 	}
 	problem = c.admit()
 	if problem == nil && first.fit == nil && counted != "" {
-		c.mux.limiter.refund(first.class.number, counted, c.start)
+		c.mux.limiter.Refund(first.class.number, counted, c.start)
 	}
 	return problem
 }

@@ -7,6 +7,9 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+
+	"coffer/http/api/binding"
+	"coffer/http/api/router"
 )
 
 // target is a Route at work.
@@ -35,7 +38,7 @@ func (m *Mux) target(at *area, r Route, classes classNumbers) (*target, error) {
 	if r.Pattern != "" && r.Pattern[0] != '/' {
 		return nil, errors.New("its pattern does not begin with a slash")
 	}
-	segments, err := parsePattern(t.full)
+	segments, err := router.ParsePattern(t.full)
 	if err != nil {
 		return nil, err
 	}
@@ -47,8 +50,8 @@ func (m *Mux) target(at *area, r Route, classes classNumbers) (*target, error) {
 		mistakes = append(mistakes, err)
 	}
 	for _, s := range segments {
-		if s.kind != literal {
-			t.params = append(t.params, s.text)
+		if s.Kind != router.Literal {
+			t.params = append(t.params, s.Text)
 		}
 	}
 	if r.raw == nil && !r.unbound {
@@ -90,7 +93,7 @@ func checkOutput(t reflect.Type) error {
 	if _, itself := out.(Responder); itself {
 		return nil
 	}
-	if _, err := AppendJSON(nil, out); err != nil {
+	if _, err := binding.AppendJSON(nil, out); err != nil {
 		return fmt.Errorf("output: %w", err)
 	}
 	return nil
@@ -150,7 +153,7 @@ func (t *target) codes() (map[string]bool, error) {
 		known[code] = true
 	}
 	if t.binder != nil && t.binder.plan != nil {
-		t.binder.plan.codes(known)
+		t.binder.plan.Codes(known)
 	}
 	var missing []error
 	for _, code := range slices.Sorted(maps.Keys(known)) {
@@ -160,3 +163,9 @@ func (t *target) codes() (map[string]bool, error) {
 	}
 	return known, errors.Join(missing...)
 }
+
+// Pattern returns the method and the pattern under which the router keeps the target.
+func (t *target) Pattern() (method, pattern string) { return t.Method, t.full }
+
+// On reports whether the surface of the target is switched on.
+func (t *target) On() bool { return t.area.surface.on() }

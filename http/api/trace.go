@@ -5,6 +5,8 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"strings"
+
+	"coffer/http/api/router"
 )
 
 const headerTrace = "X-Request-Id"
@@ -29,7 +31,7 @@ func traceOf(h http.Header) string {
 }
 
 func isTrace(text string) bool {
-	return len(text) > 0 && len(text) <= maxTrace && isUnreserved(text) && strings.IndexByte(text, '~') < 0
+	return len(text) > 0 && len(text) <= maxTrace && router.IsUnreserved(text) && strings.IndexByte(text, '~') < 0
 }
 
 // toValid replaces invalid UTF-8, which state cannot hold.

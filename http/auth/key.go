@@ -8,6 +8,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/http/secret"
 	"coffer/store"
 )
@@ -45,7 +46,7 @@ func (k *Keys) Identify(r *http.Request) (fsm.Actor, error) {
 		return fsm.Actor{Kind: fsm.Service, ID: k.ID + "_first", Tenant: k.FirstOf}, nil
 	}
 	rest, ours := strings.CutPrefix(text, k.Prefix)
-	if !ours || len(rest) <= idDigits || !api.IsID(k.ID+"_"+rest[:idDigits]) {
+	if !ours || len(rest) <= idDigits || !binding.IsID(k.ID+"_"+rest[:idDigits]) {
 		return fsm.Actor{}, errKey
 	}
 	return fsm.Actor{Kind: fsm.Key, ID: k.ID + "_" + rest[:idDigits], Session: k.Tokens.Hash(rest[idDigits:])}, nil

@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/http/personal"
 	"coffer/store"
 )
@@ -35,7 +36,7 @@ func serveSearch(v *Visit) (answer api.Responder, err error) {
 	if s.text == "" {
 		return v.Answer(http.StatusOK, Content{Headline: "There is nothing to search for", Blocks: []Block{s.hits}}), nil
 	}
-	if address, ok := api.CanonicalMail(s.text); ok {
+	if address, ok := binding.CanonicalMail(s.text); ok {
 		if s.email, err = v.console.Personal.Hash(v.Call, personal.Mail, address); err != nil {
 			return nil, err
 		}
@@ -141,7 +142,7 @@ func (s *search) onPlatform(platform string) {
 
 func (s *search) byEmail(tenant string) (identity.User, bool) {
 	if own := s.support(tenant).ByEmail; own != nil {
-		address, _ := api.CanonicalMail(s.text)
+		address, _ := binding.CanonicalMail(s.text)
 		return identity.Get(s.View, tenant, own(s.Visit, tenant, address))
 	}
 	return identity.ByEmail(s.View, tenant, s.email)

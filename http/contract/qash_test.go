@@ -16,7 +16,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/wallet"
-	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/http/apitest"
 	"coffer/http/qash/wire"
 	"coffer/node"
@@ -207,12 +207,12 @@ func walkTurnover(t *testing.T, c *apiContract) {
 	ann.contract = c
 	first, second := ann.open("COP"), ann.open("COP")
 	ann.open("USDC")
-	deposit := firstMember(ann.must("POST user/deposit", depositBody(first, api.MaxInteger, "")), "id")
+	deposit := firstMember(ann.must("POST user/deposit", depositBody(first, binding.MaxInteger, "")), "id")
 	transfer := func(from, to string) string {
-		return fmt.Sprintf(`{"fromAccountId":%q,"toAccountId":%q,"amount":%d,"description":"round"}`, from, to, api.MaxInteger)
+		return fmt.Sprintf(`{"fromAccountId":%q,"toAccountId":%q,"amount":%d,"description":"round"}`, from, to, binding.MaxInteger)
 	}
 	server, _ := qashPartner(t, n, "partner")
-	round := []wallet.Transfer{{From: store.ID(first), To: store.ID(second), Amount: api.MaxInteger}, {From: store.ID(second), To: store.ID(first), Amount: api.MaxInteger}}
+	round := []wallet.Transfer{{From: store.ID(first), To: store.ID(second), Amount: binding.MaxInteger}, {From: store.ID(second), To: store.ID(first), Amount: binding.MaxInteger}}
 	submit(t, n, fsm.Actor{Kind: fsm.User, ID: ann.Vars["ann"], Key: server.ID, Session: server.Session, Tenant: server.Tenant},
 		wallet.TransferMany, wallet.Transfers{Rows: slices.Repeat(round, 256), Booking: wire.Booking})
 	quote := ann.must("POST user/exchange/calculate", `{"fromAsset":"COP","toAsset":"USDC","fromAmount":1}`)

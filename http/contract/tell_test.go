@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/outbox"
 	coffer "coffer/http"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/node"
 	"coffer/store"
 )
@@ -28,7 +29,7 @@ func told(t *testing.T, n *node.Node, see func(m api.Message, data []byte)) {
 				}
 				for one := e; ; one.First, one.Count = one.First+1, one.Count-1 { // entry by entry
 					for _, m := range tell(v, one) {
-						data, err := api.AppendJSON(nil, m.Data)
+						data, err := binding.AppendJSON(nil, m.Data)
 						if err != nil {
 							t.Fatal(err)
 						}

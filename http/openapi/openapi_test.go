@@ -16,6 +16,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 )
 
 var (
@@ -295,7 +296,7 @@ func TestOperations(t *testing.T) {
 func TestSchemasFitValues(t *testing.T) {
 	parsed := validate(t, makeDocument(t, testSurface(), testOptions()))
 	encode := func(v any) string {
-		body, err := api.AppendJSON(nil, v)
+		body, err := binding.AppendJSON(nil, v)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -11,6 +11,7 @@ import (
 	"github.com/swaggest/openapi-go/openapi31"
 
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/store"
 )
 
@@ -59,7 +60,7 @@ func (d *document) known(p jsonschema.InterceptSchemaParams) (stop bool, err err
 	switch {
 	case t == integerType:
 		p.Schema.AddType(jsonschema.Integer)
-		p.Schema.WithMinimum(-api.MaxInteger).WithMaximum(api.MaxInteger).WithFormat("int64")
+		p.Schema.WithMinimum(-binding.MaxInteger).WithMaximum(binding.MaxInteger).WithFormat("int64")
 	case t.Implements(timeType):
 		p.Schema.AddType(jsonschema.String)
 		p.Schema.WithFormat("date-time")

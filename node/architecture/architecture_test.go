@@ -40,7 +40,10 @@ var rules = []rule{
 	{"fsm/modules", list("fsm/... store"), nil},
 	{"fsm/fsmtest/...", list("fsm/... store ledgerchain"), list("github.com/... go.etcd.io/bbolt/...")},
 	{"cluster", list("store/osfile"), list("github.com/hashicorp/... go.etcd.io/bbolt/... github.com/cespare/xxhash/v2")},
-	{"http/api", list("fsm fsm/identity fsm/outbox fsm/approval store ledgerchain http/secret http/personal"), list("github.com/julienschmidt/httprouter github.com/go-playground/validator/v10 github.com/go-json-experiment/json/... golang.org/x/net/idna golang.org/x/text/secure/precis golang.org/x/text/unicode/norm")},
+	{"http/api/binding", list("fsm store"), list("github.com/go-playground/validator/v10 github.com/go-json-experiment/json/... golang.org/x/net/idna golang.org/x/text/secure/precis golang.org/x/text/unicode/norm")},
+	{"http/api/ratelimit", nil, nil},
+	{"http/api/router", nil, list("github.com/julienschmidt/httprouter")},
+	{"http/api", list("http/api/... fsm fsm/identity fsm/outbox fsm/approval store ledgerchain http/secret http/personal"), list("github.com/go-json-experiment/json/...")},
 	{"http/apitest", list("http/secret"), list("github.com/google/go-cmp/...")},
 	{"http/secret", nil, list("golang.org/x/crypto/... github.com/trustelem/zxcvbn/frequency")},
 	{"http/personal", list("http/secret fsm store fsm/identity fsm/file"), list("github.com/hashicorp/golang-lru/v2")},
@@ -91,6 +94,9 @@ func list(names string) []string { return strings.Fields(names) }
 func allowed(folder, path string) bool {
 	if domain, ok := strings.CutPrefix(folder, "fsm/"); ok && folder != "fsm/modules" && folder != "fsm/custody/address" && !strings.HasPrefix(folder, "fsm/fsmtest") {
 		return allowedBelowTheLog(domain, path)
+	}
+	if path == "coffer/http/api/binding" && !strings.HasPrefix(folder, "http/api") {
+		path = "coffer/http/api" // whoever declares requests may use what binds them
 	}
 	for _, r := range rules {
 		if !matches(r.folder, folder) {

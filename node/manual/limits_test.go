@@ -19,6 +19,7 @@ import (
 	"coffer/fsm/product/ticket"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/http/egress"
 	"coffer/http/rail/bankfile"
 	"coffer/http/secret"
@@ -40,8 +41,8 @@ func TestTheReferenceOfLimitsIsCurrent(t *testing.T) {
 	size("Body, on most routes", api.BodyLimit)
 	size("JSON body, on the routes that allow the most; others lie between", api.MaxBodyLimit)
 	size("Multipart upload, on any route", api.MaxStreamLimit)
-	count("Nesting of JSON", api.MaxDepth)
-	count("An integer in JSON", api.MaxInteger)
+	count("Nesting of JSON", binding.MaxDepth)
+	count("An integer in JSON", binding.MaxInteger)
 	count("Streams of one HTTP/2 connection", api.MaxStreams)
 	size("Password", secret.MaxPassword)
 

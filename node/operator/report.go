@@ -13,6 +13,7 @@ import (
 
 	"coffer/http/admin"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/node/display"
 	"coffer/store"
 )
@@ -48,7 +49,7 @@ func (o *Operator) Report(ctx context.Context, tenant string, days int) (r admin
 // PrintReport writes a digest as Markdown, or as JSON.
 func PrintReport(out io.Writer, asJSON bool, r *admin.Report) error {
 	if asJSON {
-		text, err := api.AppendJSON(nil, *r)
+		text, err := binding.AppendJSON(nil, *r)
 		if err != nil {
 			return err
 		}

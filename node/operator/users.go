@@ -11,7 +11,7 @@ import (
 	"text/tabwriter"
 
 	"coffer/http/admin"
-	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/node/display"
 )
 
@@ -58,7 +58,7 @@ func userPath(tenant, who, verb string) string {
 // PrintUsers prints one line for each user, or all as JSON.
 func PrintUsers(out io.Writer, asJSON bool, users ...admin.User) error {
 	if asJSON {
-		text, err := api.AppendJSON(nil, admin.Users{Users: users})
+		text, err := binding.AppendJSON(nil, admin.Users{Users: users})
 		if err != nil {
 			return err
 		}

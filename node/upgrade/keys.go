@@ -6,7 +6,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/http/personal"
 	"coffer/http/secret"
 	"coffer/store"
@@ -109,7 +109,7 @@ func (c *converter) sealReason(user store.ID, details []fsm.Detail) error {
 // canonicalMail is the form in which this program compares an address. One that it
 // would not accept keeps the form of 8e3049b.
 func canonicalMail(address string) string {
-	if canonical, ok := api.CanonicalMail(address); ok {
+	if canonical, ok := binding.CanonicalMail(address); ok {
 		return canonical
 	}
 	return strings.ToLower(strings.TrimSpace(address))

@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"coffer/fsm/identity"
-	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/store"
 )
 
@@ -14,7 +14,7 @@ func (c *converter) users(name string) error {
 	counted := census{Tenant: identity.AEVION}
 	for _, canonical := range []bool{true, false} {
 		err := peek(c, name, func(old *oldUser) error {
-			if api.IsMail(old.Email) != canonical {
+			if binding.IsMail(old.Email) != canonical {
 				return nil
 			}
 			c.done++

@@ -7,6 +7,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/store"
 )
 
@@ -148,7 +149,7 @@ func (a *Area) audit(c *api.Call, in wire.Page) (auditResponse, error) {
 				break
 			}
 			last = number
-			metadata, err := api.AppendJSON(nil, wire.Members(row.Details))
+			metadata, err := binding.AppendJSON(nil, wire.Members(row.Details))
 			if err != nil {
 				return err
 			}

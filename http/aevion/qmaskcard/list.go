@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/store"
 )
 
@@ -126,7 +127,7 @@ func (a *Area) stats(c *api.Call, _ api.Empty) (out statsResponse, err error) {
 		for _, sum := range s.Paid {
 			spend = append(spend, fsm.Number(sum.Currency, int64(sum.Amount)))
 		}
-		out.Spend, err = api.AppendJSON(nil, spend)
+		out.Spend, err = binding.AppendJSON(nil, spend)
 		return err
 	})
 	return out, err

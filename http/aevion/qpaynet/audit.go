@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/http/personal"
 	"coffer/store"
 )
@@ -54,7 +55,7 @@ func auditOf(row *identity.AuditRow, people *personal.Reader) (auditView, error)
 		details = append(details, d)
 	}
 	var err error
-	view.Details, err = api.AppendJSON(nil, details)
+	view.Details, err = binding.AppendJSON(nil, details)
 	return view, err
 }
 

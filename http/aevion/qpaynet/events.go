@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/http/secret"
 	"coffer/store"
 )
@@ -123,7 +124,7 @@ func (s *eventStream) alert(v *store.View, dst []byte) ([]byte, error) {
 	if s.faults = told; told == "" {
 		return dst, nil
 	}
-	body, err := api.AppendJSON(nil, driftAlert{faults})
+	body, err := binding.AppendJSON(nil, driftAlert{faults})
 	return fmt.Appendf(dst, "event: drift_alert\ndata: %s\n\n", body), err
 }
 

@@ -98,9 +98,9 @@ func (a *Area) withdraw(c *api.Call, in withdrawRequest) (out withdrawResponse, 
 func (a *Area) withdrawOnRail(c *api.Call, in *withdrawRequest) (withdrawResponse, error) {
 	switch {
 	case in.Method == "":
-		return withdrawResponse{}, (&api.Violation{Field: "method", Reason: "is required", Code: codeMethod}).Problem()
+		return withdrawResponse{}, api.Violated(&api.Violation{Field: "method", Reason: "is required", Code: codeMethod})
 	case in.Destination == "":
-		return withdrawResponse{}, (&api.Violation{Field: "destination", Reason: "is required", Code: codeDestination}).Problem()
+		return withdrawResponse{}, api.Violated(&api.Violation{Field: "destination", Reason: "is required", Code: codeDestination})
 	}
 	key, err := a.Personal.Of(c, user(c))
 	if err != nil {

@@ -5,6 +5,7 @@ import (
 
 	"coffer/fsm/outbox"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/http/notice"
 	"coffer/store"
 )
@@ -39,7 +40,7 @@ func (r *preferRequest) Check() *api.Violation {
 	kinds := notice.Kinds()
 	for _, kind := range r.MutedKinds {
 		if !slices.Contains(kinds, kind) {
-			return api.NotOneOf("mutedKinds", kinds)
+			return binding.NotOneOf("mutedKinds", kinds)
 		}
 	}
 	slices.Sort(r.MutedKinds)

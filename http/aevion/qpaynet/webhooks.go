@@ -14,6 +14,7 @@ import (
 	"coffer/fsm/outbox"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/store"
 )
 
@@ -77,7 +78,7 @@ func (e *eventChoice) Check() *api.Violation {
 	}
 	for _, name := range e.types {
 		if !slices.Contains(wire.Webhooks.Types, name) {
-			return api.NotOneOf("events", wire.Webhooks.Types)
+			return binding.NotOneOf("events", wire.Webhooks.Types)
 		}
 	}
 	slices.Sort(e.types)
@@ -116,7 +117,7 @@ type subscriptionView struct {
 }
 
 func subscriptionOf(s outbox.Subscription, text func(stored string) string) (subscriptionView, error) {
-	events, err := api.AppendJSON(nil, s.Events)
+	events, err := binding.AppendJSON(nil, s.Events)
 	if len(s.Events) == 0 {
 		events = []byte(`"*"`)
 	}

@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/wallet"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/ledgerchain"
 	"coffer/store"
 )
@@ -37,9 +38,9 @@ func (r *entriesRequest) Check() *api.Violation {
 	kinds := append(slices.Clone(externalKinds), platformKinds...)
 	switch {
 	case r.Kind != "" && !slices.Contains(kinds, r.Kind):
-		return api.NotOneOf("kind", kinds)
+		return binding.NotOneOf("kind", kinds)
 	case r.Module != "" && !slices.Contains(modules, r.Module):
-		return api.NotOneOf("module", modules)
+		return binding.NotOneOf("module", modules)
 	}
 	return nil
 }

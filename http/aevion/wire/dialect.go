@@ -8,7 +8,7 @@ import (
 
 	"github.com/go-json-experiment/json/jsontext"
 
-	"coffer/http/api"
+	"coffer/http/api/binding"
 )
 
 // dialect is what legacy clients spell otherwise on one route, beyond the names that
@@ -73,7 +73,7 @@ func (d dialect) translateRequest(body []byte) ([]byte, error) {
 
 // encodeAnswer returns the JSON of a result with the older members of its route.
 func (d dialect) encodeAnswer(out any) ([]byte, error) {
-	body, err := api.AppendJSON(nil, out)
+	body, err := binding.AppendJSON(nil, out)
 	if err != nil || d.answer == nil && d.list == "" {
 		return body, err
 	}
@@ -86,7 +86,7 @@ func (d dialect) encodeAnswer(out any) ([]byte, error) {
 	}
 	if result, tellsMore := out.(LegacyResult); tellsMore {
 		name, value := result.LegacyMember()
-		encoded, err := api.AppendJSON(nil, value)
+		encoded, err := binding.AppendJSON(nil, value)
 		if err != nil {
 			return nil, err
 		}

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"coffer/http/api"
+	"coffer/http/api/binding"
 )
 
 // Envelope is the form of all answers: bare results, and problems with their
@@ -35,7 +36,7 @@ func (e Envelope) dialectOf(c *api.Call) dialect {
 // Result appends out itself.
 func (e Envelope) Result(dst []byte, c *api.Call, out any) ([]byte, error) {
 	if e.Legacy == nil || !e.Legacy() {
-		return api.AppendJSON(dst, out)
+		return binding.AppendJSON(dst, out)
 	}
 	body, err := e.dialectOf(c).encodeAnswer(out)
 	if err != nil {
@@ -54,7 +55,7 @@ func (Envelope) Problem(dst []byte, answer api.Answer, p *api.Problem) []byte {
 }
 
 func appendText(dst []byte, text string) []byte {
-	appended, err := api.AppendJSON(dst, text)
+	appended, err := binding.AppendJSON(dst, text)
 	if err != nil {
 		return strconv.AppendQuote(dst, "")
 	}

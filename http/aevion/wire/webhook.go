@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/store"
 )
 
@@ -29,7 +30,7 @@ type letter struct {
 }
 
 func writeLetter(l api.Letter) ([]byte, error) {
-	return api.AppendJSON(nil, letter{l.ID, l.Type, l.Module, api.Time(l.At), l.Data})
+	return binding.AppendJSON(nil, letter{l.ID, l.Type, l.Module, api.Time(l.At), l.Data})
 }
 
 // Headers of a delivery, in the form that net/http sends.

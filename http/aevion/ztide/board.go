@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/identity/reputation"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/store"
 )
 
@@ -123,7 +124,7 @@ func rankNamed(ladder []reputation.Rank, name string) (string, error) {
 		}
 		names = append(names, rank.ID)
 	}
-	return "", api.NotOneOf("rank", names).Problem()
+	return "", api.Violated(binding.NotOneOf("rank", names))
 }
 
 // board is a page of the scores from that of start down to the lowest. It tells how

@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/identity/reputation"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/store"
 )
 
@@ -206,7 +207,7 @@ func (a *Area) me(c *api.Call, _ api.Empty) (out meResponse, err error) {
 
 // factsOf is the meta of events the platform itself has made.
 func factsOf(e reputation.Event) (jsontext.Value, error) {
-	return api.AppendJSON(nil, wire.Members(e.Facts))
+	return binding.AppendJSON(nil, wire.Members(e.Facts))
 }
 
 type claimResponse struct {

@@ -8,6 +8,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/http/mypayverse/wire"
 	"coffer/http/personal"
 )
@@ -43,7 +44,7 @@ func (in *registerRequest) fault() error {
 	switch {
 	case in.short():
 		return wire.ErrShortPassword
-	case !api.IsMail(in.Email):
+	case !binding.IsMail(in.Email):
 		return wire.ErrEmail
 	case !mobileForm.MatchString(in.Mobile):
 		return wire.ErrMobile

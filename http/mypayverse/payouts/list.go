@@ -9,6 +9,7 @@ import (
 	"coffer/fsm/custody/treasury"
 	"coffer/fsm/identity/access"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/http/mypayverse/wire"
 	"coffer/store"
 )
@@ -45,7 +46,7 @@ func span(field, text string) (first, last store.Time, err error) {
 	if len(text) == len(time.DateOnly) {
 		text, length = text+"T00:00:00Z", 24*time.Hour
 	}
-	if first, err = api.ParseTime(text); err != nil {
+	if first, err = binding.ParseTime(text); err != nil {
 		return 0, 0, api.Invalid(field, "must be a date or a timestamp")
 	}
 	return max(1, first), max(1, first.Add(length.Microseconds()-1)), nil

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"coffer/http/api"
+	"coffer/http/api/binding"
 )
 
 // Reply is every success below /api/v1.
@@ -45,7 +46,7 @@ type envelope struct{ api.ProblemDetails }
 
 // Problem appends text and status.
 func (envelope) Problem(dst []byte, answer api.Answer, p *api.Problem) []byte {
-	dst, _ = api.AppendJSON(dst, problem{sentence(answer, p), answer.Status}) // valid text always encodes
+	dst, _ = binding.AppendJSON(dst, problem{sentence(answer, p), answer.Status}) // valid text always encodes
 	return dst
 }
 
@@ -60,7 +61,7 @@ type flat struct{ api.ProblemDetails }
 
 // Problem appends the text.
 func (flat) Problem(dst []byte, answer api.Answer, p *api.Problem) []byte {
-	dst, _ = api.AppendJSON(dst, flatProblem{sentence(answer, p)})
+	dst, _ = binding.AppendJSON(dst, flatProblem{sentence(answer, p)})
 	return dst
 }
 

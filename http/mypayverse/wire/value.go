@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/custody/address"
 	"coffer/fsm/custody/hotwallet"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 )
 
 // Address is one on an EVM chain, in lower case.
@@ -18,7 +19,7 @@ type Address string
 // UnmarshalText takes mixed case only if it passes EIP-55. An empty text is no address.
 func (a *Address) UnmarshalText(text []byte) error {
 	if _, err := address.Parse(address.Ethereum, string(text)); err != nil && len(text) > 0 {
-		return api.Reason("must be an address")
+		return binding.Reason("must be an address")
 	}
 	*a = Address(strings.ToLower(string(text)))
 	return nil

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"coffer/http/api"
+	"coffer/http/api/binding"
 )
 
 // Data is the usual form of a success. Ledger calls answer without it.
@@ -31,7 +32,7 @@ func (envelope) Problem(dst []byte, answer api.Answer, p *api.Problem) []byte {
 	for _, f := range p.Fields {
 		parts = append(parts, "<"+f.Name+">", strings.ToValidUTF8(fmt.Sprint(f.Value), "?"))
 	}
-	dst, _ = api.AppendJSON(dst, problem{Error: strings.NewReplacer(parts...).Replace(answer.Code)}) // valid text always encodes
+	dst, _ = binding.AppendJSON(dst, problem{Error: strings.NewReplacer(parts...).Replace(answer.Code)}) // valid text always encodes
 	return dst
 }
 

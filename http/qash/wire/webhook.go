@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/store"
 )
 
@@ -21,7 +22,7 @@ type event struct {
 }
 
 func writeEvent(l api.Letter) ([]byte, error) {
-	return api.AppendJSON(nil, event{l.ID, l.Type, api.Time(l.At), l.Data})
+	return binding.AppendJSON(nil, event{l.ID, l.Type, api.Time(l.At), l.Data})
 }
 
 // signEvent signs with the newest secret, and in a header of its own with one that was

@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/client"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/http/secret"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
@@ -136,7 +137,7 @@ func (d *Door) token(c *api.Call, text string) client.Token {
 
 // keyID is empty for a text that is no id.
 func keyID(text string) store.ID {
-	if !api.IsID(text) {
+	if !binding.IsID(text) {
 		return ""
 	}
 	return store.ID(text)

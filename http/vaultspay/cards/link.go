@@ -79,7 +79,7 @@ func (a *area) visit(c *api.Call, in visitRequest) (visitView, error) {
 	}
 	if printed := (Printed{in.PAN, in.Expiry}); l.Purpose == issuing.ToActivate {
 		if fault := printed.Check(); fault != nil {
-			return visitView{}, fault.Problem()
+			return visitView{}, api.Violated(fault)
 		}
 		visit.Read = printed.presented(s.keys)
 	}

@@ -12,6 +12,7 @@ import (
 	"coffer/fsm/settings"
 	"coffer/fsm/wallet/account"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/http/personal"
 	"coffer/http/vaultspay/carddata"
 	"coffer/http/vaultspay/wire"
@@ -53,7 +54,7 @@ func (n cardNumber) standIn(v *store.View, tenant string) (issuing.Card, error) 
 		unless(knownID || n.CardID == 0, "cardId", "does not exist"), unless(knownToken || n.Token == 0, "cardToken", "does not exist"),
 		unless(!knownID || !knownToken || byID.Number == byToken.Number, "cardToken", "does not agree with cardId"),
 	); fault != nil {
-		return issuing.Card{}, fault.Problem()
+		return issuing.Card{}, api.Violated(fault)
 	}
 	return cmp.Or(byID, byToken), nil
 }
@@ -115,7 +116,7 @@ func (a *area) facts(c *api.Call, content any) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	text, err := api.AppendJSON(append(make([]byte, 0, 512), c.Route().Pattern+" "...), content)
+	text, err := binding.AppendJSON(append(make([]byte, 0, 512), c.Route().Pattern+" "...), content)
 	name := hashes.Name(string(text))
 	return base64.RawStdEncoding.EncodeToString(name[:]), err
 }

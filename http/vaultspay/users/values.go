@@ -4,7 +4,7 @@ import (
 	"strings"
 	"time"
 
-	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/http/vaultspay/atlas"
 )
 
@@ -16,7 +16,7 @@ type digits string
 // UnmarshalJSON reads either form.
 func (d *digits) UnmarshalJSON(value []byte) error {
 	if *d = digits(unquoted(value)); strings.Trim(string(*d), "0123456789") != "" {
-		return api.Reason("must be digits only")
+		return binding.Reason("must be digits only")
 	}
 	return nil
 }
@@ -27,7 +27,7 @@ type country string
 // UnmarshalJSON refuses what no country has.
 func (c *country) UnmarshalJSON(value []byte) error {
 	if *c = country(unquoted(value)); !atlas.IsCountry(string(*c)) {
-		return api.Reason("must be a country code of ISO 3166-1 alpha-3")
+		return binding.Reason("must be a country code of ISO 3166-1 alpha-3")
 	}
 	return nil
 }
@@ -45,7 +45,7 @@ func (d *date) UnmarshalJSON(value []byte) error {
 			return nil
 		}
 	}
-	return api.Reason("must be a date from 1900 on, such as 1990-05-04")
+	return binding.Reason("must be a date from 1900 on, such as 1990-05-04")
 }
 
 // end is when the day is over in UTC.

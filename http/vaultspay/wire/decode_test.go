@@ -3,7 +3,7 @@ package wire
 import (
 	"testing"
 
-	"coffer/http/api"
+	"coffer/http/api/binding"
 )
 
 func TestBothEndsOfASpanAreInclusive(t *testing.T) {
@@ -30,7 +30,7 @@ func FuzzMembers(f *testing.F) {
 		var id ID
 		var inPath PathID
 		_ = inPath.UnmarshalJSON([]byte(text))
-		if err := id.UnmarshalJSON([]byte(text)); err == nil && (id == 0) != (text == "null") || id > api.MaxInteger || inPath > api.MaxInteger {
+		if err := id.UnmarshalJSON([]byte(text)); err == nil && (id == 0) != (text == "null") || id > binding.MaxInteger || inPath > binding.MaxInteger {
 			t.Errorf("is %d, and %d in a path", id, inPath)
 		}
 		if first, last, err := parseSpan([]byte(text)); err == nil && text != "null" && (first == 0 || last < first) {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"coffer/http/api"
+	"coffer/http/api/binding"
 )
 
 type problem struct {
@@ -40,9 +41,9 @@ type envelope struct{}
 // Result puts a result into data.
 func (envelope) Result(dst []byte, _ *api.Call, out any) ([]byte, error) {
 	if _, is := out.(whole); is {
-		return api.AppendJSON(dst, out)
+		return binding.AppendJSON(dst, out)
 	}
-	dst, err := api.AppendJSON(append(dst, `{"data":`...), out)
+	dst, err := binding.AppendJSON(append(dst, `{"data":`...), out)
 	return append(dst, '}'), err
 }
 
@@ -62,7 +63,7 @@ func (envelope) Problem(dst []byte, answer api.Answer, p *api.Problem) []byte {
 	if (code == LimitExceeded || code == RailUnavailable) && len(out.Errors) > 0 { // they name their cause
 		out.Message += " " + out.Errors[0].Key + ": " + out.Errors[0].Reason
 	}
-	dst, _ = api.AppendJSON(dst, out) // valid text always encodes
+	dst, _ = binding.AppendJSON(dst, out) // valid text always encodes
 	return dst
 }
 

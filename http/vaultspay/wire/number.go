@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"coffer/http/api"
+	"coffer/http/api/binding"
 )
 
 // ID is a positive integer of a body or a query, also as a string; 0 when it is absent.
@@ -17,7 +18,7 @@ func (id *ID) UnmarshalJSON(value []byte) error {
 		return err
 	}
 	if number.Set && number.Value < 1 {
-		return api.Reason("must be a positive integer")
+		return binding.Reason("must be a positive integer")
 	}
 	*id = ID(number.Value)
 	return nil
@@ -30,9 +31,9 @@ type PathID uint64
 func (id *PathID) UnmarshalJSON(value []byte) error {
 	text := strings.Trim(string(value), `"`)
 	if digits := strings.TrimPrefix(text, "-"); digits == "" || strings.Trim(digits, "0123456789") != "" {
-		return api.Reason("must be an integer")
+		return binding.Reason("must be an integer")
 	}
-	number, _ := api.ParseInteger(text)
+	number, _ := binding.ParseInteger(text)
 	*id = PathID(max(0, number))
 	return nil
 }

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/store"
 )
 
@@ -57,8 +57,8 @@ func parseSpan(value []byte) (first, last store.Time, err error) {
 	if day, err := time.Parse(time.DateOnly, text); err == nil {
 		return cmp.Or(store.TimeOf(day), 1), store.TimeOf(day).Add(store.Day - 1), nil
 	}
-	if first, err = api.ParseTime(strings.Replace(text, " ", "+", 1)); err != nil { // a query has made a blank of it
-		return 0, 0, api.Reason("must be an RFC 3339 timestamp or a date")
+	if first, err = binding.ParseTime(strings.Replace(text, " ", "+", 1)); err != nil { // a query has made a blank of it
+		return 0, 0, binding.Reason("must be an RFC 3339 timestamp or a date")
 	}
 	return cmp.Or(first, 1), first - first%1000 + 999, nil
 }

@@ -106,7 +106,7 @@ func (a *area) change(c *api.Call, in changeRequest) (out api.Empty, err error) 
 		return out, err
 	}
 	if wrong := guessable("new_password", in.New, address); wrong != nil {
-		return out, wrong.Problem()
+		return out, api.Violated(wrong)
 	}
 	proof, err := a.door.Prove(c, auth.Try{Password: in.Password, Action: "password.change.failed"})
 	if err != nil {

@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/identity/rbac"
 	"coffer/fsm/product/content"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/http/markdown"
 	"coffer/http/personal"
 	"coffer/http/virtuoz/wire"
@@ -87,7 +88,7 @@ func (a area) sendTrial(c *api.Call, in trialRequest) (out trialResponse, err er
 	if err != nil {
 		return out, err
 	}
-	encoded, _ := api.AppendJSON(nil, values) // valid text always encodes
+	encoded, _ := binding.AppendJSON(nil, values) // valid text always encodes
 	trial := content.Trial{Choice: in.choice(c, values), Values: key.Seal(string(encoded))}
 	if in.To != nil {
 		if trial.To, err = a.Personal.Hash(c, personal.Mail, *in.To); err != nil {

@@ -2,12 +2,13 @@ package cms
 
 import (
 	"bytes"
-	_ "embed" // the page
+	_ "embed"
 	"html/template"
 	"net/http"
 
 	"coffer/fsm/product/content"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/http/markdown"
 	"coffer/http/page"
 	"coffer/http/virtuoz/wire"
@@ -74,15 +75,15 @@ func (r rendition) render(c content.Content) ([]byte, error) {
 		err := pageTemplate.Execute(&out, text)
 		return out.Bytes(), err
 	case name.Kind == content.Legal:
-		return api.AppendJSON(nil, text)
+		return binding.AppendJSON(nil, text)
 	case name.Kind == content.Help:
-		return api.AppendJSON(nil, helpArticle{text, wire.Text(c.Summary), c.Category})
+		return binding.AppendJSON(nil, helpArticle{text, wire.Text(c.Summary), c.Category})
 	}
 	landing := landingPage{edition: head, Description: wire.Text(c.Summary)}
 	for _, s := range c.Sections {
 		landing.Sections = append(landing.Sections, renderedSection{sectionOf(s), markdown.HTML(s.Body)})
 	}
-	return api.AppendJSON(nil, landing)
+	return binding.AppendJSON(nil, landing)
 }
 
 const pagePolicy = "default-src 'none'; style-src 'unsafe-inline'; img-src https:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"

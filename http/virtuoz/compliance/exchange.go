@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/money/asset"
 	"coffer/fsm/product/compliance"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/http/personal"
 	"coffer/http/secret"
 	"coffer/http/virtuoz/wire"
@@ -37,7 +38,7 @@ func (r *exchangeRequest) Check() *api.Violation {
 	case !a.Crypto():
 		return &api.Violation{Field: "asset", Reason: "must be a currency that has networks", Code: wire.CurrencyUnsupported.Code}
 	case r.Network != "" && !slices.Contains(a.Networks, r.Network):
-		return api.NotOneOf("network", a.Networks)
+		return binding.NotOneOf("network", a.Networks)
 	}
 	return nil
 }
@@ -105,7 +106,7 @@ func setAmount(v *store.View, e *compliance.Exchange, amount wire.Amount) error 
 	}
 	var wrong *api.Violation
 	if e.Facts.Amount, wrong = amount.In(currency, "amount"); wrong != nil {
-		return wrong.Problem()
+		return api.Violated(wrong)
 	}
 	return nil
 }

@@ -78,7 +78,7 @@ func (a *area) resolve(c *api.Call, in resolveRequest) (Escrow, error) {
 	err := read(c, in.ID, func(v *store.View, contract *escrow.Contract, side escrow.Side) (err error) {
 		var wrong *api.Violation
 		if d, wrong = in.decision(contract.Terms.Currency); wrong != nil {
-			return wrong.Problem()
+			return api.Violated(wrong)
 		}
 		d.Note, err = a.sealNote(v, contract, side, given(in.Note))
 		return err

@@ -72,7 +72,7 @@ func readForm(c *api.Call) (f form, err error) {
 	var wrong *api.Violation
 	switch f.Media, wrong = wire.MediaOf(f.Content, "file"); {
 	case wrong != nil:
-		return f, wrong.Problem()
+		return f, api.Violated(wrong)
 	case utf8.RuneCountInString(f.Name) > maxName:
 		return f, api.Invalid("file", fmt.Sprintf("must have a name of at most %d characters", maxName))
 	case utf8.RuneCountInString(f.description) > maxDescription:

@@ -11,7 +11,7 @@ import (
 	"coffer/fsm/product/escrow"
 	"coffer/fsm/product/ticket"
 	"coffer/fsm/wallet/funds"
-	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
 )
@@ -39,7 +39,7 @@ var finders = map[history.Aggregate]func(store.Reader, store.ID) (object, bool){
 }
 
 func (a Address) find(r store.Reader, who fsm.Actor) (object, error) {
-	if find := finders[a.Type]; find != nil && (a.Type == history.Document || api.IsID(string(a.ID))) {
+	if find := finders[a.Type]; find != nil && (a.Type == history.Document || binding.IsID(string(a.ID))) {
 		if o, ok := find(r, a.ID); ok && o.keptFrom != store.ID(who.ID) {
 			return o, nil
 		}

@@ -7,6 +7,7 @@ import (
 
 	"coffer/fsm/identity/member"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/http/personal"
 	"coffer/http/virtuoz/auth"
 	"coffer/http/virtuoz/wire"
@@ -34,7 +35,7 @@ type search struct {
 
 func (a *area) list(c *api.Call, in searchRequest) (out wire.List[auth.User], err error) {
 	s := search{searchRequest: in}
-	if address, whole := api.CanonicalMail(in.Start); whole {
+	if address, whole := binding.CanonicalMail(in.Start); whole {
 		if s.address, err = a.Personal.Hash(c, personal.Mail, address); err != nil {
 			return out, err
 		}

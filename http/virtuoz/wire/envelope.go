@@ -10,6 +10,7 @@ import (
 
 	"coffer/fsm/ledger"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 )
 
 type problem struct {
@@ -37,7 +38,7 @@ func (s refuser) refuse(c *api.Call, w http.ResponseWriter, r *http.Request, ref
 	if f.Code != api.CodeInternal { // the state may be what has failed
 		s.translate(&f, r)
 	}
-	body, _ := api.AppendJSON(nil, problem{f}) // valid text always encodes
+	body, _ := binding.AppendJSON(nil, problem{f}) // valid text always encodes
 	// A client that has left does not need the rest.
 	_ = api.Content{Media: "application/json; charset=utf-8", Body: body}.Respond(c, w)
 }

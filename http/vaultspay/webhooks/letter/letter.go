@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/store"
 )
 
@@ -37,11 +38,11 @@ func HeadOf(id store.ID, kind string, at store.Time) Head {
 
 // write puts the members of a letter's data beside those of its head.
 func write(l api.Letter) ([]byte, error) {
-	members, err := api.AppendJSON(nil, l.Data)
+	members, err := binding.AppendJSON(nil, l.Data)
 	if err != nil {
 		return nil, err
 	}
-	return api.AppendJSON(nil, struct {
+	return binding.AppendJSON(nil, struct {
 		Head
 		Members api.JSON `json:",embed"`
 	}{HeadOf(l.ID, l.Type, l.At), members})

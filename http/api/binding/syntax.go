@@ -1,4 +1,4 @@
-package api
+package binding
 
 // IsID tells whether text is an id: two to five lower-case letters, "_" and 8 to
 // 64 lower-case hexadecimal digits, or a UUID.

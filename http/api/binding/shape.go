@@ -1,4 +1,4 @@
-package api
+package binding
 
 import (
 	"encoding"
@@ -19,7 +19,7 @@ var (
 
 // shape finds out how values of a type are read: objects and lists here, all
 // others as a whole by the JSON library.
-func (c compiler) shape(m *member, t reflect.Type) (err error) {
+func (c compiler) shape(m *Member, t reflect.Type) (err error) {
 	switch {
 	case isWhole(t):
 		m.plain = t.Kind() == reflect.String && !decodesItself(t)
@@ -101,10 +101,10 @@ func listLimit(rules string) int {
 
 // bodyOnly tells whether all members come from the body, as those of a nested
 // struct must.
-func (p *plan) bodyOnly() error {
-	for i := range p.steps {
-		if s := &p.steps[i]; !s.check && s.source != fromBody {
-			return fmt.Errorf("%s is part of a body, so its member %s must be too", p.of, s.name)
+func (p *Plan) bodyOnly() error {
+	for i := range p.Steps {
+		if s := &p.Steps[i]; !s.Check && s.Source != FromBody {
+			return fmt.Errorf("%s is part of a body, so its member %s must be too", p.Of, s.Name)
 		}
 	}
 	return nil

@@ -1,4 +1,4 @@
-package api
+package router
 
 import (
 	"fmt"
@@ -7,21 +7,22 @@ import (
 
 // segment is one part of a pattern between slashes.
 type segment struct {
-	text string // literal text, or the name of the parameter
-	kind segmentKind
+	Text string // literal text, or the name of the parameter
+	Kind segmentKind
 }
 
 type segmentKind uint8
 
+// The kinds of segments in a pattern.
 const (
-	literal segmentKind = iota
+	Literal segmentKind = iota
 	parameter
 	remainder // all that follows, with its slashes
 )
 
-// parsePattern reads "/wallets/{id}/close". Only unreserved characters are
+// ParsePattern reads "/wallets/{id}/close". Only unreserved characters are
 // literal, so that no percent-encoding is another name of a route.
-func parsePattern(pattern string) ([]segment, error) {
+func ParsePattern(pattern string) ([]segment, error) {
 	if pattern == "/" {
 		return nil, nil
 	}
@@ -36,13 +37,13 @@ func parsePattern(pattern string) ([]segment, error) {
 		if err != nil {
 			return nil, fmt.Errorf("pattern %q: %w", pattern, err)
 		}
-		if s.kind == remainder && i != len(texts)-1 {
-			return nil, fmt.Errorf("pattern %q: {%s...} is not the last segment", pattern, s.text)
+		if s.Kind == remainder && i != len(texts)-1 {
+			return nil, fmt.Errorf("pattern %q: {%s...} is not the last segment", pattern, s.Text)
 		}
-		if s.kind != literal && names[s.text] {
-			return nil, fmt.Errorf("pattern %q: parameter %s is there twice", pattern, s.text)
+		if s.Kind != Literal && names[s.Text] {
+			return nil, fmt.Errorf("pattern %q: parameter %s is there twice", pattern, s.Text)
 		}
-		names[s.text] = s.kind != literal
+		names[s.Text] = s.Kind != Literal
 		segments = append(segments, s)
 	}
 	return segments, nil
@@ -55,19 +56,19 @@ func parseSegment(text string) (segment, error) {
 		if rest, all := strings.CutSuffix(name, "..."); all {
 			name, kind = rest, remainder
 		}
-		if !ok || name == "" || !isUnreserved(name) {
+		if !ok || name == "" || !IsUnreserved(name) {
 			return segment{}, fmt.Errorf("segment %q is not {name}", text)
 		}
 		return segment{name, kind}, nil
 	}
-	if text == "" || text == "." || text == ".." || !isUnreserved(text) {
+	if text == "" || text == "." || text == ".." || !IsUnreserved(text) {
 		return segment{}, fmt.Errorf("segment %q is empty or has reserved characters", text)
 	}
-	return segment{text, literal}, nil
+	return segment{text, Literal}, nil
 }
 
-// isUnreserved tells whether text needs no percent-encoding (RFC 3986, 2.3).
-func isUnreserved(text string) bool {
+// IsUnreserved tells whether text needs no percent-encoding (RFC 3986, 2.3).
+func IsUnreserved(text string) bool {
 	for i := range len(text) {
 		switch c := text[i]; {
 		case c >= 'a' && c <= 'z', c >= 'A' && c <= 'Z', c >= '0' && c <= '9':
@@ -79,9 +80,9 @@ func isUnreserved(text string) bool {
 	return true
 }
 
-// isPlainPath tells whether every segment is a name: none is empty, "." or "..".
+// IsPlainPath tells whether every segment is a name: none is empty, "." or "..".
 // What other software might rewrite never reaches a handler.
-func isPlainPath(path string) bool {
+func IsPlainPath(path string) bool {
 	if path == "/" {
 		return true
 	}

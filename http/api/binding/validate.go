@@ -1,4 +1,4 @@
-package api
+package binding
 
 import (
 	"errors"
@@ -35,7 +35,7 @@ var (
 
 // try has the library compile the rules of a field of owner, and asks it once
 // and for all about an absent value: most members of a request are absent.
-func (m *member) try(p *plan, owner reflect.Type, f reflect.StructField) (err error) {
+func (m *Member) try(p *Plan, owner reflect.Type, f reflect.StructField) (err error) {
 	defer func() {
 		if says := recover(); says != nil { // the library panics on what it does not know
 			err = fmt.Errorf("validate tag %q: %v", m.rules, says)
@@ -60,7 +60,7 @@ func (m *member) try(p *plan, owner reflect.Type, f reflect.StructField) (err er
 	around := reflect.New(owner).Interface()
 	_ = rules.VarWithValue(reflect.Zero(subject).Interface(), around, strings.ReplaceAll(m.rules, "omitempty,", ""))
 	m.sure = shortcut(m.rules, f.Type)
-	m.idle = !crossing.MatchString(m.rules) && m.verify(reflect.New(p.of).Elem()) == nil
+	m.idle = !crossing.MatchString(m.rules) && m.verify(reflect.New(p.Of).Elem()) == nil
 	return nil
 }
 
@@ -78,7 +78,7 @@ func shortcut(rules string, t reflect.Type) func(reflect.Value) bool {
 
 // judge asks the library about one value. Rules over several members look at
 // the struct around it.
-func (m *member) judge(v, around reflect.Value) *Violation {
+func (m *Member) judge(v, around reflect.Value) *Violation {
 	subject := v.Interface()
 	if m.nested != nil && m.limit == 0 {
 		subject = !v.IsZero() // the members have a plan of their own
@@ -98,55 +98,55 @@ func (m *member) judge(v, around reflect.Value) *Violation {
 	return violation
 }
 
-// check looks at all members in declaration order and returns the first
+// Check looks at all members in declaration order and returns the first
 // violation, complete with the name and the code of its member.
-func (p *plan) check(v reflect.Value, f found) (*Violation, source) {
+func (p *Plan) Check(v reflect.Value, f Found) (*Violation, source) {
 	if f.fault != nil && f.first < 0 {
-		return f.fault, fromBody
+		return f.fault, FromBody
 	}
-	for i := range p.steps {
-		s := &p.steps[i]
+	for i := range p.Steps {
+		s := &p.Steps[i]
 		switch {
-		case s.check:
-			if violation := pointerTo(at(v, s.index)).(Checker).Check(); violation != nil {
-				return violation, fromBody
+		case s.Check:
+			if violation := pointerTo(At(v, s.Index)).(Checker).Check(); violation != nil {
+				return violation, FromBody
 			}
 		case f.fault != nil && f.first == i:
-			return s.named(f.fault), s.source
+			return s.named(f.fault), s.Source
 		case !s.idle || f.there&(1<<(i&63)) != 0:
 			if violation := s.verify(v); violation != nil {
-				return s.named(violation), s.source
+				return s.named(violation), s.Source
 			}
 		}
 	}
-	return nil, fromBody
+	return nil, FromBody
 }
 
 // verify checks a member of part. An object that was read has been checked
 // then; one that is absent is checked as it is, empty.
-func (m *member) verify(part reflect.Value) *Violation {
-	value := at(part, m.index)
+func (m *Member) verify(part reflect.Value) *Violation {
+	value := At(part, m.Index)
 	if m.rules != "" && (m.sure == nil || !m.sure(value)) {
-		if violation := m.judge(value, at(part, m.index[:len(m.index)-1])); violation != nil {
+		if violation := m.judge(value, At(part, m.Index[:len(m.Index)-1])); violation != nil {
 			return violation
 		}
 	}
 	if m.nested != nil && value.Kind() == reflect.Struct && value.IsZero() {
-		violation, _ := m.nested.check(value, found{})
+		violation, _ := m.nested.Check(value, Found{})
 		return violation
 	}
 	return nil
 }
 
 // named completes a violation with the name and the code of its member.
-func (m *member) named(v *Violation) *Violation {
+func (m *Member) named(v *Violation) *Violation {
 	switch {
 	case v.Field == "":
-		v.Field = m.name
+		v.Field = m.Name
 	case !v.Indexed:
-		v.Field = m.name + "." + v.Field
+		v.Field = m.Name + "." + v.Field
 	default:
-		v.list = m.name
+		v.List = m.Name
 	}
 	if v.Code == "" {
 		code, own := m.codes[v.tag]

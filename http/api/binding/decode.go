@@ -1,4 +1,4 @@
-package api
+package binding
 
 import (
 	"bytes"
@@ -8,27 +8,27 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 )
 
-// reading is one body on its way into a request. The JSON library refuses what
+// Reading is one body on its way into a request. The JSON library refuses what
 // is not strict JSON and decodes the values. Objects and lists are walked here, so
 // that a list stops at its limit and the first fault is named in declaration order.
-type reading struct {
+type Reading struct {
 	*jsontext.Decoder
-	plan   *plan
-	into   reflect.Value
-	text   string // the body, whose memory strings share
-	strict bool   // refuse unknown members
-	found  found
+	Plan   *Plan
+	Into   reflect.Value
+	Text   string // the body, whose memory strings share
+	Strict bool   // refuse unknown members
+	Found  Found
 }
 
-// found is what reading has found out about the members of one struct.
-type found struct {
+// Found is what reading has found out about the members of one struct.
+type Found struct {
 	there uint64     // steps that have a value, modulo 64
 	first int        // step of the fault, -1 for an unknown member
 	fault *Violation // of the earliest member, in declaration order, that could not be read
 }
 
-// note keeps that a member was there, and its fault if it is the earliest.
-func (f *found) note(step int, fault *Violation) {
+// Note keeps that a member was there, and its fault if it is the earliest.
+func (f *Found) Note(step int, fault *Violation) {
 	f.there |= 1 << (step & 63)
 	if fault != nil && (f.fault == nil || step < f.first) {
 		f.first, f.fault = step, fault
@@ -37,17 +37,17 @@ func (f *found) note(step int, fault *Violation) {
 
 // UnmarshalJSONFrom fills the body members of a request. What does not fit them
 // becomes the fault, not an error.
-func (r *reading) UnmarshalJSONFrom(d *jsontext.Decoder) error {
+func (r *Reading) UnmarshalJSONFrom(d *jsontext.Decoder) error {
 	if kind := d.PeekKind(); kind != '{' && kind != jsontext.KindInvalid {
 		return errNotObject
 	}
 	r.Decoder = d
-	return r.object(r.plan, r.into, &r.found)
+	return r.object(r.Plan, r.Into, &r.Found)
 }
 
 // object fills v from the next object. A member that cannot be read is noted,
 // and reading goes on.
-func (r *reading) object(p *plan, v reflect.Value, f *found) error {
+func (r *Reading) object(p *Plan, v reflect.Value, f *Found) error {
 	if _, err := r.ReadToken(); err != nil {
 		return err
 	}
@@ -60,8 +60,8 @@ func (r *reading) object(p *plan, v reflect.Value, f *found) error {
 		if !known {
 			plain, _ := jsontext.AppendUnquote(nil, name) // the name is valid
 			if i, known = p.byName[string(plain)]; !known {
-				if r.strict {
-					f.note(-1, &Violation{Field: string(plain), Reason: "is not known", Code: CodeUnknownField})
+				if r.Strict {
+					f.Note(-1, &Violation{Field: string(plain), Reason: "is not known", Code: UnknownField})
 				}
 				if err := r.SkipValue(); err != nil {
 					return err
@@ -69,12 +69,12 @@ func (r *reading) object(p *plan, v reflect.Value, f *found) error {
 				continue
 			}
 		}
-		m := &p.steps[i].member
-		violation, err := r.member(m, at(v, m.index))
+		m := &p.Steps[i].Member
+		violation, err := r.member(m, At(v, m.Index))
 		if err != nil {
 			return err
 		}
-		f.note(i, violation)
+		f.Note(i, violation)
 	}
 	_, err := r.ReadToken()
 	return err
@@ -82,7 +82,7 @@ func (r *reading) object(p *plan, v reflect.Value, f *found) error {
 
 // member reads the next value into v. It takes all of the value, also when it
 // finds something wrong.
-func (r *reading) member(m *member, v reflect.Value) (violation *Violation, err error) {
+func (r *Reading) member(m *Member, v reflect.Value) (violation *Violation, err error) {
 	if r.PeekKind() == 'n' && !m.nulls {
 		return nil, r.SkipValue()
 	}
@@ -98,38 +98,38 @@ func (r *reading) member(m *member, v reflect.Value) (violation *Violation, err 
 }
 
 // value reads an object with a plan, or what the library decodes as a whole.
-func (r *reading) value(m *member, v reflect.Value) (*Violation, error) {
+func (r *Reading) value(m *Member, v reflect.Value) (*Violation, error) {
 	if m.nested == nil {
 		raw, err := r.ReadValue()
 		if err != nil {
 			return nil, err
 		}
 		if end := int(r.InputOffset()); m.plain && raw.Kind() == '"' && bytes.IndexByte(raw, '\\') < 0 {
-			v.SetString(r.text[end-len(raw)+1 : end-1])
+			v.SetString(r.Text[end-len(raw)+1 : end-1])
 			return nil, nil
 		}
-		return decode(raw, v, r.strict), nil
+		return decode(raw, v, r.Strict), nil
 	}
 	if r.PeekKind() != '{' {
-		return wrong(reasonObject), r.SkipValue()
+		return Wrong(reasonObject), r.SkipValue()
 	}
 	if v.Kind() == reflect.Pointer {
 		v.Set(reflect.New(v.Type().Elem()))
 		v = v.Elem()
 	}
-	var f found
+	var f Found
 	if err := r.object(m.nested, v, &f); err != nil {
 		return nil, err
 	}
-	violation, _ := m.nested.check(v, f)
+	violation, _ := m.nested.Check(v, f)
 	return violation, nil
 }
 
 // list reads and checks item by item, so that the first bad row of a long list
 // is the one that is named, and what is beyond the limit takes no memory.
-func (r *reading) list(m *member, v reflect.Value) (violation *Violation, err error) {
+func (r *Reading) list(m *Member, v reflect.Value) (violation *Violation, err error) {
 	if r.PeekKind() != '[' {
-		return wrong(reasonArray), r.SkipValue()
+		return Wrong(reasonArray), r.SkipValue()
 	}
 	if _, err := r.ReadToken(); err != nil {
 		return nil, err
@@ -140,9 +140,9 @@ func (r *reading) list(m *member, v reflect.Value) (violation *Violation, err er
 		case violation != nil:
 			err = r.SkipValue()
 		case i == m.limit:
-			violation = &Violation{Reason: atMost(m.limit, "items"), tag: "max"}
+			violation = &Violation{Reason: AtMost(m.limit, "items"), tag: "max"}
 		case r.PeekKind() == 'n':
-			violation = wrong("must not hold null").atRow(i)
+			violation = Wrong("must not hold null").atRow(i)
 		default:
 			v.Grow(1)
 			v.SetLen(i + 1)
@@ -160,7 +160,7 @@ func (r *reading) list(m *member, v reflect.Value) (violation *Violation, err er
 
 // room guesses how many rows a list of the body itself has, so that thousands are
 // not moved while it grows.
-func (r *reading) room(limit int) int {
+func (r *Reading) room(limit int) int {
 	if r.StackDepth() > 2 {
 		return 0
 	}
@@ -185,8 +185,8 @@ func decode(raw jsontext.Value, v reflect.Value, strict bool) *Violation {
 	return misfit(err)
 }
 
-// at is the field of v that an index leads to.
-func at(v reflect.Value, index []int) reflect.Value {
+// At is the field of v that an index leads to.
+func At(v reflect.Value, index []int) reflect.Value {
 	for _, i := range index {
 		v = v.Field(i)
 	}

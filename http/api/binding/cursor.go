@@ -1,10 +1,6 @@
-package api
+package binding
 
-import (
-	"iter"
-
-	"coffer/store"
-)
+import "coffer/store"
 
 // Cursor is a store.Cursor as clients see it: opaque text. One that cannot be
 // decoded is refused with CodeInvalidCursor.
@@ -27,13 +23,4 @@ func (c *Cursor) UnmarshalText(text []byte) error {
 	}
 	*c = Cursor(parsed)
 	return nil
-}
-
-// List shows one page of rows, and returns where the next one begins.
-func List[Row, View any](rows iter.Seq2[store.Cursor, Row], limit int, show func(Row) View) (views []View, next Cursor) {
-	page, after := store.Collect(rows, limit)
-	for _, row := range page {
-		views = append(views, show(row))
-	}
-	return views, Cursor(after)
 }

@@ -1,10 +1,13 @@
-package api
+package binding
 
-import (
-	"strings"
+import "strings"
 
-	"coffer/fsm"
-)
+// Field is one public member of a problem beside its code. Its value is a
+// string, an int64, a bool or a []string.
+type Field struct {
+	Name  string
+	Value any
+}
 
 // Violation is the first rule a request breaks: which member, and why.
 type Violation struct {
@@ -15,7 +18,7 @@ type Violation struct {
 	Indexed bool    // the member belongs to a row of a list
 	Fields  []Field // further public members of the answer
 
-	list string // whose row has the member
+	List string // whose row has the member
 	tag  string // of the rule, to choose the code of a member
 }
 
@@ -37,17 +40,8 @@ func (v *Violation) atRow(index int) *Violation {
 	return v
 }
 
-// Problem is the answer to the violation, for rules that need a view.
-func (v *Violation) Problem() *Problem {
-	p := &Problem{Kind: fsm.Invalid, Code: v.Code, List: v.list}
-	if p.Code == "" {
-		p.Code = CodeValidation
-	}
-	p.Fields = make([]Field, 0, 3+len(v.Fields))
-	p.Fields = append(p.Fields, Field{"field", v.Field}, Field{"reason", v.Reason})
-	if v.Indexed {
-		p.Fields = append(p.Fields, Field{"index", int64(v.Index)})
-	}
-	p.Fields = append(p.Fields, v.Fields...)
-	return p
-}
+// The codes of the violations that are not the usual failed validation.
+const (
+	InvalidCursor = "invalid_cursor"
+	UnknownField  = "unknown_field"
+)

@@ -1,4 +1,4 @@
-package api
+package ratelimit
 
 import (
 	"hash/maphash"
@@ -7,10 +7,10 @@ import (
 	"time"
 )
 
-// limiter counts requests per class and client in fixed windows of 60 seconds.
+// Limiter counts requests per class and client in fixed windows of 60 seconds.
 // Its memory is bounded: clients beyond the exact counters of a shard share
 // hashed ones, which may only count too much.
-type limiter struct {
+type Limiter struct {
 	seed    maphash.Seed
 	shards  [limiterShards]limiterShard
 	buckets buckets
@@ -30,34 +30,35 @@ type limiterShard struct {
 	_        [64]byte // keeps neighbours off this cache line
 }
 
-func newLimiter() *limiter {
-	l := &limiter{seed: maphash.MakeSeed()}
+// NewLimiter returns a limiter that has counted nothing.
+func NewLimiter() *Limiter {
+	l := &Limiter{seed: maphash.MakeSeed()}
 	for i := range l.shards {
 		l.shards[i].exact = map[uint64]uint32{}
 	}
 	return l
 }
 
-// add counts cost requests and returns how many there are in this window.
-func (l *limiter) add(class uint16, client string, cost uint32, now time.Time) uint32 {
+// Add counts cost requests and returns how many there are in this window.
+func (l *Limiter) Add(class uint16, client string, cost uint32, now time.Time) uint32 {
 	key := l.key(class, client)
-	return l.shards[key%limiterShards].add(key, cost, now.Unix()/int64(window/time.Second))
+	return l.shards[key%limiterShards].add(key, cost, now.Unix()/int64(Window/time.Second))
 }
 
-// refund takes back one request that was counted exactly at a time.
-func (l *limiter) refund(class uint16, client string, at time.Time) {
+// Refund takes back one request that was counted exactly at a time.
+func (l *Limiter) Refund(class uint16, client string, at time.Time) {
 	key := l.key(class, client)
 	s := &l.shards[key%limiterShards]
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.window == at.Unix()/int64(window/time.Second) && s.exact[key] > 0 {
+	if s.window == at.Unix()/int64(Window/time.Second) && s.exact[key] > 0 {
 		s.exact[key]--
 	}
 }
 
 // key is a hash under a seed that no client knows, so none can collide on
 // purpose.
-func (l *limiter) key(class uint16, client string) uint64 {
+func (l *Limiter) key(class uint16, client string) uint64 {
 	var h maphash.Hash
 	h.SetSeed(l.seed)
 	_ = h.WriteByte(byte(class >> 8))
@@ -97,3 +98,6 @@ func grow(count, cost uint32) uint32 {
 	}
 	return count + cost
 }
+
+// Window is the time over which requests are counted.
+const Window = time.Minute

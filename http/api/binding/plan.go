@@ -1,4 +1,4 @@
-package api
+package binding
 
 import (
 	"errors"
@@ -8,26 +8,26 @@ import (
 	"sync"
 )
 
-// plan is a request type, compiled: its members in declaration order, those of
+// Plan is a request type, compiled: its members in declaration order, those of
 // embedded structs in the place of the embedding.
-type plan struct {
-	of     reflect.Type
-	steps  []step
+type Plan struct {
+	Of     reflect.Type
+	Steps  []step
 	byName map[string]int // body members, by wire name
 }
 
 // step is one thing to look at in declaration order: a member or a Checker.
 type step struct {
-	member
-	check bool // index leads to a Checker, the rest of the step is empty
+	Member
+	Check bool // index leads to a Checker, the rest of the step is empty
 }
 
-// member is one field of a request type.
-type member struct {
-	name   string
-	source source
-	index  []int                    // from the struct of the plan
-	nested *plan                    // of an object, or of the rows of a list
+// Member is one field of a request type.
+type Member struct {
+	Name   string
+	Source source
+	Index  []int                    // from the struct of the plan
+	nested *Plan                    // of an object, or of the rows of a list
 	limit  int                      // most items of a list, 0 for other types
 	plain  bool                     // a string without methods of its own
 	nulls  bool                     // null is a value, not an absent one
@@ -36,32 +36,33 @@ type member struct {
 	sure   func(reflect.Value) bool // tells at once that the rules hold; may be nil
 	codes  map[string]string        // by tag of the rule; "" for all
 	modify func(string) string      // before the rules run
-	clamp  *clamp                   // instead of rules
+	Clamp  *clamp                   // instead of rules
 }
 
 // source is the part of a request that a member comes from.
 type source uint8
 
+// The parts of a request from which a member can come.
 const (
-	fromBody source = iota
-	fromPath
-	fromQuery
-	fromHeader
-	fromForm
+	FromBody source = iota
+	FromPath
+	FromQuery
+	FromHeader
+	FromForm
 )
 
 // sourceTags are the struct tags that name the sources.
 var sourceTags = [...]string{
-	fromBody: "json", fromPath: "path", fromQuery: "query", fromHeader: "header", fromForm: "form",
+	FromBody: "json", FromPath: "path", FromQuery: "query", FromHeader: "header", FromForm: "form",
 }
 
 // plans are those of all inputs, by type. A plan never changes.
 var plans sync.Map
 
-// planOf compiles an input once for all its routes and documents.
-func planOf(t reflect.Type) (*plan, error) {
+// PlanOf compiles an input once for all its routes and documents.
+func PlanOf(t reflect.Type) (*Plan, error) {
 	if p, known := plans.Load(t); known {
-		return p.(*plan), nil
+		return p.(*Plan), nil
 	}
 	p, err := compiler{}.plan(t)
 	if err == nil {
@@ -71,10 +72,10 @@ func planOf(t reflect.Type) (*plan, error) {
 }
 
 // compiler makes plans and keeps those it has made.
-type compiler map[reflect.Type]*plan
+type compiler map[reflect.Type]*Plan
 
 // plan compiles a struct type. Anything it does not know is an error.
-func (c compiler) plan(t reflect.Type) (*plan, error) {
+func (c compiler) plan(t reflect.Type) (*Plan, error) {
 	if p, begun := c[t]; begun {
 		if p == nil {
 			return nil, fmt.Errorf("%s contains itself, so its depth has no limit", t)
@@ -82,7 +83,7 @@ func (c compiler) plan(t reflect.Type) (*plan, error) {
 		return p, nil
 	}
 	c[t] = nil
-	p := &plan{of: t, byName: map[string]int{}}
+	p := &Plan{Of: t, byName: map[string]int{}}
 	if err := c.add(p, t, nil); err != nil {
 		return nil, err
 	}
@@ -91,7 +92,7 @@ func (c compiler) plan(t reflect.Type) (*plan, error) {
 }
 
 // add appends the fields of t, which lies at index inside the plan's type.
-func (c compiler) add(p *plan, t reflect.Type, index []int) error {
+func (c compiler) add(p *Plan, t reflect.Type, index []int) error {
 	for i := range t.NumField() {
 		f := t.Field(i)
 		at := append(index[:len(index):len(index)], i)
@@ -100,13 +101,13 @@ func (c compiler) add(p *plan, t reflect.Type, index []int) error {
 		}
 	}
 	if reflect.PointerTo(t).Implements(reflect.TypeFor[Checker]()) {
-		p.steps = append(p.steps, step{member: member{index: index}, check: true})
+		p.Steps = append(p.Steps, step{Member: Member{Index: index}, Check: true})
 	}
 	return nil
 }
 
-func (c compiler) addField(p *plan, owner reflect.Type, f reflect.StructField, index []int) error {
-	m := member{index: index}
+func (c compiler) addField(p *Plan, owner reflect.Type, f reflect.StructField, index []int) error {
+	m := Member{Index: index}
 	named, err := m.from(f)
 	switch {
 	case err != nil:
@@ -121,18 +122,18 @@ func (c compiler) addField(p *plan, owner reflect.Type, f reflect.StructField, i
 	if err := c.complete(&m, p, owner, f); err != nil {
 		return err
 	}
-	if m.source == fromBody {
-		if _, twice := p.byName[m.name]; twice {
-			return fmt.Errorf("member %q is declared twice", m.name)
+	if m.Source == FromBody {
+		if _, twice := p.byName[m.Name]; twice {
+			return fmt.Errorf("member %q is declared twice", m.Name)
 		}
-		p.byName[m.name] = len(p.steps)
+		p.byName[m.Name] = len(p.Steps)
 	}
-	p.steps = append(p.steps, step{member: m})
+	p.Steps = append(p.Steps, step{Member: m})
 	return nil
 }
 
 // from reads which part of a request names the member, and how.
-func (m *member) from(f reflect.StructField) (named bool, err error) {
+func (m *Member) from(f reflect.StructField) (named bool, err error) {
 	for candidate, key := range sourceTags {
 		tag, ok := f.Tag.Lookup(key)
 		name, options, _ := strings.Cut(tag, ",")
@@ -145,20 +146,20 @@ func (m *member) from(f reflect.StructField) (named bool, err error) {
 		if name == "" || strings.Contains(options, "string") {
 			return false, fmt.Errorf("tag %s needs a plain name", key)
 		}
-		m.source, m.name, named = source(candidate), name, true
+		m.Source, m.Name, named = source(candidate), name, true
 	}
 	return named, nil
 }
 
 // complete fills in how a member is read and what must hold for it.
-func (c compiler) complete(m *member, p *plan, owner reflect.Type, f reflect.StructField) error {
+func (c compiler) complete(m *Member, p *Plan, owner reflect.Type, f reflect.StructField) error {
 	m.rules = f.Tag.Get("validate")
 	err := c.shape(m, f.Type)
 	if err != nil {
 		return err
 	}
-	if m.source != fromBody && (m.nested != nil || m.limit > 0 || !isParameter(f.Type)) {
-		return fmt.Errorf("a %s cannot come from the %s", f.Type, sourceTags[m.source])
+	if m.Source != FromBody && (m.nested != nil || m.limit > 0 || !isParameter(f.Type)) {
+		return fmt.Errorf("a %s cannot come from the %s", f.Type, sourceTags[m.Source])
 	}
 	if m.codes, err = parseCodes(f.Tag.Get("code")); err != nil {
 		return err
@@ -166,7 +167,7 @@ func (c compiler) complete(m *member, p *plan, owner reflect.Type, f reflect.Str
 	if m.modify, err = parseModifiers(f.Tag.Get("mod"), f.Type); err != nil {
 		return err
 	}
-	if m.clamp, err = parseClamp(f); err != nil {
+	if m.Clamp, err = parseClamp(f); err != nil {
 		return err
 	}
 	return m.try(p, owner, f)
@@ -191,15 +192,15 @@ func parseCodes(tag string) (map[string]string, error) {
 	return codes, nil
 }
 
-// codes adds the codes that tags of the plan name.
-func (p *plan) codes(known map[string]bool) {
-	for i := range p.steps {
-		s := &p.steps[i]
+// Codes adds the codes that tags of the plan name.
+func (p *Plan) Codes(known map[string]bool) {
+	for i := range p.Steps {
+		s := &p.Steps[i]
 		for _, code := range s.codes {
 			known[code] = true
 		}
 		if s.nested != nil {
-			s.nested.codes(known)
+			s.nested.Codes(known)
 		}
 	}
 }

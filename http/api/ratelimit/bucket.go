@@ -1,4 +1,4 @@
-package api
+package ratelimit
 
 import (
 	"sync"
@@ -15,9 +15,9 @@ type buckets struct {
 // generation is how many clients make one.
 const generation = 1 << 16
 
-// draw takes requests out of a bucket that refills within a window. It returns how many are
+// Draw takes requests out of a bucket that refills within a window. It returns how many are
 // gone, and when the next one is back. What is refused costs nothing.
-func (l *limiter) draw(class uint16, client string, size int, cost uint32, now time.Time) (used int, next time.Time) {
+func (l *Limiter) Draw(class uint16, client string, size int, cost uint32, now time.Time) (used int, next time.Time) {
 	key, b := l.key(class, client), &l.buckets
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -28,11 +28,11 @@ func (l *limiter) draw(class uint16, client string, size int, cost uint32, now t
 	if b.young == nil || len(b.young) >= generation {
 		b.young, b.old = map[uint64]time.Time{}, b.young
 	}
-	step := max(1, window/time.Duration(size))
+	step := max(1, Window/time.Duration(size))
 	debt := max(0, full.Sub(now))
 	owed := debt + time.Duration(cost)*step
 	if debt+step <= time.Duration(size)*step {
-		debt = min(owed, window)
+		debt = min(owed, Window)
 	}
 	b.young[key] = now.Add(debt)
 	return int((owed + step - 1) / step), now.Add((debt+step-1)%step + 1)

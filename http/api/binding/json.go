@@ -1,4 +1,4 @@
-package api
+package binding
 
 import (
 	"bytes"
@@ -12,13 +12,13 @@ import (
 const MaxDepth = 32
 
 const (
-	errNotObject = reason("must be a JSON object")
-	errTooDeep   = reason("must not nest deeper than 32 levels")
-	errZero      = reason("must not hold U+0000")
+	errNotObject = Because("must be a JSON object")
+	errTooDeep   = Because("must not nest deeper than 32 levels")
+	errZero      = Because("must not hold U+0000")
 )
 
-// canonicalJSON appends the body to dst in the canonical form of RFC 8785.
-func canonicalJSON(dst, body []byte) ([]byte, error) {
+// CanonicalJSON appends the body to dst in the canonical form of RFC 8785.
+func CanonicalJSON(dst, body []byte) ([]byte, error) {
 	start := len(dst)
 	dst = append(dst, body...)
 	canonical := jsontext.Value(dst[start:])
@@ -28,9 +28,9 @@ func canonicalJSON(dst, body []byte) ([]byte, error) {
 	return append(dst[:start], canonical...), nil
 }
 
-// checkShape refuses valid JSON that nests too deep or holds U+0000, which the
+// CheckShape refuses valid JSON that nests too deep or holds U+0000, which the
 // library lets pass.
-func checkShape(body []byte) error {
+func CheckShape(body []byte) error {
 	if bytes.Count(body, []byte("{"))+bytes.Count(body, []byte("[")) > MaxDepth && depth(body) > MaxDepth {
 		return errTooDeep
 	}
@@ -93,8 +93,8 @@ func AppendJSON(dst []byte, out any) ([]byte, error) {
 	return buffer.Bytes(), nil
 }
 
-// appendText appends text as a JSON string. Invalid UTF-8 is replaced.
-func appendText(dst []byte, text string) []byte {
+// AppendText appends text as a JSON string. Invalid UTF-8 is replaced.
+func AppendText(dst []byte, text string) []byte {
 	quoted, err := jsontext.AppendQuote(dst, text)
 	if err != nil {
 		quoted, _ = jsontext.AppendQuote(dst, strings.ToValidUTF8(text, "\uFFFD"))

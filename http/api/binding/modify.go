@@ -1,4 +1,4 @@
-package api
+package binding
 
 import (
 	"errors"
@@ -44,7 +44,7 @@ func parseModifiers(tag string, t reflect.Type) (func(string) string, error) {
 }
 
 // apply modifies the text in v, through pointers and Optionals.
-func (m *member) apply(v reflect.Value) {
+func (m *Member) apply(v reflect.Value) {
 	for v.Kind() == reflect.Pointer {
 		if v.IsNil() {
 			return

@@ -1,4 +1,4 @@
-package api
+package binding
 
 import (
 	"errors"
@@ -13,19 +13,21 @@ import (
 	"coffer/store"
 )
 
-// reason is an error with a text for clients.
-type reason string
+// Because is an error with a text for clients.
+type Because string
 
-func (r reason) Error() string { return string(r) }
+func (r Because) Error() string { return string(r) }
 
 // Reason is the error with which a type that decodes itself tells clients what is wrong.
-func Reason(text string) error { return reason(text) }
+func Reason(text string) error { return Because(text) }
 
-func wrong(reason string) *Violation { return &Violation{Reason: reason} }
+// Wrong returns a violation whose member is not named yet.
+func Wrong(reason string) *Violation { return &Violation{Reason: reason} }
 
+// The reasons for a value of the wrong JSON type.
 const (
 	reasonString = "must be a string"
-	reasonBool   = "must be true or false"
+	ReasonBool   = "must be true or false"
 	reasonObject = "must be an object"
 	reasonArray  = "must be an array"
 	reasonRange  = "is out of range"
@@ -34,28 +36,28 @@ const (
 
 // misfit says why a value does not fit its member.
 func misfit(err error) *Violation {
-	if own, ok := errors.AsType[reason](err); ok {
-		return wrong(string(own))
+	if own, ok := errors.AsType[Because](err); ok {
+		return Wrong(string(own))
 	}
 	if errors.Is(err, store.ErrCursor) {
-		return &Violation{Reason: reasonForm, Code: CodeInvalidCursor}
+		return &Violation{Reason: reasonForm, Code: InvalidCursor}
 	}
 	fault, ok := errors.AsType[*json.SemanticError](err)
 	if !ok || fault.JSONPointer != "" || fault.GoType == nil {
-		return wrong(reasonForm)
+		return Wrong(reasonForm)
 	}
 	kind := fault.GoType.Kind()
 	switch {
 	case errors.Is(err, strconv.ErrRange):
-		return wrong(reasonRange)
+		return Wrong(reasonRange)
 	case kind == reflect.Bool:
-		return wrong(reasonBool)
+		return Wrong(ReasonBool)
 	case kind >= reflect.Int && kind <= reflect.Int64:
-		return wrong(reasonInteger)
+		return Wrong(reasonInteger)
 	case fault.JSONKind != '"' && (kind == reflect.String || isText(reflect.PointerTo(fault.GoType))):
-		return wrong(reasonString)
+		return Wrong(reasonString)
 	}
-	return wrong(reasonForm)
+	return Wrong(reasonForm)
 }
 
 func bounded(how string, limit int, unit string) string {
@@ -70,7 +72,9 @@ func bounded(how string, limit int, unit string) string {
 }
 
 func atLeast(limit int, unit string) string { return bounded("at least", limit, unit) }
-func atMost(limit int, unit string) string  { return bounded("at most", limit, unit) }
+
+// AtMost is the reason for a value above its limit.
+func AtMost(limit int, unit string) string  { return bounded("at most", limit, unit) }
 func exactly(limit int, unit string) string { return bounded("exactly", limit, unit) }
 
 // reasons are those of the validator library's rules that requests have used.
@@ -109,7 +113,7 @@ func reasonFor(f validator.FieldError) string {
 	case "min", "gte":
 		return atLeast(limit, unitOf(f.Type()))
 	case "max", "lte":
-		return atMost(limit, unitOf(f.Type()))
+		return AtMost(limit, unitOf(f.Type()))
 	case "len":
 		return exactly(limit, unitOf(f.Type()))
 	}

@@ -1,4 +1,4 @@
-package api
+package binding
 
 import (
 	"time"
@@ -17,7 +17,7 @@ const (
 	timeLayout = "2006-01-02T15:04:05.000Z"
 )
 
-const errTime = reason(reasonTime)
+const errTime = Because(reasonTime)
 
 // ParseTime reads an RFC 3339 timestamp of any precision and offset; what is
 // below a microsecond is cut.

@@ -1,4 +1,4 @@
-package api
+package binding
 
 import (
 	"errors"
@@ -65,7 +65,7 @@ func TestMembersAgreeWithTheWholeStruct(t *testing.T) {
 	refused := 0
 	for range 20_000 {
 		s := randomSample(random)
-		ours, _ := p.check(reflect.ValueOf(&s).Elem(), everywhere)
+		ours, _ := p.Check(reflect.ValueOf(&s).Elem(), everywhere)
 		var theirs validator.ValidationErrors
 		if err := rules.Struct(&s); err != nil && !errors.As(err, &theirs) {
 			t.Fatal(err)
@@ -87,12 +87,12 @@ func TestMembersAgreeWithTheWholeStruct(t *testing.T) {
 }
 
 // fieldOf is the Go name of a body member.
-func (p *plan) fieldOf(name string) string {
-	return p.of.FieldByIndex(p.steps[p.byName[name]].index).Name
+func (p *Plan) fieldOf(name string) string {
+	return p.Of.FieldByIndex(p.Steps[p.byName[name]].Index).Name
 }
 
 // everywhere means that all members were there.
-var everywhere = found{there: ^uint64(0)}
+var everywhere = Found{there: ^uint64(0)}
 
 func TestRulesOfTheLibraryNameTheirReason(t *testing.T) {
 	p, err := compiler{}.plan(reflect.TypeFor[sample]())
@@ -102,7 +102,7 @@ func TestRulesOfTheLibraryNameTheirReason(t *testing.T) {
 	good := sample{
 		Required: "x", ID: "usr_0123456789abcdef", Bounds: "abc", Positive: 1, Without: "x", Both: "x", Flag: true,
 	}
-	if v, _ := p.check(reflect.ValueOf(&good).Elem(), everywhere); v != nil {
+	if v, _ := p.Check(reflect.ValueOf(&good).Elem(), everywhere); v != nil {
 		t.Fatalf("%+v", v)
 	}
 	for _, c := range []struct {
@@ -115,7 +115,7 @@ func TestRulesOfTheLibraryNameTheirReason(t *testing.T) {
 	} {
 		s := good
 		c.change(&s)
-		v, _ := p.check(reflect.ValueOf(&s).Elem(), everywhere)
+		v, _ := p.Check(reflect.ValueOf(&s).Elem(), everywhere)
 		if v == nil || v.Field != c.field || v.Reason != c.reason {
 			t.Errorf("%+v: %+v, want %s %s", s, v, c.field, c.reason)
 		}

@@ -1,4 +1,4 @@
-package api
+package binding
 
 import (
 	"strconv"
@@ -20,8 +20,8 @@ type Integer struct {
 const reasonInteger = "must be an integer"
 
 const (
-	errInteger      = reason(reasonInteger)
-	errIntegerRange = reason("must be between -9007199254740991 and 9007199254740991")
+	errInteger      = Because(reasonInteger)
+	errIntegerRange = Because("must be between -9007199254740991 and 9007199254740991")
 )
 
 // ParseInteger reads a decimal integer without plus sign, leading zeros,
