@@ -35,34 +35,31 @@ dist: ## Build static programs and Debian packages for amd64 and arm64 into bin/
 	GOFLAGS='$(GIVEN_FLAGS)' $(GO) run -trimpath ./node/dist -version $(VERSION) -tags $(TAGS) -time $(SOURCE_DATE_EPOCH) -out bin/dist
 
 # The packages whose tests drive a browser.
-PAGES := /http/(console|aevion/pages|vaultspay|vaultspay/cards|virtuoz/staff|mypayverse)
+PAGES = $(shell grep -rl --include='*_test.go' '"coffer/http/page/pagetest"' * | $(IMPORT_PATHS))
 
 # One package more at a time than there are cores: tests wait for disks and timers.
 OVERLAP = -p $$(($$(getconf _NPROCESSORS_ONLN 2>/dev/null || echo 2) + 1))
 
 check: ## Test domains and API without the race detector: for the daily loop.
-	GOGC=400 $(GO) test -vet=off $(OVERLAP) ./fsm/... ./ledgerchain ./node/architecture $$($(GO) list ./http/... | grep -vE '$(PAGES)$$')
+	GOGC=400 $(GO) test -vet=off $(OVERLAP) ./fsm/... ./ledgerchain ./node/architecture $(filter-out $(PAGES),$(filter coffer/http%,$(PACKAGES)))
 
 # The program that tests start as a process, built once: without the race detector, with the switches of the tag rig.
 PROGRAM := $(CURDIR)/bin/test/coffer
 
-# Under the race detector these take five to ten times as long, and it has little to find:
-# domains and readers of the source start no goroutine, scripts and tests of files make one
-# call at a time, the others drive PROGRAM or a browser.
-# make test runs them without it, make race with it.
-SERIAL_PACKAGES := ^coffer(/fsm/.*|/node/(architecture|bench|dist|manual|release|rig|vet)|/http/openapi|$(PAGES))?$$
-PROGRAM_TESTS   := T3Kill StopStorm TheProgramRefusesForeignFiles
-API_TESTS       := API OpenAPI OpenAPIForPartners AnOutsiderCannotFollowAPayer BadEvidenceNeverReachesTheLog TheSizeOfABatch
-DAMAGE_TESTS    := T14.*Flipped.* EveryFlippedByte.* FlippedBytes NoByteOfAReceiptCanBeFlipped ACountThatLostABitIsNoticed \
-                   T5PowerLoss.* MismatchedFiles ALostLogWrite VerifyReadsWhatNoStartReads VerifyNamesWhatWasChanged VerifyLooksAtEveryInvariant
-LOG_TESTS       := NoFileThatWasWrittenIsRefused TheLogStaysContiguous DeletionsGoInChunksFromTheRightEnd AnAppendTakesOneSync.*
-TILE_TESTS      := AppendedTilesFollowFromTheRows ProofsOverTiles AStockVerifierReadsThreeLevelsOfTiles AScanOfManyStepsComparesTilesAndRoot
-UPGRADE_TESTS   := Legacy(Data|Backups|Entries|Follower|Upgrade).* MoreRowsThanOneCommitHoldsAllArrive
-SERIAL_TESTS    := ^Test($(subst $() ,|,$(UPGRADE_TESTS) $(PROGRAM_TESTS) $(API_TESTS) $(DAMAGE_TESTS) $(LOG_TESTS) $(TILE_TESTS)))$$
-# Their packages are looked up, so that no test falls between the two runs.
-SERIAL_HOMES     = $(shell grep -rlE --include='*_test.go' '^func $(SERIAL_TESTS:^%$$=%)\b' * | sed -E 's|^|coffer/|; s|/[^/]*$$||' | sort -u | grep -vE '$(SERIAL_PACKAGES)')
+# The race detector slows a test five to ten times, and finds nothing where one call is made at
+# a time or where another process does the work. Such a test says so in a line //coffer:norace
+# above its function, or above a package clause for all tests of the package.
+# make test runs them without the detector, make race with it.
+NORACE          = grep -rA1 --include='*_test.go' -x //coffer:norace *
+IMPORT_PATHS    = sed -E 's|^|coffer/|; s|/[^/]*$$||' | sort -u
+SERIAL_PACKAGES = $(shell $(NORACE) | sed -n 's/-package .*//p' | $(IMPORT_PATHS))
+SERIAL_NAMES    = $(shell $(NORACE) | sed -nE 's/.*-func (Test[A-Za-z0-9_]*).*/\1/p' | sort -u | paste -sd'|' -)
+# A name counts in every package that has it, so that no test falls between the two runs.
+SERIAL_HOMES    = $(filter-out $(SERIAL_PACKAGES),$(shell grep -rlE --include='*_test.go' '^func ($(SERIAL_NAMES))\b' * | $(IMPORT_PATHS)))
+# The longest tests come first.
+PACKAGES        = $(shell $(GO) list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' ./node/rig ./fsm/... ./...)
 # Garbage is collected as by a node (node/memory.go).
-TEST            := COFFER_TEST_PROGRAM=$(PROGRAM) GOGC=400 GORACE=atexit_sleep_ms=0 $(GO) test -count=1 -vet=off -timeout 30m
+TEST           := COFFER_TEST_PROGRAM=$(PROGRAM) GOGC=400 GORACE=atexit_sleep_ms=0 $(GO) test -count=1 -vet=off -timeout 30m
 
 program:
 	@command -v strace >/dev/null || echo "There is no strace: no node is killed at a chosen system call."
@@ -70,17 +67,17 @@ program:
 	GOGC=400 $(GO) build -tags $(TAGS),rig -ldflags=-w -o $(PROGRAM) .
 
 test: lint program ## Run all tests but the long ones of make faults; concurrent code with the race detector if there is a C compiler.
-	$(TEST) $(OVERLAP) $$($(GO) list ./node/rig ./fsm/... ./... | grep -E '$(SERIAL_PACKAGES)')
-	$(TEST) $(OVERLAP) -run '$(SERIAL_TESTS)' $(SERIAL_HOMES)
+	$(TEST) $(OVERLAP) $(filter $(SERIAL_PACKAGES),$(PACKAGES))
+	$(TEST) $(OVERLAP) -run '^($(SERIAL_NAMES))$$' $(SERIAL_HOMES)
 	@if $(GO) test -race -run '^$$' errors >/dev/null 2>&1; then race=-race; else \
 	  echo "The race detector needs a C compiler: the tests run without it."; fi; \
-	$(TEST) $$race -skip '$(SERIAL_TESTS)' $$($(GO) list ./... | grep -vE '$(SERIAL_PACKAGES)')
+	$(TEST) $$race -skip '^($(SERIAL_NAMES))$$' $(sort $(filter-out $(SERIAL_PACKAGES),$(PACKAGES)))
 
 race: program ## Run the tests of make test, all with the race detector.
 	$(TEST) -race ./...
 
 screenshots: ## Picture every page, wide and narrow, light and dark, into screenshots/. Needs Chromium.
-	SCREENSHOTS=$(CURDIR)/screenshots $(GO) test -count=1 $$($(GO) list ./http/... | grep -E '$(PAGES)$$')
+	SCREENSHOTS=$(CURDIR)/screenshots $(GO) test -count=1 $(PAGES)
 
 clients: ## Generate clients of the API with two public generators, and move money with them.
 	CLIENTS=1 $(GO) test ./http/contract -run GeneratedClients

@@ -1,3 +1,4 @@
+//coffer:norace
 package main
 
 import (
@@ -25,8 +26,8 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"coffer/http/mail/smtptest"
-	"coffer/http/secret"
 	"coffer/http/rail/stripe/double"
+	"coffer/http/secret"
 )
 
 var update = flag.Bool("update", false, "write what scripts compare into the scripts")

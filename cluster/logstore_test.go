@@ -100,6 +100,7 @@ func TestAppendsWithAHoleAreRefused(t *testing.T) {
 	must(t, logs.StoreLogs(testLogs(43, 2, 2, 0)))
 }
 
+//coffer:norace
 func TestDeletionsGoInChunksFromTheRightEnd(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
@@ -174,6 +175,8 @@ func TestDeletingFromTheMiddleIsRefused(t *testing.T) {
 }
 
 // TestTheLogStaysContiguous runs random appends and deletions against the file and a plain model.
+//
+//coffer:norace
 func TestTheLogStaysContiguous(t *testing.T) {
 	t.Parallel()
 	seed := rand.Uint64()

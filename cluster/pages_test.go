@@ -43,6 +43,7 @@ func pastOf(t *testing.T, random *rand.Rand, dir string, calls, largest int, loo
 	}
 }
 
+//coffer:norace
 func TestNoFileThatWasWrittenIsRefused(t *testing.T) {
 	t.Parallel()
 	files, calls := 2, 100
@@ -88,6 +89,8 @@ func TestAPageThatIsFullToItsLastByteIsAccepted(t *testing.T) {
 
 // TestT14EveryFlippedBitOfTheTreeIsNoticed flips bits that say where entries are, one at a time. What is accepted must
 // end with the entry that the log ends with, so that nothing that raft would replay is missing.
+//
+//coffer:norace
 func TestT14EveryFlippedBitOfTheTreeIsNoticed(t *testing.T) {
 	t.Parallel()
 	seed := rand.Uint64()

@@ -186,6 +186,8 @@ func (o *outage) cut(images int) {
 }
 
 // TestT5PowerLossOfTheLog cuts the power within appends, deletions and votes, with FAULTS 10,000 times.
+//
+//coffer:norace
 func TestT5PowerLossOfTheLog(t *testing.T) {
 	t.Parallel()
 	const calls = 40
@@ -208,6 +210,7 @@ func TestT5PowerLossOfTheLog(t *testing.T) {
 	}
 }
 
+//coffer:norace
 func TestAnAppendTakesOneSyncAndListsAllThatItWrote(t *testing.T) {
 	t.Parallel()
 	o := newOutage(t, 2, nil)

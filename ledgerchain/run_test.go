@@ -76,6 +76,8 @@ func TestRunAcceptsAGoodChain(t *testing.T) {
 
 // TestEveryFlippedByteIsFound changes each byte of each row, with and without the salt, and expects the row to be named.
 // The values of links are not hashed: a changed one is found here only if it points beyond its row.
+//
+//coffer:norace
 func TestEveryFlippedByteIsFound(t *testing.T) {
 	salt := mustSalt(t, vectorSecret)
 	state, rows := testChain(t, salt, 7)

@@ -48,6 +48,8 @@ func newestMeta(file fileImage) int {
 }
 
 // TestT14FlippedBits flips bits of both databases and starts the node.
+//
+//coffer:norace
 func TestT14FlippedBits(t *testing.T) {
 	t.Parallel()
 	s := crashedDirOf(t, 0)
@@ -73,6 +75,8 @@ func TestT14FlippedBits(t *testing.T) {
 
 // TestT14VerifyFlippedBits flips bits of both databases, one at a time, and
 // verifies.
+//
+//coffer:norace
 func TestT14VerifyFlippedBits(t *testing.T) {
 	t.Parallel()
 	s := crashedDirOf(t, 0)
@@ -146,6 +150,8 @@ func TestT14Truncated(t *testing.T) {
 // TestALostLogWrite damages the newest root of raft.db. The file then looks like
 // one whose last write never finished: that is said, the last write is gone, and
 // nothing but that.
+//
+//coffer:norace
 func TestALostLogWrite(t *testing.T) {
 	t.Parallel()
 	s := crashedDirOf(t, 0)

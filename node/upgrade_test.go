@@ -148,6 +148,7 @@ func (l *legacyNode) checkState(t *testing.T, h *hosted) {
 	}
 }
 
+//coffer:norace
 func TestLegacyDataIsUpgraded(t *testing.T) {
 	for _, name := range []string{"dev", "serve"} {
 		t.Run(name, func(t *testing.T) {
@@ -183,6 +184,7 @@ func identityIn(t *testing.T, dir string) datadir.Identity {
 	return id
 }
 
+//coffer:norace
 func TestLegacyBackupsAreRestored(t *testing.T) {
 	t.Run("dev", func(t *testing.T) {
 		l, old, dir := readLegacyNode(t, "dev"), legacyDir(t, "dev"), filepath.Join(t.TempDir(), "restored")
@@ -216,6 +218,7 @@ func TestLegacyBackupsAreRestored(t *testing.T) {
 	})
 }
 
+//coffer:norace
 func TestLegacyEntriesAreProvedAndShown(t *testing.T) {
 	l, dir := readLegacyNode(t, "dev"), legacyDir(t, "dev")
 	_, err := l.upgrade(t, dir)
@@ -278,6 +281,7 @@ func reportText(t *testing.T, report *audit.Report) string {
 	return text.String()
 }
 
+//coffer:norace
 func TestLegacyFollowerBecomesTheOnlyVoter(t *testing.T) {
 	l, dir := readLegacyNode(t, "dev"), legacyDir(t, "follower")
 	said, err := l.upgrade(t, dir)
@@ -302,6 +306,7 @@ func TestLegacyFollowerBecomesTheOnlyVoter(t *testing.T) {
 	mustVerify(t, dir)
 }
 
+//coffer:norace
 func TestLegacyUpgradeSurvivesAKillAtEveryStep(t *testing.T) {
 	l, dir := readLegacyNode(t, "dev"), legacyDir(t, "dev")
 	old := treeOf(t, dir)
@@ -352,6 +357,7 @@ func TestLegacyUpgradeSurvivesAKillAtEveryStep(t *testing.T) {
 	}
 }
 
+//coffer:norace
 func TestLegacyDataIsCalledTooOld(t *testing.T) {
 	for _, name := range []string{"serve", "tail"} {
 		dir := legacyDir(t, name)
@@ -377,6 +383,7 @@ func TestLegacyDataIsCalledTooOld(t *testing.T) {
 	}
 }
 
+//coffer:norace
 func TestLegacyUpgradeRefusesAndKeepsTheOldFiles(t *testing.T) {
 	flip := func(name, text string) func(*legacyNode, dirImage, *offline.UpgradeFlags) {
 		return func(_ *legacyNode, files dirImage, _ *offline.UpgradeFlags) {

@@ -142,6 +142,8 @@ func verifyDir(t testing.TB, dir string) (code int, report offline.VerifyReport)
 
 // TestVerifyNamesWhatWasChanged changes rows of a good directory behind the back
 // of all checksums. Verify must see each change, and say which kind it is.
+//
+//coffer:norace
 func TestVerifyNamesWhatWasChanged(t *testing.T) {
 	t.Parallel()
 	image, wallet := grown(t)
@@ -176,6 +178,8 @@ func TestVerifyNamesWhatWasChanged(t *testing.T) {
 }
 
 // TestVerifyLooksAtEveryInvariant counts what the check of invariants does.
+//
+//coffer:norace
 func TestVerifyLooksAtEveryInvariant(t *testing.T) {
 	t.Parallel()
 	image, _ := grown(t)

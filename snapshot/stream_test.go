@@ -100,6 +100,7 @@ func TestEveryCutIsRefused(t *testing.T) {
 	}
 }
 
+//coffer:norace
 func TestEveryFlippedByteIsRefused(t *testing.T) {
 	_, stream, _ := sample(t, 3)
 	random := rand.New(rand.NewPCG(7, 7))

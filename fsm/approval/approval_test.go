@@ -1,3 +1,4 @@
+//coffer:norace
 package approval_test
 
 import (

@@ -1,3 +1,4 @@
+//coffer:norace
 package custody_test
 
 import (

@@ -1,3 +1,4 @@
+//coffer:norace
 package file_test
 
 import (

@@ -1,3 +1,4 @@
+//coffer:norace
 package identity_test
 
 import (

@@ -1,3 +1,4 @@
+//coffer:norace
 package ledger_test
 
 import (

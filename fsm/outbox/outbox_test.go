@@ -1,3 +1,4 @@
+//coffer:norace
 package outbox_test
 
 import (

@@ -1,3 +1,4 @@
+//coffer:norace
 package payment_test
 
 import (

@@ -1,4 +1,6 @@
 // Package architecture tests the source itself: who imports whom, what may skip, what is documented.
+//
+//coffer:norace
 package architecture
 
 import (

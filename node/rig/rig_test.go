@@ -1,5 +1,6 @@
 //go:build linux
 
+//coffer:norace
 package rig
 
 import (

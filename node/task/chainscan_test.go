@@ -62,6 +62,7 @@ func flipLastHash(b *bank.Bank, bucket string) {
 	})
 }
 
+//coffer:norace
 func TestAScanOfManyStepsComparesTilesAndRoot(t *testing.T) {
 	const size = stepEntries + ledgerchain.TileWidth + 3
 	b := chainOf(t, size)

@@ -36,6 +36,7 @@ func stockTree(dir fs.FS) (tlog.Tree, tlog.HashReader) {
 	return tree, tlog.TileHashReader(tree, stockTiles{dir})
 }
 
+//coffer:norace
 func TestAStockVerifierReadsThreeLevelsOfTiles(t *testing.T) {
 	h := newHistory(0)
 	for range 1<<16 + 300 {

@@ -42,6 +42,7 @@ func TestReceipts(t *testing.T) {
 	}
 }
 
+//coffer:norace
 func TestNoByteOfAReceiptCanBeFlipped(t *testing.T) {
 	text := newHistory(5).receipt(2).Append(nil)
 	file := must(os.OpenFile(fileWith(t, text), os.O_WRONLY, 0))

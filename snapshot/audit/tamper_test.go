@@ -23,6 +23,7 @@ func codeOfFlip(path string, offset int) int {
 	return ExitDamaged // a length, or a file of the manifest
 }
 
+//coffer:norace
 func TestEveryFlippedByteHasItsExitCode(t *testing.T) {
 	files := newHistory(3).files()
 	for path, file := range files {

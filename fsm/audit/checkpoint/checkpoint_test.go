@@ -1,3 +1,4 @@
+//coffer:norace
 package checkpoint_test
 
 import (

@@ -1,3 +1,4 @@
+//coffer:norace
 package clearing_test
 
 import (

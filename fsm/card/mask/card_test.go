@@ -1,3 +1,4 @@
+//coffer:norace
 package mask_test
 
 import (

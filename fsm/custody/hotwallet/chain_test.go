@@ -1,3 +1,4 @@
+//coffer:norace
 package hotwallet_test
 
 import (

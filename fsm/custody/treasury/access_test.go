@@ -1,3 +1,4 @@
+//coffer:norace
 package treasury_test
 
 import (

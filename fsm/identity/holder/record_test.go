@@ -1,3 +1,4 @@
+//coffer:norace
 package holder_test
 
 import (

@@ -1,3 +1,4 @@
+//coffer:norace
 package kyc_test
 
 import (

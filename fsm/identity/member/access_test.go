@@ -1,3 +1,4 @@
+//coffer:norace
 package member_test
 
 import (

@@ -1,3 +1,4 @@
+//coffer:norace
 package rbac_test
 
 import (

@@ -1,3 +1,4 @@
+//coffer:norace
 package history_test
 
 import (

@@ -1,3 +1,4 @@
+//coffer:norace
 package compliance_test
 
 import (

@@ -1,3 +1,4 @@
+//coffer:norace
 package content_test
 
 import (

@@ -1,3 +1,4 @@
+//coffer:norace
 package governance_test
 
 import (

@@ -1,3 +1,4 @@
+//coffer:norace
 package ticket_test
 
 import (

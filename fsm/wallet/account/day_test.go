@@ -1,3 +1,4 @@
+//coffer:norace
 package account_test
 
 import (

@@ -1,3 +1,4 @@
+//coffer:norace
 package cards_test
 
 import (

@@ -1,3 +1,4 @@
+//coffer:norace
 package staff_test
 
 import (
