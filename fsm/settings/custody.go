@@ -23,6 +23,13 @@ var (
 	MyPayVerseWait     = duration("MYPAYVERSE_SYNC_WAIT", "10s", "how long the response to a payout waits for the blockchain")
 	MyPayVerseRequests = integer("MYPAYVERSE_RATE_LIMIT_PER_MIN", 60, 0, maxCount, "requests per minute for each client; 0 is no limit, for API keys too")
 
+	// MyPayVerseMFA and MyPayVerseIndependent close holes of release b52b99c. An upgraded ledger
+	// keeps them off, with an alarm, until its operator switches them on.
+	MyPayVerseMFA = DefaultForNewLedgers(2, "0", "1", Since(2, boolean("MYPAYVERSE_REQUIRE_MFA", false, false,
+		"administrators, and those who manage or approve for a customer, need a login with a second factor")))
+	MyPayVerseIndependent = DefaultForNewLedgers(2, "0", "1", Since(2, boolean("MYPAYVERSE_INDEPENDENT_APPROVAL", false, false,
+		"nobody approves for an account that they have let in, or that has let them in")))
+
 	ChainConfirmations = pairList("COFFER_CHAIN_CONFIRMATIONS", "", "confirmations after which a transaction is final, by chain id, such as 56:20; other blockchains keep their defaults", byChain)
 	ChainPoll          = duration("COFFER_CHAIN_POLL", "3s", "how often a blockchain is polled")
 	ChainStuckAfter    = duration("COFFER_CHAIN_STUCK_AFTER", "90s", "time after which a transaction that is not mined gets higher fees")

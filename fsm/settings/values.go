@@ -38,6 +38,12 @@ var FourEyes = boolean("AEVION_FOUR_EYES", false, true, "dual control for admini
 // DualControl lets no operator do alone what could put money or its guards in one hand.
 var DualControl = boolean("COFFER_DUAL_CONTROL", false, false, "dual control for operators: a second one must approve their dangerous commands")
 
+// StrictRequests refuses what would otherwise be ignored in a request that moves money.
+var StrictRequests = Since(2, boolean("COFFER_STRICT_REQUESTS", false, false, "a request that moves money is refused if it has an unknown member; otherwise the header Coffer-Ignored names the member"))
+
+// RequirePayeeName refuses a payout to a bank account while no name of its payee is known.
+var RequirePayeeName = Since(2, boolean("COFFER_REQUIRE_PAYEE_NAME", false, false, "a payout to a bank account needs the name of its payee; otherwise one without a name goes out as NOTPROVIDED"))
+
 // Surfaces switches APIs off that could answer.
 var Surfaces = wordList("COFFER_SURFACES", "", "APIs that are served; empty means all whose secrets are set")
 
@@ -185,6 +191,8 @@ var dangers = []struct {
 	{WithdrawalFees.Setting, "every withdrawal pays them"},
 	{TravelRuleUSD.Setting, "below it nobody asks who is paid"},
 	{MyPayVerseAdmins.Setting, "it names who decides on the money of all customers"},
+	{MyPayVerseMFA.Setting, "a stolen password would be enough to empty a hot wallet"},
+	{MyPayVerseIndependent.Setting, "one person with two accounts would approve his own payouts"},
 	{ChainConfirmations.Setting, "deposits would count that the chain can still take back"},
 	{ChainMaxGas.Setting, "it bounds what a lying node can burn"},
 	{TransferFee.Setting, "every customer pays it"},

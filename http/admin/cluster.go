@@ -9,6 +9,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/approval"
+	"coffer/fsm/modules"
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/store"
@@ -202,7 +203,7 @@ type Alarms struct {
 func (a *area) alarms(c *api.Call, _ api.Empty) (out Alarms, err error) {
 	out.Alarms = []Alarm{}
 	err = c.Read(func(v *store.View) error {
-		for _, alarm := range fsm.Alarms(v) {
+		for _, alarm := range modules.Alarms(v) {
 			out.Alarms = append(out.Alarms, Alarm{alarm.Kind, alarm.Node, alarm.Reason, api.Time(alarm.Raised)})
 		}
 		return nil

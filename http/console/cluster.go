@@ -10,6 +10,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
+	"coffer/fsm/modules"
 	"coffer/http/api"
 )
 
@@ -22,7 +23,7 @@ func (c *Console) clusterPages() []Page {
 // serveCluster answers: would payments survive a failure now?
 func (c *Console) serveCluster(v *Visit) (api.Responder, error) {
 	var alarms []fsm.Alarm
-	if err := v.Read(func() error { alarms = fsm.Alarms(v.View); return nil }); err != nil {
+	if err := v.Read(func() error { alarms = modules.Alarms(v.View); return nil }); err != nil {
 		return nil, err
 	}
 	h, jobs := c.Node.Health(), c.Node.Jobs()

@@ -6,6 +6,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/approval"
 	"coffer/fsm/identity"
+	"coffer/fsm/modules"
 	"coffer/store"
 )
 
@@ -14,7 +15,7 @@ func alarmQueue() Queue {
 		Roles: []string{identity.OnCall},
 		Rows: func(v *Visit) iter.Seq2[store.Cursor, fsm.Alarm] {
 			return func(yield func(store.Cursor, fsm.Alarm) bool) {
-				for _, a := range fsm.Alarms(v.View) {
+				for _, a := range modules.Alarms(v.View) {
 					if !yield(nil, a) {
 						return
 					}

@@ -13,6 +13,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/fsm/modules"
 	"coffer/fsm/payment"
 	"coffer/fsm/settings"
 	"coffer/store"
@@ -72,7 +73,7 @@ func Alerts(client *http.Client, heard <-chan string, logger *slog.Logger) Task 
 
 // causes are what a state shows of things that need a person. None says an amount.
 func causes(v *store.View) (list []string) {
-	for _, a := range fsm.Alarms(v) {
+	for _, a := range modules.Alarms(v) {
 		list = append(list, fmt.Sprintf("alarm %s about %s: %s", a.Kind, a.Node, a.Reason))
 	}
 	if scan, scanned := ledger.LatestScan(v); scanned && !scan.OK {

@@ -1,0 +1,21 @@
+package modules
+
+import (
+	"coffer/fsm"
+	"coffer/store"
+)
+
+// standing lists the functions that find alarms in the state itself, such as a guard that is
+// switched off. Such an alarm is not stored and has no time. It stops no write, cannot be
+// disarmed, and ends with its cause.
+var standing = []func(store.Reader) []fsm.Alarm{}
+
+// Alarms returns all that an operator has to look at: the alarms that were raised, then the
+// standing ones.
+func Alarms(r store.Reader) []fsm.Alarm {
+	all := fsm.Alarms(r)
+	for _, find := range standing {
+		all = append(all, find(r)...)
+	}
+	return all
+}
