@@ -6,6 +6,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/money/asset"
 	"coffer/store"
 )
@@ -95,7 +96,7 @@ func hashOf(txID string) store.Text {
 // minor is the amount of a member in the minor units of its currency.
 func minor(n Native, field, currency string, rounding ledger.Rounding) (ledger.Amount, error) {
 	a, _ := asset.Find(currency)
-	amount, fits := n.Ledger(a.ChainDecimals(), ledger.Decimals(currency), rounding)
+	amount, fits := n.Ledger(a.ChainDecimals(), money.Decimals(currency), rounding)
 	if !fits || !n.Valid() {
 		return 0, ErrAmount.With(fsm.Text("field", field), fsm.Text("reason", "is more than the books can hold"))
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 )
 
 // Native is an exact amount in the smallest unit of a coin or token: decimal digits without
@@ -13,7 +14,7 @@ import (
 type Native string
 
 // TokenDecimals is how many decimals of a hot wallet's token the ledger keeps.
-const TokenDecimals = 6
+const TokenDecimals = money.TokenDecimals
 
 // What chains count in: 256 bits.
 const (

@@ -7,6 +7,7 @@ import (
 	"coffer/fsm/custody/address"
 	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/money/asset"
 	"coffer/fsm/settings"
 	"coffer/fsm/wallet/funds"
@@ -72,7 +73,7 @@ func (w *Withdrawal) awaitSignatures(ctx *fsm.Context) {
 func feeOf(r store.Reader, currency string) ledger.Amount {
 	for _, f := range settings.WithdrawalFees.Of(r) {
 		if f.Currency == currency {
-			return ledger.Amount(f.Billionths / tenTo(settings.FigureDecimals-ledger.Decimals(currency)).Int64())
+			return ledger.Amount(f.Billionths / tenTo(settings.FigureDecimals-money.Decimals(currency)).Int64())
 		}
 	}
 	return 0

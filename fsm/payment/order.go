@@ -4,6 +4,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/payment/settlement"
 	"coffer/fsm/wallet"
 	"coffer/store"
@@ -25,6 +26,17 @@ type BankAccount struct {
 	Purpose        string `json:"purpose,omitempty"`
 	Country        string `json:"country,omitempty"`
 	Note           string `json:"note,omitempty"` // for the owner to read
+}
+
+// Electronic returns the account with its IBAN and BIC as banks read them. A bank code that is a
+// BIC becomes the BIC. What cannot be read stays as it is.
+func (a BankAccount) Electronic() BankAccount {
+	a.Number, _, _ = money.ReadAccount(a.Number)
+	if _, isBIC := money.ReadBIC(a.BankCode); isBIC && a.BIC == "" {
+		a.BIC, a.BankCode = a.BankCode, ""
+	}
+	a.BIC, _ = money.ReadBIC(a.BIC)
+	return a
 }
 
 // Order is the input of OrderPayout. Outgoing explains its members.

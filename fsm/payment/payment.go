@@ -97,6 +97,8 @@ type Outgoing struct {
 	Bounced bool   `cbor:"10,keyasint,omitempty"`
 	Record  uint64 `cbor:"11,keyasint,omitempty"` // see Carried
 	Claims  int64  `cbor:"12,keyasint,omitempty"` // see Withhold
+	// Name comes before Payee. It is from the request or the approval, and encrypted. See Names.
+	Name string `cbor:"20,keyasint,omitempty" since:"2"`
 }
 
 // Incoming is what only money in has.

@@ -22,9 +22,10 @@ var (
 
 // Payout is the input of RequestPayout.
 type Payout struct {
-	Transfer    wallet.Transfer `cbor:"1,keyasint"` // out of a wallet, to nobody here
-	Method      string          `cbor:"2,keyasint"` // as Payment has it
-	Destination string          `cbor:"3,keyasint"` // likewise
+	Transfer    wallet.Transfer `cbor:"1,keyasint"`                     // out of a wallet, to nobody here
+	Method      string          `cbor:"2,keyasint"`                     // as Payment has it
+	Destination string          `cbor:"3,keyasint"`                     // likewise
+	Payee       string          `cbor:"4,keyasint,omitempty" since:"2"` // the name that the request gives, encrypted
 }
 
 // PaidOut is a payout with the movement that has taken its money.
@@ -73,16 +74,16 @@ func (p Payment) hold(ctx *fsm.Context, c Payout) (PaidOut, error) {
 	}
 	p.Owner, p.Wallet, p.Currency, p.Amount, p.Fee = store.ID(ctx.Actor.ID), c.Transfer.From, done.Currency, done.Amount, done.Fee
 	p.Method, p.Destination, p.Memo, p.Transaction, p.CreatedAt = c.Method, c.Destination, c.Transfer.Memo, done.Out, ctx.Now
-	p.Out.Payee = nameOf(ctx, p.Tenant, p.Owner)
+	p.Out.Payee, p.Out.Name = nameOf(ctx, p.Tenant, p.Owner), c.Payee
 	p.save(ctx)
 	return PaidOut{Payment: p, Moved: done}, nil
 }
 
 // nameOf is how a user is called at their bank: as they said for KYC, or for the
 // account.
-func nameOf(ctx *fsm.Context, tenant string, user store.ID) string {
-	u, _ := identity.Get(ctx, tenant, user)
-	return cmp.Or(kyc.Of(ctx, tenant, user).FullName, u.Name)
+func nameOf(r store.Reader, tenant string, user store.ID) string {
+	u, _ := identity.Get(r, tenant, user)
+	return cmp.Or(kyc.Of(r, tenant, user).FullName, u.Name)
 }
 
 // reviewing is a payout among those of its tenant, by how far it has come.

@@ -16,6 +16,8 @@ type Review struct {
 	ID       store.ID `cbor:"1,keyasint"`
 	External string   `cbor:"2,keyasint,omitempty"` // the bank's id of it, once it is paid
 	Reason   string   `cbor:"3,keyasint,omitempty"` // of a rejection, encrypted
+	// Payee is the name that an approver gives, encrypted under the owner's key.
+	Payee string `cbor:"4,keyasint,omitempty" since:"2"`
 }
 
 var reviewRejections = fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNoPayout, ErrPayoutState}
@@ -32,6 +34,7 @@ func approvePayout(ctx *fsm.Context, c Review) (Payment, error) {
 		return Payment{}, wallet.ErrInactive
 	}
 	p.Status, p.ApprovedAt, p.DecidedBy = Approved, ctx.Now, store.ID(ctx.Actor.ID)
+	p.Out.Name = p.NameOnApproval(ctx, c.Payee)
 	p.save(ctx)
 	identity.Audit(ctx, identity.MoneyTrail, p.Owner, "payout_approved", fsm.Text(payoutID, string(p.ID)))
 	p.notify(ctx, "payout_approved")

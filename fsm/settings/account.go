@@ -2,9 +2,11 @@ package settings
 
 import (
 	"errors"
+	"fmt"
 	"regexp"
 	"strings"
 
+	"coffer/fsm/money"
 	"coffer/store"
 )
 
@@ -31,7 +33,7 @@ var accountNumber = regexp.MustCompile(`^[0-9]{4,34}$`)
 
 // accountOf declares an account, which may be none.
 func accountOf(name, doc string, plain bool) BankOf {
-	return BankOf{declare(Setting{Name: name, Doc: doc, check: func(text string) error { return checkAccount(text, plain) }})}
+	return BankOf{declare(Setting{Name: name, Doc: doc, account: true, check: func(text string) error { return checkAccount(text, plain) }})}
 }
 
 func checkAccount(text string, plain bool) error {
@@ -42,7 +44,7 @@ func checkAccount(text string, plain bool) error {
 	if len(parts) != 3 || parts[0] == "" {
 		return errors.New("is not name;IBAN;BIC")
 	}
-	if !IsIBAN(parts[1]) && !(plain && accountNumber.MatchString(parts[1])) {
+	if !money.CheckDigitsFit(parts[1]) && !(plain && accountNumber.MatchString(parts[1])) {
 		return errors.New("has an IBAN whose check digits are wrong")
 	}
 	if length := len(parts[2]); length != 8 && length != 11 {
@@ -51,22 +53,26 @@ func checkAccount(text string, plain bool) error {
 	return printable(text)
 }
 
-// IsIBAN checks the form and the check digits (ISO 13616): what a typing error turns
-// into another account would get everybody's money.
-func IsIBAN(text string) bool {
-	if len(text) < 15 || len(text) > 34 {
-		return false
+// readAccount returns the value of an account with its number and BIC in their electronic form,
+// as far as they can be read. The error says what is wrong with the number.
+func readAccount(text string) (string, error) {
+	parts := strings.Split(text, ";")
+	if len(parts) != 3 {
+		return text, nil // Check says what is wrong with it
 	}
-	rest := 0
-	for _, letter := range text[4:] + text[:4] {
-		switch {
-		case letter >= '0' && letter <= '9':
-			rest = (rest*10 + int(letter-'0')) % 97
-		case letter >= 'A' && letter <= 'Z':
-			rest = (rest*100 + int(letter-'A') + 10) % 97
-		default:
-			return false
-		}
+	number, _, err := money.ReadAccount(strings.TrimSpace(parts[1]))
+	if err != nil {
+		err = fmt.Errorf("names a number that %w", err)
 	}
-	return rest == 1
+	bic, _ := money.ReadBIC(parts[2]) // a national code will do for files in CSV
+	return parts[0] + ";" + number + ";" + bic, err
+}
+
+// CheckNew refuses what an operator may not set any more. Check still takes such a value, so that
+// one in the state or in the environment stops no node.
+func (s *Setting) CheckNew(text string) (err error) {
+	if s.account {
+		_, err = readAccount(text)
+	}
+	return err
 }

@@ -23,3 +23,14 @@ func TestABankAccountIsWhole(t *testing.T) {
 		}
 	}
 }
+
+func TestAnIBANOfTheWrongLengthIsKeptButNotSetAnew(t *testing.T) {
+	const stored = "Example Ltd;AE2200300000000000000042;cobadeff"
+	text, err := settings.BankAccount.Canonical(stored, nil)
+	if err != nil || settings.BankAccount.Check(stored) != nil || settings.BankAccount.Check(text) != nil {
+		t.Errorf("it would stop a node: %q, %v", text, err)
+	}
+	if settings.BankAccount.CheckNew(text) == nil {
+		t.Error("an operator can set it")
+	}
+}

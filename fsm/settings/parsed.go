@@ -50,6 +50,16 @@ func (s Parsed[T]) Of(r store.Reader) T {
 	return value
 }
 
+// After returns the value that would be in force after some changes. A change that the command
+// would refuse does not count.
+func (s Parsed[T]) After(r store.Reader, changes []Change) T {
+	value, err := s.parse(s.TextAfter(r, changes))
+	if err != nil {
+		return s.Of(r)
+	}
+	return value
+}
+
 // fromJSON reads a value without unknown members. An empty text is the zero value.
 func fromJSON[T any](text string) (value T, err error) {
 	if text == "" {

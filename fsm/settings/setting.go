@@ -20,6 +20,7 @@ type Setting struct {
 	production  string
 	check       func(text string) error
 	addresses   bool // its items begin with an e-mail address
+	account     bool // it names a bank account
 
 	since    uint32         // version that adds it; 0 for all
 	defaults []laterDefault // oldest first
@@ -53,8 +54,12 @@ const maxText = 4096
 func (s *Setting) Personal() bool { return s.addresses }
 
 // Canonical returns a value with its e-mail addresses in the form that fold gives
-// them: at the door, before a value enters the log, that of users in state.
+// them: at the door, before a value enters the log, that of users in state. A bank account
+// gets its IBAN and BIC in their electronic form.
 func (s *Setting) Canonical(text string, fold func(address string) (string, bool)) (string, error) {
+	if s.account {
+		text, _ = readAccount(text) // the error is for CheckNew
+	}
 	if !s.addresses {
 		return text, nil
 	}

@@ -1,6 +1,8 @@
 package settings
 
 import (
+	"slices"
+
 	"coffer/fsm"
 	"coffer/store"
 )
@@ -117,6 +119,20 @@ func guarded(r store.Reader, s *Setting) bool {
 func (c Change) differs(r store.Reader) bool {
 	before, set := values.Get(r, store.ID(c.Name))
 	return c.Reset && set || !c.Reset && (!set || before.Text != c.Text)
+}
+
+// TextAfter returns the value as text that would be in force after some changes.
+func (s *Setting) TextAfter(r store.Reader, changes []Change) string {
+	for _, c := range slices.Backward(changes) {
+		switch {
+		case c.Name != s.Name:
+		case c.Reset:
+			return s.DefaultIn(r, Mode.Of(r))
+		default:
+			return c.Text
+		}
+	}
+	return s.Text(r)
 }
 
 // apply changes one value.

@@ -66,7 +66,7 @@ var (
 	KYCThreshold    = integer("QPAYNET_KYC_THRESHOLD", 1_000_000, 0, maxCount, "whole KZT a user may send in a month before KYC")
 	VerifiedFactor  = integer("QPAYNET_VERIFIED_FACTOR", 1000, 1, 1_000_000, "factor by which KYC raises the limits of deposits and transfers")
 	CapRates        = pairList("QPAYNET_CAP_RATES", "USD:500", "value of one minor unit of each currency in tiyin (1/100 KZT), used for limits only", positive)
-	Currencies      = wordList("QPAYNET_CURRENCIES", "KZT,USD", "currencies of wallets")
+	Currencies      = wordList("QPAYNET_CURRENCIES", "KZT,USD", "currencies of wallets; each but KZT needs a rate in QPAYNET_CAP_RATES first")
 	AutoVerify      = boolean("QPAYNET_KYC_AUTO_VERIFY", false, false, "KYC is verified on submission")
 	BankAccount     = accountOf("QPAYNET_BANK_ACCOUNT", "name;IBAN;BIC of the bank account for deposits and payouts; empty means no bank", onlyIBAN)
 	StubDeposit     = boolean("QPAYNET_STUB_DEPOSIT", true, false, "deposits without a payment provider")

@@ -3,6 +3,7 @@
 package admin
 
 import (
+	"cmp"
 	"context"
 	"log/slog"
 	"maps"
@@ -12,6 +13,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/audit/checkpoint"
 	"coffer/fsm/identity"
+	"coffer/fsm/modules"
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/personal"
@@ -177,7 +179,7 @@ func (a *area) hidden(ctx context.Context, wanted Change) (settings.Change, erro
 		return settings.Change{Name: wanted.Name, Reset: wanted.Value == nil}, nil // the command refuses unknown names
 	}
 	text, err := a.Canonical(s, *wanted.Value)
-	if err != nil {
+	if err = cmp.Or(err, s.CheckNew(text)); err != nil {
 		return settings.Change{}, settings.ErrInvalid.With(fsm.Text("name", wanted.Name), fsm.Text("reason", err.Error()))
 	}
 	return a.Hide(ctx, a.Personal, settings.Change{Name: s.Name, Text: text})
@@ -191,6 +193,9 @@ func (a *area) update(c *api.Call, in Update) (Updated, error) {
 			return Updated{}, err
 		}
 		command.Changes = append(command.Changes, change)
+	}
+	if err := c.Read(func(v *store.View) error { return modules.CheckRates(v, command.Changes) }); err != nil {
+		return Updated{}, err
 	}
 	done, err := settings.UpdateSettings.Submit(c, a.Proposer, command)
 	return Updated{Changed: done.Count}, err

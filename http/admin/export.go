@@ -71,7 +71,7 @@ func (a *area) writeFile(v *store.View, format string, b payment.Batch, payouts 
 		if p.Rail != payment.Bank {
 			continue
 		}
-		batch.Payouts = append(batch.Payouts, bankfile.Payout{ID: string(p.ID), Amount: p.Amount, Currency: p.Currency, Method: p.Method, To: payeeOf(people, &p)})
+		batch.Payouts = append(batch.Payouts, bankfile.Payout{ID: string(p.ID), Amount: p.Amount, Currency: p.Currency, Method: p.Method, To: payeeOf(v, people, &p)})
 		if len(batch.Payouts) == payment.MaxBatch {
 			break
 		}
@@ -84,9 +84,9 @@ func (a *area) writeFile(v *store.View, format string, b payment.Batch, payouts 
 }
 
 // payeeOf is empty once the owner's key is destroyed.
-func payeeOf(people *personal.Reader, p *payment.Payment) payment.BankAccount {
+func payeeOf(v *store.View, people *personal.Reader, p *payment.Payment) payment.BankAccount {
 	if p.Method == payment.ToAccount {
 		return personal.Value[payment.BankAccount](people, p.Destination)
 	}
-	return payment.BankAccount{Number: people.Text(p.Destination), Owner: people.Text(p.Out.Payee)}
+	return payment.BankAccount{Number: people.Text(p.Destination), Owner: payment.Names{State: v, Open: people.Text}.Payee(p)}
 }

@@ -190,6 +190,9 @@ type Field struct {
 	Suffix   string   `json:",omitzero"` // is sent behind the text, such as the time of a date
 	Optional bool     `json:",omitzero"`
 	Wrong    string   `json:"-"` // why the value was refused
+
+	CurrencyIn string `json:",omitzero"` // names the field in which the Currency of this one is chosen
+	Decimal    bool   `json:",omitzero"` // an amount is sent as a text such as "12.50", not in minor units
 }
 
 // Choice is one value that a field may have.

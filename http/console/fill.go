@@ -1,11 +1,12 @@
 package console
 
 import (
+	"cmp"
 	"maps"
 	"net/url"
 	"strings"
 
-	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/http/api"
 )
 
@@ -16,28 +17,36 @@ func (a *act) fill(form url.Values) (r Request, err error) {
 	maps.Copy(r.Body, a.Request.Body)
 	for i := range a.Fields {
 		f := &a.Fields[i]
-		if f.Value = form.Get(f.Name); f.Value == "" && (f.Optional || f.Currency == "") {
+		if f.Value = form.Get(f.Name); f.Value == "" && (f.Optional || !f.IsAmount()) {
 			continue // not an amount: without one, the API may take all
 		}
-		value, ok := f.member()
-		if setMember(r.Body, f.Name, value); !ok {
-			err = api.Invalid(f.Name, "must be an amount such as 1250.50")
+		value, wrong := f.member(form)
+		if setMember(r.Body, f.Name, value); wrong != nil {
+			err = api.Invalid(f.Name, wrong.Error())
 		}
 	}
 	return r, err
 }
 
+// IsAmount tells that money is typed into the field.
+func (f Field) IsAmount() bool { return f.Currency != "" || f.CurrencyIn != "" }
+
 // member is the value as the API takes it. Only an amount can be wrong.
-func (f *Field) member() (value any, ok bool) {
+func (f *Field) member(form url.Values) (value any, err error) {
 	switch {
-	case f.Currency != "":
-		return ledger.ParseDecimal(strings.TrimSpace(f.Value), ledger.Decimals(f.Currency))
+	case f.IsAmount():
+		currency := cmp.Or(f.Currency, form.Get(f.CurrencyIn))
+		units, err := money.ReadAmount(f.Value, currency)
+		if f.Decimal {
+			return money.Format(units, currency), err
+		}
+		return units, err
 	case f.Flag:
-		return f.Value == "true", true
+		return f.Value == "true", nil
 	case f.List:
-		return strings.Fields(strings.ReplaceAll(f.Value, ",", " ")), true
+		return strings.Fields(strings.ReplaceAll(f.Value, ",", " ")), nil
 	}
-	return strings.ReplaceAll(f.Value, "\r\n", "\n") + f.Suffix, true
+	return strings.ReplaceAll(f.Value, "\r\n", "\n") + f.Suffix, nil
 }
 
 // setMember takes "a.b" for the member b of the object a.

@@ -10,7 +10,7 @@ import (
 	"unicode/utf8"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/store"
 )
 
@@ -106,7 +106,7 @@ func Change[U ~int64](units U, currency string) HTML {
 }
 
 func major(units any, currency string) string {
-	return decimal(fmt.Sprintf("%d", units), ledger.Decimals(currency))
+	return decimal(fmt.Sprintf("%d", units), money.Decimals(currency))
 }
 
 // decimal sets point, commas and a real minus sign into the digits of an integer.

@@ -14,7 +14,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/node"
 )
 
@@ -49,7 +49,7 @@ func (m *market) funded() string {
 func (m *market) cents() (both [2]int64) {
 	for i, name := range []string{"ann", "bob"} {
 		has := must[struct{ Items []struct{ Available string } }](m.t, m.client, "GET", "/api/v1/wallet/balances", m.tokens[name], "")
-		both[i], _ = ledger.ParseDecimal(has.Items[0].Available, 2)
+		both[i], _ = money.ParseDecimal(has.Items[0].Available, 2)
 	}
 	return both
 }

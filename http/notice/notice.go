@@ -3,9 +3,9 @@
 package notice
 
 import (
-	"fmt"
 	"strings"
 
+	"coffer/fsm/money"
 	"coffer/fsm/outbox"
 )
 
@@ -40,7 +40,7 @@ func Kinds() []string {
 func Text(n *outbox.Notice) (title, body string) {
 	for _, w := range words {
 		if w.kind == n.Kind {
-			amount := fmt.Sprintf("%d.%02d %s", n.Amount/100, n.Amount%100, n.Currency)
+			amount := money.Format(n.Amount, n.Currency) + " " + n.Currency
 			return w.title, strings.NewReplacer("{amount}", amount, "{ref}", n.Ref).Replace(w.body)
 		}
 	}

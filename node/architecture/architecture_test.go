@@ -38,6 +38,7 @@ var rules = []rule{
 	{"snapshot", list("store ledgerchain store/osfile"), list("github.com/hashicorp/raft filippo.io/age golang.org/x/time/rate github.com/fxamacker/cbor/v2")},
 	{"snapshot/audit", list("ledgerchain store/osfile"), list("golang.org/x/mod/sumdb/note")},
 	{"fsm", list("store snapshot ledgerchain"), list("github.com/hashicorp/raft github.com/fxamacker/cbor/v2")},
+	{"fsm/money", nil, nil},
 	{"fsm/custody/address", nil, list("github.com/btcsuite/btcd/... golang.org/x/crypto/sha3")},
 	{"fsm/modules", list("fsm/... store"), nil},
 	{"fsm/fsmtest/...", list("fsm/... store ledgerchain"), list("github.com/... go.etcd.io/bbolt/...")},
@@ -50,7 +51,7 @@ var rules = []rule{
 	{"http/secret", nil, list("golang.org/x/crypto/... github.com/trustelem/zxcvbn/frequency")},
 	{"http/personal", list("http/secret fsm store fsm/identity fsm/file"), list("github.com/hashicorp/golang-lru/v2")},
 	{"http/auth", list("http/api http/personal http/secret fsm store fsm/identity fsm/settings"), list("github.com/golang-jwt/jwt/v5 github.com/hashicorp/golang-lru/v2")},
-	{"http/notice", list("fsm/outbox"), nil},
+	{"http/notice", list("fsm/money fsm/outbox"), nil},
 	{"http/egress", nil, list("code.dny.dev/ssrf")},
 	{"http/markdown", list("fsm/product/content"), list("github.com/yuin/goldmark/... github.com/microcosm-cc/bluemonday golang.org/x/net/html")},
 	{"http/mail", list("http/auth http/markdown http/notice http/personal fsm store fsm/money/asset fsm/product/content fsm/outbox/history fsm/identity fsm/ledger fsm/identity/member fsm/outbox fsm/product/platform fsm/settings"), list("github.com/wneessen/go-mail")},
@@ -58,7 +59,7 @@ var rules = []rule{
 	{"http/rail/evm/...", list("http/api http/egress http/personal fsm fsm/custody fsm/custody/hotwallet fsm/settings store"), list("github.com/ethereum/go-ethereum/rpc github.com/ethereum/go-ethereum/rlp github.com/ethereum/go-ethereum/common/... github.com/btcsuite/btcd/btcec/v2/... golang.org/x/crypto/sha3")},
 	{"http/rail/stripe", list("fsm/ledger fsm/payment store"), list("github.com/stripe/stripe-go/v85/...")},
 	{"http/rail/stripe/double", nil, list("github.com/stripe/stripe-go/v85/...")},
-	{"http/rail/bankfile", list("http/api fsm/ledger fsm/payment fsm/settings"), list("golang.org/x/text/...")},
+	{"http/rail/bankfile", list("http/api fsm/ledger fsm/money fsm/payment fsm/settings"), list("golang.org/x/text/...")},
 	{"http/vaultspay/carddata", list("http/personal http/secret fsm/wallet/account fsm/card/issuing fsm/settings store"), list("github.com/gosimple/unidecode")},
 	{"http/page", nil, nil},
 	{"http/page/pagetest", list("node node/offline node/operator http/secret fsm/identity fsm/settings"), list("github.com/chromedp/... golang.org/x/net/html")},
@@ -87,14 +88,14 @@ var rules = []rule{
 }
 
 // cores stand in the order in which they may know each other.
-var cores = list("settings serial identity identity/rbac wallet/limits outbox outbox/history file identity/kyc identity/reputation ledger money/asset wallet approval " +
+var cores = list("money settings serial identity identity/rbac wallet/limits outbox outbox/history file identity/kyc identity/reputation ledger money/asset wallet approval " +
 	"identity/access payment/settlement payment identity/member wallet/funds custody custody/hotwallet identity/holder wallet/account card/issuing")
 
 func list(names string) []string { return strings.Fields(names) }
 
 // allowed applies the rule of a folder to one import.
 func allowed(folder, path string) bool {
-	if domain, ok := strings.CutPrefix(folder, "fsm/"); ok && folder != "fsm/modules" && folder != "fsm/custody/address" && !strings.HasPrefix(folder, "fsm/fsmtest") {
+	if domain, ok := strings.CutPrefix(folder, "fsm/"); ok && folder != "fsm/modules" && folder != "fsm/money" && folder != "fsm/custody/address" && !strings.HasPrefix(folder, "fsm/fsmtest") {
 		return allowedBelowTheLog(domain, path)
 	}
 	if path == "coffer/http/api/binding" && !strings.HasPrefix(folder, "http/api") {

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"coffer/fsm/money"
 	"coffer/http/admin"
 	"coffer/http/api"
 	"coffer/http/api/binding"
@@ -59,11 +60,11 @@ func PrintReport(out io.Writer, asJSON bool, r *admin.Report) error {
 	day := func(at api.Time) string { return at.Store().Std().Format("2006-01-02 15:04") }
 	fmt.Fprintf(&text, "# %s, %s to %s (UTC)\n\n| Money moved | Number | Amount | Fees |\n|---|--:|--:|--:|\n", r.Tenant, day(r.Since), day(r.Until))
 	for _, m := range r.Moved {
-		fmt.Fprintf(&text, "| %s | %d | %s %s | %s |\n", m.Kind, m.Count, units(int64(m.Amount)), m.Currency, units(int64(m.Fees)))
+		fmt.Fprintf(&text, "| %s | %d | %s %s | %s |\n", m.Kind, m.Count, money.Format(m.Amount, m.Currency), m.Currency, money.Format(m.Fees, m.Currency))
 	}
 	fmt.Fprintf(&text, "\n| Books | Owed to customers | Drift | Drift of cards |\n|---|--:|--:|--:|\n")
 	for _, b := range r.Books {
-		fmt.Fprintf(&text, "| %s | %s | %s | %s |\n", b.Currency, units(int64(b.Owed)), units(int64(b.Drift)), units(int64(b.Cards)))
+		fmt.Fprintf(&text, "| %s | %s | %s | %s |\n", b.Currency, money.Format(b.Owed, b.Currency), money.Format(b.Drift, b.Currency), money.Format(b.Cards, b.Currency))
 	}
 	fmt.Fprintf(&text, "\n* New users: %d\n", r.NewUsers)
 	fmt.Fprintf(&text, "* Wallets: %d active, %d frozen, %d in all\n", r.Wallets.Active, r.Wallets.Frozen, r.Wallets.Total)
@@ -87,13 +88,4 @@ func chainLine(c *admin.ChainReport) string {
 		return fmt.Sprintf("height %d, not verified yet", c.Height)
 	}
 	return fmt.Sprintf("height %d, verified up to %d at %s", c.Height, c.Verified, c.VerifiedAt.Store().Std().Format("2006-01-02 15:04"))
-}
-
-// units are minor units as people write them.
-func units(minor int64) string {
-	sign := ""
-	if minor < 0 {
-		sign, minor = "-", -minor
-	}
-	return fmt.Sprintf("%s%d.%02d", sign, minor/100, minor%100)
 }

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/payment/exchange"
 	"coffer/fsm/settings"
 	"coffer/http/egress"
@@ -101,7 +101,7 @@ func readRates(feed io.Reader, today exchange.Day) (rates []exchange.Rate, err e
 		return nil, err
 	}
 	for i, row := range rows {
-		value, exact := ledger.ParseDecimal(row.Value.String(), exchange.RateDecimals)
+		value, exact := money.ParseDecimal(row.Value.String(), exchange.RateDecimals)
 		first, firstErr := readDay(row.First)
 		last, lastErr := readDay(row.Last)
 		if !exact || firstErr != nil || lastErr != nil {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/settings"
 	"coffer/fsm/wallet/account"
 	"coffer/store"
@@ -25,7 +26,7 @@ func scale(a, b, c ledger.Amount) (ledger.Amount, error) {
 // parity is the rate, without its point, at which one minor unit buys one of another currency.
 func parity(from, to string) ledger.Amount {
 	rate := ledger.Amount(1)
-	for range rateDecimals + ledger.Decimals(from) - ledger.Decimals(to) {
+	for range rateDecimals + money.CardDecimals(from) - money.CardDecimals(to) {
 		rate *= 10
 	}
 	return rate
@@ -33,7 +34,7 @@ func parity(from, to string) ledger.Amount {
 
 // convert applies a rate; an empty one is account.ErrCurrency.
 func convert(m account.Money, to, rate string) (ledger.Amount, error) {
-	units, ok := ledger.ParseDecimal(rate, rateDecimals)
+	units, ok := money.ParseDecimal(rate, rateDecimals)
 	if !ok {
 		return 0, account.ErrCurrency
 	}
@@ -47,7 +48,7 @@ func quote(r store.Reader, m account.Money, to string, byNetwork ledger.Amount) 
 		return m.Amount, "", nil
 	case byNetwork > 0:
 		units, err := scale(byNetwork, parity(m.Currency, to), m.Amount)
-		return byNetwork, strings.TrimSuffix(strings.TrimRight(ledger.FormatDecimal(int64(units), rateDecimals), "0"), "."), err
+		return byNetwork, strings.TrimSuffix(strings.TrimRight(money.FormatDecimal(int64(units), rateDecimals), "0"), "."), err
 	}
 	rate = settings.CardRates.Of(r)[m.Currency+"/"+to]
 	billed, err = convert(m, to, rate)

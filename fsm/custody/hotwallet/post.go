@@ -7,12 +7,13 @@ import (
 
 	"coffer/fsm/custody"
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/store"
 )
 
 // Currency stands for a customer's token in its own books, in millionths.
-const Currency = "TOKEN"
+const Currency = money.Token
 
 // The parts of a customer's settlement account.
 const (

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 )
 
 // Asset is a currency. Those of banks have no networks.
@@ -36,5 +37,5 @@ func (a Asset) Crypto() bool { return len(a.Networks) > 0 }
 
 // Format writes an amount with all decimals of its currency, and no sign.
 func Format(amount ledger.Amount, currency string) string {
-	return ledger.FormatDecimal(int64(max(amount, -amount)), ledger.Decimals(currency))
+	return money.Format(max(amount, -amount), currency)
 }

@@ -3,7 +3,7 @@ package asset
 import (
 	"slices"
 
-	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/settings"
 )
 
@@ -37,5 +37,5 @@ func (a Asset) ChainDecimals() int {
 	if a.Code == "ETH" {
 		return 18
 	}
-	return ledger.Decimals(a.Code)
+	return money.Decimals(a.Code)
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/settings"
 	"coffer/store"
 )
@@ -21,7 +22,7 @@ func USD(r store.Reader, amount ledger.Amount, currency string) ledger.Amount {
 	if at < 0 {
 		return Unrated
 	}
-	scale := ten(ledger.Decimals(currency)+settings.FigureDecimals) / dollar
+	scale := ten(money.Decimals(currency)+settings.FigureDecimals) / dollar
 	high, low := bits.Mul64(uint64(amount), uint64(rates[at].Billionths))
 	if high >= scale {
 		return Unrated
@@ -70,7 +71,7 @@ func Opening(r store.Reader) (list []Money) {
 		return nil
 	}
 	for _, f := range settings.OpeningBalance.Of(r) {
-		amount := ledger.Amount(uint64(f.Billionths) / ten(settings.FigureDecimals-ledger.Decimals(f.Currency)))
+		amount := ledger.Amount(uint64(f.Billionths) / ten(settings.FigureDecimals-money.Decimals(f.Currency)))
 		if _, known := Find(f.Currency); known && amount > 0 {
 			list = append(list, Money{min(amount, ledger.MaxAmount), f.Currency})
 		}

@@ -12,6 +12,7 @@ import (
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/payment/exchange"
 	"coffer/store"
 )
@@ -63,11 +64,11 @@ func TestRemaindersAreTheOperators(t *testing.T) {
 	random, b := rand.New(rand.NewPCG(seed, 0)), bank.New(t, fsmtest.Options{Unchecked: true})
 	b.Set("QASH_FX_SPREAD_BPS", "0")
 	whole := func(units int64, decimals int) *big.Rat {
-		r, _ := new(big.Rat).SetString(ledger.FormatDecimal(units, decimals))
+		r, _ := new(big.Rat).SetString(money.FormatDecimal(units, decimals))
 		return r
 	}
 	for range 300 {
-		b.Set("QASH_TRM", ledger.FormatDecimal(1000_0000+random.Int64N(9000_0000), exchange.RateDecimals))
+		b.Set("QASH_TRM", money.FormatDecimal(1000_0000+random.Int64N(9000_0000), exchange.RateDecimals))
 		assets, pick := []string{"USD", "COP", "USDC"}, random.Perm(3)
 		from, to, sold := assets[pick[0]], assets[pick[1]], ledger.Amount(100_000+random.Int64N(1e11))
 		there, err := offer(b, from, to, sold)
@@ -75,8 +76,8 @@ func TestRemaindersAreTheOperators(t *testing.T) {
 		if err != nil || backErr != nil || back.Bought > sold {
 			t.Fatalf("%+v %v, and back %+v %v", there, err, back, backErr)
 		}
-		exact := new(big.Rat).Mul(whole(int64(sold), ledger.Decimals(from)), whole(there.Price, exchange.PriceDecimals))
-		if exact.Cmp(whole(int64(there.Bought), ledger.Decimals(to))) < 0 || exact.Cmp(whole(int64(there.Bought)+1, ledger.Decimals(to))) >= 0 {
+		exact := new(big.Rat).Mul(whole(int64(sold), money.Decimals(from)), whole(there.Price, exchange.PriceDecimals))
+		if exact.Cmp(whole(int64(there.Bought), money.Decimals(to))) < 0 || exact.Cmp(whole(int64(there.Bought)+1, money.Decimals(to))) >= 0 {
 			t.Fatalf("%+v is not %s, cut", there, exact.FloatString(12))
 		}
 	}

@@ -3,6 +3,7 @@ package exchange
 import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/settings"
 	"coffer/store"
 )
@@ -32,7 +33,7 @@ func take(ctx *fsm.Context, q *Quote) error {
 	if q.From == peso {
 		dollars, currency = -int64(q.Bought), q.To
 	}
-	scale := ten(positionDecimals - ledger.Decimals(currency)).Int64()
+	scale := ten(positionDecimals - money.Decimals(currency)).Int64()
 	p, _ := positions.Get(ctx, store.Text(ctx.Actor.Tenant))
 	if today := DayOf(ctx.Now); p.Day != today {
 		p = position{Tenant: ctx.Actor.Tenant, Day: today}

@@ -5,6 +5,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/settings"
 	"coffer/store"
 )
@@ -51,7 +52,7 @@ func Offer(r store.Reader, from, to string, sold ledger.Amount, now store.Time) 
 		return Quote{}, ErrNoRate
 	}
 	bought := new(big.Int).Mul(big.NewInt(int64(sold)), big.NewInt(price))
-	bought.Quo(bought, ten(PriceDecimals+ledger.Decimals(from)-ledger.Decimals(to)))
+	bought.Quo(bought, ten(PriceDecimals+money.Decimals(from)-money.Decimals(to)))
 	switch {
 	case bought.Sign() <= 0:
 		return Quote{}, ErrTooSmall

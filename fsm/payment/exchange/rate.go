@@ -2,7 +2,7 @@ package exchange
 
 import (
 	"coffer/fsm"
-	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/settings"
 	"coffer/store"
 )
@@ -53,7 +53,7 @@ func RateOn(r store.Reader, day Day) (value int64, ok bool) {
 	fixed, feed := settings.QashRate.Of(r)
 	switch {
 	case fixed != "":
-		return ledger.ParseDecimal(fixed, RateDecimals)
+		return money.ParseDecimal(fixed, RateDecimals)
 	case feed == "":
 		return sandboxRate, settings.Sandbox.Of(r)
 	}

@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/identity/member"
 	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/money/asset"
 	"coffer/fsm/outbox/history"
 	"coffer/fsm/wallet/funds"
@@ -107,7 +108,7 @@ func (c *Contract) Proposed() (r Resolution, waits bool) {
 	if len(words) != 3 {
 		return r, false
 	}
-	buyer, _ := ledger.ParseDecimal(words[1], ledger.Decimals(c.Terms.Currency))
+	buyer, _ := money.ParseDecimal(words[1], money.Decimals(c.Terms.Currency))
 	return Resolution{Outcome: Outcome(words[0]), Buyer: ledger.Amount(buyer), Seller: c.Terms.Amount - ledger.Amount(buyer)}, true
 }
 

@@ -2,6 +2,7 @@ package account
 
 import (
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/settings"
 	"coffer/store"
 )
@@ -23,7 +24,7 @@ func ChargesOf(r store.Reader, of Type, foreign bool, amount ledger.Amount) (lis
 		if amount <= 0 || Type(c.Type) != of || c.Foreign != nil && *c.Foreign != foreign {
 			continue
 		}
-		rate, _ := ledger.ParseDecimal(c.Percent, 4)          // zero for none
+		rate, _ := money.ParseDecimal(c.Percent, 4)           // zero for none
 		twice, _ := ledger.Share(2*amount, rate, ledger.Down) // a rate below one cannot overflow
 		fixed := ledger.Amount(c.Fixed)
 		list = append(list, Charge{fixed + (twice+1)/2, fixed, c.Percent, c.Foreign != nil && foreign})

@@ -8,6 +8,7 @@ import (
 	"embed"
 	"html/template"
 	"io/fs"
+	"net/http"
 
 	"coffer/http/api"
 	"coffer/http/page"
@@ -43,6 +44,8 @@ func New() api.Area {
 		area.Routes = append(area.Routes, api.Raw(pattern, page.File(name, content), api.Spec{Auth: api.Public, Rate: rate, Hidden: true}))
 	}
 	add("/pages/style.css", "style.css", page.Style, api.RateRead)
+	add("/pages/currencies.js", "currencies.js", currenciesScript(), api.RateRead)
+	area.Routes = append(area.Routes, api.Raw("/pages/amount", http.HandlerFunc(readAmount), api.Spec{Auth: api.Public, Rate: api.RateRead, Hidden: true}))
 	scripts, _ := fs.Glob(files, "*.js") // fails for a wrong pattern only
 	for _, name := range scripts {
 		content, _ := files.ReadFile(name) // it has just been there

@@ -59,13 +59,13 @@ async function give() {
   const wallet = wallets.find((one) => one.primary) ?? wallets[0];
   const {amount, message, named} = form.elements;
   form.hidden = false;
-  amount.placeholder = money(10000n, currency);
+  amount.placeholder = `100 ${currency}`;
   amount.focus();
   submits(form, async () => {
     find('acts').hidden = true;
-    const [whole, part = ''] = amount.value.split(/[.,]/);
-    const answer = await call('POST', `${path}/donations`,
-      {walletId: wallet.id, amount: Number(whole + part.padEnd(2, '0')), message: message.value, anonymous: !named.checked}, `${key}-${amount.value}`);
+    const typed = await call('GET', `/pages/amount?${new URLSearchParams({text: amount.value, currency})}`);
+    const answer = typed.amount === undefined ? {...typed, ok: false} : await call('POST', `${path}/donations`,
+      {walletId: wallet.id, amount: typed.amount, message: message.value, anonymous: !named.checked}, `${key}-${typed.amount}`);
     if (answer.ok) {
       location.assign(`${page}/thanks/${answer.donationId}`);
     } else if (answer.error === 'no_answer' || answer.error === 'outcome_unknown') {

@@ -32,7 +32,7 @@ func TestAPersonGivesToACampaignAndIsThanked(t *testing.T) {
 	r.Presses("Give to this campaign")
 	r.SignsIn(ann)
 	r.Presses("Open a KZT wallet")
-	r.Writes("Amount", "5000,5")
+	r.Writes("Amount", "5 000,5")
 	r.Presses("Give")
 	r.Presses("Top up 5,000.50 KZT")
 	r.Presses("Pay 5,000.50 KZT")
@@ -61,4 +61,27 @@ func TestAPersonGivesToACampaignAndIsThanked(t *testing.T) {
 	r.Open(b.URL + "/qgood/" + id)
 	r.Reads("Closed on")
 	r.Fits("campaign-closed")
+}
+
+func TestACampaignInYenHasNoCentsAndGuessesNoAmount(t *testing.T) {
+	r, b := pagetest.NewReader(t), pagetest.Open(t, "QGOOD_ADMIN_EMAILS", "admin@example.org", "QPAYNET_CURRENCIES", "KZT,JPY")
+	admin, olga, ann := b.Joins("admin"), b.Joins("olga"), b.Joins("ann")
+	wallet := pagetest.Call[struct{ ID string }](b, ann, "/api/qpaynet/wallets", map[string]any{"currency": "JPY"}).ID
+	pagetest.Call[struct{}](b, ann, "/api/qpaynet/deposit", map[string]any{"walletId": wallet, "amount": 9000})
+	id := pagetest.Call[struct{ ID string }](b, olga, "/api/qgood/campaigns", map[string]any{
+		"title": "Books for Aral", "currency": "JPY", "targetCents": 2_000_000, "description": "A school library for a village by the sea.",
+	}).ID
+	pagetest.Call[struct{}](b, admin, "/api/qgood/campaigns/"+id+"/approve", struct{}{})
+
+	r.Open(b.URL + "/qgood/" + id)
+	r.Presses("Give to this campaign")
+	r.SignsIn(ann)
+	r.Writes("Amount", "2,500")
+	r.Presses("Give")
+	r.Reads("Nothing was given", "The amount is ambiguous: write 2500 if you mean thousands.")
+	r.Open(b.URL + "/qgood/" + id)
+	r.Presses("Give to this campaign")
+	r.Writes("Amount", "2500")
+	r.Presses("Give")
+	r.Reads("Thank you", "2,500 JPY of 2,000,000 JPY")
 }

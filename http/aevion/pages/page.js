@@ -1,5 +1,7 @@
 // How all pages speak. Whatever comes from elsewhere reaches a page as text only.
 
+import {decimals} from './currencies.js';
+
 export const find = (id) => document.getElementById(id);
 
 // element makes an element of texts and other elements.
@@ -47,7 +49,7 @@ export function warn(title, ...texts) {
   find('notice').classList.add('look-at');
 }
 
-const people = {password: 'The password', newPassword: 'The password', email: 'The address', code: 'The code', token: 'The link'};
+const people = {amount: 'The amount', password: 'The password', newPassword: 'The password', email: 'The address', code: 'The code', token: 'The link'};
 
 // refuse says what did not happen and why, and what support needs to know.
 export function refuse(title, answer) {
@@ -78,11 +80,13 @@ export function secrets() {
 // minor is an amount of an answer. The end of its name says the currency.
 export const minor = (answer, name) => BigInt(answer[`${name}Kzt`] ?? answer[`${name}Cents`] ?? 0);
 
-// money writes minor units, exactly: 1234567n is 12,345.67.
+// money writes minor units, exactly: 1234567n is 12,345.67 KZT, and 1,234,567 JPY.
 export function money(amount, currency) {
-  const digits = String(amount).replace('-', '').padStart(3, '0');
-  const whole = digits.slice(0, -2).replace(/\B(?=(\d{3})+$)/g, ',');
-  return `${amount < 0 ? '−' : ''}${whole}.${digits.slice(-2)}\u00a0${currency}`;
+  const places = decimals[currency] ?? 2;
+  const digits = String(amount).replace('-', '').padStart(places + 1, '0');
+  const point = digits.length - places;
+  const whole = digits.slice(0, point).replace(/\B(?=(\d{3})+$)/g, ',');
+  return `${amount < 0 ? '−' : ''}${whole}${places ? '.' : ''}${digits.slice(point)}\u00a0${currency}`;
 }
 
 // when writes a time with the zone of the reader.

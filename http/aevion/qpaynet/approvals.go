@@ -122,7 +122,7 @@ func payoutOfWish(v *store.View, w *approval.Wish, people *personal.Reader) *rev
 		store.Corrupt("approval.wishes", []byte(w.ID), err)
 	}
 	p, _ := payment.Get(v, w.Tenant, review.ID)
-	view := reviewedOf(&p, people)
+	view := reviewedOf(v, &p, people)
 	return &view
 }
 

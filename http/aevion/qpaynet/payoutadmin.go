@@ -29,15 +29,15 @@ func (a *Area) payoutAdminRoutes() []api.Route {
 
 type reviewedView struct {
 	payoutView
-	PayeeName  string    `json:"payeeName" doc:"As the owner was called at the request"`
+	PayeeName  string    `json:"payeeName" doc:"The name that the bank gets; empty if none is known"`
 	OwnerID    store.ID  `json:"ownerId"`
 	ApprovedBy *store.ID `json:"approvedBy"`
 }
 
 // reviewedOf shows a payout to those who decide on it, who have to see where the money
 // goes.
-func reviewedOf(p *payment.Payment, people *personal.Reader) reviewedView {
-	view := reviewedView{payoutView: payoutOf(p, people.Text), PayeeName: people.Text(p.Out.Payee), OwnerID: p.Owner}
+func reviewedOf(v *store.View, p *payment.Payment, people *personal.Reader) reviewedView {
+	view := reviewedView{payoutView: payoutOf(p, people.Text), PayeeName: payment.Names{State: v, Open: people.Text}.Payee(p), OwnerID: p.Owner}
 	view.Destination = people.Text(p.Destination)
 	if p.DecidedBy != "" {
 		view.ApprovedBy = &p.DecidedBy
@@ -61,7 +61,7 @@ func (a *Area) allPayouts(c *api.Call, in payoutsRequest) (reviewedResponse, err
 		people := a.Personal.In(v)
 		people.Auditor = identity.Holds(v, c.Actor(), identity.Auditor)
 		for _, p := range page {
-			out.Payouts = append(out.Payouts, reviewedOf(&p, people))
+			out.Payouts = append(out.Payouts, reviewedOf(v, &p, people))
 		}
 		out.Next = api.Cursor(next)
 		return nil
@@ -85,8 +85,31 @@ type payoutID struct {
 	ID store.ID `path:"id" validate:"id"`
 }
 
-func (a *Area) approvePayout(c *api.Call, in payoutID) (statusResponse, error) {
-	p, err := payment.ApprovePayout.Submit(c, a.Proposer, payment.Review{ID: in.ID})
+type approvePayoutRequest struct {
+	payoutID
+	PayeeName string `json:"payeeName,omitempty" mod:"trim" validate:"max=140" doc:"Counts unless the request or a verified identity names the payee"`
+}
+
+func (a *Area) approvePayout(c *api.Call, in approvePayoutRequest) (statusResponse, error) {
+	review := payment.Review{ID: in.ID}
+	err := c.Read(func(v *store.View) error {
+		p, _ := payment.Get(v, c.Actor().Tenant, in.ID)
+		if p.Direction != payment.Out || p.Status != payment.Requested {
+			return nil // the command refuses it
+		}
+		key, err := a.Personal.Find(v, p.Owner)
+		if err != nil {
+			return err
+		}
+		names := payment.Names{State: v, Open: key.Text}
+		review.Payee = key.Seal(names.Real(p.Tenant, p.Owner, in.PayeeName))
+		p.Out.Name = p.NameOnApproval(v, review.Payee)
+		return requireName(v, p.Method, key.Text(p.Destination), names.Payee(&p))
+	})
+	if err != nil {
+		return statusResponse{}, err
+	}
+	p, err := payment.ApprovePayout.Submit(c, a.Proposer, review)
 	return statusResponse{OK: true, Status: words[p.Status]}, inWords(err)
 }
 

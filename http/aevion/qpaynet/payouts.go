@@ -1,6 +1,7 @@
 package qpaynet
 
 import (
+	"cmp"
 	"net/http"
 	"strings"
 	"unicode"
@@ -8,7 +9,9 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/payment"
+	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
@@ -99,7 +102,8 @@ type payoutRequest struct {
 	WalletID store.ID `json:"walletId" validate:"required,id"`
 	wire.Amount
 	Method      string `json:"method" validate:"required,oneof=card bank_transfer kaspi" code:"method_must_be_card_bank_transfer_or_kaspi"`
-	Destination string `json:"destination" mod:"trim" validate:"required,min=4,max=200" code:"destination_required" doc:"Card, account or phone number"`
+	Destination string `json:"destination" mod:"trim" validate:"required,min=4,max=200" code:"destination_required" doc:"Card, account or phone number; an IBAN is checked"`
+	PayeeName   string `json:"payeeName,omitempty" mod:"trim" validate:"max=140" doc:"As the bank knows the payee; by default the name of the identity check or the registration"`
 	wire.Memo
 }
 
@@ -114,33 +118,55 @@ func (a *Area) requestPayout(c *api.Call, in payoutRequest) (requestedView, erro
 		return requestedView{}, err
 	}
 	done, err := a.submitPayout(c, key, &payoutCommand{
-		from: in.WalletID, amount: &in.Amount, method: in.Method, destination: in.Destination, memo: in.Memo.Text(),
+		from: in.WalletID, amount: &in.Amount, method: in.Method, destination: in.Destination, payee: in.PayeeName, memo: in.Memo.Text(),
 	})
 	return requestedView{payoutOf(&done.Payment, key.Text), done.Payment.Transaction}, wire.Money(err)
 }
 
 // payoutCommand is what both ways to ask for a payout have in common.
 type payoutCommand struct {
-	from                                 store.ID
-	amount                               *wire.Amount
-	method, destination, memo, reference string
+	from                                        store.ID
+	amount                                      *wire.Amount
+	method, destination, payee, memo, reference string
 }
 
 func (a *Area) submitPayout(c *api.Call, key *secret.Key, in *payoutCommand) (payment.PaidOut, error) {
-	if !isNumber(in.destination) {
+	destination, _, err := money.ReadAccount(in.destination)
+	if err != nil {
+		return payment.PaidOut{}, api.Invalid("destination", err.Error())
+	}
+	if !isNumber(destination) {
 		return payment.PaidOut{}, api.Invalid("destination", "must begin with a letter, a digit, or + and a digit")
+	}
+	err = c.Read(func(v *store.View) error {
+		names := payment.Names{State: v, Open: key.Text}
+		in.payee = names.Real(c.Actor().Tenant, user(c), in.payee)
+		return requireName(v, in.method, destination, cmp.Or(in.payee, names.User(c.Actor().Tenant, user(c))))
+	})
+	if err != nil {
+		return payment.PaidOut{}, err
 	}
 	done, err := payment.RequestPayout.Submit(c, a.Proposer, payment.Payout{
 		Transfer: wallet.Transfer{
 			From: in.from, Amount: ledger.Amount(in.amount.Minor()), Currency: in.amount.Currency(),
 			Memo: key.Seal(in.memo), Reference: in.reference, Booking: withdrawals,
 		},
-		Method: in.method, Destination: key.Seal(in.destination),
+		Method: in.method, Destination: key.Seal(destination), Payee: key.Seal(in.payee),
 	})
-	if p := &done.Payment; err == nil && done.Moved.Repeated && (p.Method != in.method || key.Text(p.Destination) != in.destination) {
+	first, _, _ := money.ReadAccount(key.Text(done.Payment.Destination)) // an older release stored it as it was typed
+	if err == nil && done.Moved.Repeated && (done.Payment.Method != in.method || first != destination) {
 		return payment.PaidOut{}, wallet.ErrRefConflict // the log cannot read where money goes
 	}
 	return done, err
+}
+
+// requireName refuses a payout to a bank account without a name, if the operator wants that.
+func requireName(v *store.View, method, destination, name string) error {
+	_, isIBAN, _ := money.ReadAccount(destination)
+	if name == "" && (method == "bank_transfer" || isIBAN) && settings.RequirePayeeName.Of(v) {
+		return api.Invalid("payeeName", "is required, since no name of the payee is known")
+	}
+	return nil
 }
 
 // isNumber tells that a text can be the number of a card, an account or a phone. It

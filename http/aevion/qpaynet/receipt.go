@@ -8,6 +8,7 @@ import (
 	"net/http"
 
 	"coffer/fsm/identity"
+	"coffer/fsm/money"
 	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
 	"coffer/http/aevion/wire"
@@ -93,13 +94,10 @@ func (r receiptResponse) Respond(c *api.Call, w http.ResponseWriter) error {
 	}
 	var page bytes.Buffer
 	if err := receiptTemplate.Execute(&page, map[string]any{
-		"Receipt": r.receiptView, "Amount": units(r.amount), "Fee": units(r.fee), "IssuedAt": store.Time(r.IssuedAt).String(),
+		"Receipt": r.receiptView, "Amount": money.Format(r.amount, r.Currency), "Fee": money.Format(r.fee, r.Currency), "IssuedAt": store.Time(r.IssuedAt).String(),
 	}); err != nil {
 		return fmt.Errorf("render receipt: %w", err)
 	}
 	w.Header().Set("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'")
 	return api.Content{Media: "text/html; charset=utf-8", Body: page.Bytes()}.Respond(c, w)
 }
-
-// units prints minor units as whole ones with two decimals.
-func units(minor int64) string { return fmt.Sprintf("%d.%02d", minor/100, minor%100) }

@@ -5,6 +5,7 @@ import (
 	"iter"
 
 	"coffer/fsm/identity"
+	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet"
 	"coffer/http/console"
@@ -48,13 +49,22 @@ func payoutHead(v *console.Visit, p payment.Payment) console.Card {
 var payoutMethods = map[string]string{"card": "card", "kaspi": "Kaspi account"}
 
 func destination(v *console.Visit, p *payment.Payment) string {
-	return cmp.Or(payoutMethods[p.Method], "account") + " " + v.People.Text(p.Destination)
+	number, _, _ := money.ReadAccount(v.People.Text(p.Destination))
+	return cmp.Or(payoutMethods[p.Method], "account") + " " + number
+}
+
+// payee is the name that the bank gets, or would get if the payout were approved now.
+func payee(v *console.Visit, p payment.Payment) string {
+	if p.Status == payment.Requested && store.VersionOf(v.View) >= 2 {
+		p.Out.Name = p.NameOnApproval(v.View, "")
+	}
+	return payment.Names{State: v.View, Open: v.People.Text}.Payee(&p)
 }
 
 func payoutFacts(v *console.Visit, p *payment.Payment) console.Facts {
 	return console.Facts{
 		console.F("To", destination(v, p)),
-		console.F("Payee", v.People.Text(p.Out.Payee)),
+		console.F("Payee", cmp.Or(payee(v, *p), "No name is known")),
 		console.F("From", console.Text("%v, %v wallet, which keeps %v", v.Person(p.Tenant, p.Owner), p.Currency, console.Sum(wallet.Balance(v.View, p.Wallet), p.Currency))),
 		console.F("Fee", console.Sum(p.Fee, p.Currency)+", already held with the amount"),
 		console.F("Memo", v.People.Text(p.Memo)),
@@ -73,6 +83,9 @@ func fillPayout(v *console.Visit, p payment.Payment, c *console.Card) {
 		Request: decision("payouts", p.ID, "approve", nil), Refused: "Not sent",
 		Done: console.Text("<b>Approved %v to %v.</b> %v", sum, v.Name(p.Tenant, p.Owner), entryOf(v, p.Transaction, "See the entry")),
 	}, rejectPayout(v, &p)}
+	if p.NameOnApproval(v.View, "") == "" && store.VersionOf(v.View) >= 2 {
+		c.Acts[0].Fields = []console.Field{{Name: "payeeName", Label: "Name of the payee", Optional: true, Hint: "As the bank knows the holder of the account, if you know it."}}
+	}
 }
 
 func rejectPayout(v *console.Visit, p *payment.Payment) console.Ask {

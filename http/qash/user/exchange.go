@@ -5,6 +5,7 @@ import (
 	"net/http"
 
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/payment/exchange"
 	"coffer/http/api"
 	"coffer/http/qash/wire"
@@ -36,8 +37,8 @@ type calculateRequest struct {
 // Check reads the amount from its digits, so that nothing is rounded.
 func (in *calculateRequest) Check() *api.Violation {
 	var exact bool
-	if in.minor, exact = ledger.ParseDecimal(string(in.Amount), ledger.Decimals(in.From)); !exact || in.minor == 0 {
-		return &api.Violation{Field: "fromAmount", Reason: fmt.Sprintf("must be a positive number with at most %d decimals", ledger.Decimals(in.From))}
+	if in.minor, exact = money.ParseDecimal(string(in.Amount), money.Decimals(in.From)); !exact || in.minor == 0 {
+		return &api.Violation{Field: "fromAmount", Reason: fmt.Sprintf("must be a positive number with at most %d decimals", money.Decimals(in.From))}
 	}
 	return nil
 }
@@ -51,7 +52,7 @@ type terms struct {
 }
 
 func termsOf(q exchange.Quote) terms {
-	return terms{q.From, q.To, wire.Decimal(int64(q.Sold), ledger.Decimals(q.From)), q.Bought, wire.Decimal(q.Price, exchange.PriceDecimals)}
+	return terms{q.From, q.To, wire.Decimal(int64(q.Sold), money.Decimals(q.From)), q.Bought, wire.Decimal(q.Price, exchange.PriceDecimals)}
 }
 
 type quote struct {

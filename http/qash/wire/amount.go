@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/http/api"
 )
 
@@ -19,5 +20,5 @@ func (a Amount) Minor() ledger.Amount { return ledger.Amount(*a.Value) }
 
 // Decimal writes units of a last decimal as an exact JSON number.
 func Decimal(units int64, decimals int) api.JSON {
-	return api.JSON(strings.TrimSuffix(strings.TrimRight(ledger.FormatDecimal(units, decimals), "0"), "."))
+	return api.JSON(strings.TrimSuffix(strings.TrimRight(money.FormatDecimal(units, decimals), "0"), "."))
 }

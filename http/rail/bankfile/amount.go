@@ -7,30 +7,31 @@ import (
 	"strings"
 
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 )
 
-// money is an amount of ISO 20022: a decimal number of whole units, without a sign.
-type money struct {
+// isoAmount is an amount of ISO 20022: a decimal number of whole units, without a sign.
+type isoAmount struct {
 	Currency string `xml:"Ccy,attr"`
 	Decimal  string `xml:",chardata"`
 }
 
 var isoCurrency = regexp.MustCompile(`^[A-Z]{3}$`)
 
-func moneyOf(amount ledger.Amount, currency string) money {
-	return money{currency, ledger.FormatDecimal(int64(amount), ledger.Decimals(currency))}
+func moneyOf(amount ledger.Amount, currency string) isoAmount {
+	return isoAmount{currency, money.Format(amount, currency)}
 }
 
 // minor is the amount in the smallest unit. It never rounds.
-func (m money) minor() (ledger.Amount, error) {
+func (m isoAmount) minor() (ledger.Amount, error) {
 	if !isoCurrency.MatchString(m.Currency) {
 		return 0, errors.New("Amt must be there, with a Ccy such as COP")
 	}
-	text, decimals := strings.TrimPrefix(strings.TrimSpace(m.Decimal), "+"), ledger.Decimals(m.Currency)
+	text, decimals := strings.TrimPrefix(strings.TrimSpace(m.Decimal), "+"), money.Decimals(m.Currency)
 	if len(text) > 1 && text[0] == '.' { // as XML Schema allows
 		text = "0" + text
 	}
-	units, ok := ledger.ParseDecimal(text, decimals)
+	units, ok := money.ParseDecimal(text, decimals)
 	if !ok {
 		return 0, fmt.Errorf("Amt must be a number from 0 to %s with at most %d decimals", moneyOf(ledger.MaxAmount, m.Currency).Decimal, decimals)
 	}
@@ -38,7 +39,7 @@ func (m money) minor() (ledger.Amount, error) {
 }
 
 // signed is the amount in the smallest unit, below 0 for a debit.
-func (m money) signed(indicator string) (ledger.Amount, error) {
+func (m isoAmount) signed(indicator string) (ledger.Amount, error) {
 	amount, err := m.minor()
 	switch strings.TrimSpace(indicator) {
 	case "CRDT":

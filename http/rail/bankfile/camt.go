@@ -22,9 +22,9 @@ type statement struct {
 }
 
 type balance struct {
-	Type      string `xml:"Tp>CdOrPrtry>Cd"`
-	Amount    money  `xml:"Amt"`
-	Indicator string `xml:"CdtDbtInd"`
+	Type      string    `xml:"Tp>CdOrPrtry>Cd"`
+	Amount    isoAmount `xml:"Amt"`
+	Indicator string    `xml:"CdtDbtInd"`
 }
 
 func (c *camt) bookings(account string) (all []Booking, err error) {

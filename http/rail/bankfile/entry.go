@@ -11,9 +11,9 @@ import (
 
 // entry is one amount on the account. A batch has several transactions.
 type entry struct {
-	Amount    money  `xml:"Amt"`
-	Indicator string `xml:"CdtDbtInd"` // of this entry, also where it reverses another
-	Reversal  bool   `xml:"RvslInd"`
+	Amount    isoAmount `xml:"Amt"`
+	Indicator string    `xml:"CdtDbtInd"` // of this entry, also where it reverses another
+	Reversal  bool      `xml:"RvslInd"`
 	Status    struct {
 		Text string `xml:",chardata"` // up to version 06
 		Code string `xml:"Cd"`
@@ -25,15 +25,15 @@ type entry struct {
 }
 
 type transaction struct {
-	External     string   `xml:"Refs>AcctSvcrRef"`
-	EndToEnd     string   `xml:"Refs>EndToEndId"`
-	Amount       money    `xml:"Amt"` // from version 03
-	Detailed     money    `xml:"AmtDtls>TxAmt>Amt"`
-	Indicator    string   `xml:"CdtDbtInd"`
-	IBAN         string   `xml:"RltdPties>CdtrAcct>Id>IBAN"`
-	Number       string   `xml:"RltdPties>CdtrAcct>Id>Othr>Id"`
-	Structured   []string `xml:"RmtInf>Strd>CdtrRefInf>Ref"`
-	Unstructured []string `xml:"RmtInf>Ustrd"`
+	External     string    `xml:"Refs>AcctSvcrRef"`
+	EndToEnd     string    `xml:"Refs>EndToEndId"`
+	Amount       isoAmount `xml:"Amt"` // from version 03
+	Detailed     isoAmount `xml:"AmtDtls>TxAmt>Amt"`
+	Indicator    string    `xml:"CdtDbtInd"`
+	IBAN         string    `xml:"RltdPties>CdtrAcct>Id>IBAN"`
+	Number       string    `xml:"RltdPties>CdtrAcct>Id>Othr>Id"`
+	Structured   []string  `xml:"RmtInf>Strd>CdtrRefInf>Ref"`
+	Unstructured []string  `xml:"RmtInf>Ustrd"`
 	Return       *struct {
 		Code        string   `xml:"Rsn>Cd"`
 		Proprietary string   `xml:"Rsn>Prtry"`

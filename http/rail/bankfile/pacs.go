@@ -5,12 +5,12 @@ import (
 	"encoding/xml"
 	"errors"
 	"fmt"
-	"regexp"
 	"strings"
 	"time"
 	"unicode/utf8"
 
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/settings"
 )
 
@@ -25,28 +25,28 @@ type pacs struct {
 }
 
 type header struct {
-	ID      string `xml:"MsgId"` // by which a bank knows a file that it has had
-	Created string `xml:"CreDtTm"`
-	AsOne   bool   `xml:"BtchBookg"` // false: a statement is to show each payout
-	Count   int    `xml:"NbOfTxs"`
-	Total   *money `xml:"TtlIntrBkSttlmAmt"`
-	Date    string `xml:"IntrBkSttlmDt"`
-	Method  string `xml:"SttlmInf>SttlmMtd"`
+	ID      string     `xml:"MsgId"` // by which a bank knows a file that it has had
+	Created string     `xml:"CreDtTm"`
+	AsOne   bool       `xml:"BtchBookg"` // false: a statement is to show each payout
+	Count   int        `xml:"NbOfTxs"`
+	Total   *isoAmount `xml:"TtlIntrBkSttlmAmt"`
+	Date    string     `xml:"IntrBkSttlmDt"`
+	Method  string     `xml:"SttlmInf>SttlmMtd"`
 }
 
 type transfer struct {
-	EndToEnd        string  `xml:"PmtId>EndToEndId"`
-	ID              string  `xml:"PmtId>TxId"`
-	Amount          money   `xml:"IntrBkSttlmAmt"`
-	ChargeBearer    string  `xml:"ChrgBr"`
-	Debtor          party   `xml:"Dbtr"`
-	DebtorAccount   account `xml:"DbtrAcct"`
-	DebtorAgent     agent   `xml:"DbtrAgt>FinInstnId"`
-	CreditorAgent   agent   `xml:"CdtrAgt>FinInstnId"`
-	Creditor        party   `xml:"Cdtr"`
-	CreditorAccount account `xml:"CdtrAcct"`
-	Purpose         *string `xml:"Purp>Prtry"`
-	Remittance      string  `xml:"RmtInf>Ustrd"`
+	EndToEnd        string    `xml:"PmtId>EndToEndId"`
+	ID              string    `xml:"PmtId>TxId"`
+	Amount          isoAmount `xml:"IntrBkSttlmAmt"`
+	ChargeBearer    string    `xml:"ChrgBr"`
+	Debtor          party     `xml:"Dbtr"`
+	DebtorAccount   account   `xml:"DbtrAcct"`
+	DebtorAgent     agent     `xml:"DbtrAgt>FinInstnId"`
+	CreditorAgent   agent     `xml:"CdtrAgt>FinInstnId"`
+	Creditor        party     `xml:"Cdtr"`
+	CreditorAccount account   `xml:"CdtrAcct"`
+	Purpose         *string   `xml:"Purp>Prtry"`
+	Remittance      string    `xml:"RmtInf>Ustrd"`
 }
 
 type party struct {
@@ -74,13 +74,8 @@ type identifier struct {
 	Scheme *string `xml:"SchmeNm>Prtry"`
 }
 
-var (
-	bicForm  = regexp.MustCompile(`^[A-Z0-9]{4}[A-Z]{2}[A-Z0-9]{2}([A-Z0-9]{3})?$`)
-	ibanForm = regexp.MustCompile(`^[A-Z]{2}[0-9]{2}[A-Z0-9]{11,30}$`)
-)
-
 func writePacs(b *Batch) ([]byte, error) {
-	if !bicForm.MatchString(b.Debtor.BIC) {
+	if bicOf(b.Debtor.BIC) == "" {
 		return nil, errors.New("pacs.008 needs a bank account with a BIC such as COLOCOBM")
 	}
 	at := b.At.UTC()
@@ -96,6 +91,7 @@ func writePacs(b *Batch) ([]byte, error) {
 		case oneLine(p.To.Number) == "":
 			return nil, fmt.Errorf("the destination of payout %s is erased", p.ID)
 		}
+		p.To = p.To.Electronic()
 		message.Transfers = append(message.Transfers, p.transfer(b.Debtor))
 	}
 	text, err := xml.MarshalIndent(message, "", "  ")
@@ -103,7 +99,7 @@ func writePacs(b *Batch) ([]byte, error) {
 }
 
 // total is the sum of a batch, if it has one currency and the sum is an amount.
-func (b *Batch) total() (total *money) {
+func (b *Batch) total() (total *isoAmount) {
 	var sum ledger.Amount
 	for _, p := range b.Payouts {
 		if sum += p.Amount; sum > ledger.MaxAmount || p.Currency != b.Payouts[0].Currency {
@@ -119,8 +115,8 @@ func (p *Payout) transfer(debtor settings.Account) transfer {
 	digits := findPayout(p.ID)
 	t := transfer{
 		EndToEnd: digits, ID: digits, Remittance: clip(digits+" "+p.To.Note, 140), Amount: moneyOf(p.Amount, p.Currency), ChargeBearer: "DEBT",
-		Purpose: given(p.To.Purpose), Debtor: party{Name: clip(debtor.Name, 140)}, DebtorAccount: accountOf(debtor.Number, ""), DebtorAgent: agent{BIC: debtor.BIC},
-		CreditorAgent: agent{BIC: bicForm.FindString(p.To.BIC), Code: given(p.To.BankCode), Name: clip(p.To.BankName, 140)},
+		Purpose: given(p.To.Purpose), Debtor: party{Name: clip(debtor.Name, 140)}, DebtorAccount: accountOf(debtor.Number, ""), DebtorAgent: agent{BIC: bicOf(debtor.BIC)},
+		CreditorAgent: agent{BIC: bicOf(p.To.BIC), Code: given(p.To.BankCode), Name: clip(p.To.BankName, 140)},
 		Creditor:      party{Name: cmp.Or(clip(p.To.Owner, 140), notProvided)}, CreditorAccount: accountOf(p.To.Number, p.Method),
 	}
 	if kind := p.accountType(); kind != "" {
@@ -140,15 +136,25 @@ func (p *Payout) transfer(debtor settings.Account) transfer {
 }
 
 // accountOf never cuts a number. What is too long for an account goes as a proxy, so
-// that no customer can hold up the payouts of all others.
+// that no customer can hold up the payouts of all others. For that reason too, a stored
+// IBAN that is wrong is not called one.
 func accountOf(number, scheme string) account {
-	switch number = oneLine(number); {
-	case ibanForm.MatchString(compact(number)):
-		return account{IBAN: given(compact(number))}
-	case utf8.RuneCountInString(number) > 34:
+	number, isIBAN, _ := money.ReadAccount(oneLine(number))
+	switch {
+	case isIBAN:
+		return account{IBAN: &number}
+	case utf8.RuneCountInString(number) > money.MaxAccount:
 		return account{Other: &identifier{notProvided, given(scheme)}, Proxy: &number}
 	}
 	return account{Other: &identifier{number, given(scheme)}}
+}
+
+// bicOf is empty for what is no BIC.
+func bicOf(text string) string {
+	if bic, ok := money.ReadBIC(text); ok {
+		return bic
+	}
+	return ""
 }
 
 // given leaves an empty element out, and its parents with it.

@@ -67,6 +67,9 @@ func writeCSV(b *Batch) ([]byte, error) {
 		"batch", "payout_id", "amount_minor", "currency", "method", "destination", "name", "account_type", "bank", "document_type", "document_number",
 	}}
 	for _, p := range b.Payouts {
+		if p.To = p.To.Electronic(); p.To.Number != "" { // else the payee's data is erased
+			p.To.Owner = cmp.Or(oneLine(p.To.Owner), notProvided)
+		}
 		row := []string{strconv.FormatUint(b.Number, 10), p.ID, strconv.FormatInt(int64(p.Amount), 10), p.Currency, p.Method}
 		for _, text := range []string{p.To.Number, p.To.Owner, p.accountType(), cmp.Or(p.To.BankCode, p.To.BankName, p.To.BIC), p.To.DocumentType, p.To.DocumentNumber} {
 			row = append(row, escapeFormula(oneLine(text)))

@@ -110,3 +110,23 @@ func TestNoCellIsAFormula(t *testing.T) {
 		}
 	}
 }
+
+func TestStoredDetailsReachTheBankInTheirElectronicForm(t *testing.T) {
+	b := batch()
+	b.Debtor.BIC = "colocobm"
+	b.Payouts[0].To = payment.BankAccount{Number: "IBAN de89\u00a03704 0044 0532 0130 00", BankCode: "cobadeffxxx"}
+	b.Payouts[1].To.Number = "DE89370400440532013001"
+	for format, wanted := range map[string][]string{
+		CSV: {",DE89370400440532013000,NOTPROVIDED,CACC,COBADEFFXXX,"},
+		Pacs008: {
+			"<IBAN>DE89370400440532013000<", "<BICFI>COBADEFFXXX<", "<BICFI>COLOCOBM<", "<Nm>NOTPROVIDED<",
+			"<Id>DE89370400440532013001<", // it is not called an IBAN, for which a bank may refuse the whole file
+		},
+	} {
+		for _, want := range wanted {
+			if text := written(t, format, b); !strings.Contains(text, want) {
+				t.Errorf("%s lacks %s:\n%s", format, want, text)
+			}
+		}
+	}
+}

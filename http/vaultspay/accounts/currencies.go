@@ -3,7 +3,7 @@ package accounts
 import (
 	"slices"
 
-	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/wallet/account"
 	"coffer/http/api"
 	"coffer/http/vaultspay/wire"
@@ -26,17 +26,17 @@ type Currency struct {
 	Offered  bool   `json:"status"`
 }
 
-var currencyNames = map[string]struct{ name, numeric, symbol string }{
-	"USD": {"US Dollar", "840", "$"}, "AED": {"UAE Dirham", "784", "د.إ"},
-	"EUR": {"Euro", "978", "€"}, "GBP": {"Pound Sterling", "826", "£"},
-	"SAR": {"Saudi Riyal", "682", "ر.س"},
-	"PKR": {"Pakistan Rupee", "586", "₨"}, "INR": {"Indian Rupee", "356", "₹"}, "KZT": {"Tenge", "398", "₸"},
+var currencyNames = map[string]struct{ name, symbol string }{
+	"USD": {"US Dollar", "$"}, "AED": {"UAE Dirham", "د.إ"},
+	"EUR": {"Euro", "€"}, "GBP": {"Pound Sterling", "£"},
+	"SAR": {"Saudi Riyal", "ر.س"},
+	"PKR": {"Pakistan Rupee", "₨"}, "INR": {"Indian Rupee", "₹"}, "KZT": {"Tenge", "₸"},
 }
 
 // CurrencyOf describes one of account.Currencies.
 func CurrencyOf(code string) Currency {
 	n := currencyNames[code]
-	return Currency{slices.Index(account.Currencies, code) + 1, n.name, code, n.numeric, ledger.Decimals(code), "FIAT", n.symbol, true}
+	return Currency{slices.Index(account.Currencies, code) + 1, n.name, code, money.Of(code).Numeric, money.Decimals(code), "FIAT", n.symbol, true}
 }
 
 func currencies(*api.Call, *store.View, wire.Unpaged) (list []Currency, err error) {

@@ -5,6 +5,7 @@ import (
 
 	"coffer/fsm/card/issuing"
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/wallet/account"
 	"coffer/http/personal"
 	"coffer/http/vaultspay/wire"
@@ -119,7 +120,7 @@ func showDetails(v *store.View, people *personal.Reader, t *account.Transaction)
 	out.Original = transactionAmount{original.Amount, original.Currency, out.Billing.Side}
 	for _, c := range t.Charges {
 		shown := chargeView{Title: out.Type + " Fee", Fixed: c.Fixed, Percent: "0", Type: "FIXED", Amount: c.Amount}
-		if share, _ := ledger.ParseDecimal(c.Percent, 4); share > 0 {
+		if share, _ := money.ParseDecimal(c.Percent, 4); share > 0 {
 			shown.Percent, shown.Type = c.Percent, "PERCENTAGE"
 		}
 		if c.Foreign {

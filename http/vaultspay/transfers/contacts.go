@@ -5,12 +5,12 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity/holder"
+	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/transfer"
 	"coffer/http/api"
 	"coffer/http/personal"
 	"coffer/http/secret"
-	"coffer/http/vaultspay/iban"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
 )
@@ -80,7 +80,7 @@ type contactsRequest struct {
 func (a *area) listContacts(c *api.Call, in contactsRequest) (out wire.List[paymentContact], err error) {
 	tenant, hash := c.Actor().Tenant, ""
 	if in.IBAN != "" {
-		number, _ := iban.Parse(in.IBAN) // no contact has one that is not valid
+		number, _ := money.ParseIBAN(in.IBAN) // no contact has one that is not valid
 		if hash, err = a.hashIBAN(c, tenant, string(number)); err != nil {
 			return out, err
 		}

@@ -5,11 +5,11 @@ import (
 	"strings"
 
 	"coffer/fsm"
+	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/fsm/settings"
 	"coffer/fsm/wallet/account"
 	"coffer/http/api"
-	"coffer/http/vaultspay/iban"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
 )
@@ -56,7 +56,7 @@ func (a *area) validateIBAN(c *api.Call, in ibanRequest) (out ibanResponse, err 
 
 // lookUp says what is known of an IBAN. One with our bank code must be that of an account.
 func (a *area) lookUp(v *store.View, in ibanRequest) (payment.BankAccount, error) {
-	number, ok := iban.Parse(in.IBAN)
+	number, ok := money.ParseIBAN(in.IBAN)
 	if !ok {
 		return payment.BankAccount{}, errIBAN
 	}
@@ -78,7 +78,7 @@ func (a *area) lookUp(v *store.View, in ibanRequest) (payment.BankAccount, error
 
 // localBank is the code of a bank where our own IBANs are. Elsewhere the same digits mean
 // another bank.
-func localBank(number iban.IBAN) string {
+func localBank(number money.IBAN) string {
 	if number.Country() != "AE" {
 		return ""
 	}

@@ -8,6 +8,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/transfer"
 	"coffer/fsm/settings"
@@ -17,7 +18,6 @@ import (
 	"coffer/http/personal"
 	"coffer/http/secret"
 	"coffer/http/vaultspay/atlas"
-	"coffer/http/vaultspay/iban"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
 )
@@ -102,7 +102,7 @@ func (a *area) orderOf(c *api.Call, in *directTransferRequest) (o transfer.Order
 }
 
 func destinationOf(v *store.View, key *secret.Key, payee payment.BankAccount) transfer.Destination {
-	number, readable := iban.Parse(payee.Number)
+	number, readable := money.ParseIBAN(payee.Number)
 	if !readable {
 		return transfer.Destination{}
 	}
@@ -117,6 +117,6 @@ func destinationOf(v *store.View, key *secret.Key, payee payment.BankAccount) tr
 	return to
 }
 
-func isIn(number iban.IBAN, country string) bool {
+func isIn(number money.IBAN, country string) bool {
 	return slices.ContainsFunc(atlas.Countries(), func(c atlas.Country) bool { return c.ISO3 == country && c.ISO2 == number.Country() })
 }

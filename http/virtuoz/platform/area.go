@@ -5,7 +5,7 @@ package platform
 import (
 	"coffer/fsm"
 	"coffer/fsm/identity/rbac"
-	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/money/asset"
 	"coffer/fsm/product/platform"
 	"coffer/fsm/settings"
@@ -49,7 +49,7 @@ type currency struct {
 func (a area) status(c *api.Call, _ api.Empty) (status, error) {
 	out := status{Status: "ok", Service: wire.Surface, Version: a.Version, Time: api.Time(store.TimeOf(c.Time()))}
 	for _, known := range asset.All {
-		out.Currencies = append(out.Currencies, currency{known.Code, ledger.Decimals(known.Code), known.Networks})
+		out.Currencies = append(out.Currencies, currency{known.Code, money.Decimals(known.Code), known.Networks})
 	}
 	err := c.Read(func(v *store.View) error {
 		out.Sandbox, out.Locales = settings.Sandbox.Of(v), platform.Current(v).Locales

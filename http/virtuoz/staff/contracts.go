@@ -5,7 +5,7 @@ import (
 	"iter"
 
 	"coffer/fsm/identity/rbac"
-	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/money/asset"
 	"coffer/fsm/product/escrow"
 	"coffer/http/console"
@@ -81,7 +81,7 @@ func fillContract(v *console.Visit, c escrow.Contract, card *console.Card) {
 	card.Facts = console.Facts{
 		console.F("Buyer", person(v, c.Buyer)), console.F("Seller", cmp.Or(person(v, c.Seller), "None: it is self-held")),
 		console.F("Terms", console.Typed(v.People.Text(c.Terms.Description))), console.F("Reference", v.People.Text(c.Terms.Reference)),
-		console.F("Fee", ledger.FormatDecimal(c.FeeBPS, 2)+" % of the seller’s share"),
+		console.F("Fee", money.FormatDecimal(c.FeeBPS, 2)+" % of the seller’s share"),
 	}
 	if d := c.Dispute; d.Status != "" {
 		card.Facts = append(card.Facts,

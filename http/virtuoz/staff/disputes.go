@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"coffer/fsm/identity/rbac"
-	"coffer/fsm/money/asset"
+	"coffer/fsm/money"
 	"coffer/fsm/product/escrow"
 	"coffer/http/console"
 	"coffer/store"
@@ -55,10 +55,10 @@ func disputeActs(v *console.Visit, c *escrow.Contract) []console.Ask {
 // split is filled in with the shares that somebody has proposed.
 func split(c *escrow.Contract) console.Ask {
 	currency := c.Terms.Currency
-	buyer := console.Field{Name: "buyer_amount", Label: "To the buyer, in " + currency, Hint: amountHint}
-	seller := console.Field{Name: "seller_amount", Label: "To the seller, in " + currency, Hint: "Before the fee"}
+	buyer := console.Field{Name: "buyer_amount", Label: "To the buyer, in " + currency, Hint: amountHint, Currency: currency, Decimal: true}
+	seller := console.Field{Name: "seller_amount", Label: "To the seller, in " + currency, Hint: "Before the fee", Currency: currency, Decimal: true}
 	if r, _ := c.Proposed(); r.Outcome == escrow.Split {
-		buyer.Value, seller.Value = asset.Format(r.Buyer, currency), asset.Format(r.Seller, currency)
+		buyer.Value, seller.Value = money.Editable(r.Buyer, currency), money.Editable(r.Seller, currency)
 	}
 	return resolution(c, escrow.Split, "Split", "The two shares add up to the whole.", buyer, seller)
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"coffer/fsm/identity/rbac"
-	"coffer/fsm/money/asset"
+	"coffer/fsm/money"
 	"coffer/fsm/wallet/funds"
 	"coffer/http/console"
 	"coffer/store"
@@ -64,7 +64,7 @@ func reconcileActs(v *console.Visit, t *funds.Transaction) []console.Ask {
 	return offer(v, rbac.ReconcileTransaction, console.Ask{
 		Open: "Reconcile…", Question: "Copy the line from the bank’s statement. A match settles a payout; a difference flags the transaction.",
 		Fields: []console.Field{
-			{Name: "external_reference", Label: "Bank’s reference"}, {Name: "external_amount", Label: "Amount", Hint: amountHint},
+			{Name: "external_reference", Label: "Bank’s reference"}, {Name: "external_amount", Label: "Amount", Hint: amountHint, CurrencyIn: "external_currency", Decimal: true},
 			{Name: "external_currency", Label: "Currency", Value: t.Currency, Choices: append(currencies(false), currencies(true)...)}, {Name: "value_date", Label: "Value date", Type: "date"},
 		},
 		Button: "Compare with the line", Request: console.Post(route("/admin/transactions/%v/reconcile", t.ID), nil),
@@ -80,13 +80,15 @@ func suspenseActs(v *console.Visit, t *funds.Transaction) []console.Ask {
 		return nil
 	}
 	return entryActs(v, "Credit to a customer…", body{"type": funds.ManualCredit, "source_tx_id": t.ID, "currency": t.Currency},
-		console.Field{Name: "user_id", Label: "Id of the customer"}, console.Field{Name: "amount", Label: "Amount in " + t.Currency, Value: asset.Format(waiting, t.Currency)})
+		console.Field{Name: "user_id", Label: "Id of the customer"},
+		console.Field{Name: "amount", Label: "Amount in " + t.Currency, Value: money.Editable(waiting, t.Currency), Currency: t.Currency, Decimal: true})
 }
 
 func manualActs(v *console.Visit, customer store.ID) []console.Ask {
 	return entryActs(v, "Manual entry…", body{"user_id": customer},
 		console.Field{Name: "type", Label: "Type", Choices: choices(funds.ManualCredit, funds.ManualDebit)},
-		console.Field{Name: "amount", Label: "Amount", Hint: amountHint}, console.Field{Name: "currency", Label: "Currency", Choices: currencies(false)})
+		console.Field{Name: "amount", Label: "Amount", Hint: amountHint, CurrencyIn: "currency", Decimal: true},
+		console.Field{Name: "currency", Label: "Currency", Choices: currencies(false)})
 }
 
 // entryActs offer a manual entry, with fields for what is not known.

@@ -137,7 +137,7 @@ func newTransfer() console.Ask {
 		Open: "Add a transfer…", Question: "These facts cannot be changed later. It waits until both sides are named and it is accepted.",
 		Fields: []console.Field{
 			{Name: "direction", Label: "Direction", Choices: choices("incoming", "outgoing")}, {Name: "asset", Label: "Asset", Choices: currencies(true)},
-			{Name: "network", Label: "Network", Choices: choices(slices.Compact(networks)...)}, {Name: "amount", Label: "Amount", Hint: amountHint},
+			{Name: "network", Label: "Network", Choices: choices(slices.Compact(networks)...)}, {Name: "amount", Label: "Amount", Hint: amountHint, CurrencyIn: "asset", Decimal: true},
 			{Name: "external_id", Label: "The other provider’s id of it", Optional: true},
 		},
 		Button: "Add the transfer", Request: console.Post(route("/compliance/travel-rule"), nil), Done: "<b>Added the transfer.</b>", Refused: "Not added",

@@ -74,7 +74,8 @@ func (d desks) splitDispute() {
 	d.isScan(page.Follows("photos.pdf"))
 	page.Presses("Delete the file").Reads("Nobody has handed in").
 		Presses("Split", "buyer_amount", "3000.01", "seller_amount", "5000", "note", "Fair").Reads("Not resolved", "must add up").
-		Presses("Split", "seller_amount", "4999.99").Reads("Another person has to agree", "Proposed: 3,000.01 USD to the buyer").
+		Presses("Split", "seller_amount", "5.000").Reads("Not resolved", "This is ambiguous: write 5000 if you mean thousands").
+		Presses("Split", "seller_amount", "4.999,99").Reads("Another person has to agree", "Proposed: 3,000.01 USD to the buyer").
 		Presses("Split", "note", "Again").Reads("Another person has to decide")
 	d.chief.Get(root).Presses("Split", "note", "Agreed").Reads("Paid out 8,000.00 USD").
 		Follows("See the contract").Reads("is resolved", "4,999.99 USD to the seller").Lacks("Split…").
@@ -97,7 +98,7 @@ func (d desks) reviewEntries() {
 	d.officer.Get(customer).Reads("5,000.00 USD 0.01 USD")
 	d.officer.Get(root).Presses("Approve 0.01 USD", "note", "Seen")
 	d.operator.Get(customer).Follows("Their transactions").Follows("Manual debit").
-		Presses("Compare with the line", "external_reference", "line 2", "external_amount", "0.03", "value_date", "2026-01-05").Reads("differs by 0.02 USD")
+		Presses("Compare with the line", "external_reference", "line 2", "external_amount", "0,03 USD", "value_date", "2026-01-05").Reads("differs by 0.02 USD")
 	d.officer.Get(root).Presses("Clear 0.01 USD", "note", "A typing error").Reads("Cleared 0.01 USD")
 }
 

@@ -3,12 +3,11 @@ package wallet
 import (
 	"cmp"
 	"regexp"
-	"strings"
 
 	"coffer/fsm/identity/rbac"
+	"coffer/fsm/money"
 	"coffer/fsm/money/asset"
 	"coffer/fsm/payment"
-	"coffer/fsm/settings"
 	"coffer/fsm/wallet/funds"
 	"coffer/http/api"
 	"coffer/http/personal"
@@ -19,38 +18,36 @@ import (
 type payoutRequest struct {
 	wire.Money
 	Name      string `json:"beneficiary_name" mod:"trim" validate:"required,max=140"`
-	Account   string `json:"account" mod:"trim" validate:"required,max=34" doc:"An IBAN, which is checked, or a national number"`
-	BankCode  string `json:"bank_code,omitempty" mod:"trim" validate:"max=11" doc:"A BIC, or a national code"`
+	Account   string `json:"account" mod:"trim" validate:"required,max=80" doc:"An IBAN, which is checked and may have spaces, or a national number of up to 34 characters"`
+	BankCode  string `json:"bank_code,omitempty" mod:"trim" validate:"max=40" doc:"A BIC, or a national code of up to 11 characters"`
 	Country   string `json:"country" validate:"required,iso3166_1_alpha2"`
 	Reference string `json:"reference,omitempty" mod:"trim" validate:"max=140" doc:"For the beneficiary to read"`
 }
 
-var (
-	numberForm = regexp.MustCompile(`^([A-Za-z0-9][A-Za-z0-9 ./-]*)?$`)
-	ibanStart  = regexp.MustCompile(`^[A-Z]{2}[0-9]{2}`)
-	bicForm    = regexp.MustCompile(`^[A-Z0-9]{4}[A-Z]{2}[A-Z0-9]{2}([A-Z0-9]{3})?$`)
-)
+var numberForm = regexp.MustCompile(`^([A-Za-z0-9][A-Za-z0-9 ./-]*)?$`)
+
+// maxBankCode is the length of the longest BIC, and of the longest national code.
+const maxBankCode = 11
 
 // Check refuses what no file for a bank can say: it would hold up the payouts of all others.
 func (in *payoutRequest) Check() *api.Violation {
 	currency, _ := asset.Find(in.Currency)
-	switch compact := strings.ToUpper(strings.ReplaceAll(in.Account, " ", "")); {
+	_, _, err := money.ReadAccount(in.Account)
+	switch to := in.destination(); {
 	case currency.Crypto():
 		return &api.Violation{Field: "currency", Reason: "must be a currency of banks", Code: wire.CurrencyUnsupported.Code}
-	case !numberForm.MatchString(in.Account), ibanStart.MatchString(compact) && !settings.IsIBAN(compact):
-		return &api.Violation{Field: "account", Reason: "must be an account number, or an IBAN whose check digits are right"}
-	case !numberForm.MatchString(in.BankCode):
-		return &api.Violation{Field: "bank_code", Reason: "must be letters and digits"}
+	case err != nil:
+		return &api.Violation{Field: "account", Reason: err.Error()}
+	case !numberForm.MatchString(to.Number), len(to.Number) > money.MaxAccount:
+		return &api.Violation{Field: "account", Reason: "must be an IBAN, or an account number of at most 34 characters"}
+	case !numberForm.MatchString(to.BankCode), len(to.BankCode) > maxBankCode:
+		return &api.Violation{Field: "bank_code", Reason: "must be a BIC, or at most 11 letters and digits"}
 	}
 	return nil
 }
 
 func (in *payoutRequest) destination() payment.BankAccount {
-	to := payment.BankAccount{Number: in.Account, Owner: in.Name, BankCode: in.BankCode, Country: in.Country, Note: in.Reference}
-	if bicForm.MatchString(in.BankCode) {
-		to.BIC, to.BankCode = in.BankCode, ""
-	}
-	return to
+	return payment.BankAccount{Number: in.Account, Owner: in.Name, BankCode: in.BankCode, Country: in.Country, Note: in.Reference}.Electronic()
 }
 
 type payout struct {

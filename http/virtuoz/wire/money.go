@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/money/asset"
 	"coffer/http/api"
 )
@@ -18,9 +19,9 @@ var amountForm = regexp.MustCompile(`^(0|[1-9][0-9]*)(\.[0-9]+)?$`)
 // In reads the amount of a member as minor units of a currency. It is above zero, and
 // never rounded.
 func (a Amount) In(currency, field string) (ledger.Amount, *api.Violation) {
-	decimals := ledger.Decimals(currency)
+	decimals := money.Decimals(currency)
 	_, fraction, _ := strings.Cut(string(a), ".")
-	units, ok := ledger.ParseDecimal(string(a), decimals)
+	units, ok := money.ParseDecimal(string(a), decimals)
 	if !ok || units == 0 || len(fraction) > decimals || !amountForm.MatchString(string(a)) {
 		reason := fmt.Sprintf("must be a number from %s to %s, with no more decimals", Format(1, currency), Format(ledger.MaxAmount, currency))
 		return 0, &api.Violation{Field: field, Reason: reason, Code: AmountInvalid.Code}

@@ -1,4 +1,4 @@
-package ledger
+package money
 
 import (
 	"fmt"
@@ -6,25 +6,8 @@ import (
 	"strings"
 )
 
-// Decimals is how many digits of a currency stand behind the point (ISO 4217).
-func Decimals(currency string) int {
-	switch currency {
-	case "BIF", "CLP", "DJF", "GNF", "ISK", "JPY", "KMF", "KRW", "PYG", "RWF", "UGX", "VND", "VUV", "XAF", "XOF", "XPF":
-		return 0
-	case "BHD", "IQD", "JOD", "KWD", "LYD", "OMR", "TND":
-		return 3
-	case "TRX", "USDC", "USDT":
-		return 6
-	case "BTC":
-		return 8
-	case "ETH": // in gwei
-		return 9
-	}
-	return 2
-}
-
 // ParseDecimal reads a number without a sign as units of its last decimal: "12.5" with
-// two is 1250. It never rounds; false is for that, and for more than MaxAmount.
+// two is 1250. It never rounds; false is for that, and for more than 53 bits, the ledger's largest amount.
 func ParseDecimal(text string, decimals int) (units int64, ok bool) {
 	whole, fraction, _ := strings.Cut(text, ".")
 	fraction = strings.TrimRight(fraction, "0")
@@ -40,4 +23,12 @@ func FormatDecimal(units int64, decimals int) string {
 	digits := fmt.Sprintf("%0*d", decimals+1, units)
 	point := len(digits) - decimals
 	return strings.TrimSuffix(digits[:point]+"."+digits[point:], ".")
+}
+
+// Format writes minor units with all decimals of their currency, such as "-1250.50".
+func Format[U ~int64](units U, currency string) string {
+	if units < 0 {
+		return "-" + FormatDecimal(-int64(units), Decimals(currency))
+	}
+	return FormatDecimal(int64(units), Decimals(currency))
 }

@@ -1,0 +1,63 @@
+package modules
+
+import (
+	"slices"
+
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/fsm/money/asset"
+	"coffer/fsm/settings"
+	"coffer/fsm/wallet/limits"
+	"coffer/store"
+)
+
+// NoRate is the kind of the standing alarm about a currency in use that has no rate for limits.
+const NoRate = "no_rate"
+
+// missingRate is a currency that a setting of rates should name.
+type missingRate struct{ currency, setting string }
+
+// missingRates lists the currencies that would be in use without a rate for limits after some
+// changes. A currency of AEVION that is switched off stays in use while the books hold any of it.
+func missingRates(r store.Reader, changes []settings.Change) (missing []missingRate) {
+	used := settings.Currencies.Parse(settings.Currencies.TextAfter(r, changes))
+	for s := range ledger.Supplies(r, identity.AEVION) {
+		if s.Amount != 0 && !slices.Contains(used, s.Currency) {
+			used = append(used, s.Currency)
+		}
+	}
+	capRates, usdRates := settings.CapRates.After(r, changes), settings.USDRates.After(r, changes)
+	for _, code := range used {
+		if code != limits.CapCurrency && !slices.ContainsFunc(capRates, func(p settings.Pair) bool { return p.Name == code }) {
+			missing = append(missing, missingRate{code, settings.CapRates.Name})
+		}
+	}
+	for _, a := range asset.All {
+		if !slices.ContainsFunc(usdRates, func(f settings.Figure) bool { return f.Currency == a.Code }) {
+			missing = append(missing, missingRate{a.Code, settings.USDRates.Name})
+		}
+	}
+	return missing
+}
+
+// CheckRates refuses changes of settings that switch a currency on without a rate for limits, or
+// take its rate away. A rate that is missing already stops no change. It is asked before an
+// operator's change enters the log, and not by the command, which must take the environment's values.
+func CheckRates(r store.Reader, changes []settings.Change) error {
+	before := missingRates(r, nil)
+	for _, m := range missingRates(r, changes) {
+		if !slices.Contains(before, m) {
+			reason := "must name " + m.currency + ", which would be in use without a rate for limits"
+			return settings.ErrInvalid.With(fsm.Text("name", m.setting), fsm.Text("reason", reason))
+		}
+	}
+	return nil
+}
+
+func rateAlarms(r store.Reader) (alarms []fsm.Alarm) {
+	for _, m := range missingRates(r, nil) {
+		alarms = append(alarms, fsm.Alarm{Kind: NoRate, Node: m.setting + ":" + m.currency, Reason: m.currency + " is in use and has no rate for limits in " + m.setting})
+	}
+	return alarms
+}
