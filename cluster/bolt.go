@@ -113,7 +113,7 @@ func (s *boltStore) finish(listed bool) error {
 		return errors.Join(fmt.Errorf("finish a commit: %w", err), newest.void(s.file))
 	}
 	older := s.pages.pageSize - newest.offset
-	_, err = s.file.WriteAt(order.AppendUint64(nil, newest.transaction()), older+successorAt)
+	_, err = s.file.WriteAt(order.AppendUint64(nil, newest.Transaction), older+successorAt)
 	return err
 }
 

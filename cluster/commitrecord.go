@@ -9,6 +9,8 @@ import (
 	"slices"
 
 	"github.com/cespare/xxhash/v2"
+
+	"coffer/store/boltpage"
 )
 
 // With one sync, a power cut may leave the meta page of a commit without all of its other pages.
@@ -24,21 +26,18 @@ import (
 // sum is damage. The next commit overwrites that page anyway, and the newer one is not touched.
 const (
 	sectorSize  = 512
-	recordAt    = headerSize + metaSize
+	recordAt    = boltpage.HeaderSize + boltpage.MetaSize
 	successorAt = sectorSize - 8
 	maxListed   = (successorAt-recordAt)/8 - 2
 )
 
 // metaPage is a valid one of the two, and stands for a commit.
 type metaPage struct {
+	boltpage.Meta
+	pageSize     int
 	offset       int64 // in the file
 	meta, record []byte
 }
-
-func (c *metaPage) root() uint64        { return order.Uint64(c.meta[16:]) }
-func (c *metaPage) freelist() uint64    { return order.Uint64(c.meta[32:]) }
-func (c *metaPage) pages() uint64       { return order.Uint64(c.meta[40:]) }
-func (c *metaPage) transaction() uint64 { return order.Uint64(c.meta[48:]) }
 
 // successor is the transaction that is known to have become durable after this one.
 func (c *metaPage) successor() uint64 { return order.Uint64(c.record[successorAt-recordAt:]) }
@@ -65,7 +64,7 @@ func (f *boltFile) commits() (newer, older *metaPage, err error) {
 	if newer, err = f.metaAt(0); err == nil {
 		older, err = f.metaAt(f.pageSize)
 	}
-	if newer == nil || older != nil && older.transaction() > newer.transaction() {
+	if newer == nil || older != nil && older.Transaction > newer.Transaction {
 		newer, older = older, newer
 	}
 	if newer == nil && err == nil {
@@ -76,15 +75,15 @@ func (f *boltFile) commits() (newer, older *metaPage, err error) {
 
 // finished tells that a commit has its record, and all pages that this lists.
 func (f *boltFile) finished(c *metaPage) (bool, error) {
-	if c.pages() > uint64(f.size/f.pageSize) {
+	if c.High > uint64(f.size/f.pageSize) {
 		if runtime.GOOS == "windows" { // elsewhere bbolt syncs when the file grows
 			return false, nil
 		}
-		return false, fmt.Errorf("file is truncated: %d bytes, %d pages of %d bytes are in use", f.size, c.pages(), f.pageSize)
+		return false, fmt.Errorf("file is truncated: %d bytes, %d pages of %d bytes are in use", f.size, c.High, f.pageSize)
 	}
 	list := f.newList(c)
 	for _, id := range c.listed() {
-		if _, err := list.add(id); errors.Is(err, errNoPage) {
+		if _, err := list.add(id); errors.Is(err, boltpage.ErrRange) || errors.Is(err, boltpage.ErrIdentity) {
 			return false, nil
 		} else if err != nil {
 			return false, err
@@ -108,7 +107,7 @@ func (f *boltFile) newList(c *metaPage) *pageList {
 }
 
 // add lists a page and returns it, good until the next one is read.
-func (l *pageList) add(id uint64) (rawPage, error) {
+func (l *pageList) add(id uint64) (boltpage.Page, error) {
 	p, err := l.file.read(l.commit, id)
 	l.ids = append(l.ids, id)
 	_, _ = l.sum.Write(p)
@@ -128,18 +127,20 @@ func (l *pageList) record() []byte {
 // before of the next append. Without before, only they are of use.
 func (f *boltFile) appended(c *metaPage, before []uint64) (list *pageList, children []uint64, err error) {
 	list, children = f.newList(c), make([]uint64, 0, len(before)+maxTreeDepth)
-	root, err := list.add(c.root())
+	root, err := list.add(c.Root)
 	if err != nil {
 		return nil, nil, err
 	}
-	edge := []uint64{order.Uint64(root.value([]byte(bucketLog)))}
+	edge := []uint64{order.Uint64(root.Value([]byte(bucketLog)))}
 	for ; len(edge) > 0 && edge[0] != 0; edge = edge[1:] { // a small log lies in the root
 		p, err := list.add(edge[0])
 		if err != nil {
 			return nil, nil, err
 		}
 		first := len(children)
-		children = p.appendChildren(children)
+		for i := 0; i < p.Count() && p.Kind() != boltpage.Leaf; i++ {
+			children = append(children, p.Child(i))
+		}
 		for _, child := range slices.Backward(children[first:]) {
 			if slices.Contains(before, child) {
 				break

@@ -11,6 +11,8 @@ import (
 
 	"github.com/hashicorp/raft"
 	"go.etcd.io/bbolt"
+
+	"coffer/store/boltpage"
 )
 
 // usedFile returns a directory whose raft.db has a past: appended to, truncated at both ends, voted in.
@@ -192,7 +194,7 @@ func TestATornMetaPageFallsBackToTheWriteBefore(t *testing.T) {
 	accepted := 0
 	for meta := range 2 {
 		torn := bytes.Clone(content)
-		torn[meta*4096+headerSize+48] ^= 0xff // transaction id
+		torn[meta*4096+boltpage.HeaderSize+48] ^= 0xff // transaction id
 		found, damaged, err := inspect(bytes.NewReader(torn), int64(len(torn)))
 		if err != nil {
 			continue // the older tree's pages were reused, which bbolt prevents for a write that never finished

@@ -4,11 +4,12 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 
 	bbolterrors "go.etcd.io/bbolt/errors"
+
+	"coffer/store/boltpage"
 )
 
 // The buckets of raft-boltdb.
@@ -76,31 +77,23 @@ func (f *boltFile) log() (held extent, err error) {
 
 // bucket visits the items of a bucket, which is a tree of its own or lies inline in its value.
 func (f *boltFile) bucket(b item, visit func(item) error) error {
-	if b.size < bucketSize {
+	if len(b.value) < boltpage.BucketSize {
 		return fmt.Errorf("bucket %q is damaged", b.key)
 	}
-	if b.size > f.pageSize { // only small buckets are inline
-		return fmt.Errorf("bucket %q has a header of %d bytes", b.key, b.size)
+	if int64(len(b.value)) > f.pageSize { // only small buckets are inline
+		return fmt.Errorf("bucket %q has a header of %d bytes", b.key, len(b.value))
 	}
-	value, err := b.value()
-	if err != nil {
-		return fmt.Errorf("bucket %q: %w", b.key, err)
-	}
-	if root := order.Uint64(value); root != 0 {
-		if b.size != bucketSize {
+	root, inline := boltpage.Bucket(b.value)
+	if root != 0 {
+		if len(inline) > 0 {
 			return fmt.Errorf("bucket %q is inline and elsewhere", b.key)
 		}
 		return f.tree(root, nil, nil, maxTreeDepth, visit)
 	}
-	content := value[bucketSize:]
-	p, err := newPage(sliceReader(content), 0, content, int64(len(content)), 1)
-	if err != nil {
+	if err := inline.VerifyInline(); err != nil {
 		return fmt.Errorf("bucket %q: %w", b.key, err)
 	}
-	if p.flags != leafPage {
-		return fmt.Errorf("bucket %q: inline page is no leaf", b.key)
-	}
-	return p.leaf(nil, nil, visit)
+	return visitLeaf(inline, visit)
 }
 
 func plain(i item) error {
@@ -134,21 +127,6 @@ func (e *extent) find(i item) error {
 	if index == 0 || (e.first != 0 && index != e.last()+1) {
 		return fmt.Errorf("log entry %d does not follow entry %d", index, e.last())
 	}
-	e.push(index, int(i.size))
+	e.push(index, len(i.value))
 	return nil
-}
-
-// sliceReader reads from bytes in memory.
-type sliceReader []byte
-
-// ReadAt implements io.ReaderAt.
-func (s sliceReader) ReadAt(b []byte, offset int64) (int, error) {
-	if offset < 0 || offset > int64(len(s)) {
-		return 0, io.ErrUnexpectedEOF
-	}
-	n := copy(b, s[offset:])
-	if n < len(b) {
-		return n, io.ErrUnexpectedEOF
-	}
-	return n, nil
 }

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/hashicorp/raft"
+
+	"coffer/store/boltpage"
 )
 
 // pastOf runs random calls on a real raft.db in dir and hands its state to look after each.
@@ -115,7 +117,7 @@ func TestT14EveryFlippedBitOfTheTreeIsNoticed(t *testing.T) {
 		if f.seen[id/64]&(1<<(id%64)) == 0 || order.Uint64(head) != id {
 			continue // free, or the rest of a page
 		}
-		end := headerSize + int(order.Uint16(head[10:]))*elementSize
+		end := boltpage.HeaderSize + int(order.Uint16(head[10:]))*boltpage.ElementSize
 		if id == f.root {
 			end = 4096
 		}
@@ -148,10 +150,10 @@ func TestAFlippedPageNumberDoesNotUndoACut(t *testing.T) {
 	must(t, err)
 	want, err := f.log()
 	must(t, err)
-	root := order.Uint64(rawPage(content[int64(f.root)*f.pageSize:]).value([]byte(bucketLog)))
-	branch, longer := rawPage(content[int64(root)*f.pageSize:]), 0
+	root := order.Uint64(boltpage.Page(content[int64(f.root)*f.pageSize:]).Value([]byte(bucketLog)))
+	branch, longer := boltpage.Page(content[int64(root)*f.pageSize:]), 0
 	for id := range f.pages {
-		order.PutUint64(branch.element(branch.count() - 1)[8:], id)
+		order.PutUint64(branch[boltpage.HeaderSize+branch.Count()*boltpage.ElementSize-8:], id)
 		held, lied := accepts(t, content, mark, want)
 		if lied {
 			t.Errorf("with page %d as the last leaf a log to %d was accepted for one to %d", id, held.last(), want.last())

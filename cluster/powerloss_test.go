@@ -65,7 +65,7 @@ func (o *outage) open() {
 func (o *outage) content() []byte {
 	newest, _, err := o.bolt.pages.commits()
 	must(o, err)
-	content := make([]byte, int64(newest.pages())*o.bolt.pages.pageSize)
+	content := make([]byte, int64(newest.High)*o.bolt.pages.pageSize)
 	_, err = o.bolt.file.ReadAt(content, 0)
 	must(o, err)
 	return content

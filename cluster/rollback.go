@@ -11,6 +11,8 @@ import (
 	"github.com/hashicorp/go-msgpack/v2/codec"
 	"github.com/hashicorp/raft"
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
+
+	"coffer/store/boltpage"
 )
 
 // chooseCommit takes the newest commit that has finished.
@@ -26,7 +28,7 @@ func (f *boltFile) chooseCommit() error {
 	if f.legacy = cmp.Or(older, newer).plain(); f.legacy {
 		return nil
 	}
-	if older == nil || older.successor() == newer.transaction() {
+	if older == nil || older.successor() == newer.Transaction {
 		return errNoCommit
 	}
 	f.commit, f.unfinished, f.torn = older, newer, true
@@ -121,12 +123,12 @@ func (r rolledBack) Get(key []byte) ([]byte, error) {
 func (r rolledBack) Close() error { return errors.Join(r.file.Close(), r.BoltStore.Close()) }
 
 func (r rolledBack) get(bucket string, key []byte, missing error) (value []byte, err error) {
-	header, err := r.find(r.pages.commit.root(), []byte(bucket))
+	header, err := r.find(r.pages.commit.Root, []byte(bucket))
 	if err != nil {
 		return nil, err
 	}
-	if root := order.Uint64(header); root == 0 {
-		value = rawPage(header[bucketSize:]).value(key)
+	if root, inline := boltpage.Bucket(header); root == 0 {
+		value = inline.Value(key)
 	} else {
 		value, err = r.find(root, key)
 	}
@@ -142,8 +144,8 @@ func (r rolledBack) find(id uint64, key []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	if p.isLeaf() {
-		return p.value(key), nil
+	if p.Kind() == boltpage.Leaf {
+		return p.Value(key), nil
 	}
-	return r.find(p.childFor(key), key)
+	return r.find(p.Child(p.Covering(key)), key)
 }

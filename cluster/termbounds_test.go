@@ -7,18 +7,27 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
+
+	"coffer/store/boltpage"
 )
 
 // leavesOf returns the leaves of the log in a raft.db by their first entry. They share their bytes with content.
-func leavesOf(t *testing.T, content []byte) map[string]rawPage {
+func leavesOf(t *testing.T, content []byte) map[string]boltpage.Page {
 	t.Helper()
 	f, err := openBoltFile(bytes.NewReader(content), int64(len(content)))
 	must(t, err)
-	leaves, previous := map[string]rawPage{}, uint64(0)
+	leaves, previous := map[string]boltpage.Page{}, uint64(0)
 	must(t, f.tree(f.root, nil, nil, 0, func(bucket item) error {
 		return f.bucket(bucket, func(entry item) error {
-			if id := entry.page.id; id != previous && string(bucket.key) == bucketLog {
-				leaves[string(entry.key)], previous = content[int64(id)*f.pageSize:][:entry.page.size], id
+			if root, _ := boltpage.Bucket(bucket.value); root == 0 || string(bucket.key) != bucketLog {
+				return nil
+			}
+			level := maxTreeDepth
+			for boltpage.Page(f.heads[level]).Kind() != boltpage.Leaf {
+				level++
+			}
+			if leaf := boltpage.Page(f.heads[level]); leaf.ID() != previous {
+				leaves[string(entry.key)], previous = content[int64(leaf.ID())*f.pageSize:][:len(leaf)], leaf.ID()
 			}
 			return nil
 		})
@@ -69,7 +78,7 @@ func TestALeafThatWasCutOffDoesNotReturnToTheMiddleOfTheLog(t *testing.T) {
 			old, tried := leavesOf(t, before), 0
 			for first, leaf := range leavesOf(t, content) {
 				stale, sound := old[first], bytes.Clone(leaf)
-				if len(stale) != len(leaf) || stale.count() != leaf.count() || bytes.Equal(stale[8:], leaf[8:]) {
+				if len(stale) != len(leaf) || stale.Count() != leaf.Count() || bytes.Equal(stale[8:], leaf[8:]) {
 					continue
 				}
 				copy(leaf[8:], stale[8:]) // all but the number of the page

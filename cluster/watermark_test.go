@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/hashicorp/raft"
+
+	"coffer/store/boltpage"
 )
 
 // markedLog is a used raft.db and the mark of its end.
@@ -101,13 +103,12 @@ func TestEntriesThatWereCutOffDoNotComeBack(t *testing.T) {
 	must(t, err)
 	var branch []byte
 	must(t, f.tree(f.root, nil, nil, 0, func(bucket item) error {
-		value, err := bucket.value()
 		if string(bucket.key) == bucketLog {
-			branch = content[int64(order.Uint64(value))*f.pageSize:]
+			branch = content[int64(order.Uint64(bucket.value))*f.pageSize:]
 		}
-		return err
+		return nil
 	}))
-	lastChild := branch[headerSize+int(order.Uint16(branch[10:]))*elementSize-8:]
+	lastChild := branch[boltpage.HeaderSize+int(order.Uint16(branch[10:]))*boltpage.ElementSize-8:]
 	for id := range f.pages {
 		order.PutUint64(lastChild, id)
 		if held, _, err := inspect(bytes.NewReader(content), int64(len(content))); err != nil || held.last() != 196 {

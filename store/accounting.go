@@ -3,7 +3,8 @@ package store
 import (
 	"bytes"
 	"errors"
-	"fmt"
+
+	"coffer/store/boltpage"
 )
 
 var (
@@ -36,11 +37,11 @@ func (s pageSet) add(id uint64)      { s[id/64] |= 1 << (id % 64) }
 // accountPages reports every page without exactly one use.
 func accountPages(p *pages, schema *Schema, report func(error)) {
 	a := &accounting{pages: p, report: report}
-	a.spent, a.leaves = newPageSet(p.head.high), newPageSet(p.head.high)
+	a.spent, a.leaves = newPageSet(p.High), newPageSet(p.High)
 	a.spent.add(0)
 	a.spent.add(1)
 	a.spendFree()
-	for _, b := range a.spendTree(p.head.root, true) {
+	for _, b := range a.spendTree(p.Root, true) {
 		declared := schema.named(b.name)
 		partitioned := declared != nil && declared.kind == partitionBucket
 		for _, partition := range a.spendTree(b.root, partitioned) {
@@ -52,14 +53,14 @@ func accountPages(p *pages, schema *Schema, report func(error)) {
 
 // spend notes the use of pages; false if one was used before.
 func (a *accounting) spend(id, length uint64) bool {
-	high := a.pages.head.high
+	high := a.pages.High
 	if id >= high || length > high-id {
-		a.report(fmt.Errorf("page %d: %w", id, errRange))
+		a.report(boltpage.At(id, boltpage.ErrRange))
 		return false
 	}
 	for page := id; page < id+length; page++ {
 		if a.spent.has(page) {
-			a.report(fmt.Errorf("page %d: %w", page, errShared))
+			a.report(boltpage.At(page, errShared))
 			return false
 		}
 		a.spent.add(page)
@@ -68,7 +69,7 @@ func (a *accounting) spend(id, length uint64) bool {
 }
 
 func (a *accounting) spendFree() {
-	free, err := a.pages.freePages()
+	free, err := a.pages.FreePages()
 	if err != nil {
 		a.report(err)
 		return
@@ -76,12 +77,12 @@ func (a *accounting) spendFree() {
 	for _, id := range free {
 		a.spend(id, 1)
 	}
-	page, err := a.pages.readFirst(&a.buffers[0], a.pages.head.freelist)
+	page, err := a.pages.First(&a.buffers[0], a.pages.Freelist)
 	if err != nil {
 		a.report(err)
 		return
 	}
-	a.spend(page.id(), page.overflow()+1)
+	a.spend(page.ID(), page.Overflow()+1)
 }
 
 // place is where a bucket within a tree of buckets has its own tree.
@@ -110,12 +111,12 @@ func (a *accounting) height(id uint64) (int, error) {
 		if err != nil {
 			return 0, err
 		}
-		if page.kind() == leafPage {
+		if page.Kind() == boltpage.Leaf {
 			return height, nil
 		}
-		_, id = page.branch(0)
+		id = page.Child(0)
 	}
-	return 0, fmt.Errorf("page %d: %w", id, errHeight)
+	return 0, boltpage.At(id, boltpage.ErrHeight)
 }
 
 func (a *accounting) spendBelow(id uint64, depth, height int, buckets bool, inner *[]place) {
@@ -130,23 +131,22 @@ func (a *accounting) spendBelow(id uint64, depth, height int, buckets bool, inne
 		a.report(err)
 		return
 	}
-	if (page.kind() == leafPage) != (depth == height) {
-		a.report(fmt.Errorf("page %d: %w", id, errKind))
+	if (page.Kind() == boltpage.Leaf) != (depth == height) {
+		a.report(boltpage.At(id, boltpage.ErrKind))
 		return
 	}
-	if !a.spend(id, page.overflow()+1) {
+	if !a.spend(id, page.Overflow()+1) {
 		return
 	}
-	for i := range page.count() {
+	for i := range page.Count() {
 		if depth < height {
-			_, child := page.branch(i)
-			a.spendBelow(child, depth+1, height, buckets, inner)
+			a.spendBelow(page.Child(i), depth+1, height, buckets, inner)
 			continue
 		}
-		flags, name, value := page.leaf(i)
-		if flags != bucketElement || len(value) < bucketHeader {
-			a.report(fmt.Errorf("page %d: %w", id, errElement))
-		} else if root := fileOrder.Uint64(value); root != 0 {
+		flags, name, value := page.Item(i)
+		if flags != boltpage.BucketElement || len(value) < boltpage.BucketSize {
+			a.report(boltpage.At(id, boltpage.ErrElement))
+		} else if root, _ := boltpage.Bucket(value); root != 0 {
 			*inner = append(*inner, place{name: bytes.Clone(name), root: root})
 		}
 	}
@@ -155,7 +155,7 @@ func (a *accounting) spendBelow(id uint64, depth, height int, buckets bool, inne
 // settle looks for pages without a use. A run of them must be what the leaf
 // before it spills into.
 func (a *accounting) settle() {
-	high := a.pages.head.high
+	high := a.pages.High
 	for id := uint64(2); id < high; id++ {
 		if a.spent.has(id) {
 			continue
@@ -165,11 +165,11 @@ func (a *accounting) settle() {
 			end++
 		}
 		if !a.leaves.has(id - 1) {
-			a.report(fmt.Errorf("page %d: %w", id, errLost))
-		} else if leaf, err := a.pages.readFirst(&a.buffers[0], id-1); err != nil {
+			a.report(boltpage.At(id, errLost))
+		} else if leaf, err := a.pages.First(&a.buffers[0], id-1); err != nil {
 			a.report(err)
-		} else if leaf.overflow() != end-id {
-			a.report(fmt.Errorf("page %d: %w", id-1, errSpill))
+		} else if leaf.Overflow() != end-id {
+			a.report(boltpage.At(id-1, errSpill))
 		}
 		id = end
 	}

@@ -10,6 +10,8 @@ import (
 	"sync/atomic"
 
 	"go.etcd.io/bbolt"
+
+	"coffer/store/boltpage"
 )
 
 // stateFile is an open state.db: what bbolt needs to read and write it, and
@@ -67,17 +69,17 @@ func openBase(file *stateFile, schema *Schema) (b *base, err error) {
 // openPages finds the meta page of a transaction. It is still there as long as
 // no newer one has committed twice.
 func openPages(file *stateFile, tx *bbolt.Tx) (*pages, error) {
-	p := &pages{file: file.bytes, size: file.bolt.Info().PageSize}
-	page := make([]byte, pageHeader+headSize)
-	if _, err := file.bytes.ReadAt(page, int64(tx.ID()%2)*int64(p.size)); err != nil {
+	p := &pages{boltpage.File{Bytes: file.bytes, PageSize: file.bolt.Info().PageSize}}
+	page := make([]byte, boltpage.HeaderSize+boltpage.MetaSize)
+	if _, err := file.bytes.ReadAt(page, int64(tx.ID()%2)*int64(p.PageSize)); err != nil {
 		return nil, fmt.Errorf("read the meta page: %w", err)
 	}
 	var err error
-	if p.head, err = parseHead(page); err != nil {
+	if p.Meta, _, err = boltpage.ParseMeta(page); err != nil {
 		return nil, err
 	}
-	if p.head.transaction != uint64(tx.ID()) {
-		return nil, errHead
+	if p.Transaction != uint64(tx.ID()) {
+		return nil, boltpage.ErrMeta
 	}
 	return p, nil
 }

@@ -11,6 +11,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"coffer/store/boltpage"
 )
 
 // TestArchive makes sure that the file the damage tests use has what they are
@@ -29,7 +31,7 @@ func TestArchive(t *testing.T) {
 	}
 	notes := v.base.rows[a.schema.rank(a.notes.bucket)].rows.Stats()
 	log := v.base.rows[a.schema.rank(a.log.bucket)].rows.Stats()
-	free, err := v.base.pages.freePages()
+	free, err := v.base.pages.FreePages()
 	if notes.Depth < 3 || log.LeafOverflowN == 0 || len(free) < 10 || err != nil {
 		t.Fatalf("depth %d, overflow %d, free %d, %v", notes.Depth, log.LeafOverflowN, len(free), err)
 	}
@@ -232,23 +234,23 @@ func TestEveryPageIsAccountedFor(t *testing.T) {
 // misplace moves an entry of the free list, or a child of a branch, to another
 // page.
 func (a *archive) misplace(random *rand.Rand, p *pages) (damaged []byte, what string) {
-	free, _ := p.freePages()
+	free, _ := p.FreePages()
 	for {
 		damaged = slices.Clone(a.file)
-		id := uint64(2 + random.IntN(int(p.head.high-2)))
-		page := filePage(damaged[int(id)*p.size:][:p.size])
-		if slices.Contains(free, id) || page.count() == 0 {
+		id := uint64(2 + random.IntN(int(p.High-2)))
+		page := boltpage.Page(damaged[int(id)*p.PageSize:][:p.PageSize])
+		if slices.Contains(free, id) || page.Count() == 0 {
 			continue
 		}
-		i := random.IntN(page.count())
-		switch page.kind() {
-		case freelistPage:
+		i := random.IntN(page.Count())
+		switch page.Kind() {
+		case boltpage.Freelist:
 			what = fmt.Sprintf("entry %d of the free list", i)
-			entry := page[pageHeader+8*i:]
-			fileOrder.PutUint64(entry, fileOrder.Uint64(entry)+1)
-		case branchPage:
+			entry := page[boltpage.HeaderSize+8*i:]
+			boltpage.Order.PutUint64(entry, boltpage.Order.Uint64(entry)+1)
+		case boltpage.Branch:
 			what = fmt.Sprintf("child %d of page %d", i, id)
-			fileOrder.PutUint64(page[pageHeader+elementSize*i+8:], 2+random.Uint64N(p.head.high-2))
+			boltpage.Order.PutUint64(page[boltpage.HeaderSize+boltpage.ElementSize*i+8:], 2+random.Uint64N(p.High-2))
 		default:
 			continue
 		}
@@ -333,7 +335,7 @@ func TestABranchKeyThatIsNotTheFirstOfItsChildIsDamage(t *testing.T) {
 	p := pagesOf(t, a.file)
 	for _, b := range p.verifyBuckets(a.schema, panicOn) {
 		if string(b.name) == a.notes.bucket.name {
-			key, _ := filePage(damaged[int(b.root)*p.size:]).branch(1)
+			key := boltpage.Page(damaged[int(b.root)*p.PageSize:]).Key(1)
 			key[len(key)-2]--
 		}
 	}

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"testing"
 	"time"
+
+	"coffer/store/boltpage"
 )
 
 // TestDamageIsNotWrittenOn hits what only a write would trip over: a leaf that
@@ -44,7 +46,7 @@ func TestDamageIsNotWrittenOn(t *testing.T) {
 func (a *archive) targets(t testing.TB) map[string]func(*rand.Rand, []byte) {
 	p := pagesOf(t, a.file)
 	size := os.Getpagesize()
-	page := func(file []byte, id uint64) filePage { return file[int(id)*size:][:size] }
+	page := func(file []byte, id uint64) boltpage.Page { return file[int(id)*size:][:size] }
 	rows := map[string][]uint64{}
 	for _, b := range p.verifyBuckets(a.schema, panicOn) {
 		rows[string(b.name)] = leaves(t, p, b.root)
@@ -54,19 +56,19 @@ func (a *archive) targets(t testing.TB) map[string]func(*rand.Rand, []byte) {
 	return map[string]func(*rand.Rand, []byte){
 		"a leaf with fewer rows": func(random *rand.Rand, file []byte) {
 			leaf := page(file, notes[random.IntN(len(notes))])
-			fileOrder.PutUint16(leaf[10:], uint16(random.IntN(leaf.count())))
+			boltpage.Order.PutUint16(leaf[10:], uint16(random.IntN(leaf.Count())))
 		},
 		"a longer leaf of a partition to be dropped": func(random *rand.Rand, file []byte) {
 			leaf := page(file, partitions[random.IntN(len(partitions))])
-			fileOrder.PutUint32(leaf[12:], uint32(leaf.overflow())+uint32(1+random.IntN(3)))
+			boltpage.Order.PutUint32(leaf[12:], uint32(leaf.Overflow())+uint32(1+random.IntN(3)))
 		},
 		"a page in use that counts as free": func(random *rand.Rand, file []byte) {
-			free := page(file, p.head.freelist)
+			free := page(file, p.Freelist)
 			for {
-				i := random.IntN(free.count() - 1)
-				entry, after := free[pageHeader+8*i:], free[pageHeader+8*(i+1):]
-				if id := fileOrder.Uint64(entry); id+1 < fileOrder.Uint64(after) {
-					fileOrder.PutUint64(entry, id+1)
+				i := random.IntN(free.Count() - 1)
+				entry, after := free[boltpage.HeaderSize+8*i:], free[boltpage.HeaderSize+8*(i+1):]
+				if id := boltpage.Order.Uint64(entry); id+1 < boltpage.Order.Uint64(after) {
+					boltpage.Order.PutUint64(entry, id+1)
 					return
 				}
 			}
@@ -94,11 +96,11 @@ func leaves(t testing.TB, p *pages, id uint64) (all []uint64) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if page.kind() == leafPage {
+	if page.Kind() == boltpage.Leaf {
 		return []uint64{id}
 	}
-	for i := range page.count() {
-		_, child := page.branch(i)
+	for i := range page.Count() {
+		child := page.Child(i)
 		all = append(all, leaves(t, p, child)...)
 	}
 	return all
@@ -164,9 +166,9 @@ func TestMergedNeighbour(t *testing.T) {
 	}
 	for i := 1; i < len(notes); i += 2 {
 		file := slices.Clone(a.file)
-		before := filePage(file[int(notes[i-1])*p.size:][:p.size])
-		fileOrder.PutUint16(before[10:], uint16(before.count()-1))
-		if a.emptyLeaf(t, a.place(t, file), file[int(notes[i])*p.size:][:p.size]) == nil {
+		before := boltpage.Page(file[int(notes[i-1])*p.PageSize:][:p.PageSize])
+		boltpage.Order.PutUint16(before[10:], uint16(before.Count()-1))
+		if a.emptyLeaf(t, a.place(t, file), file[int(notes[i])*p.PageSize:][:p.PageSize]) == nil {
 			t.Errorf("leaf %d was merged with rows missing", i-1)
 		}
 	}
@@ -174,7 +176,7 @@ func TestMergedNeighbour(t *testing.T) {
 
 // emptyLeaf deletes all rows of a leaf but one and flushes, with no scrub
 // around that would find the damage.
-func (a *archive) emptyLeaf(t *testing.T, path string, leaf filePage) error {
+func (a *archive) emptyLeaf(t *testing.T, path string, leaf boltpage.Page) error {
 	o := Options{Path: path, Schema: a.schema, Stamp: []byte("atlas"), verifyLimit: -1}
 	o.setDefaults()
 	file, err := openState(o, 1<<30)
@@ -188,8 +190,8 @@ func (a *archive) emptyLeaf(t *testing.T, path string, leaf filePage) error {
 	defer db.Abandon()
 	db.write = newBatch(db)
 	b := db.Begin()
-	for i := 1; i < leaf.count(); i++ {
-		key, _, _ := ID("").cutKey(leaf.key(i))
+	for i := 1; i < leaf.Count(); i++ {
+		key, _, _ := ID("").cutKey(leaf.Key(i))
 		a.notes.Delete(b, key)
 	}
 	b.Merge()

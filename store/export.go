@@ -47,11 +47,11 @@ func (e *Export) Size() int64 { return e.view.base.tx.Size() }
 // larger.
 func (e *Export) Used() (int64, error) {
 	p := e.view.base.pages
-	free, err := p.freePages()
+	free, err := p.FreePages()
 	if err != nil {
 		return 0, fmt.Errorf("export %s: %w", e.view.db.options.Path, err)
 	}
-	return e.Size() - int64(len(free)*p.size), nil
+	return e.Size() - int64(len(free)*p.PageSize), nil
 }
 
 // Close ends the read transaction.

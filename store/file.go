@@ -164,7 +164,7 @@ func (file *stateFile) check(o Options) error {
 		if len(unknown) > 0 {
 			panicOn(unknown[0])
 		}
-		if _, err := p.freePages(); err != nil {
+		if _, err := p.FreePages(); err != nil {
 			return err
 		}
 		return checkMeta(tx, o.Stamp)

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"coffer/store/boltpage"
 )
 
 // longCount is how often a randomised test repeats: a quick number, ten times
@@ -108,21 +110,21 @@ func buildArchive(t testing.TB) *archive {
 // trimmed is a file up to the last page ever used: bbolt makes it larger.
 func trimmed(t testing.TB, file []byte) []byte {
 	p := pagesOf(t, file)
-	return file[:int(p.head.high)*p.size]
+	return file[:int(p.High)*p.PageSize]
 }
 
 // pagesOf reads the pages of an undamaged file.
 func pagesOf(t testing.TB, file []byte) *pages {
 	size := os.Getpagesize()
-	head, err := parseHead(file)
-	other, otherErr := parseHead(file[size:])
-	if err != nil || otherErr == nil && other.transaction > head.transaction {
+	head, _, err := boltpage.ParseMeta(file)
+	other, _, otherErr := boltpage.ParseMeta(file[size:])
+	if err != nil || otherErr == nil && other.Transaction > head.Transaction {
 		head, err = other, otherErr
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &pages{file: bytes.NewReader(file), size: size, head: head}
+	return &pages{boltpage.File{Bytes: bytes.NewReader(file), PageSize: size, Meta: head}}
 }
 
 func mustRead(t testing.TB, path string) []byte {

@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"testing"
 	"time"
+
+	"coffer/store/boltpage"
 )
 
 // sector is what a disk writes whole or not at all.
@@ -157,7 +159,7 @@ func (o *outage) crash(random *rand.Rand, i int) (what string, file []byte) {
 	if i%5 < 3 {
 		return "some data", o.image(random, random.Float64(), 0)
 	}
-	return "a torn meta page", o.image(random, 1, random.IntN(pageHeader+headSize+40))
+	return "a torn meta page", o.image(random, 1, random.IntN(boltpage.HeaderSize+boltpage.MetaSize+40))
 }
 
 // TestT5PowerLossWithoutSync writes the meta page before the data, as a disk may

@@ -11,6 +11,8 @@ import (
 	"testing"
 
 	"go.etcd.io/bbolt"
+
+	"coffer/store/boltpage"
 )
 
 // TestRefused lists files that no node may start on, and what it says.
@@ -124,7 +126,7 @@ func TestBucketAmongRows(t *testing.T) {
 		return err
 	}))
 	o := Options{Path: path, Schema: a.schema, Stamp: []byte("atlas")}
-	if _, err := Open(o); err == nil || !strings.Contains(err.Error(), errElement.Error()) {
+	if _, err := Open(o); err == nil || !strings.Contains(err.Error(), boltpage.ErrElement.Error()) {
 		t.Fatal(err)
 	}
 	db, err := Inspect(o)

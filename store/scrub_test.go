@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"coffer/store/boltpage"
 )
 
 // TestScrub flips one bit of one row in each kind of tree of a large file and
@@ -28,8 +30,8 @@ func TestScrub(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			file := slices.Clone(a.file)
 			all := leaves(t, p, root)
-			leaf := filePage(file[int(all[len(all)/2])*p.size:][:p.size])
-			_, key, value := leaf.leaf(leaf.count() / 2)
+			leaf := boltpage.Page(file[int(all[len(all)/2])*p.PageSize:][:p.PageSize])
+			_, key, value := leaf.Item(leaf.Count() / 2)
 			value[len(value)-1] ^= 0x10
 			fatal := make(chan error, 10)
 			db := a.openLarge(t, a.place(t, file), fatal)

@@ -41,7 +41,7 @@ func (p *pages) verifyBuckets(schema *Schema, report func(Problem)) (found []pla
 		return nil, nil, fmt.Errorf("%w %q", errUnknownBucket, name)
 	}
 	w.found = func(name []byte, root uint64) { found = append(found, place{bytes.Clone(name), root}) }
-	w.run(p.head.root)
+	w.run(p.Root)
 	for _, b := range found {
 		if string(b.name) == metaBucket {
 			p.verifyRows(metaRows, nil, b.root, report)

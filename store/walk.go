@@ -2,9 +2,9 @@ package store
 
 import (
 	"bytes"
-	"fmt"
-	"sort"
 	"sync"
+
+	"coffer/store/boltpage"
 )
 
 // walk verifies one tree of the file leaf by leaf: the layout of every page on
@@ -37,7 +37,7 @@ var walks = sync.Pool{New: func() any { return new(walk) }}
 // including, high. It reports what is wrong and goes on beside it.
 func (w *walk) visit(depth int, id uint64, low, high []byte) {
 	if depth == maxHeight {
-		w.report(low, fmt.Errorf("page %d: %w", id, errHeight))
+		w.report(low, boltpage.At(id, boltpage.ErrHeight))
 		return
 	}
 	page, err := w.read(depth, id, low, high)
@@ -45,30 +45,29 @@ func (w *walk) visit(depth int, id uint64, low, high []byte) {
 		w.report(low, err)
 		return
 	}
-	if page.kind() == leafPage {
+	if page.Kind() == boltpage.Leaf {
 		w.visitLeaf(page, high)
 		return
 	}
-	for i := w.start(page); i < page.count() && w.leaves != 0; i++ {
-		key, child := page.branch(i)
+	for i := w.start(page); i < page.Count() && w.leaves != 0; i++ {
 		bound := high
-		if i+1 < page.count() {
-			bound = page.key(i + 1)
+		if i+1 < page.Count() {
+			bound = page.Key(i + 1)
 		}
-		w.visit(depth+1, child, key, bound)
+		w.visit(depth+1, page.Child(i), page.Key(i), bound)
 	}
 }
 
 // path holds the branches on the way to the latest leaf, verified between their bounds.
 type path [maxHeight]struct {
-	page      filePage
+	page      boltpage.Page
 	low, high []byte
 }
 
 // read returns a page whose layout and keys are verified.
-func (w *walk) read(depth int, id uint64, low, high []byte) (filePage, error) {
+func (w *walk) read(depth int, id uint64, low, high []byte) (boltpage.Page, error) {
 	if w.path != nil {
-		if known := &w.path[depth]; known.page != nil && known.page.id() == id && bytes.Equal(known.low, low) && bytes.Equal(known.high, high) {
+		if known := &w.path[depth]; known.page != nil && known.page.ID() == id && bytes.Equal(known.low, low) && bytes.Equal(known.high, high) {
 			return known.page, nil
 		}
 	}
@@ -76,10 +75,10 @@ func (w *walk) read(depth int, id uint64, low, high []byte) (filePage, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := page.verifyKeys(low, high); err != nil {
-		return nil, fmt.Errorf("page %d: %w", id, err)
+	if err := page.VerifyKeys(low, high); err != nil {
+		return nil, boltpage.At(id, err)
 	}
-	if w.path != nil && page.kind() == branchPage {
+	if w.path != nil && page.Kind() == boltpage.Branch {
 		known := &w.path[depth]
 		known.page, known.low, known.high = bytes.Clone(page), bytes.Clone(low), bytes.Clone(high)
 	}
@@ -87,15 +86,14 @@ func (w *walk) read(depth int, id uint64, low, high []byte) (filePage, error) {
 }
 
 // start is the child that covers from, or the one before it.
-func (w *walk) start(page filePage) int {
-	after := sort.Search(page.count(), func(i int) bool { return bytes.Compare(page.key(i), w.from) > 0 })
+func (w *walk) start(page boltpage.Page) int {
 	if w.wide {
-		after--
+		return max(0, page.Covering(w.from)-1)
 	}
-	return max(0, after-1)
+	return page.Covering(w.from)
 }
 
-func (w *walk) visitLeaf(page filePage, high []byte) {
+func (w *walk) visitLeaf(page boltpage.Page, high []byte) {
 	if w.bucket != nil {
 		w.verifyRows(page, w.bucket, w.prefix)
 	} else {
@@ -107,11 +105,11 @@ func (w *walk) visitLeaf(page filePage, high []byte) {
 	w.next = bytes.Clone(high)
 }
 
-func (w *walk) verifyRows(page filePage, b *bucket, prefix []byte) {
-	for i := range page.count() {
-		switch flags, key, value := page.leaf(i); {
-		case flags != rowElement:
-			w.report(key, errElement)
+func (w *walk) verifyRows(page boltpage.Page, b *bucket, prefix []byte) {
+	for i := range page.Count() {
+		switch flags, key, value := page.Item(i); {
+		case flags != boltpage.RowElement:
+			w.report(key, boltpage.ErrElement)
 		case b.kind == journalBucket:
 			for key, sealed := range Unpack(key, value) {
 				w.verifyRow(b, nil, key, sealed)
@@ -128,11 +126,11 @@ func (w *walk) verifyRow(b *bucket, prefix, key, sealed []byte) {
 	}
 }
 
-func (w *walk) verifyBuckets(page filePage) {
-	for i := range page.count() {
-		flags, name, value := page.leaf(i)
-		if flags != bucketElement || len(value) < bucketHeader {
-			w.report(name, errElement)
+func (w *walk) verifyBuckets(page boltpage.Page) {
+	for i := range page.Count() {
+		flags, name, value := page.Item(i)
+		if flags != boltpage.BucketElement || len(value) < boltpage.BucketSize {
+			w.report(name, boltpage.ErrElement)
 			continue
 		}
 		rows, prefix, err := w.inner(name)
@@ -140,28 +138,17 @@ func (w *walk) verifyBuckets(page filePage) {
 			w.report(name, err)
 			continue
 		}
-		if root := fileOrder.Uint64(value); root != 0 {
+		root, inline := boltpage.Bucket(value)
+		if root != 0 {
 			if w.found != nil {
 				w.found(name, root)
 			}
 			continue
 		}
-		inline := filePage(value[bucketHeader:])
-		if err := inline.verifyInline(); err != nil {
+		if err := inline.VerifyInline(); err != nil {
 			w.report(name, err)
 			continue
 		}
 		w.verifyRows(inline, rows, prefix)
 	}
-}
-
-// verifyInline verifies the page inside the value of a small bucket.
-func (p filePage) verifyInline() error {
-	if len(p) < pageHeader || p.kind() != leafPage {
-		return errKind
-	}
-	if end, err := p.end(); err != nil || end != uint64(len(p)) {
-		return errLayout
-	}
-	return p.verifyKeys(nil, nil)
 }
