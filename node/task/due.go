@@ -2,15 +2,20 @@ package task
 
 import (
 	"context"
+	"time"
 
-	"coffer/fsm"
+	"coffer/fsm/approval"
 	"coffer/fsm/card/clearing"
 	"coffer/fsm/card/issuing"
 	"coffer/fsm/custody"
 	"coffer/fsm/custody/hotwallet"
 	"coffer/fsm/file"
+	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
+	"coffer/fsm/identity/reputation"
+	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
+	"coffer/fsm/product/escrow"
 	"coffer/fsm/wallet/account"
 	"coffer/store"
 )
@@ -39,14 +44,45 @@ func Withdrawals() Task { return whenDue("withdrawals", custody.NextDue, custody
 // Sandbox plays the bank for payouts on the sandbox rail.
 func Sandbox() Task { return whenDue("sandbox", payment.NextPlay, payment.PlaySandbox) }
 
-// whenDue submits a command that finds by itself what is due.
-func whenDue(name string, next func(store.Reader) (store.Time, bool), command fsm.Command[fsm.Nothing, fsm.Nothing]) Task {
-	return Task{
-		Name: name,
-		Next: func(r store.Reader, _ store.Time) (store.Time, bool) { return next(r) },
-		Pass: func(ctx context.Context, lead Lead) error {
-			_, err := command.Submit(lead.Caller(ctx), lead, fsm.Nothing{})
-			return err
-		},
-	}
+// Escrows cancels contracts that nobody has funded in time.
+func Escrows() Task { return whenDue("escrows", escrow.NextExpiry, escrow.Expire) }
+
+// Approvals ends wishes that nobody has decided in time.
+func Approvals() Task {
+	return whenDue("approvals", earliest(values(approval.Due), func(w approval.Wish) store.Time { return w.ExpiresAt }), approval.ExpireWishes)
+}
+
+// Days sums up what was earned on days that are over, and publishes the scores that
+// everybody may see only then.
+func Days() Task { return while("days", reputation.DayIsOver, reputation.CloseDays, 0) }
+
+// Forget removes deliveries that were taken long ago.
+func Forget() Task {
+	return while("forget", outbox.HasOld, outbox.ForgetDeliveries, 50*time.Millisecond)
+}
+
+// Checkouts ends checkouts that nobody has paid in time, so that limits need not
+// expect their money any more.
+func Checkouts() Task {
+	return dueRows("checkouts", payment.Expiring, func(p payment.Payment) store.Time { return p.In.ExpiresAt }, 1000,
+		func(ctx context.Context, lead Lead, due []payment.Payment) error {
+			var expired payment.Expiry
+			for i := range due {
+				expired.IDs = append(expired.IDs, due[i].ID)
+			}
+			return submit(ctx, lead, payment.ExpireCheckouts, expired)
+		})
+}
+
+// Erasure destroys the data keys of people who have left, once their data need not
+// be kept any more.
+func Erasure() Task {
+	return dueRows("erasure", values(identity.DataKeysDue), func(k identity.DataKey) store.Time { return k.DestroyAt }, 256,
+		func(ctx context.Context, lead Lead, due []identity.DataKey) error {
+			var destroyed identity.Due
+			for i := range due {
+				destroyed.Keys = append(destroyed.Keys, due[i].ID)
+			}
+			return submit(ctx, lead, identity.DestroyDataKeys, destroyed)
+		})
 }

@@ -1,7 +1,6 @@
 package task
 
 import (
-	"context"
 	"log/slog"
 	"slices"
 	"time"
@@ -17,20 +16,12 @@ const betweenFills = 5 * time.Millisecond
 // time. The progress is part of the state, so the next leader goes on where this one stopped.
 func Indexes(logger *slog.Logger) Task {
 	var told []string
-	return Task{
-		Name: "indexes",
-		Next: func(r store.Reader, now store.Time) (store.Time, bool) {
-			filling := store.Filling(r)
-			if !slices.Equal(filling, told) {
-				told = filling
-				logger.Info("new indexes are filled with older rows", "left", filling)
-			}
-			return now, len(filling) > 0
-		},
-		Pass: func(ctx context.Context, lead Lead) error {
-			_, err := fsm.FillIndexes.Submit(lead.Caller(ctx), lead, fsm.Nothing{})
-			pause(ctx, betweenFills)
-			return err
-		},
-	}
+	return while("indexes", func(r store.Reader, _ store.Time) bool {
+		filling := store.Filling(r)
+		if !slices.Equal(filling, told) {
+			told = filling
+			logger.Info("new indexes are filled with older rows", "left", filling)
+		}
+		return len(filling) > 0
+	}, fsm.FillIndexes, betweenFills)
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"time"
 
-	"coffer/fsm"
 	"coffer/fsm/outbox"
 	"coffer/store"
 )
@@ -15,33 +14,12 @@ const mailsPerPass = 64
 // Mail hands waiting mails to the operator's server. While that does not answer, all wait;
 // a node that fails between sending and recording lets the next leader send once more.
 func Mail(deliver func(context.Context, []outbox.Waiting, store.Time) ([]outbox.Posted, error)) Task {
-	return Task{Name: "mail", Next: nextMail, Pass: func(ctx context.Context, lead Lead) error {
-		var due []outbox.Waiting
-		now := store.TimeOf(time.Now())
-		err := lead.Read(ctx, fsm.Stale, func(v *store.View) error {
-			for _, w := range outbox.MailsDue(v) {
-				if w.Due > now || len(due) == mailsPerPass {
-					break
-				}
-				due = append(due, w)
+	return dueRows("mail", values(outbox.MailsDue), func(w outbox.Waiting) store.Time { return w.Due }, mailsPerPass,
+		func(ctx context.Context, lead Lead, due []outbox.Waiting) error {
+			posted, err := deliver(ctx, due, store.TimeOf(time.Now()))
+			if err != nil {
+				return err
 			}
-			return nil
+			return submit(ctx, lead, outbox.RecordMails, outbox.PostedMails{Mails: posted})
 		})
-		if err != nil || len(due) == 0 {
-			return err
-		}
-		posted, err := deliver(ctx, due, now)
-		if err != nil {
-			return err
-		}
-		_, err = outbox.RecordMails.Submit(lead.Caller(ctx), lead, outbox.PostedMails{Mails: posted})
-		return err
-	}}
-}
-
-func nextMail(r store.Reader, _ store.Time) (store.Time, bool) {
-	for _, w := range outbox.MailsDue(r) {
-		return w.Due, true
-	}
-	return 0, false
 }

@@ -3,8 +3,8 @@ package task
 import (
 	"context"
 	"errors"
+	"iter"
 
-	"coffer/fsm"
 	"coffer/fsm/payment"
 	"coffer/store"
 )
@@ -15,21 +15,12 @@ const refundsPerPass = 64
 // Refunds asks the rail for cards to give back what has left the wallets. A node that
 // fails between the answer and its record lets the next leader ask for the same refund.
 func Refunds(give func(ctx context.Context, refund, of *payment.Payment) (payment.Answer, error), alert func(text string, about ...any)) Task {
-	return Task{Name: "refunds", Next: nextRefund, Pass: func(ctx context.Context, lead Lead) error {
-		var due [][2]payment.Payment
-		err := lead.Read(ctx, fsm.Stale, func(v *store.View) error {
-			for refund, of := range payment.Returning(v) {
-				if len(due) == refundsPerPass {
-					break
-				}
-				due = append(due, [2]payment.Payment{refund, of})
-			}
-			return nil
-		})
+	at := func(pair [2]payment.Payment) store.Time { return pair[0].CreatedAt }
+	return dueRows("refunds", returning, at, refundsPerPass, func(ctx context.Context, lead Lead, due [][2]payment.Payment) (err error) {
 		for i := range due {
 			answer, unknown := give(ctx, &due[i][0], &due[i][1])
 			if unknown == nil {
-				_, unknown = payment.CloseRefund.Submit(lead.Caller(ctx), lead, answer)
+				unknown = submit(ctx, lead, payment.CloseRefund, answer)
 			}
 			if unknown == nil && answer.Refused != "" {
 				alert("a refund was refused, the money is back in the wallet", "refund", answer.Refund, "reason", answer.Refused)
@@ -37,12 +28,12 @@ func Refunds(give func(ctx context.Context, refund, of *payment.Payment) (paymen
 			err = errors.Join(err, unknown) // one that waits keeps no other waiting
 		}
 		return err
-	}}
+	})
 }
 
-func nextRefund(r store.Reader, _ store.Time) (store.Time, bool) {
-	for refund := range payment.Returning(r) {
-		return refund.CreatedAt, true
+// returning lists each waiting refund with the payment that it gives back.
+func returning(r store.Reader) iter.Seq[[2]payment.Payment] {
+	return func(yield func([2]payment.Payment) bool) {
+		payment.Returning(r)(func(refund, of payment.Payment) bool { return yield([2]payment.Payment{refund, of}) })
 	}
-	return 0, false
 }
