@@ -51,6 +51,7 @@ func New(o Options) (*Server, error) {
 	s := &Server{surfaces: Surfaces(o.Services), options: o, health: Health(o.Reasons)}
 	s.sandbox = api.Settings(o.Services, func(v *store.View) bool { return settings.Sandbox.Of(v) })
 	chosen := api.Settings(o.Services, func(v *store.View) []string { return settings.Surfaces.Of(v) })
+	strict := api.Settings(o.Services, func(v *store.View) bool { return settings.StrictRequests.Of(v) })
 	var able []api.Surface
 	for i := range s.surfaces {
 		surface := &s.surfaces[i]
@@ -65,6 +66,7 @@ func New(o Options) (*Server, error) {
 	s.mux, err = api.NewMux(api.Options{
 		Surfaces: append(able, s.console()), Reader: o.Reader, Proposer: o.Proposer, Authorise: authorise, BodyHash: o.BodyHash, From: o.Personal.From, Reason: o.Personal.Reason, Epoch: o.Epoch,
 		Proxies: api.Proxies{LastHop: o.TrustProxy}, Hosts: o.Hosts, Logger: o.Access, Observe: o.Observe, Fatal: o.Fatal, Strict: o.Strict, Legacy: o.Legacy,
+		RefuseUnknown: func() bool { return *strict() }, Retention: settings.RequestKeep.Of,
 	})
 	if err != nil {
 		return nil, fmt.Errorf("routes: %w", err)

@@ -38,8 +38,8 @@ var FourEyes = boolean("AEVION_FOUR_EYES", false, true, "dual control for admini
 // DualControl lets no operator do alone what could put money or its guards in one hand.
 var DualControl = boolean("COFFER_DUAL_CONTROL", false, false, "dual control for operators: a second one must approve their dangerous commands")
 
-// StrictRequests refuses what would otherwise be ignored in a request that moves money.
-var StrictRequests = Since(2, boolean("COFFER_STRICT_REQUESTS", false, false, "a request that moves money is refused if it has an unknown member; otherwise the header Coffer-Ignored names the member"))
+// StrictRequests refuses what would otherwise be ignored in the body of a request.
+var StrictRequests = Since(2, boolean("COFFER_STRICT_REQUESTS", false, false, "a request is refused if its JSON body has an unknown member; otherwise the header Coffer-Ignored names the member"))
 
 // RequirePayeeName refuses a payout to a bank account while no name of its payee is known.
 var RequirePayeeName = Since(2, boolean("COFFER_REQUIRE_PAYEE_NAME", false, false, "a payout to a bank account needs the name of its payee; otherwise one without a name goes out as NOTPROVIDED"))

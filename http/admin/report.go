@@ -29,7 +29,7 @@ func (a *area) reportRoutes() []api.Route {
 
 type reportRequest struct {
 	tenantOf
-	Since api.Time `query:"since"`
+	Since api.Bound `query:"since"`
 }
 
 // Report is a digest for operators. It names no customer.
@@ -92,7 +92,7 @@ func (a *area) report(c *api.Call, in reportRequest) (out Report, err error) {
 	if err := in.check(c); err != nil {
 		return out, err
 	}
-	out = Report{Tenant: in.Tenant, Since: in.Since, Until: api.Time(store.TimeOf(c.Time())), Moved: []Moved{}, Books: []CurrencyReport{}}
+	out = Report{Tenant: in.Tenant, Since: api.Time(in.Since.First(api.UTC)), Until: api.Time(store.TimeOf(c.Time())), Moved: []Moved{}, Books: []CurrencyReport{}}
 	alarms, err := a.alarms(c, api.Empty{})
 	if err != nil {
 		return out, err
@@ -100,7 +100,7 @@ func (a *area) report(c *api.Call, in reportRequest) (out Report, err error) {
 	out.Alarms = alarms.Alarms
 	err = c.Read(func(v *store.View) error {
 		for _, u := range identity.Users(v, in.Tenant, nil) {
-			if u.CreatedAt < store.Time(in.Since) || out.NewUsers == mostNewUsers {
+			if u.CreatedAt < in.Since.First(api.UTC) || out.NewUsers == mostNewUsers {
 				break
 			}
 			out.NewUsers++
@@ -156,7 +156,7 @@ func (a *area) moved(c *api.Call, in movedRequest) (out MovedPage, err error) {
 		if below == 0 || below > ledger.Size(v) {
 			below = ledger.Size(v) + 1
 		}
-		oldest := ledger.HeightAfter(v, store.Time(in.Since)-1)
+		oldest := ledger.HeightAfter(v, in.Since.First(api.UTC)-1)
 		first := max(oldest, below-min(below-1, uint64(in.Limit)))
 		for height := below - 1; height >= first; height-- {
 			f := ledger.FactAt(v, height-1)

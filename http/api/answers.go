@@ -21,7 +21,7 @@ func (a *Area) Answers(r Route) ([]Answer, error) {
 	for _, p := range problems {
 		answers = append(answers, a.Answer(&r, p))
 	}
-	slices.SortFunc(answers, func(x, y Answer) int {
+	slices.SortStableFunc(answers, func(x, y Answer) int { // Of equal codes the first one gives the words.
 		return cmp.Or(cmp.Compare(x.Status, y.Status), strings.Compare(x.Code, y.Code))
 	})
 	return slices.CompactFunc(answers, func(x, y Answer) bool { return x.Status == y.Status && x.Code == y.Code }), nil
@@ -77,7 +77,7 @@ func (a *Area) problems(r Route) ([]*Problem, error) {
 		if !r.Spec.RawBody {
 			add(fsm.Invalid, CodeMediaType, cmp.Or(a.Malformed, CodeValidation))
 		}
-		if a.StrictFields {
+		if a.StrictFields || r.ReadsJSON() { // Options.RefuseUnknown may say so.
 			add(fsm.Invalid, CodeUnknownField)
 		}
 	}

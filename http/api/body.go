@@ -51,7 +51,19 @@ func (b *binder) readBody(c *Call, v reflect.Value, f *binding.Found) *Problem {
 		return &Problem{Kind: fsm.Invalid, Code: CodeMediaType}
 	}
 	c.body = string(body)
-	if err := b.decode(c, body, v, f); err != nil {
+	ignored, err := b.decode(c, body, v, f, b.strict)
+	if err == nil && ignored != nil {
+		refuses, unsure := c.refusesUnknown()
+		switch {
+		case unsure != nil:
+			return ProblemOf(unsure, false)
+		case refuses:
+			_, err = b.decode(c, body, v, f, true)
+		default:
+			c.set(HeaderIgnored, ignored.String())
+		}
+	}
+	if err != nil {
 		says := binding.Because("must be valid JSON")
 		errors.As(err, &says)
 		problem := badRequest("body", string(says), err)
@@ -62,24 +74,24 @@ func (b *binder) readBody(c *Call, v reflect.Value, f *binding.Found) *Problem {
 }
 
 // decode refuses bodies that are not strict JSON objects.
-func (b *binder) decode(c *Call, body []byte, v reflect.Value, f *binding.Found) (err error) {
+func (b *binder) decode(c *Call, body []byte, v reflect.Value, f *binding.Found, strict bool) (binding.Ignored, error) {
 	if c.key != "" {
 		buffer := buffers.Get().(*[]byte)
 		defer buffers.Put(buffer)
 		canonical, err := binding.CanonicalJSON((*buffer)[:0], body)
 		*buffer = canonical[:0]
 		if err != nil {
-			return err
+			return nil, err
 		}
 		c.fingerprint(canonical)
 	}
-	r := binding.Reading{Plan: b.plan, Into: v, Text: c.body, Strict: b.strict}
+	r := binding.Reading{Plan: b.plan, Into: v, Text: c.body, Strict: strict}
 	checked := c.key != "" // the canonical form has refused both
 	if err := json.Unmarshal(body, &r, jsontext.AllowDuplicateNames(checked), jsontext.AllowInvalidUTF8(checked)); err != nil {
-		return err
+		return nil, err
 	}
 	*f = r.Found
-	return binding.CheckShape(body)
+	return r.Ignored, binding.CheckShape(body)
 }
 
 // readAll reads at most limit bytes. A longer body is refused, before it is

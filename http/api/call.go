@@ -180,11 +180,16 @@ func (c *Call) Origin() fsm.Origin {
 		origin.RequestID = fsm.NewRequestID()
 		return origin
 	}
-	origin.RequestID = requestID(c.area.Name, c.actor, c.target.Method, c.target.full, c.key)
-	if c.RepeatsLegacy() {
-		origin.RequestID = c.legacyRequestID()
-	}
+	origin.RequestID = c.keyedID()
 	return origin
+}
+
+// keyedID is the id under which the log remembers a call with an idempotency key.
+func (c *Call) keyedID() fsm.RequestID {
+	if c.RepeatsLegacy() {
+		return c.legacyRequestID()
+	}
+	return requestID(c.area.Name, c.actor, c.target.Method, c.target.full, c.key)
 }
 
 // Settled notes what the log has answered.

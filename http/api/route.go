@@ -157,5 +157,10 @@ func (r Route) Writes() bool { return r.HasBody() && !r.Spec.ReadOnly }
 // HasBody tells that the route takes a body.
 func (r Route) HasBody() bool { return r.Method != http.MethodGet }
 
+// ReadsJSON tells that the body is read member by member, so that unknown ones are noticed.
+func (r Route) ReadsJSON() bool {
+	return r.HasBody() && !r.unbound && !r.Spec.RawBody && len(r.Spec.Parts) == 0
+}
+
 // Rate is the class whose limit counts the requests of the route.
 func (r Route) Rate() Rate { return rateOf(r.Method, r.Spec.Rate) }

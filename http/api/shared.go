@@ -107,6 +107,7 @@ func (c *Call) choose() *Problem {
 	meant, err := c.meant(body)
 	c.rewind(body)
 	c.actor = who
+	delete(c.header, HeaderIgnored) // The rivals have read the body.
 	if err != nil {
 		c.mean(first)
 		return ProblemOf(err, false)

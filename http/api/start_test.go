@@ -159,7 +159,7 @@ func TestAnswersOfARoute(t *testing.T) {
 	for _, a := range answers {
 		got = append(got, a.Code)
 	}
-	want := "insufficient_balance validation_failed auth_required idempotency_key_body_mismatch payload_too_large unsupported_media_type " +
+	want := "insufficient_balance unknown_field validation_failed auth_required idempotency_key_body_mismatch payload_too_large unsupported_media_type " +
 		"rate_limit_exceeded internal_error outcome_unknown unavailable writes_frozen no_space"
 	if strings.Join(got, " ") != want {
 		t.Errorf("answers %s", strings.Join(got, " "))
@@ -177,7 +177,7 @@ func TestAnswersOfTheRoadDependOnTheRoute(t *testing.T) {
 		"validation_failed banned rate_limit_exceeded internal_error unavailable": Get("/a", empty, fine),
 		"validation_failed auth_required banned rate_limit_exceeded internal_error unavailable": Get("/b", empty,
 			with(func(s *Spec) { s.Auth = Bearer })),
-		"validation_failed banned payload_too_large unsupported_media_type rate_limit_exceeded internal_error " +
+		"unknown_field validation_failed banned payload_too_large unsupported_media_type rate_limit_exceeded internal_error " +
 			"outcome_unknown unavailable writes_frozen no_space": Post("/c", empty, fine),
 	} {
 		answers, err := area.Answers(route)

@@ -54,7 +54,7 @@ type Area struct {
 	// Rejections are those every route may answer, such as that of a revoked
 	// session.
 	Rejections fsm.Rejections
-	// StrictFields refuses unknown members of a body.
+	// StrictFields refuses unknown members of a body; otherwise HeaderIgnored names them.
 	StrictFields bool
 	// NoKeys ignores Idempotency-Key, which all other writes of known callers honour:
 	// an answer that holds a credential must not be given twice.

@@ -5,6 +5,7 @@ import "coffer/http/api/binding"
 // The types that requests and responses are declared with. They are defined in package
 // binding, and named here so that a handler needs only this package.
 type (
+	Bound           = binding.Bound
 	Cursor          = binding.Cursor
 	Field           = binding.Field
 	Integer         = binding.Integer
@@ -13,3 +14,6 @@ type (
 	Time            = binding.Time
 	Violation       = binding.Violation
 )
+
+// UTC is the offset that the methods of a Bound take where days begin at midnight UTC.
+const UTC = binding.UTC

@@ -24,6 +24,7 @@ type apiContract struct {
 	good     map[*endpoint]apiExchange // a success of each
 	names    map[string]string         // of users, by their credentials
 	isolated map[*endpoint]bool        // strangers have been there
+	narrowed map[*endpoint]bool        // it has kept its rows in a range of their own time
 }
 
 // apiExchange is a request that can be sent again.
@@ -42,6 +43,7 @@ func readContract(t *testing.T) *apiContract {
 	return &apiContract{
 		endpoints: endpointsOf(func(path string) *openapi3.T { return loadDocument(t, fetchDocument(t, n, path)) }),
 		seen:      map[string]bool{}, good: map[*endpoint]apiExchange{}, names: map[string]string{}, isolated: map[*endpoint]bool{},
+		narrowed: map[*endpoint]bool{},
 	}
 }
 
@@ -129,6 +131,9 @@ func (c *apiContract) missing(t *testing.T) {
 		}
 		if strings.Contains(e.name, "{") && e.protected() && !c.isolated[e] {
 			t.Errorf("no stranger has tried %s", e)
+		}
+		if end, _ := e.rangeEnd(t); end != "" && !c.narrowed[e] && !e.hidesTimes() {
+			t.Errorf("no script lists a row with %s, so nobody has tried its %s", e, end)
 		}
 		if all++; !c.seen[e.success()] {
 			unseen = append(unseen, e.success())

@@ -24,6 +24,7 @@ func walkRoads(t *testing.T, c *apiContract) (left int) {
 		"inputs":      walkMemberInputs,
 		"filters":     walkFilters,
 		"bodies":      walkBodies,
+		"ignored":     walkIgnored,
 		"limits":      walkLimits,
 		"frozen":      walkFrozen,
 		"closed":      walkClosed,

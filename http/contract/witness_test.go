@@ -65,6 +65,9 @@ func (w *apiWitness) RoundTrip(r *http.Request) (*http.Response, error) {
 	if r.Method == http.MethodGet || w.contract.neverDry(r) {
 		w.isolate(r, body, response)
 	}
+	if r.Method == http.MethodGet {
+		w.narrow(r, response, answer)
+	}
 	if expected == "" {
 		return response, nil
 	}

@@ -23,6 +23,8 @@ var (
 	answeredHeaders = map[string]openapi31.Header{
 		"Coffer-Consistency": header("How fresh the answer is.", map[string]any{"type": "string"}),
 		"Coffer-Dry-Run":     header("There after dryRun=true: nothing has changed.", isTrue),
+		api.HeaderIgnored: header("The members of the body that the operation does not know, and that had no effect: percent-encoded, with commas, "+
+			"such as `capture, transfers[].capture`. With the setting COFFER_STRICT_REQUESTS they are refused.", map[string]any{"type": "string"}),
 		"Coffer-Index": header("The entry of the log that the answer reflects, as epoch:index. Send it as Coffer-Min-Index to see no less on another node.",
 			map[string]any{"type": "string", "pattern": indexPattern}),
 		"Idempotent-Replayed": header("There when the answer is that of an earlier request with the same Idempotency-Key.", isTrue),
@@ -58,6 +60,9 @@ func (d *document) addAnswered(response *openapi31.Response, area *api.Area, rou
 		names = append(names, "Coffer-Consistency")
 	} else if !route.Spec.NoDryRun {
 		names = append(names, "Coffer-Dry-Run")
+	}
+	if route.ReadsJSON() && !area.StrictFields {
+		names = append(names, api.HeaderIgnored)
 	}
 	if area.Idempotent(route) {
 		names = append(names, "Idempotent-Replayed")

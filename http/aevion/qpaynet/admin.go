@@ -31,7 +31,7 @@ type searchRequest struct {
 	wire.Page
 	Query  string        `query:"q" mod:"trim,lower" validate:"max=200" doc:"Part of a wallet id, owner id, owner e-mail or name"`
 	Status wallet.Status `query:"status" validate:"omitempty,oneof=active frozen closed"`
-	Before api.Time      `query:"before" doc:"Only wallets opened earlier"`
+	Before api.Bound     `query:"before" doc:"Only wallets opened earlier"`
 }
 
 type foundView struct {
@@ -77,7 +77,7 @@ func (a *Area) searchWallets(c *api.Call, in searchRequest) (searchResponse, err
 }
 
 func (r *searchRequest) matches(w wallet.Wallet, owner identity.User) bool {
-	if r.Status != "" && w.Status != r.Status || !r.Before.IsZero() && w.CreatedAt >= r.Before.Store() {
+	if end := r.Before.Before(api.UTC); r.Status != "" && w.Status != r.Status || end != 0 && w.CreatedAt >= end {
 		return false
 	}
 	for _, text := range []string{string(w.ID), string(w.Owner), owner.Address, strings.ToLower(w.Name)} {

@@ -4,7 +4,7 @@ import "coffer/http/api"
 
 // groups sorts codes for people who read the OpenAPI document.
 var groups = map[string][]string{
-	"validation": {api.CodeValidation, api.CodeInvalidCursor, "unsupported_currency", "metadata_too_large", "name_required_max_80",
+	"validation": {api.CodeValidation, api.CodeUnknownField, api.CodeInvalidCursor, "unsupported_currency", "metadata_too_large", "name_required_max_80",
 		"no_fields_to_update", "full_name_required", "iin_must_be_12_digits", "reason_required", codeMethod, codeDestination, "notifyUrl_must_be_http_or_https", api.CodePayloadTooLarge, api.CodeMediaType},
 	"auth": {api.CodeAuthRequired, api.CodeForbidden, "kyc_required", "stub_deposit_disabled", "api_key_required", "invalid_api_key", "scope_missing",
 		"signature_required", "signature_timestamp_drift", "signature_mismatch", "payer_not_authorized"},

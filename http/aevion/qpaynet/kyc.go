@@ -152,7 +152,7 @@ type submissionView struct {
 type submissionsRequest struct {
 	wire.Page
 	Status kyc.Status `query:"status" validate:"omitempty,oneof=pending verified rejected"`
-	Before api.Time   `query:"before" doc:"Only submissions made earlier"`
+	Before api.Bound  `query:"before" doc:"Only submissions made earlier"`
 }
 
 type submissionsResponse struct {
@@ -167,8 +167,8 @@ func (a *Area) submissions(c *api.Call, in submissionsRequest) (submissionsRespo
 		if in.Status != "" {
 			rows = kyc.SubmissionsIn(v, c.Actor().Tenant, in.Status, in.After())
 		}
-		if !in.Before.IsZero() {
-			rows = submittedBefore(rows, in.Before.Store())
+		if end := in.Before.Before(api.UTC); end != 0 {
+			rows = submittedBefore(rows, end)
 		}
 		page, next := store.Collect(rows, in.Limit)
 		people := a.Personal.In(v)

@@ -170,16 +170,16 @@ type historyRequest struct {
 
 // historyFilter is which transactions a list or an export has.
 type historyFilter struct {
-	WalletID store.ID `query:"walletId" validate:"omitempty,id"`
-	Type     string   `query:"type" validate:"omitempty,oneof=deposit withdraw payout payout_reversal transfer_in transfer_out merchant_charge merchant_credit donation donation_in disbursement mask_charge mask_credit refund"`
-	Kind     string   `query:"kind" validate:"omitempty,oneof=deposit withdraw payout payout_reversal transfer_in transfer_out merchant_charge merchant_credit donation donation_in disbursement mask_charge mask_credit refund" doc:"The same as type, which counts if both are given"`
-	Since    api.Time `query:"since"`
-	Until    api.Time `query:"until"`
+	WalletID store.ID  `query:"walletId" validate:"omitempty,id"`
+	Type     string    `query:"type" validate:"omitempty,oneof=deposit withdraw payout payout_reversal transfer_in transfer_out merchant_charge merchant_credit donation donation_in disbursement mask_charge mask_credit refund"`
+	Kind     string    `query:"kind" validate:"omitempty,oneof=deposit withdraw payout payout_reversal transfer_in transfer_out merchant_charge merchant_credit donation donation_in disbursement mask_charge mask_credit refund" doc:"The same as type, which counts if both are given"`
+	Since    api.Bound `query:"since" doc:"Or a date (UTC)"`
+	Until    api.Bound `query:"until" doc:"Or a date (UTC); inclusive"`
 }
 
 func (f *historyFilter) keep(m *ledger.Movement) bool {
-	wanted := cmp.Or(f.Type, f.Kind)
-	return (wanted == "" || typeOf(m) == wanted) && (f.Until.IsZero() || m.At <= f.Until.Store())
+	wanted, last := cmp.Or(f.Type, f.Kind), f.Until.Last(api.UTC)
+	return (wanted == "" || typeOf(m) == wanted) && (last == 0 || m.At <= last)
 }
 
 type historyResponse struct {
@@ -216,12 +216,12 @@ func (a *Area) transactions(c *api.Call, in historyRequest) (historyResponse, er
 // history is that of one own wallet, or of all.
 func (f *historyFilter) history(v *store.View, owner store.ID) (ledger.History, error) {
 	if f.WalletID == "" {
-		return ledger.HistoryOfOwner(v, owner).Since(f.Since.Store()), nil
+		return ledger.HistoryOfOwner(v, owner).Since(f.Since.First(api.UTC)), nil
 	}
 	if _, ok := wallet.Owned(v, owner, f.WalletID); !ok {
 		return ledger.History{}, wallet.ErrNotFound
 	}
-	return ledger.HistoryOf(v, f.WalletID).Since(f.Since.Store()), nil
+	return ledger.HistoryOf(v, f.WalletID).Since(f.Since.First(api.UTC)), nil
 }
 
 type transactionRequest struct {

@@ -18,13 +18,13 @@ import (
 
 type entriesRequest struct {
 	wire.Page
-	Offset         int      `query:"offset" validate:"min=0" doc:"Matches to skip, from the newest; a cursor is behind them"`
-	Kind           string   `query:"kind"`
-	Module         string   `query:"module"`
-	ActorUserID    store.ID `query:"actorUserId" validate:"max=200" doc:"Only what this user caused: the caller, unless an administrator asks"`
-	FromIdentifier string   `query:"fromIdentifier" validate:"max=500" doc:"Only what this wallet paid, or what the caller wrote under this name"`
-	Since          api.Time `query:"since"`
-	Until          api.Time `query:"until"`
+	Offset         int       `query:"offset" validate:"min=0" doc:"Matches to skip, from the newest; a cursor is behind them"`
+	Kind           string    `query:"kind"`
+	Module         string    `query:"module"`
+	ActorUserID    store.ID  `query:"actorUserId" validate:"max=200" doc:"Only what this user caused: the caller, unless an administrator asks"`
+	FromIdentifier string    `query:"fromIdentifier" validate:"max=500" doc:"Only what this wallet paid, or what the caller wrote under this name"`
+	Since          api.Bound `query:"since" doc:"Or a date (UTC)"`
+	Until          api.Bound `query:"until" doc:"Or a date (UTC); inclusive"`
 }
 
 type entriesResponse struct {
@@ -140,7 +140,7 @@ func (a *Area) name(identifier string) string {
 }
 
 func (a *Area) entries(c *api.Call, in entriesRequest) (out entriesResponse, err error) {
-	wanted := filter{kind: in.Kind, module: in.Module, since: in.Since.Store(), until: in.Until.Store(), actor: in.ActorUserID}
+	wanted := filter{kind: in.Kind, module: in.Module, since: in.Since.First(api.UTC), until: in.Until.Last(api.UTC), actor: in.ActorUserID}
 	wanted.identifier, wanted.salts = in.FromIdentifier, a.ChainKeys
 	err = c.Read(func(v *store.View) error {
 		source, err := a.source(v, c.Actor(), &in, &wanted)

@@ -27,7 +27,7 @@ type boardRequest struct {
 	Cursor api.Cursor `query:"cursor"`
 	Limit  int        `query:"limit" clamp:"50,10000" doc:"Users per page, at most 100; 10,000 with AEVION_COMPAT=legacy"`
 	Rank   string     `query:"rank" validate:"max=64" doc:"Label of a rank, in any letter case"`
-	Since  api.Time   `query:"since" doc:"A day (UTC): ranks by what was earned since it began, at most 31 days back"`
+	Since  api.Bound  `query:"since" doc:"A day (UTC): ranks by what was earned since it began, at most 31 days back"`
 }
 
 type leaderView struct {
@@ -77,7 +77,8 @@ func parseBoardCursor(cursor api.Cursor, span bool) (boardCursor, error) {
 }
 
 func (a *Area) leaderboard(c *api.Call, in boardRequest) (out boardResponse, err error) {
-	start, err := parseBoardCursor(in.Cursor, !in.Since.IsZero())
+	first := in.Since.First(api.UTC)
+	start, err := parseBoardCursor(in.Cursor, first != 0)
 	if err != nil {
 		return out, err
 	}
@@ -88,7 +89,7 @@ func (a *Area) leaderboard(c *api.Call, in boardRequest) (out boardResponse, err
 		if in.Rank, err = rankNamed(ladder, in.Rank); err != nil {
 			return err
 		}
-		if in.Since.IsZero() {
+		if first == 0 {
 			d, counted := a.statistics.in(v, tenant)
 			from, lowest := d.span(in.Rank)
 			if len(in.Cursor) == 0 {
@@ -102,7 +103,7 @@ func (a *Area) leaderboard(c *api.Call, in boardRequest) (out boardResponse, err
 		}
 		wanted := func(score int64) bool { return in.Rank == "" || reputation.RankOf(ladder, score).ID == in.Rank }
 		now := wire.Now(c).Store()
-		since := max(in.Since.Store(), now.Add(-reputation.KeptDays*store.Day)).Day()
+		since := max(first, now.Add(-reputation.KeptDays*store.Day)).Day()
 		ranked, examined := a.spans.since(v, tenant, since, now)
 		c.Examined(examined)
 		out = boardOf(ranked, ladder, start, in.Limit, wanted)

@@ -18,6 +18,8 @@ type Reading struct {
 	Text   string // the body, whose memory strings share
 	Strict bool   // refuse unknown members
 	Found  Found
+
+	Ignored Ignored // unknown members, unless they are refused
 }
 
 // Found is what reading has found out about the members of one struct.
@@ -62,6 +64,8 @@ func (r *Reading) object(p *Plan, v reflect.Value, f *Found) error {
 			if i, known = p.byName[string(plain)]; !known {
 				if r.Strict {
 					f.Note(-1, &Violation{Field: string(plain), Reason: "is not known", Code: UnknownField})
+				} else {
+					r.ignore()
 				}
 				if err := r.SkipValue(); err != nil {
 					return err

@@ -2,7 +2,6 @@ package payouts
 
 import (
 	"cmp"
-	"time"
 
 	"coffer/fsm"
 	"coffer/fsm/custody/hotwallet"
@@ -36,32 +35,25 @@ type transactionPage struct {
 	wire.Page
 }
 
-// span returns the first and the last microsecond of a day, or of a millisecond as answers
-// show them. Without a text both are zero, else never.
-func span(field, text string) (first, last store.Time, err error) {
-	if text == "" {
-		return 0, 0, nil
+// bound reads one end of the range. Its parameter is a plain string in the document.
+func bound(field, text string) (api.Bound, error) {
+	b, err := binding.ParseBound(text)
+	if err != nil {
+		return b, api.Invalid(field, "must be a date or a timestamp")
 	}
-	length := time.Millisecond
-	if len(text) == len(time.DateOnly) {
-		text, length = text+"T00:00:00Z", 24*time.Hour
-	}
-	if first, err = binding.ParseTime(text); err != nil {
-		return 0, 0, api.Invalid(field, "must be a date or a timestamp")
-	}
-	return max(1, first), max(1, first.Add(length.Microseconds()-1)), nil
+	return b, nil
 }
 
 func list(c *api.Call, in listRequest) (out wire.Reply[transactionPage], err error) {
 	customer, idErr := in.Optional(c, in.CustomerID)
-	from, _, fromErr := span("fromDate", in.From)
-	_, to, toErr := span("toDate", in.To)
+	from, fromErr := bound("fromDate", in.From)
+	to, toErr := bound("toDate", in.To)
 	if err := cmp.Or(idErr, fromErr, toErr); err != nil {
 		return out, err
 	}
 	err = c.Read(func(v *store.View) error {
 		f, wanted := treasury.Visible(v, c.Actor(), customer), in.Of(0)
-		f.User, f.Status, f.From, f.To = in.User, in.Status, from, to
+		f.User, f.Status, f.From, f.To = in.User, in.Status, from.First(api.UTC), to.Last(api.UTC)
 		page, total := hotwallet.List(v, f, wanted.Skipped(), wanted.Limit)
 		c.Examined(min(total, wanted.Skipped()))
 		out = wire.Say("Transactions fetched", transactionPage{wire.Transactions(v, page), in.Of(total)})

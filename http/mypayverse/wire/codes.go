@@ -39,6 +39,7 @@ var (
 // codes are the texts of the contract. Clients match them, so they never change.
 var codes = api.Codes{
 	api.CodeValidation:       invalid,
+	api.CodeUnknownField:     bad(`"<field>" is not allowed`),
 	api.CodeNoDryRun:         bad("Dry run not possible"),
 	api.CodeAuthRequired:     unauthorized,
 	api.CodeForbidden:        forbidden,

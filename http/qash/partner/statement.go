@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"sort"
 	"strconv"
-	"time"
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
@@ -15,6 +14,7 @@ import (
 	"coffer/fsm/payment/settlement"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/http/personal"
 	"coffer/http/qash/wire"
 	"coffer/store"
@@ -49,12 +49,14 @@ func (in *statementRequest) Check() *api.Violation {
 // last one of them.
 func (in *statementRequest) span(v *store.View, account store.ID) (before, last int64) {
 	count := int(wallet.LineCount(v, account))
-	day := func(index int) string {
+	at := func(index int) store.Time {
 		m, _ := wallet.Line(v, account, int64(index)+1)
-		return m.At.Std().UTC().Format(time.DateOnly)
+		return m.At
 	}
-	before = int64(sort.Search(count, func(i int) bool { return day(i) >= in.From }))
-	last = int64(sort.Search(count, func(i int) bool { return in.To != "" && day(i) > in.To }))
+	from, _ := binding.ParseBound(in.From) // Both are dates, or absent.
+	to, _ := binding.ParseBound(in.To)
+	before = int64(sort.Search(count, func(i int) bool { return at(i) >= from.First(api.UTC) }))
+	last = int64(sort.Search(count, func(i int) bool { return in.To != "" && at(i) > to.Last(api.UTC) }))
 	return min(max(before, in.Cursor), last), last
 }
 

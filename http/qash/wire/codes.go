@@ -28,6 +28,7 @@ const CodePaging = "paging_required"
 // codes are the texts of the contract, section 1. Clients match them, so they never change.
 var codes = api.Codes{
 	api.CodeValidation:       {Status: http.StatusBadRequest, Code: "<field> <reason>"},
+	api.CodeUnknownField:     {Status: http.StatusBadRequest, Code: "<field> <reason>"},
 	api.CodeInvalidCursor:    {Status: http.StatusBadRequest, Code: "<field> <reason>"},
 	api.CodeNoDryRun:         {Status: http.StatusBadRequest, Code: "Dry run not possible"},
 	api.CodeAuthRequired:     {Status: http.StatusUnauthorized, Code: "Unauthorized"},

@@ -64,7 +64,7 @@ func (d *Door) createCredential(c *api.Call, in credentialRequest) (credentialVi
 
 func (d *Door) listCredentials(c *api.Call, in wire.Paging) (out wire.List[credentialView], err error) {
 	err = c.Read(func(v *store.View) error {
-		out = wire.Slice(in, client.Credentials(v, c.Actor().Tenant),
+		out = wire.Slice(v, in, client.Credentials(v, c.Actor().Tenant),
 			func(row client.Credential) store.Time { return row.Key.CreatedAt },
 			func(row client.Credential) credentialView { return d.credentialOf(row, "") })
 		return nil

@@ -147,7 +147,7 @@ func (a *area) accounts(c *api.Call, v *store.View, in accountsRequest) (wire.Li
 		own, err := accountsOf(v, tenant, uint64(in.User))
 		own = slices.DeleteFunc(own, func(row account.Account) bool { return !in.keeps(row) })
 		slices.Reverse(own)
-		return wire.Slice(in.Paging, own, created, show), err
+		return wire.Slice(v, in.Paging, own, created, show), err
 	}
 	rows := wire.Rows[account.Account]{List: account.All(tenant), At: created, Get: func(number uint64) account.Account {
 		row, _ := account.Get(v, tenant, number)

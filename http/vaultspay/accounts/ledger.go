@@ -49,7 +49,7 @@ func (a *area) ledger(c *api.Call, v *store.View, in ledgerRequest) (none wire.L
 	posted := func(l account.Line) store.Time { return l.At }
 	if in.Transaction != "" {
 		lines, err := linesOf(c, v, &of, in.Transaction)
-		return wire.Slice(in.Paging, lines, posted, show), err
+		return wire.Slice(v, in.Paging, lines, posted, show), err
 	}
 	return wire.Page(c, v, in.Paging, wire.Rows[account.Line]{List: of.Lines(), At: posted, Get: func(number uint64) account.Line {
 		l, _ := account.LineOf(v, of.Tenant, number)

@@ -141,5 +141,5 @@ func (a *area) transactions(c *api.Call, v *store.View, in transactionsRequest) 
 	case f.keeps(t):
 		found = append(found, t)
 	}
-	return wire.Slice(in.Paging, found, began, show), nil
+	return wire.Slice(v, in.Paging, found, began, show), nil
 }

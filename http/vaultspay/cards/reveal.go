@@ -69,7 +69,7 @@ func (a *area) production(c *api.Call, in wire.Paging) (out wire.List[production
 	err = c.Read(func(v *store.View) error {
 		people, queue := a.Personal.In(v), issuing.InProduction(v, c.Actor().Tenant, wire.MaxFiltered)
 		c.Examined(len(queue))
-		out = wire.Slice(in, queue, nil, func(number uint64) productionView {
+		out = wire.Slice(v, in, queue, nil, func(number uint64) productionView {
 			card, _ := issuing.Get(v, c.Actor().Tenant, number)
 			data := keys.Open(people, &card)
 			shown.Cards = append(shown.Cards, number)

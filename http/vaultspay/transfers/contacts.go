@@ -91,7 +91,7 @@ func (a *area) listContacts(c *api.Call, in contactsRequest) (out wire.List[paym
 		}
 		numbers, err := in.find(c, v, hash)
 		people := a.Personal.In(v)
-		out = wire.Slice(in.Paging, numbers, nil, func(number uint64) paymentContact {
+		out = wire.Slice(v, in.Paging, numbers, nil, func(number uint64) paymentContact {
 			row, _ := transfer.ContactOf(v, tenant, number)
 			return paymentContact{number, people.Text(row.Title), wire.OrNull(row.Holder), detailsOf(personal.Value[payment.BankAccount](people, row.Payee)), true}
 		})
@@ -102,15 +102,15 @@ func (a *area) listContacts(c *api.Call, in contactsRequest) (out wire.List[paym
 
 // find returns the numbers of all contacts that are asked for. It reads none of their rows.
 func (in *contactsRequest) find(c *api.Call, v *store.View, hash string) (numbers []uint64, err error) {
-	seen := 0
+	seen, dates := 0, in.Dates(v)
 	for at, number := range transfer.Contacts(v, c.Actor().Tenant, uint64(in.User), hash) {
-		if at < in.Start.Store() {
+		if at < dates.First {
 			break
 		}
 		if seen++; seen > wire.MaxFiltered {
 			return nil, api.Invalid("userId", "or iban or startDate must leave at most 100000 contacts")
 		}
-		if in.Covers(at) {
+		if dates.Covers(at) {
 			numbers = append(numbers, number)
 		}
 	}

@@ -68,8 +68,9 @@ func (a *area) find(c *api.Call, number uint64, look func(reader, holder.Holder)
 const maxKeys = 1_000_000
 
 // page counts the keys between the dates, and shows those of one page.
-func page[Key, View any](c *api.Call, p wire.Paging, show func(Key) View, lists ...iter.Seq2[store.Time, Key]) wire.List[View] {
+func page[Key, View any](c *api.Call, v *store.View, p wire.Paging, show func(Key) View, lists ...iter.Seq2[store.Time, Key]) wire.List[View] {
 	skip, size := p.Window()
+	dates := p.Dates(v)
 	var shown []View
 	var seen, total int
 	for _, list := range lists {
@@ -77,7 +78,7 @@ func page[Key, View any](c *api.Call, p wire.Paging, show func(Key) View, lists 
 			if seen++; seen > maxKeys {
 				break
 			}
-			if !p.Covers(at) {
+			if !dates.Covers(at) {
 				continue
 			}
 			if total++; total > skip && len(shown) < size {

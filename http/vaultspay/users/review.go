@@ -87,7 +87,7 @@ func (a *area) queue(c *api.Call, in queueRequest) (out wire.List[recordView], e
 		for _, status := range queues[in.Status] {
 			lists = append(lists, kyc.Queue(r.view, c.Actor().Tenant, status))
 		}
-		out = page(c, in.Paging, func(id store.ID) recordView {
+		out = page(c, r.view, in.Paging, func(id store.ID) recordView {
 			k, _ := kyc.Get(r.view, c.Actor().Tenant, id)
 			h, _ := holder.OfUser(r.view, k.User)
 			return recordOf(r.people, h.Record(r.view))

@@ -131,7 +131,7 @@ func (a *area) users(c *api.Call, in usersRequest) (out wire.List[userView], err
 	}
 	err = a.read(c, func(r reader) error {
 		parent := r.parent(tenant)
-		out = page(c, in.Paging, func(number uint64) userView {
+		out = page(c, r.view, in.Paging, func(number uint64) userView {
 			h, _ := holder.Get(r.view, tenant, number)
 			return userOf(r.people, h, parent)
 		}, holder.List(r.view, tenant, filter))

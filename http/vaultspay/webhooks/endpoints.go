@@ -49,7 +49,7 @@ func showEndpoint(s outbox.Subscription, open func(string) string) Endpoint {
 func (a *area) list(c *api.Call, in wire.Paging) (out wire.List[Endpoint], err error) {
 	err = c.Read(func(v *store.View) error {
 		people := a.Personal.In(v)
-		out = wire.Slice(in, outbox.Endpoints(v, c.Actor().Tenant),
+		out = wire.Slice(v, in, outbox.Endpoints(v, c.Actor().Tenant),
 			func(s outbox.Subscription) store.Time { return s.CreatedAt },
 			func(s outbox.Subscription) Endpoint { return showEndpoint(s, people.Text) })
 		return nil

@@ -1,10 +1,19 @@
 package wire
 
 import (
+	"errors"
 	"testing"
 
 	"coffer/http/api/binding"
+	"coffer/store"
 )
+
+// parseSpan is what a text means as the start and as the end of a list's dates, in UTC.
+func parseSpan(text []byte) (first, last store.Time, err error) {
+	var p Paging
+	err = errors.Join(p.Start.UnmarshalJSON(text), p.End.UnmarshalJSON(text))
+	return p.Start.First(binding.UTC), p.End.Last(binding.UTC), err
+}
 
 func TestBothEndsOfASpanAreInclusive(t *testing.T) {
 	for text, want := range map[string][2]string{
@@ -12,7 +21,7 @@ func TestBothEndsOfASpanAreInclusive(t *testing.T) {
 		`"2026-05-04T09:15:30.120 04:00"`: {"2026-05-04T05:15:30.120+00:00", "2026-05-04T05:15:30.121+00:00"},
 	} {
 		first, last, err := parseSpan([]byte(text))
-		p := Paging{Start: Time(first), End: End(last)}
+		p := Dates{first, last}
 		if got := [2]string{Time(first).String(), Time(last + 1).String()}; err != nil || got != want {
 			t.Errorf("%s is %v: %v", text, got, err)
 		}

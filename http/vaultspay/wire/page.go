@@ -6,16 +6,17 @@ import (
 	"sort"
 
 	"coffer/fsm/serial"
+	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/store"
 )
 
 // Paging is the query of a list, to be embedded beside its filters.
 type Paging struct {
-	Page    ID   `query:"page" validate:"max=1000000000"`
-	PerPage ID   `query:"perPage" validate:"max=100" doc:"20 unless given"`
-	Start   Time `query:"startDate" doc:"Or a date"`
-	End     End  `query:"endDate" doc:"Or a date; inclusive"`
+	Page    ID        `query:"page" validate:"max=1000000000"`
+	PerPage ID        `query:"perPage" validate:"max=100" doc:"20 unless given"`
+	Start   api.Bound `query:"startDate" doc:"Or a date, in the time zone of limits and settlement"`
+	End     api.Bound `query:"endDate" doc:"Likewise; inclusive"`
 }
 
 // Unpaged is the query of a list that always comes whole. Filters are refused, as on all lists.
@@ -24,10 +25,17 @@ type Unpaged struct {
 	PerPage string `query:"perPage" doc:"Ignored"`
 }
 
-// Covers tells that a time is between the dates.
-func (p Paging) Covers(at store.Time) bool {
-	return at >= p.Start.Store() && (p.End == 0 || at <= p.End.Store())
+// Dates are the first and the last moment that a list shows; zero is no bound.
+type Dates struct{ First, Last store.Time }
+
+// Dates gives a date the meaning that it has for limits and settlement.
+func (p Paging) Dates(r store.Reader) Dates {
+	offset := settings.DayOffset.Of(r)
+	return Dates{p.Start.First(offset), p.End.Last(offset)}
 }
+
+// Covers tells that a time is between the dates.
+func (d Dates) Covers(at store.Time) bool { return at >= d.First && (d.Last == 0 || at <= d.Last) }
 
 // Window is how many rows lie before the page, and how many it holds at most.
 func (p Paging) Window() (skip, size int) {
@@ -58,9 +66,10 @@ func ListOf[View any](p Paging, page []View, total int) List[View] {
 }
 
 // Slice pages through a few rows that are in order. At gives their dates; nil for none.
-func Slice[Row, View any](p Paging, rows []Row, at func(Row) store.Time, show func(Row) View) List[View] {
+func Slice[Row, View any](r store.Reader, p Paging, rows []Row, at func(Row) store.Time, show func(Row) View) List[View] {
 	if at != nil {
-		rows = slices.DeleteFunc(slices.Clone(rows), func(row Row) bool { return !p.Covers(at(row)) })
+		dates := p.Dates(r)
+		rows = slices.DeleteFunc(slices.Clone(rows), func(row Row) bool { return !dates.Covers(at(row)) })
 	}
 	skip, size := p.Window()
 	var page []View
@@ -151,12 +160,12 @@ type span struct {
 
 func (rows Rows[Row]) spanOf(r store.Reader, p Paging, list serial.List) span {
 	at := func(i int) store.Time { return rows.At(rows.Get(list.At(r, i))) }
-	s := span{list, 0, list.Len(r)}
-	if rows.At != nil && p.End != 0 {
-		s.to = sort.Search(s.to, func(i int) bool { return at(i) > p.End.Store() })
+	s, dates := span{list, 0, list.Len(r)}, p.Dates(r)
+	if rows.At != nil && dates.Last != 0 {
+		s.to = sort.Search(s.to, func(i int) bool { return at(i) > dates.Last })
 	}
-	if rows.At != nil && p.Start != 0 {
-		s.from = sort.Search(s.to, func(i int) bool { return at(i) >= p.Start.Store() })
+	if rows.At != nil && dates.First != 0 {
+		s.from = sort.Search(s.to, func(i int) bool { return at(i) >= dates.First })
 	}
 	return s
 }

@@ -20,7 +20,7 @@ const codeMalformed = "malformed_json"
 func common() api.Codes {
 	codes := api.Codes{}
 	for name, code := range map[string]Code{
-		api.CodeValidation: InvalidPayload, api.CodeNoDryRun: InvalidPayload, codeMalformed: MalformedJSON,
+		api.CodeValidation: InvalidPayload, api.CodeUnknownField: InvalidPayload, api.CodeNoDryRun: InvalidPayload, codeMalformed: MalformedJSON,
 		api.CodeMediaType: UnsupportedMediaType, api.CodePayloadTooLarge: PayloadTooLarge, api.CodeURITooLong: PayloadTooLarge,
 		api.CodeNotFound: EndpointNotFound, api.CodeMisdirected: EndpointNotFound, api.CodeMethodNotAllowed: MethodNotAllowed,
 		api.CodeAuthRequired: Unauthenticated, identity.ErrInvalidKey.Code: Unauthenticated,

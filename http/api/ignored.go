@@ -1,0 +1,29 @@
+package api
+
+import (
+	"coffer/fsm"
+	"coffer/store"
+)
+
+// HeaderIgnored names the members of a body that its route does not know. Every route
+// that reads JSON sets it, so that none that moves money can be left out.
+const HeaderIgnored = "Coffer-Ignored"
+
+// refusesUnknown tells whether the unknown members of this call are refused. What was
+// accepted before the setting changed stays accepted: a request that waits for its
+// approval, and the repetition of one that the log remembers. A refusal would tell that
+// client that money has not moved which has. The console's own calls are never refused.
+func (c *Call) refusesUnknown() (refuses bool, err error) {
+	o := &c.mux.options
+	switch {
+	case o.RefuseUnknown == nil || !o.RefuseUnknown() || c.again != nil || c.relay != nil:
+		return false, nil
+	case c.key == "" || c.dryRun: // A dry run looks at no keys.
+		return true, nil
+	}
+	err = o.Reader.Read(c, fsm.Linearizable, func(v *store.View) error {
+		refuses = !fsm.Remembers(v, c.keyedID(), o.Retention(v))
+		return nil
+	})
+	return refuses, err
+}
