@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"coffer/fsm"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -172,15 +171,4 @@ func ForgetFactor(ctx *fsm.Context, user store.ID) {
 		closeChallenges(ctx, user, func(open Challenge) bool { return open.Kind == LoginChallenge })
 		tell(ctx, Changed, Change{User: user, Of: OfFactor})
 	}
-}
-
-// Strong tells whether the session of an actor is as strong as what asks for a role
-// wants: opened with the second factor that the user has now.
-func Strong(r store.Reader, who fsm.Actor) bool {
-	if !settings.RequireFactor.Of(r) {
-		return true
-	}
-	s, _ := sessions.Get(r, store.ID(who.Session))
-	f, _ := FactorOf(r, store.ID(who.ID))
-	return s.Factor != 0 && s.Factor == f.Since
 }

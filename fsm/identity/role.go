@@ -77,14 +77,9 @@ func Permit(r store.Reader, who fsm.Actor, names ...string) error {
 	if who.Kind != fsm.User {
 		return ErrForbidden
 	}
-	u, ok := Active(r, who.Tenant, store.ID(who.ID))
-	if !ok || u.SuspendedAt != 0 || !slices.ContainsFunc(RolesOf(r, u), func(name string) bool { return slices.Contains(names, name) }) {
-		return ErrForbidden
-	}
-	if !Strong(r, who) {
-		return ErrWeakSession
-	}
-	return nil
+	u, ok := RoleHolder(r, who.Tenant, store.ID(who.ID))
+	held := ok && slices.ContainsFunc(RolesOf(r, u), func(name string) bool { return slices.Contains(names, name) })
+	return Admit(r, who, Claim{Privileged: held, Granted: held})
 }
 
 // Holds tells whether Permit lets an actor in.

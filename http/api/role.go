@@ -18,7 +18,7 @@ type Permission interface {
 // newest one. What it lets in is checked once more where it counts, in the view of
 // the read or ahead of the command.
 func (c *Call) checkRights() *Problem {
-	if len(c.target.Spec.Roles) == 0 && c.actor.Kind != fsm.Key && c.actor.Key == "" {
+	if len(c.target.Spec.Roles) == 0 && c.target.Spec.Permission == nil && c.actor.Kind != fsm.Key && c.actor.Key == "" {
 		return nil
 	}
 	refused := c.permitted(fsm.Stale)

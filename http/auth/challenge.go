@@ -35,7 +35,7 @@ func (d *Door) Mailed(c *api.Call, kind, address, code string) (in identity.Reco
 		a.nonce = open[0].Nonce
 	}
 	c.Insist()
-	if !secret.Equal(code, MailedCode(a.hashes, kind, a.user, a.nonce)) || a.nonce == 0 {
+	if !secret.Equal(secret.TypedCode(code), MailedCode(a.hashes, kind, a.user, a.nonce)) || a.nonce == 0 {
 		return in, d.fail(c, &a, kind+".failed", identity.ErrWrongCode)
 	}
 	in.Answer = identity.Answer{User: a.user.ID, Nonce: a.nonce, Attempt: a.Attempt}

@@ -1,7 +1,6 @@
 package auth
 
 import (
-	"strings"
 	"time"
 
 	"coffer/fsm/identity"
@@ -12,7 +11,7 @@ import (
 // judge tells whether a code is one of the user's second factor, and which. Whether it
 // was used before, only state knows.
 func (a *attempt) judge(code string, now time.Time) (identity.Code, bool) {
-	if step, ok := secret.AppStep(a.key.Text(a.factor.Secret), code, now); ok {
+	if step, ok := secret.AppStep(a.key.Text(a.factor.Secret), secret.TypedCode(code), now); ok {
 		return identity.Code{Step: step}, true
 	}
 	hash := a.recoveryHash(code)
@@ -26,7 +25,7 @@ func (a *attempt) judge(code string, now time.Time) (identity.Code, bool) {
 
 // recoveryHash is how state keeps a recovery code, which people write as they like.
 func (a *attempt) recoveryHash(code string) string {
-	return a.hashes.Hash("recovery " + string(a.user.ID) + " " + strings.ToUpper(strings.NewReplacer("-", "", " ", "").Replace(code)))
+	return a.hashes.Hash("recovery " + string(a.user.ID) + " " + secret.TypedCode(code))
 }
 
 // recoveryCodes is how many a user gets.

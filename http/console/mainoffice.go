@@ -1,23 +1,28 @@
 package console
 
 // mainOffice signs in the staff of the appliance, who are users of AEVION.
-var mainOffice = &Office{
+var mainOffice = Office{
 	Name: "Coffer", Logout: "/api/auth/logout",
 	SignIn: func(v *Visit, email, password, code string) (Session, error) {
 		var done loggedIn
 		err := v.Send(Post("/api/auth/login", map[string]any{"email": email, "password": password, "code": code}), &done)
 		return done.session(), err
 	},
-	OfferFactor: func(v *Visit, password string) (string, string, error) {
+}.WithFactorAt("/api/auth/mfa")
+
+// WithFactorAt completes an office whose API serves auth.Door.FactorRoutes at a path.
+func (o Office) WithFactorAt(path string) *Office {
+	o.OfferFactor = func(v *Visit, password string) (string, string, error) {
 		var offer struct{ Secret, OTPAuthURL string }
-		err := v.Send(Post("/api/auth/mfa", map[string]any{"password": password}), &offer)
+		err := v.Send(Post(path, map[string]any{"password": password}), &offer)
 		return offer.Secret, offer.OTPAuthURL, err
-	},
-	ConfirmFactor: func(v *Visit, code string) ([]string, error) {
+	}
+	o.ConfirmFactor = func(v *Visit, code string) ([]string, error) {
 		var done struct{ RecoveryCodes []string }
-		err := v.Send(Post("/api/auth/mfa/confirm", map[string]any{"code": code}), &done)
+		err := v.Send(Post(path+"/confirm", map[string]any{"code": code}), &done)
 		return done.RecoveryCodes, err
-	},
+	}
+	return &o
 }
 
 // loggedIn is what AEVION answers to a login.

@@ -20,8 +20,7 @@ type Office struct {
 	// package identity says which they hold.
 	Role func(r store.Reader, who fsm.Actor, now store.Time) (string, error)
 
-	// These call the API with Visit.Send. A code is the app's, or a recovery code. The last two
-	// are nil where accounts have no second factor.
+	// These call the API with Visit.Send. A code is the app's, or a recovery code.
 	SignIn        func(v *Visit, email, password, code string) (Session, error)
 	OfferFactor   func(v *Visit, password string) (secret, uri string, err error)
 	ConfirmFactor func(v *Visit, code string) (recoveryCodes []string, err error)

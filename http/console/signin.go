@@ -35,16 +35,13 @@ func (c *Console) identify(r *http.Request) (fsm.Actor, error) {
 
 // sessionPages are those that every console has.
 func (c *Console) sessionPages() []Page {
-	pages := []Page{
+	return []Page{
 		{Path: "/sign-in", Title: "Sign in", Public: true, Show: showSignIn, Do: signIn},
 		{Path: "/sign-out", Public: true, Do: signOut},
 		{Path: actPath, Anybody: true, Do: relayAct},
 		preferencesPage(),
+		factorPage(),
 	}
-	if c.office.OfferFactor != nil {
-		pages = append(pages, factorPage())
-	}
-	return pages
 }
 
 // signInFor is where a stranger signs in to come back to a page.
@@ -94,9 +91,7 @@ func (v *Visit) signInForm(above ...Block) Content {
 	fields := []Field{
 		{Name: "email", Label: "E-mail", Type: "email", Complete: "username", Value: v.Request.PostFormValue("email")},
 		{Name: "password", Label: "Password", Type: "password", Complete: "current-password"},
-	}
-	if v.console.office.OfferFactor != nil {
-		fields = append(fields, Field{Name: "code", Label: "Code", Complete: "one-time-code", Optional: true, Hint: codeHint})
+		{Name: "code", Label: "Code", Complete: "one-time-code", Optional: true, Hint: codeHint},
 	}
 	return Content{Door: true, Headline: "Sign in to " + v.console.office.Name, Lead: Text("%v, %v", v.environment, v.Request.Host), Blocks: append(above,
 		Form{Path: v.Request.URL.RequestURI(), Button: "Sign in", Fields: fields},

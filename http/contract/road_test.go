@@ -21,6 +21,8 @@ func walkRoads(t *testing.T, c *apiContract) (left int) {
 		"credentials": walkCredentials,
 		"roles":       walkRoles,
 		"permissions": walkPermissions,
+		"factors":     walkPersonFactors,
+		"unfinalized": walkUnfinalized,
 		"inputs":      walkMemberInputs,
 		"filters":     walkFilters,
 		"bodies":      walkBodies,

@@ -5,9 +5,12 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/settings"
 	"coffer/http/page/pagetest"
+	"coffer/http/secret"
 	"coffer/store"
 )
 
@@ -40,6 +43,37 @@ func TestTwoPeopleDecidePauseAndRotate(t *testing.T) {
 	ada.Get(customer).Presses("Rotate the hot wallet").Reads("There is a new hot wallet").Lacks(hot)
 }
 
+func TestTheConsoleAsksAnOwnerForASecondFactor(t *testing.T) {
+	f := open(t, builtIn)
+	olga, vic := f.joins("olga", "owner"), f.joins("vic", "viewer")
+	payout := f.pays("500", address("1"))
+	reports(f, settings.UpdateSettings, settings.Update{By: "test", Changes: []settings.Change{{Name: settings.MyPayVerseMFA.Name, Text: "1"}}})
+	f.enters(vic).Get(root + "/customers").Reads("Acme")
+	weak := f.enters(olga)
+	for _, page := range []string{"", "/waiting", "/waiting/" + payout, "/pending", "/transactions", "/transactions/" + payout, "/customers", "/customers/" + f.id} {
+		weak.Get(root+page).Reads("Set up a second factor").Lacks("Acme", "TEST")
+	}
+	offer := weak.Get(root).Presses("Show the key", "password", pagetest.Password)
+	code, err := secret.AppCode(offer.Code()[0], time.Now())
+	if err != nil {
+		t.Fatal(err)
+	}
+	done := offer.Presses("Turn", "code", code[:3]+"\u00a0"+code[3:])
+	done.Follows("Open the console").Reads("1 decision waits for you")
+
+	form := f.Stranger().Get(root).Presses("Sign in", "email", olga.Email, "password", pagetest.Password).Reads("Give a code of the second factor")
+	recovery := strings.ReplaceAll(strings.ToLower(strings.Fields(done.Code()[0])[0]), "-", " – ")
+	form.Presses("Sign in", "password", pagetest.Password, "code", recovery).Presses("Send 500 TEST").Reads("Approved 500 TEST")
+}
+
+func TestTheConsoleOffersNoApprovalForAnAccountThatOneHasLetIn(t *testing.T) {
+	f := open(t, builtIn, "AEVION_FOUR_EYES", "1", "MYPAYVERSE_INDEPENDENT_APPROVAL", "1")
+	olga := f.enters(f.joins("olga", "owner"))
+	payout := f.pays("500", address("1"))
+	olga.Get(root).Reads("Nothing waits for you", "Waiting for another person")
+	olga.Get(root + "/transactions/" + payout).Lacks("Approve…")
+}
+
 func TestPagesShowOnlyTheReadersCustomers(t *testing.T) {
 	f := open(t, builtIn)
 	payout := f.pays("500", address("1"))
@@ -55,7 +89,7 @@ func TestPagesShowOnlyTheReadersCustomers(t *testing.T) {
 	vic.Get(root).Presses("Sign out").Reads("You are signed out")
 
 	form := vic.Get(root).Follows("Forgot your password?").Presses("Mail the code", "email", eve.Email)
-	form.Presses("Change the password", "email", eve.Email, "otp", f.mailedCode(), "password", "another").Reads("Your password is changed")
+	form.Presses("Change the password", "email", eve.Email, "otp", f.mailedCode()[:3]+"-"+f.mailedCode()[3:], "password", "another").Reads("Your password is changed")
 	stranger.Get(root).Reads("Sign in to MyPayVerse")
 }
 

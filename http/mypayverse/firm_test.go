@@ -84,7 +84,7 @@ func (f *firm) joins(name, role string) pagetest.Person {
 func (f *firm) enters(who pagetest.Person) *pagetest.Client {
 	f.T.Helper()
 	c := f.Stranger()
-	c.Get(root).Lacks("Code").Presses("Sign in", "email", who.Email, "password", pagetest.Password).Lacks("Sign in to")
+	c.Get(root).Presses("Sign in", "email", who.Email, "password", pagetest.Password).Lacks("Sign in to")
 	return c
 }
 

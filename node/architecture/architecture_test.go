@@ -52,6 +52,7 @@ var rules = []rule{
 	{"http/secret", nil, list("golang.org/x/crypto/... github.com/trustelem/zxcvbn/frequency")},
 	{"http/personal", list("http/secret fsm store fsm/identity fsm/file"), list("github.com/hashicorp/golang-lru/v2")},
 	{"http/auth", list("http/api http/personal http/secret fsm store fsm/identity fsm/settings"), list("github.com/golang-jwt/jwt/v5 github.com/hashicorp/golang-lru/v2")},
+	{"http/phone", nil, list("github.com/nyaruka/phonenumbers")},
 	{"http/notice", list("fsm/money fsm/outbox"), nil},
 	{"http/egress", nil, list("code.dny.dev/ssrf")},
 	{"http/markdown", list("fsm/product/content"), list("github.com/yuin/goldmark/... github.com/microcosm-cc/bluemonday golang.org/x/net/html")},
@@ -61,7 +62,7 @@ var rules = []rule{
 	{"http/rail/stripe", list("fsm/ledger fsm/payment store"), list("github.com/stripe/stripe-go/v85/...")},
 	{"http/rail/stripe/double", nil, list("github.com/stripe/stripe-go/v85/...")},
 	{"http/rail/bankfile", list("http/api fsm/ledger fsm/money fsm/payment fsm/settings"), list("golang.org/x/text/...")},
-	{"http/vaultspay/carddata", list("http/personal http/secret fsm/wallet/account fsm/card/issuing fsm/settings store"), list("github.com/gosimple/unidecode")},
+	{"http/vaultspay/carddata", list("http/personal http/secret fsm/wallet/account fsm/card/issuing fsm/settings store"), list("github.com/gosimple/unidecode golang.org/x/text/unicode/norm")},
 	{"http/page", nil, nil},
 	{"http/page/pagetest", list("node node/offline node/operator http/secret fsm/identity fsm/settings"), list("github.com/chromedp/... golang.org/x/net/html")},
 	{"http/console", list("http/admin http/api http/mail http/page http/personal http/secret fsm/... store ledgerchain"), list("github.com/mileusna/useragent github.com/boombuler/barcode/qr github.com/dustin/go-humanize")},
@@ -119,7 +120,7 @@ func allowed(folder, path string) bool {
 // but no other surface.
 func allowedInSurface(surface, path string) bool {
 	name, _, _ := strings.Cut(surface, "/")
-	patterns := list("coffer/http/api coffer/http/auth coffer/http/console coffer/http/egress coffer/http/rail/evm coffer/http/markdown coffer/http/notice coffer/http/openapi coffer/http/page coffer/http/secret coffer/http/personal coffer/http/rail/stripe coffer/fsm/... coffer/store coffer/ledgerchain " +
+	patterns := list("coffer/http/api coffer/http/auth coffer/http/console coffer/http/egress coffer/http/rail/evm coffer/http/markdown coffer/http/notice coffer/http/openapi coffer/http/page coffer/http/secret coffer/http/personal coffer/http/phone coffer/http/rail/stripe coffer/fsm/... coffer/store coffer/ledgerchain " +
 		"github.com/hashicorp/golang-lru/v2 github.com/go-json-experiment/json/... coffer/http/" + name + "/...")
 	return slices.ContainsFunc(patterns, func(p string) bool { return matches(p, path) })
 }

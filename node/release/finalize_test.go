@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strconv"
 	"strings"
 	"testing"
@@ -57,6 +58,26 @@ func TestServeLeavesFinalizingToTheOperator(t *testing.T) {
 		if got := string(p.run("cluster", "finalize-upgrade")); !strings.HasSuffix(got, want) {
 			t.Errorf("finalizing says %q, want %q", got, want)
 		}
+	}
+	s.stop()
+}
+
+func TestTheVariableOfANewSettingTakesEffectAtFinalizing(t *testing.T) {
+	t.Parallel()
+	const given, other = "MYPAYVERSE_REQUIRE_MFA", "MYPAYVERSE_INDEPENDENT_APPROVAL"
+	p, dir := stoppedNode(t)
+	s := p.with(given+"=1").start("serve", dir)
+	alarms := func() string {
+		out, _ := p.try("alarm", "list") // The output counts, whatever the exit code.
+		return string(out)
+	}
+	if got := alarms(); !strings.Contains(got, given) || !strings.Contains(got, other) {
+		t.Errorf("before finalizing both guards are off, but the alarms are:\n%s", got)
+	}
+	p.run("cluster", "finalize-upgrade")
+	s.await(regexp.MustCompile(`settings changed to the environment's.*(` + given + `)`))
+	if got := alarms(); strings.Contains(got, given) || !strings.Contains(got, other) {
+		t.Errorf("only %s is still off, but the alarms are:\n%s", other, got)
 	}
 	s.stop()
 }

@@ -34,6 +34,8 @@ var recordedEnvironment = []string{
 	"COFFER_REQUEST_RETENTION=36500d",
 	// MyPayVerse then uses its built-in chain, and VaultsPay takes calls in plain.
 	"COFFER_SANDBOX=1",
+	// Recorded calls cannot hold a one-time code.
+	"MYPAYVERSE_REQUIRE_MFA=0",
 }
 
 const (

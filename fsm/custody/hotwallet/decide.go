@@ -18,7 +18,7 @@ type Decision struct {
 }
 
 // DecideRejects is what Decide may answer.
-var DecideRejects = fsm.Rejections{ErrNoTransaction, ErrNotWaiting, identity.ErrSecondPerson, ErrDestination, ErrInsufficient}
+var DecideRejects = fsm.Rejections{ErrNoTransaction, ErrNotWaiting, identity.ErrSecondPerson, access.ErrRelated, ErrDestination, ErrInsufficient}
 
 // Decide approves or rejects a payout that waits, once.
 func Decide(ctx *fsm.Context, d Decision) (Transaction, error) {
@@ -26,7 +26,7 @@ func Decide(ctx *fsm.Context, d Decision) (Transaction, error) {
 		if t.State != custody.Requested {
 			return t, ErrNotWaiting
 		}
-		if err := access.Apart(ctx, t.Request.Person); err != nil {
+		if err := access.Apart(ctx, ctx.Actor, store.ID(t.Customer), t.Request.Person); err != nil {
 			return t, err
 		}
 		t.Request.DecidedBy, t.Request.DecidedAt, t.Request.Rejected = store.ID(ctx.Actor.ID), ctx.Now, !d.Approve

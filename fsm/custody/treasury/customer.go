@@ -60,7 +60,7 @@ type Creation struct {
 }
 
 // Create opens a customer with its hot wallet. Only administrators may.
-var Create = fsm.Command[Creation, Profile]{Name: "treasury.create/1", Rejects: fsm.Rejections{identity.ErrForbidden, hotwallet.ErrInvalid}}
+var Create = fsm.Command[Creation, Profile]{Name: "treasury.create/1", Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrWeakSession, hotwallet.ErrInvalid}}
 
 func create(ctx *fsm.Context, c Creation) (Profile, error) {
 	p := c.Profile

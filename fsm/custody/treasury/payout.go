@@ -30,7 +30,7 @@ type Decision struct {
 }
 
 // Decide approves or rejects a payout that somebody else has asked for.
-var Decide = fsm.Command[Decision, Shown]{Name: "treasury.decide/1", Rejects: hotwallet.DecideRejects.And(identity.ErrForbidden)}
+var Decide = fsm.Command[Decision, Shown]{Name: "treasury.decide/1", Rejects: hotwallet.DecideRejects.And(identity.ErrForbidden, identity.ErrWeakSession)}
 
 func decide(ctx *fsm.Context, d Decision) (Shown, error) {
 	_, t, err := Find(ctx, ctx.Actor, d.Subject, access.Decide)
@@ -43,7 +43,7 @@ func decide(ctx *fsm.Context, d Decision) (Shown, error) {
 
 // Cancel ends a payout. Once it is signed, the chain decides.
 var Cancel = fsm.Command[Subject, Shown]{
-	Name: "treasury.cancel/1", Rejects: fsm.Rejections{hotwallet.ErrNoTransaction, identity.ErrForbidden, hotwallet.ErrCompleted, hotwallet.ErrUnread},
+	Name: "treasury.cancel/1", Rejects: fsm.Rejections{hotwallet.ErrNoTransaction, identity.ErrForbidden, identity.ErrWeakSession, hotwallet.ErrCompleted, hotwallet.ErrUnread},
 }
 
 func cancel(ctx *fsm.Context, s Subject) (Shown, error) {
@@ -57,7 +57,7 @@ func cancel(ctx *fsm.Context, s Subject) (Shown, error) {
 
 // SpeedUp asks for a higher fee now, for a payout or a sweep that no block has taken.
 var SpeedUp = fsm.Command[Subject, Shown]{
-	Name: "treasury.speed_up/1", Rejects: fsm.Rejections{hotwallet.ErrNoTransaction, identity.ErrForbidden, hotwallet.ErrNotStuck},
+	Name: "treasury.speed_up/1", Rejects: fsm.Rejections{hotwallet.ErrNoTransaction, identity.ErrForbidden, identity.ErrWeakSession, hotwallet.ErrNotStuck},
 }
 
 func speedUp(ctx *fsm.Context, s Subject) (Shown, error) {

@@ -32,7 +32,8 @@ func on[In, Out any](c fsm.Command[In, Out], want *fsm.Rejection, input func(*fi
 	})
 }
 
-// guarded sends a good input as the owner of another customer, and with a role that is not enough.
+// guarded sends a good input as the owner of another customer, with a role that is not enough,
+// and without a second factor.
 func guarded[In, Out any](c fsm.Command[In, Out], unknown *fsm.Rejection, weak access.Role, input func(*firm) In) []bank.Refusal {
 	as := func(role access.Role) func(*firm) In {
 		return func(f *firm) In {
@@ -45,7 +46,15 @@ func guarded[In, Out any](c fsm.Command[In, Out], unknown *fsm.Rejection, weak a
 			return in
 		}
 	}
-	return []bank.Refusal{on(c, unknown, as(access.Owner)), on(c, identity.ErrForbidden, as(weak))}
+	return []bank.Refusal{on(c, unknown, as(access.Owner)), on(c, identity.ErrForbidden, as(weak)), on(c, identity.ErrWeakSession, passwordAlone(input))}
+}
+
+// passwordAlone asks for the second factor once a good input is made.
+func passwordAlone[In any](input func(*firm) In) func(*firm) In {
+	return func(f *firm) In {
+		defer f.Set("MYPAYVERSE_REQUIRE_MFA", "1")
+		return input(f)
+	}
 }
 
 func setting(field string, s hotwallet.Settings) func(*firm) treasury.Change {
@@ -89,6 +98,7 @@ func customerRefusals() []bank.Refusal {
 		guarded(treasury.Sweep, access.ErrNoCustomer, access.Payer, sweep),
 		[]bank.Refusal{
 			on(treasury.Create, identity.ErrForbidden, func(f *firm) treasury.Creation { return treasury.Creation{Profile: treasury.Profile{ID: f.ID}} }),
+			on(treasury.Create, identity.ErrWeakSession, passwordAlone(func(*firm) treasury.Creation { return treasury.Creation{} })),
 			on(treasury.Create, hotwallet.ErrInvalid, func(f *firm) treasury.Creation {
 				return treasury.Creation{Profile: treasury.Profile{ID: "f" + f.ID[1:]}}
 			}),
@@ -123,6 +133,11 @@ func payoutRefusals() []bank.Refusal {
 		guarded(treasury.Cancel, hotwallet.ErrNoTransaction, access.Approver, paid),
 		[]bank.Refusal{
 			on(treasury.Pay, identity.ErrNoUser, func(f *firm) hotwallet.Order { return hotwallet.Order{Customer: string(f.ID), User: "u2"} }),
+			on(treasury.Decide, access.ErrRelated, func(f *firm) treasury.Decision {
+				twin, _ := f.Hires("twin", access.Payer)
+				f.Set("MYPAYVERSE_INDEPENDENT_APPROVAL", "1")
+				return treasury.Decision{Subject: treasury.Subject{ID: bank.By(f.Bank, twin, treasury.Pay, f.Order("500")).Transaction.ID}}
+			}, twoPeople),
 			on(treasury.Pay, hotwallet.ErrInvalid, order("0")),
 			on(treasury.Pay, hotwallet.ErrNoToken, order("5"), realChain),
 			on(treasury.Pay, hotwallet.ErrUnreachable, order("5"), realChain, withToken),

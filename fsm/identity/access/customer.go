@@ -14,8 +14,8 @@ func NewID(ctx *fsm.Context) store.ID { return ctx.NewID("")[1 : 1+identity.Shor
 // Open opens the tenant of a new customer. Only administrators may. Its id is drawn
 // before the log, since its keys are derived from it.
 func Open(ctx *fsm.Context, id store.ID, name string) error {
-	if !IsAdmin(ctx, ctx.Actor) || !IsID(string(id)) || identity.HasTenant(ctx, string(id)) {
-		return identity.ErrForbidden
+	if err := admit(ctx, ctx.Actor, IsAdmin(ctx, ctx.Actor) && IsID(string(id)) && !identity.HasTenant(ctx, string(id))); err != nil {
+		return err
 	}
 	t := identity.Tenant{ID: id, Name: name, CreatedAt: ctx.Now, Platform: identity.MyPayVerse}
 	for !identity.NumberFree(ctx, t.Number) {

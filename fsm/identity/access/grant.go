@@ -62,7 +62,8 @@ type Granted struct {
 	Waiting bool         `cbor:"3,keyasint,omitempty"` // for a second person; nothing was granted
 }
 
-// GrantAccess makes a key, or gives a person a role in place of the one they have.
+// GrantAccess makes a key, or gives a person a role in place of the one they have. A second
+// owner who grants a person the role that they have confirms them, see Apart.
 var GrantAccess = fsm.Command[NewGrant, Granted]{
 	Name: "access.grant/1", Rejects: Refusals.And(ErrRole, identity.ErrNoUser, ErrLastOwner, ErrFull),
 }
@@ -74,15 +75,19 @@ func grant(ctx *fsm.Context, c NewGrant) (done Granted, err error) {
 	g, err := c.present(ctx)
 	all := Grants(ctx, c.Customer)
 	switch {
-	case err != nil || g.Role == c.Role:
-		return Granted{Grant: g}, err
+	case err != nil:
+		return done, err
+	case g.Role == c.Role:
+		confirm(ctx, g)
+		return Granted{Grant: g}, nil
 	case g.ID == "" && len(all) >= MaxGrants:
 		return done, ErrFull
 	case g.Role == Owner && owners(all) == 1:
 		return done, ErrLastOwner
 	}
 	firstOwner := c.Role == Owner && owners(all) == 0
-	if c.Role.May(Decide) && !firstOwner && !Agree(ctx, c.Customer, "grant "+string(c.Role)+" "+c.Email+" "+c.Fingerprint) {
+	byTwo := c.Role.May(Decide) && !firstOwner && TwoPeople(ctx)
+	if byTwo && !agree(ctx, c.Customer, "grant "+string(c.Role)+" "+c.Email+" "+c.Fingerprint, mayAdmitTogether) {
 		return Granted{Waiting: true}, nil
 	}
 	if c.Email == "" {
@@ -91,6 +96,8 @@ func grant(ctx *fsm.Context, c NewGrant) (done Granted, err error) {
 			return Granted{}, ErrFull
 		}
 		g.Holder, g.ID = done.Key.ID, done.Key.ID[len(c.Key.Prefix)+1:][:identity.ShortDigits] // so payouts name it alike
+	} else {
+		noteSponsor(ctx, c.Customer, g.Holder, c.Role, byTwo)
 	}
 	g.ID, g.Customer, g.CreatedAt = cmp.Or(g.ID, NewID(ctx)), c.Customer, cmp.Or(g.CreatedAt, ctx.Now)
 	g.Role, g.By = c.Role, store.ID(ctx.Actor.ID)
@@ -138,9 +145,13 @@ func revoke(ctx *fsm.Context, c Revocation) (none fsm.Nothing, err error) {
 	case all[i].Role == Owner && owners(all) == 1:
 		return none, ErrLastOwner
 	}
+	k, isKey := identity.FindKey(ctx, all[i].Holder)
+	if !isKey {
+		noteSponsor(ctx, c.Customer, all[i].Holder, "", false)
+	}
 	grants.Delete(ctx, store.PairOf(all[i].Holder, c.Customer))
 	all[i].audit(ctx, "access.revoke")
-	if k, isKey := identity.FindKey(ctx, all[i].Holder); isKey && k.RevokedAt == 0 {
+	if isKey && k.RevokedAt == 0 {
 		_, err = identity.EndTenantKey(ctx, k.Tenant, k.ID)
 	}
 	return none, err

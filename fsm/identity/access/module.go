@@ -14,7 +14,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:       "access",
-		Tables:     []store.Shape{grants, proposed},
+		Tables:     []store.Shape{grants, proposed, sponsors},
 		Commands:   []fsm.Handler{fsm.Handle(GrantAccess, grant), fsm.Handle(RevokeAccess, revoke), fsm.Handle(ClaimAccount, claimAccount)},
 		Invariants: []fsm.Invariant{{Name: "roles in customers belong to people or to their own keys", Check: grantsHeld}},
 	}

@@ -24,10 +24,18 @@ func Person(r store.Reader, who fsm.Actor) store.ID {
 	return g.By
 }
 
-// Apart refuses to let the person who has asked decide, by a key neither.
-func Apart(ctx *fsm.Context, asker store.ID) error {
-	if TwoPeople(ctx) && Person(ctx, ctx.Actor) == asker {
+// ErrRelated refuses a decision on the payout of an account that may be the decider's own.
+var ErrRelated = fsm.Reject(fsm.Forbidden, "independent_person_required")
+
+// Apart refuses to let the person who has asked decide, by a key neither. While settings ask for
+// independence, it also refuses one who has let the asker in alone, or was let in by the asker.
+func Apart(r store.Reader, who fsm.Actor, customer, asker store.ID) error {
+	switch decider := Person(r, who); {
+	case !TwoPeople(r):
+	case decider == asker:
 		return identity.ErrSecondPerson
+	case !independent(r, customer, decider, asker):
+		return ErrRelated
 	}
 	return nil
 }
@@ -44,11 +52,14 @@ var proposed = store.NewTable("access.proposals", func(p *proposals) store.ID { 
 const maxProposals = 32
 
 // Agree counts the acting owner for a change, and tells whether it may happen now: another
-// one, who still is an owner, has asked for the same within a day. An agreement serves once.
+// one, who still is an owner and is independent as in Apart, has asked for the same within a day.
+// An agreement serves once.
 func Agree(ctx *fsm.Context, customer store.ID, what string) (enough bool) {
-	if !TwoPeople(ctx) {
-		return true
-	}
+	return !TwoPeople(ctx) || agree(ctx, customer, what, independent)
+}
+
+func agree(ctx *fsm.Context, customer store.ID, what string, two func(r store.Reader, customer, one, other store.ID) bool) (enough bool) {
+	actor := store.ID(ctx.Actor.ID)
 	row, _ := proposed.Get(ctx, customer)
 	var count approval.Count
 	open := slices.DeleteFunc(slices.Clone(row.Open), func(c approval.Count) bool { return c.By[0].At.Add(store.Day) <= ctx.Now })
@@ -57,7 +68,7 @@ func Agree(ctx *fsm.Context, customer store.ID, what string) (enough bool) {
 		open = slices.Delete(open, i, i+1)
 	}
 	enough, err := count.Agree(ctx, approval.Call{What: what, Required: 2, Stands: func(user store.ID) bool {
-		return RoleOf(ctx, fsm.Actor{Kind: fsm.User, ID: string(user)}, customer) == Owner
+		return RoleOf(ctx, fsm.Actor{Kind: fsm.User, ID: string(user)}, customer) == Owner && (user == actor || two(ctx, customer, user, actor))
 	}})
 	if err != nil {
 		return false // the same person again

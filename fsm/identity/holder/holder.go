@@ -96,6 +96,11 @@ func Own(r store.Reader, tenant string) (Holder, bool) { return byApp.Get(r, sto
 // OfUser returns the holder behind a user, a deleted one too. It proves nothing.
 func OfUser(r store.Reader, user store.ID) (Holder, bool) { return byUser.Get(r, user) }
 
+// WithPhone returns the holder of an app whose telephone number has a hash, see Contact.Hash.
+func WithPhone(r store.Reader, tenant, hash string) (Holder, bool) {
+	return byPhone.Get(r, keyOf(tenant, hash))
+}
+
 // Filter narrows the users of an app. What is empty does not count.
 type Filter struct {
 	Status Status

@@ -5,7 +5,6 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -53,17 +52,13 @@ func (p *Permission) Require(ctx *fsm.Context) error { return p.Check(ctx, ctx.A
 // That the session holds, the caller has made sure.
 func (p *Permission) Check(r store.Reader, who fsm.Actor, now store.Time) error {
 	role := Role(r, who)
-	staff, stepUp := role != "" && role != Customer, slices.Contains(p.StepUp, role)
-	var factor identity.SecondFactor
-	if staff || stepUp {
-		factor, _ = identity.FactorOf(r, store.ID(who.ID))
+	staff := role != "" && role != Customer
+	if err := identity.Admit(r, who, identity.Claim{Privileged: staff, Granted: p.Grants(role)}); err != nil || !slices.Contains(p.StepUp, role) {
+		return err
 	}
+	factor, _ := identity.FactorOf(r, store.ID(who.ID))
 	switch none := factor.Since == 0; {
-	case staff && none && settings.StaffMFA.Of(r):
-		return identity.ErrWeakSession
-	case !p.Grants(role):
-		return identity.ErrForbidden
-	case !stepUp, staff && none:
+	case staff && none:
 		return nil
 	case none:
 		return identity.ErrWeakSession

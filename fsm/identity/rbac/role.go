@@ -50,8 +50,8 @@ func IsStaff(r store.Reader, who fsm.Actor) bool {
 }
 
 func roleByID(r store.Reader, user store.ID) string {
-	u, ok := identity.Active(r, identity.VirtuOZ, user)
-	if !ok || u.SuspendedAt != 0 {
+	u, ok := identity.RoleHolder(r, identity.VirtuOZ, user)
+	if !ok {
 		return ""
 	}
 	return RoleOf(r, u)

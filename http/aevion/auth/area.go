@@ -24,7 +24,7 @@ func New(s api.Services, tokens *auth.Tokens) api.Area {
 	routes := a.accountRoutes()
 	routes = append(routes, a.passwordRoutes()...)
 	routes = append(routes, a.addressRoutes()...)
-	routes = append(routes, a.factorRoutes()...)
+	routes = append(routes, a.door.FactorRoutes("/mfa", "AEVION", api.Bearer)...)
 	routes = append(routes, a.sessionRoutes()...)
 	routes = append(routes, healthRoutes()...)
 	return api.Area{

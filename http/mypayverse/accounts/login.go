@@ -13,7 +13,7 @@ func (a *area) loginRoutes() []api.Route {
 	return []api.Route{
 		api.Recognise(api.Post("/login", a.login, api.Spec{
 			Summary: "Exchange e-mail and password for a token", Auth: api.Public, Shared: true, NoDryRun: true,
-			Rejections: fsm.Rejections{identity.ErrBadCredentials, identity.ErrUnverified, identity.ErrSuspended},
+			Rejections: fsm.Rejections{identity.ErrBadCredentials, identity.ErrCodeRequired, identity.ErrUnverified, identity.ErrSuspended},
 		}), a.recognise),
 		api.Post("/sign-out", a.signOut, api.Spec{Summary: "End the session of a person's token", Auth: wire.Bearer}),
 	}
@@ -22,6 +22,7 @@ func (a *area) loginRoutes() []api.Route {
 type loginRequest struct {
 	addressed
 	Password string `json:"password" validate:"required,max=200" mod:"nfkc" code:"required=fields_required"`
+	Code     string `json:"code,omitempty" validate:"max=64" mod:"trim" doc:"Six digits of the second factor, or a recovery code"`
 }
 
 // investor has the figures of a product that was withdrawn: they are 0.
@@ -40,11 +41,11 @@ type loggedIn struct {
 }
 
 func (a *area) login(c *api.Call, in loginRequest) (loggedIn, error) {
-	proof, err := a.door.Prove(c, auth.Try{Address: in.Email, Password: in.Password, Action: "login.failed"})
+	proof, err := a.door.Prove(c, auth.Try{Address: in.Email, Password: in.Password, Code: in.Code, Action: "login.failed"})
 	if err != nil {
 		return loggedIn{}, err
 	}
-	done, err := identity.StartVerified.Submit(c, a.Proposer, identity.Login{User: proof.User, Version: proof.Version, Attempt: proof.Attempt})
+	done, err := identity.StartVerified.Submit(c, a.Proposer, identity.Login{User: proof.User, Version: proof.Version, Attempt: proof.Attempt, Code: proof.Code})
 	if err != nil {
 		return loggedIn{}, err
 	}

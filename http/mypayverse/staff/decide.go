@@ -42,8 +42,9 @@ func undecided(v *console.Visit) iter.Seq2[store.Cursor, hotwallet.Transaction] 
 }
 
 func decides(v *console.Visit, t hotwallet.Transaction) bool {
-	own := access.TwoPeople(v.View) && string(t.Request.Person) == v.Actor().ID
-	return t.Status() == hotwallet.Waiting && !own && access.RoleOf(v.View, v.Actor(), store.ID(t.Customer)).May(access.Decide)
+	customer := store.ID(t.Customer)
+	return t.Status() == hotwallet.Waiting && access.Require(v.View, v.Actor(), customer, access.Decide) == nil &&
+		access.Apart(v.View, v.Actor(), customer, t.Request.Person) == nil
 }
 
 func asked(v *console.Visit, t hotwallet.Transaction) console.HTML {

@@ -36,18 +36,20 @@ func Part(tokens *auth.Tokens) console.Part {
 }
 
 func office(tokens *auth.Tokens) *console.Office {
-	return &console.Office{
+	return console.Office{
 		Name: "MyPayVerse", Logout: "/api/auth/sign-out", Waits: waits,
-		Role: func(store.Reader, fsm.Actor, store.Time) (string, error) { return members[0], nil },
-		SignIn: func(v *console.Visit, email, password, _ string) (console.Session, error) {
+		Role: func(r store.Reader, who fsm.Actor, now store.Time) (string, error) {
+			return members[0], access.Session{}.Check(r, who, now)
+		},
+		SignIn: func(v *console.Visit, email, password, code string) (console.Session, error) {
 			var done struct{ Token string }
-			if err := v.Send(console.Post("/api/auth/login", body{"email": email, "password": password}), &done); err != nil {
+			if err := v.Send(console.Post("/api/auth/login", body{"email": email, "password": password, "code": code}), &done); err != nil {
 				return console.Session{}, err
 			}
 			claims, err := tokens.Verify(done.Token)
 			return console.Session{User: claims.Subject, ID: claims.Session}, err
 		},
-	}
+	}.WithFactorAt("/api/auth/second-factor")
 }
 
 func waits(answer []byte) bool {

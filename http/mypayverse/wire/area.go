@@ -14,14 +14,16 @@ import (
 const Surface = identity.MyPayVerse
 
 // Area makes a part of /api/v1. Its routes take tokens and keys alike; roles depend on the
-// customer, so reads and commands check them.
+// customer, so reads and commands check them. The second factor is checked before either.
 func Area(name, tag string, routes ...[]api.Route) api.Area {
 	a := api.Area{
 		Name: Surface + "-" + name, Prefix: "/api/v1/" + name, Tag: tag, Envelope: envelope{}, Codes: codes,
 		RequestHeaders: "X-Customer-Id", Routes: slices.Concat(routes...),
 	}
 	for i := range a.Routes {
-		a.Routes[i].Spec.Auth, a.Routes[i].Spec.Scope = Bearer, access.Scope
+		spec := &a.Routes[i].Spec
+		spec.Auth, spec.Scope, spec.Permission = Bearer, access.Scope, access.Session{}
+		spec.Rejections = spec.Rejections.And(identity.ErrWeakSession)
 	}
 	return a
 }

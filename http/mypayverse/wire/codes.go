@@ -75,10 +75,13 @@ var codes = api.Codes{
 	identity.ErrInvalidKey.Code:      unauthorized,
 	identity.ErrScopeMissing.Code:    unauthorized,
 	identity.ErrSecondPerson.Code:    forbidden,
+	identity.ErrCodeRequired.Code:    {Status: http.StatusUnauthorized, Code: api.CodeWeakSession, Message: "Give a code of the second factor that was not used yet."},
+	identity.ErrFactorActive.Code:    {Status: http.StatusConflict, Code: "There is a second factor already"},
 
 	access.ErrNoCustomer.Code: missing("Customer not found"),
 	access.ErrNoGrant.Code:    missing("DATA_NOT_FOUND"),
 	access.ErrLastOwner.Code:  bad("The last owner stays"),
+	access.ErrRelated.Code:    {Status: http.StatusForbidden, Code: "An independent person must decide: one of you has let the other in"},
 	access.ErrRole.Code:       invalid,
 	access.ErrFull.Code:       bad("Too many people and keys"),
 	ErrTwoCustomers.Code:      bad("customerId does not match x-customer-id"),

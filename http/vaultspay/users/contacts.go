@@ -2,11 +2,16 @@ package users
 
 import (
 	"cmp"
+	"iter"
+	"slices"
+	"strings"
 
 	"coffer/fsm/identity/holder"
 	"coffer/http/api"
 	"coffer/http/personal"
+	"coffer/http/phone"
 	"coffer/http/secret"
+	"coffer/store"
 )
 
 type contacts struct {
@@ -29,8 +34,8 @@ func (a *area) hash(c *api.Call, kind personal.Kind, text string) (string, error
 	return a.Personal.Hash(c, kind, c.Actor().Tenant+" "+text)
 }
 
-// seal makes contacts as the log may hold them.
-func (a *area) seal(c *api.Call, key *secret.Key, in contacts) (email, phone holder.Contact, err error) {
+// seal makes contacts as the log may hold them, for the holder with a number or for a new one with 0.
+func (a *area) seal(c *api.Call, key *secret.Key, number uint64, in contacts) (email, phone holder.Contact, err error) {
 	switch {
 	case in.Phone != "" && in.CountryCode == "":
 		return email, phone, api.Invalid("countryCode", "is required with phone")
@@ -44,7 +49,65 @@ func (a *area) seal(c *api.Call, key *secret.Key, in contacts) (email, phone hol
 	}
 	var failed [3]error
 	email.Hash, failed[0] = a.hash(c, personal.Mail, in.Email)
-	phone.Hash, failed[1] = a.hash(c, wholePhone, string(in.CountryCode+in.Phone))
+	phone.Hash, failed[1] = a.phoneHash(c, number, in)
 	phone.Local, failed[2] = a.hash(c, localPhone, string(in.Phone))
 	return email, phone, cmp.Or(failed[:]...)
+}
+
+// phoneHash is the hash under which a number is unique. Version 1 stores that of the number as
+// typed, later versions that of its first spelling. If a holder has the number in any spelling,
+// it is that holder's hash, so that the command refuses everybody else. The holder's own hash
+// comes first, since two may have got one number under version 1.
+func (a *area) phoneHash(c *api.Call, number uint64, in contacts) (chosen string, err error) {
+	if in.Phone == "" {
+		return "", nil
+	}
+	hashes, err := a.hashes(c, wholePhone, phone.Spellings(string(in.CountryCode), string(in.Phone)))
+	if err != nil {
+		return "", err
+	}
+	err = c.Read(func(v *store.View) error {
+		if chosen = hashes[0]; store.VersionOf(v) < 2 {
+			chosen = hashes[len(hashes)-1]
+		}
+		for _, hash := range hashes {
+			if h, taken := holder.WithPhone(v, c.Actor().Tenant, hash); taken {
+				if chosen = hash; h.Number == number {
+					break
+				}
+			}
+		}
+		return nil
+	})
+	return chosen, err
+}
+
+func (a *area) hashes(c *api.Call, kind personal.Kind, texts []string) (hashes []string, err error) {
+	hashes = make([]string, len(texts))
+	for i := 0; i < len(texts) && err == nil; i++ {
+		hashes[i], err = a.hash(c, kind, texts[i])
+	}
+	return hashes, err
+}
+
+// reachedAt is holder.List for a number without its country. The hashes are those of its
+// phone.Candidates, and the country of each holder says whether a candidate is that number.
+func (r reader) reachedAt(tenant string, f holder.Filter, number string, hashes []string) iter.Seq2[store.Time, uint64] {
+	var found []holder.Holder
+	for _, f.Phone = range hashes {
+		for _, id := range holder.List(r.view, tenant, f) {
+			h, _ := holder.Get(r.view, tenant, id)
+			if code, theirs, _ := strings.Cut(r.people.Text(h.Phone.Sealed), " "); phone.Same(code, theirs, number) {
+				found = append(found, h)
+			}
+		}
+	}
+	slices.SortFunc(found, func(a, b holder.Holder) int { return cmp.Compare(b.CreatedAt, a.CreatedAt) })
+	return func(yield func(store.Time, uint64) bool) {
+		for _, h := range found {
+			if !yield(h.CreatedAt, h.Number) {
+				return
+			}
+		}
+	}
 }

@@ -9,6 +9,7 @@ import (
 	"coffer/fsm/identity/holder"
 	"coffer/http/api"
 	"coffer/http/personal"
+	"coffer/http/phone"
 	"coffer/http/vaultspay/person"
 	"coffer/http/vaultspay/wire"
 )
@@ -101,7 +102,7 @@ func (a *area) register(c *api.Call, in registerRequest) (userView, error) {
 	if err != nil {
 		return userView{}, err
 	}
-	email, phone, err := a.seal(c, key, in.contacts)
+	email, phone, err := a.seal(c, key, 0, in.contacts)
 	if err != nil {
 		return userView{}, err
 	}
@@ -126,15 +127,19 @@ func (a *area) users(c *api.Call, in usersRequest) (out wire.List[userView], err
 	if filter.Email, err = a.hash(c, personal.Mail, in.Email); err != nil {
 		return out, err
 	}
-	if filter.Phone, err = a.hash(c, localPhone, in.Phone); err != nil {
+	candidates, err := a.hashes(c, localPhone, phone.Candidates(in.Phone))
+	if err != nil {
 		return out, err
 	}
 	err = a.read(c, func(r reader) error {
-		parent := r.parent(tenant)
+		parent, list := r.parent(tenant), holder.List(r.view, tenant, filter)
+		if in.Phone != "" {
+			list = r.reachedAt(tenant, filter, in.Phone, candidates)
+		}
 		out = page(c, r.view, in.Paging, func(number uint64) userView {
 			h, _ := holder.Get(r.view, tenant, number)
 			return userOf(r.people, h, parent)
-		}, holder.List(r.view, tenant, filter))
+		}, list)
 		return nil
 	})
 	return out, err
@@ -162,7 +167,7 @@ func (a *area) update(c *api.Call, in updateRequest) (userView, error) {
 	if err != nil {
 		return userView{}, err
 	}
-	email, phone, err := a.seal(c, key, in.contacts)
+	email, phone, err := a.seal(c, key, uint64(in.ID), in.contacts)
 	if err != nil {
 		return userView{}, err
 	}

@@ -3,7 +3,6 @@ package auth
 import (
 	"cmp"
 	"net/http"
-	"net/url"
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
@@ -56,8 +55,7 @@ func (a *area) enrol(c *api.Call, in enrolRequest) (enrolment, error) {
 	}
 	drawn := secret.NewAppSecret()
 	offer, err := member.EnrolFactor.Submit(c, a.Proposer, identity.NewFactor{Version: proof.Version, Attempt: proof.Attempt, Secret: proof.Key.Seal(drawn)})
-	uri := url.URL{Scheme: "otpauth", Host: "totp", Path: "/" + issuer + ":" + address, RawQuery: url.Values{"secret": {drawn}, "issuer": {issuer}}.Encode()}
-	return enrolment{Secret: drawn, URI: uri.String(), ExpiresAt: api.Time(offer.Until)}, err
+	return enrolment{Secret: drawn, URI: auth.AppURL(issuer, address, drawn), ExpiresAt: api.Time(offer.Until)}, err
 }
 
 type factorCode struct {

@@ -3,7 +3,6 @@ package staff
 import (
 	"encoding/json"
 	"errors"
-	"strings"
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
@@ -35,18 +34,6 @@ func role(r store.Reader, who fsm.Actor, now store.Time) (string, error) {
 	return rbac.Role(r, who), staff.Check(r, who, now)
 }
 
-// withCode adds the app's six digits under a name, and anything else as a recovery code.
-func withCode(b body, name, code string) body {
-	switch code = strings.ReplaceAll(code, " ", ""); len(code) {
-	case 0:
-	case 6:
-		b[name] = code
-	default:
-		b["recovery_code"] = code
-	}
-	return b
-}
-
 func signIn(v *console.Visit, email, password, code string) (console.Session, error) {
 	var done struct {
 		Session struct {
@@ -56,7 +43,7 @@ func signIn(v *console.Visit, email, password, code string) (console.Session, er
 			ID string `json:"user_id"`
 		}
 	}
-	err := v.Send(console.Post(route("/auth/login"), withCode(body{"email": email, "password": password}, "otp", code)), &done)
+	err := v.Send(console.Post(route("/auth/login"), body{"email": email, "password": password, "otp": code}), &done)
 	if r, ok := errors.AsType[*api.Refusal](err); ok && r.Answer.Code == wire.MFARequired.Code {
 		r.Answer.Message, r.Problem.Fields = "Give the code of your second factor, too.", nil // no page shows the challenge
 	}
@@ -76,7 +63,7 @@ func verify(v *console.Visit, code string) (recoveryCodes []string, err error) {
 	var done struct {
 		Codes []string `json:"recovery_codes"`
 	}
-	err = v.Send(console.Post(route("/auth/mfa/verify"), withCode(body{}, "code", code)), &done)
+	err = v.Send(console.Post(route("/auth/mfa/verify"), body{"code": code}), &done)
 	return done.Codes, err
 }
 

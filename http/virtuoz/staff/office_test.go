@@ -20,7 +20,7 @@ func TestStaffSetUpASecondFactorAndStepUp(t *testing.T) {
 	dana, user := h.registers("dana", rbac.Compliance), root+"/users/"+h.registers("zarina", rbac.Customer).ID
 	c := h.enters(dana)
 	offer := c.Get(user).Reads("Set up a second factor").Presses("Show the key", "password", pagetest.Password)
-	recovery := strings.Fields(offer.Presses("Turn the second factor on", "code", h.appCode(offer.Code()[0])).Reads("Recovery codes").Code()[0])
+	recovery := strings.Fields(offer.Presses("Turn the second factor on", "code", strings.Join(strings.Split(h.appCode(offer.Code()[0]), ""), "\u00a0")).Reads("Recovery codes").Code()[0])
 	lag.Store(0)
 
 	page := c.Get(user)
@@ -38,7 +38,7 @@ func TestStaffSetUpASecondFactorAndStepUp(t *testing.T) {
 		Presses("Sign in", "password", pagetest.Password, "code", recovery[2]).Reads("Customer. Active.")
 	h.post(dana, "/auth/logout-all", body{}, "")
 	c.Get(user).Reads("Sign in to VirtuOZ").Follows("Forgot").Presses("Mail the code", "email", dana.Email).
-		Presses("Change the password", "email", dana.Email, "code", h.mailedCode(), "new_password", "another long password").Reads("Your password is changed")
+		Presses("Change the password", "email", dana.Email, "code", strings.Join(strings.Split(h.mailedCode(), ""), " "), "new_password", "another long password").Reads("Your password is changed")
 }
 
 // allRenewed checks that somebody has so many sessions, each with most of its 30 minutes left.

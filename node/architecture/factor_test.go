@@ -1,0 +1,25 @@
+package architecture
+
+import (
+	"go/ast"
+	"path/filepath"
+	"slices"
+	"testing"
+)
+
+// An API that reads one of these itself would have a check of its own beside identity.Admit.
+func TestOneCheckDecidesOnTheSecondFactor(t *testing.T) {
+	guarded := list("RequireFactor StaffMFA MyPayVerseMFA")
+	readers := list("fsm/identity/admit.go fsm/identity/access/sponsor.go") // the second raises the alarm
+	for _, s := range sources(t) {
+		if s.test || slices.Contains(readers, filepath.ToSlash(s.path)) {
+			continue
+		}
+		ast.Inspect(s.file, func(n ast.Node) bool {
+			if selector, ok := n.(*ast.SelectorExpr); ok && slices.Contains(guarded, selector.Sel.Name) {
+				t.Errorf("%s reads %s; call identity.Admit", s.set.Position(n.Pos()), selector.Sel.Name)
+			}
+			return true
+		})
+	}
+}
