@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"coffer/fsm"
+	"coffer/fsm/modules"
 	coffer "coffer/http"
 )
 
@@ -33,7 +34,7 @@ func (n *Node) blockingReasons() []string {
 func (n *Node) alarms() []fsm.Alarm {
 	v := n.db.Latest()
 	defer v.Close()
-	return fsm.Alarms(v)
+	return modules.Alarms(v)
 }
 
 // startLimit is how long a node may take to become ready.

@@ -36,8 +36,11 @@ func (c *Console) serveCluster(v *Visit) (api.Responder, error) {
 		content.Blocks = append(content.Blocks, Notice{LookAt, h.NodeID + ", which answers you, is not ready", Plain(strings.Join(h.Reasons, "; "))})
 	}
 	for _, a := range alarms {
-		content.Blocks = append(content.Blocks, Notice{Failed, Words(a.Kind) + ": " + cmp.Or(a.Node, "the cluster"), Text(
-			"Raised %v: %v. When its cause is gone, end it on a node: %v", v.When(a.Raised), cmp.Or(a.Reason, "no reason given"), Mono("coffer alarm disarm "+a.Kind+" "+a.Node))})
+		text := Text("Raised %v: %v. When its cause is gone, end it on a node: %v", v.When(a.Raised), cmp.Or(a.Reason, "no reason given"), Mono("coffer alarm disarm "+a.Kind+" "+a.Node))
+		if a.Raised == 0 {
+			text = Text("It stops no payment, and ends with its cause: %v.", a.Reason)
+		}
+		content.Blocks = append(content.Blocks, Notice{Failed, Words(a.Kind) + ": " + cmp.Or(a.Node, "the cluster"), text})
 	}
 	content.Blocks = append(content.Blocks, h.memberTable())
 	for _, m := range h.Members {

@@ -1,6 +1,7 @@
 package console
 
 import (
+	"cmp"
 	"iter"
 
 	"coffer/fsm"
@@ -22,11 +23,15 @@ func alarmQueue() Queue {
 				}
 			}
 		},
-		Matter: func(_ *Visit, a fsm.Alarm) Matter {
-			return Matter{ID: store.ID(a.Kind + "-" + a.Node), Since: a.Raised}
+		Matter: func(v *Visit, a fsm.Alarm) Matter {
+			return Matter{ID: store.ID(a.Kind + "-" + a.Node), Since: cmp.Or(a.Raised, store.TimeOf(v.Call.Time()))}
 		},
 		Head: func(v *Visit, a fsm.Alarm) Card {
-			return Card{Title: Text("Alarm: %v", Words(a.Kind)), Asked: Text("Raised %v.", v.When(a.Raised))}
+			c := Card{Title: Text("Alarm: %v", Words(a.Kind)), Asked: "It stands until its cause is gone."}
+			if a.Raised != 0 {
+				c.Asked = Text("Raised %v.", v.When(a.Raised))
+			}
+			return c
 		},
 		Fill: func(_ *Visit, a fsm.Alarm, c *Card) {
 			c.Facts, c.Note = Facts{F("About", a.Node), F("Reason", a.Reason)}, Link(Path("cluster"), "See the cluster")

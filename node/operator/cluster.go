@@ -181,7 +181,11 @@ func ShowAlarms(ctx context.Context, dataDir string, out io.Writer) error {
 	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(table, "KIND\tNODE\tRAISED\tREASON")
 	for _, a := range all.Alarms {
-		fmt.Fprintf(table, "%s\t%s\t%s\t%s\n", a.Kind, display.OrDash(a.Node), time.UnixMicro(int64(a.Raised)).UTC().Format(time.RFC3339), a.Reason)
+		raised := "-" // a standing alarm has no time
+		if !a.Raised.IsZero() {
+			raised = time.UnixMicro(int64(a.Raised)).UTC().Format(time.RFC3339)
+		}
+		fmt.Fprintf(table, "%s\t%s\t%s\t%s\n", a.Kind, display.OrDash(a.Node), raised, a.Reason)
 	}
 	return table.Flush()
 }

@@ -90,6 +90,9 @@ func mayAdmitTogether(r store.Reader, customer, one, other store.ID) bool {
 	return one != other && (administers(r, one) || administers(r, other) || independent(r, customer, one, other))
 }
 
+// GuardOff is the kind of the alarms of GuardsOff.
+const GuardOff = "guard_off"
+
 // GuardsOff raises a standing alarm for each guard that is off in a production ledger with customers.
 func GuardsOff(r store.Reader) (alarms []fsm.Alarm) {
 	used, _ := store.Collect(identity.Partners(r, identity.MyPayVerse, nil), 1)
@@ -102,7 +105,7 @@ func GuardsOff(r store.Reader) (alarms []fsm.Alarm) {
 			remedy += " once the upgrade is finalized"
 		}
 		if !on {
-			alarms = append(alarms, fsm.Alarm{Kind: "guard_off", Node: name, Reason: danger + remedy})
+			alarms = append(alarms, fsm.Alarm{Kind: GuardOff, Node: name, Reason: danger + remedy})
 		}
 	}
 	note(settings.MyPayVerseMFA.Of(r), settings.MyPayVerseMFA.Name, "a password alone opens the hot wallets of MyPayVerse")
