@@ -66,7 +66,7 @@ func (c crew) approves(d treasury.Decision, names ...string) {
 	c.Helper()
 	for _, name := range names[:len(names)-1] {
 		c.As(c.people[name])
-		fsmtest.Rejects(c.Machine, treasury.Decide, d, access.ErrRelated)
+		_ = fsmtest.Rejects(c.Machine, treasury.Decide, d, access.ErrRelated)
 	}
 	bank.By(c.Bank, c.people[names[len(names)-1]], treasury.Decide, d)
 }
@@ -179,7 +179,7 @@ func TestThoseWhoDecideNeedASecondFactor(t *testing.T) {
 		payout := c.asks("key")
 		c.asks("pat")
 		c.As(c.people[name])
-		fsmtest.Rejects(c.Machine, treasury.Decide, payout, identity.ErrWeakSession)
+		_ = fsmtest.Rejects(c.Machine, treasury.Decide, payout, identity.ErrWeakSession)
 		fsmtest.Must(c.Machine, identity.OfferFactor, identity.NewFactor{Version: 1, Secret: "sealed"})
 		fsmtest.Must(c.Machine, identity.ConfirmFactor, identity.Confirmation{Secret: "sealed", Code: identity.Code{Step: 1}})
 		c.approves(payout, name)
