@@ -103,6 +103,16 @@ func Activate(ctx *fsm.Context, tenant string, user store.ID) error {
 	return u.save(ctx, u.follows())
 }
 
+// Deactivate undoes Activate for a user whose identity is withdrawn: the user is pending again.
+func Deactivate(ctx *fsm.Context, tenant string, user store.ID) error {
+	u, ok := Active(ctx, tenant, user)
+	if !ok || u.ActivatedAt == 0 {
+		return nil
+	}
+	u.ActivatedAt = 0
+	return u.save(ctx, u.follows())
+}
+
 // StatusChange is the input of ChangeStatus.
 type StatusChange struct {
 	User   store.ID `cbor:"1,keyasint"`

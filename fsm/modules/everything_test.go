@@ -150,6 +150,16 @@ func payouts(b *bank.Bank, ann, admin fsm.Actor) {
 		{Payout: ids[2], External: "bank-2"}, {Payout: ids[2], Returned: true, External: "bank-3", Reason: "sealed"},
 	}})
 	b.Set("COFFER_SANDBOX", "1")
+	leftBehind(b, admin)
+}
+
+// leftBehind deletes a user with two wallets that hold money, of which staff pay out one.
+func leftBehind(b *bank.Bank, admin fsm.Actor) {
+	b.Register("gone@example.org")
+	first, _ := b.Open("KZT", "", 300), b.Open("USD", "", 20)
+	fsmtest.Must(b.Machine, identity.DeleteAccount, identity.Delete{Version: 1})
+	bank.By(b, admin, payment.PayUnclaimed, payment.Claim{Wallet: first, Method: "bank_transfer", Destination: "sealed", Payee: "sealed", Booking: bank.Withdrawals})
+	b.As(fsm.Actor{Kind: fsm.Operator, ID: "root"})
 }
 
 // walletWithMoney is the richest wallet of a user.

@@ -44,7 +44,7 @@ var ErrOtherAmount = fsm.Reject(fsm.Conflict, OtherAmount)
 // bank's id counts once, here and in statements; a line that waits under it has ended.
 var BookByHand = fsm.Command[Manual, fsm.Nothing]{
 	Name:    "payment.book_by_hand/1",
-	Rejects: fsm.Rejections{identity.ErrNoPartner, ErrNoPayout, ErrPayoutState, ErrOtherAmount, wallet.ErrRefConflict, settlement.ErrUncovered},
+	Rejects: fsm.Rejections{identity.ErrNoPartner, ErrNoPayout, ErrPayoutState, ErrOtherAmount, wallet.ErrRefConflict, wallet.ErrInactive, settlement.ErrUncovered},
 }
 
 func bookByHand(ctx *fsm.Context, c Manual) (fsm.Nothing, error) {
@@ -92,6 +92,8 @@ func (c *Manual) ofPayout(ctx *fsm.Context) error {
 		return ErrOtherAmount
 	case p.taken(ctx, c.External):
 		return wallet.ErrRefConflict
+	case c.Kind == PayoutSettled && p.Unpaid(ctx, c.External):
+		return wallet.ErrInactive
 	}
 	if _, err := p.conclude(ctx, &Outcome{Returned: c.Kind == PayoutReturned, External: c.External, Reason: ReturnedByBank}); err != nil {
 		return err

@@ -11,7 +11,8 @@ import (
 	"coffer/store"
 )
 
-// ErrWalletClosed answers money that comes back to a wallet that has closed since.
+// ErrWalletClosed answers money that comes back to a wallet that has closed since. Only version 1
+// refuses that.
 var ErrWalletClosed = fsm.Reject(fsm.Conflict, "wallet_closed")
 
 // name takes the rail's id of a payout, which is good for this one only, for ever.
@@ -58,12 +59,12 @@ func (p *Payment) settle(ctx *fsm.Context, external string) error {
 	return nil
 }
 
-// release gives amount and fee back, to a frozen wallet too: they are the customer's.
+// release gives amount and fee back, to a frozen or closed wallet too: they are the customer's.
 func (p *Payment) release(ctx *fsm.Context, reason, external string) error {
 	if p.Carried() {
 		return p.comesBack(ctx, reason, external)
 	}
-	if w, _ := wallet.Get(ctx, p.Tenant, p.Wallet); w.Status == wallet.Closed {
+	if w, _ := wallet.Get(ctx, p.Tenant, p.Wallet); w.Status == wallet.Closed && ctx.Version < 2 {
 		return ErrWalletClosed
 	}
 	if p.taken(ctx, external) {
@@ -81,7 +82,9 @@ func (p *Payment) release(ctx *fsm.Context, reason, external string) error {
 	if _, err := wallet.Move(ctx, &unlock, &wallet.Transfer{To: p.Wallet, Amount: p.Amount, Booking: wallet.Booking{Module: p.Out.Booking.Module}}); err != nil {
 		return err
 	}
-	limits.TakeBack(ctx, p.Owner, p.CreatedAt, limits.CapAmount(ctx, int64(p.Amount), p.Currency))
+	if !p.Out.Unclaimed {
+		limits.TakeBack(ctx, p.Owner, p.CreatedAt, limits.CapAmount(ctx, int64(p.Amount), p.Currency))
+	}
 	p.Status, p.Reason, p.Out.ReturnedAt, p.Out.ReturnedBy = status, reason, ctx.Now, external
 	p.save(ctx)
 	p.notify(ctx, "payout_rejected")

@@ -70,6 +70,7 @@ func manualRefusals() []bank.Refusal {
 	return []bank.Refusal{
 		on("partner_not_found", func(p *bank.Partner, m *payment.Manual) { p.As(p.Server); m.Kind = payment.Funded }),
 		on("payout_not_found", func(p *bank.Partner, _ *payment.Manual) { p.As(p.Server) }),
+		on("wallet_inactive", func(p *bank.Partner, m *payment.Manual) { p.Suspend(p.User, true); m.Kind = payment.PayoutSettled }),
 		on("amount_mismatch", func(_ *bank.Partner, m *payment.Manual) { m.Amount++ }),
 		on("payment_ref_conflict", func(p *bank.Partner, m *payment.Manual) {
 			stated(p, payment.Receipt{External: "new", Amount: 400, Debit: true})
@@ -164,7 +165,6 @@ func TestMoneyThatTheBankTookBackDoesNotLeave(t *testing.T) {
 	p.Set("COFFER_SANDBOX", "1")
 	fsmtest.Rejects(p.Machine, payment.ExportPayouts, payment.Export{Tenant: identity.Qash}, payment.ErrNothingApproved)
 	p.Book(payment.Funded, 1000, "again")
-	bank.By(p.Bank, bank.Ana, identity.ChangeStatus, identity.StatusChange{User: store.ID(p.User.ID), Status: identity.UserBanned})
 	p.Equal(fsmtest.Must(p.Machine, payment.ExportPayouts, payment.Export{Tenant: identity.Qash}).Count, int64(1))
 }
 

@@ -97,8 +97,10 @@ type Outgoing struct {
 	Bounced bool   `cbor:"10,keyasint,omitempty"`
 	Record  uint64 `cbor:"11,keyasint,omitempty"` // see Carried
 	Claims  int64  `cbor:"12,keyasint,omitempty"` // see Withhold
+	// Unclaimed says that staff have asked for it, for an owner who cannot: see PayUnclaimed.
+	Unclaimed bool `cbor:"13,keyasint,omitempty" since:"2"`
 	// Name comes before Payee. It is from the request or the approval, and encrypted. See Names.
-	Name string `cbor:"20,keyasint,omitempty" since:"2"`
+	Name string `cbor:"14,keyasint,omitempty" since:"2"`
 }
 
 // Incoming is what only money in has.

@@ -14,7 +14,7 @@ import (
 )
 
 func TestRefusals(t *testing.T) {
-	bank.CheckRefusals(t, "payment.", slices.Concat(requestRefusals(), reviewRefusals(), batchRefusals(), checkoutRefusals(), orderRefusals(), manualRefusals()))
+	bank.CheckRefusals(t, "payment.", slices.Concat(requestRefusals(), reviewRefusals(), batchRefusals(), checkoutRefusals(), orderRefusals(), manualRefusals(), claimRefusals()))
 }
 
 func requestRefusals() []bank.Refusal {
@@ -97,7 +97,7 @@ func reviewRefusals() (cases []bank.Refusal) {
 		fsmtest.Must(c.Machine, wallet.CloseWallet, wallet.Close{ID: c.wallet})
 		c.As(c.admin)
 		return bank.Submit(b, payment.RejectPayout, payment.Review{ID: id})
-	}))
+	}).InVersion1())
 }
 
 func batchRefusals() []bank.Refusal {
@@ -133,6 +133,6 @@ func batchRefusals() []bank.Refusal {
 			fsmtest.Must(c.Machine, wallet.CloseWallet, wallet.Close{ID: c.wallet})
 			c.As(operator)
 			return payment.Outcome{Payout: id, Returned: true, External: "y"}
-		}),
+		}).InVersion1(),
 	}
 }

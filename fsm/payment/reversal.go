@@ -118,7 +118,7 @@ func (p Payment) followReversal(ctx *fsm.Context) (_ Payment, transaction string
 	switch change := r.owed() - p.In.TakenBack; {
 	case change > 0:
 		transaction, err = p.move(ctx, reversing(p.Rail), wallet.Transfer{From: p.Wallet, Amount: change}, "refund_issued")
-	case change < 0 && closed(ctx, &p) && wallet.Balance(ctx, p.Wallet) > change:
+	case change < 0 && ctx.Version < 2 && closed(ctx, &p) && wallet.Balance(ctx, p.Wallet) > change:
 		r := Receipt{External: p.External, Amount: -change, Currency: p.Currency}
 		setAside(ctx, p.Tenant, p.Rail, &r, Credit{Payment: p.ID, Reason: WalletClosed})
 		return p, "", nil
@@ -169,7 +169,7 @@ func (p *Payment) move(ctx *fsm.Context, op *wallet.Operation, t wallet.Transfer
 func reversing(rail string) *wallet.Operation {
 	return &wallet.Operation{
 		Kind: "refund", Action: "refund_issued", Event: "wallet.refunded", Uncounted: true, Overdraft: true,
-		Payer: wallet.Side{Missing: wallet.ErrNotFound}, Payee: wallet.Side{System: ledger.Funding, Rail: rail},
+		Payer: wallet.Side{Missing: wallet.ErrNotFound, Fact: true}, Payee: wallet.Side{System: ledger.Funding, Rail: rail},
 		Public: []ledger.Member{ledger.Text("provider", rail)},
 	}
 }

@@ -97,15 +97,26 @@ func reviewed(ctx *fsm.Context, id store.ID, states ...Status) (Payment, error) 
 	return Payment{}, ErrPayoutState.With(fsm.Text("currentStatus", string(p.Status)))
 }
 
-// stopped tells that nothing may leave the wallet now: it is frozen, or its owner is
-// suspended. What a partner has ordered stops only while its money is not covered.
+// Waits tells that a payout has not left, and that wallet.Stopped holds it back.
+func (p *Payment) Waits(r store.Reader) bool {
+	return (p.Status == Requested || p.Status == Approved) && !p.Out.Unclaimed && wallet.Stopped(r, p.Wallet)
+}
+
+// Unpaid refuses the word of people that a payout was paid while it waits. A statement's line
+// under the same reference is a fact, and lets them book it.
+func (p *Payment) Unpaid(r store.Reader, external string) bool {
+	return p.Waits(r) && !unmatched.Has(r, externalOf(p.holder(), p.Rail, external))
+}
+
+// stopped tells that a payout may not be approved, exported or marked paid now. What a
+// partner has ordered also stops while its money is not covered.
 func (p *Payment) stopped(r store.Reader) bool {
-	if p.Out.Claims > 0 {
+	if p.Out.Claims > 0 || p.Waits(r) {
 		return true
 	}
 	if p.holder() != p.Tenant {
 		return !p.Carried() && p.Rail != Sandbox && !settlement.Covered(r, p.Tenant)
 	}
 	a, _ := ledger.Get(r, p.Wallet)
-	return a.Flags&ledger.Inactive != 0
+	return a.Flags&ledger.Inactive != 0 && store.VersionOf(r) < 2
 }

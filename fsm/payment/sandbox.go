@@ -1,6 +1,8 @@
 package payment
 
 import (
+	"iter"
+
 	"coffer/fsm"
 	"coffer/store"
 )
@@ -17,10 +19,21 @@ var playing = store.AddIndex(payments, "sandbox", func(p *Payment) (store.Time, 
 
 // NextPlay is when PlaySandbox has something to do; false for never.
 func NextPlay(r store.Reader) (store.Time, bool) {
-	for at := range playing.Keys(r, store.All{}, nil) {
-		return at, true
+	for _, p := range playable(r) {
+		return p.CreatedAt.Add(sandboxDelay), true
 	}
 	return 0, false
+}
+
+// playable leaves out the payouts that wait, as a file for the bank would.
+func playable(r store.Reader) iter.Seq2[store.Cursor, Payment] {
+	return func(yield func(store.Cursor, Payment) bool) {
+		for at, p := range playing.Scan(r, store.All{}, nil) {
+			if !p.Waits(r) && !yield(at, p) {
+				return
+			}
+		}
+	}
 }
 
 // PlaySandbox settles or fails some payouts of the sandbox rail that are due. The leader
@@ -31,7 +44,7 @@ func playSandbox(ctx *fsm.Context, _ fsm.Nothing) (fsm.Nothing, error) {
 	if ctx.Actor.Kind != fsm.Node {
 		return fsm.Nothing{}, fsm.ErrNotPermitted
 	}
-	next, _ := store.Collect(playing.Scan(ctx, store.All{}, nil), playedAtOnce)
+	next, _ := store.Collect(playable(ctx), playedAtOnce)
 	for _, p := range next {
 		if p.CreatedAt.Add(sandboxDelay) > ctx.Now {
 			break

@@ -119,6 +119,7 @@ func unfreeze(ctx *fsm.Context, c Freeze) (fsm.Nothing, error) {
 		return fsm.Nothing{}, err
 	}
 	w.Status, w.FrozenReason = Active, ""
+	w.Suspended = w.Suspended || ctx.Version >= 2 && w.Abandoned(ctx) // nobody pays into the wallet of a deleted user
 	if _, has := Primary(ctx, w.Owner, w.Currency); !has {
 		w.Primary = true
 	}
@@ -167,6 +168,9 @@ func ownerDeleted(ctx *fsm.Context, owner store.ID) error {
 		}
 		w.Status, w.FrozenReason = Frozen, "account_deleted"
 		save(ctx, w)
+		if err := rescue(ctx, "", w.ID); err != nil {
+			return err
+		}
 	}
 	return nil
 }

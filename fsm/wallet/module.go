@@ -10,7 +10,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "wallet",
-		Tables: []store.Shape{wallets, stats, paymentRefs, chargedSums, givenBacks, refunds, refundDays, requests, requestCounts, lines, lineCounts},
+		Tables: []store.Shape{wallets, stats, paymentRefs, chargedSums, givenBacks, refunds, refundDays, requests, requestCounts, lines, lineCounts, unclaimed},
 		Commands: []fsm.Handler{
 			fsm.Handle(OpenWallet, open), fsm.Handle(OpenAccount, openAccount), fsm.Handle(UpdateWallet, update), fsm.Handle(CloseWallet, closeWallet),
 			fsm.Handle(FreezeWallet, freeze), fsm.Handle(UnfreezeWallet, unfreeze),

@@ -16,11 +16,20 @@ import (
 // limits and funds, takes the fee, posts, and leaves scores, sums, an audit row
 // and an event. A refusal leaves no trace. It fills in a wallet that c leaves to it.
 func Move(ctx *fsm.Context, op *Operation, c *Transfer) (done Moved, err error) {
+	var inactive [2]store.ID // only a fact reaches such a wallet, which may be abandoned
 	err = moving(ctx, op, &c.Booking, func(m *mover) error {
 		done, err = m.move(c)
+		for i, a := range [...]*ledger.Account{&m.from, &m.to} {
+			if a.Flags&ledger.Inactive != 0 {
+				inactive[i] = a.ID
+			}
+		}
 		return err
 	})
-	return done, err
+	if err != nil {
+		return done, err
+	}
+	return done, rescueAll(ctx, c.Booking.Module, inactive[:]...)
 }
 
 // moving lends work a mover, and leaves once what follows from all that it has
@@ -149,7 +158,7 @@ const maxTurnover = 1 << 61
 
 // check wants two different wallets that take part, in one currency.
 func (m *mover) check(c *Transfer) error {
-	if err := m.op.Payer.check(&m.from); err != nil {
+	if err := m.op.Payer.pays(m.ctx, &m.from); err != nil {
 		return err
 	}
 	if m.op.Agree != nil {
@@ -165,7 +174,7 @@ func (m *mover) check(c *Transfer) error {
 			return err
 		}
 	}
-	if err := m.op.Payee.check(&m.to); err != nil {
+	if err := m.op.Payee.check(m.ctx, &m.to); err != nil {
 		return err
 	}
 	switch {

@@ -88,8 +88,10 @@ func OpenIn(ctx *fsm.Context, tenant string, owner store.ID, currency string, su
 func add(ctx *fsm.Context, owner store.ID, w Wallet) (Wallet, error) {
 	_, has := Primary(ctx, owner, w.Currency)
 	w.Owner, w.Tenant, w.Status, w.Primary, w.CreatedAt = owner, cmp.Or(w.Tenant, ctx.Actor.Tenant), Active, !has, ctx.Now
+	var closed []store.ID
 	if w.Primary {
-		w.Waited = Balance(ctx, w.waitingFor())
+		closed, w.Waited = w.closedWithMoney(ctx)
+		w.Waited += Balance(ctx, w.waitingFor())
 	}
 	wallets.Put(ctx, w)
 	ledger.Open(ctx, ledger.Account{ID: w.ID, Code: ledger.Customer, Currency: w.Currency,
@@ -97,7 +99,7 @@ func add(ctx *fsm.Context, owner store.ID, w Wallet) (Wallet, error) {
 	count(ctx, w.Tenant, Stats{Active: 1, Total: 1})
 	identity.Audit(ctx, identity.MoneyTrail, owner, "wallet_created", fsm.Text("walletId", string(w.ID)))
 	outbox.Emit(ctx, outbox.Event{Kind: "wallet.opened", Users: []store.ID{owner}, Facts: []fsm.Detail{fsm.Text("walletId", string(w.ID))}})
-	return w, passOn(ctx, &w)
+	return w, cmp.Or(passOn(ctx, &w), rescueAll(ctx, "", closed...))
 }
 
 // Update is the input of UpdateWallet; what is not set stays.

@@ -48,8 +48,11 @@ type Side struct {
 	Rail     string         // which part of that account; empty for the account itself
 	Own      bool           // only wallets of the acting user
 	Missing  *fsm.Rejection // answers a wallet that is not there, or not the user's
-	Inactive *fsm.Rejection // answers a wallet that takes no part at present; nil takes it all the same
+	Inactive *fsm.Rejection // answers a wallet that takes no part at present; nil is ErrInactive for a payer, and lets a payee take part
 	Notice   string         // what its owner finds among the notifications; empty for nothing
+	// Fact lets the wallet take part in any state, because the movement books what has happened
+	// (a clearing, a return, a refund) or what staff have ordered. Inactive then refuses only in version 1.
+	Fact bool
 }
 
 // open puts a tenant's own account on its side, opposite a wallet.
@@ -57,19 +60,6 @@ func (s *Side) open(a, opposite *ledger.Account) {
 	if s.System != "" && opposite.ID != "" {
 		a.ID, a.Tenant, a.Currency = ledger.Clearing(opposite.Tenant, s.System, opposite.Currency, s.Rail), opposite.Tenant, opposite.Currency
 	}
-}
-
-// check wants a wallet that is there and takes part.
-func (s *Side) check(a *ledger.Account) error {
-	switch {
-	case s.System != "":
-		return nil
-	case a.ID == "":
-		return s.Missing
-	case a.Flags&ledger.Inactive != 0 && s.Inactive != nil:
-		return s.Inactive
-	}
-	return nil
 }
 
 // Booking names movements in the records of the product that asks for them. A

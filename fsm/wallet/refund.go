@@ -77,11 +77,11 @@ func OriginalOf(m *ledger.Movement) string {
 	return ledger.SiblingOf(m.PublicText("originalTransactionId"), 1-m.Leg) // who was paid pays
 }
 
-// refunding sends money back the way it came. A closed wallet takes no part.
+// refunding sends money back the way it came, whatever has become of the wallet that had paid.
 var refunding = Operation{
 	Kind: "refund", Action: "refund_issued", Event: "wallet.refunded", Uncounted: true,
 	Payer: Side{Missing: ErrNoTransaction, Inactive: ErrInactive, Notice: "refund_issued"},
-	Payee: Side{Missing: ErrNoTransaction, Inactive: ErrInactive, Notice: "refund_issued"},
+	Payee: Side{Missing: ErrNoTransaction, Inactive: ErrInactive, Fact: true, Notice: "refund_issued"},
 }
 
 // Refunded is a refund that has happened, as the wallet sees it whose transaction was

@@ -213,7 +213,9 @@ func refundRefusals() []bank.Refusal {
 		fsmtest.Must(s.Machine, wallet.RefundCharge, wallet.ChargeRefund{Transaction: paid})
 	})...)
 	cases = append(cases, on("refund_exceeds_original", func(_ *shop, amount *ledger.Amount) { *amount = 1001 })...)
-	cases = append(cases, on("wallet_inactive", func(s *shop, _ *ledger.Amount) { freeze(s.Bank, s.purse) })...)
+	for _, c := range on("wallet_inactive", func(s *shop, _ *ledger.Amount) { freeze(s.Bank, s.purse) }) {
+		cases = append(cases, c.InVersion1())
+	}
 	cases = append(cases, on("insufficient_balance", func(s *shop, _ *ledger.Amount) {
 		s.by(s.owner, func() { fsmtest.Must(s.Machine, wallet.WithdrawFunds, wallet.Payment{Wallet: s.till, Amount: 500}) })
 	})...)

@@ -85,7 +85,7 @@ func issueRefund(ctx *fsm.Context, c *RefundOrder, booking Booking) (Refunded, e
 	op := refunding
 	op.Overdraft = c.Force
 	if payer, _ := wallets.Get(ctx, m.Legs[1].Account); payer.Status != Closed {
-		op.Payer.Inactive = nil // frozen money is given back, too
+		op.Payer.Inactive, op.Payer.Fact = nil, true // frozen money is given back, too
 	}
 	if c.Reason != "" {
 		op.Facts = []fsm.Detail{fsm.Text("reason", c.Reason)}

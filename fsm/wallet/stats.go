@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"coffer/fsm"
+	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/store"
 )
@@ -61,7 +62,11 @@ func walletsHaveAccounts(v *store.View) error {
 		if inactive := a.Flags&ledger.Inactive != 0; inactive == w.active() {
 			return fmt.Errorf("account of %s wallet %s: inactive is %v", w.Status, w.ID, inactive)
 		}
-		if w.Status == Closed && (a.Balance() > 0 || w.Primary) { // it may owe what was taken back later
+		listed := unclaimed.Has(v, store.PairOf(store.Text(identity.PlatformOf(v, w.Tenant)), w.ID))
+		if listed && a.Balance() <= 0 {
+			return fmt.Errorf("wallet %s is listed as unclaimed, and holds %d", w.ID, a.Balance())
+		}
+		if w.Status == Closed && (a.Balance() > 0 && !listed || w.Primary) { // it may owe what was taken back later
 			return fmt.Errorf("closed wallet %s holds %d, primary %v", w.ID, a.Balance(), w.Primary)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
+	"coffer/fsm/wallet"
 	"coffer/http/api"
 	"coffer/store"
 )
@@ -51,8 +52,13 @@ func (a *area) waitingLines(c *api.Call, in waitingRequest) (out WaitingLines, e
 		for cursor, u := range payment.AllUnmatched(v, in.Tenant, true, after) {
 			if out.Lines = append(out.Lines, lineOf(&u)); len(out.Lines) == linesPerPage {
 				out.Next = hex.EncodeToString(cursor)
-				break
+				return nil
 			}
+		}
+		some, _ := store.Collect(wallet.AllUnclaimed(v, in.Tenant, nil), linesPerPage) // the last page ends with them
+		for _, u := range some {
+			money := Waiting{Amount: wallet.Balance(v, u.Wallet), Currency: u.Currency, Reason: "unclaimed"}
+			out.Lines = append(out.Lines, WaitingLine{Waiting: money, ID: u.Wallet, Since: api.Time(u.Since)})
 		}
 		return nil
 	})

@@ -107,6 +107,9 @@ func (e *endpoint) classOf(a api.Answer) string {
 var impossible = map[string]bool{
 	// An account's debits never exceed its credits, which overflow first.
 	"aevion POST /api/qpaynet/withdraw 400 amount_overflow": true,
+	// Only version 1 gives these, and the domains' tests of refusals reach them there.
+	"aevion POST /api/qgood/donations/{id}/refund 400 wallet_inactive":     true,
+	"aevion POST /api/qpaynet/admin/payouts/{id}/reject 400 wallet_closed": true,
 }
 
 // missing fails for every declared answer that no test has seen.

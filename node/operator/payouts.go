@@ -52,7 +52,7 @@ func (o *Operator) ImportFile(ctx context.Context, tenant, path string) (done ad
 	return done, o.Call(ctx, http.MethodPost, "/admin/v1/payments/import?"+query.Encode(), map[string][]byte{"file": data}, &done)
 }
 
-// ShowWaiting prints all money that fits no payment, newest first.
+// ShowWaiting prints all money that fits no payment, newest first, and then unclaimed money.
 func (o *Operator) ShowWaiting(ctx context.Context, tenant string, out io.Writer) error {
 	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(table, "ID\tSINCE\tRAIL\tREFERENCE\tMINOR UNITS\tREASON\tPAYMENT")
@@ -62,7 +62,8 @@ func (o *Operator) ShowWaiting(ctx context.Context, tenant string, out io.Writer
 			return err
 		}
 		for _, w := range page.Lines {
-			fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%d %s\t%s\t%s\n", w.ID, w.Since.Store(), w.Rail, w.Reference, w.Amount, w.Currency, w.Reason, display.OrDash(string(w.Payment)))
+			fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%d %s\t%s\t%s\n", w.ID, w.Since.Store(), display.OrDash(w.Rail), display.OrDash(w.Reference),
+				w.Amount, w.Currency, w.Reason, display.OrDash(string(w.Payment)))
 		}
 		if page.Next == "" {
 			return table.Flush()

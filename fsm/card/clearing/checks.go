@@ -5,6 +5,7 @@ import (
 
 	"coffer/fsm/card/issuing"
 	"coffer/fsm/identity/holder"
+	"coffer/fsm/wallet"
 	"coffer/fsm/wallet/account"
 )
 
@@ -85,7 +86,8 @@ func plasticThere(a *attempt) Decline {
 
 func ownerActive(a *attempt) Decline {
 	h, _ := holder.Get(a.ctx, a.Tenant, a.card.Holder)
-	return when(h.Status != holder.Active || a.account.Status != account.Active, Decline{"05", "ACCOUNT_UNAVAILABLE"})
+	stopped := h.Status != holder.Active || a.account.Status != account.Active || wallet.Stopped(a.ctx, a.account.Wallet)
+	return when(stopped, Decline{"05", "ACCOUNT_UNAVAILABLE"})
 }
 
 func rightCVV(a *attempt) Decline {

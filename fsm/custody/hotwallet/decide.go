@@ -18,7 +18,7 @@ type Decision struct {
 }
 
 // DecideRejects is what Decide may answer.
-var DecideRejects = fsm.Rejections{ErrNoTransaction, ErrNotWaiting, identity.ErrSecondPerson, access.ErrRelated, ErrDestination, ErrInsufficient}
+var DecideRejects = fsm.Rejections{ErrNoTransaction, ErrNotWaiting, identity.ErrSecondPerson, access.ErrRelated, identity.ErrSuspended, ErrDestination, ErrInsufficient}
 
 // Decide approves or rejects a payout that waits, once.
 func Decide(ctx *fsm.Context, d Decision) (Transaction, error) {
@@ -36,6 +36,9 @@ func Decide(ctx *fsm.Context, d Decision) (Transaction, error) {
 		}
 		if !b.mayPay(t.To) {
 			return t, ErrDestination
+		}
+		if t.stopped(ctx) {
+			return t, identity.ErrSuspended
 		}
 		return b.approve(t, d.Sight)
 	})

@@ -5,6 +5,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/custody"
+	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/store"
 )
@@ -18,6 +19,7 @@ func Module() fsm.Module {
 			fsm.Handle(Pin, pin), fsm.Handle(Observe, observe), fsm.Handle(Rewind, rewind),
 			fsm.Handle(Note, note), fsm.Handle(Sign, sign), fsm.Handle(Expire, expire),
 		},
+		Listens: []fsm.Listener{identity.Suspended.Listen(askerSuspended)},
 		Invariants: []fsm.Invariant{
 			{Name: "sums of tokens are those of their transactions", Check: sumsAddUp},
 			{Name: "the ledger has the tokens that have settled", Check: settledIsPosted},

@@ -151,6 +151,12 @@ func payoutRefusals() []bank.Refusal {
 			}),
 			on(treasury.Decide, hotwallet.ErrNotWaiting, yes("5")),
 			on(treasury.Decide, identity.ErrSecondPerson, yes("500"), twoPeople),
+			on(treasury.Decide, identity.ErrSuspended, func(f *firm) treasury.Decision {
+				payer, _ := f.Hires("payer", access.Payer)
+				id := bank.By(f.Bank, payer, treasury.Pay, f.Order("500")).Transaction.ID
+				f.Suspend(payer, true)
+				return treasury.Decision{Subject: treasury.Subject{ID: id}, Approve: true}
+			}),
 			on(treasury.Decide, hotwallet.ErrInsufficient, yes("2000000")),
 			on(treasury.Decide, hotwallet.ErrDestination, func(f *firm) treasury.Decision {
 				defer narrowed(f)

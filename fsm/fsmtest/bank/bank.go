@@ -130,10 +130,19 @@ type Refusal struct {
 	Command string
 	Code    string
 	Ask     func(b *Bank) error
+	Version uint32 // of the bank, for a refusal that later versions no longer give; 0 for the newest
 }
 
 // On makes a Refusal.
-func On(command, code string, ask func(b *Bank) error) Refusal { return Refusal{command, code, ask} }
+func On(command, code string, ask func(b *Bank) error) Refusal {
+	return Refusal{Command: command, Code: code, Ask: ask}
+}
+
+// InVersion1 makes a Refusal that only version 1 gives.
+func (r Refusal) InVersion1() Refusal {
+	r.Version = 1
+	return r
+}
 
 // CheckRefusals runs each case on a bank of its own. It fails when a command
 // whose name starts with the prefix declares a rejection without a case.
@@ -143,7 +152,7 @@ func CheckRefusals(t *testing.T, prefix string, cases []Refusal, more ...fsm.Mod
 	for _, c := range cases {
 		reached[c.Command+" "+c.Code] = true
 		t.Run(strings.TrimPrefix(c.Command, prefix)+" "+c.Code, func(t *testing.T) {
-			b := New(t, fsmtest.Options{Unchecked: true, Unfounded: c.Code == ledger.ErrUnfounded.Code}, more...)
+			b := New(t, fsmtest.Options{Unchecked: true, Version: c.Version, Unfounded: c.Code == ledger.ErrUnfounded.Code}, more...)
 			got, ok := fsm.AsRejection(c.Ask(b))
 			if !ok || got.Code != c.Code {
 				t.Fatalf("got %v", got)
@@ -170,4 +179,14 @@ func declares(rs fsm.Rejections, code string) bool {
 		}
 	}
 	return false
+}
+
+// Suspend begins or ends the suspension of a user, as the operator at the socket does.
+func (b *Bank) Suspend(user fsm.Actor, suspended bool) {
+	b.Helper()
+	command := identity.ResumeUser
+	if suspended {
+		command = identity.SuspendUser
+	}
+	By(b, Root, command, identity.Subject{Tenant: user.Tenant, User: store.ID(user.ID)})
 }

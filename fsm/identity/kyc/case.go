@@ -63,7 +63,7 @@ type Case struct {
 	LeftAt  store.Time `cbor:"21,keyasint,omitempty"` // when the user of an ongoing or periodic case was deleted
 
 	Steps []Step     `cbor:"22,keyasint,omitempty"` // of a periodic case: three at most
-	Until store.Time `cbor:"23,keyasint,omitempty"` // the end of its term
+	Until store.Time `cbor:"23,keyasint,omitempty"` // the end of its term, or of the document with which it was verified
 }
 
 // UpdatedAt is when the case came into its state.

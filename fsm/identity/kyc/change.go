@@ -81,7 +81,7 @@ func userLeaves(ctx *fsm.Context, user store.ID) error {
 		return nil
 	}
 	if latest := all[0]; latest.VerifiedAt != 0 || latest.periodic() {
-		if latest.Ongoing || latest.periodic() {
+		if latest.Ongoing || latest.periodic() || latest.Until != 0 {
 			latest.LeftAt = ctx.Now
 			release(ctx, user)
 		}

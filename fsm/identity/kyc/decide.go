@@ -20,10 +20,11 @@ type Decide struct {
 	// SubmittedAt is when what the administrator has seen was submitted, in whole
 	// milliseconds; zero decides on whatever waits.
 	SubmittedAt store.Time `cbor:"4,keyasint,omitempty"`
+	Until       store.Time `cbor:"5,keyasint,omitempty" since:"2"` // when the document of a verified identity ends; zero for never
 }
 
-// DecideSubmission verifies or rejects a user's pending case. Only an
-// identity.MoneyAdmin may, and never their own.
+// DecideSubmission verifies or rejects a user's pending case. A rejection that names no
+// submission also withdraws a verified identity. Only an identity.MoneyAdmin may, and never their own.
 var DecideSubmission = fsm.Command[Decide, fsm.Nothing]{
 	Name:    "kyc.decide_submission/1",
 	Rejects: fsm.Rejections{identity.ErrForbidden, ErrNotPending, identity.ErrSecondPerson, ErrSamePerson},
@@ -35,20 +36,25 @@ func decideSubmission(ctx *fsm.Context, c Decide) (fsm.Nothing, error) {
 	}
 	k := Of(ctx, ctx.Actor.Tenant, c.User)
 	seen := c.SubmittedAt == 0 || c.SubmittedAt == k.SubmittedAt-k.SubmittedAt%store.Time(store.Millisecond)
-	if k.Status != Pending || !seen {
+	withdraws := k.Status == Verified && !c.Verify && c.SubmittedAt == 0 && ctx.Version >= 2
+	if k.Status != Pending && !withdraws || !seen {
 		return fsm.Nothing{}, ErrNotPending
 	}
 	if concerned(ctx, k.User) {
 		return fsm.Nothing{}, identity.ErrSecondPerson
 	}
+	k.Until = c.Until
 	return fsm.Nothing{}, decide(ctx, &k, c.Verify, c.Reason)
 }
 
 // Decision is the input of DecideCase.
 type Decision struct {
-	Case   store.ID `cbor:"1,keyasint"`
-	Verify bool     `cbor:"2,keyasint,omitempty"`
-	Reason string   `cbor:"3,keyasint,omitempty"` // encrypted
+	Case   store.ID   `cbor:"1,keyasint"`
+	Verify bool       `cbor:"2,keyasint,omitempty"`
+	Reason string     `cbor:"3,keyasint,omitempty"`           // encrypted
+	Until  store.Time `cbor:"4,keyasint,omitempty" since:"2"` // as in Decide
+	// Withdraw rejects a verified case, and no other.
+	Withdraw bool `cbor:"5,keyasint,omitempty" since:"2"`
 }
 
 // DecideCase verifies or rejects an open case, with or without documents. For all but
@@ -60,18 +66,24 @@ func decideCase(ctx *fsm.Context, c Decision) (Case, error) {
 	if !ok || k.Ongoing || k.periodic() || !identity.Operates(ctx, ctx.Actor, k.Tenant) {
 		return Case{}, ErrNoCase
 	}
-	if k.Status != Created && k.Status != Pending || k.Expired(ctx.Now) {
+	open := (k.Status == Created || k.Status == Pending) && !k.Expired(ctx.Now)
+	if c.Withdraw && k.Status != Verified || !c.Withdraw && !open {
 		return Case{}, ErrClosed
 	}
-	k.Reason = c.Reason // of an approval too
-	err := decide(ctx, &k, c.Verify, c.Reason)
+	k.Reason, k.Until = c.Reason, c.Until // an approval has a reason too
+	err := decide(ctx, &k, c.Verify && !c.Withdraw, c.Reason)
 	return k, err
 }
 
-// decide ends an open case.
+// decide ends an open case, or rejects a verified one.
 func decide(ctx *fsm.Context, k *Case, verify bool, reason string) error {
 	if !verify {
-		k.Reason = reason
+		if k.Status == Verified {
+			if err := identity.Deactivate(ctx, k.Tenant, k.User); err != nil {
+				return err
+			}
+		}
+		k.Reason, k.Until = reason, 0
 		identity.Audit(ctx, identity.MoneyTrail, k.User, "kyc_rejected")
 		return change(ctx, k, Rejected)
 	}

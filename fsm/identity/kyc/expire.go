@@ -24,7 +24,7 @@ func (k *Case) dueAt() (store.Time, bool) {
 	if k.Ongoing {
 		return k.validUntil(), k.LeftAt == 0 && (k.Status == Pending || k.Status == Verified)
 	}
-	if k.periodic() {
+	if k.periodic() || k.Until != 0 {
 		return k.Until, k.LeftAt == 0 && k.Status == Verified
 	}
 	return k.ExpiresAt, k.Status == Created
@@ -66,6 +66,9 @@ func expire(ctx *fsm.Context, k *Case) error {
 	}
 	if k.periodic() {
 		return k.step(ctx, Step{Status: Lapsed})
+	}
+	if k.Status == Verified {
+		return decide(ctx, k, false, reasonLapsed)
 	}
 	return decide(ctx, k, false, reasonExpired)
 }

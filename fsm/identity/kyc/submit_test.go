@@ -71,7 +71,7 @@ func TestTheStatesOfKYC(t *testing.T) {
 	decide(b, ann.ID, true, "ignored", nil)
 	verified := latest(b, ann.ID)
 	b.Equal([]any{verified.Status, verified.Reason, verified.VerifiedAt > 0}, []any{kyc.Verified, "", true})
-	decide(b, ann.ID, false, "too late", kyc.ErrNotPending)
+	decide(b, ann.ID, true, "twice", kyc.ErrNotPending)
 	in.FullName = "Eve"
 	b.Equal(fsmtest.Must(b.Machine, kyc.SubmitCase, in), kyc.Submitted{Status: kyc.Verified}) // stays as it is
 	b.Equal(latest(b, ann.ID), verified)

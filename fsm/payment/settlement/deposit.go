@@ -103,7 +103,7 @@ var ReverseDeposit = fsm.Command[Reverse, Deposit]{
 
 var reversing = wallet.Operation{
 	Kind: ReversalKind, Action: "deposit_reversed", Event: ReversalEvent, Uncounted: true,
-	Payer: wallet.Side{Missing: ErrNoDeposit}, Payee: wallet.Side{System: ledger.Settlement},
+	Payer: wallet.Side{Missing: ErrNoDeposit, Fact: true}, Payee: wallet.Side{System: ledger.Settlement},
 }
 
 func reverse(ctx *fsm.Context, c Reverse) (Deposit, error) {

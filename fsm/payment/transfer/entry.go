@@ -112,7 +112,7 @@ var ErrNoEntry = fsm.Reject(fsm.NotFound, "bank_entry_not_found")
 // can only be rejected.
 var DecideEntry = fsm.Command[Decision, Entry]{
 	Name:    "transfer.decide_entry/1",
-	Rejects: fsm.Rejections{ErrNoEntry, approval.ErrDecided, identity.ErrSecondPerson, wallet.ErrRefConflict, ledger.ErrTooLarge},
+	Rejects: fsm.Rejections{ErrNoEntry, approval.ErrDecided, identity.ErrSecondPerson, account.ErrInactive, wallet.ErrRefConflict, ledger.ErrTooLarge},
 }
 
 func decideEntry(ctx *fsm.Context, c Decision) (Entry, error) {

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"coffer/fsm"
+	"coffer/fsm/identity"
 	"coffer/fsm/identity/holder"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
@@ -61,6 +62,8 @@ func (o *Order) Payer(r store.Reader, tenant string) (account.Account, error) {
 type route struct {
 	from, to account.Account
 	rail     string
+	// unclaimed says that the app takes over the money of a deleted holder.
+	unclaimed bool
 }
 
 // route refuses an order for what it names, then for state, then for limits.
@@ -79,8 +82,22 @@ func (o *Order) route(ctx *fsm.Context) (way route, err error) {
 	} else {
 		err = takesPart(&way.to, way.from.Currency)
 	}
-	h, _ := holder.Get(ctx, way.from.Tenant, way.from.Holder)
+	h, present := holder.Get(ctx, way.from.Tenant, way.from.Holder)
+	if way.unclaimed = !present && takesOver(ctx, &way.to); way.unclaimed {
+		return way, cmp.Or(err, fits(ctx, &way.from, o.Amount))
+	}
+	if wallet.Stopped(ctx, way.from.Wallet) {
+		err = account.ErrInactive
+	}
 	return way, cmp.Or(h.MaySend(ctx), takesPart(&way.from, cmp.Or(o.Currency, way.from.Currency)), err, o.withinLimits(ctx, &way.from))
+}
+
+// takesOver tells that the app's treasury moves money to an account of the app itself. That is the
+// one way out of a deleted holder's account; from there the app can pay it to whom it is owed.
+func takesOver(ctx *fsm.Context, to *account.Account) bool {
+	own, _ := holder.Own(ctx, ctx.Actor.Tenant)
+	_, err := identity.AuthorizeKey(ctx, ctx.Actor, "treasury", ctx.Now)
+	return ctx.Version >= 2 && err == nil && to.Tenant == own.Tenant && to.Holder == own.Number
 }
 
 // payee returns the account of ours that gets the money; it is zero for another bank.

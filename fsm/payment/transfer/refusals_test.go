@@ -82,6 +82,7 @@ var ofReports = refusals(transfer.ReportEntry, func(f *fixture) transfer.Report 
 	account.ErrNotFound:      func(_ *fixture, r *transfer.Report) { r.Type, r.Account = transfer.Credit, 99 },
 	account.ErrReference:     func(f *fixture, _ *transfer.Report) { f.report(transfer.Credit, "", "B1") },
 	account.ErrCurrency:      func(_ *fixture, r *transfer.Report) { r.Currency = "USD" },
+	account.ErrInactive:      func(f *fixture, _ *transfer.Report) { f.suspend(true) },
 	payment.ErrOtherAmount:   func(_ *fixture, r *transfer.Report) { r.Amount = 110 },
 	payment.ErrPayoutState:   func(_ *fixture, r *transfer.Report) { r.Type = transfer.CreditReversed },
 	wallet.ErrRefConflict:    func(f *fixture, _ *transfer.Report) { f.state(payment.Receipt{External: "B1"}) },
@@ -95,6 +96,10 @@ var ofDecisions = refusals(transfer.DecideEntry, func(f *fixture) transfer.Decis
 	transfer.ErrNoEntry:      func(f *fixture, _ *transfer.Decision) { f.NewApp() },
 	approval.ErrDecided:      func(f *fixture, d *transfer.Decision) { f.decide(*d) },
 	identity.ErrSecondPerson: func(f *fixture, _ *transfer.Decision) { f.As(f.Server) },
+	account.ErrInactive: func(f *fixture, d *transfer.Decision) {
+		*d = f.report(transfer.Settled, f.send().UUID, "B2")
+		f.suspend(true)
+	},
 	wallet.ErrRefConflict: func(f *fixture, _ *transfer.Decision) {
 		f.state(payment.Receipt{External: "B1", Account: f.Account(f.ann.Holder, "AED").Digits})
 	},

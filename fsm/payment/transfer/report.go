@@ -18,7 +18,7 @@ import (
 // not be booked now is refused.
 var ReportEntry = fsm.Command[Report, Entry]{
 	Name: "transfer.report_entry/1",
-	Rejects: fsm.Rejections{account.ErrNotFound, account.ErrNoTransaction, account.ErrReference, account.ErrCurrency,
+	Rejects: fsm.Rejections{account.ErrNotFound, account.ErrNoTransaction, account.ErrReference, account.ErrCurrency, account.ErrInactive,
 		payment.ErrOtherAmount, payment.ErrPayoutState, wallet.ErrRefConflict, ledger.ErrTooLarge},
 }
 
@@ -75,6 +75,8 @@ func (r *Report) fact(v store.Reader, a *account.Account) (payment.Fact, error) 
 		return f, payment.ErrPayoutState
 	case f.Of.Amount != r.Amount:
 		return f, payment.ErrOtherAmount
+	case r.Type == Settled && f.Of.Unpaid(v, r.Reference):
+		return f, account.ErrInactive
 	}
 	return f, f.Check(v)
 }

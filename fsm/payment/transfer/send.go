@@ -73,7 +73,7 @@ func (way *route) toBank(ctx *fsm.Context, t *account.Transaction, to *Destinati
 }
 
 func (way *route) withinApp(ctx *fsm.Context, t *account.Transaction) error {
-	if err := t.Send(ctx, &way.to); err != nil {
+	if err := t.Send(ctx, &way.to, way.unclaimed); err != nil {
 		return err
 	}
 	finish(ctx, t, way.from.Owner, account.Succeeded)

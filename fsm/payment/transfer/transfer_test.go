@@ -25,7 +25,7 @@ func TestATransferIsHeldThenPostedAndComesBackEvenToAClosedAccount(t *testing.T)
 	f.has(890, 0, 100)
 	f.Equal(f.state(payment.Receipt{External: "B1", Debit: true, Payout: string(sent.Payment)}).Repeated, true)
 
-	fsmtest.Must(f.Machine, transfer.Send, transfer.Order{Sender: f.ann.Number, Receiver: f.Account(f.ann.Holder, "AED").Number, Amount: 890})
+	fsmtest.Must(f.Machine, transfer.Send, transfer.Order{Sender: f.ann.Number, Receiver: f.Account(0, "AED").Number, Amount: 890})
 	fsmtest.Must(f.Machine, account.UpdateAccount, account.Update{Account: f.ann.Number, Status: account.Closed})
 	f.state(payment.Receipt{External: "B2", Reversal: true, Payout: string(sent.Payment)})
 	f.has(110, 0, 890)

@@ -34,6 +34,11 @@ func submitKYC(ctx *fsm.Context, c kyc.Application) (fsm.Nothing, error) {
 // termYears is how long an approval holds unless its officer says otherwise.
 const termYears = 2
 
+// TermFrom is when an approval ends that is given now without a term of its own.
+func TermFrom(now store.Time) store.Time {
+	return store.TimeOf(now.Std().UTC().AddDate(termYears, 0, 0))
+}
+
 // ErrTerm refuses an approval that would be over already.
 var ErrTerm = fsm.Reject(fsm.Invalid, "kyc_term_over")
 
@@ -55,7 +60,7 @@ func decideKYC(ctx *fsm.Context, c Decision) (kyc.Summary, error) {
 	if err := rbac.DecideKYC.Require(ctx); err != nil {
 		return kyc.Summary{}, err
 	}
-	until := cmp.Or(c.Until, store.TimeOf(ctx.Now.Std().UTC().AddDate(termYears, 0, 0)))
+	until := cmp.Or(c.Until, TermFrom(ctx.Now))
 	switch _, known := member.Get(ctx, c.User); {
 	case !known:
 		return kyc.Summary{}, identity.ErrNoUser

@@ -55,7 +55,7 @@ func refund(ctx *fsm.Context, c Return) (Returned, error) {
 	done, err := wallet.GiveBackFrom(ctx, wallet.Operation{
 		Kind: "refund", Action: "donation_refunded", Event: "wallet.refunded", Uncounted: true,
 		Payer:  wallet.Side{System: ledger.Treasury, Rail: string(from.ID)},
-		Payee:  wallet.Side{Missing: wallet.ErrNotFound, Inactive: wallet.ErrInactive, Notice: "refund_issued"},
+		Payee:  wallet.Side{Missing: wallet.ErrNotFound, Inactive: wallet.ErrInactive, Fact: true, Notice: "refund_issued"},
 		Public: d.members(), Facts: []fsm.Detail{fsm.Text("reason", c.Reason)},
 	}, &given, wallet.Transfer{Memo: c.Reason, Booking: c.Booking})
 	if err != nil {

@@ -161,6 +161,7 @@ func TestEveryRejectionIsReached(t *testing.T) {
 		c.freeze(c.wallet)
 		return back(c, c.admin, d)
 	})
+	cases[len(cases)-1].Version = 1
 
 	fund := func(c *charity, total ledger.Amount, balance ledger.Amount) error {
 		c.As(c.admin)

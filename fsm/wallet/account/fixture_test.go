@@ -51,7 +51,7 @@ func takeStep(ctx *fsm.Context, c step) (account.Transaction, error) {
 	t.Count(ctx, card, c.Count)
 	err := t.Hold(ctx, c.Hold)
 	if to, ok := account.Get(ctx, tenant, c.To); ok {
-		err = cmp.Or(err, t.Send(ctx, &to))
+		err = cmp.Or(err, t.Send(ctx, &to, false))
 	} else {
 		err = cmp.Or(err, t.Post(ctx, account.Posting{Movement: c.Movement, Amount: c.Amount, Charges: c.Charges}))
 	}

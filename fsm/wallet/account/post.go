@@ -71,7 +71,11 @@ func (t *Transaction) Hold(ctx *fsm.Context, amount ledger.Amount) error {
 	}
 	a, _ := Get(ctx, t.Tenant, t.Account)
 	id := store.ID("txn_" + strconv.FormatUint(1<<48+t.Number, 16)) // of one length, so in order
-	if err := ledger.SetHold(ctx, id, a.Wallet, amount); err != nil {
+	set := ledger.SetHold
+	if amount > t.Held {
+		set = wallet.Hold
+	}
+	if err := set(ctx, id, a.Wallet, amount); err != nil {
 		return err
 	}
 	t.Held = amount
@@ -88,7 +92,10 @@ func (t *Transaction) Post(ctx *fsm.Context, p Posting) error {
 	if err := t.force(ctx, &a, Posting{Movement: Charged, Amount: p.Charges}); err != nil {
 		return err
 	}
-	return t.Note(ctx, p)
+	if err := t.Note(ctx, p); err != nil || p.Movement != Refunded && p.Movement != TransferReturned {
+		return err
+	}
+	return a.forward(ctx, p.Amount-p.Charges)
 }
 
 // Note is Post for money that another domain has just moved: it only writes the lines.
@@ -103,11 +110,12 @@ func (t *Transaction) Note(ctx *fsm.Context, p Posting) error {
 		t.addLine(ctx, &a, Line{Movement: Charged, Amount: -p.Charges, Balance: balance, Reference: p.Reference}))
 }
 
-// Send moves the amount of the transaction to another account of its tenant, whatever their
-// status. It refuses as wallet.Move does: for funds, currency, size, or the same account.
-func (t *Transaction) Send(ctx *fsm.Context, to *Account) error {
+// Send moves the amount of the transaction to another account of its tenant. It refuses as
+// wallet.Move does: for funds, currency, size, the same account, or a stopped one, unless it moves
+// money that its holder cannot reach.
+func (t *Transaction) Send(ctx *fsm.Context, to *Account, unclaimed bool) error {
 	from, _ := Get(ctx, t.Tenant, t.Account)
-	op := t.operation("transfer")
+	op := t.operation("transfer", unclaimed)
 	done, err := wallet.Move(ctx, &op, &wallet.Transfer{From: from.Wallet, To: to.Wallet, Amount: t.Amount, Booking: Booking})
 	if err != nil {
 		return err
@@ -119,8 +127,8 @@ func (t *Transaction) Send(ctx *fsm.Context, to *Account) error {
 		t.addLine(ctx, to, Line{Movement: TransferIn, Amount: t.Amount, Balance: done.ToBalance}))
 }
 
-func (t *Transaction) operation(kind string) wallet.Operation {
-	side := wallet.Side{Missing: ErrNotFound}
+func (t *Transaction) operation(kind string, fact bool) wallet.Operation {
+	side := wallet.Side{Missing: ErrNotFound, Fact: fact}
 	return wallet.Operation{
 		Kind: kind, Action: kind, Tenant: t.Tenant, Payer: side, Payee: side, Uncounted: true,
 		Private: []ledger.Member{ledger.Number("transaction", int64(t.Number))},
@@ -133,7 +141,7 @@ func (t *Transaction) force(ctx *fsm.Context, a *Account, p Posting) error {
 		return nil
 	}
 	how := movements[p.Movement]
-	op, opposite := t.operation(how.kind), wallet.Side{System: how.opposite, Rail: cmp.Or(how.rail, p.Rail)}
+	op, opposite := t.operation(how.kind, true), wallet.Side{System: how.opposite, Rail: cmp.Or(how.rail, p.Rail)}
 	move := wallet.Transfer{Amount: max(p.Amount, -p.Amount), Booking: Booking}
 	if move.Amount > ledger.MaxAmount {
 		return ledger.ErrTooLarge

@@ -41,7 +41,8 @@ func enter(ctx *fsm.Context, c Entry) (t Transaction, err error) {
 		User: c.User, Amount: c.Amount, Currency: c.Currency, Reference: Reference{Type: OfEntry}, External: c.External, Description: c.Description,
 	})
 	if c.Debit {
-		t.Type, err = ManualDebit, t.hold(ctx)
+		t.Type = ManualDebit
+		err = t.hold(ctx)
 	} else {
 		t.Type, t.Source = ManualCredit, c.Source
 		err = t.checkCredit(ctx)

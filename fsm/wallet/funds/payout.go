@@ -73,7 +73,7 @@ func requestPayout(ctx *fsm.Context, c Payout) (Transaction, error) {
 // stopped tells that no money may leave for the owner of a payout now.
 func (t *Transaction) stopped(r store.Reader, now store.Time) bool {
 	m, active := member.ActiveCustomer(r, t.User)
-	return !active || m.BarredUntil > now || !kyc.Approved(r, identity.VirtuOZ, t.User, now)
+	return !active || wallet.Stopped(r, t.wallet(r)) || m.BarredUntil > now || !kyc.Approved(r, identity.VirtuOZ, t.User, now)
 }
 
 // dispatch hands an approved payout to its rail.

@@ -105,7 +105,10 @@ func (t *Transaction) hold(ctx *fsm.Context) error {
 	if err := covers(ctx, t.wallet(ctx), t.Amount, t.Currency); err != nil {
 		return err
 	}
-	return ledger.SetHold(ctx, t.ID, t.wallet(ctx), t.Amount)
+	if t.Type.Manual() { // staff may take money from a suspended customer
+		return ledger.SetHold(ctx, t.ID, t.wallet(ctx), t.Amount)
+	}
+	return wallet.Hold(ctx, t.ID, t.wallet(ctx), t.Amount)
 }
 
 // release ends the hold of a pending debit.

@@ -46,7 +46,7 @@ func sideOf(account store.ID) (id store.ID, s wallet.Side) {
 	if ledger.IsSystem(account) {
 		return "", wallet.Side{System: CodeOf(account), Rail: ledger.RailOf(account)}
 	}
-	return account, wallet.Side{Missing: wallet.ErrNotFound}
+	return account, wallet.Side{Missing: wallet.ErrNotFound, Fact: true}
 }
 
 // move makes one chain entry of postings, the first of which has a wallet, and tells the owners.
@@ -55,6 +55,7 @@ func move(ctx *fsm.Context, kind Type, memo string, private []ledger.Member, pos
 	transfer := wallet.Transfer{Amount: postings[0].Amount, Memo: memo, Booking: booking}
 	transfer.From, op.Payer = sideOf(postings[0].Debit)
 	transfer.To, op.Payee = sideOf(postings[0].Credit)
+	op.Payer.Fact = kind != EscrowFund // all other debits were held before, or are ordered by staff
 	done, err := wallet.Move(ctx, &op, &transfer)
 	if err != nil {
 		return done, err

@@ -53,7 +53,7 @@ func reconcile(ctx *fsm.Context, c StatementLine) (Transaction, error) {
 	switch {
 	case err != nil:
 		return t, err
-	case t.Status != Posted && !t.Submitted():
+	case t.Status != Posted && !t.Submitted(), t.Submitted() && new(t.carrier(ctx)).Unpaid(ctx, c.External):
 		return t, t.wrongState()
 	case t.Reconciliation.matchedByHand():
 		return t, member.InState(Matched)

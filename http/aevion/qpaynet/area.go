@@ -50,6 +50,7 @@ func New(s api.Services, keys *auth.Keys) api.Area {
 		a.cardRoutes(),
 		a.depositAdminRoutes(),
 		a.unmatchedRoutes(),
+		a.unclaimedRoutes(),
 		a.payoutRoutes(),
 		a.payoutAdminRoutes(),
 		a.transferRoutes(),

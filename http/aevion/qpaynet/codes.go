@@ -80,6 +80,7 @@ var codes = api.Codes{
 
 	"checkout_not_found":                 {Status: missing, Message: "There is no such checkout."},
 	"unmatched_not_found":                {Status: missing, Message: "No such money waits for a person."},
+	"unclaimed_not_found":                {Status: missing, Message: "That wallet is empty, or its owner can still use it."},
 	"already_paid":                       {Status: refused, Message: "The checkout is paid already."},
 	"already_expired":                    {Status: refused, Message: "The checkout has expired."},
 	codeRejected:                         {Status: unsuitable, Message: "The provider does not take this payment."},

@@ -27,7 +27,7 @@ func (a *Area) kycRoutes() []api.Route {
 			Rejections: kyc.DecideSubmission.Rejects, NotFound: kyc.ErrNotPending,
 		}),
 		api.Post("/admin/kyc/{ownerId}/reject", a.rejectKYC, api.Spec{
-			Summary: "Reject KYC", Auth: api.Bearer, Roles: administrators,
+			Summary: "Reject KYC", Auth: api.Bearer, Roles: administrators, Description: "Without submittedAt it also withdraws a verified identity.",
 			Rejections: fsm.Rejections{identity.ErrForbidden, kyc.ErrNotPending, identity.ErrSecondPerson},
 			NotFound:   kyc.ErrNotPending, Codes: []string{"reason_required"},
 		}),
@@ -101,6 +101,7 @@ type kycStatusResponse struct {
 	VerifiedAt   api.Time   `json:"verifiedAt,omitzero"`
 	RejectedAt   api.Time   `json:"rejectedAt,omitzero"`
 	RejectReason string     `json:"rejectedReason,omitzero"`
+	ExpiresAt    api.Time   `json:"expiresAt,omitzero" doc:"When the document of a verified identity ends"`
 }
 
 func (a *Area) kycStatus(c *api.Call, _ api.Empty) (out kycStatusResponse, err error) {
@@ -121,7 +122,7 @@ func (a *Area) kycStatusOf(v *store.View, tenant string, user store.ID, now stor
 		Outgoing: limits.VolumeOf(v, k.User, month).Outgoing, AutoVerify: settings.AutoVerify.Of(v),
 		FullName: own.Text(k.FullName), IINMasked: masked(own.Text(k.Number)),
 		Address: own.Text(k.Address), SubmittedAt: api.Time(k.SubmittedAt),
-		VerifiedAt: api.Time(k.VerifiedAt), RejectedAt: api.Time(k.RejectedAt), RejectReason: own.Text(k.Reason),
+		VerifiedAt: api.Time(k.VerifiedAt), RejectedAt: api.Time(k.RejectedAt), RejectReason: own.Text(k.Reason), ExpiresAt: api.Time(k.Until),
 	}
 	if k.Status != kyc.Verified {
 		out.Remaining = new(max(0, out.Threshold-out.Outgoing))
@@ -218,8 +219,17 @@ type decisionRequest struct {
 	SubmittedAt api.Time `json:"submittedAt,omitzero" doc:"Of the submission that was looked at: a later one is not decided on"`
 }
 
-func (a *Area) verifyKYC(c *api.Call, in decisionRequest) (okResponse, error) {
-	_, err := kyc.DecideSubmission.Submit(c, a.Proposer, kyc.Decide{User: in.OwnerID, Verify: true, SubmittedAt: in.SubmittedAt.Store()})
+type verifyRequest struct {
+	decisionRequest
+	LastDay string `json:"documentExpiresOn,omitempty" validate:"max=10" doc:"YYYY-MM-DD; the verification ends after that day"`
+}
+
+func (a *Area) verifyKYC(c *api.Call, in verifyRequest) (okResponse, error) {
+	until, err := api.DocumentEnd("documentExpiresOn", in.LastDay, store.Time(wire.Now(c)))
+	if err != nil {
+		return okResponse{}, err
+	}
+	_, err = kyc.DecideSubmission.Submit(c, a.Proposer, kyc.Decide{User: in.OwnerID, Verify: true, SubmittedAt: in.SubmittedAt.Store(), Until: until})
 	return okResponse{OK: true}, err
 }
 

@@ -131,12 +131,9 @@ type payoutCommand struct {
 }
 
 func (a *Area) submitPayout(c *api.Call, key *secret.Key, in *payoutCommand) (payment.PaidOut, error) {
-	destination, _, err := money.ReadAccount(in.destination)
+	destination, err := readDestination(in.destination)
 	if err != nil {
-		return payment.PaidOut{}, api.Invalid("destination", err.Error())
-	}
-	if !isNumber(destination) {
-		return payment.PaidOut{}, api.Invalid("destination", "must begin with a letter, a digit, or + and a digit")
+		return payment.PaidOut{}, err
 	}
 	err = c.Read(func(v *store.View) error {
 		names := payment.Names{State: v, Open: key.Text}
@@ -158,6 +155,18 @@ func (a *Area) submitPayout(c *api.Call, key *secret.Key, in *payoutCommand) (pa
 		return payment.PaidOut{}, wallet.ErrRefConflict // the log cannot read where money goes
 	}
 	return done, err
+}
+
+// readDestination returns a card, account or phone number as it goes to the bank.
+func readDestination(typed string) (string, error) {
+	destination, _, err := money.ReadAccount(typed)
+	if err != nil {
+		return "", api.Invalid("destination", err.Error())
+	}
+	if !isNumber(destination) {
+		return "", api.Invalid("destination", "must begin with a letter, a digit, or + and a digit")
+	}
+	return destination, nil
 }
 
 // requireName refuses a payout to a bank account without a name, if the operator wants that.

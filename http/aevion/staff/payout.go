@@ -105,3 +105,12 @@ func fillSent(v *console.Visit, p payment.Payment, c *console.Card) {
 		c.Acts, c.Note = append(c.Acts, rejectPayout(v, &p)), "No file has taken it to the bank yet."
 	}
 }
+
+func offerForUnclaimed(_ *console.Visit, u wallet.Unclaimed, c *console.Card) {
+	c.Acts = []console.Ask{{
+		Open: "Pay out…", Question: "All of it is requested as a payout without a fee, which then waits for approval.",
+		Fields: []console.Field{{Name: "payeeName", Label: "Name of the payee"}, {Name: "destination", Label: "IBAN or account number"}},
+		Button: "Request the payout", Request: decision("unclaimed", u.Wallet, "payout", nil), Done: "<b>Requested the payout.</b>", Refused: "Not requested",
+	}}
+	c.Note = "If the owner opens a wallet in this currency, the money goes there by itself."
+}

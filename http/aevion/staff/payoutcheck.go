@@ -57,7 +57,11 @@ func checkPayout(v *console.Visit, p *payment.Payment, c *console.Card) {
 		verified = console.Text("Verified since %v.", v.Day(k.VerifiedAt))
 	}
 	c.Facts = append(c.Facts, console.F("Customer", console.Text("%v %v", verified, h.words(p.Currency))))
-	c.Check(inactive(v, p.Wallet), "The wallet is frozen, or its owner suspended: nothing can be sent", "The wallet is active")
+	if p.Out.Unclaimed {
+		c.Unusual = append(c.Unusual, "Staff have asked for it, because the owner cannot reach this money")
+	} else {
+		c.Check(inactive(v, p.Wallet), "The wallet is frozen, or its owner suspended: nothing can be sent", "The wallet is active")
+	}
 	c.Check(!h.sameAccount, "First payout to this account", "A payout to this account was approved before")
 	if h.largest > 0 {
 		c.Check(p.Amount > 3*h.largest, console.Text("%v times the largest payout so far", console.Number(p.Amount/h.largest)), "At most 3 times the largest payout so far")

@@ -14,6 +14,7 @@ func Queues() []console.Queue {
 	return []console.Queue{
 		payoutQueue(), sentQueue(), depositQueue(), console.LineQueue(identity.AEVION, payAdmins, offerForLine), submissionQueue(),
 		wishQueue(identity.MoneyAdmin), wishQueue(identity.QGoodAdmin), reviewQueue(), deadQueue(),
+		console.UnclaimedQueue(identity.AEVION, payAdmins, offerForUnclaimed),
 	}
 }
 

@@ -41,7 +41,7 @@ func fillSubmission(v *console.Visit, k kyc.Case, c *console.Card) {
 	seen := map[string]any{"submittedAt": k.SubmittedAt.String()} // a later submission is not decided on
 	c.Acts = []console.Ask{{
 		Open: "Approve…", Question: console.Text("Verify <b>%v</b> with the IIN %v? The monthly limit of unverified customers ends at once.", name, number),
-		Button: "Verify customer", Request: decision("kyc", k.User, "verify", seen), Refused: "Not verified",
+		Fields: []console.Field{console.DocumentEnd}, Button: "Verify customer", Request: decision("kyc", k.User, "verify", seen), Refused: "Not verified",
 		Done: console.Text("<b>Verified</b> %v.", v.Person(k.Tenant, k.User)),
 	}, rejection("submission", "The customer will read this, and may submit again.", decision("kyc", k.User, "reject", seen))}
 	c.Note = "The monthly limit holds until someone decides."

@@ -2,6 +2,7 @@ package staff
 
 import (
 	"coffer/fsm/identity"
+	"coffer/fsm/identity/kyc"
 	"coffer/fsm/outbox"
 	"coffer/fsm/wallet"
 	"coffer/http/console"
@@ -22,11 +23,19 @@ func customerActs(v *console.Visit, u *identity.User) []console.Ask {
 			Done: "<b>Restored the account.</b> The customer signs in anew.", Refused: "Not restored",
 		}}
 	}
-	return []console.Ask{{
+	acts := []console.Ask{{
 		Open: "Suspend…", Question: console.Text("All sessions of %v end at once. Until the account is restored, nobody signs in to it and no money goes in or out.", name),
 		Fields: trailReason, Button: "Suspend the account", Request: console.Post(path+"/suspend", nil),
 		Done: "<b>Suspended the account.</b> Its sessions have ended.", Refused: "Not suspended",
 	}}
+	if kyc.StatusOf(v.View, u.Tenant, u.ID) != kyc.Verified {
+		return acts
+	}
+	return append(acts, console.Ask{
+		Open: "Withdraw verification…", Question: console.Text("The limits of unverified customers hold for %v at once. They may submit their identity again.", name),
+		Fields: trailReason, Button: "Withdraw the verification", Request: decision("kyc", u.ID, "reject", nil),
+		Done: "<b>Withdrew the verification.</b>", Refused: "Not withdrawn",
+	})
 }
 
 func walletActs(v *console.Visit, w *wallet.Wallet) []console.Ask {

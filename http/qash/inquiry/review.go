@@ -116,7 +116,8 @@ func (a *area) document(c *api.Call, in documentRequest) (api.Download, error) {
 
 type decisionRequest struct {
 	inquiryRequest
-	Decision string `json:"decision" validate:"required,oneof=approve fail"`
+	Decision string `json:"decision" validate:"required,oneof=approve fail withdraw" doc:"withdraw fails an approved inquiry, and its user is pending again"`
+	LastDay  string `json:"documentExpiresOn,omitempty" validate:"max=10" doc:"YYYY-MM-DD; an approval ends after that day"`
 	Reason   string `json:"reason" mod:"trim" validate:"required,min=1,max=500" doc:"For operators only"`
 }
 
@@ -125,8 +126,12 @@ type oneInquiry struct {
 }
 
 func (a *area) decide(c *api.Call, in decisionRequest) (wire.Data[oneInquiry], error) {
+	until, err := api.DocumentEnd("documentExpiresOn", in.LastDay, store.TimeOf(c.Time()))
+	if err != nil {
+		return wire.Data[oneInquiry]{}, err
+	}
 	var key *secret.Key
-	err := c.Read(func(v *store.View) (err error) {
+	err = c.Read(func(v *store.View) (err error) {
 		k, _ := kyc.Get(v, c.Actor().Tenant, in.ID) // the command refuses an unknown one
 		key, err = a.Personal.Find(v, k.User)
 		return err
@@ -134,6 +139,8 @@ func (a *area) decide(c *api.Call, in decisionRequest) (wire.Data[oneInquiry], e
 	if err != nil {
 		return wire.Data[oneInquiry]{}, err
 	}
-	k, err := kyc.DecideCase.Submit(c, a.Proposer, kyc.Decision{Case: in.ID, Verify: in.Decision == "approve", Reason: key.Seal(in.Reason)})
+	k, err := kyc.DecideCase.Submit(c, a.Proposer, kyc.Decision{
+		Case: in.ID, Verify: in.Decision == "approve", Withdraw: in.Decision == "withdraw", Reason: key.Seal(in.Reason), Until: until,
+	})
 	return wire.OK(oneInquiry{summaryOf(k, in.Reason)}), err
 }

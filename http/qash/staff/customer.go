@@ -4,6 +4,7 @@ import (
 	"net/http"
 
 	"coffer/fsm/identity"
+	"coffer/fsm/identity/kyc"
 	"coffer/http/console"
 	"coffer/http/personal"
 	"coffer/http/qash/wire"
@@ -24,6 +25,14 @@ func describeCustomer(v *console.Visit, u *identity.User, page *console.Content)
 		ask.Fields = []console.Field{{Name: "reason", Label: "Reason", Hint: "It is kept for auditors."}}
 		ask.Request = asOperator(http.MethodPut, "/users/"+string(u.ID)+"/status", map[string]any{"status": status})
 		page.Acts = append(page.Acts, ask)
+	}
+	if k := kyc.Of(v.View, u.Tenant, u.ID); k.Status == kyc.Verified {
+		page.Acts = append(page.Acts, console.Ask{
+			Open: "Withdraw verification…", Question: "The customer is pending again, and moves no money until a new inquiry is approved. The partner is told.",
+			Fields:  []console.Field{{Name: "reason", Label: "Reason", Hint: "Only operators will read this."}},
+			Request: asOperator(http.MethodPost, "/kyc/"+string(k.ID), map[string]any{"decision": "withdraw"}),
+			Button:  "Withdraw the verification", Done: "<b>Withdrew the verification.</b>", Refused: "Not withdrawn",
+		})
 	}
 }
 

@@ -55,7 +55,8 @@ func fillInquiry(v *console.Visit, k kyc.Case, c *console.Card) {
 		return asOperator(http.MethodPost, "/kyc/"+string(k.ID), map[string]any{"decision": decision})
 	}
 	c.Acts = []console.Ask{{
-		Open: "Approve…", Question: console.Text("Verify <b>%v</b>? A pending user becomes active, and the partner is told.", name), Fields: reason,
+		Open: "Approve…", Question: console.Text("Verify <b>%v</b>? A pending user becomes active, and the partner is told.", name),
+		Fields: []console.Field{reason[0], console.DocumentEnd},
 		Button: "Verify user", Request: decide("approve"), Refused: "Not verified",
 		Done: console.Text("<b>Verified</b> %v.", console.Link(console.Path("customers", k.User), "the user")),
 	}, {

@@ -88,6 +88,7 @@ var codes = api.Codes{
 	settlement.ErrReversed.Code:     {Status: http.StatusConflict, Code: "Deposit already reversed"},
 	settlement.ErrUncovered.Code:    {Status: http.StatusUnprocessableEntity, Code: "Insufficient partner funds"},
 	payment.ErrNoPayout.Code:        {Status: http.StatusNotFound, Code: "Transaction not found"},
+	wallet.ErrInactive.Code:         {Status: http.StatusConflict, Code: "Payout waits while its user is suspended or banned"},
 	payment.ErrOtherAmount.Code:     {Status: http.StatusConflict, Code: "Payout has another amount or asset"},
 
 	ErrBadQuote.Code:              {Status: http.StatusBadRequest, Code: "Invalid quote signature"},

@@ -8,6 +8,8 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/payment"
 	"coffer/fsm/serial"
+	"coffer/fsm/wallet"
+	"coffer/fsm/wallet/account"
 	"coffer/http/console"
 	"coffer/store"
 )
@@ -36,10 +38,14 @@ func Pages() []console.Page {
 	return pages
 }
 
-// Queues show the lines of statements that fit no account, of which no app hears.
+// Queues show the lines of statements that fit no account, of which no app hears, and the money
+// of deleted holders.
 func Queues() []console.Queue {
 	return []console.Queue{console.LineQueue(identity.VaultsPay, []string{identity.CardStaff}, func(_ *console.Visit, _ payment.Unmatched, c *console.Card) {
 		c.Note = console.Text("Once it is booked or sent back, an operator ends its wait with %v on a node.", console.Mono("coffer payment dismiss"))
+	}), console.UnclaimedQueue(identity.VaultsPay, []string{identity.CardStaff}, func(v *console.Visit, u wallet.Unclaimed, c *console.Card) {
+		a, _ := account.OfWallet(v.View, u.Wallet)
+		c.Note = console.Text("With the scope treasury, the app moves it from account %v to an account of its own by a direct transfer, and pays it out from there.", a.Number)
 	})}
 }
 

@@ -1,6 +1,8 @@
 package kyc
 
 import (
+	"cmp"
+
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/product/compliance"
@@ -61,7 +63,7 @@ type decisionRequest struct {
 	caseRequest
 	Decision  string   `json:"decision" validate:"required,oneof=approve reject request_info"`
 	Note      string   `json:"note" mod:"trim" validate:"max=4000" doc:"The customer reads it; optional with approve"`
-	ExpiresAt api.Time `json:"expires_at" doc:"Of an approval; in two years by default"`
+	ExpiresAt api.Time `json:"expires_at" doc:"Of an approval; in two years by default, and never after the end of the document"`
 }
 
 // Check makes sure that a customer who is turned down learns why.
@@ -83,8 +85,30 @@ func (a area) decide(c *api.Call, in decisionRequest) (decided, error) {
 	if err != nil {
 		return decided{}, err
 	}
+	until, err := a.term(c, &in)
+	if err != nil {
+		return decided{}, err
+	}
 	s, err := compliance.DecideKYC.Submit(c, a.Proposer, compliance.Decision{
-		User: in.User, Status: decisions[in.Decision], Note: key.Seal(in.Note), Until: in.ExpiresAt.Store(),
+		User: in.User, Status: decisions[in.Decision], Note: key.Seal(in.Note), Until: until,
 	})
 	return decided{in.User, s.Status.Word(), wire.Time(s.Until)}, err
+}
+
+// term ends an approval with its document at the latest. The log cannot read that date, so it is
+// settled here. Zero leaves the term to the command.
+func (a area) term(c *api.Call, in *decisionRequest) (until store.Time, err error) {
+	until, now := in.ExpiresAt.Store(), store.TimeOf(c.Time())
+	err = c.Read(func(v *store.View) error {
+		k := kyc.Of(v, identity.VirtuOZ, in.User)
+		if k.Status != kyc.Pending || decisions[in.Decision] != kyc.Verified {
+			return nil
+		}
+		end, err := api.DocumentEnd("document.expires_on", personal.Value[details](a.Personal.In(v), k.Details).Document.ExpiresOn, now)
+		if end != 0 && end < cmp.Or(until, compliance.TermFrom(now)) {
+			until = end
+		}
+		return err
+	})
+	return until, err
 }

@@ -1,0 +1,38 @@
+package hotwallet
+
+import (
+	"cmp"
+
+	"coffer/fsm"
+	"coffer/fsm/custody"
+	"coffer/fsm/identity"
+	"coffer/store"
+)
+
+// askerSuspended takes the approval from the unsigned payouts that a person has asked for.
+// Decide does not approve them again until the suspension has ended.
+func askerSuspended(ctx *fsm.Context, s identity.Suspension) error {
+	if _, ours := identity.Active(ctx, identity.MyPayVerse, s.User); !ours || !s.Suspended || ctx.Version < 2 {
+		return nil
+	}
+	for _, t := range rows(queue.Scan(ctx, store.All{}, nil)) {
+		if t.Kind != Withdraw || t.Request.By != s.User {
+			continue
+		}
+		_, err := changeOne(ctx, t.ID, func(b *books, t Transaction) (Transaction, error) {
+			t.Remark, t.Request.Automatic = cmp.Or(t.Remark, "The person who asked for it was suspended"), false
+			b.enter(&t, custody.Requested, "")
+			return t, nil
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// stopped tells that the person who has asked for a payout is suspended.
+func (t Transaction) stopped(ctx *fsm.Context) bool {
+	u, _ := identity.Active(ctx, identity.MyPayVerse, t.Request.By)
+	return u.SuspendedAt != 0 && ctx.Version >= 2
+}

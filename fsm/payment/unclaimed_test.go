@@ -1,0 +1,111 @@
+package payment_test
+
+import (
+	"testing"
+
+	"coffer/fsm/fsmtest"
+	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/fsm/payment"
+	"coffer/fsm/wallet"
+	"coffer/store"
+)
+
+// comesBackLate pays all of the wallet out, closes it, and lets the bank return the payout.
+func (c *counter) comesBackLate() payment.Claim {
+	c.Helper()
+	id := c.submitted(9990)
+	bank.By(c.Bank, operator, payment.ImportOutcomes, outcomes(payment.Outcome{Payout: id, External: "out"}))
+	bank.By(c.Bank, c.ann, wallet.CloseWallet, wallet.Close{ID: c.wallet})
+	bank.By(c.Bank, operator, payment.ImportOutcomes, outcomes(payment.Outcome{Payout: id, Returned: true, External: "back"}))
+	c.Equal(c.status(id), payment.Returned)
+	c.As(c.admin)
+	return payment.Claim{Wallet: c.wallet, Method: "bank_transfer", Destination: "sealed", Payee: "sealed", Booking: bank.Withdrawals}
+}
+
+func (c *counter) unclaimed() (sum ledger.Amount) {
+	c.Read(func(v *store.View) {
+		for _, u := range wallet.AllUnclaimed(v, identity.AEVION, nil) {
+			sum += wallet.Balance(v, u.Wallet)
+		}
+	})
+	return sum
+}
+
+func claimRefusals() []bank.Refusal {
+	on := func(code string, spoil func(*counter)) bank.Refusal {
+		return bank.On(payment.PayUnclaimed.Name, code, func(b *bank.Bank) error {
+			c := open(b, true)
+			claim := c.comesBackLate()
+			spoil(c)
+			return bank.Submit(b, payment.PayUnclaimed, claim)
+		})
+	}
+	return []bank.Refusal{
+		on("forbidden", func(c *counter) { c.As(c.ann) }),
+		on("rail_unavailable", func(c *counter) { c.Set("QPAYNET_BANK_ACCOUNT", "") }),
+		on("unclaimed_not_found", func(c *counter) { bank.By(c.Bank, c.ann, wallet.OpenWallet, wallet.Open{Currency: "KZT"}) }),
+		on("second_person_required", func(c *counter) {
+			c.Set("QPAYNET_ADMIN_EMAILS", "ann@example.org")
+			c.Set("AEVION_FOUR_EYES", "1")
+			c.As(c.ann)
+		}),
+	}
+}
+
+func TestStaffPayOutWhatHasComeBackToAClosedWallet(t *testing.T) {
+	c := open(bank.New(t, fsmtest.Options{}), true)
+	claim := c.comesBackLate()
+	c.Equal(c.unclaimed(), ledger.Amount(10_000))
+
+	first := fsmtest.Must(c.Machine, payment.PayUnclaimed, claim)
+	c.Equal([]any{first.Status, first.Amount, first.Fee, c.unclaimed()}, []any{payment.Requested, ledger.Amount(10_000), ledger.Amount(0), ledger.Amount(0)})
+	fsmtest.Must(c.Machine, payment.RejectPayout, payment.Review{ID: first.ID})
+	c.Equal(c.unclaimed(), ledger.Amount(10_000))
+
+	second := fsmtest.Must(c.Machine, payment.PayUnclaimed, claim)
+	fsmtest.Must(c.Machine, payment.ApprovePayout, payment.Review{ID: second.ID})
+	c.Equal(bank.By(c.Bank, operator, payment.ExportPayouts, payment.Export{Tenant: identity.AEVION}).Count, int64(1))
+	bank.By(c.Bank, operator, payment.ImportOutcomes, outcomes(payment.Outcome{Payout: second.ID, External: "again"}))
+	c.Equal([]any{c.status(second.ID), c.unclaimed(), c.Balance(c.wallet)}, []any{payment.Settled, ledger.Amount(0), ledger.Amount(0)})
+}
+
+func TestStaffCannotPayOutAWalletThatItsOwnerCanUse(t *testing.T) {
+	c := open(bank.New(t, fsmtest.Options{}), true)
+	c.freeze()
+	c.As(c.admin)
+	c.Equal(bank.Submit(c.Bank, payment.PayUnclaimed, payment.Claim{Wallet: c.wallet}), error(payment.ErrNotUnclaimed))
+}
+
+func TestThePayoutOfAPartnersSuspendedUserWaits(t *testing.T) {
+	p := bank.New(t, fsmtest.Options{}).NewPartner()
+	ordered(p)
+	p.Suspend(p.User, true)
+	p.As(atSocket)
+	p.Equal(bank.Submit(p.Bank, payment.ExportPayouts, payment.Export{Tenant: identity.Qash}), error(payment.ErrNothingApproved))
+	p.Suspend(p.User, false)
+	p.Equal(fsmtest.Must(p.Machine, payment.ExportPayouts, payment.Export{Tenant: identity.Qash}).Count, int64(1))
+}
+
+func TestTheSandboxPlaysNoPayoutOfASuspendedUser(t *testing.T) {
+	p := bank.New(t, fsmtest.Options{}).NewPartner()
+	p.Deposit(p.Pesos, 1000)
+	id := fsmtest.Must(p.Machine, payment.OrderPayout, bank.Payout(400, "first")).ID
+	play := func() (s payment.Status, due bool) {
+		p.Advance(store.Minute)
+		p.AsNode(func() { fsmtest.Must(p.Machine, payment.PlaySandbox, struct{}{}) })
+		p.Read(func(v *store.View) {
+			found, _ := payment.Get(v, p.User.Tenant, id)
+			_, due = payment.NextPlay(v)
+			s = found.Status
+		})
+		return s, due
+	}
+	p.Suspend(p.User, true)
+	status, due := play()
+	p.Equal([]any{status, due}, []any{payment.Approved, false})
+	p.Suspend(p.User, false)
+	status, _ = play()
+	p.Equal(status, payment.Settled)
+}

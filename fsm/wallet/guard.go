@@ -1,0 +1,60 @@
+package wallet
+
+import (
+	"slices"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/store"
+)
+
+// guards are the reasons that later domains have for stopping a wallet of theirs.
+var guards []func(r store.Reader, id store.ID) bool
+
+// AddGuard adds a reason to Stopped. A domain calls it once, while the program starts.
+func AddGuard(stops func(r store.Reader, id store.ID) bool) { guards = append(guards, stops) }
+
+// Stopped is the one answer to "may money leave this wallet now?". It is true for a frozen or
+// closed wallet, for one whose owner is suspended, and wherever a guard says so. Move, Hold and
+// the payouts of all APIs ask it.
+//
+// It is false throughout version 1, where each command keeps the checks that it had, so that
+// an older log replays to the same state.
+func Stopped(r store.Reader, id store.ID) bool {
+	if store.VersionOf(r) < 2 {
+		return false
+	}
+	a, _ := ledger.Get(r, id)
+	return a.Flags&ledger.Inactive != 0 || slices.ContainsFunc(guards, func(stops func(store.Reader, store.ID) bool) bool { return stops(r, id) })
+}
+
+// Hold sets money of a wallet aside for a payment that its owner begins, and answers ErrInactive
+// if the wallet is Stopped. Lowering a hold needs no guard: use ledger.SetHold.
+func Hold(ctx *fsm.Context, hold, id store.ID, amount ledger.Amount) error {
+	if Stopped(ctx, id) {
+		return ErrInactive
+	}
+	return ledger.SetHold(ctx, hold, id, amount)
+}
+
+// check wants a wallet that is there and takes part.
+func (s *Side) check(ctx *fsm.Context, a *ledger.Account) error {
+	switch {
+	case s.System != "":
+		return nil
+	case a.ID == "":
+		return s.Missing
+	case a.Flags&ledger.Inactive != 0 && s.Inactive != nil && (!s.Fact || ctx.Version < 2):
+		return s.Inactive
+	}
+	return nil
+}
+
+// pays is check for the payer. A side that names no refusal of its own is guarded all the
+// same, so that forgetting one lets no money out.
+func (s *Side) pays(ctx *fsm.Context, a *ledger.Account) error {
+	if s.System == "" && s.Inactive == nil && !s.Fact && Stopped(ctx, a.ID) {
+		return ErrInactive
+	}
+	return s.check(ctx, a)
+}
