@@ -22,10 +22,10 @@ var (
 var payoutCodes = api.Codes{
 	errFormat.Code:                  {Message: "No file was made; CSV would do:"},
 	errPartner.Code:                 {Status: http.StatusUnprocessableEntity, Message: "A partner has no bank account of its own: say --tenant"},
-	payment.ErrNoUnmatched.Code:     {Message: "No such line waits: see coffer payment waiting."},
+	payment.ErrNoUnmatched.Code:     {Message: "No such line of a statement waits: see coffer payment waiting. Unclaimed money is paid out, not dismissed."},
 	errNoBatch.Code:                 {Message: "There is no such batch."},
 	errFile.Code:                    {Status: http.StatusUnprocessableEntity, Message: "Nothing was taken from the file:"},
-	payment.ErrNothingApproved.Code: {Message: "No approved payout waits for the bank. Those of partners need --tenant qash or vaultspay."},
+	payment.ErrNothingApproved.Code: {Message: "No approved payout waits for the bank. Those of partners need --tenant qash or vaultspay, and those of suspended users or stopped accounts are held back."},
 	payment.ErrNoPayout.Code:        {Message: "Nothing was taken from the file: there is no such payout at a bank."},
 	payment.ErrPayoutState.Code:     {Message: "Nothing was taken from the file: the payout is in another state."},
 	payment.ErrWalletClosed.Code:    {Message: "Nothing was taken from the file: the wallet to which the money returns is closed."},

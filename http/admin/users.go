@@ -1,11 +1,14 @@
 package admin
 
 import (
+	"cmp"
 	"context"
 	"net/http"
+	"strconv"
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
+	"coffer/fsm/identity/holder"
 	"coffer/http/api"
 	"coffer/http/api/binding"
 	"coffer/http/personal"
@@ -86,23 +89,39 @@ type roleRequest struct {
 	Role string `json:"role" validate:"required,max=100"`
 }
 
-// find returns the active user whom an operator means by an id or an address.
-func (a *area) find(ctx context.Context, v *store.View, in userRequest) (identity.User, error) {
+// find returns the active user whom an operator means by an id, an address, or the number of a
+// card holder. A platform stands for all its partners.
+func (a *area) find(ctx context.Context, v *store.View, in userRequest) (found identity.User, err error) {
 	if !identity.HasTenant(v, in.Tenant) {
-		return identity.User{}, errNoTenant
+		return found, errNoTenant
 	}
-	u, ok := identity.Active(v, in.Tenant, store.ID(in.User))
+	tenants, hash := []string{in.Tenant}, ""
+	for _, partner := range identity.Partners(v, in.Tenant, nil) {
+		tenants = append(tenants, string(partner.ID))
+	}
 	if address, is := binding.CanonicalMail(in.User); is {
-		hash, err := a.Personal.Hash(ctx, personal.Mail, address)
-		if err != nil {
-			return u, err
+		if hash, err = a.Personal.Hash(ctx, personal.Mail, address); err != nil {
+			return found, err
 		}
-		u, ok = identity.ByEmail(v, in.Tenant, hash)
 	}
-	if !ok {
-		return identity.User{}, identity.ErrNoUser
+	number, _ := strconv.ParseUint(in.User, 10, 64)
+	for _, tenant := range tenants {
+		h, _ := holder.Get(v, tenant, number)
+		u, ok := identity.Active(v, tenant, cmp.Or(h.User, store.ID(in.User)))
+		if hash != "" {
+			u, ok = identity.ByEmail(v, tenant, hash)
+		}
+		if ok && found.ID != "" {
+			return identity.User{}, api.Invalid("user", "is known to several partners: name the user's id")
+		}
+		if ok {
+			found = u
+		}
 	}
-	return u, nil
+	if found.ID == "" {
+		return found, identity.ErrNoUser
+	}
+	return found, nil
 }
 
 func (a *area) user(c *api.Call, in userRequest) (out User, err error) {
@@ -124,7 +143,7 @@ func (a *area) operate(c *api.Call, in userRequest, submit func(identity.Subject
 		if err != nil {
 			return err
 		}
-		subject = identity.Subject{Tenant: in.Tenant, User: u.ID}
+		subject = identity.Subject{Tenant: u.Tenant, User: u.ID}
 		key, err = a.Personal.Find(v, u.ID)
 		return err
 	})
