@@ -121,7 +121,7 @@ func (m *model) decide(r fsm.Request) string {
 		return "forbidden"
 	}
 	p := m.person(string(in.User))
-	if p == nil || p.kyc != kyc.Pending {
+	if p == nil || p.kyc != kyc.Pending && (p.kyc != kyc.Verified || in.Verify || p.deleted) {
 		return "not_found_or_not_pending"
 	}
 	if self := m.person(r.Actor.ID); self == p || self.body == p.body { // under another account, too

@@ -67,7 +67,7 @@ func (m *model) move(p *person, in wallet.Transfer, now store.Time) (code string
 		return code, nil, nil
 	case to == from:
 		return "cannot_transfer_to_same_wallet", nil, nil
-	case to.status != wallet.Active:
+	case to.status != wallet.Active || to.of.deleted:
 		return "to_wallet_inactive", nil, nil
 	case to.currency != from.currency, in.Currency != "" && in.Currency != from.currency:
 		return "currency_mismatch", nil, nil

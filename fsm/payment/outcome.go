@@ -82,7 +82,7 @@ func (p *Payment) release(ctx *fsm.Context, reason, external string) error {
 	if _, err := wallet.Move(ctx, &unlock, &wallet.Transfer{To: p.Wallet, Amount: p.Amount, Booking: wallet.Booking{Module: p.Out.Booking.Module}}); err != nil {
 		return err
 	}
-	if !p.Out.Unclaimed {
+	if p.Out.AskedBy == "" {
 		limits.TakeBack(ctx, p.Owner, p.CreatedAt, limits.CapAmount(ctx, int64(p.Amount), p.Currency))
 	}
 	p.Status, p.Reason, p.Out.ReturnedAt, p.Out.ReturnedBy = status, reason, ctx.Now, external

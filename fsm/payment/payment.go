@@ -97,8 +97,8 @@ type Outgoing struct {
 	Bounced bool   `cbor:"10,keyasint,omitempty"`
 	Record  uint64 `cbor:"11,keyasint,omitempty"` // see Carried
 	Claims  int64  `cbor:"12,keyasint,omitempty"` // see Withhold
-	// Unclaimed says that staff have asked for it, for an owner who cannot: see PayUnclaimed.
-	Unclaimed bool `cbor:"13,keyasint,omitempty" since:"2"`
+	// AskedBy is the administrator who has asked for it in place of its owner: see PayUnclaimed.
+	AskedBy store.ID `cbor:"13,keyasint,omitempty" since:"2"`
 	// Name comes before Payee. It is from the request or the approval, and encrypted. See Names.
 	Name string `cbor:"14,keyasint,omitempty" since:"2"`
 }

@@ -167,7 +167,7 @@ func walletCloses(ctx *fsm.Context, w wallet.Wallet) error {
 func ownerDeleted(ctx *fsm.Context, owner store.ID) error {
 	var left []Payment
 	for _, p := range ByOwner(ctx, owner, Out, nil) {
-		if p.open() && p.Status != Submitted && !p.Out.Unclaimed {
+		if p.open() && p.Status != Submitted && p.Out.AskedBy == "" {
 			left = append(left, p)
 		}
 	}

@@ -33,6 +33,11 @@ func approvePayout(ctx *fsm.Context, c Review) (Payment, error) {
 	if p.stopped(ctx) {
 		return Payment{}, wallet.ErrInactive
 	}
+	if p.Out.AskedBy != "" { // who has chosen where it goes is as concerned as an owner
+		if err := kyc.Unconcerned(ctx, p.Out.AskedBy); err != nil {
+			return Payment{}, err
+		}
+	}
 	p.Status, p.ApprovedAt, p.DecidedBy = Approved, ctx.Now, store.ID(ctx.Actor.ID)
 	p.Out.Name = p.NameOnApproval(ctx, c.Payee)
 	p.save(ctx)
@@ -97,13 +102,18 @@ func reviewed(ctx *fsm.Context, id store.ID, states ...Status) (Payment, error) 
 	return Payment{}, ErrPayoutState.With(fsm.Text("currentStatus", string(p.Status)))
 }
 
-// Waits tells that a payout has not left, and that wallet.Stopped holds it back.
+// Waits tells that a payout has not left, and that wallet.Stopped holds it back. So does the
+// withdrawn identity of a partner's user, who is pending again.
 func (p *Payment) Waits(r store.Reader) bool {
-	return (p.Status == Requested || p.Status == Approved) && !p.Out.Unclaimed && wallet.Stopped(r, p.Wallet)
+	if p.Status != Requested && p.Status != Approved || p.Out.AskedBy != "" {
+		return false
+	}
+	owner, _ := identity.Get(r, p.Tenant, p.Owner)
+	return wallet.Stopped(r, p.Wallet) || owner.Status == identity.UserPending && store.VersionOf(r) >= 2
 }
 
-// Unpaid refuses the word of people that a payout was paid while it waits. A statement's line
-// under the same reference is a fact, and lets them book it.
+// Unpaid tells that nobody may mark the payout as paid, because it waits. A statement's line
+// under the same reference is a fact, and lets people book it.
 func (p *Payment) Unpaid(r store.Reader, external string) bool {
 	return p.Waits(r) && !unmatched.Has(r, externalOf(p.holder(), p.Rail, external))
 }

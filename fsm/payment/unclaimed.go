@@ -22,7 +22,8 @@ type Claim struct {
 var ErrNotUnclaimed = fsm.Reject(fsm.NotFound, "unclaimed_not_found")
 
 // PayUnclaimed asks, in the owner's place, for a payout of all that an abandoned wallet holds.
-// It costs no fee, and waits for approval like any other. If it fails, the money is unclaimed again.
+// It costs no fee, and waits for approval, under dual control by another administrator. If it fails,
+// the money is unclaimed again.
 var PayUnclaimed = fsm.Command[Claim, Payment]{
 	Name: "payment.pay_unclaimed/1", Since: 2,
 	Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNotUnclaimed, wallet.ErrNoRail},
@@ -50,7 +51,7 @@ func payUnclaimed(ctx *fsm.Context, c Claim) (Payment, error) {
 	p := Payment{
 		ID: ctx.NewID("po"), Tenant: w.Tenant, Direction: Out, Rail: rail, Status: Requested, Owner: w.Owner, Wallet: w.ID,
 		Currency: w.Currency, Amount: amount, Method: c.Method, Destination: c.Destination, CreatedAt: ctx.Now,
-		Out: Outgoing{Booking: c.Booking, Name: c.Payee, Unclaimed: true},
+		Out: Outgoing{Booking: c.Booking, Name: c.Payee, AskedBy: store.ID(ctx.Actor.ID)},
 	}
 	lock := wallet.Operation{
 		Kind: "escrow-lock", Action: "payout_requested", Event: RequestedEvent, Uncounted: true, By: w.Owner,

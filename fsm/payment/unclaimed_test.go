@@ -6,6 +6,7 @@ import (
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
+	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet"
@@ -69,6 +70,29 @@ func TestStaffPayOutWhatHasComeBackToAClosedWallet(t *testing.T) {
 	c.Equal(bank.By(c.Bank, operator, payment.ExportPayouts, payment.Export{Tenant: identity.AEVION}).Count, int64(1))
 	bank.By(c.Bank, operator, payment.ImportOutcomes, outcomes(payment.Outcome{Payout: second.ID, External: "again"}))
 	c.Equal([]any{c.status(second.ID), c.unclaimed(), c.Balance(c.wallet)}, []any{payment.Settled, ledger.Amount(0), ledger.Amount(0)})
+}
+
+func TestUnderDualControlNobodyApprovesThePayoutOfUnclaimedMoneyThatTheyAskedFor(t *testing.T) {
+	c := open(bank.New(t, fsmtest.Options{}), true)
+	claim := c.comesBackLate()
+	c.Set("AEVION_FOUR_EYES", "1")
+	c.Set("QPAYNET_ADMIN_EMAILS", "admin@example.org,second@example.org")
+	review := payment.Review{ID: fsmtest.Must(c.Machine, payment.PayUnclaimed, claim).ID}
+	c.Equal(bank.Submit(c.Bank, payment.ApprovePayout, review), error(identity.ErrSecondPerson))
+	c.Register("second@example.org")
+	c.Equal(fsmtest.Must(c.Machine, payment.ApprovePayout, review).Status, payment.Approved)
+}
+
+func TestThePayoutOfAPartnersUserWaitsWhileTheirIdentityIsWithdrawn(t *testing.T) {
+	p := bank.New(t, fsmtest.Options{}).NewPartner()
+	ordered(p)
+	withdrawal := kyc.Decision{Withdraw: true}
+	p.Read(func(v *store.View) { withdrawal.Case = kyc.Of(v, p.User.Tenant, store.ID(p.User.ID)).ID })
+	bank.By(p.Bank, bank.Ana, kyc.DecideCase, withdrawal)
+	p.As(atSocket)
+	p.Equal(bank.Submit(p.Bank, payment.ExportPayouts, payment.Export{Tenant: identity.Qash}), error(payment.ErrNothingApproved))
+	p.Identify(p.User)
+	p.Equal(fsmtest.Must(p.Machine, payment.ExportPayouts, payment.Export{Tenant: identity.Qash}).Count, int64(1))
 }
 
 func TestStaffCannotPayOutAWalletThatItsOwnerCanUse(t *testing.T) {

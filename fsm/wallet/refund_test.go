@@ -92,7 +92,7 @@ func TestAForcedRefundTakesAWalletBelowZero(t *testing.T) {
 	fsmtest.Must(b.Machine, wallet.CloseWallet, wallet.Close{ID: to})
 }
 
-// Money is frozen to be given back. A closed wallet has none and takes none.
+// Money is frozen to be given back. A closed wallet gives none.
 func TestAFrozenWalletGivesMoneyBack(t *testing.T) {
 	b := newBank(t)
 	from, to := two(b)

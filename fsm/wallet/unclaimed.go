@@ -51,8 +51,9 @@ func (w *Wallet) successor(r store.Reader) store.ID {
 	return ""
 }
 
+// forwarding shows in histories as a transfer between the owner's wallets.
 var forwarding = Operation{
-	Kind: passingOn.Kind, Action: passingOn.Action, Event: passingOn.Event, Uncounted: true,
+	Kind: transferring.Kind, Action: passingOn.Action, Event: passingOn.Event, Uncounted: true,
 	Payer: Side{Missing: ErrNotFound, Fact: true}, Payee: Side{Missing: ErrNotFound, Fact: true, Notice: "payment_received"},
 }
 

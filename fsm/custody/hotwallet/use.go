@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"coffer/fsm/custody"
-	"coffer/store"
 )
 
 // use notes what a block has done with a nonce. Nothing is freed before that block is final.
@@ -51,13 +50,6 @@ func (s Slot) outcomeOf(u Use, pays bool) Outcome {
 		return paid
 	}
 	return hollow
-}
-
-// Unsettled tells that something is in a block that is not final, so that empty blocks are news.
-func (c Customer) Unsettled(r store.Reader) bool {
-	_, used := first(usedSlots.Scan(r, depth(c.ID, false), nil))
-	_, seen := first(seenIn.Scan(r, depth(c.ID, false), nil))
-	return used || seen
 }
 
 // finalize ends what lies deep enough.

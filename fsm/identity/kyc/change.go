@@ -1,6 +1,8 @@
 package kyc
 
 import (
+	"slices"
+
 	"coffer/fsm"
 	"coffer/fsm/file"
 	"coffer/fsm/identity"
@@ -80,7 +82,10 @@ func userLeaves(ctx *fsm.Context, user store.ID) error {
 	if len(all) == 0 {
 		return nil
 	}
-	if latest := all[0]; latest.VerifiedAt != 0 || latest.periodic() {
+	if latest := all[0]; slices.ContainsFunc(all, func(k Case) bool { return k.VerifiedAt != 0 }) || latest.periodic() {
+		if latest.VerifiedAt == 0 && !latest.Status.over() && !latest.periodic() { // it has followed a withdrawal
+			latest.put(ctx, Rejected)
+		}
 		if latest.Ongoing || latest.periodic() || latest.Until != 0 {
 			latest.LeftAt = ctx.Now
 			release(ctx, user)

@@ -36,7 +36,8 @@ func decideSubmission(ctx *fsm.Context, c Decide) (fsm.Nothing, error) {
 	}
 	k := Of(ctx, ctx.Actor.Tenant, c.User)
 	seen := c.SubmittedAt == 0 || c.SubmittedAt == k.SubmittedAt-k.SubmittedAt%store.Time(store.Millisecond)
-	withdraws := k.Status == Verified && !c.Verify && c.SubmittedAt == 0 && ctx.Version >= 2
+	_, present := identity.Active(ctx, k.Tenant, k.User)
+	withdraws := k.Status == Verified && present && !c.Verify && c.SubmittedAt == 0 && ctx.Version >= 2
 	if k.Status != Pending && !withdraws || !seen {
 		return fsm.Nothing{}, ErrNotPending
 	}
@@ -59,15 +60,17 @@ type Decision struct {
 
 // DecideCase verifies or rejects an open case, with or without documents. For all but
 // the operators of its tenant there is no such case.
-var DecideCase = fsm.Command[Decision, Case]{Name: "kyc.decide/1", Rejects: fsm.Rejections{ErrNoCase, ErrClosed, ErrSamePerson}}
+var DecideCase = fsm.Command[Decision, Case]{Name: "kyc.decide/1", Rejects: fsm.Rejections{ErrNoCase, ErrClosed, ErrState, ErrSamePerson}}
 
 func decideCase(ctx *fsm.Context, c Decision) (Case, error) {
 	k, ok := cases.Get(ctx, c.Case)
 	if !ok || k.Ongoing || k.periodic() || !identity.Operates(ctx, ctx.Actor, k.Tenant) {
 		return Case{}, ErrNoCase
 	}
-	open := (k.Status == Created || k.Status == Pending) && !k.Expired(ctx.Now)
-	if c.Withdraw && k.Status != Verified || !c.Withdraw && !open {
+	if c.Withdraw && k.Status != Verified {
+		return Case{}, ErrState.With(fsm.Text("status", k.Status.Word()))
+	}
+	if !c.Withdraw && (k.Status != Created && k.Status != Pending || k.Expired(ctx.Now)) {
 		return Case{}, ErrClosed
 	}
 	k.Reason, k.Until = c.Reason, c.Until // an approval has a reason too

@@ -93,6 +93,10 @@ func caseRefusals() []bank.Refusal {
 			p.Equal(p.decide(k, true), nil)
 			return p.decide(k, false)
 		}),
+		withCase(kyc.DecideCase.Name, "kyc_state", func(p partner, k kyc.Case) error {
+			p.As(bank.Ana)
+			return bank.Submit(p.Bank, kyc.DecideCase, kyc.Decision{Case: k.ID, Withdraw: true})
+		}),
 		withCase(kyc.DecideCase.Name, "iin_already_verified", func(p partner, _ kyc.Case) error {
 			p.Equal(p.decide(p.inReview("bob"), true), nil)
 			return p.decide(p.inReview("twin"), true)

@@ -28,6 +28,19 @@ func TestAVerifiedIdentityIsWithdrawnAndMayBeSubmittedAgain(t *testing.T) {
 	b.Equal(fsmtest.Must(b.Machine, kyc.SubmitCase, kyc.Submit{FullName: "Ann"}).Status, kyc.Pending)
 }
 
+func TestAWithdrawnIdentityIsKeptWhenItsUserSubmitsAgainAndLeaves(t *testing.T) {
+	b := newBank(t)
+	ann := b.Register("ann@example.org")
+	b.Verify()
+	decide(b, ann.ID, false, "forged", nil)
+	fsmtest.Must(b.Machine, kyc.SubmitCase, kyc.Submit{FullName: "Eve"})
+	fsmtest.Must(b.Machine, identity.DeleteAccount, identity.Delete{Version: 1})
+	b.Read(func(v *store.View) {
+		kept := kyc.AllOf(v, identity.AEVION, store.ID(ann.ID))
+		b.Equal([]any{len(kept), kept[0].Status, kept[1].Reason}, []any{2, kyc.Rejected, "forged"})
+	})
+}
+
 func TestVersion1WithdrawsNoIdentity(t *testing.T) {
 	b := bank.New(t, fsmtest.Options{Version: 1})
 	ann := b.Register("ann@example.org")
@@ -63,7 +76,7 @@ func TestAPartnersUserWhoseIdentityIsWithdrawnIsPendingAgain(t *testing.T) {
 	fsmtest.Must(p.Machine, kyc.DecideCase, kyc.Decision{Case: k.ID, Withdraw: true})
 	k, status := user()
 	p.Equal([]any{k.Status, status}, []any{kyc.Rejected, identity.UserPending})
-	p.Equal(bank.Submit(p.Bank, kyc.DecideCase, kyc.Decision{Case: k.ID, Withdraw: true}), error(kyc.ErrClosed))
+	p.Equal(kyc.ErrState.Is(bank.Submit(p.Bank, kyc.DecideCase, kyc.Decision{Case: k.ID, Withdraw: true})), true)
 	p.Identify(p.User)
 	_, status = user()
 	p.Equal(status, identity.UserActive)

@@ -101,10 +101,10 @@ func (a *Area) approvePayout(c *api.Call, in approvePayoutRequest) (statusRespon
 		if err != nil {
 			return err
 		}
-		names := payment.Names{State: v, Open: key.Text}
+		names := payment.Names{State: v, Open: a.Personal.In(v).Text} // what staff have asked for is not under the owner's key
 		review.Payee = key.Seal(names.Real(p.Tenant, p.Owner, in.PayeeName))
 		p.Out.Name = p.NameOnApproval(v, review.Payee)
-		return requireName(v, p.Method, key.Text(p.Destination), names.Payee(&p))
+		return requireName(v, p.Method, names.Open(p.Destination), names.Payee(&p))
 	})
 	if err != nil {
 		return statusResponse{}, err

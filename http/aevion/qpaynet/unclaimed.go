@@ -18,7 +18,7 @@ func (a *Area) unclaimedRoutes() []api.Route {
 		}),
 		api.Post("/admin/unclaimed/{walletId}/payout", a.payUnclaimed, api.Spec{
 			Summary: "Request a payout of all that such a wallet holds", Auth: api.Bearer, Roles: administrators, Status: http.StatusCreated, Version: 2,
-			Description: "It costs no fee, and is approved like any other payout.",
+			Description: "It costs no fee, and waits for approval like any payout; under dual control, by another administrator.",
 			Rejections:  payment.PayUnclaimed.Rejects, NotFound: payment.ErrNotUnclaimed,
 		}),
 	}

@@ -32,7 +32,7 @@ func paymentMatter(v *console.Visit, p payment.Payment) console.Matter {
 	if v.Booking(p.Tenant, p.ID) || p.Direction == payment.In && p.Rail != payment.Bank {
 		return console.Matter{}
 	}
-	return console.Matter{ID: p.ID, Since: p.CreatedAt, Others: v.Concerned(p.Owner)}
+	return console.Matter{ID: p.ID, Since: p.CreatedAt, Others: v.Concerned(p.Owner) || p.Status == payment.Requested && v.Concerned(p.Out.AskedBy)}
 }
 
 func payoutHead(v *console.Visit, p payment.Payment) console.Card {
@@ -40,9 +40,13 @@ func payoutHead(v *console.Visit, p payment.Payment) console.Card {
 	if p.DecidedBy != "" {
 		approval = console.Text("%v approved %v.", v.Name(p.Tenant, p.DecidedBy), v.When(p.ApprovedAt))
 	}
+	asker := console.HTML("The customer")
+	if p.Out.AskedBy != "" {
+		asker = console.Text("%v", v.Name(p.Tenant, p.Out.AskedBy))
+	}
 	return console.Card{
 		Title: console.Text("Payout to %v", v.Name(p.Tenant, p.Owner)), Sum: console.Amount(p.Amount, p.Currency),
-		Asked: console.Text("The customer asked %v. %v", v.When(p.CreatedAt), approval),
+		Asked: console.Text("%v asked %v. %v", asker, v.When(p.CreatedAt), approval),
 	}
 }
 

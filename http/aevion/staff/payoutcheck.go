@@ -57,7 +57,7 @@ func checkPayout(v *console.Visit, p *payment.Payment, c *console.Card) {
 		verified = console.Text("Verified since %v.", v.Day(k.VerifiedAt))
 	}
 	c.Facts = append(c.Facts, console.F("Customer", console.Text("%v %v", verified, h.words(p.Currency))))
-	if p.Out.Unclaimed {
+	if p.Out.AskedBy != "" {
 		c.Unusual = append(c.Unusual, "Staff have asked for it, because the owner cannot reach this money")
 	} else {
 		c.Check(inactive(v, p.Wallet), "The wallet is frozen, or its owner suspended: nothing can be sent", "The wallet is active")

@@ -67,6 +67,7 @@ var codes = api.Codes{
 	kyc.ErrNoCase.Code:     {Status: http.StatusNotFound, Code: "KYC not found"},
 	kyc.ErrInProgress.Code: {Status: http.StatusConflict, Code: "KYC already in progress"},
 	kyc.ErrClosed.Code:     {Status: http.StatusConflict, Code: "KYC already decided"},
+	kyc.ErrState.Code:      {Status: http.StatusConflict, Code: "KYC is not approved"},
 	kyc.ErrSamePerson.Code: {Status: http.StatusConflict, Code: "Document already approved for <ownerId>"},
 	file.ErrNoFile.Code:    {Status: http.StatusNotFound, Code: "Document not found"},
 
