@@ -159,15 +159,16 @@ func TestRefundTransferAndCloseAtOnce(t *testing.T) {
 	t.Cleanup(c.close)
 	shop, ann := signUp(t, n, "shop"), signUp(t, n, "ann")
 	home := openWallet(t, c, shop.token, "home")
-	for round := range 8 {
+	owners := map[string]string{home: shop.token} // a refund to a closed wallet goes on to an open one
+	for round := range int64(8) {
 		till, purse := openWallet(t, c, shop.token, fmt.Sprint("till", round)), openWallet(t, c, ann.token, fmt.Sprint("purse", round))
+		owners[till], owners[purse] = shop.token, ann.token
 		must[any](t, c, "POST", "/api/qpaynet/deposit", ann.token, fmt.Sprintf(`{"walletId":%q,"amount":1000}`, purse))
 		key := must[struct{ Key string }](t, c, "POST", "/api/qpaynet/merchant/keys", shop.token, fmt.Sprintf(`{"walletId":%q,"scopes":["charge","refund"]}`, till)).Key
 		headers := map[string]string{headerMerchant: key}
 		if status, answer := c.send(t, "/api/qpaynet/merchant/charge", fmt.Sprintf(`{"customerWalletId":%q,"amount":1000,"paymentRef":"r"}`, purse), headers); status != http.StatusOK {
 			t.Fatalf("the charge is answered %d %s", status, answer)
 		}
-		before := c.balance(t, shop.token, home)
 		var all sync.WaitGroup
 		for range 3 {
 			all.Go(func() { c.send(t, "/api/qpaynet/merchant/refund", `{"paymentRef":"r"}`, headers) })
@@ -178,8 +179,12 @@ func TestRefundTransferAndCloseAtOnce(t *testing.T) {
 		all.Go(func() { _, _ = c.do("POST", "/api/qpaynet/wallets/"+purse+"/close", ann.token, "", nil) })
 		all.Go(func() { _, _ = c.do("POST", "/api/qpaynet/wallets/"+till+"/close", shop.token, "", nil) })
 		all.Wait()
-		if sum := c.balance(t, ann.token, purse) + c.balance(t, shop.token, till) + c.balance(t, shop.token, home) - before; sum != 1000 {
-			t.Errorf("round %d: there are %d of 1000", round, sum)
+		var sum int64
+		for wallet, token := range owners {
+			sum += c.balance(t, token, wallet)
+		}
+		if want := 1000 * (round + 1); sum != want {
+			t.Errorf("round %d: there are %d of %d", round, sum, want)
 		}
 	}
 	checkHealth(t, n)
