@@ -3,6 +3,7 @@ package payment_test
 import (
 	"testing"
 
+	"coffer/fsm"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
@@ -93,6 +94,15 @@ func TestThePayoutOfAPartnersUserWaitsWhileTheirIdentityIsWithdrawn(t *testing.T
 	p.Equal(bank.Submit(p.Bank, payment.ExportPayouts, payment.Export{Tenant: identity.Qash}), error(payment.ErrNothingApproved))
 	p.Identify(p.User)
 	p.Equal(fsmtest.Must(p.Machine, payment.ExportPayouts, payment.Export{Tenant: identity.Qash}).Count, int64(1))
+}
+
+func TestWhatADeletedUserLeftBeforeTheUpgradeCanBePaidOut(t *testing.T) {
+	c := open(bank.New(t, fsmtest.Options{Version: 1}), true)
+	bank.By(c.Bank, c.ann, identity.DeleteAccount, identity.Delete{Version: 1})
+	bank.By(c.Bank, operator, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 2})
+	c.Equal(c.unclaimed(), ledger.Amount(0))
+	p := bank.By(c.Bank, c.admin, payment.PayUnclaimed, payment.Claim{Wallet: c.wallet, Destination: "sealed", Payee: "sealed"})
+	c.Equal([]any{p.Amount, c.Balance(c.wallet)}, []any{ledger.Amount(10_000), ledger.Amount(0)})
 }
 
 func TestStaffCannotPayOutAWalletThatItsOwnerCanUse(t *testing.T) {
