@@ -11,7 +11,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "payment",
-		Tables: []store.Shape{payments, sums, batches, reversals, unmatched, splits, totals},
+		Tables: []store.Shape{payments, sums, batches, reversals, unmatched, splits, totals, lines},
 		Commands: []fsm.Handler{
 			fsm.Handle(RequestPayout, requestPayout), fsm.Handle(ApprovePayout, approvePayout),
 			fsm.Handle(SettlePayout, settlePayout), fsm.Handle(RejectPayout, rejectPayout),

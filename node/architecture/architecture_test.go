@@ -62,6 +62,7 @@ var rules = []rule{
 	{"http/rail/stripe", list("fsm/ledger fsm/payment store"), list("github.com/stripe/stripe-go/v85/...")},
 	{"http/rail/stripe/double", nil, list("github.com/stripe/stripe-go/v85/...")},
 	{"http/rail/bankfile", list("http/api fsm/ledger fsm/money fsm/payment fsm/settings"), list("golang.org/x/text/...")},
+	{"http/rail/statement", list("fsm/money"), list("golang.org/x/text/... github.com/moov-io/bai2/...")},
 	{"http/vaultspay/carddata", list("http/personal http/secret fsm/wallet/account fsm/card/issuing fsm/settings store"), list("github.com/gosimple/unidecode golang.org/x/text/unicode/norm")},
 	{"http/page", nil, nil},
 	{"http/page/pagetest", list("node node/offline node/operator http/secret fsm/identity fsm/settings"), list("github.com/chromedp/... golang.org/x/net/html")},

@@ -1,0 +1,150 @@
+// Package statement reads what a bank hands out: statements, reports and notices of an account,
+// and what it says of payouts. It knows formats only. It reports each entry as the bank has
+// stated it, and refuses only a file that is damaged or past a limit. Package bankimport decides
+// what is new, and fsm/payment what it means for the books.
+package statement
+
+import "fmt"
+
+// Format is a kind of file. A bank names a booking in the same way in all files of one format.
+type Format string
+
+// The formats. They are stored with each line, so their values never change.
+const (
+	Camt052 Format = "camt.052" // a report during the day
+	Camt053 Format = "camt.053" // a statement
+	Camt054 Format = "camt.054" // a notice of single bookings
+	MT940   Format = "mt940"
+	BAI2    Format = "bai2"
+	CSV     Format = "csv"
+)
+
+// File is all that one file says, or all the files of an archive.
+type File struct {
+	Statements []Statement
+	Outcomes   []Outcome
+	Reports    []StatusReport
+	Skipped    []string // names of the members of an archive that are no bank files, such as a PDF
+}
+
+// Place is where something stands in a file.
+type Place struct {
+	Member string // the name in the archive, if the file is one
+	Line   int    // from 1
+}
+
+func (p Place) String() string {
+	if p.Member == "" {
+		return fmt.Sprintf("line %d", p.Line)
+	}
+	return fmt.Sprintf("%s, line %d", p.Member, p.Line)
+}
+
+// Statement is the booked entries of one account, in the order of the file. If it has both
+// balances and all its entries are in their currency, the entries lead from one to the other.
+type Statement struct {
+	Place
+	Format   Format
+	ID       string // the bank's; may be empty
+	Sequence string // its number, such as "41", or "41/2" for a second page; may be empty
+	// Accounts are the names that the file gives the account, the best first: an IBAN, a number, a
+	// number with its bank code. They are in upper case without spaces. A CSV file may have none.
+	Accounts         []string
+	Opening, Closing *Balance // as booked; nil where the file states none
+	Entries          []Entry
+	Pending          int // how many entries are left out because the bank has not booked them
+}
+
+// Day is a day of the bank's calendar, written as the number YYYYMMDD. Zero is no day.
+type Day int32
+
+// Balance is what the account holds. It is below zero for an overdraft.
+type Balance struct {
+	Day      Day
+	Amount   int64 // in minor units
+	Currency string
+}
+
+// Entry is one amount on the account.
+type Entry struct {
+	Line          int
+	Day, ValueDay Day
+	Amount        int64 // in minor units, below zero for a debit
+	Currency      string
+	// Reference is the bank's own id of the entry (AcctSvcrRef). It is empty where the bank gives
+	// none or only fills the field, as with NONREF. It need not be unique.
+	Reference string
+	Reversal  bool // it undoes or returns an entry of the other direction
+	// Batch says that the entry is the sum of several payments. Unless it has Parts, Detail then
+	// holds only what is said of the whole.
+	Batch bool
+	// Parts split the entry: two or more amounts in its currency that add up to Amount exactly. They
+	// are the payments of a batch, and the charges that the bank has stated as included. An entry
+	// whose details do not add up, or are in another currency, has no Parts.
+	Parts []Part
+	Detail
+}
+
+// Part is one payment of an entry, or a charge that is included in it.
+type Part struct {
+	Line     int
+	Position int   // of its TxDtls in the entry, from 1; 0 for a charge
+	Amount   int64 // in minor units, below zero for a debit; never zero
+	Detail
+}
+
+// Detail is what the bank says of one payment. Every text is one printable line.
+type Detail struct {
+	OwnReference string // the bank's id of this payment (TxDtls/Refs/AcctSvcrRef), like Entry.Reference
+	UETR         string // in lower case
+	EndToEnd     string // the id that whoever ordered the payment gave it; empty for NOTPROVIDED
+	// Name and Account are the other party's: the payer's of a credit, the payee's of a debit.
+	Name, Account string
+	// Credited is the account that the bank names as the creditor's. It may be a virtual one.
+	Credited   string
+	Structured string // the creditor references, with spaces between them
+	// Text is all free text: the payer's first, then the bank's. Lines are joined by a line feed,
+	// the one control character that it may hold, because banks break lines inside words.
+	Text     string
+	Returned bool   // the bank says that this payment has come back (RtrInf)
+	Reason   string // of the return: its code, then its words
+	Code     string // the bank's kind of transaction, such as "PMNT-RCDT-ESCT", "NTRF" or "195"
+}
+
+// Outcome is one row of a CSV file that says what became of payouts.
+type Outcome struct {
+	Place
+	Payout    string // 32 hexadecimal digits in lower case
+	Returned  bool   // else it is settled
+	Reference string // the bank's id of this fact
+	Reason    string
+}
+
+// StatusReport is a pain.002: what the bank says of a file of payouts that it was sent.
+type StatusReport struct {
+	Place
+	Message  string   // the MsgId of that file
+	Status            // of the whole file; empty if the report gives none
+	Groups   []Status // of its PmtInf blocks, each named by its PmtInfId
+	Payments []Status // of single payments, each named by its EndToEndId
+}
+
+// Status is the bank's verdict on a file, a block or a payment.
+type Status struct {
+	Of      string
+	Verdict string // such as "RJCT", "PART" or "ACCP"
+	Code    string // of the reason, such as "AC04"; may be empty
+	Words   string // the bank's explanation; may be personal
+}
+
+// Error refuses a whole file for its first fault.
+type Error struct {
+	Place
+	Reason string
+}
+
+func (e *Error) Error() string { return e.Place.String() + ": " + e.Reason }
+
+func refuse(line int, format string, values ...any) error {
+	return &Error{Place: Place{Line: line}, Reason: fmt.Sprintf(format, values...)}
+}
