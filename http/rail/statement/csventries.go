@@ -1,0 +1,172 @@
+package statement
+
+import (
+	"slices"
+	"strings"
+
+	"coffer/fsm/money"
+)
+
+// csvEntries makes a statement of the rows of a table. The amounts and days of its entries are
+// set at the end, when the whole file has shown how they are written.
+type csvEntries struct {
+	*csvTable
+	layout         csvLayout
+	statement      Statement
+	values         []rowValues // of each entry
+	dates, amounts *notation
+	previous       csvRow // of the last entry
+	footer         int    // the line of a row with an amount that was left out, and that no entry may follow
+	signBehind     bool   // an amount has ended in something other than a digit
+}
+
+type rowValues struct{ day, valueDay, amount readings }
+
+func (t *csvTable) readEntries(lines *textLines, layout csvLayout, b *budget, into *File) error {
+	if err := b.statement(t.first.line); err != nil {
+		return err
+	}
+	c := csvEntries{
+		csvTable: t, layout: layout, statement: Statement{Place: Place{Line: t.first.line}, Format: CSV},
+		dates: newNotation(dateOrders, layout.dates), amounts: newNotation(decimalMarks, layout.decimal),
+	}
+	err := t.each(lines, func(row csvRow) error {
+		if other, err := c.leaveOut(row); other || err != nil {
+			return err
+		}
+		if err := b.line(row.line); err != nil {
+			return err
+		}
+		return c.add(row)
+	})
+	if err != nil {
+		return err
+	}
+	if layout.own && len(c.values) == 0 {
+		return t.noRows()
+	}
+	if err := c.settle(); err != nil {
+		return err
+	}
+	into.Statements = append(into.Statements, c.statement)
+	return c.checkDistinct()
+}
+
+func (c *csvEntries) add(row csvRow) (err error) {
+	if err := c.checkWidth(row); err != nil {
+		return err
+	}
+	e := Entry{Line: row.line, Currency: c.layout.currency}
+	e.Name, e.Account, e.Text = field(c.cell(row, keyName)), field(Compact(c.cell(row, keyAccount))), c.text(row, "")
+	if e.Reference, err = c.reference(row); err != nil {
+		return err
+	}
+	if e.Reference == "" && !c.has(keyDate) {
+		return needsReference(row.line)
+	}
+	if c.has(keyCurrency) {
+		if e.Currency, err = c.currency(row); err != nil {
+			return err
+		}
+	}
+	var v rowValues
+	if v.amount, err = c.amount(row, e.Currency); err != nil {
+		return err
+	}
+	if v.day, err = c.day(row, keyDate); err != nil {
+		return err
+	}
+	if v.valueDay, err = c.day(row, keyValueDate); err != nil {
+		return err
+	}
+	c.statement.Entries, c.values, c.previous = append(c.statement.Entries, e), append(c.values, v), row
+	return nil
+}
+
+// text is the free text of a row, after what its entry has already.
+func (c *csvEntries) text(row csvRow, before string) string {
+	for _, at := range c.columns[keyText] {
+		if at < len(row.cells) {
+			before += "\n" + row.cells[at]
+		}
+	}
+	return freeText(strings.Split(before, "\n")...)
+}
+
+func (c *csvEntries) currency(row csvRow) (string, error) {
+	code := strings.ToUpper(c.cell(row, keyCurrency))
+	if csvCurrency.MatchString(currencySigns[code]) {
+		code = currencySigns[code]
+	}
+	if !csvCurrency.MatchString(code) {
+		return "", refuse(row.line, "currency must be a code such as KZT")
+	}
+	// USD may be what is left of USDC.
+	if c.mayBeCut(row, keyCurrency) && slices.ContainsFunc(c.statement.Entries, func(e Entry) bool { return e.Currency != code && strings.HasPrefix(e.Currency, code) }) {
+		return "", cutRow(row.line, keyCurrency)
+	}
+	return strings.Clone(code), nil
+}
+
+func (c *csvEntries) day(row csvRow, key columnKey) (readings, error) {
+	text := c.cell(row, key)
+	if c.mayBeCut(row, key) && len(text) < min(len(c.cell(c.previous, key)), len("2026-03-31")) {
+		return noReadings, cutRow(row.line, key)
+	}
+	if !c.has(key) || text == "" && key == keyValueDate {
+		return readings{}, nil
+	}
+	r := dateReadings(text, c.layout.dates)
+	if r == noReadings {
+		return r, refuse(row.line, "the %s%s must be a day such as 2026-03-31 or 31.03.2026", key, shownFigure(text))
+	}
+	return r, c.dates.see(row.line, key, text, r)
+}
+
+// shownFigure quotes a cell for a message, unless it may be a name or an account from another column.
+func shownFigure(text string) string {
+	if len(text) > 14 || !strings.ContainsAny(text, "0123456789") {
+		return ""
+	}
+	return ` "` + oneLine(text) + `"`
+}
+
+// settle gives the entries their amounts and days.
+func (c *csvEntries) settle() error {
+	dateFix, amountFix := "add dates=DMY, dates=MDY or dates=YMD to --columns", "add decimal=comma or decimal=point to --columns"
+	if c.layout.own {
+		dateFix, amountFix = "write dates as YYYY-MM-DD", "write amount_minor with digits only"
+	}
+	order, d := c.dates.way()
+	if d != nil {
+		return refuse(d.line, "the date %q is ambiguous, and no other row shows the order of day, month and year: %s", d.text, dateFix)
+	}
+	mark, d := c.amounts.way()
+	if d != nil {
+		return refuse(d.line, "the amount %q is ambiguous, and no other row shows whether its mark stands before thousands or decimals: %s", d.text, amountFix)
+	}
+	for i, v := range c.values {
+		e := &c.statement.Entries[i]
+		e.Day, e.ValueDay, e.Amount = Day(v.day[order]), Day(v.valueDay[order]), v.amount[mark]
+		if e.Amount == inexact {
+			return refuse(e.Line, "the amount is too large, or has more than the %d decimals of %s", money.Decimals(e.Currency), e.Currency)
+		}
+	}
+	return nil
+}
+
+// checkDistinct refuses two rows of one direction under one reference if there are no dates: the
+// second would pass for a repetition.
+func (c *csvEntries) checkDistinct() error {
+	if c.has(keyDate) {
+		return nil
+	}
+	lines := map[bool]map[string]int{false: {}, true: {}}
+	for _, e := range c.statement.Entries {
+		if first, seen := lines[e.Amount < 0][e.Reference]; seen {
+			return refuse(e.Line, "reference is that of line %d", first)
+		}
+		lines[e.Amount < 0][e.Reference] = e.Line
+	}
+	return nil
+}

@@ -1,0 +1,63 @@
+package statement
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+const balanceWords = `(?:(?:opening|closing|starting|ending|beginning|previous|final|available|ledger) )?balance(?: (?:brought|carried) forward)?|` +
+	`(?:anfangs|end|schluss|begin|eind)?saldo(?: (?:inicial|final|anterior))?|(?:alter |neuer )?kontostand|solde(?: (?:initial|final))?|` +
+	`(?:(?:входящий|исходящий) )?(?:остаток|сальдо)`
+
+// These match a whole cell, so that a reference such as TOTAL-17 is no label.
+var (
+	balanceLabel = regexp.MustCompile(`(?i)^(?:` + balanceWords + `)(?: (?:on|at|as of|am|per|al|au|на))?(?: \d[\d./-]{7,9})?:?$`)
+	totalLabel   = regexp.MustCompile(`(?i)^(?:(?:grand |sub-?)?total(?:s|es)?|totaal|sum|summe|gesamt|suma|итого|всего|обороты)(?: [\pL ]+)?:?$`)
+	pendingLabel = regexp.MustCompile(`(?i)^(?:pending|vorgemerkt|offen|pendiente|en attente|в обработке)$`)
+)
+
+// leaveOut reports whether a row plainly is no entry: a total, a balance, a note, or more text of
+// the entry above it. It refuses a row that may be one or the other.
+func (c *csvEntries) leaveOut(row csvRow) (bool, error) {
+	date, reference := c.cell(row, keyDate), c.cell(row, keyReference)
+	hasAmount := c.cell(row, keyAmount)+c.cell(row, keyDebit)+c.cell(row, keyCredit) != ""
+	switch {
+	case !c.layout.own && pendingLabel.MatchString(date):
+		c.statement.Pending++
+		return true, nil
+	case isLabel(reference) && c.layout.own && c.cell(row, keyCurrency) != "",
+		hasAmount && reference == "" && isDate(date) && slices.ContainsFunc(row.cells, balanceLabel.MatchString):
+		return false, refuse(row.line, "the row seems to be a total or a balance, not a payment: delete it")
+	case (reference == "" || isLabel(reference)) && (!hasAmount || !strings.ContainsAny(date, "0123456789") || isLabel(date)) && slices.ContainsFunc(row.cells, isLabel):
+		return true, nil
+	case c.footer != 0 && hasAmount:
+		return false, undatedRow(c.footer)
+	case c.layout.own || reference != "" || hasAmount && date != "" || isDate(date):
+		return false, nil
+	case hasAmount && (!c.has(keyDate) || len(c.values) == 0 || c.cell(row, keyName)+c.cell(row, keyAccount) != ""):
+		return false, undatedRow(row.line)
+	case hasAmount:
+		c.footer = row.line
+	case slices.ContainsFunc(row.cells, isWholeRow):
+		return false, refuse(row.line, "the row is not separated by %q as line %d is", c.separator, c.first.line)
+	case date == "" && c.footer == 0 && len(c.values) > 0:
+		last := &c.statement.Entries[len(c.values)-1]
+		last.Text = c.text(row, last.Text)
+	}
+	return true, nil
+}
+
+func isLabel(cell string) bool { return totalLabel.MatchString(cell) || balanceLabel.MatchString(cell) }
+
+// isWholeRow reports whether a cell holds a row of data that has another separator.
+func isWholeRow(cell string) bool {
+	return slices.ContainsFunc([]byte(csvSeparators), func(separator byte) bool {
+		cells := splitLine(textLine{text: cell}, separator).cells
+		return len(cells) > 1 && slices.ContainsFunc(cells, isDate) && slices.ContainsFunc(cells, isAmount)
+	})
+}
+
+func undatedRow(line int) error {
+	return refuse(line, "the row has an amount, but no date and no reference: give it one if it is a payment, or delete it")
+}

@@ -1,0 +1,37 @@
+package statement
+
+import (
+	"bufio"
+	"errors"
+	"io"
+)
+
+// headLines is how many lines may stand above the header of a table or the first record.
+const headLines = 100
+
+// errUnknown is the cause of an Error for a file that is no bank file at all.
+var errUnknown = errors.New("not a bank file")
+
+// readText reads CSV, MT940 or BAI2, whichever the first lines show. The text comes without a
+// byte order mark.
+func readText(in *bufio.Reader, o Options, b *budget, into *File) error {
+	lines := &textLines{in: in}
+	head := lines.head(headLines)
+	for _, line := range head {
+		if t := ownTable(line, outcomeColumns); t != nil {
+			return t.readOutcomes(lines, b, into)
+		}
+		if t := ownTable(line, entryColumns); t != nil {
+			return t.readEntries(lines, csvLayout{own: true}, b, into)
+		}
+	}
+	err := readExport(lines, head, o, b, into)
+	if errors.Is(err, errUnknown) && lines.err != nil && !errors.Is(lines.err, io.EOF) {
+		return lines.err
+	}
+	return err
+}
+
+func unknownText() error {
+	return errors.Join(refuse(1, "is no bank file that Coffer reads: it takes camt.052, camt.053, camt.054, pain.002, MT940, BAI2, a bank's CSV, and %s", ownHeaders), errUnknown)
+}
