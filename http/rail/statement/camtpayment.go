@@ -1,0 +1,102 @@
+package statement
+
+import (
+	"slices"
+	"strings"
+)
+
+// party is a payer, a payee or the owner of the account.
+type party struct{ name, account string }
+
+// is compares by account, and by name where the bank gives none.
+func (p party) is(other party) bool {
+	if p.account != "" {
+		return p.account == other.account
+	}
+	return strings.EqualFold(p.name, other.name)
+}
+
+// The amounts that a TxDtls may state, in the order in which they are believed.
+const (
+	amountBooked      = iota // Amt, from version 03
+	amountTransaction        // AmtDtls/TxAmt
+	amountInstructed         // AmtDtls/InstdAmt
+	amountKinds
+)
+
+// camtPayment is a TxDtls. Its Detail lacks what depends on its entry.
+type camtPayment struct {
+	Detail
+	line, position   int
+	amounts          [amountKinds]isoAmount
+	indicator        string
+	debtor, creditor party
+	charges          []camtCharge
+}
+
+func (x *xmlReader) camtPayment(position int) *camtPayment {
+	p := &camtPayment{line: x.line(), position: position}
+	var references, payers, banks repeatedText
+	for path := range x.elements() {
+		switch string(path) {
+		case "Refs/AcctSvcrRef":
+			p.OwnReference = bankID(x.text())
+		case "Refs/UETR":
+			p.UETR = strings.ToLower(bankID(x.text()))
+		case "Refs/EndToEndId":
+			p.EndToEnd = x.endToEnd()
+		case "Amt":
+			p.amounts[amountBooked] = x.amount()
+		case "AmtDtls/TxAmt/Amt":
+			p.amounts[amountTransaction] = x.amount()
+		case "AmtDtls/InstdAmt/Amt":
+			p.amounts[amountInstructed] = x.amount()
+		case "CdtDbtInd":
+			p.indicator = x.code()
+		case "BkTxCd":
+			p.Code = x.transactionCode()
+		case "Chrgs":
+			p.charges = x.charges(p.charges)
+		case "RltdPties/Dbtr/Nm", "RltdPties/Dbtr/Pty/Nm", "RltdPties/Dbtr/Agt/FinInstnId/Nm":
+			p.debtor.name = field(x.text())
+		case "RltdPties/Cdtr/Nm", "RltdPties/Cdtr/Pty/Nm", "RltdPties/Cdtr/Agt/FinInstnId/Nm":
+			p.creditor.name = field(x.text())
+		case "RltdPties/DbtrAcct/Id":
+			p.debtor.account = x.account()
+		case "RltdPties/CdtrAcct/Id":
+			p.creditor.account = x.account()
+		case "RmtInf/Strd/CdtrRefInf/Ref", "RmtInf/Strd/CdtrRefInf/CdtrRef":
+			references.add(x.text())
+		case "RmtInf/Ustrd", "RmtInf/Strd/AddtlRmtInf":
+			payers.add(x.text())
+		case "RtrInf":
+			code, words := x.reason()
+			p.Returned, p.Reason = true, field(code+" "+words)
+		case "AddtlTxInf":
+			banks.add(x.text())
+		}
+	}
+	p.Structured, p.Text = field(references.words()), freeText(slices.Concat(payers.texts, banks.texts)...)
+	return p
+}
+
+func (x *xmlReader) endToEnd() string {
+	if id := field(x.text()); Compact(id) != "NOTPROVIDED" {
+		return id
+	}
+	return ""
+}
+
+// reason reads a RtrInf or a StsRsnInf of any version.
+func (x *xmlReader) reason() (code, words string) {
+	var lines repeatedText
+	for path := range x.elements() {
+		switch string(path) {
+		case "Rsn", "RtrRsn", "StsRsn": // with Cd or Prtry inside
+			code = x.code()
+		case "AddtlInf", "AddtlRtrRsnInf", "AddtlStsRsnInf":
+			lines.add(x.text())
+		}
+	}
+	return code, field(lines.words())
+}
