@@ -5,6 +5,7 @@ package approval
 import (
 	"iter"
 
+	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -50,6 +51,13 @@ type Act struct {
 	Request string   `cbor:"3,keyasint"` // as the client sent it, encrypted under the key of who asks; of an operator the reason
 	Command string   `cbor:"4,keyasint"`
 	Payload []byte   `cbor:"5,keyasint"`
+	// Strict wants a second person in production even where settings.FourEyes is off.
+	Strict bool `cbor:"6,keyasint,omitempty" since:"2"`
+}
+
+// TakesTwo tells that a user who asks for the act cannot do it alone.
+func (a *Act) TakesTwo(r store.Reader) bool {
+	return settings.FourEyes.Of(r) || a.Strict && settings.Mode.Of(r) != settings.Development
 }
 
 type standing = store.Pair[store.Pair[store.Text, store.Text], store.Newest]

@@ -230,3 +230,21 @@ func TestRefusals(t *testing.T) {
 	}
 	bank.CheckRefusals(t, "approval.", cases)
 }
+
+func TestAStrictActTakesTwoInProductionWhateverTheSettingSays(t *testing.T) {
+	o := open(bank.New(t, fsmtest.Options{}))
+	for _, who := range []fsm.Actor{o.first, o.second} {
+		bank.By(o.Bank, bank.Root, identity.GrantRole, identity.RoleChange{Subject: identity.Subject{Tenant: who.Tenant, User: store.ID(who.ID)}, Role: identity.MoneyAdmin})
+	}
+	o.Set(settings.FourEyes.Name, "0")
+	o.Set(settings.RequireFactor.Name, "0")
+	act := o.freezing()
+	act.Strict = true
+	o.Read(func(v *store.View) { o.Equal(act.TakesTwo(v), false) })
+	o.Set(settings.Mode.Name, settings.Production)
+	wish := approval.Decide{ID: fsmtest.Must(o.Machine, approval.AskFor, act).Wish.ID}
+	fsmtest.Rejects(o.Machine, approval.ApproveWish, wish, identity.ErrSecondPerson)
+	o.Equal(o.status(), wallet.Active)
+	bank.By(o.Bank, o.second, approval.ApproveWish, wish)
+	o.Equal(o.status(), wallet.Frozen)
+}

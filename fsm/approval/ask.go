@@ -3,7 +3,6 @@ package approval
 import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -45,7 +44,7 @@ func askFor(ctx *fsm.Context, c Act) (Asked, error) {
 		return Asked{}, identity.ErrAuthRequired
 	}
 	result, err := ctx.Perform(ctx.Actor, c.Command, c.Payload)
-	if err != nil || !settings.FourEyes.Of(ctx) && !operator {
+	if err != nil || !c.TakesTwo(ctx) && !operator {
 		return Asked{Result: result}, err
 	}
 	ctx.Undo()

@@ -70,6 +70,8 @@ func waiting(ctx *fsm.Context, id store.ID) (Wish, error) {
 		return Wish{}, err
 	case ctx.Actor.Kind == fsm.Operator:
 		return w, w.apart(ctx)
+	case w.Act.TakesTwo(ctx) && w.AskedBy == store.ID(ctx.Actor.ID):
+		return Wish{}, identity.ErrSecondPerson
 	}
 	return w, kyc.Unconcerned(ctx, w.AskedBy)
 }

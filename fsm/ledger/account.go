@@ -10,11 +10,12 @@ import (
 // Kind says on which side of the balance sheet an account stands.
 type Kind uint8
 
-// The kinds of account. Assets grow by debits, the others by credits.
+// The kinds of account. Assets and expenses grow by debits, the others by credits.
 const (
 	Asset     Kind = 1
 	Liability Kind = 2 // what the operator owes a customer
 	Revenue   Kind = 3
+	Expense   Kind = 4
 )
 
 // Account is one account of the books. Its row is small on purpose: busy
@@ -49,7 +50,7 @@ const (
 	Overdrawn Flags = 4
 )
 
-// Balance is credits less debits. It is negative on accounts of assets.
+// Balance is credits less debits. It is negative on accounts of assets and expenses.
 func (a *Account) Balance() Amount { return a.Credits - a.Debits }
 
 // Available is what may be debited from an account without overdraft.
@@ -169,6 +170,16 @@ const (
 	Receivable = "receivable" // taken back from customers who had spent it: it lessens what is owed, as an overdraft does
 )
 
+// The accounts for money at the bank that is no customer's, since version 2. Bank is the other side
+// of every posting on the others.
+const (
+	Bank           = "bank"
+	BankCharges    = "bank-charges"
+	InterestPaid   = "interest-paid"
+	InterestEarned = "interest-earned"
+	Returning      = "returning" // owed to payers whose transfers go back
+)
+
 // System returns the id of one of a tenant's own accounts; it is opened at its
 // first posting.
 func System(tenant, code, currency string) store.ID {
@@ -206,6 +217,7 @@ var systemKinds = []struct {
 	{Treasury, Liability, NoOverdraft}, {Matching, Liability, NoOverdraft}, {Waiting, Liability, NoOverdraft},
 	{Settlement, Liability, 0}, {Exchange, Revenue, 0},
 	{Escrow, Liability, NoOverdraft}, {Suspense, Liability, NoOverdraft}, {Receivable, Liability, 0},
+	{Bank, Asset, 0}, {BankCharges, Expense, 0}, {InterestPaid, Expense, 0}, {InterestEarned, Revenue, 0}, {Returning, Liability, 0},
 }
 
 // systemAccount returns a new account for a system id in the books of a tenant.

@@ -9,8 +9,8 @@ import (
 )
 
 // Supply is all the money of a tenant in one currency that is still in the
-// appliance: what it owes customers, and what it has earned. It is summed up from
-// the inner sides of transactions, the funding and payout accounts from the outer
+// appliance: what it owes customers, and what it has earned less its expenses. It is summed
+// up from the inner sides of transactions, the accounts of assets from the outer
 // ones: so each proves the other without a look at all accounts.
 type Supply struct {
 	Tenant   string `cbor:"1,keyasint"`

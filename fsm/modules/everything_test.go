@@ -262,6 +262,7 @@ func accounts(b *bank.Bank, ann, bob, admin fsm.Actor) {
 	fsmtest.Must(b.Machine, kyc.SubmitCase, kyc.Submit{FullName: "Bob", Number: "210987654321"})
 	b.As(admin)
 	fsmtest.Must(b.Machine, kyc.DecideSubmission, kyc.Decide{User: store.ID(bob.ID), Reason: "blurred"})
+	clearedLines(b, admin)
 }
 
 // moneyIn tops a wallet up over each rail.

@@ -5,8 +5,8 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/ledger"
 	"coffer/fsm/money/asset"
+	"coffer/fsm/payment"
 	"coffer/fsm/settings"
 	"coffer/fsm/wallet/limits"
 	"coffer/store"
@@ -19,12 +19,13 @@ const NoRate = "no_rate"
 type missingRate struct{ currency, setting string }
 
 // missingRates lists the currencies that would be in use without a rate for limits after some
-// changes. A currency of AEVION that is switched off stays in use while the books hold any of it.
+// changes. A currency of AEVION that is switched off stays in use while the books hold any of it,
+// apart from the bank's charges, interest and returns, to which no limit applies.
 func missingRates(r store.Reader, changes []settings.Change) (missing []missingRate) {
 	used := settings.Currencies.Parse(settings.Currencies.TextAfter(r, changes))
-	for s := range ledger.Supplies(r, identity.AEVION) {
-		if s.Amount != 0 && !slices.Contains(used, s.Currency) {
-			used = append(used, s.Currency)
+	for _, b := range payment.BooksOf(r, identity.AEVION) {
+		if b.Supply != b.Own+b.Returning && !slices.Contains(used, b.Currency) {
+			used = append(used, b.Currency)
 		}
 	}
 	capRates, usdRates := settings.CapRates.After(r, changes), settings.USDRates.After(r, changes)

@@ -1,13 +1,17 @@
 package payment
 
-import "coffer/fsm"
+import (
+	"coffer/fsm"
+	"coffer/store"
+)
 
 // Arrival is a credit of a statement to a wallet that has an account number or a reference of its own.
 type Arrival struct {
 	Holder  string // of the bank account: a tenant or a platform
 	Receipt Receipt
-	Deposit Payment // a carried one, which the listener fills in
-	Reason  string  // why the listener has credited nobody
+	To      store.ID // whom a person has chosen, in place of whom the receipt names: see Clear
+	Deposit Payment  // a carried one, which the listener fills in
+	Reason  string   // why the listener has credited nobody
 }
 
 // Arriving asks the domain of such wallets to credit one.
@@ -15,11 +19,14 @@ var Arriving = fsm.NewHook[*Arrival]("payment.arriving")
 
 // matchAccount credits a receipt to the wallet that it names, or says why not.
 func matchAccount(ctx *fsm.Context, holder string, r *Receipt) (Credit, error) {
-	a := Arrival{Holder: holder, Receipt: *r}
-	if err := Arriving.Fire(ctx, &a); err != nil || a.Reason != "" {
+	return (&Arrival{Holder: holder, Receipt: *r}).book(ctx)
+}
+
+func (a *Arrival) book(ctx *fsm.Context) (Credit, error) {
+	if err := Arriving.Fire(ctx, a); err != nil || a.Reason != "" {
 		return Credit{Reason: a.Reason}, err
 	}
-	a.Deposit.arrive(ctx, r.External)
+	a.Deposit.arrive(ctx, a.Receipt.External)
 	return Credit{Payment: a.Deposit.ID}, nil
 }
 

@@ -49,10 +49,13 @@ type Books struct {
 	Refunded ledger.Amount // of that, what went back the same way
 	// Withdrawn went out at once, PaidOut over a rail; less what came back.
 	Withdrawn, PaidOut ledger.Amount
+	// Own and Returning are the parts of Supply that never were a customer's: the bank's interest
+	// less its charges, and what goes back to payers. BankIn and BankOut are their outer side.
+	Own, Returning, BankIn, BankOut ledger.Amount
 }
 
 // Actual is what the appliance owes its customers: the inner side of all postings.
-func (b *Books) Actual() ledger.Amount { return b.Supply - b.Fees }
+func (b *Books) Actual() ledger.Amount { return b.Supply - b.Fees - b.Own - b.Returning }
 
 // Expected is what it should owe them: the outer side of all postings.
 func (b *Books) Expected() ledger.Amount {
@@ -84,6 +87,10 @@ func BooksOf(r store.Reader, tenant string) (list []Books) {
 				b.PaidOut += out.Balance()
 			}
 		}
+		balance := func(code string) ledger.Amount { return ledger.SystemBalance(r, tenant, code, s.Currency) }
+		b.Own, b.Returning = balance(ledger.InterestEarned)+balance(ledger.InterestPaid)+balance(ledger.BankCharges), balance(ledger.Returning)
+		bank, _ := ledger.Get(r, ledger.System(tenant, ledger.Bank, s.Currency))
+		b.BankIn, b.BankOut = bank.Debits, bank.Credits
 		funding := ledger.Legacy(r, tenant, ledger.Funding, s.Currency)
 		earned, paid := ledger.Legacy(r, tenant, ledger.Fees, s.Currency), ledger.Legacy(r, tenant, ledger.Payout, s.Currency)
 		b.Funded, b.Fees, b.Withdrawn = b.Funded+funding.Debits, b.Fees+earned.Balance(), b.Withdrawn+paid.Balance()

@@ -21,7 +21,7 @@ func Module() fsm.Module {
 			fsm.Handle(SettleSandbox, settleSandbox), fsm.Handle(TakeBack, takeBack),
 			fsm.Handle(CloseRefund, closeRefund), fsm.Handle(EndUnmatched, endUnmatched),
 			fsm.Handle(OrderPayout, orderPayout), fsm.Handle(PlaySandbox, playSandbox), fsm.Handle(BookByHand, bookByHand),
-			fsm.Handle(PayUnclaimed, payUnclaimed),
+			fsm.Handle(PayUnclaimed, payUnclaimed), fsm.Handle(ClearLine, clearLine),
 		},
 		Listens: []fsm.Listener{identity.AccountDeleted.Listen(ownerDeleted), wallet.Closing.Listen(walletCloses),
 			wallet.Returning.Listen(returns), wallet.Returned.Listen(returned)},

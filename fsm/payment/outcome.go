@@ -29,6 +29,9 @@ func (p *Payment) settle(ctx *fsm.Context, external string) error {
 	if err := p.name(ctx, external); err != nil {
 		return err
 	}
+	if p.ReturnsLine() {
+		return p.settleReturn(ctx)
+	}
 	if p.Carried() {
 		p.EndedAt = ctx.Now
 		return p.becomes(ctx, Settled)
@@ -61,6 +64,9 @@ func (p *Payment) settle(ctx *fsm.Context, external string) error {
 
 // release gives amount and fee back, to a frozen or closed wallet too: they are the customer's.
 func (p *Payment) release(ctx *fsm.Context, reason, external string) error {
+	if p.ReturnsLine() {
+		return p.failReturn(ctx, reason, external)
+	}
 	if p.Carried() {
 		return p.comesBack(ctx, reason, external)
 	}

@@ -101,6 +101,8 @@ type Outgoing struct {
 	AskedBy store.ID `cbor:"13,keyasint,omitempty" since:"2"`
 	// Name comes before Payee. It is from the request or the approval, and encrypted. See Names.
 	Name string `cbor:"14,keyasint,omitempty" since:"2"`
+	// Line is the bank's id of the credit that it sends back: see ReturnsLine.
+	Line string `cbor:"15,keyasint,omitempty" since:"2"`
 }
 
 // Incoming is what only money in has.
@@ -158,10 +160,10 @@ var (
 	})
 	// byReview puts payouts that wait for a decision first.
 	byReview = store.AddIndex(payments, "review", func(p *Payment) (reviewing, bool) {
-		return store.PairOf(store.PairOf(store.Text(p.holder()), stages[p.Status]), store.Newest(p.CreatedAt)), p.Direction == Out
+		return store.PairOf(store.PairOf(store.Text(p.holder()), stages[p.Status]), store.Newest(p.CreatedAt)), p.Direction == Out && !p.ReturnsLine()
 	})
 	// openOf finds the payouts of a wallet whose money may come back.
-	openOf = store.AddIndex(payments, "open", func(p *Payment) (store.ID, bool) { return p.Wallet, p.open() })
+	openOf = store.AddIndex(payments, "open", func(p *Payment) (store.ID, bool) { return p.Wallet, p.open() && !p.ReturnsLine() })
 )
 
 // Get returns a payment of a tenant, or of one of its partners.

@@ -14,7 +14,7 @@ import (
 )
 
 func TestRefusals(t *testing.T) {
-	bank.CheckRefusals(t, "payment.", slices.Concat(requestRefusals(), reviewRefusals(), batchRefusals(), checkoutRefusals(), orderRefusals(), manualRefusals(), claimRefusals()))
+	bank.CheckRefusals(t, "payment.", slices.Concat(requestRefusals(), reviewRefusals(), batchRefusals(), checkoutRefusals(), orderRefusals(), manualRefusals(), claimRefusals(), clearRefusals()))
 }
 
 func requestRefusals() []bank.Refusal {

@@ -88,7 +88,7 @@ func reviewed(ctx *fsm.Context, id store.ID, states ...Status) (Payment, error) 
 		return Payment{}, identity.ErrForbidden
 	}
 	p, ok := Get(ctx, ctx.Actor.Tenant, id)
-	if !ok || p.Direction != Out {
+	if !ok || p.Direction != Out || p.ReturnsLine() {
 		return Payment{}, ErrNoPayout
 	}
 	if err := kyc.Unconcerned(ctx, p.Owner); err != nil {

@@ -41,8 +41,16 @@ func (p *Payment) save(ctx *fsm.Context) {
 	payments.Put(ctx, *p)
 }
 
+// countedFor names the sums that a payout is in.
+func (p *Payment) countedFor() []store.Text {
+	if p.ReturnsLine() {
+		return []store.Text{store.Text(ReturnsOf(p.Tenant))}
+	}
+	return []store.Text{store.Text(p.Owner), store.Text(p.Tenant)}
+}
+
 func (p *Payment) count(ctx *fsm.Context, by int64) {
-	for _, of := range [...]store.Text{store.Text(p.Owner), store.Text(p.Tenant)} {
+	for _, of := range p.countedFor() {
 		s, _ := sums.Get(ctx, store.PairOf(of, store.Text(p.Status)))
 		s.Of, s.Status, s.Count = of, p.Status, s.Count+by
 		if total, err := s.Total.Plus(ledger.Amount(by) * p.Amount); err == nil && p.Currency == limits.CapCurrency {
@@ -58,9 +66,11 @@ func sumsAddUp(v *store.View) error {
 		counted[string(s.Of)+" "+string(s.Status)] = s.Count
 	}
 	for _, p := range payments.Scan(v, store.All{}, nil) {
-		if p.Direction == Out {
-			counted[string(p.Owner)+" "+string(p.Status)]--
-			counted[p.Tenant+" "+string(p.Status)]--
+		if p.Direction != Out {
+			continue
+		}
+		for _, of := range p.countedFor() {
+			counted[string(of)+" "+string(p.Status)]--
 		}
 	}
 	for _, key := range slices.Sorted(maps.Keys(counted)) {
@@ -79,6 +89,9 @@ func leavingAddsUp(v *store.View) error {
 			continue
 		}
 		account := ledger.System(p.Tenant, ledger.Leaving, p.Currency)
+		if p.ReturnsLine() {
+			account = ledger.System(p.Tenant, ledger.Returning, p.Currency)
+		}
 		owed[account] += 0
 		if p.open() {
 			owed[account] += p.Amount + p.Fee

@@ -107,7 +107,9 @@ func (a *area) report(c *api.Call, in reportRequest) (out Report, err error) {
 		}
 		w, d := wallet.StatsOf(v, in.Tenant), outbox.CountsOf(v, in.Tenant)
 		out.Wallets, out.Deliveries = WalletReport{w.Active, w.Frozen, w.Total}, DeliveryReport{d.Waiting, d.Dead}
-		waiting := func(s payment.Status) int64 { return payment.SumOf(v, in.Tenant, s).Count }
+		waiting := func(s payment.Status) int64 {
+			return payment.SumOf(v, in.Tenant, s).Count + payment.SumOf(v, payment.ReturnsOf(in.Tenant), s).Count
+		}
 		out.Payouts = PayoutReport{waiting(payment.Requested), waiting(payment.Approved), waiting(payment.Submitted)}
 		for _, b := range payment.BooksOf(v, in.Tenant) {
 			stated := payment.TotalOf(v, in.Tenant, payment.Stripe, b.Currency)

@@ -61,6 +61,9 @@ func arriving(ctx *fsm.Context, in *payment.Arrival) error {
 	}
 	r := &in.Receipt
 	a, ok := account.ByDigits(ctx, r.Account)
+	if in.To != "" {
+		a, ok = account.OfWallet(ctx, in.To)
+	}
 	switch {
 	case r.Reversal:
 		in.Reason = payment.NoPayout

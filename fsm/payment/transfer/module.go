@@ -32,6 +32,9 @@ func Module() fsm.Module {
 func transactionsFollow(v *store.View) error {
 	for _, d := range []payment.Direction{payment.In, payment.Out} {
 		for _, p := range payment.All(v, identity.VaultsPay, d, nil) {
+			if p.ReturnsLine() {
+				continue
+			}
 			t := recordOf(v, &p)
 			var posted ledger.Amount
 			for l := range t.Lines(v) {

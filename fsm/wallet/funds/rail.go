@@ -50,11 +50,16 @@ func arriving(ctx *fsm.Context, in *payment.Arrival) (err error) {
 	if in.Reason = whyNoDeposit(ctx, r); in.Reason != "" {
 		return nil
 	}
+	if _, active := member.ActiveCustomer(ctx, in.To); in.To != "" && !active {
+		in.Reason = payment.NoAccount
+		return nil
+	}
 	t := Transaction{
 		Type: BankDeposit, Amount: r.Amount, Currency: r.Currency, Reference: Reference{Type: OfDeposit}, External: r.External,
 		Reconciliation: Reconciliation{Status: Matched, External: r.External},
 	}
 	named, _ := byReference.Get(ctx, store.Text(r.Reference))
+	named.User = cmp.Or(in.To, named.User)
 	if _, active := member.ActiveCustomer(ctx, named.User); active {
 		t.User = named.User
 	}

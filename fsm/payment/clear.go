@@ -1,0 +1,119 @@
+package payment
+
+import (
+	"cmp"
+
+	"coffer/fsm"
+	"coffer/fsm/approval"
+	"coffer/fsm/identity"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/ledger"
+	"coffer/fsm/wallet"
+	"coffer/store"
+)
+
+// ClearAs is what a person makes of a line that waits.
+type ClearAs string
+
+// The ways to clear a line. The first two are for credits only.
+const (
+	AsCredit    ClearAs = "credit"   // to a customer or a partner
+	AsReturn    ClearAs = "return"   // to its payer, as a payout
+	AsCharge    ClearAs = "charge"   // of the bank; a credit refunds one
+	AsInterest  ClearAs = "interest" // earned by a credit, paid by a debit
+	AsDismissed ClearAs = "dismiss"  // no balance changes
+)
+
+// Clear is the input of ClearLine.
+type Clear struct {
+	Tenant string   `cbor:"1,keyasint"` // whose bank account it is
+	ID     store.ID `cbor:"2,keyasint"` // of the Unmatched
+	As     ClearAs  `cbor:"3,keyasint"`
+	// To gets a credit: a wallet of AEVION or VaultsPay, a partner of Qash, a customer of VirtuOZ.
+	To store.ID `cbor:"4,keyasint,omitempty"`
+	// Payer gets a return. It is the JSON of a BankAccount, encrypted under the appliance's key.
+	Payer string `cbor:"5,keyasint,omitempty"`
+	Note  string `cbor:"6,keyasint,omitempty"` // encrypted likewise
+}
+
+// Rejections of ClearLine.
+var (
+	ErrLineUnfit = fsm.Reject(fsm.Conflict, "line_cannot_be_cleared_so")
+	ErrNoPayee   = fsm.Reject(fsm.NotFound, "line_payee_not_found")
+)
+
+// ClearLine books a line of a bank that waits, and ends its wait. The row stays, so the same line is
+// known when it is stated again. Callers ask for it with Clear.Act, which brings in the second person.
+var ClearLine = fsm.Command[Clear, Unmatched]{
+	Name: "payment.clear_line/1", Since: 2,
+	Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNoUnmatched, ErrLineUnfit, ErrNoPayee,
+		wallet.ErrInactive, wallet.ErrRefConflict, ledger.ErrCurrency, ledger.ErrTooLarge},
+}
+
+// Clearers returns who clears the lines of a tenant's bank account: the users of home who have one
+// of the roles. There are no roles for a tenant without a bank account.
+func Clearers(tenant string) (home string, roles []string) {
+	switch tenant {
+	case identity.AEVION:
+		roles = []string{identity.MoneyAdmin}
+	case identity.Qash:
+		roles = []string{identity.QashOperator}
+	case identity.VaultsPay:
+		roles = []string{identity.CardStaff}
+	case identity.VirtuOZ:
+		return identity.VirtuOZ, rbac.EnterTransaction.Roles
+	}
+	return identity.AEVION, roles
+}
+
+// Act is the input of approval.AskFor. AEVION's setting for dual control lifts it for AEVION's
+// lines only, as it does for all other money that people book.
+func (c Clear) Act() approval.Act {
+	act := approval.ActOf("line_"+string(c.As), ClearLine, c)
+	_, act.Roles = Clearers(c.Tenant)
+	act.Strict = c.Tenant != identity.AEVION
+	return act
+}
+
+func clearLine(ctx *fsm.Context, c Clear) (Unmatched, error) {
+	if home, roles := Clearers(c.Tenant); ctx.Actor.Tenant != home || !identity.Holds(ctx, ctx.Actor, roles...) {
+		return Unmatched{}, identity.ErrForbidden
+	}
+	u, ok := GetUnmatched(ctx, c.Tenant, c.ID)
+	if !ok || !u.Waits() || u.Rail != Bank {
+		return Unmatched{}, ErrNoUnmatched
+	}
+	p, err := c.book(ctx, &u)
+	if err != nil {
+		return Unmatched{}, err
+	}
+	if c.As != AsDismissed {
+		u.Payment = p.ID
+	}
+	u.EndedAt, u.EndedBy, u.Ending = ctx.Now, store.ID(ctx.Actor.ID), c.Note
+	unmatched.Put(ctx, u)
+	concerns := u.EndedBy
+	if p.Tenant == ctx.Actor.Tenant {
+		concerns = cmp.Or(p.Owner, concerns)
+	}
+	identity.Audit(ctx, identity.MoneyTrail, concerns, "unmatched_cleared",
+		fsm.Text(unmatchedID, string(u.ID)), fsm.Text("externalRef", u.External), fsm.Text("as", string(c.As)))
+	return u, nil
+}
+
+// book moves the money of a line, and returns the payment if that takes one.
+func (c *Clear) book(ctx *fsm.Context, u *Unmatched) (Payment, error) {
+	switch {
+	case c.As == AsDismissed:
+		return Payment{}, nil
+	case u.Amount < 1 || u.Amount > ledger.MaxAmount:
+		return Payment{}, ledger.ErrTooLarge
+	case c.As == AsCharge, c.As == AsInterest:
+		return Payment{}, u.bookOwn(ctx, c.As)
+	case c.As == AsCredit && !u.Debit:
+		return u.creditTo(ctx, c.To)
+	case c.As == AsReturn && !u.Debit && c.Payer != "":
+		return u.sendBack(ctx, c.Payer)
+	}
+	return Payment{}, ErrLineUnfit
+}

@@ -1,0 +1,69 @@
+package payment
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/identity/kyc"
+	"coffer/fsm/ledger"
+	"coffer/fsm/wallet"
+	"coffer/store"
+)
+
+// creditTo credits a line as if it had named its payee. The payment has the line's id, so a
+// recall by the bank finds it.
+func (u *Unmatched) creditTo(ctx *fsm.Context, to store.ID) (Payment, error) {
+	r := Receipt{External: u.External, Amount: u.Amount, Currency: u.Currency}
+	if u.Tenant == identity.AEVION {
+		w, ok := wallet.Get(ctx, u.Tenant, to)
+		if !ok {
+			return Payment{}, ErrNoPayee
+		}
+		if err := kyc.Unconcerned(ctx, w.Owner); err != nil {
+			return Payment{}, err
+		}
+		return deposit(ctx, w, &r)
+	}
+	if line := (Payment{Tenant: u.Tenant, Rail: Bank}); line.taken(ctx, u.External) {
+		return Payment{}, wallet.ErrRefConflict
+	}
+	// The staff may be users of another tenant than the payee, so the line is booked as an import is.
+	staff := ctx.Actor
+	ctx.Actor = fsm.Actor{Kind: fsm.Operator, ID: staff.ID}
+	credit, err := u.matchTo(ctx, to, &r)
+	ctx.Actor = staff
+	if err != nil {
+		return Payment{}, err
+	}
+	if credit.Reason != "" {
+		return Payment{}, refusalFor(credit.Reason)
+	}
+	p, _ := payments.Get(ctx, credit.Payment)
+	return p, nil
+}
+
+func (u *Unmatched) matchTo(ctx *fsm.Context, to store.ID, r *Receipt) (Credit, error) {
+	if to == "" {
+		return Credit{Reason: NoAccount}, nil
+	}
+	if len(Currencies(u.Tenant)) == 0 {
+		return (&Arrival{Holder: u.Tenant, Receipt: *r, To: to}).book(ctx)
+	}
+	partner, ok := identity.Partner(ctx, u.Tenant, to)
+	if !ok {
+		return Credit{Reason: NoPartner}, nil
+	}
+	return matchFunding(ctx, partner, r)
+}
+
+// refusalFor tells a person why an import would have let the line wait.
+func refusalFor(reason string) *fsm.Rejection {
+	switch reason {
+	case OtherCurrency:
+		return ledger.ErrCurrency
+	case OtherFacts:
+		return wallet.ErrRefConflict
+	case ledger.ErrTooLarge.Code:
+		return ledger.ErrTooLarge
+	}
+	return ErrNoPayee
+}
