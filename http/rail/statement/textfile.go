@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"errors"
 	"io"
+	"strings"
 )
 
 // headLines is how many lines may stand above the header of a table or the first record.
@@ -17,7 +18,15 @@ var errUnknown = errors.New("not a bank file")
 func readText(in *bufio.Reader, o Options, b *budget, into *File) error {
 	lines := &textLines{in: in}
 	head := lines.head(headLines)
+	quoted := false // a cell of CSV may quote a message of SWIFT
 	for _, line := range head {
+		if bai2Header.MatchString(line.text) && !quoted {
+			return readBAI2(lines, line, b, into)
+		}
+		if mtTag.MatchString(line.text) && !quoted {
+			return readMT940(lines, b, into)
+		}
+		quoted = quoted || strings.Contains(line.text, `"`)
 		if t := ownTable(line, outcomeColumns); t != nil {
 			return t.readOutcomes(lines, b, into)
 		}

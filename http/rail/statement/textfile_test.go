@@ -90,6 +90,8 @@ func TestARowPastTheLimitIsRefusedWithoutReadingOn(t *testing.T) {
 		"commas in the first row": strings.Repeat(",", 1<<20),
 		"commas in a later row":   ownHeader + strings.Repeat(",", 1<<20),
 		"a quote that stays open": ownHeader + `a,1,EUR,"` + strings.Repeat("x\n", 1<<19),
+		"a field of MT940":        ":20:A\n:86:" + strings.Repeat("x\n", 1<<19),
+		"a record of BAI2":        bai2Day[:strings.Index(bai2Day, "88,of")] + strings.Repeat("88,x\n", 1<<18),
 	} {
 		in := strings.NewReader(text)
 		if _, err := fromText(in, ""); err == nil || !strings.Contains(err.Error(), "may have 64 KiB") || in.Len() < len(text)-3*MaxRow {
@@ -107,7 +109,7 @@ func TestAFaultOfTheSourceIsNotTakenForTheEndOfAText(t *testing.T) {
 }
 
 func TestTextsUseTheBudgetOfTheFile(t *testing.T) {
-	for _, text := range []string{ownHeader + "a,1,EUR,\n"} {
+	for _, text := range []string{ownHeader + "a,1,EUR,\n", mtDay, bai2Day} {
 		for _, b := range []budget{{lines: MaxLines}, {statements: MaxStatements}} {
 			err := readText(bufio.NewReader(strings.NewReader(text)), Options{}, &b, new(File))
 			if err == nil || !strings.Contains(err.Error(), "a file may have") {

@@ -1,0 +1,192 @@
+package statement
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"coffer/fsm/money"
+)
+
+// The type codes of a payment that has come back, and those of other reversals.
+var (
+	bai2Returns   = []string{"168", "255", "257", "261", "266", "468", "555", "557", "561", "566"}
+	bai2Reversals = []string{"252", "258", "552", "558"}
+)
+
+// bai2Follows lists the records that may come after each.
+var bai2Follows = map[string]string{"": "01", "01": "02 99", "02": "03 98", "03": "16 49", "16": "16 49", "49": "03 98", "98": "02 99", "99": "01"}
+
+// bai2Totals is what a trailer states of its account, group or file.
+type bai2Totals struct{ sum, members, records, continuations int64 }
+
+// bai2Reader makes a statement of each account of each group.
+type bai2Reader struct {
+	parser bai2Parser
+	budget *budget
+	into   *File
+	last   string // the code of the record before
+
+	file, group, account bai2Totals
+	day                  Day    // of the group
+	status, currency     string // of the group
+	open                 Statement
+	ownCurrency          string // of the account
+	sum                  runningSum
+}
+
+func readBAI2(lines *textLines, header textLine, b *budget, into *File) error {
+	r := bai2Reader{budget: b, into: into}
+	last, err := eachBAI2Record(lines, header, r.take)
+	if err == nil && r.last != "99" {
+		return refuse(last, "the file ends without its trailer (99): it seems to be cut")
+	}
+	return err
+}
+
+func (r *bai2Reader) take(record bai2Record) error {
+	if next := bai2Follows[r.last]; !strings.Contains(next, record.code) {
+		return refuse(record.line, "a record %s cannot follow a record %s: a record %s is missing", record.code, r.last, strings.ReplaceAll(next, " ", " or "))
+	}
+	switch r.last = record.code; record.code {
+	case "01":
+		r.file = bai2Totals{}
+	case "02":
+		r.group, r.file.members = bai2Totals{}, r.file.members+1
+	case "03":
+		r.account, r.group.members = bai2Totals{}, r.group.members+1
+	}
+	r.count(bai2Totals{records: int64(record.count), continuations: int64(record.count - 1)})
+	switch record.code {
+	case "02":
+		return r.beginGroup(record)
+	case "03":
+		return r.beginAccount(record)
+	case "16":
+		return r.entry(record)
+	case "49":
+		r.endAccount()
+		return r.account.check(record, "account", "")
+	case "98":
+		return r.group.check(record, "group", "accounts")
+	case "99":
+		return r.file.check(record, "file", "groups")
+	}
+	return nil
+}
+
+func (r *bai2Reader) count(more bai2Totals) {
+	for _, t := range []*bai2Totals{&r.file, &r.group, &r.account} {
+		t.sum, t.records, t.continuations = t.sum+more.sum, t.records+more.records, t.continuations+more.continuations
+	}
+}
+
+// check compares a trailer with what was read. Some banks do not count continuations as records.
+func (t bai2Totals) check(trailer bai2Record, of, members string) error {
+	fields := trailer.fields(3)
+	says := func(at int, want int64) bool {
+		stated, err := strconv.ParseInt(fields[at], 10, 64)
+		return err == nil && stated == want
+	}
+	records := 2
+	if members == "" {
+		records = 1
+	}
+	switch {
+	case !says(0, t.sum):
+		return refuse(trailer.line, "the amounts of the %s add up to %d, which is not its control total: a record is missing or changed", of, t.sum)
+	case members != "" && !says(1, t.members):
+		return refuse(trailer.line, "the %s has %d %s, which is not the count in its trailer", of, t.members, members)
+	case !says(records, t.records) && !says(records, t.records-t.continuations):
+		return refuse(trailer.line, "the %s has %d records, which is not the count in its trailer", of, t.records)
+	}
+	return nil
+}
+
+func (r *bai2Reader) beginGroup(record bai2Record) error {
+	fields := record.fields(6)
+	if r.status, r.day, r.currency = fields[2], shortDay(fields[3]), fields[5]; r.day == 0 {
+		return refuse(record.line, "the record 02 must have the day of its group as YYMMDD in its fifth field")
+	}
+	return nil
+}
+
+func (r *bai2Reader) beginAccount(record bai2Record) error {
+	account, err := r.parser.account(record)
+	if err != nil {
+		return err
+	}
+	r.open, r.sum = Statement{Place: Place{Line: record.line}, Format: BAI2, Accounts: []string{field(Compact(account.AccountNumber))}}, 0
+	if r.ownCurrency = strings.ToUpper(cmp.Or(account.CurrencyCode, r.currency, "USD")); !csvCurrency.MatchString(r.ownCurrency) {
+		return refuse(record.line, "the currency of the group must be a code such as USD")
+	}
+	r.ownCurrency = shared(r.ownCurrency)
+	for _, summary := range account.Summaries {
+		amount, err := r.amount(record, summary.Amount)
+		if err != nil {
+			return err
+		}
+		if balance := (&Balance{Day: r.day, Amount: amount, Currency: r.ownCurrency}); summary.Amount != "" && summary.TypeCode == "010" {
+			r.open.Opening = balance
+		} else if summary.Amount != "" && summary.TypeCode == "015" {
+			r.open.Closing = balance
+		}
+	}
+	return r.budget.statement(record.line)
+}
+
+// endAccount keeps the balances only if the entries explain them: banks report some kinds of
+// payment as a summary alone, and the control total has shown that no record is lost.
+func (r *bai2Reader) endAccount() {
+	s := r.open
+	if s.Opening == nil || s.Closing == nil || s.Opening.Amount+int64(r.sum) != s.Closing.Amount || r.isVoid() {
+		s.Opening, s.Closing = nil, nil
+	}
+	r.into.Statements = append(r.into.Statements, s)
+}
+
+// isVoid reports whether the group deletes an earlier one (2) or is a test (4).
+func (r *bai2Reader) isVoid() bool { return r.status == "2" || r.status == "4" }
+
+// amount reads minor units and counts them for the control totals.
+func (r *bai2Reader) amount(record bai2Record, text string) (int64, error) {
+	amount, ok := money.ParseDecimal("0"+strings.TrimLeft(text, "+-"), 0)
+	if !ok {
+		return 0, refuse(record.line, "an amount is too large")
+	}
+	if strings.HasPrefix(text, "-") {
+		amount = -amount
+	}
+	r.count(bai2Totals{sum: amount})
+	return amount, nil
+}
+
+func (r *bai2Reader) entry(record bai2Record) error {
+	d, err := r.parser.detail(record)
+	if err != nil {
+		return err
+	}
+	amount, err := r.amount(record, d.Amount)
+	switch code := d.TypeCode; {
+	case err != nil:
+		return err
+	case code == "890": // information without money
+		return nil
+	case r.isVoid():
+		return refuse(record.line, "the entry is in a group with status %s, a test or a deletion, so no money has moved: have the bank send the real file", r.status)
+	case d.Amount == "" || amount < 0:
+		return refuse(record.line, "the record 16 must have an amount without a minus: its type code gives the direction")
+	case code >= "400" && code <= "699" || code >= "960":
+		amount = -amount
+	case code < "100" || code >= "700" && code < "920":
+		return refuse(record.line, "the type code %q is neither a credit (100 to 399, 920 to 959) nor a debit (400 to 699, 960 to 999)", code)
+	}
+	e := Entry{Line: record.line, Day: r.day, ValueDay: shortDay(d.FundsType.Date), Amount: amount, Currency: r.ownCurrency, Reference: bankID(d.BankReferenceNumber)}
+	e.EndToEnd, e.Text, e.Code = bankID(d.CustomerReferenceNumber), freeText(strings.Split(d.Text, "\n")...), shared(d.TypeCode)
+	e.Returned = slices.Contains(bai2Returns, e.Code)
+	e.Reversal = e.Returned || slices.Contains(bai2Reversals, e.Code)
+	r.open.Entries = append(r.open.Entries, e)
+	r.sum.add(amount)
+	return r.budget.line(record.line)
+}

@@ -1,0 +1,134 @@
+package statement
+
+import (
+	"bufio"
+	"errors"
+	"io"
+	"regexp"
+	"strings"
+
+	bai2 "github.com/moov-io/bai2/pkg/lib"
+)
+
+var (
+	bai2Header = regexp.MustCompile(`^\s*01,[^,]*,[^,]*,\d{6},\d{0,6},[^,]*,\d*[,/]`)
+	bai2Code   = regexp.MustCompile(`^(?:0[123]|16|49|88|9[89]),`)
+	// bai2Border stands between two records on one line.
+	bai2Border = regexp.MustCompile(`/\s*(?:0[123]|16|49|88|9[89]),`)
+)
+
+// bai2Fields is how many bytes of a record may be fields other than text. The time that the
+// library takes grows with their square.
+const bai2Fields = 8 << 10
+
+// bai2Record is a record with its continuations (88), each without its code and closing slash.
+type bai2Record struct {
+	line   int
+	code   string
+	pieces []string
+	count  int // of records in the file: itself and its continuations
+	size   int
+}
+
+// eachBAI2Record visits the records from the header on. Records may share a line only if the
+// header shares its line, so that no payer's text can pass for a record.
+func eachBAI2Record(lines *textLines, header textLine, visit func(bai2Record) error) (last int, err error) {
+	var r bai2Record
+	packed := bai2Border.MatchString(header.text)
+	for {
+		line, err := lines.next()
+		if errors.Is(err, io.EOF) {
+			return last, visit(r)
+		} else if err != nil {
+			return last, err
+		}
+		last = line.number
+		for rest := strings.TrimSpace(line.text); rest != "" && last >= header.number; {
+			text := rest
+			if rest = ""; packed {
+				if border := bai2Border.FindStringIndex(text); border != nil {
+					text, rest = text[:border[0]], text[border[1]-3:]
+				}
+			}
+			if err := r.add(last, strings.TrimSuffix(text, "/"), visit); err != nil {
+				return last, err
+			}
+		}
+	}
+}
+
+// add continues the record, or hands it on and begins the next one.
+func (r *bai2Record) add(line int, text string, visit func(bai2Record) error) error {
+	switch {
+	case strings.HasPrefix(text, "88,"):
+		r.pieces, r.count = append(r.pieces, text[3:]), r.count+1
+	case bai2Code.MatchString(text):
+		if r.code != "" {
+			if err := visit(*r); err != nil {
+				return err
+			}
+		}
+		*r = bai2Record{line: line, code: text[:2], pieces: []string{text[3:]}, count: 1}
+	case r.code == "16": // its text has a line break
+		r.pieces = append(r.pieces, text)
+	default:
+		return refuse(line, "a record of BAI2 must begin with 01, 02, 03, 16, 49, 88, 98 or 99, and a comma")
+	}
+	if r.size += len(text) + 1; r.size > MaxRow {
+		return rowTooLong(r.line)
+	}
+	return nil
+}
+
+// fields returns at least so many fields, for a record whose fields have fixed places.
+func (r bai2Record) fields(count int) []string {
+	fields := strings.Split(strings.Join(r.pieces, ",")+strings.Repeat(",", count), ",")
+	for i := range fields {
+		fields[i] = strings.TrimSpace(fields[i])
+	}
+	return fields
+}
+
+// bai2Parser has the library read the records whose fields depend on a funds type. It gets one
+// record at a time, because its reader of files counts records instead of lines, takes a file that
+// is cut, refuses a record that leaves out its last fields, and ends the process if reading fails.
+type bai2Parser struct{ buffer bufio.Reader }
+
+// The library takes a slash for the end of a record, so one inside a record is hidden from it.
+var bai2Hide, bai2Show = strings.NewReplacer("/", "\x1f"), strings.NewReplacer("\x1f", "/")
+
+// parse reports whether the library has read the text. Its errors may quote the file, and it
+// panics on some short records.
+func (p *bai2Parser) parse(text string, read func(*bai2.Bai2Scanner, bool) error) (ok bool) {
+	defer func() { _ = recover() }()
+	p.buffer.Reset(strings.NewReader(text))
+	scanner := bai2.NewBai2Scanner(&p.buffer)
+	return read(&scanner, false) == nil
+}
+
+// account reads a record 03. The library wants the last summary with all its fields.
+func (p *bai2Parser) account(r bai2Record) (*bai2.Account, error) {
+	text := "03," + bai2Hide.Replace(strings.TrimRight(strings.Join(r.fields(0), ","), ","))
+	for missing := 0; missing <= 6 && len(text) <= bai2Fields; missing++ {
+		if account := bai2.NewAccount(); p.parse(text+strings.Repeat(",", missing)+"/\n49,0,0/", account.Read) {
+			account.AccountNumber = bai2Show.Replace(account.AccountNumber)
+			return account, nil
+		}
+	}
+	return nil, refuse(r.line, "the record 03 must be an account, a currency, and for each summary a type code, an amount, a count and a funds type, in at most %d KiB", bai2Fields>>10)
+}
+
+// detail reads a record 16. Its Text has a line for each continuation.
+func (p *bai2Parser) detail(r bai2Record) (*bai2.Detail, error) {
+	const missing = ",,,,,,,/"
+	fields := bai2Hide.Replace(strings.Join(r.pieces, ","))
+	fields = strings.ToValidUTF8(fields[:min(len(fields), bai2Fields)], "") + missing
+	d := bai2.NewDetail()
+	if !p.parse("16,"+fields, d.Read) {
+		return nil, refuse(r.line, "the record 16 must be a type code, an amount, a funds type, two references and a text")
+	}
+	text := strings.Join(r.pieces, "\n")
+	d.Text = text[min(len(fields)-len(d.Text), len(text)):]
+	d.BankReferenceNumber, d.CustomerReferenceNumber = bai2Show.Replace(d.BankReferenceNumber), bai2Show.Replace(d.CustomerReferenceNumber)
+	return d, nil
+}

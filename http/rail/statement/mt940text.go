@@ -1,0 +1,125 @@
+package statement
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+var (
+	// mtNumbered begins the German form of :86:, which other banks write with another separator.
+	mtNumbered = regexp.MustCompile(`^\s*(\d{3})?\s*([?~>^<])\d\d`)
+	mtSEPATag  = regexp.MustCompile(`^(EREF|KREF|MREF|CRED|DEBT|SVWZ|ABWA|ABWE|IBAN|BIC|COAM|OAMT|PURP)\+`)
+	mtCodeWord = regexp.MustCompile(`/(EREF|REMI|NAME|IBAN|BIC|CNTP|RTRN|TRTP|TRCD|ORDP|BENM|ADDR|ISDT|MARF|CSID|PREF|IREF|PURP|ULT[BCD]|SVCL|ACCW|CDTRREF|CDTRREFTP|OCMT|CHGS|EXCH)/`)
+	// mtReturns are the German codes of transaction for a SEPA payment that has come back.
+	mtReturns = []string{"108", "109", "159", "181", "184"}
+)
+
+// mtSubfield is how many characters fill a numbered subfield, so that the next one continues it.
+const mtSubfield = 27
+
+// mtDescribe adds what :86: says to an entry. A form that it does not know stays free text.
+func mtDescribe(e *Entry, lines []string) {
+	// Banks break these lines anywhere, also inside a tag.
+	joined := strings.Join(lines, "")
+	if form := mtNumbered.FindStringSubmatch(joined); form != nil {
+		e.Returned = e.Returned || form[2] == "?" && slices.Contains(mtReturns, form[1])
+		lines = e.readNumbered(joined[len(form[0])-3:], form[2])
+	} else if at := mtCodeWord.FindStringIndex(joined); at != nil && strings.TrimSpace(joined[:at[0]]) == "" {
+		lines = e.readCodeWords(joined)
+	}
+	e.Reversal = e.Reversal || e.Returned
+	// The payer's text goes before the details of :61:.
+	e.Text = freeText(slices.Concat(lines, strings.Split(e.Text, "\n"))...)
+}
+
+// mtSubfields splits "?20a?21b" into numbers and texts. A separator without a number is text.
+func mtSubfields(text, separator string) (fields [][2]string) {
+	from := 0
+	for at := 3; at <= len(text); at++ {
+		if at == len(text) || text[at] == separator[0] && at+3 <= len(text) && strings.Trim(text[at+1:at+3], "0123456789") == "" {
+			fields = append(fields, [2]string{text[from+1 : from+3], text[from+3 : at]})
+			from, at = at, at+2
+		}
+	}
+	return fields
+}
+
+// readNumbered takes the other party and the order's id from the subfields, and returns the rest
+// as lines of text, the payer's first.
+func (d *Detail) readNumbered(text, separator string) []string {
+	var payers, banks, name, id []string
+	var tag, account, iban, code string
+	for _, f := range mtSubfields(text, separator) {
+		switch number, value := f[0], f[1]; {
+		case number[0] == '2' || number >= "60" && number <= "65":
+			if found := mtSEPATag.FindStringSubmatch(value); found != nil {
+				tag = found[1]
+			}
+			switch tag {
+			case "EREF":
+				if id = append(id, value); len(value) < mtSubfield {
+					tag = ""
+				}
+			case "", "SVWZ":
+				payers = append(payers, strings.TrimPrefix(value, "SVWZ+"))
+			default:
+				banks = append(banks, value)
+			}
+		case number == "32" || number == "33":
+			name = append(name, value)
+		case number == "31" && separator != ">": // with ">" it is the account of the statement
+			account = value
+		case number == "38":
+			iban = value
+		case number == "34":
+			code = value
+		case number != "10" && number != "30" && number != "31" || separator == ">":
+			banks = append(banks, value)
+		}
+	}
+	d.describe(strings.TrimPrefix(strings.Join(id, ""), "EREF+"), strings.Join(name, ""), cmp.Or(iban, account))
+	if d.Returned {
+		d.Reason = field(code)
+	}
+	return append(payers, banks...)
+}
+
+// readCodeWords is readNumbered for the form "/EREF/a/NAME/b/REMI/c".
+func (d *Detail) readCodeWords(text string) []string {
+	var payers, banks []string
+	var id, name, account string
+	words := append(mtCodeWord.FindAllStringIndex(text, -1), []int{len(text)})
+	for i, at := range words[:len(words)-1] {
+		word, value := text[at[0]+1:at[1]-1], strings.TrimRight(text[at[1]:words[i+1][0]], "/ ")
+		switch {
+		case word == "EREF" && id == "":
+			id = value
+		case word == "NAME" && name == "":
+			name = value
+		case word == "IBAN" && account == "":
+			account = value
+		case word == "CNTP" && name == "":
+			party := strings.Split(value+"//", "/") // account, BIC, name and town
+			account, name = party[0], party[2]
+		case word == "RTRN":
+			d.Returned, d.Reason = true, field(value)
+		case word == "CDTRREF":
+			d.Structured = field(value)
+		case word == "REMI" && strings.HasPrefix(value, "STRD/"):
+			d.Structured = field(value[strings.LastIndexByte(value, '/')+1:])
+		case word == "REMI":
+			payers = append(payers, strings.TrimPrefix(value, "USTD//"))
+		case value != "":
+			banks = append(banks, word+" "+value)
+		}
+	}
+	d.describe(id, name, account)
+	return append(payers, banks...)
+}
+
+// describe keeps what is known already of a value that is empty.
+func (d *Detail) describe(id, name, account string) {
+	d.EndToEnd, d.Name, d.Account = cmp.Or(bankID(id), d.EndToEnd), cmp.Or(field(name), d.Name), cmp.Or(field(Compact(account)), d.Account)
+}
