@@ -208,6 +208,8 @@ func TestAnEntryIsSplitOnlyWhereItsPartsAddUp(t *testing.T) {
 		{"a charge in another currency", ntry("2.5", inUSD(record("-0.5", "true")), a, b), "batch:"},
 		{"a payout with its charge", ntry("-12", pay("a", amt("-10"), record("-2", "true"), record("-7", "false"))), "a: 1 -1000 a, 0 -200 Charges"},
 		{"a charge of version 02", ntry("-12", pay("a", other("TxAmt", "10"), nest("Chrgs", amt("-2")))), "a: 1 -1000 a, 0 -200 Charges"},
+		{"records under their total", ntry("-12", pay("a", amt("-10"), nest("Chrgs", `<TtlChrgsAndTaxAmt Ccy="EUR">9</TtlChrgsAndTaxAmt>`,
+			nest("Rcrd", amt("-3")), nest("Rcrd", amt("1"))))), "a: 1 -1000 a, 0 -200 Charges"},
 		{"a total of charges", ntry("-12", pay("a", amt("-10"), `<Chrgs><TtlChrgsAndTaxAmt Ccy="EUR">2</TtlChrgsAndTaxAmt></Chrgs>`)), "a: 1 -1000 a, 0 -200 Charges"},
 		{"a payout whose Amt has the charge", ntry("-12", pay("a", amt("-12"), other("InstdAmt", "10"), record("-2", "true"))), "a: 1 -1000 a, 0 -200 Charges"},
 		{"a credit that lost money on the way", ntry("8", pay("a", other("InstdAmt", "10"), record("-2", "true"))), "a:"},

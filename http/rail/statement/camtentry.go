@@ -14,8 +14,9 @@ type camtEntry struct {
 	indicator string // of this entry, also where it reverses another
 	count     uint64 // of payments, as its Btch elements state
 	payments  []*camtPayment
-	charges   []camtCharge
 	text      string
+
+	charges, paymentCharges chargeSums // as stated on the entry, and on all its payments
 }
 
 // camtEntry reads a Ntry of an owner's account, and tells whether the bank has booked it.
@@ -44,7 +45,7 @@ func (x *xmlReader) camtEntry(owner party) (_ Entry, booked bool) {
 		case "BkTxCd":
 			e.Code = x.transactionCode()
 		case "Chrgs":
-			e.charges = x.charges(e.charges)
+			x.charges(e.amount.currency, &e.charges)
 		case "NtryDtls/Btch/NbOfTxs", "Btch/NbOfTxs":
 			count, _ := strconv.ParseUint(x.text(), 10, 32) // too large a number gives the largest
 			e.count += count
@@ -52,7 +53,7 @@ func (x *xmlReader) camtEntry(owner party) (_ Entry, booked bool) {
 			if len(e.payments) > 0 { // the first has counted as the entry
 				x.fail(x.budget.line(x.line()))
 			}
-			e.payments = append(e.payments, x.camtPayment(len(e.payments)+1))
+			e.payments = append(e.payments, x.camtPayment(&e))
 		case "AddtlNtryInf":
 			e.text = x.text()
 		}

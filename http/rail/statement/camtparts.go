@@ -1,43 +1,49 @@
 package statement
 
-import "cmp"
+import (
+	"cmp"
+	"slices"
+)
 
-const maxCharges = 20 // that are kept of one Ntry or TxDtls
-
-// camtCharge is one charge that the bank states.
-type camtCharge struct {
-	amount   isoAmount
-	credit   bool // the bank gives it back
-	separate bool // the bank says that it is not included
+// chargeSums are the charges that the bank states in an entry's currency, below zero as a rule.
+type chargeSums struct {
+	included runningSum // all but those of which the bank says that they are not
+	all      runningSum
 }
 
-// charges reads a Chrgs and appends its records. Up to version 02 a Chrgs is one record itself. A
-// total counts only where there is no record.
-func (x *xmlReader) charges(all []camtCharge) []camtCharge {
-	var total isoAmount
-	before, kept := len(all), false
-	for path := range x.elements() {
-		switch string(path) {
-		case "TtlChrgsAndTaxAmt":
-			total = x.amount()
-		case "Amt", "Rcrd/Amt":
-			if kept = len(all) < maxCharges; kept {
-				all = append(all, camtCharge{amount: x.amount()})
+// charges reads a Chrgs and adds its records in a currency. Up to version 02 a Chrgs is one record
+// itself. Its total counts only where it has no record.
+func (x *xmlReader) charges(currency string, to *chargeSums) {
+	var amount isoAmount
+	var credit, separate, hasRecord bool
+	add := func() {
+		if amount.currency == currency {
+			signed := -amount.minor
+			if credit {
+				signed = amount.minor
 			}
-		case "CdtDbtInd", "Rcrd/CdtDbtInd":
-			if kept {
-				all[len(all)-1].credit = x.text() == "CRDT"
-			}
-		case "Rcrd/ChrgInclInd":
-			if text := x.text(); kept {
-				all[len(all)-1].separate = text == "false" || text == "0"
+			if to.all.add(signed); !separate {
+				to.included.add(signed)
 			}
 		}
 	}
-	if len(all) == before && before < maxCharges && total.currency != "" {
-		all = append(all, camtCharge{amount: total})
+	for path := range x.elements() {
+		switch string(path) {
+		case "Rcrd":
+			if hasRecord {
+				add()
+			}
+			amount, credit, separate, hasRecord = isoAmount{}, false, false, true
+		case "TtlChrgsAndTaxAmt", "Amt", "Rcrd/Amt":
+			amount = x.amount()
+		case "CdtDbtInd", "Rcrd/CdtDbtInd":
+			credit = x.text() == "CRDT"
+		case "Rcrd/ChrgInclInd":
+			text := x.text()
+			separate = text == "false" || text == "0"
+		}
 	}
-	return all
+	add()
 }
 
 // split returns the payments that move money, without their Detail, and the sum of the charges by
@@ -63,7 +69,7 @@ func (e *camtEntry) split() (parts []Part, charge int64) {
 // partsBy takes one kind of amount from each payment. TxAmt stands in for an Amt that is missing or
 // in another currency. If a payment has no such amount in the currency of the entry, there are no parts.
 func (e *camtEntry) partsBy(kind int) (parts []Part, sum runningSum) {
-	for _, p := range e.payments {
+	for i, p := range e.payments {
 		stated := p.amounts[kind]
 		if kind == amountBooked && stated.currency != e.Currency {
 			stated = p.amounts[amountTransaction]
@@ -76,7 +82,7 @@ func (e *camtEntry) partsBy(kind int) (parts []Part, sum runningSum) {
 			parts = make([]Part, 0, len(e.payments))
 		}
 		if amount != 0 {
-			parts = append(parts, Part{Line: p.line, Position: p.position, Amount: amount})
+			parts = append(parts, Part{Line: p.line, Position: i + 1, Amount: amount})
 			sum.add(amount)
 		}
 	}
@@ -85,28 +91,11 @@ func (e *camtEntry) partsBy(kind int) (parts []Part, sum runningSum) {
 
 // charged tells that the stated charges come to an amount. Banks state them on the payments, on
 // the entry, or on both, where the entry may repeat those of its payments. They also disagree on
-// what ChrgInclInd refers to, so the charges are tried without the separate ones and with them.
+// what ChrgInclInd refers to, so the charges are tried with and without regard to it.
 func (e *camtEntry) charged(amount runningSum) bool {
-	for _, withSeparate := range []bool{false, true} {
-		add := func(sum *runningSum, charges []camtCharge) {
-			for _, c := range charges {
-				switch {
-				case c.amount.currency != e.Currency, c.separate && !withSeparate:
-				case c.credit:
-					sum.add(c.amount.minor)
-				default:
-					sum.add(-c.amount.minor)
-				}
-			}
-		}
-		var ofPayments, ofEntry runningSum
-		for _, p := range e.payments {
-			add(&ofPayments, p.charges)
-		}
-		add(&ofEntry, e.charges)
-		if amount == ofPayments || amount == ofEntry || amount == ofPayments+ofEntry {
-			return true
-		}
-	}
-	return false
+	own, parts := e.charges, e.paymentCharges
+	return slices.Contains([]runningSum{
+		own.included, parts.included, own.included + parts.included,
+		own.all, parts.all, own.all + parts.all,
+	}, amount)
 }

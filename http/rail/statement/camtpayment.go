@@ -27,15 +27,15 @@ const (
 // camtPayment is a TxDtls. Its Detail lacks what depends on its entry.
 type camtPayment struct {
 	Detail
-	line, position   int
+	line             int
 	amounts          [amountKinds]isoAmount
 	indicator        string
 	debtor, creditor party
-	charges          []camtCharge
 }
 
-func (x *xmlReader) camtPayment(position int) *camtPayment {
-	p := &camtPayment{line: x.line(), position: position}
+// camtPayment reads the next TxDtls of an entry, and adds its charges to those of the entry.
+func (x *xmlReader) camtPayment(e *camtEntry) *camtPayment {
+	p := &camtPayment{line: x.line()}
 	var references, payers, banks repeatedText
 	for path := range x.elements() {
 		switch string(path) {
@@ -56,7 +56,7 @@ func (x *xmlReader) camtPayment(position int) *camtPayment {
 		case "BkTxCd":
 			p.Code = x.transactionCode()
 		case "Chrgs":
-			p.charges = x.charges(p.charges)
+			x.charges(e.amount.currency, &e.paymentCharges)
 		case "RltdPties/Dbtr/Nm", "RltdPties/Dbtr/Pty/Nm", "RltdPties/Dbtr/Agt/FinInstnId/Nm":
 			p.debtor.name = field(x.text())
 		case "RltdPties/Cdtr/Nm", "RltdPties/Cdtr/Pty/Nm", "RltdPties/Cdtr/Agt/FinInstnId/Nm":

@@ -64,7 +64,7 @@ func (a isoAmount) signed(indicator string) (int64, error) {
 type runningSum int64
 
 func (s *runningSum) add(amount int64) {
-	if max(*s, -*s) < 1<<62 {
+	if max(*s, -*s) < 1<<61 {
 		*s += runningSum(amount)
 	}
 }
