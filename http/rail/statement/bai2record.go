@@ -97,8 +97,8 @@ type bai2Parser struct{ buffer bufio.Reader }
 // The library takes a slash for the end of a record, so one inside a record is hidden from it.
 var bai2Hide, bai2Show = strings.NewReplacer("/", "\x1f"), strings.NewReplacer("\x1f", "/")
 
-// parse reports whether the library has read the text. Its errors may quote the file, and it
-// panics on some short records.
+// parse reports whether the library has read the text. Its errors are not passed on, because they
+// may quote the file, and a panic in it counts as a text that it has not read.
 func (p *bai2Parser) parse(text string, read func(*bai2.Bai2Scanner, bool) error) (ok bool) {
 	defer func() { _ = recover() }()
 	p.buffer.Reset(strings.NewReader(text))

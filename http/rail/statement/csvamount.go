@@ -1,16 +1,9 @@
 package statement
 
 import (
-	"slices"
 	"strings"
 
 	"coffer/fsm/money"
-)
-
-// The words in a column of directions, in upper case.
-var (
-	debitWords  = strings.Fields("- D DR DB DBIT DEBIT DÉBIT DEBET DEBITO DÉBITO S SOLL AF OUT CARGO Д ДТ ДЕБЕТ РАСХОД")
-	creditWords = strings.Fields("+ C CR CRDT CREDIT CRÉDIT KREDIT K CREDITO CRÉDITO H HABEN BIJ IN ABONO К КТ КРЕДИТ ПРИХОД")
 )
 
 // amount reads the amount of a row with its direction, from one column or from two.
@@ -33,6 +26,8 @@ func (c *csvEntries) amount(row csvRow, currency string) (readings, error) {
 	switch {
 	case c.mayBeCut(row, key) && (decimals == 0 || mark < 0 || len(a.number)-mark-1 != decimals || c.signBehind && strings.HasSuffix(text, a.number)):
 		return r, cutRow(row.line, key)
+	case roundedNumber.MatchString(strings.TrimPrefix(text, "-")):
+		return r, refuse(row.line, "the %s %.30s has an exponent, so a spreadsheet may have rounded it: format that column as numbers, and save again", key, text)
 	case c.layout.own && (!ok || r == noReadings || r[0] == 0 || r[1] == 0 || a.unit != ""):
 		return r, refuse(row.line, "amount_minor%s must be a whole number of minor units: above 0 for a credit, below for a debit", shownFigure(text))
 	case !ok || r == noReadings:
@@ -61,20 +56,4 @@ func (c *csvEntries) amountColumn(row csvRow) (columnKey, error) {
 		return keyDebit, nil
 	}
 	return keyCredit, nil
-}
-
-func (c *csvEntries) isDebit(row csvRow, key columnKey, a amountCell) (bool, error) {
-	debit := key == keyDebit
-	if c.has(keyDirection) {
-		word := strings.ToUpper(strings.TrimSuffix(c.cell(row, keyDirection), "."))
-		if debit = slices.Contains(debitWords, word); !debit && !slices.Contains(creditWords, word) {
-			return false, refuse(row.line, "the direction must be such as D or C, DR or CR, S or H, Af or Bij, Debit or Credit")
-		}
-	} else if key == keyAmount {
-		return a.negative, nil
-	}
-	if a.negative && !debit {
-		return false, refuse(row.line, "the amount%s is a credit with a minus: if it takes money back, write it as a debit", shownFigure(c.cell(row, key)))
-	}
-	return debit, nil
 }

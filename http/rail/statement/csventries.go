@@ -1,6 +1,7 @@
 package statement
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -15,9 +16,11 @@ type csvEntries struct {
 	statement      Statement
 	values         []rowValues // of each entry
 	dates, amounts *notation
-	previous       csvRow // of the last entry
-	footer         int    // the line of a row with an amount that was left out, and that no entry may follow
-	signBehind     bool   // an amount has ended in something other than a digit
+	previous       csvRow           // of the last entry
+	footer         int              // the line of a row with an amount that was left out, and that no entry may follow
+	signBehind     bool             // an amount has ended in a minus, DR or CR
+	directions     directionSigns   // of the column that gives the direction
+	unnamed        []directionSigns // of every column, if the amount alone gives the direction
 }
 
 type rowValues struct{ day, valueDay, amount readings }
@@ -49,7 +52,7 @@ func (t *csvTable) readEntries(lines *textLines, layout csvLayout, b *budget, in
 		return err
 	}
 	into.Statements = append(into.Statements, c.statement)
-	return c.checkDistinct()
+	return cmp.Or(c.checkDirections(), c.checkDistinct())
 }
 
 func (c *csvEntries) add(row csvRow) (err error) {
@@ -105,7 +108,7 @@ func (c *csvEntries) currency(row csvRow) (string, error) {
 	if c.mayBeCut(row, keyCurrency) && slices.ContainsFunc(c.statement.Entries, func(e Entry) bool { return e.Currency != code && strings.HasPrefix(e.Currency, code) }) {
 		return "", cutRow(row.line, keyCurrency)
 	}
-	return strings.Clone(code), nil
+	return shared(code), nil
 }
 
 func (c *csvEntries) day(row csvRow, key columnKey) (readings, error) {
@@ -117,6 +120,9 @@ func (c *csvEntries) day(row csvRow, key columnKey) (readings, error) {
 		return readings{}, nil
 	}
 	r := dateReadings(text, c.layout.dates)
+	if r == noReadings && len(text) == 5 && strings.Trim(text, "0123456789") == "" {
+		return r, refuse(row.line, "the %s %q is a spreadsheet's count of days: format that column as dates, and save again", key, text)
+	}
 	if r == noReadings {
 		return r, refuse(row.line, "the %s%s must be a day such as 2026-03-31 or 31.03.2026", key, shownFigure(text))
 	}

@@ -105,7 +105,7 @@ func TestAWrongCSVOfCoffersOwnIsRefusedWithLineAndCause(t *testing.T) {
 		"a comma without quotes":  {good + "b,1,COP,a,b\n", "line 4: the row has 5 cells"},
 		"another separator":       {good + "b;1;COP;\n", "line 4: currency"},
 		"a rounded reference":     {good + "2.02603E+18,1,COP,\n", "line 4: the reference 2.02603E+18 is a number that a spreadsheet has rounded"},
-		"a rounded amount":        {good + "b,1.5E+12,COP,\n", "line 4: amount_minor"},
+		"a rounded amount":        {good + "b,1.5E+12,COP,\n", "line 4: the amount 1.5E+12 has an exponent"},
 		"nothing":                 {good + "b,-0,COP,\n", "line 4: amount_minor"},
 		"decimals":                {good + "b,1.50,COP,\n", `line 4: amount_minor "1.50"`},
 		"one or a thousand":       {good + "b,1.000,COP,\n", `line 4: the amount "1.000" is ambiguous`},

@@ -49,9 +49,10 @@ var (
 
 // amountCell is an amount taken apart.
 type amountCell struct {
-	number   string // digits and the marks between them
-	negative bool
-	unit     string // the code or sign of a currency, in upper case
+	number       string // digits and the marks between them
+	negative     bool
+	markedCredit bool   // by the letters CR
+	unit         string // the code or sign of a currency, in upper case
 }
 
 func splitAmount(text string) (a amountCell, ok bool) {
@@ -72,7 +73,7 @@ func splitAmount(text string) (a amountCell, ok bool) {
 	for _, word := range strings.Fields(signsApart.Replace(around)) {
 		switch {
 		case word == "-" || word == "DR" || word == "+" || word == "CR":
-			a.negative = word == "-" || word == "DR"
+			a.negative, a.markedCredit = word == "-" || word == "DR", word == "CR"
 			signs++
 		case a.unit != "":
 			return a, false

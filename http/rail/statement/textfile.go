@@ -42,5 +42,5 @@ func readText(in *bufio.Reader, o Options, b *budget, into *File) error {
 }
 
 func unknownText() error {
-	return errors.Join(refuse(1, "is no bank file that Coffer reads: it takes camt.052, camt.053, camt.054, pain.002, MT940, BAI2, a bank's CSV, and %s", ownHeaders), errUnknown)
+	return notABankFile(1, "is no bank file that Coffer reads: it takes camt.052, camt.053, camt.054, pain.002, MT940, BAI2, a bank's CSV, and %s", ownHeaders)
 }

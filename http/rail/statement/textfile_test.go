@@ -100,6 +100,13 @@ func TestARowPastTheLimitIsRefusedWithoutReadingOn(t *testing.T) {
 	}
 }
 
+func TestTheLinesOfATextAreLimited(t *testing.T) {
+	lines := textLines{in: bufio.NewReader(strings.NewReader("last\n\n")), count: MaxTextLines - 1}
+	if head := lines.head(2); len(head) != 1 || !strings.Contains(lines.err.Error(), "line 4000001: a file may have 4000000 lines") {
+		t.Errorf("got %v and %v", head, lines.err)
+	}
+}
+
 func TestAFaultOfTheSourceIsNotTakenForTheEndOfAText(t *testing.T) {
 	for _, text := range []string{"", ownHeader + "a,1,EUR,\n", ownHeader + "a,1,EUR,\r"} {
 		if _, err := fromText(io.MultiReader(strings.NewReader(text), iotest.ErrReader(io.ErrUnexpectedEOF)), ""); !errors.Is(err, io.ErrUnexpectedEOF) {

@@ -65,6 +65,8 @@ func (t *textLines) read() (textLine, error) {
 		_, _ = t.in.Discard(len(buffered))
 		if len(t.raw) > MaxRow {
 			t.err = rowTooLong(t.count + 1)
+		} else if t.count == MaxTextLines {
+			t.err = refuse(t.count+1, "a file may have %d lines: have the bank export a shorter period", MaxTextLines)
 		} else if end >= 0 {
 			t.skipBreak()
 			return t.decoded(true), nil
