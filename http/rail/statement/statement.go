@@ -143,7 +143,7 @@ type Error struct {
 	Reason string
 }
 
-func (e *Error) Error() string { return e.Place.String() + ": " + e.Reason }
+func (e *Error) Error() string { return e.String() + ": " + e.Reason }
 
 func refuse(line int, format string, values ...any) error {
 	return &Error{Place: Place{Line: line}, Reason: fmt.Sprintf(format, values...)}
