@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 )
@@ -35,9 +36,13 @@ var (
 	ibanShape = regexp.MustCompile(`^[A-Z]{2}\d{2}[A-Z\d]{11,30}$`)
 	// ibanDigits leaves out the check digits 00, 01 and 99: they would be second spellings of 97, 98 and 02.
 	ibanDigits = regexp.MustCompile(`^[A-Z]{2}(0[2-9]|[1-8]\d|9[0-8])`)
-	bicLabel   = regexp.MustCompile(`^((BIC|SWIFT)[ :/]+)+`)
-	bicForm    = regexp.MustCompile(`^[A-Z\d]{4}[A-Z]{2}[A-Z\d]{2}([A-Z\d]{3})?$`)
-	separators = strings.NewReplacer(" ", "", "-", "", ".", "", ":", "")
+	// groupedNumber begins like CA-0471-. Nobody groups an IBAN so: its check digits are two.
+	groupedNumber = regexp.MustCompile(`^\s*[A-Za-z]{2}[-/.]\d{3,}[-/.]`)
+	// creditorReference is the form of ISO 11649.
+	creditorReference = regexp.MustCompile(`^RF\d{2}[A-Z\d]{1,21}$`)
+	bicLabel          = regexp.MustCompile(`^((BIC|SWIFT)[ :/]+)+`)
+	bicForm           = regexp.MustCompile(`^[A-Z\d]{4}[A-Z]{2}[A-Z\d]{2}([A-Z\d]{3})?$`)
+	separators        = strings.NewReplacer(" ", "", "-", "", ".", "", ":", "")
 )
 
 // MaxAccount is how many characters the number of an account may have in a file for a bank.
@@ -57,6 +62,8 @@ func ReadAccount(text string) (number string, isIBAN bool, err error) {
 	switch length := len([]rune(number)); {
 	case !registered && !ibanShape.MatchString(number):
 		return text, false, nil // a national number that begins with letters
+	case groupedNumber.MatchString(text) && !CheckDigitsFit(number) && max(length-country.length, country.length-length) > 4:
+		return text, false, nil // likewise: it is not within a group of the length of an IBAN
 	case length > MaxAccount && strings.ContainsFunc(number[country.length:], unicode.IsLetter):
 		return text, false, nil // a description in words
 	case registered && length != country.length:
@@ -87,9 +94,18 @@ func ReadBIC(text string) (bic string, ok bool) {
 // CheckDigitsFit checks an IBAN in its electronic form by ISO 7064 alone. Stored settings have
 // passed this check, so it must never become stricter. Input goes through ReadAccount.
 func CheckDigitsFit(text string) bool {
-	if len(text) < 15 || len(text) > 34 {
-		return false
-	}
+	return len(text) >= 15 && len(text) <= 34 && remainderFits(text)
+}
+
+// ReadCreditorReference returns the electronic form of a text that is a creditor reference
+// (ISO 11649) and nothing else, such as "RF18 5390 0754 7034".
+func ReadCreditorReference(text string) (reference string, ok bool) {
+	reference = strings.ReplaceAll(plain(text), " ", "")
+	return reference, creditorReference.MatchString(reference) && remainderFits(reference)
+}
+
+// remainderFits checks a text whose third and fourth characters are its check digits.
+func remainderFits(text string) bool {
 	rest := 0
 	for _, letter := range text[4:] + text[:4] {
 		switch {
@@ -106,6 +122,13 @@ func CheckDigitsFit(text string) bool {
 
 // Country is a code of ISO 3166-1 alpha-2.
 func (n IBAN) Country() string { return string(n[:2]) }
+
+// sepaCountries begin the IBANs of the Single Euro Payments Area.
+var sepaCountries = strings.Fields(`AD AL AT BE BG CH CY CZ DE DK EE ES FI FR GB GI GR HR HU IE IS IT LI LT LU LV
+	MC MD ME MK MT NL NO PL PT RO RS SE SI SK SM VA`)
+
+// InSEPA tells that the account is in the Single Euro Payments Area.
+func (n IBAN) InSEPA() bool { return slices.Contains(sepaCountries, n.Country()) }
 
 // Bank is the code of the bank within its country.
 func (n IBAN) Bank() string {

@@ -49,7 +49,8 @@ func TestAMistypedIBANIsRefusedWithItsCause(t *testing.T) {
 		"DE89370400440532013001": "check digits", "DE89370400440532031000": "check digits", "DEO2120300000000202051": "check digits",
 		"DR89370400440532013000": "check digits", "DE8937040044053201300О": "check digits",
 		"DE8937040044053201300": "has 21 letters and digits, but an IBAN of DE has 22", "DE89": "has 4", german + german[4:]: "has 40",
-		"AE2200300000000000000042": "has 24",
+		"AE2200300000000000000042": "has 24", "DE-8937-0400-4405-3201-3001": "check digits", "DE-8937-0400-4405-3201": "has 18",
+		"DR-89-3704-0044-0532-0130-00": "check digits",
 	} {
 		if got, isIBAN, err := money.ReadAccount(text); got != text || isIBAN || err == nil || !strings.Contains(err.Error(), cause) {
 			t.Errorf("%q is %q, %v, %v; want %q", text, got, isIBAN, err, cause)
@@ -60,10 +61,21 @@ func TestAMistypedIBANIsRefusedWithItsCause(t *testing.T) {
 func TestOtherAccountNumbersStayAsTheyAre(t *testing.T) {
 	for _, text := range []string{
 		"", "0012345678", "4400 4301 2345 6789", "+7 701 123 45 67", "12-34-56/7890", "ab123456", "Ibanez 12345", "SEEDED-ACCOUNT",
-		german + " at Commerzbank in Cologne",
+		"CA-0471-220-01", "SA-0471-220-01", "CA-0471-2200-0123-45", german + " at Commerzbank in Cologne",
 	} {
 		if got, isIBAN, err := money.ReadAccount(text); got != text || isIBAN || err != nil {
 			t.Errorf("%q is %q, %v, %v", text, got, isIBAN, err)
+		}
+	}
+}
+
+func TestACreditorReferenceStandsAloneAndItsCheckDigitsFit(t *testing.T) {
+	for text, want := range map[string]string{
+		"RF18 5390 0754 7034": "RF18539007547034", "rf712348231": "RF712348231",
+		"RF19539007547034": "", "Invoice RF18539007547034": "", "RF18": "", "": "",
+	} {
+		if got, ok := money.ReadCreditorReference(text); ok != (want != "") || ok && got != want {
+			t.Errorf("%q is %q, %v; want %q", text, got, ok, want)
 		}
 	}
 }

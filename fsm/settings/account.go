@@ -10,9 +10,13 @@ import (
 	"coffer/store"
 )
 
-// Account is a bank account as transfers name it. Its number is an IBAN, or digits where
-// a country has none.
-type Account struct{ Name, Number, BIC string }
+// Account is a bank account as transfers name it. Its number is an IBAN, or a national
+// number where a country has none.
+type Account struct {
+	Name   string `cbor:"1,keyasint,omitempty"`
+	Number string `cbor:"2,keyasint,omitempty"`
+	BIC    string `cbor:"3,keyasint,omitempty"`
+}
 
 // BankOf is a setting that names a bank account.
 type BankOf struct{ *Setting }
@@ -26,17 +30,34 @@ func (s BankOf) Of(r store.Reader) (a Account, ok bool) {
 	return Account{Name: parts[0], Number: parts[1], BIC: parts[2]}, true
 }
 
-// Whether an account may have a number that is no IBAN.
+// Whether an account may have digits that are no IBAN in version 1. From version 2 on, every
+// account may have a national number.
 const onlyIBAN, anyNumber = false, true
 
-var accountNumber = regexp.MustCompile(`^[0-9]{4,34}$`)
+var (
+	accountNumber = regexp.MustCompile(`^[0-9]{4,34}$`)
+	// letteredNumber is short or in groups, which an IBAN that has lost its first letter is not.
+	letteredNumber = regexp.MustCompile(`^(?:[A-Za-z0-9]{4,14}|[A-Za-z0-9]+(?:[-/.][A-Za-z0-9]+)+)$`)
+)
+
+// isNational tells that a number is no IBAN, and is not meant as one.
+func isNational(number string) bool {
+	_, isIBAN, err := money.ReadAccount(number)
+	return accountNumber.MatchString(number) ||
+		!isIBAN && err == nil && letteredNumber.MatchString(number) && len(number) <= money.MaxAccount && strings.ContainsAny(number, "0123456789")
+}
 
 // accountOf declares an account, which may be none.
 func accountOf(name, doc string, plain bool) BankOf {
-	return BankOf{declare(Setting{Name: name, Doc: doc, account: true, check: func(text string) error { return checkAccount(text, plain) }})}
+	digits := func(number string) bool { return plain && accountNumber.MatchString(number) }
+	return BankOf{declare(Setting{
+		Name: name, Doc: doc, account: true,
+		check:      func(text string) error { return checkAccount(text, isNational) },
+		checkFirst: func(text string) error { return checkAccount(text, digits) },
+	})}
 }
 
-func checkAccount(text string, plain bool) error {
+func checkAccount(text string, national func(number string) bool) error {
 	if text == "" {
 		return nil
 	}
@@ -44,7 +65,7 @@ func checkAccount(text string, plain bool) error {
 	if len(parts) != 3 || parts[0] == "" {
 		return errors.New("is not name;IBAN;BIC")
 	}
-	if !money.CheckDigitsFit(parts[1]) && !(plain && accountNumber.MatchString(parts[1])) {
+	if !money.CheckDigitsFit(parts[1]) && !national(parts[1]) {
 		return errors.New("has an IBAN whose check digits are wrong")
 	}
 	if length := len(parts[2]); length != 8 && length != 11 {
@@ -71,8 +92,14 @@ func readAccount(text string) (string, error) {
 // CheckNew refuses what an operator may not set any more. Check still takes such a value, so that
 // one in the state or in the environment stops no node.
 func (s *Setting) CheckNew(text string) (err error) {
-	if s.account {
-		_, err = readAccount(text)
+	if !s.account {
+		return nil
 	}
-	return err
+	if _, err = readAccount(text); err != nil {
+		return err
+	}
+	if parts := strings.Split(text, ";"); len(parts) == 3 && !money.CheckDigitsFit(parts[1]) && !isNational(parts[1]) {
+		return errors.New("names neither an IBAN nor a national number, such as 0012345678 or CA-0471-220-01")
+	}
+	return nil
 }

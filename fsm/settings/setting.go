@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"coffer/fsm"
 	"coffer/store"
 )
 
@@ -19,8 +20,9 @@ type Setting struct {
 	development string
 	production  string
 	check       func(text string) error
-	addresses   bool // its items begin with an e-mail address
-	account     bool // it names a bank account
+	checkFirst  func(text string) error // takes its place in version 1, where that took fewer values
+	addresses   bool                    // its items begin with an e-mail address
+	account     bool                    // it names a bank account
 
 	since    uint32         // version that adds it; 0 for all
 	defaults []laterDefault // oldest first
@@ -36,13 +38,19 @@ func (s *Setting) Default(mode string) string {
 }
 
 // Check tells whether a text is a value of this setting.
-func (s *Setting) Check(text string) error {
+func (s *Setting) Check(text string) error { return s.checkIn(fsm.NewestVersion, text) }
+
+// checkIn is Check as a version of the state machine answers it.
+func (s *Setting) checkIn(version uint32, text string) error {
 	longest := maxText
 	if s.addresses {
 		longest *= 8 // hashes are longer than some addresses
 	}
 	if len(text) > longest {
 		return fmt.Errorf("is longer than %d bytes", longest)
+	}
+	if version < 2 && s.checkFirst != nil {
+		return s.checkFirst(text)
 	}
 	return s.check(text)
 }

@@ -79,7 +79,7 @@ func update(ctx *fsm.Context, c Update) (Updated, error) {
 		if !known || setting.since > ctx.Version { // as the release before has answered
 			return Updated{}, ErrUnknown.With(fsm.Text("name", change.Name))
 		}
-		if err := setting.Check(change.Text); err != nil && !change.Reset {
+		if err := setting.checkIn(ctx.Version, change.Text); err != nil && !change.Reset {
 			return Updated{}, ErrInvalid.With(fsm.Text("name", change.Name), fsm.Text("reason", err.Error()))
 		}
 		differs := change.differs(ctx)

@@ -75,12 +75,16 @@ func (s *Setting) DefaultWillChange(r store.Reader) bool {
 	return slices.ContainsFunc(s.defaults, func(d laterDefault) bool { return !d.newLedgers && d.version > store.VersionOf(r) })
 }
 
-// Since is the version that adds the setting of the change, and 0 for a name that is unknown.
+// Since is the version that adds the setting of the change or its value, and 0 for a name that is unknown.
 func (c Change) Since() uint32 {
-	if s, known := Find(c.Name); known {
-		return s.Since()
+	s, known := Find(c.Name)
+	switch {
+	case !known:
+		return 0
+	case s.checkFirst != nil && !c.Reset && s.checkFirst(c.Text) != nil && s.Check(c.Text) == nil:
+		return max(s.Since(), 2)
 	}
-	return 0
+	return s.Since()
 }
 
 // VersionNeeded keeps an update of a new setting out of the log until its version is in force.
