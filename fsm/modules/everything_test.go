@@ -87,6 +87,7 @@ func everything(b *bank.Bank) {
 	b.AsNode(func() { fsmtest.Must(b.Machine, fsm.Admit, fsm.Admission{Node: "node-2", Token: "aa"}) })
 	fsmtest.Must(b.Machine, fsm.LetVote, fsm.Voters{Nodes: []string{"node-2"}})
 	fsmtest.Must(b.Machine, fsm.RemoveMember, fsm.Removal{Node: "node-2"})
+	fsmtest.Must(b.Machine, payment.ResumeExports, payment.Resume{Tenant: identity.AEVION, Epoch: 2, Sent: []payment.Sent{{Number: 9, Message: "AEVION-20260302-9", Payouts: []string{"0"}}}})
 	checkpoints(b)
 	b.As(before)
 }

@@ -5,6 +5,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/approval"
+	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )
@@ -15,6 +16,15 @@ type Batch struct {
 	Number uint64     `cbor:"2,keyasint"` // from 1
 	Count  int64      `cbor:"3,keyasint"`
 	At     store.Time `cbor:"4,keyasint"`
+	// Version is that of the state machine, and says how the files of the batch are laid out. With
+	// Debtor and Date it keeps their bytes the same. All three are empty in a batch of version 1.
+	Version uint32           `cbor:"5,keyasint,omitempty" since:"2"`
+	Debtor  settings.Account `cbor:"6,keyasint,omitempty" since:"2"`
+	Date    store.Time       `cbor:"7,keyasint,omitempty" since:"2"` // start of the day on which the bank is to pay
+	// Forgotten says that a restore had lost the batch, and that ResumeExports has entered it from its
+	// file. At is then the time of that, and Message the file's MsgId, if it has one.
+	Forgotten bool   `cbor:"8,keyasint,omitempty" since:"2"`
+	Message   string `cbor:"9,keyasint,omitempty" since:"2"`
 }
 
 type (
@@ -34,11 +44,18 @@ func BatchOf(r store.Reader, tenant string, number uint64) (Batch, bool) {
 	return batches.Get(r, batchAt(tenant, number))
 }
 
-func lastBatch(r store.Reader, tenant string) uint64 {
+// LatestBatch returns the batch with the highest number among those that fit. It is zero if there is none.
+func LatestBatch(r store.Reader, tenant string, fits func(*Batch) bool) Batch {
 	for _, b := range batches.Scan(r, store.Text(tenant), nil) {
-		return b.Number
+		if fits(&b) {
+			return b
+		}
 	}
-	return 0
+	return Batch{}
+}
+
+func lastBatch(r store.Reader, tenant string) Batch {
+	return LatestBatch(r, tenant, func(*Batch) bool { return true })
 }
 
 // MaxBatch is how many rows a file of a bank may have.
@@ -50,29 +67,40 @@ var ErrNothingApproved = fsm.Reject(fsm.Conflict, "nothing_to_export")
 // Export is the input of ExportPayouts.
 type Export struct {
 	Tenant string `cbor:"1,keyasint"`
+	// Only leaves all other payouts out. The caller chooses, because destinations are encrypted.
+	Only []store.ID `cbor:"2,keyasint,omitempty" since:"2"`
+	Date store.Time `cbor:"3,keyasint,omitempty" since:"2"` // see Batch
 }
 
 // ExportPayouts puts all approved payouts of the bank rail into a new batch. From now
 // on the bank has them: only what it says, or a person, decides what became of them.
 var ExportPayouts = fsm.Command[Export, Batch]{
-	Name: "payment.export/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNothingApproved},
+	Name: "payment.export/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNothingApproved, ErrPaused},
 }
 
 func exportPayouts(ctx *fsm.Context, c Export) (Batch, error) {
 	if ctx.Actor.Kind != fsm.Operator {
 		return Batch{}, fsm.ErrNotPermitted
 	}
+	if Paused(ctx, c.Tenant) {
+		return Batch{}, ErrPaused
+	}
+	chosen := map[store.ID]bool{}
+	for _, id := range c.Only {
+		chosen[id] = true
+	}
 	var ready []Payment
 	payable := Payable(ctx, c.Tenant)
 	for _, p := range ByStatus(ctx, c.Tenant, Out, Approved, nil) {
-		if payable(&p) && len(ready) < MaxBatch {
+		if (len(chosen) == 0 || chosen[p.ID]) && payable(&p) && len(ready) < MaxBatch {
 			ready = append(ready, p)
 		}
 	}
 	if len(ready) == 0 {
 		return Batch{}, ErrNothingApproved
 	}
-	b := Batch{Tenant: c.Tenant, Number: lastBatch(ctx, c.Tenant) + 1, Count: int64(len(ready)), At: ctx.Now}
+	b := Batch{Tenant: c.Tenant, Number: nextNumber(ctx, c.Tenant), Count: int64(len(ready)), At: ctx.Now, Version: ctx.Version, Date: c.Date}
+	b.Debtor, _ = BankOf(ctx, c.Tenant) // CSV needs none
 	batches.Put(ctx, b)
 	for _, p := range ready {
 		p.Status, p.Out.Batch = Submitted, b.Number

@@ -11,11 +11,11 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "payment",
-		Tables: []store.Shape{payments, sums, batches, reversals, unmatched, splits, totals, lines},
+		Tables: []store.Shape{payments, sums, batches, resumptions, reversals, unmatched, splits, totals, lines},
 		Commands: []fsm.Handler{
 			fsm.Handle(RequestPayout, requestPayout), fsm.Handle(ApprovePayout, approvePayout),
 			fsm.Handle(SettlePayout, settlePayout), fsm.Handle(RejectPayout, rejectPayout),
-			fsm.Handle(ExportPayouts, exportPayouts), fsm.Handle(ImportOutcomes, importOutcomes),
+			fsm.Handle(ExportPayouts, exportPayouts), fsm.Handle(ResumeExports, resumeExports), fsm.Handle(ImportOutcomes, importOutcomes),
 			fsm.Handle(OpenCheckout, openCheckout), fsm.Handle(ExpireCheckouts, expireCheckouts),
 			fsm.Handle(CreditReceipts, creditReceipts), fsm.Handle(ConfirmCheckout, confirmCheckout),
 			fsm.Handle(SettleSandbox, settleSandbox), fsm.Handle(TakeBack, takeBack),

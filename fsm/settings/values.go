@@ -44,6 +44,11 @@ var StrictRequests = Since(2, boolean("COFFER_STRICT_REQUESTS", false, false, "a
 // RequirePayeeName refuses a payout to a bank account while no name of its payee is known.
 var RequirePayeeName = Since(2, boolean("COFFER_REQUIRE_PAYEE_NAME", false, false, "a payout to a bank account needs the name of its payee; otherwise one without a name goes out as NOTPROVIDED"))
 
+// PauseExports closes a hole of release b52b99c. An upgraded ledger keeps it off, with an alarm,
+// until its operator switches it on.
+var PauseExports = DefaultForNewLedgers(2, "1", "1", Since(2, boolean("COFFER_PAUSE_EXPORTS", false, false,
+	"after a restore or a recovery no payout is exported until coffer payment resume; otherwise the export only warns")))
+
 // Surfaces switches APIs off that could answer.
 var Surfaces = wordList("COFFER_SURFACES", "", "APIs that are served; empty means all whose secrets are set")
 
@@ -68,7 +73,7 @@ var (
 	CapRates        = pairList("QPAYNET_CAP_RATES", "USD:500", "value of one minor unit of each currency in tiyin (1/100 KZT), used for limits only", positive)
 	Currencies      = wordList("QPAYNET_CURRENCIES", "KZT,USD", "currencies of wallets; each but KZT needs a rate in QPAYNET_CAP_RATES first")
 	AutoVerify      = boolean("QPAYNET_KYC_AUTO_VERIFY", false, false, "KYC is verified on submission")
-	BankAccount     = accountOf("QPAYNET_BANK_ACCOUNT", "name;IBAN;BIC of the bank account for deposits and payouts; empty means no bank", onlyIBAN)
+	BankAccount     = accountOf("QPAYNET_BANK_ACCOUNT", "name;number or IBAN;BIC of the bank account for deposits and payouts; empty means no bank", onlyIBAN)
 	StubDeposit     = boolean("QPAYNET_STUB_DEPOSIT", true, false, "deposits without a payment provider")
 	MerchantCharges = oneOf("QPAYNET_MERCHANT_CHARGES", "allow", "listed", "which merchants may charge a new wallet: all (allow), those on its list (listed) or none (deny)", "allow", "listed", "deny")
 	HideBalance     = boolean("QPAYNET_HIDE_COUNTERPARTY_BALANCE", false, true, "a transfer does not show the receiver's balance")
@@ -163,6 +168,7 @@ var dangers = []struct {
 	{AutoVerify.Setting, "nobody looks at identity documents any more"},
 	{StubDeposit.Setting, "customers would make money out of nothing"},
 	{BankAccount.Setting, "customers pay to the account that it names"},
+	{PauseExports.Setting, "after a restore the bank would get payouts a second time"},
 	{QashBankAccount.Setting, "partners pay to the account that it names"},
 	{QashRate.Setting, "money is exchanged at the rate that it names"},
 	{QashSpread.Setting, "every exchange pays it"},

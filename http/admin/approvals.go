@@ -9,6 +9,7 @@ import (
 	"coffer/fsm/approval"
 	"coffer/fsm/audit/seal"
 	"coffer/fsm/identity"
+	"coffer/fsm/payment"
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/personal"
@@ -37,7 +38,7 @@ func (a *area) approvalRoutes() []api.Route {
 		api.Get("/approvals", a.approvals, api.Spec{Summary: "Dangerous acts that wait for a second operator", Auth: auth}),
 		api.Post("/approvals/approve", a.approve, api.Spec{
 			Summary: "Let an act of another operator happen", Auth: auth, Rejections: decisions,
-			Acts: changeRejections.And(seal.ErrNeeded, seal.ErrSaltUsed, errSaltMissing).
+			Acts: changeRejections.And(seal.ErrNeeded, seal.ErrSaltUsed, errSaltMissing, payment.ErrNoRestore).
 				And(settings.UpdateSettings.Rejects...).And(identity.GrantRole.Rejects...).And(fsm.DisarmAlarm.Rejects...),
 		}),
 		api.Post("/approvals/reject", a.reject, api.Spec{Summary: "End the wish of another operator", Auth: auth, Rejections: decisions}),
@@ -110,6 +111,8 @@ func (a *area) describeAct(v *store.View, people *personal.Reader, act approval.
 		return "give " + change.Role + " to " + subjectOf(v, people, change.Subject), err
 	case seal.EraseOpenings.Name:
 		return "erase for good the openings of " + strings.Join(approval.InputOf(act, seal.EraseOpenings).Entries, ", "), nil
+	case payment.ResumeExports.Name:
+		return describeResume(approval.InputOf(act, payment.ResumeExports)), nil
 	case seal.RotateSalt.Name:
 		return "rotate the chain to salt " + approval.InputOf(act, seal.RotateSalt).ID, nil
 	case identity.ResetFactor.Name, identity.VerifyEmail.Name, identity.OfferReset.Name:

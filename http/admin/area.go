@@ -83,7 +83,7 @@ func Surface(deps Deps) api.Surface {
 			Name: "admin", Prefix: "/admin/v1", Tag: "Admin", StrictFields: true, NoKeys: true,
 			Envelope: api.ProblemDetails{}, ProblemMedia: api.ProblemDetailsMedia,
 			Codes: codes(), Rejections: fsm.Rejections{fsm.ErrNoVote, fsm.ErrSecondOperator, fsm.ErrUnknownOperator},
-			Routes: append(slices.Concat(a.clusterRoutes(), a.userRoutes(), a.keyRoutes(), a.sealRoutes(), a.signerRoutes(), a.witnessRoutes(), a.payoutRoutes(), a.approvalRoutes(), a.reportRoutes()),
+			Routes: append(slices.Concat(a.clusterRoutes(), a.userRoutes(), a.keyRoutes(), a.sealRoutes(), a.signerRoutes(), a.witnessRoutes(), a.exportRoutes(), a.payoutRoutes(), a.approvalRoutes(), a.reportRoutes()),
 				a.auditRoute(), a.snapshotRoute(),
 				api.Get("/status", a.status, api.Spec{Summary: "This node and its part in the cluster", Auth: api.Require(operator), Read: fsm.Stale}),
 				api.Get("/settings", a.list, api.Spec{Summary: "All settings with default and origin", Auth: api.Require(operator)}),
@@ -109,6 +109,7 @@ func codes() api.Codes {
 	maps.Copy(all, userCodes)
 	maps.Copy(all, signerCodes)
 	maps.Copy(all, witnessCodes)
+	maps.Copy(all, exportCodes)
 	maps.Copy(all, payoutCodes)
 	maps.Copy(all, approvalCodes)
 	return all

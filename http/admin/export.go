@@ -1,7 +1,11 @@
 package admin
 
 import (
-	"iter"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
 
 	"coffer/fsm"
 	"coffer/fsm/payment"
@@ -11,37 +15,145 @@ import (
 	"coffer/store"
 )
 
+var errForgotten = fsm.Reject(fsm.Conflict, "batch_forgotten")
+
+var exportCodes = api.Codes{
+	payment.ErrPaused.Code:    {Message: "No file was made, because the bank may have payouts that a restore or a recovery has forgotten."},
+	payment.ErrNoRestore.Code: {Message: "No restore or recovery is on record, or there was another one since this was asked for."},
+	errForgotten.Code:         {Message: "This batch went to the bank before a restore, and only its file has all of it."},
+	errSent.Code:              {Status: http.StatusUnprocessableEntity, Message: "Nothing has changed:"},
+}
+
+func (a *area) exportRoutes() []api.Route {
+	auth, holder := api.Require(operator), fsm.Rejections{errNoTenant, errPartner}
+	return []api.Route{
+		api.Post("/payouts/export", a.exportPayouts, api.Spec{
+			Summary: "Put approved payouts into a new batch for the bank", Auth: auth, Rejections: payment.ExportPayouts.Rejects.And(holder...).And(errFormat),
+		}),
+		api.Get("/payouts/batch", a.payoutBatch, api.Spec{
+			Summary: "The file of a batch, always the same", Auth: auth, Rejections: holder.And(errNoBatch, errFormat, errForgotten),
+		}),
+		api.Get("/payouts/pause", a.pause, api.Spec{
+			Summary: "The last restore, and the payouts that may have left since its backup", Auth: auth, Rejections: holder.And(payment.ErrNoRestore),
+		}),
+		api.Post("/payouts/resume", a.resume, api.Spec{
+			Summary: "Say which batches the bank has had since the backup, and let exports go on", Auth: auth, BodyLimit: 1 << 20,
+			Rejections: payment.ResumeExports.Rejects.And(holder...).And(errSent),
+		}),
+	}
+}
+
 // Batch is a file of payouts for a bank.
 type Batch struct {
-	Number uint64 `json:"number"`
-	Count  int64  `json:"count"`
-	File   string `json:"file,omitempty"`
+	Number  uint64           `json:"number"`
+	Count   int64            `json:"count"`
+	File    string           `json:"file,omitempty"`
+	Left    int              `json:"left,omitzero" doc:"Approved payouts that wait for another batch"`
+	Unfit   []bankfile.Unfit `json:"unfit,omitempty" doc:"Those of them that the format cannot carry"`
+	Warning string           `json:"warning,omitempty" doc:"What to check before the file is sent"`
+}
+
+type fileRequest struct {
+	tenantOf
+	Format string `query:"format" validate:"required,oneof=csv pacs.008 pain.001 pain.001.001.09 pain.001.001.03"`
 }
 
 type exportRequest struct {
-	tenantOf
-	Format string `query:"format" validate:"required,oneof=csv pacs.008"`
+	fileRequest
+	Currency string `query:"currency" validate:"max=10" doc:"Leaves the others out; pain.001 takes that of the oldest payout by default"`
+	Date     string `query:"date" validate:"max=100" doc:"Day on which the bank is to pay, such as 2026-03-02; by default the first business day from today"`
 }
 
 // exportPayouts tries the file first, because a batch cannot be taken back. Should
 // something change in between, CSV can still say it.
-func (a *area) exportPayouts(c *api.Call, in exportRequest) (Batch, error) {
-	err := c.Read(func(v *store.View) error {
+func (a *area) exportPayouts(c *api.Call, in exportRequest) (out Batch, err error) {
+	var export payment.Export
+	err = c.Read(func(v *store.View) (err error) {
 		if err := in.checkHolder(v); err != nil {
 			return err
 		}
-		_, err := a.writeFile(v, in.Format, payment.Batch{Tenant: in.Tenant}, payment.ByStatus(v, in.Tenant, payment.Out, payment.Approved, nil))
+		if err := checkPause(v, in.Tenant); err != nil {
+			return err
+		}
+		export, out, err = a.planBatch(v, in, store.TimeOf(c.Time()))
 		return err
 	})
 	if err != nil {
 		return Batch{}, err
 	}
-	b, err := payment.ExportPayouts.Submit(c, a.Proposer, payment.Export{Tenant: in.Tenant})
-	return Batch{Number: b.Number, Count: b.Count}, err
+	b, err := payment.ExportPayouts.Submit(c, a.Proposer, export)
+	out.Number, out.Count = b.Number, b.Count
+	return out, err
+}
+
+// planBatch chooses the payouts of a new batch. At version 1 it sets no new member of the
+// command unless it has to, so that a batch of all payouts needs no finalized upgrade.
+func (a *area) planBatch(v *store.View, in exportRequest, now store.Time) (export payment.Export, out Batch, err error) {
+	export.Tenant = in.Tenant
+	if export.Date, err = in.day(now); err != nil {
+		return export, out, err
+	}
+	trial := bankfile.Batch{Batch: payment.Batch{Tenant: in.Tenant, At: now}}
+	trial.Debtor, _ = payment.BankOf(v, in.Tenant) // a format that needs it says so
+	ready, all := readyPayouts(v, in.Tenant, strings.ToUpper(in.Currency))
+	if len(ready) == 0 {
+		return export, out, payment.ErrNothingApproved
+	}
+	if bankfile.IsPain(in.Format) {
+		slices.Reverse(ready)
+		trial.Payouts, out.Unfit = bankfile.Choose(trial.Debtor, a.inClear(v, ready))
+	} else {
+		trial.Payouts = a.inClear(v, ready[:min(len(ready), payment.MaxBatch)])
+	}
+	if len(trial.Payouts) == 0 {
+		return export, out, errFormat.With(fsm.Text("reason", fmt.Sprintf("none of %d payouts is fit: %s", len(ready), out.Unfit[0])))
+	}
+	if _, err := writeFile(in.Format, &trial); err != nil {
+		return export, out, err
+	}
+	out.Left, out.Warning = all-len(trial.Payouts), restoreWarning(v, in.Tenant, trial.Payouts)
+	finalized := store.VersionOf(v) >= 2
+	if selective := bankfile.IsPain(in.Format) || in.Currency != ""; selective && (finalized || out.Left > 0) {
+		for _, p := range trial.Payouts {
+			export.Only = append(export.Only, store.ID(p.ID))
+		}
+	}
+	if export.Date == 0 && finalized {
+		export.Date = bankfile.BusinessDay(now, trial.Payouts)
+	}
+	return export, out, nil
+}
+
+// day is the start of the day that the operator has named, or 0. West of Greenwich it may
+// still be yesterday.
+func (in *exportRequest) day(now store.Time) (store.Time, error) {
+	if in.Date == "" {
+		return 0, nil
+	}
+	parsed, err := time.Parse(time.DateOnly, in.Date)
+	if day := store.TimeOf(parsed); err == nil && day >= now.Add(-12*store.Hour).Day() && day <= now.Add(366*store.Day) {
+		return day, nil
+	}
+	return 0, api.Invalid("date", "must be a day from today to a year ahead, written like "+now.Std().Format(time.DateOnly))
+}
+
+// readyPayouts returns the payouts of a currency, or of any, that may go to the bank now, newest
+// first. It also counts those of all currencies.
+func readyPayouts(v *store.View, tenant, currency string) (ready []payment.Payment, all int) {
+	payable := payment.Payable(v, tenant)
+	for _, p := range payment.ByStatus(v, tenant, payment.Out, payment.Approved, nil) {
+		if !payable(&p) {
+			continue
+		}
+		if all++; currency == "" || p.Currency == currency {
+			ready = append(ready, p)
+		}
+	}
+	return ready, all
 }
 
 type batchRequest struct {
-	exportRequest
+	fileRequest
 	Number int64 `query:"number" validate:"min=1"`
 }
 
@@ -51,36 +163,41 @@ func (a *area) payoutBatch(c *api.Call, in batchRequest) (out Batch, err error) 
 			return err
 		}
 		b, ok := payment.BatchOf(v, in.Tenant, uint64(in.Number))
-		if !ok {
+		switch {
+		case !ok:
 			return errNoBatch
+		case b.Forgotten:
+			return errForgotten
+		case b.Debtor.Number == "":
+			b.Debtor, _ = payment.BankOf(v, b.Tenant) // a format that needs it says so
 		}
-		file, err := a.writeFile(v, in.Format, b, payment.InBatch(v, in.Tenant, b.Number))
+		var payouts []payment.Payment
+		for _, p := range payment.InBatch(v, in.Tenant, b.Number) {
+			payouts = append(payouts, p)
+		}
+		file, err := writeFile(in.Format, &bankfile.Batch{Batch: b, Payouts: a.inClear(v, payouts)})
 		out = Batch{Number: b.Number, Count: b.Count, File: string(file)}
 		return err
 	})
 	return out, err
 }
 
-// writeFile reads destinations: the bank has to know them.
-func (a *area) writeFile(v *store.View, format string, b payment.Batch, payouts iter.Seq2[store.Cursor, payment.Payment]) ([]byte, error) {
-	people := a.Personal.In(v)
-	people.Auditor = true // the owner may have left since
-	batch := bankfile.Batch{Tenant: b.Tenant, Number: b.Number, At: b.At.Std()}
-	batch.Debtor, _ = payment.BankOf(v, b.Tenant) // a format that needs it says so
-	for _, p := range payouts {
-		if p.Rail != payment.Bank {
-			continue
-		}
-		batch.Payouts = append(batch.Payouts, bankfile.Payout{ID: string(p.ID), Amount: p.Amount, Currency: p.Currency, Method: p.Method, To: payeeOf(v, people, &p)})
-		if len(batch.Payouts) == payment.MaxBatch {
-			break
-		}
-	}
-	file, err := bankfile.Write(format, &batch)
+func writeFile(format string, b *bankfile.Batch) ([]byte, error) {
+	file, err := bankfile.Write(format, b)
 	if err != nil {
 		return nil, errFormat.With(fsm.Text("reason", err.Error()))
 	}
 	return file, nil
+}
+
+// inClear reads destinations: the bank has to know them.
+func (a *area) inClear(v *store.View, payouts []payment.Payment) (list []bankfile.Payout) {
+	people := a.Personal.In(v)
+	people.Auditor = true // the owner may have left since
+	for _, p := range payouts {
+		list = append(list, bankfile.Payout{ID: string(p.ID), Amount: p.Amount, Currency: p.Currency, Method: p.Method, To: payeeOf(v, people, &p)})
+	}
+	return list
 }
 
 // payeeOf is empty once the owner's key is destroyed.

@@ -37,12 +37,6 @@ var payoutCodes = api.Codes{
 func (a *area) payoutRoutes() []api.Route {
 	auth := api.Require(operator)
 	return []api.Route{
-		api.Post("/payouts/export", a.exportPayouts, api.Spec{
-			Summary: "Put all approved payouts into a new batch for the bank", Auth: auth, Rejections: payment.ExportPayouts.Rejects.And(errNoTenant, errPartner, errFormat),
-		}),
-		api.Get("/payouts/batch", a.payoutBatch, api.Spec{
-			Summary: "The file of a batch, always the same", Auth: auth, Rejections: fsm.Rejections{errNoTenant, errPartner, errNoBatch, errFormat},
-		}),
 		api.Post("/payments/import", a.importFile, api.Spec{
 			Summary: "Take what the bank says, of payouts or of money that has come, all or nothing", Auth: auth, BodyLimit: api.MaxBodyLimit,
 			Rejections: payment.ImportOutcomes.Rejects.And(payment.CreditReceipts.Rejects...).And(errNoTenant, errPartner, errFile),

@@ -10,22 +10,10 @@ type paymentCommand struct {
 	running
 	Tenant  string                `name:"tenant" default:"aevion" placeholder:"ID" help:"Whose bank account: aevion (default), qash, vaultspay or virtuoz."`
 	Export  paymentExportCommand  `cmd:"" help:"Write the approved payouts to a file for the bank. From then on they count as sent."`
+	Resume  paymentResumeCommand  `cmd:"" help:"After a restore, say which files the bank has had since the backup, so that exports go on. Without arguments, show what may have left."`
 	Import  paymentImportCommand  `cmd:"" help:"Import the bank's payout results or an account statement. A file is imported completely or not at all."`
 	Waiting paymentWaitingCommand `cmd:"" help:"List the statement lines that match no payment and need a decision."`
 	Dismiss paymentDismissCommand `cmd:"" help:"Remove a line from that list permanently. No balance changes."`
-}
-
-type paymentExportCommand struct {
-	Format string `name:"format" enum:"csv,pacs.008" default:"csv" placeholder:"NAME" help:"csv (default) or pacs.008 (ISO 20022, version 001.08)."`
-	Batch  uint64 `name:"batch" placeholder:"N" help:"Write this earlier batch again, byte for byte, instead of a new one."`
-}
-
-func (e *paymentExportCommand) Run(ctx context.Context, p *paymentCommand) error {
-	b, err := p.operator().ExportPayouts(ctx, p.Tenant, e.Format, e.Batch, os.Stdout)
-	if err == nil {
-		fmt.Fprintf(os.Stderr, "batch %d: %d payouts\n", b.Number, b.Count)
-	}
-	return err
 }
 
 type paymentImportCommand struct {

@@ -21,7 +21,7 @@ import (
 func (o *Operator) ExportPayouts(ctx context.Context, tenant, format string, number uint64, out io.Writer) (b admin.Batch, err error) {
 	query := url.Values{"tenant": {tenant}, "format": {format}}
 	if number == 0 {
-		if err := o.Call(ctx, http.MethodPost, "/admin/v1/payouts/export?"+query.Encode(), struct{}{}, &b); err != nil {
+		if b, err = o.NewBatch(ctx, tenant, format, "", ""); err != nil {
 			return b, err
 		}
 		number = b.Number

@@ -86,6 +86,19 @@ func (t *Transaction) dispatch(ctx *fsm.Context) {
 	t.become(ctx, Pending, 0)
 }
 
+// Undecided tells that a payout waits for staff, so that its rail does not know it yet.
+func (t *Transaction) Undecided() bool {
+	return t.Type == BankPayout && t.Status == Pending && t.Record == 0
+}
+
+// missed hands a payout to its rail that the bank has already: a restore has lost its approval.
+func missed(ctx *fsm.Context, p payment.Payment) error {
+	if t, ok := Get(ctx, p.ID); ok && p.Tenant == identity.VirtuOZ && t.Undecided() {
+		t.dispatch(ctx)
+	}
+	return nil
+}
+
 // identityJudged flags the approved payouts of a customer whose identity is rejected, so
 // that the next file for the bank leaves them out.
 func identityJudged(ctx *fsm.Context, k kyc.Case) error {

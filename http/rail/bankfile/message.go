@@ -1,6 +1,7 @@
 package bankfile
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"strconv"
@@ -12,7 +13,7 @@ import (
 // MessageID is the MsgId of a batch in pain.001 and pacs.008, and the PmtInfId of its only
 // PmtInf. A bank knows by it a file that it has had, and names it in its status reports.
 func MessageID(b payment.Batch) string {
-	return fmt.Sprintf("%s%s-%d", messagePrefix(b.Tenant), b.At.Std().UTC().Format("20060102"), b.Number)
+	return cmp.Or(b.Message, fmt.Sprintf("%s%s-%d", messagePrefix(b.Tenant), b.At.Std().Format("20060102"), b.Number))
 }
 
 func messagePrefix(tenant string) string { return fmt.Sprintf("%.8s-", strings.ToUpper(tenant)) }

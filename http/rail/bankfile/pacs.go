@@ -5,6 +5,7 @@ import (
 	"encoding/xml"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -16,6 +17,9 @@ import (
 
 // notProvided fills a field that the schema wants and nobody knows.
 const notProvided = "NOTPROVIDED"
+
+// longestText is how many characters one Ustrd may have.
+const longestText = 140
 
 // pacs is a pacs.008. Here and below the fields stand in the order of the schema.
 type pacs struct {
@@ -46,7 +50,7 @@ type transfer struct {
 	Creditor        party     `xml:"Cdtr"`
 	CreditorAccount account   `xml:"CdtrAcct"`
 	Purpose         *string   `xml:"Purp>Prtry"`
-	Remittance      string    `xml:"RmtInf>Ustrd"`
+	Remittance      []string  `xml:"RmtInf>Ustrd"`
 }
 
 type party struct {
@@ -64,6 +68,7 @@ type account struct {
 
 type agent struct {
 	BIC   string  `xml:"BICFI,omitempty"`
+	BIC03 string  `xml:"BIC,omitempty"` // as pain.001.001.03 calls it
 	Code  *string `xml:"ClrSysMmbId>MmbId"`
 	Name  string  `xml:"Nm,omitempty"`
 	Other *string `xml:"Othr>Id"`
@@ -78,10 +83,12 @@ func writePacs(b *Batch) ([]byte, error) {
 	if bicOf(b.Debtor.BIC) == "" {
 		return nil, errors.New("pacs.008 needs a bank account with a BIC such as COLOCOBM")
 	}
-	at := b.At.UTC()
+	day := b.day()
+	if b.legacy() {
+		day = b.At
+	}
 	message := pacs{Header: header{
-		ID:      fmt.Sprintf("%.8s-%s-%d", strings.ToUpper(b.Tenant), at.Format("20060102"), b.Number),
-		Created: at.Format(time.RFC3339), Count: len(b.Payouts), Total: b.total(), Date: at.Format(time.DateOnly),
+		ID: MessageID(b.Batch), Created: b.At.Std().Format(time.RFC3339), Count: len(b.Payouts), Total: b.total(), Date: day.Std().Format(time.DateOnly),
 		Method: "INDA", // from our account at the bank that gets the file
 	}}
 	for _, p := range b.Payouts {
@@ -92,8 +99,16 @@ func writePacs(b *Batch) ([]byte, error) {
 			return nil, fmt.Errorf("the destination of payout %s is erased", p.ID)
 		}
 		p.To = p.To.Electronic()
-		message.Transfers = append(message.Transfers, p.transfer(b.Debtor))
+		t := p.transfer(b.Debtor)
+		if note := oneLine(p.To.Note); !b.legacy() && !strings.HasSuffix(t.Remittance[0], note) {
+			t.Remittance = textLines(note) // the digits give way, and stay in EndToEndId
+		}
+		message.Transfers = append(message.Transfers, t)
 	}
+	return document(message)
+}
+
+func document(message any) ([]byte, error) {
 	text, err := xml.MarshalIndent(message, "", "  ")
 	return []byte(xml.Header + string(text) + "\n"), err
 }
@@ -110,11 +125,19 @@ func (b *Batch) total() (total *isoAmount) {
 	return total
 }
 
-// transfer names a payout by its digits: the whole id is too long, and banks refuse "_".
+// textLines divides a text into as many Ustrd as it needs.
+func textLines(text string) (lines []string) {
+	for line := range slices.Chunk([]rune(text), longestText) {
+		lines = append(lines, string(line))
+	}
+	return lines
+}
+
+// transfer is a payout as pacs.008 has it. pain.001 takes its parties from here.
 func (p *Payout) transfer(debtor settings.Account) transfer {
-	digits := findPayout(p.ID)
+	digits := p.digits()
 	t := transfer{
-		EndToEnd: digits, ID: digits, Remittance: clip(digits+" "+p.To.Note, 140), Amount: moneyOf(p.Amount, p.Currency), ChargeBearer: "DEBT",
+		EndToEnd: digits, ID: digits, Remittance: []string{clip(digits+" "+p.To.Note, longestText)}, Amount: moneyOf(p.Amount, p.Currency), ChargeBearer: "DEBT",
 		Purpose: given(p.To.Purpose), Debtor: party{Name: clip(debtor.Name, 140)}, DebtorAccount: accountOf(debtor.Number, ""), DebtorAgent: agent{BIC: bicOf(debtor.BIC)},
 		CreditorAgent: agent{BIC: bicOf(p.To.BIC), Code: given(p.To.BankCode), Name: clip(p.To.BankName, 140)},
 		Creditor:      party{Name: cmp.Or(clip(p.To.Owner, 140), notProvided)}, CreditorAccount: accountOf(p.To.Number, p.Method),

@@ -7,11 +7,10 @@ import (
 	"fmt"
 	"regexp"
 	"strconv"
-	"time"
+	"strings"
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
-	"coffer/fsm/settings"
 	"coffer/http/api"
 )
 
@@ -19,16 +18,23 @@ import (
 const (
 	CSV     = "csv"
 	Pacs008 = "pacs.008"
+	Pain001 = "pain.001" // in version 001.09
+	Pain09  = "pain.001.001.09"
+	Pain03  = "pain.001.001.03"
 )
+
+// IsPain tells that a format is a version of pain.001, whose batches Choose puts together.
+func IsPain(format string) bool { return format == Pain001 || format == Pain09 || format == Pain03 }
 
 // Batch is the payouts of one file.
 type Batch struct {
-	Tenant  string
-	Number  uint64
-	At      time.Time
-	Debtor  settings.Account // which only pacs.008 names
+	payment.Batch
 	Payouts []Payout
 }
+
+// legacy tells that the batch was made at version 1. Its CSV and pacs.008 keep the layout of
+// that version, because the bank may have had them.
+func (b *Batch) legacy() bool { return b.Version < 2 }
 
 // Payout is one transfer, in the clear.
 type Payout struct {
@@ -40,16 +46,23 @@ type Payout struct {
 }
 
 // Write returns the file of a batch: the same bytes for the same batch. CSV can say
-// everything; of pacs.008 the error says what it cannot.
+// everything; of the other formats the error says what it cannot.
 func Write(format string, b *Batch) ([]byte, error) {
 	switch format {
 	case CSV:
 		return writeCSV(b)
 	case Pacs008:
 		return writePacs(b)
+	case Pain001, Pain09:
+		return writePain(b, Pain09)
+	case Pain03:
+		return writePain(b, Pain03)
 	}
-	return nil, fmt.Errorf("the format must be %s or %s", CSV, Pacs008)
+	return nil, fmt.Errorf("the format must be %s, %s, %s or %s", CSV, Pain001, Pain03, Pacs008)
 }
+
+// digits name a payout to banks: the whole id is too long, and they refuse "_".
+func (p *Payout) digits() string { return p.ID[strings.LastIndex(p.ID, "_")+1:] }
 
 // accountType is the code of ISO 20022 for a savings or a checking account, if it is either.
 func (p *Payout) accountType() string {
@@ -66,6 +79,9 @@ func writeCSV(b *Batch) ([]byte, error) {
 	rows := [][]string{{
 		"batch", "payout_id", "amount_minor", "currency", "method", "destination", "name", "account_type", "bank", "document_type", "document_number",
 	}}
+	if !b.legacy() {
+		rows[0] = append(rows[0], "reference")
+	}
 	for _, p := range b.Payouts {
 		if p.To = p.To.Electronic(); p.To.Number != "" { // else the payee's data is erased
 			p.To.Owner = cmp.Or(oneLine(p.To.Owner), notProvided)
@@ -73,6 +89,9 @@ func writeCSV(b *Batch) ([]byte, error) {
 		row := []string{strconv.FormatUint(b.Number, 10), p.ID, strconv.FormatInt(int64(p.Amount), 10), p.Currency, p.Method}
 		for _, text := range []string{p.To.Number, p.To.Owner, p.accountType(), cmp.Or(p.To.BankCode, p.To.BankName, p.To.BIC), p.To.DocumentType, p.To.DocumentNumber} {
 			row = append(row, escapeFormula(oneLine(text)))
+		}
+		if !b.legacy() {
+			row = append(row, escapeFormula(oneLine(p.To.Note)))
 		}
 		rows = append(rows, row)
 	}

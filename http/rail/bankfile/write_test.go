@@ -13,12 +13,15 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/fsm/settings"
+	"coffer/store"
 )
 
 func batch() *Batch {
 	return &Batch{
-		Tenant: "qash", Number: 7, At: time.Date(2026, 3, 2, 22, 0, 0, 5, time.FixedZone("", -5*3600)),
-		Debtor: settings.Account{Name: "Qash SAS", Number: ours, BIC: "COLOCOBM"},
+		Batch: payment.Batch{
+			Tenant: "qash", Number: 7, At: store.TimeOf(time.Date(2026, 3, 2, 22, 0, 0, 5, time.FixedZone("", -5*3600))),
+			Debtor: settings.Account{Name: "Qash SAS", Number: ours, BIC: "COLOCOBM"},
+		},
 		Payouts: []Payout{
 			{ID: "pay_" + first, Amount: 1250050, Currency: "COP", Method: payment.ToAccount, To: payment.BankAccount{Number: "00123456789", Owner: "Ana\x00\nMuñoz",
 				Savings: true, BankCode: "007", DocumentType: "CC", DocumentNumber: "1020304050"}},

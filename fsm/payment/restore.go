@@ -1,0 +1,152 @@
+package payment
+
+import (
+	"cmp"
+
+	"coffer/fsm"
+	"coffer/fsm/settings"
+	"coffer/store"
+)
+
+// Rejections about restores.
+var (
+	ErrPaused    = fsm.Reject(fsm.Conflict, "exports_paused")
+	ErrNoRestore = fsm.Reject(fsm.Conflict, "not_restored")
+)
+
+// resumption says for which restore an operator has settled what the bank of a tenant has.
+type resumption struct {
+	Tenant string `cbor:"1,keyasint"`
+	Epoch  uint32 `cbor:"2,keyasint"`
+}
+
+var resumptions = store.NewTable("payment.resumptions", func(r *resumption) store.Text { return store.Text(r.Tenant) }).Since(2)
+
+// Restore is the last restore or recovery, as it concerns one bank account. Either may have
+// lost batches that the bank has. It is zero for a ledger that has had neither.
+type Restore struct {
+	fsm.EpochBegun
+	Resumed  bool // an operator has said which batches the bank has
+	Exported bool // a batch was made since
+}
+
+// RestoreOf returns the last restore as it concerns the bank account of a tenant.
+func RestoreOf(r store.Reader, tenant string) Restore {
+	epochs := fsm.Epochs(r)
+	if len(epochs) == 0 {
+		return Restore{}
+	}
+	begun, last := epochs[len(epochs)-1], lastBatch(r, tenant)
+	resumed, _ := resumptions.Get(r, store.Text(tenant))
+	return Restore{EpochBegun: begun, Resumed: resumed.Epoch == begun.Epoch, Exported: last.At > begun.Time && !last.Forgotten}
+}
+
+// Open tells that nobody has said which batches the bank has, nor gone on without that.
+func (r Restore) Open() bool { return r.Epoch != 0 && !r.Resumed && !r.Exported }
+
+// Paused tells that a tenant can make no new batch before ResumeExports. It is false at version 1.
+func Paused(r store.Reader, tenant string) bool {
+	return settings.PauseExports.Of(r) && RestoreOf(r, tenant).Open()
+}
+
+// BankTenants lists the tenants whose bank account is set.
+func BankTenants(r store.Reader) (tenants []string) {
+	for _, bank := range banks {
+		if _, set := bank.account.Of(r); set {
+			tenants = append(tenants, bank.tenant)
+		}
+	}
+	return tenants
+}
+
+// nextNumber is the number of a new batch. After a restore the numbers go on from its time in
+// seconds since 1970. So they repeat none that it has lost, even if a file is overlooked or the
+// same backup is restored twice.
+func nextNumber(ctx *fsm.Context, tenant string) uint64 {
+	next := lastBatch(ctx, tenant).Number + 1
+	if restore := RestoreOf(ctx, tenant); ctx.Version >= 2 && !restore.Exported {
+		return max(next, uint64(int64(restore.Time)/store.Second))
+	}
+	return next
+}
+
+// Sent is what a file that went to the bank says of its batch.
+type Sent struct {
+	Number  uint64   `cbor:"1,keyasint"`
+	Message string   `cbor:"2,keyasint,omitempty"` // see Batch
+	Payouts []string `cbor:"3,keyasint"`           // see PayoutByDigits
+}
+
+// Resume is the input of ResumeExports.
+type Resume struct {
+	Tenant string `cbor:"1,keyasint"`
+	Epoch  uint32 `cbor:"2,keyasint"`           // of the restore, so that an approval does not count for a later one
+	Sent   []Sent `cbor:"3,keyasint,omitempty"` // since the backup
+}
+
+// Missed is fired with the id and the tenant of a payout that the bank has and that has no row
+// here. A domain that keeps payouts to itself until they are approved hands it over by Dispatch.
+var Missed = fsm.NewHook[Payment]("payment.missed")
+
+// ResumeExports marks the payouts of some files as sent, approved or not, and ends the pause after
+// a restore. It may be repeated with files that were overlooked. Its result counts the payouts
+// that it has marked.
+var ResumeExports = fsm.Command[Resume, int64]{
+	Name: "payment.resume_exports/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoRestore},
+}
+
+func resumeExports(ctx *fsm.Context, c Resume) (marked int64, err error) {
+	if ctx.Actor.Kind != fsm.Operator {
+		return 0, fsm.ErrNotPermitted
+	}
+	if c.Epoch == 0 || c.Epoch != RestoreOf(ctx, c.Tenant).Epoch {
+		return 0, ErrNoRestore
+	}
+	if err := ResumeExports.Agreed(ctx, c); err != nil {
+		return 0, err
+	}
+	for _, file := range c.Sent {
+		count, err := file.enter(ctx, c.Tenant)
+		if err != nil {
+			return 0, err
+		}
+		marked += count
+	}
+	resumptions.Put(ctx, resumption{Tenant: c.Tenant, Epoch: c.Epoch})
+	return marked, nil
+}
+
+// enter puts the unsent payouts of a file into a batch under the file's number, by which the bank
+// reports on them. A batch that the ledger has made itself never changes.
+func (s *Sent) enter(ctx *fsm.Context, tenant string) (marked int64, err error) {
+	b, known := BatchOf(ctx, tenant, s.Number)
+	taken := known && !b.Forgotten
+	if taken || !known {
+		b = Batch{Tenant: tenant, Number: s.Number, At: ctx.Now, Forgotten: true}
+	}
+	if taken {
+		b.Number = nextNumber(ctx, tenant)
+	}
+	for _, digits := range s.Payouts {
+		if _, ok := PayoutByDigits(ctx, tenant, digits); !ok {
+			if err := Missed.Fire(ctx, Payment{ID: store.ID("pay_" + digits), Tenant: tenant}); err != nil {
+				return 0, err
+			}
+		}
+		if p, _ := PayoutByDigits(ctx, tenant, digits); p.Unsent() {
+			p.Status, p.ApprovedAt, p.Out.Batch = Submitted, cmp.Or(p.ApprovedAt, ctx.Now), b.Number
+			p.save(ctx)
+			marked++
+		}
+	}
+	if marked > 0 || !taken {
+		b.Count, b.Message = b.Count+marked, cmp.Or(b.Message, s.Message)
+		batches.Put(ctx, b)
+	}
+	return marked, nil
+}
+
+// Unsent tells that a payout is to leave by the bank, which does not have it for all that the ledger knows.
+func (p *Payment) Unsent() bool {
+	return p.Direction == Out && p.Rail == Bank && (p.Status == Requested || p.Status == Approved)
+}

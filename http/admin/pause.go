@@ -1,0 +1,117 @@
+package admin
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/fsm/payment"
+	"coffer/fsm/settings"
+	"coffer/fsm/wallet/funds"
+	"coffer/http/api"
+	"coffer/http/rail/bankfile"
+	"coffer/store"
+)
+
+// Pause is what an operator has to know after a restore to settle which batches the bank has.
+type Pause struct {
+	Restore     string       `json:"restore" doc:"When the last restore or recovery was, and of what"`
+	Paused      bool         `json:"paused"`
+	Resumed     bool         `json:"resumed"`
+	LastBatch   uint64       `json:"lastBatch" doc:"The last one that the backup knows; 0 for none"`
+	LastBatchAt api.Time     `json:"lastBatchAt,omitzero"`
+	Unsent      []OpenPayout `json:"unsent" doc:"Payouts of the backup that count as not sent"`
+}
+
+// OpenPayout is a payout that may have left since a backup.
+type OpenPayout struct {
+	ID       store.ID       `json:"id"`
+	Status   payment.Status `json:"status"`
+	Amount   ledger.Amount  `json:"amountMinor"`
+	Currency string         `json:"currency"`
+}
+
+func (a *area) pause(c *api.Call, in tenantOf) (out Pause, err error) {
+	err = c.Read(func(v *store.View) error {
+		if err := in.checkHolder(v); err != nil {
+			return err
+		}
+		restore := payment.RestoreOf(v, in.Tenant)
+		if restore.Epoch == 0 {
+			return payment.ErrNoRestore
+		}
+		last := payment.LatestBatch(v, in.Tenant, func(b *payment.Batch) bool { return b.At < restore.Time })
+		out = Pause{
+			Restore: describeRestore(restore), Paused: payment.Paused(v, in.Tenant), Resumed: restore.Resumed,
+			LastBatch: last.Number, LastBatchAt: api.Time(last.At), Unsent: unsentBefore(v, in.Tenant, restore.Time),
+		}
+		return nil
+	})
+	return out, err
+}
+
+// unsentBefore lists the payouts that were asked for before a time, and are in no batch.
+func unsentBefore(v *store.View, tenant string, at store.Time) []OpenPayout {
+	list := []OpenPayout{}
+	for _, status := range []payment.Status{payment.Approved, payment.Requested} {
+		for _, p := range payment.ByStatus(v, tenant, payment.Out, status, nil) {
+			if p.Unsent() && p.CreatedAt < at {
+				list = append(list, OpenPayout{p.ID, p.Status, p.Amount, p.Currency})
+			}
+		}
+	}
+	if tenant != identity.VirtuOZ {
+		return list
+	}
+	for _, t := range funds.Waiting(v, funds.PendingQueue, nil) {
+		if t.Undecided() && t.CreatedAt < at {
+			list = append(list, OpenPayout{t.ID, payment.Requested, t.Amount, t.Currency})
+		}
+	}
+	return list
+}
+
+func describeRestore(r payment.Restore) string {
+	return fmt.Sprintf("Epoch %d began at %s: %s.", r.Epoch, r.Time, r.Reason)
+}
+
+// checkPause refuses as the command would, but names the restore and the way out. It also covers
+// the moment after the first start, in which the log does not have the restore yet.
+func checkPause(v *store.View, tenant string) error {
+	restore := payment.RestoreOf(v, tenant)
+	switch {
+	case v.Applied().Epoch > max(restore.Epoch, 1):
+		return payment.ErrPaused.With(fsm.Text("reason", "The node is still recording it: try again."))
+	case payment.Paused(v, tenant):
+		return payment.ErrPaused.With(fsm.Text("reason", describeRestore(restore)+" See what may have left, and go on, with: coffer payment resume --tenant "+tenant))
+	}
+	return nil
+}
+
+// restoreWarning is for a ledger that does not pause. It comes with the first batch after a
+// restore, and with each later one that has a payout of the backup, until exports are resumed.
+func restoreWarning(v *store.View, tenant string, batch []bankfile.Payout) string {
+	restore := payment.RestoreOf(v, tenant)
+	if restore.Epoch == 0 || restore.Resumed {
+		return ""
+	}
+	older := slices.DeleteFunc(slices.Clone(batch), func(p bankfile.Payout) bool {
+		if t, ok := funds.Get(v, store.ID(p.ID)); ok {
+			return t.CreatedAt > restore.Time // its payment is only as old as its approval
+		}
+		stored, _ := payment.Get(v, tenant, store.ID(p.ID))
+		return stored.CreatedAt > restore.Time
+	})
+	if len(older) == 0 && restore.Exported {
+		return ""
+	}
+	return strings.Join([]string{
+		describeRestore(restore),
+		fmt.Sprintf("The bank may have had %d of these payouts before that restore or recovery.", len(older)),
+		"Compare this file with all that were sent since the backup, and take out what they have, before you send it.",
+		"With " + settings.PauseExports.Name + "=1 exports wait for coffer payment resume instead.",
+	}, " ")
+}

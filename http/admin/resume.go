@@ -1,0 +1,162 @@
+package admin
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/payment"
+	"coffer/fsm/wallet/funds"
+	"coffer/http/api"
+	"coffer/http/rail/bankfile"
+	"coffer/store"
+)
+
+// MaxSentPayouts is how many payouts the files of one resumption may have together.
+const MaxSentPayouts = 4 * payment.MaxBatch
+
+var errSent = fsm.Reject(fsm.Invalid, "invalid_sent_files")
+
+// SentFile is what a file that went to the bank says of its batch.
+type SentFile struct {
+	Number  int64    `json:"number" validate:"min=1,max=999999999999"`
+	Message string   `json:"message,omitempty" validate:"max=35" doc:"Its MsgId; CSV has none"`
+	Payouts []string `json:"payouts" validate:"required,min=1,max=5000,dive,len=32,hexadecimal,lowercase" doc:"The digits of their ids"`
+}
+
+// Resume says which files the bank has had since a backup.
+type Resume struct {
+	Tenant   string     `json:"tenant" validate:"required,max=100"`
+	Files    []SentFile `json:"files,omitempty" validate:"max=1000"`
+	NoneSent bool       `json:"noneSent,omitzero" doc:"Takes the place of files"`
+	Preview  bool       `json:"preview,omitzero" doc:"Changes nothing"`
+}
+
+// Resumed says what the books make of the payouts in those files.
+type Resumed struct {
+	Marked    int        `json:"marked" doc:"Payouts that count as sent from now on"`
+	Known     int        `json:"known" doc:"Payouts of which the books know that the bank has had them"`
+	Unknown   []string   `json:"unknown,omitempty" doc:"Digits of payouts that were asked for after the backup: the money has left, and the books still have it"`
+	GivenBack []store.ID `json:"givenBack,omitempty" doc:"Payouts that were rejected here: the money has left, and is back in the wallet"`
+	Twice     []store.ID `json:"twice,omitempty" doc:"Payouts that are in another batch too"`
+	Gaps      []uint64   `json:"gaps,omitempty" doc:"Batches after which the numbers leap, so that a file may be missing"`
+}
+
+func (a *area) resume(c *api.Call, in Resume) (out Resumed, err error) {
+	command, err := in.command()
+	if err != nil {
+		return out, err
+	}
+	err = c.Read(func(v *store.View) (err error) {
+		if err := (&tenantOf{in.Tenant}).checkHolder(v); err != nil {
+			return err
+		}
+		if command.Epoch = payment.RestoreOf(v, in.Tenant).Epoch; command.Epoch == 0 {
+			return payment.ErrNoRestore
+		}
+		out, err = compareSent(v, command)
+		return err
+	})
+	if err != nil || in.Preview {
+		return out, err
+	}
+	marked, err := payment.ResumeExports.Submit(c, a.Proposer, command)
+	out.Marked = int(marked)
+	return out, err
+}
+
+// command puts the files in order, so that two operators who give the same ask for the same.
+func (in *Resume) command() (payment.Resume, error) {
+	command, count := payment.Resume{Tenant: in.Tenant}, 0
+	if in.NoneSent == (len(in.Files) > 0) {
+		return command, errSent.With(fsm.Text("reason", "give either the files that were sent, or say that none was"))
+	}
+	for _, file := range in.Files {
+		if number, _ := bankfile.BatchNumber(file.Message); file.Message != "" && number != uint64(file.Number) {
+			return command, errSent.With(fsm.Text("reason", fmt.Sprintf("the MsgId of batch %d has another number", file.Number)))
+		}
+		command.Sent = append(command.Sent, payment.Sent{Number: uint64(file.Number), Message: file.Message, Payouts: file.Payouts})
+		count += len(file.Payouts)
+	}
+	if count > MaxSentPayouts {
+		return command, errSent.With(fsm.Text("reason", fmt.Sprintf("give files of at most %d payouts at a time, and all of them before the next export", MaxSentPayouts)))
+	}
+	slices.SortStableFunc(command.Sent, func(a, b payment.Sent) int { return cmp.Compare(a.Number, b.Number) })
+	return command, nil
+}
+
+// compareSent holds the files against the books. A payout counts once, however many files have it.
+func compareSent(v *store.View, command payment.Resume) (out Resumed, err error) {
+	batchOf, before := map[string]uint64{}, uint64(0)
+	for _, file := range command.Sent {
+		below := payment.LatestBatch(v, command.Tenant, func(b *payment.Batch) bool { return b.Number <= file.Number })
+		if last := max(before, below.Number); file.Number > last+1 {
+			out.Gaps = append(out.Gaps, last)
+		}
+		before = file.Number
+		for _, digits := range file.Payouts {
+			p, known := payment.PayoutByDigits(v, command.Tenant, digits)
+			first, seen := batchOf[digits]
+			switch batchOf[digits] = file.Number; {
+			case seen && first != file.Number:
+				out.Twice = append(out.Twice, cmp.Or(p.ID, store.ID(digits)))
+			case seen:
+			case known:
+				out.count(v, &p, file.Number)
+			default:
+				if err := out.countMissing(v, command.Tenant, digits); err != nil {
+					return out, err
+				}
+			}
+		}
+	}
+	return out, nil
+}
+
+// count says what a payout is that the bank has had in the batch of a number.
+func (out *Resumed) count(v *store.View, p *payment.Payment, number uint64) {
+	tenant := cmp.Or(p.Platform, p.Tenant)
+	b, batched := payment.BatchOf(v, tenant, p.Out.Batch)
+	switch {
+	case p.Unsent():
+		out.Marked++
+	case batched && !b.Forgotten && b.Number != number:
+		out.Twice = append(out.Twice, p.ID)
+	case !batched && p.Status == payment.Failed && !p.Out.Bounced && (p.Out.ReturnedBy == "" || strings.HasPrefix(p.Out.ReturnedBy, string(funds.Decline)+"_")):
+		out.GivenBack = append(out.GivenBack, p.ID)
+	default:
+		out.Known++
+	}
+}
+
+// countMissing says what a payout is that has no payment. VirtuOZ makes one only on approval.
+func (out *Resumed) countMissing(v *store.View, tenant, digits string) error {
+	for _, other := range payment.BankTenants(v) {
+		if _, theirs := payment.PayoutByDigits(v, other, digits); theirs {
+			return errSent.With(fsm.Text("reason", "a file is of the bank account of --tenant "+other))
+		}
+	}
+	switch t, known := funds.Get(v, store.ID("pay_"+digits)); {
+	case !known:
+		out.Unknown = append(out.Unknown, digits)
+	case tenant != identity.VirtuOZ:
+		return errSent.With(fsm.Text("reason", "a file is of the bank account of --tenant "+identity.VirtuOZ))
+	case t.Undecided():
+		out.Marked++
+	default:
+		out.GivenBack = append(out.GivenBack, t.ID)
+	}
+	return nil
+}
+
+// describeResume says in words what a second operator is asked to approve.
+func describeResume(c payment.Resume) string {
+	var files []string
+	for _, file := range c.Sent {
+		files = append(files, fmt.Sprintf("batch %d with %d payouts", file.Number, len(file.Payouts)))
+	}
+	return fmt.Sprintf("resume the exports of %s: since the backup the bank has had %s", c.Tenant, cmp.Or(strings.Join(files, ", "), "no batch"))
+}

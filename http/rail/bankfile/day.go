@@ -1,0 +1,44 @@
+package bankfile
+
+import (
+	"slices"
+	"time"
+
+	"coffer/store"
+)
+
+// BusinessDay returns the start of the first day from a time on, in UTC, on which banks carry out
+// these payouts: no Saturday or Sunday, and with a payout in euros no closing day of TARGET.
+// National holidays are left to the bank, which pays on the day after.
+func BusinessDay(from store.Time, payouts []Payout) store.Time {
+	euros := slices.ContainsFunc(payouts, func(p Payout) bool { return p.Currency == "EUR" })
+	day := from.Day().Std()
+	for day.Weekday() == time.Saturday || day.Weekday() == time.Sunday || euros && targetCloses(day) {
+		day = day.AddDate(0, 0, 1)
+	}
+	return store.TimeOf(day)
+}
+
+// day is when the bank is to pay. A batch of version 1 has stored none.
+func (b *Batch) day() store.Time {
+	if b.Date != 0 {
+		return b.Date
+	}
+	return BusinessDay(b.At, b.Payouts)
+}
+
+func targetCloses(day time.Time) bool {
+	sunday := easter(day.Year())
+	return slices.Contains([]string{"01-01", "05-01", "12-25", "12-26"}, day.Format("01-02")) ||
+		day.Equal(sunday.AddDate(0, 0, -2)) || day.Equal(sunday.AddDate(0, 0, 1))
+}
+
+// easter is Easter Sunday of the Gregorian calendar, by Gauss's rule in Lichtenberg's form.
+func easter(year int) time.Time {
+	century, cycle := year/100, year%19
+	leaps := (3*century + 3) / 4
+	seed := (19*cycle + 15 + leaps - (8*century+13)/25) % 30
+	fullMoon := 21 + seed - (seed+cycle/11)/29 // as a day of March
+	limit := time.Date(year, time.March, fullMoon, 0, 0, 0, 0, time.UTC)
+	return limit.AddDate(0, 0, 7-int(limit.Weekday()))
+}

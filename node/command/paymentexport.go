@@ -1,0 +1,67 @@
+package command
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+
+	"coffer/node/exit"
+)
+
+type paymentExportCommand struct {
+	Format   string `name:"format" enum:"csv,pacs.008,pain.001,pain.001.001.09,pain.001.001.03" default:"csv" placeholder:"NAME" help:"csv (default); pain.001, which an account holder sends to a bank (ISO 20022, version 001.09), or the older pain.001.001.03; or pacs.008, which banks send each other (version 001.08)."`
+	Batch    uint64 `name:"batch" placeholder:"N" help:"Write this earlier batch again, byte for byte, instead of a new one."`
+	Currency string `name:"currency" placeholder:"CODE" help:"Take only payouts in this currency. By default pain.001 takes that of the oldest payout, and the other formats take all."`
+	Date     string `name:"date" placeholder:"YYYY-MM-DD" help:"Day on which the bank is to pay. By default today in UTC, or the next business day."`
+}
+
+// Run says what a new batch has left out before it writes the file, which may fail.
+func (e *paymentExportCommand) Run(ctx context.Context, p *paymentCommand) error {
+	if e.Batch != 0 && e.Currency+e.Date != "" {
+		return exit.Usage{Err: errors.New("--batch writes a batch as it was made, so it takes neither --currency nor --date")}
+	}
+	number := e.Batch
+	if number == 0 {
+		made, err := p.operator().NewBatch(ctx, p.Tenant, e.Format, e.Currency, e.Date)
+		if err != nil {
+			return err
+		}
+		number = made.Number
+		for _, unfit := range made.Unfit {
+			fmt.Fprintln(os.Stderr, "left out:", unfit)
+		}
+		if made.Left > 0 {
+			fmt.Fprintf(os.Stderr, "%d other payouts still wait: export again for those of another currency or kind\n", made.Left)
+		}
+		if made.Warning != "" {
+			fmt.Fprintln(os.Stderr, "warning:", made.Warning)
+		}
+	}
+	b, err := p.operator().ExportPayouts(ctx, p.Tenant, e.Format, number, os.Stdout)
+	if err == nil {
+		fmt.Fprintf(os.Stderr, "batch %d: %d payouts\n", b.Number, b.Count)
+	}
+	return err
+}
+
+type paymentResumeCommand struct {
+	Files    []string `arg:"" optional:"" type:"existingfile" help:"Every file of payouts that the bank has had since the backup: pain.001, pacs.008 or CSV."`
+	NoneSent bool     `name:"none-sent" help:"The bank has had no file since the backup."`
+	DryRun   bool     `name:"dry-run" help:"Show what the books make of the files, and change nothing."`
+}
+
+// Run only shows the pause unless the operator says what was sent.
+func (r *paymentResumeCommand) Run(ctx context.Context, p *paymentCommand) error {
+	switch {
+	case r.NoneSent && len(r.Files) > 0:
+		return exit.Usage{Err: errors.New("give either files or --none-sent")}
+	case !r.NoneSent && len(r.Files) == 0:
+		return p.operator().ShowPause(ctx, p.Tenant, os.Stdout)
+	}
+	done, err := p.operator().ResumeExports(ctx, p.Tenant, r.Files, r.DryRun, os.Stdout)
+	if err == nil && !r.DryRun {
+		fmt.Printf("resumed: %d payouts are marked as sent, and exports go on\n", done.Marked)
+	}
+	return err
+}

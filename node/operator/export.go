@@ -1,0 +1,115 @@
+package operator
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"os"
+	"strings"
+	"text/tabwriter"
+
+	"coffer/http/admin"
+	"coffer/http/rail/bankfile"
+	"coffer/node/exit"
+)
+
+// NewBatch puts approved payouts into a new batch, whose file ExportPayouts writes. Currency and
+// date may be empty.
+func (o *Operator) NewBatch(ctx context.Context, tenant, format, currency, date string) (b admin.Batch, err error) {
+	query := url.Values{"tenant": {tenant}, "format": {format}}
+	if currency != "" {
+		query.Set("currency", currency)
+	}
+	if date != "" {
+		query.Set("date", date)
+	}
+	return b, o.Call(ctx, http.MethodPost, "/admin/v1/payouts/export?"+query.Encode(), struct{}{}, &b)
+}
+
+// ShowPause prints the last restore, the last batch of its backup, and the payouts that may have
+// left since.
+func (o *Operator) ShowPause(ctx context.Context, tenant string, out io.Writer) error {
+	var pause admin.Pause
+	if err := o.Call(ctx, http.MethodGet, "/admin/v1/payouts/pause?"+url.Values{"tenant": {tenant}}.Encode(), nil, &pause); err != nil {
+		return err
+	}
+	last, state := "no batch", "Exports are not paused."
+	if pause.LastBatch != 0 {
+		last = fmt.Sprintf("batch %d of %s as the last one", pause.LastBatch, pause.LastBatchAt.Store())
+	}
+	if pause.Paused {
+		state = "Exports are paused."
+	}
+	var text strings.Builder
+	fmt.Fprintf(&text, "%s\nThe backup knows %s. %d of its payouts count as not sent.\n", pause.Restore, last, len(pause.Unsent))
+	for _, p := range pause.Unsent {
+		fmt.Fprintf(&text, "%s\t%s\t%d %s\n", p.ID, p.Status, p.Amount, p.Currency)
+	}
+	if !pause.Resumed {
+		state += fmt.Sprintf(" Run coffer payment resume --tenant %s with every file that the bank has had since the backup, or with --none-sent.", tenant)
+	}
+	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
+	if _, err := fmt.Fprintln(table, text.String()+state); err != nil {
+		return err
+	}
+	return table.Flush()
+}
+
+// ResumeExports says that the bank has had these files since the backup, and no others. It prints
+// what the books make of them before it changes anything, so that an operator who needs a second
+// one sees it too. A preview ends there.
+func (o *Operator) ResumeExports(ctx context.Context, tenant string, paths []string, preview bool, out io.Writer) (done admin.Resumed, err error) {
+	resume := admin.Resume{Tenant: tenant, NoneSent: len(paths) == 0, Preview: true}
+	for _, path := range paths {
+		file, err := readSent(tenant, path)
+		if err != nil {
+			return done, exit.Usage{Err: err}
+		}
+		resume.Files = append(resume.Files, file)
+	}
+	if err := o.Call(ctx, http.MethodPost, "/admin/v1/payouts/resume", resume, &done); err != nil {
+		return done, err
+	}
+	if _, err := io.WriteString(out, describeResumed(&done)); err != nil || preview {
+		return done, err
+	}
+	resume.Preview = false
+	return done, o.Call(ctx, http.MethodPost, "/admin/v1/payouts/resume", resume, &done)
+}
+
+func readSent(tenant, path string) (admin.SentFile, error) {
+	file, err := os.Open(path)
+	if err != nil {
+		return admin.SentFile{}, err
+	}
+	defer func() { _ = file.Close() }()                                    // it was only read
+	data, err := io.ReadAll(io.LimitReader(file, bankfile.MaxSentBytes+1)) // enough to be refused
+	if err != nil {
+		return admin.SentFile{}, err
+	}
+	sent, err := bankfile.ReadSent(tenant, data)
+	if err != nil {
+		return admin.SentFile{}, fmt.Errorf("%s %w", path, err)
+	}
+	return admin.SentFile{Number: int64(sent.Number), Message: sent.Message, Payouts: sent.Payouts}, nil
+}
+
+func describeResumed(r *admin.Resumed) string {
+	var text strings.Builder
+	fmt.Fprintf(&text, "%d payouts to mark as sent, %d known as sent\n", r.Marked, r.Known)
+	for _, digits := range r.Unknown {
+		fmt.Fprintf(&text, "unknown: %s is not in the books: its money has left the bank, and no wallet was charged\n", digits)
+	}
+	for _, id := range r.GivenBack {
+		fmt.Fprintf(&text, "given back: %s was rejected here: its money has left the bank, and is in the wallet again\n", id)
+	}
+	for _, id := range r.Twice {
+		fmt.Fprintf(&text, "twice: %s is in another batch too: have the bank stop one of them\n", id)
+	}
+	for _, number := range r.Gaps {
+		fmt.Fprintf(&text, "gap: no file of batch %d was given: if the bank has one, resume with it before you export\n", number+1)
+	}
+	return text.String()
+}
