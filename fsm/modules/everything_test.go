@@ -278,6 +278,7 @@ func moneyIn(b *bank.Bank, ann, admin fsm.Actor) {
 	}
 	sandbox, transfer, card, late, waiting := open(payment.Sandbox), open(payment.Bank), open(payment.Stripe), open(payment.Stripe), open(payment.Stripe)
 	fsmtest.Must(b.Machine, payment.SettleSandbox, payment.Settle{ID: sandbox.ID})
+	paidByStandingReference(b, into)
 	b.As(admin)
 	fsmtest.Must(b.Machine, payment.ConfirmCheckout, payment.Confirm{ID: transfer.ID, External: "line 1", Amount: 900})
 	b.As(fsm.Actor{Kind: fsm.Service, Tenant: identity.AEVION, ID: payment.Stripe})

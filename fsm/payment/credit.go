@@ -42,6 +42,8 @@ type Credit struct {
 	Repeated    bool     `cbor:"3,keyasint,omitempty"` // it was credited before
 	Reason      string   `cbor:"4,keyasint,omitempty"`
 	Ended       bool     `cbor:"5,keyasint,omitempty"` // it had a reason, but waits no more
+	// Line is the id under which a line of RecordLines waits.
+	Line string `cbor:"6,keyasint,omitempty" since:"2"`
 }
 
 // Why a receipt is not credited.
@@ -58,6 +60,8 @@ const (
 	NoReturn      = "not_a_return"   // a credit names a payout, and the bank does not say that it came back
 	NoPartner     = "no_partner"
 	NoAccount     = "no_account"
+	Doubtful      = "maybe_repeat" // it may be a second mention of money that counts already
+	BatchTotal    = "batch_total"  // its parts may come in another file
 )
 
 // CreditReceipts books each receipt for the checkout, payout, partner or account that it names, once,

@@ -2,6 +2,10 @@ package payment
 
 import (
 	"fmt"
+	"iter"
+	"slices"
+	"strconv"
+	"time"
 
 	"coffer/fsm/ledger"
 	"coffer/store"
@@ -10,19 +14,64 @@ import (
 // Day is a day of the bank's calendar, written as the number YYYYMMDD. Zero is no day.
 type Day int32
 
+// DayOf is the day of an instant in UTC.
+func DayOf(t store.Time) Day {
+	year, month, day := t.Std().UTC().Date()
+	return Day(year*10000 + int(month)*100 + day)
+}
+
+// Plus is the day that is so many days later.
+func (d Day) Plus(days int) Day {
+	return DayOf(store.TimeOf(time.Date(int(d/10000), time.Month(d/100%100), int(d%100)+days, 0, 0, 0, 0, time.UTC)))
+}
+
 func (d Day) String() string { return fmt.Sprintf("%04d-%02d-%02d", d/10000, d/100%100, d%100) }
 
-// Line is a booking as the bank has stated it.
+// Line is an entry of the bank account, or a part of one, as the bank has stated it. It is stored
+// once, however many files mention it, and for good. What became of its money is known by
+// External: it has a payment, or it waits as Unmatched.
 type Line struct {
 	Tenant string `cbor:"1,keyasint"`
-	// External is unique for the bank account. Payments and what waits are known by it.
+	Number uint64 `cbor:"2,keyasint"` // from 1, in the order of recording
+	// External is unique for the bank account. It is the bank's reference, with "~" and Number
+	// behind it if another line has that reference.
 	External string        `cbor:"3,keyasint"`
-	Day      Day           `cbor:"5,keyasint"`           // of the booking
+	Account  string        `cbor:"4,keyasint"`           // the number of the bank account
+	Day      Day           `cbor:"5,keyasint"`           // of the booking; of the import if it is Undated
 	ValueDay Day           `cbor:"6,keyasint,omitempty"` // from which it bears interest
 	Amount   ledger.Amount `cbor:"7,keyasint"`           // below zero for a debit
 	Currency string        `cbor:"8,keyasint"`
 	Batch    bool          `cbor:"9,keyasint,omitempty"`  // it is the sum of several payments
 	Details  string        `cbor:"10,keyasint,omitempty"` // encrypted JSON of Details
+	Undated  bool          `cbor:"11,keyasint,omitempty"`
+	// Occurrence counts, from 1, the lines of its first statement with the same day, amount and text.
+	Occurrence uint32 `cbor:"12,keyasint,omitempty"`
+
+	Entry uint64 `cbor:"13,keyasint,omitempty"` // the number of the line whose part it is
+	// Parts is how many parts an entry has. They move the money, unless the entry is Whole.
+	Parts int64 `cbor:"14,keyasint,omitempty"`
+	Whole bool  `cbor:"15,keyasint,omitempty"` // it was booked before its parts were known
+	Open  bool  `cbor:"16,keyasint,omitempty"` // an import has not recorded all its parts yet
+
+	// References are the bank's ids of it in all files. The best of the first file comes first.
+	References []string  `cbor:"17,keyasint,omitempty"`
+	UETR       uint64    `cbor:"18,keyasint,omitempty"` // keyed hash
+	Names      uint64    `cbor:"19,keyasint,omitempty"` // keyed hash of the reference, account or payout that it names
+	Mentions   []Mention `cbor:"20,keyasint,omitempty"`
+
+	// Doubt is the reason why only a person may book it: it may be money that counts already.
+	Doubt string     `cbor:"21,keyasint,omitempty"`
+	Like  uint64     `cbor:"22,keyasint,omitempty"` // the number of the line that it may repeat
+	At    store.Time `cbor:"23,keyasint,omitempty"` // of recording
+}
+
+// Mention is how the first file of one format has stated a line. Formats word one booking
+// differently, but a bank words it alike in all files of a format.
+type Mention struct {
+	Format string `cbor:"1,keyasint"`
+	Source uint64 `cbor:"2,keyasint"`           // keyed hash of the statement
+	Text   uint64 `cbor:"3,keyasint"`           // keyed hash of the other party and the text
+	Day    Day    `cbor:"4,keyasint,omitempty"` // zero if the file gives none
 }
 
 // Details are what a bank says of a booking that may be personal.
@@ -31,13 +80,134 @@ type Details struct {
 	Account  string `json:"account,omitempty"` // likewise
 	Text     string `json:"text,omitempty"`
 	EndToEnd string `json:"endToEnd,omitempty"`
+	UETR     string `json:"uetr,omitempty"`
 	Code     string `json:"code,omitempty"` // the bank's kind of transaction
 }
 
-var lines = store.NewTable("payment.lines", func(l *Line) externalID { return externalOf(l.Tenant, Bank, l.External) }).Since(2)
+// In returns the mention of a line in a format.
+func (l *Line) In(format string) (Mention, bool) {
+	for _, m := range l.Mentions {
+		if m.Format == format {
+			return m, true
+		}
+	}
+	return Mention{}, false
+}
 
-// LineOf returns the line of a statement that has an id. There is none for what came by another
-// rail, by hand, or before version 2.
+// mostReferences bounds the references of a line. Each format gives at most two.
+const mostReferences = 12
+
+// Learn adds what another file says of the same booking, and tells whether any of it was new.
+func (l *Line) Learn(again *Line) (learnt bool) {
+	for _, m := range again.Mentions {
+		if _, known := l.In(m.Format); !known {
+			l.Mentions, learnt = append(slices.Clip(l.Mentions), m), true // rows share no memory
+		}
+	}
+	for _, reference := range again.References {
+		if len(l.References) < mostReferences && !slices.Contains(l.References, reference) {
+			l.References, learnt = append(slices.Clip(l.References), reference), true
+		}
+	}
+	if l.Undated && !again.Undated {
+		l.Day, l.ValueDay, l.Undated, learnt = again.Day, again.ValueDay, false, true
+	}
+	if l.UETR == 0 && again.UETR != 0 {
+		l.UETR, learnt = again.UETR, true
+	}
+	if l.Names == 0 && again.Names != 0 {
+		l.Names, l.Details, learnt = again.Names, again.Details, true
+	}
+	return learnt
+}
+
+// stated is the day of the booking if a file has given one, else zero.
+func (l *Line) stated() Day {
+	if l.Undated {
+		return 0
+	}
+	return l.Day
+}
+
+// Clue selects the lines of a bank account with one amount, and with a reference or a UETR if it
+// has one of them.
+type Clue struct {
+	Tenant    string
+	Currency  string
+	Amount    ledger.Amount
+	Reference string
+	UETR      uint64
+}
+
+type (
+	clued   = store.Pair[store.Pair[store.Text, store.Text], store.Text]
+	cluedOn = store.Pair[clued, store.Uint64]
+)
+
+func (c Clue) key() clued {
+	evidence := c.Reference
+	if c.UETR != 0 {
+		evidence = strconv.FormatUint(c.UETR, 36)
+	}
+	return store.PairOf(store.PairOf(store.Text(c.Tenant), store.Text(evidence)), store.Text(c.Currency+strconv.FormatInt(int64(c.Amount), 10)))
+}
+
+func (l *Line) on(reference string, uetr uint64) cluedOn {
+	return store.PairOf(Clue{l.Tenant, l.Currency, l.Amount, reference, uetr}.key(), store.Uint64(l.stated()))
+}
+
+var (
+	lines = store.NewTable("payment.lines", func(l *Line) numbered { return lineAt(l.Tenant, l.Number) }).Since(2)
+
+	linesByExternal = store.AddUnique(lines, "external", func(l *Line) (store.Pair[store.Text, store.Text], bool) {
+		return store.PairOf(store.Text(l.Tenant), store.Text(l.External)), true
+	})
+	// A line without a date is found by its reference. It would make the day zero grow for ever.
+	linesByAmount = store.AddIndex(lines, "amount", func(l *Line) (cluedOn, bool) {
+		return l.on("", 0), !l.Undated || len(l.References) == 0
+	})
+	linesByReference = store.AddIndex(lines, "reference", func(l *Line) (cluedOn, bool) {
+		if len(l.References) == 0 {
+			return cluedOn{}, false
+		}
+		return l.on(l.References[0], 0), true
+	})
+	linesByUETR = store.AddIndex(lines, "uetr", func(l *Line) (cluedOn, bool) { return l.on("", l.UETR), l.UETR != 0 })
+)
+
+func lineAt(tenant string, number uint64) numbered {
+	return store.PairOf(store.Text(tenant), store.Uint64(number))
+}
+
+// LineAt returns the line of a number.
+func LineAt(r store.Reader, tenant string, number uint64) (Line, bool) {
+	return lines.Get(r, lineAt(tenant, number))
+}
+
+// LineOf returns the line that has an id. There is none for what came by another rail, by hand,
+// or before version 2.
 func LineOf(r store.Reader, tenant, external string) (Line, bool) {
-	return lines.Get(r, externalOf(tenant, Bank, external))
+	return linesByExternal.Get(r, store.PairOf(store.Text(tenant), store.Text(external)))
+}
+
+// Lines visits the lines of a clue that were booked in a range of days, the oldest first. Lines
+// without a date are those of day zero.
+func Lines(r store.Reader, c Clue, first, last Day) iter.Seq[Line] {
+	index := linesByAmount
+	switch {
+	case c.UETR != 0:
+		index = linesByUETR
+	case c.Reference != "":
+		index = linesByReference
+	}
+	return func(yield func(Line) bool) {
+		for key, at := range index.Keys(r, c.key(), store.CursorBefore(store.Uint64(first))) {
+			if Day(key.Second) > last {
+				return
+			}
+			if l, _ := lines.Get(r, at); !yield(l) {
+				return
+			}
+		}
+	}
 }

@@ -36,7 +36,11 @@ func match(ctx *fsm.Context, tenant, rail string, r *Receipt) (Credit, error) {
 	if r.PartOf != "" && !addPart(ctx, tenant, r) {
 		return Credit{Reason: OtherFacts}, nil
 	}
-	undone := r.undoes(ctx, tenant, rail)
+	return matchUndone(ctx, tenant, rail, r, r.undoes(ctx, tenant, rail))
+}
+
+// matchUndone books a receipt against the payment that it reverses, or by its text if that is zero.
+func matchUndone(ctx *fsm.Context, tenant, rail string, r *Receipt, undone Payment) (Credit, error) {
 	if undone.Direction == Out {
 		return undone.matchPayout(ctx, r)
 	}
@@ -67,6 +71,9 @@ func matchText(ctx *fsm.Context, tenant, rail string, r *Receipt) (Credit, error
 		return Credit{Reason: NoPayout}, nil
 	case len(Currencies(tenant)) > 0:
 		return Credit{Reason: NoPartner}, nil
+	}
+	if s, ok := standings.Get(ctx, store.Text(r.Reference)); ok && s.Tenant == tenant && rail == Bank {
+		return s.match(ctx, r)
 	}
 	return matchCheckout(ctx, tenant, rail, r)
 }

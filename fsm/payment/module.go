@@ -11,11 +11,12 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "payment",
-		Tables: []store.Shape{payments, sums, batches, resumptions, reversals, unmatched, splits, totals, lines},
+		Tables: []store.Shape{payments, sums, batches, resumptions, reversals, unmatched, splits, totals, lines, statements, intakes, standings},
 		Commands: []fsm.Handler{
 			fsm.Handle(RequestPayout, requestPayout), fsm.Handle(ApprovePayout, approvePayout),
 			fsm.Handle(SettlePayout, settlePayout), fsm.Handle(RejectPayout, rejectPayout),
 			fsm.Handle(ExportPayouts, exportPayouts), fsm.Handle(ResumeExports, resumeExports), fsm.Handle(ImportOutcomes, importOutcomes),
+			fsm.Handle(RecordLines, recordLines), fsm.Handle(GiveReference, giveReference),
 			fsm.Handle(OpenCheckout, openCheckout), fsm.Handle(ExpireCheckouts, expireCheckouts),
 			fsm.Handle(CreditReceipts, creditReceipts), fsm.Handle(ConfirmCheckout, confirmCheckout),
 			fsm.Handle(SettleSandbox, settleSandbox), fsm.Handle(TakeBack, takeBack),
@@ -27,6 +28,7 @@ func Module() fsm.Module {
 			wallet.Returning.Listen(returns), wallet.Returned.Listen(returned)},
 		Invariants: []fsm.Invariant{
 			{Name: "what is on its way out is the sum of open payouts", Check: leavingAddsUp},
+			{Name: "each line of a statement is booked, waits or was dealt with", Check: linesAddUp},
 			{Name: "payouts are counted by state", Check: sumsAddUp},
 			{Name: "what limits expect is what open checkouts are for", Check: expectedAddsUp},
 			{Name: "totals of rails are the sums of their payments", Check: totalsAddUp},

@@ -30,7 +30,7 @@ func DrawReference(ctx *fsm.Context) string { return referenceOf(ctx.Draw(1_000_
 func newReference(ctx *fsm.Context) string {
 	for {
 		reference := DrawReference(ctx)
-		if _, taken := byReference.Get(ctx, store.Text(reference)); !taken {
+		if _, taken := byReference.Get(ctx, store.Text(reference)); !taken && !standings.Has(ctx, store.Text(reference)) {
 			return reference
 		}
 	}

@@ -14,7 +14,8 @@ import (
 )
 
 func TestRefusals(t *testing.T) {
-	bank.CheckRefusals(t, "payment.", slices.Concat(requestRefusals(), reviewRefusals(), batchRefusals(), restoreRefusals(), checkoutRefusals(), orderRefusals(), manualRefusals(), claimRefusals(), clearRefusals()))
+	bank.CheckRefusals(t, "payment.", slices.Concat(requestRefusals(), reviewRefusals(), batchRefusals(), restoreRefusals(), checkoutRefusals(), orderRefusals(), manualRefusals(), claimRefusals(), clearRefusals(),
+		statementRefusals()))
 }
 
 func requestRefusals() []bank.Refusal {

@@ -9,12 +9,13 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
+	"coffer/http/rail/bankimport"
 	"coffer/store"
 )
 
 var (
 	errNoBatch = fsm.Reject(fsm.NotFound, "batch_not_found")
-	errFile    = fsm.Reject(fsm.Invalid, "invalid_file")
+	errFile    = bankimport.ErrFile
 	errFormat  = fsm.Reject(fsm.Conflict, "format_unfit")
 	errPartner = fsm.Reject(fsm.Invalid, "tenant_is_partner")
 )
@@ -31,6 +32,7 @@ var payoutCodes = api.Codes{
 	payment.ErrWalletClosed.Code:    {Message: "Nothing was taken from the file: the wallet to which the money returns is closed."},
 	ledger.ErrUnfounded.Code:        {Status: http.StatusServiceUnavailable, Message: "The ledger is not founded yet."},
 	payment.ErrUnanswered.Code:      {Status: http.StatusServiceUnavailable, Message: "Nothing was taken from the file: a refund in it is not on record yet."},
+	payment.ErrOtherImport.Code:     {Message: "Other imports of this bank account keep coming between. Import the file again when they have ended."},
 	wallet.ErrRefConflict.Code:      {Message: "Nothing was taken from the file: the reference is that of another payout."},
 }
 
@@ -38,8 +40,12 @@ func (a *area) payoutRoutes() []api.Route {
 	auth := api.Require(operator)
 	return []api.Route{
 		api.Post("/payments/import", a.importFile, api.Spec{
-			Summary: "Take what the bank says, of payouts or of money that has come, all or nothing", Auth: auth, BodyLimit: api.MaxBodyLimit,
-			Rejections: payment.ImportOutcomes.Rejects.And(payment.CreditReceipts.Rejects...).And(errNoTenant, errPartner, errFile),
+			Summary: "Take what the bank says, of payouts or of money that has come", Auth: auth, BodyLimit: api.MaxBodyLimit,
+			Rejections: bankimport.Rejections.And(errNoTenant, errPartner),
+		}),
+		a.uploadRoute(),
+		api.Get("/payments/statements", a.statements, api.Spec{
+			Summary: "The balances of imported statements, and where one is missing", Auth: auth, Rejections: fsm.Rejections{errNoTenant, errPartner},
 		}),
 		api.Get("/payments/waiting", a.waitingLines, api.Spec{
 			Summary: "Money that fits no payment and waits for a person, newest first", Auth: auth, Rejections: fsm.Rejections{errNoTenant, errPartner},

@@ -7,17 +7,13 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
+	"coffer/http/personal"
+	"coffer/http/rail/bankimport"
 	"coffer/store"
 )
 
 // Waiting is money that a person has to look at.
-type Waiting struct {
-	Reference string        `json:"reference" doc:"The bank's"`
-	Amount    ledger.Amount `json:"amountMinor" doc:"Below 0 for a debit"`
-	Currency  string        `json:"currency"`
-	Reason    string        `json:"reason"`
-	Payment   store.ID      `json:"payment,omitempty" doc:"That it seems to be for"`
-}
+type Waiting = bankimport.Waiting
 
 // WaitingLine is such money as the state keeps it.
 type WaitingLine struct {
@@ -25,6 +21,9 @@ type WaitingLine struct {
 	ID    store.ID `json:"id"`
 	Rail  string   `json:"rail"`
 	Since api.Time `json:"since"`
+	Day   string   `json:"day,omitempty" doc:"Of the booking at the bank"`
+	Name  string   `json:"name,omitempty" doc:"Of the payer, or the payee of a debit"`
+	Text  string   `json:"text,omitempty"`
 }
 
 // WaitingLines is one page of them.
@@ -49,8 +48,14 @@ func (a *area) waitingLines(c *api.Call, in waitingRequest) (out WaitingLines, e
 		if err := in.checkHolder(v); err != nil {
 			return err
 		}
+		people := a.Personal.In(v)
 		for cursor, u := range payment.AllUnmatched(v, in.Tenant, true, after) {
-			if out.Lines = append(out.Lines, lineOf(&u)); len(out.Lines) == linesPerPage {
+			line := lineOf(&u)
+			if stated, ok := payment.LineOf(v, u.Tenant, u.External); ok && u.Rail == payment.Bank {
+				details := personal.Value[payment.Details](people, stated.Details)
+				line.Day, line.Name, line.Text = stated.Day.String(), details.Name, details.Text
+			}
+			if out.Lines = append(out.Lines, line); len(out.Lines) == linesPerPage {
 				out.Next = hex.EncodeToString(cursor)
 				return nil
 			}
@@ -80,7 +85,8 @@ func (a *area) dismissLine(c *api.Call, in dismissRequest) (WaitingLine, error) 
 }
 
 func lineOf(u *payment.Unmatched) WaitingLine {
-	return WaitingLine{Waiting{u.External, signed(u.Amount, u.Debit), u.Currency, u.Reason, u.Payment}, u.ID, u.Rail, api.Time(u.At)}
+	money := Waiting{Reference: u.External, Amount: signed(u.Amount, u.Debit), Currency: u.Currency, Reason: u.Reason, Payment: u.Payment}
+	return WaitingLine{Waiting: money, ID: u.ID, Rail: u.Rail, Since: api.Time(u.At)}
 }
 
 func signed(amount ledger.Amount, debit bool) ledger.Amount {

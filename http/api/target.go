@@ -119,7 +119,7 @@ func (m *Mux) checkSpec(at *area, r Route) error {
 		return errors.New("is audited, but no read, or there is no Options.Proposer")
 	case s.NoDryRun && !r.Writes():
 		return errors.New("refuses dry runs, but changes nothing")
-	case s.BodyLimit < 0 || s.BodyLimit > limitOf(s):
+	case s.BodyLimit < 0 || s.BodyLimit > limitOf(s) && !r.unbound: // an unbound handler need not keep its body
 		return fmt.Errorf("has a body limit outside 0 to %d", limitOf(s))
 	case (s.RawBody || len(s.Parts) > 0) && !r.Writes():
 		return errors.New("takes a body, but changes nothing")

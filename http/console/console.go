@@ -75,6 +75,7 @@ func (c *Console) own() []Page {
 		c.waitingPages(),
 		c.moneyPages(),
 		c.customerPages(),
+		c.bankFilePages(),
 		c.chainPages(),
 		c.clusterPages(),
 		c.deliveryPages(),

@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 	"os"
+
+	"coffer/node/operator"
 )
 
 type paymentCommand struct {
@@ -11,17 +13,22 @@ type paymentCommand struct {
 	Tenant  string                `name:"tenant" default:"aevion" placeholder:"ID" help:"Whose bank account: aevion (default), qash, vaultspay or virtuoz."`
 	Export  paymentExportCommand  `cmd:"" help:"Write the approved payouts to a file for the bank. From then on they count as sent."`
 	Resume  paymentResumeCommand  `cmd:"" help:"After a restore, say which files the bank has had since the backup, so that exports go on. Without arguments, show what may have left."`
-	Import  paymentImportCommand  `cmd:"" help:"Import the bank's payout results or an account statement. A file is imported completely or not at all."`
+	Import  paymentImportCommand  `cmd:"" help:"Import the bank's payout results or an account statement. A damaged file changes nothing, and neither does the same file again."`
 	Waiting paymentWaitingCommand `cmd:"" help:"List the statement lines that match no payment and need a decision."`
 	Dismiss paymentDismissCommand `cmd:"" help:"Remove a line from that list permanently. No balance changes."`
+
+	Statements paymentStatementsCommand `cmd:"" help:"List the balances of the imported statements, and say where one is missing."`
 }
 
 type paymentImportCommand struct {
-	File string `arg:"" type:"existingfile" help:"A camt.053 or camt.054; or CSV with the columns payout_id, outcome (settled or returned), reference (the bank's), reason; or those of a statement: reference (the bank's), amount_minor (below 0 for a debit), currency, details (what the payer wrote)."`
+	File    string `arg:"" type:"existingfile" help:"camt.052, camt.053, camt.054, MT940, BAI2, pain.002 or CSV, or a ZIP of them. Coffer's own CSV has the columns reference, amount_minor, currency, details; or payout_id, outcome, reference, reason."`
+	DryRun  bool   `name:"dry-run" help:"Show what the import would do, and change nothing."`
+	Columns string `name:"columns" placeholder:"LIST" help:"Name the columns of a bank's own CSV, as in 'date=Booking date,amount=Amount,currency=EUR,text=Purpose'. They are kept for later files."`
 }
 
+// Run prints counts and waiting lines for programs, and totals and notes on standard error.
 func (i *paymentImportCommand) Run(ctx context.Context, p *paymentCommand) error {
-	done, err := p.operator().ImportFile(ctx, p.Tenant, i.File)
+	done, err := p.operator().Import(ctx, operator.BankFile{Tenant: p.Tenant, Path: i.File, Columns: i.Columns, DryRun: i.DryRun, Progress: os.Stderr})
 	if err != nil {
 		return err
 	}
@@ -29,7 +36,22 @@ func (i *paymentImportCommand) Run(ctx context.Context, p *paymentCommand) error
 	for _, w := range done.Waiting {
 		fmt.Printf("waiting: %s, %d %s, %s %s\n", w.Reference, w.Amount, w.Currency, w.Reason, w.Payment)
 	}
+	for _, totals := range done.Totals {
+		fmt.Fprintln(os.Stderr, totals)
+	}
+	for _, note := range done.Notes {
+		fmt.Fprintln(os.Stderr, note)
+	}
+	if i.DryRun {
+		fmt.Fprintln(os.Stderr, "This was a dry run: nothing has changed.")
+	}
 	return nil
+}
+
+type paymentStatementsCommand struct{}
+
+func (*paymentStatementsCommand) Run(ctx context.Context, p *paymentCommand) error {
+	return p.operator().ShowStatements(ctx, p.Tenant, os.Stdout)
 }
 
 type paymentWaitingCommand struct{}

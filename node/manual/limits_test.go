@@ -21,7 +21,7 @@ import (
 	"coffer/http/api"
 	"coffer/http/api/binding"
 	"coffer/http/egress"
-	"coffer/http/rail/bankfile"
+	"coffer/http/rail/statement"
 	"coffer/http/secret"
 	virtuoz "coffer/http/virtuoz/wire"
 	"coffer/ledgerchain"
@@ -50,8 +50,15 @@ func TestTheReferenceOfLimitsIsCurrent(t *testing.T) {
 	count("One amount, in minor units", int64(ledger.MaxAmount))
 	size("Content of one ledger entry", ledgerchain.MaxPayload)
 	count("Transfers in one batch", wallet.MaxTransfers)
-	size("A file from the bank", bankfile.MaxBytes)
-	count("Rows of a bank file", payment.MaxBatch)
+	count("Payouts in a file for the bank, and outcomes in one from it", payment.MaxBatch)
+	size("A file from the bank, or all that its ZIP unpacks to", statement.MaxBytes)
+	size("Such a ZIP as it is packed", statement.MaxArchiveBytes)
+	count("Files in such a ZIP", statement.MaxMembers)
+	count("Statements in a file from the bank", statement.MaxStatements)
+	count("Entries and their parts in a file from the bank", statement.MaxLines)
+	size("One row, record or XML token of such a file", statement.MaxRow)
+	count("Nesting of its XML", statement.MaxDepth)
+	count("Characters that are kept of a payer's text", statement.MaxText)
 
 	section("Users")
 	count("Sessions of a user; a new one replaces an old one", identity.MaxSessions)

@@ -64,7 +64,7 @@ func (o *Operator) Disarm(ctx context.Context, kind, node string) error {
 // away after an error.
 func (o *Operator) Backup(ctx context.Context, to io.Writer, recipients []string, progress func(received int64)) (sum string, err error) {
 	query := url.Values{"recipient": recipients}
-	response, err := o.stream(ctx, "/admin/v1/backup?"+query.Encode())
+	response, err := o.stream(ctx, http.MethodGet, "/admin/v1/backup?"+query.Encode(), nil)
 	if err != nil {
 		return "", err
 	}
@@ -81,8 +81,8 @@ func (o *Operator) Backup(ctx context.Context, to io.Writer, recipients []string
 }
 
 // stream asks for an answer of any length, whose body the caller closes.
-func (o *Operator) stream(ctx context.Context, path string) (*http.Response, error) {
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://admin"+path, nil)
+func (o *Operator) stream(ctx context.Context, method, path string, body io.Reader) (*http.Response, error) {
+	request, err := http.NewRequestWithContext(ctx, method, "http://admin"+path, body)
 	if err != nil {
 		return nil, err
 	}

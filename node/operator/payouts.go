@@ -6,14 +6,12 @@ import (
 	"io"
 	"net/http"
 	"net/url"
-	"os"
 	"strconv"
+	"strings"
 	"text/tabwriter"
 
 	"coffer/http/admin"
-	"coffer/http/rail/bankfile"
 	"coffer/node/display"
-	"coffer/node/exit"
 )
 
 // ExportPayouts writes the file of a batch for the bank. Number 0 makes a new one of
@@ -36,34 +34,19 @@ func (o *Operator) ExportPayouts(ctx context.Context, tenant, format string, num
 	return b, nil
 }
 
-// ImportFile takes a file in which the bank says what became of payouts, or what money
-// has come and left.
-func (o *Operator) ImportFile(ctx context.Context, tenant, path string) (done admin.Imported, err error) {
-	file, err := os.Open(path)
-	if err != nil {
-		return done, exit.Usage{Err: err}
-	}
-	defer file.Close()
-	data, err := io.ReadAll(io.LimitReader(file, bankfile.MaxBytes+1)) // enough to be refused
-	if err != nil {
-		return done, exit.Usage{Err: err}
-	}
-	query := url.Values{"tenant": {tenant}}
-	return done, o.Call(ctx, http.MethodPost, "/admin/v1/payments/import?"+query.Encode(), map[string][]byte{"file": data}, &done)
-}
-
 // ShowWaiting prints all money that fits no payment, newest first, and then unclaimed money.
 func (o *Operator) ShowWaiting(ctx context.Context, tenant string, out io.Writer) error {
 	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(table, "ID\tSINCE\tRAIL\tREFERENCE\tMINOR UNITS\tREASON\tPAYMENT")
+	fmt.Fprintln(table, "ID\tSINCE\tRAIL\tREFERENCE\tMINOR UNITS\tREASON\tPAYMENT\tBOOKED\tNAME\tTEXT")
 	for query := (url.Values{"tenant": {tenant}}); ; {
 		var page admin.WaitingLines
 		if err := o.Call(ctx, http.MethodGet, "/admin/v1/payments/waiting?"+query.Encode(), nil, &page); err != nil {
 			return err
 		}
 		for _, w := range page.Lines {
-			fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%d %s\t%s\t%s\n", w.ID, w.Since.Store(), display.OrDash(w.Rail), display.OrDash(w.Reference),
-				w.Amount, w.Currency, w.Reason, display.OrDash(string(w.Payment)))
+			fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%d %s\t%s\t%s\t%s\t%s\t%s\n", w.ID, w.Since.Store(), display.OrDash(w.Rail), display.OrDash(w.Reference),
+				w.Amount, w.Currency, w.Reason, display.OrDash(string(w.Payment)),
+				display.OrDash(w.Day), display.OrDash(w.Name), display.OrDash(strings.ReplaceAll(w.Text, "\n", " ")))
 		}
 		if page.Next == "" {
 			return table.Flush()

@@ -29,6 +29,7 @@ func (a *Area) checkoutRoutes() []api.Route {
 			Summary: "Pay a checkout of the sandbox", Auth: api.Bearer, Rate: api.RateMoney,
 			Rejections: payment.SettleSandbox.Rejects,
 		}),
+		a.standingRoute(),
 	}
 }
 

@@ -1,0 +1,190 @@
+package payment
+
+import (
+	"fmt"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/store"
+)
+
+// Intake is how far the imports of one bank account have come.
+type Intake struct {
+	Tenant  string `cbor:"1,keyasint"`
+	Steps   uint64 `cbor:"2,keyasint"`           // that were recorded
+	Lines   uint64 `cbor:"3,keyasint"`           // the highest number of a line
+	Columns string `cbor:"4,keyasint,omitempty"` // of the bank's own CSV, as an operator has named them last
+}
+
+var intakes = store.NewTable("payment.intakes", func(i *Intake) store.Text { return store.Text(i.Tenant) }).Since(2)
+
+// IntakeOf returns the intake of a tenant's bank account. It is zero before the first import.
+func IntakeOf(r store.Reader, tenant string) Intake {
+	i, _ := intakes.Get(r, store.Text(tenant))
+	return i
+}
+
+// Stated is one line of a file. Its Number is that of the stored line if it is Known, else a new one.
+type Stated struct {
+	Line Line `cbor:"1,keyasint"`
+	// Receipt is what the line names. Its External is the id under which a person or version 1
+	// would have booked it, and may be empty. Amount, currency and direction are taken from Line.
+	Receipt Receipt `cbor:"2,keyasint"`
+	Known   bool    `cbor:"3,keyasint,omitempty"`
+	Certain bool    `cbor:"4,keyasint,omitempty"` // the file shows that it is no repeat of the line that it is like
+	Closes  bool    `cbor:"5,keyasint,omitempty"` // it is the last part of its entry that is recorded
+}
+
+// Step is the input of RecordLines.
+type Step struct {
+	Tenant     string      `cbor:"1,keyasint"`
+	After      uint64      `cbor:"2,keyasint"` // Intake.Steps of the state for which the lines were told apart
+	Lines      []Stated    `cbor:"3,keyasint,omitempty"`
+	Statements []Statement `cbor:"4,keyasint,omitempty"` // whose lines are all recorded with this step
+	Columns    string      `cbor:"5,keyasint,omitempty"` // replaces Intake.Columns
+}
+
+// ErrOtherImport answers a step that another import of the same bank account has overtaken.
+var ErrOtherImport = fsm.Reject(fsm.Conflict, "other_import")
+
+// RecordLines stores lines as the bank has stated them, and then books each for what it names.
+// What fits nothing waits for a person. The caller has compared the file with the stored lines,
+// so a step is refused if any other has been recorded since, and that includes its own repetition.
+var RecordLines = fsm.Command[Step, Credits]{
+	Name: "payment.record_lines/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrOtherImport, ledger.ErrUnfounded},
+}
+
+func recordLines(ctx *fsm.Context, c Step) (Credits, error) {
+	intake := IntakeOf(ctx, c.Tenant)
+	switch {
+	case ctx.Actor.Kind != fsm.Operator || len(c.Lines) > MaxBatch:
+		return Credits{}, fsm.ErrNotPermitted
+	case c.After != intake.Steps:
+		return Credits{}, ErrOtherImport
+	}
+	done := Credits{Rows: make([]Credit, len(c.Lines))}
+	for i := range c.Lines {
+		var err error
+		s := &c.Lines[i]
+		if done.Rows[i], err = s.record(ctx, c.Tenant); err != nil {
+			return Credits{}, err
+		}
+		intake.Lines = max(intake.Lines, s.Line.Number)
+	}
+	for _, s := range c.Statements {
+		s.Tenant, s.At = c.Tenant, ctx.Now
+		statements.Put(ctx, s)
+	}
+	if intake.Tenant, intake.Steps = c.Tenant, intake.Steps+1; c.Columns != "" {
+		intake.Columns = c.Columns
+	}
+	intakes.Put(ctx, intake)
+	return done, nil
+}
+
+// record stores one line, or what is new about it, and books it unless its money counts already.
+func (s *Stated) record(ctx *fsm.Context, tenant string) (Credit, error) {
+	l, stored := LineAt(ctx, tenant, s.Line.Number)
+	if stored != s.Known { // a dry run has not kept its earlier steps
+		return Credit{Repeated: true}, nil
+	}
+	r := &s.Receipt
+	r.Amount, r.Currency, r.Debit = max(s.Line.Amount, -s.Line.Amount), s.Line.Currency, s.Line.Amount < 0
+	splitBefore := l.Parts > 0
+	if stored {
+		l.Learn(&s.Line)
+		if s.Certain {
+			l.Doubt, l.Like = "", 0
+		}
+	} else {
+		l = s.Line
+		if l.Tenant, l.At = tenant, ctx.Now; l.Undated {
+			l.Day = DayOf(ctx.Now)
+		}
+		l.name(ctx, r)
+	}
+	if s.Line.Parts > 0 && !splitBefore {
+		l.split(ctx, s.Line.Parts)
+	}
+	entry, _ := LineAt(ctx, tenant, l.Entry)
+	if !stored && l.Doubt == "" {
+		l.Doubt = entry.Doubt
+	}
+	lines.Put(ctx, l)
+	if closed, ok := LineAt(ctx, tenant, s.Line.Entry); ok && s.Closes {
+		closed.Open = false
+		lines.Put(ctx, closed)
+	}
+	if l.Parts > 0 || entry.Whole || l.Amount == 0 {
+		return Credit{Repeated: true}, nil
+	}
+	return l.book(ctx, r)
+}
+
+// split lets the parts of an entry count in its place, unless its sum has been dealt with.
+func (l *Line) split(ctx *fsm.Context, parts int64) {
+	l.Parts, l.Open = parts, true
+	id := externalOf(l.Tenant, Bank, l.External)
+	if _, _, l.Whole = booked(ctx, id); l.Whole {
+		return
+	}
+	if u, stated := unmatched.Get(ctx, id); stated && u.Waits() {
+		unmatched.Delete(ctx, id)
+	} else if stated {
+		l.Doubt = Doubtful
+	}
+	splits.Put(ctx, split{Tenant: l.Tenant, External: l.External, Debit: l.Amount < 0})
+}
+
+// book matches a line that is new or still waits.
+func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
+	id := externalOf(l.Tenant, Bank, l.External)
+	if p, _, used := booked(ctx, id); used || splits.Has(ctx, id) {
+		return Credit{Payment: p.ID, Transaction: p.Transaction, Repeated: true}, nil
+	}
+	u, stated := unmatched.Get(ctx, id)
+	if stated && !u.Waits() {
+		return Credit{Payment: u.Payment, Reason: u.Reason, Ended: true}, nil
+	}
+	former := r.External
+	r.External = l.External
+	switch {
+	case l.Doubt != "":
+		like, _ := LineAt(ctx, l.Tenant, l.Like)
+		p, _, _ := booked(ctx, externalOf(l.Tenant, Bank, like.External))
+		credit = Credit{Payment: p.ID, Reason: l.Doubt}
+	case l.Batch:
+		credit = Credit{Reason: BatchTotal}
+	default:
+		if credit, err = l.match(ctx, r, former); err != nil {
+			return Credit{}, err
+		}
+	}
+	switch {
+	case credit.Reason == "":
+		endWait(ctx, id, r.Amount, r.Currency)
+		return credit, nil
+	case !stated:
+		setAside(ctx, l.Tenant, Bank, r, credit)
+	case u.Reason == Doubtful && credit.Reason != Doubtful, u.Payment == "" && credit.Payment != "":
+		u.Reason, u.Payment, u.Reference = credit.Reason, credit.Payment, r.Reference
+		unmatched.Put(ctx, u)
+	}
+	credit.Line = l.External
+	return credit, nil
+}
+
+// linesAddUp wants each line to be booked, waiting or dealt with, unless it moves no money itself.
+func linesAddUp(v *store.View) error {
+	for _, l := range lines.Scan(v, store.All{}, nil) {
+		entry, isPart := LineAt(v, l.Tenant, l.Entry)
+		if isPart != (l.Entry != 0) || l.Number > IntakeOf(v, l.Tenant).Lines {
+			return fmt.Errorf("line %d of %s has no entry, or a number that is not given out", l.Number, l.Tenant)
+		}
+		id := externalOf(l.Tenant, Bank, l.External)
+		if _, _, used := booked(v, id); !used && !unmatched.Has(v, id) && !splits.Has(v, id) && !entry.Whole && l.Amount != 0 {
+			return fmt.Errorf("line %d of %s is not booked and does not wait", l.Number, l.Tenant)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,86 @@
+package payment
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/fsm/wallet"
+	"coffer/store"
+)
+
+// Standing is the reference of a wallet for any number of bank transfers of any amount.
+type Standing struct {
+	Reference string   `cbor:"1,keyasint"`
+	Tenant    string   `cbor:"2,keyasint"`
+	Wallet    store.ID `cbor:"3,keyasint"`
+}
+
+var (
+	standings        = store.NewTable("payment.standing_references", func(s *Standing) store.Text { return store.Text(s.Reference) }).Since(2)
+	standingOfWallet = store.AddUnique(standings, "wallet", func(s *Standing) (store.ID, bool) { return s.Wallet, true })
+)
+
+// PayIn is where a customer sends money, and what the transfer has to say.
+type PayIn struct {
+	Reference string `cbor:"1,keyasint"`
+	Currency  string `cbor:"2,keyasint"`
+	Name      string `cbor:"3,keyasint"` // of the bank account
+	IBAN      string `cbor:"4,keyasint"`
+	BIC       string `cbor:"5,keyasint,omitempty"`
+}
+
+// OfWallet is the input of GiveReference.
+type OfWallet struct {
+	Wallet store.ID `cbor:"1,keyasint"`
+}
+
+// GiveReference answers the standing reference of the acting user's wallet. The first call draws it.
+var GiveReference = fsm.Command[OfWallet, PayIn]{
+	Name: "payment.give_reference/1", Since: 2,
+	Rejects: fsm.Rejections{identity.ErrAuthRequired, wallet.ErrNotFound, wallet.ErrInactive, wallet.ErrNoRail},
+}
+
+func giveReference(ctx *fsm.Context, c OfWallet) (PayIn, error) {
+	if ctx.Actor.Kind != fsm.User {
+		return PayIn{}, identity.ErrAuthRequired
+	}
+	w, ok := wallet.Owned(ctx, store.ID(ctx.Actor.ID), c.Wallet)
+	if !ok {
+		return PayIn{}, wallet.ErrNotFound
+	}
+	if a, _ := ledger.Get(ctx, w.ID); a.Flags&ledger.Inactive != 0 {
+		return PayIn{}, wallet.ErrInactive
+	}
+	account, err := BankOf(ctx, w.Tenant)
+	if err != nil {
+		return PayIn{}, err
+	}
+	s, drawn := standingOfWallet.Get(ctx, w.ID)
+	if !drawn {
+		s = Standing{Reference: newReference(ctx), Tenant: w.Tenant, Wallet: w.ID}
+		standings.Put(ctx, s)
+	}
+	return PayIn{Reference: s.Reference, Currency: w.Currency, Name: account.Name, IBAN: account.Number, BIC: account.BIC}, nil
+}
+
+// match credits a receipt to the wallet, or says why not. No checkout has asked the customer's
+// limits before, so money above them waits for a person.
+func (s *Standing) match(ctx *fsm.Context, r *Receipt) (Credit, error) {
+	w, _ := wallet.Get(ctx, s.Tenant, s.Wallet)
+	switch {
+	case r.Reversal:
+		return Credit{Reason: NoPayout}, nil
+	case r.Currency != w.Currency:
+		return Credit{Reason: OtherCurrency}, nil
+	case w.Status == wallet.Closed:
+		return Credit{Reason: WalletClosed}, nil
+	}
+	if _, err := wallet.MayDeposit(ctx, &w, r.Amount); err != nil {
+		return Credit{Reason: wallet.ErrDepositCap.Code}, nil
+	}
+	p, err := deposit(ctx, w, r)
+	if ledger.ErrTooLarge.Is(err) {
+		return Credit{Reason: ledger.ErrTooLarge.Code}, nil
+	}
+	return Credit{Payment: p.ID, Transaction: p.Transaction}, err
+}

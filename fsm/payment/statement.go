@@ -1,0 +1,108 @@
+package payment
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"coffer/fsm/ledger"
+	"coffer/store"
+)
+
+// Balance is what a bank says that an account holds. It is below zero for an overdraft.
+type Balance struct {
+	Day    Day           `cbor:"1,keyasint"`
+	Amount ledger.Amount `cbor:"2,keyasint"`
+}
+
+// Statement is the balances of a statement whose lines are all recorded.
+type Statement struct {
+	Tenant   string     `cbor:"1,keyasint"`
+	Account  string     `cbor:"2,keyasint"` // the number of the bank account
+	Currency string     `cbor:"3,keyasint"`
+	Source   uint64     `cbor:"4,keyasint"` // as in a Mention
+	Format   string     `cbor:"5,keyasint"`
+	Sequence string     `cbor:"6,keyasint,omitempty"` // the bank's number, such as "41", or "41/2" for a page
+	Opening  Balance    `cbor:"7,keyasint"`           // zero if the bank has stated only the closing balance
+	Closing  Balance    `cbor:"8,keyasint"`
+	Entries  int64      `cbor:"9,keyasint,omitempty"`
+	Interim  bool       `cbor:"10,keyasint,omitempty"` // it is a report during the day
+	At       store.Time `cbor:"11,keyasint,omitempty"` // of recording
+}
+
+type statementKey = store.Pair[store.Text, store.Pair[store.Uint64, store.Uint64]]
+
+var statements = store.NewTable("payment.statements", func(s *Statement) statementKey {
+	return store.PairOf(store.Text(s.Tenant), store.PairOf(store.Uint64(s.Closing.Day), store.Uint64(s.Source)))
+}).Since(2)
+
+// Statements lists those of a tenant by their closing day, the oldest first. There are a few a day.
+func Statements(r store.Reader, tenant string) (all []Statement) {
+	for _, s := range statements.Scan(r, store.Text(tenant), nil) {
+		all = append(all, s)
+	}
+	return all
+}
+
+// Number is the sequence number without its page, or zero.
+func (s *Statement) Number() uint64 {
+	digits, _, _ := strings.Cut(s.Sequence, "/")
+	number, _ := strconv.ParseUint(digits, 10, 64) // zero for what is no number
+	return number
+}
+
+// Gap lies between two statements of one account and currency: the second does not open with the
+// balance with which the first has closed, or the bank has numbered others between them.
+type Gap struct{ After, Before Statement }
+
+// Gaps finds where statements are missing. Reports during the day and statements without an
+// opening balance are not part of the chain. Statements may overlap and be in several formats.
+func Gaps(all []Statement) (gaps []Gap) {
+	chain := slices.DeleteFunc(slices.Clone(all), func(s Statement) bool { return s.Interim || s.Opening.Day == 0 })
+	slices.SortStableFunc(chain, func(a, b Statement) int {
+		return cmp.Or(strings.Compare(a.Account, b.Account), strings.Compare(a.Currency, b.Currency),
+			cmp.Compare(a.Opening.Day, b.Opening.Day), cmp.Compare(a.Closing.Day, b.Closing.Day),
+			cmp.Compare(a.Number(), b.Number()), cmp.Compare(len(a.Sequence), len(b.Sequence)), strings.Compare(a.Sequence, b.Sequence), cmp.Compare(a.At, b.At))
+	})
+	reach := 0 // of those before, the one that closes last
+	for i := 1; i < len(chain); i++ {
+		s, last := &chain[i], &chain[reach]
+		if s.Account != last.Account || s.Currency != last.Currency {
+			reach = i
+			continue
+		}
+		if s.Opening.Day >= last.Closing.Day && !s.follows(last, chain[max(0, i-nearStatements):min(len(chain), i+nearStatements)]) {
+			gaps = append(gaps, Gap{*last, *s})
+		}
+		if s.Closing.Day >= last.Closing.Day {
+			reach = i
+		}
+	}
+	return gaps
+}
+
+// nearStatements is how many statements before and behind one may be the same day's in another
+// format or order.
+const nearStatements = 50
+
+// follows tells that nothing is missing before a statement that opens when the last has closed.
+func (s *Statement) follows(last *Statement, near []Statement) bool {
+	for i := range near {
+		other := &near[i]
+		if other.Source == s.Source || other.Account != s.Account || other.Currency != s.Currency || other.Closing.Day < last.Closing.Day {
+			continue
+		}
+		skipped := other.Format == s.Format && other.Number() > 0 && s.Number() > other.Number()+1
+		if other.Closing.Amount == s.Opening.Amount && other.Closing.Day <= s.Opening.Day && !skipped {
+			return true
+		}
+	}
+	// A statement that begins on the closing day of the last one may cover that day again.
+	return s.Opening.Day == last.Closing.Day && (s.Opening.Amount == last.Opening.Amount || s.Closing == last.Closing ||
+		s.coversOpeningDay() && last.Opening.Day < last.Closing.Day)
+}
+
+// coversOpeningDay tells that the opening balance is that of its day's start. MT940 dates it with
+// the day whose end it is.
+func (s *Statement) coversOpeningDay() bool { return s.Format != "mt940" }

@@ -1,0 +1,40 @@
+package payment_test
+
+import (
+	"testing"
+
+	"coffer/fsm/ledger"
+	"coffer/fsm/payment"
+)
+
+//coffer:norace
+func TestGapsBetweenStatements(t *testing.T) {
+	var source uint64
+	of := func(format, sequence string, from payment.Day, opening ledger.Amount, to payment.Day, closing ledger.Amount) payment.Statement {
+		source++
+		return payment.Statement{
+			Source: source, Currency: "EUR", Format: format, Sequence: sequence,
+			Opening: payment.Balance{Day: 20260300 + from, Amount: opening}, Closing: payment.Balance{Day: 20260300 + to, Amount: closing},
+		}
+	}
+	const camt, mt = "camt.053", "mt940"
+	dollars, interim := of(camt, "", 3, 77, 3, 78), of("camt.052", "", 3, 77, 3, 78)
+	dollars.Currency, interim.Interim = "USD", true
+	for name, c := range map[string]struct {
+		chain []payment.Statement
+		gaps  int
+	}{
+		"a weekend lies between":      {[]payment.Statement{of(camt, "1", 6, 0, 6, 5), of(camt, "2", 9, 5, 9, 7)}, 0},
+		"a day is left out":           {[]payment.Statement{of(camt, "", 2, 0, 2, 5), of(camt, "", 4, 6, 4, 7)}, 1},
+		"a number is left out":        {[]payment.Statement{of(camt, "1", 2, 0, 2, 5), of(camt, "3", 4, 5, 4, 7)}, 1},
+		"a new year begins with one":  {[]payment.Statement{of(camt, "250", 2, 0, 2, 5), of(camt, "1", 3, 5, 3, 7)}, 0},
+		"a page is left out":          {[]payment.Statement{of(mt, "1/1", 2, 0, 2, 5), of(mt, "1/3", 2, 6, 2, 7)}, 1},
+		"periods overlap":             {[]payment.Statement{of(camt, "", 1, 0, 5, 9), of(camt, "", 3, 4, 7, 12), of(camt, "", 7, 10, 9, 3)}, 0},
+		"two formats have a day":      {[]payment.Statement{of(mt, "7", 1, 0, 2, 5), of(camt, "1", 2, 0, 2, 5), of(mt, "8", 2, 5, 3, 7)}, 0},
+		"others are not in the chain": {[]payment.Statement{of(camt, "", 2, 0, 2, 5), dollars, interim, of(camt, "", 4, 5, 4, 7)}, 0},
+	} {
+		if got := payment.Gaps(c.chain); len(got) != c.gaps {
+			t.Errorf("%s: the gaps are %+v, want %d", name, got, c.gaps)
+		}
+	}
+}

@@ -1,0 +1,54 @@
+package admin
+
+import (
+	"coffer/fsm/ledger"
+	"coffer/fsm/payment"
+	"coffer/http/api"
+	"coffer/http/rail/bankimport"
+	"coffer/store"
+)
+
+// Statement is the balances of a statement that was imported.
+type Statement struct {
+	Format   string   `json:"format"`
+	Number   string   `json:"number,omitempty" doc:"The bank's"`
+	Currency string   `json:"currency"`
+	Opening  *Balance `json:"opening,omitzero"`
+	Closing  Balance  `json:"closing"`
+	Entries  int64    `json:"entries"`
+}
+
+// Balance is what the bank has stated for a day.
+type Balance struct {
+	Day    string        `json:"day"`
+	Amount ledger.Amount `json:"amountMinor"`
+}
+
+// Statements are the latest of a bank account, and the gaps between all.
+type Statements struct {
+	Statements []Statement `json:"statements" doc:"The latest 400, the oldest first"`
+	Gaps       []string    `json:"gaps,omitempty"`
+}
+
+func (a *area) statements(c *api.Call, in tenantOf) (out Statements, err error) {
+	const latest = 400
+	var all []payment.Statement
+	err = c.Read(func(v *store.View) error {
+		if err := in.checkHolder(v); err != nil {
+			return err
+		}
+		all = payment.Statements(v, in.Tenant)
+		return nil
+	})
+	for _, s := range all[max(0, len(all)-latest):] {
+		shown := Statement{Format: s.Format, Number: s.Sequence, Currency: s.Currency, Closing: Balance{s.Closing.Day.String(), s.Closing.Amount}, Entries: s.Entries}
+		if s.Opening.Day != 0 {
+			shown.Opening = &Balance{s.Opening.Day.String(), s.Opening.Amount}
+		}
+		out.Statements = append(out.Statements, shown)
+	}
+	for _, gap := range payment.Gaps(all) {
+		out.Gaps = append(out.Gaps, bankimport.DescribeGap(gap))
+	}
+	return out, err
+}

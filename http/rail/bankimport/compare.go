@@ -1,0 +1,227 @@
+package bankimport
+
+import (
+	"slices"
+
+	"coffer/fsm/payment"
+	"coffer/http/rail/statement"
+)
+
+// A rule pairs items with stored lines of the same amount. Each line is paired once in a statement,
+// so two payments that are alike in all are told apart by their occurrence.
+type rule struct {
+	// item and line give keys, of which one must be equal. They only make the search quick.
+	item func(*source, *item) []key
+	line func(*stored) []key
+	// holds decides among those whose keys are equal, and that nothing tells apart.
+	holds  func(*source, *item, *stored) bool
+	doubts bool // the pair is left to a person
+}
+
+type key struct {
+	reference string
+	hash      uint64
+}
+
+// sameDay are the rules for lines of the item's day, the strongest evidence first. A reference
+// alone proves nothing, because banks use one for several bookings.
+var sameDay = []rule{
+	{item: itemReferences(func(it *item) uint64 { return it.text }), line: lineReferences((*stored).texts), holds: always},
+	{item: itemHash(func(_ *source, it *item) uint64 { return it.uetr }), line: lineHashes(func(l *stored) []uint64 { return []uint64{l.UETR} }),
+		holds: func(_ *source, it *item, _ *stored) bool { return it.uetr != 0 }},
+	{item: itemHash(func(s *source, it *item) uint64 { return s.id + it.text }), line: lineHashes((*stored).places), holds: always},
+	{item: itemReferences(func(it *item) uint64 { return it.names }), line: lineReferences((*stored).names), holds: notNoticed},
+	{item: itemReferences(func(*item) uint64 { return 0 }), line: lineReferences(none), holds: notNoticed},
+	// Without references, day, amount, text and occurrence decide.
+	{item: itemHash(func(_ *source, it *item) uint64 { return it.text }), line: lineHashes((*stored).texts),
+		holds: func(s *source, it *item, l *stored) bool {
+			return notNoticed(s, it, l) && !otherReference(it, l) && !l.dismissed
+		}},
+	// Another format words the text differently, but names the same customer or payout.
+	{item: itemHash(func(_ *source, it *item) uint64 { return it.names }), line: lineHashes((*stored).names),
+		holds: func(s *source, it *item, l *stored) bool {
+			return it.names != 0 && !s.knows(l) && !l.dismissed && (!otherReference(it, l) || it.named != nil && it.named.payout != "")
+		}},
+	// One file has only the sum of a batch, and the other its parts.
+	{item: itemHash(nothing), line: lineHashes(none), holds: func(s *source, it *item, l *stored) bool {
+		return it.part == nil && it.entry.Batch && l.Batch && it.split() != (l.Parts > 0) && !s.knows(l) && !otherReference(it, l)
+	}},
+}
+
+// otherDays are the rules for lines that have the item's reference or UETR, and another day or none.
+// Within one format another day is another booking, as with a standing order.
+var otherDays = []rule{
+	{item: itemHash(nothing), line: lineHashes(none), holds: func(s *source, it *item, l *stored) bool {
+		m, known := l.In(string(s.Format))
+		return it.day == 0 || l.Undated && it.day <= l.Day || known && m.Day == it.day || it.uetr != 0 && it.uetr == l.UETR ||
+			!known && l.ValueDay != 0 && l.ValueDay == payment.Day(it.entry.ValueDay)
+	}},
+}
+
+// The rules of doubt are tried when all others have been.
+var (
+	doubtSameDay = []rule{
+		{item: itemHash(func(_ *source, it *item) uint64 { return it.text }), line: lineHashes((*stored).texts), holds: always, doubts: true},
+		{item: itemReferences(func(*item) uint64 { return 0 }), line: lineReferences(none), holds: always, doubts: true},
+		{item: itemHash(func(_ *source, it *item) uint64 { return it.names }), line: lineHashes((*stored).names), doubts: true,
+			holds: func(s *source, it *item, l *stored) bool {
+				return !s.knows(l) || it.names != 0 && s.Format != statement.Camt054
+			}},
+		{item: itemHash(nothing), line: lineHashes(none), doubts: true, holds: func(s *source, _ *item, l *stored) bool { return !s.knows(l) }},
+	}
+	doubtOtherDays = []rule{
+		{item: itemHash(nothing), line: lineHashes(none), doubts: true, holds: func(_ *source, it *item, l *stored) bool {
+			return l.Undated || it.day.Plus(-nearDays) <= l.Day && l.Day <= it.day.Plus(nearDays)
+		}},
+	}
+)
+
+// nearDays is how far two formats may differ in the day of one booking.
+const nearDays = 7
+
+// apart tells that an item and a line cannot be the same booking.
+func (s *source) apart(it *item, l *stored) bool {
+	m, known := l.In(string(s.Format))
+	best, _ := it.references()
+	switch {
+	case differ(it.uetr, l.UETR), differ(it.names, l.Names):
+		return true
+	case it.split() && l.Entry != 0, it.part != nil && l.Parts > 0:
+		return true
+	case !known:
+		return false
+	}
+	return differ(m.Day, it.day) || best != "" && len(l.References) > 0 && !slices.Contains(l.References, best) ||
+		s.neighbours[m.Source] || m == l.Mentions[0] && (it.part != nil) != (l.Entry != 0) && s.Format == statement.Camt054
+}
+
+func differ[T uint64 | payment.Day](a, b T) bool { return a != 0 && b != 0 && a != b }
+
+// knows tells that a file of the source's format has stated a line.
+func (s *source) knows(l *stored) bool {
+	_, known := l.In(string(s.Format))
+	return known
+}
+
+// adjoins tells that the line is in a statement whose balances say that it does not overlap this one.
+func (s *source) adjoins(l *stored) bool {
+	m, known := l.In(string(s.Format))
+	_, neighbour := s.neighbours[m.Source]
+	return known && neighbour
+}
+
+// oneIsNoBatch tells that one of the two is a batch and the other names a customer. It may be the
+// sum under its first payer's text, or a single payment of the same amount.
+func oneIsNoBatch(it *item, l *stored) bool {
+	return it.part == nil && it.entry.Batch && l.Names != 0 && l.Parts == 0 || l.Batch && it.names != 0 && !it.split()
+}
+
+// notNoticed is false for a line that another notice has stated. A bank gives notice of a booking
+// once, so a second one that only looks alike may be other money.
+func notNoticed(s *source, _ *item, l *stored) bool {
+	m, known := l.In(string(s.Format))
+	return s.Format != statement.Camt054 || !known || m.Source == s.id
+}
+
+// otherReference tells that both have references, and none in common.
+func otherReference(it *item, l *stored) bool {
+	best, other := it.references()
+	return best != "" && len(l.References) > 0 && !slices.Contains(l.References, best) && !slices.Contains(l.References, other)
+}
+
+func always(*source, *item, *stored) bool { return true }
+func nothing(*source, *item) uint64       { return 0 }
+func none(*stored) []uint64               { return []uint64{0} }
+
+func itemHash(hash func(*source, *item) uint64) func(*source, *item) []key {
+	return func(s *source, it *item) []key { return []key{{hash: hash(s, it)}} }
+}
+
+func itemReferences(hash func(*item) uint64) func(*source, *item) []key {
+	return func(_ *source, it *item) []key {
+		best, other := it.references()
+		return slices.DeleteFunc([]key{{best, hash(it)}, {other, hash(it)}}, func(k key) bool { return k.reference == "" })
+	}
+}
+
+func lineHashes(hashes func(*stored) []uint64) func(*stored) []key {
+	return func(l *stored) (keys []key) {
+		for _, hash := range hashes(l) {
+			keys = append(keys, key{hash: hash})
+		}
+		return keys
+	}
+}
+
+func lineReferences(hashes func(*stored) []uint64) func(*stored) []key {
+	return func(l *stored) (keys []key) {
+		for _, reference := range l.References {
+			for _, hash := range hashes(l) {
+				keys = append(keys, key{reference, hash})
+			}
+		}
+		return keys
+	}
+}
+
+// mostTried is how many items with one key are tried on a line. It keeps the time linear where
+// thousands of payments have one day and amount. Rules with closer keys have paired those before.
+const mostTried = 64
+
+// pair applies rules, one after the other, to the items and lines that are not paired yet. Each
+// pairs parts with parts and entries with entries first, and then one with the other.
+func (s *source) pair(rules []rule, items []*item, lines []*stored) {
+	type kindKey struct {
+		key
+		part bool
+	}
+	for _, r := range rules {
+		if !slices.ContainsFunc(lines, s.mayClaim) {
+			return
+		}
+		open := map[kindKey][]*item{}
+		for _, it := range items {
+			if !it.paired() {
+				for _, k := range r.item(s, it) {
+					open[kindKey{k, it.part != nil}] = append(open[kindKey{k, it.part != nil}], it)
+				}
+			}
+		}
+		for _, across := range []bool{false, true} {
+			for i := 0; i < len(lines) && len(open) > 0; i++ {
+				if l := lines[i]; s.mayClaim(l) {
+					for _, k := range r.line(l) {
+						if at := (kindKey{k, l.Entry != 0 != across}); len(open[at]) > 0 && s.mayClaim(l) {
+							open[at] = s.pairLine(r, open[at], l)
+						}
+					}
+				}
+			}
+		}
+	}
+}
+
+// pairLine pairs a line with the first item that fits, and returns the items that are left to try.
+func (s *source) pairLine(r rule, items []*item, l *stored) []*item {
+	for len(items) > 0 && items[0].paired() {
+		items = items[1:]
+	}
+	for _, it := range items[:min(len(items), mostTried)] {
+		if it.paired() || s.apart(it, l) || !r.doubts && (s.adjoins(l) || oneIsNoBatch(it, l)) || !r.holds(s, it, l) {
+			continue
+		}
+		if !r.doubts {
+			it.same = l
+		} else if it.split() && l.Parts > 0 {
+			continue // their parts are compared singly
+		} else {
+			it.like = l
+		}
+		l.claimed, l.doubted = s, r.doubts
+		break
+	}
+	return items
+}
+
+func (it *item) paired() bool             { return it.same != nil || it.like != nil }
+func (s *source) mayClaim(l *stored) bool { return l.claimed != s }

@@ -1,0 +1,162 @@
+// Package bankimport takes a bank's file into the books. It reads the whole file first, so a
+// damaged one changes nothing. It then compares each statement with the lines that are stored,
+// which says what is new, what is a repeat and what only a person can tell. Last it records the
+// lines in small steps. An import that is cut short is finished by importing the file again.
+package bankimport
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"runtime/debug"
+
+	"coffer/fsm"
+	"coffer/fsm/payment"
+	"coffer/http/personal"
+	"coffer/http/rail/statement"
+	"coffer/store"
+)
+
+// Importer imports files on one node.
+type Importer struct {
+	Proposer fsm.Proposer
+	Personal *personal.Keys
+}
+
+// Request is one file of one bank account.
+type Request struct {
+	// Origin says who imports and why, and whether this is a dry run. Each step gets an id of its own.
+	Origin fsm.Origin
+	Read   func(func(*store.View) error) error // gives a view of the latest state
+	Tenant string                              // which holds the bank account
+	File   io.Reader
+	// Columns names those of a bank's own CSV. They are kept for later files of the account.
+	Columns string
+	// Progress is told after each step how many lines are done. It may be nil.
+	Progress func(done, all int)
+}
+
+// ErrFile refuses a whole file. Its detail "reason" says why, and "name" where.
+var ErrFile = fsm.Reject(fsm.Invalid, "invalid_file")
+
+// Rejections are all that Import can answer.
+var Rejections = payment.ImportOutcomes.Rejects.And(payment.CreditReceipts.Rejects...).And(payment.ErrOtherImport, ErrFile)
+
+func refuse(at statement.Place, format string, values ...any) error {
+	return ErrFile.With(fsm.Text("name", at.String()), fsm.Text("reason", fmt.Sprintf(format, values...)))
+}
+
+// turn lets one import run at a time in a process, which bounds their memory.
+var turn = make(chan struct{}, 1)
+
+// collectorShare is how far the heap may grow between two collections during an import, in percent.
+// A node allows far more, which would multiply the memory that a large file takes.
+const collectorShare = 25
+
+// Import takes a file, or with a dry run says what it would do. After an error other than ErrFile
+// some steps may have been recorded.
+func (i Importer) Import(ctx context.Context, r Request) (Result, error) {
+	select {
+	case turn <- struct{}{}:
+		defer func() { <-turn }()
+	case <-ctx.Done():
+		return Result{}, fmt.Errorf("wait for another import: %w", ctx.Err())
+	}
+	file := &weighed{Reader: r.File}
+	defer file.release()
+	job := job{Importer: i, Request: r, ctx: ctx}
+	if err := job.read(file); err != nil {
+		return Result{}, err
+	}
+	err := job.statements()
+	// An import on another node has come between two steps. What both have recorded is known now.
+	for tries := 1; tries < 5 && payment.ErrOtherImport.Is(err); tries++ {
+		err = job.statements()
+	}
+	if err == nil {
+		err = job.outcomes()
+	}
+	if err == nil {
+		err = job.reports()
+	}
+	return job.result, err
+}
+
+// weighed makes the collector work harder once a file has turned out to be large.
+type weighed struct {
+	io.Reader
+	bytes, share int // share is the collector's before, once it has been changed
+}
+
+func (w *weighed) Read(p []byte) (int, error) {
+	const large = 256 << 10
+	n, err := w.Reader.Read(p)
+	if w.bytes += n; w.bytes > large && w.share == 0 {
+		w.share = debug.SetGCPercent(collectorShare)
+	}
+	return n, err
+}
+
+func (w *weighed) release() {
+	if w.share != 0 {
+		debug.SetGCPercent(w.share)
+	}
+}
+
+// job is one import.
+type job struct {
+	Importer
+	Request
+	ctx     context.Context
+	account string // the number that is set up
+	file    *statement.File
+	notes   []string // about the file itself
+	result  Result
+}
+
+// read reads the whole file, and leaves out the statements of other accounts.
+func (j *job) read(from io.Reader) error {
+	columns := j.Columns
+	err := j.Read(func(v *store.View) error {
+		bank, err := payment.BankOf(v, j.Tenant)
+		if err != nil {
+			return ErrFile.With(fsm.Text("reason", "no bank account is set for "+j.Tenant+": see --tenant, and coffer settings list"))
+		}
+		j.account, columns = bank.Number, cmp.Or(columns, payment.IntakeOf(v, j.Tenant).Columns)
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	if j.Columns != "" {
+		if err := statement.CheckColumns(j.Columns); err != nil {
+			return ErrFile.With(fsm.Text("name", "--columns"), fsm.Text("reason", err.Error()))
+		}
+	}
+	j.file, err = statement.Read(from, statement.Options{Columns: columns})
+	if wrong, refused := errors.AsType[*statement.Error](err); refused {
+		return refuse(wrong.Place, "%s", wrong.Reason)
+	}
+	if err != nil {
+		return err
+	}
+	for _, name := range j.file.Skipped {
+		j.notes = append(j.notes, fmt.Sprintf("%q in the archive is no bank file, and is left out.", name))
+	}
+	return j.keepOwn()
+}
+
+// step is the caller of one command.
+type step struct {
+	context.Context
+	origin fsm.Origin
+}
+
+func (s step) Origin() fsm.Origin  { return s.origin }
+func (s step) Settled(fsm.Outcome) {}
+
+func (j *job) caller() fsm.Caller {
+	return step{j.ctx, fsm.Origin{Actor: j.Origin.Actor, Reason: j.Origin.Reason, DryRun: j.Origin.DryRun, RequestID: fsm.NewRequestID()}}
+}

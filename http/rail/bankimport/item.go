@@ -1,0 +1,199 @@
+package bankimport
+
+import (
+	"cmp"
+	"encoding/binary"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"coffer/fsm/ledger"
+	"coffer/fsm/payment"
+	"coffer/http/rail/statement"
+	"coffer/http/secret"
+	"coffer/store"
+)
+
+// item is an entry of a file or a part of one, with what the comparison has found. A file may have
+// 200,000 of them, so it points to the file's texts and copies none.
+type item struct {
+	entry *statement.Entry
+	part  *statement.Part // nil for the entry itself
+	whole *item           // of a part: its entry
+
+	named             *named // nil if it names nobody
+	uetr, names, text uint64 // keyed hashes; the first two are zero where there is none
+	day               payment.Day
+	occurrence        uint32
+
+	same    *stored // the line that it repeats
+	like    *stored // or that it may repeat
+	number  uint64  // of its line
+	send    bool    // a step has to carry it
+	opens   bool    // it is an entry whose parts are still to be recorded
+	closes  bool    // it is the last of those
+	certain bool    // it ends the doubt about its line
+	again   bool    // an earlier statement of the file has it, too
+}
+
+func (it *item) detail() *statement.Detail {
+	if it.part != nil {
+		return &it.part.Detail
+	}
+	return &it.entry.Detail
+}
+
+func (it *item) amount() ledger.Amount {
+	if it.part != nil {
+		return ledger.Amount(it.part.Amount)
+	}
+	return ledger.Amount(it.entry.Amount)
+}
+
+// split tells that the item moves no money itself, because its parts do.
+func (it *item) split() bool { return it.part == nil && len(it.entry.Parts) > 0 }
+
+func (it *item) reversal() bool { return it.entry.Reversal || it.detail().Returned }
+
+// references are the bank's ids of the item, the one that says more first. Either may be empty.
+func (it *item) references() (best, other string) {
+	best, other = it.entry.Reference, it.detail().OwnReference
+	if it.part != nil && other != "" || best == "" {
+		best, other = other, best
+	}
+	if other == best {
+		other = ""
+	}
+	return best, other
+}
+
+// former is the id under which version 1 books the item. It is empty if the bank gives none.
+func (it *item) former() string {
+	best, _ := it.references()
+	if it.part != nil && best != "" && best == it.entry.Reference {
+		return fmt.Sprintf("%s#%d", best, it.part.Position)
+	}
+	return best
+}
+
+// source is one statement of a file, with its items in the order in which they are recorded.
+type source struct {
+	*statement.Statement
+	id    uint64 // keyed hash of what it says
+	items []item
+	// neighbours are the statements of its format whose balances lead to or from its own, so that
+	// they share no line with it. The value says that one is another page of the same statement.
+	neighbours map[uint64]bool
+}
+
+// hasher hides texts from whoever lacks the data key. Equal texts have equal hashes on all nodes.
+type hasher struct{ *secret.Tokens }
+
+// of is never zero, but for the empty text.
+func (h hasher) of(text string) uint64 {
+	if text == "" {
+		return 0
+	}
+	sum := h.Name("statement " + text)
+	return binary.BigEndian.Uint64(sum[:]) | 1
+}
+
+// words is a text as it is compared: spacing, line breaks and case do not count.
+func words(d *statement.Detail) string {
+	return strings.ToUpper(strings.Join(strings.Fields(d.Name+" "+d.Account+" "+d.EndToEnd+" "+d.Structured+" "+d.Text), ""))
+}
+
+// newSource makes the items of a statement. Reversals come last, so that they find what they undo
+// in a file that begins with the newest entry.
+func newSource(v *store.View, tenant string, h hasher, s *statement.Statement) *source {
+	count := len(s.Entries)
+	for i := range s.Entries {
+		count += len(s.Entries[i].Parts)
+	}
+	src := &source{Statement: s, items: make([]item, 0, count)} // never grows: parts point to their entry
+	for _, reversals := range []bool{false, true} {
+		for i := range s.Entries {
+			if e := &s.Entries[i]; (e.Reversal || e.Returned) == reversals {
+				src.add(v, tenant, h, e)
+			}
+		}
+	}
+	type twin struct {
+		day    payment.Day
+		amount ledger.Amount
+		text   uint64
+	}
+	twins, sum := map[twin]uint32{}, uint64(0)
+	for i := range src.items {
+		it := &src.items[i]
+		best, _ := it.references()
+		key := twin{it.day, it.amount(), it.text}
+		twins[key]++
+		it.occurrence = twins[key]
+		sum += h.of(fmt.Sprint(key, best))
+	}
+	src.id = h.of(fmt.Sprintln(s.Format, s.ID, s.Sequence, s.Opening, s.Closing, sum))
+	return src
+}
+
+// add appends an entry and its parts.
+func (s *source) add(v *store.View, tenant string, h hasher, e *statement.Entry) {
+	day := cmp.Or(e.Day, e.ValueDay)
+	if day == 0 && s.Closing != nil {
+		day = s.Closing.Day
+	}
+	describe := func(it item) *item {
+		d := it.detail()
+		it.day, it.uetr, it.text = payment.Day(day), h.of(d.UETR), h.of(words(d))
+		if n := nameOf(v, tenant, d, it.amount() < 0); n != (named{}) && (it.part != nil || !e.Batch) {
+			it.named, it.names = &n, h.of(n.key(tenant))
+		}
+		s.items = append(s.items, it)
+		return &s.items[len(s.items)-1]
+	}
+	whole := describe(item{entry: e})
+	for i := range e.Parts {
+		part := describe(item{entry: e, part: &e.Parts[i], whole: whole})
+		whole.text += h.of(strconv.FormatInt(e.Parts[i].Amount, 10) + " " + strconv.FormatUint(part.text, 10)) // in any order
+		if !e.Batch && e.Parts[i].Position > 0 {                                                               // one payment with its charges
+			whole.uetr, whole.names = part.uetr, part.names
+		}
+	}
+}
+
+// line is an item as it is stored, but for its details.
+func (s *source) line(it *item) payment.Line {
+	best, other := it.references()
+	l := payment.Line{
+		Number: it.number, Day: it.day, ValueDay: payment.Day(it.entry.ValueDay), Undated: it.day == 0, Occurrence: it.occurrence,
+		Amount: it.amount(), Currency: it.entry.Currency, Batch: it.part == nil && it.entry.Batch, UETR: it.uetr, Names: it.names,
+		References: slices.DeleteFunc([]string{best, other}, func(r string) bool { return r == "" }),
+		Mentions:   []payment.Mention{{Format: string(s.Format), Source: s.id, Text: it.text, Day: it.day}},
+	}
+	if it.part != nil {
+		l.Entry = it.whole.number
+	} else {
+		l.Parts = int64(len(it.entry.Parts))
+	}
+	if it.like != nil {
+		l.Doubt, l.Like = payment.Doubtful, it.like.Number
+	}
+	return l
+}
+
+// balances are those of a statement as they are stored, if it has a dated closing balance.
+func (s *source) balances(account string) (payment.Statement, bool) {
+	if s.Closing == nil || s.Closing.Day == 0 {
+		return payment.Statement{}, false
+	}
+	b := payment.Statement{
+		Account: account, Currency: s.Closing.Currency, Source: s.id, Format: string(s.Format), Sequence: s.Sequence,
+		Closing: payment.Balance{Day: payment.Day(s.Closing.Day), Amount: ledger.Amount(s.Closing.Amount)},
+		Entries: int64(len(s.Entries)), Interim: s.Format == statement.Camt052,
+	}
+	if s.Opening != nil {
+		b.Opening = payment.Balance{Day: payment.Day(s.Opening.Day), Amount: ledger.Amount(s.Opening.Amount)}
+	}
+	return b, true
+}

@@ -1,0 +1,51 @@
+package bankimport
+
+import (
+	"coffer/fsm/payment"
+	"coffer/http/rail/statement"
+)
+
+// recordInVersion1 books a file in one command of the release before, which knows a booking by
+// its reference alone. It refuses what that would get wrong within the file.
+func (r *recorder) recordInVersion1() error {
+	const remedy = " Such a file can be imported after coffer cluster finalize-upgrade"
+	type id struct {
+		external string
+		debit    bool
+	}
+	var rows []payment.Receipt
+	var items []*item
+	seen := map[id]int{}
+	for _, s := range r.sources {
+		for i := range s.items {
+			it := &s.items[i]
+			if it.split() || it.amount() == 0 {
+				continue
+			}
+			row, at := r.receipt(it), statement.Place{Member: s.Member, Line: it.entry.Line}
+			row.Amount, row.Currency, row.Debit = max(it.amount(), -it.amount()), it.entry.Currency, it.amount() < 0
+			if it.part != nil {
+				row.PartOf = it.entry.Reference
+			}
+			switch first, twice := seen[id{row.External, row.Debit}]; {
+			case row.External == "":
+				return refuse(at, "has no reference of the bank."+remedy)
+			case twice:
+				return refuse(at, "has the reference of line %d."+remedy, first)
+			case len(rows) == payment.MaxBatch:
+				return refuse(at, "is past %d bookings."+remedy, payment.MaxBatch)
+			}
+			rows, items, seen[id{row.External, row.Debit}] = append(rows, row), append(items, it), at.Line
+		}
+	}
+	if len(rows) == 0 {
+		return nil
+	}
+	done, err := payment.CreditReceipts.Submit(r.caller(), r.Proposer, payment.Receipts{Tenant: r.Tenant, Rail: payment.Bank, Rows: rows})
+	for i, credit := range done.Rows {
+		credit.Line = rows[i].External
+		r.result.count(items[i].amount(), rows[i].Currency, credit)
+	}
+	r.result.note("The upgrade is not finalized, so a booking is known by its reference alone, and lines, balances and columns are not stored. Import the file again afterwards.")
+	return err
+}

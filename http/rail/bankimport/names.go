@@ -1,0 +1,85 @@
+package bankimport
+
+import (
+	"cmp"
+	"regexp"
+	"strings"
+
+	"coffer/fsm/payment"
+	"coffer/fsm/wallet/account"
+	"coffer/http/rail/statement"
+	"coffer/store"
+)
+
+// named is whom a payment is for, as far as its texts say. It may enter the log in the clear.
+type named struct {
+	reference string   // as payment.FindReference has found it
+	account   string   // the number of an account of ours
+	payout    string   // the digits of a payout that exists
+	owner     store.ID // of that payout
+}
+
+// nameOf reads a payment's texts. Structured fields go before free text, whose lines a bank may
+// break anywhere.
+func nameOf(v *store.View, tenant string, d *statement.Detail, debit bool) (n named) {
+	free := []string{d.Text}
+	if strings.Contains(d.Text, "\n") {
+		free = append(free, strings.ReplaceAll(d.Text, "\n", ""))
+	}
+	for _, text := range []string{d.Structured, d.Text, d.EndToEnd} {
+		if n.reference == "" && text != "" {
+			n.reference, _ = payment.FindReference(text)
+		}
+	}
+	for _, text := range append([]string{d.EndToEnd}, free...) {
+		if digits := findPayout(text); digits != "" && n.payout == "" {
+			if p, ok := payment.PayoutByDigits(v, tenant, digits); ok {
+				n.payout, n.owner = digits, p.Owner
+			}
+		}
+	}
+	if payment.HasAccountNumbers(tenant) && !debit {
+		n.account = cmp.Or(onlyAccount(v, d.Credited), onlyAccount(v, append(free, d.Structured)...))
+	}
+	return n
+}
+
+// key is the one name by which the payment is matched, or empty.
+func (n *named) key(tenant string) string {
+	if payment.HasAccountNumbers(tenant) {
+		return cmp.Or(n.payout, n.account)
+	}
+	return cmp.Or(n.payout, n.reference)
+}
+
+// findPayout returns the first 32 hexadecimal digits that stand alone, in lower case.
+func findPayout(text string) string {
+	const length = 32
+	for word := range strings.FieldsFuncSeq(text, func(r rune) bool { return !strings.ContainsRune("0123456789abcdefABCDEF", r) }) {
+		if len(word) == length {
+			return strings.ToLower(word)
+		}
+	}
+	return ""
+}
+
+var accountForm = regexp.MustCompile(`(?i)\b(AE(?: ?\d){21}|\d{14})\b`)
+
+// onlyAccount returns the number of the one account of ours that texts name by its IBAN or its
+// number. Between two a person has to choose.
+func onlyAccount(v *store.View, texts ...string) (digits string) {
+	const mostInText = 8
+	for _, text := range texts {
+		for _, number := range accountForm.FindAllString(strings.ReplaceAll(text, "\n", " "), mostInText) {
+			a, ok := account.ByIBAN(v, statement.Compact(number))
+			if !ok {
+				a, ok = account.ByDigits(v, number)
+			}
+			if ok && digits != "" && digits != a.Digits {
+				return ""
+			}
+			digits = cmp.Or(digits, a.Digits)
+		}
+	}
+	return digits
+}

@@ -1,0 +1,266 @@
+package bankimport
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"coffer/fsm/payment"
+	"coffer/http/rail/statement"
+	"coffer/store"
+)
+
+// stored is a line of the state without its details, or one that an earlier statement of the file
+// will record.
+type stored struct {
+	payment.Line
+	waits     *payment.Credit // why, if it does
+	dismissed bool            // it was doubtful, and a person has called it a repeat
+	planned   bool            // an earlier statement of the file has it
+	claimed   *source         // the last one that has paired it
+	doubted   bool            // that pair is doubtful
+}
+
+func (l *stored) names() []uint64 { return []uint64{l.Names} }
+
+func (l *stored) texts() (hashes []uint64) {
+	for _, m := range l.Mentions {
+		hashes = append(hashes, m.Text)
+	}
+	return hashes
+}
+
+// places are hashes of a text in one statement. They find the lines of a file that comes again.
+func (l *stored) places() (hashes []uint64) {
+	for _, m := range l.Mentions {
+		hashes = append(hashes, m.Source+m.Text)
+	}
+	return hashes
+}
+
+// planner compares the statements of one file with one view of the state, and with each other.
+type planner struct {
+	view    *store.View
+	tenant  string
+	last    uint64 // the highest number of a line, planned ones included
+	lines   map[uint64]*stored
+	loaded  map[search][]*stored       // what the view has answered, if anything
+	planned map[payment.Clue][]*stored // the new lines of the statements before
+}
+
+type search struct {
+	clue        payment.Clue
+	first, last payment.Day
+}
+
+// find returns the lines of a search, the oldest first.
+func (p *planner) find(s search) []*stored {
+	found, ok := p.loaded[s]
+	if !ok {
+		for l := range payment.Lines(p.view, s.clue, s.first, s.last) {
+			found = append(found, p.keep(l))
+		}
+		if len(found) > 1 {
+			p.loaded[s] = found
+		}
+	}
+	found = slices.Clip(found)
+	for _, l := range p.planned[s.clue] {
+		if day := l.Mentions[0].Day; s.first <= day && day <= s.last {
+			found = append(found, l)
+		}
+	}
+	return found
+}
+
+// keep returns the one copy of a line that all searches share.
+func (p *planner) keep(l payment.Line) *stored {
+	if kept, ok := p.lines[l.Number]; ok {
+		return kept
+	}
+	l.Details, l.Account, l.Tenant = "", "", p.tenant
+	kept := &stored{Line: l}
+	if u, ok := payment.FindUnmatched(p.view, p.tenant, payment.Bank, l.External); ok && u.Waits() {
+		kept.waits = &payment.Credit{Payment: u.Payment, Reason: u.Reason, Line: l.External}
+	} else {
+		kept.dismissed = ok && l.Doubt != "" && u.Ending != ""
+	}
+	p.lines[l.Number] = kept
+	return kept
+}
+
+// compare pairs the items of a source with lines, and decides what the steps have to carry. More
+// says that other statements follow, which may repeat its lines.
+func (p *planner) compare(s *source, more bool) {
+	p.apply(s, sameDay, p.ofDay)
+	p.apply(s, otherDays, p.ofReference)
+	p.apply(s, otherDays, p.ofUETR)
+	p.apply(s, doubtSameDay, p.ofDay)
+	p.apply(s, doubtOtherDays, p.ofReference)
+	for i := range s.items {
+		if it := &s.items[i]; it.part != nil && it.same == nil && it.whole.hasOtherParts() {
+			it.whole.same, it.whole.like, it.whole.same.doubted = nil, it.whole.same, true
+		}
+	}
+	for i := range s.items {
+		it := &s.items[i]
+		p.decide(s, it)
+		if it.part != nil && it.whole.opens && it.part == &it.entry.Parts[len(it.entry.Parts)-1] {
+			it.closes, it.send = true, true
+		}
+	}
+	if more {
+		p.remember(s)
+	}
+}
+
+// hasOtherParts tells that an entry is paired with one whose parts are all recorded, and worded
+// differently. A new part then means that the bank has split one sum in two ways, or that these
+// are two entries.
+func (it *item) hasOtherParts() bool {
+	l := it.same
+	return l != nil && l.Parts > 0 && !l.Open && !slices.Contains(l.texts(), it.text)
+}
+
+// apply groups the items that are not paired by the lines that they may be, and pairs each group.
+func (p *planner) apply(s *source, rules []rule, of func(*item) (search, bool)) {
+	type group struct {
+		items []*item
+		lines []*stored
+	}
+	var groups []*group
+	bySearch := map[search]*group{}
+	for i := range s.items {
+		it := &s.items[i]
+		wanted, ok := of(it)
+		if !ok || it.paired() {
+			continue
+		}
+		g := bySearch[wanted]
+		if g == nil {
+			lines := p.find(wanted)
+			if wanted.clue.Reference != "" && wanted.first > 0 {
+				lines = append(lines, p.find(search{clue: wanted.clue})...) // those without a date
+			}
+			if len(lines) == 0 {
+				continue
+			}
+			g = &group{lines: lines}
+			bySearch[wanted], groups = g, append(groups, g)
+		}
+		g.items = append(g.items, it)
+	}
+	for _, g := range groups {
+		s.pair(rules, g.items, g.lines)
+	}
+}
+
+func (p *planner) clue(it *item) payment.Clue {
+	return payment.Clue{Tenant: p.tenant, Currency: it.entry.Currency, Amount: it.amount()}
+}
+
+func (p *planner) ofDay(it *item) (search, bool) {
+	best, _ := it.references()
+	return search{p.clue(it), it.day, it.day}, it.day != 0 || best == ""
+}
+
+func (p *planner) ofReference(it *item) (search, bool) {
+	s := search{p.clue(it), 0, math.MaxInt32}
+	if it.day != 0 {
+		s.first, s.last = it.day.Plus(-nearDays), it.day.Plus(nearDays)
+	}
+	s.clue.Reference, _ = it.references()
+	return s, s.clue.Reference != ""
+}
+
+func (p *planner) ofUETR(it *item) (search, bool) {
+	s := search{p.clue(it), 0, math.MaxInt32}
+	s.clue.UETR = it.uetr
+	return s, it.uetr != 0
+}
+
+// decide gives an item the number of its line, and says whether a step has to carry it.
+func (p *planner) decide(s *source, it *item) {
+	l := it.same
+	if l == nil {
+		p.last++
+		it.number, it.send, it.opens = p.last, true, it.split()
+		return
+	}
+	it.number, it.opens, it.certain = l.Number, it.split() && (l.Parts == 0 || l.Open), p.isNoRepeat(s, it, l)
+	again := s.line(it)
+	retry := (l.waits != nil || l.planned) && (it.named != nil || it.reversal())
+	it.send, it.again = l.Learn(&again) || it.opens || it.certain || retry, l.planned
+	if it.split() {
+		l.Parts, l.Open = again.Parts, false
+	}
+	l.planned = true
+}
+
+// isNoRepeat tells that a statement ends the doubt about a line: it has both that line and the one
+// that it is like, or its format has stated that one as another booking.
+func (p *planner) isNoRepeat(s *source, it *item, l *stored) bool {
+	if l.Like == 0 { // a part may have the doubt of its entry
+		return l.Doubt != "" && it.part != nil && it.whole.certain && it.whole.number == l.Entry
+	}
+	like, ok := p.lines[l.Like]
+	if !ok {
+		row, _ := payment.LineAt(p.view, p.tenant, l.Like)
+		like = p.keep(row)
+	}
+	return like.claimed == s && !like.doubted || s.knows(like) && s.apart(it, like)
+}
+
+// remember lets later statements of the file find the new lines of this one.
+func (p *planner) remember(s *source) {
+	for i := range s.items {
+		it := &s.items[i]
+		if it.same != nil {
+			continue
+		}
+		l := &stored{Line: s.line(it), planned: true}
+		if p.lines[l.Number] = l; l.Undated {
+			l.Day = math.MaxInt32
+		}
+		for _, of := range []func(*item) (search, bool){p.ofDay, p.ofReference, p.ofUETR} {
+			if found, ok := of(it); ok {
+				p.planned[found.clue] = append(p.planned[found.clue], l)
+			}
+		}
+	}
+}
+
+// neighboursOf follows the balances from a statement to those before and behind it, as far as
+// they can have lines of its days.
+func neighboursOf(s payment.Statement, all []payment.Statement) map[uint64]bool {
+	near := slices.DeleteFunc(slices.Clone(all), func(o payment.Statement) bool {
+		return o.Format != s.Format || o.Currency != s.Currency || o.Account != s.Account || o.Opening.Day == 0 ||
+			o.Opening.Amount == s.Opening.Amount || o.Closing.Day < s.Opening.Day || o.Opening.Day > s.Closing.Day
+	})
+	found := map[uint64]bool{}
+	for _, leads := range []func(from, to payment.Statement) bool{
+		func(from, to payment.Statement) bool { return from.Closing.Amount == to.Opening.Amount },
+		func(from, to payment.Statement) bool { return from.Opening.Amount == to.Closing.Amount },
+	} {
+		for from := s; s.Opening.Day != 0; {
+			at := slices.IndexFunc(near, func(o payment.Statement) bool { return leads(from, o) })
+			if at < 0 {
+				break
+			}
+			from = near[at]
+			found[from.Source], near = s.Number() != 0 && from.Number() == s.Number(), slices.Delete(near, at, at+1)
+		}
+	}
+	return found
+}
+
+// oldestFirst orders the statements of a file, so that a recall comes after its credit.
+func oldestFirst(statements []statement.Statement) {
+	day := func(s statement.Statement) statement.Day {
+		if len(s.Entries) == 0 {
+			return 0
+		}
+		return s.Entries[0].Day
+	}
+	slices.SortStableFunc(statements, func(a, b statement.Statement) int { return cmp.Compare(day(a), day(b)) })
+}

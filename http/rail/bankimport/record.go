@@ -1,0 +1,196 @@
+package bankimport
+
+import (
+	"slices"
+	"strings"
+
+	"coffer/fsm/payment"
+	"coffer/http/personal"
+	"coffer/http/rail/statement"
+	"coffer/http/secret"
+	"coffer/store"
+)
+
+// A step is small, so that payments are applied between two. A dry run holds up nobody, and its
+// steps do not see each other's effects, so they are as long as a command may be.
+const (
+	StepLines = 250
+	stepBytes = 256 << 10
+)
+
+// statements records the statements of the file.
+func (j *job) statements() error {
+	j.result = Result{}
+	for _, text := range j.notes {
+		j.result.note("%s", text)
+	}
+	if len(j.file.Statements) == 0 {
+		return nil
+	}
+	hashes, err := j.Personal.Hashes(j.ctx)
+	if err != nil {
+		return err
+	}
+	r := recorder{job: j, ownerKeys: map[store.ID]*secret.Key{}}
+	if r.key, err = j.Personal.Of(j.ctx, ""); err != nil {
+		return err
+	}
+	var finalized bool
+	if err := j.Read(func(v *store.View) error {
+		finalized = store.VersionOf(v) >= payment.RecordLines.Since
+		return r.plan(v, hasher{hashes})
+	}); err != nil {
+		return err
+	}
+	if !finalized {
+		return r.recordInVersion1()
+	}
+	return r.record()
+}
+
+// recorder takes the statements of one file through the log.
+type recorder struct {
+	*job
+	key       *secret.Key              // of the appliance: a payer is no user
+	ownerKeys map[store.ID]*secret.Key // of those whose payouts the file returns
+	sources   []*source
+	recorded  map[uint64]bool // the statements whose balances are stored
+	done, all int
+
+	step  payment.Step
+	items []*item // of the step
+	bytes int
+}
+
+// plan compares the file with one view of the state.
+func (r *recorder) plan(v *store.View, h hasher) error {
+	intake := payment.IntakeOf(v, r.Tenant)
+	r.step, r.recorded = payment.Step{Tenant: r.Tenant, After: intake.Steps}, map[uint64]bool{}
+	if r.Columns != intake.Columns {
+		r.step.Columns = r.Columns
+	}
+	chain := payment.Statements(v, r.Tenant)
+	for _, s := range chain {
+		r.recorded[s.Source] = true
+	}
+	oldestFirst(r.file.Statements)
+	ours, pending := map[uint64]bool{}, 0
+	for i := range r.file.Statements {
+		s := newSource(v, r.Tenant, h, &r.file.Statements[i])
+		if b, ok := s.balances(r.account); ok && !r.recorded[s.id] && !ours[s.id] {
+			b.At = v.Applied().Time + store.Time(i+1)
+			chain = append(chain, b)
+		}
+		r.sources, r.all, ours[s.id], pending = append(r.sources, s), r.all+len(s.items), true, pending+s.Pending
+	}
+	p := planner{view: v, tenant: r.Tenant, last: intake.Lines, lines: map[uint64]*stored{}, loaded: map[search][]*stored{}, planned: map[payment.Clue][]*stored{}}
+	for i, s := range r.sources {
+		if b, ok := s.balances(r.account); ok {
+			s.neighbours = neighboursOf(b, chain)
+		}
+		p.compare(s, i < len(r.sources)-1)
+		if err := r.findKeys(v, s); err != nil {
+			return err
+		}
+	}
+	if pending > 0 {
+		r.result.note("Entries that the bank has not booked yet are left out: %d.", pending)
+	}
+	for _, gap := range payment.Gaps(chain) {
+		if ours[gap.After.Source] || ours[gap.Before.Source] {
+			r.result.note("%s", DescribeGap(gap))
+		}
+	}
+	return nil
+}
+
+// findKeys finds the keys under which the reasons of returned payouts are stored: their owners'.
+func (r *recorder) findKeys(v *store.View, s *source) (err error) {
+	for i := range s.items {
+		if it := &s.items[i]; it.named != nil && it.named.payout != "" && it.detail().Reason != "" {
+			if r.ownerKeys[it.named.owner], err = r.Personal.Find(v, it.named.owner); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (r *recorder) record() error {
+	for _, s := range r.sources {
+		for i := range s.items {
+			if err := r.add(s, &s.items[i]); err != nil {
+				return err
+			}
+		}
+		if b, ok := s.balances(r.account); ok && !r.recorded[s.id] {
+			r.step.Statements, r.recorded[s.id] = append(r.step.Statements, b), true
+		}
+		if len(r.step.Statements) >= StepLines {
+			if err := r.submit(); err != nil {
+				return err
+			}
+		}
+	}
+	return r.submit()
+}
+
+// add puts an item into the step, and submits the step when it is full.
+func (r *recorder) add(s *source, it *item) error {
+	if r.items = append(r.items, it); it.send {
+		stated := payment.Stated{Line: s.line(it), Receipt: r.receipt(it), Known: it.same != nil, Certain: it.certain, Closes: it.closes}
+		stated.Line.Account, stated.Line.Details = r.account, personal.SealValue(r.key, detailsOf(it.detail()))
+		const rest = 600 // bytes that the members of a line take at most, without its two encrypted texts
+		r.step.Lines, r.bytes = append(r.step.Lines, stated), r.bytes+len(stated.Line.Details)+len(stated.Receipt.Reason)+rest
+	}
+	if len(r.step.Lines) == payment.MaxBatch || !r.Origin.DryRun && (len(r.step.Lines) == StepLines || r.bytes > stepBytes) {
+		return r.submit()
+	}
+	return nil
+}
+
+func detailsOf(d *statement.Detail) payment.Details {
+	text := strings.TrimSpace(strings.Join(slices.DeleteFunc([]string{d.Structured, d.Text, d.Reason}, func(t string) bool { return t == "" }), "\n"))
+	return payment.Details{Name: d.Name, Account: d.Account, Text: text, EndToEnd: d.EndToEnd, UETR: d.UETR, Code: d.Code}
+}
+
+// receipt is what an item names. A reason that is about no payout stays in the line's details.
+func (r *recorder) receipt(it *item) payment.Receipt {
+	receipt := payment.Receipt{External: it.former(), Reversal: it.reversal()}
+	if n := it.named; n != nil {
+		receipt.Reference, receipt.Account, receipt.Payout = n.reference, n.account, n.payout
+		if reason := it.detail().Reason; n.payout != "" && reason != "" {
+			receipt.Reason = r.ownerKeys[n.owner].Seal(reason)
+		}
+	}
+	return receipt
+}
+
+// submit records the step, and counts its items.
+func (r *recorder) submit() (err error) {
+	var done payment.Credits
+	if len(r.step.Lines)+len(r.step.Statements) > 0 || r.step.Columns != "" {
+		if done, err = payment.RecordLines.Submit(r.caller(), r.Proposer, r.step); err != nil {
+			return err
+		}
+		if !r.Origin.DryRun {
+			r.step.After++
+		}
+	}
+	for _, it := range r.items {
+		credit := payment.Credit{Repeated: true}
+		if it.send {
+			credit, done.Rows = done.Rows[0], done.Rows[1:]
+		} else if it.same.waits != nil {
+			credit = *it.same.waits
+		}
+		if credit.Repeated = credit.Repeated || it.again && credit.Reason != ""; !it.split() {
+			r.result.count(it.amount(), it.entry.Currency, credit)
+		}
+	}
+	if r.done += len(r.items); r.Progress != nil {
+		r.Progress(r.done, r.all)
+	}
+	r.step, r.items, r.bytes = payment.Step{Tenant: r.Tenant, After: r.step.After}, r.items[:0], 0
+	return nil
+}

@@ -1,0 +1,104 @@
+package bankimport
+
+import (
+	"fmt"
+	"slices"
+
+	"coffer/fsm/ledger"
+	"coffer/fsm/money"
+	"coffer/fsm/payment"
+	"coffer/store"
+)
+
+// Result is what an import has done with a file.
+type Result struct {
+	New     int64     `json:"new" doc:"Lines and outcomes that were booked"`
+	Known   int64     `json:"known" doc:"Those that had been booked or dealt with before"`
+	Waiting []Waiting `json:"waiting,omitempty" doc:"The first 5,000 lines that wait"`
+	Totals  []Totals  `json:"totals,omitempty" doc:"Of the statements in the file, by currency"`
+	Notes   []string  `json:"notes,omitempty" doc:"What an operator should know, such as a missing statement"`
+}
+
+// Waiting is money that a person has to look at.
+type Waiting struct {
+	Reference string        `json:"reference" doc:"The bank's"`
+	Amount    ledger.Amount `json:"amountMinor" doc:"Below 0 for a debit"`
+	Currency  string        `json:"currency"`
+	Reason    string        `json:"reason"`
+	Payment   store.ID      `json:"payment,omitempty" doc:"That it seems to be for"`
+}
+
+// Totals account for every line of a file in one currency: File is the sum of the other three.
+type Totals struct {
+	Currency string `json:"currency"`
+	File     Sum    `json:"file"`
+	Booked   Sum    `json:"booked"`
+	Waiting  Sum    `json:"waiting"`
+	Known    Sum    `json:"known"`
+}
+
+// Sum counts lines, and adds their credits less their debits.
+type Sum struct {
+	Lines  int64         `json:"lines"`
+	Amount ledger.Amount `json:"amountMinor"`
+}
+
+func (s *Sum) add(amount ledger.Amount) { s.Lines, s.Amount = s.Lines+1, s.Amount+amount }
+
+func (t Totals) String() string {
+	in := func(s Sum) string { return fmt.Sprintf("%s (%d)", money.Format(s.Amount, t.Currency), s.Lines) }
+	return fmt.Sprintf("%s: %s in the file = %s booked + %s waiting + %s known before", t.Currency, in(t.File), in(t.Booked), in(t.Waiting), in(t.Known))
+}
+
+// The most lines that wait, and the most notes, that a result lists.
+const (
+	mostWaiting = payment.MaxBatch
+	mostNotes   = 100
+)
+
+// count adds what has become of one line.
+func (r *Result) count(amount ledger.Amount, currency string, c payment.Credit) {
+	at := slices.IndexFunc(r.Totals, func(t Totals) bool { return t.Currency == currency })
+	if at < 0 {
+		at, r.Totals = len(r.Totals), append(r.Totals, Totals{Currency: currency})
+	}
+	t := &r.Totals[at]
+	t.File.add(amount)
+	switch {
+	case c.Repeated, c.Ended:
+		r.Known++
+		t.Known.add(amount)
+	case c.Reason == "":
+		r.New++
+		t.Booked.add(amount)
+	default:
+		if t.Waiting.add(amount); len(r.Waiting) < mostWaiting {
+			r.Waiting = append(r.Waiting, Waiting{c.Line, amount, currency, c.Reason, c.Payment})
+		} else {
+			r.note("More lines wait than are listed here: see coffer payment waiting.")
+		}
+	}
+}
+
+func (r *Result) note(format string, values ...any) {
+	switch text := fmt.Sprintf(format, values...); {
+	case slices.Contains(r.Notes, text):
+	case len(r.Notes) < mostNotes:
+		r.Notes = append(r.Notes, text)
+	case len(r.Notes) == mostNotes:
+		r.Notes = append(r.Notes, "More notes are left out.")
+	}
+}
+
+// DescribeGap says in one sentence which statement is missing.
+func DescribeGap(g payment.Gap) string {
+	name := func(s payment.Statement) string {
+		if s.Sequence == "" {
+			return "the statement"
+		}
+		return "statement " + s.Sequence
+	}
+	return fmt.Sprintf("A statement in %s is missing: %s closed on %s with %s, and %s opens on %s with %s.", g.Before.Currency,
+		name(g.After), g.After.Closing.Day, money.Format(g.After.Closing.Amount, g.After.Currency),
+		name(g.Before), g.Before.Opening.Day, money.Format(g.Before.Opening.Amount, g.Before.Currency))
+}
