@@ -63,6 +63,7 @@ func everything(b *bank.Bank) {
 	staffOrders(b)
 	escrows(b)
 	payers(b)
+	restored(b)
 	b.AsNode(func() {
 		fsmtest.Must(b.Machine, ledger.RecordScan, ledger.Scan{To: 3, OK: true, Head: []byte{1, 2}})
 		fsmtest.Must(b.Machine, reputation.CloseDays, fsm.Nothing{})
@@ -77,7 +78,6 @@ func everything(b *bank.Bank) {
 		fsmtest.Must(b.Machine, fsm.Admit, fsm.Admission{Node: "node-1", Address: "127.0.0.1:7001"})
 		fsmtest.Must(b.Machine, fsm.Announce, fsm.Announcement{Node: "node-1", Address: "127.0.0.1:7001",
 			Seen: fsm.Announced{Boots: 1, Index: 9, Epoch: 1, Oldest: 1, Newest: 1, Program: "v1"}})
-		fsmtest.Must(b.Machine, fsm.BeginEpoch, fsm.EpochReason{Epoch: 2, Reason: "restored", Node: "node-1"})
 	})
 	before := b.Actor
 	b.As(fsm.Actor{Kind: fsm.Operator, ID: "root"})
@@ -87,7 +87,6 @@ func everything(b *bank.Bank) {
 	b.AsNode(func() { fsmtest.Must(b.Machine, fsm.Admit, fsm.Admission{Node: "node-2", Token: "aa"}) })
 	fsmtest.Must(b.Machine, fsm.LetVote, fsm.Voters{Nodes: []string{"node-2"}})
 	fsmtest.Must(b.Machine, fsm.RemoveMember, fsm.Removal{Node: "node-2"})
-	fsmtest.Must(b.Machine, payment.ResumeExports, payment.Resume{Tenant: identity.AEVION, Epoch: 2, Sent: []payment.Sent{{Number: 9, Message: "AEVION-20260302-9", Payouts: []string{"0"}}}})
 	checkpoints(b)
 	b.As(before)
 }
@@ -152,6 +151,17 @@ func payouts(b *bank.Bank, ann, admin fsm.Actor) {
 	}})
 	b.Set("COFFER_SANDBOX", "1")
 	leftBehind(b, admin)
+}
+
+// restored begins an epoch, and has an operator give the one file that the bank has had since the backup.
+func restored(b *bank.Bank) {
+	b.AsNode(func() {
+		fsmtest.Must(b.Machine, fsm.BeginEpoch, fsm.EpochReason{Epoch: 2, Reason: "restored", Node: "node-1"})
+	})
+	sent := payment.Sent{Number: 9, Message: "AEVION-20260302-9", Payouts: []string{"0"}}
+	before := b.Actor
+	bank.By(b, bank.Root, payment.ResumeExports, payment.Resume{Tenant: identity.AEVION, Epoch: 2, Sent: []payment.Sent{sent}})
+	b.As(before)
 }
 
 // leftBehind deletes a user with two wallets that hold money, of which staff pay out one.
