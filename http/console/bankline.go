@@ -7,6 +7,7 @@ import (
 	"coffer/fsm/approval"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
+	"coffer/http/personal"
 	"coffer/store"
 )
 
@@ -30,12 +31,21 @@ func bookings(v *Visit, tenant string) map[store.ID]bool {
 		ids[cmp.Or(deposit.ID, manual.Payout, approval.InputOf(w.Act, payment.SettlePayout).ID, approval.InputOf(w.Act, payment.EndUnmatched).ID)] = true
 		ids[store.ID(cmp.Or(deposit.External, manual.External))] = true
 	}
+	wishes, _ = store.Collect(Wishes(v.console.tenant)(v), mostQueued)
+	for _, w := range wishes {
+		ids[approval.InputOf(w.Act, payment.ClearLine).ID] = true
+	}
 	return ids
 }
 
-// LineQueue is the lines of a platform's statements that fit no payment. What can be done
-// about one is the surface's to offer.
-func LineQueue(platform string, roles []string, offer func(*Visit, payment.Unmatched, *Card)) Queue {
+// LineQueues are the lines of a platform's statements that fit no payment, the requests to clear
+// them, and their returns. A surface may offer more on the card of a line; offer may be nil.
+func LineQueues(platform string, offer func(*Visit, payment.Unmatched, *Card)) []Queue {
+	home, roles := payment.Clearers(platform)
+	return []Queue{lineQueue(platform, roles, offer), clearingQueue(platform, home, roles), returnQueue(platform, roles)}
+}
+
+func lineQueue(platform string, roles []string, offer func(*Visit, payment.Unmatched, *Card)) Queue {
 	return QueueOf[payment.Unmatched]{
 		Roles: roles,
 		Rows: func(v *Visit) iter.Seq2[store.Cursor, payment.Unmatched] {
@@ -55,7 +65,9 @@ func LineQueue(platform string, roles []string, offer func(*Visit, payment.Unmat
 		},
 		Fill: func(v *Visit, u payment.Unmatched, c *Card) {
 			v.DescribeLine(u, c)
-			offer(v, u, c)
+			if v.offerClearing(u, c); offer != nil {
+				offer(v, u, c)
+			}
 		},
 	}
 }
@@ -80,13 +92,44 @@ var whyUnmatched = map[string]string{
 	payment.NoReturn:      "It names a payout, but the bank does not call it a return",
 	payment.NoAccount:     "It names no account of ours, or several",
 	payment.NoPartner:     "No partner has its reference",
+	payment.ReturnFailed:  "It was sent back to its payer, and the bank has refused or returned that",
+
+	"maybe_repeat": "This may be a second mention of money that is booked already. If it is the same money, dismiss it with “Close…”: anything else counts it twice",
+	"batch_total":  "This is the sum of a batch, whose parts may come in another file. Import that first: they could count a second time",
+}
+
+// stated returns a line as its bank has stated it. Both are empty where no import has kept it.
+func (v *Visit) stated(u payment.Unmatched) (line payment.Line, details payment.Details) {
+	if u.Rail == payment.Bank {
+		line, _ = payment.LineOf(v.View, u.Tenant, u.External)
+	}
+	return line, personal.Value[payment.Details](v.People, line.Details)
+}
+
+func (v *Visit) statedFacts(u payment.Unmatched) (facts Facts) {
+	line, details := v.stated(u)
+	if line.Day != 0 {
+		facts = append(facts, F("Booked on", line.Day.String()))
+	}
+	if line.ValueDay != 0 && line.ValueDay != line.Day {
+		facts = append(facts, F("Value date", line.ValueDay.String()))
+	}
+	party := "Payer"
+	if u.Debit {
+		party = "Payee"
+	}
+	return append(facts, F(party, details.Name), F(party+"’s account", details.Account), F("Text", Typed(details.Text)),
+		F("End-to-end id", details.EndToEnd), F("Bank’s code", details.Code))
 }
 
 // DescribeLine adds to a card what is known of an unmatched line.
 func (v *Visit) DescribeLine(u payment.Unmatched, c *Card) {
+	c.Facts = append(c.Facts, v.statedFacts(u)...)
 	c.Facts = append(c.Facts, F("Rail", Words(u.Rail)), F("Its id there", Mono(u.External)), F("Reference", u.Reference))
 	if p, ok := payment.Get(v.View, u.Tenant, u.Payment); ok && p.Owner != "" {
 		c.Facts = append(c.Facts, F("Seems to be", Text("%v that %v asked for %v", Sum(p.Amount, p.Currency), v.Person(p.Tenant, p.Owner), v.When(p.CreatedAt))))
+	} else if ok {
+		c.Facts = append(c.Facts, F("Belongs to", Text("%v<br>%v", Sum(p.Amount, p.Currency), Mono(p.ID))), F("The bank’s reason", v.People.Text(p.Reason)))
 	}
 	c.Unusual = append(c.Unusual, Plain(cmp.Or(whyUnmatched[u.Reason], Words(u.Reason))))
 }
@@ -107,6 +150,7 @@ func (v *Visit) CheckLine(platform string, typed Line, c *Card) {
 		c.Unusual = append(c.Unusual, "No imported statement shows this. Find it at the bank before you agree")
 		return
 	}
+	c.Facts = append(c.Facts, v.statedFacts(u)...)
 	says := Text("A statement has a %v of %v under this id", side(u.Debit), Sum(u.Amount, u.Currency))
 	c.Check(typed != Line{typed.External, u.Debit, u.Amount, u.Currency}, says+", which is not what would be booked", says)
 }

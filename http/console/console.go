@@ -109,6 +109,7 @@ func New(o Options) api.Surface {
 			c.pages = append(c.pages, part.Pages...)
 		}
 	}
+	surface.Schemes = []api.Scheme{relayed}
 	c.addTo(&surface, asset("console.css"), asset("console.js"))
 	for _, b := range c.branches {
 		b.addTo(&surface)
@@ -126,6 +127,7 @@ func (c *Console) addTo(surface *api.Surface, routes ...api.Route) {
 		Name: c.named("console"), Prefix: c.root, Envelope: api.ProblemDetails{}, NoKeys: true, Refuse: c.refuse,
 		Origins: func(string) string { return "" }, Routes: routes,
 	})
+	surface.Areas = append(surface.Areas, c.clearingAreas()...)
 }
 
 func asset(name string) api.Route {

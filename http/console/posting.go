@@ -24,7 +24,10 @@ func entryTenant(r store.Reader, f *ledger.Fact) string {
 
 func (v *Visit) seesEntry(f *ledger.Fact) bool { return v.Sees(entryTenant(v.View, f)) }
 
-var entryKinds = map[string]string{"escrow-lock": "Payout requested", "escrow-release": "Payout taken back"}
+var entryKinds = map[string]string{
+	"escrow-lock": "Payout requested", "escrow-release": "Payout taken back",
+	"bank-charge": "Bank charge", "bank-interest": "Interest", "bank-return": "Return to a payer",
+}
 
 // entryKind is what an entry is called. Customers choose the kind of their own notes, which
 // must never pass for payments.
@@ -60,6 +63,7 @@ func (v *Visit) entryStory(f *ledger.Fact) string {
 var systemAccounts = map[string]string{
 	ledger.Funding: "Outside", ledger.Payout: "Outside", ledger.Leaving: "Payouts under way", ledger.Treasury: "Campaign",
 	ledger.Matching: "Matching pool", ledger.Waiting: "Waiting for a wallet", ledger.Settlement: "Settlement balance",
+	ledger.BankCharges: "Bank charges", ledger.InterestPaid: "Interest paid", ledger.InterestEarned: "Interest earned", ledger.Returning: "Returns under way",
 }
 
 // holderName is the owner of a wallet, or what another account is for.

@@ -69,16 +69,17 @@ var statingRails = [...]string{payment.Bank, payment.Stripe, payment.Sandbox}
 // platformBooks are the books of all tenants of a platform in one currency. Together they
 // may hold more than 64 bits do.
 type platformBooks struct {
-	in, out, earned, owed, drift big.Int
-	rails                        [len(statingRails)]struct{ stated, booked big.Int }
+	in, out, earned, own, owed, drift big.Int
+	rails                             [len(statingRails)]struct{ stated, booked big.Int }
 }
 
 func (p *platformBooks) add(r store.Reader, tenant string, b payment.Books) {
 	earned := earnedBy(r, tenant, b.Currency)
-	addUp(&p.in, b.Funded)
-	addUp(&p.out, b.Refunded, b.Withdrawn, b.PaidOut)
+	addUp(&p.in, b.Funded, b.BankIn)
+	addUp(&p.out, b.Refunded, b.Withdrawn, b.PaidOut, b.BankOut)
 	addUp(&p.earned, earned)
-	addUp(&p.owed, b.Supply, -earned)
+	addUp(&p.own, b.Own)
+	addUp(&p.owed, b.Supply, -earned, -b.Own)
 	addUp(&p.drift, b.Actual(), -b.Expected())
 	for i, rail := range statingRails {
 		if stated := payment.TotalOf(r, tenant, rail, b.Currency); stated.Credited != 0 {
@@ -142,8 +143,12 @@ func supplyTables(books map[string]*platformBooks) []Block {
 		Empty:   "No money has come in yet.",
 	}
 	rails := Table{Columns: []Column{Main("Paid in by"), Numeric("It has stated"), Numeric("The ledger has"), Numeric("Difference")}}
+	own := Table{Columns: []Column{Main("Currency"), Numeric("The bank’s interest less its charges")}}
 	for _, currency := range slices.Sorted(maps.Keys(books)) {
 		b := books[currency]
+		if b.own.Sign() != 0 {
+			own.Add(currency, Amount(&b.own, currency))
+		}
 		sums.Add(currency, Amount(&b.in, currency), Amount(&b.out, currency), Amount(&b.earned, currency), Amount(&b.owed, currency), difference(&b.drift, currency))
 		for i, rail := range statingRails {
 			if stated, booked := &b.rails[i].stated, &b.rails[i].booked; stated.Sign() != 0 || booked.Sign() != 0 {
@@ -151,10 +156,13 @@ func supplyTables(books map[string]*platformBooks) []Block {
 			}
 		}
 	}
-	if rails.Rows == nil {
-		return []Block{sums}
+	blocks := []Block{sums}
+	for _, table := range []Table{own, rails} {
+		if table.Rows != nil {
+			blocks = append(blocks, table)
+		}
 	}
-	return []Block{sums, rails}
+	return blocks
 }
 
 func difference(units *big.Int, currency string) HTML {

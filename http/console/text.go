@@ -173,7 +173,7 @@ func (v *Visit) Name(tenant string, user store.ID) string {
 
 // Person is the name of a user, which leads to their page if the reader may open it.
 func (v *Visit) Person(tenant string, user store.ID) HTML {
-	if _, known := identity.Get(v.View, tenant, user); !known || !v.Sees(tenant) {
+	if _, known := identity.Get(v.View, tenant, user); !known || !v.Sees(tenant) || !v.console.main() {
 		return Plain(v.Name(tenant, user))
 	}
 	return Link(Path("customers", user), v.Name(tenant, user))

@@ -38,8 +38,14 @@ func openOffice(t *testing.T, variables ...string) *office {
 // bankStates imports rows of a statement.
 func bankStates(b *pagetest.Bank, tenant, rows string) {
 	b.T.Helper()
+	bankSays(b, tenant, "reference,amount_minor,currency,details\n"+rows+"\n")
+}
+
+// bankSays imports a file.
+func bankSays(b *pagetest.Bank, tenant, file string) {
+	b.T.Helper()
 	path := filepath.Join(b.T.TempDir(), "statement.csv")
-	if err := os.WriteFile(path, []byte("reference,amount_minor,currency,details\n"+rows+"\n"), 0o600); err != nil {
+	if err := os.WriteFile(path, []byte(file), 0o600); err != nil {
 		b.T.Fatal(err)
 	}
 	if _, err := b.Operator.ImportFile(b.T.Context(), tenant, path); err != nil {

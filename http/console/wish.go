@@ -4,7 +4,6 @@ import (
 	"iter"
 
 	"coffer/fsm/approval"
-	"coffer/fsm/identity"
 	"coffer/fsm/settings"
 	"coffer/store"
 )
@@ -23,7 +22,7 @@ func (v *Visit) Concerned(user store.ID) bool {
 
 // WishAsked says who has asked and when, for the head of a card.
 func (v *Visit) WishAsked(w approval.Wish) HTML {
-	name := v.Name(identity.AEVION, w.AskedBy)
+	name := v.Name(v.console.tenant, w.AskedBy)
 	if string(w.AskedBy) == v.who.ID {
 		name = "You"
 	}

@@ -23,9 +23,9 @@ type answer struct {
 	AccessToken, PAN, Status, DecidedBy, TransactionID string
 }
 
-func logIn(t *testing.T) *partner {
+func logIn(t *testing.T, variables ...string) *partner {
 	const secret = "a secret of more than thirty-two characters"
-	p := &partner{Bank: pagetest.Open(t, "VAULTSPAY_CLIENT_ID", "first", "VAULTSPAY_CLIENT_SECRET", secret)}
+	p := &partner{Bank: pagetest.Open(t, append(variables, "VAULTSPAY_CLIENT_ID", "first", "VAULTSPAY_CLIENT_SECRET", secret)...)}
 	p.token = p.post("/as/api/v1/saas-login", `{"clientId":"first","clientSecret":%q}`, secret).AccessToken
 	return p
 }

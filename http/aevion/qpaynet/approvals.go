@@ -83,7 +83,7 @@ func (a *Area) approvals(c *api.Call, in approvalsRequest) (approvalsResponse, e
 			}
 			examined++
 			last = append(last[:0], cursor...)
-			if people.Auditor || identity.Holds(v, who, w.Act.Roles...) {
+			if !ofConsole(&w) && (people.Auditor || identity.Holds(v, who, w.Act.Roles...)) {
 				view := wishOf(&w, people)
 				view.Payout = payoutOfWish(v, &w, people)
 				out.Items, results = append(out.Items, view), append(results, w.Result)
@@ -99,6 +99,9 @@ func (a *Area) approvals(c *api.Call, in approvalsRequest) (approvalsResponse, e
 	}
 	return out, err
 }
+
+// ofConsole tells a wish that no route here has made. The console shows its facts, and decides it.
+func ofConsole(w *approval.Wish) bool { return w.Act.Command == payment.ClearLine.Name }
 
 func wishOf(w *approval.Wish, people *personal.Reader) wishView {
 	view := wishView{
@@ -153,6 +156,9 @@ func (a *Area) approve(c *api.Call, in decideRequest) (approvedResponse, error) 
 	var asked *api.Asked
 	err := c.Read(func(v *store.View) error {
 		w, _ := approval.Get(v, c.Actor().Tenant, in.ID)
+		if ofConsole(&w) {
+			return approval.ErrNotFound
+		}
 		asked = askedOf(&w, a.Personal.In(v))
 		return nil
 	})

@@ -2,6 +2,7 @@ package staff
 
 import (
 	"iter"
+	"slices"
 
 	"coffer/fsm/identity"
 	"coffer/fsm/payment"
@@ -49,9 +50,9 @@ func offerForLine(v *console.Visit, u payment.Unmatched, c *console.Card) {
 	switch {
 	case u.Debit || u.Rail != payment.Bank:
 	case known && p.Direction == payment.In && p.External == "" && p.Currency == u.Currency:
-		c.Acts = []console.Ask{creditDeposit(v, &p, console.Sum(u.Amount, u.Currency), map[string]any{"externalRef": u.External, "amount": int64(u.Amount)})}
+		c.Acts = slices.Insert(c.Acts, 0, creditDeposit(v, &p, console.Sum(u.Amount, u.Currency), map[string]any{"externalRef": u.External, "amount": int64(u.Amount)}))
 	default:
-		c.Note = "To credit it, open its deposit under “Waiting for the bank”."
+		c.Note = "If a customer has announced it, credit their deposit under “Waiting for the bank”."
 	}
 	c.Acts = append(c.Acts, console.Ask{
 		Open: "Close…", Question: console.Text("Close this line? No balance changes, and it can never be credited. %v", whenItCounts(v)),

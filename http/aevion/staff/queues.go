@@ -11,11 +11,11 @@ import (
 
 // Queues are what waits for the administrators of AEVION.
 func Queues() []console.Queue {
-	return []console.Queue{
-		payoutQueue(), sentQueue(), depositQueue(), console.LineQueue(identity.AEVION, payAdmins, offerForLine), submissionQueue(),
+	return append([]console.Queue{
+		payoutQueue(), sentQueue(), depositQueue(), submissionQueue(),
 		wishQueue(identity.MoneyAdmin), wishQueue(identity.QGoodAdmin), reviewQueue(), deadQueue(),
 		console.UnclaimedQueue(identity.AEVION, payAdmins, offerForUnclaimed),
-	}
+	}, console.LineQueues(identity.AEVION, offerForLine)...)
 }
 
 var payAdmins = []string{identity.MoneyAdmin}

@@ -50,7 +50,7 @@ func wishQueue(role string) console.Queue {
 	return console.QueueOf[approval.Wish]{
 		Roles: []string{role}, Rows: console.Wishes(identity.AEVION), Fill: fillWish,
 		Matter: func(v *console.Visit, w approval.Wish) console.Matter {
-			if !slices.Contains(w.Act.Roles, role) {
+			if !slices.Contains(w.Act.Roles, role) || w.Act.Command == payment.ClearLine.Name { // it has a queue of its own
 				return console.Matter{}
 			}
 			return console.Matter{ID: w.ID, Since: w.CreatedAt, Others: v.Concerned(w.AskedBy)}

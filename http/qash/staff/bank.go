@@ -4,6 +4,7 @@ import (
 	"iter"
 	"maps"
 	"net/http"
+	"slices"
 	"strings"
 
 	"coffer/fsm/identity"
@@ -65,31 +66,18 @@ func fillPayout(v *console.Visit, p payment.Payment, c *console.Card) {
 	c.Note = "If you pay it by hand, enter that before the next file is exported."
 }
 
+// offerForLine puts the entries that may explain a line before the ways to clear it.
 func offerForLine(v *console.Visit, u payment.Unmatched, c *console.Card) {
-	c.Note = console.Text("If it is none of these, an operator ends it at a node: %v", console.Mono("coffer payment dismiss "+u.ID+" --reason …"))
 	ofPayout, ofPartner := payment.PayoutReturned, []payment.ManualKind{payment.Funded}
 	if u.Debit {
 		ofPayout, ofPartner = payment.PayoutSettled, []payment.ManualKind{payment.Withdrawn, payment.FundingReversed}
 	}
-	if p, ok := payment.Get(v.View, identity.Qash, u.Payment); ok && p.Direction == payment.Out {
-		c.Acts = []console.Ask{enterFact(ofPayout, console.Sum(p.Amount, p.Currency), map[string]any{"paymentId": p.ID, "bankReference": u.External})}
+	if p, ok := payment.Get(v.View, identity.Qash, u.Payment); ok && p.Direction == payment.Out && u.Reason != payment.ReturnFailed {
+		c.Acts = slices.Insert(c.Acts, 0, enterFact(ofPayout, console.Sum(p.Amount, p.Currency), map[string]any{"paymentId": p.ID, "bankReference": u.External}))
 		return
 	}
-	facts, partner := map[string]any{"amount": int64(u.Amount), "asset": u.Currency, "bankReference": u.External}, partnerField(v)
-	for _, kind := range ofPartner {
-		c.Acts = append(c.Acts, enterFact(kind, console.Sum(u.Amount, u.Currency), facts, partner))
+	facts, partner := map[string]any{"amount": int64(u.Amount), "asset": u.Currency, "bankReference": u.External}, v.PartnerField(identity.Qash, "partnerId")
+	for i, kind := range ofPartner {
+		c.Acts = slices.Insert(c.Acts, i, enterFact(kind, console.Sum(u.Amount, u.Currency), facts, partner))
 	}
-}
-
-// partnerField offers the partners by name, or asks for an id where they are too many.
-func partnerField(v *console.Visit) console.Field {
-	partners, next := store.Collect(identity.Partners(v.View, identity.Qash, nil), console.PageRows)
-	if len(next) > 0 {
-		return console.Field{Name: "partnerId", Label: "Partner’s id"}
-	}
-	field := console.Field{Name: "partnerId", Label: "Partner", Choices: []console.Choice{{Label: "Choose one"}}}
-	for _, p := range partners {
-		field.Choices = append(field.Choices, console.Choice{Value: string(p.ID), Label: p.Name})
-	}
-	return field
 }

@@ -10,7 +10,7 @@ import (
 
 // Queues are what waits for the operators of Qash.
 func Queues() []console.Queue {
-	return []console.Queue{inquiryQueue(), entryQueue(), payoutQueue(), console.LineQueue(identity.Qash, deciders, offerForLine)}
+	return append([]console.Queue{inquiryQueue(), entryQueue(), payoutQueue()}, console.LineQueues(identity.Qash, offerForLine)...)
 }
 
 var deciders = []string{identity.QashOperator}

@@ -1,12 +1,11 @@
-// Package staff is what the operator's staff see of VaultsPay in the console. They only
-// look: each app decides through the API.
+// Package staff is what the operator's staff see of VaultsPay in the console. Each app decides
+// through the API. Staff only clear the lines of the bank account, which belong to no app.
 package staff
 
 import (
 	"strconv"
 
 	"coffer/fsm/identity"
-	"coffer/fsm/payment"
 	"coffer/fsm/serial"
 	"coffer/fsm/wallet"
 	"coffer/fsm/wallet/account"
@@ -41,12 +40,10 @@ func Pages() []console.Page {
 // Queues show the lines of statements that fit no account, of which no app hears, and the money
 // of deleted holders.
 func Queues() []console.Queue {
-	return []console.Queue{console.LineQueue(identity.VaultsPay, []string{identity.CardStaff}, func(_ *console.Visit, _ payment.Unmatched, c *console.Card) {
-		c.Note = console.Text("Once it is booked or sent back, an operator ends its wait with %v on a node.", console.Mono("coffer payment dismiss"))
-	}), console.UnclaimedQueue(identity.VaultsPay, []string{identity.CardStaff}, func(v *console.Visit, u wallet.Unclaimed, c *console.Card) {
+	return append(console.LineQueues(identity.VaultsPay, nil), console.UnclaimedQueue(identity.VaultsPay, []string{identity.CardStaff}, func(v *console.Visit, u wallet.Unclaimed, c *console.Card) {
 		a, _ := account.OfWallet(v.View, u.Wallet)
 		c.Note = console.Text("With the scope treasury, the app moves it from account %v to an account of its own by a direct transfer, and pays it out from there.", a.Number)
-	})}
+	}))
 }
 
 // app is the tenant that a page is about.

@@ -28,10 +28,10 @@ func Pages() []console.Page {
 
 // Queues are what waits for a decision.
 func Queues() []console.Queue {
-	return []console.Queue{
+	return append([]console.Queue{
 		kycQueue(), transactionQueue(), disputeQueue(), signatureQueue(), travelQueue(), roleQueue(),
 		reviewQueue(content.Legal), reviewQueue(content.Help), reviewQueue(content.Email), reviewQueue(content.Landing),
-	}
+	}, console.LineQueues(identity.VirtuOZ, nil)...)
 }
 
 // rolesOf lists the staff who have a permission.

@@ -1,0 +1,32 @@
+package vaultspay_test
+
+import (
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"coffer/fsm/identity"
+)
+
+func TestTwoOfTheStaffCreditALineToAnAccount(t *testing.T) {
+	p := logIn(t, "AEVION_FOUR_EYES", "1", "VAULTSPAY_BANK_ACCOUNT", "Cards LLC;AE070331234567890123456;BOMLAEAD")
+	user, _ := p.issue()
+	account := call[struct{ AccountNumber, IBAN string }](p, http.MethodPost, "/be/api/v1/accounts", fmt.Sprintf(`{"userId":%d,"currencyCode":"USD","accountType":"DIGITAL"}`, user))
+	path := filepath.Join(t.TempDir(), "statement.csv")
+	if err := os.WriteFile(path, []byte("reference,amount_minor,currency,details\nL1,700,USD,for Lina\nL2,800,USD,for Lina too\nL3,900,EUR,euros\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := p.Operator.ImportFile(t.Context(), identity.VaultsPay, path); err != nil {
+		t.Fatal(err)
+	}
+	sara, omar := p.Enters(p.Hires("sara", identity.CardStaff)), p.Enters(p.Hires("omar", identity.CardStaff))
+
+	sara.Get("/console/waiting").Presses("Credit 7.00 USD", "payee", account.AccountNumber).
+		Presses("Credit 8.00 USD", "payee", account.IBAN[:4]+" "+account.IBAN[4:]).
+		Presses("Credit 9.00 EUR", "payee", account.AccountNumber).Reads("Not cleared", "cannot take the currency")
+	omar.Get("/console/waiting").Reads("Credit to Lina Example", account.AccountNumber+" at Operator").
+		Presses("Credit 7.00 USD").Presses("Credit 8.00 USD").Reads("Credited 8.00 USD to Lina Example")
+	omar.Get("/console/search?q=lina@example.org").Reads("15.00 USD")
+}
