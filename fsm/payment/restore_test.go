@@ -61,7 +61,7 @@ func TestWhatTheBankHasHadSinceTheBackupIsNeverExportedAgain(t *testing.T) {
 	c := open(bank.New(t, fsmtest.Options{}), true)
 	before, approved, requested, unsent := c.submitted(1), c.approved(2), c.request(3), c.approved(4)
 	c.restored(2)
-	fsmtest.Rejects(c.Machine, payment.ExportPayouts, exportAll, payment.ErrPaused)
+	_ = fsmtest.Rejects(c.Machine, payment.ExportPayouts, exportAll, payment.ErrPaused)
 	c.Equal(c.alarms(), []string{"exports_paused aevion"})
 
 	files := sentAs(2, before, approved, requested, store.ID(strings.Repeat("0", 32)))
@@ -71,13 +71,13 @@ func TestWhatTheBankHasHadSinceTheBackupIsNeverExportedAgain(t *testing.T) {
 	next := fsmtest.Must(c.Machine, payment.ExportPayouts, exportAll)
 	c.Equal([]any{next.Count, next.Number > 1e9}, []any{int64(1), true})
 	c.As(c.admin)
-	fsmtest.Rejects(c.Machine, payment.ApprovePayout, payment.Review{ID: requested}, payment.ErrPayoutState)
+	_ = fsmtest.Rejects(c.Machine, payment.ApprovePayout, payment.Review{ID: requested}, payment.ErrPayoutState)
 	bank.By(c.Bank, operator, payment.ImportOutcomes, outcomes(payment.Outcome{Payout: requested, External: "x"}))
 
 	c.approved(5)
 	c.Equal(bank.By(c.Bank, operator, payment.ExportPayouts, exportAll).Number, next.Number+1)
 	c.restored(3)
-	fsmtest.Rejects(c.Machine, payment.ExportPayouts, exportAll, payment.ErrPaused)
+	_ = fsmtest.Rejects(c.Machine, payment.ExportPayouts, exportAll, payment.ErrPaused)
 }
 
 func TestAFileUnderTheNumberOfAnotherBatchLeavesThatBatchAsItIs(t *testing.T) {
@@ -106,7 +106,7 @@ func TestAnUpgradedLedgerPausesOnlyWhenToldToAndNotForARestoreThatItHasGoneOnFro
 	c.Equal(bank.By(c.Bank, operator, payment.ExportPayouts, exportAll).Number, uint64(2))
 	c.approved(3)
 	c.restored(3)
-	fsmtest.Rejects(c.Machine, payment.ExportPayouts, exportAll, payment.ErrPaused)
+	_ = fsmtest.Rejects(c.Machine, payment.ExportPayouts, exportAll, payment.ErrPaused)
 }
 
 func TestAnUpgradedProductionLedgerWithABankHasAnAlarmUntilItWouldPause(t *testing.T) {
@@ -125,7 +125,7 @@ func TestResumingIsUnderDualControl(t *testing.T) {
 	c.As(fsm.Actor{Kind: fsm.Operator, ID: "carol", From: "carol@a"})
 	fsmtest.Must(c.Machine, settings.UpdateSettings, settings.Update{Changes: []settings.Change{{Name: "COFFER_DUAL_CONTROL", Text: "1"}}})
 	wish, _ := fsmtest.Rejects(c.Machine, payment.ResumeExports, sentAs(1, id), fsm.ErrSecondOperator).Detail("approvalId")
-	fsmtest.Rejects(c.Machine, payment.ExportPayouts, exportAll, payment.ErrPaused)
+	_ = fsmtest.Rejects(c.Machine, payment.ExportPayouts, exportAll, payment.ErrPaused)
 	c.As(fsm.Actor{Kind: fsm.Operator, ID: "dave", From: "dave@b"})
 	fsmtest.Must(c.Machine, approval.ApproveDanger, approval.Decide{ID: store.ID(wish.Text)})
 	c.Equal(c.status(id), payment.Submitted)

@@ -22,7 +22,7 @@ func TestAPayoutWhoseApprovalARestoreHasLostIsNotDecidedAgainOnceTheBankHasIt(t 
 	f.cannot(id, funds.Approve)
 	f.cannot(id, funds.Decline)
 	f.As(bank.Root)
-	fsmtest.Rejects(f.Machine, payment.ExportPayouts, payment.Export{Tenant: identity.VirtuOZ}, payment.ErrNothingApproved)
+	_ = fsmtest.Rejects(f.Machine, payment.ExportPayouts, payment.Export{Tenant: identity.VirtuOZ}, payment.ErrNothingApproved)
 	fsmtest.Must(f.Machine, payment.ImportOutcomes, payment.Outcomes{Tenant: identity.VirtuOZ, Rows: []payment.Outcome{{Payout: id, External: "x"}}})
 	f.has(900, 0)
 }
