@@ -243,7 +243,7 @@ func TestAStrictActTakesTwoInProductionWhateverTheSettingSays(t *testing.T) {
 	o.Read(func(v *store.View) { o.Equal(act.TakesTwo(v), false) })
 	o.Set(settings.Mode.Name, settings.Production)
 	wish := approval.Decide{ID: fsmtest.Must(o.Machine, approval.AskFor, act).Wish.ID}
-	fsmtest.Rejects(o.Machine, approval.ApproveWish, wish, identity.ErrSecondPerson)
+	_ = fsmtest.Rejects(o.Machine, approval.ApproveWish, wish, identity.ErrSecondPerson)
 	o.Equal(o.status(), wallet.Active)
 	bank.By(o.Bank, o.second, approval.ApproveWish, wish)
 	o.Equal(o.status(), wallet.Frozen)

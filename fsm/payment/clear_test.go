@@ -100,11 +100,11 @@ func (d *clearingDesk) clear(r payment.Receipt, as payment.ClearAs) payment.Unma
 	d.As(d.first)
 	wish := approval.Decide{ID: fsmtest.Must(d.Machine, approval.AskFor, c.Act()).Wish.ID}
 	twin := approval.Decide{ID: fsmtest.Must(d.Machine, approval.AskFor, c.Act()).Wish.ID}
-	fsmtest.Rejects(d.Machine, approval.ApproveWish, wish, identity.ErrSecondPerson)
+	_ = fsmtest.Rejects(d.Machine, approval.ApproveWish, wish, identity.ErrSecondPerson)
 	d.Equal([]any{d.line(r.External).EndedAt, d.books(d.tenant)}, []any{store.Time(0), before})
 	d.As(d.second)
 	fsmtest.Must(d.Machine, approval.ApproveWish, wish)
-	fsmtest.Rejects(d.Machine, approval.ApproveWish, twin, payment.ErrNoUnmatched)
+	_ = fsmtest.Rejects(d.Machine, approval.ApproveWish, twin, payment.ErrNoUnmatched)
 	u, again := d.line(r.External), d.states(r)
 	d.Equal([]any{u.Waits(), string(u.EndedBy), u.Ending, again.Repeated || again.Ended}, []any{false, d.first.ID, "sealed note", true})
 	return u
@@ -225,9 +225,9 @@ func TestALineIsCreditedToNobodyOfAnotherKindOrCurrency(t *testing.T) {
 		foreign.Currency = "NOK"
 		c, other := d.order(strayLine("L1", 700), payment.AsCredit), d.order(foreign, payment.AsCredit)
 		d.As(d.first)
-		fsmtest.Rejects(d.Machine, payment.ClearLine, other, ledger.ErrCurrency)
+		_ = fsmtest.Rejects(d.Machine, payment.ClearLine, other, ledger.ErrCurrency)
 		for _, c.To = range []store.ID{"", "wal_0", store.ID(d.second.ID)} {
-			fsmtest.Rejects(d.Machine, payment.ClearLine, c, payment.ErrNoPayee)
+			_ = fsmtest.Rejects(d.Machine, payment.ClearLine, c, payment.ErrNoPayee)
 		}
 	})
 }
@@ -241,9 +241,9 @@ func TestTheStaffOfOneBankAccountClearNoLineOfAnother(t *testing.T) {
 			other := clearingDesk{Bank: d.Bank, tenant: tenant}
 			c := other.order(strayLine("L1", -5), payment.AsCharge)
 			d.As(d.first)
-			fsmtest.Rejects(d.Machine, payment.ClearLine, c, identity.ErrForbidden)
+			_ = fsmtest.Rejects(d.Machine, payment.ClearLine, c, identity.ErrForbidden)
 			c.Tenant = d.tenant
-			fsmtest.Rejects(d.Machine, payment.ClearLine, c, payment.ErrNoUnmatched)
+			_ = fsmtest.Rejects(d.Machine, payment.ClearLine, c, payment.ErrNoUnmatched)
 		}
 	})
 }
@@ -253,7 +253,7 @@ func TestNobodyApprovesALineIntoTheirOwnWallet(t *testing.T) {
 	d.grant(d.owner, identity.MoneyAdmin)
 	wish := bank.By(d.Bank, d.first, approval.AskFor, d.order(strayLine("L1", 700), payment.AsCredit).Act()).Wish
 	d.As(d.owner)
-	fsmtest.Rejects(d.Machine, approval.ApproveWish, approval.Decide{ID: wish.ID}, identity.ErrSecondPerson)
+	_ = fsmtest.Rejects(d.Machine, approval.ApproveWish, approval.Decide{ID: wish.ID}, identity.ErrSecondPerson)
 }
 
 func clearRefusals() []bank.Refusal {

@@ -94,8 +94,8 @@ var whyUnmatched = map[string]string{
 	payment.NoPartner:     "No partner has its reference",
 	payment.ReturnFailed:  "It was sent back to its payer, and the bank has refused or returned that",
 
-	"maybe_repeat": "This may be a second mention of money that is booked already. If it is the same money, dismiss it with “Close…”: anything else counts it twice",
-	"batch_total":  "This is the sum of a batch, whose parts may come in another file. Import that first: they could count a second time",
+	payment.Doubtful:   "This may be a second mention of money that is booked already. If it is the same money, dismiss it with “Close…”: anything else counts it twice",
+	payment.BatchTotal: "This is the sum of a batch, whose parts may come in another file. Import that first: they could count a second time",
 }
 
 // stated returns a line as its bank has stated it. Both are empty where no import has kept it.
