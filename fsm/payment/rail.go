@@ -1,8 +1,6 @@
 package payment
 
 import (
-	"iter"
-
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/settings"
@@ -51,17 +49,6 @@ func BankOf(r store.Reader, tenant string) (settings.Account, error) {
 		return settings.Account{}, wallet.ErrNoRail.With(fsm.Text("missing", bank.account.Name))
 	}
 	return settings.Account{}, wallet.ErrNoRail
-}
-
-// Banks visits the tenants whose bank account is set.
-func Banks(r store.Reader) iter.Seq2[string, settings.Account] {
-	return func(yield func(string, settings.Account) bool) {
-		for _, bank := range banks {
-			if account, ok := bank.account.Of(r); ok && !yield(bank.tenant, account) {
-				return
-			}
-		}
-	}
 }
 
 // RailOf returns the rail on which a tenant pays out: the sandbox of a test

@@ -28,7 +28,8 @@ func showBankFiles(v *Visit) (Content, error) {
 	page := Content{Headline: "No bank account is set", Lead: Text("An operator sets one with %v.", Mono("coffer settings set"))}
 	var accounts []Choice
 	missing := 0
-	for tenant, account := range payment.Banks(v.View) {
+	for _, tenant := range payment.BankTenants(v.View) {
+		account, _ := payment.BankOf(v.View, tenant)
 		name := tenant + ", " + account.Number
 		accounts = append(accounts, Choice{Value: tenant, Label: name})
 		all, section := payment.Statements(v.View, tenant), Titled(name)

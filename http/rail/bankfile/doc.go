@@ -1,7 +1,6 @@
-// Package bankfile writes and reads the files that an operator exchanges with a bank:
-// payouts leave as pacs.008 or CSV, statements come as camt.053, camt.054 or CSV. It
-// knows formats only; what a line means for the books is decided by fsm/payment.
+// Package bankfile writes the files in which payouts leave for a bank: pain.001, pacs.008 and CSV.
+// It knows formats only. Package statement reads what comes back.
 //
 // The few elements of ISO 20022 that matter are declared here. The general Go library
-// is deprecated, and its successors serve American schemes, which have no statements.
+// is deprecated, and its successors serve American schemes.
 package bankfile

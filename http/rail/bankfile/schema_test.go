@@ -41,8 +41,7 @@ func validate(schema, text string) ([]byte, error) {
 }
 
 func TestFilesFollowThePublishedSchemas(t *testing.T) {
-	files, folders := messages(), schemaFolders()
-	files["pacs.008.001.08"] = written(t, Pacs008, batch())
+	files, folders := map[string]string{"pacs.008.001.08": written(t, Pacs008, batch())}, schemaFolders()
 	script, err := txtar.ParseFile("../../../testdata/script/partners.txtar")
 	if err != nil {
 		t.Fatal(err)
@@ -56,7 +55,7 @@ func TestFilesFollowThePublishedSchemas(t *testing.T) {
 			if said, err := validate(schema, text); err != nil {
 				t.Errorf("%v: %s", err, said)
 			}
-			if _, err := validate(schema, replace(text, `"COP"`, `"USDC"`)); err == nil {
+			if _, err := validate(schema, strings.ReplaceAll(text, `"COP"`, `"USDC"`)); err == nil {
 				t.Error("the schema takes anything")
 			}
 		})
