@@ -35,8 +35,9 @@ func (a *area) take(c *api.Call, in importRequest, file io.Reader, progress func
 	if err := c.Read(in.checkHolder); err != nil {
 		return Imported{}, err
 	}
-	return bankimport.Importer{Proposer: a.Proposer, Personal: a.Personal}.Import(c, bankimport.Request{
-		Origin: c.Origin(), Read: c.Read, Tenant: in.Tenant, File: file, Columns: in.Columns, Progress: progress,
+	importer := bankimport.Importer{Reader: a.Personal.Reader, Proposer: a.Proposer, Personal: a.Personal}
+	return importer.Import(c.Context, bankimport.Request{ // the call itself has a deadline
+		Origin: c.Origin(), Tenant: in.Tenant, File: file, Columns: in.Columns, Progress: progress,
 	})
 }
 

@@ -61,11 +61,11 @@ func showBankFiles(v *Visit) (Content, error) {
 // previewBankFile makes a dry run. The console never imports: a file creates money, and anybody
 // can write one, so importing takes an operator's access to a node.
 func (c *Console) previewBankFile(v *Visit) (api.Responder, error) {
-	r := bankimport.Request{Origin: fsm.Origin{Actor: fsm.Actor{Kind: fsm.Operator, ID: v.who.ID, From: fromConsole}, DryRun: true}, Read: v.Call.Read}
+	r := bankimport.Request{Origin: fsm.Origin{Actor: fsm.Actor{Kind: fsm.Operator, ID: v.who.ID, From: fromConsole}, DryRun: true}}
 	if err := readUpload(v.Request, &r); err != nil {
 		return v.notDone("The file was not read", Path("bank-files"), err), nil
 	}
-	done, err := bankimport.Importer{Proposer: c.Proposer, Personal: c.Personal}.Import(v.Call, r)
+	done, err := bankimport.Importer{Reader: c.Personal.Reader, Proposer: c.Proposer, Personal: c.Personal}.Import(v.Request.Context(), r)
 	if _, tooLarge := errors.AsType[*http.MaxBytesError](err); tooLarge {
 		err = bankimport.ErrFile.With(fsm.Text("reason", fmt.Sprintf("the console takes %d MiB: use coffer payment import --dry-run", api.MaxBodyLimit>>20)))
 	}

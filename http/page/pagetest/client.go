@@ -53,13 +53,19 @@ func (c *Client) Get(path string) *Page {
 
 // Do sends a form, with names and values of headers in turns.
 func (c *Client) Do(method, path string, form url.Values, headers ...string) *Page {
+	c.bank.T.Helper()
+	return c.Sends(method, path, "application/x-www-form-urlencoded", form.Encode(), headers...)
+}
+
+// Sends is Do with a body of any media type.
+func (c *Client) Sends(method, path, media, content string, headers ...string) *Page {
 	t := c.bank.T
 	t.Helper()
-	request, err := http.NewRequest(method, c.bank.URL+path, strings.NewReader(form.Encode()))
+	request, err := http.NewRequest(method, c.bank.URL+path, strings.NewReader(content))
 	if err != nil {
 		t.Fatal(err)
 	}
-	for pair := range slices.Chunk(append(headers, "Accept", "text/html", "Content-Type", "application/x-www-form-urlencoded"), 2) {
+	for pair := range slices.Chunk(append(headers, "Accept", "text/html", "Content-Type", media), 2) {
 		request.Header.Set(pair[0], pair[1])
 	}
 	response, err := c.http.Do(request)

@@ -16,6 +16,12 @@ import (
 	"coffer/store"
 )
 
+const (
+	ours   = "00987654321"
+	first  = "0123456789abcdef0123456789abcdef"
+	second = "fedcba9876543210fedcba9876543210"
+)
+
 func batch() *Batch {
 	return &Batch{
 		Batch: payment.Batch{

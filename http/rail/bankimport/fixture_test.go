@@ -51,7 +51,7 @@ func newBooks(t testing.TB, o fsmtest.Options) *books {
 	first, err := keys.First()
 	b.must(err)
 	b.AsNode(func() { fsmtest.Must(b.Machine, identity.UseKeyVersion, first) })
-	b.importer, b.payIn = bankimport.Importer{Proposer: b.Proposer(), Personal: keys}, payment.PayInReference(b.Tenant)
+	b.importer, b.payIn = bankimport.Importer{Reader: reader{b.Bank}, Proposer: b.Proposer(), Personal: keys}, payment.PayInReference(b.Tenant)
 	return b
 }
 
@@ -66,7 +66,6 @@ func (b *books) must(err error) {
 func (b *books) request(file string) bankimport.Request {
 	return bankimport.Request{
 		Origin: fsm.Origin{Actor: operator}, Tenant: identity.Qash, File: strings.NewReader(strings.ReplaceAll(file, "PAYIN", b.payIn)),
-		Read: func(read func(*store.View) error) error { return reader{b.Bank}.Read(b.Context(), fsm.Stale, read) },
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"io"
 	"runtime/debug"
+	"time"
 
 	"coffer/fsm"
 	"coffer/fsm/payment"
@@ -21,6 +22,7 @@ import (
 
 // Importer imports files on one node.
 type Importer struct {
+	Reader   fsm.Reader
 	Proposer fsm.Proposer
 	Personal *personal.Keys
 }
@@ -29,8 +31,7 @@ type Importer struct {
 type Request struct {
 	// Origin says who imports and why, and whether this is a dry run. Each step gets an id of its own.
 	Origin fsm.Origin
-	Read   func(func(*store.View) error) error // gives a view of the latest state
-	Tenant string                              // which holds the bank account
+	Tenant string // which holds the bank account
 	File   io.Reader
 	// Columns names those of a bank's own CSV. They are kept for later files of the account.
 	Columns string
@@ -53,10 +54,10 @@ var turn = make(chan struct{}, 1)
 
 // collectorShare is how far the heap may grow between two collections during an import, in percent.
 // A node allows far more, which would multiply the memory that a large file takes.
-const collectorShare = 25
+const collectorShare = 40
 
 // Import takes a file, or with a dry run says what it would do. After an error other than ErrFile
-// some steps may have been recorded.
+// some steps may have been recorded. A large file takes minutes, so ctx should have no deadline.
 func (i Importer) Import(ctx context.Context, r Request) (Result, error) {
 	select {
 	case turn <- struct{}{}:
@@ -119,7 +120,7 @@ type job struct {
 // read reads the whole file, and leaves out the statements of other accounts.
 func (j *job) read(from io.Reader) error {
 	columns := j.Columns
-	err := j.Read(func(v *store.View) error {
+	err := j.view(func(v *store.View) error {
 		bank, err := payment.BankOf(v, j.Tenant)
 		if err != nil {
 			return ErrFile.With(fsm.Text("reason", "no bank account is set for "+j.Tenant+": see --tenant, and coffer settings list"))
@@ -157,6 +158,18 @@ type step struct {
 func (s step) Origin() fsm.Origin  { return s.origin }
 func (s step) Settled(fsm.Outcome) {}
 
-func (j *job) caller() fsm.Caller {
-	return step{j.ctx, fsm.Origin{Actor: j.Origin.Actor, Reason: j.Origin.Reason, DryRun: j.Origin.DryRun, RequestID: fsm.NewRequestID()}}
+// stepPatience is how long one step waits for a leader and its answer.
+const stepPatience = 10 * time.Second
+
+// submit asks for one command of an import.
+func submit[In, Out any](j *job, command fsm.Command[In, Out], in In) (Out, error) {
+	ctx, cancel := context.WithTimeout(j.ctx, stepPatience)
+	defer cancel()
+	origin := fsm.Origin{Actor: j.Origin.Actor, Reason: j.Origin.Reason, DryRun: j.Origin.DryRun, RequestID: fsm.NewRequestID()}
+	return command.Submit(step{ctx, origin}, j.Proposer, in)
+}
+
+// view reads the latest state.
+func (j *job) view(read func(*store.View) error) error {
+	return j.Reader.Read(j.ctx, fsm.Linearizable, read)
 }

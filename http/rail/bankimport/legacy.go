@@ -41,7 +41,7 @@ func (r *recorder) recordInVersion1() error {
 	if len(rows) == 0 {
 		return nil
 	}
-	done, err := payment.CreditReceipts.Submit(r.caller(), r.Proposer, payment.Receipts{Tenant: r.Tenant, Rail: payment.Bank, Rows: rows})
+	done, err := submit(r.job, payment.CreditReceipts, payment.Receipts{Tenant: r.Tenant, Rail: payment.Bank, Rows: rows})
 	for i, credit := range done.Rows {
 		credit.Line = rows[i].External
 		r.result.count(items[i].amount(), rows[i].Currency, credit)

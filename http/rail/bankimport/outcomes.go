@@ -26,7 +26,7 @@ func (j *job) conclude(outcomes []statement.Outcome) error {
 		return nil
 	}
 	rows := make([]payment.Outcome, len(outcomes))
-	err := j.Read(func(v *store.View) error {
+	err := j.view(func(v *store.View) error {
 		for i, o := range outcomes {
 			p, _ := payment.PayoutByDigits(v, j.Tenant, o.Payout) // else the command refuses the row
 			key, err := j.Personal.Find(v, p.Owner)               // whom the reason is about
@@ -40,7 +40,7 @@ func (j *job) conclude(outcomes []statement.Outcome) error {
 	if err != nil {
 		return err
 	}
-	done, err := payment.ImportOutcomes.Submit(j.caller(), j.Proposer, payment.Outcomes{Tenant: j.Tenant, Rows: rows})
+	done, err := submit(j, payment.ImportOutcomes, payment.Outcomes{Tenant: j.Tenant, Rows: rows})
 	if refused, ok := fsm.AsRejection(err); ok {
 		if at, ofRow := refused.Detail("index"); ofRow {
 			err = refused.With(fsm.Text("name", outcomes[at.Number].String()))
@@ -55,7 +55,7 @@ func (j *job) conclude(outcomes []statement.Outcome) error {
 func (j *job) reports() error {
 	for i := range j.file.Reports {
 		var rejected []statement.Outcome
-		if err := j.Read(func(v *store.View) error {
+		if err := j.view(func(v *store.View) error {
 			rejected = j.rejectedBy(v, &j.file.Reports[i])
 			return nil
 		}); err != nil {

@@ -36,7 +36,7 @@ func (j *job) statements() error {
 		return err
 	}
 	var finalized bool
-	if err := j.Read(func(v *store.View) error {
+	if err := j.view(func(v *store.View) error {
 		finalized = store.VersionOf(v) >= payment.RecordLines.Since
 		return r.plan(v, hasher{hashes})
 	}); err != nil {
@@ -127,12 +127,12 @@ func (r *recorder) record() error {
 			r.step.Statements, r.recorded[s.id] = append(r.step.Statements, b), true
 		}
 		if len(r.step.Statements) >= StepLines {
-			if err := r.submit(); err != nil {
+			if err := r.flush(); err != nil {
 				return err
 			}
 		}
 	}
-	return r.submit()
+	return r.flush()
 }
 
 // add puts an item into the step, and submits the step when it is full.
@@ -144,7 +144,7 @@ func (r *recorder) add(s *source, it *item) error {
 		r.step.Lines, r.bytes = append(r.step.Lines, stated), r.bytes+len(stated.Line.Details)+len(stated.Receipt.Reason)+rest
 	}
 	if len(r.step.Lines) == payment.MaxBatch || !r.Origin.DryRun && (len(r.step.Lines) == StepLines || r.bytes > stepBytes) {
-		return r.submit()
+		return r.flush()
 	}
 	return nil
 }
@@ -166,11 +166,11 @@ func (r *recorder) receipt(it *item) payment.Receipt {
 	return receipt
 }
 
-// submit records the step, and counts its items.
-func (r *recorder) submit() (err error) {
+// flush records the step, and counts its items.
+func (r *recorder) flush() (err error) {
 	var done payment.Credits
 	if len(r.step.Lines)+len(r.step.Statements) > 0 || r.step.Columns != "" {
-		if done, err = payment.RecordLines.Submit(r.caller(), r.Proposer, r.step); err != nil {
+		if done, err = submit(r.job, payment.RecordLines, r.step); err != nil {
 			return err
 		}
 		if !r.Origin.DryRun {

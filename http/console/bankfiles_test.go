@@ -1,0 +1,31 @@
+package console_test
+
+import (
+	"net/http"
+	"testing"
+
+	"coffer/fsm/identity"
+	"coffer/http/page/pagetest"
+)
+
+//coffer:norace
+func TestABankFileIsPreviewedAndNotImported(t *testing.T) {
+	o := openOffice(t)
+	const path = "/console/bank-files"
+	upload := func(c *pagetest.Client, file string) *pagetest.Page {
+		return c.Sends(http.MethodPost, path, "multipart/form-data; boundary=b",
+			"--b\r\nContent-Disposition: form-data; name=tenant\r\n\r\naevion\r\n"+
+				"--b\r\nContent-Disposition: form-data; name=file; filename=day.csv\r\n\r\n"+file+"\r\n--b--\r\n")
+	}
+	operator := o.Enters(o.Hires("oleg", identity.OnCall))
+	operator.Get(path).Reads("No statement is missing", "KZ86125KZT5004100100", "Preview")
+
+	file := "reference;amount_minor;currency;details\nNEXT;70000;KZT;" + o.announce(70_000) + "\n<i>FEE</i>;-250;KZT;Fee\n"
+	for range 2 {
+		upload(operator, file).Reads("1 line would be booked", "700.00", "<i>FEE</i>", "It names no payout")
+	}
+	upload(operator, "reference,amount_minor,currency,details\nA,0.5,KZT,\n").Reads("This file would be refused", "line 2 amount_minor")
+	if page := upload(o.Enters(o.ann), file); page.Status != http.StatusForbidden {
+		t.Errorf("a customer's preview is answered %d", page.Status)
+	}
+}
