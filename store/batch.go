@@ -26,6 +26,7 @@ type Batch struct {
 	under   *View // the layers below, from the first command of the entry on
 	isLive  bool  // the writer's own: may merge
 	open    bool  // between Begin and Merge or Discard
+	bulk    bool  // see Bulk
 	command uint64
 	version uint32 // in force, see Activate
 	merged  uint32 // version in force before this command
@@ -133,6 +134,10 @@ func (b *Batch) close() {
 	b.changed, b.marks, b.dropped, b.open = b.changed[:0], b.marks[:0], len(b.drops), false
 }
 
+// Bulk says that this entry reads many rows that nobody will read again soon, as an import does.
+// The writer then keeps no decoded row beyond the entry. It changes memory and speed, never a result.
+func (b *Batch) Bulk() { b.bulk = true }
+
 // forget drops the whole entry.
 func (b *Batch) forget() {
 	for _, r := range b.touched {
@@ -140,6 +145,10 @@ func (b *Batch) forget() {
 	}
 	for _, r := range b.appended {
 		b.journals[r].cut(journalMark{})
+	}
+	if b.bulk {
+		clear(b.tables)
+		b.bulk = false
 	}
 	b.index.reset()
 	b.touched, b.appended, b.drops = b.touched[:0], b.appended[:0], b.drops[:0]

@@ -247,6 +247,9 @@ func (a *atlas) entry(t testing.TB, random *rand.Rand, db *DB, m *model) [32]byt
 	m.index++
 	for range 1 + random.IntN(3) {
 		b := db.Begin()
+		if m.index%5 == 0 {
+			b.Bulk()
+		}
 		attempt := m.clone()
 		for range random.IntN(6) {
 			a.mutate(random, b, attempt)

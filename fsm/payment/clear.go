@@ -90,7 +90,7 @@ func clearLine(ctx *fsm.Context, c Clear) (Unmatched, error) {
 	if c.As != AsDismissed {
 		u.Payment = p.ID
 	}
-	u.EndedAt, u.EndedBy, u.Ending = ctx.Now, store.ID(ctx.Actor.ID), c.Note
+	u.EndedAt, u.EndedBy, u.Ending, u.Cleared = ctx.Now, store.ID(ctx.Actor.ID), c.Note, c.As
 	unmatched.Put(ctx, u)
 	concerns := u.EndedBy
 	if p.Tenant == ctx.Actor.Tenant {

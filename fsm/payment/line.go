@@ -12,7 +12,7 @@ import (
 )
 
 // Day is a day of the bank's calendar, written as the number YYYYMMDD. Zero is no day.
-type Day int32
+type Day int64
 
 // DayOf is the day of an instant in UTC.
 func DayOf(t store.Time) Day {

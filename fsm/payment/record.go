@@ -62,6 +62,7 @@ func recordLines(ctx *fsm.Context, c Step) (Credits, error) {
 	case c.After != intake.Steps:
 		return Credits{}, ErrOtherImport
 	}
+	ctx.Bulk()
 	done := Credits{Rows: make([]Credit, len(c.Lines))}
 	for i := range c.Lines {
 		var err error

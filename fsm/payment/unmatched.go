@@ -30,6 +30,8 @@ type Unmatched struct {
 	EndedBy   store.ID      `cbor:"12,keyasint,omitempty"` // nobody if the rail has taken it back
 	Ending    string        `cbor:"13,keyasint,omitempty"` // what became of it, encrypted
 	Debit     bool          `cbor:"14,keyasint,omitempty"` // the money has left
+	// Cleared is what ClearLine has made of it.
+	Cleared ClearAs `cbor:"15,keyasint,omitempty" since:"2"`
 }
 
 // Waits tells that a person still has to look.

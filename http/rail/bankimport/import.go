@@ -54,7 +54,7 @@ var turn = make(chan struct{}, 1)
 
 // collectorShare is how far the heap may grow between two collections during an import, in percent.
 // A node allows far more, which would multiply the memory that a large file takes.
-const collectorShare = 40
+const collectorShare = 25
 
 // Import takes a file, or with a dry run says what it would do. After an error other than ErrFile
 // some steps may have been recorded. A large file takes minutes, so ctx should have no deadline.

@@ -172,6 +172,20 @@ func TestWhatAPersonHasBookedIsKnownToTheStatement(t *testing.T) {
 	b.Equal(b.standing(), standing{300, waits{payment.OtherFacts: 150, payment.Doubtful: 100}})
 }
 
+func TestADismissedTwinWaitsAgainWhenTheStatementHasBoth(t *testing.T) {
+	b, twin := newBooks(t, fsmtest.Options{}), topUp(2, 100, "")
+	b.take(notice("N1", twin))
+	var doubtful payment.Unmatched
+	second := b.take(notice("N2", twin)).Waiting[0].Reference
+	b.Read(func(v *store.View) { doubtful, _ = payment.FindUnmatched(v, identity.Qash, payment.Bank, second) })
+	bank.By(b.Bank, operator, payment.EndUnmatched, payment.Ending{ID: doubtful.ID, Reason: "sealed"})
+	b.Equal(b.take(notice("N2", twin)).Known, int64(1))
+	for range 2 {
+		b.take(statementOf(1, 0, twin, twin))
+		b.Equal(b.standing(), standing{100, waits{payment.Doubtful: 100}})
+	}
+}
+
 // sent orders payouts and exports them. It returns their digits, and the id of their file.
 func (b *books) sent(count int) (digits []string, message string) {
 	b.Book(payment.Funded, 10_000, "seed")

@@ -82,8 +82,8 @@ func (p *planner) keep(l payment.Line) *stored {
 	kept := &stored{Line: l}
 	if u, ok := payment.FindUnmatched(p.view, p.tenant, payment.Bank, l.External); ok && u.Waits() {
 		kept.waits = &payment.Credit{Payment: u.Payment, Reason: u.Reason, Line: l.External}
-	} else {
-		kept.dismissed = ok && l.Doubt != "" && u.Ending != ""
+	} else if ok && l.Doubt != "" {
+		kept.dismissed = u.Cleared == payment.AsDismissed || u.Cleared == "" && u.Ending != ""
 	}
 	p.lines[l.Number] = kept
 	return kept
