@@ -59,7 +59,7 @@ type Line struct {
 	Names      uint64    `cbor:"19,keyasint,omitempty"` // keyed hash of the reference, account or payout that it names
 	Mentions   []Mention `cbor:"20,keyasint,omitempty"`
 
-	// Doubt is the reason why only a person may book it: it may be money that counts already.
+	// Doubt is the reason why only a person may book it: as a rule, that it may count already.
 	Doubt string     `cbor:"21,keyasint,omitempty"`
 	Like  uint64     `cbor:"22,keyasint,omitempty"` // the number of the line that it may repeat
 	At    store.Time `cbor:"23,keyasint,omitempty"` // of recording

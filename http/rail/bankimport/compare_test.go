@@ -88,6 +88,8 @@ func TestEachBookingCountsOnce(t *testing.T) {
 			[]string{csv("A,100,COP,PAYIN"), statementOf(1, 0, topUp(2, 100, "A")), statementOf(2, 100, topUp(3, 100, "A"))}, 200, nil},
 		"a list has a reference again with another amount": {
 			[]string{csv("A,100,COP,PAYIN"), csv("A,150,COP,PAYIN")}, 100, waits{payment.OtherFacts: 150}},
+		"an entry is not in the currency of its account": {
+			[]string{strings.Replace(statementOf(1, 0, plain), `<Ntry><Amt Ccy="COP">`, `<Ntry><Amt Ccy="USD">`, 1)}, 0, waits{payment.OtherCurrency: 100}},
 		"one file has a notice and its statement": {[]string{notice("N", split, plain) + statementOf(1, 0, split, plain, plain)}, 500, nil},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -178,6 +178,8 @@ func (s *source) line(it *item) payment.Line {
 	}
 	if it.like != nil {
 		l.Doubt, l.Like = payment.Doubtful, it.like.Number
+	} else if b := cmp.Or(s.Closing, s.Opening); b != nil && b.Currency != l.Currency {
+		l.Doubt = payment.OtherCurrency // the file does not say what the account has got
 	}
 	return l
 }

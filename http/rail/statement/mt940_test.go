@@ -102,6 +102,7 @@ func TestTheFormsOfField86AreTakenApart(t *testing.T) {
 		"a counterparty":       {"/CNTP/4712/TESTNL2A/Tamm Oy/Turku//REMI/USTD//Rent/", Detail{Name: "Tamm Oy", Account: "4712", Text: "Rent"}},
 		"a creditor reference": {"/REMI/STRD/ISO/RF18539007547034/", Detail{Structured: "RF18539007547034"}},
 		"a return by its word": {"/RTRN/AC04//EREF/E-1/", Detail{EndToEnd: "E-1", Returned: true, Reason: "AC04"}},
+		"a payer's word":       {"/REMI/Rent/RTRN/AC04/", Detail{Text: "Rent\nRTRN AC04"}},
 		"a time that is split": {"At 12\n:20:33\n- paid", Detail{Text: "At 12\n:20:33\n- paid"}},
 	} {
 		t.Run(name, func(t *testing.T) {

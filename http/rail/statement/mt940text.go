@@ -103,7 +103,7 @@ func (d *Detail) readCodeWords(text string) []string {
 		case word == "CNTP" && name == "":
 			party := strings.Split(value+"//", "/") // account, BIC, name and town
 			account, name = party[0], party[2]
-		case word == "RTRN":
+		case word == "RTRN" && (d.Returned || !strings.Contains(text[:at[0]], "/REMI")): // behind REMI a payer may have written it
 			d.Returned, d.Reason = true, field(value)
 		case word == "CDTRREF":
 			d.Structured = field(value)
