@@ -27,7 +27,7 @@ func (a *Arrival) book(ctx *fsm.Context) (Credit, error) {
 		return Credit{Reason: a.Reason}, err
 	}
 	a.Deposit.arrive(ctx, a.Receipt.External)
-	return Credit{Payment: a.Deposit.ID}, nil
+	return Credit{Payment: a.Deposit.ID, Suspense: a.Deposit.Owner == ""}, nil
 }
 
 // matchRecall takes back a carried deposit that the bank reverses under its own id.

@@ -108,6 +108,8 @@ func (c *Clear) book(ctx *fsm.Context, u *Unmatched) (Payment, error) {
 		return Payment{}, nil
 	case u.Amount < 1 || u.Amount > ledger.MaxAmount:
 		return Payment{}, ledger.ErrTooLarge
+	case c.As != AsReturn && u.ReturnWasSent(ctx):
+		return Payment{}, ErrLineUnfit
 	case c.As == AsCharge, c.As == AsInterest:
 		return Payment{}, u.bookOwn(ctx, c.As)
 	case c.As == AsCredit && !u.Debit:

@@ -165,6 +165,23 @@ func TestAWaitingCreditGoesBackToItsPayerInTheNextBatch(t *testing.T) {
 	})
 }
 
+func TestAReturnThatARestoreHasLostIsNotSentAgain(t *testing.T) {
+	line := strayLine("L1", 700)
+	sent := openClearing(bank.New(t, fsmtest.Options{}), identity.AEVION).clear(line, payment.AsReturn).Payment
+
+	d := openClearing(bank.New(t, fsmtest.Options{}), identity.AEVION)
+	d.Advance(store.Hour)
+	d.AsNode(func() { fsmtest.Must(d.Machine, fsm.BeginEpoch, fsm.EpochReason{Epoch: 2, Reason: "restored"}) })
+	bank.By(d.Bank, bank.Root, payment.ResumeExports, sentAs(1, sent))
+	credit := d.order(line, payment.AsCredit)
+	d.As(d.first)
+	_ = fsmtest.Rejects(d.Machine, payment.ClearLine, credit, payment.ErrLineUnfit)
+	again := d.payment(d.clear(line, payment.AsReturn).Payment)
+	d.Equal([]any{again.ID, again.Status, again.Out.Batch}, []any{sent, payment.Submitted, uint64(1)})
+	d.As(bank.Root)
+	_ = fsmtest.Rejects(d.Machine, payment.ExportPayouts, payment.Export{Tenant: d.tenant}, payment.ErrNothingApproved)
+}
+
 func TestALineWaitsAgainWhenItsReturnFailsOrComesBack(t *testing.T) {
 	onEveryBankAccount(t, func(d *clearingDesk) {
 		says := func(o payment.Outcome) {

@@ -1,7 +1,11 @@
 package payment
 
 import (
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
 	"iter"
+	"strings"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
@@ -31,12 +35,35 @@ func OpenReturns(r store.Reader, tenant string) iter.Seq2[store.Cursor, Payment]
 	return openReturns.Scan(r, store.Text(tenant), nil)
 }
 
+// returnID is the id of a line's next return. It follows from what the bank has stated, so a return
+// that a restore has lost gets the same id again, and is known from the file that has sent it.
+func (u *Unmatched) returnID(r store.Reader) store.ID {
+	name := fmt.Sprintln(u.Tenant, u.Amount, u.Currency, u.External)
+	if l, ok := LineOf(r, u.Tenant, u.External); ok && len(l.Mentions) > 0 && strings.Contains(l.External, "~") { // its number may differ then
+		name = fmt.Sprintln(u.Tenant, u.Amount, u.Currency, l.stated(), l.Mentions[0].Text, l.Occurrence)
+	}
+	for sum := sha256.Sum256([]byte(name)); ; sum = sha256.Sum256(sum[:]) {
+		if id := store.ID("po_" + hex.EncodeToString(sum[:16])); !payments.Has(r, id) {
+			return id
+		}
+	}
+}
+
+// ReturnWasSent tells that the bank was sent the return of a line that waits, and that a restore
+// has lost this. The line can only be returned, which sends nothing again, or dismissed.
+func (u *Unmatched) ReturnWasSent(r store.Reader) bool {
+	return !u.Debit && lostPayouts.Has(r, u.returnID(r))
+}
+
 // sendBack makes an approved payout of a credit, which is owed to its payer from now on.
 func (u *Unmatched) sendBack(ctx *fsm.Context, payer string) (Payment, error) {
 	p := Payment{
-		ID: ctx.NewID("po"), Tenant: u.Tenant, Direction: Out, Rail: Bank, Status: Approved, Currency: u.Currency, Amount: u.Amount,
+		ID: u.returnID(ctx), Tenant: u.Tenant, Direction: Out, Rail: Bank, Status: Approved, Currency: u.Currency, Amount: u.Amount,
 		Method: ToAccount, Destination: payer, DecidedBy: ctx.Approver, CreatedAt: ctx.Now, ApprovedAt: ctx.Now,
 		Out: Outgoing{AskedBy: store.ID(ctx.Actor.ID), Line: u.External},
+	}
+	if lost, sent := lostPayouts.Get(ctx, p.ID); sent {
+		p.Status, p.Out.Batch = Submitted, lost.Batch
 	}
 	posted, err := p.postReturn(ctx, false)
 	if err != nil {

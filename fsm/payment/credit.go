@@ -43,7 +43,10 @@ type Credit struct {
 	Reason      string   `cbor:"4,keyasint,omitempty"`
 	Ended       bool     `cbor:"5,keyasint,omitempty"` // it had a reason, but waits no more
 	// Line is the id under which a line of RecordLines waits.
-	Line string `cbor:"6,keyasint,omitempty" since:"2"`
+	Line     string `cbor:"6,keyasint,omitempty" since:"2"`
+	Suspense bool   `cbor:"7,keyasint,omitempty" since:"2"` // it was booked for no customer
+	// Twice says that a known line was also booked under the reference that it has now.
+	Twice bool `cbor:"8,keyasint,omitempty" since:"2"`
 }
 
 // Why a receipt is not credited.
@@ -61,6 +64,7 @@ const (
 	NoPartner     = "no_partner"
 	NoAccount     = "no_account"
 	Doubtful      = "maybe_repeat" // it may be a second mention of money that counts already
+	Recalled      = "recalled"     // a debit that waits as well has taken it back
 	BatchTotal    = "batch_total"  // its parts may come in another file
 )
 

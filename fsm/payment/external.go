@@ -29,7 +29,7 @@ func booked(r store.Reader, id externalID) (p Payment, debit, ok bool) {
 func (p *Payment) taken(r store.Reader, external string) bool {
 	id := externalOf(p.holder(), p.Rail, external)
 	_, _, used := booked(r, id)
-	return used || splits.Has(r, id)
+	return used || splits.Has(r, id) || aliases.Has(r, id)
 }
 
 // reversalMark ends the id of a booking that has the id of one in the other direction.

@@ -5,6 +5,7 @@ import (
 	"iter"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"coffer/fsm/ledger"
@@ -63,6 +64,9 @@ type Line struct {
 	Doubt string     `cbor:"21,keyasint,omitempty"`
 	Like  uint64     `cbor:"22,keyasint,omitempty"` // the number of the line that it may repeat
 	At    store.Time `cbor:"23,keyasint,omitempty"` // of recording
+
+	Party    uint64 `cbor:"24,keyasint,omitempty"` // keyed hash of the other party's IBAN
+	Reversal bool   `cbor:"25,keyasint,omitempty"` // the bank says that it undoes or returns another booking
 }
 
 // Mention is how the first file of one format has stated a line. Formats word one booking
@@ -72,6 +76,9 @@ type Mention struct {
 	Source uint64 `cbor:"2,keyasint"`           // keyed hash of the statement
 	Text   uint64 `cbor:"3,keyasint"`           // keyed hash of the other party and the text
 	Day    Day    `cbor:"4,keyasint,omitempty"` // zero if the file gives none
+	// Paper is a keyed hash that all pages of one statement share. Page is from 1.
+	Paper uint64 `cbor:"5,keyasint,omitempty"`
+	Page  uint64 `cbor:"6,keyasint,omitempty"`
 }
 
 // Details are what a bank says of a booking that may be personal.
@@ -112,6 +119,9 @@ func (l *Line) Learn(again *Line) (learnt bool) {
 	if l.Undated && !again.Undated {
 		l.Day, l.ValueDay, l.Undated, learnt = again.Day, again.ValueDay, false, true
 	}
+	if !l.Reversal && again.Reversal {
+		l.Reversal, learnt = true, true
+	}
 	if l.UETR == 0 && again.UETR != 0 {
 		l.UETR, learnt = again.UETR, true
 	}
@@ -127,6 +137,15 @@ func (l *Line) stated() Day {
 		return 0
 	}
 	return l.Day
+}
+
+// PlainReference is a bank's reference as it is compared and as Line.References has it: a number
+// is without its leading zeros, which a spreadsheet drops.
+func PlainReference(reference string) string {
+	if digits := strings.TrimLeft(reference, "0"); digits != "" && strings.Trim(digits, "0123456789") == "" {
+		return digits
+	}
+	return reference
 }
 
 // Clue selects the lines of a bank account with one amount, and with a reference or a UETR if it
@@ -162,9 +181,14 @@ var (
 	linesByExternal = store.AddUnique(lines, "external", func(l *Line) (store.Pair[store.Text, store.Text], bool) {
 		return store.PairOf(store.Text(l.Tenant), store.Text(l.External)), true
 	})
-	// A line without a date is found by its reference. It would make the day zero grow for ever.
+	// A line with a reference and no date stands under the day of its import here, so that day zero
+	// does not grow for ever.
 	linesByAmount = store.AddIndex(lines, "amount", func(l *Line) (cluedOn, bool) {
-		return l.on("", 0), !l.Undated || len(l.References) == 0
+		key := l.on("", 0)
+		if len(l.References) > 0 {
+			key.Second = store.Uint64(l.Day)
+		}
+		return key, true
 	})
 	linesByReference = store.AddIndex(lines, "reference", func(l *Line) (cluedOn, bool) {
 		if len(l.References) == 0 {

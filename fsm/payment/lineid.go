@@ -8,6 +8,9 @@ import (
 	"coffer/store"
 )
 
+// NearDays is how far two records of one booking may differ in its day.
+const NearDays = 7
+
 // name gives a new line its id. If a person or version 1 has booked the same money under the
 // bank's reference, the line takes that id and so is known. If that is only likely, it waits.
 func (l *Line) name(ctx *fsm.Context, r *Receipt) {
@@ -28,57 +31,80 @@ func (l *Line) name(ctx *fsm.Context, r *Receipt) {
 }
 
 func (l *Line) idIsUsed(r store.Reader) bool {
-	id := externalOf(l.Tenant, Bank, l.External)
-	_, _, used := booked(r, id)
 	_, owned := LineOf(r, l.Tenant, l.External)
-	return used || owned || splits.Has(r, id) || unmatched.Has(r, id)
+	return owned || unmatched.Has(r, externalOf(l.Tenant, Bank, l.External)) || (&Payment{Tenant: l.Tenant, Rail: Bank}).taken(r, l.External)
 }
 
 // mayHaveID tells that the id in External is free, or stands for this very money. Where the
 // id speaks for a repeat but other facts speak against one, it sets Doubt.
 func (l *Line) mayHaveID(ctx *fsm.Context, r *Receipt) bool {
-	if owner, owned := LineOf(ctx, l.Tenant, l.External); owned {
-		// Without a date the reference is all there is, so the line may be a corrected copy.
-		if l.Undated && l.Amount < 0 == (owner.Amount < 0) && !l.sharesSource(&owner) {
-			l.suspect(r, OtherFacts)
-		}
-		return false
-	}
 	id := externalOf(l.Tenant, Bank, l.External)
 	p, debit, used := booked(ctx, id)
 	u, stated := unmatched.Get(ctx, id)
-	var same bool
-	var at store.Time // when the money was first known
+	isStated := stated && u.Amount == r.Amount && u.Currency == r.Currency && u.Debit == r.Debit
+	if stated && used && u.Reason == OtherFacts && u.Payment == p.ID && u.Amount != p.Amount {
+		// Version 1 has booked one line under this id, and has set another one aside.
+		if stated = false; isStated {
+			l.replace(ctx, &u)
+			return false
+		}
+	}
+	if owner, owned := LineOf(ctx, l.Tenant, l.External); owned || aliases.Has(ctx, id) {
+		// Without a date the reference is all there is, so the line may be a corrected copy.
+		if owned && l.Undated && l.Amount < 0 == (owner.Amount < 0) && !l.sharesSource(&owner) {
+			l.suspect(r)
+		}
+		return false
+	}
 	switch {
 	case stated:
-		same, at = u.Amount == r.Amount && u.Currency == r.Currency && u.Debit == r.Debit, u.At
+		return l.mayBe(r, isStated, u.At, p.Direction == Out, used)
 	case used:
-		same, at = p.Amount == r.Amount && p.Currency == r.Currency && debit == r.Debit && r.mayMean(ctx, &p), p.bookedAt(l.External)
-	case splits.Has(ctx, id) && l.Parts == 0 && !l.Batch: // the amount of that entry was not kept
-		l.Doubt = Doubtful
-		return false
-	default:
+		same := p.Amount == r.Amount && p.Currency == r.Currency && debit == r.Debit && r.mayMean(ctx, &p)
+		return l.mayBe(r, same, p.bookedAt(l.External), p.Direction == Out, true)
+	case !splits.Has(ctx, id):
 		return true
+	case l.bookedAfter(cmp.Or(IntakeOf(ctx, l.Tenant).Since, ctx.Now)):
+		return false
 	}
-	// A payout is paid once, whatever the day. Other money that the bank books later may be the next
-	// payment of a standing order.
-	switch later := !l.Undated && l.Day > DayOf(at) && p.Direction != Out; {
-	case same && !later:
+	// Version 1 has booked parts under this id, and has kept neither their sum nor their day.
+	if l.Parts > 0 || !l.Batch {
+		l.Doubt = Doubtful // of the parts, those that it knows count as before
+	}
+	return l.Parts > 0 || l.Batch
+}
+
+// mayBe tells that a line is the money that has been known under its id since a time. A payout is
+// paid once, whatever the day. Other money that the bank books later may be the next payment of a
+// standing order.
+func (l *Line) mayBe(r *Receipt, sameFacts bool, since store.Time, isPayout, isBooked bool) bool {
+	switch later := l.bookedAfter(since); {
+	case sameFacts && (isPayout || !later):
 		l.Doubt, l.Like = "", 0
 		return true
-	case same:
+	case sameFacts:
 		l.Doubt = Doubtful
-	case !later:
-		l.suspect(r, OtherFacts)
+	case isBooked && !l.bookedAfter(since.Add(NearDays*store.Day)), !later && l.Parts == 0:
+		l.suspect(r)
 	}
 	return false
 }
 
-// suspect makes a line wait, unless other guards keep its money from counting twice: the state of
-// a payout, or the ids of an entry's parts.
-func (l *Line) suspect(r *Receipt, reason string) {
-	if r.Payout == "" && l.Parts == 0 {
-		l.Doubt = reason
+func (l *Line) bookedAfter(t store.Time) bool { return !l.Undated && l.Day > DayOf(t) }
+
+// replace lets a line wait or be booked in the place of what version 1 has set aside for it.
+func (l *Line) replace(ctx *fsm.Context, u *Unmatched) {
+	if u.Waits() {
+		unmatched.Delete(ctx, externalOf(u.Tenant, Bank, u.External))
+	} else {
+		l.Doubt = Doubtful
+	}
+}
+
+// suspect makes a line wait, unless it names a payout, whose state lets it count only once.
+func (l *Line) suspect(r *Receipt) {
+	if r.Payout == "" {
+		l.Doubt = OtherFacts
 	}
 }
 
@@ -89,6 +115,30 @@ func (l *Line) sharesSource(other *Line) bool {
 		}
 	}
 	return false
+}
+
+// alias is a reference that a later file has given to a line. Nobody may book money under it.
+type alias struct {
+	Tenant   string `cbor:"1,keyasint"`
+	External string `cbor:"2,keyasint"`
+}
+
+var aliases = store.NewTable("payment.aliases", func(a *alias) externalID { return externalOf(a.Tenant, Bank, a.External) }).Since(2)
+
+// answerTo reserves another reference of a stored line. It tells whether a person or version 1 has
+// booked the same amount under it, which then may count twice.
+func (l *Line) answerTo(ctx *fsm.Context, r *Receipt) (twice bool) {
+	other := Line{Tenant: l.Tenant, External: r.External}
+	if r.External == "" || r.External == l.External {
+		return false
+	}
+	if !other.idIsUsed(ctx) {
+		aliases.Put(ctx, alias{l.Tenant, r.External})
+		return false
+	}
+	_, owned := LineOf(ctx, l.Tenant, r.External)
+	p, debit, used := booked(ctx, externalOf(l.Tenant, Bank, r.External))
+	return !owned && used && p.Amount == r.Amount && p.Currency == r.Currency && debit == r.Debit && p.Direction != Out
 }
 
 // bookedAt is when a payment got one of its two ids.

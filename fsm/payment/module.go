@@ -10,8 +10,9 @@ import (
 // Module is the domain for the list of all domains.
 func Module() fsm.Module {
 	return fsm.Module{
-		Name:   "payment",
-		Tables: []store.Shape{payments, sums, batches, resumptions, reversals, unmatched, splits, totals, lines, statements, intakes, standings},
+		Name: "payment",
+		Tables: []store.Shape{payments, sums, batches, resumptions, reversals, unmatched, splits, totals, lines, statements, intakes, files, aliases, standings,
+			lostPayouts},
 		Commands: []fsm.Handler{
 			fsm.Handle(RequestPayout, requestPayout), fsm.Handle(ApprovePayout, approvePayout),
 			fsm.Handle(SettlePayout, settlePayout), fsm.Handle(RejectPayout, rejectPayout),

@@ -1,6 +1,7 @@
 package payment
 
 import (
+	"cmp"
 	"math"
 
 	"coffer/fsm"
@@ -26,24 +27,71 @@ const mostUndone = 100
 // undoes returns the payment that a reversal takes back, by their UETR or their reference. Banks
 // use references again, so it is zero if the payments that fit belong to several wallets.
 func (l *Line) undoes(ctx *fsm.Context, r *Receipt, former string) Payment {
-	clues := []Clue{{UETR: l.UETR}}
-	for _, reference := range l.References {
-		clues = append(clues, Clue{Reference: reference})
-	}
-	for _, c := range clues {
-		if c == (Clue{}) {
-			continue
-		}
-		c.Tenant, c.Currency, c.Amount = l.Tenant, l.Currency, -l.Amount
+	for _, c := range l.opposites() {
 		if p, found := l.onlyPayment(ctx, c); found {
 			return p
 		}
 	}
 	p, debit, used := booked(ctx, externalOf(l.Tenant, Bank, former))
-	if !used || debit == r.Debit || p.Amount < r.Amount || p.Amount > r.Amount && l.reused(ctx, former) {
+	if !used || debit == r.Debit || p.Amount < r.Amount || p.Amount > r.Amount && l.reused(ctx, PlainReference(former)) {
 		return Payment{}
 	}
 	return p
+}
+
+// opposites are the clues of the lines that a line may undo, or that may undo it, the best first.
+func (l *Line) opposites() (clues []Clue) {
+	if l.UETR != 0 {
+		clues = append(clues, Clue{Tenant: l.Tenant, Currency: l.Currency, Amount: -l.Amount, UETR: l.UETR})
+	}
+	for _, reference := range l.References {
+		clues = append(clues, Clue{Tenant: l.Tenant, Currency: l.Currency, Amount: -l.Amount, Reference: reference})
+	}
+	return clues
+}
+
+// followRecall looks for the waiting line that a credit or its recall belongs to, whichever has
+// come first. If the credit is booked, the recall is matched again. If both wait, the credit's
+// reason warns whoever would clear it.
+func (l *Line) followRecall(ctx *fsm.Context, isBooked bool) error {
+	if l.Amount < 0 != l.Reversal || l.Reversal && isBooked {
+		return nil
+	}
+	other, u, found := l.waitingOpposite(ctx)
+	switch {
+	case !found:
+		return nil
+	case isBooked:
+		_, err := other.book(ctx, &Receipt{Amount: u.Amount, Currency: u.Currency, Debit: true, Reversal: true, Reference: u.Reference})
+		return err
+	case !l.Reversal:
+		u, _ = unmatched.Get(ctx, externalOf(l.Tenant, Bank, l.External))
+	}
+	if u.Reason != Doubtful {
+		u.Reason = Recalled
+		unmatched.Put(ctx, u)
+	}
+	return nil
+}
+
+// waitingOpposite returns the waiting recall of a credit, or the waiting credit of a recall.
+func (l *Line) waitingOpposite(r store.Reader) (Line, Unmatched, bool) {
+	first, last := l.stated(), Day(math.MaxInt32)
+	if l.Reversal {
+		first, last = 0, cmp.Or(first, last)
+	}
+	for _, c := range l.opposites() {
+		seen := 0
+		for other := range Lines(r, c, first, last) {
+			if u, ok := unmatched.Get(r, externalOf(l.Tenant, Bank, other.External)); ok && u.Waits() && other.Reversal != l.Reversal {
+				return other, u, true
+			}
+			if seen++; seen == mostUndone {
+				break
+			}
+		}
+	}
+	return Line{}, Unmatched{}, false
 }
 
 // onlyPayment returns the latest payment of a clue's lines that stands. Found tells that the clue has

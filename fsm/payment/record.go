@@ -1,7 +1,9 @@
 package payment
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
@@ -10,10 +12,25 @@ import (
 
 // Intake is how far the imports of one bank account have come.
 type Intake struct {
-	Tenant  string `cbor:"1,keyasint"`
-	Steps   uint64 `cbor:"2,keyasint"`           // that were recorded
-	Lines   uint64 `cbor:"3,keyasint"`           // the highest number of a line
-	Columns string `cbor:"4,keyasint,omitempty"` // of the bank's own CSV, as an operator has named them last
+	Tenant  string     `cbor:"1,keyasint"`
+	Steps   uint64     `cbor:"2,keyasint"`           // that were recorded
+	Lines   uint64     `cbor:"3,keyasint"`           // the highest number of a line
+	Columns string     `cbor:"4,keyasint,omitempty"` // of the bank's own CSV, as an operator has named them last
+	Since   store.Time `cbor:"5,keyasint"`           // of the first step
+	Formats []string   `cbor:"6,keyasint,omitempty"` // in which lines were mentioned
+}
+
+// file is a CSV file whose import has ended. Read by other columns, it must bring no new money.
+type file struct {
+	Tenant string `cbor:"1,keyasint"`
+	Hash   uint64 `cbor:"2,keyasint"` // keyed, of its bytes
+}
+
+var files = store.NewTable("payment.files", func(f *file) numbered { return lineAt(f.Tenant, f.Hash) }).Since(2)
+
+// HasFile tells that a step has had this File.
+func HasFile(r store.Reader, tenant string, hash uint64) bool {
+	return files.Has(r, lineAt(tenant, hash))
 }
 
 var intakes = store.NewTable("payment.intakes", func(i *Intake) store.Text { return store.Text(i.Tenant) }).Since(2)
@@ -28,7 +45,7 @@ func IntakeOf(r store.Reader, tenant string) Intake {
 type Stated struct {
 	Line Line `cbor:"1,keyasint"`
 	// Receipt is what the line names. Its External is the id under which a person or version 1
-	// would have booked it, and may be empty. Amount, currency and direction are taken from Line.
+	// would have booked it, and may be empty. Amount, currency, direction and reversal are Line's.
 	Receipt Receipt `cbor:"2,keyasint"`
 	Known   bool    `cbor:"3,keyasint,omitempty"`
 	Certain bool    `cbor:"4,keyasint,omitempty"` // the file shows that it is no repeat of the line that it is like
@@ -42,6 +59,7 @@ type Step struct {
 	Lines      []Stated    `cbor:"3,keyasint,omitempty"`
 	Statements []Statement `cbor:"4,keyasint,omitempty"` // whose lines are all recorded with this step
 	Columns    string      `cbor:"5,keyasint,omitempty"` // replaces Intake.Columns
+	File       uint64      `cbor:"6,keyasint,omitempty"` // keyed hash of a CSV file that ends with this step
 }
 
 // ErrOtherImport answers a step that another import of the same bank account has overtaken.
@@ -71,14 +89,20 @@ func recordLines(ctx *fsm.Context, c Step) (Credits, error) {
 			return Credits{}, err
 		}
 		intake.Lines = max(intake.Lines, s.Line.Number)
+		for _, m := range s.Line.Mentions {
+			if !slices.Contains(intake.Formats, m.Format) {
+				intake.Formats = append(slices.Clip(intake.Formats), m.Format)
+			}
+		}
+	}
+	if c.File != 0 {
+		files.Put(ctx, file{c.Tenant, c.File})
 	}
 	for _, s := range c.Statements {
 		s.Tenant, s.At = c.Tenant, ctx.Now
 		statements.Put(ctx, s)
 	}
-	if intake.Tenant, intake.Steps = c.Tenant, intake.Steps+1; c.Columns != "" {
-		intake.Columns = c.Columns
-	}
+	intake.Tenant, intake.Steps, intake.Since, intake.Columns = c.Tenant, intake.Steps+1, cmp.Or(intake.Since, ctx.Now), cmp.Or(c.Columns, intake.Columns)
 	intakes.Put(ctx, intake)
 	return done, nil
 }
@@ -91,9 +115,10 @@ func (s *Stated) record(ctx *fsm.Context, tenant string) (Credit, error) {
 	}
 	r := &s.Receipt
 	r.Amount, r.Currency, r.Debit = max(s.Line.Amount, -s.Line.Amount), s.Line.Currency, s.Line.Amount < 0
-	splitBefore := l.Parts > 0
+	splitBefore, twice := l.Parts > 0, false
 	if stored {
 		l.Learn(&s.Line)
+		twice = l.answerTo(ctx, r)
 		if s.Certain {
 			l.Doubt, l.Like = "", 0
 		}
@@ -117,9 +142,12 @@ func (s *Stated) record(ctx *fsm.Context, tenant string) (Credit, error) {
 		lines.Put(ctx, closed)
 	}
 	if l.Parts > 0 || entry.Whole || l.Amount == 0 {
-		return Credit{Repeated: true}, nil
+		return Credit{Repeated: stored || l.Amount != 0}, nil
 	}
-	return l.book(ctx, r)
+	r.Reversal = l.Reversal
+	credit, err := l.book(ctx, r)
+	credit.Twice = twice && credit.Repeated
+	return credit, err
 }
 
 // split lets the parts of an entry count in its place, unless its sum has been dealt with.
@@ -164,7 +192,7 @@ func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
 	switch {
 	case credit.Reason == "":
 		endWait(ctx, id, r.Amount, r.Currency)
-		return credit, nil
+		return credit, l.followRecall(ctx, true)
 	case !stated:
 		setAside(ctx, l.Tenant, Bank, r, credit)
 	case u.Reason == Doubtful && credit.Reason != Doubtful, u.Payment == "" && credit.Payment != "":
@@ -172,7 +200,7 @@ func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
 		unmatched.Put(ctx, u)
 	}
 	credit.Line = l.External
-	return credit, nil
+	return credit, l.followRecall(ctx, false)
 }
 
 // linesAddUp wants each line to be booked, waiting or dealt with, unless it moves no money itself.

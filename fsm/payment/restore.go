@@ -22,6 +22,14 @@ type resumption struct {
 
 var resumptions = store.NewTable("payment.resumptions", func(r *resumption) store.Text { return store.Text(r.Tenant) }).Since(2)
 
+// lostPayout is one that the bank has had and the books do not know. It may be the return of a line.
+type lostPayout struct {
+	ID    store.ID `cbor:"1,keyasint"`
+	Batch uint64   `cbor:"2,keyasint"`
+}
+
+var lostPayouts = store.NewTable("payment.lost_payouts", func(l *lostPayout) store.ID { return l.ID }).Since(2)
+
 // Restore is the last restore or recovery, as it concerns one bank account. Either may have
 // lost batches that the bank has. It is zero for a ledger that has had neither.
 type Restore struct {
@@ -133,7 +141,9 @@ func (s *Sent) enter(ctx *fsm.Context, tenant string) (marked int64, err error) 
 				return 0, err
 			}
 		}
-		if p, _ := PayoutByDigits(ctx, tenant, digits); p.Unsent() {
+		if p, known := PayoutByDigits(ctx, tenant, digits); !known {
+			lostPayouts.Put(ctx, lostPayout{store.ID("po_" + digits), b.Number})
+		} else if p.Unsent() {
 			p.Status, p.ApprovedAt, p.Out.Batch = Submitted, cmp.Or(p.ApprovedAt, ctx.Now), b.Number
 			p.save(ctx)
 			marked++

@@ -72,7 +72,7 @@ func Gaps(all []Statement) (gaps []Gap) {
 			reach = i
 			continue
 		}
-		if s.Opening.Day >= last.Closing.Day && !s.follows(last, chain[max(0, i-nearStatements):min(len(chain), i+nearStatements)]) {
+		if s.Opening.Day >= last.Closing.Day && !s.follows(last, chain[max(0, i-nearStatements):i], chain[i:min(len(chain), i+nearStatements)]) {
 			gaps = append(gaps, Gap{*last, *s})
 		}
 		if s.Closing.Day >= last.Closing.Day {
@@ -87,9 +87,8 @@ func Gaps(all []Statement) (gaps []Gap) {
 const nearStatements = 50
 
 // follows tells that nothing is missing before a statement that opens when the last has closed.
-func (s *Statement) follows(last *Statement, near []Statement) bool {
-	for i := range near {
-		other := &near[i]
+func (s *Statement) follows(last *Statement, before, behind []Statement) bool {
+	for _, other := range slices.Concat(before, behind) {
 		if other.Source == s.Source || other.Account != s.Account || other.Currency != s.Currency || other.Closing.Day < last.Closing.Day {
 			continue
 		}
@@ -97,6 +96,12 @@ func (s *Statement) follows(last *Statement, near []Statement) bool {
 		if other.Closing.Amount == s.Opening.Amount && other.Closing.Day <= s.Opening.Day && !skipped {
 			return true
 		}
+	}
+	// Another format or a longer period has opened with the same balance: any gap lies before that one.
+	if slices.ContainsFunc(before, func(o Statement) bool {
+		return o.Account == s.Account && o.Currency == s.Currency && o.Opening.Amount == s.Opening.Amount && o.Closing.Day >= s.Closing.Day
+	}) {
+		return true
 	}
 	// A statement that begins on the closing day of the last one may cover that day again.
 	return s.Opening.Day == last.Closing.Day && (s.Opening.Amount == last.Opening.Amount || s.Closing == last.Closing ||

@@ -24,14 +24,15 @@ func TestGapsBetweenStatements(t *testing.T) {
 		chain []payment.Statement
 		gaps  int
 	}{
-		"a weekend lies between":      {[]payment.Statement{of(camt, "1", 6, 0, 6, 5), of(camt, "2", 9, 5, 9, 7)}, 0},
-		"a day is left out":           {[]payment.Statement{of(camt, "", 2, 0, 2, 5), of(camt, "", 4, 6, 4, 7)}, 1},
-		"a number is left out":        {[]payment.Statement{of(camt, "1", 2, 0, 2, 5), of(camt, "3", 4, 5, 4, 7)}, 1},
-		"a new year begins with one":  {[]payment.Statement{of(camt, "250", 2, 0, 2, 5), of(camt, "1", 3, 5, 3, 7)}, 0},
-		"a page is left out":          {[]payment.Statement{of(mt, "1/1", 2, 0, 2, 5), of(mt, "1/3", 2, 6, 2, 7)}, 1},
-		"periods overlap":             {[]payment.Statement{of(camt, "", 1, 0, 5, 9), of(camt, "", 3, 4, 7, 12), of(camt, "", 7, 10, 9, 3)}, 0},
-		"two formats have a day":      {[]payment.Statement{of(mt, "7", 1, 0, 2, 5), of(camt, "1", 2, 0, 2, 5), of(mt, "8", 2, 5, 3, 7)}, 0},
-		"others are not in the chain": {[]payment.Statement{of(camt, "", 2, 0, 2, 5), dollars, interim, of(camt, "", 4, 5, 4, 7)}, 0},
+		"a weekend lies between":         {[]payment.Statement{of(camt, "1", 6, 0, 6, 5), of(camt, "2", 9, 5, 9, 7)}, 0},
+		"a day is left out":              {[]payment.Statement{of(camt, "", 2, 0, 2, 5), of(camt, "", 4, 6, 4, 7)}, 1},
+		"a number is left out":           {[]payment.Statement{of(camt, "1", 2, 0, 2, 5), of(camt, "3", 4, 5, 4, 7)}, 1},
+		"a new year begins with one":     {[]payment.Statement{of(camt, "250", 2, 0, 2, 5), of(camt, "1", 3, 5, 3, 7)}, 0},
+		"a page is left out":             {[]payment.Statement{of(mt, "1/1", 2, 0, 2, 5), of(mt, "1/3", 2, 6, 2, 7)}, 1},
+		"periods overlap":                {[]payment.Statement{of(camt, "", 1, 0, 5, 9), of(camt, "", 3, 4, 7, 12), of(camt, "", 7, 10, 9, 3)}, 0},
+		"two formats have a day":         {[]payment.Statement{of(mt, "7", 1, 0, 2, 5), of(camt, "1", 2, 0, 2, 5), of(mt, "8", 2, 5, 3, 7)}, 0},
+		"one format has a part of a day": {[]payment.Statement{of(camt, "", 2, 0, 2, 27), of(camt, "", 2, 27, 2, 67), of(mt, "1", 2, 0, 2, 27)}, 0},
+		"others are not in the chain":    {[]payment.Statement{of(camt, "", 2, 0, 2, 5), dollars, interim, of(camt, "", 4, 5, 4, 7)}, 0},
 	} {
 		if got := payment.Gaps(c.chain); len(got) != c.gaps {
 			t.Errorf("%s: the gaps are %+v, want %d", name, got, c.gaps)

@@ -95,6 +95,7 @@ var whyUnmatched = map[string]string{
 	payment.ReturnFailed:  "It was sent back to its payer, and the bank has refused or returned that",
 
 	payment.Doubtful:   "This may be a second mention of money that is booked already. If it is the same money, dismiss it with “Close…”: anything else counts it twice",
+	payment.Recalled:   "The bank has taken this money back by a debit that waits too. Close both",
 	payment.BatchTotal: "This is the sum of a batch, whose parts may come in another file. Import that first: they could count a second time",
 }
 
@@ -131,7 +132,10 @@ func (v *Visit) DescribeLine(u payment.Unmatched, c *Card) {
 	} else if ok {
 		c.Facts = append(c.Facts, F("Belongs to", Text("%v<br>%v", Sum(p.Amount, p.Currency), Mono(p.ID))), F("The bank’s reason", v.People.Text(p.Reason)))
 	}
-	c.Unusual = append(c.Unusual, Plain(cmp.Or(whyUnmatched[u.Reason], Words(u.Reason))))
+	c.Unusual = append(c.Unusual, Plain(whyItWaits(u.Reason)))
+	if u.Rail == payment.Bank && u.Waits() && u.ReturnWasSent(v.View) {
+		c.Unusual = append(c.Unusual, "Its return went to the bank before a restore. Return it again: that books it, and sends nothing")
+	}
 }
 
 // Line is what a person has typed in as a line of a statement.

@@ -100,7 +100,7 @@ func describeResumed(r *admin.Resumed) string {
 	var text strings.Builder
 	fmt.Fprintf(&text, "%d payouts to mark as sent, %d known as sent\n", r.Marked, r.Known)
 	for _, digits := range r.Unknown {
-		fmt.Fprintf(&text, "unknown: %s is not in the books: its money has left the bank, and no wallet was charged\n", digits)
+		fmt.Fprintf(&text, "unknown: %s is not in the books: its money has left the bank, and no wallet was charged, unless it returns a line of a statement\n", digits)
 	}
 	for _, id := range r.GivenBack {
 		fmt.Fprintf(&text, "given back: %s was rejected here: its money has left the bank, and is in the wallet again\n", id)

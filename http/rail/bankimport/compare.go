@@ -1,6 +1,7 @@
 package bankimport
 
 import (
+	"cmp"
 	"slices"
 
 	"coffer/fsm/payment"
@@ -35,7 +36,8 @@ var sameDay = []rule{
 	// Without references, day, amount, text and occurrence decide.
 	{item: itemHash(func(_ *source, it *item) uint64 { return it.text }), line: lineHashes((*stored).texts),
 		holds: func(s *source, it *item, l *stored) bool {
-			return notNoticed(s, it, l) && !otherReference(it, l) && !l.dismissed
+			m, known := l.In(string(s.Format))
+			return notNoticed(s, it, l) && !l.dismissed && (!otherReference(it, l) || known && s.relate(m) == overlaps)
 		}},
 	// Another format words the text differently, but names the same customer or payout.
 	{item: itemHash(func(_ *source, it *item) uint64 { return it.names }), line: lineHashes((*stored).names),
@@ -53,9 +55,19 @@ var sameDay = []rule{
 var otherDays = []rule{
 	{item: itemHash(nothing), line: lineHashes(none), holds: func(s *source, it *item, l *stored) bool {
 		m, known := l.In(string(s.Format))
-		return it.day == 0 || l.Undated && it.day <= l.Day || known && m.Day == it.day || it.uetr != 0 && it.uetr == l.UETR ||
-			!known && l.ValueDay != 0 && l.ValueDay == payment.Day(it.entry.ValueDay)
+		return it.day == 0 || l.Undated && it.day <= l.Day || known && m.Day == it.day && l.Day != it.day || it.uetr != 0 && it.uetr == l.UETR ||
+			!known && sameValueDay(it, l)
 	}},
+}
+
+// nearDays are the rules for the lines of near days that only other formats have stated.
+var nearDays = []rule{
+	{item: itemReferences(func(*item) uint64 { return 0 }), line: lineReferences(none),
+		holds: func(_ *source, it *item, l *stored) bool { return sameValueDay(it, l) }},
+}
+
+func sameValueDay(it *item, l *stored) bool {
+	return l.ValueDay != 0 && l.ValueDay == payment.Day(it.entry.ValueDay)
 }
 
 // The rules of doubt are tried when all others have been.
@@ -69,20 +81,20 @@ var (
 			}},
 		{item: itemHash(nothing), line: lineHashes(none), doubts: true, holds: func(s *source, _ *item, l *stored) bool { return !s.knows(l) }},
 	}
-	doubtOtherDays = []rule{
-		{item: itemHash(nothing), line: lineHashes(none), doubts: true, holds: func(_ *source, it *item, l *stored) bool {
-			return l.Undated || it.day.Plus(-nearDays) <= l.Day && l.Day <= it.day.Plus(nearDays)
-		}},
+	doubtOtherDays = []rule{{item: itemHash(nothing), line: lineHashes(none), holds: always, doubts: true}}
+	doubtNearDays  = []rule{
+		{item: itemReferences(func(*item) uint64 { return 0 }), line: lineReferences(none), holds: always, doubts: true},
+		{item: itemHash(func(_ *source, it *item) uint64 { return cmp.Or(it.names, it.text) }), doubts: true,
+			line: lineHashes(func(l *stored) []uint64 { return append(l.texts(), l.Names) }),
+			holds: func(_ *source, it *item, l *stored) bool {
+				return cmp.Or(it.names, it.text) != 0 && (!otherReference(it, l) || it.day == 0 || l.Undated)
+			}},
 	}
 )
-
-// nearDays is how far two formats may differ in the day of one booking.
-const nearDays = 7
 
 // apart tells that an item and a line cannot be the same booking.
 func (s *source) apart(it *item, l *stored) bool {
 	m, known := l.In(string(s.Format))
-	best, _ := it.references()
 	switch {
 	case differ(it.uetr, l.UETR), differ(it.names, l.Names):
 		return true
@@ -90,9 +102,38 @@ func (s *source) apart(it *item, l *stored) bool {
 		return true
 	case !known:
 		return false
+	case differ(m.Day, it.day), m.Paper != 0 && m.Paper == s.paper && m.Page != s.page:
+		return true
+	case !renamed(it, l) || it.uetr != 0 && it.uetr == l.UETR || s.relate(m) == overlaps:
+		return false
 	}
-	return differ(m.Day, it.day) || best != "" && len(l.References) > 0 && !slices.Contains(l.References, best) ||
-		s.neighbours[m.Source] || m == l.Mentions[0] && (it.part != nil) != (l.Entry != 0) && s.Format == statement.Camt054
+	// The column of references in an export may hold mere row numbers.
+	return s.Format != statement.CSV || it.text != m.Text || it.day == 0 || m.Day == 0
+}
+
+// renamed tells that both have references, and that the item's best is none of the line's. The
+// item may add a reference of its own to the one of its entry.
+func renamed(it *item, l *stored) bool {
+	best, other := it.references()
+	return best != "" && len(l.References) > 0 && !slices.Contains(l.References, best) && other != l.References[0]
+}
+
+// unsure tells that an item and a line may be the same booking, but that no rule may conclude it.
+func (s *source) unsure(it *item, l *stored) bool {
+	m, known := l.In(string(s.Format))
+	switch {
+	case known && m.Source == s.id, it.uetr != 0 && it.uetr == l.UETR && !known:
+		return false
+	case differ(it.party, l.Party), known && s.relate(m) == disjoint:
+		return true
+	// A batch may be the sum under its first payer's text, or a single payment of the same amount.
+	case it.part == nil && it.entry.Batch && l.Names != 0 && l.Parts == 0, l.Batch && it.names != 0 && !it.split():
+		return true
+	}
+	// One notice has a part and the other an entry, and only the reference of a whole run joins them.
+	best, _ := it.references()
+	return known && s.Format == statement.Camt054 && m == l.Mentions[0] && (it.part != nil) != (l.Entry != 0) && it.uetr == 0 &&
+		(it.part != nil && best == payment.PlainReference(it.entry.Reference) || l.Entry != 0 && len(l.References) < 2)
 }
 
 func differ[T uint64 | payment.Day](a, b T) bool { return a != 0 && b != 0 && a != b }
@@ -101,19 +142,6 @@ func differ[T uint64 | payment.Day](a, b T) bool { return a != 0 && b != 0 && a 
 func (s *source) knows(l *stored) bool {
 	_, known := l.In(string(s.Format))
 	return known
-}
-
-// adjoins tells that the line is in a statement whose balances say that it does not overlap this one.
-func (s *source) adjoins(l *stored) bool {
-	m, known := l.In(string(s.Format))
-	_, neighbour := s.neighbours[m.Source]
-	return known && neighbour
-}
-
-// oneIsNoBatch tells that one of the two is a batch and the other names a customer. It may be the
-// sum under its first payer's text, or a single payment of the same amount.
-func oneIsNoBatch(it *item, l *stored) bool {
-	return it.part == nil && it.entry.Batch && l.Names != 0 && l.Parts == 0 || l.Batch && it.names != 0 && !it.split()
 }
 
 // notNoticed is false for a line that another notice has stated. A bank gives notice of a booking
@@ -175,6 +203,7 @@ func (s *source) pair(rules []rule, items []*item, lines []*stored) {
 		key
 		part bool
 	}
+	lines = s.narrow(items, lines)
 	for _, r := range rules {
 		if !slices.ContainsFunc(lines, s.mayClaim) {
 			return
@@ -201,13 +230,48 @@ func (s *source) pair(rules []rule, items []*item, lines []*stored) {
 	}
 }
 
+// narrow leaves out, for a few items, the lines that cannot be theirs, and most of those that could
+// only raise the same doubt. So a file of thousands of notices for one amount takes no rule over all.
+func (s *source) narrow(items []*item, lines []*stored) (left []*stored) {
+	const few = 8
+	if len(items) > few || len(lines) <= mostTried {
+		return lines
+	}
+	if best, _ := items[0].references(); len(items) == 1 && best != "" {
+		for _, l := range lines {
+			if slices.Contains(l.References, best) && s.mayClaim(l) && !s.apart(items[0], l) && len(left) < mostTried {
+				left = append(left, l)
+			}
+		}
+		if len(left) > 0 && len(left) < mostTried {
+			return left
+		}
+		left = nil
+	}
+	doubtful := map[bool]int{}
+	for _, l := range lines {
+		if !slices.ContainsFunc(items, func(it *item) bool { return !s.apart(it, l) }) {
+			continue
+		}
+		m, known := l.In(string(s.Format))
+		if known && (!notNoticed(s, nil, l) || s.relate(m) == disjoint) {
+			alike := slices.ContainsFunc(items, func(it *item) bool { return it.text == m.Text })
+			if doubtful[alike]++; doubtful[alike] > few {
+				continue
+			}
+		}
+		left = append(left, l)
+	}
+	return left
+}
+
 // pairLine pairs a line with the first item that fits, and returns the items that are left to try.
 func (s *source) pairLine(r rule, items []*item, l *stored) []*item {
 	for len(items) > 0 && items[0].paired() {
 		items = items[1:]
 	}
 	for _, it := range items[:min(len(items), mostTried)] {
-		if it.paired() || s.apart(it, l) || !r.doubts && (s.adjoins(l) || oneIsNoBatch(it, l)) || !r.holds(s, it, l) {
+		if it.paired() || s.apart(it, l) || !r.doubts && s.unsure(it, l) || !r.holds(s, it, l) {
 			continue
 		}
 		if !r.doubts {

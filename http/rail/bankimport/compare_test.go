@@ -88,6 +88,31 @@ func TestEachBookingCountsOnce(t *testing.T) {
 			[]string{csv("A,100,COP,PAYIN"), statementOf(1, 0, topUp(2, 100, "A")), statementOf(2, 100, topUp(3, 100, "A"))}, 200, nil},
 		"a list has a reference again with another amount": {
 			[]string{csv("A,100,COP,PAYIN"), csv("A,150,COP,PAYIN")}, 100, waits{payment.OtherFacts: 150}},
+		"statements of one day come out of order": {
+			[]string{statementOf(1, 0, plain), statementOf(3, 101, plain), statementOf(2, 100, topUp(2, 1, ""))}, 101, waits{payment.Doubtful: 100}},
+		"the statement before adds up to nothing": {
+			[]string{statementOf(1, 0, plain, entry{day: 2, amount: -100}), statementOf(2, 0, plain)}, 100, waits{payment.Doubtful: 100, payment.NoPayout: -100}},
+		"two pages have the same payment": {[]string{page(1, false, plain), page(2, true, plain)}, 200, nil},
+		"a statement is issued again with other references": {
+			[]string{statementOf(1, 0, topUp(2, 100, "A")), statementOf(1, 0, topUp(2, 100, "B"))}, 100, nil},
+		"a statement is issued again with references on its parts": {
+			[]string{statementOf(1, 0, batch("C", topUp(2, 100, ""), topUp(2, 200, ""))), statementOf(1, 0, split)}, 300, nil},
+		"a notice of a batch repeats that of one payment": {[]string{notice("N1", topUp(2, 100, "P1")), notice("N2", split)}, 300, nil},
+		"two notices have one reference and two texts": {
+			[]string{notice("N1", topUp(2, 100, "R", "Ann")), notice("N2", topUp(2, 100, "R", "Bob"))}, 100, waits{payment.Doubtful: 100}},
+		"two notices have one UETR": {[]string{notice("N1", traced(topUp(2, 100, "A"))), notice("N2", traced(topUp(2, 100, "B")))}, 100, nil},
+		"two formats differ in the day and have no reference": {
+			[]string{notice("N", plain), statementOf(1, 0, topUp(3, 100, ""))}, 100, waits{payment.Doubtful: 100}},
+		"the notice is gross and the statement net": {
+			[]string{notice("N", topUp(2, 100, "A")), statementOf(1, 0, topUp(2, 98, "A"))}, 100, waits{payment.Doubtful: 98}},
+		"a spreadsheet has dropped the zeros of a reference": {[]string{csv("0004711,100,COP,PAYIN"), csv("4711,100,COP,PAYIN")}, 100, nil},
+		"an export numbers its rows": {
+			[]string{"date," + csv("2026-03-02,7,100,COP,PAYIN"), "date," + csv("2026-03-02,1,100,COP,PAYIN")}, 100, waits{payment.Doubtful: 100}},
+		"a recall is imported before its credit": {[]string{statementOf(2, 500, recall(3, 500, "IN")), statementOf(1, 0, topUp(2, 500, "IN"))}, 0, nil},
+		"a credit that waits is recalled": {
+			[]string{notice("N1", entry{day: 2, amount: 500, ref: "IN"}), notice("N2", recall(3, 500, "IN"))}, 0, waits{payment.Recalled: 500, payment.NoPayout: -500}},
+		"a list does not say that a credit is a return": {
+			[]string{notice("N", with(topUp(2, 100, "A"), func(e *entry) { e.reversal = true })), csv("A,100,COP,PAYIN")}, 0, waits{payment.NoPartner: 100}},
 		"an entry is not in the currency of its account": {
 			[]string{strings.Replace(statementOf(1, 0, plain), `<Ntry><Amt Ccy="COP">`, `<Ntry><Amt Ccy="USD">`, 1)}, 0, waits{payment.OtherCurrency: 100}},
 		"one file has a notice and its statement": {[]string{notice("N", split, plain) + statementOf(1, 0, split, plain, plain)}, 500, nil},

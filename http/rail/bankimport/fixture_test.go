@@ -178,6 +178,11 @@ func notice(id string, entries ...entry) string {
 	return camt("054", "BkToCstmrDbtCdtNtfctn", "Ntfctn", element("Id", id), entries)
 }
 
+// page is one of a camt.053 without balances.
+func page(number int, last bool, entries ...entry) string {
+	return camt("053", "BkToCstmrStmt", "Stmt", element("Id", "P")+element("StmtPgntn", element("PgNb", fmt.Sprint(number))+element("LastPgInd", fmt.Sprint(last))), entries)
+}
+
 func report(id string, entries ...entry) string {
 	return camt("052", "BkToCstmrAcctRpt", "Rpt", element("Id", id), entries)
 }

@@ -7,6 +7,7 @@ package bankimport
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
@@ -113,6 +114,7 @@ type job struct {
 	ctx     context.Context
 	account string // the number that is set up
 	file    *statement.File
+	digest  string   // of its bytes
 	notes   []string // about the file itself
 	result  Result
 }
@@ -136,7 +138,9 @@ func (j *job) read(from io.Reader) error {
 			return ErrFile.With(fsm.Text("name", "--columns"), fsm.Text("reason", err.Error()))
 		}
 	}
-	j.file, err = statement.Read(from, statement.Options{Columns: columns})
+	digest := sha256.New()
+	j.file, err = statement.Read(io.TeeReader(from, digest), statement.Options{Columns: columns})
+	j.digest = string(digest.Sum(nil))
 	if wrong, refused := errors.AsType[*statement.Error](err); refused {
 		return refuse(wrong.Place, "%s", wrong.Reason)
 	}

@@ -12,6 +12,7 @@ import (
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
 	"coffer/fsm/payment"
+	"coffer/fsm/wallet"
 	"coffer/http/rail/bankfile"
 	"coffer/http/rail/bankimport"
 	"coffer/store"
@@ -172,6 +173,53 @@ func TestWhatAPersonHasBookedIsKnownToTheStatement(t *testing.T) {
 	b.Equal(b.standing(), standing{300, waits{payment.OtherFacts: 150, payment.Doubtful: 100}})
 }
 
+func TestABookingByHandMakesALineWithOtherFactsWait(t *testing.T) {
+	b := newBooks(t, fsmtest.Options{})
+	b.Book(payment.Funded, 100, "A")
+	b.Book(payment.Funded, 100, "B")
+	soon := strings.ReplaceAll(notice("N2", topUp(2, 98, "B")), "2026-03-02", payment.DayOf(b.Clock).Plus(2).String())
+	b.take(notice("N1", entry{day: 2, amount: 300, ref: "A", parts: []entry{topUp(2, 100, ""), topUp(2, 200, "")}}) + soon)
+	b.Equal(b.standing(), standing{200, waits{payment.OtherFacts: 398}})
+}
+
+func TestNobodyBooksByHandWhatAStatementHasGivenAReference(t *testing.T) {
+	b := newBooks(t, fsmtest.Options{})
+	b.Book(payment.Funded, 70, "B")
+	b.take(notice("N", topUp(2, 100, ""), topUp(2, 70, "")))
+	notes := b.take(statementOf(1, 0, topUp(2, 100, "A"), topUp(2, 70, "B"))).Notes
+	b.Equal(len(notes) == 1 && strings.HasPrefix(notes[0], `Line "B" is known`), true)
+	b.As(bank.Ana)
+	fsmtest.Rejects(b.Machine, payment.BookByHand, payment.Manual{Kind: payment.Funded, Partner: b.Tenant.ID, Amount: 100, Currency: "COP", External: "A"}, wallet.ErrRefConflict)
+}
+
+func TestTheSameBytesReadByOtherColumnsBringNoMoney(t *testing.T) {
+	b := newBooks(t, fsmtest.Options{})
+	for _, order := range []string{"MDY", "DMY"} {
+		r := b.request("Day;Sum;Purpose\n02/03/2026;1,00;PAYIN\n")
+		r.Columns = "date=Day,amount=Sum,text=Purpose,currency=COP,dates=" + order
+		_, err := b.importer.Import(b.Context(), r)
+		b.must(err)
+	}
+	b.Equal(b.standing(), standing{100, waits{payment.Doubtful: 100}})
+}
+
+func TestWhatVersion1HasSetAsideOrSplitCountsOnce(t *testing.T) {
+	b := newBooks(t, fsmtest.Options{Version: 1})
+	batch := func(first, second string) entry {
+		return entry{day: 2, amount: 30, ref: "C", parts: []entry{topUp(2, 10, first), topUp(2, 20, second)}}
+	}
+	orders := []string{statementOf(1, 0, topUp(2, 100, "SO")), statementOf(2, 100, topUp(9, 200, "SO"))}
+	for _, file := range append(orders, notice("N", batch("P1", "P2"))) {
+		b.take(file)
+	}
+	b.Equal(b.standing(), standing{130, waits{payment.OtherFacts: 200}})
+	bank.By(b.Bank, operator, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 2})
+	for _, file := range append(orders, report("R", batch("", ""))) {
+		b.take(file)
+	}
+	b.Equal(b.standing(), standing{330, waits{payment.Doubtful: 30}})
+}
+
 func TestADismissedTwinWaitsAgainWhenTheStatementHasBoth(t *testing.T) {
 	b, twin := newBooks(t, fsmtest.Options{}), topUp(2, 100, "")
 	b.take(notice("N1", twin))
@@ -240,7 +288,7 @@ func TestAStatusReportFailsOnlyWhatTheBankWillNotPay(t *testing.T) {
 				element("CstmrPmtStsRpt", element("OrgnlGrpInfAndSts", element("OrgnlMsgId", c.message)+c.group)+c.payments) + "</Document>")
 			first := b.take(file)
 			b.Equal(b.states(digits), c.want)
-			b.Equal(first.New == 0, len(first.Notes) > 0)
+			b.Equal(len(first.Notes), max(int(first.New), 1))
 			again := b.take(file)
 			b.Equal([]int64{again.New, again.Known}, []int64{0, first.New})
 		})

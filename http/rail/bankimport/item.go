@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/http/rail/statement"
 	"coffer/http/secret"
@@ -22,10 +23,10 @@ type item struct {
 	part  *statement.Part // nil for the entry itself
 	whole *item           // of a part: its entry
 
-	named             *named // nil if it names nobody
-	uetr, names, text uint64 // keyed hashes; the first two are zero where there is none
-	day               payment.Day
-	occurrence        uint32
+	named                    *named // nil if it names nobody
+	uetr, names, party, text uint64 // keyed hashes; zero where there is none
+	day                      payment.Day
+	occurrence               uint32
 
 	same    *stored // the line that it repeats
 	like    *stored // or that it may repeat
@@ -58,6 +59,12 @@ func (it *item) reversal() bool { return it.entry.Reversal || it.detail().Return
 
 // references are the bank's ids of the item, the one that says more first. Either may be empty.
 func (it *item) references() (best, other string) {
+	best, other = it.stated()
+	return payment.PlainReference(best), payment.PlainReference(other)
+}
+
+// stated are the references as the bank has written them.
+func (it *item) stated() (best, other string) {
 	best, other = it.entry.Reference, it.detail().OwnReference
 	if it.part != nil && other != "" || best == "" {
 		best, other = other, best
@@ -70,7 +77,7 @@ func (it *item) references() (best, other string) {
 
 // former is the id under which version 1 books the item. It is empty if the bank gives none.
 func (it *item) former() string {
-	best, _ := it.references()
+	best, _ := it.stated()
 	if it.part != nil && best != "" && best == it.entry.Reference {
 		return fmt.Sprintf("%s#%d", best, it.part.Position)
 	}
@@ -82,9 +89,12 @@ type source struct {
 	*statement.Statement
 	id    uint64 // keyed hash of what it says
 	items []item
-	// neighbours are the statements of its format whose balances lead to or from its own, so that
-	// they share no line with it. The value says that one is another page of the same statement.
-	neighbours map[uint64]bool
+	// paper and page are as in a Mention. They are zero unless the statement has a number or pages.
+	paper, page uint64
+	// days has the balance between each two of its days, and chain the stored statements by source.
+	days  map[ledger.Amount]bool
+	chain map[uint64]*payment.Statement
+	seen  bool // the same bytes were imported before, so a new line comes of other columns
 }
 
 // hasher hides texts from whoever lacks the data key. Equal texts have equal hashes on all nodes.
@@ -134,6 +144,7 @@ func newSource(v *store.View, tenant string, h hasher, s *statement.Statement) *
 		sum += h.of(fmt.Sprint(key, best))
 	}
 	src.id = h.of(fmt.Sprintln(s.Format, s.ID, s.Sequence, s.Opening, s.Closing, sum))
+	src.place(h)
 	return src
 }
 
@@ -146,6 +157,9 @@ func (s *source) add(v *store.View, tenant string, h hasher, e *statement.Entry)
 	describe := func(it item) *item {
 		d := it.detail()
 		it.day, it.uetr, it.text = payment.Day(day), h.of(d.UETR), h.of(words(d))
+		if iban, ok := money.ParseIBAN(d.Account); ok {
+			it.party = h.of(string(iban))
+		}
 		if n := nameOf(v, tenant, d, it.amount() < 0); n != (named{}) && (it.part != nil || !e.Batch) {
 			it.named, it.names = &n, h.of(n.key(tenant))
 		}
@@ -169,7 +183,8 @@ func (s *source) line(it *item) payment.Line {
 		Number: it.number, Day: it.day, ValueDay: payment.Day(it.entry.ValueDay), Undated: it.day == 0, Occurrence: it.occurrence,
 		Amount: it.amount(), Currency: it.entry.Currency, Batch: it.part == nil && it.entry.Batch, UETR: it.uetr, Names: it.names,
 		References: slices.DeleteFunc([]string{best, other}, func(r string) bool { return r == "" }),
-		Mentions:   []payment.Mention{{Format: string(s.Format), Source: s.id, Text: it.text, Day: it.day}},
+		Mentions:   []payment.Mention{{Format: string(s.Format), Source: s.id, Text: it.text, Day: it.day, Paper: s.paper, Page: s.page}},
+		Party:      it.party, Reversal: it.reversal(),
 	}
 	if it.part != nil {
 		l.Entry = it.whole.number
@@ -178,6 +193,8 @@ func (s *source) line(it *item) payment.Line {
 	}
 	if it.like != nil {
 		l.Doubt, l.Like = payment.Doubtful, it.like.Number
+	} else if s.seen {
+		l.Doubt = payment.Doubtful
 	} else if b := cmp.Or(s.Closing, s.Opening); b != nil && b.Currency != l.Currency {
 		l.Doubt = payment.OtherCurrency // the file does not say what the account has got
 	}

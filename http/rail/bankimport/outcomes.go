@@ -77,7 +77,7 @@ var duplicates = []string{"AM05", "DUPL", "DU01", "DU02", "DU03", "DU04", "DU05"
 
 // rejectedBy returns the outcomes of one report, and notes what it leaves as it is.
 func (j *job) rejectedBy(v *store.View, report *statement.StatusReport) (outcomes []statement.Outcome) {
-	listed := map[store.ID]bool{}
+	listed, notes := map[store.ID]bool{}, len(j.result.Notes)
 	reject := func(p payment.Payment, why statement.Status) {
 		digits := findPayout(string(p.ID)[strings.IndexByte(string(p.ID), '_'):])
 		switch {
@@ -85,6 +85,7 @@ func (j *job) rejectedBy(v *store.View, report *statement.StatusReport) (outcome
 		case slices.Contains(duplicates, why.Code):
 			j.result.note("The bank has rejected payouts of %q as duplicates (%s). They stay under way, because it has them from an earlier file.", report.Message, why.Code)
 		case p.Status == payment.Submitted:
+			j.result.note("The bank has rejected payout %s (%s), so it fails and its money goes back.", p.ID, cmp.Or(why.Code, "no code"))
 			reason := cmp.Or(strings.TrimSpace(why.Code+" "+why.Words), payment.ReturnedByBank)
 			outcomes = append(outcomes, statement.Outcome{Place: report.Place, Payout: digits, Returned: true, Reference: rejects + " " + digits, Reason: reason})
 		case p.Status == payment.Failed, p.Status == payment.Returned:
@@ -110,7 +111,7 @@ func (j *job) rejectedBy(v *store.View, report *statement.StatusReport) (outcome
 	}
 	number, _ := bankfile.BatchNumber(report.Message)
 	switch batch, ok := payment.BatchOf(v, j.Tenant, number); {
-	case whole.Verdict != rejects && len(outcomes) == 0:
+	case whole.Verdict != rejects && len(j.result.Notes) == notes:
 		j.result.note("The report on %q fails no payout that is under way. Statements will show those that are paid.", report.Message)
 	case whole.Verdict != rejects:
 	case !ok || !strings.EqualFold(bankfile.MessageID(batch), report.Message):

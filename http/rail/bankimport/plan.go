@@ -42,7 +42,9 @@ func (l *stored) places() (hashes []uint64) {
 type planner struct {
 	view    *store.View
 	tenant  string
-	last    uint64 // the highest number of a line, planned ones included
+	today   payment.Day
+	formats []string // in which lines are stored or planned
+	last    uint64   // the highest number of a line, planned ones included
 	lines   map[uint64]*stored
 	loaded  map[search][]*stored       // what the view has answered, if anything
 	planned map[payment.Clue][]*stored // the new lines of the statements before
@@ -51,6 +53,7 @@ type planner struct {
 type search struct {
 	clue        payment.Clue
 	first, last payment.Day
+	without     statement.Format // leaves out the lines that this format has stated
 }
 
 // find returns the lines of a search, the oldest first.
@@ -58,9 +61,11 @@ func (p *planner) find(s search) []*stored {
 	found, ok := p.loaded[s]
 	if !ok {
 		for l := range payment.Lines(p.view, s.clue, s.first, s.last) {
-			found = append(found, p.keep(l))
+			if _, known := l.In(string(s.without)); !known {
+				found = append(found, p.keep(l))
+			}
 		}
-		if len(found) > 1 {
+		if len(found) > 1 || s.without != "" {
 			p.loaded[s] = found
 		}
 	}
@@ -69,6 +74,9 @@ func (p *planner) find(s search) []*stored {
 		if day := l.Mentions[0].Day; s.first <= day && day <= s.last {
 			found = append(found, l)
 		}
+	}
+	if s.without != "" {
+		return slices.DeleteFunc(slices.Clone(found), func(l *stored) bool { _, known := l.In(string(s.without)); return known })
 	}
 	return found
 }
@@ -80,7 +88,7 @@ func (p *planner) keep(l payment.Line) *stored {
 	}
 	l.Details, l.Account, l.Tenant = "", "", p.tenant
 	kept := &stored{Line: l}
-	if u, ok := payment.FindUnmatched(p.view, p.tenant, payment.Bank, l.External); ok && u.Waits() {
+	if u, ok := payment.FindUnmatched(p.view, p.tenant, payment.Bank, l.External); ok && u.Waits() && u.Amount == max(l.Amount, -l.Amount) {
 		kept.waits = &payment.Credit{Payment: u.Payment, Reason: u.Reason, Line: l.External}
 	} else if ok && l.Doubt != "" {
 		kept.dismissed = u.Cleared == payment.AsDismissed || u.Cleared == "" && u.Ending != ""
@@ -95,8 +103,21 @@ func (p *planner) compare(s *source, more bool) {
 	p.apply(s, sameDay, p.ofDay)
 	p.apply(s, otherDays, p.ofReference)
 	p.apply(s, otherDays, p.ofUETR)
+	mixed := slices.ContainsFunc(p.formats, func(format string) bool { return format != string(s.Format) })
+	near := func(it *item) (search, bool) {
+		day := cmp.Or(it.day, p.today)
+		return search{p.clue(it), day.Plus(-payment.NearDays), day.Plus(payment.NearDays), s.Format}, mixed
+	}
+	p.apply(s, nearDays, near)
 	p.apply(s, doubtSameDay, p.ofDay)
 	p.apply(s, doubtOtherDays, p.ofReference)
+	p.apply(s, doubtNearDays, near)
+	if mixed {
+		p.doubtOtherAmounts(s)
+	}
+	if !slices.Contains(p.formats, string(s.Format)) {
+		p.formats = append(p.formats, string(s.Format))
+	}
 	for i := range s.items {
 		if it := &s.items[i]; it.part != nil && it.same == nil && it.whole.hasOtherParts() {
 			it.whole.same, it.whole.like, it.whole.same.doubted = nil, it.whole.same, true
@@ -111,6 +132,24 @@ func (p *planner) compare(s *source, more bool) {
 	}
 	if more {
 		p.remember(s)
+	}
+}
+
+// doubtOtherAmounts finds the items that another format has stated with the same reference, day and
+// customer, and another amount, as when only one of the two is less the bank's charge.
+func (p *planner) doubtOtherAmounts(s *source) {
+	for i := range s.items {
+		it := &s.items[i]
+		if it.paired() || it.names == 0 || it.former() == "" {
+			continue
+		}
+		row, ok := payment.LineOf(p.view, p.tenant, it.former())
+		if !ok || row.Day != it.day || row.Names != it.names || row.Amount < 0 != (it.amount() < 0) {
+			continue
+		}
+		if l := p.keep(row); s.mayClaim(l) && !s.knows(l) {
+			it.like, l.claimed, l.doubted = l, s, true
+		}
 	}
 }
 
@@ -161,20 +200,20 @@ func (p *planner) clue(it *item) payment.Clue {
 
 func (p *planner) ofDay(it *item) (search, bool) {
 	best, _ := it.references()
-	return search{p.clue(it), it.day, it.day}, it.day != 0 || best == ""
+	return search{clue: p.clue(it), first: it.day, last: it.day}, it.day != 0 || best == ""
 }
 
 func (p *planner) ofReference(it *item) (search, bool) {
-	s := search{p.clue(it), 0, math.MaxInt32}
+	s := search{clue: p.clue(it), last: math.MaxInt32}
 	if it.day != 0 {
-		s.first, s.last = it.day.Plus(-nearDays), it.day.Plus(nearDays)
+		s.first, s.last = it.day.Plus(-payment.NearDays), it.day.Plus(payment.NearDays)
 	}
 	s.clue.Reference, _ = it.references()
 	return s, s.clue.Reference != ""
 }
 
 func (p *planner) ofUETR(it *item) (search, bool) {
-	s := search{p.clue(it), 0, math.MaxInt32}
+	s := search{clue: p.clue(it), last: math.MaxInt32}
 	s.clue.UETR = it.uetr
 	return s, it.uetr != 0
 }
@@ -228,30 +267,6 @@ func (p *planner) remember(s *source) {
 			}
 		}
 	}
-}
-
-// neighboursOf follows the balances from a statement to those before and behind it, as far as
-// they can have lines of its days.
-func neighboursOf(s payment.Statement, all []payment.Statement) map[uint64]bool {
-	near := slices.DeleteFunc(slices.Clone(all), func(o payment.Statement) bool {
-		return o.Format != s.Format || o.Currency != s.Currency || o.Account != s.Account || o.Opening.Day == 0 ||
-			o.Opening.Amount == s.Opening.Amount || o.Closing.Day < s.Opening.Day || o.Opening.Day > s.Closing.Day
-	})
-	found := map[uint64]bool{}
-	for _, leads := range []func(from, to payment.Statement) bool{
-		func(from, to payment.Statement) bool { return from.Closing.Amount == to.Opening.Amount },
-		func(from, to payment.Statement) bool { return from.Opening.Amount == to.Closing.Amount },
-	} {
-		for from := s; s.Opening.Day != 0; {
-			at := slices.IndexFunc(near, func(o payment.Statement) bool { return leads(from, o) })
-			if at < 0 {
-				break
-			}
-			from = near[at]
-			found[from.Source], near = s.Number() != 0 && from.Number() == s.Number(), slices.Delete(near, at, at+1)
-		}
-	}
-	return found
 }
 
 // oldestFirst orders the statements of a file, so that a recall comes after its credit.

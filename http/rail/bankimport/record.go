@@ -55,6 +55,8 @@ type recorder struct {
 	ownerKeys map[store.ID]*secret.Key // of those whose payouts the file returns
 	sources   []*source
 	recorded  map[uint64]bool // the statements whose balances are stored
+	fileHash  uint64          // of a CSV file that is new
+	suspense  int             // credits that were booked for nobody
 	done, all int
 
 	step  payment.Step
@@ -84,10 +86,18 @@ func (r *recorder) plan(v *store.View, h hasher) error {
 		r.sources, r.all, ours[s.id], pending = append(r.sources, s), r.all+len(s.items), true, pending+s.Pending
 	}
 	p := planner{view: v, tenant: r.Tenant, last: intake.Lines, lines: map[uint64]*stored{}, loaded: map[search][]*stored{}, planned: map[payment.Clue][]*stored{}}
+	p.today, p.formats = payment.DayOf(v.Applied().Time), slices.Clone(intake.Formats)
+	bySource := make(map[uint64]*payment.Statement, len(chain))
+	for i := range chain {
+		bySource[chain[i].Source] = &chain[i]
+	}
+	hash := h.of("file " + r.digest)
+	seen := payment.HasFile(v, r.Tenant, hash)
 	for i, s := range r.sources {
-		if b, ok := s.balances(r.account); ok {
-			s.neighbours = neighboursOf(b, chain)
+		if s.chain = bySource; s.Format == statement.CSV && !seen {
+			r.fileHash = hash
 		}
+		s.seen = seen
 		p.compare(s, i < len(r.sources)-1)
 		if err := r.findKeys(v, s); err != nil {
 			return err
@@ -132,7 +142,14 @@ func (r *recorder) record() error {
 			}
 		}
 	}
-	return r.flush()
+	r.step.File = r.fileHash
+	if err := r.flush(); err != nil {
+		return err
+	}
+	if r.suspense > 0 {
+		r.result.note("Credits that name no active customer are booked to suspense, from which staff credit them: %d.", r.suspense)
+	}
+	return nil
 }
 
 // add puts an item into the step, and submits the step when it is full.
@@ -169,7 +186,7 @@ func (r *recorder) receipt(it *item) payment.Receipt {
 // flush records the step, and counts its items.
 func (r *recorder) flush() (err error) {
 	var done payment.Credits
-	if len(r.step.Lines)+len(r.step.Statements) > 0 || r.step.Columns != "" {
+	if len(r.step.Lines)+len(r.step.Statements) > 0 || r.step.Columns != "" || r.step.File != 0 {
 		if done, err = submit(r.job, payment.RecordLines, r.step); err != nil {
 			return err
 		}
@@ -183,6 +200,12 @@ func (r *recorder) flush() (err error) {
 			credit, done.Rows = done.Rows[0], done.Rows[1:]
 		} else if it.same.waits != nil {
 			credit = *it.same.waits
+		}
+		if credit.Twice {
+			r.result.note("Line %q is known, and its amount was also booked by hand or by an earlier release under that reference. It may count twice.", it.former())
+		}
+		if credit.Suspense {
+			r.suspense++
 		}
 		if credit.Repeated = credit.Repeated || it.again && credit.Reason != ""; !it.split() {
 			r.result.count(it.amount(), it.entry.Currency, credit)

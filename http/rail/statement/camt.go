@@ -71,7 +71,7 @@ func (x *xmlReader) camtStatement(format Format, page camtPage) Statement {
 		x.fail(refuse(s.Line, "the statement names no account"))
 	}
 	s.Accounts = []string{s.owner.account}
-	if s.Sequence = cmp.Or(electronic, legal); s.Sequence != "" && (s.page.number > 1 || s.page.more) {
+	if s.Sequence = cmp.Or(electronic, legal); s.page.number > 1 || s.page.more {
 		s.Sequence = fmt.Sprintf("%s/%d", s.Sequence, max(s.page.number, 1))
 	}
 	x.fail(s.setBalances())

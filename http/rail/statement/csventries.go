@@ -71,6 +71,8 @@ func (c *csvEntries) add(row csvRow) (err error) {
 		if e.Currency, err = c.currency(row); err != nil {
 			return err
 		}
+	} else if stated := c.under(row, currencyHeader); csvCurrency.MatchString(stated) && stated != e.Currency {
+		return refuse(row.line, "the row is in %s, but --columns says %s: name the column of the currency there", stated, e.Currency)
 	}
 	var v rowValues
 	if v.amount, err = c.amount(row, e.Currency); err != nil {

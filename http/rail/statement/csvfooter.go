@@ -23,7 +23,7 @@ func (c *csvEntries) leaveOut(row csvRow) (bool, error) {
 	date, reference := c.cell(row, keyDate), c.cell(row, keyReference)
 	hasAmount := c.cell(row, keyAmount)+c.cell(row, keyDebit)+c.cell(row, keyCredit) != ""
 	switch {
-	case !c.layout.own && pendingLabel.MatchString(date):
+	case !c.layout.own && (pendingLabel.MatchString(date) || pendingLabel.MatchString(c.under(row, statusHeader))):
 		c.statement.Pending++
 		return true, nil
 	case isLabel(reference) && c.layout.own && c.cell(row, keyCurrency) != "",
@@ -46,6 +46,22 @@ func (c *csvEntries) leaveOut(row csvRow) (bool, error) {
 		last.Text = c.text(row, last.Text)
 	}
 	return true, nil
+}
+
+// Columns that decide whether a row is money and which, even if nobody has named them.
+var (
+	statusHeader   = []string{"status", "state", "info", "estado", "statut", "статус"}
+	currencyHeader = []string{"currency", "ccy", "währung", "waehrung", "moneda", "devise", "valuta", "munt", "валюта"}
+)
+
+// under returns the cell of a row in the first column that has one of some headers.
+func (t *csvTable) under(row csvRow, headers []string) string {
+	for at, header := range t.first.cells[:min(len(t.first.cells), len(row.cells))] {
+		if t.headed && slices.ContainsFunc(headers, func(h string) bool { return strings.EqualFold(h, header) }) {
+			return row.cells[at]
+		}
+	}
+	return ""
 }
 
 func isLabel(cell string) bool { return totalLabel.MatchString(cell) || balanceLabel.MatchString(cell) }

@@ -165,10 +165,24 @@ func (t *csvTable) each(lines *textLines, visit func(csvRow) error) error {
 		if row.filled() == 0 || t.headed && slices.Equal(row.cells, t.first.cells) {
 			continue
 		}
+		if slices.ContainsFunc(row.cells, t.holdsRow) {
+			return refuse(row.line, "a quoted cell holds what looks like further rows: a quote in a text has to be doubled")
+		}
 		if err := visit(row); err != nil {
 			return err
 		}
 	}
+}
+
+// holdsRow reports whether two stray quotes may have made one cell of several rows.
+func (t *csvTable) holdsRow(cell string) bool {
+	_, below, _ := strings.Cut(cell, "\n")
+	for line := range strings.Lines(below) {
+		if strings.Count(line, string(t.separator)) >= t.first.filled()-1 && figures.MatchString(line) {
+			return true
+		}
+	}
+	return false
 }
 
 // checkWidth refuses a row whose cells may have slipped into other columns, or that is cut.

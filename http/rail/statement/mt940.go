@@ -15,6 +15,7 @@ var (
 	mtTag = regexp.MustCompile(`^(?:\{.*\{4:)?[\x01\s]*:(2[01]|25P?|28C?|6[02][FM]?|6[145]|86|13D?|34F|90[CD]|NS):`)
 	// mtClock is the rest of a time of day that a line break has split, such as "12" and ":20:33".
 	mtClock   = regexp.MustCompile(`^:(?:13|2[0158]):[0-5]\d(?:\D|$)`)
+	xmlStart  = regexp.MustCompile(`^-?\}?\s*<(?:\?xml|(?:\w+:)?Document)\b`)
 	mtBalance = regexp.MustCompile(`^([CD])(\d{6})([A-Z]{3}) *(\d+(?:[,.]\d*)?)$`)
 )
 
@@ -48,6 +49,9 @@ func readMT940(lines *textLines, b *budget, into *File) error {
 			return err
 		}
 		last = line.number
+		if (r.open == nil || f.tag == "62") && xmlStart.MatchString(line.text) {
+			return refuse(line.number, "XML follows the MT940: import them as two files")
+		}
 		tag := mtTag.FindStringSubmatch(line.text)
 		switch inText := f.tag == "86" && r.open != nil; {
 		case tag == nil || inText && mtClock.MatchString(line.text):

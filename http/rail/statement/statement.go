@@ -46,7 +46,7 @@ type Statement struct {
 	Place
 	Format   Format
 	ID       string // the bank's; may be empty
-	Sequence string // its number, such as "41", or "41/2" for a second page; may be empty
+	Sequence string // its number, such as "41", or "41/2" or "/2" for a second page; may be empty
 	// Accounts are the names that the file gives the account, the best first: an IBAN, a number, a
 	// number with its bank code. They are in upper case without spaces. A CSV file may have none.
 	Accounts         []string

@@ -137,3 +137,17 @@ func TestTextThatIsNotUTF8IsWesternOrCyrillic(t *testing.T) {
 		wantEntries(t, ownHeader+"a,1,EUR,"+raw+"\n", "", Entry{Reference: "a", Amount: 1, Currency: "EUR", Detail: Detail{Text: want}})
 	}
 }
+
+func TestWhatWouldHideOrChangeEntriesIsRefused(t *testing.T) {
+	const columns = "date=Day,amount=Sum,text=Purpose,currency=USD"
+	wantTextRefused(t, "reference,amount_minor,currency,details\nA,100,USD,\"Rent\nB,200,USD,x\nC,300,USD,Pipe 5\"\n", "", "line 2: a quoted cell holds")
+	wantTextRefused(t, "Day;Sum;Purpose;Währung\n23.03.2026;1,50;Rent;EUR\n", columns, "line 2: the row is in EUR")
+	wantTextRefused(t, mtDay+"\n<?xml version=\"1.0\"?>\n<Document/>\n", "", "XML follows the MT940")
+}
+
+func TestARowWhoseStatusIsPendingIsLeftOut(t *testing.T) {
+	s := mustReadText(t, "Day;Sum;Status\n23.03.2026;1,50;Pending\n23.03.2026;2,50;Booked\n", "date=Day,amount=Sum,currency=USD").Statements[0]
+	if s.Pending != 1 || len(s.Entries) != 1 || s.Entries[0].Amount != 250 {
+		t.Errorf("the statement is %+v", s)
+	}
+}

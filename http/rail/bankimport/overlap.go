@@ -1,0 +1,67 @@
+package bankimport
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"coffer/fsm/ledger"
+	"coffer/fsm/payment"
+	"coffer/http/rail/statement"
+)
+
+// place notes what tells a statement's bookings from those of others in its format: its page, and
+// its balances between days.
+func (s *source) place(h hasher) {
+	if number, page, paged := strings.Cut(s.Sequence, "/"); paged || number != "" {
+		id := s.ID
+		if s.Format == statement.MT940 { // each page may have an id of its own
+			id = ""
+		}
+		s.page, _ = strconv.ParseUint(page, 10, 64) // a first page may have no number
+		s.paper, s.page = h.of(fmt.Sprintln(s.Format, id, number)), max(s.page, 1)
+	}
+	if s.Opening == nil || s.Closing == nil {
+		return
+	}
+	sums := map[statement.Day]int64{}
+	for i := range s.Entries {
+		sums[cmp.Or(s.Entries[i].Day, s.Entries[i].ValueDay)] += s.Entries[i].Amount
+	}
+	balance, days := s.Opening.Amount, slices.Sorted(maps.Keys(sums))
+	s.days = map[ledger.Amount]bool{}
+	for _, day := range days[:max(len(days)-1, 0)] {
+		balance += sums[day]
+		s.days[ledger.Amount(balance)] = true
+	}
+}
+
+// relation is what the balances say of two statements in one format that have a day in common.
+type relation int
+
+const (
+	unknown  relation = iota // one of them lacks a balance
+	overlaps                 // they have the same bookings on that day, as far as both go
+	disjoint                 // they seem to have none in common
+)
+
+// relate compares the source with the statement of a mention in its format.
+func (s *source) relate(m payment.Mention) relation {
+	own, other := s.chain[s.id], s.chain[m.Source]
+	switch {
+	case own == nil || other == nil || own.Opening.Day == 0 || other.Opening.Day == 0:
+		return unknown
+	case own == other, own.Opening == other.Opening && own.Closing == other.Closing && own.Sequence == other.Sequence:
+		return overlaps
+	case own.Closing.Day == other.Closing.Day && (other.Closing.Amount == own.Opening.Amount || own.Closing.Amount == other.Opening.Amount):
+		return disjoint // one follows the other, even if its entries add up to nothing
+	case own.Opening.Amount == other.Opening.Amount, own.Closing.Amount == other.Closing.Amount,
+		s.days[other.Opening.Amount], s.days[other.Closing.Amount],
+		other.Opening.Day < own.Opening.Day && other.Closing.Day > own.Closing.Day:
+		return overlaps
+	}
+	return disjoint
+}
