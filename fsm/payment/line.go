@@ -62,7 +62,7 @@ type Line struct {
 
 	// Doubt is the reason why only a person may book it: as a rule, that it may count already.
 	Doubt string     `cbor:"21,keyasint,omitempty"`
-	Like  uint64     `cbor:"22,keyasint,omitempty"` // the number of the line that it may repeat
+	Like  uint64     `cbor:"22,keyasint,omitempty"` // the number of the line that it may repeat, or of its doubtful entry
 	At    store.Time `cbor:"23,keyasint,omitempty"` // of recording
 
 	Party    uint64 `cbor:"24,keyasint,omitempty"` // keyed hash of the other party's IBAN

@@ -133,8 +133,8 @@ func (s *Stated) record(ctx *fsm.Context, tenant string) (Credit, error) {
 		l.split(ctx, s.Line.Parts)
 	}
 	entry, _ := LineAt(ctx, tenant, l.Entry)
-	if !stored && l.Doubt == "" {
-		l.Doubt = entry.Doubt
+	if !stored && l.Doubt == "" && entry.Doubt != "" {
+		l.Doubt, l.Like = entry.Doubt, entry.Number
 	}
 	lines.Put(ctx, l)
 	if closed, ok := LineAt(ctx, tenant, s.Line.Entry); ok && s.Closes {

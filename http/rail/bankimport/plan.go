@@ -230,6 +230,9 @@ func (p *planner) decide(s *source, it *item) {
 	again := s.line(it)
 	retry := (l.waits != nil || l.planned) && (it.named != nil || it.reversal())
 	it.send, it.again = l.Learn(&again) || it.opens || it.certain || retry, l.planned
+	if it.certain {
+		l.Doubt, l.Like = "", 0
+	}
 	if it.split() {
 		l.Parts, l.Open = again.Parts, false
 	}
@@ -239,13 +242,16 @@ func (p *planner) decide(s *source, it *item) {
 // isNoRepeat tells that a statement ends the doubt about a line: it has both that line and the one
 // that it is like, or its format has stated that one as another booking.
 func (p *planner) isNoRepeat(s *source, it *item, l *stored) bool {
-	if l.Like == 0 { // a part may have the doubt of its entry
-		return l.Doubt != "" && it.part != nil && it.whole.certain && it.whole.number == l.Entry
+	if l.Like == 0 {
+		return false
 	}
 	like, ok := p.lines[l.Like]
 	if !ok {
 		row, _ := payment.LineAt(p.view, p.tenant, l.Like)
 		like = p.keep(row)
+	}
+	if l.Like == l.Entry { // a part has the doubt of its entry
+		return like.Doubt == ""
 	}
 	return like.claimed == s && !like.doubted || s.knows(like) && s.apart(it, like)
 }
