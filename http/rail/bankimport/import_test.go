@@ -189,7 +189,7 @@ func TestNobodyBooksByHandWhatAStatementHasGivenAReference(t *testing.T) {
 	notes := b.take(statementOf(1, 0, topUp(2, 100, "A"), topUp(2, 70, "B"))).Notes
 	b.Equal(len(notes) == 1 && strings.HasPrefix(notes[0], `Line "B" is known`), true)
 	b.As(bank.Ana)
-	fsmtest.Rejects(b.Machine, payment.BookByHand, payment.Manual{Kind: payment.Funded, Partner: b.Tenant.ID, Amount: 100, Currency: "COP", External: "A"}, wallet.ErrRefConflict)
+	_ = fsmtest.Rejects(b.Machine, payment.BookByHand, payment.Manual{Kind: payment.Funded, Partner: b.Tenant.ID, Amount: 100, Currency: "COP", External: "A"}, wallet.ErrRefConflict)
 }
 
 func TestTheSameBytesReadByOtherColumnsBringNoMoney(t *testing.T) {
