@@ -32,7 +32,7 @@ func nameOf(v *store.View, tenant string, d *statement.Detail, debit bool) (n na
 		}
 	}
 	for _, text := range append([]string{d.EndToEnd}, free...) {
-		if digits := findPayout(text); digits != "" && n.payout == "" {
+		if digits := statement.FindPayout(text); digits != "" && n.payout == "" {
 			if p, ok := payment.PayoutByDigits(v, tenant, digits); ok {
 				n.payout, n.owner = digits, p.Owner
 			}
@@ -50,17 +50,6 @@ func (n *named) key(tenant string) string {
 		return cmp.Or(n.payout, n.account)
 	}
 	return cmp.Or(n.payout, n.reference)
-}
-
-// findPayout returns the first 32 hexadecimal digits that stand alone, in lower case.
-func findPayout(text string) string {
-	const length = 32
-	for word := range strings.FieldsFuncSeq(text, func(r rune) bool { return !strings.ContainsRune("0123456789abcdefABCDEF", r) }) {
-		if len(word) == length {
-			return strings.ToLower(word)
-		}
-	}
-	return ""
 }
 
 var accountForm = regexp.MustCompile(`(?i)\b(AE(?: ?\d){21}|\d{14})\b`)

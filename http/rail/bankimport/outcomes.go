@@ -79,7 +79,7 @@ var duplicates = []string{"AM05", "DUPL", "DU01", "DU02", "DU03", "DU04", "DU05"
 func (j *job) rejectedBy(v *store.View, report *statement.StatusReport) (outcomes []statement.Outcome) {
 	listed, notes := map[store.ID]bool{}, len(j.result.Notes)
 	reject := func(p payment.Payment, why statement.Status) {
-		digits := findPayout(string(p.ID)[strings.IndexByte(string(p.ID), '_'):])
+		digits := statement.FindPayout(string(p.ID))
 		switch {
 		case listed[p.ID], why.Verdict != rejects:
 		case slices.Contains(duplicates, why.Code):
@@ -103,7 +103,7 @@ func (j *job) rejectedBy(v *store.View, report *statement.StatusReport) (outcome
 	}
 	for _, s := range report.Payments {
 		s.Verdict, s.Code = cmp.Or(s.Verdict, whole.Verdict), cmp.Or(s.Code, whole.Code)
-		if p, ok := payment.PayoutByDigits(v, j.Tenant, findPayout(s.Of)); ok && p.Rail == payment.Bank {
+		if p, ok := payment.PayoutByDigits(v, j.Tenant, statement.FindPayout(s.Of)); ok && p.Rail == payment.Bank {
 			reject(p, s)
 		} else if s.Verdict == rejects {
 			j.result.note("The bank has rejected %q, which is no payout of this bank account.", s.Of)

@@ -13,11 +13,8 @@ var (
 	outcomeColumns = map[string]columnKey{"payout_id": keyPayout, "outcome": keyOutcome, "reference": keyReference, "reason": keyText}
 )
 
-var (
-	outcomePayout = regexp.MustCompile(`(?:^|[^0-9a-f])([0-9a-f]{32})(?:$|[^0-9a-f])`)
-	// roundedNumber is how a spreadsheet writes a number of many digits.
-	roundedNumber = regexp.MustCompile(`^\d(?:[.,]\d+[Ee]\+?|[Ee]\+)\d{1,3}$`)
-)
+// roundedNumber is how a spreadsheet writes a number of many digits.
+var roundedNumber = regexp.MustCompile(`^\d(?:[.,]\d+[Ee]\+?|[Ee]\+)\d{1,3}$`)
 
 // ownTable returns nil unless the line is a header with all these columns.
 func ownTable(line textLine, columns map[string]columnKey) *csvTable {
@@ -78,11 +75,11 @@ func (t *csvTable) outcome(row csvRow) (Outcome, error) {
 	if err := t.checkWidth(row); err != nil {
 		return Outcome{}, err
 	}
-	payout := outcomePayout.FindStringSubmatch(strings.ToLower(t.cell(row, keyPayout)))
+	payout := FindPayout(t.cell(row, keyPayout))
 	outcome, reason := strings.ToLower(t.cell(row, keyOutcome)), oneLine(t.cell(row, keyText))
 	reference, err := t.reference(row)
 	switch {
-	case payout == nil:
+	case payout == "":
 		return Outcome{}, refuse(row.line, "payout_id must be the id of a payout, or its 32 digits")
 	case outcome != "returned" && outcome != "settled":
 		return Outcome{}, refuse(row.line, "outcome must be settled or returned")
@@ -94,7 +91,7 @@ func (t *csvTable) outcome(row csvRow) (Outcome, error) {
 		return Outcome{}, refuse(row.line, "reason must have at most 500 characters")
 	}
 	return Outcome{
-		Place: Place{Line: row.line}, Payout: strings.Clone(payout[1]), Returned: outcome == "returned",
+		Place: Place{Line: row.line}, Payout: strings.Clone(payout), Returned: outcome == "returned",
 		Reference: reference, Reason: strings.Clone(reason),
 	}, nil
 }

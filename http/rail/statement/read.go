@@ -10,8 +10,7 @@ import (
 
 // Options say what a CSV file cannot say of itself. No other format heeds them.
 type Options struct {
-	Columns  string // which column holds what, where the header does not tell
-	Currency string // of a file that has no column for it
+	Columns string // which column holds what, where the header does not tell
 }
 
 // Read recognises the format of a file by its content and reads all of it. It keeps the entries,

@@ -55,3 +55,15 @@ func bankID(text string) string {
 	}
 	return strings.Clone(text)
 }
+
+// FindPayout returns the first 32 hexadecimal digits that stand alone, in lower case. Banks
+// carry no more of the id of a payout.
+func FindPayout(text string) string {
+	const length = 32
+	for word := range strings.FieldsFuncSeq(text, func(r rune) bool { return !strings.ContainsRune("0123456789abcdefABCDEF", r) }) {
+		if len(word) == length {
+			return strings.ToLower(word)
+		}
+	}
+	return ""
+}

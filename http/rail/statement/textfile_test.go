@@ -16,7 +16,10 @@ import (
 
 func fromText(in io.Reader, columns string) (*File, error) {
 	f := new(File)
-	return f, readText(bufio.NewReaderSize(in, MaxRow), Options{Columns: columns, Currency: "EUR"}, new(budget), f)
+	if columns != "" && !strings.Contains(strings.ToLower(columns), "currency") {
+		columns += ",currency=EUR"
+	}
+	return f, readText(bufio.NewReaderSize(in, MaxRow), Options{Columns: columns}, new(budget), f)
 }
 
 func mustReadText(t *testing.T, text, columns string) *File {
