@@ -2,6 +2,7 @@ package console_test
 
 import (
 	"net/http"
+	"strings"
 	"testing"
 
 	"coffer/fsm/identity"
@@ -18,7 +19,9 @@ func TestABankFileIsPreviewedAndNotImported(t *testing.T) {
 				"--b\r\nContent-Disposition: form-data; name=file; filename=day.csv\r\n\r\n"+file+"\r\n--b--\r\n")
 	}
 	operator := o.Enters(o.Hires("oleg", identity.OnCall))
-	operator.Get(path).Reads("No statement is missing", "KZ86125KZT5004100100", "Preview")
+	if page := operator.Get(path).Reads("No statement is missing", "KZ86125KZT5004100100", "Preview"); !strings.Contains(page.Body, `enctype="multipart/form-data"`) {
+		t.Error("a browser would send the name of the file without its content")
+	}
 
 	file := "reference;amount_minor;currency;details\nNEXT;70000;KZT;" + o.announce(70_000) + "\n<i>FEE</i>;-250;KZT;Fee\n"
 	for range 2 {
