@@ -18,6 +18,14 @@ groups:
         annotations:
           summary: The leader of {{ $labels.job }} has changed more than 3 times in 10 minutes.
           action: Look at the network between the nodes and at the times of calls on raft.db. Transfer the leadership away from a slow node.
+      - alert: CofferTaskFailing
+        expr: sum by (job, task) (increase(coffer_task_failures_total[10m])) > 0
+        for: 15m
+        labels:
+          severity: page
+        annotations:
+          summary: The task {{ $labels.task }} of the leader of {{ $labels.job }} keeps failing. Its work waits.
+          action: Search the leader's log for "leader task failed" and mend the cause. The task tries again within 5 minutes.
       - alert: CofferLogStoreSlow
         expr: histogram_quantile(0.99, sum by (job, instance, le) (rate(coffer_log_store_seconds_bucket{call="store"}[5m]))) > 0.1
         for: 5m

@@ -47,7 +47,7 @@ func (n *Node) checkChainKeys() {
 // chains is the work for hot wallets.
 func (n *Node) chains() []task.Task {
 	observer := evm.Observer{Alert: n.alert, Sent: func(result string) { n.metrics.broadcasts.WithLabelValues(result).Inc() }}
-	return []task.Task{task.Unsigned(), {Name: "chains", Work: func(ctx context.Context, lead task.Lead) { n.rail.Work(ctx, lead, observer) }}}
+	return []task.Task{task.Unsigned(), {Name: "chains", Work: func(ctx context.Context, lead task.Lead, _ *task.Retry) { n.rail.Work(ctx, lead, observer) }}}
 }
 
 // watchChains exports how hot wallets stand, summed over all customers.

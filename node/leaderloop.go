@@ -26,7 +26,9 @@ func (n *Node) leaderLoop(ctx context.Context) {
 	}
 	n.prepared.Store(true)
 	defer n.prepared.Store(false)
-	task.Run(ctx, append(n.tasks(), environment.task()), lead{n}, n.logger)
+	task.Run(ctx, append(n.tasks(), environment.task()), lead{n}, task.Observer{
+		Logger: n.logger, Alert: n.alert, Failed: func(name string) { n.metrics.taskFailures.WithLabelValues(name).Inc() },
+	})
 }
 
 // retryStep repeats a step until it succeeds or the leadership ends: a new leader

@@ -122,6 +122,9 @@ func (n *Node) newEgress(private func() bool) *http.Client {
 	return egress.New(o)
 }
 
+// operatorsEgress makes a client for targets that only operators name, which may be in a private network.
+func (n *Node) operatorsEgress() *http.Client { return n.newEgress(func() bool { return true }) }
+
 // secret is one of those that surfaces ask for by their names.
 func (n *Node) secret(name string) string {
 	text, err := n.config.Secrets.Named(name)

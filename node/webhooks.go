@@ -14,7 +14,7 @@ import (
 // webhooks is the work of telling subscribers of events.
 func (n *Node) webhooks() []task.Task {
 	courier := task.Courier{
-		Surfaces: n.server.api.On, Personal: n.personal, Client: n.egress, Logger: n.logger, Alert: n.alert,
+		Surfaces: n.server.api.On, Personal: n.personal, Client: n.egress, Alert: n.alert,
 		Lag:       func(lane outbox.Lane, events uint64) { n.untold[lane].Store(events) },
 		Attempted: n.noteWebhook,
 	}

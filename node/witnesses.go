@@ -17,7 +17,7 @@ const witnessPatience = 5 * time.Second
 
 // cosignatures is the work of asking witnesses. Only operators name them, so they may be in a private network.
 func (n *Node) cosignatures() task.Task {
-	client := n.newEgress(func() bool { return true })
+	client := n.operatorsEgress()
 	client.Timeout = witnessPatience
 	return witness.Collector{Client: client, Tiles: new(ledgerchain.TileCache), Logger: n.logger, Alert: n.alert}.Task()
 }

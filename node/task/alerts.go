@@ -4,9 +4,9 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
-	"log/slog"
 	"net/http"
 	"time"
 
@@ -16,18 +16,19 @@ import (
 	"coffer/fsm/modules"
 	"coffer/fsm/payment"
 	"coffer/fsm/settings"
+	"coffer/http/egress"
 	"coffer/store"
 )
 
 const (
-	alertEvery  = 10 * time.Second // looks at the state, and tries again
+	alertEvery  = 10 * time.Second // looks at the state
 	alertWithin = 10 * time.Second // the operator's URL answers
 )
 
 // Alerts tells the operator's URL what needs a person: what it hears, and what the state
 // shows. A cause that lasts is told once by each leader.
-func Alerts(client *http.Client, heard <-chan string, logger *slog.Logger) Task {
-	return Task{Name: "alerts", Work: func(ctx context.Context, lead Lead) {
+func Alerts(client *http.Client, heard <-chan string) Task {
+	return Task{Name: "alerts", Work: func(ctx context.Context, lead Lead, retry *Retry) {
 		told := map[string]bool{}
 		ticker := time.NewTicker(alertEvery)
 		defer ticker.Stop()
@@ -49,20 +50,21 @@ func Alerts(client *http.Client, heard <-chan string, logger *slog.Logger) Task 
 			if err == nil {
 				told = now
 			}
-			for url != "" && len(waiting) > 0 {
-				if err := alert(ctx, client, url, waiting[0]); err != nil {
-					logger.Warn("the operator's URL takes no alert", "err", err)
-					break
+			for err == nil && url != "" && len(waiting) > 0 {
+				if err = alert(ctx, client, url, waiting[0]); err == nil {
+					waiting = waiting[1:]
 				}
-				waiting = waiting[1:]
 			}
-			if url == "" {
-				waiting = nil
+			if err != nil {
+				pause(ctx, retry.Failed(ctx, fmt.Errorf("the operator's URL takes no alert: %w", err)))
+				continue
 			}
+			retry.Succeeded()
+			waiting = nil
 			select {
 			case <-ctx.Done():
 			case text := <-heard:
-				waiting = append(waiting[max(0, len(waiting)-cap(heard)):], text)
+				waiting = append(waiting, text)
 			case <-ticker.C:
 			case <-signal:
 				pause(ctx, time.Second) // many entries a second are not as many looks
@@ -82,7 +84,7 @@ func causes(v *store.View) (list []string) {
 	return append(list, payment.Faults(v, identity.AEVION)...)
 }
 
-// alert posts one text.
+// alert posts one text. Its error never quotes the URL, whose path is the secret of most hooks.
 func alert(ctx context.Context, client *http.Client, url, text string) error {
 	body, err := json.Marshal(map[string]string{"text": "Coffer: " + text})
 	if err != nil {
@@ -92,12 +94,12 @@ func alert(ctx context.Context, client *http.Client, url, text string) error {
 	defer cancel()
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, url, bytes.NewReader(body))
 	if err != nil {
-		return err
+		return errors.New("the address is not valid")
 	}
 	request.Header.Set("Content-Type", "application/json")
 	response, err := client.Do(request)
 	if err != nil {
-		return err
+		return errors.New(egress.Reason(err))
 	}
 	defer response.Body.Close()
 	_, _ = io.Copy(io.Discard, io.LimitReader(response.Body, answerRead)) // leaves the connection open

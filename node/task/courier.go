@@ -1,7 +1,6 @@
 package task
 
 import (
-	"log/slog"
 	"net/http"
 
 	"coffer/fsm/outbox"
@@ -15,7 +14,6 @@ type Courier struct {
 	Surfaces func() []*api.Surface // those that are on
 	Personal *personal.Keys
 	Client   *http.Client // which checks where letters go
-	Logger   *slog.Logger
 	// Alert tells the operator of what needs a person.
 	Alert func(text string, about ...any)
 	// Attempted hears of each attempt.

@@ -2,6 +2,7 @@ package task
 
 import (
 	"context"
+	"fmt"
 	"sync"
 	"time"
 
@@ -24,8 +25,8 @@ const (
 
 // Deliver sends letters. Whoever answers slowly delays nobody else.
 func (c *Courier) Deliver() Task {
-	return Task{Name: "deliver", Work: func(ctx context.Context, lead Lead) {
-		d := delivering{Courier: c, lead: lead, reports: make(chan report, reportMost), lanes: map[store.ID]int{}, slow: map[store.ID]bool{}}
+	return Task{Name: "deliver", Work: func(ctx context.Context, lead Lead, retry *Retry) {
+		d := delivering{Courier: c, lead: lead, retry: retry, reports: make(chan report, reportMost), lanes: map[store.ID]int{}, slow: map[store.ID]bool{}}
 		d.work(ctx)
 	}}
 }
@@ -34,6 +35,7 @@ func (c *Courier) Deliver() Task {
 type delivering struct {
 	*Courier
 	lead    Lead
+	retry   *Retry
 	reports chan report
 	lanes   map[store.ID]int  // deliveries under way or not yet recorded, by subscription
 	slow    map[store.ID]bool // subscriptions that did not answer promptly last
@@ -55,8 +57,9 @@ func (d *delivering) work(ctx context.Context) {
 	defer cancel()
 	for ctx.Err() == nil {
 		next, err := d.start(ctx)
-		if err != nil && ctx.Err() == nil {
-			d.Logger.Warn("webhooks cannot be sent", "err", err)
+		if err != nil {
+			next = d.retry.Failed(ctx, fmt.Errorf("webhooks cannot be sent: %w", err))
+			d.resume = time.Now().Add(next)
 		}
 		timer := time.NewTimer(next)
 		select {
@@ -122,6 +125,9 @@ func (d *delivering) start(ctx context.Context) (next time.Duration, err error) 
 	for _, l := range lanes {
 		d.sending.Go(func() { l.send(ctx, d) })
 	}
+	if err == nil {
+		d.retry.Succeeded()
+	}
 	return next, err
 }
 
@@ -152,10 +158,7 @@ func (d *delivering) record(ctx context.Context, first report) {
 			}
 			break
 		}
-		if ctx.Err() == nil {
-			d.Logger.Warn("attempts to deliver cannot be recorded yet", "err", err)
-		}
-		pause(ctx, afterError)
+		pause(ctx, d.retry.Failed(ctx, fmt.Errorf("attempts to deliver cannot be recorded yet: %w", err)))
 	}
 	for _, r := range list {
 		if r.slow {

@@ -5,7 +5,6 @@ package task
 
 import (
 	"context"
-	"log/slog"
 	"sync"
 	"time"
 
@@ -28,11 +27,12 @@ type Task struct {
 	// Next tells when there is something to do, by the wall clock of this node;
 	// ok is false while there is nothing.
 	Next func(r store.Reader, now store.Time) (due store.Time, ok bool)
-	// Pass does what is due, bounded. It is called again while Next says so.
+	// Pass does what is due, bounded. It is called again while Next says so, and after an
+	// error only when the pause of a Retry is over.
 	Pass func(ctx context.Context, lead Lead) error
 	// Work is for what is more than passes. It goes on until the leadership ends, and
-	// Next and Pass are not called.
-	Work func(ctx context.Context, lead Lead)
+	// Next and Pass are not called. It reports its failures to retry.
+	Work func(ctx context.Context, lead Lead, retry *Retry)
 }
 
 // Interval is when work is due that is done again and again. A clock that is set
@@ -51,32 +51,33 @@ func (i *Interval) Next(_ store.Reader, now store.Time) (due store.Time, ok bool
 }
 
 // Run works on all tasks until the leadership ends, then waits for them.
-func Run(ctx context.Context, tasks []Task, lead Lead, logger *slog.Logger) {
+func Run(ctx context.Context, tasks []Task, lead Lead, o Observer) {
 	var running sync.WaitGroup
 	for _, t := range tasks {
+		retry := &Retry{observer: o, task: t.Name}
 		if t.Work != nil {
-			running.Go(func() { t.Work(ctx, lead) })
+			running.Go(func() { t.Work(ctx, lead, retry) })
 			continue
 		}
-		running.Go(func() { t.run(ctx, lead, logger) })
+		running.Go(func() { t.run(ctx, lead, retry) })
 	}
 	running.Wait()
 }
 
 const (
 	longestWait = time.Minute      // between two looks, even when nothing is due
-	afterError  = 5 * time.Second  // before a pass that failed is tried again
 	shortWait   = time.Millisecond // between two passes in a row
 	beat        = 50 * time.Millisecond
 )
 
-func (t Task) run(ctx context.Context, lead Lead, logger *slog.Logger) {
+func (t Task) run(ctx context.Context, lead Lead, retry *Retry) {
 	signal, cancel := lead.Watch()
 	defer cancel()
 	for ctx.Err() == nil {
-		wait, err := t.step(ctx, lead)
-		if err != nil && ctx.Err() == nil {
-			logger.Warn("leader task failed", "task", t.Name, "err", err)
+		wait, err := t.step(ctx, lead, retry)
+		if err != nil {
+			pause(ctx, retry.Failed(ctx, err))
+			continue
 		}
 		timer := time.NewTimer(wait)
 		select {
@@ -102,8 +103,9 @@ func pause(ctx context.Context, d time.Duration) {
 	}
 }
 
-// step looks once, passes if something is due, and says how long to wait.
-func (t Task) step(ctx context.Context, lead Lead) (wait time.Duration, err error) {
+// step looks once, passes if something is due, and says how long to wait. A row of failures
+// ends with a pass that succeeds, or when no work is left.
+func (t Task) step(ctx context.Context, lead Lead, retry *Retry) (wait time.Duration, err error) {
 	var due store.Time
 	var ok bool
 	now := store.TimeOf(time.Now())
@@ -111,14 +113,19 @@ func (t Task) step(ctx context.Context, lead Lead) (wait time.Duration, err erro
 		due, ok = t.Next(v, now)
 		return nil
 	})
-	if err != nil || !ok {
-		return longestWait, err
+	if err != nil {
+		return 0, err
+	}
+	if !ok {
+		retry.Succeeded()
+		return longestWait, nil
 	}
 	if due > now {
 		return min(longestWait, time.Duration(due-now)*time.Microsecond), nil
 	}
 	if err := t.Pass(ctx, lead); err != nil {
-		return afterError, err
+		return 0, err
 	}
+	retry.Succeeded()
 	return shortWait, nil
 }
