@@ -20,6 +20,8 @@ type boltStore struct {
 	file *os.File     // the one that bbolt has open
 	sync func() error // of that file
 
+	twoSyncs bool // bbolt syncs every commit itself (twosyncs.go)
+
 	mu       sync.Mutex // from a commit until it is durable: the next one reuses pages of the one before
 	pages    *boltFile
 	children []uint64 // see appended; nil unless the last commit was listed
@@ -27,13 +29,16 @@ type boltStore struct {
 }
 
 // openBolt opens raft.db for writing, or creates it. Its pages must have been inspected before.
-func openBolt(path string) (s *boltStore, err error) {
-	if err := settleLastCommit(path); err != nil {
+func openBolt(path string) (*boltStore, error) { return openBoltSyncing(path, false) }
+
+// openBoltSyncing is openBolt with the choice of Config.TwoSyncs. A file may change between the two at any start.
+func openBoltSyncing(path string, twoSyncs bool) (s *boltStore, err error) {
+	if err := settleLastCommit(path, twoSyncs); err != nil {
 		return nil, err
 	}
-	s = new(boltStore)
+	s = &boltStore{twoSyncs: twoSyncs}
 	s.BoltStore, err = raftboltdb.New(raftboltdb.Options{
-		Path: path, NoSync: true,
+		Path: path, NoSync: !twoSyncs,
 		BoltOptions: &bbolt.Options{
 			Timeout:         lockTimeout,
 			NoFreelistSync:  true,
@@ -109,12 +114,13 @@ func (s *boltStore) finish(listed bool) error {
 	if err != nil {
 		return err
 	}
+	if s.twoSyncs {
+		return s.pages.noteDurable(s.file, newest, plainSuccessorAt)
+	}
 	if err := s.record(newest, listed); err != nil {
 		return errors.Join(fmt.Errorf("finish a commit: %w", err), newest.void(s.file))
 	}
-	older := s.pages.pageSize - newest.offset
-	_, err = s.file.WriteAt(order.AppendUint64(nil, newest.Transaction), older+successorAt)
-	return err
+	return s.pages.noteDurable(s.file, newest, successorAt)
 }
 
 // record writes the record of a commit, durably.

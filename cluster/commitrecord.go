@@ -59,6 +59,12 @@ func (c *metaPage) void(file io.WriterAt) error {
 	return err
 }
 
+// noteDurable writes the number of a durable commit into the other meta page, without a sync.
+func (f *boltFile) noteDurable(file io.WriterAt, c *metaPage, at int64) error {
+	_, err := file.WriteAt(order.AppendUint64(nil, c.Transaction), f.pageSize-c.offset+at)
+	return err
+}
+
 // commits reads both meta pages. Older is nil if one is invalid.
 func (f *boltFile) commits() (newer, older *metaPage, err error) {
 	if newer, err = f.metaAt(0); err == nil {

@@ -71,6 +71,9 @@ type Config struct {
 	// Clock is what peers hear when they ask for the time; time.Now when nil.
 	Clock func() time.Time
 
+	// TwoSyncs lets bbolt sync each write to raft.db itself, twice, in place of the one sync of commitrecord.go.
+	TwoSyncs bool
+
 	LogBudget int64 // bytes of log that raft.db may hold, default 1 GiB
 	Limits    Limits
 	Timing    Timing

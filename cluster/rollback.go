@@ -22,6 +22,11 @@ func (f *boltFile) chooseCommit() error {
 		return err
 	}
 	f.commit, f.torn = newer, older == nil
+	if older == nil {
+		if err := f.checkNoneIsLost(newer); err != nil {
+			return err
+		}
+	}
 	if whole, err := f.finished(newer); whole || err != nil {
 		return err
 	}
@@ -38,11 +43,24 @@ func (f *boltFile) chooseCommit() error {
 	return errNoCommit
 }
 
+// checkNoneIsLost is for a file with one valid meta page. If that page notes a durable successor, the other one
+// was damaged after its sync, and going on without it would forget an acknowledged entry or a vote.
+func (f *boltFile) checkNoneIsLost(survivor *metaPage) error {
+	note := make([]byte, 8)
+	if _, err := f.file.ReadAt(note, survivor.offset+plainSuccessorAt); err != nil {
+		return err
+	}
+	if max(survivor.successor(), order.Uint64(note)) > survivor.Transaction {
+		return errNoCommit
+	}
+	return nil
+}
+
 var errNoCommit = errors.New("the last commit that became durable is not whole")
 
 // settleLastCommit leaves the newest meta page of a file, if there is one, finished and
 // durable: the next commit may have to fall back on it. A crash meanwhile changes nothing.
-func settleLastCommit(path string) (err error) {
+func settleLastCommit(path string, twoSyncs bool) (err error) {
 	file, err := os.OpenFile(path, os.O_RDWR, 0)
 	if errors.Is(err, os.ErrNotExist) {
 		return nil
@@ -68,7 +86,10 @@ func settleLastCommit(path string) (err error) {
 	default:
 		err = f.writeAgain(file)
 	}
-	return errors.Join(err, file.Sync())
+	if err = errors.Join(err, file.Sync()); err != nil || !twoSyncs {
+		return err
+	}
+	return f.removeRecords(file)
 }
 
 // writeAgain hands the last commit to the system once more. Its process may have died in a

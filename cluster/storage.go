@@ -63,7 +63,7 @@ func openStorage(cfg Config, snapshots raft.SnapshotStore, f *failure, s testHoo
 	if found.torn {
 		cfg.Logger.Warn("the last write to raft.db before the stop never finished")
 	}
-	bolt, err := openBolt(path)
+	bolt, err := openBoltSyncing(path, cfg.TwoSyncs)
 	if err != nil {
 		return nil, fmt.Errorf("open raft.db: %w", err)
 	}

@@ -41,6 +41,7 @@ type Config struct {
 	FlushBytes  int64         `name:"flush-bytes" env:"COFFER_FLUSH_BYTES" type:"size" default:"64MiB" help:"Flush to state.db when this much new state is in memory."`
 	FlushEvery  time.Duration `name:"flush-interval" env:"COFFER_FLUSH_INTERVAL" default:"1s" help:"Flush to state.db when new state in memory is this old. 0 flushes before every response."`
 	LogBudget   int64         `name:"log-budget" env:"COFFER_LOG_BUDGET" type:"size" default:"1GiB" help:"How much of the log raft.db may keep."`
+	TwoSyncs    bool          `name:"log-two-syncs" env:"COFFER_LOG_TWO_SYNCS" help:"Let bbolt sync each append to raft.db itself, which takes two syncs instead of one."`
 	DiskReserve int64         `name:"disk-reserve" env:"COFFER_DISK_RESERVE" type:"size" default:"64MiB" help:"The node stops when less disk space than this is free. Business writes stop at four times as much. 0 turns the check off."`
 	BackupRate  int64         `name:"backup-rate" env:"COFFER_BACKUP_RATE" type:"size" default:"64MiB" help:"Most bytes per second that a backup copies, to protect other work. 0 is no limit."`
 	Connections int           `name:"max-connections" env:"COFFER_MAX_CONNECTIONS" default:"16384" help:"Most connections to the public API. At the limit, one that is waiting for its client is closed. The limit is at most half of the file descriptors, and 0 means that half."`

@@ -77,7 +77,7 @@ func (n *Node) awaitReady(ctx context.Context, limit time.Duration) error {
 func (c *Config) summary() map[string]any {
 	return map[string]any{
 		"mode": c.Mode, "dataDir": c.DataDir, "httpAddr": c.HTTPAddr, "tls": c.TLSCert != "",
-		"flushBytes": c.FlushBytes, "flushInterval": c.FlushEvery.String(), "logBudget": c.LogBudget,
+		"flushBytes": c.FlushBytes, "flushInterval": c.FlushEvery.String(), "logBudget": c.LogBudget, "logTwoSyncs": c.TwoSyncs,
 		"maxConnections": c.Connections, "maxMemory": c.MaxMemory, "ztideKey": c.Secrets.ZTideKey != "",
 	}
 }

@@ -285,6 +285,7 @@ func (n *Node) openCluster() error {
 		Announce:     n.announcement,
 		DigestAt:     n.digestAt,
 		LogBudget:    n.config.LogBudget,
+		TwoSyncs:     n.config.TwoSyncs,
 		Clock:        n.config.Clock,
 		Peers:        n.config.Peers,
 		Timing:       n.timing(),
