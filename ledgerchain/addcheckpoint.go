@@ -40,7 +40,7 @@ func ParseAddCheckpoint(body []byte) (AddCheckpoint, error) {
 		return AddCheckpoint{}, fmt.Errorf("parse add-checkpoint: %w", err)
 	}
 	if a.OldSize == 0 && len(a.Proof) != 0 {
-		return AddCheckpoint{}, errors.New("parse add-checkpoint: a proof from size 0 is empty")
+		return AddCheckpoint{}, fmt.Errorf("parse add-checkpoint: a proof from size 0 is empty: %w", ErrNotEmptyTree)
 	}
 	return a, nil
 }

@@ -22,6 +22,9 @@ func (c Checkpoint) Text() string {
 	return c.Origin + "\n" + strconv.FormatUint(c.Size, 10) + "\n" + base64.StdEncoding.EncodeToString(c.Root[:]) + "\n"
 }
 
+// ErrNotEmptyTree marks a well-formed checkpoint or proof that claims more of a tree of size 0 than it has.
+var ErrNotEmptyTree = errors.New("that is not the empty tree")
+
 // ParseCheckpoint reads the text that Text writes and refuses every other.
 func ParseCheckpoint(text string) (Checkpoint, error) {
 	lines := strings.SplitN(text, "\n", 5)
@@ -41,7 +44,7 @@ func ParseCheckpoint(text string) (Checkpoint, error) {
 		return Checkpoint{}, fmt.Errorf("parse checkpoint: root %q", lines[2])
 	}
 	if c.Size == 0 && c.Root != new(Tree).Root() {
-		return Checkpoint{}, errors.New("parse checkpoint: size 0 with the root of another tree")
+		return Checkpoint{}, fmt.Errorf("parse checkpoint: size 0 with the root of another tree: %w", ErrNotEmptyTree)
 	}
 	return c, nil
 }

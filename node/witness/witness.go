@@ -53,6 +53,9 @@ func (r Refusal) Error() string {
 // last line is the cosignature. That note is on the disk before anybody sees it.
 func (w *Witness) Cosign(body []byte, now time.Time) ([]byte, error) {
 	request, err := ledgerchain.ParseAddCheckpoint(body)
+	if errors.Is(err, ledgerchain.ErrNotEmptyTree) {
+		return nil, Refusal{Status: http.StatusUnprocessableEntity}
+	}
 	if err != nil || len(body) > MaxMessage {
 		return nil, Refusal{Status: http.StatusBadRequest}
 	}
@@ -97,6 +100,8 @@ func (l *Log) open(signed []byte) (ledgerchain.SignedCheckpoint, error) {
 	switch {
 	case errors.As(err, new(*note.UnverifiedNoteError)), errors.As(err, new(*note.InvalidSignatureError)):
 		return opened, Refusal{Status: http.StatusForbidden}
+	case errors.Is(err, ledgerchain.ErrNotEmptyTree):
+		return opened, Refusal{Status: http.StatusUnprocessableEntity}
 	case err != nil:
 		return opened, Refusal{Status: http.StatusBadRequest}
 	}

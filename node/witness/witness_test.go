@@ -119,6 +119,7 @@ func TestRefusalsLeaveTheCheckpoint(t *testing.T) {
 		"a new beginning": {history("vwxyz").from(0, 1), 409},
 		"a step left out": {history("abcde").from(4, 1), 409},
 		"no proof":        {append([]byte("old 3\n\n"), history("abcde").signed(1)...), 422},
+		"a proof from 0":  {bytes.Replace(good, []byte("old 3"), []byte("old 0"), 1), 422},
 		"a changed entry": {history("aXcde").from(3, 1), 422},
 	} {
 		t.Run(name, func(t *testing.T) {
