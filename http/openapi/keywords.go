@@ -11,8 +11,8 @@ import (
 // idPattern is what the validate tag id accepts.
 const idPattern = "^([a-z]{2,5}_[0-9a-f]{8,64}|[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12})$"
 
-// keywords writes the tags doc, validate and clamp of a member as keywords of
-// its schema.
+// keywords writes the tags doc, holds, validate and clamp of a member as keywords of
+// its schema. The tag holds lists JSON types, of which array means one of strings.
 func keywords(p jsonschema.InterceptPropParams) error {
 	if !p.Processed {
 		return nil
@@ -27,6 +27,12 @@ func keywords(p jsonschema.InterceptPropParams) error {
 	}
 	if doc := p.Field.Tag.Get("doc"); doc != "" {
 		p.PropertySchema.WithDescription(doc)
+	}
+	for kind := range strings.FieldsSeq(p.Field.Tag.Get("holds")) { // of raw JSON that the handler reads itself
+		p.PropertySchema.AddType(jsonschema.SimpleType(kind))
+		if kind == "array" {
+			p.PropertySchema.ItemsEns().WithSchemaOrBool(jsonschema.String.ToSchemaOrBool())
+		}
 	}
 	if usual, most, clamped := strings.Cut(p.Field.Tag.Get("clamp"), ","); clamped {
 		if err := clamp(p.PropertySchema, usual, most); err != nil {

@@ -1,6 +1,7 @@
 package qchaingov
 
 import (
+	"cmp"
 	"net/http"
 	"slices"
 	"strings"
@@ -38,9 +39,12 @@ type proposeRequest struct {
 	Body      string          `json:"body" mod:"trim" validate:"required,min=20,max=20000"`
 	Category  string          `json:"category,omitempty" validate:"omitempty,oneof=protocol treasury module partnership tokenomics social operations emergency" code:"oneof=invalid_category"`
 	VoteMode  governance.Mode `json:"voteMode,omitempty" validate:"omitempty,oneof=yes-no-abstain ranked-choice weighted" code:"oneof=invalid_voteMode"`
-	Options   []string        `json:"options,omitempty" validate:"max=10" code:"max=invalid_options" doc:"2 to 10 different texts of at most 80 characters; yes-no-abstain has its own. The chain will hold them for good"`
+	Options   []string        `json:"options,omitempty" validate:"max=10" code:"max=invalid_options" doc:"2 to 10 different texts of at most 80 characters; yes-no-abstain takes none, or its own three. The chain will hold them for good"`
 	Quorum    api.Integer     `json:"quorum,omitzero" validate:"min=1,max=100" doc:"Percent of those who may vote; 10 without it"`
 	Threshold api.Integer     `json:"threshold,omitzero" validate:"min=1,max=100" doc:"Percent that the winner needs; 50 without it"`
+	// AEVION's public clients have these names for the two rules.
+	QuorumPercent api.Integer `json:"quorumPercent,omitzero" validate:"min=1,max=100" doc:"Another name of quorum"`
+	PassThreshold api.Integer `json:"passThreshold,omitzero" validate:"min=1,max=100" doc:"Another name of threshold"`
 	endRequest
 }
 
@@ -72,6 +76,9 @@ func (r *proposeRequest) Check() *api.Violation {
 	few, most := 2, 10
 	if r.VoteMode == governance.YesNo {
 		few, most = 0, 0
+		if slices.Equal(slices.Sorted(slices.Values(r.Options)), []string{"abstain", "no", "yes"}) {
+			r.Options = nil
+		}
 	}
 	ok := len(r.Options) >= few && len(r.Options) <= most
 	for i, option := range r.Options {
@@ -81,6 +88,18 @@ func (r *proposeRequest) Check() *api.Violation {
 	}
 	if !ok {
 		return &api.Violation{Field: "options", Reason: "must be 2 to 10 different texts, or none for yes-no-abstain", Code: "invalid_options"}
+	}
+	return cmp.Or(takeOtherName(&r.Quorum, r.QuorumPercent, "quorum", "quorumPercent"),
+		takeOtherName(&r.Threshold, r.PassThreshold, "threshold", "passThreshold"))
+}
+
+// takeOtherName fills in a rule that was sent under its other name, and refuses two values for one rule.
+func takeOtherName(rule *api.Integer, other api.Integer, name, otherName string) *api.Violation {
+	switch {
+	case !rule.Set:
+		*rule = other
+	case other.Set && other.Value != rule.Value:
+		return &api.Violation{Field: otherName, Reason: "must be the same as " + name}
 	}
 	return nil
 }

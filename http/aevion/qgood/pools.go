@@ -32,7 +32,7 @@ func (a *Area) poolRoutes() []api.Route {
 
 // ratio is how much a pool adds to one unit of a donation.
 type ratio struct {
-	MatchRatio api.JSON `json:"matchRatio,omitzero" doc:"Number from 0 to 2 with at most 4 decimals; 1 without it"`
+	MatchRatio api.JSON `json:"matchRatio,omitzero" holds:"number" doc:"Number from 0 to 2 with at most 4 decimals; 1 without it"`
 
 	millionths int64
 }

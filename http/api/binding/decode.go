@@ -141,10 +141,10 @@ func (r *Reading) list(m *Member, v reflect.Value) (violation *Violation, err er
 	v.Set(reflect.MakeSlice(v.Type(), 0, r.room(m.limit)))
 	for i := 0; r.PeekKind() != ']'; i++ {
 		switch {
+		case i == m.limit: // A list that is too long is refused as such, whatever its items are.
+			violation = &Violation{Reason: AtMost(m.limit, "items"), tag: "max"}
 		case violation != nil:
 			err = r.SkipValue()
-		case i == m.limit:
-			violation = &Violation{Reason: AtMost(m.limit, "items"), tag: "max"}
 		case r.PeekKind() == 'n':
 			violation = Wrong("must not hold null").atRow(i)
 		default:

@@ -31,15 +31,15 @@ type settingsRequest struct {
 	Admin          api.Optional[wire.Address] `json:"adminAddress,omitzero"`
 	RPC            api.Optional[string]       `json:"rpcUrl,omitzero" validate:"max=2000,http_url" mod:"trim"`
 	Token          api.Optional[wire.Address] `json:"tokenAddress,omitzero" doc:"Can be set once"`
-	AutoLimit      api.Optional[api.JSON]     `json:"autoLimit,omitzero" doc:"0 to 100 tokens"`
-	DailyUserLimit api.Optional[api.JSON]     `json:"dailyUserLimit,omitzero" doc:"Tokens without approval, of one user in a UTC day"`
-	DailyLimit     api.Optional[api.JSON]     `json:"dailyLimit,omitzero" doc:"Likewise of all users"`
+	AutoLimit      api.Optional[api.JSON]     `json:"autoLimit,omitzero" holds:"number string null" doc:"0 to 100 tokens"`
+	DailyUserLimit api.Optional[api.JSON]     `json:"dailyUserLimit,omitzero" holds:"number string null" doc:"Tokens without approval, of one user in a UTC day"`
+	DailyLimit     api.Optional[api.JSON]     `json:"dailyLimit,omitzero" holds:"number string null" doc:"Likewise of all users"`
 	Destinations   []wire.Address             `json:"destinations,omitzero" validate:"max=1000" doc:"If not empty, the only addresses that can be paid"`
-	SweepMinimum   api.Optional[api.JSON]     `json:"sweepMinimum,omitzero" doc:"Tokens from which a wallet is swept by itself"`
+	SweepMinimum   api.Optional[api.JSON]     `json:"sweepMinimum,omitzero" holds:"number string null" doc:"Tokens from which a wallet is swept by itself"`
 	Paused         *bool                      `json:"paused,omitzero"`
 	Webhook        api.Optional[string]       `json:"webhookUrl,omitzero" validate:"max=2000" mod:"trim"`
-	Hot            api.JSON                   `json:"hotwalletAddress,omitzero" doc:"Refused: see rotate"`
-	HotKey         api.JSON                   `json:"hotwalletPvtKey,omitzero" doc:"Refused: see rotate"`
+	Hot            api.JSON                   `json:"hotwalletAddress,omitzero" holds:"string" doc:"Refused: see rotate"`
+	HotKey         api.JSON                   `json:"hotwalletPvtKey,omitzero" holds:"string" doc:"Refused: see rotate"`
 }
 
 func (in *settingsRequest) fault(m *mode) error {

@@ -33,7 +33,7 @@ type withdrawRequest struct {
 	To         wire.Address `json:"walletAddress" validate:"required"`
 	User       string       `json:"userId" validate:"required,max=128"`
 	CustomerID string       `json:"customerId,omitempty"`
-	Amount     api.JSON     `json:"amount" required:"true" doc:"Whole tokens, as a number or as text"`
+	Amount     api.JSON     `json:"amount" required:"true" holds:"number string" doc:"Whole tokens, as a number or as text"`
 	wire.CustomerHeader
 }
 

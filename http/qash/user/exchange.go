@@ -29,7 +29,7 @@ const signatureVersion = "v1"
 type calculateRequest struct {
 	From   string   `json:"fromAsset" validate:"required,oneof=USD COP USDC"`
 	To     string   `json:"toAsset" validate:"required,oneof=USD COP USDC"`
-	Amount api.JSON `json:"fromAmount" validate:"required" type:"number" doc:"In whole units: 100.5 is USD 100.50"`
+	Amount api.JSON `json:"fromAmount" validate:"required" holds:"number" doc:"In whole units: 100.5 is USD 100.50"`
 
 	minor int64
 }

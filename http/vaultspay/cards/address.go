@@ -21,8 +21,8 @@ type shippingAddress struct {
 	Line2      *string  `json:"addressLine2,omitempty" mod:"trim" validate:"max=120"`
 	PostalCode string   `json:"postalCode" mod:"trim" validate:"required,max=120"`
 	Type       string   `json:"type" validate:"required,oneof=MAILING RESIDENTIAL BUSINESS BILLING OTHER"`
-	Longitude  api.JSON `json:"longitude,omitempty" doc:"Degrees, as a number or a string"`
-	Latitude   api.JSON `json:"latitude,omitempty" doc:"Likewise"`
+	Longitude  api.JSON `json:"longitude,omitempty" holds:"number string" doc:"Degrees, as a number or a string"`
+	Latitude   api.JSON `json:"latitude,omitempty" holds:"number string" doc:"Likewise"`
 }
 
 // Check wants a place on earth.

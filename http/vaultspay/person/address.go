@@ -51,8 +51,8 @@ type Address struct {
 	Line1      string   `json:"addressLine1"`
 	Line2      *string  `json:"addressLine2"`
 	PostalCode *string  `json:"postalCode"`
-	Longitude  api.JSON `json:"longitude,omitempty" doc:"A number or a string of one, if and as it was sent"`
-	Latitude   api.JSON `json:"latitude,omitempty" doc:"Likewise"`
+	Longitude  api.JSON `json:"longitude,omitempty" holds:"number string" doc:"A number or a string of one, if and as it was sent"`
+	Latitude   api.JSON `json:"latitude,omitempty" holds:"number string" doc:"Likewise"`
 	Status     bool     `json:"status"`
 }
 

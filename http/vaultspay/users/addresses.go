@@ -25,8 +25,8 @@ type ofAddress struct {
 type addressExtras struct {
 	Line2      *string  `json:"addressLine2,omitempty" mod:"trim" validate:"max=120"`
 	PostalCode *string  `json:"postalCode,omitempty" mod:"trim" validate:"max=120"`
-	Longitude  api.JSON `json:"longitude,omitempty" doc:"Degrees, as a number or a string"`
-	Latitude   api.JSON `json:"latitude,omitempty" doc:"Likewise"`
+	Longitude  api.JSON `json:"longitude,omitempty" holds:"number string" doc:"Degrees, as a number or a string"`
+	Latitude   api.JSON `json:"latitude,omitempty" holds:"number string" doc:"Likewise"`
 	Status     *bool    `json:"status,omitempty"`
 }
 

@@ -26,7 +26,7 @@ type eventQuery struct {
 
 type event struct {
 	letter.Head
-	Body api.JSON `json:"body" nullable:"true" doc:"As sent; null once its user is deleted"`
+	Body api.JSON `json:"body" holds:"object null" doc:"As sent; null once its user is deleted"`
 }
 
 type archived struct {

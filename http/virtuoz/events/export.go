@@ -21,7 +21,7 @@ type exportedEvent struct {
 	Event    history.Kind `json:"event"`
 	At       api.Time     `json:"at"`
 	Actor    eventActor   `json:"actor"`
-	Data     Data         `json:"data" doc:"With the status after the event"`
+	Data     Data         `json:"data" holds:"object" doc:"With the status after the event"`
 	Entry    *string      `json:"entry_id" doc:"Of the audit chain, where money moved"`
 }
 
