@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"hash/crc32"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -33,8 +34,15 @@ type termBounds []logEnd
 
 // readTermBounds returns the bounds that belong to the present watermark, and none if they cannot be decoded.
 func readTermBounds(dir string) (termBounds, error) {
-	content, err := os.ReadFile(filepath.Join(dir, watermarkName))
-	if err != nil && !errors.Is(err, os.ErrNotExist) {
+	file, err := os.Open(filepath.Join(dir, watermarkName))
+	if errors.Is(err, os.ErrNotExist) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, fmt.Errorf("read the log's watermark: %w", err)
+	}
+	content, err := io.ReadAll(io.LimitReader(file, sectorSize)) // A damaged file may have any length.
+	if err = errors.Join(err, file.Close()); err != nil {
 		return nil, fmt.Errorf("read the log's watermark: %w", err)
 	}
 	return decodeTermBounds(content), nil
