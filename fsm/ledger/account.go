@@ -180,6 +180,16 @@ const (
 	Returning      = "returning" // owed to payers whose transfers go back
 )
 
+// The accounts that follow the balance at a card provider, since version 2. That balance is Provider
+// together with the provider's part of Funding.
+const (
+	Provider      = "provider"
+	ProviderFees  = "provider-fees"
+	ProviderOther = "provider-other" // has to do with no top-up
+	InTransit     = "in-transit"     // paid out to the bank, and on no statement yet
+	Converted     = "converted"      // given in one currency for another
+)
+
 // System returns the id of one of a tenant's own accounts; it is opened at its
 // first posting.
 func System(tenant, code, currency string) store.ID {
@@ -218,6 +228,7 @@ var systemKinds = []struct {
 	{Settlement, Liability, 0}, {Exchange, Revenue, 0},
 	{Escrow, Liability, NoOverdraft}, {Suspense, Liability, NoOverdraft}, {Receivable, Liability, 0},
 	{Bank, Asset, 0}, {BankCharges, Expense, 0}, {InterestPaid, Expense, 0}, {InterestEarned, Revenue, 0}, {Returning, Liability, 0},
+	{Provider, Asset, 0}, {ProviderFees, Expense, 0}, {ProviderOther, Asset, 0}, {InTransit, Asset, 0}, {Converted, Asset, 0},
 }
 
 // systemAccount returns a new account for a system id in the books of a tenant.

@@ -296,7 +296,7 @@ func moneyIn(b *bank.Bank, ann, admin fsm.Actor) {
 		{External: "pi_1", Checkout: card.ID, Amount: 1000, Currency: "KZT"}, {External: "pi_2", Checkout: waiting.ID, Amount: 1, Currency: "KZT"},
 	}})
 	fsmtest.Must(b.Machine, payment.TakeBack, payment.Taken{Tenant: identity.AEVION, Rail: payment.Stripe, External: "pi_1", Currency: "KZT",
-		Refunded: 100, Dispute: payment.Dispute{ID: "dp_1", Amount: 50}})
+		Refunded: 100, At: 2, Failed: []payment.FailedRefund{{ID: "re_0", Amount: 30, Reason: "declined", MadeAt: 1, FailedAt: 1}}, Dispute: payment.Dispute{ID: "dp_1", Amount: 50}})
 	fsmtest.Must(b.Machine, payment.ExpireCheckouts, payment.Expiry{IDs: []store.ID{late.ID}, Reason: "refused"})
 	b.As(admin)
 	var wrong store.ID
@@ -309,6 +309,10 @@ func moneyIn(b *bank.Bank, ann, admin fsm.Actor) {
 	fsmtest.Must(b.Machine, payment.EndUnmatched, payment.Ending{ID: wrong, Reason: "sent back"})
 	b.AsNode(func() {
 		fsmtest.Must(b.Machine, payment.CloseRefund, payment.Answer{Refund: store.ID(refund.Rows[0].Refunded.Transaction), External: "re_1"})
+		fsmtest.Must(b.Machine, payment.BookProvider, payment.ProviderPage{Tenant: identity.AEVION, Next: payment.ProviderCursor{Since: 1}, Entries: []payment.ProviderEntry{
+			{ID: "txn_1", Kind: payment.EntryPayment, Amount: 20, Fee: 1, Currency: "USD", Original: 1000, OriginalCurrency: "KZT", Source: "ch_1", At: b.Clock},
+			{ID: "txn_2", Kind: payment.EntryPayout, Amount: -10, Currency: "USD", Source: "po_1", At: b.Clock},
+		}})
 	})
 }
 

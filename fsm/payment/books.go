@@ -50,7 +50,7 @@ type Books struct {
 	// Withdrawn went out at once, PaidOut over a rail; less what came back.
 	Withdrawn, PaidOut ledger.Amount
 	// Own and Returning are the parts of Supply that never were a customer's: the bank's interest
-	// less its charges, and what goes back to payers. BankIn and BankOut are their outer side.
+	// less its charges and Stripe's fees, and what goes back to payers. BankIn and BankOut are their outer side.
 	Own, Returning, BankIn, BankOut ledger.Amount
 }
 
@@ -91,6 +91,7 @@ func BooksOf(r store.Reader, tenant string) (list []Books) {
 		b.Own, b.Returning = balance(ledger.InterestEarned)+balance(ledger.InterestPaid)+balance(ledger.BankCharges), balance(ledger.Returning)
 		bank, _ := ledger.Get(r, ledger.System(tenant, ledger.Bank, s.Currency))
 		b.BankIn, b.BankOut = bank.Debits, bank.Credits
+		b.addProviderFees(r, tenant)
 		funding := ledger.Legacy(r, tenant, ledger.Funding, s.Currency)
 		earned, paid := ledger.Legacy(r, tenant, ledger.Fees, s.Currency), ledger.Legacy(r, tenant, ledger.Payout, s.Currency)
 		b.Funded, b.Fees, b.Withdrawn = b.Funded+funding.Debits, b.Fees+earned.Balance(), b.Withdrawn+paid.Balance()

@@ -92,6 +92,9 @@ func clearLine(ctx *fsm.Context, c Clear) (Unmatched, error) {
 	}
 	u.EndedAt, u.EndedBy, u.Ending, u.Cleared = ctx.Now, store.ID(ctx.Actor.ID), c.Note, c.As
 	unmatched.Put(ctx, u)
+	if err := u.closedByHand(ctx); err != nil {
+		return Unmatched{}, err
+	}
 	concerns := u.EndedBy
 	if p.Tenant == ctx.Actor.Tenant {
 		concerns = cmp.Or(p.Owner, concerns)

@@ -67,6 +67,7 @@ type Line struct {
 
 	Party    uint64 `cbor:"24,keyasint,omitempty"` // keyed hash of the other party's IBAN
 	Reversal bool   `cbor:"25,keyasint,omitempty"` // the bank says that it undoes or returns another booking
+	Stripe   bool   `cbor:"26,keyasint,omitempty"` // its other party or its text names Stripe
 }
 
 // Mention is how the first file of one format has stated a line. Formats word one booking
@@ -121,6 +122,9 @@ func (l *Line) Learn(again *Line) (learnt bool) {
 	}
 	if !l.Reversal && again.Reversal {
 		l.Reversal, learnt = true, true
+	}
+	if !l.Stripe && again.Stripe {
+		l.Stripe, learnt = true, true
 	}
 	if l.UETR == 0 && again.UETR != 0 {
 		l.UETR, learnt = again.UETR, true

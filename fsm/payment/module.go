@@ -12,7 +12,7 @@ func Module() fsm.Module {
 	return fsm.Module{
 		Name: "payment",
 		Tables: []store.Shape{payments, sums, batches, resumptions, reversals, unmatched, splits, totals, lines, statements, intakes, files, aliases, standings,
-			lostPayouts},
+			lostPayouts, providerEntries, providerChecks, transits},
 		Commands: []fsm.Handler{
 			fsm.Handle(RequestPayout, requestPayout), fsm.Handle(ApprovePayout, approvePayout),
 			fsm.Handle(SettlePayout, settlePayout), fsm.Handle(RejectPayout, rejectPayout),
@@ -23,7 +23,7 @@ func Module() fsm.Module {
 			fsm.Handle(SettleSandbox, settleSandbox), fsm.Handle(TakeBack, takeBack),
 			fsm.Handle(CloseRefund, closeRefund), fsm.Handle(EndUnmatched, endUnmatched),
 			fsm.Handle(OrderPayout, orderPayout), fsm.Handle(PlaySandbox, playSandbox), fsm.Handle(BookByHand, bookByHand),
-			fsm.Handle(PayUnclaimed, payUnclaimed), fsm.Handle(ClearLine, clearLine),
+			fsm.Handle(PayUnclaimed, payUnclaimed), fsm.Handle(ClearLine, clearLine), fsm.Handle(BookProvider, bookProvider),
 		},
 		Listens: []fsm.Listener{identity.AccountDeleted.Listen(ownerDeleted), wallet.Closing.Listen(walletCloses),
 			wallet.Returning.Listen(returns), wallet.Returned.Listen(returned)},
@@ -33,6 +33,7 @@ func Module() fsm.Module {
 			{Name: "payouts are counted by state", Check: sumsAddUp},
 			{Name: "what limits expect is what open checkouts are for", Check: expectedAddsUp},
 			{Name: "totals of rails are the sums of their payments", Check: totalsAddUp},
+			{Name: "the accounts of Stripe hold what its entries say", Check: providerAddsUp},
 		},
 	}
 }

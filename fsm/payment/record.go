@@ -173,7 +173,8 @@ func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
 	}
 	u, stated := unmatched.Get(ctx, id)
 	if stated && !u.Waits() {
-		return Credit{Payment: u.Payment, Reason: u.Reason, Ended: true}, nil
+		_, err := l.bookAsPayout(ctx, u) // it may have been closed under version 1, which stored no lines
+		return Credit{Payment: u.Payment, Reason: u.Reason, Ended: true}, err
 	}
 	former := r.External
 	r.External = l.External
@@ -186,6 +187,15 @@ func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
 		credit = Credit{Reason: BatchTotal}
 	default:
 		if credit, err = l.match(ctx, r, former); err != nil {
+			return Credit{}, err
+		}
+	}
+	if !stated {
+		u = Unmatched{Tenant: l.Tenant, Rail: Bank, External: l.External, Payment: credit.Payment, Amount: r.Amount, Currency: r.Currency,
+			Reason: credit.Reason, At: ctx.Now, Debit: r.Debit}
+	}
+	if credit.Reason != "" {
+		if payout, err := l.bookAsPayout(ctx, u); payout {
 			return Credit{}, err
 		}
 	}

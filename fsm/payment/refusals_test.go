@@ -15,7 +15,7 @@ import (
 
 func TestRefusals(t *testing.T) {
 	bank.CheckRefusals(t, "payment.", slices.Concat(requestRefusals(), reviewRefusals(), batchRefusals(), restoreRefusals(), checkoutRefusals(), orderRefusals(), manualRefusals(), claimRefusals(), clearRefusals(),
-		statementRefusals()))
+		statementRefusals(), providerRefusals()))
 }
 
 func requestRefusals() []bank.Refusal {

@@ -31,7 +31,7 @@ func returned(ctx *fsm.Context, r wallet.Return) error {
 	}
 	p, _ := byTransaction.Get(ctx, store.Text(r.Deposit))
 	known := p.reversal(ctx)
-	known.Ordered = max(known.Refunded, known.Ordered) + r.Amount
+	known.Ordered, known.Own = max(known.refunded(), known.Ordered)+r.Amount, known.Own+r.Amount
 	reversals.Put(ctx, known)
 	p.hasGoneBack(ctx, known.owed())
 	if p.Rail == Stripe {
@@ -103,7 +103,7 @@ func closeRefund(ctx *fsm.Context, c Answer) (fsm.Nothing, error) {
 	wallet.NotReturned(ctx, c.Refund)
 	p, _ := payments.Get(ctx, refund.Out.Of)
 	known := p.reversal(ctx)
-	known.Ordered -= refund.Amount
+	known.Ordered, known.Own = known.Ordered-refund.Amount, max(known.Own-refund.Amount, 0)
 	reversals.Put(ctx, known)
 	_, _, err := p.followReversal(ctx)
 	return fsm.Nothing{}, err

@@ -17,11 +17,19 @@ type Reversal struct {
 	Rail     string        `cbor:"2,keyasint"`
 	External string        `cbor:"3,keyasint"`
 	Currency string        `cbor:"4,keyasint"`
-	Refunded ledger.Amount `cbor:"5,keyasint,omitempty"` // all refunds together
+	Refunded ledger.Amount `cbor:"5,keyasint,omitempty"` // all refunds together, the failed ones included
 	Disputes []Dispute     `cbor:"6,keyasint,omitempty"`
 	// Ordered is Refunded with all that was ordered here since. The rail counts that too,
 	// so nothing is taken twice.
 	Ordered ledger.Amount `cbor:"7,keyasint,omitempty"`
+	// Own is the part of Ordered that was ordered here, as far as that was since version 2.
+	Own    ledger.Amount  `cbor:"8,keyasint,omitempty" since:"2"`
+	Failed []FailedRefund `cbor:"9,keyasint,omitempty" since:"2"`
+	// Stated is the sum in the rail's newest event, which leaves out what had failed by StatedAt.
+	Stated   ledger.Amount `cbor:"10,keyasint,omitempty" since:"2"`
+	StatedAt store.Time    `cbor:"11,keyasint,omitempty" since:"2"`
+	// Through is the time up to which Refunded includes all refunds. Times are by the rail's clock.
+	Through store.Time `cbor:"12,keyasint,omitempty" since:"2"`
 }
 
 // Dispute is money that a payer's bank has called back.
@@ -39,7 +47,7 @@ func (r *Reversal) key() store.Pair[externalID, store.Text] {
 
 // owed is what the customer owes of it now.
 func (r *Reversal) owed() ledger.Amount {
-	sum := max(r.Refunded, r.Ordered)
+	sum := max(r.refunded(), r.Ordered)
 	for _, d := range r.Disputes {
 		if !d.Reinstated {
 			sum += d.Amount
@@ -48,8 +56,8 @@ func (r *Reversal) owed() ledger.Amount {
 	return sum
 }
 
-// Taken is the input of TakeBack: all that was refunded of a payment so far, or one
-// dispute.
+// Taken is the input of TakeBack: all that was refunded of a payment so far, refunds
+// that have failed, or one dispute.
 type Taken struct {
 	Tenant   string        `cbor:"1,keyasint"`
 	Rail     string        `cbor:"2,keyasint"`
@@ -57,6 +65,10 @@ type Taken struct {
 	Currency string        `cbor:"4,keyasint"`
 	Refunded ledger.Amount `cbor:"5,keyasint,omitempty"`
 	Dispute  Dispute       `cbor:"6,keyasint,omitempty"`
+	// At is when the rail has stated Refunded. That leaves out failed refunds, unless it is Gross.
+	At     store.Time     `cbor:"7,keyasint,omitempty" since:"2"`
+	Gross  bool           `cbor:"8,keyasint,omitempty" since:"2"`
+	Failed []FailedRefund `cbor:"9,keyasint,omitempty" since:"2"`
 }
 
 // maxDisputes is more than one payment ever has.
@@ -65,7 +77,7 @@ const maxDisputes = 100
 // TakeBack takes out of a wallet what a rail has taken back and the wallet still
 // has, and gives it back when the rail does. The balance may fall below zero.
 var TakeBack = fsm.Command[Taken, Credit]{
-	Name: "payment.take_back/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ledger.ErrTooLarge},
+	Name: "payment.take_back/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ledger.ErrTooLarge, ErrUnanswered},
 }
 
 func takeBack(ctx *fsm.Context, c Taken) (Credit, error) {
@@ -79,6 +91,10 @@ func takeBack(ctx *fsm.Context, c Taken) (Credit, error) {
 	if known, ok := reversals.Get(ctx, r.key()); ok {
 		r = known
 	}
+	waits, err := r.learnFailures(ctx, &c)
+	if err != nil {
+		return Credit{}, err
+	}
 	if !r.learn(&c) {
 		return Credit{}, ledger.ErrTooLarge
 	}
@@ -91,12 +107,15 @@ func takeBack(ctx *fsm.Context, c Taken) (Credit, error) {
 		return Credit{Reason: NoCheckout}, nil
 	}
 	p, transaction, err := p.followReversal(ctx)
+	if waits {
+		return Credit{Payment: p.ID, Transaction: transaction, Reason: RefundFailed}, err
+	}
 	return Credit{Payment: p.ID, Transaction: transaction, Repeated: transaction == ""}, err
 }
 
 // learn adds what is new. A reinstatement implies that the money had been taken.
 func (r *Reversal) learn(c *Taken) bool {
-	r.Refunded = max(r.Refunded, c.Refunded)
+	r.learnSum(c)
 	if c.Dispute.ID == "" {
 		return true
 	}

@@ -114,6 +114,9 @@ func endUnmatched(ctx *fsm.Context, c Ending) (Unmatched, error) {
 	}
 	u.EndedAt, u.EndedBy, u.Ending = ctx.Now, store.ID(ctx.Actor.ID), c.Reason
 	unmatched.Put(ctx, u)
+	if err := u.closedByHand(ctx); err != nil {
+		return Unmatched{}, err
+	}
 	if operator {
 		return u, nil // it stands on the record of operators
 	}

@@ -49,6 +49,16 @@ var RequirePayeeName = Since(2, boolean("COFFER_REQUIRE_PAYEE_NAME", false, fals
 var PauseExports = DefaultForNewLedgers(2, "1", "1", Since(2, boolean("COFFER_PAUSE_EXPORTS", false, false,
 	"after a restore or a recovery no payout is exported until coffer payment resume; otherwise the export only warns")))
 
+// StripeLiveOnly closes a hole of release b52b99c, as PauseExports does.
+var StripeLiveOnly = DefaultForNewLedgers(2, "0", "1", Since(2, boolean("QPAYNET_STRIPE_LIVE_ONLY", false, false,
+	"Stripe's test mode credits no wallet, unless COFFER_SANDBOX is on")))
+
+// RefusesTestMode tells that only Stripe's live mode counts.
+func RefusesTestMode(r store.Reader) bool { return StripeLiveOnly.Of(r) && !Sandbox.Of(r) }
+
+// StripeReconcileEvery is the pause between two rounds through Stripe's balance transactions.
+var StripeReconcileEvery = Since(2, durationFrom(store.Second, "QPAYNET_STRIPE_RECONCILE_EVERY", "10m", "how often the leader reads Stripe's balance transactions"))
+
 // Surfaces switches APIs off that could answer.
 var Surfaces = wordList("COFFER_SURFACES", "", "APIs that are served; empty means all whose secrets are set")
 
@@ -169,6 +179,7 @@ var dangers = []struct {
 	{StubDeposit.Setting, "customers would make money out of nothing"},
 	{BankAccount.Setting, "customers pay to the account that it names"},
 	{PauseExports.Setting, "after a restore the bank would get payouts a second time"},
+	{StripeLiveOnly.Setting, "test cards would make real money"},
 	{QashBankAccount.Setting, "partners pay to the account that it names"},
 	{QashRate.Setting, "money is exchanged at the rate that it names"},
 	{QashSpread.Setting, "every exchange pays it"},

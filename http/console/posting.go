@@ -27,6 +27,7 @@ func (v *Visit) seesEntry(f *ledger.Fact) bool { return v.Sees(entryTenant(v.Vie
 var entryKinds = map[string]string{
 	"escrow-lock": "Payout requested", "escrow-release": "Payout taken back",
 	"bank-charge": "Bank charge", "bank-interest": "Interest", "bank-return": "Return to a payer",
+	"provider-fee": "Stripe’s fee", "provider-payout": "Stripe’s payout", "provider-exchange": "Converted by Stripe", "provider-other": "Other money at Stripe",
 }
 
 // entryKind is what an entry is called. Customers choose the kind of their own notes, which
@@ -64,6 +65,7 @@ var systemAccounts = map[string]string{
 	ledger.Funding: "Outside", ledger.Payout: "Outside", ledger.Leaving: "Payouts under way", ledger.Treasury: "Campaign",
 	ledger.Matching: "Matching pool", ledger.Waiting: "Waiting for a wallet", ledger.Settlement: "Settlement balance",
 	ledger.BankCharges: "Bank charges", ledger.InterestPaid: "Interest paid", ledger.InterestEarned: "Interest earned", ledger.Returning: "Returns under way",
+	ledger.Provider: "Stripe", ledger.ProviderFees: "Stripe’s fees", ledger.ProviderOther: "Outside", ledger.InTransit: "On its way to the bank", ledger.Converted: "Conversion",
 }
 
 // holderName is the owner of a wallet, or what another account is for.

@@ -184,7 +184,7 @@ func (s *source) line(it *item) payment.Line {
 		Amount: it.amount(), Currency: it.entry.Currency, Batch: it.part == nil && it.entry.Batch, UETR: it.uetr, Names: it.names,
 		References: slices.DeleteFunc([]string{best, other}, func(r string) bool { return r == "" }),
 		Mentions:   []payment.Mention{{Format: string(s.Format), Source: s.id, Text: it.text, Day: it.day, Paper: s.paper, Page: s.page}},
-		Party:      it.party, Reversal: it.reversal(),
+		Party:      it.party, Reversal: it.reversal(), Stripe: strings.Contains(words(it.detail()), "STRIPE"),
 	}
 	if it.part != nil {
 		l.Entry = it.whole.number

@@ -1,0 +1,29 @@
+package modules
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/identity/access"
+	"coffer/fsm/ledger"
+	"coffer/fsm/payment"
+	"coffer/fsm/settings"
+	"coffer/store"
+)
+
+// stripeAlarms warns a production ledger with top-ups by card that test cards would be credited too.
+func stripeAlarms(r store.Reader) []fsm.Alarm {
+	if settings.StripeLiveOnly.Of(r) || settings.Sandbox.Of(r) || settings.Mode.Of(r) != settings.Production {
+		return nil
+	}
+	for s := range ledger.Supplies(r, identity.AEVION) {
+		if payment.TotalOf(r, identity.AEVION, payment.Stripe, s.Currency).Credited == 0 {
+			continue
+		}
+		reason := "payments in Stripe's test mode would credit real wallets; run coffer settings set " + settings.StripeLiveOnly.Name + " 1"
+		if store.VersionOf(r) < 2 {
+			reason += " once the upgrade is finalized"
+		}
+		return []fsm.Alarm{{Kind: access.GuardOff, Node: settings.StripeLiveOnly.Name, Reason: reason}}
+	}
+	return nil
+}

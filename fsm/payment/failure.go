@@ -1,0 +1,116 @@
+package payment
+
+import (
+	"slices"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/fsm/wallet"
+	"coffer/store"
+)
+
+// FailedRefund is a refund that has not reached the card. The rail has its money again.
+type FailedRefund struct {
+	ID     string        `cbor:"1,keyasint"`           // the rail's own id of the refund
+	Own    store.ID      `cbor:"2,keyasint,omitempty"` // the refund, if it was ordered here
+	Amount ledger.Amount `cbor:"3,keyasint"`
+	Reason string        `cbor:"4,keyasint,omitempty"` // the rail's code
+	// MadeAt and FailedAt are by the rail's clock, and zero if it has not said when.
+	MadeAt   store.Time `cbor:"5,keyasint,omitempty"`
+	FailedAt store.Time `cbor:"6,keyasint,omitempty"`
+	// Waits says that the money does not return to the wallet: a person sends it in another way.
+	// TakeBack decides that.
+	Waits bool `cbor:"7,keyasint,omitempty"`
+}
+
+// RefundDisputed is why a refund fails when the payer has disputed the payment meanwhile. The
+// dispute pays the payer, so nobody may send the money again.
+const RefundDisputed = "charge_for_pending_refund_disputed"
+
+// MaxFailures is how many failed refunds one payment can have.
+const MaxFailures = 100
+
+// External is the id under which the money of a failed refund waits as Unmatched.
+func (f *FailedRefund) External() string { return f.ID + " failed" }
+
+// FailedRefunds returns the refunds of a payment that have not reached the card.
+func FailedRefunds(r store.Reader, p *Payment) []FailedRefund {
+	of := Reversal{Tenant: p.Tenant, Rail: p.Rail, External: p.External, Currency: p.Currency}
+	known, _ := reversals.Get(r, of.key())
+	return known.Failed
+}
+
+// refunded is what the rail has refunded and not got back. A failure lessens it only once Refunded
+// includes that refund, or it would cancel another one.
+func (r *Reversal) refunded() ledger.Amount {
+	sum := r.Refunded
+	for _, f := range r.Failed {
+		if r.Through == 0 || f.MadeAt <= r.Through {
+			sum -= f.Amount
+		}
+	}
+	return max(sum, 0)
+}
+
+// learnSum adds what the rail says it has refunded. The sum in an event leaves out the refunds that
+// had failed by then, so these are added to it, also if they become known later. Within one second,
+// a failure is taken to come after the sum.
+func (r *Reversal) learnSum(c *Taken) {
+	if !c.Gross && c.At != 0 && (c.At > r.StatedAt || c.At == r.StatedAt && c.Refunded > r.Stated) {
+		r.Stated, r.StatedAt = c.Refunded, c.At
+	}
+	gross := r.Stated
+	for _, f := range r.Failed {
+		if f.FailedAt != 0 && f.FailedAt < r.StatedAt {
+			gross += f.Amount
+		}
+	}
+	r.Refunded, r.Through = max(r.Refunded, c.Refunded, gross), max(r.Through, c.At)
+}
+
+// learnFailures adds the failures of c, and tells whether a new one waits for a person.
+func (r *Reversal) learnFailures(ctx *fsm.Context, c *Taken) (waits bool, err error) {
+	r.Failed = slices.Clone(r.Failed) // rows share no memory
+	for _, f := range c.Failed {
+		if at := slices.IndexFunc(r.Failed, func(known FailedRefund) bool { return known.ID == f.ID }); at >= 0 {
+			if known := &r.Failed[at]; known.FailedAt == 0 || f.FailedAt != 0 && f.FailedAt < known.FailedAt {
+				known.FailedAt = f.FailedAt
+			}
+			continue
+		}
+		if f.Amount < 1 || f.Amount > ledger.MaxAmount || len(r.Failed) == MaxFailures {
+			return false, ledger.ErrTooLarge
+		}
+		if f.Waits, err = r.fail(ctx, &f); err != nil {
+			return false, err
+		}
+		r.Failed, waits = append(r.Failed, f), waits || f.Waits
+	}
+	return waits, nil
+}
+
+// fail books a new failure, and tells whether its money waits for a person. That is so for what an
+// administrator has refunded, who has decided that the wallet must not have it. It stays in Ordered,
+// so the wallet pays nothing more if the person makes the refund again at the rail.
+func (r *Reversal) fail(ctx *fsm.Context, f *FailedRefund) (waits bool, err error) {
+	refund, own := payments.Get(ctx, f.Own)
+	if own = own && refund.Tenant == r.Tenant && refund.Direction == Back; own && refund.Status == Submitted {
+		return false, ErrUnanswered
+	}
+	if own && refund.Status == Settled {
+		id := externalOf(r.Tenant, r.Rail, f.External())
+		if u, stated := unmatched.Get(ctx, id); f.Reason != RefundDisputed || stated && !u.Waits() {
+			setAside(ctx, r.Tenant, r.Rail, &Receipt{External: f.External(), Amount: f.Amount, Currency: r.Currency},
+				Credit{Payment: refund.Out.Of, Reason: RefundFailed})
+			r.Ordered = max(r.Ordered, r.refunded())
+			return true, nil
+		}
+		unmatched.Delete(ctx, id) // version 1 lets every failure wait
+		refund.Status, refund.Reason = Failed, f.Reason
+		payments.Put(ctx, refund)
+		wallet.NotReturned(ctx, refund.ID)
+		r.Own = max(r.Own-refund.Amount, 0)
+	}
+	r.Ordered = max(r.Ordered-f.Amount, r.Own) // an order counts the refunds before it, too
+	return false, nil
+}
