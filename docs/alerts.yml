@@ -87,6 +87,20 @@ groups:
         annotations:
           summary: The witness {{ $labels.witness }} is an hour behind {{ $labels.job }}. Payments go on.
           action: The leader's log says whether it is away or refuses. Follow the table in docs/witness.md.
+      - alert: CofferStripeRefused
+        expr: max by (job, use) (coffer_stripe_refused) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: Stripe refuses the key of {{ $labels.job }} for {{ $labels.use }}, or is in test mode. Top-ups fail, or refunds and reconciliation wait.
+          action: The log says which. Give every node a live key with the permissions in docs/stripe.md, and restart it.
+      - alert: CofferStripeUnreconciled
+        expr: time() - max by (job) (coffer_stripe_reconciled_timestamp_seconds > 0) > 6 * 3600
+        labels:
+          severity: page
+        annotations:
+          summary: The balance transactions of Stripe have not been read by {{ $labels.job }} for 6 hours. Missed events go unnoticed.
+          action: The leader's log says why the task stripe fails. It goes on by itself where it has stopped.
       - alert: CofferCertificateEnds
         expr: min by (job, instance) (coffer_cert_expiry_seconds) < 7 * 86400
         labels:

@@ -252,6 +252,7 @@ func (m *metrics) watch(n *Node) {
 	m.watchMails(n)
 	m.watchCheckpoints(n)
 	m.watchWitnesses(n)
+	m.watchStripe(n)
 	m.watchTrialBalance(n)
 	m.watchWebhooks(n)
 	m.watchChains(n)

@@ -20,7 +20,6 @@ import (
 	"coffer/http/mail"
 	"coffer/http/personal"
 	"coffer/http/rail/evm"
-	"coffer/http/rail/stripe"
 	"coffer/http/secret"
 	"coffer/ledgerchain"
 	"coffer/node/datadir"
@@ -79,6 +78,7 @@ type Node struct {
 	lastPeers    atomic.Pointer[[]cluster.Peer] // as they have answered last, nil before
 	samples      samples
 	jobs         jobs
+	stripeFaults sync.Map                      // the uses of Stripe whose last attempt met a refused key or test mode
 	imbalance    atomic.Pointer[ledger.Amount] // of the books at the last look, nil before
 
 	stopping   chan struct{} // closed when Stop begins
@@ -338,15 +338,13 @@ func (n *Node) requestOf(actor fsm.Actor, command string, payload []byte) []byte
 }
 
 func (n *Node) tasks() []task.Task {
-	all := []task.Task{task.Expiry(), task.Checkouts(), task.Requests(), task.Votes(), task.Cards(), task.Erasure(), task.Approvals(), task.Assertion(), task.ChainScan(n.salts), task.Seals(), task.Days(), n.rewrapDataKeys(),
+	all := []task.Task{task.Expiry(), task.Requests(), task.Votes(), task.Cards(), task.Erasure(), task.Approvals(), task.Assertion(), task.ChainScan(n.salts), task.Seals(), task.Days(), n.rewrapDataKeys(),
 		task.Files(), task.Cases(), task.Escrows(), task.Withdrawals(), task.Issuing(), task.Authorizations(), task.Sandbox(), task.Settlements(), task.Rates(n.egress), task.Alerts(n.operatorsEgress(), n.alerts)}
 	all = append(all, n.publishCheckpoints(), task.Indexes(n.logger))
 	all = append(all, n.webhooks()...)
 	all = append(all, n.chains()...)
 	all = append(all, n.cosignatures())
-	if cards := stripe.Open(n.secret, n.egress); cards != nil {
-		all = append(all, task.Refunds(cards.Refund, n.alert))
-	}
+	all = append(all, n.stripeTasks()...)
 	if n.config.Mail != nil {
 		all = append(all, task.Mail(n.office.Deliver))
 	}

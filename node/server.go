@@ -109,6 +109,7 @@ func (n *Node) services() (api.Services, error) {
 	private := api.Settings(services, func(v *store.View) bool { return settings.PrivateTargets.Of(v) })
 	n.egress = n.newEgress(func() bool { return *private() })
 	services.Egress = n.egress
+	services.ObserveStripe = n.observeStripe
 	n.openRail(services)
 	return services, nil
 }

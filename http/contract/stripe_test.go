@@ -13,8 +13,11 @@ import (
 	"coffer/http/rail/stripe/double"
 )
 
-// believing is the environment of nodes that believe the events of scripts.
-var believing = map[string]string{payment.StripeKey: "sk_test_of_scripts", "QPAYNET_STRIPE_WEBHOOK_SECRET": "whsec_new,whsec_old"}
+// believing is the environment of nodes that believe the events of scripts. Their Stripe is a
+// closed port of this machine.
+var believing = map[string]string{
+	payment.StripeKey: "sk_test_of_scripts", "QPAYNET_STRIPE_WEBHOOK_SECRET": "whsec_new,whsec_old", "STRIPE_API_BASE": "http://127.0.0.1:1",
+}
 
 // withStripe gives a script that has a key of Stripe a double to talk to.
 func withStripe(t *testing.T, environment map[string]string) {

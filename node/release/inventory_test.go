@@ -173,7 +173,7 @@ func (in inventory) addNode(t *testing.T) {
 		in.add("variable %s", name)
 		in.add("variable %s_FILE", name)
 		return "unused"
-	}, http.DefaultClient)
+	}, http.DefaultClient, stripe.Guard{})
 	// The other variables of mail are read only when there is a host. No node starts with it.
 	if err := new(node.Config).Complete(settings.Development, lookup(map[string]string{"SMTP_HOST": "127.0.0.1"})); err == nil {
 		t.Fatal("an empty configuration is accepted")

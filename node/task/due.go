@@ -2,6 +2,7 @@ package task
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"coffer/fsm/approval"
@@ -17,6 +18,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/product/escrow"
 	"coffer/fsm/wallet/account"
+	"coffer/http/rail/stripe"
 	"coffer/store"
 )
 
@@ -62,15 +64,16 @@ func Forget() Task {
 }
 
 // Checkouts ends checkouts that nobody has paid in time, so that limits need not
-// expect their money any more.
-func Checkouts() Task {
+// expect their money any more. It asks Stripe first, unless cards is nil. Without an answer they
+// expire all the same, since money that is found later is still credited.
+func Checkouts(cards *stripe.Rail) Task {
 	return dueRows("checkouts", payment.Expiring, func(p payment.Payment) store.Time { return p.In.ExpiresAt }, 1000,
 		func(ctx context.Context, lead Lead, due []payment.Payment) error {
 			var expired payment.Expiry
 			for i := range due {
 				expired.IDs = append(expired.IDs, due[i].ID)
 			}
-			return submit(ctx, lead, payment.ExpireCheckouts, expired)
+			return errors.Join(creditPaid(ctx, lead, cards, due), submit(ctx, lead, payment.ExpireCheckouts, expired))
 		})
 }
 

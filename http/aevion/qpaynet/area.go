@@ -40,7 +40,9 @@ func booking(score string) wallet.Booking {
 // New makes the area.
 func New(s api.Services, keys *auth.Keys) api.Area {
 	a := &Area{Services: s, keys: keys}
-	a.cards = sync.OnceValue(func() *stripe.Rail { return stripe.Open(a.Secret, a.Egress) })
+	liveOnly := api.Settings(s, func(v *store.View) bool { return settings.RefusesTestMode(v) })
+	guard := stripe.Guard{LiveOnly: func() bool { return *liveOnly() }, Observe: s.ObserveStripe}
+	a.cards = sync.OnceValue(func() *stripe.Rail { return stripe.Open(a.Secret, a.Egress, guard) })
 	a.sandbox = api.Settings(s, func(v *store.View) bool { return settings.Sandbox.Of(v) })
 	var routes []api.Route
 	for _, group := range [][]api.Route{

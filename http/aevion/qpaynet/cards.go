@@ -4,10 +4,10 @@ import (
 	"errors"
 
 	"coffer/fsm"
-	"coffer/fsm/payment"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/http/rail/stripe"
+	"coffer/store"
 )
 
 func (a *Area) cardRoutes() []api.Route {
@@ -44,51 +44,26 @@ func (a *Area) cardEvent(c *api.Call, _ api.Empty) (eventResponse, error) {
 	switch {
 	case errors.Is(err, stripe.ErrUnsigned):
 		return eventResponse{}, &api.Problem{Kind: fsm.Invalid, Code: codeUnsigned, Cause: err}
+	case errors.Is(err, stripe.ErrTestMode):
+		return eventResponse{Received: true, Reason: reasonTestMode}, nil
+	case errors.Is(err, stripe.ErrAmount):
+		a.Logger.Error("an event of stripe is not booked", "event", event.ID, "err", err)
+		return eventResponse{Received: true, Reason: stripe.Inexpressible}, nil
 	case err != nil:
 		return eventResponse{}, &api.Problem{Kind: fsm.Invalid, Code: codeSignature, Cause: err}
 	}
-	out, done, err := a.record(provider{c, c.Actor().Tenant}, &event)
+	v := a.Latest()
+	version := store.VersionOf(v)
+	v.Close()
+	done, credited, err := stripe.Provider{Caller: c, Tenant: c.Actor().Tenant}.Record(a.Proposer, version, event)
 	if err != nil {
 		return eventResponse{}, err
 	}
 	if done.Reason != "" && done.Payment != "" {
 		a.Logger.Warn("money at stripe waits for a person", "checkout", done.Payment, "event", event.ID, "reason", done.Reason)
 	}
-	out.Received, out.Replay, out.Reason, out.TransactionID = true, done.Repeated, done.Reason, done.Transaction
-	return out, nil
+	return eventResponse{Received: true, Credited: credited, Replay: done.Repeated, Reason: done.Reason, TransactionID: done.Transaction}, nil
 }
 
-// record takes what an event says to the log.
-func (a *Area) record(from provider, event *stripe.Event) (out eventResponse, done payment.Credit, err error) {
-	switch {
-	case event.Received != nil:
-		var credits payment.Credits
-		credits, err = payment.CreditReceipts.Submit(from, a.Proposer, payment.Receipts{
-			Tenant: from.tenant, Rail: payment.Stripe, Rows: []payment.Receipt{*event.Received},
-		})
-		if err == nil {
-			done = credits.Rows[0]
-		}
-		out.Credited = done.Transaction != "" && !done.Repeated
-	case event.Taken != nil:
-		event.Taken.Tenant = from.tenant
-		done, err = payment.TakeBack.Submit(from, a.Proposer, *event.Taken)
-		out.Credited = done.Transaction != "" && event.Taken.Dispute.Reinstated
-	default:
-		done.Reason = payment.NoCheckout
-	}
-	return out, done, err
-}
-
-// provider submits what a rail has stated, which the door has checked.
-type provider struct {
-	fsm.Caller
-	tenant string
-}
-
-// Origin says that Stripe is who acts.
-func (p provider) Origin() fsm.Origin {
-	o := p.Caller.Origin()
-	o.Actor = fsm.Actor{Kind: fsm.Service, ID: payment.Stripe, Tenant: p.tenant}
-	return o
-}
+// reasonTestMode answers an event of Stripe's test mode outside the sandbox.
+const reasonTestMode = "test_mode"

@@ -122,8 +122,11 @@ func (a *Area) openPage(c *api.Call, cards *stripe.Rail, opened *payment.Opened)
 	if errors.Is(refusal, stripe.ErrRefused) {
 		problem = &api.Problem{Kind: fsm.Invalid, Code: codeRejected, Cause: refusal}
 	}
+	if amount, ok := errors.AsType[stripe.AmountError](refusal); ok {
+		problem.Fields = []api.Field{{Name: "reason", Value: string(amount)}}
+	}
 	expiry := payment.Expiry{IDs: []store.ID{id}, Reason: codeRejected}
-	if _, err := payment.ExpireCheckouts.Submit(provider{c.Aside(), c.Actor().Tenant}, a.Proposer, expiry); err != nil {
+	if _, err := payment.ExpireCheckouts.Submit(stripe.Provider{Caller: c.Aside(), Tenant: c.Actor().Tenant}, a.Proposer, expiry); err != nil {
 		a.Logger.Warn("a checkout without a page stays open", "checkout", id, "err", err)
 	}
 	return "", problem
@@ -140,6 +143,8 @@ type depositView struct {
 	CreatedAt     api.Time  `json:"createdAt"`
 	CompletedAt   *api.Time `json:"completedAt"`
 	Bank          *bankView `json:"bank,omitzero" doc:"Where a bank transfer goes, while it is awaited"`
+
+	FailedRefunds []failedRefundView `json:"failedRefunds,omitzero" doc:"Refunds that have not reached the card; only where one checkout is read"`
 }
 
 func depositOf(p *payment.Payment) depositView {
@@ -165,6 +170,7 @@ func (a *Area) checkout(c *api.Call, in checkoutID) (out depositView, err error)
 			return payment.ErrNoCheckout
 		}
 		out = depositOf(&p)
+		out.FailedRefunds = failedRefundsOf(v, &p)
 		if account, err := payment.BankOf(v, p.Tenant); err == nil && p.Rail == payment.Bank && p.Status == payment.Requested {
 			out.Bank = &bankView{Name: account.Name, IBAN: account.Number, BIC: account.BIC, Reference: p.In.Reference}
 		}

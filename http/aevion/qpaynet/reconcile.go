@@ -49,6 +49,8 @@ type reconcileResponse struct {
 		Ledger    tiyin `json:"ledgerDeposits_tiin"`
 		Drift     tiyin `json:"drift_tiin"`
 		Unmatched int   `json:"unmatched"`
+
+		Account *stripeAccount `json:"account,omitzero" doc:"From Stripe's balance transactions, once they have been read"`
 	} `json:"stripe"`
 	Bank struct {
 		Unmatched int `json:"unmatched"`
@@ -81,6 +83,7 @@ func reconciled(v *store.View, tenant string) (out reconcileResponse) {
 	out.Breakdown.Withdrawn, out.Breakdown.PaidOut = tiyinOf(kzt.Withdrawn), tiyinOf(kzt.PaidOut)
 	stated, funded := payment.TotalOf(v, tenant, payment.Stripe, wire.KZT), payment.FundedBy(v, tenant, payment.Stripe, wire.KZT)
 	out.Stripe.Paid, out.Stripe.Ledger, out.Stripe.Drift = tiyinOf(stated.Left()), tiyinOf(funded), tiyinOf(stated.Left()-funded)
+	out.Stripe.Account = stripeAccountOf(v, tenant)
 	for _, u := range payment.AllUnmatched(v, tenant, true, nil) {
 		switch u.Rail {
 		case payment.Stripe:

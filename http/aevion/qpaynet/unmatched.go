@@ -48,6 +48,8 @@ type unmatchedView struct {
 	EndedAt   api.Time  `json:"endedAt" nullable:"true"`
 	EndedBy   *store.ID `json:"endedBy" doc:"null if the provider has taken it back"`
 	Reason    *string   `json:"reason" doc:"Given at the end"`
+
+	FailureReason string `json:"failureReason,omitzero" doc:"Stripe's reason why a refund has failed"`
 }
 
 type unmatchedResponse struct {
@@ -63,6 +65,7 @@ func (a *Area) allUnmatched(c *api.Call, in unmatchedRequest) (out unmatchedResp
 		for i := range page {
 			p, _ := payment.Get(v, page[i].Tenant, page[i].Payment)
 			out.Items[i] = unmatchedOf(&page[i], p.Owner, people)
+			out.Items[i].FailureReason = failureReason(v, &p, &page[i])
 		}
 		return nil
 	})

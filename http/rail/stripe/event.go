@@ -9,13 +9,13 @@ import (
 	"github.com/stripe/stripe-go/v85"
 	"github.com/stripe/stripe-go/v85/webhook"
 
-	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/store"
 )
 
 // Event is what a signed event says of money in: it came, or it was taken back.
-// Both are nil where it says nothing of that.
+// Both are nil where it says nothing of that. The failure of a refund that was ordered here
+// has both, and Provider.Record chooses.
 type Event struct {
 	ID       string
 	Received *payment.Receipt
@@ -29,7 +29,7 @@ var (
 )
 
 // Read checks the signature over the bytes of an event, at most 300 seconds old, and
-// translates what counts.
+// translates what counts. An event that is believed and must not count gives ErrTestMode or ErrAmount.
 func (r *Rail) Read(body []byte, signature string) (Event, error) {
 	if signature == "" {
 		return Event{}, ErrUnsigned
@@ -39,43 +39,70 @@ func (r *Rail) Read(body []byte, signature string) (Event, error) {
 		// The version of an event is that of the account; what is read here is in all.
 		e, err := webhook.ConstructEventWithOptions(body, signature, secret, webhook.ConstructEventOptions{IgnoreAPIVersionMismatch: true})
 		if err == nil {
-			return r.translate(&e)
+			return r.believe(&e, body)
 		}
 		why = fmt.Errorf("%w: %w", ErrSignature, err)
 	}
 	return Event{}, why
 }
 
-func (r *Rail) translate(e *stripe.Event) (Event, error) {
+func (r *Rail) believe(e *stripe.Event, body []byte) (Event, error) {
+	if e.Data == nil {
+		return Event{}, fmt.Errorf("%w: event %s has no data", ErrSignature, e.ID)
+	}
+	if err := r.ended(ForEvents, r.checkMode(inTestMode(body) || inTestMode(e.Data.Raw))); err != nil {
+		return Event{ID: e.ID}, err
+	}
+	var u units
+	event, err := r.translate(e, &u)
+	if err == nil && u.err != nil {
+		return Event{ID: e.ID}, u.err
+	}
+	return event, err
+}
+
+// inTestMode tells that an object has livemode false. Some objects, such as refunds, have none.
+func inTestMode(object []byte) bool {
+	var marked struct {
+		Live *bool `json:"livemode"`
+	}
+	return json.Unmarshal(object, &marked) == nil && marked.Live != nil && !*marked.Live
+}
+
+func (r *Rail) translate(e *stripe.Event, u *units) (Event, error) {
 	event := Event{ID: e.ID}
 	var err error
 	switch e.Type {
 	case stripe.EventTypePaymentIntentSucceeded:
 		var p stripe.PaymentIntent
 		err = json.Unmarshal(e.Data.Raw, &p)
-		event.Received = received(p.ID, p.Metadata[r.tag], p.AmountReceived, p.Currency)
+		event.Received = received(p.ID, p.Metadata[r.tag], p.AmountReceived, p.Currency, u)
 	case stripe.EventTypeCheckoutSessionCompleted:
 		var s stripe.CheckoutSession
 		err = json.Unmarshal(e.Data.Raw, &s)
-		if s.PaymentIntent != nil && s.PaymentStatus == stripe.CheckoutSessionPaymentStatusPaid {
-			event.Received = received(s.PaymentIntent.ID, s.Metadata[r.tag], s.AmountTotal, s.Currency)
-		}
+		event.Received = r.paidBy(&s, u)
 	case stripe.EventTypeChargeRefunded:
 		var c stripe.Charge
 		err = json.Unmarshal(e.Data.Raw, &c)
 		if event.Taken = taken(c.PaymentIntent, c.Currency); event.Taken != nil {
-			event.Taken.Refunded = ledger.Amount(c.AmountRefunded)
+			event.Taken.Refunded, event.Taken.At = u.of(c.AmountRefunded, c.Currency), timeOf(e.Created)
 		}
-	case stripe.EventTypeRefundFailed:
+	case stripe.EventTypeRefundFailed, stripe.EventTypeRefundUpdated, stripe.EventTypeChargeRefundUpdated:
 		var f stripe.Refund
-		err = json.Unmarshal(e.Data.Raw, &f)
-		event.Received = received(f.ID+" failed", f.Metadata[refundTag], f.Amount, f.Currency) // a person has to send it otherwise
+		if err = json.Unmarshal(e.Data.Raw, &f); e.Type != stripe.EventTypeRefundFailed && !hasFailed(&f) {
+			break
+		}
+		failed := failure(&f, e.Created, u)
+		event.Received = received(failed.External(), string(failed.Own), f.Amount, f.Currency, u)
+		if event.Taken = taken(f.PaymentIntent, f.Currency); event.Taken != nil {
+			event.Taken.Failed = []payment.FailedRefund{failed}
+		}
 	case stripe.EventTypeChargeDisputeFundsWithdrawn, stripe.EventTypeChargeDisputeFundsReinstated:
 		var d stripe.Dispute
 		err = json.Unmarshal(e.Data.Raw, &d)
 		if event.Taken = taken(d.PaymentIntent, d.Currency); event.Taken != nil {
 			event.Taken.Dispute = payment.Dispute{
-				ID: d.ID, Amount: ledger.Amount(d.Amount), Reinstated: e.Type == stripe.EventTypeChargeDisputeFundsReinstated,
+				ID: d.ID, Amount: u.of(d.Amount, d.Currency), Reinstated: e.Type == stripe.EventTypeChargeDisputeFundsReinstated,
 			}
 		}
 	}
@@ -85,14 +112,32 @@ func (r *Rail) translate(e *stripe.Event) (Event, error) {
 	return event, nil
 }
 
-// received is nil for money that no checkout of ours has asked for: the account may
-// sell other things, too.
-func received(id, checkout string, amount int64, c stripe.Currency) *payment.Receipt {
-	if checkout == "" || strings.ContainsRune(checkout, 0) {
+// paidBy is nil unless a session of ours is paid.
+func (r *Rail) paidBy(s *stripe.CheckoutSession, u *units) *payment.Receipt {
+	if s.PaymentIntent == nil || s.PaymentStatus != stripe.CheckoutSessionPaymentStatusPaid {
 		return nil
 	}
-	return &payment.Receipt{External: id, Checkout: store.ID(checkout), Amount: ledger.Amount(amount), Currency: currency(c)}
+	return received(s.PaymentIntent.ID, s.Metadata[r.tag], s.AmountTotal, s.Currency, u)
 }
+
+// received is nil for money that no checkout of ours has asked for: the account may
+// sell other things, too.
+func received(id, checkout string, amount int64, c stripe.Currency, u *units) *payment.Receipt {
+	if idOf(checkout) == "" {
+		return nil
+	}
+	return &payment.Receipt{External: id, Checkout: store.ID(checkout), Amount: u.of(amount, c), Currency: currency(c)}
+}
+
+// idOf is empty for metadata that cannot be an id of ours.
+func idOf(text string) store.ID {
+	if strings.ContainsRune(text, 0) {
+		return ""
+	}
+	return store.ID(text)
+}
+
+func timeOf(seconds int64) store.Time { return store.Time(seconds * store.Second) }
 
 func taken(p *stripe.PaymentIntent, c stripe.Currency) *payment.Taken {
 	if p == nil {

@@ -15,14 +15,14 @@ import (
 )
 
 // Open makes the rail of the secrets of a node, or nil if they name no account.
-func Open(secret func(name string) string, client *http.Client) *Rail {
+func Open(secret func(name string) string, client *http.Client, guard Guard) *Rail {
 	key := secret(payment.StripeKey)
 	if key == "" {
 		return nil
 	}
 	return New(Options{
 		Key: key, Signing: secret("QPAYNET_STRIPE_WEBHOOK_SECRET"), Base: secret("STRIPE_API_BASE"),
-		Tag: "qpaynet_checkout_id", Client: client,
+		Tag: "qpaynet_checkout_id", Client: client, Guard: guard,
 	})
 }
 
@@ -33,6 +33,7 @@ type Options struct {
 	Base    string       // of the API, for tests; empty for Stripe's own
 	Tag     string       // of metadata that names the checkout
 	Client  *http.Client // for all calls
+	Guard   Guard
 }
 
 // Rail talks to one account at Stripe.
@@ -41,6 +42,7 @@ type Rail struct {
 	key     string
 	signing []string
 	tag     string
+	guard   Guard
 }
 
 // New makes a rail. It calls nobody yet.
@@ -52,7 +54,7 @@ func New(o Options) *Rail {
 	if o.Base != "" {
 		config.URL = stripe.String(o.Base)
 	}
-	r := &Rail{api: stripe.GetBackendWithConfig(stripe.APIBackend, config), key: o.Key, tag: o.Tag}
+	r := &Rail{api: stripe.GetBackendWithConfig(stripe.APIBackend, config), key: o.Key, tag: o.Tag, guard: o.Guard}
 	for secret := range strings.SplitSeq(o.Signing, ",") {
 		if secret = strings.TrimSpace(secret); secret != "" {
 			r.signing = append(r.signing, secret)
@@ -67,9 +69,21 @@ func (r *Rail) Signed() bool { return len(r.signing) > 0 }
 // ErrRefused is a checkout that Stripe will not take, however often it is asked.
 var ErrRefused = errors.New("stripe refuses the checkout")
 
+// AmountError is an ErrRefused that another amount can mend. Its text is a code for the customer.
+type AmountError string
+
+func (e AmountError) Error() string { return string(e) }
+
+// Unwrap returns ErrRefused.
+func (AmountError) Unwrap() error { return ErrRefused }
+
 // Page opens the page on which a checkout is paid. Asked again for the same checkout,
-// Stripe answers the same page.
+// Stripe answers the same page. One of test mode is not handed out where it would credit nothing.
 func (r *Rail) Page(ctx context.Context, p *payment.Payment, title, paid, cancelled string) (url string, err error) {
+	amount, err := toStripe(p.Amount, p.Currency)
+	if err != nil {
+		return "", fmt.Errorf("%w: %w", AmountError(Inexpressible), err)
+	}
 	names := map[string]string{r.tag: string(p.ID)}
 	params := &stripe.CheckoutSessionCreateParams{
 		Mode:              stripe.String(stripe.CheckoutSessionModePayment),
@@ -81,7 +95,7 @@ func (r *Rail) Page(ctx context.Context, p *payment.Payment, title, paid, cancel
 		LineItems: []*stripe.CheckoutSessionCreateLineItemParams{{
 			Quantity: stripe.Int64(1),
 			PriceData: &stripe.CheckoutSessionCreateLineItemPriceDataParams{
-				Currency: stripe.String(strings.ToLower(p.Currency)), UnitAmount: stripe.Int64(int64(p.Amount)),
+				Currency: stripe.String(strings.ToLower(p.Currency)), UnitAmount: stripe.Int64(amount),
 				ProductData: &stripe.CheckoutSessionCreateLineItemPriceDataProductDataParams{Name: stripe.String(title)},
 			},
 		}},
@@ -90,8 +104,14 @@ func (r *Rail) Page(ctx context.Context, p *payment.Payment, title, paid, cancel
 	params.SetIdempotencyKey(string(p.ID))
 	var session stripe.CheckoutSession
 	err = r.api.Call(http.MethodPost, "/v1/checkout/sessions", r.key, params, &session)
+	if err == nil {
+		err = r.checkMode(inTestMode(session.LastResponse.RawJSON))
+	}
+	err = r.ended(ForCheckouts, err)
 	var refusal *stripe.Error
 	switch {
+	case errors.As(err, &refusal) && (refusal.Code == stripe.ErrorCodeAmountTooSmall || refusal.Code == stripe.ErrorCodeAmountTooLarge):
+		return "", AmountError(refusal.Code)
 	case errors.As(err, &refusal) && final(refusal.HTTPStatusCode):
 		return "", fmt.Errorf("%w: %s, %s", ErrRefused, refusal.Type, refusal.Code)
 	case err != nil:

@@ -23,14 +23,17 @@ func (r *Rail) Refund(ctx context.Context, refund, of *payment.Payment) (payment
 	if err == nil && done == nil {
 		done, err = r.newRefund(ctx, refund, of)
 	}
+	err = r.ended(ForRefunds, err)
 	answer := payment.Answer{Refund: refund.ID}
 	var refusal *stripe.Error
 	switch {
-	case errors.As(err, &refusal) && final(refusal.HTTPStatusCode) && !locked(refusal.HTTPStatusCode):
+	case errors.Is(err, ErrAmount):
+		answer.Refused = Inexpressible
+	case errors.As(err, &refusal) && final(refusal.HTTPStatusCode):
 		answer.Refused = cmp.Or(string(refusal.Code), string(refusal.Type))
 	case err != nil:
 		return payment.Answer{}, fmt.Errorf("refund at stripe: %w", err)
-	case done.Status == stripe.RefundStatusFailed, done.Status == stripe.RefundStatusCanceled:
+	case hasFailed(done):
 		answer.Refused = string(done.Status)
 	default:
 		answer.External = done.ID
@@ -43,7 +46,7 @@ func (r *Rail) Refund(ctx context.Context, refund, of *payment.Payment) (payment
 func (r *Rail) findRefund(ctx context.Context, refund, of *payment.Payment) (*stripe.Refund, error) {
 	query := url.Values{"payment_intent": {of.External}, "limit": {"100"}}
 	var list stripe.RefundList
-	if err := r.api.CallRaw(http.MethodGet, "/v1/refunds", r.key, []byte(query.Encode()), &stripe.Params{Context: ctx}, &list); err != nil {
+	if err := r.get(ctx, "/v1/refunds", query, &list); err != nil {
 		return nil, err
 	}
 	for _, known := range list.Data {
@@ -55,14 +58,30 @@ func (r *Rail) findRefund(ctx context.Context, refund, of *payment.Payment) (*st
 }
 
 func (r *Rail) newRefund(ctx context.Context, refund, of *payment.Payment) (*stripe.Refund, error) {
+	amount, err := toStripe(refund.Amount, of.Currency)
+	if err != nil {
+		return nil, err
+	}
 	params := &stripe.RefundCreateParams{
-		PaymentIntent: stripe.String(of.External), Amount: stripe.Int64(int64(refund.Amount)),
+		PaymentIntent: stripe.String(of.External), Amount: stripe.Int64(amount),
 		Metadata: map[string]string{refundTag: string(refund.ID)},
 	}
 	params.Context = ctx
 	params.SetIdempotencyKey(string(refund.ID))
 	var made stripe.Refund
 	return &made, r.api.Call(http.MethodPost, "/v1/refunds", r.key, params, &made)
+}
+
+func hasFailed(f *stripe.Refund) bool {
+	return f.Status == stripe.RefundStatusFailed || f.Status == stripe.RefundStatusCanceled
+}
+
+// failure translates a refund that has failed at a time in Stripe's seconds, or zero.
+func failure(f *stripe.Refund, at int64, u *units) payment.FailedRefund {
+	return payment.FailedRefund{
+		ID: f.ID, Own: idOf(f.Metadata[refundTag]), Amount: u.of(f.Amount, f.Currency), Reason: cmp.Or(string(f.FailureReason), string(f.Status)),
+		MadeAt: timeOf(f.Created), FailedAt: timeOf(at),
+	}
 }
 
 // locked tells that the key of the account does not hold: the operator will mend it.

@@ -34,8 +34,8 @@ func TestACheckoutHasOnePage(t *testing.T) {
 
 func TestARefusalIsToldFromAnOutage(t *testing.T) {
 	p := payment.Payment{ID: "chk_1", Amount: 500, Currency: "XTS"}
-	for _, key := range []string{"sk_test_right", "sk_test_wrong"} { // the currency, then the key
-		if _, err := rail(t, key).Page(t.Context(), &p, "", "", ""); !errors.Is(err, stripe.ErrRefused) {
+	for key, want := range map[string]error{"sk_test_right": stripe.ErrRefused, "sk_test_wrong": stripe.ErrKey} { // the currency, the key
+		if _, err := rail(t, key).Page(t.Context(), &p, "", "", ""); !errors.Is(err, want) {
 			t.Errorf("with %s: %v", key, err)
 		}
 	}

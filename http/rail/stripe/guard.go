@@ -1,0 +1,72 @@
+package stripe
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"strings"
+	"time"
+
+	"github.com/stripe/stripe-go/v85"
+)
+
+// Use is what the rail does with Stripe.
+type Use = string
+
+// The uses. A restricted key may be good for some of them only.
+const (
+	ForCheckouts      Use = "checkout"
+	ForRefunds        Use = "refund"
+	ForReconciliation Use = "reconciliation"
+	ForEvents         Use = "event"
+)
+
+// What only the operator can mend. Neither says anything about the payment.
+var (
+	ErrKey      = errors.New("stripe refuses the key")
+	ErrTestMode = errors.New("stripe is in test mode, and this is no sandbox")
+)
+
+// Guard ties a rail to its node. Either function may be nil.
+type Guard struct {
+	// LiveOnly tells that test mode must not count.
+	LiveOnly func() bool
+	// Observe hears how each use has ended, with nil if it went well.
+	Observe func(use Use, err error)
+}
+
+// callTimeout bounds one call with its repetitions.
+const callTimeout = 30 * time.Second
+
+// checkMode refuses test mode where it must not count. Test says that Stripe has marked something so.
+func (r *Rail) checkMode(test bool) error {
+	_, mode, _ := strings.Cut(r.key, "_") // behind sk or rk
+	if (test || strings.HasPrefix(mode, "test_")) && r.guard.LiveOnly != nil && r.guard.LiveOnly() {
+		return ErrTestMode
+	}
+	return nil
+}
+
+// ended tells the node how a use has ended, and returns err with a refused key as ErrKey. Stripe's
+// own message is dropped then, because it quotes a part of the key.
+func (r *Rail) ended(use Use, err error) error {
+	if refusal, ok := errors.AsType[*stripe.Error](err); ok && locked(refusal.HTTPStatusCode) {
+		err = fmt.Errorf("%w with status %d", ErrKey, refusal.HTTPStatusCode)
+	}
+	if r.guard.Observe != nil {
+		r.guard.Observe(use, err)
+	}
+	return err
+}
+
+// get reads an object or a list.
+func (r *Rail) get(ctx context.Context, path string, query url.Values, into stripe.LastResponseSetter) error {
+	if err := r.checkMode(false); err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(ctx, callTimeout)
+	defer cancel()
+	return r.api.CallRaw(http.MethodGet, path, r.key, []byte(query.Encode()), &stripe.Params{Context: ctx}, into)
+}

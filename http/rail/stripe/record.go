@@ -1,0 +1,50 @@
+package stripe
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/payment"
+)
+
+// Provider submits what Stripe has stated, which the caller has checked or asked for.
+type Provider struct {
+	fsm.Caller
+	Tenant string
+}
+
+// Origin says that Stripe is who acts.
+func (p Provider) Origin() fsm.Origin {
+	o := p.Caller.Origin()
+	o.Actor = fsm.Actor{Kind: fsm.Service, ID: payment.Stripe, Tenant: p.Tenant}
+	return o
+}
+
+// Record takes what an event says to the log, as far as the state-machine version in force knows
+// it. Credited tells that a wallet has got money by it.
+func (p Provider) Record(log fsm.Proposer, version uint32, e Event) (done payment.Credit, credited bool, err error) {
+	failure := e.Taken != nil && len(e.Taken.Failed) > 0
+	switch {
+	case e.Taken != nil && (version >= 2 || !failure):
+		taken := *e.Taken
+		if taken.Tenant = p.Tenant; version < 2 {
+			taken.At = 0
+		}
+		done, err = payment.TakeBack.Submit(p, log, taken)
+		return done, done.Transaction != "" && (taken.Dispute.Reinstated || failure), err
+	case e.Received != nil:
+		credits, err := p.Credit(log, *e.Received)
+		if err != nil {
+			return done, false, err
+		}
+		return credits[0], credits[0].Transaction != "" && !credits[0].Repeated, nil
+	}
+	return payment.Credit{Reason: payment.NoCheckout}, false, nil
+}
+
+// Credit books receipts, and returns a verdict for each.
+func (p Provider) Credit(log fsm.Proposer, receipts ...payment.Receipt) ([]payment.Credit, error) {
+	if len(receipts) == 0 {
+		return nil, nil
+	}
+	credits, err := payment.CreditReceipts.Submit(p, log, payment.Receipts{Tenant: p.Tenant, Rail: payment.Stripe, Rows: receipts})
+	return credits.Rows, err
+}
