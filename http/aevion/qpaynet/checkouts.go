@@ -102,6 +102,10 @@ func (a *Area) openCheckout(c *api.Call, in checkoutRequest) (checkoutResponse, 
 	case p.Rail == payment.Stripe && !c.DryRun():
 		// The checkout is committed. If this node ends here, it stays open and unpaid.
 		out.URL, err = a.openPage(c, cards, &opened)
+	case p.Rail == payment.Stripe:
+		if _, refusal := stripe.Price(p); refusal != nil {
+			err = pageProblem(refusal)
+		}
 	}
 	return out, err
 }
@@ -118,6 +122,15 @@ func (a *Area) openPage(c *api.Call, cards *stripe.Rail, opened *payment.Opened)
 		return url, nil
 	}
 	a.Logger.Warn("a checkout has no page", "checkout", id, "err", refusal)
+	expiry := payment.Expiry{IDs: []store.ID{id}, Reason: codeRejected}
+	if _, err := payment.ExpireCheckouts.Submit(stripe.Provider{Caller: c.Aside(), Tenant: c.Actor().Tenant}, a.Proposer, expiry); err != nil {
+		a.Logger.Warn("a checkout without a page stays open", "checkout", id, "err", err)
+	}
+	return "", pageProblem(refusal)
+}
+
+// pageProblem tells a customer why there is no page.
+func pageProblem(refusal error) error {
 	problem := &api.Problem{Kind: fsm.Unavailable, Code: api.CodeUnavailable, Cause: refusal}
 	if errors.Is(refusal, stripe.ErrRefused) {
 		problem = &api.Problem{Kind: fsm.Invalid, Code: codeRejected, Cause: refusal}
@@ -125,11 +138,7 @@ func (a *Area) openPage(c *api.Call, cards *stripe.Rail, opened *payment.Opened)
 	if amount, ok := errors.AsType[stripe.AmountError](refusal); ok {
 		problem.Fields = []api.Field{{Name: "reason", Value: string(amount)}}
 	}
-	expiry := payment.Expiry{IDs: []store.ID{id}, Reason: codeRejected}
-	if _, err := payment.ExpireCheckouts.Submit(stripe.Provider{Caller: c.Aside(), Tenant: c.Actor().Tenant}, a.Proposer, expiry); err != nil {
-		a.Logger.Warn("a checkout without a page stays open", "checkout", id, "err", err)
-	}
-	return "", problem
+	return problem
 }
 
 type depositView struct {

@@ -77,12 +77,21 @@ func (e AmountError) Error() string { return string(e) }
 // Unwrap returns ErrRefused.
 func (AmountError) Unwrap() error { return ErrRefused }
 
+// Price is the amount of a checkout in Stripe's unit, or an AmountError. It calls nobody.
+func Price(p *payment.Payment) (int64, error) {
+	amount, err := toStripe(p.Amount, p.Currency)
+	if err != nil {
+		return 0, fmt.Errorf("%w: %w", AmountError(Inexpressible), err)
+	}
+	return amount, nil
+}
+
 // Page opens the page on which a checkout is paid. Asked again for the same checkout,
 // Stripe answers the same page. One of test mode is not handed out where it would credit nothing.
 func (r *Rail) Page(ctx context.Context, p *payment.Payment, title, paid, cancelled string) (url string, err error) {
-	amount, err := toStripe(p.Amount, p.Currency)
+	amount, err := Price(p)
 	if err != nil {
-		return "", fmt.Errorf("%w: %w", AmountError(Inexpressible), err)
+		return "", err
 	}
 	names := map[string]string{r.tag: string(p.ID)}
 	params := &stripe.CheckoutSessionCreateParams{
