@@ -65,7 +65,7 @@ var rules = []rule{
 	{"http/rail/bankfile", list("http/api http/latin store fsm/ledger fsm/money fsm/payment fsm/settings"), nil},
 	{"http/rail/bankimport", list("http/personal http/secret http/rail/bankfile http/rail/statement fsm fsm/ledger fsm/money fsm/payment fsm/wallet/account store"), nil},
 	{"http/rail/statement", list("fsm/money"), list("golang.org/x/text/... github.com/moov-io/bai2/...")},
-	{"http/vaultspay/carddata", list("http/latin http/personal http/secret fsm/wallet/account fsm/card/issuing fsm/settings store"), nil},
+	{"http/vaultspay/carddata", list("http/latin http/personal http/secret fsm/wallet/account fsm/card/issuing fsm/settings fsm store"), nil},
 	{"http/page", nil, nil},
 	{"http/page/pagetest", list("node node/offline node/operator http/secret fsm/identity fsm/settings"), list("github.com/chromedp/... golang.org/x/net/html")},
 	{"http/console", list("http/admin http/api http/rail/bankimport http/mail http/page http/personal http/secret fsm/... store ledgerchain"), list("github.com/mileusna/useragent github.com/boombuler/barcode/qr github.com/dustin/go-humanize")},

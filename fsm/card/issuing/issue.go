@@ -85,7 +85,7 @@ func freePAN(r store.Reader, drawn []PAN) (PAN, error) {
 
 // add numbers and saves a new card, a physical one in the given status.
 func (c *Card) add(ctx *fsm.Context, status Status, reason string) {
-	c.Number, c.Token = Cards.Next(ctx), freeToken(ctx)
+	c.Number, c.Token = Cards.NextUnused(ctx), freeToken(ctx)
 	c.Lineage = cmp.Or(c.Lineage, c.Number)
 	c.Times = Times{Created: ctx.Now, Due: c.Expiry.End().Add(-renewalLead)}
 	if c.Type == Physical {

@@ -17,7 +17,7 @@ var (
 // Add makes the holder that a new app is itself, once. The key is drawn for it.
 func Add(ctx *fsm.Context, tenant string, key identity.WrappedKey) Holder {
 	u := identity.Add(ctx, tenant, "", key)
-	h := Holder{Tenant: tenant, Number: numbers.Next(ctx), User: u.ID, Status: Active, Own: true, CreatedAt: ctx.Now}
+	h := Holder{Tenant: tenant, Number: numbers.NextUnused(ctx), User: u.ID, Status: Active, Own: true, CreatedAt: ctx.Now}
 	holders.Put(ctx, h)
 	return h
 }
@@ -44,7 +44,7 @@ func register(ctx *fsm.Context, c Registration) (Holder, error) {
 	}
 	u := identity.Add(ctx, ctx.Actor.Tenant, c.FullName, c.Key)
 	return save(ctx, Holder{
-		Tenant: u.Tenant, Number: numbers.Next(ctx), User: u.ID, Status: c.Status,
+		Tenant: u.Tenant, Number: numbers.NextUnused(ctx), User: u.ID, Status: c.Status,
 		FirstName: c.FirstName, LastName: c.LastName, Email: c.Email, Phone: c.Phone, CreatedAt: ctx.Now,
 	})
 }

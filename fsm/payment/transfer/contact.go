@@ -102,7 +102,7 @@ func addContact(ctx *fsm.Context, c Contact) (Contact, error) {
 	if _, taken := byPayee.Get(ctx, serial.KeyOf(ctx.Actor.Tenant+c.IBAN, c.Holder)); taken {
 		return Contact{}, ErrContactExists
 	}
-	c.Tenant, c.Number, c.CreatedAt = ctx.Actor.Tenant, contactNumbers.Next(ctx), ctx.Now
+	c.Tenant, c.Number, c.CreatedAt = ctx.Actor.Tenant, contactNumbers.NextUnused(ctx), ctx.Now
 	contacts.Put(ctx, c)
 	return c, nil
 }

@@ -50,7 +50,7 @@ func open(ctx *fsm.Context, c Open) (Standing, error) {
 		return Standing{}, err
 	}
 	a := Account{
-		Number: accountNumbers.Next(ctx), Tenant: h.Tenant, Holder: h.Number, Owner: h.User, Wallet: w.ID, Currency: w.Currency,
+		Number: accountNumbers.NextUnused(ctx), Tenant: h.Tenant, Holder: h.Number, Owner: h.User, Wallet: w.ID, Currency: w.Currency,
 		Digits: drawDigits(ctx), Status: Active, Primary: w.Primary, CreatedAt: ctx.Now,
 	}
 	accounts.Put(ctx, a)

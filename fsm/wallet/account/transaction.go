@@ -82,7 +82,7 @@ var ErrNoTransaction = fsm.Reject(fsm.NotFound, "transaction_record_not_found")
 // Begin numbers and lists a pending transaction of an account. It must be saved.
 func Begin(ctx *fsm.Context, a *Account, of Type) Transaction {
 	t := Transaction{
-		Number: transactionNumbers.Next(ctx), Tenant: a.Tenant, Tag: ctx.Draw(1 << 60), Type: of, State: Pending, At: ctx.Now,
+		Number: transactionNumbers.NextUnused(ctx), Tenant: a.Tenant, Tag: ctx.Draw(1 << 60), Type: of, State: Pending, At: ctx.Now,
 		Account: a.Number, Currency: a.Currency,
 	}
 	Transactions(a.Tenant).Add(ctx, t.Number)
@@ -97,7 +97,7 @@ func (t *Transaction) Incoming() bool {
 
 // Unlisted numbers a message that can move no money, such as an inquiry. It must not be saved.
 func Unlisted(ctx *fsm.Context, tenant string, of Type) Transaction {
-	return Transaction{Number: transactionNumbers.Next(ctx), Tenant: tenant, Tag: ctx.Draw(1 << 60), Type: of, At: ctx.Now}
+	return Transaction{Number: transactionNumbers.NextUnused(ctx), Tenant: tenant, Tag: ctx.Draw(1 << 60), Type: of, At: ctx.Now}
 }
 
 // Save stores the transaction.

@@ -1,8 +1,6 @@
 package carddata
 
 import (
-	"crypto/rand"
-	"encoding/binary"
 	"fmt"
 
 	"coffer/fsm/card/issuing"
@@ -18,22 +16,19 @@ const (
 	mostDraws  = 256        // after which a BIN counts as full
 )
 
-// DrawPANs draws numbers that no card has had, from the first BIN of a network that has
-// some left. Without such a BIN there are none.
-func (k Keys) DrawPANs(r store.Reader, holder *secret.Key, network string) (drawn []issuing.PAN) {
-	for _, bin := range settings.BINs.Of(r) {
-		for i := 0; bin.Network == network && i < mostDraws && len(drawn) < candidates; i++ {
-			pan := drawPAN(bin.Digits)
-			if hash := k.HashPAN(pan); !issuing.Taken(r, hash) {
+// DrawPANs draws numbers that no card has had, not even in a history that a restore has lost,
+// from the first BIN of a network that has some left. Without such a BIN there are none; soon
+// then tells that the ledger is restored, and may find one after a Tick.
+func (k Keys) DrawPANs(v *store.View, holder *secret.Key, network string, now store.Time) (drawn []issuing.PAN, soon bool) {
+	from := placesAt(v, now)
+	for _, bin := range settings.BINs.Of(v) {
+		soon = soon || bin.Network == network && from.count < half
+		for i := 0; bin.Network == network && from.count > 0 && i < mostDraws && len(drawn) < candidates; i++ {
+			pan := account.WithLuhn(fmt.Sprintf("%s%07d", bin.Digits, k.digitsAt(bin.Digits, from.draw(i))))
+			if hash := k.HashPAN(pan); !issuing.Taken(v, hash) {
 				drawn = append(drawn, issuing.PAN{Hash: hash, Sealed: holder.Seal(pan), LastFour: pan[12:]})
 			}
 		}
 	}
-	return drawn
-}
-
-func drawPAN(bin string) string {
-	var bits [8]byte
-	_, _ = rand.Read(bits[:]) // never fails
-	return account.WithLuhn(fmt.Sprintf("%s%07d", bin, binary.BigEndian.Uint64(bits[:])%perBIN))
+	return drawn, soon && len(drawn) == 0
 }

@@ -3,6 +3,7 @@ package cards
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"coffer/fsm"
 	"coffer/fsm/card/issuing"
@@ -95,8 +96,11 @@ func (a *area) issue(c *api.Call, in cardRequest) (cardView, error) {
 		}
 		t, _ := issuing.FindTier(v, order.Tier)
 		return issuing.Card{Tenant: h.Tenant, User: h.User, Holder: h.Number, Account: order.Account, Tier: issuing.TierOf(t)}, nil
-	}, a.surround(&around), draw(&order.PANs))
+	}, a.surround(&around))
 	if err != nil {
+		return cardView{}, err
+	}
+	if order.PANs, err = a.draw(c, s); err != nil {
 		return cardView{}, err
 	}
 	if slices.Contains(names, in.Name) {
@@ -109,10 +113,24 @@ func (a *area) issue(c *api.Call, in cardRequest) (cardView, error) {
 	return around.show(s.key, &card), err
 }
 
-// draw finds free numbers of a subject's network.
-func draw(into *[]issuing.PAN) func(*store.View, *subject) error {
-	return func(v *store.View, s *subject) error {
-		*into = s.keys.DrawPANs(v, s.key, s.card.Tier.Network)
-		return nil
+// mostTicks is how long a request waits for a number, shortly after a restore.
+const mostTicks = 30
+
+// draw finds free numbers of a subject's network. It follows a read of the newest state.
+func (a *area) draw(c *api.Call, s *subject) (drawn []issuing.PAN, err error) {
+	for waited, soon := 0, false; ; waited++ {
+		err = a.Reader.Read(c, fsm.Stale, func(v *store.View) error {
+			now := c.Time().Add(time.Duration(waited) * carddata.Tick)
+			drawn, soon = s.keys.DrawPANs(v, s.key, s.card.Tier.Network, store.TimeOf(now))
+			return nil
+		})
+		if err != nil || !soon || waited == mostTicks {
+			return drawn, err
+		}
+		select {
+		case <-time.After(carddata.Tick):
+		case <-c.Done():
+			return nil, c.Err()
+		}
 	}
 }

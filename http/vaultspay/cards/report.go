@@ -91,8 +91,11 @@ type successorView struct {
 }
 
 func (a *area) replace(c *api.Call, in Remarked) (successorView, error) {
-	var drawn []issuing.PAN
-	s, err := a.about(c, in.Named, draw(&drawn))
+	s, err := a.about(c, in.Named)
+	if err != nil {
+		return successorView{}, err
+	}
+	drawn, err := a.draw(c, s)
 	if err != nil {
 		return successorView{}, err
 	}
