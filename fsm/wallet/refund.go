@@ -145,6 +145,7 @@ func giveBack(ctx *fsm.Context, op Operation, m *ledger.Movement, c Transfer) (R
 	}
 	sum.Height, sum.Amount = m.Height, sum.Amount+c.Amount
 	givenBacks.Put(ctx, sum)
+	freeAllowance(ctx, m, &c)
 	w, _ := wallets.Get(ctx, m.Account)
 	out := Refunded{Transaction: done.Out, Original: m.ID, Owner: w.Owner, Wallet: w.ID, Currency: done.Currency,
 		Amount: done.Amount, Left: way.Left - c.Amount, Balance: done.FromBalance, Entry: done.Entry}
@@ -156,6 +157,17 @@ func giveBack(ctx *fsm.Context, op Operation, m *ledger.Movement, c Transfer) (R
 	countRefund(ctx, &refund, 1, done.Amount, done.Currency)
 	way.Refund, way.Amount = refund.Transaction, done.Amount
 	return out, Returned.Fire(ctx, way)
+}
+
+// freeAllowance lets who has paid a charge or a transfer send the refunded amount again in the
+// month of the payment. Cards and donations do that in their own domains.
+func freeAllowance(ctx *fsm.Context, m *ledger.Movement, back *Transfer) {
+	if ctx.Version < 2 || back.Booking.Exempt || m.Kind != transferring.Kind && m.Kind != charging.Kind {
+		return
+	}
+	if payer, ok := wallets.Get(ctx, m.Legs[0].Account); ok {
+		limits.TakeBack(ctx, payer.Owner, m.At, limits.CapAmount(ctx, int64(back.Amount), m.Currency))
+	}
 }
 
 // GiveBackFrom gives money of a movement back that one of the tenant's own accounts
