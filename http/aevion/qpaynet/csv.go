@@ -42,7 +42,7 @@ func newCSV(c *api.Call, name string, excel bool) (csvFile, *csv.Writer) {
 
 func (a *Area) transactionsCSV(c *api.Call, in csvRequest) (csvFile, error) {
 	file, out := newCSV(c, "transactions", in.Excel == "1")
-	file.add(out, "id", "wallet_id", "type", "amount", "fee", "currency", "description", "status", "created_at")
+	file.add(out, "id", "wallet_id", "type", "amount", "fee", "currency", "description", "status", "created_at", "direction")
 	err := c.Read(func(v *store.View) error {
 		history, err := in.history(v, user(c))
 		if err != nil {
@@ -69,7 +69,7 @@ func (a *Area) transactionsCSV(c *api.Call, in csvRequest) (csvFile, error) {
 
 func (f csvFile) addMovement(out *csv.Writer, v *store.View, m *ledger.Movement, people *personal.Reader) {
 	f.add(out, m.ID, string(m.Account), typeOf(m), strconv.FormatInt(m.Amount, 10), strconv.FormatInt(feeOf(m), 10),
-		m.Currency, api.Cell(people.Text(m.PrivateText("memo"))), statusOf(v, m), m.At.String())
+		m.Currency, api.Cell(people.Text(m.PrivateText("memo"))), statusOf(v, m), m.At.String(), directionOf(m))
 }
 
 // add writes a row that ends as RFC 4180 wants it. The library would change line

@@ -90,6 +90,14 @@ func typeOf(m *ledger.Movement) string {
 	return m.Kind
 }
 
+// directionOf says whether a movement has brought money into its wallet or taken it out.
+func directionOf(m *ledger.Movement) string {
+	if m.Net < 0 {
+		return "out"
+	}
+	return "in"
+}
+
 // feeOf is what the wallet of this movement paid on top, or got back.
 func feeOf(m *ledger.Movement) int64 {
 	if m.Net > 0 && m.Kind != "escrow-release" { // which gives it back
@@ -121,12 +129,9 @@ func current(v *store.View, m *ledger.Movement, people *personal.Reader) transac
 // writer's key.
 func transactionOf(m *ledger.Movement, people *personal.Reader) transactionView {
 	t := transactionView{
-		ID: m.ID, WalletID: m.Account, Type: typeOf(m), Kind: typeOf(m), Direction: "in", Currency: m.Currency,
+		ID: m.ID, WalletID: m.Account, Type: typeOf(m), Kind: typeOf(m), Direction: directionOf(m), Currency: m.Currency,
 		AmountSum: wire.AmountSum(wire.In(m.Currency, m.Amount)), FeeSum: wire.FeeSum(wire.In(m.Currency, feeOf(m))),
 		Memo: people.Text(m.PrivateText("memo")), Status: "completed", LedgerEntryID: &m.Entry, CreatedAt: api.Time(m.At),
-	}
-	if m.Net < 0 {
-		t.Direction = "out"
 	}
 	if other := 1 - m.Leg; m.Leg < 2 && !ledger.IsSystem(m.Legs[other].Account) { // the first two legs are who pays and who gets
 		sibling := m.Sibling(other)
