@@ -55,9 +55,10 @@ type Posting struct {
 
 // receipt is what a reference keeps, so that its first answer can be made again.
 type receipt struct {
-	Authorization uint64   `cbor:"1,keyasint,omitempty"`
-	Standing      Standing `cbor:"2,keyasint,omitempty"`
-	Posting       Posting  `cbor:"3,keyasint,omitempty"`
+	Authorization uint64     `cbor:"1,keyasint,omitempty"`
+	Standing      Standing   `cbor:"2,keyasint,omitempty"`
+	Posting       Posting    `cbor:"3,keyasint,omitempty"`
+	WaitsSince    store.Time `cbor:"4,keyasint,omitempty" since:"2"` // of a reversal that came before its authorization
 }
 
 const receipts account.References[receipt] = "network"
@@ -81,7 +82,7 @@ func Decided(r store.Reader, tenant, reference string) (Answer, bool) {
 }
 
 func (k *receipt) answer(r store.Reader, tenant string) Answer {
-	a := Answer{Posting: k.Posting}
+	a := Answer{Authorization: Authorization{At: k.WaitsSince}, Posting: k.Posting}
 	if p, ok := paymentOf(r, tenant, k.Authorization); ok {
 		a.Authorization = p.authorization(k.Standing)
 	}

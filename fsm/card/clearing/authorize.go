@@ -46,11 +46,15 @@ func authorize(ctx *fsm.Context, r Request) (Answer, error) {
 	if first, used, err := receipts.Recall(ctx, tenant, m.Reference, m.Facts); used {
 		return first.answer(ctx, tenant), err
 	}
-	a := newAttempt(ctx, &r)
+	before := earlyFor(ctx, m.Reference)
+	a := newAttempt(ctx, &r, before.Cleared)
 	if err := a.describe(ctx, m); err != nil {
 		return Answer{}, err
 	}
 	if err := a.conclude(a.judge()); err != nil {
+		return Answer{}, err
+	}
+	if err := a.catchUp(&before); err != nil {
 		return Answer{}, err
 	}
 	standing := a.standing()
@@ -68,16 +72,25 @@ type attempt struct {
 	request  *Request
 	account  account.Account
 	question Question
+	cleared  account.Transaction // by clearings that have overtaken it; zero without any
 }
 
-func newAttempt(ctx *fsm.Context, r *Request) *attempt {
+func newAttempt(ctx *fsm.Context, r *Request, cleared uint64) *attempt {
 	a, tenant := &attempt{ctx: ctx, request: r}, ctx.Actor.Tenant
 	a.card, _ = r.Message.Card.Card(ctx, tenant)
 	a.account, _ = account.Get(ctx, tenant, a.card.Account)
-	if a.card.Number != 0 && r.Type != Inquiry && r.Message.Money.Amount > 0 {
-		a.Transaction = account.Begin(ctx, &a.account, r.Type)
-	} else {
+	var first account.Transaction
+	if cleared != 0 {
+		first, _ = account.TransactionOf(ctx, tenant, cleared)
+	}
+	switch {
+	case a.card.Number == 0 || r.Type == Inquiry || r.Message.Money.Amount <= 0:
 		a.Transaction = account.Unlisted(ctx, tenant, r.Type)
+	case first.Card.Number == a.card.Number && first.Account == a.account.Number:
+		a.cleared, a.Transaction = first, first
+		a.Type, a.Card = r.Type, account.CardPayment{}
+	default:
+		a.Transaction = account.Begin(ctx, &a.account, r.Type)
 	}
 	a.Card.Number = a.card.Number
 	return a
@@ -86,6 +99,8 @@ func newAttempt(ctx *fsm.Context, r *Request) *attempt {
 // conclude does what the checks have found.
 func (a *attempt) conclude(d Decline) error {
 	switch {
+	case d != passed && a.cleared.Number != 0:
+		return a.declineCleared(d)
 	case d != passed:
 		return a.decline(a.ctx, d)
 	case !a.listed():
@@ -93,6 +108,10 @@ func (a *attempt) conclude(d Decline) error {
 		return a.advance(a.ctx, informed)
 	}
 	a.Card.Open, a.Card.ExpiresAt = a.Card.Asked, a.At.Add(holdTime(a.request.Message.Merchant.MCC))
+	if a.cleared.Number != 0 {
+		a.publish(a.ctx, AuthorisedEvent, whole(&a.Transaction))
+		return a.takeOver(Held)
+	}
 	if a.question.Endpoint != "" {
 		return a.advance(a.ctx, asked)
 	}

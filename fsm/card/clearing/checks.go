@@ -40,7 +40,7 @@ func (a *attempt) judge() Decline {
 	made := checks[:]
 	if a.Type == Inquiry {
 		made = made[:checksOfInquiry]
-	} else if a.Card.Asked.Original == 0 {
+	} else if a.Card.Asked.Original == 0 || a.cleared.Card.Totals.Final { // there is nothing to hold
 		made = made[:checksWithoutAmount]
 	}
 	for _, check := range made {

@@ -21,6 +21,13 @@ func clearPayment(ctx *fsm.Context, m *Message, p *payment) (Posting, error) {
 		}
 		p.answered(ctx)
 	}
+	if ctx.Version >= 2 {
+		record, err := m.record(ctx, p)
+		if err != nil {
+			return Posting{}, err
+		}
+		return record.applyClearing(ctx, m)
+	}
 	if p == nil || !p.stage().takes(cleared) {
 		return clearAlone(ctx, m, p)
 	}
@@ -31,18 +38,58 @@ func clearPayment(ctx *fsm.Context, m *Message, p *payment) (Posting, error) {
 	return p.capture(ctx, m, part)
 }
 
-// clearAlone posts on a record of its own: an authorization that held nothing stays what it was.
+// record returns where a clearing is posted. The first one without an approved authorization
+// begins a record, which later messages that name the same authorization find again.
+func (m *Message) record(ctx *fsm.Context, original *payment) (*payment, error) {
+	if original != nil && (!original.stage().unapproved() || original.Card.Forced != 0) {
+		return original.booked(ctx), nil
+	}
+	p, err := m.forced(ctx, original)
+	if err != nil {
+		return nil, err
+	}
+	p.Card.Totals.Kept = true
+	if original != nil {
+		original.Card.Forced = p.Number
+		return p, original.enter(ctx, original.stage())
+	}
+	if m.overtakes(ctx) {
+		e := earlyFor(ctx, m.Follows)
+		e.Cleared = p.Number
+		e.keep(ctx)
+	}
+	return p, nil
+}
+
+// clearAlone is how version 1 posts a clearing without an approved authorization.
 func clearAlone(ctx *fsm.Context, m *Message, unapproved *payment) (Posting, error) {
+	p, err := m.forced(ctx, unapproved)
+	if err != nil {
+		return Posting{}, err
+	}
+	return p.capture(ctx, m, p.Card.Asked)
+}
+
+// forced begins a record of its own: an authorization that held nothing stays what it was.
+func (m *Message) forced(ctx *fsm.Context, unapproved *payment) (*payment, error) {
+	if ctx.Version >= 2 && unapproved != nil && unapproved.listed() && m.Money.Amount > 0 {
+		p, terms := begin(ctx, &unapproved.card, unapproved.Account, unapproved.Type), &unapproved.Card
+		p.Reference, p.Card = m.Reference, account.CardPayment{
+			Number: terms.Number, Merchant: m.Merchant.Sealed, Original: terms.Original, Asked: terms.Asked, Refunded: terms.Refunded,
+			Rate: terms.Rate, NetworkRate: terms.NetworkRate, Foreign: terms.Foreign || m.Merchant.abroad(ctx), ResponseCode: Approved,
+		}
+		return p, nil
+	}
 	of := account.Purchase
 	if unapproved != nil && unapproved.Type == account.Withdrawal {
 		of = account.Withdrawal
 	}
 	p, err := m.alone(ctx, of)
 	if err != nil {
-		return Posting{}, err
+		return nil, err
 	}
 	p.Card.Foreign = p.Card.Foreign || unapproved != nil && unapproved.Card.Foreign
-	return p.capture(ctx, m, p.Card.Asked)
+	return p, nil
 }
 
 // claimed is the part that a message means. One without an amount is given all that is open.
@@ -58,7 +105,7 @@ func (p *payment) claimed(ctx *fsm.Context, m *Message) (account.Part, error) {
 	return open, nil
 }
 
-// capture posts a part. Charges are those of all that is cleared, so a fixed one is paid once.
+// capture posts approved cash, and a clearing of version 1. Charges are those of all that is cleared, so a fixed one is paid once.
 func (p *payment) capture(ctx *fsm.Context, m *Message, part account.Part) (Posting, error) {
 	c := &p.Card
 	if c.Captured = c.Captured.Plus(part); max(c.Captured.Original, c.Captured.Billed) > ledger.MaxAmount {

@@ -32,6 +32,7 @@ type Dispute struct {
 	Credit      uint64        `cbor:"16,keyasint,omitempty"` // record of the money that it has moved
 	CreatedAt   store.Time    `cbor:"17,keyasint"`
 	UpdatedAt   store.Time    `cbor:"18,keyasint"`
+	Claimed     ledger.Amount `cbor:"19,keyasint,omitempty" since:"2"` // Amount as it was, once refunds have lowered that
 }
 
 // Disputes numbers disputes. Its lists are by tenant.
@@ -91,7 +92,7 @@ func openDispute(ctx *fsm.Context, c Claim) (Dispute, error) {
 	}
 	card := withCard(ctx, t).card
 	d := Dispute{
-		Number: Disputes.Next(ctx), Tenant: t.Tenant, Payment: t.Number, UUID: t.UUID(), Card: card.Number, Holder: card.Holder, User: card.User,
+		Number: Disputes.NextUnused(ctx), Tenant: t.Tenant, Payment: t.Number, UUID: t.UUID(), Card: card.Number, Holder: card.Holder, User: card.User,
 		Reason: c.Reason, Amount: cmp.Or(c.Amount, paid), Currency: t.Currency, Description: c.Description, OpenedBy: ctx.Actor.ID, CreatedAt: ctx.Now,
 	}
 	Disputes.In(d.Tenant).Add(ctx, d.Number)

@@ -45,7 +45,7 @@ func invalid(field, reason string) error {
 }
 
 // original returns the authorization that the message follows. It is nil where the message
-// has only a card to go by.
+// has only a card to go by. The record of clearings that have overtaken it stands in for it.
 func (m *Message) original(r store.Reader, tenant string) (*payment, error) {
 	number, field := m.Authorization, "authorizationId"
 	if m.Follows != "" {
@@ -56,6 +56,12 @@ func (m *Message) original(r store.Reader, tenant string) (*payment, error) {
 		number, field = first.Authorization, "originalReference"
 	}
 	p, found := paymentOf(r, tenant, number)
+	if !found && m.Follows != "" {
+		if e, _ := earlies.Get(r, earlyName(tenant, m.Follows)); e.Cleared != 0 {
+			t, _ := account.TransactionOf(r, tenant, e.Cleared)
+			p, found = withCard(r, t), true
+		}
+	}
 	switch {
 	case !found && (m.Authorization != 0 || m.Card.PAN == ""):
 		return nil, invalid(field, "does not exist")
@@ -111,7 +117,7 @@ func once(book func(ctx *fsm.Context, m *Message, original *payment) (Posting, e
 		if kept.Posting, err = book(ctx, &m, p); err != nil {
 			return Answer{}, err
 		}
-		if p != nil {
+		if p != nil && p.stage() != Unasked {
 			kept.Authorization, kept.Standing = p.Number, p.standing()
 		}
 		receipts.Keep(ctx, tenant, m.Reference, m.Facts, kept)

@@ -27,7 +27,7 @@ const (
 	kindsOfStep     = 19 // histories go on until each was taken
 )
 
-// sale is a payment as the contract describes it, without a state machine.
+// sale is a payment as version 1 treats it, without a state machine. The model of version 2 is story.
 type sale struct {
 	number                             uint64
 	at, ends                           store.Time
@@ -257,7 +257,7 @@ func TestHeldPostedAndAvailableAddUpInRandomHistories(t *testing.T) {
 	counts, i := map[string]int{}, 0
 	for ; (i < *histories || len(counts) < kindsOfStep && i < 100) && !t.Failed(); i++ {
 		t.Run("", func(t *testing.T) {
-			b := bank.New(t, fsmtest.Options{Unchecked: i > 0}) // a replay costs far more than its history
+			b := bank.New(t, fsmtest.Options{Version: 1, Unchecked: i > 0}) // a replay costs far more than its history
 			defer b.CheckInvariants()
 			m := &model{shop: shopIn(b), Rand: rand.New(rand.NewPCG(*seed, uint64(i)))}
 			m.Set("VAULTSPAY_CHARGES", `[{"transactionType":"PURCHASE","fixed":10,"percent":"2"}]`)

@@ -13,10 +13,10 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "clearing",
-		Tables: []store.Shape{unlisted, allRules, disputes},
+		Tables: []store.Shape{unlisted, allRules, disputes, earlies},
 		Commands: []fsm.Handler{
 			fsm.Handle(Authorize, authorize), fsm.Handle(Decide, decide), fsm.Handle(Expire, expire),
-			fsm.Handle(Clear, once(clearPayment)), fsm.Handle(Reverse, once(reverse)), fsm.Handle(Refund, once(refund)),
+			fsm.Handle(Clear, once(clearPayment)), fsm.Handle(Reverse, reverseOrWait), fsm.Handle(Refund, once(refund)),
 			fsm.Handle(SetSecurity, setSecurity), fsm.Handle(SetControls, setControls), fsm.Handle(SetLimit, setLimit),
 			fsm.Handle(OpenDispute, openDispute), fsm.Handle(DecideDispute, decideDispute),
 		},

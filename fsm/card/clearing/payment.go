@@ -48,11 +48,23 @@ func (p *payment) stage() Stage { return Stage(p.Card.Stage) }
 
 func (p *payment) listed() bool { return p.Account != 0 }
 
-// advance takes one transition and stores the record. Hold, use of limits and all that
-// lists show follow from its stage and parts, here and nowhere else.
-func (p *payment) advance(ctx *fsm.Context, t trigger) error {
+// booked returns the record that has the clearings of an authorization: its own, unless they were forced.
+func (p *payment) booked(r store.Reader) *payment {
+	if p.Card.Forced == 0 {
+		return p
+	}
+	t, _ := account.TransactionOf(r, p.Tenant, p.Card.Forced)
+	return withCard(r, t)
+}
+
+// advance takes one transition.
+func (p *payment) advance(ctx *fsm.Context, t trigger) error { return p.enter(ctx, p.stage().after(t)) }
+
+// enter stores the record in a stage. Hold, use of limits and all that lists show follow
+// from its stage and parts, here and nowhere else.
+func (p *payment) enter(ctx *fsm.Context, next Stage) error {
 	c, from := &p.Card, p.stage()
-	c.Stage = uint8(from.after(t))
+	c.Stage = uint8(next)
 	if !p.listed() {
 		unlisted.Put(ctx, p.Transaction)
 		return nil

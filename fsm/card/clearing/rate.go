@@ -71,20 +71,40 @@ func (p *payment) describe(r store.Reader, m *Message) (err error) {
 // network bills it, it has the rate of the authorization.
 func (p *payment) price(r store.Reader, m *Message) (part account.Part, err error) {
 	c := &p.Card
-	part.Original = m.Money.Amount
 	switch {
-	case m.Money.Currency != c.Original.Currency:
-		if part.Billed, _, err = quote(r, m.Money, p.Currency, m.Billed); err == nil {
-			part.Original, err = scale(part.Billed, c.Asked.Original, c.Asked.Billed)
-		}
-	case m.Billed > 0:
-		part.Billed = m.Billed
-	case c.Rate == "":
+	case p.billsAtRate(m):
+		return p.atRate(m.Money.Amount)
+	case m.Money.Currency == c.Original.Currency:
+		return account.Part{Original: m.Money.Amount, Billed: m.Billed}, nil
+	}
+	if part.Billed, _, err = quote(r, m.Money, p.Currency, m.Billed); err != nil {
+		return part, err
+	}
+	return p.worth(part.Billed)
+}
+
+func (p *payment) billsAtRate(m *Message) bool {
+	return m.Billed == 0 && m.Money.Currency == p.Card.Original.Currency
+}
+
+// worth is the part of the payment that an amount in the currency of the account pays for.
+func (p *payment) worth(billed ledger.Amount) (part account.Part, err error) {
+	if part.Billed = billed; billed > 0 {
+		part.Original, err = scale(billed, p.Card.Asked.Original, p.Card.Asked.Billed)
+	}
+	return part, err
+}
+
+// atRate bills an amount of the merchant at the rate of the authorization.
+func (p *payment) atRate(amount ledger.Amount) (part account.Part, err error) {
+	c := &p.Card
+	switch part.Original = amount; {
+	case c.Rate == "", amount == 0:
 		part.Billed = part.Original
 	case c.NetworkRate:
 		part.Billed, err = scale(part.Original, c.Asked.Billed, c.Asked.Original)
 	default:
-		part.Billed, err = convert(m.Money, p.Currency, c.Rate)
+		part.Billed, err = convert(p.original(part), p.Currency, c.Rate)
 	}
 	return part, err
 }

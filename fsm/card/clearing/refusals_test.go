@@ -48,6 +48,12 @@ func ofMessages() (cases []bank.Refusal) {
 		refused(clearing.Authorize, account.ErrReference, func(s *shop) clearing.Request { return clearing.Request{Message: reused(s)} }),
 		refused(clearing.Authorize, account.ErrCurrency, func(s *shop) clearing.Request { return s.purchase(1, "CHF") }),
 		refused(clearing.Authorize, ledger.ErrTooLarge, func(s *shop) clearing.Request { return s.purchase(ledger.MaxAmount, "USD") }),
+		refused(clearing.Reverse, ledger.ErrTooLarge, func(s *shop) clearing.Message {
+			cash := s.authorize(s.withdrawal(1000)).Number
+			s.win(cash) // whose credit the reversal has to take back
+			s.wearOut()
+			return s.after(cash, 0)
+		}),
 		refused(clearing.Expire, fsm.ErrNotPermitted, func(*shop) fsm.Nothing { return fsm.Nothing{} }),
 		refused(clearing.Decide, clearing.ErrMessage, func(s *shop) clearing.Verdict { return foreign(s, clearing.Verdict{Authorization: s.paid(1)}) }),
 		refused(clearing.Decide, ledger.ErrTooLarge, func(s *shop) clearing.Verdict {

@@ -5,6 +5,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/wallet/account"
+	"coffer/store"
 )
 
 // DisputeStatus is how far a dispute has come.
@@ -73,17 +74,46 @@ func decideDispute(ctx *fsm.Context, c Ruling) (Dispute, error) {
 // The dispute of a payment that is all refunded can only be lost or withdrawn.
 func (d *Dispute) deductRefunds(ctx *fsm.Context) error {
 	paid, _ := account.TransactionOf(ctx, d.Tenant, d.Payment)
-	excess := max(0, d.Amount-paid.Card.Captured.Less(paid.Card.Refunded).Billed)
-	if d.Amount -= excess; d.Amount == 0 {
+	if d.owed(&paid) == 0 {
 		return ErrDisputeState
 	}
-	if excess == 0 || d.Status != Credited {
+	return d.resize(ctx, d.owed(&paid))
+}
+
+// owed is as much of the claim as the merchant still has.
+func (d *Dispute) owed(paid *account.Transaction) ledger.Amount {
+	return min(max(d.Claimed, d.Amount), paid.Card.Captured.Less(paid.Card.Refunded).Billed)
+}
+
+// resize gives the dispute another amount, and posts the difference if the holder has the money.
+func (d *Dispute) resize(ctx *fsm.Context, amount ledger.Amount) error {
+	if amount == d.Amount {
+		return nil
+	}
+	difference := account.Posting{Movement: account.DisputeDebit, Amount: d.Amount - amount}
+	if amount > d.Amount {
+		difference = account.Posting{Movement: account.DisputeCredit, Amount: amount - d.Amount}
+	}
+	if d.Claimed, d.Amount = max(d.Claimed, d.Amount), amount; !d.Status.favoursHolder() {
 		return nil
 	}
 	credit, _ := account.TransactionOf(ctx, d.Tenant, d.Credit)
-	credit.Amount = d.Amount
-	err := credit.Post(ctx, account.Posting{Movement: account.DisputeDebit, Amount: excess})
+	if credit.State, credit.Amount = account.Succeeded, amount; amount == 0 {
+		credit.State, credit.Amount = account.Reversed, d.Claimed
+	}
+	err := credit.Post(ctx, difference)
 	credit.Save(ctx)
+	return err
+}
+
+// adjustDispute keeps what a dispute has credited within what the merchant still has, whichever came first.
+func (p *payment) adjustDispute(ctx *fsm.Context) error {
+	d, _ := byPayment.Get(ctx, store.Uint64(p.Number))
+	if ctx.Version < 2 || !d.Status.favoursHolder() || d.owed(&p.Transaction) == d.Amount {
+		return nil
+	}
+	err := d.resize(ctx, d.owed(&p.Transaction))
+	d.become(ctx, d.Status)
 	return err
 }
 

@@ -19,10 +19,12 @@ const (
 
 // String is the status that others are told.
 func (s Stage) String() string {
-	return [...]string{Deciding: "HELD", Held: "HELD", Captured: "CAPTURED", Reversed: "REVERSED", Expired: "EXPIRED", Declined: "DECLINED", Informed: "INFO"}[s]
+	return [...]string{Unasked: "UNMATCHED", Deciding: "HELD", Held: "HELD", Captured: "CAPTURED", Reversed: "REVERSED", Expired: "EXPIRED", Declined: "DECLINED", Informed: "INFO"}[s]
 }
 
 func (s Stage) holds() bool { return s == Deciding || s == Held }
+
+func (s Stage) unapproved() bool { return s == Declined || s == Informed }
 
 // trigger is what happens to an authorization.
 type trigger string
@@ -40,6 +42,7 @@ const (
 )
 
 // transitions is the state machine. A clearing reaches whatever was once approved.
+// From version 2 on, the stage after a clearing or a reversal follows from the totals: see rebook.
 var transitions = map[Stage]map[trigger]Stage{
 	Unasked:  {asked: Deciding, approved: Held, declined: Declined, informed: Informed, cleared: Unasked},
 	Deciding: {approved: Held, declined: Declined, partlyReversed: Deciding},

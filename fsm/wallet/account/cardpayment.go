@@ -28,6 +28,23 @@ type CardPayment struct {
 	Reversed         ledger.Amount `cbor:"17,keyasint,omitempty"`
 	Charged          Charges       `cbor:"18,keyasint,omitempty"` // posted so far
 	Available        ledger.Amount `cbor:"19,keyasint,omitempty"` // as an inquiry was told
+	Totals           Totals        `cbor:"20,keyasint,omitempty" since:"2"`
+	Forced           uint64        `cbor:"21,keyasint,omitempty" since:"2"` // record of what was cleared although this one was not approved
+}
+
+// Totals are the sums of the network's messages about a payment, which are the same in any
+// order. Amounts are in the merchant's currency.
+type Totals struct {
+	Kept           bool          `cbor:"1,keyasint,omitempty"` // the other members are filled in
+	Reversed       ledger.Amount `cbor:"2,keyasint,omitempty"` // by partial reversals
+	Cancelled      bool          `cbor:"3,keyasint,omitempty"` // a reversal of the whole has come
+	AtRate         ledger.Amount `cbor:"4,keyasint,omitempty"` // cleared at the rate of the authorization
+	Billed         Part          `cbor:"5,keyasint,omitempty"` // cleared at other rates
+	Partial        ledger.Amount `cbor:"6,keyasint,omitempty"` // of both, by clearings that were not the last
+	Final          bool          `cbor:"7,keyasint,omitempty"` // the last clearing has come
+	Rest           bool          `cbor:"8,keyasint,omitempty"` // and it had no amount
+	RestBilled     ledger.Amount `cbor:"9,keyasint,omitempty"` // by the network for that one, in the currency of the account
+	RefundedAtRate Part          `cbor:"10,keyasint,omitempty"`
 }
 
 // Part is some of a card payment without charges, in both of its currencies.

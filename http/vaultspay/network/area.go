@@ -32,7 +32,10 @@ func New(s api.Services) []api.Area {
 			Summary: "Post what a merchant claims", Scope: wire.Network, Rejections: clearing.Clear.Rejects,
 			Description: "It is posted whatever was held and whatever has become of the card. The balance can become negative.",
 		}),
-		api.Post("/reversals", a.reverse, api.Spec{Summary: "Release some or all of a hold", Scope: wire.Network, Rejections: clearing.Reverse.Rejects}),
+		api.Post("/reversals", a.reverse, api.Spec{
+			Summary: "Give back some or all of a hold or a withdrawal", Scope: wire.Network, Rejections: clearing.Reverse.Rejects,
+			Description: "A reversal whose originalReference is not known yet waits 30 days for its authorization.",
+		}),
 		api.Post("/refunds", a.refund, api.Spec{Summary: "Post what a merchant gives back", Scope: wire.Network, Rejections: clearing.Refund.Rejects}),
 	})
 	made.Tellers = map[string]api.Teller{

@@ -44,7 +44,7 @@ type authorization struct {
 	Reference string  `json:"networkReference"`
 	Card      *uint64 `json:"cardId"`
 	Token     *uint64 `json:"cardToken"`
-	Status    string  `json:"status" validate:"oneof=HELD CAPTURED REVERSED EXPIRED DECLINED INFO"`
+	Status    string  `json:"status" validate:"oneof=HELD CAPTURED REVERSED EXPIRED DECLINED INFO UNMATCHED" doc:"UNMATCHED, with the id 0, answers a reversal that waits for its authorization"`
 	response
 	Approval  *string `json:"authorizationCode"`
 	DecidedBy string  `json:"decidedBy" validate:"oneof=RULES PARTNER TIMEOUT"`
