@@ -14,10 +14,19 @@ type Attempt struct {
 	Error    string   `cbor:"3,keyasint,omitempty"` // empty if it was taken
 	Gone     bool     `cbor:"4,keyasint,omitempty"` // nobody is there to hear of it any more
 	Silent   bool     `cbor:"5,keyasint,omitempty"` // the target did not answer at all
-	// Answer is the HTTP status. Only the log of an endpoint keeps it and the duration.
+	// Answer is the HTTP status, of which 410 ends the attempts. Only the log of an endpoint keeps it and the duration.
 	Answer         int64 `cbor:"6,keyasint,omitempty"`
 	DurationMillis int64 `cbor:"7,keyasint,omitempty"`
+	// JitterPermille lengthens the pause before the next attempt. The leader draws it, up to
+	// MaxJitterPermille, so that deliveries which failed together do not return together.
+	JitterPermille int64 `cbor:"8,keyasint,omitempty" since:"2"`
 }
+
+// MaxJitterPermille is by how much the pause between two attempts is lengthened at most.
+const MaxJitterPermille = 100
+
+// statusGone is the HTTP status of a target that asks not to be called again.
+const statusGone = 410
 
 // Attempts is the input of RecordAttempts.
 type Attempts struct {
@@ -45,9 +54,13 @@ func recordAttempts(ctx *fsm.Context, c Attempts) (done Recorded, err error) {
 		if !ok || !d.Status.waits() || d.Attempts != a.Before {
 			continue // it was sent again meanwhile
 		}
-		if a.Gone {
+		switch {
+		case a.Gone:
 			remove(ctx, d)
-		} else {
+		case a.Answer == statusGone && ctx.Version >= 2:
+			d.try(a, ctx.Now, nil)
+			put(ctx, d)
+		default:
 			d.try(a, ctx.Now, pauses)
 			put(ctx, d)
 		}
@@ -105,7 +118,8 @@ func (d *Delivery) try(a Attempt, now store.Time, pauses []int64) {
 	case d.Attempts > int64(len(pauses)):
 		d.Status = Dead
 	default:
-		d.Status, d.NextAt = Retrying, now.Add(pauses[d.Attempts-1])
+		pause := pauses[d.Attempts-1]
+		d.Status, d.NextAt = Retrying, now.Add(pause+pause/1000*min(max(a.JitterPermille, 0), MaxJitterPermille))
 	}
 }
 

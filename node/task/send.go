@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"net/http"
 	"sync"
 	"sync/atomic"
@@ -29,6 +30,7 @@ type lane struct {
 	secrets      []string
 	parcels      []parcel
 	gone         bool // nobody is there to hear of it any more
+	jitters      bool // the state-machine version in force takes a jitter
 }
 
 // parcel is one delivery, ready to go.
@@ -41,7 +43,7 @@ type parcel struct {
 
 // load reads what is due to a subscription. Without a surface that is on it waits.
 func (d *delivering) load(v *store.View, s outbox.Subscription, now store.Time, most int) (l lane, err error) {
-	l = lane{subscription: s}
+	l = lane{subscription: s, jitters: store.VersionOf(v) >= 2}
 	var on bool
 	if l.surface, on = d.surface(s.Surface); !on {
 		return l, nil
@@ -94,6 +96,9 @@ func (l *lane) send(ctx context.Context, d *delivering) {
 					begun := time.Now()
 					r.Error, r.Silent = l.post(ctx, d.Client, p)
 					r.Answer, r.DurationMillis = int64(p.answer), time.Since(begun).Milliseconds()
+					if r.Error != "" && l.jitters {
+						r.JitterPermille = rand.Int64N(outbox.MaxJitterPermille + 1)
+					}
 					if r.slow = r.Silent || time.Since(begun) > promptly; r.slow {
 						slow.Store(true)
 					}

@@ -50,6 +50,22 @@ func TestASlowAnswerEndsTheLane(t *testing.T) {
 	}
 }
 
+func TestOnlyAVersionThatTakesItGetsAJitter(t *testing.T) {
+	for _, jitters := range []bool{false, true} {
+		d := &delivering{Courier: &Courier{Attempted: func(Sent) {}}, reports: make(chan report, laneLength)}
+		l := lane{surface: &api.Surface{}, url: "://no address", parcels: make([]parcel, laneLength), jitters: jitters}
+		l.send(t.Context(), d)
+		close(d.reports)
+		drawn := map[int64]bool{}
+		for r := range d.reports {
+			drawn[r.JitterPermille] = true
+		}
+		if jitters && len(drawn) < 2 || !jitters && (len(drawn) != 1 || !drawn[0]) {
+			t.Errorf("jitters %v: drawn are %v", jitters, drawn)
+		}
+	}
+}
+
 func TestWhoAnswersAfterHalfAMinuteIsNotWaitedFor(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l := lane{surface: &api.Surface{Webhooks: api.Webhooks{Sign: func(http.Header, api.Signing) {}}}, url: "http://shop.example"}
