@@ -2,6 +2,7 @@ package cms
 
 import (
 	"errors"
+	"fmt"
 	"maps"
 	"net/http"
 	"slices"
@@ -44,6 +45,26 @@ func (r previewRequest) choice(c *api.Call, values map[string]string) content.Ch
 	return content.Choice{Slug: r.Slug, Locales: r.locales(c), Number: given(r.Version), Given: slices.Sorted(maps.Keys(values))}
 }
 
+// maxFilledBytes bounds the values in one mail, each counted as often as the template uses it.
+const maxFilledBytes = 128 << 10
+
+// template reads the template that is asked for, unless the values make too much of it.
+func (r previewRequest) template(c *api.Call, values map[string]string) (chosen content.Version, template content.Content, err error) {
+	err = c.Read(func(v *store.View) (err error) {
+		chosen, template, err = r.choice(c, values).Template(v)
+		return err
+	})
+	filled := 0
+	content.Fill(template.Title+"\n"+template.Body, func(name string) string {
+		filled += len(values[name])
+		return ""
+	})
+	if filled > maxFilledBytes {
+		return chosen, content.Content{}, api.Invalid("variables", fmt.Sprintf("must fill in at most %d bytes, counting each use", maxFilledBytes))
+	}
+	return chosen, template, err
+}
+
 type previewResponse struct {
 	Subject string `json:"subject"`
 	HTML    string `json:"html" doc:"Values are escaped"`
@@ -56,12 +77,7 @@ func preview(c *api.Call, in previewRequest) (previewResponse, error) {
 	if err != nil {
 		return previewResponse{}, err
 	}
-	var chosen content.Version
-	var template content.Content
-	err = c.Read(func(v *store.View) (err error) {
-		chosen, template, err = in.choice(c, values).Template(v)
-		return err
-	})
+	chosen, template, err := in.template(c, values)
 	m := markdown.Fill(template, values)
 	return previewResponse{m.Subject, string(m.HTML), m.Text, chosen.Number}, listMissing(err)
 }
@@ -83,6 +99,9 @@ func (a area) sendTrial(c *api.Call, in trialRequest) (out trialResponse, err er
 	}
 	if a.NoMail {
 		return out, errNoServer.With(fsm.Text("setting", "SMTP_HOST"))
+	}
+	if _, _, err := in.template(c, values); err != nil {
+		return out, listMissing(err)
 	}
 	key, err := a.Personal.Of(c, store.ID(c.Actor().ID))
 	if err != nil {
