@@ -61,6 +61,7 @@ func (l *Listeners) Leave(c *Call) {
 // ends, or the node begins to stop.
 func (s Stream) Respond(c *Call, w http.ResponseWriter) error {
 	w.Header()["Content-Type"] = []string{"text/event-stream"}
+	w.Header().Set("X-Accel-Buffering", "no") // else nginx holds events back
 	if c.request.Method == http.MethodHead {
 		return nil
 	}

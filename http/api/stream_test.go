@@ -118,6 +118,9 @@ func TestAStreamOutlivesTheTimeoutsOfTheServer(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer response.Body.Close()
+	if got := response.Header.Get("X-Accel-Buffering"); got != "no" {
+		t.Errorf("nginx would hold the events back: X-Accel-Buffering is %q", got)
+	}
 	lines := bufio.NewScanner(response.Body)
 	for want := 1; want <= 2; want++ {
 		if !lines.Scan() || lines.Text() != fmt.Sprintf("data: %d", want) || !lines.Scan() {

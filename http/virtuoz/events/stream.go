@@ -39,6 +39,5 @@ func (s stream) Respond(c *api.Call, w http.ResponseWriter) error {
 		return &api.Problem{Kind: fsm.Limited, Code: api.CodeRateLimit, RetryAfter: time.Minute}
 	}
 	defer s.area.listeners.Leave(c)
-	w.Header().Set("X-Accel-Buffering", "no") // else nginx holds events back
 	return api.Stream{Services: s.area.Services, Next: s.feed.news, Last: s.feed.last}.Respond(c, w)
 }
