@@ -26,6 +26,14 @@ groups:
         annotations:
           summary: The task {{ $labels.task }} of the leader of {{ $labels.job }} keeps failing. Its work waits.
           action: Search the leader's log for "leader task failed" and mend the cause. The task tries again within 5 minutes.
+      - alert: CofferMailRefused
+        expr: sum by (job, code) (increase(coffer_mail_refusals_total{kind=~"refused|deferred"}[10m])) > 0
+        for: 15m
+        labels:
+          severity: page
+        annotations:
+          summary: The mail server keeps answering {{ $labels.code }} to {{ $labels.job }}. Those mails wait, for three days at most.
+          action: Look the code up in the mail server's log. Let the nodes relay and send as SMTP_FROM, or mend the login. See docs/mail.md.
       - alert: CofferLogStoreSlow
         expr: histogram_quantile(0.99, sum by (job, instance, le) (rate(coffer_log_store_seconds_bucket{call="store"}[5m]))) > 0.1
         for: 5m

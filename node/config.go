@@ -14,6 +14,7 @@ import (
 
 	"coffer/fsm/settings"
 	coffer "coffer/http"
+	"coffer/http/egress"
 	"coffer/http/mail"
 	"coffer/http/secret"
 	"coffer/node/keystore"
@@ -59,6 +60,7 @@ type Config struct {
 	Secrets     keystore.Secrets  `kong:"-"`
 	Environment map[string]string `kong:"-"` // proposed values of settings, by name
 	Mail        *mail.Server      `kong:"-"` // nil while mail is off
+	Proxy       *egress.Proxy     `kong:"-"` // of outgoing HTTP calls; nil for none
 	Terminal    io.Writer         `kong:"-"` // of a developer, who reads mails there; nil for none
 	Logger      *slog.Logger      `kong:"-"` // made from LogLevel when nil
 	Version     string            `kong:"-"` // of the program

@@ -41,6 +41,7 @@ type metrics struct {
 	httpSeconds   *prometheus.HistogramVec
 	httpInflight  prometheus.Gauge
 	forwards      *prometheus.CounterVec
+	mailRefusals  *prometheus.CounterVec
 	taskFailures  *prometheus.CounterVec
 	rebuilt       prometheus.Counter
 	backups       prometheus.Gauge
@@ -78,6 +79,7 @@ func newMetrics(version string) *metrics {
 	m.httpSeconds = m.histograms("coffer_http_seconds", "Time of API requests.", "surface", "route", "code")
 	m.httpInflight = prometheus.NewGauge(prometheus.GaugeOpts{Name: "coffer_http_inflight", Help: "API requests being answered."})
 	m.forwards = m.counters("coffer_forward_total", "Requests forwarded to the leader.", "result")
+	m.mailRefusals = m.counters("coffer_mail_refusals_total", "Attempts to send a mail that the server did not take, and mails that expired.", "kind", "code")
 	m.taskFailures = m.counters("coffer_task_failures_total", "Failures of the leader's tasks, each followed by a pause.", "task")
 	m.rebuilt = m.counter("coffer_raft_rebuilt_total", "Times raft was replaced because a received state contradicted the log.")
 	m.backups = prometheus.NewGauge(prometheus.GaugeOpts{Name: "coffer_backup_last_success_timestamp_seconds", Help: "When this node last made a backup."})

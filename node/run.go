@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"coffer/fsm/settings"
+	"coffer/http/egress"
 	"coffer/http/mail"
 	"coffer/node/datadir"
 	"coffer/node/exit"
@@ -111,11 +112,14 @@ func (c *Config) Complete(usual string, lookup func(string) (string, bool)) erro
 	var err error
 	c.Secrets, err = keystore.SecretsFrom(lookup)
 	mistakes = append(mistakes, err)
-	c.Mail, err = mail.NewServer(func(name string) string {
+	variable := func(name string) string {
 		text, err := keystore.LookupSecret(lookup, name)
 		mistakes = append(mistakes, err)
 		return text
-	})
+	}
+	c.Mail, err = mail.NewServer(variable)
+	mistakes = append(mistakes, err)
+	c.Proxy, err = egress.NewProxy(variable)
 	mistakes = append(mistakes, err)
 	c.Environment = map[string]string{settings.Mode.Name: c.Mode}
 	for _, s := range settings.All() {

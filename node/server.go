@@ -47,7 +47,8 @@ func (n *Node) openServer() error {
 	if n.personal, err = personal.New(personal.Options{Given: n.given, Reader: n}); err != nil {
 		return err
 	}
-	n.office = &mail.Office{Reader: n, Personal: n.personal, Link: n.link, Server: n.config.Mail}
+	n.office = &mail.Office{Reader: n, Personal: n.personal, Link: n.link, Server: n.config.Mail, Refused: n.noteMailRefusals()}
+	n.config.Mail.FetchTokensWith(n.operatorsEgress())
 	metrics := promhttp.HandlerFor(n.metrics.registry, promhttp.HandlerOpts{})
 	public, err := n.publicHandler(metrics)
 	if err != nil {
@@ -116,9 +117,9 @@ func (n *Node) services() (api.Services, error) {
 
 // newEgress makes a client for calls to others. That of an isolated node reaches this machine alone.
 func (n *Node) newEgress(private func() bool) *http.Client {
-	o := egress.Options{Private: private}
+	o := egress.Options{Private: private, Proxy: n.config.Proxy}
 	if n.config.Isolated {
-		o.Dial = egress.Fence(egress.Loopback)
+		o.Dial, o.Proxy = egress.Fence(egress.Loopback), nil // a proxy on this machine would lead out
 	}
 	return egress.New(o)
 }
@@ -149,7 +150,7 @@ func (n *Node) listen(public *coffer.Server, operators http.Handler) (*server, e
 	}
 	listener := listen.LimitConnections(port, n.config.Connections)
 	s := &server{
-		api: public, public: api.NewHTTPServer(listen.MarkBusy(public), n.logger), admin: api.NewHTTPServer(operators, n.logger),
+		api: public, public: api.NewHTTPServer(listen.MarkBusy(listen.StayOnTLS(public)), n.logger), admin: api.NewHTTPServer(operators, n.logger),
 		socket: n.dir.File(datadir.AdminSocket),
 	}
 	s.admin.ConnContext = withUser

@@ -4,11 +4,9 @@
 package egress
 
 import (
-	"context"
 	"net"
 	"net/http"
 	"net/netip"
-	"syscall"
 	"time"
 
 	"code.dny.dev/ssrf"
@@ -35,28 +33,19 @@ type Options struct {
 	Resolver *net.Resolver
 	// Dial makes the connections, such as within a Fence; nil leaves that to the guarded dialer.
 	Dial Dial
+	// Proxy is where calls leave the network; nil for direct connections.
+	Proxy *Proxy
 }
 
-// New makes a client that checks each address when it is dialled: no later answer of
-// a name server gets round that. It follows no redirects and uses no proxy.
+// New makes a client that checks each address when it is dialled, or before the proxy is asked
+// for it: no later answer of a name server gets round that, unless the proxy takes names. It
+// follows no redirects, and uses no proxy but that of the options.
 func New(o Options) *http.Client {
-	dialer := &net.Dialer{
-		Timeout: dialTimeout, Resolver: o.Resolver,
-		ControlContext: func(_ context.Context, network, address string, c syscall.RawConn) error {
-			return guard(o.Private()).Safe(network, address, c)
-		},
-	}
-	dial := dialer.DialContext
-	if o.Dial != nil {
-		dial = func(ctx context.Context, network, address string) (net.Conn, error) {
-			return o.Dial(ctx, *dialer, network, address)
-		}
-	}
 	return &http.Client{
 		Timeout:       Timeout,
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 		Transport: limited{&http.Transport{
-			DialContext: dial, TLSHandshakeTimeout: dialTimeout, MaxResponseHeaderBytes: MaxHeaders,
+			DialContext: o.connect, TLSHandshakeTimeout: dialTimeout, MaxResponseHeaderBytes: MaxHeaders,
 			MaxIdleConnsPerHost: idlePerHost, IdleConnTimeout: idleTimeout,
 			DisableCompression: true, // a small answer stays small
 		}},

@@ -10,11 +10,16 @@ import (
 )
 
 // Reason says why a call has failed, in words that whoever named the target may
-// read: they tell nothing of the network on this side.
+// read: they tell nothing of the network on this side but that it has a proxy.
 func Reason(err error) string {
 	var timeout net.Error
 	var name *net.DNSError
 	var certificate *tls.CertificateVerificationError
+	for _, known := range []error{errProxyAway, errProxyLogin, errProxyTarget} {
+		if errors.Is(err, known) {
+			return known.Error()
+		}
+	}
 	switch {
 	case errors.Is(err, ssrf.ErrProhibitedIP), errors.Is(err, ssrf.ErrProhibitedNetwork):
 		return "address not allowed"

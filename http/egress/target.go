@@ -18,6 +18,10 @@ func Admits(target string, private bool) bool {
 	if err != nil {
 		return private || strings.Contains(host, ".") && !strings.HasSuffix(host, ".localhost")
 	}
+	return admitsAddress(address, private)
+}
+
+func admitsAddress(address netip.Addr, private bool) bool {
 	network := "tcp6"
 	if address = address.Unmap(); address.Is4() {
 		network = "tcp4"

@@ -27,6 +27,8 @@ type Office struct {
 	Personal *personal.Keys
 	Link     func(frontend, path string) string // see api.Services
 	Server   *Server                            // nil while mail is off
+	// Refused hears from Deliver why a mail was not taken, and how often it was tried before; may be nil.
+	Refused func(r Refusal, attempts int64)
 }
 
 // Message is a mail as its reader gets it.
@@ -118,10 +120,11 @@ func (o *Office) ResetLink(ctx context.Context, s identity.Subject) (link string
 	return link, err
 }
 
-// Deliver hands waiting mails over and says what became of them. Whom it wrote to when mail
-// was off long ago gets nothing. An error means that the server took none, and may do so soon.
+// Deliver hands waiting mails over and says what became of them; those that it leaves out stay
+// due. Whom it wrote to when mail was off long ago gets nothing. An error means that the server
+// took none, and may do so soon. What is posted beside an error holds all the same.
 func (o *Office) Deliver(ctx context.Context, due []outbox.Waiting, now store.Time) (posted []outbox.Posted, err error) {
-	var numbers []uint64
+	var sent []outbox.Waiting
 	var messages []Message
 	err = o.Reader.Read(ctx, fsm.Stale, func(v *store.View) error {
 		for _, w := range due {
@@ -129,11 +132,14 @@ func (o *Office) Deliver(ctx context.Context, due []outbox.Waiting, now store.Ti
 			if err != nil {
 				return err
 			}
-			if !ok || m.At.Add(outbox.MailLife) <= now {
-				posted = append(posted, outbox.Posted{Number: w.Number})
+			if ok && now < m.At.Add(outbox.MailLife) {
+				sent, messages = append(sent, w), append(messages, m)
 				continue
 			}
-			numbers, messages = append(numbers, w.Number), append(messages, m)
+			posted = append(posted, outbox.Posted{Number: w.Number})
+			if ok {
+				o.report(&Refusal{Kind: Expired, Step: "queue", Code: noCode}, w)
+			}
 		}
 		return nil
 	})
@@ -141,13 +147,19 @@ func (o *Office) Deliver(ctx context.Context, due []outbox.Waiting, now store.Ti
 		return posted, err
 	}
 	refusals, err := o.Server.Send(ctx, messages)
-	if err != nil {
-		return nil, err
-	}
+	o.report(err, sent[0])
 	for i, refusal := range refusals {
-		posted = append(posted, outbox.Posted{Number: numbers[i], Again: refusal != nil && !errors.Is(refusal, ErrNoRecipient)})
+		o.report(refusal, sent[i])
+		posted = append(posted, outbox.Posted{Number: sent[i].Number, Again: refusal != nil && !errors.Is(refusal, ErrNoRecipient)})
 	}
-	return posted, nil
+	return posted, err
+}
+
+// report passes on the Refusal in an error, if there is one.
+func (o *Office) report(err error, w outbox.Waiting) {
+	if r, refused := errors.AsType[*Refusal](err); refused && o.Refused != nil {
+		o.Refused(*r, w.Attempts)
+	}
 }
 
 // Written is a mail as it reads if it is sent at once; false if there is nothing to say any more.

@@ -2,6 +2,7 @@ package task
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"coffer/fsm/outbox"
@@ -17,9 +18,9 @@ func Mail(deliver func(context.Context, []outbox.Waiting, store.Time) ([]outbox.
 	return dueRows("mail", values(outbox.MailsDue), func(w outbox.Waiting) store.Time { return w.Due }, mailsPerPass,
 		func(ctx context.Context, lead Lead, due []outbox.Waiting) error {
 			posted, err := deliver(ctx, due, store.TimeOf(time.Now()))
-			if err != nil {
+			if len(posted) == 0 {
 				return err
 			}
-			return submit(ctx, lead, outbox.RecordMails, outbox.PostedMails{Mails: posted})
+			return errors.Join(err, submit(ctx, lead, outbox.RecordMails, outbox.PostedMails{Mails: posted}))
 		})
 }

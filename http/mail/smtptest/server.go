@@ -20,7 +20,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/emersion/go-sasl"
 	"github.com/emersion/go-smtp"
 )
 
@@ -28,7 +27,14 @@ import (
 type Options struct {
 	Address        string // 127.0.0.1:0 when empty
 	TLS            bool   // STARTTLS, with a certificate that nobody has signed
-	User, Password string // whoever sends must log in
+	User, Password string // whoever sends must log in; for XOAUTH2 the password is the token
+
+	Listener    net.Listener  // in place of Address
+	ImplicitTLS bool          // TLS from the first byte, as on port 465
+	Mechanisms  []string      // that it offers for a login; PLAIN when empty
+	UTF8        bool          // it offers SMTPUTF8
+	Policy      Policy        // what it has against its client
+	AcceptAfter time.Duration // how long it scans a text
 }
 
 // Mail is one that the server has taken.
@@ -38,8 +44,8 @@ type Mail struct {
 	Secure bool   // under TLS
 }
 
-// Server keeps all mails that it takes. It refuses whoever is called gone@ for good, and
-// later@ once.
+// Server keeps all mails that it takes. It refuses whoever is called gone@ as unknown, barred@
+// by its rules and later@ once. It answers busy@ with 421, and hangs up on cut@.
 type Server struct {
 	Address string
 
@@ -47,6 +53,7 @@ type Server struct {
 	server  *smtp.Server
 	mu      sync.Mutex
 	mails   []Mail
+	logins  []string
 	put     bool // later@ was put off
 }
 
@@ -55,19 +62,25 @@ func New(o Options) (*Server, error) {
 	if o.Address == "" {
 		o.Address = "127.0.0.1:0"
 	}
-	listener, err := net.Listen("tcp", o.Address)
-	if err != nil {
-		return nil, fmt.Errorf("mail server of a test: %w", err)
+	listener := o.Listener
+	if listener == nil {
+		var err error
+		if listener, err = net.Listen("tcp", o.Address); err != nil {
+			return nil, fmt.Errorf("mail server of a test: %w", err)
+		}
 	}
 	s := &Server{Address: listener.Addr().String(), options: o}
 	s.server = smtp.NewServer(smtp.BackendFunc(func(c *smtp.Conn) (smtp.Session, error) { return &session{server: s, conn: c}, nil }))
-	s.server.Domain, s.server.AllowInsecureAuth = "mail.test", true
-	if o.TLS {
+	s.server.Domain, s.server.AllowInsecureAuth, s.server.EnableSMTPUTF8 = "mail.test", true, o.UTF8
+	if o.TLS || o.ImplicitTLS {
 		certificate, err := selfSigned()
 		if err != nil {
 			return nil, errors.Join(err, listener.Close())
 		}
 		s.server.TLSConfig = &tls.Config{Certificates: []tls.Certificate{certificate}}
+	}
+	if o.ImplicitTLS {
+		listener = tls.NewListener(listener, s.server.TLSConfig)
 	}
 	go func() { _ = s.server.Serve(listener) }() // until Close
 	return s, nil
@@ -98,29 +111,17 @@ type session struct {
 	server *Server
 	conn   *smtp.Conn
 	known  bool // has logged in
+	utf8   bool // the mail was begun with SMTPUTF8
+	from   string
 	to     string
 }
 
-// AuthMechanisms is what smtp.AuthSession asks for.
-func (s *session) AuthMechanisms() []string {
-	if s.server.options.User == "" {
-		return nil
-	}
-	return []string{sasl.Plain}
-}
-
-// Auth checks user and password.
-func (s *session) Auth(string) (sasl.Server, error) {
-	return sasl.NewPlainServer(func(_, user, password string) error {
-		if s.known = user == s.server.options.User && password == s.server.options.Password; !s.known {
-			return smtp.ErrAuthFailed
-		}
-		return nil
-	}), nil
-}
-
 // Mail begins a mail.
-func (s *session) Mail(string, *smtp.MailOptions) error {
+func (s *session) Mail(from string, o *smtp.MailOptions) error {
+	s.from, s.utf8 = from, o.UTF8
+	if s.server.options.Policy == NoSender {
+		return reply(553, 7, 1, "<"+from+">: Sender address rejected: not owned by user")
+	}
 	if s.server.options.User != "" && !s.known {
 		return smtp.ErrAuthRequired
 	}
@@ -132,14 +133,7 @@ func (s *session) Rcpt(to string, _ *smtp.RcptOptions) error {
 	s.server.mu.Lock()
 	defer s.server.mu.Unlock()
 	s.to = to
-	switch {
-	case strings.HasPrefix(to, "gone@"):
-		return &smtp.SMTPError{Code: 550, EnhancedCode: smtp.EnhancedCode{5, 1, 1}, Message: "no such user"}
-	case strings.HasPrefix(to, "later@") && !s.server.put:
-		s.server.put = true
-		return &smtp.SMTPError{Code: 451, EnhancedCode: smtp.EnhancedCode{4, 7, 1}, Message: "come back later"}
-	}
-	return nil
+	return s.refusal(to)
 }
 
 // Data keeps the mail.
@@ -148,6 +142,10 @@ func (s *session) Data(r io.Reader) error {
 	if err != nil {
 		return err
 	}
+	if s.server.options.Policy == NoSendAs {
+		return reply(550, 7, 60, "Client does not have permissions to send as this sender")
+	}
+	time.Sleep(s.server.options.AcceptAfter)
 	_, secure := s.conn.TLSConnectionState()
 	s.server.mu.Lock()
 	defer s.server.mu.Unlock()
