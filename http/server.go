@@ -25,6 +25,7 @@ type Options struct {
 	Legacy   func(fsm.RequestID) bool // see api.Options
 
 	TrustProxy bool
+	BodyBudget int64               // see api.Options
 	Hosts      []string            // names this server answers for; all when empty
 	Reasons    func(Role) []string // why the node is not ready; empty means ready
 	Metrics    http.Handler        // nil keeps them off this listener
@@ -66,7 +67,7 @@ func New(o Options) (*Server, error) {
 	s.mux, err = api.NewMux(api.Options{
 		Surfaces: append(able, s.console()), Reader: o.Reader, Proposer: o.Proposer, Authorise: authorise, BodyHash: o.BodyHash, From: o.Personal.From, Reason: o.Personal.Reason, Epoch: o.Epoch,
 		Proxies: api.Proxies{LastHop: o.TrustProxy}, Hosts: o.Hosts, Logger: o.Access, Observe: o.Observe, Fatal: o.Fatal, Strict: o.Strict, Legacy: o.Legacy,
-		RefuseUnknown: func() bool { return *strict() }, Retention: settings.RequestKeep.Of,
+		RefuseUnknown: func() bool { return *strict() }, Retention: settings.RequestKeep.Of, BodyBudget: o.BodyBudget,
 	})
 	if err != nil {
 		return nil, fmt.Errorf("routes: %w", err)

@@ -21,11 +21,20 @@ func (c *Config) limitMemory() {
 	c.MaxMemory = min(c.MaxMemory, availableMemory()/2)
 	c.FlushBytes = max(min(c.FlushBytes, c.MaxMemory/8), minFlushBytes)
 	if _, set := os.LookupEnv("GOMEMLIMIT"); !set {
-		debug.SetMemoryLimit(c.MaxMemory)
+		debug.SetMemoryLimit(c.MaxMemory - c.bodyBudget()/2) // Large bodies arrive faster than the collector reacts.
 	}
 	if _, set := os.LookupEnv("GOGC"); !set {
 		debug.SetGCPercent(collectorShare)
 	}
+}
+
+// bodyBudget is how many bytes of large bodies may be in flight. A body takes about four times
+// its size on its way to the log, so together they take a third of the heap.
+func (c *Config) bodyBudget() int64 {
+	if c.MaxMemory <= 0 {
+		return 64 << 20 // as with the default of --max-memory
+	}
+	return c.MaxMemory / 12
 }
 
 // availableMemory is what the container may use, else what the machine has, in bytes.

@@ -48,11 +48,8 @@ func (b *binder) bind(c *Call, v reflect.Value) *Problem {
 
 // newBinder compiles the input of a route with parameters path.
 func newBinder(r *Route, area *Area, path []string) (*binder, error) {
-	b := &binder{strict: area.StrictFields, limit: BodyLimit, writes: r.HasBody(), path: path, common: area.Parameters}
+	b := &binder{strict: area.StrictFields, limit: r.Spec.MaxBody(), writes: r.HasBody(), path: path, common: area.Parameters}
 	b.raw, b.parts = r.Spec.RawBody, len(r.Spec.Parts) > 0
-	if r.Spec.BodyLimit > 0 {
-		b.limit = int64(r.Spec.BodyLimit)
-	}
 	b.notFound = &Problem{Kind: fsm.NotFound, Code: CodeNotFound}
 	if r.Spec.NotFound != nil {
 		b.notFound = rejected(r.Spec.NotFound)

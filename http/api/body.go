@@ -7,6 +7,7 @@ import (
 	"mime"
 	"net/http"
 	"reflect"
+	"slices"
 	"strings"
 
 	"github.com/go-json-experiment/json"
@@ -38,7 +39,7 @@ func (b *binder) readBody(c *Call, v reflect.Value, f *binding.Found) *Problem {
 	buffer := buffers.Get().(*[]byte)
 	defer buffers.Put(buffer)
 	body, problem := c.readPlain((*buffer)[:0], b.limit)
-	*buffer = body[:0]
+	keep(buffer, body)
 	if problem != nil {
 		return problem
 	}
@@ -64,69 +65,73 @@ func (b *binder) readBody(c *Call, v reflect.Value, f *binding.Found) *Problem {
 		}
 	}
 	if err != nil {
-		says := binding.Because("must be valid JSON")
-		errors.As(err, &says)
-		problem := badRequest("body", string(says), err)
-		problem.Code = cmp.Or(c.area.Malformed, problem.Code)
-		return problem
+		return c.malformed(err)
 	}
 	return nil
 }
 
-// decode refuses bodies that are not strict JSON objects.
-func (b *binder) decode(c *Call, body []byte, v reflect.Value, f *binding.Found, strict bool) (binding.Ignored, error) {
-	if c.key != "" {
-		buffer := buffers.Get().(*[]byte)
-		defer buffers.Put(buffer)
-		canonical, err := binding.CanonicalJSON((*buffer)[:0], body)
-		*buffer = canonical[:0]
-		if err != nil {
-			return nil, err
-		}
-		c.fingerprint(canonical)
-	}
-	r := binding.Reading{Plan: b.plan, Into: v, Text: c.body, Strict: strict}
-	checked := c.key != "" // the canonical form has refused both
-	if err := json.Unmarshal(body, &r, jsontext.AllowDuplicateNames(checked), jsontext.AllowInvalidUTF8(checked)); err != nil {
+// malformed refuses a body that is not the JSON which requests may have.
+func (c *Call) malformed(err error) *Problem {
+	says := binding.Because("must be valid JSON")
+	errors.As(err, &says)
+	problem := beyond(cmp.Or(c.area.Malformed, CodeValidation), "body", string(says), binding.LimitOf(says))
+	problem.Cause = err
+	return problem
+}
+
+// decode refuses bodies that are not strict JSON objects. It builds nothing of one that is
+// too deep or has too many members.
+func (b *binder) decode(c *Call, body []byte, v reflect.Value, f *binding.Found, strict bool) (ignored binding.Ignored, err error) {
+	if err := binding.CheckShape(body); err != nil {
 		return nil, err
 	}
-	*f = r.Found
-	return r.Ignored, binding.CheckShape(body)
+	c.parse(func() {
+		checked := c.key != "" // the canonical form refuses both
+		if checked {
+			if err = c.fingerprintJSON(body); err != nil {
+				return
+			}
+		}
+		r := binding.Reading{Plan: b.plan, Into: v, Text: c.body, Strict: strict}
+		if err = json.Unmarshal(body, &r, jsontext.AllowDuplicateNames(checked), jsontext.AllowInvalidUTF8(checked)); err == nil {
+			*f, ignored = r.Found, r.Ignored
+		}
+	})
+	return ignored, err
 }
 
 // readAll reads at most limit bytes. A longer body is refused, before it is
-// read if its length is known.
+// read if its length is known. Room for a large one is made only once it has its turn.
 func readAll(c *Call, dst []byte, limit int64) ([]byte, *Problem) {
 	r := c.request
 	if r.Body == nil || r.Body == http.NoBody {
 		return dst, nil
 	}
 	if r.ContentLength > limit {
-		return dst, tooLarge(c)
+		return dst, tooLarge(c, "body", limit)
 	}
-	if r.ContentLength > int64(cap(dst)) {
-		dst = make([]byte, 0, r.ContentLength+1)
-	}
+	dst = slices.Grow(dst, int(min(max(r.ContentLength, 0), SmallBody))+1)
 	for {
 		n, err := r.Body.Read(dst[len(dst):min(cap(dst), int(limit)+1)])
 		dst = dst[:len(dst)+n]
 		switch {
 		case int64(len(dst)) > limit:
-			return dst, tooLarge(c)
+			return dst, tooLarge(c, "body", limit)
 		case err == io.EOF:
 			return dst, nil
 		case err != nil:
-			return dst, badRequest("body", "ended before it was complete", err)
+			return dst, cmp.Or(c.turn.refusal(), badRequest("body", "ended before it was complete", err))
 		case len(dst) == cap(dst):
-			dst = append(dst, 0)[:len(dst)]
+			room := max(r.ContentLength, min(2*int64(len(dst)), limit))
+			dst = append(make([]byte, 0, room+1), dst...)
 		}
 	}
 }
 
 // tooLarge also ends the connection: what else would be read is not wanted.
-func tooLarge(c *Call) *Problem {
+func tooLarge(c *Call, field string, limit int64) *Problem {
 	c.header["Connection"] = []string{"close"}
-	return &Problem{Kind: fsm.Invalid, Code: CodePayloadTooLarge}
+	return beyond(CodePayloadTooLarge, field, AtMostBytes(limit), limit)
 }
 
 // isJSON tells whether a body is JSON in UTF-8, not compressed.
@@ -149,7 +154,7 @@ func isJSON(h http.Header) bool {
 // CheckSize refuses a body that is announced as larger than its route takes.
 func (c *Call) CheckSize() error {
 	if t := c.target; t != nil && t.binder != nil && t.HasBody() && c.request.ContentLength > t.binder.limit {
-		return tooLarge(c)
+		return tooLarge(c, "body", t.binder.limit)
 	}
 	return nil
 }

@@ -36,6 +36,7 @@ type Call struct {
 
 	exchange Exchange // with the codec of the area
 	unread   bool     // parts of the body are still to come
+	turn     *turn    // nil for a body that is known to be small
 
 	key      string // Idempotency-Key, on routes that honour it
 	bodyHash [32]byte

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"coffer/fsm"
+	"coffer/http/api/binding"
 	"coffer/store"
 )
 
@@ -98,7 +99,12 @@ func (c *Call) readPlain(dst []byte, limit int64) ([]byte, *Problem) {
 	if problem != nil || len(body) == 0 || c.exchange.Decode == nil {
 		return body, problem
 	}
-	plain, err := c.exchange.Decode(body)
+	err := binding.CheckShape(body)
+	if err != nil {
+		return body, c.malformed(err)
+	}
+	var plain []byte
+	c.parse(func() { plain, err = c.exchange.Decode(body) })
 	if err != nil {
 		return body, ProblemOf(err, false)
 	}

@@ -47,14 +47,19 @@ func (c *Call) Err() error {
 
 // Insist keeps the client from ending the call, which has the time of a new one: what
 // a client may have learned must be counted. Nobody else may use the call meanwhile.
-func (c *Call) Insist() {
+func (c *Call) Insist() { c.restart(context.WithoutCancel(c.Context)) }
+
+// renew gives the call the time of a new one, after it has waited for its body.
+func (c *Call) renew() { c.restart(c.Context) }
+
+func (c *Call) restart(parent context.Context) {
 	c.deadlineMu.Lock()
 	defer c.deadlineMu.Unlock()
 	if c.cancel != nil {
 		c.cancel()
 	}
 	c.until = time.Now().Add(c.mux.options.Deadline)
-	c.bounded, c.cancel = context.WithDeadline(context.WithoutCancel(c.Context), c.until)
+	c.bounded, c.cancel = context.WithDeadline(parent, c.until)
 }
 
 // callKey is the context key of the Call itself.

@@ -8,13 +8,14 @@ import (
 	"sync"
 
 	"coffer/fsm"
+	"coffer/http/api/binding"
 	"coffer/store"
 )
 
 const headerKey = "Idempotency-Key"
 
-// maxKey is the longest idempotency key, in characters.
-const maxKey = 255
+// MaxKey is the longest idempotency key, in characters.
+const MaxKey = 255
 
 const (
 	reasonKey           = "must be 1 to 255 visible ASCII characters, once"
@@ -44,7 +45,7 @@ func (c *Call) readKey() *Problem {
 }
 
 func isKey(key string) bool {
-	if len(key) == 0 || len(key) > maxKey {
+	if len(key) == 0 || len(key) > MaxKey {
 		return false
 	}
 	for i := range len(key) {
@@ -104,14 +105,30 @@ func appendSized(dst []byte, text string) []byte {
 // another request is found out.
 func (c *Call) fingerprint(canonical []byte) {
 	buffer := buffers.Get().(*[]byte)
-	message := appendSized((*buffer)[:0], c.request.URL.EscapedPath())
+	defer buffers.Put(buffer)
+	message := append(c.appendTarget((*buffer)[:0]), canonical...)
+	c.bodyHash = c.mux.options.BodyHash(message)
+	keep(buffer, message)
+}
+
+// fingerprintJSON is fingerprint of the canonical form of a body, which it makes in place.
+func (c *Call) fingerprintJSON(body []byte) error {
+	buffer := buffers.Get().(*[]byte)
+	defer buffers.Put(buffer)
+	message, err := binding.CanonicalJSON(c.appendTarget((*buffer)[:0]), body)
+	if err == nil {
+		c.bodyHash = c.mux.options.BodyHash(message)
+	}
+	keep(buffer, message)
+	return err
+}
+
+func (c *Call) appendTarget(message []byte) []byte {
+	message = appendSized(message, c.request.URL.EscapedPath())
 	if c.target.binder.query {
 		message = appendSized(message, c.target.binder.taken(c.request.URL.Query()))
 	}
-	message = append(message, canonical...)
-	c.bodyHash = c.mux.options.BodyHash(message)
-	*buffer = message
-	buffers.Put(buffer)
+	return message
 }
 
 // DependsOn makes a text beside path, query and body part of what an idempotency key stands for.
@@ -123,3 +140,11 @@ func (c *Call) DependsOn(text string) {
 
 // buffers are bytes for bodies on their way in and out.
 var buffers = sync.Pool{New: func() any { return new(make([]byte, 0, 4096)) }}
+
+// keep lets a buffer of the pool stay as large as it has grown for a small body. A large
+// one would live on outside the budget.
+func keep(buffer *[]byte, grown []byte) {
+	if cap(grown) <= 2*SmallBody {
+		*buffer = grown[:0]
+	}
+}

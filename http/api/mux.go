@@ -6,12 +6,14 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"runtime"
 	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
 
 	"coffer/fsm"
+	"coffer/http/api/budget"
 	"coffer/http/api/ratelimit"
 	"coffer/http/api/router"
 	"coffer/store"
@@ -51,6 +53,9 @@ type Options struct {
 	Hosts    []string      // names this server answers for, all when empty
 	Deadline time.Duration // of one request, 10 s when zero
 	Fallback Envelope      // for requests of no area, ProblemDetails when nil
+	// BodyBudget is how many bytes of large bodies may be in flight, at least twice
+	// MaxBodyLimit. Zero is no budget.
+	BodyBudget int64
 
 	Logger  *slog.Logger // access log and causes, slog.Default when nil
 	Observe Observer
@@ -76,6 +81,8 @@ type Mux struct {
 	limiter  *ratelimit.Limiter
 	hinted   atomic.Int64 // when the log named an unknown proxy last, Unix seconds
 	hosts    map[string]bool
+	budget   *budget.Budget // nil for none
+	parsers  chan struct{}  // see Call.parse
 
 	version atomic.Uint32 // of the state machine, as checkVersion has seen it
 }
@@ -106,6 +113,10 @@ func NewMux(o Options) (*Mux, error) {
 		fallback = Area{Envelope: ProblemDetails{}, ProblemMedia: ProblemDetailsMedia}
 	}
 	m := &Mux{options: o, limiter: ratelimit.NewLimiter(), fallback: &area{Area: fallback, surface: &Surface{}}}
+	if o.BodyBudget > 0 {
+		m.budget = newBudget(o.BodyBudget)
+		m.parsers = make(chan struct{}, max(1, min(int64(runtime.GOMAXPROCS(0)), o.BodyBudget/MaxBodyLimit)))
+	}
 	if len(o.Hosts) > 0 {
 		m.hosts = map[string]bool{}
 		for _, name := range o.Hosts {

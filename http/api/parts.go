@@ -8,7 +8,6 @@ import (
 	"io"
 	"mime"
 	"mime/multipart"
-	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -33,8 +32,8 @@ type Part struct {
 // never kept whole.
 const MaxStreamLimit = 128 << 20
 
-// partsTimeout is how long a multipart body may take: photos come over slow networks.
-const partsTimeout = 3 * time.Minute
+// PartsTimeout is how long a multipart body may take: photos come over slow networks.
+const PartsTimeout = 3 * time.Minute
 
 // Arrived is one part that has come in, to be read once. Reading more than the
 // part may have fails with a problem that the handler returns.
@@ -54,9 +53,7 @@ func (c *Call) Parts(each func(*Arrived) error) error {
 	if err != nil {
 		return &Problem{Kind: fsm.Invalid, Code: CodeMediaType, Cause: err}
 	}
-	// A writer without deadlines has none to put off.
-	connection, until := http.NewResponseController(c.writer), time.Now().Add(partsTimeout)
-	_, _ = connection.SetReadDeadline(until), connection.SetWriteDeadline(until.Add(WriteTimeout))
+	c.allowReading(PartsTimeout)
 	digest, counts := sha256.New(), map[string]int{}
 	for {
 		next, err := reader.NextPart()
@@ -104,7 +101,7 @@ func (c *Call) take(next *multipart.Part, counts map[string]int, digest hash.Has
 	// The boundary differs when a request is repeated, so the digest has the parts.
 	digest.Write(appendSized(appendSized(appendSized(nil, name), file), media))
 	content := sha256.New()
-	var bounded io.Reader = &boundedReader{from: io.TeeReader(next, content), left: declared.Limit, call: c}
+	var bounded io.Reader = &boundedReader{from: io.TeeReader(next, content), name: name, limit: declared.Limit, call: c}
 	if !declared.File {
 		text, err := io.ReadAll(bounded)
 		if err != nil {
@@ -148,18 +145,16 @@ func unreadable(err error) error {
 
 // boundedReader fails behind a number of bytes, instead of ending quietly.
 type boundedReader struct {
-	from io.Reader
-	left int64
-	call *Call
+	from        io.Reader
+	name        string
+	limit, read int64
+	call        *Call
 }
 
 func (b *boundedReader) Read(p []byte) (int, error) {
-	if int64(len(p)) > b.left+1 {
-		p = p[:b.left+1]
-	}
-	n, err := b.from.Read(p)
-	if b.left -= int64(n); b.left < 0 {
-		return 0, tooLarge(b.call)
+	n, err := b.from.Read(p[:min(int64(len(p)), b.limit-b.read+1)])
+	if b.read += int64(n); b.read > b.limit {
+		return 0, tooLarge(b.call, b.name, b.limit)
 	}
 	if err != nil && err != io.EOF {
 		err = unreadable(err)
@@ -174,12 +169,12 @@ func (b *binder) expectParts(c *Call) *Problem {
 		return &Problem{Kind: fsm.Invalid, Code: CodeMediaType, Cause: err}
 	}
 	if c.request.ContentLength > b.limit {
-		return tooLarge(c)
+		return tooLarge(c, "body", b.limit)
 	}
 	c.request.Body = struct {
 		io.Reader
 		io.Closer
-	}{&boundedReader{from: c.request.Body, left: b.limit, call: c}, c.request.Body}
+	}{&boundedReader{from: c.request.Body, name: "body", limit: b.limit, call: c}, c.request.Body}
 	c.unread = true
 	return nil
 }

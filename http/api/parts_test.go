@@ -88,8 +88,8 @@ func TestPartsHaveLimits(t *testing.T) {
 		"largest":     {[][2]string{file(1000), {"note", "0123456789"}}, 200, "", nil},
 		"two files":   {[][2]string{file(1), file(2)}, 200, "", nil},
 		"three files": {[][2]string{file(1), file(2), file(3)}, 400, CodeValidation, "file"},
-		"a long file": {[][2]string{file(1001)}, 413, CodePayloadTooLarge, nil},
-		"a long note": {[][2]string{file(1), {"note", "0123456789a"}}, 413, CodePayloadTooLarge, nil},
+		"a long file": {[][2]string{file(1001)}, 413, CodePayloadTooLarge, "file"},
+		"a long note": {[][2]string{file(1), {"note", "0123456789a"}}, 413, CodePayloadTooLarge, "note"},
 		"no file":     {[][2]string{{"note", "x"}}, 400, CodeValidation, "file"},
 		"other parts": {[][2]string{file(1), {"iin", "x"}}, 400, CodeValidation, "iin"},
 	} {

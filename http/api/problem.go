@@ -18,6 +18,7 @@ type Problem struct {
 	Fields     []Field       // public
 	List       string        // whose row has the field at fault, if that is one of a row
 	RetryAfter time.Duration // when trying again makes sense, else zero
+	Limit      int64         // the figure of the limit on requests that is exceeded, else zero
 	Cause      error         // logged, never sent
 }
 
@@ -58,6 +59,9 @@ var (
 	ErrTooLarge = errors.New("request too large for the log")
 )
 
+// MaxCommand is the figure of ErrTooLarge, in bytes.
+const MaxCommand = 1 << 20
+
 // retryAfter is what a client is told to wait when no leader can be reached.
 const retryAfter = time.Second
 
@@ -89,7 +93,9 @@ func ProblemOf(err error, write bool) *Problem {
 	case errors.Is(err, store.ErrCursor):
 		return &Problem{Kind: fsm.Invalid, Code: CodeInvalidCursor, Cause: err}
 	case errors.Is(err, ErrTooLarge):
-		return &Problem{Kind: fsm.Invalid, Code: CodePayloadTooLarge, Cause: err}
+		problem = beyond(CodePayloadTooLarge, "body", AtMostBytes(MaxCommand)+" as a command of the log", MaxCommand)
+		problem.Cause = err
+		return problem
 	case errors.Is(err, ErrNotApplied):
 		return &Problem{Kind: fsm.Unavailable, Code: CodeUnavailable, RetryAfter: retryAfter, Cause: err}
 	case errors.Is(err, ErrOutcomeUnknown), write && isTimeout(err):
@@ -131,6 +137,16 @@ func badRequest(field, reason string, cause error) *Problem {
 	p.Cause = cause
 	return p
 }
+
+// beyond refuses a part of the request that exceeds a limit. The reason names the figure.
+func beyond(code, field, reason string, limit int64) *Problem {
+	p := Violated(&Violation{Field: field, Reason: reason, Code: code})
+	p.Limit = limit
+	return p
+}
+
+// AtMostBytes is the reason for what is too large.
+func AtMostBytes(limit int64) string { return fmt.Sprintf("must have at most %d bytes", limit) }
 
 // Violated is the answer to the violation, for rules that need a view.
 func Violated(v *Violation) *Problem {

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"fmt"
 	"net/http"
 	"strconv"
 	"time"
@@ -32,6 +33,8 @@ type Limit struct {
 	ByTenant bool
 	// Bucket gives requests back one by one instead of in windows. All classes of the surface share it.
 	Bucket bool
+
+	apart string // counts something else than the requests of the class
 }
 
 // Limits looks up the limit of a class for a caller. It runs for every request.
@@ -94,8 +97,24 @@ func (c *Call) LimitTenant() error {
 // Ration refuses whoever asks for something costly more than so many times a minute; 0 is
 // no limit. Its headers are none of the answer's.
 func (c *Call) Ration(what string, times int) error {
-	if times > 0 && int(c.mux.limiter.Add(c.area.write.number, what+" "+c.clientKey(true), 1, c.start)) > times {
-		return &Problem{Kind: fsm.Limited, Code: CodeRateLimit, RetryAfter: c.start.Truncate(ratelimit.Window).Add(ratelimit.Window).Sub(c.start)}
+	return c.RationAll(what+" "+c.clientKey(true), times)
+}
+
+// RationAll is Ration for all who ask for the same thing together.
+func (c *Call) RationAll(what string, times int) error {
+	if times <= 0 || int(c.mux.limiter.Add(c.area.write.number, what, 1, c.start)) <= times {
+		return nil
+	}
+	p := beyond(CodeRateLimit, "request", fmt.Sprintf("must not be one of more than %d of its kind in a minute", times), int64(times))
+	p.Kind, p.RetryAfter = fsm.Limited, c.start.Truncate(ratelimit.Window).Add(ratelimit.Window).Sub(c.start)
+	return p
+}
+
+// LimitSource counts something costly for the client's address, apart from its requests.
+// The headers of the answer tell of this limit.
+func (c *Call) LimitSource(what string, times int) error {
+	if problem := c.enforce(c.area.write, Limit{Requests: times, apart: what}); problem != nil {
+		return problem
 	}
 	return nil
 }
@@ -141,7 +160,7 @@ func (c *Call) Charge(requests int) {
 func (c *Call) count(of class, allowed Limit, cost uint32) (used int, reset int64) {
 	now, client := c.start, c.actor.Tenant
 	if !allowed.ByTenant {
-		client = c.clientKey(allowed.ByUser)
+		client = allowed.apart + c.clientKey(allowed.ByUser)
 	}
 	end := now.Truncate(ratelimit.Window).Add(ratelimit.Window)
 	if allowed.Bucket {

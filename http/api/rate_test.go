@@ -63,7 +63,7 @@ func TestRateHeadersAreOnEveryAnswer(t *testing.T) {
 		"not found":          do(t, m, "GET", "/api/money/none", ""),
 		"method not allowed": do(t, m, "PUT", wallet, ""),
 		"bad path":           do(t, m, "GET", "/api/money/wallets/%2e%2e", ""),
-		"long URL":           do(t, m, "GET", "/api/money/stats?"+strings.Repeat("x", maxURL), ""),
+		"long URL":           do(t, m, "GET", "/api/money/stats?"+strings.Repeat("x", MaxURL), ""),
 		"preflight":          do(t, m, "OPTIONS", wallet, ""),
 	} {
 		for _, header := range []string{"RateLimit-Limit", "RateLimit-Remaining", "RateLimit-Reset", "RateLimit-Policy", "X-RateLimit-Limit", "X-RateLimit-Remaining", "X-RateLimit-Reset"} {

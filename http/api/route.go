@@ -66,6 +66,9 @@ const BodyLimit = 1 << 20
 // MaxBodyLimit is the most a route may say.
 const MaxBodyLimit = 16 << 20
 
+// MaxBody is how many bytes a body of the route may have.
+func (s *Spec) MaxBody() int64 { return int64(cmp.Or(s.BodyLimit, BodyLimit)) }
+
 // Route is one endpoint: its types come from the handler, the rest from the
 // Spec. Make one with Get, Post, Patch, Put or Delete.
 type Route struct {
@@ -121,7 +124,7 @@ func Raw(pattern string, handler http.Handler, spec Spec) Route {
 func Unbound(method, pattern string, handle func(*Call, *http.Request) (Responder, error), spec Spec) Route {
 	run := func(c *Call, _ *binder) (any, error) {
 		c.setPathValues()
-		c.request.Body = http.MaxBytesReader(c.writer, c.request.Body, int64(cmp.Or(spec.BodyLimit, BodyLimit)))
+		c.request.Body = http.MaxBytesReader(c.writer, c.request.Body, spec.MaxBody())
 		return handle(c, c.request)
 	}
 	return Route{Method: method, Pattern: pattern, Spec: spec, In: emptyType, Out: emptyType, run: run, unbound: true}

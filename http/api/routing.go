@@ -9,14 +9,14 @@ import (
 	"coffer/http/api/router"
 )
 
-// maxURL is the longest request target, in bytes.
-const maxURL = 8 << 10
+// MaxURL is the longest request target, in bytes.
+const MaxURL = 8 << 10
 
 // checkTarget refuses what is never routed.
 func (c *Call) checkTarget() *Problem {
 	m, r := c.mux, c.request
-	if len(r.RequestURI) > maxURL {
-		return m.unrouted(c, &Problem{Kind: fsm.Invalid, Code: CodeURITooLong})
+	if len(r.RequestURI) > MaxURL {
+		return m.unrouted(c, beyond(CodeURITooLong, "url", AtMostBytes(MaxURL), MaxURL))
 	}
 	if m.hosts != nil && !m.hosts[strings.ToLower(hostName(r.Host))] {
 		return m.unrouted(c, &Problem{Kind: fsm.Invalid, Code: CodeMisdirected})

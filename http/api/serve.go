@@ -16,10 +16,13 @@ import (
 
 // ServeHTTP answers one request.
 func (m *Mux) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	m.answer(&Call{
+	c := &Call{
 		Context: r.Context(), mux: m, area: m.fallback, request: r, writer: w, header: w.Header(),
 		start: m.options.Now(), trace: traceOf(r.Header), ip: m.options.Proxies.Client(r),
-	})
+	}
+	c.meter()
+	defer c.turn.end()
+	m.answer(c)
 }
 
 // answer takes a call from its first header to its line in the log.
@@ -70,6 +73,9 @@ func (m *Mux) serve(c *Call) {
 	}
 	out, err := t.run(c, t.binder)
 	if refusal := c.vetReplay(); refusal != nil {
+		err = refusal
+	}
+	if refusal := c.turn.refusal(); refusal != nil {
 		err = refusal
 	}
 	waiting, waits := errors.AsType[Waiting](err)

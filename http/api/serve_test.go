@@ -136,7 +136,7 @@ func TestURLAndHost(t *testing.T) {
 	for _, name := range []string{"evil.example", "", "api.example.org.evil.example", "[::2]:1"} {
 		do(t, m, "GET", "/api/money/stats", "", host(name)).is(t, 421, "error", CodeMisdirected)
 	}
-	long := "/api/money/stats?x=" + strings.Repeat("y", maxURL-len("/api/money/stats?x="))
+	long := "/api/money/stats?x=" + strings.Repeat("y", MaxURL-len("/api/money/stats?x="))
 	do(t, m, "GET", long, "", host("api.example.org")).is(t, 200)
 	do(t, m, "GET", long+"y", "", host("api.example.org")).is(t, 414, "error", CodeURITooLong)
 }

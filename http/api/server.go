@@ -19,6 +19,10 @@ const (
 	MaxStreams        = 100              // of one HTTP/2 connection
 )
 
+// streamWindow is how many bytes of a body HTTP/2 takes before they are read. The window of a
+// connection holds those of all its streams, or bodies that wait for their turn would stall the others.
+const streamWindow = 128 << 10
+
 // headerSlack is what net/http reads beyond Server.MaxHeaderBytes.
 const headerSlack = 4 << 10
 
@@ -33,7 +37,7 @@ func NewHTTPServer(handler http.Handler, logger *slog.Logger) *http.Server {
 		IdleTimeout:                  IdleTimeout,
 		MaxHeaderBytes:               MaxHeaderBytes - headerSlack,
 		DisableGeneralOptionsHandler: true,
-		HTTP2:                        &http.HTTP2Config{MaxConcurrentStreams: MaxStreams},
+		HTTP2:                        &http.HTTP2Config{MaxConcurrentStreams: MaxStreams, MaxReceiveBufferPerStream: streamWindow, MaxReceiveBufferPerConnection: MaxStreams * streamWindow},
 		ErrorLog:                     log.New(connectionLog{logger}, "", 0),
 	}
 }

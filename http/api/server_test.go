@@ -86,7 +86,7 @@ func TestServerLimits(t *testing.T) {
 		"headers of 32 KiB":      {stats(fill(MaxHeaderBytes)), 200},
 		"headers of 32 KiB + 1":  {stats(fill(MaxHeaderBytes + 1)), 431},
 		"headers of 1 MiB":       {stats(fill(1 << 20)), 431},
-		"URL of 8 KiB + 1":       {"GET /api/money/stats?" + strings.Repeat("x", maxURL) + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n", 414},
+		"URL of 8 KiB + 1":       {"GET /api/money/stats?" + strings.Repeat("x", MaxURL) + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n", 414},
 		"OPTIONS *":              {"OPTIONS * HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n", 404},
 		"CONNECT":                {"CONNECT x:1 HTTP/1.1\r\nHost: x:1\r\nConnection: close\r\n\r\n", 404},
 		"absolute form":          {"GET http://x/api/money/stats HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n", 200},

@@ -11,6 +11,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/fsm"
+	"coffer/http/api/binding"
 )
 
 // A method and path may belong to several surfaces, such as a login. A request
@@ -139,7 +140,11 @@ func (c *Call) rewind(body []byte) { c.request.Body = io.NopCloser(bytes.NewRead
 func (c *Call) meant(body []byte) (*target, error) {
 	best := c.target
 	var members map[string]jsontext.Value
-	if err := json.Unmarshal(body, &members); err != nil {
+	err := binding.CheckShape(body)
+	if err == nil {
+		c.parse(func() { err = json.Unmarshal(body, &members) })
+	}
+	if err != nil {
 		return best, nil // to be refused
 	}
 	rivals := slices.DeleteFunc(slices.Clone(best.rivals), func(t *target) bool { return !t.area.surface.on() })

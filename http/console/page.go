@@ -1,6 +1,7 @@
 package console
 
 import (
+	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -53,11 +54,11 @@ var groupNames = [...]string{Money: "Money", People: "People", Platform: "Platfo
 // ErrNotFound is the answer of a page whose object does not exist for its reader.
 var ErrNotFound = &api.Problem{Kind: fsm.NotFound, Code: api.CodeNotFound}
 
-// formLimit bounds the body of a form, in bytes.
-const formLimit = 256 << 10
+// MaxForm bounds the body of a form, in bytes.
+const MaxForm = 256 << 10
 
 func (c *Console) routes(p *Page) (routes []api.Route) {
-	spec := api.Spec{Roles: p.Roles, Hidden: true, BodyLimit: max(formLimit, p.FormLimit)}
+	spec := api.Spec{Roles: p.Roles, Hidden: true, BodyLimit: max(MaxForm, p.FormLimit)}
 	switch {
 	case p.Public:
 		spec.Auth = api.Public
@@ -117,7 +118,10 @@ func (p *Page) do(v *Visit) (api.Responder, error) {
 			Headline: "Nothing was done", Lead: "Another site has sent this form. Open the console yourself and try there.",
 		}), v.Read(func() error { return nil })
 	}
-	if v.Request.ParseForm() != nil {
+	if err := v.Request.ParseForm(); err != nil {
+		if large, is := errors.AsType[*http.MaxBytesError](err); is {
+			return nil, api.Invalid("form", api.AtMostBytes(large.Limit))
+		}
 		return nil, api.Invalid("form", "cannot be read")
 	}
 	if err := v.Read(func() error { return nil }); err != nil {

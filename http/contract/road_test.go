@@ -1,11 +1,14 @@
 package contract
 
 import (
+	"fmt"
 	"maps"
 	"net/http"
+	"strings"
 	"sync"
 	"testing"
 
+	"coffer/http/api"
 	"coffer/http/apitest"
 	"coffer/node"
 )
@@ -163,5 +166,9 @@ func (r *apiRoad) refused(e *endpoint, request *http.Request, body, code string)
 	response, answer := r.send(request, body)
 	if response != nil && (response.StatusCode != want.Status || !says(answer, want)) {
 		r.t.Errorf("%s answers %d %s, want %d %s", e, response.StatusCode, answer, want.Status, want.Code)
+	}
+	figure := fmt.Sprint(e.route.Spec.MaxBody())
+	if code == api.CodePayloadTooLarge && strings.HasPrefix(answer, "{") && !strings.Contains(answer, figure) {
+		r.t.Errorf("%s answers %s, without its limit of %s bytes", e, answer, figure)
 	}
 }

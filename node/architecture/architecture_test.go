@@ -45,6 +45,7 @@ var rules = []rule{
 	{"fsm/fsmtest/...", list("fsm/... store ledgerchain"), list("github.com/... go.etcd.io/bbolt/...")},
 	{"cluster", list("store/boltpage store/osfile"), list("github.com/hashicorp/... go.etcd.io/bbolt/... github.com/cespare/xxhash/v2")},
 	{"http/api/binding", list("fsm store"), list("github.com/go-playground/validator/v10 github.com/go-json-experiment/json/... golang.org/x/net/idna golang.org/x/text/secure/precis golang.org/x/text/unicode/norm")},
+	{"http/api/budget", nil, nil},
 	{"http/api/ratelimit", nil, nil},
 	{"http/api/router", nil, list("github.com/julienschmidt/httprouter")},
 	{"http/api", list("http/api/... fsm fsm/identity fsm/outbox fsm/approval store ledgerchain http/secret http/personal"), list("github.com/go-json-experiment/json/...")},

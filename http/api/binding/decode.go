@@ -108,7 +108,11 @@ func (r *Reading) value(m *Member, v reflect.Value) (*Violation, error) {
 		if err != nil {
 			return nil, err
 		}
-		if end := int(r.InputOffset()); m.plain && raw.Kind() == '"' && bytes.IndexByte(raw, '\\') < 0 {
+		if end := int(r.InputOffset()); (m.plain || v.Type() == textPointer) && raw.Kind() == '"' && bytes.IndexByte(raw, '\\') < 0 {
+			if !m.plain {
+				v.Set(reflect.ValueOf(new(string)))
+				v = v.Elem()
+			}
 			v.SetString(r.Text[end-len(raw)+1 : end-1])
 			return nil, nil
 		}

@@ -143,7 +143,7 @@ func FuzzCheckShape(f *testing.F) {
 			deepest = max(deepest, d.StackDepth())
 			zero = zero || token.Kind() == '"' && strings.Contains(token.String(), "\x00")
 		}
-		if got := depth(body); got != deepest {
+		if got, _ := measure(body); got != deepest {
 			t.Fatalf("%q nests %d deep, not %d", body, deepest, got)
 		}
 		if got := holdsZero(body); got != zero {

@@ -28,37 +28,21 @@ func CanonicalJSON(dst, body []byte) ([]byte, error) {
 	return append(dst[:start], canonical...), nil
 }
 
-// CheckShape refuses valid JSON that nests too deep or holds U+0000, which the
-// library lets pass.
+// CheckShape refuses a body that nests too deep, has too many members or holds U+0000, all of
+// which the library lets pass. It builds nothing, so it comes before any parser.
 func CheckShape(body []byte) error {
-	if bytes.Count(body, []byte("{"))+bytes.Count(body, []byte("[")) > MaxDepth && depth(body) > MaxDepth {
-		return errTooDeep
+	if mayExceed(body) {
+		switch depth, members := measure(body); {
+		case depth > MaxDepth:
+			return errTooDeep
+		case members > MaxMembers:
+			return errTooManyMembers
+		}
 	}
 	if holdsZero(body) {
 		return errZero
 	}
 	return nil
-}
-
-// depth returns how deep valid JSON nests.
-func depth(body []byte) int {
-	deepest, level := 0, 0
-	for at := 0; at < len(body); at++ {
-		switch body[at] {
-		case '{', '[':
-			level++
-			deepest = max(deepest, level)
-		case '}', ']':
-			level--
-		case '"':
-			for at++; body[at] != '"'; at++ {
-				if body[at] == '\\' {
-					at++
-				}
-			}
-		}
-	}
-	return deepest
 }
 
 const escapedZero = `\u0000`

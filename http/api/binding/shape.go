@@ -14,6 +14,7 @@ import (
 
 var (
 	integerType = reflect.TypeFor[Integer]()
+	textPointer = reflect.TypeFor[*string]()
 	rawType     = reflect.TypeFor[jsontext.Value]()
 )
 

@@ -40,13 +40,14 @@ func Agreed[T any](waiting bool, result T) Reply[T] {
 type problem struct {
 	Message string `json:"responseMessage" doc:"One of the texts that the response lists, with its <parts> filled in"`
 	Status  int    `json:"statusCode"`
+	Limit   int64  `json:"limit,omitzero" doc:"The figure of the limit on requests that is exceeded"`
 }
 
 type envelope struct{ api.ProblemDetails }
 
 // Problem appends text and status.
 func (envelope) Problem(dst []byte, answer api.Answer, p *api.Problem) []byte {
-	dst, _ = binding.AppendJSON(dst, problem{sentence(answer, p), answer.Status}) // valid text always encodes
+	dst, _ = binding.AppendJSON(dst, problem{sentence(answer, p), answer.Status, p.Limit}) // valid text always encodes
 	return dst
 }
 
@@ -55,13 +56,14 @@ func (envelope) ProblemSchema() reflect.Type { return reflect.TypeFor[problem]()
 
 type flatProblem struct {
 	Error string `json:"error"`
+	Limit int64  `json:"limit,omitzero" doc:"The figure of the limit on requests that is exceeded"`
 }
 
 type flat struct{ api.ProblemDetails }
 
 // Problem appends the text.
 func (flat) Problem(dst []byte, answer api.Answer, p *api.Problem) []byte {
-	dst, _ = binding.AppendJSON(dst, flatProblem{sentence(answer, p)})
+	dst, _ = binding.AppendJSON(dst, flatProblem{sentence(answer, p), p.Limit})
 	return dst
 }
 

@@ -17,8 +17,7 @@ const operatorPrefix = "/api/v1/admin/qash"
 
 type area struct {
 	api.Services
-	origin   func() *string // of links; empty for the address of the listener
-	arrivals arrivals
+	origin func() *string // of links; empty for the address of the listener
 }
 
 // New makes one area for each kind of caller.

@@ -59,6 +59,7 @@ func (a *area) receive(c *api.Call, in inquiryRequest) (api.Content, error) {
 	if err != nil {
 		return api.Content{}, err
 	}
+	c.BodyOf(string(k.ID)) // Many phones share an address.
 	if state != kyc.Created {
 		_ = c.Parts(func(*api.Arrived) error { return nil }) // only so that the browser shows the answer
 		return api.Content{}, closed(state)
@@ -82,11 +83,6 @@ func closed(state kyc.Status) error {
 
 // handIn takes a form to the log. Nothing of a wrong one gets there.
 func (a *area) handIn(c *api.Call, k *kyc.Case) error {
-	leave, ok := a.arrivals.enter(k.Tenant, k.ID)
-	if !ok {
-		return file.ErrTooMany
-	}
-	defer leave()
 	var f form
 	if err := c.Parts(f.take); err != nil {
 		return err

@@ -21,6 +21,7 @@ func OK[T any](data T) Data[T] { return Data[T]{true, data} }
 type problem struct {
 	Success bool   `json:"success"`
 	Error   string `json:"error" doc:"One of the texts that the response lists, with its <parts> filled in"`
+	Limit   int64  `json:"limit,omitzero" doc:"The figure of the limit on requests that is exceeded"`
 }
 
 // envelope leaves results as they are. A problem is one text.
@@ -32,7 +33,7 @@ func (envelope) Problem(dst []byte, answer api.Answer, p *api.Problem) []byte {
 	for _, f := range p.Fields {
 		parts = append(parts, "<"+f.Name+">", strings.ToValidUTF8(fmt.Sprint(f.Value), "?"))
 	}
-	dst, _ = binding.AppendJSON(dst, problem{Error: strings.NewReplacer(parts...).Replace(answer.Code)}) // valid text always encodes
+	dst, _ = binding.AppendJSON(dst, problem{Error: strings.NewReplacer(parts...).Replace(answer.Code), Limit: p.Limit}) // valid text always encodes
 	return dst
 }
 
