@@ -143,6 +143,7 @@ var (
 	DayOffset     = parsed("VAULTSPAY_TIMEZONE", "UTC", "", "time zone of the days of limits and settlement: a zone without summer time, or an offset such as +04:00", parseOffset)
 	CardsPerUser  = integer("VAULTSPAY_MAX_CARDS_PER_USER", 10, 1, 1000, "most cards of a user that are neither closed nor expired")
 	AppRequests   = integer("VAULTSPAY_RATE_LIMIT_RPM", 600, 0, maxCount, "requests per minute for each app; 0 is no limit")
+	StrangerKeys  = DefaultForNewLedgers(2, "30", "30", Since(2, integer("VAULTSPAY_RATE_LIMIT_NO_TOKEN", 0, 0, 1_000_000, "session keys per minute that are unwrapped for an address without a valid token; 0 leaves only VAULTSPAY_RATE_LIMIT_RPM")))
 	FrameOrigins  = wordList("VAULTSPAY_FRAME_ORIGINS", "", "web origins that may frame the card page")
 	Tiers         = parsed("VAULTSPAY_TIERS", "", "", "card tiers, as JSON; empty means the three standard ones", parseTiers)
 	Limits        = parsed("VAULTSPAY_LIMITS", "", "", "limits of cards and transfers, as JSON; empty is the standard ones", parseLimits)

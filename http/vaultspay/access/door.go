@@ -8,6 +8,8 @@ import (
 	"fmt"
 	"slices"
 
+	lru "github.com/hashicorp/golang-lru/v2"
+
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/client"
@@ -25,12 +27,15 @@ type Door struct {
 	firstID string        // client id of the first app
 	first   func() string // hash of that id with its secret
 	rules   func() *rules
+
+	partners *lru.Cache[string, struct{}] // addresses that have shown a valid token
 }
 
 // rules are the settings that each call needs.
 type rules struct {
-	sandbox  bool
-	requests int // a minute; 0 is no limit
+	sandbox   bool
+	requests  int // a minute; 0 is no limit
+	strangers int // keys that an address without a token may have unwrapped in a minute; 0 is no limit
 }
 
 const shortestSecret = 32
@@ -46,10 +51,13 @@ func New(s api.Services) (*Door, error) {
 	case key == "":
 		return nil, errors.New("AUTH_JWT_SECRET is not set")
 	}
+	partners, _ := lru.New[string, struct{}](mostPartnerSources) // only a size below 1 fails
 	return &Door{
-		Services: s, tokens: NewTokens(key), keys: newKeyRing(s), firstID: id,
+		partners: partners, Services: s, tokens: NewTokens(key), keys: newKeyRing(s), firstID: id,
 		first: func() string { return s.Tokens.Hash(id + "\n" + secret) },
-		rules: api.Settings(s, func(v *store.View) rules { return rules{settings.Sandbox.Of(v), int(settings.AppRequests.Of(v))} }),
+		rules: api.Settings(s, func(v *store.View) rules {
+			return rules{settings.Sandbox.Of(v), int(settings.AppRequests.Of(v)), int(settings.StrangerKeys.Of(v))}
+		}),
 	}, nil
 }
 

@@ -76,7 +76,7 @@ func (d *Door) open(c *api.Call) (api.Exchange, error) {
 		return api.Exchange{}, err
 	}
 	e := api.Exchange{
-		State: wire.Session{App: app}, Admit: (*api.Call).LimitTenant,
+		State: wire.Session{App: app}, Admit: d.admit,
 		Authorise: func(c *api.Call, v *store.View) error { return d.authorise(c, v, app) },
 	}
 	off, hasKey, hasNonce := c.Header(headerEncryption) == "false", c.Header(headerKey) != "", c.Header(headerNonce) != ""
@@ -114,7 +114,7 @@ func (d *Door) encrypt(c *api.Call, e api.Exchange, app uint64) (api.Exchange, e
 	if !ok {
 		return e, errUnreadable.With(fsm.Text("field", "x-session-nonce"), fsm.Text("reason", "must be Base64 of 12 bytes"))
 	}
-	key, err := d.keys.unwrap(c, c.Header(headerKey))
+	key, err := d.keys.unwrap(c, c.Header(headerKey), func() error { return d.payForRSA(c, app) })
 	e.State, e.Early = wire.Session{App: app, Key: key[:]}, true
 	e.Claim = func(c *api.Call) error { return d.claim(c, app, nonce) }
 	e.Decode = func(body []byte) ([]byte, error) {
@@ -140,12 +140,8 @@ func (d *Door) ration(c *api.Call, app uint64) error {
 	if c.Actor().Kind == fsm.Key {
 		requests *= 4
 	}
-	if c.Route().Spec.Scope == wire.Network {
-		v := d.Latest()
-		defer v.Close()
-		if d.authorise(c, v, app) == nil {
-			return nil
-		}
+	if c.Route().Spec.Scope == wire.Network && d.entitled(c, app) {
+		return nil
 	}
 	return c.Ration("decrypt", requests)
 }

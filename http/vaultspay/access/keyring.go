@@ -28,18 +28,18 @@ type keyRing struct {
 	drawn   client.KeyPair // the latest
 }
 
-// mostSessions is how many unwrapped keys are kept: who sends one again pays no RSA.
-const mostSessions = 4096
+// MaxKeptKeys is how many unwrapped keys are kept: who sends one again pays no RSA.
+const MaxKeptKeys = 4096
 
 func newKeyRing(s api.Services) *keyRing {
 	private, _ := lru.New[string, *rsa.PrivateKey](2) // only a size below 1 fails
-	sessions, _ := lru.New[[32]byte, session.Key](mostSessions)
+	sessions, _ := lru.New[[32]byte, session.Key](MaxKeptKeys)
 	return &keyRing{Services: s, private: private, sessions: sessions}
 }
 
 // unwrap reads x-auth-signature. This node may not have heard of a new pair yet, so it asks
-// the newest state before it refuses.
-func (r *keyRing) unwrap(c *api.Call, header string) (session.Key, error) {
+// the newest state before it refuses. Pay may refuse a key that would take RSA.
+func (r *keyRing) unwrap(c *api.Call, header string, pay func() error) (session.Key, error) {
 	var tried []client.KeyPair
 	for _, level := range []fsm.Level{fsm.Stale, fsm.Linearizable} {
 		pairs, err := r.serving(c, level)
@@ -49,7 +49,7 @@ func (r *keyRing) unwrap(c *api.Call, header string) (session.Key, error) {
 		if slices.Equal(pairs, tried) {
 			continue
 		}
-		if key, err := r.try(c, pairs, header); !errBadKey.Is(err) {
+		if key, err := r.try(c, pairs, header, pay); !errBadKey.Is(err) {
 			return key, err
 		}
 		tried = pairs
@@ -65,12 +65,15 @@ func (r *keyRing) serving(c *api.Call, level fsm.Level) (pairs []client.KeyPair,
 	return pairs, err
 }
 
-func (r *keyRing) try(c *api.Call, pairs []client.KeyPair, header string) (session.Key, error) {
+func (r *keyRing) try(c *api.Call, pairs []client.KeyPair, header string, pay func() error) (session.Key, error) {
 	name := func(pair client.KeyPair) [32]byte { return sha256.Sum256([]byte(pair.Public + " " + header)) }
 	for _, pair := range pairs {
 		if key, known := r.sessions.Get(name(pair)); known {
 			return key, nil
 		}
+	}
+	if err := pay(); err != nil {
+		return session.Key{}, err
 	}
 	for _, pair := range pairs {
 		private, err := r.privateOf(c, pair)

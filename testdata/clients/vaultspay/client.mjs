@@ -34,6 +34,13 @@ export class Client {
   // Without publicKey it speaks plain JSON. witness is shown each path with its answer.
   constructor({ url, app, publicKey, token, witness }) {
     Object.assign(this, { url, app, publicKey, token, witness });
+    // Each token has a client of its own, and so one key. The server unwraps it only once.
+    this.kept = this.session(crypto.randomBytes(32));
+  }
+
+  // session is a key with the header that carries it.
+  session(key) {
+    return { key, wrapped: this.publicKey && crypto.publicEncrypt({ key: this.publicKey, oaepHash: 'sha256' }, key).toString('base64') };
   }
 
   async encrypted() {
@@ -47,13 +54,15 @@ export class Client {
   }
 
   // call returns the whole answer or throws its error. A body that is a function is given the key.
-  async call(method, path, body, { key = crypto.randomBytes(32), iv = crypto.randomBytes(12), ...more } = {}) {
+  // The IV must be new for each request, also for a retry: GCM is broken by two bodies under one key and IV.
+  async call(method, path, body, { key: own, iv = crypto.randomBytes(12), ...more } = {}) {
+    const { key, wrapped } = own ? this.session(own) : this.kept;
     const headers = { 'content-type': 'application/json', 'x-device-os': 'SAAS', 'x-device-id': this.app, ...more };
     if (this.token) headers.authorization = `Bearer ${this.token}`;
     body = JSON.stringify(typeof body === 'function' ? body(key) : body);
     if (this.publicKey) {
       headers['x-session-nonce'] = iv.toString('base64');
-      headers['x-auth-signature'] = crypto.publicEncrypt({ key: this.publicKey, oaepHash: 'sha256' }, key).toString('base64');
+      headers['x-auth-signature'] = wrapped;
       body &&= JSON.stringify({ encryptedData: seal(key, iv, body) });
     } else {
       headers['x-enable-encryption'] = 'false';

@@ -1,0 +1,21 @@
+package modules
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/identity/access"
+	"coffer/fsm/identity/client"
+	"coffer/fsm/settings"
+	"coffer/store"
+)
+
+// strangerAlarms names a production ledger in which VaultsPay unwraps keys for anybody as often as for a partner.
+func strangerAlarms(r store.Reader) []fsm.Alarm {
+	if settings.StrangerKeys.Of(r) > 0 || settings.Mode.Of(r) != settings.Production || len(client.KeyPairs(r, 0)) == 0 {
+		return nil
+	}
+	reason := "callers without a token can keep a node busy with RSA; run coffer settings set " + settings.StrangerKeys.Name + " 30"
+	if store.VersionOf(r) < 2 {
+		reason += " once the upgrade is finalized"
+	}
+	return []fsm.Alarm{{Kind: access.GuardOff, Node: settings.StrangerKeys.Name, Reason: reason}}
+}
