@@ -23,6 +23,7 @@ import (
 	"coffer/http/egress"
 	"coffer/http/rail/statement"
 	"coffer/http/secret"
+	vaultspay "coffer/http/vaultspay/access"
 	virtuoz "coffer/http/virtuoz/wire"
 	"coffer/ledgerchain"
 )
@@ -37,11 +38,7 @@ func TestTheReferenceOfLimitsIsCurrent(t *testing.T) {
 	size := func(what string, most uint64) { p.row(what, humanize.IBytes(most)) }
 
 	section("Requests")
-	size("Request line and headers", api.MaxHeaderBytes)
-	size("Body, on most routes", api.BodyLimit)
-	size("JSON body, on the routes that allow the most; others lie between", api.MaxBodyLimit)
-	size("Multipart upload, on any route", api.MaxStreamLimit)
-	count("Nesting of JSON", binding.MaxDepth)
+	requestLimits(&p)
 	count("An integer in JSON", binding.MaxInteger)
 	count("Streams of one HTTP/2 connection", api.MaxStreams)
 	size("Password", secret.MaxPassword)
@@ -76,6 +73,7 @@ func TestTheReferenceOfLimitsIsCurrent(t *testing.T) {
 	count("VaultsPay: credentials of an app", identity.MaxAppKeys)
 	count("VaultsPay: refresh tokens of a credential", client.MaxTokens)
 	count("VaultsPay: contacts of a user", transfer.MaxContacts)
+	count("VaultsPay: unwrapped keys that a node keeps", vaultspay.MaxKeptKeys)
 	size("VirtuOZ: an uploaded file", virtuoz.MaxFile)
 	count("VirtuOZ: files of one party in a dispute", escrow.MaxEvidence)
 	count("VirtuOZ: entries of one side in a ticket", ticket.MaxEntries)
