@@ -117,10 +117,10 @@ groups:
           summary: The certificate of {{ $labels.instance }} ends within 7 days. The others will refuse this node then.
           action: Run coffer cert renew, then send the node a SIGHUP.
       - alert: CofferHotWalletStopped
-        expr: max by (job, code) (coffer_hotwallet_problems{code=~"KEYS_MISSING|FOREIGN_TRANSACTION|CHAIN_CHANGED|RESTORED|HISTORY_MISSING"}) > 0
+        expr: max by (job, code) (coffer_hotwallet_problems{code=~"KEYS_MISSING|FOREIGN_TRANSACTION|CHAIN_CHANGED|RESTORED|HISTORY_MISSING|BROADCAST_REFUSED"}) > 0
         for: 1m
         labels:
           severity: page
         annotations:
-          summary: A hot wallet of {{ $labels.job }} signs nothing because of {{ $labels.code }}.
+          summary: A hot wallet of {{ $labels.job }} pays nothing because of {{ $labels.code }}.
           action: The leader's log names the customer. Follow the table of problems in docs/payouts.md.

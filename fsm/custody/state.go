@@ -35,8 +35,8 @@ func (s State) Final() bool { return s == Settled || s == Failed }
 // InFlight tells that the money may have left. Only a proof frees it, never time or a person.
 func (s State) InFlight() bool { return s == Submitted || s == Mined }
 
-// Confirmations is how many blocks make a transaction final on an EVM chain, unless a setting
-// says otherwise. Its own block is the first.
+// Confirmations is how many blocks make a transaction final on an EVM chain whose node names no
+// finalized block, unless a setting says otherwise. Its own block is the first.
 func Confirmations(chainID uint64) uint64 {
 	switch chainID {
 	case 56, 97: // BNB Smart Chain

@@ -34,6 +34,22 @@ const (
 	LedgerOverflow     Code = "LEDGER_OVERFLOW"
 )
 
+// Codes of version 2. The first three are problems of a customer.
+const (
+	ReadingLags      Code = "READING_LAGS"
+	FinalityStalled  Code = "FINALITY_STALLED"
+	BroadcastRefused Code = "BROADCAST_REFUSED"
+	FeeTooLow        Code = "FEE_TOO_LOW"
+)
+
+// Since is the version of the state machine that adds a code.
+func (code Code) Since() uint32 {
+	if code == ReadingLags || code == FinalityStalled || code == BroadcastRefused || code == FeeTooLow {
+		return 2
+	}
+	return fsm.FirstVersion
+}
+
 // Rejections of what people ask for.
 var (
 	ErrNoCustomer    = fsm.Reject(fsm.NotFound, "hot_wallet_not_found")

@@ -37,6 +37,9 @@ type Customer struct {
 	Gap        uint64         `cbor:"16,keyasint,omitempty"` // see Report
 	Forgotten  uint64         `cbor:"17,keyasint,omitempty"` // first block that the last restored backup had not read
 	Recalls    bool           `cbor:"18,keyasint,omitempty"` // logs are to be read again from there
+
+	// Unfinal is the first block that the node has not called finalized, or 0 if it does not know that tag.
+	Unfinal uint64 `cbor:"19,keyasint,omitempty" since:"2"`
 }
 
 // Chain is what never changes of a chain and its token.
@@ -93,13 +96,20 @@ func (c Customer) HotWallets() []string { return append([]string{c.Hot}, c.Retir
 // NextHotName is the name of the key that Rotate wants.
 func (c Customer) NextHotName() string { return HotName(len(c.Retired) + 1) }
 
-// Finality is how many confirmations make a transaction final.
+// Finality is how many confirmations a final transaction has at least. Where the node names a
+// finalized block, only a setting asks for more than one.
 func (c Customer) Finality(r store.Reader) uint64 {
 	if set, ok := settings.ChainConfirmations.Number(r, strconv.FormatUint(c.Chain.ID, 10)); ok {
 		return uint64(set)
 	}
+	if c.Unfinal != 0 {
+		return 1
+	}
 	return custody.Confirmations(c.Chain.ID)
 }
+
+// AwaitsFinality tells that the node names a finalized block, and that a block lies above it.
+func (c Customer) AwaitsFinality(block uint64) bool { return c.Unfinal != 0 && block >= c.Unfinal }
 
 // books is one customer while a command works on it.
 type books struct {

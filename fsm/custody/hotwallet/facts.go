@@ -44,6 +44,9 @@ type Report struct {
 	Blocks []Block `cbor:"9,keyasint,omitempty"`
 	// Gap is the first block whose logs could not be read, or 0. Later reports bring them.
 	Gap uint64 `cbor:"10,keyasint,omitempty"`
+	// Unfinal is the block after the finalized one, which is on the branch of To. It is 1 if the node
+	// has failed to say, and 0 if it does not know the tag: only then do confirmations decide.
+	Unfinal uint64 `cbor:"11,keyasint,omitempty" since:"2"`
 }
 
 // Log is a Transfer log of the token from or to a wallet. Others are ignored.
@@ -92,6 +95,16 @@ type Trouble struct {
 	Raise []Code `cbor:"2,keyasint,omitempty"`
 	Clear []Code `cbor:"3,keyasint,omitempty"`
 	Waits []Wait `cbor:"4,keyasint,omitempty"`
+	// Refusals say why the node does not take signed transactions. An empty code says that it has taken one.
+	Refusals []Wait `cbor:"5,keyasint,omitempty" since:"2"`
+}
+
+// VersionNeeded keeps a problem out of the log until its version is in force.
+func (t Trouble) VersionNeeded() (needed uint32) {
+	for _, code := range t.Raise {
+		needed = max(needed, code.Since())
+	}
+	return needed
 }
 
 // Wait says why an approved transaction is not signed. WouldRevert ends it.

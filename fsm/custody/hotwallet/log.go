@@ -45,7 +45,7 @@ func (b *books) bookedAs(kind Kind, l Log) Transaction {
 }
 
 // bookLogs also hands the payouts to a person that one of the logs may have paid.
-func (b *books) bookLogs(logs []Log) {
+func (b *books) bookLogs(logs []Log, byHash map[string][]Log) {
 	left := map[store.Text]bool{}
 	for _, l := range logs {
 		// Anybody can make a log of nothing in our name.
@@ -53,8 +53,8 @@ func (b *books) bookLogs(logs []Log) {
 			continue
 		}
 		b.bookArrival(l)
-		if t, fresh := b.bookDeparture(l); fresh {
-			left[t.twin()] = true
+		if t, fresh := b.bookDeparture(l, byHash[l.Hash]); fresh {
+			left[t.twin()], left[t.grossTwin()] = true, true
 		}
 	}
 	if len(left) == 0 {
@@ -77,13 +77,17 @@ func (b *books) bookArrival(l Log) {
 }
 
 // bookDeparture pauses for a user's wallet, whose nonces nobody watches.
-func (b *books) bookDeparture(l Log) (t Transaction, fresh bool) {
+func (b *books) bookDeparture(l Log, together []Log) (t Transaction, fresh bool) {
 	w, ok := b.wallet(l.From)
-	if !ok || b.bookedAs(Withdraw, l).Moved {
+	if !ok || b.bookedAs(Withdraw, l).Moved || b.isTokenFee(l, together) {
 		return t, false
 	}
 	if t, fresh = b.see(Debit, w.User, l); fresh && w.User != "" && l.Block > w.MadeAfter {
 		b.halt(ForeignTransaction, b.ctx.Now)
+	}
+	if gross := takenFrom(l.From, together); fresh && gross != t.Amount && b.ctx.Version >= 2 {
+		t.Gross = gross
+		b.save(&t)
 	}
 	return t, fresh
 }
@@ -121,6 +125,11 @@ func (b *books) adopt(ours Transaction, l Log) {
 // doubt is the remark of a payout that may have been paid without the books, else nothing.
 func (b *books) doubt(t Transaction) string {
 	debit, ok := first(debits.Scan(b.ctx, t.twin(), nil))
+	if b.ctx.Version >= 2 && grossDebits.Ready(b.ctx) {
+		if taxed, found := first(grossDebits.Scan(b.ctx, t.twin(), nil)); found && taxed.CreatedAt > debit.CreatedAt {
+			debit, ok = taxed, true
+		}
+	}
 	if !ok || b.ctx.Now > debit.CreatedAt.Add(doubtSpan) {
 		return ""
 	}

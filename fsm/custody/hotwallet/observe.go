@@ -47,6 +47,9 @@ func observe(ctx *fsm.Context, r Report) (fsm.Nothing, error) {
 		}
 		b.Read, b.Head, b.HeardAt = r.To, max(r.Head, r.To.Number), ctx.Now
 		b.PayoutCost, b.Gap = cmp.Or(r.PayoutCost, b.PayoutCost), r.Gap
+		if b.Unfinal = max(b.Unfinal, min(r.Unfinal, r.To.Number+1)); r.Unfinal == 0 {
+			b.Unfinal = 0
+		}
 		b.remember(append(r.Blocks, r.To)...)
 		if b.reconcile(r.Accounts) && b.Read.Number == b.Head && b.Gap == 0 {
 			b.Pause.Unread = false
@@ -83,5 +86,5 @@ func (b *books) book(r Report) {
 	for _, a := range r.Accounts {
 		b.dropStopgaps(a)
 	}
-	b.bookLogs(logs)
+	b.bookLogs(logs, byHash)
 }

@@ -28,6 +28,9 @@ var problemTexts = map[Code]string{
 	DepositsOff:        "The node gives neither logs nor block receipts, so deposits are not seen",
 	KeysMissing:        "COFFER_CHAIN_KEY lacks a key of this customer, so nothing is signed",
 	LedgerOverflow:     "An amount was too large for the ledger and is not posted; transactions and balances are exact",
+	ReadingLags:        "Blocks are read too slowly to reach the newest one, so nothing is signed; if it lasts, set rpcUrl to a faster node",
+	FinalityStalled:    "The node names no recent finalized block, so deposits stay pending",
+	BroadcastRefused:   "The node refuses a signed transaction",
 }
 
 // Text says it to people.
@@ -77,10 +80,13 @@ func SetPaused(ctx *fsm.Context, customer string, paused bool) (Customer, error)
 }
 
 func note(ctx *fsm.Context, in Trouble) (fsm.Nothing, error) {
-	known := func(code Code) bool { return problemTexts[code] != "" }
+	known := func(code Code) bool { return problemTexts[code] != "" && code.Since() <= ctx.Version }
 	reasoned := func(w Wait) bool { return w.Code == "" || w.Code == WouldRevert || known(w.Code) }
+	refusal := func(w Wait) bool {
+		return slices.Contains([]Code{"", InsufficientGas, FeeTooLow, BroadcastRefused}, w.Code)
+	}
 	return byLeader(ctx, in.Customer, func(b *books) error {
-		if !every(in.Raise, known) || slices.ContainsFunc(in.Clear, Code.pauses) || !every(in.Waits, reasoned) {
+		if !every(in.Raise, known) || slices.ContainsFunc(in.Clear, Code.pauses) || !every(in.Waits, reasoned) || !every(in.Refusals, refusal) {
 			return invalid("code")
 		}
 		b.clear(in.Clear...)
@@ -91,6 +97,11 @@ func note(ctx *fsm.Context, in Trouble) (fsm.Nothing, error) {
 		}
 		for _, w := range in.Waits {
 			b.hinder(w)
+		}
+		for _, w := range in.Refusals {
+			if t, _ := Get(ctx, w.Transaction); t.Customer == b.ID && t.State == custody.Submitted {
+				b.enter(&t, t.State, w.Code)
+			}
 		}
 		return nil
 	})

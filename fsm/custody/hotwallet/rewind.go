@@ -72,6 +72,7 @@ func (b *books) readAgainFrom(fork Block) {
 		slots.Put(b.ctx, s)
 	}
 	b.Read, b.Pause.Unread = fork, b.Pause.Reason != ""
+	b.Unfinal = min(b.Unfinal, fork.Number+1)
 	if b.Gap > fork.Number {
 		b.Gap = 0
 	}

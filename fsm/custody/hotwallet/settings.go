@@ -115,6 +115,9 @@ func Configure(ctx *fsm.Context, customer string, s Settings) (Customer, error) 
 		if b.Settings.Token != "" && s.Token != b.Settings.Token {
 			return Customer{}, ErrTokenFixed
 		}
+		if s.RPC != b.Settings.RPC { // another node may not know the tag
+			b.Unfinal = 0
+		}
 		narrowed := !slices.Equal(s.Destinations, b.Settings.Destinations)
 		if b.Settings = s; narrowed {
 			b.reconsider(b.barred)

@@ -61,6 +61,9 @@ type Transaction struct {
 	CreatedAt store.Time `cbor:"20,keyasint"`
 	UpdatedAt store.Time `cbor:"21,keyasint"`
 	ExpiresAt store.Time `cbor:"22,keyasint,omitempty"` // while it is unsigned
+
+	// Gross is, of a Debit, all that its transaction has taken from From, if that is more than Amount.
+	Gross custody.Native `cbor:"23,keyasint,omitempty" since:"2"`
 }
 
 // Request is what people have said of a payout.
@@ -117,6 +120,8 @@ func (c Customer) FailureOf(t Transaction) Code {
 		return Paused
 	case (approved || submitted) && c.Has(RPCUnavailable):
 		return RPCUnavailable
+	case approved && c.Has(ReadingLags):
+		return ReadingLags
 	case submitted && c.Has(HistoryMissing):
 		return HistoryMissing
 	}

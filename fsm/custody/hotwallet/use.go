@@ -1,10 +1,6 @@
 package hotwallet
 
-import (
-	"slices"
-
-	"coffer/fsm/custody"
-)
+import "coffer/fsm/custody"
 
 // use notes what a block has done with a nonce. Nothing is freed before that block is final.
 func (b *books) use(u Use) {
@@ -19,7 +15,7 @@ func (b *books) use(u Use) {
 		return
 	}
 	t, carries := s.carried(b.ctx)
-	at := slices.IndexFunc(u.Logs, func(l Log) bool { return l.From == t.From && l.To == t.To && l.Amount == t.Amount })
+	at := b.paymentIn(u, s, t)
 	s.Block, s.Hash, s.Outcome = u.Block, u.Hash, s.outcomeOf(u, at >= 0)
 	slots.Put(b.ctx, s)
 	switch {
@@ -30,6 +26,7 @@ func (b *books) use(u Use) {
 		if s.Outcome == paid {
 			t.Moved, t.Place = true, u.Logs[at].Place
 			b.adopt(t, u.Logs[at])
+			b.bookTokenFee(&t, u.Logs[at], u.Logs)
 		}
 		b.enter(&t, custody.Mined, "")
 	}
@@ -55,7 +52,7 @@ func (s Slot) outcomeOf(u Use, pays bool) Outcome {
 // finalize ends what lies deep enough.
 func (b *books) finalize() {
 	needed, mined := b.Finality(b.ctx), depth(b.ID, false)
-	deep := func(block uint64) bool { return b.Read.Number-block+1 >= needed }
+	deep := func(block uint64) bool { return b.Read.Number-block+1 >= needed && !b.AwaitsFinality(block) }
 	for _, t := range rowsWhile(seenIn.Scan(b.ctx, mined, nil), func(t Transaction, _ int) bool { return deep(t.Block) }) {
 		b.enter(&t, custody.Settled, "")
 	}

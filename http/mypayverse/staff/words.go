@@ -21,6 +21,7 @@ var kinds = map[hotwallet.Kind]string{
 // failures have words for the codes that are no problem of a customer.
 var failures = map[hotwallet.Code]string{
 	hotwallet.Paused:             "The customer is paused",
+	hotwallet.FeeTooLow:          "The node refuses it, because its fee is too low",
 	hotwallet.WouldRevert:        "The token refuses the transfer",
 	hotwallet.RevertedOnChain:    "The token has refused the transfer in a block",
 	hotwallet.Expired:            "It was not decided or signed in time",
@@ -40,6 +41,8 @@ func standing(v *console.Visit, c treasury.Customer, t hotwallet.Transaction) co
 		return console.Look(why)
 	case t.State == custody.Submitted && t.Request.Cancelling:
 		return "Being cancelled: the chain decides"
+	case t.State == custody.Mined && c.Custody.AwaitsFinality(t.Block):
+		return "In a block that is not finalized yet"
 	case t.State == custody.Mined:
 		return console.Text("In a block, %v of %v confirmations", c.Custody.ConfirmationsOf(t), c.Custody.Finality(v.View))
 	}

@@ -19,17 +19,37 @@ type answered[T any] struct {
 
 // askAhead asks about the first window of some items at once, and waits for all answers.
 func askAhead[Item, T any](items []Item, name func(Item) string, call func(Item) (T, error)) ahead[T] {
-	answers := make([]answered[T], min(len(items), hotwallet.Window))
-	var asking sync.WaitGroup
-	for i := range answers {
-		asking.Go(func() { answers[i].value, answers[i].err = call(items[i]) })
-	}
-	asking.Wait()
 	all := ahead[T]{}
-	for i, a := range answers {
+	for i, a := range atOnce(min(len(items), hotwallet.Window), func(i int) (T, error) { return call(items[i]) }) {
 		all[name(items[i])] = a
 	}
 	return all
+}
+
+func atOnce[T any](count int, call func(i int) (T, error)) []answered[T] {
+	answers := make([]answered[T], count)
+	var asking sync.WaitGroup
+	for i := range answers {
+		asking.Go(func() { answers[i].value, answers[i].err = call(i) })
+	}
+	asking.Wait()
+	return answers
+}
+
+// blocksAtOnce bounds the calls about blocks that are under way for one customer.
+const blocksAtOnce = 8
+
+// inWaves makes some calls, blocksAtOnce at a time. It returns the answers before the first that fails.
+func inWaves[T any](count int, call func(i int) (T, error)) (values []T, err error) {
+	for first := 0; first < count; first += blocksAtOnce {
+		for _, a := range atOnce(min(count-first, blocksAtOnce), func(i int) (T, error) { return call(first + i) }) {
+			if a.err != nil {
+				return values, a.err
+			}
+			values = append(values, a.value)
+		}
+	}
+	return values, nil
 }
 
 // receiptsAhead asks for the receipts of the slots whose nonces are used.

@@ -76,14 +76,11 @@ func (c client) has(ctx context.Context, b hotwallet.Block) (bool, error) {
 
 // confirm fails unless all blocks are on the node's present branch.
 func (c client) confirm(ctx context.Context, blocks ...hotwallet.Block) error {
-	for _, b := range blocks {
-		if there, err := c.has(ctx, b); err != nil {
-			return err
-		} else if !there {
-			return errMoved
-		}
+	there, err := inWaves(len(blocks), func(i int) (bool, error) { return c.has(ctx, blocks[i]) })
+	if slices.Contains(there, false) {
+		return errMoved
 	}
-	return nil
+	return err
 }
 
 // before goes back from a block in growing steps, to one that is older than a time. It stops

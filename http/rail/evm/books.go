@@ -29,7 +29,7 @@ type books struct {
 	drained   []string                           // retired hot wallets that have only coins left
 	lacksKeys bool
 
-	finality         uint64
+	version          uint32 // of the state machine
 	poll, stuckAfter time.Duration
 	maxPrice         *big.Int
 }
@@ -41,7 +41,7 @@ func (p *pass) load(ctx context.Context) error {
 			return hotwallet.ErrNoCustomer
 		}
 		p.books = books{
-			Customer: c, slots: hotwallet.OpenSlots(v, c.ID), lacksKeys: p.rail.Lacks(v, c.ID), finality: c.Finality(v),
+			Customer: c, slots: hotwallet.OpenSlots(v, c.ID), lacksKeys: p.rail.Lacks(v, c.ID), version: store.VersionOf(v),
 			carried: map[store.ID]hotwallet.Transaction{}, wallets: map[string]hotwallet.Wallet{},
 			drained:    slices.DeleteFunc(slices.Clone(c.Retired), func(address string) bool { return !c.Drained(v, address) }),
 			poll:       max(time.Duration(settings.ChainPoll.Of(v))*time.Microsecond, beat),

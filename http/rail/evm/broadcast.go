@@ -3,6 +3,8 @@ package evm
 import (
 	"context"
 	"time"
+
+	"coffer/fsm/custody/hotwallet"
 )
 
 // Bytes that are in no block are sent again and again, whatever the node has said: pools forget.
@@ -11,42 +13,89 @@ const (
 	lastResend  = time.Minute
 )
 
-// attempt is the last broadcast of one variant.
+// slotKey names a slot of a customer.
+type slotKey struct {
+	sender string
+	nonce  uint64
+}
+
+// attempt is the last broadcast of one slot.
 type attempt struct {
-	at      time.Time
-	pause   time.Duration // until the next
-	silence error         // why there was no answer
+	hash     string // of the variant
+	at       time.Time
+	pause    time.Duration  // until the next
+	silence  error          // why there was no answer
+	refusal  hotwallet.Code // why the last answer was no
+	refusals int            // in a row
 }
 
 // broadcast sends what is due of the open slots. It is the only caller of send, and knows no bytes
 // but those of committed state. It fails while a broadcast is without an answer.
 func (p *pass) broadcast(ctx context.Context) (silence error) {
-	before, answers := p.attempts, true
-	p.attempts = map[string]attempt{}
+	before, answers, taken := p.attempts, true, true
+	p.attempts = map[slotKey]attempt{}
 	for _, slot := range p.slots {
-		variant := slot.Last()
-		a := before[variant.Hash]
+		variant, key := slot.Last(), slotKey{slot.Sender, slot.Nonce}
+		a := before[key]
+		if a.hash != variant.Hash {
+			a.hash, a.pause = variant.Hash, 0
+		}
 		if answers && time.Since(a.at) >= a.pause {
-			a.silence = p.sendOnce(ctx, variant.Raw)
+			p.sendOnce(ctx, variant.Raw, &a)
 			a.at, a.pause = time.Now(), min(max(2*a.pause, firstResend), lastResend)
 			answers = a.silence == nil // a node that hangs costs one call a pass
 		}
-		if p.attempts[variant.Hash] = a; a.silence != nil {
+		if p.attempts[key] = a; a.silence != nil {
 			silence = a.silence
 		}
+		taken = p.noteAnswer(slot, a) && taken
+	}
+	if taken {
+		p.found[hotwallet.BroadcastRefused] = false
 	}
 	return silence
 }
 
-func (p *pass) sendOnce(ctx context.Context, signed []byte) (silence error) {
+func (p *pass) sendOnce(ctx context.Context, signed []byte, a *attempt) {
 	switch err := p.node.send(ctx, signed); {
 	case err == nil:
 		p.observer.Sent("taken")
+		a.silence, a.refusal, a.refusals = nil, "", 0
 	case refusal(err):
 		p.observer.Sent("refused")
+		if a.silence, a.refusal, a.refusals = nil, reasonOf(err), a.refusals+1; a.refusals == patience {
+			p.rail.services.Logger.Warn("a node refuses a signed transaction", "customer", p.ID, "hash", a.hash, "reason", a.refusal, "err", err)
+		}
 	default:
 		p.observer.Sent("unknown")
-		return err
+		a.silence = err
 	}
-	return nil
+}
+
+// reasonOf turns a refusal into a code. The node's own words are kept nowhere: they may repeat the URL.
+func reasonOf(err error) hotwallet.Code {
+	switch {
+	case refusal(err, "insufficient funds"):
+		return hotwallet.InsufficientGas
+	case refusal(err, "underpriced", "price below minimum", "less than block base fee"):
+		return hotwallet.FeeTooLow
+	}
+	return hotwallet.BroadcastRefused
+}
+
+// noteAnswer has the books learn of a refusal that lasts, and of its end. It tells that the node has taken the slot.
+func (p *pass) noteAnswer(slot hotwallet.Slot, a attempt) (taken bool) {
+	taken, lasts := a.refusals == 0 && a.silence == nil && !a.at.IsZero(), a.refusals >= patience
+	if lasts {
+		p.found[hotwallet.BroadcastRefused] = true
+	}
+	if t := p.carried[slot.Transaction]; (taken || lasts) && t.ID != "" && t.Code != a.refusal && p.version >= 2 {
+		p.refusals = append(p.refusals, hotwallet.Wait{Transaction: t.ID, Code: a.refusal})
+	}
+	return taken
+}
+
+// lacksCoins tells that the node refuses a slot for its cost, which higher fees would only raise.
+func (p *pass) lacksCoins(slot hotwallet.Slot) bool {
+	return p.attempts[slotKey{slot.Sender, slot.Nonce}].refusal == hotwallet.InsufficientGas || p.carried[slot.Transaction].Code == hotwallet.InsufficientGas
 }

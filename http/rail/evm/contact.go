@@ -11,9 +11,6 @@ import (
 	"coffer/store"
 )
 
-// farBelow is how many blocks a node may lag, at least, before it counts as another chain.
-const farBelow = 32
-
 var (
 	errOtherChain = errors.New("the node is on another chain")
 	errBehind     = &nodeError{method: "blocks", reason: "the node is behind what was read"}
@@ -70,14 +67,11 @@ func (p *pass) connect(ctx context.Context) (err error) {
 	return submit(ctx, p, hotwallet.Pin, contact)
 }
 
-// follow takes the books back to the node's branch. A node that only lags takes nothing back.
+// follow takes the books back to the node's branch. A node that only lags, however far, takes nothing back.
 func (p *pass) follow(ctx context.Context) error {
 	head := p.head.block()
 	if head == p.Read {
 		return nil
-	}
-	if head.Number < below(p.Read.Number, max(p.finality, farBelow)) {
-		return errOtherChain
 	}
 	if head.Number >= p.Read.Number {
 		if there, err := p.node.has(ctx, p.Read); there || err != nil {

@@ -13,7 +13,7 @@ import (
 // Bounds of one report.
 const (
 	maxSpan     = 256  // blocks
-	receiptSpan = 16   // blocks, where each costs a call
+	receiptSpan = 64   // blocks, where each costs a call
 	maxLogs     = 1000 // and the rest of their last block
 )
 
@@ -42,8 +42,7 @@ func (s *scanner) scan(ctx context.Context, node client, token string, first, la
 			return nil, 0, err
 		}
 	}
-	reached = min(last, first+receiptSpan-1)
-	if logs, err = node.logsOfReceipts(ctx, token, first, reached); err != nil {
+	if logs, reached, err = node.logsOfReceipts(ctx, token, first, min(last, first+receiptSpan-1)); err != nil {
 		s.refusedAt = time.Time{}
 	}
 	return logs, reached, err

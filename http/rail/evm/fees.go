@@ -14,7 +14,8 @@ type fees struct {
 // market is the fees for a new transaction. They are never above the cap.
 type market struct {
 	fees
-	tooHigh bool // the chain asks for more
+	tooHigh bool     // the chain asks for more
+	dataFee *big.Int // see transaction
 }
 
 func (c client) market(ctx context.Context, head header, limit *big.Int) (market, error) {
@@ -25,12 +26,12 @@ func (c client) market(ctx context.Context, head header, limit *big.Int) (market
 // offer makes fees of the price that a node suggests. They last until the base fee has doubled.
 func offer(suggested, base, limit *big.Int) market {
 	if base == nil {
-		return market{fees{price: smaller(suggested, limit)}, suggested.Cmp(limit) > 0}
+		return market{fees: fees{price: smaller(suggested, limit)}, tooHigh: suggested.Cmp(limit) > 0}
 	}
 	suggested = larger(suggested, base)
 	price := smaller(new(big.Int).Add(suggested, base), limit)
 	tip := larger(new(big.Int).Sub(suggested, base), big.NewInt(1))
-	return market{fees{price, smaller(tip, price)}, suggested.Cmp(limit) > 0}
+	return market{fees: fees{price, smaller(tip, price)}, tooHigh: suggested.Cmp(limit) > 0}
 }
 
 // raised are the fees of a variant: all up by 12.5 %, or to those of the market if that is more.

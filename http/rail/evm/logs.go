@@ -31,6 +31,7 @@ type receipt struct {
 	BlockNumber, GasUsed       hexutil.Uint64
 	Status                     *hexutil.Uint64
 	EffectiveGasPrice          hexutil.Big
+	L1Fee                      hexutil.Big // of a rollup, beyond gas
 	Logs                       []logEntry
 }
 
@@ -66,18 +67,20 @@ func (c client) receipts(ctx context.Context, block uint64) ([]receipt, error) {
 	return ask[[]receipt](ctx, c, "eth_getBlockReceipts", hexutil.Uint64(block))
 }
 
-// logsOfReceipts is logs for a node that refuses them.
-func (c client) logsOfReceipts(ctx context.Context, token string, first, last uint64) (logs []logEntry, err error) {
-	for block := first; block <= last; block++ {
-		receipts, err := c.receipts(ctx, block)
-		if err != nil {
-			return nil, err
-		}
+// logsOfReceipts is logs for a node that refuses them. It fails only if it has read no block, so a
+// node that limits its callers' rate is still read.
+func (c client) logsOfReceipts(ctx context.Context, token string, first, last uint64) (logs []logEntry, reached uint64, err error) {
+	blocks, err := inWaves(int(last-first+1), func(i int) (own []logEntry, err error) {
+		receipts, err := c.receipts(ctx, first+uint64(i))
 		for _, r := range receipts {
-			logs = append(logs, ofToken(token, r.Logs)...)
+			own = append(own, ofToken(token, r.Logs)...)
 		}
+		return own, err
+	})
+	if len(blocks) == 0 {
+		return nil, 0, err
 	}
-	return logs, nil
+	return slices.Concat(blocks...), first + uint64(len(blocks)) - 1, nil
 }
 
 func ofToken(token string, entries []logEntry) []logEntry {

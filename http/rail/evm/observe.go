@@ -2,6 +2,7 @@ package evm
 
 import (
 	"context"
+	"math/big"
 	"slices"
 	"time"
 
@@ -16,7 +17,7 @@ const (
 
 // observe books the next stretch of blocks. A crash before the command has changed nothing.
 func (p *pass) observe(ctx context.Context) error {
-	if p.head.block() == p.Read && p.Gap == 0 && !p.wantsReport() {
+	if p.finality = p.askFinality(ctx); p.head.block() == p.Read && p.Gap == 0 && !p.wantsReport() {
 		return nil
 	}
 	end, err := p.head, error(nil)
@@ -25,7 +26,7 @@ func (p *pass) observe(ctx context.Context) error {
 			return missing(err)
 		}
 	}
-	r := hotwallet.Report{Customer: p.ID, After: p.Read, To: end.block(), Head: uint64(p.head.Number)}
+	r := hotwallet.Report{Customer: p.ID, After: p.Read, To: end.block(), Head: uint64(p.head.Number), Unfinal: p.finality.unfinal}
 	for _, add := range []func(context.Context, *hotwallet.Report) error{p.addLogs, p.addAccounts, p.addUses} {
 		if err := add(ctx, &r); err != nil {
 			return err
@@ -35,10 +36,10 @@ func (p *pass) observe(ctx context.Context) error {
 		return nil
 	}
 	if market, err := p.market(); err == nil { // blocks are booked without a price too
-		r.PayoutCost = custody.NativeOf(times(market.price, payoutGas))
+		r.PayoutCost = custody.NativeOf(transaction{gas: payoutGas, fees: market.fees, value: new(big.Int), dataFee: market.dataFee}.cost())
 	}
 	r.Blocks = distinct(r.Blocks)
-	if err := p.node.confirm(ctx, distinct(r.Blocks, r.After, end.block())...); err != nil {
+	if err := p.node.confirm(ctx, distinct(r.Blocks, append(p.finality.block, r.After, end.block())...)...); err != nil {
 		return err
 	}
 	p.reportedAt, p.reported = time.Now(), true
@@ -49,7 +50,8 @@ func (p *pass) observe(ctx context.Context) error {
 
 // wantsReport tells that the books need one though no block is new.
 func (p *pass) wantsReport() bool {
-	return p.Pause.Unread || !p.wallets[p.Hot].Counted || time.Since(p.reportedAt) > heartbeat
+	finalized := min(p.finality.unfinal, p.Read.Number+1) > p.Unfinal
+	return finalized || p.Pause.Unread || !p.wallets[p.Hot].Counted || time.Since(p.reportedAt) > heartbeat
 }
 
 // addAccounts gives a report the wallets that send. Nodes keep the state of recent blocks only,

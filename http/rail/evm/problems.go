@@ -12,26 +12,38 @@ import (
 // patience is how many passes in a row fail before that is a problem: nodes drop single calls.
 const patience = 2
 
+// lagPatience is how many passes in a row end below the head before that is a problem.
+const lagPatience = 3
+
 // conclude records what a pass has found, where the books say otherwise.
 func (p *pass) conclude(ctx context.Context, failure error) {
 	p.diagnose(failure)
-	trouble := hotwallet.Trouble{Customer: p.ID, Waits: p.waits}
+	trouble := hotwallet.Trouble{Customer: p.ID, Waits: p.waits, Refusals: p.refusals}
 	for _, code := range slices.Sorted(maps.Keys(p.found)) {
 		// A pause that could be ended already has to hear that the chain is wrong again.
 		known := p.Has(code) && (code != hotwallet.ChainChanged || p.Pause.Unread)
-		if p.found[code] && !known {
+		if p.found[code] && !known && code.Since() <= p.version {
 			trouble.Raise = append(trouble.Raise, code)
 		} else if !p.found[code] && known {
 			trouble.Clear = append(trouble.Clear, code)
 		}
 	}
-	if len(trouble.Raise)+len(trouble.Clear)+len(trouble.Waits) > 0 {
+	if len(trouble.Raise)+len(trouble.Clear)+len(trouble.Waits)+len(trouble.Refusals) > 0 {
 		if err := submit(ctx, p, hotwallet.Note, trouble); err != nil && ctx.Err() == nil {
 			p.more = false
 			p.rail.services.Logger.Warn("problems of a hot wallet cannot be recorded yet", "customer", p.ID, "err", err)
 		}
 	}
 	p.alert()
+}
+
+// noteLag follows a pass that has read what it could.
+func (p *pass) noteLag() {
+	if p.Read == p.head.block() {
+		p.lags, p.found[hotwallet.ReadingLags] = 0, false
+	} else if p.lags++; p.lags >= lagPatience {
+		p.found[hotwallet.ReadingLags] = true
+	}
 }
 
 func (p *pass) diagnose(failure error) {
@@ -59,7 +71,7 @@ func (p *pass) diagnose(failure error) {
 // alert tells the operator of each problem once in a leadership. Gas and nodes are the
 // customer's own business, who has its webhook.
 func (p *pass) alert() {
-	own := []hotwallet.Code{hotwallet.GasLow, hotwallet.RPCUnavailable, hotwallet.DepositsOff}
+	own := []hotwallet.Code{hotwallet.GasLow, hotwallet.RPCUnavailable, hotwallet.DepositsOff, hotwallet.ReadingLags}
 	for _, problem := range p.Problems {
 		if !slices.Contains(p.alerted, problem) && !slices.Contains(own, problem.Code) {
 			p.observer.Alert("a hot wallet needs a person: "+string(problem.Code), "customer", p.ID)

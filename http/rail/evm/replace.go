@@ -13,7 +13,7 @@ func (s *signing) replaceStuck(ctx context.Context) error {
 	for _, slot := range s.slots {
 		last, asked := slot.Last(), s.requestOf(slot)
 		filler := asked.Cancelling || slot.Stopgap()
-		due := filler != last.Filler || s.overdue(slot, last)
+		due := filler != last.Filler || s.overdue(slot, last) && !s.lacksCoins(slot)
 		if !due || !s.MayVary(slot, filler) || last.Filler && !filler {
 			continue
 		}
@@ -39,7 +39,7 @@ func (b *books) overdue(slot hotwallet.Slot, since hotwallet.Variant) bool {
 // replace signs the next variant if cap and coins allow it. It is made of the stored bytes, so
 // only fees can differ. The first filler may pass the cap: else a payout at the cap could not be cancelled.
 func (s *signing) replace(ctx context.Context, slot hotwallet.Slot, filler bool) error {
-	last, err := parseTransaction(s.Chain.ID, slot.Last().Raw)
+	last, err := s.lastOf(slot)
 	if err != nil {
 		return err
 	}

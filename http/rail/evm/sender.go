@@ -46,7 +46,7 @@ func (s *signing) sender(ctx context.Context, address string) (*sender, error) {
 		from.room = 0 // until a report has said whose those nonces are
 	}
 	for _, slot := range open {
-		t, err := parseTransaction(s.Chain.ID, slot.Last().Raw)
+		t, err := s.lastOf(slot)
 		if err != nil {
 			return nil, err
 		}
@@ -56,6 +56,17 @@ func (s *signing) sender(ctx context.Context, address string) (*sender, error) {
 	}
 	s.senders[address] = from
 	return from, nil
+}
+
+// lastOf is the variant of a slot that is being sent, with the present fee of a rollup.
+func (s *signing) lastOf(slot hotwallet.Slot) (transaction, error) {
+	market, err := s.market()
+	if err != nil {
+		return transaction{}, err
+	}
+	t, err := parseTransaction(s.Chain.ID, slot.Last().Raw)
+	t.dataFee = market.dataFee
+	return t, err
 }
 
 // spend sets coins aside, if they are there.

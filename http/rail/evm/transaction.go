@@ -18,6 +18,8 @@ type transaction struct {
 	to    common.Address
 	value *big.Int
 	data  []byte
+
+	dataFee *big.Int // what a rollup may take beyond gas; it is not signed, and nil elsewhere
 }
 
 // dynamicFee is the type of a transaction with a tip (EIP-1559). Others follow EIP-155.
@@ -65,5 +67,8 @@ func parseTransaction(chain uint64, signed []byte) (transaction, error) {
 // cost is the most coins that it can take from its sender.
 func (t transaction) cost() *big.Int {
 	most := times(t.price, t.gas)
+	if t.dataFee != nil {
+		most.Add(most, t.dataFee)
+	}
 	return most.Add(most, t.value)
 }

@@ -24,7 +24,7 @@ func FuzzTransaction(f *testing.F) {
 	f.Fuzz(func(t *testing.T, nonce uint64, tip uint32, data []byte) {
 		_, _ = parseTransaction(56, data) // it must not panic
 		for _, tip := range []*big.Int{nil, big.NewInt(int64(tip))} {
-			signed := must(transaction{56, nonce, 60000, fees{big.NewInt(5 * gwei), tip}, common.HexToAddress(hotAddress), big.NewInt(3), data}.sign(key))
+			signed := must(transaction{56, nonce, 60000, fees{big.NewInt(5 * gwei), tip}, common.HexToAddress(hotAddress), big.NewInt(3), data, nil}.sign(key))
 			equal(t, "signed again", must(must(parseTransaction(56, signed)).sign(key)), signed)
 		}
 	})

@@ -100,7 +100,7 @@ func (p *pass) useBy(ctx context.Context, r receipt) (hotwallet.Use, error) {
 	}
 	use := hotwallet.Use{
 		Hash: r.TransactionHash.Hex(), Block: uint64(r.BlockNumber), Reverted: *r.Status == 0,
-		Fee: custody.NativeOf(times(r.EffectiveGasPrice.ToInt(), uint64(r.GasUsed))),
+		Fee: custody.NativeOf(times(r.EffectiveGasPrice.ToInt(), uint64(r.GasUsed))).Plus(custody.NativeOf(r.L1Fee.ToInt())),
 	}
 	if !use.Reverted {
 		use.Logs = transfers(p.Settings.Token, r.Logs)

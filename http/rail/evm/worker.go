@@ -26,9 +26,12 @@ type worker struct {
 
 	node       client
 	scanner    scanner
-	attempts   map[string]attempt // by hash
+	attempts   map[slotKey]attempt
+	noOracle   bool // the chain is no rollup of the OP Stack
 	reportedAt time.Time
 	failures   int                 // passes in a row
+	lags       int                 // passes in a row that have ended below the head
+	unanswered int                 // questions in a row for the finalized block
 	alerted    []hotwallet.Problem // of which the operator has heard
 }
 
@@ -37,6 +40,7 @@ type pass struct {
 	*worker
 	books
 	head      header
+	finality  finality
 	market    func() (market, error) // asks once
 	bodies    map[uint64]body
 	receipts  ahead[receipt]
@@ -44,6 +48,7 @@ type pass struct {
 
 	found    map[hotwallet.Code]bool // problems that are there, or certainly not
 	waits    []hotwallet.Wait
+	refusals []hotwallet.Wait
 	reported bool
 	more     bool // there is more to do at once
 }
@@ -61,7 +66,7 @@ func (w *worker) work(ctx context.Context, wake <-chan struct{}) {
 // pass does what is due and says when to come again.
 func (w *worker) pass(ctx context.Context) time.Duration {
 	p := &pass{worker: w, bodies: map[uint64]body{}, confirmed: map[uint64]hotwallet.Block{}, found: map[hotwallet.Code]bool{}}
-	p.market = sync.OnceValues(func() (market, error) { return p.node.market(ctx, p.head, p.maxPrice) })
+	p.market = sync.OnceValues(func() (market, error) { return p.askMarket(ctx) })
 	if p.load(ctx) != nil {
 		return time.Second // the node stops, or says why itself
 	}
@@ -92,6 +97,7 @@ func (p *pass) serve(ctx context.Context) error {
 	}
 	if err == nil {
 		p.found[hotwallet.HistoryMissing] = false
+		p.noteLag()
 	}
 	if err == nil && p.Read == p.head.block() && !p.lacksKeys {
 		err = p.sign(ctx)

@@ -1,5 +1,6 @@
 // Package gethtest runs a real chain for tests: geth --dev with an ERC-20 token, and
-// proxies before it that fail as nodes do. It shares no code with the rail that it judges.
+// proxies before it that fail as nodes do. Model is a chain in memory for what geth --dev cannot show.
+// The package shares no code with the rail that it judges.
 package gethtest
 
 import (

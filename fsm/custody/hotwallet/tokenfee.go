@@ -1,0 +1,71 @@
+package hotwallet
+
+import (
+	"slices"
+
+	"coffer/fsm/custody"
+	"coffer/store"
+)
+
+// Some tokens keep a part of each transfer. The sender loses the whole amount, the recipient's log
+// shows less, and the rest may have a log of its own.
+
+// grossDebits finds a payout that a restore has forgotten by the amount that was asked for.
+var grossDebits = store.AddIndex(transactions, "gross", func(t *Transaction) (dated, bool) {
+	return t.in(t.grossTwin()), t.Gross != "" && t.Remark == ""
+}).Since(2)
+
+func (t Transaction) grossTwin() store.Text { return path(t.Customer, t.To, string(t.Gross)) }
+
+// takenFrom adds up what the logs of one transaction take from an address. A repeated log counts once.
+func takenFrom(address string, logs []Log) (total custody.Native) {
+	counted := map[uint64]bool{}
+	for _, l := range logs {
+		if l.From == address && !counted[l.Place] {
+			total, counted[l.Place] = total.Plus(l.Amount), true
+		}
+	}
+	return total
+}
+
+// paymentIn finds the log of a use that pays a transaction, or returns -1. Bytes of the slot pay with
+// any amount that reaches the recipient. Other bytes have to take the exact amount from the sender.
+func (b *books) paymentIn(u Use, s Slot, t Transaction) int {
+	arrives := func(l Log) bool { return l.From == t.From && l.To == t.To && l.Amount != "" }
+	at := slices.IndexFunc(u.Logs, func(l Log) bool { return arrives(l) && l.Amount == t.Amount })
+	if _, known := s.Variant(u.Hash); at < 0 && b.ctx.Version >= 2 && (known || takenFrom(t.From, u.Logs) == t.Amount) {
+		return slices.IndexFunc(u.Logs, arrives)
+	}
+	return at
+}
+
+// bookTokenFee notes that less has arrived than was sent. A sweep counts with its whole amount
+// in the hot wallet, so its fee leaves that wallet as a Debit.
+func (b *books) bookTokenFee(t *Transaction, arrived Log, together []Log) {
+	fee := t.Amount.Minus(arrived.Amount)
+	if fee == "" {
+		return
+	}
+	t.Remark = "The token has kept a fee of " + fee.Format(int(b.Chain.Decimals))
+	for _, l := range together {
+		if l.From == t.From && l.Place != arrived.Place && takenFrom(t.From, together).Compare(t.Amount) <= 0 {
+			b.adopt(Transaction{ID: t.ID}, l)
+		}
+	}
+	if t.Kind == Transfer {
+		debit := b.bookedAs(Debit, arrived)
+		debit.Kind, debit.User, debit.From, debit.To, debit.Amount = Debit, "", t.To, b.Settings.Token, fee
+		debit.Hash, debit.Place, debit.Block, debit.Moved = arrived.Hash, arrived.Place, t.Block, true
+		debit.Remark = "The token's fee for transaction " + string(t.ID)
+		b.enter(&debit, custody.Mined, "")
+	}
+}
+
+// isTokenFee tells that a log is a part of a payout or sweep, whose amount covers it.
+func (b *books) isTokenFee(l Log, together []Log) bool {
+	taken := takenFrom(l.From, together)
+	covers := func(t Transaction) bool { return t.Moved && t.From == l.From && taken.Compare(t.Amount) <= 0 }
+	return b.ctx.Version >= 2 && slices.ContainsFunc(together, func(other Log) bool {
+		return other.From == l.From && (covers(b.bookedAs(Withdraw, other)) || covers(b.bookedAs(Transfer, other)))
+	})
+}

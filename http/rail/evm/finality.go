@@ -1,0 +1,53 @@
+package evm
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"coffer/fsm/custody"
+	"coffer/fsm/custody/hotwallet"
+)
+
+// maxUnfinal is how much older than the head the finalized block may be before that is a problem.
+// Rollups need about half an hour.
+const maxUnfinal = 2 * time.Hour
+
+// finality is what a pass has learned of the finalized block.
+type finality struct {
+	unfinal uint64            // see hotwallet.Report
+	block   []hotwallet.Block // the finalized one, if the node has named it
+}
+
+// lacksTag tells that a node has no finalized block or does not know the word. Clients say that in
+// different ways. Every other error, such as a rate limit, passes.
+func lacksTag(err error) bool {
+	e, _ := errors.AsType[*nodeError](err)
+	return e != nil && e.said == "null" || refusal(err, "finalized block not found", "unknown block", "tag not supported",
+		"unsupported block tag", "invalid argument", "invalid param", "invalid block", "invalid syntax")
+}
+
+// askFinality never fails a pass: without an answer nothing becomes final, and payouts go on. A node
+// that has once named a finalized block knows the tag, whatever it says after a restart.
+// Development chains make no blocks while idle, so their finalized block would never come.
+func (p *pass) askFinality(ctx context.Context) finality {
+	if p.version < 2 || custody.Confirmations(p.Chain.ID) == 1 {
+		return finality{}
+	}
+	h, err := ask[header](ctx, p.node, "eth_getBlockByNumber", "finalized", false)
+	switch {
+	case err == nil:
+		p.unanswered, p.found[hotwallet.FinalityStalled] = 0, float64(p.head.Timestamp)-float64(h.Timestamp) > maxUnfinal.Seconds()
+		return finality{uint64(h.Number) + 1, []hotwallet.Block{h.block()}}
+	case lacksTag(err) && p.Unfinal <= 1:
+		p.unanswered, p.found[hotwallet.FinalityStalled] = 0, false
+		return finality{}
+	}
+	if p.unanswered++; p.unanswered == patience {
+		p.rail.services.Logger.Warn("a node names no finalized block", "customer", p.ID, "err", err)
+	}
+	if p.unanswered >= patience {
+		p.found[hotwallet.FinalityStalled] = true
+	}
+	return finality{unfinal: 1}
+}
