@@ -7,6 +7,7 @@ import (
 	"coffer/fsm/custody/address"
 	"coffer/fsm/identity/member"
 	"coffer/fsm/identity/rbac"
+	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
 	"coffer/fsm/wallet/funds"
 	"coffer/store"
@@ -18,6 +19,7 @@ type Address struct {
 	Network string   `cbor:"2,keyasint"`
 	Index   uint32   `cbor:"3,keyasint,omitempty"`
 	Owner   store.ID `cbor:"4,keyasint,omitempty"` // nobody where a restore has skipped it
+	Branch  uint32   `cbor:"5,keyasint,omitempty" since:"2"`
 }
 
 var (
@@ -70,6 +72,9 @@ func allocate(ctx *fsm.Context, c Allocation) (Allocated, error) {
 	}
 	if a, ok := byOwner.Get(ctx, store.PairOf(user, store.Text(n.Name))); ok {
 		return Allocated{Address: a}, nil
+	}
+	if settings.RequireAccountKey.Of(ctx) && address.CheckDepth(key) != nil {
+		return Allocated{}, unconfigured
 	}
 	w := watchIn(ctx, n, c.Epoch)
 	a, ok := w.derive(ctx, key, user)

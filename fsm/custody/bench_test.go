@@ -36,6 +36,7 @@ func BenchmarkObservation(b *testing.B) {
 // 1,000 for each epoch, as after a restore.
 func watchAddresses(m *bank.Bank, watched uint32) (owned []string) {
 	const customers, perEpoch = 1_000, 1_000
+	m.Set("VIRTUOZ_BRANCH_AFTER_RESTORE", "0")
 	operator := m.Staff("operator", rbac.Operator)
 	for i := range uint32(customers) {
 		order := custody.Allocation{User: m.Join(fmt.Sprint("customer ", i)), Asset: "BTC", Network: address.Bitcoin, Epoch: min(i+1, watched/perEpoch)}

@@ -145,6 +145,7 @@ func TestAnAccountClosesOnlyWithoutIncomingCoins(t *testing.T) {
 
 func TestARestoreSkipsAddressesOnce(t *testing.T) {
 	d, early := start(t), forBitcoin
+	d.Set("VIRTUOZ_BRANCH_AFTER_RESTORE", "0")
 	early.Epoch = 2
 	d.Equal(bank.By(d.Bank, d.Customer("bob"), custody.Allocate, early).Address.Index, uint32(1001))
 	d.AsNode(func() { fsmtest.Must(d.Machine, fsm.BeginEpoch, fsm.EpochReason{Epoch: 2}) })

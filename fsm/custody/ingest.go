@@ -43,7 +43,18 @@ type Observation struct {
 	Reason        string     `cbor:"12,keyasint,omitempty"` // encrypted
 	Height        uint64     `cbor:"13,keyasint,omitempty"`
 	Parties       Parties    `cbor:"14,keyasint,omitempty"`
-	Epoch         uint32     `cbor:"15,keyasint,omitempty"` // as that of an Allocation
+	Epoch         uint32     `cbor:"15,keyasint,omitempty"`           // as that of an Allocation
+	Path          *Path      `cbor:"16,keyasint,omitempty" since:"2"` // of Address, for one that a restore has lost
+}
+
+// Finalize lets the word of a chain count in place of the confirmations: what it has finalized has
+// enough of them, and anything else has at most one too few.
+func (o *Observation) Finalize(finalized bool) {
+	if n, _ := asset.FindNetwork(o.Network); finalized {
+		o.Confirmations = max(o.Confirmations, n.Confirmations)
+	} else {
+		o.Confirmations = min(o.Confirmations, n.Confirmations-1)
+	}
 }
 
 // Ingested is the result of Ingest.
@@ -52,6 +63,7 @@ type Ingested struct {
 	Deposit    Deposit    `cbor:"2,keyasint"`
 	Withdrawal Withdrawal `cbor:"3,keyasint"`
 	NextIndex  uint32     `cbor:"4,keyasint,omitempty"`
+	Branches   []Branch   `cbor:"5,keyasint,omitempty" since:"2"`
 }
 
 // Ingest books an observation, whatever the state says. Observations may come again, and in any order.
@@ -70,6 +82,7 @@ func ingest(ctx *fsm.Context, o Observation) (out Ingested, err error) {
 	w := watchIn(ctx, n, o.Epoch)
 	switch o.At = max(o.At, 1); o.Type { // zero is never
 	case TransferIn, TransferInGone:
+		w.recall(ctx, n, &o)
 		out.Deposit, out.Applied, err = observeDeposit(ctx, &o)
 	case TransferOut, TransferOutFailed:
 		if w.Epoch > firstEpoch && !withdrawals.Has(ctx, o.Withdrawal) {
@@ -83,7 +96,7 @@ func ingest(ctx *fsm.Context, o Observation) (out Ingested, err error) {
 	if ledger.ErrTooLarge.Is(err) {
 		return out, ErrAmount
 	}
-	w.HeardAt, out.NextIndex = ctx.Now, w.NextIndex
+	w.HeardAt, out.NextIndex, out.Branches = ctx.Now, w.NextIndex, w.Branches
 	watches.Put(ctx, w)
 	return out, err
 }

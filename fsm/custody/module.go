@@ -41,8 +41,9 @@ func Module() fsm.Module {
 
 func addressesCounted(v *store.View) error {
 	for _, a := range addresses.Scan(v, store.All{}, nil) {
-		if next := WatchOf(v, a.Network).NextIndex; a.Index >= next {
-			return fmt.Errorf("%s has the address %d, and counts on at %d", a.Network, a.Index, next)
+		w := WatchOf(v, a.Network)
+		if next := w.counter(a.Branch); next != nil && a.Index >= *next {
+			return fmt.Errorf("%s has the address %d, and counts on at %d", a.Network, a.Index, *next)
 		}
 	}
 	return nil

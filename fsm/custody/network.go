@@ -2,6 +2,7 @@ package custody
 
 import (
 	"cmp"
+	"slices"
 
 	"coffer/fsm"
 	"coffer/fsm/custody/address"
@@ -13,10 +14,11 @@ import (
 // Watch is how far a network has come: its addresses, and the scanner's reports.
 type Watch struct {
 	Network   string     `cbor:"1,keyasint"`
-	NextIndex uint32     `cbor:"2,keyasint,omitempty"` // of the next address
+	NextIndex uint32     `cbor:"2,keyasint,omitempty"` // of the next address on branch 0
 	Epoch     uint32     `cbor:"3,keyasint"`           // in which it was counted
 	Height    uint64     `cbor:"4,keyasint,omitempty"` // the highest block reported
 	HeardAt   store.Time `cbor:"5,keyasint,omitempty"`
+	Branches  []Branch   `cbor:"6,keyasint,omitempty" since:"2"` // new addresses come from the last, if there is one
 }
 
 var watches = store.NewTable("custody.watches", func(w *Watch) store.Text { return store.Text(w.Network) })
@@ -32,7 +34,7 @@ const (
 // WatchOf returns how a network stands.
 func WatchOf(r store.Reader, network string) Watch {
 	w, _ := watches.Get(r, store.Text(network))
-	w.Network, w.Epoch = network, max(w.Epoch, firstEpoch)
+	w.Network, w.Epoch, w.Branches = network, max(w.Epoch, firstEpoch), slices.Clone(w.Branches)
 	return w
 }
 
@@ -60,7 +62,7 @@ func accountKey(r store.Reader, n asset.Network) string {
 }
 
 // watchIn returns how a network stands in an epoch, or in a later one that is on record. A
-// restore may have forgotten owners, so the next addresses become nobody's.
+// restore may have forgotten owners, so the next addresses become nobody's, and new ones come from a new branch.
 func watchIn(ctx *fsm.Context, n asset.Network, epoch uint32) Watch {
 	for _, e := range fsm.Epochs(ctx) {
 		epoch = max(epoch, e.Epoch)
@@ -73,14 +75,19 @@ func watchIn(ctx *fsm.Context, n asset.Network, epoch uint32) Watch {
 		}
 		w.Epoch = epoch
 	}
+	if settings.BranchAfterRestore.Of(ctx) {
+		w.branchOff(ctx.Now)
+	}
 	return w
 }
 
 // derive uses the next index up, and stores its address. Without a key there is none.
 func (w *Watch) derive(ctx *fsm.Context, key string, owner store.ID) (a Address, ok bool) {
-	text, err := address.Derive(w.Network, key, w.NextIndex)
-	a = Address{Text: text, Network: w.Network, Index: w.NextIndex, Owner: owner}
-	if w.NextIndex++; err == nil {
+	branch := w.present().Number
+	next := w.counter(branch)
+	text, err := address.DeriveOn(w.Network, key, branch, *next)
+	a = Address{Text: text, Network: w.Network, Branch: branch, Index: *next, Owner: owner}
+	if *next++; err == nil {
 		addresses.Put(ctx, a)
 	}
 	return a, err == nil

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strconv"
 
+	"coffer/fsm"
 	"coffer/fsm/custody/address"
 )
 
@@ -14,6 +15,15 @@ var (
 	TronKey        = accountKey("VIRTUOZ_XPUB_TRON", "tron")
 	WithdrawalFees = parsed("VIRTUOZ_WITHDRAWAL_FEES", "", "", "fee on top of the amount of a withdrawal, such as BTC:0.00010000", parseFigures)
 	TravelRuleUSD  = integer("VIRTUOZ_TRAVEL_RULE_USD", 1000, 0, maxDollars, "whole USD from which the Travel Rule applies; 0 is every transfer")
+)
+
+// Guards of addresses that release b52b99c lacks. An upgraded ledger keeps them off, with an alarm:
+// its signer may not know of branches, and its key may be of another depth.
+var (
+	BranchAfterRestore = DefaultForNewLedgers(2, "1", "1", Since(2, boolean("VIRTUOZ_BRANCH_AFTER_RESTORE", false, false,
+		"after a restore, new deposit addresses come from a new branch of the account key, which the signer has to watch")))
+	RequireAccountKey = DefaultForNewLedgers(2, "1", "1", Since(2, boolean("VIRTUOZ_REQUIRE_ACCOUNT_KEY", false, false,
+		"deposit addresses come only from an extended public key that has depth 3 and is hardened")))
 )
 
 // Values of the MyPayVerse surface and its chains (contract, section 9).
@@ -30,7 +40,7 @@ var (
 	MyPayVerseIndependent = DefaultForNewLedgers(2, "0", "1", Since(2, boolean("MYPAYVERSE_INDEPENDENT_APPROVAL", false, false,
 		"nobody approves for an account that they have let in, or that has let them in")))
 
-	ChainConfirmations = pairList("COFFER_CHAIN_CONFIRMATIONS", "", "confirmations after which a transaction is final, by chain id, such as 56:20; other blockchains keep their defaults", byChain)
+	ChainConfirmations = pairList("COFFER_CHAIN_CONFIRMATIONS", "", "confirmations that a final transaction needs at least, by chain id, such as 56:20; other blockchains keep their defaults", byChain)
 	ChainPoll          = duration("COFFER_CHAIN_POLL", "3s", "how often a blockchain is polled")
 	ChainStuckAfter    = duration("COFFER_CHAIN_STUCK_AFTER", "90s", "time after which a transaction that is not mined gets higher fees")
 	ChainMaxGas        = integer("COFFER_CHAIN_MAX_GAS_GWEI", 100, 1, 1_000_000, "gas price in gwei above which payouts wait")
@@ -45,6 +55,16 @@ func accountKey(name, network string) Parsed[string] {
 			}
 			return text, address.CheckKey(network, text)
 		})
+}
+
+// checkDepth refuses an operator's key of the wrong depth. One from the environment is stored, since a
+// refusal would keep the node from leading. It gives out no address, and raises an alarm.
+func checkDepth(ctx *fsm.Context, s *Setting, c Change, all []Change) error {
+	isKey := s == BitcoinKey.Setting || s == EthereumKey.Setting || s == TronKey.Setting
+	if !isKey || ctx.Actor.Kind != fsm.Operator || !c.differs(ctx) || RequireAccountKey.TextAfter(ctx, all) != "1" || ctx.Version < 2 {
+		return nil
+	}
+	return address.CheckDepth(c.Text)
 }
 
 func byChain(pairs []Pair) error {

@@ -1,6 +1,7 @@
 package settings
 
 import (
+	"cmp"
 	"slices"
 
 	"coffer/fsm"
@@ -79,7 +80,7 @@ func update(ctx *fsm.Context, c Update) (Updated, error) {
 		if !known || setting.since > ctx.Version { // as the release before has answered
 			return Updated{}, ErrUnknown.With(fsm.Text("name", change.Name))
 		}
-		if err := setting.checkIn(ctx.Version, change.Text); err != nil && !change.Reset {
+		if err := cmp.Or(setting.checkIn(ctx.Version, change.Text), checkDepth(ctx, setting, change, c.Changes)); err != nil && !change.Reset {
 			return Updated{}, ErrInvalid.With(fsm.Text("name", change.Name), fsm.Text("reason", err.Error()))
 		}
 		differs := change.differs(ctx)

@@ -210,6 +210,7 @@ var dangers = []struct {
 	{TravelRuleUSD.Setting, "below it nobody asks who is paid"},
 	{MyPayVerseAdmins.Setting, "it names who decides on the money of all customers"},
 	{MyPayVerseMFA.Setting, "a stolen password would be enough to empty a hot wallet"},
+	{BranchAfterRestore.Setting, "after a restore a customer could get another's deposit address"},
 	{MyPayVerseIndependent.Setting, "one person with two accounts would approve his own payouts"},
 	{ChainConfirmations.Setting, "deposits would count that the chain can still take back"},
 	{ChainMaxGas.Setting, "it bounds what a lying node can burn"},

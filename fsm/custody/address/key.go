@@ -18,20 +18,29 @@ import (
 var (
 	ErrKeyInvalid = errors.New("not an extended public key of this network (xpub; for bitcoin also zpub)")
 	ErrKeyPrivate = errors.New("a private key belongs to the signer alone: give the extended public key")
+	ErrKeyDepth   = errors.New("not the key of an account, such as m/84'/0'/0', which has depth 3 and is hardened")
 )
 
 // externalChain is the branch of an account whose addresses are given out (BIP-44).
 const externalChain = 0
 
+// accountDepth is the depth of m/purpose'/coin'/account'.
+const accountDepth = 3
+
 var networks = []string{Bitcoin, Ethereum, Tron}
 
 // Derive returns the address at <accountKey>/0/index (BIP-32). The index lies below 2^31.
 func Derive(network, accountKey string, index uint32) (string, error) {
+	return DeriveOn(network, accountKey, externalChain, index)
+}
+
+// DeriveOn returns the address at <accountKey>/branch/index. Both numbers lie below 2^31.
+func DeriveOn(network, accountKey string, branch, index uint32) (string, error) {
 	key, err := parseKey(network, accountKey)
 	if err != nil {
 		return "", err
 	}
-	for _, child := range []uint32{externalChain, index} {
+	for _, child := range []uint32{branch, index} {
 		if key, err = key.Derive(child); err != nil {
 			return "", fmt.Errorf("derive address %d: %w", index, err)
 		}
@@ -47,6 +56,16 @@ func Derive(network, accountKey string, index uint32) (string, error) {
 func CheckKey(network, accountKey string) error {
 	_, err := Derive(network, accountKey, 0)
 	return err
+}
+
+// CheckDepth returns ErrKeyDepth for a valid key from another level than that of accounts.
+// Wallets do not look for coins at the addresses of such a key.
+func CheckDepth(accountKey string) error {
+	key, err := parseKey(Bitcoin, accountKey)
+	if err == nil && (key.Depth() != accountDepth || key.ChildIndex() < hdkeychain.HardenedKeyStart) {
+		return ErrKeyDepth
+	}
+	return nil
 }
 
 // TestKey returns the network's account key from the test seed of BIP-84. The seed is

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"coffer/fsm/custody"
+	"coffer/fsm/custody/address"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
@@ -22,6 +23,9 @@ type observation struct {
 	Address       string      `json:"address" validate:"max=100" doc:"transfer_in"`
 	Amount        *string     `json:"amount_native" code:"amount_invalid" doc:"transfer_in: a whole number in the chain's units"`
 	Confirmations api.Integer `json:"confirmations" validate:"min=0" doc:"transfer_in, transfer_out"`
+	Finalized     *bool       `json:"finalized" doc:"transfer_in, transfer_out: whether the block is finalized, on Tron solidified. It decides in place of confirmations. Not for bitcoin"`
+	Branch        api.Integer `json:"address_branch" validate:"min=0,max=2147483647" doc:"transfer_in: with address_index; 0 if absent"`
+	Index         api.Integer `json:"address_index" validate:"min=0,max=2147483647" doc:"transfer_in: proves that an address is ours although a restore has lost it"`
 	Withdrawal    store.ID    `json:"withdrawal_id" validate:"max=100" doc:"transfer_out, transfer_out_failed"`
 	Fee           *string     `json:"network_fee_native" code:"amount_invalid" doc:"Optional with those two: this withdrawal's share, in the chain's units"`
 	Reason        string      `json:"reason" mod:"trim" validate:"max=500" doc:"transfer_out_failed; the customer reads it"`
@@ -51,6 +55,9 @@ func (in *observation) Check() *api.Violation {
 	if at := slices.IndexFunc(needs[in.Type], func(name string) bool { return !given[name] }); at >= 0 {
 		return &api.Violation{Field: needs[in.Type][at], Reason: "is required with " + in.Type}
 	}
+	if in.Finalized != nil && in.Network == address.Bitcoin {
+		return &api.Violation{Field: "finalized", Reason: "must be absent on bitcoin, which finalizes no block"}
+	}
 	return cmp.Or(readNative(&in.amount, in.Amount, "amount_native"), readNative(&in.fee, in.Fee, "network_fee_native"))
 }
 
@@ -67,7 +74,7 @@ func readNative(to *custody.Native, text *string, field string) *api.Violation {
 
 type deposit struct {
 	Transaction   *string               `json:"tx_id" doc:"null for less than a minor unit"`
-	User          *string               `json:"user_id" doc:"null for an address that a restore has skipped"`
+	User          *string               `json:"user_id" doc:"null for an address that a restore has skipped or lost"`
 	Asset         string                `json:"asset"`
 	Network       string                `json:"network"`
 	Address       string                `json:"address"`
@@ -83,7 +90,14 @@ type ingested struct {
 	Applied    bool        `json:"applied" doc:"false: known already, or out of date"`
 	Withdrawal *Withdrawal `json:"withdrawal"`
 	Deposit    *deposit    `json:"deposit"`
-	NextIndex  uint32      `json:"next_index" doc:"All addresses of the network below it have to be watched"`
+	NextIndex  uint32      `json:"next_index" doc:"All addresses of the network below it have to be watched, on branch 0"`
+	Branches   []branch    `json:"branches,omitzero" doc:"One for each restore. Their addresses have to be watched too"`
+}
+
+// branch stands for the addresses <account key>/branch/i.
+type branch struct {
+	Branch    uint32 `json:"branch"`
+	NextIndex uint32 `json:"next_index"`
 }
 
 func (a area) ingest(c *api.Call, in observation) (ingested, error) {
@@ -97,6 +111,12 @@ func (a area) ingest(c *api.Call, in observation) (ingested, error) {
 	o := custody.Observation{
 		Type: in.Type, Network: in.Network, At: in.At.Store(), TxID: in.TxID, Output: uint64(in.Output.Value), Asset: in.Asset, Address: in.Address, Amount: in.amount,
 		Confirmations: in.Confirmations.Value, Withdrawal: in.Withdrawal, NetworkFee: in.fee, Reason: key.Seal(in.Reason), Height: uint64(in.Height.Value),
+	}
+	if in.Finalized != nil {
+		o.Finalize(*in.Finalized)
+	}
+	if in.Index.Set {
+		o.Path = &custody.Path{Branch: uint32(in.Branch.Value), Index: uint32(in.Index.Value)}
 	}
 	err = c.Read(func(v *store.View) error {
 		if o.Epoch = v.Applied().Epoch; in.Type == custody.TransferIn {
@@ -114,6 +134,9 @@ func (a area) ingest(c *api.Call, in observation) (ingested, error) {
 
 func (v Viewer) showIngested(done *custody.Ingested) ingested {
 	out := ingested{Applied: done.Applied, NextIndex: done.NextIndex}
+	for _, b := range done.Branches {
+		out.Branches = append(out.Branches, branch{b.Number, b.NextIndex})
+	}
 	if done.Withdrawal.ID != "" {
 		out.Withdrawal = new(v.Show(done.Withdrawal))
 	}

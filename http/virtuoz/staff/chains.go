@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"iter"
 	"slices"
+	"strconv"
 	"strings"
 
 	"coffer/fsm/custody"
@@ -18,6 +19,9 @@ func showChains(v *console.Visit) (console.Content, error) {
 	page := console.Content{
 		Headline: "The scanner is reporting", Lead: "All that is known of a chain comes from its reports.",
 		Blocks: []console.Block{networkTable(v, silent), console.Titled("Deposits", depositTable(v))},
+	}
+	if table, restored := branchTable(v); restored {
+		page.Blocks = append(page.Blocks, console.Titled("Addresses since restores", table))
 	}
 	switch {
 	case configured == 0:
@@ -43,9 +47,21 @@ func networkTable(v *console.Visit, silent []string) console.Table {
 		if w.Height > 0 {
 			block = console.Number(w.Height)
 		}
-		table.Add(console.Words(n.Name), scanner, cmp.Or(v.Time(w.HeardAt), "Never"), block, console.Number(int64(w.NextIndex)))
+		table.Add(console.Words(n.Name), scanner, cmp.Or(v.Time(w.HeardAt), "Never"), block, console.Number(w.Count()))
 	}
 	return table
+}
+
+// branchTable tells an operator where a wallet finds the coins that are not on branch 0.
+func branchTable(v *console.Visit) (table console.Table, restored bool) {
+	table.Columns = []console.Column{{Head: "Network", Class: "what"}, console.Free("Below the account key"), console.Numeric("Addresses")}
+	for _, n := range asset.Networks {
+		for _, b := range custody.WatchOf(v.View, n.Name).Branches {
+			table.Add(console.Words(n.Name), "/"+strconv.FormatUint(uint64(b.Number), 10)+"/*", console.Number(int64(b.NextIndex)))
+			restored = true
+		}
+	}
+	return table, restored
 }
 
 func depositTable(v *console.Visit) console.Table {

@@ -17,7 +17,7 @@ func (c custodian) newcomersAddress(name string) string {
 }
 
 func TestARestoredBackupLosesNoFactOfTheChain(t *testing.T) {
-	c := openCustodian(t, pagetest.Secrets()...)
+	c := openCustodian(t, append(pagetest.Secrets(), "VIRTUOZ_BRANCH_AFTER_RESTORE", "0")...)
 	c.receives(1, 3)
 	unsigned := c.withdraws("0.01")
 	backup := c.BacksUp()

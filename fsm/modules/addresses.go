@@ -1,0 +1,39 @@
+package modules
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/custody/address"
+	"coffer/fsm/identity/access"
+	"coffer/fsm/money/asset"
+	"coffer/fsm/settings"
+	"coffer/store"
+)
+
+// WrongKeyDepth is the kind of the standing alarm about an extended public key that is not an account's.
+const WrongKeyDepth = "wrong_key_depth"
+
+// addressAlarms names each key of the wrong depth, unless an operator has said that it is meant, and a
+// production ledger with a key that could give an address out twice.
+func addressAlarms(r store.Reader) (alarms []fsm.Alarm) {
+	configured := false
+	for _, n := range asset.Networks {
+		key := n.Key.Of(r)
+		configured = configured || key != ""
+		switch err := address.CheckDepth(key); {
+		case err == nil:
+		case settings.RequireAccountKey.Of(r):
+			alarms = append(alarms, fsm.Alarm{Kind: WrongKeyDepth, Node: n.Key.Name, Reason: err.Error() + "; it gives out no address"})
+		case !settings.RequireAccountKey.IsSet(r):
+			alarms = append(alarms, fsm.Alarm{Kind: WrongKeyDepth, Node: n.Key.Name, Reason: err.Error() + "; wallets will not find the coins at its addresses"})
+		}
+	}
+	if !configured || settings.BranchAfterRestore.Of(r) || settings.Mode.Of(r) != settings.Production {
+		return alarms
+	}
+	reason := "after a restore, a deposit address could get a second owner; have the signer watch branches, then run coffer settings set " +
+		settings.BranchAfterRestore.Name + " 1"
+	if store.VersionOf(r) < 2 {
+		reason += " once the upgrade is finalized"
+	}
+	return append(alarms, fsm.Alarm{Kind: access.GuardOff, Node: settings.BranchAfterRestore.Name, Reason: reason})
+}
