@@ -77,7 +77,7 @@ func (w *Watch) branchOff(now store.Time) {
 // recall stores an address that only a lost history has given out, as nobody's, if the signer's
 // path leads to it. New addresses never come from below it.
 func (w *Watch) recall(ctx *fsm.Context, n asset.Network, o *Observation) {
-	if _, known := FindAddress(ctx, n.Name, o.Address); known || o.Path == nil || w.Epoch == firstEpoch {
+	if _, known := FindAddress(ctx, n.Name, o.Address); known || o.Path == (Path{}) || w.Epoch == firstEpoch {
 		return
 	}
 	derived, err := address.DeriveOn(n.Name, accountKey(ctx, n), o.Path.Branch, o.Path.Index)

@@ -77,12 +77,12 @@ func TestCoinsAtAnAddressOfALostHistoryWaitInSuspense(t *testing.T) {
 		d.address, err = address.DeriveOn(bitcoin, address.TestKey(bitcoin), path.Branch, path.Index)
 		d.Equal(err, nil)
 		o := d.in(2, strconv.Itoa(i), 700, 3)
-		for _, wrong := range []*custody.Path{nil, {Branch: path.Branch, Index: path.Index + 1}, {Branch: 1 << 31}} {
+		for _, wrong := range []custody.Path{{}, {Branch: path.Branch, Index: path.Index + 1}, {Branch: 1 << 31}} {
 			o.Path = wrong
 			d.As(custody.Machine)
 			_ = fsmtest.Rejects(d.Machine, custody.Ingest, o, custody.ErrAddress)
 		}
-		o.Path = &path
+		o.Path = path
 		got := d.report(o).Deposit
 		d.Equal([]any{got.User, d.flagged(got.Transaction)}, []any{store.ID(""), true})
 	}

@@ -44,7 +44,7 @@ type Observation struct {
 	Height        uint64     `cbor:"13,keyasint,omitempty"`
 	Parties       Parties    `cbor:"14,keyasint,omitempty"`
 	Epoch         uint32     `cbor:"15,keyasint,omitempty"`           // as that of an Allocation
-	Path          *Path      `cbor:"16,keyasint,omitempty" since:"2"` // of Address, for one that a restore has lost
+	Path          Path       `cbor:"16,keyasint,omitempty" since:"2"` // of Address, for one that a restore has lost
 }
 
 // Finalize lets the word of a chain count in place of the confirmations: what it has finalized has

@@ -117,7 +117,7 @@ func (a area) ingest(c *api.Call, in observation) (ingested, error) {
 	}
 	err = c.Read(func(v *store.View) error {
 		if in.Index.Set && store.VersionOf(v) >= 2 { // a signer that always sends it is heard before the upgrade too
-			o.Path = &custody.Path{Branch: uint32(in.Branch.Value), Index: uint32(in.Index.Value)}
+			o.Path = custody.Path{Branch: uint32(in.Branch.Value), Index: uint32(in.Index.Value)}
 		}
 		if o.Epoch = v.Applied().Epoch; in.Type == custody.TransferIn {
 			to, _ := custody.FindAddress(v, in.Network, in.Address)
