@@ -42,7 +42,11 @@ var keyWithSpaces = difference{"`Idempotency-Key` from " + regexp.QuoteMeta("`^[
 
 // apiDifferences are by release. The document for partners has the paths of QPayNet without their prefix.
 var apiDifferences = map[string][]difference{
-	"b52b99c": {keyWithSpaces},
+	"b52b99c": {
+		keyWithSpaces,
+		{"request-property-type-changed: the `(matchRatio|events|amount|fromAmount|autoLimit|daily(User)?Limit|hotwallet\\w+|(sweepM|m)inimum|.*(latitude|longitude))` .* from `any` to",
+			"only the document has changed: it gave these members no type"},
+	},
 	"8e3049b": {
 		keyWithSpaces,
 		{`^DELETE /api/auth/account: request-(body|property)-became-`, "a token alone could delete an account: now it takes the password"},
