@@ -101,7 +101,8 @@ func TestBindRows(t *testing.T) {
 	b.post(`{}`).is(t, 400, "error", "items_required", "field", "transfers")
 	b.post(`{"transfers":[]}`).is(t, 400, "error", "items_required", "field", "transfers", "reason", "must have at least 1 item")
 	tiny := strings.TrimSuffix(strings.Repeat(`{},`, 8191), ",")
-	b.post(`{"transfers":[`+tiny+`]}`).is(t, 400, "error", CodeValidation, "field", "fromWalletId", "index", 0.0)
+	b.post(`{"transfers":[`+tiny+`]}`).is(t, 400, "field", "transfers", "reason", "must have at most 8190 items")
+	b.post(`{"transfers":[`+tiny[3:]+`]}`).is(t, 400, "error", CodeValidation, "field", "fromWalletId", "index", 0.0)
 
 	bad := rows(100)
 	bad[7] = strings.Replace(bad[7], `"amountKzt":8`, `"amountKzt":1e3`, 1)

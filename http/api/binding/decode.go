@@ -150,7 +150,7 @@ func (r *Reading) list(m *Member, v reflect.Value) (violation *Violation, err er
 		case violation != nil:
 			err = r.SkipValue()
 		case r.PeekKind() == 'n':
-			violation = Wrong("must not hold null").atRow(i)
+			violation, err = Wrong("must not hold null").atRow(i), r.SkipValue()
 		default:
 			v.Grow(1)
 			v.SetLen(i + 1)
