@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"math/rand/v2"
 	"net/http"
 	"sync"
 	"time"
@@ -36,6 +37,7 @@ type Collector struct {
 // failure is what is kept of a witness until it cosigns again.
 type failure struct {
 	retry   task.Interval
+	jitter  time.Duration // by which the pause is shorter
 	alerted error
 }
 
@@ -59,7 +61,8 @@ func (c Collector) due(r store.Reader, w settings.Witness, now store.Time) (stor
 		return 0, false
 	}
 	if f, failed := c.failures[w]; failed {
-		return f.retry.Next(r, now)
+		due, ok := f.retry.Next(r, now)
+		return due.Add(-f.jitter.Microseconds()), ok
 	}
 	return now, true
 }
@@ -137,6 +140,7 @@ func (c Collector) record(w settings.Witness, err error) {
 	}
 	f := c.failures[w]
 	f.retry.Length = min(max(firstPause, 2*f.retry.Length), longestPause)
+	f.jitter = rand.N(f.retry.Length / 4)
 	f.retry.Begin()
 	if cause := lastingCause(err); cause != nil && cause != f.alerted {
 		f.alerted = cause

@@ -3,6 +3,7 @@ package evm
 import (
 	"context"
 	"errors"
+	"math/rand/v2"
 	"sync"
 	"time"
 
@@ -16,6 +17,9 @@ const (
 	freshFor  = 15 * time.Second
 	freshPoll = 250 * time.Millisecond
 )
+
+// mostPollsSkipped bounds the pause after failures, which grows with each of them.
+const mostPollsSkipped = 8
 
 // worker serves one customer at one URL. What it remembers saves calls; losing it loses nothing.
 type worker struct {
@@ -107,7 +111,8 @@ func (p *pass) serve(ctx context.Context) error {
 
 func (p *pass) rest() time.Duration {
 	if p.failures > 0 {
-		return min(p.poll, time.Duration(p.failures)*freshPoll)
+		pause := min(mostPollsSkipped*p.poll, time.Duration(p.failures)*freshPoll)
+		return pause - rand.N(pause/4) // Customers who share a node do not return together.
 	}
 	if p.more {
 		return 0
