@@ -47,7 +47,7 @@ func authorize(ctx *fsm.Context, r Request) (Answer, error) {
 		return first.answer(ctx, tenant), err
 	}
 	before := earlyFor(ctx, m.Reference)
-	a := newAttempt(ctx, &r, before.Cleared)
+	a := newAttempt(ctx, &r, &before)
 	if err := a.describe(ctx, m); err != nil {
 		return Answer{}, err
 	}
@@ -68,25 +68,27 @@ func authorize(ctx *fsm.Context, r Request) (Answer, error) {
 // attempt is a request on its way through the checks.
 type attempt struct {
 	payment
-	ctx      *fsm.Context
-	request  *Request
-	account  account.Account
-	question Question
-	cleared  account.Transaction // by clearings that have overtaken it; zero without any
+	ctx       *fsm.Context
+	request   *Request
+	account   account.Account
+	question  Question
+	cleared   account.Transaction // by clearings that have overtaken it; zero without any
+	defaulted defaulted           // of those clearings
 }
 
-func newAttempt(ctx *fsm.Context, r *Request, cleared uint64) *attempt {
-	a, tenant := &attempt{ctx: ctx, request: r}, ctx.Actor.Tenant
+func newAttempt(ctx *fsm.Context, r *Request, e *early) *attempt {
+	a, tenant := &attempt{ctx: ctx, request: r, defaulted: e.Defaulted}, ctx.Actor.Tenant
 	a.card, _ = r.Message.Card.Card(ctx, tenant)
 	a.account, _ = account.Get(ctx, tenant, a.card.Account)
 	var first account.Transaction
-	if cleared != 0 {
-		first, _ = account.TransactionOf(ctx, tenant, cleared)
+	if e.Cleared != 0 {
+		first, _ = account.TransactionOf(ctx, tenant, e.Cleared)
 	}
 	switch {
 	case a.card.Number == 0 || r.Type == Inquiry || r.Message.Money.Amount <= 0:
 		a.Transaction = account.Unlisted(ctx, tenant, r.Type)
 	case first.Card.Number == a.card.Number && first.Account == a.account.Number:
+		first.Count(ctx, account.OfCard(a.card.Lineage), 0) // limits see the payment once, and it may turn out to be a withdrawal
 		a.cleared, a.Transaction = first, first
 		a.Type, a.Card = r.Type, account.CardPayment{}
 	default:

@@ -132,7 +132,6 @@ func withinLimits(a *attempt) Decline {
 }
 
 func fundsCover(a *attempt) Decline {
-	amount := a.Card.Asked.Billed
-	amount += account.ChargesOf(a.ctx, a.Type, a.Card.Foreign, amount).Total()
-	return when(!a.account.Funds(a.ctx).Covers(amount), Decline{"51", "INSUFFICIENT_FUNDS"})
+	amount, open := a.needs()
+	return when(open && !a.account.Funds(a.ctx).Covers(amount), Decline{"51", "INSUFFICIENT_FUNDS"})
 }

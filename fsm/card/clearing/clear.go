@@ -14,6 +14,17 @@ var unbookable = fsm.Rejections{account.ErrReference, ErrMessage, account.ErrCur
 // Clear posts what a merchant claims, whatever was held and whatever has become of card and account.
 var Clear = fsm.Command[Message, Answer]{Name: "clearing.clear/1", Rejects: unbookable}
 
+// clearOnce is the handler of Clear. It keeps the message as it was sent, before defaults are filled in.
+func clearOnce(ctx *fsm.Context, sent Message) (Answer, error) {
+	return once(func(ctx *fsm.Context, m *Message, p *payment) (Posting, error) {
+		posting, err := clearPayment(ctx, m, p)
+		if err == nil && sent.Money.Currency == "" && sent.overtakes(ctx) {
+			sent.awaitCurrency(ctx)
+		}
+		return posting, err
+	})(ctx, sent)
+}
+
 func clearPayment(ctx *fsm.Context, m *Message, p *payment) (Posting, error) {
 	if p != nil && p.stage() == Deciding { // it has happened, so there is nothing left to decide
 		if err := p.hold(ctx); err != nil {

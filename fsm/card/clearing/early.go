@@ -1,7 +1,6 @@
 package clearing
 
 import (
-	"cmp"
 	"slices"
 
 	"coffer/fsm"
@@ -23,7 +22,15 @@ type early struct {
 	Until     store.Time      `cbor:"2,keyasint"`
 	Reversals []earlyReversal `cbor:"3,keyasint,omitempty"`
 	Cleared   uint64          `cbor:"4,keyasint,omitempty"` // record on which its clearings are posted
-	Refunds   []uint64        `cbor:"5,keyasint,omitempty"` // records of those that came before any clearing
+	Refunds   []uint64        `cbor:"5,keyasint,omitempty"` // records of those that came before their clearing
+	Defaulted defaulted       `cbor:"6,keyasint,omitempty"`
+}
+
+// defaulted sums the early clearings that have named no currency. They are posted in that of
+// their record until the authorization tells which one they meant.
+type defaulted struct {
+	AtRate ledger.Amount `cbor:"1,keyasint,omitempty"`
+	Billed account.Part  `cbor:"2,keyasint,omitempty"` // of those that the network has billed
 }
 
 type earlyReversal struct {
@@ -81,46 +88,23 @@ func (m *Message) awaitReversal(ctx *fsm.Context) error {
 	return nil
 }
 
+// awaitCurrency remembers a clearing that has named no currency.
+func (m *Message) awaitCurrency(ctx *fsm.Context) {
+	e := earlyFor(ctx, m.Follows)
+	if m.Billed == 0 {
+		e.Defaulted.AtRate += m.Money.Amount
+	} else {
+		e.Defaulted.Billed = e.Defaulted.Billed.Plus(account.Part{Original: m.Money.Amount, Billed: m.Billed})
+	}
+	e.keep(ctx)
+}
+
 // awaitRefund remembers the record of a refund, so that it counts for its payment later.
 func (m *Message) awaitRefund(ctx *fsm.Context, record uint64) {
 	if e := earlyFor(ctx, m.Follows); len(e.Refunds) < mostEarly {
 		e.Refunds = append(slices.Clip(e.Refunds), record)
 		e.keep(ctx)
 	}
-}
-
-// declineCleared declines on a new record. The earlier clearings stay on theirs, as forced ones.
-func (a *attempt) declineCleared(d Decline) error {
-	own := account.Begin(a.ctx, &a.account, a.Type)
-	own.Reference, own.Card = a.Reference, a.Card
-	own.Card.Forced, a.Reference = a.cleared.Number, a.cleared.Reference
-	if err := a.takeOver(Unasked); err != nil {
-		return err
-	}
-	a.Transaction = own
-	return a.decline(a.ctx, d)
-}
-
-// takeOver books the record of earlier clearings anew, on the terms of their authorization.
-// The partner is not asked about a payment that has happened.
-func (a *attempt) takeOver(stage Stage) error {
-	c, first := &a.Card, &a.cleared.Card
-	a.cleared.Count(a.ctx, account.OfCard(a.card.Lineage), 0) // it may turn out to be a withdrawal
-	a.Counted, a.question, c.ResponseCode = 0, Question{}, Approved
-	c.Captured, c.Refunded, c.Charged, c.Totals = first.Captured, first.Refunded, first.Charged, first.Totals
-	if first.Original.Currency != c.Original.Currency {
-		var errCaptured, errRefunded error
-		c.Captured, errCaptured = a.worth(first.Captured.Billed)
-		c.Refunded, errRefunded = a.worth(first.Refunded.Billed)
-		if err := cmp.Or(errCaptured, errRefunded); err != nil {
-			return err
-		}
-		c.Totals = account.Totals{Kept: true, Billed: c.Captured, Partial: c.Captured.Original, Final: first.Totals.Final}
-	}
-	before := a.posted()
-	err := a.rebook(a.ctx, stage, &a.request.Message)
-	a.tellReturn(a.ctx, before, a.posted())
-	return err
 }
 
 // catchUp applies to a new authorization the refunds and reversals that have overtaken it.

@@ -127,16 +127,29 @@ func TestAForcedClearingIsRefundedByTheNameOfItsAuthorization(t *testing.T) {
 	}
 }
 
-func TestARefundIsHeldToWhatIsClearedOrMayStillBe(t *testing.T) {
+func TestARefundIsHeldToWhatIsCleared(t *testing.T) {
 	s := newShop(t)
 	held, reversed := s.authorize(s.purchase(1000, "AED")).Number, s.authorize(s.purchase(1000, "AED")).Number
 	must(s, clearing.Reverse, s.after(reversed, 0))
 	_ = fsmtest.Rejects(s.Machine, clearing.Refund, s.after(reversed, 1), clearing.ErrMessage)
 	_ = fsmtest.Rejects(s.Machine, clearing.Refund, s.after(held, 1001), clearing.ErrMessage)
-	must(s, clearing.Refund, s.after(held, 600))
+	overtaking := s.after(held, 600)
+	_ = fsmtest.Rejects(s.Machine, clearing.Refund, overtaking, clearing.ErrMessage)
 	must(s, clearing.Clear, s.after(held, 800))
+	must(s, clearing.Refund, overtaking)
 	_ = fsmtest.Rejects(s.Machine, clearing.Refund, s.after(held, 201), clearing.ErrMessage)
 	s.has(-200, 0)
+}
+
+func TestAHoldThatEndsUnclearedLeavesNoRefund(t *testing.T) {
+	s := newShop(t)
+	reversed, expired := s.authorize(s.purchase(100, "AED")).Number, s.authorize(s.purchase(100, "AED")).Number
+	for _, held := range []uint64{reversed, expired} {
+		_ = fsmtest.Rejects(s.Machine, clearing.Refund, s.after(held, 100), clearing.ErrMessage)
+	}
+	must(s, clearing.Reverse, s.after(reversed, 0))
+	s.wait(8 * store.Day)
+	s.has(0, 0)
 }
 
 func TestPartsOfAForeignPaymentAddUpToTheWhole(t *testing.T) {

@@ -16,7 +16,7 @@ func Module() fsm.Module {
 		Tables: []store.Shape{unlisted, allRules, disputes, earlies},
 		Commands: []fsm.Handler{
 			fsm.Handle(Authorize, authorize), fsm.Handle(Decide, decide), fsm.Handle(Expire, expire),
-			fsm.Handle(Clear, once(clearPayment)), fsm.Handle(Reverse, reverseOrWait), fsm.Handle(Refund, once(refund)),
+			fsm.Handle(Clear, clearOnce), fsm.Handle(Reverse, reverseOrWait), fsm.Handle(Refund, once(refund)),
 			fsm.Handle(SetSecurity, setSecurity), fsm.Handle(SetControls, setControls), fsm.Handle(SetLimit, setLimit),
 			fsm.Handle(OpenDispute, openDispute), fsm.Handle(DecideDispute, decideDispute),
 		},

@@ -20,6 +20,7 @@ import (
 const (
 	storiesPerHistory = 12
 	ordersPerStory    = 4
+	dailyAmount       = 2 // the id of that limit of purchases
 )
 
 // How a story is billed.
@@ -67,23 +68,24 @@ func (s *story) outcome() (gets, posted, held ledger.Amount) {
 	return gets, posted, 0
 }
 
+func (s *story) withCharges(amount ledger.Amount) ledger.Amount {
+	switch {
+	case amount == 0:
+		return 0
+	case s.cash:
+		return amount + 300
+	}
+	return amount + 10 + (2*amount+50)/100
+}
+
 // funds is by how much the story changes the account, and uses its limits.
 func (s *story) funds() (available, held, used ledger.Amount) {
-	withCharges := func(amount ledger.Amount) ledger.Amount {
-		switch {
-		case amount == 0:
-			return 0
-		case s.cash:
-			return amount + 300
-		}
-		return amount + 10 + (2*amount+50)/100
-	}
 	_, posted, open := s.outcome()
 	back := s.bill(sum(s.refunds), 2)
 	if len(s.rulings) > 0 && s.rulings[len(s.rulings)-1] != clearing.Lost {
 		back += min(s.claim, posted-back)
 	}
-	return back - withCharges(posted+open), withCharges(posted+open) - withCharges(posted), posted + open
+	return back - s.withCharges(posted+open), s.withCharges(posted+open) - s.withCharges(posted), posted + open
 }
 
 func newStory(r *rand.Rand, partnerDecides bool) *story {
@@ -124,6 +126,7 @@ type telling struct {
 	record    uint64 // that has the clearings
 	uncleared int
 	decided   bool
+	unnamed   bool // its clearings name no currency
 	repeats   []func()
 }
 
@@ -160,7 +163,9 @@ func (t *telling) message(amount, networkRate ledger.Amount, withCard bool) clea
 
 func (t *telling) clearing(amount ledger.Amount, partial bool) func() bool {
 	m := t.message(amount, 4, t.IntN(4) > 0)
-	m.Partial = partial
+	if m.Partial = partial; t.unnamed {
+		m.Money.Currency = ""
+	}
 	t.uncleared++
 	return deliver(t, clearing.Clear, m, func() bool { return t.number == 0 && (m.Card.PAN == "" || amount == 0) }, func(a clearing.Answer) {
 		t.record, t.uncleared = a.Posting.Record, t.uncleared-1
@@ -186,7 +191,17 @@ func (t *telling) events() []func() bool {
 		m := t.message(amount, 2, t.billing != atOurRate && t.IntN(2) == 0)
 		all = append(all, deliver(t, clearing.Refund, m, func() bool { return !t.decided || t.uncleared > 0 }, nothing))
 	}
+	if !t.cash && !t.rest { // of which more may be posted for a time than in the end
+		all = append(all, t.excess)
+	}
 	return all
+}
+
+// excess is a refund of more than is ever cleared, which is refused whenever it comes.
+func (t *telling) excess() bool {
+	gets, _, _ := t.outcome()
+	_ = fsmtest.Rejects(t.Machine, clearing.Refund, t.message(gets+1, 2, false), clearing.ErrMessage)
+	return true
 }
 
 func (t *telling) verdict() bool {
@@ -253,6 +268,9 @@ func (t *telling) tell() {
 		t.request.Message.Card.Expiry++
 	}
 	before := t.Funds(t.card.Account)
+	// Funds and limit are just enough for the payment, so nothing may count twice.
+	t.Lend(t.card.Account, max(1, t.withCharges(t.bill(t.story.amount, 4))-before.Available))
+	must(t.shop, clearing.SetLimit, clearing.NewLimit{Card: t.card.Number, ID: dailyAmount, Type: account.Purchase, Value: int64(t.bill(t.story.amount, 3))})
 	for waiting, tries := t.events(), 0; len(waiting) > 0; tries++ {
 		if at := t.IntN(len(waiting)); waiting[at]() {
 			waiting = slices.Delete(waiting, at, at+1)
@@ -278,7 +296,6 @@ func TestBalanceAndHoldDoNotDependOnTheOrderOrRepetitionOfEvents(t *testing.T) {
 			b := bank.New(t, fsmtest.Options{Unchecked: i > 0}) // a replay costs far more than its history
 			defer b.CheckInvariants()
 			s, r, partnerDecides := shopIn(b), rand.New(rand.NewPCG(*seed, uint64(i))), i%3 == 2
-			s.Lend(s.card.Account, 1000*credit)
 			s.Set("VAULTSPAY_CHARGES", `[{"transactionType":"PURCHASE","fixed":10,"percent":"2"},{"transactionType":"ATM_WITHDRAWAL","fixed":300}]`)
 			if partnerDecides {
 				s.askPartner(true)
@@ -286,7 +303,7 @@ func TestBalanceAndHoldDoNotDependOnTheOrderOrRepetitionOfEvents(t *testing.T) {
 			for range storiesPerHistory {
 				story := newStory(r, partnerDecides)
 				for range ordersPerStory {
-					(&telling{shop: s, Rand: r, story: story}).tell()
+					(&telling{shop: s, Rand: r, story: story, unnamed: r.IntN(3) == 0}).tell()
 				}
 			}
 		})

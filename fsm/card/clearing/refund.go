@@ -7,12 +7,17 @@ import (
 )
 
 // Refund posts what a merchant gives back, on a record of its own. With an authorization it
-// goes to the account that has paid, and is held to what was cleared or may still be.
+// goes to the account that has paid, and is held to what was cleared: a hold may end without a posting.
 var Refund = fsm.Command[Message, Answer]{Name: "clearing.refund/1", Rejects: unbookable}
 
 var errOverRefund = invalid("amount", "is more than was cleared and not refunded")
 
 func refund(ctx *fsm.Context, m *Message, original *payment) (_ Posting, err error) {
+	if original != nil && m.overtakes(ctx) && !original.coversEarly(ctx, m) {
+		if original = nil; m.Card.PAN == "" {
+			return Posting{}, errOverRefund
+		}
+	}
 	var p *payment
 	if original == nil {
 		p, err = m.alone(ctx, account.Refund)
@@ -27,6 +32,14 @@ func refund(ctx *fsm.Context, m *Message, original *payment) (_ Posting, err err
 	}
 	p.State, p.Amount, p.Card.ResponseCode = account.Succeeded, p.Card.Asked.Billed, Approved
 	return p.post(ctx, m.Reference, whole(&p.Transaction))
+}
+
+// coversEarly tells that the record of early clearings is known to have enough for a refund.
+// While their currency is a guess, it cannot be compared with another one.
+func (p *payment) coversEarly(ctx *fsm.Context, m *Message) bool {
+	guessed := earlyFor(ctx, m.Follows).Defaulted != defaulted{}
+	_, err := p.refundable(ctx, m)
+	return err == nil && (!guessed || m.Money.Currency == p.Card.Original.Currency)
 }
 
 func (p *payment) beginRefund(ctx *fsm.Context, m *Message) (*payment, error) {
@@ -70,9 +83,6 @@ func (p *payment) refundPrice(ctx *fsm.Context, m *Message) (account.Part, error
 // have risen since, but our own rounding never gives back more than was taken.
 func (p *payment) refundable(ctx *fsm.Context, m *Message) (account.Part, error) {
 	left := p.Card.Captured.Less(p.Card.Refunded)
-	if ctx.Version >= 2 && p.stage() != Deciding { // a refund may overtake its clearing
-		left = p.Card.Captured.Plus(p.Card.Open).Less(p.Card.Refunded)
-	}
 	if left.Original == 0 || left.Billed == 0 || m.Money.Amount == 0 {
 		return left, errOverRefund
 	}
