@@ -1,6 +1,7 @@
 package payment
 
 import (
+	"cmp"
 	"slices"
 
 	"coffer/fsm"
@@ -102,15 +103,27 @@ func (r *Reversal) fail(ctx *fsm.Context, f *FailedRefund) (waits bool, err erro
 		if u, stated := unmatched.Get(ctx, id); f.Reason != RefundDisputed || stated && !u.Waits() {
 			setAside(ctx, r.Tenant, r.Rail, &Receipt{External: f.External(), Amount: f.Amount, Currency: r.Currency},
 				Credit{Payment: refund.Out.Of, Reason: RefundFailed})
-			r.Ordered = max(r.Ordered, r.refunded())
+			r.count(ctx)
+			r.Counted = min(r.Counted, cmp.Or(f.FailedAt, r.Counted)) // a later refund sends this money again
 			return true, nil
 		}
 		unmatched.Delete(ctx, id) // version 1 lets every failure wait
 		refund.Status, refund.Reason = Failed, f.Reason
 		payments.Put(ctx, refund)
 		wallet.NotReturned(ctx, refund.ID)
-		r.Own = max(r.Own-refund.Amount, 0)
+		r.Ordered, r.Own = max(r.Ordered-refund.Amount, 0), max(r.Own-refund.Amount, 0)
+	} else if r.Counted != 0 && f.MadeAt <= r.Counted {
+		r.Ordered = max(r.Ordered-f.Amount, r.Own)
 	}
-	r.Ordered = max(r.Ordered-f.Amount, r.Own) // an order counts the refunds before it, too
 	return false, nil
+}
+
+// count lets Ordered include the refunds that the rail has told of.
+func (r *Reversal) count(ctx *fsm.Context) {
+	if r.Counted == 0 {
+		r.Own = r.Ordered // version 1 has not kept them apart
+	}
+	if sum := r.refunded(); sum > r.Ordered {
+		r.Ordered, r.Counted = sum, cmp.Or(r.Through, ctx.Now)
+	}
 }

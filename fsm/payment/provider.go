@@ -19,7 +19,7 @@ const (
 	EntryFee        EntryKind = "fee"        // that belongs to no single payment
 	EntryPayout     EntryKind = "payout"     // to the bank, or back from it
 	EntryOther      EntryKind = "other"      // such as other sales of the account, and reserves
-	EntryUnreadable EntryKind = "unreadable" // it has an amount that the ledger cannot hold, and is not booked
+	EntryUnreadable EntryKind = "unreadable" // not booked: the ledger cannot hold its amount, or Stripe does not show its payment
 )
 
 // ProviderEntry is one balance transaction of Stripe. It changes the balance by Amount less Fee.
@@ -43,6 +43,7 @@ type ProviderCursor struct {
 	Since store.Time `cbor:"1,keyasint,omitempty"`
 	After string     `cbor:"2,keyasint,omitempty"` // the last id that the round has read; empty between rounds
 	Began store.Time `cbor:"3,keyasint,omitempty"` // when the latest round began
+	From  store.Time `cbor:"4,keyasint,omitempty"` // in an upgraded ledger, the earliest Since so far
 }
 
 // ProviderCheck is the state of a tenant's reconciliation with Stripe.

@@ -31,7 +31,8 @@ func returned(ctx *fsm.Context, r wallet.Return) error {
 	}
 	p, _ := byTransaction.Get(ctx, store.Text(r.Deposit))
 	known := p.reversal(ctx)
-	known.Ordered, known.Own = max(known.refunded(), known.Ordered)+r.Amount, known.Own+r.Amount
+	known.count(ctx)
+	known.Ordered, known.Own = known.Ordered+r.Amount, known.Own+r.Amount
 	reversals.Put(ctx, known)
 	p.hasGoneBack(ctx, known.owed())
 	if p.Rail == Stripe {

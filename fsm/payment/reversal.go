@@ -22,7 +22,7 @@ type Reversal struct {
 	// Ordered is Refunded with all that was ordered here since. The rail counts that too,
 	// so nothing is taken twice.
 	Ordered ledger.Amount `cbor:"7,keyasint,omitempty"`
-	// Own is the part of Ordered that was ordered here, as far as that was since version 2.
+	// Own is the part of Ordered that was ordered here. All that version 1 has stored counts as such.
 	Own    ledger.Amount  `cbor:"8,keyasint,omitempty" since:"2"`
 	Failed []FailedRefund `cbor:"9,keyasint,omitempty" since:"2"`
 	// Stated is the sum in the rail's newest event, which leaves out what had failed by StatedAt.
@@ -30,6 +30,8 @@ type Reversal struct {
 	StatedAt store.Time    `cbor:"11,keyasint,omitempty" since:"2"`
 	// Through is the time up to which Refunded includes all refunds. Times are by the rail's clock.
 	Through store.Time `cbor:"12,keyasint,omitempty" since:"2"`
+	// Counted is the time up to which Ordered includes refunds that were made at the rail, or zero.
+	Counted store.Time `cbor:"13,keyasint,omitempty" since:"2"`
 }
 
 // Dispute is money that a payer's bank has called back.
@@ -132,9 +134,14 @@ func (r *Reversal) learn(c *Taken) bool {
 
 // followReversal brings a wallet to what the rail has taken back of a payment, and
 // returns the transaction if that takes one. Facts may be older than the credit.
+// Refunds take no more than the payment has credited.
 func (p Payment) followReversal(ctx *fsm.Context) (_ Payment, transaction string, err error) {
 	r := p.reversal(ctx)
-	switch change := r.owed() - p.In.TakenBack; {
+	owed := r.owed()
+	if ctx.Version >= 2 { // version 1 has credited some currencies in the rail's unit
+		owed -= max(max(r.refunded(), r.Ordered)-p.Amount, 0)
+	}
+	switch change := owed - p.In.TakenBack; {
 	case change > 0:
 		transaction, err = p.move(ctx, reversing(p.Rail), wallet.Transfer{From: p.Wallet, Amount: change}, "refund_issued")
 	case change < 0 && ctx.Version < 2 && closed(ctx, &p) && wallet.Balance(ctx, p.Wallet) > change:
@@ -149,7 +156,7 @@ func (p Payment) followReversal(ctx *fsm.Context) (_ Payment, transaction string
 	if err != nil || transaction == "" {
 		return p, "", err
 	}
-	p.hasGoneBack(ctx, r.owed())
+	p.hasGoneBack(ctx, owed)
 	return p, transaction, nil
 }
 

@@ -1,6 +1,11 @@
 package settings
 
-import "coffer/store"
+import (
+	"fmt"
+	"time"
+
+	"coffer/store"
+)
 
 // The modes of an appliance. Production switches strict defaults on.
 const (
@@ -58,6 +63,20 @@ func RefusesTestMode(r store.Reader) bool { return StripeLiveOnly.Of(r) && !Sand
 
 // StripeReconcileEvery is the pause between two rounds through Stripe's balance transactions.
 var StripeReconcileEvery = Since(2, durationFrom(store.Second, "QPAYNET_STRIPE_RECONCILE_EVERY", "10m", "how often the leader reads Stripe's balance transactions"))
+
+// StripeReconcileFrom is the day to which an upgraded ledger's reconciliation goes back, or zero.
+var StripeReconcileFrom = Since(2, parsed("QPAYNET_STRIPE_RECONCILE_FROM", "", "",
+	"day in UTC, such as 2026-01-31, back to which an upgraded ledger reads Stripe's balance transactions and corrects wallets",
+	func(text string) (store.Time, error) {
+		if text == "" {
+			return 0, nil
+		}
+		day, err := time.Parse(time.DateOnly, text)
+		if err != nil || day.Year() < 2000 {
+			return 0, fmt.Errorf("%q is not a day like 2026-01-31, in 2000 or later", text)
+		}
+		return store.TimeOf(day), nil
+	}))
 
 // Surfaces switches APIs off that could answer.
 var Surfaces = wordList("COFFER_SURFACES", "", "APIs that are served; empty means all whose secrets are set")

@@ -1,13 +1,16 @@
 package task
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/fsm/settings"
 	"coffer/http/rail/stripe"
@@ -81,12 +84,13 @@ func (r *reconciler) pass(ctx context.Context, lead Lead) error {
 	}
 	err = submit(ctx, lead, payment.BookProvider, payment.ProviderPage{Tenant: identity.AEVION, Entries: page.Entries, Next: at, Recovered: recovered})
 	if i := slices.IndexFunc(page.Entries, func(e payment.ProviderEntry) bool { return e.Kind == payment.EntryUnreadable }); i >= 0 && err == nil {
-		r.alert("a balance transaction of Stripe has an amount that the ledger cannot hold, and is not booked", "id", page.Entries[i].ID)
+		r.alert("a balance transaction of Stripe is not booked: the ledger cannot hold its amount, or Stripe does not show its payment", "id", page.Entries[i].ID)
 	}
 	return err
 }
 
-// catchUp applies what a page says of top-ups, and counts the changes of wallets.
+// catchUp applies what a page says of top-ups, and counts the changes of wallets. It skips a
+// refund or dispute that the ledger will never take.
 func (r *reconciler) catchUp(ctx context.Context, lead Lead, page *stripe.Balance) (recovered int64, err error) {
 	defer func() {
 		if recovered > 0 {
@@ -108,7 +112,9 @@ func (r *reconciler) catchUp(ctx context.Context, lead Lead, page *stripe.Balanc
 	for _, taken := range page.Taken {
 		taken.Tenant = identity.AEVION
 		c, err := payment.TakeBack.Submit(asStripe(ctx, lead), lead, taken)
-		if err != nil {
+		if rejection, ok := errors.AsType[*fsm.Rejection](err); ok && (rejection.Is(ledger.ErrTooLarge) || rejection.Kind == fsm.Internal) {
+			r.alert("a refund or dispute at Stripe cannot be booked; correct the wallet by hand", "payment", taken.External, "reason", rejection.Code)
+		} else if err != nil {
 			return recovered, fmt.Errorf("follow what went back of %s: %w", taken.External, err)
 		}
 		count(c)
@@ -121,12 +127,20 @@ func asStripe(ctx context.Context, lead Lead) stripe.Provider {
 }
 
 // cursor is where the next page begins. The first round goes back to the first checkout by card;
-// Since is zero while there is none.
+// Since is zero while there is none. In an upgraded ledger, people may have corrected the past by
+// hand, so it goes back only as far as the operator asks.
 func cursor(ctx context.Context, lead Lead) (at payment.ProviderCursor, err error) {
 	var after store.Cursor
+	now := store.TimeOf(time.Now())
 	for first := true; err == nil && (first || after != nil); first = false {
 		err = lead.Read(ctx, fsm.Stale, func(v *store.View) error {
-			if stored := payment.ProviderCheckOf(v, identity.AEVION).Cursor; stored.Since != 0 {
+			stored := payment.ProviderCheckOf(v, identity.AEVION).Cursor
+			if fsm.BeganAt(v) < 2 {
+				if from := min(cmp.Or(settings.StripeReconcileFrom.Of(v), now), now); stored.Since == 0 || from < stored.From {
+					stored = payment.ProviderCursor{Since: from, From: from}
+				}
+			}
+			if stored.Since != 0 {
 				at, after = stored, nil
 				return nil
 			}
@@ -141,7 +155,7 @@ func cursor(ctx context.Context, lead Lead) (at payment.ProviderCursor, err erro
 		})
 	}
 	if at.After == "" {
-		at.Began = store.TimeOf(time.Now())
+		at.Began = now
 	}
 	return at, err
 }

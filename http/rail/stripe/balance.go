@@ -73,7 +73,8 @@ func checkPage[T any](data []*T) error {
 	return nil
 }
 
-// add translates one transaction. One with an amount that the ledger cannot hold stops no other.
+// add translates one transaction. One stops no other if the ledger cannot hold its amount, or if
+// Stripe refuses for good to show its payment or the refunds of that.
 func (r *Rail) add(ctx context.Context, page *Balance, t *stripe.BalanceTransaction) (err error) {
 	var u units
 	e := payment.ProviderEntry{
@@ -82,7 +83,10 @@ func (r *Rail) add(ctx context.Context, page *Balance, t *stripe.BalanceTransact
 	var about subject
 	if t.Source != nil {
 		e.Source = t.Source.ID
-		if about, err = r.subjectOf(ctx, t, &u); err != nil {
+		about, err = r.subjectOf(ctx, t, &u)
+		if refusal, ok := errors.AsType[*stripe.Error](err); ok && final(refusal.HTTPStatusCode) && !locked(refusal.HTTPStatusCode) {
+			u.err = err
+		} else if err != nil {
 			return err
 		}
 	}

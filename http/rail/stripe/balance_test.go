@@ -196,3 +196,30 @@ func TestBalanceTransactionsComeInPages(t *testing.T) {
 	booked, err := b.Balance(t.Context(), payment.ProviderCursor{}, func(id string) bool { return id != "txn_131" })
 	b.equal([]any{len(booked.Entries), booked.After, err}, []any{1, "txn_32", nil})
 }
+
+func TestOnlyALastingRefusalMakesATransactionUnreadable(t *testing.T) {
+	b := newBench(t, "sk_live_1")
+	b.equal(b.pay(5000, "USD"), nil)
+	b.do("/refund/pi_2?amount=500")
+	for _, path := range []string{"/v1/payment_intents/pi_2", "/v1/refunds"} {
+		for status, lasting := range map[int]bool{400: true, 404: true, 401: false, 403: false, 429: false, 500: false} {
+			server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+				if r.URL.Path != path {
+					b.account.ServeHTTP(w, r)
+					return
+				}
+				w.Header().Set("Stripe-Should-Retry", "false")
+				http.Error(w, `{"error":{"type":"invalid_request_error"}}`, status)
+			}))
+			rail := stripe.New(stripe.Options{Key: b.account.Key, Base: server.URL, Tag: tag, Client: server.Client()})
+			page, err := rail.Balance(t.Context(), payment.ProviderCursor{}, func(string) bool { return false })
+			server.Close()
+			if (err == nil) != lasting {
+				t.Fatalf("%d from %s: %v", status, path, err)
+			}
+			if lasting {
+				b.equal([]any{page.Entries[0].Kind, page.Entries[1].Kind, len(page.Received), len(page.Taken)}, []any{payment.EntryUnreadable, payment.EntryPayment, 1, 0})
+			}
+		}
+	}
+}
