@@ -4,6 +4,9 @@ import (
 	"cmp"
 	"fmt"
 	"strings"
+	"time"
+
+	"golang.org/x/time/rate"
 
 	"github.com/prometheus/client_golang/prometheus"
 
@@ -13,19 +16,21 @@ import (
 
 // webhooks is the work of telling subscribers of events.
 func (n *Node) webhooks() []task.Task {
+	failures := &rate.Sometimes{Interval: time.Minute}
 	courier := task.Courier{
 		Surfaces: n.server.api.On, Personal: n.personal, Client: n.egress, Alert: n.alert,
 		Lag:       func(lane outbox.Lane, events uint64) { n.untold[lane].Store(events) },
-		Attempted: n.noteWebhook,
+		Attempted: func(sent task.Sent) { n.noteWebhook(sent, failures) },
 	}
 	return []task.Task{courier.Tell(outbox.Singles), courier.Tell(outbox.Batches), courier.Tell(outbox.Published), courier.Deliver(), task.Forget()}
 }
 
-// noteWebhook counts an attempt to deliver, and shows it to a developer.
-func (n *Node) noteWebhook(sent task.Sent) {
+// noteWebhook counts an attempt to deliver, logs some of the failures, and shows it to a developer.
+func (n *Node) noteWebhook(sent task.Sent, failures *rate.Sometimes) {
 	result := "taken"
 	if sent.Failure != "" {
 		result = "failed"
+		failures.Do(func() { n.logger.Warn("a webhook was not taken", "type", sent.Type, "reason", sent.Failure) })
 	}
 	n.metrics.webhooks.WithLabelValues(result).Inc()
 	if n.config.Terminal != nil {

@@ -76,6 +76,7 @@ func (m *Mux) serve(c *Call) {
 		err = refusal
 	}
 	if refusal := c.turn.refusal(); refusal != nil {
+		c.header["Connection"] = []string{"close"} // else net/http waits for more of the body before it answers
 		err = refusal
 	}
 	waiting, waits := errors.AsType[Waiting](err)

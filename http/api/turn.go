@@ -57,7 +57,8 @@ type turn struct {
 func (c *Call) meter() {
 	if r := c.request; c.mux.budget != nil && (r.ContentLength > SmallBody || r.ContentLength < 0) {
 		c.turn = &turn{ReadCloser: r.Body, call: c}
-		r.Body = c.turn
+		metered := *r // By its own request's body net/http knows that an early refusal need not wait for it.
+		metered.Body, c.request = c.turn, &metered
 	}
 }
 

@@ -1,10 +1,12 @@
 package api
 
 import (
+	"bufio"
 	"bytes"
 	"fmt"
 	"io"
 	"log/slog"
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -222,5 +224,20 @@ func TestRefusalsNameTheirFigures(t *testing.T) {
 	do(t, m, "GET", "/api/money/stats?"+strings.Repeat("x", MaxURL), "").is(t, 414, "reason", "must have at most 8192 bytes")
 	if p := ProblemOf(ErrTooLarge, true); p.Limit != MaxCommand {
 		t.Errorf("a command that is too large names %d", p.Limit)
+	}
+}
+
+func TestAnEarlyRefusalDoesNotWaitForTheBody(t *testing.T) {
+	server := httptest.NewServer(newDepot(t, func(*Call) error { return nil }))
+	defer server.Close()
+	connection, err := net.Dial("tcp", server.Listener.Addr().String())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = connection.Close() }()
+	_ = connection.SetDeadline(time.Now().Add(ReadTimeout / 2))
+	_, _ = io.WriteString(connection, "POST /nowhere HTTP/1.1\r\nHost: bank\r\nExpect: 100-continue\r\nContent-Length: 100000\r\n\r\n")
+	if line, err := bufio.NewReader(connection).ReadString('\n'); !strings.Contains(line, " 404 ") {
+		t.Errorf("answer %q, error %v", line, err)
 	}
 }

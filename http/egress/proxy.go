@@ -11,8 +11,10 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"net/netip"
 	"net/url"
 	"strconv"
+	"strings"
 	"time"
 
 	"golang.org/x/net/http/httpproxy"
@@ -48,6 +50,15 @@ func NewProxy(lookup func(name string) string) (*Proxy, error) {
 	u, err := url.Parse(text) // its error would quote the password
 	if err != nil || u.Hostname() == "" || u.Scheme != "http" && u.Scheme != "https" || len(u.Path) > 1 || u.RawQuery+u.Fragment != "" {
 		return nil, errors.New("COFFER_PROXY is not http://[USER:PASSWORD@]HOST[:PORT], or the same with https; percent-encode special characters")
+	}
+	if _, err := strconv.ParseUint(cmp.Or(u.Port(), "0"), 10, 16); err != nil {
+		return nil, errors.New("COFFER_PROXY has a port above 65535")
+	}
+	for entry := range strings.SplitSeq(exceptions, ",") {
+		entry = strings.TrimSpace(entry)
+		if _, err := netip.ParsePrefix(entry); err != nil && strings.ContainsAny(entry, " ;/") {
+			return nil, fmt.Errorf("COFFER_NO_PROXY: %q is no name, address or network; separate entries by commas", entry)
+		}
 	}
 	p := &Proxy{secure: u.Scheme == "https", byName: byName}
 	p.address = net.JoinHostPort(u.Hostname(), cmp.Or(u.Port(), map[string]string{"http": "80", "https": "443"}[u.Scheme]))

@@ -78,11 +78,14 @@ func (o *Options) check(ctx context.Context, host string) ([]netip.Addr, error) 
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	found, err := o.Resolver.LookupNetIP(ctx, "ip", host)
-	if err != nil {
-		if o.Proxy.byName && hostName.MatchString(strings.ToLower(host)) && Admits("https://"+host, private) {
-			return nil, nil
-		}
+	named := hostName.MatchString(strings.ToLower(host)) && Admits("https://"+host, private)
+	switch _, notAddress := netip.ParseAddr(host); {
+	case err != nil && o.Proxy.byName && named:
+		return nil, nil
+	case err != nil:
 		return nil, err
+	case o.Proxy.byName && !named && notAddress != nil: // the proxy would not get what was resolved here
+		return nil, ssrf.ErrProhibitedIP
 	}
 	for i := range found {
 		if found[i] = found[i].Unmap(); !admitsAddress(found[i], private) {

@@ -41,7 +41,7 @@ func TestTheReferenceOfLimitsIsCurrent(t *testing.T) {
 	requestLimits(&p)
 	count("An integer in JSON", binding.MaxInteger)
 	count("Streams of one HTTP/2 connection", api.MaxStreams)
-	size("Password", secret.MaxPassword)
+	size("Password, unless its API allows less", secret.MaxPassword)
 
 	section("Money")
 	count("One amount, in minor units", int64(ledger.MaxAmount))

@@ -56,7 +56,7 @@ func Alerts(client *http.Client, heard <-chan string) Task {
 				}
 			}
 			if err != nil {
-				pause(ctx, retry.Failed(ctx, fmt.Errorf("the operator's URL takes no alert: %w", err)))
+				waiting = gather(ctx, retry.Failed(ctx, fmt.Errorf("the operator's URL takes no alert: %w", err)), heard, waiting)
 				continue
 			}
 			retry.Succeeded()
@@ -71,6 +71,20 @@ func Alerts(client *http.Client, heard <-chan string) Task {
 			}
 		}
 	}}
+}
+
+// gather pauses, and keeps the newest of what waits and what it hears meanwhile.
+func gather(ctx context.Context, d time.Duration, heard <-chan string, waiting []string) []string {
+	for over := time.After(d); ; {
+		select {
+		case text := <-heard:
+			waiting = append(waiting[max(0, len(waiting)-cap(heard)):], text)
+		case <-over:
+			return waiting
+		case <-ctx.Done():
+			return waiting
+		}
+	}
 }
 
 // causes are what a state shows of things that need a person. None says an amount.

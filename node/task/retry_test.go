@@ -93,3 +93,17 @@ func TestASuccessMakesThePauseShortAgain(t *testing.T) {
 		t.Errorf("the log says\n%s", &f.log)
 	}
 }
+
+func TestTheNewestAlertsOutlastAPause(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		heard := make(chan string, 1)
+		go func() {
+			for _, text := range []string{"b", "c", "d"} {
+				heard <- text
+			}
+		}()
+		if got := gather(t.Context(), time.Minute, heard, []string{"a"}); len(got) != 2 || got[1] != "d" {
+			t.Errorf("%q wait, want c and d", got)
+		}
+	})
+}

@@ -179,7 +179,7 @@ func (t *telling) events() []func() bool {
 		all = append(all, deliver(t, clearing.Reverse, t.message(amount, 0, false), never, nothing))
 	}
 	if t.cancelled {
-		all = append(all, deliver(t, clearing.Reverse, t.message(t.story.amount*ledger.Amount(t.IntN(2)), 0, false), never, nothing))
+		all = append(all, deliver(t, clearing.Reverse, t.message(t.amount*ledger.Amount(t.IntN(2)), 0, false), never, nothing))
 	}
 	for _, amount := range t.partials {
 		all = append(all, t.clearing(amount, true))
@@ -254,23 +254,23 @@ func (t *telling) booked() uint64 {
 
 // tell plays the events in a random order, with repetitions, and compares the account with the model.
 func (t *telling) tell() {
-	t.request = t.purchase(t.story.amount, "AED")
+	t.request = t.purchase(t.amount, "AED")
 	if t.cash {
-		t.request = t.withdrawal(t.story.amount)
+		t.request = t.withdrawal(t.amount)
 	}
 	if t.billing != domestic {
 		t.request.Message.Money.Currency = "USD"
 	}
 	if t.billing == byNetwork {
-		t.request.Message.Billed = 3 * t.story.amount
+		t.request.Message.Billed = 3 * t.amount
 	}
 	if t.declined {
 		t.request.Message.Card.Expiry++
 	}
 	before := t.Funds(t.card.Account)
 	// Funds and limit are just enough for the payment, so nothing may count twice.
-	t.Lend(t.card.Account, max(1, t.withCharges(t.bill(t.story.amount, 4))-before.Available))
-	must(t.shop, clearing.SetLimit, clearing.NewLimit{Card: t.card.Number, ID: dailyAmount, Type: account.Purchase, Value: int64(t.bill(t.story.amount, 3))})
+	t.Lend(t.card.Account, max(1, t.withCharges(t.bill(t.amount, 4))-before.Available))
+	must(t.shop, clearing.SetLimit, clearing.NewLimit{Card: t.card.Number, ID: dailyAmount, Type: account.Purchase, Value: int64(t.bill(t.amount, 3))})
 	for waiting, tries := t.events(), 0; len(waiting) > 0; tries++ {
 		if at := t.IntN(len(waiting)); waiting[at]() {
 			waiting = slices.Delete(waiting, at, at+1)

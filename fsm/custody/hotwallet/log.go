@@ -54,14 +54,14 @@ func (b *books) bookLogs(logs []Log, byHash map[string][]Log) {
 		}
 		b.bookArrival(l)
 		if t, fresh := b.bookDeparture(l, byHash[l.Hash]); fresh {
-			left[t.twin()], left[t.grossTwin()] = true, true
+			left[t.twin()], left[store.Text(t.To)] = true, b.ctx.Version >= 2
 		}
 	}
 	if len(left) == 0 {
 		return
 	}
 	b.reconsider(func(t Transaction) string {
-		if !left[t.twin()] {
+		if !left[t.twin()] && !left[store.Text(t.To)] {
 			return ""
 		}
 		return b.doubt(t)
@@ -84,10 +84,6 @@ func (b *books) bookDeparture(l Log, together []Log) (t Transaction, fresh bool)
 	}
 	if t, fresh = b.see(Debit, w.User, l); fresh && w.User != "" && l.Block > w.MadeAfter {
 		b.halt(ForeignTransaction, b.ctx.Now)
-	}
-	if gross := takenFrom(l.From, together); fresh && gross != t.Amount && b.ctx.Version >= 2 {
-		t.Gross = gross
-		b.save(&t)
 	}
 	return t, fresh
 }
@@ -125,10 +121,8 @@ func (b *books) adopt(ours Transaction, l Log) {
 // doubt is the remark of a payout that may have been paid without the books, else nothing.
 func (b *books) doubt(t Transaction) string {
 	debit, ok := first(debits.Scan(b.ctx, t.twin(), nil))
-	if b.ctx.Version >= 2 && grossDebits.Ready(b.ctx) {
-		if taxed, found := first(grossDebits.Scan(b.ctx, t.twin(), nil)); found && taxed.CreatedAt > debit.CreatedAt {
-			debit, ok = taxed, true
-		}
+	if taxed, found := b.debitLessFee(t); found && taxed.CreatedAt > debit.CreatedAt {
+		debit, ok = taxed, true
 	}
 	if !ok || b.ctx.Now > debit.CreatedAt.Add(doubtSpan) {
 		return ""

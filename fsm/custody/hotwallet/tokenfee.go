@@ -1,6 +1,7 @@
 package hotwallet
 
 import (
+	"math/big"
 	"slices"
 
 	"coffer/fsm/custody"
@@ -10,12 +11,31 @@ import (
 // Some tokens keep a part of each transfer. The sender loses the whole amount, the recipient's log
 // shows less, and the rest may have a log of its own.
 
-// grossDebits finds a payout that a restore has forgotten by the amount that was asked for.
-var grossDebits = store.AddIndex(transactions, "gross", func(t *Transaction) (dated, bool) {
-	return t.in(t.grossTwin()), t.Gross != "" && t.Remark == ""
+// debitsTo finds a payout that a restore has forgotten by its recipient, who may have got less than was asked for.
+var debitsTo = store.AddIndex(transactions, "recipient", func(t *Transaction) (dated, bool) {
+	return t.in(path(t.Customer, t.To)), t.Kind == Debit && t.Remark == ""
 }).Since(2)
 
-func (t Transaction) grossTwin() store.Text { return path(t.Customer, t.To, string(t.Gross)) }
+// mostCompared is with how many of the newest debits to its recipient a payout is compared.
+const mostCompared = 100
+
+// mayArriveAs tells that an amount may be what a token's fee has left of a transaction, if the fee is at most a tenth.
+func (t Transaction) mayArriveAs(arrived custody.Native) bool {
+	tenFees := new(big.Int).Mul(t.Amount.Minus(arrived).Big(), big.NewInt(10))
+	return arrived.Compare(t.Amount) <= 0 && tenFees.Cmp(t.Amount.Big()) <= 0
+}
+
+// debitLessFee returns the newest debit that may be a payout less the token's fee.
+func (b *books) debitLessFee(t Transaction) (Transaction, bool) {
+	if b.ctx.Version < 2 || !debitsTo.Ready(b.ctx) {
+		return Transaction{}, false
+	}
+	debits, _ := store.Collect(debitsTo.Scan(b.ctx, path(t.Customer, t.To), nil), mostCompared)
+	if at := slices.IndexFunc(debits, func(d Transaction) bool { return t.mayArriveAs(d.Amount) }); at >= 0 {
+		return debits[at], true
+	}
+	return Transaction{}, false
+}
 
 // takenFrom adds up what the logs of one transaction take from an address. A repeated log counts once.
 func takenFrom(address string, logs []Log) (total custody.Native) {
@@ -29,12 +49,12 @@ func takenFrom(address string, logs []Log) (total custody.Native) {
 }
 
 // paymentIn finds the log of a use that pays a transaction, or returns -1. Bytes of the slot pay with
-// any amount that reaches the recipient. Other bytes have to take the exact amount from the sender.
+// any amount that reaches the recipient. Other bytes with its nonce pay with what a fee may have left.
 func (b *books) paymentIn(u Use, s Slot, t Transaction) int {
 	arrives := func(l Log) bool { return l.From == t.From && l.To == t.To && l.Amount != "" }
 	at := slices.IndexFunc(u.Logs, func(l Log) bool { return arrives(l) && l.Amount == t.Amount })
-	if _, known := s.Variant(u.Hash); at < 0 && b.ctx.Version >= 2 && (known || takenFrom(t.From, u.Logs) == t.Amount) {
-		return slices.IndexFunc(u.Logs, arrives)
+	if _, known := s.Variant(u.Hash); at < 0 && b.ctx.Version >= 2 {
+		return slices.IndexFunc(u.Logs, func(l Log) bool { return arrives(l) && (known || t.mayArriveAs(l.Amount)) })
 	}
 	return at
 }

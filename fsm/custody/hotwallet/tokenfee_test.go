@@ -54,20 +54,24 @@ func TestTheFeeOfASweepGoesWithItsBlock(t *testing.T) {
 }
 
 func TestAForgottenPayoutOfATokenWithAFeeIsNotPaidAgain(t *testing.T) {
-	s := newShop(t)
-	id, forgotten := s.pay("50"), s.transfer(hot, payee, tokens("50"))
-	s.mine(forgotten)
-	s.observe(taxed(forgotten, "0.05", stranger))
-	s.shows(id, hotwallet.Waiting, "")
-	s.Equal(s.get(id).Remark, "May have been paid already by "+forgotten.hash)
+	for _, collector := range []string{stranger, ""} {
+		s := newShop(t)
+		id, forgotten := s.pay("50"), s.transfer(hot, payee, tokens("50"))
+		s.mine(forgotten)
+		s.observe(taxed(forgotten, "0.05", collector))
+		s.shows(id, hotwallet.Waiting, "")
+		s.Equal(s.get(id).Remark, "May have been paid already by "+forgotten.hash)
+	}
 }
 
 func TestAForgottenVariantOfATokenWithAFeePaysItsPayout(t *testing.T) {
-	s := newShop(t)
-	id := s.pay("50")
-	tx := s.sign(id)
-	tx.hash = s.newHash()
-	s.mine(tx)
-	s.observe(taxed(tx, "0.05", stranger))
-	s.shows(id, hotwallet.Completed, "")
+	for _, collector := range []string{stranger, ""} {
+		s := newShop(t)
+		id := s.pay("50")
+		tx := s.sign(id)
+		tx.hash = s.newHash()
+		s.mine(tx)
+		s.observe(taxed(tx, "0.05", collector))
+		s.shows(id, hotwallet.Completed, "")
+	}
 }

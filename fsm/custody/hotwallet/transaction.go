@@ -61,9 +61,6 @@ type Transaction struct {
 	CreatedAt store.Time `cbor:"20,keyasint"`
 	UpdatedAt store.Time `cbor:"21,keyasint"`
 	ExpiresAt store.Time `cbor:"22,keyasint,omitempty"` // while it is unsigned
-
-	// Gross is, of a Debit, all that its transaction has taken from From, if that is more than Amount.
-	Gross custody.Native `cbor:"23,keyasint,omitempty" since:"2"`
 }
 
 // Request is what people have said of a payout.

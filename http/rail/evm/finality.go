@@ -13,6 +13,10 @@ import (
 // Rollups need about half an hour.
 const maxUnfinal = 2 * time.Hour
 
+// taglessPatience is how often a node must say that it lacks the tag before confirmations decide.
+// One such answer may come from a server that is starting behind a load balancer.
+const taglessPatience = 3
+
 // finality is what a pass has learned of the finalized block.
 type finality struct {
 	unfinal uint64            // see hotwallet.Report
@@ -37,10 +41,14 @@ func (p *pass) askFinality(ctx context.Context) finality {
 	h, err := ask[header](ctx, p.node, "eth_getBlockByNumber", "finalized", false)
 	switch {
 	case err == nil:
+		p.tagless = 0
 		p.unanswered, p.found[hotwallet.FinalityStalled] = 0, float64(p.head.Timestamp)-float64(h.Timestamp) > maxUnfinal.Seconds()
 		return finality{uint64(h.Number) + 1, []hotwallet.Block{h.block()}}
 	case lacksTag(err) && p.Unfinal <= 1:
 		p.unanswered, p.found[hotwallet.FinalityStalled] = 0, false
+		if p.tagless++; p.tagless < taglessPatience {
+			return finality{unfinal: 1}
+		}
 		return finality{}
 	}
 	if p.unanswered++; p.unanswered == patience {

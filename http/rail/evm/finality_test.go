@@ -93,7 +93,9 @@ func TestANodeThatHasKnownTheTagIsWaitedForUntilItIsReplaced(t *testing.T) {
 		another := s.customer().Settings
 		another.RPC = "another"
 		fsmtest.Must(s.Machine, switchCommand, another)
-		s.finalize()
+		for range taglessPatience {
+			s.finalize()
+		}
 		s.shows(id, hotwallet.Completed, "")
 	})
 }
@@ -133,5 +135,20 @@ func TestTheTagCountsOnceTheUpgradeIsFinalized(t *testing.T) {
 		s.shows(open, hotwallet.Pending, "")
 		s.finalize()
 		s.shows(open, hotwallet.Completed, "")
+	})
+}
+
+func TestOneAnswerWithoutTheTagMakesNothingFinal(t *testing.T) {
+	inShop(t, 2, func(s *shop) {
+		id := s.deposit("5")
+		s.chain.Mine(200)
+		s.work(0)
+		another := s.customer().Settings
+		another.RPC = "another"
+		fsmtest.Must(s.Machine, switchCommand, another)
+		s.chain.NoFinal = failure(-32000, "finalized block not found")
+		s.chain.Mine(1)
+		s.work(0)
+		s.shows(id, hotwallet.Pending, "")
 	})
 }

@@ -36,6 +36,7 @@ type worker struct {
 	failures   int                 // passes in a row
 	lags       int                 // passes in a row that have ended below the head
 	unanswered int                 // questions in a row for the finalized block
+	tagless    int                 // answers in a row that there is no such block
 	alerted    []hotwallet.Problem // of which the operator has heard
 }
 
