@@ -99,7 +99,7 @@ func TestChargesAndInterestAreBookedForThreeBankAccounts(t *testing.T) {
 			Presses("Book 9.00 USD").Presses("Book 0.50 USD").Presses("Close line").Reads("Nothing waits for you")
 	}
 	supply := dana.Get("/console/supply").Reads("The books hold what we owe")
-	if got := strings.Count(supply.Text, "less its charges USD −8.50"); got != 3 {
+	if got := strings.Count(supply.Text, "less charges and card fees USD −8.50"); got != 3 {
 		t.Errorf("%d bank accounts show their charges:\n%s", got, supply.Text)
 	}
 	if books := string(o.Send(http.MethodGet, o.dana, "/api/qpaynet/admin/reconcile", nil)); !strings.Contains(books, `{"currency":"USD","actual":0,"expected":0,"drift":0}`) {

@@ -143,7 +143,7 @@ func supplyTables(books map[string]*platformBooks) []Block {
 		Empty:   "No money has come in yet.",
 	}
 	rails := Table{Columns: []Column{Main("Paid in by"), Numeric("It has stated"), Numeric("The ledger has"), Numeric("Difference")}}
-	own := Table{Columns: []Column{Main("Currency"), Numeric("The bank’s interest less its charges and Stripe’s fees")}}
+	own := Table{Columns: []Column{Main("Currency"), Numeric("Interest less charges and card fees")}}
 	for _, currency := range slices.Sorted(maps.Keys(books)) {
 		b := books[currency]
 		if b.own.Sign() != 0 {

@@ -48,6 +48,8 @@ func (r previewRequest) choice(c *api.Call, values map[string]string) content.Ch
 // maxFilledBytes bounds the values in one mail, each counted as often as the template uses it.
 const maxFilledBytes = 128 << 10
 
+var errOverfilled = api.Invalid("variables", fmt.Sprintf("must fill in at most %d bytes, counting each use", maxFilledBytes))
+
 // template reads the template that is asked for, unless the values make too much of it.
 func (r previewRequest) template(c *api.Call, values map[string]string) (chosen content.Version, template content.Content, err error) {
 	err = c.Read(func(v *store.View) (err error) {
@@ -60,7 +62,7 @@ func (r previewRequest) template(c *api.Call, values map[string]string) (chosen 
 		return ""
 	})
 	if filled > maxFilledBytes {
-		return chosen, content.Content{}, api.Invalid("variables", fmt.Sprintf("must fill in at most %d bytes, counting each use", maxFilledBytes))
+		return chosen, content.Content{}, errOverfilled
 	}
 	return chosen, template, err
 }
@@ -100,8 +102,8 @@ func (a area) sendTrial(c *api.Call, in trialRequest) (out trialResponse, err er
 	if a.NoMail {
 		return out, errNoServer.With(fsm.Text("setting", "SMTP_HOST"))
 	}
-	if _, _, err := in.template(c, values); err != nil {
-		return out, listMissing(err)
+	if _, _, err := in.template(c, values); errors.Is(err, errOverfilled) { // The command judges all else.
+		return out, err
 	}
 	key, err := a.Personal.Of(c, store.ID(c.Actor().ID))
 	if err != nil {
