@@ -147,9 +147,8 @@ func TestT14Truncated(t *testing.T) {
 	}
 }
 
-// TestALostLogWrite damages the newest root of raft.db. The file then looks like
-// one whose last write never finished: that is said, the last write is gone, and
-// nothing but that.
+// TestALostLogWrite tears the newest root of raft.db, before the older one has noted
+// its sync. That is said, the last write is gone, and nothing but that.
 //
 //coffer:norace
 func TestALostLogWrite(t *testing.T) {
@@ -159,7 +158,9 @@ func TestALostLogWrite(t *testing.T) {
 	s.image.write(t, whole)
 	_, before := readLog(t, whole, nil)
 	changed := bytes.Clone(s.image[datadir.LogFile].content)
-	changed[newestMeta(s.image[datadir.LogFile])*pageSize+64] ^= 1
+	newest := newestMeta(s.image[datadir.LogFile])
+	changed[newest*pageSize+64] ^= 1
+	clear(changed[(1-newest)*pageSize+504:][:8]) // the note; with it the file is refused as damaged
 	dir := t.TempDir()
 	s.image.with(datadir.LogFile, fileImage{changed, s.image[datadir.LogFile].size}).write(t, dir)
 	_, after := readLog(t, dir, nil)
