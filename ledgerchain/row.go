@@ -7,7 +7,8 @@ import (
 )
 
 // MaxLinks is the largest number of links of a row, one per leg.
-const MaxLinks = 255
+// A row counts them in one byte, in which 256 is 0; its length tells that from none.
+const MaxLinks = 256
 
 const linkSize = 16
 
@@ -53,7 +54,7 @@ func ParseRow(row []byte) (Row, error) {
 	if err != nil {
 		return Row{}, err
 	}
-	if len(rest) < 1 || len(rest) != 1+int(rest[0])*linkSize {
+	if len(rest) < 1 || len(rest) != 1+int(rest[0])*linkSize && (rest[0] != 0 || len(rest) != 1+MaxLinks*linkSize) {
 		return Row{}, errRowLinks
 	}
 	return Row{Entry: entry, Opening: opening, links: rest[1:]}, nil

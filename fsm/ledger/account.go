@@ -16,6 +16,7 @@ const (
 	Liability Kind = 2 // what the operator owes a customer
 	Revenue   Kind = 3
 	Expense   Kind = 4
+	Equity    Kind = 5
 )
 
 // Account is one account of the books. Its row is small on purpose: busy
@@ -34,6 +35,8 @@ type Account struct {
 	Tenant   string   `cbor:"11,keyasint,omitempty"` // whose books it is in
 	// CreditLimit is how far an account with NoOverdraft may go below zero.
 	CreditLimit Amount `cbor:"12,keyasint,omitempty"`
+	// Newest is the stretch of lines that is still open.
+	Newest Stretch `cbor:"13,keyasint,omitempty" since:"2"`
 }
 
 // Flags restrict an account.
@@ -48,6 +51,10 @@ const (
 	// Overdrawn marks an account that a forced transaction took below zero, until it is
 	// above again. Only a lowered credit limit does so too.
 	Overdrawn Flags = 4
+	// Frozen marks a named account on which nothing lowers what is available, unless it is forced.
+	Frozen Flags = 8
+	// Closed marks a named account on which nothing moves.
+	Closed Flags = 16
 )
 
 // Balance is credits less debits. It is negative on accounts of assets and expenses.
@@ -57,7 +64,7 @@ func (a *Account) Balance() Amount { return a.Credits - a.Debits }
 func (a *Account) Available() Amount { return a.Balance() - a.Pending }
 
 // short tells that more was taken from an account than it may be short of.
-func (a *Account) short() bool { return a.Flags&NoOverdraft != 0 && a.Available() < -a.CreditLimit }
+func (a *Account) short() bool { return a.Flags&NoOverdraft != 0 && a.Free() < -a.CreditLimit }
 
 // save stores an account whose holds or credit limit have changed.
 func (a *Account) save(ctx *fsm.Context) {

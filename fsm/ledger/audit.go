@@ -49,6 +49,7 @@ func (p *Replay) Add(f *Fact) error {
 		return nil
 	}
 	var sum Amount
+	var mixed map[string]Amount // by currency, for an entry with several
 	actor := f.Actor()
 	for i, leg := range f.Legs {
 		s := p.sums[leg.Account]
@@ -63,11 +64,17 @@ func (p *Replay) Add(f *Fact) error {
 		if !p.leadsTo(got.Account, want.Account) || !p.leadsTo(got.Owner, want.Owner) {
 			return fmt.Errorf("entry %d, leg %d: links to %+v, the rows before are %+v", f.Entry.Index, i, got, want)
 		}
-		if s.currency != "" && s.currency != f.Currency {
-			return fmt.Errorf("entry %d moves %s on account %s of %s", f.Entry.Index, f.Currency, leg.Account, s.currency)
+		currency := cmp.Or(leg.Currency, f.Currency)
+		if s.currency != "" && s.currency != currency {
+			return fmt.Errorf("entry %d moves %s on account %s of %s", f.Entry.Index, currency, leg.Account, s.currency)
 		}
-		sum += leg.Net
-		s.currency, s.last, s.partial = f.Currency, height, s.partial || got.Account != want.Account
+		if sum += leg.Net; leg.Currency != "" {
+			if mixed == nil {
+				mixed = map[string]Amount{}
+			}
+			mixed[currency] += leg.Net
+		}
+		s.currency, s.last, s.partial = currency, height, s.partial || got.Account != want.Account
 		if leg.Net < 0 {
 			s.debits -= leg.Net
 		} else {
@@ -82,6 +89,7 @@ func (p *Replay) Add(f *Fact) error {
 		if owner := p.of[leg.Account]; owner != "" {
 			p.owners[owner] = height
 		}
+		sum = cmp.Or(sum, mixed[leg.Currency])
 	}
 	if sum != 0 {
 		return fmt.Errorf("entry %d: postings sum to %d", f.Entry.Index, sum)
@@ -255,7 +263,7 @@ func holdsAddUp(v *store.View) error {
 	pending := map[store.ID]Amount{}
 	for _, h := range holds.Scan(v, store.All{}, nil) {
 		if h.Status == Held {
-			pending[h.Account] += h.Amount
+			pending[h.Account] += h.Remaining()
 		}
 	}
 	for _, a := range accounts.Scan(v, store.All{}, nil) {

@@ -33,6 +33,8 @@ type Movement struct {
 type Leg struct {
 	Account store.ID
 	Net     Amount
+	// Currency is empty unless the entry has several.
+	Currency string
 }
 
 // Sibling returns the transaction id as another leg sees it.
@@ -132,6 +134,11 @@ func (f *Fact) Transaction() string {
 	return ""
 }
 
+// TransactionID returns the id of the entry as its first leg sees it, whoever's that is.
+func (f *Fact) TransactionID() string {
+	return ledgerchain.TransactionID(f.Entry.Index, 0, ledgerchain.TransactionTag(f.row.Blind()))
+}
+
 // FactAt reads the entry of an index below ledgerchain.Size.
 func FactAt(r store.Reader, index uint64) Fact {
 	return factOf(ledgerchain.EntryAt(r, index))
@@ -210,13 +217,15 @@ func parseLegs(value []byte) ([]Leg, bool) {
 				var net int64
 				net, ok = ledgerchain.ParseInt(item)
 				leg.Net = Amount(net)
+			case 2:
+				leg.Currency, ok = ledgerchain.ParseString(item)
 			}
 			n++
 			if !ok {
 				return nil, false
 			}
 		}
-		if n != 2 {
+		if n != 2 && n != 3 {
 			return nil, false
 		}
 		legs = append(legs, leg)
@@ -228,7 +237,7 @@ func parseLegs(value []byte) ([]Leg, bool) {
 func (f *Fact) movement(leg int) Movement {
 	m := Movement{
 		Height: f.Entry.Index + 1, Leg: leg, Account: f.Legs[leg].Account, Net: f.Legs[leg].Net,
-		Module: f.Module, Kind: f.Kind, Currency: f.Currency, Amount: f.Amount, Entry: f.ID,
+		Module: f.Module, Kind: f.Kind, Currency: cmp.Or(f.Legs[leg].Currency, f.Currency), Amount: f.Amount, Entry: f.ID,
 		At: store.Time(f.Entry.Time), Legs: f.Legs, tag: ledgerchain.TransactionTag(f.row.Blind()), public: f.Meta, private: f.Private,
 	}
 	m.ID = m.Sibling(leg)

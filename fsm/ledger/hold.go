@@ -30,6 +30,9 @@ type Hold struct {
 	CreatedAt store.Time `cbor:"6,keyasint"`
 	ExpiresAt store.Time `cbor:"7,keyasint,omitempty"` // 0 for never
 	EndedAt   store.Time `cbor:"8,keyasint,omitempty"`
+	Tenant    string     `cbor:"9,keyasint,omitempty" since:"2"`
+	Credit    store.ID   `cbor:"10,keyasint,omitempty" since:"2"` // who gets it, unless a capture says otherwise
+	Taken     Amount     `cbor:"11,keyasint,omitempty" since:"2"` // the part of Amount that is captured
 }
 
 var (
@@ -71,7 +74,8 @@ func SetHold(ctx *fsm.Context, id, account store.ID, amount Amount) error {
 	}
 	h, ok := holds.Get(ctx, id)
 	if !ok {
-		h = Hold{ID: id, Account: account, Status: Held, CreatedAt: ctx.Now}
+		a, _ := accounts.Get(ctx, account)
+		h = Hold{ID: id, Account: account, Status: Held, CreatedAt: ctx.Now, Tenant: a.Tenant}
 	}
 	if err := pend(ctx, h.Account, amount-h.Amount); err != nil {
 		return err
@@ -144,7 +148,7 @@ func end(ctx *fsm.Context, id store.ID, status HoldStatus) (Hold, error) {
 	if err != nil {
 		return Hold{}, err
 	}
-	if err := pend(ctx, h.Account, -h.Amount); err != nil {
+	if err := pend(ctx, h.Account, -h.Remaining()); err != nil {
 		return Hold{}, err
 	}
 	h.Status, h.EndedAt = status, ctx.Now
@@ -174,6 +178,9 @@ func expireHold(ctx *fsm.Context, c Expire) (fsm.Nothing, error) {
 	h, err := end(ctx, c.ID, Expired)
 	if err != nil {
 		return fsm.Nothing{}, err
+	}
+	if IsOwn(h.Account) {
+		return fsm.Nothing{}, HoldExpired.Fire(ctx, h)
 	}
 	a, _ := accounts.Get(ctx, h.Account)
 	outbox.Emit(ctx, outbox.Event{Kind: "ledger.hold_expired", Users: []store.ID{a.Owner}, Facts: []fsm.Detail{

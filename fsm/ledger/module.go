@@ -8,15 +8,18 @@ import (
 // Module is the domain for the list of all domains.
 func Module() fsm.Module {
 	return fsm.Module{
-		Name:     "ledger",
-		Tables:   append(ledgerchain.Tables(), accounts, owners, debtors, holds, scans, counts, kindSums, supplies, seals, erasures),
-		Commands: []fsm.Handler{fsm.Handle(ExpireHold, expireHold), fsm.Handle(RecordScan, recordScan), fsm.Handle(AppendExternal, appendExternal)},
+		Name:   "ledger",
+		Tables: append(ledgerchain.Tables(), accounts, owners, debtors, holds, scans, counts, kindSums, supplies, seals, erasures, chart, stretches, dayBlocks, journals, backfills),
+		Commands: []fsm.Handler{fsm.Handle(ExpireHold, expireHold), fsm.Handle(RecordScan, recordScan), fsm.Handle(AppendExternal, appendExternal),
+			fsm.Handle(IndexLines, indexLines)},
 		Invariants: []fsm.Invariant{
 			{Name: "debits equal credits for each tenant and currency", Check: booksBalance},
 			{Name: "no account is overdrawn", Check: noOverdraft},
 			{Name: "the money supply is what accounts hold", Check: supplyAddsUp},
 			{Name: "reserved amounts are the sums of their holds", Check: holdsAddUp},
 			{Name: "entries are counted by hour and module", Check: countsAddUp},
+			{Name: "named accounts are those of the chart", Check: chartIsWhole},
+			{Name: "the lines of accounts are their entries", Check: linesAddUp},
 			{Name: ReplayInvariant, Check: replayAll},
 		},
 	}

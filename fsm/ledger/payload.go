@@ -16,7 +16,7 @@ func (p *Poster) payload(t *Transaction) ([]byte, error) {
 	e.Key("module").String(t.Module)
 	if len(p.legs) > 0 {
 		e.Key("postings")
-		p.encodeLegs(e)
+		p.encodeLegs(e, t.Currency == "" && t.Day != 0)
 	}
 	if private := p.private(t); len(private) > 0 {
 		e.Key("private")
@@ -31,12 +31,15 @@ func (p *Poster) payload(t *Transaction) ([]byte, error) {
 	return payload, err
 }
 
-func (p *Poster) encodeLegs(e *ledgerchain.Encoder) {
+func (p *Poster) encodeLegs(e *ledgerchain.Encoder, mixed bool) {
 	e.BeginArray()
 	for i := range p.legs {
 		e.BeginArray()
 		e.String(string(p.legs[i].account.ID))
 		e.Int(int64(p.legs[i].net))
+		if mixed {
+			e.String(p.legs[i].account.Currency)
+		}
 		e.EndArray()
 	}
 	e.EndArray()
@@ -49,6 +52,9 @@ func (p *Poster) private(t *Transaction) []Member {
 		if m.text != "" {
 			members = insert(members, m)
 		}
+	}
+	if t.Day != 0 {
+		members = insert(members, Text(dateMember, t.Day.String()))
 	}
 	p.members = members
 	return members

@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"sync"
@@ -23,6 +24,7 @@ type Poster struct {
 	prepared *Transaction
 	supply   Supply // after it; without a currency if it stays the same
 	tallies  []tally
+	indexed  bool // see Indexed
 }
 
 // leg is what one transaction does to one account, all its postings together.
@@ -68,7 +70,7 @@ func Append(ctx *fsm.Context, work func(*Poster) error) error {
 	if err := p.chain.FollowRotation(ctx.Salts()); err != nil {
 		return ctx.Halt(err)
 	}
-	p.ctx, p.tallies = ctx, p.tallies[:0]
+	p.ctx, p.tallies, p.indexed = ctx, p.tallies[:0], Indexed(ctx)
 	err = work(p)
 	if len(p.tallies) > 0 {
 		p.chain.Close()
@@ -79,8 +81,11 @@ func Append(ctx *fsm.Context, work func(*Poster) error) error {
 	return err
 }
 
-// maxLegs bounds the accounts of one transaction.
-const maxLegs = 16
+// maxLegs bounds the accounts of one transaction, and maxBuiltInLegs those of one without a value date.
+const (
+	maxLegs        = ledgerchain.MaxLinks
+	maxBuiltInLegs = 16
+)
 
 // Prepare checks a transaction against all its accounts and changes nothing.
 func (p *Poster) Prepare(t *Transaction) error {
@@ -95,9 +100,19 @@ func (p *Poster) Prepare(t *Transaction) error {
 		if err := p.add(t, posting.Credit, posting.Amount); err != nil {
 			return err
 		}
+		if t.Currency == "" && t.Day != 0 && p.Account(posting.Debit).Currency != p.Account(posting.Credit).Currency {
+			return ErrCurrency
+		}
 	}
 	for i := range p.legs {
-		if err := p.legs[i].apply(t.Overdraft); err != nil {
+		l := &p.legs[i]
+		forced := t.Overdraft || l.account.ID == t.Covered
+		if t.Day != 0 {
+			if err := l.account.admits(p.ctx, l.account.Signed(l.net), forced); err != nil {
+				return err
+			}
+		}
+		if err := l.apply(forced); err != nil {
 			return err
 		}
 	}
@@ -124,10 +139,11 @@ func (p *Poster) add(t *Transaction, id store.ID, amount Amount) error {
 	if !ok {
 		account, ok = systemAccount(id, t.Tenant, t.Currency)
 	}
-	if !ok || len(p.legs) == maxLegs || account.Tenant != t.Tenant {
+	named := t.Day != 0
+	if !ok || len(p.legs) == maxLegs || !named && len(p.legs) == maxBuiltInLegs || account.Tenant != t.Tenant || named != (account.Code == Own) {
 		return fmt.Errorf("account %s is unknown, of another tenant, or one of too many", id)
 	}
-	if account.Currency != t.Currency {
+	if account.Currency != t.Currency && (!named || t.Currency != "") {
 		return ErrCurrency.With(fsm.Text("currency", t.Currency), fsm.Text("accountCurrency", account.Currency))
 	}
 	p.legs = append(p.legs, leg{account: account, net: amount})
@@ -151,7 +167,7 @@ func (l *leg) apply(forced bool) (err error) {
 	case forced:
 		l.account.Flags |= Overdrawn
 		l.debtor = true
-	case l.net < 0:
+	case l.account.Signed(l.net) < 0:
 		return ErrInsufficient.With(fsm.Number("required", int64(-l.net)),
 			fsm.Number("balance", int64(l.account.Available()-l.net)), fsm.Text("currency", l.account.Currency))
 	}
@@ -166,6 +182,27 @@ func (p *Poster) Balance(id store.ID) Amount {
 		}
 	}
 	return 0
+}
+
+// Account returns an account of the prepared transaction as that will leave it, or nil.
+func (p *Poster) Account(id store.ID) *Account {
+	for i := range p.legs {
+		if p.legs[i].account.ID == id {
+			return &p.legs[i].account
+		}
+	}
+	return nil
+}
+
+// Balances returns the balance that each account of the prepared transaction will have, on the side
+// on which it grows and in the order of the legs.
+func (p *Poster) Balances() []Amount {
+	all := make([]Amount, len(p.legs))
+	for i := range p.legs {
+		a := &p.legs[i].account
+		all[i] = a.Signed(a.Balance())
+	}
+	return all
 }
 
 // Commit appends the prepared transaction to the chain and moves its amounts.
@@ -186,8 +223,15 @@ func (p *Poster) Commit() (Posted, error) {
 	if err != nil {
 		return Posted{}, err
 	}
+	at := Position{cmp.Or(t.Day, DayOf(store.Time(sealed.Entry.Time))), index + 1}
+	if p.indexed && len(p.legs) > 0 {
+		enterInJournal(p.ctx, t.Tenant, at)
+	}
 	for i := range p.legs {
 		a := &p.legs[i].account
+		if p.indexed {
+			a.index(p.ctx, at, p.legs[i].net)
+		}
 		accounts.Put(p.ctx, *a)
 		if p.legs[i].debtor {
 			a.owes(p.ctx)

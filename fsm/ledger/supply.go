@@ -41,13 +41,16 @@ func Supplies(r store.Reader, tenant string) iter.Seq[Supply] {
 	}
 }
 
+// inSupply tells that an account is an inner side. Named accounts mean what their tenant says, so they are none.
+func (a *Account) inSupply() bool { return a.Kind != Asset && a.Code != Own }
+
 // prepareSupply checks what the transaction brings in or takes out. Most bring
 // nothing, so they write nothing.
 func (p *Poster) prepareSupply(t *Transaction) (err error) {
 	p.supply = Supply{}
 	var change Amount
 	for i := range p.legs {
-		if p.legs[i].account.Kind != Asset {
+		if p.legs[i].account.inSupply() {
 			change += p.legs[i].net
 		}
 	}
@@ -65,7 +68,7 @@ func (p *Poster) prepareSupply(t *Transaction) (err error) {
 func supplyAddsUp(v *store.View) error {
 	sums := map[supplyKey]Amount{}
 	for _, a := range accounts.Scan(v, store.All{}, nil) {
-		if balance := a.Balance(); a.Kind != Asset && balance != 0 {
+		if balance := a.Balance(); a.inSupply() && balance != 0 {
 			sums[store.PairOf(store.Text(a.Tenant), store.Text(a.Currency))] += balance
 		}
 	}

@@ -30,6 +30,11 @@ type Transaction struct {
 	// Overdraft lets accounts fall below zero that may not otherwise: what was taken
 	// back outside is owed, whatever is left.
 	Overdraft bool
+	// Covered is an account for which alone that holds, because a hold has set the money aside.
+	Covered store.ID
+	// Day is the value date of a transaction between named accounts, which must have one. Without a
+	// Currency it may hold several.
+	Day Day
 
 	nextSalt string // id of the salt that a rotation names
 }

@@ -21,6 +21,7 @@ import (
 	"coffer/fsm/identity/member"
 	"coffer/fsm/identity/reputation"
 	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/outbox"
 	"coffer/fsm/outbox/history"
 	"coffer/fsm/payment"
@@ -83,6 +84,7 @@ func All() []fsm.Module {
 		ticket.Module(),
 		treasury.Module(),
 		checkpoint.Module(),
+		book.Module(),
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"coffer/fsm"
+	"coffer/fsm/ledger"
 	"coffer/store"
 )
 
@@ -24,4 +25,9 @@ func Indexes(logger *slog.Logger) Task {
 		}
 		return len(filling) > 0
 	}, fsm.FillIndexes, betweenFills)
+}
+
+// Lines enters the history of an upgraded ledger into the index of lines, in the same way.
+func Lines() Task {
+	return while("lines", func(r store.Reader, _ store.Time) bool { return store.VersionOf(r) >= 2 && !ledger.Indexed(r) }, ledger.IndexLines, betweenFills)
 }

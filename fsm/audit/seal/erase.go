@@ -6,6 +6,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet"
 	"coffer/store"
@@ -51,7 +52,9 @@ func eraseOpenings(ctx *fsm.Context, c Erasure) (Erased, error) {
 		return Erased{}, err
 	}
 	for _, index := range indexes {
-		ledger.Erase(ctx, index)
+		if !book.EraseTexts(ctx, index) {
+			ledger.Erase(ctx, index)
+		}
 	}
 	return Erased{Count: int64(len(indexes))}, nil
 }
@@ -75,6 +78,9 @@ func erasable(r store.Reader, id string) (ledger.Fact, error) {
 func needOf(r store.Reader, f *ledger.Fact) string {
 	if f.Module == ledger.AuditModule {
 		return "is read by every verification"
+	}
+	if f.Module == book.Platform && len(f.Legs) == 0 {
+		return "names an account"
 	}
 	for _, leg := range f.Legs {
 		switch a, _ := ledger.Get(r, leg.Account); {

@@ -1,0 +1,210 @@
+package book
+
+import (
+	"iter"
+	"slices"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/store"
+)
+
+// Texts are a description and metadata, which may be personal.
+type Texts struct {
+	Sealed string `cbor:"1,keyasint,omitempty"`
+	// Tags are keyed hashes of the ledger's name with each pair of the metadata, sorted.
+	Tags []store.Bytes16 `cbor:"2,keyasint,omitempty"`
+}
+
+// Account is an account with its name and its texts.
+type Account struct {
+	State     ledger.Account `cbor:"1,keyasint"`
+	Name      string         `cbor:"2,keyasint"`
+	Texts     string         `cbor:"3,keyasint,omitempty"`
+	CreatedAt store.Time     `cbor:"4,keyasint,omitempty"` // zero for a built-in one
+	Repeated  bool           `cbor:"5,keyasint,omitempty"` // OpenAccount has found it
+}
+
+type accountText struct {
+	Account store.ID `cbor:"1,keyasint"`
+	Texts   Texts    `cbor:"2,keyasint"`
+}
+
+type accountTag struct {
+	Tag  store.Bytes16 `cbor:"1,keyasint"`
+	Name string        `cbor:"2,keyasint"`
+}
+
+func (t *accountTag) key() store.Pair[store.Bytes16, store.Text] {
+	return store.PairOf(t.Tag, store.Text(t.Name))
+}
+
+var (
+	accountTexts = store.NewTable("book.account_texts", func(t *accountText) store.ID { return t.Account }).Since(2)
+	accountTags  = store.NewTable("book.account_tags", (*accountTag).key).Since(2)
+)
+
+// Rejections of accounts.
+var (
+	ErrAccountExists = fsm.Reject(fsm.Conflict, "account_exists")
+	ErrNoAccount     = fsm.Reject(fsm.NotFound, "account_not_found")
+)
+
+// KindNames are the types of accounts, by ledger.Kind.
+var KindNames = [...]string{ledger.Asset: "asset", ledger.Liability: "liability", ledger.Revenue: "revenue", ledger.Expense: "expense", ledger.Equity: "equity"}
+
+// Describe adds name and texts to an account.
+func Describe(r store.Reader, a ledger.Account) Account {
+	title := ledger.TitleOf(r, a.ID)
+	t, _ := accountTexts.Get(r, a.ID)
+	return Account{State: a, Name: title.Name, Texts: t.Texts.Sealed, CreatedAt: title.CreatedAt}
+}
+
+// Tagged visits by name the accounts of a ledger whose metadata has all of some pairs, at least one.
+// It yields a zero account for one that has only the first.
+func Tagged(r store.Reader, name string, tags []store.Bytes16, after store.Cursor) iter.Seq2[store.Cursor, ledger.Account] {
+	return func(yield func(store.Cursor, ledger.Account) bool) {
+		for at, tag := range accountTags.Scan(r, tags[0], after) {
+			a, _ := ledger.Named(r, name, tag.Name)
+			if t, _ := accountTexts.Get(r, a.ID); !t.Texts.have(tags) {
+				a = ledger.Account{}
+			}
+			if !yield(at, a) {
+				return
+			}
+		}
+	}
+}
+
+func (t *Texts) have(tags []store.Bytes16) bool {
+	return !slices.ContainsFunc(tags, func(tag store.Bytes16) bool { return !slices.Contains(t.Tags, tag) })
+}
+
+// Unlimited is the overdraft of an account without a limit.
+const Unlimited ledger.Amount = -1
+
+// OverdraftOf is how far what is available on an account may fall below zero.
+func OverdraftOf(a *ledger.Account) ledger.Amount {
+	if a.Flags&ledger.NoOverdraft == 0 {
+		return Unlimited
+	}
+	return a.CreditLimit
+}
+
+func setOverdraft(a *ledger.Account, overdraft ledger.Amount) {
+	if a.Flags, a.CreditLimit = a.Flags&^ledger.NoOverdraft, 0; overdraft != Unlimited {
+		a.Flags, a.CreditLimit = a.Flags|ledger.NoOverdraft, overdraft
+	}
+}
+
+// Opening is the input of OpenAccount.
+type Opening struct {
+	Name      string        `cbor:"1,keyasint"`
+	Kind      ledger.Kind   `cbor:"2,keyasint"`
+	Currency  string        `cbor:"3,keyasint"`
+	Overdraft ledger.Amount `cbor:"4,keyasint,omitempty"`
+	Texts     Texts         `cbor:"5,keyasint,omitempty"`
+}
+
+// openingEntry is the kind of the entry that tells auditors the name and type of an account.
+const openingEntry = "account-open"
+
+// OpenAccount adds an account to the acting key's ledger. One that has the same facts already is returned.
+var OpenAccount = fsm.Command[Opening, Account]{
+	Name: "book.open_account/1", Since: 2, Rejects: fsm.Rejections{ErrReadOnly, ErrAccountExists, ErrUnknownCurrency},
+}
+
+func openAccount(ctx *fsm.Context, c Opening) (Account, error) {
+	name, err := writing(ctx)
+	if err != nil {
+		return Account{}, err
+	}
+	if a, exists := ledger.Named(ctx, name, c.Name); exists {
+		t, _ := accountTexts.Get(ctx, a.ID)
+		if a.Kind != c.Kind || a.Currency != c.Currency || OverdraftOf(&a) != c.Overdraft || !slices.Equal(t.Texts.Tags, c.Texts.Tags) {
+			return Account{}, ErrAccountExists.With(field("name"))
+		}
+		found := Describe(ctx, a)
+		found.Repeated = true
+		return found, nil
+	}
+	decimals, known := Decimals(ctx, name, c.Currency)
+	if !known {
+		return Account{}, ErrUnknownCurrency.With(field("currency"))
+	}
+	a := ledger.Account{Tenant: name, Kind: c.Kind, Currency: c.Currency}
+	setOverdraft(&a, c.Overdraft)
+	a = ledger.OpenNamed(ctx, c.Name, a)
+	setTexts(ctx, a.ID, c.Name, c.Texts)
+	_, err = ledger.Post(ctx, &ledger.Transaction{Tenant: name, Module: Platform, Kind: openingEntry, Currency: c.Currency, Private: []ledger.Member{
+		ledger.Text("account", string(a.ID)), ledger.Number("decimals", int64(decimals)), ledger.Text("ledger", name),
+		ledger.Text("name", c.Name), ledger.Text("type", KindNames[c.Kind]),
+	}})
+	record(ctx, Event{Ledger: name, At: ctx.Tick(), Type: AccountCreated, Subject: a.ID})
+	return Account{State: a, Name: c.Name, Texts: c.Texts.Sealed, CreatedAt: ctx.Now}, err
+}
+
+func setTexts(ctx *fsm.Context, id store.ID, name string, texts Texts) {
+	before, had := accountTexts.Get(ctx, id)
+	for _, tag := range before.Texts.Tags {
+		accountTags.Delete(ctx, store.PairOf(tag, store.Text(name)))
+	}
+	for _, tag := range texts.Tags {
+		accountTags.Put(ctx, accountTag{tag, name})
+	}
+	if texts.Sealed != "" {
+		accountTexts.Put(ctx, accountText{id, texts})
+	} else if had {
+		accountTexts.Delete(ctx, id)
+	}
+}
+
+// Change is the input of ChangeAccount. What is not set stays as it is.
+type Change struct {
+	Name         string        `cbor:"1,keyasint"`
+	SetStatus    bool          `cbor:"2,keyasint,omitempty"`
+	Status       ledger.Flags  `cbor:"3,keyasint,omitempty"` // Frozen, Closed or neither
+	SetOverdraft bool          `cbor:"4,keyasint,omitempty"`
+	Overdraft    ledger.Amount `cbor:"5,keyasint,omitempty"`
+	SetTexts     bool          `cbor:"6,keyasint,omitempty"`
+	Texts        Texts         `cbor:"7,keyasint,omitempty"`
+}
+
+// ChangeAccount sets status, overdraft or metadata. A lower overdraft may leave the account beyond
+// it, and a closed account can be opened again.
+var ChangeAccount = fsm.Command[Change, Account]{
+	Name: "book.change_account/1", Since: 2, Rejects: fsm.Rejections{ErrReadOnly, ErrNoAccount, ledger.ErrNotEmpty},
+}
+
+func changeAccount(ctx *fsm.Context, c Change) (Account, error) {
+	name, err := writing(ctx)
+	if err != nil {
+		return Account{}, err
+	}
+	a, ok := ledger.Named(ctx, name, c.Name)
+	if !ok {
+		return Account{}, ErrNoAccount.With(field("name"), fsm.Text("account", c.Name))
+	}
+	if statuses := ledger.Frozen | ledger.Closed; c.SetStatus {
+		a.Flags = a.Flags&^statuses | c.Status&statuses
+	}
+	if c.SetOverdraft {
+		setOverdraft(&a, c.Overdraft)
+	}
+	if err := ledger.Restrict(ctx, &a); err != nil {
+		return Account{}, blame(err, "status")
+	}
+	if c.SetTexts {
+		setTexts(ctx, a.ID, c.Name, c.Texts)
+	}
+	record(ctx, Event{Ledger: name, At: ctx.Tick(), Type: AccountUpdated, Subject: a.ID})
+	return Describe(ctx, a), nil
+}
+
+// blame adds the member at fault to a rejection of the ledger.
+func blame(err error, member string) error {
+	if r, ok := fsm.AsRejection(err); ok {
+		return r.With(field(member))
+	}
+	return err
+}

@@ -1,0 +1,65 @@
+package book
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/fsm/money"
+	"coffer/store"
+)
+
+// Currency is a unit that a ledger has defined for itself.
+type Currency struct {
+	Ledger   string `cbor:"1,keyasint,omitempty"`
+	Code     string `cbor:"2,keyasint"`
+	Decimals int64  `cbor:"3,keyasint,omitempty"`
+}
+
+type nameKey = store.Pair[store.Text, store.Text]
+
+func nameIn(name, text string) nameKey { return store.PairOf(store.Text(name), store.Text(text)) }
+
+var currencies = store.NewTable("book.currencies", func(c *Currency) nameKey { return nameIn(c.Ledger, c.Code) }).Since(2)
+
+// Rejections of currencies.
+var (
+	ErrCurrencyExists  = fsm.Reject(fsm.Conflict, "currency_exists")
+	ErrUnknownCurrency = fsm.Reject(fsm.Invalid, "unknown_currency")
+)
+
+// Decimals returns those of a currency in a ledger, and whether the ledger knows it: it is one of
+// ISO 4217, its own, or a token that a built-in ledger holds.
+func Decimals(r store.Reader, name, code string) (decimals int, known bool) {
+	if c, own := currencies.Get(r, nameIn(name, code)); own {
+		return int(c.Decimals), true
+	}
+	c := money.Of(code)
+	for s := range ledger.Supplies(r, name) {
+		known = known || s.Currency == code
+	}
+	return c.Decimals, known || c.Numeric != ""
+}
+
+// DefineCurrency adds a currency to the acting key's ledger. Its decimals never change, and the same
+// ones again change nothing.
+var DefineCurrency = fsm.Command[Currency, Defined]{
+	Name: "book.define_currency/1", Since: 2, Rejects: fsm.Rejections{ErrReadOnly, ErrCurrencyExists},
+}
+
+// Defined is the result of DefineCurrency.
+type Defined struct {
+	Repeated bool `cbor:"1,keyasint,omitempty"`
+}
+
+func defineCurrency(ctx *fsm.Context, c Currency) (_ Defined, err error) {
+	if c.Ledger, err = writing(ctx); err != nil {
+		return Defined{}, err
+	}
+	decimals, known := Decimals(ctx, c.Ledger, c.Code)
+	if known && int64(decimals) != c.Decimals {
+		return Defined{}, ErrCurrencyExists.With(field("decimals"), fsm.Number("decimals", int64(decimals)))
+	}
+	if !known {
+		currencies.Put(ctx, c)
+	}
+	return Defined{Repeated: known}, nil
+}

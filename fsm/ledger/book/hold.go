@@ -1,0 +1,186 @@
+package book
+
+import (
+	"cmp"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/store"
+)
+
+// Hold is a hold with the names of its accounts.
+type Hold struct {
+	State       ledger.Hold `cbor:"1,keyasint"`
+	Debit       string      `cbor:"2,keyasint"`
+	Credit      string      `cbor:"3,keyasint,omitempty"` // none in a built-in ledger
+	Transaction string      `cbor:"4,keyasint,omitempty"` // of the capture that returns it
+	Repeated    bool        `cbor:"5,keyasint,omitempty"` // PlaceHold has found it
+}
+
+// Rejections of holds.
+var (
+	ErrHoldEnded   = fsm.Reject(fsm.Conflict, "hold_ended")
+	ErrExceedsHold = fsm.Reject(fsm.Conflict, "exceeds_hold")
+)
+
+// DescribeHold adds the names to a hold.
+func DescribeHold(r store.Reader, h ledger.Hold) Hold {
+	named := Hold{State: h, Debit: ledger.NameOf(r, h.Account)}
+	if h.Credit != "" {
+		named.Credit = ledger.NameOf(r, h.Credit)
+	}
+	return named
+}
+
+// FindHold returns a hold of a ledger.
+func FindHold(r store.Reader, name string, id store.ID) (ledger.Hold, error) {
+	h, found := ledger.HoldOf(r, id)
+	if a, _ := ledger.Get(r, h.Account); !found || a.Tenant != name {
+		return ledger.Hold{}, ledger.ErrNoHold.With(field("id"))
+	}
+	return h, nil
+}
+
+// Placing is the input of PlaceHold.
+type Placing struct {
+	Posting   Posting    `cbor:"1,keyasint"`
+	ExpiresAt store.Time `cbor:"2,keyasint,omitempty"`
+	Reference *Reference `cbor:"3,keyasint,omitempty"`
+}
+
+// PlaceHold reserves money on an account that grows by credits. A repetition returns the first hold as it is now.
+var PlaceHold = fsm.Command[Placing, Hold]{Name: "book.place_hold/1", Since: 2, Rejects: fsm.Rejections{
+	ErrReadOnly, ErrNoAccount, ErrInvalid, ErrReference, ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge,
+}}
+
+func placeHold(ctx *fsm.Context, p Placing) (Hold, error) {
+	name, err := writing(ctx)
+	if err != nil {
+		return Hold{}, err
+	}
+	h := ledger.Hold{Amount: p.Posting.Amount, ExpiresAt: p.ExpiresAt}
+	if p.Reference != nil {
+		h.Reference = p.Reference.Text
+		if u, ok := references.Get(ctx, referenceKey(name, h.Reference, true)); ok && u.Reference != *p.Reference {
+			return Hold{}, ErrReference.With(field("reference"), fsm.Text("holdId", string(u.Hold)))
+		} else if ok {
+			h, _ = ledger.HoldOf(ctx, u.Hold)
+			return Hold{State: h, Debit: p.Posting.Debit, Credit: p.Posting.Credit, Repeated: true}, nil
+		}
+	}
+	debit, credit, err := (&clerk{ctx: ctx, ledger: name}).sides(&p.Posting)
+	switch {
+	case err != nil:
+		return Hold{}, err
+	case debit.Signed(1) < 0:
+		return Hold{}, invalid("debit", "must be an account that grows by credits")
+	case p.ExpiresAt != 0 && p.ExpiresAt <= ctx.Now:
+		return Hold{}, invalid("expiresAt", "must be in the future")
+	case credit.Flags&ledger.Closed != 0:
+		return Hold{}, ledger.ErrClosed.With(fsm.Text("account", p.Posting.Credit), field("credit"))
+	}
+	h.Account, h.Credit = debit.ID, credit.ID
+	if h, err = ledger.Place(ctx, h); err != nil {
+		return Hold{}, blame(err, "debit")
+	}
+	if p.Reference != nil {
+		references.Put(ctx, used{Ledger: name, Reference: *p.Reference, Hold: h.ID})
+	}
+	recordHold(ctx, HoldCreated, h, 0)
+	return Hold{State: h, Debit: p.Posting.Debit, Credit: p.Posting.Credit}, nil
+}
+
+func recordHold(ctx *fsm.Context, what EventType, h ledger.Hold, height uint64) {
+	record(ctx, Event{Ledger: h.Tenant, At: ctx.Tick(), Type: what, Subject: h.ID, Height: height, Taken: h.Taken, Status: h.Status})
+}
+
+func holdExpired(ctx *fsm.Context, h ledger.Hold) error {
+	recordHold(ctx, HoldExpired, h, 0)
+	return nil
+}
+
+// openHold returns a hold of the acting key's ledger that has not ended. One whose time has come has
+// ended, even if the leader has yet to free its money.
+func openHold(ctx *fsm.Context, id store.ID) (ledger.Hold, error) {
+	name, err := writing(ctx)
+	if err != nil {
+		return ledger.Hold{}, err
+	}
+	h, err := FindHold(ctx, name, id)
+	if h.Status == ledger.Held && h.ExpiresAt != 0 && h.ExpiresAt <= ctx.Now {
+		h.Status = ledger.Expired
+	}
+	if err == nil && h.Status != ledger.Held {
+		err = ErrHoldEnded.With(field("id"), fsm.Text("holdStatus", string(h.Status)))
+	}
+	return h, err
+}
+
+// Capture is the input of CaptureHold. Without postings and amount it takes all that remains.
+type Capture struct {
+	ID       store.ID      `cbor:"1,keyasint"`
+	Amount   ledger.Amount `cbor:"2,keyasint,omitempty"`
+	Postings []Posting     `cbor:"3,keyasint,omitempty"` // which all debit the held account
+	Partial  bool          `cbor:"4,keyasint,omitempty"` // the rest stays held
+	Texts    Texts         `cbor:"5,keyasint,omitempty"`
+	Offset   Offset        `cbor:"6,keyasint,omitempty"`
+}
+
+// CaptureHold posts held money today. It passes the limit and the freeze of the held account only.
+var CaptureHold = fsm.Command[Capture, Hold]{Name: "book.capture_hold/1", Since: 2, Rejects: fsm.Rejections{
+	ErrReadOnly, ledger.ErrNoHold, ErrHoldEnded, ErrExceedsHold, ErrInvalid, ErrNoAccount,
+	ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge,
+}}
+
+func captureHold(ctx *fsm.Context, c Capture) (Hold, error) {
+	h, err := openHold(ctx, c.ID)
+	if err != nil {
+		return Hold{}, err
+	}
+	named, member, sum := DescribeHold(ctx, h), "postings", ledger.Amount(0)
+	if len(c.Postings) == 0 {
+		member, c.Postings = "amount", []Posting{{named.Debit, named.Credit, cmp.Or(c.Amount, h.Remaining())}}
+	}
+	for _, p := range c.Postings {
+		if sum += p.Amount; p.Debit != named.Debit {
+			return Hold{}, invalid("debit", "must be the account of the hold, "+named.Debit)
+		}
+	}
+	if sum > h.Remaining() {
+		return Hold{}, ErrExceedsHold.With(field(member), fsm.Number("remaining", int64(h.Remaining())))
+	}
+	if named.State, err = ledger.Take(ctx, h, sum, !c.Partial); err != nil {
+		return Hold{}, err
+	}
+	err = withClerk(ctx, func(books *clerk) error {
+		t := ledger.Transaction{Covered: h.Account, Private: []ledger.Member{ledger.Text(holdMember, string(h.ID))}}
+		done, err := books.book(&Draft{Postings: c.Postings, Texts: c.Texts, Offset: c.Offset}, t)
+		if named.Transaction = done.ID; err == nil {
+			recordHold(ctx, HoldCaptured, named.State, books.height)
+		}
+		return err
+	})
+	return named, err
+}
+
+// Releasing is the input of ReleaseHold.
+type Releasing struct {
+	ID store.ID `cbor:"1,keyasint"`
+}
+
+// ReleaseHold frees what a hold still reserves.
+var ReleaseHold = fsm.Command[Releasing, Hold]{
+	Name: "book.release_hold/1", Since: 2, Rejects: fsm.Rejections{ErrReadOnly, ledger.ErrNoHold, ErrHoldEnded},
+}
+
+func releaseHold(ctx *fsm.Context, c Releasing) (Hold, error) {
+	h, err := openHold(ctx, c.ID)
+	if err == nil {
+		h, err = ledger.Release(ctx, c.ID)
+	}
+	if err != nil {
+		return Hold{}, err
+	}
+	recordHold(ctx, HoldReleased, h, 0)
+	return DescribeHold(ctx, h), nil
+}

@@ -1,0 +1,31 @@
+// Package book is the ledger offered as it is: a tenant names its accounts, and posts and holds
+// money on them with an API key. Balances, limits and lines are those of package ledger. This one
+// adds what a client needs around them: references, texts, and a list of events.
+//
+// The door has checked the form of every input, encrypted its texts and hashed what is compared.
+package book
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/store"
+)
+
+// Module is the domain for the list of all domains.
+func Module() fsm.Module {
+	return fsm.Module{
+		Name:   "book",
+		Tables: []store.Shape{ledgers, keyRates, currencies, accountTexts, accountTags, events, transactionTags, references},
+		Commands: []fsm.Handler{
+			fsm.Handle(Create, create), fsm.Handle(IssueKey, issueKey), fsm.Handle(RevokeKey, revokeKey),
+			fsm.Handle(DefineCurrency, defineCurrency), fsm.Handle(OpenAccount, openAccount), fsm.Handle(ChangeAccount, changeAccount),
+			fsm.Handle(Post, post), fsm.Handle(PostBatch, postBatch), fsm.Handle(Reverse, reverse),
+			fsm.Handle(PlaceHold, placeHold), fsm.Handle(CaptureHold, captureHold), fsm.Handle(ReleaseHold, releaseHold),
+		},
+		Listens: []fsm.Listener{ledger.HoldExpired.Listen(holdExpired)},
+		Invariants: []fsm.Invariant{
+			{Name: "the transactions of ledgers are their entries", Check: eventsAddUp},
+			{Name: "references lead to what has them", Check: referencesLead},
+		},
+	}
+}

@@ -1,0 +1,206 @@
+package book
+
+import (
+	"cmp"
+	"slices"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/store"
+)
+
+// Bounds of a request, which the door keeps.
+const (
+	MaxPostings = 128
+	MaxBatch    = 8190
+)
+
+// Posting moves an amount between two accounts, which it has by name.
+type Posting struct {
+	Debit  string        `cbor:"1,keyasint"`
+	Credit string        `cbor:"2,keyasint"`
+	Amount ledger.Amount `cbor:"3,keyasint"`
+}
+
+// Balance is that of an account, on the side on which it grows.
+type Balance struct {
+	Account string        `cbor:"1,keyasint"`
+	Amount  ledger.Amount `cbor:"2,keyasint,omitempty"`
+}
+
+// Draft is a transaction that is asked for.
+type Draft struct {
+	Postings  []Posting  `cbor:"1,keyasint"`
+	Day       ledger.Day `cbor:"2,keyasint,omitempty"` // today unless it is set
+	Reference *Reference `cbor:"3,keyasint,omitempty"`
+	Texts     Texts      `cbor:"4,keyasint,omitempty"`
+	Asserts   []Balance  `cbor:"5,keyasint,omitempty"` // that must hold afterwards
+	Offset    Offset     `cbor:"6,keyasint,omitempty"`
+}
+
+// Booked is what a draft has become. Of one that is Repeated it has only the ID, and First.
+type Booked struct {
+	ID       string          `cbor:"1,keyasint"`
+	Entry    string          `cbor:"2,keyasint,omitempty"`
+	At       store.Time      `cbor:"3,keyasint,omitempty"`
+	Day      ledger.Day      `cbor:"4,keyasint,omitempty"`
+	Balances []ledger.Amount `cbor:"5,keyasint,omitempty"` // of the accounts, in the order in which the postings first name them
+	Repeated bool            `cbor:"6,keyasint,omitempty"`
+	First    *Transaction    `cbor:"7,keyasint,omitempty"`
+}
+
+// Rejections of transactions.
+var (
+	ErrFuture    = fsm.Reject(fsm.Invalid, "date_in_future")
+	ErrAssertion = fsm.Reject(fsm.Conflict, "assertion_failed")
+
+	postingRejections = fsm.Rejections{
+		ErrReadOnly, ErrNoAccount, ErrReference, ErrFuture, ErrAssertion,
+		ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge,
+	}
+)
+
+// Post books a transaction in the acting key's ledger, whole or not at all.
+var Post = fsm.Command[Draft, Booked]{Name: "book.post/1", Since: 2, Rejects: postingRejections}
+
+func post(ctx *fsm.Context, d Draft) (done Booked, err error) {
+	err = withClerk(ctx, func(c *clerk) error {
+		done, err = c.book(&d, ledger.Transaction{})
+		return err
+	})
+	if done.Repeated {
+		f, _ := FindEntry(ctx, ctx.Actor.Tenant, done.ID)
+		done.First = new(TransactionOf(ctx, &f))
+	}
+	return done, err
+}
+
+// clerk books the transactions of one command.
+type clerk struct {
+	ctx    *fsm.Context
+	ledger string
+	poster *ledger.Poster
+	height uint64 // of the last one
+}
+
+func withClerk(ctx *fsm.Context, work func(*clerk) error) error {
+	name, err := writing(ctx)
+	if err != nil {
+		return err
+	}
+	return ledger.Append(ctx, func(p *ledger.Poster) error { return work(&clerk{ctx: ctx, ledger: name, poster: p}) })
+}
+
+// book posts a draft with what t says of force and private members. A refusal leaves no trace.
+func (c *clerk) book(d *Draft, t ledger.Transaction) (Booked, error) {
+	if d.Reference != nil {
+		if first, err := d.Reference.earlier(c.ctx, c.ledger, d.Day); err != nil {
+			return Booked{}, err
+		} else if first != nil {
+			return Booked{ID: first.TransactionID(), Repeated: true}, nil
+		}
+		t.Private = append(t.Private, ledger.Text(referenceMember, d.Reference.Text))
+	}
+	today := d.Offset.today(c.ctx)
+	if t.Day = cmp.Or(d.Day, today); t.Day > today {
+		return Booked{}, ErrFuture.With(field("date"), fsm.Text("today", today.String()))
+	}
+	if err := c.resolve(d.Postings, &t); err != nil {
+		return Booked{}, err
+	}
+	if err := c.poster.Prepare(&t); err != nil {
+		return Booked{}, blame(err, "postings")
+	}
+	if err := c.assert(d.Asserts); err != nil {
+		return Booked{}, err
+	}
+	balances := c.poster.Balances()
+	posted, err := c.poster.Commit()
+	if err != nil {
+		return Booked{}, err
+	}
+	c.height = posted.Height
+	record(c.ctx, Event{Ledger: c.ledger, At: posted.At, Height: posted.Height, Splits: splitsOf(t.Postings), Balances: balances, Texts: d.Texts})
+	for _, tag := range d.Texts.Tags {
+		transactionTags.Put(c.ctx, transactionTag{tag, t.Day, posted.Height})
+	}
+	if d.Reference != nil {
+		references.Put(c.ctx, used{Ledger: c.ledger, Reference: *d.Reference, Height: posted.Height})
+	}
+	return Booked{ID: posted.Transaction(0), Entry: posted.Entry(), At: posted.At, Day: t.Day, Balances: balances}, nil
+}
+
+// account finds a name that a member of the request has given.
+func (c *clerk) account(name, member string) (ledger.Account, error) {
+	id, ok := ledger.OwnID(c.ctx, c.ledger, name)
+	if !ok {
+		return ledger.Account{}, ErrNoAccount.With(field(member), fsm.Text("account", name))
+	}
+	a, _ := ledger.Get(c.ctx, id)
+	return a, nil
+}
+
+// sides finds the two accounts of a posting, which have one currency.
+func (c *clerk) sides(p *Posting) (debit, credit ledger.Account, err error) {
+	debit, errDebit := c.account(p.Debit, "debit")
+	credit, errCredit := c.account(p.Credit, "credit")
+	if err = cmp.Or(errDebit, errCredit); err == nil && debit.Currency != credit.Currency {
+		err = ledger.ErrCurrency.With(field("credit"), fsm.Text("account", p.Credit))
+	}
+	return debit, credit, err
+}
+
+// resolve fills a transaction in. It gets a currency and an amount unless it has several currencies.
+func (c *clerk) resolve(postings []Posting, t *ledger.Transaction) error {
+	t.Tenant, t.Module, t.Kind, t.Postings = c.ledger, Platform, transactionEntry, make([]ledger.Posting, len(postings))
+	mixed := false
+	for i := range postings {
+		debit, credit, err := c.sides(&postings[i])
+		if err != nil {
+			return err
+		}
+		mixed = mixed || i > 0 && debit.Currency != t.Currency
+		t.Postings[i] = ledger.Posting{Debit: debit.ID, Credit: credit.ID, Amount: postings[i].Amount}
+		t.Currency, t.Amount = debit.Currency, min(t.Amount+int64(postings[i].Amount), int64(ledger.MaxAmount))
+	}
+	if mixed {
+		t.Currency, t.Amount = "", 0
+	}
+	return nil
+}
+
+// assert judges balances as the prepared transaction will leave them.
+func (c *clerk) assert(wanted []Balance) error {
+	for _, want := range wanted {
+		a, err := c.account(want.Account, "assert")
+		if err != nil {
+			return err
+		}
+		if after := c.poster.Account(a.ID); after != nil {
+			a = *after
+		}
+		if balance := a.Signed(a.Balance()); balance != want.Amount {
+			return ErrAssertion.With(field("assert"), fsm.Text("account", want.Account), fsm.Number("balance", int64(balance)))
+		}
+	}
+	return nil
+}
+
+// splitsOf names the sides of postings by their legs, which stand in the order of first mention.
+func splitsOf(postings []ledger.Posting) []split {
+	if len(postings) == 1 {
+		return nil
+	}
+	var legs []store.ID
+	legOf := func(id store.ID) uint64 {
+		if !slices.Contains(legs, id) {
+			legs = append(legs, id)
+		}
+		return uint64(slices.Index(legs, id))
+	}
+	splits := make([]split, len(postings))
+	for i, p := range postings {
+		splits[i] = split{Debit: legOf(p.Debit), Credit: legOf(p.Credit), Amount: p.Amount}
+	}
+	return splits
+}

@@ -1,0 +1,68 @@
+package book
+
+import (
+	"cmp"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+)
+
+// Reversal is the input of Reverse. Its draft has neither postings nor assertions.
+type Reversal struct {
+	ID    string `cbor:"1,keyasint"`
+	Draft Draft  `cbor:"2,keyasint"`
+	Force bool   `cbor:"3,keyasint,omitempty"` // it passes limits and freezes
+}
+
+// ErrReversed refuses a second reversal. Its detail "reversedBy" is the first.
+var ErrReversed = fsm.Reject(fsm.Conflict, "already_reversed")
+
+// Reverse books the postings of a transaction the other way round, once, with a date of its own.
+var Reverse = fsm.Command[Reversal, Transaction]{Name: "book.reverse/1", Since: 2, Rejects: fsm.Rejections{
+	ErrReadOnly, ErrNoTransaction, ErrReversed, ErrInvalid, ErrReference, ErrFuture, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge,
+}}
+
+func reverse(ctx *fsm.Context, r Reversal) (reversal Transaction, err error) {
+	var done Booked
+	err = withClerk(ctx, func(c *clerk) error {
+		done, err = c.reverse(&r)
+		return err
+	})
+	if err != nil {
+		return Transaction{}, err
+	}
+	f, err := FindEntry(ctx, ctx.Actor.Tenant, done.ID)
+	reversal = TransactionOf(ctx, &f)
+	reversal.Repeated = done.Repeated
+	return reversal, err
+}
+
+func (c *clerk) reverse(r *Reversal) (Booked, error) {
+	f, err := FindEntry(c.ctx, c.ledger, r.ID)
+	if err != nil {
+		return Booked{}, err
+	}
+	d, original := &r.Draft, TransactionOf(c.ctx, &f)
+	if d.Reference != nil {
+		if _, used := ByReference(c.ctx, c.ledger, d.Reference.Text); used {
+			return c.book(d, ledger.Transaction{}) // which finds the repetition or the conflict
+		}
+	}
+	if original.ReversedBy != "" {
+		return Booked{}, ErrReversed.With(field("id"), fsm.Text("reversedBy", original.ReversedBy))
+	}
+	if cmp.Or(d.Day, d.Offset.today(c.ctx)) < original.Day {
+		return Booked{}, invalid("date", "must not be before that of the original, "+original.Day.String())
+	}
+	d.Postings = nil
+	for _, p := range original.Postings {
+		d.Postings = append(d.Postings, Posting{Debit: p.Credit, Credit: p.Debit, Amount: p.Amount})
+	}
+	done, err := c.book(d, ledger.Transaction{Overdraft: r.Force, Private: []ledger.Member{ledger.Text(reversesMember, original.ID)}})
+	if err == nil {
+		e, _ := eventOf(c.ctx, &f)
+		e.ReversedBy = c.height
+		events.Put(c.ctx, e)
+	}
+	return done, err
+}

@@ -1,0 +1,49 @@
+package ledger
+
+import (
+	"time"
+
+	"coffer/store"
+)
+
+// Day is a date, as days since 1 January 1970. Zero stands for no date.
+type Day int64
+
+// LastDay is later than every date that a ledger holds.
+const LastDay Day = 3_000_000
+
+// DayOf returns the date that a time has in UTC.
+func DayOf(at store.Time) Day { return Day(int64(at) / store.Day) }
+
+// ParseDay reads a date such as 2026-11-30, from 1971 on.
+func ParseDay(text string) (Day, bool) {
+	at, err := time.Parse(time.DateOnly, text)
+	if err != nil || at.Year() <= 1970 {
+		return 0, false
+	}
+	return Day(at.Unix() / (store.Day / store.Second)), true
+}
+
+// String writes the date as ParseDay reads it.
+func (d Day) String() string {
+	return store.Time(int64(d) * store.Day).Std().UTC().Format(time.DateOnly)
+}
+
+// Day returns the value date of an entry: the one that it names, else the day of its booking in UTC.
+func (f *Fact) Day() Day {
+	if len(f.Legs) > 0 && IsOwn(f.Legs[0].Account) {
+		day, _ := ParseDay(f.PrivateText(dateMember))
+		return day
+	}
+	return DayOf(store.Time(f.Entry.Time))
+}
+
+// dateMember is the private member of an entry that holds its value date.
+const dateMember = "date"
+
+// Position is a place among lines or transactions, which stand by value date and then in the order
+// of booking. Height 0 lies before all of its day.
+type Position struct {
+	Day    Day
+	Height uint64
+}

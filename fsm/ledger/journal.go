@@ -1,0 +1,63 @@
+package ledger
+
+import (
+	"iter"
+
+	"coffer/fsm"
+	"coffer/store"
+)
+
+// pageEntries is how many heights one row of a tenant's journal covers.
+const pageEntries = 256
+
+// journalPage marks the entries that are transactions of one tenant with one value date.
+type journalPage struct {
+	Tenant string                `cbor:"1,keyasint"`
+	Day    Day                   `cbor:"2,keyasint"`
+	Number uint64                `cbor:"3,keyasint,omitempty"`
+	Marks  [pageEntries / 8]byte `cbor:"4,keyasint"`
+}
+
+type pageKey = store.Pair[store.Text, store.Pair[store.Uint64, store.Uint64]]
+
+func (p *journalPage) key() pageKey {
+	return store.PairOf(store.Text(p.Tenant), store.PairOf(store.Uint64(p.Day), store.Uint64(p.Number)))
+}
+
+func (p *journalPage) has(height uint64) bool {
+	return p.Marks[height%pageEntries/8]&(1<<(height%8)) != 0
+}
+
+var journals = store.NewTable("ledger.journal", (*journalPage).key).Since(2)
+
+func journalPageOf(r store.Reader, tenant string, at Position) journalPage {
+	p := journalPage{Tenant: tenant, Day: at.Day, Number: at.Height / pageEntries}
+	if stored, ok := journals.Get(r, p.key()); ok {
+		return stored
+	}
+	return p
+}
+
+func enterInJournal(ctx *fsm.Context, tenant string, at Position) {
+	p := journalPageOf(ctx, tenant, at)
+	p.Marks[at.Height%pageEntries/8] |= 1 << (at.Height % 8)
+	journals.Put(ctx, p)
+}
+
+// Journal visits the transactions of a tenant behind a position, up to the end of a day. Some may
+// be erased. It needs lines to be Ready.
+func Journal(r store.Reader, tenant string, after Position, through Day) iter.Seq[Position] {
+	return func(yield func(Position) bool) {
+		first := store.CursorBefore(store.PairOf(store.Uint64(after.Day), store.Uint64(after.Height/pageEntries)))
+		for _, p := range journals.Scan(r, store.Text(tenant), first) {
+			if p.Day > through {
+				return
+			}
+			for height := p.Number * pageEntries; height < (p.Number+1)*pageEntries; height++ {
+				if p.has(height) && (p.Day > after.Day || height > after.Height) && !yield(Position{p.Day, height}) {
+					return
+				}
+			}
+		}
+	}
+}

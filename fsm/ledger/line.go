@@ -1,0 +1,107 @@
+package ledger
+
+import (
+	"iter"
+	"sort"
+
+	"coffer/store"
+)
+
+// Line is what one transaction has done to one account.
+type Line struct {
+	Position
+	Fact    *Fact  // nil where the line stands for erased entries
+	Net     Amount // credits less debits; never 0
+	Balance Amount // credits less debits, of this line and all before it
+}
+
+// Through returns the debits and credits of an account with a value date up to a day. It reads sums
+// of later days, never lines. What was erased before lines were indexed counts as older than all days.
+// Like Lines and BalanceAt it needs lines to be Ready.
+func (a *Account) Through(r store.Reader, day Day) (debits, credits Amount) {
+	debits, credits = a.Debits, a.Credits
+	for d := range a.daysFrom(r, day+1) {
+		debits, credits = debits-d.Debits, credits-d.Credits
+	}
+	return debits, credits
+}
+
+// BalanceAt returns credits less debits of all lines up to a position.
+func (a *Account) BalanceAt(r store.Reader, at Position) Amount {
+	for line := range a.Lines(r, at, LastDay) {
+		return line.Balance - line.Net
+	}
+	return a.Balance()
+}
+
+// Lines visits the lines behind a position, up to the end of a day.
+func (a *Account) Lines(r store.Reader, after Position, through Day) iter.Seq[Line] {
+	return func(yield func(Line) bool) {
+		debits, credits := a.Through(r, after.Day-1)
+		opening := credits - debits // of the day at hand
+		for d := range a.daysFrom(r, after.Day) {
+			if d.Day > through || !a.linesOfDay(r, d, opening, after, yield) {
+				return
+			}
+			opening += d.Credits - d.Debits
+		}
+	}
+}
+
+func (a *Account) linesOfDay(r store.Reader, d daySum, opening Amount, after Position, yield func(Line) bool) bool {
+	if d.Day > after.Day {
+		after.Height = 0
+	}
+	number := uint64(0)
+	if after.Height > 0 {
+		number = uint64(sort.Search(int(d.Stretches), func(i int) bool { return a.stretchOf(r, d, uint64(i)).Stretch.Last > after.Height }))
+	}
+	for ; number < d.Stretches; number++ {
+		p := a.stretchOf(r, d, number)
+		balance := opening + p.Before
+		for _, line := range p.Stretch.lines(r, a.ID) {
+			balance += line.Net
+			if line.Balance = balance; line.Net != 0 && line.Height > after.Height && !yield(line) {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// stretchOf returns a stretch of a day that daysFrom has visited.
+func (a *Account) stretchOf(r store.Reader, d daySum, number uint64) placed {
+	if s := a.Newest; s.Day == d.Day && number == d.Stretches-1 {
+		return placed{Before: d.Credits - d.Debits - (s.Credits - s.Debits), Stretch: s}
+	}
+	p, _ := stretches.Get(r, keyOfStretch(a.ID, d.Day, number))
+	return p
+}
+
+// daysFrom visits the sums of the days with lines from one on. They include the newest stretch.
+func (a *Account) daysFrom(r store.Reader, from Day) iter.Seq[daySum] {
+	return func(yield func(daySum) bool) {
+		from = max(from, 0)
+		newest, pending := uint64(a.Newest.Day/blockDays), a.Newest.Lines > 0 && a.Newest.Day >= from
+		visit := func(b dayBlock) bool {
+			if pending && b.Number == newest {
+				b.add(a)
+				pending = false
+			}
+			for _, d := range b.Days {
+				if d.Day >= from && !yield(d) {
+					return false
+				}
+			}
+			return true
+		}
+		for _, b := range dayBlocks.Scan(r, a.ID, store.CursorBefore(store.Uint64(from/blockDays))) {
+			if pending && newest < b.Number && !visit(dayBlock{Number: newest}) || !visit(b) {
+				return
+			}
+		}
+		if pending {
+			visit(dayBlock{Number: newest})
+		}
+	}
+}

@@ -1,0 +1,65 @@
+package ledger
+
+import (
+	"iter"
+
+	"coffer/fsm"
+	"coffer/store"
+)
+
+var (
+	holdsOfTenant = store.AddIndex(holds, "tenant", func(h *Hold) (store.Pair[store.Text, store.Time], bool) {
+		return store.PairOf(store.Text(h.Tenant), h.CreatedAt), h.Tenant != ""
+	}).Since(2)
+	holdsOfAccount = store.AddIndex(holds, "account", func(h *Hold) (store.Pair[store.ID, store.Time], bool) {
+		return store.PairOf(h.Account, h.CreatedAt), true
+	}).Since(2)
+)
+
+// HoldExpired is fired when the time of a hold on a named account has come.
+var HoldExpired = fsm.NewHook[Hold]("ledger.hold_expired")
+
+// Remaining is what a hold still reserves.
+func (h *Hold) Remaining() Amount {
+	if h.Status != Held {
+		return 0
+	}
+	return h.Amount - h.Taken
+}
+
+// Holds visits the holds of a tenant, or those on one of its accounts, oldest first. It needs lines to be Ready.
+func Holds(r store.Reader, tenant string, account store.ID, after store.Cursor) iter.Seq2[store.Cursor, Hold] {
+	if account != "" {
+		return holdsOfAccount.Scan(r, account, after)
+	}
+	return holdsOfTenant.Scan(r, store.Text(tenant), after)
+}
+
+// Place reserves money on a named account that grows by credits, within its limit and status.
+// The caller gives Account, Amount, Credit, Reference and ExpiresAt.
+func Place(ctx *fsm.Context, h Hold) (Hold, error) {
+	a, _ := accounts.Get(ctx, h.Account)
+	if err := a.admits(ctx, -h.Amount, false); err != nil {
+		return Hold{}, err
+	}
+	if err := pend(ctx, h.Account, h.Amount); err != nil {
+		return Hold{}, err
+	}
+	h.ID, h.Tenant, h.Status, h.CreatedAt = ctx.NewOrderedID("hld"), a.Tenant, Held, ctx.Now
+	holds.Put(ctx, h)
+	return h, nil
+}
+
+// Take frees a part of what Remaining says, for a transaction that the caller posts next with the
+// account as Covered. A final part frees the rest too.
+func Take(ctx *fsm.Context, h Hold, amount Amount, final bool) (Hold, error) {
+	if err := pend(ctx, h.Account, -amount); err != nil {
+		return Hold{}, err
+	}
+	h.Taken += amount
+	holds.Put(ctx, h)
+	if final || h.Taken == h.Amount {
+		return end(ctx, h.ID, Captured)
+	}
+	return h, nil
+}

@@ -1,0 +1,51 @@
+package ledger
+
+import (
+	"coffer/fsm"
+	"coffer/store"
+)
+
+// Rejections of named accounts. Their detail "account" is the name.
+var (
+	ErrFunds    = fsm.Reject(fsm.Conflict, "insufficient_funds") // with "available" as it was before
+	ErrFrozen   = fsm.Reject(fsm.Conflict, "account_frozen")
+	ErrClosed   = fsm.Reject(fsm.Conflict, "account_closed")
+	ErrNotEmpty = fsm.Reject(fsm.Conflict, "account_not_empty")
+)
+
+// Signed turns credits less debits into an amount on the side on which the account grows.
+func (a *Account) Signed(net Amount) Amount {
+	if a.Kind == Asset || a.Kind == Expense {
+		return -net
+	}
+	return net
+}
+
+// Free is the balance on the side on which the account grows, less what holds have reserved.
+func (a *Account) Free() Amount { return a.Signed(a.Balance()) - a.Pending }
+
+// admits judges a change of what is Free on a named account. A forced one passes limit and freeze.
+func (a *Account) admits(r store.Reader, change Amount, forced bool) error {
+	refuse := func(why *fsm.Rejection) *fsm.Rejection { return why.With(fsm.Text("account", NameOf(r, a.ID))) }
+	switch {
+	case a.Flags&Closed != 0:
+		return refuse(ErrClosed)
+	case change >= 0 || forced:
+		return nil
+	case a.Flags&Frozen != 0:
+		return refuse(ErrFrozen)
+	case a.Flags&NoOverdraft != 0 && a.Free() < -change-a.CreditLimit:
+		return refuse(ErrFunds).With(fsm.Number("available", int64(a.Free())))
+	}
+	return nil
+}
+
+// Restrict stores NoOverdraft, Frozen, Closed and the credit limit of a named account that the
+// caller has just read and changed. It closes only one at zero and without holds.
+func Restrict(ctx *fsm.Context, a *Account) error {
+	if a.Flags&Closed != 0 && (a.Balance() != 0 || a.Pending != 0) {
+		return ErrNotEmpty.With(fsm.Text("account", NameOf(ctx, a.ID)))
+	}
+	a.save(ctx)
+	return nil
+}

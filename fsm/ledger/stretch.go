@@ -1,0 +1,120 @@
+package ledger
+
+import (
+	"cmp"
+	"slices"
+
+	"coffer/fsm"
+	"coffer/store"
+)
+
+// The index of an account's lines has no row for a line. Entries are linked by account already, so it
+// cuts that list into stretches, and keeps their sums by day. The newest stretch lies in the account's
+// own row. Most postings therefore write nothing more, and a back-dated one writes two rows.
+
+// stretchLines is the most lines of a stretch, which is read as a whole.
+const stretchLines = 64
+
+// Stretch is lines of one account that were booked one after the other with the same value date.
+type Stretch struct {
+	Day     Day    `cbor:"1,keyasint,omitempty"`
+	First   uint64 `cbor:"2,keyasint,omitempty"` // heights
+	Last    uint64 `cbor:"3,keyasint,omitempty"`
+	Lines   uint64 `cbor:"4,keyasint,omitempty"`
+	Debits  Amount `cbor:"5,keyasint,omitempty"`
+	Credits Amount `cbor:"6,keyasint,omitempty"`
+}
+
+// placed is a stretch with its place in its day.
+type placed struct {
+	Account store.ID `cbor:"1,keyasint"`
+	Number  uint64   `cbor:"2,keyasint,omitempty"` // from 0 in each day
+	Before  Amount   `cbor:"3,keyasint,omitempty"` // credits less debits of the day's earlier stretches
+	Stretch Stretch  `cbor:"4,keyasint"`
+}
+
+// daySum adds up the stretches of one account and day.
+type daySum struct {
+	Day       Day    `cbor:"1,keyasint"`
+	Stretches uint64 `cbor:"2,keyasint"`
+	Debits    Amount `cbor:"3,keyasint,omitempty"`
+	Credits   Amount `cbor:"4,keyasint,omitempty"`
+}
+
+// blockDays is how many days share a row of sums, so ten years of an account have 115 rows.
+const blockDays = 32
+
+// dayBlock holds the sums of the days of one block that have lines, in their order.
+type dayBlock struct {
+	Account store.ID `cbor:"1,keyasint"`
+	Number  uint64   `cbor:"2,keyasint"`
+	Days    []daySum `cbor:"3,keyasint"`
+}
+
+type (
+	numberOf   = store.Pair[store.ID, store.Uint64]
+	stretchKey = store.Pair[numberOf, store.Uint64]
+)
+
+func keyOfStretch(account store.ID, day Day, number uint64) stretchKey {
+	return store.PairOf(store.PairOf(account, store.Uint64(day)), store.Uint64(number))
+}
+
+var (
+	stretches = store.NewTable("ledger.stretches", func(p *placed) stretchKey { return keyOfStretch(p.Account, p.Stretch.Day, p.Number) }).Since(2)
+	dayBlocks = store.NewTable("ledger.days", func(b *dayBlock) numberOf { return store.PairOf(b.Account, store.Uint64(b.Number)) }).Since(2)
+)
+
+// index enters a line of the account, whose row the caller stores.
+func (a *Account) index(ctx *fsm.Context, at Position, net Amount) {
+	s := &a.Newest
+	if s.Lines > 0 && (s.Day != at.Day || s.Lines == stretchLines) {
+		b, _ := dayBlocks.Get(ctx, store.PairOf(a.ID, store.Uint64(s.Day/blockDays)))
+		stretches.Put(ctx, b.add(a))
+		dayBlocks.Put(ctx, b)
+		*s = Stretch{}
+	}
+	s.Day, s.First, s.Last, s.Lines = at.Day, cmp.Or(s.First, at.Height), at.Height, s.Lines+1
+	s.Debits, s.Credits = s.Debits+max(-net, 0), s.Credits+max(net, 0)
+}
+
+// add counts the newest stretch of an account in the block of its day, and returns it with its place.
+func (b *dayBlock) add(a *Account) placed {
+	s := a.Newest
+	b.Account, b.Number, b.Days = a.ID, uint64(s.Day/blockDays), slices.Clone(b.Days) // Rows share no memory.
+	at, found := slices.BinarySearchFunc(b.Days, s.Day, func(d daySum, day Day) int { return cmp.Compare(d.Day, day) })
+	if !found {
+		b.Days = slices.Insert(b.Days, at, daySum{Day: s.Day})
+	}
+	d := &b.Days[at]
+	p := placed{Account: a.ID, Number: d.Stretches, Before: d.Credits - d.Debits, Stretch: s}
+	d.Stretches, d.Debits, d.Credits = d.Stretches+1, d.Debits+s.Debits, d.Credits+s.Credits
+	return p
+}
+
+// lines reads a stretch, oldest first and without balances. Erased entries do not say what they
+// have moved, so one line without a Fact stands for all of them.
+func (s *Stretch) lines(r store.Reader, account store.ID) (lines []Line) {
+	left, erased := s.Credits-s.Debits, -1
+	for next := []uint64{s.Last}; len(next) > 0 && slices.Max(next) >= s.First; {
+		at := Position{s.Day, slices.Max(next)}
+		next = slices.DeleteFunc(next, func(height uint64) bool { return height == at.Height })
+		f := FactAt(r, at.Height-1)
+		if leg := slices.IndexFunc(f.Legs, func(l Leg) bool { return l.Account == account }); leg >= 0 {
+			lines, left = append(lines, Line{Position: at, Fact: &f, Net: f.Legs[leg].Net}), left-f.Legs[leg].Net
+			next = append(next[:0], f.row.Link(leg).Account)
+		} else if f.Erased {
+			if erased < 0 {
+				erased, lines = len(lines), append(lines, Line{Position: at})
+			}
+			for link := range f.row.Links() { // One of them is this account's.
+				next = append(next, f.row.Link(link).Account)
+			}
+		}
+	}
+	if erased >= 0 {
+		lines[erased].Net = left
+	}
+	slices.Reverse(lines)
+	return lines
+}
