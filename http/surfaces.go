@@ -4,6 +4,7 @@ import (
 	"coffer/http/aevion"
 	"coffer/http/api"
 	"coffer/http/console"
+	"coffer/http/ledger"
 	"coffer/http/mypayverse"
 	"coffer/http/qash"
 	"coffer/http/vaultspay"
@@ -21,6 +22,7 @@ var surfaces = []struct {
 	{vaultspay.New, vaultspay.Console},
 	{virtuoz.New, virtuoz.Console},
 	{mypayverse.New, mypayverse.Console},
+	{ledger.New, nil},
 }
 
 // Trials are how operators try the surfaces of a running server.

@@ -54,8 +54,12 @@ func (n *Node) openServer() error {
 	if err != nil {
 		return err
 	}
+	tokens, err := n.keyHashes()
+	if err != nil {
+		return err
+	}
 	operators, err := coffer.NewAdmin(coffer.AdminOptions{
-		Reader: n, Deps: admin.Deps{Proposer: n, Personal: n.personal, AuditKeys: n.publicAuditKeys, NewestSalt: n.newestSalt(), ResetLink: n.office.ResetLink, Export: n.exporter(), Status: n.status, Cluster: n, User: userOf, Describe: n.describe, Logger: n.logger}, Epoch: n.epoch, Reasons: n.Reasons,
+		Reader: n, Deps: admin.Deps{Proposer: n, Personal: n.personal, Tokens: tokens, AuditKeys: n.publicAuditKeys, NewestSalt: n.newestSalt(), ResetLink: n.office.ResetLink, Export: n.exporter(), Status: n.status, Cluster: n, User: userOf, Describe: n.describe, Logger: n.logger}, Epoch: n.epoch, Reasons: n.Reasons,
 		Backup: n.Backup, Metrics: metrics, Profiles: n.config.Pprof, Logger: n.logger, Fatal: n.fatal,
 	})
 	if err != nil {
@@ -87,14 +91,19 @@ func (n *Node) publicHandler(metrics http.Handler) (*coffer.Server, error) {
 	return coffer.New(o)
 }
 
+// keyHashes draws API keys and hashes them as the state has them.
+func (n *Node) keyHashes() (*secret.Tokens, error) {
+	key := n.salt.BodyHash([]byte("coffer api keys\n")) // equal on all nodes, and lasts
+	return secret.NewTokens(key[:], nil)
+}
+
 // services are what this node offers to the surfaces of its API.
 func (n *Node) services() (api.Services, error) {
 	passwords, err := secret.NewPasswords(secret.PasswordOptions{Cost: n.config.PasswordCost})
 	if err != nil {
 		return api.Services{}, err
 	}
-	key := n.salt.BodyHash([]byte("coffer api keys\n")) // equal on all nodes, and lasts
-	tokens, err := secret.NewTokens(key[:], nil)
+	tokens, err := n.keyHashes()
 	if err != nil {
 		return api.Services{}, err
 	}

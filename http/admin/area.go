@@ -17,6 +17,7 @@ import (
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/personal"
+	"coffer/http/secret"
 	"coffer/store"
 )
 
@@ -26,6 +27,7 @@ type Deps struct {
 	Status   func() Status
 	Cluster  Cluster
 	Personal *personal.Keys
+	Tokens   *secret.Tokens // hashes the keys of ledgers as the public API does
 	// Canonical returns the value of a setting in the form that counts, or why it is
 	// none. Hide makes a change to such a value fit for the log.
 	Canonical func(s *settings.Setting, text string) (string, error)
@@ -83,7 +85,7 @@ func Surface(deps Deps) api.Surface {
 			Name: "admin", Prefix: "/admin/v1", Tag: "Admin", StrictFields: true, NoKeys: true,
 			Envelope: api.ProblemDetails{}, ProblemMedia: api.ProblemDetailsMedia,
 			Codes: codes(), Rejections: fsm.Rejections{fsm.ErrNoVote, fsm.ErrSecondOperator, fsm.ErrUnknownOperator},
-			Routes: append(slices.Concat(a.clusterRoutes(), a.userRoutes(), a.keyRoutes(), a.sealRoutes(), a.signerRoutes(), a.witnessRoutes(), a.exportRoutes(), a.payoutRoutes(), a.approvalRoutes(), a.reportRoutes()),
+			Routes: append(slices.Concat(a.clusterRoutes(), a.userRoutes(), a.keyRoutes(), a.sealRoutes(), a.signerRoutes(), a.witnessRoutes(), a.exportRoutes(), a.payoutRoutes(), a.approvalRoutes(), a.reportRoutes(), a.ledgerRoutes()),
 				a.auditRoute(), a.snapshotRoute(),
 				api.Get("/status", a.status, api.Spec{Summary: "This node and its part in the cluster", Auth: api.Require(operator), Read: fsm.Stale}),
 				api.Get("/settings", a.list, api.Spec{Summary: "All settings with default and origin", Auth: api.Require(operator)}),
@@ -112,6 +114,7 @@ func codes() api.Codes {
 	maps.Copy(all, exportCodes)
 	maps.Copy(all, payoutCodes)
 	maps.Copy(all, approvalCodes)
+	maps.Copy(all, ledgerCodes)
 	return all
 }
 

@@ -21,6 +21,7 @@ type binder struct {
 	query    bool     // takes parameters of the query
 	closed   bool     // takes no others, see unknown
 	common   []string // see Area.Parameters
+	prefixed string   // see Spec.Prefixed
 	path     []string // names of the parameters, in the order of the pattern
 	notFound *Problem // for a path that breaks a rule
 }
@@ -48,7 +49,7 @@ func (b *binder) bind(c *Call, v reflect.Value) *Problem {
 
 // newBinder compiles the input of a route with parameters path.
 func newBinder(r *Route, area *Area, path []string) (*binder, error) {
-	b := &binder{strict: area.StrictFields, limit: r.Spec.MaxBody(), writes: r.HasBody(), path: path, common: area.Parameters}
+	b := &binder{strict: area.StrictFields, limit: r.Spec.MaxBody(), writes: r.HasBody(), path: path, common: area.Parameters, prefixed: r.Spec.Prefixed}
 	b.raw, b.parts = r.Spec.RawBody, len(r.Spec.Parts) > 0
 	b.notFound = &Problem{Kind: fsm.NotFound, Code: CodeNotFound}
 	if r.Spec.NotFound != nil {

@@ -2,6 +2,7 @@ package api
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/hmac"
 	"crypto/sha256"
@@ -21,6 +22,7 @@ type Message struct {
 	User store.ID // whose subscriptions and streams get it, beside those of the whole tenant
 	Type string   // "transfer.completed"
 	Data any      // the object as the user's own GET shows it
+	ID   store.ID // of its letter, where the surface has an id for the event; no other letter may have it
 }
 
 // Teller makes the messages of an event. It is asked once, and what it says is kept:
@@ -64,7 +66,7 @@ func (s *Surface) Tell(v *store.View, e outbox.Event, entry uint64) (letters []L
 				if s.Webhooks.ID != nil {
 					id = s.Webhooks.ID(e.At, hash)
 				}
-				letters = append(letters, Letter{ID: id, User: m.User, Type: m.Type, Module: area.Name, At: e.At, Data: m.Data})
+				letters = append(letters, Letter{ID: cmp.Or(m.ID, id), User: m.User, Type: m.Type, Module: area.Name, At: e.At, Data: m.Data})
 			}
 		}
 	}

@@ -51,7 +51,7 @@ func (b *binder) unknown(query url.Values) *Violation {
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(query)) {
-		if !slices.Contains(allowed, name) && !strings.HasPrefix(name, "_") && name != "t" {
+		if !slices.Contains(allowed, name) && !strings.HasPrefix(name, "_") && name != "t" && (b.prefixed == "" || !strings.HasPrefix(name, b.prefixed)) {
 			return &Violation{Field: name, Reason: "is no parameter here", Fields: []Field{{Name: "allowed", Value: allowed}}}
 		}
 	}

@@ -50,7 +50,9 @@ type Spec struct {
 	NoDryRun   bool           // a trial would tell of a credential, an address or others' money, and leave no trace
 	// Shared lets a route of another surface have the same method and path. The
 	// request tells which of them it means; see Recognise.
-	Shared    bool
+	Shared bool
+	// Prefixed begins the names of further parameters of the query, which the handler reads itself.
+	Prefixed  string
 	AnyOrigin bool // every web origin may read it, whatever the area says
 	Hidden    bool // not in OpenAPI
 }

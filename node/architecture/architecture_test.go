@@ -71,7 +71,7 @@ var rules = []rule{
 	{"http/page/pagetest", list("node node/offline node/operator http/secret fsm/identity fsm/settings"), list("github.com/chromedp/... golang.org/x/net/html")},
 	{"http/console", list("http/admin http/api http/rail/bankimport http/mail http/page http/personal http/secret fsm/... store ledgerchain"), list("github.com/mileusna/useragent github.com/boombuler/barcode/qr github.com/dustin/go-humanize")},
 	{"http/openapi", list("http/api http/secret fsm store fsm/identity fsm/settings"), list("github.com/swaggest/... github.com/go-json-experiment/json/...")},
-	{"http/admin", list("http/api http/rail/... http/personal http/secret fsm/... store ledgerchain"), list("github.com/go-json-experiment/json/jsontext golang.org/x/mod/sumdb/note")},
+	{"http/admin", list("http/api http/auth http/rail/... http/personal http/secret fsm/... store ledgerchain"), list("github.com/go-json-experiment/json/jsontext golang.org/x/mod/sumdb/note")},
 	{"http", list("http/... fsm/... store"), list("github.com/swaggest/swgui/...")},
 	{"node/task", list("fsm/... store ledgerchain http/api http/egress http/personal http/rail/stripe http/secret"), nil},
 	{"node/bench/measure", list("node/bench"), nil},

@@ -39,6 +39,7 @@ type program struct {
 	Verify   verifyCommand   `cmd:"" help:"Verify files: those of a stopped node, a snapshot, a receipt, or two checkpoints."`
 	User     userCommand     `cmd:"" help:"List users, give them roles and suspend them."`
 	Roles    rolesCommand    `cmd:"" help:"Print which role of VirtuOZ has which permission."`
+	Ledger   ledgerCommand   `cmd:"" help:"Create ledgers for the ledger API, and manage their keys."`
 	Payment  paymentCommand  `cmd:"" help:"Export payout files for the bank, and import its results and statements."`
 	Settings settingsCommand `cmd:"" help:"Show and change the settings of a running cluster."`
 	Witness  witnessCommand  `cmd:"" help:"Cosign checkpoints on an auditor's machine, over HTTP or by files."`

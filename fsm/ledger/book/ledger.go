@@ -119,6 +119,7 @@ func writing(ctx *fsm.Context) (string, error) {
 // so, because the zone tables of replicas may differ.
 type Offset int64
 
-func (o Offset) today(ctx *fsm.Context) ledger.Day {
-	return ledger.DayOf(ctx.Now.Add(int64(o) * store.Second))
-}
+// DayAt returns the date that a time has in the zone.
+func (o Offset) DayAt(at store.Time) ledger.Day { return ledger.DayOf(at.Add(int64(o) * store.Second)) }
+
+func (o Offset) today(ctx *fsm.Context) ledger.Day { return o.DayAt(ctx.Now) }

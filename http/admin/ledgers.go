@@ -1,0 +1,151 @@
+package admin
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger/book"
+	"coffer/http/api"
+	"coffer/http/auth"
+	"coffer/store"
+)
+
+var ledgerCodes = api.Codes{
+	book.ErrLedgerExists.Code:    {Message: "A ledger or another tenant has this name:"},
+	book.ErrNoLedger.Code:        {Message: "There is no such ledger:"},
+	identity.ErrNoKey.Code:       {Message: "No ledger has this key, or it is revoked already."},
+	identity.ErrTooManyKeys.Code: {Message: "The ledger has 100 keys; revoke one first."},
+}
+
+func (a *area) ledgerRoutes() []api.Route {
+	spec := func(summary string, status int, rejections fsm.Rejections) api.Spec {
+		return api.Spec{Summary: summary, Auth: api.Require(operator), Version: 2, Status: status, Rejections: rejections}
+	}
+	return []api.Route{
+		api.Post("/ledgers", a.createLedger, spec("Create a ledger with a key that has all scopes", http.StatusCreated, book.Create.Rejects)),
+		api.Get("/ledgers", ledgers, spec("All ledgers, the built-in ones last", http.StatusOK, nil)),
+		api.Post("/ledgers/{name}/keys", a.issueLedgerKey, spec("Make a key of a ledger", http.StatusCreated, book.IssueKey.Rejects)),
+		api.Get("/ledgers/{name}/keys", ledgerKeys, spec("The keys of a ledger, newest first", http.StatusOK, fsm.Rejections{book.ErrNoLedger})),
+		api.Post("/ledger-keys/{id}/revoke", a.revokeLedgerKey, spec("End a key of a ledger for good", http.StatusOK, book.RevokeKey.Rejects)),
+	}
+}
+
+// NewLedger asks for a ledger.
+type NewLedger struct {
+	Name     string `json:"name" validate:"required"`
+	Timezone string `json:"timezone,omitempty" validate:"max=64"`
+}
+
+// Check wants one segment as the name, and a zone that is the same on every machine.
+func (n *NewLedger) Check() *api.Violation {
+	if !book.IsName(n.Name) || strings.Contains(n.Name, ":") {
+		return &api.Violation{Field: "name", Reason: "must be at most 200 letters, digits, _, . and -, and begin with a letter or digit"}
+	}
+	n.Timezone = cmp.Or(n.Timezone, "UTC")
+	if _, err := time.LoadLocation(n.Timezone); err != nil || n.Timezone == "Local" || n.Timezone == "localtime" {
+		return &api.Violation{Field: "timezone", Reason: "must be a zone such as Europe/Berlin"}
+	}
+	return nil
+}
+
+// LedgerKey is a key of a ledger. Only the answer that makes it has its text.
+type LedgerKey struct {
+	Ledger    string   `json:"ledger"`
+	ID        store.ID `json:"id"`
+	Key       string   `json:"key,omitempty"`
+	Scopes    []string `json:"scopes"`
+	Rate      int64    `json:"rate,omitempty" doc:"Requests a minute"`
+	CreatedAt api.Time `json:"createdAt"`
+	RevokedAt api.Time `json:"revokedAt,omitzero"`
+}
+
+func ledgerKeyOf(k *identity.Key, text string, rate int64) LedgerKey {
+	return LedgerKey{cmp.Or(string(k.For), k.Tenant), k.ID, text, k.Scopes, rate, api.Time(k.CreatedAt), api.Time(k.RevokedAt)}
+}
+
+func (a *area) createLedger(c *api.Call, in NewLedger) (LedgerKey, error) {
+	scopes := identity.NewKey{Scopes: []string{book.Read, book.Write, book.Close}}
+	k, text, err := auth.LedgerKeys(a.Tokens).Create(scopes, func(n identity.NewKey) (identity.Key, error) {
+		return book.Create.Submit(c, a.Proposer, book.Creation{Name: in.Name, Zone: in.Timezone, Key: n})
+	})
+	return ledgerKeyOf(&k, text, 0), err
+}
+
+// Ledger is one line of the list.
+type Ledger struct {
+	Name     string `json:"name"`
+	BuiltIn  bool   `json:"builtIn"`
+	API      string `json:"api"`
+	Timezone string `json:"timezone"`
+}
+
+// Ledgers lists them.
+type Ledgers struct {
+	Items []Ledger `json:"items"`
+}
+
+func ledgers(c *api.Call, _ api.Empty) (out Ledgers, err error) {
+	err = c.Read(func(v *store.View) error {
+		for l := range book.All(v) {
+			out.Items = append(out.Items, Ledger{l.Name, l.BuiltIn(), l.API, l.Zone})
+		}
+		return nil
+	})
+	return out, err
+}
+
+type ledgerName struct {
+	Name string `path:"name" validate:"max=200"`
+}
+
+// NewLedgerKey asks for a key.
+type NewLedgerKey struct {
+	Scopes []string `json:"scopes" validate:"required,min=1,max=16,dive,oneof=read write close"`
+	Rate   int64    `json:"rate,omitempty" validate:"min=0,max=100000000"`
+}
+
+type ledgerKeyRequest struct {
+	ledgerName
+	NewLedgerKey
+}
+
+func (a *area) issueLedgerKey(c *api.Call, in ledgerKeyRequest) (LedgerKey, error) {
+	scopes := identity.NewKey{Scopes: slices.Compact(slices.Sorted(slices.Values(in.Scopes)))}
+	k, text, err := auth.LedgerKeys(a.Tokens).Create(scopes, func(n identity.NewKey) (identity.Key, error) {
+		return book.IssueKey.Submit(c, a.Proposer, book.KeyOrder{Ledger: in.Name, Key: n, PerMinute: in.Rate})
+	})
+	return ledgerKeyOf(&k, text, in.Rate), err
+}
+
+// LedgerKeys lists them.
+type LedgerKeys struct {
+	Items []LedgerKey `json:"items"`
+}
+
+func ledgerKeys(c *api.Call, in ledgerName) (out LedgerKeys, err error) {
+	err = c.Read(func(v *store.View) error {
+		l, ok := book.Find(v, in.Name)
+		if !ok {
+			return book.ErrNoLedger.With(fsm.Text("name", in.Name))
+		}
+		for _, k := range book.Keys(v, l) {
+			out.Items = append(out.Items, ledgerKeyOf(&k, "", book.RateOf(v, k.ID)))
+		}
+		return nil
+	})
+	return out, err
+}
+
+type ledgerKeyID struct {
+	ID store.ID `path:"id" validate:"max=200"`
+}
+
+func (a *area) revokeLedgerKey(c *api.Call, in ledgerKeyID) (LedgerKey, error) {
+	k, err := book.RevokeKey.Submit(c, a.Proposer, identity.EndKey{ID: in.ID})
+	return ledgerKeyOf(&k, "", 0), err
+}

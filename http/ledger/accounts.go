@@ -1,0 +1,230 @@
+package ledger
+
+import (
+	"cmp"
+	"iter"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/http/api"
+	"coffer/http/api/binding"
+	"coffer/store"
+)
+
+const ofAccounts = "account" // the kind of their tags
+
+func (a *area) accountRoutes() []api.Route {
+	return []api.Route{
+		api.Post("/accounts", a.openAccount, api.Spec{
+			Summary: "Open an account", Operation: "openAccount", Description: "The same facts again answer 200 with that account.",
+			Status: http.StatusCreated, Repeats: true, Rejections: book.OpenAccount.Rejects,
+		}),
+		api.Get("/accounts", a.accounts, api.Spec{
+			Summary: "List accounts by name", Operation: "listAccounts", Description: "metadata.NAME=value chooses by metadata.",
+			Prefixed: metadataPrefix, Rejections: fsm.Rejections{ledger.ErrNotReady},
+		}),
+		api.Get("/accounts/{name}", a.account, api.Spec{
+			Summary: "Show an account, today or at a date", Operation: "getAccount", Rejections: fsm.Rejections{book.ErrNoAccount, ledger.ErrNotReady},
+		}),
+		api.Patch("/accounts/{name}", a.changeAccount, api.Spec{
+			Summary: "Change status, overdraft or metadata", Operation: "changeAccount", Rejections: book.ChangeAccount.Rejects,
+		}),
+	}
+}
+
+type accountView struct {
+	Name      string        `json:"name"`
+	ID        store.ID      `json:"id" doc:"By which receipts and exports name it"`
+	Type      string        `json:"type" validate:"oneof=asset liability equity revenue expense"`
+	Currency  string        `json:"currency"`
+	Status    string        `json:"status" validate:"oneof=open frozen closed"`
+	Overdraft api.JSON      `json:"overdraft" holds:"integer string" doc:"How far available may fall below zero, or unlimited"`
+	Debits    ledger.Amount `json:"debits"`
+	Credits   ledger.Amount `json:"credits"`
+	Balance   ledger.Amount `json:"balance" doc:"On the side on which the account grows"`
+	Held      ledger.Amount `json:"held" doc:"Today, whatever date is asked for"`
+	Available ledger.Amount `json:"available" doc:"Today's balance less held"`
+	Metadata  api.JSON      `json:"metadata" validate:"object"`
+	CreatedAt api.Time      `json:"createdAt" nullable:"true" doc:"Null in a built-in ledger"`
+}
+
+var statuses = map[string]ledger.Flags{"open": 0, "frozen": ledger.Frozen, "closed": ledger.Closed}
+
+const unlimited = `"unlimited"`
+
+func showAccount(a *book.Account, t texts) accountView {
+	s := &a.State
+	view := accountView{
+		Name: a.Name, ID: s.ID, Type: book.KindNames[s.Kind], Currency: s.Currency, Status: "open", Overdraft: api.JSON(unlimited),
+		Debits: s.Debits, Credits: s.Credits, Balance: s.Signed(s.Balance()), Held: s.Pending, Available: s.Free(),
+		Metadata: t.shown(), CreatedAt: api.Time(a.CreatedAt),
+	}
+	if s.Flags&ledger.Closed != 0 {
+		view.Status = "closed"
+	} else if s.Flags&(ledger.Frozen|ledger.Inactive) != 0 {
+		view.Status = "frozen"
+	}
+	if overdraft := book.OverdraftOf(s); overdraft != book.Unlimited {
+		view.Overdraft = strconv.AppendInt(nil, int64(overdraft), 10)
+	}
+	return view
+}
+
+// limited is the overdraft of a request.
+type limited struct {
+	Overdraft api.JSON `json:"overdraft,omitzero" holds:"integer string" doc:"How far available may fall below zero, or unlimited. A new liability has 0, other accounts have no limit"`
+
+	overdraft ledger.Amount
+}
+
+// Check reads the overdraft.
+func (l *limited) Check() *api.Violation {
+	amount, err := strconv.ParseInt(string(l.Overdraft), 10, 64)
+	switch l.overdraft = ledger.Amount(amount); {
+	case len(l.Overdraft) == 0, string(l.Overdraft) == unlimited:
+		l.overdraft = book.Unlimited
+	case err != nil || amount < 0 || amount > binding.MaxInteger:
+		return &api.Violation{Field: "overdraft", Reason: "must be an integer from 0 to 9007199254740991, or unlimited"}
+	}
+	return nil
+}
+
+type openRequest struct {
+	Name     string `json:"name" validate:"required" doc:"Segments joined by colons, such as customers:ann"`
+	Type     string `json:"type" validate:"required,oneof=asset liability equity revenue expense"`
+	Currency string `json:"currency" validate:"required,max=16" doc:"Of ISO 4217, or the ledger's own"`
+	limited
+	annotated
+}
+
+// Check judges the name.
+func (r *openRequest) Check() *api.Violation {
+	return cmp.Or(checkName("name", r.Name), r.limited.Check(), r.annotated.Check())
+}
+
+type openedAccount struct {
+	accountView
+	made `json:"-"`
+}
+
+func (a *area) openAccount(c *api.Call, in openRequest) (openedAccount, error) {
+	o := book.Opening{Name: in.Name, Kind: ledger.Kind(slices.Index(book.KindNames[:], in.Type)), Currency: in.Currency, Overdraft: in.overdraft}
+	if len(in.Overdraft) == 0 && o.Kind == ledger.Liability {
+		o.Overdraft = 0
+	}
+	t := texts{Metadata: in.pairs}
+	var err error
+	if o.Texts, err = a.seal(c, ofAccounts, t); err != nil {
+		return openedAccount{}, err
+	}
+	opened, err := book.OpenAccount.Submit(c, a.Proposer, o)
+	return openedAccount{showAccount(&opened, t), made{opened.Repeated}}, err
+}
+
+type named struct {
+	Name string `path:"name" validate:"max=200"`
+}
+
+// find returns the account that a member of a request names.
+func find(v *store.View, l book.Ledger, member, name string) (ledger.Account, error) {
+	if found, ok := ledger.Named(v, l.Name, name); ok {
+		return found, nil
+	}
+	return ledger.Account{}, book.ErrNoAccount.With(fsm.Text("field", member))
+}
+
+type changeRequest struct {
+	named
+	Status string `json:"status,omitempty" validate:"omitempty,oneof=open frozen closed"`
+	limited
+	annotated
+}
+
+// Check reads overdraft and metadata.
+func (r *changeRequest) Check() *api.Violation { return cmp.Or(r.limited.Check(), r.annotated.Check()) }
+
+func (a *area) changeAccount(c *api.Call, in changeRequest) (_ accountView, err error) {
+	change := book.Change{
+		Name: in.Name, SetStatus: in.Status != "", Status: statuses[in.Status],
+		SetOverdraft: len(in.Overdraft) > 0, Overdraft: in.overdraft, SetTexts: len(in.Metadata) > 0,
+	}
+	if change.Texts, err = a.seal(c, ofAccounts, texts{Metadata: in.pairs}); err != nil {
+		return accountView{}, err
+	}
+	changed, err := book.ChangeAccount.Submit(c, a.Proposer, change)
+	if err != nil {
+		return accountView{}, err
+	}
+	t, err := a.open(c, changed.Texts)
+	return showAccount(&changed, t), err
+}
+
+type accountRequest struct {
+	named
+	Date string `query:"date" doc:"Shows debits, credits and balance through this value date"`
+
+	day ledger.Day
+}
+
+// Check reads the date.
+func (r *accountRequest) Check() *api.Violation { return checkDate("date", r.Date, &r.day) }
+
+func (a *area) account(c *api.Call, in accountRequest) (out accountView, err error) {
+	reading := read
+	if in.day != 0 {
+		reading = readHistory
+	}
+	err = reading(c, func(v *store.View, l book.Ledger) error {
+		found, err := find(v, l, "name", in.Name)
+		if err != nil {
+			return err
+		}
+		described := book.Describe(v, found)
+		if out = showAccount(&described, a.textsIn(v)(described.Texts)); in.day != 0 {
+			out.Debits, out.Credits = found.Through(v, in.day)
+			out.Balance = found.Signed(out.Credits - out.Debits)
+		}
+		return nil
+	})
+	return out, err
+}
+
+type accountsRequest struct {
+	Prefix string `query:"prefix" validate:"max=200" doc:"With which names begin, such as customers:"`
+	paging
+}
+
+type accountList struct {
+	Items []accountView `json:"items"`
+	Next  api.Cursor    `json:"nextCursor,omitzero"`
+}
+
+func (a *area) accounts(c *api.Call, in accountsRequest) (out accountList, err error) {
+	tags, err := a.wantedTags(c, ofAccounts)
+	if err != nil {
+		return out, err
+	}
+	err = readHistory(c, func(v *store.View, l book.Ledger) error {
+		var rows iter.Seq2[store.Cursor, ledger.Account]
+		switch after := in.Cursor.Store(); {
+		case len(tags) > 0:
+			rows = book.Tagged(v, l.Name, tags, after)
+		case l.BuiltIn():
+			rows = ledger.BuiltInAccounts(v, l.Name, in.Prefix, after)
+		default:
+			rows = ledger.OwnAccounts(v, l.Name, in.Prefix, after)
+		}
+		open := a.textsIn(v)
+		out.Items, out.Next = page(c, in.paging, rows, storeCursor, func(row ledger.Account) (accountView, bool) {
+			described := book.Describe(v, row)
+			return showAccount(&described, open(described.Texts)), row.ID != "" && strings.HasPrefix(described.Name, in.Prefix)
+		})
+		return nil
+	})
+	return out, err
+}

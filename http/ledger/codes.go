@@ -1,0 +1,97 @@
+package ledger
+
+import (
+	"net/http"
+	"reflect"
+	"strings"
+
+	"coffer/http/api"
+	"coffer/http/api/binding"
+)
+
+const (
+	invalid       = "invalid_request"
+	unprocessable = http.StatusUnprocessableEntity
+)
+
+var codes = api.Codes{
+	api.CodeValidation:    {Code: invalid},
+	api.CodeUnknownField:  {Code: invalid},
+	api.CodeInvalidCursor: {Code: invalid},
+	api.CodeAuthRequired:  {Code: "unauthorized", Message: "Send a key of the ledger as Authorization: Bearer ck_…"},
+	invalid:               {Message: "The request is not valid."},
+	"invalid_api_key":     {Code: "unauthorized", Message: "The key is unknown or revoked."},
+	"scope_missing":       {Code: api.CodeForbidden, Message: "The key lacks the scope that this route needs."},
+	"read_only":           {Message: readOnly},
+	"not_permitted":       {Code: "read_only", Message: readOnly},
+
+	"account_not_found":            {Message: "The ledger has no such account."},
+	"transaction_not_found":        {Message: "The ledger has no such transaction."},
+	"hold_not_found":               {Message: "The ledger has no such hold."},
+	"currency_not_found":           {Message: "The ledger has no such currency."},
+	"not_found_or_already_revoked": {Code: "webhook_not_found", Message: "The ledger has no such webhook."},
+
+	"account_exists":         {Message: "An account has this name and other facts."},
+	"account_not_empty":      {Message: "Only an account at zero and without holds can be closed."},
+	"account_frozen":         {Message: "The account is frozen, so nothing may lower what is available."},
+	"account_closed":         {Message: "The account is closed."},
+	"currency_exists":        {Message: "The currency exists with other decimals."},
+	"insufficient_funds":     {Message: "The account has too little available."},
+	"assertion_failed":       {Message: "The account would not have the asserted balance."},
+	"reference_conflict":     {Message: "Something with other facts has this reference."},
+	"already_reversed":       {Message: "The transaction is reversed already."},
+	"hold_ended":             {Message: "The hold has ended."},
+	"exceeds_hold":           {Message: "This is more than remains of the hold."},
+	"amount_overflow":        {Message: "A sum of an account would exceed 2^63-1."},
+	"checkpoint_pending":     {Message: "No signed checkpoint covers the transaction yet; try again."},
+	"too_many_subscriptions": {Code: "too_many_webhooks", Message: "The ledger has as many webhooks as there may be."},
+	"history_not_indexed":    {Message: "The history from before the upgrade is being indexed; try again later."},
+	"currency_mismatch":      {Status: unprocessable, Message: "The two accounts of a posting have different currencies."},
+	"unknown_currency":       {Status: unprocessable, Message: "The currency is not one of ISO 4217, and the ledger has not defined it."},
+	"date_in_future":         {Status: unprocessable, Message: "The date is after today in the ledger's time zone."},
+}
+
+const readOnly = "Another API keeps this ledger, so it can only be read here."
+
+// envelope is RFC 9457 with a detail for every problem.
+type envelope struct{ api.ProblemDetails }
+
+// Problem puts the member at fault and its reason behind the message.
+func (e envelope) Problem(dst []byte, answer api.Answer, p *api.Problem) []byte {
+	dst = e.ProblemDetails.Problem(dst, answer, p)
+	dst = append(dst[:len(dst)-1], `,"detail":`...)
+	return append(binding.AppendText(dst, detailOf(answer, p)), '}')
+}
+
+func detailOf(answer api.Answer, p *api.Problem) string {
+	text := func(name string) string {
+		for _, f := range p.Fields {
+			if value, ok := f.Value.(string); ok && f.Name == name {
+				return value
+			}
+		}
+		return ""
+	}
+	switch account := text("account"); {
+	case text("reason") != "":
+		return strings.TrimSpace(text("field") + " " + text("reason"))
+	case account != "":
+		return account + ": " + answer.Message
+	}
+	return answer.Message
+}
+
+// ProblemSchema has the members that problems have in common.
+func (envelope) ProblemSchema() reflect.Type { return reflect.TypeFor[problem]() }
+
+type problem struct {
+	Type      string `json:"type"`
+	Status    int    `json:"status"`
+	Code      string `json:"code"`
+	Title     string `json:"title"`
+	Detail    string `json:"detail"`
+	Field     string `json:"field,omitempty" doc:"The member at fault"`
+	Index     *int64 `json:"index,omitempty" doc:"Of the item at fault, from 0"`
+	Account   string `json:"account,omitempty"`
+	Available *int64 `json:"available,omitempty" doc:"On that account before the request"`
+}

@@ -1,0 +1,103 @@
+package ledger
+
+import (
+	"encoding/binary"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/fsm/outbox"
+	"coffer/http/api"
+	"coffer/store"
+)
+
+func (a *area) eventRoutes() []api.Route {
+	return []api.Route{api.Get("/events", a.events, api.Spec{
+		Summary: "List all that has happened, in its order", Operation: "listEvents",
+		Description: "Events are kept for good. Ask again with the last id as after, and none is missed.", Rejections: fsm.Rejections{ledger.ErrNotReady},
+	})}
+}
+
+type eventView struct {
+	ID        store.ID `json:"id"`
+	Type      string   `json:"type" validate:"oneof=transaction.created account.created account.updated hold.created hold.captured hold.released hold.expired"`
+	CreatedAt api.Time `json:"createdAt"`
+	Data      any      `json:"data" holds:"object" doc:"The transaction, the hold as the event has left it, or the account as it is now"`
+}
+
+const eventPrefix = "evt_"
+
+func showEvent(v *store.View, e *book.Event, open func(string) texts) eventView {
+	view := eventView{ID: store.ID(fmt.Sprintf("%s%016x", eventPrefix, int64(e.At))), Type: book.EventNames[e.Type], CreatedAt: api.Time(e.At)}
+	switch e.Type {
+	case book.TransactionCreated:
+		f := ledger.FactAt(v, e.Height-1)
+		view.Data = showEntry(v, &f, open)
+	case book.AccountCreated, book.AccountUpdated:
+		account, _ := ledger.Get(v, e.Subject)
+		described := book.Describe(v, account)
+		view.Data = showAccount(&described, open(described.Texts))
+	default:
+		h := book.DescribeHold(v, e.Hold(v))
+		if e.Height != 0 {
+			f := ledger.FactAt(v, e.Height-1)
+			h.Transaction = f.TransactionID()
+		}
+		view.Data = showHold(h)
+	}
+	return view
+}
+
+type eventsRequest struct {
+	After string `query:"after" doc:"The id of the last event that you have"`
+	paging
+
+	at store.Time
+}
+
+// Check finds the time after which the page begins.
+func (r *eventsRequest) Check() *api.Violation {
+	digits, prefixed := strings.CutPrefix(r.After, eventPrefix)
+	at, err := strconv.ParseUint(digits, 16, 62)
+	if r.After != "" && (!prefixed || len(digits) != 16 || err != nil) {
+		return &api.Violation{Field: "after", Reason: "must be the id of an event"}
+	}
+	if len(r.Cursor) == 8 && r.Cursor[0] < 1<<6 {
+		at = max(at, binary.BigEndian.Uint64(r.Cursor))
+	} else if len(r.Cursor) > 0 {
+		return &api.Violation{Field: "cursor", Reason: "must be the nextCursor of this list"}
+	}
+	r.at = store.Time(at)
+	return nil
+}
+
+type eventList struct {
+	Items []eventView `json:"items"`
+	Next  api.Cursor  `json:"nextCursor,omitzero"`
+}
+
+func (a *area) events(c *api.Call, in eventsRequest) (out eventList, err error) {
+	err = readHistory(c, func(v *store.View, l book.Ledger) error {
+		rows := func(yield func(store.Time, book.Event) bool) {
+			book.Events(v, l, in.at)(func(e book.Event) bool { return yield(e.At, e) })
+		}
+		cursor, open := func(at store.Time) api.Cursor { return binary.BigEndian.AppendUint64(nil, uint64(at)) }, a.textsIn(v)
+		out.Items, out.Next = page(c, in.paging, rows, cursor, func(e book.Event) (eventView, bool) { return showEvent(v, &e, open), true })
+		return nil
+	})
+	return out, err
+}
+
+// tell makes the webhook of an event, which has the id and the body that the list shows.
+func (a *area) tell(v *store.View, published outbox.Event) []api.Message {
+	at, _ := published.Number("at")
+	e, ok := book.EventAt(v, published.Tenant, store.Time(at))
+	if !ok {
+		return nil
+	}
+	view := showEvent(v, &e, a.textsIn(v))
+	return []api.Message{{ID: view.ID, Type: view.Type, Data: view}}
+}

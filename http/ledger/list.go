@@ -1,0 +1,61 @@
+package ledger
+
+import (
+	"cmp"
+	"encoding/binary"
+	"iter"
+
+	"coffer/fsm/ledger"
+	"coffer/http/api"
+	"coffer/store"
+)
+
+const usualLimit = 100
+
+// paging is what every list takes.
+type paging struct {
+	Cursor api.Cursor  `query:"cursor" doc:"The nextCursor of the page before"`
+	Limit  api.Integer `query:"limit" validate:"min=1,max=1000" doc:"100 unless given"`
+}
+
+// page fills a list from rows. Show returns false for a row that does not fit. A page looks at no more
+// than ledger.MaxExamined rows, so it may be short and still have a next one.
+func page[At, Row, View any](c *api.Call, p paging, rows iter.Seq2[At, Row], cursor func(At) api.Cursor, show func(Row) (View, bool)) (items []View, next api.Cursor) {
+	items = []View{}
+	examined := 0
+	defer func() { c.Examined(examined) }()
+	var last api.Cursor
+	for at, row := range rows {
+		view, fits := show(row)
+		if fits && len(items) == int(cmp.Or(p.Limit.Value, usualLimit)) || examined == ledger.MaxExamined {
+			return items, last
+		}
+		if examined, last = examined+1, cursor(at); fits {
+			items = append(items, view)
+		}
+	}
+	return items, nil
+}
+
+func storeCursor(at store.Cursor) api.Cursor { return append(api.Cursor(nil), at...) }
+
+func positionCursor(at ledger.Position) api.Cursor {
+	return binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint32(nil, uint32(at.Day)), at.Height)
+}
+
+// after is the position behind which a page begins that has no day before a first one.
+func (p paging) after(first ledger.Day) (ledger.Position, error) {
+	if len(p.Cursor) == 0 {
+		return ledger.Position{Day: first}, nil
+	}
+	if len(p.Cursor) != 12 {
+		return ledger.Position{}, errCursor
+	}
+	at := ledger.Position{Day: ledger.Day(binary.BigEndian.Uint32(p.Cursor)), Height: binary.BigEndian.Uint64(p.Cursor[4:])}
+	if at.Day < first || at.Day > ledger.LastDay || at.Height > 1<<62 {
+		return ledger.Position{}, errCursor
+	}
+	return at, nil
+}
+
+var errCursor = api.Invalid("cursor", "must be the nextCursor of this list")

@@ -1,0 +1,154 @@
+package ledger
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/http/api"
+)
+
+const ofTransactions = "transaction" // the kind of their tags
+
+func (a *area) postingRoutes() []api.Route {
+	return []api.Route{
+		api.Post("/transactions", a.post, api.Spec{
+			Summary: "Book up to 128 postings, all or none", Operation: "postTransaction",
+			Description: "The same reference with the same facts answers 200 with the first transaction.",
+			Status:      http.StatusCreated, Repeats: true, Rejections: book.Post.Rejects,
+		}),
+		api.Post("/transactions/batch", a.postBatch, api.Spec{
+			Summary: "Book up to 8,190 transactions in their order", Operation: "postBatch",
+			Description: "An atomic batch books all, or answers with its first refusal and that one's index.", Rejections: book.PostBatch.Rejects,
+		}),
+		api.Post("/transactions/{id}/reverse", a.reverse, api.Spec{
+			Summary: "Book a transaction the other way round", Operation: "reverseTransaction",
+			Status: http.StatusCreated, Repeats: true, Rejections: book.Reverse.Rejects,
+		}),
+	}
+}
+
+type posting struct {
+	Debit  string        `json:"debit" required:"true"`
+	Credit string        `json:"credit" required:"true"`
+	Amount ledger.Amount `json:"amount" required:"true" doc:"Minor units, from 1 to 2^53-1"`
+}
+
+// Check wants two different names and an amount. It does without the validator, since a batch has thousands.
+func (p *posting) Check() *api.Violation {
+	switch wrong := cmp.Or(checkName("debit", p.Debit), checkName("credit", p.Credit)); {
+	case wrong != nil:
+		return wrong
+	case p.Debit == p.Credit:
+		return &api.Violation{Field: "credit", Reason: "must be another account than debit"}
+	case p.Amount < 1 || p.Amount > ledger.MaxAmount:
+		return &api.Violation{Field: "amount", Reason: "must be an integer from 1 to 9007199254740991"}
+	}
+	return nil
+}
+
+func postingsOf(given []posting) []book.Posting {
+	postings := make([]book.Posting, len(given))
+	for i, p := range given {
+		postings[i] = book.Posting(p)
+	}
+	return postings
+}
+
+type assertion struct {
+	Account string         `json:"account" validate:"required,max=200"`
+	Balance *ledger.Amount `json:"balance" validate:"required" doc:"That the account must have afterwards"`
+}
+
+// described is what a request says of a transaction beside its money.
+type described struct {
+	Description string `json:"description,omitempty" validate:"max=1000" doc:"Stored encrypted"`
+	annotated
+}
+
+func (d *described) texts() texts { return texts{d.Description, d.pairs} }
+
+// dated is the value date and the reference of a request.
+type dated struct {
+	Reference string `json:"reference,omitempty" validate:"max=200" doc:"Unique in the ledger for ever, and stored in clear"`
+	Date      string `json:"date,omitempty" doc:"The value date, such as 2026-11-30: today unless given, never later"`
+
+	day ledger.Day
+}
+
+// Check reads the date.
+func (d *dated) Check() *api.Violation { return checkDate("date", d.Date, &d.day) }
+
+type draft struct {
+	dated
+	described
+	Postings []posting   `json:"postings" validate:"required,min=1,max=128"`
+	Assert   []assertion `json:"assert,omitempty" validate:"max=256"`
+}
+
+// Check reads date and metadata.
+func (d *draft) Check() *api.Violation { return cmp.Or(d.dated.Check(), d.annotated.Check()) }
+
+func (a *area) draftOf(c *api.Call, in *draft, offset book.Offset) (d book.Draft, err error) {
+	d = book.Draft{Postings: postingsOf(in.Postings), Day: in.day, Offset: offset}
+	for _, want := range in.Assert {
+		d.Asserts = append(d.Asserts, book.Balance{Account: want.Account, Amount: *want.Balance})
+	}
+	if d.Texts, err = a.seal(c, ofTransactions, in.texts()); err == nil && in.Reference != "" {
+		d.Reference, err = a.reference(c, in.Reference, in.Postings, in.texts())
+	}
+	return d, err
+}
+
+type postedTransaction struct {
+	transactionView
+	made `json:"-"`
+}
+
+func (a *area) post(c *api.Call, in draft) (postedTransaction, error) {
+	offset, err := a.offset(c)
+	if err != nil {
+		return postedTransaction{}, err
+	}
+	d, err := a.draftOf(c, &in, offset)
+	if err != nil {
+		return postedTransaction{}, err
+	}
+	done, err := book.Post.Submit(c, a.Proposer, d)
+	if err != nil {
+		return postedTransaction{}, err
+	}
+	t := cmp.Or(done.First, &book.Transaction{ID: done.ID, Entry: done.Entry, At: done.At, Day: done.Day, Reference: in.Reference, Postings: d.Postings})
+	for i := 0; i < 2*len(d.Postings) && !done.Repeated; i++ {
+		name := [...]string{d.Postings[i/2].Debit, d.Postings[i/2].Credit}[i%2]
+		if !slices.ContainsFunc(t.Balances, func(b book.Balance) bool { return b.Account == name }) {
+			t.Balances = append(t.Balances, book.Balance{Account: name, Amount: done.Balances[len(t.Balances)]})
+		}
+	}
+	return postedTransaction{showTransaction(t, in.texts()), made{done.Repeated}}, nil
+}
+
+type reverseRequest struct {
+	transactionID
+	dated
+	described
+	Force bool `json:"force,omitempty" doc:"Passes limits and freezes, as a chargeback does"`
+}
+
+// Check reads date and metadata.
+func (r *reverseRequest) Check() *api.Violation { return cmp.Or(r.dated.Check(), r.annotated.Check()) }
+
+func (a *area) reverse(c *api.Call, in reverseRequest) (postedTransaction, error) {
+	offset, errZone := a.offset(c)
+	sealed, errSeal := a.seal(c, ofTransactions, in.texts())
+	reference, errHash := a.reference(c, in.Reference, in.ID, in.texts())
+	if err := cmp.Or(errZone, errSeal, errHash); err != nil {
+		return postedTransaction{}, err
+	}
+	t, err := book.Reverse.Submit(c, a.Proposer, book.Reversal{
+		ID: in.ID, Force: in.Force, Draft: book.Draft{Day: in.day, Reference: reference, Texts: sealed, Offset: offset},
+	})
+	return postedTransaction{showTransaction(&t, in.texts()), made{t.Repeated}}, err
+}

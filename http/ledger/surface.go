@@ -1,0 +1,152 @@
+// Package ledger is Coffer's own API: the accounts, transactions and holds of any ledger, for
+// whoever has one of its keys. It only translates; the rules are in fsm/ledger and fsm/ledger/book.
+package ledger
+
+import (
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+	_ "time/tzdata" // An appliance may have no zones of its own.
+
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/fsm/settings"
+	"coffer/http/api"
+	"coffer/http/auth"
+	"coffer/http/openapi"
+	"coffer/ledgerchain"
+	"coffer/store"
+)
+
+// Prefix is where all routes begin.
+const Prefix = "/ledger/v1"
+
+const scheme = "ledgerKey"
+
+// strangers is how many requests a minute an address may make without a valid key.
+const strangers = 600
+
+type area struct {
+	api.Services
+	privateTargets func() *bool
+	tiles          ledgerchain.TileCache
+	zones          sync.Map // by name of a ledger, *time.Location; it never changes
+	rates          sync.Map // by id of a key, int; likewise
+}
+
+// New makes the surface.
+func New(s api.Services) api.Surface {
+	a := &area{Services: s, privateTargets: api.Settings(s, func(v *store.View) bool { return settings.PrivateTargets.Of(v) })}
+	parts := []api.Area{
+		part("accounts", a.accountRoutes(), a.statementRoutes(), a.currencyRoutes()),
+		part("transactions", a.postingRoutes(), a.transactionRoutes()),
+		part("holds", a.holdRoutes()),
+		part("events", a.eventRoutes(), a.webhookRoutes()),
+		part("documents"),
+	}
+	parts[3].Tellers = map[string]api.Teller{book.Published: a.tell}
+	surface := api.Surface{
+		Name: book.Platform, Title: "Coffer ledger API", Tenant: book.Platform, Areas: parts, Limits: a.limit, Webhooks: webhooks,
+		Schemes: []api.Scheme{auth.LedgerKeys(s.Tokens).Scheme(scheme)},
+	}
+	openapi.Serve(&surface, openapi.Served{Area: "ledger-documents", Pattern: "/openapi.json", Options: func(string) openapi.Options {
+		return openapi.Options{Title: surface.Title, Version: s.Version, Description: description, Tags: tags, Servers: []string{"/"}}
+	}})
+	return surface
+}
+
+const description = "A double-entry ledger for any product. The key names the ledger; `coffer ledger create NAME` prints the first. " +
+	"Amounts are integers of minor units. Every write takes Idempotency-Key and dryRun."
+
+var tags = []openapi.Tag{
+	{Name: "accounts", Description: "Accounts with their balances at any date and their statements, and currencies"},
+	{Name: "transactions", Description: "Postings, batches, reversals and receipts"},
+	{Name: "holds", Description: "Money that is reserved until it is captured, released or expires"},
+	{Name: "events", Description: "All that has happened, by cursor or by webhook"},
+	{Name: "documents", Description: "This document"},
+}
+
+// part makes an area. Its reads need the scope read, and its writes the scope write.
+func part(tag string, routes ...[]api.Route) api.Area {
+	a := api.Area{
+		Name: "ledger-" + tag, Prefix: Prefix, Tag: tag, Routes: slices.Concat(routes...),
+		Envelope: envelope{}, ProblemMedia: api.ProblemDetailsMedia, Codes: codes, StrictFields: true,
+	}
+	for i := range a.Routes {
+		spec := &a.Routes[i].Spec
+		spec.Auth, spec.Scope, spec.Version = api.Require(scheme).Refusing(identity.KeyRejections...), book.Read, 2
+		if a.Routes[i].Writes() {
+			spec.Scope = book.Write
+		}
+	}
+	return a
+}
+
+// limit counts a key only if the operator has given it a rate.
+func (a *area) limit(_ api.Rate, who *fsm.Actor) api.Limit {
+	if who.Kind == fsm.Anonymous {
+		return api.Limit{Requests: strangers}
+	}
+	rate, known := a.rates.Load(who.ID)
+	if !known {
+		v := a.Latest()
+		defer v.Close()
+		if _, exists := book.OfKey(v, store.ID(who.ID)); !exists {
+			return api.Limit{Requests: strangers}
+		}
+		rate = int(book.RateOf(v, store.ID(who.ID)))
+		a.rates.Store(who.ID, rate)
+	}
+	return api.Limit{Requests: rate.(int), ByUser: true}
+}
+
+// read shows a handler the ledger of the caller's key.
+func read(c *api.Call, show func(v *store.View, l book.Ledger) error) error {
+	return c.Read(func(v *store.View) error {
+		l, ok := book.OfKey(v, store.ID(c.Actor().ID))
+		if !ok {
+			return identity.ErrInvalidKey
+		}
+		return show(v, l)
+	})
+}
+
+// readHistory is read for what needs the index of lines.
+func readHistory(c *api.Call, show func(v *store.View, l book.Ledger) error) error {
+	return read(c, func(v *store.View, l book.Ledger) error {
+		if !ledger.Ready(v) {
+			return ledger.ErrNotReady.With(fsm.Number(api.RetryAfterDetail, 10))
+		}
+		return show(v, l)
+	})
+}
+
+// offsetOf is how far the zone of a ledger is ahead of UTC at a time.
+func (a *area) offsetOf(l book.Ledger, at time.Time) (book.Offset, error) {
+	zone, known := a.zones.Load(l.Name)
+	if !known {
+		loaded, err := time.LoadLocation(l.Zone)
+		if err != nil {
+			return 0, fmt.Errorf("the time zone of ledger %s: %w", l.Name, err)
+		}
+		zone, _ = a.zones.LoadOrStore(l.Name, loaded)
+	}
+	_, seconds := at.In(zone.(*time.Location)).Zone()
+	return book.Offset(seconds), nil
+}
+
+// offset is offsetOf the ledger that a call writes to.
+func (a *area) offset(c *api.Call) (book.Offset, error) {
+	l := book.Ledger{Name: c.Actor().Tenant}
+	if _, known := a.zones.Load(l.Name); !known {
+		v := a.Latest()
+		l, known = book.Find(v, l.Name)
+		if v.Close(); !known {
+			return 0, book.ErrReadOnly // The keys of built-in ledgers belong to no ledger's tenant.
+		}
+	}
+	return a.offsetOf(l, c.Time())
+}

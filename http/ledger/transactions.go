@@ -1,0 +1,160 @@
+package ledger
+
+import (
+	"cmp"
+	"strconv"
+	"time"
+
+	"coffer/fsm"
+	"coffer/fsm/audit/checkpoint"
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/http/api"
+	"coffer/http/api/binding"
+	"coffer/ledgerchain"
+	"coffer/store"
+)
+
+func (a *area) transactionRoutes() []api.Route {
+	return []api.Route{
+		api.Get("/transactions", a.transactions, api.Spec{
+			Summary: "List transactions by value date, then in the order of booking", Operation: "listTransactions",
+			Description: "metadata.NAME=value chooses by metadata.", Prefixed: metadataPrefix, Rejections: fsm.Rejections{book.ErrNoAccount, ledger.ErrNotReady},
+		}),
+		api.Get("/transactions/{id}", a.transaction, api.Spec{Summary: "Show a transaction", Operation: "getTransaction", Rejections: fsm.Rejections{book.ErrNoTransaction}}),
+		api.Get("/transactions/{id}/receipt", a.receipt, api.Spec{
+			Summary: "Get the proof of a transaction that coffer verify receipt checks offline", Operation: "getReceipt",
+			Description: "It waits up to ten seconds for a signed checkpoint.", Media: []string{receiptMedia},
+			Rejections: fsm.Rejections{book.ErrNoTransaction, errPending},
+		}),
+	}
+}
+
+type transactionView struct {
+	ID          string    `json:"id"`
+	Reference   *string   `json:"reference"`
+	Date        string    `json:"date"`
+	Description string    `json:"description" doc:"In a built-in ledger the kind of the entry"`
+	Metadata    api.JSON  `json:"metadata" validate:"object"`
+	Postings    []posting `json:"postings"`
+	Balances    api.JSON  `json:"balances" validate:"object" doc:"By account, as this booking has left them. Empty in a built-in ledger"`
+	Entry       string    `json:"entry" doc:"The id of its entry in the hash chain"`
+	CreatedAt   api.Time  `json:"createdAt"`
+	Reverses    string    `json:"reverses,omitempty"`
+	ReversedBy  string    `json:"reversedBy,omitempty"`
+	Hold        store.ID  `json:"holdId,omitempty" doc:"The hold that it captures"`
+}
+
+func showTransaction(t *book.Transaction, said texts) transactionView {
+	view := transactionView{
+		ID: t.ID, Reference: orNull(t.Reference), Date: t.Day.String(), Description: cmp.Or(t.Kind, said.Description), Metadata: said.shown(),
+		Postings: make([]posting, len(t.Postings)), Entry: t.Entry, CreatedAt: api.Time(t.At), Reverses: t.Reverses, ReversedBy: t.ReversedBy, Hold: t.Hold,
+	}
+	for i, p := range t.Postings {
+		view.Postings[i] = posting(p)
+	}
+	balances := append(make([]byte, 0, 64), '{')
+	for i, b := range t.Balances {
+		if i > 0 {
+			balances = append(balances, ',')
+		}
+		balances = strconv.AppendInt(append(binding.AppendText(balances, b.Account), ':'), int64(b.Amount), 10)
+	}
+	view.Balances = append(balances, '}')
+	return view
+}
+
+func showEntry(v *store.View, f *ledger.Fact, open func(string) texts) transactionView {
+	t := book.TransactionOf(v, f)
+	return showTransaction(&t, open(t.Texts))
+}
+
+type transactionID struct {
+	ID string `path:"id" validate:"max=200"`
+}
+
+func (a *area) transaction(c *api.Call, in transactionID) (out transactionView, err error) {
+	err = read(c, func(v *store.View, l book.Ledger) error {
+		f, err := book.FindEntry(v, l.Name, in.ID)
+		if err == nil {
+			out = showEntry(v, &f, a.textsIn(v))
+		}
+		return err
+	})
+	return out, err
+}
+
+type transactionsRequest struct {
+	Account   string `query:"account" validate:"max=200" doc:"On which they have a line"`
+	Reference string `query:"reference" validate:"max=200"`
+	period
+	paging
+}
+
+type transactionList struct {
+	Items []transactionView `json:"items"`
+	Next  api.Cursor        `json:"nextCursor,omitzero"`
+}
+
+func (a *area) transactions(c *api.Call, in transactionsRequest) (out transactionList, err error) {
+	after, errCursor := in.after(in.first)
+	tags, errTags := a.wantedTags(c, ofTransactions)
+	if err := cmp.Or(errCursor, errTags); err != nil {
+		return out, err
+	}
+	err = readHistory(c, func(v *store.View, l book.Ledger) error {
+		want := book.Filter{Ledger: l.Name, Reference: in.Reference, Tags: tags, After: after, Through: cmp.Or(in.last, ledger.LastDay)}
+		if in.Account != "" {
+			account, err := find(v, l, "account", in.Account)
+			if want.Account = &account; err != nil {
+				return err
+			}
+		}
+		open := a.textsIn(v)
+		out.Items, out.Next = page(c, in.paging, book.Search(v, want), positionCursor, func(f *ledger.Fact) (transactionView, bool) {
+			if f == nil {
+				return transactionView{}, false
+			}
+			return showEntry(v, f, open), true
+		})
+		return nil
+	})
+	return out, err
+}
+
+const (
+	receiptMedia    = "text/plain; charset=utf-8"
+	receiptPatience = 10 * time.Second
+)
+
+var errPending = fsm.Reject(fsm.Conflict, "checkpoint_pending")
+
+type receiptRequest struct {
+	transactionID
+	Witnesses int `query:"witnesses" validate:"min=0,max=16" doc:"Cosignatures that the checkpoint needs"`
+}
+
+func (a *area) receipt(c *api.Call, in receiptRequest) (api.Content, error) {
+	var index uint64
+	err := read(c, func(v *store.View, l book.Ledger) error {
+		f, err := book.FindEntry(v, l.Name, in.ID)
+		index = f.Entry.Index
+		return err
+	})
+	if err != nil {
+		return api.Content{}, err
+	}
+	out := api.Content{Media: receiptMedia}
+	err = errPending.With(fsm.Number(api.RetryAfterDetail, 1))
+	c.Follow(a.Services, receiptPatience, func(v *store.View) bool {
+		signed, ok := checkpoint.Covering(v, index+1)
+		if ok = ok && len(signed.Witnesses) >= in.Witnesses; ok {
+			row := ledgerchain.RowAt(v, index)
+			receipt := ledgerchain.Receipt{Index: index, Entry: row.Entry, Opening: row.Opening, Checkpoint: signed.Note}
+			receipt.Proof, err = ledgerchain.InclusionProof(ledgerchain.StoredTiles{State: v, Cache: &a.tiles}, signed.Size, index)
+			out.Body = receipt.Append(nil)
+		}
+		return ok
+	})
+	return out, err
+}

@@ -1,0 +1,88 @@
+package command
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"os"
+
+	"coffer/http/admin"
+	"coffer/node/operator"
+)
+
+type ledgerCommand struct {
+	running
+	JSON   bool                `name:"json" help:"Print JSON."`
+	Create ledgerCreateCommand `cmd:"" help:"Create a ledger, and print a key that has all scopes."`
+	List   ledgerListCommand   `cmd:"" help:"List the ledgers, also those that the other APIs keep."`
+	Key    struct {
+		Create ledgerKeyCreateCommand `cmd:"" help:"Make a key of a ledger, and print it."`
+		List   ledgerKeyListCommand   `cmd:"" help:"List the keys of a ledger."`
+		Revoke ledgerKeyRevokeCommand `cmd:"" help:"End a key for good."`
+	} `cmd:"" help:"Make, list and revoke the keys of ledgers."`
+}
+
+// showAs prints the answer to a command of ledgers, as JSON or for people.
+func showAs[T any](l *ledgerCommand, plain func(io.Writer, T) error) func(T, error) error {
+	return func(answer T, err error) error {
+		switch {
+		case err != nil:
+			return err
+		case l.JSON:
+			return json.NewEncoder(os.Stdout).Encode(answer)
+		}
+		return plain(os.Stdout, answer)
+	}
+}
+
+// printKey writes the key alone, so that a script can take it.
+func printKey(out io.Writer, k admin.LedgerKey) error {
+	_, _ = fmt.Fprintf(os.Stderr, "Key %s of the ledger %s. It is shown only now.\n", k.ID, k.Ledger) // Only a hint.
+	_, err := fmt.Fprintln(out, k.Key)
+	return err
+}
+
+type ledgerCreateCommand struct {
+	Name     string `arg:"" help:"Letters, digits, _, . and -."`
+	Timezone string `default:"UTC" placeholder:"ZONE" help:"In which its days begin, such as Europe/Berlin. It never changes."`
+}
+
+func (c ledgerCreateCommand) Run(ctx context.Context, l *ledgerCommand) error {
+	return showAs(l, printKey)(operator.NewOperator(l.DataDir).CreateLedger(ctx, admin.NewLedger{Name: c.Name, Timezone: c.Timezone}))
+}
+
+type ledgerListCommand struct{}
+
+func (ledgerListCommand) Run(ctx context.Context, l *ledgerCommand) error {
+	return showAs(l, operator.PrintLedgers)(operator.NewOperator(l.DataDir).Ledgers(ctx))
+}
+
+type ledgerKeyCreateCommand struct {
+	Ledger string   `arg:"" help:"Name of the ledger."`
+	Scope  []string `required:"" enum:"read,write,close" help:"What the key may do: read, write or close. None includes another, so repeat the flag."`
+	Rate   int64    `placeholder:"N" help:"Most requests a minute on each node. Default: no limit."`
+}
+
+func (c ledgerKeyCreateCommand) Run(ctx context.Context, l *ledgerCommand) error {
+	return showAs(l, printKey)(operator.NewOperator(l.DataDir).IssueLedgerKey(ctx, c.Ledger, admin.NewLedgerKey{Scopes: c.Scope, Rate: c.Rate}))
+}
+
+type ledgerKeyListCommand struct {
+	Ledger string `arg:"" help:"Name of the ledger."`
+}
+
+func (c ledgerKeyListCommand) Run(ctx context.Context, l *ledgerCommand) error {
+	return showAs(l, operator.PrintLedgerKeys)(operator.NewOperator(l.DataDir).LedgerKeys(ctx, c.Ledger))
+}
+
+type ledgerKeyRevokeCommand struct {
+	ID string `arg:"" help:"Id of the key, as key list shows it."`
+}
+
+func (c ledgerKeyRevokeCommand) Run(ctx context.Context, l *ledgerCommand) error {
+	return showAs(l, func(out io.Writer, k admin.LedgerKey) error {
+		_, err := fmt.Fprintf(out, "%s of %s is revoked\n", k.ID, k.Ledger)
+		return err
+	})(operator.NewOperator(l.DataDir).RevokeLedgerKey(ctx, c.ID))
+}

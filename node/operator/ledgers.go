@@ -1,0 +1,78 @@
+package operator
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"strings"
+	"text/tabwriter"
+
+	"coffer/http/admin"
+)
+
+const ledgersPath = "/admin/v1/ledgers"
+
+// CreateLedger opens a ledger and returns its first key.
+func (o *Operator) CreateLedger(ctx context.Context, wanted admin.NewLedger) (key admin.LedgerKey, err error) {
+	err = o.Call(ctx, http.MethodPost, ledgersPath, wanted, &key)
+	return key, err
+}
+
+// Ledgers returns all ledgers, the built-in ones last.
+func (o *Operator) Ledgers(ctx context.Context) (all admin.Ledgers, err error) {
+	err = o.Call(ctx, http.MethodGet, ledgersPath, nil, &all)
+	return all, err
+}
+
+// IssueLedgerKey makes a key of a ledger.
+func (o *Operator) IssueLedgerKey(ctx context.Context, name string, wanted admin.NewLedgerKey) (key admin.LedgerKey, err error) {
+	err = o.Call(ctx, http.MethodPost, ledgersPath+"/"+url.PathEscape(name)+"/keys", wanted, &key)
+	return key, err
+}
+
+// LedgerKeys returns the keys of a ledger, without their texts.
+func (o *Operator) LedgerKeys(ctx context.Context, name string) (all admin.LedgerKeys, err error) {
+	err = o.Call(ctx, http.MethodGet, ledgersPath+"/"+url.PathEscape(name)+"/keys", nil, &all)
+	return all, err
+}
+
+// RevokeLedgerKey ends a key for good.
+func (o *Operator) RevokeLedgerKey(ctx context.Context, id string) (key admin.LedgerKey, err error) {
+	err = o.Call(ctx, http.MethodPost, "/admin/v1/ledger-keys/"+url.PathEscape(id)+"/revoke", struct{}{}, &key)
+	return key, err
+}
+
+// PrintLedgers writes them as a table.
+func PrintLedgers(out io.Writer, all admin.Ledgers) error {
+	rows := []string{"NAME\tAPI\tTIME ZONE"}
+	for _, l := range all.Items {
+		rows = append(rows, l.Name+"\t"+l.API+"\t"+l.Timezone)
+	}
+	return printTable(out, rows)
+}
+
+// PrintLedgerKeys writes them as a table.
+func PrintLedgerKeys(out io.Writer, all admin.LedgerKeys) error {
+	rows := []string{"ID\tSCOPES\tREQUESTS A MINUTE\tCREATED\tSTATUS"}
+	for _, k := range all.Items {
+		rate, status := "any", "active"
+		if k.Rate > 0 {
+			rate = fmt.Sprint(k.Rate)
+		}
+		if k.RevokedAt != 0 {
+			status = "revoked"
+		}
+		rows = append(rows, strings.Join([]string{string(k.ID), strings.Join(k.Scopes, ","), rate, k.CreatedAt.Store().String(), status}, "\t"))
+	}
+	return printTable(out, rows)
+}
+
+func printTable(out io.Writer, rows []string) error {
+	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
+	if _, err := fmt.Fprintln(table, strings.Join(rows, "\n")); err != nil {
+		return err
+	}
+	return table.Flush()
+}
