@@ -48,7 +48,10 @@ func enterInJournal(ctx *fsm.Context, tenant string, at Position) {
 // be erased. It needs lines to be Ready.
 func Journal(r store.Reader, tenant string, after Position, through Day) iter.Seq[Position] {
 	return func(yield func(Position) bool) {
-		first := store.CursorBefore(store.PairOf(store.Uint64(after.Day), store.Uint64(after.Height/pageEntries)))
+		first := store.CursorBefore(store.Uint64(after.Day))
+		if number := after.Height / pageEntries; number > 0 { // A scan begins behind a whole key.
+			first = store.CursorBefore(store.PairOf(store.Uint64(after.Day), store.Uint64(number-1)))
+		}
 		for _, p := range journals.Scan(r, store.Text(tenant), first) {
 			if p.Day > through {
 				return

@@ -95,7 +95,8 @@ func (a *Account) daysFrom(r store.Reader, from Day) iter.Seq[daySum] {
 			}
 			return true
 		}
-		for _, b := range dayBlocks.Scan(r, a.ID, store.CursorBefore(store.Uint64(from/blockDays))) {
+		// A scan begins behind a whole key. Block 0 is January 1970, in which no line is dated.
+		for _, b := range dayBlocks.Scan(r, a.ID, store.CursorBefore(store.Uint64(max(from/blockDays-1, 0)))) {
 			if pending && newest < b.Number && !visit(dayBlock{Number: newest}) || !visit(b) {
 				return
 			}

@@ -75,7 +75,7 @@ func EventAt(r store.Reader, name string, at store.Time) (Event, bool) {
 func Events(r store.Reader, l Ledger, after store.Time) iter.Seq[Event] {
 	return func(yield func(Event) bool) {
 		if !l.BuiltIn() {
-			for _, e := range events.Scan(r, store.Text(l.Name), store.CursorBefore(after+1)) {
+			for _, e := range events.Scan(r, store.Text(l.Name), store.CursorBefore(after)) {
 				if !yield(e) {
 					return
 				}

@@ -160,7 +160,7 @@ func (want *Filter) candidates(r store.Reader) iter.Seq[ledger.Position] {
 				}
 			}
 		case len(want.Tags) > 0:
-			for _, t := range transactionTags.Scan(r, want.Tags[0], store.CursorBefore(store.PairOf(store.Uint64(after.Day), store.Uint64(after.Height+1)))) {
+			for _, t := range transactionTags.Scan(r, want.Tags[0], store.CursorBefore(store.PairOf(store.Uint64(after.Day), store.Uint64(after.Height)))) {
 				if t.Day > want.Through || !yield(ledger.Position{Day: t.Day, Height: t.Height}) {
 					return
 				}
