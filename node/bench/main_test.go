@@ -46,7 +46,7 @@ func small(t *testing.T, flags ...string) options {
 }
 
 func TestBenchmarksRunOnTheRealProgram(t *testing.T) {
-	o := small(t, "--only", "P1,floor,P5,P6,P8,P9,P10,P12,P13,P15,P16,P17,P21,failover")
+	o := small(t, "--only", "P1,floor,P5,P6,P8,P9,P10,P12,P13,P15,P16,P17,P21,P22,P23,failover")
 	chosen, err := o.chosen()
 	if err != nil {
 		t.Fatal(err)
@@ -78,6 +78,12 @@ func TestTwoBuildsTakeTurns(t *testing.T) {
 		t.Fatalf("%v\n%s", err, &output)
 	}
 	line := regexp.MustCompile(`P1 +single transfers, durable +/s +A +[\d,.]+ +[\d,.]+ +B +[\d,.]+ +[\d,.]+ +A/B \d+\.\d\d x`)
+	if err := o.compare(t.Context(), []benchmark{{id: "P0", verb: "unheard-of"}}, &output); err != nil || !strings.Contains(output.String(), "skipped") {
+		t.Errorf("a benchmark whose verb a build lacks is not skipped: %v\n%s", err, &output)
+	}
+	if lacks(t.Context(), o.Program, postings.verb) {
+		t.Errorf("%s would be skipped for this build", postings.id)
+	}
 	if !line.MatchString(output.String()) {
 		t.Errorf("no two figures of each build with their ratio:\n%s", &output)
 	}

@@ -2,9 +2,13 @@ package bench
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
+	"os/exec"
 	"slices"
+
+	"coffer/node/exit"
 )
 
 // compare measures two builds in turns, A B A B A B, and prints every figure
@@ -13,6 +17,10 @@ import (
 func (o options) compare(ctx context.Context, chosen []benchmark, w io.Writer) error {
 	fmt.Fprintf(w, "A = %s\nB = %s\n", o.Program, o.Against)
 	for _, b := range chosen {
+		if lacks(ctx, o.Program, b.verb) || lacks(ctx, o.Against, b.verb) {
+			_, _ = fmt.Fprintf(w, "%-9s skipped: one of the builds has no `coffer %s`\n", b.id, b.verb)
+			continue
+		}
 		var turns [2][][]figure
 		for range o.Pairs {
 			for side, program := range []string{o.Program, o.Against} {
@@ -30,6 +38,12 @@ func (o options) compare(ctx context.Context, chosen []benchmark, w io.Writer) e
 		}
 	}
 	return nil
+}
+
+// lacks tells whether a program takes a verb for a mistake of usage.
+func lacks(ctx context.Context, program, verb string) bool {
+	var ended *exec.ExitError
+	return verb != "" && errors.As(exec.CommandContext(ctx, program, verb, "--help").Run(), &ended) && ended.ExitCode() == exit.ExitUsage
 }
 
 // median of the figure at one place of each turn, and all of them in their order.
