@@ -96,7 +96,11 @@ func (l *Load) Settle() {
 			return l.send(ctx, l.live(random), w)
 		})
 	}
-	if err := l.replay(l.Head(l.live(random)).Height); err != nil {
+	if l.job != nil {
+		if err := l.job.judge(l.writes); err != nil {
+			l.t.Fatalf("seed %d, chapter %d: %v", l.Seed, l.Counts.Chapters, err)
+		}
+	} else if err := l.replay(l.Head(l.live(random)).Height); err != nil {
 		l.t.Fatalf("seed %d, chapter %d: %v%s", l.Seed, l.Counts.Chapters, err, l.suspects())
 	}
 	l.Counts.Chapters++

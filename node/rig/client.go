@@ -31,6 +31,8 @@ type reply struct {
 	body     []byte
 }
 
+func (r reply) good() bool { return r.status == http.StatusOK || r.status == http.StatusCreated }
+
 func (r reply) doubtful() bool { return bytes.Contains(r.body, []byte("outcome_unknown")) }
 
 // call is one request.

@@ -39,6 +39,7 @@ var faults = []fault{
 	{name: "T21_backup", few: 1, stated: 20, inflict: backUp, lap: 3},
 	{name: "T17_membership", stated: 100, inflict: changeMembers, lap: 2, lanes: 2, pace: 20 * time.Millisecond},
 	{name: "T23_mixed_releases", stated: 50, inflict: mixReleases, lap: 25, pace: 20 * time.Millisecond, found: foundByPrevious},
+	{name: "T24_postings", stated: 200, inflict: killUnderPostings, lap: 5, lanes: 1, pace: 2 * time.Millisecond},
 }
 
 // TestFaults inflicts all of them. As a test they meet two clusters, one after the

@@ -12,6 +12,11 @@ import (
 // killOne kills one random node with signal 9 under load, again and again.
 // What is acknowledged stays, writes resume, and the node comes back by itself.
 func killOne(t *testing.T, c *Cluster, l *Load, random *rand.Rand, count int) {
+	killNodes(t, c, l, random, count, false)
+}
+
+// killNodes is killOne, which may be told to spare the followers.
+func killNodes(t *testing.T, c *Cluster, l *Load, random *rand.Rand, count int, onlyLeaders bool) {
 	l.Repeats = 10
 	var resumed []time.Duration
 	leaders, terms := 0, c.Term()
@@ -20,7 +25,7 @@ func killOne(t *testing.T, c *Cluster, l *Load, random *rand.Rand, count int) {
 		l.AwaitProgress(50)
 		leader := c.Leader()
 		victim := anyOf(random, c.Nodes)
-		if cycle == 0 {
+		if cycle == 0 || onlyLeaders {
 			victim = leader
 		}
 		victim.Kill()

@@ -39,6 +39,7 @@ type Load struct {
 
 	t       testing.TB
 	cluster *Cluster
+	job     job // nil for the wallets
 	token   string
 	wallets [places]string
 	client  *client
@@ -55,6 +56,13 @@ type Load struct {
 	tickets  chan struct{}
 	end      context.CancelFunc
 	workers  sync.WaitGroup
+}
+
+// job is what the clients of a load do in place of moving money between its wallets. All of them write.
+type job interface {
+	next(random *rand.Rand) *Write
+	// judge checks the cluster against the writes of a chapter, of which none is in doubt.
+	judge(writes []*Write) error
 }
 
 // Counts are what a load has met since it was made.
@@ -147,7 +155,7 @@ func (l *Load) Start(writers, readers int) {
 		random := rand.New(rand.NewPCG(l.Seed, uint64(l.Counts.Chapters)<<16|uint64(i)))
 		l.workers.Go(func() {
 			for ctx.Err() == nil {
-				if i < writers {
+				if i < writers || l.job != nil {
 					l.write(ctx, random)
 				} else {
 					l.read(ctx, random, l.route(random), l.client)
@@ -237,6 +245,9 @@ func (l *Load) pause(ctx context.Context, random *rand.Rand) {
 }
 
 func (l *Load) next(random *rand.Rand) *Write {
+	if l.job != nil {
+		return l.job.next(random)
+	}
 	m := move{from: random.IntN(places), to: random.IntN(places), amount: 1 + random.Int64N(2_000)}
 	key := fmt.Sprintf("k%d-%d", l.Seed, l.names.Add(1))
 	if m.from == m.to || random.IntN(10) == 0 {
@@ -284,10 +295,10 @@ func (l *Load) send(ctx context.Context, n *Node, w *Write) bool {
 	}
 	w.answer, w.end = r, l.now()
 	switch {
-	case r.status == http.StatusOK && r.replayed:
+	case r.good() && r.replayed:
 		l.Counts.Replays++ // the node itself may have asked twice
 		l.Counts.Acked++
-	case r.status == http.StatusOK:
+	case r.good():
 		l.Counts.Acked++
 	default:
 		l.Counts.Rejected++
@@ -305,8 +316,8 @@ func (l *Load) abandon(w *Write) {
 
 // repeat sends an acknowledged write again: it gets the very same bytes.
 func (l *Load) repeat(ctx context.Context, n *Node, w *Write) {
-	if w.answer.status != http.StatusOK {
-		return // a refusal is not remembered in this area
+	if !w.answer.good() || w.call.key == "" {
+		return // a refusal is not remembered in this area, nor is an answer without a key
 	}
 	r, err := l.client.do(ctx, n, w.call)
 	if err != nil || r.status == http.StatusServiceUnavailable {
