@@ -26,6 +26,9 @@ var commandTitles = map[string]string{
 	"payment.open_checkout": "New checkout", "identity.grant_role": "New role", "identity.verify_email": "E-mail confirmation",
 	"approval.ask_for": "Request of staff", "approval.approve": "Approval", "approval.reject": "Rejection",
 	"identity.offer_factor": "Key for a second factor", "identity.confirm_factor": "New second factor",
+	"book.create": "New ledger", "book.open_account": "New account", "book.change_account": "Change of an account", "book.define_currency": "New currency",
+	"book.post": "Transaction", "book.post_batch": "Batch of transactions", "book.reverse": "Reversal",
+	"book.place_hold": "New hold", "book.capture_hold": "Capture of a hold", "book.release_hold": "Release of a hold",
 }
 
 // commandTitle is what a command is called, with its fate unless that is the normal one.

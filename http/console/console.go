@@ -77,6 +77,7 @@ func (c *Console) own() []Page {
 		c.customerPages(),
 		c.bankFilePages(),
 		c.chainPages(),
+		c.ledgerPages(),
 		c.clusterPages(),
 		c.deliveryPages(),
 		settingsPages(),

@@ -61,6 +61,7 @@ type Table struct {
 	Rows    [][]HTML
 	Empty   string // what it says without rows
 	Older   string // address of the rows behind these
+	Next    string // likewise, where the newest rows do not come first
 	Asks    []Ask  // of its rows, see Offer
 }
 

@@ -1,7 +1,6 @@
 package console
 
 import (
-	"math"
 	"net/url"
 	"strconv"
 
@@ -29,10 +28,8 @@ func showEntry(v *Visit) (Content, error) {
 		return Content{}, ErrNotFound
 	}
 	at := store.Time(f.Entry.Time)
-	content := Content{
-		Headline: v.entryHeadline(&f), Lead: Text("Entry %v, written %v.", Number(f.Entry.Index+1), v.TimeAs(at, exactTime)),
-		Aside: v.entryFacts(&f), Blocks: []Block{Titled("Postings", v.postingTable(&f))},
-	}
+	content := v.entryContent(&f)
+	content.Lead = Text("Entry %v, written %v.", Number(f.Entry.Index+1), v.TimeAs(at, exactTime))
 	if a, kept := v.findCommand(func(a fsm.Answered) bool { return a.At <= at && at <= a.Until }); kept {
 		content.Aside = append(content.Aside, F("Log index", Link(Path("commands", commandID(a)), Number(a.Index))))
 		content.Blocks = append(content.Blocks, v.requestBlocks(a)...)
@@ -46,6 +43,13 @@ func showEntry(v *Visit) (Content, error) {
 	content.Lead += " Proof checked just now."
 	content.Blocks = append(content.Blocks, v.proofSection(&f, p))
 	return content, nil
+}
+
+func (v *Visit) entryContent(f *ledger.Fact) Content {
+	if ofCreatedLedger(f) {
+		return v.bookEntry(f)
+	}
+	return Content{Headline: v.entryHeadline(f), Aside: v.entryFacts(f), Blocks: []Block{Titled("Postings", v.postingTable(f))}}
 }
 
 func (v *Visit) entryHeadline(f *ledger.Fact) string {
@@ -90,8 +94,12 @@ func (v *Visit) entryFacts(f *ledger.Fact) Facts {
 	return append(facts, F("Ledger entry", Mono(f.ID)))
 }
 
-func accountPath(id store.ID) string {
-	return Path("transactions") + "?wallet=" + url.QueryEscape(string(id))
+// accountPath is the address of an account's history. That of a named account is its statement.
+func (v *Visit) accountPath(a *ledger.Account) string {
+	if ledger.IsOwn(a.ID) {
+		return v.statementPath(a)
+	}
+	return Path("transactions") + "?wallet=" + url.QueryEscape(string(a.ID))
 }
 
 func (v *Visit) postingTable(f *ledger.Fact) Table {
@@ -100,31 +108,21 @@ func (v *Visit) postingTable(f *ledger.Fact) Table {
 		table.Empty = "Its content was erased."
 	}
 	for _, leg := range f.Legs {
-		after := Quiet("Too far back")
-		if balance, known := balanceAfter(v.View, leg.Account, f.Entry.Index); known {
-			after = Amount(balance, f.Currency)
+		a, _ := ledger.Get(v.View, leg.Account)
+		after := Quiet("Being indexed")
+		if ledger.Indexed(v.View) {
+			after = amountOn(v.View, &a, shownOn(&a, a.BalanceAt(v.View, ledger.Position{Day: f.Day(), Height: f.Entry.Index + 1})))
 		}
-		table.Add(Link(accountPath(leg.Account), v.accountName(leg.Account)), Change(leg.Net, f.Currency), after)
+		table.Add(Link(v.accountPath(&a), v.accountName(a.ID)), changeOn(v.View, &a, shownOn(&a, leg.Net)), after)
 	}
 	return table
 }
 
-// mostUndone bounds the later entries from which an earlier balance is worked out.
-const mostUndone = 300
-
-// balanceAfter takes back from the present balance what has come since an entry.
-func balanceAfter(r store.Reader, account store.ID, index uint64) (balance ledger.Amount, known bool) {
-	balance, undone := wallet.Balance(r, account), 0
-	for f := range ledger.HistoryOf(r, account).Entries(math.MaxUint64) {
-		if f.Entry.Index == index || undone == mostUndone {
-			return balance, f.Entry.Index == index
-		}
-		for _, leg := range f.Legs {
-			if leg.Account == account {
-				balance -= leg.Net
-			}
-		}
-		undone++
+// shownOn gives credits less debits the sign that they have beside an entry. A named account has
+// that of its statement; on all others money that comes in is positive.
+func shownOn(a *ledger.Account, net ledger.Amount) ledger.Amount {
+	if ledger.IsOwn(a.ID) {
+		return a.Signed(net)
 	}
-	return 0, false
+	return net
 }

@@ -6,11 +6,12 @@ import (
 	"time"
 
 	"coffer/fsm"
+	"coffer/fsm/ledger"
 	"coffer/store"
 )
 
-// The feed shows so many commands, each with the postings of so many entries.
-const feedCommands, feedEntries = 20, 2
+// The feed shows so many commands, each with the postings of so many entries, on so many accounts.
+const feedCommands, feedEntries, feedLegs = 20, 2, 8
 
 // feed is the newest commands.
 type feed []feedCommand
@@ -64,8 +65,12 @@ func (v *Visit) feedRow(a fsm.Answered) feedCommand {
 	entries, more := v.commandEntries(a, feedEntries)
 	for _, f := range entries {
 		row.Hash = Hash(f.Entry.Chain)
-		for _, leg := range f.Legs {
-			row.Postings = append(row.Postings, Fact{v.accountName(leg.Account), Change(leg.Net, f.Currency)})
+		for _, leg := range f.Legs[:min(len(f.Legs), feedLegs)] {
+			account, _ := ledger.Get(v.View, leg.Account)
+			row.Postings = append(row.Postings, Fact{v.accountName(leg.Account), changeOn(v.View, &account, shownOn(&account, leg.Net))})
+		}
+		if len(f.Legs) > feedLegs {
+			row.Postings = append(row.Postings, Fact{Label: "and " + Count(len(f.Legs)-feedLegs, "more account", "more accounts")})
 		}
 	}
 	switch {

@@ -152,7 +152,7 @@ func TestALongLedgerIsReadInParts(t *testing.T) {
 	c.Get("/console/transactions").Reads("2,102", "2,053").Lacks("2,052").Follows("Older").Reads("2,052").Lacks("2,053")
 	c.Get("/console/transactions?day=2001-01-01").Reads("No money has moved")
 	c.Get("/console/transactions?wallet="+to).Reads("holds 4,600.00 KZT").Follows("Older").Follows("Transfer").Reads("Entry 2,052,", "4,550.00 KZT")
-	c.Get("/console/search?q=order-17").Reads("Nothing was found").Follows("Older").Reads("ann sent bob 2,500.00 KZT", "Too far back")
+	c.Get("/console/search?q=order-17").Reads("Nothing was found").Follows("Older").Reads("ann sent bob 2,500.00 KZT", "−2,502.50 KZT 7,497.50 KZT", "+2,500.00 KZT 2,500.00 KZT")
 	provedEntry(t, c, "/console/ledger/2")
 }
 

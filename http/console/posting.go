@@ -15,6 +15,9 @@ func entryPath(f *ledger.Fact) string { return Path("ledger", f.Entry.Index+1) }
 // entryTenant says in whose books an entry is. What moves no money and has no actor is
 // AEVION's, whose API shows the chain.
 func entryTenant(r store.Reader, f *ledger.Fact) string {
+	if len(f.Legs) == 0 && ofCreatedLedger(f) {
+		return f.PrivateText("ledger")
+	}
 	if len(f.Legs) == 0 {
 		return cmp.Or(identity.TenantOf(r, f.Actor()), identity.AEVION)
 	}
@@ -28,6 +31,7 @@ var entryKinds = map[string]string{
 	"escrow-lock": "Payout requested", "escrow-release": "Payout taken back",
 	"bank-charge": "Bank charge", "bank-interest": "Interest", "bank-return": "Return to a payer",
 	"provider-fee": "Stripe’s fee", "provider-payout": "Stripe’s payout", "provider-exchange": "Converted by Stripe", "provider-other": "Other money at Stripe",
+	"posting": "Transaction", "account-open": "New account",
 }
 
 // entryKind is what an entry is called. Customers choose the kind of their own notes, which
@@ -51,6 +55,9 @@ func (v *Visit) entryLine(f *ledger.Fact) HTML {
 
 // entryStory says who paid whom, and what for: "Bob to Ann: Rent".
 func (v *Visit) entryStory(f *ledger.Fact) string {
+	if ofCreatedLedger(f) {
+		return v.bookStory(f)
+	}
 	if len(f.Legs) < 2 {
 		return v.Name(entryTenant(v.View, f), f.Actor())
 	}
@@ -79,6 +86,9 @@ func (v *Visit) holderName(id store.ID) string {
 
 // accountName tells the accounts of one holder apart: "Ann, KZT wallet".
 func (v *Visit) accountName(id store.ID) string {
+	if ledger.IsOwn(id) {
+		return ledger.NameOf(v.View, id)
+	}
 	account, _ := ledger.Get(v.View, id)
 	if w, ok := wallet.Get(v.View, account.Tenant, id); ok {
 		return v.Name(w.Tenant, w.Owner) + ", " + cmp.Or(v.People.Text(w.Name), w.Currency+" wallet")

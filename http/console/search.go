@@ -9,6 +9,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/http/api"
 	"coffer/http/api/binding"
@@ -67,6 +68,7 @@ func (s *search) run() error {
 	for _, platform := range s.seenPlatforms() {
 		s.onPlatform(platform)
 	}
+	s.inCreatedLedgers()
 	if s.email == "" {
 		s.onChain()
 	}
@@ -111,7 +113,7 @@ func (s *search) byID() {
 	id := store.ID(s.text)
 	s.addUser(identity.Get(s.View, identity.TenantOf(s.View, id), id))
 	if a, ok := ledger.Get(s.View, id); ok {
-		s.add(a.Tenant, accountPath(id), s.accountName(id), "")
+		s.add(a.Tenant, s.accountPath(&a), s.accountName(id), "")
 	}
 	if m, ok := ledger.Find(s.View, s.text); ok {
 		s.addEntry(ledger.FactAt(s.View, m.Height-1))
@@ -137,6 +139,22 @@ func (s *search) onPlatform(platform string) {
 			s.addUser(s.byEmail(tenant))
 		}
 		s.addPayment(payment.Ordered(s.View, tenant, s.text))
+	}
+}
+
+// inCreatedLedgers finds one by its name, and in the oldest ones an account or a reference.
+func (s *search) inCreatedLedgers() {
+	if l, ok := book.Find(s.View, s.text); ok && !l.BuiltIn() {
+		s.add(l.Name, Path("ledgers", l.Name), l.Name, "Ledger")
+	}
+	tenants, _ := tenantsOn(s.View, book.Platform)
+	for _, tenant := range tenants {
+		if a, ok := ledger.Named(s.View, tenant, s.text); ok {
+			s.add(tenant, s.statementPath(&a), s.text, "Account")
+		}
+		if height, ok := book.ByReference(s.View, tenant, s.text); ok {
+			s.addEntry(ledger.FactAt(s.View, height-1))
+		}
 	}
 }
 

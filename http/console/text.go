@@ -94,7 +94,11 @@ func Sum[U Units](units U, currency string) string {
 
 // Amount is an amount in a column or as a key figure.
 func Amount[U Units](units U, currency string) HTML {
-	return Text("%v <i>%v</i>", major(units, currency), currency)
+	return amountWith(units, currency, money.Decimals(currency))
+}
+
+func amountWith(units any, currency string, decimals int) HTML {
+	return Text("%v <i>%v</i>", decimal(fmt.Sprintf("%d", units), decimals), currency)
 }
 
 // Change is an amount in a column of changes, which has its sign.

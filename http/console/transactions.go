@@ -23,6 +23,9 @@ func (c *Console) moneyPages() []Page {
 func showTransactions(v *Visit) (Content, error) {
 	if id := store.ID(v.Param("wallet")); id != "" {
 		a, _ := ledger.Get(v.View, id)
+		if ledger.IsOwn(a.ID) && v.Sees(a.Tenant) {
+			return Content{Redirect: v.statementPath(&a)}, nil
+		}
 		lead := Text("%v, newest first.", Mono(id))
 		if a.Owner != "" {
 			lead = Text("%v of %v, newest first.", Mono(id), v.Person(a.Tenant, a.Owner))
@@ -88,7 +91,9 @@ func (v *Visit) entryTable(entries []ledger.Fact, empty string) Table {
 	table := Table{Columns: []Column{Main("What"), State("When"), Numeric("Entry"), Amounts("Amount")}, Empty: empty}
 	for _, f := range entries {
 		var amount HTML
-		if len(f.Legs) > 0 {
+		if ofCreatedLedger(&f) {
+			amount = v.bookAmounts(&f)
+		} else if len(f.Legs) > 0 {
 			amount = Amount(f.Amount, f.Currency)
 		}
 		table.Add(v.entryLine(&f), v.Time(store.Time(f.Entry.Time)), Quiet(Number(f.Entry.Index+1)), amount)

@@ -12,6 +12,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/personal"
@@ -96,9 +97,13 @@ func (v *Visit) Holds(roles ...string) bool {
 // Reads tells whether the reader may see what one of the roles sees.
 func (v *Visit) Reads(roles ...string) bool { return v.Holds(roles...) || v.Holds(identity.Auditor) }
 
-// Sees tells whether the reader may see the customers and the money of a tenant.
+// Sees tells whether the reader may see the customers and the money of a tenant. Created
+// ledgers have no staff of their own: AEVION's administrators and auditors see them.
 func (v *Visit) Sees(tenant string) bool {
 	platform := identity.PlatformOf(v.View, tenant)
+	if platform == book.Platform {
+		return v.console.main() && v.Reads(identity.MoneyAdmin)
+	}
 	return slices.ContainsFunc(v.console.Parts, func(p Part) bool { return p.Platform == platform && v.Reads(p.Staff...) })
 }
 
