@@ -65,7 +65,11 @@ func TestNoParameterBreaksAPage(t *testing.T) {
 	b := pagetest.Open(t)
 	ann, wallet, _, _ := annPaysBob(b)
 	c := b.Enters(b.Hires("root", identity.RoleNames(identity.AEVION)...))
-	pages := strings.Fields(`ledger/* ledger/*/proof commands/* mails/* mails?before=* search?q=* search?q=x&below=* settings/* refund/*
+	openShop(b)
+	pages := strings.Fields(`ledgers?after=* ledgers/* ledgers/shop?prefix=* ledgers/shop?after=* ledgers/aevion?prefix=*: ledgers/aevion?after=*
+		ledgers/shop/accounts/* ledgers/shop/accounts/bank?from=* ledgers/shop/accounts/bank?to=* ledgers/shop/accounts/bank?after=2025-01-10.*
+		ledgers/shop/accounts/bank?after=*.1 ledgers/shop/holds?account=* ledgers/shop/holds?after=* ledgers/shop/holds?status=*
+		ledger/* ledger/*/proof commands/* mails/* mails?before=* search?q=* search?q=x&below=* settings/* refund/*
 		transactions?below=* transactions?day=* transactions?wallet=* transactions?customer=* record?below=* record?of=administrators&below=*
 		customers/* customers?after=* customers?tenant=* deliveries?after=* deliveries/*/* waiting/* waiting?from=* inquiries/*/*
 		partners/* partners?after=* campaigns/* campaigns?after=* votes/* customers/` + ann.ID + `?after=* transactions?after=*&wallet=` + wallet)

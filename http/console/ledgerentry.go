@@ -14,9 +14,13 @@ func ofCreatedLedger(f *ledger.Fact) bool { return f.Module == book.Platform }
 // bookStory names the ledger of such an entry, and says what the entry is for: "shop: Order 17".
 func (v *Visit) bookStory(f *ledger.Fact) string {
 	story := f.PrivateText("name")
-	if len(f.Legs) > 0 {
+	if len(f.Legs) > 1 {
 		t := book.Summary(v.View, f)
-		story = cmp.Or(shortened(v.texts(t.Texts).Description), t.Reference, t.ID)
+		accounts := v.accountName(f.Legs[0].Account) + ", " + v.accountName(f.Legs[1].Account)
+		if len(f.Legs) > 2 {
+			accounts += " and " + Number(len(f.Legs)-2) + " more"
+		}
+		story = cmp.Or(shortened(v.texts(t.Texts).Description), t.Reference, accounts)
 	}
 	return entryTenant(v.View, f) + ": " + story
 }
@@ -61,7 +65,7 @@ func (v *Visit) bookEntry(f *ledger.Fact) Content {
 	}
 	t := book.TransactionOf(v.View, f)
 	texts := v.texts(t.Texts)
-	postings := Table{Columns: []Column{Main("Debit"), Free("Credit"), Amounts("Amount")}}
+	postings := Table{Columns: []Column{Free("Debit"), Free("Credit"), Numeric("Amount")}}
 	for _, p := range t.Postings {
 		debit, _ := ledger.Named(v.View, tenant, p.Debit)
 		postings.Add(p.Debit, p.Credit, amountOn(v.View, &debit, p.Amount))

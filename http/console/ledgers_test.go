@@ -109,7 +109,7 @@ func TestAStatementStandsByValueDate(t *testing.T) {
 	c.Get(ann+"?from=2025-04-01&to=2025-04-30").Reads("Opening balance 423.00 EUR Closing balance 423.00 EUR", "Nothing was booked")
 	c.Get(ann + "?from=yesterday").Reads("Give a date such as").Lacks("Opening balance")
 	c.Get(ann + "?from=2025-02-02&to=2025-02-01").Reads("ends before it begins").Lacks("Opening balance")
-	c.Get("/console/ledgers/shop/accounts/bank").Reads("+500.00 EUR 500.00 EUR", "Overdraft Unlimited")
+	c.Get("/console/ledgers/shop/accounts/bank").Reads("shop: bank, customers:ann 2025-01-10 +500.00 EUR 500.00 EUR", "Overdraft Unlimited")
 
 	shop.post("/transactions/"+payment+"/reverse", object{})
 	entry := c.Get("/console/search?q="+payment).Reads("customers:ann merchants:bakery 80.00 EUR", "customers:ann −84.00 EUR 423.00 EUR", "rewards +1,234 POINTS 1,234 POINTS", "Reversed by Entry 12")

@@ -78,6 +78,7 @@ func TestNoLinkLeadsWhereItsReaderMayNotGo(t *testing.T) {
 	t.Parallel()
 	b := pagetest.Open(t, "AEVION_RATE_STRICT", "0")
 	b.Wallet(b.Joins("zarina"), 1000)
+	openShop(b)
 	for _, role := range identity.RoleNames(identity.AEVION) {
 		who := b.Joins(role)
 		b.Grants(who, role)
@@ -94,7 +95,7 @@ func TestNoLinkLeadsWhereItsReaderMayNotGo(t *testing.T) {
 				t.Errorf("%s has a style of its own, or the policy %s", paths[i], policy)
 			}
 			if role != identity.MoneyAdmin && role != identity.Auditor {
-				page.Lacks("zarina")
+				page.Lacks("zarina", "customers:ann")
 			}
 			for _, link := range page.Links() {
 				if link, _, _ = strings.Cut(link, "#"); strings.HasPrefix(link, "/console/") && !strings.Contains(link, "/developers") && !slices.Contains(paths, link) {
