@@ -1,4 +1,3 @@
-//coffer:norace
 package console
 
 import (
@@ -14,6 +13,7 @@ import (
 	"coffer/store"
 )
 
+//coffer:norace
 func TestLedgerPagesWaitForTheIndexOfHistory(t *testing.T) {
 	b := bank.New(t, fsmtest.Options{Version: 1})
 	b.Read(func(view *store.View) {
