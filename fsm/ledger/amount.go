@@ -26,6 +26,14 @@ func (a Amount) Plus(b Amount) (Amount, error) {
 	return sum, nil
 }
 
+// PlusCapped adds for a statistic over many accounts, which stays at 2^63-1 or its negative once it is there.
+func (a Amount) PlusCapped(b Amount) Amount {
+	if b > 0 {
+		return min(a, math.MaxInt64-b) + b
+	}
+	return max(a, -math.MaxInt64-b) + b
+}
+
 // Million is one in parts per million.
 const Million = 1_000_000
 

@@ -188,7 +188,7 @@ type TrialBalance struct {
 	Tenant          string
 	Currency        string
 	Debits, Credits Amount
-	// Positive and Negative add up the balances above and below zero.
+	// Positive and Negative add up the balances above and below zero, as far as 63 bits go.
 	Positive, Negative Amount
 	Accounts           int
 }
@@ -211,21 +211,22 @@ func Imbalance(r store.Reader, goOn func() bool) (sum Amount, complete bool) {
 }
 
 func trialBalances(r store.Reader, goOn func() bool) (list []TrialBalance, complete bool) {
+	places := map[textPair]int{}
 	for _, a := range accounts.Scan(r, store.All{}, nil) {
 		if !goOn() {
 			return nil, false
 		}
-		at := slices.IndexFunc(list, func(t TrialBalance) bool { return t.Currency == a.Currency && t.Tenant == a.Tenant })
-		if at < 0 {
-			list = append(list, TrialBalance{Tenant: a.Tenant, Currency: a.Currency})
-			at = len(list) - 1
+		at, listed := places[pairOf(a.Tenant, a.Currency)]
+		if !listed {
+			at, list = len(list), append(list, TrialBalance{Tenant: a.Tenant, Currency: a.Currency})
+			places[pairOf(a.Tenant, a.Currency)] = at
 		}
 		list[at].Debits += a.Debits
 		list[at].Credits += a.Credits
 		if balance := a.Balance(); balance > 0 {
-			list[at].Positive += balance
+			list[at].Positive = list[at].Positive.PlusCapped(balance)
 		} else {
-			list[at].Negative += balance
+			list[at].Negative = list[at].Negative.PlusCapped(balance)
 		}
 		list[at].Accounts++
 	}

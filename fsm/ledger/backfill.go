@@ -1,6 +1,8 @@
 package ledger
 
 import (
+	"slices"
+
 	"coffer/fsm"
 	"coffer/store"
 )
@@ -10,6 +12,7 @@ import (
 type backfill struct {
 	Height uint64 `cbor:"1,keyasint,omitempty"` // of the last entry that is done
 	Done   bool   `cbor:"2,keyasint,omitempty"`
+	Hold   []byte `cbor:"3,keyasint,omitempty"` // cursor of the last hold that has its tenant
 }
 
 const backfillKey = "lines"
@@ -62,7 +65,23 @@ func indexLines(ctx *fsm.Context, _ fsm.Nothing) (fsm.Nothing, error) {
 			}
 		}
 	}
-	b.Done = b.Height == size
+	b.Done = b.claimHolds(ctx) && b.Height == size
 	backfills.Put(ctx, b)
 	return fsm.Nothing{}, nil
+}
+
+// claimHolds gives the next holds their tenant, which version 1 does not store, and tells that none is left.
+func (b *backfill) claimHolds(ctx *fsm.Context) bool {
+	var step []Hold
+	for at, h := range holds.Scan(ctx, store.All{}, b.Hold) {
+		if b.Hold, step = slices.Clone(at), append(step, h); len(step) == backfillStep {
+			break
+		}
+	}
+	for _, h := range step {
+		a, _ := accounts.Get(ctx, h.Account)
+		h.Tenant = a.Tenant
+		holds.Put(ctx, h)
+	}
+	return len(step) < backfillStep
 }

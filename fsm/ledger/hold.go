@@ -60,8 +60,9 @@ func Reserve(ctx *fsm.Context, account store.ID, amount Amount, reference string
 	if err := pend(ctx, account, amount); err != nil {
 		return Hold{}, err
 	}
+	a, _ := accounts.Get(ctx, account)
 	h := Hold{ID: ctx.NewID("hld"), Account: account, Amount: amount, Status: Held, Reference: reference,
-		CreatedAt: ctx.Now, ExpiresAt: expiresAt}
+		CreatedAt: ctx.Now, ExpiresAt: expiresAt, Tenant: a.Tenant}
 	holds.Put(ctx, h)
 	return h, nil
 }

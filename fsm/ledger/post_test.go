@@ -190,6 +190,10 @@ func TestEveryRejectionOfTheLedgerIsReached(t *testing.T) {
 			fsmtest.Must(b.Machine, releaseSum, ledger.Expire{ID: id})
 			return expire(id)(b)
 		}),
+		bank.On("ledger.index_lines/1", "not_permitted", func(b *bank.Bank) error {
+			b.As(bank.Root)
+			return bank.Submit(b, ledger.IndexLines, fsm.Nothing{})
+		}),
 		bank.On("ledger.record_scan/1", "not_permitted", func(b *bank.Bank) error {
 			user(b)
 			return bank.Submit(b, ledger.RecordScan, ledger.Scan{})

@@ -1,6 +1,8 @@
 package ledger
 
 import (
+	"math"
+
 	"coffer/fsm"
 	"coffer/store"
 )
@@ -27,9 +29,11 @@ func (a *Account) Free() Amount { return a.Signed(a.Balance()) - a.Pending }
 // admits judges a change of what is Free on a named account. A forced one passes limit and freeze.
 func (a *Account) admits(r store.Reader, change Amount, forced bool) error {
 	refuse := func(why *fsm.Rejection) *fsm.Rejection { return why.With(fsm.Text("account", NameOf(r, a.ID))) }
-	switch {
+	switch after, err := a.Free().Plus(change); {
 	case a.Flags&Closed != 0:
 		return refuse(ErrClosed)
+	case err != nil || after == math.MinInt64: // A debt and holds may each fit, and not together.
+		return refuse(ErrTooLarge)
 	case change >= 0 || forced:
 		return nil
 	case a.Flags&Frozen != 0:

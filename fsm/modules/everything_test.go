@@ -63,6 +63,7 @@ func everything(b *bank.Bank) {
 	staffOrders(b)
 	escrows(b)
 	payers(b)
+	ownLedgers(b)
 	restored(b)
 	b.AsNode(func() {
 		fsmtest.Must(b.Machine, ledger.RecordScan, ledger.Scan{To: 3, OK: true, Head: []byte{1, 2}})

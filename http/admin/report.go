@@ -180,6 +180,17 @@ func (p *MovedPage) add(v *store.View, tenant string, f *ledger.Fact) {
 	if account, _ := ledger.Get(v, f.Legs[0].Account); account.Tenant != tenant {
 		return
 	}
+	if f.Currency == "" { // An entry with several currencies counts once in each.
+		var each []Moved
+		for _, leg := range f.Legs {
+			each = AddMoved(each, Moved{Kind: f.Kind, Currency: leg.Currency, Amount: max(leg.Net, 0)})
+		}
+		for _, m := range each {
+			m.Count = 1
+			p.Moved = AddMoved(p.Moved, m)
+		}
+		return
+	}
 	m := Moved{Kind: f.Kind, Currency: f.Currency, Count: 1, Amount: ledger.Amount(max(f.Amount, -f.Amount))}
 	fees := ledger.System(tenant, ledger.Fees, f.Currency)
 	if f.Legacy {

@@ -39,6 +39,9 @@ func Decimals(r store.Reader, name, code string) (decimals int, known bool) {
 	return c.Decimals, known || c.Numeric != ""
 }
 
+// Defines tells that a currency is a ledger's own. The same code may mean something else in another.
+func Defines(r store.Reader, name, code string) bool { return currencies.Has(r, nameIn(name, code)) }
+
 // DefineCurrency adds a currency to the acting key's ledger. Its decimals never change, and the same
 // ones again change nothing.
 var DefineCurrency = fsm.Command[Currency, Defined]{

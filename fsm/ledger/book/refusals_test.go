@@ -1,0 +1,181 @@
+//coffer:norace
+package book_test
+
+import (
+	"strconv"
+	"testing"
+
+	"coffer/fsm"
+	"coffer/fsm/fsmtest"
+	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/store"
+)
+
+var move = bank.Move
+
+func draft(postings ...book.Posting) book.Draft { return book.Draft{Postings: postings} }
+
+func reference(text string, facts byte) *book.Reference {
+	return &book.Reference{Text: text, Facts: store.Bytes16{facts}}
+}
+
+// shop is a ledger in which ann has got 1,000 by the transaction paid, and 300 of that are held for bob.
+type shop struct {
+	*bank.Bank
+	paid book.Booked
+	hold store.ID
+}
+
+func openShop(b *bank.Bank, name string) *shop {
+	b.Helper()
+	b.CreateLedger(name)
+	b.OpenAccounts(ledger.Asset, "EUR", book.Unlimited, "cash")
+	b.OpenAccounts(ledger.Asset, "EUR", 0, "till")
+	b.OpenAccounts(ledger.Liability, "EUR", 0, "ann", "bob")
+	b.OpenAccounts(ledger.Equity, "EUR", book.Unlimited, "owner")
+	b.OpenAccounts(ledger.Liability, "USD", 0, "dollars")
+	paid := fsmtest.Must(b.Machine, book.Post, book.Draft{Postings: []book.Posting{move("cash", "ann", 1000)}, Reference: reference("paid", 1)})
+	held := fsmtest.Must(b.Machine, book.PlaceHold, book.Placing{Posting: move("ann", "bob", 300), Reference: reference("held", 1)})
+	return &shop{b, paid, held.State.ID}
+}
+
+// status freezes or closes an account, and returns its name.
+func (s *shop) status(name string, status ledger.Flags) string {
+	fsmtest.Must(s.Machine, book.ChangeAccount, book.Change{Name: name, SetStatus: true, Status: status})
+	return name
+}
+
+// full returns an account whose credits cannot grow. Nor can the debits of owner.
+func (s *shop) full() string {
+	s.BookSum("owner", "bob", most)
+	return "bob"
+}
+
+func (s *shop) released() store.ID {
+	return fsmtest.Must(s.Machine, book.ReleaseHold, book.Releasing{ID: s.hold}).State.ID
+}
+
+// cases are inputs by the code that refuses them.
+type cases[In any] map[string]func(*shop) In
+
+// refusals runs each case in a shop of its own, and adds one by an actor without a key.
+func refusals[In, Out any](c fsm.Command[In, Out], stranger string, inputs cases[In]) (all []bank.Refusal) {
+	for code, input := range inputs {
+		all = append(all, bank.On(c.Name, code, func(b *bank.Bank) error { return bank.Submit(b, c, input(openShop(b, "shop"))) }))
+	}
+	return append(all, bank.On(c.Name, stranger, func(b *bank.Bank) error { return bank.Submit(b, c, *new(In)) }))
+}
+
+// refusedPostings are refused wherever a posting is given.
+var refusedPostings = cases[book.Posting]{
+	"account_not_found":  func(*shop) book.Posting { return move("ann", "nobody", 1) },
+	"currency_mismatch":  func(*shop) book.Posting { return move("ann", "dollars", 1) },
+	"insufficient_funds": func(*shop) book.Posting { return move("ann", "till", 1) },
+	"account_frozen":     func(s *shop) book.Posting { return move("ann", s.status("cash", ledger.Frozen), 1) },
+	"account_closed":     func(s *shop) book.Posting { return move("ann", s.status("bob", ledger.Closed), 1) },
+	"amount_overflow":    func(s *shop) book.Posting { return move("ann", s.full(), 1) },
+}
+
+// wrapped makes larger inputs of cases, and adds more cases, which replace those of the same code.
+func wrapped[Part, In any](parts cases[Part], wrap func(*shop, Part) In, more cases[In]) cases[In] {
+	for code, part := range parts {
+		if more[code] == nil {
+			more[code] = func(s *shop) In { return wrap(s, part(s)) }
+		}
+	}
+	return more
+}
+
+func postingRefusals() []bank.Refusal {
+	one := []book.Posting{move("ann", "bob", 1)}
+	drafts := wrapped(refusedPostings, func(_ *shop, p book.Posting) book.Draft { return draft(p) }, cases[book.Draft]{
+		"reference_conflict": func(*shop) book.Draft { return book.Draft{Postings: one, Reference: reference("paid", 2)} },
+		"date_in_future":     func(s *shop) book.Draft { return book.Draft{Postings: one, Day: s.paid.Day + 1} },
+		"assertion_failed":   func(*shop) book.Draft { return book.Draft{Postings: one, Asserts: []book.Balance{{Account: "bob"}}} },
+	})
+	atomic := func(_ *shop, d book.Draft) book.Batch { return book.Batch{Drafts: []book.Draft{d}, Atomic: true} }
+	return append(refusals(book.Post, "read_only", drafts), refusals(book.PostBatch, "read_only", wrapped(drafts, atomic, cases[book.Batch]{}))...)
+}
+
+func reversalRefusals() []bank.Refusal {
+	paid := func(s *shop, d book.Draft) book.Reversal { return book.Reversal{ID: s.paid.ID, Draft: d} }
+	return refusals(book.Reverse, "read_only", cases[book.Reversal]{
+		"transaction_not_found": func(s *shop) book.Reversal { return book.Reversal{ID: s.paid.Entry} },
+		"invalid_request":       func(s *shop) book.Reversal { return paid(s, book.Draft{Day: s.paid.Day - 1}) },
+		"date_in_future":        func(s *shop) book.Reversal { return paid(s, book.Draft{Day: s.paid.Day + 1}) },
+		"reference_conflict":    func(s *shop) book.Reversal { return paid(s, book.Draft{Reference: reference("paid", 2)}) },
+		"insufficient_funds":    func(s *shop) book.Reversal { return paid(s, draft()) },
+		"account_frozen":        func(s *shop) book.Reversal { s.status("cash", ledger.Frozen); return paid(s, draft()) },
+		"amount_overflow":       func(s *shop) book.Reversal { return book.Reversal{ID: s.Book(move(s.full(), "ann", 1)).ID} },
+		"already_reversed": func(s *shop) book.Reversal {
+			return book.Reversal{ID: fsmtest.Must(s.Machine, book.Reverse, book.Reversal{ID: s.paid.ID, Force: true}).Reverses}
+		},
+		"account_closed": func(s *shop) book.Reversal {
+			s.Book(move("ann", "bob", 1))
+			back := s.Book(move("bob", "ann", 1))
+			s.status("bob", ledger.Closed)
+			return book.Reversal{ID: back.ID, Force: true}
+		},
+	})
+}
+
+func holdRefusals() []bank.Refusal {
+	place := func(_ *shop, p book.Posting) book.Placing { return book.Placing{Posting: p} }
+	all := refusals(book.PlaceHold, "read_only", wrapped(refusedPostings, place, cases[book.Placing]{
+		"invalid_request":    func(s *shop) book.Placing { return place(s, move("cash", "ann", 1)) },
+		"insufficient_funds": func(s *shop) book.Placing { return place(s, move("ann", "bob", 701)) },
+		"account_frozen":     func(s *shop) book.Placing { return place(s, move(s.status("ann", ledger.Frozen), "bob", 1)) },
+		"amount_overflow":    func(s *shop) book.Placing { return place(s, move("owner", s.full(), 1)) },
+		"reference_conflict": func(*shop) book.Placing { return book.Placing{Reference: reference("held", 2)} },
+	}))
+	capture := func(s *shop, p book.Posting) book.Capture {
+		return book.Capture{ID: s.hold, Postings: []book.Posting{p}}
+	}
+	all = append(all, refusals(book.CaptureHold, "read_only", wrapped(refusedPostings, capture, cases[book.Capture]{
+		"hold_not_found":  func(*shop) book.Capture { return book.Capture{ID: "hld_0"} },
+		"hold_ended":      func(s *shop) book.Capture { return book.Capture{ID: s.released()} },
+		"exceeds_hold":    func(s *shop) book.Capture { return book.Capture{ID: s.hold, Amount: 301} },
+		"invalid_request": func(s *shop) book.Capture { return capture(s, move("owner", "bob", 1)) },
+	}))...)
+	return append(all, refusals(book.ReleaseHold, "read_only", cases[book.Releasing]{
+		"hold_not_found": func(*shop) book.Releasing { return book.Releasing{ID: "hld_0"} },
+		"hold_ended":     func(s *shop) book.Releasing { return book.Releasing{ID: s.released()} },
+	})...)
+}
+
+func TestEveryRejectionOfALedgerIsReached(t *testing.T) {
+	all := append(append(postingRefusals(), reversalRefusals()...), holdRefusals()...)
+	all = append(all, refusals(book.Create, "not_permitted", cases[book.Creation]{
+		"ledger_exists": func(s *shop) book.Creation { s.As(bank.Root); return book.Creation{Name: identity.AEVION} },
+	})...)
+	all = append(all, refusals(book.IssueKey, "not_permitted", cases[book.KeyOrder]{
+		book.ErrNoLedger.Code: func(s *shop) book.KeyOrder { s.As(bank.Root); return book.KeyOrder{Ledger: book.Platform} },
+		identity.ErrTooManyKeys.Code: func(s *shop) book.KeyOrder {
+			s.As(bank.Root)
+			order := book.KeyOrder{Ledger: "shop", Key: bank.LedgerKey}
+			for i := range identity.MaxKeys - 1 {
+				order.Key.Name = strconv.Itoa(i)
+				fsmtest.Must(s.Machine, book.IssueKey, order)
+			}
+			return order
+		},
+	})...)
+	all = append(all, refusals(book.RevokeKey, "not_permitted", cases[identity.EndKey]{
+		identity.ErrNoKey.Code: func(s *shop) identity.EndKey { s.As(bank.Root); return identity.EndKey{ID: "key_0"} },
+	})...)
+	all = append(all, refusals(book.DefineCurrency, "read_only", cases[book.Currency]{
+		"currency_exists": func(*shop) book.Currency { return book.Currency{Code: "EUR", Decimals: 3} },
+	})...)
+	all = append(all, refusals(book.OpenAccount, "read_only", cases[book.Opening]{
+		"account_exists":   func(*shop) book.Opening { return book.Opening{Name: "ann", Kind: ledger.Liability, Currency: "USD"} },
+		"unknown_currency": func(*shop) book.Opening { return book.Opening{Name: "eve", Kind: ledger.Liability, Currency: "POINTS"} },
+	})...)
+	all = append(all, refusals(book.ChangeAccount, "read_only", cases[book.Change]{
+		"account_not_found": func(*shop) book.Change { return book.Change{Name: "nobody"} },
+		"account_not_empty": func(*shop) book.Change { return book.Change{Name: "ann", SetStatus: true, Status: ledger.Closed} },
+	})...)
+	bank.CheckRefusals(t, "book.", all)
+}

@@ -1,0 +1,37 @@
+package modules_test
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/fsmtest"
+	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/store"
+)
+
+// ownLedgers creates a ledger, and posts, reverses and holds money in it.
+func ownLedgers(b *bank.Bank) {
+	defer b.As(b.Actor)
+	b.CreateLedger("bakery")
+	reader := bank.By(b, bank.Root, book.IssueKey, book.KeyOrder{Ledger: identity.AEVION, Key: bank.LedgerKey, PerMinute: 60})
+	bank.By(b, bank.Root, book.RevokeKey, identity.EndKey{ID: reader.ID})
+	fsmtest.Must(b.Machine, book.DefineCurrency, book.Currency{Code: "POINTS"})
+	b.OpenAccounts(ledger.Asset, "EUR", book.Unlimited, "cash")
+	b.OpenAccounts(ledger.Liability, "EUR", 0, "ann", "hotel")
+	b.OpenAccounts(ledger.Equity, "POINTS", book.Unlimited, "points:issued", "points:ann")
+	texts := book.Texts{Sealed: "sealed", Tags: []store.Bytes16{{1}}}
+	fsmtest.Must(b.Machine, book.ChangeAccount, book.Change{Name: "ann", SetOverdraft: true, Overdraft: 50, SetTexts: true, Texts: texts})
+	first := fsmtest.Must(b.Machine, book.Post, book.Draft{
+		Postings: []book.Posting{bank.Move("cash", "ann", 100), bank.Move("points:issued", "points:ann", 5)},
+		Day:      ledger.DayOf(b.Clock) - 40, Reference: &book.Reference{Text: "order-1"}, Texts: texts,
+	})
+	fsmtest.Must(b.Machine, book.PostBatch, book.Batch{Drafts: []book.Draft{
+		{Postings: []book.Posting{bank.Move("cash", "ann", 900)}}, {Postings: []book.Posting{bank.Move("hotel", "ann", 1)}},
+	}})
+	fsmtest.Must(b.Machine, book.Reverse, book.Reversal{ID: first.ID})
+	stay := fsmtest.Must(b.Machine, book.PlaceHold, book.Placing{Posting: bank.Move("ann", "hotel", 300), Reference: &book.Reference{Text: "stay-4"}})
+	fsmtest.Must(b.Machine, book.CaptureHold, book.Capture{ID: stay.State.ID, Amount: 120, Partial: true})
+	fsmtest.Must(b.Machine, book.ReleaseHold, book.Releasing{ID: stay.State.ID})
+	b.AsNode(func() { fsmtest.Must(b.Machine, ledger.IndexLines, fsm.Nothing{}) })
+}
