@@ -24,13 +24,13 @@ func ownLedgers(b *bank.Bank) {
 	fsmtest.Must(b.Machine, book.ChangeAccount, book.Change{Name: "ann", SetOverdraft: true, Overdraft: 50, SetTexts: true, Texts: texts})
 	first := fsmtest.Must(b.Machine, book.Post, book.Draft{
 		Postings: []book.Posting{bank.Move("cash", "ann", 100), bank.Move("points:issued", "points:ann", 5)},
-		Day:      ledger.DayOf(b.Clock) - 40, Reference: &book.Reference{Text: "order-1"}, Texts: texts,
+		Day:      ledger.DayOf(b.Clock) - 40, Reference: book.Reference{Facts: []byte{1}, Text: "order-1"}, Texts: texts,
 	})
 	fsmtest.Must(b.Machine, book.PostBatch, book.Batch{Drafts: []book.Draft{
 		{Postings: []book.Posting{bank.Move("cash", "ann", 900)}}, {Postings: []book.Posting{bank.Move("hotel", "ann", 1)}},
 	}})
 	fsmtest.Must(b.Machine, book.Reverse, book.Reversal{ID: first.ID})
-	stay := fsmtest.Must(b.Machine, book.PlaceHold, book.Placing{Posting: bank.Move("ann", "hotel", 300), Reference: &book.Reference{Text: "stay-4"}})
+	stay := fsmtest.Must(b.Machine, book.PlaceHold, book.Placing{Posting: bank.Move("ann", "hotel", 300), Reference: book.Reference{Facts: []byte{1}, Text: "stay-4"}})
 	fsmtest.Must(b.Machine, book.CaptureHold, book.Capture{ID: stay.State.ID, Amount: 120, Partial: true})
 	fsmtest.Must(b.Machine, book.ReleaseHold, book.Releasing{ID: stay.State.ID})
 	b.AsNode(func() { fsmtest.Must(b.Machine, ledger.IndexLines, fsm.Nothing{}) })

@@ -124,15 +124,16 @@ func (a *area) wantedTags(c *api.Call, kind string) ([]store.Bytes16, error) {
 	return a.tagsOf(c, kind, pairs)
 }
 
-// reference ties a client's name to the facts that a repetition must have too. It is nil without a name.
-func (a *area) reference(c *api.Call, text string, facts ...any) (*book.Reference, error) {
+// reference ties a client's name to the facts that a repetition must have too. It is empty without a name.
+func (a *area) reference(c *api.Call, text string, facts ...any) (book.Reference, error) {
 	if text == "" {
-		return nil, nil
+		return book.Reference{}, nil
 	}
 	hashes, err := a.Personal.Hashes(c)
 	if err != nil {
-		return nil, err
+		return book.Reference{}, err
 	}
 	canonical, err := json.Marshal(facts, json.Deterministic(true))
-	return &book.Reference{Text: text, Facts: hashes.Name("ledger reference " + text + " " + string(canonical))}, err
+	hash := hashes.Name("ledger reference " + text + " " + string(canonical))
+	return book.Reference{Text: text, Facts: hash[:]}, err
 }

@@ -1,6 +1,7 @@
 package book
 
 import (
+	"bytes"
 	"cmp"
 
 	"coffer/fsm"
@@ -45,7 +46,7 @@ func FindHold(r store.Reader, name string, id store.ID) (ledger.Hold, error) {
 type Placing struct {
 	Posting   Posting    `cbor:"1,keyasint"`
 	ExpiresAt store.Time `cbor:"2,keyasint,omitempty"`
-	Reference *Reference `cbor:"3,keyasint,omitempty"`
+	Reference Reference  `cbor:"3,keyasint,omitempty"`
 }
 
 // PlaceHold reserves money on an account that grows by credits. A repetition returns the first hold as it is now.
@@ -58,10 +59,9 @@ func placeHold(ctx *fsm.Context, p Placing) (Hold, error) {
 	if err != nil {
 		return Hold{}, err
 	}
-	h := ledger.Hold{Amount: p.Posting.Amount, ExpiresAt: p.ExpiresAt}
-	if p.Reference != nil {
-		h.Reference = p.Reference.Text
-		if u, ok := references.Get(ctx, referenceKey(name, h.Reference, true)); ok && u.Reference != *p.Reference {
+	h := ledger.Hold{Amount: p.Posting.Amount, ExpiresAt: p.ExpiresAt, Reference: p.Reference.Text}
+	if p.Reference.Text != "" {
+		if u, ok := references.Get(ctx, referenceKey(name, h.Reference, true)); ok && !bytes.Equal(u.Reference.Facts, p.Reference.Facts) {
 			return Hold{}, ErrReference.With(field("reference"), fsm.Text("holdId", string(u.Hold)))
 		} else if ok {
 			h, _ = ledger.HoldOf(ctx, u.Hold)
@@ -83,8 +83,8 @@ func placeHold(ctx *fsm.Context, p Placing) (Hold, error) {
 	if h, err = ledger.Place(ctx, h); err != nil {
 		return Hold{}, blame(err, "debit")
 	}
-	if p.Reference != nil {
-		references.Put(ctx, used{Ledger: name, Reference: *p.Reference, Hold: h.ID})
+	if p.Reference.Text != "" {
+		references.Put(ctx, used{Ledger: name, Reference: p.Reference, Hold: h.ID})
 	}
 	recordHold(ctx, HoldCreated, h, 0)
 	return Hold{State: h, Debit: p.Posting.Debit, Credit: p.Posting.Credit}, nil

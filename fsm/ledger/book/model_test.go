@@ -89,10 +89,10 @@ func (m *model) against(name string, change ledger.Amount, forced bool) []string
 // earlier returns the booking that a draft repeats, or the refusal of its reference.
 func (m *model) earlier(d book.Draft) (*booking, []string) {
 	for _, b := range m.bookings {
-		if d.Reference == nil || b.Reference != d.Reference.Text {
+		if d.Reference.Text == "" || b.Reference != d.Reference.Text {
 			continue
 		}
-		if *b.draft.Reference != *d.Reference || d.Day != 0 && d.Day != b.Day {
+		if !slices.Equal(b.draft.Reference.Facts, d.Reference.Facts) || d.Day != 0 && d.Day != b.Day {
 			return nil, []string{"reference_conflict"}
 		}
 		return b, nil
@@ -128,10 +128,8 @@ func (m *model) post(d book.Draft, today ledger.Day, forced func(name string) bo
 	for _, balance := range b.Balances {
 		m.nets[balance.Account] += netOf(d.Postings, balance.Account)
 	}
-	if *m.height++; d.Reference != nil {
-		b.Reference = d.Reference.Text
-	}
-	b.at = ledger.Position{Day: b.Day, Height: *m.height}
+	*m.height++
+	b.Reference, b.at = d.Reference.Text, ledger.Position{Day: b.Day, Height: *m.height}
 	m.bookings, m.events = append(m.bookings, b), append(m.events, event{Height: *m.height})
 	return b, nil
 }

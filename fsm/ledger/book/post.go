@@ -32,7 +32,7 @@ type Balance struct {
 type Draft struct {
 	Postings  []Posting  `cbor:"1,keyasint"`
 	Day       ledger.Day `cbor:"2,keyasint,omitempty"` // today unless it is set
-	Reference *Reference `cbor:"3,keyasint,omitempty"`
+	Reference Reference  `cbor:"3,keyasint,omitempty"`
 	Texts     Texts      `cbor:"4,keyasint,omitempty"`
 	Asserts   []Balance  `cbor:"5,keyasint,omitempty"` // that must hold afterwards
 	Offset    Offset     `cbor:"6,keyasint,omitempty"`
@@ -93,7 +93,7 @@ func withClerk(ctx *fsm.Context, work func(*clerk) error) error {
 
 // book posts a draft with what t says of force and private members. A refusal leaves no trace.
 func (c *clerk) book(d *Draft, t ledger.Transaction) (Booked, error) {
-	if d.Reference != nil {
+	if d.Reference.Text != "" {
 		if first, err := d.Reference.earlier(c.ctx, c.ledger, d.Day); err != nil {
 			return Booked{}, err
 		} else if first != nil {
@@ -124,8 +124,8 @@ func (c *clerk) book(d *Draft, t ledger.Transaction) (Booked, error) {
 	for _, tag := range d.Texts.Tags {
 		transactionTags.Put(c.ctx, transactionTag{tag, t.Day, posted.Height})
 	}
-	if d.Reference != nil {
-		references.Put(c.ctx, used{Ledger: c.ledger, Reference: *d.Reference, Height: posted.Height})
+	if d.Reference.Text != "" {
+		references.Put(c.ctx, used{Ledger: c.ledger, Reference: d.Reference, Height: posted.Height})
 	}
 	return Booked{ID: posted.Transaction(0), Entry: posted.Entry(), At: posted.At, Day: t.Day, Balances: balances}, nil
 }

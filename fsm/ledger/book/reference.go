@@ -1,16 +1,19 @@
 package book
 
 import (
+	"bytes"
+
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/store"
 )
 
 // Reference is a client's name for a transaction or a hold, which is unique in its ledger for ever.
+// Without a text it is none.
 type Reference struct {
 	Text string `cbor:"1,keyasint,omitempty"`
 	// Facts is a keyed hash of all that a repetition must have in common with the first request, but for the date.
-	Facts store.Bytes16 `cbor:"2,keyasint"`
+	Facts []byte `cbor:"2,keyasint,omitempty"`
 }
 
 // used is a reference that has been used up. Holds and transactions have theirs apart.
@@ -44,15 +47,12 @@ func ByReference(r store.Reader, name, text string) (height uint64, ok bool) {
 
 // earlier returns the transaction that a request repeats, or nil for a new one. A day of 0 fits any.
 func (ref *Reference) earlier(r store.Reader, name string, day ledger.Day) (*ledger.Fact, error) {
-	if ref.Text == "" {
-		return nil, nil
-	}
 	u, ok := references.Get(r, referenceKey(name, ref.Text, false))
 	if !ok {
 		return nil, nil
 	}
 	f := ledger.FactAt(r, u.Height-1)
-	if u.Reference != *ref || day != 0 && day != f.Day() {
+	if !bytes.Equal(u.Reference.Facts, ref.Facts) || day != 0 && day != f.Day() {
 		return nil, ErrReference.With(field("reference"), fsm.Text("transactionId", f.TransactionID()))
 	}
 	return &f, nil

@@ -18,8 +18,8 @@ var move = bank.Move
 
 func draft(postings ...book.Posting) book.Draft { return book.Draft{Postings: postings} }
 
-func reference(text string, facts byte) *book.Reference {
-	return &book.Reference{Text: text, Facts: store.Bytes16{facts}}
+func reference(text string, facts byte) book.Reference {
+	return book.Reference{Text: text, Facts: []byte{facts}}
 }
 
 // shop is a ledger in which ann has got 1,000 by the transaction paid, and 300 of that are held for bob.
@@ -108,7 +108,7 @@ func reversalRefusals() []bank.Refusal {
 		"date_in_future":        func(s *shop) book.Reversal { return paid(s, book.Draft{Day: s.paid.Day + 1}) },
 		"reference_conflict":    func(s *shop) book.Reversal { return paid(s, book.Draft{Reference: reference("paid", 2)}) },
 		"insufficient_funds":    func(s *shop) book.Reversal { return paid(s, draft()) },
-		"account_frozen":        func(s *shop) book.Reversal { s.status("cash", ledger.Frozen); return paid(s, draft()) },
+		"account_frozen":        func(s *shop) book.Reversal { s.status("ann", ledger.Frozen); return paid(s, draft()) },
 		"amount_overflow":       func(s *shop) book.Reversal { return book.Reversal{ID: s.Book(move(s.full(), "ann", 1)).ID} },
 		"already_reversed": func(s *shop) book.Reversal {
 			return book.Reversal{ID: fsmtest.Must(s.Machine, book.Reverse, book.Reversal{ID: s.paid.ID, Force: true}).Reverses}

@@ -43,10 +43,8 @@ func (c *clerk) reverse(r *Reversal) (Booked, error) {
 		return Booked{}, err
 	}
 	d, original := &r.Draft, TransactionOf(c.ctx, &f)
-	if d.Reference != nil {
-		if _, used := ByReference(c.ctx, c.ledger, d.Reference.Text); used {
-			return c.book(d, ledger.Transaction{}) // which finds the repetition or the conflict
-		}
+	if _, used := ByReference(c.ctx, c.ledger, d.Reference.Text); used {
+		return c.book(d, ledger.Transaction{}) // which finds the repetition or the conflict
 	}
 	if original.ReversedBy != "" {
 		return Booked{}, ErrReversed.With(field("id"), fsm.Text("reversedBy", original.ReversedBy))

@@ -118,12 +118,12 @@ func (t *trial) tags() (tags []store.Bytes16) {
 	return tags
 }
 
-func (t *trial) reference(facts ...any) *book.Reference {
+func (t *trial) reference(facts ...any) book.Reference {
 	if !t.oneIn(3) {
-		return nil
+		return book.Reference{}
 	}
 	sum := sha256.Sum256(fmt.Append(nil, facts...))
-	return &book.Reference{Text: fmt.Sprint("order-", t.random.IntN(400)), Facts: store.Bytes16(sum[:16])}
+	return book.Reference{Text: fmt.Sprint("order-", t.random.IntN(400)), Facts: sum[:16]}
 }
 
 func (t *trial) draft() book.Draft {
