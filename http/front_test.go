@@ -61,6 +61,14 @@ func TestTheBrowserOffersTheDocumentsOfAHost(t *testing.T) {
 	}
 }
 
+func TestTheBrowserOpensOnTheFeaturedSurface(t *testing.T) {
+	s := twoSurfaces()
+	s.surfaces[2].Featured = true
+	if first := s.documents("coffer.example")[0].Path; first != "/three.json" {
+		t.Errorf("it opens on %s", first)
+	}
+}
+
 // Pages of other sites neither frame the browser nor guess what its files are.
 func TestTheBrowserIsNotFramed(t *testing.T) {
 	for _, path := range []string{"/docs", "/docs/swagger-ui.css"} {

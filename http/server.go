@@ -137,10 +137,14 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// On lists the surfaces that answer now.
+// On lists the surfaces that answer now, the featured one first.
 func (s *Server) On() (on []*api.Surface) {
 	for i := range s.surfaces {
-		if surface := &s.surfaces[i]; whyOff(surface) == "" {
+		switch surface := &s.surfaces[i]; {
+		case whyOff(surface) != "":
+		case surface.Featured:
+			on = slices.Insert(on, 0, surface)
+		default:
 			on = append(on, surface)
 		}
 	}

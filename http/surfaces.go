@@ -16,13 +16,14 @@ import (
 var surfaces = []struct {
 	api     func(api.Services) api.Surface
 	console func(api.Services) console.Part // nil without pages for staff
+	purpose string
 }{
-	{aevion.New, aevion.Console},
-	{qash.New, qash.Console},
-	{vaultspay.New, vaultspay.Console},
-	{virtuoz.New, virtuoz.Console},
-	{mypayverse.New, mypayverse.Console},
-	{ledger.New, nil},
+	{aevion.New, aevion.Console, "Consumers' wallets, with transfers, merchants, reputation, votes and charity"},
+	{qash.New, qash.Console, "Accounts for the users of fintech partners, with identity checks and currency exchange"},
+	{vaultspay.New, vaultspay.Console, "A card programme, with controls, authorizations and disputes"},
+	{virtuoz.New, virtuoz.Console, "Escrow with compliance, content, a helpdesk and crypto custody"},
+	{mypayverse.New, mypayverse.Console, "Deposits and payouts of an ERC-20 token"},
+	{ledger.New, nil, "Any product of your own: accounts, postings, holds and statements"},
 }
 
 // Trials are how operators try the surfaces of a running server.
@@ -33,6 +34,7 @@ func Surfaces(s api.Services) []api.Surface {
 	all := make([]api.Surface, len(surfaces))
 	for i, surface := range surfaces {
 		all[i] = surface.api(s)
+		all[i].Purpose = surface.purpose
 	}
 	return all
 }

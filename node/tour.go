@@ -11,7 +11,10 @@ import (
 	"strings"
 
 	"coffer/fsm/identity"
+	"coffer/fsm/ledger/book"
+	"coffer/http/admin"
 	"coffer/http/api"
+	"coffer/node/operator"
 )
 
 // Tour walks the main job of each surface once through the node's own API and
@@ -22,11 +25,12 @@ func Tour(ctx context.Context, n *Node, out io.Writer) error {
 	switch used := n.users(); {
 	case used > 0:
 		t.say("%d accounts exist in %s: the tour is for an empty directory.", used, n.config.DataDir)
+		t.say("For a key of the ledger API, run: coffer ledger create NAME --data-dir %s", n.config.DataDir)
 	case n.config.TLSCert != "":
 		t.say("The tour speaks plain HTTP: start it without --tls-cert.")
 	default:
 		for _, surface := range n.server.api.On() {
-			if err := t.walk(surface.Tour); err != nil {
+			if err := t.visit(n, surface); err != nil {
 				return fmt.Errorf("tour of %s: %w", surface.Name, err)
 			}
 		}
@@ -54,9 +58,38 @@ const tokenMember = "token"
 
 func (t *tour) say(format string, values ...any) { fmt.Fprintf(t.out, "\n# "+format+"\n", values...) }
 
+// tourLedger is the ledger that the tour creates.
+const tourLedger = "tour"
+
+// visit walks the steps of a surface. For those of the ledger API it first creates a ledger, as an operator does.
+func (t *tour) visit(n *Node, surface *api.Surface) error {
+	if surface.Name != book.Platform {
+		return t.walk(surface.Tour)
+	}
+	v := n.db.Latest()
+	_, exists := book.Find(v, tourLedger)
+	v.Close()
+	switch dir := n.config.DataDir; {
+	case n.machine.Version() < 2:
+		t.say("The ledger API needs the upgrade to be finalized: coffer cluster finalize-upgrade --data-dir %s", dir)
+		return nil
+	case exists:
+		t.say("The ledger %s exists. For another key, run: coffer ledger key create %[1]s --scope read --scope write --data-dir %s", tourLedger, dir)
+		return nil
+	}
+	made, err := operator.NewOperator(n.config.DataDir).CreateLedger(t.ctx, admin.NewLedger{Name: tourLedger})
+	if err != nil {
+		return err
+	}
+	t.kept[api.LedgerKeyName] = made.Key
+	t.say("coffer ledger create %s has made a ledger and its key. Paste this to make the calls below yourself.\n%s=%s", tourLedger, api.LedgerKeyName, made.Key)
+	return t.walk(surface.Tour)
+}
+
 func (t *tour) walk(steps []api.Step) error {
 	for _, step := range steps {
 		for name, value := range t.kept {
+			step.Path = strings.ReplaceAll(step.Path, "$"+name, value)
 			step.Body = strings.ReplaceAll(step.Body, "$"+name, value)
 		}
 		answer, err := t.call(step)

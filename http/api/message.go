@@ -95,8 +95,10 @@ func MAC(secret, timestamp string, body []byte) string {
 // it has.
 type Webhooks struct {
 	Types []string // of letters, for developers
-	Write func(l Letter) ([]byte, error)
-	Sign  func(h http.Header, s Signing)
+	// Signature tells developers how to check one. It is empty where that covers the timestamp and the body.
+	Signature string
+	Write     func(l Letter) ([]byte, error)
+	Sign      func(h http.Header, s Signing)
 	// ID makes the id of a letter where a contract shows its own form; may be nil.
 	ID func(at store.Time, random [32]byte) store.ID
 }

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Step is one call of a surface's tour, which shows its main job. Its body may
+// Step is one call of a surface's tour, which shows its main job. Its path and body may
 // hold $NAME for what a step before has kept.
 type Step struct {
 	Say    string // what happens, one sentence
@@ -18,6 +18,10 @@ type Step struct {
 	Keep   string // name for a member of the answer
 	Member string // that member
 }
+
+// LedgerKeyName is the name by which steps send the key of a ledger. No step can make one, so whoever
+// walks them has it beforehand.
+const LedgerKeyName = "KEY"
 
 // Curl is the step as a shell command that begins with a server's address. What
 // separates its options is a blank, or a line that goes on.

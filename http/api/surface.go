@@ -27,6 +27,8 @@ type Surface struct {
 	Webhooks  Webhooks   // for surfaces whose areas have tellers
 	Documents []Document // OpenAPI documents that its routes serve
 	Tour      []Step     // its main job, for developers
+	Purpose   string     // what one builds with it, for developers; the server sets it
+	Featured  bool       // the tour and the pages for developers begin with it
 	// Browsed is what the API browser shows now; nil for the Documents.
 	Browsed func() []Document
 	// Off says which secret or setting is missing. The surface then has no routes.

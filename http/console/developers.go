@@ -39,7 +39,7 @@ func start(v *Visit) (Content, error) {
 func quickstart(v *Visit) (Content, error) {
 	c := v.console
 	content := Content{Headline: "This node is ready for your first call", Lead: Text(
-		"Coffer %v keeps users, wallets and a provable ledger. Try every call in the %v.", c.Version, Link("/docs", "API reference"))}
+		"Coffer %v keeps a provable double-entry ledger for any product. Try every call in the %v.", c.Version, Link("/docs", "API reference"))}
 	reasons := c.Reasons()
 	if len(reasons) > 0 {
 		content.Headline = "This node runs, but is not ready"
@@ -47,22 +47,25 @@ func quickstart(v *Visit) (Content, error) {
 	for _, reason := range slices.Concat(reasons, c.Off()) {
 		content.Blocks = append(content.Blocks, Notice{Tone: LookAt, Title: reason})
 	}
-	var documents Facts
-	var steps []api.Step
+	apis := Table{Columns: []Column{Main("API"), Free("To build"), Free("OpenAPI documents")}}
+	var tours []Block
 	for _, s := range c.Surfaces() {
 		var links []HTML
 		for _, d := range s.Documents {
 			links = append(links, Link(d.Path, d.Title))
 		}
-		documents, steps = append(documents, F(s.Title, dotted(links))), append(steps, s.Tour...)
+		apis.Add(s.Title, s.Purpose, dotted(links))
+		if len(s.Tour) == 0 {
+			continue
+		}
+		example, err := v.example(s.Tour)
+		if err != nil {
+			return content, err
+		}
+		tours = append(tours, example)
 	}
-	content.Blocks = append(content.Blocks, Titled("OpenAPI documents", documents))
-	if len(steps) == 0 {
-		return content, nil
-	}
-	example, err := v.example(steps)
-	content.Blocks = append(content.Blocks, example)
-	return content, err
+	content.Blocks = append(append(content.Blocks, Titled("Which API serves what", apis)), tours...)
+	return content, nil
 }
 
 // dotted sets parts in one line.
@@ -148,19 +151,19 @@ func codeTable(s *api.Surface) (Table, error) {
 func webhookGuide(v *Visit) (Content, error) {
 	return v.bySurface(Content{
 		Headline: "Every event arrives at least once, signed",
-		Lead: "Answer with a status of 2xx, or it is sent again for three days. Drop ids that you have seen. " +
-			"The signature is HMAC-SHA-256 with your secret over the timestamp, a dot and the raw body.",
+		Lead:     "Answer with a status of 2xx, or it is sent again for three days. Drop ids that you have seen.",
 	}, func(s *api.Surface) ([]Block, error) {
 		if len(s.Webhooks.Types) == 0 {
 			return []Block{Paragraph("This API sends no webhooks.")}, nil
 		}
-		const key = "whsec_example"
+		const key = "whsec_ZXhhbXBsZS1zZWNyZXQtb2YtY29mZmVy"
 		letter := api.Letter{ID: "evt_1", Type: s.Webhooks.Types[0], At: v.Now(), Data: struct{}{}}
 		body, err := s.Webhooks.Write(letter)
 		header, text := http.Header{}, new(strings.Builder)
 		s.Webhooks.Sign(header, api.Signing{ID: letter.ID, Type: letter.Type, At: v.Call.Time(), Secrets: []string{key}, Body: body})
 		err = errors.Join(err, header.Write(text))
 		return []Block{
+			Paragraph(Plain(cmp.Or(s.Webhooks.Signature, "The signature is HMAC-SHA-256 with your secret over the timestamp, a dot and the raw body."))),
 			Code{Label: "An empty event to test your receiver, signed with the secret " + key, Text: text.String() + "\n" + string(body)},
 			Code{Label: "Types of events", Text: strings.Join(s.Webhooks.Types, "\n")},
 		}, err

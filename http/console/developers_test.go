@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"coffer/http/admin"
 	"coffer/http/page/pagetest"
 )
 
@@ -15,21 +16,38 @@ func TestTheExamplesRunAsTheyAreWritten(t *testing.T) {
 	t.Parallel()
 	b := pagetest.Open(t)
 	for language, command := range map[string]string{"Shell": "sh tour.sh", "JavaScript": "node tour.mjs", "Python": "python3 tour.py", "Go": "go run -trimpath tour.go"} {
-		text, words := b.Stranger().Get("/developers?language=" + language).Code()[0], strings.Fields(command)
+		texts, words := b.Stranger().Get("/developers?language="+language).Code(), strings.Fields(command)
 		t.Run(language, func(t *testing.T) {
 			if _, err := exec.LookPath(strings.Replace(words[0], "sh", "curl", 1)); err != nil {
 				t.Skip(err)
 			}
-			run := exec.Command(words[0], words[1:]...)
-			run.Dir = t.TempDir()
-			if err := os.WriteFile(filepath.Join(run.Dir, words[len(words)-1]), []byte(text), 0o600); err != nil {
+			made, err := b.Operator.CreateLedger(t.Context(), admin.NewLedger{Name: strings.ToLower(language)})
+			if err != nil {
 				t.Fatal(err)
 			}
-			if out, err := run.CombinedOutput(); err != nil || strings.Count(string(out), `"fromBalanceKzt":749750`) != 2 {
-				t.Errorf("%v:\n%s", err, out)
+			for i, want := range []struct {
+				text  string
+				times int
+			}{{`"available":3500,`, 1}, {`"fromBalanceKzt":749750`, 2}} {
+				run := exec.Command(words[0], words[1:]...)
+				run.Dir, run.Env = t.TempDir(), append(os.Environ(), "KEY="+made.Key)
+				if err := os.WriteFile(filepath.Join(run.Dir, words[len(words)-1]), []byte(texts[i]), 0o600); err != nil {
+					t.Fatal(err)
+				}
+				if out, err := run.CombinedOutput(); err != nil || strings.Count(string(out), want.text) != want.times {
+					t.Errorf("%v:\n%s", err, out)
+				}
 			}
 		})
 	}
+}
+
+func TestThePagesForDevelopersOpenOnTheLedgerAPI(t *testing.T) {
+	t.Parallel()
+	b := pagetest.Open(t)
+	b.Stranger().Get("/developers").Reads("Which API serves what", "Any product of your own", "A card programme", "A split payment and a hold")
+	b.Stranger().Get("/developers/errors").Reads("reference_conflict")
+	b.Stranger().Get("/developers/webhooks").Reads("Standard Webhooks", "Webhook-Signature")
 }
 
 func TestTheFrontPageSaysWhatRuns(t *testing.T) {
@@ -55,7 +73,7 @@ func TestADeveloperEntersOnceAndReadsTheGuide(t *testing.T) {
 	for name, says := range map[string]string{
 		"": "A first transfer", "errors": "insufficient_balance", "webhooks": "X-Aevion-Signature", "limits": "1,234 for each address", "changelog": "the first release",
 	} {
-		r.Open(b.URL + "/developers/" + name)
+		r.Open(b.URL + "/developers/" + name + "?api=aevion")
 		r.Reads(says)
 		r.Looks("developers" + name)
 	}

@@ -37,9 +37,14 @@ func (v *Visit) example(steps []api.Step) (Section, error) {
 	case v.Request.TLS != nil:
 		address = "https://" + v.Request.Host
 	}
+	title, key := "A first transfer in ", ""
+	if steps[0].As == api.LedgerKeyName {
+		title, key = "A split payment and a hold in ", api.LedgerKeyName
+		chosen.Label += ", after: export " + key + "=$(coffer ledger create NAME)"
+	}
 	var text strings.Builder
-	err := examples.ExecuteTemplate(&text, chosen.Value, map[string]any{"Address": address, "Steps": steps})
-	return Section{Title: "A first transfer in " + chosen.Value, Note: dotted(others), Blocks: []Block{Code{Label: chosen.Label, Text: text.String()}}}, err
+	err := examples.ExecuteTemplate(&text, chosen.Value, map[string]any{"Address": address, "Steps": steps, "Key": key})
+	return Section{Title: title + chosen.Value, Note: dotted(others), Blocks: []Block{Code{Label: chosen.Label, Text: text.String()}}}, err
 }
 
 var keptName = regexp.MustCompile(`\$([A-Z]+)`)

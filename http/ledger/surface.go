@@ -52,8 +52,9 @@ func New(s api.Services) api.Surface {
 		Name: book.Platform, Title: "Coffer ledger API", Tenant: book.Platform, Areas: parts, Limits: a.limit, Webhooks: webhooks,
 		Schemes: []api.Scheme{auth.LedgerKeys(s.Tokens).Scheme(scheme)},
 	}
+	introduce(&surface)
 	openapi.Serve(&surface, openapi.Served{Area: "ledger-documents", Pattern: "/openapi.json", Options: func(string) openapi.Options {
-		return openapi.Options{Title: surface.Title, Version: s.Version, Description: description, Tags: tags, Servers: []string{"/"}}
+		return openapi.Options{Title: surface.Title, Version: s.Version, Description: description + otherAPIs, Tags: tags, Servers: []string{"/"}}
 	}})
 	return surface
 }
