@@ -79,7 +79,7 @@ race: program ## Run the tests of make test, all with the race detector.
 screenshots: ## Picture every page, wide and narrow, light and dark, into screenshots/. Needs Chromium.
 	SCREENSHOTS=$(CURDIR)/screenshots $(GO) test -count=1 $(PAGES)
 
-clients: ## Generate clients of the API with two public generators, and move money with them.
+clients: ## Generate clients for Go and TypeScript, and move money with them.
 	CLIENTS=1 $(GO) test ./http/contract -run GeneratedClients
 
 lint: export GOGC = 400
