@@ -21,7 +21,7 @@ var (
 func (e *endpoint) rangeEnd(t testing.TB) (name string, onlyDates bool) {
 	for _, p := range e.described.Parameters {
 		schema := p.Value.Schema.Value
-		if p.Value.In != "query" || !strings.HasPrefix(schema.Format, "date") && !timeName.MatchString(p.Value.Name) {
+		if p.Value.In != "query" || e.ofLedgers() && p.Value.Name == "date" || !strings.HasPrefix(schema.Format, "date") && !timeName.MatchString(p.Value.Name) {
 			continue
 		}
 		if _, ends := rangeStarts[p.Value.Name]; ends {

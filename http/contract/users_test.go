@@ -35,6 +35,7 @@ func init() {
 	doors = map[string]door{
 		"qash": {qashAccount, walkQashCredentials, renewQuote}, "vaultspay": {appAccount, walkAppCredentials, nil},
 		virtuoz: {memberAccount, walkMemberCredentials, renewMemberBody}, mypayverse: {personAccount, walkPersonCredentials, nil},
+		"ledger": {ledgerAccount, walkLedgerCredentials, nil},
 	}
 }
 

@@ -94,8 +94,8 @@ func (w *apiWitness) repeat(r *http.Request, body string, first []byte) {
 
 // reuse sends another write under the key of one that went well.
 func (w *apiWitness) reuse(r *http.Request, body string) {
-	if w.surface == virtuoz {
-		w.reuseStrictly(w.contract.find(r)[0], r, body)
+	if e := w.contract.find(r)[0]; w.surface == virtuoz || e.ofLedgers() {
+		w.reuseStrictly(e, r, body)
 		return
 	}
 	other := `{"another":1}`
@@ -190,7 +190,7 @@ func apiSend(r *http.Request, body string) (*http.Response, []byte, error) {
 
 // passingParts are the parts of an answer that differ from call to call. A dry run
 // hides the balance of a payee, and opens no page at Stripe.
-var passingParts = regexp.MustCompile(`"request_id":"[^"]*"|"url":"[^"]*/(qpaynet/deposit\?|pay/cs_)[^"]*"|\bRF\d{11}\b|"toBalance(Kzt|Cents)":(\d+|null)|eyJ[A-Za-z0-9_.-]+|(qpn_live|qash_key_live|qash_secret_live|whsec)_[A-Za-z0-9_-]+|aev-mask-[0-9a-f]+|\b[a-z]{2,5}_[0-9a-f]{32}\b|\b[0-9a-f]{64}\b|\d{4}-\d\d-\d\dT[\d:.]+Z`)
+var passingParts = regexp.MustCompile(`"request_id":"[^"]*"|"url":"[^"]*/(qpaynet/deposit\?|pay/cs_)[^"]*"|\bRF\d{11}\b|"toBalance(Kzt|Cents)":(\d+|null)|eyJ[A-Za-z0-9_.-]+|whsec_[A-Za-z0-9+/]{43}=|(qpn_live|qash_key_live|qash_secret_live|whsec)_[A-Za-z0-9_-]+|aev-mask-[0-9a-f]+|\b[a-z]{2,5}_[0-9a-f]{32}\b|\b[0-9a-f]{64}\b|\d{4}-\d\d-\d\dT[\d:.]+Z`)
 
 // answerText is an answer without what differs from call to call.
 func answerText(r *http.Response, body []byte) string {

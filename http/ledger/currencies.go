@@ -16,6 +16,7 @@ func (a *area) currencyRoutes() []api.Route {
 		api.Put("/currencies/{code}", a.defineCurrency, api.Spec{
 			Summary: "Define a currency of the ledger's own", Operation: "defineCurrency", Description: "Its decimals never change. The same again answers 200.",
 			Status: http.StatusCreated, Repeats: true, Rejections: book.DefineCurrency.Rejects,
+			NotFound: book.ErrInvalid.With(fsm.Text("field", "code"), fsm.Text("reason", "must be 1 to 16 capital letters")),
 		}),
 		api.Get("/currencies/{code}", currency, api.Spec{Summary: "Show the decimals of a currency", Operation: "getCurrency", Rejections: fsm.Rejections{errNoCurrency}}),
 	}

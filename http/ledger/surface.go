@@ -5,6 +5,7 @@ package ledger
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 	_ "time/tzdata" // An appliance may have no zones of its own.
@@ -13,6 +14,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
+	"coffer/fsm/outbox"
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/auth"
@@ -70,6 +72,15 @@ var tags = []openapi.Tag{
 	{Name: "documents", Description: "This document"},
 }
 
+// unknownInPath answers a path that cannot name anything, by its first segment.
+var unknownInPath = map[string]*fsm.Rejection{
+	"accounts":     book.ErrNoAccount.With(fsm.Text("field", "name")),
+	"currencies":   errNoCurrency.With(fsm.Text("field", "code")),
+	"transactions": book.ErrNoTransaction.With(fsm.Text("field", "id")),
+	"holds":        ledger.ErrNoHold.With(fsm.Text("field", "id")),
+	"webhooks":     outbox.ErrNoSubscription.With(fsm.Text("field", "id")),
+}
+
 // part makes an area. Its reads need the scope read, and its writes the scope write.
 func part(tag string, routes ...[]api.Route) api.Area {
 	a := api.Area{
@@ -79,6 +90,9 @@ func part(tag string, routes ...[]api.Route) api.Area {
 	for i := range a.Routes {
 		spec := &a.Routes[i].Spec
 		spec.Auth, spec.Scope, spec.Version = api.Require(scheme).Refusing(identity.KeyRejections...), book.Read, 2
+		if first, _, _ := strings.Cut(a.Routes[i].Pattern[1:], "/"); spec.NotFound == nil && strings.Contains(a.Routes[i].Pattern, "{") {
+			spec.NotFound = unknownInPath[first]
+		}
 		if a.Routes[i].Writes() {
 			spec.Scope = book.Write
 		}

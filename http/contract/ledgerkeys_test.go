@@ -1,0 +1,84 @@
+package contract
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger/book"
+	"coffer/http/api"
+	"coffer/http/apitest"
+	"coffer/http/auth"
+	"coffer/node"
+	"coffer/store"
+)
+
+var ledgerOperator = fsm.Actor{Kind: fsm.Operator, ID: "root"}
+
+func (e *endpoint) ofLedgers() bool { return e.surface.Name == book.Platform }
+
+// ledgerAccount makes whom scripts of the ledger API name with as=. A name is that of a ledger, which
+// its first use creates, and stands for a key with all scopes. shop.read has only that scope,
+// shop.slow may ask once a minute, and shop.revoked has ended. ann is a user of AEVION.
+func ledgerAccount(t testing.TB, n *node.Node, name string) apitest.User {
+	t.Helper()
+	if name == "ann" {
+		return signUp(t, n, name).inScripts(name)
+	}
+	return apitest.User{Header: http.Header{"Authorization": {"Bearer " + ledgerKey(t, n, name)}}}
+}
+
+func ledgerKey(t testing.TB, n *node.Node, name string) string {
+	t.Helper()
+	name, kind, _ := strings.Cut(name, ".")
+	wanted, rate, exists := identity.NewKey{Scopes: []string{book.Read, book.Write, book.Close}}, int64(0), false
+	switch kind {
+	case book.Read, book.Write, book.Close:
+		wanted.Scopes = []string{kind}
+	case "slow":
+		rate = 1
+	}
+	look(t, n, func(v *store.View) { _, exists = book.Find(v, name) })
+	draw := func(command func(identity.NewKey) identity.Key) (identity.Key, string) {
+		key, text, err := auth.LedgerKeys(keyHashes(t)).Create(wanted, func(k identity.NewKey) (identity.Key, error) { return command(k), nil })
+		if err != nil {
+			t.Fatal(err)
+		}
+		return key, text
+	}
+	if !exists {
+		draw(func(k identity.NewKey) identity.Key {
+			return submit(t, n, ledgerOperator, book.Create, book.Creation{Name: name, Zone: "Europe/Berlin", Key: k})
+		})
+	}
+	key, text := draw(func(k identity.NewKey) identity.Key {
+		return submit(t, n, ledgerOperator, book.IssueKey, book.KeyOrder{Ledger: name, Key: k, PerMinute: rate})
+	})
+	if kind == "revoked" {
+		submit(t, n, ledgerOperator, book.RevokeKey, identity.EndKey{ID: key.ID})
+	}
+	return text
+}
+
+// walkLedgerCredentials tries no key, wrong ones, and those of the other scopes. None of it reaches the log.
+func walkLedgerCredentials(r *apiRoad, e *endpoint) {
+	of := func(name string) string { return r.user(book.Platform, name).Header.Get("Authorization") }
+	refusals := map[string]string{}
+	for _, wrong := range []string{"", "Bearer ck_0", of("shop") + "x", of("shop.revoked"), of("ann")} {
+		refusals[wrong] = api.CodeAuthRequired
+	}
+	for _, scope := range []string{book.Read, book.Write, book.Close} {
+		if scope != e.route.Spec.Scope {
+			refusals[of("shop."+scope)] = api.CodeForbidden
+		}
+	}
+	for authorization, code := range refusals {
+		request, body := r.request(e)
+		if request.Header.Set("Authorization", authorization); authorization == "" {
+			request.Header.Del("Authorization")
+		}
+		appendsNothing(r.t, r.node, func() { r.refused(e, request, body, code) })
+	}
+}
