@@ -63,7 +63,10 @@ func newBinder(r *Route, area *Area, path []string) (*binder, error) {
 		return nil, err
 	}
 	err = b.matches(path)
-	b.closed = !b.writes && (b.query || hasRows(r.Out))
+	b.closed = area.StrictQuery || !b.writes && (b.query || hasRows(r.Out))
+	if area.StrictQuery && r.Writes() {
+		b.common = append([]string{"dryRun"}, b.common...)
+	}
 	return b, err
 }
 

@@ -58,6 +58,9 @@ type Area struct {
 	Rejections fsm.Rejections
 	// StrictFields refuses unknown members of a body; otherwise HeaderIgnored names them.
 	StrictFields bool
+	// StrictQuery refuses unknown parameters on every route, so that a misspelt dryRun changes nothing.
+	// Otherwise only lists and reads with parameters do.
+	StrictQuery bool
 	// NoKeys ignores Idempotency-Key, which all other writes of known callers honour:
 	// an answer that holds a credential must not be given twice.
 	NoKeys bool

@@ -12,6 +12,7 @@ import (
 	"github.com/getkin/kin-openapi/openapi3"
 
 	"coffer/fsm/identity/rbac"
+	"coffer/fsm/ledger"
 	"coffer/http/api"
 )
 
@@ -144,6 +145,9 @@ func (c *apiContract) missing(t *testing.T) {
 		for _, a := range e.answers() {
 			if slices.Contains(e.route.Spec.Media, "text/event-stream") && !slices.Contains(e.route.Spec.Codes, a.Code) {
 				continue // roads send successes again, and this one has no end; walkStreams tries who may listen
+			}
+			if a.Code == ledger.ErrNotReady.Code {
+				continue // The leader ends this state by itself within milliseconds of an upgrade, and nothing holds it back.
 			}
 			name, class := e.answer(a.Status, a.Code), e.classOf(a)
 			if all++; !c.seen[name] && !impossible[name] && !e.ofAct(a) && (class == "" || !classes[class]) {

@@ -85,7 +85,7 @@ var unknownInPath = map[string]*fsm.Rejection{
 func part(tag string, routes ...[]api.Route) api.Area {
 	a := api.Area{
 		Name: "ledger-" + tag, Prefix: Prefix, Tag: tag, Routes: slices.Concat(routes...),
-		Envelope: envelope{}, ProblemMedia: api.ProblemDetailsMedia, Codes: codes, StrictFields: true,
+		Envelope: envelope{}, ProblemMedia: api.ProblemDetailsMedia, Codes: codes, StrictFields: true, StrictQuery: true,
 	}
 	for i := range a.Routes {
 		spec := &a.Routes[i].Spec

@@ -24,7 +24,7 @@ func (a *area) transactionRoutes() []api.Route {
 		api.Get("/transactions/{id}", a.transaction, api.Spec{Summary: "Show a transaction", Operation: "getTransaction", Rejections: fsm.Rejections{book.ErrNoTransaction}}),
 		api.Get("/transactions/{id}/receipt", a.receipt, api.Spec{
 			Summary: "Get the proof of a transaction that coffer verify receipt checks offline", Operation: "getReceipt",
-			Description: "It waits up to ten seconds for a signed checkpoint.", Media: []string{receiptMedia}, Follows: true,
+			Description: "It waits up to ten seconds for a signed checkpoint.", Media: []string{"text/plain"}, Follows: true,
 			Rejections: fsm.Rejections{book.ErrNoTransaction, errPending},
 		}),
 	}

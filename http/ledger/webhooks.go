@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/base64"
+	"errors"
 	"net/http"
 	"slices"
 	"strconv"
@@ -114,5 +115,8 @@ type webhookID struct {
 func (a *area) removeWebhook(c *api.Call, in webhookID) (api.Empty, error) {
 	number, _ := strconv.ParseUint(strings.TrimPrefix(in.ID, webhookPrefix), 10, 64) // No webhook has the number 0.
 	_, err := outbox.RemoveEndpoint.Submit(c, a.Proposer, outbox.Endpoint{Number: number})
+	if errors.Is(err, outbox.ErrNoSubscription) {
+		err = unknownInPath["webhooks"]
+	}
 	return api.Empty{}, err
 }
