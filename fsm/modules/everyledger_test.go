@@ -7,6 +7,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
+	"coffer/fsm/outbox"
 	"coffer/store"
 )
 
@@ -32,6 +33,7 @@ func ownLedgers(b *bank.Bank) {
 	fsmtest.Must(b.Machine, book.Reverse, book.Reversal{ID: first.ID})
 	stay := fsmtest.Must(b.Machine, book.PlaceHold, book.Placing{Posting: bank.Move("ann", "hotel", 300), Reference: book.Reference{Facts: []byte{1}, Text: "stay-4"}})
 	fsmtest.Must(b.Machine, book.CaptureHold, book.Capture{ID: stay.State.ID, Amount: 120, Partial: true})
+	fsmtest.Must(b.Machine, outbox.AddEndpoint, outbox.Endpoint{Surface: book.Platform, URL: "sealed", Secret: "sealed"})
 	fsmtest.Must(b.Machine, book.ReleaseHold, book.Releasing{ID: stay.State.ID})
 	b.AsNode(func() { fsmtest.Must(b.Machine, ledger.IndexLines, fsm.Nothing{}) })
 }

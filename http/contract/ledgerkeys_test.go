@@ -66,7 +66,7 @@ func ledgerKey(t testing.TB, n *node.Node, name string) string {
 func walkLedgerCredentials(r *apiRoad, e *endpoint) {
 	of := func(name string) string { return r.user(book.Platform, name).Header.Get("Authorization") }
 	refusals := map[string]string{}
-	for _, wrong := range []string{"", "Bearer ck_0", of("shop") + "x", of("shop.revoked"), of("ann")} {
+	for _, wrong := range []string{"", "Bearer ck_0", of("shop") + "x", of("shop.revoked"), r.user("aevion", "ann").Header.Get("Authorization")} {
 		refusals[wrong] = api.CodeAuthRequired
 	}
 	for _, scope := range []string{book.Read, book.Write, book.Close} {
