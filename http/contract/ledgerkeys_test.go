@@ -82,3 +82,22 @@ func walkLedgerCredentials(r *apiRoad, e *endpoint) {
 		appendsNothing(r.t, r.node, func() { r.refused(e, request, body, code) })
 	}
 }
+
+// useUpAllowance asks without a key until the address is refused, which no setting brings nearer.
+func useUpAllowance(r *apiRoad, e *endpoint) {
+	const allowance = 600
+	for range 2 { // A new minute may begin meanwhile.
+		request, _ := r.request(e)
+		head := request.Clone(request.Context())
+		head.Method = http.MethodHead
+		for range allowance {
+			if _, _, err := apiSend(head, ""); err != nil {
+				r.t.Fatal(err)
+			}
+		}
+		if response, _ := r.send(request, ""); response == nil || response.StatusCode == http.StatusTooManyRequests {
+			return
+		}
+	}
+	r.t.Errorf("%s answers an address more than %d times a minute", e, allowance)
+}

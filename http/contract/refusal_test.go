@@ -147,6 +147,10 @@ func walkLimits(t *testing.T, c *apiContract) {
 	r := newRoad(t, c, startAPI(t, withLimits("1", map[string]string{})))
 	const attempts = 3 // two are enough, unless a new minute begins between them
 	for _, e := range c.reached() {
+		if e.ofLedgers() && !e.protected() {
+			useUpAllowance(r, e)
+			continue
+		}
 		for range attempts {
 			request, body := r.request(e)
 			if e.route.Spec.Scope == "network" || c.good[e].user == machine { // only strangers are limited
