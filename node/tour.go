@@ -12,7 +12,6 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger/book"
-	"coffer/http/admin"
 	"coffer/http/api"
 	"coffer/node/operator"
 )
@@ -77,7 +76,7 @@ func (t *tour) visit(n *Node, surface *api.Surface) error {
 		t.say("The ledger %s exists. For another key, run: coffer ledger key create %[1]s --scope read --scope write --data-dir %s", tourLedger, dir)
 		return nil
 	}
-	made, err := operator.NewOperator(n.config.DataDir).CreateLedger(t.ctx, admin.NewLedger{Name: tourLedger})
+	made, err := operator.NewOperator(n.config.DataDir).CreateLedger(t.ctx, tourLedger, "UTC")
 	if err != nil {
 		return err
 	}

@@ -3,11 +3,9 @@ package command
 import (
 	"context"
 	"encoding/json"
-	"fmt"
 	"io"
 	"os"
 
-	"coffer/http/admin"
 	"coffer/node/operator"
 )
 
@@ -36,20 +34,13 @@ func showAs[T any](l *ledgerCommand, plain func(io.Writer, T) error) func(T, err
 	}
 }
 
-// printKey writes the key alone, so that a script can take it.
-func printKey(out io.Writer, k admin.LedgerKey) error {
-	_, _ = fmt.Fprintf(os.Stderr, "Key %s of the ledger %s. It is shown only now.\n", k.ID, k.Ledger) // Only a hint.
-	_, err := fmt.Fprintln(out, k.Key)
-	return err
-}
-
 type ledgerCreateCommand struct {
 	Name     string `arg:"" help:"Letters, digits, _, . and -."`
 	Timezone string `default:"UTC" placeholder:"ZONE" help:"In which its days begin, such as Europe/Berlin. It never changes."`
 }
 
 func (c ledgerCreateCommand) Run(ctx context.Context, l *ledgerCommand) error {
-	return showAs(l, printKey)(operator.NewOperator(l.DataDir).CreateLedger(ctx, admin.NewLedger{Name: c.Name, Timezone: c.Timezone}))
+	return showAs(l, operator.PrintLedgerKey)(operator.NewOperator(l.DataDir).CreateLedger(ctx, c.Name, c.Timezone))
 }
 
 type ledgerListCommand struct{}
@@ -65,7 +56,7 @@ type ledgerKeyCreateCommand struct {
 }
 
 func (c ledgerKeyCreateCommand) Run(ctx context.Context, l *ledgerCommand) error {
-	return showAs(l, printKey)(operator.NewOperator(l.DataDir).IssueLedgerKey(ctx, c.Ledger, admin.NewLedgerKey{Scopes: c.Scope, Rate: c.Rate}))
+	return showAs(l, operator.PrintLedgerKey)(operator.NewOperator(l.DataDir).IssueLedgerKey(ctx, c.Ledger, c.Scope, c.Rate))
 }
 
 type ledgerKeyListCommand struct {
@@ -81,8 +72,5 @@ type ledgerKeyRevokeCommand struct {
 }
 
 func (c ledgerKeyRevokeCommand) Run(ctx context.Context, l *ledgerCommand) error {
-	return showAs(l, func(out io.Writer, k admin.LedgerKey) error {
-		_, err := fmt.Fprintf(out, "%s of %s is revoked\n", k.ID, k.Ledger)
-		return err
-	})(operator.NewOperator(l.DataDir).RevokeLedgerKey(ctx, c.ID))
+	return showAs(l, operator.PrintRevokedKey)(operator.NewOperator(l.DataDir).RevokeLedgerKey(ctx, c.ID))
 }

@@ -6,6 +6,7 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"os"
 	"strings"
 	"text/tabwriter"
 
@@ -15,8 +16,8 @@ import (
 const ledgersPath = "/admin/v1/ledgers"
 
 // CreateLedger opens a ledger and returns its first key.
-func (o *Operator) CreateLedger(ctx context.Context, wanted admin.NewLedger) (key admin.LedgerKey, err error) {
-	err = o.Call(ctx, http.MethodPost, ledgersPath, wanted, &key)
+func (o *Operator) CreateLedger(ctx context.Context, name, zone string) (key admin.LedgerKey, err error) {
+	err = o.Call(ctx, http.MethodPost, ledgersPath, admin.NewLedger{Name: name, Timezone: zone}, &key)
 	return key, err
 }
 
@@ -27,8 +28,8 @@ func (o *Operator) Ledgers(ctx context.Context) (all admin.Ledgers, err error) {
 }
 
 // IssueLedgerKey makes a key of a ledger.
-func (o *Operator) IssueLedgerKey(ctx context.Context, name string, wanted admin.NewLedgerKey) (key admin.LedgerKey, err error) {
-	err = o.Call(ctx, http.MethodPost, ledgersPath+"/"+url.PathEscape(name)+"/keys", wanted, &key)
+func (o *Operator) IssueLedgerKey(ctx context.Context, name string, scopes []string, rate int64) (key admin.LedgerKey, err error) {
+	err = o.Call(ctx, http.MethodPost, ledgersPath+"/"+url.PathEscape(name)+"/keys", admin.NewLedgerKey{Scopes: scopes, Rate: rate}, &key)
 	return key, err
 }
 
@@ -42,6 +43,19 @@ func (o *Operator) LedgerKeys(ctx context.Context, name string) (all admin.Ledge
 func (o *Operator) RevokeLedgerKey(ctx context.Context, id string) (key admin.LedgerKey, err error) {
 	err = o.Call(ctx, http.MethodPost, "/admin/v1/ledger-keys/"+url.PathEscape(id)+"/revoke", struct{}{}, &key)
 	return key, err
+}
+
+// PrintLedgerKey writes a new key alone, so that a script can take it, and a hint to standard error.
+func PrintLedgerKey(out io.Writer, k admin.LedgerKey) error {
+	_, _ = fmt.Fprintf(os.Stderr, "Key %s of the ledger %s. It is shown only now.\n", k.ID, k.Ledger)
+	_, err := fmt.Fprintln(out, k.Key)
+	return err
+}
+
+// PrintRevokedKey confirms that a key has ended.
+func PrintRevokedKey(out io.Writer, k admin.LedgerKey) error {
+	_, err := fmt.Fprintf(out, "%s of %s is revoked\n", k.ID, k.Ledger)
+	return err
 }
 
 // PrintLedgers writes them as a table.
