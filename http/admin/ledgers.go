@@ -47,7 +47,8 @@ func (n *NewLedger) Check() *api.Violation {
 		return &api.Violation{Field: "name", Reason: "must be at most 200 letters, digits, _, . and -, and begin with a letter or digit"}
 	}
 	n.Timezone = cmp.Or(n.Timezone, "UTC")
-	if _, err := time.LoadLocation(n.Timezone); err != nil || n.Timezone == "Local" || n.Timezone == "localtime" {
+	local := n.Timezone == "Local" || n.Timezone[0] < 'A' || n.Timezone[0] > 'Z' // such as localtime and posix/…, which only some systems have
+	if _, err := time.LoadLocation(n.Timezone); err != nil || local {
 		return &api.Violation{Field: "timezone", Reason: "must be a zone such as Europe/Berlin"}
 	}
 	return nil

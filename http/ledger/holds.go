@@ -48,8 +48,8 @@ func showHold(h book.Hold) holdView {
 
 type placeRequest struct {
 	posting
-	ExpiresAt api.Time `json:"expiresAt,omitzero" doc:"Never, unless given"`
-	Reference string   `json:"reference,omitempty" validate:"max=200" doc:"Unique among the ledger's holds for ever"`
+	ExpiresAt api.Optional[api.Time] `json:"expiresAt,omitzero" doc:"Never, unless given"`
+	Reference string                 `json:"reference,omitempty" validate:"max=200" doc:"Unique among the ledger's holds for ever"`
 }
 
 type placedHold struct {
@@ -58,11 +58,15 @@ type placedHold struct {
 }
 
 func (a *area) placeHold(c *api.Call, in placeRequest) (placedHold, error) {
-	reference, err := a.reference(c, in.Reference, in.posting, int64(in.ExpiresAt))
+	expiry := in.ExpiresAt.Value.Store()
+	if in.ExpiresAt.Given() && expiry <= 0 { // Zero would mean never.
+		return placedHold{}, api.Invalid("expiresAt", "must be in the future")
+	}
+	reference, err := a.reference(c, in.Reference, in.posting, int64(expiry))
 	if err != nil {
 		return placedHold{}, err
 	}
-	h, err := book.PlaceHold.Submit(c, a.Proposer, book.Placing{Posting: book.Posting(in.posting), ExpiresAt: in.ExpiresAt.Store(), Reference: reference})
+	h, err := book.PlaceHold.Submit(c, a.Proposer, book.Placing{Posting: book.Posting(in.posting), ExpiresAt: expiry, Reference: reference})
 	return placedHold{showHold(h), made{h.Repeated}}, err
 }
 

@@ -18,23 +18,37 @@ type paging struct {
 	Limit  api.Integer `query:"limit" validate:"min=1,max=1000" doc:"100 unless given"`
 }
 
+// pageWeight is about how many bytes of postings and texts end a page.
+const pageWeight = 4 << 20
+
+// weighty is an item whose size varies much.
+type weighty interface{ weight() int }
+
 // page fills a list from rows. Show returns false for a row that does not fit. A page looks at no more
-// than ledger.MaxExamined rows, so it may be short and still have a next one.
+// than ledger.MaxExamined rows and ends at pageWeight, so it may be short and still have a next one.
 func page[At, Row, View any](c *api.Call, p paging, rows iter.Seq2[At, Row], cursor func(At) api.Cursor, show func(Row) (View, bool)) (items []View, next api.Cursor) {
+	items, next, examined := fill(p, rows, cursor, show)
+	c.Examined(examined)
+	return items, next
+}
+
+func fill[At, Row, View any](p paging, rows iter.Seq2[At, Row], cursor func(At) api.Cursor, show func(Row) (View, bool)) (items []View, next api.Cursor, examined int) {
 	items = []View{}
-	examined := 0
-	defer func() { c.Examined(examined) }()
+	weight := 0
 	var last api.Cursor
 	for at, row := range rows {
 		view, fits := show(row)
-		if fits && len(items) == int(cmp.Or(p.Limit.Value, usualLimit)) || examined == ledger.MaxExamined {
-			return items, last
+		if fits && len(items) == int(cmp.Or(p.Limit.Value, usualLimit)) || examined == ledger.MaxExamined || weight > pageWeight {
+			return items, last, examined
 		}
 		if examined, last = examined+1, cursor(at); fits {
 			items = append(items, view)
+			if item, varies := any(view).(weighty); varies {
+				weight += item.weight()
+			}
 		}
 	}
-	return items, nil
+	return items, nil, examined
 }
 
 func storeCursor(at store.Cursor) api.Cursor { return append(api.Cursor(nil), at...) }
@@ -59,3 +73,20 @@ func (p paging) after(first ledger.Day) (ledger.Position, error) {
 }
 
 var errCursor = api.Invalid("cursor", "must be the nextCursor of this list")
+
+func (t transactionView) weight() int {
+	bytes := len(t.Description) + len(t.Metadata) + len(t.Balances)
+	for _, p := range t.Postings {
+		bytes += len(p.Debit) + len(p.Credit) + 50
+	}
+	return bytes
+}
+
+func (a accountView) weight() int { return len(a.Metadata) }
+
+func (e eventView) weight() int {
+	if data, varies := e.Data.(weighty); varies {
+		return data.weight()
+	}
+	return 0
+}

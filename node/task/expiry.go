@@ -1,9 +1,11 @@
 package task
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"iter"
+	"sync"
 
 	"coffer/fsm"
 	"coffer/fsm/card/mask"
@@ -12,12 +14,23 @@ import (
 	"coffer/store"
 )
 
-// Expiry ends holds whose time has come.
+// Expiry ends holds whose time has come. Their commands leave together and share a sync, so that
+// thousands with one expiry are free within moments.
 func Expiry() Task {
-	return expiry("expiry", ledger.HoldsDue, func(h ledger.Hold) store.Time { return h.ExpiresAt }, ledger.ErrNotDue,
-		func(ctx context.Context, lead Lead, h ledger.Hold) error {
-			return submit(ctx, lead, ledger.ExpireHold, ledger.Expire{ID: h.ID})
-		})
+	return dueRows("expiry", ledger.HoldsDue, func(h ledger.Hold) store.Time { return h.ExpiresAt }, 1024, func(ctx context.Context, lead Lead, due []ledger.Hold) error {
+		failures := make([]error, len(due))
+		var ending sync.WaitGroup
+		for i, h := range due {
+			ending.Go(func() {
+				err := submit(ctx, lead, ledger.ExpireHold, ledger.Expire{ID: h.ID})
+				if _, refused := fsm.AsRejection(err); !refused {
+					failures[i] = err
+				}
+			})
+		}
+		ending.Wait()
+		return cmp.Or(failures...)
+	})
 }
 
 // Requests ends payment requests whose time has come.
