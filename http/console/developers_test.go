@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/http/admin"
 	"coffer/http/page/pagetest"
 )
 
@@ -21,7 +20,7 @@ func TestTheExamplesRunAsTheyAreWritten(t *testing.T) {
 			if _, err := exec.LookPath(strings.Replace(words[0], "sh", "curl", 1)); err != nil {
 				t.Skip(err)
 			}
-			made, err := b.Operator.CreateLedger(t.Context(), admin.NewLedger{Name: strings.ToLower(language)})
+			made, err := b.Operator.CreateLedger(t.Context(), strings.ToLower(language), "")
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/http/admin"
 	"coffer/node/operator"
 )
 
@@ -55,7 +54,7 @@ func TestGeneratedClientsMoveMoney(t *testing.T) {
 			if err := os.Mkdir(filepath.Join(dir, "api"), 0o700); err != nil {
 				t.Fatal(err)
 			}
-			made, err := operator.NewOperator(data).CreateLedger(t.Context(), admin.NewLedger{Name: name})
+			made, err := operator.NewOperator(data).CreateLedger(t.Context(), name, "")
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -76,15 +76,18 @@ type holdID struct {
 
 type captureRequest struct {
 	holdID
-	Amount   *ledger.Amount `json:"amount,omitempty" validate:"omitnil,min=1,max=9007199254740991" doc:"All that remains, unless this or postings is given"`
-	Postings []posting      `json:"postings,omitempty" validate:"max=128" doc:"A split, of which each debits the held account"`
-	Final    *bool          `json:"final,omitempty" doc:"Frees the rest; true unless given"`
+	Amount   api.Optional[ledger.Amount] `json:"amount,omitzero" validate:"min=1,max=9007199254740991" doc:"All that remains, unless this or postings is given"`
+	Postings []posting                   `json:"postings,omitempty" validate:"max=128" doc:"A split, of which each debits the held account"`
+	Final    *bool                       `json:"final,omitempty" doc:"Frees the rest; true unless given"`
 	described
 }
 
 // Check wants an amount or postings, or neither.
 func (r *captureRequest) Check() *api.Violation {
-	if r.Postings != nil && (r.Amount != nil || len(r.Postings) == 0) {
+	if r.Amount.Null { // A client's unset variable must not take the whole hold.
+		return &api.Violation{Field: "amount", Reason: "must be an integer, or left out to capture all that remains"}
+	}
+	if r.Postings != nil && (r.Amount.Set || len(r.Postings) == 0) {
 		return &api.Violation{Field: "postings", Reason: "must have at least 1 item, and cannot stand beside amount"}
 	}
 	return r.annotated.Check()
@@ -96,10 +99,7 @@ func (a *area) captureHold(c *api.Call, in captureRequest) (holdView, error) {
 	if err := cmp.Or(errZone, errSeal); err != nil {
 		return holdView{}, err
 	}
-	capture := book.Capture{ID: in.ID, Postings: postingsOf(in.Postings), Partial: in.Final != nil && !*in.Final, Texts: sealed, Offset: offset}
-	if in.Amount != nil {
-		capture.Amount = *in.Amount
-	}
+	capture := book.Capture{ID: in.ID, Amount: in.Amount.Value, Postings: postingsOf(in.Postings), Partial: in.Final != nil && !*in.Final, Texts: sealed, Offset: offset}
 	h, err := book.CaptureHold.Submit(c, a.Proposer, capture)
 	return showHold(h), err
 }

@@ -75,7 +75,7 @@ var rules = []rule{
 	{"http", list("http/... fsm/... store"), list("github.com/swaggest/swgui/...")},
 	{"node/task", list("fsm/... store ledgerchain http/api http/egress http/personal http/rail/stripe http/secret"), nil},
 	{"node/bench/measure", list("node/bench"), nil},
-	{"node/bench", nil, list("go.etcd.io/bbolt/... github.com/alecthomas/kong github.com/prometheus/procfs")},
+	{"node/bench", list("node/exit"), list("go.etcd.io/bbolt/... github.com/alecthomas/kong github.com/prometheus/procfs")},
 	{"node/witness", list("fsm fsm/audit/checkpoint fsm/settings ledgerchain node/task store store/osfile"), list("golang.org/x/mod/sumdb/note golang.org/x/net/netutil")},
 	{"node/upgrade", list("fsm/... store store/osfile snapshot http http/api http/personal http/secret ledgerchain"), nil},
 	{"node/dist", nil, nil},
