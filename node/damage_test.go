@@ -95,7 +95,8 @@ func (s *crashedDir) verifyFlipped(t *testing.T, dir, name string, seed uint64) 
 	}
 	random := rand.New(rand.NewPCG(seed, 3))
 	var counts tally
-	for range rounds(20) {
+	// Few bits of a log are unused, so twenty draws may miss them all.
+	for round := 0; round < rounds(20) || counts.served == 0 && round < 400; round++ {
 		changed, at := flipped(random, s.image[name])
 		if _, err := file.WriteAt(changed.content[at:at+1], int64(at)); err != nil {
 			t.Fatal(err)

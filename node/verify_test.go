@@ -3,6 +3,7 @@ package node
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"path/filepath"
 	"strings"
@@ -107,6 +108,14 @@ func (c tampering) tamper(t *testing.T, dir string) {
 			}
 			key = bytes.Clone(key)
 			if c.change == nil {
+				if index := tx.Bucket([]byte(c.bucket + "/code")); index != nil { // An account has an entry there too.
+					entries := index.Cursor()
+					for entry, _ := entries.First(); entry != nil; entry, _ = entries.Next() {
+						if bytes.HasSuffix(entry, key) {
+							return errors.Join(entries.Delete(), bucket.Delete(key))
+						}
+					}
+				}
 				return bucket.Delete(key)
 			}
 			return bucket.Put(key, fsmtest.SealRow(c.bucket, key, c.change(bytes.Clone(sealed[:len(sealed)-4]))))
