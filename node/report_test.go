@@ -45,7 +45,7 @@ func TestWhatHasMovedIsTheSameInPartsAndAtOnce(t *testing.T) {
 			sum = admin.AddMoved(sum, m)
 		}
 	}
-	if diff := cmp.Diff(want, sum); diff != "" || parts != 2 {
+	if diff := cmp.Diff(want, sum); diff != "" || uint64(parts) != whole.Chain.Height {
 		t.Errorf("%d parts (-want +got):\n%s", parts, diff)
 	}
 
