@@ -38,10 +38,11 @@ var (
 	builtIn = store.AddIndex(accounts, "code", func(a *Account) (textPair, bool) { return pairOf(a.Tenant, a.Code), a.Code != Own }).Since(2)
 )
 
+const accountNumbers serial.Kind = "ledger.account"
+
 const (
-	accountNumbers serial.Kind = "ledger.account"
-	customers                  = "customers:"
-	legacySuffix               = ":legacy"
+	customers    = "customers:"
+	legacySuffix = ":legacy"
 )
 
 // OpenNamed creates an account under a name that its tenant does not have yet, and returns it with its id.
