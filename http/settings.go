@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/api/binding"
+	"coffer/http/books"
 	"coffer/http/personal"
 )
 
@@ -22,6 +23,11 @@ func Canonical(s *settings.Setting, text string) (string, error) {
 			if !slices.Contains(known, name) {
 				return "", fmt.Errorf("%q is none of the surfaces %s", name, strings.Join(known, ", "))
 			}
+		}
+	}
+	if s.Name == settings.Timezone.Name {
+		if _, err := books.LoadZone(text); err != nil {
+			return "", err
 		}
 	}
 	if s.Name == settings.DayOffset.Name {

@@ -86,7 +86,7 @@ func (n *Node) applyEnvironment(ctx context.Context, after, upTo uint32) error {
 		n.logger.Info("settings changed to the environment's", "count", updated.Count, "names", names(changes))
 	}
 	if len(updated.Kept) > 0 {
-		n.logger.Warn("settings stay against the environment: change them by coffer settings set, two operators have to agree", "names", updated.Kept)
+		n.logger.Warn("settings stay against the environment: change them by coffer settings set, two operators have to agree; a closing fixes COFFER_TIMEZONE for good", "names", updated.Kept)
 	}
 	return nil
 }

@@ -108,7 +108,7 @@ func (c tampering) tamper(t *testing.T, dir string) {
 			}
 			key = bytes.Clone(key)
 			if c.change == nil {
-				if index := tx.Bucket([]byte(c.bucket + "/code")); index != nil { // An account has an entry there too.
+				if index := tx.Bucket([]byte(c.bucket + "/name")); index != nil { // An account has an entry there too.
 					entries := index.Cursor()
 					for entry, _ := entries.First(); entry != nil; entry, _ = entries.Next() {
 						if bytes.HasSuffix(entry, key) {

@@ -22,6 +22,7 @@ const (
 	OnCall       = "on-call"         // looks after nodes, and sees no customer
 	QashOperator = "qash-operator"   // acts as an operator of Qash
 	CardStaff    = "vaultspay-staff" // sees the holders and cards of all apps
+	Accountant   = "accountant"      // reads all books and closes periods, and moves no money
 )
 
 // The staff roles of VirtuOZ, beside Auditor. Package rbac says what they may do.
@@ -48,6 +49,7 @@ var roles = []role{
 	{AEVION, OnCall, settings.Words{}},
 	{AEVION, CardStaff, settings.Words{}},
 	{AEVION, QashOperator, settings.Words{}},
+	{AEVION, Accountant, settings.Words{}},
 	{VirtuOZ, Support, settings.Words{}},
 	{VirtuOZ, Editor, settings.Words{}},
 	{VirtuOZ, Compliance, settings.Words{}},

@@ -37,6 +37,8 @@ type Account struct {
 	CreditLimit Amount `cbor:"12,keyasint,omitempty"`
 	// Newest is the stretch of lines that is still open.
 	Newest Stretch `cbor:"13,keyasint,omitempty" since:"2"`
+	// Closings is how many periods its tenant had closed when it was opened. Those do not cover it.
+	Closings uint64 `cbor:"14,keyasint,omitempty" since:"2"`
 }
 
 // Flags restrict an account.
@@ -134,6 +136,7 @@ func Open(ctx *fsm.Context, a Account) {
 	if accounts.Has(ctx, a.ID) {
 		panic("ledger: account " + string(a.ID) + " exists")
 	}
+	a.Closings = LockOf(ctx, a.Tenant).Closings
 	accounts.Put(ctx, a)
 }
 
@@ -197,6 +200,10 @@ const (
 	Converted     = "converted"      // given in one currency for another
 )
 
+// BetweenApps is what the other apps of VaultsPay owe one, since version 2. They share a bank account, so
+// a transfer between two of them moves nothing there. Over all apps it is zero.
+const BetweenApps = "between-apps"
+
 // System returns the id of one of a tenant's own accounts; it is opened at its
 // first posting.
 func System(tenant, code, currency string) store.ID {
@@ -236,6 +243,18 @@ var systemKinds = []struct {
 	{Escrow, Liability, NoOverdraft}, {Suspense, Liability, NoOverdraft}, {Receivable, Liability, 0},
 	{Bank, Asset, 0}, {BankCharges, Expense, 0}, {InterestPaid, Expense, 0}, {InterestEarned, Revenue, 0}, {Returning, Liability, 0},
 	{Provider, Asset, 0}, {ProviderFees, Expense, 0}, {ProviderOther, Asset, 0}, {InTransit, Asset, 0}, {Converted, Asset, 0},
+	{BetweenApps, Asset, 0},
+}
+
+// KindOf returns the type of a built-in account by its id, for whoever has the chain and no accounts.
+func KindOf(id store.ID) Kind {
+	code, _, _ := strings.Cut(string(id), ":")
+	for _, s := range systemKinds {
+		if s.code == code {
+			return s.kind
+		}
+	}
+	return Liability
 }
 
 // systemAccount returns a new account for a system id in the books of a tenant.

@@ -35,8 +35,21 @@ func pairOf(first, second string) textPair {
 var (
 	chart   = store.NewTable("ledger.chart", func(t *Title) textPair { return pairOf(t.Tenant, t.Name) }).Since(2)
 	titles  = store.AddUnique(chart, "account", func(t *Title) (store.ID, bool) { return t.Account, true })
-	builtIn = store.AddIndex(accounts, "code", func(a *Account) (textPair, bool) { return pairOf(a.Tenant, a.Code), a.Code != Own }).Since(2)
+	builtIn = store.AddIndex(accounts, "name", (*Account).nameKey).Since(2)
 )
+
+// nameKey orders the built-in accounts of a tenant by name: the first segment with its colon, and the rest.
+// For a customer's account the rest is the id, which follows in every index. It allocates nothing for a posting.
+func (a *Account) nameKey() (store.Pair[store.Text, textPair], bool) {
+	first, rest := customers, ""
+	if code, tail, system := strings.Cut(string(a.ID), ":"); system && a.Code != Own {
+		first = string(a.ID[:len(code)+1])
+		if _, rest, system = strings.Cut(tail, ":"); !system {
+			rest = tail + legacySuffix
+		}
+	}
+	return store.PairOf(store.Text(a.Tenant), pairOf(first, rest)), a.Code != Own
+}
 
 const accountNumbers serial.Kind = "ledger.account"
 
@@ -59,14 +72,18 @@ func TitleOf(r store.Reader, id store.ID) Title {
 		t, _ := titles.Get(r, id)
 		return t
 	}
-	t := Title{Account: id, Name: customers + string(id)}
+	return Title{Account: id, Name: BuiltInName(id)}
+}
+
+// BuiltInName returns the name of an account that its tenant has not named.
+func BuiltInName(id store.ID) string {
 	switch parts := strings.SplitN(string(id), ":", 3); len(parts) {
 	case 2:
-		t.Name = string(id) + legacySuffix
+		return string(id) + legacySuffix
 	case 3:
-		t.Name = parts[0] + ":" + parts[2]
+		return parts[0] + ":" + parts[2]
 	}
-	return t
+	return customers + string(id)
 }
 
 // NameOf is the name of TitleOf.
@@ -96,31 +113,48 @@ func Named(r store.Reader, tenant, name string) (Account, bool) {
 	return Account{}, false
 }
 
-// OwnAccounts visits by name the accounts that a tenant has named, if their names have a prefix.
-func OwnAccounts(r store.Reader, tenant, prefix string, after store.Cursor) iter.Seq2[store.Cursor, Account] {
-	if first := store.Cursor(prefix); string(after) < prefix {
-		after = first // No key is the bare prefix, because each ends with a mark.
+// namesAccounts tells a tenant with named accounts. It has no others.
+func namesAccounts(r store.Reader, tenant string) bool {
+	for range chart.Scan(r, store.Text(tenant), nil) {
+		return true
 	}
-	return func(yield func(store.Cursor, Account) bool) {
-		for at, t := range chart.Scan(r, store.Text(tenant), after) {
-			if a, _ := accounts.Get(r, t.Account); !strings.HasPrefix(t.Name, prefix) || !yield(at, a) {
+	return false
+}
+
+// NameAfter returns the least text above a name, from which Chart goes on.
+func NameAfter(name string) string { return name + "\x01" }
+
+// Chart visits the accounts of a tenant by name, from a name on. They must be Listed.
+func Chart(r store.Reader, tenant, first string) iter.Seq2[string, Account] {
+	return func(yield func(string, Account) bool) {
+		for _, t := range chart.Scan(r, store.Text(tenant), store.Cursor(first)) { // No key is a bare name, because each ends with a mark.
+			if a, _ := accounts.Get(r, t.Account); !yield(t.Name, a) {
+				return
+			}
+		}
+		before := store.Cursor(first)
+		if segment, rest, deeper := strings.Cut(first, ":"); segment+":" == customers && deeper {
+			before = append(store.CursorBefore(pairOf(customers, "")), rest...)
+		} else if deeper {
+			before = append(append(store.Cursor(segment), ':', 0), rest...)
+		}
+		for _, a := range builtIn.Scan(r, store.Text(tenant), before) {
+			if !yield(BuiltInName(a.ID), a) {
 				return
 			}
 		}
 	}
 }
 
-// BuiltInAccounts visits the other accounts of a tenant, by code and id. A prefix of names with a
-// whole first segment narrows them to that segment; the caller compares the rest. Lines must be Ready.
-func BuiltInAccounts(r store.Reader, tenant, prefix string, after store.Cursor) iter.Seq2[store.Cursor, Account] {
-	code, _, whole := strings.Cut(prefix, ":")
-	if !whole {
-		return builtIn.Scan(r, store.Text(tenant), after)
+// Accounts is Chart for the pages of a list, with the names that have a prefix.
+func Accounts(r store.Reader, tenant, prefix string, after store.Cursor) iter.Seq2[store.Cursor, Account] {
+	return func(yield func(store.Cursor, Account) bool) {
+		for name, a := range Chart(r, tenant, max(prefix, string(after))) {
+			if !strings.HasPrefix(name, prefix) || !yield(store.Cursor(NameAfter(name)), a) {
+				return
+			}
+		}
 	}
-	if code+":" == customers {
-		code = Customer
-	}
-	return builtIn.Scan(r, pairOf(tenant, code), after)
 }
 
 // chartIsWhole wants exactly the accounts with the code Own to have a name, in their own tenant.

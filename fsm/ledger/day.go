@@ -29,13 +29,16 @@ func (d Day) String() string {
 	return store.Time(int64(d) * store.Day).Std().UTC().Format(time.DateOnly)
 }
 
-// Day returns the value date of an entry: the one that it names, else the day of its booking in UTC.
-func (f *Fact) Day() Day {
+// Day returns the value date of an entry: the one that it names, else the day of its booking.
+func (f *Fact) Day(r store.Reader) Day { return f.DayIn(CalendarOf(r)) }
+
+// DayIn is Day for whoever has the calendar at hand.
+func (f *Fact) DayIn(c Calendar) Day {
 	if len(f.Legs) > 0 && IsOwn(f.Legs[0].Account) {
 		day, _ := ParseDay(f.PrivateText(dateMember))
 		return day
 	}
-	return DayOf(store.Time(f.Entry.Time))
+	return c.DayAt(store.Time(f.Entry.Time))
 }
 
 // dateMember is the private member of an entry that holds its value date.

@@ -10,6 +10,14 @@ import (
 type erasure struct {
 	Index uint64     `cbor:"1,keyasint"`
 	At    store.Time `cbor:"2,keyasint"`
+	// The books keep what the entry has moved, so that no report changes.
+	Transaction string    `cbor:"3,keyasint,omitempty" since:"2"`
+	Legs        []keptLeg `cbor:"4,keyasint,omitempty" since:"2"`
+}
+
+type keptLeg struct {
+	Account store.ID `cbor:"1,keyasint"`
+	Net     Amount   `cbor:"2,keyasint,omitempty"`
 }
 
 // erasures stand by index, the highest first.
@@ -17,8 +25,24 @@ var erasures = store.NewTable("ledger.erasures", func(e *erasure) store.Uint64 {
 
 // Erase destroys the opening of an entry, which a seal must cover.
 func Erase(ctx *fsm.Context, index uint64) {
+	e, f := erasure{Index: index, At: ctx.Now}, FactAt(ctx, index)
+	for _, leg := range f.Legs {
+		e.Transaction, e.Legs = f.TransactionID(), append(e.Legs, keptLeg{leg.Account, leg.Net})
+	}
 	ledgerchain.Erase(ctx, index)
-	erasures.Put(ctx, erasure{Index: index, At: ctx.Now})
+	erasures.Put(ctx, e)
+}
+
+// BookedAt is FactAt for reports: an erased entry has its legs and its TransactionID, unless version 1 has erased it.
+func BookedAt(r store.Reader, index uint64) Fact {
+	f := FactAt(r, index)
+	if f.Erased {
+		e, _ := erasures.Get(r, store.Uint64(^index))
+		for _, leg := range e.Legs {
+			f.kept, f.Legs = e.Transaction, append(f.Legs, Leg{Account: leg.Account, Net: leg.Net})
+		}
+	}
+	return f
 }
 
 // ErasedAt tells that the opening of the entry at a height was erased.

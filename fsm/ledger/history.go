@@ -101,7 +101,8 @@ type Fact struct {
 	Erased   bool // the opening is gone: only the entry is left
 	Legacy   bool // release 8e3049b wrote it
 
-	row ledgerchain.Row
+	row  ledgerchain.Row
+	kept string // see BookedAt
 }
 
 // Actor returns the user who caused the entry, "" for nobody.
@@ -136,6 +137,9 @@ func (f *Fact) Transaction() string {
 
 // TransactionID returns the id of the entry as its first leg sees it, whoever's that is.
 func (f *Fact) TransactionID() string {
+	if f.Erased {
+		return f.kept
+	}
 	return ledgerchain.TransactionID(f.Entry.Index, 0, ledgerchain.TransactionTag(f.row.Blind()))
 }
 
@@ -164,9 +168,26 @@ func factOf(e ledgerchain.Entry, row ledgerchain.Row) Fact {
 	return f
 }
 
+// ExportedFact reads an entry of an auditor's export, which has no links.
+func ExportedFact(entry, opening []byte) (Fact, error) {
+	e, err := ledgerchain.ParseEntry(entry)
+	if err != nil {
+		return Fact{}, err
+	}
+	return parsePayload(e, ledgerchain.Row{Entry: entry, Opening: opening})
+}
+
 var errPayload = errors.New("the payload is not one of this ledger")
 
 func parseFact(e ledgerchain.Entry, row ledgerchain.Row) (Fact, error) {
+	f, err := parsePayload(e, row)
+	if others := row.Links() - len(f.Legs); !f.Erased && others != 0 && (others != 1 || f.Actor() == "") {
+		return f, errPayload
+	}
+	return f, err
+}
+
+func parsePayload(e ledgerchain.Entry, row ledgerchain.Row) (Fact, error) {
 	f := Fact{Entry: e, ID: ledgerchain.EntryID(e.Index, ledgerchain.Leaf(row.Entry)), Kind: e.Kind, row: row}
 	if row.Erased() {
 		f.Erased = true
@@ -193,9 +214,6 @@ func parseFact(e ledgerchain.Entry, row ledgerchain.Row) (Fact, error) {
 		if !ok {
 			return f, errPayload
 		}
-	}
-	if others := row.Links() - len(f.Legs); others != 0 && (others != 1 || f.Actor() == "") {
-		return f, errPayload
 	}
 	return f, nil
 }

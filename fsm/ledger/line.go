@@ -10,13 +10,13 @@ import (
 // Line is what one transaction has done to one account.
 type Line struct {
 	Position
-	Fact    *Fact  // nil where the line stands for erased entries
+	Fact    *Fact  // as BookedAt gives it
 	Net     Amount // credits less debits; never 0
 	Balance Amount // credits less debits, of this line and all before it
 }
 
 // Through returns the debits and credits of an account with a value date up to a day. It reads sums
-// of later days, never lines. What was erased before lines were indexed counts as older than all days.
+// of later days, never lines. What version 1 has erased counts as older than all days.
 // Like Lines and BalanceAt it needs lines to be Ready.
 func (a *Account) Through(r store.Reader, day Day) (debits, credits Amount) {
 	debits, credits = a.Debits, a.Credits
@@ -24,6 +24,34 @@ func (a *Account) Through(r store.Reader, day Day) (debits, credits Amount) {
 		debits, credits = debits-d.Debits, credits-d.Credits
 	}
 	return debits, credits
+}
+
+// Sums are the lines of an account before a period and within it.
+type Sums struct {
+	Opening         Amount // credits less debits
+	Debits, Credits Amount
+}
+
+// Sums adds up the days from one to another as they stood when the chain had a height, so that a
+// long report can read many views and still balance. It reads the account's entries above that height.
+func (a *Account) Sums(r store.Reader, from, to Day, height uint64) Sums {
+	s := Sums{Opening: a.Balance()}
+	for d := range a.daysFrom(r, from) {
+		if s.Opening -= d.Credits - d.Debits; d.Day <= to {
+			s.Debits, s.Credits = s.Debits+d.Debits, s.Credits+d.Credits
+		}
+	}
+	for at := a.Last; at > height; {
+		f := BookedAt(r, at-1)
+		leg := f.legOf(a.ID)
+		if net, day := f.Legs[leg].Net, f.Day(r); day < from {
+			s.Opening -= net
+		} else if day <= to {
+			s.Debits, s.Credits = s.Debits-max(-net, 0), s.Credits-max(net, 0)
+		}
+		at = f.row.Link(leg).Account
+	}
+	return s
 }
 
 // BalanceAt returns credits less debits of all lines up to a position.

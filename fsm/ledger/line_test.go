@@ -68,7 +68,7 @@ func (w *wallets) lines(id store.ID) (all []shownLine) {
 	w.Read(func(v *store.View) {
 		a, _ := ledger.Get(v, id)
 		for l := range a.Lines(v, ledger.Position{}, ledger.LastDay) {
-			all = append(all, shownLine{l.Position, l.Fact == nil, l.Net, l.Balance})
+			all = append(all, shownLine{l.Position, l.Fact.Erased, l.Net, l.Balance})
 		}
 	})
 	return all
@@ -105,7 +105,7 @@ func TestTheBackfillGivesTheLinesOfANewLedger(t *testing.T) {
 	old.Equal(old.journal(), live.journal())
 }
 
-// amounts are net and balance of each line, after a 0 for one that stands for erased entries.
+// amounts are net and balance of each line, after a 0 for one whose entry is erased.
 func amounts(lines []shownLine) (all []ledger.Amount) {
 	for _, l := range lines {
 		if l.Erased {
@@ -116,16 +116,14 @@ func amounts(lines []shownLine) (all []ledger.Amount) {
 	return all
 }
 
-func TestALineStandsForErasedEntries(t *testing.T) {
+func TestAnErasedEntryKeepsItsLine(t *testing.T) {
 	w := newWallets(t, 2)
-	entries := []string{w.send(1), w.send(2), w.send(4), w.send(8), w.send(16), w.send(32)}
+	entries := []string{w.send(1), w.send(2), w.send(4), w.send(8)}
 	w.Erase(entries[1])
-	w.Equal(amounts(w.lines(w.to)), []ledger.Amount{1, 1, 0, 2, 3, 4, 7, 8, 15, 16, 31, 32, 63})
+	w.Equal(amounts(w.lines(w.to)), []ledger.Amount{1, 1, 0, 2, 3, 4, 7, 8, 15})
 	w.Erase(entries[0])
-	w.Erase(entries[2])
-	w.Equal(amounts(w.lines(w.to)), []ledger.Amount{0, 7, 7, 8, 15, 16, 31, 32, 63})
-	w.Erase(entries[5]) // What each has moved is gone, so the last of a stretch has it all.
-	w.Equal(amounts(w.lines(w.to)), []ledger.Amount{8, 8, 16, 24, 0, 39, 63})
+	w.Erase(entries[3])
+	w.Equal(amounts(w.lines(w.to)), []ledger.Amount{0, 1, 1, 0, 2, 3, 4, 7, 0, 8, 15})
 }
 
 func TestWhatWasErasedBeforeTheUpgradeIsBroughtForward(t *testing.T) {
@@ -177,7 +175,7 @@ func TestNamesOfBuiltInAccountsGoBothWays(t *testing.T) {
 		}
 		for prefix, want := range map[string]int{"customers:": 2, "bank:K": 1, "payout:": 1, "nothing:": 0, "": len(named) + 1} { // The deposit has opened one.
 			got := 0
-			for range ledger.BuiltInAccounts(v, identity.AEVION, prefix, nil) {
+			for range ledger.Accounts(v, identity.AEVION, prefix, nil) {
 				got++
 			}
 			w.Equal([]any{prefix, got}, []any{prefix, want})

@@ -9,11 +9,12 @@ import (
 // linesAddUp reads every line of every account through the index, and holds it against the chain:
 // its value date, the sums of its stretch and day, and its mark in the tenant's journal.
 func linesAddUp(v *store.View) error {
-	if !Indexed(v) {
-		return nil
-	}
 	_, erased := newestErased(v)
+	indexed := Indexed(v)
 	for _, a := range accounts.Scan(v, store.All{}, nil) {
+		if !indexed && a.Code != Own {
+			continue
+		}
 		var all daySum
 		for d := range a.daysFrom(v, 0) {
 			if err := a.checkDay(v, d); err != nil {
@@ -49,18 +50,13 @@ func (a *Account) checkDay(v *store.View, d daySum) error {
 
 func (a *Account) checkStretch(v *store.View, s *Stretch) error {
 	var debits, credits Amount
-	erased := false
 	for _, line := range s.lines(v, a.ID) {
-		if line.Fact == nil {
-			erased = true
-			continue
-		}
-		if page := journalPageOf(v, a.Tenant, line.Position); line.Fact.Day() != s.Day || !page.has(line.Height) {
+		if page := journalPageOf(v, a.Tenant, line.Position); line.Fact.Day(v) != s.Day || !page.has(line.Height) {
 			return fmt.Errorf("entry %d has another date, or is not in the journal", line.Height-1)
 		}
 		debits, credits = debits+max(-line.Net, 0), credits+max(line.Net, 0)
 	}
-	if debits > s.Debits || credits > s.Credits || !erased && (debits != s.Debits || credits != s.Credits) {
+	if debits != s.Debits || credits != s.Credits {
 		return fmt.Errorf("it has debits %d and credits %d, its entries %d and %d", s.Debits, s.Credits, debits, credits)
 	}
 	return nil

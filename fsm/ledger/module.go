@@ -9,9 +9,9 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "ledger",
-		Tables: append(ledgerchain.Tables(), accounts, owners, debtors, holds, scans, counts, kindSums, supplies, seals, erasures, chart, stretches, dayBlocks, journals, backfills),
+		Tables: append(ledgerchain.Tables(), accounts, owners, debtors, holds, scans, counts, kindSums, supplies, seals, erasures, chart, stretches, dayBlocks, journals, backfills, turnovers, calendars, locks),
 		Commands: []fsm.Handler{fsm.Handle(ExpireHold, expireHold), fsm.Handle(RecordScan, recordScan), fsm.Handle(AppendExternal, appendExternal),
-			fsm.Handle(IndexLines, indexLines)},
+			fsm.Handle(IndexLines, indexLines), fsm.Handle(SetCalendar, setCalendar)},
 		Invariants: []fsm.Invariant{
 			{Name: "debits equal credits for each tenant and currency", Check: booksBalance},
 			{Name: "no account is overdrawn", Check: noOverdraft},
@@ -20,6 +20,7 @@ func Module() fsm.Module {
 			{Name: "entries are counted by hour and module", Check: countsAddUp},
 			{Name: "named accounts are those of the chart", Check: chartIsWhole},
 			{Name: "the lines of accounts are their entries", Check: linesAddUp},
+			{Name: "turnovers are the debits of their days", Check: turnoversAddUp},
 			{Name: ReplayInvariant, Check: replayAll},
 		},
 	}

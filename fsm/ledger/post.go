@@ -25,6 +25,8 @@ type Poster struct {
 	supply   Supply // after it; without a currency if it stays the same
 	tallies  []tally
 	indexed  bool // see Indexed
+	calendar Calendar
+	turnover Turnover
 }
 
 // leg is what one transaction does to one account, all its postings together.
@@ -71,8 +73,10 @@ func Append(ctx *fsm.Context, work func(*Poster) error) error {
 		return ctx.Halt(err)
 	}
 	p.ctx, p.tallies, p.indexed = ctx, p.tallies[:0], Indexed(ctx)
+	p.calendar, p.turnover = CalendarOf(ctx), Turnover{}
 	err = work(p)
 	if len(p.tallies) > 0 {
+		p.turnover.store(ctx)
 		p.chain.Close()
 		storeCounts(ctx, p.tallies)
 	}
@@ -138,6 +142,7 @@ func (p *Poster) add(t *Transaction, id store.ID, amount Amount) error {
 	account, ok := accounts.Get(p.ctx, id)
 	if !ok {
 		account, ok = systemAccount(id, t.Tenant, t.Currency)
+		account.Closings = LockOf(p.ctx, t.Tenant).Closings
 	}
 	named := t.Day != 0
 	if !ok || len(p.legs) == maxLegs || !named && len(p.legs) == maxBuiltInLegs || account.Tenant != t.Tenant || named != (account.Code == Own) {
@@ -223,14 +228,15 @@ func (p *Poster) Commit() (Posted, error) {
 	if err != nil {
 		return Posted{}, err
 	}
-	at := Position{cmp.Or(t.Day, DayOf(store.Time(sealed.Entry.Time))), index + 1}
-	if p.indexed && len(p.legs) > 0 {
+	at, indexed := Position{cmp.Or(t.Day, p.calendar.DayAt(store.Time(sealed.Entry.Time))), index + 1}, p.indexed || t.Day != 0
+	if indexed && len(p.legs) > 0 {
 		enterInJournal(p.ctx, t.Tenant, at)
 	}
 	for i := range p.legs {
 		a := &p.legs[i].account
-		if p.indexed {
+		if indexed {
 			a.index(p.ctx, at, p.legs[i].net)
+			p.turnover.add(p.ctx, a, at.Day, p.legs[i].net)
 		}
 		accounts.Put(p.ctx, *a)
 		if p.legs[i].debtor {

@@ -92,29 +92,24 @@ func (b *dayBlock) add(a *Account) placed {
 	return p
 }
 
-// lines reads a stretch, oldest first and without balances. Erased entries do not say what they
-// have moved, so one line without a Fact stands for all of them.
+// lines reads a stretch, oldest first and without balances.
 func (s *Stretch) lines(r store.Reader, account store.ID) (lines []Line) {
-	left, erased := s.Credits-s.Debits, -1
 	for next := []uint64{s.Last}; len(next) > 0 && slices.Max(next) >= s.First; {
 		at := Position{s.Day, slices.Max(next)}
 		next = slices.DeleteFunc(next, func(height uint64) bool { return height == at.Height })
-		f := FactAt(r, at.Height-1)
-		if leg := slices.IndexFunc(f.Legs, func(l Leg) bool { return l.Account == account }); leg >= 0 {
-			lines, left = append(lines, Line{Position: at, Fact: &f, Net: f.Legs[leg].Net}), left-f.Legs[leg].Net
-			next = append(next[:0], f.row.Link(leg).Account)
-		} else if f.Erased {
-			if erased < 0 {
-				erased, lines = len(lines), append(lines, Line{Position: at})
-			}
-			for link := range f.row.Links() { // One of them is this account's.
+		f := BookedAt(r, at.Height-1)
+		if leg := f.legOf(account); leg >= 0 {
+			lines, next = append(lines, Line{Position: at, Fact: &f, Net: f.Legs[leg].Net}), append(next[:0], f.row.Link(leg).Account)
+		} else if f.Erased && len(f.Legs) == 0 {
+			for link := range f.row.Links() { // Version 1 has erased it. One of its links is this account's.
 				next = append(next, f.row.Link(link).Account)
 			}
 		}
 	}
-	if erased >= 0 {
-		lines[erased].Net = left
-	}
 	slices.Reverse(lines)
 	return lines
+}
+
+func (f *Fact) legOf(account store.ID) int {
+	return slices.IndexFunc(f.Legs, func(l Leg) bool { return l.Account == account })
 }

@@ -84,9 +84,13 @@ func update(ctx *fsm.Context, c Update) (Updated, error) {
 			return Updated{}, ErrInvalid.With(fsm.Text("name", change.Name), fsm.Text("reason", err.Error()))
 		}
 		differs := change.differs(ctx)
-		if differs && ctx.Actor.Kind == fsm.Node && guarded(ctx, setting) {
+		by, fixed := setting.fixedAgainst(ctx, change)
+		if differs && ctx.Actor.Kind == fsm.Node && (fixed || guarded(ctx, setting)) {
 			updated.Kept = append(updated.Kept, change.Name)
 			continue
+		}
+		if fixed {
+			return Updated{}, ErrInvalid.With(fsm.Text("name", change.Name), fsm.Text("reason", "is fixed by "+by))
 		}
 		if differs && setting == DualControl.Setting && ctx.Actor.Person() == "" {
 			return Updated{}, fsm.ErrUnknownOperator // nobody could switch it off again

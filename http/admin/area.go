@@ -44,6 +44,8 @@ type Deps struct {
 	Describe func(command string, input []byte) ([]byte, error)
 	Export   api.Exporter
 	Logger   *slog.Logger
+	// Services has Proposer, Reader, Watch and Stopping, for reports and for calls that wait.
+	Services api.Services
 }
 
 // Status is a picture of the node and its part in the cluster.
@@ -85,7 +87,7 @@ func Surface(deps Deps) api.Surface {
 			Name: "admin", Prefix: "/admin/v1", Tag: "Admin", StrictFields: true, NoKeys: true,
 			Envelope: api.ProblemDetails{}, ProblemMedia: api.ProblemDetailsMedia,
 			Codes: codes(), Rejections: fsm.Rejections{fsm.ErrNoVote, fsm.ErrSecondOperator, fsm.ErrUnknownOperator},
-			Routes: append(slices.Concat(a.clusterRoutes(), a.userRoutes(), a.keyRoutes(), a.sealRoutes(), a.signerRoutes(), a.witnessRoutes(), a.exportRoutes(), a.payoutRoutes(), a.approvalRoutes(), a.reportRoutes(), a.ledgerRoutes()),
+			Routes: append(slices.Concat(a.clusterRoutes(), a.userRoutes(), a.keyRoutes(), a.sealRoutes(), a.signerRoutes(), a.witnessRoutes(), a.exportRoutes(), a.payoutRoutes(), a.approvalRoutes(), a.reportRoutes(), a.ledgerRoutes(), a.bookRoutes()),
 				a.auditRoute(), a.snapshotRoute(),
 				api.Get("/status", a.status, api.Spec{Summary: "This node and its part in the cluster", Auth: api.Require(operator), Read: fsm.Stale}),
 				api.Get("/settings", a.list, api.Spec{Summary: "All settings with default and origin", Auth: api.Require(operator)}),
@@ -115,6 +117,7 @@ func codes() api.Codes {
 	maps.Copy(all, payoutCodes)
 	maps.Copy(all, approvalCodes)
 	maps.Copy(all, ledgerCodes)
+	maps.Copy(all, bookCodes)
 	return all
 }
 

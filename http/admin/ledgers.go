@@ -5,13 +5,13 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"time"
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
 	"coffer/http/auth"
+	"coffer/http/books"
 	"coffer/store"
 )
 
@@ -47,9 +47,8 @@ func (n *NewLedger) Check() *api.Violation {
 		return &api.Violation{Field: "name", Reason: "must be at most 200 letters, digits, _, . and -, and begin with a letter or digit"}
 	}
 	n.Timezone = cmp.Or(n.Timezone, "UTC")
-	local := n.Timezone == "Local" || n.Timezone[0] < 'A' || n.Timezone[0] > 'Z' // such as localtime and posix/…, which only some systems have
-	if _, err := time.LoadLocation(n.Timezone); err != nil || local {
-		return &api.Violation{Field: "timezone", Reason: "must be a zone such as Europe/Berlin"}
+	if _, err := books.LoadZone(n.Timezone); err != nil {
+		return &api.Violation{Field: "timezone", Reason: err.Error()}
 	}
 	return nil
 }

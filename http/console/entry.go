@@ -111,7 +111,7 @@ func (v *Visit) postingTable(f *ledger.Fact) Table {
 		a, _ := ledger.Get(v.View, leg.Account)
 		after := Quiet("Being indexed")
 		if ledger.Indexed(v.View) {
-			after = amountOn(v.View, &a, shownOn(&a, a.BalanceAt(v.View, ledger.Position{Day: f.Day(), Height: f.Entry.Index + 1})))
+			after = amountOn(v.View, &a, shownOn(&a, a.BalanceAt(v.View, ledger.Position{Day: f.Day(v.View), Height: f.Entry.Index + 1})))
 		}
 		table.Add(Link(v.accountPath(&a), v.accountName(a.ID)), changeOn(v.View, &a, shownOn(&a, leg.Net)), after)
 	}

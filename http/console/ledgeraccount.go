@@ -97,8 +97,8 @@ func (v ledgerVisit) statement(a *ledger.Account) []Block {
 			table.Next = v.With("after", fmt.Sprintf("%s.%d", at.Day, at.Height))
 			break
 		}
-		what := Quiet("Erased entries")
-		if at = line.Position; line.Fact != nil {
+		what := Quiet("Erased entry")
+		if at = line.Position; !line.Fact.Erased {
 			what = v.entryLine(line.Fact)
 		}
 		table.Add(what, valueDate(line.Day), changeOn(v.View, a, a.Signed(line.Net)), amountOn(v.View, a, a.Signed(line.Balance)))

@@ -35,7 +35,7 @@ func inLedger(show func(ledgerVisit) (Content, error)) func(*Visit) (Content, er
 		switch {
 		case !found || !v.Sees(l.Name):
 			return Content{}, ErrNotFound
-		case !ledger.Ready(v.View):
+		case !l.Ready(v.View):
 			return beingIndexed(), nil
 		}
 		return show(ledgerVisit{v, l})

@@ -77,7 +77,7 @@ func (v ledgerVisit) tree(prefix string, after store.Cursor) iter.Seq2[store.Cur
 	return func(yield func(store.Cursor, treeRow) bool) {
 		for {
 			var row treeRow
-			for at, a := range v.accounts(prefix, after) {
+			for at, a := range ledger.Accounts(v.View, v.books.Name, prefix, after) {
 				name, past := v.rowOf(prefix, at, &a)
 				if row.accounts > mostInBranch || row.accounts > 0 && name != row.name {
 					break
@@ -92,17 +92,6 @@ func (v ledgerVisit) tree(prefix string, after store.Cursor) iter.Seq2[store.Cur
 	}
 }
 
-// accounts visits those below a prefix. Built-in ones are indexed by their first segment only.
-func (v ledgerVisit) accounts(prefix string, after store.Cursor) iter.Seq2[store.Cursor, ledger.Account] {
-	if !v.books.BuiltIn() {
-		return ledger.OwnAccounts(v.View, v.books.Name, prefix, after)
-	}
-	if strings.IndexByte(prefix, ':') != len(prefix)-1 {
-		return func(func(store.Cursor, ledger.Account) bool) {}
-	}
-	return ledger.BuiltInAccounts(v.View, v.books.Name, prefix, after)
-}
-
 // rowOf returns the name of the row that an account at a cursor belongs to, and the cursor behind that row.
 func (v ledgerVisit) rowOf(prefix string, at store.Cursor, a *ledger.Account) (string, store.Cursor) {
 	const last = 0xff // No text has this byte.
@@ -111,8 +100,6 @@ func (v ledgerVisit) rowOf(prefix string, at store.Cursor, a *ledger.Account) (s
 	switch branch := prefix + segment + ":"; {
 	case !deeper || v.books.BuiltIn() && prefix != "":
 		return name, slices.Clone(at)
-	case v.books.BuiltIn():
-		return branch, append(store.CursorBefore(store.Text(a.Code)), last)
 	default:
 		return branch, append(store.Cursor(branch), last)
 	}

@@ -2,7 +2,6 @@ package ledger
 
 import (
 	"cmp"
-	"iter"
 	"net/http"
 	"slices"
 	"strconv"
@@ -210,14 +209,9 @@ func (a *area) accounts(c *api.Call, in accountsRequest) (out accountList, err e
 		return out, err
 	}
 	err = readHistory(c, func(v *store.View, l book.Ledger) error {
-		var rows iter.Seq2[store.Cursor, ledger.Account]
-		switch after := in.Cursor.Store(); {
-		case len(tags) > 0:
-			rows = book.Tagged(v, l.Name, tags, after)
-		case l.BuiltIn():
-			rows = ledger.BuiltInAccounts(v, l.Name, in.Prefix, after)
-		default:
-			rows = ledger.OwnAccounts(v, l.Name, in.Prefix, after)
+		rows := ledger.Accounts(v, l.Name, in.Prefix, in.Cursor.Store())
+		if len(tags) > 0 {
+			rows = book.Tagged(v, l.Name, tags, in.Cursor.Store())
 		}
 		open := a.textsIn(v)
 		out.Items, out.Next = page(c, in.paging, rows, storeCursor, func(row ledger.Account) (accountView, bool) {

@@ -40,15 +40,17 @@ var codes = api.Codes{
 	"assertion_failed":       {Message: "The account would not have the asserted balance."},
 	"reference_conflict":     {Message: "Something with other facts has this reference."},
 	"already_reversed":       {Message: "The transaction is reversed already."},
+	"period_closed":          {Message: "The books are closed for this date."},
+	"period_not_found":       {Message: "No closed period ends with this day."},
 	"hold_ended":             {Message: "The hold has ended."},
 	"exceeds_hold":           {Message: "This is more than remains of the hold."},
-	"amount_overflow":        {Message: "A sum of an account would exceed 2^63-1."},
-	"checkpoint_pending":     {Message: "No signed checkpoint covers the transaction yet; try again."},
+	"amount_overflow":        {Message: "A sum would exceed 2^63-1."},
+	"checkpoint_pending":     {Message: "No signed checkpoint covers the entry yet; try again."},
 	"too_many_subscriptions": {Code: "too_many_webhooks", Message: "The ledger has as many webhooks as there may be."},
-	"history_not_indexed":    {Message: "The history from before the upgrade is being indexed; try again later."},
+	"history_not_indexed":    {Message: "History is being indexed, after an upgrade or a change of the time zone; try again later."},
 	"currency_mismatch":      {Status: unprocessable, Message: "The two accounts of a posting have different currencies."},
 	"unknown_currency":       {Status: unprocessable, Message: "The currency is not one of ISO 4217, and the ledger has not defined it."},
-	"date_in_future":         {Status: unprocessable, Message: "The date is after today in the ledger's time zone."},
+	"date_in_future":         {Status: unprocessable, Message: "The date is after today in the ledger's time zone, or a day to close is not over."},
 }
 
 const readOnly = "Another API keeps this ledger, so it can only be read here."

@@ -2,47 +2,44 @@ package ledger
 
 import (
 	"cmp"
+	"net/http"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
+	"coffer/http/books"
 	"coffer/store"
 )
 
 func (a *area) statementRoutes() []api.Route {
 	return []api.Route{api.Get("/accounts/{name}/statement", a.statement, api.Spec{
 		Summary: "List the lines of an account with its running balance", Operation: "getStatement",
-		Description: "Lines stand by value date, then in the order of booking. Every page has the opening and closing balance of the whole period.",
-		Rejections:  fsm.Rejections{book.ErrNoAccount, ledger.ErrNotReady},
+		Description: "Lines stand by value date, then in the order of booking. Every page has the opening and closing balance of the whole period. " +
+			"The other formats are one file without pages.",
+		Media:      []string{"application/json", "text/csv", "application/xml", "application/pdf"},
+		Rejections: fsm.Rejections{book.ErrNoAccount, ledger.ErrNotReady},
 	})}
 }
 
 type statementRequest struct {
 	named
 	period
-	Format string `query:"format" validate:"omitempty,oneof=json"`
+	Format string `query:"format" validate:"omitempty,oneof=json csv camt.053 pdf"`
 	paging
 }
 
-type lineView struct {
-	TransactionID *string       `json:"transactionId" doc:"Null for a line that stands for erased entries"`
-	Date          string        `json:"date"`
-	Reference     *string       `json:"reference"`
-	Description   string        `json:"description"`
-	Amount        ledger.Amount `json:"amount" doc:"Above zero if the account grows"`
-	Balance       ledger.Amount `json:"balance"`
+type statementView struct {
+	books.StatementView
+	Items []books.LineView `json:"items"`
+	Next  api.Cursor       `json:"nextCursor,omitzero"`
+
+	file api.Flow
 }
 
-type statementView struct {
-	Account  string        `json:"account"`
-	Currency string        `json:"currency"`
-	From     *string       `json:"from" doc:"Null from the beginning"`
-	To       string        `json:"to"`
-	Opening  ledger.Amount `json:"opening"`
-	Closing  ledger.Amount `json:"closing"`
-	Items    []lineView    `json:"items"`
-	Next     api.Cursor    `json:"nextCursor,omitzero"`
+// Respond writes the format that was asked for.
+func (s statementView) Respond(c *api.Call, w http.ResponseWriter) error {
+	return s.file.Answer(c, w, s)
 }
 
 func orNull[T ~string](text T) *T {
@@ -53,33 +50,28 @@ func orNull[T ~string](text T) *T {
 }
 
 func (a *area) statement(c *api.Call, in statementRequest) (out statementView, err error) {
+	if in.Format != "" && in.Format != "json" {
+		out.file, err = a.download(c, in.period, in.paging, books.Request{Report: books.StatementReport, Format: in.Format, Account: in.Name})
+		return out, err
+	}
 	after, err := in.after(in.first)
 	if err != nil {
 		return out, err
 	}
 	err = readHistory(c, func(v *store.View, l book.Ledger) error {
 		account, errAccount := find(v, l, "name", in.Name)
-		offset, errZone := a.offsetOf(l, c.Time())
+		offset, errZone := books.OffsetAt(l.Zone, c.Time())
 		if err := cmp.Or(errAccount, errZone); err != nil {
 			return err
 		}
-		last := cmp.Or(in.last, max(in.first, offset.DayAt(store.TimeOf(c.Time()))))
-		through := func(day ledger.Day) ledger.Amount {
-			debits, credits := account.Through(v, day)
-			return account.Signed(credits - debits)
-		}
-		out = statementView{Account: in.Name, Currency: account.Currency, From: orNull(in.From), To: last.String(), Opening: through(in.first - 1), Closing: through(last)}
+		scope, shown := in.scope(l), books.Account{Name: in.Name, Kind: account.Kind, Currency: account.Currency}
+		whole := books.StatementOf(scope, shown, account.Sums(v, scope.From, scope.Last(), ledger.Size(v)), offset.DayAt(store.TimeOf(c.Time())))
 		lines := func(yield func(ledger.Position, ledger.Line) bool) {
-			account.Lines(v, after, last)(func(line ledger.Line) bool { return yield(line.Position, line) })
+			account.Lines(v, after, scope.Last())(func(line ledger.Line) bool { return yield(line.Position, line) })
 		}
-		open := a.textsIn(v)
-		out.Items, out.Next = page(c, in.paging, lines, positionCursor, func(line ledger.Line) (lineView, bool) {
-			view := lineView{Date: line.Day.String(), Description: "erased", Amount: account.Signed(line.Net), Balance: account.Signed(line.Balance)}
-			if line.Fact != nil {
-				t := book.Summary(v, line.Fact)
-				view.TransactionID, view.Reference, view.Description = &t.ID, orNull(t.Reference), cmp.Or(t.Kind, open(t.Texts).Description)
-			}
-			return view, true
+		out.StatementView = whole.View()
+		out.Items, out.Next = page(c, in.paging, lines, positionCursor, func(line ledger.Line) (books.LineView, bool) {
+			return books.Line{Entry: books.EntryOf(v, a.Personal, line.Fact), Amount: account.Signed(line.Net), Balance: account.Signed(line.Balance)}.View(), true
 		})
 		return nil
 	})

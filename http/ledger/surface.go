@@ -3,12 +3,10 @@
 package ledger
 
 import (
-	"fmt"
+	"cmp"
 	"slices"
 	"strings"
 	"sync"
-	"time"
-	_ "time/tzdata" // An appliance may have no zones of its own.
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
@@ -18,8 +16,8 @@ import (
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/auth"
+	"coffer/http/books"
 	"coffer/http/openapi"
-	"coffer/ledgerchain"
 	"coffer/store"
 )
 
@@ -34,19 +32,20 @@ const strangers = 600
 type area struct {
 	api.Services
 	privateTargets func() *bool
-	tiles          ledgerchain.TileCache
-	zones          sync.Map // by name of a ledger, *time.Location; it never changes
+	prover         books.Prover
+	zones          sync.Map // by name of a ledger, that of its zone, which never changes
 	rates          sync.Map // by id of a key, int; likewise
 }
 
 // New makes the surface.
 func New(s api.Services) api.Surface {
-	a := &area{Services: s, privateTargets: api.Settings(s, func(v *store.View) bool { return settings.PrivateTargets.Of(v) })}
+	a := &area{Services: s, prover: books.Prover{Services: s}, privateTargets: api.Settings(s, func(v *store.View) bool { return settings.PrivateTargets.Of(v) })}
 	parts := []api.Area{
 		part("accounts", a.accountRoutes(), a.statementRoutes(), a.currencyRoutes()),
 		part("transactions", a.postingRoutes(), a.transactionRoutes()),
 		part("holds", a.holdRoutes()),
 		part("events", a.eventRoutes(), a.webhookRoutes()),
+		part("books", a.reportRoutes(), a.periodRoutes()),
 		part("documents"),
 	}
 	parts[3].Tellers = map[string]api.Teller{book.Published: a.tell}
@@ -69,6 +68,7 @@ var tags = []openapi.Tag{
 	{Name: "transactions", Description: "Postings, batches, reversals and receipts"},
 	{Name: "holds", Description: "Money that is reserved until it is captured, released or expires"},
 	{Name: "events", Description: "All that has happened, by cursor or by webhook"},
+	{Name: "books", Description: "Trial balance, journal, closed periods and the proofs of their balances"},
 	{Name: "documents", Description: "This document"},
 }
 
@@ -81,7 +81,7 @@ var unknownInPath = map[string]*fsm.Rejection{
 	"webhooks":     outbox.ErrNoSubscription.With(fsm.Text("field", "id")),
 }
 
-// part makes an area. Its reads need the scope read, and its writes the scope write.
+// part makes an area. Its reads need the scope read, and its writes the scope write unless they name another.
 func part(tag string, routes ...[]api.Route) api.Area {
 	a := api.Area{
 		Name: "ledger-" + tag, Prefix: Prefix, Tag: tag, Routes: slices.Concat(routes...),
@@ -89,13 +89,14 @@ func part(tag string, routes ...[]api.Route) api.Area {
 	}
 	for i := range a.Routes {
 		spec := &a.Routes[i].Spec
-		spec.Auth, spec.Scope, spec.Version = api.Require(scheme).Refusing(identity.KeyRejections...), book.Read, 2
+		spec.Auth, spec.Version = api.Require(scheme).Refusing(identity.KeyRejections...), 2
 		if first, _, _ := strings.Cut(a.Routes[i].Pattern[1:], "/"); spec.NotFound == nil && strings.Contains(a.Routes[i].Pattern, "{") {
 			spec.NotFound = unknownInPath[first]
 		}
 		if a.Routes[i].Writes() {
-			spec.Scope = book.Write
+			spec.Scope = cmp.Or(spec.Scope, book.Write)
 		}
+		spec.Scope = cmp.Or(spec.Scope, book.Read)
 	}
 	return a
 }
@@ -120,7 +121,7 @@ func (a *area) limit(_ api.Rate, who *fsm.Actor) api.Limit {
 
 // read shows a handler the ledger of the caller's key.
 func read(c *api.Call, show func(v *store.View, l book.Ledger) error) error {
-	return c.Read(func(v *store.View) error {
+	return books.Read(c, func(v *store.View) error {
 		l, ok := book.OfKey(v, store.ID(c.Actor().ID))
 		if !ok {
 			return identity.ErrInvalidKey
@@ -132,36 +133,23 @@ func read(c *api.Call, show func(v *store.View, l book.Ledger) error) error {
 // readHistory is read for what needs the index of lines.
 func readHistory(c *api.Call, show func(v *store.View, l book.Ledger) error) error {
 	return read(c, func(v *store.View, l book.Ledger) error {
-		if !ledger.Ready(v) {
-			return ledger.ErrNotReady.With(fsm.Number(api.RetryAfterDetail, 10))
+		if !l.Ready(v) {
+			return ledger.ErrNotReady
 		}
 		return show(v, l)
 	})
 }
 
-// offsetOf is how far the zone of a ledger is ahead of UTC at a time.
-func (a *area) offsetOf(l book.Ledger, at time.Time) (book.Offset, error) {
-	zone, known := a.zones.Load(l.Name)
-	if !known {
-		loaded, err := time.LoadLocation(l.Zone)
-		if err != nil {
-			return 0, fmt.Errorf("the time zone of ledger %s: %w", l.Name, err)
-		}
-		zone, _ = a.zones.LoadOrStore(l.Name, loaded)
-	}
-	_, seconds := at.In(zone.(*time.Location)).Zone()
-	return book.Offset(seconds), nil
-}
-
-// offset is offsetOf the ledger that a call writes to.
+// offset is how far the zone of the ledger that a call writes to is ahead of UTC.
 func (a *area) offset(c *api.Call) (book.Offset, error) {
-	l := book.Ledger{Name: c.Actor().Tenant}
-	if _, known := a.zones.Load(l.Name); !known {
+	zone, known := a.zones.Load(c.Actor().Tenant)
+	if !known {
 		v := a.Latest()
-		l, known = book.Find(v, l.Name)
-		if v.Close(); !known {
+		l, found := book.Find(v, c.Actor().Tenant)
+		if v.Close(); !found {
 			return 0, book.ErrReadOnly // The keys of built-in ledgers belong to no ledger's tenant.
 		}
+		zone, _ = a.zones.LoadOrStore(l.Name, l.Zone)
 	}
-	return a.offsetOf(l, c.Time())
+	return books.OffsetAt(zone.(string), c.Time())
 }

@@ -3,15 +3,13 @@ package ledger
 import (
 	"cmp"
 	"strconv"
-	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/audit/checkpoint"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
 	"coffer/http/api/binding"
-	"coffer/ledgerchain"
+	"coffer/http/books"
 	"coffer/store"
 )
 
@@ -25,7 +23,7 @@ func (a *area) transactionRoutes() []api.Route {
 		api.Get("/transactions/{id}/receipt", a.receipt, api.Spec{
 			Summary: "Get the proof of a transaction that coffer verify receipt checks offline", Operation: "getReceipt",
 			Description: "It waits up to ten seconds for a signed checkpoint.", Media: []string{"text/plain"}, Follows: true,
-			Rejections: fsm.Rejections{book.ErrNoTransaction, errPending},
+			Rejections: fsm.Rejections{book.ErrNoTransaction, books.ErrPending},
 		}),
 	}
 }
@@ -122,12 +120,7 @@ func (a *area) transactions(c *api.Call, in transactionsRequest) (out transactio
 	return out, err
 }
 
-const (
-	receiptMedia    = "text/plain; charset=utf-8"
-	receiptPatience = 10 * time.Second
-)
-
-var errPending = fsm.Reject(fsm.Conflict, "checkpoint_pending")
+const receiptMedia = "text/plain; charset=utf-8"
 
 type receiptRequest struct {
 	transactionID
@@ -144,17 +137,6 @@ func (a *area) receipt(c *api.Call, in receiptRequest) (api.Content, error) {
 	if err != nil {
 		return api.Content{}, err
 	}
-	out := api.Content{Media: receiptMedia}
-	err = errPending.With(fsm.Number(api.RetryAfterDetail, 1))
-	c.Follow(a.Services, receiptPatience, func(v *store.View) bool {
-		signed, ok := checkpoint.Covering(v, index+1)
-		if ok = ok && len(signed.Witnesses) >= in.Witnesses; ok {
-			row := ledgerchain.RowAt(v, index)
-			receipt := ledgerchain.Receipt{Index: index, Entry: row.Entry, Opening: row.Opening, Checkpoint: signed.Note}
-			receipt.Proof, err = ledgerchain.InclusionProof(ledgerchain.StoredTiles{State: v, Cache: &a.tiles}, signed.Size, index)
-			out.Body = receipt.Append(nil)
-		}
-		return ok
-	})
-	return out, err
+	text, err := a.prover.Receipt(c, in.Witnesses, func(*store.View) uint64 { return index + 1 })
+	return api.Content{Media: receiptMedia, Body: text}, err
 }

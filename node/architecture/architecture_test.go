@@ -37,7 +37,7 @@ var rules = []rule{
 	{"store", list("store/boltpage store/osfile"), list("go.etcd.io/bbolt/... github.com/fxamacker/cbor/v2 github.com/tidwall/btree")},
 	{"ledgerchain", list("store"), list("golang.org/x/mod/sumdb/...")},
 	{"snapshot", list("store ledgerchain store/osfile"), list("github.com/hashicorp/raft filippo.io/age golang.org/x/time/rate github.com/fxamacker/cbor/v2")},
-	{"snapshot/audit", list("ledgerchain store/osfile"), list("golang.org/x/mod/sumdb/note")},
+	{"snapshot/audit", list("ledgerchain store/osfile"), list("golang.org/x/mod/sumdb/note github.com/go-json-experiment/json")},
 	{"fsm", list("store snapshot ledgerchain"), list("github.com/hashicorp/raft github.com/fxamacker/cbor/v2")},
 	{"fsm/money", nil, nil},
 	{"fsm/custody/address", nil, list("github.com/btcsuite/btcd/... golang.org/x/crypto/sha3")},
@@ -67,13 +67,14 @@ var rules = []rule{
 	{"http/rail/bankimport", list("http/personal http/secret http/rail/bankfile http/rail/statement fsm fsm/ledger fsm/money fsm/payment fsm/wallet/account store"), nil},
 	{"http/rail/statement", list("fsm/money"), list("golang.org/x/text/... github.com/moov-io/bai2/...")},
 	{"http/vaultspay/carddata", list("http/latin http/personal http/secret fsm/wallet/account fsm/card/issuing fsm/settings fsm store"), nil},
+	{"http/books/...", list("http/api http/books/... http/personal fsm/... store ledgerchain"), list("github.com/go-json-experiment/json/...")},
 	{"http/page", nil, nil},
 	{"http/page/pagetest", list("node node/offline node/operator http/secret fsm/identity fsm/settings"), list("github.com/chromedp/... golang.org/x/net/html")},
-	{"http/console", list("http/admin http/api http/rail/bankimport http/mail http/page http/personal http/secret fsm/... store ledgerchain"), list("github.com/mileusna/useragent github.com/boombuler/barcode/qr github.com/dustin/go-humanize")},
+	{"http/console", list("http/admin http/api http/books/... http/rail/bankimport http/mail http/page http/personal http/secret fsm/... store ledgerchain"), list("github.com/mileusna/useragent github.com/boombuler/barcode/qr github.com/dustin/go-humanize")},
 	{"http/openapi", list("http/api http/secret fsm store fsm/identity fsm/settings"), list("github.com/swaggest/... github.com/go-json-experiment/json/...")},
-	{"http/admin", list("http/api http/auth http/rail/... http/personal http/secret fsm/... store ledgerchain"), list("github.com/go-json-experiment/json/jsontext golang.org/x/mod/sumdb/note")},
+	{"http/admin", list("http/api http/auth http/books/... http/rail/... http/personal http/secret fsm/... store ledgerchain"), list("github.com/go-json-experiment/json/jsontext golang.org/x/mod/sumdb/note")},
 	{"http", list("http/... fsm/... store"), list("github.com/swaggest/swgui/...")},
-	{"node/task", list("fsm/... store ledgerchain http/api http/egress http/personal http/rail/stripe http/secret"), nil},
+	{"node/task", list("fsm/... store ledgerchain http/api http/books/... http/egress http/personal http/rail/stripe http/secret"), nil},
 	{"node/bench/measure", list("node/bench"), nil},
 	{"node/bench", list("node/exit"), list("go.etcd.io/bbolt/... github.com/alecthomas/kong github.com/prometheus/procfs")},
 	{"node/witness", list("fsm fsm/audit/checkpoint fsm/settings ledgerchain node/task store store/osfile"), list("golang.org/x/mod/sumdb/note golang.org/x/net/netutil")},
@@ -88,8 +89,8 @@ var rules = []rule{
 	{"node/datadir", list("node/exit node/upgrade snapshot store store/osfile"), nil},
 	{"node/pki", list("node/datadir node/exit cluster store/osfile"), nil},
 	{"node/keystore", list("node/datadir node/exit node/pki fsm/audit/... fsm/settings http/rail/evm http/secret ledgerchain store store/osfile"), nil},
-	{"node/operator", list("node/datadir node/display node/exit http/admin http/api http/rail/bankfile http/rail/statement fsm/... snapshot/... store/..."), nil},
-	{"node/offline", list("node/datadir node/display node/exit node/keystore node/listen node/pki node/upgrade cluster fsm/... http/secret ledgerchain snapshot/... store/..."), list("github.com/hashicorp/raft")},
+	{"node/operator", list("node/datadir node/display node/exit http/admin http/api http/books/... http/rail/bankfile http/rail/statement ledgerchain fsm/... snapshot/... store/..."), nil},
+	{"node/offline", list("node/datadir node/display node/exit node/keystore node/listen node/pki node/upgrade cluster fsm/... http/books http/secret ledgerchain snapshot/... store/..."), list("github.com/hashicorp/raft")},
 	{"node", list("..."), list("...")},
 }
 
@@ -124,7 +125,7 @@ func allowed(folder, path string) bool {
 // but no other surface.
 func allowedInSurface(surface, path string) bool {
 	name, _, _ := strings.Cut(surface, "/")
-	patterns := list("coffer/http/api coffer/http/auth coffer/http/console coffer/http/egress coffer/http/rail/evm coffer/http/markdown coffer/http/notice coffer/http/openapi coffer/http/page coffer/http/secret coffer/http/personal coffer/http/phone coffer/http/rail/stripe coffer/fsm/... coffer/store coffer/ledgerchain " +
+	patterns := list("coffer/http/api coffer/http/auth coffer/http/books coffer/http/console coffer/http/egress coffer/http/rail/evm coffer/http/markdown coffer/http/notice coffer/http/openapi coffer/http/page coffer/http/secret coffer/http/personal coffer/http/phone coffer/http/rail/stripe coffer/fsm/... coffer/store coffer/ledgerchain " +
 		"github.com/hashicorp/golang-lru/v2 github.com/go-json-experiment/json/... coffer/http/" + name + "/...")
 	return slices.ContainsFunc(patterns, func(p string) bool { return matches(p, path) })
 }

@@ -67,6 +67,15 @@ func (v *verifyReceiptCommand) Run() error {
 	return v.run(func(policy *audit.Policy) (*audit.Report, error) { return audit.VerifyReceipt(policy, v.File), nil })
 }
 
+type verifyBalanceCommand struct {
+	offlineFlags
+	File string `arg:"" help:"The proof, as JSON."`
+}
+
+func (v *verifyBalanceCommand) Run() error {
+	return v.run(func(policy *audit.Policy) (*audit.Report, error) { return audit.VerifyBalance(policy, v.File), nil })
+}
+
 type verifyConsistencyCommand struct {
 	offlineFlags
 	Old   string `arg:"" help:"File of the earlier checkpoint."`

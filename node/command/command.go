@@ -36,10 +36,11 @@ type program struct {
 	Compact  compactCommand  `cmd:"" help:"Rewrite the state of a stopped node without its free pages."`
 	Upgrade  upgradeCommand  `cmd:"" help:"Convert the directory of a stopped node of release 8e3049b."`
 	Keys     keysCommand     `cmd:"" help:"Show and rotate the key that encrypts personal data."`
-	Verify   verifyCommand   `cmd:"" help:"Verify files: those of a stopped node, a snapshot, a receipt, or two checkpoints."`
+	Verify   verifyCommand   `cmd:"" help:"Verify files: those of a stopped node, a snapshot, a receipt, the proof of a balance, or two checkpoints."`
 	User     userCommand     `cmd:"" help:"List users, give them roles and suspend them."`
 	Roles    rolesCommand    `cmd:"" help:"Print which role of VirtuOZ has which permission."`
 	Ledger   ledgerCommand   `cmd:"" help:"Create ledgers for the ledger API, and manage their keys."`
+	Books    booksCommand    `cmd:"" help:"Trial balance, journal and statements of all ledgers, and the closing of periods."`
 	Payment  paymentCommand  `cmd:"" help:"Export payout files for the bank, and import its results and statements."`
 	Settings settingsCommand `cmd:"" help:"Show and change the settings of a running cluster."`
 	Witness  witnessCommand  `cmd:"" help:"Cosign checkpoints on an auditor's machine, over HTTP or by files."`

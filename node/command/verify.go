@@ -12,6 +12,7 @@ type verifyCommand struct {
 	Node        verifyNodeCommand        `cmd:"" default:"withargs" help:"Recompute everything that can be recomputed from the files of a stopped node. The default: coffer verify --data-dir DIR."`
 	Snapshot    verifySnapshotCommand    `cmd:"" help:"Check an exported ledger: signatures, tree, chain, openings and balances."`
 	Receipt     verifyReceiptCommand     `cmd:"" help:"Check that an entry is in the signed ledger."`
+	Balance     verifyBalanceCommand     `cmd:"" help:"Check that a closing balance is in the signed ledger."`
 	Consistency verifyConsistencyCommand `cmd:"" help:"Check that one checkpoint extends another."`
 }
 

@@ -6,6 +6,8 @@ import (
 	"io"
 	"strings"
 	"unicode"
+
+	"coffer/ledgerchain"
 )
 
 // The exit codes of a verification.
@@ -32,6 +34,8 @@ type Report struct {
 	Checks    []Check  `json:"checks"`
 	Entry     *Proven  `json:"entry,omitempty"` // of a receipt
 	Finding   *Finding `json:"finding,omitempty"`
+
+	Balance *ledgerchain.ClosingBalance `json:"balance,omitempty"` // of a proof of a balance
 }
 
 // Check is one step of a verification.
@@ -131,6 +135,9 @@ func (r *Report) Print(out io.Writer) error {
 	}
 	if e := r.Entry; e != nil {
 		fmt.Fprintln(&text, strings.TrimSpace(fmt.Sprintf("%s %s %s %s", e.ID, e.Time, e.Kind, printable(string(e.Payload)))))
+	}
+	if r.Balance != nil {
+		fmt.Fprintln(&text, printable(describeBalance(r.Balance)))
 	}
 	verdict := "verified\n"
 	if r.ExitCode == ExitUsage {

@@ -98,7 +98,7 @@ func TestAccountsAreListedByPrefix(t *testing.T) {
 			var got []string
 			for after, more := store.Cursor(nil), true; more; { // Each page has one account.
 				more = false
-				for at, a := range ledger.OwnAccounts(v, "shop", prefix, after) {
+				for at, a := range ledger.Accounts(v, "shop", prefix, after) {
 					got, after, more = append(got, ledger.NameOf(v, a.ID)), slices.Clone(at), true
 					break
 				}

@@ -39,6 +39,13 @@ func Decimals(r store.Reader, name, code string) (decimals int, known bool) {
 	return c.Decimals, known || c.Numeric != ""
 }
 
+// DefineBuiltIn gives a built-in ledger a currency of its own, unless it has that code already.
+func DefineBuiltIn(ctx *fsm.Context, name, code string, decimals int) {
+	if !Defines(ctx, name, code) {
+		currencies.Put(ctx, Currency{name, code, int64(decimals)})
+	}
+}
+
 // Defines tells that a currency is a ledger's own. The same code may mean something else in another.
 func Defines(r store.Reader, name, code string) bool { return currencies.Has(r, nameIn(name, code)) }
 

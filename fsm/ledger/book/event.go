@@ -82,7 +82,7 @@ func Events(r store.Reader, l Ledger, after store.Time) iter.Seq[Event] {
 			}
 			return
 		}
-		for at := range ledger.Journal(r, l.Name, ledger.Position{Day: ledger.DayOf(after), Height: ledger.HeightAfter(r, after) - 1}, ledger.LastDay) {
+		for at := range ledger.Journal(r, l.Name, ledger.Position{Day: ledger.CalendarOf(r).DayAt(after), Height: ledger.HeightAfter(r, after) - 1}, ledger.LastDay) {
 			if f := ledger.FactAt(r, at.Height-1); !f.Erased && !yield(Event{Ledger: l.Name, At: store.Time(f.Entry.Time), Height: at.Height}) {
 				return
 			}
@@ -104,7 +104,7 @@ func EraseTexts(ctx *fsm.Context, index uint64) bool {
 	e, own := eventOf(ctx, &f)
 	if own {
 		for _, tag := range e.Texts.Tags {
-			transactionTags.Delete(ctx, (&transactionTag{tag, f.Day(), e.Height}).key())
+			transactionTags.Delete(ctx, (&transactionTag{tag, f.Day(ctx), e.Height}).key())
 		}
 		e.Texts = Texts{}
 		events.Put(ctx, e)

@@ -19,9 +19,6 @@ func eventsAddUp(v *store.View) error {
 			return fmt.Errorf("the event of %s at %d does not say what entry %d says", e.Ledger, e.At, e.Height-1)
 		}
 	}
-	if !ledger.Indexed(v) {
-		return nil
-	}
 	for _, l := range ledgers.Scan(v, store.All{}, nil) {
 		for range ledger.Journal(v, l.Name, ledger.Position{}, ledger.LastDay) {
 			booked--

@@ -25,12 +25,17 @@ var ledgers = store.NewTable("book.ledgers", func(l *Ledger) store.Text { return
 // BuiltIn tells that another API keeps this ledger, so that it can only be read here.
 func (l Ledger) BuiltIn() bool { return l.API != Platform }
 
+// Ready tells that the history of the ledger can be read.
+func (l Ledger) Ready(r store.Reader) bool {
+	return ledger.Listed(r) && (!l.BuiltIn() || ledger.Ready(r))
+}
+
 // Find returns a ledger, built in or not.
 func Find(r store.Reader, name string) (Ledger, bool) {
 	if l, own := ledgers.Get(r, store.Text(name)); own || name == Platform || !identity.HasTenant(r, name) {
 		return l, own
 	}
-	return Ledger{Name: name, Zone: "UTC", API: identity.PlatformOf(r, name)}, true
+	return Ledger{Name: name, Zone: ledger.CalendarOf(r).Zone, API: identity.PlatformOf(r, name)}, true
 }
 
 // All visits the ledgers that were created, by name, and then the built-in ones.

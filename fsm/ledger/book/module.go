@@ -15,17 +15,19 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "book",
-		Tables: []store.Shape{ledgers, keyRates, currencies, accountTexts, accountTags, events, transactionTags, references},
+		Tables: []store.Shape{ledgers, keyRates, currencies, accountTexts, accountTags, events, transactionTags, references, periods, blocks},
 		Commands: []fsm.Handler{
 			fsm.Handle(Create, create), fsm.Handle(IssueKey, issueKey), fsm.Handle(RevokeKey, revokeKey),
 			fsm.Handle(DefineCurrency, defineCurrency), fsm.Handle(OpenAccount, openAccount), fsm.Handle(ChangeAccount, changeAccount),
 			fsm.Handle(Post, post), fsm.Handle(PostBatch, postBatch), fsm.Handle(Reverse, reverse),
 			fsm.Handle(PlaceHold, placeHold), fsm.Handle(CaptureHold, captureHold), fsm.Handle(ReleaseHold, releaseHold),
+			fsm.Handle(ClosePeriod, closePeriod), fsm.Handle(HashBalances, hashBalances),
 		},
 		Listens: []fsm.Listener{ledger.HoldExpired.Listen(holdExpired)},
 		Invariants: []fsm.Invariant{
 			{Name: "the transactions of ledgers are their entries", Check: eventsAddUp},
 			{Name: "references lead to what has them", Check: referencesLead},
+			{Name: "closed periods have the balances of their closing", Check: periodsHold},
 		},
 	}
 }

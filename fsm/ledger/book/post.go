@@ -55,7 +55,7 @@ var (
 	ErrAssertion = fsm.Reject(fsm.Conflict, "assertion_failed")
 
 	postingRejections = fsm.Rejections{
-		ErrReadOnly, ErrNoAccount, ErrReference, ErrFuture, ErrAssertion,
+		ErrReadOnly, ErrNoAccount, ErrReference, ErrFuture, ErrPeriodClosed, ErrAssertion,
 		ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge,
 	}
 )
@@ -101,7 +101,11 @@ func (c *clerk) book(d *Draft, t ledger.Transaction) (Booked, error) {
 		}
 		t.Private = append(t.Private, ledger.Text(referenceMember, d.Reference.Text))
 	}
-	today := d.Offset.today(c.ctx)
+	locked := ledger.LockOf(c.ctx, c.ledger).Through
+	today := max(d.Offset.today(c.ctx), locked+1) // The node that closed may know the zone otherwise.
+	if d.Day != 0 && d.Day <= locked {
+		return Booked{}, closed("date", locked)
+	}
 	if t.Day = cmp.Or(d.Day, today); t.Day > today {
 		return Booked{}, ErrFuture.With(field("date"), fsm.Text("today", today.String()))
 	}

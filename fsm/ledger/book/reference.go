@@ -52,7 +52,7 @@ func (ref *Reference) earlier(r store.Reader, name string, day ledger.Day) (*led
 		return nil, nil
 	}
 	f := ledger.FactAt(r, u.Height-1)
-	if !bytes.Equal(u.Reference.Facts, ref.Facts) || day != 0 && day != f.Day() {
+	if !bytes.Equal(u.Reference.Facts, ref.Facts) || day != 0 && day != f.Day(r) {
 		return nil, ErrReference.With(field("reference"), fsm.Text("transactionId", f.TransactionID()))
 	}
 	return &f, nil

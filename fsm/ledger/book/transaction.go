@@ -1,11 +1,13 @@
 package book
 
 import (
+	"cmp"
 	"iter"
 	"slices"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
+	"coffer/ledgerchain"
 	"coffer/store"
 )
 
@@ -53,10 +55,10 @@ func Summary(r store.Reader, f *ledger.Fact) Transaction {
 }
 
 func summary(r store.Reader, f *ledger.Fact) (Transaction, Event) {
-	t := Transaction{ID: f.TransactionID(), Entry: f.ID, At: store.Time(f.Entry.Time), Day: f.Day()}
+	t := Transaction{ID: f.TransactionID(), Entry: f.ID, At: store.Time(f.Entry.Time), Day: f.Day(r)}
 	e, own := eventOf(r, f)
 	if !own {
-		t.Kind = f.Kind
+		t.Kind, t.Reference = f.Kind, ReferenceOf(f)
 		return t, e
 	}
 	t.Reference, t.Reverses, t.Hold = f.PrivateText(referenceMember), f.PrivateText(reversesMember), store.ID(f.PrivateText(holdMember))
@@ -65,6 +67,23 @@ func summary(r store.Reader, f *ledger.Fact) (Transaction, Event) {
 		t.ReversedBy = reversal.TransactionID()
 	}
 	return t, e
+}
+
+// ReferenceOf returns the client's name for the transaction of an entry, in any ledger.
+func ReferenceOf(f *ledger.Fact) string {
+	return cmp.Or(f.PrivateText(referenceMember), f.PrivateText("paymentRef"))
+}
+
+// OpenedBy returns the account that an entry has opened, for whoever has the chain and no accounts.
+func OpenedBy(f *ledger.Fact) (a Account, decimals int, ok bool) {
+	kind := slices.Index(KindNames[:], f.PrivateText("type"))
+	if f.Module != Platform || f.Kind != openingEntry || kind < 1 {
+		return a, 0, false
+	}
+	digits, _ := ledgerchain.Member(f.Private, "decimals")
+	count, _ := ledgerchain.ParseInt(digits)
+	state := ledger.Account{ID: store.ID(f.PrivateText("account")), Tenant: f.PrivateText("ledger"), Kind: ledger.Kind(kind), Currency: f.Currency}
+	return Account{State: state, Name: f.PrivateText("name")}, int(count), true
 }
 
 // TransactionOf reads an entry that has legs.
@@ -155,7 +174,7 @@ func (want *Filter) candidates(r store.Reader) iter.Seq[ledger.Position] {
 		case want.Reference != "":
 			if height, ok := ByReference(r, want.Ledger, want.Reference); ok {
 				f := ledger.FactAt(r, height-1)
-				if day := f.Day(); day <= want.Through && (day > after.Day || day == after.Day && height > after.Height) {
+				if day := f.Day(r); day <= want.Through && (day > after.Day || day == after.Day && height > after.Height) {
 					yield(ledger.Position{Day: day, Height: height})
 				}
 			}

@@ -1,0 +1,126 @@
+package book
+
+import (
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"slices"
+	"sort"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/ledgerchain"
+	"coffer/store"
+)
+
+// The closing balances of a period are the leaves of a Merkle tree, in the order of their names. They are
+// not stored, because the lines give them at any time. Only the root of each block is, so a proof
+// computes one block again.
+
+// blockLeaves is a power of two, so that each block is a subtree.
+const blockLeaves = 256
+
+type block struct {
+	Ledger  string           `cbor:"1,keyasint"`
+	Through ledger.Day       `cbor:"2,keyasint"`
+	First   string           `cbor:"3,keyasint"` // name of its first account
+	Leaves  uint64           `cbor:"4,keyasint"`
+	Root    ledgerchain.Hash `cbor:"5,keyasint"`
+}
+
+var blocks = store.NewTable("book.balance_blocks", func(b *block) store.Pair[periodKey, store.Text] {
+	return store.PairOf(store.PairOf(store.Text(b.Ledger), store.Uint64(b.Through)), store.Text(b.First))
+}).Since(2)
+
+func (p *Period) blocks(r store.Reader) (all []block) {
+	for _, b := range blocks.Scan(r, p.key(), nil) {
+		all = append(all, b)
+	}
+	return all
+}
+
+func rootsOf(all []block) []ledgerchain.Hash {
+	roots := make([]ledgerchain.Hash, len(all))
+	for i := range all {
+		roots[i] = all[i].Root
+	}
+	return roots
+}
+
+// leaves returns up to so many closing balances from a name on, with their hashes.
+func (p *Period) leaves(r store.Reader, first string, most uint64) (balances []ledgerchain.ClosingBalance, hashes []ledgerchain.Hash) {
+	b := ledgerchain.ClosingBalance{Ledger: p.Ledger, Through: p.Through.String()}
+	for name, a := range ledger.Chart(r, p.Ledger, first) {
+		if a.Closings >= p.Number {
+			continue // It was opened afterwards.
+		}
+		if a.Currency != b.Currency {
+			b.Decimals, _ = Decimals(r, p.Ledger, a.Currency)
+		}
+		debits, credits := a.Through(r, p.Through)
+		b.Account, b.Currency, b.Balance = name, a.Currency, int64(a.Signed(credits-debits))
+		if balances, hashes = append(balances, b), append(hashes, b.Leaf(p.salt(name))); uint64(len(hashes)) == most {
+			break
+		}
+	}
+	return balances, hashes
+}
+
+func (p *Period) salt(name string) []byte {
+	keyed := hmac.New(sha256.New, []byte(p.Key))
+	keyed.Write([]byte(name))
+	return keyed.Sum(nil)[:ledgerchain.BlindSize]
+}
+
+// addBlock hashes the next balances, and tells that more may follow.
+func (p *Period) addBlock(ctx *fsm.Context) bool {
+	balances, hashes := p.leaves(ctx, ledger.NameAfter(p.Last), blockLeaves)
+	if count := len(hashes); count > 0 {
+		blocks.Put(ctx, block{p.Ledger, p.Through, balances[0].Account, uint64(count), ledgerchain.RootOf(hashes)})
+		p.Accounts, p.Last = p.Accounts+uint64(count), balances[count-1].Account
+	}
+	return len(hashes) == blockLeaves
+}
+
+// Prove returns the proof of an account's closing balance, without its receipt. The period must have its
+// root. An account that was opened after the closing has no proof.
+func (p *Period) Prove(r store.Reader, name string) (proof ledgerchain.BalanceProof, ok bool) {
+	all := p.blocks(r)
+	number := sort.Search(len(all), func(i int) bool { return all[i].First > name }) - 1
+	if number < 0 {
+		return proof, false
+	}
+	balances, hashes := p.leaves(r, all[number].First, all[number].Leaves)
+	at := slices.IndexFunc(balances, func(b ledgerchain.ClosingBalance) bool { return b.Account == name })
+	if at < 0 {
+		return proof, false
+	}
+	proof = ledgerchain.BalanceProof{ClosingBalance: balances[at], Salt: hex.EncodeToString(p.salt(name)), Index: uint64(number*blockLeaves + at), Path: []string{}}
+	for _, hash := range append(ledgerchain.PathIn(hashes, at), ledgerchain.PathIn(rootsOf(all), number)...) {
+		proof.Path = append(proof.Path, hash.String())
+	}
+	return proof, true
+}
+
+// periodsHold computes every closing again from today's lines, so it also finds a posting into a closed period.
+func periodsHold(v *store.View) error {
+	for _, p := range periods.Scan(v, store.All{}, nil) {
+		all, first := p.blocks(v), ""
+		for _, b := range all {
+			balances, hashes := p.leaves(v, first, blockLeaves)
+			if uint64(len(hashes)) != b.Leaves || ledgerchain.RootOf(hashes) != b.Root {
+				return fmt.Errorf("the balances of %s through %s have changed since the closing, from %s on", p.Ledger, p.Through, b.First)
+			}
+			first = ledger.NameAfter(balances[len(balances)-1].Account)
+		}
+		if p.Height == 0 {
+			continue
+		}
+		f := ledger.FactAt(v, min(p.Height, ledger.Size(v))-1)
+		if root := ledgerchain.RootOf(rootsOf(all)); root != p.Root || f.PrivateText("root") != root.String() || ledger.LockOf(v, p.Ledger).Through < p.Through {
+			return fmt.Errorf("the closing of %s through %s is not that of entry %d, or its days are not locked", p.Ledger, p.Through, p.Height-1)
+		}
+	}
+	return nil
+}

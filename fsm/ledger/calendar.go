@@ -1,0 +1,112 @@
+package ledger
+
+import (
+	"slices"
+	"sort"
+
+	"coffer/fsm"
+	"coffer/fsm/settings"
+	"coffer/ledgerchain"
+	"coffer/store"
+)
+
+// Calendar says on which day the built-in ledgers date an instant. It holds the offsets of its zone
+// and not only the name, because the zone tables of replicas may differ.
+type Calendar struct {
+	Zone   string  `cbor:"1,keyasint"`
+	Shifts []Shift `cbor:"2,keyasint,omitempty"` // oldest first; before the first, and without any, it is UTC
+}
+
+// Shift is an instant from which a zone is so many seconds ahead of UTC.
+type Shift struct {
+	At     store.Time `cbor:"1,keyasint,omitempty"`
+	Offset int64      `cbor:"2,keyasint,omitempty"`
+}
+
+const calendarKey = "built-in"
+
+var calendars = store.NewTable("ledger.calendar", func(*Calendar) store.ID { return calendarKey }).Since(2)
+
+// CalendarOf returns the calendar in force. It follows settings.Timezone within a moment.
+func CalendarOf(r store.Reader) Calendar {
+	if c, ok := calendars.Get(r, calendarKey); ok {
+		return c
+	}
+	return Calendar{Zone: "UTC"}
+}
+
+// passed counts the shifts up to an instant.
+func (c Calendar) passed(at store.Time) int {
+	return sort.Search(len(c.Shifts), func(i int) bool { return c.Shifts[i].At > at })
+}
+
+// DayAt returns the date of an instant.
+func (c Calendar) DayAt(at store.Time) Day {
+	if n := c.passed(at); n > 0 {
+		at = at.Add(c.Shifts[n-1].Offset * store.Second)
+	}
+	return DayOf(at)
+}
+
+// Between returns the shifts after one instant and up to another.
+func (c Calendar) Between(after, through store.Time) []Shift {
+	return c.Shifts[c.passed(after):c.passed(through)]
+}
+
+// KindCalendar is the kind of the entry that tells auditors the calendar. The latest one counts for all entries.
+const KindCalendar = "calendar"
+
+// SetCalendar puts the leader's offsets for settings.Timezone in force. Another zone dates all history
+// anew. For the same zone only the future changes, so no entry gets another day.
+var SetCalendar = fsm.Command[Calendar, fsm.Nothing]{Name: "ledger.set_calendar/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted}}
+
+func setCalendar(ctx *fsm.Context, c Calendar) (fsm.Nothing, error) {
+	if ctx.Actor.Kind != fsm.Node {
+		return fsm.Nothing{}, fsm.ErrNotPermitted
+	}
+	if c.Zone != settings.Timezone.Of(ctx) {
+		return fsm.Nothing{}, nil // The setting has changed again.
+	}
+	before := CalendarOf(ctx)
+	if c.Zone == before.Zone {
+		c.Shifts = slices.Concat(before.Shifts[:before.passed(ctx.Now)], c.Shifts[c.passed(ctx.Now):])
+	}
+	calendars.Put(ctx, c)
+	if c.Zone != before.Zone {
+		indexAnew(ctx)
+	}
+	_, err := Post(ctx, &Transaction{Module: AuditModule, Kind: KindCalendar, Public: []Member{Text("zone", c.Zone), Value("shifts", c.shiftsText())}})
+	return fsm.Nothing{}, err
+}
+
+// shiftsText is a list of pairs: seconds since 1970, and the offset from then on.
+func (c Calendar) shiftsText() string {
+	text := []byte{'['}
+	for i, s := range c.Shifts {
+		if i > 0 {
+			text = append(text, ',')
+		}
+		text = ledgerchain.AppendInt(append(text, '['), int64(s.At)/store.Second)
+		text = append(ledgerchain.AppendInt(append(text, ','), s.Offset), ']')
+	}
+	return string(text) + "]"
+}
+
+// Calendar returns the calendar that an entry states, if it is one that SetCalendar has written.
+func (f *Fact) Calendar() (c Calendar, ok bool) {
+	if f.Module != AuditModule || f.Kind != KindCalendar {
+		return c, false
+	}
+	c.Zone = f.PublicText("zone")
+	shifts, _ := ledgerchain.Member(f.Meta, "shifts")
+	for pair := range ledgerchain.Items(shifts) {
+		parts := slices.Collect(ledgerchain.Items(pair))
+		if len(parts) != 2 {
+			return c, false
+		}
+		at, _ := ledgerchain.ParseInt(parts[0])
+		offset, _ := ledgerchain.ParseInt(parts[1])
+		c.Shifts = append(c.Shifts, Shift{store.Time(at * store.Second), offset})
+	}
+	return c, true
+}

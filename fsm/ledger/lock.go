@@ -1,0 +1,29 @@
+package ledger
+
+import (
+	"coffer/fsm"
+	"coffer/store"
+)
+
+// Lock says how far the books of a tenant are closed. It is zero before the first closing.
+type Lock struct {
+	Tenant   string `cbor:"1,keyasint"`
+	Through  Day    `cbor:"2,keyasint"`
+	Closings uint64 `cbor:"3,keyasint"`
+}
+
+var locks = store.NewTable("ledger.locks", func(l *Lock) store.Text { return store.Text(l.Tenant) }).Since(2)
+
+// LockOf returns the lock of a tenant.
+func LockOf(r store.Reader, tenant string) Lock {
+	l, _ := locks.Get(r, store.Text(tenant))
+	return l
+}
+
+// LockThrough closes the days up to one that is over, and returns the number of this closing, from 1.
+// It covers the accounts whose Closings are below that number.
+func LockThrough(ctx *fsm.Context, tenant string, through Day) uint64 {
+	number := LockOf(ctx, tenant).Closings + 1
+	locks.Put(ctx, Lock{tenant, through, number})
+	return number
+}

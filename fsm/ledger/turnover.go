@@ -1,0 +1,95 @@
+package ledger
+
+import (
+	"fmt"
+	"iter"
+	"math"
+
+	"coffer/fsm"
+	"coffer/store"
+)
+
+// Turnover is what the transactions of one tenant with one value date add up to in one currency.
+type Turnover struct {
+	Tenant   string `cbor:"1,keyasint"`
+	Currency string `cbor:"2,keyasint"`
+	Day      Day    `cbor:"3,keyasint"`
+	Debits   Total  `cbor:"4,keyasint,omitempty"` // of all lines; the credits are the same
+	// Fees is credits less debits of the accounts of fees, or of all revenue in a ledger that names its accounts.
+	Fees Amount `cbor:"5,keyasint,omitempty"`
+}
+
+// Total is a sum over many accounts, which may outgrow an Amount. Once it has, it stays too large.
+type Total uint64
+
+// Plus adds two sums.
+func (t Total) Plus(more Total) Total { return min(t, math.MaxUint64-more) + more }
+
+// Amount returns the sum, or ErrTooLarge.
+func (t Total) Amount() (Amount, error) {
+	if t > math.MaxInt64 {
+		return 0, ErrTooLarge
+	}
+	return Amount(t), nil
+}
+
+type turnoverKey = store.Pair[textPair, store.Uint64]
+
+func (t *Turnover) key() turnoverKey {
+	return store.PairOf(pairOf(t.Tenant, t.Currency), store.Uint64(t.Day))
+}
+
+var turnovers = store.NewTable("ledger.turnovers", (*Turnover).key).Since(2)
+
+// Turnovers visits those of a tenant by currency and day. It needs lines to be Ready.
+func Turnovers(r store.Reader, tenant string) iter.Seq[Turnover] {
+	return func(yield func(Turnover) bool) {
+		turnovers.Scan(r, store.Text(tenant), nil)(func(_ store.Cursor, t Turnover) bool { return yield(t) })
+	}
+}
+
+// add gathers a line. The lines of one command mostly share a row, which is stored when the next one differs.
+func (t *Turnover) add(ctx *fsm.Context, a *Account, day Day, net Amount) {
+	if t.Day != day || t.Currency != a.Currency || t.Tenant != a.Tenant {
+		t.store(ctx)
+		t.Tenant, t.Currency, t.Day = a.Tenant, a.Currency, day
+	}
+	t.Debits = t.Debits.Plus(Total(max(-net, 0)))
+	if a.Code == Fees || a.Code == Own && a.Kind == Revenue {
+		t.Fees = t.Fees.PlusCapped(net)
+	}
+}
+
+// store adds what was gathered to its row, and forgets it.
+func (t *Turnover) store(ctx *fsm.Context) {
+	if t.Debits != 0 || t.Fees != 0 {
+		before, _ := turnovers.Get(ctx, t.key())
+		t.Debits, t.Fees = t.Debits.Plus(before.Debits), t.Fees.PlusCapped(before.Fees)
+		turnovers.Put(ctx, *t)
+	}
+	*t = Turnover{}
+}
+
+func turnoversAddUp(v *store.View) error {
+	if !Indexed(v) {
+		return nil
+	}
+	debits := map[turnoverKey]Total{}
+	for _, a := range accounts.Scan(v, store.All{}, nil) {
+		for d := range a.daysFrom(v, 0) {
+			if key := (&Turnover{Tenant: a.Tenant, Currency: a.Currency, Day: d.Day}).key(); d.Debits != 0 {
+				debits[key] = debits[key].Plus(Total(d.Debits))
+			}
+		}
+	}
+	for _, t := range turnovers.Scan(v, store.All{}, nil) {
+		if debits[t.key()] != t.Debits {
+			return fmt.Errorf("%s of %s on %s: accounts have debits of %d, the turnover says %d", t.Currency, t.Tenant, t.Day, debits[t.key()], t.Debits)
+		}
+		delete(debits, t.key())
+	}
+	if len(debits) > 0 {
+		return fmt.Errorf("%d days have lines and no turnover", len(debits))
+	}
+	return nil
+}

@@ -1,0 +1,48 @@
+package api
+
+import (
+	"io"
+	"mime"
+	"net/http"
+	"time"
+)
+
+// Flow is a result of any length that is written while it is made. Browsers save it, and run nothing of it.
+type Flow struct {
+	Media string
+	Name  string // of the file
+	Write func(io.Writer) error
+}
+
+// Respond streams the file. A failure halfway cuts the connection, so that no client takes it for whole.
+func (f Flow) Respond(c *Call, w http.ResponseWriter) error {
+	h := w.Header()
+	h.Set(headerContentType, f.Media)
+	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": f.Name}))
+	h.Set("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'; sandbox")
+	if c.request.Method == http.MethodHead {
+		return nil
+	}
+	err := f.Write(pusher{w})
+	if err != nil && c.sent {
+		c.cause = err
+		panic(http.ErrAbortHandler)
+	}
+	if err != nil {
+		h.Del("Content-Disposition")
+	}
+	return err
+}
+
+// Answer writes a result as JSON unless it has a Flow. It is for the Respond of results with several formats.
+func (f Flow) Answer(c *Call, w http.ResponseWriter, result any) error {
+	if f.Write != nil {
+		return f.Respond(c, w)
+	}
+	body, err := c.JSON(result)
+	if err != nil {
+		return err
+	}
+	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(archiveStall)) // The result may have taken long to make.
+	return Content{Media: mediaJSON[0], Body: body}.Respond(c, w)
+}

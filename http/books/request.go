@@ -1,0 +1,92 @@
+package books
+
+import (
+	"bufio"
+	"cmp"
+	"fmt"
+	"io"
+	"strings"
+)
+
+// The reports.
+const (
+	TrialBalanceReport = "trial-balance"
+	JournalReport      = "journal"
+	StatementReport    = "statement"
+)
+
+// Request asks for a whole report as a file.
+type Request struct {
+	Scope
+	Report  string
+	Format  string // one of those that the report has in writers
+	Account string // of a statement
+	Depth   int    // of a trial balance; 0 lists every account
+}
+
+// writer writes one report in one format. It may leave the errors of writing to the next Flush.
+type writer func(out *bufio.Writer, books Source, r Request) error
+
+var writers = map[[2]string]writer{
+	{TrialBalanceReport, "table"}: trialTable,
+	{TrialBalanceReport, "json"}:  trialJSON,
+	{TrialBalanceReport, "csv"}:   trialCSV,
+	{JournalReport, "csv"}:        journalCSV,
+	{JournalReport, "hledger"}:    journalHledger,
+	{StatementReport, "table"}:    ofStatement(statementTable),
+	{StatementReport, "json"}:     ofStatement(statementJSON),
+	{StatementReport, "csv"}:      ofStatement(statementCSV),
+}
+
+func ofStatement(write func(*bufio.Writer, *Statement) error) writer {
+	return func(out *bufio.Writer, books Source, r Request) error {
+		s, err := books.Statement(r.Scope, r.Account)
+		if err != nil {
+			return err
+		}
+		return write(out, &s)
+	}
+}
+
+var files = map[string]struct{ media, extension string }{
+	"table":    {"text/plain; charset=utf-8", "txt"},
+	"json":     {"application/json; charset=utf-8", "json"},
+	"csv":      {"text/csv; charset=utf-8", "csv"},
+	"hledger":  {"text/plain; charset=utf-8", "journal"},
+	"pdf":      {"application/pdf", "pdf"},
+	"camt.053": {"application/xml", "xml"},
+}
+
+// Known tells that there is such a report in such a format.
+func (r Request) Known() bool { return writers[[2]string{r.Report, r.Format}] != nil }
+
+// Media is the type of the file.
+func (r Request) Media() string { return files[r.Format].media }
+
+// FileName is what a browser saves the file as.
+func (r Request) FileName() string {
+	parts := []string{r.Report, cmp.Or(r.Ledger, "all")}
+	if r.Account != "" {
+		parts = append(parts, strings.ReplaceAll(r.Account, ":", "-"))
+	}
+	if r.From != 0 {
+		parts = append(parts, "from", r.From.String())
+	}
+	if r.To != 0 {
+		parts = append(parts, "to", r.To.String())
+	}
+	return strings.Join(parts, "-") + "." + files[r.Format].extension
+}
+
+// Write streams the report. A failure within the first 64 KiB leaves the output untouched.
+func (r Request) Write(to io.Writer, books Source) error {
+	write, known := writers[[2]string{r.Report, r.Format}]
+	if !known {
+		return fmt.Errorf("a %s has no format %s", r.Report, r.Format)
+	}
+	out := bufio.NewWriterSize(to, 64<<10)
+	if err := write(out, books, r); err != nil {
+		return err
+	}
+	return out.Flush()
+}

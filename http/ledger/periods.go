@@ -1,0 +1,85 @@
+package ledger
+
+import (
+	"net/http"
+
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/http/api"
+	"coffer/http/books"
+	"coffer/ledgerchain"
+	"coffer/store"
+)
+
+func (a *area) periodRoutes() []api.Route {
+	return []api.Route{
+		api.Post("/periods", a.closePeriod, api.Spec{
+			Summary: "Close the books through a day that is over", Operation: "closePeriod", Scope: book.Close, Status: http.StatusCreated, Follows: true,
+			Description: "From then on nothing is dated on or before that day. It waits up to ten seconds for the root of the closing balances.",
+			Rejections:  fsm.Rejections{book.ErrFuture, book.ErrPeriodClosed, ledger.ErrNotReady},
+		}),
+		api.Get("/periods", periods, api.Spec{Summary: "List the closings, oldest first", Operation: "listPeriods"}),
+		api.Get("/accounts/{name}/proof", a.proof, api.Spec{
+			Summary: "Get the proof of a closing balance, for coffer verify balance", Operation: "getBalanceProof", Follows: true,
+			Description: "It waits up to ten seconds for a signed checkpoint.", Rejections: books.ProofRejections,
+		}),
+	}
+}
+
+type closeRequest struct {
+	Through string `json:"through" validate:"required" doc:"The last day of the period, such as 2026-11-30"`
+
+	day ledger.Day
+}
+
+// Check reads the date.
+func (r *closeRequest) Check() *api.Violation { return checkDate("through", r.Through, &r.day) }
+
+func (a *area) closePeriod(c *api.Call, in closeRequest) (books.PeriodView, error) {
+	v := a.Latest() // The door has found the key on this node, and its ledger never changes.
+	l, known := book.OfKey(v, store.ID(c.Actor().ID))
+	if v.Close(); !known {
+		return books.PeriodView{}, identity.ErrInvalidKey
+	}
+	return books.Close(c, a.Services, l, in.day)
+}
+
+type periodList struct {
+	Items []books.PeriodView `json:"items"`
+	Next  api.Cursor         `json:"nextCursor,omitzero"`
+}
+
+func periods(c *api.Call, in paging) (out periodList, err error) {
+	err = read(c, func(v *store.View, l book.Ledger) error {
+		out.Items, out.Next = page(c, in, book.Periods(v, l.Name, in.Cursor.Store()), storeCursor, func(p book.Period) (books.PeriodView, bool) {
+			return books.ShowPeriod(&p), true
+		})
+		return nil
+	})
+	return out, err
+}
+
+type proofRequest struct {
+	named
+	Through   string `query:"through" validate:"required" doc:"The last day of a closed period"`
+	Witnesses int    `query:"witnesses" validate:"min=0,max=16" doc:"Cosignatures that the checkpoint needs"`
+
+	day ledger.Day
+}
+
+// Check reads the date.
+func (r *proofRequest) Check() *api.Violation { return checkDate("through", r.Through, &r.day) }
+
+func (a *area) proof(c *api.Call, in proofRequest) (proof ledgerchain.BalanceProof, err error) {
+	var name string
+	err = read(c, func(_ *store.View, l book.Ledger) error {
+		name = l.Name
+		return nil
+	})
+	if err != nil {
+		return proof, err
+	}
+	return a.prover.Balance(c, name, in.Name, in.day, in.Witnesses)
+}

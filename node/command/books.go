@@ -1,0 +1,145 @@
+package command
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"time"
+
+	"coffer/fsm/ledger"
+	"coffer/http/books"
+	"coffer/node/display"
+	"coffer/node/exit"
+	"coffer/node/operator"
+)
+
+type booksCommand struct {
+	running
+	TrialBalance trialBalanceCommand `cmd:"" name:"trial-balance" help:"Print opening balance, debits, credits and closing balance of all accounts."`
+	Statement    statementCommand    `cmd:"" help:"Print the statement of an account."`
+	Journal      journalCommand      `cmd:"" help:"Export the transactions of a period, as CSV or for hledger."`
+	Close        closeCommand        `cmd:"" help:"Close a ledger through a day that is over. This cannot be undone."`
+	Periods      periodsCommand      `cmd:"" help:"List the closings of a ledger."`
+	Proof        proofCommand        `cmd:"" help:"Print the proof of a closing balance, for coffer verify balance."`
+}
+
+// reportFlags are what all three reports take.
+type reportFlags struct {
+	Month string `placeholder:"YYYY-MM" xor:"from,to" help:"The period, instead of --from and --to."`
+	From  string `placeholder:"DATE" xor:"from" help:"First value date, such as 2026-11-01. Default: the beginning."`
+	To    string `placeholder:"DATE" xor:"to" help:"Last value date. Default: today."`
+}
+
+// days reads the period.
+func (f reportFlags) days() (from, to ledger.Day, err error) {
+	if f.Month != "" {
+		month, err := time.Parse("2006-01", f.Month)
+		if err != nil || month.Year() <= 1970 {
+			return 0, 0, fmt.Errorf("--month %q is not a month like 2026-11", f.Month)
+		}
+		f.From, f.To = month.Format(time.DateOnly), month.AddDate(0, 1, -1).Format(time.DateOnly)
+	}
+	from, fromFits := ledger.ParseDay(f.From)
+	to, toFits := ledger.ParseDay(f.To)
+	switch {
+	case !fromFits && f.From != "":
+		err = fmt.Errorf("--from %q is not a date like 2026-11-01", f.From)
+	case !toFits && f.To != "":
+		err = fmt.Errorf("--to %q is not a date like 2026-11-30", f.To)
+	case to != 0 && to < from:
+		err = errors.New("--to is before --from")
+	}
+	return from, to, err
+}
+
+// print writes a report to standard output.
+func (f reportFlags) print(ctx context.Context, b *booksCommand, r books.Request) (err error) {
+	if r.From, r.To, err = f.days(); err != nil {
+		return exit.Usage{Err: err}
+	}
+	return b.operator().Books(ctx, r, os.Stdout)
+}
+
+type trialBalanceCommand struct {
+	Ledger string `placeholder:"NAME" help:"Default: all, with the ledger's name as the first segment of each account."`
+	reportFlags
+	Depth  int    `placeholder:"N" help:"Add up the accounts that share N segments, type and currency."`
+	Format string `default:"table" enum:"table,json,csv" help:"table, json or csv."`
+}
+
+func (c trialBalanceCommand) Run(ctx context.Context, b *booksCommand) error {
+	if c.Depth < 0 || c.Depth > 100 {
+		return exit.Usage{Err: errors.New("--depth must be between 1 and 100")}
+	}
+	return c.print(ctx, b, books.Request{Scope: books.Scope{Ledger: c.Ledger}, Report: books.TrialBalanceReport, Format: c.Format, Depth: c.Depth})
+}
+
+type statementCommand struct {
+	Account string `arg:"" help:"Name of the account, such as customers:ann."`
+	Ledger  string `required:"" placeholder:"NAME" help:"Whose account it is."`
+	reportFlags
+	Format string `default:"table" enum:"table,json,csv,pdf,camt.053" help:"table, json, csv, pdf or camt.053."`
+}
+
+func (c statementCommand) Run(ctx context.Context, b *booksCommand) error {
+	return c.print(ctx, b, books.Request{Scope: books.Scope{Ledger: c.Ledger}, Report: books.StatementReport, Format: c.Format, Account: c.Account})
+}
+
+type journalCommand struct {
+	Ledger string `placeholder:"NAME" help:"Default: all, with the ledger's name as the first segment of each account."`
+	reportFlags
+	Format string `default:"csv" enum:"csv,hledger" help:"csv or hledger."`
+}
+
+func (c journalCommand) Run(ctx context.Context, b *booksCommand) error {
+	return c.print(ctx, b, books.Request{Scope: books.Scope{Ledger: c.Ledger}, Report: books.JournalReport, Format: c.Format})
+}
+
+type closeCommand struct {
+	Ledger  string `required:"" placeholder:"NAME" help:"The ledger to close."`
+	Through string `required:"" placeholder:"DATE" help:"Last day of the period, such as 2026-11-30."`
+	JSON    bool   `name:"json" help:"Print JSON."`
+}
+
+func (c closeCommand) Run(ctx context.Context, b *booksCommand) error {
+	p, err := b.operator().ClosePeriod(ctx, c.Ledger, c.Through, os.Stderr)
+	switch {
+	case err != nil:
+		return err
+	case c.JSON:
+		return display.PrintJSON(os.Stdout, p)
+	}
+	return operator.PrintPeriods(os.Stdout, p)
+}
+
+type periodsCommand struct {
+	Ledger string `required:"" placeholder:"NAME" help:"Whose closings."`
+	JSON   bool   `name:"json" help:"Print JSON."`
+}
+
+func (c periodsCommand) Run(ctx context.Context, b *booksCommand) error {
+	all, err := b.operator().Periods(ctx, c.Ledger)
+	switch {
+	case err != nil:
+		return err
+	case c.JSON:
+		return display.PrintJSON(os.Stdout, all)
+	}
+	return operator.PrintPeriods(os.Stdout, all.Items...)
+}
+
+type proofCommand struct {
+	Account   string `arg:"" help:"Name of the account."`
+	Ledger    string `required:"" placeholder:"NAME" help:"Whose account it is."`
+	Through   string `required:"" placeholder:"DATE" help:"Last day of a closed period."`
+	Witnesses int    `placeholder:"N" help:"Wait until this many witnesses have cosigned the checkpoint."`
+}
+
+func (c proofCommand) Run(ctx context.Context, b *booksCommand) error {
+	proof, err := b.operator().BalanceProof(ctx, c.Ledger, c.Account, c.Through, c.Witnesses)
+	if err != nil {
+		return err
+	}
+	return display.PrintJSON(os.Stdout, proof)
+}

@@ -1,0 +1,87 @@
+package operator
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"os"
+	"strconv"
+	"time"
+
+	"coffer/http/admin"
+	"coffer/http/books"
+	"coffer/ledgerchain"
+	"coffer/node/display"
+)
+
+// Books writes a report as the node streams it.
+func (o *Operator) Books(ctx context.Context, r books.Request, out io.Writer) error {
+	query := url.Values{"report": {r.Report}, "format": {r.Format}, "ledger": {r.Ledger}, "account": {r.Account}, "depth": {strconv.Itoa(r.Depth)}}
+	if r.From != 0 {
+		query.Set("from", r.From.String())
+	}
+	if r.To != 0 {
+		query.Set("to", r.To.String())
+	}
+	response, err := o.stream(ctx, http.MethodGet, "/admin/v1/books/report?"+query.Encode(), nil)
+	if err != nil {
+		return err
+	}
+	if _, err = io.Copy(out, response.Body); err != nil {
+		err = fmt.Errorf("the report is incomplete: %w", err)
+	}
+	return errors.Join(err, response.Body.Close())
+}
+
+func periodsPath(name string) string { return ledgersPath + "/" + url.PathEscape(name) + "/periods" }
+
+// Periods returns the closings of a ledger, oldest first.
+func (o *Operator) Periods(ctx context.Context, name string) (all admin.Periods, err error) {
+	err = o.Call(ctx, http.MethodGet, periodsPath(name), nil, &all)
+	return all, err
+}
+
+// ClosePeriod closes a ledger through a day and waits for the root. The node goes on if the caller does not wait.
+func (o *Operator) ClosePeriod(ctx context.Context, name, through string, terminal *os.File) (p books.PeriodView, err error) {
+	err = o.Call(ctx, http.MethodPost, periodsPath(name), admin.Closing{Through: through}, &p)
+	bar := display.NewProgressBar(terminal)
+	defer bar.Clear()
+	for err == nil && p.Root == nil {
+		bar.Show("balances", p.Accounts, 0)
+		select {
+		case <-time.After(250 * time.Millisecond):
+		case <-ctx.Done():
+		}
+		var all admin.Periods
+		all, err = o.Periods(ctx, name)
+		for _, now := range all.Items {
+			if now.Through == p.Through {
+				p = now
+			}
+		}
+	}
+	return p, err
+}
+
+// BalanceProof returns the proof of an account's balance at the end of a closed period.
+func (o *Operator) BalanceProof(ctx context.Context, name, account, through string, witnesses int) (proof ledgerchain.BalanceProof, err error) {
+	query := url.Values{"account": {account}, "through": {through}, "witnesses": {strconv.Itoa(witnesses)}}
+	err = o.Call(ctx, http.MethodGet, ledgersPath+"/"+url.PathEscape(name)+"/proof?"+query.Encode(), nil, &proof)
+	return proof, err
+}
+
+// PrintPeriods writes closings as a table.
+func PrintPeriods(out io.Writer, all ...books.PeriodView) error {
+	rows := []string{"THROUGH\tCLOSED AT\tACCOUNTS\tROOT"}
+	for _, p := range all {
+		root := "being computed"
+		if p.Root != nil {
+			root = *p.Root
+		}
+		rows = append(rows, fmt.Sprintf("%s\t%s\t%d\t%s", p.Through, p.ClosedAt.Store(), p.Accounts, root))
+	}
+	return printTable(out, rows)
+}
