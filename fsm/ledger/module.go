@@ -14,6 +14,7 @@ func Module() fsm.Module {
 			fsm.Handle(IndexLines, indexLines), fsm.Handle(SetCalendar, setCalendar)},
 		Invariants: []fsm.Invariant{
 			{Name: "debits equal credits for each tenant and currency", Check: booksBalance},
+			{Name: "what apps owe each other adds up to zero", Check: betweenAppsCancel},
 			{Name: "no account is overdrawn", Check: noOverdraft},
 			{Name: "the money supply is what accounts hold", Check: supplyAddsUp},
 			{Name: "reserved amounts are the sums of their holds", Check: holdsAddUp},

@@ -89,6 +89,7 @@ func TestEveryInvariantFindsWhatItIsFor(t *testing.T) {
 		{"a customer of two names", "treasury.profiles", once(anyRow, 2, "Other"), "customers are tenants with hot wallets"},
 		{"money out of nothing", "ledger.accounts", once(customer, 7, uint64(123_456)), "debits equal credits for each tenant and currency"},
 		{"a balance the chain does not know", "ledger.accounts", once(customer, 7, uint64(123_456)), "balances are the sums of the postings in the chain"},
+		{"a transfer that only one app has booked", "ledger.accounts", once(with(2, "fees"), 2, "between-apps"), "what apps owe each other adds up to zero"},
 		{"a gap among events", "history.events", once(anyRow, 10, uint64(2)), "the events of an object follow each other"},
 		{"a debit beyond the balance", "ledger.accounts", once(customer, 6, uint64(1<<40)), "no account is overdrawn"},
 		{"a closed member who can sign in", "member.accounts", once(with(4, "active"), 4, "closed"), "members stand as their users do"},

@@ -52,6 +52,8 @@ type Books struct {
 	// Own and Returning are the parts of Supply that never were a customer's: the bank's interest
 	// less its charges and Stripe's fees, and what goes back to payers. BankIn and BankOut are their outer side.
 	Own, Returning, BankIn, BankOut ledger.Amount
+	// FromApps came from the other apps of VaultsPay, less what went to them.
+	FromApps ledger.Amount
 }
 
 // Actual is what the appliance owes its customers: the inner side of all postings.
@@ -59,7 +61,7 @@ func (b *Books) Actual() ledger.Amount { return b.Supply - b.Fees - b.Own - b.Re
 
 // Expected is what it should owe them: the outer side of all postings.
 func (b *Books) Expected() ledger.Amount {
-	return b.Funded - b.Refunded - b.Withdrawn - b.PaidOut - b.Fees
+	return b.Funded + b.FromApps - b.Refunded - b.Withdrawn - b.PaidOut - b.Fees
 }
 
 // Network is the rail on which cards that are issued here pay. It has no payments of its own.
@@ -89,6 +91,7 @@ func BooksOf(r store.Reader, tenant string) (list []Books) {
 		}
 		balance := func(code string) ledger.Amount { return ledger.SystemBalance(r, tenant, code, s.Currency) }
 		b.Own, b.Returning = balance(ledger.InterestEarned)+balance(ledger.InterestPaid)+balance(ledger.BankCharges), balance(ledger.Returning)
+		b.FromApps = -balance(ledger.BetweenApps)
 		bank, _ := ledger.Get(r, ledger.System(tenant, ledger.Bank, s.Currency))
 		b.BankIn, b.BankOut = bank.Debits, bank.Credits
 		b.addProviderFees(r, tenant)

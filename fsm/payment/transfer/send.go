@@ -86,10 +86,10 @@ func (way *route) toOtherApp(ctx *fsm.Context, t *account.Transaction, to *Desti
 		return ledger.ErrInsufficient
 	}
 	t.Payee = to.Payee
-	if err := t.Post(ctx, account.Posting{Movement: account.TransferOut, Amount: t.Amount}); err != nil {
+	if err := t.Post(ctx, account.Posting{Movement: account.TransferOut, Amount: t.Amount, OtherApp: true}); err != nil {
 		return err
 	}
 	finish(ctx, t, way.from.Owner, account.Succeeded)
-	_, err := credit(ctx, &way.to, account.Posting{Movement: account.TransferIn, Amount: t.Amount}, t.Narration)
+	_, err := credit(ctx, &way.to, account.Posting{Movement: account.TransferIn, Amount: t.Amount, OtherApp: true}, t.Narration)
 	return err
 }

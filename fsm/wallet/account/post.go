@@ -61,6 +61,9 @@ type Posting struct {
 	Rail      string        // of a deposit or transfer; empty between two tenants
 	Reference string        // empty for that of the transaction
 	Original  Money         // the merchant's
+	// OtherApp marks a transfer whose other side is in another tenant. Since version 2 it is booked
+	// against ledger.BetweenApps, because the money stays in the appliance.
+	OtherApp bool
 }
 
 // Hold sets what the transaction holds of its account; zero releases all. More than funds
@@ -141,6 +144,9 @@ func (t *Transaction) force(ctx *fsm.Context, a *Account, p Posting) error {
 		return nil
 	}
 	how := movements[p.Movement]
+	if p.OtherApp && ctx.Version >= 2 {
+		how.opposite = ledger.BetweenApps
+	}
 	op, opposite := t.operation(how.kind, true), wallet.Side{System: how.opposite, Rail: cmp.Or(how.rail, p.Rail)}
 	move := wallet.Transfer{Amount: max(p.Amount, -p.Amount), Booking: Booking}
 	if move.Amount > ledger.MaxAmount {
