@@ -11,8 +11,8 @@ type Currency struct {
 	Decimals int    // of the minor unit, in which the books count
 }
 
-// Token is the currency in which the books count the token of a hot wallet, and TokenDecimals
-// is how many of its decimals they keep.
+// Token is the currency in which version 1 counts the token of every hot wallet, and TokenDecimals
+// is how many decimals the books keep of any such token. See TokenCode.
 const (
 	Token         = "TOKEN"
 	TokenDecimals = 6
@@ -62,10 +62,13 @@ var byCode = func() map[string]Currency {
 	return index
 }()
 
-// Of returns the currency of a code in upper case. An unknown code gets two decimals.
+// Of returns the currency of a code in upper case. An unknown code that is no token's gets two decimals.
 func Of(code string) Currency {
 	if c, known := byCode[code]; known {
 		return c
+	}
+	if IsToken(code) {
+		return Currency{Code: code, Decimals: TokenDecimals}
 	}
 	return Currency{Code: code, Decimals: usualDecimals}
 }

@@ -40,6 +40,8 @@ type Customer struct {
 
 	// Unfinal is the first block that the node has not called finalized, or 0 if it does not know that tag.
 	Unfinal uint64 `cbor:"19,keyasint,omitempty" since:"2"`
+	// TokenCode is the currency of its token, once the balances of version 1 have been carried over to it.
+	TokenCode string `cbor:"20,keyasint,omitempty" since:"2"`
 }
 
 // Chain is what never changes of a chain and its token.
@@ -129,6 +131,7 @@ func change[T any](ctx *fsm.Context, id string, work func(*books) (T, error)) (r
 	if result, err = work(b); err != nil {
 		return result, err
 	}
+	b.nameToken()
 	b.tellProblems()
 	customers.Put(ctx, b.Customer)
 	return result, b.err

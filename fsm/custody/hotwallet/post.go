@@ -7,13 +7,9 @@ import (
 
 	"coffer/fsm/custody"
 	"coffer/fsm/ledger"
-	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/store"
 )
-
-// Currency stands for a customer's token in its own books, in millionths.
-const Currency = money.Token
 
 // The parts of a customer's settlement account.
 const (
@@ -22,7 +18,7 @@ const (
 )
 
 func (c Customer) account(code, part string) store.ID {
-	return ledger.Clearing(c.ID, code, Currency, part)
+	return ledger.Clearing(c.ID, code, c.Currency(), part)
 }
 
 func (c Customer) accountAt(address string) store.ID {
@@ -54,6 +50,7 @@ func (b *books) post(t *Transaction) {
 	if t.State != custody.Settled && t.Posted == 0 {
 		return
 	}
+	b.nameToken()
 	p, fits := b.postingOf(*t)
 	kind, posted := strings.ToLower(string(t.Kind)), p.Amount
 	if t.State != custody.Settled {
@@ -61,14 +58,18 @@ func (b *books) post(t *Transaction) {
 	}
 	var err error
 	if posted != t.Posted {
-		_, err = ledger.Post(b.ctx, &ledger.Transaction{
-			Tenant: b.ID, Module: "hotwallet", Kind: kind, Currency: Currency, Amount: int64(p.Amount),
-			Postings: []ledger.Posting{p}, Private: []ledger.Member{ledger.Text("reference", string(t.ID))},
-		})
+		err = b.record(kind, b.Currency(), p, ledger.Text("reference", string(t.ID)))
 	}
 	if !fits || errors.Is(err, ledger.ErrTooLarge) {
 		b.raise(LedgerOverflow, b.ctx.Now)
 		return
 	}
 	t.Posted, b.err = posted, cmp.Or(b.err, err)
+}
+
+func (b *books) record(kind, currency string, p ledger.Posting, private ...ledger.Member) error {
+	_, err := ledger.Post(b.ctx, &ledger.Transaction{
+		Tenant: b.ID, Module: "hotwallet", Kind: kind, Currency: currency, Amount: int64(p.Amount), Postings: []ledger.Posting{p}, Private: private,
+	})
+	return err
 }

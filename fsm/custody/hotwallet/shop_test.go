@@ -141,7 +141,8 @@ func (s *shop) all(kind hotwallet.Kind) (list []hotwallet.Transaction) {
 }
 
 func (s *shop) posted() (supply int) {
-	s.Read(func(v *store.View) { supply = int(ledger.SupplyOf(v, customer, hotwallet.Currency)) })
+	currency := s.customer().Currency()
+	s.Read(func(v *store.View) { supply = int(ledger.SupplyOf(v, customer, currency)) })
 	return supply
 }
 
