@@ -11,6 +11,7 @@ import (
 	"coffer/http/books"
 	"coffer/node/display"
 	"coffer/node/exit"
+	"coffer/node/offline"
 	"coffer/node/operator"
 )
 
@@ -29,6 +30,9 @@ type reportFlags struct {
 	Month string `placeholder:"YYYY-MM" xor:"from,to" help:"The period, instead of --from and --to."`
 	From  string `placeholder:"DATE" xor:"from" help:"First value date, such as 2026-11-01. Default: the beginning."`
 	To    string `placeholder:"DATE" xor:"to" help:"Last value date. Default: today."`
+
+	Snapshot string `placeholder:"PATH" help:"Verify and read this directory of coffer audit export instead of a node. Exit codes are those of verify snapshot."`
+	Policy   string `placeholder:"FILE" help:"With --snapshot: file with the trusted keys, as coffer audit policy prints it."`
 }
 
 // days reads the period.
@@ -57,6 +61,13 @@ func (f reportFlags) days() (from, to ledger.Day, err error) {
 func (f reportFlags) print(ctx context.Context, b *booksCommand, r books.Request) (err error) {
 	if r.From, r.To, err = f.days(); err != nil {
 		return exit.Usage{Err: err}
+	}
+	if (f.Snapshot == "") != (f.Policy == "") {
+		return exit.Usage{Err: errors.New("--snapshot and --policy must be given together")}
+	}
+	if f.Snapshot != "" {
+		code, err := offline.WriteBooks(ctx, f.Snapshot, f.Policy, r, os.Stdout, os.Stderr)
+		return coded{code, err}
 	}
 	return b.operator().Books(ctx, r, os.Stdout)
 }

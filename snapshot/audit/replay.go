@@ -25,7 +25,7 @@ func isSeal(entry []byte) bool { return string(kindOf(entry)) == ledgerchain.Kin
 
 // noteErased refuses what no node erases: without a true seal, a false one behind it would be believed.
 func (s *stretch) noteErased(index uint64, entry []byte) {
-	s.erased, s.erasedBelow = s.erased+1, index+1
+	s.erased, s.erasedBelow = append(s.erased, index), index+1
 	switch kind := kindOf(entry); string(kind) {
 	case ledgerchain.KindSeal, ledgerchain.KindSaltRotate, ledgerchain.KindEpoch:
 		s.postings = cmp.Or(s.postings, found(ExitAccounts, "opening_needed", "the content of every "+string(kind), "none").at(index))
@@ -48,6 +48,7 @@ func (v *verification) checkBalances() (string, *Finding) {
 	if wrong = cmp.Or(v.faults.postings, wrong); wrong != nil {
 		return "", wrong
 	}
+	v.balances = stated
 	seals, erasedBelow := v.reachableSeals()
 	from := "the start"
 	switch {

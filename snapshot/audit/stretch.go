@@ -28,8 +28,8 @@ type stretch struct {
 	pinnedPart  []ledgerchain.Hash // the root of what the pin covers of a tile, if it ends inside one
 	books       books
 	seals       []sealEntry
-	erased      uint64
-	erasedBelow uint64 // the index after the last erased opening
+	erased      []uint64 // indexes, rising
+	erasedBelow uint64   // the index after the last erased opening
 
 	entries, openings, hashes tileReader
 	leaves                    []ledgerchain.Hash

@@ -31,6 +31,7 @@ type verification struct {
 	signed    []byte // the checkpoint
 	pinned    ledgerchain.Checkpoint
 	sealKey   [32]byte
+	balances  []ledgerchain.Balance
 	badPin    *Finding
 	stretches []*stretch
 	faults    faults
@@ -40,7 +41,10 @@ type verification struct {
 
 // Verify runs the seven checks in their order. It writes nothing but the pin.
 func (s Snapshot) Verify(ctx context.Context) *Report {
-	v := &verification{Snapshot: s, ctx: ctx}
+	return (&verification{Snapshot: s, ctx: ctx}).run()
+}
+
+func (v *verification) run() *Report {
 	v.pinned, v.badPin = v.readPin()
 	return v.report.run([]step{
 		{"manifest", v.checkManifest}, {"checkpoint", v.checkCheckpoint}, {"entries", v.checkEntries}, {"pin", v.checkPin},
@@ -162,7 +166,7 @@ func (v *verification) checkOpenings() (string, *Finding) {
 		return "", v.faults.opening
 	}
 	for _, s := range v.stretches {
-		v.report.Erased += s.erased
+		v.report.Erased += uint64(len(s.erased))
 	}
 	return fmt.Sprintf("%d match, %d erased", v.manifest.size-v.report.Erased, v.report.Erased), nil
 }

@@ -1,0 +1,137 @@
+package offline
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/http/books"
+	"coffer/node/display"
+	"coffer/snapshot/audit"
+	"coffer/store"
+)
+
+// WriteBooks verifies an auditor's export and writes a report from it. It returns an exit code of
+// coffer verify snapshot. An export that is refused leaves out untouched: its findings go to the
+// terminal, as progress and remarks do.
+func WriteBooks(ctx context.Context, dir, policyFile string, r books.Request, out io.Writer, terminal *os.File) (int, error) {
+	bar := display.NewProgressBar(terminal)
+	defer bar.Clear()
+	var export *audit.Verified
+	policy, report := audit.ReadPolicy(policyFile)
+	if policy != nil {
+		export, report = audit.Snapshot{Dir: os.DirFS(dir), Policy: policy, Progress: bar.Show}.Open(ctx)
+	}
+	if export == nil {
+		bar.Clear()
+		return report.ExitCode, report.Print(terminal)
+	}
+	b := &exportedBooks{ctx: ctx, export: export, bar: bar, chart: exportedChart{}}
+	err := b.learn()
+	if err == nil {
+		err = b.introduce(r.Scope, terminal)
+	}
+	if err == nil {
+		err = r.Write(out, b)
+	}
+	if err != nil {
+		return audit.ExitUsage, err
+	}
+	return audit.ExitOK, nil
+}
+
+// progress is a bar on a terminal.
+type progress interface {
+	Show(step string, done, all uint64)
+	Clear()
+}
+
+// exportedBooks is the books.Source of a verified export. It keeps the accounts in memory, and reads the
+// entries again for each question.
+type exportedBooks struct {
+	ctx      context.Context
+	export   *audit.Verified
+	bar      progress
+	calendar ledger.Calendar
+	chart    exportedChart
+	accounts []*exportedAccount // by ledger and name
+
+	summed books.Scope // the last one that was asked for
+	sums   map[*exportedAccount]ledger.Sums
+}
+
+// fact reads an entry, which is good until the next one is read.
+func (b *exportedBooks) fact(index uint64) (ledger.Fact, error) {
+	if err := b.ctx.Err(); err != nil {
+		return ledger.Fact{}, err
+	}
+	row, err := b.export.Row(index)
+	if err != nil {
+		return ledger.Fact{}, err
+	}
+	f, err := ledger.ExportedFact(row.Entry, row.Opening)
+	if err != nil {
+		return f, fmt.Errorf("entry %d: %w", index, err)
+	}
+	return f, nil
+}
+
+// scan visits all entries in the order of booking.
+func (b *exportedBooks) scan(step string, visit func(*ledger.Fact) error) error {
+	defer b.bar.Clear()
+	for index := range b.export.Size {
+		if index%4096 == 0 {
+			b.bar.Show(step, index, b.export.Size)
+		}
+		f, err := b.fact(index)
+		if err == nil {
+			err = visit(&f)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// learn finds the accounts and the calendar. What the entries do not explain of a balance, erased ones have moved.
+func (b *exportedBooks) learn() error {
+	err := b.scan("accounts", func(f *ledger.Fact) error {
+		if calendar, ok := f.Calendar(); ok {
+			b.calendar = calendar
+		}
+		return b.chart.learn(f)
+	})
+	for _, balance := range b.export.Balances {
+		b.chart.account(store.ID(balance.Account), balance.Currency).forward += ledger.Amount(balance.Amount)
+	}
+	b.accounts = b.chart.sorted()
+	return err
+}
+
+// introduce refuses a ledger that the export does not show, and says where the report can differ from a node's.
+func (b *exportedBooks) introduce(s books.Scope, terminal io.Writer) error {
+	if !slices.Contains([]string{"", identity.AEVION, identity.VirtuOZ}, s.Ledger) &&
+		!slices.ContainsFunc(b.accounts, func(a *exportedAccount) bool { return a.in(s) }) {
+		return fmt.Errorf("the export has no account of a ledger %q", s.Ledger)
+	}
+	remarks, unplaced := "", 0
+	if erased := len(b.export.Erased); erased > 0 {
+		remarks = fmt.Sprintf("Erased entries: %d. They have no lines. What they have moved is in the opening balances of every period, "+
+			"and is taken on trust from balances.jsonl.\n", erased)
+	}
+	for _, a := range b.accounts {
+		if a.ledger == unknownLedger {
+			unplaced++
+		}
+	}
+	if unplaced > 0 {
+		remarks += fmt.Sprintf("Accounts that no entry connects with a ledger: %d. They are listed under the ledger %s.\n", unplaced, unknownLedger)
+	}
+	_, err := io.WriteString(terminal, remarks)
+	return err
+}
