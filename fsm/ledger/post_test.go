@@ -190,6 +190,10 @@ func TestEveryRejectionOfTheLedgerIsReached(t *testing.T) {
 			fsmtest.Must(b.Machine, releaseSum, ledger.Expire{ID: id})
 			return expire(id)(b)
 		}),
+		bank.On("ledger.set_calendar/1", "not_permitted", func(b *bank.Bank) error {
+			b.As(bank.Root)
+			return bank.Submit(b, ledger.SetCalendar, ledger.Calendar{Zone: "UTC"})
+		}),
 		bank.On("ledger.index_lines/1", "not_permitted", func(b *bank.Bank) error {
 			b.As(bank.Root)
 			return bank.Submit(b, ledger.IndexLines, fsm.Nothing{})

@@ -35,5 +35,14 @@ func ownLedgers(b *bank.Bank) {
 	fsmtest.Must(b.Machine, book.CaptureHold, book.Capture{ID: stay.State.ID, Amount: 120, Partial: true})
 	fsmtest.Must(b.Machine, outbox.AddEndpoint, outbox.Endpoint{Surface: book.Platform, URL: "sealed", Secret: "sealed"})
 	fsmtest.Must(b.Machine, book.ReleaseHold, book.Releasing{ID: stay.State.ID})
+	closedPeriods(b)
+}
+
+// closedPeriods dates the built-in ledgers in another zone, and closes one of them and the bakery.
+func closedPeriods(b *bank.Bank) {
+	b.SetZone("Asia/Almaty", ledger.Shift{Offset: 5 * 3600})
 	b.AsNode(func() { fsmtest.Must(b.Machine, ledger.IndexLines, fsm.Nothing{}) })
+	b.CloseThrough("bakery", ledger.DayOf(b.Clock)-30)
+	b.CloseThrough(identity.AEVION, ledger.DayOf(b.Clock)-1)
+	b.AsNode(func() { fsmtest.Must(b.Machine, book.HashBalances, fsm.Nothing{}) })
 }

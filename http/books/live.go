@@ -79,7 +79,8 @@ func (b *Live) part(read func(*store.View)) error {
 		if b.began = (time.Time{}); ledger.Size(v) != b.size {
 			b.size, b.began = ledger.Size(v), time.Now()
 		}
-		if zone := ledger.CalendarOf(v).Zone; slices.ContainsFunc(b.ledgers, func(l liveLedger) bool { return l.BuiltIn() && l.Zone != zone }) {
+		zone, indexed := ledger.CalendarOf(v).Zone, ledger.Indexed(v)
+		if slices.ContainsFunc(b.ledgers, func(l liveLedger) bool { return l.BuiltIn() && (l.Zone != zone || !indexed) }) {
 			return ledger.ErrNotReady // History is being dated anew.
 		}
 		read(v)
@@ -140,8 +141,10 @@ func newNamer(s Scope) *namer { return &namer{s, map[[2]string]knownCurrency{}} 
 func EntryOf(v *store.View, keys *personal.Keys, f *ledger.Fact) Entry {
 	t := book.Summary(v, f)
 	e := Entry{ID: t.ID, Day: t.Day, Reference: t.Reference, Description: t.Kind}
-	if memo := f.PrivateText("memo"); memo != "" {
-		e.Description += ": " + memo
+	if memo := f.PrivateText("memo"); memo != "" && keys != nil {
+		if memo = keys.In(v).Text(memo); memo != "" {
+			e.Description += ": " + memo
+		}
 	}
 	if t.Texts != "" && keys != nil {
 		e.Description = personal.Value[struct {

@@ -131,10 +131,12 @@ func (b *Live) lines(s Scope, id store.ID, opening ledger.Amount) iter.Seq2[Line
 				if read++; read > partRows {
 					return part, true
 				}
-				if after = line.Position; line.Height <= b.height {
-					balance += a.Signed(line.Net)
-					part = append(part, Line{EntryOf(v, b.keys, line.Fact), a.Signed(line.Net), balance})
+				if line.Height > b.height { // So is the rest of its day, which on a busy account grows faster than it is read.
+					after = ledger.Position{Day: line.Day + 1}
+					return part, true
 				}
+				after, balance = line.Position, balance+a.Signed(line.Net)
+				part = append(part, Line{EntryOf(v, b.keys, line.Fact), a.Signed(line.Net), balance})
 			}
 			return part, false
 		})

@@ -344,6 +344,7 @@ var skips = map[string]string{
 	"http/rail/evm/gethtest/geth.go program":                             "needs geth, which make geth builds",
 	"http/page/pagetest/reader.go NewReader":                             "needs Chromium",
 	"snapshot/audit/interop_test.go TestTheSecondVerifierAgrees":         "needs Python",
+	"http/books/hledger_test.go hledger":                                 "needs hledger",
 	"http/rail/evm/keys_test.go recoverKeys":                             "needs openssl",
 	"http/mypayverse/strangers_test.go elsewhere":                        "needs a second loopback address",
 	"http/rail/bankfile/schema_test.go schemaOf":                         "needs xmllint, and a schema as ISO has published it",

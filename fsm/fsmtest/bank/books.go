@@ -48,3 +48,16 @@ func (b *Bank) BookSum(debit, credit string, sum ledger.Amount) {
 		b.Book(postings...)
 	}
 }
+
+// SetZone changes COFFER_TIMEZONE, and puts its offsets in force as the leader does.
+func (b *Bank) SetZone(zone string, shifts ...ledger.Shift) {
+	b.Helper()
+	b.Set("COFFER_TIMEZONE", zone)
+	b.AsNode(func() { fsmtest.Must(b.Machine, ledger.SetCalendar, ledger.Calendar{Zone: zone, Shifts: shifts}) })
+}
+
+// CloseThrough has an operator close a ledger. One with many accounts is left without its root.
+func (b *Bank) CloseThrough(name string, through ledger.Day) book.Period {
+	b.Helper()
+	return By(b, Root, book.ClosePeriod, book.Closing{Ledger: name, Through: through})
+}

@@ -2,6 +2,7 @@
 package book_test
 
 import (
+	"slices"
 	"strconv"
 	"testing"
 
@@ -54,6 +55,11 @@ func (s *shop) full() string {
 	return "bob"
 }
 
+// closedDay closes the books through yesterday, and returns that day.
+func (s *shop) closedDay() ledger.Day {
+	return fsmtest.Must(s.Machine, book.ClosePeriod, book.Closing{Ledger: "shop", Through: s.paid.Day - 1}).Through
+}
+
 func (s *shop) released() store.ID {
 	return fsmtest.Must(s.Machine, book.ReleaseHold, book.Releasing{ID: s.hold}).State.ID
 }
@@ -94,6 +100,7 @@ func postingRefusals() []bank.Refusal {
 	drafts := wrapped(refusedPostings, func(_ *shop, p book.Posting) book.Draft { return draft(p) }, cases[book.Draft]{
 		"reference_conflict": func(*shop) book.Draft { return book.Draft{Postings: one, Reference: reference("paid", 2)} },
 		"date_in_future":     func(s *shop) book.Draft { return book.Draft{Postings: one, Day: s.paid.Day + 1} },
+		"period_closed":      func(s *shop) book.Draft { return book.Draft{Postings: one, Day: s.closedDay()} },
 		"assertion_failed":   func(*shop) book.Draft { return book.Draft{Postings: one, Asserts: []book.Balance{{Account: "bob"}}} },
 	})
 	atomic := func(_ *shop, d book.Draft) book.Batch { return book.Batch{Drafts: []book.Draft{d}, Atomic: true} }
@@ -110,6 +117,10 @@ func reversalRefusals() []bank.Refusal {
 		"insufficient_funds":    func(s *shop) book.Reversal { return paid(s, draft()) },
 		"account_frozen":        func(s *shop) book.Reversal { s.status("ann", ledger.Frozen); return paid(s, draft()) },
 		"amount_overflow":       func(s *shop) book.Reversal { return book.Reversal{ID: s.Book(move(s.full(), "ann", 1)).ID} },
+		"period_closed": func(s *shop) book.Reversal {
+			old := fsmtest.Must(s.Machine, book.Post, book.Draft{Postings: []book.Posting{move("cash", "bob", 1)}, Day: s.paid.Day - 2})
+			return book.Reversal{ID: old.ID, Draft: book.Draft{Day: s.closedDay()}, Force: true}
+		},
 		"already_reversed": func(s *shop) book.Reversal {
 			return book.Reversal{ID: fsmtest.Must(s.Machine, book.Reverse, book.Reversal{ID: s.paid.ID, Force: true}).Reverses}
 		},
@@ -146,8 +157,22 @@ func holdRefusals() []bank.Refusal {
 	})...)
 }
 
+func closingRefusals() []bank.Refusal {
+	return append(refusals(book.HashBalances, "not_permitted", nil), refusals(book.ClosePeriod, "not_permitted", cases[book.Closing]{
+		"not_permitted":    func(s *shop) book.Closing { return book.Closing{Ledger: identity.AEVION, Through: s.paid.Day - 1} },
+		"ledger_not_found": func(s *shop) book.Closing { s.As(bank.Root); return book.Closing{Ledger: book.Platform} },
+		"date_in_future":   func(s *shop) book.Closing { return book.Closing{Ledger: "shop", Through: s.paid.Day} },
+		"period_closed":    func(s *shop) book.Closing { return book.Closing{Ledger: "shop", Through: s.closedDay()} },
+		"history_not_indexed": func(s *shop) book.Closing {
+			s.Set("COFFER_TIMEZONE", "Asia/Almaty")
+			s.As(bank.Root)
+			return book.Closing{Ledger: identity.AEVION, Through: s.paid.Day - 1}
+		},
+	})...)
+}
+
 func TestEveryRejectionOfALedgerIsReached(t *testing.T) {
-	all := append(append(postingRefusals(), reversalRefusals()...), holdRefusals()...)
+	all := slices.Concat(postingRefusals(), reversalRefusals(), holdRefusals(), closingRefusals())
 	all = append(all, refusals(book.Create, "not_permitted", cases[book.Creation]{
 		"ledger_exists": func(s *shop) book.Creation { s.As(bank.Root); return book.Creation{Name: identity.AEVION} },
 	})...)
