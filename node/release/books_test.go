@@ -62,7 +62,10 @@ func checkedTrialBalance(t *testing.T, p program) []trialRow {
 // closeAndProve closes each ledger through yesterday, and verifies one balance of it offline.
 func closeAndProve(t *testing.T, p program, rows []trialRow) {
 	yesterday, policy := time.Now().UTC().AddDate(0, 0, -1).Format(time.DateOnly), filepath.Join(t.TempDir(), "policy")
-	check(t, os.WriteFile(policy, p.run("audit", "policy"), 0o600))
+	rig.Eventually(t, "the node has a policy", func() bool {
+		text, err := p.try("audit", "policy")
+		return err == nil && os.WriteFile(policy, text, 0o600) == nil
+	})
 	closed := map[string]bool{}
 	for _, row := range rows {
 		name, account, _ := strings.Cut(row.Name, ":")
@@ -87,7 +90,9 @@ func TestTheHistoryOfEachReleaseIsReportedAndClosed(t *testing.T) {
 			t.Parallel()
 			p, dir := prepare(t)
 			s := p.with("COFFER_TIMEZONE=Asia/Almaty", "COFFER_CHECKPOINT_INTERVAL=10ms").start("serve", dir)
-			p.run("cluster", "finalize-upgrade")
+			if p.run("cluster", "finalize-upgrade"); release == "8e3049b" { // It has signed no checkpoints.
+				p.run("audit", "make-keys")
+			}
 			s.await(regexp.MustCompile(`settings changed to the environment's.*(COFFER_TIMEZONE)`))
 			closeAndProve(t, p, checkedTrialBalance(t, p))
 			s.stop()
