@@ -20,6 +20,7 @@ var bookCodes = api.Codes{
 	book.ErrPeriodClosed.Code: {Message: "This day is closed already:"},
 	ledger.ErrNotReady.Code:   {Message: "History is being indexed, after an upgrade or a change of COFFER_TIMEZONE. Try again later."},
 	ledger.ErrTooLarge.Code:   {Message: "A sum exceeds 2^63-1."},
+	books.ErrUnsuitable.Code:  {Message: "The format cannot hold this statement:"},
 	books.ErrPending.Code:     {Message: "No signed checkpoint covers the closing yet. It needs the signing keys and, if you ask for them, witnesses."},
 }
 
@@ -28,7 +29,7 @@ func (a *area) bookRoutes() []api.Route {
 	spec := func(summary string, rejections fsm.Rejections) api.Spec {
 		return api.Spec{Summary: summary, Auth: api.Require(operator), Version: 2, Follows: true, Rejections: rejections.And(book.ErrNoLedger)}
 	}
-	report := spec("A trial balance, journal or statement as a file", books.Rejections.And(book.ErrNoAccount))
+	report := spec("A trial balance, journal or statement as a file", books.Rejections.And(book.ErrNoAccount, books.ErrUnsuitable))
 	report.Media = []string{"text/plain", "application/json", "text/csv", "application/xml", "application/pdf"}
 	closing := spec("Close a ledger through a day", book.ClosePeriod.Rejects)
 	closing.Status = http.StatusCreated

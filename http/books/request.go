@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"io"
 	"strings"
+
+	"coffer/fsm"
 )
 
 // The reports.
@@ -36,6 +38,15 @@ var writers = map[[2]string]writer{
 	{StatementReport, "table"}:    ofStatement(statementTable),
 	{StatementReport, "json"}:     ofStatement(statementJSON),
 	{StatementReport, "csv"}:      ofStatement(statementCSV),
+	{StatementReport, "pdf"}:      ofStatement(statementPDF),
+	{StatementReport, "camt.053"}: ofStatement(statementCamt),
+}
+
+// ErrUnsuitable refuses a statement that its format cannot hold, before any of it is written.
+var ErrUnsuitable = fsm.Reject(fsm.Conflict, "format_unsuitable")
+
+func unsuitable(reason string, values ...any) error {
+	return ErrUnsuitable.With(fsm.Text("field", "format"), fsm.Text("reason", fmt.Sprintf(reason, values...)))
 }
 
 func ofStatement(write func(*bufio.Writer, *Statement) error) writer {

@@ -49,6 +49,7 @@ var codes = api.Codes{
 	"too_many_subscriptions": {Code: "too_many_webhooks", Message: "The ledger has as many webhooks as there may be."},
 	"history_not_indexed":    {Message: "History is being indexed, after an upgrade or a change of the time zone; try again later."},
 	"currency_mismatch":      {Status: unprocessable, Message: "The two accounts of a posting have different currencies."},
+	"format_unsuitable":      {Status: unprocessable, Message: "The format cannot hold this statement."},
 	"unknown_currency":       {Status: unprocessable, Message: "The currency is not one of ISO 4217, and the ledger has not defined it."},
 	"date_in_future":         {Status: unprocessable, Message: "The date is after today in the ledger's time zone, or a day to close is not over."},
 }
