@@ -57,6 +57,13 @@ groups:
         annotations:
           summary: Two nodes of {{ $labels.job }} have computed different states. Business writes are refused.
           action: Keep all directories. Run coffer cluster status and see whose digest is alone, remove that node, join a new one, then coffer alarm disarm diverged NODE.
+      - alert: CofferSafeguarding
+        expr: max by (job) (coffer_alarm{type="safeguarding"}) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: The books of {{ $labels.job }} do not explain a balance that a bank has stated. Payments go on.
+          action: Run coffer alarm list, then the coffer books safeguarding that it names. Look for a missing statement or a line that was closed without a posting.
       - alert: CofferBackupOld
         expr: time() - max by (job) (max_over_time(coffer_backup_last_success_timestamp_seconds[26h])) > 26 * 3600
         for: 10m

@@ -102,7 +102,7 @@ func raiseAlarm(ctx *Context, c AlarmChange) (Nothing, error) {
 	if ctx.Actor.Kind != Node && ctx.Actor.Kind != Operator {
 		return Nothing{}, ErrNotPermitted
 	}
-	if _, known := freezing[c.Kind]; !known {
+	if _, known := freezing[c.Kind]; !known || c.Kind == Safeguarding && ctx.Version < 2 {
 		return Nothing{}, ErrUnknownAlarm
 	}
 	Raise(ctx, Alarm{Kind: c.Kind, Node: c.Node, Reason: c.Reason})

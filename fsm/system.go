@@ -40,8 +40,11 @@ const (
 	ActsAlone  = "acts_alone"  // one operator does what needs two
 )
 
+// Safeguarding is the kind of the alarm about a bank's balance that the books do not explain, since version 2.
+const Safeguarding = "safeguarding"
+
 // freezing tells of each kind of alarm whether it stops business writes.
-var freezing = map[string]bool{Diverged: true, NoSpace: true, ClockSkew: false, RolledBack: false, ActsAlone: false}
+var freezing = map[string]bool{Diverged: true, NoSpace: true, ClockSkew: false, RolledBack: false, ActsAlone: false, Safeguarding: false}
 
 var (
 	clusters = store.NewTable("system.cluster", func(*Cluster) store.ID { return "cluster" })

@@ -35,6 +35,7 @@ func (a *area) bookRoutes() []api.Route {
 	closing.Status = http.StatusCreated
 	return []api.Route{
 		api.Get("/books/report", a.bookReport, report),
+		a.safeguardingRoute(),
 		api.Post("/ledgers/{name}/periods", a.closePeriod, closing),
 		api.Get("/ledgers/{name}/periods", periods, spec("The closings of a ledger, oldest first", nil)),
 		api.Get("/ledgers/{name}/proof", func(c *api.Call, in proofRequest) (ledgerchain.BalanceProof, error) {

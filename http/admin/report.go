@@ -12,6 +12,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
+	"coffer/http/books"
 	"coffer/store"
 )
 
@@ -19,7 +20,7 @@ func (a *area) reportRoutes() []api.Route {
 	auth := api.Require(operator)
 	return []api.Route{
 		api.Get("/report", a.report, api.Spec{
-			Summary: "How a tenant stands, from sums that are kept", Auth: auth, Read: fsm.Stale, Rejections: fsm.Rejections{errNoTenant},
+			Summary: "How a tenant stands, with its partners", Auth: auth, Read: fsm.Stale, Rejections: books.Rejections.And(errNoTenant),
 		}),
 		api.Get("/report/moved", a.moved, api.Spec{
 			Summary: "Money moved since a time, a part of the chain with each call", Auth: auth, Read: fsm.Stale, Rejections: fsm.Rejections{errNoTenant},
@@ -30,6 +31,10 @@ func (a *area) reportRoutes() []api.Route {
 type reportRequest struct {
 	tenantOf
 	Since api.Bound `query:"since"`
+	From  string    `query:"from" doc:"First day in the ledger's time zone, instead of since"`
+	To    string    `query:"to" doc:"Last day. What is owed is that of its end"`
+
+	from, to ledger.Day
 }
 
 // Report is a digest for operators. It names no customer.
@@ -71,8 +76,9 @@ type DeliveryReport struct {
 // must be 0.
 type CurrencyReport struct {
 	Currency string        `json:"currency"`
-	Owed     ledger.Amount `json:"owedMinor" doc:"To customers"`
-	Drift    ledger.Amount `json:"driftMinor" doc:"Of that from what came in less what went out"`
+	Decimals int           `json:"decimals"`
+	Owed     ledger.Amount `json:"owedMinor" doc:"To customers: all liabilities above zero"`
+	Drift    ledger.Amount `json:"driftMinor" doc:"Of the liabilities from what came in less what went out"`
 	Cards    ledger.Amount `json:"cardDriftMinor" doc:"Of what the card provider has stated from the ledger"`
 }
 
@@ -92,37 +98,55 @@ func (a *area) report(c *api.Call, in reportRequest) (out Report, err error) {
 	if err := in.check(c); err != nil {
 		return out, err
 	}
-	out = Report{Tenant: in.Tenant, Since: api.Time(in.Since.First(api.UTC)), Until: api.Time(store.TimeOf(c.Time())), Moved: []Moved{}, Books: []CurrencyReport{}}
+	out = Report{Tenant: in.Tenant, Until: api.Time(store.TimeOf(c.Time())), Moved: []Moved{}, Books: []CurrencyReport{}}
 	alarms, err := a.alarms(c, api.Empty{})
 	if err != nil {
 		return out, err
 	}
 	out.Alarms = alarms.Alarms
+	var group books.Group
 	err = c.Read(func(v *store.View) error {
-		for _, u := range identity.Users(v, in.Tenant, nil) {
-			if u.CreatedAt < in.Since.First(api.UTC) || out.NewUsers == mostNewUsers {
-				break
-			}
-			out.NewUsers++
+		first, last, err := in.period(v)
+		if err != nil {
+			return err
 		}
-		w, d := wallet.StatsOf(v, in.Tenant), outbox.CountsOf(v, in.Tenant)
-		out.Wallets, out.Deliveries = WalletReport{w.Active, w.Frozen, w.Total}, DeliveryReport{d.Waiting, d.Dead}
-		waiting := func(s payment.Status) int64 {
-			return payment.SumOf(v, in.Tenant, s).Count + payment.SumOf(v, payment.ReturnsOf(in.Tenant), s).Count
-		}
-		out.Payouts = PayoutReport{waiting(payment.Requested), waiting(payment.Approved), waiting(payment.Submitted)}
-		for _, b := range payment.BooksOf(v, in.Tenant) {
-			stated := payment.TotalOf(v, in.Tenant, payment.Stripe, b.Currency)
-			out.Books = append(out.Books, CurrencyReport{
-				Currency: b.Currency, Owed: b.Actual(), Drift: b.Actual() - b.Expected(),
-				Cards: stated.Left() - payment.FundedBy(v, in.Tenant, payment.Stripe, b.Currency),
-			})
+		out.Since, out.Until = api.Time(first), cmp.Or(api.Time(last), out.Until)
+		for _, tenant := range books.Tenants(v, in.Tenant) {
+			out.count(v, tenant, first, last)
+			out.addSums(v, tenant, tenant != in.Tenant)
 		}
 		scan, _ := ledger.LatestScan(v)
 		out.Chain = ChainReport{Height: ledger.Size(v), Verified: scan.To, VerifiedAt: api.Time(scan.Recorded), BrokenAt: scan.BrokenAt, Reason: scan.Reason}
-		return nil
+		if group, err = books.OpenGroup(c.Context, v, a.Services.Reader, in.Tenant); ledger.ErrNotReady.Is(err) && in.to == 0 {
+			return nil // Until an upgrade has indexed the accounts, the sums have to do.
+		}
+		return err
 	})
+	if err == nil && group != nil {
+		err = out.addOwed(group, in.to)
+	}
 	return out, err
+}
+
+// count adds the users of one tenant who came within a period, and its wallets, deliveries and payouts.
+func (r *Report) count(v *store.View, tenant string, first, last store.Time) {
+	for _, u := range identity.Users(v, tenant, nil) {
+		if u.CreatedAt < first || r.NewUsers == mostNewUsers {
+			break
+		}
+		if last == 0 || u.CreatedAt <= last {
+			r.NewUsers++
+		}
+	}
+	w, d := wallet.StatsOf(v, tenant), outbox.CountsOf(v, tenant)
+	r.Wallets = WalletReport{r.Wallets.Active + w.Active, r.Wallets.Frozen + w.Frozen, r.Wallets.Total + w.Total}
+	r.Deliveries = DeliveryReport{r.Deliveries.Waiting + d.Waiting, r.Deliveries.Dead + d.Dead}
+	waiting := func(s payment.Status) int64 {
+		return payment.SumOf(v, tenant, s).Count + payment.SumOf(v, payment.ReturnsOf(tenant), s).Count
+	}
+	r.Payouts.Requested += waiting(payment.Requested)
+	r.Payouts.Approved += waiting(payment.Approved)
+	r.Payouts.Submitted += waiting(payment.Submitted)
 }
 
 // Moved is the money that one kind of entries has moved in one currency.
@@ -154,11 +178,18 @@ func (a *area) moved(c *api.Call, in movedRequest) (out MovedPage, err error) {
 		return out, err
 	}
 	err = c.Read(func(v *store.View) error {
+		since, until, err := in.period(v)
+		if err != nil {
+			return err
+		}
 		below := uint64(in.Below)
 		if below == 0 || below > ledger.Size(v) {
 			below = ledger.Size(v) + 1
 		}
-		oldest := ledger.HeightAfter(v, in.Since.First(api.UTC)-1)
+		if until != 0 {
+			below = min(below, ledger.HeightAfter(v, until))
+		}
+		oldest := ledger.HeightAfter(v, since-1)
 		first := max(oldest, below-min(below-1, uint64(in.Limit)))
 		for height := below - 1; height >= first; height-- {
 			f := ledger.FactAt(v, height-1)
@@ -172,18 +203,20 @@ func (a *area) moved(c *api.Call, in movedRequest) (out MovedPage, err error) {
 	return out, err
 }
 
-// add counts an entry if it moves money of a tenant.
-func (p *MovedPage) add(v *store.View, tenant string, f *ledger.Fact) {
+// add counts an entry if it moves money of a tenant or of one of its partners.
+func (p *MovedPage) add(v *store.View, of string, f *ledger.Fact) {
 	if len(f.Legs) == 0 {
 		return // a fact without money
 	}
-	if account, _ := ledger.Get(v, f.Legs[0].Account); account.Tenant != tenant {
+	account, _ := ledger.Get(v, f.Legs[0].Account)
+	tenant := account.Tenant
+	if !identity.Within(v, tenant, of) {
 		return
 	}
 	if f.Currency == "" { // An entry with several currencies counts once in each.
 		var each []Moved
 		for _, leg := range f.Legs {
-			each = AddMoved(each, Moved{Kind: f.Kind, Currency: leg.Currency, Amount: max(leg.Net, 0)})
+			each = AddMoved(each, Moved{Kind: f.Kind, Currency: currencyIn(v, tenant, leg.Currency, tenant != of), Amount: max(leg.Net, 0)})
 		}
 		for _, m := range each {
 			m.Count = 1
@@ -191,7 +224,7 @@ func (p *MovedPage) add(v *store.View, tenant string, f *ledger.Fact) {
 		}
 		return
 	}
-	m := Moved{Kind: f.Kind, Currency: f.Currency, Count: 1, Amount: ledger.Amount(max(f.Amount, -f.Amount))}
+	m := Moved{Kind: f.Kind, Currency: currencyIn(v, tenant, f.Currency, tenant != of), Count: 1, Amount: ledger.Amount(max(f.Amount, -f.Amount))}
 	fees := ledger.System(tenant, ledger.Fees, f.Currency)
 	if f.Legacy {
 		fees = ledger.Legacy(v, tenant, ledger.Fees, f.Currency).ID

@@ -80,6 +80,7 @@ func (c *Console) own() []Page {
 		c.ledgerPages(),
 		c.clusterPages(),
 		c.deliveryPages(),
+		[]Page{c.safeguardingPage()},
 		settingsPages(),
 		c.recordPages(),
 		developerPages(),

@@ -26,7 +26,16 @@ func (o *Operator) Books(ctx context.Context, r books.Request, out io.Writer) er
 	if r.To != 0 {
 		query.Set("to", r.To.String())
 	}
-	response, err := o.stream(ctx, http.MethodGet, "/admin/v1/books/report?"+query.Encode(), nil)
+	return o.copyReport(ctx, "/admin/v1/books/report?"+query.Encode(), out)
+}
+
+// Safeguarding writes the comparison of the banks' balances with the books. The node chooses the day if date is empty.
+func (o *Operator) Safeguarding(ctx context.Context, date, format string, out io.Writer) error {
+	return o.copyReport(ctx, "/admin/v1/books/safeguarding?"+url.Values{"date": {date}, "format": {format}}.Encode(), out)
+}
+
+func (o *Operator) copyReport(ctx context.Context, path string, out io.Writer) error {
+	response, err := o.stream(ctx, http.MethodGet, path, nil)
 	if err != nil {
 		return err
 	}

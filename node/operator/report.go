@@ -1,20 +1,24 @@
 package operator
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
 	"io"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"coffer/fsm/ledger"
 	"coffer/fsm/money"
 	"coffer/http/admin"
 	"coffer/http/api"
 	"coffer/http/api/binding"
+	"coffer/http/books"
 	"coffer/node/display"
 	"coffer/store"
 )
@@ -22,7 +26,22 @@ import (
 // Report is the digest of a tenant's latest days.
 func (o *Operator) Report(ctx context.Context, tenant string, days int) (r admin.Report, err error) {
 	since := store.TimeOf(time.Now()).Add(-int64(days) * store.Day)
-	query := url.Values{"tenant": {tenant}, "since": {since.String()}}
+	return o.digest(ctx, url.Values{"tenant": {tenant}, "since": {since.String()}})
+}
+
+// ReportOf is the digest of a period in the days of the tenant's ledger. Zero stands for the beginning, and for now.
+func (o *Operator) ReportOf(ctx context.Context, tenant string, from, to ledger.Day) (admin.Report, error) {
+	query := url.Values{"tenant": {tenant}, "from": {cmp.Or(from, firstDay).String()}}
+	if to != 0 {
+		query.Set("to", to.String())
+	}
+	return o.digest(ctx, query)
+}
+
+// firstDay is 1 January 1971, the earliest date that a request may name.
+const firstDay ledger.Day = 365
+
+func (o *Operator) digest(ctx context.Context, query url.Values) (r admin.Report, err error) {
 	if err := o.Call(ctx, http.MethodGet, "/admin/v1/report?"+query.Encode(), nil, &r); err != nil {
 		return r, err
 	}
@@ -56,15 +75,21 @@ func PrintReport(out io.Writer, asJSON bool, r *admin.Report) error {
 		}
 		return display.PrintJSON(out, json.RawMessage(text))
 	}
+	format := func(amount ledger.Amount, currency string) string {
+		if at := slices.IndexFunc(r.Books, func(b admin.CurrencyReport) bool { return b.Currency == currency }); at >= 0 {
+			return books.Account{Decimals: r.Books[at].Decimals}.Decimal(amount)
+		}
+		return money.Format(amount, currency)
+	}
 	var text strings.Builder
 	day := func(at api.Time) string { return at.Store().Std().Format("2006-01-02 15:04") }
 	fmt.Fprintf(&text, "# %s, %s to %s (UTC)\n\n| Money moved | Number | Amount | Fees |\n|---|--:|--:|--:|\n", r.Tenant, day(r.Since), day(r.Until))
 	for _, m := range r.Moved {
-		fmt.Fprintf(&text, "| %s | %d | %s %s | %s |\n", m.Kind, m.Count, money.Format(m.Amount, m.Currency), m.Currency, money.Format(m.Fees, m.Currency))
+		fmt.Fprintf(&text, "| %s | %d | %s %s | %s |\n", m.Kind, m.Count, format(m.Amount, m.Currency), m.Currency, format(m.Fees, m.Currency))
 	}
 	fmt.Fprintf(&text, "\n| Books | Owed to customers | Drift | Drift of cards |\n|---|--:|--:|--:|\n")
 	for _, b := range r.Books {
-		fmt.Fprintf(&text, "| %s | %s | %s | %s |\n", b.Currency, money.Format(b.Owed, b.Currency), money.Format(b.Drift, b.Currency), money.Format(b.Cards, b.Currency))
+		fmt.Fprintf(&text, "| %s | %s | %s | %s |\n", b.Currency, format(b.Owed, b.Currency), format(b.Drift, b.Currency), format(b.Cards, b.Currency))
 	}
 	fmt.Fprintf(&text, "\n* New users: %d\n", r.NewUsers)
 	fmt.Fprintf(&text, "* Wallets: %d active, %d frozen, %d in all\n", r.Wallets.Active, r.Wallets.Frozen, r.Wallets.Total)

@@ -1,0 +1,91 @@
+package safeguarding
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/fsm/payment"
+	"coffer/http/books"
+	"coffer/store"
+)
+
+// account is a bank account with the APIs whose settings name it.
+type account struct {
+	number string
+	apis   []string
+	books  books.Group
+	stated map[closing]payment.Statement
+	// linesSince is, for each API of an upgraded ledger, from when its imports have stored lines.
+	linesSince map[string]store.Time
+}
+
+type closing struct {
+	currency string
+	day      ledger.Day
+}
+
+func accountsOf(r store.Reader) (all []*account) {
+	for _, api := range payment.BankTenants(r) {
+		bank, _ := payment.BankOf(r, api) // BankTenants lists those that have one.
+		at := slices.IndexFunc(all, func(a *account) bool { return a.number == bank.Number })
+		if at < 0 {
+			at, all = len(all), append(all, &account{number: bank.Number, stated: map[closing]payment.Statement{}, linesSince: map[string]store.Time{}})
+		}
+		all[at].add(r, api)
+	}
+	return all
+}
+
+func (a *account) add(r store.Reader, api string) {
+	a.apis = append(a.apis, api)
+	if fsm.BeganAt(r) < 2 {
+		a.linesSince[api] = cmp.Or(payment.IntakeOf(r, api).Since, never)
+	}
+	for _, s := range payment.Statements(r, api) {
+		at := closing{s.Currency, dayOf(s.Closing.Day)}
+		if before, known := a.stated[at]; s.Account == a.number && !s.Interim && (!known || follows(&s, &before)) {
+			a.stated[at] = s
+		}
+	}
+}
+
+// never is later than every time in the log.
+const never store.Time = 1 << 62
+
+// follows tells which of two statements of one day closes it: the one that the bank has numbered later, else the one
+// that opens with the other's closing balance, else the one that was imported later.
+func follows(s, other *payment.Statement) bool {
+	page := func(s *payment.Statement) int {
+		_, digits, _ := strings.Cut(s.Sequence, "/")
+		number, _ := strconv.Atoi(digits) // zero without a page
+		return number
+	}
+	if order := cmp.Or(cmp.Compare(s.Number(), other.Number()), cmp.Compare(page(s), page(other))); order != 0 && s.Format == other.Format {
+		return order > 0
+	}
+	if after, before := s.Opening == other.Closing, other.Opening == s.Closing; after != before {
+		return after
+	}
+	return s.At >= other.At
+}
+
+func (a *account) name() string { return strings.Join(a.apis, "+") }
+
+// lastDays returns the last stated day of each currency.
+func (a *account) lastDays() map[string]ledger.Day {
+	last := map[string]ledger.Day{}
+	for at := range a.stated {
+		last[at.currency] = max(last[at.currency], at.day)
+	}
+	return last
+}
+
+// dayOf converts a day of the bank. One before 1971 is earlier than all that the books have.
+func dayOf(d payment.Day) ledger.Day {
+	day, _ := ledger.ParseDay(d.String())
+	return max(day, 1)
+}

@@ -1,0 +1,188 @@
+package safeguarding
+
+import (
+	"cmp"
+	"iter"
+	"slices"
+
+	"coffer/fsm/ledger"
+	"coffer/fsm/payment"
+	"coffer/store"
+)
+
+// strayLines are the lines that no payment has booked under their id.
+type strayLines struct {
+	waiting map[lineID]bool
+	// awaited has the amounts of the waiting lines, and named the payments that a waiting or dismissed debit names.
+	awaited map[sum]bool
+	named   map[store.ID]bool
+
+	dismissed []*dismissal
+	bySum     map[sum][]*dismissal
+	byPayment map[store.ID][]*dismissal
+}
+
+type lineID struct{ api, external string }
+
+type sum struct {
+	currency string
+	amount   ledger.Amount
+}
+
+// dismissal is a line that a person has closed without a posting.
+type dismissal struct {
+	booking
+	currency string
+	doubtful bool // so the person has said that it repeats another
+	used     bool // it stands for the bank's side of something in the books
+}
+
+// partRows is how many rows one view serves.
+const partRows = 1024
+
+// scan visits a list in parts.
+func scan[T any](s *survey, list func(*store.View, store.Cursor) iter.Seq2[store.Cursor, T], visit func(*store.View, *T)) error {
+	var after store.Cursor
+	for more := true; more; {
+		if err := s.account.books.Part(func(v *store.View) {
+			var rows []T
+			rows, after = store.Collect(list(v, after), partRows)
+			for i := range rows {
+				visit(v, &rows[i])
+			}
+		}); err != nil {
+			return err
+		}
+		more = after != nil
+	}
+	return nil
+}
+
+// readLines reads what waits before what has ended, so a line that is cleared meanwhile counts as waiting.
+func (s *survey) readLines() error {
+	s.lines = strayLines{
+		waiting: map[lineID]bool{}, awaited: map[sum]bool{}, named: map[store.ID]bool{},
+		bySum: map[sum][]*dismissal{}, byPayment: map[store.ID][]*dismissal{},
+	}
+	for _, waits := range [...]bool{true, false} {
+		for _, api := range s.account.apis {
+			if err := scan(s, func(v *store.View, after store.Cursor) iter.Seq2[store.Cursor, payment.Unmatched] {
+				return payment.AllUnmatched(v, api, waits, after)
+			}, s.addLine); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (s *survey) addLine(v *store.View, u *payment.Unmatched) {
+	line := booking{bank: true, amount: u.Amount, day: s.calendar.DayAt(u.At), reference: u.External}
+	if u.Debit {
+		line.amount = -u.Amount
+	}
+	l, stored := payment.LineOf(v, u.Tenant, u.External)
+	if stored {
+		line.day = s.dayOfLine(&l)
+	}
+	id := lineID{u.Tenant, u.External}
+	if u.Rail != payment.Bank || l.At > s.moment || s.lines.waiting[id] {
+		return
+	}
+	s.lines.waiting[id] = u.Waits() || u.EndedAt > s.moment
+	if u.Debit && (u.Waits() || cmp.Or(u.Cleared, payment.AsDismissed) == payment.AsDismissed) {
+		s.lines.named[u.Payment] = true
+	}
+	switch {
+	case u.Cleared == payment.AsProviderPayout && !s.lines.waiting[id]:
+		if f := s.of(u.Currency); line.day <= s.day {
+			f.atStripe = s.sum(f.atStripe, -line.amount)
+		}
+	case s.lines.waiting[id]:
+		s.lines.awaited[sum{u.Currency, line.amount}] = true
+		if line.day <= s.day && !s.countsElsewhere(v, &l, true) {
+			s.wait(u, line)
+		}
+	case u.Cleared == payment.AsCharge, u.Cleared == payment.AsInterest:
+		s.pair(u.Currency, "", line, s.inBooks(line.amount, u.EndedAt))
+	case u.Cleared != payment.AsReturn && !bookedAs(v, u) && !s.countsElsewhere(v, &l, false):
+		d := &dismissal{booking: line, currency: u.Currency, doubtful: u.Reason == payment.Doubtful}
+		key := sum{u.Currency, line.amount}
+		s.lines.dismissed, s.lines.bySum[key] = append(s.lines.dismissed, d), append(s.lines.bySum[key], d)
+		s.lines.byPayment[u.Payment] = append(s.lines.byPayment[u.Payment], d)
+	}
+}
+
+func (s *survey) wait(u *payment.Unmatched, line booking) {
+	e := line.entry(Unmatched, Waiting, u.Payment)
+	if f := s.of(u.Currency); u.Reason == payment.Doubtful {
+		f.doubtful = append(f.doubtful, e)
+	} else {
+		s.add(u.Currency, e)
+	}
+}
+
+// bookedAs tells that a payment has the id of a line, and so accounts for it.
+func bookedAs(r store.Reader, u *payment.Unmatched) bool {
+	_, found := payment.Find(r, u.Tenant, payment.Bank, u.External)
+	p, _ := payment.Get(r, u.Tenant, u.Payment)
+	return found || p.Out.ReturnedBy == u.External
+}
+
+// dayOfLine is the day of the bank's booking. For a line without a date it is the day of the import.
+func (s *survey) dayOfLine(l *payment.Line) ledger.Day {
+	if l.Undated {
+		return s.calendar.DayAt(l.At)
+	}
+	return dayOf(l.Day)
+}
+
+// countsElsewhere tells that another API on the bank account has imported the same line, and has a better claim to it.
+// A booked line comes before a waiting one, that before a dismissed one, and among equals the first API.
+func (s *survey) countsElsewhere(r store.Reader, l *payment.Line, waits bool) bool {
+	for at, api := range s.account.apis {
+		if api == l.Tenant || l.Number == 0 {
+			continue
+		}
+		clue, day := payment.Clue{Tenant: api, Currency: l.Currency, Amount: l.Amount}, l.Day
+		if len(l.References) > 0 {
+			clue.Reference = l.References[0]
+		}
+		if l.Undated {
+			day = 0
+		}
+		for twin := range payment.Lines(r, clue, day, day) {
+			if clue.Reference == "" && (twin.Occurrence != l.Occurrence || !sameText(&twin, l)) {
+				continue
+			}
+			u, stray := payment.FindUnmatched(r, api, payment.Bank, twin.External)
+			booked := !stray || cmp.Or(u.Cleared, payment.AsDismissed) != payment.AsDismissed || bookedAs(r, &u)
+			if booked || u.Waits() && !waits || u.Waits() == waits && at < slices.Index(s.account.apis, l.Tenant) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func sameText(a, b *payment.Line) bool {
+	return slices.ContainsFunc(a.Mentions, func(m payment.Mention) bool {
+		theirs, mentioned := b.In(m.Format)
+		return mentioned && theirs.Text == m.Text
+	})
+}
+
+// settleOtherwise lets dismissed lines settle what was paid without a payment, as far as that goes.
+// The rest of them is part of the difference.
+func (s *survey) settleOtherwise() {
+	slices.SortStableFunc(s.lines.dismissed, func(a, b *dismissal) int { return cmp.Compare(a.day, b.day) })
+	for _, d := range s.lines.dismissed {
+		if d.used || d.doubtful || d.day > s.day {
+			continue
+		}
+		f := s.of(d.currency)
+		paid, refunded := min(max(-d.amount, 0), f.paid), min(max(d.amount, 0), f.refunded)
+		f.paid, f.refunded, d.amount = f.paid-paid, f.refunded-refunded, d.amount+paid-refunded
+		s.add(d.currency, d.entry(Difference, Dismissed, ""))
+	}
+}

@@ -1,0 +1,22 @@
+package command
+
+import (
+	"context"
+	"fmt"
+	"os"
+
+	"coffer/fsm/ledger"
+	"coffer/node/exit"
+)
+
+type safeguardingCommand struct {
+	Date   string `placeholder:"DATE" help:"The day whose end is compared. Default: the last that a statement closes, or yesterday."`
+	Format string `default:"table" enum:"table,json,csv" help:"table, json or csv."`
+}
+
+func (c safeguardingCommand) Run(ctx context.Context, b *booksCommand) error {
+	if _, ok := ledger.ParseDay(c.Date); !ok && c.Date != "" {
+		return exit.Usage{Err: fmt.Errorf("--date %q is not a date like 2026-11-30", c.Date)}
+	}
+	return b.operator().Safeguarding(ctx, c.Date, c.Format, os.Stdout)
+}
