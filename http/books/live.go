@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"coffer/fsm"
+	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/http/personal"
@@ -41,7 +42,13 @@ func Open(ctx context.Context, v *store.View, reader fsm.Reader, keys *personal.
 	l, found := book.Find(v, name)
 	all := []book.Ledger{l}
 	if name == "" {
-		all = slices.SortedFunc(book.All(v), func(x, y book.Ledger) int { return cmp.Compare(x.Name+":", y.Name+":") })
+		all = slices.Collect(book.All(v))
+		for _, platform := range [...]string{identity.Qash, identity.VaultsPay} { // Their banks' charges and returns are no partner's.
+			l, _ = book.Find(v, platform)
+			all = append(all, l)
+		}
+		slices.SortFunc(all, func(x, y book.Ledger) int { return cmp.Compare(x.Name+":", y.Name+":") })
+		all = slices.Compact(all)
 	} else if !found {
 		return nil, book.ErrNoLedger.With(fsm.Text("name", name))
 	}
