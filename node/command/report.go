@@ -5,7 +5,6 @@ import (
 	"errors"
 	"os"
 
-	"coffer/http/admin"
 	"coffer/node/exit"
 	"coffer/node/operator"
 )
@@ -35,12 +34,14 @@ func (r *reportCommand) Run(ctx context.Context) error {
 	if err != nil {
 		return exit.Usage{Err: err}
 	}
-	var digest admin.Report
-	if from == 0 && to == 0 {
-		digest, err = r.operator().Report(ctx, r.Tenant, r.Days)
-	} else {
-		digest, err = r.operator().ReportOf(ctx, r.Tenant, from, to)
+	if from != 0 || to != 0 {
+		digest, err := r.operator().ReportOf(ctx, r.Tenant, from, to)
+		if err != nil {
+			return err
+		}
+		return operator.PrintReport(os.Stdout, r.JSON, &digest)
 	}
+	digest, err := r.operator().Report(ctx, r.Tenant, r.Days)
 	if err != nil {
 		return err
 	}

@@ -4,8 +4,8 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"time"
 
-	"coffer/fsm/ledger"
 	"coffer/node/exit"
 )
 
@@ -15,7 +15,7 @@ type safeguardingCommand struct {
 }
 
 func (c safeguardingCommand) Run(ctx context.Context, b *booksCommand) error {
-	if _, ok := ledger.ParseDay(c.Date); !ok && c.Date != "" {
+	if day, err := time.Parse(time.DateOnly, c.Date); c.Date != "" && (err != nil || day.Year() <= 1970) {
 		return exit.Usage{Err: fmt.Errorf("--date %q is not a date like 2026-11-30", c.Date)}
 	}
 	return b.operator().Safeguarding(ctx, c.Date, c.Format, os.Stdout)
