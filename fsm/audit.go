@@ -50,7 +50,7 @@ func (r AuditRecord) Hash() [32]byte { return hashAudit(store.Encode(&r)) }
 // what nodes do to the membership and to the epoch, and what nodes try that have no
 // vote.
 func audited(h Handler, r *Request) bool {
-	return r.Actor.Kind == Operator || h.audited || r.Actor.NoVote
+	return r.Actor.Kind == Operator && !h.unrecorded || h.audited || r.Actor.NoVote
 }
 
 // record puts a request on the record, in the same batch as its effect, or in

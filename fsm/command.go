@@ -20,6 +20,7 @@ type Command[In, Out any] struct {
 
 	Configures bool // changes settings, of which others keep copies
 	Performs   bool // runs other commands, and answers what they do
+	Unrecorded bool // stays off the record of operators: a bulky step of what another command has put there
 }
 
 // Origin is where a request comes from and how it is to be treated.
@@ -92,6 +93,7 @@ type Handler struct {
 	audited    bool
 	configures bool
 	performs   bool
+	unrecorded bool
 	run        func(ctx *Context, payload []byte) (result []byte, err error)
 	input      func() any // a new input, for wire goldens
 	result     func() any // a new result
@@ -114,6 +116,7 @@ func Handle[In, Out any](c Command[In, Out], handle func(*Context, In) (Out, err
 		audited:    c.Audited,
 		configures: c.Configures,
 		performs:   c.Performs,
+		unrecorded: c.Unrecorded,
 		input:      func() any { return new(In) },
 		result:     func() any { return new(Out) },
 		run: func(ctx *Context, payload []byte) ([]byte, error) {

@@ -21,6 +21,11 @@ func ownLedgers(b *bank.Bank) {
 	b.OpenAccounts(ledger.Asset, "EUR", book.Unlimited, "cash")
 	b.OpenAccounts(ledger.Liability, "EUR", 0, "ann", "hotel")
 	b.OpenAccounts(ledger.Equity, "POINTS", book.Unlimited, "points:issued", "points:ann")
+	bank.By(b, bank.Root, book.BeginImport, book.Import{Ledger: "bakery", File: "f", Accounts: 1, Transactions: 1})
+	bank.By(b, bank.Root, book.ImportStep, book.Step{
+		Ledger: "bakery", File: "f", Accounts: []book.Opening{{Name: "capital", Kind: ledger.Equity, Currency: "EUR"}},
+		Drafts: []book.Draft{{Postings: []book.Posting{bank.Move("cash", "capital", 7)}, Reference: book.Reference{Facts: []byte{1}, Text: "import:1"}}},
+	})
 	texts := book.Texts{Sealed: "sealed", Tags: []store.Bytes16{{1}}}
 	fsmtest.Must(b.Machine, book.ChangeAccount, book.Change{Name: "ann", SetOverdraft: true, Overdraft: 50, SetTexts: true, Texts: texts})
 	first := fsmtest.Must(b.Machine, book.Post, book.Draft{

@@ -9,6 +9,7 @@ import (
 	"coffer/fsm/approval"
 	"coffer/fsm/audit/seal"
 	"coffer/fsm/identity"
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/fsm/settings"
 	"coffer/http/api"
@@ -113,6 +114,8 @@ func (a *area) describeAct(v *store.View, people *personal.Reader, act approval.
 		return "erase for good the openings of " + strings.Join(approval.InputOf(act, seal.EraseOpenings).Entries, ", "), nil
 	case payment.ResumeExports.Name:
 		return describeResume(approval.InputOf(act, payment.ResumeExports)), nil
+	case book.BeginImport.Name:
+		return describeImport(approval.InputOf(act, book.BeginImport)), nil
 	case seal.RotateSalt.Name:
 		return "rotate the chain to salt " + approval.InputOf(act, seal.RotateSalt).ID, nil
 	case identity.ResetFactor.Name, identity.VerifyEmail.Name, identity.OfferReset.Name:

@@ -24,3 +24,17 @@ func Cell(text string) string {
 	}
 	return out.String()
 }
+
+// Uncell takes out the apostrophes that Cell has put in, for whoever reads an export again.
+func Uncell(text string) string {
+	var out strings.Builder
+	begins := true
+	for at, r := range text {
+		if begins && r == '\'' && strings.IndexAny(text[at+1:], formulas) == 0 {
+			continue
+		}
+		begins = strings.ContainsRune(separators, r) || begins && unicode.IsSpace(r)
+		out.WriteRune(r)
+	}
+	return out.String()
+}

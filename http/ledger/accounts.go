@@ -113,8 +113,8 @@ type openedAccount struct {
 
 func (a *area) openAccount(c *api.Call, in openRequest) (openedAccount, error) {
 	o := book.Opening{Name: in.Name, Kind: ledger.Kind(slices.Index(book.KindNames[:], in.Type)), Currency: in.Currency, Overdraft: in.overdraft}
-	if len(in.Overdraft) == 0 && o.Kind == ledger.Liability {
-		o.Overdraft = 0
+	if len(in.Overdraft) == 0 {
+		o.Overdraft = book.UsualOverdraft(o.Kind)
 	}
 	t := texts{Metadata: in.pairs}
 	var err error

@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
+	"coffer/http/books"
 	"coffer/store"
 )
 
@@ -62,7 +63,7 @@ func (a *area) placeHold(c *api.Call, in placeRequest) (placedHold, error) {
 	if in.ExpiresAt.Given() && expiry <= 0 { // Zero would mean never.
 		return placedHold{}, api.Invalid("expiresAt", "must be in the future")
 	}
-	reference, err := a.reference(c, in.Reference, in.posting, int64(expiry))
+	reference, err := books.Reference(c, a.Personal, in.Reference, in.posting, int64(expiry))
 	if err != nil {
 		return placedHold{}, err
 	}

@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
+	"coffer/http/books"
 )
 
 const ofTransactions = "transaction" // the kind of their tags
@@ -97,7 +98,7 @@ func (a *area) draftOf(c *api.Call, in *draft, offset book.Offset) (d book.Draft
 		d.Asserts = append(d.Asserts, book.Balance{Account: want.Account, Amount: *want.Balance})
 	}
 	if d.Texts, err = a.seal(c, ofTransactions, in.texts()); err == nil && in.Reference != "" {
-		d.Reference, err = a.reference(c, in.Reference, in.Postings, in.texts())
+		d.Reference, err = books.Reference(c, a.Personal, in.Reference, in.Postings, in.texts())
 	}
 	return d, err
 }
@@ -143,7 +144,7 @@ func (r *reverseRequest) Check() *api.Violation { return cmp.Or(r.dated.Check(),
 func (a *area) reverse(c *api.Call, in reverseRequest) (postedTransaction, error) {
 	offset, errZone := a.offset(c)
 	sealed, errSeal := a.seal(c, ofTransactions, in.texts())
-	reference, errHash := a.reference(c, in.Reference, in.ID, in.texts())
+	reference, errHash := books.Reference(c, a.Personal, in.Reference, in.ID, in.texts())
 	if err := cmp.Or(errZone, errSeal, errHash); err != nil {
 		return postedTransaction{}, err
 	}

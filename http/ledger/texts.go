@@ -11,6 +11,7 @@ import (
 
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
+	"coffer/http/books"
 	"coffer/http/personal"
 	"coffer/store"
 )
@@ -23,10 +24,7 @@ const (
 )
 
 // texts are what is stored encrypted.
-type texts struct {
-	Description string            `json:"description,omitempty"`
-	Metadata    map[string]string `json:"metadata,omitempty"`
-}
+type texts books.Texts
 
 // annotated is the metadata of a request.
 type annotated struct {
@@ -70,15 +68,12 @@ func (a *area) textsIn(v *store.View) func(sealed string) texts {
 
 // seal encrypts texts, and hashes the pairs by which they are found.
 func (a *area) seal(c *api.Call, kind string, t texts) (book.Texts, error) {
-	if t.Description == "" && len(t.Metadata) == 0 {
-		return book.Texts{}, nil
-	}
-	key, err := a.Personal.Of(c, "")
+	sealed, err := books.Texts(t).Seal(c, a.Personal)
 	if err != nil {
 		return book.Texts{}, err
 	}
 	tags, err := a.tagsOf(c, kind, t.Metadata)
-	return book.Texts{Sealed: personal.SealValue(key, t), Tags: tags}, err
+	return book.Texts{Sealed: sealed, Tags: tags}, err
 }
 
 // open decrypts the texts in the result of a command.
@@ -122,18 +117,4 @@ func (a *area) wantedTags(c *api.Call, kind string) ([]store.Bytes16, error) {
 		}
 	}
 	return a.tagsOf(c, kind, pairs)
-}
-
-// reference ties a client's name to the facts that a repetition must have too. It is empty without a name.
-func (a *area) reference(c *api.Call, text string, facts ...any) (book.Reference, error) {
-	if text == "" {
-		return book.Reference{}, nil
-	}
-	hashes, err := a.Personal.Hashes(c)
-	if err != nil {
-		return book.Reference{}, err
-	}
-	canonical, err := json.Marshal(facts, json.Deterministic(true))
-	hash := hashes.Name("ledger reference " + text + " " + string(canonical))
-	return book.Reference{Text: text, Facts: hash[:]}, err
 }

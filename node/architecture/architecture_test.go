@@ -30,7 +30,7 @@ type rule struct {
 // rules are the architecture. The first rule whose folder matches counts.
 var rules = []rule{
 	{"", list("node/command"), nil},
-	{"node/command", list("node node/display node/exit node/keystore node/offline node/operator node/pki snapshot/audit node/bench node/probe node/witness"), list("github.com/alecthomas/kong github.com/dustin/go-humanize")},
+	{"node/command", list("fsm/ledger http/books node node/display node/exit node/keystore node/offline node/operator node/pki snapshot/audit node/bench node/probe node/witness"), list("github.com/alecthomas/kong github.com/dustin/go-humanize")},
 	{"node/probe", list("node node/exit http http/api"), nil},
 	{"store/osfile", nil, list("golang.org/x/sys/...")},
 	{"store/boltpage", nil, nil},
@@ -64,6 +64,7 @@ var rules = []rule{
 	{"http/rail/stripe", list("fsm fsm/ledger fsm/money fsm/payment store"), list("github.com/stripe/stripe-go/v85/...")},
 	{"http/rail/stripe/double", nil, list("github.com/stripe/stripe-go/v85/...")},
 	{"http/rail/bankfile", list("http/api http/latin store fsm/ledger fsm/money fsm/payment fsm/settings"), nil},
+	{"http/books/ledgerimport", list("http/api http/books http/personal http/rail/statement fsm/... store ledgerchain"), nil},
 	{"http/rail/bankimport", list("http/personal http/secret http/rail/bankfile http/rail/statement fsm fsm/ledger fsm/money fsm/payment fsm/wallet/account store"), nil},
 	{"http/rail/statement", list("fsm/money"), list("golang.org/x/text/... github.com/moov-io/bai2/...")},
 	{"http/vaultspay/carddata", list("http/latin http/personal http/secret fsm/wallet/account fsm/card/issuing fsm/settings fsm store"), nil},

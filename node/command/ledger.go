@@ -14,6 +14,7 @@ type ledgerCommand struct {
 	JSON   bool                `name:"json" help:"Print JSON."`
 	Create ledgerCreateCommand `cmd:"" help:"Create a ledger, and print a key that has all scopes."`
 	List   ledgerListCommand   `cmd:"" help:"List the ledgers, also those that the other APIs keep."`
+	Import ledgerImportCommand `cmd:"" help:"Take accounts, opening balances or a journal from CSV. Running it again books nothing twice."`
 	Key    struct {
 		Create ledgerKeyCreateCommand `cmd:"" help:"Make a key of a ledger, and print it."`
 		List   ledgerKeyListCommand   `cmd:"" help:"List the keys of a ledger."`

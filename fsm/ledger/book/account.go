@@ -83,6 +83,14 @@ func (t *Texts) have(tags []store.Bytes16) bool {
 // Unlimited is the overdraft of an account without a limit.
 const Unlimited ledger.Amount = -1
 
+// UsualOverdraft is that of a new account for which none is given.
+func UsualOverdraft(kind ledger.Kind) ledger.Amount {
+	if kind == ledger.Liability {
+		return 0
+	}
+	return Unlimited
+}
+
 // OverdraftOf is how far what is available on an account may fall below zero.
 func OverdraftOf(a *ledger.Account) ledger.Amount {
 	if a.Flags&ledger.NoOverdraft == 0 {
@@ -119,6 +127,10 @@ func openAccount(ctx *fsm.Context, c Opening) (Account, error) {
 	if err != nil {
 		return Account{}, err
 	}
+	return openIn(ctx, name, c)
+}
+
+func openIn(ctx *fsm.Context, name string, c Opening) (Account, error) {
 	if a, exists := ledger.Named(ctx, name, c.Name); exists {
 		t, _ := accountTexts.Get(ctx, a.ID)
 		if a.Kind != c.Kind || a.Currency != c.Currency || OverdraftOf(&a) != c.Overdraft || !slices.Equal(t.Texts.Tags, c.Texts.Tags) {
@@ -136,7 +148,7 @@ func openAccount(ctx *fsm.Context, c Opening) (Account, error) {
 	setOverdraft(&a, c.Overdraft)
 	a = ledger.OpenNamed(ctx, c.Name, a)
 	setTexts(ctx, a.ID, c.Name, c.Texts)
-	_, err = ledger.Post(ctx, &ledger.Transaction{Tenant: name, Module: Platform, Kind: openingEntry, Currency: c.Currency, Private: []ledger.Member{
+	_, err := ledger.Post(ctx, &ledger.Transaction{Tenant: name, Module: Platform, Kind: openingEntry, Currency: c.Currency, Private: []ledger.Member{
 		ledger.Text("account", string(a.ID)), ledger.Number("decimals", int64(decimals)), ledger.Text("ledger", name),
 		ledger.Text("name", c.Name), ledger.Text("type", KindNames[c.Kind]),
 	}})

@@ -15,11 +15,12 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "book",
-		Tables: []store.Shape{ledgers, keyRates, currencies, accountTexts, accountTags, events, transactionTags, references, periods, blocks},
+		Tables: []store.Shape{ledgers, keyRates, currencies, accountTexts, accountTags, events, transactionTags, references, permits, periods, blocks},
 		Commands: []fsm.Handler{
 			fsm.Handle(Create, create), fsm.Handle(IssueKey, issueKey), fsm.Handle(RevokeKey, revokeKey),
 			fsm.Handle(DefineCurrency, defineCurrency), fsm.Handle(OpenAccount, openAccount), fsm.Handle(ChangeAccount, changeAccount),
 			fsm.Handle(Post, post), fsm.Handle(PostBatch, postBatch), fsm.Handle(Reverse, reverse),
+			fsm.Handle(BeginImport, beginImport), fsm.Handle(ImportStep, importStep),
 			fsm.Handle(PlaceHold, placeHold), fsm.Handle(CaptureHold, captureHold), fsm.Handle(ReleaseHold, releaseHold),
 			fsm.Handle(ClosePeriod, closePeriod), fsm.Handle(HashBalances, hashBalances),
 		},

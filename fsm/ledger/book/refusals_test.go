@@ -188,6 +188,7 @@ func TestEveryRejectionOfALedgerIsReached(t *testing.T) {
 			return order
 		},
 	})...)
+	all = append(all, importRefusals()...)
 	all = append(all, refusals(book.RevokeKey, "not_permitted", cases[identity.EndKey]{
 		identity.ErrNoKey.Code: func(s *shop) identity.EndKey { s.As(bank.Root); return identity.EndKey{ID: "key_0"} },
 	})...)

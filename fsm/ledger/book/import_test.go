@@ -1,0 +1,81 @@
+//coffer:norace
+package book_test
+
+import (
+	"testing"
+
+	"coffer/fsm"
+	"coffer/fsm/approval"
+	"coffer/fsm/fsmtest"
+	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/fsm/settings"
+	"coffer/store"
+)
+
+var announced = book.Import{Ledger: "shop", File: "f", Accounts: 1, Transactions: 1}
+
+// eveOwes opens an account without an overdraft, and takes it below zero.
+func eveOwes() book.Step {
+	return book.Step{
+		Ledger: "shop", File: "f", Accounts: []book.Opening{{Name: "eve", Kind: ledger.Liability, Currency: "EUR"}},
+		Drafts: []book.Draft{{Postings: []book.Posting{move("eve", "cash", 70)}, Reference: reference("old-1", 1)}},
+	}
+}
+
+func importRefusals() []bank.Refusal {
+	return append(refusals(book.BeginImport, "not_permitted", cases[book.Import]{
+		book.ErrNoLedger.Code: func(s *shop) book.Import { s.As(bank.Root); return book.Import{Ledger: "none"} },
+		book.ErrReadOnly.Code: func(s *shop) book.Import { s.As(bank.Root); return book.Import{Ledger: identity.AEVION} },
+	}), refusals(book.ImportStep, "not_permitted", cases[book.Step]{
+		book.ErrNoLedger.Code: func(s *shop) book.Step { s.As(bank.Root); return book.Step{Ledger: "none"} },
+		book.ErrReadOnly.Code: func(s *shop) book.Step { s.As(bank.Root); return book.Step{Ledger: identity.AEVION} },
+		book.ErrNoImport.Code: func(s *shop) book.Step { s.As(bank.Root); return eveOwes() },
+	})...)
+}
+
+func TestAStepOfAnImportIsWholeOnceAndOffTheRecord(t *testing.T) {
+	s := openShop(bank.New(t, fsmtest.Options{}), "shop")
+	_ = fsmtest.Rejects(s.Machine, book.BeginImport, announced, fsm.ErrNotPermitted)
+	s.As(bank.Root)
+	fsmtest.Must(s.Machine, book.BeginImport, announced)
+
+	faulty := eveOwes()
+	faulty.Drafts = append(faulty.Drafts, book.Draft{Postings: []book.Posting{move("ann", "bob", 1)}, Reference: reference("paid", 2)})
+	refused := fsmtest.Must(s.Machine, book.ImportStep, faulty).Faults
+	s.Equal([]any{len(refused), refused[0].Item, refused[0].Refusal.Code}, []any{1, uint64(2), "reference_conflict"})
+
+	s.Equal(fsmtest.Must(s.Machine, book.ImportStep, eveOwes()), book.Stepped{Opened: 1, Booked: 1})
+	s.Equal(fsmtest.Must(s.Machine, book.ImportStep, eveOwes()), book.Stepped{})
+	s.Read(func(v *store.View) {
+		eve, _ := ledger.Named(v, "shop", "eve")
+		s.Equal(eve.Free(), ledger.Amount(-70))
+		length, _ := fsm.AuditLength(v)
+		s.Equal(fsm.Audit(v, length-1, 1)[0].Command, book.BeginImport.Name)
+	})
+
+	more := eveOwes()
+	more.Drafts[0].Reference.Text = "unannounced"
+	_ = fsmtest.Rejects(s.Machine, book.ImportStep, more, book.ErrNoImport)
+}
+
+func TestAnImportTakesTwoOperatorsOnceADay(t *testing.T) {
+	s := openShop(bank.New(t, fsmtest.Options{}), "shop")
+	s.As(fsm.Actor{Kind: fsm.Operator, ID: "coffer", From: "ann@a"})
+	fsmtest.Must(s.Machine, settings.UpdateSettings, settings.Update{By: "coffer", Changes: []settings.Change{{Name: settings.DualControl.Name, Text: "1"}}})
+	wish, _ := fsmtest.Rejects(s.Machine, book.BeginImport, announced, fsm.ErrSecondOperator).Detail("approvalId")
+	_ = fsmtest.Rejects(s.Machine, book.ImportStep, eveOwes(), book.ErrNoImport)
+
+	bank.By(s.Bank, fsm.Actor{Kind: fsm.Operator, ID: "coffer", From: "bob@b"}, approval.ApproveDanger, approval.Decide{ID: store.ID(wish.Text)})
+	fsmtest.Must(s.Machine, book.BeginImport, announced)
+	s.Equal(fsmtest.Must(s.Machine, book.ImportStep, eveOwes()).Booked, uint64(1))
+
+	otherwise := announced
+	otherwise.Options = "--decimal comma"
+	_ = fsmtest.Rejects(s.Machine, book.BeginImport, otherwise, fsm.ErrSecondOperator)
+	s.Advance(book.ImportLifetime + store.Second)
+	_ = fsmtest.Rejects(s.Machine, book.ImportStep, eveOwes(), book.ErrNoImport)
+	_ = fsmtest.Rejects(s.Machine, book.BeginImport, announced, fsm.ErrSecondOperator)
+}

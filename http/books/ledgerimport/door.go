@@ -1,0 +1,141 @@
+package ledgerimport
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/http/api"
+	"coffer/http/books"
+	"coffer/http/personal"
+	"coffer/store"
+)
+
+// Door takes the steps of imports on a node.
+type Door struct {
+	Proposer fsm.Proposer
+	Personal *personal.Keys
+}
+
+// sorting divides a step into what the ledger has, what contradicts it, and what is new.
+type sorting struct {
+	view   *store.View
+	people *personal.Reader
+	ledger book.Ledger
+
+	accounts []book.Opening
+	fresh    []*Transaction
+	items    []int // the places of accounts and fresh in the step
+	faults   []Fault
+}
+
+// Take submits what is new in a step, with its descriptions encrypted. If another run books the same
+// meanwhile, the references keep it from being booked twice.
+func (d Door) Take(c *api.Call, name string, s *Step) (Outcome, error) {
+	var found sorting
+	err := c.Read(func(v *store.View) error {
+		l, err := book.Writable(v, name)
+		if found = (sorting{view: v, people: d.Personal.In(v), ledger: l}); err == nil {
+			found.sort(s)
+		}
+		return err
+	})
+	if err != nil || len(found.items) == 0 || len(found.faults) > 0 && !c.DryRun() {
+		return Outcome{Faults: found.faults}, err
+	}
+	step := book.Step{Ledger: name, File: s.File, Accounts: found.accounts}
+	offset, err := books.OffsetAt(found.ledger.Zone, c.Time())
+	for _, t := range found.fresh {
+		draft, errDraft := d.draft(c, t, offset)
+		step.Drafts, err = append(step.Drafts, draft), cmp.Or(err, errDraft)
+	}
+	if err != nil {
+		return Outcome{}, err
+	}
+	done, err := book.ImportStep.Submit(c, d.Proposer, step)
+	for _, f := range done.Faults {
+		found.faults = append(found.faults, Fault{found.items[f.Item], reasonOf(f.Refusal)})
+	}
+	return Outcome{int(done.Opened), int(done.Booked), found.faults}, err
+}
+
+func (d Door) draft(c *api.Call, t *Transaction, offset book.Offset) (book.Draft, error) {
+	texts := books.Texts{Description: t.Description}
+	sealed, errSeal := texts.Seal(c, d.Personal)
+	reference, errHash := books.Reference(c, d.Personal, t.Reference, t.Postings, texts)
+	draft := book.Draft{Day: t.Day, Reference: reference, Texts: book.Texts{Sealed: sealed}, Offset: offset}
+	for _, p := range t.Postings {
+		draft.Postings = append(draft.Postings, book.Posting(p))
+	}
+	return draft, errors.Join(errSeal, errHash)
+}
+
+func (f *sorting) sort(s *Step) {
+	isNew := func(item int, known bool, fault string) bool {
+		if fault != "" {
+			f.faults = append(f.faults, Fault{item, fault})
+		} else if !known {
+			f.items = append(f.items, item)
+		}
+		return fault == "" && !known
+	}
+	for i := range s.Accounts {
+		if known, fault := f.hasAccount(&s.Accounts[i]); isNew(i, known, fault) {
+			f.accounts = append(f.accounts, s.Accounts[i].opening())
+		}
+	}
+	for i := range s.Transactions {
+		if known, fault := f.hasTransaction(&s.Transactions[i]); isNew(len(s.Accounts)+i, known, fault) {
+			f.fresh = append(f.fresh, &s.Transactions[i])
+		}
+	}
+}
+
+func (a *Account) opening() book.Opening {
+	return book.Opening{Name: a.Name, Kind: a.kind(), Currency: a.Currency, Overdraft: *cmp.Or(a.Overdraft, new(book.UsualOverdraft(a.kind())))}
+}
+
+func (f *sorting) hasAccount(a *Account) (known bool, fault string) {
+	has, known := ledger.Named(f.view, f.ledger.Name, a.Name)
+	for _, name := range spellings(a.Name) {
+		if _, similar := ledger.Named(f.view, f.ledger.Name, name); similar && !known {
+			return false, fmt.Sprintf("the ledger has no account %s but has %s, which a spreadsheet may have changed: open the file with that column as text", a.Name, name)
+		}
+	}
+	switch {
+	case !known && a.Type == "":
+		fault = "the ledger has no account " + a.Name + ": give its type in the column type, or import the accounts first"
+	case !known:
+	case a.Type != "" && a.kind() != has.Kind:
+		fault = fmt.Sprintf("%s has the type %s in the ledger, not %s", a.Name, book.KindNames[has.Kind], a.Type)
+	case a.Currency != has.Currency:
+		fault = fmt.Sprintf("%s has the currency %s in the ledger, not %s", a.Name, has.Currency, a.Currency)
+	case a.Overdraft != nil && *a.Overdraft != book.OverdraftOf(&has):
+		fault = a.Name + " has another overdraft in the ledger, and an import changes no account"
+	}
+	return known, fault
+}
+
+var reasons = map[string]string{
+	book.ErrPeriodClosed.Code:    "the books are closed through {closedThrough}",
+	book.ErrFuture.Code:          "the date is in the future: today is {today} in the ledger's time zone",
+	book.ErrReference.Code:       "the transaction {transactionId} has this reference and other facts",
+	book.ErrUnknownCurrency.Code: "the ledger does not know the currency",
+	ledger.ErrClosed.Code:        "the account {account} is closed",
+	ledger.ErrTooLarge.Code:      "a sum would exceed 2^63-1",
+}
+
+func reasonOf(r *fsm.Rejection) string {
+	text, worded := reasons[r.Code]
+	if !worded {
+		return r.Error()
+	}
+	for _, d := range r.Details {
+		text = strings.ReplaceAll(text, "{"+d.Name+"}", d.Text)
+	}
+	return text + " (" + r.Code + ")"
+}

@@ -1,0 +1,116 @@
+package ledgerimport
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+
+	"coffer/http/rail/statement"
+)
+
+// Problem is a fault of a file. Its line counts from 1, as in an editor.
+type Problem struct {
+	Line   int    `json:"line"`
+	Reason string `json:"reason"`
+}
+
+// Plan is a file as it will be booked. One with Problems cannot be.
+type Plan struct {
+	Kind         Kind
+	File         string // its SHA-256
+	Options      Options
+	Rows         int
+	Ignored      []string // columns that were not read
+	Accounts     []Account
+	Transactions []Transaction // by date, then as in the file
+	Problems     []Problem     // at most MaxProblems
+}
+
+func (p *Plan) refuse(line int, format string, values ...any) {
+	if !p.full() {
+		p.Problems = append(p.Problems, Problem{line, fmt.Sprintf(format, values...)})
+	}
+}
+
+func (p *Plan) full() bool { return len(p.Problems) >= MaxProblems }
+
+// note keeps a fault of the file as a problem, and returns any other error.
+func (p *Plan) note(err error) error {
+	if fault, ok := errors.AsType[*statement.Error](err); ok {
+		p.refuse(fault.Line, "%s", fault.Reason)
+		return nil
+	}
+	return err
+}
+
+func faultAt(line int, format string, values ...any) error {
+	return &statement.Error{Place: statement.Place{Line: line}, Reason: fmt.Sprintf(format, values...)}
+}
+
+// Decimals asks the ledger for those of a currency.
+type Decimals func(currency string) (decimals int, known bool, err error)
+
+// reader holds all rows until the end of the file, because a sort may have scattered those of a
+// transaction, and the last row may decide how the first is written.
+type reader struct {
+	*Plan
+	form
+	ask            Decimals
+	decimals       map[string]int // -1 for a currency that is unknown
+	dates, amounts *statement.Notation
+	named          map[string]int // places in Accounts
+	overdrafts     map[int]statement.Cell
+	entries        []*entry
+	byID           map[string]*entry
+}
+
+// Read makes the plan of a file. The faults of the file are its Problems, and an error is that of in or ask.
+func Read(in io.Reader, o Options, ask Decimals) (*Plan, error) {
+	r := &reader{
+		Plan: &Plan{Options: o}, ask: ask, decimals: map[string]int{}, named: map[string]int{}, overdrafts: map[int]statement.Cell{}, byID: map[string]*entry{},
+		dates:   statement.Dates(o.Dates, "add --dates DMY, MDY or YMD"),
+		amounts: statement.Amounts(o.Decimal, "add --decimal point or --decimal comma"),
+	}
+	hash, limited := sha256.New(), &io.LimitedReader{R: in, N: MaxBytes + 1}
+	if err := r.note(r.rows(io.TeeReader(limited, hash))); err != nil {
+		return nil, err
+	}
+	if r.File = hex.EncodeToString(hash.Sum(nil)); limited.N == 0 {
+		r.Problems = []Problem{{1, "a file may have 1 GiB: split it"}}
+	}
+	if len(r.Problems) == 0 {
+		r.settle()
+	}
+	r.sortProblems()
+	return r.Plan, nil
+}
+
+func (p *Plan) sortProblems() {
+	slices.SortStableFunc(p.Problems, func(a, b Problem) int { return cmp.Compare(a.Line, b.Line) })
+}
+
+func (r *reader) rows(in io.Reader) error {
+	sheet, err := statement.OpenSheet(in, knownColumns, []string{"account", "name"}, []string{"currency"})
+	if err != nil {
+		return err
+	}
+	var fault string
+	if r.form, fault = formOf(sheet, r.Options); fault != "" {
+		return faultAt(sheet.Line(), "%s", fault)
+	}
+	r.Kind, r.Ignored = r.kind, sheet.Others(r.columns()...)
+	err = sheet.Each(func(line int, cell func(string) string) error {
+		if r.Rows++; r.Rows > MaxRows || r.full() {
+			return faultAt(line, "a file may have %d rows: split it", MaxRows) // A full list of problems takes no more.
+		}
+		return r.note(r.row(line, cell))
+	})
+	if err == nil && r.Rows == 0 {
+		return faultAt(sheet.Line(), "the header is followed by no rows")
+	}
+	return err
+}

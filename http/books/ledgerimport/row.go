@@ -1,0 +1,172 @@
+package ledgerimport
+
+import (
+	"cmp"
+	"errors"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"coffer/fsm/ledger/book"
+	"coffer/http/api"
+	"coffer/http/rail/statement"
+)
+
+// entry is the rows of one transaction, or the row of one balance.
+type entry struct {
+	id, reference, description string
+	rows                       []row
+}
+
+type row struct {
+	line, account       int
+	date, debit, credit statement.Cell // the date is zero where the cell is empty
+}
+
+func (r *reader) row(line int, cell func(string) string) error {
+	before := len(r.Accounts)
+	at, err := r.accountOf(line, cell)
+	if err != nil || r.kind == Accounts {
+		return err
+	}
+	a, one := &r.Accounts[at], row{line: line, account: at}
+	var errDate, errDebit, errCredit error
+	if text := cell("date"); text != "" {
+		one.date, errDate = r.dates.Date(line, text)
+	}
+	one.debit, errDebit = r.amounts.Amount(line, r.debit, cell(r.debit), a.Currency, r.decimals[a.Currency])
+	one.credit, errCredit = r.amounts.Amount(line, r.credit, cell(r.credit), a.Currency, r.decimals[a.Currency])
+	switch err := cmp.Or(errDate, errDebit, errCredit); {
+	case err != nil:
+		return err
+	case r.kind == Journal:
+		return r.join(one, cell)
+	case at < before:
+		return faultAt(line, "%s has a balance in line %d already", a.Name, a.line)
+	case r.debit == "balance" && a.Type == "":
+		return faultAt(line, "the column type must say on which side the balance of %s stands", a.Name)
+	}
+	r.entries = append(r.entries, &entry{reference: openingReference(a.Name), description: "Opening balance", rows: []row{one}})
+	return nil
+}
+
+// types are the other words for the types of accounts.
+var types = map[string]string{"assets": "asset", "liabilities": "liability", "revenues": "revenue", "income": "revenue", "expenses": "expense"}
+
+// accountOf returns the place of a row's account. All its rows must agree, but one is enough to give its type.
+func (r *reader) accountOf(line int, cell func(string) string) (int, error) {
+	kind := strings.ToLower(cell("type"))
+	given := Account{Name: cell(r.account), Type: cmp.Or(types[kind], kind), Currency: strings.ToUpper(cell("currency")), line: line}
+	switch {
+	case given.Name == "":
+		return 0, faultAt(line, "the row has no account: if it is a total or a note, delete it")
+	case statement.Rounded(given.Name):
+		return 0, rounded(line, "account", given.Name)
+	case !book.IsName(given.Name):
+		return 0, faultAt(line, "the account %.60q must be at most 200 letters, digits, _, . and - in segments joined by :, and begin with a letter or digit", given.Name)
+	case given.Type != "" && given.kind() == 0:
+		return 0, faultAt(line, "the type %.30q must be asset, liability, equity, revenue or expense", given.Type)
+	case given.Currency == "":
+		return 0, faultAt(line, "the row has no currency: if it is a total or a note, delete it")
+	}
+	if err := r.knowCurrency(line, given.Currency); err != nil {
+		return 0, err
+	}
+	at := r.place(given)
+	a := &r.Accounts[at]
+	if a.Type = cmp.Or(a.Type, given.Type); a.Currency != given.Currency || given.Type != "" && a.Type != given.Type {
+		return 0, faultAt(line, "%s has another type or currency above, from line %d on", a.Name, a.line)
+	}
+	return at, r.overdraft(line, at, cell("overdraft"))
+}
+
+// place finds an account by its name, or adds it.
+func (r *reader) place(a Account) int {
+	at, seen := r.named[a.Name]
+	if !seen {
+		a.Name, a.Currency = strings.Clone(a.Name), strings.Clone(a.Currency)
+		at, r.named[a.Name], r.Accounts = len(r.Accounts), len(r.Accounts), append(r.Accounts, a)
+	}
+	return at
+}
+
+func (r *reader) knowCurrency(line int, code string) error {
+	if _, asked := r.decimals[code]; !asked {
+		if r.decimals[code] = -1; len(code) <= maxCurrency && book.IsName(code) {
+			decimals, known, err := r.ask(code)
+			if err != nil {
+				return err
+			} else if known {
+				r.decimals[code] = decimals
+			}
+		}
+	}
+	if r.decimals[code] < 0 {
+		return faultAt(line, "the currency %.20q is not one of ISO 4217, and the ledger has not defined it (%s)", code, book.ErrUnknownCurrency.Code)
+	}
+	return nil
+}
+
+var unlimited = statement.Cell{int64(book.Unlimited), int64(book.Unlimited), int64(book.Unlimited)}
+
+func (r *reader) overdraft(line, at int, text string) (err error) {
+	a, limit := &r.Accounts[at], unlimited
+	switch {
+	case text == "":
+		return nil
+	case strings.ContainsAny(text, "-−–("):
+		return faultAt(line, "the overdraft must be an amount without a sign, or unlimited")
+	case !strings.EqualFold(text, "unlimited"):
+		limit, err = r.amounts.Amount(line, "overdraft", text, a.Currency, r.decimals[a.Currency])
+	}
+	if before, given := r.overdrafts[at]; given && before != limit {
+		return cmp.Or(err, faultAt(line, "%s has another overdraft above, from line %d on", a.Name, a.line))
+	}
+	r.overdrafts[at] = limit
+	return err
+}
+
+// join adds a row to its transaction, wherever the others stand.
+func (r *reader) join(one row, cell func(string) string) error {
+	id, reference, description := cell("transaction"), api.Uncell(cell("reference")), api.Uncell(cell("description"))
+	if err := errors.Join(checkID(one.line, "transaction", id), checkID(one.line, "reference", reference)); err != nil {
+		return err
+	}
+	key := "t" + id
+	switch {
+	case id == "" && reference == "":
+		return faultAt(one.line, "the row needs a transaction or a reference, which says what rows belong together")
+	case utf8.RuneCountInString(description) > maxDescription || strings.ContainsRune(description, 0):
+		return faultAt(one.line, "the description must have at most %d characters, and no NUL", maxDescription)
+	case id == "":
+		key = "r" + reference
+	}
+	e := r.byID[key]
+	if e == nil {
+		e = &entry{id: strings.Clone(plainNumber(id))}
+		r.byID[key], r.entries = e, append(r.entries, e)
+	}
+	if e.reference = cmp.Or(e.reference, strings.Clone(reference)); reference != "" && reference != e.reference {
+		return faultAt(one.line, "the transaction has another reference above, from line %d on", e.rows[0].line)
+	}
+	// Of several descriptions the same one is kept however the rows are sorted.
+	if description != "" && (e.description == "" || description < e.description) {
+		e.description = strings.Clone(description)
+	}
+	e.rows = append(e.rows, one)
+	return nil
+}
+
+func checkID(line int, column, text string) error {
+	if statement.Rounded(text) {
+		return rounded(line, column, text)
+	}
+	if strings.ContainsFunc(text, unicode.IsControl) || utf8.RuneCountInString(text) > maxReference {
+		return faultAt(line, "the %s must be one line of at most %d characters", column, maxReference)
+	}
+	return nil
+}
+
+func rounded(line int, column, text string) error {
+	return faultAt(line, "the %s %.30s is a number that a spreadsheet has rounded: take the file as it was exported, or open it with that column as text", column, text)
+}

@@ -1,0 +1,113 @@
+package operator
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"os"
+	"strconv"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/http/admin"
+	"coffer/http/books/ledgerimport"
+	"coffer/node/display"
+	"coffer/node/exit"
+)
+
+// LedgerFile is a CSV file for a ledger, and how to take it.
+type LedgerFile struct {
+	Ledger, Path string
+	Options      ledgerimport.Options
+	DryRun, JSON bool
+}
+
+// ImportLedger checks a file, books it, and writes the summary. A terminal shows the progress. The
+// problems of a file are an exit.Usage, and with JSON they are in the summary too.
+func (o *Operator) ImportLedger(ctx context.Context, f LedgerFile, out io.Writer) error {
+	sum, err := o.runImport(ctx, f)
+	added := sum.Accounts.New + sum.Transactions.New
+	state := "nothing was imported"
+	if added > 0 {
+		state = fmt.Sprintf("the import has stopped after %d new accounts and %d new transactions", sum.Accounts.New, sum.Transactions.New)
+	}
+	switch {
+	case err != nil && (added > 0 || strings.Contains(err.Error(), fsm.ErrSecondOperator.Code)):
+		return fmt.Errorf("%w; %s. Run it again to finish it", err, state)
+	case err != nil:
+		return err
+	case f.JSON:
+		err = json.NewEncoder(out).Encode(sum)
+	case len(sum.Problems) == 0:
+		err = printImport(out, &sum)
+	}
+	if len(sum.Problems) == 0 {
+		return err
+	}
+	lines := []string{state + ", because of:"}
+	for _, p := range sum.Problems {
+		lines = append(lines, fmt.Sprintf("  line %d: %s", p.Line, p.Reason))
+	}
+	if len(sum.Problems) == ledgerimport.MaxProblems {
+		lines = append(lines, "  The check has ended there, so there may be more.")
+	}
+	return errors.Join(exit.Usage{Err: errors.New(strings.Join(lines, "\n"))}, err)
+}
+
+func (o *Operator) runImport(ctx context.Context, f LedgerFile) (ledgerimport.Summary, error) {
+	file, err := os.Open(f.Path)
+	if err != nil {
+		return ledgerimport.Summary{}, exit.Usage{Err: err}
+	}
+	defer func() { _ = file.Close() }() // it is only read
+	bar := display.NewProgressBar(os.Stderr)
+	defer bar.Clear()
+	bar.Show("reading", 0, 0)
+	node := importing{o, ctx, ledgersPath + "/" + url.PathEscape(f.Ledger) + "/import"}
+	plan, err := ledgerimport.Read(file, f.Options, node.decimals)
+	if err != nil {
+		return ledgerimport.Summary{}, err
+	}
+	return plan.Run(node, f.DryRun, bar.Show)
+}
+
+func printImport(out io.Writer, s *ledgerimport.Summary) error {
+	text := fmt.Sprintf("%s, %d rows\naccounts: %d new, %d known\ntransactions: %d new, %d known\n",
+		s.Kind, s.Rows, s.Accounts.New, s.Accounts.Known, s.Transactions.New, s.Transactions.Known)
+	if len(s.Ignored) > 0 {
+		text += "columns that were not read: " + strings.Join(s.Ignored, ", ") + "\n"
+	}
+	if s.DryRun {
+		text += "dry run: nothing was imported\n"
+	}
+	_, err := io.WriteString(out, text)
+	return err
+}
+
+// importing is one ledger of a node, for one import.
+type importing struct {
+	*Operator
+	ctx  context.Context
+	path string
+}
+
+func (i importing) decimals(code string) (int, bool, error) {
+	var c admin.LedgerCurrency
+	err := i.Call(i.ctx, http.MethodGet, i.path+"/currency?code="+url.QueryEscape(code), nil, &c)
+	return c.Decimals, c.Known, err
+}
+
+// Begin implements ledgerimport.Node.
+func (i importing) Begin(b ledgerimport.Beginning) error {
+	return i.Call(i.ctx, http.MethodPost, i.path, b, &b)
+}
+
+// Take implements ledgerimport.Node.
+func (i importing) Take(s ledgerimport.Step, dryRun bool) (out ledgerimport.Outcome, err error) {
+	err = i.Call(i.ctx, http.MethodPost, i.path+"/steps?dryRun="+strconv.FormatBool(dryRun), s, &out)
+	return out, err
+}
