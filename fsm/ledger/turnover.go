@@ -48,6 +48,29 @@ func Turnovers(r store.Reader, tenant string) iter.Seq[Turnover] {
 	}
 }
 
+// TurnoversWithin is Turnovers from one day through another. It jumps over all other days.
+func TurnoversWithin(r store.Reader, tenant string, from, through Day) iter.Seq[Turnover] {
+	return func(yield func(Turnover) bool) {
+		var after store.Cursor
+		for jumped := true; jumped; {
+			jumped = false
+			for _, t := range turnovers.Scan(r, store.Text(tenant), after) {
+				if jumped = t.Day < from || t.Day > through; jumped {
+					passed := LastDay
+					if t.Day < from {
+						passed = from - 1
+					}
+					after = store.CursorBefore(store.PairOf(store.Text(t.Currency), store.Uint64(passed))) // A scan begins behind a whole key.
+					break
+				}
+				if !yield(t) {
+					return
+				}
+			}
+		}
+	}
+}
+
 // add gathers a line. The lines of one command mostly share a row, which is stored when the next one differs.
 func (t *Turnover) add(ctx *fsm.Context, a *Account, day Day, net Amount) {
 	if t.Day != day || t.Currency != a.Currency || t.Tenant != a.Tenant {

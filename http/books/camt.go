@@ -56,10 +56,15 @@ func statementCamt(out *bufio.Writer, s *Statement) error {
 	return nil
 }
 
+// FitsCamt tells that a statement in this currency can be written as camt.053.
+func (c Currency) FitsCamt() bool {
+	return camtCurrency.MatchString(c.Code) && c.Decimals <= camtDecimals
+}
+
 // checkCamt refuses what the schema cannot say, before anything is written. It returns the first day of
 // the period, which is that of the first line for a statement from the beginning.
 func checkCamt(s *Statement) (first ledger.Day, err error) {
-	if !camtCurrency.MatchString(s.Currency) || s.Decimals > camtDecimals {
+	if !(Currency{s.Currency, s.Decimals}).FitsCamt() {
 		return 0, unsuitable("camt.053 needs a currency of three letters with at most %d decimals, not %s with %d: ask for csv or pdf", camtDecimals, s.Currency, s.Decimals)
 	}
 	first = s.From

@@ -3,6 +3,7 @@ package books
 import (
 	"cmp"
 	"context"
+	"iter"
 	"slices"
 	"time"
 
@@ -25,6 +26,9 @@ type Live struct {
 
 	size  uint64    // of the chain at the last part
 	began time.Time // the last part
+
+	mostAccounts, accounts int    // that Rows may read, and has read; see Bound
+	reached                string // the last of them, as its row names it
 }
 
 type liveLedger struct {
@@ -42,13 +46,7 @@ func Open(ctx context.Context, v *store.View, reader fsm.Reader, keys *personal.
 	l, found := book.Find(v, name)
 	all := []book.Ledger{l}
 	if name == "" {
-		all = slices.Collect(book.All(v))
-		for _, platform := range [...]string{identity.Qash, identity.VaultsPay} { // Their banks' charges and returns are no partner's.
-			l, _ = book.Find(v, platform)
-			all = append(all, l)
-		}
-		slices.SortFunc(all, func(x, y book.Ledger) int { return cmp.Compare(x.Name+":", y.Name+":") })
-		all = slices.Compact(all)
+		all = slices.SortedFunc(Ledgers(v), func(x, y book.Ledger) int { return cmp.Compare(x.Name+":", y.Name+":") })
 	} else if !found {
 		return nil, book.ErrNoLedger.With(fsm.Text("name", name))
 	}
@@ -59,6 +57,24 @@ func Open(ctx context.Context, v *store.View, reader fsm.Reader, keys *personal.
 		b.ledgers = append(b.ledgers, liveLedger{l, ledger.LockOf(v, l.Name).Through})
 	}
 	return b, nil
+}
+
+// Ledgers visits those that a report of all ledgers covers. Qash and VaultsPay have one each besides
+// those of their partners, because their banks' charges and returns are no partner's.
+func Ledgers(r store.Reader) iter.Seq[book.Ledger] {
+	return func(yield func(book.Ledger) bool) {
+		platforms := []string{identity.Qash, identity.VaultsPay}
+		for l := range book.All(r) {
+			if !slices.Contains(platforms, l.Name) && !yield(l) {
+				return
+			}
+		}
+		for _, platform := range platforms {
+			if l, _ := book.Find(r, platform); !yield(l) {
+				return
+			}
+		}
+	}
 }
 
 // partRows is how many accounts or transactions one view serves.
@@ -81,6 +97,9 @@ func (b *Live) part(read func(*store.View)) error {
 	}
 	if err := b.ctx.Err(); err != nil {
 		return err
+	}
+	if b.spent() {
+		return ErrBound
 	}
 	return b.reader.Read(b.ctx, fsm.Stale, func(v *store.View) error {
 		if b.began = (time.Time{}); ledger.Size(v) != b.size {

@@ -25,10 +25,11 @@ func (b *Live) Rows(s Scope, first string) iter.Seq2[Row, error] {
 			if wanted && !inParts(b, yield, func(v *store.View) (rows []Row, more bool) {
 				read := 0
 				for name, a := range ledger.Chart(v, l.Name, from) {
-					if from, read = name, read+1; read > partRows {
+					if from, read = name, read+1; read > partRows || b.spent() {
 						return rows, true
 					}
-					if row, listed := RowOf(names.account(v, name, &a), b.sums(v, l, &a, s)); listed {
+					row, listed := RowOf(names.account(v, name, &a), b.sums(v, l, &a, s))
+					if b.accounts, b.reached = b.accounts+1, row.Name; listed {
 						rows = append(rows, row)
 					}
 				}

@@ -29,6 +29,7 @@ var commandTitles = map[string]string{
 	"book.create": "New ledger", "book.open_account": "New account", "book.change_account": "Change of an account", "book.define_currency": "New currency",
 	"book.post": "Transaction", "book.post_batch": "Batch of transactions", "book.reverse": "Reversal",
 	"book.place_hold": "New hold", "book.capture_hold": "Capture of a hold", "book.release_hold": "Release of a hold",
+	"book.close_period": "Closing of a period",
 }
 
 // commandTitle is what a command is called, with its fate unless that is the normal one.

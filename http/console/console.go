@@ -74,6 +74,7 @@ func (c *Console) own() []Page {
 		c.overviewPages(),
 		c.waitingPages(),
 		c.moneyPages(),
+		c.bookPages(),
 		c.customerPages(),
 		c.bankFilePages(),
 		c.chainPages(),
@@ -113,6 +114,7 @@ func New(o Options) api.Surface {
 	}
 	surface.Schemes = []api.Scheme{relayed}
 	c.addTo(&surface, asset("console.css"), asset("console.js"))
+	surface.Areas = append(surface.Areas, c.closingArea())
 	for _, b := range c.branches {
 		b.addTo(&surface)
 	}

@@ -30,7 +30,7 @@ func showEntry(v *Visit) (Content, error) {
 	at := store.Time(f.Entry.Time)
 	content := v.entryContent(&f)
 	content.Lead = Text("Entry %v, written %v.", Number(f.Entry.Index+1), v.TimeAs(at, exactTime))
-	if a, kept := v.findCommand(func(a fsm.Answered) bool { return a.At <= at && at <= a.Until }); kept {
+	if a, kept := v.findCommand(func(a fsm.Answered) bool { return a.At <= at && at <= a.Until }); kept && v.Sees(entryTenant(v.View, &f)) {
 		content.Aside = append(content.Aside, F("Log index", Link(Path("commands", commandID(a)), Number(a.Index))))
 		content.Blocks = append(content.Blocks, v.requestBlocks(a)...)
 	}
@@ -48,6 +48,9 @@ func showEntry(v *Visit) (Content, error) {
 func (v *Visit) entryContent(f *ledger.Fact) Content {
 	if ofCreatedLedger(f) {
 		return v.bookEntry(f)
+	}
+	if isClosing(f) {
+		return closingEntry(f)
 	}
 	return Content{Headline: v.entryHeadline(f), Aside: v.entryFacts(f), Blocks: []Block{Titled("Postings", v.postingTable(f))}}
 }
@@ -96,7 +99,7 @@ func (v *Visit) entryFacts(f *ledger.Fact) Facts {
 
 // accountPath is the address of an account's history. That of a named account is its statement.
 func (v *Visit) accountPath(a *ledger.Account) string {
-	if ledger.IsOwn(a.ID) {
+	if ledger.IsOwn(a.ID) || v.onlyBooks(a.Tenant) {
 		return v.statementPath(a)
 	}
 	return Path("transactions") + "?wallet=" + url.QueryEscape(string(a.ID))

@@ -31,7 +31,7 @@ func accountStatus(a *ledger.Account) string {
 
 // aboutAccount is what the name of an account does not say: whose it is, else its status.
 func (v *Visit) aboutAccount(a *ledger.Account) string {
-	if a.Owner != "" {
+	if a.Owner != "" && !v.onlyBooks(a.Tenant) {
 		return v.accountName(a.ID)
 	}
 	return accountStatus(a)
@@ -78,14 +78,12 @@ func (v *Visit) dateField(name, label string) (Field, ledger.Day) {
 
 // statement is one page of an account's lines. Opening and closing balance are those of the whole period.
 func (v ledgerVisit) statement(a *ledger.Account) []Block {
-	first, from := v.dateField("from", "From")
-	last, to := v.dateField("to", "To")
-	if to = cmp.Or(to, ledger.LastDay); to < from {
-		last.Wrong = "The period ends before it begins."
-	}
+	first, last, from, to := v.periodFields()
 	if first.Wrong != "" || last.Wrong != "" {
 		return []Block{v.Filter(first, last)}
 	}
+	files := v.statementFiles(a, from, to)
+	to = cmp.Or(to, ledger.LastDay)
 	through := func(day ledger.Day) HTML {
 		debits, credits := a.Through(v.View, day)
 		return amountOn(v.View, a, a.Signed(credits-debits))
@@ -103,7 +101,7 @@ func (v ledgerVisit) statement(a *ledger.Account) []Block {
 		}
 		table.Add(what, valueDate(line.Day), changeOn(v.View, a, a.Signed(line.Net)), amountOn(v.View, a, a.Signed(line.Balance)))
 	}
-	return []Block{v.Filter(first, last), Facts{F("Opening balance", through(from-1)), F("Closing balance", through(to))}, table}
+	return append([]Block{v.Filter(first, last), Facts{F("Opening balance", through(from-1)), F("Closing balance", through(to))}, table}, files...)
 }
 
 // lineAfter is where the page before has ended, but never before the first day of the period.

@@ -15,10 +15,10 @@ import (
 
 func (c *Console) ledgerPages() []Page {
 	return []Page{
-		{Path: "/ledgers", Title: "Ledgers and accounts", Menu: Money, Roles: c.staff(), Show: showLedgers},
-		{Path: "/ledgers/{ledger}", Title: "Accounts", Under: "/ledgers", Roles: c.staff(), Show: inLedger(showAccounts)},
-		{Path: "/ledgers/{ledger}/accounts/{account}", Title: "Account", Under: "/ledgers", Roles: c.staff(), Show: inLedger(showAccount)},
-		{Path: "/ledgers/{ledger}/holds", Title: "Holds", Under: "/ledgers", Roles: c.staff(), Show: inLedger(showHolds)},
+		{Path: "/ledgers", Title: "Ledgers and accounts", Menu: Money, Roles: c.bookReaders(), Show: showLedgers},
+		{Path: "/ledgers/{ledger}", Title: "Accounts", Under: "/ledgers", Roles: c.bookReaders(), Show: inLedger(showAccounts)},
+		{Path: "/ledgers/{ledger}/accounts/{account}", Title: "Account", Under: "/ledgers", Roles: c.bookReaders(), Show: inLedger(showAccount)},
+		{Path: "/ledgers/{ledger}/holds", Title: "Holds", Under: "/ledgers", Roles: c.bookReaders(), Show: inLedger(showHolds)},
 	}
 }
 
@@ -33,7 +33,7 @@ func inLedger(show func(ledgerVisit) (Content, error)) func(*Visit) (Content, er
 	return func(v *Visit) (Content, error) {
 		l, found := book.Find(v.View, v.Param("ledger"))
 		switch {
-		case !found || !v.Sees(l.Name):
+		case !found || !v.SeesBooks(l.Name):
 			return Content{}, ErrNotFound
 		case !l.Ready(v.View):
 			return beingIndexed(), nil
@@ -72,14 +72,14 @@ func showLedgers(v *Visit) (Content, error) {
 // the number of a platform, followed by a place among its partners.
 func (v *Visit) seenLedgers(after store.Cursor) iter.Seq2[store.Cursor, identity.Tenant] {
 	return func(yield func(store.Cursor, identity.Tenant) bool) {
-		for i, platform := range append([]string{book.Platform}, v.seenPlatforms()...) {
+		for i, platform := range []string{book.Platform, identity.AEVION, identity.Qash, identity.VaultsPay, identity.VirtuOZ, identity.MyPayVerse} {
 			start, within := store.Cursor{byte(i)}, store.Cursor(nil)
 			switch {
-			case !v.Sees(platform) || len(after) > 0 && start[0] < after[0]:
+			case !v.SeesBooks(platform) || len(after) > 0 && start[0] < after[0]:
 				continue
 			case len(after) > 0 && start[0] == after[0]:
 				within = after[1:]
-			case platform == identity.AEVION && !yield(start, identity.Tenant{ID: identity.AEVION}):
+			case platform != book.Platform && platform != identity.MyPayVerse && !yield(start, identity.Tenant{ID: store.ID(platform)}):
 				return
 			}
 			for at, t := range identity.Partners(v.View, platform, within) {

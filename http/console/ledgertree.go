@@ -40,6 +40,9 @@ func showAccounts(v ledgerVisit) (Content, error) {
 		find.Label = "Name of an account, or its beginning"
 		content.Lead += Text(" %v", Link(Path("ledgers", v.books.Name, "holds"), "Holds of this ledger"))
 	}
+	if v.Reads(accountants...) {
+		content.Lead += Text(" %v", Link(withQuery(Path("books"), url.Values{"ledger": {v.books.Name}}), "Trial balance"))
+	}
 	table := Table{Columns: []Column{Main("Name"), State("Type"), Amounts("Balance")}, Empty: "This ledger has no account yet."}
 	if prefix != "" {
 		content.Lead, table.Empty = v.trail(prefix), "No account has such a name."

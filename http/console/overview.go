@@ -1,9 +1,6 @@
 package console
 
 import (
-	"maps"
-	"math/big"
-	"slices"
 	"time"
 
 	"coffer/fsm/ledger"
@@ -38,10 +35,15 @@ func showOverview(v *Visit) (Content, error) {
 			content.Acts = append(content.Acts, part.Offers(v)...)
 		}
 	}
-	if v.Reads(v.console.staff()...) {
-		content.Blocks = []Block{append(v.customerFigures(), v.chainFigures()...), v.feedSection()}
+	if v.Reads(v.console.bookReaders()...) {
+		content.Blocks = v.businessBlocks()
 	} else {
-		content.Blocks = []Block{v.chainFigures(), Titled("Your pages", Markup(Text(`<ul class="notes">%v</ul>`, pages)))}
+		content.Blocks = []Block{v.chainFigures()}
+	}
+	if v.Reads(v.console.staff()...) {
+		content.Blocks = append(content.Blocks, v.feedSection())
+	} else {
+		content.Blocks = append(content.Blocks, Titled("Your pages", Markup(Text(`<ul class="notes">%v</ul>`, pages))))
 	}
 	return content, nil
 }
@@ -52,28 +54,6 @@ func decisionsWaiting(count int) string {
 		return "More than 99 decisions wait for you"
 	}
 	return Count(count, "decision waits", "decisions wait") + " for you"
-}
-
-// customerFigures add up the platforms that the reader sees. A part of a sum is left out.
-func (v *Visit) customerFigures() Figures {
-	held, customers := map[string]*big.Int{}, int64(0)
-	for _, platform := range v.seenPlatforms() {
-		tenants, complete := tenantsOn(v.View, platform)
-		if !complete {
-			return nil
-		}
-		for _, tenant := range tenants {
-			customers += v.CustomerCount(tenant)
-			for _, b := range booksOf(v.View, platform, tenant) {
-				addUp(sumFor(held, b.Currency), b.Supply, -earnedBy(v.View, tenant, b.Currency))
-			}
-		}
-	}
-	var sums HTML
-	for _, currency := range slices.Sorted(maps.Keys(held)) {
-		sums += Text("<div>%v</div>", Amount(held[currency], currency))
-	}
-	return Figures{F("Held for customers", sums), F("Customers", Number(customers))}
 }
 
 func (v *Visit) chainFigures() Figures {

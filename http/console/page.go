@@ -21,6 +21,7 @@ type Page struct {
 	Anybody bool     // who has signed in opens it, without a role
 	Public  bool     // it needs no sign-in
 	Stale   bool     // it answers from this node's state, also without a leader
+	Follows bool     // it waits for newer states, see api.Call.Follow
 	// Audited puts each GET on the record of operators before anything is shown. Only who
 	// holds the desk's role gets an answer.
 	Audited *Desk
@@ -58,7 +59,7 @@ var ErrNotFound = &api.Problem{Kind: fsm.NotFound, Code: api.CodeNotFound}
 const MaxForm = 256 << 10
 
 func (c *Console) routes(p *Page) (routes []api.Route) {
-	spec := api.Spec{Roles: p.Roles, Hidden: true, BodyLimit: max(MaxForm, p.FormLimit)}
+	spec := api.Spec{Roles: p.Roles, Hidden: true, Follows: p.Follows, BodyLimit: max(MaxForm, p.FormLimit)}
 	switch {
 	case p.Public:
 		spec.Auth = api.Public

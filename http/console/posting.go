@@ -15,7 +15,7 @@ func entryPath(f *ledger.Fact) string { return Path("ledger", f.Entry.Index+1) }
 // entryTenant says in whose books an entry is. What moves no money and has no actor is
 // AEVION's, whose API shows the chain.
 func entryTenant(r store.Reader, f *ledger.Fact) string {
-	if len(f.Legs) == 0 && ofCreatedLedger(f) {
+	if len(f.Legs) == 0 && ofCreatedLedger(f) || isClosing(f) {
 		return f.PrivateText("ledger")
 	}
 	if len(f.Legs) == 0 {
@@ -25,13 +25,19 @@ func entryTenant(r store.Reader, f *ledger.Fact) string {
 	return account.Tenant
 }
 
-func (v *Visit) seesEntry(f *ledger.Fact) bool { return v.Sees(entryTenant(v.View, f)) }
+// seesEntry shows an accountant only what belongs to the books: no note of a customer, no act of staff.
+func (v *Visit) seesEntry(f *ledger.Fact) bool {
+	if len(f.Legs) > 0 || ofCreatedLedger(f) || isClosing(f) {
+		return v.SeesBooks(entryTenant(v.View, f))
+	}
+	return v.Sees(entryTenant(v.View, f))
+}
 
 var entryKinds = map[string]string{
 	"escrow-lock": "Payout requested", "escrow-release": "Payout taken back",
 	"bank-charge": "Bank charge", "bank-interest": "Interest", "bank-return": "Return to a payer",
 	"provider-fee": "Stripe’s fee", "provider-payout": "Stripe’s payout", "provider-exchange": "Converted by Stripe", "provider-other": "Other money at Stripe",
-	"posting": "Transaction", "account-open": "New account",
+	"posting": "Transaction", "account-open": "New account", "period-close": "Closing",
 }
 
 // entryKind is what an entry is called. Customers choose the kind of their own notes, which
@@ -86,10 +92,10 @@ func (v *Visit) holderName(id store.ID) string {
 
 // accountName tells the accounts of one holder apart: "Ann, KZT wallet".
 func (v *Visit) accountName(id store.ID) string {
-	if ledger.IsOwn(id) {
+	account, _ := ledger.Get(v.View, id)
+	if ledger.IsOwn(id) || v.onlyBooks(account.Tenant) {
 		return ledger.NameOf(v.View, id)
 	}
-	account, _ := ledger.Get(v.View, id)
 	if w, ok := wallet.Get(v.View, account.Tenant, id); ok {
 		return v.Name(w.Tenant, w.Owner) + ", " + cmp.Or(v.People.Text(w.Name), w.Currency+" wallet")
 	}

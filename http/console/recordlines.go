@@ -12,6 +12,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/settings"
 	"coffer/http/secret"
 	"coffer/store"
@@ -45,6 +46,7 @@ func (v *Visit) operatorLine(r fsm.AuditRecord) recordLine {
 	line, ofNodes := recordLine{action: Words(domain + ": " + verb), at: r.Time}, domain == "system" || domain == "settings"
 	var note fsm.Note
 	var update settings.Update
+	var closing book.Closing
 	switch {
 	case r.Command == fsm.RecordAction.Name && store.Decode(r.Input, &note) == nil:
 		line.action, line.about, ofNodes = Words(note.Action), note.About, slices.Contains(nodeNotes, note.Action)
@@ -53,6 +55,8 @@ func (v *Visit) operatorLine(r fsm.AuditRecord) recordLine {
 		}
 	case r.Command == settings.UpdateSettings.Name && store.Decode(r.Input, &update) == nil:
 		line.about = describeUpdate(update)
+	case r.Command == book.ClosePeriod.Name && store.Decode(r.Input, &closing) == nil:
+		line.action, line.about = "Closing of a period", closing.Ledger+" through "+closing.Through.String()
 	default:
 		line.about = v.describeInput(r)
 	}

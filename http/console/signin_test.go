@@ -95,7 +95,10 @@ func TestNoLinkLeadsWhereItsReaderMayNotGo(t *testing.T) {
 				t.Errorf("%s has a style of its own, or the policy %s", paths[i], policy)
 			}
 			if role != identity.MoneyAdmin && role != identity.Auditor {
-				page.Lacks("zarina", "customers:ann")
+				page.Lacks("zarina")
+				if role != identity.Accountant {
+					page.Lacks("customers:ann")
+				}
 			}
 			for _, link := range page.Links() {
 				if link, _, _ = strings.Cut(link, "#"); strings.HasPrefix(link, "/console/") && !strings.Contains(link, "/developers") && !slices.Contains(paths, link) {

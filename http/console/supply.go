@@ -48,10 +48,11 @@ func booksOf(r store.Reader, platform, tenant string) []payment.Books {
 // earnedBy is the part of the supply that is owed to nobody.
 func earnedBy(r store.Reader, tenant, currency string) ledger.Amount {
 	legacy := ledger.Legacy(r, tenant, ledger.Fees, currency)
-	return legacy.Balance() + ledger.SystemBalance(r, tenant, ledger.Fees, currency) + ledger.SystemBalance(r, tenant, ledger.Exchange, currency)
+	spent, _ := ledger.Get(r, ledger.Clearing(tenant, ledger.Fees, currency, payment.Custody))
+	return legacy.Balance() + spent.Balance() + ledger.SystemBalance(r, tenant, ledger.Fees, currency) + ledger.SystemBalance(r, tenant, ledger.Exchange, currency)
 }
 
-func sumFor[T any](sums map[string]*T, currency string) *T {
+func sumFor[K comparable, T any](sums map[K]*T, currency K) *T {
 	if sums[currency] == nil {
 		sums[currency] = new(T)
 	}
@@ -110,6 +111,7 @@ func showSupply(v *Visit) (Content, error) {
 		}
 		content.Blocks = append(content.Blocks, Titled(v.tenantLabel(platform), append(notices, supplyTables(books)...)...))
 	}
+	content.Blocks = append(content.Blocks, Paragraph(Quiet(coverage(v.seenPlatforms())+" An accountant finds all of them in the trial balance.")))
 	return content, nil
 }
 

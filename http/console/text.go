@@ -165,8 +165,11 @@ func (v *Visit) TimeAs(t store.Time, layout string) HTML {
 // Now is this node's clock when the request came.
 func (v *Visit) Now() store.Time { return store.TimeOf(v.Call.Time()) }
 
-// Name is what a user is called: the name, else the address, else the id.
+// Name is what a user is called: the name, else the address, else the id. An accountant gets the id.
 func (v *Visit) Name(tenant string, user store.ID) string {
+	if v.onlyBooks(tenant) {
+		return string(user)
+	}
 	u, _ := identity.Get(v.View, tenant, user)
 	if name := v.People.Text(u.Name); name != "" {
 		return name

@@ -13,9 +13,9 @@ import (
 
 func (c *Console) moneyPages() []Page {
 	return []Page{
-		{Path: "/transactions", Title: "Transactions", Menu: Money, Roles: c.staff(), Show: showTransactions},
-		{Path: "/ledger/{height}", Title: "Ledger entry", Under: "/transactions", Roles: c.staff(), Show: showEntry},
-		{Path: "/ledger/{height}/proof", Roles: c.staff(), Serve: serveProof},
+		{Path: "/transactions", Title: "Transactions", Menu: Money, Roles: c.bookReaders(), Show: showTransactions},
+		{Path: "/ledger/{height}", Title: "Ledger entry", Under: "/transactions", Roles: c.bookReaders(), Show: showEntry},
+		{Path: "/ledger/{height}/proof", Roles: c.bookReaders(), Serve: serveProof},
 		{Path: "/supply", Title: "Money supply", Menu: Money, Roles: c.staff(), Show: showSupply},
 	}
 }
@@ -23,14 +23,16 @@ func (c *Console) moneyPages() []Page {
 func showTransactions(v *Visit) (Content, error) {
 	if id := store.ID(v.Param("wallet")); id != "" {
 		a, _ := ledger.Get(v.View, id)
-		if ledger.IsOwn(a.ID) && v.Sees(a.Tenant) {
+		if (ledger.IsOwn(a.ID) || v.onlyBooks(a.Tenant)) && v.SeesBooks(a.Tenant) {
 			return Content{Redirect: v.statementPath(&a)}, nil
 		}
 		lead := Text("%v, newest first.", Mono(id))
 		if a.Owner != "" {
 			lead = Text("%v of %v, newest first.", Mono(id), v.Person(a.Tenant, a.Owner))
 		}
-		return v.withHistory(a.Tenant, id, Content{Headline: v.accountName(id) + " holds " + Sum(a.Balance(), a.Currency), Lead: lead})
+		content, err := v.withHistory(a.Tenant, id, Content{Headline: v.accountName(id) + " holds " + Sum(a.Balance(), a.Currency), Lead: lead})
+		content.Blocks = append(content.Blocks, v.walletFiles(&a)...)
+		return content, err
 	}
 	if id := store.ID(v.Param("customer")); id != "" {
 		tenant := identity.TenantOf(v.View, id)
@@ -39,10 +41,13 @@ func showTransactions(v *Visit) (Content, error) {
 	entries, older := v.newestEntries(func(f *ledger.Fact) bool { return len(f.Legs) > 0 })
 	table := v.entryTable(entries, "No money has moved in this part of the ledger.")
 	table.Older = older
-	content := Content{Headline: "The latest transactions", Lead: "Newest first. The search finds one by its id, hash or reference.", Blocks: []Block{
+	content := Content{Headline: "The latest transactions", Lead: "Newest first.", Blocks: []Block{
 		v.Filter(Field{Name: "day", Label: "Up to the day", Type: "date", Value: v.Param("day"), Optional: true}),
 		table,
 	}}
+	if v.Reads(v.console.staff()...) {
+		content.Lead += " The search finds one by its id, hash or reference."
+	}
 	if v.belowHeight() <= ledger.Size(v.View) {
 		content.Headline = "Earlier transactions"
 	}

@@ -31,7 +31,8 @@ func walkRoles(t *testing.T, c *apiContract) {
 	r := newRoad(t, c, startAPI(t, nil))
 	auditor := signUp(t, r.node, "reader")
 	operate(t, r.node, identity.GrantRole, identity.RoleChange{Subject: subject(auditor), Role: identity.Auditor})
-	plain := signUp(t, r.node, "plain")
+	plain, accountant := signUp(t, r.node, "plain"), signUp(t, r.node, "accountant")
+	operate(t, r.node, identity.GrantRole, identity.RoleChange{Subject: subject(accountant), Role: identity.Accountant})
 	request := func(e *endpoint, who apiUser) (*http.Request, string) {
 		asked, body := r.request(e)
 		asked.Header.Del("X-Ztide-Service-Key")
@@ -67,6 +68,8 @@ func walkRoles(t *testing.T, c *apiContract) {
 		strict.refused(e, asked, body, api.CodeWeakSession)
 		appendsNothing(t, r.node, func() {
 			asked, body := request(e, plain)
+			r.refused(e, asked, body, api.CodeForbidden)
+			asked, body = request(e, accountant)
 			r.refused(e, asked, body, api.CodeForbidden)
 			if e.route.Writes() {
 				asked, _ = request(e, plain)

@@ -66,9 +66,9 @@ type Closing struct {
 const firstBlocks = 4
 
 // ClosePeriod closes a ledger through a day that is over. Operators and accountants may close any, and a
-// key its own. The first closing of a built-in ledger fixes the time zone of them all.
+// key its own, and each attempt goes into the audit log. The first closing of a built-in ledger fixes the time zone of them all.
 var ClosePeriod = fsm.Command[Closing, Period]{
-	Name: "book.close_period/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoLedger, ErrFuture, ErrPeriodClosed, ledger.ErrNotReady},
+	Name: "book.close_period/1", Since: 2, Audited: true, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoLedger, ErrFuture, ErrPeriodClosed, ledger.ErrNotReady},
 }
 
 func closePeriod(ctx *fsm.Context, c Closing) (Period, error) {

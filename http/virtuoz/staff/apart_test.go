@@ -100,7 +100,7 @@ func (h house) cookies(at string, who pagetest.Person) string {
 func TestNoSessionOpensAPageOfTheOtherConsole(t *testing.T) {
 	h := open(t, time.Now)
 	b, pages, outsider := h.trades(), guarded(), h.Joins("erlan")
-	h.Grants(outsider, identity.RoleNames(identity.AEVION)...)
+	h.Grants(outsider, slices.DeleteFunc(identity.RoleNames(identity.AEVION), func(role string) bool { return role == identity.Accountant })...)
 	if !slices.Contains(pages[console.Prefix], [2]string{http.MethodPost, "/console/backup"}) || len(pages[root]) == 0 {
 		t.Fatalf("the pages are %v", pages)
 	}
@@ -128,5 +128,23 @@ func TestNoSessionOpensAPageOfTheOtherConsole(t *testing.T) {
 	}
 	for _, path := range []string{"/customers/" + b.buyer.ID, "/customers?tenant=virtuoz", "/transactions?customer=" + b.buyer.ID, "/deliveries?tenant=virtuoz"} {
 		outside.Get(console.Prefix + path).Reads("There is no such page")
+	}
+}
+
+func TestAnAccountantReadsTheBooksAndNothingOfThePeople(t *testing.T) {
+	h := open(t, time.Now)
+	b, alma, dana := h.trades(), h.Joins("alma"), h.Joins("dana")
+	h.Grants(alma, identity.Accountant)
+	h.Grants(dana, identity.Auditor)
+	c := h.Enters(alma)
+	c.Get(console.Prefix+"/books").Reads("virtuoz:customers", "virtuoz:escrow")
+	c.Get(console.Prefix + "/transactions").Reads("8,000.00")
+	h.walk(c, console.Prefix, func(page *pagetest.Page) { page.Lacks("zarina", "aigul", b.buyer.Email, b.report) })
+	for reader, has := range map[*pagetest.Client]bool{c: true, h.Enters(dana): false} {
+		for _, link := range []string{"Trial balance as CSV", "Journal as CSV"} {
+			if file := reader.Get(console.Prefix + "/books").Follows(link); strings.Contains(file.Body, "virtuoz:") != has {
+				t.Errorf("%s is %s", link, file.Body)
+			}
+		}
 	}
 }

@@ -1,0 +1,48 @@
+package books
+
+import (
+	"errors"
+	"iter"
+	"slices"
+	"strings"
+)
+
+// ErrBound ends a report that has read as many accounts as Bound allows.
+var ErrBound = errors.New("the report needs more accounts than it may read")
+
+// Bound lets Rows read so many further accounts, listed or not. It keeps a page quick in any ledger.
+func (b *Live) Bound(accounts int) { b.mostAccounts = b.accounts + accounts }
+
+func (b *Live) spent() bool { return b.mostAccounts > 0 && b.accounts >= b.mostAccounts }
+
+// Reached is the name of the last account that Rows has read. After ErrBound, the next page begins behind it.
+func (b *Live) Reached() string { return b.reached }
+
+// Only leaves out the ledgers that a reader may not see.
+func (b *Live) Only(seen func(name string) bool) {
+	b.ledgers = slices.DeleteFunc(b.ledgers, func(l liveLedger) bool { return !seen(l.Name) })
+}
+
+// Branch is the books with only the rows of the account that has a name, and of the accounts below it.
+type Branch struct {
+	Source
+	Name string // empty for all
+}
+
+// Rows visits those of the branch.
+func (b Branch) Rows(s Scope, first string) iter.Seq2[Row, error] {
+	if b.Name == "" {
+		return b.Source.Rows(s, first)
+	}
+	return func(yield func(Row, error) bool) {
+		for row, err := range b.Source.Rows(s, max(first, b.Name)) {
+			rest, within := strings.CutPrefix(row.Name, b.Name)
+			switch {
+			case err == nil && (!within || rest >= ";"): // A semicolon is the byte after a colon.
+				return
+			case (err != nil || rest == "" || rest[0] == ':') && !yield(row, err):
+				return
+			}
+		}
+	}
+}
