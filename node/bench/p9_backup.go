@@ -18,19 +18,8 @@ var backups = benchmark{id: "P9", measure: func(ctx context.Context, b *bank) ([
 	if err != nil {
 		return nil, err
 	}
-	loaded, end := context.WithCancel(ctx)
-	defer end()
-	made, copied := 0, make(chan error, 1)
-	go func() {
-		var err error
-		for ; err == nil && loaded.Err() == nil; made++ {
-			err = b.backUp(ctx)
-		}
-		copied <- err
-	}()
-	beside, err := b.transfer(ctx, b.singles())
-	end()
-	if err := errors.Join(err, <-copied); err != nil {
+	beside, made, err := b.beside(ctx, func(context.Context) error { return b.backUp(ctx) })
+	if err != nil {
 		return nil, err
 	}
 	after, err := b.transfer(ctx, b.singles())
@@ -42,6 +31,25 @@ var backups = benchmark{id: "P9", measure: func(ctx context.Context, b *bank) ([
 		{what: "single transfers beside hot backups, p99", value: 2 * p99(beside) / (p99(before) + p99(after)), unit: "x", atMost: 3, phases: phases},
 	}, err
 }}
+
+// beside measures the load of P1 while some work is done again and again, and counts how often. The
+// context of the work ends with the load.
+func (b *bank) beside(ctx context.Context, work func(loaded context.Context) error) (m measured, times int, err error) {
+	loaded, end := context.WithCancel(ctx)
+	defer end()
+	worked := make(chan error, 1)
+	go func() {
+		var err error
+		for ; err == nil && loaded.Err() == nil; times++ {
+			err = work(loaded)
+		}
+		worked <- err
+	}()
+	m, err = b.transfer(ctx, b.singles())
+	end()
+	err = errors.Join(err, <-worked)
+	return m, times, err
+}
 
 // backUp makes a backup and removes it.
 func (b *bank) backUp(ctx context.Context) error {
