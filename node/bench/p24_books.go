@@ -30,6 +30,12 @@ var monthEnd = benchmark{id: "P24", verb: "books", measure: func(ctx context.Con
 			err = l.book(ctx, len(customers), func(i int) transaction { return transaction{date, "bank", customers[i], anyAmount()} })
 		}
 		if err == nil {
+			err = b.nodes[0].stop() // A new process has nothing of the bookings in its heap.
+		}
+		if err == nil {
+			_, err = b.restart(ctx, b.nodes[0])
+		}
+		if err == nil {
 			trial[i], err = l.quickest(ctx, "trial-balance", "--month", month.Format("2006-01"), "--format", "csv")
 		}
 		if err == nil {
@@ -74,7 +80,7 @@ func (l *books) report(ctx context.Context, arguments ...string) (r usage, err e
 	}
 }
 
-// quickest is the better of two reports, since the first may meet the flush of what was booked.
+// quickest is the better of two reports, since the first may find cold pages.
 func (l *books) quickest(ctx context.Context, arguments ...string) (usage, error) {
 	first, errFirst := l.report(ctx, arguments...)
 	second, errSecond := l.report(ctx, arguments...)
