@@ -40,12 +40,23 @@ func (c Calendar) passed(at store.Time) int {
 	return sort.Search(len(c.Shifts), func(i int) bool { return c.Shifts[i].At > at })
 }
 
-// DayAt returns the date of an instant.
-func (c Calendar) DayAt(at store.Time) Day {
+// OffsetAt is how many seconds the zone is ahead of UTC at an instant.
+func (c Calendar) OffsetAt(at store.Time) int64 {
 	if n := c.passed(at); n > 0 {
-		at = at.Add(c.Shifts[n-1].Offset * store.Second)
+		return c.Shifts[n-1].Offset
 	}
-	return DayOf(at)
+	return 0
+}
+
+// DayAt returns the date of an instant.
+func (c Calendar) DayAt(at store.Time) Day { return DayOf(at.Add(c.OffsetAt(at) * store.Second)) }
+
+// CatchUp returns the calendar with a shift at tomorrow's noon, where no day changes. That corrects a stored
+// calendar that has missed a shift, because its program had older zone tables.
+func (c Calendar) CatchUp(now store.Time) Calendar {
+	noon := store.Time(int64(c.DayAt(now)+1)*store.Day + 12*store.Hour - c.OffsetAt(now)*store.Second)
+	c.Shifts = slices.Insert(slices.Clone(c.Shifts), c.passed(noon), Shift{noon, c.OffsetAt(noon)})
+	return c
 }
 
 // Between returns the shifts after one instant and up to another.

@@ -22,6 +22,7 @@ func Calendar() Task {
 	var wanted ledger.Calendar
 	var made ledger.Day
 	var failure error
+	var missed bool
 	return Task{
 		Name: "calendar",
 		Next: func(r store.Reader, now store.Time) (store.Time, bool) {
@@ -29,15 +30,19 @@ func Calendar() Task {
 				made = ledger.DayOf(now)
 				wanted, failure = calendarOf(zone, now.Add(calendarReach))
 			}
-			// A shift that the log has passed is never replaced, and its clock may be a little ahead.
-			stored, soon, later := ledger.CalendarOf(r), now.Add(store.Hour), now.Add(calendarCheck)
-			return now, stored.Zone != wanted.Zone || !slices.Equal(stored.Between(soon, later), wanted.Between(soon, later))
+			// The past is never replaced, and what catches up with it lies within two days.
+			stored, soon, later := ledger.CalendarOf(r), now.Add(2*store.Day), now.Add(calendarCheck)
+			missed = stored.Zone == wanted.Zone && stored.OffsetAt(soon) != wanted.OffsetAt(soon)
+			return now, missed || stored.Zone != wanted.Zone || !slices.Equal(stored.Between(soon, later), wanted.Between(soon, later))
 		},
 		Pass: func(ctx context.Context, lead Lead) error {
 			if failure != nil {
 				return failure
 			}
 			defer pause(ctx, beat)
+			if missed {
+				return submit(ctx, lead, ledger.SetCalendar, wanted.CatchUp(store.TimeOf(time.Now())))
+			}
 			return submit(ctx, lead, ledger.SetCalendar, wanted)
 		},
 	}

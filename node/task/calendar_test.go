@@ -52,3 +52,20 @@ func TestTheCalendarIsDueForANewZoneAndBeforeItsOffsetsEnd(t *testing.T) {
 	b.SetZone(c.Zone, c.Shifts...)
 	b.Equal([]bool{due(0), due(2), due(4)}, []bool{false, false, true})
 }
+
+func TestACalendarThatHasMissedAShiftCatchesUpAtNoon(t *testing.T) {
+	b, task := bank.New(t, fsmtest.Options{}), Calendar()
+	b.SetZone("Asia/Almaty", ledger.Shift{Offset: 6 * 3600}) // It went to five hours in 2024.
+	wanted, err := calendarOf("Asia/Almaty", b.Clock.Add(calendarReach))
+	b.Equal(err, nil)
+	b.Read(func(v *store.View) {
+		_, due := task.Next(v, b.Clock)
+		b.Equal(due, true)
+	})
+	b.SetZone(wanted.Zone, wanted.CatchUp(b.Clock).Shifts...)
+	b.Read(func(v *store.View) {
+		_, due := task.Next(v, b.Clock)
+		stored := ledger.CalendarOf(v)
+		b.Equal([]any{due, stored.OffsetAt(b.Clock), stored.OffsetAt(b.Clock.Add(2 * store.Day))}, []any{false, int64(6 * 3600), int64(5 * 3600)})
+	})
+}
