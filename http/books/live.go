@@ -3,12 +3,10 @@ package books
 import (
 	"cmp"
 	"context"
-	"iter"
 	"slices"
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/http/personal"
@@ -46,7 +44,7 @@ func Open(ctx context.Context, v *store.View, reader fsm.Reader, keys *personal.
 	l, found := book.Find(v, name)
 	all := []book.Ledger{l}
 	if name == "" {
-		all = slices.SortedFunc(Ledgers(v), func(x, y book.Ledger) int { return cmp.Compare(x.Name+":", y.Name+":") })
+		all = slices.SortedFunc(book.All(v), func(x, y book.Ledger) int { return cmp.Compare(x.Name+":", y.Name+":") })
 	} else if !found {
 		return nil, book.ErrNoLedger.With(fsm.Text("name", name))
 	}
@@ -57,24 +55,6 @@ func Open(ctx context.Context, v *store.View, reader fsm.Reader, keys *personal.
 		b.ledgers = append(b.ledgers, liveLedger{l, ledger.LockOf(v, l.Name).Through})
 	}
 	return b, nil
-}
-
-// Ledgers visits those that a report of all ledgers covers. Qash and VaultsPay have one each besides
-// those of their partners, because their banks' charges and returns are no partner's.
-func Ledgers(r store.Reader) iter.Seq[book.Ledger] {
-	return func(yield func(book.Ledger) bool) {
-		platforms := []string{identity.Qash, identity.VaultsPay}
-		for l := range book.All(r) {
-			if !slices.Contains(platforms, l.Name) && !yield(l) {
-				return
-			}
-		}
-		for _, platform := range platforms {
-			if l, _ := book.Find(r, platform); !yield(l) {
-				return
-			}
-		}
-	}
 }
 
 // partRows is how many accounts or transactions one view serves.

@@ -31,7 +31,7 @@ func (c *bookChoice) wrong() bool {
 func (v *Visit) chooseBooks() (c bookChoice, err error) {
 	c.Ledger, c.ready = v.Param("ledger"), ledger.Ready(v.View)
 	choice := Field{Name: "ledger", Label: "Ledger", Value: c.Ledger, Choices: []Choice{{"", "All ledgers"}}}
-	for l := range books.Ledgers(v.View) {
+	for l := range book.All(v.View) {
 		if len(c.ledgers) > mostLedgers {
 			break
 		}

@@ -10,7 +10,7 @@ import (
 // sealCommands are those of coffer audit that write to the chain.
 type sealCommands struct {
 	Seal       sealCommand       `cmd:"" help:"Commit all balances to the chain. The setting COFFER_SEAL_EVERY does so each day or month."`
-	Erase      eraseCommand      `cmd:"" help:"Permanently erase the content of entries that a seal covers. The history of their accounts ends at them."`
+	Erase      eraseCommand      `cmd:"" help:"Permanently erase the content of entries that a seal covers. The history of their accounts in the APIs ends at them; the books keep their amounts."`
 	RotateSalt rotateSaltCommand `cmd:"" help:"Switch the chain to the salt in the last line 'next: SALT' of VEILNETX_SALT. All nodes must have it."`
 }
 

@@ -54,6 +54,12 @@ func All(r store.Reader) iter.Seq[Ledger] {
 			return
 		}
 		for _, platform := range [...]string{identity.Qash, identity.VaultsPay, identity.MyPayVerse} {
+			for range ledger.Supplies(r, platform) { // Its bank's charges and returns are no partner's.
+				if !builtIn(platform) {
+					return
+				}
+				break
+			}
 			for _, t := range identity.Partners(r, platform, nil) {
 				if !builtIn(string(t.ID)) {
 					return
