@@ -15,9 +15,9 @@ import (
 
 var bookCodes = api.Codes{
 	book.ErrNoAccount.Code:    {Message: "The ledger has no such account:"},
-	book.ErrNoPeriod.Code:     {Message: "No closed period of the ledger ends with this day:"},
-	book.ErrFuture.Code:       {Message: "This day is not over in the ledger's time zone:"},
-	book.ErrPeriodClosed.Code: {Message: "This day is closed already:"},
+	book.ErrNoPeriod.Code:     {Message: "The ledger has no such period:"},
+	book.ErrFuture.Code:       {Message: "This day is not over. In the ledger's time zone today is"},
+	book.ErrPeriodClosed.Code: {Message: "The books are closed already through"},
 	ledger.ErrNotReady.Code:   {Message: "History is being indexed, after an upgrade or a change of COFFER_TIMEZONE. Try again later."},
 	ledger.ErrTooLarge.Code:   {Message: "A sum exceeds 2^63-1."},
 	books.ErrUnsuitable.Code:  {Message: "The format cannot hold this statement:"},

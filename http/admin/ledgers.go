@@ -16,6 +16,7 @@ import (
 )
 
 var ledgerCodes = api.Codes{
+	book.ErrInvalid.Code:         {Message: "The request is not valid:"},
 	book.ErrLedgerExists.Code:    {Message: "A ledger or another tenant has this name:"},
 	book.ErrNoLedger.Code:        {Message: "There is no such ledger:"},
 	identity.ErrNoKey.Code:       {Message: "No ledger has this key, or it is revoked already."},

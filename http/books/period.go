@@ -88,7 +88,7 @@ func (p *Prover) Balance(c *api.Call, name, account string, through ledger.Day, 
 			return book.ErrNoAccount.With(fsm.Text("field", "name"), fsm.Text("account", account))
 		}
 		if _, found := book.FindPeriod(v, name, through); !found {
-			return book.ErrNoPeriod.With(fsm.Text("field", "through"))
+			return book.ErrNoPeriod.With(fsm.Text("field", "through"), fsm.Text("reason", "must be the last day of a closed period"))
 		}
 		return nil
 	})
@@ -106,7 +106,7 @@ func (p *Prover) Balance(c *api.Call, name, account string, through ledger.Day, 
 	err = c.Read(func(v *store.View) error {
 		var covered bool
 		if proof, covered = period.Prove(v, account); !covered {
-			return book.ErrNoAccount.With(fsm.Text("field", "name"), fsm.Text("reason", "is of an account that was opened after this closing"))
+			return book.ErrNoAccount.With(fsm.Text("field", "name"), fsm.Text("reason", "must be that of an account which was opened before this closing"))
 		}
 		return nil
 	})

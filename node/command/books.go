@@ -5,7 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"reflect"
 	"time"
+
+	"github.com/alecthomas/kong"
 
 	"coffer/fsm/ledger"
 	"coffer/http/books"
@@ -24,6 +27,16 @@ type booksCommand struct {
 	Close        closeCommand        `cmd:"" help:"Close a ledger through a day that is over. This cannot be undone."`
 	Periods      periodsCommand      `cmd:"" help:"List the closings of a ledger."`
 	Proof        proofCommand        `cmd:"" help:"Print the proof of a closing balance, for coffer verify balance."`
+}
+
+// AfterApply refuses an empty flag, so that an unset variable of a script does not widen a report to all time or all ledgers.
+func (booksCommand) AfterApply(parsed *kong.Context) error {
+	for _, step := range parsed.Path {
+		if step.Flag != nil && step.Flag.Target.Kind() == reflect.String && step.Flag.Target.String() == "" {
+			return fmt.Errorf("--%s is empty: give a value, or leave the flag out", step.Flag.Name)
+		}
+	}
+	return nil
 }
 
 // reportFlags are what all three reports take.

@@ -92,12 +92,15 @@ type Creation struct {
 
 // Create opens a ledger under a name that no tenant has, and returns its first key. Only operators may.
 var Create = fsm.Command[Creation, identity.Key]{
-	Name: "book.create/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrLedgerExists},
+	Name: "book.create/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrInvalid, ErrLedgerExists},
 }
 
 func create(ctx *fsm.Context, c Creation) (identity.Key, error) {
 	if !identity.Operates(ctx, ctx.Actor, Platform) {
 		return identity.Key{}, fsm.ErrNotPermitted
+	}
+	if !IsName(c.Name) {
+		return identity.Key{}, invalid("name", "must be letters, digits, _, . and -")
 	}
 	if c.Name == Platform || identity.HasTenant(ctx, c.Name) {
 		return identity.Key{}, ErrLedgerExists.With(fsm.Text("name", c.Name))

@@ -174,7 +174,8 @@ func closingRefusals() []bank.Refusal {
 func TestEveryRejectionOfALedgerIsReached(t *testing.T) {
 	all := slices.Concat(postingRefusals(), reversalRefusals(), holdRefusals(), closingRefusals())
 	all = append(all, refusals(book.Create, "not_permitted", cases[book.Creation]{
-		"ledger_exists": func(s *shop) book.Creation { s.As(bank.Root); return book.Creation{Name: identity.AEVION} },
+		"ledger_exists":   func(s *shop) book.Creation { s.As(bank.Root); return book.Creation{Name: identity.AEVION} },
+		"invalid_request": func(s *shop) book.Creation { s.As(bank.Root); return book.Creation{} },
 	})...)
 	all = append(all, refusals(book.IssueKey, "not_permitted", cases[book.KeyOrder]{
 		book.ErrNoLedger.Code: func(s *shop) book.KeyOrder { s.As(bank.Root); return book.KeyOrder{Ledger: book.Platform} },
