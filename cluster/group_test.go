@@ -210,7 +210,10 @@ func (m *groupMember) read(ctx context.Context, key string) (string, error) {
 func (g *group) agree() []string {
 	g.Helper()
 	leader := g.leader()
-	leader.propose(g, "once agree "+fmt.Sprint(time.Now().UnixNano()))
+	mark := "once agree " + fmt.Sprint(time.Now().UnixNano())
+	leader.propose(g, mark)
+	// A deposed leader that does not know it yet forwards the request, and gets the outcome before it has the entry.
+	eventually(g, leader.id+" has applied its own request", func() bool { return slices.Contains(leader.machine.requests(), mark) })
 	want := leader.machine.requests()
 	for _, m := range g.followers(leader) {
 		eventually(g, m.id+" has caught up", func() bool { return len(m.machine.requests()) >= len(want) })
