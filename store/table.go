@@ -66,19 +66,26 @@ func (t *Table[K, T]) load(v *View, key K) (row T, ok bool) {
 }
 
 // Put writes row under its own key and updates every index.
-func (t *Table[K, T]) Put(w Writer, row T) {
-	b := w.writable()
+func (t *Table[K, T]) Put(w Writer, row T) { t.put(w.writable(), &row, true) }
+
+// Amend is Put for a caller who has changed no member that an index of the table reads. The entries
+// of a row that exists stay as they are, which spares a busy row the cost of computing them twice.
+func (t *Table[K, T]) Amend(w Writer, row *T) { t.put(w.writable(), row, false) }
+
+func (t *Table[K, T]) put(b *Batch, row *T, moves bool) {
 	if b.lacks(t.bucket) {
 		return
 	}
 	set := t.cells(b)
-	set.incoming = row
+	set.incoming = *row
 	if t.bucket.members > b.version {
 		Trim(&set.incoming, b.version)
 	}
 	key := t.key(&set.incoming)
 	c := t.open(b, set, key)
-	t.reindex(b, key, c, &set.incoming)
+	if moves || !c.exists {
+		t.reindex(b, key, c, &set.incoming)
+	}
 	c.row, c.exists = set.incoming, true
 }
 

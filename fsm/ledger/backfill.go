@@ -83,6 +83,8 @@ func (b *backfill) step(ctx *fsm.Context) {
 func (b *backfill) enter(ctx *fsm.Context) {
 	var turnover Turnover
 	defer turnover.store(ctx)
+	var page journalPage
+	defer page.store(ctx)
 	calendar := CalendarOf(ctx)
 	for end := min(Size(ctx), b.Height+backfillStep); b.Height < end; b.Height++ {
 		f := BookedAt(ctx, b.Height)
@@ -94,9 +96,9 @@ func (b *backfill) enter(ctx *fsm.Context) {
 			a, _ := accounts.Get(ctx, leg.Account)
 			a.index(ctx, at, leg.Net)
 			turnover.add(ctx, &a, at.Day, leg.Net)
-			accounts.Put(ctx, a)
+			accounts.Amend(ctx, &a)
 			if i == 0 {
-				enterInJournal(ctx, a.Tenant, at)
+				page.enter(ctx, a.Tenant, at)
 			}
 		}
 	}

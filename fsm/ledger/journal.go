@@ -38,10 +38,21 @@ func journalPageOf(r store.Reader, tenant string, at Position) journalPage {
 	return p
 }
 
-func enterInJournal(ctx *fsm.Context, tenant string, at Position) {
-	p := journalPageOf(ctx, tenant, at)
+// enter gathers a transaction. Those of one command mostly share a page, which is stored when the next one differs.
+func (p *journalPage) enter(ctx *fsm.Context, tenant string, at Position) {
+	if p.Day != at.Day || p.Number != at.Height/pageEntries || p.Tenant != tenant {
+		p.store(ctx)
+		*p = journalPageOf(ctx, tenant, at)
+	}
 	p.Marks[at.Height%pageEntries/8] |= 1 << (at.Height % 8)
-	journals.Put(ctx, p)
+}
+
+// store writes what was gathered, and forgets it.
+func (p *journalPage) store(ctx *fsm.Context) {
+	if p.Tenant != "" {
+		journals.Put(ctx, *p)
+	}
+	*p = journalPage{}
 }
 
 // Journal visits the transactions of a tenant behind a position, up to the end of a day. Some may

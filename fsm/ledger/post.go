@@ -27,6 +27,7 @@ type Poster struct {
 	indexed  bool // see Indexed
 	calendar Calendar
 	turnover Turnover
+	page     journalPage
 }
 
 // leg is what one transaction does to one account, all its postings together.
@@ -73,10 +74,11 @@ func Append(ctx *fsm.Context, work func(*Poster) error) error {
 		return ctx.Halt(err)
 	}
 	p.ctx, p.tallies, p.indexed = ctx, p.tallies[:0], Indexed(ctx)
-	p.calendar, p.turnover = CalendarOf(ctx), Turnover{}
+	p.calendar, p.turnover, p.page = CalendarOf(ctx), Turnover{}, journalPage{}
 	err = work(p)
 	if len(p.tallies) > 0 {
 		p.turnover.store(ctx)
+		p.page.store(ctx)
 		p.chain.Close()
 		storeCounts(ctx, p.tallies)
 	}
@@ -230,7 +232,7 @@ func (p *Poster) Commit() (Posted, error) {
 	}
 	at, indexed := Position{cmp.Or(t.Day, p.calendar.DayAt(store.Time(sealed.Entry.Time))), index + 1}, p.indexed || t.Day != 0
 	if indexed && len(p.legs) > 0 {
-		enterInJournal(p.ctx, t.Tenant, at)
+		p.page.enter(p.ctx, t.Tenant, at)
 	}
 	for i := range p.legs {
 		a := &p.legs[i].account
@@ -238,7 +240,7 @@ func (p *Poster) Commit() (Posted, error) {
 			a.index(p.ctx, at, p.legs[i].net)
 			p.turnover.add(p.ctx, a, at.Day, p.legs[i].net)
 		}
-		accounts.Put(p.ctx, *a)
+		accounts.Amend(p.ctx, a)
 		if p.legs[i].debtor {
 			a.owes(p.ctx)
 		}
