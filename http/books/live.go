@@ -63,8 +63,8 @@ const partRows = 1024
 // restFactor is how much longer than it has worked a report rests while payments are being made, and
 // longestRest bounds that for a client that reads slowly.
 const (
-	restFactor  = 4
-	longestRest = 200 * time.Millisecond
+	restFactor  = 7
+	longestRest = 300 * time.Millisecond
 )
 
 // part reads the next part.
