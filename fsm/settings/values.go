@@ -1,6 +1,7 @@
 package settings
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -57,6 +58,11 @@ var PauseExports = DefaultForNewLedgers(2, "1", "1", Since(2, boolean("COFFER_PA
 // StripeLiveOnly closes a hole of release b52b99c, as PauseExports does.
 var StripeLiveOnly = DefaultForNewLedgers(2, "0", "1", Since(2, boolean("QPAYNET_STRIPE_LIVE_ONLY", false, false,
 	"Stripe's test mode credits no wallet, unless COFFER_SANDBOX is on")))
+
+// PrivateLedger closes what AEVION's public routes tell of payments. An upgraded ledger keeps
+// them open, with an alarm until its operator has chosen.
+var PrivateLedger = DefaultForNewLedgers(2, "0", "1", Since(2, boolean("AEVION_PRIVATE_LEDGER", false, false,
+	"only its parties and staff who see money read a payment's amount and time; otherwise everybody does, with the parties hidden")))
 
 // RefusesTestMode tells that only Stripe's live mode counts.
 func RefusesTestMode(r store.Reader) bool { return StripeLiveOnly.Of(r) && !Sandbox.Of(r) }
@@ -118,7 +124,7 @@ var (
 	VotingDays = integer("QCHAINGOV_VOTING_DAYS", 7, 1, 3650, "days that a vote stays open, unless it is given another end")
 
 	FrontendURL    = freeText("FRONTEND_URL", "", "base URL of links in receipts and mails; empty means PUBLIC_BACKEND_URL if that is set, or else the node's own address")
-	BackendURL     = freeText("PUBLIC_BACKEND_URL", "https://api.aevion.app", "server URL in the OpenAPI documents")
+	BackendURL     = DefaultSince(2, "", "", freeText("PUBLIC_BACKEND_URL", "https://api.aevion.app", "public URL of the API, which AEVION's OpenAPI documents offer as a server once it is set"))
 	AlertURL       = freeText("QPAYNET_ALERT_URL", "", "URL that gets {text} on a reconciliation difference, a webhook that failed for good, a broken chain or an alarm; empty sends no alerts")
 	CORSOrigins    = wordList("CORS_ALLOWED_ORIGINS", "*", "origins that browsers may call from")
 	WebhookPauses  = durations("QPAYNET_WEBHOOK_RETRY", "1s,30m,2h,8h,24h,37h", "5m,30m,2h,8h,24h,37h", "delays between the retries of a failed webhook")
@@ -174,8 +180,14 @@ var (
 
 // Frontend is where people open links; it is empty for the node's own address.
 func Frontend(r store.Reader) string {
-	if text := FrontendURL.Of(r); text != "" || !BackendURL.IsSet(r) {
-		return text
+	return cmp.Or(FrontendURL.Of(r), Backend(r))
+}
+
+// Backend is the public address of the API, or empty while nobody has set one. The default
+// of version 1 is a foreign host, and never counts.
+func Backend(r store.Reader) string {
+	if !BackendURL.IsSet(r) {
+		return ""
 	}
 	return BackendURL.Of(r)
 }
@@ -200,6 +212,7 @@ var dangers = []struct {
 	{BankAccount.Setting, "customers pay to the account that it names"},
 	{PauseExports.Setting, "after a restore the bank would get payouts a second time"},
 	{StripeLiveOnly.Setting, "test cards would make real money"},
+	{PrivateLedger.Setting, "everybody could read the amount and time of each payment"},
 	{QashBankAccount.Setting, "partners pay to the account that it names"},
 	{QashRate.Setting, "money is exchanged at the rate that it names"},
 	{QashSpread.Setting, "every exchange pays it"},

@@ -1,6 +1,8 @@
 package aevion
 
 import (
+	"cmp"
+
 	"coffer/http/aevion/qpaynet"
 	"coffer/http/api"
 	"coffer/http/openapi"
@@ -20,12 +22,21 @@ var tags = []openapi.Tag{
 
 const description = "Amounts are integers in minor units. Every write takes dryRun=true, but for those that check or set a password, or charge a mask; every answer names the log index it reflects."
 
+// servers are the node that answers, which is meant where a person tries calls, and the
+// public address if the operator has named one.
+func servers(address, prefix string) []string {
+	own := cmp.Or(prefix, "/")
+	if address == "" {
+		return []string{own}
+	}
+	return []string{own, address + prefix}
+}
+
 // addDocuments serves a document of the whole surface and one of each module.
 func addDocuments(surface *api.Surface, version string) {
 	document := func(area, pattern string, change func(o *openapi.Options, address string)) openapi.Served {
 		return openapi.Served{Area: area, Pattern: pattern, Options: func(address string) openapi.Options {
-			// The server that answers comes first where a person tries calls.
-			o := openapi.Options{Version: version, Description: description, Tags: tags, Servers: []string{"/", address}}
+			o := openapi.Options{Version: version, Description: description, Tags: tags, Servers: servers(address, "")}
 			change(&o, address)
 			return o
 		}}
@@ -46,7 +57,7 @@ func addDocuments(surface *api.Surface, version string) {
 		// Relative paths, and nothing for administrators.
 		document(partner.Name, "/openapi.json", func(o *openapi.Options, address string) {
 			o.Title, o.Areas, o.Relative, o.Without = "QPayNet partner API", []string{partner.Name}, true, []string{"/admin"}
-			o.Servers = []string{partner.Prefix, address + partner.Prefix} // who tries a call means this node
+			o.Servers = servers(address, partner.Prefix)
 			o.Extra = map[string]any{"x-error-codes": qpaynet.ErrorCodes(partner), "x-webhook-contract": qpaynet.Webhooks()}
 		}),
 		module("qmaskcard", "QMaskCard"),

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"coffer/fsm"
+	"coffer/store"
 )
 
 // ErrNoCredential is what Scheme.Identify returns when the request carries no
@@ -44,6 +45,7 @@ type Auth struct {
 	optional bool
 	missing  string // see Saying
 	refusals fsm.Rejections
+	heeded   string // the scheme of a public route that Call.Presented reads
 }
 
 // The policies most routes have.
@@ -56,6 +58,9 @@ var (
 	// BearerOptional routes answer anybody, and more to whoever has a token. A wrong
 	// token is refused; without one their handlers see nobody.
 	BearerOptional = Auth{schemes: []string{"bearerAuth"}, declared: true, optional: true}
+	// PublicOrBearer routes are Public, so no token is refused, but their handlers may ask
+	// Call.Presented whose it is.
+	PublicOrBearer = Auth{declared: true, heeded: "bearerAuth"}
 )
 
 // Require makes a policy: one of the schemes. The first one that the request
@@ -100,6 +105,23 @@ func (a Auth) Public() bool { return a.declared && len(a.schemes) == 0 }
 
 // Optional tells that anybody may call, but a credential counts.
 func (a Auth) Optional() bool { return a.optional }
+
+// Heeded names the scheme whose credential counts on a public route; it is empty for none.
+func (a Auth) Heeded() string { return a.heeded }
+
+// Presented is who asks, also on a PublicOrBearer route: there it is the user whose session
+// holds in the view, or else nobody.
+func (c *Call) Presented(v *store.View) fsm.Actor {
+	if c.target.Spec.Auth.heeded == "" {
+		return c.actor
+	}
+	who, refused := c.identify()
+	who.Tenant = cmp.Or(who.Tenant, c.actor.Tenant)
+	if refused != nil || who.Kind != fsm.User || c.mux.options.Authorise(v, &who, &c.target.Route) != nil {
+		return c.actor
+	}
+	return who
+}
 
 // admitsNobody tells that a request without any credential is answered.
 func (a Auth) admitsNobody(r *http.Request) bool {

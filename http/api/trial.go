@@ -31,4 +31,6 @@ type Check struct {
 	// what customers of a bank should not see.
 	Fresh bool
 	Want  string // "valid=true": a member of the answer, and its value
+	// Unless is the code of a refusal that passes too, because a setting may ask for it.
+	Unless string
 }

@@ -18,7 +18,6 @@ type Options struct {
 	Title       string
 	Version     string
 	Description string
-	Contact     string   // e-mail address; may be empty
 	Servers     []string // URLs
 	Tags        []Tag    // in the order of the document; others follow
 	Areas       []string // by name; all when empty
@@ -101,9 +100,6 @@ func (d *document) describe() error {
 		spec.Info.WithDescription(d.options.Description)
 	}
 	spec.Info.WithContact(*new(openapi31.Contact).WithName("Operator of this appliance"))
-	if d.options.Contact != "" {
-		spec.Info.Contact.WithEmail(d.options.Contact)
-	}
 	for _, url := range d.options.Servers {
 		spec.Servers = append(spec.Servers, openapi31.Server{URL: url})
 	}

@@ -44,6 +44,9 @@ func (d *document) add(area *api.Area, route api.Route, path string) error {
 	if route.Spec.Auth.Optional() {
 		o.Security = append(o.Security, map[string][]string{}) // none will do
 	}
+	if scheme := route.Spec.Auth.Heeded(); scheme != "" {
+		o.Security = append(o.Security, map[string][]string{}, d.requirement(scheme))
+	}
 	for _, scheme := range route.Spec.Auth.Schemes() {
 		o.Security = append(o.Security, d.requirement(scheme))
 	}

@@ -16,7 +16,7 @@ type Served struct {
 	Pattern string // below the prefix of that area
 	// Offered tells that the document is there now; nil for always.
 	Offered func(store.Reader) bool
-	// Options may depend on the public address of the server.
+	// Options may depend on the public address of the server, which is empty unless it is set.
 	Options func(address string) Options
 }
 
@@ -62,7 +62,7 @@ func (l *library) route(number int) api.Route {
 			if offered != nil && !offered(v) {
 				return &api.Problem{Kind: fsm.NotFound, Code: api.CodeNotFound}
 			}
-			address = settings.BackendURL.Of(v)
+			address = settings.Backend(v)
 			return nil
 		})
 		if err != nil {

@@ -36,7 +36,7 @@ var ofServer = []openapi.Plain{
 // describe serves the OpenAPI document twice: for programs, and for the API browser,
 // which can be switched off.
 func describe(s api.Services, surface *api.Surface) {
-	options := openapi.Options{Title: surface.Title, Version: s.Version, Description: description, Tags: tags, Contact: "support@evopay.biz", Servers: []string{"/"}, Plain: ofServer}
+	options := openapi.Options{Title: surface.Title, Version: s.Version, Description: description, Tags: tags, Servers: []string{"/"}, Plain: ofServer}
 	document := openapi.Served{Area: "virtuoz-platform", Pattern: "/openapi.json", Options: func(string) openapi.Options { return options }}
 	forBrowser := document
 	forBrowser.Pattern, forBrowser.Offered = "/openapi-ui.json", settings.VirtuOZDocs.Of

@@ -1,0 +1,27 @@
+package modules
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/identity/access"
+	"coffer/fsm/ledger"
+	"coffer/fsm/settings"
+	"coffer/store"
+)
+
+// publicAlarms names a production ledger that shows AEVION's payments to everybody although no
+// operator has chosen that. Either value of the setting ends the alarm.
+func publicAlarms(r store.Reader) []fsm.Alarm {
+	private := settings.PrivateLedger
+	if private.Of(r) || private.IsSet(r) || settings.Mode.Of(r) != settings.Production {
+		return nil
+	}
+	for range ledger.Supplies(r, identity.AEVION) {
+		reason := "everybody can read the amount and time of AEVION's payments; run coffer settings set " + private.Name + " 1, or 0 if that is meant"
+		if store.VersionOf(r) < 2 {
+			reason += ", once the upgrade is finalized"
+		}
+		return []fsm.Alarm{{Kind: access.GuardOff, Node: private.Name, Reason: reason}}
+	}
+	return nil
+}
