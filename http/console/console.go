@@ -62,6 +62,7 @@ type Console struct {
 	tenant   string     // of who signs in
 	root     string     // path of its first page
 	branches []*Console // of the parts that have offices
+	trunk    *Console   // the main console, also of itself
 
 	codeTables sync.Map // Table of error codes, by the name of a surface
 }
@@ -103,6 +104,7 @@ func New(o Options) api.Surface {
 		o.Recent = NewRecent()
 	}
 	c := &Console{Options: o, keys: keys, office: mainOffice, tenant: identity.AEVION, root: Prefix}
+	c.trunk = c
 	c.Parts = slices.DeleteFunc(slices.Clone(o.Parts), func(p Part) bool { return p.Office != nil })
 	c.pages = c.own()
 	for _, part := range o.Parts {

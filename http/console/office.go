@@ -28,7 +28,8 @@ type Office struct {
 	// StepUp renews the second factor after the API has refused an act with StepUpCode.
 	StepUp     func(v *Visit, code string) error
 	StepUpCode string
-	// Renew keeps the session of somebody who works from ending as idle; it may be nil.
+	// Renew keeps the session of somebody who works from ending as idle; it may be nil. It runs
+	// before each page of any console, without a view, and the session may have ended.
 	Renew func(v *Visit) error
 	// Waits tells from the answer to an Ask that Counts whether more people have to agree.
 	Waits func(answer []byte) bool
@@ -70,7 +71,7 @@ func (p permission) Check(r store.Reader, who fsm.Actor, now store.Time) error {
 func (c *Console) branch(part Part) *Console {
 	b := &Console{
 		Options: Options{Services: c.Services, Parts: []Part{part}},
-		keys:    c.keys, office: part.Office, tenant: part.Platform, root: Path(part.Platform),
+		keys:    c.keys, office: part.Office, tenant: part.Platform, root: Path(part.Platform), trunk: c,
 	}
 	start := Page{Title: part.Office.Name, Roles: part.Staff, Show: firstPage}
 	b.pages = slices.Concat(b.sessionPages(), []Page{start}, b.waitingPages(), part.Pages)

@@ -22,6 +22,9 @@ type Page struct {
 	Public  bool     // it needs no sign-in
 	Stale   bool     // it answers from this node's state, also without a leader
 	Follows bool     // it waits for newer states, see api.Call.Follow
+	// Shared lets staff of a branch open a page of the main console with their own cookie. Its Visit
+	// may then be of nobody: it shows what each of Visit.offices may see. Roles are the main console's.
+	Shared bool
 	// Audited puts each GET on the record of operators before anything is shown. Only who
 	// holds the desk's role gets an answer.
 	Audited *Desk
@@ -63,6 +66,8 @@ func (c *Console) routes(p *Page) (routes []api.Route) {
 	switch {
 	case p.Public:
 		spec.Auth = api.Public
+	case p.Shared: // each view checks the sessions, and ReadOnly keeps a client from asking for an older one
+		spec.Auth, spec.Roles, spec.ReadOnly = api.Public, nil, true
 	case p.Anybody || len(p.Roles) > 0:
 		spec.Auth = api.Require(c.named(cookieScheme))
 	}
@@ -76,7 +81,7 @@ func (c *Console) routes(p *Page) (routes []api.Route) {
 		routes = append(routes, api.Unbound(method, p.Path, func(call *api.Call, r *http.Request) (api.Responder, error) {
 			v := c.visit(call, r, p)
 			v.renew()
-			return answer(v)
+			return p.share(answer)(v)
 		}, spec))
 	}
 	if p.Show != nil {
@@ -86,7 +91,7 @@ func (c *Console) routes(p *Page) (routes []api.Route) {
 		add(http.MethodGet, p.audit(p.serve))
 	}
 	if p.Do != nil {
-		spec.NoDryRun = true
+		spec.NoDryRun, spec.ReadOnly = true, false
 		add(http.MethodPost, p.do)
 	}
 	return routes

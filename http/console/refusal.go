@@ -86,9 +86,7 @@ func (c *Console) refuse(call *api.Call, w http.ResponseWriter, r *http.Request,
 func (v *Visit) whyNot(r *api.Refusal) Content {
 	switch {
 	case r.Problem.Code == api.CodeForbidden:
-		return Content{Headline: "This page is for another role", Lead: Text(
-			"You are signed in as %v. If you need it, an operator gives you one of its roles with %v: %v.",
-			v.name, Mono("coffer user grant"), strings.Join(v.Call.Route().Spec.Roles, ", "))}
+		return v.anotherRole(v.Call.Route().Spec.Roles)
 	case r.Problem.Kind == fsm.NotFound:
 		return Content{Headline: "There is no such page", Lead: Text("Check the address, or start at the %v.", Link(v.console.root, "overview"))}
 	case r.Problem.Code == api.CodeUnavailable && v.Request.Method == http.MethodGet && v.console.main():
@@ -97,4 +95,10 @@ func (v *Visit) whyNot(r *api.Refusal) Content {
 		}}}
 	}
 	return Content{Headline: "This page cannot be shown", Blocks: []Block{v.Explain(r)}}
+}
+
+func (v *Visit) anotherRole(roles []string) Content {
+	return Content{Headline: "This page is for another role", Lead: Text(
+		"You are signed in as %v. If you need it, an operator gives you one of its roles with %v: %v.",
+		v.name, Mono("coffer user grant"), strings.Join(roles, ", "))}
 }

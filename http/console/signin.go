@@ -115,25 +115,3 @@ func (v *Visit) enter(done Session) api.Responder {
 		return Redirect(v.next(done.User)).Respond(v.Call, w)
 	})
 }
-
-// renew lets a visit count as work. Without it the page is still shown, while the session lasts.
-func (v *Visit) renew() {
-	if v.console.office.Renew == nil || v.page.Public || v.Request.Method != http.MethodGet {
-		return
-	}
-	if err := v.console.office.Renew(v); err != nil {
-		v.console.Logger.Debug("a session was not renewed", "err", err)
-	}
-}
-
-// signOut takes the cookie back even if the session cannot be ended now.
-func signOut(v *Visit) (api.Responder, error) {
-	words := HTML("<b>You are signed out.</b>")
-	if err := v.Send(Post(v.console.office.Logout, nil), nil); err != nil && refusalOf(err).Problem.Code != api.CodeAuthRequired {
-		words = "<b>This browser is signed out.</b> The cluster could not end the session; it ends within 12 hours."
-	}
-	return ResponderFunc(func(w http.ResponseWriter) error {
-		v.forget(w, v.console.named(sessionCookie))
-		return v.Done(v.path("sign-in"), words).Respond(v.Call, w)
-	}), nil
-}

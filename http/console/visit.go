@@ -32,11 +32,13 @@ type Visit struct {
 	who     fsm.Actor // nobody without a session that holds
 	name    string
 	roles   []string // that count in this session
+	weak    bool     // roles would count with a second factor
 	menu    []menuGroup
 	zone    *time.Location
 	theme   string
 	ids     int // of elements on the page so far
 
+	signedIn    []*Visit // see offices
 	environment string
 	bookings    map[string]map[store.ID]bool // by tenant, see Booking
 }
@@ -53,13 +55,15 @@ func (v *Visit) Read(read func() error) error {
 }
 
 func (v *Visit) in(view *store.View, read func() error) error {
-	v.View, v.People = view, v.console.Personal.In(view)
-	defer func() { v.View, v.People = nil, nil }()
+	v.environment = environment(view)
+	v.meet(view)
+	defer v.leave()
 	if v.menu == nil {
-		v.recognise()
-		v.menu, v.environment = v.console.menu(v), environment(view)
+		v.menu = v.console.menu(v)
 	}
-	v.People.Auditor = v.console.main() && v.Holds(identity.Auditor)
+	if v.page.Shared && !v.opens(v.page) {
+		return errNotAdmitted
+	}
 	return read()
 }
 
@@ -76,6 +80,7 @@ func environment(r store.Reader) string {
 
 // recognise notes who reads: public pages and refusals have their menu, too.
 func (v *Visit) recognise() {
+	v.who, v.name, v.roles, v.weak = fsm.Actor{}, "", nil, false
 	who, err := v.console.identify(v.Request)
 	if err != nil || identity.AuthorizeAt(v.View, who, v.Now()) != nil {
 		return
@@ -84,6 +89,7 @@ func (v *Visit) recognise() {
 	who.Email, who.Proved = v.People.Text(u.Address), identity.Proved(v.View, u)
 	v.who, v.name = who, cmp.Or(v.People.Text(u.Name), who.Email)
 	v.roles = v.console.office.roles(v.View, who, u, v.Now())
+	v.weak = v.owesFactor(u)
 }
 
 // Actor is who has signed in.

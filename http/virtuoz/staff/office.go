@@ -1,8 +1,10 @@
 package staff
 
 import (
+	"context"
 	"encoding/json"
 	"errors"
+	"time"
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
@@ -10,7 +12,6 @@ import (
 	"coffer/http/api"
 	"coffer/http/auth"
 	"coffer/http/console"
-	"coffer/http/personal"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
 )
@@ -24,7 +25,7 @@ func Office(s api.Services) *console.Office {
 			_, err := verify(v, code)
 			return err
 		},
-		Renew: func(v *console.Visit) error { return renew(v, s.Personal) },
+		Renew: func(v *console.Visit) error { return renew(v, s) },
 	}
 }
 
@@ -70,18 +71,28 @@ func verify(v *console.Visit, code string) (recoveryCodes []string, err error) {
 // renewEvery bounds the refreshes of a session.
 const renewEvery = store.Minute
 
+// renewWithin bounds the wait for a leader, since the page of the cluster answers without one.
+const renewWithin = time.Second
+
 // renew refreshes the reader's session. The token is derived here, so no cookie of the
-// console holds what opens the API.
-func renew(v *console.Visit, keys *personal.Keys) error {
+// console holds what opens the API. This node's state says whether a refresh is due, and the
+// leader's which token is the current one.
+func renew(v *console.Visit, services api.Services) error {
+	ctx, cancel := context.WithTimeout(v.Request.Context(), renewWithin)
+	defer cancel()
 	var s identity.Session
-	err := v.Call.Read(func(view *store.View) error {
-		s, _ = identity.FindSession(view, identity.VirtuOZ, store.ID(v.Call.Actor().Session))
-		return nil
-	})
-	if err != nil || v.Now() < s.RefreshedAt.Add(renewEvery) {
-		return err
+	for _, level := range []fsm.Level{fsm.Stale, fsm.Linearizable} {
+		due := false
+		err := services.Reader.Read(ctx, level, func(view *store.View) error {
+			s, due = identity.FindSession(view, identity.VirtuOZ, store.ID(v.Actor().Session))
+			due = due && s.Live(v.Now()) && v.Now() >= s.RefreshedAt.Add(renewEvery)
+			return nil
+		})
+		if err != nil || !due {
+			return err
+		}
 	}
-	hashes, err := keys.Hashes(v.Call)
+	hashes, err := services.Personal.Hashes(v.Call)
 	if err != nil {
 		return err
 	}

@@ -1,0 +1,39 @@
+package console
+
+import (
+	"net/http"
+
+	"coffer/http/api"
+)
+
+// renew lets a visit count as work in every office. Without it the page is still shown, while
+// the session lasts. A page that its script refreshes is no work.
+func (v *Visit) renew() {
+	if v.Request.Method != http.MethodGet || v.Request.Header.Get("Sec-Fetch-Dest") == "empty" {
+		return
+	}
+	for _, o := range v.claimed() {
+		if o.console.office.Renew == nil {
+			continue
+		}
+		if err := o.console.office.Renew(o); err != nil {
+			v.console.Logger.Debug("a session was not renewed", "err", err)
+		}
+	}
+}
+
+// signOut ends all sessions of the browser. It takes the cookies back even if a session cannot be ended now.
+func signOut(v *Visit) (api.Responder, error) {
+	words := HTML("<b>You are signed out.</b>")
+	for _, o := range v.claimed() {
+		if err := o.Send(Post(o.console.office.Logout, nil), nil); err != nil && refusalOf(err).Problem.Code != api.CodeAuthRequired {
+			words = "<b>This browser is signed out.</b> The cluster could not end the session; it ends within 12 hours."
+		}
+	}
+	return ResponderFunc(func(w http.ResponseWriter) error {
+		for _, c := range v.console.consoles() {
+			v.forget(w, c.named(sessionCookie))
+		}
+		return v.Done(v.path("sign-in"), words).Respond(v.Call, w)
+	}), nil
+}
