@@ -126,9 +126,9 @@ func (v *Visit) statedFacts(u payment.Unmatched) (facts Facts) {
 // DescribeLine adds to a card what is known of an unmatched line.
 func (v *Visit) DescribeLine(u payment.Unmatched, c *Card) {
 	c.Facts = append(c.Facts, v.statedFacts(u)...)
-	c.Facts = append(c.Facts, F("Rail", Words(u.Rail)), F("Its id there", Mono(u.External)), F("Reference", u.Reference))
+	c.Facts = append(c.Facts, F("Rail", Words(u.Rail)), F("External id", Mono(u.External)), F("Reference", u.Reference))
 	if p, ok := payment.Get(v.View, u.Tenant, u.Payment); ok && p.Owner != "" {
-		c.Facts = append(c.Facts, F("Seems to be", Text("%v that %v asked for %v", Sum(p.Amount, p.Currency), v.Person(p.Tenant, p.Owner), v.When(p.CreatedAt))))
+		c.Facts = append(c.Facts, F("Possible match", Text("%v that %v asked for %v", Sum(p.Amount, p.Currency), v.Person(p.Tenant, p.Owner), v.When(p.CreatedAt))))
 	} else if ok {
 		c.Facts = append(c.Facts, F("Belongs to", Text("%v<br>%v", Sum(p.Amount, p.Currency), Mono(p.ID))), F("The bank’s reason", v.People.Text(p.Reason)))
 	}

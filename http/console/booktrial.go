@@ -90,7 +90,7 @@ func (p *trialPage) read(source *books.Live, most int) error {
 }
 
 func (v *Visit) trialContent(p *trialPage, tooLarge bool) Content {
-	depth := Field{Name: "depth", Label: "Add up by", Value: strconv.Itoa(p.depth), Choices: []Choice{{"0", "Each account"}}}
+	depth := Field{Name: "depth", Label: "Group by", Value: strconv.Itoa(p.depth), Choices: []Choice{{"0", "Each account"}}}
 	for segments := 1; segments <= max(4, p.depth); segments++ {
 		depth.Choices = append(depth.Choices, Choice{strconv.Itoa(segments), Count(segments, "segment", "segments") + " of the name"})
 	}

@@ -38,7 +38,7 @@ const overviewCurrencies = 12
 
 // businessBlocks begin the overview. They add up the platforms whose books the reader sees, but none in part.
 func (v *Visit) businessBlocks() []Block {
-	var covered, ledgers []string
+	var covered, ledgers, shares []string
 	held, customers := map[books.Currency]*big.Int{}, int64(0)
 	for _, platform := range platforms {
 		if !v.SeesBooks(platform.Value) {
@@ -49,21 +49,33 @@ func (v *Visit) businessBlocks() []Block {
 			continue
 		}
 		covered, ledgers = append(covered, platform.Value), append(ledgers, tenants...)
+		before := customers
 		for _, tenant := range tenants {
 			customers += v.CustomerCount(tenant)
 			for _, b := range booksOf(v.View, platform.Value, tenant) {
 				addUp(sumFor(held, books.Scope{}.CurrencyOf(v.View, tenant, b.Currency)), b.Supply, -earnedBy(v.View, tenant, b.Currency), -b.Own)
 			}
 		}
+		if customers > before {
+			shares = append(shares, platform.Label+" "+Number(customers-before))
+		}
 	}
 	figures, note := v.chainFigures(), coverage(covered)
 	if covered != nil {
-		figures = append(Figures{F("Held for customers", heldLines(held)), F("Customers", Number(customers))}, figures...)
+		figures = append(Figures{F("Held for customers", heldLines(held)), F("Customers", customerLines(customers, shares))}, figures...)
 	}
 	if v.Reads(accountants...) {
 		note += Text(" %v", Link(Path("books"), "See the books"))
 	}
 	return slices.Concat([]Block{figures}, v.turnoverBlocks(ledgers), []Block{Paragraph(Quiet(note))})
+}
+
+// customerLines breaks a total down by API, because the list of customers shows one API at a time.
+func customerLines(total int64, shares []string) HTML {
+	if len(shares) < 2 {
+		return Plain(Number(total))
+	}
+	return Text("%v <div><small>%v</small></div>", Number(total), Quiet(strings.Join(shares, ", ")))
 }
 
 func heldLines(held map[books.Currency]*big.Int) (lines HTML) {

@@ -100,5 +100,5 @@ func (c *Console) verifyChain(v *Visit) (api.Responder, error) {
 	if err != nil {
 		return v.notDone("The verification has not begun", Path("ledger"), err), nil
 	}
-	return v.Done(Path("ledger"), "<b>The verification was started.</b> Its result comes below, and on the operators’ record."), nil
+	return v.Done(Path("ledger"), "<b>The verification was started.</b> Its result comes below, and in the audit log."), nil
 }

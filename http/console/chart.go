@@ -27,7 +27,7 @@ type chart struct {
 	Grid, Lines         []chartLine
 }
 
-// chartLine is a line with its label at a height. Those of the grid have no path.
+// chartLine is a line with its label. Those of the grid have a height, the others a path.
 type chartLine struct {
 	Label string
 	Y     float64
@@ -93,7 +93,7 @@ func (h hour) rateChart() chart {
 	for i := 0; step*steps < peak; i++ {
 		step *= [...]float64{2, 2.5, 2}[i%3] // 1, 2, 5, 10
 	}
-	c := chart{Title: "Writes a second", Now: twoDigits(h.last().Rate) + " now"}
+	c := chart{Title: "Writes per second", Now: twoDigits(h.last().Rate) + " now"}
 	c.Summary = c.Now + ", at most " + twoDigits(peak)
 	for i := range steps + 1 {
 		c.Grid = append(c.Grid, chartLine{Label: twoDigits(step * float64(i)), Y: 100 - 100*float64(i)/steps})
@@ -105,7 +105,7 @@ func (h hour) rateChart() chart {
 // latencyChart has a logarithmic scale from 0.1 ms to 10 s: else one election flattens the hour.
 func (h hour) latencyChart() chart {
 	height := func(seconds float64) float64 { return min(100, max(0, 20*(1-math.Log10(seconds)))) }
-	c := chart{Title: "Time to answer a write", Now: "no write", Summary: "no write"}
+	c := chart{Title: "Write latency", Now: "no write", Summary: "no write"}
 	for power := -4; power <= 1; power++ {
 		c.Grid = append(c.Grid, chartLine{Label: latency(math.Pow10(power)), Y: height(math.Pow10(power))})
 	}
@@ -114,8 +114,8 @@ func (h hour) latencyChart() chart {
 			continue
 		}
 		c.Lines = []chartLine{
-			{"99 of 100 within " + latency(last.P99), height(last.P99), h.path(func(s Sample) (float64, bool) { return height(s.P99), s.Rate > 0 })},
-			{"Half within " + latency(last.Median), min(85, height(last.Median)), h.path(func(s Sample) (float64, bool) { return height(s.Median), s.Rate > 0 })},
+			{Label: "99th percentile " + latency(last.P99), Path: h.path(func(s Sample) (float64, bool) { return height(s.P99), s.Rate > 0 })},
+			{Label: "Median " + latency(last.Median), Path: h.path(func(s Sample) (float64, bool) { return height(s.Median), s.Rate > 0 })},
 		}
 		c.Now, c.Summary = "estimated", "lately "+c.Lines[0].Label+", "+strings.ToLower(c.Lines[1].Label)
 		break

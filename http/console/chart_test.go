@@ -15,7 +15,7 @@ func TestChartsScaleAndLeaveGaps(t *testing.T) {
 	if c := h.rateChart(); c.Grid[4].Label != "800" || c.Lines[0].Path != "M0.0 25.0h-.2L50.0 100.0L100.0 75.0" {
 		t.Errorf("rates are drawn as %+v", c)
 	}
-	if line := h.latencyChart().Lines[0]; line.Label != "99 of 100 within 1 ms" || line.Path != "M0.0 20.0h-.2M100.0 80.0h-.2" {
+	if line := h.latencyChart().Lines[0]; line.Label != "99th percentile 1 ms" || line.Path != "M0.0 20.0h-.2M100.0 80.0h-.2" {
 		t.Errorf("latencies are drawn as %+v", line)
 	}
 }

@@ -76,7 +76,7 @@ func TestAReturnedLineLeavesInTheNextFileAndWaitsAgainIfItComesBack(t *testing.T
 		t.Errorf("a return is among the payouts of customers: %s", list)
 	}
 	dana.Get("/console/supply").Reads("The books hold what we owe", "10,007.00")
-	dana.Get("/console/transactions").Follows("Return to a payer").Reads("7.00 KZT from Bank to Returns under way")
+	dana.Get("/console/transactions").Follows("Return to a payer").Reads("7.00 KZT from Bank to Pending returns")
 
 	file := exported(o.Bank, identity.AEVION)
 	if !strings.Contains(file, "700,KZT,bank_account,"+payerIBAN+",Eva Example") {

@@ -33,7 +33,7 @@ func (c *Console) serveCluster(v *Visit) (api.Responder, error) {
 		content.Acts = h.leaderAsks()
 	}
 	if len(h.Reasons) > 0 {
-		content.Blocks = append(content.Blocks, Notice{LookAt, h.NodeID + ", which answers you, is not ready", Plain(strings.Join(h.Reasons, "; "))})
+		content.Blocks = append(content.Blocks, Notice{LookAt, h.NodeID + " (this node) is not ready", Plain(strings.Join(h.Reasons, "; "))})
 	}
 	for _, a := range alarms {
 		text := Text("Raised %v: %v. When its cause is gone, end it on a node: %v", v.When(a.Raised), cmp.Or(a.Reason, "no reason given"), Mono("coffer alarm disarm "+a.Kind+" "+a.Node))
@@ -63,7 +63,7 @@ func (sideBySide) name() string { return "sideBySide" }
 
 func (h Health) memberTable() Table {
 	t := Table{Empty: "The members are being asked.", Columns: []Column{
-		Main("Node"), Free("Role"), Numeric("Log index"), Numeric("Behind"), Numeric("Round trip"), Numeric("Clock off by"), Numeric("Disk free"), Free("Version"),
+		Main("Node"), Free("Role"), Numeric("Log index"), Numeric("Lag"), Numeric("Round trip"), Numeric("Clock offset"), Numeric("Disk free"), Free("Version"),
 	}}
 	for _, m := range h.Members {
 		if !m.Reachable {
@@ -76,7 +76,7 @@ func (h Health) memberTable() Table {
 			role += " without a vote"
 		}
 		if m.ID == h.NodeID {
-			role, trip, clock = role+", answers you", "–", "–"
+			role, trip, clock = role+" (this node)", "–", "–"
 		}
 		if !h.keepsUp(m) {
 			behind = Look(behind)

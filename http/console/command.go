@@ -29,13 +29,17 @@ var commandTitles = map[string]string{
 	"book.create": "New ledger", "book.open_account": "New account", "book.change_account": "Change of an account", "book.define_currency": "New currency",
 	"book.post": "Transaction", "book.post_batch": "Batch of transactions", "book.reverse": "Reversal",
 	"book.place_hold": "New hold", "book.capture_hold": "Capture of a hold", "book.release_hold": "Release of a hold",
-	"book.close_period": "Closing of a period",
+	"book.close_period": "Closing of a period", "account.open": "New account", "transfer.send": "Transfer", "settlement.deposit": "Deposit",
+	"clearing.authorize": "Card authorization", "clearing.decide": "Decision on an authorization", "clearing.clear": "Card clearing", "clearing.reverse": "Card reversal", "clearing.refund": "Card refund",
+	"issuing.issue": "New card", "holder.register": "Registration", "holder.decide": "KYC decision", "holder.hand_in": "KYC application", "kyc.decide": "KYC decision",
+	"client.found_app": "New app", "client.log_in": "Sign-in", "client.refresh": "New token", "outbox.subscribe": "New webhook", "outbox.test": "Test of a webhook",
+	"outbox.prefer": "Change of preferences", "wallet.request": "Payment request", "donation.donate": "Donation", "governance.propose": "New proposal", "governance.vote": "Vote",
 }
 
 // commandTitle is what a command is called, with its fate unless that is the normal one.
 func commandTitle(a fsm.Answered) string {
 	name, _, _ := strings.Cut(a.Command, "/")
-	title := cmp.Or(commandTitles[name], plainWords(strings.Replace(name, ".", ": ", 1)))
+	title := cmp.Or(commandTitles[name], plainWords(verbFirst(name)))
 	switch {
 	case a.Rejection != nil:
 		return title + " refused"
@@ -43,6 +47,16 @@ func commandTitle(a fsm.Answered) string {
 		return title + " sent again"
 	}
 	return title
+}
+
+// verbFirst reads the name of a command as an order. A verb alone gets its domain as the
+// object: wallet.close is close_wallet.
+func verbFirst(name string) string {
+	domain, verb, _ := strings.Cut(name, ".")
+	if strings.Contains(verb, "_") {
+		return verb
+	}
+	return verb + "_" + domain
 }
 
 var abbreviations = strings.NewReplacer("Kyc", "KYC", "kyc", "KYC")
@@ -71,7 +85,7 @@ func (v *Visit) commandActor(a fsm.Answered) HTML {
 	return actorKinds[a.Actor.Kind]
 }
 
-var actorKinds = map[fsm.ActorKind]HTML{fsm.Service: "A service", fsm.Node: "The cluster", fsm.Operator: "An operator", fsm.Key: "An API key"}
+var actorKinds = map[fsm.ActorKind]HTML{fsm.Service: "Service", fsm.Node: "System", fsm.Operator: "Operator", fsm.Key: "API key"}
 
 // commandEntries returns what the reader sees of the first entries that a command has
 // written, and whether it has written more.
@@ -100,7 +114,7 @@ func showCommand(v *Visit) (Content, error) {
 	}
 	content := Content{
 		Headline: commandTitle(a), Lead: Text("Answered %v. %v", v.TimeAs(a.At, exactTime), commandFate(a)),
-		Aside: Facts{F("Asked by", v.commandActor(a)), F("Log index", Number(a.Index)), F("Command", Mono(a.Command)), F("Request id", Mono(a.RequestID))},
+		Aside: Facts{F("Requested by", v.commandActor(a)), F("Log index", Number(a.Index)), F("Command", Mono(a.Command)), F("Request id", Mono(a.RequestID))},
 	}
 	if a.Rejection != nil {
 		content.Blocks = []Block{Section{Title: "Refusal", Note: "Amounts in minor units", Blocks: []Block{Paragraph(Mono(a.Rejection))}}}

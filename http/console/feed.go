@@ -19,10 +19,10 @@ type feed []feedCommand
 func (feed) name() string { return "feed" }
 
 type feedCommand struct {
-	ID, Index, Title, Path string
-	Refused                bool
-	Time, Story, Hash      HTML
-	Postings               Facts // by account
+	ID, Title, Path string
+	Refused         bool
+	Time, Story     HTML
+	Postings        Facts // by account
 }
 
 // feedSection says what has just happened.
@@ -38,7 +38,7 @@ func (v *Visit) feedSection() Section {
 	for _, a := range commands[:min(len(commands), feedCommands)] {
 		rows = append(rows, v.feedRow(a))
 	}
-	return Section{Title: "Commands", Note: note, Blocks: []Block{rows}}
+	return Section{Title: "Recent activity", Note: note, Blocks: []Block{rows}}
 }
 
 func (v *Visit) newestCommands(kept *latest[fsm.Answered]) (commands []fsm.Answered) {
@@ -52,7 +52,7 @@ func (v *Visit) newestCommands(kept *latest[fsm.Answered]) (commands []fsm.Answe
 
 func (v *Visit) feedRow(a fsm.Answered) feedCommand {
 	row := feedCommand{
-		ID: commandID(a), Index: Number(a.Index), Title: commandTitle(a), Path: Path("commands", commandID(a)),
+		ID: commandID(a), Title: commandTitle(a), Path: Path("commands", commandID(a)),
 		Refused: a.Rejection != nil, Time: v.TimeAs(a.At, time.TimeOnly), Story: v.commandActor(a),
 	}
 	if a.At.Add(12*store.Hour) < v.Now() {
@@ -62,9 +62,11 @@ func (v *Visit) feedRow(a fsm.Answered) feedCommand {
 		row.Story = Text("%v: %v", cmp.Or(row.Story, "Somebody"), fate)
 		return row
 	}
+	if row.Story != "" {
+		row.Story = "by " + row.Story
+	}
 	entries, more := v.commandEntries(a, feedEntries)
 	for _, f := range entries {
-		row.Hash = Hash(f.Entry.Chain)
 		for _, leg := range f.Legs[:min(len(f.Legs), feedLegs)] {
 			account, _ := ledger.Get(v.View, leg.Account)
 			row.Postings = append(row.Postings, Fact{v.accountName(leg.Account), changeOn(v.View, &account, shownOn(&account, leg.Net))})

@@ -40,7 +40,7 @@ func TestADeveloperFollowsAPayment(t *testing.T) {
 	r.Presses("Transactions")
 	r.Reads("The latest transactions", pagetest.Hostile)
 	r.Looks("transactions")
-	r.Presses("Money supply")
+	r.Presses("Reconciliation")
 	r.Reads("The books hold what we owe", "19,996.30")
 	r.Looks("supply")
 	r.Presses("Overview")
@@ -62,7 +62,7 @@ func TestTheFeedShowsRefusalsAndRepeatsButNoSecrets(t *testing.T) {
 	if curl := overview.Follows("Transfer").Code()[0]; strings.Contains(curl, ann.Token) || !strings.Contains(curl, `"memo": "Ann'\''s `) {
 		t.Errorf("a token is shown, or a memo ends its quotes: %s", curl)
 	}
-	overview.Follows("Show all").Reads("The cluster")
+	overview.Follows("Show all").Reads("by System")
 
 	overview.Presses("Make a test payment").Reads("Entry 4,")
 	overview.Presses("Make a test payment").Reads("Entry 4,", "came 1 more time")
@@ -110,7 +110,7 @@ func TestMoneyIsFoundOnlyByWhoSeesItsPlatform(t *testing.T) {
 	for _, path := range []string{"/console", "/console?show=all", "/console/transactions", "/console/supply"} {
 		auditor.Get(path).Reads("KZT").Lacks("test payment")
 		other.Get(path).Lacks("KZT", "bob", "Registration")
-		onCall.Get(path).Lacks("KZT", "bob", "Commands")
+		onCall.Get(path).Lacks("KZT", "bob", "Recent activity")
 	}
 	other.Get(auditor.Get("/console").Follows("New wallet").Reads("bob").Path).Lacks("bob")
 	auditor.Do(http.MethodPost, "/console/test-payment", nil).Reads("for another role")

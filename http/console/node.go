@@ -119,7 +119,7 @@ func (c *Console) withNode(pages ...Page) []Page {
 // fromConsole is where an operator asks from who has signed in here.
 const fromConsole = "console"
 
-var recordedReason = Field{Name: "reason", Label: "Reason", Hint: "It stands on the operators’ record, with your name."}
+var recordedReason = Field{Name: "reason", Label: "Reason", Hint: "It goes into the audit log, with your name."}
 
 // requester is the reader as an operator. They are no fsm.Actor.Person, so they never count
 // for dual control: an account here would be a second identity of one person.

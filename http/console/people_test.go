@@ -62,7 +62,7 @@ func TestStaffLookAfterPeople(t *testing.T) {
 	r.Presses("Campaigns and votes")
 	goes("Colour", "vote", "First choices", "green")
 	goes("Partners of Qash", "partners", "Qash has 1 partner", "−1,500.00 USD")
-	goes("Acme", "partner", "Its users hold", "Revoke…")
+	goes("Acme", "partner", "User balances", "Revoke…")
 	goes("Mails and webhooks", "deliveries", "All mails")
 	goes("test", "delivery", "Event id", "/nobody")
 	r.Presses("Mails and webhooks")

@@ -75,10 +75,10 @@ func (v *Visit) entryStory(f *ledger.Fact) string {
 }
 
 var systemAccounts = map[string]string{
-	ledger.Funding: "Outside", ledger.Payout: "Outside", ledger.Leaving: "Payouts under way", ledger.Treasury: "Campaign",
+	ledger.Funding: "External account", ledger.Payout: "External account", ledger.Leaving: "Pending payouts", ledger.Treasury: "Campaign",
 	ledger.Matching: "Matching pool", ledger.Waiting: "Waiting for a wallet", ledger.Settlement: "Settlement balance",
-	ledger.BankCharges: "Bank charges", ledger.InterestPaid: "Interest paid", ledger.InterestEarned: "Interest earned", ledger.Returning: "Returns under way",
-	ledger.Provider: "Stripe", ledger.ProviderFees: "Stripe’s fees", ledger.ProviderOther: "Outside", ledger.InTransit: "On its way to the bank", ledger.Converted: "Conversion",
+	ledger.BankCharges: "Bank charges", ledger.InterestPaid: "Interest paid", ledger.InterestEarned: "Interest earned", ledger.Returning: "Pending returns",
+	ledger.Provider: "Stripe", ledger.ProviderFees: "Stripe’s fees", ledger.ProviderOther: "External account", ledger.InTransit: "In transit to the bank", ledger.Converted: "Conversion",
 }
 
 // holderName is the owner of a wallet, or what another account is for.

@@ -120,7 +120,7 @@ func (it *item) card(v *Visit, recorded bool) Card {
 	c.ID = string(it.ID)
 	if it.Audited != nil && !recorded {
 		if c.Note = "Only who decides sees its personal data."; it.decidable(v) {
-			c.Note = Text("%v. Your look goes on the operators’ record.", Link(v.path("waiting", it.ID), "Show the facts"))
+			c.Note = Text("%v. Your look goes into the audit log.", Link(v.path("waiting", it.ID), "Show the facts"))
 		}
 		return c
 	}

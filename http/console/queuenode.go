@@ -50,7 +50,7 @@ func dangerQueue() Queue {
 			return Card{Title: Text("Dangerous act of %v", w.From), Asked: Text("Asked for %v. A second operator decides, at a node.", v.When(w.CreatedAt))}
 		},
 		Fill: func(v *Visit, w approval.Wish, c *Card) {
-			c.Facts = Facts{F("Command", Mono(w.Act.Command)), F("Read it", Mono("coffer approval list")), F("Agree", Mono("coffer approval approve "+w.ID))}
+			c.Facts = Facts{F("Command", Mono(w.Act.Command)), F("To review", Mono("coffer approval list")), F("To approve", Mono("coffer approval approve "+w.ID))}
 			c.Note = v.WishEnds(w)
 		},
 	}

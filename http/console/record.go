@@ -14,7 +14,7 @@ import (
 
 func (c *Console) recordPages() []Page {
 	return c.withNode(Page{
-		Path: "/record", Title: "Operators’ record", Menu: Platform, Roles: []string{identity.OnCall, identity.MoneyAdmin}, Show: showRecord,
+		Path: "/record", Title: "Audit log", Menu: Platform, Roles: []string{identity.OnCall, identity.MoneyAdmin}, Show: showRecord,
 	})
 }
 
@@ -53,7 +53,7 @@ func showRecord(v *Visit) (Content, error) {
 		return Content{}, ErrNotFound
 	}
 	source := sources[at]
-	of := Field{Name: "of", Label: "Acts of", Value: source.Value}
+	of := Field{Name: "of", Label: "Source", Value: source.Value}
 	for _, s := range sources {
 		of.Choices = append(of.Choices, s.Choice)
 	}

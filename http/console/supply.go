@@ -144,7 +144,7 @@ func supplyTables(books map[string]*platformBooks) []Block {
 		Columns: []Column{Main("Currency"), Numeric("Came in"), Numeric("Went out"), Numeric("Fees and exchange"), Numeric("Owed"), Numeric("Difference")},
 		Empty:   "No money has come in yet.",
 	}
-	rails := Table{Columns: []Column{Main("Paid in by"), Numeric("It has stated"), Numeric("The ledger has"), Numeric("Difference")}}
+	rails := Table{Columns: []Column{Main("Paid in by"), Numeric("Per statement"), Numeric("Per ledger"), Numeric("Difference")}}
 	own := Table{Columns: []Column{Main("Currency"), Numeric("Interest less charges and card fees")}}
 	for _, currency := range slices.Sorted(maps.Keys(books)) {
 		b := books[currency]

@@ -35,7 +35,7 @@ func TestTheSupplyOfAPlatformHasWhatItsPartnersUsersBought(t *testing.T) {
 
 	ana.Get("/console/supply").Reads("The books hold what we owe", "−415,800.00 COP 415,800.00 COP None", "500.00 USD 0.00 USD 100.00 USD 400.00 USD None")
 	ana.Get("/console").Reads("dollars −100.00 USD", "pesos +415,800.00 COP")
-	ana.Get("/console/search?q=WIRE-1").Reads("500.00 USD from Outside to Settlement balance")
+	ana.Get("/console/search?q=WIRE-1").Reads("500.00 USD from External account to Settlement balance")
 	ana.Get("/console/search?q=eva@example.org").Reads("Top-up")
 	b.Enters(b.Hires("timur", identity.MoneyAdmin)).Get("/console").Lacks("USD", "COP", "Exchange")
 

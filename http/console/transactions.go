@@ -16,7 +16,7 @@ func (c *Console) moneyPages() []Page {
 		{Path: "/transactions", Title: "Transactions", Menu: Money, Roles: c.bookReaders(), Show: showTransactions},
 		{Path: "/ledger/{height}", Title: "Ledger entry", Under: "/transactions", Roles: c.bookReaders(), Show: showEntry},
 		{Path: "/ledger/{height}/proof", Roles: c.bookReaders(), Serve: serveProof},
-		{Path: "/supply", Title: "Money supply", Menu: Money, Roles: c.staff(), Show: showSupply},
+		{Path: "/supply", Title: "Reconciliation", Menu: Money, Roles: c.staff(), Show: showSupply},
 	}
 }
 

@@ -53,7 +53,7 @@ func maskSection(v *console.Visit, u *identity.User, masks []mask.Card) console.
 	}
 	stats := mask.StatsOf(v.View, u.ID)
 	return console.Section{
-		Title: "Payment masks", Blocks: []console.Block{table},
+		Title: "Virtual cards", Blocks: []console.Block{table},
 		Note: console.Text("%v of %v active, the newest first", console.Number(stats.Active), console.Number(stats.Cards("", true))),
 	}
 }

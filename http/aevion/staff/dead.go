@@ -33,6 +33,6 @@ func deadQueue() console.Queue {
 
 func fillDead(v *console.Visit, d outbox.Delivery, c *console.Card) {
 	s, _ := outbox.GetSubscription(v.View, d.Subscription)
-	c.Facts = console.Facts{console.F("To", v.People.Text(s.URL)), console.F("For", v.Person(d.Tenant, s.Owner)), console.F("Last answer", d.LastError)}
+	c.Facts = console.Facts{console.F("To", v.People.Text(s.URL)), console.F("For", v.Person(d.Tenant, s.Owner)), console.F("Last response", d.LastError)}
 	c.Acts = deliveryActs(v, &d)
 }

@@ -37,7 +37,7 @@ func fillSubmission(v *console.Visit, k kyc.Case, c *console.Card) {
 		console.F("Customer", console.Text("%v, since %v", v.Person(k.Tenant, k.User), v.Day(u.CreatedAt))),
 	}
 	c.Check(!strings.EqualFold(name, v.People.Text(u.Name)), "The account has another name", "The account has the same name")
-	c.Check(!identity.Proved(v.View, u), "The e-mail address is not proved", "")
+	c.Check(!identity.Proved(v.View, u), "The e-mail address is not verified", "")
 	seen := map[string]any{"submittedAt": k.SubmittedAt.String()} // a later submission is not decided on
 	c.Acts = []console.Ask{{
 		Open: "Approve…", Question: console.Text("Verify <b>%v</b> with the IIN %v? The monthly limit of unverified customers ends at once.", name, number),

@@ -49,7 +49,7 @@ func showCustomers(v *console.Visit) (console.Content, error) {
 		}
 	}
 	table := console.Table{Older: older(v, total), Columns: []console.Column{
-		console.Main("Customer"), console.Free("Problems"), console.Numeric("Waiting"), console.Numeric("On their way"), console.Amounts("Hot wallet"),
+		console.Main("Customer"), console.Free("Problems"), console.Numeric("Waiting"), console.Numeric("Pending"), console.Amounts("Hot wallet"),
 	}}
 	for _, c := range slices.Concat(troubled, well)[min(skipped(v), total):min(skipped(v)+console.PageRows, total)] {
 		s := c.Custody.Standing(v.View)
@@ -97,10 +97,10 @@ func particulars(v *console.Visit, c treasury.Customer) console.Facts {
 		chain = strconv.FormatUint(h.Chain.ID, 10) + ", read to block " + console.Number(h.Read.Number) + " of " + console.Number(h.Head)
 	}
 	return console.Facts{
-		console.F("Your role", access.RoleOf(v.View, v.Actor(), c.Profile.ID)), console.F("Chain", chain), console.F("Last heard", v.Time(h.HeardAt)),
-		console.F("Hot wallet", mono(h.Hot)), console.F("Coins for gas", wire.Coins(h.Coins)), console.F("Token", mono(h.Settings.Token)),
-		console.F("Paid at once up to", h.Settings.AutoLimit), console.F("A day, for one user", h.Settings.DailyUserLimit),
-		console.F("A day, for all", h.Settings.DailyLimit), console.F("Id", mono(h.ID)),
+		console.F("Your role", access.RoleOf(v.View, v.Actor(), c.Profile.ID)), console.F("Chain", chain), console.F("Last contact", v.Time(h.HeardAt)),
+		console.F("Hot wallet", mono(h.Hot)), console.F("Gas balance", wire.Coins(h.Coins)), console.F("Token", mono(h.Settings.Token)),
+		console.F("Auto-approval limit", h.Settings.AutoLimit), console.F("Daily limit per user", h.Settings.DailyUserLimit),
+		console.F("Daily limit in total", h.Settings.DailyLimit), console.F("Id", mono(h.ID)),
 	}
 }
 

@@ -9,7 +9,7 @@ import (
 
 func listPages() []console.Page {
 	return []console.Page{
-		{Path: "/pending", Title: "On their way", Menu: console.Money, Roles: members, Show: showPending},
+		{Path: "/pending", Title: "Pending", Menu: console.Money, Roles: members, Show: showPending},
 		{Path: "/transactions", Title: "Transactions", Menu: console.Money, Roles: members, Show: showTransactions},
 	}
 }
@@ -23,7 +23,7 @@ func visible(v *console.Visit, customer store.ID, status hotwallet.Status) hotwa
 func transactionTable(v *console.Visit, f hotwallet.Filter) (table console.Table, total int) {
 	page, total := hotwallet.List(v.View, f, skipped(v), console.PageRows)
 	table = console.Table{
-		Columns: []console.Column{console.Main("What"), console.Free("Customer"), console.Free("Where it stands"), console.State("Since"), console.Amounts("Amount")},
+		Columns: []console.Column{console.Main("What"), console.Free("Customer"), console.Free("Progress"), console.State("Since"), console.Amounts("Amount")},
 		Empty:   "There is no such transaction.", Older: older(v, total),
 	}
 	for _, t := range page {

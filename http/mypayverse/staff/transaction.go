@@ -46,17 +46,17 @@ func showTransaction(v *console.Visit) (console.Content, error) {
 
 func facts(v *console.Visit, c treasury.Customer, t hotwallet.Transaction) console.Facts {
 	list := console.Facts{
-		console.F("Where it stands", standing(v, c, t)), console.F("Customer", customerLink(c)), console.F("User", t.User),
+		console.F("Progress", standing(v, c, t)), console.F("Customer", customerLink(c)), console.F("User", t.User),
 		console.F("Exact amount", mono(string(c.Tokens(t.Amount)))),
 		console.F("From", mono(t.From)), console.F("To", mono(t.To)), console.F("Hash", mono(t.Hash)),
 		console.F("Decided by", name(v, t.Request.DecidedBy)), console.F("Decided", v.Time(t.Request.DecidedAt)),
-		console.F("Changed", v.Time(t.UpdatedAt)), console.F("Ends if unsigned", v.Time(t.ExpiresAt)), console.F("Id", mono(string(t.ID))),
+		console.F("Changed", v.Time(t.UpdatedAt)), console.F("Expires unless signed", v.Time(t.ExpiresAt)), console.F("Id", mono(string(t.ID))),
 	}
 	if t.Block != 0 {
 		list = append(list, console.F("Block", console.Number(t.Block)))
 	}
 	if t.Fee != "" {
-		list = append(list, console.F("Fee in coins", wire.Coins(t.Fee)))
+		list = append(list, console.F("Network fee", wire.Coins(t.Fee)))
 	}
 	return list
 }

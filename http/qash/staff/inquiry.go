@@ -44,7 +44,7 @@ func fillInquiry(v *console.Visit, k kyc.Case, c *console.Card) {
 	who := personal.Value[inquiry.Applicant](v.People, k.Details)
 	name := who.FirstName + " " + who.LastName
 	c.Facts = console.Facts{
-		console.F("Name", console.Link(console.Path("customers", k.User), name)), console.F("Born", who.BirthDate), console.F("E-mail", who.Email),
+		console.F("Name", console.Link(console.Path("customers", k.User), name)), console.F("Date of birth", who.BirthDate), console.F("E-mail", who.Email),
 		console.F("Phone", who.Phone), console.F("Document", v.People.Text(k.NumberKind)+" "+v.People.Text(k.Number)),
 	}
 	for _, d := range k.Documents {
@@ -63,5 +63,5 @@ func fillInquiry(v *console.Visit, k kyc.Case, c *console.Card) {
 		Open: "Reject…", Question: "The partner is told, and may start another inquiry.", Fields: reason,
 		Button: "Reject inquiry", Request: decide("fail"), Done: "<b>Rejected the inquiry.</b>", Refused: "Not rejected",
 	}}
-	c.Note = "This look and each download are on the operators’ record."
+	c.Note = "This look and each download are in the audit log."
 }

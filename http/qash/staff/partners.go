@@ -92,7 +92,7 @@ func showPartner(v *console.Visit, keys *auth.Keys) (console.Content, error) {
 
 func positionTable(v *console.Visit, tenant string) console.Table {
 	table := console.Table{Empty: "It has paid nothing in and has no credit.", Columns: []console.Column{
-		console.Numeric("Settlement balance"), console.Numeric("Credit limit"), console.Numeric("Its users hold"), console.Numeric("Payouts on their way"),
+		console.Numeric("Settlement balance"), console.Numeric("Credit limit"), console.Numeric("User balances"), console.Numeric("Pending payouts"),
 	}}
 	for _, currency := range payment.Currencies(identity.Qash) {
 		if p := settlement.PositionOf(v.View, tenant, currency); p != (settlement.Position{}) {

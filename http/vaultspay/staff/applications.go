@@ -32,7 +32,7 @@ func showApplications(v *console.Visit, a app) (console.Content, error) {
 	}
 	page := console.Content{
 		Headline: "No application waits for " + a.Name, Blocks: []console.Block{table},
-		Lead: "Those that wait come first. Each look at one goes on the operators’ record.",
+		Lead: "Those that wait come first. Each look at one goes into the audit log.",
 	}
 	for since := range kyc.Queue(v.View, a.tenant, kyc.Pending) {
 		page.Headline, page.Lead = "Applications wait for "+a.Name, console.Text("The oldest came %v. %v", v.When(since), page.Lead)
@@ -69,7 +69,7 @@ func showApplication(v *console.Visit, a app) (console.Content, error) {
 	}
 	k := &record.Case
 	return console.Content{
-		Headline: v.Name(k.Tenant, k.User) + " " + applicationStates[k.Status], Lead: "This look and each download are on the operators’ record.",
+		Headline: v.Name(k.Tenant, k.User) + " " + applicationStates[k.Status], Lead: "This look and each download are in the audit log.",
 		Blocks: []console.Block{statedFacts(v, record.Profile), console.Titled("Documents", documentTable(v, a, k))},
 		Aside: console.Facts{
 			console.F("Customer", v.Person(k.Tenant, k.User)), console.F("Who decides", a.link(a.Name)),
@@ -81,8 +81,8 @@ func showApplication(v *console.Visit, a app) (console.Content, error) {
 func statedFacts(v *console.Visit, p holder.Profile) console.Facts {
 	who := person.PersonalOf(v.People, p)
 	facts := console.Facts{
-		console.F("Name", strings.TrimSpace(who.FirstName+" "+who.LastName)), console.F("Born", who.Born),
-		console.F("Nationality", who.Nationality), console.F("Lives in", who.Residence),
+		console.F("Name", strings.TrimSpace(who.FirstName+" "+who.LastName)), console.F("Date of birth", who.Born),
+		console.F("Nationality", who.Nationality), console.F("Country of residence", who.Residence),
 	}
 	for _, stored := range p.Addresses {
 		a := person.ReadAddress(v.People, stored)

@@ -60,7 +60,7 @@ func showCard(v *console.Visit, a app) (console.Content, error) {
 	return console.Content{
 		Headline: "The " + cardName(&c) + " is " + cardStates[c.Status], Lead: console.Plain(v.People.Text(c.Reason)),
 		Blocks: []console.Block{console.Facts{
-			console.F("Holder", v.Person(a.tenant, c.User)), console.F("Name on it", v.People.Text(c.Name)),
+			console.F("Holder", v.Person(a.tenant, c.User)), console.F("Name on card", v.People.Text(c.Name)),
 			console.F("Pays from", console.Text("%v, %v available", accountLink(&pays), console.Sum(pays.Funds(v.View).Available, pays.Currency))),
 			console.F("Tier", c.Tier.Title), console.F("Type", console.Words(c.Type)), console.F("Conversion", console.Words(c.Plastic.Conversion)),
 			console.F("Manufacturing", console.Words(c.Plastic.Manufacturing.Stage)), console.F("Delivery", console.Words(c.Plastic.Delivery.Stage)),

@@ -78,7 +78,7 @@ func showCase(v *console.Visit, k kycapi.Case) console.Content {
 		Headline: "Identity check of " + k.FullName, Lead: console.Text("%v. Your look at the case, and at each file, is recorded.", state(k.Status)),
 		Acts: offer(v, rbac.DecideKYC, caseActs(&k)...),
 		Blocks: []console.Block{console.Facts{
-			console.F("Born", k.BirthDate), console.F("Country", k.Country), console.F("Address", k.Address),
+			console.F("Date of birth", k.BirthDate), console.F("Country", k.Country), console.F("Address", k.Address),
 			console.F("Document", console.Text("%v %v of %v, valid until %v", console.Words(d.Type), d.Number, d.Country, d.ExpiresOn)),
 		}, console.Titled("Files", files), console.Titled("Steps", steps)},
 		Aside: append(console.Facts{console.F("Customer", person(v, k.User)), console.F("E-mail", given(k.Email))}, trace(v, "user", k.User)...),

@@ -16,7 +16,7 @@ import (
 func textPages() []console.Page {
 	roles := rolesOf(rbac.ReadContent)
 	pages := []console.Page{
-		{Path: "/texts", Title: "Texts", Menu: console.Platform, Roles: roles, Show: showTexts},
+		{Path: "/texts", Title: "Content", Menu: console.Platform, Roles: roles, Show: showTexts},
 		{Path: "/texts/{id}", Title: "Text", Under: "/texts", Roles: roles, Show: showText},
 	}
 	for _, kind := range content.Kinds {

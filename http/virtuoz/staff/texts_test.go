@@ -20,7 +20,7 @@ func TestATextGoesFromTheEditorToItsReaders(t *testing.T) {
 		draft.Presses("Submit for review").Lacks("Approve the")
 		officer.Get(root).Follows("Read version").Presses("Approve the version").Presses("Publish the version").Reads("Published.")
 	}
-	form := editor.Get(root).Follows("Texts").Follows("Write a new").
+	form := editor.Get(root).Follows("Content").Follows("Write a new").
 		Presses("Preview", "slug", "Terms", "title", hostile, "body", "Be **fair**. "+hostile).Reads("Be fair").
 		Presses("Save the draft").Reads("a-z, 0-9", "Be **fair**")
 	form.Presses("Save the draft", "slug", "terms")

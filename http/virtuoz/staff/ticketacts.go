@@ -30,7 +30,7 @@ func ticketActs(v *console.Visit, t *ticket.Ticket) []console.Ask {
 	}, {
 		Open: "Link…", Question: "Only staff see what a ticket is linked to.",
 		Fields: []console.Field{
-			{Name: "type", Label: "Type", Choices: choices("escrow", "transaction", "withdrawal", "user")}, {Name: "id", Label: "Its id"},
+			{Name: "type", Label: "Type", Choices: choices("escrow", "transaction", "withdrawal", "user")}, {Name: "id", Label: "Id"},
 			{Name: "label", Label: "Label", Optional: true},
 		},
 		Button: "Add the link", Request: post("context-links"), Done: "<b>Added the link.</b>", Refused: "Not linked",

@@ -76,11 +76,11 @@ func fillTransfer(v *console.Visit, row compliance.Transfer, c *console.Card) {
 	}
 	c.Facts = console.Facts{
 		console.F("Originator", side(given(t.Originator))), console.F("Beneficiary", side(given(t.Beneficiary))),
-		console.F("Other provider", given(t.VASP).Name), console.F("Its country", given(given(t.VASP).Country)), console.F("Its id", given(t.ExternalID)),
+		console.F("Counterparty VASP", given(t.VASP).Name), console.F("Country of the VASP", given(given(t.VASP).Country)), console.F("External id", given(t.ExternalID)),
 		console.F("On the chain", given(t.TxID)), console.F("Note", given(t.Note)), console.F("Withdrawal", linkTo("withdrawals", row.Withdrawal)),
 	}
 	if row.USD != asset.Unrated {
-		c.Facts = append(c.Facts, console.F("Worth", console.Sum(row.USD, "USD")))
+		c.Facts = append(c.Facts, console.F("Value", console.Sum(row.USD, "USD")))
 	}
 	c.Check(t.Originator == nil || t.Beneficiary == nil, "It needs name and account of both sides to be accepted", "Both sides are named")
 	c.Acts = offer(v, rbac.WriteCompliance, transferActs(&t)...)
@@ -121,8 +121,8 @@ func particulars(t *complianceapi.Transfer) (fields []console.Field) {
 	}
 	addSide("originator", given(t.Originator))
 	addSide("beneficiary", given(t.Beneficiary))
-	add("counterparty_vasp.name", "Other provider", given(t.VASP).Name)
-	add("counterparty_vasp.country", "Its country, such as DE", given(given(t.VASP).Country))
+	add("counterparty_vasp.name", "Counterparty VASP", given(t.VASP).Name)
+	add("counterparty_vasp.country", "Country of the VASP, such as DE", given(given(t.VASP).Country))
 	add("txid", "Transaction on the chain", given(t.TxID))
 	return fields
 }
@@ -138,7 +138,7 @@ func newTransfer() console.Ask {
 		Fields: []console.Field{
 			{Name: "direction", Label: "Direction", Choices: choices("incoming", "outgoing")}, {Name: "asset", Label: "Asset", Choices: currencies(true)},
 			{Name: "network", Label: "Network", Choices: choices(slices.Compact(networks)...)}, {Name: "amount", Label: "Amount", Hint: amountHint, CurrencyIn: "asset", Decimal: true},
-			{Name: "external_id", Label: "The other provider’s id of it", Optional: true},
+			{Name: "external_id", Label: "Counterparty’s reference", Optional: true},
 		},
 		Button: "Add the transfer", Request: console.Post(route("/compliance/travel-rule"), nil), Done: "<b>Added the transfer.</b>", Refused: "Not added",
 	}
