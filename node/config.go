@@ -16,6 +16,7 @@ import (
 	coffer "coffer/http"
 	"coffer/http/egress"
 	"coffer/http/mail"
+	"coffer/http/oidc"
 	"coffer/http/secret"
 	"coffer/node/keystore"
 	"coffer/node/listen"
@@ -60,6 +61,7 @@ type Config struct {
 	Secrets     keystore.Secrets  `kong:"-"`
 	Environment map[string]string `kong:"-"` // proposed values of settings, by name
 	Mail        *mail.Server      `kong:"-"` // nil while mail is off
+	SSO         *oidc.Provider    `kong:"-"` // of staff; nil without single sign-on
 	Proxy       *egress.Proxy     `kong:"-"` // of outgoing HTTP calls; nil for none
 	Terminal    io.Writer         `kong:"-"` // of a developer, who reads mails there; nil for none
 	Logger      *slog.Logger      `kong:"-"` // made from LogLevel when nil

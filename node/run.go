@@ -16,6 +16,7 @@ import (
 	"coffer/fsm/settings"
 	"coffer/http/egress"
 	"coffer/http/mail"
+	"coffer/http/oidc"
 	"coffer/node/datadir"
 	"coffer/node/exit"
 	"coffer/node/keystore"
@@ -118,6 +119,8 @@ func (c *Config) Complete(usual string, lookup func(string) (string, bool)) erro
 		return text
 	}
 	c.Mail, err = mail.NewServer(variable)
+	mistakes = append(mistakes, err)
+	c.SSO, err = oidc.New(variable, c.Mode == settings.Development)
 	mistakes = append(mistakes, err)
 	c.Proxy, err = egress.NewProxy(variable)
 	mistakes = append(mistakes, err)

@@ -87,6 +87,8 @@ func (n *Node) publicHandler(metrics http.Handler) (*coffer.Server, error) {
 	if !services.Production {
 		o.Metrics, o.Mails = metrics, n.office
 	}
+	n.config.SSO.CallWith(n.operatorsEgress())
+	o.Console.SSO = n.config.SSO
 	n.invitation = n.invite()
 	o.Console.Recent, o.Console.Node, o.Console.Invitation = n.recent, n.forStaff(), n.invitation
 	return coffer.New(o)

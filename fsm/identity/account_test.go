@@ -84,7 +84,7 @@ func TestEveryRejectionOfIdentityIsReached(t *testing.T) {
 			return bank.Submit(b, command, identity.Subject{Tenant: ann.Tenant, User: "usr_0"})
 		})))
 	}
-	cases = append(cases, partnerRefusals()...)
+	cases = slices.Concat(cases, partnerRefusals(), linkedRefusals())
 	bank.CheckRefusals(t, "identity.", append(cases, []bank.Refusal{
 		bank.On("identity.create_tenant/1", "not_permitted", ann(func(b *bank.Bank) error {
 			return bank.Submit(b, identity.CreateTenant, identity.NewTenant{ID: "shop"})

@@ -27,14 +27,14 @@ func Admit(r store.Reader, who fsm.Actor, c Claim) error {
 }
 
 // Strong tells whether a session is good for a privileged role. While the settings of its tenant
-// ask for a second factor, it must have been opened with the one that the user has now.
+// ask for a second factor, it must have been opened with the one that the user has now,
+// or with one at the identity provider.
 func Strong(r store.Reader, who fsm.Actor) bool {
 	if !factorRequired(r, who.Tenant) {
 		return true
 	}
 	s, _ := sessions.Get(r, store.ID(who.Session))
-	f, _ := FactorOf(r, store.ID(who.ID))
-	return s.Factor != 0 && s.Factor == f.Since
+	return s.Factor != 0 && s.Factor == FactorBehind(r, who).Since
 }
 
 func factorRequired(r store.Reader, tenant string) bool {

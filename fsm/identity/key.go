@@ -62,7 +62,7 @@ func KeyOf(r store.Reader, who fsm.Actor, now store.Time) (Key, bool) {
 		return k, t.SuspendedAt == 0
 	}
 	u, active := Active(r, k.Tenant, k.Owner)
-	return k, active && u.SuspendedAt == 0
+	return k, active && u.SuspendedAt == 0 && u.Person() == ""
 }
 
 // IsTenant tells that a tenant's own server acts, by a key that belongs to no user.
@@ -150,6 +150,9 @@ func AddKey(ctx *fsm.Context, c NewKey, k Key) (Key, error) {
 func ownerOfKeys(ctx *fsm.Context) (store.ID, error) {
 	switch ctx.Actor.Kind {
 	case fsm.User:
+		if u, _ := users.Get(ctx, store.ID(ctx.Actor.ID)); u.Person() != "" {
+			return "", ErrForbidden // a key would outlive the identity provider's word
+		}
 		return store.ID(ctx.Actor.ID), nil
 	case fsm.Service:
 		return "", nil

@@ -1,6 +1,7 @@
 package identity
 
 import (
+	"cmp"
 	"slices"
 
 	"coffer/fsm"
@@ -28,7 +29,8 @@ func FindSession(r store.Reader, tenant string, id store.ID) (Session, bool) {
 }
 
 func (l Lease) end(ctx *fsm.Context, s *Session) store.Time {
-	return min(ctx.Clock.Add(l.Idle), s.CreatedAt.Add(l.Longest))
+	end := min(ctx.Clock.Add(l.Idle), s.CreatedAt.Add(l.Longest))
+	return min(end, cmp.Or(s.Until, end))
 }
 
 func (l Lease) renew(ctx *fsm.Context, s *Session) {

@@ -51,11 +51,11 @@ type RoleChange struct {
 
 // GrantRole gives a user a role, whatever the lists in the settings say.
 var GrantRole = fsm.Command[RoleChange, Standing]{
-	Name: "identity.grant_role/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoUser, ErrUnknownRole},
+	Name: "identity.grant_role/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoUser, ErrUnknownRole, ErrLinked},
 }
 
 func grantRole(ctx *fsm.Context, c RoleChange) (Standing, error) {
-	u, err := subject(ctx, c.Subject)
+	u, err := localSubject(ctx, c.Subject)
 	if err != nil {
 		return Standing{}, err
 	}
@@ -115,11 +115,11 @@ func forgetGrants(ctx *fsm.Context, user store.ID) {
 
 // VerifyEmail notes that a user's address is proved, on the operator's word.
 var VerifyEmail = fsm.Command[Subject, Standing]{
-	Name: "identity.verify_email/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoUser},
+	Name: "identity.verify_email/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoUser, ErrLinked},
 }
 
 func verifyEmail(ctx *fsm.Context, c Subject) (Standing, error) {
-	u, err := subject(ctx, c)
+	u, err := localSubject(ctx, c)
 	if err != nil {
 		return Standing{}, err
 	}
@@ -137,11 +137,11 @@ func verifyEmail(ctx *fsm.Context, c Subject) (Standing, error) {
 // OfferReset notes that an operator hands a user a link which replaces the password. That
 // is the way back in for whom no mail reaches.
 var OfferReset = fsm.Command[Subject, Standing]{
-	Name: "identity.offer_reset/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoUser},
+	Name: "identity.offer_reset/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoUser, ErrLinked},
 }
 
 func offerReset(ctx *fsm.Context, c Subject) (Standing, error) {
-	u, err := subject(ctx, c)
+	u, err := localSubject(ctx, c)
 	if err != nil {
 		return Standing{}, err
 	}

@@ -111,7 +111,7 @@ func (l *role) lists(r store.Reader, u User) bool {
 // Proved tells whether an address counts as the user's. Else whoever registers
 // the address of an administrator first would be one, and get the money of others.
 func Proved(r store.Reader, u User) bool {
-	return u.VerifiedAt != 0 || anyAddress(r)
+	return u.VerifiedAt != 0 || anyAddress(r) && u.Person() == ""
 }
 
 // Recipient returns a user to whom mails may go: one who is there, and has proved the

@@ -24,6 +24,8 @@ type Session struct {
 	RefreshedAt store.Time `cbor:"10,keyasint,omitempty"`
 	Refreshes   uint64     `cbor:"11,keyasint,omitempty"` // its refresh token is derived from this number
 	FactorAt    store.Time `cbor:"12,keyasint,omitempty"` // when it last showed the second factor
+	// Until is the latest end of a session of single sign-on, and 0 for all others.
+	Until store.Time `cbor:"13,keyasint,omitempty" since:"2"`
 }
 
 var (

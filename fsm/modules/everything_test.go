@@ -64,6 +64,7 @@ func everything(b *bank.Bank) {
 	escrows(b)
 	payers(b)
 	ownLedgers(b)
+	singleSignOns(b)
 	restored(b)
 	b.AsNode(func() {
 		fsmtest.Must(b.Machine, ledger.RecordScan, ledger.Scan{To: 3, OK: true, Head: []byte{1, 2}})

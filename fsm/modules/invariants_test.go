@@ -86,6 +86,7 @@ func TestEveryInvariantFindsWhatItIsFor(t *testing.T) {
 		want         string
 	}{
 		{"a role that nobody knows", "access.grants", once(anyRow, 4, "king"), "roles in customers belong to people or to their own keys"},
+		{"a session that no logout would find", "sso.tokens", once(func(f fields) bool { return f[3] != nil }, 4, uint64(1)), "sessions of single sign-on end before their tokens are forgotten"},
 		{"a customer of two names", "treasury.profiles", once(anyRow, 2, "Other"), "customers are tenants with hot wallets"},
 		{"money out of nothing", "ledger.accounts", once(customer, 7, uint64(123_456)), "debits equal credits for each tenant and currency"},
 		{"a balance the chain does not know", "ledger.accounts", once(customer, 7, uint64(123_456)), "balances are the sums of the postings in the chain"},

@@ -20,6 +20,7 @@ import (
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/identity/member"
 	"coffer/fsm/identity/reputation"
+	"coffer/fsm/identity/sso"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/outbox"
@@ -85,6 +86,7 @@ func All() []fsm.Module {
 		treasury.Module(),
 		checkpoint.Module(),
 		book.Module(),
+		sso.Module(),
 	}
 }
 

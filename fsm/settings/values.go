@@ -44,6 +44,16 @@ var FourEyes = boolean("AEVION_FOUR_EYES", false, true, "dual control for admini
 // DualControl lets no operator do alone what could put money or its guards in one hand.
 var DualControl = boolean("COFFER_DUAL_CONTROL", false, false, "dual control for operators: a second one must approve their dangerous commands")
 
+// SSOSession bounds how long somebody keeps roles that the identity provider has taken away.
+var SSOSession = Since(2, parsed("COFFER_OIDC_SESSION", "1h", "", "how long a session of single sign-on lasts, from 1m to 12h",
+	func(text string) (int64, error) {
+		life, err := parseDuration(text)
+		if err == nil && (life < store.Minute || life > 12*store.Hour) {
+			err = fmt.Errorf("%q is not between 1m and 12h", text)
+		}
+		return life, err
+	}))
+
 // StrictRequests refuses what would otherwise be ignored in the body of a request.
 var StrictRequests = Since(2, boolean("COFFER_STRICT_REQUESTS", false, false, "a request is refused if its JSON body has an unknown member; otherwise the header Coffer-Ignored names the member"))
 

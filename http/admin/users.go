@@ -23,6 +23,7 @@ var userCodes = api.Codes{
 	identity.ErrNoUser.Code:       {Message: "There is no such user in this tenant."},
 	identity.ErrUnknownRole.Code:  {Status: http.StatusUnprocessableEntity, Message: "There is no such role."},
 	identity.ErrNotGranted.Code:   {Message: "The role was not granted. If the user has it, a list in the settings names the address."},
+	identity.ErrLinked.Code:       {Message: "This user signs in through the identity provider, which decides on their roles, address and password."},
 	identity.ErrKeyInUse.Code:     {Message: "The newest data key of this node is in use already."},
 	errKeyMissing.Code:            {Message: "Members without the newest data key of this node, or without an answer:"},
 	identity.ErrTenantExists.Code: {Message: "There is such a tenant already."},
@@ -70,12 +71,14 @@ type User struct {
 	CreatedAt   api.Time `json:"createdAt"`
 	VerifiedAt  api.Time `json:"emailVerifiedAt" nullable:"true"`
 	SuspendedAt api.Time `json:"suspendedAt" nullable:"true"`
+
+	Person identity.Person `json:"person,omitempty" doc:"Who signs in through the identity provider; the same in every tenant"`
 }
 
 func userOf(s identity.Standing, text func(stored string) string) User {
 	return User{
 		ID: s.User.ID, Email: text(s.User.Address), Name: text(s.User.Name), Roles: append([]string{}, s.Roles...), CreatedAt: api.Time(s.User.CreatedAt),
-		VerifiedAt: api.Time(s.User.VerifiedAt), SuspendedAt: api.Time(s.User.SuspendedAt),
+		VerifiedAt: api.Time(s.User.VerifiedAt), SuspendedAt: api.Time(s.User.SuspendedAt), Person: s.User.Person(),
 	}
 }
 

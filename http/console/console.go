@@ -18,6 +18,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/http/api"
+	"coffer/http/oidc"
 	"coffer/http/page"
 	"coffer/http/secret"
 )
@@ -35,7 +36,8 @@ type Options struct {
 	Off      func() []string       // why the others do not
 	Reasons  func() []string       // why this node is not ready
 
-	Invitation *Invitation // nil in production
+	Invitation *Invitation    // nil in production
+	SSO        *oidc.Provider // nil without single sign-on
 }
 
 // Part is what one surface adds to the console.
@@ -71,6 +73,7 @@ type Console struct {
 func (c *Console) own() []Page {
 	return slices.Concat(
 		c.sessionPages(),
+		c.ssoPages(),
 		[]Page{passwordPage(), invitationPage()},
 		c.overviewPages(),
 		c.waitingPages(),

@@ -43,12 +43,19 @@ func (c *Console) cookie(r *http.Request, name string) *http.Cookie {
 
 // keep leaves a value with the browser for a time; until it is closed when zero.
 func (v *Visit) keep(w http.ResponseWriter, name string, value any, life time.Duration) {
-	cookie := v.console.cookie(v.Request, name)
-	cookie.Value, cookie.MaxAge = v.console.sign(name, value), int(life/time.Second)
-	http.SetCookie(w, cookie)
+	http.SetCookie(w, v.signedCookie(name, value, life))
 }
 
-func (v *Visit) forget(w http.ResponseWriter, name string) { v.keep(w, name, nil, -time.Second) }
+func (v *Visit) signedCookie(name string, value any, life time.Duration) *http.Cookie {
+	cookie := v.console.cookie(v.Request, name)
+	cookie.Value, cookie.MaxAge = v.console.sign(name, value), int(life/time.Second)
+	return cookie
+}
+
+// forgotten is the life of a cookie that the browser is to drop.
+const forgotten = -time.Second
+
+func (v *Visit) forget(w http.ResponseWriter, name string) { v.keep(w, name, nil, forgotten) }
 
 // kept reads what keep has left.
 func (c *Console) kept(r *http.Request, name string, value any) bool {
@@ -56,12 +63,15 @@ func (c *Console) kept(r *http.Request, name string, value any) bool {
 	return err == nil && c.verify(name, cookie.Value, value)
 }
 
-const doneCookie = "done"
+const (
+	doneCookie = "done"
+	doneLife   = time.Minute
+)
 
 // Done leads to the next page, whose first line says what has happened.
 func (v *Visit) Done(path string, words HTML) api.Responder {
 	return ResponderFunc(func(w http.ResponseWriter) error {
-		v.keep(w, doneCookie, words, time.Minute)
+		v.keep(w, doneCookie, words, doneLife)
 		return Redirect(path).Respond(v.Call, w)
 	})
 }

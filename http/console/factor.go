@@ -24,6 +24,9 @@ func factorPage() Page {
 }
 
 func showFactor(v *Visit) (Content, error) {
+	if v.linked() {
+		return v.providersFactor(), nil
+	}
 	if f, _ := identity.FactorOf(v.View, store.ID(v.who.ID)); f.Since != 0 {
 		return Content{Door: true, Headline: "Your second factor is on", Lead: Text("%v with a code to use your roles.", Link(v.path("sign-in"), "Sign in"))}, nil
 	}

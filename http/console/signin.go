@@ -84,6 +84,9 @@ func (v *Visit) signInForm(above ...Block) Content {
 	if v.console.Invitation != nil {
 		above = append(above, developersWay)
 	}
+	if v.console.SSO != nil {
+		above = append(above, ssoButton("Sign in with single sign-on", cmp.Or(v.ssoNext(), v.console.root), false))
+	}
 	links := []HTML{Link(v.path("password"), "Forgot your password?"), Link("/developers", "For developers")}
 	for _, b := range v.console.branches {
 		links = append(links, Link(b.root+"/sign-in", "For staff of "+b.office.Name))
@@ -110,8 +113,17 @@ func signIn(v *Visit) (api.Responder, error) {
 
 // enter leaves the session with the browser.
 func (v *Visit) enter(done Session) api.Responder {
+	return v.enterAll(map[string]Session{v.console.tenant: done}, sessionLife, v.next(done.User))
+}
+
+// enterAll leaves sessions with the browser, by tenant, and leads to a page.
+func (v *Visit) enterAll(sessions map[string]Session, life time.Duration, next string) api.Responder {
 	return ResponderFunc(func(w http.ResponseWriter) error {
-		v.keep(w, v.console.named(sessionCookie), session{done, v.Call.Time().Add(sessionLife)}, 0)
-		return Redirect(v.next(done.User)).Respond(v.Call, w)
+		for _, c := range v.console.consoles() {
+			if s, opened := sessions[c.tenant]; opened {
+				v.keep(w, c.named(sessionCookie), session{s, v.Call.Time().Add(life)}, 0)
+			}
+		}
+		return Redirect(next).Respond(v.Call, w)
 	})
 }

@@ -9,6 +9,9 @@ const codeHint = "Six digits from your authenticator app, or a recovery code"
 
 // askForCode repeats a question with all that was typed, and a field for the code.
 func (v *Visit) askForCode(a act, r *api.Refusal) api.Responder {
+	if detour := v.askProvider(a.Back, r.Answer.Status); detour != nil {
+		return detour
+	}
 	q := v.question(a)
 	q.Shown = true
 	return v.Answer(r.Answer.Status, Content{Headline: "This needs a new code", Lead: "Nothing was done yet. Give the code to go on.", Blocks: []Block{q}})

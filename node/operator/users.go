@@ -74,6 +74,9 @@ func PrintUsers(out io.Writer, asJSON bool, users ...admin.User) error {
 		if u.VerifiedAt != 0 {
 			verified = "yes"
 		}
+		if u.Person != "" {
+			verified = "sso"
+		}
 		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\t%s\n",
 			u.ID, u.Email, verified, display.OrDash(strings.Join(u.Roles, ",")), state, u.CreatedAt.Store())
 	}

@@ -38,6 +38,8 @@ func MayTake(ctx *fsm.Context, m Member, role string) error {
 	switch {
 	case m.User.DeletedAt != 0:
 		return InState(m.Status)
+	case m.User.Person() != "":
+		return m.refuse("the role follows the groups at the identity provider")
 	case role == rbac.Customer || m.Staff():
 		return nil
 	case m.User.VerifiedAt == 0:

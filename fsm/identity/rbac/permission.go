@@ -56,7 +56,7 @@ func (p *Permission) Check(r store.Reader, who fsm.Actor, now store.Time) error 
 	if err := identity.Admit(r, who, identity.Claim{Privileged: staff, Granted: p.Grants(role)}); err != nil || !slices.Contains(p.StepUp, role) {
 		return err
 	}
-	factor, _ := identity.FactorOf(r, store.ID(who.ID))
+	factor := identity.FactorBehind(r, who)
 	switch none := factor.Since == 0; {
 	case staff && none:
 		return nil

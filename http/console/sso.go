@@ -1,0 +1,162 @@
+package console
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+
+	"coffer/fsm/identity/sso"
+	"coffer/fsm/settings"
+	"coffer/http/api"
+	"coffer/http/oidc"
+)
+
+// ssoPath is where single sign-on has its routes, below Prefix.
+const ssoPath = "/oidc/"
+
+// ssoPages serve all consoles. There are none without an identity provider.
+func (c *Console) ssoPages() []Page {
+	if c.SSO == nil {
+		return nil
+	}
+	return []Page{
+		{Path: ssoPath + "login", Title: "Sign in", Public: true, Serve: beginSSO},
+		{Path: ssoPath + "callback", Title: "Sign in", Public: true, Serve: finishSSO},
+		{Path: ssoPath + "continue", Title: "Signed in", Public: true, Serve: continueSSO},
+		{Path: ssoPath + "logout", Public: true, Do: backChannelLogout},
+	}
+}
+
+// ssoButton is a link, because the policy of the pages lets no form lead to another site.
+func ssoButton(words, next string, fresh bool) Block {
+	query := url.Values{}
+	if next != "" {
+		query.Set("next", next)
+	}
+	if fresh {
+		query.Set("fresh", "1")
+	}
+	address := url.URL{Path: Prefix + ssoPath + "login", RawQuery: query.Encode()}
+	return Paragraph(Text(`<a class="button main sso" href="%v">%v</a>`, address.String(), words))
+}
+
+// ssoAttempt is what the browser keeps while it is at the provider.
+type ssoAttempt struct {
+	oidc.Attempt
+	Next string
+}
+
+// attemptCookie has a name for each attempt, so that two tabs can sign in at once.
+func attemptCookie(state string) string { return fmt.Sprintf("oidc-%.4x", state) }
+
+// ssoNext is the page of some console that a request wants to go on to, or empty.
+func (v *Visit) ssoNext() string {
+	next := v.Param("next")
+	if _, err := url.Parse(next); err != nil || !strings.HasPrefix(next+"/", Prefix+"/") || strings.Contains(next, Prefix+ssoPath) {
+		return ""
+	}
+	return next
+}
+
+func beginSSO(v *Visit) (api.Responder, error) {
+	a := ssoAttempt{Next: v.ssoNext()}
+	var site, provider string
+	err := v.Read(func() error {
+		site = v.publicURL()
+		return nil
+	})
+	if err == nil {
+		a.Attempt, provider, err = v.console.SSO.Begin(v.Request.Context(), site+Prefix+ssoPath+"callback", v.Param("fresh") != "")
+	}
+	if err != nil {
+		return v.notSignedIn(a.Next, err), nil
+	}
+	return ResponderFunc(func(w http.ResponseWriter) error {
+		cookie := v.signedCookie(attemptCookie(a.State), a, oidc.AttemptLife)
+		cookie.SameSite = http.SameSiteLaxMode // the browser comes back from another site
+		http.SetCookie(w, cookie)
+		return Redirect(provider).Respond(v.Call, w)
+	}), nil
+}
+
+// publicURL is where browsers reach this appliance. Without a setting it is the request's host,
+// which the provider compares with the addresses that are registered there.
+func (v *Visit) publicURL() string {
+	site := settings.Frontend(v.View)
+	if settings.BackendURL.IsSet(v.View) {
+		site = cmp.Or(settings.BackendURL.Of(v.View), site)
+	}
+	own := url.URL{Scheme: "https", Host: v.Request.Host}
+	if v.Request.TLS == nil && v.Request.Header.Get("X-Forwarded-Proto") != "https" && oidc.Loopback(own.Hostname()) {
+		own.Scheme = "http" // nowhere else does a browser keep the console's cookies without HTTPS
+	}
+	return strings.TrimRight(cmp.Or(site, own.String()), "/")
+}
+
+func finishSSO(v *Visit) (api.Responder, error) {
+	var a ssoAttempt
+	query := v.Request.URL.Query()
+	if name := attemptCookie(query.Get("state")); v.console.kept(v.Request, name, &a) {
+		v.Call.SetCookie(v.signedCookie(name, nil, forgotten))
+	}
+	who, err := v.console.SSO.Finish(v.Request.Context(), a.Attempt, query)
+	if err != nil {
+		return v.notSignedIn(a.Next, err), nil
+	}
+	done, err := v.arrive(who, a.Nonce)
+	if err != nil {
+		return v.notSignedIn(a.Next, err, "groups", who.Groups), nil
+	}
+	sessions := map[string]Session{}
+	for _, opened := range done.Opened {
+		sessions[opened.Tenant] = Session{string(opened.User), string(opened.Session)}
+	}
+	next, note := v.destination(a.Next, done)
+	if note != "" {
+		v.Call.SetCookie(v.signedCookie(doneCookie, note, doneLife))
+	}
+	return v.enterAll(sessions, done.Until.Std().Sub(v.Call.Time()), Prefix+ssoPath+"continue?"+url.Values{"next": {next}}.Encode()), nil
+}
+
+// consoleOf is the console that has a page.
+func (c *Console) consoleOf(path string) *Console {
+	path, _, _ = strings.Cut(path, "?")
+	for _, b := range c.branches {
+		if strings.HasPrefix(path+"/", b.root+"/") {
+			return b
+		}
+	}
+	return c
+}
+
+// destination is the page that was asked for, unless its console stays shut. Then it is the
+// person's first page, with a note that says why.
+func (v *Visit) destination(next string, done sso.Arrived) (string, HTML) {
+	wanted, start := v.console.consoleOf(next), Path(done.Opened[0].Tenant)
+	if first := done.Opened[0]; first.Tenant == v.console.tenant {
+		start = v.startOf(string(first.User))
+	}
+	switch {
+	case slices.Contains(done.Weak, wanted.tenant):
+		return start, Text("<b>%v needs a second factor.</b> %v", wanted.office.Name, noFactorShown)
+	case next == "" || next == Prefix:
+		return start, ""
+	case wanted.main(), slices.ContainsFunc(done.Opened, func(o sso.Opened) bool { return o.Tenant == wanted.tenant }):
+		return next, ""
+	}
+	return start, Text("<b>None of your groups gives you a role in %v.</b>", wanted.office.Name)
+}
+
+// continueSSO ends the chain of redirects that began at the provider's site. Along that chain a
+// browser withholds the session cookies, and sends them once a page of this site leads on.
+func continueSSO(v *Visit) (api.Responder, error) {
+	next := cmp.Or(v.ssoNext(), Prefix)
+	if len(v.claimed()) > 0 {
+		return Redirect(next), nil
+	}
+	v.Call.SetHeader("Refresh", "0; url="+next)
+	return v.Answer(http.StatusOK, Content{Door: true, Headline: "Opening the console", Lead: Link(next, "Continue")}), nil
+}

@@ -1,0 +1,73 @@
+package oidc
+
+import (
+	"encoding/csv"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"coffer/fsm/identity"
+)
+
+// mapping gives the members of a group one role in one tenant.
+type mapping struct{ group, tenant, role string }
+
+// parseRoles reads "group=role,…". An entry whose group has commas, as a name of LDAP does, stands
+// in double quotes.
+func parseRoles(text string) (all []mapping, err error) {
+	reader := csv.NewReader(strings.NewReader(text))
+	reader.TrimLeadingSpace, reader.FieldsPerRecord = true, -1
+	lines, err := reader.ReadAll()
+	if err != nil {
+		return nil, fmt.Errorf("%s: double quotes must enclose a whole entry, as in \"cn=ops,ou=groups=on-call\"", RolesVariable)
+	}
+	var mistakes []error
+	for _, entry := range slices.Concat(lines...) {
+		if entry = strings.TrimSpace(entry); entry == "" {
+			continue
+		}
+		m, err := parseMapping(entry)
+		all, mistakes = append(all, m), append(mistakes, err)
+	}
+	if len(all) == 0 && text != "" {
+		return nil, fmt.Errorf("%s has no entry group=role", RolesVariable)
+	}
+	return all, errors.Join(mistakes...)
+}
+
+func parseMapping(entry string) (mapping, error) {
+	at := strings.LastIndexByte(entry, '=')
+	if at <= 0 {
+		return mapping{}, fmt.Errorf("%s: %q is not group=role", RolesVariable, entry)
+	}
+	name := strings.TrimSpace(entry[at+1:])
+	tenant, role, qualified := strings.Cut(name, ":")
+	if !qualified {
+		tenant, role = identity.AEVION, name
+	}
+	if !slices.Contains(identity.RoleNames(tenant), role) {
+		return mapping{}, fmt.Errorf("%s: %q is no role; the roles are %s", RolesVariable, name, strings.Join(roleNames(), ", "))
+	}
+	return mapping{strings.TrimSpace(entry[:at]), tenant, role}, nil
+}
+
+func roleNames() (names []string) {
+	for _, tenant := range identity.StaffTenants {
+		for _, role := range identity.RoleNames(tenant) {
+			names = append(names, strings.TrimPrefix(tenant+":"+role, identity.AEVION+":"))
+		}
+	}
+	return names
+}
+
+// rolesOf lists what some groups give, by tenant. Names of groups must match exactly.
+func (p *Provider) rolesOf(groups []string) map[string][]string {
+	roles := map[string][]string{}
+	for _, m := range p.roles {
+		if slices.Contains(groups, m.group) && !slices.Contains(roles[m.tenant], m.role) {
+			roles[m.tenant] = append(roles[m.tenant], m.role)
+		}
+	}
+	return roles
+}
