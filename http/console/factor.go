@@ -24,7 +24,7 @@ func factorPage() Page {
 }
 
 func showFactor(v *Visit) (Content, error) {
-	if v.linked() {
+	if v.linked {
 		return v.providersFactor(), nil
 	}
 	if f, _ := identity.FactorOf(v.View, store.ID(v.who.ID)); f.Since != 0 {

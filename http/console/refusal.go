@@ -98,6 +98,10 @@ func (v *Visit) whyNot(r *api.Refusal) Content {
 }
 
 func (v *Visit) anotherRole(roles []string) Content {
+	if v.linked {
+		return Content{Headline: "This page is for another role", Lead: Text(
+			"You are signed in as %v. If you need it, ask at your identity provider for a group that gives one of its roles: %v.", v.name, strings.Join(roles, ", "))}
+	}
 	return Content{Headline: "This page is for another role", Lead: Text(
 		"You are signed in as %v. If you need it, an operator gives you one of its roles with %v: %v.",
 		v.name, Mono("coffer user grant"), strings.Join(roles, ", "))}

@@ -9,7 +9,6 @@ import (
 	"coffer/fsm/identity/sso"
 	"coffer/http/api"
 	"coffer/http/oidc"
-	"coffer/store"
 )
 
 const noFactorShown = "The identity provider has not confirmed one: neither amr nor acr of its ID token shows it."
@@ -20,7 +19,7 @@ var ssoRefusals = map[string]Notice{
 		"Ask for a group at your identity provider. An operator maps groups to roles in %v.", Mono(oidc.RolesVariable))},
 	identity.ErrWeakSession.Code: {Title: "Your roles need a second factor", Text: Text(
 		"%v Sign in there with a second factor. If you did, an operator has to name its acr in %v.", noFactorShown, Mono(oidc.ACRVariable))},
-	identity.ErrSuspended.Code: {Title: "Your account is suspended", Text: Text("An operator ends a suspension with %v.", Mono("coffer user resume"))},
+	identity.ErrSuspended.Code: {Title: "Your account is suspended", Text: Text("Ask the administrator who has suspended it, or an operator for %v.", Mono("coffer user resume"))},
 	sso.ErrTokenUsed.Code:      {Title: "This sign-in was used already", Text: "Start a new one."},
 }
 
@@ -49,12 +48,6 @@ func (v *Visit) notSignedIn(next string, err error, facts ...any) api.Responder 
 	}})
 }
 
-// linked tells that the reader has signed in through the identity provider. A view must be open.
-func (v *Visit) linked() bool {
-	u, _ := identity.Get(v.View, v.who.Tenant, store.ID(v.who.ID))
-	return u.Person() != ""
-}
-
 // providersFactor stands in place of the page that sets a second factor up.
 func (v *Visit) providersFactor() Content {
 	if identity.Strong(v.View, v.who) {
@@ -64,15 +57,10 @@ func (v *Visit) providersFactor() Content {
 	return Content{Door: true, Headline: words.Title, Lead: words.Text, Blocks: []Block{ssoButton("Sign in again", v.console.root, true)}}
 }
 
-// askProvider sends a linked reader through the provider for a fresh second factor. It returns
-// nil for all others, who give a code.
-func (v *Visit) askProvider(back string, status int) api.Responder {
-	var linked bool
-	if err := v.Read(func() error { linked = v.linked(); return nil }); err != nil || !linked {
-		return nil
-	}
-	return v.Answer(status, Content{
+// askProvider sends a linked reader through the provider for a fresh second factor, and back to a page.
+func askProvider(back string) Content {
+	return Content{
 		Headline: "This needs a recent sign-in", Lead: "Nothing was done yet. Confirm who you are at your identity provider, then repeat this step within 5 minutes.",
 		Blocks: []Block{ssoButton("Sign in again", back, true)},
-	})
+	}
 }

@@ -9,8 +9,8 @@ const codeHint = "Six digits from your authenticator app, or a recovery code"
 
 // askForCode repeats a question with all that was typed, and a field for the code.
 func (v *Visit) askForCode(a act, r *api.Refusal) api.Responder {
-	if detour := v.askProvider(a.Back, r.Answer.Status); detour != nil {
-		return detour
+	if v.linked {
+		return v.Answer(r.Answer.Status, askProvider(a.Back))
 	}
 	q := v.question(a)
 	q.Shown = true

@@ -32,6 +32,7 @@ type Visit struct {
 	who     fsm.Actor // nobody without a session that holds
 	name    string
 	roles   []string // that count in this session
+	linked  bool     // signed in through the identity provider
 	weak    bool     // roles would count with a second factor
 	menu    []menuGroup
 	zone    *time.Location
@@ -89,7 +90,7 @@ func (v *Visit) recognise() {
 	who.Email, who.Proved = v.People.Text(u.Address), identity.Proved(v.View, u)
 	v.who, v.name = who, cmp.Or(v.People.Text(u.Name), who.Email)
 	v.roles = v.console.office.roles(v.View, who, u, v.Now())
-	v.weak = v.owesFactor(u)
+	v.weak, v.linked = v.owesFactor(u), u.Person() != ""
 }
 
 // Actor is who has signed in.

@@ -24,23 +24,26 @@ func Module() fsm.Module {
 	}
 }
 
-// suspended suspends all users of a person with one of them. Only an operator resumes them all
-// at once, since an administrator of one tenant has no say in another.
+// suspended puts a person out everywhere, since SignIn refuses them while any of their users is
+// suspended. What an operator does holds for all those users, so no administrator of one tenant can undo it.
 func suspended(ctx *fsm.Context, s identity.Suspension) error {
 	u, _ := identity.Get(ctx, identity.TenantOf(ctx, s.User), s.User)
-	person := u.Person()
-	if person == "" || !s.Suspended && ctx.Actor.Kind != fsm.Operator {
+	if u.Person() == "" {
 		return nil
 	}
 	action := "account.resume"
 	if s.Suspended {
 		action = "account.suspend"
 	}
-	for _, other := range person.Users(ctx) {
-		if (other.SuspendedAt != 0) != s.Suspended {
+	for _, other := range u.Person().Users(ctx) {
+		switch {
+		case (other.SuspendedAt != 0) == s.Suspended:
+		case ctx.Actor.Kind == fsm.Operator:
 			identity.Audit(ctx, identity.AuthTrail, other.ID, action)
 			_, err := identity.SetSuspended(ctx, other, s.Suspended) // which comes here again for the next one
 			return err
+		case s.Suspended:
+			identity.RevokeAll(ctx, other.ID, "")
 		}
 	}
 	return nil

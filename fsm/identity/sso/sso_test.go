@@ -268,6 +268,17 @@ func TestASuspensionHoldsOnEveryAPI(t *testing.T) {
 	b.Equal(live(b, signIn(b, arrival(b, "ann", everywhere...))), allThree)
 }
 
+func TestAnAdministratorEndsTheirOwnSuspension(t *testing.T) {
+	b := bank.New(t, fsmtest.Options{})
+	ann, ada := signIn(b, arrival(b, "ann", everywhere...)), b.Staff("ada", rbac.Admin)
+	order := member.Order{User: store.ID(ann[identity.VirtuOZ].ID)}
+	bank.By(b, ada, member.ChangeStatus, member.StatusChange{Order: order, Status: member.Suspended})
+	b.Equal(live(b, ann), "")
+	refused(b, arrival(b, "ann", "aevion:auditor"), identity.ErrSuspended)
+	bank.By(b, ada, member.ChangeStatus, member.StatusChange{Order: order, Status: member.Active})
+	b.Equal(live(b, signIn(b, arrival(b, "ann", everywhere...))), allThree)
+}
+
 func TestVirtuOZGivesNoRoleAndReopensNoAccount(t *testing.T) {
 	b := bank.New(t, fsmtest.Options{})
 	order := member.Order{User: store.ID(signIn(b, arrival(b, "ann", "virtuoz:support"))[identity.VirtuOZ].ID)}

@@ -38,7 +38,10 @@ func accountActs(v *console.Visit, m *member.Member) []console.Ask {
 	if m.MFA {
 		acts = append(acts, offer(v, rbac.ResetMFA, resetFactor(m))...)
 	}
-	return append(acts, offer(v, rbac.ManageUsers, setRole(m), setStatus(m, member.Closed))...)
+	if m.User.Person() == "" { // otherwise the groups at the identity provider give the role
+		acts = append(acts, offer(v, rbac.ManageUsers, setRole(m))...)
+	}
+	return append(acts, offer(v, rbac.ManageUsers, setStatus(m, member.Closed))...)
 }
 
 func setStatus(m *member.Member, to member.Status) console.Ask {

@@ -72,7 +72,9 @@ func userFacts(v *console.Visit, m member.Member) console.Facts {
 		identified = console.Link(path("kyc", id), identified)
 	}
 	email, factor := v.People.Text(m.User.Address), "Off"
-	if email != "" && !identity.Proved(v.View, m.User) {
+	if m.User.Person() != "" {
+		factor = "At the identity provider"
+	} else if email != "" && !identity.Proved(v.View, m.User) {
 		email += ", not confirmed"
 	}
 	if m.MFA {
