@@ -7,7 +7,6 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/settings"
 	"coffer/http/console"
-	"coffer/store"
 )
 
 // invite makes the link with which a developer enters the console; nil in production.
@@ -15,9 +14,16 @@ func (n *Node) invite() *console.Invitation {
 	if n.config.Mode == settings.Production {
 		return nil
 	}
-	return console.NewInvitation(func(ctx context.Context, user store.ID, role string) error {
-		terminal := caller{ctx, fsm.Origin{Actor: fsm.Actor{Kind: fsm.Operator, ID: console.Inviter}, RequestID: fsm.NewRequestID()}}
-		_, err := identity.GrantRole.Submit(terminal, n, identity.RoleChange{Subject: identity.Subject{Tenant: identity.AEVION, User: user}, Role: role})
+	return console.NewInvitation(func(ctx context.Context, user identity.Subject, role string) error {
+		terminal := func() caller {
+			return caller{ctx, fsm.Origin{Actor: fsm.Actor{Kind: fsm.Operator, ID: console.Inviter}, RequestID: fsm.NewRequestID()}}
+		}
+		if user.Tenant == identity.MyPayVerse { // it signs in verified addresses only
+			if _, err := identity.VerifyEmail.Submit(terminal(), n, user); err != nil {
+				return err
+			}
+		}
+		_, err := identity.GrantRole.Submit(terminal(), n, identity.RoleChange{Subject: user, Role: role})
 		return err
 	})
 }

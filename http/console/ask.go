@@ -30,6 +30,8 @@ type Ask struct {
 	// To is the path of a Page whose Do acts, in place of a Request. Its form has the
 	// fields, and an idempotency key as "key".
 	To string `json:"-"`
+
+	by *Visit // of the office that acts, on a page that shows several
 }
 
 // Request is a call of the API.
@@ -79,7 +81,7 @@ func (question) name() string { return "question" }
 func (s scope) Questions(asks []Ask) []question {
 	list := make([]question, len(asks))
 	for i, ask := range asks {
-		list[i] = s.v.question(act{Ask: ask, Key: rand.Text(), Back: s.v.Request.URL.RequestURI()})
+		list[i] = cmp.Or(ask.by, s.v).question(act{Ask: ask, Key: rand.Text(), Back: s.v.Request.URL.RequestURI()})
 	}
 	return list
 }

@@ -6,7 +6,8 @@
 // It writes nothing itself. An [Ask] names a route of the API, which is called as the
 // signed-in user: validation, roles, idempotency and second persons are the API's.
 // A surface adds pages, queues and finders of its own as a [Part]. With an [Office] its
-// own users are its staff, in a console apart.
+// own users are its staff, with a cookie and pages of their own. Menu, queue and search
+// join all offices in which a browser is signed in.
 package console
 
 import (

@@ -153,6 +153,7 @@ type Progress struct {
 // Card is one decision with all facts for it.
 type Card struct {
 	ID      string
+	API     string // that it belongs to; the queue sets it
 	Title   HTML
 	Asked   HTML // who has asked, when, and how many approvals it takes
 	Sum     HTML

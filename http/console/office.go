@@ -11,7 +11,7 @@ import (
 
 // Office is how the users of one tenant sign in. A Part that has one gets a console of its
 // own below /console/<platform>, with its own cookie and only its own pages. Roles of two
-// tenants may share a name, so no page is ever open to both.
+// tenants may share a name, so a page is open to both only if it is Shared.
 type Office struct {
 	Name   string // of what one signs in to
 	Logout string // path of the API that ends a session
@@ -24,6 +24,9 @@ type Office struct {
 	SignIn        func(v *Visit, email, password, code string) (Session, error)
 	OfferFactor   func(v *Visit, password string) (secret, uri string, err error)
 	ConfirmFactor func(v *Visit, code string) (recoveryCodes []string, err error)
+
+	// Register is the call that opens the account of a developer, see Invitation.
+	Register func(email, password string) Request
 
 	// StepUp renews the second factor after the API has refused an act with StepUpCode.
 	StepUp     func(v *Visit, code string) error
@@ -78,12 +81,10 @@ func (c *Console) branch(part Part) *Console {
 	return b
 }
 
-// firstPage leads to the top of the reader's menu.
+// firstPage leads to the top of the reader's menu in this office.
 func firstPage(v *Visit) (Content, error) {
-	for _, group := range v.menu {
-		if len(group.Items) > 0 {
-			return Content{Redirect: group.Items[0].Path}, nil
-		}
+	if pages := v.listed(); len(pages) > 0 {
+		return Content{Redirect: v.console.root + pages[0].Path}, nil
 	}
 	return Content{Headline: "The console has no page for your role"}, nil
 }

@@ -37,8 +37,6 @@ type Page struct {
 	Do func(*Visit) (api.Responder, error)
 	// FormLimit lets the form of Do have more than 256 KiB.
 	FormLimit int
-	// Count is the number beside its name in the menu of every page, so it must be cheap.
-	Count func(*Visit) int
 }
 
 // Group is a section of the menu.

@@ -41,6 +41,8 @@ type Matter struct {
 type item struct {
 	Matter
 	queue Queue
+	by    *Visit // of the office that decides it
+	api   string
 	head  func() Card
 	fill  func(*Card)
 }
@@ -51,20 +53,32 @@ func (q QueueOf[T]) counted() bool      { return !q.Bank }
 func (q QueueOf[T]) items(v *Visit) iter.Seq[item] {
 	return func(yield func(item) bool) {
 		for _, row := range q.Rows(v) {
-			if !yield(item{q.Matter(v, row), q, func() Card { return q.Head(v, row) }, func(c *Card) { q.Fill(v, row, c) }}) {
+			it := item{Matter: q.Matter(v, row), queue: q, by: v, head: func() Card { return q.Head(v, row) }, fill: func(c *Card) { q.Fill(v, row, c) }}
+			if !yield(it) {
 				return
 			}
 		}
 	}
 }
 
-func (c *Console) queues() []Queue {
-	var all []Queue
+// labelled is a queue with the name of its API.
+type labelled struct {
+	Queue
+	api string
+}
+
+func (c *Console) queues() (all []labelled) {
 	if c.main() {
-		all = []Queue{alarmQueue(), dangerQueue()}
+		all = []labelled{{alarmQueue(), "Cluster"}, {dangerQueue(), "Cluster"}}
 	}
 	for _, part := range c.Parts {
-		all = append(all, part.Queues...)
+		api := part.Platform
+		if i := slices.IndexFunc(platforms, func(p Choice) bool { return p.Value == part.Platform }); i >= 0 {
+			api = platforms[i].Label
+		}
+		for _, q := range part.Queues {
+			all = append(all, labelled{q, api})
+		}
 	}
 	return all
 }
@@ -76,35 +90,40 @@ const (
 )
 
 // examine returns what exists for the reader among the first rows of a queue.
-func examine(v *Visit, q Queue, rows int) (items []item, more bool) {
+func examine(v *Visit, q labelled, rows int) (items []item, more bool) {
 	for it := range q.items(v) {
 		if rows--; rows < 0 {
 			return items, true
 		}
-		if it.ID != "" {
+		if it.api = q.api; it.ID != "" {
 			items = append(items, it)
 		}
 	}
 	return items, false
 }
 
-// waitingCount is how many decisions wait for the reader, up to 100.
+// waitingCount is how many decisions wait for the reader in all their offices, up to 100.
 func waitingCount(v *Visit) (count int) {
-	for _, q := range v.console.queues() {
-		if count < mostCounted && q.counted() && v.Holds(q.deciders()...) {
-			items, _ := examine(v, q, mostCounted)
-			count += len(slices.DeleteFunc(items, func(it item) bool { return it.Others }))
+	for _, o := range v.offices() {
+		for _, q := range o.console.queues() {
+			if count < mostCounted && q.counted() && o.Holds(q.deciders()...) {
+				items, _ := examine(o, q, mostCounted)
+				count += len(slices.DeleteFunc(items, func(it item) bool { return it.Others }))
+			}
 		}
 	}
 	return min(count, mostCounted)
 }
 
-// queued lists all that the reader may see waiting, oldest first.
-func queued(v *Visit) (all []item, more bool) {
-	for _, q := range v.console.queues() {
-		if v.Reads(q.deciders()...) {
-			items, cut := examine(v, q, mostQueued)
-			all, more = append(all, items...), more || cut
+// queued lists all that the reader may see waiting in some offices, oldest first. The roles of
+// an office count for its own queues only.
+func queued(offices ...*Visit) (all []item, more bool) {
+	for _, o := range offices {
+		for _, q := range o.console.queues() {
+			if o.Reads(q.deciders()...) {
+				items, cut := examine(o, q, mostQueued)
+				all, more = append(all, items...), more || cut
+			}
 		}
 	}
 	slices.SortStableFunc(all, func(a, b item) int { return cmp.Compare(a.Since, b.Since) })
@@ -112,23 +131,26 @@ func queued(v *Visit) (all []item, more bool) {
 }
 
 // decidable tells that the reader may decide it.
-func (it *item) decidable(v *Visit) bool { return !it.Others && v.Holds(it.queue.deciders()...) }
+func (it *item) decidable() bool { return !it.Others && it.by.Holds(it.queue.deciders()...) }
+
+// path is the address of its own page, which its office guards.
+func (it *item) path() string { return it.by.path("waiting", it.ID) }
 
 // card has the facts, unless they need a look that is not on the record.
-func (it *item) card(v *Visit, recorded bool) Card {
+func (it *item) card(recorded bool) Card {
 	c := it.head()
-	c.ID = string(it.ID)
+	c.ID, c.API = string(it.ID), it.api
 	if it.Audited != nil && !recorded {
-		if c.Note = "Only who decides sees its personal data."; it.decidable(v) {
-			c.Note = Text("%v. Your look goes into the audit log.", Link(v.path("waiting", it.ID), "Show the facts"))
+		if c.Note = "Only who decides sees its personal data."; it.decidable() {
+			c.Note = Text("%v. Your look goes into the audit log.", Link(it.path(), "Show the facts"))
 		}
 		return c
 	}
-	if it.fill(&c); !it.decidable(v) {
+	if it.fill(&c); !it.decidable() {
 		c.Acts = nil
 	}
 	for i := range c.Acts {
-		c.Acts[i].Then = v.path("waiting")
+		c.Acts[i].Then, c.Acts[i].by = Prefix+queuePath, it.by
 	}
 	return c
 }

@@ -66,10 +66,12 @@ func (v *Visit) Refused(headline string, err error) api.Responder {
 func (c *Console) refuse(call *api.Call, w http.ResponseWriter, r *http.Request, refusal *api.Refusal) {
 	v := c.visit(call, r, &Page{})
 	var answer api.Responder
-	switch refusal.Problem.Code {
-	case api.CodeAuthRequired:
+	switch code, branch := refusal.Problem.Code, v.branchInstead(refusal); {
+	case branch != nil:
+		answer = Redirect(branch.root)
+	case code == api.CodeAuthRequired:
 		answer = Redirect(v.signInFor(r))
-	case api.CodeWeakSession:
+	case code == api.CodeWeakSession:
 		answer = Redirect(v.path("second-factor"))
 	default:
 		if refusal.Answer.Status != http.StatusInternalServerError && refusal.Problem.Code != api.CodeRateLimit {
@@ -89,7 +91,7 @@ func (v *Visit) whyNot(r *api.Refusal) Content {
 		return v.anotherRole(v.Call.Route().Spec.Roles)
 	case r.Problem.Kind == fsm.NotFound:
 		return Content{Headline: "There is no such page", Lead: Text("Check the address, or start at the %v.", Link(v.console.root, "overview"))}
-	case r.Problem.Code == api.CodeUnavailable && v.Request.Method == http.MethodGet && v.console.main():
+	case r.Problem.Code == api.CodeUnavailable && v.Request.Method == http.MethodGet && v.console.main() && !v.onlyBranches():
 		return Content{Headline: "No payment is accepted here at the moment", Live: 5 * time.Second, Blocks: []Block{Notice{
 			Tone: Failed, Title: "This node reaches no leader", Text: Text("Nothing is lost. %v", Link(Path("cluster"), "See the cluster")),
 		}}}

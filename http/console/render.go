@@ -7,7 +7,6 @@ import (
 	"html/template"
 	"net/http"
 	"path"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -45,10 +44,11 @@ func (s scope) ID() string {
 type frame struct {
 	Content
 	Title, Environment, Theme, Zone string
-	Brand, Root                     string // of the console
-	Name, Roles                     string // of the reader
+	Brand, Root                     string    // of the reader's first console
+	Accounts                        []whoLine // of the reader
+	AddsAccount                     bool      // the reader is staff of the main console, and another one is left to sign in to
 	Menu                            []menuGroup
-	Under                           *Page
+	Under                           HTML // leads to the page that lists this one
 	Searches                        bool
 	Done                            HTML // what the last act has done
 	AsOf                            HTML
@@ -59,16 +59,18 @@ type frame struct {
 
 // Answer is a page with a status, for Page.Do.
 func (v *Visit) Answer(status int, content Content) api.Responder {
+	home := v.home()
+	if content.Door {
+		home = v
+	}
 	f := &frame{
 		Content: content, Title: cmp.Or(v.page.Title, content.Headline), Environment: v.environment, Theme: v.theme, Zone: v.zoneName(),
-		Name: v.name, Roles: strings.Join(v.roles, ", "), Menu: v.menu, Searches: v.console.main() && v.Reads(v.console.staff()...),
-		Brand: v.console.office.Name, Root: v.console.root, AsOf: v.TimeAs(v.Now(), time.TimeOnly), status: status, v: v,
+		Accounts: v.accounts(), Menu: v.menu, Searches: v.searches(),
+		AddsAccount: home.console.main() && len(home.roles) > 0 && len(v.offices()) < len(v.console.consoles()),
+		Brand:       home.console.office.Name, Root: home.console.root, AsOf: v.TimeAs(v.Now(), time.TimeOnly), status: status, v: v,
 	}
-	if v.console.main() && len(v.roles) == len(everyRole()) {
-		f.Roles = "Administrator"
-	}
-	if i := slices.IndexFunc(v.console.pages, func(p Page) bool { return p.Path == v.page.Under }); i >= 0 && v.page.Under != "" {
-		f.Under = &v.console.pages[i]
+	if under := v.console.pageAt(v.page.Under); under != nil && v.page.Under != "" {
+		f.Under = Link(v.console.root+under.Path, under.Title)
 	}
 	return f
 }
@@ -105,32 +107,4 @@ func (v *Visit) zoneName() string {
 		return "UTC"
 	}
 	return strings.ReplaceAll(path.Base(v.zone.String()), "_", " ") + v.Call.Time().In(v.zone).Format(", UTC-07:00")
-}
-
-type menuGroup struct {
-	Name  string
-	Items []menuItem
-}
-
-type menuItem struct {
-	Title, Path string
-	Count       int
-	Current     bool
-}
-
-// menu lists the pages that the reader may open.
-func (c *Console) menu(v *Visit) []menuGroup {
-	groups := make([]menuGroup, len(groupNames))
-	for i := range c.pages {
-		p := &c.pages[i]
-		if p.Menu == 0 || !p.Public && !v.Reads(p.Roles...) {
-			continue
-		}
-		item := menuItem{Title: p.Title, Path: c.root + p.Path, Current: p == v.page || p.Path != "" && p.Path == v.page.Under}
-		if p.Count != nil {
-			item.Count = p.Count(v)
-		}
-		groups[p.Menu] = menuGroup{groupNames[p.Menu], append(groups[p.Menu].Items, item)}
-	}
-	return groups
 }

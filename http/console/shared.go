@@ -5,8 +5,10 @@ import (
 	"net/http"
 	"slices"
 
+	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/http/api"
+	"coffer/store"
 )
 
 // errNotAdmitted ends the view of a shared page that no session of the reader opens.
@@ -75,4 +77,23 @@ func (v *Visit) owesFactor(u identity.User) bool {
 		return err != nil && refusalOf(err).Problem.Code == api.CodeWeakSession
 	}
 	return len(identity.RolesOf(v.View, u)) > 0
+}
+
+// branchInstead returns the first branch in which somebody works whom the overview has refused.
+func (v *Visit) branchInstead(r *api.Refusal) *Console {
+	if code := r.Problem.Code; v.Request.URL.Path != Prefix || code != api.CodeAuthRequired && code != api.CodeForbidden {
+		return nil
+	}
+	err := v.console.Reader.Read(v.Request.Context(), fsm.Stale, func(view *store.View) error { return v.in(view, func() error { return nil }) })
+	i := slices.IndexFunc(v.offices(), func(o *Visit) bool { return !o.console.main() && len(o.roles) > 0 })
+	if err != nil || i < 0 {
+		return nil
+	}
+	return v.offices()[i].console
+}
+
+// onlyBranches tells that the browser has cookies, but none of the main console.
+func (v *Visit) onlyBranches() bool {
+	claimed := v.claimed()
+	return len(claimed) > 0 && !claimed[0].console.main()
 }

@@ -60,7 +60,7 @@ func (v *Visit) in(view *store.View, read func() error) error {
 	v.meet(view)
 	defer v.leave()
 	if v.menu == nil {
-		v.menu = v.console.menu(v)
+		v.menu = v.wholeMenu()
 	}
 	if v.page.Shared && !v.opens(v.page) {
 		return errNotAdmitted

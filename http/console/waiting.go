@@ -8,6 +8,9 @@ import (
 	"coffer/http/api"
 )
 
+// Every console has the queue at this path, where it lists the matters of all the reader's offices.
+const queuePath, queueTitle = "/waiting", "Waiting for you"
+
 func (c *Console) waitingPages() []Page {
 	var roles []string
 	for _, q := range c.queues() {
@@ -16,8 +19,8 @@ func (c *Console) waitingPages() []Page {
 	slices.Sort(roles)
 	roles = slices.Compact(roles)
 	return []Page{
-		{Path: "/waiting", Title: "Waiting for you", Menu: Top, Roles: roles, Show: showWaiting, Count: waitingCount},
-		{Path: "/waiting/{id}", Under: "/waiting", Roles: roles, Serve: serveMatter},
+		{Path: queuePath, Title: queueTitle, Menu: Top, Roles: roles, Shared: c.main(), Show: showWaiting},
+		{Path: queuePath + "/{id}", Under: queuePath, Roles: roles, Serve: serveMatter},
 	}
 }
 
@@ -28,13 +31,13 @@ var bankSteps = Paragraph(Text("Payouts reach the bank only in the file of %v. A
 const mostCards = 5
 
 func showWaiting(v *Visit) (Content, error) {
-	all, more := queued(v)
+	all, more := queued(v.offices()...)
 	var yours, others, bank []item
 	for _, it := range all {
 		switch {
 		case !it.queue.counted():
 			bank = append(bank, it)
-		case it.decidable(v):
+		case it.decidable():
 			yours = append(yours, it)
 		default:
 			others = append(others, it)
@@ -44,9 +47,9 @@ func showWaiting(v *Visit) (Content, error) {
 	if len(yours) > 0 {
 		page = Content{Headline: Count(len(yours), "decision waits", "decisions wait") + " for you", Lead: "Oldest first."}
 	}
-	if more {
-		page.Blocks = []Block{Notice{Tone: LookAt, Title: "More wait than this page lists", Text: Text(
-			"It has %v of each kind. The others appear as these are decided.", mostQueued)}}
+	if page.Blocks = v.leftOut(); more {
+		page.Blocks = append(page.Blocks, Notice{Tone: LookAt, Title: "More wait than this page lists", Text: Text(
+			"It has %v of each kind. The others appear as these are decided.", mostQueued)})
 	}
 	page.Blocks = append(page.Blocks, decisions(v, yours)...)
 	if len(others) > 0 {
@@ -60,13 +63,29 @@ func showWaiting(v *Visit) (Content, error) {
 	return page, nil
 }
 
+// leftOut names the offices whose decisions the reader would miss without noticing.
+func (v *Visit) leftOut() (notices []Block) {
+	missing := func(c *Console, why HTML) {
+		notices = append(notices, Notice{Tone: LookAt, Title: "The decisions of " + c.office.Name + " are not listed", Text: why})
+	}
+	for _, c := range v.ended() {
+		missing(c, Text("Your session there has ended. %v", Link(c.root+"/sign-in", "Sign in again")))
+	}
+	for _, o := range v.offices() {
+		if o.weak {
+			missing(o.console, Text("Your roles there need a %v.", Link(o.path("second-factor"), "second factor")))
+		}
+	}
+	return notices
+}
+
 func decisions(v *Visit, items []item) (cards []Block) {
 	if len(items) > mostCards {
 		return matterTable(v, items, "from")
 	}
 	for _, it := range items {
-		card := it.card(v, false)
-		card.Title = Link(v.path("waiting", it.ID), card.Title)
+		card := it.card(false)
+		card.Title = Link(it.path(), card.Title)
 		cards = append(cards, card)
 	}
 	return cards
@@ -79,10 +98,10 @@ func matterTable(v *Visit, items []item, parameter string) []Block {
 		from = 0
 	}
 	to := min(from+PageRows, len(items))
-	table := Table{Columns: []Column{Main("What"), State("Since"), Amounts("Amount")}}
+	table := Table{Columns: []Column{Main("What"), State("API"), State("Since"), Amounts("Amount")}}
 	for _, it := range items[from:to] {
 		head := it.head()
-		table.Add(Link(v.path("waiting", it.ID), head.Title), v.Time(it.Since), head.Sum)
+		table.Add(Link(it.path(), head.Title), it.api, v.Time(it.Since), head.Sum)
 	}
 	if to == len(items) {
 		return []Block{table}
@@ -102,10 +121,10 @@ func serveMatter(v *Visit) (api.Responder, error) {
 			return nil
 		}
 		it := &all[i]
-		if it.decidable(v) {
+		if it.decidable() {
 			desk = it.Audited
 		}
-		status, page = http.StatusOK, Content{Headline: it.headline(v), Blocks: []Block{it.card(v, desk != nil)}}
+		status, page = http.StatusOK, Content{Headline: it.headline(), Blocks: []Block{it.card(desk != nil)}}
 		return nil
 	})
 	if err == nil && desk != nil {
@@ -117,11 +136,11 @@ func serveMatter(v *Visit) (api.Responder, error) {
 	return v.Answer(status, page), nil
 }
 
-func (it *item) headline(v *Visit) string {
+func (it *item) headline() string {
 	switch {
 	case !it.queue.counted():
 		return "This waits for the bank"
-	case it.decidable(v):
+	case it.decidable():
 		return "This waits for you"
 	}
 	return "This waits for another person"

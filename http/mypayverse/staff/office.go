@@ -41,6 +41,9 @@ func office(tokens *auth.Tokens) *console.Office {
 		Role: func(r store.Reader, who fsm.Actor, now store.Time) (string, error) {
 			return members[0], access.Session{}.Check(r, who, now)
 		},
+		Register: func(email, password string) console.Request {
+			return console.Post("/api/auth/register", body{"email": email, "password": password, "country": "None", "mobile": "+10000000000"})
+		},
 		SignIn: func(v *console.Visit, email, password, code string) (console.Session, error) {
 			var done struct{ Token string }
 			if err := v.Send(console.Post("/api/auth/login", body{"email": email, "password": password, "code": code}), &done); err != nil {

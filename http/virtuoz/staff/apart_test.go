@@ -110,7 +110,11 @@ func TestNoSessionOpensAPageOfTheOtherConsole(t *testing.T) {
 		cookies := h.cookies(consoles[0], who)
 		h.Stranger().Do(http.MethodGet, consoles[0], nil, "Cookie", cookies).Reads("Sign out")
 		for _, page := range pages[consoles[1]] {
-			if got := h.Stranger().Do(page[0], page[1], nil, "Cookie", cookies); !strings.HasPrefix(got.Path, consoles[1]+"/sign-in") {
+			want := consoles[1] + "/sign-in"
+			if page[1] == console.Prefix { // the overview leads staff of a branch to their own first page
+				want = root + "/waiting"
+			}
+			if got := h.Stranger().Do(page[0], page[1], nil, "Cookie", cookies); !strings.HasPrefix(got.Path, want) {
 				t.Errorf("%s gets %d at %s", who.Email, got.Status, page)
 			}
 		}

@@ -21,6 +21,9 @@ func Office(s api.Services) *console.Office {
 	return &console.Office{
 		Name: "VirtuOZ", Logout: route("/auth/logout"), Role: role, SignIn: signIn, OfferFactor: enrol, ConfirmFactor: verify,
 		StepUpCode: wire.StepUpRequired.Code, Waits: waits,
+		Register: func(email, password string) console.Request {
+			return console.Post(route("/auth/register"), body{"email": email, "password": password, "display_name": "Developer"})
+		},
 		StepUp: func(v *console.Visit, code string) error {
 			_, err := verify(v, code)
 			return err

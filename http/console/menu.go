@@ -1,0 +1,106 @@
+package console
+
+import (
+	"slices"
+	"strings"
+
+	"coffer/fsm"
+)
+
+type menuGroup struct {
+	Name  string
+	Items []menuItem
+	// With several offices the menu is too long for a screen, so its groups fold.
+	Folds, Open bool
+}
+
+type menuItem struct {
+	Title, Path string
+	Count       int
+	Current     bool
+}
+
+// wholeMenu lists the pages that the reader may open, in all their offices. A branch is one group
+// under its name, unless it is their only office.
+func (v *Visit) wholeMenu() []menuGroup {
+	offices := v.offices()
+	groups, several := make([]menuGroup, len(groupNames)), len(offices) > 1
+	for i := range groups {
+		groups[i] = menuGroup{Name: groupNames[i], Folds: several && groupNames[i] != "", Open: v.console.main()}
+	}
+	if v.who.Kind != fsm.User && (len(offices) == 0 || v.page.Public && v.console.main()) {
+		offices = append([]*Visit{v}, offices...) // for the public pages
+	}
+	var branches []menuGroup
+	waits := false
+	for _, o := range offices {
+		own := menuGroup{Name: o.console.office.Name, Folds: true, Open: o == v || !v.home().console.main()}
+		for _, p := range o.listed() {
+			switch {
+			case p.Path == queuePath:
+				waits = true
+			case several && !o.console.main():
+				own.Items = append(own.Items, v.menuItem(o, p))
+			default:
+				groups[p.Menu].Items = append(groups[p.Menu].Items, v.menuItem(o, p))
+			}
+		}
+		branches = append(branches, own)
+	}
+	if waits {
+		current := v.page.Path == queuePath || v.page.Under == queuePath
+		groups[Top].Items = append(groups[Top].Items, menuItem{queueTitle, Prefix + queuePath, waitingCount(v), current})
+	}
+	return slices.Insert(groups, int(Platform), branches...)
+}
+
+// listed returns the pages of one office's menu that the reader may open, from the top.
+func (v *Visit) listed() (pages []*Page) {
+	for i := range v.console.pages {
+		if p := &v.console.pages[i]; p.Menu != 0 && (p.Public || v.Reads(p.Roles...)) {
+			pages = append(pages, p)
+		}
+	}
+	slices.SortStableFunc(pages, func(a, b *Page) int { return int(a.Menu - b.Menu) })
+	return pages
+}
+
+// menuItem leads to a page of one of the reader's offices.
+func (v *Visit) menuItem(o *Visit, p *Page) menuItem {
+	return menuItem{Title: p.Title, Path: o.console.root + p.Path, Current: o == v && (p == v.page || p.Path != "" && p.Path == v.page.Under)}
+}
+
+// home is the reader's first office. It gives each page its name and the links around it.
+func (v *Visit) home() *Visit {
+	if offices := v.offices(); len(offices) > 0 {
+		return offices[0]
+	}
+	return v
+}
+
+// whoLine says who has signed in to an office. Its Name is empty where the account before it has the same address.
+type whoLine struct{ Name, Roles string }
+
+func (v *Visit) accounts() (all []whoLine) {
+	last := ""
+	for _, o := range v.offices() {
+		a := whoLine{Roles: strings.Join(o.roles, ", ")}
+		if o.console.main() && len(o.roles) == len(everyRole()) {
+			a.Roles = "Administrator"
+		}
+		if len(v.offices()) > 1 && !o.console.main() {
+			a.Roles = strings.TrimSuffix(o.console.office.Name+": "+a.Roles, ": ")
+		}
+		if len(all) == 0 || o.who.Email != last {
+			a.Name, last = o.name, o.who.Email
+		}
+		all = append(all, a)
+	}
+	return all
+}
+
+// searches tells that the search admits the reader.
+func (v *Visit) searches() bool {
+	p := v.console.trunk.pageAt("/search")
+	return p != nil && v.opens(p)
+}

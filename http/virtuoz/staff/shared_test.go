@@ -1,0 +1,70 @@
+//coffer:norace
+package staff_test
+
+import (
+	"encoding/json"
+	"net/http"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"coffer/fsm/identity"
+	"coffer/fsm/identity/rbac"
+	"coffer/http/page/pagetest"
+)
+
+// alsoEnters signs a browser in to the main console too.
+func (h house) alsoEnters(c *pagetest.Client, role string) {
+	h.T.Helper()
+	who := h.Joins("erlan")
+	h.Grants(who, role)
+	c.Get("/console/sign-in").Presses("Sign in", "email", who.Email, "password", pagetest.Password).Reads("Sign out")
+}
+
+func TestTheOneQueueStepsUpInTheOfficeOfTheCard(t *testing.T) {
+	var lag atomic.Int64 // of the log's clock, so that the factor is old at once
+	lag.Store(int64(6 * time.Minute))
+	h := open(t, func() time.Time { return time.Now().Add(-time.Duration(lag.Load())) },
+		"VIRTUOZ_STAFF_MFA_REQUIRED", "true", "AEVION_FOUR_EYES", "1", "VIRTUOZ_BANK_ACCOUNT", "Example LLP;KZ86125KZT5004100100;KCJBKZKX")
+	c, zarina := h.enters(h.registers("dana", rbac.Operator)), h.registers("zarina", rbac.Customer)
+	h.imports(reversedDebit)
+	c.Get("/console/waiting").Reads("Set up a second factor")
+	h.alsoEnters(c, identity.QGoodAdmin)
+	offer := c.Get("/console/waiting").Reads("The decisions of VirtuOZ are not listed").Lacks("Unmatched").
+		Follows("second factor").Presses("Show the key", "password", pagetest.Password)
+	recovery := strings.Fields(offer.Presses("Turn the second factor on", "code", h.appCode(offer.Code()[0])).Code()[0])
+	lag.Store(0)
+
+	done := c.Get("/console/waiting").Presses("Credit 7.00 USD", "payee", zarina.Email).Reads("This needs a new code").
+		Presses("Credit 7.00 USD", "second-factor", recovery[0]).Reads("A second person has to agree", "Waiting for another person")
+	if done.Path != "/console/waiting" {
+		t.Errorf("the decision leads to %s", done.Path)
+	}
+}
+
+func TestWorkInAnotherOfficeKeepsTheSessionAlive(t *testing.T) {
+	var lag atomic.Int64 // of the log's clock, so that the session has been idle
+	lag.Store(int64(20 * time.Minute))
+	h := open(t, func() time.Time { return time.Now().Add(-time.Duration(lag.Load())) })
+	dana, c := h.registers("dana", rbac.Compliance), h.Stranger()
+	h.alsoEnters(c, identity.OnCall)
+	c.Get(root+"/sign-in").Presses("Sign in", "email", dana.Email, "password", pagetest.Password)
+	lag.Store(0)
+	dana.Token = h.post(dana, "/auth/login", body{"email": dana.Email, "password": pagetest.Password}, "access_token")
+
+	c.Do(http.MethodGet, "/console", nil, "Sec-Fetch-Dest", "empty").Reads("VirtuOZ: compliance") // as the script of a live page asks
+	var sessions struct {
+		Items []struct {
+			Until time.Time `json:"expires_at"`
+		}
+	}
+	if err := json.Unmarshal(h.Send(http.MethodGet, dana, "/api/v1/auth/sessions", nil), &sessions); err != nil || len(sessions.Items) != 2 {
+		t.Fatalf("the sessions are %v: %v", sessions, err)
+	}
+	if left := min(time.Until(sessions.Items[0].Until), time.Until(sessions.Items[1].Until)); left > 10*time.Minute {
+		t.Errorf("an unattended page has left the session %v", left)
+	}
+	c.Get("/console/cluster").Reads("The only node is healthy")
+	h.allRenewed(dana, 2)
+}
