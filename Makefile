@@ -14,7 +14,7 @@ ifeq ($(shell command -v $(firstword $(shell $(GO) env CC))),)
 export CGO_ENABLED = 0
 endif
 
-.PHONY: help run cluster build dist check program test race lint golangci bench golden geth previous faults soak fuzz clients screenshots clean
+.PHONY: help run cluster build dist check program test race lint golangci bench golden geth provider previous faults soak fuzz clients screenshots clean
 
 help: ## Show the targets.
 	@grep -hE '^[a-z]+:.*##' $(MAKEFILE_LIST) | sed 's/:.*## /\t/' | expand -t 12
@@ -106,6 +106,15 @@ GETH_DIR     := $(USER_CACHE)/coffer/geth-$(GETH_VERSION)
 
 geth: ## Build geth once, in about five minutes. Without it the tests on a real chain are skipped.
 	test -x "$(GETH_DIR)/geth" || GOBIN="$(GETH_DIR)" GOFLAGS='$(GIVEN_FLAGS)' CGO_ENABLED=0 $(GO) install -trimpath github.com/ethereum/go-ethereum/cmd/geth@v$(GETH_VERSION)
+
+# Where http/oidc/oidctest looks for it. The lock file pins every package, and no script of theirs runs.
+PROVIDER_DIR  := $(USER_CACHE)/coffer/oidc-provider-8.8.1
+PROVIDER_LOCK := http/oidc/oidctest/testdata/package-lock.json
+
+provider: ## Install npm's oidc-provider once. Without it the test of single sign-on in a browser is skipped.
+	@cmp -s $(PROVIDER_LOCK) "$(PROVIDER_DIR)/installed" && exit; \
+	mkdir -p "$(PROVIDER_DIR)" && cp $(dir $(PROVIDER_LOCK))package*.json "$(PROVIDER_DIR)" && cd "$(PROVIDER_DIR)" && rm -f installed && \
+	npm ci --ignore-scripts --no-audit --no-fund --loglevel=error && cp package-lock.json installed
 
 # The release that shares a cluster with these sources in fault T23. node/rig looks for it there.
 PREVIOUS     := b52b99c

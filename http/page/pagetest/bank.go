@@ -46,6 +46,11 @@ func Open(t *testing.T, variables ...string) *Bank {
 // OpenAt is Open with a clock for the entries of the log.
 func OpenAt(t *testing.T, clock func() time.Time, variables ...string) *Bank {
 	t.Helper()
+	return start(t, configure(t, clock, variables))
+}
+
+func configure(t *testing.T, clock func() time.Time, variables []string) node.Config {
+	t.Helper()
 	c := node.Config{
 		DataDir: t.TempDir(), HTTPAddr: "127.0.0.1:0", Isolated: true, Version: "test", Strict: true, Logger: slog.New(slog.DiscardHandler),
 		FlushBytes: 64 << 20, FlushEvery: time.Minute, LogBudget: 1 << 30, Clock: clock, PasswordCost: secret.Cost{MemoryKiB: 256, Passes: 1, Threads: 1},
@@ -61,7 +66,7 @@ func OpenAt(t *testing.T, clock func() time.Time, variables ...string) *Bank {
 	}); err != nil {
 		t.Fatal(err)
 	}
-	return start(t, c)
+	return c
 }
 
 func start(t *testing.T, c node.Config) *Bank {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os/exec"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -26,7 +27,7 @@ const noBreak = "\u00a0"
 var withoutOwnPages = chromedp.Flag("disable-features", "Translate,BlinkGenPropertyTrees,WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,PreloadTopChromeWebUI")
 
 // withoutOtherHosts keeps a page that names another host from reaching it.
-var withoutOtherHosts = chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1")
+var withoutOtherHosts = chromedp.Flag("host-resolver-rules", "MAP localhost 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1")
 
 // Reader is a person with a browser. Pages are read, filled in and pressed by the words
 // that they show.
@@ -37,14 +38,17 @@ type Reader struct {
 
 // NewReader starts a browser with nothing in it. It fails the test for whatever a page
 // does wrong by itself: an exception, a call to another host, or something that its policy forbids.
-func NewReader(t *testing.T) *Reader {
+// Sites are origins on localhost that the reader may visit too.
+func NewReader(t *testing.T, sites ...string) *Reader {
 	t.Helper()
 	ctx, stop := chromedp.NewContext(t.Context(), chromedp.WithAllocatorOptions(chromedp.NoSandbox, withoutOwnPages, withoutOtherHosts), chromedp.WithListener(func(event any) {
 		switch event := event.(type) {
 		case *runtime.EventExceptionThrown:
 			t.Errorf("the page throws %s", event.ExceptionDetails.Exception.Description)
 		case *network.EventRequestWillBeSent:
-			if to := event.Request.URL; !strings.Contains(to, "://127.0.0.1:") && !strings.HasPrefix(to, "data:") {
+			to := event.Request.URL
+			named := slices.ContainsFunc(sites, func(site string) bool { return strings.HasPrefix(to, site+"/") })
+			if !named && !strings.Contains(to, "://127.0.0.1:") && !strings.HasPrefix(to, "data:") {
 				t.Errorf("the page calls %s", to)
 			}
 		case *log.EventEntryAdded:

@@ -1,0 +1,130 @@
+// Package oidctest has two OpenID providers for tests. [Provider] is a double that follows
+// OpenID Connect Core 1.0, Discovery 1.0, Back-Channel Logout 1.0 and RFC 7636, and that
+// can be told to break them. [Certified] is npm's oidc-provider, for a browser.
+package oidctest
+
+import (
+	"crypto/rsa"
+	"encoding/json"
+	"encoding/pem"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"sync"
+	"testing"
+)
+
+// The one client that both providers know. The secret has characters that RFC 6749, 2.3.1
+// makes a client encode.
+const (
+	ClientID     = "coffer-console"
+	ClientSecret = "s3cret+with/signs&more=0123456789"
+)
+
+// The paths that an operator registers at a provider.
+const (
+	CallbackPath = "/console/oidc/callback"
+	LogoutPath   = "/console/oidc/logout"
+)
+
+// Provider is the double. Its methods may be called concurrently.
+type Provider struct {
+	// Issuer is its identifier and its address.
+	Issuer string
+
+	mu        sync.Mutex
+	down      bool
+	key       *rsa.PrivateKey
+	redirects []string
+	codes     map[string]grant
+	users     map[string]Claims // by access token
+}
+
+// Start serves a double over plain HTTP on loopback until the test ends.
+func Start(t *testing.T) *Provider {
+	t.Helper()
+	p, _ := start(t, (*httptest.Server).Start)
+	return p
+}
+
+// StartTLS is Start over HTTPS. The file has the certificate, for SSL_CERT_FILE.
+func StartTLS(t *testing.T) (p *Provider, certificateFile string) {
+	t.Helper()
+	p, server := start(t, (*httptest.Server).StartTLS)
+	certificateFile = filepath.Join(t.TempDir(), "provider.pem")
+	if err := os.WriteFile(certificateFile, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw}), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return p, certificateFile
+}
+
+func start(t *testing.T, listen func(*httptest.Server)) (*Provider, *httptest.Server) {
+	p := &Provider{key: firstKey(), codes: map[string]grant{}, users: map[string]Claims{}}
+	routes := http.NewServeMux()
+	routes.HandleFunc("GET "+issuerPath+"/.well-known/openid-configuration", p.describe)
+	routes.HandleFunc("GET /keys", p.publishKeys)
+	routes.HandleFunc("POST /token", p.redeem)
+	routes.HandleFunc("/userinfo", p.tellOfUser)
+	server := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		if p.down {
+			panic(http.ErrAbortHandler)
+		}
+		routes.ServeHTTP(w, r)
+	}))
+	listen(server)
+	t.Cleanup(server.Close)
+	p.Issuer = server.URL + issuerPath
+	return p, server
+}
+
+// issuerPath keeps a client from taking the host for the issuer, or from guessing an endpoint.
+const issuerPath = "/realms/bank"
+
+func (p *Provider) endpoint(path string) string {
+	return p.Issuer[:len(p.Issuer)-len(issuerPath)] + path
+}
+
+// Variables configure a node as the client of an issuer, with names and values in turns.
+func Variables(issuer, roles string) []string {
+	return []string{"COFFER_OIDC_ISSUER", issuer, "COFFER_OIDC_CLIENT_ID", ClientID, "COFFER_OIDC_CLIENT_SECRET", ClientSecret, "COFFER_OIDC_ROLES", roles}
+}
+
+// Register adds the redirect URI of a node to those of the client.
+func (p *Provider) Register(nodeURL string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.redirects = append(p.redirects, nodeURL+CallbackPath)
+}
+
+// SetDown makes the provider drop every connection without an answer, or serve again.
+func (p *Provider) SetDown(down bool) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.down = down
+}
+
+// describe answers with the metadata of Discovery, 3.
+func (p *Provider) describe(w http.ResponseWriter, _ *http.Request) {
+	answer(w, http.StatusOK, Claims{
+		"issuer": p.Issuer, "authorization_endpoint": p.endpoint("/authorize"), "token_endpoint": p.endpoint("/token"),
+		"userinfo_endpoint": p.endpoint("/userinfo"), "jwks_uri": p.endpoint("/keys"),
+		"scopes_supported":                      []string{"openid", "profile", "email", "groups"},
+		"response_types_supported":              []string{"code"},
+		"subject_types_supported":               []string{"public"},
+		"id_token_signing_alg_values_supported": []string{"RS256"},
+		"token_endpoint_auth_methods_supported": []string{"client_secret_basic"},
+		"code_challenge_methods_supported":      []string{"S256"},
+		"backchannel_logout_supported":          true,
+		"backchannel_logout_session_supported":  true,
+	})
+}
+
+func answer(w http.ResponseWriter, status int, body Claims) {
+	w.Header().Set("Content-Type", "application/json")
+	w.Header().Set("Cache-Control", "no-store")
+	w.WriteHeader(status)
+	_ = json.NewEncoder(w).Encode(body) // a client that has left needs no answer
+}
