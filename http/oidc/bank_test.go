@@ -66,6 +66,18 @@ func (b bank) leaves(c *pagetest.Client, query string) string {
 	return c.Once().Get("/console/oidc/login" + query).Header.Get("Location")
 }
 
+// follows is leaves by the link of a page.
+func (b bank) follows(c *pagetest.Client, page *pagetest.Page) string {
+	b.T.Helper()
+	for _, link := range page.Links() {
+		if query, found := strings.CutPrefix(link, "/console/oidc/login"); found {
+			return b.leaves(c, query)
+		}
+	}
+	b.T.Fatalf("%s offers no single sign-on: %s", page.Path, page.Text)
+	return ""
+}
+
 // approves returns the path to which the provider sends a browser back.
 func (b bank) approves(request string, login oidctest.Login) string {
 	b.T.Helper()

@@ -60,7 +60,7 @@ func (p *Provider) Finish(ctx context.Context, a Attempt, query url.Values) (Ide
 	if err != nil {
 		return Identity{}, err
 	}
-	granted, err := p.oauth(d, a.Redirect).Exchange(ctx, query.Get("code"), oauth2.VerifierOption(a.Verifier))
+	granted, err := redeem(ctx, p.oauth(d, a.Redirect), query.Get("code"), a.Verifier)
 	if answer, ok := errors.AsType[*oauth2.RetrieveError](err); ok && answer.Response.StatusCode < 500 {
 		return Identity{}, refused("The identity provider has refused the code or this client"+errorCode(answer.ErrorCode), nil)
 	} else if err != nil {
@@ -74,6 +74,18 @@ func (p *Provider) Finish(ctx context.Context, a Attempt, query url.Values) (Ide
 		return Identity{}, err
 	}
 	return p.identityOf(said), nil
+}
+
+// redeem sends the secret in the header, and in the form if the provider refuses that. Left to itself,
+// the library would repeat any failed call that way, and report a used code as a wrong secret.
+func redeem(ctx context.Context, client *oauth2.Config, code, verifier string) (*oauth2.Token, error) {
+	client.Endpoint.AuthStyle = oauth2.AuthStyleInHeader
+	granted, err := client.Exchange(ctx, code, oauth2.VerifierOption(verifier))
+	if answer, ok := errors.AsType[*oauth2.RetrieveError](err); !ok || answer.Response.StatusCode >= 500 || answer.ErrorCode == "invalid_grant" {
+		return granted, err
+	}
+	client.Endpoint.AuthStyle = oauth2.AuthStyleInParams
+	return client.Exchange(ctx, code, oauth2.VerifierOption(verifier))
 }
 
 var errorCodes = regexp.MustCompile(`^[a-z_]{1,60}$`)

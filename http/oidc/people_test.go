@@ -2,8 +2,6 @@ package oidc_test
 
 import (
 	"net/http"
-	"slices"
-	"strings"
 	"testing"
 
 	"coffer/fsm/identity"
@@ -11,8 +9,6 @@ import (
 )
 
 const noRole = "None of your groups has a role here"
-
-func isLogin(link string) bool { return strings.HasPrefix(link, "/console/oidc/login") }
 
 func TestGroupsDecideWhoGetsIn(t *testing.T) {
 	b := openBank(t, nil)
@@ -36,8 +32,7 @@ func TestGroupsDecideWhoGetsIn(t *testing.T) {
 	b.run("the page that was asked for", func(t *testing.T, b bank) {
 		for _, path := range staffPages {
 			c := b.Stranger()
-			links := c.Get(path + "?from=mail").Links()
-			request := c.Once().Get(links[slices.IndexFunc(links, isLogin)]).Header.Get("Location")
+			request := b.follows(c, c.Get(path+"?from=mail"))
 			if page := c.Get(b.approves(request, employee("dana", everyGroup...))); page.Path != path+"?from=mail" || page.Status != http.StatusOK {
 				t.Errorf("%s ends at %s with %d", path, page.Path, page.Status)
 			}

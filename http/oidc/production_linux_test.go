@@ -57,6 +57,31 @@ func TestProductionWithAProviderOnTLS(t *testing.T) {
 		c.Get(b.approves(b.leaves(c, "?fresh=1"), dana)).Reads("Sign out")
 	})
 	b.run("one person is not both halves of a dual control", onePersonIsOneHalf)
+	b.run("VirtuOZ asks for a recent sign-in, and for a second person", aRoleInVirtuOZTakesTwo)
+}
+
+func aRoleInVirtuOZTakesTwo(t *testing.T, b bank) {
+	account := said{"email": "zarina@example.org", "password": pagetest.Password, "display_name": "zarina"}
+	id, _ := pagetest.Call[struct{ User said }](b.Bank, pagetest.Person{}, "/api/v1/auth/register", account).User["user_id"].(string)
+	if _, err := b.Operator.ChangeUser(t.Context(), "verify", identity.VirtuOZ, id, ""); err != nil {
+		t.Fatal(err)
+	}
+	user, vera := "/console/virtuoz/users/"+id, saying(employee("vera", "escrow"), said{"acr": "gold"})
+	second := b.enters(saying(employee("walter", "escrow"), said{"acr": "gold"}), identity.VirtuOZ)
+	c := b.enters(saying(vera, said{"auth_time": time.Now().Add(-time.Hour).Unix()}), identity.VirtuOZ)
+	gives := func(p *pagetest.Page) *pagetest.Page {
+		return p.Presses("Give the role", "role", identity.Support, "reason", "Hired")
+	}
+	request := b.follows(c, gives(c.Get(user)).Reads("This needs a recent sign-in"))
+	if !strings.Contains(request, "prompt=login") {
+		t.Errorf("the provider is not asked to authenticate anew: %s", request)
+	}
+	gives(c.Get(b.approves(request, vera))).Reads("Another person has to agree")
+
+	const waiting = "/console/virtuoz/waiting"
+	b.enters(saying(vera, said{"sid": "another", "email": "married@example.org"}), identity.VirtuOZ).Get(waiting).Reads("Nothing waits for you")
+	second.Get(waiting).Presses("Give the role support", "reason", "Checked").Reads("Nothing waits for you")
+	second.Get(user).Reads("Support.")
 }
 
 func onePersonIsOneHalf(t *testing.T, b bank) {

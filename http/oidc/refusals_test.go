@@ -108,6 +108,12 @@ func TestAWrongClientSecretIsNamedAsTheCause(t *testing.T) {
 	openBank(t, nil, "COFFER_OIDC_CLIENT_SECRET", "of last year").refuses(employee("dana", "treasury"), http.StatusUnauthorized, "invalid_client")
 }
 
+func TestTheSecretGoesIntoTheFormWhereTheProviderWantsIt(t *testing.T) {
+	b := openBank(t, nil)
+	b.provider.WantSecretInForm()
+	b.enters(employee("dana", "treasury"), identity.AEVION)
+}
+
 func TestKeysRotateAndTheProviderGoesDown(t *testing.T) {
 	b, dana := openBank(t, nil), employee("dana", "treasury")
 	const unavailable = "The identity provider is not available"

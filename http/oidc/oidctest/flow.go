@@ -69,7 +69,7 @@ func (p *Provider) Authorize(location string, login Login) (*url.URL, error) {
 
 // redeem is the token endpoint of Core, 3.1.3. Any attempt of the client uses the code up.
 func (p *Provider) redeem(w http.ResponseWriter, r *http.Request) {
-	if !authenticated(r) {
+	if !p.authenticates(r) {
 		w.Header().Set("WWW-Authenticate", `Basic realm="bank"`)
 		answer(w, http.StatusUnauthorized, Claims{"error": "invalid_client"})
 		return
@@ -96,8 +96,11 @@ func (p *Provider) redeem(w http.ResponseWriter, r *http.Request) {
 	answer(w, http.StatusOK, Claims{"token_type": "Bearer", "access_token": access, "expires_in": 300, "id_token": p.sign("JWT", usual, g.Token)})
 }
 
-// authenticated checks client_secret_basic, whose two parts are form-encoded.
-func authenticated(r *http.Request) bool {
+// authenticates takes only the client's registered method. Both parts of the header are form-encoded.
+func (p *Provider) authenticates(r *http.Request) bool {
+	if p.inForm {
+		return r.PostFormValue("client_id") == ClientID && r.PostFormValue("client_secret") == ClientSecret
+	}
 	id, secret, _ := r.BasicAuth()
 	id, idErr := url.QueryUnescape(id)
 	secret, secretErr := url.QueryUnescape(secret)

@@ -35,6 +35,7 @@ type Provider struct {
 
 	mu        sync.Mutex
 	down      bool
+	inForm    bool // the client is registered with client_secret_post
 	key       *rsa.PrivateKey
 	redirects []string
 	codes     map[string]grant
@@ -99,6 +100,13 @@ func (p *Provider) Register(nodeURL string) {
 	p.redirects = append(p.redirects, nodeURL+CallbackPath)
 }
 
+// WantSecretInForm registers the client with client_secret_post in place of client_secret_basic.
+func (p *Provider) WantSecretInForm() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.inForm = true
+}
+
 // SetDown makes the provider drop every connection without an answer, or serve again.
 func (p *Provider) SetDown(down bool) {
 	p.mu.Lock()
@@ -115,7 +123,7 @@ func (p *Provider) describe(w http.ResponseWriter, _ *http.Request) {
 		"response_types_supported":              []string{"code"},
 		"subject_types_supported":               []string{"public"},
 		"id_token_signing_alg_values_supported": []string{"RS256"},
-		"token_endpoint_auth_methods_supported": []string{"client_secret_basic"},
+		"token_endpoint_auth_methods_supported": []string{"client_secret_basic", "client_secret_post"},
 		"code_challenge_methods_supported":      []string{"S256"},
 		"backchannel_logout_supported":          true,
 		"backchannel_logout_session_supported":  true,
