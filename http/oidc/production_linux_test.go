@@ -16,6 +16,8 @@ import (
 	"coffer/node"
 )
 
+const waiting = "/console/waiting"
+
 func TestPlainHTTPIsForLoopbackInDevelopment(t *testing.T) {
 	for _, c := range []struct{ mode, issuer string }{{settings.Production, "http://127.0.0.1:1"}, {settings.Development, "http://id.bank.example"}} {
 		variables := oidctest.Variables(c.issuer, groupRoles)
@@ -78,7 +80,6 @@ func aRoleInVirtuOZTakesTwo(t *testing.T, b bank) {
 	}
 	gives(c.Get(b.approves(request, vera))).Reads("Another person has to agree")
 
-	const waiting = "/console/virtuoz/waiting"
 	b.enters(saying(vera, said{"sid": "another", "email": "married@example.org"}), identity.VirtuOZ).Get(waiting).Reads("Nothing waits for you")
 	second.Get(waiting).Presses("Give the role support", "reason", "Checked").Reads("Nothing waits for you")
 	second.Get(user).Reads("Support.")
@@ -92,7 +93,6 @@ func onePersonIsOneHalf(t *testing.T, b bank) {
 	if _, err := b.Operator.ImportFile(t.Context(), identity.AEVION, statement); err != nil {
 		t.Fatal(err)
 	}
-	const waiting = "/console/waiting"
 	enters := func(name string, claims said) *pagetest.Client {
 		return b.enters(saying(saying(employee(name, "treasury"), said{"acr": "gold"}), claims), identity.AEVION)
 	}
