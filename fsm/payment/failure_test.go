@@ -163,6 +163,7 @@ func TestAnUpgradedLedgerWithCardsHasAnAlarmUntilTestModeIsRefused(t *testing.T)
 	credit(b, payment.Stripe, paid(cards(b, b.Open("KZT", "", 0), 1000), "pi_1"))
 	bank.By(b, operator, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 2})
 	b.Set("AEVION_ENV", "production")
+	b.Set("AEVION_PRIVATE_LEDGER", "1")
 	alarms := func() (about []string) {
 		b.Read(func(v *store.View) {
 			for _, a := range modules.Alarms(v) {

@@ -113,6 +113,7 @@ func TestAnUpgradedProductionLedgerWithABankHasAnAlarmUntilItWouldPause(t *testi
 	c := open(bank.New(t, fsmtest.Options{Version: 1}), true)
 	bank.By(c.Bank, operator, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 2})
 	c.Set("AEVION_ENV", "production")
+	c.Set("AEVION_PRIVATE_LEDGER", "1")
 	c.Equal(c.alarms(), []string{"guard_off COFFER_PAUSE_EXPORTS"})
 	c.Set("COFFER_PAUSE_EXPORTS", "1")
 	c.Equal(len(c.alarms()), 0)

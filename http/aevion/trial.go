@@ -3,6 +3,7 @@ package aevion
 import (
 	"slices"
 
+	"coffer/http/aevion/wire"
 	"coffer/http/api"
 )
 
@@ -59,7 +60,7 @@ var moneyWalk = api.Walk{Module: "qpaynet", Health: "/api/qpaynet/health", Check
 		Body: `{"fromWalletId":"$TILL","toWalletId":"$WALLET","amountKzt":1,"memo":"smoke test"}`}},
 	{Want: "walletId=$WALLET", Step: api.Step{Say: "find it in the history", Method: "GET", Path: "/api/qpaynet/transactions/$TRANSFER", As: payer,
 		Keep: "ENTRY", Member: "ledgerEntryId"}},
-	{Want: "integrity=ok", Step: api.Step{Say: "find it on the chain", Method: "GET", Path: "/api/veilnetx-ledger/entries/$ENTRY"}},
+	{Want: "integrity=ok", Step: api.Step{Say: "find it on the chain", Method: "GET", Path: "/api/veilnetx-ledger/entries/$ENTRY", As: payer}},
 }...)}
 
 var chainWalk = api.Walk{Module: "veilnetx-ledger", Health: "/api/veilnetx-ledger/health", Checks: []api.Check{
@@ -71,9 +72,9 @@ var chainWalk = api.Walk{Module: "veilnetx-ledger", Health: "/api/veilnetx-ledge
 }}
 
 var scoreWalk = api.Walk{Module: "ztide", Health: "/api/ztide/health", Checks: []api.Check{
-	{Step: api.Step{Say: "read the leaderboard", Method: "GET", Path: "/api/ztide/leaderboard?limit=1"}},
+	{Unless: wire.ErrPrivate.Code, Step: api.Step{Say: "read the leaderboard", Method: "GET", Path: "/api/ztide/leaderboard?limit=1"}},
 	{Step: api.Step{Say: "read the own score", Method: "GET", Path: "/api/ztide/me", As: payer, Keep: "USER", Member: "userId"}},
-	{Want: "userId=$USER", Step: api.Step{Say: "read it as others do", Method: "GET", Path: "/api/ztide/rank/$USER"}},
+	{Want: "userId=$USER", Unless: wire.ErrPrivate.Code, Step: api.Step{Say: "read it as others do", Method: "GET", Path: "/api/ztide/rank/$USER"}},
 }}
 
 var maskWalk = api.Walk{Module: "qmaskcard", Health: "/api/qmaskcard/health", Checks: append(slices.Clip(wallets), []api.Check{

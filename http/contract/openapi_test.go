@@ -244,6 +244,9 @@ func checkInventory(t *testing.T, surface *api.Surface, document *openapi3.T) {
 
 // needed are the schemes of a route, each with those that come with it.
 func needed(surface *api.Surface, route api.Route) (names []string) {
+	if heeded := route.Spec.Auth.Heeded(); heeded != "" {
+		return []string{heeded}
+	}
 	for _, name := range route.Spec.Auth.Schemes() {
 		names = append(names, name)
 		at := slices.IndexFunc(surface.Schemes, func(s api.Scheme) bool { return s.Name == name })

@@ -52,7 +52,7 @@ var longHex = regexp.MustCompile(`[0-9a-f]{12,}`)
 //coffer:norace
 func TestAnOutsiderCannotFollowAPayer(t *testing.T) {
 	t.Parallel()
-	n := startAPI(t, map[string]string{"AEVION_ENV": "production", "QPAYNET_STUB_DEPOSIT": "1", "COFFER_SANDBOX": "1"})
+	n := startAPI(t, map[string]string{"AEVION_ENV": "production", "QPAYNET_STUB_DEPOSIT": "1", "COFFER_SANDBOX": "1", "AEVION_PRIVATE_LEDGER": "0"})
 	c := newClient(n.URL())
 	t.Cleanup(c.close)
 	ann, eve, shop := signUp(t, n, "ann"), signUp(t, n, "eve"), signUp(t, n, "shop")

@@ -138,6 +138,9 @@ func (t *trial) leave(ctx context.Context) {
 // judge notes how a step has ended, and keeps what it is to keep.
 func (t *trial) judge(m *Module, c api.Check, a answer) bool {
 	fault := a.fault(t.kept.fill(c.Want, asIs))
+	if code, refused := member(a.body, "error"); refused && code == c.Unless {
+		fault = ""
+	}
 	if c.Keep != "" && fault == "" {
 		text, found := member(a.body, c.Member)
 		if !found {

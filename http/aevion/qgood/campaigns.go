@@ -163,7 +163,7 @@ type campaignRequest struct {
 
 type campaignResponse struct {
 	Campaign  campaignView   `json:"campaign"`
-	Donations []donationView `json:"donations" doc:"The latest 20"`
+	Donations []donationView `json:"donations" doc:"The latest 20; on a private ledger only for the organizer and staff"`
 }
 
 func (a *Area) campaign(c *api.Call, in campaignRequest) (out campaignResponse, err error) {
@@ -173,7 +173,10 @@ func (a *Area) campaign(c *api.Call, in campaignRequest) (out campaignResponse, 
 			return donation.ErrNoCampaign
 		}
 		people := a.Personal.In(v)
-		latest, _ := store.Collect(donation.To(v, found.ID, nil), 20)
+		var latest []donation.Donation
+		if seesDonations(c, v, &found) {
+			latest, _ = store.Collect(donation.To(v, found.ID, nil), 20)
+		}
 		out = campaignResponse{Campaign: campaignOf(&found, people.Text), Donations: donationsOf(v, latest, people)}
 		return nil
 	})

@@ -20,10 +20,10 @@ func (a *Area) donationRoutes() []api.Route {
 			Description: "The donation is anonymous unless anonymous is false. A pool may add to it, unless it is the organizer's own.",
 			Auth:        api.Bearer, Rate: api.RateMoney, Status: http.StatusCreated, Repeats: true, Rejections: donation.Donate.Rejects, NotFound: donation.ErrNoCampaign,
 		}),
-		api.Get("/campaigns/{id}/donations", a.donations, api.Spec{
+		api.Get("/campaigns/{id}/donations", a.donations, wire.Private(api.Spec{
 			Summary: "Donations to a campaign, newest first", Auth: api.BearerOptional,
 			Rejections: fsm.Rejections{donation.ErrNoCampaign}, NotFound: donation.ErrNoCampaign, Codes: []string{api.CodeInvalidCursor},
-		}),
+		})),
 		api.Post("/donations/{id}/refund", a.refund, api.Spec{
 			Summary:     "Give a donation back",
 			Description: "And to its pool what that has added. Not once the campaign was paid out.", Auth: api.Bearer, Roles: administrators,
@@ -164,11 +164,19 @@ type donationsResponse struct {
 	Next      api.Cursor     `json:"nextCursor,omitzero"`
 }
 
+// seesDonations keeps the single donations of a private ledger to the organizer and to staff.
+func seesDonations(c *api.Call, v *store.View, to *donation.Campaign) bool {
+	return wire.SeesPayments(c, v) || to.Organizer == user(c) || donation.Reviewer(v, c.Actor())
+}
+
 func (a *Area) donations(c *api.Call, in donationsRequest) (out donationsResponse, err error) {
 	err = c.Read(func(v *store.View) error {
 		to, ok := donation.Find(v, c.Actor(), in.ID)
 		if !ok {
 			return donation.ErrNoCampaign
+		}
+		if !seesDonations(c, v, &to) {
+			return wire.ErrPrivate
 		}
 		page, next := store.Collect(donation.To(v, to.ID, in.After()), in.Limit)
 		out = donationsResponse{donationsOf(v, page, a.Personal.In(v)), to.Donations, api.Cursor(next)}

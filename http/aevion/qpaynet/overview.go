@@ -18,7 +18,7 @@ import (
 func (a *Area) overviewRoutes() []api.Route {
 	return []api.Route{
 		api.Get("/me/dashboard", a.dashboard, api.Spec{Summary: "Aggregated snapshot", Auth: api.Bearer}),
-		api.Get("/stats", a.stats, api.Spec{Summary: "Public aggregates", Auth: api.Public, Read: fsm.Stale}),
+		api.Get("/stats", a.stats, wire.Private(api.Spec{Summary: "Public aggregates", Read: fsm.Stale})),
 		api.Get("/health", a.health, api.Spec{Summary: "Liveness, storage, wallet count", Auth: api.Public, Read: fsm.Stale}),
 	}
 }
@@ -162,7 +162,7 @@ type statsResponse struct {
 }
 
 func (a *Area) stats(c *api.Call, _ api.Empty) (out statsResponse, err error) {
-	err = c.Read(func(v *store.View) error {
+	err = wire.ReadPayments(c, func(v *store.View) error {
 		s := wallet.StatsOf(v, c.Actor().Tenant)
 		out = statsResponse{"qpaynet", s.Active, s.Total, s.Transactions, s.Deposited, s.Transferred}
 		return nil

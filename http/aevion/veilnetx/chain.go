@@ -3,6 +3,7 @@ package veilnetx
 import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
+	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/store"
 )
@@ -31,16 +32,30 @@ func (a *Area) legacyRoutes() []api.Route {
 	}
 }
 
+const lastEntryNote = "While AEVION_PRIVATE_LEDGER is on, only staff who see money get the id and the time of the last entry."
+
+// headFor is the end of the chain. Strangers to a private ledger learn no more from it than
+// from a checkpoint: a size and hashes.
+func headFor(c *api.Call, v *store.View) (ledger.Head, error) {
+	h, err := ledger.HeadOf(v)
+	if !wire.SeesPayments(c, v) {
+		h.ID, h.At = "", 0
+	}
+	return h, err
+}
+
 func (a *Area) headRoute(pattern, operation string) api.Route {
-	return api.Get(pattern, a.head, api.Spec{Summary: "Current head", Operation: operation, Auth: api.Public})
+	return api.Get(pattern, a.head, api.Spec{Summary: "Current head", Description: lastEntryNote, Operation: operation, Auth: api.PublicOrBearer})
 }
 
 func (a *Area) statsRoute(pattern, operation string) api.Route {
-	return api.Get(pattern, a.stats, api.Spec{Summary: "Entry counts", Operation: operation, Auth: api.Public})
+	return api.Get(pattern, a.stats, wire.Private(api.Spec{Summary: "Entry counts", Operation: operation}))
 }
 
 func (a *Area) healthRoute(pattern, operation string) api.Route {
-	return api.Get(pattern, a.health, api.Spec{Summary: "Liveness and last entry time", Operation: operation, Auth: api.Public, Read: fsm.Stale})
+	return api.Get(pattern, a.health, api.Spec{
+		Summary: "Liveness and last entry time", Description: lastEntryNote, Operation: operation, Auth: api.PublicOrBearer, Read: fsm.Stale,
+	})
 }
 
 type headResponse struct {
@@ -54,7 +69,7 @@ type headResponse struct {
 
 func (a *Area) head(c *api.Call, _ api.Empty) (out headResponse, err error) {
 	err = c.Read(func(v *store.View) error {
-		h, err := ledger.HeadOf(v)
+		h, err := headFor(c, v)
 		if err != nil {
 			return err
 		}

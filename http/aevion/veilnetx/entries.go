@@ -8,6 +8,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/ledgerchain"
 	"coffer/store"
@@ -21,17 +22,16 @@ var errEntry = fsm.Reject(fsm.NotFound, "entry_not_found")
 func (a *Area) entryRoutes() []api.Route {
 	return []api.Route{
 		a.appendRoute(),
-		api.Get("/entries", a.entries, api.Spec{
+		api.Get("/entries", a.entries, wire.Private(api.Spec{
 			Summary: "List entries, newest first", Auth: api.BearerOptional, Codes: []string{api.CodeInvalidCursor},
 			Rejections: fsm.Rejections{identity.ErrForbidden},
 			Description: "A call examines at most 8,192 entries; a list that stops there carries nextCursor, and its total counts the matches so far. " +
 				"actorUserId and fromIdentifier search what the caller did and owns; only administrators may name others.",
-		}),
-		api.Get("/entries/{id}", a.entry, api.Spec{
-			Summary: "One entry with chain context", Auth: api.Public,
-			Rejections: fsm.Rejections{errEntry}, NotFound: errEntry,
-		}),
-		api.Get("/search", a.search, api.Spec{Summary: "Find entries by hash prefix", Auth: api.Public, Codes: []string{api.CodeInvalidCursor}}),
+		})),
+		api.Get("/entries/{id}", a.entry, wire.Private(api.Spec{
+			Summary: "One entry with chain context", Rejections: fsm.Rejections{errEntry}, NotFound: errEntry,
+		})),
+		api.Get("/search", a.search, wire.Private(api.Spec{Summary: "Find entries by hash prefix", Codes: []string{api.CodeInvalidCursor}})),
 	}
 }
 
@@ -61,7 +61,10 @@ func (a *Area) entry(c *api.Call, in entryRequest) (out entryResponse, err error
 		if !ok {
 			return errEntry
 		}
-		index := f.Entry.Index
+		index, seesAll := f.Entry.Index, wire.SeesPayments(c, v)
+		if !seesAll && !a.concerns(v, c.Presented(v), &f) {
+			return wire.ErrPrivate
+		}
 		checked, err := ledger.Verify(v, a.ChainKeys, index, index+1)
 		if err != nil {
 			return err
@@ -70,7 +73,9 @@ func (a *Area) entry(c *api.Call, in entryRequest) (out entryResponse, err error
 		if checked.Fault != nil {
 			out.Integrity, out.RecomputedHash = "broken", hashOf(checked.Fault.Expected)
 		}
-		out.Context.Prev, out.Context.Next = neighbourOf(v, index-1), neighbourOf(v, index+1)
+		if seesAll {
+			out.Context.Prev, out.Context.Next = neighbourOf(v, index-1), neighbourOf(v, index+1)
+		}
 		return nil
 	})
 	return out, err
@@ -126,7 +131,7 @@ type searchResponse struct {
 
 func (a *Area) search(c *api.Call, in searchRequest) (out searchResponse, err error) {
 	out.Query.Hash, out.Query.Limit = in.Hash, in.Limit
-	err = c.Read(func(v *store.View) error {
+	err = wire.ReadPayments(c, func(v *store.View) error {
 		w, err := newWalk(v, in.Cursor.Store())
 		if err != nil {
 			return err

@@ -6,6 +6,8 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/audit/checkpoint"
+	"coffer/fsm/settings"
+	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/ledgerchain"
 	"coffer/store"
@@ -33,18 +35,18 @@ func (a *Area) logRoutes() []api.Route {
 			Summary: "The latest signed tree head", Description: "C2SP tlog-checkpoint, with the cosignatures that have arrived.",
 			Auth: api.Public, Media: text, Rejections: fsm.Rejections{errPending},
 		}),
-		api.Get("/tile/{path...}", a.tile, api.Spec{
-			Summary: "A tile of hashes or entries", Description: "C2SP tlog-tiles, such as 0/x001/234, 1/000.p/7 or entries/000.", Operation: "getTile",
-			Auth: api.Public, Media: []string{mediaBytes}, Rejections: fsm.Rejections{errTile}, NotFound: errTile,
-		}),
+		api.Get("/tile/{path...}", a.tile, wire.Private(api.Spec{
+			Summary: "A tile of hashes or entries", Description: "C2SP tlog-tiles, such as 0/x001/234, 1/000.p/7 or entries/000. Tiles of hashes are always public.", Operation: "getTile",
+			Media: []string{mediaBytes}, Rejections: fsm.Rejections{errTile}, NotFound: errTile,
+		})),
 		api.Get("/consistency", a.consistency, api.Spec{
 			Summary: "Proof that one tree extends another", Description: "The hashes of RFC 6962, one in base64 on each line.",
 			Auth: api.Public, Media: text, Rejections: fsm.Rejections{errTree},
 		}),
-		api.Get("/entries/{id}/proof", a.receipt, api.Spec{
+		api.Get("/entries/{id}/proof", a.receipt, wire.Private(api.Spec{
 			Summary: "Receipt of an entry", Auth: api.BearerOptional, Media: text, Rejections: fsm.Rejections{errEntry, errPending}, NotFound: errEntry,
 			Description: "C2SP tlog-proof. It holds the content for both sides of a transfer, for whoever caused the entry, and for auditors.",
-		}),
+		})),
 	}
 }
 
@@ -87,10 +89,15 @@ type tileRequest struct {
 }
 
 func (a *Area) tile(c *api.Call, in tileRequest) (api.Content, error) {
-	return cached(c, mediaBytes, cacheForGood, func(v *store.View) ([]byte, error) {
+	private := false
+	out, err := cached(c, mediaBytes, cacheForGood, func(v *store.View) ([]byte, error) {
 		tile, err := ledgerchain.ParseTile(string(ledgerchain.HashTile) + in.Path) // never one of openings
 		if err != nil {
 			return nil, errTile
+		}
+		private = tile.Kind == ledgerchain.EntriesTile && settings.PrivateLedger.Of(v) // it has each entry's kind and time
+		if private && !wire.SeesPayments(c, v) {
+			return nil, wire.ErrPrivate
 		}
 		body, err := a.tilesOf(v).AppendTile(nil, tile)
 		if errors.Is(err, ledgerchain.ErrNoTile) {
@@ -98,6 +105,10 @@ func (a *Area) tile(c *api.Call, in tileRequest) (api.Content, error) {
 		}
 		return body, err
 	})
+	if private {
+		c.SetHeader("Cache-Control", "no-store")
+	}
+	return out, err
 }
 
 type consistencyRequest struct {

@@ -9,6 +9,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/settings"
+	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/ledgerchain"
 	"coffer/store"
@@ -84,6 +85,11 @@ func (a *Area) receiptIn(c *api.Call, v *store.View, in receiptRequest) ([]byte,
 	if err != nil {
 		return nil, err
 	}
+	// The id of an entry follows from the public tiles of hashes. That of a transaction is known
+	// only to its parties, who on other APIs have no token of AEVION.
+	if in.ID == f.ID && !wire.SeesPayments(c, v) && !a.concerns(v, c.Actor(), &f) {
+		return nil, wire.ErrPrivate
+	}
 	index := f.Entry.Index
 	signed, ok := checkpoint.Covering(v, index+1)
 	if !ok || len(signed.Witnesses) < in.Witnesses {
@@ -118,9 +124,18 @@ func (a *Area) mayOpen(v *store.View, who fsm.Actor, f *ledger.Fact) bool {
 	if who.Kind != fsm.User {
 		return false
 	}
-	owns := func(leg ledger.Leg) bool {
+	return causedBy(a.ChainKeys, f, store.ID(who.ID)) || f.Kind == "transfer" && ownsLeg(v, who, f) || identity.Holds(v, who, identity.Auditor)
+}
+
+// concerns tells who sees an entry of a private ledger without a role: its parties, and
+// everybody if it is the result of a public vote.
+func (a *Area) concerns(v *store.View, who fsm.Actor, f *ledger.Fact) bool {
+	return f.Kind == "governance-decision" || who.Kind == fsm.User && (causedBy(a.ChainKeys, f, store.ID(who.ID)) || ownsLeg(v, who, f))
+}
+
+func ownsLeg(v *store.View, user fsm.Actor, f *ledger.Fact) bool {
+	return slices.ContainsFunc(f.Legs, func(leg ledger.Leg) bool {
 		account, _ := ledger.Get(v, leg.Account)
-		return string(account.Owner) == who.ID
-	}
-	return causedBy(a.ChainKeys, f, store.ID(who.ID)) || f.Kind == "transfer" && slices.ContainsFunc(f.Legs, owns) || identity.Holds(v, who, identity.Auditor)
+		return string(account.Owner) == user.ID
+	})
 }

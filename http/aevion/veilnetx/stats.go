@@ -47,7 +47,7 @@ var windows = []struct {
 
 func (a *Area) stats(c *api.Call, _ api.Empty) (out statsResponse, err error) {
 	now := store.Time(wire.Now(c))
-	err = c.Read(func(v *store.View) error {
+	err = wire.ReadPayments(c, func(v *store.View) error {
 		size := ledger.Size(v)
 		out = statsResponse{Service: "veilnetx-ledger", Total: size, Height: size,
 			Windows: map[string]windowView{}, PerModule: []moduleView{}, ByModule: map[string]int64{}}
@@ -80,7 +80,7 @@ type healthResponse struct {
 func (a *Area) health(c *api.Call, _ api.Empty) (out healthResponse, err error) {
 	broken := false
 	out.ModuleHealth, err = wire.Alive(c, "veilnetx-ledger", func(v *store.View) error {
-		h, err := ledger.HeadOf(v)
+		h, err := headFor(c, v)
 		out.LastEntryAt, out.Height = api.Time(h.At), h.Height
 		if scan, ok := ledger.LatestScan(v); ok && !scan.OK {
 			broken = true

@@ -12,6 +12,8 @@ var Codes = api.Codes{
 		Message: "The Idempotency-Key was used with another request."},
 	api.CodeAuthRequired: {Status: http.StatusUnauthorized, Code: "auth_required", Message: "Sign in: a valid token is required."},
 	"invalid_email":      {Status: http.StatusBadRequest, Message: "The e-mail address is not valid."},
+	ErrPrivate.Code: {Status: http.StatusForbidden,
+		Message: "This ledger is private: only the parties to a payment and staff who see money may read this."},
 
 	// What whoever spends money may be answered.
 	"wallet_not_found":        {Status: http.StatusNotFound, Message: "There is no such wallet."},

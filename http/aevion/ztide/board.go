@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"coffer/fsm"
+	"coffer/fsm/identity"
 	"coffer/fsm/identity/reputation"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
@@ -16,11 +17,21 @@ import (
 
 func (a *Area) boardRoutes() []api.Route {
 	return []api.Route{
-		api.Get("/leaderboard", a.leaderboard, api.Spec{Summary: "Top scores", Auth: api.Public, Codes: []string{api.CodeInvalidCursor}}),
-		api.Get("/rank/{userId}", a.rank, api.Spec{Summary: "Public rank and score of a user", Auth: api.Public}),
-		api.Get("/stats", a.stats, api.Spec{Summary: "Distribution", Auth: api.Public}),
+		api.Get("/leaderboard", a.leaderboard, wire.Private(api.Spec{Summary: "Top scores", Codes: []string{api.CodeInvalidCursor}})),
+		api.Get("/rank/{userId}", a.rank, wire.Private(api.Spec{Summary: "Public rank and score of a user"})),
+		api.Get("/stats", a.stats, wire.Private(api.Spec{Summary: "Distribution"})),
 		api.Get("/health", a.health, api.Spec{Summary: "Liveness and ranked-user count", Auth: api.Public, Read: fsm.Stale}),
 	}
+}
+
+// read guards the scores of others: they rise with payments, and so tell who has paid on which day.
+func read(c *api.Call, look func(*store.View) error) error {
+	return c.Read(func(v *store.View) error {
+		if !wire.SeesPayments(c, v) && !identity.Holds(v, c.Presented(v), identity.ZTideAdmin) {
+			return wire.ErrPrivate
+		}
+		return look(v)
+	})
 }
 
 type boardRequest struct {
@@ -83,7 +94,7 @@ func (a *Area) leaderboard(c *api.Call, in boardRequest) (out boardResponse, err
 		return out, err
 	}
 	tenant := c.Actor().Tenant
-	err = c.Read(func(v *store.View) (err error) {
+	err = read(c, func(v *store.View) (err error) {
 		in.Limit = min(in.Limit, pageLimitOf(v))
 		ladder := wire.Ladder(v)
 		if in.Rank, err = rankNamed(ladder, in.Rank); err != nil {
@@ -192,7 +203,7 @@ type rankResponse struct {
 }
 
 func (a *Area) rank(c *api.Call, in rankRequest) (out rankResponse, err error) {
-	err = c.Read(func(v *store.View) error {
+	err = read(c, func(v *store.View) error {
 		s := reputation.Of(v, c.Actor().Tenant, store.ID(in.UserID)).Public()
 		rank := reputation.RankOf(wire.Ladder(v), s.Score)
 		out = rankResponse{in.UserID, s.Score, s.Events, rankOf(rank), label(rank.ID), api.Time(s.LastAt.Day())}

@@ -118,7 +118,7 @@ type statsResponse struct {
 
 func (a *Area) stats(c *api.Call, _ api.Empty) (out statsResponse, err error) {
 	tenant := c.Actor().Tenant
-	err = c.Read(func(v *store.View) error {
+	err = read(c, func(v *store.View) error {
 		d, examined := a.statistics.in(v, tenant)
 		c.Examined(examined)
 		out = statsResponse{
