@@ -79,9 +79,15 @@ func (b *backupVerifyCommand) Run(ctx context.Context) error {
 	}
 	report, err := offline.VerifyBackup(ctx, b.File, secrets, salt, os.Stderr)
 	if err != nil {
-		return coded{offline.VerifyCode(err), err}
+		code, verdict := offline.VerifyCode(err), "FAILED"
+		if code == offline.VerifyUsage {
+			verdict = "NOT JUDGED"
+		}
+		fmt.Fprintf(os.Stderr, "%s: %s\n", b.File, verdict)
+		return coded{code, err}
 	}
-	return report.Print(os.Stdout)
+	printVerdict(os.Stderr, "verified", &report)
+	return printReport(os.Stdout, report)
 }
 
 type backupRestoreCommand struct {
@@ -104,6 +110,9 @@ func (b *backupRestoreCommand) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	printVerdict(os.Stderr, "verified, and restored to "+b.DataDir, &report)
+	fmt.Fprintln(os.Stderr, "  The report's sha256 is not the file's, but the checksum inside the backup.")
+	printSteps(os.Stderr, b.stepsAfterRestore())
 	return report.Print(os.Stdout)
 }
 

@@ -25,6 +25,7 @@ func (c *initCommand) Run() error {
 	}
 	fmt.Printf("%s is node %s, the first of cluster %s with ledger %s.\nStart it with coffer serve --cluster-addr HOST:PORT.\n",
 		c.DataDir, id.NodeID, id.ClusterID, id.LedgerID)
+	printSteps(os.Stderr, stepsAfterInit(c.DataDir))
 	return nil
 }
 

@@ -41,10 +41,12 @@ type BackupReport struct {
 	Entries   uint64           `json:"entries"`
 	Head      string           `json:"headHash"`
 	Root      string           `json:"rootHash"`
-	SHA256    string           `json:"sha256,omitempty"` // of the file
+	SHA256    string           `json:"sha256,omitempty"` // of the file; after a restore, of the content before its last frame
 	Bytes     int64            `json:"bytes,omitempty"`
 	Sums      []snapshot.Sum   `json:"sums,omitempty"`
 	Rows      []snapshot.Count `json:"rows,omitempty"`
+
+	FileSHA256 string `json:"-"` // as sha256sum and coffer backup create print it
 }
 
 func reportOf(path string, h snapshot.Header, encrypted bool) BackupReport {
@@ -105,7 +107,7 @@ func VerifyBackupIn(ctx context.Context, scratch, path string, secrets []string,
 	}
 	r = reportOf(path, summary.Header, encrypted)
 	r.SHA256, r.Bytes, r.Sums, r.Rows = hex.EncodeToString(whole.Sum(nil)), summary.Bytes, summary.Footer.Sums, summary.Footer.Counts
-	r.Verified = err == nil
+	r.FileSHA256, r.Verified = r.SHA256, err == nil
 	r.Keyed = r.Verified && salt != ""
 	return r, errors.Join(containerError(err), file.Close())
 }

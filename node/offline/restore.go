@@ -2,9 +2,11 @@ package offline
 
 import (
 	"context"
+	"crypto/sha256"
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 
@@ -96,7 +98,9 @@ func restore(d *datadir.DataDir, ctx context.Context, f RestoreFlags, r *BackupR
 		bar := display.NewProgressBar(f.Terminal)
 		show, finish = bar.Show, bar.Clear
 	}
-	summary, applied, err := snapshot.Restore(ctx, file, snapshot.Restoration{
+	whole := sha256.New()
+	read := io.TeeReader(file, whole)
+	summary, applied, err := snapshot.Restore(ctx, read, snapshot.Restoration{
 		DataDir: d.Path, Ignore: []string{datadir.LockFile, datadir.MakingFile, datadir.VolumeDir}, Schema: schema, Stamp: d.Identity.Stamp(), Sums: Sums, Newest: fsm.NewestVersion,
 		Secrets: f.Secrets, ClusterID: d.Identity.ClusterID, SameCluster: f.SameCluster, Epoch: f.Epoch,
 		NodeID: d.Identity.NodeID, Address: address, Check: checkState(ctx, f.Salt), Legacy: c.migration(ctx),
@@ -104,10 +108,13 @@ func restore(d *datadir.DataDir, ctx context.Context, f RestoreFlags, r *BackupR
 	})
 	finish()
 	if err == nil {
+		_, err = io.Copy(io.Discard, read) // what encryption has behind the end
+	}
+	if err == nil {
 		err = c.keepSalt(f.Salt)
 	}
 	r.SHA256, r.Bytes, r.Verified = hex.EncodeToString(summary.SHA256[:]), summary.Bytes, err == nil
-	r.Keyed = r.Verified && f.Salt != ""
+	r.FileSHA256, r.Keyed = hex.EncodeToString(whole.Sum(nil)), r.Verified && f.Salt != ""
 	return applied, errors.Join(containerError(err), file.Close())
 }
 

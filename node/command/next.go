@@ -1,0 +1,85 @@
+package command
+
+import (
+	"fmt"
+	"io"
+	"os"
+	"regexp"
+	"strings"
+
+	"coffer/node/offline"
+)
+
+// What this file writes is for people and goes to standard error. Scripts read standard output.
+
+// printSteps numbers what an operator has to do next.
+func printSteps(out io.Writer, steps []string) {
+	text := "Next:\n"
+	for i, step := range steps {
+		text += fmt.Sprintf("  %d. %s\n", i+1, strings.ReplaceAll(step, "\n", "\n     "))
+	}
+	_, _ = io.WriteString(out, text) // the work is done, whether or not anybody reads this
+}
+
+var plainWord = regexp.MustCompile(`^[\w@%+=:,./-]+$`)
+
+// shellWord is a text as it can be pasted into a shell.
+func shellWord(text string) string {
+	if plainWord.MatchString(text) {
+		return text
+	}
+	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
+}
+
+// stepsAfterInit lead from the first node of a cluster to three. The signing keys come first,
+// because only nodes that join afterwards get them.
+func stepsAfterInit(dataDir string) []string {
+	dir := " --data-dir " + shellWord(dataDir)
+	return []string{
+		"Make the signing keys, unless the node has them. Nodes that join later get them too:\n  coffer audit make-keys" + dir,
+		"Start the node with AUTH_JWT_SECRET, VEILNETX_SALT and COFFER_DATA_KEY:\n  coffer serve" + dir + " --cluster-addr HOST:PORT",
+		"For each further node make a token, and give it to coffer join there:\n  coffer token create" + dir,
+		"Keep copies of the three secrets and the signing keys: no backup holds them.",
+	}
+}
+
+// stepsAfterRestore lead from a restored directory to a node that signs and pays out again.
+func (b *backupRestoreCommand) stepsAfterRestore() []string {
+	var steps []string
+	dir, peers := " --data-dir "+shellWord(b.DataDir), ""
+	if b.SameCluster {
+		steps = append(steps, "Make sure that no node of the old cluster ever starts again.")
+	}
+	steps = append(steps, "Copy the old log.key and snapshot.key into secrets/, or make new ones:\n  coffer audit make-keys"+dir)
+	if b.Advertise != "" {
+		peers = " --cluster-addr " + shellWord(b.Advertise)
+		steps = append(steps, "Prepare the node for peers:\n  coffer init"+dir)
+	}
+	steps = append(steps,
+		"Start it with the old AUTH_JWT_SECRET, VEILNETX_SALT and COFFER_DATA_KEY:\n  coffer serve"+dir+peers,
+		"Sign checkpoints again:\n  coffer audit begin-origin"+dir,
+		"With a bank account, say which files of payouts the bank has had, and then\nimport its statements since the backup again:\n  coffer payment resume"+dir,
+		"With hot wallets, crypto custody or cards, see \"Restore\" in backups.md.")
+	if b.Advertise == "" {
+		return append(steps, "For peers, stop the node and run:\n  coffer init"+dir)
+	}
+	return append(steps, "For each further node make a token, and give it to coffer join there:\n  coffer token create"+dir)
+}
+
+// printVerdict says in words what a report on a sound backup says.
+func printVerdict(out io.Writer, verdict string, r *offline.BackupReport) {
+	keyed := "checked"
+	if !r.Keyed {
+		keyed = "not checked; give --salt-file or VEILNETX_SALT for that"
+	}
+	_, _ = fmt.Fprintf(out, "%s: %s\n  ledger:       %s\n  state of:     %s, log index %d\n  entries:      %d\n  keyed hashes: %s\n  file SHA-256: %s\n",
+		r.File, verdict, r.LedgerID, r.Time.UTC().Format("2006-01-02 15:04:05 UTC"), r.Index, r.Entries, keyed, r.FileSHA256)
+}
+
+// printReport leaves the long list of tables out on a terminal, where it would push the verdict off the screen.
+func printReport(out *os.File, r offline.BackupReport) error {
+	if info, err := out.Stat(); err == nil && info.Mode()&os.ModeCharDevice != 0 {
+		r.Sums, r.Rows = nil, nil
+	}
+	return r.Print(out)
+}
