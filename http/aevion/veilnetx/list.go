@@ -143,7 +143,8 @@ func (a *Area) entries(c *api.Call, in entriesRequest) (out entriesResponse, err
 	wanted := filter{kind: in.Kind, module: in.Module, since: in.Since.First(api.UTC), until: in.Until.Last(api.UTC), actor: in.ActorUserID}
 	wanted.identifier, wanted.salts = in.FromIdentifier, a.ChainKeys
 	err = c.Read(func(v *store.View) error {
-		if in.ActorUserID == "" && in.FromIdentifier == "" && !wire.SeesPayments(c, v) { // source keeps the other lists to their owners
+		owned := in.ActorUserID != "" || in.FromIdentifier != "" // source keeps such a list to its owner
+		if !owned && !isAnnouncement(in.Kind) && !wire.SeesPayments(c, v) {
 			return wire.ErrPrivate
 		}
 		source, err := a.source(v, c.Actor(), &in, &wanted)

@@ -128,9 +128,15 @@ func (a *Area) mayOpen(v *store.View, who fsm.Actor, f *ledger.Fact) bool {
 }
 
 // concerns tells who sees an entry of a private ledger without a role: its parties, and
-// everybody if it is the result of a public vote.
+// everybody if it is an announcement.
 func (a *Area) concerns(v *store.View, who fsm.Actor, f *ledger.Fact) bool {
-	return f.Kind == "governance-decision" || who.Kind == fsm.User && (causedBy(a.ChainKeys, f, store.ID(who.ID)) || ownsLeg(v, who, f))
+	return isAnnouncement(f.Kind) || who.Kind == fsm.User && (causedBy(a.ChainKeys, f, store.ID(who.ID)) || ownsLeg(v, who, f))
+}
+
+// isAnnouncement tells the kinds that move no money and are meant for everybody: a restore, and
+// the result of a public vote.
+func isAnnouncement(kind string) bool {
+	return kind == ledgerchain.KindEpoch || kind == "governance-decision"
 }
 
 func ownsLeg(v *store.View, user fsm.Actor, f *ledger.Fact) bool {
