@@ -10,6 +10,7 @@ import (
 	"os"
 	"regexp"
 	"runtime"
+	"strings"
 	"time"
 
 	"coffer/fsm/settings"
@@ -68,6 +69,8 @@ type Config struct {
 	Version     string            `kong:"-"` // of the program
 	Finalize    bool              `kong:"-"` // an upgrade is finalized without an operator, as soon as all members can
 	Strict      bool              `kong:"-"` // for tests: answers that a route does not declare are failures
+	File        string            `kong:"-"` // path of the configuration file; empty for none
+	Warnings    []string          `kong:"-"` // about the file and the variables, for the log
 	// Clock is the time of log entries and what peers compare theirs with; time.Now when nil.
 	Clock func() time.Time `kong:"-"`
 	// PasswordCost is what a new hash takes; secret.DefaultCost when zero. Tests lower it.
@@ -78,6 +81,11 @@ type Config struct {
 
 // minFlushBytes is the least state that is worth a flush.
 const minFlushBytes = 1 << 20
+
+// pemStart shows that a path is a key, which an error about that file would quote.
+const pemStart = "-----BEGIN"
+
+var errNeedsLinux = errors.New("needs Linux: only there crashes, full disks and lost peers are tested")
 
 var ledgerName = regexp.MustCompile(`^[\x21-\x2a\x2c-\x7e]{1,200}$`)
 
@@ -99,6 +107,7 @@ func (c *Config) validate() error {
 	}
 	mistakes = append(mistakes, listen.CheckHostPort("--cluster-addr", c.Cluster), listen.CheckHostPort("--cluster-advertise", c.Advertise))
 	require((c.TLSCert == "") == (c.TLSKey == ""), "--tls-cert and --tls-key belong together")
+	require(!strings.Contains(c.TLSKey, pemStart), "--tls-key takes the path of a file, not the key itself")
 	require(c.FlushBytes >= minFlushBytes && c.FlushBytes <= 1<<30, "--flush-bytes %d is not between 1 MiB and 1 GiB", c.FlushBytes)
 	require(c.FlushEvery >= 0 && c.FlushEvery <= time.Minute, "--flush-interval %v is not between 0 and 1m", c.FlushEvery)
 	require(c.LogBudget >= 64<<20, "--log-budget %d is below 64 MiB", c.LogBudget)
@@ -111,7 +120,7 @@ func (c *Config) validate() error {
 	require(c.Mode == settings.Development || c.Mode == settings.Production,
 		"AEVION_ENV %q is neither %s nor %s", c.Mode, settings.Development, settings.Production)
 	require(c.Mode != settings.Production || runtime.GOOS == "linux",
-		"AEVION_ENV %s needs Linux: only there crashes, full disks and lost peers are tested. On %s run coffer dev", c.Mode, runtime.GOOS)
+		"AEVION_ENV %s %w. On %s run coffer dev", c.Mode, errNeedsLinux, runtime.GOOS)
 	mistakes = append(mistakes, c.checkAddress(), c.Backups.check())
 	for name, text := range c.Environment {
 		setting, known := settings.Find(name)

@@ -30,6 +30,7 @@ type localCluster struct {
 	host    string
 	first   int // port of the first public API
 	program string
+	config  string // path of the configuration file; the nodes inherit its values
 	out     io.Writer
 	running sync.WaitGroup
 	ended   chan error
@@ -73,12 +74,15 @@ func RunLocalCluster(ctx context.Context, c Config, size int, out io.Writer) err
 	if err != nil {
 		return err
 	}
-	f := &localCluster{dir: c.DataDir, host: host, first: first, program: program, out: out, ended: make(chan error, size)}
+	f := &localCluster{dir: c.DataDir, host: host, first: first, program: program, config: c.File, out: out, ended: make(chan error, size)}
 	for i := range size {
 		id := "node-" + strconv.Itoa(i+1)
 		f.nodes = append(f.nodes, &member{
 			id: id, dir: filepath.Join(f.dir, id), http: f.address(i), cluster: f.address(i + clusterPorts),
 		})
+	}
+	for _, warning := range c.Warnings {
+		fmt.Fprintln(os.Stderr, "coffer: warning:", warning)
 	}
 	err = f.startAll(ctx)
 	if err == nil {
@@ -105,7 +109,11 @@ func (f *localCluster) watch(ctx context.Context) error {
 			}
 			fmt.Fprintf(f.out, "%v\nThe others go on. To start it again:\n", err)
 			if dead := new(ending); errors.As(err, dead) {
-				fmt.Fprintf(f.out, "%s dev --data-dir %s --http-addr %s --cluster-addr %s\n", f.program, dead.node.dir, dead.node.http, dead.node.cluster)
+				verb := "dev"
+				if f.config != "" {
+					verb += " --config " + f.config
+				}
+				fmt.Fprintf(f.out, "%s %s --data-dir %s --http-addr %s --cluster-addr %s\n", f.program, verb, dead.node.dir, dead.node.http, dead.node.cluster)
 			}
 		}
 	}

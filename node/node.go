@@ -104,6 +104,9 @@ func Start(ctx context.Context, c Config) (*Node, error) {
 	if n.logger == nil {
 		n.logger, n.flushLog = logging.NewLogger(os.Stderr, c.LogLevel)
 	}
+	for _, warning := range c.Warnings {
+		n.logger.Warn("configuration: " + warning)
+	}
 	n.disk = newDisk(c.DataDir, c.DiskReserve, n.logger)
 	n.config.limitMemory()
 	if err := n.start(ctx); err != nil {

@@ -97,6 +97,14 @@ func (c *Config) Complete(usual string, lookup func(string) (string, bool)) erro
 	if err := datadir.CheckRelease(c.DataDir); err != nil {
 		return err // ahead of the secrets that 8e3049b did not ask for
 	}
+	if err := c.complete(usual, lookup); err != nil {
+		return exit.Usage{Err: fmt.Errorf("configuration:\n%w", err)}
+	}
+	return nil
+}
+
+// complete returns all mistakes, joined.
+func (c *Config) complete(usual string, lookup func(string) (string, bool)) error {
 	var mistakes []error
 	c.Mode = usual
 	for _, name := range []string{"NODE_ENV", "AEVION_ENV"} {
@@ -135,10 +143,7 @@ func (c *Config) Complete(usual string, lookup func(string) (string, bool)) erro
 			c.Environment[s.Name] = text
 		}
 	}
-	if err := errors.Join(append(mistakes, c.validate(), c.checkCustody())...); err != nil {
-		return exit.Usage{Err: fmt.Errorf("configuration:\n%w", err)}
-	}
-	return nil
+	return errors.Join(append(mistakes, c.validate(), c.checkCustody())...)
 }
 
 const defaultAddress = "127.0.0.1:4001"

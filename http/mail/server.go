@@ -31,12 +31,11 @@ func NewServer(lookup func(name string) string) (s *Server, err error) {
 	if s.host == "" {
 		return nil, nil
 	}
-	if s.login, err = newLogin(lookup); err != nil {
-		return nil, err
-	}
+	s.login, err = newLogin(lookup)
+	mistakes := []error{err}
 	port, err := strconv.ParseUint(cmp.Or(lookup("SMTP_PORT"), "587"), 10, 16)
 	if err != nil || port == 0 {
-		return nil, fmt.Errorf("SMTP_PORT %q is not a port", lookup("SMTP_PORT"))
+		mistakes = append(mistakes, fmt.Errorf("SMTP_PORT %q is not a port", lookup("SMTP_PORT")))
 	}
 	s.port, s.loopback = int(port), isLoopback(s.host)
 	switch mode := lookup("SMTP_TLS"); mode {
@@ -45,10 +44,13 @@ func NewServer(lookup func(name string) string) (s *Server, err error) {
 	case "implicit", "starttls":
 		s.implicitTLS = mode == "implicit"
 	default:
-		return nil, fmt.Errorf("SMTP_TLS %q is neither implicit nor starttls", mode)
+		mistakes = append(mistakes, fmt.Errorf("SMTP_TLS %q is neither implicit nor starttls", mode))
 	}
 	if s.from, err = mail.ParseAddress(lookup("SMTP_FROM")); err != nil {
-		return nil, fmt.Errorf("SMTP_FROM %q is no e-mail address: %w", lookup("SMTP_FROM"), err)
+		mistakes = append(mistakes, fmt.Errorf("SMTP_FROM %q is no e-mail address: %w", lookup("SMTP_FROM"), err))
+	}
+	if err := errors.Join(mistakes...); err != nil {
+		return nil, err
 	}
 	return s, nil
 }

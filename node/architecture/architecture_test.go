@@ -30,7 +30,7 @@ type rule struct {
 // rules are the architecture. The first rule whose folder matches counts.
 var rules = []rule{
 	{"", list("node/command"), nil},
-	{"node/command", list("fsm/ledger http/books node node/display node/exit node/keystore node/offline node/operator node/pki snapshot/audit node/bench node/probe node/witness"), list("github.com/alecthomas/kong github.com/dustin/go-humanize")},
+	{"node/command", list("fsm/ledger http/books node node/display node/variables node/exit node/keystore node/offline node/operator node/pki snapshot/audit node/bench node/probe node/witness"), list("github.com/alecthomas/kong github.com/dustin/go-humanize/...")},
 	{"node/probe", list("node node/exit http http/api"), nil},
 	{"store/osfile", nil, list("golang.org/x/sys/...")},
 	{"store/boltpage", nil, nil},
@@ -87,7 +87,8 @@ var rules = []rule{
 	{"node/vet", nil, list("golang.org/x/tools/...")},
 	{"node/rig", list("node node/datadir node/exit node/offline node/operator http/admin"), list("github.com/anishathalye/porcupine")},
 	{"node/exit", list("cluster"), nil},
-	{"node/display", nil, nil},
+	{"node/display", nil, list("golang.org/x/term")},
+	{"node/variables", list("fsm/settings"), list("golang.org/x/text/encoding/... github.com/dustin/go-humanize")},
 	{"node/logging", nil, nil},
 	{"node/listen", list("http/api store/osfile"), nil},
 	{"node/datadir", list("node/exit node/upgrade snapshot store store/osfile"), nil},

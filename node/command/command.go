@@ -20,8 +20,11 @@ import (
 
 // program is the command line: flags, environment and help in one struct.
 type program struct {
+	File string `name:"config" env:"COFFER_CONFIG" placeholder:"FILE" help:"File with lines of NAME=value, for any variable. Flags and variables win over it."`
+
 	Dev      devCommand      `cmd:"" help:"Run a single node in development mode, with the same code as in production."`
 	Serve    serveCommand    `cmd:"" help:"Run a node in production mode."`
+	Config   configCommand   `cmd:"" help:"Check the configuration of a node before it starts."`
 	Init     initCommand     `cmd:"" help:"Create the first node of a cluster, or prepare a stopped single node for peers."`
 	Join     joinCommand     `cmd:"" help:"Create another node of a cluster, with a join token."`
 	Token    tokenCommand    `cmd:"" help:"Let another node join."`
@@ -62,7 +65,7 @@ func Run(ctx context.Context, build Build, arguments []string) int {
 		kong.Description("A fintech appliance in one binary: wallets and a provable ledger, replicated, with no external database."),
 		kong.UsageOnError(),
 		kong.BindTo(ctx, (*context.Context)(nil)),
-		kong.Bind(build),
+		kong.Bind(build, &sources{}),
 		kong.NamedMapper("size", kong.MapperFunc(size)),
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true}),
 	)

@@ -17,8 +17,8 @@ type devCommand struct {
 	Attached bool `hidden:"" help:"Stop when standard input ends, and leave Ctrl-C to the process that holds it."`
 }
 
-func (d *devCommand) Run(ctx context.Context, build Build) error {
-	if err := d.Complete(operator.Development, os.LookupEnv); err != nil {
+func (d *devCommand) Run(ctx context.Context, build Build, from *sources) error {
+	if err := from.complete(&d.Config, operator.Development); err != nil {
 		return err
 	}
 	d.Version = build.Version
@@ -45,8 +45,8 @@ type serveCommand struct {
 	node.Config
 }
 
-func (s *serveCommand) Run(ctx context.Context, build Build) error {
-	if err := s.Complete(operator.Production, os.LookupEnv); err != nil {
+func (s *serveCommand) Run(ctx context.Context, build Build, from *sources) error {
+	if err := from.complete(&s.Config, operator.Production); err != nil {
 		return err
 	}
 	s.Version = build.Version

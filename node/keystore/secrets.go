@@ -112,6 +112,9 @@ func LookupSecret(lookup func(string) (string, bool), name string) (string, erro
 	return strings.TrimSuffix(string(text), "\n"), nil
 }
 
+// ErrNotSet follows the name of a secret that production needs.
+var ErrNotSet = errors.New("is not set: production does not generate it")
+
 // Check says what a mode does not accept. Missing secrets are generated in
 // development.
 func (s *Secrets) Check(mode string) error {
@@ -119,7 +122,7 @@ func (s *Secrets) Check(mode string) error {
 	production := mode == settings.Production
 	switch {
 	case s.JWT == "" && production:
-		mistakes = append(mistakes, errors.New("AUTH_JWT_SECRET is not set: production does not generate it"))
+		mistakes = append(mistakes, fmt.Errorf("AUTH_JWT_SECRET %w", ErrNotSet))
 	case s.JWT != "" && len(s.JWT) < ShortestSecret:
 		mistakes = append(mistakes, fmt.Errorf("AUTH_JWT_SECRET is shorter than %d characters", ShortestSecret))
 	case production && strings.HasPrefix(string(s.JWT), "dev-"):
@@ -127,7 +130,7 @@ func (s *Secrets) Check(mode string) error {
 	}
 	switch {
 	case s.Salt == "" && production:
-		mistakes = append(mistakes, errors.New("VEILNETX_SALT is not set: production does not generate it"))
+		mistakes = append(mistakes, fmt.Errorf("VEILNETX_SALT %w", ErrNotSet))
 	case s.Salt != "" && len(s.Salt) < ShortestSecret:
 		mistakes = append(mistakes, fmt.Errorf("VEILNETX_SALT is shorter than %d bytes", ShortestSecret))
 	default:
@@ -136,7 +139,7 @@ func (s *Secrets) Check(mode string) error {
 		}
 	}
 	if s.Data == "" && production {
-		mistakes = append(mistakes, errors.New("COFFER_DATA_KEY is not set: production does not generate it"))
+		mistakes = append(mistakes, fmt.Errorf("COFFER_DATA_KEY %w", ErrNotSet))
 	} else if s.Data != "" {
 		if _, err := secret.NewDataKeys(string(s.Data)); err != nil {
 			mistakes = append(mistakes, fmt.Errorf("COFFER_DATA_KEY: %w", err))

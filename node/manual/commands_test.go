@@ -23,7 +23,7 @@ func TestTheReferenceOfCommandsIsCurrent(t *testing.T) {
 	for _, c := range grammar.Children {
 		// The flags of a node are listed once, under serve.
 		var inherited []*kong.Flag
-		if c.Name == "dev" {
+		if c.Name == "dev" || c.Name == "config" {
 			inherited = childNamed(t, grammar, "serve").Flags
 		}
 		p.command("##", "coffer "+c.Name, c, inherited)
@@ -66,7 +66,7 @@ func (p *page) command(level, name string, c *kong.Node, elsewhere []*kong.Flag)
 	}
 	for _, child := range c.Children {
 		if !child.Hidden {
-			p.command("###", name+" "+child.Name, child, nil)
+			p.command("###", name+" "+child.Name, child, elsewhere)
 		}
 	}
 }

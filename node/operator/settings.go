@@ -23,6 +23,9 @@ func ListSettings(ctx context.Context, dataDir string, out io.Writer) error {
 	if err != nil {
 		return err
 	}
+	if width := display.Width(out); width > 0 {
+		return wrapSettings(all.Settings, width, out)
+	}
 	table := tabwriter.NewWriter(out, 0, 4, 2, ' ', 0)
 	fmt.Fprintln(table, "NAME\tVALUE\tDEFAULT\tORIGIN\tMEANING")
 	for _, s := range all.Settings {

@@ -1,0 +1,45 @@
+package command
+
+import (
+	"fmt"
+	"os"
+	"slices"
+
+	"github.com/dustin/go-humanize/english"
+
+	"coffer/node"
+	"coffer/node/exit"
+)
+
+type configCommand struct {
+	Check configCheckCommand `cmd:"" help:"Name every unknown or invalid entry of the file and the variables, and warn of what production lacks. It takes the flags of coffer serve, needs no node and changes nothing."`
+}
+
+type configCheckCommand struct {
+	node.Config
+	FailOnWarning bool `name:"strict" help:"Fail on warnings too."`
+}
+
+func (c *configCheckCommand) Run(s *sources) error {
+	review := c.Review(os.LookupEnv)
+	mistakes := slices.Concat(s.mistakes, s.unknown, s.locate(review.Mistakes...))
+	warnings := slices.Concat(s.file.Warnings, s.overridden, review.Needs, review.Lacks)
+	for _, line := range mistakes {
+		fmt.Println("error:", line)
+	}
+	for _, line := range warnings {
+		fmt.Println("warning:", line)
+	}
+	counts := english.Plural(len(mistakes), "error", "") + " and " + english.Plural(len(warnings), "warning", "")
+	switch {
+	case len(mistakes) > 0 || c.FailOnWarning && len(warnings) > 0:
+		return exit.Usage{Err: fmt.Errorf("the configuration has %s", counts)}
+	case len(review.Needs) > 0:
+		fmt.Println("Every entry is valid, but coffer serve would not start with these alone.")
+	case len(warnings) > 0:
+		fmt.Printf("The configuration is valid, with %s.\n", english.Plural(len(warnings), "warning", ""))
+	default:
+		fmt.Println("The configuration is valid.")
+	}
+	return nil
+}

@@ -1,0 +1,126 @@
+package command
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"reflect"
+	"slices"
+	"strings"
+
+	"github.com/alecthomas/kong"
+
+	"coffer/node"
+	"coffer/node/exit"
+	"coffer/node/variables"
+)
+
+// sources says where the values of a command come from, and what is wrong with them.
+type sources struct {
+	file  *variables.File // empty without --config
+	names variables.Names
+	flags map[string][]string // the variables of each flag that is not on the command line
+
+	mistakes, unknown, overridden []string
+}
+
+// BeforeReset loads the configuration file. Kong calls it when it has read the command line, and
+// before it reads the variables of flags.
+func (p *program) BeforeReset(ctx *kong.Context, s *sources) error {
+	s.file, s.names, s.flags = &variables.File{}, knownNames(ctx.Model.Node), map[string][]string{}
+	path := os.Getenv(variables.FileVariable)
+	for _, flag := range ctx.Flags() {
+		if !slices.ContainsFunc(ctx.Path, func(step *kong.Path) bool { return step.Flag == flag }) {
+			s.flags["--"+flag.Name] = flag.Envs
+		} else if flag.Name == "help" {
+			return nil
+		} else if flag.Name == "config" {
+			if path, _ = ctx.FlagValue(flag).(string); path == "" {
+				return errors.New("--config is empty")
+			}
+		}
+	}
+	if path != "" {
+		if err := s.load(path); err != nil {
+			return fmt.Errorf("--config: %w", err)
+		}
+	}
+	command := ctx.Command()
+	checks, starts := command == "config check", command == "serve" || command == "dev"
+	if checks || starts {
+		s.unknown = append(s.unknown, s.names.Strays(os.Environ())...)
+	} else {
+		for _, line := range s.unknown {
+			fmt.Fprintln(os.Stderr, "coffer: warning:", line)
+		}
+	}
+	if err := s.tryFlags(ctx.Flags()); err != nil || checks || len(s.mistakes) == 0 {
+		return err
+	}
+	return errors.New("configuration:\n" + strings.Join(s.mistakes, "\n"))
+}
+
+// knownNames returns every variable that some command reads.
+func knownNames(root *kong.Node) variables.Names {
+	var flags [][]string
+	for _, leaf := range root.Leaves(false) {
+		for _, flag := range slices.Concat(leaf.AllFlags(false)...) {
+			if leaf.Name == "serve" {
+				flags = append(flags, flag.Envs) // only here are they names of one value
+				continue
+			}
+			flags = slices.AppendSeq(flags, slices.Chunk(flag.Envs, 1))
+		}
+	}
+	return variables.Known(flags...)
+}
+
+func (s *sources) load(path string) (err error) {
+	if s.file, err = variables.Read(path); err != nil {
+		return err
+	}
+	s.unknown, s.overridden = s.file.Export(s.names)
+	s.mistakes = s.file.Mistakes
+	return os.Unsetenv(variables.FileVariable) // child processes inherit the values, and a pipe can be read only once
+}
+
+// tryFlags notes every variable that its flag cannot parse, and unsets it. Kong would stop at the first.
+func (s *sources) tryFlags(flags []*kong.Flag) error {
+	for _, flag := range flags {
+		for _, name := range flag.Envs {
+			text, set := os.LookupEnv(name)
+			if !set {
+				continue
+			}
+			trial := *flag.Value
+			err := trial.Parse(kong.ScanFromTokens(kong.Token{Type: kong.FlagValueToken, Value: text}), reflect.New(flag.Target.Type()).Elem())
+			if err == nil {
+				break
+			}
+			s.mistakes = append(s.mistakes, s.locate(name+": "+err.Error())...)
+			if err := os.Unsetenv(name); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// locate adds to each message the line of the file that it is about.
+func (s *sources) locate(messages ...string) (located []string) {
+	for _, message := range messages {
+		located = append(located, s.file.Locate(message, s.names, s.flags))
+	}
+	return located
+}
+
+// complete finishes the configuration of a node that starts. An unknown name stops no node,
+// but it may be the cause of a mistake that does.
+func (s *sources) complete(c *node.Config, mode string) error {
+	c.File, c.Warnings = s.file.Path, slices.Concat(s.unknown, s.file.Warnings)
+	err := c.Complete(mode, os.LookupEnv)
+	if _, wrong := errors.AsType[exit.Usage](err); wrong {
+		return exit.Usage{Err: errors.New(strings.Join(append(s.locate(strings.Split(err.Error(), "\n")...), s.unknown...), "\n"))}
+	}
+	return err
+}

@@ -1,0 +1,161 @@
+package node
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"coffer/fsm/settings"
+	coffer "coffer/http"
+	"coffer/http/api"
+	"coffer/http/egress"
+	"coffer/http/mail"
+	"coffer/node/datadir"
+	"coffer/node/keystore"
+	"coffer/node/variables"
+)
+
+// Review is what a configuration gets wrong, and what it leaves out.
+type Review struct {
+	Mistakes []string // values that are invalid
+	Needs    []string // what coffer serve does not start without, and may get elsewhere
+	Lacks    []string // what production should have
+}
+
+// Review checks a configuration with the code that starts a node in production. It also
+// tries what a node would find out only later. It reads files, but writes none and calls nobody.
+func (c *Config) Review(lookup func(string) (string, bool)) Review {
+	var r Review
+	r.add(datadir.CheckRelease(c.DataDir), c.complete(settings.Production, lookup), c.checkUnused(), c.checkSurfaces())
+	for _, group := range variables.Groups {
+		for _, v := range group.Variables {
+			if _, err := c.Secrets.Named(v.Name); group.FromFile {
+				r.add(err)
+			}
+		}
+	}
+	for _, s := range settings.All() {
+		if text := c.Environment[s.Name]; text != "" && s.Check(text) == nil {
+			r.add(about(s.Name, s.CheckNew(text)))
+		}
+	}
+	for _, address := range [][2]string{{"--http-addr", c.HTTPAddr}, {"--cluster-addr", c.Cluster}, {"--cluster-advertise", c.Advertise}} {
+		if _, port, err := net.SplitHostPort(address[1]); err == nil {
+			_, err = net.LookupPort("tcp", port)
+			r.add(about(address[0], err))
+		}
+	}
+	n := &Node{config: *c, dir: &datadir.DataDir{Path: c.DataDir}}
+	r.tryCertificate(n)
+	if hasKeys := r.trySigningKeys(n); c.Mode == settings.Production {
+		r.findLacks(c, hasKeys)
+	}
+	slices.Sort(r.Mistakes)
+	r.Mistakes = slices.Compact(r.Mistakes)
+	return r
+}
+
+// add sorts errors, and those that are joined in them.
+func (r *Review) add(all ...error) {
+	for _, err := range all {
+		if joined, ok := err.(interface{ Unwrap() []error }); ok {
+			r.add(joined.Unwrap()...)
+		} else if errors.Is(err, keystore.ErrNotSet) || errors.Is(err, errNeedsLinux) {
+			r.Needs = append(r.Needs, err.Error())
+		} else if err != nil {
+			r.Mistakes = append(r.Mistakes, err.Error())
+		}
+	}
+}
+
+func about(name string, err error) error {
+	if err == nil {
+		return nil
+	}
+	return fmt.Errorf("%s: %w", name, err)
+}
+
+// secretOr looks up variables, with stand-ins for some that are not set. Review reports the files that cannot be read.
+func (c *Config) secretOr(standIns map[string]string) func(string) string {
+	return func(name string) string {
+		text, _ := c.Secrets.Named(name)
+		return cmp.Or(string(text), standIns[name])
+	}
+}
+
+// checkUnused checks the values that a start skips while mail, the proxy or backups are off.
+func (c *Config) checkUnused() error {
+	lookup := c.secretOr(map[string]string{"SMTP_HOST": "localhost", "SMTP_FROM": "coffer@localhost", "COFFER_PROXY": "http://localhost"})
+	_, mailErr := mail.NewServer(lookup)
+	_, proxyErr := egress.NewProxy(lookup)
+	plan := c.Backups
+	plan.Dir = "."
+	return errors.Join(mailErr, proxyErr, plan.check())
+}
+
+// checkSurfaces finds the APIs that a wrong credential would switch off.
+func (c *Config) checkSurfaces() (err error) {
+	given := c.secretOr(nil)
+	secret := func(name string) string {
+		if name == "AUTH_JWT_SECRET" {
+			return strings.Repeat("-", keystore.ShortestSecret) // it has a check of its own
+		}
+		return given(name)
+	}
+	for _, s := range coffer.Surfaces(api.Services{Secret: secret, Logger: slog.New(slog.DiscardHandler)}) {
+		if s.Off != "" && !strings.Contains(s.Off, "is not set") {
+			err = errors.Join(err, fmt.Errorf("%s, so the API %s would be off", s.Off, s.Name))
+		}
+	}
+	return err
+}
+
+func (r *Review) tryCertificate(n *Node) {
+	if n.config.TLSCert == "" || n.config.TLSKey == "" || strings.Contains(n.config.TLSKey, pemStart) {
+		return
+	}
+	expires, err := n.loadPublic()
+	r.add(about("--tls-cert and --tls-key", err))
+	if err == nil && expires.Before(time.Now()) {
+		r.Lacks = append(r.Lacks, "the certificate of --tls-cert has expired on "+expires.UTC().Format(time.DateOnly))
+	}
+}
+
+// trySigningKeys reports whether both keys can be read.
+func (r *Review) trySigningKeys(n *Node) bool {
+	usable := true
+	for _, key := range []keystore.AuditKey{keystore.LogKey, keystore.SnapshotKey} {
+		_, err := n.privateKey(key)
+		if _, unreadable := errors.AsType[*os.PathError](err); !unreadable {
+			r.add(err)
+		}
+		usable = usable && err == nil
+	}
+	if usable {
+		_, err := n.auditKeys()
+		r.add(about(keystore.SnapshotKey.Variable, err))
+	}
+	return usable
+}
+
+func (r *Review) findLacks(c *Config, hasKeys bool) {
+	lacks := func(missing bool, format string, values ...any) {
+		if missing {
+			r.Lacks = append(r.Lacks, fmt.Sprintf(format, values...))
+		}
+	}
+	lacks(!hasKeys, "no signing keys, so no checkpoint is signed: run coffer audit make-keys, or set COFFER_LOG_KEY and COFFER_SNAPSHOT_KEY")
+	lacks(c.Backups.Dir == "", "no backups are scheduled: set COFFER_BACKUP_DIR")
+	info, err := os.Stat(c.Backups.Dir)
+	lacks(c.Backups.Dir != "" && (err != nil || !info.IsDir()), "no backups can be written until the directory %s exists", c.Backups.Dir)
+	lacks(c.secretOr(nil)("SMTP_HOST") == "", "no mail is sent: set SMTP_HOST and SMTP_FROM")
+	lacks(!slices.ContainsFunc(settings.All(), func(s *settings.Setting) bool {
+		return strings.HasSuffix(s.Name, "_BANK_ACCOUNT") && c.Environment[s.Name] != ""
+	}), "no bank account, unless coffer settings set has stored one: set %s, or that of the API that you use", settings.BankAccount.Name)
+}

@@ -1,0 +1,122 @@
+package variables
+
+import (
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"coffer/fsm/settings"
+)
+
+// Names holds every variable that the program reads, each with the other names of the same value.
+type Names map[string][]string
+
+// Known returns the names of all settings, of all Groups and of the given flags. Each flag
+// is the list of its variables.
+func Known(flags ...[]string) Names {
+	names := Names{}
+	for _, variables := range flags {
+		names.add(variables...)
+	}
+	for _, s := range settings.All() {
+		names.add(strings.Fields(s.Name + " " + s.Former)...)
+	}
+	for _, group := range Groups {
+		for _, v := range group.Variables {
+			if names.add(v.Name); group.FromFile {
+				names.add(v.Name, v.Name+"_FILE")
+			}
+		}
+	}
+	names.add("VEILNETX_SALT", "VEILNETX_SALT_FILE", "SHARD_HMAC_SECRET", "SHARD_HMAC_SECRET_FILE")
+	for _, name := range ofGo {
+		names.add(name)
+	}
+	return names
+}
+
+// ofGo are the variables that Go's runtime and library read.
+var ofGo = []string{"GOMEMLIMIT", "GOGC", "GOMAXPROCS", "SSL_CERT_FILE", "SSL_CERT_DIR", "TZ"}
+
+func (n Names) add(same ...string) {
+	for _, name := range same {
+		if len(same) > len(n[name]) {
+			n[name] = same
+		}
+	}
+}
+
+func isSecret(name string) bool {
+	return slices.ContainsFunc(Groups, func(g Group) bool {
+		return g.FromFile && slices.ContainsFunc(g.Variables, func(v Variable) bool { return v.Name == name })
+	})
+}
+
+var (
+	ours = regexp.MustCompile(`(?i)^(COFFER|AEVION|QPAYNET|VEILNETX|ZTIDE|QCHAINGOV|QGOOD|QMASKCARD|QASH|VAULTSPAY|VIRTUOZ|MYPAYVERSE|SMTP|AUTH_JWT)_`)
+	// ofOthers matches what tests and the generated clients set, and what Kubernetes sets for a service that is named like us.
+	ofOthers = regexp.MustCompile(`^COFFER_(TEST_|BENCH_|URL=)|^\w+_(SERVICE_(HOST|PORT(_\w+)?)=|PORT_\d+_(TCP|UDP|SCTP)\w*=|PORT=(tcp|udp|sctp)://)`)
+)
+
+// Strays describes the unknown variables among pairs of NAME=value that were probably meant for
+// this program: those with one of its prefixes, and those that are a slip away from a known name.
+func (n Names) Strays(environ []string) (found []string) {
+	for _, pair := range slices.Sorted(slices.Values(environ)) {
+		name, _, _ := strings.Cut(pair, "=")
+		if n[name] != nil || ofOthers.MatchString(pair) {
+			continue
+		}
+		slip := func(known string) bool { return len(known) > 10 && isSlip(strings.ToUpper(name), known) }
+		if ours.MatchString(name) || slices.ContainsFunc(slices.Collect(maps.Keys(n)), slip) {
+			found = append(found, n.unknown(name))
+		}
+	}
+	return found
+}
+
+func isSlip(name, known string) bool {
+	return max(len(name)-len(known), len(known)-len(name)) <= 1 && distance(name, known) <= 1
+}
+
+func (n Names) unknown(name string) string {
+	if nearest := n.Nearest(name); nearest != "" {
+		return name + " is unknown: did you mean " + nearest + "?"
+	}
+	return shown(name) + " is unknown"
+}
+
+// Nearest returns the known name that is most like a name, or nothing if more than half
+// of it would have to change. A forgotten prefix counts as one change.
+func (n Names) Nearest(name string) (nearest string) {
+	name = strings.ToUpper(strings.ReplaceAll(strings.TrimLeft(name, "-"), "-", "_"))
+	least := len(name)/2 + 1
+	for _, known := range slices.Sorted(maps.Keys(n)) {
+		_, bare, _ := strings.Cut(known, "_")
+		if d := min(distance(name, known), distance(name, bare)+1); d < least {
+			nearest, least = known, d
+		}
+	}
+	return nearest
+}
+
+// distance counts the insertions, deletions, replacements and swaps of neighbours that turn a into b.
+func distance(a, b string) int {
+	before, last, row := make([]int, len(b)+1), make([]int, len(b)+1), make([]int, len(b)+1)
+	for j := range row {
+		row[j] = j
+	}
+	for i := range len(a) {
+		before, last, row = last, row, before
+		row[0] = i + 1
+		for j := range len(b) {
+			row[j+1] = min(last[j+1], row[j], last[j]) + 1
+			if a[i] == b[j] {
+				row[j+1] = last[j]
+			} else if i > 0 && j > 0 && a[i] == b[j-1] && a[i-1] == b[j] {
+				row[j+1] = min(row[j+1], before[j-1]+1)
+			}
+		}
+	}
+	return row[len(b)]
+}
