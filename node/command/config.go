@@ -24,10 +24,10 @@ func (c *configCheckCommand) Run(s *sources) error {
 	review := c.Review(os.LookupEnv)
 	mistakes := slices.Concat(s.mistakes, s.unknown, s.locate(review.Mistakes...))
 	warnings := slices.Concat(s.file.Warnings, s.overridden, review.Needs, review.Lacks)
-	for _, line := range mistakes {
+	for _, line := range s.file.InOrder(mistakes) {
 		fmt.Println("error:", line)
 	}
-	for _, line := range warnings {
+	for _, line := range s.file.InOrder(warnings) {
 		fmt.Println("warning:", line)
 	}
 	counts := english.Plural(len(mistakes), "error", "") + " and " + english.Plural(len(warnings), "warning", "")

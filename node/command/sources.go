@@ -57,7 +57,7 @@ func (p *program) BeforeReset(ctx *kong.Context, s *sources) error {
 	if err := s.tryFlags(ctx.Flags()); err != nil || checks || len(s.mistakes) == 0 {
 		return err
 	}
-	return errors.New("configuration:\n" + strings.Join(s.mistakes, "\n"))
+	return errors.New("configuration:\n" + strings.Join(s.file.InOrder(s.mistakes), "\n"))
 }
 
 // knownNames returns every variable that some command reads.

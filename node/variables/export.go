@@ -96,3 +96,15 @@ func (f *File) Locate(message string, names Names, flags map[string][]string) st
 	}
 	return message
 }
+
+// InOrder sorts messages by the line that they name. The others follow, in the order that they had.
+func (f *File) InOrder(messages []string) []string {
+	line := func(message string) int {
+		digits, _, _ := strings.Cut(strings.TrimPrefix(message, f.Path+":"), ":")
+		if number, err := strconv.Atoi(digits); err == nil {
+			return number
+		}
+		return math.MaxInt
+	}
+	return slices.SortedStableFunc(slices.Values(messages), func(a, b string) int { return cmp.Compare(line(a), line(b)) })
+}

@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"fmt"
 	"os/exec"
+	"runtime"
 	"strings"
 	"testing"
 	"unicode/utf16"
@@ -55,7 +56,7 @@ func TestValuesAreReadAsSystemdOrAShellReadsThem(t *testing.T) {
 		if got := strings.Join(f.Warnings, "\n"); !strings.Contains(got, c.warning) || c.warning == "" && got != "" {
 			t.Errorf("%q warns %q, want %q", c.text, got, c.warning)
 		}
-		if sh, err := exec.LookPath("sh"); c.shell && err == nil {
+		if sh, err := exec.LookPath("sh"); c.shell && err == nil && runtime.GOOS != "windows" {
 			if got, err := exec.Command(sh, "-c", c.text+"\nprintf %s \"$A\"").Output(); err != nil || string(got) != c.want {
 				t.Errorf("%q is %q to sh (%v), and %q to us", c.text, got, err, c.want)
 			}
