@@ -46,7 +46,7 @@ func TestTheClusterPageFollowsThreeNodesDownToOne(t *testing.T) {
 	}
 	text(browser.PostForm(first.URL()+"/console/sign-in", url.Values{"email": {saule.email}, "password": {password}}))
 	first.sample()
-	says("All 3 nodes are healthy", "If 1 node fails, payments go on", "Change leader…", "99 of 100 within")
+	says("All 3 nodes are healthy", "If 1 node fails, payments go on", "Change leader…", "99th percentile")
 
 	text(browser.PostForm(address, url.Values{"node": {"node-2"}, "reason": {"A new kernel"}}))
 	eventually(t, "node-2 leads", func() bool { return first.cluster.Status().Leader == "node-2" })

@@ -57,7 +57,7 @@ func (v *Visit) businessBlocks() []Block {
 			}
 		}
 		if customers > before {
-			shares = append(shares, platform.Label+" "+Number(customers-before))
+			shares = append(shares, platform.Label+"\u00a0"+Number(customers-before))
 		}
 	}
 	figures, note := v.chainFigures(), coverage(covered)
