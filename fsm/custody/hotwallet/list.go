@@ -68,6 +68,20 @@ func (f Filter) scope(customer string) store.Text {
 	return path(customer, "list", string(f.Status), f.User)
 }
 
+func (f Filter) index() datedIndex {
+	return listed[slices.IndexFunc(listings, func(l listing) bool { return l.byStatus == (f.Status != "") && l.byUser == (f.User != "") })]
+}
+
+func (f Filter) customers(r store.Reader) (ids []string) {
+	if !f.All {
+		return f.Customers
+	}
+	for c := range Customers(r) {
+		ids = append(ids, c.ID)
+	}
+	return ids
+}
+
 // entry is a transaction that is not read yet.
 type entry struct {
 	at store.Time
@@ -76,16 +90,10 @@ type entry struct {
 
 // List returns a page of transactions, newest first, and how many there are.
 func List(r store.Reader, f Filter, skip, limit int) (page []Transaction, total int) {
-	if f.All {
-		f.Customers = nil
-		for c := range Customers(r) {
-			f.Customers = append(f.Customers, c.ID)
-		}
-	}
-	index := listed[slices.IndexFunc(listings, func(l listing) bool { return l.byStatus == (f.Status != "") && l.byUser == (f.User != "") })]
+	index := f.index()
 	skip = min(max(skip, 0), MaxListed)
 	var found []entry
-	for _, customer := range f.Customers {
+	for _, customer := range f.customers(r) {
 		switch scope := f.scope(customer); {
 		case !isWord(string(scope)):
 		case f.From == 0 && f.To == 0:

@@ -57,3 +57,9 @@ func (ref *Reference) earlier(r store.Reader, name string, day ledger.Day) (*led
 	}
 	return &f, nil
 }
+
+// HoldByReference returns the id of the hold that has a reference in a ledger, or none.
+func HoldByReference(r store.Reader, name, text string) store.ID {
+	u, _ := references.Get(r, referenceKey(name, text, true))
+	return u.Hold
+}

@@ -107,7 +107,7 @@ func concluded(ctx *fsm.Context, p payment.Payment) error {
 	if p.Tenant != identity.VirtuOZ {
 		return nil
 	}
-	t, _ := byRecord.Get(ctx, store.Uint64(max(p.In.Record, p.Out.Record)))
+	t, _ := OfPayment(ctx, &p)
 	switch p.Status {
 	case payment.Settled:
 		if t.External = cmp.Or(t.External, p.External); p.Rail == payment.Bank && t.Reconciliation.Status != Matched {

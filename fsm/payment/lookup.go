@@ -1,0 +1,30 @@
+package payment
+
+import (
+	"cmp"
+
+	"coffer/fsm/ledger"
+	"coffer/store"
+)
+
+// OfEntry returns the payout that an entry belongs to, or the deposit that it has credited.
+func OfEntry(r store.Reader, f *ledger.Fact) (Payment, bool) {
+	if f.Kind == "deposit" {
+		return byTransaction.Get(r, store.Text(f.Transaction()))
+	}
+	if id := cmp.Or(f.PublicText(payoutID), f.PrivateText(payoutID)); id != "" {
+		return payments.Get(r, store.ID(id))
+	}
+	return Payment{}, false
+}
+
+// FindReturned returns the payout whose return a rail knows by an id of its own.
+func FindReturned(r store.Reader, tenant, rail, external string) (Payment, bool) {
+	return byReturn.Get(r, externalOf(tenant, rail, external))
+}
+
+// FindStanding returns the standing reference in a text, however it is spaced, for any tenant.
+func FindStanding(r store.Reader, text string) (Standing, bool) {
+	reference, _ := FindReference(text)
+	return standings.Get(r, store.Text(reference))
+}
