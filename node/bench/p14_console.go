@@ -83,9 +83,13 @@ func (s *screen) get(path string) ([]byte, error) {
 	return io.ReadAll(answer.Body)
 }
 
-// walk times one page of each kind that links lead to, and searches that find nothing.
+// walk times one page of each kind that links lead to, and searches and filters that find nothing.
 func (s *screen) walk() (figures []figure, err error) {
-	paths := []string{"/console", "/console/search?q=nothing", "/console/search?q=" + strings.Repeat("0f", 32)}
+	paths := []string{
+		"/console", "/console/search?q=nothing", "/console/search?q=" + strings.Repeat("0f", 32), "/console/search?q=****0052",
+		"/console/search?q=987654.32+on+" + time.Now().UTC().Format(time.DateOnly),
+		"/console/transactions?status=reversed", "/console/transactions?api=qash", "/console/transactions?min=987654.32&max=987654.32",
+	}
 	seen := map[string]bool{}
 	for i := 0; i < len(paths); i++ {
 		kind := objectID.ReplaceAllString(paths[i], "*")
