@@ -11,7 +11,7 @@ import (
 func Console(s api.Services) console.Part {
 	part := console.Part{
 		Platform: identity.AEVION, Staff: []string{identity.MoneyAdmin},
-		Queues: staff.Queues(), EntryFacts: staff.OfferRefund,
+		Queues: staff.Queues(), EntryFacts: staff.OfferRefund, Find: staff.Find,
 		Support: staff.Support, Pages: append(staff.CampaignPages(), staff.RefundPage()),
 	}
 	if !s.Production {

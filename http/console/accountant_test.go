@@ -17,7 +17,7 @@ import (
 
 // ofAccountants lists every page and action with a role that the role accountant opens.
 var ofAccountants = []string{
-	"GET /console", "GET /console/transactions", "GET /console/ledger/{height}", "GET /console/ledger/{height}/proof",
+	"GET /console", "GET /console/transactions", "GET /console/transactions.csv", "GET /console/ledger/{height}", "GET /console/ledger/{height}/proof",
 	"GET /console/books", "GET /console/books/volume", "GET /console/books/periods", "GET /console/books/download", "GET /console/books/safeguarding",
 	"GET /console/ledgers", "GET /console/ledgers/{ledger}", "GET /console/ledgers/{ledger}/holds", "GET /console/ledgers/{ledger}/accounts/{account}",
 	"GET /console/ledgers/{ledger}/accounts/{account}/statement", "GET /console/ledgers/{ledger}/accounts/{account}/proof",

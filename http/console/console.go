@@ -49,6 +49,8 @@ type Part struct {
 	Support  Support
 	Pages    []Page
 	Queues   []Queue // of "Waiting for you"
+	// Find adds its own things to the search, for readers with one of the roles of Staff. It may be nil.
+	Find func(*Search)
 	// EntryFacts adds to the page of any entry that moves money, such as a link to its refund.
 	EntryFacts func(v *Visit, transaction string) Facts
 

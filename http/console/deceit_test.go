@@ -70,6 +70,8 @@ func TestNoParameterBreaksAPage(t *testing.T) {
 		ledgers/shop/accounts/* ledgers/shop/accounts/bank?from=* ledgers/shop/accounts/bank?to=* ledgers/shop/accounts/bank?after=2025-01-10.*
 		ledgers/shop/accounts/bank?after=*.1 ledgers/shop/holds?account=* ledgers/shop/holds?after=* ledgers/shop/holds?status=*
 		ledger/* ledger/*/proof commands/* mails/* mails?before=* search?q=* search?q=x&below=* settings/* refund/*
+		search?q=0052&more=1&cards=*&virtual-cards=*&lines-aevion=* search?q=*+2026-12-01 search?q=1+2025-03-05&more=1&journal-ledger=shop.*&card-payments=*
+		transactions?api=* transactions?status=* transactions?currency=* transactions?min=*&max=* transactions?from=*&to=* transactions.csv?below=*&to=*
 		transactions?below=* transactions?day=* transactions?wallet=* transactions?customer=* record?below=* record?of=administrators&below=*
 		customers/* customers?after=* customers?tenant=* deliveries?after=* deliveries/*/* waiting/* waiting?from=* inquiries/*/*
 		partners/* partners?after=* campaigns/* campaigns?after=* votes/* customers/` + ann.ID + `?after=* transactions?after=*&wallet=` + wallet)

@@ -36,18 +36,9 @@ func shortened(text string) string {
 
 // bookAmounts is what a transaction has credited, with a line for each currency.
 func (v *Visit) bookAmounts(f *ledger.Fact) (lines HTML) {
-	var accounts []ledger.Account // the first of each currency
-	sums := map[string]ledger.Amount{}
-	for _, leg := range f.Legs {
-		currency := cmp.Or(leg.Currency, f.Currency)
-		if _, seen := sums[currency]; !seen {
-			a, _ := ledger.Get(v.View, leg.Account)
-			accounts = append(accounts, a)
-		}
-		sums[currency] += max(leg.Net, 0)
-	}
-	for _, a := range accounts {
-		lines += Text("<div>%v</div>", amountOn(v.View, &a, sums[a.Currency]))
+	for _, credit := range credits(f) {
+		a, _ := ledger.Get(v.View, credit.Account)
+		lines += Text("<div>%v</div>", amountOn(v.View, &a, credit.Net))
 	}
 	return lines
 }

@@ -1,179 +1,175 @@
 package console
 
 import (
-	"cmp"
+	"iter"
 	"net/http"
+	"net/url"
 	"slices"
-	"strconv"
 	"strings"
 
-	"coffer/fsm/identity"
-	"coffer/fsm/ledger"
-	"coffer/fsm/ledger/book"
-	"coffer/fsm/payment"
 	"coffer/http/api"
-	"coffer/http/api/binding"
 	"coffer/http/personal"
-	"coffer/store"
 )
 
-// shortestHash is how many digits of a hash are looked for: as many as tables show.
-const shortestHash = 8
-
-// search gathers what the reader sees under one text.
-type search struct {
+// Search is one query in one of the consoles in which the reader is signed in. A finder adds only
+// what the reader may open there, and scans only rows that the reader may know of.
+type Search struct {
 	*Visit
-	text  string
-	email string // keyed hash of the text, if it is an address
-	paths []string
-	hits  Table
+	Query
+	Email string // keyed hash of Query.Address, if there is one
+
+	found *findings
 }
 
-func serveSearch(v *Visit) (answer api.Responder, err error) {
-	s := search{Visit: v, text: v.Param("q"), hits: Table{
-		Columns: []Column{Main("What"), State("Where")},
-		Empty:   "Give a whole e-mail address, id or reference, the number of an entry, or at least 8 digits of a hash. Names are encrypted and cannot be searched.",
-	}}
-	if s.text == "" {
-		return v.Answer(http.StatusOK, Content{Headline: "There is nothing to search for", Blocks: []Block{s.hits}}), nil
+// findings are those of all consoles.
+type findings struct {
+	hits    []Hit
+	resumed bool       // the scans go on that an earlier page has left unfinished
+	places  url.Values // of the scans that this page leaves unfinished, by their names
+}
+
+// Hit is one thing that was found. Its Path is empty if it has no page.
+type Hit struct{ Path, What, About, Where string }
+
+// Add lists a hit, unless one has its page already.
+func (s *Search) Add(hit Hit) {
+	if !slices.ContainsFunc(s.found.hits, func(h Hit) bool { return h == hit || h.Path != "" && h.Path == hit.Path }) {
+		s.found.hits = append(s.found.hits, hit)
 	}
-	if address, ok := binding.CanonicalMail(s.text); ok {
-		if s.email, err = v.console.Personal.Hash(v.Call, personal.Mail, address); err != nil {
+}
+
+// AddRecord lists a transaction of a List.
+func (s *Search) AddRecord(r Record) {
+	what := r.Type + " of " + r.Values[0].String() + ", " + strings.ToLower(Words(r.Status))
+	s.Add(Hit{r.Path, what, r.Description, s.console.office.Name})
+}
+
+// Scan looks for what has no index, because one would cost every payment. It examines a bounded
+// number of rows, and the page offers to go on behind the last. Its name is a parameter of that page.
+func Scan[T any](s *Search, name string, rows func(after string) iter.Seq2[string, T], examine func(T)) {
+	after := s.Param(name)
+	if s.found.resumed && after == "" {
+		return
+	}
+	next := examineRows(rows(after), PageRows, func(row T) bool {
+		before := len(s.found.hits)
+		examine(row)
+		return len(s.found.hits) > before
+	})
+	if next != "" {
+		s.found.places.Set(name, next)
+	}
+}
+
+// Across joins the scans of several tenants into one. A place is a tenant, a dot and a place in it.
+func Across[T any](tenants []string, rows func(tenant, after string) iter.Seq2[string, T]) func(string) iter.Seq2[string, T] {
+	return func(after string) iter.Seq2[string, T] {
+		return func(yield func(string, T) bool) {
+			dot := strings.LastIndexByte(after, '.')
+			first, within := after[:max(dot, 0)], after[dot+1:]
+			for _, tenant := range tenants[max(slices.Index(tenants, first), 0):] {
+				for place, row := range rows(tenant, within) {
+					if !yield(tenant+"."+place, row) {
+						return
+					}
+				}
+				within = ""
+			}
+		}
+	}
+}
+
+// Find looks in the list for the query's amount on its day in the reader's time zone, if it has one.
+func (l List[T]) Find(s *Search) {
+	if s.Date == 0 {
+		return
+	}
+	want := s.Selection()
+	want.within(s.Date, s.Date, s.zone)
+	Scan(s, s.console.named("amounts"), func(after string) iter.Seq2[string, T] { return l.Rows(&want, after) }, func(row T) {
+		if l.Fits(&want, row) {
+			s.AddRecord(l.Record(row))
+		}
+	})
+}
+
+const searchHelp = "Give a whole e-mail address, id or reference, the last four digits of a card, an amount and a day such as “12.50 2026-12-01”, " +
+	"the number of an entry, or at least 8 digits of its hash. Names are encrypted and cannot be searched."
+
+func serveSearch(v *Visit) (answer api.Responder, err error) {
+	s := Search{Query: readQuery(v.Param("q")), found: &findings{resumed: v.Param("more") != "", places: url.Values{}}}
+	if s.Text == "" {
+		return v.Answer(http.StatusOK, Content{Headline: "There is nothing to search for", Blocks: []Block{Table{Empty: searchHelp}}}), nil
+	}
+	if s.Address != "" {
+		if s.Email, err = v.console.Personal.Hash(v.Call, personal.Mail, s.Address); err != nil {
 			return nil, err
 		}
 	}
-	if err := v.Read(s.run); err != nil {
+	err = v.Read(func() error {
+		for _, s.Visit = range v.offices() {
+			s.run()
+		}
+		return nil
+	})
+	if err != nil {
 		return nil, err
 	}
-	content := Content{Headline: Count(len(s.paths), "hit", "hits") + " for “" + s.text + "”", Blocks: []Block{s.hits}}
-	switch len(s.paths) {
-	case 0:
-		content.Headline = "Nothing was found for “" + s.text + "”"
-	case 1:
-		return Redirect(s.paths[0]), nil
+	if s.settled() {
+		return Redirect(s.found.hits[0].Path), nil
 	}
-	if s.hits.Older != "" {
-		content.Lead = Text("Hashes and references of transfers are looked for in %v entries at a time. “Older” goes on.", Number(mostExamined))
-	}
-	return v.Answer(http.StatusOK, content), nil
+	return v.Answer(http.StatusOK, s.content()), nil
 }
 
-func (s *search) run() error {
-	if s.byID(); len(s.paths) > 0 {
-		return nil
-	}
-	if f, ok := s.entryAt(strings.ReplaceAll(s.text, ",", "")); ok {
-		s.addEntry(f)
-	}
-	for _, platform := range s.seenPlatforms() {
-		s.onPlatform(platform)
-	}
-	s.inCreatedLedgers()
-	if s.email == "" {
-		s.onChain()
-	}
-	return nil
-}
-
-func (s *search) add(tenant, path, what, about string) {
-	if !s.Sees(tenant) || slices.Contains(s.paths, path) {
+// run searches in one console.
+func (s *Search) run() {
+	if s.console.main() && (!s.Reads(s.console.staff()...) || s.byID()) {
 		return
 	}
-	s.paths = append(s.paths, path)
-	s.hits.Add(Text("%v %v", Link(path, what), Quiet(about)), s.tenantLabel(tenant))
-}
-
-func (s *search) addEntry(f ledger.Fact) {
-	s.add(entryTenant(s.View, &f), entryPath(&f), entryKind(&f)+", entry "+Number(f.Entry.Index+1), s.entryStory(&f))
-}
-
-func (s *search) addUser(u identity.User, found bool) {
-	if found {
-		s.add(u.Tenant, Path("customers", u.ID), s.Name(u.Tenant, u.ID), s.profile(&u).Email)
-	}
-}
-
-// addPayment leads to its entry, or to its owner while nothing is posted.
-func (s *search) addPayment(p payment.Payment, found bool) {
-	if m, posted := ledger.Find(s.View, p.Transaction); found && posted {
-		s.addEntry(ledger.FactAt(s.View, m.Height-1))
-	} else if found {
-		s.addUser(identity.Get(s.View, p.Tenant, p.Owner))
-	}
-}
-
-func (s *search) addPartner(t identity.Tenant, found bool) {
-	if found {
-		s.add(string(t.ID), Path(cmp.Or(s.support(t.Platform).Partners, "partners"), t.ID), t.Name, "Partner")
-	}
-}
-
-// byID finds what no two things share.
-func (s *search) byID() {
-	id := store.ID(s.text)
-	s.addUser(identity.Get(s.View, identity.TenantOf(s.View, id), id))
-	if a, ok := ledger.Get(s.View, id); ok {
-		s.add(a.Tenant, s.accountPath(&a), s.accountName(id), "")
-	}
-	if m, ok := ledger.Find(s.View, s.text); ok {
-		s.addEntry(ledger.FactAt(s.View, m.Height-1))
-	}
-	if f, ok := ledger.FindEntry(s.View, s.text); ok {
-		s.addEntry(f)
-	}
-}
-
-func (s *search) onPlatform(platform string) {
-	s.addPartner(identity.Partner(s.View, platform, store.ID(s.text)))
-	if number, err := strconv.ParseUint(s.text, 10, 64); err == nil {
-		s.addPartner(identity.PartnerByNumber(s.View, platform, number))
-	}
-	s.addPayment(payment.Get(s.View, platform, store.ID(s.text)))
-	s.addPayment(payment.ByReference(s.View, platform, s.text))
-	for _, rail := range statingRails {
-		s.addPayment(payment.Find(s.View, platform, rail, s.text))
-	}
-	tenants, _ := tenantsOn(s.View, platform)
-	for _, tenant := range tenants {
-		if s.email != "" {
-			s.addUser(s.byEmail(tenant))
+	for _, part := range s.console.Parts {
+		if !s.Reads(part.Staff...) {
+			continue
 		}
-		s.addPayment(payment.Ordered(s.View, tenant, s.text))
-	}
-}
-
-// inCreatedLedgers finds one by its name, and in the oldest ones an account or a reference.
-func (s *search) inCreatedLedgers() {
-	if l, ok := book.Find(s.View, s.text); ok && !l.BuiltIn() {
-		s.add(l.Name, Path("ledgers", l.Name), l.Name, "Ledger")
-	}
-	tenants, _ := tenantsOn(s.View, book.Platform)
-	for _, tenant := range tenants {
-		if a, ok := ledger.Named(s.View, tenant, s.text); ok {
-			s.add(tenant, s.statementPath(&a), s.text, "Account")
+		if part.Find != nil {
+			part.Find(s)
 		}
-		if height, ok := book.ByReference(s.View, tenant, s.text); ok {
-			s.addEntry(ledger.FactAt(s.View, height-1))
+		if s.console.main() {
+			s.onPlatform(part.Platform)
 		}
+		s.amongLines(part.Platform)
+	}
+	if s.console.main() {
+		s.inLedgers()
 	}
 }
 
-func (s *search) byEmail(tenant string) (identity.User, bool) {
-	if own := s.support(tenant).ByEmail; own != nil {
-		address, _ := binding.CanonicalMail(s.text)
-		return identity.Get(s.View, tenant, own(s.Visit, tenant, address))
+// settled tells that the only hit is the answer. It is none while cards or amounts remain to be
+// read, but nobody has to read the whole chain to open an entry by its number.
+func (s *Search) settled() bool {
+	unfinished := len(s.found.places)
+	if s.found.places.Has(chainScan) {
+		unfinished--
 	}
-	return identity.ByEmail(s.View, tenant, s.email)
+	return len(s.found.hits) == 1 && s.found.hits[0].Path != "" && unfinished == 0 && (!s.found.resumed || s.LastFour == "" && s.Date == 0)
 }
 
-// onChain looks for what has no index, which would cost every transfer.
-func (s *search) onChain() {
-	digits := strings.ToLower(s.text)
-	entries, older := s.newestEntries(func(f *ledger.Fact) bool {
-		return f.PrivateText("paymentRef") == s.text || len(digits) >= shortestHash && strings.HasPrefix(f.Entry.Chain.String(), digits)
-	})
-	for _, f := range entries {
-		s.addEntry(f)
+func (s *Search) content() Content {
+	table := Table{Columns: []Column{Main("What"), State("Where")}, Empty: searchHelp}
+	for _, h := range s.found.hits {
+		what := Plain(h.What)
+		if h.Path != "" {
+			what = Link(h.Path, h.What)
+		}
+		table.Add(Text("%v %v", what, Quiet(h.About)), h.Where)
 	}
-	s.hits.Older = older
+	content := Content{Headline: Count(len(table.Rows), "hit", "hits") + " for “" + s.Text + "”", Lead: Plain(s.wrong)}
+	if len(table.Rows) == 0 {
+		content.Headline = "Nothing was found for “" + s.Text + "”"
+	}
+	if len(s.found.places) > 0 {
+		table.Older = withQuery(Path("search"), s.found.places, "q", s.Text, "more", "1")
+		content.Lead += Text(" The search has not read everything: it reads %v records of each kind at a time. “Older” goes on.", Number(mostExamined))
+	}
+	content.Blocks = []Block{table}
+	return content
 }

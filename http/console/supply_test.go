@@ -37,6 +37,9 @@ func TestTheSupplyOfAPlatformHasWhatItsPartnersUsersBought(t *testing.T) {
 	ana.Get("/console").Reads("dollars −100.00 USD", "pesos +415,800.00 COP")
 	ana.Get("/console/search?q=WIRE-1").Reads("500.00 USD from External account to Settlement balance")
 	ana.Get("/console/search?q=eva@example.org").Reads("Top-up")
+	ana.Searches("200 USD on "+pagetest.Today()).Reads("200.00 USD", "Top-up")
+	ana.Searches(dollars).Reads("dollars holds 100.00 USD")
+	ana.Get("/console/transactions?api=qash&currency=COP").Reads("415,800.00 COP").Lacks("200.00 USD")
 	b.Enters(b.Hires("timur", identity.MoneyAdmin)).Get("/console").Lacks("USD", "COP", "Exchange")
 
 	bankStates(b, identity.Qash, "WIRE-2,5000000,COP,no reference")

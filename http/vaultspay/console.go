@@ -11,5 +11,6 @@ import (
 func Console(s api.Services) console.Part {
 	return console.Part{
 		Platform: identity.VaultsPay, Staff: []string{identity.CardStaff}, Support: staff.Support(s.Personal), Pages: staff.Pages(), Queues: staff.Queues(),
+		Find: staff.Find, EntryFacts: staff.EntryFacts,
 	}
 }

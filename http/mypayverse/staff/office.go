@@ -30,7 +30,7 @@ const live = 5 * time.Second
 func Part(tokens *auth.Tokens) console.Part {
 	recovery := console.Recovery{Forgot: "/api/auth/forgot-password", Reset: "/api/auth/reset-password", Code: "otp", Password: "password", Hint: "At least 6 characters"}
 	return console.Part{
-		Platform: identity.MyPayVerse, Staff: members, Office: office(tokens), Queues: []console.Queue{decisions()},
+		Platform: identity.MyPayVerse, Staff: members, Office: office(tokens), Queues: []console.Queue{decisions()}, Find: find,
 		Pages: slices.Concat(recovery.Pages(), listPages(), []console.Page{transactionPage()}, customerPages()),
 	}
 }

@@ -14,7 +14,7 @@ func showDisputes(v *console.Visit, a app) (console.Content, error) {
 	for _, n := range numbers {
 		d, _ := clearing.DisputeOf(v.View, a.tenant, n)
 		table.Add(v.Person(a.tenant, d.User), console.Text("%v <small>Payment %v</small>", a.cardLink(v, d.Card), d.Payment),
-			console.Text("%v <small>%v</small>", console.Words(d.Reason), v.People.Text(d.Description)),
+			console.Text("%v <small>%v</small>", a.link(console.Words(d.Reason), "disputes", n), v.People.Text(d.Description)),
 			console.Text("%v <small>%v</small>", console.Words(d.Status), v.People.Text(d.Remarks)),
 			v.Time(d.CreatedAt), console.Amount(d.Amount, d.Currency))
 	}

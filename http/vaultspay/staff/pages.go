@@ -25,6 +25,8 @@ func Pages() []console.Page {
 		{Path: "/apps/{app}/cards", Title: "Cards", Show: inApp(showCards)},
 		{Path: "/apps/{app}/cards/{number}", Title: "Card", Show: inApp(showCard)},
 		{Path: "/apps/{app}/disputes", Title: "Disputes", Show: inApp(showDisputes)},
+		{Path: "/apps/{app}/disputes/{number}", Title: "Dispute", Show: inApp(showDispute)},
+		{Path: "/apps/{app}/transactions/{number}", Title: "Transaction", Show: inApp(showTransaction)},
 		{Path: "/apps/{app}/settlement", Title: "Settlement", Show: inApp(showSettlement)},
 		{Path: "/overdrafts", Title: "Overdrawn accounts", Menu: console.Money, Show: showOverdrafts},
 	}

@@ -99,6 +99,6 @@ func entryActs(v *console.Visit, open string, known body, fields ...console.Fiel
 			console.Field{Name: "external_reference", Label: "Bank’s reference", Hint: "Each can be used once."},
 			console.Field{Name: "description", Label: "Description", Hint: "The customer reads it."}),
 		Button: "Make the entry", Request: console.Post(route("/admin/transactions"), known),
-		Done: "<b>Made the entry.</b> Another person has to approve it.", Refused: "Not entered", Then: path("transactions"),
+		Done: "<b>Made the entry.</b> Another person has to approve it.", Refused: "Not entered", Then: path("transactions") + "?status=" + waitingStatus,
 	})
 }

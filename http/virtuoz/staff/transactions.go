@@ -22,6 +22,7 @@ func transactionPages() []console.Page {
 	roles := rolesOf(rbac.ReadTransactions)
 	return []console.Page{
 		{Path: "/transactions", Title: "Transactions", Menu: console.Money, Roles: roles, Show: showTransactions},
+		console.ExportPage(roles, transactionList),
 		{Path: "/transactions/{id}", Title: "Transaction", Under: "/transactions", Roles: roles, Show: showTransaction},
 	}
 }
@@ -51,39 +52,6 @@ func transactionState(t *funds.Transaction) console.HTML {
 		return "Waits for the bank"
 	}
 	return state(t.Status)
-}
-
-func showTransactions(v *console.Visit) (console.Content, error) {
-	if id := v.Param("id"); id != "" {
-		return console.Content{Redirect: path("transactions", id)}, nil
-	}
-	readRetained(v)
-	status := v.Choose("status", "Status", choices(funds.AllWaiting, funds.PendingQueue, funds.FlaggedQueue)...)
-	user, queue := param(v, "user"), funds.Queue(status.Value)
-	rows, older := console.Paged(v, func(after store.Cursor) iter.Seq2[store.Cursor, funds.Transaction] {
-		switch {
-		case user == "":
-			return funds.Waiting(v.View, queue, after)
-		case queue == funds.AllWaiting:
-			return funds.OfUser(v.View, user, after)
-		}
-		return funds.WaitingOf(v.View, user, queue, after)
-	})
-	rows = slices.DeleteFunc(rows, func(t funds.Transaction) bool { return t.Concerns(reader(v)) })
-	table := console.Table{Empty: "There is no such transaction.", Older: older, Columns: []console.Column{
-		console.Main("What"), console.Free("Customer"), console.State("Status"), console.State("Since"), console.Amounts("Amount"),
-	}}
-	for _, t := range rows {
-		table.Add(console.Link(path("transactions", t.ID), console.Words(t.Type)), person(v, t.User), transactionState(&t), v.Time(t.CreatedAt), console.Amount(t.Amount, t.Currency))
-	}
-	form := filter(v, status)
-	form.Fields = append(form.Fields, console.Field{Name: "id", Label: "Or the id of any one", Optional: true})
-	page := console.Content{Headline: counted(v, len(rows), older, "transaction", "transactions"), Lead: "The newest first.", Blocks: []console.Block{form, table}}
-	if user == "" {
-		page.Headline = counted(v, len(rows), older, "transaction waits", "transactions wait")
-		page.Lead += " The page of a customer leads to all of theirs, and takes manual entries."
-	}
-	return page, nil
 }
 
 func showTransaction(v *console.Visit) (console.Content, error) {

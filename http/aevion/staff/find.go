@@ -1,0 +1,34 @@
+package staff
+
+import (
+	"iter"
+	"strings"
+
+	"coffer/fsm/card/mask"
+	"coffer/http/console"
+	"coffer/store"
+)
+
+// Find adds virtual cards and their charges to the search. A card's number is encrypted, so its last
+// four characters take a scan.
+func Find(s *console.Search) {
+	add := func(c mask.Card, what string) {
+		s.AddIn(c.Tenant, console.Path("customers", c.Owner), what, s.Name(c.Tenant, c.Owner))
+	}
+	if c, ok := mask.Get(s.View, store.ID(s.Text)); ok {
+		add(c, "Virtual card")
+	}
+	if charge, ok := mask.GetCharge(s.View, store.ID(s.Text)); ok && !s.AddTransaction(charge.Transaction) {
+		c, _ := mask.Get(s.View, charge.Card)
+		add(c, "Charge of "+console.Sum(charge.Amount, charge.Currency)+", "+string(charge.Status()))
+	}
+	if s.LastFour == "" {
+		return
+	}
+	all := func(after store.Cursor) iter.Seq2[store.Cursor, mask.Card] { return mask.All(s.View, after) }
+	console.Scan(s, "virtual-cards", func(after string) iter.Seq2[string, mask.Card] { return console.Behind(after, all) }, func(c mask.Card) {
+		if strings.HasSuffix(s.People.Text(c.Terms.Number), s.LastFour) {
+			add(c, "Virtual card ending in "+s.LastFour)
+		}
+	})
+}

@@ -1,0 +1,78 @@
+package console
+
+import (
+	"cmp"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"coffer/fsm/ledger"
+	"coffer/fsm/money"
+	"coffer/http/api/binding"
+)
+
+// Query is the text of a search, and all that it may stand for. What it cannot be is zero.
+type Query struct {
+	Text     string
+	Address  string     // an e-mail address in its canonical form
+	Number   uint64     // without zeros in front, which only cards and references have
+	LastFour string     // of a card, in lower case
+	Date     ledger.Day // on which Amount has moved
+	Amount   Value      // its currency may be empty
+
+	wrong string // why what looks like an amount on a day is none
+}
+
+const (
+	datePattern   = `(\d{4}-\d\d-\d\d)`
+	amountPattern = `[-−+]?([A-Z]{3,16})? ?[-−+]?([.,]?\d[\d .,'’]*?) ?([A-Z]{3,16})?`
+)
+
+var (
+	numberForm   = regexp.MustCompile(`^[1-9](\d*|\d{0,2}(,\d{3})+)$`)
+	lastFourForm = regexp.MustCompile(`^(?:[*•·X.…][*•·X.… -]*)?([0-9A-F]{4})$`)
+	amountFirst  = regexp.MustCompile(`^` + amountPattern + `,?(?: ON)? ` + datePattern + `$`)
+	dateFirst    = regexp.MustCompile(`^(?:ON )?` + datePattern + `[,:]? ` + amountPattern + `$`)
+)
+
+func readQuery(text string) Query {
+	q, words := Query{Text: text}, strings.Join(strings.Fields(strings.ToUpper(text)), " ")
+	if address, ok := binding.CanonicalMail(text); ok {
+		q.Address = address
+	}
+	if number, err := strconv.ParseUint(strings.ReplaceAll(text, ",", ""), 10, 64); err == nil && numberForm.MatchString(text) {
+		q.Number = number
+	}
+	if parts := lastFourForm.FindStringSubmatch(words); parts != nil {
+		q.LastFour = strings.ToLower(parts[1])
+	}
+	if parts := amountFirst.FindStringSubmatch(words); parts != nil {
+		q.readAmount(parts[2], cmp.Or(parts[3], parts[1]), parts[4])
+	} else if parts := dateFirst.FindStringSubmatch(words); parts != nil {
+		q.readAmount(parts[3], cmp.Or(parts[4], parts[2]), parts[1])
+	}
+	return q
+}
+
+func (q *Query) readAmount(amount, currency, date string) {
+	decimal, err := readDecimal(amount, currency)
+	switch day, ok := ledger.ParseDay(date); {
+	case err != nil:
+		q.wrong = "The amount " + err.Error() + "."
+	case !ok:
+		q.wrong = "The day must be a date such as 2026-11-30, from 1971 on."
+	default:
+		q.Date, q.Amount = day, Value{decimal, currency}
+	}
+}
+
+// MayBeReference tells whether it is worth a scan to look for the text itself. "Order 17 2026-12-01"
+// also reads as an amount, but in no currency that anybody knows.
+func (q *Query) MayBeReference() bool {
+	return q.Address == "" && (q.Date == 0 || q.Amount.Currency != "" && money.Of(q.Amount.Currency).Numeric == "")
+}
+
+// Selection asks for the amount. It has no period, because each API has its own days.
+func (q *Query) Selection() Selection {
+	return Selection{Currency: q.Amount.Currency, Least: q.Amount.Decimal, Most: q.Amount.Decimal}
+}
