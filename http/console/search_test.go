@@ -2,6 +2,7 @@
 package console_test
 
 import (
+	"io"
 	"net/http"
 	"net/url"
 	"path"
@@ -40,6 +41,25 @@ func TestComplaintsAreTracedInAEVION(t *testing.T) {
 	dana.Searches("STRAY").Reads("Unmatched credit STRAY", "cleared on "+today)
 	o.Enters(o.Hires("olga", identity.OnCall)).Searches(paid).Reads("for another role")
 	o.Stranger().Searches(paid).Reads("Sign in to Coffer")
+}
+
+func TestAPayoutIsFoundByTheReferencesOfItsBank(t *testing.T) {
+	t.Parallel()
+	o := openOffice(t)
+	dana, card := o.Enters(o.dana), o.payout(7_00)
+	dana.Get(card).Presses("Send 7.00 KZT")
+	if _, err := o.Operator.ExportPayouts(t.Context(), identity.AEVION, "csv", 0, io.Discard); err != nil {
+		t.Fatal(err)
+	}
+	_, digits, _ := strings.Cut(path.Base(card), "_")
+	refs := "<Refs><EndToEndId>" + digits + "</EndToEndId></Refs>"
+	bankSays(o.Bank, identity.AEVION, notice("DBIT", "LEFT", refs))
+	dana.Searches("LEFT").Reads("Payout requested: 7.00 KZT")
+	bankSays(o.Bank, identity.AEVION, notice("CRDT", "BACK", refs+"<RtrInf><Rsn><Cd>AC04</Cd></Rsn></RtrInf>"))
+	dana.Searches("BACK").Reads("Payout requested: 7.00 KZT")
+	if got := dana.Get("/console/transactions?status=reversed").Exported("amount"); !slices.Equal(got, []string{"7.00", "7.00", "7.00"}) {
+		t.Errorf("the request, the payment and the return are exported as %q", got)
+	}
 }
 
 func TestComplaintsAreTracedInTheLedgerAPI(t *testing.T) {

@@ -68,6 +68,14 @@ func TestAllTransactionsAreListedOnce(t *testing.T) {
 	if file := h.enters(h.registers("sam", rbac.Support)).Get(root + "/transactions.csv"); file.Status != http.StatusForbidden {
 		t.Errorf("support gets %d for the export", file.Status)
 	}
+
+	t.Run("in a browser", func(t *testing.T) {
+		r := pagetest.NewReader(t)
+		r.Open(h.URL + root + "/transactions")
+		r.SignsIn(b.admin)
+		r.Reads("Escrow fund", "Export as CSV")
+		r.Looks("virtuoz-list")
+	})
 }
 
 func TestOneBrowserSearchesAndListsInTwoConsoles(t *testing.T) {
