@@ -114,6 +114,11 @@ func finishSSO(v *Visit) (api.Responder, error) {
 	for _, opened := range done.Opened {
 		sessions[opened.Tenant] = Session{string(opened.User), string(opened.Session)}
 	}
+	for _, c := range v.console.consoles() {
+		if _, opened := sessions[c.tenant]; !opened { // whoever used this browser before must not lend their roles
+			v.Call.SetCookie(v.signedCookie(c.named(sessionCookie), nil, forgotten))
+		}
+	}
 	next, note := v.destination(a.Next, done)
 	if note != "" {
 		v.Call.SetCookie(v.signedCookie(doneCookie, note, doneLife))

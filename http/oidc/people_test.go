@@ -29,6 +29,11 @@ func TestGroupsDecideWhoGetsIn(t *testing.T) {
 		b.enters(employee("vera", "escrow"), identity.VirtuOZ)
 		b.enters(employee("mark", "tokens"), identity.MyPayVerse)
 	})
+	b.run("the next person in a browser inherits no console", func(_ *testing.T, b bank) {
+		c := b.enters(employee("dana", everyGroup...), identity.StaffTenants...)
+		c.Get(b.approves(b.leaves(c, ""), employee("vera", "escrow")))
+		b.opens(c, identity.VirtuOZ)
+	})
 	b.run("the page that was asked for", func(t *testing.T, b bank) {
 		for _, path := range staffPages {
 			c := b.Stranger()
