@@ -49,7 +49,7 @@ func (p *journalPage) enter(ctx *fsm.Context, tenant string, at Position) {
 
 // store writes what was gathered, and forgets it.
 func (p *journalPage) store(ctx *fsm.Context) {
-	if p.Tenant != "" {
+	if p.Marks != [pageEntries / 8]byte{} {
 		journals.Put(ctx, *p)
 	}
 	*p = journalPage{}

@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"unicode/utf8"
 
 	"coffer/http/api"
 )
@@ -28,12 +29,13 @@ func walkFilters(t *testing.T, c *apiContract) {
 		if !says(answer, e.refusal(api.CodeValidation)) || !strings.Contains(answer, `"nosuch`) || e.surface.Name == "aevion" && !strings.Contains(answer, `"allowed":[`) {
 			t.Errorf("%s answers an unknown filter with %.300s", e, answer)
 		}
+		// A download is no refusal, and its random bytes may spell anything.
 		asked, body = more("_=1")
-		if _, answer := r.send(asked, body); strings.Contains(answer, `"_`) {
+		if _, answer := r.send(asked, body); utf8.ValidString(answer) && strings.Contains(answer, `"_`) {
 			t.Errorf("%s refuses what keeps caches away: %s", e, answer)
 		}
 		asked, body = more("t=1")
-		if _, answer := r.send(asked, body); strings.Contains(answer, `"t"`) || strings.Contains(answer, `"t\"`) {
+		if _, answer := r.send(asked, body); utf8.ValidString(answer) && (strings.Contains(answer, `"t"`) || strings.Contains(answer, `"t\"`)) {
 			t.Errorf("%s refuses t, which keeps caches away: %s", e, answer)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"encoding/json"
 	"log/slog"
+	"maps"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -47,7 +48,8 @@ func newChain(t *testing.T) *chain {
 	}
 	areas := veilnetx.New(api.Services{ChainKeys: ring})
 	for i := range areas {
-		areas[i].Envelope = wire.Envelope{}
+		areas[i].Envelope, areas[i].Codes = wire.Envelope{}, maps.Clone(areas[i].Codes)
+		areas[i].Codes[wire.ErrPrivate.Code] = wire.Codes[wire.ErrPrivate.Code]
 	}
 	nobody := api.Scheme{Name: "bearerAuth", BearerFormat: "JWT", Identify: func(*http.Request) (fsm.Actor, error) {
 		return fsm.Actor{}, api.ErrNoCredential
