@@ -51,6 +51,7 @@ func (c *Config) Review(lookup func(string) (string, bool)) Review {
 			r.add(about(address[0], err))
 		}
 	}
+	r.Mistakes = append(r.Mistakes, c.Doubts(lookup)...)
 	n := &Node{config: *c, dir: &datadir.DataDir{Path: c.DataDir}}
 	r.tryCertificate(n)
 	if hasKeys := r.trySigningKeys(n); c.Mode == settings.Production {

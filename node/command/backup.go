@@ -98,7 +98,7 @@ type backupRestoreCommand struct {
 	Advertise   string `name:"cluster-addr" env:"COFFER_CLUSTER_ADVERTISE,COFFER_CLUSTER_ADDR" placeholder:"HOST:PORT" help:"Address of the cluster port, for a node that will have peers."`
 }
 
-func (b *backupRestoreCommand) Run(ctx context.Context) error {
+func (b *backupRestoreCommand) Run(ctx context.Context, from *sources) error {
 	secrets, salt, err := b.read()
 	if err != nil {
 		return err
@@ -112,7 +112,7 @@ func (b *backupRestoreCommand) Run(ctx context.Context) error {
 	}
 	printVerdict(os.Stderr, "verified, and restored to "+b.DataDir, &report)
 	fmt.Fprintln(os.Stderr, "  The report's sha256 is not the file's, but the checksum inside the backup.")
-	printSteps(os.Stderr, b.stepsAfterRestore())
+	printSteps(os.Stderr, b.stepsAfterRestore(from))
 	return report.Print(os.Stdout)
 }
 

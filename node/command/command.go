@@ -75,6 +75,9 @@ func Run(ctx context.Context, build Build, arguments []string) int {
 	}
 	parsed, err := parser.Parse(arguments)
 	if err != nil {
+		if cause, _, _ := strings.Cut(err.Error(), ","); cause == "unexpected argument restore" {
+			err = errors.New(cause + `, did you mean "coffer backup restore"?`)
+		}
 		fmt.Fprintln(os.Stderr, "coffer:", err)
 		if len(arguments) > 0 && arguments[0] == "verify" {
 			return offline.VerifyUsage // its 2 would blame a signature

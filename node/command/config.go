@@ -17,7 +17,8 @@ type configCommand struct {
 
 type configCheckCommand struct {
 	node.Config
-	FailOnWarning bool `name:"strict" help:"Fail on warnings too."`
+	Path          string `arg:"" optional:"" name:"config-file" help:"The file to check, in place of --config."` // BeforeReset loads it
+	FailOnWarning bool   `name:"strict" help:"Fail on warnings too."`
 }
 
 func (c *configCheckCommand) Run(s *sources) error {

@@ -18,14 +18,16 @@ type initCommand struct {
 	Cluster string `name:"cluster" placeholder:"NAME" help:"Permanent name of the ledger. Default coffer.local/<cluster id>."`
 }
 
-func (c *initCommand) Run() error {
+func (c *initCommand) Run(from *sources) error {
 	id, err := node.Init(node.InitFlags{DataDir: c.DataDir, LedgerID: c.Cluster})
 	if err != nil {
 		return err
 	}
-	fmt.Printf("%s is node %s, the first of cluster %s with ledger %s.\nStart it with coffer serve --cluster-addr HOST:PORT.\n",
-		c.DataDir, id.NodeID, id.ClusterID, id.LedgerID)
-	printSteps(os.Stderr, stepsAfterInit(c.DataDir))
+	fmt.Printf("%s is node %s, the first of cluster %s with ledger %s.\n", c.DataDir, id.NodeID, id.ClusterID, id.LedgerID)
+	if !isTerminal(os.Stdout) { // a person reads the steps, which know the configuration file
+		fmt.Println("Start it with coffer serve --cluster-addr HOST:PORT.")
+	}
+	printSteps(os.Stderr, stepsAfterInit(from, c.DataDir))
 	return nil
 }
 

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"os"
@@ -31,28 +32,45 @@ func shellWord(text string) string {
 	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
 }
 
+// nodeFlags are the flags by which the next commands find a directory and its configuration.
+func (s *sources) nodeFlags(dataDir string) (flags string) {
+	if s.file.Path != "" {
+		flags = " --config " + shellWord(s.file.Path)
+	}
+	if dataDir != s.file.Value("COFFER_DATA_DIR") {
+		flags += " --data-dir " + shellWord(dataDir)
+	}
+	return flags
+}
+
 // stepsAfterInit lead from the first node of a cluster to three. The signing keys come first,
 // because only nodes that join afterwards get them.
-func stepsAfterInit(dataDir string) []string {
-	dir := " --data-dir " + shellWord(dataDir)
+func stepsAfterInit(from *sources, dataDir string) []string {
+	dir, peers := from.nodeFlags(dataDir), ""
+	if from.file.Value("COFFER_CLUSTER_ADDR") == "" {
+		peers = " --cluster-addr HOST:PORT"
+	}
 	return []string{
 		"Make the signing keys, unless the node has them. Nodes that join later get them too:\n  coffer audit make-keys" + dir,
-		"Start the node with AUTH_JWT_SECRET, VEILNETX_SALT and COFFER_DATA_KEY:\n  coffer serve" + dir + " --cluster-addr HOST:PORT",
+		"Start the node with AUTH_JWT_SECRET, VEILNETX_SALT and COFFER_DATA_KEY:\n  coffer serve" + dir + peers,
 		"For each further node make a token, and give it to coffer join there:\n  coffer token create" + dir,
 		"Keep copies of the three secrets and the signing keys: no backup holds them.",
 	}
 }
 
 // stepsAfterRestore lead from a restored directory to a node that signs and pays out again.
-func (b *backupRestoreCommand) stepsAfterRestore() []string {
+func (b *backupRestoreCommand) stepsAfterRestore(from *sources) []string {
 	var steps []string
-	dir, peers := " --data-dir "+shellWord(b.DataDir), ""
+	dir, peers := from.nodeFlags(b.DataDir), ""
 	if b.SameCluster {
 		steps = append(steps, "Make sure that no node of the old cluster ever starts again.")
 	}
 	steps = append(steps, "Copy the old log.key and snapshot.key into secrets/, or make new ones:\n  coffer audit make-keys"+dir)
 	if b.Advertise != "" {
-		peers = " --cluster-addr " + shellWord(b.Advertise)
+		listens := from.file.Value("COFFER_CLUSTER_ADDR")
+		if listens == "" || b.Advertise != cmp.Or(from.file.Value("COFFER_CLUSTER_ADVERTISE"), listens) {
+			peers = " --cluster-addr " + shellWord(b.Advertise)
+		}
 		steps = append(steps, "Prepare the node for peers:\n  coffer init"+dir)
 	}
 	steps = append(steps,
@@ -78,8 +96,13 @@ func printVerdict(out io.Writer, verdict string, r *offline.BackupReport) {
 
 // printReport leaves the long list of tables out on a terminal, where it would push the verdict off the screen.
 func printReport(out *os.File, r offline.BackupReport) error {
-	if info, err := out.Stat(); err == nil && info.Mode()&os.ModeCharDevice != 0 {
+	if isTerminal(out) {
 		r.Sums, r.Rows = nil, nil
 	}
 	return r.Print(out)
+}
+
+func isTerminal(out *os.File) bool {
+	info, err := out.Stat()
+	return err == nil && info.Mode()&os.ModeCharDevice != 0
 }

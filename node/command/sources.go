@@ -40,12 +40,21 @@ func (p *program) BeforeReset(ctx *kong.Context, s *sources) error {
 			}
 		}
 	}
+	command, hasFile := strings.CutSuffix(ctx.Command(), " <config-file>")
+	if hasFile {
+		if _, absent := s.flags["--config"]; !absent {
+			return errors.New("give the file as an argument or with --config, not both")
+		}
+		argument := slices.IndexFunc(ctx.Path, func(step *kong.Path) bool { return step.Positional != nil })
+		if path = ctx.Value(ctx.Path[argument]).String(); path == "" {
+			return errors.New("the name of the file is empty")
+		}
+	}
 	if path != "" {
 		if err := s.load(path); err != nil {
 			return fmt.Errorf("--config: %w", err)
 		}
 	}
-	command := ctx.Command()
 	checks, starts := command == "config check", command == "serve" || command == "dev"
 	if checks || starts {
 		s.unknown = append(s.unknown, s.names.Strays(os.Environ())...)
@@ -117,10 +126,11 @@ func (s *sources) locate(messages ...string) (located []string) {
 // complete finishes the configuration of a node that starts. An unknown name stops no node,
 // but it may be the cause of a mistake that does.
 func (s *sources) complete(c *node.Config, mode string) error {
-	c.File, c.Warnings = s.file.Path, slices.Concat(s.unknown, s.file.Warnings)
+	c.File = s.file.Path
 	err := c.Complete(mode, os.LookupEnv)
 	if _, wrong := errors.AsType[exit.Usage](err); wrong {
 		return exit.Usage{Err: errors.New(strings.Join(append(s.locate(strings.Split(err.Error(), "\n")...), s.unknown...), "\n"))}
 	}
+	c.Warnings = slices.Concat(s.unknown, s.file.Warnings, s.overridden, s.locate(c.Doubts(os.LookupEnv)...))
 	return err
 }

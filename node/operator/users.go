@@ -77,6 +77,9 @@ func PrintUsers(out io.Writer, asJSON bool, users ...admin.User) error {
 		if u.Person != "" {
 			verified = "sso"
 		}
+		if u.Person != "" && u.Email == "" {
+			u.Email = fmt.Sprintf("%q", u.Name) // in quotes, a name neither passes for an address nor controls the terminal
+		}
 		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\t%s\n",
 			u.ID, u.Email, verified, display.OrDash(strings.Join(u.Roles, ",")), state, u.CreatedAt.Store())
 	}

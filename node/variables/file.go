@@ -108,6 +108,14 @@ func (f *File) assign(name string, number int, lines []string) int {
 	return further
 }
 
+// Value returns what the file gives a variable, or nothing.
+func (f *File) Value(name string) string {
+	if e := f.entry(name); e != nil {
+		return e.Value
+	}
+	return ""
+}
+
 func (f *File) entry(name string) *Entry {
 	for i := range f.Entries {
 		if f.Entries[i].Name == name {

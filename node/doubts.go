@@ -1,0 +1,68 @@
+package node
+
+import (
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"net/url"
+	"os"
+	"path/filepath"
+
+	"coffer/fsm/settings"
+)
+
+// Doubts describes the values of a completed configuration that cannot work, but do not stop a start.
+func (c *Config) Doubts(lookup func(string) (string, bool)) (found []string) {
+	note := func(name string, err error) {
+		if err != nil {
+			found = append(found, about(name, err).Error())
+		}
+	}
+	for _, name := range []string{settings.FrontendURL.Name, settings.BackendURL.Name} {
+		if text := c.Environment[name]; text != "" {
+			note(name, checkBaseURL(text))
+		}
+	}
+	if file, _ := lookup("SSL_CERT_FILE"); file != "" {
+		note("SSL_CERT_FILE", checkAuthorities(file))
+	}
+	dirs, _ := lookup("SSL_CERT_DIR")
+	for _, dir := range filepath.SplitList(dirs) {
+		if dir != "" {
+			note("SSL_CERT_DIR", checkAuthoritiesIn(dir))
+		}
+	}
+	return found
+}
+
+func checkBaseURL(text string) error {
+	if u, err := url.Parse(text); err != nil || u.Hostname() == "" || u.Scheme != "https" && u.Scheme != "http" {
+		return errors.New("must be a URL that begins with https:// or http://, such as https://bank.example")
+	}
+	return nil
+}
+
+// checkAuthorities reads a file as Go does, which skips a useless one without a word.
+func checkAuthorities(file string) error {
+	if info, err := os.Stat(file); err != nil || !info.Mode().IsRegular() && !info.IsDir() {
+		return err // a pipe can be read only once, and a device may have no end
+	}
+	text, err := os.ReadFile(file)
+	if err == nil && !x509.NewCertPool().AppendCertsFromPEM(text) {
+		return fmt.Errorf("%s holds no certificate in PEM", file)
+	}
+	return err
+}
+
+func checkAuthoritiesIn(dir string) error {
+	entries, err := os.ReadDir(dir)
+	if err != nil {
+		return err
+	}
+	for _, entry := range entries {
+		if checkAuthorities(filepath.Join(dir, entry.Name())) == nil {
+			return nil
+		}
+	}
+	return fmt.Errorf("no file in %s holds a certificate in PEM", dir)
+}
