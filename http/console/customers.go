@@ -15,10 +15,26 @@ func (c *Console) customerPages() []Page {
 	}
 }
 
-// CustomerCount is how many users a tenant has who have not left.
+// CustomerCount is how many users a tenant has who have not left. Staff of single sign-on are no
+// customers, but state has no count of them, so they are taken off only while all users can be read.
 func (v *Visit) CustomerCount(tenant string) int64 {
 	_, total := identity.UsersIn(v.View, tenant, "", 0, 0)
+	if tenant != identity.AEVION || total > mostExamined {
+		return total
+	}
+	for _, u := range identity.Users(v.View, tenant, nil) {
+		if u.Person() != "" {
+			total--
+		}
+	}
 	return total
+}
+
+// customersOf visits the users of a tenant who have not left, without the staff of single sign-on.
+func customersOf(r store.Reader, tenant string, after store.Cursor) iter.Seq2[store.Cursor, identity.User] {
+	return func(yield func(store.Cursor, identity.User) bool) {
+		identity.Users(r, tenant, after)(func(at store.Cursor, u identity.User) bool { return u.Person() != "" || yield(at, u) })
+	}
 }
 
 func showCustomers(v *Visit) (Content, error) {
@@ -26,7 +42,7 @@ func showCustomers(v *Visit) (Content, error) {
 	if err != nil {
 		return Content{}, err
 	}
-	accounts, list := v.Choose("accounts", "Accounts", Choice{"open", "Open"}, Choice{"deleted", "Deleted"}), identity.Users
+	accounts, list := v.Choose("accounts", "Accounts", Choice{"open", "Open"}, Choice{"deleted", "Deleted"}), customersOf
 	if accounts.Value == "deleted" {
 		list = identity.FormerUsers
 	}

@@ -10,7 +10,7 @@ func (c *Console) overviewPages() []Page {
 	return []Page{
 		{Path: "", Title: "Overview", Menu: Top, Roles: everyRole(), Show: showOverview},
 		{Path: "/commands/{id}", Title: "Command", Roles: c.staff(), Show: showCommand},
-		{Path: "/search", Title: "Search", Roles: c.staff(), Shared: true, Serve: serveSearch},
+		{Path: "/search", Title: "Search", Roles: c.bookReaders(), Shared: true, Serve: serveSearch},
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"iter"
 	"net/http"
 	"net/url"
+	"path"
 	"slices"
 	"strings"
 
@@ -17,6 +18,7 @@ type Search struct {
 	*Visit
 	Query
 	Email string // keyed hash of Query.Address, if there is one
+	Key   string // keyed hash of Query.Text, as state holds an Idempotency-Key
 
 	found *findings
 }
@@ -24,6 +26,7 @@ type Search struct {
 // findings are those of all consoles.
 type findings struct {
 	hits    []Hit
+	listed  bool       // a hit says what its page does not, so even a single one is shown
 	resumed bool       // the scans go on that an earlier page has left unfinished
 	places  url.Values // of the scans that this page leaves unfinished, by their names
 }
@@ -37,6 +40,9 @@ func (s *Search) Add(hit Hit) {
 		s.found.hits = append(s.found.hits, hit)
 	}
 }
+
+// TokenHash is what state holds of the token of a link. The text may be the whole link.
+func (s *Search) TokenHash() string { return s.console.Tokens.Hash(path.Base(s.Text)) }
 
 // AddRecord lists a transaction of a List.
 func (s *Search) AddRecord(r Record) {
@@ -106,6 +112,9 @@ func serveSearch(v *Visit) (answer api.Responder, err error) {
 			return nil, err
 		}
 	}
+	if s.Key, err = v.console.Personal.Hash(v.Call, personal.Facts, s.Text); err != nil {
+		return nil, err
+	}
 	err = v.Read(func() error {
 		for _, s.Visit = range v.offices() {
 			s.run()
@@ -123,7 +132,7 @@ func serveSearch(v *Visit) (answer api.Responder, err error) {
 
 // run searches in one console.
 func (s *Search) run() {
-	if s.console.main() && (!s.Reads(s.console.staff()...) || s.byID()) {
+	if s.console.main() && (!s.Reads(s.console.bookReaders()...) || s.byID()) {
 		return
 	}
 	for _, part := range s.console.Parts {
@@ -150,7 +159,7 @@ func (s *Search) settled() bool {
 	if s.found.places.Has(chainScan) {
 		unfinished--
 	}
-	return len(s.found.hits) == 1 && s.found.hits[0].Path != "" && unfinished == 0 && (!s.found.resumed || s.LastFour == "" && s.Date == 0)
+	return len(s.found.hits) == 1 && s.found.hits[0].Path != "" && !s.found.listed && unfinished == 0 && (!s.found.resumed || s.LastFour == "" && s.Date == 0)
 }
 
 func (s *Search) content() Content {

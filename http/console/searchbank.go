@@ -64,7 +64,7 @@ func (s *Search) amongLines(platform string) {
 
 // addLine leaves out a cleared line that has become a payment, which is found under the same id.
 func (s *Search) addLine(u payment.Unmatched) {
-	hit := Hit{s.path("waiting", u.ID), "Unmatched " + side(u.Debit) + " " + u.External, Sum(u.Amount, u.Currency), s.tenantLabel(u.Tenant)}
+	hit := Hit{s.path("waiting", u.ID), "Unmatched " + side(u.Debit) + " " + u.External, Sum(u.Amount, u.Currency), s.where(u.Tenant)}
 	_, booked := payment.Find(s.View, u.Tenant, u.Rail, u.External)
 	switch {
 	case !u.Waits() && booked && u.External == s.Text:

@@ -3,7 +3,6 @@ package console
 import (
 	"cmp"
 	"iter"
-	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -20,58 +19,6 @@ const shortestHash = 8
 
 // chainScan names the walk down the chain.
 const chainScan = "below"
-
-// AddIn lists something of a tenant of the main console, if the reader sees that tenant.
-func (s *Search) AddIn(tenant, path, what, about string) {
-	if s.Sees(tenant) {
-		s.Add(Hit{path, what, about, s.tenantLabel(tenant)})
-	}
-}
-
-// AddTransaction lists the entry of a transaction's id, and tells whether there is one.
-func (s *Search) AddTransaction(id string) bool {
-	m, posted := ledger.Find(s.View, id)
-	if posted {
-		s.addEntry(ledger.FactAt(s.View, m.Height-1))
-	}
-	return posted
-}
-
-// AddCustomer lists a user of the main console's APIs, if there is one with the id.
-func (s *Search) AddCustomer(id store.ID) {
-	if u, ok := identity.Get(s.View, identity.TenantOf(s.View, id), id); ok && s.Sees(u.Tenant) {
-		s.AddIn(u.Tenant, Path("customers", u.ID), s.Name(u.Tenant, u.ID), s.profile(&u).Email)
-	}
-}
-
-// AddAccount lists an account of the ledger, if there is one with the id.
-func (s *Search) AddAccount(id store.ID) {
-	if a, ok := ledger.Get(s.View, id); ok {
-		s.AddIn(a.Tenant, s.accountPath(&a), s.accountName(id), "")
-	}
-}
-
-// Tenants lists a platform and its oldest partners, which are those that a search reads.
-func (s *Search) Tenants(platform string) []string {
-	tenants, _ := tenantsOn(s.View, platform)
-	return tenants
-}
-
-func (s *Search) addEntry(f ledger.Fact) {
-	what := entryKind(&f)
-	if len(f.Legs) > 0 {
-		what += " of " + s.scales().shown(&f)[0].String()
-	}
-	s.AddIn(entryTenant(s.View, &f), entryPath(&f), what+", entry "+Number(f.Entry.Index+1), s.entryStory(&f))
-}
-
-func (s *Search) addHold(id store.ID) {
-	if h, ok := ledger.HoldOf(s.View, id); ok {
-		a, _ := ledger.Get(s.View, h.Account)
-		name := ledger.NameOf(s.View, a.ID)
-		s.AddIn(a.Tenant, withQuery(Path("ledgers", a.Tenant, "holds"), url.Values{"account": {name}}), "Hold on "+name, h.Reference)
-	}
-}
 
 // byID finds what no two things share, and tells whether it has.
 func (s *Search) byID() bool {
@@ -100,7 +47,7 @@ func (s *Search) onPlatform(platform string) {
 	tenants := s.Tenants(platform)
 	for _, p := range s.Payments(platform, tenants...) {
 		if !s.AddTransaction(p.Transaction) {
-			s.AddCustomer(p.Owner)
+			s.AddOfCustomer(p.Owner, "Payment of "+Sum(p.Amount, p.Currency)+", "+strings.ToLower(Words(p.Status)))
 		}
 	}
 	for _, tenant := range tenants {
@@ -121,13 +68,21 @@ func (s *Search) byEmail(tenant string) store.ID {
 	return u.ID
 }
 
-// inLedgers finds an entry by its number, what created ledgers have, and what only the chain tells.
+// inLedgers finds an entry by its number, a ledger by its name, what created ledgers have, and what only the chain tells.
 func (s *Search) inLedgers() {
 	if f, ok := s.entryAt(strconv.FormatUint(s.Number, 10)); ok {
 		s.addEntry(f)
 	}
-	if s.Sees(book.Platform) {
-		s.inCreatedLedgers()
+	if l, ok := book.Find(s.View, s.Text); ok && (!l.BuiltIn() || s.onlyBooks(l.Name)) {
+		s.addInBooks(l.Name, Path("ledgers", l.Name), l.Name, "Ledger")
+	}
+	for _, api := range apis {
+		switch {
+		case api.Value == book.Platform && s.SeesBooks(api.Value):
+			s.inCreatedLedgers()
+		case api.Value != allAPIs && s.onlyBooks(api.Value):
+			s.onDay(api.Value, s.Tenants(api.Value))
+		}
 	}
 	if s.Date != 0 && !ledger.Ready(s.View) { // The journal is not complete yet.
 		entryList(s.Visit).Find(s)
@@ -143,15 +98,12 @@ func (s *Search) inLedgers() {
 	})
 }
 
-// inCreatedLedgers finds one by its name, and in the oldest ones an account, a reference or an amount.
+// inCreatedLedgers finds in the oldest ones an account, a reference or an amount.
 func (s *Search) inCreatedLedgers() {
-	if l, ok := book.Find(s.View, s.Text); ok && !l.BuiltIn() {
-		s.AddIn(l.Name, Path("ledgers", l.Name), l.Name, "Ledger")
-	}
 	tenants := s.Tenants(book.Platform)
 	for _, tenant := range tenants {
 		if a, ok := ledger.Named(s.View, tenant, s.Text); ok {
-			s.AddIn(tenant, s.statementPath(&a), s.Text, "Account")
+			s.addInBooks(tenant, s.statementPath(&a), s.Text, "Account")
 		}
 		if height, ok := book.ByReference(s.View, tenant, s.Text); ok {
 			s.addEntry(ledger.FactAt(s.View, height-1))

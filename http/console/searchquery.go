@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"time"
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/money"
@@ -24,7 +25,7 @@ type Query struct {
 }
 
 const (
-	datePattern   = `(\d{4}-\d\d-\d\d)`
+	datePattern   = `(\d{4}-\d\d-\d\d|\d{1,4}[./]\d\d?[./]\d{2,4})`
 	amountPattern = `[-−+]?([A-Z]{3,16})? ?[-−+]?([.,]?\d[\d .,'’]*?) ?([A-Z]{3,16})?`
 )
 
@@ -56,14 +57,30 @@ func readQuery(text string) Query {
 
 func (q *Query) readAmount(amount, currency, date string) {
 	decimal, err := readDecimal(amount, currency)
-	switch day, ok := ledger.ParseDay(date); {
+	switch day, ok := readDay(date); {
 	case err != nil:
 		q.wrong = "The amount " + err.Error() + "."
 	case !ok:
-		q.wrong = "The day must be a date such as 2026-11-30, from 1971 on."
+		q.wrong = "The day must be a date such as 2026-11-30 or 30.11.2026, from 1971 on."
 	default:
 		q.Date, q.Amount = day, Value{decimal, currency}
 	}
+}
+
+// readDay also takes the day first with dots. With slashes the order differs between countries, so
+// it takes only a date that can be read in one way.
+func readDay(date string) (ledger.Day, bool) {
+	for _, layout := range []string{"2.1.2006", "2006.1.2", "2006/1/2", "2/1/2006", "1/2/2006"} {
+		t, err := time.Parse(layout, date)
+		if err != nil {
+			continue
+		}
+		if strings.HasSuffix(layout, "/2006") && t.Day() <= 12 && t.Day() != int(t.Month()) {
+			return 0, false
+		}
+		return ledger.ParseDay(t.Format(time.DateOnly))
+	}
+	return ledger.ParseDay(date)
 }
 
 // MayBeReference tells whether it is worth a scan to look for the text itself. "Order 17 2026-12-01"

@@ -27,6 +27,13 @@ func TestAQueryIsReadAsPeopleTypeIt(t *testing.T) {
 		"12.50 JPY " + day:                 {why: "The amount has too many decimals"},
 		"12.50 2026-02-30":                 {why: "The day must be"},
 		"99999999999999999999 EUR " + day:  {why: "The amount is too large"},
+		"50 26.12.2026":                    {day: "2026-12-26", amount: "50.00"},
+		"1.12.2026 12,50 EUR":              {day: day, amount: "12.50", currency: "EUR"},
+		"50 26/12/2026":                    {day: "2026-12-26", amount: "50.00"},
+		"50 12/26/2026":                    {day: "2026-12-26", amount: "50.00"},
+		"50 2026/12/01":                    {day: day, amount: "50.00"},
+		"50 01/12/2026":                    {why: "The day must be"},
+		"50 26.12.26":                      {why: "The day must be"},
 		"rent " + day:                      {},
 		"INV-" + day + "-17 of the bakery": {},
 	} {

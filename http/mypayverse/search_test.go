@@ -48,6 +48,21 @@ func TestCustomersFindTheirOwnAndNothingElse(t *testing.T) {
 	rival.Get(root + "/transactions?api=aevion").Reads("API must be")
 }
 
+func TestAPayoutIsFoundByItsKeyAndByItsEntries(t *testing.T) {
+	f := open(t, away)
+	f.stuck()
+	order := fmt.Sprintf(`{"customerId":%q,"userId":%q,"walletAddress":%q,"amount":"700"}`, f.id, pagetest.Hostile, address("2"))
+	f.Stranger().Sends("POST", "/api/v1/assetsTransaction/WithdrawAsset", "application/json", order, "Authorization", "Bearer "+f.admin.Token, "Idempotency-Key", "order-0001")
+	vic := f.enters(f.joins("vic", "viewer"))
+	vic.Searches("order-0001").Reads("700 USDT")
+	vic.Searches("order-0002").Reads("Nothing was found")
+	alma := f.Enters(f.Hires("alma", "accountant"))
+	alma.Searches("order-0001").Reads("Nothing was found")
+	if own, books := vic.FindsAllOf(root+"/transactions"), alma.FindsAllOf("/console/transactions"); own["mypayverse"] != 3 || books["mypayverse"] == 0 {
+		t.Errorf("the exports have %v and %v", own, books)
+	}
+}
+
 func TestPagesOfTransactionsWithOneTimeLeaveNoneOut(t *testing.T) {
 	f := open(t, away)
 	f.stuck()

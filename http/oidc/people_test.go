@@ -123,3 +123,10 @@ func TestAMatchingAddressGivesNothing(t *testing.T) {
 		b.opens(dana, identity.AEVION)
 	})
 }
+
+func TestStaffAreNoCustomers(t *testing.T) {
+	b := openBank(t, nil)
+	b.Joins("ann")
+	page := b.enters(employee("dana", everyGroup...), identity.StaffTenants...).Get("/console/customers")
+	page.Reads("AEVION has 1 customer", "ann@example.org").Lacks("dana@example.org")
+}

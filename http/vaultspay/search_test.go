@@ -26,6 +26,7 @@ func TestComplaintsOfCardHoldersAreTraced(t *testing.T) {
 		staff.Searches(text).Reads(says).Lacks("Nothing was found", pan[6:])
 		stranger.Searches(text).Reads("Nothing was found")
 	}
+	staff.Searches(fmt.Sprint(dispute)).Reads("VaultsPay: ")
 	claim := staff.Searches(fmt.Sprint(dispute)).Follows("Dispute of").Reads("Fraud", pagetest.Hostile)
 	payment := claim.Follows("Purchase of").Reads("Books Dubai", "Lina Example", "−24.00 AED")
 	for _, page := range []*pagetest.Page{claim, payment} {

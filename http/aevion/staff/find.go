@@ -5,22 +5,30 @@ import (
 	"strings"
 
 	"coffer/fsm/card/mask"
+	"coffer/fsm/identity"
+	"coffer/fsm/payment"
+	"coffer/fsm/wallet"
 	"coffer/http/console"
 	"coffer/store"
 )
 
-// Find adds virtual cards and their charges to the search. A card's number is encrypted, so its last
-// four characters take a scan.
+// Find adds payment links, virtual cards and their charges to the search. A card's number is encrypted,
+// so its last four characters take a scan.
 func Find(s *console.Search) {
+	if r, ok := wallet.RequestByToken(s.View, identity.AEVION, s.TokenHash()); ok && !s.AddTransaction(r.Transaction) {
+		s.AddOfCustomer(r.Owner, "Payment link for "+console.Sum(r.Amount, r.Currency)+", "+string(r.StatusAt(s.Now())))
+	}
 	add := func(c mask.Card, what string) {
-		s.AddIn(c.Tenant, console.Path("customers", c.Owner), what, s.Name(c.Tenant, c.Owner))
+		usage := mask.UsageOf(s.View, c.ID)
+		state := console.Words(c.StatusAt(usage.Left(&c, s.Now()), s.Now()))
+		s.AddOfCustomer(c.Owner, what+", issued on "+payment.DayOf(c.CreatedAt).String()+", "+strings.ToLower(state))
 	}
 	if c, ok := mask.Get(s.View, store.ID(s.Text)); ok {
 		add(c, "Virtual card")
 	}
 	if charge, ok := mask.GetCharge(s.View, store.ID(s.Text)); ok && !s.AddTransaction(charge.Transaction) {
 		c, _ := mask.Get(s.View, charge.Card)
-		add(c, "Charge of "+console.Sum(charge.Amount, charge.Currency)+", "+string(charge.Status()))
+		s.AddOfCustomer(c.Owner, "Charge of "+console.Sum(charge.Amount, charge.Currency)+", "+string(charge.Status()))
 	}
 	if s.LastFour == "" {
 		return

@@ -28,7 +28,7 @@ func find(s *console.Search) {
 	}
 	for customer := range access.Customers(s.View, s.Actor()) {
 		findOfCustomer(s, customer, digits)
-		if t, ok := hotwallet.WithKey(s.View, string(customer.ID), s.Text); ok {
+		if t, ok := hotwallet.WithKey(s.View, string(customer.ID), s.Key); ok {
 			add(t)
 		}
 		if onChain.MatchString(digits) {

@@ -2,6 +2,7 @@ package pagetest
 
 import (
 	"encoding/csv"
+	"net/http"
 	"net/url"
 	"strings"
 	"time"
@@ -35,6 +36,21 @@ func (p *Page) Exported(columns ...string) (rows []string) {
 			cells = append(cells, record[places[name]])
 		}
 		rows = append(rows, strings.Join(cells, "|"))
+	}
+	return rows
+}
+
+// FindsAllOf requires that the search leads from each id in the export of a list to a page that opens.
+// It returns how many rows each API has there.
+func (c *Client) FindsAllOf(list string) map[string]int {
+	c.bank.T.Helper()
+	rows := map[string]int{}
+	for _, row := range c.Get(list).Exported("id", "api") {
+		id, api, _ := strings.Cut(row, "|")
+		if page := c.Searches(id).Lacks("Nothing was found"); page.Status != http.StatusOK {
+			c.bank.T.Errorf("the search for %s of %s answers %d at %s", id, api, page.Status, page.Path)
+		}
+		rows[api]++
 	}
 	return rows
 }

@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/custody"
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/member"
+	"coffer/fsm/ledger"
 	"coffer/fsm/money/asset"
 	"coffer/fsm/product/compliance"
 	"coffer/fsm/product/escrow"
@@ -87,6 +88,11 @@ func findTransactions(s *console.Search) {
 		}
 	}
 	add(funds.Get(s.View, store.ID(s.Text)))
+	if m, ok := ledger.Find(s.View, s.Text); ok { // Each leg of an entry has an id of its own.
+		entry := ledger.FactAt(s.View, m.Height-1)
+		add(funds.Get(s.View, store.ID(entry.TransactionID())))
+		add(funds.Get(s.View, store.ID(entry.Transaction())))
+	}
 	add(funds.ByExternal(s.View, s.Text))
 	for _, p := range s.Payments(identity.VirtuOZ) {
 		add(funds.OfPayment(s.View, &p))

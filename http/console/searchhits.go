@@ -1,0 +1,110 @@
+package console
+
+import (
+	"net/url"
+	"slices"
+	"strings"
+
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/fsm/wallet"
+	"coffer/store"
+)
+
+// AddIn lists something of a tenant of the main console, if the reader sees that tenant.
+func (s *Search) AddIn(tenant, path, what, about string) {
+	if s.Sees(tenant) {
+		s.Add(Hit{path, what, about, s.where(tenant)})
+	}
+}
+
+// addInBooks lists a part of a tenant's books, which accountants see too.
+func (s *Search) addInBooks(tenant, path, what, about string) {
+	if s.SeesBooks(tenant) {
+		s.Add(Hit{path, what, about, s.where(tenant)})
+	}
+}
+
+// where names the API of a tenant, and its partner, app or ledger. An accountant gets the id of that.
+func (s *Search) where(tenant string) string {
+	platform := identity.PlatformOf(s.View, tenant)
+	name := platform
+	if i := slices.IndexFunc(apis, func(c Choice) bool { return c.Value == platform }); i >= 0 {
+		name = apis[i].Label
+	}
+	switch {
+	case tenant == platform:
+		return name
+	case s.onlyBooks(tenant):
+		return name + ": " + tenant
+	}
+	return name + ": " + s.tenantLabel(tenant)
+}
+
+// AddOfCustomer lists something that has no page of its own, and leads to that of its owner.
+func (s *Search) AddOfCustomer(owner store.ID, what string) {
+	u, ok := identity.Get(s.View, identity.TenantOf(s.View, owner), owner)
+	if !ok || !s.Sees(u.Tenant) {
+		return
+	}
+	about := slices.Compact([]string{s.Name(u.Tenant, owner), s.profile(&u).Email})
+	hit := Hit{Path("customers", owner), what, strings.TrimSuffix(strings.Join(about, ", "), ", "), s.where(u.Tenant)}
+	if s.found.listed = true; !slices.Contains(s.found.hits, hit) {
+		s.found.hits = append(s.found.hits, hit)
+	}
+}
+
+// AddTransaction lists the entry of a transaction's id, and tells whether there is one.
+func (s *Search) AddTransaction(id string) bool {
+	m, posted := ledger.Find(s.View, id)
+	if posted {
+		s.addEntry(ledger.FactAt(s.View, m.Height-1))
+	}
+	return posted
+}
+
+// AddCustomer lists a user of the main console's APIs, if there is one with the id. An accountant, who
+// reads that id in place of the name, gets the user's wallets.
+func (s *Search) AddCustomer(id store.ID) {
+	switch u, ok := identity.Get(s.View, identity.TenantOf(s.View, id), id); {
+	case ok && s.Sees(u.Tenant):
+		s.AddIn(u.Tenant, Path("customers", u.ID), s.Name(u.Tenant, u.ID), s.profile(&u).Email)
+	case ok && s.SeesBooks(u.Tenant):
+		wallets, _ := store.Collect(wallet.ByOwner(s.View, id, nil), PageRows)
+		for _, w := range wallets {
+			s.AddAccount(w.ID)
+		}
+	}
+}
+
+// AddAccount lists an account of the ledger, if there is one with the id.
+func (s *Search) AddAccount(id store.ID) {
+	if a, ok := ledger.Get(s.View, id); ok {
+		s.addInBooks(a.Tenant, s.accountPath(&a), s.accountName(id), "")
+	}
+}
+
+// Tenants lists a platform and its oldest partners, which are those that a search reads.
+func (s *Search) Tenants(platform string) []string {
+	tenants, _ := tenantsOn(s.View, platform)
+	return tenants
+}
+
+func (s *Search) addEntry(f ledger.Fact) {
+	if !s.seesEntry(&f) {
+		return
+	}
+	what := entryKind(&f)
+	if len(f.Legs) > 0 {
+		what += " of " + s.scales().shown(&f)[0].String()
+	}
+	s.addInBooks(entryTenant(s.View, &f), entryPath(&f), what+", entry "+Number(f.Entry.Index+1), s.entryStory(&f))
+}
+
+func (s *Search) addHold(id store.ID) {
+	if h, ok := ledger.HoldOf(s.View, id); ok {
+		a, _ := ledger.Get(s.View, h.Account)
+		name := ledger.NameOf(s.View, a.ID)
+		s.addInBooks(a.Tenant, withQuery(Path("ledgers", a.Tenant, "holds"), url.Values{"account": {name}}), "Hold on "+name, h.Reference)
+	}
+}
