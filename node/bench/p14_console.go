@@ -80,8 +80,14 @@ func (s *screen) get(path string) ([]byte, error) {
 	if answer.StatusCode != http.StatusOK || strings.Contains(answer.Request.URL.Path, "sign-in") {
 		return nil, fmt.Errorf("%s answers %s from %s", path, answer.Status, answer.Request.URL.Path)
 	}
+	if answer.Header.Get("Content-Disposition") != "" {
+		return nil, errDownload
+	}
 	return io.ReadAll(answer.Body)
 }
+
+// errDownload stands for a file, which is no page: an export takes as long as its period needs, and P24 measures it.
+var errDownload = errors.New("the address is a download")
 
 // walk times one page of each kind that links lead to, and searches and filters that find nothing.
 func (s *screen) walk() (figures []figure, err error) {
@@ -93,11 +99,14 @@ func (s *screen) walk() (figures []figure, err error) {
 	seen := map[string]bool{}
 	for i := 0; i < len(paths); i++ {
 		kind := objectID.ReplaceAllString(paths[i], "*")
-		if seen[kind] {
+		if seen[kind] || strings.Contains(kind, "format=") { // a file, which may be refused as too long
 			continue
 		}
 		seen[kind] = true
-		var page []byte
+		page, err := s.get(paths[i])
+		if errors.Is(err, errDownload) {
+			continue
+		}
 		var times [5]time.Duration
 		for k := range times {
 			began := time.Now()
