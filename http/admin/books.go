@@ -47,14 +47,6 @@ func (a *area) bookRoutes() []api.Route {
 	}
 }
 
-func readDay(member, text string, day *ledger.Day) *api.Violation {
-	var ok bool
-	if *day, ok = ledger.ParseDay(text); !ok && text != "" {
-		return &api.Violation{Field: member, Reason: "must be a date like 2026-11-30, from 1971 on"}
-	}
-	return nil
-}
-
 type bookReportRequest struct {
 	Report  string `query:"report" validate:"required"`
 	Format  string `query:"format" validate:"required"`
@@ -73,7 +65,7 @@ func (r *bookReportRequest) Check() *api.Violation {
 	if !r.request.Known() {
 		return &api.Violation{Field: "format", Reason: "must be one that the report has"}
 	}
-	return cmp.Or(readDay("from", r.From, &r.request.From), readDay("to", r.To, &r.request.To))
+	return cmp.Or(books.ReadDay("from", r.From, &r.request.From), books.ReadDay("to", r.To, &r.request.To))
 }
 
 func (a *area) bookReport(c *api.Call, in bookReportRequest) (api.Flow, error) {
@@ -109,7 +101,7 @@ type closeRequest struct {
 }
 
 // Check reads the date.
-func (r *closeRequest) Check() *api.Violation { return readDay("through", r.Through, &r.day) }
+func (r *closeRequest) Check() *api.Violation { return books.ReadDay("through", r.Through, &r.day) }
 
 func (a *area) closePeriod(c *api.Call, in closeRequest) (books.PeriodView, error) {
 	l, err := in.find(c)
@@ -148,4 +140,4 @@ type proofRequest struct {
 }
 
 // Check reads the date.
-func (r *proofRequest) Check() *api.Violation { return readDay("through", r.Through, &r.day) }
+func (r *proofRequest) Check() *api.Violation { return books.ReadDay("through", r.Through, &r.day) }

@@ -17,7 +17,7 @@ import (
 
 // Check reads the dates.
 func (r *reportRequest) Check() *api.Violation {
-	return cmp.Or(readDay("from", r.From, &r.from), readDay("to", r.To, &r.to))
+	return cmp.Or(books.ReadDay("from", r.From, &r.from), books.ReadDay("to", r.To, &r.to))
 }
 
 // period returns the first and the last instant that count. Days are those of the tenant's ledger. Without an end, last is 0.

@@ -25,7 +25,7 @@ type safeguardingRequest struct {
 }
 
 // Check reads the date.
-func (r *safeguardingRequest) Check() *api.Violation { return readDay("date", r.Date, &r.day) }
+func (r *safeguardingRequest) Check() *api.Violation { return books.ReadDay("date", r.Date, &r.day) }
 
 func (a *area) safeguarding(c *api.Call, in safeguardingRequest) (api.Flow, error) {
 	var comparison *safeguarding.Comparison

@@ -12,6 +12,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
 	"coffer/http/api/binding"
+	"coffer/http/books"
 	"coffer/store"
 )
 
@@ -171,7 +172,7 @@ type accountRequest struct {
 }
 
 // Check reads the date.
-func (r *accountRequest) Check() *api.Violation { return checkDate("date", r.Date, &r.day) }
+func (r *accountRequest) Check() *api.Violation { return books.ReadDay("date", r.Date, &r.day) }
 
 func (a *area) account(c *api.Call, in accountRequest) (out accountView, err error) {
 	reading := read

@@ -35,7 +35,7 @@ type closeRequest struct {
 }
 
 // Check reads the date.
-func (r *closeRequest) Check() *api.Violation { return checkDate("through", r.Through, &r.day) }
+func (r *closeRequest) Check() *api.Violation { return books.ReadDay("through", r.Through, &r.day) }
 
 func (a *area) closePeriod(c *api.Call, in closeRequest) (books.PeriodView, error) {
 	v := a.Latest() // The door has found the key on this node, and its ledger never changes.
@@ -70,7 +70,7 @@ type proofRequest struct {
 }
 
 // Check reads the date.
-func (r *proofRequest) Check() *api.Violation { return checkDate("through", r.Through, &r.day) }
+func (r *proofRequest) Check() *api.Violation { return books.ReadDay("through", r.Through, &r.day) }
 
 func (a *area) proof(c *api.Call, in proofRequest) (proof ledgerchain.BalanceProof, err error) {
 	var name string

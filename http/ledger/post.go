@@ -80,7 +80,7 @@ type dated struct {
 }
 
 // Check reads the date.
-func (d *dated) Check() *api.Violation { return checkDate("date", d.Date, &d.day) }
+func (d *dated) Check() *api.Violation { return books.ReadDay("date", d.Date, &d.day) }
 
 type draft struct {
 	dated

@@ -7,21 +7,13 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
+	"coffer/http/books"
 )
 
 // checkName refuses what cannot be the name of an account.
 func checkName(member, name string) *api.Violation {
 	if !book.IsName(name) {
 		return &api.Violation{Field: member, Reason: "must be at most 200 letters, digits, _, . and - in segments joined by :, and begin with a letter or digit"}
-	}
-	return nil
-}
-
-// checkDate reads an optional date.
-func checkDate(member, text string, day *ledger.Day) *api.Violation {
-	var ok bool
-	if *day, ok = ledger.ParseDay(text); !ok && text != "" {
-		return &api.Violation{Field: member, Reason: "must be a date like 2026-11-30, from 1971 on"}
 	}
 	return nil
 }
@@ -36,7 +28,7 @@ type period struct {
 
 // Check reads the dates.
 func (p *period) Check() *api.Violation {
-	if wrong := cmp.Or(checkDate("from", p.From, &p.first), checkDate("to", p.To, &p.last)); wrong != nil || p.last == 0 || p.first <= p.last {
+	if wrong := cmp.Or(books.ReadDay("from", p.From, &p.first), books.ReadDay("to", p.To, &p.last)); wrong != nil || p.last == 0 || p.first <= p.last {
 		return wrong
 	}
 	return &api.Violation{Field: "to", Reason: "must not be before from"}
