@@ -85,10 +85,7 @@ func beginSSO(v *Visit) (api.Responder, error) {
 // publicURL is where browsers reach this appliance. Without a setting it is the request's host,
 // which the provider compares with the addresses that are registered there.
 func (v *Visit) publicURL() string {
-	site := settings.Frontend(v.View)
-	if settings.BackendURL.IsSet(v.View) {
-		site = cmp.Or(settings.BackendURL.Of(v.View), site)
-	}
+	site := cmp.Or(settings.Backend(v.View), settings.Frontend(v.View))
 	own := url.URL{Scheme: "https", Host: v.Request.Host}
 	if v.Request.TLS == nil && v.Request.Header.Get("X-Forwarded-Proto") != "https" && oidc.Loopback(own.Hostname()) {
 		own.Scheme = "http" // nowhere else does a browser keep the console's cookies without HTTPS
