@@ -40,25 +40,43 @@ const printPause = 10 * store.Millisecond
 
 // printMails shows a developer the mails that are written while this node leads.
 func (n *Node) printMails() task.Task {
-	printed, begun, pausedUntil := uint64(0), false, store.Time(0)
+	begun, pausedUntil := false, store.Time(0)
 	return task.Task{
 		Name: "print mails",
 		Next: func(r store.Reader, now store.Time) (store.Time, bool) {
 			if !begun {
-				printed, begun = outbox.Mails(r), true
+				n.printed.Store(outbox.Mails(r))
+				begun = true
 			}
-			return max(now, pausedUntil), outbox.Mails(r) > printed
+			return max(now, pausedUntil), outbox.Mails(r) > n.printed.Load()
 		},
 		Pass: func(ctx context.Context, _ task.Lead) error {
-			latest, next, err := n.office.Latest(ctx, printed)
+			latest, next, err := n.office.Latest(ctx, n.printed.Load())
 			if err != nil {
 				return err
 			}
 			for i := range latest {
 				fmt.Fprintln(n.config.Terminal, latest[len(latest)-1-i])
 			}
-			printed, pausedUntil = next, store.TimeOf(time.Now()).Add(int64(len(latest))*printPause)
+			n.printed.Store(next)
+			pausedUntil = store.TimeOf(time.Now()).Add(int64(len(latest))*printPause)
 			return nil
 		},
+	}
+}
+
+// mailPatience bounds awaitMails, since other clients may keep causing mails.
+const mailPatience = 10 * time.Second
+
+// awaitMails returns when the terminal shows the mails about all that has happened so far.
+func (n *Node) awaitMails(ctx context.Context) {
+	pending := func() bool {
+		v := n.db.Latest()
+		defer v.Close()
+		_, news := outbox.NewsSince(v)
+		return news || outbox.Mails(v) > n.printed.Load()
+	}
+	for end := time.Now().Add(mailPatience); n.config.Terminal != nil && ctx.Err() == nil && time.Now().Before(end) && pending(); {
+		time.Sleep(20 * time.Millisecond)
 	}
 }

@@ -60,6 +60,7 @@ type Node struct {
 	attempts *attempts // of others to join here
 
 	invitation *console.Invitation // of a developer; nil in production
+	printed    atomic.Uint64       // mails that the developer's terminal has got, or that came before this start
 
 	public      atomic.Pointer[tls.Certificate] // of the public API, nil without TLS
 	reloadables []*reloadable

@@ -33,6 +33,7 @@ func Tour(ctx context.Context, n *Node, out io.Writer) error {
 				return fmt.Errorf("tour of %s: %w", surface.Name, err)
 			}
 		}
+		n.awaitMails(ctx) // They would otherwise come behind the last lines.
 	}
 	t.say("The node is up at %s - browse its API at %s/docs - Ctrl-C stops it, a restart keeps everything.", t.url, t.url)
 	return nil
