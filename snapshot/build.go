@@ -66,6 +66,7 @@ func (p *plan) write(o store.Options, r *Reader, applied store.Applied) error {
 	if err != nil {
 		return err
 	}
+	file.Expect(r.Header().Version)
 	if err := p.fill(file, r); err != nil {
 		return errors.Join(err, file.Discard())
 	}

@@ -71,6 +71,7 @@ func (c *compaction) copy(db *store.DB) error {
 	if err != nil {
 		return err
 	}
+	file.Expect(e.Applied().Version)
 	if err := c.fill(file, e); err != nil {
 		return errors.Join(err, file.Discard())
 	}

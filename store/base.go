@@ -91,10 +91,10 @@ func (b *base) openRows(r rank, declared *bucket) error {
 	if rows == nil {
 		return checkAbsent(b.tx, declared)
 	}
-	if declared.kind == journalBucket {
-		b.ends[r] = b.rows[r].journalEnd()
-	}
 	b.floors[r] = readFloor(b.tx, declared)
+	if declared.kind == journalBucket {
+		b.ends[r] = max(b.rows[r].journalEnd(), uint64(b.floors[r]))
+	}
 	return nil
 }
 
@@ -183,7 +183,8 @@ func (f fileRows) journalEnd() uint64 {
 	if last == nil {
 		return 0
 	}
-	if _, packed := blockStart(last); !packed && len(last) != 8 {
+	_, inBlock := blockStart(last)
+	if _, inBundle := bundleStart(last); !inBlock && !inBundle && len(last) != 8 {
 		Corrupt(f.bucket.name, last, errJournalKey)
 	}
 	return binary.BigEndian.Uint64(last) + 1
@@ -198,7 +199,7 @@ type fileLayer struct {
 	end        []byte // first key behind the current leaf; nil if there is none, or nothing to verify
 	ahead      []byte // first key behind the leaf after it
 
-	block    block   // of a journal, while the current row is in one
+	packed   packed  // of a journal, while the current row is in a block or a bundle
 	sequence uint64  // of that row
 	room     [8]byte // for its key, which next overwrites
 }
@@ -214,14 +215,17 @@ func (f fileRows) seek(start []byte) *fileLayer {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	l.cursor = f.rows.Cursor()
 	l.arrive(l.cursor.Seek(start))
-	for l.block != nil && bytes.Compare(l.key, start) < 0 {
+	if len(start) == 8 && l.packed.has(binary.BigEndian.Uint64(start)) {
+		l.unpack(binary.BigEndian.Uint64(start))
+	}
+	for l.packed.rows > 0 && bytes.Compare(l.key, start) < 0 {
 		l.next()
 	}
 	return l
 }
 
 func (l *fileLayer) next() {
-	if l.block != nil && (l.sequence+1)%blockRows != 0 {
+	if l.packed.has(l.sequence + 1) {
 		l.unpack(l.sequence + 1)
 		return
 	}
@@ -232,16 +236,18 @@ func (l *fileLayer) next() {
 
 // arrive stands at the first row of what the cursor has found.
 func (l *fileLayer) arrive(key, value []byte) {
-	l.key, l.value, l.block = key, value, nil
+	l.key, l.value, l.packed = key, value, packed{}
 	l.coverMore()
-	if first, packed := blockStart(key); packed && l.rows.bucket.kind == journalBucket {
-		l.block = value
-		l.unpack(first)
+	if l.rows.bucket.kind != journalBucket {
+		return
+	}
+	if l.packed = packedUnder(key, value); l.packed.rows > 0 {
+		l.unpack(l.packed.first)
 	}
 }
 
 func (l *fileLayer) unpack(sequence uint64) {
-	l.sequence, l.key, l.value = sequence, binary.BigEndian.AppendUint64(l.room[:0], sequence), l.block.row(sequence)
+	l.sequence, l.key, l.value = sequence, binary.BigEndian.AppendUint64(l.room[:0], sequence), l.packed.row(sequence)
 }
 
 // coverMore keeps the leaf ahead of the current one verified.

@@ -208,6 +208,7 @@ func (b *Batch) writeRank(r rank) {
 		b.writeIndex(r, declared)
 	case journalBucket:
 		b.writeJournal(r, declared)
+		b.writeDrops(r, declared)
 	case partitionBucket:
 		b.writeDrops(r, declared)
 		if b.tables[r] != nil {

@@ -69,19 +69,44 @@ func (b block) row(sequence uint64) []byte {
 
 func (b block) end(place uint64) int { return int(binary.BigEndian.Uint16(b[2*place:])) }
 
+// packed is the rows under one key of a journal's bbolt bucket. It has none for a single row.
+type packed struct {
+	first, rows uint64
+	bytes       []byte // a block, or an expanded bundle
+}
+
+func packedUnder(key, value []byte) packed {
+	if first, ok := blockStart(key); ok {
+		return packed{first, blockRows, value}
+	}
+	if first, ok := bundleStart(key); ok {
+		return packed{first, bundleRows, expand(value)}
+	}
+	return packed{}
+}
+
+func (p *packed) has(sequence uint64) bool { return sequence-p.first < p.rows }
+
+func (p *packed) row(sequence uint64) []byte {
+	if p.rows == bundleRows {
+		return bundle(p.bytes).block(sequence).row(sequence)
+	}
+	return block(p.bytes).row(sequence)
+}
+
 // Unpack visits the sealed rows under one key of a journal's bbolt bucket: one, or
-// those of a block. Each key is good until the next.
+// those of a block or a bundle. Each key is good until the next.
 func Unpack(key, value []byte) iter.Seq2[[]byte, []byte] {
 	return func(yield func(key, sealed []byte) bool) {
-		first, packed := blockStart(key)
-		if !packed {
+		p := packedUnder(key, value)
+		if p.rows == 0 {
 			yield(key, value)
 			return
 		}
 		own := make([]byte, 8)
-		for place := range uint64(blockRows) {
-			binary.BigEndian.PutUint64(own, first+place)
-			if !yield(own, block(value).row(place)) {
+		for place := range p.rows {
+			binary.BigEndian.PutUint64(own, p.first+place)
+			if !yield(own, p.row(p.first+place)) {
 				return
 			}
 		}
@@ -89,10 +114,10 @@ func Unpack(key, value []byte) iter.Seq2[[]byte, []byte] {
 }
 
 // putTail appends rows to the bucket of a journal.
-func putTail(to *bbolt.Bucket, t tail) error {
+func putTail(to *bbolt.Bucket, t tail, bundled bool) error {
 	to.FillPercent = appendFill
 	for len(t.rows) > 0 {
-		key, value, count := t.front()
+		key, value, count := t.front(bundled)
 		if err := to.Put(key, value); err != nil {
 			return err
 		}
@@ -102,7 +127,12 @@ func putTail(to *bbolt.Bucket, t tail) error {
 }
 
 // front is what the file gets next, and how many rows that are.
-func (t tail) front() (key, value []byte, count int) {
+func (t tail) front(bundled bool) (key, value []byte, count int) {
+	if bundled && t.first%bundleRows == 0 && len(t.rows) >= bundleRows {
+		if value := compress((*[bundleRows][]byte)(t.rows)); value != nil {
+			return bundleKey(t.first), value, bundleRows
+		}
+	}
 	if t.first%blockRows == 0 && len(t.rows) >= blockRows {
 		if b := pack((*[blockRows][]byte)(t.rows)); b != nil {
 			return blockKey(t.first), b, blockRows
@@ -113,31 +143,35 @@ func (t tail) front() (key, value []byte, count int) {
 
 // putRewritten replaces a row in the bucket of a journal by one that is not longer.
 func putRewritten(to *bbolt.Bucket, journal *bucket, sequence uint64, sealed []byte) error {
-	before := block(to.Get(blockKey(sequence)))
-	if before == nil {
-		return to.Put(journalKey(sequence), sealed)
+	for _, under := range [][]byte{blockKey(sequence), bundleKey(sequence)} {
+		before := to.Get(under)
+		if before == nil {
+			continue
+		}
+		var t tail
+		for key, row := range Unpack(under, before) {
+			journal.mustOpen(key, row) // a damaged header could keep erased bytes in a neighbour
+			t.rows = append(t.rows, row)
+		}
+		t.rows[sequence%uint64(len(t.rows))] = sealed
+		_, value, _ := t.front(true)
+		return to.Put(under, value)
 	}
-	var rows [blockRows][]byte
-	for key, row := range Unpack(blockKey(sequence), before) {
-		journal.mustOpen(key, row) // a damaged header could keep erased bytes in a neighbour
-		rows[binary.BigEndian.Uint64(key)%blockRows] = row
-	}
-	rows[sequence%blockRows] = sealed
-	return to.Put(blockKey(sequence), pack(&rows))
+	return to.Put(journalKey(sequence), sealed)
 }
 
 // journalRow reads one sealed row of a journal from the file, nil for none. The block
 // is remembered, since most readers ask for a neighbour next.
 func (b *base) journalRow(r rank, sequence uint64) []byte {
-	if l := b.blocks[r].Load(); l != nil && l.sequence/blockRows == sequence/blockRows {
-		return l.block.row(sequence)
+	if l := b.blocks[r].Load(); l != nil && l.packed.has(sequence) {
+		return l.packed.row(sequence)
 	}
 	key := journalKey(sequence)
 	l := b.rows[r].seek(key)
 	if !bytes.Equal(l.key, key) {
 		return nil
 	}
-	if l.block != nil {
+	if l.packed.rows > 0 {
 		b.blocks[r].Store(l)
 	}
 	return l.value

@@ -71,7 +71,7 @@ func exampleBlock(journal *bucket) (key, value []byte) {
 	for i := range blockRows {
 		rows.rows = append(rows.rows, journal.appendSealed(nil, journalKey(rows.end()), make([]byte, i%3)))
 	}
-	key, value, _ = rows.front()
+	key, value, _ = rows.front(false)
 	return key, value
 }
 

@@ -31,6 +31,7 @@ type Builder struct {
 	first    map[*bucket]int64
 	floors   map[*bucket]int64
 	needs    uint32 // highest version of a bucket with rows
+	version  uint32 // see Expect
 }
 
 // buildBytes is how much a transaction of a Builder takes: memory is bounded.
@@ -65,6 +66,10 @@ func Build(o Options) (*Builder, error) {
 	return b, nil
 }
 
+// Expect says before the first row which version Finish will record, so that journals take the
+// smaller form of that version.
+func (b *Builder) Expect(version uint32) { b.version, b.needs = version, version }
+
 // Add puts the next row. A row that is damaged, out of order, of an unknown
 // bucket or under a key that its bucket cannot hold is refused.
 func (b *Builder) Add(r Row) error {
@@ -96,6 +101,10 @@ func (b *Builder) add(r Row) error {
 	key := r.Key
 	switch b.declared.kind {
 	case journalBucket:
+		if len(key) == 8 && len(b.last) == 0 { // Finish holds it against the floor.
+			b.tail.first = binary.BigEndian.Uint64(key)
+			b.first[b.declared] = int64(b.tail.first)
+		}
 		if len(key) != 8 || binary.BigEndian.Uint64(key) != b.tail.end() {
 			return errJournalKey
 		}
@@ -149,7 +158,7 @@ func (b *Builder) putTail() error {
 		return nil
 	}
 	b.tail = tail{first: gathered.end()}
-	return putTail(b.rows, gathered)
+	return putTail(b.rows, gathered, b.declared.bundled(b.version))
 }
 
 func (b *Builder) begin() (err error) {
@@ -180,11 +189,11 @@ func (b *Builder) openPartition(key []byte) (err error) {
 func (b *Builder) addFloor(r Row) error {
 	name, isFloor := bytes.CutPrefix(r.Key, floorKey)
 	declared := b.options.Schema.named(name)
-	if !isFloor || declared == nil || declared.kind != partitionBucket || len(r.Sealed) != 8+checksumLength {
+	if !isFloor || declared == nil || declared.kind != partitionBucket && declared.kind != journalBucket || len(r.Sealed) != 8+checksumLength {
 		return errRowName
 	}
 	floor := int64(binary.BigEndian.Uint64(r.Sealed))
-	if floor <= 0 {
+	if floor <= 0 || declared.kind == journalBucket && floor%DropRows != 0 {
 		return errRowName
 	}
 	b.floors[declared] = floor
@@ -215,6 +224,9 @@ func (b *Builder) Finish(applied Applied) (err error) {
 		}
 	}()
 	for declared, first := range b.first {
+		if declared.kind == journalBucket && first != b.floors[declared] {
+			return fmt.Errorf("%s begins with row %d: %w", declared.name, first, errJournalKey)
+		}
 		if first < b.floors[declared] {
 			return fmt.Errorf("%s: %w", declared.name, errBelow)
 		}

@@ -131,8 +131,9 @@ func checkEntries(v *View, declared *bucket, want uint64, report func(Problem)) 
 }
 
 func (j *RawJournal) check(v *View, report func(Problem)) (rows uint64) {
-	var next uint64
-	for l := v.base.rows[v.db.schema.rank(j.bucket)].seek(nil); l.key != nil; l.next() {
+	r := v.db.schema.rank(j.bucket)
+	next := uint64(v.base.floors[r])
+	for l := v.base.rows[r].seek(nil); l.key != nil; l.next() {
 		if len(l.key) != 8 || binary.BigEndian.Uint64(l.key) != next {
 			report(Problem{Bucket: j.bucket.name, Key: bytes.Clone(l.key), Err: errJournalKey})
 			return rows
@@ -147,7 +148,7 @@ func (j *RawJournal) check(v *View, report func(Problem)) (rows uint64) {
 
 func (j *Journal[T]) check(v *View, report func(Problem)) (rows uint64) {
 	rows = j.RawJournal.check(v, report)
-	for sequence, row := range j.Scan(v, 0, j.Length(v)) {
+	for sequence, row := range j.Scan(v, j.First(v), j.Length(v)) {
 		var value T
 		if row.Err != nil {
 			continue // reported above

@@ -19,7 +19,7 @@ func (db *DB) writeRows(tx *bbolt.Tx, g *generation) error {
 		return err
 	}
 	for i := range db.schema.ranked {
-		if err := writeTail(tx, db.base.rows[i], g.tails[i]); err != nil {
+		if err := writeTail(tx, db.base.rows[i], g.tails[i], g.applied.Version); err != nil {
 			return err
 		}
 		// The tree of a journal holds rewritten rows, which may be of that tail.
@@ -77,6 +77,7 @@ func (w *treeWriter) write(it item) error {
 	if w.stored.bucket.kind == journalBucket {
 		sequence := binary.BigEndian.Uint64(key)
 		w.stored.cover(blockKey(sequence), 1, false)
+		w.stored.cover(bundleKey(sequence), 1, false)
 		return putRewritten(w.bucket, w.stored.bucket, sequence, it.value)
 	}
 	return w.bucket.Put(key, it.value)
@@ -116,19 +117,37 @@ func (c *coverage) remove(key []byte) {
 }
 
 // writeTail appends to a journal, whose last leaf was verified with the base.
-func writeTail(tx *bbolt.Tx, stored fileRows, t tail) error {
+func writeTail(tx *bbolt.Tx, stored fileRows, t tail, version uint32) (err error) {
 	if len(t.rows) == 0 {
 		return nil
 	}
-	return putTail(tx.Bucket([]byte(stored.bucket.name)), t)
+	to, bundled := tx.Bucket([]byte(stored.bucket.name)), stored.bucket.bundled(version)
+	if bundled {
+		if t, err = completeBundle(to, stored, t); err != nil {
+			return err
+		}
+	}
+	return putTail(to, t, bundled)
 }
 
-// writeFloor deletes the partitions below the floor, whole.
-func writeFloor(tx *bbolt.Tx, stored fileRows, floor int64) error {
-	if !stored.parent || floor <= readFloor(tx, stored.bucket) {
+// writeFloor deletes the partitions, or the rows of a journal, below the floor.
+func writeFloor(tx *bbolt.Tx, stored fileRows, floor int64) (err error) {
+	if floor == 0 || floor <= readFloor(tx, stored.bucket) {
 		return nil
 	}
-	parent := tx.Bucket([]byte(stored.bucket.name))
+	if rows := tx.Bucket([]byte(stored.bucket.name)); stored.parent {
+		err = deletePartitionsBelow(rows, stored, floor)
+	} else {
+		err = deleteRowsBelow(rows, stored, uint64(floor))
+	}
+	if err != nil {
+		return err
+	}
+	return putFloor(tx.Bucket([]byte(metaBucket)), stored.bucket, floor)
+}
+
+// deletePartitionsBelow deletes them whole.
+func deletePartitionsBelow(parent *bbolt.Bucket, stored fileRows, floor int64) error {
 	for _, hour := range stored.hours() {
 		if hour >= floor {
 			break
@@ -141,5 +160,5 @@ func writeFloor(tx *bbolt.Tx, stored fileRows, floor int64) error {
 			return err
 		}
 	}
-	return putFloor(tx.Bucket([]byte(metaBucket)), stored.bucket, floor)
+	return nil
 }

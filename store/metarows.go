@@ -19,7 +19,7 @@ var (
 	formatKey  = []byte("format")
 	stampKey   = []byte("stamp")
 	appliedKey = []byte("applied")
-	floorKey   = []byte("floor/") // followed by the name of a partitioned bucket
+	floorKey   = []byte("floor/") // followed by the name of a partitioned bucket or a journal
 )
 
 func initialise(tx *bbolt.Tx, o Options) error {
@@ -98,9 +98,9 @@ func readApplied(tx *bbolt.Tx) (Applied, error) {
 	return applied, nil
 }
 
-// readFloor returns the first partition that still counts, 0 for all.
+// readFloor returns the first partition, or row of a journal, that still counts, 0 for all.
 func readFloor(tx *bbolt.Tx, b *bucket) int64 {
-	if b.kind != partitionBucket {
+	if b.kind != partitionBucket && b.kind != journalBucket {
 		return 0
 	}
 	key := append(append([]byte(nil), floorKey...), b.name...)

@@ -81,20 +81,9 @@ func (p *Partitioned[K, T]) Put(w Writer, at Time, row T) {
 func (p *Partitioned[K, T]) Drop(w Writer, before Time) {
 	b := w.writable()
 	r := b.db.schema.rank(p.bucket)
-	if floor := hourOf(before); floor > p.floor(b) && !b.lacks(p.bucket) {
+	if floor := hourOf(before); floor > b.floor(r) && !b.lacks(p.bucket) {
 		b.drops = append(b.drops, partitionDrop{rank: r, floor: floor})
 	}
-}
-
-func (p *Partitioned[K, T]) floor(b *Batch) int64 {
-	r := b.db.schema.rank(p.bucket)
-	floor := b.under.active.floors[r]
-	for _, drop := range b.drops {
-		if drop.rank == r {
-			floor = max(floor, drop.floor)
-		}
-	}
-	return floor
 }
 
 // Get returns the newest row under key. Whether it still counts is the
@@ -144,7 +133,7 @@ func (p *Partitioned[K, T]) hoursToAsk(v *View, b *Batch, key []byte) []int64 {
 		floor := v.active.floors[r]
 		return slices.DeleteFunc(v.hours(r), func(hour int64) bool { return hour < floor })
 	}
-	floor, filters := p.floor(b), v.db.filters[r]
+	floor, filters := b.floor(r), v.db.filters[r]
 	var hours []int64
 	for _, hour := range filters.hours {
 		if hour >= floor && !filters.excludes(hour, key) {
@@ -204,7 +193,9 @@ func (b *Batch) writeDrops(r rank, declared *bucket) {
 	for _, drop := range b.drops {
 		if drop.rank == r && drop.floor > g.floors[r] {
 			g.floors[r] = drop.floor
-			b.db.filters[r].drop(drop.floor)
+			if declared.kind == partitionBucket {
+				b.db.filters[r].drop(drop.floor)
+			}
 			b.record(opDrop, declared, appendHour(nil, drop.floor), nil)
 		}
 	}

@@ -34,7 +34,7 @@ var rules = []rule{
 	{"node/probe", list("node node/exit http http/api"), nil},
 	{"store/osfile", nil, list("golang.org/x/sys/...")},
 	{"store/boltpage", nil, nil},
-	{"store", list("store/boltpage store/osfile"), list("go.etcd.io/bbolt/... github.com/fxamacker/cbor/v2 github.com/tidwall/btree")},
+	{"store", list("store/boltpage store/osfile"), list("github.com/klauspost/compress/s2 go.etcd.io/bbolt/... github.com/fxamacker/cbor/v2 github.com/tidwall/btree")},
 	{"ledgerchain", list("store"), list("golang.org/x/mod/sumdb/...")},
 	{"snapshot", list("store ledgerchain store/osfile"), list("github.com/hashicorp/raft filippo.io/age golang.org/x/time/rate github.com/fxamacker/cbor/v2")},
 	{"snapshot/audit", list("ledgerchain store/osfile"), list("golang.org/x/mod/sumdb/note github.com/go-json-experiment/json")},

@@ -1,0 +1,74 @@
+package store
+
+import (
+	"bytes"
+	"encoding/binary"
+	"sort"
+
+	"go.etcd.io/bbolt"
+)
+
+// DropRows is the unit in which a journal loses its oldest rows. No block or bundle lies across it.
+const DropRows = 256
+
+// First is the number of the oldest row that the state holds. Those below it were dropped, and
+// only an archive may have them.
+func (j *RawJournal) First(r Reader) uint64 {
+	v := r.layers()
+	rank := v.db.schema.rank(j.bucket)
+	if b := r.batch(); b != nil {
+		return uint64(b.floor(rank))
+	}
+	return uint64(v.active.floors[rank])
+}
+
+// Drop takes the rows below a number out of the state, as far as they fill units of DropRows.
+// The other rows keep their numbers. One flush deletes them, so drop many in several entries.
+func (j *RawJournal) Drop(w Writer, below uint64) {
+	b := w.writable()
+	if below = min(below, j.Length(b)) / DropRows * DropRows; below > j.First(b) {
+		b.drops = append(b.drops, partitionDrop{rank: b.db.schema.rank(j.bucket), floor: int64(below)})
+	}
+}
+
+// Search returns the first number from one on for which beyond is true, or Length. It must stay true
+// for all later numbers. No dropped row is asked about if the answer lies behind First.
+func (j *RawJournal) Search(r Reader, from uint64, beyond func(number uint64) bool) uint64 {
+	length := j.Length(r)
+	if first := j.First(r); from < first && first < length && !beyond(first) {
+		from = first + 1
+	}
+	from = min(from, length)
+	return from + uint64(sort.Search(int(length-from), func(i int) bool { return beyond(from + uint64(i)) }))
+}
+
+// floor is the first partition or row of a bucket that counts for this batch.
+func (b *Batch) floor(r rank) int64 {
+	floor := b.under.active.floors[r]
+	for _, drop := range b.drops {
+		if drop.rank == r {
+			floor = max(floor, drop.floor)
+		}
+	}
+	return floor
+}
+
+// deleteRowsBelow removes the keys of a journal's dropped rows from the file.
+func deleteRowsBelow(rows *bbolt.Bucket, stored fileRows, floor uint64) error {
+	limit := journalKey(floor)
+	for next := stored.cover(nil, 1, false); next != nil && bytes.Compare(next, limit) < 0; {
+		next = stored.cover(next, 1, false)
+	}
+	stored.cover(limit, 2, true) // A leaf that becomes small is merged with the next.
+	var keys [][]byte
+	cursor := rows.Cursor()
+	for key, _ := cursor.First(); len(key) >= 8 && binary.BigEndian.Uint64(key) < floor; key, _ = cursor.Next() {
+		keys = append(keys, key)
+	}
+	for _, key := range keys {
+		if err := rows.Delete(key); err != nil {
+			return err
+		}
+	}
+	return nil
+}
