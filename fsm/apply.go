@@ -200,8 +200,7 @@ func (a *application) settle(ctx *Context, h Handler, r *Request, result []byte,
 		record(ctx, r, outcome.Rejection)
 	}
 	if remembered {
-		at := a.machine.applied.Elapsed
-		requests.Put(ctx, at, requestRow{ID: r.RequestID, BodyHash: r.BodyHash, At: at, Outcome: outcome})
+		remember(ctx, r, a.machine.applied.Elapsed, outcome)
 	}
 	ctx.Batch.Merge()
 	return outcome, nil

@@ -13,9 +13,46 @@ type requestRow struct {
 
 var requests = store.NewPartitioned("system.requests", func(r *requestRow) store.Bytes16 { return store.Bytes16(r.ID) })
 
+// From version 2 on, an id leads to a row of a journal. Ids are random, so each flush rewrites
+// most pages of their table, and the journal's pages are written once and compressed.
+type (
+	requestPlace struct {
+		ID     RequestID `cbor:"1,keyasint"`
+		Number uint64    `cbor:"2,keyasint,omitempty"`
+	}
+	outcomeRow struct {
+		BodyHash [32]byte   `cbor:"1,keyasint"`
+		At       store.Time `cbor:"2,keyasint"`
+		Outcome  Outcome    `cbor:"3,keyasint"`
+	}
+)
+
+var (
+	requestIDs = store.NewPartitioned("system.request_ids", func(p *requestPlace) store.Bytes16 { return store.Bytes16(p.ID) }).Since(2)
+	outcomes   = store.NewJournal[outcomeRow]("system.outcomes").Since(2)
+)
+
+// remember stores the outcome of a request in the form of the version in force.
+func remember(w store.Writer, r *Request, at store.Time, outcome Outcome) {
+	if store.VersionOf(w) < 2 {
+		requests.Put(w, at, requestRow{ID: r.RequestID, BodyHash: r.BodyHash, At: at, Outcome: outcome})
+		return
+	}
+	requestIDs.Put(w, at, requestPlace{ID: r.RequestID, Number: outcomes.Add(w, outcomeRow{r.BodyHash, at, outcome})})
+}
+
+// recall returns the newest outcome of an id in either form, however old it is.
+func recall(r store.Reader, id RequestID) (outcomeRow, bool) {
+	if place, found := requestIDs.Get(r, store.Bytes16(id)); found && place.Number >= outcomes.First(r) {
+		return outcomes.At(r, place.Number), true
+	}
+	row, found := requests.Get(r, store.Bytes16(id))
+	return outcomeRow{row.BodyHash, row.At, row.Outcome}, found
+}
+
 // remembered answers a request whose id is known and not too old.
 func (m *Machine) remembered(r store.Reader, request *Request) (Outcome, bool) {
-	row, found := requests.Get(r, store.Bytes16(request.RequestID))
+	row, found := recall(r, request.RequestID)
 	if !found || row.At.Add(m.options.Retention(r)) <= m.applied.Elapsed {
 		return Outcome{}, false
 	}
@@ -43,12 +80,32 @@ func (m *Machine) keepTime(clock store.Time) {
 	if int64(before)/store.Hour != int64(m.applied.Elapsed)/store.Hour {
 		m.dropOldRequests()
 	}
+	if int64(before)/store.Second != int64(m.applied.Elapsed)/store.Second {
+		m.dropOldOutcomes()
+	}
 }
 
 // dropOldRequests drops partitions wholly past their retention, as a write of its
 // own.
 func (m *Machine) dropOldRequests() {
 	batch := m.db.Begin()
-	requests.Drop(batch, m.applied.Elapsed.Add(-m.options.Retention(batch)))
+	before := m.applied.Elapsed.Add(-m.options.Retention(batch))
+	requests.Drop(batch, before)
+	requestIDs.Drop(batch, before)
 	batch.Merge()
+}
+
+// droppedAtOnce is more outcomes than a second brings, and few enough for one flush to delete.
+const droppedAtOnce = 256 * store.DropRows
+
+// dropOldOutcomes drops outcomes past their retention, as a write of its own.
+func (m *Machine) dropOldOutcomes() {
+	batch := m.db.Begin()
+	defer batch.Merge()
+	first := outcomes.First(batch)
+	kept, end := first, min(outcomes.Length(batch), first+droppedAtOnce)
+	for kept+store.DropRows <= end && outcomes.At(batch, kept+store.DropRows-1).At.Add(m.options.Retention(batch)) <= m.applied.Elapsed {
+		kept += store.DropRows
+	}
+	outcomes.Drop(batch, kept)
 }
