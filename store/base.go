@@ -33,6 +33,8 @@ type base struct {
 	refs   int        // guarded by DB.viewMu; the database holds one
 
 	blocks []atomic.Pointer[fileLayer] // by rank: in the block of a journal that was read last
+
+	popular []atomic.Value // by rank: the popularRows of a table
 }
 
 // openBase begins a read transaction. What it reads is verified before, unless
@@ -51,7 +53,7 @@ func openBase(file *stateFile, schema *Schema) (b *base, err error) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	n := len(schema.ranked)
 	b = &base{tx: tx, file: file, rows: make([]fileRows, n), ends: make([]uint64, n), floors: make([]int64, n), refs: 1}
-	b.blocks = make([]atomic.Pointer[fileLayer], n)
+	b.blocks, b.popular = make([]atomic.Pointer[fileLayer], n), make([]atomic.Value, n)
 	if b.pages, err = openPages(file, tx); err != nil {
 		return nil, err
 	}

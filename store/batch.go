@@ -39,7 +39,8 @@ type Batch struct {
 	appended []rank        // of journals with rows of this entry
 	marks    []journalMark // where journals stood before this command
 	drops    []partitionDrop
-	dropped  int // of drops, those before this command
+	dropped  int           // of drops, those before this command
+	attached []ArchivedRow // see Attach
 
 	memory  arena                                     // of rows of journals
 	scratch []byte                                    // the write set, as the digest sees it
@@ -75,7 +76,7 @@ func (db *DB) Begin() *Batch {
 	if b.open {
 		panic("store: the command before is still open")
 	}
-	b.open = true
+	b.open, b.attached = true, nil
 	b.command++
 	if b.under == nil {
 		db.mu.Lock()

@@ -16,7 +16,7 @@ func (e *Export) Values(name string, visit func(value []byte) error) (err error)
 	}
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer onCorruption(func(damage Corruption) { err = damage })
-	x := exporter{base: e.view.base, visit: func(r Row) error { return visit(r.Sealed[:len(r.Sealed)-checksumLength]) }}
+	x := exporter{base: e.view.base, visit: func(r Row) error { return visit(r.Value()) }}
 	return x.bucket(schema.rank(declared), declared)
 }
 

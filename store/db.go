@@ -39,6 +39,8 @@ type DB struct {
 	file   *stateFile // the flusher's
 	mapped int        // bytes of the file that are mapped
 
+	shelf shelf
+
 	write   *Batch // reused by the writer
 	filters []*partitionFilters
 

@@ -22,6 +22,9 @@ type Row struct {
 	Sealed []byte // the value with its CRC32C, as CheckRow expects it
 }
 
+// Value is the row without its checksum. The row must have passed CheckRow.
+func (r Row) Value() []byte { return r.Sealed[:len(r.Sealed)-checksumLength] }
+
 // Export opens a read transaction on the file. What is applied but not flushed
 // is not in it.
 func (db *DB) Export() (*Export, error) {

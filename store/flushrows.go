@@ -39,6 +39,9 @@ func writeTree(tx *bbolt.Tx, stored fileRows, tree *btree.BTreeG[item], floor in
 		return nil
 	}
 	rows := tx.Bucket([]byte(stored.bucket.name))
+	if stored.bucket.dense {
+		rows.FillPercent = appendFill
+	}
 	w := treeWriter{stored: stored, floor: floor, bucket: rows, hour: -1, hours: rows, covered: coverage{rows: stored}}
 	tree.Scan(func(it item) bool {
 		err = w.write(it)

@@ -113,6 +113,9 @@ func journalKey(sequence uint64) []byte {
 func (j *RawJournal) find(r Reader, sequence uint64) (sealed []byte) {
 	v := r.layers()
 	rank := v.db.schema.rank(j.bucket)
+	if sequence < j.First(r) {
+		return j.bucket.appendSealed(nil, journalKey(sequence), j.archived(r, sequence))
+	}
 	if sealed = rewritten(r, rank, sequence); sealed != nil {
 		return sealed
 	}
@@ -175,6 +178,11 @@ func (j *RawJournal) Scan(v *View, from, to uint64) iter.Seq2[uint64, JournalRow
 		rank := v.db.schema.rank(j.bucket)
 		to = min(to, j.Length(v))
 		sequence := from
+		for ; sequence < min(to, j.First(v)); sequence++ {
+			if !yield(sequence, JournalRow{Bytes: j.archived(v, sequence)}) {
+				return
+			}
+		}
 		if sequence < min(to, v.base.ends[rank]) {
 			stored := v.base.rows[rank].seek(journalKey(sequence))
 			for ; sequence < min(to, v.base.ends[rank]); sequence++ {

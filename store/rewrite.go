@@ -13,6 +13,9 @@ func (j *RawJournal) Rewrite(w Writer, sequence uint64, row []byte) {
 	if sequence >= j.Length(b) || len(row) > len(j.Get(b, sequence)) {
 		panic("store: only a row that exists is rewritten, and none grows")
 	}
+	if j.amend(b, sequence, row) {
+		return
+	}
 	rank := b.db.schema.rank(j.bucket)
 	pending := &b.journals[rank]
 	pending.mark(b, rank)

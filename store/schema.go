@@ -31,6 +31,7 @@ type bucket struct {
 	slot atomic.Int32 // its rank in the schema used last: a hint, always verified
 
 	chained bool   // see NewChainedJournal
+	dense   bool   // see Table.Dense
 	since   uint32 // version from which it exists; 0 for all
 	members uint32 // highest version that a member of its rows declares
 }

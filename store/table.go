@@ -10,6 +10,7 @@ type Table[K Key[K], T any] struct {
 	bucket  *bucket
 	key     func(*T) K
 	indexes []indexOf[T]
+	popular bool // see Popular
 }
 
 // indexOf is the type-erased side of an index on rows of type T.
@@ -25,6 +26,13 @@ func NewTable[K Key[K], T any](name string, key func(*T) K) *Table[K, T] {
 	return &Table[K, T]{bucket: newBucketOf[T](name, rowBucket), key: key}
 }
 
+// Dense declares that new rows mostly come at the end of a long run of keys, such as an account's.
+// Its pages are then filled before they are split. It changes the size of the file, never a result.
+func (t *Table[K, T]) Dense() *Table[K, T] {
+	t.bucket.dense = true
+	return t
+}
+
 func (t *Table[K, T]) buckets() []*bucket {
 	all := []*bucket{t.bucket}
 	for _, index := range t.indexes {
@@ -36,6 +44,9 @@ func (t *Table[K, T]) buckets() []*bucket {
 // Get returns the row under key.
 func (t *Table[K, T]) Get(r Reader, key K) (row T, ok bool) {
 	b := r.batch()
+	if b == nil && t.popular {
+		return t.loadPopular(r.layers(), key)
+	}
 	if b == nil {
 		return t.load(r.layers(), key)
 	}

@@ -1,0 +1,34 @@
+package snapshot
+
+import (
+	"errors"
+	"io"
+
+	"coffer/store"
+)
+
+// Archives returns the archive files that belong to a container. Their rows come near its start, so
+// it reads little more than the header, and it believes what it reads.
+func Archives(from io.Reader, secrets []string) (files []store.ArchiveFile, err error) {
+	stream, _, err := decrypt(from, secrets)
+	if err != nil {
+		return nil, err
+	}
+	r, err := NewReader(stream)
+	if err != nil || r.Header().Version < 2 {
+		return nil, err
+	}
+	for {
+		row, err := r.Next()
+		if errors.Is(err, io.EOF) || err == nil && row.Bucket > store.ArchiveFilesBucket {
+			return files, nil
+		}
+		if err == nil && row.Bucket == store.ArchiveFilesBucket {
+			files = append(files, store.ArchiveFile{})
+			err = store.Decode(row.Value(), &files[len(files)-1])
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+}

@@ -1,0 +1,169 @@
+package store
+
+import (
+	"errors"
+	"fmt"
+	"iter"
+	"slices"
+
+	"coffer/store/archivefile"
+)
+
+// The rows that a journal has dropped may live on in the files of an archive. Views read them from
+// there. The writer never does, because replicas must agree whatever they have mounted: a command
+// brings the archived rows that it needs, which a dry run has fetched for it.
+
+// History is a journal whose old rows may move to an archive.
+type History struct {
+	Journal *RawJournal
+	// Before counts the first rows that are older than a time, and that no task has yet to read.
+	Before func(r Reader, at Time) uint64
+}
+
+// History declares that the rows of the journal are in the order of a time.
+func (j *Journal[T]) History(timeOf func(*T) Time) History {
+	return History{&j.RawJournal, func(r Reader, at Time) uint64 {
+		return j.Search(r, j.First(r), func(number uint64) bool { return timeOf(new(j.At(r, number))) >= at })
+	}}
+}
+
+// UpTo keeps the rows from a number on in the state.
+func (h History) UpTo(needed func(Reader) uint64) History {
+	return History{h.Journal, func(r Reader, at Time) uint64 { return min(h.Before(r, at), needed(r)) }}
+}
+
+// Name is the journal's permanent name.
+func (j *RawJournal) Name() string { return j.bucket.name }
+
+// ArchiveFile is the record of a file with the rows of a journal from First up to, but not including, End.
+type ArchiveFile struct {
+	Journal string   `cbor:"1,keyasint"`
+	First   uint64   `cbor:"2,keyasint,omitempty"`
+	End     uint64   `cbor:"3,keyasint"`
+	Bytes   int64    `cbor:"4,keyasint"`
+	SHA256  [32]byte `cbor:"5,keyasint"`
+	Index   [32]byte `cbor:"6,keyasint"`           // the SHA-256 of its index
+	Erased  uint64   `cbor:"7,keyasint,omitempty"` // how often one of its rows was rewritten since
+}
+
+// Name is that of the file in the archive's directory. Files that differ have different names.
+func (f *ArchiveFile) Name() string {
+	return fmt.Sprintf("%s-%012d-%012d-%x.archive", f.Journal, f.First, f.End, f.SHA256[:8])
+}
+
+// ArchivedRow is a row that its journal has dropped.
+type ArchivedRow struct {
+	Journal string `cbor:"1,keyasint"`
+	Number  uint64 `cbor:"2,keyasint,omitempty"`
+	Bytes   []byte `cbor:"3,keyasint,omitempty"`
+}
+
+// ArchiveFilesBucket holds the rows of type ArchiveFile in a snapshot.
+const ArchiveFilesBucket = "archive.files"
+
+var (
+	archiveFiles = NewTable(ArchiveFilesBucket, func(f *ArchiveFile) Pair[Text, Uint64] { return PairOf(Text(f.Journal), Uint64(f.End)) }).Since(2)
+	// amendments take the place of rows that were rewritten after they had left the state.
+	amendments = NewTable("archive.amendments", func(a *ArchivedRow) Pair[Text, Uint64] { return PairOf(Text(a.Journal), Uint64(a.Number)) }).Since(2)
+)
+
+// ArchiveTables are what a schema needs for its journals to have an archive.
+func ArchiveTables() []Shape { return []Shape{archiveFiles, amendments} }
+
+// ArchiveFiles visits the files of a journal that end behind a number, oldest first.
+func (j *RawJournal) ArchiveFiles(r Reader, behind uint64) iter.Seq[ArchiveFile] {
+	return func(yield func(ArchiveFile) bool) {
+		if r.layers().db.schema.names[ArchiveFilesBucket] == nil {
+			return
+		}
+		for _, f := range archiveFiles.Scan(r, Text(j.Name()), CursorBefore(Uint64(behind))) {
+			if !yield(f) {
+				return
+			}
+		}
+	}
+}
+
+// ArchiveFileOf returns the file that has a row.
+func (j *RawJournal) ArchiveFileOf(r Reader, number uint64) (ArchiveFile, bool) {
+	for f := range j.ArchiveFiles(r, number) {
+		return f, f.First <= number
+	}
+	return ArchiveFile{}, false
+}
+
+// PutArchiveFile records a file, in the place of the one with the same end.
+func PutArchiveFile(w Writer, f ArchiveFile) { archiveFiles.Put(w, f) }
+
+// ArchiveError is the panic value of a read that needs an archive file and cannot have it. The
+// state is sound, and whoever recovers it goes on.
+type ArchiveError struct {
+	File string
+	Err  error
+}
+
+func (e *ArchiveError) Error() string { return fmt.Sprintf("archive file %s: %v", e.File, e.Err) }
+
+func (e *ArchiveError) Unwrap() error { return e.Err }
+
+// Damaged tells that the file is there, with other bytes than those on record.
+func (e *ArchiveError) Damaged() bool { return errors.Is(e.Err, archivefile.ErrDamaged) }
+
+// CatchArchiveError is deferred. It turns that panic into the function's error, and lets all others pass.
+func CatchArchiveError(err *error) {
+	switch fault := recover().(type) {
+	case nil:
+	case *ArchiveError:
+		*err = fault
+	default:
+		panic(fault)
+	}
+}
+
+var errNotAttached = errors.New("the command has not brought the row")
+
+// Attach gives the command the archived rows that it may read.
+func (b *Batch) Attach(rows []ArchivedRow) { b.attached = rows }
+
+// Attached returns the rows that were attached, and those that a dry run has read from the archive.
+func (b *Batch) Attached() []ArchivedRow { return b.attached }
+
+// archived returns a row below First, or panics with an ArchiveError.
+func (j *RawJournal) archived(r Reader, number uint64) []byte {
+	f, recorded := j.ArchiveFileOf(r, number)
+	if !recorded {
+		Corrupt(j.Name(), journalKey(number), errMissingRow)
+	}
+	if a, amended := amendments.Get(r, PairOf(Text(f.Journal), Uint64(number))); amended {
+		return a.Bytes
+	}
+	b := r.batch()
+	if b != nil {
+		if at := slices.IndexFunc(b.attached, func(a ArchivedRow) bool { return a.Number == number && a.Journal == f.Journal }); at >= 0 {
+			return b.attached[at].Bytes
+		}
+		if b.isLive {
+			panic(&ArchiveError{f.Name(), errNotAttached})
+		}
+	}
+	row, err := r.layers().db.shelf.row(&f, number)
+	if err != nil {
+		panic(&ArchiveError{f.Name(), err})
+	}
+	if b != nil {
+		b.attached = append(slices.Clip(b.attached), ArchivedRow{f.Journal, number, row})
+	}
+	return row
+}
+
+// amend notes that a row's file is out of date, and keeps the new row if the old one has left the state.
+func (j *RawJournal) amend(b *Batch, number uint64, row []byte) (archived bool) {
+	if f, recorded := j.ArchiveFileOf(b, number); recorded {
+		f.Erased++
+		archiveFiles.Put(b, f)
+	}
+	if archived = number < j.First(b); archived {
+		amendments.Put(b, ArchivedRow{j.Name(), number, slices.Clone(row)})
+	}
+	return archived
+}
