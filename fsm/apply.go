@@ -185,7 +185,9 @@ func (a *application) settle(ctx *Context, h Handler, r *Request, result []byte,
 				return Outcome{}, err
 			}
 		}
-		outcome.Rejection = rejection
+		if outcome.Rejection = rejection; outcome.lacksArchive() {
+			return outcome, nil
+		}
 		a.machine.rejected(r, rejection)
 		remembered = r.KeepRejection && h.declares(rejection)
 		switch {
@@ -238,6 +240,10 @@ func (m *Machine) run(ctx *Context, h Handler, r *Request) (result []byte, err e
 		if damage, ok := fault.(store.Corruption); ok {
 			panic(damage)
 		}
+		if lacking, ok := fault.(*store.ArchiveError); ok {
+			result, err = nil, archived(lacking)
+			return
+		}
 		m.options.Logger.Error("command handler panicked", "command", r.Command, "index", ctx.Index,
 			"panic", fault, "stack", string(debug.Stack()))
 		if observe := m.options.Observe.Panicked; observe != nil {
@@ -248,6 +254,7 @@ func (m *Machine) run(ctx *Context, h Handler, r *Request) (result []byte, err e
 			panic(fault)
 		}
 	}()
+	ctx.Attach(r.Archived)
 	if r.Actor.NoVote {
 		return nil, ErrNoVote
 	}

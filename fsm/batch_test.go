@@ -84,7 +84,7 @@ func TestMembershipMovesTheIndexAlone(t *testing.T) {
 
 // TestDigestIsWhatTheDesignSays adds the digest of an entry up by hand.
 func TestDigestIsWhatTheDesignSays(t *testing.T) {
-	p := newProbe(t, fsmtest.Options{})
+	p := newProbe(t, fsmtest.Options{Version: 1})
 	before := p.Digest()
 	r := p.ask(1, "a", 5)
 	log := p.Sealed(r)

@@ -102,7 +102,7 @@ var faults = []fault{
 	{"a request with an unknown field", "request 0", func(p *probe) *raft.Log {
 		type wider struct {
 			fsm.Request
-			More int `cbor:"8,keyasint"`
+			More int `cbor:"99,keyasint"`
 		}
 		r := wider{Request: p.ask(9, "a", 1), More: 1}
 		return p.sealed(func(e *fsm.Entry) { e.Requests = []store.Raw{store.Encode(&r)} })
@@ -224,13 +224,26 @@ func TestARowOfAnotherProgramStopsTheMachine(t *testing.T) {
 
 // A damaged row of the request table must not look like an unknown request.
 func TestADamagedRequestRowStopsTheMachine(t *testing.T) {
-	p := newProbe(t, fsmtest.Options{Unchecked: true})
-	p.Apply(p.ask(1, "a", 5))
-	id := p.ask(1, "a", 5).RequestID
-	p.Rot(append([]byte{0xa4, 0x01, 0x50}, id[:]...)) // a row with four fields, the first of 16 bytes
-	p.Deliver(p.Sealed(p.ask(1, "a", 5)))
-	p.halted("damaged data in system.requests")
-	p.Equal(p.value("a"), int64(5))
+	r := newProbe(t, fsmtest.Options{}).ask(1, "a", 5)
+	for _, c := range []struct {
+		version uint32
+		bucket  string
+		stored  []byte
+	}{
+		{1, "system.requests", append([]byte{0xa4, 0x01, 0x50}, r.RequestID[:]...)}, // a row with four fields, the first of 16 bytes
+		{2, "system.request_ids", append([]byte{0xa2, 0x01, 0x50}, r.RequestID[:]...)},
+		{2, "system.outcomes", append([]byte{0xa3, 0x01, 0x58, 0x20}, r.BodyHash[:]...)},
+	} {
+		p := newProbe(t, fsmtest.Options{Unchecked: true, Version: c.version})
+		for id := range byte(30) { // bbolt may read a small bucket from a copy.
+			p.Apply(p.ask(id+2, "b", 1))
+		}
+		p.Apply(p.ask(1, "a", 5))
+		p.Rot(c.stored)
+		p.Deliver(p.Sealed(p.ask(1, "a", 5)))
+		p.halted("damaged data in " + c.bucket)
+		p.Equal(p.value("a"), int64(5))
+	}
 }
 
 // A panic below the handlers is a programming error: the machine must stop, not

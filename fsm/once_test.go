@@ -107,7 +107,7 @@ func TestOldPartitionsOfRequestsAreDropped(t *testing.T) {
 	}
 	kept := 0
 	for _, row := range p.Dump() {
-		if contains(row, "system.requests/") {
+		if contains(row, "system.request_ids/") {
 			kept++
 		}
 	}

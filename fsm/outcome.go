@@ -12,6 +12,8 @@ type Outcome struct {
 	Result    cbor.RawMessage `cbor:"2,keyasint,omitempty"`
 	Rejection *Rejection      `cbor:"3,keyasint,omitempty"`
 	Replayed  bool            `cbor:"4,keyasint,omitempty"` // answered from the request table
+
+	Archived []store.ArchivedRow `cbor:"-"` // that a dry run has read
 }
 
 // EncodeOutcome is the form in which the log answers.

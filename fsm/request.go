@@ -35,6 +35,8 @@ type Request struct {
 	KeepRejection bool      `cbor:"5,keyasint,omitempty"`
 	Payload       store.Raw `cbor:"6,keyasint"`
 	Reason        string    `cbor:"7,keyasint,omitempty"` // of an operator, for the record
+	// Archived are the rows from the archive that the command reads, see WithArchive.
+	Archived []store.ArchivedRow `cbor:"8,keyasint,omitempty" since:"2"`
 }
 
 // Entry is what one raft log entry holds: requests, sealed by the leader.

@@ -30,6 +30,9 @@ func (m *Machine) Vet(encoded []byte, node string, votes func() bool) ([]byte, e
 	if refusal := m.Premature(&r, m.Version()); refusal != nil {
 		return nil, refusal
 	}
+	if len(r.Archived) > 0 && m.Version() < 2 {
+		return nil, notFinalized(2)
+	}
 	switch r.Actor.Kind {
 	case Node:
 		r.Actor.ID = node

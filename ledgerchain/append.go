@@ -134,6 +134,9 @@ func (a *Appender) setOpen(level int, hashes []Hash) {
 
 // tileRoot is the root of the subtree that a stored full tile covers.
 func tileRoot(r store.Reader, level, number uint64) Hash {
+	if level == 0 && number < firstTile(r) {
+		return archivedTileRoot(r, number)
+	}
 	tile, ok := tiles.Get(r, store.PairOf(store.Uint64(level), store.Uint64(number)))
 	if !ok || len(tile.Hashes) != TileWidth*HashSize {
 		store.Corrupt("ledgerchain.tiles", nil, fmt.Errorf("tile %d/%d is missing or cut", level, number))

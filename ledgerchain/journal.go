@@ -20,6 +20,9 @@ var (
 // Tables lists what this package keeps in the store.
 func Tables() []store.Shape { return []store.Shape{rows, ends, tiles} }
 
+// Journal returns the journal of the entries, for the archive.
+func Journal() *store.RawJournal { return rows }
+
 // end is where the ledger goes on. What is not encoded is derived: it is
 // absent after a restart and rebuilt from stored rows.
 type end struct {

@@ -45,7 +45,7 @@ func (s StoredTiles) ReadTile(level int, index uint64, width int) ([]Hash, error
 			hashes[i] = tileRoot(s.State, uint64(level-1), below)
 		}
 	}
-	if s.Cache != nil && known < width {
+	if s.Cache != nil && known < width && (level > 0 || index >= firstTile(s.State)) {
 		s.Cache.levels[level].Store(&readTile{level, index, slices.Clone(hashes)})
 	}
 	return hashes, nil

@@ -16,6 +16,7 @@ func CheckTiles(v *store.View) error {
 		want[level] = full
 	}
 	have := make([]uint64, maxTile+1)
+	have[0] = firstTile(v)
 	for _, tile := range tiles.Scan(v, store.All{}, nil) {
 		if tile.Level > maxTile || tile.Number != have[tile.Level] || tile.Number >= want[tile.Level] {
 			return fmt.Errorf("tile %d/%d should not be there", tile.Level, tile.Number)
@@ -73,6 +74,9 @@ func hashesBelow(v *store.View, level, number uint64) iter.Seq[Hash] {
 func VerifyTree(v *store.View, from, to uint64) *Fault {
 	for level, span := uint64(0), uint64(TileWidth); level < maxTile && span <= to; level, span = level+1, span*TileWidth {
 		for number := from / span; number < to/span; number++ {
+			if level == 0 && number < firstTile(v) {
+				continue
+			}
 			tile, _ := tiles.Get(v, store.PairOf(store.Uint64(level), store.Uint64(number)))
 			tile.Level, tile.Number = level, number // of a missing one too
 			if err := checkTile(v, &tile); err != nil {

@@ -46,6 +46,7 @@ type Options struct {
 	Modules    []fsm.Module
 	Retention  func(store.Reader) int64
 	Salts      *ledgerchain.KeyRing // to which the chain may rotate
+	ArchiveDir string
 	FlushBytes int64
 	FlushEach  bool // every entry is in the file before it is answered
 	Observe    fsm.Observer
@@ -134,6 +135,7 @@ func (m *Machine) open() {
 	if err != nil {
 		m.Fatal(err)
 	}
+	m.db.Mount(m.options.ArchiveDir)
 	m.fsm, err = fsm.NewMachine(fsm.Options{
 		DB: m.db, Modules: m.options.Modules, Salt: m.salt(), Salts: m.options.Salts, Node: "node-1", Retention: m.options.Retention,
 		Logger: slog.New(slog.DiscardHandler), Strict: !m.options.Lenient, Observe: m.options.Observe,
@@ -190,8 +192,8 @@ func (m *Machine) Proposer() fsm.Proposer { return proposer{m} }
 
 type proposer struct{ m *Machine }
 
-func (p proposer) Propose(_ context.Context, r fsm.Request) (fsm.Outcome, error) {
-	return p.m.Apply(r)[0], nil
+func (p proposer) Propose(ctx context.Context, r fsm.Request) (fsm.Outcome, error) {
+	return fsm.WithArchive(ctx, r, func(_ context.Context, r fsm.Request) (fsm.Outcome, error) { return p.m.Apply(r)[0], nil }, p.Try)
 }
 
 func (p proposer) Try(_ context.Context, r fsm.Request) (fsm.Outcome, error) {

@@ -46,6 +46,9 @@ var (
 	})
 )
 
+// AuditHistory lets the rows of the trails move to the archive.
+var AuditHistory = auditRows.History(func(a *AuditRow) store.Time { return a.At })
+
 // Audit records what was done to or by a user in the same command.
 func Audit(ctx *fsm.Context, trail Trail, user store.ID, action string, details ...fsm.Detail) {
 	row := AuditRow{ID: ctx.NewID("aud"), Trail: trail, User: user, Action: action, Details: details, At: ctx.Now}

@@ -31,7 +31,7 @@ type Key struct {
 type keyOwner = store.Pair[store.Text, store.ID]
 
 var (
-	keys        = store.NewTable("identity.keys", func(k *Key) store.ID { return k.ID })
+	keys        = store.NewTable("identity.keys", func(k *Key) store.ID { return k.ID }).Popular()
 	keysByOwner = store.AddIndex(keys, "owner", func(k *Key) (store.Pair[keyOwner, store.Newest], bool) {
 		return store.PairOf(store.PairOf(store.Text(k.Tenant), k.Owner), store.Newest(k.CreatedAt)), true
 	})

@@ -94,21 +94,23 @@ func factorOwners(v *store.View) error {
 	return nil
 }
 
+// trailsWhole reads the journal in order, which is the only fast way through an archive.
 func trailsWhole(v *store.View) error {
+	found := map[store.Pair[store.Text, store.ID]]trailEnd{}
+	for number := range auditRows.Length(v) {
+		row := auditRows.At(v, number)
+		key := store.PairOf(store.Text(row.Trail), row.User)
+		if row.Before != found[key].Last {
+			return fmt.Errorf("row %d does not follow the one before on trail %s of %s", number, row.Trail, row.User)
+		}
+		found[key] = trailEnd{row.Trail, row.User, number + 1, found[key].Count + 1}
+	}
 	for _, end := range trailEnds.Scan(v, store.All{}, nil) {
-		var rows uint64
-		u, ok := users.Get(v, end.User)
-		if !ok {
+		if !users.Has(v, end.User) {
 			return fmt.Errorf("trail %s belongs to nobody: %s", end.Trail, end.User)
 		}
-		for _, row := range AuditOf(v, u.Tenant, end.Trail, end.User, 0) {
-			if row.User != end.User || row.Trail != end.Trail {
-				return fmt.Errorf("trail %s of %s leads to a row of %s", end.Trail, end.User, row.User)
-			}
-			rows++
-		}
-		if rows != end.Count {
-			return fmt.Errorf("trail %s of %s has %d rows, %d are counted", end.Trail, end.User, rows, end.Count)
+		if rows := found[store.PairOf(store.Text(end.Trail), end.User)]; rows != end {
+			return fmt.Errorf("trail %s of %s has %d rows up to number %d, %d are counted up to %d", end.Trail, end.User, rows.Count, rows.Last, end.Count, end.Last)
 		}
 	}
 	return nil

@@ -28,7 +28,7 @@ type Tenant struct {
 }
 
 var (
-	tenants  = store.NewTable("identity.tenants", func(t *Tenant) store.ID { return t.ID })
+	tenants  = store.NewTable("identity.tenants", func(t *Tenant) store.ID { return t.ID }).Popular()
 	partners = store.AddIndex(tenants, "platform", func(t *Tenant) (store.Pair[store.Text, store.Time], bool) {
 		return store.PairOf(store.Text(t.Platform), t.CreatedAt), t.Platform != ""
 	})

@@ -149,10 +149,7 @@ func (p *Replay) compareSeal(v *store.View) error {
 	if len(p.erased) > 0 {
 		return fmt.Errorf("%d openings are erased, and no seal covers them all", len(p.erased))
 	}
-	if latest, ok := LatestSeal(v); ok {
-		return latest.check(v)
-	}
-	return nil
+	return CheckLatestSeal(v)
 }
 
 func (p *Replay) compareOwners(v *store.View) error {

@@ -86,6 +86,8 @@ func (b *backfill) enter(ctx *fsm.Context) {
 	var page journalPage
 	defer page.store(ctx)
 	calendar := CalendarOf(ctx)
+	// The archive has no entry of a built-in ledger here, since closing one fixes the time zone.
+	b.Height = max(b.Height, EntriesHistory.Journal.First(ctx))
 	for end := min(Size(ctx), b.Height+backfillStep); b.Height < end; b.Height++ {
 		f := BookedAt(ctx, b.Height)
 		if len(f.Legs) == 0 || IsOwn(f.Legs[0].Account) {

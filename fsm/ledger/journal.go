@@ -28,7 +28,7 @@ func (p *journalPage) has(height uint64) bool {
 	return p.Marks[height%pageEntries/8]&(1<<(height%8)) != 0
 }
 
-var journals = store.NewTable("ledger.journal", (*journalPage).key).Since(2)
+var journals = store.NewTable("ledger.journal", (*journalPage).key).Since(2).Dense()
 
 func journalPageOf(r store.Reader, tenant string, at Position) journalPage {
 	p := journalPage{Tenant: tenant, Day: at.Day, Number: at.Height / pageEntries}

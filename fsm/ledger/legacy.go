@@ -1,8 +1,6 @@
 package ledger
 
 import (
-	"sort"
-
 	"coffer/fsm/identity"
 	"coffer/ledgerchain"
 	"coffer/store"
@@ -44,12 +42,12 @@ func (f *Fact) BlindedSides() (from, to string) {
 // LegacyHeight is the height of the last legacy entry that is not erased, 0 for none.
 func LegacyHeight(r store.Reader) uint64 {
 	size := ledgerchain.Size(r)
-	return uint64(sort.Search(int(size), func(i int) bool {
-		for index := uint64(i); index < size; index++ {
+	return ledgerchain.Journal().Search(r, 0, func(index uint64) bool {
+		for ; index < size; index++ {
 			if f := FactAt(r, index); !f.Erased {
 				return !f.Legacy
 			}
 		}
 		return true
-	}))
+	})
 }

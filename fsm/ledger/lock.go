@@ -27,3 +27,19 @@ func LockThrough(ctx *fsm.Context, tenant string, through Day) uint64 {
 	locks.Put(ctx, Lock{tenant, through, number})
 	return number
 }
+
+// FirstOpen returns the first entry of the chain that is dated on a day which a tenant has not closed.
+// It needs lines to be Ready.
+func FirstOpen(r store.Reader, tenant string) (first Position, ok bool) {
+	for day, more := LockOf(r, tenant).Through+1, true; more; {
+		more = false
+		for at := range Journal(r, tenant, Position{Day: day}, LastDay) {
+			if !ok || at.Height < first.Height {
+				first, ok = at, true
+			}
+			day, more = at.Day+1, true
+			break
+		}
+	}
+	return first, ok
+}

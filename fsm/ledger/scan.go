@@ -58,6 +58,14 @@ func headBefore(v *store.View, from uint64) (ledgerchain.Head, error) {
 	return ledgerchain.GenesisHead(ledgerID), nil
 }
 
+// FirstUnarchived is the first index from which Verify needs no archive.
+func FirstUnarchived(r store.Reader) uint64 {
+	if first := ledgerchain.Journal().First(r); first > 0 {
+		return first + 1 // Verify begins with the head that the entry before has left.
+	}
+	return 0
+}
+
 // ScanTail is how many entries behind the latest scan may wait before it goes
 // on: what a reader verifies in well under a second.
 const ScanTail = 300_000

@@ -74,6 +74,14 @@ func BaseSeal(r store.Reader) (base Seal, ok bool) {
 	return base, ok
 }
 
+// CheckLatestSeal compares the accounts with the latest seal and the entries since, which are never archived.
+func CheckLatestSeal(v *store.View) error {
+	if latest, sealed := LatestSeal(v); sealed {
+		return latest.check(v)
+	}
+	return nil
+}
+
 // check takes all later postings back from the accounts, which must give what the seal's entry says.
 func (s *Seal) check(v *store.View) error {
 	moved := map[store.ID]Amount{}

@@ -61,7 +61,7 @@ func keyOfStretch(account store.ID, day Day, number uint64) stretchKey {
 }
 
 var (
-	stretches = store.NewTable("ledger.stretches", func(p *placed) stretchKey { return keyOfStretch(p.Account, p.Stretch.Day, p.Number) }).Since(2)
+	stretches = store.NewTable("ledger.stretches", func(p *placed) stretchKey { return keyOfStretch(p.Account, p.Stretch.Day, p.Number) }).Since(2).Dense()
 	dayBlocks = store.NewTable("ledger.days", func(b *dayBlock) numberOf { return store.PairOf(b.Account, store.Uint64(b.Number)) }).Since(2)
 )
 

@@ -3,7 +3,6 @@ package ledger
 import (
 	"encoding/binary"
 	"iter"
-	"sort"
 
 	"coffer/ledgerchain"
 	"coffer/store"
@@ -151,7 +150,7 @@ func (h History) Entries(below uint64) iter.Seq[*Fact] {
 // rows visits the entries of a history from one of them on, following the links.
 func (h History) rows(height uint64) iter.Seq[*Fact] {
 	return func(yield func(*Fact) bool) {
-		for height != 0 {
+		for height != 0 && !h.archivedBefore(height) {
 			f := FactAt(h.r, height-1)
 			if store.Time(f.Entry.Time) < h.since || !yield(&f) {
 				return
@@ -159,6 +158,16 @@ func (h History) rows(height uint64) iter.Seq[*Fact] {
 			height = h.earlier(&f)
 		}
 	}
+}
+
+// archivedBefore tells without the archive that the entry at a height is there, and too old for this history.
+func (h History) archivedBefore(height uint64) bool {
+	first := ledgerchain.Journal().First(h.r)
+	if h.since == 0 || height > first {
+		return false
+	}
+	oldest, _ := ledgerchain.EntryAt(h.r, first)
+	return store.Time(oldest.Time) <= h.since
 }
 
 // earlier is the height of the row before in this history. An erased row ends it.
@@ -198,11 +207,20 @@ func Entries(r store.Reader, below uint64, glance func(*ledgerchain.Entry) bool)
 // HeightAfter is the height of the first entry behind a time, one more than that of
 // the last entry if there is none.
 func HeightAfter(r store.Reader, at store.Time) uint64 {
-	return 1 + uint64(sort.Search(int(ledgerchain.Size(r)), func(i int) bool {
-		e, _ := ledgerchain.EntryAt(r, uint64(i))
-		return store.Time(e.Time) > at
-	}))
+	return 1 + firstAfter(r, 0, at)
 }
+
+func firstAfter(r store.Reader, from uint64, at store.Time) uint64 {
+	return ledgerchain.Journal().Search(r, from, func(index uint64) bool {
+		e, _ := ledgerchain.EntryAt(r, index)
+		return store.Time(e.Time) > at
+	})
+}
+
+// EntriesHistory lets the entries of the chain move to the archive.
+var EntriesHistory = store.History{Journal: ledgerchain.Journal(), Before: func(r store.Reader, at store.Time) uint64 {
+	return firstAfter(r, ledgerchain.Journal().First(r), at-1)
+}}
 
 // Find returns the movement with a transaction id, if the id is right in every
 // bit.

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"coffer/fsm"
+	"coffer/fsm/audit/archive"
 	"coffer/fsm/audit/seal"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
@@ -18,6 +19,11 @@ var archivist = fsm.Actor{Kind: fsm.Operator, ID: "root"}
 func sealedPeriod(b *bank.Bank) {
 	note := fsmtest.Must(b.Machine, ledger.AppendExternal, ledger.External{Kind: "mint", Amount: 1, Currency: "EUR"})
 	b.Erase(note.ID)
+	defer b.As(b.Actor)
+	b.As(bank.Root)
+	fsmtest.Must(b.Machine, archive.Permit, archive.Permission{})
+	fsmtest.Rejects(b.Machine, archive.AddFile, archive.Addition{File: store.ArchiveFile{Journal: "outbox.events", End: 256}}, archive.ErrChanged)
+	fsmtest.Rejects(b.Machine, archive.Release, archive.Releasing{Journal: "outbox.events", Below: 256}, archive.ErrChanged)
 	bank.By(b, archivist, seal.RotateSalt, seal.NextSalt{ID: bank.NextSalt.ID().String()})
 }
 

@@ -111,7 +111,9 @@ func TestEveryInvariantFindsWhatItIsFor(t *testing.T) {
 		{"a name for a wallet", "ledger.accounts", once(with(2, "book"), 2, "customer"), "named accounts are those of the chart"},
 		{"a stretch that begins with another balance", "ledger.stretches", once(anyRow, 3, uint64(99)), "the lines of accounts are their entries"},
 		{"a transaction that its journal lacks", "ledger.journal", once(anyRow, 4, make([]byte, 32)), "the lines of accounts are their entries"},
-		{"postings that the entry does not have", "book.events", once(func(f fields) bool { return f[6] != nil }, 6, []any{fields{2: uint64(1), 3: uint64(9)}}), "the transactions of ledgers are their entries"},
+		{"postings that the entry does not have", "book.details", once(func(f fields) bool { return f[1] != nil }, 1, []any{fields{2: uint64(1), 3: uint64(9)}}), "the transactions of ledgers are their entries"},
+		{"a transaction that its ledger does not list", "book.pages", once(with(1, "bakery"), 4, make([]byte, 32)), "the transactions of ledgers are their entries"},
+		{"a reversal by another entry", "book.reversals", once(anyRow, 2, uint64(1)), "the transactions of ledgers are their entries"},
 		{"a reference of another entry", "book.references", once(with(4, nil), 3, uint64(1)), "references lead to what has them"},
 		{"a day with more turnover than lines", "ledger.turnovers", once(anyRow, 4, uint64(1)<<50), "turnovers are the debits of their days"},
 		{"closing balances that the lines do not give", "book.balance_blocks", once(anyRow, 5, make([]byte, 32)), "closed periods have the balances of their closing"},
@@ -210,7 +212,7 @@ func TestEveryInvariantFindsWhatItIsFor(t *testing.T) {
 	}
 	for _, module := range fsm.WithSystem(modules.All()) {
 		for _, invariant := range module.Invariants {
-			if !found[invariant.Name] && invariant.Name != onePrimary {
+			if !found[invariant.Name] && invariant.Name != onePrimary && module.Name != "archive" { // Its own test has the files for that.
 				t.Errorf("nothing shows that %q can fail", invariant.Name)
 			}
 		}

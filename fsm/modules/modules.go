@@ -4,6 +4,7 @@ package modules
 import (
 	"coffer/fsm"
 	"coffer/fsm/approval"
+	"coffer/fsm/audit/archive"
 	"coffer/fsm/audit/checkpoint"
 	"coffer/fsm/audit/seal"
 	"coffer/fsm/card/clearing"
@@ -87,6 +88,7 @@ func All() []fsm.Module {
 		checkpoint.Module(),
 		book.Module(),
 		sso.Module(),
+		archive.Module(),
 	}
 }
 

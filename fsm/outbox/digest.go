@@ -54,7 +54,7 @@ func mailNews(ctx *fsm.Context, c Digest) (fsm.Nothing, error) {
 
 func undigested(r store.Reader) uint64 {
 	d, _ := digests.Get(r, "notices")
-	return d.Next
+	return max(d.Next, notices.First(r))
 }
 
 // NewsSince is when the oldest notice came that no mail has been thought of for.
@@ -124,7 +124,7 @@ func (m *Mail) News(r store.Reader) (list []Notice) {
 	own.Mailed = uint64(m.Number("after"))
 	at := uint64(m.Number("last"))
 	for range newsExamined {
-		if at <= own.Mailed || len(list) == newsInMail {
+		if at <= max(own.Mailed, notices.First(r)) || len(list) == newsInMail {
 			break
 		}
 		n := notices.At(r, at-1)

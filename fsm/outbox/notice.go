@@ -45,6 +45,9 @@ var (
 	inboxes = store.NewTable("outbox.inboxes", func(i *Inbox) store.ID { return i.User })
 )
 
+// NoticesHistory lets notices move to the archive. No mail is written about them there.
+var NoticesHistory = notices.History(func(n *Notice) store.Time { return n.At })
+
 // Notify tells a user of something in the same command, unless the user does not want
 // to hear of it. Its time is added here.
 func Notify(ctx *fsm.Context, n Notice) {

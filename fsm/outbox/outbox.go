@@ -55,6 +55,11 @@ const MaxUsers = 256
 
 var events = store.NewJournal[Event]("outbox.events")
 
+// EventsHistory lets the events that subscribers have been told move to the archive.
+var EventsHistory = events.History(func(e *Event) store.Time { return e.At }).UpTo(func(r store.Reader) uint64 {
+	return min(Told(r, Singles).Event, Told(r, Batches).Event)
+})
+
 // Emit queues an event; id and time are added here.
 func Emit(ctx *fsm.Context, e Event) {
 	e.ID, e.At = ctx.NewID("evt"), ctx.Now

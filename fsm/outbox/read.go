@@ -118,15 +118,21 @@ func changePreferences(ctx *fsm.Context, c Wish) (Preferences, error) {
 }
 
 func unreadCounted(v *store.View) error {
-	for _, own := range inboxes.Scan(v, store.All{}, nil) {
-		var unread int64
-		for number, n := range Notices(v, own.User, 0) {
-			if !n.MailOnly && own.ReadAt(v, number) == 0 {
-				unread++
-			}
+	found := map[store.ID]Inbox{} // as the journal gives them, which is read in order for the sake of an archive
+	for number := range notices.Length(v) {
+		n := notices.At(v, number)
+		own, sum := InboxOf(v, n.User), found[n.User]
+		if n.Before != sum.Last {
+			return fmt.Errorf("notice %d does not follow the one before of %s", number, n.User)
 		}
-		if own.Unread != unread {
-			return fmt.Errorf("%s has %d unread notices, %d are counted", own.User, unread, own.Unread)
+		if sum.Last = number + 1; !n.MailOnly && own.ReadAt(v, number+1) == 0 {
+			sum.Unread++
+		}
+		found[n.User] = sum
+	}
+	for _, own := range inboxes.Scan(v, store.All{}, nil) {
+		if sum := found[own.User]; own.Unread != sum.Unread || own.Last != sum.Last {
+			return fmt.Errorf("%s has %d unread notices up to number %d, %d are counted up to %d", own.User, sum.Unread, sum.Last, own.Unread, own.Last)
 		}
 	}
 	return nil

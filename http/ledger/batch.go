@@ -34,9 +34,10 @@ func (a *area) postBatch(c *api.Call, in batchRequest) (batchView, error) {
 		return batchView{}, err
 	}
 	done, err := book.PostBatch.Submit(c, a.Proposer, batch)
-	out := batchView{make([]resultView, len(done.Rows))}
-	for i := range done.Rows {
-		out.Results[i] = showResult(&done.Rows[i])
+	rows := done.Rows()
+	out := batchView{make([]resultView, len(rows))}
+	for i := range rows {
+		out.Results[i] = showResult(&rows[i])
 	}
 	return out, err
 }

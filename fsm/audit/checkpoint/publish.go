@@ -53,7 +53,7 @@ func publish(ctx *fsm.Context, c Publication) (none fsm.Nothing, err error) {
 	if err != nil || malformed != nil || tree.Size() != signed.Size || tree.Root() != signed.Root {
 		return none, ErrBadNote
 	}
-	if signed.Size < signer.From || signed.Size+longestTail < ledgerchain.Size(ctx) {
+	if signed.Size < max(signer.From, ledgerchain.Journal().First(ctx)) || signed.Size+longestTail < ledgerchain.Size(ctx) {
 		return none, ErrOutdated
 	}
 	if !ledgerchain.IsPrefix(ctx, tree) {

@@ -3,7 +3,6 @@ package reputation
 import (
 	"iter"
 	"math"
-	"sort"
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
@@ -29,6 +28,9 @@ type Event struct {
 }
 
 var events = store.NewJournal[Event]("reputation.events")
+
+// EventsHistory lets the events that are in the sums of their days move to the archive.
+var EventsHistory = events.History(func(e *Event) store.Time { return e.At }).UpTo(Closed)
 
 // Added is what one event did to a score.
 type Added struct {
@@ -110,7 +112,7 @@ func Since(r store.Reader, tenant string, at store.Time) iter.Seq[Event] {
 func since(r store.Reader, tenant string, at store.Time, from uint64) iter.Seq[Event] {
 	return func(yield func(Event) bool) {
 		length := events.Length(r)
-		for number := max(from, firstSince(r, length, at)); number < length; number++ {
+		for number := firstSince(r, from, at); number < length; number++ {
 			if e := events.At(r, number); e.Tenant == tenant && !yield(e) {
 				return
 			}
@@ -119,8 +121,8 @@ func since(r store.Reader, tenant string, at store.Time, from uint64) iter.Seq[E
 }
 
 // firstSince searches the journal, which is in order of time.
-func firstSince(r store.Reader, length uint64, at store.Time) uint64 {
-	return uint64(sort.Search(int(length), func(i int) bool { return events.At(r, uint64(i)).At >= at }))
+func firstSince(r store.Reader, from uint64, at store.Time) uint64 {
+	return events.Search(r, from, func(number uint64) bool { return events.At(r, number).At >= at })
 }
 
 // CountSince is how many events of a tenant are at or after a time. It reads

@@ -3,6 +3,7 @@ package book
 import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
+	"coffer/ledgerchain"
 )
 
 // Batch is the input of PostBatch.
@@ -16,11 +17,31 @@ type Result struct {
 	ID       string         `cbor:"1,keyasint,omitempty"`
 	Repeated bool           `cbor:"2,keyasint,omitempty"`
 	Refusal  *fsm.Rejection `cbor:"3,keyasint,omitempty"`
+	Place    uint64         `cbor:"4,keyasint,omitempty"` // of its draft
 }
 
-// Results is the result of PostBatch, in the order of the drafts.
+// Results is the result of PostBatch. It is remembered for a day, so it keeps only eight bytes for a
+// new transaction: their entries follow each other in the chain.
 type Results struct {
-	Rows []Result `cbor:"1,keyasint"`
+	First  uint64   `cbor:"1,keyasint,omitempty"` // index of the first new entry
+	Tags   []byte   `cbor:"2,keyasint,omitempty"` // of the ids of the new transactions
+	Others []Result `cbor:"3,keyasint,omitempty"` // of the drafts that were repeated or refused
+}
+
+const tagBytes = 8
+
+// Rows returns the result of each draft, in their order.
+func (r Results) Rows() []Result {
+	rows := make([]Result, len(r.Tags)/tagBytes+len(r.Others))
+	for place := range uint64(len(rows)) {
+		if len(r.Others) > 0 && r.Others[0].Place == place {
+			rows[place], r.Others = r.Others[0], r.Others[1:]
+			continue
+		}
+		rows[place] = Result{ID: ledgerchain.TransactionID(r.First, 0, [tagBytes]byte(r.Tags)), Place: place}
+		r.First, r.Tags = r.First+1, r.Tags[tagBytes:]
+	}
+	return rows
 }
 
 // PostBatch books drafts in their order, each on the balances that those before it have left. An
@@ -28,8 +49,8 @@ type Results struct {
 var PostBatch = fsm.Command[Batch, Results]{Name: "book.post_batch/1", Since: 2, Rejects: postingRejections}
 
 func postBatch(ctx *fsm.Context, b Batch) (Results, error) {
-	rows := make([]Result, len(b.Drafts))
-	return Results{rows}, withClerk(ctx, func(c *clerk) error {
+	results := Results{First: ledger.Size(ctx)}
+	err := withClerk(ctx, func(c *clerk) error {
 		for i := range b.Drafts {
 			done, err := c.book(&b.Drafts[i], ledger.Transaction{})
 			refusal, refused := fsm.AsRejection(err)
@@ -38,8 +59,14 @@ func postBatch(ctx *fsm.Context, b Batch) (Results, error) {
 			} else if err != nil && !refused {
 				return err
 			}
-			rows[i] = Result{ID: done.ID, Repeated: done.Repeated, Refusal: refusal}
+			if refused || done.Repeated {
+				results.Others = append(results.Others, Result{ID: done.ID, Repeated: done.Repeated, Refusal: refusal, Place: uint64(i)})
+				continue
+			}
+			_, _, tag, _ := ledgerchain.ParseTransactionID(done.ID)
+			results.Tags = append(results.Tags, tag[:]...)
 		}
 		return nil
 	})
+	return results, err
 }

@@ -8,61 +8,87 @@ import (
 	"coffer/store"
 )
 
-// eventsAddUp wants each transaction in a ledger's journal to have one event, whose postings give the legs of its entry.
-func eventsAddUp(v *store.View) error {
-	booked := 0
-	for _, e := range events.Scan(v, store.All{}, nil) {
-		if e.Type != TransactionCreated {
-			continue
+// These checks read entries in the order of the chain, which is the only fast way through an archive.
+
+// detailsAddUp wants each transaction in a ledger's journal to have details whose postings give the legs of its entry.
+func detailsAddUp(v *store.View) error {
+	var booked, listed, marked, reversing uint64
+	for height := range heightsOf(v, Platform, 0) {
+		if number, _ := detailsNumber(v, height); number != booked || number >= allDetails.Length(v) || height > ledger.Size(v) {
+			return fmt.Errorf("entry %d is transaction %d, and has no details of that number", height-1, booked)
 		}
-		if booked++; e.Height == 0 || max(e.Height, e.ReversedBy) > ledger.Size(v) || !e.fitsEntry(v) {
-			return fmt.Errorf("the event of %s at %d does not say what entry %d says", e.Ledger, e.At, e.Height-1)
+		f := ledger.FactAt(v, height-1)
+		if d := allDetails.At(v, booked); !d.fit(&f) || !isOf(v, ledgerOf(v, &f), height) {
+			return fmt.Errorf("the details of transaction %d do not say what entry %d says", booked, height-1)
+		}
+		if booked++; f.PrivateText(reversesMember) != "" {
+			original, _ := ledger.Find(v, f.PrivateText(reversesMember))
+			if r, _ := reversals.Get(v, store.Uint64(original.Height)); r.By != height {
+				return fmt.Errorf("entry %d is a reversal, and its original does not know", height-1)
+			}
+			reversing++
 		}
 	}
 	for _, l := range ledgers.Scan(v, store.All{}, nil) {
 		for range ledger.Journal(v, l.Name, ledger.Position{}, ledger.LastDay) {
-			booked--
+			listed++
+		}
+		for range heightsOf(v, l.Name, 0) {
+			marked++
 		}
 	}
-	if booked != 0 {
-		return fmt.Errorf("there are %d more events of transactions than transactions", booked)
+	for range reversals.Scan(v, store.All{}, nil) {
+		reversing--
+	}
+	if length := allDetails.Length(v); length != booked || listed != booked || marked != booked || reversing != 0 {
+		return fmt.Errorf("%d transactions have %d details, ledgers list %d by date and %d by booking, or a reversal has no entry", booked, length, listed, marked)
 	}
 	return nil
 }
 
-func (e *Event) fitsEntry(v *store.View) bool {
-	f := ledger.FactAt(v, e.Height-1)
-	if own, _ := eventOf(v, &f); own.Ledger != e.Ledger || own.At != e.At || len(e.Balances) != len(f.Legs) {
-		return false
+func ledgerOf(r store.Reader, f *ledger.Fact) string {
+	if len(f.Legs) == 0 {
+		return ""
 	}
-	if e.ReversedBy != 0 {
-		if reversal := ledger.FactAt(v, e.ReversedBy-1); reversal.PrivateText(reversesMember) != f.TransactionID() {
-			return false
-		}
-	}
+	a, _ := ledger.Get(r, f.Legs[0].Account)
+	return a.Tenant
+}
+
+func (d *details) fit(f *ledger.Fact) bool {
 	left := slices.Clone(f.Legs)
-	for _, s := range e.Splits {
+	for _, s := range d.Splits {
 		if max(s.Debit, s.Credit) >= uint64(len(left)) {
 			return false
 		}
 		left[s.Debit].Net += s.Amount
 		left[s.Credit].Net -= s.Amount
 	}
-	return len(e.Splits) == 0 && len(left) == 2 || !slices.ContainsFunc(left, func(l ledger.Leg) bool { return l.Net != 0 })
+	balanced := len(d.Splits) == 0 && len(left) == 2 || !slices.ContainsFunc(left, func(l ledger.Leg) bool { return l.Net != 0 })
+	return balanced && len(d.Balances) == len(f.Legs)
 }
 
 func referencesLead(v *store.View) error {
+	unmatched := 0
 	for _, u := range references.Scan(v, store.All{}, nil) {
-		h, _ := ledger.HoldOf(v, u.Hold)
-		name, text := h.Tenant, h.Reference
-		if u.Height != 0 && u.Height <= ledger.Size(v) {
-			f := ledger.FactAt(v, u.Height-1)
-			e, _ := eventOf(v, &f)
-			name, text = e.Ledger, f.PrivateText(referenceMember)
+		if u.Hold == "" {
+			unmatched++
+		} else if h, _ := ledger.HoldOf(v, u.Hold); h.Tenant != u.Ledger || h.Reference != u.Reference.Text {
+			return fmt.Errorf("a reference of %s leads to hold %s, which has another", u.Ledger, u.Hold)
 		}
-		if name != u.Ledger || text != u.Reference.Text {
-			return fmt.Errorf("a reference of %s leads to entry %d or hold %q, which has another", u.Ledger, u.Height, u.Hold)
+	}
+	for height := range heightsOf(v, Platform, 0) {
+		f := ledger.FactAt(v, min(height, ledger.Size(v))-1)
+		text := f.PrivateText(referenceMember)
+		if text == "" {
+			continue
 		}
+		if found, _ := ByReference(v, ledgerOf(v, &f), text); found != height {
+			return fmt.Errorf("the reference of entry %d does not lead to it", height-1)
+		}
+		unmatched--
+	}
+	if unmatched != 0 {
+		return fmt.Errorf("%d references lead to entries that do not have them", unmatched)
 	}
 	return nil
 }

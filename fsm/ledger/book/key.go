@@ -21,7 +21,7 @@ type keyRate struct {
 	PerMinute int64    `cbor:"2,keyasint"`
 }
 
-var keyRates = store.NewTable("book.key_rates", func(k *keyRate) store.ID { return k.Key }).Since(2)
+var keyRates = store.NewTable("book.key_rates", func(k *keyRate) store.ID { return k.Key }).Since(2).Popular()
 
 // RateOf returns the requests that a key may make in a minute, 0 for no limit. It never changes.
 func RateOf(r store.Reader, key store.ID) int64 {

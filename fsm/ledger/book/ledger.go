@@ -20,7 +20,7 @@ type Ledger struct {
 	API       string     `cbor:"4,keyasint"` // that writes it: Platform, unless it is built in
 }
 
-var ledgers = store.NewTable("book.ledgers", func(l *Ledger) store.Text { return store.Text(l.Name) }).Since(2)
+var ledgers = store.NewTable("book.ledgers", func(l *Ledger) store.Text { return store.Text(l.Name) }).Since(2).Popular()
 
 // BuiltIn tells that another API keeps this ledger, so that it can only be read here.
 func (l Ledger) BuiltIn() bool { return l.API != Platform }

@@ -15,7 +15,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "book",
-		Tables: []store.Shape{ledgers, keyRates, currencies, accountTexts, accountTags, events, transactionTags, references, permits, periods, blocks},
+		Tables: []store.Shape{ledgers, keyRates, currencies, accountTexts, accountTags, events, allDetails, pages, reversals, transactionTags, references, permits, periods, blocks},
 		Commands: []fsm.Handler{
 			fsm.Handle(Create, create), fsm.Handle(IssueKey, issueKey), fsm.Handle(RevokeKey, revokeKey),
 			fsm.Handle(DefineCurrency, defineCurrency), fsm.Handle(OpenAccount, openAccount), fsm.Handle(ChangeAccount, changeAccount),
@@ -26,7 +26,7 @@ func Module() fsm.Module {
 		},
 		Listens: []fsm.Listener{ledger.HoldExpired.Listen(holdExpired)},
 		Invariants: []fsm.Invariant{
-			{Name: "the transactions of ledgers are their entries", Check: eventsAddUp},
+			{Name: "the transactions of ledgers are their entries", Check: detailsAddUp},
 			{Name: "references lead to what has them", Check: referencesLead},
 			{Name: "closed periods have the balances of their closing", Check: periodsHold},
 		},

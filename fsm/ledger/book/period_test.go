@@ -160,7 +160,7 @@ func TestAClosingLocksItsDaysAndNoLaterOnes(t *testing.T) {
 	refusal := fsmtest.Rejects(s.Machine, book.Post, dated(3), book.ErrPeriodClosed)
 	s.Equal(refusal.Details, []fsm.Detail{fsm.Text("field", "date"), fsm.Text("closedThrough", closing.Through.String())})
 	s.Equal(fsmtest.Must(s.Machine, book.Post, old).ID, first.ID) // A repetition books nothing.
-	rows := fsmtest.Must(s.Machine, book.PostBatch, book.Batch{Drafts: []book.Draft{dated(4), dated(2)}}).Rows
+	rows := fsmtest.Must(s.Machine, book.PostBatch, book.Batch{Drafts: []book.Draft{dated(4), dated(2)}}).Rows()
 	s.Equal([]any{rows[0].Refusal.Code, rows[1].Refusal == nil}, []any{"period_closed", true})
 	s.Equal(fsmtest.Must(s.Machine, book.Reverse, book.Reversal{ID: first.ID}).Day, s.paid.Day)
 	_ = fsmtest.Rejects(s.Machine, book.ClosePeriod, book.Closing{Ledger: "shop", Through: s.paid.Day - 4}, book.ErrPeriodClosed)

@@ -124,7 +124,8 @@ func (c *clerk) book(d *Draft, t ledger.Transaction) (Booked, error) {
 		return Booked{}, err
 	}
 	c.height = posted.Height
-	record(c.ctx, Event{Ledger: c.ledger, At: posted.At, Height: posted.Height, Splits: splitsOf(t.Postings), Balances: balances, Texts: d.Texts})
+	keepDetails(c.ctx, c.ledger, posted.Height, details{Splits: splitsOf(t.Postings), Balances: balances, Texts: d.Texts})
+	publish(c.ctx, c.ledger, posted.At)
 	for _, tag := range d.Texts.Tags {
 		transactionTags.Put(c.ctx, transactionTag{tag, t.Day, posted.Height})
 	}

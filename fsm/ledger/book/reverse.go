@@ -58,9 +58,7 @@ func (c *clerk) reverse(r *Reversal) (Booked, error) {
 	}
 	done, err := c.book(d, ledger.Transaction{Overdraft: r.Force, Private: []ledger.Member{ledger.Text(reversesMember, original.ID)}})
 	if err == nil {
-		e, _ := eventOf(c.ctx, &f)
-		e.ReversedBy = c.height
-		events.Put(c.ctx, e)
+		reversals.Put(c.ctx, reversal{Height: f.Entry.Index + 1, By: c.height})
 	}
 	return done, err
 }

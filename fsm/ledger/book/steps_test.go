@@ -185,7 +185,7 @@ func (t *trial) postBatch() {
 		}
 	}
 	got, err := book.PostBatch.Submit(t.Caller(), t.Proposer(), batch)
-	before, height := t.model, *t.height
+	before, height, rows := t.model, *t.height, got.Rows()
 	before.nets = maps.Clone(t.nets)
 	for i, d := range batch.Drafts {
 		want, codes := t.post(d, t.today(), unforced)
@@ -198,10 +198,10 @@ func (t *trial) postBatch() {
 			t.model, *t.height = before, height
 			return
 		case err != nil:
-		case got.Rows[i].Refusal != nil:
-			t.agree(got.Rows[i].Refusal, codes)
+		case rows[i].Refusal != nil:
+			t.agree(rows[i].Refusal, codes)
 		case t.agree(nil, codes):
-			t.booked(want, got.Rows[i].ID, got.Rows[i].Repeated)
+			t.booked(want, rows[i].ID, rows[i].Repeated)
 		}
 	}
 	t.agree(err, nil)

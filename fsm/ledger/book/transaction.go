@@ -54,16 +54,17 @@ func Summary(r store.Reader, f *ledger.Fact) Transaction {
 	return t
 }
 
-func summary(r store.Reader, f *ledger.Fact) (Transaction, Event) {
+func summary(r store.Reader, f *ledger.Fact) (Transaction, details) {
 	t := Transaction{ID: f.TransactionID(), Entry: f.ID, At: store.Time(f.Entry.Time), Day: f.Day(r)}
-	e, own := eventOf(r, f)
+	e, own := detailsOf(r, f)
 	if !own {
 		t.Kind, t.Reference = f.Kind, ReferenceOf(f)
 		return t, e
 	}
 	t.Reference, t.Reverses, t.Hold = f.PrivateText(referenceMember), f.PrivateText(reversesMember), store.ID(f.PrivateText(holdMember))
-	if t.Texts = e.Texts.Sealed; e.ReversedBy != 0 {
-		reversal := ledger.FactAt(r, e.ReversedBy-1)
+	t.Texts = e.Texts.Sealed
+	if reversed, ok := reversals.Get(r, store.Uint64(f.Entry.Index+1)); ok {
+		reversal := ledger.FactAt(r, reversed.By-1)
 		t.ReversedBy = reversal.TransactionID()
 	}
 	return t, e
@@ -198,6 +199,6 @@ func (want *Filter) fits(r store.Reader, f *ledger.Fact) bool {
 	if len(want.Tags) == 0 {
 		return true
 	}
-	e, _ := eventOf(r, f)
-	return e.Ledger == want.Ledger && e.Texts.have(want.Tags)
+	d, _ := detailsOf(r, f)
+	return isOf(r, want.Ledger, f.Entry.Index+1) && d.Texts.have(want.Tags)
 }
