@@ -79,6 +79,9 @@ func (c *cluster) assemble(ctx context.Context) error {
 
 // leader waits until a node that runs is known to lead.
 func (c *cluster) leader(ctx context.Context) (leader *node, err error) {
+	if len(c.nodes) == 1 {
+		return c.nodes[0], nil
+	}
 	err = c.nodes[0].await(ctx, func(ctx context.Context) error {
 		s, err := c.nodes[0].status(ctx)
 		if err != nil {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
-	"strconv"
 )
 
 // postings is P22: transactions of one posting through the ledger API, among as many accounts
@@ -13,22 +12,11 @@ import (
 // credit one account. The same clients then send batches of 50.
 var postings = benchmark{id: "P22", verb: "ledger", measure: func(ctx context.Context, b *bank) ([]figure, error) {
 	const rows = 50
-	customers := make([]string, len(b.wallets))
-	for i := range customers {
-		customers[i] = "customers:" + strconv.Itoa(i)
-	}
-	l, err := b.openBooks(ctx, append(customers, "fees")...)
+	l, customers, err := b.fundedBooks(ctx, "")
 	if err != nil {
 		return nil, err
 	}
-	err = l.book(ctx, len(customers), func(i int) transaction { return transaction{debit: "bank", credit: customers[i], amount: deposited} })
-	if err != nil {
-		return nil, err
-	}
-	spread := func() transaction {
-		from := rand.IntN(len(customers))
-		return transaction{debit: customers[from], credit: customers[(from+1+rand.IntN(len(customers)-1))%len(customers)], amount: anyAmount()}
-	}
+	spread := func() transaction { return between(customers) }
 	hot := func() transaction {
 		return transaction{debit: customers[rand.IntN(len(customers))], credit: "fees", amount: anyAmount()}
 	}
