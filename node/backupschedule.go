@@ -166,14 +166,14 @@ func (s *backupSchedule) publish(ctx context.Context, aside, path string, secret
 	if err := os.MkdirAll(scratch, 0o700); err != nil {
 		return err
 	}
-	report, err := offline.VerifyBackupIn(ctx, scratch, aside, secrets, n.config.Secrets.Salt, nil)
+	report, err := offline.VerifyBackupIn(ctx, scratch, aside, secrets, n.config.Secrets.Salt, offline.Archive{Optional: true}, nil)
 	if err != nil {
 		return fmt.Errorf("verify the backup: %w", err)
 	}
 	if err := errors.Join(os.Rename(aside, path), osfile.SyncDir(s.plan.Dir)); err != nil {
 		return err
 	}
-	n.logger.Info("backup made and verified", "file", path, "index", report.Index, "bytes", report.Bytes, "sha256", report.SHA256)
+	n.logger.Info("backup made and verified", "file", path, "index", report.Index, "bytes", report.Bytes, "sha256", report.SHA256, "archives_not_read", len(report.Archives))
 	n.metrics.backups.SetToCurrentTime()
 	n.jobs.backedUp(report.Bytes, nil)
 	return nil

@@ -78,6 +78,8 @@ func onDamage(tell func(error)) {
 	case nil:
 	case store.Corruption:
 		tell(fault)
+	case *store.ArchiveError:
+		tell(fault)
 	default:
 		panic(fault)
 	}

@@ -83,7 +83,11 @@ func (n *Node) scanUpTo(ledgerID string, end *ledgerchain.State) (ledger.Scan, e
 		if !n.running() {
 			return ledger.Scan{}, cluster.ErrStopping
 		}
-		inTree = cmp.Or(inTree, n.scanSegment(run, min(from+offline.SegmentSize, end.Head.Size)))
+		fault, err := n.scanSegment(run, min(from+offline.SegmentSize, end.Head.Size))
+		if err != nil {
+			return ledger.Scan{}, err
+		}
+		inTree = cmp.Or(inTree, fault)
 		n.jobs.change(func(all *console.Jobs) { all.Verification.Done = run.End().Size })
 	}
 	err, head, now := run.CheckEnd(end), run.End(), store.TimeOf(time.Now())
@@ -95,7 +99,7 @@ func (n *Node) scanUpTo(ledgerID string, end *ledgerchain.State) (ledger.Scan, e
 }
 
 // scanSegment takes damaged pages for damaged rows. It returns what is wrong with their tiles.
-func (n *Node) scanSegment(run *ledgerchain.Run, to uint64) *ledgerchain.Fault {
+func (n *Node) scanSegment(run *ledgerchain.Run, to uint64) (inTree *ledgerchain.Fault, err error) {
 	v := n.db.Latest()
 	defer v.Close()
 	defer func() {
@@ -103,9 +107,10 @@ func (n *Node) scanSegment(run *ledgerchain.Run, to uint64) *ledgerchain.Fault {
 			run.Damaged(fmt.Errorf("%v", fault))
 		}
 	}()
+	defer store.CatchArchiveError(&err)
 	from := run.End().Size
 	ledgerchain.VerifyRows(v, run, to)
-	return ledgerchain.VerifyTree(v, from, run.End().Size)
+	return ledgerchain.VerifyTree(v, from, run.End().Size), nil
 }
 
 // endVerification records a result. A follower's success does not become the cluster's

@@ -155,6 +155,7 @@ func (n *Node) logReady() {
 	}
 	n.logUpgrade()
 	n.logMail()
+	n.logArchive()
 	n.checkChainKeys()
 	var surfaces []string
 	for _, surface := range n.server.api.On() {
@@ -244,6 +245,7 @@ func (n *Node) openState() error {
 	if err != nil {
 		return exit.Refused("%v", err)
 	}
+	n.db.Mount(n.config.ArchiveDir)
 	if err := errors.Join(keystore.CheckSalts(n.db, n.salts), n.checkOwnFiles()); err != nil {
 		return err
 	}

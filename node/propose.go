@@ -52,6 +52,10 @@ func (n *Node) Propose(ctx context.Context, r fsm.Request) (fsm.Outcome, error) 
 			return fsm.Outcome{}, err
 		}
 	}
+	return fsm.WithArchive(ctx, r, n.propose, n.Try)
+}
+
+func (n *Node) propose(ctx context.Context, r fsm.Request) (fsm.Outcome, error) {
 	encoded, err := n.cluster.Propose(ctx, store.Encode(&r))
 	if err != nil {
 		return fsm.Outcome{}, apiError(err)
@@ -88,7 +92,8 @@ func (n *Node) Try(ctx context.Context, r fsm.Request) (outcome fsm.Outcome, err
 
 // Read runs a function on a view of the wanted freshness. What it keeps must
 // not point into raw rows.
-func (n *Node) Read(ctx context.Context, level fsm.Level, read func(*store.View) error) error {
+func (n *Node) Read(ctx context.Context, level fsm.Level, read func(*store.View) error) (err error) {
+	defer store.CatchArchiveError(&err)
 	began := time.Now()
 	defer func() { n.metrics.reads[level].Observe(time.Since(began).Seconds()) }()
 	if err := n.catchUp(ctx, level); err != nil {

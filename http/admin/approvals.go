@@ -7,6 +7,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/approval"
+	"coffer/fsm/audit/archive"
 	"coffer/fsm/audit/seal"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger/book"
@@ -116,6 +117,8 @@ func (a *area) describeAct(v *store.View, people *personal.Reader, act approval.
 		return describeResume(approval.InputOf(act, payment.ResumeExports)), nil
 	case book.BeginImport.Name:
 		return describeImport(approval.InputOf(act, book.BeginImport)), nil
+	case archive.Permit.Name:
+		return describeArchiving(approval.InputOf(act, archive.Permit)), nil
 	case seal.RotateSalt.Name:
 		return "rotate the chain to salt " + approval.InputOf(act, seal.RotateSalt).ID, nil
 	case identity.ResetFactor.Name, identity.VerifyEmail.Name, identity.OfferReset.Name:

@@ -43,6 +43,7 @@ type Deps struct {
 	// Describe shows the input of a command as JSON.
 	Describe func(command string, input []byte) ([]byte, error)
 	Export   api.Exporter
+	Archiver Archiver
 	Logger   *slog.Logger
 	// Services has Proposer, Reader, Watch and Stopping, for reports and for calls that wait.
 	Services api.Services
@@ -87,7 +88,7 @@ func Surface(deps Deps) api.Surface {
 			Name: "admin", Prefix: "/admin/v1", Tag: "Admin", StrictFields: true, NoKeys: true,
 			Envelope: api.ProblemDetails{}, ProblemMedia: api.ProblemDetailsMedia,
 			Codes: codes(), Rejections: fsm.Rejections{fsm.ErrNoVote, fsm.ErrSecondOperator, fsm.ErrUnknownOperator},
-			Routes: append(slices.Concat(a.clusterRoutes(), a.userRoutes(), a.keyRoutes(), a.importRoutes(), a.sealRoutes(), a.signerRoutes(), a.witnessRoutes(), a.exportRoutes(), a.payoutRoutes(), a.approvalRoutes(), a.reportRoutes(), a.ledgerRoutes(), a.bookRoutes()),
+			Routes: append(slices.Concat(a.clusterRoutes(), a.userRoutes(), a.keyRoutes(), a.importRoutes(), a.sealRoutes(), a.signerRoutes(), a.witnessRoutes(), a.exportRoutes(), a.payoutRoutes(), a.approvalRoutes(), a.reportRoutes(), a.ledgerRoutes(), a.bookRoutes(), a.archiveRoutes()),
 				a.auditRoute(), a.snapshotRoute(),
 				api.Get("/status", a.status, api.Spec{Summary: "This node and its part in the cluster", Auth: api.Require(operator), Read: fsm.Stale}),
 				api.Get("/settings", a.list, api.Spec{Summary: "All settings with default and origin", Auth: api.Require(operator)}),
@@ -119,6 +120,7 @@ func codes() api.Codes {
 	maps.Copy(all, approvalCodes)
 	maps.Copy(all, ledgerCodes)
 	maps.Copy(all, bookCodes)
+	maps.Copy(all, archiveCodes)
 	return all
 }
 

@@ -40,6 +40,7 @@ var standard = Codes{
 	CodeWritesFrozen:     {http.StatusServiceUnavailable, CodeWritesFrozen, "Writes are stopped until an operator acts."},
 	CodeNoSpace:          {http.StatusInsufficientStorage, CodeNoSpace, "A disk is nearly full: nothing is written until an operator has made room."},
 	CodeNotFinalized:     {http.StatusConflict, CodeNotFinalized, NotFinalized},
+	CodeArchived:         {http.StatusServiceUnavailable, CodeArchived, "This needs an archive file that the server cannot read at present."},
 }
 
 // statuses are the default statuses of the kinds.

@@ -46,7 +46,7 @@ func (s *Surface) Tell(v *store.View, e outbox.Event, entry uint64) (letters []L
 	defer func() {
 		switch fault := recover().(type) {
 		case nil:
-		case store.Corruption:
+		case store.Corruption, *store.ArchiveError:
 			panic(fault)
 		case error:
 			err = fmt.Errorf("tell %s %s: %w\n%s", e.Kind, e.ID, fault, debug.Stack())

@@ -46,6 +46,7 @@ const (
 	CodeWritesFrozen     = "writes_frozen"          // fsm.ErrWriteFrozen
 	CodeNoSpace          = "no_space"               // fsm.ErrNoSpace
 	CodeNotFinalized     = "upgrade_not_finalized"  // fsm.ErrNotFinalized
+	CodeArchived         = "archive_unavailable"    // fsm.ErrArchived
 )
 
 // What a Proposer and a Reader say about requests that were not carried out.
@@ -86,8 +87,11 @@ func ProblemOf(err error, write bool) *Problem {
 	if errors.As(err, &problem) {
 		return problem
 	}
-	if rejection, ok := fsm.AsRejection(err); ok {
-		return rejected(rejection)
+	if rejection, ok := fsm.AsRejection(fsm.Unarchived(err)); ok {
+		if problem = rejected(rejection); problem.Code == CodeArchived {
+			problem.Cause = err
+		}
+		return problem
 	}
 	switch {
 	case errors.Is(err, store.ErrCursor):

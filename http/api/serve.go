@@ -182,5 +182,9 @@ func (m *Mux) recovered(c *Call, reason any) {
 		c.broken, c.cause = true, cause // half an answer is out: the connection ends
 		return
 	}
+	if lacking, ok := reason.(*store.ArchiveError); ok {
+		c.refuse(ProblemOf(lacking, false))
+		return
+	}
 	c.refuse(&Problem{Kind: fsm.Internal, Code: CodeInternal, Cause: cause})
 }

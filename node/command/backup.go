@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"path/filepath"
 
 	"coffer/node/keystore"
 	"coffer/node/offline"
@@ -44,6 +45,7 @@ func (c container) secrets() ([]string, error) { return offline.ReadBackupKeys(c
 // verifiable is a backup whose keyed hashes can be checked too.
 type verifiable struct {
 	container
+	archived
 	SaltFile string `name:"salt-file" placeholder:"FILE" help:"Chain salt. Default: VEILNETX_SALT; without one keyed hashes are not checked."`
 }
 
@@ -77,7 +79,7 @@ func (b *backupVerifyCommand) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	report, err := offline.VerifyBackup(ctx, b.File, secrets, salt, os.Stderr)
+	report, err := offline.VerifyBackupIn(ctx, filepath.Dir(b.File), b.File, secrets, salt, offline.Archive{Dir: b.ArchiveDir}, os.Stderr)
 	if err != nil {
 		code, verdict := offline.VerifyCode(err), "FAILED"
 		if code == offline.VerifyUsage {
@@ -105,13 +107,16 @@ func (b *backupRestoreCommand) Run(ctx context.Context, from *sources) error {
 	}
 	report, err := offline.RestoreBackup(ctx, offline.RestoreFlags{
 		DataDir: b.DataDir, File: b.File, Secrets: secrets, Salt: salt, SameCluster: b.SameCluster, Epoch: b.Epoch,
-		Advertise: b.Advertise, Terminal: os.Stderr, Lookup: os.LookupEnv,
+		Advertise: b.Advertise, ArchiveDir: b.ArchiveDir, Terminal: os.Stderr, Lookup: os.LookupEnv,
 	})
 	if err != nil {
 		return err
 	}
 	printVerdict(os.Stderr, "verified, and restored to "+b.DataDir, &report)
 	fmt.Fprintln(os.Stderr, "  The report's sha256 is not the file's, but the checksum inside the backup.")
+	if report.WithoutArchives {
+		fmt.Fprintln(os.Stderr, "  Without --archive-dir, archived entries were not verified, and the balances were compared with the latest seal.")
+	}
 	printSteps(os.Stderr, b.stepsAfterRestore(from))
 	return report.Print(os.Stdout)
 }

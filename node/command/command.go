@@ -30,6 +30,7 @@ type program struct {
 	Token    tokenCommand    `cmd:"" help:"Let another node join."`
 	Cluster  clusterCommand  `cmd:"" help:"Show and change the members of the cluster."`
 	Backup   backupCommand   `cmd:"" help:"Make, inspect, verify and restore backups."`
+	Archive  archiveCommand  `cmd:"" help:"Move the history of closed periods out of state.db into compressed files, and list them."`
 	Approval approvalCommand `cmd:"" help:"List, approve and reject the requests that wait for a second operator (dual control)."`
 	Audit    auditCommand    `cmd:"" help:"Read the audit log, export the ledger for auditors, and manage seals and signing keys."`
 	Alarm    alarmCommand    `cmd:"" help:"List and clear alarms."`

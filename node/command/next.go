@@ -92,6 +92,9 @@ func printVerdict(out io.Writer, verdict string, r *offline.BackupReport) {
 	}
 	_, _ = fmt.Fprintf(out, "%s: %s\n  ledger:       %s\n  state of:     %s, log index %d\n  entries:      %d\n  keyed hashes: %s\n  file SHA-256: %s\n",
 		r.File, verdict, r.LedgerID, r.Time.UTC().Format("2006-01-02 15:04:05 UTC"), r.Index, r.Entries, keyed, r.FileSHA256)
+	if len(r.Archives) > 0 {
+		_, _ = fmt.Fprintf(out, "  archive:      %d files belong to it, which a node reads from its --archive-dir\n", len(r.Archives))
+	}
 }
 
 // printReport leaves the long list of tables out on a terminal, where it would push the verdict off the screen.

@@ -22,15 +22,18 @@ func (verifyCommand) Help() string {
 }
 
 type verifyNodeCommand struct {
+	archived
 	DataDir  string   `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory of the stopped node."`
 	SaltFile string   `name:"salt-file" placeholder:"FILE" help:"Chain salt. Default: VEILNETX_SALT, or else the one that coffer dev created."`
-	Only     []string `placeholder:"CHECK" help:"Checks to run: pages, rows, log, chain, tree, balances, invariants. Default all."`
+	Only     []string `placeholder:"CHECK" help:"Checks to run: pages, rows, log, archive, chain, tree, balances, invariants. Default all."`
 	JSON     bool     `name:"json" help:"Print the report as JSON."`
+
+	quick bool // it is coffer check, which needs no archive
 }
 
 func (v *verifyNodeCommand) Run(ctx context.Context) error {
 	code, err := offline.VerifyCommand(ctx, offline.VerifyFlags{
-		DataDir: v.DataDir, SaltFile: v.SaltFile, Only: v.Only, JSON: v.JSON, Out: os.Stdout, Progress: os.Stderr,
+		DataDir: v.DataDir, SaltFile: v.SaltFile, Archive: offline.Archive{Dir: v.ArchiveDir, Optional: v.quick}, Only: v.Only, JSON: v.JSON, Out: os.Stdout, Progress: os.Stderr,
 	}, os.LookupEnv)
 	if err != nil || code != 0 {
 		return coded{code, err}
@@ -44,7 +47,7 @@ type checkCommand struct {
 }
 
 func (c *checkCommand) Run(ctx context.Context) error {
-	v := verifyNodeCommand{DataDir: c.DataDir, Only: offline.QuickChecks(), JSON: c.JSON}
+	v := verifyNodeCommand{DataDir: c.DataDir, Only: offline.QuickChecks(), JSON: c.JSON, quick: true}
 	return v.Run(ctx)
 }
 

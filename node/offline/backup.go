@@ -45,6 +45,10 @@ type BackupReport struct {
 	Bytes     int64            `json:"bytes,omitempty"`
 	Sums      []snapshot.Sum   `json:"sums,omitempty"`
 	Rows      []snapshot.Count `json:"rows,omitempty"`
+	// Archives are the files that have the history which the backup does not contain.
+	Archives []ArchiveFile `json:"archives,omitempty"`
+	// WithoutArchives says that it was verified without them: the chain from their end on, and the balances against the latest seal.
+	WithoutArchives bool `json:"verifiedWithoutArchives,omitempty"`
 
 	FileSHA256 string `json:"-"` // as sha256sum and coffer backup create print it
 }
@@ -67,18 +71,21 @@ func InspectBackup(path string, secrets []string) (r BackupReport, err error) {
 		return r, exit.Usage{Err: err}
 	}
 	h, encrypted, err := snapshot.Inspect(file, secrets)
-	return reportOf(path, h, encrypted), errors.Join(containerError(err), file.Close())
+	if r = reportOf(path, h, encrypted); err == nil {
+		r.Archives, _ = archivesOf(file, secrets) // Whether rows are sound is for VerifyBackup.
+	}
+	return r, errors.Join(containerError(err), file.Close())
 }
 
 // VerifyBackup recomputes everything in a container that can be: the frames, the
 // rows, the chain, the books and the invariants. It needs neither a node nor,
 // but for keyed hashes, a key.
 func VerifyBackup(ctx context.Context, path string, secrets []string, salt keystore.Secret, terminal *os.File) (BackupReport, error) {
-	return VerifyBackupIn(ctx, filepath.Dir(path), path, secrets, salt, terminal)
+	return VerifyBackupIn(ctx, filepath.Dir(path), path, secrets, salt, Archive{}, terminal)
 }
 
 // VerifyBackupIn builds the state of the container in a scratch directory.
-func VerifyBackupIn(ctx context.Context, scratch, path string, secrets []string, salt keystore.Secret, terminal *os.File) (r BackupReport, err error) {
+func VerifyBackupIn(ctx context.Context, scratch, path string, secrets []string, salt keystore.Secret, archive Archive, terminal *os.File) (r BackupReport, err error) {
 	schema, err := fsm.Schema(modules.All())
 	if err != nil {
 		return r, err
@@ -88,6 +95,7 @@ func VerifyBackupIn(ctx context.Context, scratch, path string, secrets []string,
 		return r, exit.Usage{Err: err}
 	}
 	_, encrypted, err := snapshot.Inspect(file, secrets)
+	archives, _ := archivesOf(file, secrets) // What is wrong with its rows is found below.
 	if err == nil {
 		_, err = file.Seek(0, io.SeekStart)
 	}
@@ -99,7 +107,7 @@ func VerifyBackupIn(ctx context.Context, scratch, path string, secrets []string,
 	summary, err := snapshot.Verify(ctx, read, snapshot.Verification{
 		Dir: scratch, Schema: schema, Sums: Sums, Newest: fsm.NewestVersion, Secrets: secrets,
 		Progress: func(step string, done, total int64) { bar.Show(step, uint64(done), uint64(max(0, total))) },
-		Check:    checkState(ctx, salt), Legacy: (&conversion{progress: display.NewProgressLines(nil)}).migration(ctx),
+		Check:    checkState(ctx, salt, archive), Legacy: (&conversion{progress: display.NewProgressLines(nil)}).migration(ctx),
 	})
 	bar.Clear()
 	if err == nil {
@@ -107,8 +115,8 @@ func VerifyBackupIn(ctx context.Context, scratch, path string, secrets []string,
 	}
 	r = reportOf(path, summary.Header, encrypted)
 	r.SHA256, r.Bytes, r.Sums, r.Rows = hex.EncodeToString(whole.Sum(nil)), summary.Bytes, summary.Footer.Sums, summary.Footer.Counts
-	r.FileSHA256, r.Verified = r.SHA256, err == nil
-	r.Keyed = r.Verified && salt != ""
+	r.FileSHA256, r.Verified, r.Archives = r.SHA256, err == nil, archives
+	r.Keyed, r.WithoutArchives = r.Verified && salt != "", len(archives) > 0 && archive.Dir == ""
 	return r, errors.Join(containerError(err), file.Close())
 }
 
@@ -118,13 +126,14 @@ func (r BackupReport) Print(out io.Writer) error {
 }
 
 // checkState is what a container's rows mean, checked as `coffer verify` does.
-func checkState(ctx context.Context, salt keystore.Secret) func(*store.DB) error {
+func checkState(ctx context.Context, salt keystore.Secret, archive Archive) func(*store.DB) error {
 	return func(db *store.DB) error {
 		salts, err := keystore.KeyRing(salt)
 		if err != nil {
 			return err
 		}
-		v := &verifier{ctx: ctx, given: Verification{Only: []string{"chain", "tree", "balances", "invariants"}},
+		db.Mount(archive.Dir)
+		v := &verifier{ctx: ctx, given: Verification{Archive: archive, Only: []string{"archive", "chain", "tree", "balances", "invariants"}},
 			db: db, view: db.Latest(), salts: salts, report: &VerifyReport{}}
 		defer v.view.Close()
 		if founded, ok := fsm.ClusterOf(v.view); ok {

@@ -31,6 +31,7 @@ type RestoreFlags struct {
 	SameCluster bool   // keep the cluster's id; its old nodes must never start again
 	Epoch       uint32 // with SameCluster, above that of every node
 	Advertise   string // of the cluster port; empty for a node without peers
+	ArchiveDir  string // without it, archived history is not verified
 	Terminal    *os.File
 	// Lookup is the environment, which has the keys for a backup of 8e3049b; nil for none.
 	Lookup func(string) (string, bool)
@@ -103,7 +104,7 @@ func restore(d *datadir.DataDir, ctx context.Context, f RestoreFlags, r *BackupR
 	summary, applied, err := snapshot.Restore(ctx, read, snapshot.Restoration{
 		DataDir: d.Path, Ignore: []string{datadir.LockFile, datadir.MakingFile, datadir.VolumeDir}, Schema: schema, Stamp: d.Identity.Stamp(), Sums: Sums, Newest: fsm.NewestVersion,
 		Secrets: f.Secrets, ClusterID: d.Identity.ClusterID, SameCluster: f.SameCluster, Epoch: f.Epoch,
-		NodeID: d.Identity.NodeID, Address: address, Check: checkState(ctx, f.Salt), Legacy: c.migration(ctx),
+		NodeID: d.Identity.NodeID, Address: address, Check: checkState(ctx, f.Salt, Archive{Dir: f.ArchiveDir, Optional: true}), Legacy: c.migration(ctx),
 		Progress: func(step string, done, total int64) { show(step, uint64(done), uint64(max(0, total))) },
 	})
 	finish()
@@ -115,6 +116,7 @@ func restore(d *datadir.DataDir, ctx context.Context, f RestoreFlags, r *BackupR
 	}
 	r.SHA256, r.Bytes, r.Verified = hex.EncodeToString(summary.SHA256[:]), summary.Bytes, err == nil
 	r.FileSHA256, r.Keyed = hex.EncodeToString(whole.Sum(nil)), r.Verified && f.Salt != ""
+	r.WithoutArchives = len(r.Archives) > 0 && f.ArchiveDir == ""
 	return applied, errors.Join(containerError(err), file.Close())
 }
 
@@ -139,7 +141,7 @@ func begin(d *datadir.DataDir, applied store.Applied, reason string) error {
 func containerError(err error) error {
 	var system *fs.PathError
 	switch {
-	case err == nil, errors.As(err, &system), errors.As(err, new(exit.Usage)), errors.Is(err, snapshot.ErrNoSpace), errors.Is(err, context.Canceled):
+	case err == nil, errors.As(err, &system), errors.Is(err, store.ErrNoArchive), errors.As(err, new(exit.Usage)), errors.Is(err, snapshot.ErrNoSpace), errors.Is(err, context.Canceled):
 		return err
 	case errors.Is(err, snapshot.ErrEncrypted):
 		return exit.Usage{Err: fmt.Errorf("%w: give --key-file", err)}

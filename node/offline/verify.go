@@ -39,6 +39,7 @@ type Verification struct {
 	Salt     keystore.Secret                        // without it keyed hashes are not checked
 	Only     []string                               // names of checks; empty for all
 	Progress func(check string, done, total uint64) // may be nil
+	Archive  Archive
 }
 
 // Check is one line of a verification.
@@ -98,6 +99,7 @@ var checks = []check{
 	{"pages", VerifyDamaged, (*verifier).pages},
 	{"rows", VerifyDamaged, (*verifier).rows},
 	{"log", VerifyDamaged, (*verifier).log},
+	{"archive", VerifyDamaged, (*verifier).archiveFiles},
 	{"chain", VerifyChain, (*verifier).chain},
 	{"tree", VerifyTree, (*verifier).tree},
 	{"balances", VerifyAccounts, (*verifier).balances},
@@ -163,6 +165,7 @@ func Verify(ctx context.Context, given Verification) (*VerifyReport, error) {
 	if err != nil {
 		return report, report.unreadable(err)
 	}
+	db.Mount(given.Archive.Dir)
 	v := &verifier{ctx: ctx, given: given, db: db, view: db.Latest(), salts: salts, report: report, identity: identity}
 	err = v.run()
 	v.view.Close()
@@ -197,7 +200,7 @@ func (r *VerifyReport) unreadable(err error) error {
 func (v *verifier) run() error {
 	v.describe()
 	for _, c := range checks {
-		if !v.wanted(c.name) {
+		if !v.wanted(c.name) || c.name == "archive" && !v.hasArchive() {
 			continue
 		}
 		v.progress(c.name, 0, 0)
@@ -238,7 +241,19 @@ func (v *verifier) guarded(c check, done *Check) (err error) {
 			done.add(fmt.Errorf("%v", fault))
 		}
 	}()
-	return c.run(v, done)
+	return v.withArchive(done, func() error { return c.run(v, done) })
+}
+
+// withArchive runs a part of a check that may need an archive file.
+func (v *verifier) withArchive(done *Check, part func() error) error {
+	err := func() (err error) {
+		defer store.CatchArchiveError(&err)
+		return part()
+	}()
+	if lacking, ok := errors.AsType[*store.ArchiveError](err); ok {
+		return v.lacks(lacking, done)
+	}
+	return err
 }
 
 const shownProblems = 20
@@ -313,8 +328,14 @@ func (v *verifier) invariants(done *Check) error {
 				continue // the balances check reads the chain itself
 			}
 			done.Rows++
-			if err := invariant.Check(v.view); err != nil {
-				done.add(fmt.Errorf("%s: %s: %w", module.Name, invariant.Name, err))
+			err := v.withArchive(done, func() error {
+				if err := invariant.Check(v.view); err != nil {
+					done.add(fmt.Errorf("%s: %s: %w", module.Name, invariant.Name, err))
+				}
+				return nil
+			})
+			if err != nil {
+				return err
 			}
 			v.progress(done.Name, done.Rows, 0)
 		}
@@ -324,6 +345,12 @@ func (v *verifier) invariants(done *Check) error {
 
 // balances adds the books up again from the postings of the whole chain.
 func (v *verifier) balances(done *Check) error {
+	if v.skipsArchive() && ledger.FirstUnarchived(v.view) > 0 {
+		if err := ledger.CheckLatestSeal(v.view); err != nil {
+			done.add(err)
+		}
+		return nil
+	}
 	replay := ledger.NewReplay(v.view)
 	total := ledgerchain.Size(v.view)
 	for index := range total {

@@ -9,8 +9,10 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"coffer/fsm/ledger"
 	"coffer/ledgerchain"
 	"coffer/node/keystore"
+	"coffer/store"
 )
 
 // SegmentSize is how many entries one goroutine verifies at a time.
@@ -21,6 +23,9 @@ const SegmentSize = 64 << 10
 func (v *verifier) chain(done *Check) error {
 	if v.salts == nil {
 		done.Note = "keyed check not done: no salt given"
+	}
+	if v.skipsArchive() && ledger.FirstUnarchived(v.view) > 0 {
+		return v.unarchivedChain(done)
 	}
 	run, err := v.verifyChain(v.salts, done)
 	if err != nil || run == nil {
@@ -109,11 +114,14 @@ func (v *verifier) verifyChain(salts *ledgerchain.KeyRing, done *Check) (*ledger
 		results[i] = make(chan *ledgerchain.Run, 1)
 	}
 	var next, stop atomic.Int64
+	lacking := make([]error, pieces) // an archive file, for each piece
 	var workers sync.WaitGroup
 	for range runtime.GOMAXPROCS(0) {
 		workers.Go(func() {
 			for i := int(next.Add(1)) - 1; i < pieces; i = int(next.Add(1)) - 1 {
-				results[i] <- v.verifySegment(ledgerID, salts, uint64(i)*SegmentSize, stop.Load() != 0 || v.ctx.Err() != nil)
+				var run *ledgerchain.Run
+				run, lacking[i] = v.verifySegment(ledgerID, salts, uint64(i)*SegmentSize, stop.Load() != 0 || v.ctx.Err() != nil)
+				results[i] <- run
 			}
 		})
 	}
@@ -124,6 +132,10 @@ func (v *verifier) verifyChain(salts *ledgerchain.KeyRing, done *Check) (*ledger
 		if whole.Fault() != nil || v.ctx.Err() != nil {
 			stop.Store(1)
 			continue
+		}
+		if lacking[i] != nil {
+			stop.Store(1)
+			return nil, lacking[i]
 		}
 		if err := whole.Join(piece); err != nil {
 			return nil, err
@@ -136,7 +148,7 @@ func (v *verifier) verifyChain(salts *ledgerchain.KeyRing, done *Check) (*ledger
 
 // verifySegment verifies one segment by itself, taking the row before at its
 // word; joining checks that word. Damaged pages are damaged rows.
-func (v *verifier) verifySegment(ledgerID string, salts *ledgerchain.KeyRing, from uint64, skip bool) (run *ledgerchain.Run) {
+func (v *verifier) verifySegment(ledgerID string, salts *ledgerchain.KeyRing, from uint64, skip bool) (run *ledgerchain.Run, lacking error) {
 	run = ledgerchain.NewRun(ledgerchain.Head{Size: from}, salts)
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer func() {
@@ -144,11 +156,12 @@ func (v *verifier) verifySegment(ledgerID string, salts *ledgerchain.KeyRing, fr
 			run.Damaged(fmt.Errorf("%v", fault))
 		}
 	}()
+	defer store.CatchArchiveError(&lacking)
 	head := ledgerchain.GenesisHead(ledgerID)
 	if from > 0 {
 		before, err := ledgerchain.HeadBefore(v.view, from)
 		if err != nil {
-			return run // the segment before has found the same row and says so
+			return run, nil // the segment before has found the same row and says so
 		}
 		head = before
 	}
@@ -156,5 +169,5 @@ func (v *verifier) verifySegment(ledgerID string, salts *ledgerchain.KeyRing, fr
 	if !skip {
 		ledgerchain.VerifyRows(v.view, run, from+SegmentSize)
 	}
-	return run
+	return run, nil
 }

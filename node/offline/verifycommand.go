@@ -20,6 +20,7 @@ import (
 type VerifyFlags struct {
 	DataDir  string
 	SaltFile string
+	Archive  Archive
 	Only     []string
 	JSON     bool
 	Out      io.Writer // the report
@@ -39,7 +40,7 @@ func VerifyCommand(ctx context.Context, f VerifyFlags, lookup func(string) (stri
 		return VerifyUsage, err
 	}
 	bar := display.NewProgressBar(f.Progress)
-	report, err := Verify(ctx, Verification{DataDir: f.DataDir, Salt: salt, Only: f.Only, Progress: bar.Show})
+	report, err := Verify(ctx, Verification{DataDir: f.DataDir, Salt: salt, Archive: f.Archive, Only: f.Only, Progress: bar.Show})
 	bar.Clear()
 	if err != nil {
 		return VerifyUsage, err

@@ -105,6 +105,7 @@ func scanStart(v *store.View, now store.Time) ledger.Scan {
 // end, or a fault, is reached.
 func scanStep(ctx context.Context, lead Lead, salts *ledgerchain.KeyRing, result *ledger.Scan) (done bool, err error) {
 	err = lead.Read(ctx, fsm.Stale, func(v *store.View) error {
+		result.To = max(result.To, ledger.FirstUnarchived(v)) // What is archived was verified on its way there.
 		found, err := ledger.Verify(v, salts, result.To, result.To+stepEntries)
 		if err != nil {
 			return err

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"coffer/fsm"
@@ -170,15 +171,10 @@ func (g *gathering) letters(e outbox.Event, entry uint64, each func(*api.Surface
 
 // concerns tells whether somebody may want to hear of an event.
 func (g *gathering) concerns(e *outbox.Event) bool {
-	if len(e.Users) >= outbox.MaxUsers || len(g.of(g.tenantOf(e)).subscriptions) > 0 {
-		return true // it may not name all whom it concerns
+	listened := func(who store.ID) bool { // What is older than every subscription may be archived by now.
+		return slices.ContainsFunc(g.of(who).subscriptions, func(s outbox.Subscription) bool { return max(s.CreatedAt, s.SwitchedAt) <= e.At })
 	}
-	for _, user := range e.Users {
-		if len(g.of(user).subscriptions) > 0 {
-			return true
-		}
-	}
-	return false
+	return len(e.Users) >= outbox.MaxUsers || listened(g.tenantOf(e)) || slices.ContainsFunc(e.Users, listened) // it may not name all whom it concerns
 }
 
 // tenantOf names who listens for the whole tenant of an event.

@@ -1,6 +1,8 @@
 package staff
 
 import (
+	"iter"
+
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
@@ -80,7 +82,7 @@ func checkSignIns(v *console.Visit, p *payment.Payment, c *console.Card) {
 	var password, device store.Time
 	since, rows := p.CreatedAt.Add(-store.Day), 0
 	firstSeen := map[string]store.Time{}
-	for _, row := range identity.AuditOf(v.View, p.Tenant, identity.AuthTrail, p.Owner, 0) {
+	for row := range signIns(v, p, c) {
 		if rows++; rows > mostCompared {
 			c.Check(row.At >= since, "Too many sign-ins and changes of the account within a day to check them all", "")
 			break
@@ -99,4 +101,23 @@ func checkSignIns(v *console.Visit, p *payment.Payment, c *console.Card) {
 	}
 	c.Check(password >= since, console.Text("Password changed %v", v.When(password)), "No new password within 24 hours")
 	c.Check(device >= since, console.Text("Signed in from a new device %v", v.When(device)), "No new device within 24 hours")
+}
+
+// signIns visits the owner's trail, newest first. Where the archive is not mounted the card says so,
+// and every device since then looks new.
+func signIns(v *console.Visit, p *payment.Payment, c *console.Card) iter.Seq[identity.AuditRow] {
+	return func(yield func(identity.AuditRow) bool) {
+		var lacking error
+		defer func() {
+			if lacking != nil {
+				c.Check(true, "Older sign-ins were not compared, because the archive cannot be read", "")
+			}
+		}()
+		defer store.CatchArchiveError(&lacking)
+		for _, row := range identity.AuditOf(v.View, p.Tenant, identity.AuthTrail, p.Owner, 0) {
+			if !yield(row) {
+				return
+			}
+		}
+	}
 }

@@ -1,0 +1,50 @@
+package command
+
+import (
+	"context"
+	"fmt"
+	"os"
+
+	"coffer/node/display"
+	"coffer/node/operator"
+)
+
+type archiveCommand struct {
+	running
+	Move archiveMoveCommand `cmd:"" default:"withargs" help:"Move all history that is sealed and in closed periods into the node's --archive-dir. The default: coffer archive."`
+	List archiveListCommand `cmd:"" help:"List the files of the archive. The exit code is 1 if one is not in place on this node."`
+}
+
+type archiveMoveCommand struct {
+	Keep bool `help:"Only write the files, so that you can copy them before any row leaves state.db."`
+}
+
+func (m *archiveMoveCommand) Run(ctx context.Context, a *archiveCommand) error {
+	return a.operator().Archive(ctx, m.Keep, os.Stdout, os.Stderr)
+}
+
+type archiveListCommand struct {
+	JSON bool `name:"json" xor:"form" help:"Print the list as JSON."`
+	Sums bool `xor:"form" help:"Print the list for sha256sum --check, which verifies any copy of the directory."`
+}
+
+func (l *archiveListCommand) Run(ctx context.Context, a *archiveCommand) error {
+	listed, err := a.operator().ArchiveFiles(ctx)
+	switch {
+	case err != nil:
+		return err
+	case l.JSON:
+		return display.PrintJSON(os.Stdout, listed)
+	case !l.Sums:
+		return operator.PrintArchive(os.Stdout, listed)
+	}
+	for _, f := range listed.Files {
+		fmt.Printf("%s  %s\n", f.SHA256, f.Name)
+	}
+	return nil
+}
+
+// archived is the flag of the commands that read history without a node.
+type archived struct {
+	ArchiveDir string `name:"archive-dir" env:"COFFER_ARCHIVE_DIR" type:"path" placeholder:"DIR" help:"Directory of the archive files, if history has been archived."`
+}

@@ -1,0 +1,100 @@
+package offline
+
+import (
+	"encoding/hex"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+
+	"coffer/fsm/audit/archive"
+	"coffer/fsm/ledger"
+	"coffer/ledgerchain"
+	"coffer/snapshot"
+	"coffer/store"
+)
+
+// Archive says where a verification finds archived history.
+type Archive struct {
+	Dir string
+	// Optional lets a verification without Dir leave out what needs a file, so that a restore or a
+	// scheduled backup never waits for years of history. The chain is then verified from the border on.
+	Optional bool
+}
+
+// ArchiveFile is a file that belongs to a backup, which does not contain it.
+type ArchiveFile struct {
+	Name   string `json:"name"`
+	Bytes  int64  `json:"bytes"`
+	SHA256 string `json:"sha256"`
+}
+
+// archivesOf lists the files of a container, which it reads from its start.
+func archivesOf(container *os.File, secrets []string) (listed []ArchiveFile, err error) {
+	if _, err := container.Seek(0, io.SeekStart); err != nil {
+		return nil, err
+	}
+	files, err := snapshot.Archives(container, secrets)
+	for _, f := range files {
+		listed = append(listed, ArchiveFile{f.Name(), f.Bytes, hex.EncodeToString(f.SHA256[:])})
+	}
+	return listed, err
+}
+
+// skipsArchive tells that what needs an archive file is left out.
+func (v *verifier) skipsArchive() bool { return v.given.Archive.Optional && v.given.Archive.Dir == "" }
+
+// lacks judges a check that could not read a file. A damaged file is a finding, and a missing one
+// ends the verification without a verdict.
+func (v *verifier) lacks(lacking *store.ArchiveError, done *Check) error {
+	switch {
+	case v.skipsArchive():
+		done.Note = "not complete without " + lacking.File
+	case lacking.Damaged():
+		done.Code = VerifyDamaged
+		done.add(lacking)
+	default:
+		return lacking
+	}
+	return nil
+}
+
+// unarchivedChain verifies the entries that the state holds, their tiles, and the stored end of the chain.
+func (v *verifier) unarchivedChain(done *Check) error {
+	found, err := ledger.Verify(v.view, v.salts, ledger.FirstUnarchived(v.view), ledgerchain.Size(v.view))
+	if err != nil {
+		return err
+	}
+	if found.Fault == nil {
+		found.Fault = ledgerchain.VerifyTree(v.view, found.From, found.To)
+	}
+	if found.Fault != nil {
+		done.addFault(found.Fault)
+	}
+	done.Rows, done.Note = found.To-found.From, fmt.Sprintf("the first %d entries are archived and were not checked", found.From)
+	return nil
+}
+
+// archiveFiles reads every file whole: the other checks leave out rows that nothing refers to.
+func (v *verifier) archiveFiles(done *Check) error {
+	for _, h := range archive.Histories() {
+		for f := range h.Journal.ArchiveFiles(v.view, 0) {
+			if f.First >= h.Journal.First(v.view) {
+				break // The state still has its rows.
+			}
+			done.Rows += f.End - f.First
+			v.progress(done.Name, done.Rows, 0)
+			if _, err := f.Verify(v.given.Archive.Dir); err != nil {
+				if err := v.lacks(&store.ArchiveError{File: f.Name(), Err: err}, done); err != nil {
+					return err
+				}
+			}
+		}
+	}
+	return v.ctx.Err()
+}
+
+// hasArchive tells that a journal has released rows.
+func (v *verifier) hasArchive() bool {
+	return slices.ContainsFunc(archive.Histories(), func(h store.History) bool { return h.Journal.First(v.view) > 0 })
+}

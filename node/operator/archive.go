@@ -1,0 +1,109 @@
+package operator
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"strconv"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/http/admin"
+	"coffer/node/display"
+)
+
+// ArchiveFiles returns the archive as the node sees it.
+func (o *Operator) ArchiveFiles(ctx context.Context) (a admin.Archive, err error) {
+	return a, o.Call(ctx, http.MethodGet, "/admin/v1/archive", nil, &a)
+}
+
+// Archive moves all that is sealed and closed to the archive, and prints each file. If a second
+// operator has yet to approve that, it finishes what was permitted before, and then returns the refusal.
+func (o *Operator) Archive(ctx context.Context, keep bool, out io.Writer, terminal *os.File) error {
+	before, err := o.ArchiveFiles(ctx)
+	if err != nil {
+		return err
+	}
+	refused := o.Call(ctx, http.MethodPost, "/admin/v1/archive/permit", admin.ArchivePermit{Entries: int64(before.Border)}, new(admin.ArchivePermit))
+	if refused != nil && !strings.Contains(refused.Error(), fsm.ErrSecondOperator.Code) {
+		return refused
+	}
+	steps, err := o.runArchive(ctx, keep, out, terminal)
+	if err != nil || refused != nil {
+		return errors.Join(err, refused)
+	}
+	verdict := "The archive is up to date in " + before.Dir + ". Keep a copy of it, and give every node its files: backups do not contain them."
+	switch {
+	case steps == 0:
+		verdict = "Nothing was archived: history moves in units of 256 rows, once they are all sealed and in closed periods."
+	case keep:
+		verdict = "No row has left state.db. Copy the files from " + before.Dir + ", and then run coffer archive without --keep."
+	}
+	_, err = fmt.Fprintf(out, "%s\n%s\n", verdict, before.Why)
+	return err
+}
+
+func (o *Operator) runArchive(ctx context.Context, keep bool, out io.Writer, terminal *os.File) (steps int, err error) {
+	response, err := o.stream(ctx, http.MethodPost, "/admin/v1/archive/run?keep="+strconv.FormatBool(keep), nil)
+	if err != nil {
+		return 0, err
+	}
+	defer func() { err = errors.Join(err, response.Body.Close()) }()
+	bar, lines := display.NewProgressBar(terminal), json.NewDecoder(response.Body)
+	defer func() { bar.Clear() }()
+	for {
+		var s admin.ArchiveStep
+		if err := lines.Decode(&s); err != nil {
+			return steps, fmt.Errorf("the run was cut off, and nothing is lost: run it again: %w", err)
+		}
+		switch s.What {
+		case admin.ArchiveDone:
+			return steps, nil
+		case admin.ArchiveFailed:
+			return steps, errors.New("the run has stopped, and nothing is lost: " + s.Error)
+		case "working":
+			bar.Show("archive", s.Rows, 0)
+			continue
+		}
+		bar.Clear()
+		bar, steps = display.NewProgressBar(terminal), steps+1
+		if _, err := fmt.Fprintln(out, describeStep(s)); err != nil {
+			return steps, err
+		}
+	}
+}
+
+func describeStep(s admin.ArchiveStep) string {
+	if s.Rows == 0 {
+		return fmt.Sprintf("%-10s %s: delete it when the backups from before now have expired", s.What, s.File)
+	}
+	return fmt.Sprintf("%-10s %s: %d rows, %d bytes", s.What, s.File, s.Rows, s.Bytes)
+}
+
+// PrintArchive lists the files, and returns an error if one is not in place.
+func PrintArchive(out io.Writer, a admin.Archive) error {
+	rows, unreadable := []string{"FILE\tROWS\tBYTES\tSTATUS"}, 0
+	for _, f := range a.Files {
+		status := "archived"
+		switch {
+		case f.Problem != "":
+			status, unreadable = "PROBLEM: "+f.Problem, unreadable+1
+		case f.Erased:
+			status = "holds erased data: run coffer archive"
+		case !f.Released:
+			status = "its rows are still in state.db"
+		}
+		rows = append(rows, fmt.Sprintf("%s\t%d\t%d\t%s", f.Name, f.Rows, f.Bytes, status))
+	}
+	if err := printTable(out, rows); err != nil {
+		return err
+	}
+	if _, err := fmt.Fprintf(out, "%d entries are sealed and in closed periods. %s\n", a.Border, a.Why); err != nil || unreadable == 0 {
+		return err
+	}
+	return fmt.Errorf("%d of %d archive files are not in place on this node", unreadable, len(a.Files))
+}
