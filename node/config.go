@@ -56,9 +56,9 @@ type Config struct {
 	Backups BackupPlan `embed:""`
 
 	// Probation is for rehearsals and tests: a cluster that nobody can bring up in seconds is not rehearsed.
-	Probation time.Duration `name:"probation" env:"COFFER_PROBATION" default:"10s" hidden:"" help:"How long a node must be healthy before it may vote. Shorter only in rehearsals."`
+	Probation time.Duration `name:"probation" env:"COFFER_PROBATION" default:"10s" hidden:"" help:"How long a node must be healthy before it may vote. Shorten it only for rehearsals."`
 	// Isolated is for rehearsals and tests too: their webhooks, chains and alerts name hosts that must never be called.
-	Isolated bool `name:"isolated" env:"COFFER_ISOLATED" hidden:"" help:"Make HTTP calls to loopback addresses only, and ask no name server for them."`
+	Isolated bool `name:"isolated" env:"COFFER_ISOLATED" hidden:"" help:"Allow outgoing HTTP calls to loopback addresses only, and make no DNS queries for them."`
 
 	Mode        string            `kong:"-"` // settings.Development or settings.Production
 	Secrets     keystore.Secrets  `kong:"-"`

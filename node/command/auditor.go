@@ -47,8 +47,8 @@ func (o offlineFlags) run(verify func(*audit.Policy) (*audit.Report, error)) (er
 type verifySnapshotCommand struct {
 	offlineFlags
 	Dir        string `arg:"" help:"Directory that coffer audit export wrote."`
-	Pin        string `placeholder:"FILE" help:"File with the last verified checkpoint, which the snapshot must extend. It is updated, or created."`
-	SaltFile   string `name:"salt-file" placeholder:"FILE" help:"Chain salt. Without it keyed hashes are not checked."`
+	Pin        string `placeholder:"FILE" help:"File with the last verified checkpoint, which the snapshot must extend. The command updates the file, or creates it."`
+	SaltFile   string `name:"salt-file" placeholder:"FILE" help:"File with the salt of the hash chain. Without it, keyed hashes are not checked."`
 	Checkpoint string `placeholder:"FILE" help:"File with the snapshot's checkpoint and cosignatures that were added later."`
 }
 
@@ -80,7 +80,7 @@ type verifyConsistencyCommand struct {
 	offlineFlags
 	Old   string `arg:"" help:"File of the earlier checkpoint."`
 	New   string `arg:"" help:"File of the later checkpoint."`
-	Proof string `arg:"" help:"File with the response of consistency?old=&new=."`
+	Proof string `arg:"" help:"File with the response of GET /api/veilnetx-ledger/consistency?old=&new=."`
 }
 
 func (v *verifyConsistencyCommand) Run() error {

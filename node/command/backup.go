@@ -21,7 +21,7 @@ type backupCommand struct {
 
 type backupCreateCommand struct {
 	running
-	File       string   `arg:"" type:"path" help:"File to make."`
+	File       string   `arg:"" type:"path" help:"File to create."`
 	Recipients []string `name:"recipient" placeholder:"RECIPIENT" help:"Encrypt to this recipient; may be repeated."`
 }
 
@@ -46,7 +46,7 @@ func (c container) secrets() ([]string, error) { return offline.ReadBackupKeys(c
 type verifiable struct {
 	container
 	archived
-	SaltFile string `name:"salt-file" placeholder:"FILE" help:"Chain salt. Default: VEILNETX_SALT; without one keyed hashes are not checked."`
+	SaltFile string `name:"salt-file" placeholder:"FILE" help:"File with the salt of the hash chain. Default: VEILNETX_SALT. Without a salt, keyed hashes are not checked."`
 }
 
 // read reads the keys of the backup and the salt.
@@ -94,7 +94,7 @@ func (b *backupVerifyCommand) Run(ctx context.Context) error {
 
 type backupRestoreCommand struct {
 	verifiable
-	DataDir     string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory to make."`
+	DataDir     string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Data directory to create."`
 	SameCluster bool   `name:"same-cluster" help:"Keep the identity of the backup's cluster. None of its old nodes may ever start again."`
 	Epoch       uint32 `help:"With --same-cluster: the new epoch, which must be higher than that of every old node."`
 	Advertise   string `name:"cluster-addr" env:"COFFER_CLUSTER_ADVERTISE,COFFER_CLUSTER_ADDR" placeholder:"HOST:PORT" help:"Address of the cluster port, for a node that will have peers."`

@@ -41,7 +41,7 @@ func (booksCommand) AfterApply(parsed *kong.Context) error {
 
 // reportFlags are what all three reports take.
 type reportFlags struct {
-	Month string `placeholder:"YYYY-MM" xor:"from,to" help:"The period, instead of --from and --to."`
+	Month string `placeholder:"YYYY-MM" xor:"from,to" help:"Month to report on, instead of --from and --to."`
 	From  string `placeholder:"DATE" xor:"from" help:"First value date, such as 2026-11-01. Default: the beginning."`
 	To    string `placeholder:"DATE" xor:"to" help:"Last value date. Default: today."`
 
@@ -87,9 +87,9 @@ func (f reportFlags) print(ctx context.Context, b *booksCommand, r books.Request
 }
 
 type trialBalanceCommand struct {
-	Ledger string `placeholder:"NAME" help:"Default: all, with the ledger's name as the first segment of each account."`
+	Ledger string `placeholder:"NAME" help:"Ledger to report on. Default: all ledgers, with the ledger's name as the first segment of each account."`
 	reportFlags
-	Depth  int    `placeholder:"N" help:"Add up the accounts that share N segments, type and currency."`
+	Depth  int    `placeholder:"N" help:"Add up the accounts that have the same type, currency and first N segments of their names."`
 	Format string `default:"table" enum:"table,json,csv" help:"table, json or csv."`
 }
 
@@ -102,7 +102,7 @@ func (c trialBalanceCommand) Run(ctx context.Context, b *booksCommand) error {
 
 type statementCommand struct {
 	Account string `arg:"" help:"Name of the account, such as customers:ann."`
-	Ledger  string `required:"" placeholder:"NAME" help:"Whose account it is."`
+	Ledger  string `required:"" placeholder:"NAME" help:"Ledger that holds the account."`
 	reportFlags
 	Format string `default:"table" enum:"table,json,csv,pdf,camt.053" help:"table, json, csv, pdf or camt.053."`
 }
@@ -112,7 +112,7 @@ func (c statementCommand) Run(ctx context.Context, b *booksCommand) error {
 }
 
 type journalCommand struct {
-	Ledger string `placeholder:"NAME" help:"Default: all, with the ledger's name as the first segment of each account."`
+	Ledger string `placeholder:"NAME" help:"Ledger to report on. Default: all ledgers, with the ledger's name as the first segment of each account."`
 	reportFlags
 	Format string `default:"csv" enum:"csv,hledger" help:"csv or hledger."`
 }
@@ -139,7 +139,7 @@ func (c closeCommand) Run(ctx context.Context, b *booksCommand) error {
 }
 
 type periodsCommand struct {
-	Ledger string `required:"" placeholder:"NAME" help:"Whose closings."`
+	Ledger string `required:"" placeholder:"NAME" help:"Ledger whose closings are listed."`
 	JSON   bool   `name:"json" help:"Print JSON."`
 }
 
@@ -156,7 +156,7 @@ func (c periodsCommand) Run(ctx context.Context, b *booksCommand) error {
 
 type proofCommand struct {
 	Account   string `arg:"" help:"Name of the account."`
-	Ledger    string `required:"" placeholder:"NAME" help:"Whose account it is."`
+	Ledger    string `required:"" placeholder:"NAME" help:"Ledger that holds the account."`
 	Through   string `required:"" placeholder:"DATE" help:"Last day of a closed period."`
 	Witnesses int    `placeholder:"N" help:"Wait until this many witnesses have cosigned the checkpoint."`
 }

@@ -44,7 +44,7 @@ type program struct {
 	User     userCommand     `cmd:"" help:"List users, give them roles and suspend them."`
 	Roles    rolesCommand    `cmd:"" help:"Print which role of VirtuOZ has which permission."`
 	Ledger   ledgerCommand   `cmd:"" help:"Create ledgers for the ledger API, and manage their keys."`
-	Books    booksCommand    `cmd:"" help:"Trial balance, journal and statements of all ledgers, and the closing of periods."`
+	Books    booksCommand    `cmd:"" help:"Print the trial balance, journal and statements of any ledger, and close periods."`
 	Payment  paymentCommand  `cmd:"" help:"Export payout files for the bank, and import its results and statements."`
 	Settings settingsCommand `cmd:"" help:"Show and change the settings of a running cluster."`
 	Witness  witnessCommand  `cmd:"" help:"Cosign checkpoints on an auditor's machine, over HTTP or by files."`

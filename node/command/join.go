@@ -14,7 +14,7 @@ import (
 )
 
 type initCommand struct {
-	DataDir string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory to make."`
+	DataDir string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Data directory to create."`
 	Cluster string `name:"cluster" placeholder:"NAME" help:"Permanent name of the ledger. Default coffer.local/<cluster id>."`
 }
 
@@ -32,13 +32,13 @@ func (c *initCommand) Run(from *sources) error {
 }
 
 type joinCommand struct {
-	DataDir   string        `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory to make."`
+	DataDir   string        `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Data directory to create."`
 	Token     string        `env:"COFFER_TOKEN" placeholder:"TOKEN" help:"Token from coffer token create. Other users can see a command line, so prefer the variable or a file."`
 	TokenFile string        `name:"token-file" placeholder:"FILE" help:"File that holds the token, - for standard input."`
 	Peer      string        `required:"" placeholder:"HOST:PORT" help:"Cluster port of a member."`
 	Advertise string        `name:"cluster-addr" env:"COFFER_CLUSTER_ADVERTISE,COFFER_CLUSTER_ADDR" required:"" placeholder:"HOST:PORT" help:"Address under which the members will reach this node."`
 	NodeID    string        `name:"node-id" placeholder:"ID" help:"Permanent id of this node. Default: a random one."`
-	Timeout   time.Duration `default:"30s" help:"How long the cluster may take to answer."`
+	Timeout   time.Duration `default:"30s" help:"How long to wait for the cluster's response."`
 }
 
 func (c *joinCommand) Run(ctx context.Context) error {
@@ -92,7 +92,7 @@ type tokenCommand struct {
 	Create struct {
 		running
 		TTL    time.Duration `name:"ttl" default:"30m" help:"How long the token is valid, up to 24h."`
-		NodeID string        `name:"node-id" placeholder:"ID" help:"The only node that may use it."`
+		NodeID string        `name:"node-id" placeholder:"ID" help:"Id of the only node that may use the token."`
 	} `cmd:"" help:"Print a token that lets one node join. It is shown once."`
 }
 

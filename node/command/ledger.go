@@ -19,7 +19,7 @@ type ledgerCommand struct {
 		Create ledgerKeyCreateCommand `cmd:"" help:"Make a key of a ledger, and print it."`
 		List   ledgerKeyListCommand   `cmd:"" help:"List the keys of a ledger."`
 		Revoke ledgerKeyRevokeCommand `cmd:"" help:"End a key for good."`
-	} `cmd:"" help:"Make, list and revoke the keys of ledgers."`
+	} `cmd:"" help:"Create, list and revoke the API keys of ledgers."`
 }
 
 // showAs prints the answer to a command of ledgers, as JSON or for people.
@@ -36,8 +36,8 @@ func showAs[T any](l *ledgerCommand, plain func(io.Writer, T) error) func(T, err
 }
 
 type ledgerCreateCommand struct {
-	Name     string `arg:"" help:"Letters, digits, _, . and -."`
-	Timezone string `default:"UTC" placeholder:"ZONE" help:"In which its days begin, such as Europe/Berlin. It never changes."`
+	Name     string `arg:"" help:"Name of the ledger. It may contain letters, digits, _, . and -."`
+	Timezone string `default:"UTC" placeholder:"ZONE" help:"Time zone of the ledger's days, such as Europe/Berlin. It cannot be changed later."`
 }
 
 func (c ledgerCreateCommand) Run(ctx context.Context, l *ledgerCommand) error {
@@ -52,8 +52,8 @@ func (ledgerListCommand) Run(ctx context.Context, l *ledgerCommand) error {
 
 type ledgerKeyCreateCommand struct {
 	Ledger string   `arg:"" help:"Name of the ledger."`
-	Scope  []string `required:"" enum:"read,write,close" help:"What the key may do: read, write or close. None includes another, so repeat the flag."`
-	Rate   int64    `placeholder:"N" help:"Most requests a minute on each node. Default: no limit."`
+	Scope  []string `required:"" enum:"read,write,close" help:"What the key may do: read, write or close. No scope includes another, so repeat the flag for each one."`
+	Rate   int64    `placeholder:"N" help:"Rate limit of the key, in requests per minute on each node. Default: no limit."`
 }
 
 func (c ledgerKeyCreateCommand) Run(ctx context.Context, l *ledgerCommand) error {

@@ -14,10 +14,10 @@ type ledgerImportCommand struct {
 	Ledger       string `arg:"" help:"Name of the ledger."`
 	File         string `arg:"" help:"CSV with accounts, opening balances or a journal."`
 	DryRun       bool   `help:"Check the whole file against the ledger, and change nothing."`
-	Date         string `placeholder:"DATE" xor:"amounts" help:"Value date of a file without the column date, such as 2026-10-31."`
+	Date         string `placeholder:"DATE" xor:"amounts" help:"Value date to use if the file has no date column, such as 2026-10-31."`
 	OnlyAccounts bool   `xor:"amounts" help:"Open the accounts that the file names, and book nothing."`
-	Dates        string `enum:",DMY,MDY,YMD" default:"" placeholder:"ORDER" help:"DMY, MDY or YMD, if the file leaves open how 01/02/2026 is meant."`
-	Decimal      string `enum:",point,comma" default:"" placeholder:"MARK" help:"point or comma, if the file leaves open how 1.250 is meant."`
+	Dates        string `enum:",DMY,MDY,YMD" default:"" placeholder:"ORDER" help:"Order of day, month and year: DMY, MDY or YMD. Needed if dates such as 01/02/2026 are ambiguous."`
+	Decimal      string `enum:",point,comma" default:"" placeholder:"MARK" help:"Decimal mark: point or comma. Needed if amounts such as 1.250 are ambiguous."`
 }
 
 func (c ledgerImportCommand) Run(ctx context.Context, l *ledgerCommand) error {

@@ -10,7 +10,7 @@ import (
 
 type paymentCommand struct {
 	running
-	Tenant  string                `name:"tenant" default:"aevion" placeholder:"ID" help:"Whose bank account: aevion (default), qash, vaultspay or virtuoz."`
+	Tenant  string                `name:"tenant" default:"aevion" placeholder:"ID" help:"API whose bank account is used: aevion (default), qash, vaultspay or virtuoz."`
 	Export  paymentExportCommand  `cmd:"" help:"Write the approved payouts to a file for the bank. From then on they count as sent."`
 	Resume  paymentResumeCommand  `cmd:"" help:"After a restore, say which files the bank has had since the backup, so that exports go on. Without arguments, show what may have left."`
 	Import  paymentImportCommand  `cmd:"" help:"Import the bank's payout results or an account statement. A damaged file changes nothing, and neither does the same file again."`

@@ -12,7 +12,7 @@ import (
 type paymentExportCommand struct {
 	Format   string `name:"format" enum:"csv,pacs.008,pain.001,pain.001.001.09,pain.001.001.03" default:"csv" placeholder:"NAME" help:"csv (default); pain.001, which an account holder sends to a bank (ISO 20022, version 001.09), or the older pain.001.001.03; or pacs.008, which banks send each other (version 001.08)."`
 	Batch    uint64 `name:"batch" placeholder:"N" help:"Write this earlier batch again, byte for byte, instead of a new one."`
-	Currency string `name:"currency" placeholder:"CODE" help:"Take only payouts in this currency. By default pain.001 takes that of the oldest payout, and the other formats take all."`
+	Currency string `name:"currency" placeholder:"CODE" help:"Export only payouts in this currency. By default, pain.001 uses the currency of the oldest payout, and the other formats include all currencies."`
 	Date     string `name:"date" placeholder:"YYYY-MM-DD" help:"Day on which the bank is to pay. By default today in UTC, or the next business day."`
 }
 
@@ -46,9 +46,9 @@ func (e *paymentExportCommand) Run(ctx context.Context, p *paymentCommand) error
 }
 
 type paymentResumeCommand struct {
-	Files    []string `arg:"" optional:"" type:"existingfile" help:"Every file of payouts that the bank has had since the backup: pain.001, pacs.008 or CSV."`
-	NoneSent bool     `name:"none-sent" help:"The bank has had no file since the backup."`
-	DryRun   bool     `name:"dry-run" help:"Show what the books make of the files, and change nothing."`
+	Files    []string `arg:"" optional:"" type:"existingfile" help:"Every payout file that was sent to the bank since the backup: pain.001, pacs.008 or CSV."`
+	NoneSent bool     `name:"none-sent" help:"Confirm that no file was sent to the bank since the backup."`
+	DryRun   bool     `name:"dry-run" help:"Show how the files compare with the books, and change nothing."`
 }
 
 // Run only shows the pause unless the operator says what was sent.

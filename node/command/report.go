@@ -11,19 +11,19 @@ import (
 
 type reportCommand struct {
 	running
-	Tenant string `name:"tenant" default:"aevion" placeholder:"ID" help:"Whose money and users: aevion (default) or another tenant. An API includes its partners."`
-	Days   int    `default:"7" placeholder:"N" help:"How many days back, 1 to 366."`
+	Tenant string `name:"tenant" default:"aevion" placeholder:"ID" help:"Tenant to report on: aevion (default) or another. The report of an API includes its partners."`
+	Days   int    `default:"7" placeholder:"N" help:"Number of past days to cover, from 1 to 366."`
 	Month  string `placeholder:"YYYY-MM" xor:"from,to" help:"A month in the ledger's time zone, instead of --days."`
-	From   string `placeholder:"DATE" xor:"from" help:"First day of booking, instead of --days."`
-	To     string `placeholder:"DATE" xor:"to" help:"Last day of booking, instead of --days. What is owed is that of its end."`
-	JSON   bool   `name:"json" help:"JSON instead of Markdown."`
+	From   string `placeholder:"DATE" xor:"from" help:"First booking day to cover, instead of --days."`
+	To     string `placeholder:"DATE" xor:"to" help:"Last booking day to cover, instead of --days. The amount owed is as of the end of that day."`
+	JSON   bool   `name:"json" help:"Print JSON instead of Markdown."`
 }
 
 // Help says where the figures come from.
 func (reportCommand) Help() string {
-	return `It asks the node through its socket, so it runs on the node's machine and needs no password.
-What is owed comes from the accounts of the trial balance. What has moved is added up from the chain, in
-small parts with pauses between them: a million entries take about half a minute. It names no customer.`
+	return `The command uses the node's admin socket, so it runs on the node's machine and needs no password.
+The amount owed comes from the trial balance. The amounts moved are added up from the hash chain in small
+steps with pauses, so a million entries take about half a minute. The report names no customer.`
 }
 
 func (r *reportCommand) Run(ctx context.Context) error {

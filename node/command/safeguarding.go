@@ -10,7 +10,7 @@ import (
 )
 
 type safeguardingCommand struct {
-	Date   string `placeholder:"DATE" help:"The day whose end is compared. Default: the last that a statement closes, or yesterday."`
+	Date   string `placeholder:"DATE" help:"Reconcile as of the end of this day. Default: the last day with a statement's closing balance, or else yesterday."`
 	Format string `default:"table" enum:"table,json,csv" help:"table, json or csv."`
 }
 

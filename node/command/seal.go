@@ -25,7 +25,7 @@ func (sealCommand) Run(ctx context.Context, a *auditCommand) error {
 }
 
 type eraseCommand struct {
-	Entries []string `arg:"" name:"entry" help:"Up to 100 ids that begin with vnx_."`
+	Entries []string `arg:"" name:"entry" help:"Ids of up to 100 entries. Each begins with vnx_."`
 }
 
 func (e *eraseCommand) Run(ctx context.Context, a *auditCommand) error {

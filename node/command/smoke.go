@@ -13,26 +13,29 @@ import (
 )
 
 type smokeCommand struct {
-	Base     string   `required:"" env:"COFFER_BASE" placeholder:"URL" help:"Where the server answers, such as https://api.bank.example."`
+	Base     string   `required:"" env:"COFFER_BASE" placeholder:"URL" help:"Base URL of the server, such as https://api.bank.example."`
 	Accounts string   `env:"COFFER_SMOKE_ACCOUNTS" placeholder:"FILE" help:"File of test accounts without a second factor. Each line has payer, payee or admin, then an e-mail address and a password."`
 	JSON     bool     `name:"json" help:"Print all steps as JSON at the end."`
-	Modules  []string `arg:"" optional:"" name:"module" help:"Modules to test, such as qpaynet. A named module that the server lacks fails. Default: all."`
+	Modules  []string `arg:"" optional:"" name:"module" help:"Modules to test, such as qpaynet. The test fails if the server lacks one that you name. Default: all."`
 }
 
 // Help says what a test leaves behind, for whoever wants to run it against production.
 func (smokeCommand) Help() string {
-	return `It ends with 0 if every step of every module that the server has went well.
+	return `The exit code is 0 if every step succeeds in every module that the server has.
 
-On a test installation it registers people of its own, gives them play money (which needs
-QPAYNET_STUB_DEPOSIT), and closes their accounts at the end. Their entries stay on the chain. If --accounts names an admin, a decided proposal and a
-closed campaign stay too; without one these two modules are only read.
+On a test installation the command registers its own users, gives them test money (which needs
+QPAYNET_STUB_DEPOSIT), and closes their accounts at the end. Their entries stay in the ledger. If
+--accounts names an admin, a decided proposal and a closed campaign stay too. Without an admin,
+proposals and campaigns are only read.
 
-In production, and wherever --accounts names a payer, it makes no account and no deposit. Payer and
-payee are customers with a wallet in KZT and a little money. One tiyin goes from payer to payee and
-back, each time with a fee of one; a mask for an hour is charged with one, refunded and revoked. That
-stays in their histories and on the chain. Proposals and campaigns are only read, and everybody is
-signed out. Without accounts, name the modules that need none in production: veilnetx-ledger,
-qchaingov and qgood.`
+In production, and whenever --accounts names a payer, it creates no account and makes no deposit.
+Payer and payee must be customers with a KZT wallet and a little money.
+
+One tiyin goes from payer to payee and back, each time with a fee of one tiyin (0.01 KZT). The command
+also creates a virtual card that is valid for an hour, charges one tiyin to it, refunds the charge and
+revokes the card. These payments stay in the customers' histories and in the ledger. Proposals and
+campaigns are only read, and all accounts are signed out at the end. To test production without
+accounts, name the modules that need none: veilnetx-ledger, qchaingov and qgood.`
 }
 
 func (s *smokeCommand) Run(ctx context.Context) error {

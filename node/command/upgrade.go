@@ -9,13 +9,13 @@ import (
 
 type upgradeCommand struct {
 	DataDir  string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory of the stopped node."`
-	SaltFile string `name:"salt-file" placeholder:"FILE" help:"Chain salt. Default: VEILNETX_SALT, or else the one that coffer dev created. Without one, keyed hashes are not checked."`
+	SaltFile string `name:"salt-file" placeholder:"FILE" help:"File with the salt of the hash chain. Default: VEILNETX_SALT, or else the salt that coffer dev created. Without a salt, keyed hashes are not checked."`
 }
 
 // Help says what the command needs and leaves.
 func (upgradeCommand) Help() string {
 	return "Production data needs COFFER_DATA_KEY, and QPAYNET_ENCRYPTION_KEY if 8e3049b had one. The old files stay until the new ones verify, " +
-		"and are removed then. If the command is interrupted, run it again. Of a cluster, upgrade one node and let the others join anew. " +
+		"and are removed then. If the command is interrupted, run it again. In a cluster, upgrade one node and let the others join again. " +
 		"On data of a later release it does nothing."
 }
 

@@ -12,7 +12,7 @@ import (
 
 type userCommand struct {
 	running
-	Tenant  string            `name:"tenant" default:"aevion" placeholder:"ID" help:"Whose users: aevion (default), virtuoz, mypayverse or another tenant."`
+	Tenant  string            `name:"tenant" default:"aevion" placeholder:"ID" help:"Tenant that the users belong to: aevion (default), virtuoz, mypayverse or another."`
 	JSON    bool              `name:"json" help:"Print users as JSON."`
 	List    userListCommand   `cmd:"" help:"List all users with their roles, newest first."`
 	Show    userShowCommand   `cmd:"" help:"Show one user."`

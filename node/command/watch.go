@@ -12,17 +12,18 @@ import (
 )
 
 type watchCommand struct {
-	Base  []string      `required:"" env:"COFFER_BASE" placeholder:"URL,..." help:"Where the servers answer, such as https://a.bank.example,https://b.bank.example."`
+	Base  []string      `required:"" env:"COFFER_BASE" placeholder:"URL,..." help:"Base URLs of the servers, such as https://a.bank.example,https://b.bank.example."`
 	Every time.Duration `default:"5s" help:"Time between two requests to a module, at least a second. They count towards the rate limit of reads."`
 	Once  bool          `help:"Send ten requests and print the table. If something is not healthy, print it at once and exit with 1."`
 }
 
 // Help says what the times are.
 func (watchCommand) Help() string {
-	return `The times are those of the latest 100 answers, measured here: a small read of each module, which
-the cluster confirms by a majority, with the network between. Where there is no majority, that is
-said. What customers' own calls take at a node, writes too, is in its metrics (coffer_http_seconds).
-On a terminal the table is drawn anew; else there is a line for each module. Ctrl-C ends it.`
+	return `The command sends each module a small read that a majority of the cluster confirms, and reports it
+if there is no majority. The times cover the latest 100 responses. They are measured on this machine,
+so they include the network. For the times of customers' own calls, including writes, see the node's
+metric coffer_http_seconds. On a terminal the table is redrawn in place; otherwise the command prints
+a line for each module. Ctrl-C ends it.`
 }
 
 func (w *watchCommand) Run(ctx context.Context) error {

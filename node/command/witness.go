@@ -103,7 +103,7 @@ func (c *witnessStatusCommand) Run() error {
 
 type witnessCheckpointCommand struct {
 	witnessDir
-	Origin string `arg:"" help:"The first line of the log's checkpoints."`
+	Origin string `arg:"" help:"Origin of the log, which is the first line of its checkpoints."`
 }
 
 func (c *witnessCheckpointCommand) Run() error {
