@@ -38,7 +38,7 @@ var (
 	MyPayVerseMFA = DefaultForNewLedgers(2, "0", "1", Since(2, boolean("MYPAYVERSE_REQUIRE_MFA", false, false,
 		"administrators, and those who manage or approve for a customer, need a login with a second factor")))
 	MyPayVerseIndependent = DefaultForNewLedgers(2, "0", "1", Since(2, boolean("MYPAYVERSE_INDEPENDENT_APPROVAL", false, false,
-		"nobody approves for an account that they have let in, or that has let them in")))
+		"two accounts cannot approve for each other if one of them alone gave the other its role")))
 
 	ChainConfirmations = pairList("COFFER_CHAIN_CONFIRMATIONS", "", "confirmations that a final transaction needs at least, by chain id, such as 56:20; other blockchains keep their defaults", byChain)
 	ChainPoll          = duration("COFFER_CHAIN_POLL", "3s", "how often a blockchain is polled")

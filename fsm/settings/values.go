@@ -55,7 +55,7 @@ var SSOSession = Since(2, parsed("COFFER_OIDC_SESSION", "1h", "", "how long a se
 	}))
 
 // StrictRequests refuses what would otherwise be ignored in the body of a request.
-var StrictRequests = Since(2, boolean("COFFER_STRICT_REQUESTS", false, false, "a request is refused if its JSON body has an unknown member; otherwise the header Coffer-Ignored names the member"))
+var StrictRequests = Since(2, boolean("COFFER_STRICT_REQUESTS", false, false, "a request is refused if its JSON body has an unknown field; otherwise the header Coffer-Ignored names the field"))
 
 // RequirePayeeName refuses a payout to a bank account while no name of its payee is known.
 var RequirePayeeName = Since(2, boolean("COFFER_REQUIRE_PAYEE_NAME", false, false, "a payout to a bank account needs the name of its payee; otherwise one without a name goes out as NOTPROVIDED"))
@@ -72,7 +72,7 @@ var StripeLiveOnly = DefaultForNewLedgers(2, "0", "1", Since(2, boolean("QPAYNET
 // PrivateLedger closes what AEVION's public routes tell of payments. An upgraded ledger keeps
 // them open, with an alarm until its operator has chosen.
 var PrivateLedger = DefaultForNewLedgers(2, "0", "1", Since(2, boolean("AEVION_PRIVATE_LEDGER", false, false,
-	"only its parties and staff who see money read a payment's amount and time; otherwise everybody does, with the parties hidden")))
+	"only the parties to a payment and staff with a financial role can read its amount and time; otherwise everybody can, with the parties hidden")))
 
 // RefusesTestMode tells that only Stripe's live mode counts.
 func RefusesTestMode(r store.Reader) bool { return StripeLiveOnly.Of(r) && !Sandbox.Of(r) }
@@ -178,7 +178,7 @@ var (
 	DayOffset     = parsed("VAULTSPAY_TIMEZONE", "UTC", "", "time zone of the days of limits and settlement: a zone without summer time, or an offset such as +04:00", parseOffset)
 	CardsPerUser  = integer("VAULTSPAY_MAX_CARDS_PER_USER", 10, 1, 1000, "most cards of a user that are neither closed nor expired")
 	AppRequests   = integer("VAULTSPAY_RATE_LIMIT_RPM", 600, 0, maxCount, "requests per minute for each app; 0 is no limit")
-	StrangerKeys  = DefaultForNewLedgers(2, "30", "30", Since(2, integer("VAULTSPAY_RATE_LIMIT_NO_TOKEN", 0, 0, 1_000_000, "session keys per minute that are unwrapped for an address without a valid token; 0 leaves only VAULTSPAY_RATE_LIMIT_RPM")))
+	StrangerKeys  = DefaultForNewLedgers(2, "30", "30", Since(2, integer("VAULTSPAY_RATE_LIMIT_NO_TOKEN", 0, 0, 1_000_000, "session keys per minute that are decrypted for an IP address without a valid token; with 0, only VAULTSPAY_RATE_LIMIT_RPM applies")))
 	FrameOrigins  = wordList("VAULTSPAY_FRAME_ORIGINS", "", "web origins that may frame the card page")
 	Tiers         = parsed("VAULTSPAY_TIERS", "", "", "card tiers, as JSON; empty means the three standard ones", parseTiers)
 	Limits        = parsed("VAULTSPAY_LIMITS", "", "", "limits of cards and transfers, as JSON; empty is the standard ones", parseLimits)
@@ -207,62 +207,62 @@ var dangers = []struct {
 	setting *Setting
 	why     string
 }{
-	{DualControl.Setting, "who switches it off acts alone from then on"},
-	{Mode.Setting, "development drops the strict defaults of all others"},
+	{DualControl.Setting, "an operator who switches it off can act alone from then on"},
+	{Mode.Setting, "development mode turns off the strict defaults of all other settings"},
 	{Sandbox.Setting, "payments settle without any money"},
-	{FourEyes.Setting, "one administrator alone would move the money of others"},
-	{RequireVerified.Setting, "whoever registers an administrator's address would be one"},
-	{RequireFactor.Setting, "a stolen password would be enough for a role"},
+	{FourEyes.Setting, "one administrator alone could move other people's money"},
+	{RequireVerified.Setting, "anybody who registers with an administrator's e-mail address would become an administrator"},
+	{RequireFactor.Setting, "a stolen password would be enough to use a staff role"},
 	{MoneyAdmins.Setting, "it names who decides on money"},
 	{ZTideAdmins.Setting, "it names who decides on reputation"},
 	{QChainGovAdmins.Setting, "it names who decides on proposals"},
 	{QGoodAdmins.Setting, "it names who decides on donations"},
-	{AutoVerify.Setting, "nobody looks at identity documents any more"},
-	{StubDeposit.Setting, "customers would make money out of nothing"},
+	{AutoVerify.Setting, "identity documents would be accepted without review"},
+	{StubDeposit.Setting, "customers could deposit money without paying it"},
 	{BankAccount.Setting, "customers pay to the account that it names"},
 	{PauseExports.Setting, "after a restore the bank would get payouts a second time"},
-	{StripeLiveOnly.Setting, "test cards would make real money"},
+	{StripeLiveOnly.Setting, "payments with test cards would be credited as real money"},
 	{PrivateLedger.Setting, "everybody could read the amount and time of each payment"},
 	{QashBankAccount.Setting, "partners pay to the account that it names"},
 	{QashRate.Setting, "money is exchanged at the rate that it names"},
 	{QashSpread.Setting, "every exchange pays it"},
-	{QashPosition.Setting, "it bounds what a wrong rate can cost"},
-	{QashHosts.Setting, "people are sent there with their identity documents"},
+	{QashPosition.Setting, "it limits the loss from a wrong exchange rate"},
+	{QashHosts.Setting, "users upload their identity documents to that host"},
 	{IssuerAccount.Setting, "transfers of apps leave from the account that it names"},
 	{IBANBankCode.Setting, "people pay to the bank that it names"},
-	{VerifyHolders.Setting, "nobody looks at the documents of card holders any more"},
+	{VerifyHolders.Setting, "the documents of card holders would be accepted without review"},
 	{Charges.Setting, "every card holder pays them"},
 	{CardRates.Setting, "cards pay at the rates that it names"},
 	{FrameOrigins.Setting, "the sites that it names show card numbers and ask for PINs"},
-	{IssuerHosts.Setting, "people are sent there with their PINs"},
+	{IssuerHosts.Setting, "card holders enter their PINs on that host"},
 	{VirtuOZAdmins.Setting, "it names who gives roles and decides on money"},
 	{VirtuOZBankAccount.Setting, "customers pay to the account that it names"},
-	{VirtuOZOrigins.Setting, "the sites that it names act for whoever is signed in"},
-	{OperatorKeys.Setting, "their holders word errors and take nodes out of service"},
-	{StaffMFA.Setting, "a stolen password would be enough for a role"},
+	{VirtuOZOrigins.Setting, "the sites that it names can act on behalf of any signed-in user"},
+	{OperatorKeys.Setting, "the holders of these keys can change error messages and take nodes out of service"},
+	{StaffMFA.Setting, "a stolen password would be enough to use a staff role"},
 	{EscrowFee.Setting, "every seller pays it"},
-	{EscrowLimits.Setting, "it bounds what unidentified people can move"},
-	{OutLimit.Setting, "it bounds what a stolen account can lose"},
+	{EscrowLimits.Setting, "it limits how much unverified customers can move"},
+	{OutLimit.Setting, "it limits the loss from a stolen account"},
 	{Approvals.Setting, "one person alone would decide on any amount"},
-	{USDRates.Setting, "a low rate passes under every limit"},
-	{BitcoinKey.Setting, "customers pay to whoever holds its private half"},
-	{EthereumKey.Setting, "customers pay to whoever holds its private half"},
-	{TronKey.Setting, "customers pay to whoever holds its private half"},
+	{USDRates.Setting, "a rate that is too low lets large amounts pass every limit"},
+	{BitcoinKey.Setting, "customers' deposits go to whoever holds its private key"},
+	{EthereumKey.Setting, "customers' deposits go to whoever holds its private key"},
+	{TronKey.Setting, "customers' deposits go to whoever holds its private key"},
 	{WithdrawalFees.Setting, "every withdrawal pays them"},
-	{TravelRuleUSD.Setting, "below it nobody asks who is paid"},
+	{TravelRuleUSD.Setting, "below this amount nobody has to identify the payee"},
 	{MyPayVerseAdmins.Setting, "it names who decides on the money of all customers"},
 	{MyPayVerseMFA.Setting, "a stolen password would be enough to empty a hot wallet"},
 	{BranchAfterRestore.Setting, "after a restore a customer could get another's deposit address"},
-	{MyPayVerseIndependent.Setting, "one person with two accounts would approve his own payouts"},
-	{ChainConfirmations.Setting, "deposits would count that the chain can still take back"},
-	{ChainMaxGas.Setting, "it bounds what a lying node can burn"},
+	{MyPayVerseIndependent.Setting, "one person with two accounts could approve their own payouts"},
+	{ChainConfirmations.Setting, "deposits would be credited while the blockchain can still reverse them"},
+	{ChainMaxGas.Setting, "it limits the gas fees that a dishonest RPC node can cause"},
 	{TransferFee.Setting, "every customer pays it"},
-	{FrontendURL.Setting, "mails send people there with links that open their accounts"},
-	{BackendURL.Setting, "programs of customers send their credentials there"},
+	{FrontendURL.Setting, "links in mails lead there, and they give access to users' accounts"},
+	{BackendURL.Setting, "customers' API clients send their credentials there"},
 	{AlertURL.Setting, "without it nobody hears of an alarm"},
 	{PrivateTargets.Setting, "customers could reach machines of the internal network"},
-	{Witnesses.Setting, "without them nobody outside sees that history is rewritten"},
-	{CheckpointEvery.Setting, "what is not signed can be rewritten"},
+	{Witnesses.Setting, "without witnesses no outsider would notice if history were rewritten"},
+	{CheckpointEvery.Setting, "history that is not signed can be rewritten"},
 	{Retention.Setting, "what auditors still need would be destroyed"},
 }
 

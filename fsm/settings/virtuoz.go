@@ -27,7 +27,7 @@ var (
 	EscrowLimits   = parsed("VIRTUOZ_ESCROW_LIMITS", "10000,1000000", "", "largest contract in whole USD, before and after KYC", parseBounds)
 	OutLimit       = integer("VIRTUOZ_OUT_LIMIT", 100_000, 0, maxDollars, "whole USD that a verified customer may send out in 24 h")
 	Approvals      = parsed("VIRTUOZ_APPROVALS", "0:1,1000:2,50000:3", "", "approvals that an amount needs, as pairs of lowest amount in whole USD and number of people", parseQuorums)
-	USDRates       = parsed("VIRTUOZ_USD_RATES", usdRates, "", "USD for one unit of a currency; for limits only, never for money", parseUSDRates)
+	USDRates       = parsed("VIRTUOZ_USD_RATES", usdRates, "", "value of one unit of each currency in USD, used for limits only and never to convert money", parseUSDRates)
 
 	VirtuOZRateRead   = integer("VIRTUOZ_RATE_READ", 240, 0, maxCount, "reads per minute for each client; 0 is no limit")
 	VirtuOZRateWrite  = integer("VIRTUOZ_RATE_WRITE", 60, 0, maxCount, "writes per minute for each client; 0 is no limit")
