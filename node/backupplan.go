@@ -15,12 +15,12 @@ import (
 
 // BackupPlan says when a node makes backups by itself, and which it keeps.
 type BackupPlan struct {
-	Dir        string        `name:"backup-dir" env:"COFFER_BACKUP_DIR" placeholder:"DIR" help:"Existing directory for scheduled backups. Without one there are none."`
-	Every      time.Duration `name:"backup-every" env:"COFFER_BACKUP_EVERY" default:"24h" help:"Period with one scheduled backup, counted from midnight UTC."`
-	Keep       int           `name:"backup-keep" env:"COFFER_BACKUP_KEEP" default:"7" help:"How many of the newest scheduled backups stay."`
-	Weeks      int           `name:"backup-weeks" env:"COFFER_BACKUP_WEEKS" default:"4" help:"Of how many weeks the first one stays too."`
-	Months     int           `name:"backup-months" env:"COFFER_BACKUP_MONTHS" default:"3" help:"Of how many months the first one stays too."`
-	Recipients []string      `name:"backup-recipient" env:"COFFER_BACKUP_RECIPIENT" placeholder:"KEY" help:"Encrypt scheduled backups to what coffer backup key has printed."`
+	Dir        string        `name:"backup-dir" env:"COFFER_BACKUP_DIR" placeholder:"DIR" help:"Existing directory for scheduled backups. Without it, no backups are scheduled."`
+	Every      time.Duration `name:"backup-every" env:"COFFER_BACKUP_EVERY" default:"24h" help:"Interval between scheduled backups, counted from midnight UTC."`
+	Keep       int           `name:"backup-keep" env:"COFFER_BACKUP_KEEP" default:"7" help:"How many of the newest scheduled backups to keep."`
+	Weeks      int           `name:"backup-weeks" env:"COFFER_BACKUP_WEEKS" default:"4" help:"Also keep the first backup of each week, for this many weeks."`
+	Months     int           `name:"backup-months" env:"COFFER_BACKUP_MONTHS" default:"3" help:"Also keep the first backup of each month, for this many months."`
+	Recipients []string      `name:"backup-recipient" env:"COFFER_BACKUP_RECIPIENT" placeholder:"KEY" help:"Encrypt scheduled backups to this recipient, the public key that coffer backup key prints."`
 }
 
 func (p BackupPlan) check() error {

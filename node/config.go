@@ -30,11 +30,11 @@ type Config struct {
 	HTTPAddr    string        `name:"http-addr" env:"COFFER_HTTP_ADDR,AEVION_LISTEN" default:"127.0.0.1:4001" placeholder:"HOST:PORT" help:"Address of the public API."`
 	Cluster     string        `name:"cluster-addr" env:"COFFER_CLUSTER_ADDR" placeholder:"HOST:PORT" help:"Address of the cluster port, for a node with peers."`
 	Advertise   string        `name:"cluster-advertise" env:"COFFER_CLUSTER_ADVERTISE" placeholder:"HOST:PORT" help:"Address under which peers reach the cluster port. Default: --cluster-addr."`
-	Peers       []string      `name:"cluster-peers" env:"COFFER_CLUSTER_PEERS" placeholder:"HOST:PORT" help:"New addresses of members, for when all of them have moved. One that answers is enough."`
+	Peers       []string      `name:"cluster-peers" env:"COFFER_CLUSTER_PEERS" placeholder:"HOST:PORT" help:"New addresses of the cluster's members, if all of them have moved. It is enough that one responds."`
 	WAN         bool          `name:"wan" env:"COFFER_WAN" help:"Use timeouts for round trips of up to 60 ms between nodes."`
 	LedgerID    string        `name:"ledger-id" env:"COFFER_LEDGER_ID" placeholder:"NAME" help:"Permanent name of the ledger, fixed by the first start. Default coffer.local/<cluster id>."`
 	TLSCert     string        `name:"tls-cert" env:"COFFER_TLS_CERT" type:"path" placeholder:"FILE" help:"Certificate of the public API, PEM. Without one it listens on loopback only."`
-	TLSKey      string        `name:"tls-key" env:"COFFER_TLS_KEY" type:"path" placeholder:"FILE" help:"Key of the certificate, PEM."`
+	TLSKey      string        `name:"tls-key" env:"COFFER_TLS_KEY" type:"path" placeholder:"FILE" help:"Private key of the certificate, PEM."`
 	Plain       bool          `name:"plain-http" env:"COFFER_PLAIN_HTTP" help:"Allow plain HTTP on addresses other than loopback, behind a proxy that terminates TLS."`
 	TrustProxy  bool          `name:"trust-proxy" env:"AEVION_TRUST_PROXY" help:"Take the client's address from the last hop of X-Forwarded-For, which your own proxy must add."`
 	LogLevel    slog.Level    `name:"log-level" env:"COFFER_LOG_LEVEL" default:"info" help:"Lowest level that is logged: debug, info, warn, error."`
@@ -43,13 +43,13 @@ type Config struct {
 	DrainDelay  time.Duration `name:"drain-delay" env:"COFFER_DRAIN_DELAY" default:"0s" help:"How long a stopping node still serves while it reports not ready."`
 	FlushBytes  int64         `name:"flush-bytes" env:"COFFER_FLUSH_BYTES" type:"size" default:"64MiB" help:"Flush to state.db when this much new state is in memory."`
 	FlushEvery  time.Duration `name:"flush-interval" env:"COFFER_FLUSH_INTERVAL" default:"1s" help:"Flush to state.db when new state in memory is this old. 0 flushes before every response."`
-	LogBudget   int64         `name:"log-budget" env:"COFFER_LOG_BUDGET" type:"size" default:"1GiB" help:"How much of the log raft.db may keep."`
+	LogBudget   int64         `name:"log-budget" env:"COFFER_LOG_BUDGET" type:"size" default:"1GiB" help:"Size up to which raft.db keeps the Raft log."`
 	TwoSyncs    bool          `name:"log-two-syncs" env:"COFFER_LOG_TWO_SYNCS" help:"Let bbolt sync each append to raft.db itself, which takes two syncs instead of one."`
 	DiskReserve int64         `name:"disk-reserve" env:"COFFER_DISK_RESERVE" type:"size" default:"64MiB" help:"The node stops when less disk space than this is free. Business writes stop at four times as much. 0 turns the check off."`
-	BackupRate  int64         `name:"backup-rate" env:"COFFER_BACKUP_RATE" type:"size" default:"64MiB" help:"Most bytes per second that a backup copies, to protect other work. 0 is no limit."`
-	Connections int           `name:"max-connections" env:"COFFER_MAX_CONNECTIONS" default:"16384" help:"Most connections to the public API. At the limit, one that is waiting for its client is closed. The limit is at most half of the file descriptors, and 0 means that half."`
+	BackupRate  int64         `name:"backup-rate" env:"COFFER_BACKUP_RATE" type:"size" default:"64MiB" help:"Maximum bytes per second that a backup copies, so that it does not slow other work. 0 is no limit."`
+	Connections int           `name:"max-connections" env:"COFFER_MAX_CONNECTIONS" default:"16384" help:"Maximum number of connections to the public API. At the limit, the node closes a connection that is waiting for its client. The limit cannot exceed half of the file descriptors, and 0 selects that maximum."`
 	IdleTimeout time.Duration `name:"idle-timeout" env:"COFFER_IDLE_TIMEOUT" default:"75s" help:"How long an idle connection stays open. Set it higher than the idle timeout of your load balancer."`
-	MaxMemory   int64         `name:"max-memory" env:"COFFER_MAX_MEMORY" type:"size" default:"768MiB" help:"Soft limit of the heap, at most half of what the container or the machine has; 0 is none."`
+	MaxMemory   int64         `name:"max-memory" env:"COFFER_MAX_MEMORY" type:"size" default:"768MiB" help:"Soft limit of the heap, capped at half of the memory of the container or the machine. 0 is no limit."`
 
 	ArchiveDir string `name:"archive-dir" env:"COFFER_ARCHIVE_DIR" type:"path" placeholder:"DIR" help:"Directory in which coffer archive writes old history, and from which the node reads it."`
 

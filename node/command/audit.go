@@ -14,10 +14,10 @@ type auditCommand struct {
 
 	List auditListCommand `cmd:"" help:"Print the audit log of operators' commands, oldest first, with the COFFER_REASON that each was given."`
 
-	MakeKeys    makeAuditKeysCommand   `cmd:"" help:"Make the log key and the snapshot key, where this node has none. Nodes that join afterwards get them."`
-	Policy      auditPolicyCommand     `cmd:"" help:"Print the policy file for verifiers: the public keys of log, snapshots and witnesses."`
-	BeginOrigin beginOriginCommand     `cmd:"" help:"Sign checkpoints again after a restore or a recovery, under the origin of the new epoch."`
-	RotateKeys  rotateAuditKeysCommand `cmd:"" help:"Put the log key and the snapshot key of this node in force. Replace them on every node first."`
+	MakeKeys    makeAuditKeysCommand   `cmd:"" help:"Create the log key and the snapshot key if this node lacks them. Nodes that join afterwards receive them."`
+	Policy      auditPolicyCommand     `cmd:"" help:"Print the policy file for auditors. It holds the public keys of the log, the snapshots and the witnesses."`
+	BeginOrigin beginOriginCommand     `cmd:"" help:"Resume signing checkpoints after a restore or a recovery. They get a new origin, which is the ledger's name in a checkpoint."`
+	RotateKeys  rotateAuditKeysCommand `cmd:"" help:"Make the cluster sign with this node's log key and snapshot key. Copy the new keys to every node first."`
 }
 
 type auditListCommand struct {

@@ -23,8 +23,8 @@ type booksCommand struct {
 	TrialBalance trialBalanceCommand `cmd:"" name:"trial-balance" help:"Print opening balance, debits, credits and closing balance of all accounts."`
 	Statement    statementCommand    `cmd:"" help:"Print the statement of an account."`
 	Journal      journalCommand      `cmd:"" help:"Export the transactions of a period, as CSV or for hledger."`
-	Safeguarding safeguardingCommand `cmd:"" help:"Compare the banks' stated balances with what is owed, with each item between them."`
-	Close        closeCommand        `cmd:"" help:"Close a ledger through a day that is over. This cannot be undone."`
+	Safeguarding safeguardingCommand `cmd:"" help:"Reconcile the balances on the banks' statements with what the books owe, and list each reconciling item."`
+	Close        closeCommand        `cmd:"" help:"Close a ledger's books up to and including a past day. This cannot be undone."`
 	Periods      periodsCommand      `cmd:"" help:"List the closings of a ledger."`
 	Proof        proofCommand        `cmd:"" help:"Print the proof of a closing balance, for coffer verify balance."`
 }

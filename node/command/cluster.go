@@ -22,11 +22,11 @@ type clusterCommand struct {
 	running
 	Status   clusterStatusCommand   `cmd:"" help:"Show all members and the status that each reports."`
 	Members  clusterMembersCommand  `cmd:"" help:"Print one line per member, for scripts."`
-	Promote  clusterChangeCommand   `cmd:"" help:"Make non-voters voters, one right after another."`
+	Promote  clusterChangeCommand   `cmd:"" help:"Promote non-voters to voters, one right after another."`
 	Demote   clusterChangeCommand   `cmd:"" help:"Make a voter a non-voter."`
 	Remove   clusterChangeCommand   `cmd:"" help:"Remove a node permanently. Its id cannot be used again."`
 	Transfer clusterTransferCommand `cmd:"" help:"Transfer leadership to another voter."`
-	Finalize clusterFinalizeCommand `cmd:"" name:"finalize-upgrade" help:"Put a state-machine version in force. There is no way back."`
+	Finalize clusterFinalizeCommand `cmd:"" name:"finalize-upgrade" help:"Finish an upgrade by switching the cluster to the new state-machine version. This cannot be undone."`
 }
 
 type clusterStatusCommand struct {

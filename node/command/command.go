@@ -20,7 +20,7 @@ import (
 
 // program is the command line: flags, environment and help in one struct.
 type program struct {
-	File string `name:"config" env:"COFFER_CONFIG" placeholder:"FILE" help:"File with lines of NAME=value, for any variable. Flags and variables win over it."`
+	File string `name:"config" env:"COFFER_CONFIG" placeholder:"FILE" help:"Configuration file with lines of NAME=value, for any variable. Flags and environment variables override it."`
 
 	Dev      devCommand      `cmd:"" help:"Run a single node in development mode, with the same code as in production."`
 	Serve    serveCommand    `cmd:"" help:"Run a node in production mode."`
@@ -36,8 +36,8 @@ type program struct {
 	Alarm    alarmCommand    `cmd:"" help:"List and clear alarms."`
 	Cert     certCommand     `cmd:"" help:"Renew the certificates of the cluster port, or replace their certificate authority."`
 	Recover  recoverCommand  `cmd:"" help:"After a lost quorum, inspect a stopped node or continue with it alone."`
-	Check    checkCommand    `cmd:"" help:"Check files of a stopped node: pages, rows, log and invariants."`
-	Compact  compactCommand  `cmd:"" help:"Rewrite the state of a stopped node without its free pages."`
+	Check    checkCommand    `cmd:"" help:"Check the files of a stopped node: pages, rows, log and invariants."`
+	Compact  compactCommand  `cmd:"" help:"Shrink the state file of a stopped node by rewriting it without its free pages."`
 	Upgrade  upgradeCommand  `cmd:"" help:"Convert the directory of a stopped node of release 8e3049b."`
 	Keys     keysCommand     `cmd:"" help:"Show and rotate the key that encrypts personal data."`
 	Verify   verifyCommand   `cmd:"" help:"Verify files: those of a stopped node, a snapshot, a receipt, the proof of a balance, or two checkpoints."`
@@ -51,7 +51,7 @@ type program struct {
 	Smoke    smokeCommand    `cmd:"" help:"Run a smoke test of each module of a running server."`
 	Watch    watchCommand    `cmd:"" help:"Show health and response times of all modules of running servers."`
 	Report   reportCommand   `cmd:"" help:"Print a report of the last days as Markdown or JSON."`
-	Bench    bench.Command   `cmd:"" help:"Measure a node: rates, latencies, ratios to PostgreSQL."`
+	Bench    bench.Command   `cmd:"" help:"Measure a node's throughput and latency, and compare them with PostgreSQL."`
 	Version  versionCommand  `cmd:"" help:"Print the version."`
 }
 

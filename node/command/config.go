@@ -12,7 +12,7 @@ import (
 )
 
 type configCommand struct {
-	Check configCheckCommand `cmd:"" help:"Name every unknown or invalid entry of the file and the variables, and warn of what production lacks. It takes the flags of coffer serve, needs no node and changes nothing."`
+	Check configCheckCommand `cmd:"" help:"Report every unknown or invalid entry in the file and the environment, and warn about what is missing for production. It takes the flags of coffer serve, needs no node and changes nothing."`
 }
 
 type configCheckCommand struct {

@@ -13,12 +13,12 @@ type ledgerCommand struct {
 	running
 	JSON   bool                `name:"json" help:"Print JSON."`
 	Create ledgerCreateCommand `cmd:"" help:"Create a ledger, and print a key that has all scopes."`
-	List   ledgerListCommand   `cmd:"" help:"List the ledgers, also those that the other APIs keep."`
-	Import ledgerImportCommand `cmd:"" help:"Take accounts, opening balances or a journal from CSV. Running it again books nothing twice."`
+	List   ledgerListCommand   `cmd:"" help:"List all ledgers, including the built-in ledgers of the payment APIs."`
+	Import ledgerImportCommand `cmd:"" help:"Import accounts, opening balances or a journal from CSV. Running it again books nothing twice."`
 	Key    struct {
-		Create ledgerKeyCreateCommand `cmd:"" help:"Make a key of a ledger, and print it."`
-		List   ledgerKeyListCommand   `cmd:"" help:"List the keys of a ledger."`
-		Revoke ledgerKeyRevokeCommand `cmd:"" help:"End a key for good."`
+		Create ledgerKeyCreateCommand `cmd:"" help:"Create an API key for a ledger, and print it."`
+		List   ledgerKeyListCommand   `cmd:"" help:"List the API keys of a ledger."`
+		Revoke ledgerKeyRevokeCommand `cmd:"" help:"Revoke an API key permanently."`
 	} `cmd:"" help:"Create, list and revoke the API keys of ledgers."`
 }
 

@@ -12,10 +12,10 @@ type paymentCommand struct {
 	running
 	Tenant  string                `name:"tenant" default:"aevion" placeholder:"ID" help:"API whose bank account is used: aevion (default), qash, vaultspay or virtuoz."`
 	Export  paymentExportCommand  `cmd:"" help:"Write the approved payouts to a file for the bank. From then on they count as sent."`
-	Resume  paymentResumeCommand  `cmd:"" help:"After a restore, say which files the bank has had since the backup, so that exports go on. Without arguments, show what may have left."`
-	Import  paymentImportCommand  `cmd:"" help:"Import the bank's payout results or an account statement. A damaged file changes nothing, and neither does the same file again."`
+	Resume  paymentResumeCommand  `cmd:"" help:"Resume payout exports after a restore, given the files that were sent to the bank since the backup. Without arguments, list the payouts that may have been sent."`
+	Import  paymentImportCommand  `cmd:"" help:"Import the bank's payout results or an account statement. A damaged file changes nothing, and neither does importing a file twice."`
 	Waiting paymentWaitingCommand `cmd:"" help:"List the statement lines that match no payment and need a decision."`
-	Dismiss paymentDismissCommand `cmd:"" help:"Remove a line from that list permanently. No balance changes."`
+	Dismiss paymentDismissCommand `cmd:"" help:"Close an unmatched statement line permanently, without changing any balance."`
 
 	Statements paymentStatementsCommand `cmd:"" help:"List the balances of the imported statements, and say where one is missing."`
 }

@@ -9,8 +9,8 @@ import (
 
 // sealCommands are those of coffer audit that write to the chain.
 type sealCommands struct {
-	Seal       sealCommand       `cmd:"" help:"Commit all balances to the chain. The setting COFFER_SEAL_EVERY does so each day or month."`
-	Erase      eraseCommand      `cmd:"" help:"Permanently erase the content of entries that a seal covers. The history of their accounts in the APIs ends at them; the books keep their amounts."`
+	Seal       sealCommand       `cmd:"" help:"Seal the balances: add an entry to the hash chain that commits to all of them. The setting COFFER_SEAL_EVERY does this each day or month."`
+	Erase      eraseCommand      `cmd:"" help:"Permanently erase the content of entries that a seal covers. In the APIs, the history of their accounts ends at these entries. The books keep their amounts."`
 	RotateSalt rotateSaltCommand `cmd:"" help:"Switch the chain to the salt in the last line 'next: SALT' of VEILNETX_SALT. All nodes must have it."`
 }
 

@@ -17,12 +17,12 @@ import (
 type witnessCommand struct {
 	Init       witnessInitCommand       `cmd:"" help:"Make a witness with a new key, and print the public key."`
 	Follow     witnessFollowCommand     `cmd:"" help:"Let a stopped witness trust the key of a log."`
-	Serve      witnessServeCommand      `cmd:"" default:"withargs" help:"Cosign over HTTP: C2SP tlog-witness."`
+	Serve      witnessServeCommand      `cmd:"" default:"withargs" help:"Cosign checkpoints over HTTP, with the C2SP tlog-witness protocol."`
 	Status     witnessStatusCommand     `cmd:"" help:"Print the public key and how far each log is cosigned. The exit code is 3 if a log has forked."`
-	Checkpoint witnessCheckpointCommand `cmd:"" help:"Print the checkpoint that was cosigned last: a pin for coffer verify snapshot."`
-	Request    witnessRequestCommand    `cmd:"" help:"Air gap, at the node: print the request to carry to a witness."`
-	Cosign     witnessCosignCommand     `cmd:"" help:"Air gap, at the witness: print the reply to a request."`
-	Accept     witnessAcceptCommand     `cmd:"" help:"Air gap, at the node: keep the cosignature of a reply."`
+	Checkpoint witnessCheckpointCommand `cmd:"" help:"Print the checkpoint that was cosigned last, for use with coffer verify snapshot --pin."`
+	Request    witnessRequestCommand    `cmd:"" help:"Offline step 1, on the node: print the request to carry to a witness."`
+	Cosign     witnessCosignCommand     `cmd:"" help:"Offline step 2, on the witness: cosign a request and print the reply."`
+	Accept     witnessAcceptCommand     `cmd:"" help:"Offline step 3, on the node: store the cosignature from a reply."`
 }
 
 type witnessDir struct {
