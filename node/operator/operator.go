@@ -109,13 +109,13 @@ func (o *Operator) sign(request *http.Request) {
 func refusal(status int, body []byte) error {
 	var problem struct {
 		Code, Title, Name, Reason, Field, ApprovalID string
-		Account, Today, ClosedThrough                string
+		Account, Today, ClosedThrough, File          string
 	}
 	text := fmt.Sprintf("the node answered %d %s", status, http.StatusText(status))
 	if err := json.Unmarshal(body, &problem); err == nil && problem.Code != "" {
 		text = problem.Title
 		problem.Field = cmp.Or(problem.Account, problem.Today, problem.ClosedThrough, problem.Field) // A value says more than its name.
-		for _, detail := range []string{problem.Name, problem.Field, problem.Reason, problem.ApprovalID} {
+		for _, detail := range []string{problem.Name, problem.Field, problem.Reason, problem.ApprovalID, problem.File} {
 			if detail != "" {
 				text += " " + detail
 			}
