@@ -51,7 +51,7 @@ type Config struct {
 	IdleTimeout time.Duration `name:"idle-timeout" env:"COFFER_IDLE_TIMEOUT" default:"75s" help:"How long an idle connection stays open. Set it higher than the idle timeout of your load balancer."`
 	MaxMemory   int64         `name:"max-memory" env:"COFFER_MAX_MEMORY" type:"size" default:"768MiB" help:"Soft limit of the heap, capped at half of the memory of the container or the machine. 0 is no limit."`
 
-	ArchiveDir string `name:"archive-dir" env:"COFFER_ARCHIVE_DIR" type:"path" placeholder:"DIR" help:"Directory in which coffer archive writes old history, and from which the node reads it."`
+	ArchiveDir string `name:"archive-dir" env:"COFFER_ARCHIVE_DIR" placeholder:"DIR" help:"Directory in which coffer archive writes old history, and from which the node reads it."`
 
 	Backups BackupPlan `embed:""`
 

@@ -46,5 +46,5 @@ func (l *archiveListCommand) Run(ctx context.Context, a *archiveCommand) error {
 
 // archived is the flag of the commands that read history without a node.
 type archived struct {
-	ArchiveDir string `name:"archive-dir" env:"COFFER_ARCHIVE_DIR" type:"path" placeholder:"DIR" help:"Directory of the archive files, if history has been archived."`
+	ArchiveDir string `name:"archive-dir" env:"COFFER_ARCHIVE_DIR" placeholder:"DIR" help:"Directory of the archive files, if history has been archived."`
 }
