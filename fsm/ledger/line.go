@@ -102,6 +102,12 @@ func (a *Account) stretchOf(r store.Reader, d daySum, number uint64) placed {
 	if s := a.Newest; s.Day == d.Day && number == d.Stretches-1 {
 		return placed{Before: d.Credits - d.Debits - (s.Credits - s.Debits), Stretch: s}
 	}
+	if d.First != 0 && a.Newest.Day == d.Day {
+		return placed{Stretch: d.only(a.Newest)}
+	}
+	if d.First != 0 {
+		return placed{Stretch: d.only(Stretch{})}
+	}
 	p, _ := stretches.Get(r, keyOfStretch(a.ID, d.Day, number))
 	return p
 }

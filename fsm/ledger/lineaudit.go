@@ -47,7 +47,7 @@ func linesAddUp(v *store.View) error {
 }
 
 func (a *Account) checkDay(v *store.View, d daySum) error {
-	sum, last := daySum{Day: d.Day, Stretches: d.Stretches}, uint64(0)
+	sum, last := daySum{Day: d.Day, Stretches: d.Stretches, First: d.First, Last: d.Last}, uint64(0)
 	for number := range d.Stretches {
 		p := a.stretchOf(v, d, number)
 		s := &p.Stretch

@@ -10,7 +10,8 @@ import (
 
 // The index of an account's lines has no row for a line. Entries are linked by account already, so it
 // cuts that list into stretches, and keeps their sums by day. The newest stretch lies in the account's
-// own row. Most postings therefore write nothing more, and a back-dated one writes two rows.
+// own row, and a day's only stretch in its sums. Most postings therefore write nothing more, and a
+// back-dated one writes one to three rows.
 
 // stretchLines is the most lines of a stretch, which is read as a whole.
 const stretchLines = 64
@@ -39,6 +40,14 @@ type daySum struct {
 	Stretches uint64 `cbor:"2,keyasint"`
 	Debits    Amount `cbor:"3,keyasint,omitempty"`
 	Credits   Amount `cbor:"4,keyasint,omitempty"`
+	// First and Last are those of its stretch while it has only one. That then has no row.
+	First uint64 `cbor:"5,keyasint,omitempty"`
+	Last  uint64 `cbor:"6,keyasint,omitempty"`
+}
+
+// only returns the stretch that has no row, given another one that the sums include.
+func (d *daySum) only(other Stretch) Stretch {
+	return Stretch{Day: d.Day, First: d.First, Last: d.Last, Debits: d.Debits - other.Debits, Credits: d.Credits - other.Credits}
 }
 
 // blockDays is how many days share a row of sums, so ten years of an account have 115 rows.
@@ -70,7 +79,16 @@ func (a *Account) index(ctx *fsm.Context, at Position, net Amount) {
 	s := &a.Newest
 	if s.Lines > 0 && (s.Day != at.Day || s.Lines == stretchLines) {
 		b, _ := dayBlocks.Get(ctx, store.PairOf(a.ID, store.Uint64(s.Day/blockDays)))
-		stretches.Put(ctx, b.add(a))
+		switch p, d := b.add(a); p.Number {
+		case 0:
+			d.First, d.Last = s.First, s.Last
+		case 1:
+			stretches.Put(ctx, placed{Account: a.ID, Stretch: d.only(*s)})
+			d.First, d.Last = 0, 0
+			fallthrough
+		default:
+			stretches.Put(ctx, p)
+		}
 		dayBlocks.Put(ctx, b)
 		*s = Stretch{}
 	}
@@ -78,8 +96,8 @@ func (a *Account) index(ctx *fsm.Context, at Position, net Amount) {
 	s.Debits, s.Credits = s.Debits+max(-net, 0), s.Credits+max(net, 0)
 }
 
-// add counts the newest stretch of an account in the block of its day, and returns it with its place.
-func (b *dayBlock) add(a *Account) placed {
+// add counts the newest stretch of an account in the block of its day, and returns it with its place and its day.
+func (b *dayBlock) add(a *Account) (placed, *daySum) {
 	s := a.Newest
 	b.Account, b.Number, b.Days = a.ID, uint64(s.Day/blockDays), slices.Clone(b.Days) // Rows share no memory.
 	at, found := slices.BinarySearchFunc(b.Days, s.Day, func(d daySum, day Day) int { return cmp.Compare(d.Day, day) })
@@ -89,7 +107,7 @@ func (b *dayBlock) add(a *Account) placed {
 	d := &b.Days[at]
 	p := placed{Account: a.ID, Number: d.Stretches, Before: d.Credits - d.Debits, Stretch: s}
 	d.Stretches, d.Debits, d.Credits = d.Stretches+1, d.Debits+s.Debits, d.Credits+s.Credits
-	return p
+	return p, d
 }
 
 // lines reads a stretch, oldest first and without balances.

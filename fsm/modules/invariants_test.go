@@ -110,6 +110,7 @@ func TestEveryInvariantFindsWhatItIsFor(t *testing.T) {
 		{"an owner's history that ends elsewhere", "ledger.owners", once(anyRow, 2, uint64(1)), "balances are the sums of the postings in the chain"},
 		{"a name for a wallet", "ledger.accounts", once(with(2, "book"), 2, "customer"), "named accounts are those of the chart"},
 		{"a stretch that begins with another balance", "ledger.stretches", once(anyRow, 3, uint64(99)), "the lines of accounts are their entries"},
+		{"a day's only stretch that is not its entries", "ledger.days", once(anyRow, 3, []any{fields{1: uint64(20700), 2: uint64(1), 5: uint64(1), 6: uint64(2)}}), "the lines of accounts are their entries"},
 		{"a transaction that its journal lacks", "ledger.journal", once(anyRow, 4, make([]byte, 32)), "the lines of accounts are their entries"},
 		{"postings that the entry does not have", "book.details", once(func(f fields) bool { return f[1] != nil }, 1, []any{fields{2: uint64(1), 3: uint64(9)}}), "the transactions of ledgers are their entries"},
 		{"a transaction that its ledger does not list", "book.pages", once(with(1, "bakery"), 4, make([]byte, 32)), "the transactions of ledgers are their entries"},
