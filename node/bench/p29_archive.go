@@ -38,7 +38,7 @@ func measureMonths(ctx context.Context, b *bank) ([]figure, error) {
 		begin := first.AddDate(0, month, 0)
 		if err = l.bookMonth(ctx, customers, begin); err == nil && (month == 0 || month == months-1) {
 			found = append(found, footprint{})
-			found[len(found)-1], err = b.footprint(ctx, "newcomer-"+strconv.Itoa(month+1))
+			found[len(found)-1], err = l.footprint(ctx, "newcomer-"+strconv.Itoa(month+1))
 		}
 		if err == nil {
 			err = l.archiveThrough(ctx, begin.AddDate(0, 1, -1))
@@ -60,8 +60,7 @@ func measureMonths(ctx context.Context, b *bank) ([]figure, error) {
 	}, err
 }
 
-// bookMonth spreads a tenth of --transfers over 28 days, in batches of two clients. At the
-// stated size that makes more entries than the log keeps, so a new node needs the state.
+// bookMonth spreads a tenth of --transfers over 28 days, in batches of two clients.
 func (l *books) bookMonth(ctx context.Context, customers []string, begin time.Time) error {
 	const days, rows, clients = 28, 500, 2
 	sender := *l.bank
@@ -116,15 +115,36 @@ func portAbove(address string, by int) string {
 	return net.JoinHostPort(host, strconv.Itoa(number+by))
 }
 
-func (b *bank) footprint(ctx context.Context, newcomer string) (f footprint, err error) {
-	f.mebibytes = float64(b.nodes[0].stateBytes(ctx, b.Duration)) / (1 << 20)
+func (l *books) footprint(ctx context.Context, newcomer string) (f footprint, err error) {
+	f.mebibytes = float64(l.nodes[0].stateBytes(ctx, l.Duration)) / (1 << 20)
 	began := time.Now()
-	if err := b.backUp(ctx); err != nil {
+	if err := l.backUp(ctx); err != nil {
 		return f, err
 	}
 	f.backup = time.Since(began).Seconds()
-	f.catchUp, err = b.catchUp(ctx, newcomer)
+	if err := l.outgrowLog(ctx); err != nil {
+		return f, err
+	}
+	f.catchUp, err = l.catchUp(ctx, newcomer)
 	return f, err
+}
+
+// outgrowLog fills the log with refused batches until it has lost its first entry, so that a new node
+// gets the state in each month: replaying a first month would take longer. A smaller run leaves that out.
+func (l *books) outgrowLog(ctx context.Context) error {
+	refused := l.batches(500, func() transaction { return transaction{debit: "bank", credit: "nobody", amount: 1} })
+	return l.nodes[0].await(ctx, func(ctx context.Context) error {
+		s, err := l.nodes[0].status(ctx)
+		if err != nil || s.LogFirst > 1 || l.Transfers < targetTransfers {
+			return err
+		}
+		c, err := dial(ctx, l.nodes[0].address)
+		if err != nil {
+			return err
+		}
+		defer c.close()
+		return errors.Join(errors.New("the log has its first entry"), c.expect(refused()))
+	})
 }
 
 // catchUp lets a new node join, takes the seconds until it has the newest entry, and removes it.
