@@ -2,10 +2,13 @@ package api
 
 import (
 	"context"
+	"errors"
 	"log/slog"
 	"net/http"
 	"strings"
 	"time"
+
+	"coffer/store"
 )
 
 // Observer is told about requests; nil functions are skipped.
@@ -27,7 +30,7 @@ func (c *Call) label() string {
 // addresses of clients.
 func (c *Call) log() {
 	level := slog.LevelInfo
-	if c.status >= 500 {
+	if _, archived := errors.AsType[*store.ArchiveError](c.cause); c.status >= 500 || archived { // The latter may cut a download off.
 		level = slog.LevelError
 	}
 	handler := c.mux.options.Logger.Handler()

@@ -28,6 +28,7 @@ const (
 	Written    = "written" // and read back
 	Superseded = "superseded"
 	Released   = "released"
+	Unknown    = "unknown" // a file in the directory that this state has never had on record
 )
 
 // Run is one pass over all journals, up to the permit in force.
@@ -54,6 +55,9 @@ func (r *Run) Do(ctx context.Context) error {
 		if err := r.addFiles(ctx, h); err != nil {
 			return err
 		}
+	}
+	if r.Keep {
+		return nil
 	}
 	for _, h := range archive.Histories() {
 		if err := r.releaseAll(ctx, h); err != nil {
@@ -101,13 +105,14 @@ func (r *Run) addFiles(ctx context.Context, h store.History) error {
 	return err
 }
 
-// add writes a file, reads it back and puts it on record.
+// add writes a file, reads it back and puts it on record. A replacement waits for a run without
+// Keep, since every node needs it from then on.
 func (r *Run) add(ctx context.Context, h store.History, first, end uint64, replaces store.ArchiveFile) (store.ArchiveFile, error) {
 	f, err := r.write(ctx, h, first, end)
 	if err == nil {
 		_, err = r.readBack(&f)
 	}
-	if err == nil {
+	if err == nil && (!r.Keep || replaces.End == 0) {
 		_, err = archive.AddFile.Submit(r.Caller(ctx), r.Proposer, archive.Addition{File: f, Replaces: replaces})
 	}
 	if err != nil {
@@ -119,7 +124,7 @@ func (r *Run) add(ctx context.Context, h store.History, first, end uint64, repla
 // releaseAll writes a file again that is lost, damaged or out of date, while the state still has its rows.
 func (r *Run) releaseAll(ctx context.Context, h store.History) error {
 	all, err := r.files(ctx, h, h.Journal.First)
-	for i := 0; err == nil && i < len(all) && !r.Keep; i++ {
+	for i := 0; err == nil && i < len(all); i++ {
 		f := &all[i]
 		if err = r.release(ctx, h, f); errors.Is(err, archive.ErrChanged) || errors.As(err, new(*store.ArchiveError)) {
 			err = r.releaseAnew(ctx, h, f.First)

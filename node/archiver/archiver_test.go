@@ -240,14 +240,29 @@ func TestProofsAreTheSameWhenTheLowestTilesHaveLeftToo(t *testing.T) {
 	})
 }
 
-func TestOnlyTheFilesOnRecordStayInTheDirectory(t *testing.T) {
+func TestARunMovesItsOwnFilesBackAndLeavesThoseOfOthersAlone(t *testing.T) {
 	s := openShop(t, 300, fsmtest.Options{})
 	s.archive(false)
 	want, aside := s.files("*"), filepath.Join(s.dir, store.SupersededDir)
-	orphan, later := "book.details-000000000000-000000000512-0123456789abcdef.archive", "book.details-000000000256-000000000512-0123456789abcdef.archive"
-	s.Equal(errors.Join(os.Mkdir(aside, 0o700), os.Rename(want[0], filepath.Join(aside, filepath.Base(want[0]))),
-		os.WriteFile(filepath.Join(s.dir, orphan), nil, 0o600), os.WriteFile(filepath.Join(s.dir, later), nil, 0o600)), nil)
+	foreign := "book.details-000000000000-000000000512-0123456789abcdef.archive"
+	s.Equal(errors.Join(os.Mkdir(aside, 0o700), os.Rename(want[0], filepath.Join(aside, filepath.Base(want[0]))), os.WriteFile(filepath.Join(s.dir, foreign), nil, 0o600)), nil)
+	var told []archiver.Step
+	s.Equal(s.run(0, false, func(step archiver.Step) error { told = append(told, step); return nil }), nil)
+	s.Equal(told, []archiver.Step{{What: archiver.Unknown, File: foreign}})
+	s.Equal(s.files("*.archive"), []string{want[0], filepath.Join(s.dir, foreign), want[1]})
+}
+
+func TestAFileIsSupersededOnlyWhereItsReplacementIs(t *testing.T) {
+	s := openShop(t, 300, fsmtest.Options{})
 	s.archive(false)
-	s.Equal(s.files("*.archive"), []string{want[0], filepath.Join(s.dir, later), want[1]})
-	s.Equal(s.files("superseded/*"), []string{filepath.Join(aside, orphan)})
+	old := s.files("book*")
+	bank.By(s.Bank, bank.Root, seal.EraseOpenings, seal.Erasure{Entries: []string{s.first.Entry}})
+	s.archive(true)
+	s.Equal([]any{s.fileHas(secret), len(s.files("book*"))}, []any{true, 2})
+	s.archive(false)
+	replacement := s.files("book*")[0]
+	s.Equal(errors.Join(os.Rename(replacement, replacement+".away"), os.Rename(s.files("superseded/*")[0], old[0])), nil)
+	s.archive(false)
+	s.Equal(s.files("book*.archive"), old)
+	s.Equal(os.Rename(replacement+".away", replacement), nil)
 }

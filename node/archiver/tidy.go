@@ -6,28 +6,22 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
-	"strconv"
 
 	"coffer/fsm/audit/archive"
 	"coffer/store"
 	"coffer/store/osfile"
 )
 
-// fileName finds the journal and the first row in the name of a file.
-var fileName = regexp.MustCompile(`^([a-z.]+)-(\d{12,})-\d{12,}-[0-9a-f]{16}\.archive$`)
-
-// tidy leaves the files on record in the directory, and moves others with the same rows aside: an
-// erasure has replaced them, or a run that was killed or restored away has written them. Older backups
-// may need those. A restore of one puts them on record again, so they also move back.
+// tidy moves a file aside once its replacement is in this directory. Older backups need it, and the restore
+// of one puts it on record again, so files also move back. Any other file may be another cluster's, and stays.
 func (r *Run) tidy(ctx context.Context) error {
-	aside, recorded, ends := filepath.Join(r.Dir, store.SupersededDir), map[string]bool{}, map[string]uint64{}
+	recorded := map[string]bool{}
 	for _, h := range archive.Histories() {
 		all, err := r.files(ctx, h, fromTheStart)
 		for i := 0; err == nil && i < len(all); i++ {
 			f := &all[i]
-			if recorded[f.Name()], ends[f.Journal] = true, f.End; errors.Is(f.Present(r.Dir), store.ErrSuperseded) {
-				err = move(f.Name(), aside, r.Dir)
+			if recorded[f.Name()] = true; errors.Is(f.Present(r.Dir), store.ErrSuperseded) {
+				err = move(f.Name(), filepath.Join(r.Dir, store.SupersededDir), r.Dir)
 			}
 		}
 		if err != nil {
@@ -36,19 +30,35 @@ func (r *Run) tidy(ctx context.Context) error {
 	}
 	present, err := os.ReadDir(r.Dir)
 	for i := 0; err == nil && i < len(present); i++ {
-		name := present[i].Name()
-		parts := fileName.FindStringSubmatch(name)
-		if parts == nil || recorded[name] {
-			continue
-		}
-		if first, _ := strconv.ParseUint(parts[2], 10, 64); first >= ends[parts[1]] {
-			continue
-		}
-		if err = move(name, r.Dir, aside); err == nil {
-			err = r.Tell(Step{What: Superseded, File: filepath.Join(store.SupersededDir, name)})
+		if name := present[i].Name(); filepath.Ext(name) == ".archive" && !recorded[name] {
+			err = r.tidyFile(ctx, name)
 		}
 	}
 	return err
+}
+
+func (r *Run) tidyFile(ctx context.Context, name string) error {
+	var replacement store.ArchiveFile
+	err := r.read(ctx, func(v *store.View) {
+		old, _ := archive.Superseded(v, name)
+		for _, h := range archive.Histories() {
+			if h.Journal.Name() == old.Journal {
+				replacement, _ = h.Journal.ArchiveFileOf(v, old.First)
+			}
+		}
+	})
+	switch {
+	case err != nil:
+		return err
+	case replacement.End == 0:
+		return r.Tell(Step{What: Unknown, File: name})
+	case replacement.Present(r.Dir) != nil:
+		return nil
+	}
+	if err := move(name, r.Dir, filepath.Join(r.Dir, store.SupersededDir)); err != nil {
+		return err
+	}
+	return r.Tell(Step{What: Superseded, File: filepath.Join(store.SupersededDir, name)})
 }
 
 func move(name, from, to string) error {

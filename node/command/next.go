@@ -65,7 +65,7 @@ func (b *backupRestoreCommand) stepsAfterRestore(from *sources) []string {
 	if b.SameCluster {
 		steps = append(steps, "Make sure that no node of the old cluster ever starts again.")
 	}
-	steps = append(steps, "Copy the old log.key and snapshot.key into secrets/, or make new ones:\n  coffer audit make-keys"+dir)
+	steps = append(steps, "Copy the old log.key and snapshot.key into a new folder secrets/ of mode 0700, or make new ones:\n  coffer audit make-keys"+dir)
 	if b.Advertise != "" {
 		listens := from.file.Value("COFFER_CLUSTER_ADDR")
 		if listens == "" || b.Advertise != cmp.Or(from.file.Value("COFFER_CLUSTER_ADVERTISE"), listens) {

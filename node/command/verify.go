@@ -25,7 +25,7 @@ type verifyNodeCommand struct {
 	archived
 	DataDir  string   `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory of the stopped node."`
 	SaltFile string   `name:"salt-file" placeholder:"FILE" help:"File with the salt of the hash chain. Default: VEILNETX_SALT, or else the salt that coffer dev created."`
-	Only     []string `placeholder:"CHECK" help:"Checks to run: pages, rows, log, archive, chain, tree, balances, invariants. Default all."`
+	Only     []string `placeholder:"CHECK" help:"Checks to run: pages, rows, log, chain, tree, balances, invariants. Default all."`
 	JSON     bool     `name:"json" help:"Print the report as JSON."`
 
 	quick bool // it is coffer check, which needs no archive

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"slices"
+	"strings"
 
 	"coffer/fsm/audit/archive"
 	"coffer/fsm/ledger"
@@ -75,26 +75,22 @@ func (v *verifier) unarchivedChain(done *Check) error {
 	return nil
 }
 
-// archiveFiles reads every file whole: the other checks leave out rows that nothing refers to.
+// archiveFiles reads every file whole before the chain is verified: the checks leave out rows that nothing refers to.
 func (v *verifier) archiveFiles(done *Check) error {
+	files := 0
 	for _, h := range archive.Histories() {
 		for f := range h.Journal.ArchiveFiles(v.view, 0) {
-			if f.First >= h.Journal.First(v.view) {
-				break // The state still has its rows.
+			if f.First >= h.Journal.First(v.view) || v.skipsArchive() || v.ctx.Err() != nil {
+				break // The state still has its rows, or nobody asks.
 			}
-			done.Rows += f.End - f.First
-			v.progress(done.Name, done.Rows, 0)
 			if _, err := f.Verify(v.given.Archive.Dir); err != nil {
-				if err := v.lacks(&store.ArchiveError{File: f.Name(), Err: err}, done); err != nil {
-					return err
-				}
+				return &store.ArchiveError{File: f.Name(), Err: err}
 			}
+			files++
 		}
 	}
+	if files > 0 {
+		done.Note = strings.TrimPrefix(fmt.Sprintf("%s; %d archive files have their SHA-256", done.Note, files), "; ")
+	}
 	return v.ctx.Err()
-}
-
-// hasArchive tells that a journal has released rows.
-func (v *verifier) hasArchive() bool {
-	return slices.ContainsFunc(archive.Histories(), func(h store.History) bool { return h.Journal.First(v.view) > 0 })
 }

@@ -133,7 +133,7 @@ func checkState(ctx context.Context, salt keystore.Secret, archive Archive) func
 			return err
 		}
 		db.Mount(archive.Dir)
-		v := &verifier{ctx: ctx, given: Verification{Archive: archive, Only: []string{"archive", "chain", "tree", "balances", "invariants"}},
+		v := &verifier{ctx: ctx, given: Verification{Archive: archive, Only: []string{"chain", "tree", "balances", "invariants"}},
 			db: db, view: db.Latest(), salts: salts, report: &VerifyReport{}}
 		defer v.view.Close()
 		if founded, ok := fsm.ClusterOf(v.view); ok {

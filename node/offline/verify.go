@@ -99,7 +99,6 @@ var checks = []check{
 	{"pages", VerifyDamaged, (*verifier).pages},
 	{"rows", VerifyDamaged, (*verifier).rows},
 	{"log", VerifyDamaged, (*verifier).log},
-	{"archive", VerifyDamaged, (*verifier).archiveFiles},
 	{"chain", VerifyChain, (*verifier).chain},
 	{"tree", VerifyTree, (*verifier).tree},
 	{"balances", VerifyAccounts, (*verifier).balances},
@@ -200,7 +199,7 @@ func (r *VerifyReport) unreadable(err error) error {
 func (v *verifier) run() error {
 	v.describe()
 	for _, c := range checks {
-		if !v.wanted(c.name) || c.name == "archive" && !v.hasArchive() {
+		if !v.wanted(c.name) {
 			continue
 		}
 		v.progress(c.name, 0, 0)

@@ -27,6 +27,9 @@ func (v *verifier) chain(done *Check) error {
 	if v.skipsArchive() && ledger.FirstUnarchived(v.view) > 0 {
 		return v.unarchivedChain(done)
 	}
+	if err := v.archiveFiles(done); err != nil {
+		return err
+	}
 	run, err := v.verifyChain(v.salts, done)
 	if err != nil || run == nil {
 		return err

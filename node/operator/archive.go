@@ -36,6 +36,15 @@ func (o *Operator) Archive(ctx context.Context, keep bool, out io.Writer, termin
 	if err != nil || refused != nil {
 		return errors.Join(err, refused)
 	}
+	after, err := o.ArchiveFiles(ctx)
+	if err != nil {
+		return err
+	}
+	for _, f := range after.Files {
+		if f.Problem != "" {
+			return fmt.Errorf("the run is complete, but %s is not in place on this node: %s; coffer archive list shows all files", f.Name, f.Problem)
+		}
+	}
 	verdict := "The archive is up to date in " + before.Dir + ". Keep a copy of it, and give every node its files: backups do not contain them."
 	switch {
 	case steps == 0:
@@ -70,7 +79,9 @@ func (o *Operator) runArchive(ctx context.Context, keep bool, out io.Writer, ter
 			continue
 		}
 		bar.Clear()
-		bar, steps = display.NewProgressBar(terminal), steps+1
+		if bar = display.NewProgressBar(terminal); s.What != "unknown" {
+			steps++
+		}
 		if _, err := fmt.Fprintln(out, describeStep(s)); err != nil {
 			return steps, err
 		}
@@ -78,8 +89,11 @@ func (o *Operator) runArchive(ctx context.Context, keep bool, out io.Writer, ter
 }
 
 func describeStep(s admin.ArchiveStep) string {
-	if s.Rows == 0 {
+	switch s.What {
+	case "superseded":
 		return fmt.Sprintf("%-10s %s: delete it when the backups from before now have expired", s.What, s.File)
+	case "unknown":
+		return fmt.Sprintf("%-10s %s: left alone; it is another cluster's, or of a run that was killed or undone by a restore", s.What, s.File)
 	}
 	return fmt.Sprintf("%-10s %s: %d rows, %d bytes", s.What, s.File, s.Rows, s.Bytes)
 }

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"coffer/http/admin"
+	"coffer/http/api"
 	"coffer/node/datadir"
 	"coffer/node/exit"
 )
@@ -127,7 +128,7 @@ func refusal(status int, body []byte) error {
 		return exit.Refused("%s", text)
 	case status < http.StatusInternalServerError:
 		return exit.Usage{Err: errors.New(text)}
-	case status == http.StatusServiceUnavailable:
+	case status == http.StatusServiceUnavailable && problem.Code != api.CodeArchived:
 		return fmt.Errorf("%w: %s", exit.ErrUnreachable, text)
 	}
 	return errors.New(text)

@@ -83,8 +83,18 @@ func addFile(ctx *fsm.Context, c Addition) (fsm.Nothing, error) {
 	if !fits {
 		return fsm.Nothing{}, ErrChanged
 	}
+	if c.Replaces.End != 0 && c.Replaces.Name() != f.Name() {
+		superseded.Put(ctx, c.Replaces)
+	}
 	store.PutArchiveFile(ctx, f)
 	return fsm.Nothing{}, nil
+}
+
+var superseded = store.NewTable("archive.superseded", func(f *store.ArchiveFile) store.Text { return store.Text(f.Name()) }).Since(2)
+
+// Superseded returns the file of a name that another has replaced.
+func Superseded(r store.Reader, name string) (store.ArchiveFile, bool) {
+	return superseded.Get(r, store.Text(name))
 }
 
 // ReleasedAtOnce is the most rows of one Release.

@@ -33,13 +33,14 @@ const tagBytes = 8
 // Rows returns the result of each draft, in their order.
 func (r Results) Rows() []Result {
 	rows := make([]Result, len(r.Tags)/tagBytes+len(r.Others))
+	others, booked := r.Others, uint64(0)
 	for place := range uint64(len(rows)) {
-		if len(r.Others) > 0 && r.Others[0].Place == place {
-			rows[place], r.Others = r.Others[0], r.Others[1:]
+		if len(others) > 0 && others[0].Place == place {
+			rows[place], others = others[0], others[1:]
 			continue
 		}
-		rows[place] = Result{ID: ledgerchain.TransactionID(r.First, 0, [tagBytes]byte(r.Tags)), Place: place}
-		r.First, r.Tags = r.First+1, r.Tags[tagBytes:]
+		rows[place] = Result{ID: ledgerchain.TransactionID(r.First+booked, 0, [tagBytes]byte(r.Tags[booked*tagBytes:])), Place: place}
+		booked++
 	}
 	return rows
 }
