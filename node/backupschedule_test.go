@@ -64,7 +64,7 @@ func TestANodeBacksUpByItself(t *testing.T) {
 	defer h.end(t)
 	eventually(t, "a backup", func() bool { return h.jobs.get().Schedule.Kept > 0 })
 	files, _ := filepath.Glob(filepath.Join(plan.Dir, "*.coffer"))
-	if report, err := offline.VerifyBackup(t.Context(), files[0], []string{secret}, h.config.Secrets.Salt, nil); err != nil || !report.Encrypted || !report.Keyed {
+	if report, err := offline.VerifyBackup(t.Context(), files[0], []string{secret}, h.config.Secrets.Salt, offline.Archive{}, nil); err != nil || !report.Encrypted || !report.Keyed {
 		t.Errorf("%+v, %v", report, err)
 	}
 }

@@ -68,7 +68,7 @@ func TestADownloadedBackupVerifiesAndIsOnTheRecord(t *testing.T) {
 	if err := os.WriteFile(file, []byte(ledger.Presses("Download", "reason", "Year end").Body), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	report, err := offline.VerifyBackup(t.Context(), file, nil, "", nil)
+	report, err := offline.VerifyBackup(t.Context(), file, nil, "", offline.Archive{}, nil)
 	if err != nil || report.Entries == 0 {
 		t.Fatalf("the backup has %d entries: %v", report.Entries, err)
 	}

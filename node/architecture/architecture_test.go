@@ -96,7 +96,7 @@ var rules = []rule{
 	{"node/datadir", list("node/exit node/upgrade snapshot store store/osfile"), nil},
 	{"node/pki", list("node/datadir node/exit cluster store/osfile"), nil},
 	{"node/keystore", list("node/datadir node/exit node/pki fsm/audit/... fsm/settings http/rail/evm http/secret ledgerchain store store/osfile"), nil},
-	{"node/operator", list("node/datadir node/display node/exit http/admin http/api http/books/... http/rail/bankfile http/rail/statement ledgerchain fsm/... snapshot/... store/..."), nil},
+	{"node/operator", list("node/archiver node/datadir node/display node/exit http/admin http/api http/books/... http/rail/bankfile http/rail/statement ledgerchain fsm/... snapshot/... store/..."), nil},
 	{"node/offline", list("node/datadir node/display node/exit node/keystore node/listen node/pki node/upgrade cluster fsm/... http/books http/secret ledgerchain snapshot/... store/..."), list("github.com/hashicorp/raft")},
 	{"node", list("..."), list("...")},
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"path/filepath"
 
 	"coffer/node/keystore"
 	"coffer/node/offline"
@@ -79,7 +78,7 @@ func (b *backupVerifyCommand) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	report, err := offline.VerifyBackupIn(ctx, filepath.Dir(b.File), b.File, secrets, salt, offline.Archive{Dir: b.ArchiveDir}, os.Stderr)
+	report, err := offline.VerifyBackup(ctx, b.File, secrets, salt, offline.Archive{Dir: b.ArchiveDir}, os.Stderr)
 	if err != nil {
 		code, verdict := offline.VerifyCode(err), "FAILED"
 		if code == offline.VerifyUsage {

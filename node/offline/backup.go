@@ -80,8 +80,8 @@ func InspectBackup(path string, secrets []string) (r BackupReport, err error) {
 // VerifyBackup recomputes everything in a container that can be: the frames, the
 // rows, the chain, the books and the invariants. It needs neither a node nor,
 // but for keyed hashes, a key.
-func VerifyBackup(ctx context.Context, path string, secrets []string, salt keystore.Secret, terminal *os.File) (BackupReport, error) {
-	return VerifyBackupIn(ctx, filepath.Dir(path), path, secrets, salt, Archive{}, terminal)
+func VerifyBackup(ctx context.Context, path string, secrets []string, salt keystore.Secret, archive Archive, terminal *os.File) (BackupReport, error) {
+	return VerifyBackupIn(ctx, filepath.Dir(path), path, secrets, salt, archive, terminal)
 }
 
 // VerifyBackupIn builds the state of the container in a scratch directory.

@@ -13,6 +13,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/http/admin"
+	"coffer/node/archiver"
 	"coffer/node/display"
 )
 
@@ -74,12 +75,12 @@ func (o *Operator) runArchive(ctx context.Context, keep bool, out io.Writer, ter
 			return steps, nil
 		case admin.ArchiveFailed:
 			return steps, errors.New("the run has stopped, and nothing is lost: " + s.Error)
-		case "working":
+		case archiver.Working:
 			bar.Show("archive", s.Rows, 0)
 			continue
 		}
 		bar.Clear()
-		if bar = display.NewProgressBar(terminal); s.What != "unknown" {
+		if bar = display.NewProgressBar(terminal); s.What != archiver.Unknown {
 			steps++
 		}
 		if _, err := fmt.Fprintln(out, describeStep(s)); err != nil {
@@ -90,9 +91,9 @@ func (o *Operator) runArchive(ctx context.Context, keep bool, out io.Writer, ter
 
 func describeStep(s admin.ArchiveStep) string {
 	switch s.What {
-	case "superseded":
+	case archiver.Superseded:
 		return fmt.Sprintf("%-10s %s: delete it when the backups from before now have expired", s.What, s.File)
-	case "unknown":
+	case archiver.Unknown:
 		return fmt.Sprintf("%-10s %s: left alone; it is another cluster's, or of a run that was killed or undone by a restore", s.What, s.File)
 	}
 	return fmt.Sprintf("%-10s %s: %d rows, %d bytes", s.What, s.File, s.Rows, s.Bytes)
