@@ -41,11 +41,18 @@ var onlyRefused = map[string]string{
 func TestEveryCommandSucceedsInTheLog(t *testing.T) {
 	t.Parallel()
 	eachFixture(t, "commands.log.gz", func(t *testing.T, path string) {
-		r := readRecording(t, path)
-		got := r.replay(t, len(r.logs))
+		logs, err := filepath.Glob(filepath.Join(filepath.Dir(path), "*.log.gz"))
+		check(t, err)
+		outcomes := map[string]bool{}
+		for _, log := range logs {
+			r := readRecording(t, log)
+			for name, succeeded := range r.replay(t, len(r.logs)).succeeded {
+				outcomes[name] = outcomes[name] || succeeded
+			}
+		}
 		for _, line := range readLines(t, filepath.Join(filepath.Dir(path), "inputs.txt.gz")) {
 			name, _, _ := strings.Cut(line, " ")
-			succeeded, logged := got.succeeded[name]
+			succeeded, logged := outcomes[name]
 			if want := onlyRefused[releaseOf(path)+" "+name] == ""; !logged || succeeded != want {
 				t.Errorf("%s: logged %t, succeeded %t", name, logged, succeeded)
 			}

@@ -31,9 +31,18 @@ type program struct {
 	environment []string
 }
 
-// programFor returns the program under test with the environment that a release ran in.
+// archiveFixture holds the files of a release's archive. Releases before 55a99afe have none.
+const archiveFixture = "archive.tar.gz"
+
+// programFor returns the program under test with the environment that a release ran in,
+// and with a copy of its archive.
 func programFor(t *testing.T, folder string) program {
-	return program{t, readLines(t, filepath.Join(folder, "environment.txt"))}
+	p := program{t, readLines(t, filepath.Join(folder, "environment.txt"))}
+	archive := filepath.Join(folder, archiveFixture)
+	if _, err := os.Stat(archive); err != nil {
+		return p
+	}
+	return p.with("COFFER_ARCHIVE_DIR=" + unpack(t, archive))
 }
 
 // with returns the same program with more variables.

@@ -40,6 +40,7 @@ func TestRecord(t *testing.T) {
 	recordDocuments(t, folder)
 	recordInputs(t, folder)
 	recordLog(t, folder)
+	recordUpgradeLog(t, folder)
 	recordData(t, folder)
 }
 
@@ -78,13 +79,17 @@ func recordLog(t *testing.T, folder string) {
 	submit(fsm.RecordAction.Name, operator, &fsm.Note{Action: "backup", About: "before an upgrade"})
 	submit(fsm.FinalizeUpgrade.Name, operator, &fsm.Upgrade{Version: fsm.NewestVersion})
 	submit(fsm.FinalizeUpgrade.Name, operator, &fsm.Upgrade{Version: fsm.NewestVersion + 1})
+	writeLog(t, filepath.Join(folder, "commands.log.gz"), b)
+}
 
+// writeLog writes the history of a bank in the form of readRecording.
+func writeLog(t *testing.T, path string, b *bank.Bank) {
 	lines := []string{"salt " + fsmtest.Secret, "salt the-second-salt-of-all-test-banks"}
 	b.Read(func(v *store.View) { lines = append(lines, strings.TrimSpace(stateOf(t, v))) })
 	for _, log := range b.History() {
 		lines = append(lines, fmt.Sprintf("entry %d %d %d %x", log.Index, log.Term, log.Type, log.Data))
 	}
-	writeLines(t, filepath.Join(folder, "commands.log.gz"), lines)
+	writeLines(t, path, lines)
 }
 
 // write makes a file, compressed if its name ends in .gz.

@@ -43,22 +43,32 @@ const (
 	vaultsPaySecret = "client-secret-of-a-recorded-release"
 )
 
-// recordData lets the program fill a directory, by the tour and then under serve, and
-// records it killed, stopped, backed up, exported and as the survivor of a cluster.
+// recordData lets the program fill a directory, with an archived ledger, by the tour and then under
+// serve, and records it killed, stopped, backed up, exported and as the survivor of a cluster.
 func recordData(t *testing.T, folder string) {
 	file := func(name string) string { return filepath.Join(folder, name) }
 	writeLines(t, file("environment.txt"), recordedEnvironment)
 	dir := filepath.Join(shortDir(t), "data")
-	p := programFor(t, folder).with("COFFER_DATA_DIR=" + dir)
-	tour := p.start("dev", dir, "--tour", "--ledger-id", "bank.example/main")
+	archive := shortDir(t)
+	p := programFor(t, folder).with("COFFER_DATA_DIR="+dir, "COFFER_ARCHIVE_DIR="+archive)
+	founder := p.start("dev", dir, "--ledger-id", "bank.example/main")
+	market := archiveLedger(p, founder)
+	founder.stop()
+	pack(t, file(archiveFixture), archive)
+
+	tour := p.start("dev", dir, "--tour")
 	tour.await(regexp.MustCompile(`(The console): `))
 	tour.stop()
 
-	s := p.start("serve", dir, "--flush-interval", "1m")
+	provider, singleSignOn := startProvider(t)
+	s := p.with(singleSignOn...).start("serve", dir, "--flush-interval", "1m")
+	s.kept["MARKET"] = market
+	signInStaff(s, provider)
 	for _, token := range regexp.MustCompile(`(?m)^(ANN|BOB)=(\S+)$`).FindAllSubmatch(read(t, tour.output), -1) {
 		s.kept[string(token[1])] = string(token[2])
 	}
 	calls := fill(p, s)
+	recordStatements(p, s, folder)
 	s.kill()
 	pack(t, file("killed.tar.gz"), dir)
 
@@ -165,7 +175,7 @@ func merged(headers ...map[string]string) map[string]string {
 // fill writes something through each API. It returns the calls that read it back, with
 // ids and lasting credentials filled in. Tokens that expire soon are fetched anew by those calls.
 func fill(p program, s *server) (calls []call) {
-	for _, surface := range []func(program, *server) []call{fillQash, fillVaultsPay, fillVirtuOZ, fillMyPayVerse, fillAEVION} {
+	for _, surface := range []func(program, *server) []call{fillLedger, fillQash, fillVaultsPay, fillVirtuOZ, fillMyPayVerse, fillAEVION} {
 		reads := surface(p, s)
 		lasting := server{kept: maps.Clone(s.kept)}
 		for _, c := range reads {
@@ -205,8 +215,9 @@ func fillAEVION(p program, s *server) []call {
 	s.send(call{Request: "GET /api/qpaynet/wallets", Header: bob, Keep: keep("BOBS", "wallets.0.id")})
 	p.run("user", "verify", "bob@example.org")
 	s.send(call{Request: "POST /api/qpaynet/kyc/submit", Header: ann, Body: `{"fullName":"Ann Smith","iin":"123456789012"}`})
-	s.send(transfer("in-the-tail", 1200))
-	s.send(call{Request: "GET /api/veilnetx-ledger/head", Keep: keep("ENTRY", "id")})
+	inTheTail := transfer("in-the-tail", 1200)
+	inTheTail.Keep = keep("ENTRY", "ledgerEntryId")
+	s.send(inTheTail)
 	ofTheTour := transfer("tour-transfer-1", 0)
 	ofTheTour.Body = `{"fromWalletId":"$ANNS","toEmail":"bob@example.org","amountKzt":250000,"memo":"first transfer"}`
 	return []call{
@@ -235,6 +246,7 @@ func fillQash(p program, s *server) []call {
 	s.send(call{"POST /api/v1/admin/qash/partners", operator, `{"name":"Acme"}`, keep("PARTNER", "data.partner.id")})
 	s.send(call{"POST /api/v1/admin/qash/partners/$PARTNER/keys", operator, "", map[string]string{"KEY": "data.apiKey", "SECRET": "data.apiSecret"}})
 	s.send(call{"GET /api/v1/partner/settlement", partner, "", keep("PAYIN", "data.payIn.reference")})
+	s.kept["FUNDING"] = s.kept["PAYIN"]
 	importStatement(p, "qash", "COP", s.kept["PAYIN"], 10_000_000)
 	s.send(call{"POST /api/v1/partner/users", partner, `{"userType":"personal","email":"maria@example.org","countryCode":"CO"}`, keep("USER", "data.user.id")})
 	s.send(call{"POST /api/v1/partner/kyc", partner, `{"userId":"$USER","firstName":"Maria","lastName":"Example","email":"maria@example.org"}`, nil})
