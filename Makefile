@@ -117,7 +117,7 @@ provider: ## Install npm's oidc-provider once. Without it the test of single sig
 	npm ci --ignore-scripts --no-audit --no-fund --loglevel=error && cp package-lock.json installed
 
 # The release that shares a cluster with these sources in fault T23. node/rig looks for it there.
-PREVIOUS     := b52b99c
+PREVIOUS     := 55a99afe
 PREVIOUS_DIR := $(USER_CACHE)/coffer/release-$(PREVIOUS)
 
 previous: ## Build the previous release once, from the history of git, for the mixed cluster of make faults.

@@ -310,7 +310,7 @@ func (u *Upgrading) report() error {
 		return err
 	}
 	text := fmt.Sprintf("%s is %s at log index %d: %d entries, head %s.\n"+
-		"Its state has version %d. Start the node with this program.",
+		"Its state has version %d. Start the node with this program, and then run coffer cluster finalize-upgrade.",
 		u.DataDir, upgradedFrom, index, chain.Head.Size, chain.Head.Chain, upgrade.Version)
 	if id.Epoch != nil && strings.HasPrefix(id.Epoch.Reason, upgradedFrom) {
 		text += fmt.Sprintf("\n%s is now the only voter of its cluster, in epoch %d. Never start or upgrade the directories of its peers: "+

@@ -4,12 +4,10 @@ package rig
 
 import (
 	"math/rand/v2"
-	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
-	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -18,7 +16,7 @@ import (
 )
 
 // previousRelease is the commit that make previous builds.
-const previousRelease = "b52b99c"
+const previousRelease = "55a99afe"
 
 // release is one of the two programs of a mixed cluster.
 type release struct {
@@ -32,8 +30,7 @@ type mixed struct {
 	load              *Load
 	random            *rand.Rand
 	previous, current release
-	term              uint64   // of the last leader that was counted
-	upgraded          sync.Map // the nodes that run the current release, for the balancer
+	term              uint64 // of the last leader that was counted
 }
 
 // mixedFlags let the balancer see a stop on a busy machine too, and keep the logs short
@@ -76,7 +73,7 @@ func foundByPrevious(t *testing.T) *Cluster {
 func mixReleases(t *testing.T, c *Cluster, l *Load, random *rand.Rand, count int) {
 	m := &mixed{Cluster: c, load: l, random: random,
 		previous: release{previousRelease, previousProgram(t)}, current: release{"the new program", Program(t)}}
-	balancer := watchReady(t, c, m.hasCaughtUp)
+	balancer := watchReady(t, c)
 	defer balancer.stop()
 	l.Route, l.Repeats = balancer.pick, 10
 	f := newFiller(t, c, l.Seed, 5)
@@ -167,28 +164,10 @@ func (m *mixed) runEverywhere(r release) {
 func (m *mixed) install(n *Node, r release) {
 	n.program = r.program
 	if r == m.current {
-		m.upgraded.Store(n, true)
 		m.load.Tally("upgrades", 1)
 	} else {
-		m.upgraded.Delete(n)
 		m.load.Tally("returns", 1)
 	}
-}
-
-// hasCaughtUp keeps a node of the previous release from clients until it can answer a
-// linearizable read, because that release says that it is ready before. The manual tells
-// operators to wait likewise. Of the current release, /readyz alone is believed.
-func (m *mixed) hasCaughtUp(probe *http.Client, n *Node) bool {
-	if _, upgraded := m.upgraded.Load(n); upgraded {
-		return true
-	}
-	request, err := http.NewRequest(http.MethodGet, "http://"+n.HTTP+"/api/veilnetx-ledger/chain/head", nil)
-	if err != nil {
-		return false
-	}
-	request.Header.Set("Coffer-Consistency", "linearizable")
-	response, err := probe.Do(request)
-	return err == nil && response.Body.Close() == nil && response.StatusCode == http.StatusOK
 }
 
 func (m *mixed) releaseOf(n *Node) release {

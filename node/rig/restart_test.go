@@ -5,7 +5,6 @@ package rig
 import (
 	"math/rand/v2"
 	"net/http"
-	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -55,13 +54,12 @@ type balancer struct {
 	mu    sync.Mutex
 	nodes []*Node
 	ready []*Node
-	also  []func(*http.Client, *Node) bool // further checks that a ready node must pass
 	ended chan struct{}
 	done  sync.WaitGroup
 }
 
-func watchReady(t testing.TB, c *Cluster, also ...func(*http.Client, *Node) bool) *balancer {
-	b := &balancer{nodes: c.Nodes, ready: c.Nodes, also: also, ended: make(chan struct{})}
+func watchReady(t testing.TB, c *Cluster) *balancer {
+	b := &balancer{nodes: c.Nodes, ready: c.Nodes, ended: make(chan struct{})}
 	b.done.Go(b.watch)
 	t.Cleanup(b.stop)
 	return b
@@ -76,7 +74,7 @@ func (b *balancer) watch() {
 		for _, n := range b.nodes {
 			if r, err := probe.Get("http://" + n.HTTP + "/readyz"); err == nil {
 				_ = r.Body.Close()
-				if r.StatusCode == http.StatusOK && !slices.ContainsFunc(b.also, func(passes func(*http.Client, *Node) bool) bool { return !passes(probe, n) }) {
+				if r.StatusCode == http.StatusOK {
 					ready = append(ready, n)
 				}
 			}
