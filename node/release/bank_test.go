@@ -21,7 +21,7 @@ func TestStatementsThatAReleaseImportedCountOnce(t *testing.T) {
 		defer s.stop()
 		books := func() string {
 			waiting := p.run("payment", "waiting", "--tenant", "qash")
-			return string(waiting) + string(p.run("books", "trial-balance", "--ledger", "qash", "--format", "csv"))
+			return string(waiting) + string(p.run("books", "trial-balance", "--format", "csv"))
 		}
 		importAgain := func(when string) {
 			before := books()

@@ -127,7 +127,7 @@ func TestAChangedExportGivesNoBooks(t *testing.T) {
 		if code, text := p.refusal(append(slices.Clone(report), "--ledger", "nobody")...); code != audit.ExitUsage || !strings.Contains(text, "nobody") {
 			t.Errorf("an unknown ledger ends with %d: %s", code, text)
 		}
-		tiles, err := filepath.Glob(filepath.Join(export[1], "openings", "000.p", "*"))
+		tiles, err := filepath.Glob(filepath.Join(export[1], "openings", "*.p", "*"))
 		check(t, err)
 		check(t, os.WriteFile(tiles[0], bytes.Replace(read(t, tiles[0]), []byte("250000"), []byte("150000"), 1), 0o600))
 		out, _ := p.try(report...) // The failure is judged below.
