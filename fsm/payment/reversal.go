@@ -39,6 +39,24 @@ type Dispute struct {
 	ID         string        `cbor:"1,keyasint"`
 	Amount     ledger.Amount `cbor:"2,keyasint"`
 	Reinstated bool          `cbor:"3,keyasint,omitempty"` // the appliance has it again
+	// Lost is the part of a reinstated dispute that stays with the payer.
+	Lost ledger.Amount `cbor:"4,keyasint,omitempty" since:"3"`
+}
+
+// addsUp tells that only a reinstated dispute has a lost part, and that it is no more than the whole.
+func (d Dispute) addsUp() bool {
+	return d.Lost == 0 || d.Reinstated && d.Lost > 0 && d.Lost <= d.Amount
+}
+
+// reinstate learns what a later statement of the dispute says has come back. The lost part never
+// grows, so a statement that arrives late takes nothing from the wallet again.
+func (d *Dispute) reinstate(stated Dispute) {
+	lost := min(stated.Lost, d.Amount)
+	if d.Reinstated {
+		lost = min(lost, d.Lost)
+	}
+	d.Reinstated = true
+	d.Lost = lost
 }
 
 var reversals = store.NewTable("payment.reversals", (*Reversal).key)
@@ -54,6 +72,7 @@ func (r *Reversal) owed() ledger.Amount {
 		if !d.Reinstated {
 			sum += d.Amount
 		}
+		sum += d.Lost
 	}
 	return sum
 }
@@ -87,6 +106,9 @@ func takeBack(ctx *fsm.Context, c Taken) (Credit, error) {
 		return Credit{}, fsm.ErrNotPermitted
 	}
 	if min(c.Refunded, c.Dispute.Amount) < 0 || max(c.Refunded, c.Dispute.Amount) > ledger.MaxAmount {
+		return Credit{}, ledger.ErrTooLarge
+	}
+	if !c.Dispute.addsUp() {
 		return Credit{}, ledger.ErrTooLarge
 	}
 	r := Reversal{Tenant: c.Tenant, Rail: c.Rail, External: c.External, Currency: c.Currency}
@@ -126,7 +148,7 @@ func (r *Reversal) learn(c *Taken) bool {
 	if at < 0 {
 		disputes = append(disputes, c.Dispute)
 	} else if c.Dispute.Reinstated {
-		disputes[at].Reinstated = true
+		disputes[at].reinstate(c.Dispute)
 	}
 	r.Disputes = disputes
 	return len(disputes) <= maxDisputes

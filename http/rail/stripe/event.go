@@ -101,8 +101,9 @@ func (r *Rail) translate(e *stripe.Event, u *units) (Event, error) {
 		var d stripe.Dispute
 		err = json.Unmarshal(e.Data.Raw, &d)
 		if event.Taken = taken(d.PaymentIntent, d.Currency); event.Taken != nil {
-			event.Taken.Dispute = payment.Dispute{
-				ID: d.ID, Amount: u.of(d.Amount, d.Currency), Reinstated: e.Type == stripe.EventTypeChargeDisputeFundsReinstated,
+			event.Taken.Dispute = withdrawal(&d, u)
+			if e.Type == stripe.EventTypeChargeDisputeFundsReinstated {
+				event.Taken.Dispute = reinstatement(&d, u)
 			}
 		}
 	}

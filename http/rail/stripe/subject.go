@@ -52,9 +52,15 @@ func (r *Rail) subjectOf(ctx context.Context, t *stripe.BalanceTransaction, u *u
 		return s, r.addRefunds(ctx, s.taken, u)
 	case d != nil && d.PaymentIntent != nil && t.Amount != 0:
 		s, err := r.partOf(ctx, d.PaymentIntent, d.Amount, u)
-		reinstated := t.ReportingCategory == stripe.BalanceTransactionReportingCategoryDisputeReversal
-		if s.taken != nil && (reinstated || t.ReportingCategory == stripe.BalanceTransactionReportingCategoryDispute) {
-			s.taken.Dispute = payment.Dispute{ID: d.ID, Amount: s.amount, Reinstated: reinstated}
+		if s.taken == nil {
+			return s, err
+		}
+		switch t.ReportingCategory {
+		case stripe.BalanceTransactionReportingCategoryDispute:
+			s.taken.Dispute = withdrawal(d, u)
+		case stripe.BalanceTransactionReportingCategoryDisputeReversal:
+			s.taken.Dispute = reinstatement(d, u, t)
+			s.amount = u.of(returnedBy(t, d), d.Currency)
 		}
 		return s, err
 	}

@@ -33,11 +33,22 @@ func (a *Account) move(kind, category string, source object, amount, fee int) ob
 		"object": "balance_transaction", "id": fmt.Sprint("txn_", len(a.balance)+1), "type": kind, "reporting_category": category,
 		"amount": amount, "fee": fee, "net": amount - fee, "currency": currency, "created": a.now(), "source": source,
 	}
+	if currency != source["currency"] {
+		t["exchange_rate"] = 1 / float64(a.per)
+	}
 	if source["id"] == nil {
 		t["source"] = nil
 	}
 	a.balance, a.rounds = append(a.balance, t), 0
 	return t
+}
+
+// moveDisputed changes the balance for a dispute, which gets a status and lists the transaction.
+func (a *Account) moveDisputed(dispute object, status, category string, amount, fee int) {
+	listed, _ := dispute["balance_transactions"].([]object)
+	t := a.move("adjustment", category, dispute, amount, fee)
+	dispute["balance_transactions"] = append(listed, shown(t, ""))
+	dispute["status"] = status
 }
 
 // Balance is what the account holds in a currency, in Stripe's unit.

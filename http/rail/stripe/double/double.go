@@ -24,6 +24,7 @@ import (
 //	GET /refunded/INTENT/AMOUNT        404 until so much was refunded
 //	POST /dispute/INTENT?amount=N      the customer's bank calls money back
 //	POST /won/DISPUTE                  and returns it
+//	POST /lost/DISPUTE?amount=N        or returns only the part that had been refunded
 //	POST /again?age=SECONDS            the latest event is sent once more, signed then
 //	POST /fail/INTENT?reason=CODE      its newest refund fails
 //	POST /settle?currency=C&amount=N   the account converts N units of any other currency to one of C
@@ -93,10 +94,13 @@ func (a *Account) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case "dispute":
 		dispute := object{"object": "dispute", "id": a.id("dp"), "payment_intent": id, "amount": amount, "currency": a.intents[id]["currency"]}
 		a.others[dispute["id"].(string)] = dispute
-		a.move("adjustment", "dispute", dispute, -amount, disputeFee)
+		a.moveDisputed(dispute, "needs_response", "dispute", -amount, disputeFee)
 		a.tell(w, "charge.dispute.funds_withdrawn", dispute)
 	case "won":
-		a.move("adjustment", "dispute_reversal", a.others[id], a.others[id]["amount"].(int), 0)
+		a.moveDisputed(a.others[id], "won", "dispute_reversal", a.others[id]["amount"].(int), 0)
+		a.tell(w, "charge.dispute.funds_reinstated", a.others[id])
+	case "lost":
+		a.moveDisputed(a.others[id], "lost", "dispute_reversal", amount, 0)
 		a.tell(w, "charge.dispute.funds_reinstated", a.others[id])
 	case "again":
 		age, _ := strconv.Atoi(r.FormValue("age")) // none is now
