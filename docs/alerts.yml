@@ -64,6 +64,13 @@ groups:
         annotations:
           summary: The books of {{ $labels.job }} do not explain a balance that a bank has stated. Payments go on.
           action: Run coffer alarm list, then the coffer books safeguarding that it names. Look for a missing statement or a line that was closed without a posting.
+      - alert: CofferPayoutUnclear
+        expr: max by (job, type) (coffer_alarm{type=~"payout_in_doubt|payout_paid_twice|payout_accepted_late"}) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: A bank may pay a payout of {{ $labels.job }} twice, or not at all ({{ $labels.type }}). Payments go on.
+          action: Run coffer alarm list, ask the bank about the payout that it names, and follow docs/bankpayouts.md.
       - alert: CofferBackupOld
         expr: time() - max by (job) (max_over_time(coffer_backup_last_success_timestamp_seconds[26h])) > 26 * 3600
         for: 10m

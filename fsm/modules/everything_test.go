@@ -148,6 +148,9 @@ func payouts(b *bank.Bank, ann, admin fsm.Actor) {
 	fsmtest.Must(b.Machine, payment.SettlePayout, payment.Review{ID: ids[1], External: "bank-1"})
 	b.As(fsm.Actor{Kind: fsm.Operator, ID: "root"})
 	fsmtest.Must(b.Machine, payment.ExportPayouts, payment.Export{Tenant: identity.AEVION})
+	fsmtest.Must(b.Machine, payment.RecordVerdicts, payment.Verdicts{Tenant: identity.AEVION, Rows: []payment.Verdict{
+		{Payout: ids[2], Finding: payment.Accepted}, {Payout: ids[2], Finding: payment.Rejected, External: "RJCT 2", Reason: "sealed"},
+	}})
 	fsmtest.Must(b.Machine, payment.ImportOutcomes, payment.Outcomes{Tenant: identity.AEVION, Rows: []payment.Outcome{
 		{Payout: ids[2], External: "bank-2"}, {Payout: ids[2], Returned: true, External: "bank-3", Reason: "sealed"},
 	}})

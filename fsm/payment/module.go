@@ -17,6 +17,7 @@ func Module() fsm.Module {
 			fsm.Handle(RequestPayout, requestPayout), fsm.Handle(ApprovePayout, approvePayout),
 			fsm.Handle(SettlePayout, settlePayout), fsm.Handle(RejectPayout, rejectPayout),
 			fsm.Handle(ExportPayouts, exportPayouts), fsm.Handle(ResumeExports, resumeExports), fsm.Handle(ImportOutcomes, importOutcomes),
+			fsm.Handle(RecordVerdicts, recordVerdicts),
 			fsm.Handle(RecordLines, recordLines), fsm.Handle(GiveReference, giveReference),
 			fsm.Handle(OpenCheckout, openCheckout), fsm.Handle(ExpireCheckouts, expireCheckouts),
 			fsm.Handle(CreditReceipts, creditReceipts), fsm.Handle(ConfirmCheckout, confirmCheckout),

@@ -103,6 +103,10 @@ type Outgoing struct {
 	Name string `cbor:"14,keyasint,omitempty" since:"2"`
 	// Line is the bank's id of the credit that it sends back: see ReturnsLine.
 	Line string `cbor:"15,keyasint,omitempty" since:"2"`
+	// Taken is the firmest acceptance in the bank's status reports. Doubt is why one of them has left
+	// open whether the bank pays. Both stay when the payout ends. See RecordVerdicts.
+	Taken Finding `cbor:"20,keyasint,omitempty" since:"3"`
+	Doubt Finding `cbor:"21,keyasint,omitempty" since:"3"`
 }
 
 // Incoming is what only money in has.

@@ -43,29 +43,38 @@ func (s *survey) atBank(r store.Reader, api, external string) booking {
 }
 
 func (s *survey) readPayments() error {
+	var unpaired batchedPayouts
 	for _, api := range s.account.apis {
 		for _, direction := range [...]payment.Direction{payment.In, payment.Out, payment.Funding} {
 			if err := scan(s, func(v *store.View, after store.Cursor) iter.Seq2[store.Cursor, payment.Payment] {
 				return payment.All(v, api, direction, after)
 			}, func(v *store.View, p *payment.Payment) {
 				if p.Rail == payment.Bank {
-					s.addPayment(v, api, p)
+					s.addPayment(v, api, p, &unpaired)
 				}
 			}); err != nil {
 				return err
 			}
 		}
 	}
+	for _, key := range unpaired.order {
+		s.pairBatch(key.currency, unpaired.of[key])
+	}
 	return nil
 }
 
-// addPayment pairs each posting of a payment on the bank account with the bank's line.
-func (s *survey) addPayment(r store.Reader, api string, p *payment.Payment) {
+// addPayment pairs each posting of a payment on the bank account with the bank's line. A payout of a batch
+// that has no line of its amount is left in unpaired.
+func (s *survey) addPayment(r store.Reader, api string, p *payment.Payment, unpaired *batchedPayouts) {
 	moved := func(amount ledger.Amount, at store.Time, external string) {
 		posting, line := s.inBooks(amount, at), s.atBank(r, api, external)
 		// Version 1 kept no lines. What it has booked under an id of the bank came from a statement.
 		if line.day != 0 || at >= s.account.linesSince[api] || external == "" || p.Direction == payment.Out && amount < 0 && s.lines.named[p.ID] {
 			posting.reference = external
+			if p.Out.Batch != 0 && amount < 0 && line.amount != amount {
+				unpaired.add(batchID{api, p.Currency, p.Out.Batch}, batchedPayout{p.ID, s.calendar.DayAt(p.CreatedAt), posting, line})
+				return
+			}
 			s.pair(p.Currency, p.ID, posting, line)
 		}
 	}

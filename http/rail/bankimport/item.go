@@ -141,7 +141,9 @@ func newSource(v *store.View, tenant string, h hasher, s *statement.Statement) *
 		key := twin{it.day, it.amount(), it.text}
 		twins[key]++
 		it.occurrence = twins[key]
-		sum += h.of(fmt.Sprint(key, best))
+		if it.part == nil || !it.part.Inferred {
+			sum += h.of(fmt.Sprint(key, best))
+		}
 	}
 	src.id = h.of(fmt.Sprintln(s.Format, s.ID, s.Sequence, s.Opening, s.Closing, sum))
 	src.place(h)
@@ -169,6 +171,9 @@ func (s *source) add(v *store.View, tenant string, h hasher, e *statement.Entry)
 	whole := describe(item{entry: e})
 	for i := range e.Parts {
 		part := describe(item{entry: e, part: &e.Parts[i], whole: whole})
+		if e.Parts[i].Inferred { // the entry is the same one, whether or not its batch is recognised
+			continue
+		}
 		whole.text += h.of(strconv.FormatInt(e.Parts[i].Amount, 10) + " " + strconv.FormatUint(part.text, 10)) // in any order
 		if !e.Batch && e.Parts[i].Position > 0 {                                                               // one payment with its charges
 			whole.uetr, whole.names = part.uetr, part.names

@@ -78,6 +78,7 @@ func (r *recorder) plan(v *store.View, h hasher) error {
 	oldestFirst(r.file.Statements)
 	ours, pending := map[uint64]bool{}, 0
 	for i := range r.file.Statements {
+		r.splitBatches(v, &r.file.Statements[i])
 		s := newSource(v, r.Tenant, h, &r.file.Statements[i])
 		if b, ok := s.balances(r.account); ok && !r.recorded[s.id] && !ours[s.id] {
 			b.At = v.Applied().Time + store.Time(i+1)

@@ -49,6 +49,8 @@ func (x *xmlReader) camtEntry(owner party) (_ Entry, booked bool) {
 		case "NtryDtls/Btch/NbOfTxs", "Btch/NbOfTxs":
 			count, _ := strconv.ParseUint(x.text(), 10, 32) // too large a number gives the largest
 			e.count += count
+		case "NtryDtls/Btch/MsgId", "NtryDtls/Btch/PmtInfId", "Btch/MsgId", "Btch/PmtInfId":
+			e.addOrder(x.text())
 		case "NtryDtls/TxDtls", "TxDtls":
 			if len(e.payments) > 0 { // the first has counted as the entry
 				x.fail(x.budget.line(x.line()))
@@ -85,6 +87,8 @@ func (e *camtEntry) finish(owner party, b *budget) (err error) {
 		e.Batch, e.Detail = false, parts[0].Detail
 	case len(e.payments) == 1 && !e.Batch:
 		e.Detail = e.detail(e.payments[0], owner)
+	case len(e.payments) == 1:
+		e.addOrder(e.payments[0].EndToEnd + " " + e.payments[0].Text)
 	}
 	if e.text != "" {
 		e.Text = freeText(append(strings.Split(e.Text, "\n"), e.text)...)
@@ -92,6 +96,7 @@ func (e *camtEntry) finish(owner party, b *budget) (err error) {
 	if len(parts) == 1 {
 		parts[0].Detail = e.Detail
 	}
+	e.Returned = e.Returned || marksReturn(e.Code, e.indicator)
 	e.Reversal = e.Reversal || e.Returned
 	if charge != 0 {
 		parts, err = append(parts, Part{Line: e.Line, Amount: charge, Detail: Detail{Text: "Charges"}}), b.line(e.Line)

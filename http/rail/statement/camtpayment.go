@@ -1,6 +1,7 @@
 package statement
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 )
@@ -41,6 +42,8 @@ func (x *xmlReader) camtPayment(e *camtEntry) *camtPayment {
 		switch string(path) {
 		case "Refs/AcctSvcrRef":
 			p.OwnReference = bankID(x.text())
+		case "Refs/MsgId", "Refs/PmtInfId":
+			e.addOrder(x.text())
 		case "Refs/UETR":
 			p.UETR = strings.ToLower(bankID(x.text()))
 		case "Refs/EndToEndId":
@@ -76,8 +79,27 @@ func (x *xmlReader) camtPayment(e *camtEntry) *camtPayment {
 			banks.add(x.text())
 		}
 	}
+	p.Returned = p.Returned || marksReturn(p.Code+"+"+e.Code, cmp.Or(p.indicator, e.indicator))
 	p.Structured, p.Text = field(references.words()), freeText(slices.Concat(payers.texts, banks.texts)...)
 	return p
+}
+
+// addOrder keeps an id of the order behind a debit, once.
+func (e *camtEntry) addOrder(id string) {
+	if e.indicator == "DBIT" && !strings.Contains(e.Order+" ", id+" ") {
+		e.Order = field(e.Order + " " + id)
+	}
+}
+
+// returnCodes are the parts of a transaction code that mark a payment which has come back: ISO's
+// subfamilies for a return, a cancellation and an ACH return, and SWIFT's returned item.
+var returnCodes = []string{"RRTN", "RPCR", "ARET", "NRTI"}
+
+// marksReturn tells that a credit with this transaction code returns a payment. A debit is never
+// taken so: banks give the same codes to a return that the owner of the account has ordered.
+func marksReturn(code, indicator string) bool {
+	parts := strings.FieldsFunc(code, func(r rune) bool { return r == '-' || r == '+' })
+	return indicator == "CRDT" && slices.ContainsFunc(parts, func(part string) bool { return slices.Contains(returnCodes, part) })
 }
 
 func (x *xmlReader) endToEnd() string {
@@ -98,5 +120,5 @@ func (x *xmlReader) reason() (code, words string) {
 			lines.add(x.text())
 		}
 	}
-	return code, field(lines.words())
+	return code, lines.words()
 }

@@ -1,6 +1,9 @@
 package statement
 
-import "cmp"
+import (
+	"cmp"
+	"strings"
+)
 
 // isoStatus is what a pain.002 says of a file, a block or a payment, with all that names it.
 type isoStatus struct {
@@ -48,14 +51,16 @@ func (x *xmlReader) status(r *StatusReport) (s isoStatus) {
 		case "OrgnlPmtInfId":
 			s.block = field(x.text())
 		case "OrgnlEndToEndId", "PmtId/EndToEndId":
-			s.Of, s.single = x.endToEnd(), true
-		case "OrgnlInstrId", "OrgnlTxId", "OrgnlTxRef":
+			s.Of, s.single = cmp.Or(x.endToEnd(), s.Of), true
+		case "OrgnlInstrId":
+			s.Of, s.single = cmp.Or(s.Of, FindPayout(x.text())), true
+		case "OrgnlTxId", "OrgnlTxRef":
 			s.single = true
 		case "GrpSts", "PmtInfSts", "TxSts":
 			s.Verdict = x.code()
 		case "StsRsnInf":
 			code, words := x.reason()
-			s.Code = cmp.Or(s.Code, code)
+			s.Code, s.Duplicate = cmp.Or(s.Code, code), s.Duplicate || saysDuplicate(code)
 			explanation.add(words)
 		case "StsRsn":
 			s.Code = x.code()
@@ -67,5 +72,7 @@ func (x *xmlReader) status(r *StatusReport) (s isoStatus) {
 		}
 	}
 	s.Words = field(explanation.words())
+	// Banks break their lines inside words as well as between them.
+	s.Duplicate = s.Duplicate || saysDuplicate(s.Code+" "+explanation.words()) || saysDuplicate(strings.Join(explanation.texts, ""))
 	return s
 }

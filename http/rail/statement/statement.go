@@ -82,6 +82,8 @@ type Entry struct {
 	// are the payments of a batch, and the charges that the bank has stated as included. An entry
 	// whose details do not add up, or are in another currency, has no Parts.
 	Parts []Part
+	// Order is what a camt gives as the id of the file that has ordered a debit. Several are joined by spaces.
+	Order string
 	Detail
 }
 
@@ -90,6 +92,7 @@ type Part struct {
 	Line     int
 	Position int   // of its TxDtls in the entry, from 1; 0 for a charge
 	Amount   int64 // in minor units, below zero for a debit; never zero
+	Inferred bool  // no file states it: package bankimport has added it for a payout of a batch
 	Detail
 }
 
@@ -135,6 +138,8 @@ type Status struct {
 	Verdict string // such as "RJCT", "PART" or "ACCP"
 	Code    string // of the reason, such as "AC04"; may be empty
 	Words   string // the bank's explanation; may be personal
+	// Duplicate says that one of its codes or words may mean that the bank has had the order before.
+	Duplicate bool
 }
 
 // Error refuses a whole file for its first fault.

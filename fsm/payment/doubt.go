@@ -1,0 +1,51 @@
+package payment
+
+import (
+	"iter"
+
+	"coffer/store"
+)
+
+var (
+	inDoubt = store.AddIndex(payments, "in_doubt", func(p *Payment) (all, bool) {
+		return store.PairOf(store.Text(p.holder()), store.Newest(p.CreatedAt)), p.InDoubt()
+	}).Since(3)
+	namingDebits = store.AddIndex(unmatched, "naming_debits", func(u *Unmatched) (all, bool) {
+		names := u.Rail == Bank && u.Debit && u.Payment != "" && u.Reason != Doubtful
+		return store.PairOf(store.Text(u.Tenant), store.Newest(u.At)), names && u.Waits()
+	}).Since(3)
+)
+
+// InDoubt tells that a payout is under way, and that a status report has left open whether the bank pays it.
+func (p *Payment) InDoubt() bool { return p.Status == Submitted && p.Out.Doubt != "" }
+
+// PayoutsInDoubt visits the payouts of a bank account that are InDoubt, newest first.
+func PayoutsInDoubt(r store.Reader, tenant string) iter.Seq2[store.Cursor, Payment] {
+	if !inDoubt.Ready(r) {
+		return func(func(store.Cursor, Payment) bool) {}
+	}
+	return inDoubt.Scan(r, store.Text(tenant), nil)
+}
+
+// PaidTwice visits the waiting debits of payouts that were given back, or that another line has
+// settled, newest first. The customer or the payee then has the money twice.
+func PaidTwice(r store.Reader, tenant string) iter.Seq[Unmatched] {
+	return func(yield func(Unmatched) bool) {
+		if !namingDebits.Ready(r) {
+			return
+		}
+		for _, u := range namingDebits.Scan(r, store.Text(tenant), nil) {
+			p, _ := payments.Get(r, u.Payment)
+			if p.Direction == Out && p.expectsNoDebit(r) && !yield(u) {
+				return
+			}
+		}
+	}
+}
+
+// expectsNoDebit is false for a payout that a person has settled, or whose return has overtaken
+// its debit. The bank has yet to state that these have left.
+func (p *Payment) expectsNoDebit(r store.Reader) bool {
+	_, debited := LineOf(r, p.holder(), p.External)
+	return debited || p.Status == Failed && !p.Out.Bounced
+}
