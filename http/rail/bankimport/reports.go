@@ -109,12 +109,16 @@ func (j *job) verdictsOf(v *store.View, report *statement.StatusReport) (verdict
 }
 
 // findingOfBatch is findingOf for a whole file. The rejection of a file of which the bank has taken
-// or paid a part is that of a copy.
+// or paid a part is that of a copy. So may be one that has only words for its cause, since no list
+// knows all the ways to say "duplicate".
 func findingOfBatch(s statement.Status, payouts []payment.Payment) payment.Finding {
 	f := findingOf(s)
 	taken := func(p payment.Payment) bool { return p.Out.Taken != "" || p.External != "" || p.Out.Bounced }
 	if f.Fails() && slices.ContainsFunc(payouts, taken) {
 		return payment.Contradicted
+	}
+	if f.Fails() && !isoReason.MatchString(s.Code) {
+		return payment.Unexplained
 	}
 	return f
 }

@@ -89,6 +89,7 @@ func TestARejectionThatMayBeThatOfACopyFailsNothing(t *testing.T) {
 		"the word ends a long text":         {ofFile("RJCT", because("NARR", strings.Repeat("x ", 100)+"duplicate"))},
 		"the bank has a code of its own":    {ofFile("RJCT", because("E417", ""))},
 		"there is no reason":                {ofFile("RJCT")},
+		"only words give the file's cause":  {ofFile("RJCT", because("NARR", "This id was processed on Monday"))},
 		"the words give no reason":          {ofFile("RJCT", because("NARR", "File rejected."))},
 		"the file was accepted":             {ofFile("ACSP"), ofFile("RJCT", noFunds)},
 		"the file was validated":            {ofFile("ACTC"), ofFile("RJCT", because("FF01", ""))},
@@ -116,7 +117,6 @@ func TestACertainRejectionGivesTheMoneyBack(t *testing.T) {
 		second  payment.Status
 	}{
 		"only the block names the batch":       {[]string{statusReport("NOTPROVIDED", "", block(rejected+because("AM04", "")))}, refunded},
-		"words give the cause":                 {[]string{ofFile("RJCT", because("NARR", "Invalid service level"))}, refunded},
 		"the file was only received":           {[]string{ofFile("RCVD"), ofFile("RJCT", because("FF01", ""))}, refunded},
 		"a valid file has a closed account":    {[]string{ofFile("ACTC"), ofFirst("RJCT", closed)}, underWay},
 		"the rest is accepted afterwards":      {[]string{ofFirst("RJCT", closed), ofFile("ACSC")}, underWay},
