@@ -31,6 +31,7 @@ type bai2Reader struct {
 	file, group, account bai2Totals
 	day                  Day    // of the group
 	status, currency     string // of the group
+	modifier             string // of the group's day: whether its data is interim or final
 	open                 Statement
 	ownCurrency          string // of the account
 	sum                  runningSum
@@ -82,7 +83,8 @@ func (r *bai2Reader) count(more bai2Totals) {
 	}
 }
 
-// check compares a trailer with what was read. Some banks do not count continuations as records.
+// check compares a trailer with what was read. Some banks do not count continuations as records,
+// and some leave a total of zero empty.
 func (t bai2Totals) check(trailer bai2Record, of, members string) error {
 	fields := trailer.fields(3)
 	says := func(at int, want int64) bool {
@@ -94,7 +96,7 @@ func (t bai2Totals) check(trailer bai2Record, of, members string) error {
 		records = 1
 	}
 	switch {
-	case !says(0, t.sum):
+	case !says(0, t.sum) && (fields[0] != "" || t.sum != 0):
 		return refuse(trailer.line, "the amounts of the %s add up to %d, which is not its control total: a record is missing or changed", of, t.sum)
 	case members != "" && !says(1, t.members):
 		return refuse(trailer.line, "the %s has %d %s, which is not the count in its trailer", of, t.members, members)
@@ -105,7 +107,8 @@ func (t bai2Totals) check(trailer bai2Record, of, members string) error {
 }
 
 func (r *bai2Reader) beginGroup(record bai2Record) error {
-	fields := record.fields(6)
+	fields := record.fields(7)
+	r.modifier = fields[6]
 	if r.status, r.day, r.currency = fields[2], shortDay(fields[3]), fields[5]; r.day == 0 {
 		return refuse(record.line, "the record 02 must have the day of its group as YYMMDD in its fifth field")
 	}
@@ -118,6 +121,10 @@ func (r *bai2Reader) beginAccount(record bai2Record) error {
 		return err
 	}
 	r.open, r.sum = Statement{Place: Place{Line: record.line}, Format: BAI2, Accounts: []string{field(Compact(account.AccountNumber))}}, 0
+	r.open.Correction = r.status == "3" && !r.isInterim()
+	if r.modifier == "4" {
+		r.open.Format = BAI2SameDay
+	}
 	if r.ownCurrency = strings.ToUpper(cmp.Or(account.CurrencyCode, r.currency, "USD")); !csvCurrency.MatchString(r.ownCurrency) {
 		return refuse(record.line, "the currency of the group must be a code such as USD")
 	}
@@ -136,18 +143,32 @@ func (r *bai2Reader) beginAccount(record bai2Record) error {
 	return r.budget.statement(record.line)
 }
 
-// endAccount keeps the balances only if the entries explain them: banks report some kinds of
-// payment as a summary alone, and the control total has shown that no record is lost.
+// endAccount keeps the opening balance only if the entries lead from it to the closing one: banks
+// report some kinds of payment as a summary alone, and the control total has shown that no record is lost.
 func (r *bai2Reader) endAccount() {
 	s := r.open
-	if s.Opening == nil || s.Closing == nil || s.Opening.Amount+int64(r.sum) != s.Closing.Amount || r.isVoid() {
+	switch {
+	case r.isVoid():
 		s.Opening, s.Closing = nil, nil
+		s.Caveats = []string{"A group of the BAI2 file is a test or deletes an earlier group, and is left out. What an earlier file has booked stays booked."}
+	case r.isInterim():
+		s.Opening, s.Closing, s.Entries, s.Pending = nil, nil, nil, len(s.Entries)
+		s.Caveats = []string{"A group of the BAI2 file is an interim report, so its entries and balances are left out. Import the final file of that day."}
+	case s.Closing == nil:
+		s.Opening = nil
+	case s.Opening != nil && s.Opening.Amount+int64(r.sum) != s.Closing.Amount:
+		s.Opening = nil
+		s.Caveats = []string{"The entries of the BAI2 file do not lead from its opening to its closing balance, so it does not list all payments. Only the closing balance is kept."}
 	}
 	r.into.Statements = append(r.into.Statements, s)
 }
 
 // isVoid reports whether the group deletes an earlier one (2) or is a test (4).
 func (r *bai2Reader) isVoid() bool { return r.status == "2" || r.status == "4" }
+
+// isInterim reports whether the group is an interim report of the day before (1) or of the same day (3).
+// Its entries may still change or vanish, and the final file gives them other references.
+func (r *bai2Reader) isInterim() bool { return r.modifier == "1" || r.modifier == "3" }
 
 // amount reads minor units and counts them for the control totals.
 func (r *bai2Reader) amount(record bai2Record, text string) (int64, error) {

@@ -37,7 +37,10 @@ func TestBAI2IsReadHoweverItIsSaved(t *testing.T) {
 			{Day: 20260302, ValueDay: 20260303, Amount: 500, Currency: "CAD", Reference: "W/1", Detail: Detail{EndToEnd: "ORDER-1", Code: "195", Text: "Top-up, 1/2\nof March"}},
 			{Day: 20260302, Amount: -150, Currency: "CAD", Reference: "W-2", Detail: Detail{Code: "698"}},
 		},
-	}, {Format: BAI2, Accounts: []string{"4712"}}}
+	}, {
+		Format: BAI2, Accounts: []string{"4712"}, Closing: &Balance{20260302, 9, "JPY"},
+		Caveats: []string{"The entries of the BAI2 file do not lead from its opening to its closing balance, so it does not list all payments. Only the closing balance is kept."},
+	}}
 	with := func(pairs ...string) string { return strings.NewReplacer(pairs...).Replace(bai2Day) }
 	for name, text := range map[string]string{
 		"plain":                      bai2Day,
@@ -45,6 +48,8 @@ func TestBAI2IsReadHoweverItIsSaved(t *testing.T) {
 		"CR":                         with("\n", "\r"),
 		"empty and padded lines":     "\n" + with("\n", "   \n\n"),
 		"no final line break":        strings.TrimSpace(bai2Day),
+		"a time with colons":         with(",0600,", ",06:00:15,"),
+		"a comma before a 88":        with("+250,,/", "+250,,,/"),
 		"no slashes":                 with("/\n", "\n"),
 		"records share lines":        with("/\n", "/  "),
 		"a line break in a text":     with("88,of", "of", ",7/", ",6/", ",11/", ",10/", ",13/", ",12/"),
@@ -105,4 +110,10 @@ func FuzzBAI2(f *testing.F) {
 	f.Add(bai2Day)
 	f.Add(strings.ReplaceAll(bai2With("557"), "\n", ""))
 	f.Fuzz(func(t *testing.T, text string) { checkAnyText(t, text, "") })
+}
+
+func TestOnlyAControlTotalOfZeroMayBeEmpty(t *testing.T) {
+	const quiet = "01,B,U,260303,0600,1,,,2/\n02,U,B,1,260302/\n03,4711,/\n49,,2/\n98,0,1,4/\n99,0,1,6/\n"
+	noDiff(t, []string{"4711"}, mustReadText(t, quiet, "").Statements[0].Accounts)
+	wantTextRefused(t, strings.Replace(bai2With("195"), "49,100", "49,", 1), "", "line 5: the amounts of the account add up to 100")
 }

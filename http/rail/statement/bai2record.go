@@ -5,13 +5,14 @@ import (
 	"errors"
 	"io"
 	"regexp"
+	"strconv"
 	"strings"
 
 	bai2 "github.com/moov-io/bai2/pkg/lib"
 )
 
 var (
-	bai2Header = regexp.MustCompile(`^\s*01,[^,]*,[^,]*,\d{6},\d{0,6},[^,]*,\d*[,/]`)
+	bai2Header = regexp.MustCompile(`^\s*01,[^,]*,[^,]*,\d{6},[\d:]{0,8},[^,]*,\d*[,/]`)
 	bai2Code   = regexp.MustCompile(`^(?:0[123]|16|49|88|9[89]),`)
 	// bai2Border stands between two records on one line.
 	bai2Border = regexp.MustCompile(`/\s*(?:0[123]|16|49|88|9[89]),`)
@@ -89,6 +90,46 @@ func (r bai2Record) fields(count int) []string {
 	return fields
 }
 
+// accountFields returns the fields of a record 03. Some banks end a line with a comma after a whole
+// summary. The empty field that this makes stands where a type code belongs, and is left out.
+func (r bai2Record) accountFields() (fields []string) {
+	summary := 2 // where the current one begins
+	for _, piece := range r.pieces {
+		for field := range strings.SplitSeq(piece, ",") {
+			if len(fields) == summary+summarySize(fields[min(summary, len(fields)):]) {
+				summary = len(fields)
+			}
+			fields = append(fields, strings.TrimSpace(field))
+		}
+		if len(fields) == summary+1 && fields[summary] == "" {
+			fields = fields[:summary]
+		}
+	}
+	return fields
+}
+
+// summarySize is how many fields a summary has, as far as its first fields show. Its funds type says
+// what follows the type code, the amount and the count.
+func summarySize(first []string) int {
+	const plain = 4
+	if len(first) < plain {
+		return plain
+	}
+	switch strings.ToUpper(first[plain-1]) {
+	case "S":
+		return plain + 3
+	case "V":
+		return plain + 2
+	case "D":
+		if len(first) == plain {
+			return plain + 1
+		}
+		pairs, _ := strconv.ParseUint(first[plain], 10, 16) // the library refuses what is no count
+		return plain + 1 + 2*int(pairs)
+	}
+	return plain
+}
+
 // bai2Parser has the library read the records whose fields depend on a funds type. It gets one
 // record at a time, because its reader of files counts records instead of lines, takes a file that
 // is cut, refuses a record that leaves out its last fields, and ends the process if reading fails.
@@ -108,7 +149,7 @@ func (p *bai2Parser) parse(text string, read func(*bai2.Bai2Scanner, bool) error
 
 // account reads a record 03. The library wants the last summary with all its fields.
 func (p *bai2Parser) account(r bai2Record) (*bai2.Account, error) {
-	text := "03," + bai2Hide.Replace(strings.TrimRight(strings.Join(r.fields(0), ","), ","))
+	text := "03," + bai2Hide.Replace(strings.TrimRight(strings.Join(r.accountFields(), ","), ","))
 	for missing := 0; missing <= 6 && len(text) <= bai2Fields; missing++ {
 		if account := bai2.NewAccount(); p.parse(text+strings.Repeat(",", missing)+"/\n49,0,0/", account.Read) {
 			account.AccountNumber = bai2Show.Replace(account.AccountNumber)

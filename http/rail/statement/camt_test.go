@@ -251,7 +251,7 @@ func TestBalancesAreThoseAroundTheEntries(t *testing.T) {
 		{"a middle page", camtOf(page("2", "false"), bal("ITBD", "2"), bal("ITBD", "3"), one), "41/2 200 300"},
 		{"a middle page with one balance", camtOf(page("2", "false"), bal("ITBD", "3"), one), "41/2 none none"},
 		{"the last page", camtOf(page("3", "true"), bal("OPBD", "1"), bal("OPBD/INTM", "3"), bal("CLBD", "4"), one), "41/3 300 400"},
-		{"a page with the balances of the whole", camtOf(page("2", "true"), bal("OPBD", "1"), bal("CLBD", "9"), one), "41/2 none none"},
+		{"a page with the balances of the whole", camtOf(page("2", "true"), bal("OPBD", "1"), bal("CLBD", "9"), one), "41/2 none 900"},
 		{"a page of the message", rewrite(camtOf(nest("LglSeqNb", "7")), "<Stmt>", nest("GrpHdr/MsgPgntn/PgNb", "2")+"$0"), "7/2 none none"},
 		{"a report of the whole day", report(bal("OPBD", "1"), bal("ITBD", "2"), one), " 100 200"},
 		{"a report of the last hour", report(bal("OPBD", "1"), bal("CLBD", "9"), one), " none none"},

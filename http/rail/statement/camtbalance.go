@@ -56,10 +56,34 @@ func (s *camtStatement) setBalances() (err error) {
 	case binding && len(closings) > 0:
 		s.Closing, _ = closings[0].parse()
 	}
-	if !binding {
-		return nil
+	if binding {
+		s.noteOtherCurrency()
+		return err
 	}
-	return err
+	if s.Closing == nil {
+		s.keepWholeClosing(len(openings) > 0, closings)
+	}
+	return nil
+}
+
+// noteOtherCurrency says so if an entry in another currency has kept the balances from being checked.
+func (s *camtStatement) noteOtherCurrency() {
+	if s.Opening == nil || s.Closing == nil {
+		return
+	}
+	if slices.ContainsFunc(s.Entries, func(e Entry) bool { return e.Currency != s.Opening.Currency }) {
+		s.Caveats = append(s.Caveats, "The balances of a statement could not be checked, because it has an entry in another currency than theirs.")
+	}
+}
+
+// keepWholeClosing keeps the closing balance that a page states for its whole statement. It is what
+// the bank holds, although the entries of one page do not lead to it.
+func (s *camtStatement) keepWholeClosing(hasOpening bool, closings []camtBalance) {
+	if s.Format == Camt052 || len(closings) == 0 || closings[0].kind != "CLBD" || closings[0].interim {
+		return
+	}
+	s.Closing, _ = closings[0].parse() // a faulty one is as none
+	s.SharedBalances = s.Closing != nil && hasOpening
 }
 
 // ends returns the balances that may stand before and after the entries, the likeliest first. They

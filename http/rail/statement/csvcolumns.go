@@ -24,6 +24,7 @@ const (
 	keyName      columnKey = "name"
 	keyAccount   columnKey = "account"
 	keyText      columnKey = "text"
+	keyStatus    columnKey = "status"
 	keyPayout    columnKey = "payout_id"
 	keyOutcome   columnKey = "outcome"
 )
@@ -34,7 +35,7 @@ const maxColumns = 2000
 const columnsExample = "date=Booking date,amount=Amount,currency=Currency,reference=Bank reference,name=Counterparty,text=Purpose"
 
 var (
-	exportKeys = []columnKey{keyDate, keyValueDate, keyAmount, keyDebit, keyCredit, keyDirection, keyCurrency, keyReference, keyName, keyAccount, keyText}
+	exportKeys = []columnKey{keyDate, keyValueDate, keyAmount, keyDebit, keyCredit, keyDirection, keyCurrency, keyReference, keyName, keyAccount, keyText, keyStatus}
 	// columnsItem takes quotes around the name, or around the key and the name together.
 	columnsItem = regexp.MustCompile(`^\s*(?:"([^=",]+)=((?:[^"]|"")*)"|([^=",]+)=\s*(?:"((?:[^"]|"")*)"|([^",][^,]*)))\s*(?:,|$)`)
 	csvCurrency = regexp.MustCompile(`^[A-Z]{3,4}$`)
@@ -47,6 +48,9 @@ type csvLayout struct {
 	dates    string // one of dateOrders, or empty if the column has to show it
 	decimal  string // one of decimalMarks, likewise
 	currency string // of a table without a column for it
+
+	noStatus    bool                 // no column holds a status, whatever its header says
+	statusWords map[string]rowStatus // the bank's own, as headerKey writes them
 }
 
 type namedColumn struct {
@@ -94,6 +98,21 @@ func (l *csvLayout) has(key columnKey) bool {
 	return slices.ContainsFunc(l.names, func(c namedColumn) bool { return c.key == key })
 }
 
+func (l *csvLayout) setStatusWord(word string, status rowStatus) error {
+	key := headerKey(word)
+	if key == "" {
+		return fmt.Errorf("booked and unbooked need a status, or %s for an empty cell", emptyStatus)
+	}
+	if l.statusWords[key] != statusUnstated {
+		return fmt.Errorf("the status %.40q is named twice", word)
+	}
+	if l.statusWords == nil {
+		l.statusWords = map[string]rowStatus{}
+	}
+	l.statusWords[key] = status
+	return nil
+}
+
 func (l *csvLayout) set(word, name string) error {
 	known := slices.IndexFunc(exportKeys, func(key columnKey) bool { return headerKey(string(key)) == headerKey(word) })
 	switch {
@@ -107,8 +126,15 @@ func (l *csvLayout) set(word, name string) error {
 			return errors.New("decimal must be comma or point")
 		}
 		return nil
+	case headerKey(word) == "booked":
+		return l.setStatusWord(name, statusBooked)
+	case headerKey(word) == "unbooked":
+		return l.setStatusWord(name, statusPending)
+	case headerKey(word) == string(keyStatus) && headerKey(name) == noStatusColumn:
+		l.noStatus = true
+		return nil
 	case known < 0:
-		return fmt.Errorf("the columns have the unknown key %.40q: the keys are %s, dates and decimal", word, strings.Trim(strings.ReplaceAll(fmt.Sprint(exportKeys), " ", ", "), "[]"))
+		return fmt.Errorf("the columns have the unknown key %.40q: the keys are %s, booked, unbooked, dates and decimal", word, strings.Trim(strings.ReplaceAll(fmt.Sprint(exportKeys), " ", ", "), "[]"))
 	}
 	column := namedColumn{key: exportKeys[known], name: name}
 	if digits, found := strings.CutPrefix(name, "#"); found {

@@ -21,6 +21,10 @@ type csvEntries struct {
 	signBehind     bool             // an amount has ended in a minus, DR or CR
 	directions     directionSigns   // of the column that gives the direction
 	unnamed        []directionSigns // of every column, if the amount alone gives the direction
+	statuses       statusColumns
+	skipping       bool   // the last row of a payment was left out, and so are the rows that continue it
+	lastReference  string // of the last row with an amount
+	partRows       int    // rows that continue the last entry with an amount of their own
 }
 
 type rowValues struct{ day, valueDay, amount readings }
@@ -33,6 +37,7 @@ func (t *csvTable) readEntries(lines *textLines, layout csvLayout, b *budget, in
 		csvTable: t, layout: layout, statement: Statement{Place: Place{Line: t.first.line}, Format: CSV},
 		dates: newNotation(dateOrders, layout.dates), amounts: newNotation(decimalMarks, layout.decimal),
 	}
+	c.statuses = c.findStatusColumns()
 	err := t.each(lines, func(row csvRow) error {
 		if other, err := c.leaveOut(row); other || err != nil {
 			return err
@@ -45,7 +50,7 @@ func (t *csvTable) readEntries(lines *textLines, layout csvLayout, b *budget, in
 	if err != nil {
 		return err
 	}
-	if layout.own && len(c.values) == 0 {
+	if layout.own && len(c.values)+c.statement.Pending+c.statement.Failed == 0 {
 		return t.noRows()
 	}
 	if err := c.settle(); err != nil {
@@ -59,6 +64,10 @@ func (c *csvEntries) add(row csvRow) (err error) {
 	if err := c.checkWidth(row); err != nil {
 		return err
 	}
+	if err := c.checkBooked(row); err != nil {
+		return err
+	}
+	c.skipping, c.partRows = false, 0
 	e := Entry{Line: row.line, Currency: c.layout.currency}
 	e.Name, e.Account, e.Text = field(c.cell(row, keyName)), field(Compact(c.cell(row, keyAccount))), c.text(row, "")
 	if e.Reference, err = c.reference(row); err != nil {

@@ -22,10 +22,17 @@ var (
 func (c *csvEntries) leaveOut(row csvRow) (bool, error) {
 	date, reference := c.cell(row, keyDate), c.cell(row, keyReference)
 	hasAmount := c.cell(row, keyAmount)+c.cell(row, keyDebit)+c.cell(row, keyCredit) != ""
+	status, _ := c.status(row)
+	if !c.layout.own && pendingLabel.MatchString(date) {
+		status = statusPending
+	}
+	isPart := !c.layout.own && !hasAmount && date == "" && reference != "" && reference == c.lastReference
+	if hasAmount {
+		c.lastReference = reference
+	}
 	switch {
-	case !c.layout.own && (pendingLabel.MatchString(date) || pendingLabel.MatchString(c.under(row, statusHeader))):
-		c.statement.Pending++
-		return true, nil
+	case status >= statusPending && (hasAmount || date != ""):
+		return true, c.skip(row, status)
 	case isLabel(reference) && c.layout.own && c.cell(row, keyCurrency) != "",
 		hasAmount && reference == "" && isDate(date) && slices.ContainsFunc(row.cells, balanceLabel.MatchString):
 		return false, refuse(row.line, "the row seems to be a total or a balance, not a payment: delete it")
@@ -33,6 +40,10 @@ func (c *csvEntries) leaveOut(row csvRow) (bool, error) {
 		return true, nil
 	case c.footer != 0 && hasAmount:
 		return false, undatedRow(c.footer)
+	case hasAmount && c.awaitsBooking(row):
+		return true, c.skip(row, statusPending)
+	case isPart:
+		c.continueEntry(row)
 	case c.layout.own || reference != "" || hasAmount && date != "" || isDate(date):
 		return false, nil
 	case hasAmount && (!c.has(keyDate) || len(c.values) == 0 || c.cell(row, keyName)+c.cell(row, keyAccount) != ""):
@@ -41,18 +52,42 @@ func (c *csvEntries) leaveOut(row csvRow) (bool, error) {
 		c.footer = row.line
 	case slices.ContainsFunc(row.cells, isWholeRow):
 		return false, refuse(row.line, "the row is not separated by %q as line %d is", c.separator, c.first.line)
-	case date == "" && c.footer == 0 && len(c.values) > 0:
-		last := &c.statement.Entries[len(c.values)-1]
-		last.Text = c.text(row, last.Text)
+	case date == "":
+		c.continueEntry(row)
 	}
 	return true, nil
 }
 
-// Columns that decide whether a row is money and which, even if nobody has named them.
-var (
-	statusHeader   = []string{"status", "state", "info", "estado", "statut", "статус"}
-	currencyHeader = []string{"currency", "ccy", "währung", "waehrung", "moneda", "devise", "valuta", "munt", "валюта"}
-)
+// skip counts a row that the bank has not booked. It refuses one whose cells may have slipped.
+func (c *csvEntries) skip(row csvRow, status rowStatus) error {
+	c.skipping = true
+	if status == statusFailed {
+		c.statement.Failed++
+	} else {
+		c.statement.Pending++
+	}
+	return c.checkWidth(row)
+}
+
+// continueEntry adds the text of a row to the entry above it. Two such rows with amounts of their
+// own show that the entry is the sum of several payments.
+func (c *csvEntries) continueEntry(row csvRow) {
+	if c.skipping || c.footer != 0 || len(c.values) == 0 {
+		return
+	}
+	last := &c.statement.Entries[len(c.values)-1]
+	last.Text = c.text(row, last.Text)
+	for at, cell := range row.cells {
+		if !c.isNamed(at) && strings.ContainsAny(cell, ".,") && isAmount(cell) {
+			c.partRows++
+			break
+		}
+	}
+	last.Batch = c.partRows > 1
+}
+
+// currencyHeader names a column that decides which money a row is, even if nobody has named it.
+var currencyHeader = []string{"currency", "ccy", "währung", "waehrung", "moneda", "devise", "valuta", "munt", "валюта"}
 
 // under returns the cell of a row in the first column that has one of some headers.
 func (t *csvTable) under(row csvRow, headers []string) string {

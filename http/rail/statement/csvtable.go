@@ -20,6 +20,14 @@ type csvRow struct {
 	open  bool // neither a line break nor a quote shows that its last cell is whole
 }
 
+// at is empty if the row lacks the column.
+func (r csvRow) at(column int) string {
+	if column < len(r.cells) {
+		return r.cells[column]
+	}
+	return ""
+}
+
 func (r csvRow) filled() (count int) {
 	for _, cell := range r.cells {
 		if cell != "" {
@@ -123,6 +131,16 @@ func (t *csvTable) positions(name string) (found []int) {
 }
 
 func (t *csvTable) has(key columnKey) bool { return len(t.columns[key]) > 0 }
+
+// isNamed reports whether a column is known to hold something.
+func (t *csvTable) isNamed(column int) bool {
+	for _, positions := range t.columns {
+		if slices.Contains(positions, column) {
+			return true
+		}
+	}
+	return false
+}
 
 // cell is empty if the table or the row lacks the column.
 func (t *csvTable) cell(row csvRow, key columnKey) string {

@@ -8,8 +8,8 @@ import (
 )
 
 // mtEntry captures value day, booking day, direction, amount, kind and references. The letter
-// before the amount is the last one of the currency.
-var mtEntry = regexp.MustCompile(`^(\d{6})(\d{4}| {4})?(R?[CD])[A-Z]? *(\d+(?:[,.]\d*)?)([A-Z][^/]{0,3})(.*)$`)
+// before the amount is the last one of the currency. Some banks leave out the kind.
+var mtEntry = regexp.MustCompile(`^(\d{6})(\d{4}| {4})?(R?[CD])[A-Z]? *(\d+(?:[,.]\d*)?) *(?:([A-Z][^/]{0,3})(.*)|(//.*))?$`)
 
 // mtPointers stand where the customer's reference belongs, and say only that :86: has it.
 var mtPointers = []string{"EREF", "KREF", "MARF", "PREF"}
@@ -23,7 +23,7 @@ func (f mtField) entry(currency string) (Entry, error) {
 	if e.Day, e.ValueDay = mtDays(parts[1], strings.TrimSpace(parts[2])); e.Day == 0 {
 		return Entry{}, refuse(f.line, "the day %s of the entry is not in the calendar", strings.TrimSpace(parts[1]+" "+parts[2]))
 	}
-	customer, bank, _ := strings.Cut(parts[6], "//")
+	customer, bank, _ := strings.Cut(parts[6]+parts[7], "//")
 	e.Reference, e.Code, e.Text = bankID(bank), shared(field(parts[5])), freeText(f.lines[1:]...)
 	if customer = bankID(customer); !slices.Contains(mtPointers, strings.TrimSuffix(customer, "+")) {
 		e.EndToEnd = customer

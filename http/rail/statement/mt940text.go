@@ -10,36 +10,60 @@ import (
 var (
 	// mtNumbered begins the German form of :86:, which other banks write with another separator.
 	mtNumbered = regexp.MustCompile(`^\s*(\d{3})?\s*([?~>^<])\d\d`)
-	mtSEPATag  = regexp.MustCompile(`^(EREF|KREF|MREF|CRED|DEBT|SVWZ|ABWA|ABWE|IBAN|BIC|COAM|OAMT|PURP)\+`)
+	mtSEPATag  = regexp.MustCompile(`^(` + mtSEPATags + `)\+`)
 	mtCodeWord = regexp.MustCompile(`/(EREF|REMI|NAME|IBAN|BIC|CNTP|RTRN|TRTP|TRCD|ORDP|BENM|ADDR|ISDT|MARF|CSID|PREF|IREF|PURP|ULT[BCD]|SVCL|ACCW|CDTRREF|CDTRREFTP|OCMT|CHGS|EXCH)/`)
 	// mtReturns are the German codes of transaction for a SEPA payment that has come back.
 	mtReturns = []string{"108", "109", "159", "181", "184"}
 )
 
-// mtSubfield is how many characters fill a numbered subfield, so that the next one continues it.
-const mtSubfield = 27
+const (
+	mtSEPATags     = `EREF|KREF|MREF|CRED|DEBT|SVWZ|ABWA|ABWE|IBAN|BIC|COAM|OAMT|PURP`
+	mtSubfieldSize = 27 // characters that fill a numbered subfield
+	endToEndSize   = 35 // characters that an EndToEndId may have
+)
+
+// mtSubfield is a numbered part of :86:.
+type mtSubfield struct {
+	number, value string
+	full          bool // so the next one continues it
+}
 
 // mtDescribe adds what :86: says to an entry. A form that it does not know stays free text.
 func mtDescribe(e *Entry, lines []string) {
+	former := e.Detail
+	if e.Former != nil {
+		former = *e.Former
+	}
+	former.readField86(lines, false)
+	e.readField86(lines, true)
+	if former != e.Detail || e.Former != nil {
+		e.Former = new(former)
+	}
+	e.Reversal = e.Reversal || e.Returned
+}
+
+// readField86 adds the lines of one :86:. Unless it is to be lossless, it sees a SEPA tag only at
+// the start of a subfield, which gives the wording of Entry.Former.
+func (d *Detail) readField86(lines []string, lossless bool) {
 	// Banks break these lines anywhere, also inside a tag.
 	joined := strings.Join(lines, "")
 	if form := mtNumbered.FindStringSubmatch(joined); form != nil {
-		e.Returned = e.Returned || form[2] == "?" && slices.Contains(mtReturns, form[1])
-		lines = e.readNumbered(joined[len(form[0])-3:], form[2])
+		d.Returned = d.Returned || form[2] == "?" && slices.Contains(mtReturns, form[1])
+		lines = d.readNumbered(joined[len(form[0])-3:], form[2], lossless)
 	} else if at := mtCodeWord.FindStringIndex(joined); at != nil && strings.TrimSpace(joined[:at[0]]) == "" {
-		lines = e.readCodeWords(joined)
+		lines = d.readCodeWords(joined)
 	}
-	e.Reversal = e.Reversal || e.Returned
 	// The payer's text goes before the details of :61:.
-	e.Text = freeText(slices.Concat(lines, strings.Split(e.Text, "\n"))...)
+	d.Text = freeText(slices.Concat(lines, strings.Split(d.Text, "\n"))...)
 }
 
 // mtSubfields splits "?20a?21b" into numbers and texts. A separator without a number is text.
-func mtSubfields(text, separator string) (fields [][2]string) {
+func mtSubfields(text, separator string) (fields []mtSubfield) {
 	from := 0
 	for at := 3; at <= len(text); at++ {
 		if at == len(text) || text[at] == separator[0] && at+3 <= len(text) && strings.Trim(text[at+1:at+3], "0123456789") == "" {
-			fields = append(fields, [2]string{text[from+1 : from+3], text[from+3 : at]})
+			value := text[from+3 : at]
+			fields = append(fields, mtSubfield{number: text[from+1 : from+3], value: value, full: len(value) >= mtSubfieldSize})
 			from, at = at, at+2
 		}
 	}
@@ -48,18 +72,23 @@ func mtSubfields(text, separator string) (fields [][2]string) {
 
 // readNumbered takes the other party and the order's id from the subfields, and returns the rest
 // as lines of text, the payer's first.
-func (d *Detail) readNumbered(text, separator string) []string {
+func (d *Detail) readNumbered(text, separator string, lossless bool) []string {
 	var payers, banks, name, id []string
 	var tag, account, iban, code string
-	for _, f := range mtSubfields(text, separator) {
-		switch number, value := f[0], f[1]; {
-		case number[0] == '2' || number >= "60" && number <= "65":
+	fields := mtSubfields(text, separator)
+	if lossless {
+		fields = alignTags(fields)
+	}
+	for _, f := range fields {
+		switch number, value := f.number, f.value; {
+		case f.isRemittance():
 			if found := mtSEPATag.FindStringSubmatch(value); found != nil {
 				tag = found[1]
 			}
 			switch tag {
 			case "EREF":
-				if id = append(id, value); len(value) < mtSubfield {
+				id = append(id, value)
+				if !f.full {
 					tag = ""
 				}
 			case "", "SVWZ":
@@ -79,7 +108,11 @@ func (d *Detail) readNumbered(text, separator string) []string {
 			banks = append(banks, value)
 		}
 	}
-	d.describe(strings.TrimPrefix(strings.Join(id, ""), "EREF+"), strings.Join(name, ""), cmp.Or(iban, account))
+	endToEnd := strings.TrimPrefix(strings.Join(id, ""), "EREF+")
+	if lossless && len(strings.TrimSpace(endToEnd)) > endToEndSize { // text without a tag has followed the id
+		payers = append(payers, endToEnd)
+	}
+	d.describe(endToEnd, strings.Join(name, ""), cmp.Or(iban, account))
 	if d.Returned {
 		d.Reason = field(code)
 	}

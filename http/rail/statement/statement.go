@@ -17,6 +17,8 @@ const (
 	MT940   Format = "mt940"
 	BAI2    Format = "bai2"
 	CSV     Format = "csv"
+	// BAI2SameDay is a final report of the same day. The next morning's file may name its bookings otherwise.
+	BAI2SameDay Format = "bai2.same-day"
 )
 
 // File is all that one file says, or all the files of an archive.
@@ -53,6 +55,13 @@ type Statement struct {
 	Opening, Closing *Balance // as booked; nil where the file states none
 	Entries          []Entry
 	Pending          int // how many entries are left out because the bank has not booked them
+	Failed           int // how many are left out because it never will
+	// Correction says that it replaces an earlier statement, whose entries may count already.
+	Correction bool
+	// SharedBalances says that it is a page which repeats the balances of its whole statement.
+	SharedBalances bool
+	// Caveats are sentences for the operator on what the reader has left out or could not check.
+	Caveats []string
 }
 
 // Day is a day of the bank's calendar, written as the number YYYYMMDD. Zero is no day.
@@ -84,6 +93,9 @@ type Entry struct {
 	Parts []Part
 	// Order is what a camt gives as the id of the file that has ordered a debit. Several are joined by spaces.
 	Order string
+	// Former is the Detail as release 55a99afe has read it, where that differs. Stored lines are
+	// recognised by a hash of their wording, so this is the wording to compare.
+	Former *Detail
 	Detail
 }
 

@@ -1,0 +1,67 @@
+//coffer:norace
+package statement
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestARowCountsOnlyIfItsStatusMeansBooked(t *testing.T) {
+	for name, c := range map[string]struct {
+		header, status, columns string
+		booked, pending, failed int
+	}{
+		"completed":                {header: "State", status: "COMPLETED", booked: 1},
+		"failed":                   {header: "Status", status: "Failed", failed: 1},
+		"reverted":                 {header: "Transaction status", status: "REVERTED", failed: 1},
+		"announced under Info":     {header: "Info", status: "Umsatz vorgemerkt", pending: 1},
+		"booked under Info":        {header: "Info", status: "Umsatz gebucht", booked: 1},
+		"a text under Info":        {header: "Info", status: "Rent", booked: 1},
+		"a status that is text":    {header: "Status", status: "Declined", columns: ",text=Status", failed: 1},
+		"the state of an address":  {header: "State;City", status: "OH;Akron", booked: 1},
+		"a word named as booked":   {header: "Stav", status: "Hotovo", columns: ",status=Stav,booked=hotovo", booked: 1},
+		"a word named as unbooked": {header: "Status", status: "Held", columns: ",unbooked=Held", pending: 1},
+		"empty named as booked":    {header: "Status", columns: ",booked=(empty)", booked: 1},
+		"a column without status":  {header: "Status", status: "Gold", columns: ",status=none", booked: 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := mustReadText(t, "D;A;"+c.header+"\n2026-03-02;1,50;"+c.status+"\n", "date=D,amount=A"+c.columns).Statements[0]
+			noDiff(t, []int{c.booked, c.pending, c.failed}, []int{len(s.Entries), s.Pending, s.Failed})
+		})
+	}
+}
+
+func TestAnUnknownStatusRefusesTheFileWithItsFix(t *testing.T) {
+	for text, want := range map[string]string{
+		"D;A;Status\n2026-03-02;1,50;Held\n":          `line 2: the status "Held" in column 3 is not known to mean booked: add booked=Held or unbooked=Held`,
+		"D;A;Status\n2026-03-02;1,50;\n":              "add booked=(empty)",
+		"D;A;Info\n2026-03-02;1,50;Umsatz geplant\n":  `the status "Umsatz geplant"`,
+		"D;A;Outcome\n2026-03-02;1,50;Failed\n":       `column 3 says "Failed", so the row may not be booked: add status=#3`,
+		"status," + ownHeader + "Held,a,1,EUR,Rent\n": "write booked if the bank has booked the row",
+	} {
+		wantTextRefused(t, text, "date=D,amount=A", want)
+	}
+}
+
+func TestAFailedRowOfCoffersOwnKindIsLeftOut(t *testing.T) {
+	s := mustReadText(t, "status,"+ownHeader+"failed,a,1,EUR,Rent\n", "").Statements[0]
+	noDiff(t, []int{0, 1}, []int{len(s.Entries), s.Failed})
+}
+
+func TestTheTextOfARowThatIsLeftOutJoinsNoOtherEntry(t *testing.T) {
+	wantEntries(t, "D;A;T;Status\n2026-03-02;1,50;Rent;Booked\n2026-03-02;9,00;Top-up;Failed\n;;for Ann;\n", "date=D,amount=A,text=T",
+		Entry{Day: 20260302, Amount: 150, Currency: "EUR", Detail: Detail{Text: "Rent"}})
+}
+
+func TestACollectiveEntryWithARowForEachPartIsOneBatch(t *testing.T) {
+	const text = "D;A;Each;R;T\n2026-03-02;7,00;;K9;Sum\n;;3,00;K9;Ann\n;;4,00;K9;Bob\n"
+	for _, file := range []string{text, strings.ReplaceAll(text, "0;K9", "0;")} {
+		wantEntries(t, file, "date=D,amount=A,reference=R,text=T",
+			Entry{Day: 20260302, Amount: 700, Currency: "EUR", Reference: "K9", Batch: true, Detail: Detail{Text: "Sum\nAnn\nBob"}})
+	}
+}
+
+func TestAPurchaseWithoutABookingDateIsPending(t *testing.T) {
+	s := mustReadText(t, "Bought;D;A;R\n2026-03-03;;-2,10;K8\n2026-03-02;2026-03-02;7,00;K9\n", "date=D,amount=A,reference=R").Statements[0]
+	noDiff(t, []int{1, 1}, []int{len(s.Entries), s.Pending})
+}
