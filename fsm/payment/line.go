@@ -26,6 +26,11 @@ func (d Day) Plus(days int) Day {
 	return DayOf(store.TimeOf(time.Date(int(d/10000), time.Month(d/100%100), int(d%100)+days, 0, 0, 0, 0, time.UTC)))
 }
 
+// Time is the start of the day in UTC.
+func (d Day) Time() time.Time {
+	return time.Date(int(d/10000), time.Month(d/100%100), int(d%100), 0, 0, 0, 0, time.UTC)
+}
+
 func (d Day) String() string { return fmt.Sprintf("%04d-%02d-%02d", d/10000, d/100%100, d%100) }
 
 // Line is an entry of the bank account, or a part of one, as the bank has stated it. It is stored

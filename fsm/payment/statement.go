@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"coffer/fsm/ledger"
 	"coffer/store"
@@ -75,7 +76,8 @@ func Gaps(all []Statement) (gaps []Gap) {
 			reach = i
 			continue
 		}
-		if s.Opening.Day >= last.Closing.Day && !s.follows(last, chain[max(0, i-nearStatements):i], chain[i:min(len(chain), i+nearStatements)]) {
+		joined := s.Opening.Day < last.Closing.Day || s.follows(last, chain[max(0, i-nearStatements):i], chain[i:min(len(chain), i+nearStatements)])
+		if !joined && !s.followsClosingAlone(last, all) {
 			gaps = append(gaps, Gap{*last, *s})
 		}
 		if s.Closing.Day >= last.Closing.Day {
@@ -95,8 +97,7 @@ func (s *Statement) follows(last *Statement, before, behind []Statement) bool {
 		if other.Source == s.Source || other.Account != s.Account || other.Currency != s.Currency || other.Closing.Day < last.Closing.Day {
 			continue
 		}
-		skipped := other.Format == s.Format && other.Number() > 0 && s.Number() > other.Number()+1
-		if other.Closing.Amount == s.Opening.Amount && other.Closing.Day <= s.Opening.Day && !skipped {
+		if other.Closing.Amount == s.Opening.Amount && other.Closing.Day <= s.Opening.Day && !s.skipsNumbers(&other) {
 			return true
 		}
 	}
@@ -109,6 +110,36 @@ func (s *Statement) follows(last *Statement, before, behind []Statement) bool {
 	// A statement that begins on the closing day of the last one may cover that day again.
 	return s.Opening.Day == last.Closing.Day && (s.Opening.Amount == last.Opening.Amount || s.Closing == last.Closing ||
 		s.coversOpeningDay() && last.Opening.Day < last.Closing.Day)
+}
+
+// followsClosingAlone tells that a statement without an opening balance stands between the last one
+// and this one, and closes with the balance with which this one opens.
+func (s *Statement) followsClosingAlone(last *Statement, all []Statement) bool {
+	return slices.ContainsFunc(all, func(o Statement) bool {
+		alone := o.Opening.Day == 0 && !o.Interim && o.Account == s.Account && o.Currency == s.Currency
+		between := last.Closing.Day < o.Closing.Day && o.Closing.Day <= s.Opening.Day
+		return alone && between && o.Closing.Amount == s.Opening.Amount && !o.skipsNumbers(last) && !s.skipsNumbers(&o)
+	})
+}
+
+// skipsNumbers tells that the bank has numbered other statements between an earlier one and this one.
+// Many banks make the number of the date, or of a year or a day and a counter. So a jump counts only
+// if the numbers are no dates, and if a bank can have issued that many statements in the time between.
+func (s *Statement) skipsNumbers(earlier *Statement) bool {
+	const mostPerDay = 2
+	if earlier.Format != s.Format || earlier.Number() == 0 || s.Number() <= earlier.Number()+1 {
+		return false
+	}
+	if s.isNumberedByDate() && earlier.isNumberedByDate() {
+		return false
+	}
+	days := max(s.Closing.Day.Time().Sub(earlier.Closing.Day.Time())/(24*time.Hour), 0)
+	return s.Number()-earlier.Number()-1 <= mostPerDay*(uint64(days)+1)
+}
+
+// isNumberedByDate tells that the number ends in the closing day, as the day of the year or as MMDD.
+func (s *Statement) isNumberedByDate() bool {
+	return s.Number()%1000 == uint64(s.Closing.Day.Time().YearDay()) || s.Number()%10000 == uint64(s.Closing.Day%10000)
 }
 
 // coversOpeningDay tells that the opening balance is that of its day's start. MT940 dates it with
