@@ -66,6 +66,9 @@ const (
 	Doubtful      = "maybe_repeat" // it may be a second mention of money that counts already
 	Recalled      = "recalled"     // a debit that waits as well has taken it back
 	BatchTotal    = "batch_total"  // its parts may come in another file
+
+	// SeveralPayees is for a credit whose texts have two references. It exists since version 3.
+	SeveralPayees = "several_payees"
 )
 
 // CreditReceipts books each receipt for the checkout, payout, partner or account that it names, once,

@@ -40,11 +40,14 @@ type Manual struct {
 // ErrOtherAmount answers a fact that names a payout, but not its amount or currency.
 var ErrOtherAmount = fsm.Reject(fsm.Conflict, OtherAmount)
 
+// ErrStatedBefore answers a fact about a partner that a statement may have booked under another reference.
+var ErrStatedBefore = fsm.Reject(fsm.Conflict, "stated_before")
+
 // BookByHand books one fact about a partner, as an act that a second operator approves. The
 // bank's id counts once, here and in statements; a line that waits under it has ended.
 var BookByHand = fsm.Command[Manual, fsm.Nothing]{
 	Name:    "payment.book_by_hand/1",
-	Rejects: fsm.Rejections{identity.ErrNoPartner, ErrNoPayout, ErrPayoutState, ErrOtherAmount, wallet.ErrRefConflict, wallet.ErrInactive, settlement.ErrUncovered},
+	Rejects: fsm.Rejections{identity.ErrNoPartner, ErrNoPayout, ErrPayoutState, ErrOtherAmount, wallet.ErrRefConflict, wallet.ErrInactive, settlement.ErrUncovered, ErrStatedBefore},
 }
 
 func bookByHand(ctx *fsm.Context, c Manual) (fsm.Nothing, error) {
@@ -69,12 +72,35 @@ func (c *Manual) ofPartner(ctx *fsm.Context) error {
 		return nil
 	case c.Kind == Withdrawn && !c.mayWithdraw(ctx):
 		return settlement.ErrUncovered
+	case settings.QashCheckEntries.Of(ctx) && c.mayRepeatLine(ctx, partner.Platform):
+		return ErrStatedBefore
 	}
 	p, err := fund(ctx, partner, fundingStates[c.Kind], &Receipt{External: c.External, Amount: c.Amount, Currency: c.Currency})
 	if err != nil {
 		return err
 	}
 	return p.explains(ctx, c.External, c.Kind != Funded)
+}
+
+// mayRepeatLine tells that a line of the last days has booked the same for the partner. An entry
+// under an id that is in use is judged by that id instead.
+func (c *Manual) mayRepeatLine(ctx *fsm.Context, platform string) bool {
+	const weekendDays = 3 // from a Friday to the Monday
+	if (&Line{Tenant: platform, External: c.External}).idIsUsed(ctx) {
+		return false
+	}
+	clue := Clue{Tenant: platform, Currency: c.Currency, Amount: c.Amount}
+	if c.Kind != Funded {
+		clue.Amount = -c.Amount
+	}
+	today := DayOf(ctx.Now)
+	for l := range Lines(ctx, clue, today.Plus(-weekendDays), today.Plus(weekendDays)) {
+		p, _, _ := booked(ctx, externalOf(platform, Bank, l.External))
+		if p.Direction == Funding && p.Tenant == string(c.Partner) && p.Status == fundingStates[c.Kind] {
+			return true
+		}
+	}
+	return false
 }
 
 // mayWithdraw tells that the partner has the money, and owes none in another currency.

@@ -76,6 +76,14 @@ func manualRefusals() []bank.Refusal {
 			stated(p, payment.Receipt{External: "new", Amount: 400, Debit: true})
 			m.Kind = payment.Funded
 		}),
+		on("stated_before", func(p *bank.Partner, m *payment.Manual) {
+			line := payment.Stated{
+				Line:    payment.Line{Number: 1, Day: payment.DayOf(p.Clock), Amount: 400, Currency: "COP"},
+				Receipt: payment.Receipt{External: "stated", Reference: payment.PayInReference(p.Tenant)},
+			}
+			bank.By(p.Bank, atSocket, payment.RecordLines, payment.Step{Tenant: identity.Qash, Lines: []payment.Stated{line}})
+			m.Kind = payment.Funded
+		}),
 		on("insufficient_settlement_balance", func(_ *bank.Partner, m *payment.Manual) { m.Kind = payment.Withdrawn }),
 		on("invalid_state_transition", func(p *bank.Partner, m *payment.Manual) {
 			fsmtest.Must(p.Machine, payment.BookByHand, *m)

@@ -2,6 +2,7 @@ package payment
 
 import (
 	"fmt"
+	"iter"
 	"strconv"
 	"strings"
 
@@ -39,24 +40,30 @@ func newReference(ctx *fsm.Context) string {
 // FindReference returns the first reference in what a payer has written, however it
 // is spaced.
 func FindReference(text string) (reference string, found bool) {
+	for reference := range References(text) {
+		return reference, true
+	}
+	return "", false
+}
+
+// References visits all references in what a payer has written, in their order.
+func References(text string) iter.Seq[string] {
 	text = strings.Map(func(letter rune) rune {
 		if letter >= '0' && letter <= '9' || letter >= 'A' && letter <= 'Z' {
 			return letter
 		}
 		return -1
 	}, strings.ToUpper(text))
-	for {
-		_, rest, marked := strings.Cut(text, referenceMark)
-		if !marked {
-			return "", false
-		}
-		text = rest
-		if len(rest) < 2+referenceDigits {
-			continue
-		}
-		number, err := strconv.ParseUint(rest[2:2+referenceDigits], 10, 64)
-		if err == nil && referenceOf(number) == referenceMark+rest[:2+referenceDigits] {
-			return referenceOf(number), true
+	return func(yield func(string) bool) {
+		for _, rest := range strings.Split(text, referenceMark)[1:] {
+			if len(rest) < 2+referenceDigits {
+				continue
+			}
+			number, err := strconv.ParseUint(rest[2:2+referenceDigits], 10, 64)
+			valid := err == nil && referenceOf(number) == referenceMark+rest[:2+referenceDigits]
+			if valid && !yield(referenceOf(number)) {
+				return
+			}
 		}
 	}
 }

@@ -74,6 +74,10 @@ var StripeLiveOnly = DefaultForNewLedgers(2, "0", "1", Since(2, boolean("QPAYNET
 var PrivateLedger = DefaultForNewLedgers(2, "0", "1", Since(2, boolean("AEVION_PRIVATE_LEDGER", false, false,
 	"only the parties to a payment and staff with a financial role can read its amount and time; otherwise everybody can, with the parties hidden")))
 
+// QashCheckEntries closes a hole of release 55a99afe, as PauseExports does.
+var QashCheckEntries = DefaultForNewLedgers(3, "1", "1", Since(3, boolean("QASH_CHECK_ENTRIES", false, false,
+	"a manual entry is refused if a statement has booked the same amount for its partner in the last three days")))
+
 // RefusesTestMode tells that only Stripe's live mode counts.
 func RefusesTestMode(r store.Reader) bool { return StripeLiveOnly.Of(r) && !Sandbox.Of(r) }
 
@@ -224,6 +228,7 @@ var dangers = []struct {
 	{StripeLiveOnly.Setting, "payments with test cards would be credited as real money"},
 	{PrivateLedger.Setting, "everybody could read the amount and time of each payment"},
 	{QashBankAccount.Setting, "partners pay to the account that it names"},
+	{QashCheckEntries.Setting, "a manual entry could count a line of a statement a second time"},
 	{QashRate.Setting, "money is exchanged at the rate that it names"},
 	{QashSpread.Setting, "every exchange pays it"},
 	{QashPosition.Setting, "it limits the loss from a wrong exchange rate"},

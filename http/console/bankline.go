@@ -97,6 +97,8 @@ var whyUnmatched = map[string]string{
 	payment.Doubtful:   "This may be a second mention of money that is booked already. If it is the same money, dismiss it with “Close…”: anything else counts it twice",
 	payment.Recalled:   "The bank has taken this money back by a debit that waits too. Close both",
 	payment.BatchTotal: "This is the sum of a batch, whose parts may come in another file. Import that first: they could count a second time",
+
+	payment.SeveralPayees: "It has several references. Credit it only if all of it is for one of them",
 }
 
 // stated returns a line as its bank has stated it. Both are empty where no import has kept it.

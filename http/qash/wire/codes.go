@@ -91,6 +91,7 @@ var codes = api.Codes{
 	payment.ErrNoPayout.Code:        {Status: http.StatusNotFound, Code: "Transaction not found"},
 	wallet.ErrInactive.Code:         {Status: http.StatusConflict, Code: "Payout waits while its user is suspended or banned"},
 	payment.ErrOtherAmount.Code:     {Status: http.StatusConflict, Code: "Payout has another amount or asset"},
+	payment.ErrStatedBefore.Code:    {Status: http.StatusConflict, Code: "A statement has just booked this amount for the partner; import the statement that has a second payment"},
 
 	ErrBadQuote.Code:              {Status: http.StatusBadRequest, Code: "Invalid quote signature"},
 	exchange.ErrSameCurrency.Code: {Status: http.StatusBadRequest, Code: "Assets must be different"},

@@ -3,6 +3,7 @@ package bankimport
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"coffer/fsm/payment"
 	"coffer/http/rail/statement"
@@ -87,10 +88,27 @@ var (
 		{item: itemHash(func(_ *source, it *item) uint64 { return cmp.Or(it.names, it.text) }), doubts: true,
 			line: lineHashes(func(l *stored) []uint64 { return append(l.texts(), l.Names) }),
 			holds: func(_ *source, it *item, l *stored) bool {
-				return cmp.Or(it.names, it.text) != 0 && (!otherReference(it, l) || it.day == 0 || l.Undated)
+				return cmp.Or(it.names, it.text) != 0 && (!otherReference(it, l) || it.day == 0 || l.Undated || mayBeBookedLater(it, l))
 			}},
+		{item: itemHash(nothing), line: lineHashes(none), doubts: true,
+			holds: func(_ *source, it *item, l *stored) bool { return sameValueDay(it, l) && !differ(it.party, l.Party) }},
 	}
 )
+
+// mayBeBookedLater tells that an item and a line with other days and references may still be one
+// payment, which the bank has announced when it came and has booked on a later business day.
+func mayBeBookedLater(it *item, l *stored) bool {
+	const longWeekend = 3 // days from a Saturday to the Tuesday
+	earlier, later := min(it.day, l.Day), max(it.day, l.Day)
+	switch {
+	case sameValueDay(it, l), l.ValueDay == it.day, payment.Day(it.entry.ValueDay) == l.Day:
+		return true
+	case it.detail().EndToEnd != "" && slices.Contains(l.texts(), it.text):
+		return true
+	}
+	weekday := earlier.Time().Weekday()
+	return (weekday == time.Saturday || weekday == time.Sunday) && later <= earlier.Plus(longWeekend)
+}
 
 // apart tells that an item and a line cannot be the same booking.
 func (s *source) apart(it *item, l *stored) bool {
@@ -106,9 +124,16 @@ func (s *source) apart(it *item, l *stored) bool {
 		return true
 	case !renamed(it, l) || it.uetr != 0 && it.uetr == l.UETR || s.relate(m) == overlaps:
 		return false
+	case s.isBAI2() && m.Source != s.id:
+		// A day has one final file. A second one may be its unmarked interim report or correction.
+		return s.relate(m) == disjoint
 	}
 	// The column of references in an export may hold mere row numbers.
 	return s.Format != statement.CSV || it.text != m.Text || it.day == 0 || m.Day == 0
+}
+
+func (s *source) isBAI2() bool {
+	return s.Format == statement.BAI2 || s.Format == statement.BAI2SameDay
 }
 
 // renamed tells that both have references, and that the item's best is none of the line's. The

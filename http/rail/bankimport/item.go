@@ -36,6 +36,7 @@ type item struct {
 	closes  bool    // it is the last of those
 	certain bool    // it ends the doubt about its line
 	again   bool    // an earlier statement of the file has it, too
+	byHand  bool    // a person may have booked it under another reference
 }
 
 func (it *item) detail() *statement.Detail {
@@ -95,6 +96,8 @@ type source struct {
 	days  map[ledger.Amount]bool
 	chain map[uint64]*payment.Statement
 	seen  bool // the same bytes were imported before, so a new line comes of other columns
+	// version is the state machine's, which says whether a line may wait for a reason of version 3.
+	version uint32
 }
 
 // hasher hides texts from whoever lacks the data key. Equal texts have equal hashes on all nodes.
@@ -121,7 +124,7 @@ func newSource(v *store.View, tenant string, h hasher, s *statement.Statement) *
 	for i := range s.Entries {
 		count += len(s.Entries[i].Parts)
 	}
-	src := &source{Statement: s, items: make([]item, 0, count)} // never grows: parts point to their entry
+	src := &source{Statement: s, version: store.VersionOf(v), items: make([]item, 0, count)} // never grows: parts point to their entry
 	for _, reversals := range []bool{false, true} {
 		for i := range s.Entries {
 			if e := &s.Entries[i]; (e.Reversal || e.Returned) == reversals {
@@ -159,6 +162,9 @@ func (s *source) add(v *store.View, tenant string, h hasher, e *statement.Entry)
 	describe := func(it item) *item {
 		d := it.detail()
 		it.day, it.uetr, it.text = payment.Day(day), h.of(d.UETR), h.of(words(d))
+		if it.part == nil && e.Former != nil {
+			it.text = h.of(words(e.Former))
+		}
 		if iban, ok := money.ParseIBAN(d.Account); ok {
 			it.party = h.of(string(iban))
 		}
@@ -198,10 +204,12 @@ func (s *source) line(it *item) payment.Line {
 	}
 	if it.like != nil {
 		l.Doubt, l.Like = payment.Doubtful, it.like.Number
-	} else if s.seen {
+	} else if s.seen || s.Correction || it.byHand {
 		l.Doubt = payment.Doubtful
 	} else if b := cmp.Or(s.Closing, s.Opening); b != nil && b.Currency != l.Currency {
 		l.Doubt = payment.OtherCurrency // the file does not say what the account has got
+	} else if it.hasSeveralPayees() && s.version >= 3 {
+		l.Doubt = payment.SeveralPayees
 	}
 	return l
 }

@@ -28,6 +28,8 @@ func (r *recorder) recordInVersion1() error {
 				row.PartOf = it.entry.Reference
 			}
 			switch first, twice := seen[id{row.External, row.Debit}]; {
+			case s.Correction:
+				return refuse(at, "corrects an earlier file."+remedy)
 			case row.External == "":
 				return refuse(at, "has no reference of the bank."+remedy)
 			case twice:

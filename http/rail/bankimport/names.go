@@ -17,6 +17,7 @@ type named struct {
 	account   string   // the number of an account of ours
 	payout    string   // the digits of a payout that exists
 	owner     store.ID // of that payout
+	several   bool     // its texts have a second reference, so the first decides nothing
 }
 
 // nameOf reads a payment's texts. Structured fields go before free text, whose lines a bank may
@@ -31,6 +32,9 @@ func nameOf(v *store.View, tenant string, d *statement.Detail, debit bool) (n na
 			n.reference, _ = payment.FindReference(text)
 		}
 	}
+	if n.reference != "" && !payment.HasAccountNumbers(tenant) {
+		n.several = hasOtherReference(n.reference, d.Structured, d.Text, d.EndToEnd)
+	}
 	for _, text := range append([]string{d.EndToEnd}, free...) {
 		if digits := statement.FindPayout(text); digits != "" && n.payout == "" {
 			if p, ok := payment.PayoutByDigits(v, tenant, digits); ok {
@@ -42,6 +46,22 @@ func nameOf(v *store.View, tenant string, d *statement.Detail, debit bool) (n na
 		n.account = cmp.Or(onlyAccount(v, d.Credited), onlyAccount(v, append(free, d.Structured)...))
 	}
 	return n
+}
+
+func hasOtherReference(first string, texts ...string) bool {
+	for _, text := range texts {
+		for reference := range payment.References(text) {
+			if reference != first {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// hasSeveralPayees tells that an item is a credit which only a person can share out.
+func (it *item) hasSeveralPayees() bool {
+	return it.named != nil && it.named.several && it.amount() > 0 && !it.reversal() && !it.split()
 }
 
 // key is the one name by which the payment is matched, or empty.

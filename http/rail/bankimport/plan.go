@@ -90,7 +90,7 @@ func (p *planner) keep(l payment.Line) *stored {
 	kept := &stored{Line: l}
 	if u, ok := payment.FindUnmatched(p.view, p.tenant, payment.Bank, l.External); ok && u.Waits() && u.Amount == max(l.Amount, -l.Amount) {
 		kept.waits = &payment.Credit{Payment: u.Payment, Reason: u.Reason, Line: l.External}
-	} else if ok && l.Doubt != "" {
+	} else if ok && l.Doubt != "" && l.Doubt != payment.SeveralPayees {
 		kept.dismissed = u.Cleared == payment.AsDismissed || u.Cleared == "" && u.Ending != ""
 	}
 	p.lines[l.Number] = kept

@@ -42,10 +42,15 @@ func (j *job) statements() error {
 	}); err != nil {
 		return err
 	}
-	if !finalized {
-		return r.recordInVersion1()
+	if finalized {
+		err = r.record()
+	} else {
+		err = r.recordInVersion1()
 	}
-	return r.record()
+	for _, text := range r.caveats { // they come last, because a result has room for only so many notes
+		j.result.note("%s", text)
+	}
+	return err
 }
 
 // recorder takes the statements of one file through the log.
@@ -57,6 +62,7 @@ type recorder struct {
 	recorded  map[uint64]bool // the statements whose balances are stored
 	fileHash  uint64          // of a CSV file that is new
 	suspense  int             // credits that were booked for nobody
+	caveats   []string        // of all sources
 	done, all int
 
 	step  payment.Step
@@ -76,15 +82,18 @@ func (r *recorder) plan(v *store.View, h hasher) error {
 		r.recorded[s.Source] = true
 	}
 	oldestFirst(r.file.Statements)
-	ours, pending := map[uint64]bool{}, 0
+	ours := map[uint64]bool{}
 	for i := range r.file.Statements {
 		r.splitBatches(v, &r.file.Statements[i])
+		if r.file.Statements[i].Format == statement.BAI2SameDay && store.VersionOf(v) < 3 {
+			r.file.Statements[i].Format = statement.BAI2
+		}
 		s := newSource(v, r.Tenant, h, &r.file.Statements[i])
 		if b, ok := s.balances(r.account); ok && !r.recorded[s.id] && !ours[s.id] {
 			b.At = v.Applied().Time + store.Time(i+1)
 			chain = append(chain, b)
 		}
-		r.sources, r.all, ours[s.id], pending = append(r.sources, s), r.all+len(s.items), true, pending+s.Pending
+		r.sources, r.all, ours[s.id] = append(r.sources, s), r.all+len(s.items), true
 	}
 	p := planner{view: v, tenant: r.Tenant, last: intake.Lines, lines: map[uint64]*stored{}, loaded: map[search][]*stored{}, planned: map[payment.Clue][]*stored{}}
 	p.today, p.formats = payment.DayOf(v.Applied().Time), slices.Clone(intake.Formats)
@@ -104,15 +113,32 @@ func (r *recorder) plan(v *store.View, h hasher) error {
 			return err
 		}
 	}
-	if pending > 0 {
-		r.result.note("Entries that the bank has not booked yet are left out: %d.", pending)
-	}
+	p.doubtManualEntries(r.sources)
+	r.noteLeftOut()
 	for _, gap := range payment.Gaps(chain) {
 		if ours[gap.After.Source] || ours[gap.Before.Source] {
 			r.result.note("%s", DescribeGap(gap))
 		}
 	}
+	for _, s := range r.sources {
+		r.caveats = append(r.caveats, s.caveats(chain)...)
+	}
 	return nil
+}
+
+// noteLeftOut counts the entries of the file that the bank has not booked.
+func (r *recorder) noteLeftOut() {
+	pending, failed := 0, 0
+	for _, s := range r.sources {
+		pending += s.Pending
+		failed += s.Failed
+	}
+	if pending > 0 {
+		r.result.note("Entries that the bank has not booked yet are left out: %d.", pending)
+	}
+	if failed > 0 {
+		r.result.note("Rows that have failed or were cancelled are left out: %d. If an earlier file had one as booked, it stays booked.", failed)
+	}
 }
 
 // findKeys finds the keys under which the reasons of returned payouts are stored: their owners'.
@@ -177,6 +203,9 @@ func (r *recorder) receipt(it *item) payment.Receipt {
 	receipt := payment.Receipt{External: it.former(), Reversal: it.reversal()}
 	if n := it.named; n != nil {
 		receipt.Reference, receipt.Account, receipt.Payout = n.reference, n.account, n.payout
+		if n.several {
+			receipt.Reference = ""
+		}
 		if reason := it.detail().Reason; n.payout != "" && reason != "" {
 			receipt.Reason = r.ownerKeys[n.owner].Seal(reason)
 		}

@@ -1,0 +1,66 @@
+package bankimport
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"coffer/fsm/payment"
+	"coffer/http/rail/statement"
+)
+
+// caveats say what a statement's reader has left out, and what nobody could check. Chain has the
+// balances of all statements, stored or in this file.
+func (s *source) caveats(chain []payment.Statement) []string {
+	notes := slices.Clone(s.Caveats)
+	if s.Correction {
+		notes = append(notes, "The file corrects an earlier one. Its lines that are not known wait, and what the earlier file has booked stays booked: compare the two.")
+	}
+	if len(s.Accounts) == 0 {
+		notes = append(notes, "The file names no account, so it could not be checked that it is of this one.")
+	}
+	switch {
+	case len(s.Caveats) > 0: // the reader has said what has become of the balances
+	case s.SharedBalances:
+		notes = append(notes, "A page repeats the balances of its whole statement, so its entries could not be checked against them. Import all its pages.")
+		notes = append(notes, s.missingPages(chain)...)
+	case s.Closing == nil:
+		notes = append(notes, fmt.Sprintf("The %s has no closing balance that goes with its entries, so it could not be checked that they are complete, and safeguarding gets no balance from it.", s.kind()))
+	case s.Opening == nil:
+		notes = append(notes, fmt.Sprintf("The %s has no opening balance, so its entries could not be checked against its closing balance.", s.kind()))
+	}
+	if s.Closing != nil && s.Closing.Day == 0 {
+		notes = append(notes, fmt.Sprintf("The closing balance of the %s has no date, so it is not kept.", s.kind()))
+	}
+	return notes
+}
+
+func (s *source) kind() string {
+	switch s.Format {
+	case statement.CSV:
+		return "CSV file"
+	case statement.BAI2, statement.BAI2SameDay:
+		return "BAI2 file"
+	}
+	return string(s.Format)
+}
+
+// missingPages names the first page before this one that no import has brought. The pages of one
+// statement are those with its number and its closing day.
+func (s *source) missingPages(chain []payment.Statement) []string {
+	number, _, _ := strings.Cut(s.Sequence, "/")
+	day := payment.Day(s.Closing.Day)
+	present := map[string]bool{}
+	for i := range chain {
+		if chain[i].Format == string(s.Format) && chain[i].Closing.Day == day {
+			present[chain[i].Sequence] = true
+		}
+	}
+	for page := uint64(1); page < s.page; page++ {
+		if !present[number+"/"+strconv.FormatUint(page, 10)] {
+			return []string{fmt.Sprintf("Page %d of the statement that closes on %s is missing.", page, day)}
+		}
+	}
+	return nil
+}
