@@ -22,6 +22,7 @@ const (
 	AsCharge    ClearAs = "charge"   // of the bank; a credit refunds one
 	AsInterest  ClearAs = "interest" // earned by a credit, paid by a debit
 	AsDismissed ClearAs = "dismiss"  // no balance changes
+	AsDebit     ClearAs = "debit"    // from a customer or a partner; for debits only, since version 3
 )
 
 // Clear is the input of ClearLine.
@@ -29,7 +30,7 @@ type Clear struct {
 	Tenant string   `cbor:"1,keyasint"` // whose bank account it is
 	ID     store.ID `cbor:"2,keyasint"` // of the Unmatched
 	As     ClearAs  `cbor:"3,keyasint"`
-	// To gets a credit: a wallet of AEVION or VaultsPay, a partner of Qash, a customer of VirtuOZ.
+	// To gets a credit, or bears a debit: a wallet of AEVION or VaultsPay, a partner of Qash, a customer of VirtuOZ.
 	To store.ID `cbor:"4,keyasint,omitempty"`
 	// Payer gets a return. It is the JSON of a BankAccount, encrypted under the appliance's key.
 	Payer string `cbor:"5,keyasint,omitempty"`
@@ -67,11 +68,11 @@ func Clearers(tenant string) (home string, roles []string) {
 }
 
 // Act is the input of approval.AskFor. AEVION's setting for dual control lifts it for AEVION's
-// lines only, as it does for all other money that people book.
+// lines only, as it does for all other money that people book, but never for taking a customer's money.
 func (c Clear) Act() approval.Act {
 	act := approval.ActOf("line_"+string(c.As), ClearLine, c)
 	_, act.Roles = Clearers(c.Tenant)
-	act.Strict = c.Tenant != identity.AEVION
+	act.Strict = c.Tenant != identity.AEVION || c.As == AsDebit
 	return act
 }
 
@@ -117,6 +118,8 @@ func (c *Clear) book(ctx *fsm.Context, u *Unmatched) (Payment, error) {
 		return Payment{}, u.bookOwn(ctx, c.As)
 	case c.As == AsCredit && !u.Debit:
 		return u.creditTo(ctx, c.To)
+	case c.As == AsDebit && ctx.Version >= DebitVersion && u.MayBeTaken(ctx):
+		return u.takeFrom(ctx, c.To)
 	case c.As == AsReturn && !u.Debit && c.Payer != "":
 		return u.sendBack(ctx, c.Payer)
 	}

@@ -28,6 +28,10 @@ func (v *Visit) offerClearing(u payment.Unmatched, c *Card) {
 		payee, noun := v.payeeField(u)
 		c.Acts = append(c.Acts, v.clearAsk(u, payment.AsCredit, "Credit to "+noun+"…", payee), v.clearAsk(u, payment.AsReturn, "Return…", v.payerFields(u)...))
 	}
+	if store.VersionOf(v.View) >= payment.DebitVersion && u.MayBeTaken(v.View) {
+		customer, noun := v.payeeField(u)
+		c.Acts = append(c.Acts, v.clearAsk(u, payment.AsDebit, "Take from "+noun+"…", customer))
+	}
 	c.Acts = append(c.Acts, v.clearAsk(u, payment.AsCharge, "Book as charge…"), v.clearAsk(u, payment.AsInterest, "Book as interest…"))
 	if u.Tenant != identity.AEVION {
 		c.Acts = append(c.Acts, v.clearAsk(u, payment.AsDismissed, "Close…"))
@@ -36,7 +40,7 @@ func (v *Visit) offerClearing(u payment.Unmatched, c *Card) {
 
 func (v *Visit) clearAsk(u payment.Unmatched, as payment.ClearAs, open string, fields ...Field) Ask {
 	words, counts := clearingWords(u, as), "It counts at once."
-	if act := (payment.Clear{Tenant: u.Tenant}).Act(); act.TakesTwo(v.View) {
+	if act := (payment.Clear{Tenant: u.Tenant, As: as}).Act(); act.TakesTwo(v.View) {
 		counts = "A second person has to agree."
 	}
 	note := Field{Name: "reason", Label: "Note", Hint: "Staff and auditors will read this.", Optional: true}
@@ -64,6 +68,8 @@ func clearingWords(u payment.Unmatched, as payment.ClearAs) clearing {
 	switch {
 	case as == payment.AsCredit:
 		return clearing{"Credit " + sum, "Credited " + sum, "It can be spent at once."}
+	case as == payment.AsDebit:
+		return clearing{"Take " + sum, "Took " + sum, "What the balance does not cover becomes a debt."}
 	case as == payment.AsReturn:
 		return clearing{"Return " + sum, "Approved the return of " + sum, "It leaves with the next file for the bank."}
 	case as == payment.AsCharge && u.Debit:

@@ -13,7 +13,7 @@ import (
 	"coffer/store"
 )
 
-// payeeField asks whom a line is credited to, and says what such a payee is called.
+// payeeField asks whom a line is credited to or taken from, and says what such a payee is called.
 func (v *Visit) payeeField(u payment.Unmatched) (f Field, noun string) {
 	switch u.Tenant {
 	case identity.Qash:
@@ -87,10 +87,14 @@ func payeeOf(r store.Reader, line *payment.Unmatched, typed, email string) store
 	return w.ID
 }
 
-// describePayee says who gets a credit: shortly for a sentence, and with all that tells them apart.
+// describePayee says who gets a credit or bears a debit: shortly for a sentence, and with all that tells them apart.
 func (v *Visit) describePayee(c payment.Clear) (name string, facts Facts) {
+	label := "Credit to"
+	if c.As == payment.AsDebit {
+		label = "Take from"
+	}
 	if partner, ok := identity.Partner(v.View, c.Tenant, c.To); ok {
-		return partner.Name, Facts{F("Credit to", Text("The settlement balance of %v<br>%v", partner.Name, Mono(c.To)))}
+		return partner.Name, Facts{F(label, Text("The settlement balance of %v<br>%v", partner.Name, Mono(c.To)))}
 	}
 	tenant, user := c.Tenant, c.To
 	if w, ok := wallet.Get(v.View, c.Tenant, c.To); ok {
@@ -101,5 +105,5 @@ func (v *Visit) describePayee(c payment.Clear) (name string, facts Facts) {
 		tenant, user, facts = a.Tenant, a.Owner, Facts{F("Account", Text("%v at %v", Mono(a.Digits), app.Name))}
 	}
 	u, _ := identity.Get(v.View, tenant, user)
-	return v.Name(tenant, user), append(Facts{F("Credit to", Text("%v %v", v.Person(tenant, user), Quiet(v.profile(&u).Email)))}, facts...)
+	return v.Name(tenant, user), append(Facts{F(label, Text("%v %v", v.Person(tenant, user), Quiet(v.profile(&u).Email)))}, facts...)
 }

@@ -33,7 +33,7 @@ var clearingCodes = api.Codes{
 	approval.ErrNotFound.Code:     {Message: "There is no such request."},
 	approval.ErrDecided.Code:      {Message: "The request has been decided, or has expired."},
 	payment.ErrNoUnmatched.Code:   {Message: "The line waits no more."},
-	payment.ErrLineUnfit.Code:     {Message: "Only a credit can be credited or returned."},
+	payment.ErrLineUnfit.Code:     {Message: "Only a credit can be credited or returned, and only a debit that names no open payout can be taken from a customer."},
 	payment.ErrNoPayee.Code:       {Message: "No such customer, wallet, account or partner can take this currency."},
 	wallet.ErrInactive.Code:       {Message: "The wallet is closed."},
 	wallet.ErrRefConflict.Code:    {Message: "Another payment is booked under the bank’s id of this line."},
@@ -66,7 +66,7 @@ func (c *Console) clearingAreas() []api.Area {
 type clearRequest struct {
 	Tenant  string          `json:"tenant" validate:"required,max=100"`
 	ID      store.ID        `json:"id" validate:"required,max=100"`
-	As      payment.ClearAs `json:"as" validate:"required,oneof=credit return charge interest dismiss"`
+	As      payment.ClearAs `json:"as" validate:"required,oneof=credit return charge interest dismiss debit"`
 	Payee   string          `json:"payee,omitempty" mod:"trim" validate:"max=254"`
 	Name    string          `json:"name,omitempty" mod:"trim" validate:"max=140"`
 	Account string          `json:"account,omitempty" mod:"trim" validate:"max=100"`
@@ -87,6 +87,7 @@ func (in *clearRequest) Check() *api.Violation {
 		field, reason string
 	}{
 		{in.As == payment.AsCredit && in.Payee == "", "payee", "must be given"},
+		{in.As == payment.AsDebit && in.Payee == "", "payee", "must be given"},
 		{in.As == payment.AsReturn && in.Name == "", "name", "must be given"},
 		{in.As == payment.AsReturn && in.Account == "", "account", "must be given"},
 		{in.As == payment.AsDismissed && in.Reason == "", "reason", "must be given"},
@@ -122,7 +123,7 @@ func (c *Console) clearLine(call *api.Call, in clearRequest) (clearAnswer, error
 	switch in.As {
 	case payment.AsReturn:
 		order.Payer = personal.SealValue(key, payment.BankAccount{Owner: in.Name, Number: in.Account, BIC: in.BIC, Note: in.Message}.Electronic())
-	case payment.AsCredit:
+	case payment.AsCredit, payment.AsDebit:
 		if order.To, err = c.findPayee(call, in); err != nil {
 			return clearAnswer{}, err
 		}

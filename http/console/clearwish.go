@@ -62,6 +62,14 @@ func (v *Visit) describeClearing(u payment.Unmatched, order payment.Clear, c *Ca
 		name, facts := v.describePayee(order)
 		c.Facts = append(c.Facts, facts...)
 		return " to " + name
+	case payment.AsDebit:
+		name, facts := v.describePayee(order)
+		c.Facts = append(c.Facts, facts...)
+		named, _ := payment.Get(v.View, u.Tenant, u.Payment)
+		if named.Direction == payment.Out && named.Status == payment.Settled {
+			c.Unusual = append(c.Unusual, "It names a payout that the customer has paid for. Agree only if the bank has paid it twice")
+		}
+		return " from " + name
 	case payment.AsReturn:
 		payer := personal.Value[payment.BankAccount](v.People, order.Payer)
 		_, details := v.stated(u)

@@ -27,7 +27,7 @@ func Module() fsm.Module {
 		Listens: []fsm.Listener{
 			member.Registered.Listen(registered), member.Leaving.Listen(leaving), member.Left.Listen(left),
 			payment.Arriving.Listen(arriving), payment.Concluded.Listen(concluded), kyc.Stepped.Listen(identityJudged),
-			payment.Missed.Listen(missed),
+			payment.Missed.Listen(missed), payment.DebitTaken.Listen(debitTaken),
 		},
 		Invariants: []fsm.Invariant{
 			{Name: "escrow holds what buyers have in it", Check: escrowAddsUp},

@@ -1,0 +1,94 @@
+package payment
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/fsm/wallet"
+	"coffer/store"
+)
+
+// DebitVersion is the state-machine version since which a line can be cleared AsDebit.
+const DebitVersion = 3
+
+// VersionNeeded keeps AsDebit out of the log until every node knows it.
+func (c Clear) VersionNeeded() uint32 {
+	if c.As == AsDebit {
+		return DebitVersion
+	}
+	return 0
+}
+
+// Taking is a waiting debit that staff take from a customer whose wallet another domain keeps.
+type Taking struct {
+	Line  Unmatched
+	From  store.ID // see Clear.To
+	Owner store.ID // of the wallet; the listener fills it in
+}
+
+// DebitTaken asks the domain of the line's tenant to post a debit from the customer to the bank's part of
+// ledger.Payout, whatever the customer has. The listener refuses with ErrNoPayee or ledger.ErrCurrency.
+var DebitTaken = fsm.NewHook[*Taking]("payment.debit_taken")
+
+// MayBeTaken tells that a line is a debit which a customer can be made to bear. The debit of an open
+// payout is not, because that payout has taken the customer's money already.
+func (u *Unmatched) MayBeTaken(r store.Reader) bool {
+	p, named := payments.Get(r, u.Payment)
+	return u.Debit && (!named || !p.open())
+}
+
+// takeFrom takes a debit from a customer or a partner. The money has left the bank, so neither a limit nor
+// a lack of funds refuses it. Only a partner's debit is a payment; of another, the result has just the owner.
+func (u *Unmatched) takeFrom(ctx *fsm.Context, from store.ID) (Payment, error) {
+	line := Payment{Tenant: u.Tenant, Rail: Bank}
+	if line.taken(ctx, u.External) {
+		return Payment{}, wallet.ErrRefConflict
+	}
+	if u.Tenant == identity.AEVION {
+		return u.takeFromWallet(ctx, from)
+	}
+	// The staff may be users of another tenant than the customer, so the line is booked as an import is.
+	staff := ctx.Actor
+	ctx.Actor = fsm.Actor{Kind: fsm.Operator, ID: staff.ID}
+	defer func() { ctx.Actor = staff }()
+	if len(Currencies(u.Tenant)) > 0 {
+		return u.takeFromPartner(ctx, from)
+	}
+	taking := Taking{Line: *u, From: from}
+	err := DebitTaken.Fire(ctx, &taking)
+	return Payment{Tenant: u.Tenant, Owner: taking.Owner}, err
+}
+
+func (u *Unmatched) takeFromWallet(ctx *fsm.Context, id store.ID) (Payment, error) {
+	w, found := wallet.Get(ctx, u.Tenant, id)
+	switch {
+	case !found:
+		return Payment{}, ErrNoPayee
+	case w.Status == wallet.Closed:
+		return Payment{}, wallet.ErrInactive
+	case w.Currency != u.Currency:
+		return Payment{}, ledger.ErrCurrency.With(fsm.Text("currency", u.Currency), fsm.Text("walletCurrency", w.Currency))
+	}
+	op := wallet.Operation{
+		Kind: "withdrawal", Action: "bank_debit", Event: "wallet.withdrawal", Uncounted: true, Overdraft: true,
+		Payer:   wallet.Side{Missing: ErrNoPayee, Fact: true},
+		Payee:   wallet.Side{System: ledger.Payout, Rail: Bank},
+		Public:  []ledger.Member{ledger.Text("provider", Bank)},
+		Private: []ledger.Member{ledger.Text(unmatchedID, string(u.ID))},
+	}
+	_, err := wallet.Move(ctx, &op, &wallet.Transfer{From: w.ID, Amount: u.Amount, Booking: depositBooking})
+	return Payment{Tenant: w.Tenant, Owner: w.Owner}, err
+}
+
+// takeFromPartner books a debit as funding that the bank has reversed.
+func (u *Unmatched) takeFromPartner(ctx *fsm.Context, id store.ID) (Payment, error) {
+	debit, err := u.matchTo(ctx, id, &Receipt{External: u.External, Amount: u.Amount, Currency: u.Currency, Debit: true})
+	if err != nil {
+		return Payment{}, err
+	}
+	if debit.Reason != "" {
+		return Payment{}, refusalFor(debit.Reason)
+	}
+	p, _ := payments.Get(ctx, debit.Payment)
+	return p, nil
+}
