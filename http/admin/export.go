@@ -25,7 +25,7 @@ var exportCodes = api.Codes{
 }
 
 func (a *area) exportRoutes() []api.Route {
-	auth, holder := api.Require(operator), fsm.Rejections{errNoTenant, errPartner}
+	auth, holder := api.Require(operator), fsm.Rejections{errNoTenant, errPartner, errNoBank}
 	return []api.Route{
 		api.Post("/payouts/export", a.exportPayouts, api.Spec{
 			Summary: "Put approved payouts into a new batch for the bank", Auth: auth, Rejections: payment.ExportPayouts.Rejects.And(holder...).And(errFormat),

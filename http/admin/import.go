@@ -32,7 +32,7 @@ func (a *area) importFile(c *api.Call, in importRequest) (Imported, error) {
 }
 
 func (a *area) take(c *api.Call, in importRequest, file io.Reader, progress func(done, all int)) (Imported, error) {
-	if err := c.Read(in.checkHolder); err != nil {
+	if err := c.Read(in.checkBank); err != nil {
 		return Imported{}, err
 	}
 	importer := bankimport.Importer{Reader: a.Personal.Reader, Proposer: a.Proposer, Personal: a.Personal}
@@ -59,7 +59,7 @@ func (a *area) uploadRoute() api.Route {
 		return upload{a, importRequest{tenantOf: tenantOf{query.Get("tenant")}, Columns: query.Get("columns")}, r.Body}, nil
 	}, api.Spec{
 		Summary: "Import a file of any size, with progress", Auth: api.Require(operator), Hidden: true,
-		BodyLimit: statement.MaxBytes + 1, Rejections: bankimport.Rejections.And(errNoTenant, errPartner),
+		BodyLimit: statement.MaxBytes + 1, Rejections: bankimport.Rejections.And(errNoTenant, errPartner, errNoBank),
 	})
 }
 

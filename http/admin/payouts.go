@@ -6,6 +6,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
@@ -18,11 +19,13 @@ var (
 	errFile    = bankimport.ErrFile
 	errFormat  = fsm.Reject(fsm.Conflict, "format_unfit")
 	errPartner = fsm.Reject(fsm.Invalid, "tenant_is_partner")
+	errNoBank  = fsm.Reject(fsm.Invalid, "tenant_has_no_bank_account")
 )
 
 var payoutCodes = api.Codes{
 	errFormat.Code:                  {Message: "No file was made; CSV would do:"},
 	errPartner.Code:                 {Status: http.StatusUnprocessableEntity, Message: "A partner has no bank account of its own: say --tenant"},
+	errNoBank.Code:                  {Status: http.StatusUnprocessableEntity, Message: "The ledger API's ledgers and MyPayVerse cannot have a bank account, so they have no bank files, and safeguarding does not cover them."},
 	payment.ErrNoUnmatched.Code:     {Message: "No such line of a statement waits: see coffer payment waiting. Unclaimed money is paid out, not dismissed."},
 	errNoBatch.Code:                 {Message: "There is no such batch."},
 	errFile.Code:                    {Status: http.StatusUnprocessableEntity, Message: "Nothing was taken from the file:"},
@@ -41,14 +44,14 @@ func (a *area) payoutRoutes() []api.Route {
 	return []api.Route{
 		api.Post("/payments/import", a.importFile, api.Spec{
 			Summary: "Take what the bank says, of payouts or of money that has come", Auth: auth, BodyLimit: api.MaxBodyLimit,
-			Rejections: bankimport.Rejections.And(errNoTenant, errPartner),
+			Rejections: bankimport.Rejections.And(errNoTenant, errPartner, errNoBank),
 		}),
 		a.uploadRoute(),
 		api.Get("/payments/statements", a.statements, api.Spec{
-			Summary: "The balances of imported statements, and where one is missing", Auth: auth, Rejections: fsm.Rejections{errNoTenant, errPartner},
+			Summary: "The balances of imported statements, and where one is missing", Auth: auth, Rejections: fsm.Rejections{errNoTenant, errPartner, errNoBank},
 		}),
 		api.Get("/payments/waiting", a.waitingLines, api.Spec{
-			Summary: "Money that fits no payment and waits for a person, newest first", Auth: auth, Rejections: fsm.Rejections{errNoTenant, errPartner},
+			Summary: "Money that fits no payment and waits for a person, newest first", Auth: auth, Rejections: fsm.Rejections{errNoTenant, errPartner, errNoBank},
 		}),
 		api.Post("/payments/dismiss", a.dismissLine, api.Spec{
 			Summary: "Say what was done about a line that waits; no balance changes", Auth: auth, Rejections: fsm.Rejections{payment.ErrNoUnmatched},
@@ -76,8 +79,19 @@ func (t *tenantOf) checkHolder(v *store.View) error {
 	if !identity.HasTenant(v, t.Tenant) {
 		return errNoTenant
 	}
+	if identity.Within(v, t.Tenant, book.Platform) {
+		return errNoBank
+	}
 	if platform := identity.PlatformOf(v, t.Tenant); platform != t.Tenant {
 		return errPartner.With(fsm.Text("name", platform))
 	}
 	return nil
+}
+
+// checkBank is checkHolder for a file of a bank. It also refuses MyPayVerse, for which no setting names a bank account.
+func (t *tenantOf) checkBank(v *store.View) error {
+	if identity.Within(v, t.Tenant, identity.MyPayVerse) {
+		return errNoBank
+	}
+	return t.checkHolder(v)
 }
