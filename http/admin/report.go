@@ -46,6 +46,7 @@ type Report struct {
 	NewUsers   int64            `json:"newUsers" doc:"Without those who have left; at most 100,000 are counted"`
 	Wallets    WalletReport     `json:"wallets"`
 	Payouts    PayoutReport     `json:"payouts"`
+	Lines      LineReport       `json:"waitingLines"`
 	Deliveries DeliveryReport   `json:"deliveries"`
 	Books      []CurrencyReport `json:"books"`
 	Alarms     []Alarm          `json:"alarms"`
@@ -64,6 +65,12 @@ type PayoutReport struct {
 	Requested int64 `json:"requested" doc:"For an administrator"`
 	Approved  int64 `json:"approved" doc:"For the bank's file"`
 	Submitted int64 `json:"submitted" doc:"For the bank"`
+}
+
+// LineReport counts the lines of a bank or of Stripe that wait for a person now, whatever the period.
+type LineReport struct {
+	Credits int64 `json:"credits"`
+	Debits  int64 `json:"debits"`
 }
 
 // DeliveryReport counts webhook messages.
@@ -115,6 +122,7 @@ func (a *area) report(c *api.Call, in reportRequest) (out Report, err error) {
 			out.count(v, tenant, first, last)
 			out.addSums(v, tenant, tenant != in.Tenant)
 		}
+		out.Lines = countWaiting(v, in.Tenant)
 		scan, _ := ledger.LatestScan(v)
 		out.Chain = ChainReport{Height: ledger.Size(v), Verified: scan.To, VerifiedAt: api.Time(scan.Recorded), BrokenAt: scan.BrokenAt, Reason: scan.Reason}
 		if group, err = books.OpenGroup(c.Context, v, a.Services.Reader, in.Tenant); ledger.ErrNotReady.Is(err) && in.to == 0 {
@@ -147,6 +155,18 @@ func (r *Report) count(v *store.View, tenant string, first, last store.Time) {
 	r.Payouts.Requested += waiting(payment.Requested)
 	r.Payouts.Approved += waiting(payment.Approved)
 	r.Payouts.Submitted += waiting(payment.Submitted)
+}
+
+// countWaiting counts the lines of a tenant's own bank account. A partner has none.
+func countWaiting(r store.Reader, tenant string) (lines LineReport) {
+	for _, u := range payment.AllUnmatched(r, tenant, true, nil) {
+		if u.Debit {
+			lines.Debits++
+		} else {
+			lines.Credits++
+		}
+	}
+	return lines
 }
 
 // Moved is the money that one kind of entries has moved in one currency.

@@ -95,6 +95,7 @@ func PrintReport(out io.Writer, asJSON bool, r *admin.Report) error {
 	fmt.Fprintf(&text, "* Wallets: %d active, %d frozen, %d in all\n", r.Wallets.Active, r.Wallets.Frozen, r.Wallets.Total)
 	fmt.Fprintf(&text, "* Payouts that wait: %d for an administrator, %d for a file, %d for the bank\n",
 		r.Payouts.Requested, r.Payouts.Approved, r.Payouts.Submitted)
+	fmt.Fprintf(&text, "* Statement lines that wait: %d, of which debits: %d\n", r.Lines.Credits+r.Lines.Debits, r.Lines.Debits)
 	fmt.Fprintf(&text, "* Webhook deliveries: %d dead, %d on their way\n", r.Deliveries.Dead, r.Deliveries.Waiting)
 	fmt.Fprintf(&text, "* Chain: %s\n", chainLine(&r.Chain))
 	fmt.Fprintf(&text, "* Alarms: %d\n", len(r.Alarms))
