@@ -41,6 +41,7 @@ const (
 )
 
 // Safeguarding is the kind of the alarm about a bank's balance that the books do not explain, since version 2.
+// Since version 3 it is also raised while a bank holds less than is owed.
 const Safeguarding = "safeguarding"
 
 // freezing tells of each kind of alarm whether it stops business writes.

@@ -2,6 +2,7 @@ package console
 
 import (
 	"net/http"
+	"slices"
 	"strings"
 
 	"coffer/fsm/identity"
@@ -47,9 +48,11 @@ func serveSafeguarding(v *Visit) (api.Responder, error) {
 func safeguardingContent(report safeguarding.Report) Content {
 	table := Table{Empty: "No bank account has a statement or holds money on this day.", Columns: []Column{
 		Main("Bank account"), Numeric("Bank"), Numeric("Owed"), Numeric("Own"), Numeric("Unmatched"), Numeric("In transit"), Numeric("Difference"),
+		Numeric("Shortfall"),
 	}}
 	var between []Block
-	stated, differs := false, false
+	var notices []Block
+	stated, differs, wasShort := false, false, false
 	for _, i := range report.Items {
 		bank, rest := Quiet("No statement"), HTML("")
 		if i.Bank != nil {
@@ -58,23 +61,51 @@ func safeguardingContent(report safeguarding.Report) Content {
 		if i.Differs() {
 			rest, differs = Fail(Amount(*i.Difference, i.Currency)), true
 		}
+		if i.IsShort() {
+			notices = append(notices, shortfallNotice(&i))
+		}
+		wasShort = wasShort || i.WasShort()
 		table.Add(Text("%v<br>%v", strings.ToUpper(i.API), Quiet(i.Account)), bank, Amount(i.Owed, i.Currency), Amount(i.Own, i.Currency),
-			Amount(i.Unmatched, i.Currency), Amount(i.InTransit, i.Currency), rest)
+			Amount(i.Unmatched, i.Currency), Amount(i.InTransit, i.Currency), rest, shortfallCell(&i))
 		if len(i.Between) > 0 {
 			between = append(between, entriesBetween(&i))
 		}
 	}
 	content := Content{
-		Headline: "No bank has stated a balance for " + report.Date, Blocks: append([]Block{table}, between...),
-		Lead: "The bank's closing balance must equal what is owed, our own money, the lines that wait and the money in transit.",
+		Headline: "No bank has stated a balance for " + report.Date, Blocks: slices.Concat(notices, []Block{table}, between),
+		Lead: "The bank's closing balance must equal what is owed, our own money, the lines that wait and the money in transit. It must never be less than what is owed.",
+	}
+	if len(report.NotCovered) > 0 {
+		content.Blocks = append(content.Blocks, Paragraph(Plain(report.NotCoveredText())))
 	}
 	switch {
+	case len(notices) > 0:
+		content.Headline = "A bank holds less than is owed"
 	case differs:
 		content.Headline = "A bank's balance differs from the books"
+	case wasShort:
+		content.Headline = "A bank held less than was owed on " + report.Date
 	case stated:
 		content.Headline = "The books explain every stated balance"
 	}
 	return content
+}
+
+func shortfallNotice(i *safeguarding.Item) Block {
+	return Notice{
+		Tone: Failed, Title: "The bank now holds " + Sum(*i.ShortfallNow, i.Currency) + " less than " + strings.ToUpper(i.API) + " owes",
+		Text: "This counts every line that has been imported. Take a waiting debit from its customer, or pay the money in.",
+	}
+}
+
+func shortfallCell(i *safeguarding.Item) HTML {
+	switch {
+	case i.Shortfall == nil:
+		return ""
+	case i.WasShort():
+		return Fail(Amount(*i.Shortfall, i.Currency))
+	}
+	return Quiet("None")
 }
 
 var betweenWords = map[safeguarding.Kind]string{

@@ -20,7 +20,8 @@ const (
 	longestCompare  = 10 * time.Minute
 )
 
-// Safeguarding raises an alarm while the books do not explain a bank's latest balance, and ends it with its cause.
+// Safeguarding raises an alarm while a bank holds less than is owed, or the books do not explain its latest balance.
+// It ends the alarm with its cause.
 func Safeguarding() Task {
 	var compared struct {
 		imports, index uint64

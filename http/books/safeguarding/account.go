@@ -21,6 +21,7 @@ type account struct {
 	stated map[closing]payment.Statement
 	// linesSince is, for each API of an upgraded ledger, from when its imports have stored lines.
 	linesSince map[string]store.Time
+	imported   bool // a file of the bank has been recorded for one of its APIs
 }
 
 type closing struct {
@@ -42,6 +43,7 @@ func accountsOf(r store.Reader) (all []*account) {
 
 func (a *account) add(r store.Reader, api string) {
 	a.apis = append(a.apis, api)
+	a.imported = a.imported || payment.IntakeOf(r, api).Steps > 0
 	if fsm.BeganAt(r) < 2 {
 		a.linesSince[api] = cmp.Or(payment.IntakeOf(r, api).Since, never)
 	}
@@ -80,6 +82,16 @@ func (a *account) lastDays() map[string]ledger.Day {
 	last := map[string]ledger.Day{}
 	for at := range a.stated {
 		last[at.currency] = max(last[at.currency], at.day)
+	}
+	return last
+}
+
+// lastDayUntil returns the last stated day of a currency that is not after a day, or zero.
+func (a *account) lastDayUntil(currency string, until ledger.Day) (last ledger.Day) {
+	for at := range a.stated {
+		if at.currency == currency && at.day <= until {
+			last = max(last, at.day)
+		}
 	}
 	return last
 }

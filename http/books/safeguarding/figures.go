@@ -68,6 +68,12 @@ type figures struct {
 	paid, refunded    ledger.Amount // without a payment that the bank's line could name
 	doubtful          []Entry       // waiting lines that may be repeats
 
+	atBank      bool                         // money has moved on the bank account, or a line says so
+	explained   ledger.Amount                // the bank's balance according to the books and the lines
+	assumed     map[ledger.Day]ledger.Amount // what is added to that until a statement closes the day
+	earlyDebits []Entry                      // of payments that the books have recorded on a later day
+	paidOut     ledger.Amount                // the payouts among those
+
 	sums    map[Figure]ledger.Amount
 	counts  map[Figure]int
 	entries []Entry
@@ -87,12 +93,12 @@ func (c *Comparison) survey(a *account, day ledger.Day) (*survey, error) {
 		return nil, err
 	}
 	s.settleOtherwise()
-	return s, nil
+	return s, s.explain()
 }
 
 func (s *survey) of(currency string) *figures {
 	if s.currencies[currency] == nil {
-		s.currencies[currency] = &figures{sums: map[Figure]ledger.Amount{}, counts: map[Figure]int{}}
+		s.currencies[currency] = &figures{sums: map[Figure]ledger.Amount{}, counts: map[Figure]int{}, assumed: map[ledger.Day]ledger.Amount{}}
 	}
 	return s.currencies[currency]
 }
@@ -110,6 +116,7 @@ func (s *survey) sum(amounts ...ledger.Amount) (sum ledger.Amount) {
 func (s *survey) addAsset(api string, row books.Row) {
 	f, parts := s.of(row.Currency), append(strings.SplitN(row.Name, ":", 3), "")
 	f.assets = s.sum(f.assets, row.Closing)
+	f.atBank = f.atBank || parts[0] == ledger.Bank || parts[2] == payment.Bank
 	switch code, rail := parts[0], parts[2]; {
 	case code == ledger.Converted, code == ledger.ProviderOther:
 		f.ownAtStripe = s.sum(f.ownAtStripe, -row.Closing)
@@ -126,6 +133,7 @@ func (s *survey) add(currency string, e Entry) {
 	if e.Amount == 0 {
 		return
 	}
+	s.noteForShortfall(currency, e)
 	f := s.of(currency)
 	f.sums[e.Figure] = s.sum(f.sums[e.Figure], e.Amount)
 	if f.counts[e.Figure]++; f.counts[e.Figure] <= MostEntries {

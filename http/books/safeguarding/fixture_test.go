@@ -202,7 +202,8 @@ func (d *desk) wants(days ...figures) {
 	c := d.open()
 	alarms, err := c.Alarms()
 	d.must(err)
-	d.Equal(len(alarms) > 0, d.item(int(c.UsualDay(d.Clock.Std())-d.first)+1).Differs())
+	last := d.item(int(c.UsualDay(d.Clock.Std())-d.first) + 1)
+	d.Equal(len(alarms) > 0, last.Differs() || last.IsShort())
 }
 
 func (d *desk) item(day int) *safeguarding.Item {

@@ -33,8 +33,9 @@ type sum struct {
 type dismissal struct {
 	booking
 	currency string
-	doubtful bool // so the person has said that it repeats another
-	used     bool // it stands for the bank's side of something in the books
+	doubtful bool          // so the person has said that it repeats another
+	used     bool          // it stands for the bank's side of something in the books
+	excess   ledger.Amount // see excessOf
 }
 
 // partRows is how many rows one view serves.
@@ -89,6 +90,7 @@ func (s *survey) addLine(v *store.View, u *payment.Unmatched) {
 	if u.Rail != payment.Bank || l.At > s.moment || s.lines.waiting[id] {
 		return
 	}
+	s.of(u.Currency).atBank = true
 	s.lines.waiting[id] = u.Waits() || u.EndedAt > s.moment
 	if u.Debit && (u.Waits() || cmp.Or(u.Cleared, payment.AsDismissed) == payment.AsDismissed) {
 		s.lines.named[u.Payment] = true
@@ -103,13 +105,16 @@ func (s *survey) addLine(v *store.View, u *payment.Unmatched) {
 		if line.day <= s.day && !s.countsElsewhere(v, &l, true) {
 			s.wait(u, line)
 		}
-	case u.Cleared == payment.AsCharge, u.Cleared == payment.AsInterest:
+	case u.Cleared == payment.AsCharge, u.Cleared == payment.AsInterest, u.Cleared == payment.AsDebit && !bookedAs(v, u):
 		s.pair(u.Currency, "", line, s.inBooks(line.amount, u.EndedAt))
 	case u.Cleared != payment.AsReturn && !bookedAs(v, u) && !s.countsElsewhere(v, &l, false):
-		d := &dismissal{booking: line, currency: u.Currency, doubtful: u.Reason == payment.Doubtful}
+		d := &dismissal{booking: line, currency: u.Currency, doubtful: u.Reason == payment.Doubtful, excess: excessOf(v, u)}
 		key := sum{u.Currency, line.amount}
 		s.lines.dismissed, s.lines.bySum[key] = append(s.lines.dismissed, d), append(s.lines.bySum[key], d)
 		s.lines.byPayment[u.Payment] = append(s.lines.byPayment[u.Payment], d)
+	case u.Cleared != payment.AsReturn && bookedAs(v, u) && line.day <= s.day:
+		f := s.of(u.Currency)
+		f.explained = s.sum(f.explained, excessOf(v, u))
 	}
 }
 
@@ -117,6 +122,7 @@ func (s *survey) wait(u *payment.Unmatched, line booking) {
 	e := line.entry(Unmatched, Waiting, u.Payment)
 	if f := s.of(u.Currency); u.Reason == payment.Doubtful {
 		f.doubtful = append(f.doubtful, e)
+		s.assume(u.Currency, line.day, min(line.amount, 0)) // In doubt the money has left, and none has come.
 	} else {
 		s.add(u.Currency, e)
 	}

@@ -1,16 +1,19 @@
 // Package safeguarding compares the balance that a bank has stated with what the books owe, and names each
-// item between the two. Whatever no item explains is the difference. docs/safeguarding.md has the rules.
+// item between the two. Whatever no item explains is the difference. Whatever the bank holds less than is owed is
+// the shortfall, however well it is explained. docs/safeguarding.md has the rules.
 package safeguarding
 
 import (
 	"cmp"
 	"context"
+	"errors"
 	"maps"
 	"slices"
 	"time"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/http/books"
@@ -21,6 +24,8 @@ import (
 type Report struct {
 	Date  string `json:"date"`
 	Items []Item `json:"items"`
+	// NotCovered names the ledgers of the ledger API. They have no bank account, so nothing compares their money.
+	NotCovered []string `json:"notCovered,omitempty"`
 }
 
 // Item is one bank account in one currency. Amounts are minor units.
@@ -36,21 +41,39 @@ type Item struct {
 	Difference *ledger.Amount `json:"difference"`
 	Between    []Entry        `json:"between"` // by date; at most MostEntries for each figure
 	Omitted    int            `json:"omitted"` // entries beyond those
+	// Shortfall is by how much the bank held less than was owed at the end of the day, and ShortfallNow by how much
+	// it does at present. They are nil if the bank has stated neither a balance nor a line.
+	Shortfall    *ledger.Amount `json:"shortfall"`
+	ShortfallNow *ledger.Amount `json:"shortfallNow"`
 }
+
+// WasShort tells that the bank held less than was owed at the end of the day.
+func (i *Item) WasShort() bool { return i.Shortfall != nil && *i.Shortfall > 0 }
+
+// IsShort tells that the bank holds less than is owed at present.
+func (i *Item) IsShort() bool { return i.ShortfallNow != nil && *i.ShortfallNow > 0 }
 
 // Differs tells that the bank has stated a balance which the books do not explain.
 func (i *Item) Differs() bool { return i.Difference != nil && *i.Difference != 0 }
 
 // Comparison is the books and the statements of all bank accounts as they stood in one view.
 type Comparison struct {
-	accounts []*account
-	moment   store.Time
-	calendar ledger.Calendar
+	accounts   []*account
+	moment     store.Time
+	calendar   ledger.Calendar
+	version    uint32
+	notCovered []string
 }
 
 // Open fixes the moment of a view, which must be closed before the comparison is read. It answers books.Rejections.
 func Open(ctx context.Context, v *store.View, reader fsm.Reader) (c *Comparison, err error) {
-	c = &Comparison{accounts: accountsOf(v), moment: v.Applied().Time, calendar: ledger.CalendarOf(v)}
+	c = &Comparison{accounts: accountsOf(v), moment: v.Applied().Time, calendar: ledger.CalendarOf(v), version: store.VersionOf(v)}
+	for l := range book.All(v) {
+		if l.BuiltIn() { // The created ledgers come first.
+			break
+		}
+		c.notCovered = append(c.notCovered, l.Name)
+	}
 	for _, a := range c.accounts {
 		if a.books, err = books.OpenGroup(ctx, v, reader, a.apis...); err != nil {
 			return nil, err
@@ -59,8 +82,11 @@ func Open(ctx context.Context, v *store.View, reader fsm.Reader) (c *Comparison,
 	return c, nil
 }
 
-// Keep leaves out the bank accounts that have an API which the reader may not see.
+// Keep leaves out the bank accounts that have an API which the reader may not see, and the names of ledgers likewise.
 func (c *Comparison) Keep(sees func(api string) bool) {
+	if !sees(book.Platform) {
+		c.notCovered = nil
+	}
 	c.accounts = slices.DeleteFunc(c.accounts, func(a *account) bool {
 		return slices.ContainsFunc(a.apis, func(api string) bool { return !sees(api) })
 	})
@@ -76,60 +102,106 @@ func (c *Comparison) UsualDay(now time.Time) (day ledger.Day) {
 	return cmp.Or(day, c.calendar.DayAt(store.TimeOf(now))-1)
 }
 
-// Report compares all bank accounts at the end of a day. It reads every account and every payment once.
+// Report compares all bank accounts at the end of a day. It reads every account twice, and every payment once for
+// that day, for the present, and for each last stated day.
 func (c *Comparison) Report(day ledger.Day) (Report, error) {
-	r := Report{Date: day.String(), Items: []Item{}}
+	r := Report{Date: day.String(), Items: []Item{}, NotCovered: c.notCovered}
 	for _, a := range c.accounts {
-		s, err := c.survey(a, day)
+		items, err := c.surveysOf(a).items(day)
 		if err != nil {
 			return r, err
 		}
-		positions, err := a.books.Positions(day)
-		if err != nil {
-			return r, err
-		}
-		for _, p := range positions {
-			f := s.of(p.Currency)
-			f.owed, f.own = p.Owed, p.Own
-		}
-		for _, currency := range slices.Sorted(maps.Keys(s.currencies)) {
-			if item := s.item(currency); item.listed() {
-				r.Items = append(r.Items, item)
-			}
-		}
-		if s.err != nil {
-			return r, s.err
-		}
+		r.Items = append(r.Items, items...)
 	}
 	return r, nil
 }
 
-// listed leaves out a currency in which nothing is held, and tokens, which lie on a chain.
-func (i *Item) listed() bool {
-	return i.Bank != nil || money.Of(i.Currency).Numeric != "" && (i.Owed != 0 || i.Own != 0 || len(i.Between) > 0)
+// items returns the figures of each currency that is worth listing.
+func (all surveys) items(day ledger.Day) (items []Item, err error) {
+	now, err := all.present()
+	if err != nil {
+		return nil, err
+	}
+	s, err := all.withPositions(day)
+	if err != nil {
+		return nil, err
+	}
+	then, err := all.shortfalls(s)
+	if err != nil {
+		return nil, err
+	}
+	for currency := range now {
+		s.of(currency)
+	}
+	for _, currency := range slices.Sorted(maps.Keys(s.currencies)) {
+		item := s.item(currency)
+		item.Shortfall, item.ShortfallNow = known(then, currency), known(now, currency)
+		if item.listed() {
+			items = append(items, item)
+		}
+	}
+	return items, s.err
 }
 
-// Alarms names each bank account and currency whose latest statement has a difference. It reads the payments
-// of the bank accounts that have statements, but no customer's account.
+func known(amounts map[string]ledger.Amount, currency string) *ledger.Amount {
+	amount, found := amounts[currency]
+	if !found {
+		return nil
+	}
+	return &amount
+}
+
+// listed leaves out a currency in which nothing is held, and tokens, which lie on a chain.
+func (i *Item) listed() bool {
+	return i.Bank != nil || i.IsShort() || money.Of(i.Currency).Numeric != "" && (i.Owed != 0 || i.Own != 0 || len(i.Between) > 0)
+}
+
+// Alarms names each bank account and currency in which the bank holds less than is owed now, or whose latest
+// statement has a difference. It reads the accounts and payments of the bank accounts that have imports.
 func (c *Comparison) Alarms() (alarms []fsm.Alarm, err error) {
 	for _, a := range c.accounts {
-		last, surveys := a.lastDays(), map[ledger.Day]*survey{}
-		for _, currency := range slices.Sorted(maps.Keys(last)) {
-			day := last[currency]
-			if surveys[day] == nil {
-				if surveys[day], err = c.survey(a, day); err != nil {
-					return nil, err
-				}
-			}
-			s := surveys[day]
-			s.of(currency).own = s.of(currency).assets // The books balance, so this is owed and own together.
-			if item := s.item(currency); item.Differs() || s.err != nil {
-				alarms = append(alarms, fsm.Alarm{Kind: fsm.Safeguarding, Node: a.name() + "/" + currency,
-					Reason: "the books do not explain the bank's balance; run coffer books safeguarding --date " + day.String()})
-			}
+		reasons, err := c.surveysOf(a).reasons()
+		if err != nil {
+			return nil, err
+		}
+		for _, currency := range slices.Sorted(maps.Keys(reasons)) {
+			alarms = append(alarms, fsm.Alarm{Kind: fsm.Safeguarding, Node: a.name() + "/" + currency, Reason: reasons[currency]})
 		}
 	}
 	return alarms, nil
+}
+
+// shortReason names no amount and no day, so that the alarm stays the same while the shortfall lasts.
+const shortReason = "shortfall: the bank holds less than is owed; run coffer books safeguarding"
+
+// reasons says for each currency why it needs an alarm. A shortfall comes before a difference.
+func (all surveys) reasons() (map[string]string, error) {
+	reasons := map[string]string{}
+	for currency, day := range all.account.lastDays() {
+		s, err := all.on(day)
+		if err != nil {
+			return nil, err
+		}
+		s.of(currency).own = s.of(currency).assets // The books balance, so this is owed and own together.
+		item := s.item(currency)
+		if item.Differs() || s.err != nil {
+			reasons[currency] = "the books do not explain the bank's balance; run coffer books safeguarding --date " + day.String()
+		}
+	}
+	if all.version < shortfallVersion {
+		return reasons, nil
+	}
+	short, err := all.present()
+	overflows := short != nil && errors.Is(err, ledger.ErrOverflow)
+	if err != nil && !overflows {
+		return nil, err
+	}
+	for currency, amount := range short {
+		if amount > 0 || overflows { // Sums that are too large prove no cover.
+			reasons[currency] = shortReason
+		}
+	}
+	return reasons, nil
 }
 
 // Imports counts the steps of all imports. It is cheap, and zero while no statement can have a difference.

@@ -16,7 +16,7 @@ import (
 )
 
 // Write writes the report as "json", as "csv" with decimal amounts, or else as tables for a terminal.
-// CSV has the figures without their entries.
+// CSV has the figures without their entries, and without the ledgers that are not covered.
 func (r Report) Write(to io.Writer, format string) error {
 	switch format {
 	case "json":
@@ -26,14 +26,14 @@ func (r Report) Write(to io.Writer, format string) error {
 		}
 		return err
 	case "csv":
-		rows := [][]string{{"api", "account", "currency", "bank", "owed", "own", "unmatched", "inTransit", "difference"}}
+		rows := [][]string{{"api", "account", "currency", "bank", "owed", "own", "unmatched", "inTransit", "difference", "shortfall", "shortfallNow"}}
 		for i := range r.Items {
 			rows = append(rows, r.Items[i].cells(""))
 		}
 		return csv.NewWriter(to).WriteAll(rows)
 	}
 	out := tabwriter.NewWriter(to, 0, 0, 2, ' ', 0)
-	if _, err := io.WriteString(out, r.tables()); err != nil {
+	if _, err := io.WriteString(out, r.tables()+r.remarks()); err != nil {
 		return err
 	}
 	return out.Flush()
@@ -41,7 +41,7 @@ func (r Report) Write(to io.Writer, format string) error {
 
 func (i *Item) cells(unstated string) []string {
 	cells := []string{i.API, i.Account, i.Currency}
-	for _, amount := range [...]*ledger.Amount{i.Bank, &i.Owed, &i.Own, &i.Unmatched, &i.InTransit, i.Difference} {
+	for _, amount := range [...]*ledger.Amount{i.Bank, &i.Owed, &i.Own, &i.Unmatched, &i.InTransit, i.Difference, i.Shortfall, i.ShortfallNow} {
 		if amount == nil {
 			cells = append(cells, unstated)
 		} else {
@@ -57,7 +57,7 @@ func (r Report) tables() string {
 		return "No bank account has a statement or holds money at the end of " + r.Date + ".\n"
 	}
 	var text strings.Builder
-	fmt.Fprintf(&text, "At the end of %s\n\nAPI\tACCOUNT\tCURRENCY\tBANK\tOWED\tOWN\tUNMATCHED\tIN TRANSIT\tDIFFERENCE\n", r.Date)
+	fmt.Fprintf(&text, "At the end of %s\n\nAPI\tACCOUNT\tCURRENCY\tBANK\tOWED\tOWN\tUNMATCHED\tIN TRANSIT\tDIFFERENCE\tSHORTFALL\tSHORTFALL NOW\n", r.Date)
 	for i := range r.Items {
 		fmt.Fprintln(&text, strings.Join(r.Items[i].cells("-"), "\t"))
 	}
@@ -73,4 +73,23 @@ func (r Report) tables() string {
 		}
 	}
 	return text.String()
+}
+
+// remarks says in words what must not be overlooked among the figures.
+func (r Report) remarks() string {
+	var text strings.Builder
+	for _, i := range r.Items {
+		if i.IsShort() {
+			fmt.Fprintf(&text, "\nThe bank now holds %s %s less than %s owes.\n", money.Format(*i.ShortfallNow, i.Currency), i.Currency, i.API)
+		}
+	}
+	if len(r.NotCovered) > 0 {
+		fmt.Fprintf(&text, "\n%s\n", r.NotCoveredText())
+	}
+	return text.String()
+}
+
+// NotCoveredText is the sentence that names the ledgers in NotCovered.
+func (r Report) NotCoveredText() string {
+	return "Not covered, because a ledger of the ledger API has no bank account: " + strings.Join(r.NotCovered, ", ") + "."
 }

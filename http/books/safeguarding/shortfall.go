@@ -1,0 +1,179 @@
+package safeguarding
+
+import (
+	"cmp"
+
+	"coffer/fsm/ledger"
+	"coffer/fsm/money"
+	"coffer/fsm/payment"
+	"coffer/store"
+)
+
+// shortfallVersion is the state-machine version from which a shortfall raises the alarm.
+const shortfallVersion = 3
+
+// surveys are those of one bank account, by day. Each is made when it is first needed.
+type surveys struct {
+	*Comparison
+	account *account
+	byDay   map[ledger.Day]*survey
+}
+
+func (c *Comparison) surveysOf(a *account) surveys {
+	return surveys{Comparison: c, account: a, byDay: map[ledger.Day]*survey{}}
+}
+
+// on returns the survey of a day. It has read no customer's account.
+func (all surveys) on(day ledger.Day) (*survey, error) {
+	if known := all.byDay[day]; known != nil {
+		return known, nil
+	}
+	s, err := all.survey(all.account, day)
+	all.byDay[day] = s
+	return s, err
+}
+
+// withPositions returns the survey of a day with what is owed and what is our own. It reads every account.
+func (all surveys) withPositions(day ledger.Day) (*survey, error) {
+	s, err := all.on(day)
+	if err != nil {
+		return nil, err
+	}
+	positions, err := all.account.books.Positions(day)
+	for _, p := range positions {
+		f := s.of(p.Currency)
+		f.owed, f.own = p.Owed, p.Own
+	}
+	return s, err
+}
+
+// present returns what the bank lacks now, by currency. The survey is of a day that lies ahead, because a bank
+// dates the lines of a weekend with its next business day.
+func (all surveys) present() (map[string]ledger.Amount, error) {
+	if !all.account.imported {
+		return nil, nil
+	}
+	day := all.calendar.DayAt(all.moment)
+	for _, last := range all.account.lastDays() {
+		day = max(day, last)
+	}
+	s, err := all.withPositions(day + payment.NearDays)
+	if err != nil {
+		return nil, err
+	}
+	return all.shortfalls(s)
+}
+
+// shortfalls returns by how much the bank holds less than is owed at the end of a survey's day. It leaves out
+// the currencies of which the bank has said nothing. The survey must have its positions.
+func (all surveys) shortfalls(s *survey) (map[string]ledger.Amount, error) {
+	short := map[string]ledger.Amount{}
+	for currency := range all.account.lastDays() {
+		s.of(currency)
+	}
+	for currency, f := range s.currencies {
+		stated := all.account.lastDayUntil(currency, s.day)
+		hasLines := all.account.imported && f.atBank && money.Of(currency).Numeric != ""
+		if stated == 0 && !hasLines {
+			continue
+		}
+		held, err := all.held(s, currency, stated)
+		if err != nil {
+			return nil, err
+		}
+		owed := max(s.sum(f.owed, -f.elsewhere, -f.paidOut), 0)
+		short[currency] = max(s.sum(owed, -max(held, 0)), 0) // An overdraft holds nothing, and is owed to no customer.
+	}
+	return short, s.err
+}
+
+// held returns what the bank holds at the end of a survey's day: the closing balance of the stated day, and what
+// has moved since. The stated day is zero if there is no statement, and then all movements count.
+func (all surveys) held(s *survey, currency string, stated ledger.Day) (ledger.Amount, error) {
+	balance := all.account.stated[closing{currency, stated}].Closing.Amount
+	if stated == s.day {
+		return balance, nil
+	}
+	f := s.of(currency)
+	held := s.sum(balance, f.explained)
+	for day, amount := range f.assumed {
+		if day > stated {
+			held = s.sum(held, amount)
+		}
+	}
+	if stated == 0 {
+		return held, nil
+	}
+	then, err := all.on(stated)
+	if err != nil {
+		return 0, err
+	}
+	s.err = cmp.Or(s.err, then.err)
+	return s.sum(held, -then.of(currency).explained), nil
+}
+
+// explain works out for each currency the balance that the books and the lines lead to. It ends a survey.
+func (s *survey) explain() error {
+	for _, d := range s.lines.dismissed {
+		if d.used && d.day <= s.day {
+			f := s.of(d.currency)
+			f.explained = s.sum(f.explained, d.excess)
+		}
+	}
+	for _, f := range s.currencies {
+		inBooks := s.sum(f.assets, -f.elsewhere, f.ownAtStripe, -f.atStripe, f.paid, -f.refunded)
+		f.explained = s.sum(f.explained, inBooks, f.sums[Unmatched], f.sums[InTransit], f.sums[Difference])
+	}
+	return s.account.books.Part(s.countPaidOut)
+}
+
+// countPaidOut adds up the payouts that the bank had paid by the day, while the books still owed them.
+func (s *survey) countPaidOut(v *store.View) {
+	for _, f := range s.currencies {
+		for _, e := range f.earlyDebits {
+			for _, api := range s.account.apis {
+				p, found := payment.Get(v, api, e.Payment)
+				if found && p.Direction == payment.Out {
+					f.paidOut = s.sum(f.paidOut, -e.Amount)
+				}
+			}
+		}
+	}
+}
+
+// noteForShortfall keeps those entries that say less about the bank's balance, or about what is owed, than their
+// amount suggests.
+func (s *survey) noteForShortfall(currency string, e Entry) {
+	f := s.of(currency)
+	switch e.Kind {
+	case BankOnly:
+		if e.Amount < 0 && e.Payment != "" {
+			f.earlyDebits = append(f.earlyDebits, e)
+		}
+	case BooksOnly, Overdue:
+		// People have confirmed it. Until a statement closes its day, the bank counts as having booked it too,
+		// unless its line waits and so counts already.
+		lineWaits := e.Payment != "" && s.lines.named[e.Payment] || s.lines.awaited[sum{currency, -e.Amount}]
+		if !lineWaits {
+			day, _ := ledger.ParseDay(e.Date) // An entry's date is that of a Day.
+			s.assume(currency, day, -e.Amount)
+		}
+	default:
+	}
+}
+
+// assume counts an amount as booked by the bank on a day, for as long as no statement closes that day.
+func (s *survey) assume(currency string, day ledger.Day, amount ledger.Amount) {
+	f := s.of(currency)
+	f.assumed[day] = s.sum(f.assumed[day], amount)
+}
+
+// excessOf is what the bank has debited beyond the payout that a line names, as an amount below zero. It is above
+// zero if the bank has debited less.
+func excessOf(r store.Reader, u *payment.Unmatched) ledger.Amount {
+	p, found := payment.Get(r, u.Tenant, u.Payment)
+	if !found || !u.Debit || p.Direction != payment.Out || p.Currency != u.Currency {
+		return 0
+	}
+	return p.Amount - u.Amount
+}
