@@ -49,8 +49,10 @@ func journalHledger(out *bufio.Writer, books Source, r Request) error {
 	return nil
 }
 
+// bringForward dates the opening balances on the day before the period, so that earlier revenue and
+// expenses do not count as the period's.
 func bringForward(out *bufio.Writer, books Source, s Scope) error {
-	_, err := fmt.Fprintf(out, "\n%s Balances brought forward\n", s.From)
+	_, err := fmt.Fprintf(out, "\n%s Balances brought forward\n", max(s.From-1, 0))
 	for row, unread := range books.Rows(s, "") {
 		if err = cmp.Or(err, unread); err != nil {
 			break

@@ -8,7 +8,10 @@ import (
 	"strings"
 	"testing"
 
+	"coffer/fsm/fsmtest"
+	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
 	"coffer/http/books"
 )
 
@@ -73,4 +76,21 @@ func TestHledgerAcceptsTheJournalAndComputesTheSameBalances(t *testing.T) {
 		}
 		p.Equal(got, want)
 	}
+}
+
+func TestTheJournalOfAPeriodGivesHledgerTheIncomeOfThatPeriod(t *testing.T) {
+	o := newOffice(t)
+	o.CreateLedger("shop")
+	o.OpenAccounts(ledger.Asset, "EUR", book.Unlimited, "cash")
+	o.OpenAccounts(ledger.Revenue, "EUR", book.Unlimited, "fees")
+	first := ledger.DayOf(o.Clock) - 10
+	for day, amount := range map[ledger.Day]ledger.Amount{first - 1: 70000, first: 250} {
+		fsmtest.Must(o.Machine, book.Post, book.Draft{Postings: []book.Posting{bank.Move("cash", "fees", amount)}, Day: day})
+	}
+	journal := o.file(o.open("shop"), books.Request{Scope: books.Scope{Ledger: "shop", From: first}, Report: books.JournalReport, Format: "hledger"})
+	if want := (first - 1).String() + " Balances brought forward"; !strings.Contains(journal, want) {
+		t.Errorf("want %q in\n%s", want, journal)
+	}
+	o.Equal(hledger(t, journal, "balance", "--no-total", "-O", "csv", "--begin", first.String(), "fees"), [][]string{{"fees", "-2.50 EUR"}})
+	o.Equal(hledger(t, journal, "balance", "--no-total", "-O", "csv", "cash"), [][]string{{"cash", "702.50 EUR"}})
 }
