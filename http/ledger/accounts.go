@@ -32,7 +32,10 @@ func (a *area) accountRoutes() []api.Route {
 			Summary: "Show an account, today or at a date", Operation: "getAccount", Rejections: fsm.Rejections{book.ErrNoAccount, ledger.ErrNotReady},
 		}),
 		api.Patch("/accounts/{name}", a.changeAccount, api.Spec{
-			Summary: "Change status, overdraft or metadata", Operation: "changeAccount", Rejections: book.ChangeAccount.Rejects,
+			Summary: "Change status, overdraft or metadata", Operation: "changeAccount",
+			Description: "What is left out stays as it is. metadata replaces all pairs, so send those that are to stay too; {} deletes them all. " +
+				"An account cannot be closed while an open hold reserves money on it or will pay to it.",
+			Rejections: book.ChangeAccount.Rejects,
 		}),
 	}
 }

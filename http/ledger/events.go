@@ -25,7 +25,7 @@ type eventView struct {
 	ID        store.ID `json:"id"`
 	Type      string   `json:"type" validate:"oneof=transaction.created account.created account.updated hold.created hold.captured hold.released hold.expired"`
 	CreatedAt api.Time `json:"createdAt"`
-	Data      any      `json:"data" holds:"object" doc:"The transaction, the hold as the event has left it, or the account as it is now"`
+	Data      any      `json:"data" holds:"object" doc:"The transaction, hold or account as the event has left it"`
 }
 
 const eventPrefix = "evt_"
@@ -34,12 +34,11 @@ func showEvent(v *store.View, e *book.Event, open func(string) texts) eventView 
 	view := eventView{ID: store.ID(fmt.Sprintf("%s%016x", eventPrefix, int64(e.At))), Type: book.EventNames[e.Type], CreatedAt: api.Time(e.At)}
 	switch e.Type {
 	case book.TransactionCreated:
-		f := ledger.FactAt(v, e.Height-1)
-		view.Data = showEntry(v, &f, open)
+		t := e.Transaction(v)
+		view.Data = showTransaction(&t, open(t.Texts))
 	case book.AccountCreated, book.AccountUpdated:
-		account, _ := ledger.Get(v, e.Subject)
-		described := book.Describe(v, account)
-		view.Data = showAccount(&described, open(described.Texts))
+		account := e.Account(v)
+		view.Data = showAccount(&account, open(account.Texts))
 	default:
 		h := book.DescribeHold(v, e.Hold(v))
 		if e.Height != 0 {

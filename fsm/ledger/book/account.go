@@ -152,8 +152,9 @@ func openIn(ctx *fsm.Context, name string, c Opening) (Account, error) {
 		ledger.Text("account", string(a.ID)), ledger.Number("decimals", int64(decimals)), ledger.Text("ledger", name),
 		ledger.Text("name", c.Name), ledger.Text("type", KindNames[c.Kind]),
 	}})
-	record(ctx, Event{Ledger: name, At: ctx.Tick(), Type: AccountCreated, Subject: a.ID})
-	return Account{State: a, Name: c.Name, Texts: c.Texts.Sealed, CreatedAt: ctx.Now}, err
+	opened := Account{State: a, Name: c.Name, Texts: c.Texts.Sealed, CreatedAt: ctx.Now}
+	recordAccount(ctx, AccountCreated, &opened)
+	return opened, err
 }
 
 func setTexts(ctx *fsm.Context, id store.ID, name string, texts Texts) {
@@ -203,14 +204,20 @@ func changeAccount(ctx *fsm.Context, c Change) (Account, error) {
 	if c.SetOverdraft {
 		setOverdraft(&a, c.Overdraft)
 	}
+	if a.Flags&ledger.Closed != 0 {
+		if err := checkNoHoldPays(ctx, a.ID, c.Name); err != nil {
+			return Account{}, err
+		}
+	}
 	if err := ledger.Restrict(ctx, &a); err != nil {
 		return Account{}, blame(err, "status")
 	}
 	if c.SetTexts {
 		setTexts(ctx, a.ID, c.Name, c.Texts)
 	}
-	record(ctx, Event{Ledger: name, At: ctx.Tick(), Type: AccountUpdated, Subject: a.ID})
-	return Describe(ctx, a), nil
+	changed := Describe(ctx, a)
+	recordAccount(ctx, AccountUpdated, &changed)
+	return changed, nil
 }
 
 // blame adds the member at fault to a rejection of the ledger.

@@ -38,6 +38,18 @@ type Event struct {
 
 	Taken  ledger.Amount     `cbor:"10,keyasint,omitempty"` // of the hold afterwards, as Status
 	Status ledger.HoldStatus `cbor:"11,keyasint,omitempty"`
+
+	Left *AccountState `cbor:"12,keyasint,omitempty" since:"3"` // of the account afterwards
+}
+
+// AccountState is all that can change of an account.
+type AccountState struct {
+	Flags       ledger.Flags  `cbor:"1,keyasint"`
+	CreditLimit ledger.Amount `cbor:"2,keyasint,omitempty"`
+	Debits      ledger.Amount `cbor:"3,keyasint,omitempty"`
+	Credits     ledger.Amount `cbor:"4,keyasint,omitempty"`
+	Pending     ledger.Amount `cbor:"5,keyasint,omitempty"`
+	Texts       string        `cbor:"6,keyasint,omitempty"` // sealed
 }
 
 type eventKey = store.Pair[store.Text, store.Time]
@@ -51,6 +63,13 @@ const Published = "book.event"
 func record(ctx *fsm.Context, e Event) {
 	events.Put(ctx, e)
 	publish(ctx, e.Ledger, e.At)
+}
+
+// recordAccount stores the account with its event, so that later changes and postings need not keep any history.
+func recordAccount(ctx *fsm.Context, what EventType, a *Account) {
+	s := &a.State
+	left := AccountState{Flags: s.Flags, CreditLimit: s.CreditLimit, Debits: s.Debits, Credits: s.Credits, Pending: s.Pending, Texts: a.Texts}
+	record(ctx, Event{Ledger: s.Tenant, At: ctx.Tick(), Type: what, Subject: s.ID, Left: &left})
 }
 
 func publish(ctx *fsm.Context, name string, at store.Time) {
@@ -117,4 +136,32 @@ func (e *Event) Hold(r store.Reader) ledger.Hold {
 	h, _ := ledger.HoldOf(r, e.Subject)
 	h.Taken, h.Status = e.Taken, e.Status
 	return h
+}
+
+// Account returns the account of an event as that has left it. An event from before version 3 has not
+// stored that. It shows the account as it is now, except that a new account was open and empty.
+func (e *Event) Account(r store.Reader) Account {
+	now, _ := ledger.Get(r, e.Subject)
+	a := Describe(r, now)
+	left := e.Left
+	if left == nil && e.Type == AccountCreated {
+		left = &AccountState{Flags: now.Flags & ledger.NoOverdraft, CreditLimit: now.CreditLimit, Texts: a.Texts}
+	}
+	if left == nil {
+		return a
+	}
+	a.State = ledger.Account{
+		ID: now.ID, Code: now.Code, Currency: now.Currency, Kind: now.Kind, Tenant: now.Tenant,
+		Flags: left.Flags, CreditLimit: left.CreditLimit, Debits: left.Debits, Credits: left.Credits, Pending: left.Pending,
+	}
+	a.Texts = left.Texts
+	return a
+}
+
+// Transaction returns the transaction of an event as it was booked, which was before any reversal of it.
+func (e *Event) Transaction(r store.Reader) Transaction {
+	f := ledger.FactAt(r, e.Height-1)
+	t := TransactionOf(r, &f)
+	t.ReversedBy = ""
+	return t
 }

@@ -91,6 +91,7 @@ func placeHold(ctx *fsm.Context, p Placing) (Hold, error) {
 }
 
 func recordHold(ctx *fsm.Context, what EventType, h ledger.Hold, height uint64) {
+	trackPayee(ctx, &h)
 	record(ctx, Event{Ledger: h.Tenant, At: ctx.Tick(), Type: what, Subject: h.ID, Height: height, Taken: h.Taken, Status: h.Status})
 }
 

@@ -191,7 +191,8 @@ func (m *model) capture(h *hold, c book.Capture, now store.Time, today ledger.Da
 }
 
 func (m *model) change(c book.Change) []string {
-	if c.SetStatus && c.Status == ledger.Closed && (m.balance(c.Name) != 0 || m.held(c.Name) != 0) {
+	awaited := slices.ContainsFunc(m.holds, func(h *hold) bool { return h.status == ledger.Held && h.Posting.Credit == c.Name })
+	if c.SetStatus && c.Status == ledger.Closed && (m.balance(c.Name) != 0 || m.held(c.Name) != 0 || awaited) {
 		return []string{"account_not_empty"}
 	}
 	if c.SetStatus {

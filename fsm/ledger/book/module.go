@@ -15,7 +15,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "book",
-		Tables: []store.Shape{ledgers, keyRates, currencies, accountTexts, accountTags, events, allDetails, pages, reversals, transactionTags, references, permits, periods, blocks},
+		Tables: []store.Shape{ledgers, keyRates, currencies, accountTexts, accountTags, events, allDetails, pages, reversals, transactionTags, references, permits, periods, blocks, payees},
 		Commands: []fsm.Handler{
 			fsm.Handle(Create, create), fsm.Handle(IssueKey, issueKey), fsm.Handle(RevokeKey, revokeKey),
 			fsm.Handle(DefineCurrency, defineCurrency), fsm.Handle(OpenAccount, openAccount), fsm.Handle(ChangeAccount, changeAccount),

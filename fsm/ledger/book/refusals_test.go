@@ -81,7 +81,7 @@ var refusedPostings = cases[book.Posting]{
 	"currency_mismatch":  func(*shop) book.Posting { return move("ann", "dollars", 1) },
 	"insufficient_funds": func(*shop) book.Posting { return move("ann", "till", 1) },
 	"account_frozen":     func(s *shop) book.Posting { return move("ann", s.status("cash", ledger.Frozen), 1) },
-	"account_closed":     func(s *shop) book.Posting { return move("ann", s.status("bob", ledger.Closed), 1) },
+	"account_closed":     func(s *shop) book.Posting { return move("ann", s.status("owner", ledger.Closed), 1) },
 	"amount_overflow":    func(s *shop) book.Posting { return move("ann", s.full(), 1) },
 }
 
@@ -127,6 +127,7 @@ func reversalRefusals() []bank.Refusal {
 		"account_closed": func(s *shop) book.Reversal {
 			s.Book(move("ann", "bob", 1))
 			back := s.Book(move("bob", "ann", 1))
+			s.released()
 			s.status("bob", ledger.Closed)
 			return book.Reversal{ID: back.ID, Force: true}
 		},
