@@ -11,9 +11,11 @@ import (
 	"os"
 	"strconv"
 	"strings"
+	"time"
 
 	"coffer/fsm"
 	"coffer/http/admin"
+	"coffer/http/books"
 	"coffer/http/books/ledgerimport"
 	"coffer/node/display"
 	"coffer/node/exit"
@@ -52,8 +54,8 @@ func (o *Operator) ImportLedger(ctx context.Context, f LedgerFile, out io.Writer
 	for _, p := range sum.Problems {
 		lines = append(lines, fmt.Sprintf("  line %d: %s", p.Line, p.Reason))
 	}
-	if len(sum.Problems) == ledgerimport.MaxProblems {
-		lines = append(lines, "  The check has ended there, so there may be more.")
+	if sum.Unlisted > 0 {
+		lines = append(lines, fmt.Sprintf("  %d more errors like these are not listed.", sum.Unlisted))
 	}
 	return errors.Join(exit.Usage{Err: errors.New(strings.Join(lines, "\n"))}, err)
 }
@@ -68,6 +70,10 @@ func (o *Operator) runImport(ctx context.Context, f LedgerFile) (ledgerimport.Su
 	defer bar.Clear()
 	bar.Show("reading", 0, 0)
 	node := importing{o, ctx, ledgersPath + "/" + url.PathEscape(f.Ledger) + "/import"}
+	f.Options.Zone, err = o.zoneOf(ctx, f.Ledger)
+	if err != nil {
+		return ledgerimport.Summary{}, err
+	}
 	plan, err := ledgerimport.Read(file, f.Options, node.decimals)
 	if err != nil {
 		return ledgerimport.Summary{}, err
@@ -75,11 +81,28 @@ func (o *Operator) runImport(ctx context.Context, f LedgerFile) (ledgerimport.Su
 	return plan.Run(node, f.DryRun, bar.Show)
 }
 
+// zoneOf returns the time zone of a ledger. It leaves the refusal of an unknown ledger to the import.
+func (o *Operator) zoneOf(ctx context.Context, name string) (*time.Location, error) {
+	all, err := o.Ledgers(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, l := range all.Items {
+		if l.Name == name {
+			return books.LoadZone(l.Timezone)
+		}
+	}
+	return time.UTC, nil
+}
+
 func printImport(out io.Writer, s *ledgerimport.Summary) error {
 	text := fmt.Sprintf("%s, %d rows\naccounts: %d new, %d known\ntransactions: %d new, %d known\n",
 		s.Kind, s.Rows, s.Accounts.New, s.Accounts.Known, s.Transactions.New, s.Transactions.Known)
 	if len(s.Ignored) > 0 {
 		text += "columns that were not read: " + strings.Join(s.Ignored, ", ") + "\n"
+	}
+	for _, warning := range s.Warnings {
+		text += "warning: " + warning + "\n"
 	}
 	if s.DryRun {
 		text += "dry run: nothing was imported\n"

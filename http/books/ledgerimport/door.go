@@ -58,7 +58,7 @@ func (d Door) Take(c *api.Call, name string, s *Step) (Outcome, error) {
 	}
 	done, err := book.ImportStep.Submit(c, d.Proposer, step)
 	for _, f := range done.Faults {
-		found.faults = append(found.faults, Fault{found.items[f.Item], reasonOf(f.Refusal)})
+		found.faults = append(found.faults, Fault{Item: found.items[f.Item], Reason: reasonOf(f.Refusal), Rule: f.Refusal.Code})
 	}
 	return Outcome{int(done.Opened), int(done.Booked), found.faults}, err
 }
@@ -75,13 +75,14 @@ func (d Door) draft(c *api.Call, t *Transaction, offset book.Offset) (book.Draft
 }
 
 func (f *sorting) sort(s *Step) {
-	isNew := func(item int, known bool, fault string) bool {
-		if fault != "" {
-			f.faults = append(f.faults, Fault{item, fault})
+	isNew := func(item int, known bool, fault Fault) bool {
+		if fault.Reason != "" {
+			fault.Item = item
+			f.faults = append(f.faults, fault)
 		} else if !known {
 			f.items = append(f.items, item)
 		}
-		return fault == "" && !known
+		return fault.Reason == "" && !known
 	}
 	for i := range s.Accounts {
 		if known, fault := f.hasAccount(&s.Accounts[i]); isNew(i, known, fault) {
@@ -99,23 +100,28 @@ func (a *Account) opening() book.Opening {
 	return book.Opening{Name: a.Name, Kind: a.kind(), Currency: a.Currency, Overdraft: *cmp.Or(a.Overdraft, new(book.UsualOverdraft(a.kind())))}
 }
 
-func (f *sorting) hasAccount(a *Account) (known bool, fault string) {
+// faultOf returns a fault that has yet to get its item.
+func faultOf(format string, values ...any) Fault {
+	return Fault{Reason: fmt.Sprintf(format, values...), Rule: format}
+}
+
+func (f *sorting) hasAccount(a *Account) (known bool, fault Fault) {
 	has, known := ledger.Named(f.view, f.ledger.Name, a.Name)
 	for _, name := range spellings(a.Name) {
-		if _, similar := ledger.Named(f.view, f.ledger.Name, name); similar && !known {
-			return false, fmt.Sprintf("the ledger has no account %s but has %s, which a spreadsheet may have changed: open the file with that column as text", a.Name, name)
+		if _, similar := ledger.Named(f.view, f.ledger.Name, name); similar && !known && !a.Twin {
+			return false, faultOf("the ledger has no account %s but has %s, which a spreadsheet may have changed: open the file with that column as text", a.Name, name)
 		}
 	}
 	switch {
 	case !known && a.Type == "":
-		fault = "the ledger has no account " + a.Name + ": give its type in the column type, or import the accounts first"
+		fault = faultOf("the ledger has no account %s: give its type in the column type, or import the accounts first", a.Name)
 	case !known:
 	case a.Type != "" && a.kind() != has.Kind:
-		fault = fmt.Sprintf("%s has the type %s in the ledger, not %s", a.Name, book.KindNames[has.Kind], a.Type)
+		fault = faultOf("%s has the type %s in the ledger, not %s", a.Name, book.KindNames[has.Kind], a.Type)
 	case a.Currency != has.Currency:
-		fault = fmt.Sprintf("%s has the currency %s in the ledger, not %s", a.Name, has.Currency, a.Currency)
+		fault = faultOf("%s has the currency %s in the ledger, not %s", a.Name, has.Currency, a.Currency)
 	case a.Overdraft != nil && *a.Overdraft != book.OverdraftOf(&has):
-		fault = a.Name + " has another overdraft in the ledger, and an import changes no account"
+		fault = faultOf("%s has another overdraft in the ledger, and an import changes no account", a.Name)
 	}
 	return known, fault
 }

@@ -1,8 +1,10 @@
 package ledgerimport
 
 import (
+	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"coffer/fsm/ledger"
 	"coffer/http/rail/statement"
@@ -10,11 +12,14 @@ import (
 
 // Options say what a file cannot say of itself.
 type Options struct {
-	Date         ledger.Day // of a file without the column date
-	Dates        string     // DMY, MDY or YMD, where the file leaves that open
-	Decimal      string     // point or comma, likewise
-	OnlyAccounts bool       // leave out all amounts
+	Date         ledger.Day     // of a file without the column date
+	Dates        string         // DMY, MDY or YMD, where the file leaves that open
+	Decimal      string         // point or comma, likewise
+	OnlyAccounts bool           // leave out all amounts
+	Zone         *time.Location // the ledger's, which no flag sets; UTC if it is nil
 }
+
+func (o Options) zone() *time.Location { return cmp.Or(o.Zone, time.UTC) }
 
 // String writes the options as the flags that set them.
 func (o Options) String() string {

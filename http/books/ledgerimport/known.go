@@ -1,7 +1,6 @@
 package ledgerimport
 
 import (
-	"fmt"
 	"maps"
 	"strings"
 	"unicode"
@@ -14,7 +13,7 @@ import (
 
 // hasTransaction looks for a transaction in the ledger. It compares what a journal shows, and not the
 // hash of the reference, because a journal has neither metadata nor the order of the postings.
-func (f *sorting) hasTransaction(t *Transaction) (known bool, fault string) {
+func (f *sorting) hasTransaction(t *Transaction) (known bool, fault Fault) {
 	earlier, found := f.byReference(t.Reference)
 	// The file may be an export of this very ledger, or of one that has imported it.
 	for _, id := range [...]string{t.ID, strings.TrimPrefix(t.Reference, idPrefix)} {
@@ -25,24 +24,29 @@ func (f *sorting) hasTransaction(t *Transaction) (known bool, fault string) {
 	}
 	if found {
 		if what := f.difference(&earlier, t); what != "" {
-			return true, fmt.Sprintf("%q is booked already, as %s, with %s (%s)", t.Reference, earlier.TransactionID(), what, book.ErrReference.Code)
+			return true, faultOf("%q is booked already, as %s, with %s (%s)", t.Reference, earlier.TransactionID(), what, book.ErrReference.Code)
 		}
-		return true, ""
+		return true, Fault{}
 	}
 	for _, alias := range t.aliases() {
 		if earlier, found := f.byReference(alias); found && f.difference(&earlier, t) == "" {
-			return true, ""
+			return true, Fault{}
 		}
 	}
-	return false, ""
+	return false, Fault{}
 }
 
 // aliases are the references under which an earlier form of the file may have booked a transaction.
 func (t *Transaction) aliases() []string {
-	if t.ID != "" && idPrefix+t.ID != t.Reference {
-		return append(spellings(t.Reference), idPrefix+t.ID)
+	bare := bareReference(t.Reference)
+	all := spellings(bare)
+	if bare != t.Reference {
+		all = append(all, bare)
 	}
-	return spellings(t.Reference)
+	if t.ID != "" && idPrefix+t.ID != t.Reference {
+		all = append(all, idPrefix+t.ID)
+	}
+	return all
 }
 
 func (f *sorting) byReference(text string) (ledger.Fact, bool) {

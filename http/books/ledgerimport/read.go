@@ -1,22 +1,12 @@
 package ledgerimport
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
-	"errors"
-	"fmt"
 	"io"
-	"slices"
 
 	"coffer/http/rail/statement"
 )
-
-// Problem is a fault of a file. Its line counts from 1, as in an editor.
-type Problem struct {
-	Line   int    `json:"line"`
-	Reason string `json:"reason"`
-}
 
 // Plan is a file as it will be booked. One with Problems cannot be.
 type Plan struct {
@@ -27,28 +17,8 @@ type Plan struct {
 	Ignored      []string // columns that were not read
 	Accounts     []Account
 	Transactions []Transaction // by date, then as in the file
-	Problems     []Problem     // at most MaxProblems
-}
-
-func (p *Plan) refuse(line int, format string, values ...any) {
-	if !p.full() {
-		p.Problems = append(p.Problems, Problem{line, fmt.Sprintf(format, values...)})
-	}
-}
-
-func (p *Plan) full() bool { return len(p.Problems) >= MaxProblems }
-
-// note keeps a fault of the file as a problem, and returns any other error.
-func (p *Plan) note(err error) error {
-	if fault, ok := errors.AsType[*statement.Error](err); ok {
-		p.refuse(fault.Line, "%s", fault.Reason)
-		return nil
-	}
-	return err
-}
-
-func faultAt(line int, format string, values ...any) error {
-	return &statement.Error{Place: statement.Place{Line: line}, Reason: fmt.Sprintf(format, values...)}
+	Warnings     []string      // what a person should know of a file that can be booked
+	problemList
 }
 
 // Decimals asks the ledger for those of a currency.
@@ -66,6 +36,8 @@ type reader struct {
 	overdrafts     map[int]statement.Cell
 	entries        []*entry
 	byID           map[string]*entry
+	origin         origin
+	zones          zoneNotes
 }
 
 // Read makes the plan of a file. The faults of the file are its Problems, and an error is that of in or ask.
@@ -80,17 +52,15 @@ func Read(in io.Reader, o Options, ask Decimals) (*Plan, error) {
 		return nil, err
 	}
 	if r.File = hex.EncodeToString(hash.Sum(nil)); limited.N == 0 {
-		r.Problems = []Problem{{1, "a file may have 1 GiB: split it"}}
+		r.problemList = problemList{}
+		r.refuse(1, "a file may have 1 GiB: split it")
 	}
 	if len(r.Problems) == 0 {
 		r.settle()
 	}
 	r.sortProblems()
+	r.Warnings = append(r.origin.warnings(r.Kind), r.zones.warnings(o.zone())...)
 	return r.Plan, nil
-}
-
-func (p *Plan) sortProblems() {
-	slices.SortStableFunc(p.Problems, func(a, b Problem) int { return cmp.Compare(a.Line, b.Line) })
 }
 
 func (r *reader) rows(in io.Reader) error {
@@ -103,11 +73,13 @@ func (r *reader) rows(in io.Reader) error {
 		return faultAt(sheet.Line(), "%s", fault)
 	}
 	r.Kind, r.Ignored = r.kind, sheet.Others(r.columns()...)
-	err = sheet.Each(func(line int, cell func(string) string) error {
-		if r.Rows++; r.Rows > MaxRows || r.full() {
-			return faultAt(line, "a file may have %d rows: split it", MaxRows) // A full list of problems takes no more.
+	r.origin.trialBalance = isTrialBalance(sheet)
+	sheet.Trust(isExported)
+	err = sheet.Each(func(in statement.SheetRow) error {
+		if r.Rows++; r.Rows > MaxRows {
+			return faultAt(in.Line(), "a file may have %d rows: split it", MaxRows)
 		}
-		return r.note(r.row(line, cell))
+		return r.note(r.row(in))
 	})
 	if err == nil && r.Rows == 0 {
 		return faultAt(sheet.Line(), "the header is followed by no rows")

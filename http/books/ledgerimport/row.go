@@ -8,7 +8,6 @@ import (
 	"unicode/utf8"
 
 	"coffer/fsm/ledger/book"
-	"coffer/http/api"
 	"coffer/http/rail/statement"
 )
 
@@ -23,7 +22,11 @@ type row struct {
 	date, debit, credit statement.Cell // the date is zero where the cell is empty
 }
 
-func (r *reader) row(line int, cell func(string) string) error {
+func (r *reader) row(in statement.SheetRow) error {
+	line, cell, exported := in.Line(), in.Cell, isExported(in)
+	if exported {
+		r.origin.journalRows++
+	}
 	before := len(r.Accounts)
 	at, err := r.accountOf(line, cell)
 	if err != nil || r.kind == Accounts {
@@ -32,15 +35,16 @@ func (r *reader) row(line int, cell func(string) string) error {
 	a, one := &r.Accounts[at], row{line: line, account: at}
 	var errDate, errDebit, errCredit error
 	if text := cell("date"); text != "" {
-		one.date, errDate = r.dates.Date(line, text)
+		one.date, errDate = r.date(line, text)
 	}
-	one.debit, errDebit = r.amounts.Amount(line, r.debit, cell(r.debit), a.Currency, r.decimals[a.Currency])
-	one.credit, errCredit = r.amounts.Amount(line, r.credit, cell(r.credit), a.Currency, r.decimals[a.Currency])
+	one.debit, errDebit = r.amount(line, r.debit, cell(r.debit), a.Currency)
+	one.credit, errCredit = r.amount(line, r.credit, cell(r.credit), a.Currency)
 	switch err := cmp.Or(errDate, errDebit, errCredit); {
 	case err != nil:
 		return err
 	case r.kind == Journal:
-		return r.join(one, cell)
+		reference, description := textsOf(in, exported)
+		return r.join(one, cell("transaction"), reference, description)
 	case at < before:
 		return faultAt(line, "%s has a balance in line %d already", a.Name, a.line)
 	case r.debit == "balance" && a.Type == "":
@@ -48,6 +52,12 @@ func (r *reader) row(line int, cell func(string) string) error {
 	}
 	r.entries = append(r.entries, &entry{reference: openingReference(a.Name), description: "Opening balance", rows: []row{one}})
 	return nil
+}
+
+func (r *reader) amount(line int, column, text, currency string) (statement.Cell, error) {
+	r.origin.seeAmount(text, r.decimals[currency])
+	cell, err := r.amounts.Amount(line, column, text, currency, r.decimals[currency])
+	return cell, underRule("amount", err)
 }
 
 // types are the other words for the types of accounts.
@@ -117,7 +127,7 @@ func (r *reader) overdraft(line, at int, text string) (err error) {
 	case strings.ContainsAny(text, "-−–("):
 		return faultAt(line, "the overdraft must be an amount without a sign, or unlimited")
 	case !strings.EqualFold(text, "unlimited"):
-		limit, err = r.amounts.Amount(line, "overdraft", text, a.Currency, r.decimals[a.Currency])
+		limit, err = r.amount(line, "overdraft", text, a.Currency)
 	}
 	if before, given := r.overdrafts[at]; given && before != limit {
 		return cmp.Or(err, faultAt(line, "%s has another overdraft above, from line %d on", a.Name, a.line))
@@ -127,8 +137,7 @@ func (r *reader) overdraft(line, at int, text string) (err error) {
 }
 
 // join adds a row to its transaction, wherever the others stand.
-func (r *reader) join(one row, cell func(string) string) error {
-	id, reference, description := cell("transaction"), api.Uncell(cell("reference")), api.Uncell(cell("description"))
+func (r *reader) join(one row, id, reference, description string) error {
 	if err := errors.Join(checkID(one.line, "transaction", id), checkID(one.line, "reference", reference)); err != nil {
 		return err
 	}

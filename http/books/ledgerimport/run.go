@@ -22,6 +22,8 @@ type Summary struct {
 	Transactions Count     `json:"transactions"`
 	Ignored      []string  `json:"ignoredColumns,omitempty"`
 	Problems     []Problem `json:"problems,omitempty"`
+	Unlisted     int       `json:"unlistedProblems,omitempty"`
+	Warnings     []string  `json:"warnings,omitempty"` // only if something is new
 }
 
 // Count tells what a run has added from what the ledger had.
@@ -47,6 +49,10 @@ func (p *Plan) Run(n Node, dryRun bool, progress func(phase string, done, all ui
 	}
 	p.sortProblems()
 	sum.Kind, sum.File, sum.DryRun, sum.Rows, sum.Ignored, sum.Problems = p.Kind, p.File, dryRun, p.Rows, p.Ignored, p.Problems
+	sum.Unlisted = p.Unlisted
+	if sum.Accounts.New+sum.Transactions.New > 0 {
+		sum.Warnings = p.Warnings
+	}
 	return sum, err
 }
 
@@ -70,12 +76,12 @@ func (p *Plan) pass(n Node, dryRun bool, progress func(done, all uint64)) (sum S
 		for _, f := range out.Faults {
 			if f.Item < len(step.Accounts) {
 				delete(fit, step.Accounts[f.Item].Name)
-				p.refuse(step.Accounts[f.Item].line, "%s", f.Reason)
+				p.list(Problem{Line: step.Accounts[f.Item].line, Reason: f.Reason, rule: f.Rule})
 			} else {
-				p.refuse(step.Transactions[f.Item-len(step.Accounts)].line, "%s", f.Reason)
+				p.list(Problem{Line: step.Transactions[f.Item-len(step.Accounts)].line, Reason: f.Reason, rule: f.Rule})
 			}
 		}
-		if p.full() || len(out.Faults) > 0 && !dryRun {
+		if len(out.Faults) > 0 && !dryRun {
 			break
 		}
 		added := out.Booked

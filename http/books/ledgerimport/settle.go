@@ -27,7 +27,7 @@ type ways struct{ dates, amounts int }
 // settle turns the entries into transactions, now that the whole file has shown how it is written.
 func (r *reader) settle() {
 	dates, errDates := r.dates.Way()
-	amounts, errAmounts := r.amounts.Way()
+	amounts, errAmounts := r.amountsWay()
 	if _ = errors.Join(r.note(errDates), r.note(errAmounts)); len(r.Problems) > 0 { // Both can only be faults of the file.
 		return
 	}
@@ -52,6 +52,8 @@ func (r *reader) settle() {
 		_ = r.note(r.checkBalance(r.Accounts[0].line, balances, "the balances do not add up", balancesAdvice[r.debit]))
 	}
 	r.checkReferences()
+	r.checkTurnovers()
+	r.markTwins()
 	slices.SortStableFunc(r.Transactions, func(a, b Transaction) int { return cmp.Compare(a.Day, b.Day) })
 }
 
@@ -127,12 +129,43 @@ func (r *reader) checkReferences() {
 	lines := make(map[string]int, len(r.Transactions))
 	for i := range r.Transactions {
 		t := &r.Transactions[i]
-		if first, taken := lines[plainNumber(t.Reference)]; taken {
+		key := plainNumber(cmp.Or(bareReference(t.Reference), t.Reference))
+		if first, taken := lines[key]; taken {
 			r.refuse(t.line, "the transaction of line %d has the reference %q too, and a reference is unique: change one, or clear both", first, t.Reference)
 		} else if utf8.RuneCountInString(t.Reference) > maxReference {
 			r.refuse(t.line, "the reference would be %q, which has more than %d characters", t.Reference, maxReference)
 		}
-		lines[plainNumber(t.Reference)] = t.line
+		lines[key] = t.line
+	}
+}
+
+// checkTurnovers refuses a file whose debits or credits no account can hold. A dry run would miss that,
+// because it tries each step by itself.
+func (r *reader) checkTurnovers() {
+	debits, credits := make([]ledger.Amount, len(r.Accounts)), make([]ledger.Amount, len(r.Accounts))
+	for i := range r.Transactions {
+		t := &r.Transactions[i]
+		for _, p := range t.Postings {
+			debit, credit := r.named[p.Debit], r.named[p.Credit]
+			var errDebit, errCredit error
+			debits[debit], errDebit = debits[debit].Plus(p.Amount)
+			credits[credit], errCredit = credits[credit].Plus(p.Amount)
+			if errDebit != nil || errCredit != nil {
+				r.refuse(t.line, "the debits of %s or the credits of %s add up to more than 2^63-1 minor units", p.Debit, p.Credit)
+				return
+			}
+		}
+	}
+}
+
+// markTwins finds the accounts whose number the file also has in another spelling.
+func (r *reader) markTwins() {
+	counts := make(map[string]int, len(r.Accounts))
+	for _, a := range r.Accounts {
+		counts[plainNumber(a.Name)]++
+	}
+	for i := range r.Accounts {
+		r.Accounts[i].Twin = counts[plainNumber(r.Accounts[i].Name)] > 1
 	}
 }
 

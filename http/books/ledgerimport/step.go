@@ -39,6 +39,7 @@ type Account struct {
 	Type      string         `json:"type,omitempty" doc:"Without one the account must exist"`
 	Currency  string         `json:"currency"`
 	Overdraft *ledger.Amount `json:"overdraft,omitempty" doc:"-1 for unlimited"`
+	Twin      bool           `json:"twin,omitempty" doc:"The file also has this number in another spelling, as 01 beside 001, so no spreadsheet has changed it"`
 
 	line int
 }
@@ -117,6 +118,7 @@ type Outcome struct {
 type Fault struct {
 	Item   int    `json:"item" doc:"The accounts count first, from 0, and then the transactions"`
 	Reason string `json:"reason"`
+	Rule   string `json:"rule,omitempty" doc:"The same for faults that differ only in their values"`
 }
 
 // Beginning announces a file.

@@ -16,8 +16,9 @@ const csvSeparators = "\t;|,"
 type csvRow struct {
 	line  int
 	cells []string
-	ended bool // a line break follows it
-	open  bool // neither a line break nor a quote shows that its last cell is whole
+	texts []string // the cells without their quotes, and otherwise as they are written
+	ended bool     // a line break follows it
+	open  bool     // neither a line break nor a quote shows that its last cell is whole
 }
 
 // at is empty if the row lacks the column.
@@ -75,7 +76,8 @@ func splitRow(line textLine, separator byte, more func() (textLine, error)) (csv
 		if strings.TrimSpace(text) != "" && strings.Contains(quoted.String(), "\n") {
 			return row, refuse(row.line, "a quote is not closed at the end of its cell")
 		}
-		row.cells = append(row.cells, bareCell(quoted.String()+text))
+		text = quoted.String() + text
+		row.cells, row.texts = append(row.cells, bareCell(text)), append(row.texts, text)
 		if rest = after; !found {
 			row.ended, row.open = line.ended, !line.ended && !isQuoted
 			return row, nil
@@ -117,6 +119,7 @@ type csvTable struct {
 	first     csvRow // the header, or the first row of a table without one
 	headed    bool
 	columns   map[columnKey][]int // positions from 0; only text has several
+	trusted   func(csvRow) bool   // tells a row that has no stray quotes; it may be nil
 }
 
 // positions returns the columns of the header that have a name.
@@ -183,7 +186,8 @@ func (t *csvTable) each(lines *textLines, visit func(csvRow) error) error {
 		if row.filled() == 0 || t.headed && slices.Equal(row.cells, t.first.cells) {
 			continue
 		}
-		if slices.ContainsFunc(row.cells, t.holdsRow) {
+		trusted := t.trusted != nil && t.trusted(row)
+		if !trusted && slices.ContainsFunc(row.cells, t.holdsRow) {
 			return refuse(row.line, "a quoted cell holds what looks like further rows: a quote in a text has to be doubled")
 		}
 		if err := visit(row); err != nil {

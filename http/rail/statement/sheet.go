@@ -67,14 +67,39 @@ func (s *Sheet) Others(names ...string) (others []string) {
 	return others
 }
 
-// Each visits the rows that are not empty. A cell comes without quotes, padding and a leading
-// apostrophe, and is empty for a column that the header lacks.
-func (s *Sheet) Each(visit func(line int, cell func(column string) string) error) error {
+// SheetRow is a row of a Sheet. Its cell is empty in a column that the header lacks.
+type SheetRow struct {
+	table *csvTable
+	row   csvRow
+}
+
+// Line is that on which the row begins.
+func (r SheetRow) Line() int { return r.row.line }
+
+// Cell returns a cell without quotes, padding and a leading apostrophe.
+func (r SheetRow) Cell(column string) string { return r.table.cell(r.row, columnKey(column)) }
+
+// Verbatim returns a cell without its quotes, and otherwise as it is written.
+func (r SheetRow) Verbatim(column string) string {
+	return r.table.cell(csvRow{cells: r.row.texts}, columnKey(column))
+}
+
+// Bare is what Cell makes of a text that Verbatim returns.
+func Bare(text string) string { return bareCell(text) }
+
+// Trust exempts the rows that a program is known to have quoted from the search for stray quotes,
+// which refuses a cell with lines that look like further rows.
+func (s *Sheet) Trust(wellQuoted func(SheetRow) bool) {
+	s.table.trusted = func(row csvRow) bool { return wellQuoted(SheetRow{s.table, row}) }
+}
+
+// Each visits the rows that are not empty.
+func (s *Sheet) Each(visit func(SheetRow) error) error {
 	return s.table.each(s.lines, func(row csvRow) error {
 		if err := s.table.checkWidth(row); err != nil {
 			return err
 		}
-		return visit(row.line, func(column string) string { return s.table.cell(row, columnKey(column)) })
+		return visit(SheetRow{s.table, row})
 	})
 }
 
