@@ -84,7 +84,8 @@ type Entry struct {
 // Transaction is one of the journal.
 type Transaction struct {
 	Entry
-	Legs []Leg
+	Legs     []Leg
+	Reverses string // the id of the transaction that it reverses; only Live tells it
 }
 
 // Leg is the net effect of a transaction on one account. Debits are positive, and it is never 0.

@@ -36,19 +36,23 @@ func trialCSV(out *bufio.Writer, books Source, r Request) error {
 	return writeCSV(out, TrialBalance(books, r.Scope, r.Depth, ""), header, func(row Row) [][]string { return [][]string{row.cells()} })
 }
 
+var journalHeader = []string{"date", "transaction", "reference", "description", "account", "currency", "debit", "credit"}
+
 func journalCSV(out *bufio.Writer, books Source, r Request) error {
-	header := []string{"date", "transaction", "reference", "description", "account", "currency", "debit", "credit"}
-	return writeCSV(out, books.Transactions(r.Scope), header, func(t Transaction) (rows [][]string) {
-		date, reference, description := t.Day.String(), api.Cell(t.Reference), api.Cell(t.Description)
-		for _, leg := range t.Legs {
-			debit, credit := leg.Decimal(max(leg.Debit, -leg.Debit)), ""
-			if leg.Debit < 0 {
-				debit, credit = credit, debit
-			}
-			rows = append(rows, []string{date, t.ID, reference, description, leg.Name, leg.Currency, debit, credit})
+	return writeCSV(out, books.Transactions(r.Scope), journalHeader, Transaction.rows)
+}
+
+// rows are those of the journal, one for each leg.
+func (t Transaction) rows() (rows [][]string) {
+	date, reference, description := t.Day.String(), api.Cell(t.Reference), api.Cell(t.Description)
+	for _, leg := range t.Legs {
+		debit, credit := leg.Decimal(max(leg.Debit, -leg.Debit)), ""
+		if leg.Debit < 0 {
+			debit, credit = credit, debit
 		}
-		return rows
-	})
+		rows = append(rows, []string{date, t.ID, reference, description, leg.Name, leg.Currency, debit, credit})
+	}
+	return rows
 }
 
 func statementCSV(out *bufio.Writer, s *Statement) error {

@@ -52,7 +52,7 @@ func (b *Live) Transactions(s Scope) iter.Seq2[Transaction, error] {
 					continue
 				}
 				f := ledger.BookedAt(v, after.Height-1)
-				t := Transaction{Entry: EntryOf(v, b.keys, &f)}
+				t := Transaction{Entry: EntryOf(v, b.keys, &f), Reverses: book.OriginalOf(&f)}
 				for _, leg := range f.Legs {
 					if _, known := shown[leg.Account]; !known {
 						a, _ := ledger.Get(v, leg.Account)

@@ -114,10 +114,14 @@ func (c statementCommand) Run(ctx context.Context, b *booksCommand) error {
 type journalCommand struct {
 	Ledger string `placeholder:"NAME" help:"Ledger to report on. Default: all ledgers, with the ledger's name as the first segment of each account."`
 	reportFlags
-	Format string `default:"csv" enum:"csv,hledger" help:"csv or hledger."`
+	Format string `default:"csv" enum:"csv,hledger,copy" help:"csv, hledger, or copy, which is a whole ledger for coffer ledger import."`
 }
 
 func (c journalCommand) Run(ctx context.Context, b *booksCommand) error {
+	wholeLedger := c.Ledger != "" && c.reportFlags == reportFlags{}
+	if c.Format == "copy" && !wholeLedger {
+		return exit.Usage{Err: errors.New("--format copy needs --ledger, and takes neither a period nor --snapshot")}
+	}
 	return c.print(ctx, b, books.Request{Scope: books.Scope{Ledger: c.Ledger}, Report: books.JournalReport, Format: c.Format})
 }
 

@@ -112,6 +112,7 @@ type Opening struct {
 	Currency  string        `cbor:"3,keyasint"`
 	Overdraft ledger.Amount `cbor:"4,keyasint,omitempty"`
 	Texts     Texts         `cbor:"5,keyasint,omitempty"`
+	Frozen    bool          `cbor:"6,keyasint,omitempty" since:"3"` // from the start, so that nothing leaves it during an import
 }
 
 // openingEntry is the kind of the entry that tells auditors the name and type of an account.
@@ -145,6 +146,9 @@ func openIn(ctx *fsm.Context, name string, c Opening) (Account, error) {
 		return Account{}, ErrUnknownCurrency.With(field("currency"))
 	}
 	a := ledger.Account{Tenant: name, Kind: c.Kind, Currency: c.Currency}
+	if c.Frozen {
+		a.Flags = ledger.Frozen
+	}
 	setOverdraft(&a, c.Overdraft)
 	a = ledger.OpenNamed(ctx, c.Name, a)
 	setTexts(ctx, a.ID, c.Name, c.Texts)

@@ -1,6 +1,8 @@
 package book
 
 import (
+	"slices"
+
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
@@ -77,6 +79,16 @@ type Step struct {
 	File     string    `cbor:"2,keyasint"`
 	Accounts []Opening `cbor:"3,keyasint,omitempty"`
 	Drafts   []Draft   `cbor:"4,keyasint,omitempty"` // each with a reference, so that none is booked twice
+	// Originals make reversals of some drafts. Those get the postings of their original, the other way round.
+	Originals []Original `cbor:"5,keyasint,omitempty" since:"3"`
+}
+
+// Original names the transaction that a draft of a step reverses: by its id if the ledger had it
+// before the step, and otherwise by its reference.
+type Original struct {
+	Draft     uint64 `cbor:"1,keyasint,omitempty"` // from 0
+	ID        string `cbor:"2,keyasint,omitempty"`
+	Reference string `cbor:"3,keyasint,omitempty"`
 }
 
 // Stepped is the result of ImportStep.
@@ -141,11 +153,36 @@ func (done *Stepped) take(ctx *fsm.Context, s *Step) error {
 	return ledger.Append(ctx, func(p *ledger.Poster) error {
 		c := clerk{ctx: ctx, ledger: s.Ledger, poster: p}
 		for i := range s.Drafts {
-			b, err := c.book(&s.Drafts[i], ledger.Transaction{Overdraft: true})
+			b, err := c.importDraft(s, i)
 			if err := count(len(s.Accounts)+i, &done.Booked, b.Repeated, err); err != nil {
 				return err
 			}
 		}
 		return nil
 	})
+}
+
+// importDraft books one draft of a step. A dry run has not booked the steps before, so there a
+// reversal whose original is missing is tried as an ordinary transaction.
+func (c *clerk) importDraft(s *Step, i int) (Booked, error) {
+	d, forced := &s.Drafts[i], ledger.Transaction{Overdraft: true}
+	at := slices.IndexFunc(s.Originals, func(o Original) bool { return o.Draft == uint64(i) })
+	if at < 0 {
+		return c.book(d, forced)
+	}
+	id := s.Originals[at].id(c.ctx, c.ledger)
+	if id == "" && c.ctx.DryRun {
+		return c.book(d, forced)
+	}
+	return c.reverse(&Reversal{ID: id, Draft: *d, Force: true})
+}
+
+// id is empty if no transaction has the reference.
+func (o *Original) id(r store.Reader, name string) string {
+	height, found := ByReference(r, name, o.Reference)
+	if o.ID != "" || !found {
+		return o.ID
+	}
+	f := ledger.FactAt(r, height-1)
+	return f.TransactionID()
 }

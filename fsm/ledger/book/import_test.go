@@ -79,3 +79,43 @@ func TestAnImportTakesTwoOperatorsOnceADay(t *testing.T) {
 	_ = fsmtest.Rejects(s.Machine, book.ImportStep, eveOwes(), book.ErrNoImport)
 	_ = fsmtest.Rejects(s.Machine, book.BeginImport, announced, fsm.ErrSecondOperator)
 }
+
+// refundedToEve opens a frozen account, pays into it, and reverses that.
+func refundedToEve() book.Step {
+	return book.Step{
+		Ledger: "shop", File: "f", Accounts: []book.Opening{{Name: "eve", Kind: ledger.Liability, Currency: "EUR", Frozen: true}},
+		Drafts: []book.Draft{
+			{Postings: []book.Posting{move("cash", "eve", 70)}, Reference: reference("old-1", 1)},
+			{Postings: []book.Posting{move("eve", "cash", 70)}, Reference: reference("old-2", 2)},
+		},
+		Originals: []book.Original{{Draft: 1, Reference: "old-1"}},
+	}
+}
+
+func TestAnImportKeepsFreezesAndReversals(t *testing.T) {
+	s := openShop(bank.New(t, fsmtest.Options{}), "shop")
+	bank.By(s.Bank, bank.Root, book.BeginImport, book.Import{Ledger: "shop", File: "f", Accounts: 1, Transactions: 2})
+	s.Equal(bank.By(s.Bank, bank.Root, book.ImportStep, refundedToEve()), book.Stepped{Opened: 1, Booked: 2})
+	s.Equal(bank.By(s.Bank, bank.Root, book.ImportStep, refundedToEve()), book.Stepped{})
+
+	original := fsmtest.Must(s.Machine, book.Post, refundedToEve().Drafts[0]).ID
+	_ = fsmtest.Rejects(s.Machine, book.Reverse, book.Reversal{ID: original, Force: true}, book.ErrReversed)
+	s.Book(move("cash", "eve", 5))
+	_ = fsmtest.Rejects(s.Machine, book.Post, draft(move("eve", "cash", 5)), ledger.ErrFrozen)
+
+	for code, named := range map[string]book.Original{"already_reversed": {ID: original}, "transaction_not_found": {Reference: "none"}} {
+		step := book.Step{Ledger: "shop", File: "f", Drafts: []book.Draft{{Reference: reference("old-3", 3)}}, Originals: []book.Original{named}}
+		s.Equal(bank.By(s.Bank, bank.Root, book.ImportStep, step).Faults[0].Refusal.Code, code)
+	}
+}
+
+func TestFreezesAndReversalsAreImportedOnlyAfterTheUpgrade(t *testing.T) {
+	s := openShop(bank.New(t, fsmtest.Options{Version: 2}), "shop")
+	s.As(bank.Root)
+	onlyFreeze, onlyReversal := refundedToEve(), refundedToEve()
+	onlyFreeze.Originals, onlyReversal.Accounts = nil, nil
+	for _, step := range []book.Step{onlyFreeze, onlyReversal} {
+		refusal, _ := fsm.AsRejection(bank.Submit(s.Bank, book.ImportStep, step))
+		s.Equal(refusal.Code, "upgrade_not_finalized")
+	}
+}

@@ -75,6 +75,14 @@ func ReferenceOf(f *ledger.Fact) string {
 	return cmp.Or(f.PrivateText(referenceMember), f.PrivateText("paymentRef"))
 }
 
+// OriginalOf returns the id of the transaction that an entry reverses, or nothing.
+func OriginalOf(f *ledger.Fact) string {
+	if f.Module != Platform {
+		return ""
+	}
+	return f.PrivateText(reversesMember)
+}
+
 // OpenedBy returns the account that an entry has opened, for whoever has the chain and no accounts.
 func OpenedBy(f *ledger.Fact) (a Account, decimals int, ok bool) {
 	kind := slices.Index(KindNames[:], f.PrivateText("type"))

@@ -27,10 +27,11 @@ type sorting struct {
 	people *personal.Reader
 	ledger book.Ledger
 
-	accounts []book.Opening
-	fresh    []*Transaction
-	items    []int // the places of accounts and fresh in the step
-	faults   []Fault
+	accounts  []book.Opening
+	fresh     []*Transaction
+	originals []book.Original // of the reversals in fresh
+	items     []int           // the places of accounts and fresh in the step
+	faults    []Fault
 }
 
 // Take submits what is new in a step, with its descriptions encrypted. If another run books the same
@@ -47,7 +48,7 @@ func (d Door) Take(c *api.Call, name string, s *Step) (Outcome, error) {
 	if err != nil || len(found.items) == 0 || len(found.faults) > 0 && !c.DryRun() {
 		return Outcome{Faults: found.faults}, err
 	}
-	step := book.Step{Ledger: name, File: s.File, Accounts: found.accounts}
+	step := book.Step{Ledger: name, File: s.File, Accounts: found.accounts, Originals: found.originals}
 	offset, err := books.OffsetAt(found.ledger.Zone, c.Time())
 	for _, t := range found.fresh {
 		draft, errDraft := d.draft(c, t, offset)
@@ -90,14 +91,21 @@ func (f *sorting) sort(s *Step) {
 		}
 	}
 	for i := range s.Transactions {
-		if known, fault := f.hasTransaction(&s.Transactions[i]); isNew(len(s.Accounts)+i, known, fault) {
-			f.fresh = append(f.fresh, &s.Transactions[i])
+		t := &s.Transactions[i]
+		id, fault := f.lookUp(t)
+		if !isNew(len(s.Accounts)+i, id != "", fault) {
+			continue
 		}
+		if t.Reverses != nil {
+			original, _ := f.lookUp(t.original()) // A contradiction is reported with the original itself.
+			f.originals = append(f.originals, book.Original{Draft: uint64(len(f.fresh)), ID: original, Reference: t.Reverses.Reference})
+		}
+		f.fresh = append(f.fresh, t)
 	}
 }
 
 func (a *Account) opening() book.Opening {
-	return book.Opening{Name: a.Name, Kind: a.kind(), Currency: a.Currency, Overdraft: *cmp.Or(a.Overdraft, new(book.UsualOverdraft(a.kind())))}
+	return book.Opening{Name: a.Name, Kind: a.kind(), Currency: a.Currency, Frozen: a.Frozen, Overdraft: *cmp.Or(a.Overdraft, new(book.UsualOverdraft(a.kind())))}
 }
 
 // faultOf returns a fault that has yet to get its item.
@@ -122,6 +130,8 @@ func (f *sorting) hasAccount(a *Account) (known bool, fault Fault) {
 		fault = faultOf("%s has the currency %s in the ledger, not %s", a.Name, has.Currency, a.Currency)
 	case a.Overdraft != nil && *a.Overdraft != book.OverdraftOf(&has):
 		fault = faultOf("%s has another overdraft in the ledger, and an import changes no account", a.Name)
+	case a.Frozen && has.Flags&(ledger.Frozen|ledger.Closed) == 0:
+		fault = faultOf("%s is open in the ledger, and an import changes no account: freeze it first", a.Name)
 	}
 	return known, fault
 }
@@ -130,6 +140,7 @@ var reasons = map[string]string{
 	book.ErrPeriodClosed.Code:    "the books are closed through {closedThrough}",
 	book.ErrFuture.Code:          "the date is in the future: today is {today} in the ledger's time zone",
 	book.ErrReference.Code:       "the transaction {transactionId} has this reference and other facts",
+	book.ErrReversed.Code:        "its original is reversed already, by {reversedBy}",
 	book.ErrUnknownCurrency.Code: "the ledger does not know the currency",
 	ledger.ErrClosed.Code:        "the account {account} is closed",
 	ledger.ErrTooLarge.Code:      "a sum would exceed 2^63-1",

@@ -14,6 +14,8 @@ import (
 type origin struct {
 	trialBalance bool // it has the columns of one
 	journalRows  int  // that have the id of one of Coffer's transactions
+	accountRows  int  // of a copy, that only declare an account
+	closed       int  // accounts of a copy
 	reformatted  bool // an amount is not written as Coffer writes it
 }
 
@@ -46,7 +48,7 @@ func (o *origin) seeAmount(text string, decimals int) {
 // amountsWay returns how the amounts are written. Those of an export have a decimal point, although
 // 12.500 KWD alone would not show it.
 func (r *reader) amountsWay() (int, error) {
-	exported := r.origin.trialBalance || r.origin.journalRows == r.Rows
+	exported := r.origin.trialBalance || r.origin.journalRows+r.origin.accountRows == r.Rows
 	if exported && !r.origin.reformatted && r.Options.Decimal == "" {
 		return pointWay, nil
 	}
@@ -79,12 +81,15 @@ func beginsWithElision(text string) bool {
 func bareReference(reference string) string { return api.Uncell(statement.Bare(api.Cell(reference))) }
 
 // warnings name what the old ledger knows and its export does not say.
-func (o origin) warnings(kind Kind) (all []string) {
+func (o origin) warnings(f form) (all []string) {
+	if f.isCopy {
+		return o.copyWarnings()
+	}
 	if o.trialBalance || o.journalRows > 0 {
 		all = append(all, "this export of a ledger has no statuses, overdrafts, metadata, holds or unused accounts: "+
-			"an account that was frozen or closed is open here until you change its status")
+			"an account that was frozen or closed is open here until you change its status. The journal's --format copy keeps more")
 	}
-	if o.journalRows > 0 && kind == Journal {
+	if o.journalRows > 0 && f.kind == Journal {
 		all = append(all, "this export of a ledger does not mark reversals: a transaction that was reversed can be reversed again here")
 	}
 	return all

@@ -52,7 +52,7 @@ const (
 // moneyColumns show that a file is more than a list of accounts, although not all of them are read.
 var moneyColumns = []string{"date", "transaction", "debit", "credit", "balance", "closing", "amount", "opening", "debits", "credits"}
 
-var knownColumns = slices.Concat(moneyColumns, []string{"account", "name", "type", "currency", "overdraft", "reference", "description"})
+var knownColumns = slices.Concat(moneyColumns, []string{"account", "name", "type", "currency", "overdraft", "reference", "description", "reverses", statusColumn})
 
 // form is what the header of a file says.
 type form struct {
@@ -60,17 +60,18 @@ type form struct {
 	account string // the column of the name
 	debit   string // the column of the amounts that are added
 	credit  string // that of the amounts that are taken off, if there is one
+	isCopy  bool   // it has the statuses of accounts and marks reversals, as the journal's format copy does
 }
 
 // formOf returns the form of a sheet, or why it has none.
 func formOf(s *statement.Sheet, o Options) (f form, fault string) {
-	f = form{kind: Balances, account: "account", debit: "debit", credit: "credit"}
+	f = form{kind: Balances, account: "account", debit: "debit", credit: "credit", isCopy: s.Has("reverses") && s.Has(statusColumn)}
 	if !s.Has("account") {
 		f.account = "name"
 	}
 	switch sides := s.Has("debit") && s.Has("credit"); {
 	case o.OnlyAccounts, !s.Has(moneyColumns...) && o.Date == 0:
-		return form{kind: Accounts, account: f.account}, ""
+		return form{kind: Accounts, account: f.account, isCopy: f.isCopy}, ""
 	case sides && s.Has("transaction", "reference"):
 		f.kind = Journal
 	case sides && s.Has("date"):
@@ -95,8 +96,12 @@ func formOf(s *statement.Sheet, o Options) (f form, fault string) {
 
 // columns are those that are read.
 func (f form) columns() []string {
-	return append(map[Kind][]string{
+	columns := append(map[Kind][]string{
 		Journal:  {"date", "description", "transaction", "reference"},
 		Balances: {"date"},
 	}[f.kind], f.account, "type", "currency", "overdraft", f.debit, f.credit)
+	if f.isCopy {
+		columns = append(columns, "reverses", statusColumn)
+	}
+	return columns
 }

@@ -11,9 +11,9 @@ import (
 	"coffer/http/personal"
 )
 
-// hasTransaction looks for a transaction in the ledger. It compares what a journal shows, and not the
+// lookUp returns the id that a transaction has in the ledger, or nothing. It compares what a journal shows, and not the
 // hash of the reference, because a journal has neither metadata nor the order of the postings.
-func (f *sorting) hasTransaction(t *Transaction) (known bool, fault Fault) {
+func (f *sorting) lookUp(t *Transaction) (bookedAs string, fault Fault) {
 	earlier, found := f.byReference(t.Reference)
 	// The file may be an export of this very ledger, or of one that has imported it.
 	for _, id := range [...]string{t.ID, strings.TrimPrefix(t.Reference, idPrefix)} {
@@ -24,16 +24,16 @@ func (f *sorting) hasTransaction(t *Transaction) (known bool, fault Fault) {
 	}
 	if found {
 		if what := f.difference(&earlier, t); what != "" {
-			return true, faultOf("%q is booked already, as %s, with %s (%s)", t.Reference, earlier.TransactionID(), what, book.ErrReference.Code)
+			return earlier.TransactionID(), faultOf("%q is booked already, as %s, with %s (%s)", t.Reference, earlier.TransactionID(), what, book.ErrReference.Code)
 		}
-		return true, Fault{}
+		return earlier.TransactionID(), Fault{}
 	}
 	for _, alias := range t.aliases() {
 		if earlier, found := f.byReference(alias); found && f.difference(&earlier, t) == "" {
-			return true, Fault{}
+			return earlier.TransactionID(), Fault{}
 		}
 	}
-	return false, Fault{}
+	return "", Fault{}
 }
 
 // aliases are the references under which an earlier form of the file may have booked a transaction.

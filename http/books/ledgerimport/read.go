@@ -59,7 +59,7 @@ func Read(in io.Reader, o Options, ask Decimals) (*Plan, error) {
 		r.settle()
 	}
 	r.sortProblems()
-	r.Warnings = append(r.origin.warnings(r.Kind), r.zones.warnings(o.zone())...)
+	r.Warnings = append(r.origin.warnings(r.form), r.zones.warnings(o.zone())...)
 	return r.Plan, nil
 }
 

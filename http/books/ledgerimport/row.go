@@ -14,6 +14,7 @@ import (
 // entry is the rows of one transaction, or the row of one balance.
 type entry struct {
 	id, reference, description string
+	reverses                   string // the id of another entry
 	rows                       []row
 }
 
@@ -29,8 +30,15 @@ func (r *reader) row(in statement.SheetRow) error {
 	}
 	before := len(r.Accounts)
 	at, err := r.accountOf(line, cell)
+	if err == nil && r.isCopy {
+		err = r.status(line, at, cell(statusColumn))
+	}
 	if err != nil || r.kind == Accounts {
 		return err
+	}
+	if r.isCopy && declaresAccount(in) {
+		r.origin.accountRows++
+		return nil
 	}
 	a, one := &r.Accounts[at], row{line: line, account: at}
 	var errDate, errDebit, errCredit error
@@ -43,8 +51,7 @@ func (r *reader) row(in statement.SheetRow) error {
 	case err != nil:
 		return err
 	case r.kind == Journal:
-		reference, description := textsOf(in, exported)
-		return r.join(one, cell("transaction"), reference, description)
+		return r.join(one, in, exported)
 	case at < before:
 		return faultAt(line, "%s has a balance in line %d already", a.Name, a.line)
 	case r.debit == "balance" && a.Type == "":
@@ -137,7 +144,9 @@ func (r *reader) overdraft(line, at int, text string) (err error) {
 }
 
 // join adds a row to its transaction, wherever the others stand.
-func (r *reader) join(one row, id, reference, description string) error {
+func (r *reader) join(one row, in statement.SheetRow, exported bool) error {
+	id := in.Cell("transaction")
+	reference, description := textsOf(in, exported)
 	if err := errors.Join(checkID(one.line, "transaction", id), checkID(one.line, "reference", reference)); err != nil {
 		return err
 	}
@@ -161,6 +170,9 @@ func (r *reader) join(one row, id, reference, description string) error {
 	// Of several descriptions the same one is kept however the rows are sorted.
 	if description != "" && (e.description == "" || description < e.description) {
 		e.description = strings.Clone(description)
+	}
+	if r.isCopy && e.reverses == "" {
+		e.reverses = strings.Clone(plainNumber(in.Cell("reverses")))
 	}
 	e.rows = append(e.rows, one)
 	return nil

@@ -119,6 +119,9 @@ func (p *Plan) steps() iter.Seq[Step] {
 func (t *Transaction) size() int {
 	const members = 64
 	size := len(t.Reference) + len(t.ID) + len(t.Description)
+	if t.Reverses != nil {
+		size += len(t.Reverses.Reference) + len(t.Reverses.ID) + members
+	}
 	for _, p := range t.Postings {
 		size += len(p.Debit) + len(p.Credit) + members
 	}

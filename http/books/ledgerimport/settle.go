@@ -55,6 +55,9 @@ func (r *reader) settle() {
 	r.checkTurnovers()
 	r.markTwins()
 	slices.SortStableFunc(r.Transactions, func(a, b Transaction) int { return cmp.Compare(a.Day, b.Day) })
+	if r.isCopy && len(r.Problems) == 0 {
+		r.linkReversals()
+	}
 }
 
 const addEquity = ". If the rest belongs to the owners, add a row for it with the type equity"
@@ -75,6 +78,9 @@ func (r *reader) value(c statement.Cell, way, line, account int) (ledger.Amount,
 // sum returns a transaction without postings, and its legs that are not zero.
 func (r *reader) sum(e *entry, w ways) (t Transaction, legs []leg, err error) {
 	t = Transaction{Reference: cmp.Or(e.reference, idPrefix+e.id), ID: e.id, Day: r.Options.Date, Description: e.description, line: e.rows[0].line}
+	if e.reverses != "" {
+		t.Reverses = &Original{ID: e.reverses}
+	}
 	places := map[int]int{}
 	for _, one := range e.rows {
 		if date, _ := one.date.In(w.dates); date != 0 {

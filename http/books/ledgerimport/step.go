@@ -39,6 +39,7 @@ type Account struct {
 	Type      string         `json:"type,omitempty" doc:"Without one the account must exist"`
 	Currency  string         `json:"currency"`
 	Overdraft *ledger.Amount `json:"overdraft,omitempty" doc:"-1 for unlimited"`
+	Frozen    bool           `json:"frozen,omitempty"`
 	Twin      bool           `json:"twin,omitempty" doc:"The file also has this number in another spelling, as 01 beside 001, so no spreadsheet has changed it"`
 
 	line int
@@ -62,8 +63,16 @@ type Transaction struct {
 	Day         ledger.Day `json:"day" doc:"Since 1970"`
 	Description string     `json:"description,omitempty"`
 	Postings    []Posting  `json:"postings" validate:"max=255"`
+	Reverses    *Original  `json:"reverses,omitempty"`
 
 	line int
+}
+
+// Original is the transaction of the file that another reverses.
+type Original struct {
+	Reference string     `json:"reference" validate:"max=200"`
+	ID        string     `json:"id" validate:"max=200"`
+	Day       ledger.Day `json:"day" doc:"Since 1970"`
 }
 
 // Step is a part of a file.

@@ -1,0 +1,77 @@
+package books
+
+import (
+	"bufio"
+	"encoding/csv"
+	"iter"
+	"slices"
+
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/store"
+)
+
+// copyHeader adds to the journal's columns what another ledger needs to guard the money as this one does.
+var copyHeader = slices.Concat(journalHeader, []string{"reverses", "type", "overdraft", "account_status"})
+
+// journalCopy writes a whole ledger for the import: a row for each account, also an unused one, and
+// then the journal with its reversals marked.
+func journalCopy(out *bufio.Writer, books Source, r Request) error {
+	live, isLive := books.(*Live)
+	if !isLive || r.Ledger == "" || r.From != 0 || r.To != 0 {
+		return unsuitable("a copy is all of one ledger, from a running node")
+	}
+	err := writeCSV(out, live.chart(r.Scope), copyHeader, func(a chartedAccount) [][]string { return [][]string{a.cells()} })
+	if err != nil {
+		return err
+	}
+	file := csv.NewWriter(out) // It shares the buffer, so only the caller flushes.
+	for t, err := range live.Transactions(r.Scope) {
+		if err != nil {
+			return err
+		}
+		for _, row := range t.rows() {
+			if err := file.Write(append(row, t.Reverses, "", "", "")); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// chartedAccount is an account with what restricts it.
+type chartedAccount struct {
+	Account
+	overdraft ledger.Amount
+	flags     ledger.Flags
+}
+
+func (a chartedAccount) cells() []string {
+	overdraft, status := "unlimited", "open"
+	if a.overdraft != book.Unlimited {
+		overdraft = a.Decimal(a.overdraft)
+	}
+	if a.flags&ledger.Closed != 0 {
+		status = "closed"
+	} else if a.flags&(ledger.Frozen|ledger.Inactive) != 0 {
+		status = "frozen"
+	}
+	return []string{"", "", "", "", a.Name, a.Currency, "", "", "", a.Type(), overdraft, status}
+}
+
+// chart visits all accounts of one ledger by name, each as it is when it is read.
+func (b *Live) chart(s Scope) iter.Seq2[chartedAccount, error] {
+	return func(yield func(chartedAccount, error) bool) {
+		names, from := newNamer(s), ""
+		inParts(b, yield, func(v *store.View) (part []chartedAccount, more bool) {
+			for name, a := range ledger.Chart(v, s.Ledger, from) {
+				if len(part) == partRows {
+					from = name
+					return part, true
+				}
+				part = append(part, chartedAccount{names.account(v, name, &a), book.OverdraftOf(&a), a.Flags})
+			}
+			return part, false
+		})
+	}
+}
