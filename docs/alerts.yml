@@ -71,6 +71,13 @@ groups:
         annotations:
           summary: A bank may pay a payout of {{ $labels.job }} twice, or not at all ({{ $labels.type }}). Payments go on.
           action: Run coffer alarm list, ask the bank about the payout that it names, and follow docs/bankpayouts.md.
+      - alert: CofferPayoutsLeftOut
+        expr: max by (job) (coffer_alarm{type="payouts_left_out"}) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: An export of {{ $labels.job }} has left out approved payouts that a bank would refuse. Their money is held.
+          action: Run coffer alarm list, then the coffer payment left-out that it names. Remove the cause and export again, or run coffer payment fail ID.
       - alert: CofferBackupOld
         expr: time() - max by (job) (max_over_time(coffer_backup_last_success_timestamp_seconds[26h])) > 26 * 3600
         for: 10m

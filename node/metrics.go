@@ -238,7 +238,11 @@ func (m *metrics) watch(n *Node) {
 			Name: "coffer_cert_expiry_seconds", Help: "Time until a certificate of this node ends.", ConstLabels: prometheus.Labels{"role": r.what},
 		}, func() float64 { return time.Until(r.expires()).Seconds() }))
 	}
-	for _, kind := range []string{fsm.Diverged, fsm.NoSpace, fsm.ClockSkew, fsm.RolledBack, fsm.Safeguarding, account.Overdrawn, modules.NoRate, modules.ExportsPaused, modules.PayoutInDoubt, modules.PayoutPaidTwice, modules.PayoutAcceptedLate, modules.WrongKeyDepth, access.GuardOff} {
+	alarms := []string{
+		fsm.Diverged, fsm.NoSpace, fsm.ClockSkew, fsm.RolledBack, fsm.Safeguarding, account.Overdrawn, modules.NoRate, modules.ExportsPaused,
+		modules.PayoutsLeftOut, modules.PayoutInDoubt, modules.PayoutPaidTwice, modules.PayoutAcceptedLate, modules.WrongKeyDepth, access.GuardOff,
+	}
+	for _, kind := range alarms {
 		m.registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 			Name: "coffer_alarm", Help: "Nodes for which an alarm is raised.", ConstLabels: prometheus.Labels{"type": kind},
 		}, func() float64 { return n.raised(kind) }))

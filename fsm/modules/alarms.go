@@ -9,7 +9,10 @@ import (
 // standing lists the functions that find alarms in the state itself, such as a guard that is
 // switched off. Such an alarm is not stored and has no time. It stops no write, cannot be
 // disarmed, and ends with its cause.
-var standing = []func(store.Reader) []fsm.Alarm{rateAlarms, entryAlarms, access.GuardsOff, exportAlarms, payoutAlarms, stripeAlarms, strangerAlarms, addressAlarms, publicAlarms}
+var standing = []func(store.Reader) []fsm.Alarm{
+	rateAlarms, entryAlarms, access.GuardsOff, exportAlarms, leftOutAlarms, payoutAlarms,
+	stripeAlarms, strangerAlarms, addressAlarms, publicAlarms,
+}
 
 // Alarms returns all that an operator has to look at: the alarms that were raised, then the
 // standing ones.

@@ -136,7 +136,7 @@ func payouts(b *bank.Bank, ann, admin fsm.Actor) {
 	from := b.Open("KZT", "payouts", 0)
 	fsmtest.Must(b.Machine, wallet.TransferFunds, wallet.Transfer{From: walletWithMoney(b, ann), To: from, Amount: 5000})
 	var ids []store.ID
-	for range 4 {
+	for range 5 {
 		p := fsmtest.Must(b.Machine, payment.RequestPayout, payment.Payout{Method: "card", Destination: "sealed", Transfer: wallet.Transfer{Booking: bank.Withdrawals, From: from, Amount: 700}})
 		ids = append(ids, p.Payment.ID)
 	}
@@ -147,6 +147,8 @@ func payouts(b *bank.Bank, ann, admin fsm.Actor) {
 	}
 	fsmtest.Must(b.Machine, payment.SettlePayout, payment.Review{ID: ids[1], External: "bank-1"})
 	b.As(fsm.Actor{Kind: fsm.Operator, ID: "root"})
+	fsmtest.Must(b.Machine, payment.LeaveOut, payment.Omissions{Tenant: identity.AEVION, Payouts: []payment.Omission{{Payout: ids[4], Cause: "has no bank"}}})
+	fsmtest.Must(b.Machine, payment.FailLeftOut, payment.Omitted{Tenant: identity.AEVION, Payout: ids[4]})
 	fsmtest.Must(b.Machine, payment.ExportPayouts, payment.Export{Tenant: identity.AEVION})
 	fsmtest.Must(b.Machine, payment.RecordVerdicts, payment.Verdicts{Tenant: identity.AEVION, Rows: []payment.Verdict{
 		{Payout: ids[2], Finding: payment.Accepted}, {Payout: ids[2], Finding: payment.Rejected, External: "RJCT 2", Reason: "sealed"},

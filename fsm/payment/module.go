@@ -11,9 +11,10 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name: "payment",
-		Tables: []store.Shape{payments, sums, batches, resumptions, reversals, unmatched, splits, totals, lines, statements, intakes, files, aliases, standings,
+		Tables: []store.Shape{omissions, payments, sums, batches, resumptions, reversals, unmatched, splits, totals, lines, statements, intakes, files, aliases, standings,
 			lostPayouts, providerEntries, providerChecks, transits},
 		Commands: []fsm.Handler{
+			fsm.Handle(LeaveOut, leaveOut), fsm.Handle(FailLeftOut, failLeftOut),
 			fsm.Handle(RequestPayout, requestPayout), fsm.Handle(ApprovePayout, approvePayout),
 			fsm.Handle(SettlePayout, settlePayout), fsm.Handle(RejectPayout, rejectPayout),
 			fsm.Handle(ExportPayouts, exportPayouts), fsm.Handle(ResumeExports, resumeExports), fsm.Handle(ImportOutcomes, importOutcomes),

@@ -26,6 +26,8 @@ type BankAccount struct {
 	Purpose        string `json:"purpose,omitempty"`
 	Country        string `json:"country,omitempty"`
 	Note           string `json:"note,omitempty"` // for the owner to read
+	// Address is that of the owner. It is given from version 3 on.
+	Address money.Address `json:"address,omitzero"`
 }
 
 // Electronic returns the account with its IBAN and BIC as banks read them. A bank code that is a

@@ -105,8 +105,11 @@ type Outgoing struct {
 	Line string `cbor:"15,keyasint,omitempty" since:"2"`
 	// Taken is the firmest acceptance in the bank's status reports. Doubt is why one of them has left
 	// open whether the bank pays. Both stay when the payout ends. See RecordVerdicts.
-	Taken Finding `cbor:"20,keyasint,omitempty" since:"3"`
-	Doubt Finding `cbor:"21,keyasint,omitempty" since:"3"`
+	Taken Finding `cbor:"16,keyasint,omitempty" since:"3"`
+	Doubt Finding `cbor:"17,keyasint,omitempty" since:"3"`
+	// Details is a BankAccount with the bank, the address and the reference of a payee whose
+	// Destination is only a number. It is encrypted like that.
+	Details string `cbor:"18,keyasint,omitempty" since:"3"`
 }
 
 // Incoming is what only money in has.

@@ -26,6 +26,7 @@ type Payout struct {
 	Method      string          `cbor:"2,keyasint"`                     // as Payment has it
 	Destination string          `cbor:"3,keyasint"`                     // likewise
 	Payee       string          `cbor:"4,keyasint,omitempty" since:"2"` // the name that the request gives, encrypted
+	Details     string          `cbor:"5,keyasint,omitempty" since:"3"` // as Outgoing has it
 }
 
 // PaidOut is a payout with the movement that has taken its money.
@@ -75,6 +76,7 @@ func (p Payment) hold(ctx *fsm.Context, c Payout) (PaidOut, error) {
 	p.Owner, p.Wallet, p.Currency, p.Amount, p.Fee = store.ID(ctx.Actor.ID), c.Transfer.From, done.Currency, done.Amount, done.Fee
 	p.Method, p.Destination, p.Memo, p.Transaction, p.CreatedAt = c.Method, c.Destination, c.Transfer.Memo, done.Out, ctx.Now
 	p.Out.Payee, p.Out.Name = nameOf(ctx, p.Tenant, p.Owner), c.Payee
+	p.Out.Details = c.Details
 	p.save(ctx)
 	return PaidOut{Payment: p, Moved: done}, nil
 }

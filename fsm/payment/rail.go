@@ -51,6 +51,16 @@ func BankOf(r store.Reader, tenant string) (settings.Account, error) {
 	return settings.Account{}, wallet.ErrNoRail
 }
 
+// AddressSetting names the setting with the address of the holder of a platform's bank account.
+func AddressSetting(platform string) string {
+	for _, bank := range banks {
+		if bank.tenant == platform {
+			return bank.account.Address.Name
+		}
+	}
+	return ""
+}
+
 // RailOf returns the rail on which a tenant pays out: the sandbox of a test
 // installation, else the bank.
 func RailOf(r store.Reader, tenant string) (rail string, err error) {

@@ -16,6 +16,7 @@ type Claim struct {
 	Destination string         `cbor:"3,keyasint"` // encrypted under the tenant's key: the owner's may be gone
 	Payee       string         `cbor:"4,keyasint"` // likewise
 	Booking     wallet.Booking `cbor:"5,keyasint"`
+	Details     string         `cbor:"6,keyasint,omitempty" since:"3"` // encrypted like Destination
 }
 
 // ErrNotUnclaimed answers a wallet that is empty, or that its owner can still use.
@@ -51,7 +52,7 @@ func payUnclaimed(ctx *fsm.Context, c Claim) (Payment, error) {
 	p := Payment{
 		ID: ctx.NewID("po"), Tenant: w.Tenant, Direction: Out, Rail: rail, Status: Requested, Owner: w.Owner, Wallet: w.ID,
 		Currency: w.Currency, Amount: amount, Method: c.Method, Destination: c.Destination, CreatedAt: ctx.Now,
-		Out: Outgoing{Booking: c.Booking, Name: c.Payee, AskedBy: store.ID(ctx.Actor.ID)},
+		Out: Outgoing{Booking: c.Booking, Name: c.Payee, Details: c.Details, AskedBy: store.ID(ctx.Actor.ID)},
 	}
 	lock := wallet.Operation{
 		Kind: "escrow-lock", Action: "payout_requested", Event: RequestedEvent, Uncounted: true, By: w.Owner,

@@ -16,10 +16,15 @@ type Account struct {
 	Name   string `cbor:"1,keyasint,omitempty"`
 	Number string `cbor:"2,keyasint,omitempty"`
 	BIC    string `cbor:"3,keyasint,omitempty"`
+	// Address is that of the holder, and empty unless the operator has set it.
+	Address money.Address `cbor:"4,keyasint,omitempty" since:"3"`
 }
 
 // BankOf is a setting that names a bank account.
-type BankOf struct{ *Setting }
+type BankOf struct {
+	*Setting
+	Address Parsed[money.Address] // of the holder
+}
 
 // Of returns the account; ok is false while there is none.
 func (s BankOf) Of(r store.Reader) (a Account, ok bool) {
@@ -27,7 +32,7 @@ func (s BankOf) Of(r store.Reader) (a Account, ok bool) {
 	if len(parts) != 3 {
 		return a, false
 	}
-	return Account{Name: parts[0], Number: parts[1], BIC: parts[2]}, true
+	return Account{Name: parts[0], Number: parts[1], BIC: parts[2], Address: s.Address.Of(r)}, true
 }
 
 // Whether an account may have digits that are no IBAN in version 1. From version 2 on, every
@@ -50,7 +55,7 @@ func isNational(number string) bool {
 // accountOf declares an account, which may be none.
 func accountOf(name, doc string, plain bool) BankOf {
 	digits := func(number string) bool { return plain && accountNumber.MatchString(number) }
-	return BankOf{declare(Setting{
+	return BankOf{Setting: declare(Setting{
 		Name: name, Doc: doc, account: true,
 		check:      func(text string) error { return checkAccount(text, isNational) },
 		checkFirst: func(text string) error { return checkAccount(text, digits) },

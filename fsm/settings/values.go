@@ -122,7 +122,7 @@ var (
 	CapRates        = pairList("QPAYNET_CAP_RATES", "USD:500", "value of one minor unit of each currency in tiyin (1/100 KZT), used for limits only", positive)
 	Currencies      = wordList("QPAYNET_CURRENCIES", "KZT,USD", "currencies of wallets; each but KZT needs a rate in QPAYNET_CAP_RATES first")
 	AutoVerify      = boolean("QPAYNET_KYC_AUTO_VERIFY", false, false, "KYC is verified on submission")
-	BankAccount     = accountOf("QPAYNET_BANK_ACCOUNT", "name;number or IBAN;BIC of the bank account for deposits and payouts; empty means no bank", onlyIBAN)
+	BankAccount     = accountOf("QPAYNET_BANK_ACCOUNT", "name;number or IBAN;BIC of the bank account for deposits and payouts; empty means no bank", onlyIBAN).withAddress("QPAYNET_HOLDER_ADDRESS")
 	StubDeposit     = boolean("QPAYNET_STUB_DEPOSIT", true, false, "deposits without a payment provider")
 	MerchantCharges = oneOf("QPAYNET_MERCHANT_CHARGES", "allow", "listed", "which merchants may charge a new wallet: all (allow), those on its list (listed) or none (deny)", "allow", "listed", "deny")
 	HideBalance     = boolean("QPAYNET_HIDE_COUNTERPARTY_BALANCE", false, true, "a transfer does not show the receiver's balance")
@@ -163,7 +163,7 @@ var (
 
 // Values of the Qash surface (contract, Settings).
 var (
-	QashBankAccount = accountOf("QASH_BANK_ACCOUNT", "name;number or IBAN;BIC of the account that partners pay into and that pays out; empty means no bank", anyNumber)
+	QashBankAccount = accountOf("QASH_BANK_ACCOUNT", "name;number or IBAN;BIC of the account that partners pay into and that pays out; empty means no bank", anyNumber).withAddress("QASH_HOLDER_ADDRESS")
 	QashRate        = rateOf("QASH_TRM", "COP for one USD, or the URL of a rate feed; empty means 4200.00 on the sandbox, and otherwise no rate")
 	QashSpread      = integer("QASH_FX_SPREAD_BPS", 100, 0, 5000, "spread of an exchange to or from COP, in basis points")
 	QashPosition    = integer("QASH_FX_LIMIT", 10_000, 0, 1_000_000_000, "whole USD that a partner may exchange in a day, net of exchanges in the other direction")
@@ -174,7 +174,7 @@ var (
 // Values of the VaultsPay surface (contract, section 13).
 var (
 	FirstApp      = integer("VAULTSPAY_APP_ID", 17, 1, 999_999_999, "number of the operator's own app")
-	IssuerAccount = accountOf("VAULTSPAY_BANK_ACCOUNT", "name;number or IBAN;BIC of the account that holds the money of all apps; empty means no bank", anyNumber)
+	IssuerAccount = accountOf("VAULTSPAY_BANK_ACCOUNT", "name;number or IBAN;BIC of the account that holds the money of all apps; empty means no bank", anyNumber).withAddress("VAULTSPAY_HOLDER_ADDRESS")
 	BINs          = parsed("VAULTSPAY_BINS", "", "MASTERCARD=11111100,VISA=11111200", "first eight digits of card numbers, such as VISA=11111200; if empty, only the sandbox issues cards", parseBINs)
 	IBANBankCode  = parsed("VAULTSPAY_IBAN_BANK_CODE", "", "998", "bank code in the IBANs of accounts; if empty, only accounts on the sandbox have IBANs", matching(`|\d{3}`, "three digits"))
 	VerifyHolders = parsed("VAULTSPAY_KYC_AUTO_VERIFY", "", "true", "complete KYC data is verified automatically; empty means true on the sandbox only", parseSwitch)

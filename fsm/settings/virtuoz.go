@@ -13,7 +13,7 @@ import (
 // Values of the VirtuOZ surface (contract, section 15).
 var (
 	VirtuOZAdmins      = addressList("VIRTUOZ_ADMIN_EMAILS", "VirtuOZ administrators, once their addresses are confirmed; empty means nobody")
-	VirtuOZBankAccount = accountOf("VIRTUOZ_BANK_ACCOUNT", "name;number or IBAN;BIC of the account that customers pay into and that pays out; empty means no bank", anyNumber)
+	VirtuOZBankAccount = accountOf("VIRTUOZ_BANK_ACCOUNT", "name;number or IBAN;BIC of the account that customers pay into and that pays out; empty means no bank", anyNumber).withAddress("VIRTUOZ_HOLDER_ADDRESS")
 	VirtuOZHosts       = wordList("COFFER_HOST_VIRTUOZ", "", "host names of the VirtuOZ API; on these it serves the paths that it shares with other APIs")
 	VirtuOZOrigins     = wordList("VIRTUOZ_ALLOWED_ORIGINS", "", "further web origins that may use cookies")
 	VirtuOZDocs        = truth("VIRTUOZ_DOCS_ENABLED", true, true, "the API browser shows VirtuOZ")

@@ -1,13 +1,13 @@
 package admin
 
 import (
-	"fmt"
 	"net/http"
 	"slices"
 	"strings"
 	"time"
 
 	"coffer/fsm"
+	"coffer/fsm/identity"
 	"coffer/fsm/payment"
 	"coffer/http/api"
 	"coffer/http/personal"
@@ -18,10 +18,11 @@ import (
 var errForgotten = fsm.Reject(fsm.Conflict, "batch_forgotten")
 
 var exportCodes = api.Codes{
-	payment.ErrPaused.Code:    {Message: "No file was made, because the bank may have payouts that a restore or a recovery has forgotten."},
-	payment.ErrNoRestore.Code: {Message: "No restore or recovery is on record, or there was another one since this was asked for."},
-	errForgotten.Code:         {Message: "This batch went to the bank before a restore, and only its file has all of it."},
-	errSent.Code:              {Status: http.StatusUnprocessableEntity, Message: "Nothing has changed:"},
+	payment.ErrPaused.Code:     {Message: "No file was made, because the bank may have payouts that a restore or a recovery has forgotten."},
+	payment.ErrNoRestore.Code:  {Message: "No restore or recovery is on record, or there was another one since this was asked for."},
+	errForgotten.Code:          {Message: "This batch went to the bank before a restore, and only its file has all of it."},
+	payment.ErrNotLeftOut.Code: {Message: "No such payout is left out: see coffer payment left-out. A file may have taken it, or somebody may be paying it by hand."},
+	errSent.Code:               {Status: http.StatusUnprocessableEntity, Message: "Nothing has changed:"},
 }
 
 func (a *area) exportRoutes() []api.Route {
@@ -32,6 +33,12 @@ func (a *area) exportRoutes() []api.Route {
 		}),
 		api.Get("/payouts/batch", a.payoutBatch, api.Spec{
 			Summary: "The file of a batch, always the same", Auth: auth, Rejections: holder.And(errNoBatch, errFormat, errForgotten),
+		}),
+		api.Get("/payouts/left-out", a.leftOut, api.Spec{
+			Summary: "The payouts that the last export could not write, with the causes", Auth: auth, Rejections: holder,
+		}),
+		api.Post("/payouts/fail", a.failLeftOut, api.Spec{
+			Summary: "Give back the money of a payout that was left out", Auth: auth, Version: 3, Rejections: payment.FailLeftOut.Rejects.And(holder...),
 		}),
 		api.Get("/payouts/pause", a.pause, api.Spec{
 			Summary: "The last restore, and the payouts that may have left since its backup", Auth: auth, Rejections: holder.And(payment.ErrNoRestore),
@@ -67,7 +74,7 @@ type exportRequest struct {
 // exportPayouts tries the file first, because a batch cannot be taken back. Should
 // something change in between, CSV can still say it.
 func (a *area) exportPayouts(c *api.Call, in exportRequest) (out Batch, err error) {
-	var export payment.Export
+	var plan batchPlan
 	err = c.Read(func(v *store.View) (err error) {
 		if err := in.checkHolder(v); err != nil {
 			return err
@@ -75,53 +82,75 @@ func (a *area) exportPayouts(c *api.Call, in exportRequest) (out Batch, err erro
 		if err := checkPause(v, in.Tenant); err != nil {
 			return err
 		}
-		export, out, err = a.planBatch(v, in, store.TimeOf(c.Time()))
+		plan, err = a.planBatch(v, in, store.TimeOf(c.Time()))
 		return err
 	})
 	if err != nil {
 		return Batch{}, err
 	}
-	b, err := payment.ExportPayouts.Submit(c, a.Proposer, export)
+	if plan.omissions != nil && !c.DryRun() {
+		if _, err := payment.LeaveOut.Submit(c.Aside(), a.Proposer, *plan.omissions); err != nil {
+			return Batch{}, err
+		}
+	}
+	if plan.noneFit != nil {
+		return Batch{}, plan.noneFit
+	}
+	b, err := payment.ExportPayouts.Submit(c, a.Proposer, plan.export)
+	out = plan.out
 	out.Number, out.Count = b.Number, b.Count
 	return out, err
 }
 
+// batchPlan is what an export is about to do.
+type batchPlan struct {
+	export    payment.Export
+	out       Batch
+	omissions *payment.Omissions // nil if the state has them already
+	noneFit   error              // the refusal, if all payouts are left out
+}
+
 // planBatch chooses the payouts of a new batch. At version 1 it sets no new member of the
 // command unless it has to, so that a batch of all payouts needs no finalized upgrade.
-func (a *area) planBatch(v *store.View, in exportRequest, now store.Time) (export payment.Export, out Batch, err error) {
-	export.Tenant = in.Tenant
-	if export.Date, err = in.day(now); err != nil {
-		return export, out, err
+func (a *area) planBatch(v *store.View, in exportRequest, now store.Time) (plan batchPlan, err error) {
+	plan.export.Tenant = in.Tenant
+	if plan.export.Date, err = in.day(now); err != nil {
+		return plan, err
 	}
-	trial := bankfile.Batch{Batch: payment.Batch{Tenant: in.Tenant, At: now}}
+	trial := bankfile.Batch{Batch: payment.Batch{Tenant: in.Tenant, At: now, Version: store.VersionOf(v)}}
 	trial.Debtor, _ = payment.BankOf(v, in.Tenant) // a format that needs it says so
 	ready, all := readyPayouts(v, in.Tenant, strings.ToUpper(in.Currency))
 	if len(ready) == 0 {
-		return export, out, payment.ErrNothingApproved
+		return plan, payment.ErrNothingApproved
 	}
-	if bankfile.IsPain(in.Format) {
+	leavesOut := bankfile.IsPain(in.Format) || in.Format == bankfile.Pacs008 && trial.Version >= 3
+	if leavesOut {
 		slices.Reverse(ready)
-		trial.Payouts, out.Unfit = bankfile.Choose(trial.Debtor, a.inClear(v, ready))
+		trial.Payouts = a.inClear(v, ready)
+		trial.Payouts, plan.out.Unfit = trial.Choose(in.Format)
+		plan.omissions = omissionsAfter(v, in.Tenant, ready, plan.out.Unfit)
 	} else {
 		trial.Payouts = a.inClear(v, ready[:min(len(ready), payment.MaxBatch)])
 	}
 	if len(trial.Payouts) == 0 {
-		return export, out, errFormat.With(fsm.Text("reason", fmt.Sprintf("none of %d payouts is fit: %s", len(ready), out.Unfit[0])))
+		plan.noneFit = noneFit(plan.out.Unfit)
+		return plan, nil
 	}
 	if _, err := writeFile(in.Format, &trial); err != nil {
-		return export, out, err
+		return plan, err
 	}
-	out.Left, out.Warning = all-len(trial.Payouts), restoreWarning(v, in.Tenant, trial.Payouts)
-	finalized := store.VersionOf(v) >= 2
-	if selective := bankfile.IsPain(in.Format) || in.Currency != ""; selective && (finalized || out.Left > 0) {
+	plan.out.Left, plan.out.Warning = all-len(trial.Payouts), restoreWarning(v, in.Tenant, trial.Payouts)
+	finalized := trial.Version >= 2
+	selective := leavesOut || in.Currency != ""
+	if selective && (finalized || plan.out.Left > 0) {
 		for _, p := range trial.Payouts {
-			export.Only = append(export.Only, store.ID(p.ID))
+			plan.export.Only = append(plan.export.Only, store.ID(p.ID))
 		}
 	}
-	if export.Date == 0 && finalized {
-		export.Date = bankfile.BusinessDay(now, trial.Payouts)
+	if plan.export.Date == 0 && finalized {
+		plan.export.Date = bankfile.BusinessDay(now, trial.Payouts)
 	}
-	return export, out, nil
+	return plan, nil
 }
 
 // day is the start of the day that the operator has named, or 0. West of Greenwich it may
@@ -202,8 +231,14 @@ func (a *area) inClear(v *store.View, payouts []payment.Payment) (list []bankfil
 
 // payeeOf is empty once the owner's key is destroyed.
 func payeeOf(v *store.View, people *personal.Reader, p *payment.Payment) payment.BankAccount {
-	if p.Method == payment.ToAccount {
-		return personal.Value[payment.BankAccount](people, p.Destination)
+	if p.Method != payment.ToAccount {
+		to := personal.Value[payment.BankAccount](people, p.Out.Details)
+		to.Number, to.Owner = people.Text(p.Destination), payment.Names{State: v, Open: people.Text}.Payee(p)
+		return to
 	}
-	return payment.BankAccount{Number: people.Text(p.Destination), Owner: payment.Names{State: v, Open: people.Text}.Payee(p)}
+	to := personal.Value[payment.BankAccount](people, p.Destination)
+	if p.Platform == identity.Qash {
+		to.Country = "CO" // its API takes only Colombian accounts
+	}
+	return to
 }

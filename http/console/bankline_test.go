@@ -20,22 +20,22 @@ func notice(side, reference, details string) string {
 }
 
 func TestBothPeopleSeeWhatTheBankHasStatedOfALine(t *testing.T) {
-	o := openOffice(t)
+	o := openOffice(t, "QPAYNET_HOLDER_ADDRESS", ";;;Almaty;KZ")
 	dana, timur := o.Enters(o.dana), o.Enters(o.timur)
 	stray := notice("CRDT", "STRAY", `<Refs><EndToEndId>INV-17</EndToEndId></Refs><RltdPties><Dbtr><Pty><Nm>Eva Example</Nm></Pty></Dbtr>
 <DbtrAcct><Id><IBAN>`+payerIBAN+`</IBAN></Id></DbtrAcct></RltdPties><RmtInf><Ustrd>`+html.EscapeString(pagetest.Hostile)+`</Ustrd></RmtInf>`)
 	bankSays(o.Bank, identity.AEVION, stray)
 
 	stated := []string{"Booked on 2026-03-02", "Value date 2026-03-03", "Payer Eva Example", "Payer’s account " + payerIBAN, "Text " + pagetest.Hostile}
-	dana.Get(waitingPath).Reads(stated...).Presses("Return 7.00 KZT")
-	timur.Get(waitingPath).Reads(stated...).Reads("Return to Eva Example", "Return of your transfer of 2026-03-02, reference INV-17").
+	dana.Get(waitingPath).Reads(stated...).Presses("Return 7.00 KZT", "address.town", "Bonn", "address.country", "DE")
+	timur.Get(waitingPath).Reads(stated...).Reads("Return to Eva Example", "Bonn, DE", "Return of your transfer of 2026-03-02, reference INV-17").
 		Lacks("has not stated").Presses("Return 7.00 KZT").Reads("Return of credit")
 
 	var file strings.Builder
 	if _, err := o.Operator.ExportPayouts(t.Context(), identity.AEVION, "pain.001", 0, &file); err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"<IBAN>" + payerIBAN, "<Nm>Eva Example", "of 2026-03-02, reference INV-17"} {
+	for _, want := range []string{"<IBAN>" + payerIBAN, "<Nm>Eva Example", "<TwnNm>Bonn<", "of 2026-03-02, reference INV-17"} {
 		if !strings.Contains(file.String(), want) {
 			t.Errorf("the file lacks %s:\n%s", want, file.String())
 		}

@@ -92,16 +92,16 @@ func (v *Visit) payerFields(u payment.Unmatched) []Field {
 		text += " of " + line.Day.String()
 	}
 	message := []rune(text + ", reference " + cmp.Or(details.EndToEnd, u.Reference, details.Text, u.External))
-	return []Field{
+	return append([]Field{
 		{Name: "name", Label: "Payer’s name", Value: details.Name},
 		{Name: "account", Label: "Payer’s account", Value: details.Account, Hint: "An IBAN, or a national number."},
 		{Name: "bic", Label: "BIC of the payer’s bank", Optional: true},
 		{Name: "message", Label: "Text for the payer", Value: string(message[:min(len(message), longestMessage)])},
-	}
+	}, AddressFields("address")...)
 }
 
 func payerFacts(to payment.BankAccount) Facts {
-	return Facts{F("Return to", to.Owner), F("To account", to.Number), F("BIC", to.BIC), F("Text for the payer", to.Note)}
+	return Facts{F("Return to", to.Owner), F("To account", to.Number), F("BIC", to.BIC), F("Address", to.Address.String()), F("Text for the payer", to.Note)}
 }
 
 // returnQueue is the returns that are on their way to payers.
@@ -119,6 +119,7 @@ func returnQueue(platform string, roles []string) Queue {
 			if p.Out.Batch != 0 {
 				c.Checked = []HTML{Text("File %v has taken it to the bank", p.Out.Batch)}
 			}
+			v.CheckLeftOut(platform, p.ID, c)
 			c.Note = "Only the bank’s answer ends it. If it fails or comes back, its line waits again."
 		},
 	}

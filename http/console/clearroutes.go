@@ -14,6 +14,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
+	"coffer/http/payee"
 	"coffer/http/personal"
 	"coffer/store"
 )
@@ -72,6 +73,7 @@ type clearRequest struct {
 	Account string          `json:"account,omitempty" mod:"trim" validate:"max=100"`
 	BIC     string          `json:"bic,omitempty" mod:"trim" validate:"max=30"`
 	Message string          `json:"message,omitempty" mod:"trim" validate:"max=140"`
+	Address *payee.Address  `json:"address,omitempty"`
 	Reason  string          `json:"reason,omitempty" mod:"trim" validate:"max=500"`
 }
 
@@ -115,6 +117,9 @@ func (a clearAnswer) StatusCode() int {
 
 // clearLine encrypts under the appliance's key, as a line's own texts are: they outlive who asks.
 func (c *Console) clearLine(call *api.Call, in clearRequest) (clearAnswer, error) {
+	if err := payee.CheckVersion(call, in.Address != nil); err != nil {
+		return clearAnswer{}, err
+	}
 	key, err := c.Personal.Of(call, "")
 	if err != nil {
 		return clearAnswer{}, err
@@ -122,7 +127,7 @@ func (c *Console) clearLine(call *api.Call, in clearRequest) (clearAnswer, error
 	order := payment.Clear{Tenant: in.Tenant, ID: in.ID, As: in.As, Note: key.Seal(in.Reason)}
 	switch in.As {
 	case payment.AsReturn:
-		order.Payer = personal.SealValue(key, payment.BankAccount{Owner: in.Name, Number: in.Account, BIC: in.BIC, Note: in.Message}.Electronic())
+		order.Payer = personal.SealValue(key, payment.BankAccount{Owner: in.Name, Number: in.Account, BIC: in.BIC, Note: in.Message, Address: in.Address.Stored()}.Electronic())
 	case payment.AsCredit, payment.AsDebit:
 		if order.To, err = c.findPayee(call, in); err != nil {
 			return clearAnswer{}, err

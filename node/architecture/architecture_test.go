@@ -65,6 +65,7 @@ var rules = []rule{
 	{"http/rail/evm/...", list("http/api http/egress http/personal fsm fsm/custody fsm/custody/hotwallet fsm/settings store"), list("github.com/ethereum/go-ethereum/rpc github.com/ethereum/go-ethereum/rlp github.com/ethereum/go-ethereum/common/... github.com/btcsuite/btcd/btcec/v2/... golang.org/x/crypto/sha3")},
 	{"http/rail/stripe", list("fsm fsm/ledger fsm/money fsm/payment store"), list("github.com/stripe/stripe-go/v85/...")},
 	{"http/rail/stripe/double", nil, list("github.com/stripe/stripe-go/v85/...")},
+	{"http/payee", list("http/api fsm fsm/money store"), nil},
 	{"http/rail/bankfile", list("http/api http/latin store fsm/ledger fsm/money fsm/payment fsm/settings"), nil},
 	{"http/books/ledgerimport", list("http/api http/books http/personal http/rail/statement fsm/... store ledgerchain"), nil},
 	{"http/rail/bankimport", list("http/personal http/secret http/rail/bankfile http/rail/statement fsm fsm/ledger fsm/money fsm/payment fsm/wallet/account store"), nil},
@@ -75,7 +76,7 @@ var rules = []rule{
 	{"http/oidc", list("http/egress fsm/identity"), list("github.com/coreos/go-oidc/v3/oidc golang.org/x/oauth2")},
 	{"http/page", nil, nil},
 	{"http/page/pagetest", list("node node/offline node/operator http/secret fsm/identity fsm/settings"), list("github.com/chromedp/... golang.org/x/net/html")},
-	{"http/console", list("http/admin http/api http/books/... http/rail/bankimport http/mail http/oidc http/page http/personal http/secret fsm/... store ledgerchain"), list("github.com/mileusna/useragent github.com/boombuler/barcode/qr github.com/dustin/go-humanize")},
+	{"http/console", list("http/admin http/api http/books/... http/rail/bankimport http/mail http/oidc http/page http/payee http/personal http/secret fsm/... store ledgerchain"), list("github.com/mileusna/useragent github.com/boombuler/barcode/qr github.com/dustin/go-humanize")},
 	{"http/openapi", list("http/api http/secret fsm store fsm/identity fsm/settings"), list("github.com/swaggest/... github.com/go-json-experiment/json/...")},
 	{"http/admin", list("http/api http/auth http/books/... http/rail/... http/personal http/secret fsm/... store ledgerchain"), list("github.com/go-json-experiment/json/jsontext golang.org/x/mod/sumdb/note")},
 	{"http", list("http/... fsm/... store"), list("github.com/swaggest/swgui/...")},
@@ -132,7 +133,7 @@ func allowed(folder, path string) bool {
 // but no other surface.
 func allowedInSurface(surface, path string) bool {
 	name, _, _ := strings.Cut(surface, "/")
-	patterns := list("coffer/http/api coffer/http/auth coffer/http/books coffer/http/console coffer/http/egress coffer/http/rail/evm coffer/http/markdown coffer/http/notice coffer/http/openapi coffer/http/page coffer/http/secret coffer/http/personal coffer/http/phone coffer/http/rail/stripe coffer/fsm/... coffer/store coffer/ledgerchain " +
+	patterns := list("coffer/http/api coffer/http/auth coffer/http/books coffer/http/console coffer/http/egress coffer/http/rail/evm coffer/http/markdown coffer/http/notice coffer/http/openapi coffer/http/page coffer/http/payee coffer/http/secret coffer/http/personal coffer/http/phone coffer/http/rail/stripe coffer/fsm/... coffer/store coffer/ledgerchain " +
 		"github.com/hashicorp/golang-lru/v2 github.com/go-json-experiment/json/... coffer/http/" + name + "/...")
 	return slices.ContainsFunc(patterns, func(p string) bool { return matches(p, path) })
 }

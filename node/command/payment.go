@@ -17,6 +17,9 @@ type paymentCommand struct {
 	Waiting paymentWaitingCommand `cmd:"" help:"List the statement lines that match no payment and need a decision."`
 	Dismiss paymentDismissCommand `cmd:"" help:"Close an unmatched statement line permanently, without changing any balance."`
 
+	LeftOut paymentLeftOutCommand `cmd:"" name:"left-out" help:"List the approved payouts that an export could not write, with the causes."`
+	Fail    paymentFailCommand    `cmd:"" help:"Fail a payout that an export has left out, and give its money back."`
+
 	Statements paymentStatementsCommand `cmd:"" help:"List the balances of the imported statements, and say where one is missing."`
 }
 

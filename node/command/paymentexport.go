@@ -45,6 +45,27 @@ func (e *paymentExportCommand) Run(ctx context.Context, p *paymentCommand) error
 	return err
 }
 
+type paymentLeftOutCommand struct{}
+
+// Run prints a line for each payout.
+func (paymentLeftOutCommand) Run(ctx context.Context, p *paymentCommand) error {
+	return p.operator().ShowLeftOut(ctx, p.Tenant, os.Stdout)
+}
+
+type paymentFailCommand struct {
+	ID string `arg:"" help:"The payout, as coffer payment left-out names it."`
+}
+
+// Run says what has gone back.
+func (f *paymentFailCommand) Run(ctx context.Context, p *paymentCommand) error {
+	failed, err := p.operator().FailLeftOut(ctx, p.Tenant, f.ID)
+	if err != nil {
+		return err
+	}
+	fmt.Printf("failed: %s, %d %s\n", failed.ID, failed.Amount, failed.Currency)
+	return nil
+}
+
 type paymentResumeCommand struct {
 	Files    []string `arg:"" optional:"" type:"existingfile" help:"Every payout file that was sent to the bank since the backup: pain.001, pacs.008 or CSV."`
 	NoneSent bool     `name:"none-sent" help:"Confirm that no file was sent to the bank since the backup."`

@@ -52,7 +52,7 @@ func concluded(ctx *fsm.Context, p payment.Payment) error {
 		t.Charges = nil
 	}
 	finish(ctx, &t, a.Owner, state)
-	if ctx.Actor.Kind != fsm.Operator {
+	if ctx.Actor.Kind != fsm.Operator || p.Reason == payment.Unwritable { // no bank has said anything
 		return nil
 	}
 	return listLine(ctx, t.Tenant, Report{

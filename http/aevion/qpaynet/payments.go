@@ -75,6 +75,7 @@ type withdrawRequest struct {
 	Method      string `json:"method,omitempty" validate:"omitempty,oneof=card bank_transfer kaspi" code:"method_must_be_card_bank_transfer_or_kaspi" doc:"Required on a real rail"`
 	Destination string `json:"destination,omitempty" mod:"trim" validate:"omitempty,min=4,max=200" code:"destination_required" doc:"Likewise: card, account or phone number"`
 	PayeeName   string `json:"payeeName,omitempty" mod:"trim" validate:"max=140" doc:"On a real rail, as for a payout"`
+	payeeDetails
 }
 
 type withdrawResponse struct {
@@ -109,6 +110,7 @@ func (a *Area) withdrawOnRail(c *api.Call, in *withdrawRequest) (withdrawRespons
 	}
 	done, err := a.submitPayout(c, key, &payoutCommand{
 		from: in.WalletID, amount: &in.Amount, method: in.Method, destination: in.Destination, payee: in.PayeeName, memo: in.Memo.Text(), reference: in.PaymentRef,
+		details: in.payeeDetails,
 	})
 	out := withdrawn(done.Moved)
 	out.PayoutID, out.Status = done.Payment.ID, words[done.Payment.Status]

@@ -15,6 +15,7 @@ import (
 	"coffer/fsm/wallet"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
+	"coffer/http/personal"
 	"coffer/http/secret"
 	"coffer/store"
 )
@@ -104,6 +105,7 @@ type payoutRequest struct {
 	Method      string `json:"method" validate:"required,oneof=card bank_transfer kaspi" code:"method_must_be_card_bank_transfer_or_kaspi"`
 	Destination string `json:"destination" mod:"trim" validate:"required,min=4,max=200" code:"destination_required" doc:"Card, account or phone number; an IBAN is checked"`
 	PayeeName   string `json:"payeeName,omitempty" mod:"trim" validate:"max=140" doc:"As the bank knows the payee; by default the name of the identity check or the registration"`
+	payeeDetails
 	wire.Memo
 }
 
@@ -118,7 +120,7 @@ func (a *Area) requestPayout(c *api.Call, in payoutRequest) (requestedView, erro
 		return requestedView{}, err
 	}
 	done, err := a.submitPayout(c, key, &payoutCommand{
-		from: in.WalletID, amount: &in.Amount, method: in.Method, destination: in.Destination, payee: in.PayeeName, memo: in.Memo.Text(),
+		from: in.WalletID, amount: &in.Amount, method: in.Method, destination: in.Destination, payee: in.PayeeName, memo: in.Memo.Text(), details: in.payeeDetails,
 	})
 	return requestedView{payoutOf(&done.Payment, key.Text), done.Payment.Transaction}, wire.Money(err)
 }
@@ -128,6 +130,7 @@ type payoutCommand struct {
 	from                                        store.ID
 	amount                                      *wire.Amount
 	method, destination, payee, memo, reference string
+	details                                     payeeDetails
 }
 
 func (a *Area) submitPayout(c *api.Call, key *secret.Key, in *payoutCommand) (payment.PaidOut, error) {
@@ -148,10 +151,11 @@ func (a *Area) submitPayout(c *api.Call, key *secret.Key, in *payoutCommand) (pa
 			From: in.from, Amount: ledger.Amount(in.amount.Minor()), Currency: in.amount.Currency(),
 			Memo: key.Seal(in.memo), Reference: in.reference, Booking: withdrawals,
 		},
-		Method: in.method, Destination: key.Seal(destination), Payee: key.Seal(in.payee),
+		Method: in.method, Destination: key.Seal(destination), Payee: key.Seal(in.payee), Details: in.details.seal(key),
 	})
 	first, _, _ := money.ReadAccount(key.Text(done.Payment.Destination)) // an older release stored it as it was typed
-	if err == nil && done.Moved.Repeated && (done.Payment.Method != in.method || first != destination) {
+	same := done.Payment.Method == in.method && first == destination && personal.Parse[payment.BankAccount](key.Text(done.Payment.Out.Details)) == in.details.account()
+	if err == nil && done.Moved.Repeated && !same {
 		return payment.PaidOut{}, wallet.ErrRefConflict // the log cannot read where money goes
 	}
 	return done, err

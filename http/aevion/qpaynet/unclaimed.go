@@ -53,6 +53,7 @@ type claimRequest struct {
 	WalletID    store.ID `path:"walletId" validate:"id"`
 	Destination string   `json:"destination" mod:"trim" validate:"required,min=4,max=200" code:"destination_required" doc:"IBAN or account number"`
 	PayeeName   string   `json:"payeeName" mod:"trim" validate:"required,max=140"`
+	payeeDetails
 }
 
 func (a *Area) payUnclaimed(c *api.Call, in claimRequest) (payoutView, error) {
@@ -66,6 +67,7 @@ func (a *Area) payUnclaimed(c *api.Call, in claimRequest) (payoutView, error) {
 	}
 	p, err := payment.PayUnclaimed.Submit(c, a.Proposer, payment.Claim{
 		Wallet: in.WalletID, Method: "bank_transfer", Destination: key.Seal(destination), Payee: key.Seal(in.PayeeName), Booking: withdrawals,
+		Details: in.seal(key),
 	})
 	return payoutOf(&p, key.Text), err
 }

@@ -3,12 +3,14 @@ package staff
 import (
 	"cmp"
 	"iter"
+	"strings"
 
 	"coffer/fsm/identity"
 	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet"
 	"coffer/http/console"
+	"coffer/http/personal"
 	"coffer/store"
 )
 
@@ -66,9 +68,13 @@ func payee(v *console.Visit, p payment.Payment) string {
 }
 
 func payoutFacts(v *console.Visit, p *payment.Payment) console.Facts {
+	details := personal.Value[payment.BankAccount](v.People, p.Out.Details)
 	return console.Facts{
 		console.F("To", destination(v, p)),
 		console.F("Payee", cmp.Or(payee(v, *p), "No name is known")),
+		console.F("Address", details.Address.String()),
+		console.F("Bank", strings.TrimSpace(details.BIC+" "+details.BankCode)),
+		console.F("Reference", details.Note),
 		console.F("From", console.Text("%v, %v wallet, which keeps %v", v.Person(p.Tenant, p.Owner), p.Currency, console.Sum(wallet.Balance(v.View, p.Wallet), p.Currency))),
 		console.F("Fee", console.Sum(p.Fee, p.Currency)+", already held with the amount"),
 		console.F("Memo", v.People.Text(p.Memo)),
@@ -105,6 +111,7 @@ func fillSent(v *console.Visit, p payment.Payment, c *console.Card) {
 		Fields: []console.Field{bankID}, Button: "Mark " + sum + " paid",
 		Request: decision("payouts", p.ID, "mark-paid", nil), Done: console.Text("<b>Marked %v paid.</b>", sum), Refused: "Not marked paid",
 	}}
+	v.CheckLeftOut(p.Tenant, p.ID, c)
 	if p.Status == payment.Approved {
 		c.Acts, c.Note = append(c.Acts, rejectPayout(v, &p)), "No file has taken it to the bank yet."
 	}
@@ -113,7 +120,10 @@ func fillSent(v *console.Visit, p payment.Payment, c *console.Card) {
 func offerForUnclaimed(_ *console.Visit, u wallet.Unclaimed, c *console.Card) {
 	c.Acts = []console.Ask{{
 		Open: "Pay out…", Question: "All of it is requested as a payout without a fee, which then waits for approval.",
-		Fields: []console.Field{{Name: "payeeName", Label: "Name of the payee"}, {Name: "destination", Label: "IBAN or account number"}},
+		Fields: append([]console.Field{
+			{Name: "payeeName", Label: "Name of the payee"}, {Name: "destination", Label: "IBAN or account number"},
+			{Name: "payeeBic", Label: "BIC of the payee’s bank", Optional: true},
+		}, console.AddressFields("payeeAddress")...),
 		Button: "Request the payout", Request: decision("unclaimed", u.Wallet, "payout", nil), Done: "<b>Requested the payout.</b>", Refused: "Not requested",
 	}}
 	c.Note = "If the owner opens a wallet in this currency, the money goes there by itself."

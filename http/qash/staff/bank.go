@@ -58,6 +58,7 @@ func fillPayout(v *console.Visit, p payment.Payment, c *console.Card) {
 		console.F("To", account+to.Number), console.F("Bank", strings.TrimSpace(to.BankName+" "+to.BankCode)),
 		console.F("Payee", to.Owner+", "+to.DocumentType+" "+to.DocumentNumber), console.F("From", v.Person(p.Tenant, p.Owner)), console.F("Payout", console.Mono(p.ID)),
 	}
+	v.CheckLeftOut(identity.Qash, p.ID, c)
 	c.Check(p.Out.Batch != 0, console.Text("File %v has taken it to the bank: do not pay it by hand", p.Out.Batch), "No file has taken it to the bank")
 	c.Check(!settlement.Covered(v.View, p.Tenant), "The partner’s money does not cover it: do not pay it by hand", "The partner’s money covers it")
 	sum, facts := console.Sum(p.Amount, p.Currency), map[string]any{"paymentId": p.ID}

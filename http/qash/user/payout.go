@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
+	"coffer/http/payee"
 	"coffer/http/personal"
 	"coffer/http/qash/wire"
 	"coffer/store"
@@ -39,6 +40,9 @@ type payoutResponse struct {
 }
 
 func (a *area) payout(c *api.Call, in payoutRequest) (payoutResponse, error) {
+	if err := payee.CheckVersion(c, in.Destination.Address != nil || in.Destination.BIC != ""); err != nil {
+		return payoutResponse{}, err
+	}
 	key, err := a.Personal.Of(c, self(c))
 	if err != nil {
 		return payoutResponse{}, err

@@ -6,17 +6,20 @@ import (
 
 	"coffer/fsm/payment"
 	"coffer/http/api"
+	"coffer/http/payee"
 )
 
 // Destination is a Colombian bank account with its owner.
 type Destination struct {
-	Number         string `json:"accountNumber" validate:"required,number,min=4,max=20"`
-	Type           string `json:"accountType" validate:"required,oneof=H C" doc:"H savings, C checking"`
-	BankNumber     string `json:"bankNumber,omitempty" validate:"required_without=BankName,omitempty,number,min=3,max=4" doc:"Or bankName"`
-	BankName       string `json:"bankName,omitempty" mod:"trim" validate:"max=100"`
-	Owner          string `json:"ownerName" mod:"trim" validate:"required,max=120"`
-	DocumentType   string `json:"ownerDocumentType" validate:"required,oneof=CC CE NIT PA PPT"`
-	DocumentNumber string `json:"ownerDocumentNumber" validate:"required,alphanum,min=4,max=20"`
+	Number         string         `json:"accountNumber" validate:"required,number,min=4,max=20"`
+	Type           string         `json:"accountType" validate:"required,oneof=H C" doc:"H savings, C checking"`
+	BankNumber     string         `json:"bankNumber,omitempty" validate:"required_without=BankName,omitempty,number,min=3,max=4" doc:"Or bankName"`
+	BankName       string         `json:"bankName,omitempty" mod:"trim" validate:"max=100"`
+	Owner          string         `json:"ownerName" mod:"trim" validate:"required,max=120"`
+	DocumentType   string         `json:"ownerDocumentType" validate:"required,oneof=CC CE NIT PA PPT"`
+	DocumentNumber string         `json:"ownerDocumentNumber" validate:"required,alphanum,min=4,max=20"`
+	BIC            string         `json:"bankBic,omitempty" mod:"trim" validate:"max=30" doc:"Needed where the operator's bank is outside Colombia"`
+	Address        *payee.Address `json:"ownerAddress,omitempty" doc:"Likewise"`
 }
 
 // Check wants a name that a bank can write. Banks repeat a destination when money comes
@@ -25,20 +28,23 @@ func (d *Destination) Check() *api.Violation {
 	if _, found := payment.FindReference(d.Owner + d.BankName + d.DocumentNumber); found || !strings.ContainsFunc(d.Owner, unicode.IsLetter) {
 		return &api.Violation{Field: "ownerName", Reason: "must be a name, without a payment reference"}
 	}
-	return nil
+	if _, found := payment.FindReference(d.Address.Stored().String()); found {
+		return &api.Violation{Field: "ownerAddress", Reason: "must have no payment reference"}
+	}
+	return payee.CheckBIC("bankBic", d.BIC)
 }
 
 // Account is the destination as rails take it.
 func (d Destination) Account() payment.BankAccount {
 	return payment.BankAccount{
 		Number: d.Number, Savings: d.Type == "H", BankCode: d.BankNumber, BankName: d.BankName,
-		Owner: d.Owner, DocumentType: d.DocumentType, DocumentNumber: d.DocumentNumber,
+		Owner: d.Owner, DocumentType: d.DocumentType, DocumentNumber: d.DocumentNumber, BIC: d.BIC, Address: d.Address.Stored(),
 	}
 }
 
 // DestinationOf is the way back.
 func DestinationOf(a payment.BankAccount) Destination {
-	d := Destination{a.Number, "C", a.BankCode, a.BankName, a.Owner, a.DocumentType, a.DocumentNumber}
+	d := Destination{a.Number, "C", a.BankCode, a.BankName, a.Owner, a.DocumentType, a.DocumentNumber, a.BIC, payee.AddressOf(a.Address)}
 	if a.Savings {
 		d.Type = "H"
 	}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"encoding/xml"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -54,9 +53,10 @@ type transfer struct {
 }
 
 type party struct {
-	Name         string      `xml:"Nm,omitempty"`
-	Organisation *identifier `xml:"Id>OrgId>Othr"`
-	Person       *identifier `xml:"Id>PrvtId>Othr"`
+	Name         string         `xml:"Nm,omitempty"`
+	Address      *postalAddress `xml:"PstlAdr"`
+	Organisation *identifier    `xml:"Id>OrgId>Othr"`
+	Person       *identifier    `xml:"Id>PrvtId>Othr"`
 }
 
 type account struct {
@@ -67,11 +67,13 @@ type account struct {
 }
 
 type agent struct {
-	BIC   string  `xml:"BICFI,omitempty"`
-	BIC03 string  `xml:"BIC,omitempty"` // as pain.001.001.03 calls it
-	Code  *string `xml:"ClrSysMmbId>MmbId"`
-	Name  string  `xml:"Nm,omitempty"`
-	Other *string `xml:"Othr>Id"`
+	BIC       string  `xml:"BICFI,omitempty"`
+	BIC03     string  `xml:"BIC,omitempty"` // as pain.001.001.03 calls it
+	System    *string `xml:"ClrSysMmbId>ClrSysId>Cd"`
+	OwnSystem *string `xml:"ClrSysMmbId>ClrSysId>Prtry"`
+	Code      *string `xml:"ClrSysMmbId>MmbId"`
+	Name      string  `xml:"Nm,omitempty"`
+	Other     *string `xml:"Othr>Id"`
 }
 
 type identifier struct {
@@ -92,14 +94,15 @@ func writePacs(b *Batch) ([]byte, error) {
 		Method: "INDA", // from our account at the bank that gets the file
 	}}
 	for _, p := range b.Payouts {
-		switch {
-		case !isoCurrency.MatchString(p.Currency):
-			return nil, fmt.Errorf("payout %s is in %s, which pacs.008 does not know", p.ID, p.Currency)
-		case oneLine(p.To.Number) == "":
-			return nil, fmt.Errorf("the destination of payout %s is erased", p.ID)
+		if reason := b.pacsFault(&p); reason != "" {
+			return nil, errors.New(Unfit{p.ID, reason}.String())
 		}
 		p.To = p.To.Electronic()
 		t := p.transfer(b.Debtor)
+		if b.routed() {
+			t = p.routedTransfer(b.Debtor)
+			p.To.Note = p.routeFrom(b.Debtor).spell(p.To.Note)
+		}
 		if note := oneLine(p.To.Note); !b.legacy() && !strings.HasSuffix(t.Remittance[0], note) {
 			t.Remittance = textLines(note) // the digits give way, and stay in EndToEndId
 		}
@@ -154,6 +157,21 @@ func (p *Payout) transfer(debtor settings.Account) transfer {
 		t.Creditor.Organisation = document
 	case p.To.DocumentNumber != "":
 		t.Creditor.Person = document
+	}
+	return t
+}
+
+// routedTransfer is transfer by the rules of the payout's route.
+func (p Payout) routedTransfer(debtor settings.Account) transfer {
+	r := p.routeFrom(debtor)
+	p.To.Note = r.spell(p.To.Note)
+	t := p.transfer(debtor)
+	t.ChargeBearer = r.chargeBearer()
+	t.Debtor = party{Name: r.name(debtor.Name), Address: r.address(debtor.Address)}
+	t.Creditor.Name, t.Creditor.Address = r.name(p.To.Owner), r.address(p.To.Address)
+	t.CreditorAgent = cmp.Or(r.payeeBank(p.To), agent{Other: given(notProvided)})
+	if p.isToAccount() && t.CreditorAccount.Other != nil {
+		t.CreditorAccount.Other.Scheme = nil // a bank knows no scheme by the name of our method
 	}
 	return t
 }

@@ -60,6 +60,7 @@ type painTransfer struct {
 type remittance struct {
 	Lines     []string `xml:"Ustrd"`
 	Type      *string  `xml:"Strd>CdtrRefInf>Tp>CdOrPrtry>Cd"`
+	OwnType   *string  `xml:"Strd>CdtrRefInf>Tp>CdOrPrtry>Prtry"`
 	Reference *string  `xml:"Strd>CdtrRefInf>Ref"`
 }
 
@@ -68,23 +69,37 @@ func writePain(b *Batch, version string) ([]byte, error) {
 	if b.Debtor.Number == "" {
 		return nil, errors.New("pain.001 needs a bank account")
 	}
-	chosen, unfit := Choose(b.Debtor, b.Payouts)
+	if b.routed() && version == Pain03 && isSwiss(bankCountry(b.Debtor.Number, b.Debtor.BIC)) {
+		return nil, errors.New("a Swiss bank takes pain.001.001.09, not pain.001.001.03")
+	}
+	chosen, unfit := b.Choose(version)
 	switch {
 	case len(unfit) > 0:
 		return nil, errors.New(unfit[0].String())
 	case len(chosen) == 0, len(chosen) < len(b.Payouts):
 		return nil, errors.New("pain.001 takes one currency and one kind of payment, and the batch has several")
 	}
-	sepa := chosen[0].isSEPA(b.Debtor)
-	order := b.instruction(version, sepa)
-	for _, p := range chosen {
-		order.Transfers = append(order.Transfers, p.painTransfer(version, sepa))
+	var order instruction
+	if b.routed() {
+		order = b.routedInstruction(version)
+	} else {
+		order = b.legacyInstruction(version)
 	}
 	return document(pain{
 		XMLName: xml.Name{Space: "urn:iso:std:iso:20022:tech:xsd:" + version, Local: "Document"},
-		Header:  painHeader{ID: order.ID, Created: b.At.Std().Format(time.RFC3339), Count: order.Count, Sum: order.Sum, Initiator: order.Debtor},
+		Header:  painHeader{ID: order.ID, Created: b.At.Std().Format(time.RFC3339), Count: order.Count, Sum: order.Sum, Initiator: party{Name: order.Debtor.Name}},
 		Order:   order,
 	})
+}
+
+// legacyInstruction is the PmtInf of a batch that was made before version 3.
+func (b *Batch) legacyInstruction(version string) instruction {
+	sepa := b.Payouts[0].isSEPA(b.Debtor)
+	order := b.instruction(version, sepa)
+	for _, p := range b.Payouts {
+		order.Transfers = append(order.Transfers, p.painTransfer(version, sepa))
+	}
+	return order
 }
 
 // instruction is the PmtInf of a batch without its transfers.
@@ -124,12 +139,20 @@ func (p *Payout) painTransfer(version string, sepa bool) painTransfer {
 		EndToEnd: t.EndToEnd, Amount: t.Amount, CreditorAgent: t.CreditorAgent.in(version, sepa),
 		Creditor: t.Creditor, CreditorAccount: t.CreditorAccount, Purpose: t.Purpose,
 	}
-	if reference, ok := money.ReadCreditorReference(note); ok {
-		out.Remittance = &remittance{Type: given("SCOR"), Reference: &reference}
-	} else if note != "" {
-		out.Remittance = &remittance{Lines: textLines(note)}
-	}
+	out.Remittance = remittanceOf(note)
 	return out
+}
+
+// remittanceOf is nil for an empty note.
+func remittanceOf(note string) *remittance {
+	reference, structured := money.ReadCreditorReference(note)
+	switch {
+	case structured:
+		return &remittance{Type: given("SCOR"), Reference: &reference}
+	case note != "":
+		return &remittance{Lines: textLines(note)}
+	}
+	return nil
 }
 
 // bic03 is the form of a BIC before 2014, on which version 03 insists.
@@ -146,7 +169,7 @@ func (a agent) in(version string, sepa bool) *agent {
 		a.Code, a.BIC = cmp.Or(a.Code, given(a.BIC)), ""
 	}
 	if sepa {
-		a.Code, a.Name = nil, ""
+		a.System, a.OwnSystem, a.Code, a.Name = nil, nil, nil, ""
 	}
 	if a == (agent{}) {
 		return nil

@@ -122,7 +122,7 @@ func TestABatchHasOneCurrencyAndOneKindAndNoUnfitPayoutHoldsItUp(t *testing.T) {
 		to(10, "EUR", "card", "4400430123456789"), to(11, "EUR", "kaspi", "+77011234567"), to(12, "EUR", payment.ToAccount, "4711"), to(13, "EUR", payment.ToAccount, germanIBAN),
 	}
 	b.Payouts[5].To.Note = strings.Repeat("щ", 50)
-	_, unfit := Choose(b.Debtor, b.Payouts)
+	_, unfit := b.Choose(Pain001)
 	for i, cause := range []string{"1 is in USDC", "2 has a destination that is an IBAN whose check", "3 has a destination that is no number", "4 has a destination that is erased", "5 has a destination that is no number", "6 has a reference of more"} {
 		if len(unfit) != 6 || !strings.Contains(unfit[i].String(), cause) {
 			t.Fatalf("%v lacks %s", unfit, cause)
@@ -134,7 +134,7 @@ func TestABatchHasOneCurrencyAndOneKindAndNoUnfitPayoutHoldsItUp(t *testing.T) {
 	}
 	var got []string
 	for rest := b.Payouts; len(rest) > 0; {
-		chosen, _ := Choose(b.Debtor, rest)
+		chosen, _ := (&Batch{Batch: b.Batch, Payouts: rest}).Choose(Pain001)
 		ids := " "
 		for _, p := range chosen {
 			ids += p.ID + " "

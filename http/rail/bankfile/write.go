@@ -6,10 +6,12 @@ import (
 	"encoding/csv"
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
 	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/http/api"
 )
@@ -23,7 +25,7 @@ const (
 	Pain03  = "pain.001.001.03"
 )
 
-// IsPain tells that a format is a version of pain.001, whose batches Choose puts together.
+// IsPain tells that a format is a version of pain.001, whose batches have one currency and one kind of payment.
 func IsPain(format string) bool { return format == Pain001 || format == Pain09 || format == Pain03 }
 
 // Batch is the payouts of one file.
@@ -36,13 +38,17 @@ type Batch struct {
 // that version, because the bank may have had them.
 func (b *Batch) legacy() bool { return b.Version < 2 }
 
+// routed tells that the batch was made at version 3 or later, so that its files follow the rules of
+// each payout's route. Those of an older batch keep their bytes.
+func (b *Batch) routed() bool { return b.Version >= 3 }
+
 // Payout is one transfer, in the clear.
 type Payout struct {
 	ID       string
 	Amount   ledger.Amount
 	Currency string
 	Method   string
-	To       payment.BankAccount // of another method than payment.ToAccount only Number and Owner
+	To       payment.BankAccount
 }
 
 // Write returns the file of a batch: the same bytes for the same batch. CSV can say
@@ -82,6 +88,10 @@ func writeCSV(b *Batch) ([]byte, error) {
 	if !b.legacy() {
 		rows[0] = append(rows[0], "reference")
 	}
+	addressed := slices.ContainsFunc(b.Payouts, func(p Payout) bool { return p.To.Address != money.Address{} })
+	if addressed {
+		rows[0] = append(rows[0], "street", "building", "postcode", "town", "country")
+	}
 	for _, p := range b.Payouts {
 		if p.To = p.To.Electronic(); p.To.Number != "" { // else the payee's data is erased
 			p.To.Owner = cmp.Or(oneLine(p.To.Owner), notProvided)
@@ -93,6 +103,9 @@ func writeCSV(b *Batch) ([]byte, error) {
 		if !b.legacy() {
 			row = append(row, escapeFormula(oneLine(p.To.Note)))
 		}
+		if addressed {
+			row = append(row, addressCells(p.To.Address)...)
+		}
 		rows = append(rows, row)
 	}
 	var file bytes.Buffer
@@ -100,6 +113,13 @@ func writeCSV(b *Batch) ([]byte, error) {
 	out.UseCRLF = true
 	err := out.WriteAll(rows)
 	return file.Bytes(), err
+}
+
+func addressCells(a money.Address) (cells []string) {
+	for _, part := range []string{a.Street, a.Building, a.Postcode, a.Town, a.Country} {
+		cells = append(cells, escapeFormula(oneLine(part)))
+	}
+	return cells
 }
 
 var phoneNumber = regexp.MustCompile(`^\+[0-9][0-9 ()-]*$`)

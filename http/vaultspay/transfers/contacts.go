@@ -1,6 +1,7 @@
 package transfers
 
 import (
+	"cmp"
 	"context"
 
 	"coffer/fsm"
@@ -9,6 +10,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/transfer"
 	"coffer/http/api"
+	"coffer/http/payee"
 	"coffer/http/personal"
 	"coffer/http/secret"
 	"coffer/http/vaultspay/wire"
@@ -30,8 +32,13 @@ func (a *area) contactRoutes() []api.Route {
 type contactRequest struct {
 	Title string `json:"title" mod:"trim" validate:"required,max=120"`
 	ibanRequest
-	User wire.ID `json:"userId,omitempty" doc:"Without one it serves all accounts of the app"`
+	User    wire.ID        `json:"userId,omitempty" doc:"Without one it serves all accounts of the app"`
+	BIC     string         `json:"swiftCode,omitempty" mod:"trim" validate:"max=30" doc:"Counts for a bank that is not in the directory"`
+	Address *payee.Address `json:"address,omitempty" doc:"Of the payee; banks need it for most transfers abroad"`
 }
+
+// Check wants a BIC that a bank can read.
+func (in *contactRequest) Check() *api.Violation { return payee.CheckBIC("swiftCode", in.BIC) }
 
 type paymentContact struct {
 	ID      uint64       `json:"id"`
@@ -47,10 +54,13 @@ func (a *area) hashIBAN(ctx context.Context, tenant, number string) (string, err
 }
 
 func (a *area) addContact(c *api.Call, in contactRequest) (paymentContact, error) {
-	var payee payment.BankAccount
+	if err := payee.CheckVersion(c, in.Address != nil || in.BIC != ""); err != nil {
+		return paymentContact{}, err
+	}
+	var to payment.BankAccount
 	var key *secret.Key
 	err := c.Read(func(v *store.View) (err error) {
-		if payee, err = a.lookUp(v, in.ibanRequest); err != nil {
+		if to, err = a.lookUp(v, in.ibanRequest); err != nil {
 			return err
 		}
 		owner, ok := holder.Get(v, c.Actor().Tenant, uint64(in.User))
@@ -63,12 +73,14 @@ func (a *area) addContact(c *api.Call, in contactRequest) (paymentContact, error
 	if err != nil {
 		return paymentContact{}, err
 	}
-	made := transfer.Contact{Holder: uint64(in.User), Title: key.Seal(in.Title), Payee: personal.SealValue(key, payee)}
-	if made.IBAN, err = a.hashIBAN(c, c.Actor().Tenant, payee.Number); err != nil {
+	bic, _ := money.ReadBIC(in.BIC) // Check has read it
+	to.BIC, to.Address = cmp.Or(to.BIC, bic), in.Address.Stored()
+	made := transfer.Contact{Holder: uint64(in.User), Title: key.Seal(in.Title), Payee: personal.SealValue(key, to)}
+	if made.IBAN, err = a.hashIBAN(c, c.Actor().Tenant, to.Number); err != nil {
 		return paymentContact{}, err
 	}
 	made, err = transfer.AddContact.Submit(c, a.Proposer, made)
-	return paymentContact{made.Number, in.Title, wire.OrNull(made.Holder), detailsOf(payee), true}, err
+	return paymentContact{made.Number, in.Title, wire.OrNull(made.Holder), detailsOf(to), true}, err
 }
 
 type contactsRequest struct {

@@ -119,6 +119,8 @@ func externalFact(t *funds.Transaction) console.Fact {
 func addDestination(v *console.Visit, t *funds.Transaction, c *console.Card) {
 	to := personal.Value[payment.BankAccount](v.People, t.Destination)
 	c.Facts = append(c.Facts, console.F("To", to.Owner), console.F("Account", to.Number), console.F("Bank", cmp.Or(to.BIC, to.BankCode)), console.F("Country", to.Country))
+	c.Facts = append(c.Facts, console.F("Address", to.Address.String()))
+	v.CheckLeftOut(identity.VirtuOZ, t.ID, c)
 	c.Check(!kyc.Approved(v.View, identity.VirtuOZ, t.User, v.Now()), "The customer’s identity is no longer approved", "The customer’s identity is approved")
 }
 

@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet/funds"
 	"coffer/http/api"
+	"coffer/http/payee"
 	"coffer/http/personal"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
@@ -17,11 +18,12 @@ import (
 
 type payoutRequest struct {
 	wire.Money
-	Name      string `json:"beneficiary_name" mod:"trim" validate:"required,max=140"`
-	Account   string `json:"account" mod:"trim" validate:"required,max=80" doc:"An IBAN, which is checked and may have spaces, or a national number of up to 34 characters"`
-	BankCode  string `json:"bank_code,omitempty" mod:"trim" validate:"max=40" doc:"A BIC, or a national code of up to 11 characters"`
-	Country   string `json:"country" validate:"required,iso3166_1_alpha2"`
-	Reference string `json:"reference,omitempty" mod:"trim" validate:"max=140" doc:"For the beneficiary to read"`
+	Name      string         `json:"beneficiary_name" mod:"trim" validate:"required,max=140"`
+	Account   string         `json:"account" mod:"trim" validate:"required,max=80" doc:"An IBAN, which is checked and may have spaces, or a national number of up to 34 characters"`
+	BankCode  string         `json:"bank_code,omitempty" mod:"trim" validate:"max=40" doc:"A BIC, or a national code of up to 11 characters"`
+	Country   string         `json:"country" validate:"required,iso3166_1_alpha2"`
+	Reference string         `json:"reference,omitempty" mod:"trim" validate:"max=140" doc:"For the beneficiary to read; a QR-IBAN needs its QR reference here"`
+	Address   *payee.Address `json:"beneficiary_address,omitempty" doc:"Banks need it for most payouts abroad"`
 }
 
 var numberForm = regexp.MustCompile(`^([A-Za-z0-9][A-Za-z0-9 ./-]*)?$`)
@@ -47,7 +49,7 @@ func (in *payoutRequest) Check() *api.Violation {
 }
 
 func (in *payoutRequest) destination() payment.BankAccount {
-	return payment.BankAccount{Number: in.Account, Owner: in.Name, BankCode: in.BankCode, Country: in.Country, Note: in.Reference}.Electronic()
+	return payment.BankAccount{Number: in.Account, Owner: in.Name, BankCode: in.BankCode, Country: in.Country, Note: in.Reference, Address: in.Address.Stored()}.Electronic()
 }
 
 type payout struct {
@@ -74,6 +76,9 @@ func showPayout(t *funds.Transaction, to payment.BankAccount, staff bool) payout
 }
 
 func (a *area) requestPayout(c *api.Call, in payoutRequest) (payout, error) {
+	if err := payee.CheckVersion(c, in.Address != nil); err != nil {
+		return payout{}, err
+	}
 	key, err := a.Personal.Of(c, store.ID(c.Actor().ID))
 	if err != nil {
 		return payout{}, err

@@ -1,0 +1,25 @@
+package modules
+
+import (
+	"fmt"
+
+	"coffer/fsm"
+	"coffer/fsm/payment"
+	"coffer/store"
+)
+
+// PayoutsLeftOut is the kind of the standing alarm about approved payouts that no file can take to the bank.
+const PayoutsLeftOut = "payouts_left_out"
+
+// leftOutAlarms names each bank account with such payouts, and the first of them.
+func leftOutAlarms(r store.Reader) (alarms []fsm.Alarm) {
+	for _, tenant := range payment.BankTenants(r) {
+		waiting := payment.LeftOut(r, tenant)
+		if len(waiting) == 0 {
+			continue
+		}
+		reason := fmt.Sprintf("payout %s %s; run coffer payment left-out --tenant %s", waiting[0].Payout, waiting[0].Cause, tenant)
+		alarms = append(alarms, fsm.Alarm{Kind: PayoutsLeftOut, Node: tenant, Reason: reason})
+	}
+	return alarms
+}

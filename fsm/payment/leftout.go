@@ -1,0 +1,95 @@
+package payment
+
+import (
+	"slices"
+
+	"coffer/fsm"
+	"coffer/store"
+)
+
+// Unwritable is why a payout has failed that no file could take to the bank.
+const Unwritable = "payee_details_insufficient"
+
+// Omission is an approved payout that an export could not write.
+type Omission struct {
+	Payout store.ID `cbor:"1,keyasint"`
+	Cause  string   `cbor:"2,keyasint"` // it continues "payout ID …", and repeats nothing of the payee
+}
+
+// Omissions is the input of LeaveOut, and the row that it stores.
+type Omissions struct {
+	Tenant  string     `cbor:"1,keyasint"`
+	Payouts []Omission `cbor:"2,keyasint,omitempty"`
+}
+
+var omissions = store.NewTable("payment.omissions", func(o *Omissions) store.Text { return store.Text(o.Tenant) }).Since(3)
+
+// LeftOut returns the payouts of a bank account that exports have left out, and that still wait.
+func LeftOut(r store.Reader, tenant string) (waiting []Omission) {
+	row, _ := omissions.Get(r, store.Text(tenant))
+	for _, o := range row.Payouts {
+		p, _ := Get(r, tenant, o.Payout)
+		if p.Direction == Out && p.Status == Approved {
+			waiting = append(waiting, o)
+		}
+	}
+	return waiting
+}
+
+// CauseOfOmission says why an export has left out a payout that still waits.
+func CauseOfOmission(r store.Reader, tenant string, id store.ID) (cause string, left bool) {
+	row, _ := omissions.Get(r, store.Text(tenant))
+	at := slices.IndexFunc(row.Payouts, func(o Omission) bool { return o.Payout == id })
+	p, _ := Get(r, tenant, id)
+	if at < 0 || p.Direction != Out || p.Status != Approved {
+		return "", false
+	}
+	return row.Payouts[at].Cause, true
+}
+
+// LeaveOut replaces the list of the payouts that exports have left out, of which it keeps MaxBatch.
+// The caller finds them, because destinations are encrypted. They stay approved.
+var LeaveOut = fsm.Command[Omissions, fsm.Nothing]{Name: "payment.leave_out/1", Since: 3, Rejects: fsm.Rejections{fsm.ErrNotPermitted}}
+
+func leaveOut(ctx *fsm.Context, c Omissions) (fsm.Nothing, error) {
+	if ctx.Actor.Kind != fsm.Operator {
+		return fsm.Nothing{}, fsm.ErrNotPermitted
+	}
+	c.Payouts = c.Payouts[:min(len(c.Payouts), MaxBatch)]
+	omissions.Put(ctx, c)
+	return fsm.Nothing{}, nil
+}
+
+// Omitted is the input of FailLeftOut.
+type Omitted struct {
+	Tenant string   `cbor:"1,keyasint"`
+	Payout store.ID `cbor:"2,keyasint"`
+}
+
+// ErrNotLeftOut answers a payout that no export has left out, or that could not go into a file now.
+var ErrNotLeftOut = fsm.Reject(fsm.Conflict, "payout_not_left_out")
+
+// FailLeftOut fails a payout that an export has left out. Amount and fee go back to the customer, and the
+// return of a line waits again. It refuses while the money may have left in another way: by hand, or in a
+// file that a restore has lost.
+var FailLeftOut = fsm.Command[Omitted, Payment]{
+	Name: "payment.fail_left_out/1", Since: 3, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNotLeftOut, ErrPaused},
+}
+
+func failLeftOut(ctx *fsm.Context, c Omitted) (Payment, error) {
+	if ctx.Actor.Kind != fsm.Operator {
+		return Payment{}, fsm.ErrNotPermitted
+	}
+	_, left := CauseOfOmission(ctx, c.Tenant, c.Payout)
+	p, _ := Get(ctx, c.Tenant, c.Payout)
+	if !left || !Payable(ctx, c.Tenant)(&p) {
+		return Payment{}, ErrNotLeftOut
+	}
+	restore := RestoreOf(ctx, c.Tenant)
+	mayBeInLostFile := restore.Epoch != 0 && !restore.Resumed && p.CreatedAt <= restore.Time
+	if mayBeInLostFile {
+		return Payment{}, ErrPaused
+	}
+	err := p.release(ctx, Unwritable, "")
+	return p, err
+}

@@ -1,0 +1,34 @@
+package settings
+
+import (
+	"errors"
+	"strings"
+
+	"coffer/fsm/money"
+)
+
+// withAddress declares the setting that has the postal address of an account's holder.
+func (s BankOf) withAddress(name string) BankOf {
+	doc := "street;building number;postcode;town;country of the holder of " + s.Name + ", which payouts abroad need"
+	s.Address = Since(3, parsed(name, "", "", doc, parseAddress))
+	return s
+}
+
+// parseAddress reads an address of which only town and country must be given. An empty text is none.
+func parseAddress(text string) (money.Address, error) {
+	if text == "" {
+		return money.Address{}, nil
+	}
+	parts := strings.Split(text, ";")
+	if len(parts) != 5 {
+		return money.Address{}, errors.New("is not street;building number;postcode;town;country")
+	}
+	for i, part := range parts {
+		parts[i] = strings.TrimSpace(part)
+	}
+	address := money.Address{Street: parts[0], Building: parts[1], Postcode: parts[2], Town: parts[3], Country: parts[4]}
+	if err := address.Check(); err != nil {
+		return money.Address{}, err
+	}
+	return address, printable(text)
+}

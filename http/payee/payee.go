@@ -1,0 +1,69 @@
+// Package payee has the members with which a request of any API gives the address and the bank of
+// a payee. They are personal data, so the caller encrypts them with the payee's name.
+package payee
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/money"
+	"coffer/http/api"
+	"coffer/store"
+)
+
+// Address is a postal address as a request gives it.
+type Address struct {
+	Street   string `json:"street,omitempty" mod:"trim" validate:"max=70"`
+	Building string `json:"building,omitempty" mod:"trim" validate:"max=16" doc:"Its number in the street"`
+	Postcode string `json:"postcode,omitempty" mod:"trim" validate:"max=16"`
+	Town     string `json:"town" mod:"trim" validate:"required,max=35"`
+	Country  string `json:"country" validate:"required,iso3166_1_alpha2"`
+}
+
+// AddressOf returns a stored address for a response, or nil if there is none.
+func AddressOf(stored money.Address) *Address {
+	if stored == (money.Address{}) {
+		return nil
+	}
+	return new(Address(stored))
+}
+
+// Check refuses a town without a letter. The rules of the members have checked all else.
+func (a *Address) Check() *api.Violation {
+	if a.Stored().Check() != nil {
+		return &api.Violation{Field: "town", Reason: "must be the name of a town"}
+	}
+	return nil
+}
+
+// Stored returns the address as it is kept. That of nil is empty.
+func (a *Address) Stored() money.Address {
+	if a == nil {
+		return money.Address{}
+	}
+	return money.Address(*a)
+}
+
+// CheckBIC refuses a member that is neither empty nor a BIC.
+func CheckBIC(field, text string) *api.Violation {
+	_, isBIC := money.ReadBIC(text)
+	if text != "" && !isBIC {
+		return &api.Violation{Field: field, Reason: "must be a BIC of 8 or 11 letters and digits"}
+	}
+	return nil
+}
+
+// version is that of the state machine from which files carry these members.
+const version = 3
+
+// CheckVersion refuses a request that has given any of these members before their version is in force.
+// A command cannot do that where they are part of an encrypted text.
+func CheckVersion(c *api.Call, given bool) error {
+	if !given {
+		return nil
+	}
+	return c.Read(func(v *store.View) error {
+		if store.VersionOf(v) < version {
+			return fsm.ErrNotFinalized.With(fsm.Number("version", version))
+		}
+		return nil
+	})
+}
