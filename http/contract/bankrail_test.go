@@ -125,12 +125,13 @@ func TestTheMoneyOfAnAppComesAndLeavesByBankFiles(t *testing.T) {
 	first, second := post("/be/api/v1/accounts", wallet), post("/be/api/v1/accounts", wallet)
 	b.imports(fmt.Sprintf(railStatement, first.IBAN[:4]+" "+first.IBAN[4:], first.AccountNumber, second.IBAN), "2 0 [currency_mismatch no_account no_account] 10500 0")
 
-	railCall[any](b, "POST", "/be/api/v1/direct-payment-contact", `{"title":"Landlord","iban":"AE220300000000000000042","accountTitle":"Omar"}`)
+	railCall[any](b, "POST", "/be/api/v1/direct-payment-contact", `{"title":"Landlord","iban":"AE220300000000000000042","accountTitle":"Omar",
+		"address":{"town":"Sharjah","country":"AE"}}`)
 	var sent [3]string
 	for i := range sent {
 		sent[i] = post("/tc/api/v1/direct-transfer", `{"currencyCode":"AED","paymentContactId":1,"purpose":"RENT","description":"May","amount":1000}`).GatewayRefID
 	}
-	b.exports("pacs.008", 0, `Ccy="AED">30.00<`, "<EndToEndId>"+sent[0]+"<", "<IBAN>AE220300000000000000042<", "<BICFI>IBTFAEASXXX<", "<Prtry>RENT<", sent[1]+" May<")
+	b.exports("pacs.008", 0, `Ccy="AED">30.00<`, "<EndToEndId>"+sent[0]+"<", "<IBAN>AE220300000000000000042<", "<BICFI>IBTFAEASXXX<", "<Prtry>RENT<", "<TwnNm>Sharjah<", sent[1]+" May<")
 	b.exports("csv", 1, sent[2]+",1000,AED,bank_account,AE220300000000000000042,Omar,")
 
 	notice := fmt.Sprintf(railNotice, first.IBAN, second.AccountNumber, sent[0], sent[1])

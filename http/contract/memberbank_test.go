@@ -67,12 +67,12 @@ func TestTheMoneyOfCustomersComesAndLeavesByBankFilesInProduction(t *testing.T) 
 	var sent [5]string
 	for i := range sent {
 		sent[i] = b.call("ann", "POST", "wallet/payouts", `{"amount":"10","currency":"AED","beneficiary_name":"Omar",
-			"account":"AE220300000000000000042","bank_code":"IBTFAEAS","country":"AE","reference":"May"}`, `pay_(\w+)`)
+			"account":"AE220300000000000000042","bank_code":"IBTFAEAS","country":"AE","reference":"May","beneficiary_address":{"town":"Sharjah","country":"AE"}}`, `pay_(\w+)`)
 	}
 	for _, digits := range sent[:4] {
 		b.call("compliance", "POST", "admin/transactions/pay_"+digits+"/resolve", `{"outcome":"approved","note":"Fine"}`, `"status":"pending"`)
 	}
-	b.exports("pacs.008", 0, `Ccy="AED">40.00<`, "<EndToEndId>"+sent[0]+"<", "<IBAN>AE220300000000000000042<", "<BICFI>IBTFAEAS<", sent[1]+" May<")
+	b.exports("pacs.008", 0, `Ccy="AED">40.00<`, "<EndToEndId>"+sent[0]+"<", "<IBAN>AE220300000000000000042<", "<BICFI>IBTFAEAS<", "<TwnNm>Sharjah<", sent[1]+" May<")
 	b.exports("csv", 1, sent[2]+",1000,AED,bank_account,AE220300000000000000042,Omar,CACC,IBTFAEAS")
 
 	notice := fmt.Sprintf(railNotice, "AE070331234567890123456", "no reference", sent[0], sent[1])
