@@ -40,7 +40,7 @@ func ownLedgers(b *bank.Bank) {
 	fsmtest.Must(b.Machine, book.CaptureHold, book.Capture{ID: stay.State.ID, Amount: 120, Partial: true})
 	fsmtest.Must(b.Machine, outbox.AddEndpoint, outbox.Endpoint{Surface: book.Platform, URL: "sealed", Secret: "sealed"})
 	fsmtest.Must(b.Machine, book.ReleaseHold, book.Releasing{ID: stay.State.ID})
-	fsmtest.Must(b.Machine, book.PlaceHold, book.Placing{Posting: bank.Move("ann", "hotel", 10)}) // It stays open.
+	fsmtest.Must(b.Machine, book.PlaceHold, book.Placing{Posting: bank.Move("ann", "hotel", 10)})                           // It stays open.
 	fsmtest.Must(b.Machine, book.Post, book.Draft{Postings: []book.Posting{bank.Move("cash", "hotel", 1)}, Day: first.Day}) // It ends a second stretch of today.
 	closedPeriods(b)
 }
