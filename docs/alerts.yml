@@ -71,6 +71,13 @@ groups:
         annotations:
           summary: A bank may pay a payout of {{ $labels.job }} twice, or not at all ({{ $labels.type }}). Payments go on.
           action: Run coffer alarm list, ask the bank about the payout that it names, and follow docs/bankpayouts.md.
+      - alert: CofferLineWithdrawn
+        expr: max by (job) (coffer_alarm{type="line_withdrawn"}) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: A bank has withdrawn an entry that {{ $labels.job }} has imported as booked. Payments go on.
+          action: Run coffer alarm list, check the entry at the bank, and clear the line that the alarm names as docs/waiting-lines.md says.
       - alert: CofferPayoutsLeftOut
         expr: max by (job) (coffer_alarm{type="payouts_left_out"}) > 0
         labels:

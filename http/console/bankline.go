@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/http/personal"
+	"coffer/http/rail/bankimport"
 	"coffer/store"
 )
 
@@ -99,6 +100,7 @@ var whyUnmatched = map[string]string{
 	payment.BatchTotal: "This is the sum of a batch, whose parts may come in another file. Import that first: they could count a second time",
 
 	payment.SeveralPayees: "It has several references. Credit it only if all of it is for one of them",
+	bankimport.Withdrawn:  "The bank has withdrawn an entry that an earlier file had as booked, and this is its opposite. Check it at the bank, then undo what that entry has booked",
 }
 
 // stated returns a line as its bank has stated it. Both are empty where no import has kept it.

@@ -15,7 +15,13 @@ import (
 func (s *source) caveats(chain []payment.Statement) []string {
 	notes := slices.Clone(s.Caveats)
 	if s.Correction {
-		notes = append(notes, "The file corrects an earlier one. Its lines that are not known wait, and what the earlier file has booked stays booked: compare the two.")
+		notes = append(notes, "The file corrects an earlier one. Its lines that are not known wait: compare the two.")
+	}
+	if s.takesBack() && s.version < withdrawalVersion {
+		notes = append(notes, "What an earlier file has booked stays booked. Import this file again after coffer cluster finalize-upgrade, which finds what it withdraws.")
+	}
+	if s.Failed > len(s.Cancelled) {
+		notes = append(notes, fmt.Sprintf("Failed rows that could not be compared with earlier files: %d. Check that none of them was booked.", s.Failed-len(s.Cancelled)))
 	}
 	if len(s.Accounts) == 0 {
 		notes = append(notes, "The file names no account, so it could not be checked that it is of this one.")

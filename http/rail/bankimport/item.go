@@ -37,6 +37,8 @@ type item struct {
 	certain bool    // it ends the doubt about its line
 	again   bool    // an earlier statement of the file has it, too
 	byHand  bool    // a person may have booked it under another reference
+	// withdraws is the line that it takes back. No file states such an item.
+	withdraws *stored
 }
 
 func (it *item) detail() *statement.Detail {
@@ -78,6 +80,9 @@ func (it *item) stated() (best, other string) {
 
 // former is the id under which version 1 books the item. It is empty if the bank gives none.
 func (it *item) former() string {
+	if it.withdraws != nil {
+		return it.withdraws.External + withdrawalMark
+	}
 	best, _ := it.stated()
 	if it.part != nil && best != "" && best == it.entry.Reference {
 		return fmt.Sprintf("%s#%d", best, it.part.Position)
@@ -202,8 +207,13 @@ func (s *source) line(it *item) payment.Line {
 	} else {
 		l.Parts = int64(len(it.entry.Parts))
 	}
+	if it.withdraws != nil {
+		l.UETR, l.Names = it.withdraws.UETR, it.withdraws.Names
+	}
 	if it.like != nil {
 		l.Doubt, l.Like = payment.Doubtful, it.like.Number
+	} else if it.withdraws != nil {
+		l.Doubt, l.Like = Withdrawn, it.withdraws.Number
 	} else if s.seen || s.Correction || it.byHand {
 		l.Doubt = payment.Doubtful
 	} else if b := cmp.Or(s.Closing, s.Opening); b != nil && b.Currency != l.Currency {

@@ -48,6 +48,8 @@ type planner struct {
 	lines   map[uint64]*stored
 	loaded  map[search][]*stored       // what the view has answered, if anything
 	planned map[payment.Clue][]*stored // the new lines of the statements before
+	// withdrawals are the stored ones of each amount that has been asked for.
+	withdrawals map[payment.Clue][]*stored
 }
 
 type search struct {
@@ -61,7 +63,7 @@ func (p *planner) find(s search) []*stored {
 	found, ok := p.loaded[s]
 	if !ok {
 		for l := range payment.Lines(p.view, s.clue, s.first, s.last) {
-			if _, known := l.In(string(s.without)); !known {
+			if _, known := l.In(string(s.without)); !known && !isWithdrawal(&l) {
 				found = append(found, p.keep(l))
 			}
 		}
@@ -103,7 +105,7 @@ func (p *planner) compare(s *source, more bool) {
 	p.apply(s, sameDay, p.ofDay)
 	p.apply(s, otherDays, p.ofReference)
 	p.apply(s, otherDays, p.ofUETR)
-	mixed := slices.ContainsFunc(p.formats, func(format string) bool { return format != string(s.Format) })
+	mixed := slices.ContainsFunc(p.formats, func(format string) bool { return format != string(s.Format) && format != withdrawalFormat })
 	near := func(it *item) (search, bool) {
 		day := cmp.Or(it.day, p.today)
 		return search{p.clue(it), day.Plus(-payment.NearDays), day.Plus(payment.NearDays), s.Format}, mixed
@@ -115,6 +117,7 @@ func (p *planner) compare(s *source, more bool) {
 	if mixed {
 		p.doubtOtherAmounts(s)
 	}
+	p.doubtReversals(s)
 	if !slices.Contains(p.formats, string(s.Format)) {
 		p.formats = append(p.formats, string(s.Format))
 	}

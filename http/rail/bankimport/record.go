@@ -60,7 +60,7 @@ type recorder struct {
 	ownerKeys map[store.ID]*secret.Key // of those whose payouts the file returns
 	sources   []*source
 	recorded  map[uint64]bool // the statements whose balances are stored
-	fileHash  uint64          // of a CSV file that is new
+	fileHash  uint64          // of a new file that is CSV, or that takes entries back
 	suspense  int             // credits that were booked for nobody
 	caveats   []string        // of all sources
 	done, all int
@@ -89,6 +89,9 @@ func (r *recorder) plan(v *store.View, h hasher) error {
 			r.file.Statements[i].Format = statement.BAI2
 		}
 		s := newSource(v, r.Tenant, h, &r.file.Statements[i])
+		if s.Deletion && len(s.Cancelled) > 0 && s.version < withdrawalVersion {
+			return refuse(s.Place, "the group deletes entries of an earlier file. Such a file can be imported after coffer cluster finalize-upgrade")
+		}
 		if b, ok := s.balances(r.account); ok && !r.recorded[s.id] && !ours[s.id] {
 			b.At = v.Applied().Time + store.Time(i+1)
 			chain = append(chain, b)
@@ -96,6 +99,7 @@ func (r *recorder) plan(v *store.View, h hasher) error {
 		r.sources, r.all, ours[s.id] = append(r.sources, s), r.all+len(s.items), true
 	}
 	p := planner{view: v, tenant: r.Tenant, last: intake.Lines, lines: map[uint64]*stored{}, loaded: map[search][]*stored{}, planned: map[payment.Clue][]*stored{}}
+	p.withdrawals = map[payment.Clue][]*stored{}
 	p.today, p.formats = payment.DayOf(v.Applied().Time), slices.Clone(intake.Formats)
 	bySource := make(map[uint64]*payment.Statement, len(chain))
 	for i := range chain {
@@ -103,12 +107,13 @@ func (r *recorder) plan(v *store.View, h hasher) error {
 	}
 	hash := h.of("file " + r.digest)
 	seen := payment.HasFile(v, r.Tenant, hash)
+	withdraws := store.VersionOf(v) >= withdrawalVersion && slices.ContainsFunc(r.sources, (*source).takesBack)
 	for i, s := range r.sources {
-		if s.chain = bySource; s.Format == statement.CSV && !seen {
+		if s.chain = bySource; (s.Format == statement.CSV || withdraws) && !seen {
 			r.fileHash = hash
 		}
 		s.seen = seen
-		p.compare(s, i < len(r.sources)-1)
+		p.compare(s, withdraws || i < len(r.sources)-1)
 		if err := r.findKeys(v, s); err != nil {
 			return err
 		}
@@ -123,7 +128,20 @@ func (r *recorder) plan(v *store.View, h hasher) error {
 	for _, s := range r.sources {
 		r.caveats = append(r.caveats, s.caveats(chain)...)
 	}
+	if withdraws {
+		r.addWithdrawals(p.withdraw(r.sources, h))
+	}
 	return nil
+}
+
+// addWithdrawals has the withdrawals recorded after the lines of the file, which they may take back.
+func (r *recorder) addWithdrawals(s *source) {
+	if len(s.items) == 0 {
+		return
+	}
+	r.sources = append(r.sources, s)
+	r.all += len(s.items)
+	r.result.note("Entries that were imported as booked and that the bank has withdrawn: %d. Each waits as a line of the opposite sign, and no balance has changed.", len(s.items))
 }
 
 // noteLeftOut counts the entries of the file that the bank has not booked.
@@ -137,7 +155,7 @@ func (r *recorder) noteLeftOut() {
 		r.result.note("Entries that the bank has not booked yet are left out: %d.", pending)
 	}
 	if failed > 0 {
-		r.result.note("Rows that have failed or were cancelled are left out: %d. If an earlier file had one as booked, it stays booked.", failed)
+		r.result.note("Rows that have failed or were cancelled are left out: %d.", failed)
 	}
 }
 

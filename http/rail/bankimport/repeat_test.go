@@ -46,7 +46,7 @@ func TestWhatMayCountAlreadyOrIsNotForOneCustomerWaits(t *testing.T) {
 		"a final BAI2 of the day has the reference": {[]string{wire("1", "4", "POST", 100), wire("1", "2", "POST", 100)}, 100, nil},
 		"a final BAI2 of the day has another":       {[]string{wire("1", "4", "MEMO", 100), wire("1", "2", "POST", 100)}, 100, doubt},
 		"two unmarked BAI2 files have one day":      {[]string{wire("1", "", "MEMO", 100), wire("1", "", "POST", 100)}, 100, doubt},
-		"a correction changes an amount":            {[]string{wire("1", "2", "POST", 900), wire("3", "2", "POST", 100)}, 900, doubt},
+		"a correction changes an amount":            {[]string{wire("1", "2", "POST", 900), wire("3", "2", "POST", 100)}, 900, waits{payment.Doubtful: 100, "withdrawn": -900}},
 		"a correction comes before its original":    {[]string{wire("3", "2", "POST", 100), wire("1", "2", "POST", 900)}, 900, doubt},
 		"a correction repeats a line":               {[]string{wire("1", "2", "POST", 100), wire("3", "2", "POST", 100)}, 100, nil},
 

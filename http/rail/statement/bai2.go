@@ -70,6 +70,9 @@ func (r *bai2Reader) take(record bai2Record) error {
 		r.endAccount()
 		return r.account.check(record, "account", "")
 	case "98":
+		if r.group.members == 0 && r.isDeletion() {
+			return r.deleteGroup(record)
+		}
 		return r.group.check(record, "group", "accounts")
 	case "99":
 		return r.file.check(record, "file", "groups")
@@ -120,11 +123,8 @@ func (r *bai2Reader) beginAccount(record bai2Record) error {
 	if err != nil {
 		return err
 	}
-	r.open, r.sum = Statement{Place: Place{Line: record.line}, Format: BAI2, Accounts: []string{field(Compact(account.AccountNumber))}}, 0
+	r.open, r.sum = Statement{Place: Place{Line: record.line}, Format: r.format(), Accounts: []string{field(Compact(account.AccountNumber))}}, 0
 	r.open.Correction = r.status == "3" && !r.isInterim()
-	if r.modifier == "4" {
-		r.open.Format = BAI2SameDay
-	}
 	if r.ownCurrency = strings.ToUpper(cmp.Or(account.CurrencyCode, r.currency, "USD")); !csvCurrency.MatchString(r.ownCurrency) {
 		return refuse(record.line, "the currency of the group must be a code such as USD")
 	}
@@ -148,9 +148,12 @@ func (r *bai2Reader) beginAccount(record bai2Record) error {
 func (r *bai2Reader) endAccount() {
 	s := r.open
 	switch {
+	case r.isDeletion():
+		s.Opening, s.Closing, s.Entries, s.Cancelled = nil, nil, nil, s.Entries
+		s.Deletion, s.Caveats = true, []string{deletionCaveat}
 	case r.isVoid():
 		s.Opening, s.Closing = nil, nil
-		s.Caveats = []string{"A group of the BAI2 file is a test or deletes an earlier group, and is left out. What an earlier file has booked stays booked."}
+		s.Caveats = []string{"A group of the BAI2 file is a test or deletes an interim report, and is left out."}
 	case r.isInterim():
 		s.Opening, s.Closing, s.Entries, s.Pending = nil, nil, nil, len(s.Entries)
 		s.Caveats = []string{"A group of the BAI2 file is an interim report, so its entries and balances are left out. Import the final file of that day."}
@@ -160,8 +163,36 @@ func (r *bai2Reader) endAccount() {
 		s.Opening = nil
 		s.Caveats = []string{"The entries of the BAI2 file do not lead from its opening to its closing balance, so it does not list all payments. Only the closing balance is kept."}
 	}
+	listsAll := len(s.Caveats) == 0
+	if s.Correction && listsAll || s.Deletion && len(s.Cancelled) == 0 {
+		s.Replaces = &Scope{Day: r.day, Currency: r.ownCurrency}
+	}
 	r.into.Statements = append(r.into.Statements, s)
 }
+
+const deletionCaveat = "A group of the BAI2 file deletes an earlier group. A closing balance of that group is kept until another one is imported."
+
+// deleteGroup ends a deletion that names no account, and so stands for all accounts of its day.
+func (r *bai2Reader) deleteGroup(trailer bai2Record) error {
+	err := r.group.check(trailer, "group", "accounts")
+	if err != nil {
+		return err
+	}
+	r.into.Statements = append(r.into.Statements, Statement{
+		Place: Place{Line: trailer.line}, Format: r.format(), Deletion: true, Replaces: &Scope{Day: r.day}, Caveats: []string{deletionCaveat},
+	})
+	return r.budget.statement(trailer.line)
+}
+
+func (r *bai2Reader) format() Format {
+	if r.modifier == "4" {
+		return BAI2SameDay
+	}
+	return BAI2
+}
+
+// isDeletion reports whether the group deletes one whose entries may have been booked.
+func (r *bai2Reader) isDeletion() bool { return r.status == "2" && !r.isInterim() }
 
 // isVoid reports whether the group deletes an earlier one (2) or is a test (4).
 func (r *bai2Reader) isVoid() bool { return r.status == "2" || r.status == "4" }
@@ -194,7 +225,7 @@ func (r *bai2Reader) entry(record bai2Record) error {
 		return err
 	case code == "890": // information without money
 		return nil
-	case r.isVoid():
+	case r.isVoid() && !r.isDeletion():
 		return refuse(record.line, "the entry is in a group with status %s, a test or a deletion, so no money has moved: have the bank send the real file", r.status)
 	case d.Amount == "" || amount < 0:
 		return refuse(record.line, "the record 16 must have an amount without a minus: its type code gives the direction")

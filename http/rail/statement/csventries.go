@@ -22,9 +22,10 @@ type csvEntries struct {
 	directions     directionSigns   // of the column that gives the direction
 	unnamed        []directionSigns // of every column, if the amount alone gives the direction
 	statuses       statusColumns
-	skipping       bool   // the last row of a payment was left out, and so are the rows that continue it
-	lastReference  string // of the last row with an amount
-	partRows       int    // rows that continue the last entry with an amount of their own
+	skipping       bool        // the last row of a payment was left out, and so are the rows that continue it
+	lastReference  string      // of the last row with an amount
+	partRows       int         // rows that continue the last entry with an amount of their own
+	failed         *failedRows // nil until a row has failed
 }
 
 type rowValues struct{ day, valueDay, amount readings }
@@ -56,17 +57,25 @@ func (t *csvTable) readEntries(lines *textLines, layout csvLayout, b *budget, in
 	if err := c.settle(); err != nil {
 		return err
 	}
+	if c.failed != nil {
+		c.statement.Cancelled = c.failed.entries(&c)
+	}
 	into.Statements = append(into.Statements, c.statement)
 	return cmp.Or(c.checkDirections(), c.checkDistinct())
 }
 
-func (c *csvEntries) add(row csvRow) (err error) {
+func (c *csvEntries) add(row csvRow) error {
 	if err := c.checkWidth(row); err != nil {
 		return err
 	}
 	if err := c.checkBooked(row); err != nil {
 		return err
 	}
+	return c.read(row, c.day)
+}
+
+// read appends the entry of a row, whose booking date is read by the function that is given.
+func (c *csvEntries) read(row csvRow, day func(csvRow, columnKey) (readings, error)) (err error) {
 	c.skipping, c.partRows = false, 0
 	e := Entry{Line: row.line, Currency: c.layout.currency}
 	e.Name, e.Account, e.Text = field(c.cell(row, keyName)), field(Compact(c.cell(row, keyAccount))), c.text(row, "")
@@ -87,7 +96,7 @@ func (c *csvEntries) add(row csvRow) (err error) {
 	if v.amount, err = c.amount(row, e.Currency); err != nil {
 		return err
 	}
-	if v.day, err = c.day(row, keyDate); err != nil {
+	if v.day, err = day(row, keyDate); err != nil {
 		return err
 	}
 	if v.valueDay, err = c.day(row, keyValueDate); err != nil {

@@ -66,12 +66,25 @@ func (c *csvEntries) skip(row csvRow, status rowStatus) error {
 	} else {
 		c.statement.Pending++
 	}
-	return c.checkWidth(row)
+	err := c.checkWidth(row)
+	if err != nil {
+		return err
+	}
+	if c.failed != nil {
+		c.failed.skipping = true
+	}
+	if status == statusFailed {
+		c.keepFailed(row)
+	}
+	return nil
 }
 
 // continueEntry adds the text of a row to the entry above it. Two such rows with amounts of their
 // own show that the entry is the sum of several payments.
 func (c *csvEntries) continueEntry(row csvRow) {
+	if c.skipping && c.failed != nil {
+		c.failed.continueEntry(row)
+	}
 	if c.skipping || c.footer != 0 || len(c.values) == 0 {
 		return
 	}

@@ -56,12 +56,25 @@ type Statement struct {
 	Entries          []Entry
 	Pending          int // how many entries are left out because the bank has not booked them
 	Failed           int // how many are left out because it never will
+	// Cancelled are the entries that the bank says do not stand: the failed rows that could be read,
+	// or the entries of a deletion. An earlier file may have had them as booked.
+	Cancelled []Entry
 	// Correction says that it replaces an earlier statement, whose entries may count already.
 	Correction bool
+	// Deletion says that it takes back an earlier statement. It has no Entries, and may have no Accounts.
+	Deletion bool
+	// Replaces is set if no earlier entry of a day stands, other than those among Entries.
+	Replaces *Scope
 	// SharedBalances says that it is a page which repeats the balances of its whole statement.
 	SharedBalances bool
 	// Caveats are sentences for the operator on what the reader has left out or could not check.
 	Caveats []string
+}
+
+// Scope is the entries of one day in one currency, or in all if Currency is empty.
+type Scope struct {
+	Day      Day
+	Currency string
 }
 
 // Day is a day of the bank's calendar, written as the number YYYYMMDD. Zero is no day.
