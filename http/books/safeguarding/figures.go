@@ -73,6 +73,7 @@ type figures struct {
 	assumed     map[ledger.Day]ledger.Amount // what is added to that until a statement closes the day
 	earlyDebits []Entry                      // of payments that the books have recorded on a later day
 	paidOut     ledger.Amount                // the payouts among those
+	unclaimed   ledger.Amount                // credits that wait, and so are somebody else's money
 
 	sums    map[Figure]ledger.Amount
 	counts  map[Figure]int

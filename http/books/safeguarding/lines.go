@@ -104,6 +104,7 @@ func (s *survey) addLine(v *store.View, u *payment.Unmatched) {
 		s.lines.awaited[sum{u.Currency, line.amount}] = true
 		if line.day <= s.day && !s.countsElsewhere(v, &l, true) {
 			s.wait(u, line)
+			s.noteUnclaimed(v, u, &l)
 		}
 	case u.Cleared == payment.AsCharge, u.Cleared == payment.AsInterest, u.Cleared == payment.AsDebit && !bookedAs(v, u):
 		s.pair(u.Currency, "", line, s.inBooks(line.amount, u.EndedAt))

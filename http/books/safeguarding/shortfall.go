@@ -81,7 +81,7 @@ func (all surveys) shortfalls(s *survey) (map[string]ledger.Amount, error) {
 		if err != nil {
 			return nil, err
 		}
-		owed := max(s.sum(f.owed, -f.elsewhere, -f.paidOut), 0)
+		owed := s.sum(max(s.sum(f.owed, -f.elsewhere, -f.paidOut), 0), f.unclaimed)
 		short[currency] = max(s.sum(owed, -max(held, 0)), 0) // An overdraft holds nothing, and is owed to no customer.
 	}
 	return short, s.err
@@ -160,6 +160,20 @@ func (s *survey) noteForShortfall(currency string, e Entry) {
 		}
 	default:
 	}
+}
+
+// noteUnclaimed counts a waiting credit as owed, because its payer's money must not cover what a customer lacks.
+// It leaves out a credit that may be a repeat, that the bank has recalled, that people have credited already, or
+// that undoes a debit of no payment.
+func (s *survey) noteUnclaimed(r store.Reader, u *payment.Unmatched, l *payment.Line) {
+	p, _ := payment.Get(r, u.Tenant, u.Payment)
+	credited := p.Status == payment.Credited && p.Amount == u.Amount
+	undoesDebit := l.Reversal && u.Payment == ""
+	if u.Debit || credited || undoesDebit || u.Reason == payment.Doubtful || u.Reason == payment.Recalled {
+		return
+	}
+	f := s.of(u.Currency)
+	f.unclaimed = s.sum(f.unclaimed, u.Amount)
 }
 
 // assume counts an amount as booked by the bank on a day, for as long as no statement closes that day.

@@ -52,6 +52,19 @@ func TestARecallThatWaitsIsAShortfallUntilItIsTakenFromTheCustomer(t *testing.T)
 	d.wants(quiet, figures{0, 10_000, 0, 0, -10_000}, figures{})
 }
 
+func TestACreditThatWaitsCoversNoRecall(t *testing.T) {
+	d := funded(t)
+	d.books(1, 12_000, payment.Receipt{External: "of a stranger"})
+	d.state(1)
+	d.lacks(0)
+	d.books(2, -10_000, payment.Receipt{External: "recall", Reference: d.reference, Reversal: true})
+	d.on(3)
+	d.state(2)
+	d.lacks(10_000)
+	d.clear("recall", payment.AsDebit)
+	d.lacks(0)
+}
+
 func TestTakingADebitLeavesShortWhatTheCustomerHasSpent(t *testing.T) {
 	d := funded(t)
 	d.Register("bob@example.org")
@@ -75,6 +88,8 @@ func TestAChargeIsAShortfallHoweverItIsClearedUntilItIsPaidIn(t *testing.T) {
 		d.lacks(30)
 		d.books(2, 30, payment.Receipt{External: "paid in"})
 		d.state(2)
+		d.lacks(30)
+		d.clear("paid in", payment.AsCharge)
 		d.lacks(0)
 	}
 }
