@@ -37,9 +37,21 @@ func (s *source) caveats(chain []payment.Statement) []string {
 		notes = append(notes, fmt.Sprintf("The %s has no opening balance, so its entries could not be checked against its closing balance.", s.kind()))
 	}
 	if s.Closing != nil && s.Closing.Day == 0 {
-		notes = append(notes, fmt.Sprintf("The closing balance of the %s has no date, so it is not kept.", s.kind()))
+		notes = append(notes, fmt.Sprintf("The closing balance of the %s has no date that is in the calendar, so it is not kept.", s.kind()))
 	}
 	return notes
+}
+
+// dropPostdatedBalances takes the balances from a statement that closes well after today. Kept, they would stand
+// in for the account's latest balance until that day, and hide every real one.
+func dropPostdatedBalances(s *statement.Statement, today payment.Day) {
+	if s.Closing == nil || payment.Day(s.Closing.Day) <= today.Plus(payment.NearDays) {
+		return
+	}
+	s.Caveats = append(s.Caveats, fmt.Sprintf("The statement closes on %s, more than %d days from now, so its balances are not kept. Ask the bank about its dates.",
+		payment.Day(s.Closing.Day), payment.NearDays))
+	s.Opening = nil
+	s.Closing = nil
 }
 
 func (s *source) kind() string {

@@ -84,6 +84,7 @@ func (r *recorder) plan(v *store.View, h hasher) error {
 	oldestFirst(r.file.Statements)
 	ours := map[uint64]bool{}
 	for i := range r.file.Statements {
+		dropPostdatedBalances(&r.file.Statements[i], payment.DayOf(v.Applied().Time))
 		r.splitBatches(v, &r.file.Statements[i])
 		if r.file.Statements[i].Format == statement.BAI2SameDay && store.VersionOf(v) < 3 {
 			r.file.Statements[i].Format = statement.BAI2
