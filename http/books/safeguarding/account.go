@@ -19,6 +19,8 @@ type account struct {
 	apis   []string
 	books  books.Group
 	stated map[closing]payment.Statement
+	// lowest is the lowest closing balance among the issues of each numbered statement.
+	lowest map[numbered]ledger.Amount
 	// linesSince is, for each API of an upgraded ledger, from when its imports have stored lines.
 	linesSince map[string]store.Time
 	imported   bool // a file of the bank has been recorded for one of its APIs
@@ -29,12 +31,25 @@ type closing struct {
 	day      ledger.Day
 }
 
+// numbered is what a statement and its corrections have in common.
+type numbered struct {
+	closing
+	format, sequence string
+	opening          payment.Balance
+}
+
+func numberedOf(s *payment.Statement) numbered {
+	return numbered{closing{s.Currency, dayOf(s.Closing.Day)}, s.Format, s.Sequence, s.Opening}
+}
+
 func accountsOf(r store.Reader) (all []*account) {
 	for _, api := range payment.BankTenants(r) {
 		bank, _ := payment.BankOf(r, api) // BankTenants lists those that have one.
 		at := slices.IndexFunc(all, func(a *account) bool { return a.number == bank.Number })
 		if at < 0 {
-			at, all = len(all), append(all, &account{number: bank.Number, stated: map[closing]payment.Statement{}, linesSince: map[string]store.Time{}})
+			at, all = len(all), append(all, &account{
+				number: bank.Number, stated: map[closing]payment.Statement{}, lowest: map[numbered]ledger.Amount{}, linesSince: map[string]store.Time{},
+			})
 		}
 		all[at].add(r, api)
 	}
@@ -52,7 +67,27 @@ func (a *account) add(r store.Reader, api string) {
 		if before, known := a.stated[at]; s.Account == a.number && !s.Interim && (!known || follows(&s, &before)) {
 			a.stated[at] = s
 		}
+		a.noteIssue(&s)
 	}
+}
+
+// noteIssue keeps the closing balance of a statement if no other issue of it has a lower one.
+func (a *account) noteIssue(s *payment.Statement) {
+	if s.Account != a.number || s.Interim || s.Number() == 0 {
+		return
+	}
+	lowest, known := a.lowest[numberedOf(s)]
+	if !known || s.Closing.Amount < lowest {
+		a.lowest[numberedOf(s)] = s.Closing.Amount
+	}
+}
+
+// hasLowerIssue tells that another issue of the statement that closes a day has a lower balance. Files come in any
+// order, so that one may be the correction.
+func (a *account) hasLowerIssue(at closing) bool {
+	s := a.stated[at]
+	lowest, known := a.lowest[numberedOf(&s)]
+	return known && lowest < s.Closing.Amount
 }
 
 // never is later than every time in the log.

@@ -157,7 +157,8 @@ func (i *Item) listed() bool {
 }
 
 // Alarms names each bank account and currency in which the bank holds less than is owed now, or whose latest
-// statement has a difference. It reads the accounts and payments of the bank accounts that have imports.
+// statement has a difference or an issue with a lower balance.
+// It reads the accounts and payments of the bank accounts that have imports.
 func (c *Comparison) Alarms() (alarms []fsm.Alarm, err error) {
 	for _, a := range c.accounts {
 		reasons, err := c.surveysOf(a).reasons()
@@ -183,6 +184,9 @@ func (all surveys) reasons() (map[string]string, error) {
 			return nil, err
 		}
 		s.of(currency).own = s.of(currency).assets // The books balance, so this is owed and own together.
+		if all.version >= shortfallVersion && all.account.hasLowerIssue(closing{currency, day}) {
+			reasons[currency] = "the bank has issued its statement of " + day.String() + " with two balances, and the lower one may be right; ask it, or import its next statement"
+		}
 		item := s.item(currency)
 		if item.Differs() || s.err != nil {
 			reasons[currency] = "the books do not explain the bank's balance; run coffer books safeguarding --date " + day.String()

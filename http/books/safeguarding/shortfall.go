@@ -182,6 +182,15 @@ func (s *survey) assume(currency string, day ledger.Day, amount ledger.Amount) {
 	f.assumed[day] = s.sum(f.assumed[day], amount)
 }
 
+// assumeDebit counts the debit of a payout whose return has come first. What comes back has left before, so the
+// return alone covers no shortfall.
+func (s *survey) assumeDebit(p *payment.Payment, back booking) {
+	debitIsKnown := p.External != "" || s.lines.named[p.ID]
+	if p.Out.Bounced && !debitIsKnown && back.day != 0 && back.day <= s.day {
+		s.assume(p.Currency, back.day, -back.amount)
+	}
+}
+
 // excessOf is what the bank has debited beyond the payout that a line names, as an amount below zero. It is above
 // zero if the bank has debited less.
 func excessOf(r store.Reader, u *payment.Unmatched) ledger.Amount {

@@ -144,6 +144,19 @@ func TestAPayoutThatPeopleHaveConfirmedHidesNoShortfall(t *testing.T) {
 	d.lacks(699) // The payout has earned a fee of 1.
 }
 
+func TestAReturnThatComesBeforeItsDebitHidesNoShortfall(t *testing.T) {
+	d := funded(t)
+	id := d.payout()
+	d.on(2)
+	d.books(2, -700, payment.Receipt{External: "debit"})
+	d.books(2, 1000, naming(id, "back", true))
+	d.state(0)
+	d.lacks(700)
+	d.books(2, -1000, naming(id, "out", false))
+	d.state(0)
+	d.lacks(700)
+}
+
 func TestAChargeKeptFromAPayoutIsAShortfallBeforeTheNextStatement(t *testing.T) {
 	d := funded(t)
 	d.on(2)

@@ -82,6 +82,7 @@ func (s *survey) addPayment(r store.Reader, api string, p *payment.Payment, unpa
 	switch {
 	case undone: // Its lines cancel each other, and so do its postings.
 		s.pair(p.Currency, p.ID, s.atBank(r, api, p.External), s.atBank(r, api, p.Out.ReturnedBy))
+		s.assumeDebit(p, s.atBank(r, api, p.Out.ReturnedBy))
 		if p.ReturnsLine() {
 			s.pair(p.Currency, p.ID, s.inBooks(p.Amount, p.CreatedAt), s.inBooks(-p.Amount, cmp.Or(p.EndedAt, p.Out.ReturnedAt)))
 		}
