@@ -1,0 +1,57 @@
+package safeguarding_test
+
+import (
+	"testing"
+
+	"coffer/fsm"
+	"coffer/fsm/fsmtest"
+	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/ledger"
+	"coffer/fsm/payment"
+	"coffer/store"
+)
+
+func TestAStatementThatComesAfterItsCorrectionRaisesAnAlarm(t *testing.T) {
+	w := newWeek(t, 1, nil)
+	credit := w.model.book(movement{amount: 50, text: w.payIn()})
+	w.model.misstate([]movement{credit, w.model.numbered(movement{amount: 700, text: w.payIn()})})
+	w.endDay()
+	w.take(w.model.outbox[1])
+	w.Equal(w.alarms(), []string(nil))
+	w.take(w.model.outbox[0])
+	w.Equal(w.alarms(), []string{fsm.Safeguarding})
+}
+
+func TestTheNextStatementConfirmsACorrectionThatAddsACredit(t *testing.T) {
+	w := newWeek(t, 1, nil)
+	w.model.book(movement{amount: 50, text: w.payIn()})
+	w.model.misstate(w.model.bookings)
+	w.model.book(movement{amount: 700, text: w.payIn()})
+	w.endDay()
+	w.takeAll()
+	w.Equal(w.alarms(), []string{fsm.Safeguarding})
+	w.endDay()
+	w.takeAll()
+	w.wantsAllSettled()
+}
+
+func TestTwoIssuesOfAStatementRaiseNoAlarmWhileVersion2IsInForce(t *testing.T) {
+	d := aevion(t, fsmtest.Options{Version: 2}, 0)
+	d.books(1, 10_000, payment.Receipt{External: "in", Reference: d.reference})
+	d.state(0)
+	for source, balance := range []ledger.Amount{9000, 10_000} {
+		step := payment.Step{Tenant: d.api, Statements: []payment.Statement{{
+			Account: iban, Currency: d.currency, Source: uint64(source + 1), Format: "camt.053", Sequence: "7", Closing: payment.Balance{Day: d.bankDay(1), Amount: balance},
+		}}}
+		d.Bank.Read(func(v *store.View) { step.After = payment.IntakeOf(v, d.api).Steps })
+		bank.By(d.Bank, bank.Root, payment.RecordLines, step)
+	}
+	raised := func() int {
+		alarms, err := d.open().Alarms()
+		d.must(err)
+		return len(alarms)
+	}
+	d.Equal(raised(), 0)
+	bank.By(d.Bank, bank.Root, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 3})
+	d.Equal(raised(), 1)
+}

@@ -1,0 +1,206 @@
+package safeguarding_test
+
+import (
+	"cmp"
+	"flag"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"coffer/fsm"
+	"coffer/fsm/fsmtest"
+	"coffer/fsm/modules"
+	"coffer/fsm/payment"
+	"coffer/fsm/wallet"
+	"coffer/store"
+)
+
+var (
+	weeks      = flag.Int("weeks", 4, "how many weeks each test of mixed habits runs")
+	chosenSeed = flag.Uint64("seed", 0, "of each week; random when zero")
+)
+
+// standing is what the books say of the bank account.
+type standing struct {
+	Booked   int64   // the partner's money, less its debt
+	Owed     int64   // the same without the debt
+	Waiting  int64   // lines that wait, credits less debits
+	Doubtful []int64 // those that wait as possible repeats, which Waiting leaves out
+	// Bounced are the payouts whose return has come before their debit. The books have neither of the two.
+	Bounced []int64
+}
+
+func (w *week) standing() standing {
+	p := w.partner.Position()
+	s := standing{Booked: int64(p.Balance + p.Users + p.Leaving), Owed: int64(max(p.Balance, 0) + p.Users + p.Leaving)}
+	w.Bank.Read(func(v *store.View) {
+		for _, u := range payment.AllUnmatched(v, w.api, true, nil) {
+			amount := int64(u.Amount)
+			if u.Debit {
+				amount = -amount
+			}
+			if u.Reason == payment.Doubtful {
+				s.Doubtful = append(s.Doubtful, amount)
+			} else {
+				s.Waiting += amount
+			}
+		}
+		for _, p := range payment.All(v, w.api, payment.Out, nil) {
+			if p.Out.Bounced && p.External == "" {
+				s.Bounced = append(s.Bounced, int64(p.Amount))
+			}
+		}
+	})
+	return s
+}
+
+// agreesWith tells that a balance covers what is owed, and is exactly what is booked or waits. Each
+// doubtful line may be money of its own or a repeat, and the debit of a bounced payout may be part of a sum that waits.
+func (s standing) agreesWith(balance int64) bool {
+	explained := []int64{s.Booked + s.Waiting}
+	for _, amount := range slices.Concat(s.Doubtful, s.Bounced) {
+		for _, without := range explained {
+			explained = append(explained, without+amount)
+		}
+	}
+	return balance >= s.Owed && slices.Contains(explained, balance)
+}
+
+// alarms returns the kinds of all alarms that are up.
+func (w *week) alarms() (kinds []string) {
+	alarms, err := w.open().Alarms()
+	w.must(err)
+	w.Bank.Read(func(v *store.View) { alarms = append(alarms, modules.Alarms(v)...) })
+	for _, a := range alarms {
+		kinds = append(kinds, a.Kind)
+	}
+	return kinds
+}
+
+// check holds after every step. The books cannot know of a file that has not come, so they are
+// measured by those that have. Only the alarm about the bank's balance excuses a disagreement.
+func (w *week) check(step string) {
+	w.Helper()
+	books, balance, alarms := w.standing(), balanceAccordingTo(w.imported), w.alarms()
+	w.steps = append(w.steps, fmt.Sprintf("%s: bank %d, books %+v, alarms %v", step, balance, books, alarms))
+	w.alarmed = w.alarmed || len(alarms) > 0
+	if !books.agreesWith(balance) && !slices.Contains(alarms, fsm.Safeguarding) {
+		w.Fatal("bank and books disagree, and no alarm says so")
+	}
+	w.checkPayouts()
+}
+
+// checkPayouts wants no refund of a payout that the bank has paid, whether or not a file has said so
+// yet. No alarm excuses one.
+func (w *week) checkPayouts() {
+	w.Helper()
+	var refunded []string
+	var paid, left int64
+	w.Bank.Read(func(v *store.View) {
+		left = int64(wallet.Balance(v, w.partner.Pesos))
+		for endToEnd, debit := range w.model.paid {
+			paid -= debit.amount
+			p, _ := payment.PayoutByDigits(v, w.api, endToEnd)
+			if p.Status != payment.Submitted && p.Status != payment.Settled {
+				refunded = append(refunded, endToEnd)
+			}
+		}
+	})
+	if len(refunded) > 0 || left+paid > int64(w.given) {
+		w.Fatalf("paid and refunded: %v; of %d the bank has paid %d, and the user still has %d", refunded, w.given, paid, left)
+	}
+}
+
+// wantsAllSettled is for the end of a week: the books have the bank's balance, the user has all that
+// the bank has not paid, and nothing needs a person.
+func (w *week) wantsAllSettled() {
+	w.Helper()
+	w.Equal(w.standing(), standing{Booked: w.model.balance, Owed: w.model.balance})
+	w.Equal(w.alarms(), []string(nil))
+	left := int64(w.given)
+	for _, debit := range w.model.paid {
+		left += debit.amount
+	}
+	p := w.partner.Position()
+	w.Equal([]int64{int64(p.Users), int64(p.Leaving)}, []int64{left, 0})
+}
+
+// runWeek runs a week under the name of its seed, and then the checks of its end.
+func runWeek(t *testing.T, choose func(*rand.Rand) []habit, atEnd func(*week)) {
+	seed := cmp.Or(*chosenSeed, fsmtest.RandomSeed())
+	t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+		habits := choose(rand.New(rand.NewPCG(seed, 1)))
+		w := newWeek(t, seed, habits)
+		defer func() {
+			if t.Failed() {
+				t.Logf("again with -seed %d; the bank %q\n%s", seed, habits, strings.Join(w.steps, "\n"))
+			}
+		}()
+		w.run()
+		w.Equal(slices.Sorted(maps.Keys(w.shown)), slices.Sorted(slices.Values(habits)))
+		w.Equal(balanceAccordingTo(w.imported), w.model.balance)
+		atEnd(w)
+		w.CheckInvariants()
+	})
+}
+
+func only(habits ...habit) func(*rand.Rand) []habit {
+	return func(*rand.Rand) []habit { return habits }
+}
+
+// someOf chooses each habit with a chance of two in three.
+func someOf(habits []habit) func(*rand.Rand) []habit {
+	return func(random *rand.Rand) []habit {
+		return slices.DeleteFunc(slices.Clone(habits), func(habit) bool { return random.IntN(3) == 0 })
+	}
+}
+
+func settlesByAdvice(w *week) {
+	w.followAdvice()
+	w.wantsAllSettled()
+}
+
+func TestAWeekAtAnOrderlyBankNeverRaisesAnAlarm(t *testing.T) {
+	runWeek(t, only(), func(w *week) {
+		w.wantsAllSettled()
+		w.Equal(w.alarmed, false)
+	})
+}
+
+func TestAWeekOfHarmlessHabitsEndsWithoutAnAlarm(t *testing.T) {
+	runWeek(t, only(harmless...), settlesByAdvice)
+	for range *weeks {
+		runWeek(t, someOf(harmless), settlesByAdvice)
+	}
+}
+
+func TestAWeekWithOneHarmfulHabitEndsWithAnAlarm(t *testing.T) {
+	for _, h := range harmful {
+		t.Run(string(h), func(t *testing.T) {
+			runWeek(t, only(h), func(w *week) {
+				w.Equal(w.standing().agreesWith(w.model.balance), false)
+				w.Equal(w.alarms(), []string{fsm.Safeguarding})
+			})
+		})
+	}
+}
+
+func TestAWeekOfLosslessHabitsEndsInAgreement(t *testing.T) {
+	runWeek(t, only(lossless...), func(w *week) {
+		w.followAdvice()
+		w.Equal(w.standing().agreesWith(w.model.balance), true)
+	})
+}
+
+// An alarm that stays up would hide a second fault, so each week has one harmful habit.
+func TestAWeekOfAnyHabitsAgreesOrRaisesAnAlarm(t *testing.T) {
+	choose := func(random *rand.Rand) []habit {
+		return append(someOf(lossless)(random), harmful[random.IntN(len(harmful))])
+	}
+	for range *weeks {
+		runWeek(t, choose, (*week).followAdvice)
+	}
+}
