@@ -43,7 +43,7 @@ var sameDay = []rule{
 	// Another format words the text differently, but names the same customer or payout.
 	{item: itemHash(func(_ *source, it *item) uint64 { return it.names }), line: lineHashes((*stored).names),
 		holds: func(s *source, it *item, l *stored) bool {
-			return it.names != 0 && !s.knows(l) && !l.dismissed && (!otherReference(it, l) || it.named != nil && it.named.payout != "")
+			return it.names != 0 && !s.knows(l) && !l.dismissed && (!otherReference(it, l) || s.payoutIdentifies(it, l))
 		}},
 	// One file has only the sum of a batch, and the other its parts.
 	{item: itemHash(nothing), line: lineHashes(none), holds: func(s *source, it *item, l *stored) bool {
@@ -114,7 +114,7 @@ func mayBeBookedLater(it *item, l *stored) bool {
 func (s *source) apart(it *item, l *stored) bool {
 	m, known := l.In(string(s.Format))
 	switch {
-	case differ(it.uetr, l.UETR), differ(it.names, l.Names):
+	case differ(it.uetr, l.UETR), differ(it.names, l.Names) && !s.mayBeOneReturn(it, l), s.oneUndoesReturn(it, l):
 		return true
 	case it.split() && l.Entry != 0, it.part != nil && l.Parts > 0:
 		return true
@@ -124,12 +124,56 @@ func (s *source) apart(it *item, l *stored) bool {
 		return true
 	case !renamed(it, l) || it.uetr != 0 && it.uetr == l.UETR || s.relate(m) == overlaps:
 		return false
+	case (s.paper == copyPaper || m.Paper == copyPaper) && m.Source != s.id:
+		return false // a copy may have references of its own
 	case s.isBAI2() && m.Source != s.id:
 		// A day has one final file. A second one may be its unmarked interim report or correction.
 		return s.relate(m) == disjoint
 	}
 	// The column of references in an export may hold mere row numbers.
 	return s.Format != statement.CSV || it.text != m.Text || it.day == 0 || m.Day == 0
+}
+
+// mayBeOneReturn tells that two credits of different formats may be one return, although they name
+// different things: one file gives the payout, and the other only its memo, which names a customer.
+func (s *source) mayBeOneReturn(it *item, l *stored) bool {
+	switch {
+	case it.amount() < 0, s.knows(l):
+		return false
+	case it.namesPayout() && l.waits != nil && l.waits.Reason == payment.NoReturn:
+		return false // these are two payouts
+	case it.reversal() && l.Reversal:
+		best, other := it.references()
+		return slices.Contains(l.References, best) || slices.Contains(l.References, other)
+	}
+	return it.reversal() || l.Reversal
+}
+
+// oneUndoesReturn tells that of two debits of a payout one has paid it, and the other takes its return
+// back. They may be alike in all else. Only a camt is trusted to mark every reversal.
+func (s *source) oneUndoesReturn(it *item, l *stored) bool {
+	switch {
+	case !it.debitsPayout(), it.reversal() == l.Reversal:
+		return false
+	case it.reversal():
+		return l.waits == nil && l.Names != 0 // a line that waits may be this reversal, unmarked
+	}
+	m, known := l.In(string(s.Format))
+	return s.isCamt() && (!known || m.Source != s.id)
+}
+
+// payoutIdentifies tells that an item and a line of one day are one booking because they name one payout,
+// whatever their references. A bank can debit a payout twice, so for a debit a final statement must
+// show that it has not.
+func (s *source) payoutIdentifies(it *item, l *stored) bool {
+	return it.namesPayout() && (it.amount() > 0 || s.hasFinalStatement(l))
+}
+
+func (it *item) namesPayout() bool  { return it.named != nil && it.named.payout != "" }
+func (it *item) debitsPayout() bool { return it.namesPayout() && it.amount() < 0 }
+
+func (s *source) isCamt() bool {
+	return s.Format == statement.Camt052 || s.Format == statement.Camt053 || s.Format == statement.Camt054
 }
 
 func (s *source) isBAI2() bool {
@@ -149,7 +193,7 @@ func (s *source) unsure(it *item, l *stored) bool {
 	switch {
 	case known && m.Source == s.id, it.uetr != 0 && it.uetr == l.UETR && !known:
 		return false
-	case differ(it.party, l.Party), known && s.relate(m) == disjoint:
+	case differ(it.party, l.Party), differ(it.names, l.Names), known && s.relate(m) == disjoint:
 		return true
 	// A batch may be the sum under its first payer's text, or a single payment of the same amount.
 	case it.part == nil && it.entry.Batch && l.Names != 0 && l.Parts == 0, l.Batch && it.names != 0 && !it.split():

@@ -13,6 +13,10 @@ import (
 	"coffer/http/rail/statement"
 )
 
+// copyPaper is the paper of every message without balances that the bank marks as a copy. It stays
+// with the message's lines, because the original may come later. No hash equals it: those are odd.
+const copyPaper = 2
+
 // place notes what tells a statement's bookings from those of others in its format: its page, and
 // its balances between days.
 func (s *source) place(h hasher) {
@@ -25,6 +29,9 @@ func (s *source) place(h hasher) {
 		s.paper, s.page = h.of(fmt.Sprintln(s.Format, id, number)), max(s.page, 1)
 	}
 	if s.Opening == nil || s.Closing == nil {
+		if s.Copy {
+			s.paper, s.page = copyPaper, max(s.page, 1)
+		}
 		return
 	}
 	sums := map[statement.Day]int64{}
@@ -37,6 +44,16 @@ func (s *source) place(h hasher) {
 		balance += sums[day]
 		s.days[ledger.Amount(balance)] = true
 	}
+}
+
+// hasFinalStatement tells that the source, or a file that has stated a line, is a final statement
+// with both balances. Such a file leaves out no booking of the time that it covers.
+func (s *source) hasFinalStatement(l *stored) bool {
+	isFinal := func(id uint64) bool {
+		b := s.chain[id]
+		return b != nil && b.Opening.Day != 0 && !b.Interim
+	}
+	return isFinal(s.id) || slices.ContainsFunc(l.Mentions, func(m payment.Mention) bool { return isFinal(m.Source) })
 }
 
 // relation is what the balances say of two statements in one format that have a day in common.

@@ -128,6 +128,9 @@ func (p *planner) compare(s *source, more bool) {
 	}
 	for i := range s.items {
 		it := &s.items[i]
+		if it.mayPayTwice() {
+			it.like = nil
+		}
 		p.decide(s, it)
 		if it.part != nil && it.whole.opens && it.part == &it.entry.Parts[len(it.entry.Parts)-1] {
 			it.closes, it.send = true, true
@@ -154,6 +157,16 @@ func (p *planner) doubtOtherAmounts(s *source) {
 			it.like, l.claimed, l.doubted = l, s, true
 		}
 	}
+}
+
+// mayPayTwice tells that a doubtful item may be a second debit of a payout. It is recorded as new:
+// the payout's state makes it wait all the same, and unlike a doubtful line it raises an alarm.
+func (it *item) mayPayTwice() bool {
+	l := it.like
+	if l == nil || !it.debitsPayout() || l.Names != it.names || l.Amount != it.amount() {
+		return false
+	}
+	return l.Day == it.day || otherReference(it, l)
 }
 
 // hasOtherParts tells that an entry is paired with one whose parts are all recorded, and worded

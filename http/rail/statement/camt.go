@@ -51,6 +51,8 @@ func (x *xmlReader) camtStatement(format Format, page camtPage) Statement {
 			electronic = field(x.text())
 		case "LglSeqNb":
 			legal = field(x.text())
+		case "CpyDplctInd":
+			s.Copy = field(x.text()) != ""
 		case "Acct/Id":
 			s.owner.account = x.account()
 		case "Acct/Ownr/Nm":

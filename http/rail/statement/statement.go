@@ -48,6 +48,7 @@ type Statement struct {
 	Place
 	Format   Format
 	ID       string // the bank's; may be empty
+	Copy     bool   // the bank marks it as a copy or a duplicate of another message
 	Sequence string // its number, such as "41", or "41/2" or "/2" for a second page; may be empty
 	// Accounts are the names that the file gives the account, the best first: an IBAN, a number, a
 	// number with its bank code. They are in upper case without spaces. A CSV file may have none.
