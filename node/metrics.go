@@ -239,8 +239,7 @@ func (m *metrics) watch(n *Node) {
 		}, func() float64 { return time.Until(r.expires()).Seconds() }))
 	}
 	alarms := []string{
-		fsm.Diverged, fsm.NoSpace, fsm.ClockSkew, fsm.RolledBack, fsm.Safeguarding, account.Overdrawn, modules.NoRate, modules.ExportsPaused,
-		modules.LineWithdrawn,
+		fsm.Diverged, fsm.NoSpace, fsm.ClockSkew, fsm.RolledBack, fsm.Safeguarding, account.Overdrawn, modules.NoRate, modules.ExportsPaused, modules.LineWithdrawn,
 		modules.PayoutsLeftOut, modules.PayoutInDoubt, modules.PayoutPaidTwice, modules.PayoutAcceptedLate, modules.WrongKeyDepth, access.GuardOff,
 	}
 	for _, kind := range alarms {
