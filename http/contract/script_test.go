@@ -71,6 +71,7 @@ func playScript(t *testing.T, path string, contract *apiContract) {
 	if surface == "vaultspay" {
 		offerTestPair(t, n)
 	}
+	stateFunding(t, n, path)
 	server := apiServer(n, surface, contract)
 	server.Client = &http.Client{
 		Transport:     payloadSigner{signer{&apiWitness{t: t, contract: contract, node: n, surface: surface, origin: originOf(path, environment), once: limited(environment)}}},

@@ -1,0 +1,48 @@
+package contract
+
+import (
+	"os"
+	"regexp"
+	"strconv"
+	"testing"
+	"time"
+
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/fsm/payment"
+	"coffer/node"
+	"coffer/store"
+)
+
+var statedForm = regexp.MustCompile(`(?m)^# the bank has stated (\d+) ([A-Z]{3}) for the partner$`)
+
+// stateFunding records the line that a script of Qash asks for, since no route of an API imports a statement.
+func stateFunding(t *testing.T, n *node.Node, path string) {
+	source, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	wish := statedForm.FindStringSubmatch(string(source))
+	if wish == nil {
+		return
+	}
+	amount, err := strconv.ParseInt(wish[1], 10, 64)
+	if err != nil {
+		t.Fatal(err)
+	}
+	partner, _ := qashPartner(t, n, "partner")
+	line := payment.Stated{
+		Line:    payment.Line{Number: 1, Day: payment.DayOf(store.TimeOf(time.Now())), Amount: ledger.Amount(amount), Currency: wish[2]},
+		Receipt: payment.Receipt{External: "stated"},
+	}
+	err = n.Read(t.Context(), fsm.Linearizable, func(v *store.View) error {
+		tenant, _ := identity.Partner(v, identity.Qash, store.ID(partner.Tenant))
+		line.Receipt.Reference = payment.PayInReference(tenant)
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	submit(t, n, fsm.Actor{Kind: fsm.Operator, ID: "root"}, payment.RecordLines, payment.Step{Tenant: identity.Qash, Lines: []payment.Stated{line}})
+}
