@@ -50,6 +50,6 @@ func TestTheBalanceShowsWhichPartOfADisputeCameBack(t *testing.T) {
 	b.equal(b.pay(5_000_000, "KZT"), nil)
 	b.do("/dispute/pi_2?amount=5000000", "/lost/dp_6?amount=1500000")
 	page := b.page("")
-	b.equal(page.Taken[0].Dispute, payment.Dispute{ID: "dp_4", Amount: 5_000_000, Reinstated: true, Lost: 3_500_000})
+	b.equal(page.Taken[0].Dispute, payment.Dispute{ID: "dp_6", Amount: 5_000_000, Reinstated: true, Lost: 3_500_000})
 	b.equal([]ledger.Amount{page.Entries[0].Amount, page.Entries[0].Original}, []ledger.Amount{3000, 1_500_000})
 }
