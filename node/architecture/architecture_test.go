@@ -88,7 +88,7 @@ var rules = []rule{
 	{"node/archiver", list("fsm fsm/audit/archive fsm/ledger ledgerchain store/..."), nil},
 	{"node/dist", nil, nil},
 	{"node/vet", nil, list("golang.org/x/tools/...")},
-	{"node/rig", list("node node/datadir node/exit node/offline node/operator http/admin"), list("github.com/anishathalye/porcupine")},
+	{"node/rig", list("node node/datadir node/exit node/offline node/operator http/admin snapshot"), list("github.com/anishathalye/porcupine")},
 	{"node/exit", list("cluster"), nil},
 	{"node/display", nil, list("golang.org/x/term")},
 	{"node/variables", list("fsm/settings"), list("golang.org/x/text/encoding/... github.com/dustin/go-humanize")},

@@ -74,6 +74,9 @@ func (c *Cluster) copies() map[string]offline.BackupReport {
 		all.Go(func() {
 			path := filepath.Join(c.dir, n.ID+".copy")
 			report, err := Copy(c.t.Context(), n, path)
+			if err == nil && c.runsTwoReleases() {
+				report.SHA256, err = contentHash(path)
+			}
 			if err == nil {
 				err = os.Remove(path)
 			}
