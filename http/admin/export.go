@@ -114,7 +114,8 @@ type batchPlan struct {
 // command unless it has to, so that a batch of all payouts needs no finalized upgrade.
 func (a *area) planBatch(v *store.View, in exportRequest, now store.Time) (plan batchPlan, err error) {
 	plan.export.Tenant = in.Tenant
-	if plan.export.Date, err = in.day(now); err != nil {
+	plan.export.Date, err = in.day(now)
+	if err != nil {
 		return plan, err
 	}
 	trial := bankfile.Batch{Batch: payment.Batch{Tenant: in.Tenant, At: now, Version: store.VersionOf(v)}}

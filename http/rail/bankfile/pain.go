@@ -169,7 +169,10 @@ func (a agent) in(version string, sepa bool) *agent {
 		a.Code, a.BIC = cmp.Or(a.Code, given(a.BIC)), ""
 	}
 	if sepa {
-		a.System, a.OwnSystem, a.Code, a.Name = nil, nil, nil, ""
+		a.System = nil
+		a.OwnSystem = nil
+		a.Code = nil
+		a.Name = ""
 	}
 	if a == (agent{}) {
 		return nil

@@ -26,7 +26,10 @@ func (b *Batch) routedPainTransfer(p Payout, version string) painTransfer {
 	p.To = p.To.Electronic()
 	r, t := p.routeFrom(b.Debtor), p.routedTransfer(b.Debtor)
 	if r.sepa || isSwiss(r.from) {
-		t.Creditor.Organisation, t.Creditor.Person, t.CreditorAccount.Type, t.Purpose = nil, nil, nil, nil
+		t.Creditor.Organisation = nil
+		t.Creditor.Person = nil
+		t.CreditorAccount.Type = nil
+		t.Purpose = nil
 	}
 	out := painTransfer{
 		EndToEnd: t.EndToEnd, Amount: t.Amount, CreditorAgent: t.CreditorAgent.in(version, r.sepa),

@@ -110,7 +110,8 @@ func (r *recorder) plan(v *store.View, h hasher) error {
 	seen := payment.HasFile(v, r.Tenant, hash)
 	withdraws := store.VersionOf(v) >= withdrawalVersion && slices.ContainsFunc(r.sources, (*source).takesBack)
 	for i, s := range r.sources {
-		if s.chain = bySource; (s.Format == statement.CSV || withdraws) && !seen {
+		s.chain = bySource
+		if (s.Format == statement.CSV || withdraws) && !seen {
 			r.fileHash = hash
 		}
 		s.seen = seen

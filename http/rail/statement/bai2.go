@@ -149,13 +149,19 @@ func (r *bai2Reader) endAccount() {
 	s := r.open
 	switch {
 	case r.isDeletion():
-		s.Opening, s.Closing, s.Entries, s.Cancelled = nil, nil, nil, s.Entries
+		s.Cancelled = s.Entries
+		s.Opening = nil
+		s.Closing = nil
+		s.Entries = nil
 		s.Deletion, s.Caveats = true, []string{deletionCaveat}
 	case r.isVoid():
 		s.Opening, s.Closing = nil, nil
 		s.Caveats = []string{"A group of the BAI2 file is a test or deletes an interim report, and is left out."}
 	case r.isInterim():
-		s.Opening, s.Closing, s.Entries, s.Pending = nil, nil, nil, len(s.Entries)
+		s.Pending = len(s.Entries)
+		s.Opening = nil
+		s.Closing = nil
+		s.Entries = nil
 		s.Caveats = []string{"A group of the BAI2 file is an interim report, so its entries and balances are left out. Import the final file of that day."}
 	case s.Closing == nil:
 		s.Opening = nil
