@@ -69,6 +69,22 @@ func TestAChangeThatWouldCostTheQuorumIsRefused(t *testing.T) {
 	leader.propose(t, "once after")
 }
 
+func TestANodeIsNotPromotedBeforeItsProbationEnds(t *testing.T) {
+	t.Parallel()
+	g := newGroup(t, 1, func(cfg *Config) { cfg.Timing.Probation = time.Hour })
+	leader := g.leader()
+	ctx := g.within(20 * time.Second)
+	m := g.add("node-2")
+	g.start(m, false)
+	_, err := leader.AddNonvoter(ctx, 0, m.id, m.address)
+	must(t, err)
+	eventually(t, "only its probation is missing", func() bool { return leader.health.eligible(m.id, 0) == nil })
+	_, err = leader.Promote(ctx, 0, m.id)
+	if !errors.Is(err, ErrNotEligible) {
+		t.Errorf("promoted at once: %v", err)
+	}
+}
+
 func TestOnlyANodeOfEqualStateIsPromoted(t *testing.T) {
 	t.Parallel()
 	g := newGroup(t, 1, func(cfg *Config) {
@@ -90,9 +106,6 @@ func TestOnlyANodeOfEqualStateIsPromoted(t *testing.T) {
 		g.start(m, false)
 		_, err := leader.AddNonvoter(ctx, 0, m.id, m.address)
 		must(t, err)
-	}
-	if _, err := leader.Promote(ctx, 0, "node-2"); !errors.Is(err, ErrNotEligible) {
-		t.Errorf("promoted at once: %v", err)
 	}
 	eventually(t, "the leader has seen all", func() bool {
 		return !leader.health.since("node-2").IsZero() && contains(leader.health.eligible("node-3", 0), "is not the leader's") &&
