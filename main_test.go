@@ -322,8 +322,8 @@ func exits(ts *testscript.TestScript, args []string) {
 }
 
 func status(ts *testscript.TestScript, args []string) {
-	arguments(ts, args, 2, "status CODE COMMAND...")
-	if got := codeOf(ts, args[1:]); got != args[0] {
+	arguments(ts, args, 2, "status CODE[,CODE] COMMAND...")
+	if got := codeOf(ts, args[1:]); !slices.Contains(strings.Split(args[0], ","), got) {
 		ts.Fatalf("exit code %s, want %s", got, args[0])
 	}
 }
