@@ -121,6 +121,12 @@ func (c *Manual) ofPayout(ctx *fsm.Context) error {
 	case c.Kind == PayoutSettled && p.Unpaid(ctx, c.External):
 		return wallet.ErrInactive
 	}
+	if c.Kind == PayoutReturned && settings.QashCheckEntries.Of(ctx) {
+		_, deposited := DepositLike(ctx, &p, DayOf(ctx.Now))
+		if deposited {
+			return ErrStatedBefore
+		}
+	}
 	if _, err := p.conclude(ctx, &Outcome{Returned: c.Kind == PayoutReturned, External: c.External, Reason: ReturnedByBank}); err != nil {
 		return err
 	}

@@ -84,3 +84,14 @@ func (s *Standing) match(ctx *fsm.Context, r *Receipt) (Credit, error) {
 	}
 	return Credit{Payment: p.ID, Transaction: p.Transaction}, err
 }
+
+// OwnersReference is what a transfer to the owner of a payout says: the reference of its partner, or
+// the standing one of its wallet. It is empty where there is neither.
+func OwnersReference(r store.Reader, p *Payment) string {
+	partner, isPartner := identity.Partner(r, p.Platform, store.ID(p.Tenant))
+	if isPartner && len(Currencies(p.Platform)) > 0 {
+		return PayInReference(partner)
+	}
+	s, _ := standingOfWallet.Get(r, p.Wallet)
+	return s.Reference
+}

@@ -36,3 +36,42 @@ func UnstatedFundings(r store.Reader, platform string, since Day) (found []Unsta
 	}
 	return found
 }
+
+// UnstatedReturns lists the payouts of a bank account that were paid and have come back, although
+// no stored line says so: a person or a file of outcomes has. It reads the returned payouts that
+// were asked for on a day or later, so it is for an import and not for a command.
+func UnstatedReturns(r store.Reader, tenant string, since Day) (found []Payment) {
+	for _, p := range ByStatus(r, tenant, Out, Returned, nil) {
+		if DayOf(p.CreatedAt) < since {
+			break
+		}
+		_, stated := LineOf(r, tenant, p.Out.ReturnedBy)
+		if !stated && p.Rail == Bank {
+			found = append(found, p)
+		}
+	}
+	return found
+}
+
+// DepositLike returns a line that may be the return of a settled payout, and that has been booked
+// to the payout's wallet as a deposit. It looks at the lines of the last NearDays days.
+func DepositLike(r store.Reader, p *Payment, today Day) (Line, bool) {
+	if p.Status != Settled {
+		return Line{}, false
+	}
+	clue := Clue{Tenant: p.holder(), Currency: p.Currency, Amount: p.Amount}
+	first := today.Plus(-NearDays)
+	if debit, stated := LineOf(r, p.holder(), p.External); stated {
+		first = max(first, debit.Day)
+	}
+	for l := range Lines(r, clue, first, today.Plus(NearDays)) {
+		deposit, found := Find(r, p.holder(), Bank, l.External)
+		if !found || deposit.Status != Credited || deposit.CreatedAt < p.CreatedAt {
+			continue
+		}
+		if deposit.Wallet == p.Wallet || deposit.Direction == Funding && deposit.Tenant == p.Tenant {
+			return l, true
+		}
+	}
+	return Line{}, false
+}

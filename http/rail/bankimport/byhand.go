@@ -6,6 +6,8 @@ import (
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
+	"coffer/fsm/wallet/account"
+	"coffer/fsm/wallet/funds"
 )
 
 // lateEntryDays is how long after the bank's booking a person may have entered it by hand.
@@ -64,4 +66,53 @@ func (it *item) namesOnly(reference string) bool {
 		return reference == ""
 	}
 	return it.named.payout == "" && it.named.reference == reference
+}
+
+// lateReturnDays is how long after it was asked for a payout may still come back.
+const lateReturnDays = 120
+
+// doubtManualReturns marks the new credits that may be a payout's return which was entered under
+// another reference. Such a line often quotes the reference of the payout's owner, and would be a
+// deposit. Each return casts doubt on one item of the file.
+func (p *planner) doubtManualReturns(sources []*source) {
+	returned := payment.UnstatedReturns(p.view, p.tenant, p.today.Plus(-lateReturnDays))
+	if len(returned) == 0 {
+		return
+	}
+	credits := map[ledger.Amount][]*item{}
+	stated := map[string]bool{}
+	for _, s := range sources {
+		for i := range s.items {
+			it := &s.items[i]
+			stated[it.former()] = true
+			if it.mayBeRestated() {
+				credits[it.amount()] = append(credits[it.amount()], it)
+			}
+		}
+	}
+	for i := range returned {
+		payout := &returned[i]
+		items := credits[payout.Amount]
+		at := slices.IndexFunc(items, func(it *item) bool { return !it.byHand && p.mayReturn(it, payout) })
+		if at >= 0 && !stated[payout.Out.ReturnedBy] {
+			items[at].byHand = true
+		}
+	}
+}
+
+// mayReturn reports whether a credit of a payout's amount fits its return in time, and names its owner or nobody.
+func (p *planner) mayReturn(it *item, payout *payment.Payment) bool {
+	day := cmp.Or(it.day, p.today)
+	entered := payment.DayOf(payout.Out.ReturnedAt)
+	inTime := entered.Plus(-lateEntryDays) <= day && day <= entered.Plus(payment.NearDays)
+	switch {
+	case !inTime, it.entry.Currency != payout.Currency:
+		return false
+	case it.named == nil:
+		return true
+	case it.named.account != "":
+		a, _ := account.ByDigits(p.view, it.named.account)
+		return a.Owner == payout.Owner
+	}
+	return it.named.reference == cmp.Or(payment.OwnersReference(p.view, payout), funds.PayInReference(p.view, payout.Owner))
 }

@@ -92,6 +92,10 @@ var (
 			}},
 		{item: itemHash(nothing), line: lineHashes(none), doubts: true,
 			holds: func(_ *source, it *item, l *stored) bool { return sameValueDay(it, l) && !differ(it.party, l.Party) }},
+		{item: itemHash(nothing), line: lineHashes(none), doubts: true,
+			holds: func(s *source, it *item, l *stored) bool {
+				return differ(it.names, l.Names) && s.mayBeOneReturn(it, l) && !s.hasFinalStatement(l)
+			}},
 	}
 )
 

@@ -24,7 +24,10 @@ func (j *job) conclude(outcomes []statement.Outcome) error {
 	err := j.view(func(v *store.View) error {
 		for i, o := range outcomes {
 			p, _ := payment.PayoutByDigits(v, j.Tenant, o.Payout) // else the command refuses the row
-			key, err := j.Personal.Find(v, p.Owner)               // whom the reason is about
+			if err := refuseReturnOfDeposit(v, o, &p); err != nil {
+				return err
+			}
+			key, err := j.Personal.Find(v, p.Owner) // whom the reason is about
 			if err != nil {
 				return err
 			}
@@ -43,4 +46,17 @@ func (j *job) conclude(outcomes []statement.Outcome) error {
 	}
 	j.result.New, j.result.Known = j.result.New+done.New, j.result.Known+done.Known
 	return err
+}
+
+// refuseReturnOfDeposit refuses a return whose money a statement may have booked as a deposit already.
+func refuseReturnOfDeposit(v *store.View, o statement.Outcome, p *payment.Payment) error {
+	if !o.Returned || store.VersionOf(v) < 3 {
+		return nil
+	}
+	l, found := payment.DepositLike(v, p, payment.DayOf(v.Applied().Time))
+	if !found {
+		return nil
+	}
+	return refuse(o.Place, "the line %q has credited this amount to the payout's owner, and may be this return. If it is other money, import the row after %s",
+		l.External, l.Day.Plus(payment.NearDays))
 }

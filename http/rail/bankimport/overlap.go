@@ -49,11 +49,32 @@ func (s *source) place(h hasher) {
 // hasFinalStatement tells that the source, or a file that has stated a line, is a final statement
 // with both balances. Such a file leaves out no booking of the time that it covers.
 func (s *source) hasFinalStatement(l *stored) bool {
-	isFinal := func(id uint64) bool {
-		b := s.chain[id]
-		return b != nil && b.Opening.Day != 0 && !b.Interim
+	return s.isFinal(s.id) || slices.ContainsFunc(l.Mentions, func(m payment.Mention) bool { return s.isFinal(m.Source) })
+}
+
+func (s *source) isFinal(id uint64) bool {
+	b := s.chain[id]
+	return b != nil && b.Opening.Day != 0 && !b.Interim
+}
+
+// reissues reports whether the source begins where the statement of a mention in its format begins,
+// so that it states the same time again.
+func (s *source) reissues(m payment.Mention) bool {
+	if s.relate(m) == unknown {
+		return false
 	}
-	return isFinal(s.id) || slices.ContainsFunc(l.Mentions, func(m payment.Mention) bool { return isFinal(m.Source) })
+	own := s.chain[s.id]
+	other := s.chain[m.Source]
+	sameNumber := own.Sequence != "" && own.Sequence == other.Sequence
+	followsOther := other.Closing.Amount == own.Opening.Amount
+	precedesOther := own.Closing.Amount == other.Opening.Amount
+	switch {
+	case own.Opening.Amount != other.Opening.Amount:
+		return false
+	case followsOther, precedesOther: // one of them adds up to nothing
+		return sameNumber && own.Opening.Day == other.Opening.Day
+	}
+	return true
 }
 
 // relation is what the balances say of two statements in one format that have a day in common.

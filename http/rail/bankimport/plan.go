@@ -114,9 +114,6 @@ func (p *planner) compare(s *source, more bool) {
 	p.apply(s, doubtSameDay, p.ofDay)
 	p.apply(s, doubtOtherDays, p.ofReference)
 	p.apply(s, doubtNearDays, near)
-	if mixed {
-		p.doubtOtherAmounts(s)
-	}
 	p.doubtReversals(s)
 	if !slices.Contains(p.formats, string(s.Format)) {
 		p.formats = append(p.formats, string(s.Format))
@@ -138,24 +135,6 @@ func (p *planner) compare(s *source, more bool) {
 	}
 	if more {
 		p.remember(s)
-	}
-}
-
-// doubtOtherAmounts finds the items that another format has stated with the same reference, day and
-// customer, and another amount, as when only one of the two is less the bank's charge.
-func (p *planner) doubtOtherAmounts(s *source) {
-	for i := range s.items {
-		it := &s.items[i]
-		if it.paired() || it.names == 0 || it.former() == "" {
-			continue
-		}
-		row, ok := payment.LineOf(p.view, p.tenant, it.former())
-		if !ok || row.Day != it.day || row.Names != it.names || row.Amount < 0 != (it.amount() < 0) {
-			continue
-		}
-		if l := p.keep(row); s.mayClaim(l) && !s.knows(l) {
-			it.like, l.claimed, l.doubted = l, s, true
-		}
 	}
 }
 
@@ -269,7 +248,16 @@ func (p *planner) isNoRepeat(s *source, it *item, l *stored) bool {
 	if l.Like == l.Entry { // a part has the doubt of its entry
 		return like.Doubt == ""
 	}
-	return like.claimed == s && !like.doubted || s.knows(like) && s.apart(it, like)
+	if like.claimed == s && !like.doubted {
+		return true
+	}
+	if !s.knows(like) || !s.apart(it, like) {
+		return false
+	}
+	// Other references alone do not tell a booking from its correction.
+	mayRenumber := it.day == like.Day && it.names != 0 && it.names == like.Names && s.Format != statement.Camt054
+	mayRestate := mayRenumber || it.amount() != like.Amount || s.mayCorrect(it, like)
+	return !mayRestate || s.standsBeside(it, like)
 }
 
 // remember lets later statements of the file find the new lines of this one.

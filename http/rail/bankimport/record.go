@@ -120,7 +120,9 @@ func (r *recorder) plan(v *store.View, h hasher) error {
 			return err
 		}
 	}
+	p.doubtRestatements(r.sources)
 	p.doubtManualEntries(r.sources)
+	p.doubtManualReturns(r.sources)
 	r.noteLeftOut()
 	for _, gap := range payment.Gaps(chain) {
 		if ours[gap.After.Source] || ours[gap.Before.Source] {

@@ -1,0 +1,38 @@
+package payment
+
+import (
+	"iter"
+
+	"coffer/store"
+)
+
+type namedOn = store.Pair[numbered, store.Uint64]
+
+var linesByNames = store.AddIndex(lines, "names", func(l *Line) (namedOn, bool) {
+	return store.PairOf(lineAt(l.Tenant, l.Names), store.Uint64(l.Day)), l.Names != 0
+}).Since(3)
+
+// LinesNaming visits the lines of one day whose Names is this hash, whatever their amounts.
+// It visits none until version 3 is in force and the older lines are indexed.
+func LinesNaming(r store.Reader, tenant string, names uint64, day Day) iter.Seq2[store.Cursor, Line] {
+	if !linesByNames.Ready(r) {
+		return func(func(store.Cursor, Line) bool) {}
+	}
+	return linesByNames.Scan(r, store.PairOf(lineAt(tenant, names), store.Uint64(day)), nil)
+}
+
+// LinesOfAnyAmount visits the number and the day of each line that has the UETR of a clue, or
+// else its reference. The day of a line without a date is zero.
+func LinesOfAnyAmount(r store.Reader, c Clue) iter.Seq2[uint64, Day] {
+	index := linesByReference
+	if c.UETR != 0 {
+		index = linesByUETR
+	}
+	return func(yield func(uint64, Day) bool) {
+		for key, at := range index.Keys(r, c.key().First, nil) {
+			if !yield(uint64(at.Second), Day(key.Second)) {
+				return
+			}
+		}
+	}
+}

@@ -1,0 +1,362 @@
+package bankimport
+
+import (
+	"slices"
+	"strings"
+
+	"coffer/fsm/ledger"
+	"coffer/fsm/payment"
+	"coffer/http/rail/statement"
+)
+
+// mostKin is how many stored lines of one reference, or of one customer and day, are looked at.
+const mostKin = 1000
+
+// restatements finds the new items of one statement that may be stored lines with another amount,
+// day or reference. The rules of pairing see none of those, because they compare equal amounts.
+type restatements struct {
+	*planner
+	source *source
+	// stated has the numbers of the lines that the file has as they are stored.
+	stated map[uint64]bool
+	// doubted has the last statement in which a line may have its repeat already.
+	doubted map[uint64]*source
+	// repeats has the statements of the source's format with which it shares a line.
+	repeats map[uint64]bool
+	// reversals are those of the file by their amounts.
+	reversals map[ledger.Amount][]payment.Line
+	// earlier are the new lines of the file's statements before this one.
+	earlier map[kinKey][]*stored
+	loaded  map[kinKey][]*stored
+}
+
+// kinKey selects lines by a reference, by a UETR, or by a customer and a day.
+type kinKey struct {
+	reference   string
+	uetr, names uint64
+	day         payment.Day
+}
+
+// doubtRestatements makes those items doubtful. All statements of the file must have been compared,
+// because a line that is missing from one page may be on the next.
+func (p *planner) doubtRestatements(sources []*source) {
+	r := restatements{
+		planner:   p,
+		stated:    map[uint64]bool{},
+		doubted:   map[uint64]*source{},
+		reversals: map[ledger.Amount][]payment.Line{},
+		earlier:   map[kinKey][]*stored{},
+		loaded:    map[kinKey][]*stored{},
+	}
+	for _, s := range sources {
+		r.noteStated(s)
+	}
+	for i, s := range sources {
+		r.source = s
+		r.repeats = s.repeatedSources()
+		r.doubtByIdentifier()
+		r.noteDoubted(s)
+		r.doubtByCustomer()
+		if i < len(sources)-1 {
+			r.noteEarlier(s)
+		}
+	}
+}
+
+func (r *restatements) noteStated(s *source) {
+	for i := range s.items {
+		it := &s.items[i]
+		if it.same != nil {
+			r.stated[it.same.Number] = true
+		}
+		if it.reversal() {
+			r.reversals[it.amount()] = append(r.reversals[it.amount()], s.line(it))
+		}
+	}
+}
+
+func (r *restatements) noteDoubted(s *source) {
+	for i := range s.items {
+		it := &s.items[i]
+		switch {
+		case it.like != nil:
+			r.doubted[it.like.Number] = s
+		case it.same != nil && it.same.Like != 0:
+			r.doubted[it.same.Like] = s
+		}
+	}
+}
+
+func (r *restatements) noteEarlier(s *source) {
+	for i := range s.items {
+		it := &s.items[i]
+		if !it.mayBeRestated() {
+			continue
+		}
+		for _, key := range append(it.identifiers(), it.customerKey()) {
+			if len(r.earlier[key]) < mostKin {
+				r.earlier[key] = append(r.earlier[key], r.lines[it.number])
+			}
+		}
+	}
+}
+
+func (s *source) repeatedSources() map[uint64]bool {
+	repeats := map[uint64]bool{}
+	for i := range s.items {
+		if l := s.items[i].same; l != nil {
+			m, _ := l.In(string(s.Format))
+			repeats[m.Source] = true
+		}
+	}
+	return repeats
+}
+
+// mayBeRestated reports whether an item is new and moves money that nothing else guards. A payout's
+// state lets it count only once, and a plain debit always waits.
+func (it *item) mayBeRestated() bool {
+	movesMoney := it.amount() > 0 || it.reversal()
+	return movesMoney && !it.paired() && !it.split() && !it.namesPayout()
+}
+
+func (it *item) identifiers() (keys []kinKey) {
+	if it.uetr != 0 {
+		keys = append(keys, kinKey{uetr: it.uetr})
+	}
+	best, other := it.references()
+	for _, reference := range []string{best, other} {
+		if reference != "" && it.day != 0 {
+			keys = append(keys, kinKey{reference: reference, day: it.day})
+		}
+	}
+	return keys
+}
+
+func (it *item) customerKey() kinKey { return kinKey{names: it.names, day: it.day} }
+
+// kin returns the lines of a key that the file does not have as they are stored. Those of a
+// reference may be of near days.
+func (r *restatements) kin(key kinKey) []*stored {
+	found, loaded := r.loaded[key]
+	if !loaded {
+		found = r.load(key)
+	}
+	if len(found) > 0 {
+		r.loaded[key] = found
+	}
+	found = slices.Concat(found, r.earlier[key])
+	if key.reference == "" || len(r.earlier) == 0 {
+		return found
+	}
+	for days := 1; days < payment.NearDays; days++ {
+		for _, day := range []payment.Day{key.day.Plus(-days), key.day.Plus(days)} {
+			found = append(found, r.earlier[kinKey{reference: key.reference, day: day}]...)
+		}
+	}
+	return found
+}
+
+func (r *restatements) load(key kinKey) (found []*stored) {
+	seen := 0
+	if key.names != 0 {
+		for _, l := range payment.LinesNaming(r.view, r.tenant, key.names, key.day) {
+			if !r.stated[l.Number] {
+				found = append(found, r.keep(l))
+			}
+			seen++
+			if seen == mostKin {
+				break
+			}
+		}
+		return found
+	}
+	for number, day := range payment.LinesOfAnyAmount(r.view, payment.Clue{Tenant: r.tenant, Reference: key.reference, UETR: key.uetr}) {
+		if !r.stated[number] && (key.uetr != 0 || withinAWeek(day, key.day)) {
+			l, _ := payment.LineAt(r.view, r.tenant, number)
+			found = append(found, r.keep(l))
+		}
+		seen++
+		if seen == mostKin {
+			break
+		}
+	}
+	return found
+}
+
+// withinAWeek is false for the same day of the next week, which a weekly order has.
+func withinAWeek(a, b payment.Day) bool {
+	return a != 0 && b != 0 && max(a, b) < min(a, b).Plus(payment.NearDays)
+}
+
+// stillCounts reports whether a line moves money in the item's direction that nothing has taken back.
+func (r *restatements) stillCounts(it *item, l *stored) bool {
+	sameWay := l.Currency == it.entry.Currency && (l.Amount < 0) == (it.amount() < 0)
+	inDoubt := l.dismissed || l.Doubt == payment.Doubtful && l.waits != nil
+	if !sameWay || inDoubt || l.Amount == 0 || l.Parts > 0 && !l.Whole || isWithdrawal(&l.Line) {
+		return false
+	}
+	for _, reversal := range r.reversals[-l.Amount] {
+		if kinshipOf(&l.Line, &reversal) == identical {
+			return false
+		}
+	}
+	reversal, certain := r.reversalOf(l)
+	return !certain || !reversal.Reversal && !l.Reversal
+}
+
+// doubtByIdentifier finds the items that have the UETR or the reference of a line.
+func (r *restatements) doubtByIdentifier() {
+	for i := range r.source.items {
+		it := &r.source.items[i]
+		for _, key := range it.identifiers() {
+			if !it.mayBeRestated() {
+				break
+			}
+			kin := r.kin(key)
+			at := slices.IndexFunc(kin, func(l *stored) bool { return r.source.mayCorrect(it, l) && r.stillCounts(it, l) })
+			if at >= 0 {
+				it.like = kin[at]
+			}
+		}
+	}
+}
+
+// mayCorrect reports whether an item may be a line with another amount or day, to judge by what they share.
+func (s *source) mayCorrect(it *item, l *stored) bool {
+	sameAmount := it.amount() == l.Amount
+	sameDay := it.day == l.Day
+	switch {
+	case sameAmount && sameDay, s.standsBeside(it, l), differ(it.uetr, l.UETR):
+		return false
+	case it.uetr != 0 && it.uetr == l.UETR:
+		return true
+	case l.Undated, !withinAWeek(it.day, l.Day), it.names != l.Names, it.names == 0 && !slices.Contains(l.texts(), it.text):
+		return false
+	}
+	best, other := it.references()
+	for _, reference := range []string{best, other} {
+		if slices.Contains(l.References, reference) && (sameDay || !isCounter(reference) && (sameAmount || differByCharge(it.amount(), l.Amount))) {
+			return true
+		}
+	}
+	return false
+}
+
+// isCounter reports whether a reference may be the number of a row, which the next day has again.
+func isCounter(reference string) bool {
+	const mostDigits = 4
+	return len(reference) <= mostDigits && strings.Trim(reference, "0123456789") == ""
+}
+
+// differByCharge reports whether the smaller amount lacks at most a tenth of the larger one.
+func differByCharge(a, b ledger.Amount) bool {
+	larger := max(a, -a, b, -b)
+	return max(a-b, b-a) <= larger/10
+}
+
+// standsBeside reports whether the bank has said that an item and a line are two bookings: they are
+// in one statement, or in two whose balances leave room for both.
+func (s *source) standsBeside(it *item, l *stored) bool {
+	m, known := l.In(string(s.Format))
+	switch {
+	case !known:
+		return it.day != l.Day && s.isFinal(s.id) && slices.ContainsFunc(l.Mentions, func(m payment.Mention) bool { return s.isFinal(m.Source) })
+	case m.Source == s.id, m.Paper != 0 && m.Paper == s.paper && m.Page != s.page:
+		return true
+	}
+	return s.relate(m) != unknown && !s.reissues(m)
+}
+
+// doubtByCustomer finds the items of a customer and a day for which another file has a line that
+// this one lacks. The two files may state the same money with and without charges, or summed up.
+func (r *restatements) doubtByCustomer() {
+	type group struct {
+		kinKey
+		currency string
+	}
+	var order []group
+	groups := map[group][]*item{}
+	for i := range r.source.items {
+		it := &r.source.items[i]
+		if it.mayBeRestated() && it.amount() > 0 && it.names != 0 && it.day != 0 {
+			key := group{it.customerKey(), it.entry.Currency}
+			if groups[key] == nil {
+				order = append(order, key)
+			}
+			groups[key] = append(groups[key], it)
+		}
+	}
+	for _, key := range order {
+		items := groups[key]
+		lacking := slices.DeleteFunc(r.kin(key.kinKey), func(l *stored) bool {
+			return !r.mayLack(items[0], l) || !r.stillCounts(items[0], l)
+		})
+		if len(lacking) > 0 && !doubtSums(items, lacking) {
+			r.doubtNearest(items, lacking)
+		}
+	}
+}
+
+// mayLack is false for a line that the source has no reason to state. A notice is about its own bookings only.
+func (r *restatements) mayLack(it *item, l *stored) bool {
+	isNextNotice := r.source.Format == statement.Camt054 && r.source.knows(l)
+	return !isNextNotice && !l.Undated && !r.source.standsBeside(it, l)
+}
+
+// doubtSums reports whether several of the items add up to a line, or several lines to an item, and doubts those items.
+func doubtSums(items []*item, lacking []*stored) bool {
+	var ofItems, ofLines ledger.Amount
+	for _, it := range items {
+		ofItems += it.amount()
+	}
+	for _, l := range lacking {
+		ofLines += l.Amount
+	}
+	whole := slices.IndexFunc(lacking, func(l *stored) bool { return l.Amount == ofItems })
+	if len(items) > 1 && (whole >= 0 || ofItems == ofLines) {
+		for _, it := range items {
+			it.like = lacking[max(whole, 0)]
+		}
+		return true
+	}
+	sum := slices.IndexFunc(items, func(it *item) bool { return it.amount() == ofLines })
+	if len(lacking) > 1 && sum >= 0 {
+		items[sum].like = lacking[0]
+		return true
+	}
+	return false
+}
+
+// doubtNearest lets each line cast doubt on one item: the nearest in amount of those that may replace it.
+func (r *restatements) doubtNearest(items []*item, lacking []*stored) {
+	for _, l := range lacking {
+		var nearest *item
+		distance := func(it *item) ledger.Amount { return max(it.amount()-l.Amount, l.Amount-it.amount()) }
+		for _, it := range items[:min(len(items), mostKin)] {
+			if it.like == nil && r.mayReplace(it, l) && (nearest == nil || distance(it) < distance(nearest)) {
+				nearest = it
+			}
+		}
+		if nearest != nil {
+			nearest.like = l
+		}
+	}
+}
+
+// mayReplace reports whether an item may stand for a line of its customer and day that its file lacks.
+func (r *restatements) mayReplace(it *item, l *stored) bool {
+	s := r.source
+	m, known := l.In(string(s.Format))
+	best, _ := it.references()
+	switch {
+	case differ(it.uetr, l.UETR), differ(it.party, l.Party), r.doubted[l.Number] == s:
+		return false
+	case !known && s.hasFinalStatement(l): // its balance reveals what this lets through
+		return differByCharge(it.amount(), l.Amount)
+	case !known, s.reissues(m), r.repeats[m.Source]:
+		return true
+	case it.amount() == l.Amount: // a report that grows during the day may number its entries anew
+		return it.text == m.Text
+	}
+	return (best == "" || len(l.References) == 0) && differByCharge(it.amount(), l.Amount)
+}
