@@ -61,7 +61,7 @@ func stripe() {
 //	unset VARIABLE...       start what follows without it
 //	signal NAME SIGNAL      send TERM, INT, HUP, QUIT or KILL
 //	exits NAME CODE         wait for the end; CODE is a number or the name of a signal
-//	status CODE COMMAND...  run a program to its end and expect its exit code
+//	status CODE COMMAND...  run a program to its end and expect its exit code, or one of a list such as 3,4
 //	call METHOD PATH ...    make an API call; as=TOKEN, key=KEY, X-HEADER=VALUE, body=JSON, status=CODE (else 200 or 201), times=N
 //	take NAME PATH          set a variable to a member of the latest answer, such as wallets.0.id
 //	await CODE PATH         repeat a GET until it answers so; as=TOKEN
