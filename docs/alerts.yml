@@ -71,6 +71,13 @@ groups:
         annotations:
           summary: A bank may pay a payout of {{ $labels.job }} twice, or not at all ({{ $labels.type }}). Payments go on.
           action: Run coffer alarm list, ask the bank about the payout that it names, and follow docs/bankpayouts.md.
+      - alert: CofferStatementOverdue
+        expr: max by (job) (coffer_alarm{type="statement_overdue"}) > 0
+        labels:
+          severity: ticket
+        annotations:
+          summary: No balance of the bank confirms what {{ $labels.job }} has imported. Payments go on.
+          action: Run coffer alarm list, and import a statement with a closing balance for the account that it names.
       - alert: CofferLineWithdrawn
         expr: max by (job) (coffer_alarm{type="line_withdrawn"}) > 0
         labels:

@@ -76,7 +76,7 @@ func TestAlertsAreAboutWhatNodesExport(t *testing.T) {
 			t.Errorf("%s: %s is no condition", a.name, a.expr)
 		}
 	}
-	want := strings.Fields("CofferNoLeader CofferLeaderChanges CofferTaskFailing CofferMailRefused CofferLogStoreSlow CofferLogTooShort CofferDiverged CofferSafeguarding CofferPayoutUnclear CofferLineWithdrawn CofferPayoutsLeftOut CofferBackupOld CofferBackupFailing CofferConservationError CofferHistoryUnsigned CofferWitnessBehind CofferStripeRefused CofferStripeUnreconciled CofferCertificateEnds CofferHotWalletStopped")
+	want := strings.Fields("CofferNoLeader CofferLeaderChanges CofferTaskFailing CofferMailRefused CofferLogStoreSlow CofferLogTooShort CofferDiverged CofferSafeguarding CofferPayoutUnclear CofferStatementOverdue CofferLineWithdrawn CofferPayoutsLeftOut CofferBackupOld CofferBackupFailing CofferConservationError CofferHistoryUnsigned CofferWitnessBehind CofferStripeRefused CofferStripeUnreconciled CofferCertificateEnds CofferHotWalletStopped")
 	if !slices.Equal(have, want) {
 		t.Errorf("alerts %v, want %v", have, want)
 	}

@@ -241,6 +241,7 @@ func (m *metrics) watch(n *Node) {
 	alarms := []string{
 		fsm.Diverged, fsm.NoSpace, fsm.ClockSkew, fsm.RolledBack, fsm.Safeguarding, account.Overdrawn, modules.NoRate, modules.ExportsPaused, modules.LineWithdrawn,
 		modules.PayoutsLeftOut, modules.PayoutInDoubt, modules.PayoutPaidTwice, modules.PayoutAcceptedLate, modules.WrongKeyDepth, access.GuardOff,
+		modules.StatementOverdue,
 	}
 	for _, kind := range alarms {
 		m.registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{

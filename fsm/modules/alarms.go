@@ -11,7 +11,7 @@ import (
 // disarmed, and ends with its cause.
 var standing = []func(store.Reader) []fsm.Alarm{
 	rateAlarms, entryAlarms, access.GuardsOff, exportAlarms, leftOutAlarms, payoutAlarms,
-	stripeAlarms, strangerAlarms, addressAlarms, publicAlarms, withdrawnAlarms,
+	stripeAlarms, strangerAlarms, addressAlarms, publicAlarms, withdrawnAlarms, overdueAlarms,
 }
 
 // Alarms returns all that an operator has to look at: the alarms that were raised, then the

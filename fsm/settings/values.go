@@ -78,6 +78,10 @@ var PrivateLedger = DefaultForNewLedgers(2, "0", "1", Since(2, boolean("AEVION_P
 var QashCheckEntries = DefaultForNewLedgers(3, "1", "1", Since(3, boolean("QASH_CHECK_ENTRIES", false, false,
 	"a manual entry is refused if a statement has booked the same amount for its partner in the last three days")))
 
+// StatementDays bounds the time for which a booking that counts twice can go unnoticed.
+var StatementDays = Since(3, integer("COFFER_STATEMENT_DAYS", 5, 0, 366,
+	"days after which an imported line raises an alarm if no statement with a balance has followed; 0 for a bank that gives no balances"))
+
 // RefusesTestMode tells that only Stripe's live mode counts.
 func RefusesTestMode(r store.Reader) bool { return StripeLiveOnly.Of(r) && !Sandbox.Of(r) }
 

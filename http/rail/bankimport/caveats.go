@@ -12,8 +12,8 @@ import (
 
 // caveats say what a statement's reader has left out, and what nobody could check. Chain has the
 // balances of all statements, stored or in this file.
-func (s *source) caveats(chain []payment.Statement) []string {
-	notes := slices.Clone(s.Caveats)
+func (s *source) caveats(chain []payment.Statement, today payment.Day) []string {
+	notes := append(slices.Clone(s.Caveats), s.caveatsOfDates(today)...)
 	if s.Correction {
 		notes = append(notes, "The file corrects an earlier one. Its lines that are not known wait: compare the two.")
 	}
@@ -38,6 +38,28 @@ func (s *source) caveats(chain []payment.Statement) []string {
 	}
 	if s.Closing != nil && s.Closing.Day == 0 {
 		notes = append(notes, fmt.Sprintf("The closing balance of the %s has no date that is in the calendar, so it is not kept.", s.kind()))
+	}
+	return notes
+}
+
+// caveatsOfDates count the entries whose day cannot be right. A CSV file may have no dates at all.
+func (s *source) caveatsOfDates(today payment.Day) (notes []string) {
+	undated, postdated := 0, 0
+	latest := today.Plus(payment.NearDays)
+	for i := range s.items {
+		switch it := &s.items[i]; {
+		case it.part != nil:
+		case it.day == 0 && s.Format != statement.CSV:
+			undated++
+		case it.day > latest:
+			postdated++
+		}
+	}
+	if undated > 0 {
+		notes = append(notes, fmt.Sprintf("Entries without a date that is in the calendar count for today: %d.", undated))
+	}
+	if postdated > 0 {
+		notes = append(notes, fmt.Sprintf("Entries that are dated more than %d days from now count at once: %d. Ask the bank about its dates.", payment.NearDays, postdated))
 	}
 	return notes
 }

@@ -347,6 +347,9 @@ func (s *source) pairLine(r rule, items []*item, l *stored) []*item {
 		if it.paired() || s.apart(it, l) || !r.doubts && s.unsure(it, l) || !r.holds(s, it, l) {
 			continue
 		}
+		if r.doubts && it.day != l.Day && s.coversOtherDays(l) {
+			continue
+		}
 		if !r.doubts {
 			it.same = l
 		} else if it.split() && l.Parts > 0 {

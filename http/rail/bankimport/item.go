@@ -95,6 +95,8 @@ type source struct {
 	*statement.Statement
 	id    uint64 // keyed hash of what it says
 	items []item
+	// firstDay is the earliest day of its items that have one.
+	firstDay payment.Day
 	// paper and page are as in a Mention. They are zero unless the statement has a number or pages.
 	paper, page uint64
 	// days has the balance between each two of its days, and chain the stored statements by source.
@@ -147,6 +149,9 @@ func newSource(v *store.View, tenant string, h hasher, s *statement.Statement) *
 		it := &src.items[i]
 		best, _ := it.references()
 		key := twin{it.day, it.amount(), it.text}
+		if it.day != 0 {
+			src.firstDay = min(it.day, cmp.Or(src.firstDay, it.day))
+		}
 		twins[key]++
 		it.occurrence = twins[key]
 		if it.part == nil || !it.part.Inferred {

@@ -57,6 +57,32 @@ func (s *source) isFinal(id uint64) bool {
 	return b != nil && b.Opening.Day != 0 && !b.Interim
 }
 
+func (s *source) hasBalances() bool { return s.Opening != nil && s.Closing != nil }
+
+// coversOtherDays reports whether the source and a file that has stated a line are final statements
+// of which one ends before the other begins. They share no booking then, whatever their formats.
+func (s *source) coversOtherDays(l *stored) bool {
+	own := s.chain[s.id]
+	if own == nil || own.Interim {
+		return false
+	}
+	return slices.ContainsFunc(l.Mentions, func(m payment.Mention) bool {
+		other := s.chain[m.Source]
+		switch {
+		case other == nil, other.Interim, other.Closing.Day == own.Closing.Day:
+			return false
+		case other.Closing.Day < own.Closing.Day:
+			return s.firstDay > other.Closing.Day && own.Closing.Amount != other.Closing.Amount || follows(own, other)
+		}
+		return m.Day > own.Closing.Day && own.Closing.Amount != other.Closing.Amount || follows(other, own)
+	})
+}
+
+// follows reports whether a statement opens with the closing balance of an earlier one.
+func follows(later, earlier *payment.Statement) bool {
+	return later.Opening.Day >= earlier.Closing.Day && later.Opening.Amount == earlier.Closing.Amount
+}
+
 // reissues reports whether the source begins where the statement of a mention in its format begins,
 // so that it states the same time again.
 func (s *source) reissues(m payment.Mention) bool {

@@ -249,14 +249,18 @@ func (p *planner) isNoRepeat(s *source, it *item, l *stored) bool {
 		return like.Doubt == ""
 	}
 	if like.claimed == s && !like.doubted {
+		isTwin := l.UETR != 0 && l.UETR == like.UETR && l.Amount == like.Amount
+		return !isTwin || s.hasBalances()
+	}
+	if it.day != like.Day && s.coversOtherDays(like) && s.standsBeside(it, like) {
 		return true
 	}
 	if !s.knows(like) || !s.apart(it, like) {
 		return false
 	}
 	// Other references alone do not tell a booking from its correction.
-	mayRenumber := it.day == like.Day && it.names != 0 && it.names == like.Names && s.Format != statement.Camt054
-	mayRestate := mayRenumber || it.amount() != like.Amount || s.mayCorrect(it, like)
+	sameCustomerAndDay := it.day == like.Day && it.names != 0 && it.names == like.Names
+	mayRestate := sameCustomerAndDay || s.paper == copyPaper || it.amount() != like.Amount || s.mayCorrect(it, like)
 	return !mayRestate || s.standsBeside(it, like)
 }
 

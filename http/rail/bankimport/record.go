@@ -130,7 +130,7 @@ func (r *recorder) plan(v *store.View, h hasher) error {
 		}
 	}
 	for _, s := range r.sources {
-		r.caveats = append(r.caveats, s.caveats(chain)...)
+		r.caveats = append(r.caveats, s.caveats(chain, p.today)...)
 	}
 	if withdraws {
 		r.addWithdrawals(p.withdraw(r.sources, h))

@@ -12,6 +12,9 @@ import (
 // mostKin is how many stored lines of one reference, or of one customer and day, are looked at.
 const mostKin = 1000
 
+// commonDays is on how many other days a reference must have stood to count as that of a standing order.
+const commonDays = 3
+
 // restatements finds the new items of one statement that may be stored lines with another amount,
 // day or reference. The rules of pairing see none of those, because they compare equal amounts.
 type restatements struct {
@@ -28,6 +31,8 @@ type restatements struct {
 	// earlier are the new lines of the file's statements before this one.
 	earlier map[kinKey][]*stored
 	loaded  map[kinKey][]*stored
+	// common has the references that the bank has given to so many lines that they identify none.
+	common map[kinKey]bool
 }
 
 // kinKey selects lines by a reference, by a UETR, or by a customer and a day.
@@ -47,6 +52,7 @@ func (p *planner) doubtRestatements(sources []*source) {
 		reversals: map[ledger.Amount][]payment.Line{},
 		earlier:   map[kinKey][]*stored{},
 		loaded:    map[kinKey][]*stored{},
+		common:    map[kinKey]bool{},
 	}
 	for _, s := range sources {
 		r.noteStated(s)
@@ -55,7 +61,9 @@ func (p *planner) doubtRestatements(sources []*source) {
 		r.source = s
 		r.repeats = s.repeatedSources()
 		r.doubtByIdentifier()
+		r.doubtTwins()
 		r.noteDoubted(s)
+		r.doubtCopies()
 		r.doubtByCustomer()
 		if i < len(sources)-1 {
 			r.noteEarlier(s)
@@ -170,8 +178,11 @@ func (r *restatements) load(key kinKey) (found []*stored) {
 		}
 		return found
 	}
+	days := map[payment.Day]bool{}
 	for number, day := range payment.LinesOfAnyAmount(r.view, payment.Clue{Tenant: r.tenant, Reference: key.reference, UETR: key.uetr}) {
-		if !r.stated[number] && (key.uetr != 0 || withinAWeek(day, key.day)) {
+		isNear := day == 0 || key.day.Plus(-payment.NearDays) <= day && day <= key.day.Plus(payment.NearDays)
+		days[day] = true
+		if !r.stated[number] && (key.uetr != 0 || isNear) {
 			l, _ := payment.LineAt(r.view, r.tenant, number)
 			found = append(found, r.keep(l))
 		}
@@ -179,6 +190,9 @@ func (r *restatements) load(key kinKey) (found []*stored) {
 		if seen == mostKin {
 			break
 		}
+	}
+	if key.reference != "" && len(days) >= commonDays && !days[key.day] {
+		r.common[key] = true
 	}
 	return found
 }
@@ -188,9 +202,9 @@ func withinAWeek(a, b payment.Day) bool {
 	return a != 0 && b != 0 && max(a, b) < min(a, b).Plus(payment.NearDays)
 }
 
-// stillCounts reports whether a line moves money in the item's direction that nothing has taken back.
+// stillCounts reports whether a line moves money in the item's direction, which the item may repeat.
 func (r *restatements) stillCounts(it *item, l *stored) bool {
-	sameWay := l.Currency == it.entry.Currency && (l.Amount < 0) == (it.amount() < 0)
+	sameWay := (l.Amount < 0) == (it.amount() < 0)
 	inDoubt := l.dismissed || l.Doubt == payment.Doubtful && l.waits != nil
 	if !sameWay || inDoubt || l.Amount == 0 || l.Parts > 0 && !l.Whole || isWithdrawal(&l.Line) {
 		return false
@@ -199,6 +213,10 @@ func (r *restatements) stillCounts(it *item, l *stored) bool {
 		if kinshipOf(&l.Line, &reversal) == identical {
 			return false
 		}
+	}
+	// After a recall the bank may book the corrected payment. The same one again may be an old message.
+	if r.source.Copy || it.amount() == l.Amount && it.names == l.Names {
+		return true
 	}
 	reversal, certain := r.reversalOf(l)
 	return !certain || !reversal.Reversal && !l.Reversal
@@ -214,28 +232,93 @@ func (r *restatements) doubtByIdentifier() {
 			}
 			kin := r.kin(key)
 			at := slices.IndexFunc(kin, func(l *stored) bool { return r.source.mayCorrect(it, l) && r.stillCounts(it, l) })
-			if at >= 0 {
+			if at >= 0 && !r.common[key] {
 				it.like = kin[at]
 			}
 		}
 	}
 }
 
-// mayCorrect reports whether an item may be a line with another amount or day, to judge by what they share.
+// doubtTwins finds the items that have the UETR and the amount of an earlier one of their statement,
+// unless its balances show that the bank has booked both.
+func (r *restatements) doubtTwins() {
+	type twin struct {
+		uetr   uint64
+		amount ledger.Amount
+	}
+	s := r.source
+	if s.hasBalances() {
+		return
+	}
+	first := map[twin]*item{}
+	for i := range s.items {
+		it := &s.items[i]
+		if it.uetr == 0 || it.split() {
+			continue
+		}
+		key := twin{it.uetr, it.amount()}
+		other := first[key]
+		if other == nil || it.same != nil && other.same == nil {
+			first[key] = it
+		}
+	}
+	for i := range s.items {
+		it := &s.items[i]
+		other := first[twin{it.uetr, it.amount()}]
+		if other == nil || other.entry == it.entry || !it.mayBeRestated() {
+			continue
+		}
+		l := &stored{Line: s.line(other)}
+		if r.stillCounts(it, l) {
+			it.like = l
+		}
+	}
+}
+
+// doubtCopies finds the items of a marked copy that have the amount and the customer of a line of a near day.
+func (r *restatements) doubtCopies() {
+	s := r.source
+	if s.paper != copyPaper {
+		return
+	}
+	for i := range s.items {
+		it := &s.items[i]
+		if !it.mayBeRestated() || it.day == 0 {
+			continue
+		}
+		near := r.find(search{clue: r.clue(it), first: it.day.Plus(-payment.NearDays), last: it.day.Plus(payment.NearDays)})
+		at := slices.IndexFunc(near, func(l *stored) bool {
+			isFree := !r.stated[l.Number] && r.doubted[l.Number] != s && !s.standsBeside(it, l)
+			return isFree && l.Number < it.number && l.Names == it.names && !differ(it.uetr, l.UETR) && r.stillCounts(it, l)
+		})
+		if at >= 0 {
+			it.like = near[at]
+			r.doubted[it.like.Number] = s
+		}
+	}
+}
+
+// mayCorrect reports whether an item may be a line with another amount, day or customer, to judge by what they share.
 func (s *source) mayCorrect(it *item, l *stored) bool {
-	sameAmount := it.amount() == l.Amount
-	sameDay := it.day == l.Day
+	sameDay := it.day == l.Day && !l.Undated
 	switch {
-	case sameAmount && sameDay, s.standsBeside(it, l), differ(it.uetr, l.UETR):
+	case s.standsBeside(it, l), differ(it.uetr, l.UETR):
 		return false
 	case it.uetr != 0 && it.uetr == l.UETR:
 		return true
-	case l.Undated, !withinAWeek(it.day, l.Day), it.names != l.Names, it.names == 0 && !slices.Contains(l.texts(), it.text):
+	case !withinAWeek(it.day, l.Day) && !sameValueDay(it, l):
 		return false
 	}
+	sameCustomer := it.names == l.Names && (it.names != 0 || slices.Contains(l.texts(), it.text))
+	otherCustomer := sameDay && it.amount() == l.Amount && differ(it.names, l.Names)
+	returnsPayout := l.Reversal && l.Amount > 0
 	best, other := it.references()
 	for _, reference := range []string{best, other} {
-		if slices.Contains(l.References, reference) && (sameDay || !isCounter(reference) && (sameAmount || differByCharge(it.amount(), l.Amount))) {
+		switch {
+		case !slices.Contains(l.References, reference):
+		case sameCustomer && sameDay:
+			return true
+		case !isCounter(reference) && (sameCustomer || otherCustomer || returnsPayout):
 			return true
 		}
 	}
@@ -259,12 +342,14 @@ func differByCharge(a, b ledger.Amount) bool {
 func (s *source) standsBeside(it *item, l *stored) bool {
 	m, known := l.In(string(s.Format))
 	switch {
+	case l.Currency != it.entry.Currency:
+		return false
 	case !known:
-		return it.day != l.Day && s.isFinal(s.id) && slices.ContainsFunc(l.Mentions, func(m payment.Mention) bool { return s.isFinal(m.Source) })
+		return s.coversOtherDays(l)
 	case m.Source == s.id, m.Paper != 0 && m.Paper == s.paper && m.Page != s.page:
 		return true
 	}
-	return s.relate(m) != unknown && !s.reissues(m)
+	return (s.relate(m) != unknown || s.coversOtherDays(l)) && !s.reissues(m)
 }
 
 // doubtByCustomer finds the items of a customer and a day for which another file has a line that
@@ -291,17 +376,20 @@ func (r *restatements) doubtByCustomer() {
 		lacking := slices.DeleteFunc(r.kin(key.kinKey), func(l *stored) bool {
 			return !r.mayLack(items[0], l) || !r.stillCounts(items[0], l)
 		})
-		if len(lacking) > 0 && !doubtSums(items, lacking) {
+		summed := slices.DeleteFunc(slices.Clone(lacking), r.source.isNextNotice)
+		if len(lacking) > 0 && !doubtSums(items, summed) {
 			r.doubtNearest(items, lacking)
 		}
 	}
 }
 
-// mayLack is false for a line that the source has no reason to state. A notice is about its own bookings only.
+// mayLack is false for a line that cannot be the same money as an item of its customer and day.
 func (r *restatements) mayLack(it *item, l *stored) bool {
-	isNextNotice := r.source.Format == statement.Camt054 && r.source.knows(l)
-	return !isNextNotice && !l.Undated && !r.source.standsBeside(it, l)
+	return l.Currency == it.entry.Currency && !l.Undated && !r.source.standsBeside(it, l)
 }
+
+// isNextNotice reports whether both the source and the file of a line are notices, each of its own bookings.
+func (s *source) isNextNotice(l *stored) bool { return s.Format == statement.Camt054 && s.knows(l) }
 
 // doubtSums reports whether several of the items add up to a line, or several lines to an item, and doubts those items.
 func doubtSums(items []*item, lacking []*stored) bool {
@@ -351,6 +439,10 @@ func (r *restatements) mayReplace(it *item, l *stored) bool {
 	switch {
 	case differ(it.uetr, l.UETR), differ(it.party, l.Party), r.doubted[l.Number] == s:
 		return false
+	case known && it.text == m.Text && it.detail().EndToEnd != "": // the payer's own id of the order
+		return true
+	case s.isNextNotice(l):
+		return it.amount() == l.Amount && (best == "") != (len(l.References) == 0)
 	case !known && s.hasFinalStatement(l): // its balance reveals what this lets through
 		return differByCharge(it.amount(), l.Amount)
 	case !known, s.reissues(m), r.repeats[m.Source]:

@@ -1,13 +1,18 @@
 package bankimport_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
+	"coffer/fsm"
 	"coffer/fsm/fsmtest"
+	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/fsm/modules"
 	"coffer/fsm/payment"
 	"coffer/http/rail/bankimport"
+	"coffer/store"
 )
 
 func listOf(rows ...string) string {
@@ -20,6 +25,16 @@ func TestABookingThatIsStatedAgainWithOtherFactsWaits(t *testing.T) {
 		e.uetr = "0b9d7c1e-2f3a-4c5d-8e6f-7a8b9c0d1e2f"
 		return e
 	}
+	ordered := func(ref string) entry {
+		e := topUp(2, 100, ref)
+		e.endToEnd = "ORDER-5"
+		return e
+	}
+	copied := func(file string) string {
+		return strings.Replace(file, "<Acct>", "<CpyDplctInd>DUPL</CpyDplctInd><Acct>", 1)
+	}
+	stranger := payment.PayInReference(identity.Tenant{Number: 123456789})
+	mt940OfFirst := ":20:X\n:25:" + iban + "\n:28C:1\n:60F:C260301COP0,\n:61:260302C1,00NTRFNONREF//SO\n:86:PAYIN\n:62F:C260302COP1,00\n-\n"
 	recall := entry{day: 2, amount: -100, ref: "A", reversal: true}
 	gross := notice("N1", topUp(2, 100, "A"))
 	singles := notice("N1", topUp(2, 60, "P1"), topUp(2, 40, "P2"))
@@ -46,16 +61,26 @@ func TestABookingThatIsStatedAgainWithOtherFactsWaits(t *testing.T) {
 			[]string{gross, report("R1", topUp(2, 100, "A")), report("R2", topUp(2, 100, "I7")), report("R3", topUp(2, 100, "I7"), topUp(2, 3, "I8"))}, standing{103, doubt(100)}},
 		"a longer list changes a row without a reference": {
 			[]string{listOf("2026-03-02,,7,COP,PAYIN", "2026-03-02,,100,COP,PAYIN"), listOf("2026-03-02,,7,COP,PAYIN", "2026-03-02,,60,COP,PAYIN")}, standing{107, doubt(60)}},
+		"a notice has one entry twice":         {[]string{notice("N", traced(2, 100, "A"), traced(2, 100, "A"))}, standing{100, doubt(100)}},
+		"a report has the new day and the old": {[]string{report("R1", traced(2, 100, "A")), report("R2", traced(3, 100, "A"), traced(2, 100, "A"))}, standing{100, doubt(100)}},
+		"a notice corrects the customer":       {[]string{gross, notice("N2", entry{day: 2, amount: 100, ref: "A", text: stranger})}, standing{100, doubt(100)}},
+		"a notice corrects the currency":       {[]string{gross, strings.ReplaceAll(gross, "COP", "USD")}, standing{100, doubt(100)}},
+		"a recalled credit comes again":        {[]string{gross, notice("N2", recall), notice("N3", topUp(3, 100, "A"))}, standing{0, doubt(100)}},
+		"a second notice adds a reference":     {[]string{notice("N0", topUp(2, 100, "")), notice("N2", topUp(2, 100, "A", "ACME"))}, standing{100, doubt(100)}},
+		"a copy moves the day":                 {[]string{notice("N0", topUp(2, 100, "")), copied(notice("N2", topUp(9, 100, "")))}, standing{100, doubt(100)}},
+		"two notices have the id of one order": {[]string{notice("N1", ordered("A")), notice("N2", ordered("B"))}, standing{100, doubt(100)}},
 
-		"a statement has both amounts":      {[]string{gross, notice("N2", topUp(2, 98, "A")), statementOf(1, 0, topUp(2, 100, "A"), topUp(2, 98, "A"))}, standing{198, nil}},
-		"the first was recalled":            {[]string{gross, notice("N2", recall), notice("N3", topUp(2, 98, "A"))}, standing{98, nil}},
-		"the correction brings the recall":  {[]string{gross, notice("N2", recall, topUp(2, 98, "A"))}, standing{98, nil}},
-		"two notices have two references":   {[]string{gross, notice("N2", topUp(2, 98, "B"))}, standing{198, nil}},
-		"reports bring only what is new":    {[]string{report("R1", topUp(2, 100, "I1")), report("R2", topUp(2, 98, "I2"))}, standing{198, nil}},
-		"a weekly order has one reference":  {[]string{gross, notice("N2", topUp(9, 100, "A"))}, standing{200, nil}},
-		"each day's list begins with row 1": {[]string{listOf("2026-03-02,1,100,COP,PAYIN"), listOf("2026-03-03,1,100,COP,PAYIN")}, standing{200, nil}},
-		"the next page has the noticed one": {[]string{gross, page(1, false, topUp(2, 98, "B")) + page(2, true, topUp(2, 100, "A"))}, standing{198, nil}},
-		"a statement lacks a late notice":   {[]string{gross, statementOf(1, 0, topUp(2, 40, "B"))}, standing{140, nil}},
+		"a standing order goes on in another format": {[]string{mt940OfFirst, statementOf(2, 100, topUp(3, 100, "SO")), statementOf(3, 200, topUp(4, 100, "SO"))}, standing{300, nil}},
+		"closing balances confirm a standing order":  {[]string{wire("1", "2", "SO", 100), strings.NewReplacer("260302", "260303", "015,100", "015,200", ",200,", ",300,").Replace(wire("1", "2", "SO", 100))}, standing{200, nil}},
+		"a statement has both amounts":               {[]string{gross, notice("N2", topUp(2, 98, "A")), statementOf(1, 0, topUp(2, 100, "A"), topUp(2, 98, "A"))}, standing{198, nil}},
+		"the first was recalled":                     {[]string{gross, notice("N2", recall), notice("N3", topUp(2, 98, "A"))}, standing{98, nil}},
+		"the correction brings the recall":           {[]string{gross, notice("N2", recall, topUp(2, 98, "A"))}, standing{98, nil}},
+		"two notices have two references":            {[]string{gross, notice("N2", topUp(2, 98, "B"))}, standing{198, nil}},
+		"reports bring only what is new":             {[]string{report("R1", topUp(2, 100, "I1")), report("R2", topUp(2, 98, "I2"))}, standing{198, nil}},
+		"a weekly order has one reference":           {[]string{gross, notice("N2", topUp(9, 100, "A"))}, standing{200, nil}},
+		"each day's list begins with row 1":          {[]string{listOf("2026-03-02,1,100,COP,PAYIN"), listOf("2026-03-03,1,100,COP,PAYIN")}, standing{200, nil}},
+		"the next page has the noticed one":          {[]string{gross, page(1, false, topUp(2, 98, "B")) + page(2, true, topUp(2, 100, "A"))}, standing{198, nil}},
+		"a statement lacks a late notice":            {[]string{gross, statementOf(1, 0, topUp(2, 40, "B"))}, standing{140, nil}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			b := newBooks(t, fsmtest.Options{})
@@ -90,10 +115,36 @@ func TestAReturnThatWasEnteredAsAnOutcomeIsNoDepositToo(t *testing.T) {
 		b.Equal(bankimport.ErrFile.Is(err), true)
 		b.wants("", paid)
 	})
+	t.Run("a list has the bank's return less charges", func(t *testing.T) {
+		b := debited(t)
+		b.answer(b.onDay(0, notice("N2", returnOfFirst("X"))), b.onDay(0, datedCSV("X,370,COP,Back PAYIN")))
+		b.Equal(b.standing().Waiting, waits{payment.Doubtful: 370})
+	})
 	t.Run("a list dates the bank's return earlier", func(t *testing.T) {
 		b := debited(t)
 		b.answer(b.onDay(0, notice("N2", returnOfFirst("X"))), b.onDay(-1, deposit))
 		b.wants("", payment.Returned)
 		b.Equal(b.standing().Waiting, waits{payment.Doubtful: 400})
 	})
+}
+
+func TestLinesThatNoBalanceConfirmsRaiseAnAlarm(t *testing.T) {
+	b := newBooks(t, fsmtest.Options{})
+	alarmedAfter := func(days int64, limit string) (up bool) {
+		b.Advance(days * store.Day)
+		b.Set("COFFER_STATEMENT_DAYS", limit)
+		b.Read(func(v *store.View) {
+			up = slices.ContainsFunc(modules.Alarms(v), func(a fsm.Alarm) bool { return a.Kind == modules.StatementOverdue })
+		})
+		return up
+	}
+	yesterday := b.onDay(-1, statementOf(1, 0, topUp(2, 7, "A")))
+	today := b.onDay(0, statementOf(2, 7, topUp(2, 100, "B")))
+	b.take(yesterday)
+	b.take(b.onDay(0, notice("N", topUp(2, 100, "B"))))
+	b.Equal(alarmedAfter(4, "5"), false)
+	b.Equal(alarmedAfter(2, "5"), true)
+	b.Equal(alarmedAfter(0, "0"), false)
+	b.take(today)
+	b.Equal(alarmedAfter(0, "5"), false)
 }
