@@ -74,7 +74,7 @@ groups:
       - alert: CofferStatementOverdue
         expr: max by (job) (coffer_alarm{type="statement_overdue"}) > 0
         labels:
-          severity: ticket
+          severity: page
         annotations:
           summary: No balance of the bank confirms what {{ $labels.job }} has imported. Payments go on.
           action: Run coffer alarm list, and import a statement with a closing balance for the account that it names.
