@@ -78,6 +78,14 @@ groups:
         annotations:
           summary: No balance of the bank confirms what {{ $labels.job }} has imported. Payments go on.
           action: Run coffer alarm list, and import a statement with a closing balance for the account that it names.
+      - alert: CofferSettingsDisagree
+        expr: max by (job) (coffer_alarm{type="settings_disagree"}) > 0
+        for: 15m
+        labels:
+          severity: page
+        annotations:
+          summary: The nodes of {{ $labels.job }} are configured with different values of a setting, so a restart changes it. Payments go on.
+          action: Run coffer alarm list, give the nodes that it names the same value, and restart the one that you have changed.
       - alert: CofferLineWithdrawn
         expr: max by (job) (coffer_alarm{type="line_withdrawn"}) > 0
         labels:

@@ -241,7 +241,7 @@ func (m *metrics) watch(n *Node) {
 	alarms := []string{
 		fsm.Diverged, fsm.NoSpace, fsm.ClockSkew, fsm.RolledBack, fsm.Safeguarding, account.Overdrawn, modules.NoRate, modules.ExportsPaused, modules.LineWithdrawn,
 		modules.PayoutsLeftOut, modules.PayoutInDoubt, modules.PayoutPaidTwice, modules.PayoutAcceptedLate, modules.WrongKeyDepth, access.GuardOff,
-		modules.StatementOverdue,
+		modules.StatementOverdue, modules.SettingsDisagree,
 	}
 	for _, kind := range alarms {
 		m.registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
@@ -266,8 +266,8 @@ func (m *metrics) watch(n *Node) {
 	gauge("coffer_settings_disagreement", "Settings that this node's environment wants otherwise.", func() float64 {
 		v := n.db.Latest()
 		defer v.Close()
-		changes, _ := n.environmentChanges(context.Background(), v) // none is known without the data key
-		return float64(len(changes))
+		own, _ := n.configuration(context.Background()) // none is known without the data key
+		return float64(len(n.changesOf(v, own)))
 	})
 }
 

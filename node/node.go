@@ -77,6 +77,7 @@ type Node struct {
 	recording    sync.Mutex // one pass of recordMembers at a time
 	peerStatuses peerStatuses
 	lastPeers    atomic.Pointer[[]cluster.Peer] // as they have answered last, nil before
+	environment  environment
 	samples      samples
 	jobs         jobs
 	stripeFaults sync.Map                      // the uses of Stripe whose last attempt met a refused key or test mode
@@ -129,6 +130,7 @@ func (n *Node) start(ctx context.Context) error {
 		}
 	}
 	n.cluster.Lead(n.leaderLoop)
+	n.background.Go(n.followEnvironment)
 	n.background.Go(n.reload)
 	n.background.Go(n.guardDisk)
 	n.background.Go(n.watchTrialBalance)

@@ -32,7 +32,7 @@ type readiness struct {
 	heartbeat time.Duration
 	probed    bool   // the leader has said lately how far it is
 	behind    uint64 // entries
-	starting  bool   // it has not caught up since its start
+	starting  bool   // it has not caught up since its start, or not applied its settings
 	clock     time.Duration
 	alarms    []fsm.Alarm
 }
@@ -53,7 +53,7 @@ func (n *Node) readiness() readiness {
 		commit = max(commit, o.commit)
 	}
 	v.probed = v.probed || v.leads || n.port == nil
-	v.starting = !n.caughtUp.Load()
+	v.starting = !n.caughtUp.Load() || n.environment.applied.Load() == 0
 	v.behind = commit - min(commit, s.Applied)
 	return v
 }

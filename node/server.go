@@ -60,7 +60,8 @@ func (n *Node) openServer() error {
 	}
 	operators, err := coffer.NewAdmin(coffer.AdminOptions{
 		Reader: n, Deps: admin.Deps{Proposer: n, Personal: n.personal, Tokens: tokens, AuditKeys: n.publicAuditKeys, NewestSalt: n.newestSalt(), ResetLink: n.office.ResetLink, Export: n.exporter(), Archiver: n.archiver(), Status: n.status, Cluster: n, User: userOf, Describe: n.describe, Logger: n.logger,
-			Services: api.Services{Proposer: n, Reader: n, Watch: n.machine.Watch, Stopping: n.stopping}}, Epoch: n.epoch, Reasons: n.Reasons,
+			Configuration: n.configuration,
+			Services:      api.Services{Proposer: n, Reader: n, Watch: n.machine.Watch, Stopping: n.stopping}}, Epoch: n.epoch, Reasons: n.Reasons,
 		Backup: n.Backup, Metrics: metrics, Profiles: n.config.Pprof, Logger: n.logger, Fatal: n.fatal,
 	})
 	if err != nil {

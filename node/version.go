@@ -5,7 +5,6 @@ import (
 	"errors"
 
 	"coffer/fsm"
-	"coffer/node/task"
 	"coffer/store"
 )
 
@@ -32,30 +31,6 @@ func (n *Node) premature(ctx context.Context, r *fsm.Request) (*fsm.Rejection, e
 		return nil, err
 	}
 	return n.machine.Premature(r, n.machine.Version()), nil
-}
-
-// environment applies the settings that a leader's variables ask for, each once in a
-// leadership: at its beginning, or when the version that adds the setting is put in force.
-type environment struct {
-	node    *Node
-	applied uint32 // version up to which it has done so
-}
-
-func (e *environment) apply(ctx context.Context) error {
-	version := e.node.machine.Version()
-	if err := e.node.applyEnvironment(ctx, e.applied, version); err != nil {
-		return err
-	}
-	e.applied = version
-	return nil
-}
-
-func (e *environment) task() task.Task {
-	return task.Task{
-		Name: "environment",
-		Next: func(r store.Reader, now store.Time) (store.Time, bool) { return now, store.VersionOf(r) > e.applied },
-		Pass: func(ctx context.Context, _ task.Lead) error { return e.apply(ctx) },
-	}
 }
 
 // logUpgrade reminds the operator of an upgrade that is not finalized.

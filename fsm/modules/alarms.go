@@ -12,6 +12,7 @@ import (
 var standing = []func(store.Reader) []fsm.Alarm{
 	rateAlarms, entryAlarms, access.GuardsOff, exportAlarms, leftOutAlarms, payoutAlarms,
 	stripeAlarms, strangerAlarms, addressAlarms, publicAlarms, withdrawnAlarms, overdueAlarms,
+	disagreementAlarms,
 }
 
 // Alarms returns all that an operator has to look at: the alarms that were raised, then the

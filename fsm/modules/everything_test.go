@@ -72,6 +72,7 @@ func everything(b *bank.Bank) {
 		fsmtest.Must(b.Machine, fsm.Assert, fsm.Assertion{Index: 5})
 		fsmtest.Must(b.Machine, settings.UpdateSettings, settings.Update{By: "environment", Changes: []settings.Change{
 			{Name: "QPAYNET_FEE_PPM", Text: "2000"}, {Name: "ZTIDE_ADMIN_EMAILS", Reset: true}}})
+		fsmtest.Must(b.Machine, settings.RecordConfiguration, settings.Configuration{Node: "node-1", Values: []settings.Configured{{Name: "QPAYNET_FEE_PPM", Text: "2000"}}})
 		fsmtest.Rejects(b.Machine, ledger.ExpireHold, ledger.Expire{ID: "hld_0"}, ledger.ErrNoHold)
 		alarm := fsm.AlarmChange{Kind: fsm.NoSpace, Node: "node-1", Reason: "disk"}
 		fsmtest.Must(b.Machine, fsm.RaiseAlarm, fsm.AlarmChange{Kind: fsm.Diverged, Node: "node-2"})

@@ -9,7 +9,7 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:     "settings",
-		Tables:   []store.Shape{values, history, fixings},
-		Commands: []fsm.Handler{fsm.Handle(UpdateSettings, update)},
+		Tables:   []store.Shape{values, history, fixings, configurations},
+		Commands: []fsm.Handler{fsm.Handle(UpdateSettings, update), fsm.Handle(RecordConfiguration, recordConfiguration)},
 	}
 }

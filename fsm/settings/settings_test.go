@@ -40,6 +40,10 @@ func TestEveryRejectionOfSettingsIsReached(t *testing.T) {
 			b.As(b.Admin()) // an administrator of a module is no operator
 			return bank.Submit(b, settings.UpdateSettings, update())
 		}),
+		bank.On("settings.record_configuration/1", "not_permitted", func(b *bank.Bank) error {
+			b.As(fsm.Actor{Kind: fsm.Node, ID: "a"})
+			return bank.Submit(b, settings.RecordConfiguration, settings.Configuration{Node: "b"})
+		}),
 		bank.On("settings.update/1", "unknown_setting", operator(set("NO_SUCH", "1"))),
 		bank.On("settings.update/1", "unknown_setting", operator(reset("NO_SUCH"))),
 		bank.On("settings.update/1", "invalid_setting", operator(set("QPAYNET_FEE_PPM", "many"))),

@@ -61,7 +61,7 @@ var (
 )
 
 // UpdateSettings changes business values for all nodes at once. Only operators
-// and the leader, for its environment, may.
+// and nodes, for their environment, may.
 var UpdateSettings = fsm.Command[Update, Updated]{
 	Name:    "settings.update/1",
 	Rejects: fsm.Rejections{ErrUnknown, ErrInvalid, fsm.ErrNotPermitted},
@@ -105,11 +105,17 @@ func update(ctx *fsm.Context, c Update) (Updated, error) {
 	if ctx.Approver != "" {
 		c.By = ctx.Actor.From + " and " + string(ctx.Approver)
 	}
+	made := Update{By: c.By}
 	for _, change := range news {
 		if change.differs(ctx) {
 			apply(ctx, change, c.By)
+			made.Changes = append(made.Changes, change)
 			updated.Count++
 		}
+	}
+	// The machine itself puts only the requests of operators on the record.
+	if ctx.Version >= 3 && ctx.Actor.Kind == fsm.Node && updated.Count > 0 {
+		fsm.Record(ctx, fsm.AuditRecord{Actor: ctx.Actor, Command: UpdateSettings.Name, Input: store.Encode(&made)})
 	}
 	return updated, nil
 }

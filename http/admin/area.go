@@ -32,6 +32,8 @@ type Deps struct {
 	// none. Hide makes a change to such a value fit for the log.
 	Canonical func(s *settings.Setting, text string) (string, error)
 	Hide      func(ctx context.Context, p *personal.Keys, c settings.Change) (settings.Change, error)
+	// Configuration returns the settings that this node applies at its start.
+	Configuration func(ctx context.Context) (settings.Configuration, error)
 	// AuditKeys returns the public halves of this node's log key and snapshot key.
 	AuditKeys func() (checkpoint.Keys, error)
 	// NewestSalt is the id of the last salt that this node was given.
@@ -178,7 +180,8 @@ type Change struct {
 
 // Updated is the answer to a change.
 type Updated struct {
-	Changed int64 `json:"changed" doc:"Values that differ from before"`
+	Changed  int64    `json:"changed" doc:"Values that differ from before"`
+	Warnings []string `json:"warnings,omitempty" doc:"The changes that the next start of a node undoes"`
 }
 
 // hidden is one change as it may enter the log.
@@ -208,5 +211,8 @@ func (a *area) update(c *api.Call, in Update) (Updated, error) {
 		return Updated{}, err
 	}
 	done, err := settings.UpdateSettings.Submit(c, a.Proposer, command)
-	return Updated{Changed: done.Count}, err
+	if err != nil {
+		return Updated{}, err
+	}
+	return Updated{Changed: done.Count, Warnings: a.undoneLater(c, command.Changes)}, nil
 }

@@ -35,7 +35,7 @@ type settingsSetCommand struct {
 }
 
 func (c *settingsSetCommand) Run(ctx context.Context, s *settingsCommand) error {
-	return operator.SetSetting(ctx, s.DataDir, c.Name, &c.Value, os.Stdout)
+	return operator.SetSetting(ctx, s.DataDir, c.Name, &c.Value, os.Stdout, os.Stderr)
 }
 
 type settingsResetCommand struct {
@@ -43,5 +43,5 @@ type settingsResetCommand struct {
 }
 
 func (c *settingsResetCommand) Run(ctx context.Context, s *settingsCommand) error {
-	return operator.SetSetting(ctx, s.DataDir, c.Name, nil, os.Stdout)
+	return operator.SetSetting(ctx, s.DataDir, c.Name, nil, os.Stdout, os.Stderr)
 }

@@ -53,10 +53,14 @@ func GetSetting(ctx context.Context, dataDir, name string, out io.Writer) error 
 }
 
 // SetSetting changes one value of a running node, or takes it back with nil.
-func SetSetting(ctx context.Context, dataDir, name string, value *string, out io.Writer) error {
+// It warns if the configuration of a node will undo that.
+func SetSetting(ctx context.Context, dataDir, name string, value *string, out, warnings io.Writer) error {
 	done, err := NewOperator(dataDir).Change(ctx, name, value)
 	if err != nil {
 		return err
+	}
+	for _, warning := range done.Warnings {
+		fmt.Fprintln(warnings, "warning:", warning)
 	}
 	if done.Changed == 0 {
 		_, err = fmt.Fprintln(out, "unchanged")
