@@ -203,15 +203,12 @@ func (c *Cluster) killed(tracer string, s scenario, victim *Node, call string, n
 }
 
 // killedAtStart kills a node at any moment, and again while it starts, until it
-// is over. Only calls to some files count, if any are named.
-func (c *Cluster) killedAtStart(tracer string, victim *Node, call string, nth int, over func() bool, only ...string) (text string, ended bool) {
+// is over.
+func (c *Cluster) killedAtStart(tracer string, victim *Node, call string, nth int, over func() bool) (text string, ended bool) {
 	c.t.Helper()
 	into := filepath.Join(c.dir, "trace")
 	victim.Kill()
 	victim.prefix = append(append([]string{tracer, "-D"}, killAt(call, nth)...), "-o", into)
-	for _, file := range only {
-		victim.prefix = append(victim.prefix, "-P", victim.File(file))
-	}
 	victim.Launch()
 	victim.prefix = nil
 	Eventually(c.t, victim.ID+" starts or is killed", func() bool { return !victim.Running() || over() })

@@ -4,8 +4,9 @@ package rig
 
 import (
 	"context"
-	"encoding/json"
+	"maps"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -30,10 +31,15 @@ func TestT4CrashedInstall(t *testing.T) {
 		c.Agree(l)
 	}
 	sites.report(t)
+	if !slices.ContainsFunc(slices.Collect(maps.Keys(sites.at)), isCut) {
+		t.Errorf("seed %d: no crash has hit a cut of the log", seed)
+	}
 	if !t.Failed() {
 		c.Finish(l)
 	}
 }
+
+func isCut(site string) bool { return strings.HasPrefix(site, cutSite) }
 
 // installCalls are those of an install, with how many one thread may make.
 var installCalls = []struct {
@@ -77,6 +83,9 @@ func (c *Cluster) crashInstalls(t *testing.T, tracer string, f *filler, l *Load,
 	c.awaitNoCopies()
 }
 
+// cutSite begins the name of every crash that has hit a cut of the log.
+const cutSite = "a node drops its oldest entries, "
+
 // crashCut kills a node while it drops the oldest entries of its log: it is started
 // with a smaller budget than the log has.
 func (c *Cluster) crashCut(t *testing.T, tracer string, f *filler, l *Load, sites *crashes, random *rand.Rand) {
@@ -93,15 +102,27 @@ func (c *Cluster) crashCut(t *testing.T, tracer string, f *filler, l *Load, site
 	done()
 	<-poured
 	c.AwaitLevel()
-	first := inspectStopped(t, victim.stopped()).LogFirst
+	was := inspectStopped(t, victim.stopped())
+	victim.Start()
+	// Raft cuts nothing before it has applied an entry, and the node then waits for its next look
+	// at the log. That entry is the leader's note of this start, after which the cluster is quiet.
+	Eventually(t, "the start is noted", func() bool {
+		status, err := victim.Status()
+		return err == nil && status.Applied > was.LastIndex
+	})
+	c.AwaitLevel()
+	end := c.logEnd()
 	call := bolt[random.IntN(len(bolt))]
 	sites.aimed++
-	text, ended := c.killedAtStart(tracer, victim, call, 1+random.IntN(3), func() bool {
+	s := scenario{file: "raft.db", over: func() bool {
 		status, err := victim.Status()
-		return err == nil && status.LogFirst > first
-	}, "raft.db")
+		return err == nil && status.LogFirst > was.LogFirst
+	}}
+	text, ended := c.killed(tracer, s, victim, call, 1+random.IntN(3))
 	goesOn := func() {
-		victim.Start()
+		if !victim.Running() {
+			victim.Start()
+		}
 		l.Settle()
 		c.AwaitLevel()
 	}
@@ -111,8 +132,8 @@ func (c *Cluster) crashCut(t *testing.T, tracer string, f *filler, l *Load, site
 		return
 	}
 	what := "a node appends, "
-	if inspectStopped(t, victim.Dir).LogFirst <= cutTo(victim) {
-		what = "a node drops its oldest entries, "
+	if c.logEnd() == end { // there was nothing to append, so only a cut has written to raft.db
+		what = cutSite
 	}
 	sites.happened(t, what+site, goesOn)
 }
@@ -123,13 +144,9 @@ func (n *Node) stopped() string {
 	return n.Dir
 }
 
-// cutTo is up to which entry a node was about to drop entries last.
-func cutTo(n *Node) uint64 {
-	var told struct{ To uint64 }
-	for line := range strings.Lines(n.run.log.String()) {
-		if strings.Contains(line, `"compacting logs"`) {
-			_ = json.Unmarshal([]byte(line), &told) // a line that is cut short says nothing
-		}
-	}
-	return told.To
+// logEnd is the newest entry of the leader.
+func (c *Cluster) logEnd() uint64 {
+	status, err := c.Leader().Status()
+	check(c.t, err)
+	return status.LogLast
 }
