@@ -25,6 +25,11 @@ func (c *configCheckCommand) Run(s *sources) error {
 	review := c.Review(os.LookupEnv)
 	mistakes := slices.Concat(s.mistakes, s.unknown, s.locate(review.Mistakes...))
 	warnings := slices.Concat(s.file.Warnings, s.overridden, review.Needs, review.Lacks)
+	if s.file.ReadBySystemd(os.DirFS("/")) {
+		mistakes = append(mistakes, s.differences...) // The service would run with other values than those checked here.
+	} else {
+		warnings = append(warnings, s.differences...)
+	}
 	for _, line := range s.file.InOrder(mistakes) {
 		fmt.Println("error:", line)
 	}

@@ -22,6 +22,7 @@ type sources struct {
 	flags map[string][]string // the variables of each flag that is not on the command line
 
 	mistakes, unknown, overridden []string
+	differences                   []string // the entries that systemd reads differently
 }
 
 // BeforeReset loads the configuration file. Kong calls it when it has read the command line, and
@@ -88,6 +89,7 @@ func (s *sources) load(path string) (err error) {
 	if s.file, err = variables.Read(path); err != nil {
 		return err
 	}
+	s.differences = s.file.SystemdDifferences()
 	s.unknown, s.overridden = s.file.Export(s.names)
 	s.mistakes = s.file.Mistakes
 	return os.Unsetenv(variables.FileVariable) // child processes inherit the values, and a pipe can be read only once

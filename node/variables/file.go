@@ -32,6 +32,8 @@ type File struct {
 	Entries  []Entry  // each name once, with its last value
 	Mistakes []string // lines that could not be read
 	Warnings []string // lines that may not mean what their author thinks
+
+	source string // as it was saved
 }
 
 // Read reads and parses a file, which may be a pipe.
@@ -57,7 +59,7 @@ var (
 // Parse reads lines of NAME=value, as systemd's EnvironmentFile and a shell have them.
 // It expands nothing, and goes on after a mistake so that all of them are reported at once.
 func Parse(path string, data []byte) *File {
-	f := &File{Path: path}
+	f := &File{Path: path, source: string(data)}
 	lines, err := splitLines(data)
 	if len(data) > maxFileBytes {
 		err = errors.New("the file is larger than 1 MiB")

@@ -12,6 +12,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 )
 
 // assignments give A a value. Those marked shell mean the same to sh.
@@ -39,8 +40,8 @@ var assignments = []struct {
 	{"A='a\\\nb'", "a\\\nb", "", true},
 	{"A=\"first \n\n# no comment\nnext: second\"", "first \n\n# no comment\nnext: second", "", true},
 	{"A=pa$$word${B}", "pa$$word${B}", "a shell would expand", false},
-	{"A=1 # one", "1", "systemd would read", true},
-	{"A='1' #one", "1", "systemd would read", true},
+	{"A=1 # one", "1", "the # begins a comment", true},
+	{"A='1' #one", "1", "the # begins a comment", true},
 	{`A=C:\data`, "C:data", "a backslash outside quotes", true},
 	{"A=Soci\xe9t\xe9", "Société", "Windows-1252", false},
 	{"# caf\xe9\nA=Société", "Société", "", true},
@@ -78,7 +79,7 @@ func TestAFileMeansTheSameHoweverItWasSaved(t *testing.T) {
 		for _, frame := range []string{"%s", "%s\n", "\ufeff%s\n", "%s\n\x1a"} {
 			saved := strings.ReplaceAll(fmt.Sprintf(frame, text), "\n", end)
 			for _, data := range [][]byte{[]byte(saved), wide(binary.LittleEndian, saved), wide(binary.BigEndian, saved)} {
-				if difference := cmp.Diff(want, Parse("f", data)); difference != "" {
+				if difference := cmp.Diff(want, Parse("f", data), cmpopts.IgnoreUnexported(File{})); difference != "" {
 					t.Errorf("%q (-want +got):\n%s", data, difference)
 				}
 			}

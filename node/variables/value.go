@@ -101,7 +101,7 @@ func (v *value) comment(rest string) error {
 	if v.secret && !v.quoted && strings.IndexFunc(rest, isBlank) != 0 {
 		return errors.New("has a # after a space: quote the value, or give the comment a line of its own")
 	}
-	v.doubt("the # begins a comment, which systemd would read as part of the value: give the comment a line of its own")
+	v.doubt("the # begins a comment: give the comment a line of its own, or quote a value that has a #")
 	return nil
 }
 
