@@ -21,7 +21,8 @@ import (
 var approvalCodes = api.Codes{
 	fsm.ErrSecondOperator.Code: {Status: http.StatusConflict, Message: "Nothing has changed yet: within a day another operator has to run coffer approval approve"},
 	fsm.ErrUnknownOperator.Code: {Status: http.StatusForbidden, Message: "This needs operators whom the system tells apart, and it does not say who you are. " +
-		"Log in to this machine under your own account, then use sudo; root's own login, containers and borrowed accounts are nobody's."},
+		"Log in to this machine under your own account, then use sudo; root's own login, containers and borrowed accounts are nobody's. " +
+		"If the node's unit has ProtectProc, or /proc has hidepid, use sudo -u with the node's user."},
 	identity.ErrSecondPerson.Code: {Status: http.StatusForbidden, Message: "You have asked for this yourself, so another operator decides. " +
 		"If there is none, coffer approval alone raises an alarm and lets you, an hour later."},
 	approval.ErrNotFound.Code:   {Message: "There is no such approval: see coffer approval list."},
