@@ -344,6 +344,7 @@ var skips = map[string]string{
 	"cluster/votestorm_test.go TestT10StockHeartbeats":                   "make faults runs it",
 	"node/dist/main_test.go built":                                       "needs the licence of Go, which some distributions move",
 	"node/dist/main_test.go TestDebianReadsThePackage":                   "needs dpkg-deb",
+	"node/dist/main_test.go TestThePackageHasWhatDebianPolicyAsksFor":    "needs dpkg-deb",
 	"node/release/record_test.go TestRecord":                             "it runs once for each release",
 	"node/rig/rig_test.go needsTime":                                     "make faults runs what calls it",
 	"node/rig/disk_test.go diskErrors":                                   "needs strace",

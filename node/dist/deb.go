@@ -19,6 +19,9 @@ import (
 //go:embed debian
 var debian embed.FS
 
+//go:embed debian/lintian-overrides
+var lintianOverrides []byte
+
 // described is what git describe says of a tag: release, pre-release, what came since.
 var described = regexp.MustCompile(`^v?(\d+\.[\d.]+)(-(?:alpha|beta|rc)[\d.]*)?([-+].*)?$`)
 
@@ -33,14 +36,21 @@ func (r release) packageVersion() string {
 
 // deb is a package as deb(5) describes it: three members in an archive of ar.
 func (r release) deb(architecture string, program, unit, notices []byte) ([]byte, error) {
+	changelog, err := r.changelog()
+	if err != nil {
+		return nil, err
+	}
 	data := tree{
 		"usr/bin/coffer":                        {0o755, program},
 		"usr/lib/systemd/system/coffer.service": {0o644, unit},
-		"usr/share/doc/coffer/copyright":        {0o644, notices},
+		"usr/share/doc/coffer/NOTICES":          {0o644, notices},
+		"usr/share/doc/coffer/changelog.gz":     {0o644, changelog},
+		"usr/share/lintian/overrides/coffer":    {0o644, lintianOverrides},
 	}
 	control := tree{"conffiles": {0o644, []byte("/etc/coffer/environment\n")}}
 	if err := errors.Join(
 		data.add("etc/coffer", 0o600, debian, "debian/environment"),
+		data.add("usr/share/doc/coffer", 0o644, debian, "debian/copyright"),
 		data.add("usr/share/doc/coffer", 0o644, os.DirFS("docs"), "*.md", "*.yml", "*.json"),
 		control.add("", 0o755, debian, "debian/postinst", "debian/prerm", "debian/postrm"),
 		control.add("", 0o644, debian, "debian/control"),

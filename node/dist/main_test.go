@@ -92,6 +92,32 @@ func TestDebianReadsThePackage(t *testing.T) {
 	}
 }
 
+func TestThePackageHasWhatDebianPolicyAsksFor(t *testing.T) {
+	if _, err := exec.LookPath("dpkg-deb"); err != nil {
+		t.Skip("there is no dpkg-deb")
+	}
+	t.Chdir(t.TempDir())
+	deb, err := example.deb("amd64", []byte("program"), []byte("unit"), []byte("all licences\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := write(".", tree{"coffer.deb": {0o644, deb}}); err != nil {
+		t.Fatal(err)
+	}
+	out, err := exec.Command("sh", "-ec", `dpkg-deb -f coffer.deb Depends; dpkg-deb -x coffer.deb root; cd root/usr/share/doc/coffer
+		gzip -dc changelog.gz; cat copyright NOTICES`).CombinedOutput()
+	if err != nil {
+		t.Fatalf("%v: %s", err, out)
+	}
+	for _, want := range []string{
+		"tzdata", "\ncoffer (1.2.3) unstable; urgency=medium\n", ">  Mon, 21 Sep 2026 14:13:20 +0000\n", "/usr/share/common-licenses/Apache-2.0", "all licences",
+	} {
+		if !strings.Contains(string(out), want) {
+			t.Errorf("%q is not in: %s", want, out)
+		}
+	}
+}
+
 func TestVersionsBecomeThoseOfDebian(t *testing.T) {
 	for version, want := range map[string]string{
 		"93c2d7d-dirty": "0~20260921141320+93c2d7d+dirty", "v1.2.0-rc.1": "1.2.0~rc.1", "v1.2.0-4-g93c2d7d": "1.2.0+4+g93c2d7d",
