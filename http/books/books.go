@@ -7,10 +7,12 @@ import (
 	"cmp"
 	"iter"
 	"strings"
+	"time"
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/money"
+	"coffer/store"
 )
 
 // Source is the books at one moment. Its methods can be called again and give the same answers.
@@ -102,6 +104,32 @@ type Statement struct {
 	Opening, Closing ledger.Amount
 	Debits, Credits  ledger.Amount // of its lines, never negative
 	Lines            iter.Seq2[Line, error]
+	// Interim is when the books were read, if the period was not over then, and otherwise zero. Closing is
+	// the balance at that moment. It is the time on the ledger's own clock, written as if that were UTC.
+	Interim time.Time
+}
+
+// end is the last second that the statement covers, on the ledger's clock. It never lies in the future.
+func (s *Statement) end() time.Time {
+	if !s.Interim.IsZero() {
+		return s.Interim
+	}
+	return store.Time(int64(s.To+1)*store.Day - store.Second).Std().UTC()
+}
+
+// closingDay is the date of the closing balance.
+func (s *Statement) closingDay() ledger.Day { return ledger.DayOf(store.TimeOf(s.end())) }
+
+// openingDay is the date of the opening balance, or zero for the beginning. A period that has not begun
+// opens with today's balance.
+func (s *Statement) openingDay() ledger.Day { return min(s.From, s.closingDay()) }
+
+// closingLabel names the closing balance for people.
+func (s *Statement) closingLabel() string {
+	if s.Interim.IsZero() {
+		return "Closing balance"
+	}
+	return "Closing balance so far"
 }
 
 // Line is one of a statement.
@@ -111,12 +139,17 @@ type Line struct {
 }
 
 // StatementOf makes a statement but for its lines. It ends today unless the scope says otherwise.
-func StatementOf(s Scope, a Account, sums ledger.Sums, today ledger.Day) Statement {
-	side := ledger.Account{Kind: a.Kind}
-	return Statement{
+// The offset is that of the ledger's zone at the time now.
+func StatementOf(s Scope, a Account, sums ledger.Sums, now store.Time, offset book.Offset) Statement {
+	side, today := ledger.Account{Kind: a.Kind}, offset.DayAt(now)
+	made := Statement{
 		Account: a, Ledger: s.Ledger, From: s.From, To: cmp.Or(s.To, max(s.From, today)), Debits: sums.Debits, Credits: sums.Credits,
 		Opening: side.Signed(sums.Opening), Closing: side.Signed(sums.Opening + sums.Credits - sums.Debits),
 	}
+	if made.To >= today {
+		made.Interim = now.Add(int64(offset) * store.Second).Std().UTC()
+	}
+	return made
 }
 
 // Within returns from which name of a ledger a list of all ledgers goes on that begins with a name.

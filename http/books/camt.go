@@ -26,24 +26,33 @@ const (
 
 var camtCurrency = regexp.MustCompile(`^[A-Z]{3}$`)
 
-// statementCamt streams camt.053.001.08. The same statement gives the same bytes, because the message is
-// named by its content and dated at the end of the period. It is written as a bank writes to the account's
-// holder: CRDT raises the balance and DBIT lowers it, also on an asset account.
+// statementCamt streams camt.053.001.08. The same statement of a past period gives the same bytes, because
+// the message is named by its content and dated at the end of the period. A period that is not over is cut
+// at the present moment, so CLBD is still the balance at its end. The message is written as a bank writes to
+// the account's holder: CRDT raises the balance and DBIT lowers it, also on an asset account.
 func statementCamt(out *bufio.Writer, s *Statement) error {
 	first, err := checkCamt(s)
 	if err != nil {
 		return err
 	}
 	id := digest(fmt.Sprintln(s.Ledger, s.Name, s.From, s.To, s.Opening, s.Debits, s.Credits))
-	created := endOf(s.To).Format("2006-01-02T15:04:05")
+	created := s.end().Format("2006-01-02T15:04:05")
+	begins, note := first.String()+"T00:00:00", "Account "+s.Name+" of the ledger "+s.Ledger
+	if s.From > s.closingDay() {
+		begins = created // Today's lines lie before the period that was asked for.
+	}
+	if !s.Interim.IsZero() {
+		id = digest(id + created) // A reader must not take the final statement for a repeat of this one.
+		note = "Interim statement: the last day is not over. " + note
+	}
 	x := camtWriter{out, s}
 	x.raw(xml.Header + `<Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.08"><BkToCstmrStmt>` + "\n")
 	x.raw("<GrpHdr>", element("MsgId", id), element("CreDtTm", created), "</GrpHdr>\n")
 	x.raw("<Stmt>", element("Id", id), element("CreDtTm", created))
-	x.raw("<FrToDt>", element("FrDtTm", first.String()+"T00:00:00"), element("ToDtTm", created), "</FrToDt>\n")
+	x.raw("<FrToDt>", element("FrDtTm", begins), element("ToDtTm", created), "</FrToDt>\n")
 	x.raw("<Acct>", element("Id/Othr/Id", camtAccount(s.Name)), element("Ccy", s.Currency), "</Acct>\n")
 	x.balance("OPBD", s.Opening, first)
-	x.balance("CLBD", s.Closing, s.To)
+	x.balance("CLBD", s.Closing, s.closingDay())
 	for l, err := range s.Lines {
 		if err != nil {
 			return err
@@ -52,7 +61,7 @@ func statementCamt(out *bufio.Writer, s *Statement) error {
 			return out.Flush()
 		}
 	}
-	x.raw(element("AddtlStmtInf", pieces("Account "+s.Name+" of the ledger "+s.Ledger, camtNoteLength)[0]), "\n</Stmt></BkToCstmrStmt></Document>\n")
+	x.raw(element("AddtlStmtInf", pieces(note, camtNoteLength)[0]), "\n</Stmt></BkToCstmrStmt></Document>\n")
 	return nil
 }
 
@@ -67,7 +76,7 @@ func checkCamt(s *Statement) (first ledger.Day, err error) {
 	if !(Currency{s.Currency, s.Decimals}).FitsCamt() {
 		return 0, unsuitable("camt.053 needs a currency of three letters with at most %d decimals, not %s with %d: ask for csv or pdf", camtDecimals, s.Currency, s.Decimals)
 	}
-	first = s.From
+	first = s.openingDay()
 	largest, mayExceed := max(magnitude(s.Opening), magnitude(s.Closing)), max(s.Debits, s.Credits) > camtLargest
 	if first == 0 || mayExceed {
 		for l, err := range s.Lines {
@@ -82,7 +91,7 @@ func checkCamt(s *Statement) (first ledger.Day, err error) {
 	if largest > camtLargest {
 		return 0, unsuitable("camt.053 holds no amount of more than 18 digits: ask for csv or pdf")
 	}
-	return cmp.Or(first, s.To), nil
+	return cmp.Or(first, s.closingDay()), nil
 }
 
 type camtWriter struct {

@@ -54,11 +54,15 @@ type StatementView struct {
 	To       string        `json:"to"`
 	Opening  ledger.Amount `json:"opening"`
 	Closing  ledger.Amount `json:"closing"`
+	AsOf     string        `json:"asOf,omitempty" doc:"Today, if the period is not over. The closing balance is then the one so far"`
 }
 
 // View is the statement in JSON.
 func (s *Statement) View() StatementView {
-	view := StatementView{s.Name, s.Currency, nil, s.To.String(), s.Opening, s.Closing}
+	view := StatementView{s.Name, s.Currency, nil, s.To.String(), s.Opening, s.Closing, ""}
+	if !s.Interim.IsZero() {
+		view.AsOf = s.closingDay().String()
+	}
 	if s.From != 0 {
 		view.From = new(s.From.String())
 	}

@@ -112,7 +112,7 @@ func (b *Live) Statement(s Scope, name string) (st Statement, err error) {
 	var id store.ID
 	err = b.part(func(v *store.View) {
 		if a, found := ledger.Named(v, l.Name, name); found {
-			id, st = a.ID, StatementOf(s, newNamer(s).account(v, name, &a), b.sums(v, l, &a, s), offset.DayAt(store.TimeOf(now)))
+			id, st = a.ID, StatementOf(s, newNamer(s).account(v, name, &a), b.sums(v, l, &a, s), store.TimeOf(now), offset)
 		}
 	})
 	if err == nil && id == "" {

@@ -15,7 +15,7 @@ const (
 
 const shorterPeriod = "ask for a shorter period, or for csv"
 
-// statementPDF writes nothing unless the whole statement fits. The same statement gives the same bytes.
+// statementPDF writes nothing unless the whole statement fits. The same statement of a past period gives the same bytes.
 func statementPDF(out *bufio.Writer, s *Statement) error {
 	var lines []Line
 	largest := max(s.Debits, s.Credits, magnitude(s.Opening), magnitude(s.Closing))
@@ -30,7 +30,7 @@ func statementPDF(out *bufio.Writer, s *Statement) error {
 	}
 	p := newSheets(s, largest)
 	p.newPage()
-	p.sumRow(dayOrNothing(s.From), "Opening balance", "", "", s.Decimal(s.Opening))
+	p.sumRow(dayOrNothing(s.openingDay()), "Opening balance", "", "", s.Decimal(s.Opening))
 	for _, l := range lines {
 		if p.line(l); p.pdf.PageCount() > MaxPDFPages {
 			break
@@ -41,7 +41,7 @@ func statementPDF(out *bufio.Writer, s *Statement) error {
 	}
 	p.need(2 * sumHeight)
 	p.sumRow("", "Totals", s.Decimal(s.Debits), s.Decimal(s.Credits), "")
-	p.sumRow(s.To.String(), "Closing balance", "", "", s.Decimal(s.Closing))
+	p.sumRow(s.closingDay().String(), s.closingLabel(), "", "", s.Decimal(s.Closing))
 	if p.pdf.PageCount() > MaxPDFPages {
 		return unsuitable("pdf holds at most %d pages: %s", MaxPDFPages, shorterPeriod)
 	}

@@ -1,15 +1,14 @@
 package books
 
 import (
+	"cmp"
 	"fmt"
 	"math"
-	"time"
 
 	"codeberg.org/go-pdf/fpdf"
 
 	"coffer/fsm/ledger"
 	"coffer/http/books/typeset"
-	"coffer/store"
 )
 
 // The measures of a page of A4, in millimetres from its top left corner.
@@ -45,12 +44,12 @@ type sheets struct {
 	balance   ledger.Amount // after the last line so far
 }
 
-// newSheets makes the columns wide enough for an amount. The file is dated at the end of the period.
+// newSheets makes the columns wide enough for an amount. The file is dated at the end of what it covers.
 func newSheets(s *Statement, largest ledger.Amount) *sheets {
 	pdf := fpdf.New("P", "mm", "A4", "")
 	pdf.SetCatalogSort(true)
-	pdf.SetCreationDate(endOf(s.To))
-	pdf.SetModificationDate(endOf(s.To))
+	pdf.SetCreationDate(s.end())
+	pdf.SetModificationDate(s.end())
 	pdf.SetTitle("Statement of "+s.Name+", "+s.period(), true)
 	pdf.SetCreator("Coffer", false)
 	pdf.SetLang("en")
@@ -61,15 +60,12 @@ func newSheets(s *Statement, largest ledger.Amount) *sheets {
 	return p
 }
 
-func endOf(day ledger.Day) time.Time {
-	return store.Time(int64(day+1)*store.Day - store.Second).Std().UTC()
-}
-
 func (s *Statement) period() string {
-	if s.From == 0 {
-		return "from the beginning to " + s.To.String()
+	days := cmp.Or(dayOrNothing(s.From), "from the beginning") + " to " + s.To.String()
+	if s.Interim.IsZero() {
+		return days
 	}
-	return s.From.String() + " to " + s.To.String()
+	return days + ", not over on " + s.Interim.Format("2006-01-02 at 15:04")
 }
 
 func (p *sheets) textWidth() float64 { return right - padding - 3*p.column - textLeft }

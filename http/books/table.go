@@ -71,15 +71,12 @@ func trialTable(out *bufio.Writer, books Source, r Request) error {
 
 func statementTable(out *bufio.Writer, s *Statement) error {
 	_, err := fmt.Fprintf(out, "%s of %s, in %s\n\n", s.Name, s.Ledger, s.Currency)
-	t, from := table{out: out, sides: "lrrll"}, ""
-	if s.From != 0 {
-		from = s.From.String()
-	}
+	t, from := table{out: out, sides: "lrrll"}, dayOrNothing(s.openingDay())
 	err = cmp.Or(err, t.add("DATE", "AMOUNT", "BALANCE", "REFERENCE", "DESCRIPTION"), t.add(from, "", s.Decimal(s.Opening), "", "Opening balance"))
 	for l, unread := range s.Lines {
 		if err = cmp.Or(err, unread, t.add(l.Day.String(), s.Decimal(l.Amount), s.Decimal(l.Balance), OneLine(l.Reference), OneLine(l.Description))); err != nil {
 			return err
 		}
 	}
-	return cmp.Or(err, t.add(s.To.String(), "", s.Decimal(s.Closing), "", "Closing balance"), t.flush())
+	return cmp.Or(err, t.add(s.closingDay().String(), "", s.Decimal(s.Closing), "", s.closingLabel()), t.flush())
 }

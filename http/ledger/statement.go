@@ -65,7 +65,7 @@ func (a *area) statement(c *api.Call, in statementRequest) (out statementView, e
 			return err
 		}
 		scope, shown := in.scope(l), books.Account{Name: in.Name, Kind: account.Kind, Currency: account.Currency}
-		whole := books.StatementOf(scope, shown, account.Sums(v, scope.From, scope.Last(), ledger.Size(v)), offset.DayAt(store.TimeOf(c.Time())))
+		whole := books.StatementOf(scope, shown, account.Sums(v, scope.From, scope.Last(), ledger.Size(v)), store.TimeOf(c.Time()), offset)
 		lines := func(yield func(ledger.Position, ledger.Line) bool) {
 			account.Lines(v, after, scope.Last())(func(line ledger.Line) bool { return yield(line.Position, line) })
 		}

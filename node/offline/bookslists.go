@@ -123,7 +123,12 @@ func (b *exportedBooks) Statement(s books.Scope, name string) (books.Statement, 
 		return books.Statement{}, err
 	}
 	a := b.accounts[at]
-	statement := books.StatementOf(s, a.shown(s), b.sumsOf(a), max(b.calendar.DayAt(store.TimeOf(b.export.Created)), a.lastDay))
+	created := store.TimeOf(b.export.Created)
+	offset := book.Offset(b.calendar.OffsetAt(created))
+	if a.lastDay > offset.DayAt(created) {
+		created, offset = store.Time(int64(a.lastDay)*store.Day), 0 // Of that day, only its beginning is known to have come.
+	}
+	statement := books.StatementOf(s, a.shown(s), b.sumsOf(a), created, offset)
 	side, opening := ledger.Account{Kind: a.Kind}, statement.Opening
 	statement.Lines = func(yield func(books.Line, error) bool) {
 		balance := opening
