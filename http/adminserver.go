@@ -95,6 +95,7 @@ func (o *AdminOptions) backup(w http.ResponseWriter, r *http.Request) {
 // is logged and not told.
 func (o *AdminOptions) refuseBackup(w http.ResponseWriter, err error) {
 	status, problem := http.StatusInternalServerError, map[string]any{"code": api.CodeInternal, "title": "The backup was not made."}
+	problem["type"] = api.ProblemType(api.CodeInternal)
 	var known *api.Problem
 	if refusal, ok := fsm.AsRejection(err); ok || errors.As(err, &known) {
 		if ok {
@@ -108,6 +109,7 @@ func (o *AdminOptions) refuseBackup(w http.ResponseWriter, err error) {
 			status = http.StatusBadRequest
 		}
 		problem["code"] = known.Code
+		problem["type"] = api.ProblemType(known.Code)
 		for _, f := range known.Fields {
 			problem[f.Name] = f.Value
 		}

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"net/url"
 	"reflect"
 
 	"coffer/http/api/binding"
@@ -28,6 +29,10 @@ type ProblemDetails struct{}
 // ProblemDetailsMedia is the media type of RFC 9457.
 const ProblemDetailsMedia = "application/problem+json"
 
+// ProblemType is the member "type" of the problems with a code. It names them and leads to no page.
+// Under "about:blank", RFC 9457 would allow no title but the phrase of the status.
+func ProblemType(code string) string { return "urn:coffer:problem:" + url.PathEscape(code) }
+
 // Result appends out itself.
 func (ProblemDetails) Result(dst []byte, _ *Call, out any) ([]byte, error) {
 	return binding.AppendJSON(dst, out)
@@ -35,7 +40,9 @@ func (ProblemDetails) Result(dst []byte, _ *Call, out any) ([]byte, error) {
 
 // Problem appends the members of RFC 9457 and those of the problem.
 func (ProblemDetails) Problem(dst []byte, answer Answer, p *Problem) []byte {
-	dst = append(dst, `{"type":"about:blank","status":`...)
+	dst = append(dst, `{"type":`...)
+	dst = binding.AppendText(dst, ProblemType(answer.Code))
+	dst = append(dst, `,"status":`...)
 	dst = appendValue(dst, int64(answer.Status))
 	dst = append(dst, `,"code":`...)
 	dst = binding.AppendText(dst, answer.Code)

@@ -143,7 +143,7 @@ func TestUnknownPathsSpeakTheirArea(t *testing.T) {
 	m := b.mux()
 	do(t, m, "GET", "/api/money/nothing", "").is(t, 404, "error", CodeNotFound)
 	a := do(t, m, "GET", "/nothing", "")
-	a.is(t, 404, "code", CodeNotFound, "type", "about:blank", "status", 404.0)
+	a.is(t, 404, "code", CodeNotFound, "type", "urn:coffer:problem:not_found", "status", 404.0)
 	if a.Header().Get("Content-Type") != ProblemDetailsMedia {
 		t.Errorf("Content-Type %s", a.Header().Get("Content-Type"))
 	}

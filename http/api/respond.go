@@ -155,7 +155,7 @@ func (c *Call) send(status int, media []string, body []byte) {
 		c.header[headerContentType] = media
 		c.set(headerContentLength, strconv.Itoa(len(body)))
 	}
-	c.writer.WriteHeader(status)
+	c.writeHeader(status)
 	if len(body) > 0 && c.request.Method != http.MethodHead {
 		if _, err := c.writer.Write(body); err != nil && c.cause == nil {
 			c.cause = err

@@ -16,7 +16,7 @@ func (r *response) WriteHeader(status int) {
 		return
 	}
 	r.call.status, r.call.sent = status, true
-	r.call.writer.WriteHeader(status)
+	r.call.writeHeader(status)
 }
 
 // Write sends the status first if nobody has.

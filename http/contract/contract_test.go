@@ -167,6 +167,9 @@ func (c *apiContract) saw(t testing.TB, origin string, sent *http.Request, body 
 	if len(found) == 0 || got.StatusCode == http.StatusMisdirectedRequest || got.StatusCode == http.StatusRequestURITooLong {
 		return
 	}
+	if got.StatusCode == http.StatusUnauthorized && got.Header.Get("WWW-Authenticate") == "" {
+		t.Errorf("%s %s: a 401 has no challenge", sent.Method, sent.URL.Path)
+	}
 	var first error
 	for _, e := range found {
 		answered, err := e.judge(got, answer)
