@@ -207,8 +207,8 @@ func hostCluster(t *testing.T, change ...func(*Config)) (operators, map[string]*
 	return c, nodes
 }
 
-// promoteBoth gives the newcomers a vote as soon as they may have one.
-func (c operators) promoteBoth() {
+// promoteBoth gives the newcomers a vote as soon as they may have one, and waits for what they write then.
+func (c operators) promoteBoth(nodes map[string]*hosted) {
 	c.t.Helper()
 	both := fmt.Sprintf(`{"nodes":["node-2","node-3"],"prevIndex":%d}`, c.members().Index)
 	until := time.Now().Add(20 * time.Second)
@@ -218,6 +218,9 @@ func (c operators) promoteBoth() {
 		}
 		<-time.After(20 * time.Millisecond)
 	}
+	for id, h := range nodes {
+		eventually(c.t, id+" has recorded its configuration", h.environment.recorded.Load)
+	}
 }
 
 func TestAdminOfACluster(t *testing.T) {
@@ -226,7 +229,7 @@ func TestAdminOfACluster(t *testing.T) {
 	c.ask(409, "member_too_old", "POST", "/admin/v1/cluster/finalize-upgrade", `{"version":4}`)
 	c.ask(400, "validation_failed", "POST", "/admin/v1/tokens", `{"seconds":86401}`)
 	c.ask(409, "membership_changed", "POST", "/admin/v1/cluster/promote", `{"nodes":["node-2"],"prevIndex":1}`)
-	c.promoteBoth()
+	c.promoteBoth(nodes)
 	changes(t, c, nodes)
 }
 

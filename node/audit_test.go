@@ -49,14 +49,14 @@ func TestOperatorsAreOnTheRecord(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	page, err := c.o.Audit(t.Context(), 0)
+	page, err := c.o.Audit(t.Context(), 1) // the first record is of the node's configured settings
 	if err != nil {
 		t.Fatal(err)
 	}
 	var got []string
 	for i, r := range page.Records {
 		got = append(got, r.Command+" "+string(r.Input)+" "+r.Refused)
-		if r.Actor != "Жанна" || !strings.HasPrefix(r.User, "uid ") || r.Reason != "a rehearsal" || r.Index == 0 || r.Number != uint64(i)+1 {
+		if r.Actor != "Жанна" || !strings.HasPrefix(r.User, "uid ") || r.Reason != "a rehearsal" || r.Index == 0 || r.Number != uint64(i)+2 {
 			t.Errorf("record %+v", r)
 		}
 	}
@@ -70,15 +70,15 @@ func TestOperatorsAreOnTheRecord(t *testing.T) {
 	if !slices.Equal(got, want) {
 		t.Errorf("the record is\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
 	}
-	if page, err = c.o.Audit(t.Context(), 4); err != nil || page.Length != 5 || len(page.Records) != 1 || page.Records[0].Hash != page.Last {
+	if page, err = c.o.Audit(t.Context(), 5); err != nil || page.Length != 6 || len(page.Records) != 1 || page.Records[0].Hash != page.Last {
 		t.Errorf("the last page is %+v, %v", page, err)
 	}
 	var shown bytes.Buffer
-	if err := operator.ShowAudit(t.Context(), dir, 0, &shown); err != nil || strings.Count(shown.String(), "\n") != 6 {
+	if err := operator.ShowAudit(t.Context(), dir, 0, &shown); err != nil || strings.Count(shown.String(), "\n") != 7 {
 		t.Errorf("shown is %s, %v", shown.String(), err)
 	}
 	c.ask(409, "not_eligible", "POST", "/admin/v1/cluster/promote", `{"nodes":["`+strings.Repeat("ж", 1000)+`"]}`)
-	if page, err = c.o.Audit(t.Context(), 5); err != nil || len(page.Records) != 1 {
+	if page, err = c.o.Audit(t.Context(), 6); err != nil || len(page.Records) != 1 {
 		t.Errorf("a long name leaves %+v, %v", page, err)
 	}
 	c.ask(400, "validation_failed", "GET", "/admin/v1/audit?after=-1", "")

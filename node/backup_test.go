@@ -62,7 +62,7 @@ func TestBackupsOfOneEntryAreEqual(t *testing.T) {
 	for _, h := range nodes {
 		defer h.end(t)
 	}
-	c.promoteBoth()
+	c.promoteBoth(nodes)
 	client := newClient(nodes["node-1"].URL())
 	defer client.close()
 	newLoad(t, client, 1, 2, 1)
@@ -89,7 +89,7 @@ func TestABackupOfAFollowerHoldsWhatWasAnswered(t *testing.T) {
 	for _, h := range nodes {
 		defer h.end(t)
 	}
-	c.promoteBoth()
+	c.promoteBoth(nodes)
 	for range 5 {
 		c.done("POST", "/admin/v1/tokens", `{"seconds":60}`)
 		answered := nodes["node-1"].machine.Applied()

@@ -36,7 +36,7 @@ func TestTheAuthoritysKeyComesWithAVote(t *testing.T) {
 	if nonvoter.dir.Has(pki.SecretFile(pki.AuthorityKeyFile)) {
 		t.Error("a node without a vote has the authority's key")
 	}
-	c.promoteBoth()
+	c.promoteBoth(nodes)
 	for _, id := range []string{"node-2", "node-3"} {
 		eventually(t, id+" can let others in", func() bool {
 			_, err := pki.ReadAuthority(nodes[id].dir)

@@ -92,7 +92,7 @@ func TestEveryLeaderExtendsTheSameTree(t *testing.T) {
 	}
 	o := newOutsider(t, nodes["node-1"])
 	ann := o.register(t, "ann@example.org", 0)
-	c.promoteBoth()
+	c.promoteBoth(nodes)
 	var trees []tlog.Tree
 	for _, id := range []string{"node-2", "node-3", "node-1"} {
 		o.insist("POST", "entries", ann.token, anyEntry)

@@ -78,7 +78,7 @@ func TestALeaderWithAWrongClockGivesWay(t *testing.T) {
 			}
 		}()
 	}
-	c.promoteBoth()
+	c.promoteBoth(nodes)
 	ahead["node-1"].Store(int64(10 * time.Minute))
 	nodes["node-1"].turn(t)
 	eventually(t, "another node leads", func() bool {

@@ -48,10 +48,7 @@ func TestOnlyAStartAppliesTheConfiguredSettings(t *testing.T) {
 	for _, h := range nodes {
 		eventually(t, "the node has started", func() bool { return h.environment.applied.Load() > 0 })
 	}
-	c.promoteBoth()
-	for _, h := range nodes {
-		eventually(t, "the voter has recorded its configuration", h.environment.recorded.Load)
-	}
+	c.promoteBoth(nodes)
 	wantFee("after the promotion", "500")
 	if !nodes["node-1"].hasDisagreement() {
 		t.Error("configurations that disagree raise no alarm")

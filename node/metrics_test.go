@@ -215,7 +215,7 @@ func TestMetricsOfPeers(t *testing.T) {
 	for _, h := range nodes {
 		defer h.end(t)
 	}
-	c.promoteBoth()
+	c.promoteBoth(nodes)
 	const contact, lag, offset = "coffer_raft_last_contact_seconds", "coffer_raft_peer_lag_entries", "coffer_clock_offset_seconds"
 	led := nodes["node-1"].until(t, "the leader has seen both peers", func(s scraped) bool {
 		return len(s.series(contact)) == 2 && len(s.series(lag)) == 2 && len(s.series(offset)) == 2

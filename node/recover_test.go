@@ -23,7 +23,7 @@ import (
 func lostQuorum(t *testing.T) (dir string, salt keystore.Secret) {
 	t.Helper()
 	c, nodes := hostCluster(t)
-	c.promoteBoth()
+	c.promoteBoth(nodes)
 	dir = nodes["node-1"].config.DataDir
 	for _, id := range strings.Fields("node-3 node-2 node-1") { // the first one last: it has all of the log
 		nodes[id].end(t)

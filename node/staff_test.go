@@ -20,7 +20,7 @@ func TestTheClusterPageFollowsThreeNodesDownToOne(t *testing.T) {
 	c, nodes := hostCluster(t)
 	first := nodes["node-1"]
 	defer first.end(t)
-	c.promoteBoth()
+	c.promoteBoth(nodes)
 	saule := newClient(first.URL()).register(t, "saule@example.org", 0)
 	if _, err := c.o.ChangeUser(t.Context(), "grant", identity.AEVION, saule.email, identity.OnCall); err != nil {
 		t.Fatal(err)
