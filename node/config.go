@@ -28,6 +28,7 @@ import (
 type Config struct {
 	DataDir     string        `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory of all files of this node."`
 	HTTPAddr    string        `name:"http-addr" env:"COFFER_HTTP_ADDR,AEVION_LISTEN" default:"127.0.0.1:4001" placeholder:"HOST:PORT" help:"Address of the public API."`
+	MetricsAddr string        `name:"metrics-addr" env:"COFFER_METRICS_ADDR" placeholder:"HOST:PORT" help:"Address that serves GET /metrics and nothing else, without a login. It uses the certificate of --tls-cert if there is one."`
 	Cluster     string        `name:"cluster-addr" env:"COFFER_CLUSTER_ADDR" placeholder:"HOST:PORT" help:"Address of the cluster port, for a node with peers."`
 	Advertise   string        `name:"cluster-advertise" env:"COFFER_CLUSTER_ADVERTISE" placeholder:"HOST:PORT" help:"Address under which peers reach the cluster port. Default: --cluster-addr."`
 	Peers       []string      `name:"cluster-peers" env:"COFFER_CLUSTER_PEERS" placeholder:"HOST:PORT" help:"New addresses of the cluster's members, if all of them have moved. It is enough that one responds."`
@@ -123,7 +124,7 @@ func (c *Config) validate() error {
 		"AEVION_ENV %q is neither %s nor %s", c.Mode, settings.Development, settings.Production)
 	require(c.Mode != settings.Production || runtime.GOOS == "linux",
 		"AEVION_ENV %s %w. On %s run coffer dev", c.Mode, errNeedsLinux, runtime.GOOS)
-	mistakes = append(mistakes, c.checkAddress(), c.Backups.check())
+	mistakes = append(mistakes, c.checkAddress(), c.checkMetricsAddress(), c.Backups.check())
 	for name, text := range c.Environment {
 		setting, known := settings.Find(name)
 		if !known {
@@ -140,14 +141,11 @@ func (c *Config) validate() error {
 
 // checkAddress allows plain HTTP on loopback only, unless told otherwise.
 func (c *Config) checkAddress() error {
-	host, _, err := net.SplitHostPort(c.HTTPAddr)
+	_, _, err := net.SplitHostPort(c.HTTPAddr)
 	if err != nil {
 		return fmt.Errorf("--http-addr %q is not HOST:PORT", c.HTTPAddr)
 	}
-	if c.TLSCert != "" || c.Plain || host == "localhost" {
-		return nil
-	}
-	if ip := net.ParseIP(host); ip != nil && ip.IsLoopback() {
+	if c.TLSCert != "" || c.Plain || listen.IsLoopback(c.HTTPAddr) {
 		return nil
 	}
 	return fmt.Errorf("--http-addr %s is not a loopback address: give --tls-cert and --tls-key, or --plain-http behind a proxy", c.HTTPAddr)

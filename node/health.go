@@ -76,7 +76,7 @@ func (n *Node) awaitReady(ctx context.Context, limit time.Duration) error {
 // summary is the configuration as it is logged: without secrets.
 func (c *Config) summary() map[string]any {
 	return map[string]any{
-		"mode": c.Mode, "dataDir": c.DataDir, "httpAddr": c.HTTPAddr, "tls": c.TLSCert != "", "proxy": c.Proxy.String(),
+		"mode": c.Mode, "dataDir": c.DataDir, "httpAddr": c.HTTPAddr, "metricsAddr": c.MetricsAddr, "tls": c.TLSCert != "", "proxy": c.Proxy.String(),
 		"flushBytes": c.FlushBytes, "flushInterval": c.FlushEvery.String(), "logBudget": c.LogBudget, "logTwoSyncs": c.TwoSyncs,
 		"maxConnections": c.Connections, "maxMemory": c.MaxMemory, "ztideKey": c.Secrets.ZTideKey != "",
 	}

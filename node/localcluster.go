@@ -39,9 +39,18 @@ type localCluster struct {
 
 type member struct {
 	id, dir, http, cluster string
+	metrics                string // empty without --metrics-addr
 	process                *exec.Cmd
 	life                   io.Closer // its standard input: the node stops when that ends
 	log                    *os.File
+}
+
+// metricsFlag returns the arguments that give a node its own address for metrics, if it has one.
+func (m *member) metricsFlag() []string {
+	if m.metrics == "" {
+		return nil
+	}
+	return []string{"--metrics-addr", m.metrics}
 }
 
 const (
@@ -74,11 +83,15 @@ func RunLocalCluster(ctx context.Context, c Config, size int, out io.Writer) err
 	if err != nil {
 		return err
 	}
+	metrics, err := c.metricsAddresses(size)
+	if err != nil {
+		return exit.Usage{Err: err}
+	}
 	f := &localCluster{dir: c.DataDir, host: host, first: first, program: program, config: c.File, out: out, ended: make(chan error, size)}
 	for i := range size {
 		id := "node-" + strconv.Itoa(i+1)
 		f.nodes = append(f.nodes, &member{
-			id: id, dir: filepath.Join(f.dir, id), http: f.address(i), cluster: f.address(i + clusterPorts),
+			id: id, dir: filepath.Join(f.dir, id), http: f.address(i), cluster: f.address(i + clusterPorts), metrics: metrics[i],
 		})
 	}
 	for _, warning := range c.Warnings {
@@ -113,6 +126,7 @@ func (f *localCluster) watch(ctx context.Context) error {
 				if f.config != "" {
 					verb += " --config " + f.config
 				}
+				verb = strings.Join(append([]string{verb}, dead.node.metricsFlag()...), " ")
 				fmt.Fprintf(f.out, "%s %s --data-dir %s --http-addr %s --cluster-addr %s\n", f.program, verb, dead.node.dir, dead.node.http, dead.node.cluster)
 			}
 		}
@@ -254,6 +268,7 @@ func (f *localCluster) start(m *member) (err error) {
 		return err
 	}
 	m.process = exec.Command(f.program, "dev", "--attached", "--data-dir", m.dir, "--http-addr", m.http, "--cluster-addr", m.cluster, "--cluster-peers", f.peers(), "--no-access-log")
+	m.process.Args = append(m.process.Args, m.metricsFlag()...)
 	m.process.Stdout, m.process.Stderr = m.log, m.log
 	if m.life, err = m.process.StdinPipe(); err == nil {
 		err = m.process.Start()

@@ -45,12 +45,13 @@ func (c *Config) Review(lookup func(string) (string, bool)) Review {
 			r.add(about(s.Name, s.CheckNew(text)))
 		}
 	}
-	for _, address := range [][2]string{{"--http-addr", c.HTTPAddr}, {"--cluster-addr", c.Cluster}, {"--cluster-advertise", c.Advertise}} {
+	for _, address := range [][2]string{{"--http-addr", c.HTTPAddr}, {"--metrics-addr", c.MetricsAddr}, {"--cluster-addr", c.Cluster}, {"--cluster-advertise", c.Advertise}} {
 		if _, port, err := net.SplitHostPort(address[1]); err == nil {
 			_, err = net.LookupPort("tcp", port)
 			r.add(about(address[0], err))
 		}
 	}
+	r.Lacks = append(r.Lacks, c.metricsWarnings()...)
 	r.Mistakes = append(r.Mistakes, c.Doubts(lookup)...)
 	n := &Node{config: *c, dir: &datadir.DataDir{Path: c.DataDir}}
 	r.tryCertificate(n)

@@ -29,14 +29,15 @@ import (
 	"coffer/store"
 )
 
-// server is the two listeners of a node: the public API and the admin socket.
+// server is the listeners of a node: the public API, the admin socket and the address for metrics.
 type server struct {
 	public, admin *http.Server
 	api           *coffer.Server // behind the public one
+	metrics       *http.Server   // nil without --metrics-addr
 	socket        string
 }
 
-// openServer serves both listeners. The public one answers health and refuses
+// openServer serves all listeners. The public one answers health and refuses
 // the rest until the node is ready.
 func (n *Node) openServer() error {
 	if err := n.watchPublicCredentials(); err != nil {
@@ -67,7 +68,10 @@ func (n *Node) openServer() error {
 	if err != nil {
 		return err
 	}
-	n.server, err = n.listen(public, operators)
+	if n.server, err = n.listen(public, operators); err != nil {
+		return err
+	}
+	n.server.metrics, err = n.serveMetrics()
 	return err
 }
 
@@ -199,7 +203,10 @@ func (s *server) stop(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, inFlight)
 	defer cancel()
 	var failures []error
-	for _, listener := range []*http.Server{s.public, s.admin} {
+	for _, listener := range []*http.Server{s.public, s.admin, s.metrics} {
+		if listener == nil {
+			continue
+		}
 		err := listener.Shutdown(ctx)
 		if errors.Is(err, context.DeadlineExceeded) {
 			err = errors.Join(fmt.Errorf("requests under way were cut: %w", err), listener.Close())

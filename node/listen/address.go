@@ -15,3 +15,42 @@ func CheckHostPort(flag, address string) error {
 	}
 	return nil
 }
+
+// IsLoopback reports whether only this machine can reach a listener on a HOST:PORT.
+func IsLoopback(address string) bool {
+	host, _, _ := net.SplitHostPort(address) // A malformed address has no host.
+	return ipOf(host).IsLoopback()
+}
+
+// Clash reports whether two listeners would need the same port of the same interface. It
+// resolves no names, and port 0 clashes with nothing.
+func Clash(one, other string) bool {
+	oneHost, onePort := splitAddress(one)
+	otherHost, otherPort := splitAddress(other)
+	if onePort == 0 || onePort != otherPort {
+		return false
+	}
+	oneIP, otherIP := ipOf(oneHost), ipOf(otherHost)
+	if oneIP.IsUnspecified() || otherIP.IsUnspecified() {
+		return true
+	}
+	return oneHost == otherHost || oneIP != nil && oneIP.Equal(otherIP)
+}
+
+// splitAddress returns port 0 for an address that is empty or malformed.
+func splitAddress(address string) (host string, port int) {
+	host, service, _ := net.SplitHostPort(address)
+	port, _ = net.LookupPort("tcp", service)
+	return host, port
+}
+
+// ipOf returns the address on which a listener for a host would listen, or nil if that takes a lookup.
+func ipOf(host string) net.IP {
+	switch host {
+	case "":
+		return net.IPv4zero
+	case "localhost":
+		return net.IPv4(127, 0, 0, 1)
+	}
+	return net.ParseIP(host)
+}
