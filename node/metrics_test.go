@@ -257,6 +257,7 @@ func TestBooksThatDoNotBalanceAreSeen(t *testing.T) {
 		h := mustHost(t, dir)
 		s := h.until(t, "the books are added up", func(s scraped) bool { return len(s.series("coffer_conservation_error")) == 1 })
 		s.within(t, "coffer_conservation_error", 100, 100)
+		h.until(t, "the operator is told", func(scraped) bool { return strings.Contains(h.log.String(), "the books do not balance on") })
 		if err := h.Stop(context.Background()); err != nil {
 			t.Error(err)
 		}

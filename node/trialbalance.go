@@ -54,7 +54,10 @@ func (n *Node) trialBalance() {
 	if sum != 0 {
 		n.logger.Error("debits and credits differ", "index", v.Index(), "difference", int64(sum))
 	}
-	n.imbalance.Store(&sum)
+	before := n.imbalance.Swap(&sum)
+	if sum != 0 && (before == nil || *before == 0) {
+		n.alert("the books do not balance on " + n.dir.Identity.NodeID)
+	}
 }
 
 // running tells that nobody has asked the node to stop.

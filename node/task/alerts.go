@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"slices"
 	"time"
 
 	"coffer/fsm"
@@ -26,7 +27,7 @@ const (
 )
 
 // Alerts tells the operator's URL what needs a person: what it hears, and what the state
-// shows. A cause that lasts is told once by each leader.
+// shows. A cause that lasts is told once by each leader, and again when the URL is set or changed.
 func Alerts(client *http.Client, heard <-chan string) Task {
 	return Task{Name: "alerts", Work: func(ctx context.Context, lead Lead, retry *Retry) {
 		told := map[string]bool{}
@@ -34,15 +35,19 @@ func Alerts(client *http.Client, heard <-chan string) Task {
 		defer ticker.Stop()
 		signal, cancel := lead.Watch()
 		defer cancel()
-		var waiting []string
+		var found, waiting []string // of the state, and heard; only the latter may be dropped while the URL fails
+		var toldURL string
 		for ctx.Err() == nil {
 			url, now := "", map[string]bool{}
 			err := lead.Read(ctx, fsm.Stale, func(v *store.View) error {
 				url = settings.AlertURL.Of(v)
+				if url != toldURL {
+					toldURL, told = url, nil
+				}
 				for _, cause := range causes(v) {
 					now[cause] = true
-					if !told[cause] {
-						waiting = append(waiting, cause)
+					if !told[cause] && !slices.Contains(found, cause) {
+						found = append(found, cause)
 					}
 				}
 				return nil
@@ -50,17 +55,17 @@ func Alerts(client *http.Client, heard <-chan string) Task {
 			if err == nil {
 				told = now
 			}
-			for err == nil && url != "" && len(waiting) > 0 {
-				if err = alert(ctx, client, url, waiting[0]); err == nil {
-					waiting = waiting[1:]
-				}
+			if err == nil {
+				found, err = alertAll(ctx, client, url, found)
+			}
+			if err == nil {
+				waiting, err = alertAll(ctx, client, url, waiting)
 			}
 			if err != nil {
 				waiting = gather(ctx, retry.Failed(ctx, fmt.Errorf("the operator's URL takes no alert: %w", err)), heard, waiting)
 				continue
 			}
 			retry.Succeeded()
-			waiting = nil
 			select {
 			case <-ctx.Done():
 			case text := <-heard:
@@ -96,6 +101,19 @@ func causes(v *store.View) (list []string) {
 		list = append(list, fmt.Sprintf("the chain is broken at height %d: %s", scan.BrokenAt, scan.Reason))
 	}
 	return append(list, payment.Faults(v, identity.AEVION)...)
+}
+
+// alertAll posts texts in order, and returns those that are left after a failure. Without a URL it drops them.
+func alertAll(ctx context.Context, client *http.Client, url string, texts []string) (left []string, err error) {
+	if url == "" {
+		return nil, nil
+	}
+	for i, text := range texts {
+		if err := alert(ctx, client, url, text); err != nil {
+			return texts[i:], err
+		}
+	}
+	return nil, nil
 }
 
 // alert posts one text. Its error never quotes the URL, whose path is the secret of most hooks.
