@@ -42,7 +42,7 @@ const (
 )
 
 // recordMembers is the leader's task that writes down what members say of themselves,
-// and names those that know less than before or whose clocks are wrong.
+// and names those that are silent, that know less than before or whose clocks are wrong.
 func (n *Node) recordMembers() task.Task {
 	interval := &task.Interval{Length: recordInterval}
 	return task.Task{
@@ -56,6 +56,7 @@ func (n *Node) recordMembers() task.Task {
 			ctx, cancel := context.WithTimeout(ctx, recordInterval)
 			defer cancel()
 			peers := n.notePeers(n.askPeers(ctx))
+			n.reportSilentVoters(peers)
 			if left, err := n.judgeClocks(ctx, lead, peers); left || err != nil {
 				return err
 			}

@@ -232,22 +232,23 @@ func (m *metrics) watch(n *Node) {
 	gauge("coffer_fsm_unflushed_bytes", "Bytes applied but not yet in state.db.", func() float64 { return float64(n.db.Unflushed()) })
 	gauge("coffer_fsm_flushed_index", "Entry that state.db holds the state of.", func() float64 { return float64(n.db.Durable()) })
 	gauge("coffer_disk_free_bytes", "Room left where the data directory lies.", func() float64 { return float64(n.disk.free()) })
+	gauge("coffer_disk_reserve_bytes", "Room below which this node stops; business writes stop at four times as much.", func() float64 { return float64(n.disk.reserve) })
 	gauge("coffer_raft_state", "0 follower, 1 candidate, 2 leader, 3 shut down.", func() float64 { return stateNumber[n.cluster.Status().State] })
 	for _, r := range n.reloadables {
 		m.registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 			Name: "coffer_cert_expiry_seconds", Help: "Time until a certificate of this node ends.", ConstLabels: prometheus.Labels{"role": r.what},
 		}, func() float64 { return time.Until(r.expires()).Seconds() }))
 	}
+	// This is the one list of the kinds of alarm. Tests fail for a kind that is raised and not
+	// listed, and for a listed one without a rule in docs/alerts.yml or a row in docs/recovery.md.
 	alarms := []string{
+		fsm.ActsAlone,
 		fsm.Diverged, fsm.NoSpace, fsm.ClockSkew, fsm.RolledBack, fsm.Safeguarding, account.Overdrawn, modules.NoRate, modules.ExportsPaused, modules.LineWithdrawn,
 		modules.PayoutsLeftOut, modules.PayoutInDoubt, modules.PayoutPaidTwice, modules.PayoutAcceptedLate, modules.WrongKeyDepth, access.GuardOff,
 		modules.StatementOverdue, modules.SettingsDisagree,
 	}
-	for _, kind := range alarms {
-		m.registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
-			Name: "coffer_alarm", Help: "Nodes for which an alarm is raised.", ConstLabels: prometheus.Labels{"type": kind},
-		}, func() float64 { return n.raised(kind) }))
-	}
+	m.watchAlarms(n, alarms)
+	m.watchFindings(n)
 	gauge("coffer_sm_version", "State-machine version in force.", func() float64 {
 		v := n.db.Latest()
 		defer v.Close()
@@ -277,13 +278,3 @@ func (m *metrics) answered(surface, route string, status int, took time.Duration
 }
 
 var stateNumber = map[string]float64{"Follower": 0, "Candidate": 1, "Leader": 2, "Shutdown": 3}
-
-// raised counts the nodes with an alarm of a kind.
-func (n *Node) raised(kind string) (count float64) {
-	for _, alarm := range n.alarms() {
-		if alarm.Kind == kind {
-			count++
-		}
-	}
-	return count
-}

@@ -74,7 +74,8 @@ type Node struct {
 	broken      atomic.Pointer[error]
 	leaderProbe atomic.Pointer[leaderProbe] // nil until the leader has answered
 
-	recording    sync.Mutex // one pass of recordMembers at a time
+	recording    sync.Mutex   // one pass of recordMembers at a time
+	silentVoters silentVoters // guarded by recording
 	peerStatuses peerStatuses
 	lastPeers    atomic.Pointer[[]cluster.Peer] // as they have answered last, nil before
 	environment  environment

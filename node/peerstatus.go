@@ -19,8 +19,9 @@ type peerStatuses struct {
 
 type peerStatus struct {
 	heard    time.Time // when it answered last; when it was asked first if it never did
-	answered bool      // the last question; the rest is of that answer
-	lag      uint64    // entries of the leader that it does not show
+	voter    bool
+	answered bool   // the last question; the rest is of that answer
+	lag      uint64 // entries of the leader that it does not show
 	offset   time.Duration
 }
 
@@ -54,6 +55,7 @@ func (s *peerStatuses) note(term uint64, own string, peers []cluster.Peer, now t
 		if !known {
 			seen.heard = now
 		}
+		seen.voter = p.Voter
 		seen.answered = p.Status != nil
 		if p.Status != nil {
 			seen.heard, seen.offset = now, p.ClockOffset
@@ -79,7 +81,8 @@ func (m *metrics) watchPeers(n *Node) {
 	contact := describe("coffer_raft_last_contact_seconds", "Time since a peer answered its leader, which asks every 5 s; on a follower since it heard the leader.", "peer")
 	lag := describe("coffer_raft_peer_lag_entries", "Entries of the leader that a peer did not show when it was asked.", "peer")
 	offset := describe("coffer_clock_offset_seconds", "A peer's clock minus the leader's.", "peer")
-	m.registry.MustRegister(&optionalGauges{[]*prometheus.Desc{contact, lag, offset}, func(export exporter) {
+	reachable := describe("coffer_raft_voter_reachable", "1 if another voter has answered the leader's last question, else 0; of the leader only.", "peer")
+	m.registry.MustRegister(&optionalGauges{[]*prometheus.Desc{contact, lag, offset, reachable}, func(export exporter) {
 		status := n.cluster.Status()
 		if status.State != "Leader" {
 			if status.Leader != "" && !status.Contact.IsZero() {
@@ -89,6 +92,9 @@ func (m *metrics) watchPeers(n *Node) {
 		}
 		for id, seen := range n.peerStatuses.of(status.Term) {
 			export(contact, time.Since(seen.heard).Seconds(), id)
+			if seen.voter {
+				export(reachable, oneIf(seen.answered), id)
+			}
 			if seen.answered {
 				export(lag, float64(seen.lag), id)
 				export(offset, seen.offset.Seconds(), id)

@@ -141,6 +141,9 @@ func ShowCluster(ctx context.Context, dataDir string, out io.Writer) error {
 	if err := table.Flush(); err != nil {
 		return err
 	}
+	if _, err := io.WriteString(out, voterWarning(m.Members)); err != nil {
+		return err
+	}
 	return showUpgrade(ctx, o, out)
 }
 

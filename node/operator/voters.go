@@ -1,0 +1,36 @@
+package operator
+
+import (
+	"fmt"
+	"strings"
+
+	"coffer/http/admin"
+)
+
+// voterWarning returns a line that names the voters which do not answer, and says what that means
+// for writes. It is empty while all of them answer.
+func voterWarning(members []admin.Member) string {
+	var silent []string
+	voters := 0
+	for _, m := range members {
+		if m.Voter {
+			voters++
+		}
+		if m.Voter && !m.Reachable {
+			silent = append(silent, m.ID)
+		}
+	}
+	if len(silent) == 0 {
+		return ""
+	}
+	answering := voters - len(silent)
+	spare := answering - (voters/2 + 1)
+	outlook := fmt.Sprintf("writes go on, and %d more may fail", spare)
+	switch {
+	case spare < 0:
+		outlook = "that is no majority, so this node cannot write"
+	case spare == 0:
+		outlook = "the next failure stops all writes"
+	}
+	return fmt.Sprintf("warning: no answer from %s. %d of %d voters answer: %s.\n", strings.Join(silent, ", "), answering, voters, outlook)
+}
