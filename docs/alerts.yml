@@ -1,8 +1,73 @@
 # Prometheus rules: what somebody must be woken for. Scrape all nodes of one
-# cluster under one job. docs/recovery.md has the procedures.
+# cluster under one job, as docs/monitoring.md shows. docs/recovery.md has the procedures.
 groups:
   - name: coffer
     rules:
+      # The series of a node that is down go stale, so these two rules look for what is missing.
+      # They know the job coffer from the start, and any other for a day after its last scrape.
+      - alert: CofferAllDown
+        expr: count by (job) (up{job="coffer"} or max_over_time(coffer_raft_state[1d])) unless on (job) coffer_raft_state
+        for: 1m
+        labels:
+          severity: page
+        annotations:
+          summary: No node of {{ $labels.job }} can be scraped. All payments may have stopped.
+          action: Look at the targets in Prometheus, then at the nodes. docs/recovery.md explains the exit code of a node that has stopped.
+      - alert: CofferNotScraped
+        expr: absent(up{job="coffer"}) and on () absent_over_time(coffer_raft_state[1d])
+        for: 2m
+        labels:
+          severity: page
+        annotations:
+          summary: Prometheus scrapes no node of Coffer, so no other rule can fire.
+          action: Add the nodes to the job coffer as docs/monitoring.md shows.
+      - alert: CofferNodeDown
+        expr: up == 0 and on (job) coffer_raft_state
+        for: 1m
+        labels:
+          severity: page
+        annotations:
+          summary: The node {{ $labels.instance }} of {{ $labels.job }} cannot be scraped.
+          action: Run coffer cluster status on another node. Start this one again, or mend the way to its --metrics-addr.
+      - alert: CofferVoterDown
+        expr: min by (job, peer) (coffer_raft_voter_reachable) == 0
+        for: 1m
+        labels:
+          severity: page
+        annotations:
+          summary: The voter {{ $labels.peer }} does not answer the leader of {{ $labels.job }}. The next failure may stop all writes.
+          action: Run coffer cluster status on the leader. Start the voter again, mend the network to its cluster port, or replace it as docs/cluster.md says.
+      - alert: CofferNodeBehind
+        expr: max by (job, peer) (coffer_raft_peer_lag_entries) > 1000
+        for: 15m
+        labels:
+          severity: page
+        annotations:
+          summary: The node {{ $labels.peer }} of {{ $labels.job }} answers, but stays more than 1,000 entries behind.
+          action: Look at its log and its disk. A node that has just joined may still be receiving the state.
+      - alert: CofferNoSpace
+        expr: max by (job) (coffer_alarm{type="no_space"}) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: The disk of a voter of {{ $labels.job }} is nearly full. Business writes are refused.
+          action: Run coffer alarm list, free space on the node that it names, then run coffer alarm disarm no_space NODE.
+      - alert: CofferDiskLow
+        expr: coffer_disk_free_bytes < 2^30 or coffer_disk_free_bytes < 8 * coffer_disk_reserve_bytes
+        for: 1m
+        labels:
+          severity: page
+        annotations:
+          summary: The disk of {{ $labels.instance }} has only {{ $value | humanize1024 }}B left.
+          action: Free space or enlarge the disk. Business writes stop at four times --disk-reserve.
+      - alert: CofferDiskFilling
+        expr: predict_linear(coffer_disk_free_bytes[6h], 86400) < 0
+        for: 1h
+        labels:
+          severity: page
+        annotations:
+          summary: At the rate of the last 6 hours, the disk of {{ $labels.instance }} is full within a day.
+          action: See what writes to it. Enlarge it, or move old history out as docs/archive.md says.
       - alert: CofferNoLeader
         expr: sum by (job) (coffer_raft_state == bool 2) == 0
         for: 10s
@@ -26,8 +91,9 @@ groups:
         annotations:
           summary: The task {{ $labels.task }} of the leader of {{ $labels.job }} keeps failing. Its work waits.
           action: Search the leader's log for "leader task failed" and mend the cause. The task tries again within 5 minutes.
+      # A refused mail waits up to an hour for its next attempt, so the range is longer than that.
       - alert: CofferMailRefused
-        expr: sum by (job, code) (increase(coffer_mail_refusals_total{kind=~"refused|deferred"}[10m])) > 0
+        expr: sum by (job, code) (increase(coffer_mail_refusals_total{kind=~"refused|deferred"}[70m])) > 0 and on (job) min by (job) (coffer_mails_waiting) > 0
         for: 15m
         labels:
           severity: page
@@ -57,6 +123,62 @@ groups:
         annotations:
           summary: Two nodes of {{ $labels.job }} have computed different states. Business writes are refused.
           action: Keep all directories. Run coffer cluster status and see whose digest is alone, remove that node, join a new one, then coffer alarm disarm diverged NODE.
+      - alert: CofferRolledBack
+        expr: max by (job) (coffer_alarm{type="rolled_back"}) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: The files of a node of {{ $labels.job }} are older than what it reported before. It loses its vote.
+          action: Run coffer alarm list, remove the node that it names, and let it join under a new name.
+      - alert: CofferClockSkew
+        expr: max by (job) (coffer_alarm{type="clock_skew"}) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: The clock of a node of {{ $labels.job }} is half a second off. That node is not ready.
+          action: Run coffer alarm list, and correct the clock of the node that it names.
+      - alert: CofferActsAlone
+        expr: max by (job) (coffer_alarm{type="acts_alone"}) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: An operator of {{ $labels.job }} is bypassing dual control, or the cluster was recovered or restored.
+          action: Run coffer approval list and ask the operator at once, who may act alone an hour after the alarm. See docs/dual-control.md.
+      - alert: CofferGuardOff
+        expr: max by (job) (coffer_alarm{type="guard_off"}) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: A protective setting of {{ $labels.job }} is off in production. Payments go on.
+          action: Run coffer alarm list. Prepare what docs/recovery.md says, then run the coffer settings set that the alarm names.
+      - alert: CofferOverdrawn
+        expr: max by (job) (coffer_alarm{type="overdrawn"}) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: An account of a VaultsPay app on {{ $labels.job }} owes more than its credit limit. Payments go on.
+          action: Run coffer alarm list, have the app fund its negative accounts, then run coffer alarm disarm overdrawn APP.
+      - alert: CofferNoRate
+        expr: max by (job) (coffer_alarm{type="no_rate"}) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: A currency in use on {{ $labels.job }} has no rate, so its limits are wrong.
+          action: Run coffer alarm list, and add the rate to the setting that it names.
+      - alert: CofferWrongKeyDepth
+        expr: max by (job) (coffer_alarm{type="wrong_key_depth"}) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: An extended public key of {{ $labels.job }} is not that of an account. Wallets may not find the coins at its addresses.
+          action: Run coffer alarm list, and set the account's key as docs/custody.md says.
+      - alert: CofferExportsPaused
+        expr: max by (job) (coffer_alarm{type="exports_paused"}) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: After a restore or a recovery, {{ $labels.job }} sends no payouts to a bank.
+          action: Resume the exports with the files that you have sent, as docs/bankpayouts.md says.
       - alert: CofferSafeguarding
         expr: max by (job) (coffer_alarm{type="safeguarding"}) > 0
         labels:
@@ -122,6 +244,27 @@ groups:
         annotations:
           summary: Debits and credits of {{ $labels.job }} differ.
           action: Stop the payments in front of it and keep all directories. Run coffer verify on a copy of each state.
+      - alert: CofferChainBroken
+        expr: max by (job) (coffer_chain_broken) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: A scan has found the hash chain of {{ $labels.job }} broken.
+          action: Keep all directories. Run coffer verify on a copy of each state, and replace the node whose copy is damaged.
+      - alert: CofferReconciliationFails
+        expr: max by (job) (coffer_reconciliation_faults) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: AEVION's books on {{ $labels.job }} drift, or a wallet is below zero. Payments go on.
+          action: GET /api/qpaynet/admin/reconcile shows which check fails.
+      - alert: CofferWebhooksRefused
+        expr: max by (job, tenant) (delta(coffer_webhooks_refused[15m])) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: A subscriber of {{ $labels.tenant }} on {{ $labels.job }} misses webhooks, because 10,000 wait for it.
+          action: Have the subscriber mend its endpoint, and tell it that it has missed events. The leader's log says why a webhook was not taken.
       - alert: CofferHistoryUnsigned
         expr: min by (job) (coffer_checkpoint_lag_seconds) > 60 or min by (job) (coffer_checkpoint_can_sign) == 0
         for: 5m
@@ -153,12 +296,12 @@ groups:
           summary: The balance transactions of Stripe have not been read by {{ $labels.job }} for 6 hours. Missed events go unnoticed.
           action: The leader's log says why the task stripe fails. It goes on by itself where it has stopped.
       - alert: CofferCertificateEnds
-        expr: min by (job, instance) (coffer_cert_expiry_seconds) < 7 * 86400
+        expr: min by (job, instance, role) (coffer_cert_expiry_seconds) < 7 * 86400
         labels:
           severity: page
         annotations:
-          summary: The certificate of {{ $labels.instance }} ends within 7 days. The others will refuse this node then.
-          action: Run coffer cert renew, then send the node a SIGHUP.
+          summary: A certificate of {{ $labels.instance }} ({{ $labels.role }}) ends within 7 days. Its peers or its clients will refuse this node then.
+          action: For the cluster port run coffer cert renew. For the public API replace the files of --tls-cert and --tls-key. The node needs no restart.
       - alert: CofferHotWalletStopped
         expr: max by (job, code) (coffer_hotwallet_problems{code=~"KEYS_MISSING|FOREIGN_TRANSACTION|CHAIN_CHANGED|RESTORED|HISTORY_MISSING|BROADCAST_REFUSED"}) > 0
         for: 1m

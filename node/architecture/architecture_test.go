@@ -342,6 +342,7 @@ var skips = map[string]string{
 	"http/console/developers_test.go TestTheExamplesRunAsTheyAreWritten": "needs curl, Node.js and Python",
 	"cluster/linear_test.go TestLongHistories":                           "make faults runs it",
 	"cluster/votestorm_test.go TestT10StockHeartbeats":                   "make faults runs it",
+	"node/promtool_test.go promtool":                                     "needs promtool",
 	"node/dist/main_test.go built":                                       "needs the licence of Go, which some distributions move",
 	"node/dist/main_test.go TestDebianReadsThePackage":                   "needs dpkg-deb",
 	"node/dist/main_test.go TestThePackageHasWhatDebianPolicyAsksFor":    "needs dpkg-deb",
