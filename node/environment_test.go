@@ -2,6 +2,7 @@ package node
 
 import (
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -27,7 +28,9 @@ func (h *hosted) fee(t *testing.T) (text string) {
 	return text
 }
 
-func (h *hosted) hasDisagreement() bool { return h.raised(modules.SettingsDisagree) > 0 }
+func (h *hosted) hasDisagreement() bool {
+	return slices.ContainsFunc(h.alarms(), func(a fsm.Alarm) bool { return a.Kind == modules.SettingsDisagree })
+}
 
 func TestOnlyAStartAppliesTheConfiguredSettings(t *testing.T) {
 	t.Parallel()

@@ -48,7 +48,7 @@ func TestADeadVoterReachesTheOperator(t *testing.T) {
 	c, nodes := hostCluster(t, withMetricsAddress, func(c *Config) { c.Environment[settings.AlertURL.Name] = receiver.url })
 	leader := nodes["node-1"]
 	defer leader.end(t)
-	c.promoteBoth()
+	c.promoteBoth(nodes)
 	nodes["node-3"].end(t)
 	leader.turn(t)
 
