@@ -22,7 +22,7 @@ func (n *Node) webhooks() []task.Task {
 		Lag:       func(lane outbox.Lane, events uint64) { n.untold[lane].Store(events) },
 		Attempted: func(sent task.Sent) { n.noteWebhook(sent, failures) },
 	}
-	return []task.Task{courier.Tell(outbox.Singles), courier.Tell(outbox.Batches), courier.Tell(outbox.Published), courier.Deliver(), task.Forget()}
+	return []task.Task{courier.Tell(outbox.Singles), courier.Tell(outbox.Batches), courier.Tell(outbox.Published), courier.TellPostponed(), courier.Deliver(), task.Forget()}
 }
 
 // noteWebhook counts an attempt to deliver, logs some of the failures, and shows it to a developer.

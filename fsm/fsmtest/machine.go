@@ -187,6 +187,15 @@ func (m *Machine) AsNode(work func()) { m.asNode(work) }
 // Advance moves the clock by microseconds.
 func (m *Machine) Advance(microseconds int64) { m.Clock = m.Clock.Add(microseconds) }
 
+// ArchiveDir returns the directory of the archive. A machine without one gets one now.
+func (m *Machine) ArchiveDir() string {
+	if m.options.ArchiveDir == "" {
+		m.options.ArchiveDir = m.dir
+		m.db.Mount(m.dir)
+	}
+	return m.options.ArchiveDir
+}
+
 // Proposer takes requests straight to the machine, each in an entry of its own.
 func (m *Machine) Proposer() fsm.Proposer { return proposer{m} }
 

@@ -19,7 +19,8 @@ func messages(b *bank.Bank) {
 		fsmtest.Must(b.Machine, outbox.RecordAttempts, outbox.Attempts{List: []outbox.Attempt{{Delivery: taken}}})
 		fsmtest.Must(b.Machine, outbox.DispatchLetters, outbox.Dispatch{To: outbox.Position{Event: 1, Entry: 1}, Letters: []outbox.Addressed{
 			{Letter: outbox.Letter{ID: "evt_2", Type: "transfer.completed", Body: "{}"}, Subscriptions: []store.ID{open, ended}},
-		}})
+		}, Postponed: []outbox.Position{{}}})
+		fsmtest.Must(b.Machine, outbox.DispatchPostponed, outbox.Dispatch{To: outbox.Position{Entry: 1}})
 		fsmtest.Must(b.Machine, outbox.ForgetDeliveries, fsm.Nothing{})
 	})
 	fsmtest.Must(b.Machine, outbox.ResendDelivery, outbox.Resend{Delivery: taken, Subscription: open})

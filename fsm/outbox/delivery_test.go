@@ -268,6 +268,7 @@ func TestEveryRejectionOfTheOutboxIsReached(t *testing.T) {
 	}
 	add := func(b *bank.Bank) error { return bank.Submit(b, outbox.AddSubscription, outbox.Subscribe{}) }
 	dispatch := func(b *bank.Bank) error { return bank.Submit(b, outbox.DispatchLetters, outbox.Dispatch{}) }
+	resume := func(b *bank.Bank) error { return bank.Submit(b, outbox.DispatchPostponed, outbox.Dispatch{}) }
 	record := func(b *bank.Bank) error { return bank.Submit(b, outbox.RecordAttempts, outbox.Attempts{}) }
 	mailNews := func(b *bank.Bank) error { return bank.Submit(b, outbox.MailNews, outbox.Digest{}) }
 	forget := func(b *bank.Bank) error { return bank.Submit(b, outbox.ForgetDeliveries, fsm.Nothing{}) }
@@ -301,6 +302,8 @@ func TestEveryRejectionOfTheOutboxIsReached(t *testing.T) {
 		bank.On("outbox.revoke_subscription/1", "not_found_or_already_revoked", stranger(revoke)),
 		bank.On("outbox.dispatch/1", "not_permitted", stranger(dispatch)),
 		bank.On("outbox.dispatch/1", "already_dispatched", asNode(dispatch)),
+		bank.On("outbox.dispatch_postponed/1", "not_permitted", stranger(resume)),
+		bank.On("outbox.dispatch_postponed/1", "already_dispatched", asNode(resume)),
 		bank.On("outbox.record_attempts/1", "not_permitted", stranger(record)),
 		bank.On("outbox.forget/1", "not_permitted", stranger(forget)),
 		bank.On("outbox.test/1", "not_found_or_already_revoked", stranger(test)),

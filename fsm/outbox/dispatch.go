@@ -106,6 +106,8 @@ type Dispatch struct {
 	To      Position    `cbor:"2,keyasint"`
 	Letters []Addressed `cbor:"3,keyasint,omitempty"`
 	Lane    Lane        `cbor:"4,keyasint,omitempty"`
+	// Postponed are the events in between that are left to DispatchPostponed, each from its position on.
+	Postponed []Position `cbor:"5,keyasint,omitempty" since:"3"`
 }
 
 // ErrDispatched answers a leader who has not seen what another one has told.
@@ -124,6 +126,18 @@ func dispatch(ctx *fsm.Context, c Dispatch) (fsm.Nothing, error) {
 	if c.From != Told(ctx, c.Lane) || c.To.Compare(c.From) <= 0 {
 		return fsm.Nothing{}, ErrDispatched
 	}
+	queueLetters(ctx, &c)
+	for _, next := range c.Postponed {
+		postponed.Put(ctx, Postponed{Lane: c.Lane, Next: next})
+	}
+	if c.Lane != Published {
+		forgetOnces(ctx, &c)
+	}
+	positions.Put(ctx, progress{Lane: c.Lane, Told: c.To})
+	return fsm.Nothing{}, nil
+}
+
+func queueLetters(ctx *fsm.Context, c *Dispatch) {
 	for i := range c.Letters {
 		l := &c.Letters[i].Letter
 		if known, sent := letters.Get(ctx, l.ID); sent {
@@ -147,11 +161,6 @@ func dispatch(ctx *fsm.Context, c Dispatch) (fsm.Nothing, error) {
 			letters.Put(ctx, *l)
 		}
 	}
-	if c.Lane != Published {
-		forgetOnces(ctx, &c)
-	}
-	positions.Put(ctx, progress{Lane: c.Lane, Told: c.To})
-	return fsm.Nothing{}, nil
 }
 
 // Once is a message for a target of its own, such as the notifyUrl of a payment
@@ -193,18 +202,22 @@ func Onces(r store.Reader, event uint64) iter.Seq2[store.Cursor, Subscription] {
 }
 
 // forgetOnces marks targets of single messages whose event is told now. Those of the
-// other lane still wait.
+// other lane, and those of postponed events, still wait.
 func forgetOnces(ctx *fsm.Context, c *Dispatch) {
 	var over []Subscription
 	for _, s := range onces.Scan(ctx, store.All{}, store.CursorBefore(store.Uint64(c.From.Event+1))) {
 		if s.Event > c.To.Event {
 			break
 		}
-		if c.Lane.Tells(At(ctx, s.Event-1).Count) {
+		if c.Lane.Tells(At(ctx, s.Event-1).Count) && !postponed.Has(ctx, keyOfPostponed(c.Lane, s.Event-1)) {
 			over = append(over, s)
 		}
 	}
-	for _, s := range over {
+	markTold(ctx, over)
+}
+
+func markTold(ctx *fsm.Context, targets []Subscription) {
+	for _, s := range targets {
 		s.Event = 0
 		subscriptions.Put(ctx, s)
 	}

@@ -12,12 +12,13 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "outbox",
-		Tables: []store.Shape{events, notices, inboxes, marks, sweeps, subscriptions, letters, deliveries, backlogs, counts, days, positions, mails, waiting, postboxes, digests, published, archive, attemptLog},
+		Tables: []store.Shape{events, notices, inboxes, marks, sweeps, subscriptions, letters, deliveries, backlogs, counts, days, positions, mails, waiting, postboxes, digests, published, archive, attemptLog, postponed},
 		Commands: []fsm.Handler{
 			fsm.Handle(AddSubscription, subscribe), fsm.Handle(ChangeSubscription, changeSubscription), fsm.Handle(SetTarget, setTarget),
 			fsm.Handle(RevokeSubscription, revokeSubscription), fsm.Handle(DispatchLetters, dispatch),
 			fsm.Handle(RecordAttempts, recordAttempts), fsm.Handle(ResendDelivery, resend), fsm.Handle(SendTest, sendTest),
 			fsm.Handle(AddEndpoint, addEndpoint), fsm.Handle(ChangeEndpoint, changeEndpoint), fsm.Handle(RemoveEndpoint, removeEndpoint), fsm.Handle(ResendLetter, resendLetter),
+			fsm.Handle(DispatchPostponed, dispatchPostponed),
 			fsm.Handle(ForgetDeliveries, forget), fsm.Handle(RecordMails, recordMails),
 			fsm.Handle(MailNews, mailNews), fsm.Handle(ReadNotice, readNotice), fsm.Handle(ReadNotices, readNotices), fsm.Handle(ChangePreferences, changePreferences),
 		},

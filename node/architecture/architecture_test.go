@@ -43,7 +43,7 @@ var rules = []rule{
 	{"fsm/money", nil, nil},
 	{"fsm/custody/address", nil, list("github.com/btcsuite/btcd/... golang.org/x/crypto/sha3")},
 	{"fsm/modules", list("fsm/... store"), nil},
-	{"fsm/fsmtest/...", list("fsm/... store ledgerchain"), list("github.com/... go.etcd.io/bbolt/...")},
+	{"fsm/fsmtest/...", list("fsm/... store store/archivefile ledgerchain"), list("github.com/... go.etcd.io/bbolt/...")},
 	{"cluster", list("store/boltpage store/osfile"), list("github.com/hashicorp/... go.etcd.io/bbolt/... github.com/cespare/xxhash/v2")},
 	{"http/api/binding", list("fsm store"), list("github.com/go-playground/validator/v10 github.com/go-json-experiment/json/... golang.org/x/net/idna golang.org/x/text/secure/precis golang.org/x/text/unicode/norm")},
 	{"http/api/budget", nil, nil},

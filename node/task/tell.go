@@ -44,7 +44,22 @@ func (c *telling) nextEvent(r store.Reader, now store.Time) (store.Time, bool) {
 	if c.Lag != nil && listened {
 		c.Lag(c.lane, untold)
 	}
-	return now, untold > 0 && (listened || length-outbox.Told(r, c.lane).Event >= unheardAtLeast)
+	if listened {
+		return now, untold > 0 || c.behindSeal(r)
+	}
+	return now, untold > 0 && length-outbox.Told(r, c.lane).Event >= unheardAtLeast
+}
+
+// behindSeal tells that the stored position lies before the latest seal. It is then stored even if
+// no letter came of the events: sealed entries may be archived, and the next leader would need them
+// to find out the same.
+func (c *telling) behindSeal(r store.Reader) bool {
+	told := outbox.Told(r, c.lane)
+	if store.VersionOf(r) < 3 || told.Event >= c.lane.Length(r) {
+		return false
+	}
+	latest, sealed := ledger.LatestSeal(r)
+	return sealed && c.lane.At(r, told.Event).At < latest.At
 }
 
 // listened tells that the events of the lane have to be read.
@@ -64,17 +79,18 @@ func (c *telling) from(r store.Reader) outbox.Position {
 func (c *telling) tell(ctx context.Context, lead Lead) error {
 	var d outbox.Dispatch
 	var rest time.Duration
+	var behindSeal bool
 	err := lead.Read(ctx, fsm.Stale, func(v *store.View) (err error) {
 		most, after := share(c.pace.of(v, c.lane), toldAtOnce)
 		var made int
 		d, made, err = c.gather(v, most)
-		rest = after(made)
+		rest, behindSeal = after(made), c.behindSeal(v)
 		return err
 	})
 	if err != nil {
 		return err
 	}
-	if len(d.Letters) > 0 || d.To.Event-d.From.Event >= unheardAtLeast {
+	if len(d.Letters) > 0 || len(d.Postponed) > 0 || behindSeal || d.To.Event-d.From.Event >= unheardAtLeast {
 		_, err = outbox.DispatchLetters.Submit(lead.Caller(ctx), lead, d)
 		if errors.Is(err, outbox.ErrDispatched) {
 			return nil // this view was older than what the leader before has told
@@ -96,12 +112,12 @@ func (c *telling) gather(v *store.View, most int) (outbox.Dispatch, int, error) 
 		d.To = outbox.Position{Event: length}
 		return d, 0, nil
 	}
-	g := gathering{Courier: c.Courier, view: v, listeners: map[store.ID]listener{}}
+	g := gathering{Courier: c.Courier, view: v, listeners: map[store.ID]listener{}, postpones: store.VersionOf(v) >= 3}
 	for range readAtOnce {
 		if d.To.Event >= length || g.copies >= most || g.bytes >= toldBytes {
 			break
 		}
-		if err := g.next(&d); err != nil {
+		if err := g.nextOrPostpone(&d); err != nil {
 			return d, 0, err
 		}
 	}
@@ -115,6 +131,7 @@ type gathering struct {
 	listeners map[store.ID]listener
 	copies    int
 	bytes     int
+	postpones bool // what needs the archive is left to TellPostponed
 }
 
 // listener is somebody who may hear of events.
@@ -124,7 +141,8 @@ type listener struct {
 }
 
 // next adds what one event means, or one entry of an event that has many.
-func (g *gathering) next(d *outbox.Dispatch) error {
+func (g *gathering) next(d *outbox.Dispatch) (err error) {
+	defer store.CatchArchiveError(&err)
 	if d.Lane == outbox.Published {
 		return g.nextPublished(d)
 	}
@@ -140,6 +158,9 @@ func (g *gathering) next(d *outbox.Dispatch) error {
 	}
 	if len(targets) == 0 && !g.concerns(&e) {
 		return nil
+	}
+	if g.postpones && e.Count > 0 && ledger.ArchivedAt(g.view, e.First) {
+		return errArchivedEntry
 	}
 	d.To = behind
 	return g.letters(e, at.Entry, func(surface *api.Surface, l api.Letter) error {
