@@ -6,7 +6,6 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
-	"coffer/fsm/wallet"
 	"coffer/store"
 )
 
@@ -110,7 +109,7 @@ func (r *Reversal) fail(ctx *fsm.Context, f *FailedRefund) (waits bool, err erro
 		unmatched.Delete(ctx, id) // version 1 lets every failure wait
 		refund.Status, refund.Reason = Failed, f.Reason
 		payments.Put(ctx, refund)
-		wallet.NotReturned(ctx, refund.ID)
+		refund.notReturned(ctx)
 		r.Ordered, r.Own = max(r.Ordered-refund.Amount, 0), max(r.Own-refund.Amount, 0)
 	} else if r.Counted != 0 && f.MadeAt <= r.Counted {
 		r.Ordered = max(r.Ordered-f.Amount, r.Own)

@@ -44,6 +44,12 @@ func returned(ctx *fsm.Context, r wallet.Return) error {
 	return nil
 }
 
+// notReturned tells the wallets' domain that this refund has reached nobody.
+func (p *Payment) notReturned(ctx *fsm.Context) {
+	deposit, _ := payments.Get(ctx, p.Out.Of)
+	wallet.NotReturned(ctx, wallet.Return{Deposit: deposit.Transaction, Refund: p.ID, Amount: p.Amount}, p.Currency)
+}
+
 // Returning visits the refunds that a rail has not answered yet, the oldest first, each
 // with the payment that it gives back.
 func Returning(r store.Reader) iter.Seq2[Payment, Payment] {
@@ -101,7 +107,7 @@ func closeRefund(ctx *fsm.Context, c Answer) (fsm.Nothing, error) {
 	if c.Refused == "" {
 		return fsm.Nothing{}, nil
 	}
-	wallet.NotReturned(ctx, c.Refund)
+	refund.notReturned(ctx)
 	p, _ := payments.Get(ctx, refund.Out.Of)
 	known := p.reversal(ctx)
 	known.Ordered, known.Own = known.Ordered-refund.Amount, max(known.Own-refund.Amount, 0)

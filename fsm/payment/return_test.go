@@ -225,3 +225,17 @@ func TestRefundsHereAndAtStripeInAnyOrder(t *testing.T) {
 		})
 	}
 }
+
+func TestARefusedRefundOfAnArchivedDepositNeedsNoFile(t *testing.T) {
+	b, w := customer(t)
+	deposit := credit(b, payment.Stripe, paid(cards(b, w, 1000), "pi_1"))[0]
+	if _, err := giveBack(b, deposit.Transaction, 300); err != nil {
+		t.Fatal(err)
+	}
+	mount := b.ArchiveAway()
+	answer(b, payment.Answer{Refund: waiting(b)[0].ID, Refused: "charge_disputed"})
+	b.Equal(b.Balance(w), ledger.Amount(1000))
+	mount()
+	done, err := giveBack(b, deposit.Transaction, 0)
+	b.Equal([]any{done.Amount, err}, []any{ledger.Amount(1000), nil})
+}

@@ -23,20 +23,25 @@ var (
 )
 
 // NotReturned forgets a refund that its rail has refused. The caller brings the money
-// back into the wallet, and an administrator may try again.
-func NotReturned(ctx *fsm.Context, refund store.ID) {
-	f, ok := refunds.Get(ctx, refund)
+// back into the wallet, and an administrator may try again. From version 3 on it reads
+// no entry, so that a rail's answer about an old deposit needs no archive.
+func NotReturned(ctx *fsm.Context, r Return, currency string) {
+	f, ok := refunds.Get(ctx, r.Refund)
 	if !ok {
 		return
 	}
-	m, _ := ledger.Find(ctx, string(refund))
-	deposit, _ := ledger.Find(ctx, OriginalOf(&m))
-	sum, _ := givenBacks.Get(ctx, store.Uint64(deposit.Height))
-	if sum.Amount, sum.Final = sum.Amount-ledger.Amount(m.Amount), false; sum.Amount > 0 {
+	height := ledger.HeightOf(r.Deposit)
+	if ctx.Version < 3 {
+		m, _ := ledger.Find(ctx, string(r.Refund))
+		deposit, _ := ledger.Find(ctx, OriginalOf(&m))
+		height, r.Amount, currency = deposit.Height, ledger.Amount(m.Amount), m.Currency
+	}
+	sum, _ := givenBacks.Get(ctx, store.Uint64(height))
+	if sum.Amount, sum.Final = sum.Amount-r.Amount, false; sum.Amount > 0 {
 		givenBacks.Put(ctx, sum)
 	} else {
-		givenBacks.Delete(ctx, store.Uint64(deposit.Height))
+		givenBacks.Delete(ctx, store.Uint64(height))
 	}
-	refunds.Delete(ctx, refund)
-	countRefund(ctx, &f, -1, -ledger.Amount(m.Amount), m.Currency)
+	refunds.Delete(ctx, r.Refund)
+	countRefund(ctx, &f, -1, -r.Amount, currency)
 }

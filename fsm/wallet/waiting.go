@@ -26,6 +26,10 @@ func (w *Wallet) waitingFor() store.ID {
 	return ledger.Clearing(w.Tenant, ledger.Waiting, w.Currency, string(w.Owner))
 }
 
+// cardModule is the module whose charges let money wait. It stands in for that of an archived entry,
+// so that opening a wallet needs no file.
+const cardModule = "qmaskcard"
+
 // passOn brings what has waited into a primary wallet that takes part from now on, in the
 // name of the module that has last let it wait.
 func passOn(ctx *fsm.Context, w *Wallet) error {
@@ -35,7 +39,10 @@ func passOn(ctx *fsm.Context, w *Wallet) error {
 	}
 	op := passingOn
 	op.By, op.Payer.Rail = w.Owner, string(w.Owner)
-	module := ledger.FactAt(ctx, from.Last-1).Module
+	module := cardModule
+	if ctx.Version < 3 || !ledger.ArchivedAt(ctx, from.Last) {
+		module = ledger.FactAt(ctx, from.Last-1).Module
+	}
 	_, err := Move(ctx, &op, &Transfer{To: w.ID, Amount: min(from.Balance(), ledger.MaxAmount), Booking: Booking{Module: module}})
 	return err
 }

@@ -272,6 +272,15 @@ func TestMoneyWaitsForAMerchantWithoutAWallet(t *testing.T) {
 	s.Equal([]any{out.Transaction != "", s.Balance(till)}, []any{true, ledger.Amount(400)})
 }
 
+func TestMoneyThatHasWaitedIsPassedOnWithoutTheArchive(t *testing.T) {
+	s := open(bank.New(t, fsmtest.Options{}))
+	s.bob = s.Register("new@example.org")
+	s.pay(s.issue(nil), 3000)
+	s.ArchiveAway()
+	s.Equal(s.Balance(s.Open("KZT", "", 0)), ledger.Amount(3000))
+	s.Read(func(v *store.View) { s.Equal(ledger.FactAt(v, ledger.Size(v)-1).Module, booking.Module) })
+}
+
 // Money waits on while its merchant is suspended, even if a wallet becomes the primary one
 // meanwhile.
 func TestMoneyWaitsUntilAWalletTakesPart(t *testing.T) {
