@@ -97,7 +97,7 @@ func (m *metrics) watchCheckpoints(n *Node) {
 		latest, _ := checkpoint.Latest(v)
 		var age, canSign float64
 		if latest.Size < ledgerchain.Size(v) {
-			oldest, _ := ledgerchain.EntryAt(v, latest.Size)
+			oldest, _ := ledgerchain.EntryAt(v, max(latest.Size, ledgerchain.Journal().First(v))) // A scrape never waits for the archive.
 			age = max(0, time.Since(time.UnixMicro(oldest.Time)).Seconds())
 		}
 		if _, _, err := n.signerIn(v); err == nil {

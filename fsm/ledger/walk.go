@@ -58,6 +58,7 @@ func HistoryOfOwner(r store.Reader, user store.ID) History {
 
 // Page returns the next movements that keep accepts, newest first. It looks at
 // no more than MaxExamined rows, so a page may be short and still have a next.
+// If the archive cuts a page short, it returns the newer movements with the store.ArchiveError.
 func (h History) Page(after store.Cursor, limit int, keep func(*Movement) bool) (page []Movement, next store.Cursor, err error) {
 	page = []Movement{}
 	start, err := h.start(after)
@@ -66,6 +67,12 @@ func (h History) Page(after store.Cursor, limit int, keep func(*Movement) bool) 
 	}
 	examined := 0
 	seen := position{}
+	defer func() {
+		if err != nil && len(page) == limit { // Only the look at what follows has failed.
+			next, err = seen.cursor(), nil
+		}
+	}()
+	defer store.CatchArchiveError(&err)
 	for at, m := range h.walk(start) {
 		if m != nil && len(page) == limit || examined == MaxExamined {
 			return page, seen.cursor(), nil

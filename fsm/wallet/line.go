@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"iter"
 	"slices"
+	"sort"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
@@ -51,6 +52,21 @@ func Line(r store.Reader, holder store.ID, number int64) (m ledger.Movement, bal
 	l, _ := lines.Get(r, lineAt(holder, number))
 	m, _ = ledger.Find(r, l.Transaction)
 	return m, l.Balance
+}
+
+// BalanceAfterLine is the balance of Line. It reads no entry, and so needs no archive.
+func BalanceAfterLine(r store.Reader, holder store.ID, number int64) ledger.Amount {
+	l, _ := lines.Get(r, lineAt(holder, number))
+	return l.Balance
+}
+
+// LinesUpTo counts the lines that were booked at or before a time. It needs the archive only for a time within it.
+func LinesUpTo(r store.Reader, holder store.ID, at store.Time) int64 {
+	later := ledger.HeightAfter(r, at)
+	return int64(sort.Search(int(LineCount(r, holder)), func(i int) bool {
+		l, _ := lines.Get(r, lineAt(holder, int64(i)+1))
+		return ledger.HeightOf(l.Transaction) >= later
+	}))
 }
 
 // FindLine returns a transaction of an account or a user. That of somebody else takes

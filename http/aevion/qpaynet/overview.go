@@ -1,6 +1,7 @@
 package qpaynet
 
 import (
+	"errors"
 	"time"
 
 	"coffer/fsm"
@@ -70,6 +71,8 @@ type dashboardResponse struct {
 		Rank  string `json:"rank"`
 	} `json:"reputation"`
 	Unread int64 `json:"unreadNotifications"`
+
+	Incomplete bool `json:"recentTransactionsIncomplete,omitzero" doc:"Older ones are left out, because the archive cannot be read"`
 }
 
 // recentTransactions is how many a dashboard shows.
@@ -82,7 +85,8 @@ func (a *Area) dashboard(c *api.Call, _ api.Empty) (out dashboardResponse, err e
 		out.ThisMonth = monthOf(v, owner, now)
 		out.Last7Days = lastDays(v, owner, now)
 		page, _, err := ledger.HistoryOfOwner(v, owner).Page(nil, recentTransactions, func(*ledger.Movement) bool { return true })
-		if err != nil {
+		out.Incomplete = errors.As(err, new(*store.ArchiveError))
+		if err != nil && !out.Incomplete {
 			return err
 		}
 		people := a.Personal.In(v)

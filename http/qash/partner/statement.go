@@ -5,7 +5,6 @@ import (
 	"encoding/csv"
 	"fmt"
 	"net/http"
-	"sort"
 	"strconv"
 
 	"coffer/fsm/ledger"
@@ -48,15 +47,15 @@ func (in *statementRequest) Check() *api.Violation {
 // span returns the number of the last line before those that are asked for, and of the
 // last one of them.
 func (in *statementRequest) span(v *store.View, account store.ID) (before, last int64) {
-	count := int(wallet.LineCount(v, account))
-	at := func(index int) store.Time {
-		m, _ := wallet.Line(v, account, int64(index)+1)
-		return m.At
+	if in.From != "" {
+		from, _ := binding.ParseBound(in.From) // Both are dates.
+		before = wallet.LinesUpTo(v, account, from.First(api.UTC)-1)
 	}
-	from, _ := binding.ParseBound(in.From) // Both are dates, or absent.
-	to, _ := binding.ParseBound(in.To)
-	before = int64(sort.Search(count, func(i int) bool { return at(i) >= from.First(api.UTC) }))
-	last = int64(sort.Search(count, func(i int) bool { return in.To != "" && at(i) > to.Last(api.UTC) }))
+	last = wallet.LineCount(v, account)
+	if in.To != "" {
+		to, _ := binding.ParseBound(in.To)
+		last = wallet.LinesUpTo(v, account, to.Last(api.UTC))
+	}
 	return min(max(before, in.Cursor), last), last
 }
 
@@ -94,8 +93,8 @@ func (a *area) statement(c *api.Call, in statementRequest) (statementResponse, e
 		if last > before+mostLines {
 			last, s.Next = before+mostLines, before+mostLines
 		}
-		_, s.Opening = wallet.Line(v, account, before)
-		_, s.Closing = wallet.Line(v, account, last)
+		s.Opening = wallet.BalanceAfterLine(v, account, before)
+		s.Closing = wallet.BalanceAfterLine(v, account, last)
 		for number := before + 1; number <= last; number++ {
 			s.Movements = append(s.Movements, movementOf(v, people, c.Actor().Tenant, in.Asset, number))
 		}
