@@ -23,7 +23,7 @@ func showCustomer(v *Visit) (Content, error) {
 		Headline: v.Name(u.Tenant, id), Lead: v.customerLead(&u), Aside: v.customerFacts(&u),
 		Blocks: []Block{Titled("Wallets", v.customerWallets(&u)), Section{
 			Title: "History", Note: Link(Path("transactions")+"?customer="+string(id), "All transactions"),
-			Blocks: []Block{v.history(u.Tenant, id, LatestRows)},
+			Blocks: v.history(u.Tenant, id, LatestRows),
 		}},
 	}
 	if _, signsIn := identity.CredentialOf(v.View, u); signsIn {

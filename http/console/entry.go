@@ -90,8 +90,8 @@ func (v *Visit) entryFacts(f *ledger.Fact) Facts {
 				facts = append(facts, part.EntryFacts(v, m.ID)...)
 			}
 		}
-		if original, ok := ledger.Find(v.View, wallet.OriginalOf(&m)); ok && original.Height != m.Height {
-			facts = append(facts, F("Refund of", Link(Path("ledger", original.Height), "Entry "+Number(original.Height))))
+		if original := ledger.HeightOf(wallet.OriginalOf(&m)); original != 0 && original != m.Height {
+			facts = append(facts, F("Refund of", Link(Path("ledger", original), "Entry "+Number(original))))
 		}
 	}
 	return append(facts, F("Ledger entry", Mono(f.ID)))

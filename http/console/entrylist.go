@@ -56,11 +56,16 @@ func entryList(v *Visit) List[*ledger.Fact] {
 		l.Statuses = append(l.Statuses, Choice{status, Words(status)})
 	}
 	l.Fits = func(s *Selection, f *ledger.Fact) bool {
-		if len(f.Legs) == 0 || s.Priced() && !s.Admits(scale.shown(f)...) || s.Status != "" && entryStatus(v.View, f) != s.Status {
+		if len(f.Legs) == 0 || s.Priced() && !s.Admits(scale.shown(f)...) {
 			return false
 		}
 		tenant := entryTenant(v.View, f)
-		return (asked == allAPIs || asked == identity.PlatformOf(v.View, tenant)) && v.SeesBooks(tenant)
+		if asked != allAPIs && asked != identity.PlatformOf(v.View, tenant) || !v.SeesBooks(tenant) {
+			return false
+		}
+		// The status is read without a filter too, so that the list ends before an entry whose details are unavailable.
+		status := entryStatus(v.View, f)
+		return s.Status == "" || s.Status == status
 	}
 	l.Record = func(f *ledger.Fact) Record {
 		tenant := entryTenant(v.View, f)

@@ -65,7 +65,11 @@ func (v *Visit) feedRow(a fsm.Answered) feedCommand {
 	if row.Story != "" {
 		row.Story = "by " + row.Story
 	}
-	entries, more := v.commandEntries(a, feedEntries)
+	var entries []ledger.Fact
+	var more bool
+	if TryArchive(func() { entries, more = v.commandEntries(a, feedEntries) }) != nil {
+		row.Postings = Facts{{Label: "Its entries are in the archive, which cannot be read"}}
+	}
 	for _, f := range entries {
 		for _, leg := range f.Legs[:min(len(f.Legs), feedLegs)] {
 			account, _ := ledger.Get(v.View, leg.Account)

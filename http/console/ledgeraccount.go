@@ -56,7 +56,7 @@ func showAccount(v ledgerVisit) (Content, error) {
 				F("Balance", amountOn(v.View, &a, a.Signed(a.Balance()))), F("Held", amountOn(v.View, &a, a.Pending)),
 				F("Available", amountOn(v.View, &a, a.Free())),
 			},
-			Section{Title: "Statement", Note: Text("By value date in %v, oldest first", v.books.Zone), Blocks: v.statement(&a)},
+			Section{Title: "Statement", Note: Text("By value date in %v, oldest first", v.books.Zone), Blocks: v.statementOrFilter(&a)},
 		}, texts.metadataBlocks()...),
 		Aside: Facts{
 			F("Type", Words(book.KindNames[a.Kind])), F("Status", cmp.Or(accountStatus(&a), "Open")), F("Overdraft", overdraft),
@@ -74,6 +74,19 @@ func (v *Visit) dateField(name, label string) (Field, ledger.Day) {
 		f.Wrong = "Give a date such as 2026-11-30, from 1971 on."
 	}
 	return f, day
+}
+
+// statementOrFilter is statement. Where the reader has named no period and the first lines are
+// unavailable, it offers to choose one, so that the account's page still opens.
+func (v ledgerVisit) statementOrFilter(a *ledger.Account) (blocks []Block) {
+	if v.Request.URL.RawQuery != "" {
+		return v.statement(a)
+	}
+	if TryArchive(func() { blocks = v.statement(a) }) != nil {
+		first, last, _, _ := v.periodFields()
+		return []Block{v.Filter(first, last), olderUnavailable}
+	}
+	return blocks
 }
 
 // statement is one page of an account's lines. Opening and closing balance are those of the whole period.

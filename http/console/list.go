@@ -94,13 +94,19 @@ func (l List[T]) Show(v *Visit) (Content, error) {
 		return Content{Headline: "The filter cannot be read", Blocks: []Block{v.Filter(fields...)}}, nil
 	}
 	var rows []T
-	older := examineRows(l.Rows(&s, v.Param(l.Cursor)), PageRows, func(row T) bool {
-		fits := l.Fits(&s, row)
-		if fits {
-			rows = append(rows, row)
-		}
-		return fits
+	var older string
+	unreadable := TryArchive(func() {
+		older = examineRows(l.Rows(&s, v.Param(l.Cursor)), PageRows, func(row T) bool {
+			fits := l.Fits(&s, row)
+			if fits {
+				rows = append(rows, row)
+			}
+			return fits
+		})
 	})
+	if unreadable != nil && len(rows) == 0 && v.Request.URL.RawQuery != "" { // All that was asked for is unavailable.
+		return Content{}, unreadable
+	}
 	export := Link(withQuery(home+exportPath, query), "Export as CSV")
 	if older != "" {
 		if older = v.With(l.Cursor, older); len(rows) < PageRows {
@@ -109,6 +115,9 @@ func (l List[T]) Show(v *Visit) (Content, error) {
 	}
 	content := l.Page(&s, rows, older)
 	content.Blocks = append([]Block{v.Filter(fields...), Paragraph(export)}, content.Blocks...)
+	if unreadable != nil {
+		content.Blocks = append(content.Blocks, olderUnavailable)
+	}
 	return content, nil
 }
 

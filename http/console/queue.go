@@ -16,7 +16,8 @@ type Queue interface {
 }
 
 // QueueOf is a queue of rows. Rows and Matter run for the menu of every page, so they must
-// be cheap; Head runs for a table's rows, Fill only for cards.
+// be cheap; Head runs for a table's rows, Fill only for cards. Only these two may read
+// archived history, and a Fill that does sets its acts first.
 type QueueOf[T any] struct {
 	Roles []string // one of them decides; auditors read, and get no buttons
 	// Bank says that a statement ends the wait, and people only where none comes.
@@ -53,12 +54,25 @@ func (q QueueOf[T]) counted() bool      { return !q.Bank }
 func (q QueueOf[T]) items(v *Visit) iter.Seq[item] {
 	return func(yield func(item) bool) {
 		for _, row := range q.Rows(v) {
-			it := item{Matter: q.Matter(v, row), queue: q, by: v, head: func() Card { return q.Head(v, row) }, fill: func(c *Card) { q.Fill(v, row, c) }}
+			it := item{Matter: q.Matter(v, row), queue: q, by: v, head: func() Card { return q.head(v, row) }, fill: func(c *Card) { q.fill(v, row, c) }}
 			if !yield(it) {
 				return
 			}
 		}
 	}
+}
+
+// head is Head, or a plain title where that needs an archive file which cannot be read.
+func (q QueueOf[T]) head(v *Visit, row T) (c Card) {
+	if TryArchive(func() { c = q.Head(v, row) }) != nil {
+		c = Card{Title: Text("Matter %v", q.Matter(v, row).ID)}
+	}
+	return c
+}
+
+// fill is Fill. A card that needs an archive file which cannot be read says so, and takes no other card down.
+func (q QueueOf[T]) fill(v *Visit, row T, c *Card) {
+	c.Check(TryArchive(func() { q.Fill(v, row, c) }) != nil, HistoryUnavailable, "")
 }
 
 // labelled is a queue with the name of its API.

@@ -57,7 +57,10 @@ func showRecord(v *Visit) (Content, error) {
 	for _, s := range sources {
 		of.Choices = append(of.Choices, s.Choice)
 	}
-	t := v.searchRecord(source)
+	t, unreadable := v.searchRecord(source)
+	if unreadable != nil && len(t.Rows) == 0 && v.Request.URL.RawQuery != "" { // All that was asked for is unavailable.
+		return Content{}, unreadable
+	}
 	headline := Count(len(t.Rows), "act", "acts") + " of " + source.Value
 	if q := v.Param("q"); q != "" {
 		headline += " with “" + q + "”"
@@ -65,13 +68,14 @@ func showRecord(v *Visit) (Content, error) {
 	if t.Older != "" {
 		headline, t.Empty = headline+" in this part of the record", "Nothing is found in this part. “Older” searches on."
 	}
-	return Content{Headline: headline, Lead: source.lead, Blocks: []Block{
-		Form{Path: Path("record"), Get: true, Button: "Find", Fields: []Field{of, {Name: "q", Label: "Name, act, id or reason", Value: v.Param("q"), Optional: true}}}, t,
-	}}, nil
+	form := Form{Path: Path("record"), Get: true, Button: "Find", Fields: []Field{of, {Name: "q", Label: "Name, act, id or reason", Value: v.Param("q"), Optional: true}}}
+	return Content{Headline: headline, Lead: source.lead, Blocks: append([]Block{form}, t.UpToArchive(unreadable)...)}, nil
 }
 
-func (v *Visit) searchRecord(source recordSource) Table {
-	t := Table{Columns: []Column{Main("Act"), Free("About"), Free("Who"), Free("Why"), State("When"), Numeric("Number")}, Empty: "Nothing is found."}
+// searchRecord returns an error with its table if that ends early, at an archive file that cannot be read.
+func (v *Visit) searchRecord(source recordSource) (t Table, unreadable error) {
+	defer store.CatchArchiveError(&unreadable)
+	t = Table{Columns: []Column{Main("Act"), Free("About"), Free("Who"), Free("Why"), State("When"), Numeric("Number")}, Empty: "Nothing is found."}
 	below, _ := strconv.ParseUint(v.Param("below"), 10, 64) // what is no number begins at the newest
 	wanted, spent := strings.Fields(strings.ToLower(v.Param("q"))), 0
 	for number, line := range source.lines(v, below) {
@@ -91,7 +95,7 @@ func (v *Visit) searchRecord(source recordSource) Table {
 		}
 		t.Add(action, line.about, who, line.reason, v.Time(line.at), Quiet(Number(number)))
 	}
-	return t
+	return t, nil
 }
 
 func (l recordLine) has(words []string) bool {

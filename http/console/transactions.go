@@ -42,7 +42,11 @@ func (v *Visit) withHistory(tenant string, holder store.ID, content Content) (Co
 	if err != nil || !v.Sees(tenant) {
 		return Content{}, ErrNotFound
 	}
-	content.Blocks = []Block{v.historyAfter(tenant, holder, after, PageRows)}
+	table, unreadable := v.historyAfter(tenant, holder, after, PageRows)
+	if unreadable != nil && len(table.Rows) == 0 {
+		return Content{}, unreadable
+	}
+	content.Blocks = table.UpToArchive(unreadable)
 	return content, nil
 }
 

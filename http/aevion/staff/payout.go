@@ -91,7 +91,7 @@ func fillPayout(v *console.Visit, p payment.Payment, c *console.Card) {
 	c.Acts = []console.Ask{{
 		Open: "Approve…", Question: console.Text("Send <b>%v</b> to the %v? %v", sum, destination(v, &p), next), Button: "Send " + sum,
 		Request: decision("payouts", p.ID, "approve", nil), Refused: "Not sent",
-		Done: console.Text("<b>Approved %v to %v.</b> %v", sum, v.Name(p.Tenant, p.Owner), entryOf(v, p.Transaction, "See the entry")),
+		Done: console.Text("<b>Approved %v to %v.</b> %v", sum, v.Name(p.Tenant, p.Owner), entryOf(p.Transaction, "See the entry")),
 	}, rejectPayout(v, &p)}
 	if p.NameOnApproval(v.View, "") == "" && store.VersionOf(v.View) >= 2 {
 		c.Acts[0].Fields = []console.Field{{Name: "payeeName", Label: "Name of the payee", Optional: true, Hint: "As the bank knows the holder of the account, if you know it."}}

@@ -42,7 +42,6 @@ func whenItCounts(v *console.Visit) string {
 }
 
 // entryOf leads to the entry of a transaction.
-func entryOf(v *console.Visit, transaction string, words any) console.HTML {
-	m, _ := ledger.Find(v.View, transaction)
-	return console.Link(console.Path("ledger", m.Height), words)
+func entryOf(transaction string, words any) console.HTML {
+	return console.Link(console.Path("ledger", ledger.HeightOf(transaction)), words)
 }

@@ -76,7 +76,7 @@ func (r *refund) way(v *console.Visit) console.HTML {
 func (r *refund) fee() ledger.Amount { return -r.paid.Legs[0].Net - r.paid.Legs[1].Net }
 
 func (r *refund) fill(v *console.Visit, c *console.Card) {
-	original := entryOf(v, r.Transaction, console.Words(r.paid.Kind)+" of "+console.Sum(r.paid.Amount, r.Currency))
+	original := entryOf(r.Transaction, console.Words(r.paid.Kind)+" of "+console.Sum(r.paid.Amount, r.Currency))
 	c.Facts = console.Facts{console.F("Reason", v.People.Text(r.Reason)), console.F("Payment", console.Text("%v %v", original, v.When(r.paid.At)))}
 	before := wallet.RefundedOf(v.View, &r.paid)
 	c.Check(before > 0, console.Text("%v of this payment were refunded before", console.Sum(before, r.Currency)), "Nothing of this payment was refunded before")
@@ -101,7 +101,7 @@ func showRefund(v *console.Visit) (console.Content, error) {
 		return console.Content{}, console.ErrNotFound
 	case r.left == 0:
 		return console.Content{Headline: "Nothing of this payment can be refunded", Lead: console.Text(
-			"Transfers, charges and deposits by card are refunded, each once. %v", entryOf(v, r.Transaction, "See the entry"))}, nil
+			"Transfers, charges and deposits by card are refunded, each once. %v", entryOf(r.Transaction, "See the entry"))}, nil
 	}
 	card := console.Card{
 		ID: "refund", Title: console.Plain(r.title(v)), Asked: console.Plain(whenItCounts(v)), Sum: console.Amount(r.Amount, r.Currency),
@@ -166,7 +166,7 @@ func listRefund(v *console.Visit, label string, order wallet.RefundOrder, c *con
 	if c.Check(!ok, console.Text("%v: there is no such transaction", label), ""); !ok {
 		return
 	}
-	c.Facts = append(c.Facts, console.F(label, console.Text("%v %v. %v", entryOf(v, r.Transaction, r.sum()), r.way(v), v.People.Text(r.Reason))))
+	c.Facts = append(c.Facts, console.F(label, console.Text("%v %v. %v", entryOf(r.Transaction, r.sum()), r.way(v), v.People.Text(r.Reason))))
 	var alone console.Card
 	r.fill(v, &alone)
 	for _, finding := range alone.Unusual {

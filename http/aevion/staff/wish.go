@@ -32,15 +32,22 @@ var wishWords = map[string]func(*console.Visit, approval.Act) wish{
 	donation.RefundDonation.Name:   donationWish,
 }
 
-// wishOf shows an act without words of its own as its client has sent it.
+// wishOf shows an act as its client has sent it if it has no words of its own, or if those need an
+// archive file that cannot be read.
 func wishOf(v *console.Visit, act approval.Act) wish {
+	var unreadable error
 	if words, known := wishWords[act.Command]; known {
-		return words(v, act)
+		var own wish
+		unreadable = console.TryArchive(func() { own = words(v, act) })
+		if unreadable == nil {
+			return own
+		}
 	}
 	return wish{
 		title: console.Words(act.Kind), button: "Approve request", done: "Approved the request", rest: "as it was sent", next: "It counts at once.",
 		fill: func(c *console.Card) {
 			c.Facts = console.Facts{console.F("Request", console.Mono(v.People.Text(act.Request)))}
+			c.Check(unreadable != nil, console.HistoryUnavailable, "")
 		},
 	}
 }
@@ -64,12 +71,12 @@ func wishQueue(role string) console.Queue {
 
 func fillWish(v *console.Visit, w approval.Wish, c *console.Card) {
 	words := wishOf(v, w.Act)
-	words.fill(c)
 	c.Acts = []console.Ask{{
 		Open: "Approve…", Question: console.Text("<b>%v</b> %v? %v", words.button, words.rest, words.next), Button: words.button,
 		Request: decision("approvals", w.ID, "approve", nil), Done: console.Text("<b>%v</b> %v.", words.done, words.rest), Refused: "Not approved",
 	}, rejection("request", "It is kept with the request. No money moves.", decision("approvals", w.ID, "reject", nil))}
 	c.Note = v.WishEnds(w)
+	words.fill(c)
 }
 
 func paidWish(v *console.Visit, act approval.Act) wish {

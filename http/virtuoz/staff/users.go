@@ -62,8 +62,11 @@ func showUser(v *console.Visit) (console.Content, error) {
 		return page, nil
 	}
 	activity, err := activityTable(v, id)
-	page.Blocks = append(page.Blocks, console.Titled("Latest activity", activity))
-	return page, err
+	if err != nil && !console.LacksArchive(err) {
+		return page, err
+	}
+	page.Blocks = append(page.Blocks, console.Titled("Latest activity", activity.UpToArchive(err)...))
+	return page, nil
 }
 
 func userFacts(v *console.Visit, m member.Member) console.Facts {
