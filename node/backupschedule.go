@@ -11,6 +11,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/http/console"
+	"coffer/node/datadir"
 	"coffer/node/offline"
 	"coffer/snapshot"
 	"coffer/store"
@@ -20,7 +21,7 @@ import (
 const (
 	backupLayout  = "20060102T150405Z.coffer" // ends the name of a scheduled backup
 	backupRetry   = time.Hour                 // after a failure, at most
-	backupScratch = "backup-check"            // in the data directory, since it is not encrypted
+	backupScratch = datadir.BackupCheckDir    // in the data directory, since it is not encrypted
 )
 
 // backupSchedule carries out the plan of one node. Its only memory is the names of its

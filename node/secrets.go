@@ -19,10 +19,15 @@ func (n *Node) deriveSecret(name string) string {
 	return text
 }
 
-// showSecret writes a secret to a file for the developer; no node reads it.
+// showSecret writes a secret to a file for the developer; no node reads it. A file that holds
+// another text stays, because that may be the only copy of a real secret.
 func (n *Node) showSecret(name, text string) {
 	path := n.dir.File(filepath.Join(datadir.SecretsDir, strings.ToLower(name)))
 	if n.config.Terminal == nil {
+		return
+	}
+	if held, _ := os.ReadFile(path); len(held) > 0 && string(held) != text+"\n" {
+		fmt.Fprintf(n.config.Terminal, "# %s is made up, and %s holds another secret: move that file away and start again\n", name, path)
 		return
 	}
 	if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte(text+"\n"), 0o600)); err != nil {

@@ -84,13 +84,17 @@ func fastest(runs []peerRun) peerRun {
 // readLatencies reads the logs that pgbench has written under a prefix. The third field of a
 // line is the time of one transaction in microseconds.
 func readLatencies(prefix string) (percentiles, error) {
-	logs, err := filepath.Glob(prefix + ".*")
+	dir := filepath.Dir(prefix)
+	files, err := os.ReadDir(dir)
 	if err != nil {
 		return percentiles{}, err
 	}
 	var latencies []time.Duration
-	for _, path := range logs {
-		text, err := os.ReadFile(path)
+	for _, file := range files {
+		if !strings.HasPrefix(file.Name(), filepath.Base(prefix)+".") {
+			continue
+		}
+		text, err := os.ReadFile(filepath.Join(dir, file.Name()))
 		if err != nil {
 			return percentiles{}, err
 		}

@@ -8,8 +8,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
-	"strings"
 
 	"coffer/node/exit"
 	"coffer/store/osfile"
@@ -45,7 +43,7 @@ func (i Identity) Stamp() []byte { return []byte(i.ClusterID + "/" + i.NodeID + 
 // DataDir is an opened and locked data directory.
 type DataDir struct {
 	Path     string
-	made     bool // the directory itself, by an attempt to fill it
+	added    additions
 	Lock     *os.File
 	Identity Identity
 }
@@ -71,41 +69,32 @@ func OpenDataDir(path, ledgerID string) (*DataDir, error) {
 	if err := CheckRelease(path); err != nil {
 		return nil, err
 	}
-	if err := MakeDir(path); err != nil {
-		return nil, fmt.Errorf("make data directory: %w", err)
-	}
-	lock, err := LockDir(path, os.O_CREATE|os.O_RDWR)
+	d, err := lockOrMake(path)
 	if err != nil {
 		return nil, err
 	}
-	d := &DataDir{Path: path, Lock: lock}
-	err = d.removeUnfinished()
-	if err == nil {
-		err = d.checkMade()
-	}
+	err = d.checkMade()
 	if err == nil {
 		err = d.identify(ledgerID)
 	}
+	if err == nil {
+		err = d.removeUnfinished()
+	}
 	if err != nil {
-		return nil, errors.Join(err, d.Close())
+		return nil, errors.Join(err, d.Leave())
 	}
 	return d, nil
 }
 
 // EmptyDataDir locks a directory that is no node's yet, and notes that it is being
 // made for that id, or for one of its own. What an attempt before this one has
-// left is removed; without a given name it had the same id.
+// left is removed; without a given name it had the same id. A directory that holds
+// anything else is refused, and stays as it was.
 func EmptyDataDir(path, nodeID string) (*DataDir, error) {
-	_, err := os.Stat(path)
-	made := errors.Is(err, os.ErrNotExist)
-	if err := MakeDir(path); err != nil {
-		return nil, fmt.Errorf("make data directory: %w", err)
-	}
-	lock, err := LockDir(path, os.O_CREATE|os.O_RDWR)
+	d, err := lockOrMake(path)
 	if err != nil {
 		return nil, err
 	}
-	d := &DataDir{Path: path, made: made, Lock: lock}
 	if err := d.startMaking(nodeID); err != nil {
 		return nil, errors.Join(err, d.Leave())
 	}
@@ -113,9 +102,6 @@ func EmptyDataDir(path, nodeID string) (*DataDir, error) {
 }
 
 func (d *DataDir) startMaking(nodeID string) error {
-	if err := d.removeUnfinished(); err != nil {
-		return err
-	}
 	before, err := d.isHalfMade()
 	if err != nil {
 		return err
@@ -124,12 +110,16 @@ func (d *DataDir) startMaking(nodeID string) error {
 		nodeID = before
 	}
 	if before != "" {
+		if err := d.checkOnlyAttempt(); err != nil {
+			return err
+		}
+		d.added.lock, d.added.snapshots = true, true // by the attempt before
 		if err := d.Clear(); err != nil {
 			return err
 		}
 	}
-	if name, found := d.hasFiles(); found {
-		return exit.Refused("%s is not empty: it holds %s", d.Path, name)
+	if err := d.checkEmpty(); err != nil {
+		return err
 	}
 	if nodeID == "" {
 		nodeID = "node-" + RandomHex(4)
@@ -151,35 +141,7 @@ func (d *DataDir) isHalfMade() (nodeID string, err error) {
 	if d.Has(IdentityFile) {
 		return "", nil
 	}
-	return strings.TrimSpace(string(text)), nil
-}
-
-// Clear removes everything but the lock; the note of the making goes last.
-func (d *DataDir) Clear() error {
-	entries, err := os.ReadDir(d.Path)
-	if err != nil {
-		return fmt.Errorf("clear %s: %w", d.Path, err)
-	}
-	for _, entry := range entries {
-		if name := entry.Name(); name != LockFile && name != MakingFile && name != VolumeDir {
-			if err := os.RemoveAll(d.File(name)); err != nil {
-				return fmt.Errorf("clear %s: %w", d.Path, err)
-			}
-		}
-	}
-	return d.removeMaking()
-}
-
-// Leave gives back a directory that was to be filled and was not. Nothing of the
-// attempt stays, unless the system keeps what is open.
-func (d *DataDir) Leave() error {
-	if !d.Has(IdentityFile) {
-		_ = os.Remove(d.File(LockFile)) // while it is held: see lockDir
-		if d.made {
-			_ = os.Remove(d.Path) // fails if somebody has put something there
-		}
-	}
-	return d.Close()
+	return nodeIDIn(text), nil
 }
 
 // Finish makes the directory a node's: its identity is the last thing it gets.
@@ -237,22 +199,6 @@ func isThere(file *os.File) bool {
 	return err == nil && err2 == nil && os.SameFile(own, named)
 }
 
-// removeUnfinished removes small files that a crash has left half written.
-func (d *DataDir) removeUnfinished() error {
-	for _, pattern := range []string{IdentityFile, MakingFile, filepath.Join(SecretsDir, "*")} {
-		left, err := filepath.Glob(d.File(pattern + Unfinished))
-		if err != nil {
-			return fmt.Errorf("look for unfinished files: %w", err)
-		}
-		for _, path := range left {
-			if err := os.Remove(path); err != nil {
-				return fmt.Errorf("remove unfinished file: %w", err)
-			}
-		}
-	}
-	return nil
-}
-
 // checkMade refuses a directory that was begun by a join or a restore and is not
 // complete.
 func (d *DataDir) checkMade() error {
@@ -262,8 +208,10 @@ func (d *DataDir) checkMade() error {
 		return err
 	case begun != "":
 		return exit.Refused("%s was never completed for %s: join or restore once more, which removes what is left, or empty it", d.Path, begun)
-	case d.Has(MakingFile):
+	case d.Has(MakingFile) && d.Has(IdentityFile):
 		return d.removeMaking()
+	case d.Has(MakingFile):
+		return d.notEmpty(MakingFile)
 	}
 	return nil
 }
@@ -291,6 +239,9 @@ func (d *DataDir) identify(ledgerID string) error {
 		return err
 	case d.Has(StateFile) || d.Has(LogFile):
 		return exit.Refused("%s holds data but no %s: is a file missing?", d.Path, IdentityFile)
+	}
+	if err := d.checkScratch(); err != nil {
+		return err
 	}
 	d.Identity = Identity{NodeID: "node-" + RandomHex(4), ClusterID: RandomHex(16), LedgerID: ledgerID}
 	if ledgerID == "" {
@@ -350,22 +301,6 @@ func RandomHex(bytes int) string {
 	// crypto/rand never fails: the runtime stops the program instead.
 	_, _ = rand.Read(random)
 	return hex.EncodeToString(random)
-}
-
-// hasFiles names the files that make a directory a node's.
-func (d *DataDir) hasFiles() (name string, found bool) {
-	for _, name := range []string{IdentityFile, StateFile, LogFile, SecretsDir} {
-		if d.Has(name) {
-			return name, true
-		}
-	}
-	left, err := filepath.Glob(d.File("*"))
-	for _, path := range left {
-		if base := filepath.Base(path); err == nil && !slices.Contains([]string{LockFile, SnapshotDir, VolumeDir}, base) {
-			return base, true
-		}
-	}
-	return "", false
 }
 
 // AdminSocket is the name of the socket through which operators reach a running node.

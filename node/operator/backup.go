@@ -16,8 +16,8 @@ import (
 // CreateBackup asks a running node for a backup and leaves it in a file, which
 // appears when it is whole and durable.
 func CreateBackup(ctx context.Context, dataDir, path string, recipients []string, terminal *os.File) (sum string, err error) {
-	if _, err := os.Lstat(path); !errors.Is(err, os.ErrNotExist) {
-		return "", errors.Join(exit.Refused("%s exists: a backup is never overwritten", path), err)
+	if err := checkNoBackupAt(path); err != nil {
+		return "", err
 	}
 	file, err := os.OpenFile(path+datadir.Unfinished, os.O_CREATE|os.O_WRONLY|os.O_EXCL, 0o600)
 	if errors.Is(err, os.ErrExist) {
@@ -32,6 +32,9 @@ func CreateBackup(ctx context.Context, dataDir, path string, recipients []string
 	if err == nil {
 		err = file.Sync()
 	}
+	if err == nil {
+		err = checkNoBackupAt(path) // The copy may have taken hours.
+	}
 	if err := errors.Join(err, file.Close()); err != nil {
 		return "", errors.Join(err, os.Remove(path+datadir.Unfinished))
 	}
@@ -39,4 +42,12 @@ func CreateBackup(ctx context.Context, dataDir, path string, recipients []string
 		return "", fmt.Errorf("make backup: %w", err)
 	}
 	return sum, osfile.SyncDir(filepath.Dir(filepath.Clean(path)))
+}
+
+func checkNoBackupAt(path string) error {
+	_, err := os.Lstat(path)
+	if errors.Is(err, os.ErrNotExist) {
+		return nil
+	}
+	return errors.Join(exit.Refused("%s exists: a backup is never overwritten", path), err)
 }

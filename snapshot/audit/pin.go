@@ -43,7 +43,7 @@ func (v *verification) checkPin() (string, *Finding) {
 	case v.pinnedRoot() != v.pinned.Root:
 		return "", found(ExitPin, "fork", describeTree(v.pinned.Size, v.pinned.Root), v.pinnedRoot())
 	}
-	if err := osfile.WriteDurably(v.Pin, v.signed); err != nil {
+	if err := osfile.Replace(v.Pin, v.signed); err != nil {
 		return "", failedIO(err)
 	}
 	return note, nil
