@@ -356,6 +356,7 @@ var skips = map[string]string{
 	"http/oidc/oidctest/certified.go StartCertified":                     "needs oidc-provider, which make provider installs",
 	"snapshot/audit/interop_test.go TestTheSecondVerifierAgrees":         "needs Python",
 	"http/books/hledger_test.go hledger":                                 "needs hledger",
+	"node/manual/recipes_linux_test.go newMachine":                       "needs openssl",
 	"http/rail/evm/keys_test.go recoverKeys":                             "needs openssl",
 	"http/mypayverse/strangers_test.go elsewhere":                        "needs a second loopback address",
 	"http/books/formats_test.go readWith":                                "needs pdftotext or xmllint",

@@ -1,0 +1,153 @@
+package manual
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+var (
+	// inlineCode is a command within a sentence.
+	inlineCode = regexp.MustCompile("`([^`]+)`")
+	// writesSecret matches a command that puts random bytes into a file, or writes to one of the files of secrets.
+	writesSecret = regexp.MustCompile(`openssl rand[^;]*[>|]|> ?/etc/coffer/(jwt|salt|data)\b|\btar .*/etc/coffer|> ?\S+\.keys?\b`)
+	// appends matches a redirection that keeps what a file holds.
+	appends = regexp.MustCompile(`>> ?\S+`)
+)
+
+// recipesIn lists the commands of a page that could overwrite a secret, in their order.
+func recipesIn(t *testing.T, path string) []string {
+	t.Helper()
+	var recipes []string
+	fenced := false
+	for line := range strings.Lines(read(t, path)) {
+		var commands []string
+		switch {
+		case strings.HasPrefix(strings.TrimSpace(line), "```"):
+			fenced = !fenced
+		case fenced:
+			commands = []string{strings.TrimSpace(line)}
+		default:
+			for _, match := range inlineCode.FindAllStringSubmatch(line, -1) {
+				commands = append(commands, match[1])
+			}
+		}
+		for _, command := range commands {
+			if writesSecret.MatchString(appends.ReplaceAllString(command, "")) {
+				recipes = append(recipes, command)
+			}
+		}
+	}
+	return recipes
+}
+
+// machine is a directory that stands for /etc/coffer and for the working directory of an operator.
+type machine struct {
+	t   *testing.T
+	dir string
+}
+
+// paste runs a command as an operator's shell does, which goes on after a failure. What goes
+// through ssh reaches the folder peer.
+func (m machine) paste(command string) {
+	m.t.Helper()
+	here := strings.NewReplacer("ssh $1 tar -C /etc/coffer", "tar -C peer", "/etc/coffer", ".", "-o coffer ", "")
+	shell := exec.Command("sh", "-c", here.Replace(command))
+	shell.Dir = m.dir
+	out, err := shell.CombinedOutput()
+	m.t.Logf("%s: %v %s", command, err, out)
+}
+
+// files is the content of all files by their names.
+func (m machine) files() map[string]string {
+	m.t.Helper()
+	files := map[string]string{}
+	for _, name := range []string{"jwt", "salt", "data", "next", "retired", "peer/jwt", "peer/salt", "peer/data"} {
+		content, err := os.ReadFile(filepath.Join(m.dir, name))
+		if err == nil {
+			files[name] = strings.TrimSpace(string(content))
+		}
+	}
+	return files
+}
+
+// pasteTwice fails unless a command changes something the first time, and nothing the second time.
+func (m machine) pasteTwice(command string) {
+	m.t.Helper()
+	before := m.files()
+	m.paste(command)
+	once := m.files()
+	if cmp.Equal(before, once) {
+		m.t.Errorf("%s\nwrites none of the secrets that this test knows", command)
+	}
+	m.paste(command)
+	if difference := cmp.Diff(once, m.files()); difference != "" {
+		m.t.Errorf("%s\nchanges secrets when it is pasted again (-once +twice):\n%s", command, difference)
+	}
+}
+
+func newMachine(t *testing.T) machine {
+	t.Helper()
+	if _, err := exec.LookPath("openssl"); err != nil {
+		t.Skip("needs openssl")
+	}
+	m := machine{t, t.TempDir()}
+	m.paste("mkdir peer")
+	return m
+}
+
+func TestNoRecipeOverwritesASecretWhenItIsPastedTwice(t *testing.T) {
+	pages, err := filepath.Glob(filepath.Join(root, "docs", "*.md"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	found := 0
+	for _, page := range append(pages, filepath.Join(root, "README.md")) {
+		var m machine
+		for i, recipe := range recipesIn(t, page) {
+			found++
+			begins := strings.HasPrefix(recipe, "for s in jwt salt data")
+			if i == 0 || begins {
+				m = newMachine(t)
+			}
+			if i == 0 && !begins {
+				m.paste("echo the-old-key > data")
+			}
+			m.pasteTwice(recipe)
+		}
+	}
+	if found < 7 {
+		t.Errorf("only %d recipes were found", found)
+	}
+}
+
+func TestTheRecipeForAClusterKeepsTheSecretsThatAPeerHas(t *testing.T) {
+	m := newMachine(t)
+	m.paste("echo of-another-ledger > peer/salt")
+	for _, recipe := range recipesIn(t, filepath.Join(root, "docs", "cluster.md")) {
+		m.paste(recipe)
+	}
+	if files := m.files(); files["peer/salt"] != "of-another-ledger" || files["peer/data"] == "" || files["peer/data"] != files["data"] {
+		t.Errorf("the machines hold %v", files)
+	}
+}
+
+func TestReplacingTheDataKeyByTheManualLosesNeitherKey(t *testing.T) {
+	m := newMachine(t)
+	m.paste("echo the-old-key > data")
+	steps := recipesIn(t, filepath.Join(root, "docs", "keys.md"))
+	m.paste(steps[0])
+	next := m.files()["next"]
+	for _, step := range append(steps[1:], steps[1:]...) {
+		m.paste(step)
+	}
+	want := map[string]string{"data": next, "retired": next + ",the-old-key"}
+	if difference := cmp.Diff(want, m.files()); difference != "" || next == "" {
+		t.Errorf("the new key is %q (-want +got):\n%s", next, difference)
+	}
+}
