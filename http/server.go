@@ -110,12 +110,18 @@ func authorise(v *store.View, who *fsm.Actor, route *api.Route) error {
 	return identity.Permit(v, *who, roles...)
 }
 
-var headerTrue = []string{"true"}
+var (
+	headerTrue = []string{"true"}
+	headerOne  = []string{"1"}
+)
 
 // ServeHTTP answers what belongs to no surface, and hands all else on.
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if *s.sandbox() {
 		w.Header()["Coffer-Sandbox"] = headerTrue
+	}
+	if s.options.Rehearsal {
+		w.Header()["Coffer-Rehearsal"] = headerOne
 	}
 	switch path := r.URL.Path; {
 	case path == "/" && (r.Method == http.MethodGet || r.Method == http.MethodHead):

@@ -40,7 +40,7 @@ func (n *Node) newBackupSchedule(plan BackupPlan) *backupSchedule {
 
 // backUpOnSchedule runs until the node stops, which cuts a backup short.
 func (n *Node) backUpOnSchedule() {
-	if n.config.Backups.Dir == "" {
+	if n.config.Backups.Dir == "" || n.gate.Check() != nil {
 		return
 	}
 	ctx, cancel := context.WithCancel(context.Background())

@@ -38,6 +38,9 @@ func initAs(f InitFlags, nodeID string) (datadir.Identity, error) {
 	if err != nil {
 		return datadir.Identity{}, err
 	}
+	if datadir.IsRehearsal(d.Identity.ClusterID) {
+		return d.Identity, errors.Join(exit.Refused("%s is a rehearsal, which takes no peers", f.DataDir), d.Close())
+	}
 	if nodeID != "" && !d.Identity.Started {
 		d.Identity.NodeID = nodeID
 		if err := d.Save(); err != nil {

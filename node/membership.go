@@ -22,6 +22,7 @@ func (n *Node) Peers(ctx context.Context) admin.Members {
 	ctx, cancel := context.WithTimeout(ctx, peersLimit)
 	defer cancel()
 	all := admin.Members{Index: n.cluster.Membership().Index, Leader: n.cluster.Status().Leader, Members: []admin.Member{}}
+	all.Rehearsal = n.gate.Rehearsal
 	for _, p := range n.cluster.Peers(ctx) {
 		all.Members = append(all.Members, memberView(p))
 	}

@@ -17,6 +17,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/modules"
 	"coffer/http/console"
+	"coffer/http/egress"
 	"coffer/http/mail"
 	"coffer/http/personal"
 	"coffer/http/rail/evm"
@@ -42,6 +43,7 @@ type Node struct {
 	salts    *ledgerchain.KeyRing
 	given    *secret.DataKeys
 	personal *personal.Keys
+	gate     egress.Gate  // guards every way out
 	egress   *http.Client // for all calls to others
 	rail     *evm.Rail    // to the chains of customers
 	alerts   chan string  // to the operator's URL
@@ -125,7 +127,7 @@ func (n *Node) Cluster() *cluster.Cluster { return n.cluster }
 // start goes config, store, machine, cluster, HTTP; each step leaves what it
 // opened to stop.
 func (n *Node) start(ctx context.Context) error {
-	for _, step := range []func() error{n.openDir, n.openState, n.generateAuditKeys, n.openCluster, n.openServer} {
+	for _, step := range []func() error{n.openDir, n.setGate, n.openState, n.generateAuditKeys, n.openCluster, n.openServer} {
 		if err := step(); err != nil {
 			return err
 		}
@@ -369,5 +371,5 @@ func (n *Node) tasks() []task.Task {
 	if n.config.Finalize {
 		all = append(all, n.finalizeWhenAllCan())
 	}
-	return all
+	return n.withinGate(all)
 }

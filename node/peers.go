@@ -24,10 +24,10 @@ import (
 )
 
 // stream carries the connections between nodes. A node without credentials is
-// the only one of its cluster.
+// the only one of its cluster, and so is a rehearsal, whatever credentials it was given.
 func (n *Node) stream() (raft.StreamLayer, error) {
 	switch {
-	case !pki.HasCredentials(n.dir) && n.config.Cluster == "":
+	case n.gate.Check() != nil, !pki.HasCredentials(n.dir) && n.config.Cluster == "":
 		return cluster.NoPeers(n.dir.Identity.NodeID), nil
 	case !pki.HasCredentials(n.dir):
 		return nil, exit.Refused("%s is no member of a cluster: run coffer init or coffer join first", n.config.DataDir)

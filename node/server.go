@@ -49,6 +49,7 @@ func (n *Node) openServer() error {
 		return err
 	}
 	n.office = &mail.Office{Reader: n, Personal: n.personal, Link: n.link, Server: n.config.Mail, Refused: n.noteMailRefusals()}
+	n.config.Mail.DialThrough(n.gate)
 	n.config.Mail.FetchTokensWith(n.operatorsEgress())
 	metrics := promhttp.HandlerFor(n.metrics.registry, promhttp.HandlerOpts{})
 	public, err := n.publicHandler(metrics)
@@ -60,7 +61,7 @@ func (n *Node) openServer() error {
 		return err
 	}
 	operators, err := coffer.NewAdmin(coffer.AdminOptions{
-		Reader: n, Deps: admin.Deps{Proposer: n, Personal: n.personal, Tokens: tokens, AuditKeys: n.publicAuditKeys, NewestSalt: n.newestSalt(), ResetLink: n.office.ResetLink, Export: n.exporter(), Archiver: n.archiver(), Status: n.status, Cluster: n, User: userOf, Describe: n.describe, Logger: n.logger,
+		Reader: n, Deps: admin.Deps{Proposer: n, Personal: n.personal, Tokens: tokens, AuditKeys: n.publicAuditKeys, NewestSalt: n.newestSalt(), ResetLink: n.office.ResetLink, Export: n.exporter(), Archiver: n.archiverWithinGate(), Status: n.status, Cluster: n, User: userOf, Describe: n.describe, Logger: n.logger,
 			Configuration: n.configuration,
 			Services:      api.Services{Proposer: n, Reader: n, Watch: n.machine.Watch, Stopping: n.stopping}}, Epoch: n.epoch, Reasons: n.Reasons,
 		Backup: n.Backup, Metrics: metrics, Profiles: n.config.Pprof, Logger: n.logger, Fatal: n.fatal,
@@ -92,7 +93,7 @@ func (n *Node) publicHandler(metrics http.Handler) (*coffer.Server, error) {
 	if !services.Production {
 		o.Metrics, o.Mails = metrics, n.office
 	}
-	n.config.SSO.CallWith(n.operatorsEgress())
+	n.config.SSO.CallWith(n.signOnEgress())
 	o.Console.SSO = n.config.SSO
 	n.invitation = n.invite()
 	o.Console.Recent, o.Console.Node, o.Console.Invitation = n.recent, n.forStaff(), n.invitation
@@ -125,16 +126,16 @@ func (n *Node) services() (api.Services, error) {
 		services.Proposer = n.recent.KeepCalls(services.Proposer)
 	}
 	private := api.Settings(services, func(v *store.View) bool { return settings.PrivateTargets.Of(v) })
-	n.egress = n.newEgress(func() bool { return *private() })
-	services.Egress = n.egress
+	n.egress = n.newEgress(n.gate, func() bool { return *private() })
+	services.Egress, services.Rehearsal = n.egress, n.gate.Rehearsal
 	services.ObserveStripe = n.observeStripe
 	n.openRail(services)
 	return services, nil
 }
 
 // newEgress makes a client for calls to others. That of an isolated node reaches this machine alone.
-func (n *Node) newEgress(private func() bool) *http.Client {
-	o := egress.Options{Private: private, Proxy: n.config.Proxy}
+func (n *Node) newEgress(gate egress.Gate, private func() bool) *http.Client {
+	o := egress.Options{Gate: gate, Private: private, Proxy: n.config.Proxy}
 	if n.config.Isolated {
 		o.Dial, o.Proxy = egress.Fence(egress.Loopback), nil // a proxy on this machine would lead out
 	}
@@ -142,7 +143,14 @@ func (n *Node) newEgress(private func() bool) *http.Client {
 }
 
 // operatorsEgress makes a client for targets that only operators name, which may be in a private network.
-func (n *Node) operatorsEgress() *http.Client { return n.newEgress(func() bool { return true }) }
+func (n *Node) operatorsEgress() *http.Client {
+	return n.newEgress(n.gate, func() bool { return true })
+}
+
+// signOnEgress makes the one client that passes a shut gate: staff must be able to sign in to a rehearsal.
+func (n *Node) signOnEgress() *http.Client {
+	return n.newEgress(egress.Gate{}, func() bool { return true })
+}
 
 // secret is one of those that surfaces ask for by their names.
 func (n *Node) secret(name string) string {
@@ -242,7 +250,7 @@ func (n *Node) status() admin.Status {
 	id, s := n.dir.Identity, n.cluster.Status()
 	return admin.Status{
 		NodeID: id.NodeID, ClusterID: id.ClusterID, LedgerID: id.LedgerID, Version: n.config.Version, Mode: n.config.Mode,
-		MachineVersion: n.machine.Version(), NewestMachineVersion: fsm.NewestVersion, Filling: n.filling(),
+		MachineVersion: n.machine.Version(), NewestMachineVersion: fsm.NewestVersion, Filling: n.filling(), Rehearsal: n.gate.Rehearsal,
 		State: s.State, Leader: s.Leader, Term: s.Term, Commit: s.Commit, Applied: s.Applied, Flushed: n.db.Durable(),
 		LogFirst: s.LogFirst, LogLast: s.LogLast, LogBytes: s.LogBytes, Reasons: append([]string{}, n.Reasons(coffer.RoleAny)...),
 	}

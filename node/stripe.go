@@ -19,7 +19,7 @@ func (n *Node) stripeTasks() []task.Task {
 		defer v.Close()
 		return settings.RefusesTestMode(v)
 	}})
-	if cards == nil {
+	if cards == nil || n.gate.Check() != nil {
 		return []task.Task{task.Checkouts(nil)}
 	}
 	return []task.Task{task.Checkouts(cards), task.Refunds(cards.Refund, n.alert), task.Reconciliation(cards, n.alert)}

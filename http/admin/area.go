@@ -72,6 +72,8 @@ type Status struct {
 	MachineVersion       uint32   `json:"machineVersion" doc:"State-machine version in force"`
 	NewestMachineVersion uint32   `json:"newestMachineVersion" doc:"Newest version that the program of this node can run"`
 	Filling              []string `json:"fillingIndexes,omitempty" doc:"New indexes that still lack older rows"`
+
+	Rehearsal bool `json:"rehearsal,omitzero" doc:"The node was restored with --rehearsal, and calls nobody"`
 }
 
 // area answers /admin/v1.

@@ -80,6 +80,8 @@ type Members struct {
 	Index   uint64   `json:"index" doc:"Log entry that made this membership"`
 	Leader  string   `json:"leader"`
 	Members []Member `json:"members"`
+
+	Rehearsal bool `json:"rehearsal,omitzero" doc:"The node was restored with --rehearsal, and calls nobody"`
 }
 
 // Member is one node as the asked node sees it.

@@ -38,6 +38,8 @@ type Services struct {
 
 	// Egress is the only way to call others. It checks where calls go.
 	Egress *http.Client
+	// Rehearsal tells that Egress refuses every call, and that no mail leaves.
+	Rehearsal bool
 	// ObserveStripe hears how each use of Stripe has ended, so that the node can alert. It may be nil.
 	ObserveStripe func(use string, err error)
 	// Link is where people find a path of this appliance. Frontend is settings.Frontend,

@@ -25,6 +25,8 @@ func (v *Visit) mailState() HTML {
 	count := outbox.MailsWaiting(v.View)
 	waiting := Link(Path("mails")+"?which=waiting", Count(count, "mail waits", "mails wait"))
 	switch {
+	case v.console.Rehearsal:
+		return Text("%v this node is a rehearsal. %v.", Look("Mail is off:"), waiting)
 	case v.console.NoMail:
 		return Text("%v SMTP_HOST is not set. %v.", Look("Mail is off:"), waiting)
 	case !v.console.Production:

@@ -19,6 +19,9 @@ func passwordForm(above ...Block) Content {
 }
 
 func mailReset(v *Visit) (api.Responder, error) {
+	if v.console.Rehearsal && v.console.Production {
+		return v.Answer(http.StatusConflict, passwordForm(Notice{Tone: LookAt, Title: "Not mailed: this node is a rehearsal"})), nil
+	}
 	if v.console.NoMail {
 		return v.Answer(http.StatusConflict, passwordForm(Notice{Tone: LookAt, Title: "Not mailed: this appliance has no mail server"})), nil
 	}

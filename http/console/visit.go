@@ -56,7 +56,7 @@ func (v *Visit) Read(read func() error) error {
 }
 
 func (v *Visit) in(view *store.View, read func() error) error {
-	v.environment = environment(view)
+	v.environment = environment(view, v.console.Rehearsal)
 	v.meet(view)
 	defer v.leave()
 	if v.menu == nil {
@@ -69,8 +69,10 @@ func (v *Visit) in(view *store.View, read func() error) error {
 }
 
 // environment says whether money is real here.
-func environment(r store.Reader) string {
+func environment(r store.Reader, rehearsal bool) string {
 	switch {
+	case rehearsal:
+		return "Rehearsal"
 	case settings.Mode.Of(r) != settings.Production:
 		return "Development"
 	case settings.Sandbox.Of(r):

@@ -25,6 +25,8 @@ const (
 
 // Options choose where calls may go.
 type Options struct {
+	// Gate refuses every call while it is shut, before a name is looked up or the proxy is asked.
+	Gate Gate
 	// Private allows loopback and private networks, as the setting
 	// AEVION_WEBHOOK_ALLOW_PRIVATE says now. Link-local addresses, behind which clouds
 	// keep credentials, are never allowed.

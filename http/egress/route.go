@@ -25,6 +25,9 @@ const (
 
 // connect reaches a host and port that the guard admits: directly, or through the proxy.
 func (o *Options) connect(ctx context.Context, network, address string) (net.Conn, error) {
+	if err := o.Gate.Check(); err != nil {
+		return nil, err
+	}
 	direct := net.Dialer{
 		Timeout: dialTimeout, Resolver: o.Resolver,
 		ControlContext: func(_ context.Context, network, address string, c syscall.RawConn) error {

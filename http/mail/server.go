@@ -9,6 +9,8 @@ import (
 	"net/http"
 	"net/mail"
 	"strconv"
+
+	"coffer/http/egress"
 )
 
 // Server is the operator's mail server.
@@ -27,7 +29,7 @@ var ErrNoRecipient = errors.New("the server refuses the recipient for good")
 
 // NewServer reads the server from the variables that begin with SMTP. It is nil without SMTP_HOST.
 func NewServer(lookup func(name string) string) (s *Server, err error) {
-	s = &Server{host: lookup("SMTP_HOST"), dial: new(net.Dialer).DialContext}
+	s = &Server{host: lookup("SMTP_HOST"), dial: egress.Gate{}.DialContext}
 	if s.host == "" {
 		return nil, nil
 	}
@@ -53,6 +55,14 @@ func NewServer(lookup func(name string) string) (s *Server, err error) {
 		return nil, err
 	}
 	return s, nil
+}
+
+// DialThrough makes every connection to the server pass a gate. It is called before the first mail
+// is sent, and does nothing for a nil Server.
+func (s *Server) DialThrough(gate egress.Gate) {
+	if s != nil {
+		s.dial = gate.DialContext
+	}
 }
 
 // FetchTokensWith sets the client that asks for OAuth tokens. It does nothing for a nil Server.

@@ -94,6 +94,7 @@ func (b *backupVerifyCommand) Run(ctx context.Context) error {
 type backupRestoreCommand struct {
 	verifiable
 	DataDir     string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Data directory to create."`
+	Rehearsal   bool   `help:"Mark the directory for good as a rehearsal. Its node takes payments, but calls nobody except single sign-on, and writes to no backup or archive directory."`
 	SameCluster bool   `name:"same-cluster" help:"Keep the identity of the backup's cluster. None of its old nodes may ever start again."`
 	Epoch       uint32 `help:"With --same-cluster: the new epoch, which must be higher than that of every old node."`
 	Advertise   string `name:"cluster-addr" env:"COFFER_CLUSTER_ADVERTISE,COFFER_CLUSTER_ADDR" placeholder:"HOST:PORT" help:"Address of the cluster port, for a node that will have peers."`
@@ -105,7 +106,7 @@ func (b *backupRestoreCommand) Run(ctx context.Context, from *sources) error {
 		return err
 	}
 	report, err := offline.RestoreBackup(ctx, offline.RestoreFlags{
-		DataDir: b.DataDir, File: b.File, Secrets: secrets, Salt: salt, SameCluster: b.SameCluster, Epoch: b.Epoch,
+		DataDir: b.DataDir, File: b.File, Secrets: secrets, Salt: salt, SameCluster: b.SameCluster, Epoch: b.Epoch, Rehearsal: b.Rehearsal,
 		Advertise: b.Advertise, ArchiveDir: b.ArchiveDir, Terminal: os.Stderr, Lookup: os.LookupEnv,
 	})
 	if err != nil {
@@ -116,6 +117,7 @@ func (b *backupRestoreCommand) Run(ctx context.Context, from *sources) error {
 	if report.WithoutArchives {
 		fmt.Fprintln(os.Stderr, "  Without --archive-dir, archived entries were not verified, and the balances were compared with the latest seal.")
 	}
+	fmt.Fprintln(os.Stderr, b.whomItCalls())
 	printSteps(os.Stderr, b.stepsAfterRestore(from))
 	return report.Print(os.Stdout)
 }

@@ -58,10 +58,32 @@ func stepsAfterInit(from *sources, dataDir string) []string {
 	}
 }
 
+// whomItCalls says what the restored node will do to the world outside.
+func (b *backupRestoreCommand) whomItCalls() string {
+	if b.Rehearsal {
+		return "This is a rehearsal, for good: the node calls nobody but single sign-on."
+	}
+	return "This is a live node: once started it will call out, with webhooks, mails and alerts, and to\n" +
+		"Stripe, blockchains and witnesses. For a trial, restore into another directory with --rehearsal."
+}
+
+// stepsAfterRehearsal lead to a node that runs. It gets signing keys of its own, because a checkpoint
+// under those of production would contradict the ones that are signed after a real restore.
+func stepsAfterRehearsal(dir string) []string {
+	return []string{
+		"Make new signing keys, and do not give it those of production:\n  coffer audit make-keys" + dir,
+		"Start it with the old AUTH_JWT_SECRET, VEILNETX_SALT and COFFER_DATA_KEY:\n  coffer serve" + dir,
+		"Give no file that it exports to a bank, and delete the directory when you are done.",
+	}
+}
+
 // stepsAfterRestore lead from a restored directory to a node that signs and pays out again.
 func (b *backupRestoreCommand) stepsAfterRestore(from *sources) []string {
 	var steps []string
 	dir, peers := from.nodeFlags(b.DataDir), ""
+	if b.Rehearsal {
+		return stepsAfterRehearsal(dir)
+	}
 	if b.SameCluster {
 		steps = append(steps, "Make sure that no node of the old cluster ever starts again.")
 	}
@@ -92,6 +114,9 @@ func printVerdict(out io.Writer, verdict string, r *offline.BackupReport) {
 	}
 	_, _ = fmt.Fprintf(out, "%s: %s\n  ledger:       %s\n  state of:     %s, log index %d\n  entries:      %d\n  keyed hashes: %s\n  file SHA-256: %s\n",
 		r.File, verdict, r.LedgerID, r.Time.UTC().Format("2006-01-02 15:04:05 UTC"), r.Index, r.Entries, keyed, r.FileSHA256)
+	if r.Rehearsal {
+		_, _ = fmt.Fprintln(out, "  rehearsal:    yes, so it never becomes a live node")
+	}
 	if len(r.Archives) > 0 {
 		_, _ = fmt.Fprintf(out, "  archive:      %d files belong to it, which a node reads from its --archive-dir\n", len(r.Archives))
 	}

@@ -37,8 +37,15 @@ type EpochNote struct {
 	Reason string `json:"reason"`
 }
 
-// Stamp binds state.db to its directory and to every id in node.json.
-func (i Identity) Stamp() []byte { return []byte(i.ClusterID + "/" + i.NodeID + "/" + i.LedgerID) }
+// Stamp binds state.db to its directory and to every id in node.json. That of a rehearsal is one that
+// older releases do not compute, so they refuse the directory: they would call out.
+func (i Identity) Stamp() []byte {
+	stamp := i.ClusterID + "/" + i.NodeID + "/" + i.LedgerID
+	if IsRehearsal(i.ClusterID) {
+		stamp += " rehearsal"
+	}
+	return []byte(stamp)
+}
 
 // DataDir is an opened and locked data directory.
 type DataDir struct {

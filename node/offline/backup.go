@@ -49,6 +49,8 @@ type BackupReport struct {
 	Archives []ArchiveFile `json:"archives,omitempty"`
 	// WithoutArchives says that it was verified without them: the chain from their end on, and the balances against the latest seal.
 	WithoutArchives bool `json:"verifiedWithoutArchives,omitempty"`
+	// Rehearsal says that the backup is of a rehearsal, or was restored as one.
+	Rehearsal bool `json:"rehearsal,omitempty"`
 
 	FileSHA256 string `json:"-"` // as sha256sum and coffer backup create print it
 }
@@ -60,7 +62,7 @@ func reportOf(path string, h snapshot.Header, encrypted bool) BackupReport {
 	return BackupReport{
 		File: path, Encrypted: encrypted, ClusterID: h.ClusterID, LedgerID: h.Chain.LedgerID, Epoch: max(snapshot.FirstEpoch, h.Epoch), Index: h.Index, Term: h.Term,
 		Time: h.Time.Std(), Version: h.Version, WrittenBy: h.Program, Digest: hex.EncodeToString(h.Digest[:]), Entries: h.Chain.Entries,
-		Head: hex.EncodeToString(h.Chain.Head[:]), Root: hex.EncodeToString(h.Chain.Root[:]),
+		Head: hex.EncodeToString(h.Chain.Head[:]), Root: hex.EncodeToString(h.Chain.Root[:]), Rehearsal: datadir.IsRehearsal(h.ClusterID),
 	}
 }
 

@@ -29,6 +29,7 @@ type RestoreFlags struct {
 	Secrets     []string
 	Salt        keystore.Secret
 	SameCluster bool   // keep the cluster's id; its old nodes must never start again
+	Rehearsal   bool   // mark the directory for good as that of a node that calls nobody
 	Epoch       uint32 // with SameCluster, above that of every node
 	Advertise   string // of the cluster port; empty for a node without peers
 	ArchiveDir  string // without it, archived history is not verified
@@ -47,6 +48,9 @@ func RestoreBackup(ctx context.Context, f RestoreFlags) (r BackupReport, err err
 	if r, err = InspectBackup(f.File, f.Secrets); err != nil {
 		return r, err
 	}
+	if r.Rehearsal && !f.Rehearsal {
+		return r, exit.Refused("%s is the backup of a rehearsal, whose payments never happened: it is restored only with --rehearsal", f.File)
+	}
 	d, err := datadir.EmptyDataDir(f.DataDir, "")
 	if err != nil {
 		return r, err
@@ -55,10 +59,13 @@ func RestoreBackup(ctx context.Context, f RestoreFlags) (r BackupReport, err err
 	if f.SameCluster {
 		d.Identity.ClusterID = r.ClusterID
 	}
+	if f.Rehearsal {
+		d.Identity.ClusterID, f.Advertise = datadir.NewRehearsalID(), ""
+	}
 	applied, err := restore(d, ctx, f, &r)
 	if err == nil {
 		err = begin(d, applied, fmt.Sprintf("restored from a backup of cluster %s at entry %d", r.ClusterID, r.Index))
-		r.ClusterID, r.Epoch = d.Identity.ClusterID, applied.Epoch
+		r.ClusterID, r.Epoch, r.Rehearsal = d.Identity.ClusterID, applied.Epoch, f.Rehearsal
 	}
 	if err != nil {
 		return r, errors.Join(err, d.Clear(), d.Leave())
@@ -67,6 +74,9 @@ func RestoreBackup(ctx context.Context, f RestoreFlags) (r BackupReport, err err
 }
 
 func (f *RestoreFlags) check() error {
+	if f.SameCluster && f.Rehearsal {
+		return exit.Usage{Err: errors.New("--rehearsal and --same-cluster exclude each other: a rehearsal is a cluster of its own")}
+	}
 	if f.SameCluster && f.Epoch == 0 {
 		return exit.Usage{Err: errors.New("--same-cluster needs --epoch: a number above the epoch of every node of the cluster")}
 	}

@@ -138,6 +138,9 @@ func ShowCluster(ctx context.Context, dataDir string, out io.Writer) error {
 			float64(one.DiskFree)/(1<<30), one.Machine, one.Version, display.OrDash(strings.Join(one.Alarms, ", ")))
 	}
 	fmt.Fprintf(table, "membership of entry %d, leader %s\n", m.Index, display.OrDash(m.Leader))
+	if m.Rehearsal {
+		fmt.Fprintln(table, "this node is a rehearsal: it calls nobody, and never becomes a live node")
+	}
 	if err := table.Flush(); err != nil {
 		return err
 	}

@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
+	"coffer/http/egress"
 	"coffer/http/rail/stripe"
 	"coffer/store"
 )
@@ -131,6 +132,9 @@ func (a *Area) openPage(c *api.Call, cards *stripe.Rail, opened *payment.Opened)
 
 // pageProblem tells a customer why there is no page.
 func pageProblem(refusal error) error {
+	if errors.Is(refusal, egress.ErrRehearsal) { // Trying again would not help.
+		return &api.Problem{Kind: fsm.Invalid, Code: codeRejected, Cause: refusal, Fields: []api.Field{{Name: "reason", Value: "rehearsal"}}}
+	}
 	problem := &api.Problem{Kind: fsm.Unavailable, Code: api.CodeUnavailable, Cause: refusal}
 	if errors.Is(refusal, stripe.ErrRefused) {
 		problem = &api.Problem{Kind: fsm.Invalid, Code: codeRejected, Cause: refusal}

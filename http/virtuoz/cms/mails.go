@@ -99,6 +99,9 @@ func (a area) sendTrial(c *api.Call, in trialRequest) (out trialResponse, err er
 	if err != nil {
 		return out, err
 	}
+	if a.Rehearsal {
+		return out, errNoServer.With(fsm.Text("reason", "rehearsal"))
+	}
 	if a.NoMail {
 		return out, errNoServer.With(fsm.Text("setting", "SMTP_HOST"))
 	}

@@ -1,0 +1,46 @@
+package node
+
+import (
+	"context"
+	"slices"
+
+	"coffer/fsm"
+	"coffer/http/admin"
+	"coffer/http/egress"
+	"coffer/node/datadir"
+	"coffer/node/task"
+)
+
+// callingTasks name the leader's work that consists of calls to others. The gate would refuse each
+// call, so a rehearsal leaves this work undone: it would only fail, retry and alert. The tasks of
+// Stripe are left out where they are made.
+var callingTasks = []string{"deliver", "mail", "alerts", "rates", "chains", "witnesses"}
+
+// setGate sets the guard of all ways out by the mark of the directory. No configuration has a say.
+func (n *Node) setGate() error {
+	n.gate = egress.Gate{Rehearsal: datadir.IsRehearsal(n.dir.Identity.ClusterID)}
+	if n.gate.Check() == nil {
+		return nil
+	}
+	n.config.Cluster, n.config.Advertise, n.config.Peers = "", "", nil
+	n.logger.Warn("this node is a rehearsal: it calls nobody but single sign-on, has no peers, makes no scheduled backups and only reads the archive")
+	return nil
+}
+
+// withinGate returns those tasks that can do their work on this node.
+func (n *Node) withinGate(all []task.Task) []task.Task {
+	if n.gate.Check() == nil {
+		return all
+	}
+	return slices.DeleteFunc(all, func(t task.Task) bool { return slices.Contains(callingTasks, t.Name) })
+}
+
+// archiverWithinGate refuses every run behind a shut gate, because the directory may be that of
+// production, and a run writes, moves and removes files there.
+func (n *Node) archiverWithinGate() admin.Archiver {
+	archiver := n.archiver()
+	if refusal := n.gate.Check(); refusal != nil {
+		archiver.Run = func(context.Context, fsm.Origin, bool, func(admin.ArchiveStep) error) error { return refusal }
+	}
+	return archiver
+}
