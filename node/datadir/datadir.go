@@ -224,7 +224,7 @@ func (d *DataDir) checkMade() error {
 }
 
 // Close gives the lock back.
-func (d *DataDir) Close() error { return d.Lock.Close() }
+func (d *DataDir) Close() error { return osfile.Release(d.Lock) }
 
 // File returns the path of a file in the directory.
 func (d *DataDir) File(name string) string { return filepath.Join(d.Path, name) }
