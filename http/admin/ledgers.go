@@ -8,6 +8,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
 	"coffer/http/auth"
@@ -83,6 +84,9 @@ type Ledger struct {
 	BuiltIn  bool   `json:"builtIn"`
 	API      string `json:"api"`
 	Timezone string `json:"timezone"`
+
+	ClosedThrough string `json:"closedThrough,omitempty" doc:"The last day of its latest closing"`
+	Unused        bool   `json:"unused,omitempty" doc:"It has had neither a transaction nor a closing"`
 }
 
 // Ledgers lists them.
@@ -93,11 +97,25 @@ type Ledgers struct {
 func ledgers(c *api.Call, _ api.Empty) (out Ledgers, err error) {
 	err = c.Read(func(v *store.View) error {
 		for l := range book.All(v) {
-			out.Items = append(out.Items, Ledger{l.Name, l.BuiltIn(), l.API, l.Zone})
+			out.Items = append(out.Items, ledgerOf(v, l))
 		}
 		return nil
 	})
 	return out, err
+}
+
+func ledgerOf(v *store.View, l book.Ledger) Ledger {
+	line := Ledger{Name: l.Name, BuiltIn: l.BuiltIn(), API: l.API, Timezone: l.Zone}
+	closedThrough := ledger.LockOf(v, l.Name).Through
+	if closedThrough != 0 {
+		line.ClosedThrough = closedThrough.String()
+		return line
+	}
+	for range ledger.Journal(v, l.Name, ledger.Position{}, ledger.LastDay) {
+		return line
+	}
+	line.Unused = l.Ready(v) // Its history may be waiting to be indexed.
+	return line
 }
 
 type ledgerName struct {

@@ -126,12 +126,19 @@ func (c journalCommand) Run(ctx context.Context, b *booksCommand) error {
 }
 
 type closeCommand struct {
-	Ledger  string `required:"" placeholder:"NAME" help:"The ledger to close."`
+	Ledger  string `placeholder:"NAME" xor:"which" help:"The ledger to close."`
+	All     bool   `xor:"which" help:"Close every ledger that has transactions. The exit code is 1 if one of them could not be closed."`
 	Through string `required:"" placeholder:"DATE" help:"Last day of the period, such as 2026-11-30."`
 	JSON    bool   `name:"json" help:"Print JSON."`
 }
 
 func (c closeCommand) Run(ctx context.Context, b *booksCommand) error {
+	if c.All {
+		return c.closeAll(ctx, b.operator())
+	}
+	if c.Ledger == "" {
+		return exit.Usage{Err: errors.New("give --ledger or --all")}
+	}
 	p, err := b.operator().ClosePeriod(ctx, c.Ledger, c.Through, os.Stderr)
 	switch {
 	case err != nil:
@@ -140,6 +147,21 @@ func (c closeCommand) Run(ctx context.Context, b *booksCommand) error {
 		return display.PrintJSON(os.Stdout, p)
 	}
 	return operator.PrintPeriods(os.Stdout, p)
+}
+
+func (c closeCommand) closeAll(ctx context.Context, o *operator.Operator) error {
+	through, isDate := ledger.ParseDay(c.Through)
+	if !isDate {
+		return exit.Usage{Err: fmt.Errorf("--through %q is not a date like 2026-11-30", c.Through)}
+	}
+	closings, err := o.CloseAll(ctx, through, os.Stderr)
+	switch {
+	case len(closings) == 0:
+		return err
+	case c.JSON:
+		return errors.Join(display.PrintJSON(os.Stdout, closings), err)
+	}
+	return errors.Join(operator.PrintClosings(os.Stdout, closings), err)
 }
 
 type periodsCommand struct {
