@@ -222,6 +222,13 @@ groups:
         annotations:
           summary: An export of {{ $labels.job }} has left out approved payouts that a bank would refuse. Their money is held.
           action: Run coffer alarm list, then the coffer payment left-out that it names. Remove the cause and export again, or run coffer payment fail ID.
+      - alert: CofferArchiveUnreadable
+        expr: max by (job) (coffer_alarm{type="archive_unreadable"}) > 0 or max by (job) (coffer_archive_unreadable_files) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: A node of {{ $labels.job }} cannot read a file of the archive. Requests for that history fail, and payments go on.
+          action: Run coffer archive list on each node. Mount the disk, or copy the file back from another copy, see docs/archive.md.
       - alert: CofferBackupOld
         expr: time() - max by (job) (max_over_time(coffer_backup_last_success_timestamp_seconds[26h])) > 26 * 3600
         for: 10m

@@ -105,6 +105,9 @@ func raiseAlarm(ctx *Context, c AlarmChange) (Nothing, error) {
 	if _, known := freezing[c.Kind]; !known || c.Kind == Safeguarding && ctx.Version < 2 {
 		return Nothing{}, ErrUnknownAlarm
 	}
+	if c.Kind == ArchiveUnreadable && ctx.Version < 3 {
+		return Nothing{}, ErrUnknownAlarm
+	}
 	Raise(ctx, Alarm{Kind: c.Kind, Node: c.Node, Reason: c.Reason})
 	return Nothing{}, nil
 }

@@ -44,8 +44,11 @@ const (
 // Since version 3 it is also raised while a bank holds less than is owed.
 const Safeguarding = "safeguarding"
 
+// ArchiveUnreadable is the kind of the alarm about a node that cannot read a file of its archive, since version 3.
+const ArchiveUnreadable = "archive_unreadable"
+
 // freezing tells of each kind of alarm whether it stops business writes.
-var freezing = map[string]bool{Diverged: true, NoSpace: true, ClockSkew: false, RolledBack: false, ActsAlone: false, Safeguarding: false}
+var freezing = map[string]bool{Diverged: true, NoSpace: true, ClockSkew: false, RolledBack: false, ActsAlone: false, Safeguarding: false, ArchiveUnreadable: false}
 
 var (
 	clusters = store.NewTable("system.cluster", func(*Cluster) store.ID { return "cluster" })

@@ -21,6 +21,7 @@ import (
 	"coffer/http/secret"
 	"coffer/node/keystore"
 	"coffer/node/listen"
+	"coffer/store"
 )
 
 // Config holds facts of this machine. Business values are settings in the
@@ -76,6 +77,8 @@ type Config struct {
 	Warnings    []string          `kong:"-"` // about the file and the variables, for the log
 	// Clock is the time of log entries and what peers compare theirs with; time.Now when nil.
 	Clock func() time.Time `kong:"-"`
+	// ArchiveDisk takes the place of the disk of ArchiveDir, unless it is nil. Tests give one that hangs.
+	ArchiveDisk *store.ArchiveDisk `kong:"-"`
 	// PasswordCost is what a new hash takes; secret.DefaultCost when zero. Tests lower it.
 	PasswordCost secret.Cost `kong:"-"`
 	// Exit ends the process after a storage failure; os.Exit when nil.

@@ -23,6 +23,7 @@ import (
 	"coffer/http/rail/evm"
 	"coffer/http/secret"
 	"coffer/ledgerchain"
+	"coffer/node/archiver"
 	"coffer/node/datadir"
 	"coffer/node/exit"
 	"coffer/node/keystore"
@@ -60,6 +61,8 @@ type Node struct {
 	disk     *disk
 	snaps    *snapshot.Virtual
 	attempts *attempts // of others to join here
+
+	archive *archiver.Scan // has the archive's disk, and knows which files cannot be read
 
 	invitation *console.Invitation // of a developer; nil in production
 	printed    atomic.Uint64       // mails that the developer's terminal has got, or that came before this start
@@ -137,6 +140,7 @@ func (n *Node) start(ctx context.Context) error {
 	n.background.Go(n.reload)
 	n.background.Go(n.guardDisk)
 	n.background.Go(n.watchTrialBalance)
+	n.background.Go(n.watchArchive)
 	n.background.Go(n.backUpOnSchedule)
 	n.background.Go(n.keepSamples)
 	if n.port != nil {
@@ -250,7 +254,7 @@ func (n *Node) openState() error {
 	if err != nil {
 		return exit.Refused("%v", err)
 	}
-	n.db.Mount(n.config.ArchiveDir)
+	n.mountArchive()
 	if err := errors.Join(keystore.CheckSalts(n.db, n.salts), n.checkOwnFiles()); err != nil {
 		return err
 	}

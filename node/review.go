@@ -2,6 +2,7 @@ package node
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -19,6 +20,7 @@ import (
 	"coffer/node/datadir"
 	"coffer/node/keystore"
 	"coffer/node/variables"
+	"coffer/store"
 )
 
 // Review is what a configuration gets wrong, and what it leaves out.
@@ -157,6 +159,12 @@ func (r *Review) findLacks(c *Config, hasKeys bool) {
 	lacks(c.Backups.Dir == "", "no backups are scheduled: set COFFER_BACKUP_DIR")
 	info, err := os.Stat(c.Backups.Dir)
 	lacks(c.Backups.Dir != "" && (err != nil || !info.IsDir()), "no backups can be written until the directory %s exists", c.Backups.Dir)
+	if strings.Contains(c.ArchiveDir, "://") {
+		lacks(true, "no history can be archived or read: COFFER_ARCHIVE_DIR is a URL, and must be a directory of this machine")
+	} else if c.ArchiveDir != "" {
+		err := store.NewArchiveDisk(c.ArchiveDir).CheckDir(context.Background())
+		lacks(err != nil, "no history can be archived or read until the directory of COFFER_ARCHIVE_DIR exists: %v", err)
+	}
 	lacks(c.secretOr(nil)("SMTP_HOST") == "", "no mail is sent: set SMTP_HOST and SMTP_FROM")
 	lacks(!slices.ContainsFunc(settings.All(), func(s *settings.Setting) bool {
 		return strings.HasSuffix(s.Name, "_BANK_ACCOUNT") && c.Environment[s.Name] != ""

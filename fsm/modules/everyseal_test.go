@@ -22,6 +22,7 @@ func sealedPeriod(b *bank.Bank) {
 	defer b.As(b.Actor)
 	b.As(bank.Root)
 	fsmtest.Must(b.Machine, archive.Permit, archive.Permission{})
+	fsmtest.Must(b.Machine, archive.Keep, archive.Keeping{Kept: true})
 	fsmtest.Rejects(b.Machine, archive.AddFile, archive.Addition{File: store.ArchiveFile{Journal: "outbox.events", End: 256}}, archive.ErrChanged)
 	fsmtest.Rejects(b.Machine, archive.Release, archive.Releasing{Journal: "outbox.events", Below: 256}, archive.ErrChanged)
 	bank.By(b, archivist, seal.RotateSalt, seal.NextSalt{ID: bank.NextSalt.ID().String()})

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"os"
 
 	"coffer/fsm"
 	"coffer/fsm/audit/archive"
@@ -18,6 +17,10 @@ import (
 // Archiver is what the node does for its archive.
 type Archiver struct {
 	Dir string // empty for none
+	// CheckDir returns an error unless Dir exists. It gives up on a disk that hangs.
+	CheckDir func(context.Context) error
+	// Check says for each file why this node cannot read it, or nil.
+	Check func(context.Context, []store.ArchiveFile) []error
 	// Run archives as far as it is permitted, as an operator. With keep no row leaves the state.
 	Run func(ctx context.Context, operator fsm.Origin, keep bool, tell func(ArchiveStep) error) error
 }
@@ -48,6 +51,14 @@ type Archive struct {
 	Border uint64        `json:"border" doc:"How many of the chain's first entries are sealed and in closed periods"`
 	Why    string        `json:"why" doc:"What keeps the next entry out"`
 	Files  []ArchiveFile `json:"files"`
+	Open   []OpenLedger  `json:"open,omitempty" doc:"All ledgers that keep sealed entries out, in the order of those entries"`
+}
+
+// OpenLedger is a ledger that holds the archive back.
+type OpenLedger struct {
+	Name  string `json:"name"`
+	Entry uint64 `json:"entry" doc:"Its first entry in a period that is not closed"`
+	Date  string `json:"date" doc:"The value date of that entry"`
 }
 
 // ArchiveFile is one file of the archive.
@@ -58,7 +69,7 @@ type ArchiveFile struct {
 	SHA256   string `json:"sha256"`
 	Released bool   `json:"released" doc:"All its rows have left state.db"`
 	Erased   bool   `json:"erased" doc:"It holds what was erased since, and the next run replaces it"`
-	Problem  string `json:"problem,omitempty" doc:"Why it is not in place on this node"`
+	Problem  string `json:"problem,omitempty" doc:"Why this node cannot read it"`
 }
 
 func (a *area) archiveFiles(c *api.Call, _ api.Empty) (out Archive, err error) {
@@ -66,6 +77,9 @@ func (a *area) archiveFiles(c *api.Call, _ api.Empty) (out Archive, err error) {
 	out.Dir = a.Archiver.Dir
 	err = c.Read(func(v *store.View) error {
 		out.Border, out.Why = archive.Border(v)
+		for _, l := range archive.OpenLedgers(v) {
+			out.Open = append(out.Open, OpenLedger{l.Name, l.Entry, l.Day.String()})
+		}
 		for _, h := range archive.Histories() {
 			for f := range h.Journal.ArchiveFiles(v, 0) {
 				recorded, out.Files = append(recorded, f), append(out.Files, ArchiveFile{
@@ -75,12 +89,15 @@ func (a *area) archiveFiles(c *api.Call, _ api.Empty) (out Archive, err error) {
 		}
 		return nil
 	})
-	for i := range recorded {
-		if err := recorded[i].Present(out.Dir); err != nil {
-			out.Files[i].Problem = err.Error()
+	if err != nil || len(recorded) == 0 {
+		return out, err
+	}
+	for i, problem := range a.Archiver.Check(c.Request().Context(), recorded) {
+		if problem != nil {
+			out.Files[i].Problem = problem.Error()
 		}
 	}
-	return out, err
+	return out, nil
 }
 
 // ArchivePermit names a border.
@@ -89,18 +106,22 @@ type ArchivePermit struct {
 }
 
 func (a *area) permitArchiving(c *api.Call, in ArchivePermit) (ArchivePermit, error) {
-	if err := a.checkArchiveDir(); err != nil {
+	if err := a.checkArchiveDir(c); err != nil {
 		return in, err
 	}
 	_, err := archive.Permit.Submit(c, a.Proposer, archive.Permission{Entries: uint64(in.Entries)})
 	return in, err
 }
 
-func (a *area) checkArchiveDir() error {
+func (a *area) checkArchiveDir(c *api.Call) error {
 	if a.Archiver.Dir == "" {
 		return errNoArchiveDir.With(fsm.Text("reason", "it was started without one."))
 	}
-	if info, err := os.Stat(a.Archiver.Dir); err != nil || !info.IsDir() {
+	err := a.Archiver.CheckDir(c.Request().Context())
+	if errors.Is(err, store.ErrHung) {
+		return errNoArchiveDir.With(fsm.Text("reason", "the disk of "+a.Archiver.Dir+" does not answer."))
+	}
+	if err != nil {
 		return errNoArchiveDir.With(fsm.Text("reason", a.Archiver.Dir+" is none. Is its disk mounted?"))
 	}
 	return nil
@@ -133,9 +154,9 @@ type archiveRun struct {
 	area *area
 }
 
-func (a *area) runArchive(_ *api.Call, in archiveRun) (archiveRun, error) {
+func (a *area) runArchive(c *api.Call, in archiveRun) (archiveRun, error) {
 	in.area = a
-	return in, a.checkArchiveDir()
+	return in, a.checkArchiveDir(c)
 }
 
 // Respond does the run, which ends when its client leaves.

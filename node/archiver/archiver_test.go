@@ -3,6 +3,7 @@ package archiver_test
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"os"
@@ -29,6 +30,7 @@ import (
 type shop struct {
 	*bank.Bank
 	dir   string
+	disk  *store.ArchiveDisk // of runs; that of dir when nil
 	clerk fsm.Actor
 	first book.Booked // with a reference and a text
 }
@@ -45,6 +47,12 @@ func openShop(t *testing.T, transactions int, o fsmtest.Options) *shop {
 	s.CreateLedger("shop")
 	s.OpenAccounts(ledger.Asset, "EUR", book.Unlimited, "cash", "safe")
 	s.clerk, s.first = s.Actor, fsmtest.Must(s.Machine, book.Post, firstDraft)
+	s.endDay(transactions)
+	return s
+}
+
+// endDay books transactions, and permits archiving them.
+func (s *shop) endDay(transactions int) {
 	for left := transactions; left > 0; left -= book.MaxBatch {
 		draft := book.Draft{Postings: firstDraft.Postings}
 		fsmtest.Must(s.Machine, book.PostBatch, book.Batch{Drafts: slices.Repeat([]book.Draft{draft}, min(left, book.MaxBatch))})
@@ -56,7 +64,6 @@ func openShop(t *testing.T, transactions int, o fsmtest.Options) *shop {
 	s.Bank.Read(func(v *store.View) { permission.Entries, _ = archive.Border(v) })
 	bank.By(s.Bank, bank.Root, archive.Permit, permission)
 	s.As(s.clerk)
-	return s
 }
 
 func (s *shop) Read(_ context.Context, _ fsm.Level, read func(*store.View) error) (err error) {
@@ -70,7 +77,7 @@ func (s *shop) run(fileRows uint64, keep bool, tell func(archiver.Step) error) e
 	if tell == nil {
 		tell = func(archiver.Step) error { return nil }
 	}
-	r := archiver.Run{Dir: s.dir, Keep: keep, Reader: s, Proposer: s.Proposer(), Tell: tell, FileRows: fileRows, Caller: func(context.Context) fsm.Caller {
+	r := archiver.Run{Disk: cmp.Or(s.disk, store.NewArchiveDisk(s.dir)), Owner: "cluster-a", Keep: keep, Reader: s, Proposer: s.Proposer(), Tell: tell, FileRows: fileRows, Caller: func(context.Context) fsm.Caller {
 		c := s.Caller()
 		c.From.Actor = bank.Root
 		return c
@@ -130,7 +137,7 @@ func TestARunThatIsKilledAtAnyStepLosesNothing(t *testing.T) {
 		if !errors.Is(err, errKilled) || kills > 100 {
 			t.Fatalf("run %d: %v", kills, err)
 		}
-		s.Equal(os.WriteFile(filepath.Join(s.dir, "coffer-archive-"+strconv.Itoa(kills)+".new"), []byte("half a file"), 0o600), nil)
+		s.Equal(os.WriteFile(filepath.Join(s.dir, "coffer-archive-cluster-a-"+strconv.Itoa(kills)+".new"), []byte("half a file"), 0o600), nil)
 	}
 	entries, details := s.firsts()
 	s.Equal([]uint64{entries, details, uint64(len(s.files("*")))}, []uint64{768, 768, 6})
@@ -147,6 +154,8 @@ func TestAFileThatIsLostOrDamagedBeforeItsRowsHaveLeftIsWrittenAgain(t *testing.
 	files := s.files("*")
 	s.Equal([]int{int(entries), len(files)}, []int{0, 2})
 	s.Equal(errors.Join(os.Remove(files[0]), os.Remove(files[1]), os.WriteFile(files[1], []byte("rot"), 0o600)), nil)
+	s.refuses(false)
+	s.archive(true)
 	s.archive(false)
 	entries, _ = s.firsts()
 	s.Equal(entries, uint64(256))
@@ -178,7 +187,7 @@ func TestCommandsReadTheArchiveOrNameItsFile(t *testing.T) {
 func (s *shop) fileHas(text string) (has bool) {
 	s.Bank.Read(func(v *store.View) {
 		f, _ := book.DetailsHistory.Journal.ArchiveFileOf(v, 0)
-		x, err := f.Verify(s.dir)
+		x, err := store.NewArchiveDisk(s.dir).Verify(s.Context(), f, nil)
 		s.Equal(err, nil)
 		content, err := os.ReadFile(filepath.Join(s.dir, f.Name()))
 		s.Equal(err, nil)
@@ -262,7 +271,7 @@ func TestAFileIsSupersededOnlyWhereItsReplacementIs(t *testing.T) {
 	s.archive(false)
 	replacement := s.files("book*")[0]
 	s.Equal(errors.Join(os.Rename(replacement, replacement+".away"), os.Rename(s.files("superseded/*")[0], old[0])), nil)
-	s.archive(false)
+	s.refuses(false)
 	s.Equal(s.files("book*.archive"), old)
 	s.Equal(os.Rename(replacement+".away", replacement), nil)
 }

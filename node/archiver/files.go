@@ -1,7 +1,7 @@
 package archiver
 
 import (
-	"bufio"
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -17,64 +17,90 @@ import (
 	"coffer/store/osfile"
 )
 
-// unfinished is the pattern of the names of files that are being written.
-const unfinished = "coffer-archive-*" + osfile.Unfinished
-
 // rowsPerView keeps each view short, since it pins pages of state.db.
 const rowsPerView = 8192
 
-// clean removes what a run that was killed has left. The directory is never made: if it is not
-// there, its disk may not be mounted.
-func (r *Run) clean() error {
-	if r.Dir == "" {
-		return store.ErrNoArchive
-	}
-	present, err := os.ReadDir(r.Dir)
-	if err != nil {
-		return fmt.Errorf("the archive directory must exist: %w", err)
-	}
-	for _, entry := range present {
-		if left, _ := filepath.Match(unfinished, entry.Name()); left {
-			err = errors.Join(err, os.Remove(filepath.Join(r.Dir, entry.Name())))
-		}
-	}
-	return err
-}
-
 // write makes a durable, read-only file of some rows, under its name.
-func (r *Run) write(ctx context.Context, h store.History, first, end uint64) (f store.ArchiveFile, err error) {
-	file, err := os.CreateTemp(r.Dir, unfinished)
+func (r *Run) write(ctx context.Context, h store.History, first, end uint64) (store.ArchiveFile, error) {
+	var file *os.File
+	err := r.Disk.Change(ctx, func() (err error) {
+		file, err = os.CreateTemp(r.Disk.Dir, unfinishedPrefix+r.Owner+"-*"+osfile.Unfinished)
+		return err
+	})
 	if err != nil {
-		return f, err
+		return store.ArchiveFile{}, err
 	}
-	sums, err := r.fill(ctx, file, h, first, end)
+	f, err := r.fill(ctx, diskWriter{ctx, r.Disk, file}, h, first, end)
 	if err == nil {
-		err = errors.Join(file.Chmod(0o400), file.Sync())
-	}
-	osfile.Forget(file)
-	f = store.ArchiveFile{Journal: h.Journal.Name(), First: first, End: end, Bytes: sums.Bytes, SHA256: sums.File, Index: sums.Index}
-	if err = errors.Join(err, file.Close()); err == nil {
-		err = os.Rename(file.Name(), filepath.Join(r.Dir, f.Name()))
+		err = r.Disk.Change(ctx, func() error { return publish(file, filepath.Join(r.Disk.Dir, f.Name())) })
 	}
 	if err != nil {
-		return f, errors.Join(err, os.Remove(file.Name()))
+		r.discard(ctx, file)
 	}
-	return f, osfile.SyncDir(r.Dir)
+	return f, err
 }
 
-func (r *Run) fill(ctx context.Context, file io.Writer, h store.History, first, end uint64) (none archivefile.Sums, err error) {
-	buffered := bufio.NewWriterSize(file, 1<<20)
-	w, err := archivefile.NewWriter(buffered, h.Journal.Name(), first)
+// publish closes a file and gives it its name. A crash before the rename leaves an unfinished file,
+// and one after it a whole file that is not on record.
+func publish(file *os.File, path string) error {
+	err := errors.Join(file.Chmod(0o400), file.Sync())
+	osfile.Forget(file)
+	if err := errors.Join(err, file.Close()); err != nil {
+		return err
+	}
+	if err := os.Rename(file.Name(), path); err != nil {
+		return err
+	}
+	return osfile.SyncDir(filepath.Dir(path))
+}
+
+// discard removes an unfinished file, also when the run was cancelled. What it leaves, the next run removes.
+func (r *Run) discard(ctx context.Context, file *os.File) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), r.Disk.Patience)
+	defer cancel()
+	_ = r.Disk.Change(ctx, func() error { return errors.Join(file.Close(), os.Remove(file.Name())) })
+}
+
+// diskWriter gives up on a disk that hangs. After an error the bytes may still be in use.
+type diskWriter struct {
+	ctx  context.Context
+	disk *store.ArchiveDisk
+	file *os.File
+}
+
+func (w diskWriter) Write(part []byte) (int, error) {
+	err := w.disk.Change(w.ctx, func() error {
+		_, err := w.file.Write(part)
+		return err
+	})
+	if err != nil {
+		return 0, err
+	}
+	return len(part), nil
+}
+
+// fill writes the content of a file and returns its record. It gathers the rows of each view in
+// memory, so that no view is open while the disk writes.
+func (r *Run) fill(ctx context.Context, file io.Writer, h store.History, first, end uint64) (none store.ArchiveFile, err error) {
+	var gathered bytes.Buffer
+	w, err := archivefile.NewWriter(&gathered, h.Journal.Name(), first)
 	for from := first; err == nil && from < end; from += rowsPerView {
 		to := min(from+rowsPerView, end)
 		err = r.Reader.Read(ctx, fsm.Stale, func(v *store.View) error { return r.copyRows(v, w, h, from, to) })
+		if err == nil {
+			_, err = gathered.WriteTo(file)
+		}
 		err = errors.Join(err, ctx.Err(), r.Tell(Step{What: Working, File: h.Journal.Name(), Rows: to - first}))
 	}
 	if err != nil {
 		return none, err
 	}
 	sums, err := w.Finish()
-	return sums, errors.Join(err, buffered.Flush())
+	if err != nil {
+		return none, err
+	}
+	_, err = gathered.WriteTo(file)
+	return store.ArchiveFile{Journal: h.Journal.Name(), First: first, End: end, Bytes: sums.Bytes, SHA256: sums.File, Index: sums.Index}, err
 }
 
 // copyRows refuses damaged rows and a broken chain, since the daily scan ends where the archive begins.
@@ -100,8 +126,8 @@ func (r *Run) copyRows(v *store.View, w *archivefile.Writer, h store.History, fr
 }
 
 // readBack compares the bytes on the disk with the file's SHA-256, and returns its index.
-func (r *Run) readBack(f *store.ArchiveFile) (*archivefile.Index, error) {
-	x, err := f.Verify(r.Dir)
+func (r *Run) readBack(ctx context.Context, f store.ArchiveFile) (*archivefile.Index, error) {
+	x, err := r.Disk.Verify(ctx, f, nil)
 	if err != nil {
 		return nil, &store.ArchiveError{File: f.Name(), Err: err}
 	}
@@ -109,37 +135,23 @@ func (r *Run) readBack(f *store.ArchiveFile) (*archivefile.Index, error) {
 }
 
 // readSteps reads a file back from the disk, and returns the commands that release its rows from one on.
-func (r *Run) readSteps(f *store.ArchiveFile, from uint64) (steps []archive.Releasing, err error) {
-	x, err := r.readBack(f)
+func (r *Run) readSteps(ctx context.Context, f store.ArchiveFile, from uint64) (steps []archive.Releasing, err error) {
+	x, err := r.readBack(ctx, f)
 	if err != nil {
 		return nil, err
 	}
-	err = r.withFile(f, func(file *os.File) error {
-		for ; from < f.End; from += archive.ReleasedAtOnce {
-			digest, below := archive.NewDigest(), min(from+archive.ReleasedAtOnce, f.End)
-			for number := from; number < below; number += archivefile.BlockRows {
-				rows, err := x.Block(file, (number-f.First)/archivefile.BlockRows)
-				if err != nil {
-					return err
-				}
-				for _, row := range rows {
-					digest.Add(row)
-				}
+	for ; from < f.End; from += archive.ReleasedAtOnce {
+		digest, below := archive.NewDigest(), min(from+archive.ReleasedAtOnce, f.End)
+		for number := from; number < below; number += archivefile.BlockRows {
+			rows, err := r.Disk.Block(ctx, f, x, (number-f.First)/archivefile.BlockRows)
+			if err != nil {
+				return nil, &store.ArchiveError{File: f.Name(), Err: err}
 			}
-			steps = append(steps, archive.Releasing{Journal: f.Journal, Below: below, File: f.SHA256, Rows: digest.Sum()})
+			for _, row := range rows {
+				digest.Add(row)
+			}
 		}
-		return nil
-	})
-	return steps, err
-}
-
-func (r *Run) withFile(f *store.ArchiveFile, read func(*os.File) error) error {
-	file, err := f.Open(r.Dir)
-	if err == nil {
-		err = errors.Join(read(file), file.Close())
+		steps = append(steps, archive.Releasing{Journal: f.Journal, Below: below, File: f.SHA256, Rows: digest.Sum()})
 	}
-	if err != nil {
-		return &store.ArchiveError{File: f.Name(), Err: err}
-	}
-	return nil
+	return steps, nil
 }

@@ -77,13 +77,13 @@ func (v *verifier) unarchivedChain(done *Check) error {
 
 // archiveFiles reads every file whole before the chain is verified: the checks leave out rows that nothing refers to.
 func (v *verifier) archiveFiles(done *Check) error {
-	files := 0
+	files, disk := 0, store.NewArchiveDisk(v.given.Archive.Dir)
 	for _, h := range archive.Histories() {
 		for f := range h.Journal.ArchiveFiles(v.view, 0) {
 			if f.First >= h.Journal.First(v.view) || v.skipsArchive() || v.ctx.Err() != nil {
 				break // The state still has its rows, or nobody asks.
 			}
-			if _, err := f.Verify(v.given.Archive.Dir); err != nil {
+			if _, err := disk.Verify(v.ctx, f, nil); err != nil && v.ctx.Err() == nil {
 				return &store.ArchiveError{File: f.Name(), Err: err}
 			}
 			files++

@@ -8,6 +8,7 @@ import (
 	"io"
 	"net/http"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -33,7 +34,7 @@ func (o *Operator) Archive(ctx context.Context, keep bool, out io.Writer, termin
 	if refused != nil && !strings.Contains(refused.Error(), fsm.ErrSecondOperator.Code) {
 		return refused
 	}
-	steps, err := o.runArchive(ctx, keep, out, terminal)
+	steps, left, err := o.runArchive(ctx, keep, out, terminal)
 	if err != nil || refused != nil {
 		return errors.Join(err, refused)
 	}
@@ -48,19 +49,43 @@ func (o *Operator) Archive(ctx context.Context, keep bool, out io.Writer, termin
 	}
 	verdict := "The archive is up to date in " + before.Dir + ". Keep a copy of it, and give every node its files: backups do not contain them."
 	switch {
-	case steps == 0:
+	case left > 0:
+		verdict = "Some work was left, because its files did not exist before this run and so have no copy. " +
+			"To finish it, run coffer archive --keep, copy the files, and run coffer archive."
+	case steps == 0 && !slices.ContainsFunc(after.Files, waits):
 		verdict = "Nothing was archived: history moves in units of 256 rows, once they are all sealed and in closed periods."
 	case keep:
 		verdict = "No row has left state.db. Copy the files from " + before.Dir + ", and then run coffer archive without --keep."
 	}
-	_, err = fmt.Fprintf(out, "%s\n%s\n", verdict, before.Why)
+	_, err = fmt.Fprintf(out, "%s\n%s\n%s", verdict, before.Why, describeOpen(before.Open))
 	return err
 }
 
-func (o *Operator) runArchive(ctx context.Context, keep bool, out io.Writer, terminal *os.File) (steps int, err error) {
+func waits(f admin.ArchiveFile) bool { return !f.Released }
+
+// openShown is the most open ledgers that are printed.
+const openShown = 50
+
+// describeOpen gives a line to each ledger that holds the archive back. It is empty if there is none.
+func describeOpen(open []admin.OpenLedger) string {
+	if len(open) == 0 {
+		return ""
+	}
+	lines := []string{fmt.Sprintf("Open ledgers that hold the archive back: %d. To close them, run: coffer books close --all --through DATE", len(open))}
+	for _, l := range open[:min(len(open), openShown)] {
+		lines = append(lines, fmt.Sprintf("  %s: entry %d, dated %s", l.Name, l.Entry, l.Date))
+	}
+	if len(open) > openShown {
+		lines = append(lines, fmt.Sprintf("  and %d more, which coffer archive list --json names", len(open)-openShown))
+	}
+	return strings.Join(lines, "\n") + "\n"
+}
+
+// runArchive counts the steps that have changed something, and those that tell what was left.
+func (o *Operator) runArchive(ctx context.Context, keep bool, out io.Writer, terminal *os.File) (steps, left int, err error) {
 	response, err := o.stream(ctx, http.MethodPost, "/admin/v1/archive/run?keep="+strconv.FormatBool(keep), nil)
 	if err != nil {
-		return 0, err
+		return 0, 0, err
 	}
 	defer func() { err = errors.Join(err, response.Body.Close()) }()
 	bar, lines := display.NewProgressBar(terminal), json.NewDecoder(response.Body)
@@ -68,23 +93,26 @@ func (o *Operator) runArchive(ctx context.Context, keep bool, out io.Writer, ter
 	for {
 		var s admin.ArchiveStep
 		if err := lines.Decode(&s); err != nil {
-			return steps, fmt.Errorf("the run was cut off, and nothing is lost: run it again: %w", err)
+			return steps, left, fmt.Errorf("the run was cut off, and nothing is lost: run it again: %w", err)
 		}
 		switch s.What {
 		case admin.ArchiveDone:
-			return steps, nil
+			return steps, left, nil
 		case admin.ArchiveFailed:
-			return steps, errors.New("the run has stopped, and nothing is lost: " + s.Error)
+			return steps, left, errors.New("the run has stopped, and nothing is lost: " + s.Error)
 		case archiver.Working:
 			bar.Show("archive", s.Rows, 0)
 			continue
 		}
 		bar.Clear()
-		if bar = display.NewProgressBar(terminal); s.What != archiver.Unknown {
+		bar = display.NewProgressBar(terminal)
+		if s.What == archiver.Left || s.What == archiver.Outdated {
+			left++
+		} else if s.What != archiver.Unknown {
 			steps++
 		}
 		if _, err := fmt.Fprintln(out, describeStep(s)); err != nil {
-			return steps, err
+			return steps, left, err
 		}
 	}
 }
@@ -93,13 +121,17 @@ func describeStep(s admin.ArchiveStep) string {
 	switch s.What {
 	case archiver.Superseded:
 		return fmt.Sprintf("%-10s %s: delete it when the backups from before now have expired", s.What, s.File)
+	case archiver.Left:
+		return fmt.Sprintf("%-10s %s: %d rows stay in state.db", s.What, s.File, s.Rows)
+	case archiver.Outdated:
+		return fmt.Sprintf("%-10s %s: it holds data that was erased since the run with --keep", s.What, s.File)
 	case archiver.Unknown:
 		return fmt.Sprintf("%-10s %s: left alone; it is another cluster's, or of a run that was killed or undone by a restore", s.What, s.File)
 	}
 	return fmt.Sprintf("%-10s %s: %d rows, %d bytes", s.What, s.File, s.Rows, s.Bytes)
 }
 
-// PrintArchive lists the files, and returns an error if one is not in place.
+// PrintArchive lists the files, and returns an error if one is missing or damaged.
 func PrintArchive(out io.Writer, a admin.Archive) error {
 	rows, unreadable := []string{"FILE\tROWS\tBYTES\tSTATUS"}, 0
 	for _, f := range a.Files {
@@ -117,8 +149,8 @@ func PrintArchive(out io.Writer, a admin.Archive) error {
 	if err := printTable(out, rows); err != nil {
 		return err
 	}
-	if _, err := fmt.Fprintf(out, "%d entries are sealed and in closed periods. %s\n", a.Border, a.Why); err != nil || unreadable == 0 {
+	if _, err := fmt.Fprintf(out, "%d entries are sealed and in closed periods. %s\n%s", a.Border, a.Why, describeOpen(a.Open)); err != nil || unreadable == 0 {
 		return err
 	}
-	return fmt.Errorf("%d of %d archive files are not in place on this node", unreadable, len(a.Files))
+	return fmt.Errorf("%d of %d archive files are not in place on this node, or are damaged", unreadable, len(a.Files))
 }

@@ -56,6 +56,7 @@ func TestRefusals(t *testing.T) {
 	}
 	bank.CheckRefusals(t, "archive.", []bank.Refusal{
 		bank.On(archive.Permit.Name, "not_permitted", func(b *bank.Bank) error { return bank.Submit(b, archive.Permit, archive.Permission{}) }),
+		bank.On(archive.Keep.Name, "not_permitted", func(b *bank.Bank) error { return bank.Submit(b, archive.Keep, archive.Keeping{}) }),
 		bank.On(archive.AddFile.Name, "not_permitted", func(b *bank.Bank) error { return bank.Submit(b, archive.AddFile, file(0, 256)) }),
 		bank.On(archive.Release.Name, "not_permitted", func(b *bank.Bank) error {
 			b.As(bank.Root)
@@ -94,6 +95,36 @@ func TestTheBorderIsTheFirstEntryThatIsOpenOrUnsealed(t *testing.T) {
 	says(602, "No seal covers entry 602")
 	b.Seal()
 	says(603, "in the ledger "+identity.AEVION)
+}
+
+func TestEveryLedgerWithASealedEntryOfAnOpenDayIsNamed(t *testing.T) {
+	b := bank.New(t, fsmtest.Options{})
+	open := func() (names []string) {
+		b.Read(func(v *store.View) {
+			for _, l := range archive.OpenLedgers(v) {
+				names = append(names, l.Name)
+			}
+		})
+		return names
+	}
+	b.Register("ann@example.org")
+	b.Open("KZT", "", 100)
+	yesterday := booked(b)
+	b.CreateLedger("idle")
+	b.Equal(open(), []string(nil))
+	b.Seal()
+	b.Equal(open(), []string{identity.AEVION, "shop"})
+	b.CloseThrough("shop", yesterday)
+	b.Equal(open(), []string{identity.AEVION})
+}
+
+func TestTheAlarmOfTheArchiveNeedsVersion3AndStopsNoPayment(t *testing.T) {
+	alarm := fsm.AlarmChange{Kind: fsm.ArchiveUnreadable, Node: "a"}
+	old := bank.New(t, fsmtest.Options{Version: 2})
+	old.AsNode(func() { _ = fsmtest.Rejects(old.Machine, fsm.RaiseAlarm, alarm, fsm.ErrUnknownAlarm) })
+	b := bank.New(t, fsmtest.Options{})
+	b.AsNode(func() { fsmtest.Must(b.Machine, fsm.RaiseAlarm, alarm) })
+	booked(b)
 }
 
 func TestAFurtherBorderTakesTwoOperators(t *testing.T) {

@@ -1,7 +1,9 @@
 package archive
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/reputation"
@@ -30,6 +32,29 @@ func Border(r store.Reader) (entries uint64, why string) {
 		}
 	}
 	return entries, why
+}
+
+// OpenLedger is a ledger with a sealed entry in a period that is not closed.
+type OpenLedger struct {
+	Name  string
+	Entry uint64     // the first such entry
+	Day   ledger.Day // its value date
+}
+
+// OpenLedgers returns all ledgers that keep sealed entries out of the archive, in the order of those entries.
+func OpenLedgers(r store.Reader) (all []OpenLedger) {
+	latest, _ := ledger.LatestSeal(r)
+	for l := range book.All(r) {
+		if !l.Ready(r) {
+			continue // Border tells of that.
+		}
+		at, open := ledger.FirstOpen(r, l.Name)
+		if open && at.Height <= latest.Size {
+			all = append(all, OpenLedger{l.Name, at.Height - 1, at.Day})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b OpenLedger) int { return cmp.Compare(a.Entry, b.Entry) })
+	return all
 }
 
 // Limit is the number below which the rows of a journal may be archived under the permit in force.

@@ -1,0 +1,130 @@
+package node
+
+import (
+	"io"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"coffer/fsm"
+	"coffer/node/operator"
+	"coffer/store"
+)
+
+// archiveAlarmReason is empty while that alarm is not raised for this node.
+func (h *hosted) archiveAlarmReason() string {
+	reason, _ := (&archiveAlarm{node: h.Node}).raised()
+	return reason
+}
+
+// paysAndIsReady makes a transfer, and asks whether the node is ready.
+func (b *archivedBank) paysAndIsReady(t *testing.T, c *client) {
+	t.Helper()
+	must[any](t, c, "POST", "/api/qpaynet/transfer", b.ann.token, b.transfer)
+	must[any](t, c, "GET", "/readyz", "", "")
+}
+
+func (b *archivedBank) statusOfFirstEntry(t *testing.T, c *client) int {
+	t.Helper()
+	r, err := c.do("GET", "/api/veilnetx-ledger/entries/"+b.first.LedgerEntryID, b.ann.token, "", nil)
+	noError(t, err)
+	return r.status
+}
+
+//coffer:norace
+func TestADamagedArchiveFileRaisesAnAlarmUntilItIsMended(t *testing.T) {
+	b, _ := openArchivedBank(t)
+	noError(t, operator.NewOperator(b.dir).Archive(t.Context(), false, io.Discard, nil))
+	name := b.neededArchiveFiles()[0].Name()
+	path := filepath.Join(b.archive, name)
+	b.end(t)
+	content, err := os.ReadFile(path)
+	noError(t, err)
+	noError(t, os.Chmod(path, 0o600))
+	noError(t, os.WriteFile(path, make([]byte, len(content)), 0o600))
+
+	c := b.start(t)
+	eventually(t, "the alarm", func() bool { return strings.Contains(b.archiveAlarmReason(), name) })
+	b.paysAndIsReady(t, c)
+	listed, err := operator.NewOperator(b.dir).ArchiveFiles(t.Context())
+	noError(t, err)
+	if err := operator.PrintArchive(io.Discard, listed); err == nil || b.gauge(t, "coffer_archive_unreadable_files") != 1 {
+		t.Errorf("the list ends with %v, and the metric is %v", err, b.gauge(t, "coffer_archive_unreadable_files"))
+	}
+	raised := b.alarms()
+	b.end(t)
+
+	b.start(t)
+	defer b.end(t)
+	(&archiveAlarm{node: b.Node}).step(t.Context())
+	if !slices.Equal(b.alarms(), raised) {
+		t.Errorf("a restart has changed the alarms from %v to %v", raised, b.alarms())
+	}
+	noError(t, os.WriteFile(path, content, 0o600))
+	eventually(t, "the end of the alarm", func() bool {
+		b.Node.archive.Check(t.Context(), b.neededArchiveFiles())
+		return b.archiveAlarmReason() == ""
+	})
+}
+
+// heldFile reads nothing while its gate is shut.
+type heldFile struct {
+	store.ArchiveReader
+	gate *atomic.Pointer[chan struct{}]
+}
+
+func (f heldFile) ReadAt(into []byte, offset int64) (int, error) {
+	<-*f.gate.Load()
+	return f.ArchiveReader.ReadAt(into, offset)
+}
+
+//coffer:norace
+func TestANodeStartsPaysAndStopsWhileReadsOfItsArchiveHang(t *testing.T) {
+	b, _ := openArchivedBank(t)
+	noError(t, operator.NewOperator(b.dir).Archive(t.Context(), false, io.Discard, nil))
+	b.end(t)
+	var gate atomic.Pointer[chan struct{}]
+	first, second := make(chan struct{}), make(chan struct{})
+	gate.Store(&first)
+	disk := store.NewArchiveDisk(b.archive)
+	open := disk.Open
+	disk.Patience, disk.Open = 200*time.Millisecond, func(path string) (store.ArchiveReader, error) {
+		file, err := open(path)
+		return heldFile{file, &gate}, err
+	}
+	b.hosted = mustHost(t, b.dir, func(c *Config) { c.ArchiveDisk = disk })
+	c := newClient(b.URL())
+	if status := b.statusOfFirstEntry(t, c); status != http.StatusServiceUnavailable {
+		t.Errorf("an archived entry gives %d", status)
+	}
+	eventually(t, "the alarm", func() bool { return strings.Contains(b.archiveAlarmReason(), store.ErrHung.Error()) })
+	b.paysAndIsReady(t, c)
+
+	close(first)
+	eventually(t, "the entry", func() bool { return b.statusOfFirstEntry(t, c) == http.StatusOK })
+	eventually(t, "the end of the alarm", func() bool {
+		b.Node.archive.Look(t.Context())
+		return b.archiveAlarmReason() == ""
+	})
+
+	gate.Store(&second)
+	defer close(second)
+	if _, err := disk.Verify(t.Context(), b.neededArchiveFiles()[0], nil); err == nil {
+		t.Error("a file is verified on a disk that hangs")
+	}
+	b.end(t)
+}
+
+func TestANodeWithoutAnArchiveEndsItsAlarm(t *testing.T) {
+	h := mustHost(t, t.TempDir())
+	defer h.end(t)
+	if !h.raiseAlarm(fsm.ArchiveUnreadable, "from when it had an archive") {
+		t.Fatal("the alarm is not raised")
+	}
+	eventually(t, "the end of the alarm", func() bool { return h.archiveAlarmReason() == "" })
+}
