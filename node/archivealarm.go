@@ -49,6 +49,7 @@ func (a *archiveAlarm) step(ctx context.Context) {
 	a.log(n.archive.Problems())
 	switch {
 	case !n.caughtUp.Load(): // It may not know its own alarm yet.
+	case !n.votes(): // The cluster would refuse it, and put each attempt into the audit log.
 	case n.machine.Version() < archiveAlarmVersion:
 		a.alert(n.archive.Problems())
 	default:

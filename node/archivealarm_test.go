@@ -128,3 +128,23 @@ func TestANodeWithoutAnArchiveEndsItsAlarm(t *testing.T) {
 	}
 	eventually(t, "the end of the alarm", func() bool { return h.archiveAlarmReason() == "" })
 }
+
+// A node that has just joined often lacks the files, and the cluster takes no command of it.
+func TestANodeWithoutAVoteFillsNoAuditLogWithItsAlarm(t *testing.T) {
+	t.Parallel()
+	c, nodes := hostCluster(t)
+	for _, h := range nodes {
+		defer h.end(t)
+	}
+	newcomer := nodes["node-2"]
+	eventually(t, "the newcomer has caught up", newcomer.caughtUp.Load)
+	before, err := c.o.Audit(t.Context(), 0)
+	noError(t, err)
+	newcomer.archive.Failed(store.ArchiveFile{Journal: "chain.entries", End: 256}, os.ErrNotExist)
+	(&archiveAlarm{node: newcomer.Node}).step(t.Context())
+	after, err := c.o.Audit(t.Context(), 0)
+	noError(t, err)
+	if after.Length != before.Length || newcomer.gauge(t, "coffer_archive_unreadable_files") != 1 {
+		t.Errorf("the audit log has grown from %d to %d records, or the metric does not count the file", before.Length, after.Length)
+	}
+}

@@ -29,15 +29,8 @@ const configurationsSince = 3
 // followEnvironment applies and records this node's settings as soon as the cluster lets it.
 // It ends when nothing is left to do, or when the node stops.
 func (n *Node) followEnvironment() {
-	ctx, cancel := context.WithCancel(context.Background())
+	ctx, cancel := n.untilStopping(context.Background())
 	defer cancel()
-	n.background.Go(func() {
-		select {
-		case <-n.stopping:
-			cancel()
-		case <-ctx.Done():
-		}
-	})
 	ticker := time.NewTicker(probeInterval / 20)
 	defer ticker.Stop()
 	for n.environment.applied.Load() < fsm.NewestVersion || !n.environment.recorded.Load() {
