@@ -42,7 +42,8 @@ func TestT16Install(t *testing.T) {
 	f := newFiller(t, c, seed, 400)
 	l := NewLoad(t, c, seed)
 	count, middle := rounds(1, 100), 0
-	for round := 0; middle < count && round < 2*count+3; round++ {
+	until := deadline()
+	for round := 0; middle < count && round < 2*count+3 && time.Now().Before(until); round++ {
 		one := cuttings[(round+int(seed%3))%len(cuttings)]
 		began := time.Now()
 		if c.cutInstall(t, one, f, l, random) {
@@ -56,8 +57,8 @@ func TestT16Install(t *testing.T) {
 			c.Agree(l)
 		}
 	}
-	t.Logf("%d transfers were cut in the middle", middle)
-	if middle < count {
+	t.Logf("FAULTS T16_install: %d of %d transfers were cut in the middle; seed %d", middle, count, seed)
+	if middle == 0 || middle < count && time.Now().Before(until) {
 		t.Errorf("seed %d: only %d transfers were cut in the middle, of %d", seed, middle, count)
 	}
 	c.Finish(l)

@@ -35,13 +35,19 @@ type longRun struct {
 }
 
 func newLongRun(f fault) *longRun {
-	s := &longRun{fault: f, stated: rounds(f.few, f.stated), until: time.Now().Add(365 * 24 * time.Hour)}
+	s := &longRun{fault: f, stated: rounds(f.few, f.stated), until: deadline()}
 	s.left = s.stated
 	s.lanes = wish("LANES", max(1, f.lanes*runtime.NumCPU()))
-	if minutes := wish("MINUTES", 0); minutes > 0 {
-		s.until = time.Now().Add(time.Duration(minutes) * time.Minute)
-	}
 	return s
+}
+
+// deadline is the time after which a fault that begins now starts no further lap.
+func deadline() time.Time {
+	minutes := wish("MINUTES", 0)
+	if minutes <= 0 {
+		return time.Now().Add(365 * 24 * time.Hour)
+	}
+	return time.Now().Add(time.Duration(minutes) * time.Minute)
 }
 
 // run drives all lanes to their end and reports, whatever they met.
