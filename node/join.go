@@ -34,6 +34,9 @@ func initAs(f InitFlags, nodeID string) (datadir.Identity, error) {
 	if f.LedgerID != "" && !ledgerName.MatchString(f.LedgerID) {
 		return datadir.Identity{}, exit.Usage{Err: fmt.Errorf("the name %q: 1 to 200 printable characters without space and +", f.LedgerID)}
 	}
+	if err := pki.CheckNoStrayCredentials(f.DataDir); err != nil {
+		return datadir.Identity{}, err
+	}
 	d, err := datadir.OpenDataDir(f.DataDir, f.LedgerID)
 	if err != nil {
 		return datadir.Identity{}, err

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 
 	"coffer/store/osfile"
 )
@@ -16,8 +17,13 @@ type Leftover struct {
 	Install *Marker  // an install had begun; the state file says whether it ended
 }
 
-// Clean makes the directory of a Config, or empties it. It is called before the
-// database is opened. Nothing in there is needed: a state that was received and
+var scratchName = regexp.MustCompile(`^(spool-\d+|received-\d+\.db|state\.db|install\.json)(\.legacy)?(\.new)?$`)
+
+// IsScratch reports whether this package writes files of that name into the directory of a Config.
+func IsScratch(name string) bool { return scratchName.MatchString(name) }
+
+// Clean makes the directory of a Config, or removes this package's files from it. It is called before the
+// database is opened. None of them is needed: a state that was received and
 // not moved into place was acknowledged to nobody, and one that was moved is
 // complete, since it was durable and verified before.
 func Clean(dir string) (Leftover, error) {
@@ -32,8 +38,11 @@ func Clean(dir string) (Leftover, error) {
 	left.Install = readMarker(filepath.Join(dir, markerFile))
 	var failures []error
 	for _, entry := range entries {
+		if !IsScratch(entry.Name()) {
+			continue
+		}
 		left.Files = append(left.Files, entry.Name())
-		failures = append(failures, os.RemoveAll(filepath.Join(dir, entry.Name())))
+		failures = append(failures, os.Remove(filepath.Join(dir, entry.Name())))
 	}
 	failures = append(failures, osfile.SyncDir(dir), osfile.SyncDir(filepath.Dir(filepath.Clean(dir))))
 	if err := errors.Join(failures...); err != nil {

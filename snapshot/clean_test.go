@@ -28,3 +28,15 @@ func TestCleanMakesAndEmptiesTheDirectory(t *testing.T) {
 		t.Errorf("%v is left", names)
 	}
 }
+
+func TestCleanLeavesWhatItHasNotWritten(t *testing.T) {
+	dir := t.TempDir()
+	for _, name := range []string{"monday.coffer", "state.db.new", "state.db.legacy.new", "received-1.db"} {
+		must(t, os.WriteFile(filepath.Join(dir, name), []byte("x"), 0o600))
+	}
+	_, err := Clean(dir)
+	must(t, err)
+	if names := files(t, dir); len(names) != 1 || filepath.Base(names[0]) != "monday.coffer" {
+		t.Errorf("%v is left", names)
+	}
+}

@@ -51,6 +51,7 @@ func (i Identity) Stamp() []byte {
 type DataDir struct {
 	Path     string
 	added    additions
+	secrets  []string // the names of those that the command which fills it may write
 	Lock     *os.File
 	Identity Identity
 }
@@ -98,10 +99,20 @@ func OpenDataDir(path, ledgerID string) (*DataDir, error) {
 // left is removed; without a given name it had the same id. A directory that holds
 // anything else is refused, and stays as it was.
 func EmptyDataDir(path, nodeID string) (*DataDir, error) {
+	return emptyDataDir(path, nodeID, SecretFiles)
+}
+
+// EmptyForRestore is EmptyDataDir for a restore. That writes no signing keys, so any that it finds are the operator's.
+func EmptyForRestore(path string) (*DataDir, error) {
+	return emptyDataDir(path, "", restoredSecrets)
+}
+
+func emptyDataDir(path, nodeID string, secrets []string) (*DataDir, error) {
 	d, err := lockOrMake(path)
 	if err != nil {
 		return nil, err
 	}
+	d.secrets = secrets
 	if err := d.startMaking(nodeID); err != nil {
 		return nil, errors.Join(err, d.Leave())
 	}

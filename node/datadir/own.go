@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"coffer/node/exit"
+	"coffer/snapshot"
 )
 
 // BackupCheckDir is where a node verifies a scheduled backup.
@@ -17,7 +18,10 @@ const BackupCheckDir = "backup-check"
 // SecretFiles are the files that this program writes below SecretsDir. Any other file there is the operator's.
 var SecretFiles = []string{"ca.crt", "ca.key", "node.crt", "node.key", "node.key.next", "jwt.key", "chain.salt", "data.key", "log.key", "snapshot.key"}
 
-// scratchDirs are the folders that a node empties without looking at the names in them.
+// restoredSecrets are the only secrets that a restore writes. It does so for a developer's backup of release 8e3049b.
+var restoredSecrets = []string{"chain.salt"}
+
+// scratchDirs are the folders in which a node deletes files.
 var scratchDirs = []string{SnapshotDir, BackupCheckDir, BuildingDir, BuiltDir}
 
 // attemptFiles are the files that a restore or a join writes beside its secrets. The identity
@@ -70,7 +74,7 @@ func (d *DataDir) Leave() error {
 // Clear removes what a restore or a join has written, and nothing else. The note of the making
 // goes last, so that the next attempt finishes the work after a crash.
 func (d *DataDir) Clear() error {
-	err := d.remove(slices.Concat(attemptFiles, secretPaths(""), secretPaths(Unfinished)))
+	err := d.remove(slices.Concat(attemptFiles, d.attemptSecrets()))
 	if err == nil {
 		err = d.clearSnapshots()
 	}
@@ -81,21 +85,33 @@ func (d *DataDir) Clear() error {
 	return d.removeMaking()
 }
 
-// clearSnapshots empties SnapshotDir, which was empty or missing when the making began.
-func (d *DataDir) clearSnapshots() error {
-	if d.added.snapshots {
-		return os.RemoveAll(d.File(SnapshotDir))
-	}
+// attemptSecrets names the secrets that the command which fills this directory may write.
+func (d *DataDir) attemptSecrets() []string {
+	return slices.Concat(secretPaths(d.secrets, ""), secretPaths(d.secrets, Unfinished))
+}
+
+// attemptSnapshots names the files in SnapshotDir that an attempt has written.
+func (d *DataDir) attemptSnapshots() ([]string, error) {
 	names, err := d.list(SnapshotDir)
-	for _, name := range names {
-		err = errors.Join(err, os.RemoveAll(d.File(name)))
+	return slices.DeleteFunc(names, func(name string) bool { return !snapshot.IsScratch(filepath.Base(name)) }), err
+}
+
+// clearSnapshots removes the files of an attempt from SnapshotDir, and the folder if that was made for them.
+func (d *DataDir) clearSnapshots() error {
+	names, err := d.attemptSnapshots()
+	if err != nil {
+		return err
+	}
+	err = d.remove(names)
+	if d.added.snapshots {
+		_ = os.Remove(d.File(SnapshotDir)) // This fails if it is missing, or somebody has put something there.
 	}
 	return err
 }
 
 // removeUnfinished removes small files that a crash has left half written.
 func (d *DataDir) removeUnfinished() error {
-	err := d.remove(append(secretPaths(Unfinished), IdentityFile+Unfinished, MakingFile+Unfinished))
+	err := d.remove(append(secretPaths(SecretFiles, Unfinished), IdentityFile+Unfinished, MakingFile+Unfinished))
 	if err != nil {
 		return fmt.Errorf("remove unfinished file: %w", err)
 	}
@@ -116,10 +132,10 @@ func (d *DataDir) remove(names []string) error {
 	return nil
 }
 
-// secretPaths names the SecretFiles from the top of the directory, each with a suffix.
-func secretPaths(suffix string) []string {
+// secretPaths names secrets from the top of the directory, each with a suffix.
+func secretPaths(secrets []string, suffix string) []string {
 	var names []string
-	for _, name := range SecretFiles {
+	for _, name := range secrets {
 		names = append(names, filepath.Join(SecretsDir, name+suffix))
 	}
 	return names
@@ -154,7 +170,11 @@ func (d *DataDir) checkEmpty() error {
 // checkOnlyAttempt refuses a half-made directory into which somebody has put a file.
 func (d *DataDir) checkOnlyAttempt() error {
 	allowed := []string{LockFile, VolumeDir, SnapshotDir, SecretsDir, MakingFile}
-	return d.checkHoldsOnly(slices.Concat(allowed, attemptFiles, secretPaths(""), secretPaths(Unfinished)), ".", SecretsDir)
+	aside, err := d.attemptSnapshots()
+	if err != nil {
+		return fmt.Errorf("look into %s: %w", d.Path, err)
+	}
+	return d.checkHoldsOnly(slices.Concat(allowed, attemptFiles, d.attemptSecrets(), aside), ".", SecretsDir, SnapshotDir)
 }
 
 func (d *DataDir) checkHoldsOnly(allowed []string, folders ...string) error {

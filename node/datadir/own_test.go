@@ -73,6 +73,7 @@ func TestADirectoryWithSomebodysFilesIsRefusedAndStaysAsItWas(t *testing.T) {
 		"files that look unfinished":    {"node.json.new": "mine", "making.new": "mine", "secrets/log.key.new": "mine"},
 		"a node without its lock":       {"node.json": "{}", "node.json.new": "{"},
 		"an attempt and a backup":       {"making": "node-1\n", "lock": "", "state.db": "half", "night.coffer": "backup"},
+		"an attempt and a file in snap": {"making": "node-1\n", "lock": "", "snap/state.db": "half", "snap/night.coffer": "backup"},
 		"an attempt and a key of one's": {"making": "node-1\n", "lock": "", "secrets/ca.crt": "half", "secrets/api.key": "mine"},
 	} {
 		t.Run(what, func(t *testing.T) {
@@ -144,6 +145,17 @@ func TestAnInterruptedAttemptIsBegunAgainUnderItsID(t *testing.T) {
 	must(t, err)
 	must(t, d.Close())
 	expectTree(t, dir, tree{"making": "node-7\n", "lock": ""})
+}
+
+func TestARepeatedRestoreKeepsTheSigningKeysThatWerePutThere(t *testing.T) {
+	dir := t.TempDir()
+	files := tree{"making": "node-7\n", "lock": "", "state.db": "half", "secrets/": "", "secrets/log.key": "the only copy"}
+	files.write(t, dir)
+	_, err := EmptyForRestore(dir)
+	if exit.CodeOf(err) != exit.ExitRefused || !strings.Contains(err.Error(), "log.key") {
+		t.Error(err)
+	}
+	expectTree(t, dir, files)
 }
 
 func TestARefusedStartLeavesTheDirectoryAsItWas(t *testing.T) {

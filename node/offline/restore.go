@@ -51,7 +51,7 @@ func RestoreBackup(ctx context.Context, f RestoreFlags) (r BackupReport, err err
 	if r.Rehearsal && !f.Rehearsal {
 		return r, exit.Refused("%s is the backup of a rehearsal, whose payments never happened: it is restored only with --rehearsal", f.File)
 	}
-	d, err := datadir.EmptyDataDir(f.DataDir, "")
+	d, err := datadir.EmptyForRestore(f.DataDir)
 	if err != nil {
 		return r, err
 	}
