@@ -28,7 +28,7 @@ func disagreementAlarms(r store.Reader) []fsm.Alarm {
 				first[value.Name] = &opinion{node: c.Node, text: value.Text}
 				continue
 			}
-			if earlier.disputed || earlier.text == value.Text {
+			if earlier.disputed || sameValue(value, earlier.text) {
 				continue
 			}
 			earlier.disputed = true
@@ -38,4 +38,13 @@ func disagreementAlarms(r store.Reader) []fsm.Alarm {
 		}
 	}
 	return alarms
+}
+
+// sameValue compares by meaning. A setting of a newer program is compared as text.
+func sameValue(value settings.Configured, text string) bool {
+	if value.Text == text {
+		return true
+	}
+	s, known := settings.Find(value.Name)
+	return known && s.Same(value.Text, text)
 }

@@ -97,5 +97,5 @@ func (c Configuration) Differs(r store.Reader, s *Setting) bool {
 func (c Configuration) Undoes(r store.Reader, s *Setting) bool {
 	text, _ := c.Text(s.Name)
 	_, fixed := s.fixedAgainst(r, Change{Name: s.Name, Text: text})
-	return c.Differs(r, s) && text != s.Text(r) && !fixed && !guarded(r, s)
+	return c.Differs(r, s) && !s.Same(text, s.Text(r)) && !fixed && !guarded(r, s)
 }

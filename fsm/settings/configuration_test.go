@@ -51,6 +51,20 @@ func TestARemovedMemberDisagreesWithNobody(t *testing.T) {
 	b.Equal(len(disagreements(b)), 0)
 }
 
+func TestTwoSpellingsOfOneValueAreNoDisagreement(t *testing.T) {
+	b := bank.New(t, fsmtest.Options{})
+	b.AsNode(func() { fsmtest.Must(b.Machine, fsm.Admit, fsm.Admission{Node: "a", Address: "127.0.0.1:7001"}) })
+	for _, c := range []struct{ name, one, other string }{
+		{fee, "500", "0500"},
+		{"COFFER_REQUEST_RETENTION", "2d", "48h"},
+		{"QPAYNET_ADMIN_EMAILS", "a,b", " a, b,"},
+	} {
+		record(b, configuration("a", c.name, c.one))
+		record(b, configuration("b", c.name, c.other))
+		b.Equal(len(disagreements(b)), 0)
+	}
+}
+
 func TestAStartUndoesOnlyWhatItMayChange(t *testing.T) {
 	b := bank.New(t, fsmtest.Options{})
 	undoes := func(name, text string) (undone bool) {

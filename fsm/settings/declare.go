@@ -42,7 +42,7 @@ func declare(s Setting) *Setting {
 func integer(name string, value, low, high int64, doc string) Int {
 	inRange := between(low, high)
 	text := strconv.FormatInt(value, 10)
-	return Int{declare(Setting{Name: name, Doc: doc, development: text, production: text, check: func(text string) error {
+	return Int{declare(Setting{Name: name, Doc: doc, development: text, production: text, normal: normalNumber, check: func(text string) error {
 		n, err := strconv.ParseInt(text, 10, 64)
 		if err != nil {
 			return errors.New("is not a whole number")
@@ -70,7 +70,7 @@ func digit(on bool) string {
 }
 
 func wordList(name, value, doc string) Words {
-	return Words{declare(Setting{Name: name, Doc: doc, development: value, production: value, check: printable})}
+	return Words{declare(Setting{Name: name, Doc: doc, development: value, production: value, normal: normalWords, check: printable})}
 }
 
 // addressList declares a list of e-mail addresses.
@@ -117,7 +117,7 @@ func duration(name, value, doc string) Duration { return durationFrom(0, name, v
 
 // durationFrom declares a duration of at least so many microseconds.
 func durationFrom(least int64, name, value, doc string) Duration {
-	return Duration{declare(Setting{Name: name, Doc: doc, development: value, production: value, check: func(text string) error {
+	return Duration{declare(Setting{Name: name, Doc: doc, development: value, production: value, normal: normalDurations, check: func(text string) error {
 		d, err := parseDuration(text)
 		if err == nil && d < least {
 			err = fmt.Errorf("must be at least %d seconds", least/store.Second)
@@ -128,7 +128,7 @@ func durationFrom(least int64, name, value, doc string) Duration {
 
 // durations declares a list of them with its defaults in development and production.
 func durations(name, development, production, doc string) Durations {
-	return Durations{declare(Setting{Name: name, Doc: doc, development: development, production: production, check: func(text string) error {
+	return Durations{declare(Setting{Name: name, Doc: doc, development: development, production: production, normal: normalDurations, check: func(text string) error {
 		_, err := parseDurations(text)
 		return err
 	}})}

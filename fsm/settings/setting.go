@@ -20,9 +20,10 @@ type Setting struct {
 	development string
 	production  string
 	check       func(text string) error
-	checkFirst  func(text string) error // takes its place in version 1, where that took fewer values
-	addresses   bool                    // its items begin with an e-mail address
-	account     bool                    // it names a bank account
+	checkFirst  func(text string) error  // takes its place in version 1, where that took fewer values
+	normal      func(text string) string // one spelling of all that mean the same; nil if each text means another value
+	addresses   bool                     // its items begin with an e-mail address
+	account     bool                     // it names a bank account
 
 	since    uint32         // version that adds it; 0 for all
 	defaults []laterDefault // oldest first
@@ -94,6 +95,11 @@ func (s *Setting) Text(r store.Reader) string {
 		return s.development
 	}
 	return s.DefaultIn(r, Mode.Of(r))
+}
+
+// Same reports whether two valid texts mean the same value, as 2d and 48h do.
+func (s *Setting) Same(one, other string) bool {
+	return one == other || s.normal != nil && s.normal(one) == s.normal(other)
 }
 
 // IsSet tells whether somebody has set a value, be it the default.
