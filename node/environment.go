@@ -113,10 +113,11 @@ func (n *Node) submitChanges(ctx context.Context, changes []settings.Change) (er
 		return fmt.Errorf("apply the environment's settings: %w", err)
 	}
 	if updated.Count > 0 {
-		n.logger.Info("settings changed to the environment's", "count", updated.Count, "names", names(changes))
+		made := slices.DeleteFunc(changes, func(c settings.Change) bool { return slices.Contains(updated.Kept, c.Name) })
+		n.logger.Info("settings changed to the environment's", "count", updated.Count, "names", names(made))
 	}
 	if len(updated.Kept) > 0 {
-		n.logger.Warn("settings stay against the environment: change them by coffer settings set, two operators have to agree; a closing fixes COFFER_TIMEZONE for good", "names", updated.Kept)
+		n.logger.Warn("settings stay against the environment: change them by coffer settings set; only operators switch dual control, two have to agree while it is on, and a closing fixes COFFER_TIMEZONE for good", "names", updated.Kept)
 	}
 	return nil
 }

@@ -34,7 +34,7 @@ type Review struct {
 // tries what a node would find out only later. It reads files, but writes none and calls nobody.
 func (c *Config) Review(lookup func(string) (string, bool)) Review {
 	var r Review
-	r.add(datadir.CheckRelease(c.DataDir), c.complete(settings.Production, lookup), c.checkUnused(), c.checkSurfaces())
+	r.add(datadir.CheckRelease(c.DataDir), c.complete(settings.Production, lookup), c.checkUnused(), c.checkSurfaces(), c.checkDataDir())
 	for _, group := range variables.Groups {
 		for _, v := range group.Variables {
 			if _, err := c.Secrets.Named(v.Name); group.FromFile {
@@ -54,6 +54,7 @@ func (c *Config) Review(lookup func(string) (string, bool)) Review {
 		}
 	}
 	r.Lacks = append(r.Lacks, c.metricsWarnings()...)
+	r.Lacks = append(r.Lacks, c.settingWarnings()...)
 	r.Mistakes = append(r.Mistakes, c.Doubts(lookup)...)
 	n := &Node{config: *c, dir: &datadir.DataDir{Path: c.DataDir}}
 	r.tryCertificate(n)
@@ -169,4 +170,24 @@ func (r *Review) findLacks(c *Config, hasKeys bool) {
 	lacks(!slices.ContainsFunc(settings.All(), func(s *settings.Setting) bool {
 		return strings.HasSuffix(s.Name, "_BANK_ACCOUNT") && c.Environment[s.Name] != ""
 	}), "no bank account, unless coffer settings set has stored one: set %s, or that of the API that you use", settings.BankAccount.Name)
+}
+
+// checkDataDir refuses a path that is there and is no directory. A start makes one that is missing.
+func (c *Config) checkDataDir() error {
+	info, err := os.Stat(c.DataDir)
+	if err == nil && !info.IsDir() {
+		return fmt.Errorf("--data-dir %s is not a directory", c.DataDir)
+	}
+	return nil
+}
+
+// settingWarnings names the configured settings that do not do what their author may expect.
+func (c *Config) settingWarnings() (warnings []string) {
+	if c.Environment[settings.DualControl.Name] == "1" {
+		warnings = append(warnings, "COFFER_DUAL_CONTROL has no effect here: an operator switches it on with coffer settings set COFFER_DUAL_CONTROL 1")
+	}
+	if c.Mode == settings.Development && c.Cluster != "" {
+		warnings = append(warnings, "AEVION_ENV or NODE_ENV is development: each start of this node puts its whole cluster into that mode")
+	}
+	return warnings
 }
