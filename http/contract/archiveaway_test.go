@@ -29,7 +29,7 @@ import (
 var historyRoutes = []string{
 	"/api/auth/me/audit", "/api/qpaynet/admin/audit", "/api/qpaynet/me/audit", "/api/qpaynet/notifications",
 	"/api/qpaynet/transactions", "/api/qpaynet/transactions.csv", "/api/qpaynet/transactions/{id}", "/api/qpaynet/transactions/{id}/receipt",
-	"/api/veilnetx-ledger/chain/verify", "/api/veilnetx-ledger/entries/{id}/proof", "/api/ztide/me", "/api/ztide/stats",
+	"/api/veilnetx-ledger/entries/{id}/proof", "/api/ztide/me", "/api/ztide/stats",
 	"/api/v1/user/transactions", "/api/v1/user/transactions/{id}", "/api/v1/wallet/activity",
 	"/ledger/v1/accounts/{name}/statement", "/ledger/v1/events", "/ledger/v1/journal",
 	"/ledger/v1/transactions", "/ledger/v1/transactions/{id}", "/ledger/v1/transactions/{id}/receipt",

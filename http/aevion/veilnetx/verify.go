@@ -1,6 +1,7 @@
 package veilnetx
 
 import (
+	"errors"
 	"strings"
 	"sync"
 	"time"
@@ -89,19 +90,30 @@ func (a *Area) verifyWhole(c *api.Call) (out verifyResponse, err error) {
 			return err
 		}
 		if !scanned || size <= wholeAtOnce {
-			out, err = a.verified(c, v, 1, size)
+			out, err = a.verifiedFrom(c, v, 1)
 			out.FullScanAt = out.VerifiedAt
 			return err
 		}
-		out, err = a.verified(c, v, scan.To+1, size)
+		out, err = a.verifiedFrom(c, v, scan.To+1)
 		out.FullScanAt = api.Time(scan.At)
 		return err
 	})
 	return out, err
 }
 
+// verifiedFrom recomputes the entries from a height to the end. If the archive cannot be read, it begins
+// at the border as the background scan does, because archived entries were verified on their way there.
+func (a *Area) verifiedFrom(c *api.Call, v *store.View, from uint64) (verifyResponse, error) {
+	out, err := a.verified(c, v, from, ledger.Size(v))
+	if errors.As(err, new(*store.ArchiveError)) {
+		return a.verified(c, v, ledger.FirstUnarchived(v)+1, ledger.Size(v))
+	}
+	return out, err
+}
+
 // verified recomputes the entries of some heights.
-func (a *Area) verified(c *api.Call, v *store.View, from, to uint64) (verifyResponse, error) {
+func (a *Area) verified(c *api.Call, v *store.View, from, to uint64) (_ verifyResponse, err error) {
+	defer store.CatchArchiveError(&err)
 	started := time.Now()
 	found, err := ledger.Verify(v, a.ChainKeys, from-1, to)
 	if err != nil {
