@@ -124,9 +124,9 @@ func describeStep(s admin.ArchiveStep) string {
 	case archiver.Left:
 		return fmt.Sprintf("%-10s %s: %d rows stay in state.db", s.What, s.File, s.Rows)
 	case archiver.Outdated:
-		return fmt.Sprintf("%-10s %s: it holds data that was erased since the run with --keep", s.What, s.File)
+		return fmt.Sprintf("%-10s %s: it holds erased data, and this directory has no up-to-date replacement from a run with --keep", s.What, s.File)
 	case archiver.Unknown:
-		return fmt.Sprintf("%-10s %s: left alone; it is another cluster's, or of a run that was killed or undone by a restore", s.What, s.File)
+		return fmt.Sprintf("%-10s %s: left alone; it is another cluster's, or of a run that was killed, undone by a restore or overtaken by an erasure, and may hold erased data", s.What, s.File)
 	}
 	return fmt.Sprintf("%-10s %s: %d rows, %d bytes", s.What, s.File, s.Rows, s.Bytes)
 }
@@ -140,7 +140,7 @@ func PrintArchive(out io.Writer, a admin.Archive) error {
 		case f.Problem != "":
 			status, unreadable = "PROBLEM: "+f.Problem, unreadable+1
 		case f.Erased:
-			status = "holds erased data: run coffer archive"
+			status = "holds erased data: run coffer archive, with --keep first if you copy the files"
 		case !f.Released:
 			status = "its rows are still in state.db"
 		}
