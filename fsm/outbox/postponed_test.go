@@ -34,7 +34,7 @@ func TestATargetWaitsUntilAllOfItsPostponedEventIsTold(t *testing.T) {
 		waits(outbox.Postponed{Lane: outbox.Batches, Next: start})
 		first := outbox.Dispatch{Lane: outbox.Batches, From: start, To: half}
 		fsmtest.Must(b.Machine, outbox.DispatchPostponed, first)
-		fsmtest.Rejects(b.Machine, outbox.DispatchPostponed, first, outbox.ErrDispatched)
+		_ = fsmtest.Rejects(b.Machine, outbox.DispatchPostponed, first, outbox.ErrDispatched)
 		waits(outbox.Postponed{Lane: outbox.Batches, Next: half})
 		fsmtest.Must(b.Machine, outbox.DispatchPostponed, outbox.Dispatch{Lane: outbox.Batches, From: half, To: end})
 		waits()
