@@ -22,7 +22,9 @@ func (n *Node) setGate() error {
 	if n.gate.Check() == nil {
 		return nil
 	}
-	n.config.Cluster, n.config.Advertise, n.config.Peers = "", "", nil
+	n.config.Cluster = ""
+	n.config.Advertise = ""
+	n.config.Peers = nil
 	n.logger.Warn("this node is a rehearsal: it calls nobody but single sign-on, has no peers, makes no scheduled backups and only reads the archive")
 	return nil
 }

@@ -34,10 +34,14 @@ func NotReturned(ctx *fsm.Context, r Return, currency string) {
 	if ctx.Version < 3 {
 		m, _ := ledger.Find(ctx, string(r.Refund))
 		deposit, _ := ledger.Find(ctx, OriginalOf(&m))
-		height, r.Amount, currency = deposit.Height, ledger.Amount(m.Amount), m.Currency
+		height = deposit.Height
+		r.Amount = ledger.Amount(m.Amount)
+		currency = m.Currency
 	}
 	sum, _ := givenBacks.Get(ctx, store.Uint64(height))
-	if sum.Amount, sum.Final = sum.Amount-r.Amount, false; sum.Amount > 0 {
+	sum.Amount -= r.Amount
+	sum.Final = false
+	if sum.Amount > 0 {
 		givenBacks.Put(ctx, sum)
 	} else {
 		givenBacks.Delete(ctx, store.Uint64(height))

@@ -217,9 +217,13 @@ func (s *Scan) verify(ctx context.Context, before finding, now time.Time, pace f
 		k.absent = err
 	case k.doubts != before.doubts: // It stays due.
 	case err != nil:
-		k.damaged, k.changed, k.due = err, false, now.Add(max(retryPause, retryShare*time.Since(began)))
+		k.damaged = err
+		k.changed = false
+		k.due = now.Add(max(retryPause, retryShare*time.Since(began)))
 	default:
-		k.damaged, k.changed, k.due = nil, false, now.Add(readInterval)
+		k.damaged = nil
+		k.changed = false
+		k.due = now.Add(readInterval)
 	}
 }
 

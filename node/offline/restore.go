@@ -65,7 +65,8 @@ func RestoreBackup(ctx context.Context, f RestoreFlags) (r BackupReport, err err
 	applied, err := restore(d, ctx, f, &r)
 	if err == nil {
 		err = begin(d, applied, fmt.Sprintf("restored from a backup of cluster %s at entry %d", r.ClusterID, r.Index))
-		r.ClusterID, r.Epoch, r.Rehearsal = d.Identity.ClusterID, applied.Epoch, f.Rehearsal
+		r.ClusterID, r.Epoch = d.Identity.ClusterID, applied.Epoch
+		r.Rehearsal = f.Rehearsal
 	}
 	if err != nil {
 		return r, errors.Join(err, d.Clear(), d.Leave())
