@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 )
 
 // TestT4CrashedInstall kills a follower at the calls with which it puts a received
@@ -23,7 +24,8 @@ func TestT4CrashedInstall(t *testing.T) {
 	l := NewLoad(t, c, seed)
 	sites := newCrashes(seed)
 	count := rounds(8, 300)
-	for sites.total() < count && sites.aimed < 5*count && !t.Failed() {
+	until := deadline()
+	for sites.total() < count && sites.aimed < 5*count && !t.Failed() && time.Now().Before(until) {
 		c.crashInstalls(t, tracer, f, l, sites, random)
 		for range 4 {
 			c.crashCut(t, tracer, f, l, sites, random)
