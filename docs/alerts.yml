@@ -1,5 +1,5 @@
 # Prometheus rules: what somebody must be woken for. Scrape all nodes of one
-# cluster under one job, as docs/monitoring.md shows. docs/recovery.md has the procedures.
+# cluster under one job, as docs/operate/monitoring.md shows. docs/operate/recovery.md has the procedures.
 groups:
   - name: coffer
     rules:
@@ -12,7 +12,7 @@ groups:
           severity: page
         annotations:
           summary: No node of {{ $labels.job }} can be scraped. All payments may have stopped.
-          action: Look at the targets in Prometheus, then at the nodes. docs/recovery.md explains the exit code of a node that has stopped.
+          action: Look at the targets in Prometheus, then at the nodes. docs/operate/recovery.md explains the exit code of a node that has stopped.
       - alert: CofferNotScraped
         expr: absent(up{job="coffer"}) and on () absent_over_time(coffer_raft_state[1d])
         for: 2m
@@ -20,7 +20,7 @@ groups:
           severity: page
         annotations:
           summary: Prometheus scrapes no node of Coffer, so no other rule can fire.
-          action: Add the nodes to the job coffer as docs/monitoring.md shows.
+          action: Add the nodes to the job coffer as docs/operate/monitoring.md shows.
       - alert: CofferNodeDown
         expr: up == 0 and on (job) coffer_raft_state
         for: 1m
@@ -36,7 +36,7 @@ groups:
           severity: page
         annotations:
           summary: The voter {{ $labels.peer }} does not answer the leader of {{ $labels.job }}. The next failure may stop all writes.
-          action: Run coffer cluster status on the leader. Start the voter again, mend the network to its cluster port, or replace it as docs/cluster.md says.
+          action: Run coffer cluster status on the leader. Start the voter again, mend the network to its cluster port, or replace it as docs/operate/cluster.md says.
       - alert: CofferNodeBehind
         expr: max by (job, peer) (coffer_raft_peer_lag_entries) > 1000
         for: 15m
@@ -67,7 +67,7 @@ groups:
           severity: page
         annotations:
           summary: At the rate of the last 6 hours, the disk of {{ $labels.instance }} is full within a day.
-          action: See what writes to it. Enlarge it, or move old history out as docs/archive.md says.
+          action: See what writes to it. Enlarge it, or move old history out as docs/operate/archive.md says.
       - alert: CofferNoLeader
         expr: sum by (job) (coffer_raft_state == bool 2) == 0
         for: 10s
@@ -99,7 +99,7 @@ groups:
           severity: page
         annotations:
           summary: The mail server keeps answering {{ $labels.code }} to {{ $labels.job }}. Those mails wait, for three days at most.
-          action: Look the code up in the mail server's log. Let the nodes relay and send as SMTP_FROM, or mend the login. See docs/mail.md.
+          action: Look the code up in the mail server's log. Let the nodes relay and send as SMTP_FROM, or mend the login. See docs/operate/mail.md.
       - alert: CofferLogStoreSlow
         expr: histogram_quantile(0.99, sum by (job, instance, le) (rate(coffer_log_store_seconds_bucket{call="store"}[5m]))) > 0.1
         for: 5m
@@ -143,14 +143,14 @@ groups:
           severity: page
         annotations:
           summary: An operator of {{ $labels.job }} is bypassing dual control, or the cluster was recovered or restored.
-          action: Run coffer approval list and ask the operator at once, who may act alone an hour after the alarm. See docs/dual-control.md.
+          action: Run coffer approval list and ask the operator at once, who may act alone an hour after the alarm. See docs/operate/dual-control.md.
       - alert: CofferGuardOff
         expr: max by (job) (coffer_alarm{type="guard_off"}) > 0
         labels:
           severity: page
         annotations:
           summary: A protective setting of {{ $labels.job }} is off in production. Payments go on.
-          action: Run coffer alarm list. Prepare what docs/recovery.md says, then run the coffer settings set that the alarm names.
+          action: Run coffer alarm list. Prepare what docs/operate/recovery.md says, then run the coffer settings set that the alarm names.
       - alert: CofferOverdrawn
         expr: max by (job) (coffer_alarm{type="overdrawn"}) > 0
         labels:
@@ -171,14 +171,14 @@ groups:
           severity: page
         annotations:
           summary: An extended public key of {{ $labels.job }} is not that of an account. Wallets may not find the coins at its addresses.
-          action: Run coffer alarm list, and set the account's key as docs/custody.md says.
+          action: Run coffer alarm list, and set the account's key as docs/api/virtuoz-custody.md says.
       - alert: CofferExportsPaused
         expr: max by (job) (coffer_alarm{type="exports_paused"}) > 0
         labels:
           severity: page
         annotations:
           summary: After a restore or a recovery, {{ $labels.job }} sends no payouts to a bank.
-          action: Resume the exports with the files that you have sent, as docs/bankpayouts.md says.
+          action: Resume the exports with the files that you have sent, as docs/operate/bank-payouts.md says.
       - alert: CofferSafeguarding
         expr: max by (job) (coffer_alarm{type="safeguarding"}) > 0
         labels:
@@ -192,7 +192,7 @@ groups:
           severity: page
         annotations:
           summary: A bank may pay a payout of {{ $labels.job }} twice, or not at all ({{ $labels.type }}). Payments go on.
-          action: Run coffer alarm list, ask the bank about the payout that it names, and follow docs/bankpayouts.md.
+          action: Run coffer alarm list, ask the bank about the payout that it names, and follow docs/operate/bank-payouts.md.
       - alert: CofferStatementOverdue
         expr: max by (job) (coffer_alarm{type="statement_overdue"}) > 0
         labels:
@@ -214,7 +214,7 @@ groups:
           severity: page
         annotations:
           summary: A bank has withdrawn an entry that {{ $labels.job }} has imported as booked. Payments go on.
-          action: Run coffer alarm list, check the entry at the bank, and clear the line that the alarm names as docs/waiting-lines.md says.
+          action: Run coffer alarm list, check the entry at the bank, and clear the line that the alarm names as docs/operate/bank-unmatched-lines.md says.
       - alert: CofferPayoutsLeftOut
         expr: max by (job) (coffer_alarm{type="payouts_left_out"}) > 0
         labels:
@@ -228,7 +228,7 @@ groups:
           severity: page
         annotations:
           summary: A node of {{ $labels.job }} cannot read a file of the archive. Requests for that history fail, and payments go on.
-          action: Run coffer archive list on each node. Mount the disk, or copy the file back from another copy, see docs/archive.md.
+          action: Run coffer archive list on each node. Mount the disk, or copy the file back from another copy, see docs/operate/archive.md.
       - alert: CofferBackupOld
         expr: time() - max by (job) (max_over_time(coffer_backup_last_success_timestamp_seconds[26h])) > 26 * 3600
         for: 10m
@@ -279,7 +279,7 @@ groups:
           severity: page
         annotations:
           summary: New entries of {{ $labels.job }} get no checkpoint, or one of its nodes could not sign them.
-          action: After a restore run coffer audit begin-origin. Else give every node the keys in force, see docs/checkpoints.md.
+          action: After a restore run coffer audit begin-origin. Else give every node the keys in force, see docs/operate/checkpoints.md.
       - alert: CofferWitnessBehind
         expr: min by (job, witness) (coffer_witness_lag_seconds{via="http"}) > 3600
         for: 5m
@@ -287,14 +287,14 @@ groups:
           severity: page
         annotations:
           summary: The witness {{ $labels.witness }} is an hour behind {{ $labels.job }}. Payments go on.
-          action: The leader's log says whether it is away or refuses. Follow the table in docs/witness.md.
+          action: The leader's log says whether it is away or refuses. Follow the table in docs/audit/witness.md.
       - alert: CofferStripeRefused
         expr: max by (job, use) (coffer_stripe_refused) > 0
         labels:
           severity: page
         annotations:
           summary: Stripe refuses the key of {{ $labels.job }} for {{ $labels.use }}, or is in test mode. Top-ups fail, or refunds and reconciliation wait.
-          action: The log says which. Give every node a live key with the permissions in docs/stripe.md, and restart it.
+          action: The log says which. Give every node a live key with the permissions in docs/operate/stripe.md, and restart it.
       - alert: CofferStripeUnreconciled
         expr: time() - max by (job) (coffer_stripe_reconciled_timestamp_seconds > 0) > 6 * 3600
         labels:
@@ -316,4 +316,4 @@ groups:
           severity: page
         annotations:
           summary: A hot wallet of {{ $labels.job }} pays nothing because of {{ $labels.code }}.
-          action: The leader's log names the customer. Follow the table of problems in docs/payouts.md.
+          action: The leader's log names the customer. Follow the table of problems in docs/api/mypayverse.md.

@@ -50,7 +50,7 @@ func TestEveryKindOfAlarmHasAMetricARuleAndAProcedure(t *testing.T) {
 			t.Errorf("%s raises the alarm %s, which is not in the list of node/metrics.go", raised[kind], kind)
 		}
 	}
-	rules, procedures := readAlerts(t), manualPage(t, "recovery.md")
+	rules, procedures := readAlerts(t), manualPage(t, "operate/recovery.md")
 	for _, kind := range listed {
 		if raised[kind] == "" {
 			t.Errorf("nothing raises the alarm %s", kind)
@@ -59,7 +59,7 @@ func TestEveryKindOfAlarmHasAMetricARuleAndAProcedure(t *testing.T) {
 			t.Errorf("the alarm %s has no rule in docs/alerts.yml", kind)
 		}
 		if !strings.Contains(procedures, "\n| `"+kind+"` | ") {
-			t.Errorf("the alarm %s has no row in docs/recovery.md", kind)
+			t.Errorf("the alarm %s has no row in docs/operate/recovery.md", kind)
 		}
 	}
 }

@@ -240,7 +240,7 @@ func (m *metrics) watch(n *Node) {
 		}, func() float64 { return time.Until(r.expires()).Seconds() }))
 	}
 	// This is the one list of the kinds of alarm. Tests fail for a kind that is raised and not
-	// listed, and for a listed one without a rule in docs/alerts.yml or a row in docs/recovery.md.
+	// listed, and for a listed one without a rule in docs/alerts.yml or a row in docs/operate/recovery.md.
 	alarms := []string{
 		fsm.ActsAlone,
 		fsm.Diverged, fsm.NoSpace, fsm.ClockSkew, fsm.RolledBack, fsm.Safeguarding, account.Overdrawn, modules.NoRate, modules.ExportsPaused, modules.LineWithdrawn,

@@ -168,7 +168,7 @@ func TestEveryRuleFiresForItsIncidentAndNoOther(t *testing.T) {
 
 func TestPrometheusTakesTheManualsConfiguration(t *testing.T) {
 	t.Parallel()
-	_, rest, _ := strings.Cut(manualPage(t, "monitoring.md"), "```yaml\n")
+	_, rest, _ := strings.Cut(manualPage(t, "operate/monitoring.md"), "```yaml\n")
 	recipe, _, _ := strings.Cut(rest, "```")
 	if !strings.Contains(recipe, "job_name: coffer\n") || !strings.Contains(recipe, "- alerts.yml\n") {
 		t.Fatalf("the recipe lacks the rules, or the job that they know:\n%s", recipe)

@@ -51,7 +51,7 @@ func (r release) deb(architecture string, program, unit, notices []byte) ([]byte
 	if err := errors.Join(
 		data.add("etc/coffer", 0o600, debian, "debian/environment"),
 		data.add("usr/share/doc/coffer", 0o644, debian, "debian/copyright"),
-		data.add("usr/share/doc/coffer", 0o644, os.DirFS("docs"), "*.md", "*.yml", "*.json"),
+		data.addManual("usr/share/doc/coffer", os.DirFS("docs")),
 		control.add("", 0o755, debian, "debian/postinst", "debian/prerm", "debian/postrm"),
 		control.add("", 0o644, debian, "debian/control"),
 	); err != nil {

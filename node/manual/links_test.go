@@ -1,6 +1,7 @@
 package manual
 
 import (
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -16,14 +17,34 @@ var (
 	punctuation = regexp.MustCompile(`[^\pL\pN _-]`)
 )
 
-func pages(t *testing.T) []string {
+// filesBelow lists the files in a folder of the repository and in all folders below it.
+func filesBelow(t *testing.T, folder string) []string {
 	t.Helper()
-	paths, err := filepath.Glob(filepath.Join(root, "docs", "*.md"))
-	if err != nil || len(paths) == 0 {
-		t.Fatalf("docs has no pages: %v", err)
+	var paths []string
+	err := filepath.WalkDir(filepath.Join(root, folder), func(path string, entry fs.DirEntry, err error) error {
+		if err == nil && !entry.IsDir() {
+			paths = append(paths, path)
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
 	}
 	return paths
 }
+
+// pages lists all pages of the manual.
+func pages(t *testing.T) []string {
+	t.Helper()
+	paths := slices.DeleteFunc(filesBelow(t, "docs"), func(path string) bool { return filepath.Ext(path) != ".md" })
+	if len(paths) == 0 {
+		t.Fatal("docs has no pages")
+	}
+	return paths
+}
+
+// nameOf is the path of a file from the top of the repository.
+func nameOf(path string) string { return strings.TrimPrefix(filepath.ToSlash(path), root+"/") }
 
 func prose(t *testing.T, path string) string { return codeBlock.ReplaceAllString(read(t, path), "") }
 
@@ -44,9 +65,9 @@ func TestEveryLinkLeadsSomewhere(t *testing.T) {
 				target = filepath.Join(filepath.Dir(path), file)
 			}
 			if _, err := os.Stat(target); err != nil {
-				t.Errorf("%s links to %s, which does not exist", filepath.Base(path), file)
+				t.Errorf("%s links to %s, which does not exist", nameOf(path), file)
 			} else if fragment != "" && !slices.Contains(anchors(t, target), fragment) {
-				t.Errorf("%s links to %s, which has no such heading", filepath.Base(path), found[1])
+				t.Errorf("%s links to %s, which has no such heading", nameOf(path), found[1])
 			}
 		}
 	}
@@ -55,8 +76,8 @@ func TestEveryLinkLeadsSomewhere(t *testing.T) {
 func TestTheReadmeListsEveryPage(t *testing.T) {
 	readme := read(t, filepath.Join(root, "README.md"))
 	for _, path := range pages(t) {
-		if name := filepath.Base(path); !strings.Contains(readme, "](docs/"+name+")") {
-			t.Errorf("README.md has no link to docs/%s", name)
+		if name := nameOf(path); !strings.Contains(readme, "]("+name+")") {
+			t.Errorf("README.md has no link to %s", name)
 		}
 	}
 }

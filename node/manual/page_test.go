@@ -48,10 +48,10 @@ func code(text string) string {
 	return "`" + text + "`"
 }
 
-// expectIn fails if the part of a file in docs below the marker differs from the page.
+// expectIn fails if the part of a file in docs/reference below the marker differs from the page.
 func (p *page) expectIn(t *testing.T, name string) {
 	t.Helper()
-	path := filepath.Join(root, "docs", name)
+	path := filepath.Join(root, "docs", "reference", name)
 	written, generated, found := strings.Cut(read(t, path), marker)
 	if !found {
 		t.Fatalf("%s lacks the line %s", name, marker)
@@ -61,7 +61,7 @@ func (p *page) expectIn(t *testing.T, name string) {
 			t.Fatal(err)
 		}
 	} else if difference := cmp.Diff(generated, p.String()); difference != "" {
-		t.Errorf("docs/%s differs from the code; run make golden (-page +code):\n%s", name, difference)
+		t.Errorf("docs/reference/%s differs from the code; run make golden (-page +code):\n%s", name, difference)
 	}
 }
 

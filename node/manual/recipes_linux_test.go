@@ -102,12 +102,8 @@ func newMachine(t *testing.T) machine {
 }
 
 func TestNoRecipeOverwritesASecretWhenItIsPastedTwice(t *testing.T) {
-	pages, err := filepath.Glob(filepath.Join(root, "docs", "*.md"))
-	if err != nil {
-		t.Fatal(err)
-	}
 	found := 0
-	for _, page := range append(pages, filepath.Join(root, "README.md")) {
+	for _, page := range append(pages(t), filepath.Join(root, "README.md")) {
 		var m machine
 		for i, recipe := range recipesIn(t, page) {
 			found++
@@ -129,7 +125,7 @@ func TestNoRecipeOverwritesASecretWhenItIsPastedTwice(t *testing.T) {
 func TestTheRecipeForAClusterKeepsTheSecretsThatAPeerHas(t *testing.T) {
 	m := newMachine(t)
 	m.paste("echo of-another-ledger > peer/salt")
-	for _, recipe := range recipesIn(t, filepath.Join(root, "docs", "cluster.md")) {
+	for _, recipe := range recipesIn(t, filepath.Join(root, "docs", "operate", "cluster.md")) {
 		m.paste(recipe)
 	}
 	if files := m.files(); files["peer/salt"] != "of-another-ledger" || files["peer/data"] == "" || files["peer/data"] != files["data"] {
@@ -140,7 +136,7 @@ func TestTheRecipeForAClusterKeepsTheSecretsThatAPeerHas(t *testing.T) {
 func TestReplacingTheDataKeyByTheManualLosesNeitherKey(t *testing.T) {
 	m := newMachine(t)
 	m.paste("echo the-old-key > data")
-	steps := recipesIn(t, filepath.Join(root, "docs", "keys.md"))
+	steps := recipesIn(t, filepath.Join(root, "docs", "operate", "keys.md"))
 	m.paste(steps[0])
 	next := m.files()["next"]
 	for _, step := range append(steps[1:], steps[1:]...) {

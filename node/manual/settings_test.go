@@ -55,7 +55,7 @@ func TestTheReferenceOfSettingsIsCurrent(t *testing.T) {
 		}
 		p.row(code(s.Name), defaults, meaning)
 	}
-	p.printf("\n## Guarded settings\n\nUnder [dual control](dual-control.md), changing one of these needs two operators.\n")
+	p.printf("\n## Guarded settings\n\nUnder [dual control](../operate/dual-control.md), changing one of these needs two operators.\n")
 	p.table("setting", "why")
 	for _, s := range all {
 		if s.Danger() != "" {

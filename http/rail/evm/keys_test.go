@@ -71,7 +71,7 @@ func recoverKeys(t *testing.T, name string) []string {
 	if _, err := exec.LookPath("openssl"); err != nil {
 		t.Skip("needs openssl")
 	}
-	shell := exec.Command("sh", "-ec", string(recovery.FindSubmatch(must(os.ReadFile("../../../docs/keys.md")))[1]))
+	shell := exec.Command("sh", "-ec", string(recovery.FindSubmatch(must(os.ReadFile("../../../docs/operate/keys.md")))[1]))
 	shell.Dir, shell.Env = t.TempDir(), append(os.Environ(), "KEY_FILE=chain", "CUSTOMER="+customer, "NAME="+name)
 	if err := os.WriteFile(filepath.Join(shell.Dir, "chain"), []byte(newKey+","+oldKey+"\n"), 0o600); err != nil {
 		t.Fatal(err)
