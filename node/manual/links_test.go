@@ -15,6 +15,8 @@ var (
 	link        = regexp.MustCompile(`\]\(([^):]+)\)`) // A colon marks a link to another site.
 	heading     = regexp.MustCompile(`(?m)^#+ (.*)$`)
 	punctuation = regexp.MustCompile(`[^\pL\pN _-]`)
+	// mention matches the path of a page in the repository, in the Debian package, or in a script.
+	mention = regexp.MustCompile(`(?:docs|/usr/share/doc/coffer|\$DOCS)/([\w/-]+\.md)\b`)
 )
 
 // filesBelow lists the files in a folder of the repository and in all folders below it.
@@ -73,11 +75,59 @@ func TestEveryLinkLeadsSomewhere(t *testing.T) {
 	}
 }
 
-func TestTheReadmeListsEveryPage(t *testing.T) {
-	readme := read(t, filepath.Join(root, "README.md"))
-	for _, path := range pages(t) {
-		if name := nameOf(path); !strings.Contains(readme, "]("+name+")") {
-			t.Errorf("README.md has no link to %s", name)
+// expectLink fails unless an index links to a page.
+func expectLink(t *testing.T, index, page string) {
+	t.Helper()
+	for _, found := range link.FindAllStringSubmatch(prose(t, index), -1) {
+		if filepath.Join(filepath.Dir(index), found[1]) == page {
+			return
 		}
+	}
+	t.Errorf("%s has no link to %s", nameOf(index), nameOf(page))
+}
+
+func TestEveryPageIsInTheIndexOfItsFolder(t *testing.T) {
+	for _, page := range pages(t) {
+		index := filepath.Join(filepath.Dir(page), "README.md")
+		if page != index {
+			expectLink(t, index, page)
+		}
+	}
+}
+
+func TestBothReadmesListEveryFolder(t *testing.T) {
+	entries, err := os.ReadDir(filepath.Join(root, "docs"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, entry := range entries {
+		if entry.IsDir() {
+			index := filepath.Join(root, "docs", entry.Name(), "README.md")
+			expectLink(t, filepath.Join(root, "README.md"), index)
+			expectLink(t, filepath.Join(root, "docs", "README.md"), index)
+		}
+	}
+}
+
+func TestEveryPageThatIsNamedByItsPathExists(t *testing.T) {
+	// The fixtures of earlier releases are left out, because they never change.
+	const sources = "main.go main_test.go Makefile README.md cluster docs fsm http ledgerchain node snapshot store testdata/api testdata/script"
+	mentions := 0
+	for source := range strings.FieldsSeq(sources) {
+		for _, path := range filesBelow(t, source) {
+			text := read(t, path)
+			if !strings.Contains(text, ".md") {
+				continue // This is much faster than the regular expression.
+			}
+			for _, found := range mention.FindAllStringSubmatch(text, -1) {
+				mentions++
+				if _, err := os.Stat(filepath.Join(root, "docs", found[1])); err != nil {
+					t.Errorf("%s names %s, which does not exist", nameOf(path), found[0])
+				}
+			}
+		}
+	}
+	if mentions == 0 {
+		t.Error("no file names a page")
 	}
 }
