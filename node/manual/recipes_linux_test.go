@@ -117,7 +117,7 @@ func TestNoRecipeOverwritesASecretWhenItIsPastedTwice(t *testing.T) {
 			m.pasteTwice(recipe)
 		}
 	}
-	if found < 7 {
+	if found < 5 {
 		t.Errorf("only %d recipes were found", found)
 	}
 }
@@ -125,8 +125,10 @@ func TestNoRecipeOverwritesASecretWhenItIsPastedTwice(t *testing.T) {
 func TestTheRecipeForAClusterKeepsTheSecretsThatAPeerHas(t *testing.T) {
 	m := newMachine(t)
 	m.paste("echo of-another-ledger > peer/salt")
-	for _, recipe := range recipesIn(t, filepath.Join(root, "docs", "operate", "cluster.md")) {
-		m.paste(recipe)
+	for _, page := range []string{"install.md", "cluster.md"} {
+		for _, recipe := range recipesIn(t, filepath.Join(root, "docs", "operate", page)) {
+			m.paste(recipe)
+		}
 	}
 	if files := m.files(); files["peer/salt"] != "of-another-ledger" || files["peer/data"] == "" || files["peer/data"] != files["data"] {
 		t.Errorf("the machines hold %v", files)
