@@ -30,7 +30,7 @@ func VerifyBalance(policy *Policy, path string) *Report {
 				return "", wrong
 			}
 			if err := c.parse(text); err != nil {
-				return "", damaged(path, err)
+				return "", damaged(path, err).advise(adviceOnKind(text))
 			}
 			return "well-formed", nil
 		}},
@@ -63,10 +63,7 @@ func (c *balanceCheck) parse(text []byte) error {
 		}
 		c.path = append(c.path, hash)
 	}
-	if c.Receipt, err = ledgerchain.ParseReceipt([]byte(c.proof.Receipt)); err == nil {
-		c.entry, err = ledgerchain.ParseEntry(c.Entry)
-	}
-	return err
+	return c.receiptCheck.parse([]byte(c.proof.Receipt))
 }
 
 // checkBalance looks at the module too: users can write entries of any kind, but of no module of their choice.

@@ -41,14 +41,19 @@ func (c *receiptCheck) read(path string) *Finding {
 	if wrong != nil {
 		return wrong
 	}
-	var err error
-	if c.Receipt, err = ledgerchain.ParseReceipt(text); err == nil {
-		c.entry, err = ledgerchain.ParseEntry(c.Entry)
-	}
-	if err != nil {
-		return damaged(path, err)
+	if err := c.parse(text); err != nil {
+		return damaged(path, err).advise(adviceOnKind(text))
 	}
 	return nil
+}
+
+func (c *receiptCheck) parse(text []byte) (err error) {
+	c.Receipt, err = ledgerchain.ParseReceipt(text)
+	if err != nil {
+		return err
+	}
+	c.entry, err = ledgerchain.ParseEntry(c.Entry)
+	return err
 }
 
 func (c *receiptCheck) checkInclusion() (string, *Finding) {

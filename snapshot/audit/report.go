@@ -61,6 +61,7 @@ type Finding struct {
 	Index    *uint64 `json:"index,omitempty"` // of the first bad entry
 	Expected string  `json:"expected"`
 	Found    string  `json:"found"`
+	Advice   string  `json:"advice,omitempty"` // an honest cause to rule out first
 
 	code int
 }
@@ -138,6 +139,9 @@ func (r *Report) Print(out io.Writer) error {
 	}
 	if r.Balance != nil {
 		fmt.Fprintln(&text, printable(describeBalance(r.Balance)))
+	}
+	if r.Finding != nil && r.Finding.Advice != "" {
+		fmt.Fprintln(&text, printable(r.Finding.Advice))
 	}
 	verdict := "verified\n"
 	if r.ExitCode == ExitUsage {

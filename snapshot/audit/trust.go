@@ -16,7 +16,8 @@ import (
 func (p *Policy) open(file string, signed []byte) (*note.Note, *Finding) {
 	opened, err := note.Open(signed, note.VerifierList(slices.Concat(p.logs, p.witnesses)...))
 	if err != nil {
-		return nil, found(ExitSignature, "bad_signature", "a signature by a key of the policy", err).in(file)
+		advice := p.adviceOnPolicy(unknownSigners(err))
+		return nil, found(ExitSignature, "bad_signature", "a signature by a key of the policy", err).in(file).advise(advice)
 	}
 	for _, signature := range opened.Sigs {
 		if _, err := base64.StdEncoding.Strict().DecodeString(signature.Base64); err != nil {
@@ -31,7 +32,8 @@ func (p *Policy) requireSigner(file string, opened *note.Note, name string) *Fin
 	if slices.ContainsFunc(p.logs, func(log note.Verifier) bool { return log.Name() == name && signedBy(opened, log) }) {
 		return nil
 	}
-	return found(ExitSignature, "wrong_signer", "a signature of "+name, "none by a key of the policy").in(file)
+	advice := p.adviceOnPolicy(opened.UnverifiedSigs)
+	return found(ExitSignature, "wrong_signer", "a signature of "+name, "none by a key of the policy").in(file).advise(advice)
 }
 
 func signedBy(opened *note.Note, key note.Verifier) bool {

@@ -1,0 +1,62 @@
+package audit
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+
+	"golang.org/x/mod/sumdb/note"
+)
+
+// advise adds an honest cause that the reader should rule out. The verdict stays, because a
+// forged file can look the same.
+func (f *Finding) advise(advice string) *Finding {
+	f.Advice = advice
+	return f
+}
+
+// adviceOnKind names the command for a file that is a well-formed receipt or proof of a
+// balance. It is empty for any other file.
+func adviceOnKind(text []byte) string {
+	if new(receiptCheck).parse(text) == nil {
+		return "This file is a receipt. Check it with coffer verify receipt."
+	}
+	if new(balanceCheck).parse(text) == nil {
+		return "This file is the proof of a balance. Check it with coffer verify balance."
+	}
+	return ""
+}
+
+// unknownSigners returns the signatures of a note that was refused only because the policy has
+// none of its keys.
+func unknownSigners(refusal error) []note.Signature {
+	unverified, ok := errors.AsType[*note.UnverifiedNoteError](refusal)
+	if !ok {
+		return nil
+	}
+	return unverified.Note.UnverifiedSigs
+}
+
+// adviceOnPolicy says that the policy may be out of date, if one of the unknown signatures names
+// a log of the policy or another epoch of it. It is empty otherwise.
+func (p *Policy) adviceOnPolicy(unknown []note.Signature) string {
+	const remedy = "Get the current policy from the company in person, and verify again. Until then the file proves nothing."
+	for _, signature := range unknown {
+		name := signature.Name
+		if slices.ContainsFunc(p.logs, func(log note.Verifier) bool { return log.Name() == name }) {
+			return fmt.Sprintf("Your policy has another key for %s. That is expected after a rotation of keys. %s", name, remedy)
+		}
+		if slices.ContainsFunc(p.logs, func(log note.Verifier) bool { return isOriginOf(ledgerIDOf(log.Name()), name) }) {
+			return fmt.Sprintf("Your policy has no key for the origin %s. A restore or a recovery begins such an origin. %s", name, remedy)
+		}
+	}
+	return ""
+}
+
+// ledgerIDOf is an origin without its epoch.
+func ledgerIDOf(origin string) string {
+	return epochSuffix.ReplaceAllString(origin, "")
+}
+
+var epochSuffix = regexp.MustCompile(`/e[0-9]+$`)

@@ -1,0 +1,43 @@
+package audit
+
+import (
+	"strings"
+	"testing"
+
+	"coffer/ledgerchain"
+)
+
+func TestTheWrongCommandNamesTheRightOne(t *testing.T) {
+	receipt := fileWith(t, newHistory(5).receipt(2).Append(nil))
+	expect(t, VerifyBalance(policy, receipt), ExitDamaged, "Check it with coffer verify receipt.\nREFUSED")
+	expect(t, VerifyReceipt(policy, fileWith(t, soundProof())), ExitDamaged, "Check it with coffer verify balance.\nREFUSED")
+
+	if advice := VerifyReceipt(policy, fileWith(t, []byte("{}"))).Finding.Advice; advice != "" {
+		t.Errorf("a damaged file gets the advice %q", advice)
+	}
+}
+
+func TestAnOldPolicyIsNamedAsACauseAndTheFileStaysRefused(t *testing.T) {
+	const afterRestore = "Your policy has no key for the origin " + ledgerID + "/e3."
+	rotated := "log " + ledgerchain.VerifierKey(ledgerID, publicOf("a former key")) + "\nquorum none\n"
+	for _, c := range []struct{ name, origin, policy, advice string }{
+		{"after a restore", ledgerID + "/e3", logLine(ledgerID) + "quorum none\n", afterRestore},
+		{"after a second restore", ledgerID + "/e3", logLine(ledgerID+"/e2") + "quorum none\n", afterRestore},
+		{"after a restore that a witness follows", ledgerID + "/e3", policyText, afterRestore},
+		{"after a rotation", ledgerID, rotated, "Your policy has another key for " + ledgerID + "."},
+		{"a stranger's signature has no honest cause", "stranger.example", policyText, ""},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			h := newHistory(5)
+			receipt := h.receipt(2)
+			h.origin = c.origin
+			receipt.Checkpoint = h.files()[checkpointFile].Data
+			report := VerifyReceipt(must(ParsePolicy([]byte(c.policy))), fileWith(t, receipt.Append(nil)))
+			expect(t, report, ExitSignature, "REFUSED")
+			advice := report.Finding.Advice
+			if !strings.HasPrefix(advice, c.advice) || (advice == "") != (c.advice == "") {
+				t.Errorf("the advice is %q, want %q", advice, c.advice)
+			}
+		})
+	}
+}
