@@ -128,11 +128,22 @@ func (c journalCommand) Run(ctx context.Context, b *booksCommand) error {
 type closeCommand struct {
 	Ledger  string `placeholder:"NAME" xor:"which" help:"The ledger to close."`
 	All     bool   `xor:"which" help:"Close every ledger that has transactions. The exit code is 1 if one of them could not be closed."`
-	Through string `required:"" placeholder:"DATE" help:"Last day of the period, such as 2026-11-30."`
+	Through string `xor:"end" placeholder:"DATE" help:"Last day of the period, such as 2026-11-30."`
+	Month   string `xor:"end" placeholder:"YYYY-MM" help:"Close through the last day of this month, instead of --through."`
 	JSON    bool   `name:"json" help:"Print JSON."`
 }
 
 func (c closeCommand) Run(ctx context.Context, b *booksCommand) error {
+	if c.Month != "" {
+		_, last, err := reportFlags{Month: c.Month}.days()
+		if err != nil {
+			return exit.Usage{Err: err}
+		}
+		c.Through = last.String()
+	}
+	if c.Through == "" {
+		return exit.Usage{Err: errors.New("give --through or --month")}
+	}
 	if c.All {
 		return c.closeAll(ctx, b.operator())
 	}

@@ -7,9 +7,11 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"reflect"
 	"runtime"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/alecthomas/kong"
 
@@ -68,6 +70,7 @@ func Run(ctx context.Context, build Build, arguments []string) int {
 		kong.BindTo(ctx, (*context.Context)(nil)),
 		kong.Bind(build, &sources{}),
 		kong.NamedMapper("size", kong.MapperFunc(size)),
+		kong.TypeMapper(reflect.TypeFor[time.Duration](), kong.MapperFunc(duration)),
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true}),
 	)
 	if err != nil {
