@@ -76,6 +76,8 @@ func detailOf(answer api.Answer, p *api.Problem) string {
 		return ""
 	}
 	switch account := text("account"); {
+	case text("field") == "amount" && text("reason") == "must be an integer":
+		return "amount must be an integer of minor units, without quotes: 10050 is 100.50 in a currency with two decimals"
 	case text("reason") != "":
 		return strings.TrimSpace(text("field") + " " + text("reason"))
 	case account != "":
