@@ -31,7 +31,7 @@ type Batch struct {
 	version uint32 // in force, see Activate
 	merged  uint32 // version in force before this command
 
-	tables   []cellSet     // by rank, of tables and partitions; nil until touched
+	tables   []*cells      // by rank, of tables and partitions; nil until touched
 	touched  []rank        // those with rows of this entry
 	changed  []rank        // those with rows of this command; may repeat
 	index    *overlay      // index entries
@@ -42,26 +42,17 @@ type Batch struct {
 	dropped  int           // of drops, those before this command
 	attached []ArchivedRow // see Attach
 
-	memory  arena                                     // of rows of journals
-	scratch []byte                                    // the write set, as the digest sees it
-	encoded []byte                                    // one row at a time
-	near    btree.PathHint                            // where the row before went: rows come sorted
-	room    [8]byte                                   // for the key of a journal row
-	tried   []byte                                    // a key that is checked
-	keys    struct{ primary, before, after [96]byte } // of a row and its entries in one index
-}
-
-// cellSet is the type-erased side of the rows of one bucket.
-type cellSet interface {
-	write(b *Batch) // into the generation
-	keep()          // what this command wrote
-	restore()       // what was there before this command
-	reset()         // for the next entry
+	memory  arena                                         // of rows of journals
+	scratch []byte                                        // the write set, as the digest sees it
+	encoded []byte                                        // one row at a time
+	near    btree.PathHint                                // where the row before went: rows come sorted
+	room    [8]byte                                       // for the key of a journal row
+	keys    struct{ asked, before, after [usualKey]byte } // of a row, see keyRoom, and of its entries in one index
 }
 
 func newBatch(db *DB) *Batch {
 	n := len(db.schema.ranked)
-	return &Batch{db: db, tables: make([]cellSet, n), index: newOverlay(), journals: make([]pendingTail, n)}
+	return &Batch{db: db, tables: make([]*cells, n), index: newOverlay(), journals: make([]pendingTail, n)}
 }
 
 func (b *Batch) layers() *View    { return b.under }
@@ -204,7 +195,7 @@ func (b *Batch) writeOrder() []rank {
 func (b *Batch) writeRank(r rank) {
 	switch declared := b.db.schema.ranked[r]; declared.kind {
 	case rowBucket:
-		b.tables[r].write(b)
+		b.tables[r].write(b, declared)
 	case indexBucket:
 		b.writeIndex(r, declared)
 	case journalBucket:
@@ -213,7 +204,7 @@ func (b *Batch) writeRank(r rank) {
 	case partitionBucket:
 		b.writeDrops(r, declared)
 		if b.tables[r] != nil {
-			b.tables[r].write(b)
+			b.tables[r].write(b, declared)
 		}
 	}
 }

@@ -34,7 +34,7 @@ func (s *Schema) Importers() map[string]Importer {
 	all := map[string]Importer{}
 	for _, shape := range s.shapes {
 		if importer, ok := shape.(Importer); ok {
-			all[shape.buckets()[0].name] = importer
+			all[shape.shape().buckets()[0].name] = importer
 		}
 	}
 	return all
@@ -42,11 +42,15 @@ func (s *Schema) Importers() map[string]Importer {
 
 // Import is Put for an encoded row.
 func (t *Table[K, T]) Import(w Writer, _ Time, value []byte) error {
-	var row T
-	if err := Decode(value, &row); err != nil {
+	return t.untyped.putEncoded(w, value)
+}
+
+func (t *untypedTable) putEncoded(w Writer, value []byte) error {
+	row := t.newRow()
+	if err := Decode(value, row); err != nil {
 		return err
 	}
-	t.Put(w, row)
+	t.put(w, row, true)
 	return nil
 }
 

@@ -27,7 +27,7 @@ func (v *View) Check(report func(Problem), progress func(Checked)) {
 		trees[v.db.schema.named(found.name)] = found.root
 	}
 	for _, shape := range v.db.schema.shapes {
-		buckets := shape.buckets()
+		buckets := shape.shape().buckets()
 		damaged := false
 		for _, b := range buckets {
 			if root := trees[b]; root != 0 {
@@ -44,7 +44,7 @@ func (v *View) Check(report func(Problem), progress func(Checked)) {
 
 func checkShape(v *View, shape Shape, report func(Problem)) (rows uint64) {
 	defer onCorruption(func(damage Corruption) { report(Problem(damage)) })
-	return shape.check(v, report)
+	return shape.shape().check(v, report)
 }
 
 // CheckPages verifies the pages of the file: every one used exactly once, laid
@@ -62,7 +62,7 @@ func (v *View) CheckPages(report func(error)) {
 	}
 }
 
-func (t *Table[K, T]) check(v *View, report func(Problem)) (rows uint64) {
+func (t *untypedTable) check(v *View, report func(Problem)) (rows uint64) {
 	entries := make([]uint64, len(t.indexes))
 	for key, sealed := range v.scan(t.bucket, nil, nil, nil) {
 		rows++
@@ -72,45 +72,45 @@ func (t *Table[K, T]) check(v *View, report func(Problem)) (rows uint64) {
 			continue
 		}
 		for i, index := range t.indexes {
-			if covers(v, t.bucket, index.declared(), key) && checkEntry(v, index, row, key, report) {
+			if covers(v, t.bucket, index.bucket, key) && checkEntry(v, index, row, key, report) {
 				entries[i]++
 			}
 		}
 	}
 	for i, index := range t.indexes {
-		checkEntries(v, index.declared(), entries[i], report)
+		checkEntries(v, index.bucket, entries[i], report)
 	}
 	return rows
 }
 
-func (t *Table[K, T]) checkRow(key, sealed []byte) (*T, error) {
+func (t *untypedTable) checkRow(key, sealed []byte) (any, error) {
 	value, err := t.bucket.open(key, sealed)
 	if err != nil {
 		return nil, err
 	}
-	row := new(T)
+	row := t.newRow()
 	if err := Decode(value, row); err != nil {
 		return nil, err
 	}
-	if !bytes.Equal(t.key(row).appendKey(nil), key) {
+	if !bytes.Equal(t.keyOf(nil, row), key) {
 		return nil, errWrongKey
 	}
 	return row, nil
 }
 
 // checkEntry looks a row up in one index and tells whether it belongs there.
-func checkEntry[T any](v *View, index indexOf[T], row *T, primary []byte, report func(Problem)) bool {
-	key, value, indexed := index.entry(nil, row, primary)
+func checkEntry(v *View, index *untypedIndex, row any, primary []byte, report func(Problem)) bool {
+	key, indexed := index.entryKey(nil, row, primary)
 	if !indexed {
 		return false
 	}
-	sealed, found := v.get(index.declared(), key)
+	sealed, found := v.get(index.bucket, key)
 	if found {
-		stored, err := index.declared().open(key, sealed)
-		found = err == nil && bytes.Equal(stored, value)
+		stored, err := index.bucket.open(key, sealed)
+		found = err == nil && bytes.Equal(stored, index.entryValue(primary))
 	}
 	if !found {
-		report(Problem{Bucket: index.declared().name, Key: key, Err: errMissingEntry})
+		report(Problem{Bucket: index.bucket.name, Key: key, Err: errMissingEntry})
 	}
 	return true
 }
@@ -160,7 +160,7 @@ func (j *Journal[T]) check(v *View, report func(Problem)) (rows uint64) {
 	return rows
 }
 
-func (p *Partitioned[K, T]) check(v *View, report func(Problem)) (rows uint64) {
+func (p untypedPartitions) check(v *View, report func(Problem)) (rows uint64) {
 	stored := v.base.rows[v.db.schema.rank(p.bucket)]
 	for _, hour := range stored.hours() {
 		name := appendHour(nil, hour)
@@ -179,16 +179,16 @@ func (p *Partitioned[K, T]) check(v *View, report func(Problem)) (rows uint64) {
 	return rows
 }
 
-func (p *Partitioned[K, T]) checkRow(key, sealed []byte) error {
+func (p untypedPartitions) checkRow(key, sealed []byte) error {
 	value, err := p.bucket.open(key, sealed)
 	if err != nil {
 		return err
 	}
-	var row T
-	if err := Decode(value, &row); err != nil {
+	row := p.rows.newRow()
+	if err := Decode(value, row); err != nil {
 		return err
 	}
-	if !bytes.Equal(p.key(&row).appendKey(nil), key[8:]) {
+	if !bytes.Equal(p.rows.keyOf(nil, row), key[8:]) {
 		return errWrongKey
 	}
 	return nil

@@ -28,7 +28,7 @@ type lateIndex struct {
 // addLateIndexes finds the late indexes of a schema, and the table for their progress.
 func (s *Schema) addLateIndexes() {
 	for _, shape := range s.shapes {
-		if table, ok := shape.(interface{ lateIndexes() []lateIndex }); ok {
+		if table, ok := shape.shape().(*untypedTable); ok {
 			s.late = append(s.late, table.lateIndexes()...)
 		}
 	}
@@ -38,10 +38,10 @@ func (s *Schema) addLateIndexes() {
 	}
 }
 
-func (t *Table[K, T]) lateIndexes() (late []lateIndex) {
+func (t *untypedTable) lateIndexes() (late []lateIndex) {
 	for _, index := range t.indexes {
-		if isLate(t.bucket, index.declared()) {
-			late = append(late, lateIndex{index.declared(), func(b *Batch, rows int) int { return t.enter(b, index, rows) }})
+		if isLate(t.bucket, index.bucket) {
+			late = append(late, lateIndex{index.bucket, func(b *Batch, rows int) int { return t.enter(b, index, rows) }})
 		}
 	}
 	return late
@@ -60,17 +60,17 @@ func progressOf(r Reader, index *bucket) fill {
 const fillRowBytes = 1 << 10
 
 // enter adds the next rows of the table to one of its indexes.
-func (t *Table[K, T]) enter(b *Batch, index indexOf[T], rows int) (entered int) {
-	progress := progressOf(b, index.declared())
-	progress.Index, progress.Done = index.declared().name, true
+func (t *untypedTable) enter(b *Batch, index *untypedIndex, rows int) (entered int) {
+	progress := progressOf(b, index.bucket)
+	progress.Index, progress.Done = index.bucket.name, true
 	for key, sealed := range t.scanRows(b, nil, progress.Last) {
 		if entered >= rows {
 			progress.Done = false
 			break
 		}
-		row := decodeRow[T](t.bucket, key, sealed)
+		row := t.decode(key, sealed)
 		progress.Last = bytes.Clone(key)
-		index.update(b, progress.Last, nil, &row)
+		index.update(b, progress.Last, nil, row)
 		entered += 1 + len(sealed)/fillRowBytes
 	}
 	fills.Put(b, progress)
@@ -110,10 +110,10 @@ func covers(r Reader, table, index *bucket, primary []byte) bool {
 
 // Ready tells whether the index holds every row of its table. Reading one that does not
 // panics, because its answer would lack rows without saying so.
-func (x *Index[K, T, X]) Ready(r Reader) bool { return ready(r, x.table.bucket, x.bucket) }
+func (x *Index[K, T, X]) Ready(r Reader) bool { return ready(r, x.untyped.table.bucket, x.bucket) }
 
 // Ready tells whether the index holds every row of its table, as that of Index does.
-func (x *Unique[K, T, X]) Ready(r Reader) bool { return ready(r, x.table.bucket, x.bucket) }
+func (x *Unique[K, T, X]) Ready(r Reader) bool { return ready(r, x.untyped.table.bucket, x.bucket) }
 
 func ready(r Reader, table, index *bucket) bool {
 	return !isLate(table, index) || progressOf(r, index).Done

@@ -155,7 +155,7 @@ func TestFiltersSpareLookups(t *testing.T) {
 		b := k.db.Begin()
 		asked := 0
 		for i := range 1000 {
-			asked += len(k.atlas.visits.hoursToAsk(b.under, b, ID(fmt.Sprint("new ", i)).appendKey(nil)))
+			asked += len(k.atlas.visits.untyped.hoursToAsk(b.under, b, ID(fmt.Sprint("new ", i)).appendKey(nil)))
 		}
 		b.Discard()
 		if hours := len(k.db.filters[k.atlas.schema.rank(k.atlas.visits.bucket)].hours); hours < 20 || asked > 10*hours {

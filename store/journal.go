@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"iter"
+	"reflect"
 )
 
 // RawJournal is an append-only list of rows, numbered from 0. It bypasses the
@@ -33,7 +34,7 @@ type Journal[T any] struct {
 
 // NewJournal declares a journal.
 func NewJournal[T any](name string) *Journal[T] {
-	return &Journal[T]{RawJournal{bucket: newBucketOf[T](name, journalBucket)}}
+	return &Journal[T]{RawJournal{bucket: newBucketOf(reflect.TypeFor[T](), name, journalBucket)}}
 }
 
 // Add appends a row and returns its number.
@@ -59,6 +60,9 @@ func (j *Journal[T]) At(r Reader, sequence uint64) T {
 	}
 	return row
 }
+
+func (j *RawJournal) shape() shape { return j }
+func (j *Journal[T]) shape() shape { return j }
 
 func (j *RawJournal) buckets() []*bucket { return []*bucket{j.bucket} }
 

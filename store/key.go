@@ -53,12 +53,14 @@ func PairOf[A Key[A], B Key[B]](first A, second B) Pair[A, B] {
 // holds a zero byte.
 const MaxKey = 4096
 
-// checkKey panics for a key that can never be written.
-func checkKey[K Key[K]](b *Batch, declared *bucket, key K) {
-	b.tried = key.appendKey(b.tried[:0])
-	checkLength(declared, b.tried)
+// skipKey returns what follows a key of type K.
+func skipKey[K Key[K]](src []byte) (rest []byte, ok bool) {
+	var key K
+	_, rest, ok = key.cutKey(src)
+	return rest, ok
 }
 
+// checkLength panics for a key that can never be written.
 func checkLength(declared *bucket, key []byte) {
 	if len(key) > MaxKey {
 		panic(fmt.Sprintf("store: a key of %s has %d bytes, more than %d", declared.name, len(key), MaxKey))

@@ -2,42 +2,38 @@ package store
 
 import (
 	"encoding/binary"
+	"reflect"
 	"slices"
 )
 
 // Partitioned is a table for rows that grow old together: one bucket per hour
 // of log time, dropped whole. Rows are looked up by key alone.
 type Partitioned[K Key[K], T any] struct {
+	bucket  *bucket
+	untyped untypedPartitions
+}
+
+// untypedPartitions is a Partitioned without its types. The key of a cell starts with the hour.
+type untypedPartitions struct {
 	bucket *bucket
-	key    func(*T) K
+	rows   *untypedTable
 }
 
 // NewPartitioned declares a partitioned table.
 func NewPartitioned[K Key[K], T any](name string, key func(*T) K) *Partitioned[K, T] {
-	return &Partitioned[K, T]{bucket: newBucketOf[T](name, partitionBucket), key: key}
+	rows := newUntypedTable(name, partitionBucket, reflect.TypeFor[T](), func(dst []byte, row any) []byte {
+		return key(row.(*T)).appendKey(dst)
+	})
+	return &Partitioned[K, T]{bucket: rows.bucket, untyped: untypedPartitions{bucket: rows.bucket, rows: rows}}
 }
 
-func (p *Partitioned[K, T]) buckets() []*bucket { return []*bucket{p.bucket} }
+func (p *Partitioned[K, T]) shape() shape { return p.untyped }
+
+func (p untypedPartitions) buckets() []*bucket { return []*bucket{p.bucket} }
 
 type partitionDrop struct {
 	rank  rank
 	floor int64
-}
-
-// partitionKey is a row's key with its partition.
-type partitionKey[K comparable] struct {
-	hour int64
-	key  K
-}
-
-// partitionCells are the rows of a partitioned table an entry has written.
-type partitionCells[K Key[K], T any] struct {
-	cells[partitionKey[K], T]
-	table *Partitioned[K, T]
-	hours []int64 // that rows were put into
-	order sorter
-
-	incoming T // see tableCells
 }
 
 func hourOf(at Time) int64 { return max(0, int64(at)/Hour) }
@@ -48,33 +44,33 @@ func appendHour(dst []byte, hour int64) []byte {
 
 // Put writes row into the partition of the given log time.
 func (p *Partitioned[K, T]) Put(w Writer, at Time, row T) {
+	incoming := p.untyped.rows.spareRow(w)
+	*incoming.(*T) = row
+	p.untyped.put(w, at, incoming)
+}
+
+func (p untypedPartitions) put(w Writer, at Time, row any) {
 	b := w.writable()
 	if b.lacks(p.bucket) {
 		return
 	}
-	r := b.db.schema.rank(p.bucket)
-	set, ok := b.tables[r].(*partitionCells[K, T])
-	if !ok {
-		set = &partitionCells[K, T]{table: p, cells: newCells[partitionKey[K], T](b)}
-		b.tables[r] = set
-	}
-	set.incoming = row
 	if p.bucket.members > b.version {
-		Trim(&set.incoming, b.version)
-		row = set.incoming
+		Trim(row, b.version)
 	}
-	key := partitionKey[K]{hourOf(at), p.key(&set.incoming)}
-	if !slices.Contains(set.hours, key.hour) {
-		set.hours = append(set.hours, key.hour)
-	}
+	set := p.rows.cells(b)
+	hour := hourOf(at)
+	key := p.rows.keyOf(appendHour(keyRoom(b), hour), row)
 	c := set.find(key)
 	absent := c == nil
 	if absent {
-		checkKey(b, p.bucket, key.key)
-		c = set.add(key, row, true)
+		checkLength(p.bucket, key[8:])
+		c = set.add(key, nil)
 	}
-	set.save(b, r, key, c, absent)
-	c.row, c.exists = row, true
+	if !slices.Contains(set.hours, hour) {
+		set.hours = append(set.hours, hour)
+	}
+	set.save(b, c, absent)
+	set.replace(c, row)
 }
 
 // Drop removes every partition that is wholly before the given log time.
@@ -89,36 +85,44 @@ func (p *Partitioned[K, T]) Drop(w Writer, before Time) {
 // Get returns the newest row under key. Whether it still counts is the
 // caller's to decide: rows outlive their retention until their hour is dropped.
 func (p *Partitioned[K, T]) Get(r Reader, key K) (row T, ok bool) {
+	found, ok := p.untyped.get(r, key.appendKey(nil)).(*T)
+	if ok {
+		row = *found
+	}
+	return row, ok
+}
+
+func (p untypedPartitions) get(r Reader, key []byte) any {
 	v, b := r.layers(), r.batch()
 	own, written := p.pending(b, key)
-	encoded := key.appendKey(nil)
-	for _, hour := range p.hoursToAsk(v, b, encoded) {
+	for _, hour := range p.hoursToAsk(v, b, key) {
 		if written != nil && hour <= own {
 			break
 		}
-		full := append(appendHour(make([]byte, 0, 8+len(encoded)), hour), encoded...)
+		full := append(appendHour(make([]byte, 0, 8+len(key)), hour), key...)
 		if sealed, found := v.getPartition(p.bucket, full); found {
-			return decodeRow[T](p.bucket, full, sealed), true
+			return p.rows.decode(full, sealed)
 		}
 	}
 	if written == nil {
-		return row, false
+		return nil
 	}
-	return written.row, true
+	return written.row
 }
 
 // pending returns the row under key that this entry has put into the newest
 // partition.
-func (p *Partitioned[K, T]) pending(b *Batch, key K) (hour int64, newest *cell[T]) {
+func (p untypedPartitions) pending(b *Batch, key []byte) (hour int64, newest *cell) {
 	if b == nil {
 		return 0, nil
 	}
-	set, ok := b.tables[b.db.schema.rank(p.bucket)].(*partitionCells[K, T])
-	if !ok {
+	set := b.tables[b.db.schema.rank(p.bucket)]
+	if set == nil {
 		return 0, nil
 	}
 	for _, h := range set.hours {
-		if c := set.find(partitionKey[K]{h, key}); c != nil && (newest == nil || h > hour) {
+		c := set.find(append(appendHour(keyRoom(b), h), key...))
+		if c != nil && (newest == nil || h > hour) {
 			hour, newest = h, c
 		}
 	}
@@ -127,7 +131,7 @@ func (p *Partitioned[K, T]) pending(b *Batch, key K) (hour int64, newest *cell[T
 
 // hoursToAsk lists the partitions below that may hold key, newest first. The
 // writer's filters spare most of them.
-func (p *Partitioned[K, T]) hoursToAsk(v *View, b *Batch, key []byte) []int64 {
+func (p untypedPartitions) hoursToAsk(v *View, b *Batch, key []byte) []int64 {
 	r := v.db.schema.rank(p.bucket)
 	if b == nil || !b.isLive {
 		floor := v.active.floors[r]
@@ -199,23 +203,4 @@ func (b *Batch) writeDrops(r rank, declared *bucket) {
 			b.record(opDrop, declared, appendHour(nil, drop.floor), nil)
 		}
 	}
-}
-
-func (s *partitionCells[K, T]) write(b *Batch) {
-	declared := s.table.bucket
-	r := b.db.schema.rank(declared)
-	sorted := s.order.sort(len(s.changed), func(dst []byte, i int) []byte {
-		key := s.changed[i].key
-		return key.key.appendKey(appendHour(dst, key.hour))
-	})
-	for _, k := range sorted {
-		b.encoded = appendEncoded(b.encoded[:0], &s.changed[k.place].cell.row)
-		b.set(r, declared, k.key, b.encoded)
-		b.db.filters[r].add(int64(binary.BigEndian.Uint64(k.key)), k.key[8:])
-	}
-}
-
-func (s *partitionCells[K, T]) reset() {
-	s.cells.reset()
-	s.hours = s.hours[:0]
 }

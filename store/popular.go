@@ -1,6 +1,7 @@
 package store
 
 import (
+	"bytes"
 	"hash/maphash"
 	"sync/atomic"
 )
@@ -8,37 +9,35 @@ import (
 // Popular declares that nearly every request reads one of a few rows of the table, which seldom
 // change. Views then share the decoded rows of the file, so no reader may change a list in one.
 func (t *Table[K, T]) Popular() *Table[K, T] {
-	t.popular = true
+	t.untyped.popular = true
 	return t
 }
 
 // popularRows are some rows of one table as one base has them.
-type popularRows[K comparable, T any] [64]atomic.Pointer[popularRow[K, T]]
+type popularRows [64]atomic.Pointer[popularRow]
 
-type popularRow[K comparable, T any] struct {
-	key    K
-	row    T
-	exists bool
+type popularRow struct {
+	key []byte
+	row any // nil if there is none
 }
 
 var popularSeed = maphash.MakeSeed()
 
-func (t *Table[K, T]) loadPopular(v *View, key K) (T, bool) {
+func (t *untypedTable) loadPopular(v *View, key []byte) any {
 	r := v.db.schema.rank(t.bucket)
 	if v.active.holds(r) || v.frozen.holds(r) {
 		return t.load(v, key)
 	}
-	rows, ok := v.base.popular[r].Load().(*popularRows[K, T])
+	rows, ok := v.base.popular[r].Load().(*popularRows)
 	if !ok {
-		rows = new(popularRows[K, T])
+		rows = new(popularRows)
 		v.base.popular[r].Store(rows)
 	}
-	slot := &rows[maphash.Comparable(popularSeed, key)%uint64(len(rows))]
+	slot := &rows[maphash.Bytes(popularSeed, key)%uint64(len(rows))]
 	known := slot.Load()
-	if known == nil || known.key != key {
-		known = &popularRow[K, T]{key: key}
-		known.row, known.exists = t.load(v, key)
+	if known == nil || !bytes.Equal(known.key, key) {
+		known = &popularRow{key: bytes.Clone(key), row: t.load(v, key)}
 		slot.Store(known)
 	}
-	return known.row, known.exists
+	return known.row
 }

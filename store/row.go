@@ -52,12 +52,3 @@ func (b *bucket) mustOpen(key, sealed []byte) []byte {
 	}
 	return value
 }
-
-// decodeRow reads one sealed row of type T; damage is a Corruption.
-func decodeRow[T any](b *bucket, key, sealed []byte) T {
-	var row T
-	if err := Decode(b.mustOpen(key, sealed), &row); err != nil {
-		Corrupt(b.name, key, err)
-	}
-	return row
-}

@@ -10,6 +10,11 @@ import (
 // Shape is a declared bucket or family of buckets: a table with its indexes, a
 // journal or a partitioned table.
 type Shape interface {
+	shape() shape
+}
+
+// shape is a Shape without its types.
+type shape interface {
 	buckets() []*bucket
 	check(v *View, report func(Problem)) (rows uint64)
 }
@@ -61,7 +66,7 @@ func NewSchema(shapes ...Shape) (*Schema, error) {
 	s := &Schema{shapes: shapes, ranks: map[*bucket]rank{}, names: map[string]*bucket{metaBucket: metaRows}}
 	s.addLateIndexes()
 	for _, shape := range s.shapes {
-		s.ranked = append(s.ranked, shape.buckets()...)
+		s.ranked = append(s.ranked, shape.shape().buckets()...)
 	}
 	slices.SortFunc(s.ranked, func(a, b *bucket) int { return strings.Compare(a.name, b.name) })
 	for i, b := range s.ranked {

@@ -38,10 +38,14 @@ func (s *Schema) UpTo(newest uint32) *Schema {
 // Since declares the version that adds the table, and with it all its indexes. Before that
 // version the table is empty, and writes to it are left out.
 func (t *Table[K, T]) Since(version uint32) *Table[K, T] {
+	t.untyped.since(version)
+	return t
+}
+
+func (t *untypedTable) since(version uint32) {
 	for _, declared := range t.buckets() {
 		declared.since = max(declared.since, version)
 	}
-	return t
 }
 
 // Since declares the version that adds the journal. Before that version the journal is
@@ -79,10 +83,10 @@ func (x *Unique[K, T, X]) Since(version uint32) *Unique[K, T, X] {
 	return x
 }
 
-// newBucketOf declares a bucket for rows of type T.
-func newBucketOf[T any](name string, kind bucketKind) *bucket {
+// newBucketOf declares a bucket for rows of a type.
+func newBucketOf(rowType reflect.Type, name string, kind bucketKind) *bucket {
 	declared := newBucket(name, kind)
-	declared.members = NewestMember(reflect.TypeFor[T]())
+	declared.members = NewestMember(rowType)
 	return declared
 }
 

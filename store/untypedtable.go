@@ -1,0 +1,179 @@
+package store
+
+import (
+	"iter"
+	"reflect"
+)
+
+// untypedTable is a Table without its types. A key is its encoded bytes. A row is a pointer to
+// the table's type of row, and nil where there is none. A row that a method returns belongs to
+// the store: the caller copies it before the next write, and never changes it.
+type untypedTable struct {
+	bucket  *bucket
+	rowType reflect.Type
+	keyOf   func(dst []byte, row any) []byte // appends the row's primary key
+	indexes []*untypedIndex
+	popular bool // see Table.Popular
+}
+
+func newUntypedTable(name string, kind bucketKind, rowType reflect.Type, keyOf func([]byte, any) []byte) *untypedTable {
+	return &untypedTable{bucket: newBucketOf(rowType, name, kind), rowType: rowType, keyOf: keyOf}
+}
+
+func (t *untypedTable) buckets() []*bucket {
+	all := []*bucket{t.bucket}
+	for _, index := range t.indexes {
+		all = append(all, index.bucket)
+	}
+	return all
+}
+
+// usualKey is enough bytes for nearly every key.
+const usualKey = 96
+
+// keyRoom is memory for the key of one call. A batch lends the same to each call, so the key is
+// good only until another table is asked. Many goroutines share a view, so it has none to lend.
+func keyRoom(r Reader) []byte {
+	if b := r.batch(); b != nil {
+		return b.keys.asked[:0]
+	}
+	return make([]byte, 0, usualKey)
+}
+
+func (t *untypedTable) newRow() any { return reflect.New(t.rowType).Interface() }
+
+func (t *untypedTable) get(r Reader, key []byte) any {
+	b := r.batch()
+	if b == nil && t.popular {
+		return t.loadPopular(r.layers(), key)
+	}
+	if b == nil {
+		return t.load(r.layers(), key)
+	}
+	set := t.cells(b)
+	c := set.find(key)
+	if c == nil {
+		c = set.add(key, t.load(b.under, key))
+	}
+	c.read = true
+	return c.row
+}
+
+func (t *untypedTable) load(v *View, key []byte) any {
+	sealed, ok := v.get(t.bucket, key)
+	if !ok {
+		return nil
+	}
+	return t.decode(key, sealed)
+}
+
+// decode reads one sealed row. Damage is a Corruption.
+func (t *untypedTable) decode(key, sealed []byte) any {
+	row := t.newRow()
+	if err := Decode(t.bucket.mustOpen(key, sealed), row); err != nil {
+		Corrupt(t.bucket.name, key, err)
+	}
+	return row
+}
+
+// spareRow returns a row that the caller overwrites whole and hands to put. Rows that were
+// replaced come back here, so that writing seldom allocates.
+func (t *untypedTable) spareRow(w Writer) any {
+	b := w.writable()
+	if b.lacks(t.bucket) {
+		return t.newRow()
+	}
+	if row := t.cells(b).takeSpare(); row != nil {
+		return row
+	}
+	return t.newRow()
+}
+
+// put stores a row, which belongs to the table from then on. Unless the row is new, its index
+// entries are computed only if they may move.
+func (t *untypedTable) put(w Writer, row any, moves bool) {
+	b := w.writable()
+	if b.lacks(t.bucket) {
+		return
+	}
+	if t.bucket.members > b.version {
+		Trim(row, b.version)
+	}
+	set := t.cells(b)
+	c := t.open(b, set, t.keyOf(keyRoom(b), row))
+	if moves || c.row == nil {
+		t.reindex(b, c, row)
+	}
+	set.replace(c, row)
+}
+
+func (t *untypedTable) delete(w Writer, key []byte) {
+	b := w.writable()
+	if b.lacks(t.bucket) {
+		return
+	}
+	set := t.cells(b)
+	c := t.open(b, set, key)
+	t.reindex(b, c, nil)
+	set.replace(c, nil)
+}
+
+// open returns the cell to change. If the table has indexes, it holds the row as it stands.
+func (t *untypedTable) open(b *Batch, set *cells, key []byte) *cell {
+	c := set.find(key)
+	absent := c == nil
+	if absent || c.row == nil {
+		checkLength(t.bucket, key)
+	}
+	if absent {
+		var row any
+		if len(t.indexes) > 0 {
+			row = t.load(b.under, key)
+		}
+		c = set.add(key, row)
+		c.read = row != nil // a new row may never be asked for
+	}
+	set.save(b, c, absent)
+	return c
+}
+
+func (t *untypedTable) reindex(b *Batch, c *cell, after any) {
+	for _, index := range t.indexes {
+		if covers(b, t.bucket, index.bucket, c.key) {
+			index.update(b, c.key, c.row, after)
+		}
+	}
+}
+
+func (t *untypedTable) scan(r Reader, prefix Prefix, after Cursor) iter.Seq2[Cursor, any] {
+	return func(yield func(Cursor, any) bool) {
+		start := prefix.appendKey(nil)
+		for key, sealed := range t.scanRows(r, start, after) {
+			if !yield(Cursor(key[len(start):]), t.decode(key, sealed)) {
+				return
+			}
+		}
+	}
+}
+
+// scanRows merges the rows this batch has touched over the layers below.
+func (t *untypedTable) scanRows(r Reader, prefix []byte, after Cursor) iter.Seq2[[]byte, []byte] {
+	b := r.batch()
+	if b == nil {
+		return r.layers().scan(t.bucket, prefix, after, nil)
+	}
+	set := b.tables[b.db.schema.rank(t.bucket)]
+	if set == nil || len(set.changed) == 0 {
+		return r.layers().scan(t.bucket, prefix, after, nil)
+	}
+	return b.under.scan(t.bucket, prefix, after, set.overlay(t.bucket))
+}
+
+// cells are the rows of the table that the writer knows.
+func (t *untypedTable) cells(b *Batch) *cells {
+	r := b.db.schema.rank(t.bucket)
+	if b.tables[r] == nil {
+		b.tables[r] = newCells(b, r)
+	}
+	return b.tables[r]
+}
