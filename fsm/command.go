@@ -94,9 +94,9 @@ type Handler struct {
 	configures bool
 	performs   bool
 	unrecorded bool
-	run        func(ctx *Context, payload []byte) (result []byte, err error)
-	input      func() any // a new input, for wire goldens
-	result     func() any // a new result
+	handle     func(ctx *Context, in any) (out any, err error) // from a pointer to a pointer
+	input      reflect.Type
+	result     reflect.Type
 
 	since       uint32 // of the command
 	inputSince  uint32 // of the newest member of its input
@@ -106,42 +106,58 @@ type Handler struct {
 
 // Handle joins a command and its handler; the compiler checks both ends.
 func Handle[In, Out any](c Command[In, Out], handle func(*Context, In) (Out, error)) Handler {
-	inputSince, resultSince := store.NewestMember(reflect.TypeFor[In]()), store.NewestMember(reflect.TypeFor[Out]())
-	return Handler{
-		since: c.Since, inputSince: inputSince, resultSince: resultSince, inspect: inputSince > 0 || needsInspection(new(In)),
+	// The compiler copies this function for each command, so it only converts.
+	return newHandler(untypedCommand(c), reflect.TypeFor[In](), reflect.TypeFor[Out](), func(ctx *Context, in any) (any, error) {
+		out, err := handle(ctx, *in.(*In))
+		return &out, err
+	})
+}
 
-		name:       c.Name,
-		rejects:    c.Rejects,
-		system:     c.System,
-		audited:    c.Audited,
-		configures: c.Configures,
-		performs:   c.Performs,
-		unrecorded: c.Unrecorded,
-		input:      func() any { return new(In) },
-		result:     func() any { return new(Out) },
-		run: func(ctx *Context, payload []byte) ([]byte, error) {
-			var in In
-			if err := store.Decode(payload, &in); err != nil {
-				return nil, undecodable{err}
-			}
-			if c.Since > ctx.Version && c.Name != beginLedgerName {
-				return nil, notFinalized(c.Since)
-			}
-			if inputSince > ctx.Version {
-				if needed := store.VersionNeeded(&in); needed > ctx.Version {
-					return nil, notFinalized(needed)
-				}
-			}
-			out, err := handle(ctx, in)
-			if err != nil {
-				return nil, err
-			}
-			if resultSince > ctx.Version {
-				store.Trim(&out, ctx.Version) // a result is remembered, so replicas must agree on its bytes
-			}
-			return store.Encode(&out), nil
-		},
+// untypedCommand is a Command without the types of its input and result.
+type untypedCommand Command[struct{}, struct{}]
+
+func newHandler(c untypedCommand, input, result reflect.Type, handle func(*Context, any) (any, error)) Handler {
+	h := Handler{
+		name:        c.Name,
+		rejects:     c.Rejects,
+		system:      c.System,
+		audited:     c.Audited,
+		configures:  c.Configures,
+		performs:    c.Performs,
+		unrecorded:  c.Unrecorded,
+		handle:      handle,
+		input:       input,
+		result:      result,
+		since:       c.Since,
+		inputSince:  store.NewestMember(input),
+		resultSince: store.NewestMember(result),
 	}
+	h.inspect = h.inputSince > 0 || needsInspection(h.Input())
+	return h
+}
+
+// run decodes an input, has it handled, and encodes the result.
+func (h *Handler) run(ctx *Context, payload []byte) (result []byte, err error) {
+	in := reflect.New(h.input).Interface()
+	if err := store.Decode(payload, in); err != nil {
+		return nil, undecodable{err}
+	}
+	if h.since > ctx.Version && h.name != beginLedgerName {
+		return nil, notFinalized(h.since)
+	}
+	if h.inputSince > ctx.Version {
+		if needed := store.VersionNeeded(in); needed > ctx.Version {
+			return nil, notFinalized(needed)
+		}
+	}
+	out, err := h.handle(ctx, in)
+	if err != nil {
+		return nil, err
+	}
+	if h.resultSince > ctx.Version {
+		store.Trim(out, ctx.Version) // a result is remembered, so replicas must agree on its bytes
+	}
+	return store.Encode(out), nil
 }
 
 // Name is the command's permanent name.
@@ -154,10 +170,10 @@ func (h Handler) Since() uint32 { return max(h.since, FirstVersion) }
 func (h Handler) Rejects() Rejections { return h.rejects }
 
 // Input returns a new zero input of the command, for tests of the wire form.
-func (h Handler) Input() any { return h.input() }
+func (h Handler) Input() any { return reflect.New(h.input).Interface() }
 
 // Result returns a new zero result of the command, for the same tests.
-func (h Handler) Result() any { return h.result() }
+func (h Handler) Result() any { return reflect.New(h.result).Interface() }
 
 func (h Handler) declares(r *Rejection) bool {
 	if h.performs {

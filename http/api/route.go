@@ -134,25 +134,32 @@ func Unbound(method, pattern string, handle func(*Call, *http.Request) (Responde
 
 var emptyType = reflect.TypeFor[Empty]()
 
+// route is copied by the compiler for each route, so it only converts.
 func route[In, Out any](method, pattern string, handle func(*Call, In) (Out, error), spec Spec) Route {
-	return Route{
-		Method: method, Pattern: pattern, Spec: spec,
-		In: reflect.TypeFor[In](), Out: reflect.TypeFor[Out](),
-		run: func(c *Call, b *binder) (any, error) {
-			in := new(In)
-			if problem := b.bind(c, reflect.ValueOf(in).Elem()); problem != nil {
-				return nil, problem
-			}
-			out, err := handle(c, *in)
-			if err == nil && spec.Audited {
-				err = c.record()
-			}
-			if err != nil {
-				return nil, err
-			}
-			return &out, nil
-		},
+	return untypedRoute(method, pattern, &spec, reflect.TypeFor[In](), reflect.TypeFor[Out](), func(c *Call, in any) (any, error) {
+		out, err := handle(c, *in.(*In))
+		return &out, err
+	})
+}
+
+// untypedRoute makes a route whose handler takes a pointer to its input, and returns one to its output.
+func untypedRoute(method, pattern string, spec *Spec, input, output reflect.Type, handle func(*Call, any) (any, error)) Route {
+	audited := spec.Audited
+	run := func(c *Call, b *binder) (any, error) {
+		in := reflect.New(input)
+		if problem := b.bind(c, in.Elem()); problem != nil {
+			return nil, problem
+		}
+		out, err := handle(c, in.Interface())
+		if err == nil && audited {
+			err = c.record()
+		}
+		if err != nil {
+			return nil, err
+		}
+		return out, nil
 	}
+	return Route{Method: method, Pattern: pattern, Spec: *spec, In: input, Out: output, run: run}
 }
 
 // Writes tells that the route may change something, so that it takes an idempotency key
