@@ -40,7 +40,6 @@ require (
 	github.com/klauspost/compress v1.20.1
 	github.com/microcosm-cc/bluemonday v1.0.27
 	github.com/mileusna/useragent v1.3.5
-	github.com/moov-io/bai2 v0.4.0
 	github.com/moov-io/fedwire20022 v0.0.0-20250603162357-227fc899b831
 	github.com/nyaruka/phonenumbers v1.8.1
 	github.com/oasdiff/oasdiff v1.39.0

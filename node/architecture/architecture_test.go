@@ -69,7 +69,7 @@ var rules = []rule{
 	{"http/rail/bankfile", list("http/api http/latin store fsm/ledger fsm/money fsm/payment fsm/settings"), nil},
 	{"http/books/ledgerimport", list("http/api http/books http/personal http/rail/statement fsm/... store ledgerchain"), nil},
 	{"http/rail/bankimport", list("http/personal http/secret http/rail/bankfile http/rail/statement fsm fsm/ledger fsm/money fsm/payment fsm/wallet/account fsm/wallet/funds store"), nil},
-	{"http/rail/statement", list("fsm/money"), list("golang.org/x/text/... github.com/moov-io/bai2/...")},
+	{"http/rail/statement", list("fsm/money"), list("golang.org/x/text/...")},
 	{"http/vaultspay/carddata", list("http/latin http/personal http/secret fsm/wallet/account fsm/card/issuing fsm/settings fsm store"), nil},
 	{"http/books/typeset", nil, list("codeberg.org/go-pdf/fpdf codeberg.org/go-fonts/dejavu/... github.com/go-text/typesetting/bidi golang.org/x/image/font/sfnt golang.org/x/text/unicode/norm")},
 	{"http/books/...", list("http/api http/books/... http/personal fsm/... store ledgerchain"), list("github.com/go-json-experiment/json/... codeberg.org/go-pdf/fpdf")},

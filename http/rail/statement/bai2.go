@@ -23,7 +23,6 @@ type bai2Totals struct{ sum, members, records, continuations int64 }
 
 // bai2Reader makes a statement of each account of each group.
 type bai2Reader struct {
-	parser bai2Parser
 	budget *budget
 	into   *File
 	last   string // the code of the record before
@@ -119,24 +118,24 @@ func (r *bai2Reader) beginGroup(record bai2Record) error {
 }
 
 func (r *bai2Reader) beginAccount(record bai2Record) error {
-	account, err := r.parser.account(record)
+	account, err := record.account()
 	if err != nil {
 		return err
 	}
-	r.open, r.sum = Statement{Place: Place{Line: record.line}, Format: r.format(), Accounts: []string{field(Compact(account.AccountNumber))}}, 0
+	r.open, r.sum = Statement{Place: Place{Line: record.line}, Format: r.format(), Accounts: []string{field(Compact(account.number))}}, 0
 	r.open.Correction = r.status == "3" && !r.isInterim()
-	if r.ownCurrency = strings.ToUpper(cmp.Or(account.CurrencyCode, r.currency, "USD")); !csvCurrency.MatchString(r.ownCurrency) {
+	if r.ownCurrency = strings.ToUpper(cmp.Or(account.currency, r.currency, "USD")); !csvCurrency.MatchString(r.ownCurrency) {
 		return refuse(record.line, "the currency of the group must be a code such as USD")
 	}
 	r.ownCurrency = shared(r.ownCurrency)
-	for _, summary := range account.Summaries {
-		amount, err := r.amount(record, summary.Amount)
+	for _, summary := range account.summaries {
+		amount, err := r.amount(record, summary.amount)
 		if err != nil {
 			return err
 		}
-		if balance := (&Balance{Day: r.day, Amount: amount, Currency: r.ownCurrency}); summary.Amount != "" && summary.TypeCode == "010" {
+		if balance := (&Balance{Day: r.day, Amount: amount, Currency: r.ownCurrency}); summary.amount != "" && summary.typeCode == "010" {
 			r.open.Opening = balance
-		} else if summary.Amount != "" && summary.TypeCode == "015" {
+		} else if summary.amount != "" && summary.typeCode == "015" {
 			r.open.Closing = balance
 		}
 	}
@@ -221,27 +220,27 @@ func (r *bai2Reader) amount(record bai2Record, text string) (int64, error) {
 }
 
 func (r *bai2Reader) entry(record bai2Record) error {
-	d, err := r.parser.detail(record)
+	d, err := record.detail()
 	if err != nil {
 		return err
 	}
-	amount, err := r.amount(record, d.Amount)
-	switch code := d.TypeCode; {
+	amount, err := r.amount(record, d.amount)
+	switch code := d.typeCode; {
 	case err != nil:
 		return err
 	case code == "890": // information without money
 		return nil
 	case r.isVoid() && !r.isDeletion():
 		return refuse(record.line, "the entry is in a group with status %s, a test or a deletion, so no money has moved: have the bank send the real file", r.status)
-	case d.Amount == "" || amount < 0:
+	case d.amount == "" || amount < 0:
 		return refuse(record.line, "the record 16 must have an amount without a minus: its type code gives the direction")
 	case code >= "400" && code <= "699" || code >= "960":
 		amount = -amount
 	case code < "100" || code >= "700" && code < "920":
 		return refuse(record.line, "the type code %q is neither a credit (100 to 399, 920 to 959) nor a debit (400 to 699, 960 to 999)", code)
 	}
-	e := Entry{Line: record.line, Day: r.day, ValueDay: shortDay(d.FundsType.Date), Amount: amount, Currency: r.ownCurrency, Reference: bankID(d.BankReferenceNumber)}
-	e.EndToEnd, e.Text, e.Code = bankID(d.CustomerReferenceNumber), freeText(strings.Split(d.Text, "\n")...), shared(d.TypeCode)
+	e := Entry{Line: record.line, Day: r.day, ValueDay: shortDay(d.valueDate), Amount: amount, Currency: r.ownCurrency, Reference: bankID(d.bankReference)}
+	e.EndToEnd, e.Text, e.Code = bankID(d.customerReference), freeText(strings.Split(d.text, "\n")...), shared(d.typeCode)
 	e.Returned = slices.Contains(bai2Returns, e.Code)
 	e.Reversal = e.Returned || slices.Contains(bai2Reversals, e.Code)
 	r.open.Entries = append(r.open.Entries, e)

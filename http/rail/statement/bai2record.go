@@ -1,14 +1,11 @@
 package statement
 
 import (
-	"bufio"
 	"errors"
 	"io"
 	"regexp"
 	"strconv"
 	"strings"
-
-	bai2 "github.com/moov-io/bai2/pkg/lib"
 )
 
 var (
@@ -17,10 +14,6 @@ var (
 	// bai2Border stands between two records on one line.
 	bai2Border = regexp.MustCompile(`/\s*(?:0[123]|16|49|88|9[89]),`)
 )
-
-// bai2Fields is how many bytes of a record may be fields other than text. The time that the
-// library takes grows with their square.
-const bai2Fields = 8 << 10
 
 // bai2Record is a record with its continuations (88), each without its code and closing slash.
 type bai2Record struct {
@@ -124,52 +117,8 @@ func summarySize(first []string) int {
 		if len(first) == plain {
 			return plain + 1
 		}
-		pairs, _ := strconv.ParseUint(first[plain], 10, 16) // the library refuses what is no count
+		pairs, _ := strconv.ParseUint(first[plain], 10, 16) // bai2Cursor refuses what is no count
 		return plain + 1 + 2*int(pairs)
 	}
 	return plain
-}
-
-// bai2Parser has the library read the records whose fields depend on a funds type. It gets one
-// record at a time, because its reader of files counts records instead of lines, takes a file that
-// is cut, refuses a record that leaves out its last fields, and ends the process if reading fails.
-type bai2Parser struct{ buffer bufio.Reader }
-
-// The library takes a slash for the end of a record, so one inside a record is hidden from it.
-var bai2Hide, bai2Show = strings.NewReplacer("/", "\x1f"), strings.NewReplacer("\x1f", "/")
-
-// parse reports whether the library has read the text. Its errors are not passed on, because they
-// may quote the file, and a panic in it counts as a text that it has not read.
-func (p *bai2Parser) parse(text string, read func(*bai2.Bai2Scanner, bool) error) (ok bool) {
-	defer func() { _ = recover() }()
-	p.buffer.Reset(strings.NewReader(text))
-	scanner := bai2.NewBai2Scanner(&p.buffer)
-	return read(&scanner, false) == nil
-}
-
-// account reads a record 03. The library wants the last summary with all its fields.
-func (p *bai2Parser) account(r bai2Record) (*bai2.Account, error) {
-	text := "03," + bai2Hide.Replace(strings.TrimRight(strings.Join(r.accountFields(), ","), ","))
-	for missing := 0; missing <= 6 && len(text) <= bai2Fields; missing++ {
-		if account := bai2.NewAccount(); p.parse(text+strings.Repeat(",", missing)+"/\n49,0,0/", account.Read) {
-			account.AccountNumber = bai2Show.Replace(account.AccountNumber)
-			return account, nil
-		}
-	}
-	return nil, refuse(r.line, "the record 03 must be an account, a currency, and for each summary a type code, an amount, a count and a funds type, in at most %d KiB", bai2Fields>>10)
-}
-
-// detail reads a record 16. Its Text has a line for each continuation.
-func (p *bai2Parser) detail(r bai2Record) (*bai2.Detail, error) {
-	const missing = ",,,,,,,/"
-	fields := bai2Hide.Replace(strings.Join(r.pieces, ","))
-	fields = strings.ToValidUTF8(fields[:min(len(fields), bai2Fields)], "") + missing
-	d := bai2.NewDetail()
-	if !p.parse("16,"+fields, d.Read) {
-		return nil, refuse(r.line, "the record 16 must be a type code, an amount, a funds type, two references and a text")
-	}
-	text := strings.Join(r.pieces, "\n")
-	d.Text = text[min(len(fields)-len(d.Text), len(text)):]
-	d.BankReferenceNumber, d.CustomerReferenceNumber = bai2Show.Replace(d.BankReferenceNumber), bai2Show.Replace(d.CustomerReferenceNumber)
-	return d, nil
 }
