@@ -1,15 +1,18 @@
 package secret
 
 import (
+	_ "embed"
 	"slices"
 	"strings"
 	"unicode/utf8"
-
-	"github.com/trustelem/zxcvbn/frequency"
 )
 
-// common are the passwords that most people choose, in lower case.
-var common = frequency.FrequencyLists["passwords"][:10_000]
+//go:embed common_passwords.txt
+var commonText string
+
+// common are the passwords that most people choose, in lower case. NOTICE has their
+// source and licence.
+var common = strings.Fields(commonText)
 
 // Guessable says what makes a text too easy to guess as the password of an e-mail
 // address. It is empty for a good one.

@@ -51,7 +51,7 @@ var rules = []rule{
 	{"http/api/router", nil, list("github.com/julienschmidt/httprouter")},
 	{"http/api", list("http/api/... fsm fsm/identity fsm/outbox fsm/approval store ledgerchain http/secret http/personal"), list("github.com/go-json-experiment/json/...")},
 	{"http/apitest", list("http/secret"), list("github.com/google/go-cmp/...")},
-	{"http/secret", nil, list("golang.org/x/crypto/... github.com/trustelem/zxcvbn/frequency")},
+	{"http/secret", nil, list("golang.org/x/crypto/...")},
 	{"http/personal", list("http/secret fsm store fsm/identity fsm/file"), list("github.com/hashicorp/golang-lru/v2")},
 	{"http/auth", list("http/api http/personal http/secret fsm store fsm/identity fsm/settings"), list("github.com/golang-jwt/jwt/v5 github.com/hashicorp/golang-lru/v2")},
 	{"http/latin", nil, list("github.com/gosimple/unidecode golang.org/x/text/unicode/norm")},
