@@ -71,7 +71,8 @@ func indexAnew(ctx *fsm.Context) {
 func (b *backfill) step(ctx *fsm.Context) {
 	ctx.Bulk()
 	for b.Stale > 0 && b.wipe(ctx) {
-		b.Stale, b.Cursor = b.Stale-1, nil
+		b.Stale--
+		b.Cursor = nil
 	}
 	if b.Stale == 0 {
 		b.enter(ctx)
@@ -159,7 +160,9 @@ func (b *backfill) claimHolds(ctx *fsm.Context) bool {
 func sweep[K store.Key[K], T any](ctx *fsm.Context, table *store.Table[K, T], cursor *[]byte, act func(T)) bool {
 	var step []T
 	for at, row := range table.Scan(ctx, store.All{}, *cursor) {
-		if *cursor, step = slices.Clone(at), append(step, row); len(step) == backfillStep {
+		*cursor = slices.Clone(at)
+		step = append(step, row)
+		if len(step) == backfillStep {
 			break
 		}
 	}

@@ -44,7 +44,8 @@ func (a *Account) nameKey() (store.Pair[store.Text, textPair], bool) {
 	first, rest := customers, ""
 	if code, tail, system := strings.Cut(string(a.ID), ":"); system && a.Code != Own {
 		first = string(a.ID[:len(code)+1])
-		if _, rest, system = strings.Cut(tail, ":"); !system {
+		_, rest, system = strings.Cut(tail, ":")
+		if !system {
 			rest = tail + legacySuffix
 		}
 	}
@@ -60,7 +61,8 @@ const (
 
 // OpenNamed creates an account under a name that its tenant does not have yet, and returns it with its id.
 func OpenNamed(ctx *fsm.Context, name string, a Account) Account {
-	a.ID, a.Code = store.ID(Own+":"+strconv.FormatUint(accountNumbers.Next(ctx), 36)), Own
+	a.ID = store.ID(Own + ":" + strconv.FormatUint(accountNumbers.Next(ctx), 36))
+	a.Code = Own
 	Open(ctx, a)
 	chart.Put(ctx, Title{Tenant: a.Tenant, Name: name, Account: a.ID, CreatedAt: ctx.Now})
 	return a
@@ -107,7 +109,9 @@ func Named(r store.Reader, tenant, name string) (Account, bool) {
 	default:
 		id = store.ID(code + ":" + tenant + ":" + rest)
 	}
-	if a, ok := accounts.Get(r, id); ok && a.Tenant == tenant && (own || NameOf(r, id) == name) {
+	a, ok := accounts.Get(r, id)
+	inTenant := ok && a.Tenant == tenant
+	if inTenant && (own || NameOf(r, id) == name) {
 		return a, true
 	}
 	return Account{}, false

@@ -68,7 +68,8 @@ func Journal(r store.Reader, tenant string, after Position, through Day) iter.Se
 				return
 			}
 			for height := p.Number * pageEntries; height < (p.Number+1)*pageEntries; height++ {
-				if p.has(height) && (p.Day > after.Day || height > after.Height) && !yield(Position{p.Day, height}) {
+				isAfter := p.Day > after.Day || height > after.Height
+				if p.has(height) && isAfter && !yield(Position{p.Day, height}) {
 					return
 				}
 			}

@@ -19,9 +19,11 @@ type Line struct {
 // of later days, never lines. What version 1 has erased counts as older than all days.
 // Like Lines and BalanceAt it needs lines to be Ready.
 func (a *Account) Through(r store.Reader, day Day) (debits, credits Amount) {
-	debits, credits = a.Debits, a.Credits
+	debits = a.Debits
+	credits = a.Credits
 	for d := range a.daysFrom(r, day+1) {
-		debits, credits = debits-d.Debits, credits-d.Credits
+		debits -= d.Debits
+		credits -= d.Credits
 	}
 	return debits, credits
 }
@@ -37,8 +39,10 @@ type Sums struct {
 func (a *Account) Sums(r store.Reader, from, to Day, height uint64) Sums {
 	s := Sums{Opening: a.Balance()}
 	for d := range a.daysFrom(r, from) {
-		if s.Opening -= d.Credits - d.Debits; d.Day <= to {
-			s.Debits, s.Credits = s.Debits+d.Debits, s.Credits+d.Credits
+		s.Opening -= d.Credits - d.Debits
+		if d.Day <= to {
+			s.Debits += d.Debits
+			s.Credits += d.Credits
 		}
 	}
 	for at := a.Last; at > height; {
@@ -47,7 +51,8 @@ func (a *Account) Sums(r store.Reader, from, to Day, height uint64) Sums {
 		if net, day := f.Legs[leg].Net, f.Day(r); day < from {
 			s.Opening -= net
 		} else if day <= to {
-			s.Debits, s.Credits = s.Debits-max(-net, 0), s.Credits-max(net, 0)
+			s.Debits -= max(-net, 0)
+			s.Credits -= max(net, 0)
 		}
 		at = f.row.Link(leg).Account
 	}
@@ -89,7 +94,8 @@ func (a *Account) linesOfDay(r store.Reader, d daySum, opening Amount, after Pos
 		balance := opening + p.Before
 		for _, line := range p.Stretch.lines(r, a.ID) {
 			balance += line.Net
-			if line.Balance = balance; line.Net != 0 && line.Height > after.Height && !yield(line) {
+			line.Balance = balance
+			if line.Net != 0 && line.Height > after.Height && !yield(line) {
 				return false
 			}
 		}
@@ -131,7 +137,11 @@ func (a *Account) daysFrom(r store.Reader, from Day) iter.Seq[daySum] {
 		}
 		// A scan begins behind a whole key. Block 0 is January 1970, in which no line is dated.
 		for _, b := range dayBlocks.Scan(r, a.ID, store.CursorBefore(store.Uint64(max(from/blockDays-1, 0)))) {
-			if pending && newest < b.Number && !visit(dayBlock{Number: newest}) || !visit(b) {
+			newestComesFirst := pending && newest < b.Number
+			if newestComesFirst && !visit(dayBlock{Number: newest}) {
+				return
+			}
+			if !visit(b) {
 				return
 			}
 		}

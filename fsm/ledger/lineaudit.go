@@ -23,9 +23,13 @@ func linesAddUp(v *store.View) error {
 			if err := a.checkDay(v, d); err != nil {
 				return fmt.Errorf("account %s on %s: %w", a.ID, d.Day, err)
 			}
-			all.Debits, all.Credits, all.Stretches = all.Debits+d.Debits, all.Credits+d.Credits, all.Stretches+d.Stretches
+			all.Debits += d.Debits
+			all.Credits += d.Credits
+			all.Stretches += d.Stretches
 		}
-		if all.Debits > a.Debits || all.Credits > a.Credits || !erased && (all.Debits != a.Debits || all.Credits != a.Credits) {
+		exceeds := all.Debits > a.Debits || all.Credits > a.Credits
+		differs := all.Debits != a.Debits || all.Credits != a.Credits
+		if exceeds || !erased && differs {
 			return fmt.Errorf("account %s has debits %d and credits %d, its days %d and %d", a.ID, a.Debits, a.Credits, all.Debits, all.Credits)
 		}
 		checks[a.ID] = &lineCheck{unseen: all.Stretches}
@@ -51,10 +55,13 @@ func (a *Account) checkDay(v *store.View, d daySum) error {
 	for number := range d.Stretches {
 		p := a.stretchOf(v, d, number)
 		s := &p.Stretch
-		if s.Day != d.Day || s.First <= last || s.Last < s.First || s.Last > Size(v) || p.Before != sum.Credits-sum.Debits {
+		inOrder := last < s.First && s.First <= s.Last && s.Last <= Size(v)
+		if s.Day != d.Day || !inOrder || p.Before != sum.Credits-sum.Debits {
 			return fmt.Errorf("stretch %d is missing or out of place", number)
 		}
-		sum.Debits, sum.Credits, last = sum.Debits+s.Debits, sum.Credits+s.Credits, s.Last
+		sum.Debits += s.Debits
+		sum.Credits += s.Credits
+		last = s.Last
 	}
 	if sum != d {
 		return fmt.Errorf("its sums are %+v, those of its stretches %+v", d, sum)
@@ -76,14 +83,17 @@ func (c *lineCheck) add(v *store.View, leg Leg, at Position) error {
 	}
 	if at.Height > c.left.Last {
 		a, _ := accounts.Get(v, leg.Account)
-		if c.tenant, c.left = a.Tenant, a.stretchAt(v, at); c.left.First != at.Height {
+		c.tenant = a.Tenant
+		c.left = a.stretchAt(v, at)
+		if c.left.First != at.Height {
 			return fmt.Errorf("entry %d is in no stretch of its date", at.Height-1)
 		}
 	}
 	if page := journalPageOf(v, c.tenant, at); at.Day != c.left.Day || !page.has(at.Height) {
 		return fmt.Errorf("entry %d has another date, or is not in the journal", at.Height-1)
 	}
-	c.left.Debits, c.left.Credits = c.left.Debits-max(-leg.Net, 0), c.left.Credits-max(leg.Net, 0)
+	c.left.Debits -= max(-leg.Net, 0)
+	c.left.Credits -= max(leg.Net, 0)
 	if at.Height < c.left.Last {
 		return nil
 	}

@@ -35,9 +35,11 @@ func FirstOpen(r store.Reader, tenant string) (first Position, ok bool) {
 		more = false
 		for at := range Journal(r, tenant, Position{Day: day}, LastDay) {
 			if !ok || at.Height < first.Height {
-				first, ok = at, true
+				first = at
+				ok = true
 			}
-			day, more = at.Day+1, true
+			day = at.Day + 1
+			more = true
 			break
 		}
 	}

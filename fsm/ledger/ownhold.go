@@ -45,7 +45,10 @@ func Place(ctx *fsm.Context, h Hold) (Hold, error) {
 	if err := pend(ctx, h.Account, h.Amount); err != nil {
 		return Hold{}, err
 	}
-	h.ID, h.Tenant, h.Status, h.CreatedAt = ctx.NewOrderedID("hld"), a.Tenant, Held, ctx.Now
+	h.ID = ctx.NewOrderedID("hld")
+	h.Tenant = a.Tenant
+	h.Status = Held
+	h.CreatedAt = ctx.Now
 	holds.Put(ctx, h)
 	return h, nil
 }

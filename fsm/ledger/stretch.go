@@ -81,10 +81,12 @@ func (a *Account) index(ctx *fsm.Context, at Position, net Amount) {
 		b, _ := dayBlocks.Get(ctx, store.PairOf(a.ID, store.Uint64(s.Day/blockDays)))
 		switch p, d := b.add(a); p.Number {
 		case 0:
-			d.First, d.Last = s.First, s.Last
+			d.First = s.First
+			d.Last = s.Last
 		case 1:
 			stretches.Put(ctx, placed{Account: a.ID, Stretch: d.only(*s)})
-			d.First, d.Last = 0, 0
+			d.First = 0
+			d.Last = 0
 			fallthrough
 		default:
 			stretches.Put(ctx, p)
@@ -92,21 +94,29 @@ func (a *Account) index(ctx *fsm.Context, at Position, net Amount) {
 		dayBlocks.Put(ctx, b)
 		*s = Stretch{}
 	}
-	s.Day, s.First, s.Last, s.Lines = at.Day, cmp.Or(s.First, at.Height), at.Height, s.Lines+1
-	s.Debits, s.Credits = s.Debits+max(-net, 0), s.Credits+max(net, 0)
+	s.Day = at.Day
+	s.First = cmp.Or(s.First, at.Height)
+	s.Last = at.Height
+	s.Lines++
+	s.Debits += max(-net, 0)
+	s.Credits += max(net, 0)
 }
 
 // add counts the newest stretch of an account in the block of its day, and returns it with its place and its day.
 func (b *dayBlock) add(a *Account) (placed, *daySum) {
 	s := a.Newest
-	b.Account, b.Number, b.Days = a.ID, uint64(s.Day/blockDays), slices.Clone(b.Days) // Rows share no memory.
+	b.Account = a.ID
+	b.Number = uint64(s.Day / blockDays)
+	b.Days = slices.Clone(b.Days) // Rows share no memory.
 	at, found := slices.BinarySearchFunc(b.Days, s.Day, func(d daySum, day Day) int { return cmp.Compare(d.Day, day) })
 	if !found {
 		b.Days = slices.Insert(b.Days, at, daySum{Day: s.Day})
 	}
 	d := &b.Days[at]
 	p := placed{Account: a.ID, Number: d.Stretches, Before: d.Credits - d.Debits, Stretch: s}
-	d.Stretches, d.Debits, d.Credits = d.Stretches+1, d.Debits+s.Debits, d.Credits+s.Credits
+	d.Stretches++
+	d.Debits += s.Debits
+	d.Credits += s.Credits
 	return p, d
 }
 
@@ -117,7 +127,8 @@ func (s *Stretch) lines(r store.Reader, account store.ID) (lines []Line) {
 		next = slices.DeleteFunc(next, func(height uint64) bool { return height == at.Height })
 		f := BookedAt(r, at.Height-1)
 		if leg := f.legOf(account); leg >= 0 {
-			lines, next = append(lines, Line{Position: at, Fact: &f, Net: f.Legs[leg].Net}), append(next[:0], f.row.Link(leg).Account)
+			lines = append(lines, Line{Position: at, Fact: &f, Net: f.Legs[leg].Net})
+			next = append(next[:0], f.row.Link(leg).Account)
 		} else if f.Erased && len(f.Legs) == 0 {
 			for link := range f.row.Links() { // Version 1 has erased it. One of its links is this account's.
 				next = append(next, f.row.Link(link).Account)

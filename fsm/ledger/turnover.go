@@ -55,7 +55,8 @@ func TurnoversWithin(r store.Reader, tenant string, from, through Day) iter.Seq[
 		for jumped := true; jumped; {
 			jumped = false
 			for _, t := range turnovers.Scan(r, store.Text(tenant), after) {
-				if jumped = t.Day < from || t.Day > through; jumped {
+				jumped = t.Day < from || t.Day > through
+				if jumped {
 					passed := LastDay
 					if t.Day < from {
 						passed = from - 1
@@ -75,7 +76,9 @@ func TurnoversWithin(r store.Reader, tenant string, from, through Day) iter.Seq[
 func (t *Turnover) add(ctx *fsm.Context, a *Account, day Day, net Amount) {
 	if t.Day != day || t.Currency != a.Currency || t.Tenant != a.Tenant {
 		t.store(ctx)
-		t.Tenant, t.Currency, t.Day = a.Tenant, a.Currency, day
+		t.Tenant = a.Tenant
+		t.Currency = a.Currency
+		t.Day = day
 	}
 	t.Debits = t.Debits.Plus(Total(max(-net, 0)))
 	if a.Code == Fees || a.Code == Own && a.Kind == Revenue {
@@ -87,7 +90,8 @@ func (t *Turnover) add(ctx *fsm.Context, a *Account, day Day, net Amount) {
 func (t *Turnover) store(ctx *fsm.Context) {
 	if t.Debits != 0 || t.Fees != 0 {
 		before, _ := turnovers.Get(ctx, t.key())
-		t.Debits, t.Fees = t.Debits.Plus(before.Debits), t.Fees.PlusCapped(before.Fees)
+		t.Debits = t.Debits.Plus(before.Debits)
+		t.Fees = t.Fees.PlusCapped(before.Fees)
 		turnovers.Put(ctx, *t)
 	}
 	*t = Turnover{}

@@ -100,8 +100,11 @@ func OverdraftOf(a *ledger.Account) ledger.Amount {
 }
 
 func setOverdraft(a *ledger.Account, overdraft ledger.Amount) {
-	if a.Flags, a.CreditLimit = a.Flags&^ledger.NoOverdraft, 0; overdraft != Unlimited {
-		a.Flags, a.CreditLimit = a.Flags|ledger.NoOverdraft, overdraft
+	a.Flags = a.Flags &^ ledger.NoOverdraft
+	a.CreditLimit = 0
+	if overdraft != Unlimited {
+		a.Flags = a.Flags | ledger.NoOverdraft
+		a.CreditLimit = overdraft
 	}
 }
 
@@ -134,7 +137,8 @@ func openAccount(ctx *fsm.Context, c Opening) (Account, error) {
 func openIn(ctx *fsm.Context, name string, c Opening) (Account, error) {
 	if a, exists := ledger.Named(ctx, name, c.Name); exists {
 		t, _ := accountTexts.Get(ctx, a.ID)
-		if a.Kind != c.Kind || a.Currency != c.Currency || OverdraftOf(&a) != c.Overdraft || !slices.Equal(t.Texts.Tags, c.Texts.Tags) {
+		sameTerms := a.Kind == c.Kind && a.Currency == c.Currency && OverdraftOf(&a) == c.Overdraft
+		if !sameTerms || !slices.Equal(t.Texts.Tags, c.Texts.Tags) {
 			return Account{}, ErrAccountExists.With(field("name"))
 		}
 		found := Describe(ctx, a)

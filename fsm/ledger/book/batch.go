@@ -36,7 +36,8 @@ func (r Results) Rows() []Result {
 	others, booked := r.Others, uint64(0)
 	for place := range uint64(len(rows)) {
 		if len(others) > 0 && others[0].Place == place {
-			rows[place], others = others[0], others[1:]
+			rows[place] = others[0]
+			others = others[1:]
 			continue
 		}
 		rows[place] = Result{ID: ledgerchain.TransactionID(r.First+booked, 0, [tagBytes]byte(r.Tags[booked*tagBytes:])), Place: place}

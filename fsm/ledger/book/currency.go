@@ -61,7 +61,8 @@ type Defined struct {
 }
 
 func defineCurrency(ctx *fsm.Context, c Currency) (_ Defined, err error) {
-	if c.Ledger, err = writing(ctx); err != nil {
+	c.Ledger, err = writing(ctx)
+	if err != nil {
 		return Defined{}, err
 	}
 	decimals, known := Decimals(ctx, c.Ledger, c.Code)

@@ -134,7 +134,8 @@ func Events(r store.Reader, l Ledger, after store.Time) iter.Seq[Event] {
 // Hold returns the hold of an event as that has left it.
 func (e *Event) Hold(r store.Reader) ledger.Hold {
 	h, _ := ledger.HoldOf(r, e.Subject)
-	h.Taken, h.Status = e.Taken, e.Status
+	h.Taken = e.Taken
+	h.Status = e.Status
 	return h
 }
 

@@ -79,8 +79,10 @@ func placeHold(ctx *fsm.Context, p Placing) (Hold, error) {
 	case credit.Flags&ledger.Closed != 0:
 		return Hold{}, ledger.ErrClosed.With(fsm.Text("account", p.Posting.Credit), field("credit"))
 	}
-	h.Account, h.Credit = debit.ID, credit.ID
-	if h, err = ledger.Place(ctx, h); err != nil {
+	h.Account = debit.ID
+	h.Credit = credit.ID
+	h, err = ledger.Place(ctx, h)
+	if err != nil {
 		return Hold{}, blame(err, "debit")
 	}
 	if p.Reference.Text != "" {
@@ -140,23 +142,27 @@ func captureHold(ctx *fsm.Context, c Capture) (Hold, error) {
 	}
 	named, member, sum := DescribeHold(ctx, h), "postings", ledger.Amount(0)
 	if len(c.Postings) == 0 {
-		member, c.Postings = "amount", []Posting{{named.Debit, named.Credit, cmp.Or(c.Amount, h.Remaining())}}
+		member = "amount"
+		c.Postings = []Posting{{named.Debit, named.Credit, cmp.Or(c.Amount, h.Remaining())}}
 	}
 	for _, p := range c.Postings {
-		if sum += p.Amount; p.Debit != named.Debit {
+		sum += p.Amount
+		if p.Debit != named.Debit {
 			return Hold{}, invalid("debit", "must be the account of the hold, "+named.Debit)
 		}
 	}
 	if sum > h.Remaining() {
 		return Hold{}, ErrExceedsHold.With(field(member), fsm.Number("remaining", int64(h.Remaining())))
 	}
-	if named.State, err = ledger.Take(ctx, h, sum, !c.Partial); err != nil {
+	named.State, err = ledger.Take(ctx, h, sum, !c.Partial)
+	if err != nil {
 		return Hold{}, err
 	}
 	err = withClerk(ctx, func(books *clerk) error {
 		t := ledger.Transaction{Covered: h.Account, Private: []ledger.Member{ledger.Text(holdMember, string(h.ID))}}
 		done, err := books.book(&Draft{Postings: c.Postings, Texts: c.Texts, Offset: c.Offset}, t)
-		if named.Transaction = done.ID; err == nil {
+		named.Transaction = done.ID
+		if err == nil {
 			recordHold(ctx, HoldCaptured, named.State, books.height)
 		}
 		return err

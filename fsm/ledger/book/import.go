@@ -126,7 +126,8 @@ func importStep(ctx *fsm.Context, s Step) (done Stepped, err error) {
 		return done, nil
 	}
 	p, _ := permits.Get(ctx, nameIn(s.Ledger, s.File))
-	if p.Added += done.Opened + done.Booked; ctx.Now >= p.Until || p.Added > p.Import.Accounts+p.Import.Transactions {
+	p.Added += done.Opened + done.Booked
+	if ctx.Now >= p.Until || p.Added > p.Import.Accounts+p.Import.Transactions {
 		return Stepped{}, ErrNoImport
 	}
 	permits.Put(ctx, p)

@@ -40,7 +40,9 @@ func detailsAddUp(v *store.View) error {
 	for range reversals.Scan(v, store.All{}, nil) {
 		reversing--
 	}
-	if length := allDetails.Length(v); length != booked || listed != booked || marked != booked || reversing != 0 {
+	length := allDetails.Length(v)
+	countsAgree := length == booked && listed == booked && marked == booked
+	if !countsAgree || reversing != 0 {
 		return fmt.Errorf("%d transactions have %d details, ledgers list %d by date and %d by booking, or a reversal has no entry", booked, length, listed, marked)
 	}
 	return nil

@@ -7,10 +7,15 @@ const MaxName = 200
 // by colons, beginning with a letter or digit. That of a ledger is one such segment.
 func IsName(name string) bool {
 	for i := range len(name) {
-		switch c := name[i]; {
-		case c >= 'a' && c <= 'z', c >= 'A' && c <= 'Z', c >= '0' && c <= '9':
-		case i > 0 && (c == '_' || c == '.' || c == '-'):
-		case i > 0 && c == ':' && name[i-1] != ':' && i < len(name)-1:
+		c := name[i]
+		isLetter := c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z'
+		isDigit := c >= '0' && c <= '9'
+		isMark := c == '_' || c == '.' || c == '-'
+		isInside := i > 0 && i < len(name)-1
+		switch {
+		case isLetter, isDigit:
+		case isMark && i > 0:
+		case c == ':' && isInside && name[i-1] != ':':
 		default:
 			return false
 		}

@@ -143,7 +143,8 @@ func (p *Period) hash(ctx *fsm.Context, count int) error {
 		if err != nil {
 			return err
 		}
-		p.Height, p.Entry = posted.Height, posted.Entry()
+		p.Height = posted.Height
+		p.Entry = posted.Entry()
 	}
 	periods.Put(ctx, *p)
 	return nil

@@ -106,7 +106,8 @@ func (c *clerk) book(d *Draft, t ledger.Transaction) (Booked, error) {
 	if d.Day != 0 && d.Day <= locked {
 		return Booked{}, closed("date", locked)
 	}
-	if t.Day = cmp.Or(d.Day, today); t.Day > today {
+	t.Day = cmp.Or(d.Day, today)
+	if t.Day > today {
 		return Booked{}, ErrFuture.With(field("date"), fsm.Text("today", today.String()))
 	}
 	if err := c.resolve(d.Postings, &t); err != nil {
@@ -149,7 +150,8 @@ func (c *clerk) account(name, member string) (ledger.Account, error) {
 func (c *clerk) sides(p *Posting) (debit, credit ledger.Account, err error) {
 	debit, errDebit := c.account(p.Debit, "debit")
 	credit, errCredit := c.account(p.Credit, "credit")
-	if err = cmp.Or(errDebit, errCredit); err == nil && debit.Currency != credit.Currency {
+	err = cmp.Or(errDebit, errCredit)
+	if err == nil && debit.Currency != credit.Currency {
 		err = ledger.ErrCurrency.With(field("credit"), fsm.Text("account", p.Credit))
 	}
 	return debit, credit, err
@@ -157,7 +159,10 @@ func (c *clerk) sides(p *Posting) (debit, credit ledger.Account, err error) {
 
 // resolve fills a transaction in. It gets a currency and an amount unless it has several currencies.
 func (c *clerk) resolve(postings []Posting, t *ledger.Transaction) error {
-	t.Tenant, t.Module, t.Kind, t.Postings = c.ledger, Platform, transactionEntry, make([]ledger.Posting, len(postings))
+	t.Tenant = c.ledger
+	t.Module = Platform
+	t.Kind = transactionEntry
+	t.Postings = make([]ledger.Posting, len(postings))
 	mixed := false
 	for i := range postings {
 		debit, credit, err := c.sides(&postings[i])
@@ -166,10 +171,12 @@ func (c *clerk) resolve(postings []Posting, t *ledger.Transaction) error {
 		}
 		mixed = mixed || i > 0 && debit.Currency != t.Currency
 		t.Postings[i] = ledger.Posting{Debit: debit.ID, Credit: credit.ID, Amount: postings[i].Amount}
-		t.Currency, t.Amount = debit.Currency, min(t.Amount+int64(postings[i].Amount), int64(ledger.MaxAmount))
+		t.Currency = debit.Currency
+		t.Amount = min(t.Amount+int64(postings[i].Amount), int64(ledger.MaxAmount))
 	}
 	if mixed {
-		t.Currency, t.Amount = "", 0
+		t.Currency = ""
+		t.Amount = 0
 	}
 	return nil
 }

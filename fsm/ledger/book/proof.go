@@ -59,8 +59,12 @@ func (p *Period) leaves(r store.Reader, first string, most uint64) (balances []l
 			b.Decimals, _ = Decimals(r, p.Ledger, a.Currency)
 		}
 		debits, credits := a.Through(r, p.Through)
-		b.Account, b.Currency, b.Balance = name, a.Currency, int64(a.Signed(credits-debits))
-		if balances, hashes = append(balances, b), append(hashes, b.Leaf(p.salt(name))); uint64(len(hashes)) == most {
+		b.Account = name
+		b.Currency = a.Currency
+		b.Balance = int64(a.Signed(credits - debits))
+		balances = append(balances, b)
+		hashes = append(hashes, b.Leaf(p.salt(name)))
+		if uint64(len(hashes)) == most {
 			break
 		}
 	}
@@ -78,7 +82,8 @@ func (p *Period) addBlock(ctx *fsm.Context) bool {
 	balances, hashes := p.leaves(ctx, ledger.NameAfter(p.Last), blockLeaves)
 	if count := len(hashes); count > 0 {
 		blocks.Put(ctx, block{p.Ledger, p.Through, balances[0].Account, uint64(count), ledgerchain.RootOf(hashes)})
-		p.Accounts, p.Last = p.Accounts+uint64(count), balances[count-1].Account
+		p.Accounts += uint64(count)
+		p.Last = balances[count-1].Account
 	}
 	return len(hashes) == blockLeaves
 }

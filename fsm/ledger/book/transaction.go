@@ -58,10 +58,13 @@ func summary(r store.Reader, f *ledger.Fact) (Transaction, details) {
 	t := Transaction{ID: f.TransactionID(), Entry: f.ID, At: store.Time(f.Entry.Time), Day: f.Day(r)}
 	e, own := detailsOf(r, f)
 	if !own {
-		t.Kind, t.Reference = f.Kind, ReferenceOf(f)
+		t.Kind = f.Kind
+		t.Reference = ReferenceOf(f)
 		return t, e
 	}
-	t.Reference, t.Reverses, t.Hold = f.PrivateText(referenceMember), f.PrivateText(reversesMember), store.ID(f.PrivateText(holdMember))
+	t.Reference = f.PrivateText(referenceMember)
+	t.Reverses = f.PrivateText(reversesMember)
+	t.Hold = store.ID(f.PrivateText(holdMember))
 	t.Texts = e.Texts.Sealed
 	if reversed, ok := reversals.Get(r, store.Uint64(f.Entry.Index+1)); ok {
 		reversal := ledger.FactAt(r, reversed.By-1)
@@ -122,7 +125,8 @@ func pairUp(legs []ledger.Leg) (splits []split) {
 		for credit := range left {
 			if amount := min(-left[debit].Net, left[credit].Net); amount > 0 {
 				splits = append(splits, split{uint64(debit), uint64(credit), amount})
-				left[debit].Net, left[credit].Net = left[debit].Net+amount, left[credit].Net-amount
+				left[debit].Net += amount
+				left[credit].Net -= amount
 			}
 		}
 	}
@@ -183,7 +187,9 @@ func (want *Filter) candidates(r store.Reader) iter.Seq[ledger.Position] {
 		case want.Reference != "":
 			if height, ok := ByReference(r, want.Ledger, want.Reference); ok {
 				f := ledger.FactAt(r, height-1)
-				if day := f.Day(r); day <= want.Through && (day > after.Day || day == after.Day && height > after.Height) {
+				day := f.Day(r)
+				isAfter := day > after.Day || day == after.Day && height > after.Height
+				if day <= want.Through && isAfter {
 					yield(ledger.Position{Day: day, Height: height})
 				}
 			}
