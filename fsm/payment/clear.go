@@ -91,7 +91,10 @@ func clearLine(ctx *fsm.Context, c Clear) (Unmatched, error) {
 	if c.As != AsDismissed {
 		u.Payment = p.ID
 	}
-	u.EndedAt, u.EndedBy, u.Ending, u.Cleared = ctx.Now, store.ID(ctx.Actor.ID), c.Note, c.As
+	u.EndedAt = ctx.Now
+	u.EndedBy = store.ID(ctx.Actor.ID)
+	u.Ending = c.Note
+	u.Cleared = c.As
 	unmatched.Put(ctx, u)
 	if err := u.closedByHand(ctx); err != nil {
 		return Unmatched{}, err

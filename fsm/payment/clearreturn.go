@@ -63,7 +63,8 @@ func (u *Unmatched) sendBack(ctx *fsm.Context, payer string) (Payment, error) {
 		Out: Outgoing{AskedBy: store.ID(ctx.Actor.ID), Line: u.External},
 	}
 	if lost, sent := lostPayouts.Get(ctx, p.ID); sent {
-		p.Status, p.Out.Batch = Submitted, lost.Batch
+		p.Status = Submitted
+		p.Out.Batch = lost.Batch
 	}
 	posted, err := p.postReturn(ctx, false)
 	if err != nil {
@@ -85,7 +86,8 @@ func (p *Payment) settleReturn(ctx *fsm.Context) error {
 	if _, err := p.postReturn(ctx, true); err != nil {
 		return err
 	}
-	p.Status, p.EndedAt = Settled, ctx.Now
+	p.Status = Settled
+	p.EndedAt = ctx.Now
 	p.save(ctx)
 	return nil
 }
@@ -103,7 +105,10 @@ func (p *Payment) failReturn(ctx *fsm.Context, reason, external string) error {
 			return err
 		}
 	}
-	p.Status, p.Reason, p.Out.ReturnedAt, p.Out.ReturnedBy = status, reason, ctx.Now, external
+	p.Status = status
+	p.Reason = reason
+	p.Out.ReturnedAt = ctx.Now
+	p.Out.ReturnedBy = external
 	p.save(ctx)
 	id := externalOf(p.Tenant, Bank, p.Out.Line)
 	u, _ := unmatched.Get(ctx, id)

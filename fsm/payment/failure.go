@@ -56,8 +56,10 @@ func (r *Reversal) refunded() ledger.Amount {
 // had failed by then, so these are added to it, also if they become known later. Within one second,
 // a failure is taken to come after the sum.
 func (r *Reversal) learnSum(c *Taken) {
-	if !c.Gross && c.At != 0 && (c.At > r.StatedAt || c.At == r.StatedAt && c.Refunded > r.Stated) {
-		r.Stated, r.StatedAt = c.Refunded, c.At
+	isNewer := c.At > r.StatedAt || c.At == r.StatedAt && c.Refunded > r.Stated
+	if !c.Gross && c.At != 0 && isNewer {
+		r.Stated = c.Refunded
+		r.StatedAt = c.At
 	}
 	gross := r.Stated
 	for _, f := range r.Failed {
@@ -65,7 +67,8 @@ func (r *Reversal) learnSum(c *Taken) {
 			gross += f.Amount
 		}
 	}
-	r.Refunded, r.Through = max(r.Refunded, c.Refunded, gross), max(r.Through, c.At)
+	r.Refunded = max(r.Refunded, c.Refunded, gross)
+	r.Through = max(r.Through, c.At)
 }
 
 // learnFailures adds the failures of c, and tells whether a new one waits for a person.
@@ -81,10 +84,12 @@ func (r *Reversal) learnFailures(ctx *fsm.Context, c *Taken) (waits bool, err er
 		if f.Amount < 1 || f.Amount > ledger.MaxAmount || len(r.Failed) == MaxFailures {
 			return false, ledger.ErrTooLarge
 		}
-		if f.Waits, err = r.fail(ctx, &f); err != nil {
+		f.Waits, err = r.fail(ctx, &f)
+		if err != nil {
 			return false, err
 		}
-		r.Failed, waits = append(r.Failed, f), waits || f.Waits
+		r.Failed = append(r.Failed, f)
+		waits = waits || f.Waits
 	}
 	return waits, nil
 }
@@ -94,7 +99,8 @@ func (r *Reversal) learnFailures(ctx *fsm.Context, c *Taken) (waits bool, err er
 // so the wallet pays nothing more if the person makes the refund again at the rail.
 func (r *Reversal) fail(ctx *fsm.Context, f *FailedRefund) (waits bool, err error) {
 	refund, own := payments.Get(ctx, f.Own)
-	if own = own && refund.Tenant == r.Tenant && refund.Direction == Back; own && refund.Status == Submitted {
+	own = own && refund.Tenant == r.Tenant && refund.Direction == Back
+	if own && refund.Status == Submitted {
 		return false, ErrUnanswered
 	}
 	if own && refund.Status == Settled {
@@ -107,10 +113,12 @@ func (r *Reversal) fail(ctx *fsm.Context, f *FailedRefund) (waits bool, err erro
 			return true, nil
 		}
 		unmatched.Delete(ctx, id) // version 1 lets every failure wait
-		refund.Status, refund.Reason = Failed, f.Reason
+		refund.Status = Failed
+		refund.Reason = f.Reason
 		payments.Put(ctx, refund)
 		refund.notReturned(ctx)
-		r.Ordered, r.Own = max(r.Ordered-refund.Amount, 0), max(r.Own-refund.Amount, 0)
+		r.Ordered = max(r.Ordered-refund.Amount, 0)
+		r.Own = max(r.Own-refund.Amount, 0)
 	} else if r.Counted != 0 && f.MadeAt <= r.Counted {
 		r.Ordered = max(r.Ordered-f.Amount, r.Own)
 	}
@@ -123,6 +131,7 @@ func (r *Reversal) count(ctx *fsm.Context) {
 		r.Own = r.Ordered // version 1 has not kept them apart
 	}
 	if sum := r.refunded(); sum > r.Ordered {
-		r.Ordered, r.Counted = sum, cmp.Or(r.Through, ctx.Now)
+		r.Ordered = sum
+		r.Counted = cmp.Or(r.Through, ctx.Now)
 	}
 }

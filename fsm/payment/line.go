@@ -114,28 +114,38 @@ const mostReferences = 12
 func (l *Line) Learn(again *Line) (learnt bool) {
 	for _, m := range again.Mentions {
 		if _, known := l.In(m.Format); !known {
-			l.Mentions, learnt = append(slices.Clip(l.Mentions), m), true // rows share no memory
+			l.Mentions = append(slices.Clip(l.Mentions), m) // rows share no memory
+			learnt = true
 		}
 	}
 	for _, reference := range again.References {
 		if len(l.References) < mostReferences && !slices.Contains(l.References, reference) {
-			l.References, learnt = append(slices.Clip(l.References), reference), true
+			l.References = append(slices.Clip(l.References), reference)
+			learnt = true
 		}
 	}
 	if l.Undated && !again.Undated {
-		l.Day, l.ValueDay, l.Undated, learnt = again.Day, again.ValueDay, false, true
+		l.Day = again.Day
+		l.ValueDay = again.ValueDay
+		l.Undated = false
+		learnt = true
 	}
 	if !l.Reversal && again.Reversal {
-		l.Reversal, learnt = true, true
+		l.Reversal = true
+		learnt = true
 	}
 	if !l.Stripe && again.Stripe {
-		l.Stripe, learnt = true, true
+		l.Stripe = true
+		learnt = true
 	}
 	if l.UETR == 0 && again.UETR != 0 {
-		l.UETR, learnt = again.UETR, true
+		l.UETR = again.UETR
+		learnt = true
 	}
 	if l.Names == 0 && again.Names != 0 {
-		l.Names, l.Details, learnt = again.Names, again.Details, true
+		l.Names = again.Names
+		l.Details = again.Details
+		learnt = true
 	}
 	return learnt
 }

@@ -16,7 +16,8 @@ const NearDays = 7
 func (l *Line) name(ctx *fsm.Context, r *Receipt) {
 	if r.External != "" {
 		// Version 1 has kept the apostrophe with which a CSV file marks a number as text.
-		if l.External = "'" + r.External; !l.Undated || !l.idIsUsed(ctx) {
+		l.External = "'" + r.External
+		if !l.Undated || !l.idIsUsed(ctx) {
 			l.External = r.External
 		}
 		l.External = bookingID(ctx, l.Tenant, l.External, r.Debit)
@@ -42,16 +43,19 @@ func (l *Line) mayHaveID(ctx *fsm.Context, r *Receipt) bool {
 	p, debit, used := booked(ctx, id)
 	u, stated := unmatched.Get(ctx, id)
 	isStated := stated && u.Amount == r.Amount && u.Currency == r.Currency && u.Debit == r.Debit
-	if stated && used && u.Reason == OtherFacts && u.Payment == p.ID && u.Amount != p.Amount {
+	contradictsPayment := u.Reason == OtherFacts && u.Payment == p.ID && u.Amount != p.Amount
+	if stated && used && contradictsPayment {
 		// Version 1 has booked one line under this id, and has set another one aside.
-		if stated = false; isStated {
+		stated = false
+		if isStated {
 			l.replace(ctx, &u)
 			return false
 		}
 	}
 	if owner, owned := LineOf(ctx, l.Tenant, l.External); owned || aliases.Has(ctx, id) {
 		// Without a date the reference is all there is, so the line may be a corrected copy.
-		if owned && l.Undated && l.Amount < 0 == (owner.Amount < 0) && !l.sharesSource(&owner) {
+		sameWay := owned && (l.Amount < 0) == (owner.Amount < 0)
+		if sameWay && l.Undated && !l.sharesSource(&owner) {
 			l.suspect(r)
 		}
 		return false
@@ -80,11 +84,14 @@ func (l *Line) mayHaveID(ctx *fsm.Context, r *Receipt) bool {
 func (l *Line) mayBe(r *Receipt, sameFacts bool, since store.Time, isPayout, isBooked bool) bool {
 	switch later := l.bookedAfter(since); {
 	case sameFacts && (isPayout || !later):
-		l.Doubt, l.Like = "", 0
+		l.Doubt = ""
+		l.Like = 0
 		return true
 	case sameFacts:
 		l.Doubt = Doubtful
-	case isBooked && !l.bookedAfter(since.Add(NearDays*store.Day)), !later && l.Parts == 0:
+	case isBooked && !l.bookedAfter(since.Add(NearDays*store.Day)):
+		l.suspect(r)
+	case !later && l.Parts == 0:
 		l.suspect(r)
 	}
 	return false

@@ -100,7 +100,8 @@ func bookProvider(ctx *fsm.Context, c ProviderPage) (fsm.Nothing, error) {
 	}
 	check := ProviderCheckOf(ctx, c.Tenant)
 	for _, e := range c.Entries {
-		if e.Tenant = c.Tenant; HasProviderEntry(ctx, c.Tenant, e.ID) {
+		e.Tenant = c.Tenant
+		if HasProviderEntry(ctx, c.Tenant, e.ID) {
 			continue
 		}
 		if max(e.Amount, e.Fee, e.Original) > ledger.MaxAmount || min(e.Amount, e.Fee, e.Original) < -ledger.MaxAmount {
@@ -117,7 +118,9 @@ func bookProvider(ctx *fsm.Context, c ProviderPage) (fsm.Nothing, error) {
 			check.Unreadable++
 		}
 	}
-	check.Tenant, check.Cursor, check.Recovered = c.Tenant, c.Next, check.Recovered+c.Recovered
+	check.Tenant = c.Tenant
+	check.Cursor = c.Next
+	check.Recovered += c.Recovered
 	if c.Next.After == "" {
 		check.CheckedAt = ctx.Now
 	}

@@ -74,7 +74,10 @@ func postSigned(ctx *fsm.Context, t ledger.Transaction, p ledger.Posting, extern
 	if p.Amount < 0 {
 		p = ledger.Posting{Debit: p.Credit, Credit: p.Debit, Amount: -p.Amount}
 	}
-	t.Module, t.Amount, t.Postings, t.Private = t.Tenant, int64(p.Amount), []ledger.Posting{p}, []ledger.Member{ledger.Text("externalRef", external)}
+	t.Module = t.Tenant
+	t.Amount = int64(p.Amount)
+	t.Postings = []ledger.Posting{p}
+	t.Private = []ledger.Member{ledger.Text("externalRef", external)}
 	_, err := ledger.Post(ctx, &t)
 	return err
 }
@@ -124,6 +127,8 @@ func providerCurrencies(r store.Reader, tenant string) []string {
 func (b *Books) addProviderFees(r store.Reader, tenant string) {
 	for _, part := range [...]string{Stripe, disputeFees} {
 		a, _ := ledger.Get(r, ledger.Clearing(tenant, ledger.ProviderFees, b.Currency, part))
-		b.Own, b.BankIn, b.BankOut = b.Own+a.Balance(), b.BankIn+a.Credits, b.BankOut+a.Debits
+		b.Own += a.Balance()
+		b.BankIn += a.Credits
+		b.BankOut += a.Debits
 	}
 }

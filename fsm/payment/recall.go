@@ -33,7 +33,8 @@ func (l *Line) undoes(ctx *fsm.Context, r *Receipt, former string) Payment {
 		}
 	}
 	p, debit, used := booked(ctx, externalOf(l.Tenant, Bank, former))
-	if !used || debit == r.Debit || p.Amount < r.Amount || p.Amount > r.Amount && l.reused(ctx, PlainReference(former)) {
+	mayBeUndone := used && debit != r.Debit && p.Amount >= r.Amount
+	if !mayBeUndone || p.Amount > r.Amount && l.reused(ctx, PlainReference(former)) {
 		return Payment{}
 	}
 	return p
@@ -78,7 +79,8 @@ func (l *Line) followRecall(ctx *fsm.Context, isBooked bool) error {
 func (l *Line) waitingOpposite(r store.Reader) (Line, Unmatched, bool) {
 	first, last := l.stated(), Day(math.MaxInt32)
 	if l.Reversal {
-		first, last = 0, cmp.Or(first, last)
+		last = cmp.Or(first, last)
+		first = 0
 	}
 	for _, c := range l.opposites() {
 		seen := 0
@@ -103,11 +105,14 @@ func (l *Line) onlyPayment(r store.Reader, c Clue) (only Payment, found bool) {
 	}
 	for earlier := range Lines(r, c, 0, last) {
 		p, _, used := booked(r, externalOf(l.Tenant, Bank, earlier.External))
-		if count++; count > mostUndone || !used || found && (p.Wallet != only.Wallet || p.Direction == Out) {
+		count++
+		ambiguous := found && (p.Wallet != only.Wallet || p.Direction == Out)
+		if count > mostUndone || !used || ambiguous {
 			return Payment{}, true
 		}
 		if !found || p.Status != Reversed {
-			only, found = p, true
+			only = p
+			found = true
 		}
 	}
 	return only, found

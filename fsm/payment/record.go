@@ -85,7 +85,8 @@ func recordLines(ctx *fsm.Context, c Step) (Credits, error) {
 	for i := range c.Lines {
 		var err error
 		s := &c.Lines[i]
-		if done.Rows[i], err = s.record(ctx, c.Tenant); err != nil {
+		done.Rows[i], err = s.record(ctx, c.Tenant)
+		if err != nil {
 			return Credits{}, err
 		}
 		intake.Lines = max(intake.Lines, s.Line.Number)
@@ -99,10 +100,14 @@ func recordLines(ctx *fsm.Context, c Step) (Credits, error) {
 		files.Put(ctx, file{c.Tenant, c.File})
 	}
 	for _, s := range c.Statements {
-		s.Tenant, s.At = c.Tenant, ctx.Now
+		s.Tenant = c.Tenant
+		s.At = ctx.Now
 		statements.Put(ctx, s)
 	}
-	intake.Tenant, intake.Steps, intake.Since, intake.Columns = c.Tenant, intake.Steps+1, cmp.Or(intake.Since, ctx.Now), cmp.Or(c.Columns, intake.Columns)
+	intake.Tenant = c.Tenant
+	intake.Steps++
+	intake.Since = cmp.Or(intake.Since, ctx.Now)
+	intake.Columns = cmp.Or(c.Columns, intake.Columns)
 	intakes.Put(ctx, intake)
 	return done, nil
 }
@@ -114,17 +119,22 @@ func (s *Stated) record(ctx *fsm.Context, tenant string) (Credit, error) {
 		return Credit{Repeated: true}, nil
 	}
 	r := &s.Receipt
-	r.Amount, r.Currency, r.Debit = max(s.Line.Amount, -s.Line.Amount), s.Line.Currency, s.Line.Amount < 0
+	r.Amount = max(s.Line.Amount, -s.Line.Amount)
+	r.Currency = s.Line.Currency
+	r.Debit = s.Line.Amount < 0
 	splitBefore, twice := l.Parts > 0, false
 	if stored {
 		l.Learn(&s.Line)
 		twice = l.answerTo(ctx, r)
 		if s.Certain {
-			l.Doubt, l.Like = "", 0
+			l.Doubt = ""
+			l.Like = 0
 		}
 	} else {
 		l = s.Line
-		if l.Tenant, l.At = tenant, ctx.Now; l.Undated {
+		l.Tenant = tenant
+		l.At = ctx.Now
+		if l.Undated {
 			l.Day = DayOf(ctx.Now)
 		}
 		l.name(ctx, r)
@@ -134,7 +144,8 @@ func (s *Stated) record(ctx *fsm.Context, tenant string) (Credit, error) {
 	}
 	entry, _ := LineAt(ctx, tenant, l.Entry)
 	if !stored && l.Doubt == "" && entry.Doubt != "" {
-		l.Doubt, l.Like = entry.Doubt, entry.Number
+		l.Doubt = entry.Doubt
+		l.Like = entry.Number
 	}
 	lines.Put(ctx, l)
 	if closed, ok := LineAt(ctx, tenant, s.Line.Entry); ok && s.Closes {
@@ -152,9 +163,11 @@ func (s *Stated) record(ctx *fsm.Context, tenant string) (Credit, error) {
 
 // split lets the parts of an entry count in its place, unless its sum has been dealt with.
 func (l *Line) split(ctx *fsm.Context, parts int64) {
-	l.Parts, l.Open = parts, true
+	l.Parts = parts
+	l.Open = true
 	id := externalOf(l.Tenant, Bank, l.External)
-	if _, _, l.Whole = booked(ctx, id); l.Whole {
+	_, _, l.Whole = booked(ctx, id)
+	if l.Whole {
 		return
 	}
 	if u, stated := unmatched.Get(ctx, id); stated && u.Waits() {
@@ -186,7 +199,8 @@ func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
 	case l.Batch:
 		credit = Credit{Reason: BatchTotal}
 	default:
-		if credit, err = l.match(ctx, r, former); err != nil {
+		credit, err = l.match(ctx, r, former)
+		if err != nil {
 			return Credit{}, err
 		}
 	}
@@ -199,14 +213,18 @@ func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
 			return Credit{}, err
 		}
 	}
+	doubtEnds := u.Reason == Doubtful && credit.Reason != Doubtful
+	learnsPayment := u.Payment == "" && credit.Payment != ""
 	switch {
 	case credit.Reason == "":
 		endWait(ctx, id, r.Amount, r.Currency)
 		return credit, l.followRecall(ctx, true)
 	case !stated:
 		setAside(ctx, l.Tenant, Bank, r, credit)
-	case u.Reason == Doubtful && credit.Reason != Doubtful, u.Payment == "" && credit.Payment != "":
-		u.Reason, u.Payment, u.Reference = credit.Reason, credit.Payment, r.Reference
+	case doubtEnds, learnsPayment:
+		u.Reason = credit.Reason
+		u.Payment = credit.Payment
+		u.Reference = r.Reference
 		unmatched.Put(ctx, u)
 	}
 	credit.Line = l.External
@@ -221,7 +239,10 @@ func linesAddUp(v *store.View) error {
 			return fmt.Errorf("line %d of %s has no entry, or a number that is not given out", l.Number, l.Tenant)
 		}
 		id := externalOf(l.Tenant, Bank, l.External)
-		if _, _, used := booked(v, id); !used && !unmatched.Has(v, id) && !splits.Has(v, id) && !entry.Whole && l.Amount != 0 {
+		_, _, used := booked(v, id)
+		accountedFor := used || unmatched.Has(v, id) || splits.Has(v, id)
+		hasOwnMoney := !entry.Whole && l.Amount != 0
+		if hasOwnMoney && !accountedFor {
 			return fmt.Errorf("line %d of %s is not booked and does not wait", l.Number, l.Tenant)
 		}
 	}

@@ -144,13 +144,16 @@ func (s *Sent) enter(ctx *fsm.Context, tenant string) (marked int64, err error) 
 		if p, known := PayoutByDigits(ctx, tenant, digits); !known {
 			lostPayouts.Put(ctx, lostPayout{store.ID("po_" + digits), b.Number})
 		} else if p.Unsent() {
-			p.Status, p.ApprovedAt, p.Out.Batch = Submitted, cmp.Or(p.ApprovedAt, ctx.Now), b.Number
+			p.Status = Submitted
+			p.ApprovedAt = cmp.Or(p.ApprovedAt, ctx.Now)
+			p.Out.Batch = b.Number
 			p.save(ctx)
 			marked++
 		}
 	}
 	if marked > 0 || !taken {
-		b.Count, b.Message = b.Count+marked, cmp.Or(b.Message, s.Message)
+		b.Count += marked
+		b.Message = cmp.Or(b.Message, s.Message)
 		batches.Put(ctx, b)
 	}
 	return marked, nil

@@ -94,7 +94,8 @@ const nearStatements = 50
 // follows tells that nothing is missing before a statement that opens when the last has closed.
 func (s *Statement) follows(last *Statement, before, behind []Statement) bool {
 	for _, other := range slices.Concat(before, behind) {
-		if other.Source == s.Source || other.Account != s.Account || other.Currency != s.Currency || other.Closing.Day < last.Closing.Day {
+		sameAccount := other.Account == s.Account && other.Currency == s.Currency
+		if other.Source == s.Source || !sameAccount || other.Closing.Day < last.Closing.Day {
 			continue
 		}
 		if other.Closing.Amount == s.Opening.Amount && other.Closing.Day <= s.Opening.Day && !s.skipsNumbers(&other) {

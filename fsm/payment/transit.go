@@ -95,7 +95,9 @@ func (t *transit) arrive(ctx *fsm.Context, u Unmatched) error {
 	if u.ID == "" {
 		u.ID = ctx.NewID("unm")
 	}
-	t.Open, u.Cleared, u.EndedAt = 0, AsProviderPayout, cmp.Or(u.EndedAt, ctx.Now)
+	t.Open = 0
+	u.Cleared = AsProviderPayout
+	u.EndedAt = cmp.Or(u.EndedAt, ctx.Now)
 	transits.Put(ctx, *t)
 	unmatched.Put(ctx, u)
 	return postSigned(ctx, ledger.Transaction{Tenant: t.Tenant, Kind: providerPayoutEntry, Currency: t.Currency}, posting, t.ID)

@@ -22,7 +22,8 @@ func debitTaken(ctx *fsm.Context, taking *payment.Taking) error {
 		return ledger.ErrCurrency
 	}
 	t := account.Begin(ctx, &a, account.Transfer)
-	t.Amount, t.Reference = line.Amount, line.External
+	t.Amount = line.Amount
+	t.Reference = line.External
 	err := t.Post(ctx, account.Posting{Movement: account.TransferOut, Amount: line.Amount, Rail: payment.Bank})
 	if err != nil {
 		return err
