@@ -27,7 +27,8 @@ func (b *Batch) Choose(format string) (chosen []Payout, unfit []Unfit) {
 		reason, kind := "", ""
 		switch {
 		case IsPain(format):
-			reason, kind = b.painFault(&p), p.Currency+" "+b.kind(&p)
+			reason = b.painFault(&p)
+			kind = p.Currency + " " + b.kind(&p)
 		case format == Pacs008:
 			reason = b.pacsFault(&p)
 		}
@@ -51,7 +52,9 @@ func (b *Batch) kind(p *Payout) string {
 	switch {
 	case !p.isToAccount():
 		return p.Method
-	case !b.routed() && p.isSEPA(b.Debtor), b.routed() && r.sepa:
+	case !b.routed() && p.isSEPA(b.Debtor):
+		return "SEPA"
+	case b.routed() && r.sepa:
 		return "SEPA"
 	case !b.routed():
 		return payment.ToAccount

@@ -13,7 +13,7 @@ import (
 func BusinessDay(from store.Time, payouts []Payout) store.Time {
 	euros := slices.ContainsFunc(payouts, func(p Payout) bool { return p.Currency == "EUR" })
 	day := from.Day().Std()
-	for day.Weekday() == time.Saturday || day.Weekday() == time.Sunday || euros && targetCloses(day) {
+	for isWeekend(day) || euros && targetCloses(day) {
 		day = day.AddDate(0, 0, 1)
 	}
 	return store.TimeOf(day)
@@ -41,4 +41,8 @@ func easter(year int) time.Time {
 	fullMoon := 21 + seed - (seed+cycle/11)/29 // as a day of March
 	limit := time.Date(year, time.March, fullMoon, 0, 0, 0, 0, time.UTC)
 	return limit.AddDate(0, 0, 7-int(limit.Weekday()))
+}
+
+func isWeekend(day time.Time) bool {
+	return day.Weekday() == time.Saturday || day.Weekday() == time.Sunday
 }

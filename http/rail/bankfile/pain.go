@@ -121,7 +121,9 @@ func (b *Batch) instruction(version string, sepa bool) instruction {
 		order.Day.Element = day
 	}
 	if sepa {
-		order.Level, order.ChargeBearer, order.Debtor.Name = given("SEPA"), "SLEV", sepaName(b.Debtor.Name)
+		order.Level = given("SEPA")
+		order.ChargeBearer = "SLEV"
+		order.Debtor.Name = sepaName(b.Debtor.Name)
 	}
 	order.DebtorAgent = *cmp.Or(order.DebtorAgent.in(version, sepa), &agent{Other: given(notProvided)})
 	return order
@@ -133,7 +135,10 @@ func (p *Payout) painTransfer(version string, sepa bool) painTransfer {
 	electronic.To = p.To.Electronic()
 	t, note := electronic.transfer(settings.Account{}), oneLine(p.To.Note)
 	if sepa {
-		t.Creditor, t.CreditorAccount.Type, t.Purpose, note = party{Name: sepaName(p.To.Owner)}, nil, nil, sepaText(note)
+		t.Creditor = party{Name: sepaName(p.To.Owner)}
+		t.CreditorAccount.Type = nil
+		t.Purpose = nil
+		note = sepaText(note)
 	}
 	out := painTransfer{
 		EndToEnd: t.EndToEnd, Amount: t.Amount, CreditorAgent: t.CreditorAgent.in(version, sepa),
@@ -161,12 +166,15 @@ var bic03 = regexp.MustCompile(`^[A-Z]{6}[A-Z2-9][A-NP-Z0-9]([A-Z0-9]{3})?$`)
 // in returns the bank as a version of pain.001 names it, or nil if nothing is known that it could
 // say. SEPA knows a bank by its BIC, or else by the IBAN.
 func (a agent) in(version string, sepa bool) *agent {
-	switch a.Other = nil; {
+	a.Other = nil
+	switch {
 	case version != Pain03:
 	case bic03.MatchString(a.BIC):
-		a.BIC03, a.BIC = a.BIC, ""
+		a.BIC03 = a.BIC
+		a.BIC = ""
 	default:
-		a.Code, a.BIC = cmp.Or(a.Code, given(a.BIC)), ""
+		a.Code = cmp.Or(a.Code, given(a.BIC))
+		a.BIC = ""
 	}
 	if sepa {
 		a.System = nil

@@ -65,7 +65,8 @@ func (r route) payeeBank(payee payment.BankAccount) agent {
 	if r.from != r.to && bank.System == nil { // only banks of that country can read its code
 		return agent{BIC: bicOf(payee.BIC)}
 	}
-	bank.BIC, bank.Name = bicOf(payee.BIC), r.fit(payee.BankName, longestText)
+	bank.BIC = bicOf(payee.BIC)
+	bank.Name = r.fit(payee.BankName, longestText)
 	return bank
 }
 

@@ -61,10 +61,12 @@ func sentXML(tenant, message string, file []byte) (payment.Sent, error) {
 func sentCSV(file []byte) (sent payment.Sent, err error) {
 	for _, row := range sentRow.FindAllSubmatch(file, payment.MaxBatch+1) {
 		number, err := strconv.ParseUint(string(row[1]), 10, 39) // which has at most 12 digits, like BatchNumber
-		if err != nil || number == 0 || sent.Number != 0 && number != sent.Number {
+		otherBatch := sent.Number != 0 && number != sent.Number
+		if err != nil || number == 0 || otherBatch {
 			return sent, errors.New("must have the number of one batch in the first column of every row")
 		}
-		sent.Number, sent.Payouts = number, append(sent.Payouts, string(row[2]))
+		sent.Number = number
+		sent.Payouts = append(sent.Payouts, string(row[2]))
 	}
 	return sent, nil
 }
