@@ -15,7 +15,8 @@ import (
 func (j *job) keepOwn() error {
 	var refusal error
 	j.file.Statements = slices.DeleteFunc(j.file.Statements, func(s statement.Statement) bool {
-		if len(s.Accounts) == 0 && (s.Format == statement.CSV || s.Deletion) || slices.ContainsFunc(s.Accounts, j.isOwn) {
+		needsNoAccount := s.Format == statement.CSV || s.Deletion
+		if len(s.Accounts) == 0 && needsNoAccount || slices.ContainsFunc(s.Accounts, j.isOwn) {
 			return false
 		}
 		named := ""

@@ -118,15 +118,19 @@ func mayBeBookedLater(it *item, l *stored) bool {
 func (s *source) apart(it *item, l *stored) bool {
 	m, known := l.In(string(s.Format))
 	switch {
-	case differ(it.uetr, l.UETR), differ(it.names, l.Names) && !s.mayBeOneReturn(it, l), s.oneUndoesReturn(it, l):
+	case differ(it.uetr, l.UETR):
 		return true
-	case it.split() && l.Entry != 0, it.part != nil && l.Parts > 0:
+	case differ(it.names, l.Names) && !s.mayBeOneReturn(it, l):
+		return true
+	case s.oneUndoesReturn(it, l):
+		return true
+	case it.isEntryAgainstPart(l):
 		return true
 	case !known:
 		return false
-	case differ(m.Day, it.day), m.Paper != 0 && m.Paper == s.paper && m.Page != s.page:
+	case differ(m.Day, it.day), s.isOtherPage(m):
 		return true
-	case !renamed(it, l) || it.uetr != 0 && it.uetr == l.UETR || s.relate(m) == overlaps:
+	case !renamed(it, l) || it.sharesUETR(l) || s.relate(m) == overlaps:
 		return false
 	case (s.paper == copyPaper || m.Paper == copyPaper) && m.Source != s.id:
 		return false // a copy may have references of its own
@@ -191,16 +195,27 @@ func renamed(it *item, l *stored) bool {
 	return best != "" && len(l.References) > 0 && !slices.Contains(l.References, best) && other != l.References[0]
 }
 
+// isEntryAgainstPart reports whether one of the two is an entry with parts, and the other a part.
+func (it *item) isEntryAgainstPart(l *stored) bool {
+	return it.split() && l.Entry != 0 || it.part != nil && l.Parts > 0
+}
+
+func (it *item) sharesUETR(l *stored) bool { return it.uetr != 0 && it.uetr == l.UETR }
+
 // unsure tells that an item and a line may be the same booking, but that no rule may conclude it.
 func (s *source) unsure(it *item, l *stored) bool {
 	m, known := l.In(string(s.Format))
+	statedHere := known && m.Source == s.id
+	otherParty := differ(it.party, l.Party) || differ(it.names, l.Names)
+	batchAgainstNamedLine := it.part == nil && it.entry.Batch && l.Names != 0 && l.Parts == 0
+	namedItemAgainstBatch := l.Batch && it.names != 0 && !it.split()
 	switch {
-	case known && m.Source == s.id, it.uetr != 0 && it.uetr == l.UETR && !known:
+	case statedHere, it.sharesUETR(l) && !known:
 		return false
-	case differ(it.party, l.Party), differ(it.names, l.Names), known && s.relate(m) == disjoint:
+	case otherParty, known && s.relate(m) == disjoint:
 		return true
 	// A batch may be the sum under its first payer's text, or a single payment of the same amount.
-	case it.part == nil && it.entry.Batch && l.Names != 0 && l.Parts == 0, l.Batch && it.names != 0 && !it.split():
+	case batchAgainstNamedLine, namedItemAgainstBatch:
 		return true
 	}
 	// One notice has a part and the other an entry, and only the reference of a whole run joins them.
@@ -312,7 +327,8 @@ func (s *source) narrow(items []*item, lines []*stored) (left []*stored) {
 	}
 	if best, _ := items[0].references(); len(items) == 1 && best != "" {
 		for _, l := range lines {
-			if slices.Contains(l.References, best) && s.mayClaim(l) && !s.apart(items[0], l) && len(left) < mostTried {
+			fits := slices.Contains(l.References, best) && s.mayClaim(l) && !s.apart(items[0], l)
+			if fits && len(left) < mostTried {
 				left = append(left, l)
 			}
 		}
@@ -344,7 +360,11 @@ func (s *source) pairLine(r rule, items []*item, l *stored) []*item {
 		items = items[1:]
 	}
 	for _, it := range items[:min(len(items), mostTried)] {
-		if it.paired() || s.apart(it, l) || !r.doubts && s.unsure(it, l) || !r.holds(s, it, l) {
+		if it.paired() || s.apart(it, l) {
+			continue
+		}
+		mayNotConclude := !r.doubts && s.unsure(it, l)
+		if mayNotConclude || !r.holds(s, it, l) {
 			continue
 		}
 		if r.doubts && it.day != l.Day && s.coversOtherDays(l) {
@@ -357,7 +377,8 @@ func (s *source) pairLine(r rule, items []*item, l *stored) []*item {
 		} else {
 			it.like = l
 		}
-		l.claimed, l.doubted = s, r.doubts
+		l.claimed = s
+		l.doubted = r.doubts
 		break
 	}
 	return items

@@ -55,9 +55,11 @@ func rejectionOf(s statement.Status) payment.Finding {
 // inherit completes the status of a block or a payment by that of what contains it. The reason of an
 // outer status counts only for the same verdict, but "duplicate" counts at every level.
 func inherit(inner, outer statement.Status) statement.Status {
-	inner.Verdict, inner.Duplicate = cmp.Or(inner.Verdict, outer.Verdict), inner.Duplicate || outer.Duplicate
+	inner.Verdict = cmp.Or(inner.Verdict, outer.Verdict)
+	inner.Duplicate = inner.Duplicate || outer.Duplicate
 	if inner.Verdict == outer.Verdict || outer.Verdict == "" {
-		inner.Code, inner.Words = cmp.Or(inner.Code, outer.Code), cmp.Or(inner.Words, outer.Words)
+		inner.Code = cmp.Or(inner.Code, outer.Code)
+		inner.Words = cmp.Or(inner.Words, outer.Words)
 	}
 	return inner
 }

@@ -95,7 +95,8 @@ type weighed struct {
 func (w *weighed) Read(p []byte) (int, error) {
 	const large = 256 << 10
 	n, err := w.Reader.Read(p)
-	if w.bytes += n; w.bytes > large && w.share == 0 {
+	w.bytes += n
+	if w.bytes > large && w.share == 0 {
 		w.share = debug.SetGCPercent(collectorShare)
 	}
 	return n, err
@@ -127,7 +128,8 @@ func (j *job) read(from io.Reader) error {
 		if err != nil {
 			return ErrFile.With(fsm.Text("reason", "no bank account is set for "+j.Tenant+": see --tenant, and coffer settings list"))
 		}
-		j.account, columns = bank.Number, cmp.Or(columns, payment.IntakeOf(v, j.Tenant).Columns)
+		j.account = bank.Number
+		columns = cmp.Or(columns, payment.IntakeOf(v, j.Tenant).Columns)
 		return nil
 	})
 	if err != nil {

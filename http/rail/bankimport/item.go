@@ -68,7 +68,8 @@ func (it *item) references() (best, other string) {
 
 // stated are the references as the bank has written them.
 func (it *item) stated() (best, other string) {
-	best, other = it.entry.Reference, it.detail().OwnReference
+	best = it.entry.Reference
+	other = it.detail().OwnReference
 	if it.part != nil && other != "" || best == "" {
 		best, other = other, best
 	}
@@ -171,7 +172,9 @@ func (s *source) add(v *store.View, tenant string, h hasher, e *statement.Entry)
 	}
 	describe := func(it item) *item {
 		d := it.detail()
-		it.day, it.uetr, it.text = payment.Day(day), h.of(d.UETR), h.of(words(d))
+		it.day = payment.Day(day)
+		it.uetr = h.of(d.UETR)
+		it.text = h.of(words(d))
 		if it.part == nil && e.Former != nil {
 			it.text = h.of(words(e.Former))
 		}
@@ -179,7 +182,8 @@ func (s *source) add(v *store.View, tenant string, h hasher, e *statement.Entry)
 			it.party = h.of(string(iban))
 		}
 		if n := nameOf(v, tenant, d, it.amount() < 0); n != (named{}) && (it.part != nil || !e.Batch) {
-			it.named, it.names = &n, h.of(n.key(tenant))
+			it.named = &n
+			it.names = h.of(n.key(tenant))
 		}
 		s.items = append(s.items, it)
 		return &s.items[len(s.items)-1]
@@ -192,7 +196,8 @@ func (s *source) add(v *store.View, tenant string, h hasher, e *statement.Entry)
 		}
 		whole.text += h.of(strconv.FormatInt(e.Parts[i].Amount, 10) + " " + strconv.FormatUint(part.text, 10)) // in any order
 		if !e.Batch && e.Parts[i].Position > 0 {                                                               // one payment with its charges
-			whole.uetr, whole.names = part.uetr, part.names
+			whole.uetr = part.uetr
+			whole.names = part.names
 		}
 	}
 }
@@ -213,12 +218,15 @@ func (s *source) line(it *item) payment.Line {
 		l.Parts = int64(len(it.entry.Parts))
 	}
 	if it.withdraws != nil {
-		l.UETR, l.Names = it.withdraws.UETR, it.withdraws.Names
+		l.UETR = it.withdraws.UETR
+		l.Names = it.withdraws.Names
 	}
 	if it.like != nil {
-		l.Doubt, l.Like = payment.Doubtful, it.like.Number
+		l.Doubt = payment.Doubtful
+		l.Like = it.like.Number
 	} else if it.withdraws != nil {
-		l.Doubt, l.Like = Withdrawn, it.withdraws.Number
+		l.Doubt = Withdrawn
+		l.Like = it.withdraws.Number
 	} else if s.seen || s.Correction || it.byHand {
 		l.Doubt = payment.Doubtful
 	} else if b := cmp.Or(s.Closing, s.Opening); b != nil && b.Currency != l.Currency {

@@ -23,7 +23,9 @@ func (r *recorder) recordInVersion1() error {
 				continue
 			}
 			row, at := r.receipt(it), statement.Place{Member: s.Member, Line: it.entry.Line}
-			row.Amount, row.Currency, row.Debit = max(it.amount(), -it.amount()), it.entry.Currency, it.amount() < 0
+			row.Amount = max(it.amount(), -it.amount())
+			row.Currency = it.entry.Currency
+			row.Debit = it.amount() < 0
 			if it.part != nil {
 				row.PartOf = it.entry.Reference
 			}
@@ -37,7 +39,9 @@ func (r *recorder) recordInVersion1() error {
 			case len(rows) == payment.MaxBatch:
 				return refuse(at, "is past %d bookings."+remedy, payment.MaxBatch)
 			}
-			rows, items, seen[id{row.External, row.Debit}] = append(rows, row), append(items, it), at.Line
+			rows = append(rows, row)
+			items = append(items, it)
+			seen[id{row.External, row.Debit}] = at.Line
 		}
 	}
 	if len(rows) == 0 {

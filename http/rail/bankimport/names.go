@@ -38,7 +38,8 @@ func nameOf(v *store.View, tenant string, d *statement.Detail, debit bool) (n na
 	for _, text := range append([]string{d.EndToEnd}, free...) {
 		if digits := statement.FindPayout(text); digits != "" && n.payout == "" {
 			if p, ok := payment.PayoutByDigits(v, tenant, digits); ok {
-				n.payout, n.owner = digits, p.Owner
+				n.payout = digits
+				n.owner = p.Owner
 			}
 		}
 	}

@@ -44,7 +44,8 @@ func (j *job) conclude(outcomes []statement.Outcome) error {
 			err = refused.With(fsm.Text("name", outcomes[at.Number].String()))
 		}
 	}
-	j.result.New, j.result.Known = j.result.New+done.New, j.result.Known+done.Known
+	j.result.New += done.New
+	j.result.Known += done.Known
 	return err
 }
 

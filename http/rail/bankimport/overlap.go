@@ -26,11 +26,13 @@ func (s *source) place(h hasher) {
 			id = ""
 		}
 		s.page, _ = strconv.ParseUint(page, 10, 64) // a first page may have no number
-		s.paper, s.page = h.of(fmt.Sprintln(s.Format, id, number)), max(s.page, 1)
+		s.paper = h.of(fmt.Sprintln(s.Format, id, number))
+		s.page = max(s.page, 1)
 	}
 	if s.Opening == nil || s.Closing == nil {
 		if s.Copy {
-			s.paper, s.page = copyPaper, max(s.page, 1)
+			s.paper = copyPaper
+			s.page = max(s.page, 1)
 		}
 		return
 	}
@@ -115,17 +117,34 @@ const (
 // relate compares the source with the statement of a mention in its format.
 func (s *source) relate(m payment.Mention) relation {
 	own, other := s.chain[s.id], s.chain[m.Source]
-	switch {
-	case own == nil || other == nil || own.Opening.Day == 0 || other.Opening.Day == 0:
+	if own == nil || other == nil {
 		return unknown
-	case own == other, own.Opening == other.Opening && own.Closing == other.Closing && own.Sequence == other.Sequence:
+	}
+	if own.Opening.Day == 0 || other.Opening.Day == 0 {
+		return unknown
+	}
+	sameBalances := own.Opening == other.Opening && own.Closing == other.Closing
+	if own == other || sameBalances && own.Sequence == other.Sequence {
 		return overlaps
-	case own.Closing.Day == other.Closing.Day && (other.Closing.Amount == own.Opening.Amount || own.Closing.Amount == other.Opening.Amount):
+	}
+	followsOther := other.Closing.Amount == own.Opening.Amount
+	precedesOther := own.Closing.Amount == other.Opening.Amount
+	if own.Closing.Day == other.Closing.Day && (followsOther || precedesOther) {
 		return disjoint // one follows the other, even if its entries add up to nothing
-	case own.Opening.Amount == other.Opening.Amount, own.Closing.Amount == other.Closing.Amount,
-		s.days[other.Opening.Amount], s.days[other.Closing.Amount],
-		other.Opening.Day < own.Opening.Day && other.Closing.Day > own.Closing.Day:
+	}
+	opensAlike := own.Opening.Amount == other.Opening.Amount
+	closesAlike := own.Closing.Amount == other.Closing.Amount
+	otherOpensWithin := s.days[other.Opening.Amount]
+	otherClosesWithin := s.days[other.Closing.Amount]
+	otherEncloses := other.Opening.Day < own.Opening.Day && other.Closing.Day > own.Closing.Day
+	sharesBalance := opensAlike || closesAlike || otherOpensWithin || otherClosesWithin
+	if sharesBalance || otherEncloses {
 		return overlaps
 	}
 	return disjoint
+}
+
+// isOtherPage reports whether a mention comes from another page of the source's own statement.
+func (s *source) isOtherPage(m payment.Mention) bool {
+	return m.Paper != 0 && m.Paper == s.paper && m.Page != s.page
 }

@@ -88,7 +88,9 @@ func (p *planner) keep(l payment.Line) *stored {
 	if kept, ok := p.lines[l.Number]; ok {
 		return kept
 	}
-	l.Details, l.Account, l.Tenant = "", "", p.tenant
+	l.Details = ""
+	l.Account = ""
+	l.Tenant = p.tenant
 	kept := &stored{Line: l}
 	if u, ok := payment.FindUnmatched(p.view, p.tenant, payment.Bank, l.External); ok && u.Waits() && u.Amount == max(l.Amount, -l.Amount) {
 		kept.waits = &payment.Credit{Payment: u.Payment, Reason: u.Reason, Line: l.External}
@@ -120,7 +122,9 @@ func (p *planner) compare(s *source, more bool) {
 	}
 	for i := range s.items {
 		if it := &s.items[i]; it.part != nil && it.same == nil && it.whole.hasOtherParts() {
-			it.whole.same, it.whole.like, it.whole.same.doubted = nil, it.whole.same, true
+			it.whole.same.doubted = true
+			it.whole.like = it.whole.same
+			it.whole.same = nil
 		}
 	}
 	for i := range s.items {
@@ -130,7 +134,8 @@ func (p *planner) compare(s *source, more bool) {
 		}
 		p.decide(s, it)
 		if it.part != nil && it.whole.opens && it.part == &it.entry.Parts[len(it.entry.Parts)-1] {
-			it.closes, it.send = true, true
+			it.closes = true
+			it.send = true
 		}
 	}
 	if more {
@@ -142,7 +147,10 @@ func (p *planner) compare(s *source, more bool) {
 // the payout's state makes it wait all the same, and unlike a doubtful line it raises an alarm.
 func (it *item) mayPayTwice() bool {
 	l := it.like
-	if l == nil || !it.debitsPayout() || l.Names != it.names || l.Amount != it.amount() {
+	if l == nil || !it.debitsPayout() {
+		return false
+	}
+	if l.Names != it.names || l.Amount != it.amount() {
 		return false
 	}
 	return l.Day == it.day || otherReference(it, l)
@@ -180,7 +188,8 @@ func (p *planner) apply(s *source, rules []rule, of func(*item) (search, bool)) 
 				continue
 			}
 			g = &group{lines: lines}
-			bySearch[wanted], groups = g, append(groups, g)
+			bySearch[wanted] = g
+			groups = append(groups, g)
 		}
 		g.items = append(g.items, it)
 	}
@@ -201,7 +210,8 @@ func (p *planner) ofDay(it *item) (search, bool) {
 func (p *planner) ofReference(it *item) (search, bool) {
 	s := search{clue: p.clue(it), last: math.MaxInt32}
 	if it.day != 0 {
-		s.first, s.last = it.day.Plus(-payment.NearDays), it.day.Plus(payment.NearDays)
+		s.first = it.day.Plus(-payment.NearDays)
+		s.last = it.day.Plus(payment.NearDays)
 	}
 	s.clue.Reference, _ = it.references()
 	return s, s.clue.Reference != ""
@@ -218,18 +228,25 @@ func (p *planner) decide(s *source, it *item) {
 	l := it.same
 	if l == nil {
 		p.last++
-		it.number, it.send, it.opens = p.last, true, it.split()
+		it.number = p.last
+		it.send = true
+		it.opens = it.split()
 		return
 	}
-	it.number, it.opens, it.certain = l.Number, it.split() && (l.Parts == 0 || l.Open), p.isNoRepeat(s, it, l)
+	it.number = l.Number
+	it.opens = it.split() && (l.Parts == 0 || l.Open)
+	it.certain = p.isNoRepeat(s, it, l)
 	again := s.line(it)
 	retry := (l.waits != nil || l.planned) && (it.named != nil || it.reversal())
-	it.send, it.again = l.Learn(&again) || it.opens || it.certain || retry, l.planned
+	it.send = l.Learn(&again) || it.opens || it.certain || retry
+	it.again = l.planned
 	if it.certain {
-		l.Doubt, l.Like = "", 0
+		l.Doubt = ""
+		l.Like = 0
 	}
 	if it.split() {
-		l.Parts, l.Open = again.Parts, false
+		l.Parts = again.Parts
+		l.Open = false
 	}
 	l.planned = true
 }
@@ -272,7 +289,8 @@ func (p *planner) remember(s *source) {
 			continue
 		}
 		l := &stored{Line: s.line(it), planned: true}
-		if p.lines[l.Number] = l; l.Undated {
+		p.lines[l.Number] = l
+		if l.Undated {
 			l.Day = math.MaxInt32
 		}
 		for _, of := range []func(*item) (search, bool){p.ofDay, p.ofReference, p.ofUETR} {

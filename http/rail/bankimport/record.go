@@ -32,7 +32,8 @@ func (j *job) statements() error {
 		return err
 	}
 	r := recorder{job: j, ownerKeys: map[store.ID]*secret.Key{}}
-	if r.key, err = j.Personal.Of(j.ctx, ""); err != nil {
+	r.key, err = j.Personal.Of(j.ctx, "")
+	if err != nil {
 		return err
 	}
 	var finalized bool
@@ -73,7 +74,8 @@ type recorder struct {
 // plan compares the file with one view of the state.
 func (r *recorder) plan(v *store.View, h hasher) error {
 	intake := payment.IntakeOf(v, r.Tenant)
-	r.step, r.recorded = payment.Step{Tenant: r.Tenant, After: intake.Steps}, map[uint64]bool{}
+	r.step = payment.Step{Tenant: r.Tenant, After: intake.Steps}
+	r.recorded = map[uint64]bool{}
 	if r.Columns != intake.Columns {
 		r.step.Columns = r.Columns
 	}
@@ -97,11 +99,14 @@ func (r *recorder) plan(v *store.View, h hasher) error {
 			b.At = v.Applied().Time + store.Time(i+1)
 			chain = append(chain, b)
 		}
-		r.sources, r.all, ours[s.id] = append(r.sources, s), r.all+len(s.items), true
+		r.sources = append(r.sources, s)
+		r.all += len(s.items)
+		ours[s.id] = true
 	}
 	p := planner{view: v, tenant: r.Tenant, last: intake.Lines, lines: map[uint64]*stored{}, loaded: map[search][]*stored{}, planned: map[payment.Clue][]*stored{}}
 	p.withdrawals = map[payment.Clue][]*stored{}
-	p.today, p.formats = payment.DayOf(v.Applied().Time), slices.Clone(intake.Formats)
+	p.today = payment.DayOf(v.Applied().Time)
+	p.formats = slices.Clone(intake.Formats)
 	bySource := make(map[uint64]*payment.Statement, len(chain))
 	for i := range chain {
 		bySource[chain[i].Source] = &chain[i]
@@ -167,7 +172,8 @@ func (r *recorder) noteLeftOut() {
 func (r *recorder) findKeys(v *store.View, s *source) (err error) {
 	for i := range s.items {
 		if it := &s.items[i]; it.named != nil && it.named.payout != "" && it.detail().Reason != "" {
-			if r.ownerKeys[it.named.owner], err = r.Personal.Find(v, it.named.owner); err != nil {
+			r.ownerKeys[it.named.owner], err = r.Personal.Find(v, it.named.owner)
+			if err != nil {
 				return err
 			}
 		}
@@ -183,7 +189,8 @@ func (r *recorder) record() error {
 			}
 		}
 		if b, ok := s.balances(r.account); ok && !r.recorded[s.id] {
-			r.step.Statements, r.recorded[s.id] = append(r.step.Statements, b), true
+			r.step.Statements = append(r.step.Statements, b)
+			r.recorded[s.id] = true
 		}
 		if len(r.step.Statements) >= StepLines {
 			if err := r.flush(); err != nil {
@@ -203,13 +210,17 @@ func (r *recorder) record() error {
 
 // add puts an item into the step, and submits the step when it is full.
 func (r *recorder) add(s *source, it *item) error {
-	if r.items = append(r.items, it); it.send {
+	r.items = append(r.items, it)
+	if it.send {
 		stated := payment.Stated{Line: s.line(it), Receipt: r.receipt(it), Known: it.same != nil, Certain: it.certain, Closes: it.closes}
-		stated.Line.Account, stated.Line.Details = r.account, personal.SealValue(r.key, detailsOf(it.detail()))
+		stated.Line.Account = r.account
+		stated.Line.Details = personal.SealValue(r.key, detailsOf(it.detail()))
 		const rest = 600 // bytes that the members of a line take at most, without its two encrypted texts
-		r.step.Lines, r.bytes = append(r.step.Lines, stated), r.bytes+len(stated.Line.Details)+len(stated.Receipt.Reason)+rest
+		r.step.Lines = append(r.step.Lines, stated)
+		r.bytes = r.bytes + len(stated.Line.Details) + len(stated.Receipt.Reason) + rest
 	}
-	if len(r.step.Lines) == payment.MaxBatch || !r.Origin.DryRun && (len(r.step.Lines) == StepLines || r.bytes > stepBytes) {
+	stepIsFull := len(r.step.Lines) == StepLines || r.bytes > stepBytes
+	if len(r.step.Lines) == payment.MaxBatch || !r.Origin.DryRun && stepIsFull {
 		return r.flush()
 	}
 	return nil
@@ -224,7 +235,9 @@ func detailsOf(d *statement.Detail) payment.Details {
 func (r *recorder) receipt(it *item) payment.Receipt {
 	receipt := payment.Receipt{External: it.former(), Reversal: it.reversal()}
 	if n := it.named; n != nil {
-		receipt.Reference, receipt.Account, receipt.Payout = n.reference, n.account, n.payout
+		receipt.Reference = n.reference
+		receipt.Account = n.account
+		receipt.Payout = n.payout
 		if n.several {
 			receipt.Reference = ""
 		}
@@ -239,7 +252,8 @@ func (r *recorder) receipt(it *item) payment.Receipt {
 func (r *recorder) flush() (err error) {
 	var done payment.Credits
 	if len(r.step.Lines)+len(r.step.Statements) > 0 || r.step.Columns != "" || r.step.File != 0 {
-		if done, err = submit(r.job, payment.RecordLines, r.step); err != nil {
+		done, err = submit(r.job, payment.RecordLines, r.step)
+		if err != nil {
 			return err
 		}
 		if !r.Origin.DryRun {
@@ -249,7 +263,8 @@ func (r *recorder) flush() (err error) {
 	for _, it := range r.items {
 		credit := payment.Credit{Repeated: true}
 		if it.send {
-			credit, done.Rows = done.Rows[0], done.Rows[1:]
+			credit = done.Rows[0]
+			done.Rows = done.Rows[1:]
 		} else if it.same.waits != nil {
 			credit = *it.same.waits
 		}
@@ -259,13 +274,17 @@ func (r *recorder) flush() (err error) {
 		if credit.Suspense {
 			r.suspense++
 		}
-		if credit.Repeated = credit.Repeated || it.again && credit.Reason != ""; !it.split() {
+		credit.Repeated = credit.Repeated || it.again && credit.Reason != ""
+		if !it.split() {
 			r.result.count(it.amount(), it.entry.Currency, credit)
 		}
 	}
-	if r.done += len(r.items); r.Progress != nil {
+	r.done += len(r.items)
+	if r.Progress != nil {
 		r.Progress(r.done, r.all)
 	}
-	r.step, r.items, r.bytes = payment.Step{Tenant: r.Tenant, After: r.step.After}, r.items[:0], 0
+	r.step = payment.Step{Tenant: r.Tenant, After: r.step.After}
+	r.items = r.items[:0]
+	r.bytes = 0
 	return nil
 }

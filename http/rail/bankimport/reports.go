@@ -128,7 +128,8 @@ func (j *job) batchesOf(v *store.View, report *statement.StatusReport) (batches 
 	blocks := map[uint64][]statement.Status{}
 	file, named := batchIn(v, j.Tenant, report.Message)
 	if named {
-		batches, blocks[file.Number] = append(batches, file), nil
+		batches = append(batches, file)
+		blocks[file.Number] = nil
 	}
 	for _, block := range report.Groups {
 		b, own := batchIn(v, j.Tenant, block.Of)
@@ -182,7 +183,8 @@ func (j *job) recordVerdicts(verdicts []verdict) error {
 				return err
 			}
 			failure := found.outcome()
-			rows[i].External, rows[i].Reason = failure.Reference, key.Seal(failure.Reason)
+			rows[i].External = failure.Reference
+			rows[i].Reason = key.Seal(failure.Reason)
 		}
 		return nil
 	})

@@ -206,7 +206,9 @@ func withinAWeek(a, b payment.Day) bool {
 func (r *restatements) stillCounts(it *item, l *stored) bool {
 	sameWay := (l.Amount < 0) == (it.amount() < 0)
 	inDoubt := l.dismissed || l.Doubt == payment.Doubtful && l.waits != nil
-	if !sameWay || inDoubt || l.Amount == 0 || l.Parts > 0 && !l.Whole || isWithdrawal(&l.Line) {
+	countsInParts := l.Parts > 0 && !l.Whole
+	movesNothing := inDoubt || l.Amount == 0 || countsInParts
+	if !sameWay || movesNothing || isWithdrawal(&l.Line) {
 		return false
 	}
 	for _, reversal := range r.reversals[-l.Amount] {
@@ -346,7 +348,7 @@ func (s *source) standsBeside(it *item, l *stored) bool {
 		return false
 	case !known:
 		return s.coversOtherDays(l)
-	case m.Source == s.id, m.Paper != 0 && m.Paper == s.paper && m.Page != s.page:
+	case m.Source == s.id, s.isOtherPage(m):
 		return true
 	}
 	return (s.relate(m) != unknown || s.coversOtherDays(l)) && !s.reissues(m)
@@ -363,7 +365,8 @@ func (r *restatements) doubtByCustomer() {
 	groups := map[group][]*item{}
 	for i := range r.source.items {
 		it := &r.source.items[i]
-		if it.mayBeRestated() && it.amount() > 0 && it.names != 0 && it.day != 0 {
+		isNamedCredit := it.amount() > 0 && it.names != 0
+		if it.mayBeRestated() && isNamedCredit && it.day != 0 {
 			key := group{it.customerKey(), it.entry.Currency}
 			if groups[key] == nil {
 				order = append(order, key)
@@ -421,7 +424,10 @@ func (r *restatements) doubtNearest(items []*item, lacking []*stored) {
 		var nearest *item
 		distance := func(it *item) ledger.Amount { return max(it.amount()-l.Amount, l.Amount-it.amount()) }
 		for _, it := range items[:min(len(items), mostKin)] {
-			if it.like == nil && r.mayReplace(it, l) && (nearest == nil || distance(it) < distance(nearest)) {
+			if it.like != nil || !r.mayReplace(it, l) {
+				continue
+			}
+			if nearest == nil || distance(it) < distance(nearest) {
 				nearest = it
 			}
 		}

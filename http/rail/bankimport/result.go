@@ -43,7 +43,10 @@ type Sum struct {
 	Amount ledger.Amount `json:"amountMinor"`
 }
 
-func (s *Sum) add(amount ledger.Amount) { s.Lines, s.Amount = s.Lines+1, s.Amount+amount }
+func (s *Sum) add(amount ledger.Amount) {
+	s.Lines++
+	s.Amount += amount
+}
 
 func (t Totals) String() string {
 	in := func(s Sum) string { return fmt.Sprintf("%s (%d)", money.Format(s.Amount, t.Currency), s.Lines) }
@@ -60,7 +63,8 @@ const (
 func (r *Result) count(amount ledger.Amount, currency string, c payment.Credit) {
 	at := slices.IndexFunc(r.Totals, func(t Totals) bool { return t.Currency == currency })
 	if at < 0 {
-		at, r.Totals = len(r.Totals), append(r.Totals, Totals{Currency: currency})
+		at = len(r.Totals)
+		r.Totals = append(r.Totals, Totals{Currency: currency})
 	}
 	t := &r.Totals[at]
 	t.File.add(amount)

@@ -84,12 +84,15 @@ const (
 // kinshipOf compares a withdrawn line, or its withdrawal, with a line that may be the bank's reversal of it.
 func kinshipOf(l, reversal *payment.Line) kinship {
 	sharesReference := slices.ContainsFunc(l.References, func(r string) bool { return slices.Contains(reversal.References, r) })
+	sameNames := l.Names != 0 && l.Names == reversal.Names
 	switch {
 	case differ(l.UETR, reversal.UETR), differ(l.Names, reversal.Names):
 		return unrelated
 	case sharesReference, l.UETR != 0 && l.UETR == reversal.UETR:
 		return identical
-	case reversal.Reversal, l.Names != 0 && l.Names == reversal.Names, l.Mentions[0].Text != 0 && l.Mentions[0].Text == reversal.Mentions[0].Text:
+	case reversal.Reversal, sameNames:
+		return alike
+	case l.Mentions[0].Text != 0 && l.Mentions[0].Text == reversal.Mentions[0].Text:
 		return alike
 	}
 	return unrelated

@@ -39,9 +39,15 @@ func (p *planner) withdrawnLines(sources []*source, h hasher) []*stored {
 	return q.withdrawn
 }
 
+// isUnbookedRepeat reports whether a line may repeat another one, and has not been booked itself.
+func (l *stored) isUnbookedRepeat() bool {
+	unbooked := l.waits != nil || l.dismissed || l.External == ""
+	return l.Doubt == payment.Doubtful && l.Like != 0 && unbooked
+}
+
 // original returns the line that has the money of a doubtful repeat, and any other line itself.
 func (p *planner) original(l *stored) *stored {
-	for l.Doubt == payment.Doubtful && l.Like != 0 && (l.waits != nil || l.dismissed || l.External == "") {
+	for l.isUnbookedRepeat() {
 		like, known := p.lines[l.Like]
 		if !known {
 			row, _ := payment.LineAt(p.view, p.tenant, l.Like)
