@@ -38,7 +38,8 @@ func readArchive(in *bufio.Reader, o Options, b *budget, into *File) error {
 		if !errors.Is(err, errUnknown) {
 			return refused
 		}
-		into.Skipped, firstSkipped = append(into.Skipped, name), cmp.Or(firstSkipped, error(refused))
+		into.Skipped = append(into.Skipped, name)
+		firstSkipped = cmp.Or(firstSkipped, error(refused))
 	}
 	if len(into.Skipped) == len(members) {
 		return cmp.Or(firstSkipped, refuse(1, "the archive is empty"))
@@ -68,7 +69,8 @@ func archiveMembers(in io.Reader) (members []*zip.File, err error) {
 			return nil, refuse(1, isSpreadsheet)
 		}
 		if !byTheSystem(member.Name) {
-			members, size = append(members, member), size+min(member.UncompressedSize64, MaxBytes+1)
+			members = append(members, member)
+			size += min(member.UncompressedSize64, MaxBytes+1)
 		}
 	}
 	if size > MaxBytes {

@@ -58,7 +58,8 @@ func (x *xmlReader) camtStatement(format Format, page camtPage) Statement {
 		case "Acct/Ownr/Nm":
 			s.owner.name = field(x.text())
 		case "Bal":
-			if s.balances = append(s.balances, x.camtBalance()); len(s.balances) > maxBalances {
+			s.balances = append(s.balances, x.camtBalance())
+			if len(s.balances) > maxBalances {
 				x.fail(refuse(x.line(), "a statement may have %d balances", maxBalances))
 			}
 		case "Ntry":
@@ -73,7 +74,8 @@ func (x *xmlReader) camtStatement(format Format, page camtPage) Statement {
 		x.fail(refuse(s.Line, "the statement names no account"))
 	}
 	s.Accounts = []string{s.owner.account}
-	if s.Sequence = cmp.Or(electronic, legal); s.page.number > 1 || s.page.more {
+	s.Sequence = cmp.Or(electronic, legal)
+	if s.page.number > 1 || s.page.more {
 		s.Sequence = fmt.Sprintf("%s/%d", s.Sequence, max(s.page.number, 1))
 	}
 	x.fail(s.setBalances())

@@ -79,7 +79,8 @@ func (s *camtStatement) noteOtherCurrency() {
 // keepWholeClosing keeps the closing balance that a page states for its whole statement. It is what
 // the bank holds, although the entries of one page do not lead to it.
 func (s *camtStatement) keepWholeClosing(hasOpening bool, closings []camtBalance) {
-	if s.Format == Camt052 || len(closings) == 0 || closings[0].kind != "CLBD" || closings[0].interim {
+	hasFinalClosing := len(closings) > 0 && closings[0].kind == "CLBD" && !closings[0].interim
+	if s.Format == Camt052 || !hasFinalClosing {
 		return
 	}
 	s.Closing, _ = closings[0].parse() // a faulty one is as none
@@ -93,14 +94,17 @@ func (s *camtStatement) ends() (openings, closings []camtBalance, binding bool) 
 	of := func(kind string) []camtBalance {
 		return slices.DeleteFunc(slices.Clone(s.balances), func(b camtBalance) bool { return b.kind != kind })
 	}
-	openings, closings, binding = append(of("OPBD"), of("PRCD")...), of("CLBD"), s.Format != Camt052
+	openings = append(of("OPBD"), of("PRCD")...)
+	closings = of("CLBD")
+	binding = s.Format != Camt052
 	between := of("ITBD")
 	inner := func(stated []camtBalance) []camtBalance {
 		if at := slices.IndexFunc(stated, func(b camtBalance) bool { return b.interim }); at >= 0 {
 			return stated[at : at+1]
 		}
 		if len(between) > 0 {
-			stated, between = between[:1], between[1:]
+			stated = between[:1]
+			between = between[1:]
 			return stated
 		}
 		binding = binding && len(stated) == 0
@@ -126,7 +130,8 @@ func (s *camtStatement) ends() (openings, closings []camtBalance, binding bool) 
 // in another currency has moved the account by an amount that the file does not state, so binding
 // balances are then taken as they are.
 func (s *camtStatement) checkBalances(first camtBalance, closings []camtBalance, binding bool) (opening, closing *Balance, err error) {
-	if opening, err = first.parse(); err != nil {
+	opening, err = first.parse()
+	if err != nil {
 		return nil, nil, err
 	}
 	sum, foreign := runningSum(opening.Amount), false
@@ -136,7 +141,10 @@ func (s *camtStatement) checkBalances(first camtBalance, closings []camtBalance,
 	}
 	for _, last := range closings {
 		closing, fault := last.parse()
-		if fault == nil && closing.Currency == opening.Currency && (foreign && binding || !foreign && sum == runningSum(closing.Amount)) {
+		usable := fault == nil && closing.Currency == opening.Currency
+		takenOnTrust := usable && foreign && binding
+		addsUp := usable && !foreign && sum == runningSum(closing.Amount)
+		if takenOnTrust || addsUp {
 			return opening, closing, nil
 		}
 		err = cmp.Or(err, fault)

@@ -33,7 +33,8 @@ func (x *xmlReader) camtEntry(owner party) (_ Entry, booked bool) {
 		case "RvslInd":
 			e.Reversal = x.flag()
 		case "Sts": // up to version 06 the code stands in it, later in Cd or Prtry
-			if status = x.text(); x.begun.Name.Local == "Prtry" && status != "BOOK" {
+			status = x.text()
+			if x.begun.Name.Local == "Prtry" && status != "BOOK" {
 				status = "INFO"
 			}
 		case "BookgDt/Dt", "BookgDt/DtTm":
@@ -70,10 +71,12 @@ func (x *xmlReader) camtEntry(owner party) (_ Entry, booked bool) {
 
 // finish works out the Entry from all that its elements have said.
 func (e *camtEntry) finish(owner party, b *budget) (err error) {
-	if e.Amount, err = e.amount.signed(e.indicator); err != nil {
+	e.Amount, err = e.amount.signed(e.indicator)
+	if err != nil {
 		return refuse(e.Line, "%v", err)
 	}
-	e.Currency, e.Batch = e.amount.currency, len(e.payments) > 1 || e.count > 1
+	e.Currency = e.amount.currency
+	e.Batch = len(e.payments) > 1 || e.count > 1
 	var parts []Part
 	var charge int64
 	if len(e.payments) > 1 || !e.Batch { // one TxDtls of a batch is a sample, or describes the whole
@@ -84,7 +87,8 @@ func (e *camtEntry) finish(owner party, b *budget) (err error) {
 	}
 	switch {
 	case len(parts) == 1: // any other TxDtls moves no money
-		e.Batch, e.Detail = false, parts[0].Detail
+		e.Batch = false
+		e.Detail = parts[0].Detail
 	case len(e.payments) == 1 && !e.Batch:
 		e.Detail = e.detail(e.payments[0], owner)
 	case len(e.payments) == 1:
@@ -99,7 +103,8 @@ func (e *camtEntry) finish(owner party, b *budget) (err error) {
 	e.Returned = e.Returned || marksReturn(e.Code, e.indicator)
 	e.Reversal = e.Reversal || e.Returned
 	if charge != 0 {
-		parts, err = append(parts, Part{Line: e.Line, Amount: charge, Detail: Detail{Text: "Charges"}}), b.line(e.Line)
+		parts = append(parts, Part{Line: e.Line, Amount: charge, Detail: Detail{Text: "Charges"}})
+		err = b.line(e.Line)
 	}
 	if len(parts) > 1 {
 		e.Parts = parts
@@ -115,11 +120,15 @@ func (e *camtEntry) detail(p *camtPayment, owner party) Detail {
 	}
 	// By ISO 20022 a payment that comes back keeps the roles that it had on its way out, but some
 	// banks name the parties by the direction of the entry.
-	if (e.Reversal || p.Returned) && own != (party{}) && !own.is(owner) {
+	comesBack := e.Reversal || p.Returned
+	if comesBack && own != (party{}) && !own.is(owner) {
 		other = own
 	}
 	d := p.Detail
-	d.Name, d.Account, d.Credited, d.Code = other.name, other.account, p.creditor.account, cmp.Or(p.Code, e.Code)
+	d.Name = other.name
+	d.Account = other.account
+	d.Credited = p.creditor.account
+	d.Code = cmp.Or(p.Code, e.Code)
 	return d
 }
 

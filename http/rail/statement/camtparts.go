@@ -33,7 +33,10 @@ func (x *xmlReader) charges(currency string, to *chargeSums) {
 			if hasRecord {
 				add()
 			}
-			amount, credit, separate, hasRecord = isoAmount{}, false, false, true
+			amount = isoAmount{}
+			credit = false
+			separate = false
+			hasRecord = true
 		case "TtlChrgsAndTaxAmt", "Amt", "Rcrd/Amt":
 			amount = x.amount()
 		case "CdtDbtInd", "Rcrd/CdtDbtInd":

@@ -74,13 +74,15 @@ func (x *xmlReader) camtPayment(e *camtEntry) *camtPayment {
 			payers.add(x.text())
 		case "RtrInf":
 			code, words := x.reason()
-			p.Returned, p.Reason = true, field(code+" "+words)
+			p.Returned = true
+			p.Reason = field(code + " " + words)
 		case "AddtlTxInf":
 			banks.add(x.text())
 		}
 	}
 	p.Returned = p.Returned || marksReturn(p.Code+"+"+e.Code, cmp.Or(p.indicator, e.indicator))
-	p.Structured, p.Text = field(references.words()), freeText(slices.Concat(payers.texts, banks.texts)...)
+	p.Structured = field(references.words())
+	p.Text = freeText(slices.Concat(payers.texts, banks.texts)...)
 	return p
 }
 

@@ -17,20 +17,25 @@ func (c *csvEntries) amount(row csvRow, currency string) (readings, error) {
 		decimals = 0
 	}
 	a, ok := splitAmount(text)
-	if a.negative, err = c.isDebit(row, key, a); err != nil {
+	a.negative, err = c.isDebit(row, key, a)
+	if err != nil {
 		return noReadings, err
 	}
 	r := a.units(decimals)
 	// Only all its decimals show that an amount at the very end of the file is whole.
 	mark := strings.LastIndexAny(a.number, ".,")
+	hasAllDecimals := decimals != 0 && mark >= 0 && len(a.number)-mark-1 == decimals
+	mayLackSign := c.signBehind && strings.HasSuffix(text, a.number)
+	isNumber := ok && r != noReadings
+	isMinorUnits := r[0] != 0 && r[1] != 0 && a.unit == ""
 	switch {
-	case c.mayBeCut(row, key) && (decimals == 0 || mark < 0 || len(a.number)-mark-1 != decimals || c.signBehind && strings.HasSuffix(text, a.number)):
+	case c.mayBeCut(row, key) && (!hasAllDecimals || mayLackSign):
 		return r, cutRow(row.line, key)
 	case roundedNumber.MatchString(strings.TrimPrefix(text, "-")):
 		return r, refuse(row.line, "the %s %.30s has an exponent, so a spreadsheet may have rounded it: format that column as numbers, and save again", key, text)
-	case c.layout.own && (!ok || r == noReadings || r[0] == 0 || r[1] == 0 || a.unit != ""):
+	case c.layout.own && (!isNumber || !isMinorUnits):
 		return r, refuse(row.line, "amount_minor%s must be a whole number of minor units: above 0 for a credit, below for a debit", shownFigure(text))
-	case !ok || r == noReadings:
+	case !isNumber:
 		return r, refuse(row.line, "the %s%s must be a number such as -1250.50 or -1.250,50, with no more decimals than %s has", key, shownFigure(text), currency)
 	case !a.fits(currency):
 		return r, refuse(row.line, "the %s %q is not in %s: name the column of the currency, or add the right one to --columns, such as currency=EUR", key, text, currency)
@@ -52,7 +57,9 @@ func (c *csvEntries) amountColumn(row csvRow) (columnKey, error) {
 	switch debit, credit := used(keyDebit), used(keyCredit); {
 	case debit && credit:
 		return "", refuse(row.line, "the row has both a debit and a credit: if it is a total, delete it")
-	case debit || !credit && !isAmount(c.cell(row, keyCredit)) && !c.mayBeCut(row, keyCredit):
+	case debit:
+		return keyDebit, nil
+	case !credit && !isAmount(c.cell(row, keyCredit)) && !c.mayBeCut(row, keyCredit):
 		return keyDebit, nil
 	}
 	return keyCredit, nil

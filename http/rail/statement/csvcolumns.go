@@ -66,7 +66,8 @@ func CheckColumns(text string) error {
 }
 
 func parseColumns(text string) (l csvLayout, err error) {
-	if text = strings.TrimSpace(text); text == "" {
+	text = strings.TrimSpace(text)
+	if text == "" {
 		return l, nil
 	}
 	if len(text) > maxColumns {
@@ -117,12 +118,14 @@ func (l *csvLayout) set(word, name string) error {
 	known := slices.IndexFunc(exportKeys, func(key columnKey) bool { return headerKey(string(key)) == headerKey(word) })
 	switch {
 	case headerKey(word) == "dates":
-		if l.dates = strings.ToUpper(name); !slices.Contains(dateOrders, l.dates) {
+		l.dates = strings.ToUpper(name)
+		if !slices.Contains(dateOrders, l.dates) {
 			return errors.New("dates must be DMY, MDY or YMD")
 		}
 		return nil
 	case headerKey(word) == "decimal":
-		if l.decimal = strings.ToLower(name); !slices.Contains(decimalMarks, l.decimal) {
+		l.decimal = strings.ToLower(name)
+		if !slices.Contains(decimalMarks, l.decimal) {
 			return errors.New("decimal must be comma or point")
 		}
 		return nil

@@ -54,7 +54,8 @@ func (c *csvEntries) isDebit(row csvRow, key columnKey, a amountCell) (bool, err
 
 // noteDirections collects the signs that amounts without a minus may be debits.
 func (c *csvEntries) noteDirections(row csvRow, a amountCell) {
-	c.directions.debit, c.directions.credit = c.directions.debit || a.negative, c.directions.credit || a.markedCredit
+	c.directions.debit = c.directions.debit || a.negative
+	c.directions.credit = c.directions.credit || a.markedCredit
 	c.directions.empty = c.directions.empty || !a.negative && !a.markedCredit
 	if c.unnamed == nil {
 		c.unnamed = make([]directionSigns, len(c.first.cells))
@@ -80,7 +81,8 @@ func (c *csvEntries) checkDirections() error {
 		return refuse(c.first.line, "some amounts are marked CR and none as a debit, so those without a mark may be either: give the debits a minus")
 	}
 	for at, s := range c.unnamed {
-		if !s.other && (s.debit || s.credit && s.empty) {
+		marksDirection := s.debit || s.credit && s.empty
+		if !s.other && marksDirection {
 			return refuse(c.first.line, "no amount has a minus, and column %d seems to tell debits from credits: add direction=#%[1]d to --columns, or text=#%[1]d if it does not", at+1)
 		}
 	}

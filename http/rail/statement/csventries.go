@@ -76,33 +76,43 @@ func (c *csvEntries) add(row csvRow) error {
 
 // read appends the entry of a row, whose booking date is read by the function that is given.
 func (c *csvEntries) read(row csvRow, day func(csvRow, columnKey) (readings, error)) (err error) {
-	c.skipping, c.partRows = false, 0
+	c.skipping = false
+	c.partRows = 0
 	e := Entry{Line: row.line, Currency: c.layout.currency}
-	e.Name, e.Account, e.Text = field(c.cell(row, keyName)), field(Compact(c.cell(row, keyAccount))), c.text(row, "")
-	if e.Reference, err = c.reference(row); err != nil {
+	e.Name = field(c.cell(row, keyName))
+	e.Account = field(Compact(c.cell(row, keyAccount)))
+	e.Text = c.text(row, "")
+	e.Reference, err = c.reference(row)
+	if err != nil {
 		return err
 	}
 	if e.Reference == "" && !c.has(keyDate) {
 		return needsReference(row.line)
 	}
 	if c.has(keyCurrency) {
-		if e.Currency, err = c.currency(row); err != nil {
+		e.Currency, err = c.currency(row)
+		if err != nil {
 			return err
 		}
 	} else if stated := c.under(row, currencyHeader); csvCurrency.MatchString(stated) && stated != e.Currency {
 		return refuse(row.line, "the row is in %s, but --columns says %s: name the column of the currency there", stated, e.Currency)
 	}
 	var v rowValues
-	if v.amount, err = c.amount(row, e.Currency); err != nil {
+	v.amount, err = c.amount(row, e.Currency)
+	if err != nil {
 		return err
 	}
-	if v.day, err = day(row, keyDate); err != nil {
+	v.day, err = day(row, keyDate)
+	if err != nil {
 		return err
 	}
-	if v.valueDay, err = c.day(row, keyValueDate); err != nil {
+	v.valueDay, err = c.day(row, keyValueDate)
+	if err != nil {
 		return err
 	}
-	c.statement.Entries, c.values, c.previous = append(c.statement.Entries, e), append(c.values, v), row
+	c.statement.Entries = append(c.statement.Entries, e)
+	c.values = append(c.values, v)
+	c.previous = row
 	return nil
 }
 
@@ -161,7 +171,8 @@ func shownFigure(text string) string {
 func (c *csvEntries) settle() error {
 	dateFix, amountFix := "add dates=DMY, dates=MDY or dates=YMD to --columns", "add decimal=comma or decimal=point to --columns"
 	if c.layout.own {
-		dateFix, amountFix = "write dates as YYYY-MM-DD", "write amount_minor with digits only"
+		dateFix = "write dates as YYYY-MM-DD"
+		amountFix = "write amount_minor with digits only"
 	}
 	order, d := c.dates.way()
 	if d != nil {
@@ -173,7 +184,9 @@ func (c *csvEntries) settle() error {
 	}
 	for i, v := range c.values {
 		e := &c.statement.Entries[i]
-		e.Day, e.ValueDay, e.Amount = Day(v.day[order]), Day(v.valueDay[order]), v.amount[mark]
+		e.Day = Day(v.day[order])
+		e.ValueDay = Day(v.valueDay[order])
+		e.Amount = v.amount[mark]
 		if e.Amount == inexact {
 			return refuse(e.Line, "the amount is too large, or has more than the %d decimals of %s", money.Decimals(e.Currency), e.Currency)
 		}

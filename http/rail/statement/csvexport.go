@@ -25,7 +25,10 @@ func readExport(lines *textLines, head []textLine, o Options, b *budget, into *F
 	for _, line := range head {
 		for _, separator := range []byte(csvSeparators) {
 			t := &csvTable{separator: separator, first: splitLine(line, separator)}
-			if len(layout.names) == 0 || len(t.bind(layout)) > 0 || !t.headed && !t.beginsData() {
+			if len(layout.names) == 0 || len(t.bind(layout)) > 0 {
+				continue
+			}
+			if !t.headed && !t.beginsData() {
 				continue
 			}
 			for _, c := range layout.names {

@@ -22,7 +22,9 @@ func (c *csvEntries) keepFailed(row csvRow) {
 	dates, amounts, directions := *f.dates, *f.amounts, f.directions
 	err := f.read(row, f.optionalDay)
 	if err != nil {
-		*f.dates, *f.amounts, f.directions = dates, amounts, directions
+		*f.dates = dates
+		*f.amounts = amounts
+		f.directions = directions
 		f.skipping = true
 	}
 }
@@ -43,7 +45,9 @@ func (f *failedRows) entries(booked *csvEntries) (entries []Entry) {
 		amount, hasAmount := v.amount.agreed(booked.amounts, f.amounts)
 		if hasDay && hasAmount && amount != inexact {
 			e := f.statement.Entries[i]
-			e.Day, e.ValueDay, e.Amount = Day(day), Day(valueDay), amount
+			e.Day = Day(day)
+			e.ValueDay = Day(valueDay)
+			e.Amount = amount
 			entries = append(entries, e)
 		}
 	}
@@ -59,7 +63,8 @@ func (r readings) agreed(one, other *notation) (value int64, found bool) {
 		if found && reading != value {
 			return 0, false
 		}
-		value, found = reading, true
+		value = reading
+		found = true
 	}
 	return value, found
 }

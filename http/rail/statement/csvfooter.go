@@ -30,13 +30,18 @@ func (c *csvEntries) leaveOut(row csvRow) (bool, error) {
 	if hasAmount {
 		c.lastReference = reference
 	}
+	isLabelledSum := c.layout.own && isLabel(reference) && c.cell(row, keyCurrency) != ""
+	mayBeBalance := hasAmount && reference == "" && isDate(date)
+	lacksReference := reference == "" || isLabel(reference)
+	lacksDatedAmount := !hasAmount || !strings.ContainsAny(date, "0123456789") || isLabel(date)
+	mayBeDated := hasAmount && date != "" || isDate(date)
+	mayBeFooter := c.has(keyDate) && len(c.values) > 0 && c.cell(row, keyName)+c.cell(row, keyAccount) == ""
 	switch {
 	case status >= statusPending && (hasAmount || date != ""):
 		return true, c.skip(row, status)
-	case isLabel(reference) && c.layout.own && c.cell(row, keyCurrency) != "",
-		hasAmount && reference == "" && isDate(date) && slices.ContainsFunc(row.cells, balanceLabel.MatchString):
+	case isLabelledSum, mayBeBalance && slices.ContainsFunc(row.cells, balanceLabel.MatchString):
 		return false, refuse(row.line, "the row seems to be a total or a balance, not a payment: delete it")
-	case (reference == "" || isLabel(reference)) && (!hasAmount || !strings.ContainsAny(date, "0123456789") || isLabel(date)) && slices.ContainsFunc(row.cells, isLabel):
+	case lacksReference && lacksDatedAmount && slices.ContainsFunc(row.cells, isLabel):
 		return true, nil
 	case c.footer != 0 && hasAmount:
 		return false, undatedRow(c.footer)
@@ -44,9 +49,9 @@ func (c *csvEntries) leaveOut(row csvRow) (bool, error) {
 		return true, c.skip(row, statusPending)
 	case isPart:
 		c.continueEntry(row)
-	case c.layout.own || reference != "" || hasAmount && date != "" || isDate(date):
+	case c.layout.own || reference != "" || mayBeDated:
 		return false, nil
-	case hasAmount && (!c.has(keyDate) || len(c.values) == 0 || c.cell(row, keyName)+c.cell(row, keyAccount) != ""):
+	case hasAmount && !mayBeFooter:
 		return false, undatedRow(row.line)
 	case hasAmount:
 		c.footer = row.line

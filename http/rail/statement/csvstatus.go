@@ -87,14 +87,16 @@ func (c *csvEntries) status(row csvRow) (status rowStatus, column int) {
 	for _, at := range c.statuses.certain {
 		stated := c.layout.statusOf(row.at(at))
 		if stated > status {
-			status, column = stated, at
+			status = stated
+			column = at
 		}
 	}
 	for _, at := range c.statuses.info {
 		stated := c.layout.statusOf(row.at(at))
 		isText := stated == statusUnknown && !strings.HasPrefix(strings.ToLower(row.at(at)), "umsatz ")
 		if stated > status && !isText {
-			status, column = stated, at
+			status = stated
+			column = at
 		}
 	}
 	return status, column
@@ -142,7 +144,8 @@ func (c *csvEntries) checkBooked(row csvRow) error {
 // card, but no booking date yet.
 func (c *csvEntries) awaitsBooking(row csvRow) bool {
 	status, _ := c.status(row)
-	if c.layout.own || !c.has(keyDate) || c.cell(row, keyDate) != "" || status == statusBooked {
+	lacksDate := c.has(keyDate) && c.cell(row, keyDate) == ""
+	if c.layout.own || !lacksDate || status == statusBooked {
 		return false
 	}
 	for at, cell := range row.cells {

@@ -60,12 +60,14 @@ func splitRow(line textLine, separator byte, more func() (textLine, error)) (csv
 				continue
 			}
 			var err error
-			if line, err = more(); errors.Is(err, io.EOF) {
+			line, err = more()
+			if errors.Is(err, io.EOF) {
 				return row, refuse(row.line, "a quote is never closed: the file seems to be cut")
 			} else if err != nil {
 				return row, err
 			}
-			if size += len(line.text) + 1; size > MaxRow {
+			size += len(line.text) + 1
+			if size > MaxRow {
 				return row, rowTooLong(row.line)
 			}
 			quoted.WriteByte('\n')
@@ -77,9 +79,12 @@ func splitRow(line textLine, separator byte, more func() (textLine, error)) (csv
 			return row, refuse(row.line, "a quote is not closed at the end of its cell")
 		}
 		text = quoted.String() + text
-		row.cells, row.texts = append(row.cells, bareCell(text)), append(row.texts, text)
-		if rest = after; !found {
-			row.ended, row.open = line.ended, !line.ended && !isQuoted
+		row.cells = append(row.cells, bareCell(text))
+		row.texts = append(row.texts, text)
+		rest = after
+		if !found {
+			row.ended = line.ended
+			row.open = !line.ended && !isQuoted
 			return row, nil
 		}
 	}

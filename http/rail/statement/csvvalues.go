@@ -73,7 +73,8 @@ func splitAmount(text string) (a amountCell, ok bool) {
 	for _, word := range strings.Fields(signsApart.Replace(around)) {
 		switch {
 		case word == "-" || word == "DR" || word == "+" || word == "CR":
-			a.negative, a.markedCredit = word == "-" || word == "DR", word == "CR"
+			a.negative = word == "-" || word == "DR"
+			a.markedCredit = word == "CR"
 			signs++
 		case a.unit != "":
 			return a, false
@@ -150,8 +151,10 @@ func dateReadings(text, stated string) readings {
 		return noReadings
 	}
 	r := readings{writtenDay(p[2], p[1], p[0]), writtenDay(p[2], p[0], p[1]), writtenDay(p[0], p[1], p[2])}
+	beginsWithYear := len(p[0]) == 4 && p[0][0] <= '9'
+	yearIsStatedFirst := stated == "YMD" && len(p[2]) < 4
 	switch {
-	case len(p[0]) == 4 && p[0][0] <= '9' || p[1][0] > '9' && stated == "YMD" && len(p[2]) < 4:
+	case beginsWithYear, p[1][0] > '9' && yearIsStatedFirst:
 		return readings{r[2], r[2], r[2]}
 	case p[0][0] > '9':
 		return readings{r[1], r[1], r[1]}
@@ -176,7 +179,9 @@ func writtenDay(year, month, day string) int64 {
 		y = 1980 + (y+20)%100
 	}
 	date := time.Date(int(y), time.Month(m), int(d), 0, 0, 0, 0, time.UTC)
-	if badYear != nil || badDay != nil || y < 1900 || y > 2199 || date.Month() != time.Month(m) || date.Day() != int(d) {
+	isYear := badYear == nil && y >= 1900 && y <= 2199
+	isInCalendar := badDay == nil && date.Month() == time.Month(m) && date.Day() == int(d)
+	if !isYear || !isInCalendar {
 		return unreadable
 	}
 	return int64(y*10000 + m*100 + d)

@@ -53,7 +53,8 @@ func declaredEncoding(head []byte) string {
 // says. The names of the web go first: they read ISO-8859-1 as windows-1252, which is what its
 // writers mean.
 func toUTF8(in io.Reader, declared string) (io.Reader, error) {
-	if declared == "" || declared == "utf8" || declared == "utf-8" || strings.HasPrefix(declared, "utf-16") {
+	isUTF8 := declared == "" || declared == "utf8" || declared == "utf-8"
+	if isUTF8 || strings.HasPrefix(declared, "utf-16") {
 		return transform.NewReader(in, strayLatin{}), nil
 	}
 	charset, err := htmlindex.Get(declared)
@@ -78,7 +79,8 @@ func (strayLatin) Transform(dst, src []byte, atEOF bool) (written, read int, err
 		}
 		if src[read] < utf8.RuneSelf {
 			dst[written] = src[read]
-			written, read = written+1, read+1
+			written++
+			read++
 			continue
 		}
 		if !atEOF && !utf8.FullRune(src[read:]) {
@@ -88,7 +90,8 @@ func (strayLatin) Transform(dst, src []byte, atEOF bool) (written, read int, err
 		if size == 1 {
 			r = charmap.Windows1252.DecodeByte(src[read])
 		}
-		written, read = written+utf8.EncodeRune(dst[written:], r), read+size
+		written += utf8.EncodeRune(dst[written:], r)
+		read += size
 	}
 	return written, read, nil
 }

@@ -61,9 +61,11 @@ func readMT940(lines *textLines, b *budget, into *File) error {
 			if err := r.take(f); err != nil {
 				return err
 			}
-			f, line.text = mtField{line: line.number, tag: tag[1][:2]}, line.text[len(tag[0]):]
+			f = mtField{line: line.number, tag: tag[1][:2]}
+			line.text = line.text[len(tag[0]):]
 		}
-		if f.size += len(line.text) + 1; f.size > MaxRow {
+		f.size += len(line.text) + 1
+		if f.size > MaxRow {
 			return rowTooLong(max(f.line, 1))
 		}
 		f.lines = append(f.lines, line.text)
@@ -114,20 +116,24 @@ func (r *mtReader) header(f mtField) (err error) {
 		if err := r.budget.statement(f.line); err != nil {
 			return err
 		}
-		r.open, r.sum = &Statement{Place: Place{Line: f.line}, Format: MT940}, 0
+		r.open = &Statement{Place: Place{Line: f.line}, Format: MT940}
+		r.sum = 0
 	}
 	switch value := field(f.lines[0]); f.tag {
 	case "20":
-		r.open.ID, r.account = value, ""
+		r.open.ID = value
+		r.account = ""
 	case "25":
 		r.account = value
 	case "28":
 		r.open.Sequence = mtSequence(value)
 	case "60":
-		if r.open.Opening, err = f.balance(); err != nil {
+		r.open.Opening, err = f.balance()
+		if err != nil {
 			return err
 		}
-		if r.open.Accounts = mtAccounts(r.account, r.open.Opening.Currency); len(r.open.Accounts) == 0 {
+		r.open.Accounts = mtAccounts(r.account, r.open.Opening.Currency)
+		if len(r.open.Accounts) == 0 {
 			return refuse(f.line, "the statement names no account (:25:)")
 		}
 	}
@@ -152,7 +158,8 @@ func (r *mtReader) close(f mtField) (err error) {
 	if s == nil || s.Opening == nil {
 		return refuse(f.line, "the statement has no opening balance (:60F: or :60M:)")
 	}
-	if s.Closing, err = f.balance(); err != nil {
+	s.Closing, err = f.balance()
+	if err != nil {
 		return err
 	}
 	if s.Closing.Currency != s.Opening.Currency {
@@ -162,7 +169,8 @@ func (r *mtReader) close(f mtField) (err error) {
 		return refuse(f.line, "the entries lead from the opening balance to %s, but the closing balance is %s: an entry is missing or changed",
 			money.Format(reached, s.Closing.Currency), money.Format(s.Closing.Amount, s.Closing.Currency))
 	}
-	r.into.Statements, r.open = append(r.into.Statements, *s), nil
+	r.into.Statements = append(r.into.Statements, *s)
+	r.open = nil
 	return nil
 }
 
@@ -189,7 +197,9 @@ func (f mtField) amount(text, currency string, debit bool) (int64, error) {
 // mtSequence drops the zeros that fill the numbers of statement and page, and a page 1.
 func mtSequence(text string) string {
 	number, page, _ := strings.Cut(text, "/")
-	if number, page = strings.TrimLeft(number, "0"), strings.TrimLeft(page, "0"); number == "" || page == "" || page == "1" {
+	number = strings.TrimLeft(number, "0")
+	page = strings.TrimLeft(page, "0")
+	if number == "" || page == "" || page == "1" {
 		return number
 	}
 	return number + "/" + page

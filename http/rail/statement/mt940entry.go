@@ -20,16 +20,21 @@ func (f mtField) entry(currency string) (Entry, error) {
 		return Entry{}, refuse(f.line, "an entry (:61:) must be a day, C or D, an amount, a kind and a reference, such as 260331C1250,50NTRFNONREF")
 	}
 	e := Entry{Line: f.line, Currency: currency, Reversal: parts[3][0] == 'R'}
-	if e.Day, e.ValueDay = mtDays(parts[1], strings.TrimSpace(parts[2])); e.Day == 0 {
+	e.Day, e.ValueDay = mtDays(parts[1], strings.TrimSpace(parts[2]))
+	if e.Day == 0 {
 		return Entry{}, refuse(f.line, "the day %s of the entry is not in the calendar", strings.TrimSpace(parts[1]+" "+parts[2]))
 	}
 	customer, bank, _ := strings.Cut(parts[6]+parts[7], "//")
-	e.Reference, e.Code, e.Text = bankID(bank), shared(field(parts[5])), freeText(f.lines[1:]...)
-	if customer = bankID(customer); !slices.Contains(mtPointers, strings.TrimSuffix(customer, "+")) {
+	e.Reference = bankID(bank)
+	e.Code = shared(field(parts[5]))
+	e.Text = freeText(f.lines[1:]...)
+	customer = bankID(customer)
+	if !slices.Contains(mtPointers, strings.TrimSuffix(customer, "+")) {
 		e.EndToEnd = customer
 	}
 	if strings.HasSuffix(e.Code, "RTI") {
-		e.Returned, e.Reversal = true, true
+		e.Returned = true
+		e.Reversal = true
 	}
 	// RC undoes a credit, so it is a debit.
 	var err error
@@ -48,7 +53,8 @@ func shortDay(text string) Day {
 // mtDays gives the booking day, which has no year, the one that puts it nearest to the value day.
 func mtDays(value, booked string) (day, valueDay Day) {
 	// Banks that count 30 days a month give interest the value day 30 February.
-	if valueDay = shortDay(value); valueDay == 0 && (value[2:] == "0229" || value[2:] == "0230") {
+	valueDay = shortDay(value)
+	if valueDay == 0 && (value[2:] == "0229" || value[2:] == "0230") {
 		valueDay = max(shortDay(value[:4]+"28"), shortDay(value[:4]+"29"))
 	}
 	if booked == "" || valueDay == 0 {

@@ -61,10 +61,12 @@ func (d *Detail) readField86(lines []string, lossless bool) {
 func mtSubfields(text, separator string) (fields []mtSubfield) {
 	from := 0
 	for at := 3; at <= len(text); at++ {
-		if at == len(text) || text[at] == separator[0] && at+3 <= len(text) && strings.Trim(text[at+1:at+3], "0123456789") == "" {
+		nextBegins := at+3 <= len(text) && text[at] == separator[0] && strings.Trim(text[at+1:at+3], "0123456789") == ""
+		if at == len(text) || nextBegins {
 			value := text[from+3 : at]
 			fields = append(fields, mtSubfield{number: text[from+1 : from+3], value: value, full: len(value) >= mtSubfieldSize})
-			from, at = at, at+2
+			from = at
+			at += 2
 		}
 	}
 	return fields
@@ -135,9 +137,11 @@ func (d *Detail) readCodeWords(text string) []string {
 			account = value
 		case word == "CNTP" && name == "":
 			party := strings.Split(value+"//", "/") // account, BIC, name and town
-			account, name = party[0], party[2]
+			account = party[0]
+			name = party[2]
 		case word == "RTRN" && (d.Returned || !strings.Contains(text[:at[0]], "/REMI")): // behind REMI a payer may have written it
-			d.Returned, d.Reason = true, field(value)
+			d.Returned = true
+			d.Reason = field(value)
 		case word == "CDTRREF":
 			d.Structured = field(value)
 		case word == "REMI" && strings.HasPrefix(value, "STRD/"):
@@ -154,5 +158,7 @@ func (d *Detail) readCodeWords(text string) []string {
 
 // describe keeps what is known already of a value that is empty.
 func (d *Detail) describe(id, name, account string) {
-	d.EndToEnd, d.Name, d.Account = cmp.Or(bankID(id), d.EndToEnd), cmp.Or(field(name), d.Name), cmp.Or(field(Compact(account)), d.Account)
+	d.EndToEnd = cmp.Or(bankID(id), d.EndToEnd)
+	d.Name = cmp.Or(field(name), d.Name)
+	d.Account = cmp.Or(field(Compact(account)), d.Account)
 }

@@ -22,7 +22,9 @@ func (x *xmlReader) statusReport() StatusReport {
 		switch string(path) {
 		case "OrgnlGrpInfAndSts", "OrgnlGrpRefInfAndSts":
 			s := x.status(&r)
-			r.Message, r.Status, found = s.message, s.Status, true
+			r.Message = s.message
+			r.Status = s.Status
+			found = true
 		case "OrgnlPmtInfAndSts", "TxInfAndSts", "OrgnlPmtInf/OrgnlTxRefInfAndSts":
 			isBlock := string(path) == "OrgnlPmtInfAndSts"
 			if s := x.status(&r); isBlock || s.block != "" && !s.single {
@@ -51,16 +53,19 @@ func (x *xmlReader) status(r *StatusReport) (s isoStatus) {
 		case "OrgnlPmtInfId":
 			s.block = field(x.text())
 		case "OrgnlEndToEndId", "PmtId/EndToEndId":
-			s.Of, s.single = cmp.Or(x.endToEnd(), s.Of), true
+			s.Of = cmp.Or(x.endToEnd(), s.Of)
+			s.single = true
 		case "OrgnlInstrId":
-			s.Of, s.single = cmp.Or(s.Of, FindPayout(x.text())), true
+			s.Of = cmp.Or(s.Of, FindPayout(x.text()))
+			s.single = true
 		case "OrgnlTxId", "OrgnlTxRef":
 			s.single = true
 		case "GrpSts", "PmtInfSts", "TxSts":
 			s.Verdict = x.code()
 		case "StsRsnInf":
 			code, words := x.reason()
-			s.Code, s.Duplicate = cmp.Or(s.Code, code), s.Duplicate || saysDuplicate(code)
+			s.Code = cmp.Or(s.Code, code)
+			s.Duplicate = s.Duplicate || saysDuplicate(code)
 			explanation.add(words)
 		case "StsRsn":
 			s.Code = x.code()

@@ -49,7 +49,8 @@ func (s *source) Read(p []byte) (int, error) {
 		return 0, s.err
 	}
 	n, err := s.in.Read(p)
-	if s.size += int64(n); s.size > MaxBytes {
+	s.size += int64(n)
+	if s.size > MaxBytes {
 		err = errors.New("too large")
 	}
 	if err != io.EOF {

@@ -29,7 +29,8 @@ func OpenSheet(in io.Reader, known []string, needs ...[]string) (*Sheet, error) 
 		for _, separator := range []byte(csvSeparators) {
 			t := &csvTable{separator: separator, first: splitLine(line, separator), headed: true, columns: map[columnKey][]int{}}
 			for _, name := range known {
-				if t.columns[columnKey(name)] = t.positions(name); len(t.columns[columnKey(name)]) > 1 {
+				t.columns[columnKey(name)] = t.positions(name)
+				if len(t.columns[columnKey(name)]) > 1 {
 					return nil, refuse(line.number, "two columns have the name %s: rename one", name)
 				}
 			}
@@ -144,10 +145,12 @@ func (n *Notation) Amount(line int, column, text, currency string, decimals int)
 		return Cell{}, nil
 	}
 	a, ok := splitAmount(text)
-	switch r := a.units(decimals); {
+	r := a.units(decimals)
+	signedByWord := a.markedCredit || a.negative && !strings.ContainsAny(text, "-−–(")
+	switch {
 	case Rounded(text):
 		return Cell{}, refuse(line, "the %s %.30s has an exponent, so a spreadsheet may have rounded it: format that column as numbers, and save again", column, text)
-	case !ok || r == noReadings || a.markedCredit || a.negative && !strings.ContainsAny(text, "-−–("):
+	case !ok || r == noReadings || signedByWord:
 		return Cell{}, refuse(line, "the %s%s must be a number such as 1250.50 or 1.250,50, with no more decimals than %s has", column, shownFigure(text), currency)
 	case !a.fits(currency):
 		return Cell{}, refuse(line, "the %s %q is not in %s", column, text, currency)
@@ -161,7 +164,8 @@ func (n *Notation) see(line int, key columnKey, text string, r readings) (Cell, 
 	before := *n.seen
 	err := n.seen.see(line, key, text, r)
 	if err != nil {
-		if *n.seen = before; n.stated != "" {
+		*n.seen = before
+		if n.stated != "" {
 			err = refuse(line, "the %s %q is not written in the stated way, %s", key, text, n.stated)
 		}
 	}

@@ -33,7 +33,8 @@ func field(text string) string { return cut(oneLine(text), MaxField) }
 func freeText(lines ...string) string {
 	kept := make([]string, 0, len(lines))
 	for _, line := range lines {
-		if line = oneLine(line); line != "" {
+		line = oneLine(line)
+		if line != "" {
 			kept = append(kept, line)
 		}
 	}
@@ -49,8 +50,10 @@ func Compact(number string) string {
 // bank has only filled the field.
 func bankID(text string) string {
 	text = strings.TrimSpace(text)
-	if len(text) > MaxReference || !utf8.ValidString(text) || strings.ContainsFunc(text, unprintable) ||
-		slices.Contains([]string{"NOTPROVIDED", "NONREF"}, Compact(text)) {
+	if len(text) > MaxReference || !utf8.ValidString(text) || strings.ContainsFunc(text, unprintable) {
+		return ""
+	}
+	if slices.Contains([]string{"NOTPROVIDED", "NONREF"}, Compact(text)) {
 		return ""
 	}
 	return strings.Clone(text)

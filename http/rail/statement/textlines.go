@@ -53,7 +53,8 @@ func (t *textLines) next() (textLine, error) {
 func (t *textLines) read() (textLine, error) {
 	t.raw = t.raw[:0]
 	for t.err == nil {
-		if _, t.err = t.in.Peek(1); t.err != nil {
+		_, t.err = t.in.Peek(1)
+		if t.err != nil {
 			break
 		}
 		buffered, _ := t.in.Peek(min(t.in.Buffered(), 512))
@@ -73,7 +74,8 @@ func (t *textLines) read() (textLine, error) {
 		}
 	}
 	// Programs for DOS end a file with the character SUB.
-	if t.raw = bytes.TrimRight(t.raw, "\x1a"); errors.Is(t.err, io.EOF) && len(t.raw) > 0 {
+	t.raw = bytes.TrimRight(t.raw, "\x1a")
+	if errors.Is(t.err, io.EOF) && len(t.raw) > 0 {
 		return t.decoded(false), nil
 	}
 	return textLine{}, t.err
@@ -84,7 +86,8 @@ func (t *textLines) skipBreak() {
 		return
 	}
 	var following []byte
-	if following, t.err = t.in.Peek(1); t.err == nil && following[0] == '\n' {
+	following, t.err = t.in.Peek(1)
+	if t.err == nil && following[0] == '\n' {
 		_, _ = t.in.Discard(1)
 	}
 }

@@ -88,7 +88,8 @@ func (x *xmlReader) text() string {
 	x.content = x.content[:0]
 	for depth := len(x.open); len(x.open) >= depth && x.err == nil; {
 		if data, ok := x.next().(xml.CharData); ok {
-			if x.content = append(x.content, data...); len(x.content) > MaxRow {
+			x.content = append(x.content, data...)
+			if len(x.content) > MaxRow {
 				x.fail(x.explain(errLongToken))
 			}
 		}
@@ -116,13 +117,16 @@ func (x *xmlReader) next() xml.Token {
 			x.fail(refuse(x.line(), "XML may be %d elements deep", MaxDepth))
 			return nil
 		}
-		x.open, x.path, x.begun = append(x.open, t.Name), append(append(x.path, '/'), t.Name.Local...), t
+		x.open = append(x.open, t.Name)
+		x.path = append(append(x.path, '/'), t.Name.Local...)
+		x.begun = t
 	case xml.EndElement:
 		if len(x.open) == 0 || x.open[len(x.open)-1] != t.Name {
 			x.fail(refuse(x.line(), "is damaged XML: </%s> does not close the element that is open", cut(oneLine(t.Name.Local), 40)))
 			return nil
 		}
-		x.open, x.path = x.open[:len(x.open)-1], x.path[:len(x.path)-len(t.Name.Local)-1]
+		x.open = x.open[:len(x.open)-1]
+		x.path = x.path[:len(x.path)-len(t.Name.Local)-1]
 	case xml.CharData:
 		if len(x.open) == 0 && len(bytes.Trim(t, " \t\r\n"+byteOrderMark)) > 0 {
 			x.fail(refuse(x.line(), "is damaged XML: text stands outside of all elements"))

@@ -122,7 +122,8 @@ type repeatedText struct {
 
 func (r *repeatedText) add(text string) {
 	if text != "" && r.size < 4*MaxText { // a character has up to four bytes
-		r.texts, r.size = append(r.texts, text), r.size+len(text)
+		r.texts = append(r.texts, text)
+		r.size += len(text)
 	}
 }
 
