@@ -40,7 +40,8 @@ func (r *Rail) Balance(ctx context.Context, at payment.ProviderCursor, booked fu
 			err = r.add(ctx, &page, t)
 		}
 	}
-	if err = r.ended(ForReconciliation, err); err != nil {
+	err = r.ended(ForReconciliation, err)
+	if err != nil {
 		return Balance{}, fmt.Errorf("read the balance at stripe: %w", err)
 	}
 	return page, nil
@@ -50,7 +51,8 @@ func (r *Rail) transactions(ctx context.Context, at payment.ProviderCursor) (lis
 	query := pageAfter(at.After)
 	query.Set("created[gte]", strconv.FormatInt(at.Since.Std().Unix(), 10))
 	query.Set("expand[]", "data.source")
-	if err = r.get(ctx, "/v1/balance_transactions", query, &list); err == nil {
+	err = r.get(ctx, "/v1/balance_transactions", query, &list)
+	if err == nil {
 		err = checkPage(list.Data)
 	}
 	return list, err
@@ -102,7 +104,8 @@ func (r *Rail) add(ctx context.Context, page *Balance, t *stripe.BalanceTransact
 		about.describe(&e, payment.EntryDispute)
 	}
 	if u.err != nil {
-		e, about = payment.ProviderEntry{ID: e.ID, Kind: payment.EntryUnreadable, Currency: e.Currency, Source: e.Source, At: e.At}, subject{}
+		e = payment.ProviderEntry{ID: e.ID, Kind: payment.EntryUnreadable, Currency: e.Currency, Source: e.Source, At: e.At}
+		about = subject{}
 	}
 	page.Entries = append(page.Entries, e)
 	if about.received != nil {

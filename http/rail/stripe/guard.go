@@ -43,7 +43,8 @@ const callTimeout = 30 * time.Second
 // checkMode refuses test mode where it must not count. Test says that Stripe has marked something so.
 func (r *Rail) checkMode(test bool) error {
 	_, mode, _ := strings.Cut(r.key, "_") // behind sk or rk
-	if (test || strings.HasPrefix(mode, "test_")) && r.guard.LiveOnly != nil && r.guard.LiveOnly() {
+	inTestMode := test || strings.HasPrefix(mode, "test_")
+	if inTestMode && r.guard.LiveOnly != nil && r.guard.LiveOnly() {
 		return ErrTestMode
 	}
 	return nil

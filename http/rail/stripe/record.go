@@ -25,7 +25,8 @@ func (p Provider) Record(log fsm.Proposer, version uint32, e Event) (done paymen
 	switch {
 	case e.Taken != nil && (version >= 2 || !failure):
 		taken := *e.Taken
-		if taken.Tenant = p.Tenant; version < 2 {
+		taken.Tenant = p.Tenant
+		if version < 2 {
 			taken.At = 0
 		}
 		done, err = payment.TakeBack.Submit(p, log, taken)

@@ -27,10 +27,13 @@ func (s *subject) describe(e *payment.ProviderEntry, kind payment.EntryKind) {
 	if s.currency == "" {
 		return
 	}
-	if e.Kind = kind; s.currency == e.Currency || e.Amount == 0 {
+	e.Kind = kind
+	if s.currency == e.Currency || e.Amount == 0 {
 		return
 	}
-	if e.Original, e.OriginalCurrency = s.amount, s.currency; e.Amount < 0 {
+	e.Original = s.amount
+	e.OriginalCurrency = s.currency
+	if e.Amount < 0 {
 		e.Original = -s.amount
 	}
 }
@@ -75,7 +78,8 @@ func (r *Rail) partOf(ctx context.Context, of *stripe.PaymentIntent, amount int6
 	}
 	s := subject{amount: u.of(amount, p.Currency), currency: currency(p.Currency)}
 	if p.Status == stripe.PaymentIntentStatusSucceeded {
-		s.received, s.taken = received(p.ID, p.Metadata[r.tag], p.AmountReceived, p.Currency, u), taken(&p, p.Currency)
+		s.received = received(p.ID, p.Metadata[r.tag], p.AmountReceived, p.Currency, u)
+		s.taken = taken(&p, p.Currency)
 	}
 	return s, nil
 }
@@ -95,7 +99,8 @@ func (r *Rail) addRefunds(ctx context.Context, t *payment.Taken, u *units) error
 	}
 	t.Gross = true
 	for _, f := range list.Data {
-		t.Refunded, t.At = t.Refunded+u.of(f.Amount, f.Currency), max(t.At, timeOf(f.Created))
+		t.Refunded += u.of(f.Amount, f.Currency)
+		t.At = max(t.At, timeOf(f.Created))
 		if !hasFailed(f) {
 			continue
 		}
@@ -121,7 +126,8 @@ func (r *Rail) Paid(ctx context.Context, from, until store.Time) (paid []payment
 		query.Set("created[gte]", strconv.FormatInt(from.Std().Unix(), 10))
 		query.Set("created[lte]", strconv.FormatInt(until.Std().Unix(), 10))
 		var list stripe.CheckoutSessionList
-		if err = r.get(ctx, "/v1/checkout/sessions", query, &list); err == nil {
+		err = r.get(ctx, "/v1/checkout/sessions", query, &list)
+		if err == nil {
 			err = checkPage(list.Data)
 		}
 		if err != nil {
@@ -138,7 +144,8 @@ func (r *Rail) Paid(ctx context.Context, from, until store.Time) (paid []payment
 			break
 		}
 	}
-	if err = r.ended(ForCheckouts, err); err != nil {
+	err = r.ended(ForCheckouts, err)
+	if err != nil {
 		return nil, fmt.Errorf("list the sessions at stripe: %w", err)
 	}
 	return paid, nil

@@ -22,7 +22,8 @@ var decimals = map[string]int{"ISK": 2, "UGX": 2, "MGA": 0}
 
 // ratio says that so many minor units of the ledger are so many of Stripe. One of the two is 1.
 func ratio(currency string) (ours, theirs int64) {
-	ours, theirs = 1, 1
+	ours = 1
+	theirs = 1
 	if at, differs := decimals[currency]; differs {
 		for range at - money.Decimals(currency) {
 			theirs *= 10

@@ -39,7 +39,8 @@ func (a *Account) move(kind, category string, source object, amount, fee int) ob
 	if source["id"] == nil {
 		t["source"] = nil
 	}
-	a.balance, a.rounds = append(a.balance, t), 0
+	a.balance = append(a.balance, t)
+	a.rounds = 0
 	return t
 }
 
@@ -68,7 +69,8 @@ func (a *Account) operate(w http.ResponseWriter, r *http.Request, action, id str
 	currency := r.FormValue("currency")
 	switch action {
 	case "settle":
-		a.settles, a.per = currency, max(amount, 1)
+		a.settles = currency
+		a.per = max(amount, 1)
 	case "clock":
 		a.ahead = int64(amount)
 	case "mute":
@@ -104,7 +106,8 @@ func (a *Account) fail(w http.ResponseWriter, intent, reason string) {
 		a.ahead++
 		charge, amount := a.intents[intent], f["amount"].(int)
 		charge["amount_refunded"] = charge["amount_refunded"].(int) - amount
-		f["status"], f["failure_reason"] = "failed", reason
+		f["status"] = "failed"
+		f["failure_reason"] = reason
 		f["failure_balance_transaction"] = a.move("refund_failure", "refund_failure", f, amount, 0)
 		a.tell(w, "refund.failed", shown(f, ""))
 		return
