@@ -51,7 +51,6 @@ var knownWaysOut = map[string]string{
 	"http/mail/oauth.go http.Client":                       "it points to the node's client",
 	"http/oidc/discovery.go http.Client":                   "it wraps the node's client for single sign-on",
 	"http/oidc/discovery.go oidc.NewProvider":              "it is given that client",
-	"http/rail/evm/client.go rpc.DialHTTPWithClient":       "it is given the node's client",
 	"http/rail/stripe/rail.go stripe.GetBackendWithConfig": "it is given the node's client",
 	"cluster/portserve.go net.Dialer":                      "a node behind a shut gate opens no cluster port",
 	"node/relay_rig.go net.Dialer":                         "a node behind a shut gate opens no cluster port",

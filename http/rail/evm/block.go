@@ -7,18 +7,16 @@ import (
 	"slices"
 	"time"
 
-	"github.com/ethereum/go-ethereum/common"
-	"github.com/ethereum/go-ethereum/common/hexutil"
-
 	"coffer/fsm/custody/hotwallet"
+	"coffer/http/rail/evm/eth"
 )
 
 // header is what all EVM chains say of a block. Its hash is the node's word: they compute it differently.
 type header struct {
-	Number, Timestamp hexutil.Uint64
-	Hash              common.Hash
-	BaseFeePerGas     *hexutil.Big
-	LogsBloom         hexutil.Bytes
+	Number, Timestamp eth.Uint64
+	Hash              eth.Hash
+	BaseFeePerGas     *eth.Big
+	LogsBloom         eth.Bytes
 }
 
 // body is a block with its transactions.
@@ -29,9 +27,9 @@ type body struct {
 
 // included is a transaction in a block.
 type included struct {
-	Hash  common.Hash
-	From  common.Address
-	Nonce hexutil.Uint64
+	Hash  eth.Hash
+	From  eth.Address
+	Nonce eth.Uint64
 	Input string
 }
 
@@ -46,7 +44,7 @@ func (h header) block() hotwallet.Block {
 
 // excludes tells that the block certainly has no log of a contract.
 func (h header) excludes(contract string) bool {
-	hash := keccak(common.FromHex(contract))
+	hash := keccak(eth.FromHex(contract))
 	for i := 0; i < 3 && len(h.LogsBloom) == bloomBytes; i++ {
 		bit := binary.BigEndian.Uint16(hash[2*i:]) % (8 * bloomBytes)
 		if h.LogsBloom[bloomBytes-1-bit/8]&(1<<(bit%8)) == 0 {
@@ -61,7 +59,7 @@ func (c client) head(ctx context.Context) (header, error) {
 }
 
 func (c client) header(ctx context.Context, number uint64) (header, error) {
-	h, err := ask[header](ctx, c, "eth_getBlockByNumber", hexutil.Uint64(number), false)
+	h, err := ask[header](ctx, c, "eth_getBlockByNumber", eth.Uint64(number), false)
 	if err == nil && uint64(h.Number) != number {
 		return h, errMoved
 	}

@@ -10,18 +10,15 @@ import (
 	"strings"
 	"time"
 
-	"github.com/ethereum/go-ethereum/common"
-	"github.com/ethereum/go-ethereum/common/hexutil"
-	"github.com/ethereum/go-ethereum/rpc"
-
 	"coffer/http/egress"
+	"coffer/http/rail/evm/eth"
 )
 
 // callLimit is how long a node may take for one answer.
 const callLimit = 8 * time.Second
 
 // client asks a customer's node.
-type client struct{ rpc *rpc.Client }
+type client struct{ rpc *eth.Endpoint }
 
 // nodeError is a call without a useful answer. Its text has nothing of the URL, which may hold
 // a key, and nothing that the node has written.
@@ -40,7 +37,7 @@ func refusal(err error, words ...string) bool {
 
 // dial calls nobody yet. It knows HTTP only, since other schemes would go round the egress.
 func dial(url string, through *http.Client) (client, error) {
-	c, err := rpc.DialHTTPWithClient(url, through)
+	c, err := eth.NewEndpoint(url, through)
 	if err != nil {
 		return client{}, &nodeError{method: "rpcUrl", reason: "not a URL"}
 	}
@@ -52,7 +49,7 @@ func ask[T any](ctx context.Context, c client, method string, args ...any) (resu
 	ctx, cancel := context.WithTimeout(ctx, callLimit)
 	defer cancel()
 	var answer *T
-	if err := c.rpc.CallContext(ctx, &answer, method, append([]any{}, args...)...); err != nil {
+	if err := c.rpc.Call(ctx, &answer, method, args...); err != nil {
 		return result, explain(method, err)
 	}
 	if answer == nil {
@@ -62,13 +59,13 @@ func ask[T any](ctx context.Context, c client, method string, args ...any) (resu
 }
 
 func explain(method string, err error) error {
-	if refused, ok := errors.AsType[rpc.Error](err); ok {
-		return &nodeError{method, fmt.Sprintf("refused with code %d", refused.ErrorCode()), strings.ToLower(refused.Error())}
+	if refused, ok := errors.AsType[*eth.CallError](err); ok {
+		return &nodeError{method, fmt.Sprintf("refused with code %d", refused.Code), strings.ToLower(refused.Error())}
 	}
 	if _, ok := errors.AsType[*http.MaxBytesError](err); ok {
 		return &nodeError{method, "answer too large", "too large"}
 	}
-	status, ok := errors.AsType[rpc.HTTPError](err)
+	status, ok := errors.AsType[eth.StatusError](err)
 	if !ok {
 		return &nodeError{method: method, reason: egress.Reason(err)}
 	}
@@ -80,27 +77,27 @@ func explain(method string, err error) error {
 }
 
 func (c client) count(ctx context.Context, method string, args ...any) (uint64, error) {
-	n, err := ask[hexutil.Uint64](ctx, c, method, args...)
+	n, err := ask[eth.Uint64](ctx, c, method, args...)
 	return uint64(n), err
 }
 
 func (c client) amount(ctx context.Context, method string, args ...any) (*big.Int, error) {
-	n, err := ask[hexutil.Big](ctx, c, method, args...)
+	n, err := ask[eth.Big](ctx, c, method, args...)
 	return n.ToInt(), err
 }
 
 // nonce is how many transactions an address has sent up to a block.
 func (c client) nonce(ctx context.Context, address string, block uint64) (uint64, error) {
-	return c.count(ctx, "eth_getTransactionCount", address, hexutil.Uint64(block))
+	return c.count(ctx, "eth_getTransactionCount", address, eth.Uint64(block))
 }
 
 func (c client) coins(ctx context.Context, address string, block uint64) (*big.Int, error) {
-	return c.amount(ctx, "eth_getBalance", address, hexutil.Uint64(block))
+	return c.amount(ctx, "eth_getBalance", address, eth.Uint64(block))
 }
 
 // send hands signed bytes to the node. No outcome proves anything: only a block does.
 func (c client) send(ctx context.Context, signed []byte) error {
-	_, err := ask[common.Hash](ctx, c, "eth_sendRawTransaction", hexutil.Bytes(signed))
+	_, err := ask[eth.Hash](ctx, c, "eth_sendRawTransaction", eth.Bytes(signed))
 	if refusal(err, "already known", "known transaction", "nonce too low") {
 		return nil
 	}
@@ -108,4 +105,4 @@ func (c client) send(ctx context.Context, signed []byte) error {
 }
 
 // lower writes an address as state keeps it.
-func lower(a common.Address) string { return hexutil.Encode(a[:]) }
+func lower(a eth.Address) string { return eth.Hex(a[:]) }

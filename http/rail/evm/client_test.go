@@ -14,6 +14,7 @@ import (
 	"github.com/ethereum/go-ethereum/common"
 
 	"coffer/fsm/custody/hotwallet"
+	"coffer/http/rail/evm/eth"
 )
 
 // answering is a node that says one thing to every call. Without a status it is away.
@@ -73,18 +74,18 @@ func TestBuiltInStandsForPublicHosts(t *testing.T) {
 }
 
 var (
-	token       = common.HexToAddress("0x55d398326f99059ff775485246999027b3197955")
+	token       = eth.HexToAddress("0x55d398326f99059ff775485246999027b3197955")
 	oneTransfer = logEntry{
-		Address: token, Topics: []common.Hash{transferTopic, common.HexToHash(hotAddress), common.HexToHash(userAddress)},
-		Data: word([]byte{7}), TransactionHash: common.Hash{1}, BlockNumber: 5, LogIndex: 9,
+		Address: token, Topics: []eth.Hash{transferTopic, eth.HexToHash(hotAddress), eth.HexToHash(userAddress)},
+		Data: word([]byte{7}), TransactionHash: eth.Hash{1}, BlockNumber: 5, LogIndex: 9,
 	}
 )
 
 func TestATransferIsPlacedAmongTheLogsOfItsToken(t *testing.T) {
 	approval, foreign, removed, neighbour := oneTransfer, oneTransfer, oneTransfer, oneTransfer
-	neighbour.LogIndex, neighbour.TransactionHash, neighbour.Topics = 5, common.Hash{2}, nil
-	approval.LogIndex, approval.Topics = 6, []common.Hash{{0x8c}, {}, {}}
-	foreign.LogIndex, foreign.Address = 7, common.Address{1}
+	neighbour.LogIndex, neighbour.TransactionHash, neighbour.Topics = 5, eth.Hash{2}, nil
+	approval.LogIndex, approval.Topics = 6, []eth.Hash{{0x8c}, {}, {}}
+	foreign.LogIndex, foreign.Address = 7, eth.Address{1}
 	removed.LogIndex, removed.Removed = 8, true
 	equal(t, "transfers", transfers(lower(token), []logEntry{oneTransfer, approval, foreign, removed, neighbour, oneTransfer}),
 		[]hotwallet.Log{{Hash: oneTransfer.TransactionHash.Hex(), Place: 1, Block: 5, From: hotAddress, To: userAddress, Amount: "7"}})

@@ -6,32 +6,30 @@ import (
 	"math/big"
 	"slices"
 
-	"github.com/ethereum/go-ethereum/common"
-	"github.com/ethereum/go-ethereum/common/hexutil"
-
 	"coffer/fsm/custody"
 	"coffer/fsm/custody/hotwallet"
+	"coffer/http/rail/evm/eth"
 )
 
-var transferTopic = common.HexToHash("0xddf252ad1be2c89b69c2b068fc378daa952ba7f163c4a11628f55a4df523b3ef")
+var transferTopic = eth.HexToHash("0xddf252ad1be2c89b69c2b068fc378daa952ba7f163c4a11628f55a4df523b3ef")
 
 // logEntry is an event of any contract.
 type logEntry struct {
-	Address                    common.Address
-	Topics                     []common.Hash
-	Data                       hexutil.Bytes
-	TransactionHash, BlockHash common.Hash
-	BlockNumber, LogIndex      hexutil.Uint64
+	Address                    eth.Address
+	Topics                     []eth.Hash
+	Data                       eth.Bytes
+	TransactionHash, BlockHash eth.Hash
+	BlockNumber, LogIndex      eth.Uint64
 	Removed                    bool
 }
 
 // receipt is what a transaction has done.
 type receipt struct {
-	TransactionHash, BlockHash common.Hash
-	BlockNumber, GasUsed       hexutil.Uint64
-	Status                     *hexutil.Uint64
-	EffectiveGasPrice          hexutil.Big
-	L1Fee                      hexutil.Big // of a rollup, beyond gas
+	TransactionHash, BlockHash eth.Hash
+	BlockNumber, GasUsed       eth.Uint64
+	Status                     *eth.Uint64
+	EffectiveGasPrice          eth.Big
+	L1Fee                      eth.Big // of a rollup, beyond gas
 	Logs                       []logEntry
 }
 
@@ -43,12 +41,12 @@ func transfers(token string, entries []logEntry) (logs []hotwallet.Log) {
 	}
 	entries = ofToken(token, entries)
 	slices.SortFunc(entries, order)
-	places := map[common.Hash]uint64{}
+	places := map[eth.Hash]uint64{}
 	for _, e := range slices.CompactFunc(entries, func(a, b logEntry) bool { return order(a, b) == 0 }) {
 		if len(e.Topics) == 3 && e.Topics[0] == transferTopic && len(e.Data) == wordBytes {
 			logs = append(logs, hotwallet.Log{
 				Hash: e.TransactionHash.Hex(), Place: places[e.TransactionHash], Block: uint64(e.BlockNumber),
-				From: lower(common.BytesToAddress(e.Topics[1][:])), To: lower(common.BytesToAddress(e.Topics[2][:])),
+				From: lower(eth.BytesToAddress(e.Topics[1][:])), To: lower(eth.BytesToAddress(e.Topics[2][:])),
 				Amount: custody.NativeOf(new(big.Int).SetBytes(e.Data)),
 			})
 		}
@@ -59,12 +57,12 @@ func transfers(token string, entries []logEntry) (logs []hotwallet.Log) {
 
 // logs asks for all events of a token in some blocks. It names no wallet, so their number costs nothing.
 func (c client) logs(ctx context.Context, token string, first, last uint64) ([]logEntry, error) {
-	filter := map[string]any{"address": token, "fromBlock": hexutil.Uint64(first), "toBlock": hexutil.Uint64(last)}
+	filter := map[string]any{"address": token, "fromBlock": eth.Uint64(first), "toBlock": eth.Uint64(last)}
 	return ask[[]logEntry](ctx, c, "eth_getLogs", filter)
 }
 
 func (c client) receipts(ctx context.Context, block uint64) ([]receipt, error) {
-	return ask[[]receipt](ctx, c, "eth_getBlockReceipts", hexutil.Uint64(block))
+	return ask[[]receipt](ctx, c, "eth_getBlockReceipts", eth.Uint64(block))
 }
 
 // logsOfReceipts is logs for a node that refuses them. It fails only if it has read no block, so a

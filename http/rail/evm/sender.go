@@ -6,10 +6,10 @@ import (
 	"math/big"
 
 	"github.com/btcsuite/btcd/btcec/v2"
-	"github.com/ethereum/go-ethereum/common/hexutil"
 
 	"coffer/fsm/custody"
 	"coffer/fsm/custody/hotwallet"
+	"coffer/http/rail/evm/eth"
 )
 
 var errNoKey = errors.New("no key leads to the address of a wallet")
@@ -93,7 +93,7 @@ func (s *signing) add(from *sender, t transaction, purpose hotwallet.Signature) 
 		return err
 	}
 	purpose.Sender, purpose.Nonce, purpose.Coins = from.address, t.nonce, custody.NativeOf(t.value)
-	purpose.Variant.Raw, purpose.Variant.Hash = raw, hexutil.Encode(keccak(raw))
+	purpose.Variant.Raw, purpose.Variant.Hash = raw, eth.Hex(keccak(raw))
 	s.signatures = append(s.signatures, purpose)
 	return nil
 }

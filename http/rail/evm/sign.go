@@ -5,9 +5,8 @@ import (
 	"errors"
 	"math/big"
 
-	"github.com/ethereum/go-ethereum/common"
-
 	"coffer/fsm/custody/hotwallet"
+	"coffer/http/rail/evm/eth"
 )
 
 const (
@@ -97,7 +96,7 @@ func (s *signing) signTransfer(ctx context.Context, t hotwallet.Transaction) (ho
 // draft makes a transaction with gas limit and fees, still without nonce and coins.
 func (s *signing) draft(ctx context.Context, from, to string, data []byte) (transaction, error) {
 	market, err := s.market()
-	t := transaction{chain: s.Chain.ID, fees: market.fees, to: common.HexToAddress(to), value: new(big.Int), data: data, dataFee: market.dataFee}
+	t := transaction{chain: s.Chain.ID, fees: market.fees, to: eth.HexToAddress(to), value: new(big.Int), data: data, dataFee: market.dataFee}
 	if err == nil {
 		t.gas, err = s.node.try(ctx, from, t, s.Read.Number)
 	}

@@ -10,11 +10,9 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/ethereum/go-ethereum/common"
-	"github.com/ethereum/go-ethereum/common/hexutil"
-
 	"coffer/fsm/custody"
 	"coffer/fsm/custody/hotwallet"
+	"coffer/http/rail/evm/eth"
 )
 
 // The functions of an ERC-20 token.
@@ -35,10 +33,10 @@ var (
 	errReverts = errors.New("the transfer would revert")
 )
 
-func word(value []byte) []byte { return common.LeftPadBytes(value, wordBytes) }
+func word(value []byte) []byte { return eth.LeftPadBytes(value, wordBytes) }
 
 func transferData(to string, amount custody.Native) []byte {
-	return slices.Concat([]byte(transferCall), word(common.FromHex(to)), word(amount.Big().Bytes()))
+	return slices.Concat([]byte(transferCall), word(eth.FromHex(to)), word(amount.Big().Bytes()))
 }
 
 // reverts tells that the contract has refused a call, and not the node.
@@ -46,8 +44,8 @@ func reverts(err error) bool {
 	return refusal(err, "revert", "invalid opcode", "invalidfeopcode", "invalid jump", "out of gas", "vm execution error")
 }
 
-func (c client) view(ctx context.Context, token, data string, block uint64) (hexutil.Bytes, error) {
-	return ask[hexutil.Bytes](ctx, c, "eth_call", map[string]any{"to": token, "data": hexutil.Bytes(data)}, hexutil.Uint64(block))
+func (c client) view(ctx context.Context, token, data string, block uint64) (eth.Bytes, error) {
+	return ask[eth.Bytes](ctx, c, "eth_call", map[string]any{"to": token, "data": eth.Bytes(data)}, eth.Uint64(block))
 }
 
 // describe adds what the token says of itself. It needs no symbol.
@@ -88,7 +86,7 @@ func (c client) account(ctx context.Context, token, address string, block uint64
 	if a.Address, a.Coins = address, custody.NativeOf(coins); token == "" {
 		return a, nil
 	}
-	tokens, err := c.view(ctx, token, balanceOfCall+string(word(common.FromHex(address))), block)
+	tokens, err := c.view(ctx, token, balanceOfCall+string(word(eth.FromHex(address))), block)
 	a.Tokens = custody.NativeOf(new(big.Int).SetBytes(tokens[:min(len(tokens), wordBytes)]))
 	return a, err
 }
@@ -96,10 +94,10 @@ func (c client) account(ctx context.Context, token, address string, block uint64
 // try runs a transaction at a block without its coins, and returns a gas limit for it.
 // A token may answer true or, like Tether, nothing.
 func (c client) try(ctx context.Context, from string, t transaction, block uint64) (gas uint64, err error) {
-	call := map[string]any{"from": from, "to": t.to, "data": hexutil.Bytes(t.data)}
-	answer, err := ask[hexutil.Bytes](ctx, c, "eth_call", call, hexutil.Uint64(block))
+	call := map[string]any{"from": from, "to": t.to, "data": eth.Bytes(t.data)}
+	answer, err := ask[eth.Bytes](ctx, c, "eth_call", call, eth.Uint64(block))
 	if err == nil {
-		gas, err = c.count(ctx, "eth_estimateGas", call, hexutil.Uint64(block))
+		gas, err = c.count(ctx, "eth_estimateGas", call, eth.Uint64(block))
 	}
 	if refusal(err, "too many arguments") { // older nodes estimate at their head only
 		gas, err = c.count(ctx, "eth_estimateGas", call)

@@ -6,16 +6,15 @@ import (
 
 	"github.com/btcsuite/btcd/btcec/v2"
 	"github.com/btcsuite/btcd/btcec/v2/ecdsa"
-	"github.com/ethereum/go-ethereum/common"
-	"github.com/ethereum/go-ethereum/rlp"
+
+	"coffer/http/rail/evm/eth"
 )
 
-// transaction is what gets signed. The types of go-ethereum would bring its cryptography of
-// blobs and state trees into the program, for two lists.
+// transaction is what gets signed.
 type transaction struct {
 	chain, nonce, gas uint64
 	fees
-	to    common.Address
+	to    eth.Address
 	value *big.Int
 	data  []byte
 
@@ -31,17 +30,17 @@ func (t transaction) sign(key *btcec.PrivateKey) ([]byte, error) {
 	fields := []any{t.chain, t.nonce, t.tip, t.price, t.gas, t.to, t.value, t.data, []any{}}
 	var protection []any
 	if t.tip == nil {
-		prefix, protection = nil, []any{t.chain, uint(0), uint(0)}
+		prefix, protection = nil, []any{t.chain, uint64(0), uint64(0)}
 		fields = []any{t.nonce, t.price, t.gas, t.to, t.value, t.data}
 		firstV.SetUint64(t.chain).Lsh(firstV, 1).Add(firstV, big.NewInt(35))
 	}
-	message, err := rlp.EncodeToBytes(append(fields, protection...))
+	message, err := eth.EncodeRLP(append(fields, protection...))
 	if err != nil {
 		return nil, err
 	}
 	compact := ecdsa.SignCompact(key, keccak(append(prefix, message...)), false) // 27 + parity, r, s
 	v := firstV.Add(firstV, big.NewInt(int64(compact[0]-27)))
-	signed, err := rlp.EncodeToBytes(append(fields, v, new(big.Int).SetBytes(compact[1:33]), new(big.Int).SetBytes(compact[33:])))
+	signed, err := eth.EncodeRLP(append(fields, v, new(big.Int).SetBytes(compact[1:33]), new(big.Int).SetBytes(compact[33:])))
 	return append(prefix, signed...), err
 }
 
@@ -52,12 +51,12 @@ func parseTransaction(chain uint64, signed []byte) (transaction, error) {
 	if len(signed) > 0 && signed[0] == dynamicFee {
 		signed, fields = signed[1:], []any{&t.chain, &t.nonce, &t.tip, &t.price, &t.gas, &t.to, &t.value, &t.data}
 	}
-	var items []rlp.RawValue
-	if err := rlp.DecodeBytes(signed, &items); err != nil || len(items) < len(fields) {
+	items, err := eth.SplitRLP(signed)
+	if err != nil || len(items) < len(fields) {
 		return t, errors.New("signed bytes are no transaction")
 	}
 	for i, field := range fields {
-		if err := rlp.DecodeBytes(items[i], field); err != nil {
+		if err := eth.DecodeRLP(items[i], field); err != nil {
 			return t, err
 		}
 	}

@@ -7,10 +7,12 @@ import (
 	"testing"
 
 	"github.com/ethereum/go-ethereum/common"
+
+	"coffer/http/rail/evm/eth"
 )
 
 func TestSigningGivesTheExampleOfEIP155(t *testing.T) {
-	example := transaction{chain: 1, nonce: 9, gas: 21000, fees: fees{price: big.NewInt(20 * gwei)}, to: common.HexToAddress(strings.Repeat("35", 20)), value: big.NewInt(1e18)}
+	example := transaction{chain: 1, nonce: 9, gas: 21000, fees: fees{price: big.NewInt(20 * gwei)}, to: eth.HexToAddress(strings.Repeat("35", 20)), value: big.NewInt(1e18)}
 	equal(t, "signed bytes", common.Bytes2Hex(must(example.sign(must(parsePrivate(strings.Repeat("46", 32)))))),
 		"f86c098504a817c800825208943535353535353535353535353535353535353535880de0b6b3a76400008025a028ef61340bd939bc2195fe537567866003e1a15d3c71ff63e1590620aa636276"+
 			"a067cbe9d8997f761aecb703304b3800ccf555c9f3dc64214b297fb1966a3b6d83")
@@ -24,7 +26,7 @@ func FuzzTransaction(f *testing.F) {
 	f.Fuzz(func(t *testing.T, nonce uint64, tip uint32, data []byte) {
 		_, _ = parseTransaction(56, data) // it must not panic
 		for _, tip := range []*big.Int{nil, big.NewInt(int64(tip))} {
-			signed := must(transaction{56, nonce, 60000, fees{big.NewInt(5 * gwei), tip}, common.HexToAddress(hotAddress), big.NewInt(3), data, nil}.sign(key))
+			signed := must(transaction{56, nonce, 60000, fees{big.NewInt(5 * gwei), tip}, eth.HexToAddress(hotAddress), big.NewInt(3), data, nil}.sign(key))
 			equal(t, "signed again", must(must(parseTransaction(56, signed)).sign(key)), signed)
 		}
 	})

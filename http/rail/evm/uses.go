@@ -5,10 +5,9 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/ethereum/go-ethereum/common/hexutil"
-
 	"coffer/fsm/custody"
 	"coffer/fsm/custody/hotwallet"
+	"coffer/http/rail/evm/eth"
 )
 
 // errHistory means that the node does not show what has happened. Nothing is booked meanwhile.
@@ -141,7 +140,7 @@ func (p *pass) body(ctx context.Context, number uint64) (body, error) {
 	if b, ok := p.bodies[number]; ok {
 		return b, nil
 	}
-	b, err := ask[body](ctx, p.node, "eth_getBlockByNumber", hexutil.Uint64(number), true)
+	b, err := ask[body](ctx, p.node, "eth_getBlockByNumber", eth.Uint64(number), true)
 	if err != nil {
 		return b, err
 	}
