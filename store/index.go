@@ -2,6 +2,7 @@ package store
 
 import (
 	"iter"
+	"reflect"
 )
 
 // Index orders the rows of a table by a second key. An index function that
@@ -19,14 +20,14 @@ type Unique[K Key[K], T any, X Key[X]] struct {
 
 // AddIndex declares an index on a table.
 func AddIndex[K Key[K], T any, X Key[X]](t *Table[K, T], name string, of func(*T) (X, bool)) *Index[K, T, X] {
-	untyped := t.untyped.addIndex(name, indexKeyOf(of), skipKey[X])
+	untyped := t.untyped.addIndex(name, reflect.TypeFor[X](), indexKeyOf(of), skipKey[X])
 	return &Index[K, T, X]{bucket: untyped.bucket, untyped: untyped}
 }
 
 // AddUnique declares a unique index on a table. A second row of one key is a
 // programming error and panics: handlers look before they write.
 func AddUnique[K Key[K], T any, X Key[X]](t *Table[K, T], name string, of func(*T) (X, bool)) *Unique[K, T, X] {
-	untyped := t.untyped.addIndex(name, indexKeyOf(of), skipKey[X])
+	untyped := t.untyped.addIndex(name, reflect.TypeFor[X](), indexKeyOf(of), skipKey[X])
 	untyped.unique = true
 	return &Unique[K, T, X]{bucket: untyped.bucket, untyped: untyped}
 }

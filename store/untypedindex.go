@@ -5,19 +5,21 @@ import (
 	"errors"
 	"fmt"
 	"iter"
+	"reflect"
 )
 
 // untypedIndex is an Index or a Unique without its types. Keys and rows are as in untypedTable.
 type untypedIndex struct {
-	bucket *bucket
-	table  *untypedTable
-	unique bool
-	keyOf  func(dst []byte, row any) (key []byte, indexed bool) // appends the row's index key
-	skip   func(entry []byte) (rest []byte, ok bool)            // returns what follows an index key
+	bucket  *bucket
+	table   *untypedTable
+	unique  bool
+	keyType reflect.Type
+	keyOf   func(dst []byte, row any) (key []byte, indexed bool) // appends the row's index key
+	skip    func(entry []byte) (rest []byte, ok bool)            // returns what follows an index key
 }
 
-func (t *untypedTable) addIndex(name string, keyOf func([]byte, any) ([]byte, bool), skip func([]byte) ([]byte, bool)) *untypedIndex {
-	index := &untypedIndex{bucket: newIndexBucket(t.bucket, name), table: t, keyOf: keyOf, skip: skip}
+func (t *untypedTable) addIndex(name string, keyType reflect.Type, keyOf func([]byte, any) ([]byte, bool), skip func([]byte) ([]byte, bool)) *untypedIndex {
+	index := &untypedIndex{bucket: newIndexBucket(t.bucket, name), table: t, keyType: keyType, keyOf: keyOf, skip: skip}
 	t.indexes = append(t.indexes, index)
 	return index
 }

@@ -54,7 +54,7 @@ func stored(t *testing.T) schema {
 			s.add(fsm.FirstVersion, "rejection * %s of kind %d", r.Code, r.Kind)
 		}
 		for _, table := range module.Tables {
-			s.addTable(reflect.ValueOf(table).Elem())
+			s.addTable(table)
 		}
 	}
 	for _, setting := range settings.All() {
@@ -63,36 +63,35 @@ func stored(t *testing.T) schema {
 	return s
 }
 
-// addTable lists a table or a journal. It reads the declaration by reflection,
-// because package store shows no types of keys and rows.
-func (s schema) addTable(table reflect.Value) {
-	name, since := s.addBucket(fsm.FirstVersion, "table", table, "key")
-	if key := table.FieldByName("key"); key.IsValid() {
-		s.addMembers(since, name+" ", key.Type().In(0))
-	} else if at := table.Addr().MethodByName("At"); at.IsValid() {
-		s.addMembers(since, name+" ", at.Type().Out(0))
+// addTable lists a table with its indexes, or a journal. It reads the types of keys and rows
+// from the methods that return a row.
+func (s schema) addTable(table store.Shape) {
+	value := reflect.ValueOf(table)
+	bucket := value.Elem().FieldByName("bucket").Elem()
+	name := bucket.FieldByName("name").String()
+	since := uint32(bucket.FieldByName("since").Uint())
+	kind, _, _ := strings.Cut(value.Elem().Type().Name(), "[")
+	switch kind {
+	case "Table", "Partitioned":
+		get := value.MethodByName("Get").Type()
+		kind += " by " + nameOfKey(get.In(1))
+		s.addMembers(since, name+" ", get.Out(0))
+	case "Journal":
+		s.addMembers(since, name+" ", value.MethodByName("At").Type().Out(0))
 	}
-	if indexes := table.FieldByName("indexes"); indexes.IsValid() {
-		for i := range indexes.Len() {
-			s.addBucket(since, "index", indexes.Index(i).Elem().Elem(), "of")
+	s.add(since, "table %s: %s", name, kind)
+	for _, index := range store.IndexesOf(table) {
+		kind := "Index"
+		if index.Unique {
+			kind = "Unique"
 		}
+		s.add(max(since, index.Since), "index %s: %s by %s", index.Name, kind, nameOfKey(index.Key))
 	}
 }
 
 var packagePath = regexp.MustCompile(`[\w/]+\.`)
 
-// addBucket lists the name and the kind of a declaration, and the type that its
-// function keyField returns. A journal has no such function.
-func (s schema) addBucket(ownerSince uint32, what string, declaration reflect.Value, keyField string) (name string, since uint32) {
-	bucket := declaration.FieldByName("bucket").Elem()
-	name, since = bucket.FieldByName("name").String(), max(ownerSince, uint32(bucket.FieldByName("since").Uint()))
-	kind, _, _ := strings.Cut(declaration.Type().Name(), "[")
-	if key := declaration.FieldByName(keyField); key.IsValid() {
-		kind += " by " + packagePath.ReplaceAllString(key.Type().Out(0).String(), "")
-	}
-	s.add(since, "%s %s: %s", what, name, kind)
-	return name, since
-}
+func nameOfKey(key reflect.Type) string { return packagePath.ReplaceAllString(key.String(), "") }
 
 // addMembers lists the members of a structure at every depth. A line has the name
 // of the field too: a number that is reused for another text would not show otherwise.

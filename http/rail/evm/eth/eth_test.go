@@ -152,7 +152,7 @@ func compareCalls(t *testing.T, status int, body string) {
 	defer server.Close()
 	address := "http://user:key@" + server.Listener.Addr().String() + "/v3?key=1"
 	ours, ourErr := NewEndpoint(address, server.Client())
-	theirs, theirErr := rpc.DialHTTPWithClient(address, server.Client())
+	theirs, theirErr := rpc.DialOptions(t.Context(), address, rpc.WithHTTPClient(server.Client()))
 	if ourErr != nil || theirErr != nil {
 		t.Fatal(ourErr, theirErr)
 	}
