@@ -192,7 +192,9 @@ func (s *cells) reset() {
 		}
 	}
 	if cap(s.changed) > 4*keptCells {
-		s.changed, s.undo, s.order = nil, nil, nil
+		s.changed = nil
+		s.undo = nil
+		s.order = nil
 	}
 	clear(s.changed)
 	s.changed = s.changed[:0]

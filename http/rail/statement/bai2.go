@@ -124,7 +124,8 @@ func (r *bai2Reader) beginAccount(record bai2Record) error {
 	}
 	r.open, r.sum = Statement{Place: Place{Line: record.line}, Format: r.format(), Accounts: []string{field(Compact(account.number))}}, 0
 	r.open.Correction = r.status == "3" && !r.isInterim()
-	if r.ownCurrency = strings.ToUpper(cmp.Or(account.currency, r.currency, "USD")); !csvCurrency.MatchString(r.ownCurrency) {
+	r.ownCurrency = strings.ToUpper(cmp.Or(account.currency, r.currency, "USD"))
+	if !csvCurrency.MatchString(r.ownCurrency) {
 		return refuse(record.line, "the currency of the group must be a code such as USD")
 	}
 	r.ownCurrency = shared(r.ownCurrency)
