@@ -54,6 +54,16 @@ func (k *Key) Hashes() (*Tokens, error) {
 	return NewTokens(bits, nil)
 }
 
+// For derives a key for one purpose, such as the name of a file. No two purposes share a key, so the
+// limit on the messages of one key is never near.
+func (k *Key) For(purpose string) (*Key, error) {
+	bits, err := derive(k.bits, "coffer key for "+purpose, 32)
+	if err != nil {
+		return nil, err
+	}
+	return newKey(k.id, bits)
+}
+
 // String hides the key.
 func (k *Key) String() string { return "[key " + k.id + "]" }
 

@@ -1,0 +1,73 @@
+package snapshot
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"path/filepath"
+
+	"coffer/store"
+)
+
+// Copy is the canonical stream of one state, in a file that is gone when the Copy is closed.
+type Copy struct {
+	Summary Summary
+
+	file *spooled
+	rate int64
+}
+
+// Copy writes the present state aside, at the rate of backups. Unlike Backup it tells what the stream
+// holds before anybody reads it, and it does not keep an operator from making a backup meanwhile.
+func (v *Virtual) Copy(ctx context.Context) (*Copy, error) {
+	file, err := v.config.spool(ctx, v.config.BackupRate, nil)
+	if err != nil {
+		return nil, fmt.Errorf("copy the state: %w", err)
+	}
+	return &Copy{Summary: file.summary, file: file, rate: v.config.BackupRate}, nil
+}
+
+// Reader reads the stream from its start, at the rate of backups.
+func (c *Copy) Reader(ctx context.Context) io.Reader {
+	whole := io.NewSectionReader(c.file, 0, c.Summary.Bytes)
+	return io.TeeReader(untilDone(ctx, whole), paced(ctx, io.Discard, c.rate))
+}
+
+// Close removes the file.
+func (c *Copy) Close() error { return c.file.Close() }
+
+// Load builds the state file of a stream exactly as the stream records it, so that a log can be
+// replayed on it. The file is built in o.Dir and verified, and then takes the place of the one at
+// path. After an error or a crash that one is unchanged.
+func Load(ctx context.Context, from io.Reader, path string, stamp []byte, o Verification) (Summary, error) {
+	_, err := Clean(o.Dir)
+	if err != nil {
+		return Summary{}, err
+	}
+	aside := filepath.Join(o.Dir, stateFile)
+	p := &plan{
+		options:  store.Options{Path: aside, Schema: o.Schema, Stamp: stamp},
+		source:   Source{Sums: o.Sums},
+		newest:   o.Newest,
+		check:    o.Check,
+		admit:    func(h Header) (store.Applied, error) { return h.applied(), nil },
+		progress: o.Progress.bytes("read"),
+	}
+	summary, err := p.build(untilDone(ctx, from))
+	if err != nil {
+		return Summary{}, err
+	}
+	err = moveInto(aside, path)
+	if err != nil {
+		_, left := Clean(o.Dir)
+		return Summary{}, errors.Join(err, left)
+	}
+	return summary, nil
+}
+
+// Describe returns the header that a stream of a state would have. It names no cluster.
+func Describe(v *store.View) (Header, error) {
+	chain, err := chainOf(v)
+	return newHeader("", v.Applied(), chain), err
+}

@@ -1,0 +1,35 @@
+package store
+
+import (
+	"errors"
+	"fmt"
+
+	"go.etcd.io/bbolt"
+)
+
+// Relabel gives a closed state file to another data directory, and replaces its record of the log.
+// The file must have the stamp of the options. Both change in one durable transaction, and no row does.
+func Relabel(o Options, stamp []byte, applied Applied) error {
+	o.setDefaults()
+	readable, err := openReadable(o)
+	if err != nil {
+		return err
+	}
+	err = readable.bolt.Close()
+	if err != nil {
+		return fmt.Errorf("relabel %s: %w", o.Path, err)
+	}
+	file, err := openWritable(o.Path, o.mappedBytes())
+	if err != nil {
+		return err
+	}
+	err = file.bolt.Update(func(tx *bbolt.Tx) error {
+		meta := tx.Bucket([]byte(metaBucket))
+		return errors.Join(putMeta(meta, stampKey, stamp), putMeta(meta, appliedKey, Encode(applied)))
+	})
+	err = errors.Join(err, file.bolt.Close())
+	if err != nil {
+		return fmt.Errorf("relabel %s: %w", o.Path, err)
+	}
+	return nil
+}
