@@ -105,6 +105,8 @@ func (c *Cluster) answer(ctx context.Context, peer string, f frame) *frame {
 		return replyTo(binary.BigEndian.AppendUint64(nil, uint64(c.confirmMember(string(f.body)))), nil)
 	case askAddresses:
 		return replyTo(c.answerAddresses(f.body))
+	case askShipped:
+		return replyTo(c.answerShipped(ctx, f.body))
 	case askCertificate:
 		return replyTo(c.cfg.Certify(peer, c.Votes(peer), f.body))
 	}
@@ -145,7 +147,7 @@ func replyOutcome(outcome []byte, err error) *frame {
 var reasons = []error{
 	nil, ErrNotLeader, ErrNotReady, ErrOverloaded, ErrStopping, context.DeadlineExceeded, context.Canceled,
 	raft.ErrAbortedByRestore, ErrNoMajority, ErrMembershipChanged, ErrUnsafeChange, ErrNotEligible,
-	ErrUnknown, ErrNoVote,
+	ErrUnknown, ErrNoVote, ErrNotShipping,
 }
 
 const maxReason = 4096

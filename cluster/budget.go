@@ -39,8 +39,8 @@ func (b *budget) notice(bytes int64) {
 }
 
 // keep returns how many entries raft should leave, given how many of all fit below low.
-func (b *budget) keep(fit, all uint64) (trailing, threshold uint64) {
-	trailing = b.timing.TrailingLogs
+func (b *budget) keep(fit, all, most uint64) (trailing, threshold uint64) {
+	trailing = most
 	if fit < all {
 		trailing = min(max(fit, minTrailing), trailing)
 	}
@@ -74,7 +74,7 @@ func (c *Cluster) enforceBudget() {
 // fitLog renews the plan and truncates if the log is too large. It returns false if that did not work.
 func (c *Cluster) fitLog() bool {
 	fit, all := c.storage.logs.fitting(c.budget.low())
-	trailing, threshold := c.budget.keep(fit, all)
+	trailing, threshold := c.budget.keep(fit, all, c.mostTrailing())
 	c.reload(func(r *raft.ReloadableConfig) { r.TrailingLogs, r.SnapshotThreshold = trailing, threshold })
 	_, _, bytes := c.storage.logs.measure()
 	if !c.budget.due(bytes, all, trailing) {

@@ -19,7 +19,7 @@ func TestTheBudgetPlansByBytes(t *testing.T) {
 		{20000, 90000, 20000, 1250}, // entries of 26 KiB
 		{512, 90000, 1024, 64},      // entries of a megabyte: never fewer than 1024
 	} {
-		trailing, threshold := b.keep(c.fit, c.all)
+		trailing, threshold := b.keep(c.fit, c.all, b.timing.TrailingLogs)
 		if trailing != c.trailing || threshold != c.threshold {
 			t.Errorf("%d of %d entries fit: keep %d, threshold %d; want %d and %d", c.fit, c.all, trailing, threshold, c.trailing, c.threshold)
 		}

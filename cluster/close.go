@@ -38,6 +38,9 @@ func (c *Cluster) shutdown(ctx context.Context) error {
 	c.waitFor(ctx, workLimit, c.workers.leader, "leader-only work")
 	c.queue.close()
 	c.waitFor(ctx, drainLimit, c.queue.drained, "requests in flight")
+	if c.cfg.Drained != nil {
+		c.cfg.Drained(ctx)
+	}
 	c.handOver(ctx)
 	close(c.stop)
 	c.queue.end()

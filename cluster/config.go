@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"context"
 	"errors"
 	"log/slog"
 	"strings"
@@ -66,6 +67,14 @@ type Config struct {
 	// DigestAt returns the machine's digest at a recent entry. With it, only nodes of equal state are promoted. Optional.
 	DigestAt func(index uint64) (digest []byte, ok bool)
 
+	// HoldLog says that entries wait to be copied elsewhere. While it does, only the byte budget truncates the log.
+	// Optional, asked every few seconds.
+	HoldLog func() bool
+	// Shipped answers AskShipped of a peer with the index up to which the log is copied. It may wait for the given
+	// index, but not beyond the context. Without it the peer gets ErrNotShipping.
+	Shipped func(ctx context.Context, index uint64) uint64
+	// Drained is called by Close when this node commits nothing more, and Entry still works. Optional.
+	Drained func(ctx context.Context)
 	// Peers are addresses (host:port) where members may be reached when all of them have moved. Optional.
 	Peers []string
 	// Clock is what peers hear when they ask for the time; time.Now when nil.

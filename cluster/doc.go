@@ -25,6 +25,7 @@
 //   - directory.go: members that have all moved at once find each other again.
 //   - member.go, health.go, transfer.go: no change of the membership costs the quorum, no removed id comes back.
 //   - budget.go: raft.db stays within a byte budget, whatever the size of its entries.
+//   - shipping.go: committed entries can be copied elsewhere, and stay in the log for that as far as the budget allows.
 //
 // It knows neither commands nor rows. What an entry contains is decided by the seal function and by the machine; the only
 // rule is that the last four bytes of a sealed entry are the CRC32C (Castagnoli, big-endian) of what precedes them.
