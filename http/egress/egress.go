@@ -46,11 +46,18 @@ func New(o Options) *http.Client {
 	return &http.Client{
 		Timeout:       Timeout,
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
-		Transport: limited{&http.Transport{
-			DialContext: o.connect, TLSHandshakeTimeout: dialTimeout, MaxResponseHeaderBytes: MaxHeaders,
-			MaxIdleConnsPerHost: idlePerHost, IdleConnTimeout: idleTimeout,
-			DisableCompression: true, // a small answer stays small
-		}},
+		Transport:     limited{gate: o.Gate, next: NewTransport(o)},
+	}
+}
+
+// NewTransport connects as the client of New does, but limits neither the time of a call nor the
+// size of its answer, and does not ask the gate's Admit. It is for servers that the operator names
+// to hold the node's own data and keys.
+func NewTransport(o Options) *http.Transport {
+	return &http.Transport{
+		DialContext: o.connect, TLSHandshakeTimeout: dialTimeout, MaxResponseHeaderBytes: MaxHeaders,
+		MaxIdleConnsPerHost: idlePerHost, IdleConnTimeout: idleTimeout,
+		DisableCompression: true, // a small answer stays small
 	}
 }
 
@@ -79,11 +86,21 @@ func prefixes(texts ...string) (all []netip.Prefix) {
 	return all
 }
 
-// limited bounds the bodies of answers.
-type limited struct{ next http.RoundTripper }
+// limited bounds the bodies of answers. It asks the gate for each call, since one that finds an idle
+// connection dials nothing.
+type limited struct {
+	gate Gate
+	next http.RoundTripper
+}
 
 // RoundTrip does one call.
 func (l limited) RoundTrip(r *http.Request) (*http.Response, error) {
+	if err := l.gate.Pass(r.Context()); err != nil {
+		if r.Body != nil {
+			_ = r.Body.Close() // A RoundTripper has to, and the refusal says more.
+		}
+		return nil, err
+	}
 	answer, err := l.next.RoundTrip(r)
 	if err == nil {
 		answer.Body = http.MaxBytesReader(nil, answer.Body, MaxBody)

@@ -28,3 +28,14 @@ func admitsAddress(address netip.Addr, private bool) bool {
 	}
 	return guard(private).Safe(network, netip.AddrPortFrom(address, 443).String(), nil) == nil
 }
+
+// IsConfidential reports whether nobody on the way can read a call to a URL: it uses HTTPS, or plain
+// HTTP to this machine.
+func IsConfidential(u *url.URL) bool {
+	if u.Scheme == "https" {
+		return u.Hostname() != ""
+	}
+	address, err := netip.ParseAddr(u.Hostname())
+	isLoopback := u.Hostname() == "localhost" || err == nil && address.IsLoopback()
+	return u.Scheme == "http" && isLoopback
+}
