@@ -27,6 +27,7 @@ import (
 	"coffer/http/mail/smtptest"
 	"coffer/http/rail/stripe/double"
 	"coffer/http/secret"
+	"coffer/node/offsite/offsitetest"
 )
 
 var update = flag.Bool("update", false, "write what scripts compare into the scripts")
@@ -69,8 +70,10 @@ func stripe() {
 //	app-code NAME SECRET N  set a variable to the code of a second factor, N steps from now
 //	mode OCTAL FILE...      compare permissions
 //	absent TEXT PATH...     look for a text in files and below directories
+//	bucket NAME             run SeaweedFS until the script ends; set a variable to the URL of an empty store
+//	vault [stop]            run Vault with the transit key "coffer" until the script ends, or stop it
 //
-// and the condition [logins]: two people can be logged in. $DOCS is the folder of the manuals.
+// and the conditions [weed] and [vault] for those servers, and [logins]: two people can be logged in. $DOCS is the folder of the manuals.
 func TestScripts(t *testing.T) {
 	testscript.Run(t, testscript.Params{
 		Dir:                 filepath.Join("testdata", "script"),
@@ -78,13 +81,16 @@ func TestScripts(t *testing.T) {
 		RequireExplicitExec: true,
 		RequireUniqueNames:  true,
 		Setup: func(env *testscript.Env) error {
-			env.Values[stageKey{}] = &stage{nodes: map[string]*background{}}
+			env.Values[stageKey{}] = &stage{nodes: map[string]*background{}, t: env.T().(testing.TB)}
 			docs, err := filepath.Abs("docs")
 			env.Setenv("DOCS", docs)
 			env.Setenv("COFFER_ISOLATED", "1")
 			return errors.Join(err, useProgram(env))
 		},
 		Condition: func(name string) (bool, error) {
+			if name == "weed" || name == "vault" {
+				return offsitetest.Find(name) != "", nil
+			}
 			if name != "logins" {
 				return false, fmt.Errorf("unknown condition %s", name)
 			}
@@ -96,6 +102,7 @@ func TestScripts(t *testing.T) {
 			"take-line": positive(takeLine), "try": positive(try), "unset": positive(unset), "signal": positive(sendSignal), "exits": positive(exits), "status": positive(status),
 			"call": positive(call), "take": positive(take), "await": positive(await),
 			"post": positive(post), "mailed": positive(mailed), "app-code": positive(appCode), "mode": positive(mode), "absent": positive(absent),
+			"bucket": positive(bucket), "vault": positive(vault),
 		},
 	})
 }
@@ -124,6 +131,8 @@ type stage struct {
 	nodes  map[string]*background
 	answer []byte
 	post   *smtptest.Server
+	vault  *offsitetest.Vault
+	t      testing.TB
 }
 
 type stageKey struct{}
@@ -499,4 +508,22 @@ func absent(ts *testscript.TestScript, args []string) {
 	if files == 0 {
 		ts.Fatalf("there are no files in %v", args[1:])
 	}
+}
+
+func bucket(ts *testscript.TestScript, args []string) {
+	arguments(ts, args, 1, "bucket NAME")
+	ts.Setenv(args[0], offsitetest.StartS3(stageOf(ts).t).MakeBucket("bank", false))
+	ts.Setenv("AWS_ACCESS_KEY_ID", offsitetest.AccessKey)
+	ts.Setenv("AWS_SECRET_ACCESS_KEY", offsitetest.SecretKey)
+}
+
+func vault(ts *testscript.TestScript, args []string) {
+	s := stageOf(ts)
+	if len(args) > 0 {
+		s.vault.Stop()
+		return
+	}
+	s.vault = offsitetest.StartVault(s.t)
+	ts.Setenv("COFFER_TRANSIT_URL", s.vault.URL)
+	ts.Setenv("COFFER_TRANSIT_TOKEN", offsitetest.VaultToken)
 }

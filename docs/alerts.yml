@@ -229,6 +229,35 @@ groups:
         annotations:
           summary: A node of {{ $labels.job }} cannot read a file of the archive. Requests for that history fail, and payments go on.
           action: Run coffer archive list on each node. Mount the disk, or copy the file back from another copy, see docs/operate/archive.md.
+      - alert: CofferOffsiteBehind
+        expr: max by (job) (coffer_alarm{type="offsite_behind"}) > 0 or max by (job) (min_over_time(coffer_offsite_lag_seconds[5m])) > 2
+        labels:
+          severity: page
+        annotations:
+          summary: The offsite store of {{ $labels.job }} lacks acknowledged writes, which the loss of the site would cost.
+          action: Run coffer alarm list, which says why. See docs/operate/losing-a-site.md.
+      - alert: CofferOffsiteDamaged
+        expr: max by (job) (coffer_alarm{type="offsite_damaged"}) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: An object of the offsite store of {{ $labels.job }} is missing or damaged.
+          action: Run coffer alarm list and coffer backup verify with the store's URL, and disarm the alarm. See docs/operate/losing-a-site.md.
+      - alert: CofferOffsiteUnproven
+        expr: time() - max by (job) (coffer_offsite_proven_timestamp_seconds) > 26 * 3600
+        for: 1h
+        labels:
+          severity: page
+        annotations:
+          summary: No restore from the offsite store of {{ $labels.job }} has been proven for more than a day.
+          action: The leader's log says why. It needs twice the size of state.db free. See docs/operate/losing-a-site.md.
+      - alert: CofferSuperseded
+        expr: max by (job) (coffer_alarm{type="superseded"}) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: Another site has taken over from {{ $labels.job }}, which takes no writes any more.
+          action: Send clients to the new site, and stop these nodes. See docs/operate/losing-a-site.md.
       - alert: CofferBackupOld
         expr: time() - max by (job) (max_over_time(coffer_backup_last_success_timestamp_seconds[26h])) > 26 * 3600
         for: 10m

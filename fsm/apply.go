@@ -260,7 +260,7 @@ func (m *Machine) run(ctx *Context, h Handler, r *Request) (result []byte, err e
 	if r.Actor.NoVote {
 		return nil, ErrNoVote
 	}
-	if !h.system && frozen(ctx) {
+	if stopped(ctx, h, r) {
 		return nil, freezeReason(ctx)
 	}
 	for _, module := range m.before {

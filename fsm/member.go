@@ -46,6 +46,9 @@ type EpochBegun struct {
 	Node   string     `cbor:"3,keyasint"`
 	Index  uint64     `cbor:"4,keyasint"` // of this record
 	Time   store.Time `cbor:"5,keyasint"`
+
+	// Complete says that the epoch began with a planned move, which has forgotten nothing.
+	Complete bool `cbor:"6,keyasint,omitempty" since:"3"`
 }
 
 var (
@@ -81,7 +84,7 @@ func Members(r store.Reader) []Member {
 	return list
 }
 
-// Epochs lists all restores and recoveries, oldest first.
+// Epochs lists all restores, recoveries and planned moves, oldest first.
 func Epochs(r store.Reader) []EpochBegun {
 	var list []EpochBegun
 	for _, e := range epochs.Scan(r, store.All{}, nil) {

@@ -199,6 +199,8 @@ type EpochReason struct {
 	Epoch  uint32 `cbor:"1,keyasint"`
 	Reason string `cbor:"2,keyasint"`
 	Node   string `cbor:"3,keyasint"`
+
+	Complete bool `cbor:"4,keyasint,omitempty" since:"3"` // see EpochBegun
 }
 
 // BeginEpoch records for good why a new epoch has begun.
@@ -213,6 +215,6 @@ func beginEpoch(ctx *Context, c EpochReason) (Nothing, error) {
 	if epochs.Has(ctx, store.Uint64(c.Epoch)) {
 		return Nothing{}, ErrEpochExists
 	}
-	epochs.Put(ctx, EpochBegun{Epoch: c.Epoch, Reason: c.Reason, Node: c.Node, Index: ctx.Index, Time: ctx.Now})
+	epochs.Put(ctx, EpochBegun{Epoch: c.Epoch, Reason: c.Reason, Node: c.Node, Index: ctx.Index, Time: ctx.Now, Complete: c.Complete})
 	return Nothing{}, nil
 }

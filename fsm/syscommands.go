@@ -108,6 +108,9 @@ func raiseAlarm(ctx *Context, c AlarmChange) (Nothing, error) {
 	if c.Kind == ArchiveUnreadable && ctx.Version < 3 {
 		return Nothing{}, ErrUnknownAlarm
 	}
+	if IsSiteAlarm(c.Kind) && ctx.Version < OffsiteVersion {
+		return Nothing{}, ErrUnknownAlarm
+	}
 	Raise(ctx, Alarm{Kind: c.Kind, Node: c.Node, Reason: c.Reason})
 	return Nothing{}, nil
 }
@@ -136,6 +139,9 @@ func disarmAlarm(ctx *Context, c AlarmChange) (Nothing, error) {
 	key := store.PairOf(store.ID(c.Kind), store.ID(c.Node))
 	if !alarms.Has(ctx, key) {
 		return Nothing{}, ErrAlarmNotFound
+	}
+	if c.Kind == Superseded && ctx.Actor.Kind != Node {
+		return Nothing{}, ErrNotPermitted // Two sites would pay out of the same balances.
 	}
 	if c.Kind == ActsAlone {
 		if err := DisarmAlarm.Agreed(ctx, c); err != nil {

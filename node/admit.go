@@ -86,7 +86,7 @@ func (n *Node) joinReply(r cluster.JoinRequest) (reply cluster.JoinReply, err er
 	shared.LogKey, shared.SnapshotKey = n.keyForJoiner(keystore.LogKey), n.keyForJoiner(keystore.SnapshotKey)
 	if n.config.Mode == settings.Development {
 		own := n.config.Secrets
-		shared.JWT, shared.Salt, shared.Data = string(own.JWT), string(own.Salt), string(own.Data)
+		shared.JWT, shared.Salt, shared.Data = string(keystore.AsGiven(own.JWT)), string(keystore.AsGiven(own.Salt)), string(keystore.AsGiven(own.Data))
 	}
 	reply.Extra, err = json.Marshal(shared)
 	return reply, err

@@ -57,7 +57,11 @@ func (n *Node) archiver() admin.Archiver {
 				return tell(admin.ArchiveStep{What: s.What, File: s.File, Rows: s.Rows, Bytes: s.Bytes})
 			},
 		}
-		err := run.Do(ctx)
+		var err error
+		run.Upload, run.Stored, err = n.archiveUploader(ctx)
+		if err == nil {
+			err = run.Do(ctx)
+		}
 		if err != nil && !n.running() {
 			return errors.New("the node stops")
 		}

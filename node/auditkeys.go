@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/mod/sumdb/note"
 
+	"coffer/fsm"
 	"coffer/fsm/audit/checkpoint"
 	"coffer/fsm/settings"
 	"coffer/ledgerchain"
@@ -23,9 +24,12 @@ func (n *Node) generateAuditKeys() error {
 	if n.config.Mode == settings.Production {
 		return nil
 	}
+	if note := n.dir.Identity.Epoch; note != nil && note.Complete {
+		return nil // The origin continues, and with it the keys of the old site.
+	}
 	v := n.db.Latest()
 	defer v.Close()
-	if signer, bound := checkpoint.InForce(v); n.dir.Identity.Joined || bound && signer.Epoch >= v.Applied().Epoch {
+	if signer, bound := checkpoint.InForce(v); n.dir.Identity.Joined || bound && signer.Epoch >= fsm.RestoredEpoch(v) {
 		return nil
 	}
 	for _, key := range []keystore.AuditKey{keystore.LogKey, keystore.SnapshotKey} {
@@ -49,7 +53,7 @@ func (n *Node) keyForJoiner(key keystore.AuditKey) string {
 	if err != nil || text == "" {
 		n.logger.Warn("a node joins without a key of the audit trail", "file", key.File, "err", err)
 	}
-	return string(text)
+	return string(keystore.AsGiven(text))
 }
 
 // privateKey reads a key anew, so that a replaced file needs no restart. Its seed is the SHA-256 of its text.
@@ -103,7 +107,7 @@ func (n *Node) signerIn(v *store.View) (checkpoint.Signer, keystore.AuditKeys, e
 	switch {
 	case errors.Is(err, checkpoint.ErrOtherKeys):
 		err = fmt.Errorf("%w: give this node the keys in force, or run coffer audit rotate-keys", err)
-	case err != nil || signer.Epoch < v.Applied().Epoch: // which may not be on record yet
+	case err != nil || signer.Epoch < fsm.RestoredEpoch(v): // which may not be on record yet
 		err = fmt.Errorf("%w: this state was restored or recovered, run coffer audit begin-origin", checkpoint.ErrNewEpoch)
 	}
 	return signer, keys, err

@@ -16,7 +16,7 @@ import (
 // BackupPlan says when a node makes backups by itself, and which it keeps.
 type BackupPlan struct {
 	Dir        string        `name:"backup-dir" env:"COFFER_BACKUP_DIR" placeholder:"DIR" help:"Existing directory for scheduled backups. Without it, no backups are scheduled."`
-	Every      time.Duration `name:"backup-every" env:"COFFER_BACKUP_EVERY" default:"24h" help:"Interval between scheduled backups, counted from midnight UTC."`
+	Every      time.Duration `name:"backup-every" env:"COFFER_BACKUP_EVERY" default:"24h" help:"Interval between scheduled backups, and between the bases of an offsite store, counted from midnight UTC."`
 	Keep       int           `name:"backup-keep" env:"COFFER_BACKUP_KEEP" default:"7" help:"How many of the newest scheduled backups to keep."`
 	Weeks      int           `name:"backup-weeks" env:"COFFER_BACKUP_WEEKS" default:"4" help:"Also keep the first backup of each week, for this many weeks."`
 	Months     int           `name:"backup-months" env:"COFFER_BACKUP_MONTHS" default:"3" help:"Also keep the first backup of each month, for this many months."`
@@ -28,6 +28,11 @@ func (p BackupPlan) check() error {
 		return nil
 	}
 	_, _, err := p.keys()
+	return errors.Join(err, p.checkSchedule())
+}
+
+// checkSchedule checks what scheduled backups share with the bases of an offsite store.
+func (p BackupPlan) checkSchedule() (err error) {
 	if p.Every < time.Minute || 24*time.Hour%p.Every != 0 {
 		err = errors.Join(err, fmt.Errorf("--backup-every %v is below 1m or does not divide 24h", p.Every))
 	}

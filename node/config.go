@@ -55,7 +55,8 @@ type Config struct {
 
 	ArchiveDir string `name:"archive-dir" env:"COFFER_ARCHIVE_DIR" placeholder:"DIR" help:"Directory in which coffer archive writes old history, and from which the node reads it."`
 
-	Backups BackupPlan `embed:""`
+	Backups BackupPlan  `embed:""`
+	Offsite OffsitePlan `embed:""`
 
 	// Probation is for rehearsals and tests: a cluster that nobody can bring up in seconds is not rehearsed.
 	Probation time.Duration `name:"probation" env:"COFFER_PROBATION" default:"10s" hidden:"" help:"How long a node must be healthy before it may vote. Shorten it only for rehearsals."`
@@ -128,6 +129,9 @@ func (c *Config) validate() error {
 	require(c.Mode != settings.Production || runtime.GOOS == "linux",
 		"AEVION_ENV %s %w. On %s run coffer dev", c.Mode, errNeedsLinux, runtime.GOOS)
 	mistakes = append(mistakes, c.checkAddress(), c.checkMetricsAddress(), c.Backups.check())
+	if c.Backups.Dir == "" && c.Offsite.URL != "" {
+		mistakes = append(mistakes, c.Backups.checkSchedule())
+	}
 	for name, text := range c.Environment {
 		setting, known := settings.Find(name)
 		if !known {

@@ -75,6 +75,11 @@ func (n *Node) applyEnvironment(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if n.isSuperseded() { // It takes no settings, and must still start to serve reads.
+		n.environment.recorded.Store(true)
+		n.environment.applied.Store(version)
+		return nil
+	}
 	if n.mustRecordEnvironment() {
 		if !recorded {
 			if _, err := settings.RecordConfiguration.Submit(n.self(ctx), n, own); err != nil {

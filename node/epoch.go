@@ -44,9 +44,9 @@ func (n *Node) beginEpoch(ctx context.Context) error {
 			return fmt.Errorf("remove node %s: %w", id, err)
 		}
 	}
-	reason := "restored"
+	reason, complete := "restored", false
 	if note := n.dir.Identity.Epoch; note != nil && note.Number == epoch {
-		reason = note.Reason
+		reason, complete = note.Reason, note.Complete
 	}
 	if controlled { // one person was enough for this
 		alarm := fsm.AlarmChange{Kind: fsm.ActsAlone, Node: fmt.Sprintf("epoch-%d", epoch), Reason: reason}
@@ -54,7 +54,7 @@ func (n *Node) beginEpoch(ctx context.Context) error {
 			return fmt.Errorf("raise an alarm: %w", err)
 		}
 	}
-	_, err = fsm.BeginEpoch.Submit(n.self(ctx), n, fsm.EpochReason{Epoch: epoch, Reason: reason, Node: n.dir.Identity.NodeID})
+	_, err = fsm.BeginEpoch.Submit(n.self(ctx), n, fsm.EpochReason{Epoch: epoch, Reason: reason, Node: n.dir.Identity.NodeID, Complete: complete})
 	if err != nil && !errors.Is(err, fsm.ErrEpochExists) {
 		return fmt.Errorf("record epoch %d: %w", epoch, err)
 	}

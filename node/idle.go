@@ -53,7 +53,9 @@ func (c *Config) lackingAnother(lookup func(string) (string, bool)) (warnings []
 	}
 	if c.Backups.Dir == "" {
 		for _, name := range backupVariables {
-			warn(name, "COFFER_BACKUP_DIR")
+			if c.Offsite.URL == "" || name == "COFFER_BACKUP_RECIPIENT" { // An offsite store follows the schedule too.
+				warn(name, "COFFER_BACKUP_DIR")
+			}
 		}
 	}
 	return warnings

@@ -3,6 +3,8 @@ package node
 import (
 	"context"
 	"errors"
+	"slices"
+	"sync"
 	"time"
 
 	"coffer/fsm"
@@ -13,14 +15,28 @@ import (
 // environment unless it has done so since its start, found a new cluster, then run the leader tasks.
 // Customers write once there is a cluster, so no request meets the settings of another mode.
 func (n *Node) leaderLoop(ctx context.Context) {
-	for _, step := range []func(context.Context) error{n.beginLedger, n.beginDataKey, n.applyEnvironment, n.foundCluster, n.beginEpoch, n.admitSelf, n.finalizeAlone} {
+	for _, step := range []func(context.Context) error{n.dropInheritedAlarms, n.beginLedger, n.beginDataKey, n.applyEnvironment, n.foundCluster, n.beginEpoch, n.admitSelf, n.finalizeAlone} {
 		if !n.retryStep(ctx, "leadership cannot begin yet", step) {
 			return
 		}
 	}
+	shipping := n.beginShipping(ctx)
+	defer func() { <-shipping }()
 	n.prepared.Store(true)
 	defer n.prepared.Store(false)
-	task.Run(ctx, n.tasks(), lead{n}, task.Observer{
+	var watching sync.WaitGroup
+	defer watching.Wait()
+	watching.Go(func() { n.runTasks(ctx, true) })
+	n.whileCallsMayLeave(ctx, func(ctx context.Context) { n.runTasks(ctx, false) })
+}
+
+// watchingTasks name the leader's work that goes on after a take-over, and while the offsite store stalls.
+var watchingTasks = []string{"alerts", "members"}
+
+// runTasks runs the watching tasks, or all others, until the context ends.
+func (n *Node) runTasks(ctx context.Context, watching bool) {
+	tasks := slices.DeleteFunc(n.tasks(), func(t task.Task) bool { return slices.Contains(watchingTasks, t.Name) != watching })
+	task.Run(ctx, tasks, lead{n}, task.Observer{
 		Logger: n.logger, Alert: n.alert, Failed: func(name string) { n.metrics.taskFailures.WithLabelValues(name).Inc() },
 	})
 }

@@ -245,7 +245,7 @@ func (m *metrics) watch(n *Node) {
 		fsm.ActsAlone,
 		fsm.Diverged, fsm.NoSpace, fsm.ClockSkew, fsm.RolledBack, fsm.Safeguarding, account.Overdrawn, modules.NoRate, modules.ExportsPaused, modules.LineWithdrawn,
 		modules.PayoutsLeftOut, modules.PayoutInDoubt, modules.PayoutPaidTwice, modules.PayoutAcceptedLate, modules.WrongKeyDepth, access.GuardOff,
-		modules.StatementOverdue, modules.SettingsDisagree, fsm.ArchiveUnreadable,
+		modules.StatementOverdue, modules.SettingsDisagree, fsm.ArchiveUnreadable, fsm.OffsiteBehind, fsm.OffsiteDamaged, fsm.Superseded,
 	}
 	m.watchAlarms(n, alarms)
 	m.watchFindings(n)
@@ -263,6 +263,7 @@ func (m *metrics) watch(n *Node) {
 	m.watchStripe(n)
 	m.watchTrialBalance(n)
 	m.watchArchive(n)
+	m.watchOffsite(n)
 	m.watchWebhooks(n)
 	m.watchChains(n)
 	gauge("coffer_settings_disagreement", "Settings that this node's environment wants otherwise.", func() float64 {

@@ -88,9 +88,11 @@ type Node struct {
 	environment  environment
 	samples      samples
 	jobs         jobs
+	site         site
 	stripeFaults sync.Map                      // the uses of Stripe whose last attempt met a refused key or test mode
 	imbalance    atomic.Pointer[ledger.Amount] // of the books at the last look, nil before
 
+	unserved   func()        // ends what runs until the servers have stopped; nil before it has begun
 	stopping   chan struct{} // closed when Stop begins
 	once       sync.Once
 	background sync.WaitGroup // what runs beside the servers until stopping
@@ -150,6 +152,9 @@ func (n *Node) start(ctx context.Context) error {
 	n.background.Go(n.backUpOnSchedule)
 	n.background.Go(n.keepSamples)
 	n.background.Go(n.followNames)
+	served, unserved := context.WithCancel(context.Background())
+	n.unserved = unserved
+	n.background.Go(func() { n.followShipping(served) })
 	if n.port != nil {
 		// The others may not be there yet: this node serves what it can meanwhile.
 		n.background.Go(n.probePeers)
@@ -241,7 +246,10 @@ func (n *Node) clean() error {
 	if len(left.Files) > 0 {
 		n.logger.Warn("unfinished transfers of states were removed", "files", left.Files, "install", left.Install)
 	}
-	return nil
+	if n.config.Offsite.URL == "" {
+		return nil
+	}
+	return os.RemoveAll(n.dir.File(datadir.OffsiteCheckDir))
 }
 
 func (n *Node) openState() error {
@@ -306,6 +314,9 @@ func (n *Node) openCluster() error {
 		Admitted:     n.admitted,
 		Announce:     n.announcement,
 		DigestAt:     n.digestAt,
+		HoldLog:      n.holdsLog,
+		Shipped:      n.shippedForPeers(),
+		Drained:      n.finishShipping,
 		LogBudget:    n.config.LogBudget,
 		TwoSyncs:     n.config.TwoSyncs,
 		Clock:        n.config.Clock,
@@ -361,7 +372,7 @@ func (n *Node) requestOf(actor fsm.Actor, command string, payload []byte) []byte
 
 func (n *Node) tasks() []task.Task {
 	all := []task.Task{task.Expiry(), task.Requests(), task.Votes(), task.Cards(), task.Erasure(), task.Approvals(), task.Assertion(), task.ChainScan(n.salts), task.Seals(), task.Days(), n.rewrapDataKeys(),
-		task.Files(), task.Cases(), task.Escrows(), task.Withdrawals(), task.Issuing(), task.Authorizations(), task.Sandbox(), task.Settlements(), task.Rates(n.egress), task.Alerts(n.operatorsEgress(), n.alerts)}
+		task.Files(), task.Cases(), task.Escrows(), task.Withdrawals(), task.Issuing(), task.Authorizations(), task.Sandbox(), task.Settlements(), task.Rates(n.egress), task.Alerts(n.alertsEgress(), n.alerts)}
 	all = append(all, n.publishCheckpoints(), task.Indexes(n.logger), task.Lines(), task.Calendar(), task.Closings(), task.Safeguarding())
 	all = append(all, n.webhooks()...)
 	all = append(all, n.chains()...)

@@ -91,6 +91,9 @@ func (v readiness) reasons(role coffer.Role) []string {
 // blocks tells whether an alarm speaks against this node. What ails another
 // node alone does not.
 func (v readiness) blocks(alarm fsm.Alarm, role coffer.Role) bool {
+	if alarm.Kind == fsm.Superseded {
+		return true
+	}
 	own := alarm.Node == v.node && alarm.Kind != fsm.ArchiveUnreadable // Payments need no archive.
 	if role == coffer.RoleStaleRead {
 		return own && (alarm.Kind == fsm.Diverged || alarm.Kind == fsm.RolledBack)

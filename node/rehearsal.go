@@ -18,14 +18,14 @@ var callingTasks = []string{"deliver", "mail", "alerts", "rates", "chains", "wit
 
 // setGate sets the guard of all ways out by the mark of the directory. No configuration has a say.
 func (n *Node) setGate() error {
-	n.gate = egress.Gate{Rehearsal: datadir.IsRehearsal(n.dir.Identity.ClusterID)}
+	n.gate = egress.Gate{Rehearsal: datadir.IsRehearsal(n.dir.Identity.ClusterID), Admit: n.admitCall}
 	if n.gate.Check() == nil {
 		return nil
 	}
 	n.config.Cluster = ""
 	n.config.Advertise = ""
 	n.config.Peers = nil
-	n.logger.Warn("this node is a rehearsal: it calls nobody but single sign-on, has no peers, makes no scheduled backups and only reads the archive")
+	n.logger.Warn("this node is a rehearsal: it calls nobody but single sign-on, has no peers, makes no scheduled backups, ships nothing and only reads the archive")
 	return nil
 }
 

@@ -144,7 +144,7 @@ func (n *Node) watchPublicCredentials() error {
 
 // loadPublic takes the certificate of the public API for new connections.
 func (n *Node) loadPublic() (expires time.Time, err error) {
-	certificate, err := tls.LoadX509KeyPair(n.config.TLSCert, n.config.TLSKey)
+	certificate, err := n.config.loadKeyPair()
 	if err != nil {
 		return expires, fmt.Errorf("load certificate: %w", err)
 	}

@@ -158,7 +158,7 @@ func (r *Review) findLacks(c *Config, hasKeys bool) {
 		}
 	}
 	lacks(!hasKeys, "no signing keys, so no checkpoint is signed: run coffer audit make-keys, or set COFFER_LOG_KEY and COFFER_SNAPSHOT_KEY")
-	lacks(c.Backups.Dir == "", "no backups are scheduled: set COFFER_BACKUP_DIR")
+	lacks(c.Backups.Dir == "" && c.Offsite.URL == "", "no backups are scheduled: set COFFER_BACKUP_DIR")
 	info, err := os.Stat(c.Backups.Dir)
 	lacks(c.Backups.Dir != "" && (err != nil || !info.IsDir()), "no backups can be written until the directory %s exists", c.Backups.Dir)
 	if strings.Contains(c.ArchiveDir, "://") {

@@ -92,6 +92,8 @@ var faults = []incident{
 	{"short_log", history{"b coffer_raft_restore_seconds": "400+0x30"}, "CofferLogTooShort"},
 	{"digests_differ", history{`b coffer_digest_checks_total{result="different"}`: "_x30 1"}, "CofferDiverged"},
 	{"backup_fails", history{"b coffer_backup_failing": "0+0x29 1"}, "CofferBackupFailing"},
+	{"store_is_slow", history{"a coffer_offsite_lag_seconds": "0+0x9 4+0x20"}, "CofferOffsiteBehind"},
+	{"store_stumbles", history{"a coffer_offsite_lag_seconds": "0+0x29 4"}, ""},
 	{"books_differ", history{"b coffer_conservation_error": "_x30 100"}, "CofferConservationError"},
 	{"chain_broken", history{"a coffer_chain_broken": "0+0x29 1"}, "CofferChainBroken"},
 	{"drift", history{"a coffer_reconciliation_faults": "0+0x29 1"}, "CofferReconciliationFails"},
@@ -119,6 +121,7 @@ var faultsOfHours = []incident{
 var faultsOfDays = []incident{
 	{"healthy", nil, ""},
 	{"never_backed_up", history{"b coffer_backup_last_success_timestamp_seconds": "0+0x4"}, "CofferBackupOld"},
+	{"store_unproven", history{"a coffer_offsite_proven_timestamp_seconds": "60+0x4"}, "CofferOffsiteUnproven"},
 	{"stripe_unread", history{"a coffer_stripe_reconciled_timestamp_seconds": "60+0x4"}, "CofferStripeUnreconciled"},
 }
 

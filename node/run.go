@@ -97,6 +97,9 @@ func (c *Config) Complete(usual string, lookup func(string) (string, bool)) erro
 	if err := datadir.CheckRelease(c.DataDir); err != nil {
 		return err // ahead of the secrets that 8e3049b did not ask for
 	}
+	if err := c.UnwrapSecrets(lookup); err != nil {
+		return err
+	}
 	if err := c.complete(usual, lookup); err != nil {
 		return exit.Usage{Err: fmt.Errorf("configuration:\n%w", err)}
 	}
@@ -132,6 +135,7 @@ func (c *Config) complete(usual string, lookup func(string) (string, bool)) erro
 	mistakes = append(mistakes, err)
 	c.Proxy, err = egress.NewProxy(variable)
 	mistakes = append(mistakes, err)
+	mistakes = append(mistakes, c.parseOffsite(variable))
 	c.Environment = map[string]string{settings.Mode.Name: c.Mode}
 	for _, s := range settings.All() {
 		text, ok := lookup(s.Name)

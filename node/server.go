@@ -63,9 +63,9 @@ func (n *Node) openServer() error {
 		return err
 	}
 	operators, err := coffer.NewAdmin(coffer.AdminOptions{
-		Reader: n, Deps: admin.Deps{Proposer: n, Personal: n.personal, Tokens: tokens, AuditKeys: n.publicAuditKeys, NewestSalt: n.newestSalt(), ResetLink: n.office.ResetLink, Export: n.exporter(), Archiver: n.archiverWithinGate(), Status: n.status, Cluster: n, User: userOf, Describe: n.describe, Logger: n.logger,
+		Reader: n, Deps: admin.Deps{Proposer: n.acknowledger(), Personal: n.personal, Tokens: tokens, AuditKeys: n.publicAuditKeys, NewestSalt: n.newestSalt(), ResetLink: n.office.ResetLink, Export: n.exporter(), Archiver: n.archiverWithinGate(), Status: n.status, Cluster: n, User: userOf, Describe: n.describe, Logger: n.logger,
 			Configuration: n.configuration,
-			Services:      api.Services{Proposer: n, Reader: n, Watch: n.machine.Watch, Stopping: n.stopping}}, Epoch: n.epoch, Reasons: n.Reasons,
+			Services:      api.Services{Proposer: n.acknowledger(), Reader: n, Watch: n.machine.Watch, Stopping: n.stopping}}, Epoch: n.epoch, Reasons: n.Reasons,
 		Backup: n.Backup, Metrics: metrics, Profiles: n.config.Pprof, Logger: n.logger, Fatal: n.fatal,
 	})
 	if err != nil {
@@ -120,7 +120,7 @@ func (n *Node) services() (api.Services, error) {
 		return api.Services{}, err
 	}
 	services := api.Services{
-		Proposer: api.FourEyes(n, n.personal), Reader: n, Tokens: tokens, Latest: n.db.Latest, Revision: n.machine.Revision, Watch: n.machine.Watch, Stopping: n.stopping, Passwords: passwords, Personal: n.personal,
+		Proposer: api.FourEyes(n.acknowledger(), n.personal), Reader: n, Tokens: tokens, Latest: n.db.Latest, Revision: n.machine.Revision, Watch: n.machine.Watch, Stopping: n.stopping, Passwords: passwords, Personal: n.personal,
 		Secret: n.secret, Name: n.salt.Name, ChainKeys: n.salts, Link: n.link, NoMail: n.mailIsOff(), Faults: n.faults, Export: n.exporter(),
 		Production: n.config.Mode == settings.Production, Version: n.config.Version, Logger: n.logger,
 	}
@@ -148,6 +148,13 @@ func (n *Node) newEgress(gate egress.Gate, private func() bool) *http.Client {
 // operatorsEgress makes a client for targets that only operators name, which may be in a private network.
 func (n *Node) operatorsEgress() *http.Client {
 	return n.newEgress(n.gate, func() bool { return true })
+}
+
+// alertsEgress makes the client for the alert URL. Alerts never wait for the offsite store, and tell of a take-over.
+func (n *Node) alertsEgress() *http.Client {
+	gate := n.gate
+	gate.Admit = nil
+	return n.newEgress(gate, func() bool { return true })
 }
 
 // signOnEgress makes the one client that passes a shut gate: staff must be able to sign in to a rehearsal.

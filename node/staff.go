@@ -14,9 +14,15 @@ import (
 // forStaff is what this node offers to those who work with the console.
 func (n *Node) forStaff() *console.Node {
 	return &console.Node{
-		Health: n.health, Jobs: n.jobs.get, Describe: n.describe, Transfer: n.transferFor, Verify: n.verifyFor, Backup: n.backupFor,
+		Health: n.health, Jobs: n.jobsForStaff, Describe: n.describe, Transfer: n.transferFor, Verify: n.verifyFor, Backup: n.backupFor,
 		Beside: n.beside,
 	}
+}
+
+func (n *Node) jobsForStaff() console.Jobs {
+	jobs := n.jobs.get()
+	jobs.Offsite = n.offsiteStanding()
+	return jobs
 }
 
 // beside runs work of the console in the background. A node that is stopping begins none.

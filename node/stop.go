@@ -89,6 +89,9 @@ func (n *Node) closeInOrder(ctx context.Context) error {
 	if n.server != nil {
 		failures = append(failures, n.server.stop(ctx))
 	}
+	if n.unserved != nil {
+		n.unserved()
+	}
 	if n.cluster != nil {
 		n.snaps.Stop()
 		failures = append(failures, n.cluster.Close(ctx))

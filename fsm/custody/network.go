@@ -64,7 +64,7 @@ func accountKey(r store.Reader, n asset.Network) string {
 // watchIn returns how a network stands in an epoch, or in a later one that is on record. A
 // restore may have forgotten owners, so the next addresses become nobody's, and new ones come from a new branch.
 func watchIn(ctx *fsm.Context, n asset.Network, epoch uint32) Watch {
-	for _, e := range fsm.Epochs(ctx) {
+	for _, e := range fsm.Restores(ctx) {
 		epoch = max(epoch, e.Epoch)
 	}
 	w := WatchOf(ctx, n.Name)

@@ -11,7 +11,7 @@ import (
 // have been signed and sent since, so the signer is asked and the money stays held.
 func (w *Withdrawal) abandon(ctx *fsm.Context, epoch uint32) error {
 	recorded := fsm.EpochBegun{Epoch: firstEpoch}
-	if all := fsm.Epochs(ctx); len(all) > 0 {
+	if all := fsm.Restores(ctx); len(all) > 0 {
 		recorded = all[len(all)-1]
 	}
 	if epoch <= recorded.Epoch && recorded.Time < w.CreatedAt {

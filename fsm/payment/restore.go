@@ -40,7 +40,7 @@ type Restore struct {
 
 // RestoreOf returns the last restore as it concerns the bank account of a tenant.
 func RestoreOf(r store.Reader, tenant string) Restore {
-	epochs := fsm.Epochs(r)
+	epochs := fsm.Restores(r)
 	if len(epochs) == 0 {
 		return Restore{}
 	}

@@ -14,7 +14,7 @@ const perSecond = 100
 // that a lost history has taken, even if one backup is restored twice, unless that history has
 // averaged more than 100 a second since its own restore.
 func (k Kind) NextUnused(ctx *fsm.Context) uint64 {
-	next, epochs := k.Next(ctx), fsm.Epochs(ctx)
+	next, epochs := k.Next(ctx), fsm.Restores(ctx)
 	if ctx.Version < 2 || len(epochs) == 0 {
 		return next
 	}

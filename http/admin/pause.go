@@ -83,7 +83,7 @@ func describeRestore(r payment.Restore) string {
 func checkPause(v *store.View, tenant string) error {
 	restore := payment.RestoreOf(v, tenant)
 	switch {
-	case v.Applied().Epoch > max(restore.Epoch, 1):
+	case fsm.RestoredEpoch(v) > max(restore.Epoch, 1):
 		return payment.ErrPaused.With(fsm.Text("reason", "The node is still recording it: try again."))
 	case payment.Paused(v, tenant):
 		return payment.ErrPaused.With(fsm.Text("reason", describeRestore(restore)+" See what may have left, and go on, with: coffer payment resume --tenant "+tenant))

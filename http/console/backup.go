@@ -20,7 +20,7 @@ func (v *Visit) backupState(jobs Jobs) (blocks []Block) {
 	case "send":
 		blocks = append(blocks, jobs.Backup.progress("Step 2 of 2, sending", humanize.IBytes))
 	}
-	blocks = append(blocks, v.backupSchedule(jobs.Schedule))
+	blocks = append(blocks, v.offsite(jobs.Offsite), v.backupSchedule(jobs.Schedule))
 	if jobs.BackupAt == 0 {
 		return append(blocks, Paragraph("This node has completed none since its start."))
 	}

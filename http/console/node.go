@@ -78,6 +78,7 @@ type Jobs struct {
 	BackupAt    store.Time
 	BackupBytes int64 // of the last complete one
 	Schedule    BackupSchedule
+	Offsite     Offsite
 
 	Verification Job         // in entries
 	Verified     ledger.Scan // what the last one has found

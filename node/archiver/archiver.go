@@ -50,13 +50,18 @@ type Run struct {
 	Tell     func(Step) error                 // an error ends the run
 	FileRows uint64                           // a multiple of store.DropRows; archivefile.MaxRows when zero
 
+	// Upload copies a file to the offsite store unless it is there, and reads it back. It is nil without
+	// a store. Stored has the names of the files that the store had when the run began.
+	Upload func(context.Context, store.ArchiveFile) error
+	Stored map[string]bool
+
 	onlyCopied bool     // this run follows one with Keep
 	existing   []string // the files of the directory when the run began, and those that it has written
 }
 
 // Do writes all files first, so that a full disk leaves no journal half archived, and then releases their rows.
 func (r *Run) Do(ctx context.Context) error {
-	steps := []func(context.Context) error{r.beginKeeping, r.checkComplete, r.moveBack, r.clean, r.writeAll}
+	steps := []func(context.Context) error{r.beginKeeping, r.checkComplete, r.moveBack, r.clean, r.uploadEarlier, r.writeAll}
 	if !r.Keep {
 		// Writing takes long enough for a disk to go away, so the directory is checked again.
 		steps = append(steps, r.checkComplete, r.releaseAll, r.tidy, r.endKeeping)
@@ -161,6 +166,9 @@ func (r *Run) add(ctx context.Context, h store.History, first, end uint64, repla
 // waits for a run without Keep, since every node needs it from then on.
 func (r *Run) record(ctx context.Context, h store.History, f, replaces store.ArchiveFile) error {
 	if _, err := r.readBack(ctx, f); err != nil {
+		return err
+	}
+	if err := r.upload(ctx, f); err != nil {
 		return err
 	}
 	var waits bool

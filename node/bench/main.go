@@ -66,7 +66,7 @@ type benchmark struct {
 // benchmarks stand in the order in which they run.
 var benchmarks = []benchmark{
 	transfers, floor, postgres, latency, reads, batches, growth, backups, restarts, verification, snapshots, webhooks, votes, masks, console, authorizations, escrows, texts, checkpoints,
-	postings, history, monthEnd, transferCosts, postingCosts, tenMonths, pages,
+	postings, history, monthEnd, transferCosts, postingCosts, tenMonths, pages, offsite,
 	clusterTransfers, clusterBatches, clusterTransferCosts, clusterPostingCosts, failover, rejoin,
 }
 

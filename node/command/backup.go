@@ -2,20 +2,28 @@ package command
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 
+	"github.com/alecthomas/kong"
+
+	"coffer/node/exit"
 	"coffer/node/keystore"
 	"coffer/node/offline"
+	"coffer/node/offsite/place"
 	"coffer/node/operator"
 )
 
 type backupCommand struct {
 	Create  backupCreateCommand  `cmd:"" help:"Copy the state of a running node into a file."`
 	Inspect backupInspectCommand `cmd:"" help:"Print a backup's description without verifying it."`
-	Verify  backupVerifyCommand  `cmd:"" help:"Verify everything in a backup, without a node."`
-	Restore backupRestoreCommand `cmd:"" help:"Create the data directory of a new single node from a backup."`
+	Verify  backupVerifyCommand  `cmd:"" help:"Verify everything in a backup, or in an offsite store, without a node."`
+	Restore backupRestoreCommand `cmd:"" help:"Create the data directory of a new single node from a backup or an offsite store."`
 	Key     backupKeyCommand     `cmd:"" help:"Make a key for encrypted backups."`
+	Init    backupInitCommand    `cmd:"" help:"Make an offsite store of an empty directory or bucket."`
+	Status  backupStatusCommand  `cmd:"" help:"List what an offsite store can restore."`
+	Follow  backupFollowCommand  `cmd:"" help:"Keep a standby directory at the end of an offsite store's log, until it is stopped."`
 }
 
 type backupCreateCommand struct {
@@ -43,14 +51,21 @@ func (c container) secrets() ([]string, error) { return offline.ReadBackupKeys(c
 
 // verifiable is a backup whose keyed hashes can be checked too.
 type verifiable struct {
-	container
+	File string `arg:"" help:"The backup, or the URL of an offsite store."`
+	Key  string `name:"key-file" type:"existingfile" placeholder:"FILE" help:"Secret key of an encrypted backup."`
 	archived
 	SaltFile string `name:"salt-file" placeholder:"FILE" help:"File with the salt of the hash chain. Default: VEILNETX_SALT. Without a salt, keyed hashes are not checked."`
 }
 
 // read reads the keys of the backup and the salt.
-func (v verifiable) read() (secrets []string, salt keystore.Secret, err error) {
-	if secrets, err = v.secrets(); err != nil {
+func (v *verifiable) read() (secrets []string, salt keystore.Secret, err error) {
+	v.File = kong.ExpandPath(v.File)
+	if info, err := os.Stat(v.File); err != nil {
+		return nil, "", exit.Usage{Err: fmt.Errorf("<file>: %w", err)}
+	} else if info.IsDir() {
+		return nil, "", exit.Usage{Err: fmt.Errorf("<file>: %q exists but is a directory; an offsite store is named file://%s", v.File, v.File)}
+	}
+	if secrets, err = offline.ReadBackupKeys(v.Key); err != nil {
 		return nil, "", err
 	}
 	salt, err = offline.ReadSalt(v.SaltFile, os.LookupEnv)
@@ -74,6 +89,9 @@ func (b *backupInspectCommand) Run() error {
 type backupVerifyCommand struct{ verifiable }
 
 func (b *backupVerifyCommand) Run(ctx context.Context) error {
+	if place.IsURL(b.File) {
+		return b.verifyOffsite(ctx)
+	}
 	secrets, salt, err := b.read()
 	if err != nil {
 		return err
@@ -93,14 +111,22 @@ func (b *backupVerifyCommand) Run(ctx context.Context) error {
 
 type backupRestoreCommand struct {
 	verifiable
-	DataDir     string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Data directory to create."`
-	Rehearsal   bool   `help:"Mark the directory for good as a rehearsal. Its node takes payments, but calls nobody except single sign-on, and writes to no backup or archive directory."`
-	SameCluster bool   `name:"same-cluster" help:"Keep the identity of the backup's cluster. None of its old nodes may ever start again."`
-	Epoch       uint32 `help:"With --same-cluster: the new epoch, which must be higher than that of every old node."`
-	Advertise   string `name:"cluster-addr" env:"COFFER_CLUSTER_ADVERTISE,COFFER_CLUSTER_ADDR" placeholder:"HOST:PORT" help:"Address of the cluster port, for a node that will have peers."`
+	DataDir     string  `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Data directory to create."`
+	Rehearsal   bool    `help:"Mark the directory for good as a rehearsal. Its node takes payments, but calls nobody except single sign-on, and writes to no offsite store, backup directory or archive."`
+	TakeOver    bool    `name:"take-over" help:"With a URL: go live in a new epoch of the store, and shut the old site out for good."`
+	Until       *string `placeholder:"POINT" help:"With a URL: the last entry to replay, such as 1:812, or an instant of RFC 3339. Default: the end."`
+	SameCluster bool    `name:"same-cluster" help:"Keep the identity of the backup's cluster. None of its old nodes may ever start again."`
+	Epoch       uint32  `help:"With --same-cluster: the new epoch, which must be higher than that of every old node."`
+	Advertise   string  `name:"cluster-addr" env:"COFFER_CLUSTER_ADVERTISE,COFFER_CLUSTER_ADDR" placeholder:"HOST:PORT" help:"Address of the cluster port, for a node that will have peers."`
 }
 
 func (b *backupRestoreCommand) Run(ctx context.Context, from *sources) error {
+	if place.IsURL(b.File) {
+		return b.restoreOffsite(ctx, from)
+	}
+	if b.TakeOver || b.Until != nil {
+		return exit.Usage{Err: errors.New("--take-over and --until are for the URL of an offsite store, and not for a backup file")}
+	}
 	secrets, salt, err := b.read()
 	if err != nil {
 		return err

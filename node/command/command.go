@@ -17,6 +17,7 @@ import (
 
 	"coffer/node/bench"
 	"coffer/node/exit"
+	"coffer/node/keystore"
 	"coffer/node/offline"
 )
 
@@ -41,7 +42,7 @@ type program struct {
 	Check    checkCommand    `cmd:"" help:"Check the files of a stopped node: pages, rows, log and invariants."`
 	Compact  compactCommand  `cmd:"" help:"Shrink the state file of a stopped node by rewriting it without its free pages."`
 	Upgrade  upgradeCommand  `cmd:"" help:"Convert the directory of a stopped node of release 8e3049b."`
-	Keys     keysCommand     `cmd:"" help:"Show and rotate the key that encrypts personal data."`
+	Keys     keysCommand     `cmd:"" help:"Show and rotate the key that encrypts personal data, and wrap secrets."`
 	Verify   verifyCommand   `cmd:"" help:"Verify files: those of a stopped node, a snapshot, a receipt, the proof of a balance, or two checkpoints."`
 	User     userCommand     `cmd:"" help:"List users, give them roles and suspend them."`
 	Roles    rolesCommand    `cmd:"" help:"Print which role of VirtuOZ has which permission."`
@@ -118,11 +119,16 @@ func (c coded) Error() string {
 	return c.err.Error()
 }
 
+func (c coded) Unwrap() error { return c.err }
+
 func exitCode(err error) int {
 	var c coded
 	switch {
 	case err == nil:
 		return exit.ExitOK
+	case errors.Is(err, keystore.ErrWrapped):
+		fmt.Fprintln(os.Stderr, "coffer:", err)
+		return exit.ExitUnreachable
 	case errors.As(err, &c):
 		if c.err != nil {
 			fmt.Fprintln(os.Stderr, "coffer:", c.err)

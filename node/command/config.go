@@ -22,6 +22,10 @@ type configCheckCommand struct {
 }
 
 func (c *configCheckCommand) Run(s *sources) error {
+	err := c.UnwrapSecrets(os.LookupEnv)
+	if err != nil {
+		return err
+	}
 	review := c.Review(os.LookupEnv)
 	mistakes := slices.Concat(s.mistakes, s.unknown, s.locate(review.Mistakes...))
 	warnings := slices.Concat(s.file.Warnings, s.overridden, review.Needs, review.Lacks)

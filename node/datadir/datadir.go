@@ -35,6 +35,8 @@ type Identity struct {
 type EpochNote struct {
 	Number uint32 `json:"number"`
 	Reason string `json:"reason"`
+	// Complete says that it was a planned move through an offsite store, which has forgotten nothing.
+	Complete bool `json:"complete,omitempty"`
 }
 
 // Stamp binds state.db to its directory and to every id in node.json. That of a rehearsal is one that
@@ -81,7 +83,10 @@ func OpenDataDir(path, ledgerID string) (*DataDir, error) {
 	if err != nil {
 		return nil, err
 	}
-	err = d.checkMade()
+	err = d.checkNoStandby()
+	if err == nil {
+		err = d.checkMade()
+	}
 	if err == nil {
 		err = d.identify(ledgerID)
 	}
@@ -167,7 +172,7 @@ func (d *DataDir) Finish() error {
 	if err := d.Save(); err != nil {
 		return err
 	}
-	return d.removeMaking()
+	return errors.Join(d.removeStandby(), d.removeMaking())
 }
 
 func (d *DataDir) removeMaking() error {

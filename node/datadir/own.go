@@ -22,11 +22,11 @@ var SecretFiles = []string{"ca.crt", "ca.key", "node.crt", "node.key", "node.key
 var restoredSecrets = []string{"chain.salt"}
 
 // scratchDirs are the folders in which a node deletes files.
-var scratchDirs = []string{SnapshotDir, BackupCheckDir, BuildingDir, BuiltDir}
+var scratchDirs = []string{SnapshotDir, BackupCheckDir, OffsiteCheckDir, BuildingDir, BuiltDir}
 
 // attemptFiles are the files that a restore or a join writes beside its secrets. The identity
 // comes first, so that a crash while they are removed leaves a directory that is nobody's.
-var attemptFiles = []string{IdentityFile, IdentityFile + Unfinished, MakingFile + Unfinished, StateFile, LogFile, LogFile + ".tmp", LogEndFile}
+var attemptFiles = []string{IdentityFile, IdentityFile + Unfinished, MakingFile + Unfinished, StateFile, LogFile, LogFile + ".tmp", LogEndFile, ReplayFile}
 
 // additions are what a command has added to the file system by opening a directory, and takes back if it is refused.
 type additions struct {

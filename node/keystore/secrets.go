@@ -96,8 +96,17 @@ func ReadSecret(lookup func(string) (string, bool), names ...string) (Secret, er
 	return "", nil
 }
 
-// LookupSecret reads a secret from its variable, or from the file that NAME_FILE names.
+// LookupSecret reads a secret from its variable, or from the file that NAME_FILE names. It
+// unwraps one that a key service has wrapped.
 func LookupSecret(lookup func(string) (string, bool), name string) (string, error) {
+	given, err := lookupAsGiven(lookup, name)
+	if err != nil {
+		return "", err
+	}
+	return Unwrap(lookup, name, given)
+}
+
+func lookupAsGiven(lookup func(string) (string, bool), name string) (string, error) {
 	if text, ok := lookup(name); ok && text != "" {
 		return text, nil
 	}
@@ -205,7 +214,11 @@ func StoredSecret(path string) (Secret, error) {
 	if err != nil {
 		return "", fmt.Errorf("read secret: %w", err)
 	}
-	secret := Secret(strings.TrimSuffix(string(text), "\n"))
+	plain, err := Unwrap(os.LookupEnv, path, strings.TrimSuffix(string(text), "\n"))
+	if err != nil {
+		return "", err
+	}
+	secret := Secret(plain)
 	if len(secret) < ShortestSecret {
 		return "", exit.Refused("%s is damaged: it is shorter than %d characters", path, ShortestSecret)
 	}

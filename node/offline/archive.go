@@ -35,10 +35,14 @@ func archivesOf(container *os.File, secrets []string) (listed []ArchiveFile, err
 		return nil, err
 	}
 	files, err := snapshot.Archives(container, secrets)
+	return listedFiles(files), err
+}
+
+func listedFiles(files []store.ArchiveFile) (listed []ArchiveFile) {
 	for _, f := range files {
 		listed = append(listed, ArchiveFile{f.Name(), f.Bytes, hex.EncodeToString(f.SHA256[:])})
 	}
-	return listed, err
+	return listed
 }
 
 // skipsArchive tells that what needs an archive file is left out.

@@ -191,8 +191,12 @@ func ReadBackupKeys(path string) ([]string, error) {
 	if err != nil {
 		return nil, exit.Usage{Err: err}
 	}
+	plain, err := unwrapFile("--key-file", text)
+	if err != nil {
+		return nil, err
+	}
 	var keys []string
-	for line := range strings.Lines(string(text)) {
+	for line := range strings.Lines(string(plain)) {
 		if line = strings.TrimSpace(line); line != "" && !strings.HasPrefix(line, "#") {
 			keys = append(keys, line)
 		}
@@ -232,5 +236,11 @@ func ReadSalt(path string, lookup func(string) (string, bool)) (keystore.Secret,
 	if err != nil {
 		return "", exit.Usage{Err: err}
 	}
-	return keystore.Secret(strings.TrimSuffix(string(text), "\n")), nil
+	return unwrapFile("--salt-file", text)
+}
+
+// unwrapFile returns the secret in the file of a flag, which may be wrapped by a key service.
+func unwrapFile(flag string, content []byte) (keystore.Secret, error) {
+	plain, err := keystore.Unwrap(os.LookupEnv, flag, strings.TrimSuffix(string(content), "\n"))
+	return keystore.Secret(plain), err
 }

@@ -118,7 +118,7 @@ func (c *conversion) keepSalt(salt keystore.Secret) error {
 		c.progress.Say("the node starts only with the salt of its chain: set VEILNETX_SALT, or copy %s of the old directory to %s", pki.SecretFile(keystore.SaltFile), c.dir.File(datadir.SecretsDir))
 		return nil
 	}
-	return keystore.KeepSecrets(c.dir, keystore.JoinSecrets{Salt: string(salt)})
+	return keystore.KeepSecrets(c.dir, keystore.JoinSecrets{Salt: string(keystore.AsGiven(salt))})
 }
 
 // orDiscard is a file as a writer, or one that takes everything for nil.

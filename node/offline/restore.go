@@ -64,7 +64,7 @@ func RestoreBackup(ctx context.Context, f RestoreFlags) (r BackupReport, err err
 	}
 	applied, err := restore(d, ctx, f, &r)
 	if err == nil {
-		err = begin(d, applied, fmt.Sprintf("restored from a backup of cluster %s at entry %d", r.ClusterID, r.Index))
+		err = begin(d, applied, datadir.EpochNote{Reason: fmt.Sprintf("restored from a backup of cluster %s at entry %d", r.ClusterID, r.Index)})
 		r.ClusterID, r.Epoch = d.Identity.ClusterID, applied.Epoch
 		r.Rehearsal = f.Rehearsal
 	}
@@ -133,7 +133,7 @@ func restore(d *datadir.DataDir, ctx context.Context, f RestoreFlags, r *BackupR
 
 // begin completes a directory whose state.db was restored: an empty log, and a
 // name. Without the name the directory is nobody's, so it comes last.
-func begin(d *datadir.DataDir, applied store.Applied, reason string) error {
+func begin(d *datadir.DataDir, applied store.Applied, note datadir.EpochNote) error {
 	err := cluster.Create(cluster.Config{
 		NodeID: d.Identity.NodeID, ClusterID: d.Identity.ClusterID, Dir: d.Path,
 		State: cluster.State{Index: applied.Index, Term: applied.Term, Installed: applied.Installed},
@@ -142,7 +142,8 @@ func begin(d *datadir.DataDir, applied store.Applied, reason string) error {
 		return err
 	}
 	d.Identity.Started = true
-	d.Identity.Epoch = &datadir.EpochNote{Number: applied.Epoch, Reason: reason}
+	note.Number = applied.Epoch
+	d.Identity.Epoch = &note
 	return d.Finish()
 }
 

@@ -72,7 +72,7 @@ func StoredSalt(dir, file string, lookup func(string) (string, bool)) (keystore.
 		if err != nil {
 			return "", exit.Usage{Err: fmt.Errorf("--salt-file: %w", err)}
 		}
-		return keystore.Secret(strings.TrimSuffix(string(text), "\n")), nil
+		return unwrapFile("--salt-file", text)
 	}
 	if salt, err := keystore.ReadSecret(lookup, keystore.SaltNames...); err != nil || salt != "" {
 		return salt, err

@@ -60,7 +60,15 @@ var Groups = []Group{
 		{"COFFER_OIDC_SCOPES", "The scopes to ask for beside `openid`. By default `profile`, `email`, and `groups` if the provider has it."},
 		{"COFFER_OIDC_MFA_ACR", "The values of `acr` that show a [second factor](../operate/sso.md#second-factor)."},
 	}},
+	{"The offsite store and the key service", true, []Variable{
+		{"AWS_ACCESS_KEY_ID", "The access key for an [offsite store](../operate/losing-a-site.md) in S3."},
+		{"AWS_SECRET_ACCESS_KEY", "Its secret."},
+		{"AWS_SESSION_TOKEN", "Its session token, if it has one."},
+		{"COFFER_TRANSIT_TOKEN", "The token for the [key service](../operate/keys.md#a-key-service)."},
+	}},
 	{"Others", false, []Variable{
+		{"COFFER_TRANSIT_URL", "The transit engine of the key service, such as `https://HOST/v1/transit`."},
+		{"COFFER_TRANSIT_CA_FILE", "The certificate authorities of that service, in place of the system's."},
 		{"NODE_ENV", "The mode, `development` or `production`, if `AEVION_ENV` is not set. It overrides the choice of `dev` or `serve`."},
 		{"PORT", "The port of the public API on 127.0.0.1, if no address is given."},
 	}},

@@ -93,7 +93,7 @@ func nextSigner(r store.Reader, keys Keys) Signer {
 
 func epochOf(r store.Reader) uint32 {
 	epoch := uint32(firstEpoch)
-	for _, begun := range fsm.Epochs(r) {
+	for _, begun := range fsm.Restores(r) {
 		epoch = max(epoch, begun.Epoch)
 	}
 	return epoch

@@ -17,7 +17,7 @@ func (c *Customer) noticeRestore(e fsm.EpochBegun) {
 }
 
 func lastEpoch(r store.Reader) fsm.EpochBegun {
-	all := fsm.Epochs(r)
+	all := fsm.Restores(r)
 	if len(all) == 0 {
 		return fsm.EpochBegun{}
 	}

@@ -33,10 +33,10 @@ type places struct {
 
 func placesAt(v *store.View, now store.Time) places {
 	var last fsm.EpochBegun
-	if all := fsm.Epochs(v); len(all) > 0 {
+	if all := fsm.Restores(v); len(all) > 0 {
 		last = all[len(all)-1]
 	}
-	switch epoch := v.Applied().Epoch; {
+	switch epoch := fsm.RestoredEpoch(v); {
 	case epoch > max(1, last.Epoch): // the leader is about to record when it began
 		return places{restored: true}
 	case last.Epoch == 0:

@@ -3,6 +3,7 @@ package custody
 import (
 	"net/http"
 
+	"coffer/fsm"
 	"coffer/fsm/custody"
 	"coffer/fsm/identity/rbac"
 	"coffer/http/api"
@@ -38,7 +39,7 @@ func (a allocated) StatusCode() int {
 func (a area) allocate(c *api.Call, in allocation) (allocated, error) {
 	order := custody.Allocation{User: in.User, Asset: in.Asset, Network: in.Network}
 	err := c.Read(func(v *store.View) error {
-		if order.Epoch = v.Applied().Epoch; in.User == "" && rbac.IsStaff(v, c.Actor()) {
+		if order.Epoch = fsm.RestoredEpoch(v); in.User == "" && rbac.IsStaff(v, c.Actor()) {
 			return api.Invalid("user_id", "is required of staff")
 		}
 		return nil

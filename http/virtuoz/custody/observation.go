@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"coffer/fsm"
 	"coffer/fsm/custody"
 	"coffer/fsm/custody/address"
 	"coffer/http/api"
@@ -119,7 +120,7 @@ func (a area) ingest(c *api.Call, in observation) (ingested, error) {
 		if in.Index.Set && store.VersionOf(v) >= 2 { // a signer that always sends it is heard before the upgrade too
 			o.Path = custody.Path{Branch: uint32(in.Branch.Value), Index: uint32(in.Index.Value)}
 		}
-		if o.Epoch = v.Applied().Epoch; in.Type == custody.TransferIn {
+		if o.Epoch = fsm.RestoredEpoch(v); in.Type == custody.TransferIn {
 			to, _ := custody.FindAddress(v, in.Network, in.Address)
 			o.Parties = custody.Parties{Beneficiary: a.sealCustomer(v, key, to.Owner, store.TimeOf(c.Time())), TxID: key.Seal(in.TxID)}
 		}

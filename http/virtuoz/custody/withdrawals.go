@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"coffer/fsm"
 	"coffer/fsm/custody"
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/member"
@@ -74,7 +75,7 @@ func (a area) rollBack(c *api.Call, in rollback) (Withdrawal, error) {
 		return Withdrawal{}, err
 	}
 	order := custody.Rollback{ID: in.ID, Reason: key.Seal(in.Reason)}
-	if err := c.Read(func(v *store.View) error { order.Epoch = v.Applied().Epoch; return nil }); err != nil {
+	if err := c.Read(func(v *store.View) error { order.Epoch = fsm.RestoredEpoch(v); return nil }); err != nil {
 		return Withdrawal{}, err
 	}
 	w, err := custody.RollBack.Submit(c, a.Proposer, order)

@@ -28,7 +28,7 @@ type rule struct {
 // rules are the architecture. The first rule whose folder matches counts.
 var rules = []rule{
 	{"", list("node/command"), nil},
-	{"node/command", list("fsm/ledger http/books node node/display node/variables node/exit node/keystore node/offline node/operator node/pki snapshot/audit node/bench node/probe node/witness"), list("github.com/alecthomas/kong github.com/dustin/go-humanize/...")},
+	{"node/command", list("fsm/ledger http/books node node/display node/variables node/exit node/keystore node/offline node/operator node/pki snapshot/audit node/bench node/probe node/witness node/offsite/... node/transit http/egress http/secret"), list("github.com/alecthomas/kong github.com/dustin/go-humanize/...")},
 	{"node/probe", list("node node/exit http http/api"), nil},
 	{"store/osfile", nil, list("golang.org/x/sys/...")},
 	{"store/boltpage", nil, nil},
@@ -95,6 +95,12 @@ var rules = []rule{
 	{"node/tools/dist", nil, nil},
 	{"node/tools/vet", nil, list("golang.org/x/tools/...")},
 	{"node/tools/rig", list("cluster node node/datadir node/exit node/offline node/operator http/admin snapshot"), list("github.com/anishathalye/porcupine")},
+	{"node/offsite/place", list("http/egress store store/osfile"), list("github.com/aws/aws-sdk-go-v2/aws/... github.com/aws/aws-sdk-go-v2/service/s3/... github.com/aws/smithy-go/...")},
+	{"node/offsite", list("node/exit node/offsite/place http/secret store/..."), list("filippo.io/age")},
+	{"node/offsite/replay", list("node/exit node/keystore node/offsite node/offsite/place fsm fsm/modules snapshot store"), list("github.com/hashicorp/raft")},
+	{"node/offsite/shipper", list("cluster node/offsite/... fsm fsm/audit/archive http/secret snapshot store"), list("github.com/hashicorp/raft")},
+	{"node/offsite/offsitetest", list("node/offsite/place"), list("github.com/aws/aws-sdk-go-v2/aws/...")},
+	{"node/transit", list("http/egress"), nil},
 	{"node/exit", list("cluster"), nil},
 	{"node/display", nil, list("golang.org/x/term")},
 	{"node/variables", list("fsm/settings"), list("golang.org/x/text/encoding/... github.com/dustin/go-humanize")},
@@ -102,11 +108,11 @@ var rules = []rule{
 	{"node/listen", list("http/api store/osfile"), nil},
 	{"node/datadir", list("node/exit node/upgrade snapshot store store/osfile"), nil},
 	{"node/pki", list("node/datadir node/exit cluster store/osfile"), nil},
-	{"node/keystore", list("node/datadir node/exit node/pki fsm/audit/... fsm/settings http/rail/evm http/secret ledgerchain store store/osfile"), nil},
+	{"node/keystore", list("node/datadir node/exit node/pki node/transit fsm/audit/... fsm/settings http/rail/evm http/secret ledgerchain store store/osfile"), nil},
 	{"node/adminsocket", list("node/datadir node/exit http/api"), nil},
 	{"node/dev", list("node/adminsocket node/datadir node/exit http/admin http/api fsm/identity fsm/ledger/book store"), nil},
 	{"node/operator", list("node/adminsocket node/archiver node/datadir node/display node/exit http/admin http/api http/auditlog http/books/... http/rail/bankfile http/rail/statement ledgerchain fsm/... snapshot/... store/..."), nil},
-	{"node/offline", list("node/datadir node/display node/exit node/keystore node/listen node/pki node/upgrade cluster fsm/... http/books http/secret ledgerchain snapshot/... store/..."), list("github.com/hashicorp/raft")},
+	{"node/offline", list("node/datadir node/display node/exit node/keystore node/listen node/offsite/... node/pki node/upgrade cluster fsm/... http/books http/secret ledgerchain snapshot/... store/..."), list("github.com/hashicorp/raft")},
 	{"node", list("..."), list("...")},
 }
 
@@ -365,6 +371,7 @@ var skips = map[string]string{
 	"node/archiver/short_test.go skipIfShort":                                     "make test runs it without the race detector",
 	"node/task/short_test.go skipIfShort":                                         "make test runs it without the race detector",
 	"snapshot/audit/short_test.go skipIfShort":                                    "make test runs it without the race detector",
+	"node/offsite/offsitetest/servers.go Program":                                 "needs SeaweedFS or Vault",
 	"node/promtool_test.go promtool":                                              "needs promtool",
 	"node/tools/dist/main_test.go built":                                          "needs the licence of Go, which some distributions move",
 	"node/tools/dist/main_test.go TestDebianReadsThePackage":                      "needs dpkg-deb",

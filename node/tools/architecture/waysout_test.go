@@ -27,7 +27,7 @@ var wayOut = regexp.MustCompile(`^(` + strings.Join([]string{
 	`(syscall|unix|windows)\.(Socket|Connect|Sendto|Exec|ForkExec|StartProcess|CreateProcess)`,
 	`(mail|gomail|oauth2|stripe)\.(NewClient|QuickSend|GetBackend\w*|NewBackends\w*)`,
 	`oidc\.(NewProvider|NewRemoteKeySet)`,
-	`egress\.(New|Gate)`,
+	`egress\.(New|NewTransport|Gate)`,
 }, "|") + `)$`)
 
 // knownWaysOut are all uses of such names in the program. Whoever adds one says here how it obeys
@@ -56,6 +56,12 @@ var knownWaysOut = map[string]string{
 	"cluster/portserve.go net.Dialer":                      "a node behind a shut gate opens no cluster port",
 	"node/relay_rig.go net.Dialer":                         "a node behind a shut gate opens no cluster port",
 	"node/listen/address.go net.LookupPort":                "it reads the name of a port from this machine",
+
+	"node/offsite.go egress.NewTransport":         "a node behind a shut gate starts no shipper",
+	"node/offsite/place/bucketurl.go http.Client": "it wraps that transport, or a command's",
+	"node/command/offsite.go egress.NewTransport": "a command calls the store that its user names",
+	"node/transit/transit.go egress.NewTransport": "a rehearsal needs its secrets too",
+	"node/transit/transit.go http.Client":         "a rehearsal needs its secrets too",
 
 	"node/operator/operator.go http.Client":     "a command talks to the admin socket",
 	"node/adminsocket/caller.go http.Transport": "a command talks to the admin socket",

@@ -24,6 +24,8 @@ type fault struct {
 
 	// found makes and starts the cluster of a lap, where that of Prepare will not do.
 	found func(t *testing.T) *Cluster
+	// destroys says that the fault leaves no node, and judges the end itself.
+	destroys bool
 }
 
 var faults = []fault{
@@ -40,6 +42,8 @@ var faults = []fault{
 	{name: "T17_membership", stated: 100, inflict: changeMembers, lap: 2, lanes: 2, pace: 20 * time.Millisecond},
 	{name: "T23_mixed_releases", stated: 50, inflict: mixReleases, lap: 25, pace: 20 * time.Millisecond, found: foundByPrevious},
 	{name: "T24_postings", stated: 200, inflict: killUnderPostings, lap: 5, lanes: 1, pace: 2 * time.Millisecond},
+	{name: "T25_site_lost", stated: 200, inflict: loseSite, lap: 1, lanes: 3, pace: 30 * time.Millisecond, found: foundShipping(), destroys: true},
+	{name: "T25_site_lost_waiting", stated: 200, inflict: loseSite, lap: 1, lanes: 3, pace: 30 * time.Millisecond, found: foundShipping("--offsite-wait"), destroys: true},
 }
 
 // TestFaults inflicts all of them. As a test they meet two clusters, one after the

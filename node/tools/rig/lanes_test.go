@@ -112,7 +112,9 @@ func (s *longRun) lap(t *testing.T, lap, count int) {
 	l.Pace, l.Tolerant = s.fault.pace, s.fault.stock
 	defer l.Stop()
 	s.fault.inflict(t, c, l, randomOf(seed), count)
-	c.Finish(l)
+	if !s.fault.destroys {
+		c.Finish(l)
+	}
 }
 
 // cluster starts the cluster of one lap.

@@ -1,0 +1,29 @@
+package console
+
+import (
+	"time"
+
+	"coffer/store"
+)
+
+// Offsite is how the offsite store stands, as a node sees it. It is zero without a store.
+type Offsite struct {
+	Location string
+	Leads    bool          // only the leader knows the rest
+	Lag      time.Duration // the age of the oldest entry that the store lacks
+	Proven   store.Time    // when a base was last restored and verified; 0 for never
+}
+
+func (v *Visit) offsite(o Offsite) Block {
+	switch {
+	case o.Location == "":
+		return Paragraph(Text("This node has no offsite store: %v gives it one.", Mono("--offsite")))
+	case !o.Leads:
+		return Paragraph(Text("Offsite store: %v. The leader's console shows how far it is.", Mono(o.Location)))
+	}
+	lag := o.Lag.Round(100 * time.Millisecond).String()
+	if o.Proven == 0 {
+		return Paragraph(Text("Offsite store: %v, %v behind. No restore from it is proven yet.", Mono(o.Location), lag))
+	}
+	return Paragraph(Text("Offsite store: %v, %v behind. Last proven restore: %v.", Mono(o.Location), lag, v.When(o.Proven)))
+}

@@ -1,0 +1,56 @@
+package command
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+
+	"coffer/node/exit"
+	"coffer/node/keystore"
+	"coffer/node/transit"
+)
+
+type keysWrapCommand struct {
+	Name string `arg:"" help:"Name of the key in the transit engine."`
+}
+
+func (w *keysWrapCommand) Run(ctx context.Context) error {
+	service, err := keystore.KeyService(os.LookupEnv)
+	err = errors.Join(err, transit.CheckName(w.Name))
+	if err != nil {
+		return exit.Usage{Err: err}
+	}
+	secret, err := readSecret(os.Stdin)
+	if err != nil {
+		return exit.Usage{Err: err}
+	}
+	ctx, cancel := context.WithTimeout(ctx, transit.Patience)
+	defer cancel()
+	line, err := service.Wrap(ctx, w.Name, secret)
+	if err != nil {
+		return coded{exit.ExitUnreachable, err}
+	}
+	_, err = fmt.Println(line)
+	return err
+}
+
+// readSecret drops the last newline and nothing else, as the reader of a secret's file does.
+func readSecret(from io.Reader) ([]byte, error) {
+	secret, err := io.ReadAll(io.LimitReader(from, transit.MaxSecret+2))
+	if err != nil {
+		return nil, fmt.Errorf("read the secret: %w", err)
+	}
+	secret = bytes.TrimSuffix(secret, []byte("\n"))
+	switch {
+	case len(secret) == 0:
+		return nil, errors.New("standard input holds no secret")
+	case len(secret) > transit.MaxSecret:
+		return nil, fmt.Errorf("a secret has at most %d bytes", transit.MaxSecret)
+	case bytes.Contains(secret, []byte(transit.Prefix)):
+		return nil, errors.New("the secret is wrapped already")
+	}
+	return secret, nil
+}

@@ -1,0 +1,254 @@
+package command
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+	"text/tabwriter"
+	"time"
+
+	"coffer/http/egress"
+	"coffer/http/secret"
+	"coffer/node/display"
+	"coffer/node/exit"
+	"coffer/node/keystore"
+	"coffer/node/offline"
+	"coffer/node/offsite"
+	"coffer/node/offsite/place"
+)
+
+// offsiteStore is the store that a command is about.
+type offsiteStore struct {
+	URL string `arg:"" name:"url" help:"The offsite store: file:///DIR, or s3://BUCKET/PREFIX?region=R&endpoint=URL."`
+}
+
+// addressOf checks a URL, and reaches S3 as a node would.
+func addressOf(url string) (offsite.Address, error) {
+	var unreadable error
+	variable := func(name string) string {
+		if unreadable != nil {
+			return ""
+		}
+		var text string
+		text, unreadable = keystore.LookupSecret(os.LookupEnv, name)
+		return text
+	}
+	proxy, badProxy := egress.NewProxy(variable)
+	transport := egress.NewTransport(egress.Options{Private: func() bool { return true }, Proxy: proxy})
+	address, err := offsite.Parse(url, place.Options{Variable: variable, Transport: transport})
+	if unreadable != nil {
+		return address, exit.Usage{Err: unreadable}
+	}
+	err = errors.Join(badProxy, err)
+	if err != nil {
+		return address, exit.Usage{Err: err}
+	}
+	return address, nil
+}
+
+func readDataKeys() (*secret.DataKeys, error) {
+	text, err := keystore.ReadSecret(os.LookupEnv, "COFFER_DATA_KEY", "QPAYNET_ENCRYPTION_KEY")
+	if err != nil {
+		return nil, exit.Usage{Err: err}
+	}
+	if text == "" {
+		return nil, exit.Usage{Err: errors.New("an offsite store is encrypted: set COFFER_DATA_KEY or COFFER_DATA_KEY_FILE as for the nodes")}
+	}
+	keys, err := secret.NewDataKeys(string(text))
+	if err != nil {
+		return nil, exit.Usage{Err: fmt.Errorf("COFFER_DATA_KEY: %w", err)}
+	}
+	return keys, nil
+}
+
+// replayFlags reads what a replay from a store needs.
+func replayFlags(url, saltFile, archiveDir string) (f offline.OffsiteFlags, err error) {
+	f = offline.OffsiteFlags{ArchiveDir: archiveDir, Messages: os.Stderr}
+	f.Address, err = addressOf(url)
+	if err == nil {
+		f.Keys, err = readDataKeys()
+	}
+	if err == nil {
+		f.Salt, err = offline.ReadSalt(saltFile, os.LookupEnv)
+	}
+	return f, err
+}
+
+// offsiteError gives an error about a store its exit code.
+func offsiteError(err error) error {
+	switch {
+	case offsite.IsDamage(err):
+		return coded{offline.VerifyDamaged, err}
+	case errors.Is(err, context.Canceled):
+		return errors.New("interrupted")
+	case errors.Is(err, place.ErrUnusable):
+		return coded{exit.ExitUnreachable, err}
+	case offline.IsInvalidState(err):
+		return coded{offline.VerifyCode(err), err}
+	}
+	return err
+}
+
+type backupInitCommand struct{ offsiteStore }
+
+func (b *backupInitCommand) Run(ctx context.Context) error {
+	address, err := addressOf(b.URL)
+	if err != nil {
+		return err
+	}
+	err = offsite.Init(ctx, address)
+	if err != nil {
+		return offsiteError(err)
+	}
+	fmt.Println(address.Location, "is an offsite store now")
+	printSteps(os.Stderr, []string{
+		"Give every node this, and restart them in turn:\n  COFFER_OFFSITE=" + shellWord(b.URL),
+		"See that it can restore:\n  coffer backup status " + shellWord(b.URL),
+	})
+	return nil
+}
+
+type backupStatusCommand struct {
+	offsiteStore
+	JSON bool `name:"json" help:"Print the ranges as JSON."`
+}
+
+func (b *backupStatusCommand) Run(ctx context.Context) error {
+	address, err := addressOf(b.URL)
+	if err != nil {
+		return err
+	}
+	keys, err := readDataKeys()
+	if err != nil {
+		return err
+	}
+	s, err := offsite.Open(ctx, address, keys)
+	if err != nil {
+		return offsiteError(err)
+	}
+	ranges, err := s.Ranges(ctx)
+	if err != nil {
+		return offsiteError(err)
+	}
+	if b.JSON {
+		return display.PrintJSON(os.Stdout, map[string][]offsite.Range{"ranges": ranges})
+	}
+	return printRanges(os.Stdout, ranges)
+}
+
+func printRanges(out io.Writer, ranges []offsite.Range) error {
+	if len(ranges) == 0 {
+		_, err := fmt.Fprintln(out, "Nothing can be restored: the store has no base yet.")
+		return err
+	}
+	var rows strings.Builder
+	rows.WriteString("FROM\tTO\tFROM TIME\tTO TIME\n")
+	for _, r := range ranges {
+		fmt.Fprintf(&rows, "%s\t%s\t%s\t%s\n", r.From, r.To, r.FromTime.Format(time.RFC3339Nano), r.ToTime.Format(time.RFC3339Nano))
+	}
+	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
+	_, err := io.WriteString(table, rows.String())
+	return errors.Join(err, table.Flush())
+}
+
+type backupFollowCommand struct {
+	offsiteStore
+	archived
+	DataDir  string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Directory of the standby. It is empty, or one that has followed this store before."`
+	SaltFile string `name:"salt-file" placeholder:"FILE" help:"File with the salt of the hash chain. Default: VEILNETX_SALT."`
+}
+
+func (b *backupFollowCommand) Run(ctx context.Context) error {
+	f, err := replayFlags(b.URL, b.SaltFile, b.ArchiveDir)
+	if err != nil {
+		return err
+	}
+	return offsiteError(offline.Follow(ctx, f, b.DataDir, os.Stdout))
+}
+
+func (b *backupVerifyCommand) verifyOffsite(ctx context.Context) error {
+	f, err := replayFlags(b.File, b.SaltFile, "")
+	if err != nil {
+		return err
+	}
+	report, err := offline.VerifyOffsite(ctx, f)
+	if err != nil {
+		return offsiteError(err)
+	}
+	printOffsiteVerdict("verified", &report)
+	return display.PrintJSON(os.Stdout, report)
+}
+
+func (b *backupRestoreCommand) restoreOffsite(ctx context.Context, from *sources) (err error) {
+	f := offline.OffsiteRestore{DataDir: b.DataDir, TakeOver: b.TakeOver, Advertise: b.Advertise}
+	f.Until, err = b.checkOffsiteFlags()
+	if err != nil {
+		return exit.Usage{Err: err}
+	}
+	f.OffsiteFlags, err = replayFlags(b.File, b.SaltFile, b.ArchiveDir)
+	if err != nil {
+		return err
+	}
+	report, err := offline.RestoreOffsite(ctx, f)
+	if err != nil {
+		return offsiteError(err)
+	}
+	printOffsiteVerdict("restored to "+b.DataDir, &report)
+	if report.WithoutArchives {
+		fmt.Fprintln(os.Stderr, "  Without --archive-dir the archive was not fetched, so old history cannot be read.")
+	}
+	fmt.Fprintln(os.Stderr, b.whatItIs(&report))
+	printSteps(os.Stderr, b.stepsAfterOffsite(from, report.Complete))
+	return display.PrintJSON(os.Stdout, report)
+}
+
+func (b *backupRestoreCommand) checkOffsiteFlags() (offsite.Point, error) {
+	switch {
+	case b.Rehearsal == b.TakeOver:
+		return offsite.Point{}, errors.New("a restore from a store needs exactly one of --rehearsal, which only reads it, and --take-over, which shuts the old site out for good")
+	case b.SameCluster || b.Epoch > 0:
+		return offsite.Point{}, errors.New("--same-cluster and --epoch are for a backup file: a store counts its epochs itself")
+	case b.Until == nil:
+		return offsite.Point{}, nil
+	}
+	until, err := offsite.ParsePoint(*b.Until)
+	if err != nil {
+		return until, fmt.Errorf("--until: %w", err)
+	}
+	return until, nil
+}
+
+func printOffsiteVerdict(verdict string, r *offline.OffsiteReport) {
+	fmt.Fprintf(os.Stderr, "%s: %s\n  ledger:   %s\n  state of: %s, entry %s\n  entries:  %d\n", r.File, verdict, r.LedgerID, r.AtTime.Format(time.RFC3339Nano), r.At, r.Entries)
+}
+
+func (b *backupRestoreCommand) whatItIs(r *offline.OffsiteReport) string {
+	switch {
+	case b.Rehearsal:
+		return b.whomItCalls()
+	case r.Complete:
+		return "The move is complete: the old site has ended its log, and nothing is forgotten."
+	}
+	return "The old site is shut out. Whatever it did after entry " + r.At.String() + " is forgotten."
+}
+
+// stepsAfterOffsite lead from a directory that was restored from a store to a site that ships into it.
+func (b *backupRestoreCommand) stepsAfterOffsite(from *sources, complete bool) []string {
+	if b.Rehearsal {
+		return b.stepsAfterRestore(from)
+	}
+	ship := "Give the node the same store:\n  COFFER_OFFSITE=" + shellWord(b.File)
+	if !complete {
+		return append([]string{"Make sure that no node of the old site runs or starts again, and that no client reaches it.", ship}, b.stepsAfterRestore(from)...)
+	}
+	dir := from.nodeFlags(b.DataDir)
+	steps := []string{ship, "Copy the old log.key and snapshot.key into a new folder secrets/ of mode 0700, so that the origin continues."}
+	if b.Advertise != "" {
+		steps = append(steps, "Prepare the node for peers:\n  coffer init"+dir)
+		dir += " --cluster-addr " + shellWord(b.Advertise)
+	}
+	return append(steps, "Start it with the old AUTH_JWT_SECRET, VEILNETX_SALT and COFFER_DATA_KEY:\n  coffer serve"+dir)
+}

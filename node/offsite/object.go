@@ -1,0 +1,183 @@
+package offsite
+
+import (
+	"bytes"
+	"context"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"io"
+
+	"filippo.io/age"
+
+	"coffer/http/secret"
+	"coffer/node/offsite/place"
+	"coffer/store"
+)
+
+// maxHeader is the most bytes of a header. That of a base lists the files of the archive.
+const maxHeader = 16 << 20
+
+// stanzaType names our way of wrapping the file key in the header of age.
+const stanzaType = "coffer-store"
+
+var errAltered = errors.New("it was changed, cut short, or stored under another name")
+
+// objectKey is both the recipient and the identity of one object. Nobody without it can wrap a file
+// key, so an object that opens was written by a holder of the store's key, under this name.
+type objectKey struct{ key *secret.Key }
+
+func (k objectKey) Wrap(fileKey []byte) ([]*age.Stanza, error) {
+	return []*age.Stanza{{Type: stanzaType, Body: k.key.SealBytes(fileKey, nil)}}, nil
+}
+
+func (k objectKey) Unwrap(stanzas []*age.Stanza) ([]byte, error) {
+	if len(stanzas) != 1 || stanzas[0].Type != stanzaType {
+		return nil, errAltered
+	}
+	return k.key.OpenBytes(nil, stanzas[0].Body, nil)
+}
+
+func (s *Store) keyOf(name string) (objectKey, error) {
+	if s.key == nil {
+		return objectKey{}, s.Damaged(firstKeyName, place.ErrMissing)
+	}
+	key, err := s.key.For(name)
+	return objectKey{key}, err
+}
+
+// create stores a header and a body, which may be nil. It fails as Create of the place does.
+func (s *Store) create(ctx context.Context, name string, header any, body io.Reader) error {
+	key, err := s.keyOf(name)
+	if err != nil {
+		return err
+	}
+	encoded := store.Encode(header)
+	var content io.Reader = bytes.NewReader(append(binary.BigEndian.AppendUint32(nil, uint32(len(encoded))), encoded...))
+	if body != nil {
+		content = io.MultiReader(content, body)
+	}
+	sealed, err := age.EncryptReader(content, key)
+	if err != nil {
+		return fmt.Errorf("encrypt %s: %w", name, err)
+	}
+	err = s.checkMounted(ctx)
+	if err != nil {
+		return err
+	}
+	return s.Place.Create(ctx, name, sealed)
+}
+
+// Object is the body of an open object. Every byte that it returns is authentic, but only io.EOF shows
+// that the object is whole. Its errors are a DamagedError, or those of the place.
+type Object struct {
+	store  *Store
+	name   string
+	source *source
+	plain  io.Reader
+	err    error
+}
+
+// source remembers a failure of the place, which the decryption would report as damage.
+type source struct {
+	io.ReadCloser
+	failure error
+}
+
+func (s *source) Read(to []byte) (int, error) {
+	count, err := s.ReadCloser.Read(to)
+	if err != nil && err != io.EOF {
+		s.failure = err
+	}
+	return count, err
+}
+
+// open reads the header of an object. A missing one gives a DamagedError that wraps place.ErrMissing.
+func (s *Store) open(ctx context.Context, name string, header any) (*Object, error) {
+	file, err := s.Place.Open(ctx, name)
+	if errors.Is(err, place.ErrMissing) {
+		return nil, s.missing(ctx, name)
+	}
+	if err != nil {
+		return nil, err
+	}
+	o := &Object{store: s, name: name, source: &source{ReadCloser: file}}
+	err = o.begin(header)
+	if err != nil {
+		o.Close()
+		return nil, err
+	}
+	return o, nil
+}
+
+func (s *Store) missing(ctx context.Context, name string) error {
+	err := s.checkMounted(ctx)
+	if err != nil {
+		return err
+	}
+	return s.Damaged(name, place.ErrMissing)
+}
+
+func (o *Object) begin(header any) error {
+	key, err := o.store.keyOf(o.name)
+	if err != nil {
+		return err
+	}
+	o.plain, err = age.Decrypt(o.source, key)
+	if err != nil {
+		return o.fail()
+	}
+	var length uint32
+	err = binary.Read(o.plain, binary.BigEndian, &length)
+	if err != nil || length > maxHeader {
+		return o.fail()
+	}
+	encoded := make([]byte, length)
+	_, err = io.ReadFull(o.plain, encoded)
+	if err != nil {
+		return o.fail()
+	}
+	return o.decode(encoded, header)
+}
+
+// decode reads authentic bytes. What it does not understand, a newer release has written.
+func (o *Object) decode(encoded []byte, value any) error {
+	err := store.Decode(encoded, value)
+	if err != nil {
+		return refused(err, "%s needs a newer release: %v", o.store.Path(o.name), err)
+	}
+	return nil
+}
+
+func (o *Object) fail() error {
+	o.err = o.source.failure
+	if o.err == nil {
+		o.err = o.store.Damaged(o.name, errAltered)
+	}
+	return o.err
+}
+
+// Read reads the body.
+func (o *Object) Read(to []byte) (int, error) {
+	count, err := o.plain.Read(to)
+	if err != nil && err != io.EOF {
+		return count, o.fail()
+	}
+	return count, err
+}
+
+// Err returns the error that reading has met, for a caller whose decoder reports it in its own words.
+func (o *Object) Err() error { return o.err }
+
+// Close ends the reading, which cannot fail.
+func (o *Object) Close() { _ = o.source.Close() }
+
+// readHeader reads no more of an object than its first 64 KiB.
+func (s *Store) readHeader(ctx context.Context, name string, header any) error {
+	o, err := s.open(ctx, name, header)
+	if err != nil {
+		return err
+	}
+	o.Close()
+	return nil
+}

@@ -1,0 +1,58 @@
+package replay
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+
+	"coffer/node/offsite"
+)
+
+// ErrUnsoundBase is wrapped by the error of Prove if the new base itself is at fault, so that another one is needed.
+var ErrUnsoundBase = errors.New("the new base does not verify")
+
+// Prove shows that the store can restore up to a new base, by two ways. It loads and verifies the base.
+// Then it loads the base before, replays up to the new one, and compares the digests. It leaves out the
+// second way if no log leads to the base, as for the first one and for one after a gap.
+func Prove(ctx context.Context, o Options, b offsite.Base) error {
+	o.Strict = true
+	digest, err := digestAfter(o, func(r *Replay) error { return r.Load(ctx, b) })
+	if offsite.IsDamage(err) {
+		return fmt.Errorf("%w: %w", ErrUnsoundBase, err)
+	}
+	if err != nil {
+		return err
+	}
+	o.Below = &b
+	o.Check = nil // The base before was verified when it was new, and the digests cover the rest.
+	replayed, err := digestAfter(o, func(r *Replay) error { return r.Reach(ctx, offsite.Goal{Position: b.Position}) })
+	switch {
+	case errors.Is(err, ErrNoBase), errors.Is(err, ErrGap):
+		return nil
+	case err != nil:
+		return err
+	case replayed != digest:
+		return o.Store.Damaged(b.Name(), errors.New("the log leads from the base before it to another digest"))
+	}
+	return nil
+}
+
+// digestAfter builds a state, returns its digest and removes it.
+func digestAfter(o Options, build func(*Replay) error) ([32]byte, error) {
+	r, err := Open(o)
+	if err != nil {
+		return [32]byte{}, err
+	}
+	var digest [32]byte
+	err = build(r)
+	if err == nil {
+		digest = r.Applied().Digest
+	}
+	err = errors.Join(err, r.Close())
+	removal := os.Remove(o.Path)
+	if removal != nil && !errors.Is(removal, os.ErrNotExist) {
+		err = errors.Join(err, removal)
+	}
+	return digest, err
+}

@@ -1,0 +1,200 @@
+package shipper
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"coffer/fsm/audit/archive"
+	"coffer/node/offsite"
+	"coffer/node/offsite/place"
+	"coffer/snapshot"
+	"coffer/store"
+)
+
+// The pause after a base or a proof has failed doubles up to one of these, since each attempt copies the whole state.
+const (
+	longestUrgentPause = time.Minute // while the store cannot restore without the base
+	longestPause       = time.Hour
+)
+
+var errNoBaseYet = errors.New("the offsite store cannot restore the newest entries until the base that is being made is complete")
+
+// makeBases makes each base that is due, and looks for holes between them, until the session ends.
+func (s *session) makeBases(ctx context.Context) {
+	var listed, notBefore time.Time
+	backoff := s.config.Timing.Look
+	for ; ctx.Err() == nil; await(ctx, s.config.Timing.Look, s.baseNow) {
+		if !s.canMakeBase() {
+			continue
+		}
+		if time.Since(listed) >= s.config.Timing.Holes && s.findHoles(ctx) == nil {
+			listed = time.Now()
+		}
+		now := s.progress()
+		longest := longestPause
+		if !now.isRestorable() {
+			longest = longestUrgentPause
+			notBefore = earlier(notBefore, time.Now().Add(longest))
+		}
+		if !s.isBaseDue(now) || time.Now().Before(notBefore) {
+			continue
+		}
+		if s.attemptBase(ctx, now) == nil {
+			backoff = s.config.Timing.Look
+			continue
+		}
+		notBefore = time.Now().Add(backoff)
+		backoff = min(2*backoff, longest)
+	}
+}
+
+func earlier(a, b time.Time) time.Time {
+	if a.Before(b) {
+		return a
+	}
+	return b
+}
+
+// canMakeBase is false while segments cannot be written, since a base would then fail after a copy of the whole state.
+func (s *session) canMakeBase() bool {
+	now := s.progress()
+	return now.next > 1 && !now.ended && !s.superseded.Load() && !s.health.isTroubled(shipping)
+}
+
+// isBaseDue does not count a base that a wrong clock has dated ahead.
+func (s *session) isBaseDue(now progress) bool {
+	period := s.config.Clock().Truncate(s.config.Every)
+	made := now.base.Made
+	return !now.isRestorable() || made.Before(period) || made.After(period.Add(2*s.config.Every))
+}
+
+// attemptBase makes a base and reports a failure: as a trouble if restores depend on it, and otherwise as an alert.
+func (s *session) attemptBase(ctx context.Context, now progress) error {
+	isUrgent := !now.isRestorable()
+	if isUrgent && !s.health.isTroubled(basing) {
+		s.note(ctx, basing, errNoBaseYet)
+	}
+	err := s.makeBase(ctx, now.next)
+	switch {
+	case err == nil:
+		s.note(ctx, basing, nil)
+	case isUrgent:
+		s.note(ctx, basing, fmt.Errorf("no base can be made: %w", err))
+	case ctx.Err() == nil:
+		s.config.Alert("a base for the offsite store has failed", "err", err)
+	}
+	return err
+}
+
+// makeBase copies the state to the store. The caller has taken the number of the next segment before,
+// so no earlier segment has an entry that the base lacks.
+func (s *session) makeBase(ctx context.Context, next uint64) (err error) {
+	err = s.config.CheckRoom()
+	if err != nil {
+		return err
+	}
+	stored, err := s.store.ArchiveFiles(ctx)
+	if err != nil {
+		return err
+	}
+	replaced := s.replacedAmong(stored)
+	state, err := s.config.Copy(ctx)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, state.Close()) }()
+	files, err := snapshot.Archives(state.Reader(ctx), nil)
+	if err != nil {
+		return err
+	}
+	applied := state.Summary.Header
+	b := offsite.Base{
+		Position: offsite.Position{Epoch: s.epoch, Index: applied.Index},
+		Segment:  next,
+		Made:     s.config.Clock().UTC().Truncate(time.Second),
+	}
+	h := offsite.BaseHeader{Digest: applied.Digest, Time: applied.Clock, Bytes: state.Summary.Bytes, Archives: files, Replaced: replaced}
+	err = s.store.PutBase(ctx, b, h, state.Reader(ctx))
+	if err != nil {
+		return err
+	}
+	s.config.Logger.Info("base stored", "path", s.store.Path(b.Name()), "bytes", h.Bytes)
+	s.advance(func(p *progress) { p.base = b })
+	wake(s.proveNow)
+	return nil
+}
+
+// replacedAmong returns those of some archive files that an erasure has replaced.
+func (s *session) replacedAmong(names map[string]bool) []string {
+	v := s.config.DB.Latest()
+	defer v.Close()
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(names)), func(name string) bool {
+		_, replaced := archive.Superseded(v, name)
+		return !replaced
+	})
+}
+
+// findHoles lists the newest base and the segments after it. If one is missing, it raises the alarm
+// and makes a base due.
+func (s *session) findHoles(ctx context.Context) error {
+	now := s.progress()
+	if now.base.Segment == 0 {
+		return nil
+	}
+	hole, err := s.store.FindHole(ctx, now.base, now.next)
+	if err == nil {
+		_, err = s.store.BaseHeader(ctx, now.base)
+		hole = now.base.Segment
+	}
+	if !offsite.IsDamage(err) {
+		return err
+	}
+	raised := s.raiseDamage(ctx, err)
+	if raised != nil {
+		return raised
+	}
+	s.breakAt(hole)
+	return nil
+}
+
+// breakAt notes that no restore gets past a segment, or that the base which begins at it is lost.
+// The newest base then counts no longer, unless it begins later.
+func (s *session) breakAt(segment uint64) {
+	s.advance(func(p *progress) {
+		if segment >= p.base.Segment {
+			p.base = offsite.Base{}
+		}
+		p.barrier = max(p.barrier, min(segment, p.next-1))
+	})
+}
+
+// completeArchive uploads the archive files of a base that the store lacks, as after a cluster with
+// an archive has been given a store. It fails for a file that this node cannot read either.
+func (s *session) completeArchive(ctx context.Context, b offsite.Base) error {
+	h, err := s.store.BaseHeader(ctx, b)
+	if err != nil {
+		return err
+	}
+	stored, err := s.store.ArchiveFiles(ctx)
+	if err != nil {
+		return err
+	}
+	for _, f := range h.Archives {
+		if stored[f.Name()] {
+			continue
+		}
+		err := s.store.PutArchive(ctx, s.config.Archive, f)
+		if _, unreadable := errors.AsType[*store.ArchiveError](err); unreadable && ctx.Err() == nil {
+			missing := s.store.Damaged("archive/"+f.Name(), place.ErrMissing)
+			return fmt.Errorf("%w, and the leader cannot read that file: run coffer archive on a node that has it", missing)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

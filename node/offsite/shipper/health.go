@@ -1,0 +1,119 @@
+package shipper
+
+import (
+	"context"
+	"fmt"
+	"sync"
+	"time"
+
+	"coffer/fsm"
+)
+
+// activity is one kind of work that can keep the store from being current.
+type activity int
+
+const (
+	looking  activity = iota // opening the store, and looking for claims
+	shipping                 // writing segments
+	basing                   // making the base without which the segments restore nothing
+	activities
+)
+
+// health keeps the troubles that last.
+type health struct {
+	mu       sync.Mutex
+	began    time.Time
+	contact  time.Time // when a look last succeeded, or the leadership began
+	troubles [activities]trouble
+}
+
+type trouble struct {
+	cause error // the latest; nil for none
+	since time.Time
+}
+
+func newHealth() *health {
+	now := time.Now()
+	return &health{began: now, contact: now}
+}
+
+// note records how an activity has ended, and reports whether a trouble begins with that.
+func (h *health) note(a activity, err error) (begins bool) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	begins = err != nil && h.troubles[a].cause == nil
+	if begins {
+		h.troubles[a].since = time.Now()
+	}
+	h.troubles[a].cause = err
+	if a == looking && err == nil {
+		h.contact = time.Now()
+	}
+	return begins
+}
+
+func (h *health) sinceContact() time.Duration {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return time.Since(h.contact)
+}
+
+func (h *health) isTroubled(a activity) bool {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return h.troubles[a].cause != nil
+}
+
+// worst returns for how long this leader has not been current, and the first trouble that explains it.
+func (h *health) worst(lag time.Duration) (time.Duration, error) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	longest := max(min(lag, time.Since(h.began)), time.Since(h.contact))
+	var cause error
+	for _, t := range h.troubles {
+		if t.cause == nil {
+			continue
+		}
+		longest = max(longest, time.Since(t.since))
+		if cause == nil {
+			cause = t.cause
+		}
+	}
+	return longest, cause
+}
+
+// note records how an activity has ended, unless the end of the leadership has cut it short.
+func (s *Shipper) note(ctx context.Context, a activity, err error) {
+	if ctx.Err() != nil {
+		return
+	}
+	begins := s.health.note(a, err)
+	if begins && err != errNoBaseYet {
+		s.config.Logger.Warn("the offsite store is not current", "store", s.config.Address.Location, "err", err)
+	}
+}
+
+// report keeps the alarm offsite_behind as the store stands. What fails is tried again at the next step.
+func (s *Shipper) report(ctx context.Context) {
+	timing := s.config.Timing
+	for ; ctx.Err() == nil; pause(ctx, timing.Segment) {
+		lag := s.Lag()
+		troubled, cause := s.health.worst(lag)
+		isCurrent := cause == nil && troubled < 2*timing.Look && s.isRestorable()
+		switch {
+		case isCurrent || s.isSuperseded():
+			_ = s.config.End(ctx, fsm.OffsiteBehind)
+		case troubled < timing.Behind:
+		case cause == nil:
+			reason := fmt.Sprintf("%s is slow or does not answer, and is %v behind", s.config.Address.Location, troubled.Round(time.Second))
+			_ = s.config.Raise(ctx, fsm.OffsiteBehind, reason)
+		default:
+			_ = s.config.Raise(ctx, fsm.OffsiteBehind, cause.Error())
+		}
+	}
+}
+
+func (s *Shipper) isRestorable() bool {
+	current := s.session.Load()
+	return current != nil && current.progress().isRestorable()
+}
