@@ -238,6 +238,21 @@ func TestOnlyAProofAllowsDeleting(t *testing.T) {
 	}
 }
 
+func TestABaseThatIsAheadOfTheLogIsNoDamage(t *testing.T) {
+	skipIfShort(t)
+	t.Parallel()
+	s := openSite(t, func(c *Config) { c.Offsite.Timing.Segment = 2 * time.Second })
+	s.payShipped()
+	s.pay()
+	s.ahead.Add(int64(24 * time.Hour))
+	eventually(t, "a verdict", func() bool {
+		return s.hasSiteAlarm(fsm.OffsiteDamaged) || strings.Count(s.log.String(), "base proven") == 2
+	})
+	if reason, raised := s.siteAlarm(fsm.OffsiteDamaged); raised {
+		t.Error(reason)
+	}
+}
+
 func TestNeitherAnotherClusterNorACopyWritesIntoTheStore(t *testing.T) {
 	t.Parallel()
 	s := openSite(t, nil)

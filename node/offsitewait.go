@@ -99,13 +99,14 @@ func (p waitingProposer) Propose(ctx context.Context, r fsm.Request) (fsm.Outcom
 	if r.RunsTheCluster() {
 		return p.Node.Propose(ctx, r)
 	}
-	if p.isSuperseded() { // Its refusal would never be shipped.
-		return fsm.Outcome{Index: p.machine.Applied(), Rejection: fsm.ErrWriteFrozen}, nil
-	}
 	if p.site.restorable.isStalled() {
+		if p.isSuperseded() { // Its store stalls for good, and a client must not try again.
+			return fsm.Outcome{Index: p.machine.Applied(), Rejection: fsm.ErrWriteFrozen}, nil
+		}
 		return fsm.Outcome{}, fmt.Errorf("%w: %w", api.ErrNotApplied, errUnshipped)
 	}
 	outcome, err := p.Node.Propose(ctx, r)
+	// That refusal promises nothing, and after a take-over it is never shipped.
 	isFrozen := outcome.Rejection != nil && fsm.ErrWriteFrozen.Is(outcome.Rejection)
 	if err != nil || isFrozen || p.site.restorable.cover(ctx, outcome.Index) {
 		return outcome, err

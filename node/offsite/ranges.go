@@ -139,12 +139,14 @@ func (s *survey) rangeFrom(index uint64, clock time.Time, next uint64, mayHaveEx
 	from := Position{Epoch: s.epoch, Index: index}
 	r := Range{From: from, To: from, FromTime: clock, ToTime: clock}
 	for _, found := range s.stretches {
-		if found.from.After > r.To.Index || found.to.Last < r.To.Index {
+		if found.from.After > r.To.Index {
 			continue
 		}
-		r.To.Index = found.to.Last
-		r.ToTime = time.UnixMicro(max(r.ToTime.UnixMicro(), int64(found.to.Time))).UTC()
-		next = found.last + 1
+		next = max(next, found.last+1)
+		if found.to.Last > r.To.Index { // A base may be ahead of the log.
+			r.To.Index = found.to.Last
+			r.ToTime = time.UnixMicro(max(r.ToTime.UnixMicro(), int64(found.to.Time))).UTC()
+		}
 	}
 	r.endsEpoch = next > s.present.highest
 	isExpired := mayHaveExpired && next < s.present.lowest

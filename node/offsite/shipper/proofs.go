@@ -15,8 +15,10 @@ func (s *session) proveBases(ctx context.Context) {
 	var judged offsite.Base
 	backoff := s.config.Timing.Look
 	for ; ctx.Err() == nil; await(ctx, s.config.Timing.Look, s.proveNow) {
-		b := s.progress().base
-		if b.Segment == 0 || b.Compare(judged) == 0 || s.superseded.Load() || s.health.isTroubled(looking) {
+		now := s.progress()
+		b := now.base
+		// A base may be ahead of the last segment, and the replay would take that for a hole.
+		if b.Segment == 0 || now.shipped < b.Index || b.Compare(judged) == 0 || s.superseded.Load() || s.health.isTroubled(looking) {
 			continue
 		}
 		err := s.judge(ctx, b)
