@@ -28,7 +28,9 @@ import (
 	"coffer/node"
 	"coffer/node/command"
 	"coffer/node/exit"
+	"coffer/node/keystore"
 	"coffer/node/offline"
+	"coffer/node/transit"
 	"coffer/snapshot/audit"
 	"coffer/store"
 )
@@ -177,6 +179,10 @@ func (in inventory) addNode(t *testing.T) {
 	// The other variables of mail are read only when there is a host. No node starts with it.
 	if err := new(node.Config).Complete(settings.Development, lookup(map[string]string{"SMTP_HOST": "127.0.0.1"})); err == nil {
 		t.Fatal("an empty configuration is accepted")
+	}
+	// Those of the key service are read only for a wrapped secret.
+	if _, err := keystore.Unwrap(lookup(nil), "a secret", transit.Prefix+"coffer:vault:v1:AA=="); err == nil {
+		t.Fatal("a secret is unwrapped without a key service")
 	}
 	descriptions := make(chan *prometheus.Desc, 1<<12)
 	n.DescribeMetrics(descriptions)

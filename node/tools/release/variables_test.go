@@ -26,7 +26,7 @@ func TestTheManualListsEveryVariable(t *testing.T) {
 	}
 	for _, line := range program.lines() {
 		name, isVariable := strings.CutPrefix(strings.TrimSuffix(line, "_FILE"), "variable ")
-		if _, isSetting := settings.Find(settings.PresentName(name)); isVariable && !isSetting && !listed["variable "+name] {
+		if _, isSetting := settings.Find(settings.PresentName(name)); isVariable && !isSetting && !listed["variable "+name] && !listed[line] {
 			t.Errorf("docs/reference/variables.md lacks %s", name)
 		}
 	}
