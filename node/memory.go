@@ -28,6 +28,9 @@ func (c *Config) limitMemory() {
 	}
 }
 
+// LimitMemory sets the garbage collector of a command that applies entries as that of a node with the default --max-memory.
+func LimitMemory() { (&Config{MaxMemory: 768 << 20}).limitMemory() }
+
 // bodyBudget is how many bytes of large bodies may be in flight. A body takes about four times
 // its size on its way to the log, so together they take a third of the heap.
 func (c *Config) bodyBudget() int64 {

@@ -137,10 +137,15 @@ func (s *shipping) cost(ctx context.Context) ([]figure, error) {
 	}, err
 }
 
-// backlog compares the memory with which a fresh process ships the backlog of one phase, and that of ten.
+// backlog compares the memory with which a fresh process ships the backlog of ten phases, and then that of one.
+// In this order both find nearly the same state. They collect garbage early, since a node otherwise lets
+// it grow to four times what it needs, and a short backlog ends before that.
 func (s *shipping) backlog(ctx context.Context) ([]figure, error) {
+	usual := s.environment
+	defer func() { s.environment = usual }()
 	var peaks []float64
-	for _, phases := range []time.Duration{1, 10} {
+	for _, phases := range []time.Duration{10, 1} {
+		s.environment = usual
 		p := s.singles()
 		p.duration *= phases
 		err := s.restartWith(ctx)
@@ -148,6 +153,7 @@ func (s *shipping) backlog(ctx context.Context) ([]figure, error) {
 			_, err = s.transfer(ctx, p)
 		}
 		if err == nil {
+			s.environment = append(slices.Clone(usual), "GOGC=25")
 			err = s.restartWith(ctx, "--offsite", s.url())
 		}
 		if err != nil {
@@ -159,8 +165,8 @@ func (s *shipping) backlog(ctx context.Context) ([]figure, error) {
 		}
 		peaks = append(peaks, float64(peak)/(1<<20))
 	}
-	note := fmt.Sprintf("%.0f MiB and %.0f MiB", peaks[1], peaks[0])
-	return []figure{{what: "memory while ten times the backlog is shipped", value: finite(peaks[1] / peaks[0]), unit: "x", note: note}}, nil
+	note := fmt.Sprintf("%.0f MiB and %.0f MiB", peaks[0], peaks[1])
+	return []figure{{what: "memory while ten times the backlog is shipped", value: finite(peaks[0] / peaks[1]), unit: "x", note: note}}, nil
 }
 
 func (s *shipping) peakWhile(ctx context.Context, work func(context.Context) error) (peak uint64, err error) {

@@ -12,6 +12,7 @@ import (
 
 	"coffer/http/egress"
 	"coffer/http/secret"
+	"coffer/node"
 	"coffer/node/display"
 	"coffer/node/exit"
 	"coffer/node/keystore"
@@ -64,8 +65,9 @@ func readDataKeys() (*secret.DataKeys, error) {
 	return keys, nil
 }
 
-// replayFlags reads what a replay from a store needs.
+// replayFlags reads what a replay from a store needs, and readies the process for one.
 func replayFlags(url, saltFile, archiveDir string) (f offline.OffsiteFlags, err error) {
+	node.LimitMemory()
 	f = offline.OffsiteFlags{ArchiveDir: archiveDir, Messages: os.Stderr}
 	f.Address, err = addressOf(url)
 	if err == nil {

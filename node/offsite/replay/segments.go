@@ -23,6 +23,7 @@ func (r *Replay) run(ctx context.Context, goal offsite.Goal, thorough bool) erro
 	if err != nil {
 		return err
 	}
+	total := r.expectedEnd(ctx, goal, thorough)
 	ahead := newReadAhead(ctx, r.options.Store, r.epoch)
 	defer ahead.close()
 	for r.At().Index < goal.Index {
@@ -38,16 +39,27 @@ func (r *Replay) run(ctx context.Context, goal offsite.Goal, thorough bool) erro
 			return err
 		}
 		r.next++
-		r.options.Progress("replay", r.At().Index, knownIndex(goal))
+		if r.At().Index > total { // The log has grown meanwhile.
+			total = 0
+		}
+		r.options.Progress("replay", r.At().Index, total)
 	}
 	return r.err()
 }
 
-func knownIndex(goal offsite.Goal) uint64 {
-	if goal.Index == offsite.ToTheEnd {
+// expectedEnd is the index against which progress is shown. It decides nothing, so a failure only makes it 0.
+func (r *Replay) expectedEnd(ctx context.Context, goal offsite.Goal, thorough bool) uint64 {
+	if goal.Index != offsite.ToTheEnd {
+		return goal.Index
+	}
+	if !thorough {
 		return 0
 	}
-	return goal.Index
+	tail, err := r.options.Store.Tail(ctx, r.epoch, r.next-1)
+	if err != nil || tail.Last.Last == offsite.Unknown {
+		return 0
+	}
+	return tail.Last.Last
 }
 
 // locate finds the next segment for a state that an earlier replay has left.
