@@ -238,6 +238,39 @@ func TestOnlyAProofAllowsDeleting(t *testing.T) {
 	}
 }
 
+// expiring is a store from which retention deletes a segment just when a restore wants it.
+type expiring struct {
+	place.Place
+	root, name string
+}
+
+// Open implements place.Place.
+func (e expiring) Open(ctx context.Context, name string) (io.ReadCloser, error) {
+	if name == e.name {
+		_ = os.Remove(filepath.Join(e.root, name)) // It is gone already at the second look.
+	}
+	return e.Place.Open(ctx, name)
+}
+
+func TestRetentionDuringARestoreGivesNoShortOne(t *testing.T) {
+	t.Parallel()
+	s := openSite(t, nil)
+	s.payShipped()
+	name := offsite.SegmentName(s.epoch(), uint64(len(s.objects("log"))))
+	point := s.payShipped()
+	s.payShipped()
+	s.ahead.Add(int64(24 * time.Hour))
+	flags := s.flags()
+	flags.Address.Place = expiring{flags.Address.Place, s.root, name}
+	s.awaitProofs(2)
+	dir := filepath.Join(t.TempDir(), "new")
+	_, err := offline.RestoreOffsite(t.Context(), offline.OffsiteRestore{OffsiteFlags: flags, DataDir: dir, Until: offsite.Point{Entry: point}})
+	if !offsite.IsDamage(err) || !strings.Contains(err.Error(), name) {
+		t.Errorf("a point that has expired gives %v", err)
+	}
+	s.restores(offsite.Point{}, 3)
+}
+
 func TestABaseThatIsAheadOfTheLogIsNoDamage(t *testing.T) {
 	skipIfShort(t)
 	t.Parallel()

@@ -175,12 +175,33 @@ func (s *siteLoss) takeOver() *Node {
 	n := &Node{ID: "elsewhere", Dir: filepath.Join(s.c.dir, "elsewhere"), HTTP: s.c.address(3), t: s.t, flags: s.c.Nodes[0].flags, env: s.secrets}
 	s.t.Cleanup(n.Kill)
 	var report struct{ Complete bool }
-	s.run(&report, "backup", "restore", s.c.storeURL(), "--data-dir", n.Dir, "--take-over")
+	restore := []string{"backup", "restore", s.c.storeURL(), "--data-dir", n.Dir, "--take-over"}
+	if s.random.IntN(2) == 0 {
+		s.interrupt(restore)
+	}
+	if _, err := os.Stat(n.File("node.json")); err != nil { // An interrupted one may have been done.
+		s.run(&report, restore...)
+	}
 	if report.Complete {
 		s.t.Errorf("seed %d: the move from a destroyed site counts as complete", s.l.Seed)
 	}
 	n.Start()
 	return n
+}
+
+// interrupt kills a restore while it replays, while it waits for the end mark, or around its last steps.
+func (s *siteLoss) interrupt(arguments []string) {
+	command := exec.Command(Program(s.t), arguments...)
+	command.Env = s.secrets
+	if err := command.Start(); err != nil {
+		s.t.Fatal(err)
+	}
+	after := []time.Duration{0, 0, 5 * time.Second}[s.random.IntN(3)]
+	time.Sleep(after + between(s.random, 0, time.Second))
+	_ = command.Process.Kill() // It may have ended.
+	if command.Wait() != nil {
+		s.l.Tally("restores killed", 1)
+	}
 }
 
 // judge counts the acknowledged writes that the new site lacks. It knows the newest of the others by
