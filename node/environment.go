@@ -35,7 +35,8 @@ func (n *Node) followEnvironment() {
 	defer ticker.Stop()
 	for n.environment.applied.Load() < fsm.NewestVersion || !n.environment.recorded.Load() {
 		// The founder applies its settings between two other steps of leaderLoop.
-		if n.caughtUp.Load() && n.isFounded() && n.environmentIsDue() {
+		// After a planned move the state is still that of the superseded site, until its new epoch begins.
+		if n.caughtUp.Load() && n.isFounded() && n.environmentIsDue() && !n.hasSiteAlarm(fsm.Superseded) {
 			n.retryStep(ctx, "the configured settings cannot be applied yet", n.applyEnvironment)
 		}
 		select {

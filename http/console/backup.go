@@ -22,7 +22,7 @@ func (v *Visit) backupState(jobs Jobs) (blocks []Block) {
 	}
 	blocks = append(blocks, v.offsite(jobs.Offsite), v.backupSchedule(jobs.Schedule))
 	if jobs.BackupAt == 0 {
-		return append(blocks, Paragraph("This node has completed none since its start."))
+		return append(blocks, Paragraph("This node has completed no backup file since its start."))
 	}
 	return append(blocks, Paragraph(Text("Last complete one of this node: %v, %v.", v.When(jobs.BackupAt), byteSize(jobs.BackupBytes))))
 }

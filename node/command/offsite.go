@@ -102,6 +102,9 @@ func (b *backupInitCommand) Run(ctx context.Context) error {
 		return err
 	}
 	err = offsite.Init(ctx, address)
+	if errors.Is(err, place.ErrSilent) {
+		err = fmt.Errorf("%w; it may have become a store all the same, so run this again", err)
+	}
 	if err != nil {
 		return offsiteError(err)
 	}
@@ -131,9 +134,16 @@ func (b *backupStatusCommand) Run(ctx context.Context) error {
 	if err != nil {
 		return offsiteError(err)
 	}
+	end, err := s.LastEntry(ctx) // Asked first, so that what is shipped meanwhile gives no warning.
+	if err != nil {
+		return offsiteError(err)
+	}
 	ranges, err := s.Ranges(ctx)
 	if err != nil {
 		return offsiteError(err)
+	}
+	if end.Index > 0 && (len(ranges) == 0 || ranges[len(ranges)-1].To.Compare(end) < 0) {
+		fmt.Fprintf(os.Stderr, "warning: the log goes on to entry %s, which cannot be restored. Unless a base is being made, an object is lost, and coffer backup verify names it.\n", end)
 	}
 	if b.JSON {
 		return display.PrintJSON(os.Stdout, map[string][]offsite.Range{"ranges": ranges})
@@ -143,7 +153,7 @@ func (b *backupStatusCommand) Run(ctx context.Context) error {
 
 func printRanges(out io.Writer, ranges []offsite.Range) error {
 	if len(ranges) == 0 {
-		_, err := fmt.Fprintln(out, "Nothing can be restored: the store has no base yet.")
+		_, err := fmt.Fprintln(out, "Nothing can be restored: the store has no sound base.")
 		return err
 	}
 	var rows strings.Builder

@@ -71,7 +71,7 @@ func (d *DataDir) MarkStandby() error {
 // checkNoStandby refuses a standby, and removes the mark from one whose promotion is complete.
 func (d *DataDir) checkNoStandby() error {
 	if d.IsStandby() {
-		return exit.Refused("%s is a standby, which serves nothing: stop coffer backup follow, and promote it with coffer backup restore URL", d.Path)
+		return exit.Refused("%s is a standby, which serves nothing: stop coffer backup follow, and promote it with coffer backup restore URL --take-over", d.Path)
 	}
 	return d.removeStandby()
 }

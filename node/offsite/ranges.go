@@ -43,6 +43,24 @@ func (s *Store) Ranges(ctx context.Context) ([]Range, error) {
 	return ranges, nil
 }
 
+// LastEntry returns the newest entry that any segment has, whether or not it can be restored. Its index is 0 if none is known.
+func (s *Store) LastEntry(ctx context.Context) (Position, error) {
+	epochs, err := s.Epochs(ctx)
+	if err != nil {
+		return Position{}, err
+	}
+	for _, epoch := range slices.Backward(epochs) {
+		tail, err := s.Tail(ctx, epoch, 0)
+		if err != nil {
+			return Position{}, err
+		}
+		if tail.Last.Last != 0 && tail.Last.Last != Unknown {
+			return Position{Epoch: epoch, Index: tail.Last.Last}, nil
+		}
+	}
+	return Position{}, nil
+}
+
 // survey is what is known of one epoch's log.
 type survey struct {
 	*Store

@@ -62,7 +62,7 @@ func TestADownloadedBackupVerifiesAndIsOnTheRecord(t *testing.T) {
 	if refused := ledger.Presses("Download", "recipient", "nobody").Reads("No backup was made", "invalid_recipient"); refused.Header.Get("Content-Disposition") != "" {
 		t.Error("a refusal is saved as a backup")
 	}
-	c.Get("/console/cluster").Reads("completed none", "has no schedule").Lacks("Step 1")
+	c.Get("/console/cluster").Reads("completed no backup file", "has no schedule").Lacks("Step 1")
 
 	file := filepath.Join(t.TempDir(), "backup")
 	if err := os.WriteFile(file, []byte(ledger.Presses("Download", "reason", "Year end").Body), 0o600); err != nil {

@@ -31,6 +31,9 @@ func (r *Replay) run(ctx context.Context, goal offsite.Goal, thorough bool) erro
 		if offsite.IsDamage(err) {
 			segment, err = r.pass(ctx, err, goal, thorough)
 		}
+		if offsite.IsDamage(err) {
+			return fmt.Errorf("%w; the last entry before it is %s", err, r.At())
+		}
 		if err != nil || segment == nil {
 			return err
 		}
