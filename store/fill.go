@@ -63,7 +63,7 @@ const fillRowBytes = 1 << 10
 func (t *untypedTable) enter(b *Batch, index *untypedIndex, rows int) (entered int) {
 	progress := progressOf(b, index.bucket)
 	progress.Index, progress.Done = index.bucket.name, true
-	for key, sealed := range t.scanRows(b, nil, progress.Last) {
+	for key, sealed := range t.scanRows(Ascending, b, nil, progress.Last) {
 		if entered >= rows {
 			progress.Done = false
 			break

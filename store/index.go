@@ -54,7 +54,12 @@ func (x *Unique[K, T, X]) Get(r Reader, key X) (row T, ok bool) {
 // Scan visits the rows whose index key starts with prefix, in index order,
 // from after the cursor on.
 func (x *Index[K, T, X]) Scan(r Reader, prefix Prefix, after Cursor) iter.Seq2[Cursor, T] {
-	return typedRows[T](x.untyped.scan(r, prefix, after))
+	return typedRows[T](x.untyped.scan(Ascending, r, prefix, after))
+}
+
+// ScanIn is Scan in either order.
+func (x *Index[K, T, X]) ScanIn(order Order, r Reader, prefix Prefix, after Cursor) iter.Seq2[Cursor, T] {
+	return typedRows[T](x.untyped.scan(order, r, prefix, after))
 }
 
 // Keys visits the index keys and primary keys below prefix without reading

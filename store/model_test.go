@@ -3,6 +3,7 @@ package store
 import (
 	"crypto/sha256"
 	"fmt"
+	"iter"
 	"log/slog"
 	"maps"
 	"math/rand/v2"
@@ -121,6 +122,27 @@ func compareText(a, b string) int {
 	return 0
 }
 
+// checkBackward wants a descending scan to be the reverse of a list, also when it goes on from a cursor.
+func checkBackward(t testing.TB, list []city, scan func(Order, Cursor) iter.Seq2[Cursor, city]) {
+	t.Helper()
+	var got []city
+	var after Cursor
+	for at, c := range scan(Descending, nil) {
+		got = append(got, c)
+		after = slices.Clone(at)
+		if 2*len(got) >= len(list) {
+			break
+		}
+	}
+	for _, c := range scan(Descending, after) {
+		got = append(got, c)
+	}
+	slices.Reverse(got)
+	if !slices.Equal(got, list) {
+		t.Fatalf("a descending scan (-want +got):\n%s", cmp.Diff(list, got))
+	}
+}
+
 // compare reads everything the model knows through a reader.
 func (a *atlas) compare(t testing.TB, r Reader, m *model) {
 	t.Helper()
@@ -132,6 +154,9 @@ func (a *atlas) compare(t testing.TB, r Reader, m *model) {
 	if diff := cmp.Diff(want, all); diff != "" {
 		t.Fatalf("cities at %d (-want +got):\n%s", m.index, diff)
 	}
+	checkBackward(t, all, func(order Order, after Cursor) iter.Seq2[Cursor, city] {
+		return a.cities.ScanIn(order, r, All{}, after)
+	})
 	for _, country := range countries {
 		var got []city
 		for _, c := range a.byCountry.Scan(r, Text(country), nil) {
@@ -140,6 +165,9 @@ func (a *atlas) compare(t testing.TB, r Reader, m *model) {
 		if diff := cmp.Diff(m.country(country), got); diff != "" {
 			t.Fatalf("cities of %s at %d (-want +got):\n%s", country, m.index, diff)
 		}
+		checkBackward(t, got, func(order Order, after Cursor) iter.Seq2[Cursor, city] {
+			return a.byCountry.ScanIn(order, r, Text(country), after)
+		})
 	}
 	for i := range codes {
 		code := fmt.Sprint("c", i)

@@ -67,7 +67,12 @@ func (t *Table[K, T]) Delete(w Writer, key K) {
 // Scan visits the rows whose primary key starts with prefix, in key order,
 // from after the cursor on.
 func (t *Table[K, T]) Scan(r Reader, prefix Prefix, after Cursor) iter.Seq2[Cursor, T] {
-	return typedRows[T](t.untyped.scan(r, prefix, after))
+	return typedRows[T](t.untyped.scan(Ascending, r, prefix, after))
+}
+
+// ScanIn is Scan in either order.
+func (t *Table[K, T]) ScanIn(order Order, r Reader, prefix Prefix, after Cursor) iter.Seq2[Cursor, T] {
+	return typedRows[T](t.untyped.scan(order, r, prefix, after))
 }
 
 // typedRows hands out copies of the rows of an untyped scan.

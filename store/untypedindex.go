@@ -118,11 +118,11 @@ func (x *untypedIndex) row(r Reader, entry, primary []byte) any {
 	return row
 }
 
-func (x *untypedIndex) scan(r Reader, prefix Prefix, after Cursor) iter.Seq2[Cursor, any] {
+func (x *untypedIndex) scan(order Order, r Reader, prefix Prefix, after Cursor) iter.Seq2[Cursor, any] {
 	return func(yield func(Cursor, any) bool) {
 		mustBeReady(r, x.table.bucket, x.bucket)
 		start := prefix.appendKey(nil)
-		for entry, sealed := range scanIndex(r, x.bucket, start, after) {
+		for entry, sealed := range scanIndex(order, r, x.bucket, start, after) {
 			x.bucket.mustOpen(entry, sealed)
 			primary, ok := x.skip(entry)
 			if !ok {
@@ -139,7 +139,7 @@ func (x *untypedIndex) scan(r Reader, prefix Prefix, after Cursor) iter.Seq2[Cur
 func (x *untypedIndex) keys(r Reader, prefix Prefix, after Cursor) iter.Seq[[]byte] {
 	return func(yield func([]byte) bool) {
 		mustBeReady(r, x.table.bucket, x.bucket)
-		for entry, sealed := range scanIndex(r, x.bucket, prefix.appendKey(nil), after) {
+		for entry, sealed := range scanIndex(Ascending, r, x.bucket, prefix.appendKey(nil), after) {
 			x.bucket.mustOpen(entry, sealed)
 			if !yield(entry) {
 				return
@@ -148,12 +148,12 @@ func (x *untypedIndex) keys(r Reader, prefix Prefix, after Cursor) iter.Seq[[]by
 	}
 }
 
-func scanIndex(r Reader, declared *bucket, prefix []byte, after Cursor) iter.Seq2[[]byte, []byte] {
+func scanIndex(order Order, r Reader, declared *bucket, prefix []byte, after Cursor) iter.Seq2[[]byte, []byte] {
 	var above []item
 	if b := r.batch(); b != nil && entriesOf(b.index).Len() > 0 {
 		above = b.indexOverlay(declared, prefix)
 	}
-	return r.layers().scan(declared, prefix, after, above)
+	return r.layers().scanIn(order, declared, prefix, after, above)
 }
 
 // indexOverlay is this batch's changes to one index below a prefix, as a scan

@@ -150,10 +150,10 @@ func (t *untypedTable) reindex(b *Batch, c *cell, after any) {
 	}
 }
 
-func (t *untypedTable) scan(r Reader, prefix Prefix, after Cursor) iter.Seq2[Cursor, any] {
+func (t *untypedTable) scan(order Order, r Reader, prefix Prefix, after Cursor) iter.Seq2[Cursor, any] {
 	return func(yield func(Cursor, any) bool) {
 		start := prefix.appendKey(nil)
-		for key, sealed := range t.scanRows(r, start, after) {
+		for key, sealed := range t.scanRows(order, r, start, after) {
 			if !yield(Cursor(key[len(start):]), t.decode(key, sealed)) {
 				return
 			}
@@ -162,16 +162,16 @@ func (t *untypedTable) scan(r Reader, prefix Prefix, after Cursor) iter.Seq2[Cur
 }
 
 // scanRows merges the rows this batch has touched over the layers below.
-func (t *untypedTable) scanRows(r Reader, prefix []byte, after Cursor) iter.Seq2[[]byte, []byte] {
+func (t *untypedTable) scanRows(order Order, r Reader, prefix []byte, after Cursor) iter.Seq2[[]byte, []byte] {
 	b := r.batch()
 	if b == nil {
-		return r.layers().scan(t.bucket, prefix, after, nil)
+		return r.layers().scanIn(order, t.bucket, prefix, after, nil)
 	}
 	set := b.tables[b.db.schema.rank(t.bucket)]
 	if set == nil || len(set.changed) == 0 {
-		return r.layers().scan(t.bucket, prefix, after, nil)
+		return r.layers().scanIn(order, t.bucket, prefix, after, nil)
 	}
-	return b.under.scan(t.bucket, prefix, after, set.overlay(t.bucket))
+	return b.under.scanIn(order, t.bucket, prefix, after, set.overlay(t.bucket))
 }
 
 // cells are the rows of the table that the writer knows.

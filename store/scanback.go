@@ -1,0 +1,138 @@
+package store
+
+import (
+	"bytes"
+	"iter"
+	"runtime/debug"
+	"sort"
+
+	"github.com/tidwall/btree"
+)
+
+// Order is the direction of a scan.
+type Order bool
+
+// The orders. A descending scan visits the keys below its cursor, and with an empty cursor begins at the last key.
+const (
+	Ascending  Order = false
+	Descending Order = true
+)
+
+// scanIn is scan in either order. It is for tables and indexes, not for journals.
+func (v *View) scanIn(order Order, b *bucket, prefix []byte, after Cursor, above []item) iter.Seq2[[]byte, []byte] {
+	if order == Ascending {
+		return v.scan(b, prefix, after, above)
+	}
+	return func(yield func(key, value []byte) bool) {
+		layers := v.openBackward(b, endOf(prefix, after), above)
+		defer closeLayers(layers)
+		for {
+			key, value, ok := stepBack(layers, prefix)
+			if !ok {
+				return
+			}
+			if value != nil && !yield(key, value) {
+				return
+			}
+		}
+	}
+}
+
+// endOf returns the first key that a descending scan leaves out. Without a cursor, that key lies behind all keys with the prefix.
+func endOf(prefix []byte, before Cursor) []byte {
+	end := append(bytes.Clone(prefix), before...)
+	if len(before) == 0 {
+		end = append(end, bytes.Repeat([]byte{0xff}, MaxKey+1)...)
+	}
+	return end
+}
+
+func (v *View) openBackward(b *bucket, end []byte, above []item) []layer {
+	r := v.db.schema.rank(b)
+	count := sort.Search(len(above), func(i int) bool { return above[i].key >= textOf(end) })
+	layers := []layer{&backSlice{above[:count]}}
+	for _, g := range [...]*generation{v.active, v.frozen} {
+		if g.holds(r) {
+			layers = append(layers, openBackTree(rowsOf(g.trees[r]), end))
+		}
+	}
+	return append(layers, v.base.rows[r].seekBack(end))
+}
+
+// stepBack takes the largest key of all layers; the newest layer's value wins.
+func stepBack(layers []layer, prefix []byte) (key, value []byte, ok bool) {
+	for _, l := range layers {
+		k, val, more := l.peek()
+		if !more || !bytes.HasPrefix(k, prefix) {
+			continue
+		}
+		if !ok || bytes.Compare(k, key) > 0 {
+			key = k
+			value = val
+			ok = true
+		}
+	}
+	for _, l := range layers {
+		k, _, more := l.peek()
+		if ok && more && bytes.Equal(k, key) {
+			l.next()
+		}
+	}
+	return key, value, ok
+}
+
+// backSlice is a batch's own rows, last first.
+type backSlice struct{ rows []item }
+
+func (l *backSlice) peek() (key, value []byte, ok bool) {
+	if len(l.rows) == 0 {
+		return nil, nil, false
+	}
+	last := l.rows[len(l.rows)-1]
+	return bytesOf(last.key), last.value, true
+}
+func (l *backSlice) next()  { l.rows = l.rows[:len(l.rows)-1] }
+func (l *backSlice) close() {}
+
+// backTree is a generation, last first.
+type backTree struct{ *treeLayer }
+
+func openBackTree(tree *btree.BTreeG[item], end []byte) backTree {
+	l := backTree{openTree(tree, end)}
+	if l.more {
+		l.next()
+	} else {
+		l.more = l.rows.Last()
+	}
+	return l
+}
+
+func (l backTree) next() { l.more = l.rows.Prev() }
+
+// backFile is the rows of the file, last first. Its cursor only ever moves within leaves that were verified.
+type backFile struct{ *fileLayer }
+
+// seekBack starts at the last key that is before end.
+func (f fileRows) seekBack(end []byte) backFile {
+	f.cover(end, 1, true)
+	l := backFile{f.seek(end)}
+	if l.cursor == nil {
+		return l
+	}
+	defer asCorruption(f.bucket, nil)
+	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
+	if l.key == nil {
+		l.key, l.value = l.cursor.Last()
+	} else {
+		l.key, l.value = l.cursor.Prev()
+	}
+	return l
+}
+
+// next verifies the leaf before the current one at each step. That is slow, but ends when the whole file is known to be sound.
+func (l backFile) next() {
+	l.rows.cover(l.key, 1, true)
+	defer asCorruption(l.rows.bucket, l.key)
+	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
+	l.key, l.value = l.cursor.Prev()
+}
