@@ -126,6 +126,7 @@ func (a *application) request(ordinal uint32, encoded store.Raw) (Outcome, error
 	}
 	ctx := m.context(batch, &r, now, m.applied.Version)
 	ctx.Index, ctx.Clock, ctx.seed, ctx.ordinal = a.index, a.entry.Time, a.entry.Seed, ordinal
+	ctx.elapsed = m.applied.Elapsed
 	result, err := m.run(ctx, h, &r)
 	if ctx.halt != nil {
 		ctx.Batch.Discard()

@@ -29,7 +29,8 @@ type Context struct {
 	ordinal uint32 // of the request in its entry
 	counter uint32 // of random values drawn
 	last    store.Time
-	halt    error // see Halt
+	elapsed store.Time // the age of the log, by which requests are forgotten
+	halt    error      // see Halt
 
 	staffRoles []string // see ActsAsStaff
 }

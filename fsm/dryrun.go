@@ -19,6 +19,7 @@ func (m *Machine) Try(v *store.View, r Request, at store.Time, seed [16]byte) (o
 	applied := v.Applied()
 	ctx := m.context(v.Try(), &r, max(at, applied.Time+1), max(applied.Version, FirstVersion))
 	ctx.Index, ctx.Clock, ctx.seed, ctx.DryRun = applied.Index, at, seed, true
+	ctx.elapsed = applied.Elapsed
 	result, err := m.run(ctx, h, &r)
 	defer func() { outcome.Archived = ctx.Attached() }()
 	var refused declined

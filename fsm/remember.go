@@ -52,8 +52,13 @@ func recall(r store.Reader, id RequestID) (outcomeRow, bool) {
 
 // remembered answers a request whose id is known and not too old.
 func (m *Machine) remembered(r store.Reader, request *Request) (Outcome, bool) {
-	row, found := recall(r, request.RequestID)
-	if !found || row.At.Add(m.options.Retention(r)) <= m.applied.Elapsed {
+	return m.recalled(r, Once{ID: request.RequestID, BodyHash: request.BodyHash}, m.applied.Elapsed)
+}
+
+// recalled is remembered at an age of the log. It reads nothing that applying changes.
+func (m *Machine) recalled(r store.Reader, request Once, elapsed store.Time) (Outcome, bool) {
+	row, found := recall(r, request.ID)
+	if !found || row.At.Add(m.options.Retention(r)) <= elapsed {
 		return Outcome{}, false
 	}
 	if row.BodyHash != request.BodyHash {

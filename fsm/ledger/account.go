@@ -39,6 +39,8 @@ type Account struct {
 	Newest Stretch `cbor:"13,keyasint,omitempty" since:"2"`
 	// Closings is how many periods its tenant had closed when it was opened. Those do not cover it.
 	Closings uint64 `cbor:"14,keyasint,omitempty" since:"2"`
+	// Ceiling is the highest balance of an account that is Capped, on the side on which it grows.
+	Ceiling Amount `cbor:"15,keyasint,omitempty" since:"3"`
 }
 
 // Flags restrict an account.
@@ -57,6 +59,8 @@ const (
 	Frozen Flags = 8
 	// Closed marks a named account on which nothing moves.
 	Closed Flags = 16
+	// Capped marks a named account that nothing raises above its Ceiling, unless it is forced.
+	Capped Flags = 32
 )
 
 // Balance is credits less debits. It is negative on accounts of assets and expenses.

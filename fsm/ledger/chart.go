@@ -130,8 +130,13 @@ func NameAfter(name string) string { return name + "\x01" }
 
 // Chart visits the accounts of a tenant by name, from a name on. They must be Listed.
 func Chart(r store.Reader, tenant, first string) iter.Seq2[string, Account] {
+	return chartIn(store.Ascending, r, tenant, first)
+}
+
+// chartIn is Chart in either order. Descending, it visits the names below the one that is given.
+func chartIn(order store.Order, r store.Reader, tenant, first string) iter.Seq2[string, Account] {
 	return func(yield func(string, Account) bool) {
-		for _, t := range chart.Scan(r, store.Text(tenant), store.Cursor(first)) { // No key is a bare name, because each ends with a mark.
+		for _, t := range chart.ScanIn(order, r, store.Text(tenant), store.Cursor(first)) { // No key is a bare name, because each ends with a mark.
 			if a, _ := accounts.Get(r, t.Account); !yield(t.Name, a) {
 				return
 			}
@@ -142,7 +147,7 @@ func Chart(r store.Reader, tenant, first string) iter.Seq2[string, Account] {
 		} else if deeper {
 			before = append(append(store.Cursor(segment), ':', 0), rest...)
 		}
-		for _, a := range builtIn.Scan(r, store.Text(tenant), before) {
+		for _, a := range builtIn.ScanIn(order, r, store.Text(tenant), before) {
 			if !yield(BuiltInName(a.ID), a) {
 				return
 			}
@@ -155,6 +160,24 @@ func Accounts(r store.Reader, tenant, prefix string, after store.Cursor) iter.Se
 	return func(yield func(store.Cursor, Account) bool) {
 		for name, a := range Chart(r, tenant, max(prefix, string(after))) {
 			if !strings.HasPrefix(name, prefix) || !yield(store.Cursor(NameAfter(name)), a) {
+				return
+			}
+		}
+	}
+}
+
+// AccountsIn is Accounts in either order.
+func AccountsIn(order store.Order, r store.Reader, tenant, prefix string, after store.Cursor) iter.Seq2[store.Cursor, Account] {
+	if order == store.Ascending {
+		return Accounts(r, tenant, prefix, after)
+	}
+	end := prefix + "\xff" // No name has this byte.
+	if len(after) > 0 {
+		end = min(end, string(after))
+	}
+	return func(yield func(store.Cursor, Account) bool) {
+		for name, a := range chartIn(order, r, tenant, end) {
+			if !strings.HasPrefix(name, prefix) || !yield(store.Cursor(name), a) {
 				return
 			}
 		}

@@ -37,7 +37,24 @@ type Sums struct {
 // Sums adds up the days from one to another as they stood when the chain had a height, so that a
 // long report can read many views and still balance. It reads the account's entries above that height.
 func (a *Account) Sums(r store.Reader, from, to Day, height uint64) Sums {
-	s := Sums{Opening: a.Balance()}
+	s := a.sumsNow(r, from, to)
+	for day, net := range a.bookedAbove(r, height) {
+		if day < from {
+			s.Opening -= net
+		} else if day <= to {
+			s.Debits -= max(-net, 0)
+			s.Credits -= max(net, 0)
+		}
+	}
+	return s
+}
+
+func (a *Account) sumsNow(r store.Reader, from, to Day) (s Sums) {
+	if from == 0 && a.Code == Own { // Version 1 has erased none of its lines, so it opens at zero, and its earlier days need not be read.
+		s.Debits, s.Credits = a.Through(r, to)
+		return s
+	}
+	s.Opening = a.Balance()
 	for d := range a.daysFrom(r, from) {
 		s.Opening -= d.Credits - d.Debits
 		if d.Day <= to {
@@ -45,18 +62,21 @@ func (a *Account) Sums(r store.Reader, from, to Day, height uint64) Sums {
 			s.Credits += d.Credits
 		}
 	}
-	for at := a.Last; at > height; {
-		f := BookedAt(r, at-1)
-		leg := f.legOf(a.ID)
-		if net, day := f.Legs[leg].Net, f.Day(r); day < from {
-			s.Opening -= net
-		} else if day <= to {
-			s.Debits -= max(-net, 0)
-			s.Credits -= max(net, 0)
-		}
-		at = f.row.Link(leg).Account
-	}
 	return s
+}
+
+// bookedAbove visits the value date and the net of the account's entries above a height, newest first.
+func (a *Account) bookedAbove(r store.Reader, height uint64) iter.Seq2[Day, Amount] {
+	return func(yield func(Day, Amount) bool) {
+		for at := a.Last; at > height; {
+			f := BookedAt(r, at-1)
+			leg := f.legOf(a.ID)
+			if !yield(f.Day(r), f.Legs[leg].Net) {
+				return
+			}
+			at = f.row.Link(leg).Account
+		}
+	}
 }
 
 // BalanceAt returns credits less debits of all lines up to a position.

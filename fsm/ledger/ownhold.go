@@ -29,10 +29,15 @@ func (h *Hold) Remaining() Amount {
 
 // Holds visits the holds of a tenant, or those on one of its accounts, oldest first. It needs lines to be Ready.
 func Holds(r store.Reader, tenant string, account store.ID, after store.Cursor) iter.Seq2[store.Cursor, Hold] {
+	return HoldsIn(store.Ascending, r, tenant, account, after)
+}
+
+// HoldsIn is Holds in either order.
+func HoldsIn(order store.Order, r store.Reader, tenant string, account store.ID, after store.Cursor) iter.Seq2[store.Cursor, Hold] {
 	if account != "" {
-		return holdsOfAccount.Scan(r, account, after)
+		return holdsOfAccount.ScanIn(order, r, account, after)
 	}
-	return holdsOfTenant.Scan(r, store.Text(tenant), after)
+	return holdsOfTenant.ScanIn(order, r, store.Text(tenant), after)
 }
 
 // Place reserves money on a named account that grows by credits, within its limit and status.
@@ -65,4 +70,19 @@ func Take(ctx *fsm.Context, h Hold, amount Amount, final bool) (Hold, error) {
 		return end(ctx, h.ID, Captured)
 	}
 	return h, nil
+}
+
+// Adjust gives an open hold on a named account another whole amount, at least what is Taken, and another
+// expiry. A raise must be within the account's limit and status. A hold of which nothing remains is Captured.
+func Adjust(ctx *fsm.Context, h Hold, amount Amount, expiresAt store.Time) (Hold, error) {
+	a, _ := accounts.Get(ctx, h.Account)
+	if err := a.admits(ctx, min(h.Amount-amount, 0), false); err != nil {
+		return Hold{}, err
+	}
+	if err := pend(ctx, h.Account, amount-h.Amount); err != nil {
+		return Hold{}, err
+	}
+	h.Amount = amount
+	h.ExpiresAt = expiresAt
+	return Take(ctx, h, 0, false)
 }

@@ -12,6 +12,7 @@ var (
 	ErrFunds    = fsm.Reject(fsm.Conflict, "insufficient_funds") // with "available" as it was before
 	ErrFrozen   = fsm.Reject(fsm.Conflict, "account_frozen")
 	ErrClosed   = fsm.Reject(fsm.Conflict, "account_closed")
+	ErrCeiling  = fsm.Reject(fsm.Conflict, "ceiling_exceeded")
 	ErrNotEmpty = fsm.Reject(fsm.Conflict, "account_not_empty")
 )
 
@@ -26,7 +27,7 @@ func (a *Account) Signed(net Amount) Amount {
 // Free is the balance on the side on which the account grows, less what holds have reserved.
 func (a *Account) Free() Amount { return a.Signed(a.Balance()) - a.Pending }
 
-// admits judges a change of what is Free on a named account. A forced one passes limit and freeze.
+// admits judges a change of what is Free on a named account. A forced one passes limits and freeze.
 func (a *Account) admits(r store.Reader, change Amount, forced bool) error {
 	refuse := func(why *fsm.Rejection) *fsm.Rejection { return why.With(fsm.Text("account", NameOf(r, a.ID))) }
 	switch after, err := a.Free().Plus(change); {
@@ -34,6 +35,8 @@ func (a *Account) admits(r store.Reader, change Amount, forced bool) error {
 		return refuse(ErrClosed)
 	case err != nil || after == math.MinInt64: // A debt and holds may each fit, and not together.
 		return refuse(ErrTooLarge)
+	case change > 0 && a.Flags&Capped != 0 && !forced && change > a.Room(1, 0, false):
+		return refuse(ErrCeiling)
 	case change >= 0 || forced:
 		return nil
 	case a.Flags&Frozen != 0:
@@ -44,7 +47,23 @@ func (a *Account) admits(r store.Reader, change Amount, forced bool) error {
 	return nil
 }
 
-// Restrict stores NoOverdraft, Frozen, Closed and the credit limit of a named account that the
+// Room is how far a named account can be raised (sign 1) or lowered (sign -1), after a change that the
+// same transaction has made already. A frozen account gives only what that change has brought, unless it is thawed.
+func (a *Account) Room(sign, change Amount, thawed bool) Amount {
+	room := Amount(math.MaxInt64)
+	if sign > 0 && a.Flags&Capped != 0 {
+		room = a.Ceiling.PlusCapped(-a.Signed(a.Balance())).PlusCapped(-change)
+	}
+	if sign < 0 && a.Flags&NoOverdraft != 0 {
+		room = a.Free().PlusCapped(change).PlusCapped(a.CreditLimit)
+	}
+	if sign < 0 && a.Flags&Frozen != 0 && !thawed {
+		room = min(room, change)
+	}
+	return max(room, 0)
+}
+
+// Restrict stores the status and the limits of a named account that the
 // caller has just read and changed. It closes only one at zero and without holds.
 func Restrict(ctx *fsm.Context, a *Account) error {
 	if a.Flags&Closed != 0 && (a.Balance() != 0 || a.Pending != 0) {

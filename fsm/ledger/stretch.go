@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"cmp"
+	"iter"
 	"slices"
 
 	"coffer/fsm"
@@ -121,22 +122,31 @@ func (b *dayBlock) add(a *Account) (placed, *daySum) {
 }
 
 // lines reads a stretch, oldest first and without balances.
-func (s *Stretch) lines(r store.Reader, account store.ID) (lines []Line) {
-	for next := []uint64{s.Last}; len(next) > 0 && slices.Max(next) >= s.First; {
-		at := Position{s.Day, slices.Max(next)}
-		next = slices.DeleteFunc(next, func(height uint64) bool { return height == at.Height })
-		f := BookedAt(r, at.Height-1)
-		if leg := f.legOf(account); leg >= 0 {
-			lines = append(lines, Line{Position: at, Fact: &f, Net: f.Legs[leg].Net})
-			next = append(next[:0], f.row.Link(leg).Account)
-		} else if f.Erased && len(f.Legs) == 0 {
-			for link := range f.row.Links() { // Version 1 has erased it. One of its links is this account's.
-				next = append(next, f.row.Link(link).Account)
+func (s *Stretch) lines(r store.Reader, account store.ID) []Line {
+	lines := slices.Collect(s.backward(r, account))
+	slices.Reverse(lines)
+	return lines
+}
+
+// backward visits the lines of a stretch, newest first and without balances.
+func (s *Stretch) backward(r store.Reader, account store.ID) iter.Seq[Line] {
+	return func(yield func(Line) bool) {
+		for next := []uint64{s.Last}; len(next) > 0 && slices.Max(next) >= s.First; {
+			at := Position{s.Day, slices.Max(next)}
+			next = slices.DeleteFunc(next, func(height uint64) bool { return height == at.Height })
+			f := BookedAt(r, at.Height-1)
+			if leg := f.legOf(account); leg >= 0 {
+				if !yield(Line{Position: at, Fact: &f, Net: f.Legs[leg].Net}) {
+					return
+				}
+				next = append(next[:0], f.row.Link(leg).Account)
+			} else if f.Erased && len(f.Legs) == 0 {
+				for link := range f.row.Links() { // Version 1 has erased it. One of its links is this account's.
+					next = append(next, f.row.Link(link).Account)
+				}
 			}
 		}
 	}
-	slices.Reverse(lines)
-	return lines
 }
 
 func (f *Fact) legOf(account store.ID) int {

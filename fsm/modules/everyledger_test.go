@@ -42,7 +42,23 @@ func ownLedgers(b *bank.Bank) {
 	fsmtest.Must(b.Machine, book.ReleaseHold, book.Releasing{ID: stay.State.ID})
 	fsmtest.Must(b.Machine, book.PlaceHold, book.Placing{Posting: bank.Move("ann", "hotel", 10)})                           // It stays open.
 	fsmtest.Must(b.Machine, book.Post, book.Draft{Postings: []book.Posting{bank.Move("cash", "hotel", 1)}, Day: first.Day}) // It ends a second stretch of today.
+	laterChanges(b, first.ID)
 	closedPeriods(b)
+}
+
+// laterChanges caps an account, fits a posting, adjusts a hold and changes metadata.
+func laterChanges(b *bank.Bank, transaction string) {
+	texts := book.Texts{Sealed: "changed", Tags: []store.Bytes16{{2}}}
+	bank.By(b, bank.Root, book.DefineCurrencyIn, book.Currency{Ledger: "bakery", Code: "MILES"})
+	fsmtest.Must(b.Machine, book.ChangeAccount, book.Change{Name: "hotel", Ceiling: new(ledger.Amount(200))})
+	fsmtest.Must(b.Machine, book.PostBatch, book.Batch{Full: true, Drafts: []book.Draft{{
+		Postings: []book.Posting{{Debit: "ann", Credit: "hotel", Amount: 500, UpTo: true}}, Force: true,
+		Bounds: []book.Bound{{Account: "hotel", AtMost: 200}}, Once: &fsm.Once{ID: fsm.RequestID{1}},
+	}}})
+	held := fsmtest.Must(b.Machine, book.PlaceHold, book.Placing{Posting: bank.Move("ann", "hotel", 10), Texts: texts})
+	fsmtest.Must(b.Machine, book.AdjustHold, book.Adjustment{ID: held.State.ID, Amount: 20})
+	fsmtest.Must(b.Machine, book.AnnotateAccount, book.Annotation{Of: "ann", Read: book.Stamp("sealed"), Texts: texts})
+	fsmtest.Must(b.Machine, book.AnnotateTransaction, book.Annotation{Of: transaction, Read: book.Stamp("sealed"), Texts: texts})
 }
 
 // closedPeriods dates the built-in ledgers in another zone, and closes one of them and the bakery.

@@ -88,6 +88,9 @@ func fill(v reflect.Value, name string, number *int64) {
 		for i := range v.Len() {
 			fill(v.Index(i), name, number)
 		}
+	case reflect.Pointer:
+		v.Set(reflect.New(v.Type().Elem()))
+		fill(v.Elem(), name, number)
 	case reflect.Struct:
 		for i := range v.NumField() {
 			fill(v.Field(i), v.Type().Field(i).Name, number)

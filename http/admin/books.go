@@ -16,7 +16,7 @@ func (a *area) bookRoutes() []api.Route {
 	spec := func(summary string, rejections fsm.Rejections) api.Spec {
 		return api.Spec{Summary: summary, Auth: api.Require(operator), Version: 2, Follows: true, Rejections: rejections.And(book.ErrNoLedger)}
 	}
-	report := spec("A trial balance, journal or statement as a file", books.Rejections.And(book.ErrNoAccount, books.ErrUnsuitable))
+	report := spec("A report of the books as a file", books.Rejections.And(book.ErrNoAccount, books.ErrUnsuitable))
 	report.Media = []string{"text/plain", "application/json", "text/csv", "application/xml", "application/pdf"}
 	closing := spec("Close a ledger through a day", book.ClosePeriod.Rejects)
 	closing.Status = http.StatusCreated

@@ -12,8 +12,9 @@ import (
 )
 
 var importCodes = api.Codes{
-	book.ErrReadOnly.Code: {Message: "Another API keeps this ledger, so it can only be read:"},
-	book.ErrNoImport.Code: {Message: "This import has not begun, or began more than a day ago: run it again."},
+	book.ErrReadOnly.Code:       {Message: "Another API keeps this ledger, so it can only be read:"},
+	book.ErrCurrencyExists.Code: {Message: "The currency exists with other decimals:"},
+	book.ErrNoImport.Code:       {Message: "This import has not begun, or began more than a day ago: run it again."},
 }
 
 func (a *area) importRoutes() []api.Route {
@@ -23,6 +24,7 @@ func (a *area) importRoutes() []api.Route {
 	step := spec("Take a step of an import, or try it with dryRun", book.ImportStep.Rejects)
 	step.BodyLimit = api.MaxCommand
 	return []api.Route{
+		a.currencyRoute(),
 		api.Get("/ledgers/{name}/import/currency", importCurrency, spec("The decimals of a currency in a ledger that takes imports", fsm.Rejections{book.ErrNoLedger, book.ErrReadOnly})),
 		api.Post("/ledgers/{name}/import", a.beginImport, spec("Put an import on the record, and admit its steps for a day", book.BeginImport.Rejects)),
 		api.Post("/ledgers/{name}/import/steps", func(c *api.Call, in stepRequest) (ledgerimport.Outcome, error) {

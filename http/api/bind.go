@@ -17,6 +17,7 @@ type binder struct {
 	writes   bool     // takes a body
 	form     bool     // the body is a form
 	raw      bool     // the body is taken as it comes
+	pairs    bool     // see Spec.Pairs
 	parts    bool     // the body is multipart
 	query    bool     // takes parameters of the query
 	closed   bool     // takes no others, see unknown
@@ -51,6 +52,7 @@ func (b *binder) bind(c *Call, v reflect.Value) *Problem {
 func newBinder(r *Route, area *Area, path []string) (*binder, error) {
 	b := &binder{strict: area.StrictFields, limit: r.Spec.MaxBody(), writes: r.HasBody(), path: path, common: area.Parameters, prefixed: r.Spec.Prefixed}
 	b.raw, b.parts = r.Spec.RawBody, len(r.Spec.Parts) > 0
+	b.pairs = r.Spec.Pairs
 	b.notFound = &Problem{Kind: fsm.NotFound, Code: CodeNotFound}
 	if r.Spec.NotFound != nil {
 		b.notFound = rejected(r.Spec.NotFound)
@@ -93,7 +95,7 @@ func (b *binder) matches(path []string) error {
 	if (json || b.form) && !b.writes {
 		return fmt.Errorf("%s has members of a body, but a GET has none", b.plan.Of)
 	}
-	if (json || b.form) && (b.raw || b.parts) {
+	if (json || b.form) && (b.raw || b.parts || b.pairs) {
 		return fmt.Errorf("%s has members of a body that is not decoded", b.plan.Of)
 	}
 	if json && b.form {

@@ -52,8 +52,8 @@ func (b *binder) readBody(c *Call, v reflect.Value, f *binding.Found) *Problem {
 		return &Problem{Kind: fsm.Invalid, Code: CodeMediaType}
 	}
 	c.body = string(body)
-	ignored, err := b.decode(c, body, v, f, b.strict)
-	if err == nil && ignored != nil {
+	ignored, err := b.decode(c, body, v, f, b.strict && !b.pairs)
+	if err == nil && ignored != nil && !b.pairs {
 		refuses, unsure := c.refusesUnknown()
 		switch {
 		case unsure != nil:

@@ -10,7 +10,7 @@ import (
 // Flow is a result of any length that is written while it is made. Browsers save it, and run nothing of it.
 type Flow struct {
 	Media string
-	Name  string // of the file
+	Name  string // of the file; without one it is an answer that a browser shows
 	Write func(io.Writer) error
 }
 
@@ -18,7 +18,9 @@ type Flow struct {
 func (f Flow) Respond(c *Call, w http.ResponseWriter) error {
 	h := w.Header()
 	h.Set(headerContentType, f.Media)
-	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": f.Name}))
+	if f.Name != "" {
+		h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": f.Name}))
+	}
 	h.Set("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'; sandbox")
 	if c.request.Method == http.MethodHead {
 		return nil

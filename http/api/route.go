@@ -45,6 +45,7 @@ type Spec struct {
 	Repeats    bool           // may answer 200 with what an earlier request has made, see StatusCoder
 	BodyLimit  int            // bytes, BodyLimit when zero
 	RawBody    bool           // the body is taken as it comes, for Call.Body: a signature is over its bytes
+	Pairs      bool           // the body is one JSON object of texts and nulls under any names, which the handler reads from Call.Body
 	Parts      []Part         // the body is multipart and streamed, see Call.Parts
 	Media      []string       // media types of the answer; JSON when empty
 	NoDryRun   bool           // a trial would tell of a credential, an address or others' money, and leave no trace
@@ -171,7 +172,7 @@ func (r Route) HasBody() bool { return r.Method != http.MethodGet }
 
 // ReadsJSON tells that the body is read member by member, so that unknown ones are noticed.
 func (r Route) ReadsJSON() bool {
-	return r.HasBody() && !r.unbound && !r.Spec.RawBody && len(r.Spec.Parts) == 0
+	return r.HasBody() && !r.unbound && !r.Spec.RawBody && !r.Spec.Pairs && len(r.Spec.Parts) == 0
 }
 
 // Rate is the class whose limit counts the requests of the route.

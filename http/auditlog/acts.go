@@ -189,6 +189,7 @@ var bookActs = map[string]string{
 	"book.begin_import":            "start an import of {transactions:Transactions} into the ledger {ledger:Ledger}",
 	"book.close_period":            "close the books of {ledger:Ledger} through {Through}",
 	"book.create":                  "create the ledger {ledger:Name} and {ledgerKey:Name}{scopes:Key.Scopes}",
+	"book.define_currency_in":      "define the currency {Code} in the ledger {ledger:Ledger}",
 	"book.define_currency":         "define the currency {Code} in the ledger {ledger:Ledger}",
 	"checkpoint.begin_origin":      "start a new origin for checkpoints",
 	"checkpoint.cosign":            "add a witness’s signature to a checkpoint",

@@ -1,4 +1,5 @@
-// Package books makes the accountant's reports: trial balance, journal and statements. The ledger API,
+// Package books makes the accountant's reports: trial balance, journal, statements of accounts and financial statements.
+// The ledger API,
 // the command line and the console all take them from here. A Source supplies the figures, from a
 // running node (Live) or from an auditor's export, and a Request turns them into a file.
 package books
@@ -23,12 +24,16 @@ type Source interface {
 	Transactions(s Scope) iter.Seq2[Transaction, error]
 	// Statement returns that of an account of one ledger, or book.ErrNoAccount.
 	Statement(s Scope, account string) (Statement, error)
+	// Today is the date of the moment. Among ledgers in several time zones it is the latest.
+	Today() (ledger.Day, error)
 }
 
 // Scope is what a report covers.
 type Scope struct {
 	Ledger   string     // empty for all
 	From, To ledger.Day // both included; zero for the beginning, and for today
+	// BalanceDays asks for those of each Row. It needs both days, and only Live tells them.
+	BalanceDays bool
 }
 
 // Last is the last day that counts. Nothing is dated after today.
@@ -68,11 +73,13 @@ func (s Scope) Shown(ledgerName string, a Account, ownCurrency bool) Account {
 type Row struct {
 	Account
 	Opening, Debits, Credits, Closing ledger.Amount
+	BalanceDays                       ledger.Amount // see ledger.Account.BalanceDays
 }
 
 // RowOf makes the row of one account, and tells whether the trial balance lists it.
 func RowOf(a Account, sums ledger.Sums) (Row, bool) {
-	return Row{a, -sums.Opening, sums.Debits, sums.Credits, -sums.Opening + sums.Debits - sums.Credits}, sums != ledger.Sums{}
+	row := Row{Account: a, Opening: -sums.Opening, Debits: sums.Debits, Credits: sums.Credits, Closing: -sums.Opening + sums.Debits - sums.Credits}
+	return row, sums != ledger.Sums{}
 }
 
 // Entry is what the journal and a statement both say of a transaction. Its texts may be a customer's.

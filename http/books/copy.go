@@ -12,7 +12,7 @@ import (
 )
 
 // copyHeader adds to the journal's columns what another ledger needs to guard the money as this one does.
-var copyHeader = slices.Concat(journalHeader, []string{"reverses", "type", "overdraft", "account_status"})
+var copyHeader = slices.Concat(journalHeader, []string{"reverses", "type", "overdraft", "account_status", "ceiling"})
 
 // journalCopy writes a whole ledger for the import: a row for each account, also an unused one, and
 // then the journal with its reversals marked.
@@ -31,7 +31,7 @@ func journalCopy(out *bufio.Writer, books Source, r Request) error {
 			return err
 		}
 		for _, row := range t.rows() {
-			if err := file.Write(append(row, t.Reverses, "", "", "")); err != nil {
+			if err := file.Write(append(row, t.Reverses, "", "", "", "")); err != nil {
 				return err
 			}
 		}
@@ -42,21 +42,24 @@ func journalCopy(out *bufio.Writer, books Source, r Request) error {
 // chartedAccount is an account with what restricts it.
 type chartedAccount struct {
 	Account
-	overdraft ledger.Amount
-	flags     ledger.Flags
+	overdraft, ceiling ledger.Amount
+	flags              ledger.Flags
 }
 
 func (a chartedAccount) cells() []string {
-	overdraft, status := "unlimited", "open"
-	if a.overdraft != book.Unlimited {
-		overdraft = a.Decimal(a.overdraft)
+	limit := func(amount ledger.Amount) string {
+		if amount == book.Unlimited {
+			return "unlimited"
+		}
+		return a.Decimal(amount)
 	}
+	status := "open"
 	if a.flags&ledger.Closed != 0 {
 		status = "closed"
 	} else if a.flags&(ledger.Frozen|ledger.Inactive) != 0 {
 		status = "frozen"
 	}
-	return []string{"", "", "", "", a.Name, a.Currency, "", "", "", a.Type(), overdraft, status}
+	return []string{"", "", "", "", a.Name, a.Currency, "", "", "", a.Type(), limit(a.overdraft), status, limit(a.ceiling)}
 }
 
 // chart visits all accounts of one ledger by name, each as it is when it is read.
@@ -69,7 +72,7 @@ func (b *Live) chart(s Scope) iter.Seq2[chartedAccount, error] {
 					from = name
 					return part, true
 				}
-				part = append(part, chartedAccount{names.account(v, name, &a), book.OverdraftOf(&a), a.Flags})
+				part = append(part, chartedAccount{names.account(v, name, &a), book.OverdraftOf(&a), book.CeilingOf(&a), a.Flags})
 			}
 			return part, false
 		})

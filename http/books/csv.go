@@ -33,7 +33,12 @@ func (r Row) cells() []string {
 
 func trialCSV(out *bufio.Writer, books Source, r Request) error {
 	header := []string{"name", "type", "currency", "opening", "debits", "credits", "closing"}
-	return writeCSV(out, TrialBalance(books, r.Scope, r.Depth, ""), header, func(row Row) [][]string { return [][]string{row.cells()} })
+	if r.BalanceDays {
+		header = append(header, "balanceDays")
+	}
+	return writeCSV(out, TrialBalance(books, r.Scope, r.Depth, ""), header, func(row Row) [][]string {
+		return [][]string{append(row.cells(), row.Decimal(row.BalanceDays))[:len(header)]}
+	})
 }
 
 var journalHeader = []string{"date", "transaction", "reference", "description", "account", "currency", "debit", "credit"}

@@ -28,7 +28,9 @@ func hledger(t *testing.T, journal string, arguments ...string) [][]string {
 	if err != nil {
 		t.Fatalf("hledger %v: %v\n%s", arguments, err, &complaint)
 	}
-	rows, err := csv.NewReader(strings.NewReader(string(out))).ReadAll()
+	file := csv.NewReader(strings.NewReader(string(out)))
+	file.FieldsPerRecord = -1 // An empty total has no second field.
+	rows, err := file.ReadAll()
 	if err != nil {
 		t.Fatalf("hledger %v: %v\n%s", arguments, err, out)
 	}

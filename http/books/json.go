@@ -13,18 +13,19 @@ import (
 
 // RowView is a Row in JSON.
 type RowView struct {
-	Name     string        `json:"name"`
-	Type     string        `json:"type"`
-	Currency string        `json:"currency"`
-	Opening  ledger.Amount `json:"opening" doc:"Debits are positive"`
-	Debits   ledger.Amount `json:"debits"`
-	Credits  ledger.Amount `json:"credits"`
-	Closing  ledger.Amount `json:"closing" doc:"Opening plus debits less credits"`
+	Name        string         `json:"name"`
+	Type        string         `json:"type"`
+	Currency    string         `json:"currency"`
+	Opening     ledger.Amount  `json:"opening" doc:"Debits are positive"`
+	Debits      ledger.Amount  `json:"debits"`
+	Credits     ledger.Amount  `json:"credits"`
+	Closing     ledger.Amount  `json:"closing" doc:"Opening plus debits less credits"`
+	BalanceDays *ledger.Amount `json:"balanceDays,omitzero" doc:"If asked for: the sum of the balances at the end of each day, on the side on which the account grows"`
 }
 
 // View is the row in JSON.
 func (r Row) View() RowView {
-	return RowView{r.Name, r.Type(), r.Currency, r.Opening, r.Debits, r.Credits, r.Closing}
+	return RowView{r.Name, r.Type(), r.Currency, r.Opening, r.Debits, r.Credits, r.Closing, nil}
 }
 
 // LineView is a Line in JSON.

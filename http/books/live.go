@@ -112,12 +112,30 @@ func inParts[T any](b *Live, yield func(T, error) bool, next func(v *store.View)
 	return true
 }
 
-// sums are those of an account at the moment. A period that was closed by then cannot have changed.
+// sums are those of an account at the moment.
 func (b *Live) sums(v *store.View, l *liveLedger, a *ledger.Account, s Scope) ledger.Sums {
+	return a.Sums(v, s.From, s.Last(), b.heightFor(v, l, s))
+}
+
+// heightFor is the height above which entries are taken back. A period that was closed at the moment cannot have changed.
+func (b *Live) heightFor(v *store.View, l *liveLedger, s Scope) uint64 {
 	if s.Last() <= l.closed {
-		return a.Sums(v, s.From, s.Last(), ledger.Size(v))
+		return ledger.Size(v)
 	}
-	return a.Sums(v, s.From, s.Last(), b.height)
+	return b.height
+}
+
+// Today implements Source.
+func (b *Live) Today() (today ledger.Day, err error) {
+	now := time.Now()
+	for _, l := range b.ledgers {
+		offset, err := OffsetAt(l.Zone, now)
+		if err != nil {
+			return 0, err
+		}
+		today = max(today, offset.DayAt(store.TimeOf(now)))
+	}
+	return cmp.Or(today, ledger.DayOf(store.TimeOf(now))), nil
 }
 
 // namer shows accounts, and remembers what it has learned of currencies.

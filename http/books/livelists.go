@@ -22,23 +22,45 @@ func (b *Live) Rows(s Scope, first string) iter.Seq2[Row, error] {
 			if s.Ledger == "" {
 				from, wanted = Within(l.Name, first)
 			}
-			if wanted && !inParts(b, yield, func(v *store.View) (rows []Row, more bool) {
-				read := 0
-				for name, a := range ledger.Chart(v, l.Name, from) {
-					if from, read = name, read+1; read > partRows || b.spent() {
-						return rows, true
-					}
-					row, listed := RowOf(names.account(v, name, &a), b.sums(v, l, &a, s))
-					if b.accounts, b.reached = b.accounts+1, row.Name; listed {
-						rows = append(rows, row)
-					}
-				}
-				return rows, false
-			}) {
+			if wanted && !b.rowsOf(l, names, from, yield) {
 				return
 			}
 		}
 	}
+}
+
+// rowsOf visits the rows of one ledger from a name on, and tells that the caller wants more.
+func (b *Live) rowsOf(l *liveLedger, names *namer, from string, yield func(Row, error) bool) bool {
+	var failed error
+	more := inParts(b, yield, func(v *store.View) (rows []Row, more bool) {
+		read := 0
+		for name, a := range ledger.Chart(v, l.Name, from) {
+			from = name
+			read++
+			if read > partRows || b.spent() {
+				return rows, true
+			}
+			s := names.scope
+			row, listed := RowOf(names.account(v, name, &a), b.sums(v, l, &a, s))
+			if listed && s.BalanceDays {
+				row.BalanceDays, failed = a.BalanceDays(v, s.From, s.To, b.heightFor(v, l, s))
+			}
+			if failed != nil {
+				return rows, false
+			}
+			b.accounts++
+			b.reached = row.Name
+			if listed {
+				rows = append(rows, row)
+			}
+		}
+		return rows, false
+	})
+	if more && failed != nil {
+		yield(Row{}, failed)
+		return false
+	}
+	return more
 }
 
 // Transactions merges the journals of the ledgers.

@@ -46,3 +46,21 @@ func (b Branch) Rows(s Scope, first string) iter.Seq2[Row, error] {
 		}
 	}
 }
+
+// Prefixed is the books with only the rows whose names begin with a text.
+type Prefixed struct {
+	Source
+	Prefix string
+}
+
+// Rows visits those with the prefix.
+func (p Prefixed) Rows(s Scope, first string) iter.Seq2[Row, error] {
+	return func(yield func(Row, error) bool) {
+		for row, err := range p.Source.Rows(s, max(first, p.Prefix)) {
+			isPast := err == nil && !strings.HasPrefix(row.Name, p.Prefix)
+			if isPast || !yield(row, err) {
+				return
+			}
+		}
+	}
+}

@@ -12,9 +12,11 @@ import (
 
 // The reports.
 const (
-	TrialBalanceReport = "trial-balance"
-	JournalReport      = "journal"
-	StatementReport    = "statement"
+	TrialBalanceReport    = "trial-balance"
+	JournalReport         = "journal"
+	StatementReport       = "statement"
+	IncomeStatementReport = "income-statement"
+	BalanceSheetReport    = "balance-sheet"
 )
 
 // Request asks for a whole report as a file.
@@ -23,7 +25,7 @@ type Request struct {
 	Report  string
 	Format  string // one of those that the report has in writers
 	Account string // of a statement
-	Depth   int    // of a trial balance; 0 lists every account
+	Depth   int    // of a trial balance or a financial statement; 0 lists every account
 }
 
 // writer writes one report in one format. It may leave the errors of writing to the next Flush.
@@ -41,6 +43,15 @@ var writers = map[[2]string]writer{
 	{StatementReport, "csv"}:      ofStatement(statementCSV),
 	{StatementReport, "pdf"}:      ofStatement(statementPDF),
 	{StatementReport, "camt.053"}: ofStatement(statementCamt),
+
+	{IncomeStatementReport, "table"}: ofFinancial(financialTable),
+	{IncomeStatementReport, "json"}:  ofFinancial(financialJSON),
+	{IncomeStatementReport, "csv"}:   ofFinancial(financialCSV),
+	{IncomeStatementReport, "pdf"}:   ofFinancial(financialPDF),
+	{BalanceSheetReport, "table"}:    ofFinancial(financialTable),
+	{BalanceSheetReport, "json"}:     ofFinancial(financialJSON),
+	{BalanceSheetReport, "csv"}:      ofFinancial(financialCSV),
+	{BalanceSheetReport, "pdf"}:      ofFinancial(financialPDF),
 }
 
 // ErrUnsuitable refuses a statement that its format cannot hold, before any of it is written.

@@ -85,12 +85,13 @@ func segments(name string, count int) string {
 }
 
 func (r Row) plus(more Row) (Row, error) {
-	var wrong [4]error
+	var wrong [5]error
 	r.Opening, wrong[0] = r.Opening.Plus(more.Opening)
 	r.Debits, wrong[1] = r.Debits.Plus(more.Debits)
 	r.Credits, wrong[2] = r.Credits.Plus(more.Credits)
 	r.Closing, wrong[3] = r.Closing.Plus(more.Closing)
-	if cmp.Or(wrong[:]...) != nil || min(r.Opening, r.Closing) == -1<<63 {
+	r.BalanceDays, wrong[4] = r.BalanceDays.Plus(more.BalanceDays)
+	if cmp.Or(wrong[:]...) != nil || min(r.Opening, r.Closing, r.BalanceDays) == -1<<63 {
 		return r, ledger.ErrTooLarge
 	}
 	return r, nil

@@ -4,19 +4,14 @@ import (
 	"cmp"
 	"net/http"
 	"slices"
-	"strconv"
-	"strings"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
-	"coffer/http/api/binding"
 	"coffer/http/books"
 	"coffer/store"
 )
-
-const ofAccounts = "account" // the kind of their tags
 
 func (a *area) accountRoutes() []api.Route {
 	return []api.Route{
@@ -32,11 +27,12 @@ func (a *area) accountRoutes() []api.Route {
 			Summary: "Show an account, today or at a date", Operation: "getAccount", Rejections: fsm.Rejections{book.ErrNoAccount, ledger.ErrNotReady},
 		}),
 		api.Patch("/accounts/{name}", a.changeAccount, api.Spec{
-			Summary: "Change status, overdraft or metadata", Operation: "changeAccount",
+			Summary: "Change status, overdraft, ceiling or metadata", Operation: "changeAccount",
 			Description: "What is left out stays as it is. metadata replaces all pairs, so send those that are to stay too; {} deletes them all. " +
 				"An account cannot be closed while an open hold reserves money on it or will pay to it.",
 			Rejections: book.ChangeAccount.Rejects,
 		}),
+		a.accountMetadataRoute(),
 	}
 }
 
@@ -47,6 +43,7 @@ type accountView struct {
 	Currency  string        `json:"currency"`
 	Status    string        `json:"status" validate:"oneof=open frozen closed"`
 	Overdraft api.JSON      `json:"overdraft" holds:"integer string" doc:"How far available may fall below zero, or unlimited"`
+	Ceiling   api.JSON      `json:"ceiling" holds:"integer string" doc:"The highest balance to which it may be raised, or unlimited"`
 	Debits    ledger.Amount `json:"debits"`
 	Credits   ledger.Amount `json:"credits"`
 	Balance   ledger.Amount `json:"balance" doc:"On the side on which the account grows"`
@@ -58,43 +55,24 @@ type accountView struct {
 
 var statuses = map[string]ledger.Flags{"open": 0, "frozen": ledger.Frozen, "closed": ledger.Closed}
 
-const unlimited = `"unlimited"`
+func statusOf(a *ledger.Account) string {
+	switch {
+	case a.Flags&ledger.Closed != 0:
+		return "closed"
+	case a.Flags&(ledger.Frozen|ledger.Inactive) != 0:
+		return "frozen"
+	}
+	return "open"
+}
 
 func showAccount(a *book.Account, t texts) accountView {
 	s := &a.State
-	view := accountView{
-		Name: a.Name, ID: s.ID, Type: book.KindNames[s.Kind], Currency: s.Currency, Status: "open", Overdraft: api.JSON(unlimited),
+	return accountView{
+		Name: a.Name, ID: s.ID, Type: book.KindNames[s.Kind], Currency: s.Currency, Status: statusOf(s),
+		Overdraft: showLimit(book.OverdraftOf(s)), Ceiling: showLimit(book.CeilingOf(s)),
 		Debits: s.Debits, Credits: s.Credits, Balance: s.Signed(s.Balance()), Held: s.Pending, Available: s.Free(),
 		Metadata: t.shown(), CreatedAt: api.Time(a.CreatedAt),
 	}
-	if s.Flags&ledger.Closed != 0 {
-		view.Status = "closed"
-	} else if s.Flags&(ledger.Frozen|ledger.Inactive) != 0 {
-		view.Status = "frozen"
-	}
-	if overdraft := book.OverdraftOf(s); overdraft != book.Unlimited {
-		view.Overdraft = strconv.AppendInt(nil, int64(overdraft), 10)
-	}
-	return view
-}
-
-// limited is the overdraft of a request.
-type limited struct {
-	Overdraft api.JSON `json:"overdraft,omitzero" holds:"integer string" doc:"How far available may fall below zero, or unlimited. A new liability has 0, other accounts have no limit"`
-
-	overdraft ledger.Amount
-}
-
-// Check reads the overdraft.
-func (l *limited) Check() *api.Violation {
-	amount, err := strconv.ParseInt(string(l.Overdraft), 10, 64)
-	switch l.overdraft = ledger.Amount(amount); {
-	case len(l.Overdraft) == 0, string(l.Overdraft) == unlimited:
-		l.overdraft = book.Unlimited
-	case err != nil || amount < 0 || amount > binding.MaxInteger:
-		return &api.Violation{Field: "overdraft", Reason: "must be an integer from 0 to 9007199254740991, or unlimited"}
-	}
-	return nil
 }
 
 type openRequest struct {
@@ -120,9 +98,12 @@ func (a *area) openAccount(c *api.Call, in openRequest) (openedAccount, error) {
 	if len(in.Overdraft) == 0 {
 		o.Overdraft = book.UsualOverdraft(o.Kind)
 	}
+	if in.ceiling != book.Unlimited {
+		o.Ceiling = &in.ceiling
+	}
 	t := texts{Metadata: in.pairs}
 	var err error
-	if o.Texts, err = a.seal(c, ofAccounts, t); err != nil {
+	if o.Texts, err = a.seal(c, books.OfAccounts, t); err != nil {
 		return openedAccount{}, err
 	}
 	opened, err := book.OpenAccount.Submit(c, a.Proposer, o)
@@ -156,7 +137,10 @@ func (a *area) changeAccount(c *api.Call, in changeRequest) (_ accountView, err 
 		Name: in.Name, SetStatus: in.Status != "", Status: statuses[in.Status],
 		SetOverdraft: len(in.Overdraft) > 0, Overdraft: in.overdraft, SetTexts: len(in.Metadata) > 0,
 	}
-	if change.Texts, err = a.seal(c, ofAccounts, texts{Metadata: in.pairs}); err != nil {
+	if len(in.Ceiling) > 0 {
+		change.Ceiling = &in.ceiling
+	}
+	if change.Texts, err = a.seal(c, books.OfAccounts, texts{Metadata: in.pairs}); err != nil {
 		return accountView{}, err
 	}
 	changed, err := book.ChangeAccount.Submit(c, a.Proposer, change)
@@ -192,36 +176,6 @@ func (a *area) account(c *api.Call, in accountRequest) (out accountView, err err
 			out.Debits, out.Credits = found.Through(v, in.day)
 			out.Balance = found.Signed(out.Credits - out.Debits)
 		}
-		return nil
-	})
-	return out, err
-}
-
-type accountsRequest struct {
-	Prefix string `query:"prefix" validate:"max=200" doc:"With which names begin, such as customers:"`
-	paging
-}
-
-type accountList struct {
-	Items []accountView `json:"items"`
-	Next  api.Cursor    `json:"nextCursor,omitzero"`
-}
-
-func (a *area) accounts(c *api.Call, in accountsRequest) (out accountList, err error) {
-	tags, err := a.wantedTags(c, ofAccounts)
-	if err != nil {
-		return out, err
-	}
-	err = readHistory(c, func(v *store.View, l book.Ledger) error {
-		rows := ledger.Accounts(v, l.Name, in.Prefix, in.Cursor.Store())
-		if len(tags) > 0 {
-			rows = book.Tagged(v, l.Name, tags, in.Cursor.Store())
-		}
-		open := a.textsIn(v)
-		out.Items, out.Next = page(c, in.paging, rows, storeCursor, func(row ledger.Account) (accountView, bool) {
-			described := book.Describe(v, row)
-			return showAccount(&described, open(described.Texts)), row.ID != "" && strings.HasPrefix(described.Name, in.Prefix)
-		})
 		return nil
 	})
 	return out, err

@@ -1,13 +1,20 @@
 package ledger
 
 import (
+	"strconv"
+
+	"github.com/go-json-experiment/json"
+	"github.com/go-json-experiment/json/jsontext"
+
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 )
 
 type batchRequest struct {
 	Transactions []draft `json:"transactions" validate:"required,min=1,max=8190"`
 	Atomic       bool    `json:"atomic,omitempty" doc:"All or none"`
+	Results      string  `json:"results,omitempty" validate:"omitempty,oneof=short full" doc:"With full, each result also has all members of the transaction or the problem that a single request answers"`
 }
 
 type resultView struct {
@@ -18,33 +25,83 @@ type resultView struct {
 	Field     string `json:"field,omitempty"`
 	Account   string `json:"account,omitempty"`
 	Available *int64 `json:"available,omitempty"`
+	Replayed  bool   `json:"replayed,omitzero" doc:"Its idempotencyKey was known, and this is the result of that time"`
 }
 
 type batchView struct {
 	Results []resultView `json:"results" doc:"In the order of the transactions"`
+
+	full []byte // the whole answer, if it was asked for with full results
+}
+
+// MarshalJSONTo implements json.MarshalerTo.
+func (b batchView) MarshalJSONTo(out *jsontext.Encoder) error {
+	if b.full != nil {
+		return out.WriteValue(b.full)
+	}
+	type short batchView
+	return json.MarshalEncode(out, short(b))
 }
 
 func (a *area) postBatch(c *api.Call, in batchRequest) (batchView, error) {
 	offset, err := a.offset(c)
-	batch := book.Batch{Drafts: make([]book.Draft, len(in.Transactions)), Atomic: in.Atomic}
+	batch := book.Batch{Drafts: make([]book.Draft, len(in.Transactions)), Atomic: in.Atomic, Full: in.Results == "full"}
 	for i := 0; err == nil && i < len(batch.Drafts); i++ {
 		batch.Drafts[i], err = a.draftOf(c, &in.Transactions[i], offset)
+	}
+	if err == nil {
+		err = a.nameRows(c, in.Transactions, batch.Drafts)
 	}
 	if err != nil {
 		return batchView{}, err
 	}
 	done, err := book.PostBatch.Submit(c, a.Proposer, batch)
+	if err != nil {
+		return batchView{}, err
+	}
 	rows := done.Rows()
-	out := batchView{make([]resultView, len(rows))}
+	if batch.Full {
+		return showFull(in.Transactions, batch.Drafts, rows)
+	}
+	out := batchView{Results: make([]resultView, len(rows))}
 	for i := range rows {
 		out.Results[i] = showResult(&rows[i])
 	}
-	return out, err
+	return out, nil
+}
+
+// nameRows gives each draft with an idempotency key the name that it would have as a single request.
+// That name covers the members as they were sent, so the body is read a second time.
+func (a *area) nameRows(c *api.Call, given []draft, drafts []book.Draft) (err error) {
+	var sent struct {
+		Transactions []struct {
+			Key  string         `json:"idempotencyKey"`
+			Rest jsontext.Value `json:",embed"`
+		} `json:"transactions"`
+	}
+	for i := range given {
+		if given[i].Key == nil {
+			continue
+		}
+		if sent.Transactions == nil {
+			err = json.Unmarshal([]byte(c.Body()), &sent)
+		}
+		if err == nil {
+			drafts[i].Once, err = c.Once(Prefix+"/transactions", *given[i].Key, sent.Transactions[i].Rest)
+		}
+		if err == nil {
+			drafts[i].Once.BodyHash, err = a.Personal.Fingerprint(c, drafts[i].Once.BodyHash)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func showResult(r *book.Result) resultView {
 	if r.Refusal == nil {
-		return resultView{Status: made{r.Repeated}.StatusCode(), ID: r.ID}
+		return resultView{Status: made{r.Repeated}.StatusCode(), ID: r.ID, Replayed: r.Replayed}
 	}
 	p := api.ProblemOf(r.Refusal, true)
 	answer := codes.Answer(p)
@@ -55,4 +112,30 @@ func showResult(r *book.Result) resultView {
 		view.Available = &available.Number
 	}
 	return view
+}
+
+func showFull(given []draft, drafts []book.Draft, rows []book.Result) (out batchView, err error) {
+	body := append(make([]byte, 0, 512*len(rows)), `{"results":[`...)
+	for i, r := range rows {
+		if i > 0 {
+			body = append(body, ',')
+		}
+		if r.Refusal != nil {
+			p := api.ProblemOf(r.Refusal, true)
+			body = envelope{}.Problem(body, codes.Answer(p), p)
+			continue
+		}
+		posted := showPosted(&given[i], &drafts[i], r.Booked)
+		body, err = binding.AppendJSON(body, &posted.transactionView)
+		if err != nil {
+			return out, err
+		}
+		body = append(body[:len(body)-1], `,"status":`...)
+		body = strconv.AppendInt(body, int64(posted.StatusCode()), 10)
+		if r.Replayed {
+			body = append(body, `,"replayed":true`...)
+		}
+		body = append(body, '}')
+	}
+	return batchView{full: append(body, "]}"...)}, nil
 }

@@ -37,6 +37,7 @@ var codes = api.Codes{
 	"account_closed":         {Message: "The account is closed."},
 	"currency_exists":        {Message: "The currency exists with other decimals."},
 	"insufficient_funds":     {Message: "The account has too little available."},
+	"ceiling_exceeded":       {Message: "The balance would exceed the account's ceiling."},
 	"assertion_failed":       {Message: "The account would not have the asserted balance."},
 	"reference_conflict":     {Message: "Something with other facts has this reference."},
 	"already_reversed":       {Message: "The transaction is reversed already."},

@@ -23,7 +23,7 @@ func (a *area) eventRoutes() []api.Route {
 
 type eventView struct {
 	ID        store.ID `json:"id"`
-	Type      string   `json:"type" validate:"oneof=transaction.created account.created account.updated hold.created hold.captured hold.released hold.expired"`
+	Type      string   `json:"type" validate:"oneof=transaction.created account.created account.updated hold.created hold.captured hold.released hold.expired hold.adjusted transaction.updated"`
 	CreatedAt api.Time `json:"createdAt"`
 	Data      any      `json:"data" holds:"object" doc:"The transaction, hold or account as the event has left it"`
 }
@@ -33,7 +33,7 @@ const eventPrefix = "evt_"
 func showEvent(v *store.View, e *book.Event, open func(string) texts) eventView {
 	view := eventView{ID: store.ID(fmt.Sprintf("%s%016x", eventPrefix, int64(e.At))), Type: book.EventNames[e.Type], CreatedAt: api.Time(e.At)}
 	switch e.Type {
-	case book.TransactionCreated:
+	case book.TransactionCreated, book.TransactionUpdated:
 		t := e.Transaction(v)
 		view.Data = showTransaction(&t, open(t.Texts))
 	case book.AccountCreated, book.AccountUpdated:
@@ -45,7 +45,7 @@ func showEvent(v *store.View, e *book.Event, open func(string) texts) eventView 
 			f := ledger.FactAt(v, e.Height-1)
 			h.Transaction = f.TransactionID()
 		}
-		view.Data = showHold(h)
+		view.Data = showHold(h, open(h.Texts))
 	}
 	return view
 }

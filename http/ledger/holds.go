@@ -3,6 +3,7 @@ package ledger
 import (
 	"cmp"
 	"net/http"
+	"slices"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
@@ -18,10 +19,20 @@ func (a *area) holdRoutes() []api.Route {
 			Summary: "Reserve money", Operation: "placeHold", Description: "The same reference with the same facts answers 200 with the first hold.",
 			Status: http.StatusCreated, Repeats: true, Rejections: book.PlaceHold.Rejects,
 		}),
-		api.Post("/holds/{id}/capture", a.captureHold, api.Spec{Summary: "Post some or all of a hold", Operation: "captureHold", Rejections: book.CaptureHold.Rejects}),
+		api.Post("/holds/{id}/capture", a.captureHold, api.Spec{
+			Summary: "Post some or all of a hold", Operation: "captureHold",
+			Description: "The same reference with the same facts posts nothing more.", Rejections: book.CaptureHold.Rejects,
+		}),
+		api.Post("/holds/{id}/adjust", a.adjustHold, api.Spec{
+			Summary: "Change the amount or the expiry of a hold", Operation: "adjustHold", Description: "A raise is judged like a new hold of the difference.",
+			Version: 3, Rejections: book.AdjustHold.Rejects,
+		}),
 		api.Post("/holds/{id}/release", a.releaseHold, api.Spec{Summary: "Free what remains of a hold", Operation: "releaseHold", Rejections: book.ReleaseHold.Rejects}),
-		api.Get("/holds/{id}", hold, api.Spec{Summary: "Show a hold", Operation: "getHold", Rejections: fsm.Rejections{ledger.ErrNoHold}}),
-		api.Get("/holds", holds, api.Spec{Summary: "List holds, oldest first", Operation: "listHolds", Rejections: fsm.Rejections{book.ErrNoAccount, ledger.ErrNotReady}}),
+		api.Get("/holds/{id}", a.hold, api.Spec{Summary: "Show a hold", Operation: "getHold", Rejections: fsm.Rejections{ledger.ErrNoHold}}),
+		api.Get("/holds", a.holds, api.Spec{
+			Summary: "List holds in the order of their placing", Operation: "listHolds", Description: "metadata.NAME=value chooses by metadata.",
+			Prefixed: metadataPrefix, Rejections: fsm.Rejections{book.ErrNoAccount, ledger.ErrNotReady},
+		}),
 	}
 }
 
@@ -34,23 +45,62 @@ type holdView struct {
 	Remaining   ledger.Amount     `json:"remaining"`
 	Status      ledger.HoldStatus `json:"status" validate:"oneof=held captured released expired"`
 	Reference   *string           `json:"reference"`
+	Description string            `json:"description"`
+	Metadata    api.JSON          `json:"metadata" validate:"object"`
 	ExpiresAt   api.Time          `json:"expiresAt" nullable:"true"`
 	CreatedAt   api.Time          `json:"createdAt"`
 	Transaction string            `json:"transactionId,omitempty" doc:"Of the capture that answers"`
 }
 
-func showHold(h book.Hold) holdView {
+func showHold(h book.Hold, said texts) holdView {
 	s := &h.State
 	return holdView{
 		ID: s.ID, Debit: h.Debit, Credit: orNull(h.Credit), Amount: s.Amount, Captured: s.Taken, Remaining: s.Remaining(), Status: s.Status,
 		Reference: orNull(s.Reference), ExpiresAt: api.Time(s.ExpiresAt), CreatedAt: api.Time(s.CreatedAt), Transaction: h.Transaction,
+		Description: said.Description, Metadata: said.shown(),
 	}
+}
+
+// showChanged is the answer to a command that has returned a hold.
+func (a *area) showChanged(c *api.Call, h book.Hold, refusal error) (holdView, error) {
+	if refusal != nil {
+		return holdView{}, refusal
+	}
+	said, err := a.open(c, h.Texts)
+	return showHold(h, said), err
+}
+
+func showStored(v *store.View, h ledger.Hold, open func(string) texts) holdView {
+	described := book.DescribeHold(v, h)
+	return showHold(described, open(described.Texts))
 }
 
 type placeRequest struct {
 	posting
 	ExpiresAt api.Optional[api.Time] `json:"expiresAt,omitzero" doc:"Never, unless given"`
 	Reference string                 `json:"reference,omitempty" validate:"max=200" doc:"Unique among the ledger's holds for ever"`
+	described
+}
+
+// Check refuses what only a transaction takes.
+func (r *placeRequest) Check() *api.Violation {
+	return cmp.Or(r.posting.Check(), r.annotated.Check(), checkExact(r.posting))
+}
+
+func checkExact(postings ...posting) *api.Violation {
+	if slices.ContainsFunc(postings, func(p posting) bool { return p.UpTo }) {
+		return &api.Violation{Field: "upTo", Reason: "is only for the postings of a transaction"}
+	}
+	return nil
+}
+
+// expiryOf reads when a hold ends. It is zero for never.
+func expiryOf(given api.Optional[api.Time]) (store.Time, error) {
+	expiry := given.Value.Store()
+	if given.Given() && expiry <= 0 {
+		return 0, api.Invalid("expiresAt", "must be in the future")
+	}
+	return expiry, nil
 }
 
 type placedHold struct {
@@ -59,16 +109,21 @@ type placedHold struct {
 }
 
 func (a *area) placeHold(c *api.Call, in placeRequest) (placedHold, error) {
-	expiry := in.ExpiresAt.Value.Store()
-	if in.ExpiresAt.Given() && expiry <= 0 { // Zero would mean never.
-		return placedHold{}, api.Invalid("expiresAt", "must be in the future")
-	}
-	reference, err := books.Reference(c, a.Personal, in.Reference, in.posting, int64(expiry))
+	expiry, err := expiryOf(in.ExpiresAt)
 	if err != nil {
 		return placedHold{}, err
 	}
-	h, err := book.PlaceHold.Submit(c, a.Proposer, book.Placing{Posting: book.Posting(in.posting), ExpiresAt: expiry, Reference: reference})
-	return placedHold{showHold(h), made{h.Repeated}}, err
+	sealed, errSeal := a.seal(c, books.OfHolds, in.texts())
+	facts := []any{in.posting, int64(expiry)}
+	if sealed.Sealed != "" { // A reference from before holds had texts must keep its facts.
+		facts = append(facts, in.texts())
+	}
+	reference, errHash := books.Reference(c, a.Personal, in.Reference, facts...)
+	if err := cmp.Or(errSeal, errHash); err != nil {
+		return placedHold{}, err
+	}
+	h, err := book.PlaceHold.Submit(c, a.Proposer, book.Placing{Posting: book.Posting(in.posting), ExpiresAt: expiry, Reference: reference, Texts: sealed})
+	return placedHold{showHold(h, in.texts()), made{h.Repeated}}, err
 }
 
 type holdID struct {
@@ -80,6 +135,7 @@ type captureRequest struct {
 	Amount   api.Optional[ledger.Amount] `json:"amount,omitzero" validate:"min=1,max=9007199254740991" doc:"All that remains, unless this or postings is given"`
 	Postings []posting                   `json:"postings,omitempty" validate:"max=128" doc:"A split, of which each debits the held account"`
 	Final    *bool                       `json:"final,omitempty" doc:"Frees the rest; true unless given"`
+	dated
 	described
 }
 
@@ -91,60 +147,57 @@ func (r *captureRequest) Check() *api.Violation {
 	if r.Postings != nil && (r.Amount.Set || len(r.Postings) == 0) {
 		return &api.Violation{Field: "postings", Reason: "must have at least 1 item, and cannot stand beside amount"}
 	}
-	return r.annotated.Check()
+	return cmp.Or(checkExact(r.Postings...), r.dated.Check(), r.annotated.Check())
 }
 
 func (a *area) captureHold(c *api.Call, in captureRequest) (holdView, error) {
 	offset, errZone := a.offset(c)
-	sealed, errSeal := a.seal(c, ofTransactions, in.texts())
-	if err := cmp.Or(errZone, errSeal); err != nil {
+	sealed, errSeal := a.seal(c, books.OfTransactions, in.texts())
+	capture := book.Capture{
+		ID: in.ID, Amount: in.Amount.Value, Postings: postingsOf(in.Postings), Partial: in.Final != nil && !*in.Final, Texts: sealed, Offset: offset, Day: in.day,
+	}
+	reference, errHash := books.Reference(c, a.Personal, in.Reference, in.ID, capture.Amount, in.Postings, capture.Partial, in.texts())
+	if err := cmp.Or(errZone, errSeal, errHash); err != nil {
 		return holdView{}, err
 	}
-	capture := book.Capture{ID: in.ID, Amount: in.Amount.Value, Postings: postingsOf(in.Postings), Partial: in.Final != nil && !*in.Final, Texts: sealed, Offset: offset}
+	capture.Reference = reference
 	h, err := book.CaptureHold.Submit(c, a.Proposer, capture)
-	return showHold(h), err
+	return a.showChanged(c, h, err)
+}
+
+type adjustRequest struct {
+	holdID
+	Amount    api.Optional[ledger.Amount] `json:"amount,omitzero" validate:"min=1,max=9007199254740991" doc:"The new whole amount, at least what was captured"`
+	ExpiresAt api.Optional[api.Time]      `json:"expiresAt,omitzero" doc:"Null for never"`
+}
+
+// Check wants something to change.
+func (r *adjustRequest) Check() *api.Violation {
+	if r.Amount.Null || !r.Amount.Set && !r.ExpiresAt.Set {
+		return &api.Violation{Field: "amount", Reason: "must be an integer, or left out to change only expiresAt"}
+	}
+	return nil
+}
+
+func (a *area) adjustHold(c *api.Call, in adjustRequest) (holdView, error) {
+	expiry, err := expiryOf(in.ExpiresAt)
+	if err != nil {
+		return holdView{}, err
+	}
+	h, err := book.AdjustHold.Submit(c, a.Proposer, book.Adjustment{ID: in.ID, Amount: in.Amount.Value, SetExpiry: in.ExpiresAt.Set, ExpiresAt: expiry})
+	return a.showChanged(c, h, err)
 }
 
 func (a *area) releaseHold(c *api.Call, in holdID) (holdView, error) {
 	h, err := book.ReleaseHold.Submit(c, a.Proposer, book.Releasing{ID: in.ID})
-	return showHold(h), err
+	return a.showChanged(c, h, err)
 }
 
-func hold(c *api.Call, in holdID) (out holdView, err error) {
+func (a *area) hold(c *api.Call, in holdID) (out holdView, err error) {
 	err = read(c, func(v *store.View, l book.Ledger) error {
 		h, err := book.FindHold(v, l.Name, in.ID)
-		out = showHold(book.DescribeHold(v, h))
+		out = showStored(v, h, a.textsIn(v))
 		return err
-	})
-	return out, err
-}
-
-type holdsRequest struct {
-	Account string            `query:"account" validate:"max=200" doc:"On which the money is reserved"`
-	Status  ledger.HoldStatus `query:"status" validate:"omitempty,oneof=held captured released expired"`
-	paging
-}
-
-type holdList struct {
-	Items []holdView `json:"items"`
-	Next  api.Cursor `json:"nextCursor,omitzero"`
-}
-
-func holds(c *api.Call, in holdsRequest) (out holdList, err error) {
-	err = readHistory(c, func(v *store.View, l book.Ledger) (err error) {
-		var account ledger.Account
-		if in.Account != "" {
-			if account, err = find(v, l, "account", in.Account); err != nil {
-				return err
-			}
-		}
-		out.Items, out.Next = page(c, in.paging, ledger.Holds(v, l.Name, account.ID, in.Cursor.Store()), storeCursor, func(h ledger.Hold) (holdView, bool) {
-			if in.Status != "" && h.Status != in.Status {
-				return holdView{}, false
-			}
-			return showHold(book.DescribeHold(v, h)), true
-		})
-		return nil
 	})
 	return out, err
 }

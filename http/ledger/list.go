@@ -6,6 +6,7 @@ import (
 	"iter"
 
 	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
 	"coffer/http/api"
 	"coffer/store"
 )
@@ -17,6 +18,21 @@ type paging struct {
 	Cursor api.Cursor  `query:"cursor" doc:"The nextCursor of the page before"`
 	Limit  api.Integer `query:"limit" validate:"min=1,max=1000" doc:"100 unless given"`
 }
+
+// checkWhole refuses pages of a format that is one file.
+func (p paging) checkWhole() *api.Violation {
+	if len(p.Cursor) > 0 || p.Limit.Value != 0 {
+		return &api.Violation{Field: "format", Reason: "must be json where cursor or limit is given: the other formats have no pages"}
+	}
+	return nil
+}
+
+// ordered is what a list takes that can be read from its end.
+type ordered struct {
+	Order string `query:"order" validate:"omitempty,oneof=asc desc" doc:"desc is the exact reverse of asc, which is usual. Send it with every page"`
+}
+
+func (o ordered) order() store.Order { return o.Order == "desc" }
 
 // pageWeight is about how many bytes of postings and texts end a page.
 const pageWeight = 4 << 20
@@ -57,19 +73,21 @@ func positionCursor(at ledger.Position) api.Cursor {
 	return binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint32(nil, uint32(at.Day)), at.Height)
 }
 
-// after is the position behind which a page begins that has no day before a first one.
-func (p paging) after(first ledger.Day) (ledger.Position, error) {
+// span is what the pages before have left of a period.
+func (p paging) span(days period, order store.Order) (book.Span, error) {
+	whole := book.Days(days.first, cmp.Or(days.last, ledger.LastDay), order)
 	if len(p.Cursor) == 0 {
-		return ledger.Position{Day: first}, nil
+		return whole, nil
 	}
 	if len(p.Cursor) != 12 {
-		return ledger.Position{}, errCursor
+		return whole, errCursor
 	}
 	at := ledger.Position{Day: ledger.Day(binary.BigEndian.Uint32(p.Cursor)), Height: binary.BigEndian.Uint64(p.Cursor[4:])}
-	if at.Day < first || at.Day > ledger.LastDay || at.Height > 1<<62 {
-		return ledger.Position{}, errCursor
+	isBeyond := order == store.Descending && at.Day >= whole.Before.Day
+	if at.Day < days.first || at.Day > ledger.LastDay || at.Height > 1<<62 || isBeyond {
+		return whole, errCursor
 	}
-	return at, nil
+	return whole.Past(at), nil
 }
 
 var errCursor = api.Invalid("cursor", "must be the nextCursor of this list")
@@ -81,6 +99,8 @@ func (t transactionView) weight() int {
 	}
 	return bytes
 }
+
+func (h holdView) weight() int { return len(h.Description) + len(h.Metadata) }
 
 func (a accountView) weight() int { return len(a.Metadata) }
 

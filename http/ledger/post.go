@@ -11,8 +11,6 @@ import (
 	"coffer/http/books"
 )
 
-const ofTransactions = "transaction" // the kind of their tags
-
 func (a *area) postingRoutes() []api.Route {
 	return []api.Route{
 		api.Post("/transactions", a.post, api.Spec{
@@ -35,6 +33,7 @@ type posting struct {
 	Debit  string        `json:"debit" required:"true"`
 	Credit string        `json:"credit" required:"true"`
 	Amount ledger.Amount `json:"amount" required:"true" doc:"Minor units, from 1 to 2^53-1"`
+	UpTo   bool          `json:"upTo,omitzero" doc:"In a new transaction: books as much of the amount as fits, and is left out if nothing does"`
 }
 
 // Check wants two different names and an amount. It does without the validator, since a batch has thousands.
@@ -56,11 +55,6 @@ func postingsOf(given []posting) []book.Posting {
 		postings[i] = book.Posting(p)
 	}
 	return postings
-}
-
-type assertion struct {
-	Account string         `json:"account" validate:"required,max=200"`
-	Balance *ledger.Amount `json:"balance" validate:"required" doc:"That the account must have afterwards"`
 }
 
 // described is what a request says of a transaction beside its money.
@@ -87,17 +81,25 @@ type draft struct {
 	described
 	Postings []posting   `json:"postings" validate:"required,min=1,max=128"`
 	Assert   []assertion `json:"assert,omitempty" validate:"max=256"`
+	Force    bool        `json:"force,omitempty" doc:"Passes overdrafts, ceilings and freezes, as a fee or a chargeback may"`
+	Key      *string     `json:"idempotencyKey,omitempty" doc:"Only in a batch: what the header Idempotency-Key is to a single request. The two share their keys"`
 }
 
-// Check reads date and metadata.
-func (d *draft) Check() *api.Violation { return cmp.Or(d.dated.Check(), d.annotated.Check()) }
+// Check reads date, metadata and key.
+func (d *draft) Check() *api.Violation {
+	wrong := cmp.Or(d.dated.Check(), d.annotated.Check())
+	if wrong == nil && d.Key != nil {
+		return api.CheckKey("idempotencyKey", *d.Key)
+	}
+	return wrong
+}
 
 func (a *area) draftOf(c *api.Call, in *draft, offset book.Offset) (d book.Draft, err error) {
-	d = book.Draft{Postings: postingsOf(in.Postings), Day: in.day, Offset: offset}
+	d = book.Draft{Postings: postingsOf(in.Postings), Day: in.day, Offset: offset, Force: in.Force}
 	for _, want := range in.Assert {
-		d.Asserts = append(d.Asserts, book.Balance{Account: want.Account, Amount: *want.Balance})
+		want.addTo(&d)
 	}
-	if d.Texts, err = a.seal(c, ofTransactions, in.texts()); err == nil && in.Reference != "" {
+	if d.Texts, err = a.seal(c, books.OfTransactions, in.texts()); err == nil && in.Reference != "" {
 		d.Reference, err = books.Reference(c, a.Personal, in.Reference, in.Postings, in.texts())
 	}
 	return d, err
@@ -109,6 +111,9 @@ type postedTransaction struct {
 }
 
 func (a *area) post(c *api.Call, in draft) (postedTransaction, error) {
+	if in.Key != nil {
+		return postedTransaction{}, api.Invalid("idempotencyKey", "is for the rows of a batch: send the header Idempotency-Key")
+	}
 	offset, err := a.offset(c)
 	if err != nil {
 		return postedTransaction{}, err
@@ -121,21 +126,32 @@ func (a *area) post(c *api.Call, in draft) (postedTransaction, error) {
 	if err != nil {
 		return postedTransaction{}, err
 	}
-	t := cmp.Or(done.First, &book.Transaction{ID: done.ID, Entry: done.Entry, At: done.At, Day: done.Day, Reference: in.Reference, Postings: d.Postings})
-	for i := 0; i < 2*len(d.Postings) && !done.Repeated; i++ {
-		name := [...]string{d.Postings[i/2].Debit, d.Postings[i/2].Credit}[i%2]
-		if !slices.ContainsFunc(t.Balances, func(b book.Balance) bool { return b.Account == name }) {
-			t.Balances = append(t.Balances, book.Balance{Account: name, Amount: done.Balances[len(t.Balances)]})
+	return showPosted(&in, &d, &done), nil
+}
+
+// showPosted is the answer to a draft. The result of the command leaves out what the request has said.
+func showPosted(in *draft, d *book.Draft, done *book.Booked) postedTransaction {
+	if done.Repeated {
+		return postedTransaction{showTransaction(done.First, in.texts()), made{true}}
+	}
+	t := book.Transaction{
+		ID: done.ID, Entry: done.Entry, At: done.At, Day: done.Day, Reference: in.Reference, Postings: book.Fitted(d.Postings, done.Amounts), Forced: d.Force,
+	}
+	for _, p := range t.Postings {
+		for _, name := range [...]string{p.Debit, p.Credit} {
+			if !slices.ContainsFunc(t.Balances, func(b book.Balance) bool { return b.Account == name }) {
+				t.Balances = append(t.Balances, book.Balance{Account: name, Amount: done.Balances[len(t.Balances)]})
+			}
 		}
 	}
-	return postedTransaction{showTransaction(t, in.texts()), made{done.Repeated}}, nil
+	return postedTransaction{transactionView: showTransaction(&t, in.texts())}
 }
 
 type reverseRequest struct {
 	transactionID
 	dated
 	described
-	Force bool `json:"force,omitempty" doc:"Passes limits and freezes, as a chargeback does"`
+	Force bool `json:"force,omitempty" doc:"Passes overdrafts, ceilings and freezes, as a chargeback does"`
 }
 
 // Check reads date and metadata.
@@ -143,7 +159,7 @@ func (r *reverseRequest) Check() *api.Violation { return cmp.Or(r.dated.Check(),
 
 func (a *area) reverse(c *api.Call, in reverseRequest) (postedTransaction, error) {
 	offset, errZone := a.offset(c)
-	sealed, errSeal := a.seal(c, ofTransactions, in.texts())
+	sealed, errSeal := a.seal(c, books.OfTransactions, in.texts())
 	reference, errHash := books.Reference(c, a.Personal, in.Reference, in.ID, in.texts())
 	if err := cmp.Or(errZone, errSeal, errHash); err != nil {
 		return postedTransaction{}, err

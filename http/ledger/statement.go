@@ -26,6 +26,7 @@ type statementRequest struct {
 	named
 	period
 	Format string `query:"format" validate:"omitempty,oneof=json csv camt.053 pdf"`
+	ordered
 	paging
 }
 
@@ -51,10 +52,13 @@ func orNull[T ~string](text T) *T {
 
 func (a *area) statement(c *api.Call, in statementRequest) (out statementView, err error) {
 	if in.Format != "" && in.Format != "json" {
+		if in.order() == store.Descending {
+			return out, api.Invalid("order", "must be asc in a format other than json")
+		}
 		out.file, err = a.download(c, in.period, in.paging, books.Request{Report: books.StatementReport, Format: in.Format, Account: in.Name})
 		return out, err
 	}
-	after, err := in.after(in.first)
+	span, err := in.span(in.period, in.order())
 	if err != nil {
 		return out, err
 	}
@@ -67,7 +71,7 @@ func (a *area) statement(c *api.Call, in statementRequest) (out statementView, e
 		scope, shown := in.scope(l), books.Account{Name: in.Name, Kind: account.Kind, Currency: account.Currency}
 		whole := books.StatementOf(scope, shown, account.Sums(v, scope.From, scope.Last(), ledger.Size(v)), store.TimeOf(c.Time()), offset)
 		lines := func(yield func(ledger.Position, ledger.Line) bool) {
-			account.Lines(v, after, scope.Last())(func(line ledger.Line) bool { return yield(line.Position, line) })
+			span.Lines(v, &account)(func(line ledger.Line) bool { return yield(line.Position, line) })
 		}
 		out.StatementView = whole.View()
 		out.Items, out.Next = page(c, in.paging, lines, positionCursor, func(line ledger.Line) (books.LineView, bool) {

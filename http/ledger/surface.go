@@ -33,19 +33,20 @@ type area struct {
 	api.Services
 	privateTargets func() *bool
 	prover         books.Prover
+	merges         *turns
 	zones          sync.Map // by name of a ledger, that of its zone, which never changes
 	rates          sync.Map // by id of a key, int; likewise
 }
 
 // New makes the surface.
 func New(s api.Services) api.Surface {
-	a := &area{Services: s, prover: books.Prover{Services: s}, privateTargets: api.Settings(s, func(v *store.View) bool { return settings.PrivateTargets.Of(v) })}
+	a := &area{Services: s, merges: newTurns(), prover: books.Prover{Services: s}, privateTargets: api.Settings(s, func(v *store.View) bool { return settings.PrivateTargets.Of(v) })}
 	parts := []api.Area{
-		part("accounts", a.accountRoutes(), a.statementRoutes(), a.currencyRoutes()),
+		part("accounts", a.accountRoutes(), a.statementRoutes(), a.balanceRoutes(), a.currencyRoutes()),
 		part("transactions", a.postingRoutes(), a.transactionRoutes()),
 		part("holds", a.holdRoutes()),
 		part("events", a.eventRoutes(), a.webhookRoutes()),
-		part("books", a.reportRoutes(), a.periodRoutes()),
+		part("books", a.reportRoutes(), a.financialRoutes(), a.periodRoutes()),
 		part("documents"),
 	}
 	parts[3].Tellers = map[string]api.Teller{book.Published: a.tell}
@@ -68,7 +69,7 @@ var tags = []openapi.Tag{
 	{Name: "transactions", Description: "Postings, batches, reversals and receipts"},
 	{Name: "holds", Description: "Money that is reserved until it is captured, released or expires"},
 	{Name: "events", Description: "All that has happened, by cursor or by webhook"},
-	{Name: "books", Description: "Trial balance, journal, closed periods and the proofs of their balances"},
+	{Name: "books", Description: "Trial balance, financial statements, journal, closed periods and the proofs of their balances"},
 	{Name: "documents", Description: "This document"},
 }
 
@@ -89,7 +90,8 @@ func part(tag string, routes ...[]api.Route) api.Area {
 	}
 	for i := range a.Routes {
 		spec := &a.Routes[i].Spec
-		spec.Auth, spec.Version = api.Require(scheme).Refusing(identity.KeyRejections...), 2
+		spec.Auth = api.Require(scheme).Refusing(identity.KeyRejections...)
+		spec.Version = max(spec.Version, 2)
 		if first, _, _ := strings.Cut(a.Routes[i].Pattern[1:], "/"); spec.NotFound == nil && strings.Contains(a.Routes[i].Pattern, "{") {
 			spec.NotFound = unknownInPath[first]
 		}

@@ -1,11 +1,8 @@
 package ledger
 
 import (
-	"bytes"
-	"fmt"
-	"slices"
+	"cmp"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/go-json-experiment/json"
 
@@ -14,13 +11,6 @@ import (
 	"coffer/http/books"
 	"coffer/http/personal"
 	"coffer/store"
-)
-
-// Bounds of metadata.
-const (
-	maxPairs     = 32
-	maxPairName  = 64
-	maxPairValue = 512
 )
 
 // texts are what is stored encrypted.
@@ -39,10 +29,11 @@ func (m *annotated) Check() *api.Violation {
 		return nil
 	}
 	var given map[string]*string
-	ok := json.Unmarshal(m.Metadata, &given) == nil && len(given) <= maxPairs
+	ok := json.Unmarshal(m.Metadata, &given) == nil && fitPairs(given, book.MaxPairs)
 	m.pairs = make(map[string]string, len(given))
 	for name, value := range given {
-		if ok = ok && value != nil && name != "" && utf8.RuneCountInString(name) <= maxPairName && utf8.RuneCountInString(*value) <= maxPairValue; ok {
+		ok = ok && value != nil
+		if ok {
 			m.pairs[name] = *value
 		}
 	}
@@ -50,6 +41,16 @@ func (m *annotated) Check() *api.Violation {
 		return &api.Violation{Field: "metadata", Reason: "must have at most 32 pairs of texts, with names of 1 to 64 characters and values of at most 512"}
 	}
 	return nil
+}
+
+// fitPairs tells that there are at most so many pairs, each within its bounds. A value may be nil.
+func fitPairs(pairs map[string]*string, most int) bool {
+	for name, value := range pairs {
+		if !books.FitsPair(name, *cmp.Or(value, new(string))) {
+			return false
+		}
+	}
+	return len(pairs) <= most
 }
 
 // shown is metadata as answers have it: always an object, with its names in order.
@@ -68,12 +69,7 @@ func (a *area) textsIn(v *store.View) func(sealed string) texts {
 
 // seal encrypts texts, and hashes the pairs by which they are found.
 func (a *area) seal(c *api.Call, kind string, t texts) (book.Texts, error) {
-	sealed, err := books.Texts(t).Seal(c, a.Personal)
-	if err != nil {
-		return book.Texts{}, err
-	}
-	tags, err := a.tagsOf(c, kind, t.Metadata)
-	return book.Texts{Sealed: sealed, Tags: tags}, err
+	return books.Texts(t).Stored(c, a.Personal, c.Actor().Tenant, kind)
 }
 
 // open decrypts the texts in the result of a command.
@@ -88,21 +84,6 @@ func (a *area) open(c *api.Call, sealed string) (texts, error) {
 	return personal.Parse[texts](key.Text(sealed)), nil
 }
 
-func (a *area) tagsOf(c *api.Call, kind string, pairs map[string]string) (tags []store.Bytes16, err error) {
-	if len(pairs) == 0 {
-		return nil, nil
-	}
-	hashes, err := a.Personal.Hashes(c)
-	if err != nil {
-		return nil, err
-	}
-	for name, value := range pairs {
-		tags = append(tags, hashes.Name(fmt.Sprintf("ledger tag %s %s %d %s%s", c.Actor().Tenant, kind, len(name), name, value)))
-	}
-	slices.SortFunc(tags, func(x, y store.Bytes16) int { return bytes.Compare(x[:], y[:]) })
-	return tags, nil
-}
-
 // metadataPrefix begins the parameters of a query that name a pair.
 const metadataPrefix = "metadata."
 
@@ -111,10 +92,10 @@ func (a *area) wantedTags(c *api.Call, kind string) ([]store.Bytes16, error) {
 	pairs := map[string]string{}
 	for parameter, values := range c.Request().URL.Query() {
 		if name, ok := strings.CutPrefix(parameter, metadataPrefix); ok {
-			if pairs[name] = values[0]; len(values) > 1 || name == "" || len(pairs) > maxPairs {
+			if pairs[name] = values[0]; len(values) > 1 || name == "" || len(pairs) > book.MaxPairs {
 				return nil, api.Invalid("metadata", "must be asked for as metadata.NAME=value, with at most 32 different names")
 			}
 		}
 	}
-	return a.tagsOf(c, kind, pairs)
+	return books.Tags(c, a.Personal, c.Actor().Tenant, kind, pairs)
 }

@@ -20,6 +20,7 @@ func (a *area) transactionRoutes() []api.Route {
 			Description: "metadata.NAME=value chooses by metadata.", Prefixed: metadataPrefix, Rejections: fsm.Rejections{book.ErrNoAccount, ledger.ErrNotReady},
 		}),
 		api.Get("/transactions/{id}", a.transaction, api.Spec{Summary: "Show a transaction", Operation: "getTransaction", Rejections: fsm.Rejections{book.ErrNoTransaction}}),
+		a.transactionMetadataRoute(),
 		api.Get("/transactions/{id}/receipt", a.receipt, api.Spec{
 			Summary: "Get the proof of a transaction that coffer verify receipt checks offline", Operation: "getReceipt",
 			Description: "It waits up to ten seconds for a signed checkpoint.", Media: []string{"text/plain"}, Follows: true,
@@ -41,12 +42,14 @@ type transactionView struct {
 	Reverses    string    `json:"reverses,omitempty"`
 	ReversedBy  string    `json:"reversedBy,omitempty"`
 	Hold        store.ID  `json:"holdId,omitempty" doc:"The hold that it captures"`
+	Force       bool      `json:"force,omitzero" doc:"It was booked past limits and freezes"`
 }
 
 func showTransaction(t *book.Transaction, said texts) transactionView {
 	view := transactionView{
 		ID: t.ID, Reference: orNull(t.Reference), Date: t.Day.String(), Description: cmp.Or(t.Kind, said.Description), Metadata: said.shown(),
 		Postings: make([]posting, len(t.Postings)), Entry: t.Entry, CreatedAt: api.Time(t.At), Reverses: t.Reverses, ReversedBy: t.ReversedBy, Hold: t.Hold,
+		Force: t.Forced,
 	}
 	for i, p := range t.Postings {
 		view.Postings[i] = posting(p)
@@ -86,6 +89,7 @@ type transactionsRequest struct {
 	Account   string `query:"account" validate:"max=200" doc:"On which they have a line"`
 	Reference string `query:"reference" validate:"max=200"`
 	period
+	ordered
 	paging
 }
 
@@ -95,13 +99,13 @@ type transactionList struct {
 }
 
 func (a *area) transactions(c *api.Call, in transactionsRequest) (out transactionList, err error) {
-	after, errCursor := in.after(in.first)
-	tags, errTags := a.wantedTags(c, ofTransactions)
+	span, errCursor := in.span(in.period, in.order())
+	tags, errTags := a.wantedTags(c, books.OfTransactions)
 	if err := cmp.Or(errCursor, errTags); err != nil {
 		return out, err
 	}
 	err = readHistory(c, func(v *store.View, l book.Ledger) error {
-		want := book.Filter{Ledger: l.Name, Reference: in.Reference, Tags: tags, After: after, Through: cmp.Or(in.last, ledger.LastDay)}
+		want := book.Filter{Ledger: l.Name, Reference: in.Reference, Tags: tags, Span: span}
 		if in.Account != "" {
 			account, err := find(v, l, "account", in.Account)
 			if want.Account = &account; err != nil {

@@ -104,7 +104,7 @@ func (d *document) addRequest(o *openapi31.Operation, area *api.Area, route api.
 		o.Parameters = append(o.Parameters, parameter("dryRun", "query",
 			"Answers as if, and changes nothing.", map[string]any{"type": "boolean"}))
 	}
-	if route.Spec.RawBody || len(route.Spec.Parts) > 0 {
+	if route.Spec.RawBody || route.Spec.Pairs || len(route.Spec.Parts) > 0 {
 		o.RequestBody = &openapi31.RequestBodyOrReference{RequestBody: undecoded(route.Spec)}
 		return nil
 	}
@@ -114,7 +114,7 @@ func (d *document) addRequest(o *openapi31.Operation, area *api.Area, route api.
 	return d.addBody(o, route.In, mediaForm, "form")
 }
 
-// undecoded describes a body that no Go type has: its parts, or any bytes.
+// undecoded describes a body that no Go type has: its parts, its pairs, or any bytes.
 func undecoded(spec api.Spec) *openapi31.RequestBody {
 	body := &openapi31.RequestBody{Content: map[string]openapi31.MediaType{"*/*": {}}}
 	if len(spec.Parts) > 0 {
@@ -137,6 +137,10 @@ func undecoded(spec api.Spec) *openapi31.RequestBody {
 		}
 		schema := map[string]any{"type": "object", "properties": members, "required": required, "additionalProperties": false}
 		body.Content = map[string]openapi31.MediaType{"multipart/form-data": {Schema: schema}}
+	}
+	if spec.Pairs {
+		schema := map[string]any{"type": "object", "additionalProperties": map[string]any{"type": []any{"string", "null"}}}
+		body.Content = map[string]openapi31.MediaType{mediaJSON: {Schema: schema}}
 	}
 	body.WithRequired(true)
 	return body

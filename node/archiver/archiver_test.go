@@ -94,7 +94,7 @@ func (s *shop) archive(keep bool) {
 // history is all transactions as clients see them.
 func (s *shop) history() (all []book.Transaction) {
 	s.Bank.Read(func(v *store.View) {
-		for _, f := range book.Search(v, book.Filter{Ledger: "shop", Through: ledger.LastDay}) {
+		for _, f := range book.Search(v, book.Filter{Ledger: "shop", Span: book.Days(0, ledger.LastDay, store.Ascending)}) {
 			all = append(all, book.TransactionOf(v, f))
 		}
 	})

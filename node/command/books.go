@@ -20,13 +20,15 @@ import (
 
 type booksCommand struct {
 	running
-	TrialBalance trialBalanceCommand `cmd:"" name:"trial-balance" help:"Print opening balance, debits, credits and closing balance of all accounts."`
-	Statement    statementCommand    `cmd:"" help:"Print the statement of an account."`
-	Journal      journalCommand      `cmd:"" help:"Export the transactions of a period, as CSV or for hledger."`
-	Safeguarding safeguardingCommand `cmd:"" help:"Reconcile the balances on the banks' statements with what the books owe, and list each reconciling item."`
-	Close        closeCommand        `cmd:"" help:"Close a ledger's books up to and including a past day. This cannot be undone."`
-	Periods      periodsCommand      `cmd:"" help:"List the closings of a ledger."`
-	Proof        proofCommand        `cmd:"" help:"Print the proof of a closing balance, for coffer verify balance."`
+	TrialBalance    trialBalanceCommand    `cmd:"" name:"trial-balance" help:"Print opening balance, debits, credits and closing balance of all accounts."`
+	IncomeStatement incomeStatementCommand `cmd:"" name:"income-statement" help:"Print revenue, expenses and the result of a period."`
+	BalanceSheet    balanceSheetCommand    `cmd:"" name:"balance-sheet" help:"Print assets, liabilities and equity at the end of a day."`
+	Statement       statementCommand       `cmd:"" help:"Print the statement of an account."`
+	Journal         journalCommand         `cmd:"" help:"Export the transactions of a period, as CSV or for hledger."`
+	Safeguarding    safeguardingCommand    `cmd:"" help:"Reconcile the balances on the banks' statements with what the books owe, and list each reconciling item."`
+	Close           closeCommand           `cmd:"" help:"Close a ledger's books up to and including a past day. This cannot be undone."`
+	Periods         periodsCommand         `cmd:"" help:"List the closings of a ledger."`
+	Proof           proofCommand           `cmd:"" help:"Print the proof of a closing balance, for coffer verify balance."`
 }
 
 // AfterApply refuses an empty flag, so that an unset variable of a script does not widen a report to all time or all ledgers.
@@ -39,12 +41,16 @@ func (booksCommand) AfterApply(parsed *kong.Context) error {
 	return nil
 }
 
-// reportFlags are what all three reports take.
+// reportFlags are what the reports of any period take.
 type reportFlags struct {
 	Month string `placeholder:"YYYY-MM" xor:"from,to" help:"Month to report on, instead of --from and --to."`
 	From  string `placeholder:"DATE" xor:"from" help:"First value date, such as 2026-11-01. Default: the beginning."`
 	To    string `placeholder:"DATE" xor:"to" help:"Last value date. Default: today."`
+	exportFlags
+}
 
+// exportFlags let a report read an auditor's export.
+type exportFlags struct {
 	Snapshot string `placeholder:"PATH" help:"Verify and read this directory of coffer audit export instead of a node. Exit codes are those of verify snapshot."`
 	Policy   string `placeholder:"FILE" help:"With --snapshot: file with the trusted keys, as coffer audit policy prints it."`
 }

@@ -11,11 +11,12 @@ import (
 
 type ledgerCommand struct {
 	running
-	JSON   bool                `name:"json" help:"Print JSON."`
-	Create ledgerCreateCommand `cmd:"" help:"Create a ledger, and print a key that has all scopes."`
-	List   ledgerListCommand   `cmd:"" help:"List all ledgers, including the built-in ledgers of the payment APIs."`
-	Import ledgerImportCommand `cmd:"" help:"Import accounts, opening balances or a journal from CSV. Running it again books nothing twice."`
-	Key    struct {
+	JSON     bool                  `name:"json" help:"Print JSON."`
+	Create   ledgerCreateCommand   `cmd:"" help:"Create a ledger, and print a key that has all scopes."`
+	List     ledgerListCommand     `cmd:"" help:"List all ledgers, including the built-in ledgers of the payment APIs."`
+	Import   ledgerImportCommand   `cmd:"" help:"Import accounts, opening balances or a journal from CSV. Running it again books nothing twice."`
+	Currency ledgerCurrencyCommand `cmd:"" help:"Define a currency of a ledger's own, such as points or shares."`
+	Key      struct {
 		Create ledgerKeyCreateCommand `cmd:"" help:"Create an API key for a ledger, and print it."`
 		List   ledgerKeyListCommand   `cmd:"" help:"List the API keys of a ledger."`
 		Revoke ledgerKeyRevokeCommand `cmd:"" help:"Revoke an API key permanently."`
@@ -48,6 +49,16 @@ type ledgerListCommand struct{}
 
 func (ledgerListCommand) Run(ctx context.Context, l *ledgerCommand) error {
 	return showAs(l, operator.PrintLedgers)(operator.NewOperator(l.DataDir).Ledgers(ctx))
+}
+
+type ledgerCurrencyCommand struct {
+	Ledger   string `arg:"" help:"Name of the ledger."`
+	Code     string `arg:"" help:"Up to 16 capital letters."`
+	Decimals int    `required:"" placeholder:"N" help:"Number of decimals, from 0 to 9. It cannot be changed later."`
+}
+
+func (c ledgerCurrencyCommand) Run(ctx context.Context, l *ledgerCommand) error {
+	return showAs(l, operator.PrintCurrency)(operator.NewOperator(l.DataDir).DefineCurrency(ctx, c.Ledger, c.Code, c.Decimals))
 }
 
 type ledgerKeyCreateCommand struct {

@@ -135,3 +135,12 @@ func (b *exportedBooks) introduce(s books.Scope, terminal io.Writer) error {
 	_, err := io.WriteString(terminal, remarks)
 	return err
 }
+
+// Today is the day on which the export was made, or its latest value date if a ledger's zone was ahead.
+func (b *exportedBooks) Today() (ledger.Day, error) {
+	today := b.calendar.DayAt(store.TimeOf(b.export.Created))
+	for _, a := range b.accounts {
+		today = max(today, a.lastDay)
+	}
+	return today, nil
+}

@@ -98,6 +98,10 @@ func (o *Operator) zoneOf(ctx context.Context, name string) (*time.Location, err
 func printImport(out io.Writer, s *ledgerimport.Summary) error {
 	text := fmt.Sprintf("%s, %d rows\naccounts: %d new, %d known\ntransactions: %d new, %d known\n",
 		s.Kind, s.Rows, s.Accounts.New, s.Accounts.Known, s.Transactions.New, s.Transactions.Known)
+	if s.Empty > 0 {
+		text += fmt.Sprintf("transactions that move nothing, and are left out: %d\n", s.Empty)
+	}
+	text += describeRenamed(s)
 	if len(s.Ignored) > 0 {
 		text += "columns that were not read: " + strings.Join(s.Ignored, ", ") + "\n"
 	}
@@ -108,6 +112,34 @@ func printImport(out io.Writer, s *ledgerimport.Summary) error {
 		text += "dry run: nothing was imported\n"
 	}
 	_, err := io.WriteString(out, text)
+	return err
+}
+
+// describeRenamed lists the new names in a dry run, and otherwise counts them.
+func describeRenamed(s *ledgerimport.Summary) string {
+	if len(s.Renamed) == 0 {
+		return ""
+	}
+	var text strings.Builder
+	fmt.Fprintf(&text, "accounts with a new name, and the old one in metadata.name: %d\n", len(s.Renamed))
+	for _, r := range s.Renamed {
+		if s.DryRun {
+			fmt.Fprintf(&text, "  %s -> %s\n", books.OneLine(r.From), r.To)
+		}
+	}
+	return text.String()
+}
+
+// DefineCurrency adds a currency to a ledger. The same one again is no error.
+func (o *Operator) DefineCurrency(ctx context.Context, name, code string, decimals int) (defined admin.OwnCurrency, err error) {
+	c := admin.OwnCurrency{Code: code, Decimals: decimals}
+	err = o.Call(ctx, http.MethodPost, ledgersPath+"/"+url.PathEscape(name)+"/currencies", c, &defined)
+	return defined, err
+}
+
+// PrintCurrency says what was defined.
+func PrintCurrency(out io.Writer, c admin.OwnCurrency) error {
+	_, err := fmt.Fprintf(out, "%s has %d decimals\n", c.Code, c.Decimals)
 	return err
 }
 

@@ -62,9 +62,9 @@ func Describe(r store.Reader, a ledger.Account) Account {
 
 // Tagged visits by name the accounts of a ledger whose metadata has all of some pairs, at least one.
 // It yields a zero account for one that has only the first.
-func Tagged(r store.Reader, name string, tags []store.Bytes16, after store.Cursor) iter.Seq2[store.Cursor, ledger.Account] {
+func Tagged(order store.Order, r store.Reader, name string, tags []store.Bytes16, after store.Cursor) iter.Seq2[store.Cursor, ledger.Account] {
 	return func(yield func(store.Cursor, ledger.Account) bool) {
-		for at, tag := range accountTags.Scan(r, tags[0], after) {
+		for at, tag := range accountTags.ScanIn(order, r, tags[0], after) {
 			a, _ := ledger.Named(r, name, tag.Name)
 			if t, _ := accountTexts.Get(r, a.ID); !t.Texts.have(tags) {
 				a = ledger.Account{}
@@ -80,7 +80,7 @@ func (t *Texts) have(tags []store.Bytes16) bool {
 	return !slices.ContainsFunc(tags, func(tag store.Bytes16) bool { return !slices.Contains(t.Tags, tag) })
 }
 
-// Unlimited is the overdraft of an account without a limit.
+// Unlimited is the overdraft or the ceiling of an account without that limit.
 const Unlimited ledger.Amount = -1
 
 // UsualOverdraft is that of a new account for which none is given.
@@ -108,14 +108,39 @@ func setOverdraft(a *ledger.Account, overdraft ledger.Amount) {
 	}
 }
 
+// CeilingOf is the highest balance to which an account may be raised.
+func CeilingOf(a *ledger.Account) ledger.Amount {
+	if a.Flags&ledger.Capped == 0 {
+		return Unlimited
+	}
+	return a.Ceiling
+}
+
+func setCeiling(a *ledger.Account, ceiling ledger.Amount) {
+	a.Flags &^= ledger.Capped
+	a.Ceiling = 0
+	if ceiling != Unlimited {
+		a.Flags |= ledger.Capped
+		a.Ceiling = ceiling
+	}
+}
+
 // Opening is the input of OpenAccount.
 type Opening struct {
-	Name      string        `cbor:"1,keyasint"`
-	Kind      ledger.Kind   `cbor:"2,keyasint"`
-	Currency  string        `cbor:"3,keyasint"`
-	Overdraft ledger.Amount `cbor:"4,keyasint,omitempty"`
-	Texts     Texts         `cbor:"5,keyasint,omitempty"`
-	Frozen    bool          `cbor:"6,keyasint,omitempty" since:"3"` // from the start, so that nothing leaves it during an import
+	Name      string         `cbor:"1,keyasint"`
+	Kind      ledger.Kind    `cbor:"2,keyasint"`
+	Currency  string         `cbor:"3,keyasint"`
+	Overdraft ledger.Amount  `cbor:"4,keyasint,omitempty"`
+	Texts     Texts          `cbor:"5,keyasint,omitempty"`
+	Frozen    bool           `cbor:"6,keyasint,omitempty" since:"3"` // from the start, so that nothing leaves it during an import
+	Ceiling   *ledger.Amount `cbor:"7,keyasint,omitempty" since:"3"` // nil for none
+}
+
+func (o *Opening) ceiling() ledger.Amount {
+	if o.Ceiling == nil {
+		return Unlimited
+	}
+	return *o.Ceiling
 }
 
 // openingEntry is the kind of the entry that tells auditors the name and type of an account.
@@ -137,7 +162,7 @@ func openAccount(ctx *fsm.Context, c Opening) (Account, error) {
 func openIn(ctx *fsm.Context, name string, c Opening) (Account, error) {
 	if a, exists := ledger.Named(ctx, name, c.Name); exists {
 		t, _ := accountTexts.Get(ctx, a.ID)
-		sameTerms := a.Kind == c.Kind && a.Currency == c.Currency && OverdraftOf(&a) == c.Overdraft
+		sameTerms := a.Kind == c.Kind && a.Currency == c.Currency && OverdraftOf(&a) == c.Overdraft && CeilingOf(&a) == c.ceiling()
 		if !sameTerms || !slices.Equal(t.Texts.Tags, c.Texts.Tags) {
 			return Account{}, ErrAccountExists.With(field("name"))
 		}
@@ -154,6 +179,7 @@ func openIn(ctx *fsm.Context, name string, c Opening) (Account, error) {
 		a.Flags = ledger.Frozen
 	}
 	setOverdraft(&a, c.Overdraft)
+	setCeiling(&a, c.ceiling())
 	a = ledger.OpenNamed(ctx, c.Name, a)
 	setTexts(ctx, a.ID, c.Name, c.Texts)
 	_, err := ledger.Post(ctx, &ledger.Transaction{Tenant: name, Module: Platform, Kind: openingEntry, Currency: c.Currency, Private: []ledger.Member{
@@ -182,35 +208,48 @@ func setTexts(ctx *fsm.Context, id store.ID, name string, texts Texts) {
 
 // Change is the input of ChangeAccount. What is not set stays as it is.
 type Change struct {
-	Name         string        `cbor:"1,keyasint"`
-	SetStatus    bool          `cbor:"2,keyasint,omitempty"`
-	Status       ledger.Flags  `cbor:"3,keyasint,omitempty"` // Frozen, Closed or neither
-	SetOverdraft bool          `cbor:"4,keyasint,omitempty"`
-	Overdraft    ledger.Amount `cbor:"5,keyasint,omitempty"`
-	SetTexts     bool          `cbor:"6,keyasint,omitempty"`
-	Texts        Texts         `cbor:"7,keyasint,omitempty"`
+	Name         string         `cbor:"1,keyasint"`
+	SetStatus    bool           `cbor:"2,keyasint,omitempty"`
+	Status       ledger.Flags   `cbor:"3,keyasint,omitempty"` // Frozen, Closed or neither
+	SetOverdraft bool           `cbor:"4,keyasint,omitempty"`
+	Overdraft    ledger.Amount  `cbor:"5,keyasint,omitempty"`
+	SetTexts     bool           `cbor:"6,keyasint,omitempty"`
+	Texts        Texts          `cbor:"7,keyasint,omitempty"`
+	Ceiling      *ledger.Amount `cbor:"8,keyasint,omitempty" since:"3"` // it may be Unlimited
 }
 
-// ChangeAccount sets status, overdraft or metadata. A lower overdraft may leave the account beyond
+// ChangeAccount sets status, limits or metadata. A lower limit may leave the account beyond
 // it, and a closed account can be opened again.
 var ChangeAccount = fsm.Command[Change, Account]{
 	Name: "book.change_account/1", Since: 2, Rejects: fsm.Rejections{ErrReadOnly, ErrNoAccount, ledger.ErrNotEmpty},
 }
 
-func changeAccount(ctx *fsm.Context, c Change) (Account, error) {
+// writableAccount returns an account of the acting key's ledger.
+func writableAccount(ctx *fsm.Context, account string) (ledger.Account, error) {
 	name, err := writing(ctx)
 	if err != nil {
-		return Account{}, err
+		return ledger.Account{}, err
 	}
-	a, ok := ledger.Named(ctx, name, c.Name)
+	a, ok := ledger.Named(ctx, name, account)
 	if !ok {
-		return Account{}, ErrNoAccount.With(field("name"), fsm.Text("account", c.Name))
+		return a, ErrNoAccount.With(field("name"), fsm.Text("account", account))
+	}
+	return a, nil
+}
+
+func changeAccount(ctx *fsm.Context, c Change) (Account, error) {
+	a, err := writableAccount(ctx, c.Name)
+	if err != nil {
+		return Account{}, err
 	}
 	if statuses := ledger.Frozen | ledger.Closed; c.SetStatus {
 		a.Flags = a.Flags&^statuses | c.Status&statuses
 	}
 	if c.SetOverdraft {
 		setOverdraft(&a, c.Overdraft)
+	}
+	if c.Ceiling != nil {
+		setCeiling(&a, *c.Ceiling)
 	}
 	if a.Flags&ledger.Closed != 0 {
 		if err := checkNoHoldPays(ctx, a.ID, c.Name); err != nil {

@@ -10,6 +10,7 @@ import (
 type Batch struct {
 	Drafts []Draft `cbor:"1,keyasint"`
 	Atomic bool    `cbor:"2,keyasint,omitempty"`
+	Full   bool    `cbor:"3,keyasint,omitempty" since:"3"` // each result has all that Post returns
 }
 
 // Result is what has become of one draft of a batch.
@@ -17,7 +18,9 @@ type Result struct {
 	ID       string         `cbor:"1,keyasint,omitempty"`
 	Repeated bool           `cbor:"2,keyasint,omitempty"`
 	Refusal  *fsm.Rejection `cbor:"3,keyasint,omitempty"`
-	Place    uint64         `cbor:"4,keyasint,omitempty"` // of its draft
+	Place    uint64         `cbor:"4,keyasint,omitempty"`           // of its draft
+	Booked   *Booked        `cbor:"5,keyasint,omitempty" since:"3"` // in a batch that is Full
+	Replayed bool           `cbor:"6,keyasint,omitempty" since:"3"` // its Once was known, and this is the result of that time
 }
 
 // Results is the result of PostBatch. It is remembered for a day, so it keeps only eight bytes for a
@@ -25,7 +28,7 @@ type Result struct {
 type Results struct {
 	First  uint64   `cbor:"1,keyasint,omitempty"` // index of the first new entry
 	Tags   []byte   `cbor:"2,keyasint,omitempty"` // of the ids of the new transactions
-	Others []Result `cbor:"3,keyasint,omitempty"` // of the drafts that were repeated or refused
+	Others []Result `cbor:"3,keyasint,omitempty"` // of the drafts that were repeated, replayed or refused, or of all if the batch is Full
 }
 
 const tagBytes = 8
@@ -48,21 +51,25 @@ func (r Results) Rows() []Result {
 
 // PostBatch books drafts in their order, each on the balances that those before it have left. An
 // atomic batch is refused as its first refused draft is, with the detail "index".
-var PostBatch = fsm.Command[Batch, Results]{Name: "book.post_batch/1", Since: 2, Rejects: postingRejections}
+var PostBatch = fsm.Command[Batch, Results]{Name: "book.post_batch/1", Since: 2, Rejects: postingRejections.And(fsm.ErrKeyReused)}
 
 func postBatch(ctx *fsm.Context, b Batch) (Results, error) {
 	results := Results{First: ledger.Size(ctx)}
 	err := withClerk(ctx, func(c *clerk) error {
 		for i := range b.Drafts {
-			done, err := c.book(&b.Drafts[i], ledger.Transaction{})
+			done, replayed, err := c.row(&b.Drafts[i], b.Full)
 			refusal, refused := fsm.AsRejection(err)
 			if refused && b.Atomic {
 				return refusal.With(fsm.Number("index", int64(i)))
 			} else if err != nil && !refused {
 				return err
 			}
-			if refused || done.Repeated {
-				results.Others = append(results.Others, Result{ID: done.ID, Repeated: done.Repeated, Refusal: refusal, Place: uint64(i)})
+			if b.Full && !refused {
+				results.Others = append(results.Others, Result{Repeated: done.Repeated, Place: uint64(i), Booked: new(done), Replayed: replayed})
+				continue
+			}
+			if refused || done.Repeated || replayed {
+				results.Others = append(results.Others, Result{ID: done.ID, Repeated: done.Repeated, Refusal: refusal, Place: uint64(i), Replayed: replayed})
 				continue
 			}
 			_, _, tag, _ := ledgerchain.ParseTransactionID(done.ID)
@@ -71,4 +78,26 @@ func postBatch(ctx *fsm.Context, b Batch) (Results, error) {
 		return nil
 	})
 	return results, err
+}
+
+// row books one draft of a batch, unless its Once is known. Like a request, a draft that was refused can be tried again.
+func (c *clerk) row(d *Draft, full bool) (done Booked, replayed bool, err error) {
+	if d.Once == nil && full {
+		done, err = c.post(d)
+		return done, false, err
+	}
+	if d.Once == nil {
+		done, err = c.book(d, ledger.Transaction{})
+		return done, false, err
+	}
+	kept := new(Booked)
+	replayed, err = c.ctx.Recall(d.Once, kept)
+	if replayed || err != nil {
+		return *kept, replayed, err
+	}
+	*kept, err = c.post(d)
+	if err == nil {
+		c.ctx.Remember(d.Once, kept)
+	}
+	return *kept, false, err
 }

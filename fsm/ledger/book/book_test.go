@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"coffer/fsm"
 	"coffer/fsm/audit/seal"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
@@ -14,7 +15,7 @@ import (
 )
 
 func found(v *store.View, want book.Filter) (ids []string) {
-	want.Through = ledger.LastDay
+	want.Span = book.Days(0, ledger.LastDay, store.Ascending)
 	for _, f := range book.Search(v, want) {
 		if f != nil {
 			ids = append(ids, f.TransactionID())
@@ -44,7 +45,7 @@ func TestOneLedgerNeverSeesAnothers(t *testing.T) {
 	b.Read(func(v *store.View) {
 		b.Equal(found(v, book.Filter{Ledger: "sho"}), []string{second.paid.ID})
 		b.Equal(len(found(v, book.Filter{Ledger: "sho", Reference: "mine"}))+len(found(v, book.Filter{Ledger: "sho", Tags: texts.Tags})), 0)
-		for _, a := range book.Tagged(v, "sho", texts.Tags, nil) {
+		for _, a := range book.Tagged(store.Ascending, v, "sho", texts.Tags, nil) {
 			b.Equal(a.ID, store.ID(""))
 		}
 		for _, h := range ledger.Holds(v, "sho", "", nil) {
@@ -73,7 +74,7 @@ func TestErasingATransactionTakesOnlyItsTexts(t *testing.T) {
 	s.Equal(fsmtest.Must(s.Machine, book.Post, d).First, want)
 	var opening string
 	s.Read(func(v *store.View) {
-		for range book.Search(v, book.Filter{Ledger: "shop", Tags: tags[1:], Through: ledger.LastDay}) {
+		for range book.Search(v, book.Filter{Ledger: "shop", Tags: tags[1:], Span: book.Days(0, ledger.LastDay, store.Ascending)}) {
 			t.Error("the hash of its metadata is still stored")
 		}
 		bob, _ := ledger.Named(v, "shop", "bob")
@@ -83,6 +84,30 @@ func TestErasingATransactionTakesOnlyItsTexts(t *testing.T) {
 	audited(s.Bank)
 	s.As(bank.Root)
 	_ = fsmtest.Rejects(s.Machine, seal.EraseOpenings, seal.Erasure{Entries: []string{opening}}, seal.ErrNeeded)
+}
+
+func TestErasingATransactionTakesItsLaterMetadataFromSearchAndEvents(t *testing.T) {
+	s := openShop(bank.New(t, fsmtest.Options{}), "shop")
+	annotate := func(read, sealed string, tag byte) {
+		fsmtest.Must(s.Machine, book.AnnotateTransaction, book.Annotation{Of: s.paid.ID, Read: book.Stamp(read), Texts: book.Texts{Sealed: sealed, Tags: []store.Bytes16{{tag}}}})
+	}
+	annotate("", "first", 1)
+	annotate("first", "second", 2)
+	s.Erase(s.paid.Entry)
+	annotate("", "third", 3)
+	s.Read(func(v *store.View) {
+		l, _ := book.Find(v, "shop")
+		var texts []string
+		for e := range book.Events(v, l, 0) {
+			if e.Type == book.TransactionUpdated {
+				texts = append(texts, e.Transaction(v).Texts)
+			}
+		}
+		s.Equal(texts, []string{"", "", "third"})
+		for range book.Search(v, book.Filter{Ledger: "shop", Tags: []store.Bytes16{{2}}, Span: book.Days(0, ledger.LastDay, store.Ascending)}) {
+			t.Error("the hash of erased metadata is still stored")
+		}
+	})
 }
 
 func TestAccountsAreListedByPrefix(t *testing.T) {
@@ -103,6 +128,11 @@ func TestAccountsAreListedByPrefix(t *testing.T) {
 				}
 			}
 			b.Equal([]any{prefix, got}, []any{prefix, want})
+			got = nil
+			for _, a := range ledger.AccountsIn(store.Descending, v, "shop", prefix, nil) {
+				got = append(got, ledger.NameOf(v, a.ID))
+			}
+			b.Equal([]any{prefix, got}, []any{prefix, reversed(want)})
 		}
 	})
 }
@@ -121,5 +151,43 @@ func TestTheEventsOfABuiltInLedgerAreItsTransactions(t *testing.T) {
 		b.Equal(len(all), 2)
 		b.Equal([]uint64{all[0].Height, all[1].Height}, []uint64{1, ledger.Size(v)})
 		b.Equal(slices.Collect(book.Events(v, l, all[0].At)), all[1:])
+	})
+}
+
+func TestABuiltInLedgerIsListedBackwardToo(t *testing.T) {
+	b := bank.New(t, fsmtest.Options{})
+	b.Register("ann@example.org")
+	for _, name := range []string{"first", "second", "third"} {
+		b.Open("KZT", name, 10)
+	}
+	b.Read(func(v *store.View) {
+		for _, prefix := range []string{"", "c", "customers", "customers:", "customers:wal_", "funding:", "funding:K"} {
+			in := func(order store.Order) []ledger.Account {
+				return paged(func(after store.Cursor) func(func(store.Cursor, ledger.Account) bool) {
+					return ledger.AccountsIn(order, v, identity.AEVION, prefix, after)
+				})
+			}
+			b.Equal(len(in(store.Ascending)) > 0, true)
+			b.Equal(in(store.Descending), reversed(in(store.Ascending)))
+		}
+	})
+}
+
+func TestWhatVersion3AddsWaitsUntilItIsInForce(t *testing.T) {
+	s := openShop(bank.New(t, fsmtest.Options{Version: 2}), "shop")
+	one, zero := []book.Posting{move("ann", "bob", 1)}, new(ledger.Amount)
+	for _, d := range []book.Draft{
+		{Postings: one, Force: true}, {Postings: one, Bounds: []book.Bound{{Account: "bob"}}}, {Postings: one, Once: new(fsm.Once)},
+		{Postings: []book.Posting{{Debit: "ann", Credit: "bob", Amount: 1, UpTo: true}}},
+	} {
+		_ = fsmtest.Rejects(s.Machine, book.PostBatch, book.Batch{Drafts: []book.Draft{d}}, fsm.ErrNotFinalized)
+	}
+	_ = fsmtest.Rejects(s.Machine, book.OpenAccount, book.Opening{Name: "eve", Kind: ledger.Asset, Currency: "EUR", Ceiling: zero}, fsm.ErrNotFinalized)
+	_ = fsmtest.Rejects(s.Machine, book.ChangeAccount, book.Change{Name: "ann", Ceiling: zero}, fsm.ErrNotFinalized)
+	_ = fsmtest.Rejects(s.Machine, book.CaptureHold, book.Capture{ID: s.hold, Reference: reference("r", 1)}, fsm.ErrNotFinalized)
+	reversal := fsmtest.Must(s.Machine, book.Reverse, book.Reversal{ID: s.paid.ID, Force: true})
+	s.Read(func(v *store.View) {
+		f, _ := book.FindEntry(v, "shop", reversal.ID)
+		s.Equal(f.PrivateText("force"), "")
 	})
 }

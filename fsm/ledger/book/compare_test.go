@@ -15,9 +15,9 @@ func (t *trial) compareBalances(v *store.View) {
 	t.Equal(ledger.Size(v), *t.height)
 	for name, want := range t.accounts {
 		a, _ := ledger.Named(v, t.name, name)
-		got := [...]ledger.Amount{a.Signed(a.Balance()), a.Free(), book.OverdraftOf(&a), ledger.Amount(a.Flags & (ledger.Frozen | ledger.Closed))}
-		if want := [...]ledger.Amount{t.balance(name), t.balance(name) - t.held(name), want.overdraft, ledger.Amount(want.status)}; got != want {
-			t.Fatalf("%s of %s has balance, available, overdraft and status %v, the model %v", name, t.name, got, want)
+		got := [...]ledger.Amount{a.Signed(a.Balance()), a.Free(), book.OverdraftOf(&a), ledger.Amount(a.Flags & (ledger.Frozen | ledger.Closed)), book.CeilingOf(&a)}
+		if want := [...]ledger.Amount{t.balance(name), t.balance(name) - t.held(name), want.overdraft, ledger.Amount(want.status), want.ceiling}; got != want {
+			t.Fatalf("%s of %s has balance, available, overdraft, status and ceiling %v, the model %v", name, t.name, got, want)
 		}
 	}
 }
@@ -43,7 +43,8 @@ func (t *trial) compareHistory(v *store.View) {
 		for range 6 {
 			after, through := t.span()
 			t.compareLines(v, &a, name, sorted, after, through)
-			t.compareSearch(v, name, sorted, book.Filter{Ledger: t.name, Account: pick(t.random, &a, nil), After: after, Through: through})
+			t.compareSearch(v, name, sorted, book.Filter{Ledger: t.name, Account: pick(t.random, &a, nil), Span: book.Days(0, through, store.Ascending).Past(after)})
+			t.compareBackward(v, &a, name, sorted)
 		}
 	}
 	for _, b := range t.bookings {
@@ -64,6 +65,9 @@ func (t *trial) compareHistory(v *store.View) {
 	}
 	same(t, "holds", holds, wanted)
 	t.compareEvents(v)
+	for range 4 {
+		t.compareLists(v)
+	}
 }
 
 // span begins at a booking, beside one, or at the start of a day.
@@ -110,11 +114,12 @@ func (t *trial) compareSearch(v *store.View, name string, sorted []*booking, fil
 		filter.Reference = pick(t.random, sorted...).Reference
 	}
 	var journal, found, want []ledger.Position
+	after, through := filter.Span.After, filter.Span.Before.Day-1
 	for _, b := range sorted {
-		if comparePositions(b.at, filter.After) <= 0 || b.Day > filter.Through {
+		if comparePositions(b.at, after) <= 0 || b.Day > through {
 			continue
 		}
-		lacks := func(tag store.Bytes16) bool { return !slices.Contains(b.draft.Texts.Tags, tag) }
+		lacks := func(tag store.Bytes16) bool { return !slices.Contains(b.tags, tag) }
 		if journal = append(journal, b.at); (filter.Account == nil || netOf(b.Postings, name) != 0) &&
 			(filter.Reference == "" || filter.Reference == b.Reference) && !slices.ContainsFunc(filter.Tags, lacks) {
 			want = append(want, b.at)
@@ -125,7 +130,7 @@ func (t *trial) compareSearch(v *store.View, name string, sorted []*booking, fil
 			found = append(found, at)
 		}
 	}
-	same(t, "journal", slices.Collect(ledger.Journal(v, t.name, filter.After, filter.Through)), journal)
+	same(t, "journal", slices.Collect(ledger.Journal(v, t.name, after, through)), journal)
 	same(t, fmt.Sprintf("search for %+v", filter), found, want)
 }
 
@@ -139,6 +144,11 @@ func (t *trial) compareEvents(v *store.View) {
 	}
 	all, times := read(0)
 	same(t, "events", all, t.events)
+	var bodies []string
+	for e := range book.Events(v, l, 0) {
+		bodies = append(bodies, bodyOf(v, &e))
+	}
+	same(t, "bodies of events", bodies, t.bodies)
 	seen := t.random.IntN(len(all))
 	rest, _ := read(times[seen])
 	same(t, "later events", rest, t.events[seen+1:])

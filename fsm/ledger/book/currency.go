@@ -65,6 +65,22 @@ func defineCurrency(ctx *fsm.Context, c Currency) (_ Defined, err error) {
 	if err != nil {
 		return Defined{}, err
 	}
+	return define(ctx, c)
+}
+
+// DefineCurrencyIn is DefineCurrency for an operator, who names the ledger.
+var DefineCurrencyIn = fsm.Command[Currency, Defined]{
+	Name: "book.define_currency_in/1", Since: 3, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoLedger, ErrReadOnly, ErrCurrencyExists},
+}
+
+func defineCurrencyIn(ctx *fsm.Context, c Currency) (Defined, error) {
+	if err := mayImport(ctx, c.Ledger); err != nil {
+		return Defined{}, err
+	}
+	return define(ctx, c)
+}
+
+func define(ctx *fsm.Context, c Currency) (Defined, error) {
 	decimals, known := Decimals(ctx, c.Ledger, c.Code)
 	if known && int64(decimals) != c.Decimals {
 		return Defined{}, ErrCurrencyExists.With(field("decimals"), fsm.Number("decimals", int64(decimals)))

@@ -126,12 +126,11 @@ func heightsOf(r store.Reader, name string, above uint64) iter.Seq[uint64] {
 func EraseTexts(ctx *fsm.Context, index uint64) bool {
 	f := ledger.FactAt(ctx, index)
 	d, own := detailsOf(ctx, &f)
+	eraseRevisions(ctx, &f)
 	if d.Texts.Sealed == "" && len(d.Texts.Tags) == 0 {
 		return own
 	}
-	for _, tag := range d.Texts.Tags {
-		transactionTags.Delete(ctx, (&transactionTag{tag, f.Day(ctx), index + 1}).key())
-	}
+	retag(ctx, &f, d.Texts.Tags, nil)
 	number, _ := detailsNumber(ctx, index+1)
 	d.Texts = Texts{}
 	allDetails.Rewrite(ctx, number, store.Encode(&d))

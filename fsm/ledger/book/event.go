@@ -1,6 +1,7 @@
 package book
 
 import (
+	"cmp"
 	"iter"
 	"math"
 
@@ -23,10 +24,15 @@ const (
 	HoldCaptured // also in part
 	HoldReleased
 	HoldExpired
+	HoldAdjusted
+	TransactionUpdated
 )
 
 // EventNames are the names of the types for clients.
-var EventNames = [...]string{"transaction.created", "account.created", "account.updated", "hold.created", "hold.captured", "hold.released", "hold.expired"}
+var EventNames = [...]string{
+	"transaction.created", "account.created", "account.updated", "hold.created", "hold.captured", "hold.released", "hold.expired",
+	"hold.adjusted", "transaction.updated",
+}
 
 // Event is one change of a ledger. That of a transaction is not stored, because its entry says it all.
 type Event struct {
@@ -40,6 +46,8 @@ type Event struct {
 	Status ledger.HoldStatus `cbor:"11,keyasint,omitempty"`
 
 	Left *AccountState `cbor:"12,keyasint,omitempty" since:"3"` // of the account afterwards
+	// Terms are those of the hold afterwards, once it has been adjusted.
+	Terms *Terms `cbor:"13,keyasint,omitempty" since:"3"`
 }
 
 // AccountState is all that can change of an account.
@@ -50,6 +58,7 @@ type AccountState struct {
 	Credits     ledger.Amount `cbor:"4,keyasint,omitempty"`
 	Pending     ledger.Amount `cbor:"5,keyasint,omitempty"`
 	Texts       string        `cbor:"6,keyasint,omitempty"` // sealed
+	Ceiling     ledger.Amount `cbor:"7,keyasint,omitempty"`
 }
 
 type eventKey = store.Pair[store.Text, store.Time]
@@ -68,7 +77,7 @@ func record(ctx *fsm.Context, e Event) {
 // recordAccount stores the account with its event, so that later changes and postings need not keep any history.
 func recordAccount(ctx *fsm.Context, what EventType, a *Account) {
 	s := &a.State
-	left := AccountState{Flags: s.Flags, CreditLimit: s.CreditLimit, Debits: s.Debits, Credits: s.Credits, Pending: s.Pending, Texts: a.Texts}
+	left := AccountState{Flags: s.Flags, CreditLimit: s.CreditLimit, Debits: s.Debits, Credits: s.Credits, Pending: s.Pending, Texts: a.Texts, Ceiling: s.Ceiling}
 	record(ctx, Event{Ledger: s.Tenant, At: ctx.Tick(), Type: what, Subject: s.ID, Left: &left})
 }
 
@@ -136,6 +145,12 @@ func (e *Event) Hold(r store.Reader) ledger.Hold {
 	h, _ := ledger.HoldOf(r, e.Subject)
 	h.Taken = e.Taken
 	h.Status = e.Status
+	more, _ := holdDetails.Get(r, h.ID)
+	terms := cmp.Or(e.Terms, &more.Placed)
+	if terms.Amount != 0 {
+		h.Amount = terms.Amount
+		h.ExpiresAt = terms.ExpiresAt
+	}
 	return h
 }
 
@@ -153,16 +168,26 @@ func (e *Event) Account(r store.Reader) Account {
 	}
 	a.State = ledger.Account{
 		ID: now.ID, Code: now.Code, Currency: now.Currency, Kind: now.Kind, Tenant: now.Tenant,
-		Flags: left.Flags, CreditLimit: left.CreditLimit, Debits: left.Debits, Credits: left.Credits, Pending: left.Pending,
+		Flags: left.Flags, CreditLimit: left.CreditLimit, Debits: left.Debits, Credits: left.Credits, Pending: left.Pending, Ceiling: left.Ceiling,
 	}
 	a.Texts = left.Texts
 	return a
 }
 
-// Transaction returns the transaction of an event as it was booked, which was before any reversal of it.
+// Transaction returns the transaction of an event as that has left it.
 func (e *Event) Transaction(r store.Reader) Transaction {
 	f := ledger.FactAt(r, e.Height-1)
-	t := TransactionOf(r, &f)
-	t.ReversedBy = ""
+	t := asBooked(r, &f)
+	if e.Type == TransactionCreated {
+		t.ReversedBy = ""
+		return t
+	}
+	t.Texts = revisedAt(r, e.Height, e.At).Sealed
+	if reversed, ok := reversals.Get(r, store.Uint64(e.Height)); ok {
+		reversal, _ := ledgerchain.EntryAt(r, reversed.By-1)
+		if store.Time(reversal.Time) > e.At {
+			t.ReversedBy = ""
+		}
+	}
 	return t
 }

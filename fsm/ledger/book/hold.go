@@ -13,9 +13,10 @@ import (
 type Hold struct {
 	State       ledger.Hold `cbor:"1,keyasint"`
 	Debit       string      `cbor:"2,keyasint"`
-	Credit      string      `cbor:"3,keyasint,omitempty"` // none in a built-in ledger
-	Transaction string      `cbor:"4,keyasint,omitempty"` // of the capture that returns it
-	Repeated    bool        `cbor:"5,keyasint,omitempty"` // PlaceHold has found it
+	Credit      string      `cbor:"3,keyasint,omitempty"`           // none in a built-in ledger
+	Transaction string      `cbor:"4,keyasint,omitempty"`           // of the capture that returns it
+	Repeated    bool        `cbor:"5,keyasint,omitempty"`           // its reference was known
+	Texts       string      `cbor:"6,keyasint,omitempty" since:"3"` // sealed
 }
 
 // Rejections of holds.
@@ -24,11 +25,13 @@ var (
 	ErrExceedsHold = fsm.Reject(fsm.Conflict, "exceeds_hold")
 )
 
-// DescribeHold adds the names to a hold.
+// DescribeHold adds names and texts to a hold.
 func DescribeHold(r store.Reader, h ledger.Hold) Hold {
 	named := Hold{State: h, Debit: ledger.NameOf(r, h.Account)}
 	if h.Credit != "" {
 		named.Credit = ledger.NameOf(r, h.Credit)
+		more, _ := holdDetails.Get(r, h.ID)
+		named.Texts = more.Texts.Sealed
 	}
 	return named
 }
@@ -47,6 +50,7 @@ type Placing struct {
 	Posting   Posting    `cbor:"1,keyasint"`
 	ExpiresAt store.Time `cbor:"2,keyasint,omitempty"`
 	Reference Reference  `cbor:"3,keyasint,omitempty"`
+	Texts     Texts      `cbor:"4,keyasint,omitempty" since:"3"`
 }
 
 // PlaceHold reserves money on an account that grows by credits. A repetition returns the first hold as it is now.
@@ -67,7 +71,7 @@ func placeHold(ctx *fsm.Context, p Placing) (Hold, error) {
 		}
 		if used {
 			h, _ = ledger.HoldOf(ctx, u.Hold)
-			return Hold{State: h, Debit: p.Posting.Debit, Credit: p.Posting.Credit, Repeated: true}, nil
+			return Hold{State: h, Debit: p.Posting.Debit, Credit: p.Posting.Credit, Repeated: true, Texts: p.Texts.Sealed}, nil
 		}
 	}
 	debit, credit, err := (&clerk{ctx: ctx, ledger: name}).sides(&p.Posting)
@@ -90,13 +94,18 @@ func placeHold(ctx *fsm.Context, p Placing) (Hold, error) {
 	if p.Reference.Text != "" {
 		references.Put(ctx, used{Ledger: name, Reference: p.Reference, Hold: h.ID})
 	}
+	keepHoldTexts(ctx, &h, p.Texts)
 	recordHold(ctx, HoldCreated, h, 0)
-	return Hold{State: h, Debit: p.Posting.Debit, Credit: p.Posting.Credit}, nil
+	return Hold{State: h, Debit: p.Posting.Debit, Credit: p.Posting.Credit, Texts: p.Texts.Sealed}, nil
 }
 
 func recordHold(ctx *fsm.Context, what EventType, h ledger.Hold, height uint64) {
 	trackPayee(ctx, &h)
-	record(ctx, Event{Ledger: h.Tenant, At: ctx.Tick(), Type: what, Subject: h.ID, Height: height, Taken: h.Taken, Status: h.Status})
+	e := Event{Ledger: h.Tenant, At: ctx.Tick(), Type: what, Subject: h.ID, Height: height, Taken: h.Taken, Status: h.Status}
+	if more, _ := holdDetails.Get(ctx, h.ID); more.Placed.Amount != 0 {
+		e.Terms = &Terms{Amount: h.Amount, ExpiresAt: h.ExpiresAt}
+	}
+	record(ctx, e)
 }
 
 func holdExpired(ctx *fsm.Context, h ledger.Hold) error {
@@ -123,21 +132,48 @@ func openHold(ctx *fsm.Context, id store.ID) (ledger.Hold, error) {
 
 // Capture is the input of CaptureHold. Without postings and amount it takes all that remains.
 type Capture struct {
-	ID       store.ID      `cbor:"1,keyasint"`
-	Amount   ledger.Amount `cbor:"2,keyasint,omitempty"`
-	Postings []Posting     `cbor:"3,keyasint,omitempty"` // which all debit the held account
-	Partial  bool          `cbor:"4,keyasint,omitempty"` // the rest stays held
-	Texts    Texts         `cbor:"5,keyasint,omitempty"`
-	Offset   Offset        `cbor:"6,keyasint,omitempty"`
+	ID        store.ID      `cbor:"1,keyasint"`
+	Amount    ledger.Amount `cbor:"2,keyasint,omitempty"`
+	Postings  []Posting     `cbor:"3,keyasint,omitempty"` // which all debit the held account
+	Partial   bool          `cbor:"4,keyasint,omitempty"` // the rest stays held
+	Texts     Texts         `cbor:"5,keyasint,omitempty"`
+	Offset    Offset        `cbor:"6,keyasint,omitempty"`
+	Reference Reference     `cbor:"7,keyasint,omitempty" since:"3"` // of the transaction
+	Day       ledger.Day    `cbor:"8,keyasint,omitempty" since:"3"` // today unless it is set
 }
 
-// CaptureHold posts held money today. It passes the limit and the freeze of the held account only.
+// CaptureHold posts held money. It passes the limit and the freeze of the held account only.
+// A repetition returns the hold as it is now, with the first transaction.
 var CaptureHold = fsm.Command[Capture, Hold]{Name: "book.capture_hold/1", Since: 2, Rejects: fsm.Rejections{
-	ErrReadOnly, ledger.ErrNoHold, ErrHoldEnded, ErrExceedsHold, ErrInvalid, ErrNoAccount,
-	ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge,
+	ErrReadOnly, ledger.ErrNoHold, ErrHoldEnded, ErrExceedsHold, ErrInvalid, ErrNoAccount, ErrReference, ErrFuture, ErrPeriodClosed,
+	ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge, ledger.ErrCeiling,
 }}
 
+// earlier returns what answers a capture whose reference is known. That may have ended the hold, so it is asked first.
+func (c *Capture) earlier(ctx *fsm.Context) (Hold, error) {
+	name, err := writing(ctx)
+	if err != nil || c.Reference.Text == "" {
+		return Hold{}, err
+	}
+	h, err := FindHold(ctx, name, c.ID)
+	if err != nil {
+		return Hold{}, err
+	}
+	first, err := c.Reference.earlier(ctx, name, c.Day)
+	if first == nil {
+		return Hold{}, err
+	}
+	named := DescribeHold(ctx, h)
+	named.Transaction = first.TransactionID()
+	named.Repeated = true
+	return named, nil
+}
+
 func captureHold(ctx *fsm.Context, c Capture) (Hold, error) {
+	first, err := c.earlier(ctx)
+	if err != nil || first.Repeated {
+		return first, err
+	}
 	h, err := openHold(ctx, c.ID)
 	if err != nil {
 		return Hold{}, err
@@ -145,7 +181,7 @@ func captureHold(ctx *fsm.Context, c Capture) (Hold, error) {
 	named, member, sum := DescribeHold(ctx, h), "postings", ledger.Amount(0)
 	if len(c.Postings) == 0 {
 		member = "amount"
-		c.Postings = []Posting{{named.Debit, named.Credit, cmp.Or(c.Amount, h.Remaining())}}
+		c.Postings = []Posting{{Debit: named.Debit, Credit: named.Credit, Amount: cmp.Or(c.Amount, h.Remaining())}}
 	}
 	for _, p := range c.Postings {
 		sum += p.Amount
@@ -162,7 +198,7 @@ func captureHold(ctx *fsm.Context, c Capture) (Hold, error) {
 	}
 	err = withClerk(ctx, func(books *clerk) error {
 		t := ledger.Transaction{Covered: h.Account, Private: []ledger.Member{ledger.Text(holdMember, string(h.ID))}}
-		done, err := books.book(&Draft{Postings: c.Postings, Texts: c.Texts, Offset: c.Offset}, t)
+		done, err := books.book(&Draft{Postings: c.Postings, Day: c.Day, Reference: c.Reference, Texts: c.Texts, Offset: c.Offset}, t)
 		named.Transaction = done.ID
 		if err == nil {
 			recordHold(ctx, HoldCaptured, named.State, books.height)

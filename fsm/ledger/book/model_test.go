@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/store"
@@ -17,20 +18,30 @@ type model struct {
 	bookings []*booking
 	holds    []*hold
 	events   []event
-	height   *uint64 // of the chain, which all ledgers share
+	named    map[fsm.RequestID]named // by the rows of batches
+	height   *uint64                 // of the chain, which all ledgers share
+}
+
+// named is what a row with an idempotency key has become.
+type named struct {
+	once    fsm.Once
+	booking *booking
 }
 
 type account struct {
 	currency  string
 	sign      ledger.Amount // 1 if it grows by credits, else -1
 	overdraft ledger.Amount
+	ceiling   ledger.Amount
 	status    ledger.Flags
+	texts     book.Texts
 }
 
 type booking struct {
 	book.Transaction
 	at    ledger.Position
 	draft book.Draft
+	tags  []store.Bytes16 // as they are now
 }
 
 type hold struct {
@@ -82,7 +93,34 @@ func when(condition bool, code string) []string {
 func (m *model) against(name string, change ledger.Amount, forced bool) []string {
 	a, bound := m.accounts[name], change < 0 && !forced
 	return slices.Concat(when(a.status == ledger.Closed, "account_closed"), when(bound && a.status == ledger.Frozen, "account_frozen"),
-		when(bound && a.overdraft != book.Unlimited && m.balance(name)-m.held(name)+change < -a.overdraft, "insufficient_funds"))
+		when(bound && a.overdraft != book.Unlimited && m.balance(name)-m.held(name)+change < -a.overdraft, "insufficient_funds"),
+		when(change > 0 && !forced && a.ceiling != book.Unlimited && m.balance(name)+change > a.ceiling, "ceiling_exceeded"))
+}
+
+// fitted finds the amount of each posting that is UpTo by trying one after the other, from the largest down.
+func (m *model) fitted(d book.Draft) (postings []book.Posting, codes []string) {
+	for _, p := range d.Postings {
+		tooMuch := func(name string) bool {
+			a := m.accounts[name]
+			own := a.sign * netOf([]book.Posting{p}, name)
+			change := a.sign*netOf(postings, name) + own
+			if own > 0 {
+				return a.ceiling != book.Unlimited && m.balance(name)+change > a.ceiling
+			}
+			overdrawn := a.overdraft != book.Unlimited && m.balance(name)-m.held(name)+change < -a.overdraft
+			return overdrawn || a.status == ledger.Frozen && !d.Force && change < 0
+		}
+		for p.UpTo && p.Amount > 0 && (tooMuch(p.Debit) || tooMuch(p.Credit)) {
+			p.Amount--
+		}
+		debit, credit := m.accounts[p.Debit], m.accounts[p.Credit]
+		codes = slices.Concat(codes, when(debit.currency != credit.currency, "currency_mismatch"),
+			when(debit.status == ledger.Closed || credit.status == ledger.Closed, "account_closed"))
+		if p.Amount > 0 {
+			postings = append(postings, move(p.Debit, p.Credit, p.Amount))
+		}
+	}
+	return postings, append(codes, when(len(postings) == 0, "insufficient_funds")...)
 }
 
 // earlier returns the booking that a draft repeats, or the refusal of its reference.
@@ -105,21 +143,25 @@ func (m *model) post(d book.Draft, today ledger.Day, forced func(name string) bo
 	if first != nil || codes != nil {
 		return first, codes
 	}
-	b := &booking{Transaction: book.Transaction{Day: cmp.Or(d.Day, today), Postings: d.Postings, Texts: d.Texts.Sealed}, draft: d}
+	b := &booking{Transaction: book.Transaction{Day: cmp.Or(d.Day, today), Texts: d.Texts.Sealed, Forced: d.Force}, draft: d, tags: d.Texts.Tags}
+	d.Postings, codes = m.fitted(d)
+	b.Postings = d.Postings
 	after := func(name string) ledger.Amount {
 		return m.balance(name) + m.accounts[name].sign*netOf(d.Postings, name)
 	}
-	codes = when(b.Day > today, "date_in_future")
+	codes = append(codes, when(b.Day > today, "date_in_future")...)
 	for _, p := range d.Postings {
-		codes = append(codes, when(m.accounts[p.Debit].currency != m.accounts[p.Credit].currency, "currency_mismatch")...)
 		for _, name := range []string{p.Debit, p.Credit} {
 			if balance := (book.Balance{Account: name, Amount: after(name)}); !slices.Contains(b.Balances, balance) {
-				b.Balances, codes = append(b.Balances, balance), append(codes, m.against(name, after(name)-m.balance(name), forced(name))...)
+				b.Balances, codes = append(b.Balances, balance), append(codes, m.against(name, after(name)-m.balance(name), d.Force || forced(name))...)
 			}
 		}
 	}
 	for _, want := range d.Asserts {
 		codes = append(codes, when(after(want.Account) != want.Amount, "assertion_failed")...)
+	}
+	for _, want := range d.Bounds {
+		codes = append(codes, when(after(want.Account) < want.AtLeast || after(want.Account) > want.AtMost, "assertion_failed")...)
 	}
 	if len(codes) > 0 {
 		return nil, codes
@@ -143,7 +185,22 @@ func (m *model) reverse(original *booking, r book.Reversal, today ledger.Day) (*
 	for _, p := range original.Postings {
 		r.Draft.Postings = append(r.Draft.Postings, move(p.Credit, p.Debit, p.Amount))
 	}
-	return m.post(r.Draft, today, func(string) bool { return r.Force })
+	r.Draft.Force = r.Force
+	return m.post(r.Draft, today, unforced)
+}
+
+// row books a draft of a batch, unless its name is known.
+func (m *model) row(d book.Draft, today ledger.Day) (b *booking, replayed bool, codes []string) {
+	once := d.Once
+	d.Once = nil
+	if first, known := m.named[cmp.Or(once, new(fsm.Once)).ID]; known {
+		return first.booking, true, when(first.once != *once, fsm.ErrKeyReused.Code)
+	}
+	b, codes = m.post(d, today, unforced)
+	if once != nil && len(codes) == 0 {
+		m.named[once.ID] = named{*once, b}
+	}
+	return b, false, codes
 }
 
 func (m *model) place(p book.Placing) (*hold, []string) {
@@ -170,6 +227,9 @@ func (h *hold) ended(now store.Time) []string {
 }
 
 func (m *model) capture(h *hold, c book.Capture, now store.Time, today ledger.Day) (*booking, []string) {
+	if first, codes := m.earlier(book.Draft{Reference: c.Reference, Day: c.Day}); first != nil || codes != nil {
+		return first, codes
+	}
 	remaining := h.Posting.Amount - h.taken
 	if len(c.Postings) == 0 {
 		c.Postings = []book.Posting{move(h.Posting.Debit, h.Posting.Credit, cmp.Or(c.Amount, remaining))}
@@ -178,7 +238,7 @@ func (m *model) capture(h *hold, c book.Capture, now store.Time, today ledger.Da
 	if codes := append(h.ended(now), when(sum > remaining, "exceeds_hold")...); len(codes) > 0 {
 		return nil, codes
 	}
-	b, codes := m.post(draft(c.Postings...), today, func(name string) bool { return name == h.Posting.Debit })
+	b, codes := m.post(book.Draft{Postings: c.Postings, Reference: c.Reference, Day: c.Day}, today, func(name string) bool { return name == h.Posting.Debit })
 	if b != nil {
 		status := ledger.Captured
 		if h.taken, b.Hold = h.taken+sum, h.id; c.Partial && sum < remaining {
@@ -187,6 +247,26 @@ func (m *model) capture(h *hold, c book.Capture, now store.Time, today ledger.Da
 		m.note(h, book.HoldCaptured, status, b.at.Height)
 	}
 	return b, codes
+}
+
+func (m *model) adjust(h *hold, a book.Adjustment, now store.Time) []string {
+	amount, expiry := cmp.Or(a.Amount, h.Posting.Amount), h.ExpiresAt
+	if a.SetExpiry {
+		expiry = a.ExpiresAt
+	}
+	codes := slices.Concat(h.ended(now), when(amount < h.taken || expiry != 0 && expiry <= now, "invalid_request"),
+		m.against(h.Posting.Debit, min(h.Posting.Amount-amount, 0), false))
+	if len(codes) > 0 || amount == h.Posting.Amount && expiry == h.ExpiresAt {
+		return codes
+	}
+	h.Posting.Amount = amount
+	h.ExpiresAt = expiry
+	status := ledger.Held
+	if amount == h.taken {
+		status = ledger.Captured
+	}
+	m.note(h, book.HoldAdjusted, status, 0)
+	return nil
 }
 
 func (m *model) change(c book.Change) []string {
@@ -199,6 +279,9 @@ func (m *model) change(c book.Change) []string {
 	}
 	if c.SetOverdraft {
 		m.accounts[c.Name].overdraft = c.Overdraft
+	}
+	if c.Ceiling != nil {
+		m.accounts[c.Name].ceiling = *c.Ceiling
 	}
 	m.events = append(m.events, event{Type: book.AccountUpdated})
 	return nil

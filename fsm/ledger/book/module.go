@@ -14,14 +14,19 @@ import (
 // Module is the domain for the list of all domains.
 func Module() fsm.Module {
 	return fsm.Module{
-		Name:   "book",
-		Tables: []store.Shape{ledgers, keyRates, currencies, accountTexts, accountTags, events, allDetails, pages, reversals, transactionTags, references, permits, periods, blocks, payees, keyPermits},
+		Name: "book",
+		Tables: []store.Shape{
+			ledgers, keyRates, currencies, accountTexts, accountTags, events, allDetails, pages, reversals, transactionTags, references, permits, periods, blocks, payees, keyPermits,
+			revisions, holdDetails, holdTags,
+		},
 		Commands: []fsm.Handler{
 			fsm.Handle(Create, create), fsm.Handle(IssueKey, issueKey), fsm.Handle(RevokeKey, revokeKey), fsm.Handle(AllowKey, allowKey),
 			fsm.Handle(DefineCurrency, defineCurrency), fsm.Handle(OpenAccount, openAccount), fsm.Handle(ChangeAccount, changeAccount),
 			fsm.Handle(Post, post), fsm.Handle(PostBatch, postBatch), fsm.Handle(Reverse, reverse),
 			fsm.Handle(BeginImport, beginImport), fsm.Handle(ImportStep, importStep),
 			fsm.Handle(PlaceHold, placeHold), fsm.Handle(CaptureHold, captureHold), fsm.Handle(ReleaseHold, releaseHold),
+			fsm.Handle(AdjustHold, adjustHold), fsm.Handle(DefineCurrencyIn, defineCurrencyIn),
+			fsm.Handle(AnnotateAccount, annotateAccount), fsm.Handle(AnnotateTransaction, annotateTransaction),
 			fsm.Handle(ClosePeriod, closePeriod), fsm.Handle(HashBalances, hashBalances),
 		},
 		Listens: []fsm.Listener{ledger.HoldExpired.Listen(holdExpired)},

@@ -20,6 +20,7 @@ type Posting struct {
 	Debit  string        `cbor:"1,keyasint"`
 	Credit string        `cbor:"2,keyasint"`
 	Amount ledger.Amount `cbor:"3,keyasint"`
+	UpTo   bool          `cbor:"4,keyasint,omitempty" since:"3"` // in a draft: as much of the amount as fits
 }
 
 // Balance is that of an account, on the side on which it grows.
@@ -36,6 +37,10 @@ type Draft struct {
 	Texts     Texts      `cbor:"4,keyasint,omitempty"`
 	Asserts   []Balance  `cbor:"5,keyasint,omitempty"` // that must hold afterwards
 	Offset    Offset     `cbor:"6,keyasint,omitempty"`
+	Force     bool       `cbor:"7,keyasint,omitempty" since:"3"` // it passes limits and freezes, and its entry says so
+	Bounds    []Bound    `cbor:"8,keyasint,omitempty" since:"3"` // that must hold afterwards
+	// Once makes a draft of a batch count once, as if it were a request of Post with that id.
+	Once *fsm.Once `cbor:"9,keyasint,omitempty" since:"3"`
 }
 
 // Booked is what a draft has become. Of one that is Repeated it has only the ID, and First.
@@ -47,6 +52,7 @@ type Booked struct {
 	Balances []ledger.Amount `cbor:"5,keyasint,omitempty"` // of the accounts, in the order in which the postings first name them
 	Repeated bool            `cbor:"6,keyasint,omitempty"`
 	First    *Transaction    `cbor:"7,keyasint,omitempty"`
+	Amounts  []ledger.Amount `cbor:"8,keyasint,omitempty" since:"3"` // of all postings, if one is UpTo; see Fitted
 }
 
 // Rejections of transactions.
@@ -56,7 +62,7 @@ var (
 
 	postingRejections = fsm.Rejections{
 		ErrReadOnly, ErrNoAccount, ErrReference, ErrFuture, ErrPeriodClosed, ErrAssertion,
-		ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge,
+		ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge, ledger.ErrCeiling,
 	}
 )
 
@@ -65,12 +71,19 @@ var Post = fsm.Command[Draft, Booked]{Name: "book.post/1", Since: 2, Rejects: po
 
 func post(ctx *fsm.Context, d Draft) (done Booked, err error) {
 	err = withClerk(ctx, func(c *clerk) error {
-		done, err = c.book(&d, ledger.Transaction{})
+		done, err = c.post(&d)
 		return err
 	})
+	return done, err
+}
+
+// post is book with the first transaction for a repetition.
+func (c *clerk) post(d *Draft) (Booked, error) {
+	done, err := c.book(d, ledger.Transaction{})
 	if done.Repeated {
-		f, _ := FindEntry(ctx, ctx.Actor.Tenant, done.ID)
-		done.First = new(TransactionOf(ctx, &f))
+		height, _ := ByReference(c.ctx, c.ledger, d.Reference.Text)
+		f := ledger.FactAt(c.ctx, height-1)
+		done.First = new(TransactionOf(c.ctx, &f))
 	}
 	return done, err
 }
@@ -101,22 +114,8 @@ func (c *clerk) book(d *Draft, t ledger.Transaction) (Booked, error) {
 		}
 		t.Private = append(t.Private, ledger.Text(referenceMember, d.Reference.Text))
 	}
-	locked := ledger.LockOf(c.ctx, c.ledger).Through
-	today := max(d.Offset.today(c.ctx), locked+1) // The node that closed may know the zone otherwise.
-	if d.Day != 0 && d.Day <= locked {
-		return Booked{}, closed("date", locked)
-	}
-	t.Day = cmp.Or(d.Day, today)
-	if t.Day > today {
-		return Booked{}, ErrFuture.With(field("date"), fsm.Text("today", today.String()))
-	}
-	if err := c.resolve(d.Postings, &t); err != nil {
-		return Booked{}, err
-	}
-	if err := c.poster.Prepare(&t); err != nil {
-		return Booked{}, blame(err, "postings")
-	}
-	if err := c.assert(d.Asserts); err != nil {
+	amounts, err := c.prepare(d, &t)
+	if err != nil {
 		return Booked{}, err
 	}
 	balances := c.poster.Balances()
@@ -133,7 +132,38 @@ func (c *clerk) book(d *Draft, t ledger.Transaction) (Booked, error) {
 	if d.Reference.Text != "" {
 		references.Put(c.ctx, used{Ledger: c.ledger, Reference: d.Reference, Height: posted.Height})
 	}
-	return Booked{ID: posted.Transaction(0), Entry: posted.Entry(), At: posted.At, Day: t.Day, Balances: balances}, nil
+	return Booked{ID: posted.Transaction(0), Entry: posted.Entry(), At: posted.At, Day: t.Day, Balances: balances, Amounts: amounts}, nil
+}
+
+// prepare judges a draft and leaves it ready to be committed. It returns the amounts if they were fitted.
+func (c *clerk) prepare(d *Draft, t *ledger.Transaction) (amounts []ledger.Amount, err error) {
+	locked := ledger.LockOf(c.ctx, c.ledger).Through
+	today := max(d.Offset.today(c.ctx), locked+1) // The node that closed may know the zone otherwise.
+	if d.Day != 0 && d.Day <= locked {
+		return nil, closed("date", locked)
+	}
+	t.Day = cmp.Or(d.Day, today)
+	if t.Day > today {
+		return nil, ErrFuture.With(field("date"), fsm.Text("today", today.String()))
+	}
+	if d.Force {
+		t.Overdraft = true
+		t.Private = append(t.Private, ledger.Text(forceMember, "true"))
+	}
+	postings := d.Postings
+	if slices.ContainsFunc(postings, isUpTo) {
+		amounts, postings, err = c.fit(postings, d.Force)
+		if err != nil {
+			return nil, err
+		}
+	}
+	if err := c.resolve(postings, t); err != nil {
+		return nil, err
+	}
+	if err := c.poster.Prepare(t); err != nil {
+		return nil, blame(err, "postings")
+	}
+	return amounts, c.assert(d)
 }
 
 // account finds a name that a member of the request has given.
@@ -177,23 +207,6 @@ func (c *clerk) resolve(postings []Posting, t *ledger.Transaction) error {
 	if mixed {
 		t.Currency = ""
 		t.Amount = 0
-	}
-	return nil
-}
-
-// assert judges balances as the prepared transaction will leave them.
-func (c *clerk) assert(wanted []Balance) error {
-	for _, want := range wanted {
-		a, err := c.account(want.Account, "assert")
-		if err != nil {
-			return err
-		}
-		if after := c.poster.Account(a.ID); after != nil {
-			a = *after
-		}
-		if balance := a.Signed(a.Balance()); balance != want.Amount {
-			return ErrAssertion.With(field("assert"), fsm.Text("account", want.Account), fsm.Number("balance", int64(balance)))
-		}
 	}
 	return nil
 }

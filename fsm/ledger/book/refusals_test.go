@@ -48,6 +48,12 @@ func (s *shop) status(name string, status ledger.Flags) string {
 	return name
 }
 
+// capped lets no more than its balance stand on an account, and returns its name.
+func (s *shop) capped(name string) string {
+	fsmtest.Must(s.Machine, book.ChangeAccount, book.Change{Name: name, Ceiling: new(ledger.Amount)})
+	return name
+}
+
 // full returns an account whose credits cannot grow. Nor can the debits of owner.
 func (s *shop) full() string {
 	s.BookSum("owner", "bob", most)
@@ -100,10 +106,14 @@ func postingRefusals() []bank.Refusal {
 		"reference_conflict": func(*shop) book.Draft { return book.Draft{Postings: one, Reference: reference("paid", 2)} },
 		"date_in_future":     func(s *shop) book.Draft { return book.Draft{Postings: one, Day: s.paid.Day + 1} },
 		"period_closed":      func(s *shop) book.Draft { return book.Draft{Postings: one, Day: s.closedDay()} },
+		"ceiling_exceeded":   func(s *shop) book.Draft { return draft(move("ann", s.capped("bob"), 1)) },
 		"assertion_failed":   func(*shop) book.Draft { return book.Draft{Postings: one, Asserts: []book.Balance{{Account: "bob"}}} },
 	})
 	atomic := func(_ *shop, d book.Draft) book.Batch { return book.Batch{Drafts: []book.Draft{d}, Atomic: true} }
-	return append(refusals(book.Post, "read_only", drafts), refusals(book.PostBatch, "read_only", wrapped(drafts, atomic, cases[book.Batch]{}))...)
+	batches := wrapped(drafts, atomic, cases[book.Batch]{fsm.ErrKeyReused.Code: func(*shop) book.Batch {
+		return book.Batch{Atomic: true, Drafts: []book.Draft{{Postings: one, Once: &fsm.Once{}}, {Postings: one, Once: &fsm.Once{BodyHash: [32]byte{1}}}}}
+	}})
+	return append(refusals(book.Post, "read_only", drafts), refusals(book.PostBatch, "read_only", batches)...)
 }
 
 func reversalRefusals() []bank.Refusal {
@@ -116,6 +126,7 @@ func reversalRefusals() []bank.Refusal {
 		"insufficient_funds":    func(s *shop) book.Reversal { return paid(s, draft()) },
 		"account_frozen":        func(s *shop) book.Reversal { s.status("ann", ledger.Frozen); return paid(s, draft()) },
 		"amount_overflow":       func(s *shop) book.Reversal { return book.Reversal{ID: s.Book(move(s.full(), "ann", 1)).ID} },
+		"ceiling_exceeded":      func(s *shop) book.Reversal { return book.Reversal{ID: s.Book(move(s.capped("ann"), "bob", 1)).ID} },
 		"period_closed": func(s *shop) book.Reversal {
 			old := fsmtest.Must(s.Machine, book.Post, book.Draft{Postings: []book.Posting{move("cash", "bob", 1)}, Day: s.paid.Day - 2})
 			return book.Reversal{ID: old.ID, Draft: book.Draft{Day: s.closedDay()}, Force: true}
@@ -146,15 +157,60 @@ func holdRefusals() []bank.Refusal {
 		return book.Capture{ID: s.hold, Postings: []book.Posting{p}}
 	}
 	all = append(all, refusals(book.CaptureHold, "read_only", wrapped(refusedPostings, capture, cases[book.Capture]{
-		"hold_not_found":  func(*shop) book.Capture { return book.Capture{ID: "hld_0"} },
-		"hold_ended":      func(s *shop) book.Capture { return book.Capture{ID: s.released()} },
-		"exceeds_hold":    func(s *shop) book.Capture { return book.Capture{ID: s.hold, Amount: 301} },
-		"invalid_request": func(s *shop) book.Capture { return capture(s, move("owner", "bob", 1)) },
+		"hold_not_found":     func(*shop) book.Capture { return book.Capture{ID: "hld_0"} },
+		"hold_ended":         func(s *shop) book.Capture { return book.Capture{ID: s.released()} },
+		"ceiling_exceeded":   func(s *shop) book.Capture { return capture(s, move("ann", s.capped("bob"), 1)) },
+		"reference_conflict": func(s *shop) book.Capture { return book.Capture{ID: s.hold, Reference: reference("paid", 2)} },
+		"date_in_future":     func(s *shop) book.Capture { return book.Capture{ID: s.hold, Day: s.paid.Day + 1} },
+		"period_closed":      func(s *shop) book.Capture { return book.Capture{ID: s.hold, Day: s.closedDay()} },
+		"exceeds_hold":       func(s *shop) book.Capture { return book.Capture{ID: s.hold, Amount: 301} },
+		"invalid_request":    func(s *shop) book.Capture { return capture(s, move("owner", "bob", 1)) },
 	}))...)
 	return append(all, refusals(book.ReleaseHold, "read_only", cases[book.Releasing]{
 		"hold_not_found": func(*shop) book.Releasing { return book.Releasing{ID: "hld_0"} },
 		"hold_ended":     func(s *shop) book.Releasing { return book.Releasing{ID: s.released()} },
 	})...)
+}
+
+func changeRefusals() []bank.Refusal {
+	all := refusals(book.AdjustHold, "read_only", cases[book.Adjustment]{
+		"hold_not_found":     func(*shop) book.Adjustment { return book.Adjustment{ID: "hld_0"} },
+		"hold_ended":         func(s *shop) book.Adjustment { return book.Adjustment{ID: s.released()} },
+		"invalid_request":    func(s *shop) book.Adjustment { return book.Adjustment{ID: s.hold, SetExpiry: true, ExpiresAt: 1} },
+		"insufficient_funds": func(s *shop) book.Adjustment { return book.Adjustment{ID: s.hold, Amount: 1001} },
+		"account_frozen": func(s *shop) book.Adjustment {
+			s.status("ann", ledger.Frozen)
+			return book.Adjustment{ID: s.hold, Amount: 301}
+		},
+		"amount_overflow": func(s *shop) book.Adjustment {
+			small := fsmtest.Must(s.Machine, book.PlaceHold, book.Placing{Posting: move("owner", "ann", 1)})
+			s.BookSum("owner", "bob", most-1)
+			return book.Adjustment{ID: small.State.ID, Amount: 5}
+		},
+	})
+	annotations := func(unknown string, of func(*shop) string) cases[book.Annotation] {
+		return cases[book.Annotation]{
+			unknown:            func(*shop) book.Annotation { return book.Annotation{Of: "nobody"} },
+			"metadata_changed": func(s *shop) book.Annotation { return book.Annotation{Of: of(s)} },
+			"invalid_request": func(s *shop) book.Annotation {
+				return book.Annotation{Of: of(s), Read: book.Stamp(""), Texts: book.Texts{Tags: make([]store.Bytes16, book.MaxPairs+1)}}
+			},
+		}
+	}
+	byOperator := func(c book.Currency) func(*shop) book.Currency {
+		return func(s *shop) book.Currency {
+			s.As(bank.Root)
+			return c
+		}
+	}
+	return slices.Concat(all,
+		refusals(book.AnnotateAccount, "read_only", annotations("account_not_found", func(*shop) string { return "ann" })),
+		refusals(book.AnnotateTransaction, "read_only", annotations("transaction_not_found", func(s *shop) string { return s.paid.ID })),
+		refusals(book.DefineCurrencyIn, "not_permitted", cases[book.Currency]{
+			"ledger_not_found": byOperator(book.Currency{Ledger: "none"}),
+			"read_only":        byOperator(book.Currency{Ledger: identity.AEVION}),
+			"currency_exists":  byOperator(book.Currency{Ledger: "shop", Code: "EUR", Decimals: 3}),
+		}))
 }
 
 func closingRefusals() []bank.Refusal {
@@ -172,7 +228,7 @@ func closingRefusals() []bank.Refusal {
 }
 
 func TestEveryRejectionOfALedgerIsReached(t *testing.T) {
-	all := slices.Concat(postingRefusals(), reversalRefusals(), holdRefusals(), closingRefusals())
+	all := slices.Concat(postingRefusals(), reversalRefusals(), holdRefusals(), changeRefusals(), closingRefusals())
 	all = append(all, refusals(book.Create, "not_permitted", cases[book.Creation]{
 		"ledger_exists":   func(s *shop) book.Creation { s.As(bank.Root); return book.Creation{Name: identity.AEVION} },
 		"invalid_request": func(s *shop) book.Creation { s.As(bank.Root); return book.Creation{} },

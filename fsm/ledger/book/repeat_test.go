@@ -34,7 +34,7 @@ func TestAccountsAreFoundByTheMetadataThatTheyHaveNow(t *testing.T) {
 	}
 	with := func(tags ...store.Bytes16) (names []string) {
 		s.Read(func(v *store.View) {
-			for _, a := range book.Tagged(v, "shop", tags, nil) {
+			for _, a := range book.Tagged(store.Ascending, v, "shop", tags, nil) {
 				if a.ID != "" {
 					names = append(names, ledger.NameOf(v, a.ID))
 				}

@@ -20,10 +20,12 @@ var ErrReversed = fsm.Reject(fsm.Conflict, "already_reversed")
 // Reverse books the postings of a transaction the other way round, once, with a date of its own.
 var Reverse = fsm.Command[Reversal, Transaction]{Name: "book.reverse/1", Since: 2, Rejects: fsm.Rejections{
 	ErrReadOnly, ErrNoTransaction, ErrReversed, ErrInvalid, ErrReference, ErrFuture, ErrPeriodClosed, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge,
+	ledger.ErrCeiling,
 }}
 
 func reverse(ctx *fsm.Context, r Reversal) (reversal Transaction, err error) {
 	var done Booked
+	r.Draft.Force = r.Force && ctx.Version >= 3
 	err = withClerk(ctx, func(c *clerk) error {
 		done, err = c.reverse(&r)
 		return err

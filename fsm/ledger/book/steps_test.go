@@ -24,6 +24,9 @@ type trial struct {
 	name   string
 	key    fsm.Actor
 	offset book.Offset
+
+	bodies    []string // of its events, as each was first read
+	lastEvent store.Time
 }
 
 // The accounts of every trial by currency, with all five types. The first two of each are the busy ones.
@@ -43,11 +46,12 @@ var names = slices.Sorted(maps.Keys(kinds))
 
 func newTrial(b *bank.Bank, random *rand.Rand, name string, offset book.Offset, height *uint64) *trial {
 	b.CreateLedger(name)
-	t := &trial{b, model{accounts: map[string]*account{}, nets: map[string]ledger.Amount{}, height: height}, random, name, b.Actor, offset}
+	t := &trial{Bank: b, random: random, name: name, key: b.Actor, offset: offset}
+	t.model = model{accounts: map[string]*account{}, nets: map[string]ledger.Amount{}, named: map[fsm.RequestID]named{}, height: height}
 	fsmtest.Must(b.Machine, book.DefineCurrency, book.Currency{Code: "POINTS"})
 	for _, currency := range slices.Sorted(maps.Keys(chart)) {
 		for _, name := range chart[currency] {
-			a := &account{currency: currency, sign: 1, overdraft: book.Unlimited}
+			a := &account{currency: currency, sign: 1, overdraft: book.Unlimited, ceiling: book.Unlimited}
 			if kinds[name] == ledger.Asset || kinds[name] == ledger.Expense {
 				a.sign = -1
 			}
@@ -71,9 +75,14 @@ func TestLedgersAgreeWithAModel(t *testing.T) {
 		b.Advance(pick(random, store.Second, store.Second, store.Second, 60*store.Second, 3*store.Hour))
 		on := pick(random, trials[0], trials[0], trials[1])
 		b.As(on.key)
-		pick(random, on.postOne, on.postOne, on.postOne, on.postBatch, on.reverseOne, on.placeOne, on.captureOne, on.captureOne, on.endHolds, on.changeOne)()
+		pick(random, on.postOne, on.postOne, on.postOne, on.postBatch, on.reverseOne, on.placeOne, on.captureOne, on.captureOne, on.endHolds, on.changeOne,
+			on.adjustOne, on.annotateOne)()
+		if step%100 == 0 {
+			b.Reopen(on.oneIn(2))
+		}
 		for _, each := range trials {
 			b.Read(each.compareBalances)
+			b.Read(each.noteEvents)
 			if step%175 == 0 {
 				b.Read(each.compareHistory)
 			}
@@ -141,6 +150,13 @@ func (t *trial) draft() book.Draft {
 	if name := pick(t.random, names...); t.oneIn(5) {
 		d.Asserts = []book.Balance{{Account: name, Amount: t.balance(name) + t.accounts[name].sign*netOf(d.Postings, name) + pick[ledger.Amount](t.random, 0, 0, 1)}}
 	}
+	for i := range d.Postings {
+		d.Postings[i].UpTo = t.oneIn(4)
+	}
+	if name := pick(t.random, names...); t.oneIn(8) {
+		d.Bounds = []book.Bound{{Account: name, AtLeast: t.balance(name) - t.amount()/2, AtMost: t.balance(name) + t.amount()/2}}
+	}
+	d.Force = t.oneIn(8)
 	d.Reference = t.reference(d.Postings, d.Texts)
 	return d
 }
@@ -168,26 +184,31 @@ func unforced(string) bool { return false }
 func (t *trial) postOne() {
 	d := t.draft()
 	want, codes := t.post(d, t.today(), unforced)
-	if got, err := book.Post.Submit(t.Caller(), t.Proposer(), d); t.agree(err, codes) {
+	if got, err := submit(t, book.Post, d); t.agree(err, codes) {
 		t.booked(want, got.ID, got.Repeated)
 	}
 }
 
 func (t *trial) postBatch() {
-	batch := book.Batch{Atomic: t.oneIn(2)}
+	batch := book.Batch{Atomic: t.oneIn(2), Full: t.oneIn(2)}
 	for range 1 + t.random.IntN(4) {
-		batch.Drafts = append(batch.Drafts, t.draft())
+		d := t.draft()
+		if t.oneIn(2) {
+			d.Once = &fsm.Once{ID: fsm.RequestID{1, byte(len(t.name)), byte(t.random.IntN(40))}, BodyHash: [32]byte{pick[byte](t.random, 0, 0, 0, 1)}}
+		}
+		batch.Drafts = append(batch.Drafts, d)
 	}
 	if day := t.day(); t.oneIn(5) { // One day gets about one or two whole stretches.
 		for range pick(t.random, 63, 64, 65, 130) {
 			batch.Drafts = append(batch.Drafts, book.Draft{Postings: []book.Posting{move("cash", "ann", t.amount())}, Day: day, Offset: t.offset})
 		}
 	}
-	got, err := book.PostBatch.Submit(t.Caller(), t.Proposer(), batch)
+	got, err := submit(t, book.PostBatch, batch)
 	before, height, rows := t.model, *t.height, got.Rows()
 	before.nets = maps.Clone(t.nets)
+	before.named = maps.Clone(t.named)
 	for i, d := range batch.Drafts {
-		want, codes := t.post(d, t.today(), unforced)
+		want, replayed, codes := t.row(d, t.today())
 		switch {
 		case batch.Atomic && codes != nil:
 			t.agree(err, codes)
@@ -200,7 +221,12 @@ func (t *trial) postBatch() {
 		case rows[i].Refusal != nil:
 			t.agree(rows[i].Refusal, codes)
 		case t.agree(nil, codes):
-			t.booked(want, rows[i].ID, rows[i].Repeated)
+			id := rows[i].ID
+			if batch.Full {
+				id = rows[i].Booked.ID
+			}
+			t.Equal(rows[i].Replayed, replayed)
+			t.booked(want, id, rows[i].Repeated || replayed)
 		}
 	}
 	t.agree(err, nil)
@@ -217,7 +243,7 @@ func (t *trial) reverseOne() {
 	r := book.Reversal{ID: original.ID, Force: t.oneIn(2), Draft: book.Draft{Day: pick(t.random, t.day(), original.Day), Offset: t.offset, Reference: t.reference(original.ID)}}
 	for range 1 + t.random.IntN(2) {
 		want, codes := t.reverse(original, r, t.today())
-		if got, err := book.Reverse.Submit(t.Caller(), t.Proposer(), r); t.agree(err, codes) {
+		if got, err := submit(t, book.Reverse, r); t.agree(err, codes) {
 			t.booked(want, got.ID, got.Repeated)
 			want.Reverses, original.ReversedBy = original.ID, got.ID
 		}
@@ -226,11 +252,12 @@ func (t *trial) reverseOne() {
 
 func (t *trial) placeOne() {
 	p := book.Placing{Posting: t.posting(), ExpiresAt: pick(t.random, 0, t.Clock.Add(store.Second/2), t.Clock.Add(store.Day+store.Second/2))}
+	p.Texts = pick(t.random, book.Texts{}, t.texts())
 	if !t.oneIn(4) {
 		p.Posting.Debit, p.Posting.Credit = p.Posting.Credit, p.Posting.Debit
 	}
 	want, codes := t.place(p)
-	if got, err := book.PlaceHold.Submit(t.Caller(), t.Proposer(), p); t.agree(err, codes) {
+	if got, err := submit(t, book.PlaceHold, p); t.agree(err, codes) {
 		want.id = got.State.ID
 	}
 }
@@ -256,9 +283,13 @@ func (t *trial) captureOne() {
 			}
 		}
 	}
-	want, codes := t.capture(h, c, t.Clock, t.today())
-	if got, err := book.CaptureHold.Submit(t.Caller(), t.Proposer(), c); t.agree(err, codes) {
-		t.booked(want, got.Transaction, false)
+	c.Day = pick(t.random, 0, t.day())
+	c.Reference = t.reference(c.ID, c.Amount, c.Postings, c.Partial)
+	for range 1 + t.random.IntN(2) {
+		want, codes := t.capture(h, c, t.Clock, t.today())
+		if got, err := submit(t, book.CaptureHold, c); t.agree(err, codes) {
+			t.booked(want, got.Transaction, got.Repeated)
+		}
 	}
 }
 
@@ -280,10 +311,13 @@ func (t *trial) changeOne() {
 		Name: pick(t.random, names...), SetStatus: !t.oneIn(4), Status: pick(t.random, 0, 0, 0, ledger.Frozen, ledger.Closed),
 		SetOverdraft: t.oneIn(3), Overdraft: pick(t.random, 0, t.amount(), book.Unlimited),
 	}
+	if t.oneIn(3) {
+		c.Ceiling = new(pick(t.random, book.Unlimited, book.Unlimited, max(t.balance(c.Name)+2*t.amount()-100, 0)))
+	}
 	if in, net := chart[t.accounts[c.Name].currency], t.nets[c.Name]; c.Status == ledger.Closed && c.Name != in[0] && net > 0 {
 		d := book.Draft{Postings: []book.Posting{move(c.Name, in[0], net)}, Offset: t.offset} // This empties it.
 		want, codes := t.post(d, t.today(), unforced)
-		if got, err := book.Post.Submit(t.Caller(), t.Proposer(), d); t.agree(err, codes) {
+		if got, err := submit(t, book.Post, d); t.agree(err, codes) {
 			t.booked(want, got.ID, false)
 		}
 	}

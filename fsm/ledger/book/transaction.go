@@ -2,7 +2,6 @@ package book
 
 import (
 	"cmp"
-	"iter"
 	"slices"
 
 	"coffer/fsm"
@@ -17,6 +16,7 @@ const (
 	referenceMember  = "reference"
 	reversesMember   = "reverses"
 	holdMember       = "hold"
+	forceMember      = "force"
 )
 
 // Transaction is an entry as the clients of a ledger see it.
@@ -34,6 +34,7 @@ type Transaction struct {
 	Hold       store.ID   `cbor:"11,keyasint,omitempty"` // that it captures
 	Kind       string     `cbor:"12,keyasint,omitempty"` // of the entry, in a built-in ledger
 	Repeated   bool       `cbor:"13,keyasint,omitempty"` // Reverse has found it
+	Forced     bool       `cbor:"14,keyasint,omitempty" since:"3"`
 }
 
 // ErrNoTransaction answers an id that is unknown, or of another ledger.
@@ -48,7 +49,7 @@ func FindEntry(r store.Reader, name, id string) (ledger.Fact, error) {
 	return ledger.FactAt(r, m.Height-1), nil
 }
 
-// Summary reads an entry that has legs, without its postings and balances.
+// Summary reads an entry that has legs, without its postings and balances. Its metadata is that of its booking.
 func Summary(r store.Reader, f *ledger.Fact) Transaction {
 	t, _ := summary(r, f)
 	return t
@@ -65,6 +66,7 @@ func summary(r store.Reader, f *ledger.Fact) (Transaction, details) {
 	t.Reference = f.PrivateText(referenceMember)
 	t.Reverses = f.PrivateText(reversesMember)
 	t.Hold = store.ID(f.PrivateText(holdMember))
+	t.Forced = f.PrivateText(forceMember) != ""
 	t.Texts = e.Texts.Sealed
 	if reversed, ok := reversals.Get(r, store.Uint64(f.Entry.Index+1)); ok {
 		reversal := ledger.FactAt(r, reversed.By-1)
@@ -100,6 +102,13 @@ func OpenedBy(f *ledger.Fact) (a Account, decimals int, ok bool) {
 
 // TransactionOf reads an entry that has legs.
 func TransactionOf(r store.Reader, f *ledger.Fact) Transaction {
+	t := asBooked(r, f)
+	t.Texts = textsNow(r, f.Entry.Index+1, Texts{Sealed: t.Texts}).Sealed
+	return t
+}
+
+// asBooked is TransactionOf with the texts of the booking.
+func asBooked(r store.Reader, f *ledger.Fact) Transaction {
 	t, e := summary(r, f)
 	names := make([]string, len(f.Legs))
 	for i, leg := range f.Legs {
@@ -113,7 +122,7 @@ func TransactionOf(r store.Reader, f *ledger.Fact) Transaction {
 		splits = pairUp(f.Legs)
 	}
 	for _, s := range splits {
-		t.Postings = append(t.Postings, Posting{names[s.Debit], names[s.Credit], s.Amount})
+		t.Postings = append(t.Postings, Posting{Debit: names[s.Debit], Credit: names[s.Credit], Amount: s.Amount})
 	}
 	return t
 }
@@ -131,88 +140,4 @@ func pairUp(legs []ledger.Leg) (splits []split) {
 		}
 	}
 	return splits
-}
-
-type transactionTag struct {
-	Tag    store.Bytes16 `cbor:"1,keyasint"`
-	Day    ledger.Day    `cbor:"2,keyasint"`
-	Height uint64        `cbor:"3,keyasint"`
-}
-
-func (t *transactionTag) key() store.Pair[store.Bytes16, store.Pair[store.Uint64, store.Uint64]] {
-	return store.PairOf(t.Tag, store.PairOf(store.Uint64(t.Day), store.Uint64(t.Height)))
-}
-
-var transactionTags = store.NewTable("book.transaction_tags", (*transactionTag).key).Since(2)
-
-// Filter chooses transactions of a ledger. What is empty chooses all.
-type Filter struct {
-	Ledger    string
-	Account   *ledger.Account // on which it has a line
-	Reference string
-	Tags      []store.Bytes16
-	After     ledger.Position
-	Through   ledger.Day
-}
-
-// Search visits candidates by value date and booking, with a nil entry for one that does not fit,
-// so that the caller can bound its work. It needs ledger.Ready.
-func Search(r store.Reader, want Filter) iter.Seq2[ledger.Position, *ledger.Fact] {
-	return func(yield func(ledger.Position, *ledger.Fact) bool) {
-		visit := func(at ledger.Position, f *ledger.Fact) bool {
-			if f != nil && !want.fits(r, f) {
-				f = nil
-			}
-			return yield(at, f)
-		}
-		if want.Account != nil && want.Reference == "" && len(want.Tags) == 0 {
-			for line := range want.Account.Lines(r, want.After, want.Through) {
-				if !visit(line.Position, line.Fact) {
-					return
-				}
-			}
-			return
-		}
-		for at := range want.candidates(r) {
-			if f := ledger.FactAt(r, at.Height-1); !visit(at, &f) {
-				return
-			}
-		}
-	}
-}
-
-func (want *Filter) candidates(r store.Reader) iter.Seq[ledger.Position] {
-	return func(yield func(ledger.Position) bool) {
-		switch after := want.After; {
-		case want.Reference != "":
-			if height, ok := ByReference(r, want.Ledger, want.Reference); ok {
-				f := ledger.FactAt(r, height-1)
-				day := f.Day(r)
-				isAfter := day > after.Day || day == after.Day && height > after.Height
-				if day <= want.Through && isAfter {
-					yield(ledger.Position{Day: day, Height: height})
-				}
-			}
-		case len(want.Tags) > 0:
-			for _, t := range transactionTags.Scan(r, want.Tags[0], store.CursorBefore(store.PairOf(store.Uint64(after.Day), store.Uint64(after.Height)))) {
-				if t.Day > want.Through || !yield(ledger.Position{Day: t.Day, Height: t.Height}) {
-					return
-				}
-			}
-		default:
-			ledger.Journal(r, want.Ledger, after, want.Through)(yield)
-		}
-	}
-}
-
-func (want *Filter) fits(r store.Reader, f *ledger.Fact) bool {
-	moves := func(leg ledger.Leg) bool { return leg.Account == want.Account.ID && leg.Net != 0 }
-	if f.Erased || want.Account != nil && !slices.ContainsFunc(f.Legs, moves) {
-		return false
-	}
-	if len(want.Tags) == 0 {
-		return true
-	}
-	d, _ := detailsOf(r, f)
-	return isOf(r, want.Ledger, f.Entry.Index+1) && d.Texts.have(want.Tags)
 }

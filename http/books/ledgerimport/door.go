@@ -27,7 +27,7 @@ type sorting struct {
 	people *personal.Reader
 	ledger book.Ledger
 
-	accounts  []book.Opening
+	accounts  []*Account
 	fresh     []*Transaction
 	originals []book.Original // of the reversals in fresh
 	items     []int           // the places of accounts and fresh in the step
@@ -48,10 +48,15 @@ func (d Door) Take(c *api.Call, name string, s *Step) (Outcome, error) {
 	if err != nil || len(found.items) == 0 || len(found.faults) > 0 && !c.DryRun() {
 		return Outcome{Faults: found.faults}, err
 	}
-	step := book.Step{Ledger: name, File: s.File, Accounts: found.accounts, Originals: found.originals}
+	step := book.Step{Ledger: name, File: s.File, Originals: found.originals}
 	offset, err := books.OffsetAt(found.ledger.Zone, c.Time())
+	for _, a := range found.accounts {
+		opening, errOpening := d.opening(c, name, a)
+		step.Accounts = append(step.Accounts, opening)
+		err = cmp.Or(err, errOpening)
+	}
 	for _, t := range found.fresh {
-		draft, errDraft := d.draft(c, t, offset)
+		draft, errDraft := d.draft(c, name, t, offset)
 		step.Drafts, err = append(step.Drafts, draft), cmp.Or(err, errDraft)
 	}
 	if err != nil {
@@ -64,13 +69,13 @@ func (d Door) Take(c *api.Call, name string, s *Step) (Outcome, error) {
 	return Outcome{int(done.Opened), int(done.Booked), found.faults}, err
 }
 
-func (d Door) draft(c *api.Call, t *Transaction, offset book.Offset) (book.Draft, error) {
-	texts := books.Texts{Description: t.Description}
-	sealed, errSeal := texts.Seal(c, d.Personal)
+func (d Door) draft(c *api.Call, name string, t *Transaction, offset book.Offset) (book.Draft, error) {
+	texts := books.Texts{Description: t.Description, Metadata: t.Metadata}
+	stored, errSeal := texts.Stored(c, d.Personal, name, books.OfTransactions)
 	reference, errHash := books.Reference(c, d.Personal, t.Reference, t.Postings, texts)
-	draft := book.Draft{Day: t.Day, Reference: reference, Texts: book.Texts{Sealed: sealed}, Offset: offset}
+	draft := book.Draft{Day: t.Day, Reference: reference, Texts: stored, Offset: offset}
 	for _, p := range t.Postings {
-		draft.Postings = append(draft.Postings, book.Posting(p))
+		draft.Postings = append(draft.Postings, book.Posting{Debit: p.Debit, Credit: p.Credit, Amount: p.Amount})
 	}
 	return draft, errors.Join(errSeal, errHash)
 }
@@ -87,7 +92,7 @@ func (f *sorting) sort(s *Step) {
 	}
 	for i := range s.Accounts {
 		if known, fault := f.hasAccount(&s.Accounts[i]); isNew(i, known, fault) {
-			f.accounts = append(f.accounts, s.Accounts[i].opening())
+			f.accounts = append(f.accounts, &s.Accounts[i])
 		}
 	}
 	for i := range s.Transactions {
@@ -104,8 +109,24 @@ func (f *sorting) sort(s *Step) {
 	}
 }
 
-func (a *Account) opening() book.Opening {
-	return book.Opening{Name: a.Name, Kind: a.kind(), Currency: a.Currency, Frozen: a.Frozen, Overdraft: *cmp.Or(a.Overdraft, new(book.UsualOverdraft(a.kind())))}
+func (d Door) opening(c *api.Call, name string, a *Account) (o book.Opening, err error) {
+	o = book.Opening{Name: a.Name, Kind: a.kind(), Currency: a.Currency, Frozen: a.Frozen, Overdraft: *cmp.Or(a.Overdraft, new(book.UsualOverdraft(a.kind())))}
+	if a.Ceiling != nil && *a.Ceiling != book.Unlimited {
+		o.Ceiling = a.Ceiling
+	}
+	if a.Original != "" {
+		o.Texts, err = books.Texts{Metadata: map[string]string{"name": a.Original}}.Stored(c, d.Personal, name, books.OfAccounts)
+	}
+	return o, err
+}
+
+// isNamesake tells that the ledger has an account under the same new name for another old one.
+func (f *sorting) isNamesake(a *Account, has ledger.Account) bool {
+	if a.Original == "" {
+		return false
+	}
+	old := personal.Value[books.Texts](f.people, book.Describe(f.view, has).Texts).Metadata["name"]
+	return old != "" && old != a.Original
 }
 
 // faultOf returns a fault that has yet to get its item.
@@ -121,15 +142,22 @@ func (f *sorting) hasAccount(a *Account) (known bool, fault Fault) {
 		}
 	}
 	switch {
+	case !known && a.Type == "" && a.Guessed:
+		first, _, _ := strings.Cut(cmp.Or(a.Original, a.Name), ":")
+		fault = faultOf("the accounts below %q have no type: give it, such as --type '%[1]s=asset', or import the accounts first", first)
 	case !known && a.Type == "":
 		fault = faultOf("the ledger has no account %s: give its type in the column type, or import the accounts first", a.Name)
 	case !known:
-	case a.Type != "" && a.kind() != has.Kind:
+	case f.isNamesake(a, has):
+		fault = faultOf("%s has another metadata.name in the ledger, so it stands for another account: rename one", a.Name)
+	case a.Type != "" && !a.Guessed && a.kind() != has.Kind:
 		fault = faultOf("%s has the type %s in the ledger, not %s", a.Name, book.KindNames[has.Kind], a.Type)
 	case a.Currency != has.Currency:
 		fault = faultOf("%s has the currency %s in the ledger, not %s", a.Name, has.Currency, a.Currency)
 	case a.Overdraft != nil && *a.Overdraft != book.OverdraftOf(&has):
 		fault = faultOf("%s has another overdraft in the ledger, and an import changes no account", a.Name)
+	case a.Ceiling != nil && *a.Ceiling != book.CeilingOf(&has):
+		fault = faultOf("%s has another ceiling in the ledger, and an import changes no account", a.Name)
 	case a.Frozen && has.Flags&(ledger.Frozen|ledger.Closed) == 0:
 		fault = faultOf("%s is open in the ledger, and an import changes no account: freeze it first", a.Name)
 	}

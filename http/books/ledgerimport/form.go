@@ -2,7 +2,9 @@ package ledgerimport
 
 import (
 	"cmp"
+	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -17,6 +19,16 @@ type Options struct {
 	Decimal      string         // point or comma, likewise
 	OnlyAccounts bool           // leave out all amounts
 	Zone         *time.Location // the ledger's, which no flag sets; UTC if it is nil
+
+	Currencies map[string]string // codes, by what the file has in their place
+	Exchange   bool              // balance a transaction in several currencies through accounts of exchange
+	Types      map[string]string // in a file of hledger: by the name of an account, for it and those below it
+	IDPrefix   string            // in a file of hledger: tells its txnidx from those of other files
+}
+
+// currencyOf returns the code for what a file says.
+func (o Options) currencyOf(written string) string {
+	return strings.ToUpper(cmp.Or(o.Currencies[written], written))
 }
 
 func (o Options) zone() *time.Location { return cmp.Or(o.Zone, time.UTC) }
@@ -36,6 +48,18 @@ func (o Options) String() string {
 	if o.OnlyAccounts {
 		flags = append(flags, "--only-accounts")
 	}
+	for _, written := range slices.Sorted(maps.Keys(o.Currencies)) {
+		flags = append(flags, "--currency "+strconv.QuoteToASCII(written+"="+o.Currencies[written]))
+	}
+	for _, name := range slices.Sorted(maps.Keys(o.Types)) {
+		flags = append(flags, "--type "+strconv.QuoteToASCII(name+"="+o.Types[name]))
+	}
+	if o.Exchange {
+		flags = append(flags, "--exchange")
+	}
+	if o.IDPrefix != "" {
+		flags = append(flags, "--id-prefix "+o.IDPrefix)
+	}
 	return strings.Join(flags, " ")
 }
 
@@ -52,15 +76,17 @@ const (
 // moneyColumns show that a file is more than a list of accounts, although not all of them are read.
 var moneyColumns = []string{"date", "transaction", "debit", "credit", "balance", "closing", "amount", "opening", "debits", "credits"}
 
-var knownColumns = slices.Concat(moneyColumns, []string{"account", "name", "type", "currency", "overdraft", "reference", "description", "reverses", statusColumn})
+var knownColumns = slices.Concat(moneyColumns, []string{"account", "name", "type", "currency", "overdraft", "reference", "description", "reverses", statusColumn, "ceiling", "txnidx", "commodity"})
 
 // form is what the header of a file says.
 type form struct {
-	kind    Kind
-	account string // the column of the name
-	debit   string // the column of the amounts that are added
-	credit  string // that of the amounts that are taken off, if there is one
-	isCopy  bool   // it has the statuses of accounts and marks reversals, as the journal's format copy does
+	kind      Kind
+	account   string // the column of the name
+	currency  string // that of the currency
+	isHledger bool   // it is the CSV of hledger print
+	debit     string // the column of the amounts that are added
+	credit    string // that of the amounts that are taken off, if there is one
+	isCopy    bool   // it has the statuses of accounts and marks reversals, as the journal's format copy does
 }
 
 // formOf returns the form of a sheet, or why it has none.
@@ -69,9 +95,25 @@ func formOf(s *statement.Sheet, o Options) (f form, fault string) {
 	if !s.Has("account") {
 		f.account = "name"
 	}
-	switch sides := s.Has("debit") && s.Has("credit"); {
+	f.currency = "currency"
+	if !s.Has("currency") {
+		f.currency = "commodity"
+	}
+	f.isHledger = s.Has("txnidx") && !s.Has("transaction", "reference")
+	sides := s.Has("debit") && s.Has("credit")
+	if f.isHledger && !sides {
+		f.debit, f.credit = "amount", ""
+	}
+	switch {
+	case !f.isHledger && (len(o.Types) > 0 || o.IDPrefix != ""):
+		return f, "--type and --id-prefix are for the CSV of hledger print, which has the column txnidx"
+	case f.isHledger && o.OnlyAccounts:
+		f.kind = Accounts
+		return f, ""
+	case f.isHledger && s.Has(f.debit):
+		f.kind = Journal
 	case o.OnlyAccounts, !s.Has(moneyColumns...) && o.Date == 0:
-		return form{kind: Accounts, account: f.account, isCopy: f.isCopy}, ""
+		return form{kind: Accounts, account: f.account, currency: f.currency, isCopy: f.isCopy}, ""
 	case sides && s.Has("transaction", "reference"):
 		f.kind = Journal
 	case sides && s.Has("date"):
@@ -96,10 +138,13 @@ func formOf(s *statement.Sheet, o Options) (f form, fault string) {
 
 // columns are those that are read.
 func (f form) columns() []string {
+	if f.isHledger {
+		return append([]string{"txnidx", "date", "description", "account", "amount", "debit", "credit", f.currency}, hledgerColumns...)
+	}
 	columns := append(map[Kind][]string{
 		Journal:  {"date", "description", "transaction", "reference"},
 		Balances: {"date"},
-	}[f.kind], f.account, "type", "currency", "overdraft", f.debit, f.credit)
+	}[f.kind], f.account, "type", f.currency, "overdraft", "ceiling", f.debit, f.credit)
 	if f.isCopy {
 		columns = append(columns, "reverses", statusColumn)
 	}

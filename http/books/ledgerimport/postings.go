@@ -33,10 +33,12 @@ func (r *reader) book(t Transaction, legs []leg) error {
 	return nil
 }
 
-// add leaves out a transaction that moves nothing.
+// add leaves out and counts a transaction that moves nothing.
 func (r *reader) add(t Transaction) {
 	if len(t.Postings) > 0 {
 		r.Transactions = append(r.Transactions, t)
+	} else if r.kind == Journal {
+		r.Empty++
 	}
 }
 

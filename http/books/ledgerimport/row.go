@@ -41,17 +41,11 @@ func (r *reader) row(in statement.SheetRow) error {
 		return nil
 	}
 	a, one := &r.Accounts[at], row{line: line, account: at}
-	var errDate, errDebit, errCredit error
-	if text := cell("date"); text != "" {
-		one.date, errDate = r.date(line, text)
-	}
-	one.debit, errDebit = r.amount(line, r.debit, cell(r.debit), a.Currency)
-	one.credit, errCredit = r.amount(line, r.credit, cell(r.credit), a.Currency)
-	switch err := cmp.Or(errDate, errDebit, errCredit); {
+	switch err := r.readCells(&one, cell("date"), cell(r.debit), cell(r.credit)); {
 	case err != nil:
 		return err
 	case r.kind == Journal:
-		return r.join(one, in, exported)
+		return r.join(one, cell("transaction"), in, exported)
 	case at < before:
 		return faultAt(line, "%s has a balance in line %d already", a.Name, a.line)
 	case r.debit == "balance" && a.Type == "":
@@ -59,6 +53,18 @@ func (r *reader) row(in statement.SheetRow) error {
 	}
 	r.entries = append(r.entries, &entry{reference: openingReference(a.Name), description: "Opening balance", rows: []row{one}})
 	return nil
+}
+
+// readCells fills in the date and the amounts of a row that has its line and its account.
+func (r *reader) readCells(one *row, date, debit, credit string) error {
+	var errDate, errDebit, errCredit error
+	if date != "" {
+		one.date, errDate = r.date(one.line, date)
+	}
+	currency := r.Accounts[one.account].Currency
+	one.debit, errDebit = r.amount(one.line, r.debit, debit, currency)
+	one.credit, errCredit = r.amount(one.line, r.credit, credit, currency)
+	return cmp.Or(errDate, errDebit, errCredit)
 }
 
 func (r *reader) amount(line int, column, text, currency string) (statement.Cell, error) {
@@ -73,7 +79,7 @@ var types = map[string]string{"assets": "asset", "liabilities": "liability", "re
 // accountOf returns the place of a row's account. All its rows must agree, but one is enough to give its type.
 func (r *reader) accountOf(line int, cell func(string) string) (int, error) {
 	kind := strings.ToLower(cell("type"))
-	given := Account{Name: cell(r.account), Type: cmp.Or(types[kind], kind), Currency: strings.ToUpper(cell("currency")), line: line}
+	given := Account{Name: cell(r.account), Type: cmp.Or(types[kind], kind), Currency: r.Options.currencyOf(cell(r.currency)), line: line}
 	switch {
 	case given.Name == "":
 		return 0, faultAt(line, "the row has no account: if it is a total or a note, delete it")
@@ -94,7 +100,7 @@ func (r *reader) accountOf(line int, cell func(string) string) (int, error) {
 	if a.Type = cmp.Or(a.Type, given.Type); a.Currency != given.Currency || given.Type != "" && a.Type != given.Type {
 		return 0, faultAt(line, "%s has another type or currency above, from line %d on", a.Name, a.line)
 	}
-	return at, r.overdraft(line, at, cell("overdraft"))
+	return at, cmp.Or(r.limit(line, at, "overdraft", cell("overdraft"), r.overdrafts), r.limit(line, at, "ceiling", cell("ceiling"), r.ceilings))
 }
 
 // place finds an account by its name, or adds it.
@@ -107,45 +113,51 @@ func (r *reader) place(a Account) int {
 	return at
 }
 
-func (r *reader) knowCurrency(line int, code string) error {
+// knows asks the ledger once for each code.
+func (r *reader) knows(code string) (bool, error) {
 	if _, asked := r.decimals[code]; !asked {
 		if r.decimals[code] = -1; len(code) <= maxCurrency && book.IsName(code) {
 			decimals, known, err := r.ask(code)
 			if err != nil {
-				return err
+				return false, err
 			} else if known {
 				r.decimals[code] = decimals
 			}
 		}
 	}
-	if r.decimals[code] < 0 {
+	return r.decimals[code] >= 0, nil
+}
+
+func (r *reader) knowCurrency(line int, code string) error {
+	known, err := r.knows(code)
+	if !known && err == nil {
 		return faultAt(line, "the currency %.20q is not one of ISO 4217, and the ledger has not defined it (%s)", code, book.ErrUnknownCurrency.Code)
 	}
-	return nil
+	return err
 }
 
 var unlimited = statement.Cell{int64(book.Unlimited), int64(book.Unlimited), int64(book.Unlimited)}
 
-func (r *reader) overdraft(line, at int, text string) (err error) {
+// limit reads the overdraft or the ceiling of an account.
+func (r *reader) limit(line, at int, column, text string, limits map[int]statement.Cell) (err error) {
 	a, limit := &r.Accounts[at], unlimited
 	switch {
 	case text == "":
 		return nil
 	case strings.ContainsAny(text, "-−–("):
-		return faultAt(line, "the overdraft must be an amount without a sign, or unlimited")
+		return faultAt(line, "the %s must be an amount without a sign, or unlimited", column)
 	case !strings.EqualFold(text, "unlimited"):
-		limit, err = r.amount(line, "overdraft", text, a.Currency)
+		limit, err = r.amount(line, column, text, a.Currency)
 	}
-	if before, given := r.overdrafts[at]; given && before != limit {
-		return cmp.Or(err, faultAt(line, "%s has another overdraft above, from line %d on", a.Name, a.line))
+	if before, given := limits[at]; given && before != limit {
+		return cmp.Or(err, faultAt(line, "%s has another %s above, from line %d on", a.Name, column, a.line))
 	}
-	r.overdrafts[at] = limit
+	limits[at] = limit
 	return err
 }
 
 // join adds a row to its transaction, wherever the others stand.
-func (r *reader) join(one row, in statement.SheetRow, exported bool) error {
-	id := in.Cell("transaction")
+func (r *reader) join(one row, id string, in statement.SheetRow, exported bool) error {
 	reference, description := textsOf(in, exported)
 	if err := errors.Join(checkID(one.line, "transaction", id), checkID(one.line, "reference", reference)); err != nil {
 		return err

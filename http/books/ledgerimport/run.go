@@ -4,6 +4,9 @@ import (
 	"cmp"
 	"iter"
 	"slices"
+	"strings"
+
+	"coffer/fsm/ledger/book"
 )
 
 // Node is the ledger into which a plan is imported.
@@ -14,16 +17,19 @@ type Node interface {
 
 // Summary says what a run has done, or what a dry run would do.
 type Summary struct {
-	Kind         Kind      `json:"kind,omitempty"`
-	File         string    `json:"sha256,omitempty"`
-	DryRun       bool      `json:"dryRun"`
-	Rows         int       `json:"rows"`
-	Accounts     Count     `json:"accounts"`
-	Transactions Count     `json:"transactions"`
-	Ignored      []string  `json:"ignoredColumns,omitempty"`
-	Problems     []Problem `json:"problems,omitempty"`
-	Unlisted     int       `json:"unlistedProblems,omitempty"`
-	Warnings     []string  `json:"warnings,omitempty"` // only if something is new
+	Kind         Kind       `json:"kind,omitempty"`
+	File         string     `json:"sha256,omitempty"`
+	DryRun       bool       `json:"dryRun"`
+	Rows         int        `json:"rows"`
+	Accounts     Count      `json:"accounts"`
+	Transactions Count      `json:"transactions"`
+	Ignored      []string   `json:"ignoredColumns,omitempty"`
+	Empty        int        `json:"emptyTransactions,omitempty"`
+	Renamed      []Renaming `json:"renamedAccounts,omitempty"`
+	Unknown      []string   `json:"unknownCommodities,omitempty"`
+	Problems     []Problem  `json:"problems,omitempty"`
+	Unlisted     int        `json:"unlistedProblems,omitempty"`
+	Warnings     []string   `json:"warnings,omitempty"` // only if something is new
 }
 
 // Count tells what a run has added from what the ledger had.
@@ -50,6 +56,9 @@ func (p *Plan) Run(n Node, dryRun bool, progress func(phase string, done, all ui
 	p.sortProblems()
 	sum.Kind, sum.File, sum.DryRun, sum.Rows, sum.Ignored, sum.Problems = p.Kind, p.File, dryRun, p.Rows, p.Ignored, p.Problems
 	sum.Unlisted = p.Unlisted
+	sum.Empty = p.Empty
+	sum.Renamed = p.Renamed
+	sum.Unknown = p.Unknown
 	if sum.Accounts.New+sum.Transactions.New > 0 {
 		sum.Warnings = p.Warnings
 	}
@@ -78,7 +87,7 @@ func (p *Plan) pass(n Node, dryRun bool, progress func(done, all uint64)) (sum S
 				delete(fit, step.Accounts[f.Item].Name)
 				p.list(Problem{Line: step.Accounts[f.Item].line, Reason: f.Reason, rule: f.Rule})
 			} else {
-				p.list(Problem{Line: step.Transactions[f.Item-len(step.Accounts)].line, Reason: f.Reason, rule: f.Rule})
+				p.list(Problem{Line: step.Transactions[f.Item-len(step.Accounts)].line, Reason: p.advise(f.Reason), rule: f.Rule})
 			}
 		}
 		if len(out.Faults) > 0 && !dryRun {
@@ -92,6 +101,14 @@ func (p *Plan) pass(n Node, dryRun bool, progress func(done, all uint64)) (sum S
 		progress(uint64(done), uint64(len(p.Accounts)+len(p.Transactions)))
 	}
 	return sum, nil
+}
+
+// advise adds what helps if a second file of hledger has the numbers of the first.
+func (p *Plan) advise(reason string) string {
+	if p.numbered && strings.Contains(reason, book.ErrReference.Code) {
+		return reason + ": if this is another journal than the one before, add --id-prefix NAME"
+	}
+	return reason
 }
 
 // steps visits those of the accounts, and then those of the transactions.
@@ -121,6 +138,9 @@ func (t *Transaction) size() int {
 	size := len(t.Reference) + len(t.ID) + len(t.Description)
 	if t.Reverses != nil {
 		size += len(t.Reverses.Reference) + len(t.Reverses.ID) + members
+	}
+	for name, value := range t.Metadata {
+		size += len(name) + len(value) + members
 	}
 	for _, p := range t.Postings {
 		size += len(p.Debit) + len(p.Credit) + members

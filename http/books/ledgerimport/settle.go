@@ -35,6 +35,11 @@ func (r *reader) settle() {
 		limit, err := r.value(r.overdrafts[at], amounts, r.Accounts[at].line, at)
 		r.Accounts[at].Overdraft, _ = &limit, r.note(err)
 	}
+	for _, at := range slices.Sorted(maps.Keys(r.ceilings)) {
+		limit, err := r.value(r.ceilings[at], amounts, r.Accounts[at].line, at)
+		r.Accounts[at].Ceiling = &limit
+		_ = r.note(err)
+	}
 	var balances []leg
 	for i, e := range r.entries {
 		t, legs, err := r.sum(e, ways{dates, amounts})
@@ -44,13 +49,16 @@ func (r *reader) settle() {
 			balances = append(balances, legs...)
 			r.throughEquity(t, legs)
 		default:
-			err = r.book(t, legs)
+			if balanced, ok := r.exchanged(e, legs); ok {
+				err = r.book(t, balanced)
+			}
 		}
 		_ = r.note(err)
 	}
 	if len(r.Problems) == 0 && len(balances) > 0 {
 		_ = r.note(r.checkBalance(r.Accounts[0].line, balances, "the balances do not add up", balancesAdvice[r.debit]))
 	}
+	r.refusePurchases()
 	r.checkReferences()
 	r.checkTurnovers()
 	r.markTwins()
@@ -69,7 +77,11 @@ var balancesAdvice = map[string]string{
 
 func (r *reader) value(c statement.Cell, way, line, account int) (ledger.Amount, error) {
 	amount, exact := c.In(way)
-	if code := r.Accounts[account].Currency; !exact {
+	code := r.Accounts[account].Currency
+	if !exact && r.hledger != nil {
+		return 0, faultAt(line, "the amount is too large, or has more than the %d decimals of %s: define a currency with more, and name it with --currency", r.decimals[code], code)
+	}
+	if !exact {
 		return 0, faultAt(line, "the amount is too large, or has more than the %d decimals of %s", r.decimals[code], code)
 	}
 	return ledger.Amount(amount), nil
@@ -78,6 +90,9 @@ func (r *reader) value(c statement.Cell, way, line, account int) (ledger.Amount,
 // sum returns a transaction without postings, and its legs that are not zero.
 func (r *reader) sum(e *entry, w ways) (t Transaction, legs []leg, err error) {
 	t = Transaction{Reference: cmp.Or(e.reference, idPrefix+e.id), ID: e.id, Day: r.Options.Date, Description: e.description, line: e.rows[0].line}
+	if r.hledger != nil {
+		t.Metadata = r.hledger.metadataOf(e.id, t.line)
+	}
 	if e.reverses != "" {
 		t.Reverses = &Original{ID: e.reverses}
 	}

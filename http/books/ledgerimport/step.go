@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
+	"coffer/http/books"
 	"coffer/ledgerchain"
 )
 
@@ -22,6 +23,7 @@ const (
 	maxReference   = 200                  // characters, as in the ledger API
 	maxDescription = 1000
 	maxCurrency    = 16
+	maxDecimals    = 9
 
 	stepItems = 200      // accounts or transactions, which keeps a step to some milliseconds
 	stepBytes = 96 << 10 // of their texts, which keeps it below 1 MiB when they are escaped and encrypted
@@ -39,6 +41,9 @@ type Account struct {
 	Type      string         `json:"type,omitempty" doc:"Without one the account must exist"`
 	Currency  string         `json:"currency"`
 	Overdraft *ledger.Amount `json:"overdraft,omitempty" doc:"-1 for unlimited"`
+	Ceiling   *ledger.Amount `json:"ceiling,omitempty" doc:"-1 for unlimited"`
+	Guessed   bool           `json:"guessed,omitempty" doc:"The type counts only for a new account"`
+	Original  string         `json:"original,omitempty" validate:"max=512" doc:"Its other name in the file, which becomes metadata.name"`
 	Frozen    bool           `json:"frozen,omitempty"`
 	Twin      bool           `json:"twin,omitempty" doc:"The file also has this number in another spelling, as 01 beside 001, so no spreadsheet has changed it"`
 
@@ -58,12 +63,13 @@ type Posting struct {
 
 // Transaction is one to book.
 type Transaction struct {
-	Reference   string     `json:"reference"`
-	ID          string     `json:"id,omitempty" doc:"In the file's column transaction"`
-	Day         ledger.Day `json:"day" doc:"Since 1970"`
-	Description string     `json:"description,omitempty"`
-	Postings    []Posting  `json:"postings" validate:"max=255"`
-	Reverses    *Original  `json:"reverses,omitempty"`
+	Reference   string            `json:"reference"`
+	ID          string            `json:"id,omitempty" doc:"In the file's column transaction"`
+	Day         ledger.Day        `json:"day" doc:"Since 1970"`
+	Description string            `json:"description,omitempty"`
+	Postings    []Posting         `json:"postings" validate:"max=255"`
+	Metadata    map[string]string `json:"metadata,omitempty"`
+	Reverses    *Original         `json:"reverses,omitempty"`
 
 	line int
 }
@@ -85,6 +91,9 @@ type Step struct {
 // Check refuses what Read never makes.
 func (s *Step) Check() *api.Violation {
 	for _, a := range s.Accounts {
+		if a.Ceiling != nil && *a.Ceiling < book.Unlimited {
+			return &api.Violation{Field: "accounts", Reason: "must each have a ceiling as in the ledger API"}
+		}
 		if !book.IsName(a.Name) || a.Type != "" && a.kind() == 0 || len(a.Currency) > maxCurrency || a.Overdraft != nil && *a.Overdraft < book.Unlimited {
 			return &api.Violation{Field: "accounts", Reason: "must each have a name, a type, a currency and an overdraft as in the ledger API"}
 		}
@@ -100,6 +109,11 @@ func (s *Step) Check() *api.Violation {
 func (t *Transaction) fits() bool {
 	unfit := func(p Posting) bool {
 		return !book.IsName(p.Debit) || !book.IsName(p.Credit) || p.Debit == p.Credit || p.Amount < 1 || p.Amount > ledger.MaxAmount
+	}
+	for name, value := range t.Metadata {
+		if !books.FitsPair(name, value) || len(t.Metadata) > book.MaxPairs {
+			return false
+		}
 	}
 	return t.Reference != "" && utf8.RuneCountInString(t.Reference) <= maxReference && utf8.RuneCountInString(t.Description) <= maxDescription &&
 		t.Day >= firstDay && t.Day < ledger.LastDay && len(t.Postings) > 0 && len(t.Postings) < MaxLegs && !slices.ContainsFunc(t.Postings, unfit) &&
@@ -133,7 +147,7 @@ type Fault struct {
 // Beginning announces a file.
 type Beginning struct {
 	File         string `json:"file" validate:"len=64,hexadecimal" doc:"Its SHA-256"`
-	Options      string `json:"options,omitempty" validate:"max=100,printascii"`
+	Options      string `json:"options,omitempty" validate:"max=4000,printascii"`
 	Accounts     int    `json:"accounts" validate:"min=0"`
 	Transactions int    `json:"transactions" validate:"min=0"`
 }

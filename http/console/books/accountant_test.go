@@ -19,6 +19,7 @@ import (
 var ofAccountants = []string{
 	"GET /console", "GET /console/transactions", "GET /console/transactions.csv", "GET /console/ledger/{height}", "GET /console/ledger/{height}/proof",
 	"GET /console/books", "GET /console/books/volume", "GET /console/books/periods", "GET /console/books/download", "GET /console/books/safeguarding",
+	"GET /console/books/income-statement", "GET /console/books/balance-sheet",
 	"GET /console/ledgers", "GET /console/ledgers/{ledger}", "GET /console/ledgers/{ledger}/holds", "GET /console/ledgers/{ledger}/accounts/{account}",
 	"GET /console/ledgers/{ledger}/accounts/{account}/statement", "GET /console/ledgers/{ledger}/accounts/{account}/proof",
 	"POST /console/closings",

@@ -22,7 +22,8 @@ func bookLinks(v *console.Visit, s books.Scope) console.Paragraph {
 		path, words string
 		query       url.Values
 	}{
-		{"/books", "Trial balance", scopeQuery(s)}, {"/books/volume", "Volume and fees", scopeQuery(s)},
+		{"/books", "Trial balance", scopeQuery(s)}, {"/books/income-statement", "Income statement", scopeQuery(s)},
+		{"/books/balance-sheet", "Balance sheet", scopeQuery(s)}, {"/books/volume", "Volume and fees", scopeQuery(s)},
 		{"/books/periods", "Closed periods", url.Values{"ledger": {s.Ledger}}}, {"/books/safeguarding", "Safeguarding", nil},
 	} {
 		if to.path == v.PagePath() {

@@ -100,6 +100,23 @@ func TestATrialBalanceDrillsDownToAStatement(t *testing.T) {
 	}
 }
 
+func TestAnAccountantReadsTheBottomLine(t *testing.T) {
+	t.Parallel()
+	b := pagetest.Open(t)
+	openClub(b)
+	c := b.Enters(b.Hires("alma", identity.Accountant))
+	income := c.Get("/console/books?ledger=club&month=2025-03").Follows("Income statement").
+		Reads("Income statement of club", "2025-03-01 to 2025-03-31", "fees 7.00 EUR", "Total revenue 7.00 EUR", "Result of the period 7.00 EUR")
+	income.Follows("fees").Reads("Closing balance 7.00 EUR")
+	income.Follows("Balance sheet").Reads("bank 7.00 EUR", "Total assets 7.00 EUR", "Retained earnings 0.00 EUR", "Result of the period 7.00 EUR")
+	april := c.Get("/console/books/balance-sheet?ledger=club&month=2025-04").Reads("Retained earnings 7.00 EUR", "Result of the period 0.00 EUR")
+	for link, has := range map[string]string{"Balance sheet as CSV": "retained,total,EUR,7.00\n", "Balance sheet as PDF": "%PDF-"} {
+		if file := april.Follows(link); !strings.Contains(file.Body, has) {
+			t.Errorf("%s lacks %q", link, has)
+		}
+	}
+}
+
 func TestEveryPageOfATrialBalanceHasTheTotals(t *testing.T) {
 	t.Parallel()
 	b := pagetest.Open(t)
@@ -207,7 +224,8 @@ func TestNoParameterBreaksTheBooks(t *testing.T) {
 	c := b.Enters(b.Hires("alma", identity.Accountant))
 	for page := range strings.FieldsSeq(`books?ledger=* books?month=* books?from=* books?to=* books?depth=* books?first=* books?ledger=shop&branch=*
 		books/volume?from=* books/volume?to=* books/volume?first=* books/periods?after=* books/periods?ledger=shop&after=* books/periods?ledger=shop&through=*
-		books/download?report=*&format=csv books/download?report=journal&format=csv&ledger=*
+		books/income-statement?from=* books/income-statement?depth=* books/balance-sheet?to=* books/balance-sheet?ledger=*
+		books/download?report=balance-sheet&format=pdf&to=* books/download?report=*&format=csv books/download?report=journal&format=csv&ledger=*
 		books/download?report=statement&format=csv&ledger=* books/download?report=trial-balance&format=csv&depth=*
 		ledgers/shop/accounts/*/statement?format=csv ledgers/*/accounts/bank/statement?format=csv ledgers/shop/accounts/bank/statement?format=csv&to=*
 		ledgers/shop/accounts/bank/proof?through=* ledgers/shop/accounts/*/proof?through=2025-01-01`) {

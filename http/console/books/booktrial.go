@@ -75,14 +75,18 @@ func chooseTrial(v *console.Visit) (p trialPage, err error) {
 	return p, err
 }
 
-func trialContent(v *console.Visit, p *trialPage, tooLarge bool) console.Content {
-	depth := console.Field{Name: "depth", Label: "Group by", Value: strconv.Itoa(p.Depth), Choices: []console.Choice{{Value: "0", Label: "Each account"}}}
-	for segments := 1; segments <= max(4, p.Depth); segments++ {
+func depthField(chosen int) console.Field {
+	depth := console.Field{Name: "depth", Label: "Group by", Value: strconv.Itoa(chosen), Choices: []console.Choice{{Value: "0", Label: "Each account"}}}
+	for segments := 1; segments <= max(4, chosen); segments++ {
 		depth.Choices = append(depth.Choices, console.Choice{
 			Value: strconv.Itoa(segments), Label: console.Count(segments, "segment", "segments") + " of the name",
 		})
 	}
-	content := console.Content{Headline: "Trial balance", Blocks: bookFilter(v, &p.bookChoice, depth)}
+	return depth
+}
+
+func trialContent(v *console.Visit, p *trialPage, tooLarge bool) console.Content {
+	content := console.Content{Headline: "Trial balance", Blocks: bookFilter(v, &p.bookChoice, depthField(p.Depth))}
 	if p.wrong() {
 		return content
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"coffer/http/api"
 	"coffer/http/books"
 	"coffer/http/console"
 	"coffer/store"
@@ -35,23 +36,14 @@ type datedTrial struct {
 // addUp replaces a page that lists its accounts one by one with the latest sums, if there are any yet.
 // The source is the one that the page was read from. It needs an open view.
 func (kept *keptTrials) addUp(v *console.Visit, p *trialPage, source *books.Live, depth int) error {
-	var seen []string
-	source.Only(func(name string) bool {
-		seen = append(seen, name)
-		return true
-	})
+	seen := ledgersOf(source)
 	question := trialQuestion{p.Scope, depth, p.Branch, p.First, strings.Join(seen, " ")}
 	services, now := v.Console().Services, v.Now()
 	known := kept.slow.Answer(v, question, func(ctx context.Context) (datedTrial, error) {
-		var all *books.Live
-		err := readPart(ctx, services.Reader, func(view *store.View) (err error) {
-			all, err = books.Open(ctx, view, services.Reader, services.Personal, question.scope.Ledger)
-			return err
-		})
+		all, err := reopen(ctx, services, question.scope.Ledger, seen)
 		if err != nil {
 			return datedTrial{}, err
 		}
-		all.Only(func(name string) bool { return slices.Contains(seen, name) })
 		page := books.TrialPage{Depth: question.depth, Branch: question.branch, First: question.first}
 		err = page.Read(all, question.scope, console.PageRows, mostInKeptTrial)
 		return datedTrial{page, now}, err
@@ -64,4 +56,25 @@ func (kept *keptTrials) addUp(v *console.Visit, p *trialPage, source *books.Live
 	p.TrialPage = known.Value.page
 	p.addedUp = known.Value.at
 	return nil
+}
+
+// ledgersOf returns the names of the ledgers that a source covers.
+func ledgersOf(source *books.Live) (names []string) {
+	source.Only(func(name string) bool {
+		names = append(names, name)
+		return true
+	})
+	return names
+}
+
+// reopen fixes the books anew, for work beside a request whose reader sees only some ledgers.
+func reopen(ctx context.Context, services api.Services, name string, seen []string) (all *books.Live, err error) {
+	err = readPart(ctx, services.Reader, func(view *store.View) (err error) {
+		all, err = books.Open(ctx, view, services.Reader, services.Personal, name)
+		return err
+	})
+	if err == nil {
+		all.Only(func(name string) bool { return slices.Contains(seen, name) })
+	}
+	return all, err
 }

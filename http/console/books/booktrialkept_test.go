@@ -34,10 +34,12 @@ func TestATrialBalanceAddsUpMoreAccountsThanARequestReads(t *testing.T) {
 	b.Send(http.MethodPost, shop.Key, "/ledger/v1/transactions/batch", map[string]any{"atomic": true, "transactions": transactions})
 
 	olga := b.Enters(b.Hires("olga", identity.Accountant))
-	page := olga.Get("/console/books?ledger=flowershop")
-	for limit := time.Now().Add(time.Minute); strings.Contains(page.Body, "being added up") && time.Now().Before(limit); {
-		time.Sleep(10 * time.Millisecond)
-		page = olga.Get("/console/books?ledger=flowershop")
+	for path, sum := range map[string]string{"/console/books?ledger=flowershop": "−3,040.00", "/console/books/balance-sheet?ledger=flowershop": "Total liabilities 3,040.00"} {
+		page := olga.Get(path)
+		for limit := time.Now().Add(time.Minute); strings.Contains(page.Body, "being added up") && time.Now().Before(limit); {
+			time.Sleep(10 * time.Millisecond)
+			page = olga.Get(path)
+		}
+		page.Reads("Added up", "customers:", sum).Lacks("one by one", "customers:0")
 	}
-	page.Reads("Added up", "customers:", "−3,040.00").Lacks("one by one", "customers:0")
 }

@@ -43,6 +43,10 @@ func showAccount(v ledgerVisit) (console.Content, error) {
 	if limit := book.OverdraftOf(&a); limit != book.Unlimited {
 		overdraft = console.AmountOn(v.View, &a, limit)
 	}
+	var ceiling console.HTML
+	if limit := book.CeilingOf(&a); limit != book.Unlimited {
+		ceiling = console.AmountOn(v.View, &a, limit)
+	}
 	texts := v.BookTexts(described.Texts)
 	holds := console.Path("ledgers", v.books.Name, "holds") + "?" + url.Values{"account": {described.Name}}.Encode()
 	return console.Content{
@@ -56,6 +60,7 @@ func showAccount(v ledgerVisit) (console.Content, error) {
 		}, metadataBlocks(texts)...),
 		Aside: console.Facts{
 			console.F("Type", console.Words(book.KindNames[a.Kind])), console.F("Status", cmp.Or(accountStatus(&a), "Open")), console.F("Overdraft", overdraft),
+			console.F("Ceiling", ceiling),
 			console.F("Holds", console.Link(holds, "Holds on this account")), console.F("Owner", v.Person(a.Tenant, a.Owner)),
 			console.F("Description", console.Typed(texts.Description)), console.F("Created", v.Day(described.CreatedAt)),
 		},

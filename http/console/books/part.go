@@ -1,4 +1,4 @@
-// Package books is the console's part for the books of all ledgers: trial balance, volume and fees,
+// Package books is the console's part for the books of all ledgers: trial balance, financial statements, volume and fees,
 // closings, accounts with their statements, safeguarding and reconciliation.
 //
 // A page is a function of a [console.Visit] in a file of its own, and a line in [Part].
@@ -16,11 +16,14 @@ func Part(s api.Services, surfaces []console.Part) console.Part {
 	readers := console.BookReadersOf(surfaces)
 	prover := &books.Prover{Services: s}
 	first, checks := &overview{}, &closingChecks{}
+	financial := &keptFinancials{}
 	periods := func(v *console.Visit) (console.Content, error) { return showPeriods(v, checks) }
 	return console.Part{
 		Pages: []console.Page{
 			{Path: "/supply", Title: "Reconciliation", Menu: console.Money, After: "/transactions", Roles: staff, Show: showSupply},
 			{Path: "/books", Title: "Books", Menu: console.Money, After: "/supply", Roles: accountants, Serve: new(keptTrials).serve},
+			{Path: "/books/income-statement", Title: "Income statement", Under: "/books", Roles: accountants, Serve: financial.serve(books.IncomeStatementReport)},
+			{Path: "/books/balance-sheet", Title: "Balance sheet", Under: "/books", Roles: accountants, Serve: financial.serve(books.BalanceSheetReport)},
 			{Path: "/books/volume", Title: "Volume and fees", Under: "/books", Roles: accountants, Show: showVolume},
 			{Path: "/books/periods", Title: "Closed periods", Under: "/books", Roles: accountants, Show: periods},
 			{Path: "/books/download", Under: "/books", Roles: accountants, Serve: serveReport},

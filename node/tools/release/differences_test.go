@@ -42,6 +42,9 @@ var keyWithSpaces = difference{"`Idempotency-Key` from " + regexp.QuoteMeta("`^[
 
 // apiDifferences are by release. The document for partners has the paths of QPayNet without their prefix.
 var apiDifferences = map[string][]difference{
+	"55a99afe": {
+		{"/import: response-property-max-length-increased: the `options`", "the answer repeats the request, which may now be longer"},
+	},
 	"b52b99c": {
 		keyWithSpaces,
 		{"request-property-type-changed: the `(matchRatio|events|amount|fromAmount|autoLimit|daily(User)?Limit|hotwallet\\w+|(sweepM|m)inimum|.*(latitude|longitude))` .* from `any` to",

@@ -1,0 +1,158 @@
+package book
+
+import (
+	"crypto/sha256"
+	"math"
+	"slices"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/store"
+)
+
+// MaxPairs is the most pairs that the metadata of one thing has.
+const MaxPairs = 32
+
+// Annotation is the input of AnnotateAccount and AnnotateTransaction. Applying cannot decrypt, so the
+// caller merges the metadata, and says which texts it has read for that.
+type Annotation struct {
+	Of    string        `cbor:"1,keyasint"` // the name of an account, or the id of a transaction
+	Read  store.Bytes16 `cbor:"2,keyasint"` // see Stamp
+	Texts Texts         `cbor:"3,keyasint,omitempty"`
+}
+
+// Stamp tells sealed texts from all others.
+func Stamp(sealed string) store.Bytes16 {
+	sum := sha256.Sum256([]byte(sealed))
+	return store.Bytes16(sum[:16])
+}
+
+// ErrStaleTexts refuses an annotation of texts that have changed since they were read. The caller merges again.
+var ErrStaleTexts = fsm.Reject(fsm.Conflict, "metadata_changed")
+
+// judge tells whether the annotation changes the texts that stand now.
+func (a *Annotation) judge(now Texts) (changes bool, err error) {
+	if a.Read != Stamp(now.Sealed) {
+		return false, ErrStaleTexts
+	}
+	if len(a.Texts.Tags) > MaxPairs {
+		return false, invalid("metadata", "must have at most 32 pairs after the change")
+	}
+	return !slices.Equal(a.Texts.Tags, now.Tags), nil
+}
+
+// AnnotateAccount replaces the metadata of an account. The same pairs again make no event.
+var AnnotateAccount = fsm.Command[Annotation, Account]{
+	Name: "book.annotate_account/1", Since: 3, Rejects: fsm.Rejections{ErrReadOnly, ErrNoAccount, ErrStaleTexts, ErrInvalid},
+}
+
+func annotateAccount(ctx *fsm.Context, c Annotation) (Account, error) {
+	a, err := writableAccount(ctx, c.Of)
+	if err != nil {
+		return Account{}, err
+	}
+	now, _ := accountTexts.Get(ctx, a.ID)
+	changes, err := c.judge(now.Texts)
+	if !changes {
+		return Describe(ctx, a), err
+	}
+	setTexts(ctx, a.ID, c.Of, c.Texts)
+	changed := Describe(ctx, a)
+	recordAccount(ctx, AccountUpdated, &changed)
+	return changed, nil
+}
+
+// revision is the texts that a transaction has had from an annotation until the next. Its details keep
+// those of its booking, so every event shows the texts of its own time.
+type revision struct {
+	Height uint64     `cbor:"1,keyasint"`
+	Until  store.Time `cbor:"2,keyasint"`
+	Texts  Texts      `cbor:"3,keyasint,omitempty"`
+}
+
+// standing is the Until of the latest revision.
+const standing store.Time = math.MaxInt64
+
+func (r *revision) key() store.Pair[store.Uint64, store.Time] {
+	return store.PairOf(store.Uint64(r.Height), r.Until)
+}
+
+var revisions = store.NewTable("book.revisions", (*revision).key).Since(3)
+
+// textsNow returns the texts of a transaction, given those of its booking.
+func textsNow(r store.Reader, height uint64, booked Texts) Texts {
+	if latest, revised := revisions.Get(r, store.PairOf(store.Uint64(height), standing)); revised {
+		return latest.Texts
+	}
+	return booked
+}
+
+// revisedAt returns the texts that the annotation of a time has given a transaction.
+func revisedAt(r store.Reader, height uint64, at store.Time) Texts {
+	for _, then := range revisions.Scan(r, store.Uint64(height), store.CursorBefore(at)) {
+		return then.Texts
+	}
+	return Texts{}
+}
+
+// AnnotateTransaction replaces the texts of a transaction. Its entry and its reference stay as they
+// are, so it is allowed in a closed period. The same pairs again make no event.
+var AnnotateTransaction = fsm.Command[Annotation, Transaction]{
+	Name: "book.annotate_transaction/1", Since: 3, Rejects: fsm.Rejections{ErrReadOnly, ErrNoTransaction, ErrStaleTexts, ErrInvalid},
+}
+
+func annotateTransaction(ctx *fsm.Context, c Annotation) (Transaction, error) {
+	name, err := writing(ctx)
+	if err != nil {
+		return Transaction{}, err
+	}
+	f, err := FindEntry(ctx, name, c.Of)
+	if err != nil {
+		return Transaction{}, err
+	}
+	height := f.Entry.Index + 1
+	d, _ := detailsOf(ctx, &f)
+	now := textsNow(ctx, height, d.Texts)
+	changes, err := c.judge(now)
+	if !changes {
+		return TransactionOf(ctx, &f), err
+	}
+	at := ctx.Tick()
+	latest := revision{Height: height, Until: standing, Texts: c.Texts}
+	if revisions.Has(ctx, latest.key()) {
+		revisions.Put(ctx, revision{Height: height, Until: at, Texts: now})
+	}
+	revisions.Put(ctx, latest)
+	retag(ctx, &f, now.Tags, c.Texts.Tags)
+	record(ctx, Event{Ledger: name, At: at, Type: TransactionUpdated, Height: height})
+	return TransactionOf(ctx, &f), nil
+}
+
+// retag changes the pairs by which a transaction is found.
+func retag(ctx *fsm.Context, f *ledger.Fact, before, after []store.Bytes16) {
+	row := transactionTag{Day: f.Day(ctx), Height: f.Entry.Index + 1}
+	for _, row.Tag = range before {
+		transactionTags.Delete(ctx, row.key())
+	}
+	for _, row.Tag = range after {
+		transactionTags.Put(ctx, row)
+	}
+}
+
+// eraseRevisions destroys all texts that annotations have given a transaction. The latest revision stays
+// as an empty one, so that a later annotation ends it, and does not show in the events before.
+func eraseRevisions(ctx *fsm.Context, f *ledger.Fact) {
+	var all []revision
+	for _, r := range revisions.Scan(ctx, store.Uint64(f.Entry.Index+1), nil) {
+		all = append(all, r)
+	}
+	if len(all) == 0 {
+		return
+	}
+	for _, r := range all {
+		revisions.Delete(ctx, r.key())
+	}
+	latest := all[len(all)-1]
+	retag(ctx, f, latest.Texts.Tags, nil)
+	revisions.Put(ctx, revision{Height: latest.Height, Until: standing})
+}

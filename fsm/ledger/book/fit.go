@@ -1,0 +1,67 @@
+package book
+
+import (
+	"slices"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/store"
+)
+
+func isUpTo(p Posting) bool { return p.UpTo }
+
+// fit gives each posting that is UpTo the amount that its accounts allow after the postings before it.
+// It returns all amounts, and the postings that move something. Force lets a frozen account give, but
+// makes no room: "whatever is there" must not turn into a debt.
+func (c *clerk) fit(asked []Posting, forced bool) (amounts []ledger.Amount, left []Posting, err error) {
+	changes := map[store.ID]ledger.Amount{} // on the side on which the account grows
+	var firstFull *ledger.Account
+	for _, p := range asked {
+		debit, credit, err := c.sides(&p)
+		if err != nil {
+			return nil, nil, err
+		}
+		sides := [...]struct {
+			account *ledger.Account
+			sign    ledger.Amount
+		}{{&debit, debit.Signed(-1)}, {&credit, credit.Signed(1)}}
+		for _, side := range sides {
+			if !p.UpTo {
+				break
+			}
+			if side.account.Flags&ledger.Closed != 0 {
+				return nil, nil, ledger.ErrClosed.With(c.nameOf(side.account), field("postings"))
+			}
+			room := side.account.Room(side.sign, changes[side.account.ID], forced)
+			if room == 0 && firstFull == nil {
+				firstFull = side.account
+			}
+			p.Amount = min(p.Amount, room)
+		}
+		for _, side := range sides {
+			changes[side.account.ID] += side.sign * p.Amount
+		}
+		amounts = append(amounts, p.Amount)
+	}
+	left = Fitted(asked, amounts)
+	if len(left) == 0 {
+		return nil, nil, ledger.ErrFunds.With(c.nameOf(firstFull), fsm.Number("available", int64(firstFull.Free())), field("postings"))
+	}
+	return amounts, left, nil
+}
+
+func (c *clerk) nameOf(a *ledger.Account) fsm.Detail {
+	return fsm.Text("account", ledger.NameOf(c.ctx, a.ID))
+}
+
+// Fitted returns the postings that a draft has booked, given the Amounts of its result.
+func Fitted(asked []Posting, amounts []ledger.Amount) []Posting {
+	if len(amounts) == 0 {
+		return asked
+	}
+	booked := make([]Posting, len(asked))
+	for i, p := range asked {
+		booked[i] = Posting{Debit: p.Debit, Credit: p.Credit, Amount: amounts[i]}
+	}
+	return slices.DeleteFunc(booked, func(p Posting) bool { return p.Amount == 0 })
+}

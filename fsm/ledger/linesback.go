@@ -1,0 +1,98 @@
+package ledger
+
+import (
+	"iter"
+	"slices"
+	"sort"
+
+	"coffer/store"
+)
+
+// Before tells that a position comes before another.
+func (p Position) Before(other Position) bool {
+	return p.Day < other.Day || p.Day == other.Day && p.Height < other.Height
+}
+
+// LinesBack visits the lines before a position, last first, down to the beginning of a day. It reads
+// only the entries that it passes, so the newest lines cost the same on an account of any length.
+func (a *Account) LinesBack(r store.Reader, before Position, from Day) iter.Seq[Line] {
+	return func(yield func(Line) bool) {
+		debits, credits := a.Through(r, before.Day)
+		opening := credits - debits
+		for d := range a.daysBack(r, before.Day) {
+			opening -= d.Credits - d.Debits
+			if d.Day < from || !a.linesOfDayBack(r, d, opening, before, yield) {
+				return
+			}
+		}
+	}
+}
+
+func (a *Account) linesOfDayBack(r store.Reader, d daySum, opening Amount, before Position, yield func(Line) bool) bool {
+	count := int(d.Stretches)
+	if d.Day == before.Day {
+		count = sort.Search(count, func(i int) bool { return a.stretchOf(r, d, uint64(i)).Stretch.First >= before.Height })
+	}
+	for number := count - 1; number >= 0; number-- {
+		p := a.stretchOf(r, d, uint64(number))
+		balance := opening + p.Before + p.Stretch.Credits - p.Stretch.Debits
+		for line := range p.Stretch.backward(r, a.ID) {
+			line.Balance = balance
+			balance -= line.Net
+			if line.Net != 0 && line.Before(before) && !yield(line) {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// daysBack visits the sums of the days with lines up to one, last first. They include the newest stretch.
+func (a *Account) daysBack(r store.Reader, last Day) iter.Seq[daySum] {
+	return func(yield func(daySum) bool) {
+		newest := uint64(a.Newest.Day / blockDays)
+		pending := a.Newest.Lines > 0 && a.Newest.Day <= last
+		visit := func(b dayBlock) bool {
+			if pending && b.Number == newest {
+				b.add(a)
+				pending = false
+			}
+			for _, d := range slices.Backward(b.Days) {
+				if d.Day <= last && !yield(d) {
+					return false
+				}
+			}
+			return true
+		}
+		for _, b := range dayBlocks.ScanIn(store.Descending, r, a.ID, store.CursorBefore(store.Uint64(last/blockDays+1))) {
+			newestComesFirst := pending && newest > b.Number
+			if newestComesFirst && !visit(dayBlock{Number: newest}) {
+				return
+			}
+			if !visit(b) {
+				return
+			}
+		}
+		if pending {
+			visit(dayBlock{Number: newest})
+		}
+	}
+}
+
+// JournalBack visits the transactions of a tenant before a position, last first, down to the beginning of a day.
+func JournalBack(r store.Reader, tenant string, before Position, from Day) iter.Seq[Position] {
+	return func(yield func(Position) bool) {
+		end := store.CursorBefore(store.PairOf(store.Uint64(before.Day), store.Uint64(before.Height/pageEntries+1)))
+		for _, p := range journals.ScanIn(store.Descending, r, store.Text(tenant), end) {
+			if p.Day < from {
+				return
+			}
+			for back := range uint64(pageEntries) {
+				at := Position{p.Day, (p.Number+1)*pageEntries - 1 - back}
+				if p.has(at.Height) && at.Before(before) && !yield(at) {
+					return
+				}
+			}
+		}
+	}
+}

@@ -1,0 +1,177 @@
+package ledger
+
+import (
+	"errors"
+	"fmt"
+	"hash/maphash"
+	"maps"
+
+	"github.com/go-json-experiment/json"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger/book"
+	"coffer/http/api"
+	"coffer/http/books"
+	"coffer/store"
+)
+
+const mergeDescription = "The body has the pairs that change, and null removes one. At most 32 may remain. " +
+	"Receipts, reports and the comparison of a repeated reference stay as they are."
+
+func (a *area) accountMetadataRoute() api.Route {
+	return api.Patch("/accounts/{name}/metadata", a.annotateAccount, api.Spec{
+		Summary: "Merge pairs into the metadata of an account", Operation: "mergeAccountMetadata", Description: mergeDescription,
+		Version: 3, Pairs: true, Rejections: fsm.Rejections{book.ErrReadOnly, book.ErrNoAccount, book.ErrInvalid},
+	})
+}
+
+func (a *area) transactionMetadataRoute() api.Route {
+	return api.Patch("/transactions/{id}/metadata", a.annotateTransaction, api.Spec{
+		Summary: "Merge pairs into the metadata of a transaction", Operation: "mergeTransactionMetadata", Description: mergeDescription,
+		Version: 3, Pairs: true, Rejections: fsm.Rejections{book.ErrReadOnly, book.ErrNoTransaction, book.ErrInvalid},
+	})
+}
+
+func (a *area) annotateAccount(c *api.Call, in named) (accountView, error) {
+	var changed book.Account
+	err := a.merge(c, merging{
+		kind: books.OfAccounts,
+		of:   in.Name,
+		read: func(v *store.View, l book.Ledger) string {
+			found, err := find(v, l, "name", in.Name)
+			if err != nil {
+				return ""
+			}
+			return book.Describe(v, found).Texts
+		},
+		submit: func(caller fsm.Caller, change book.Annotation) (err error) {
+			changed, err = book.AnnotateAccount.Submit(caller, a.Proposer, change)
+			return err
+		},
+	})
+	if err != nil {
+		return accountView{}, err
+	}
+	t, err := a.open(c, changed.Texts)
+	return showAccount(&changed, t), err
+}
+
+func (a *area) annotateTransaction(c *api.Call, in transactionID) (transactionView, error) {
+	var changed book.Transaction
+	err := a.merge(c, merging{
+		kind: books.OfTransactions,
+		of:   in.ID,
+		read: func(v *store.View, l book.Ledger) string {
+			f, err := book.FindEntry(v, l.Name, in.ID)
+			if err != nil {
+				return ""
+			}
+			return book.TransactionOf(v, &f).Texts
+		},
+		submit: func(caller fsm.Caller, change book.Annotation) (err error) {
+			changed, err = book.AnnotateTransaction.Submit(caller, a.Proposer, change)
+			return err
+		},
+	})
+	if err != nil {
+		return transactionView{}, err
+	}
+	t, err := a.open(c, changed.Texts)
+	return showTransaction(&changed, t), err
+}
+
+// merging is the metadata of one account or transaction.
+type merging struct {
+	kind, of string
+	// read returns no texts for what it does not find. The command refuses that, since this node may be behind.
+	read   func(*store.View, book.Ledger) (sealed string)
+	submit func(fsm.Caller, book.Annotation) error
+}
+
+// sameOrigin lets a call propose its one command again after a refusal, under the same request id.
+type sameOrigin struct {
+	*api.Call
+	origin fsm.Origin
+}
+
+// Origin implements fsm.Caller.
+func (s sameOrigin) Origin() fsm.Origin { return s.origin }
+
+// merge applies the body to the pairs that stand, and does so again if another request has changed them
+// meanwhile. So no pair is lost, whichever nodes take the requests.
+func (a *area) merge(c *api.Call, m merging) error {
+	var patch map[string]*string
+	if json.Unmarshal([]byte(c.Body()), &patch) != nil || !fitPairs(patch, 2*book.MaxPairs) {
+		return api.Invalid("body", "must have at most 64 pairs of texts or nulls, with names of 1 to 64 characters and values of at most 512")
+	}
+	turn := a.merges.turnOf(m.of)
+	select {
+	case turn <- struct{}{}:
+		defer func() { <-turn }()
+	case <-c.Done():
+		return fmt.Errorf("%w: wait for other changes of the metadata", api.ErrNotApplied)
+	}
+	caller := sameOrigin{c, c.Origin()}
+	for {
+		change, err := a.merged(c, m, patch)
+		if err == nil {
+			err = m.submit(caller, change)
+		}
+		if !book.ErrStaleTexts.Is(err) {
+			return err
+		}
+		if c.Err() != nil {
+			return fmt.Errorf("%w: the metadata keeps changing", api.ErrNotApplied)
+		}
+	}
+}
+
+var errUnreadableTexts = errors.New("the stored metadata cannot be decrypted")
+
+func (a *area) merged(c *api.Call, m merging, patch map[string]*string) (change book.Annotation, err error) {
+	var sealed string
+	var now texts
+	err = read(c, func(v *store.View, l book.Ledger) error {
+		if l.BuiltIn() {
+			return book.ErrReadOnly
+		}
+		sealed = m.read(v, l)
+		now = a.textsIn(v)(sealed)
+		return nil
+	})
+	if err != nil {
+		return change, err
+	}
+	if sealed != "" && now.Description == "" && len(now.Metadata) == 0 {
+		return change, errUnreadableTexts // A merge would drop its pairs.
+	}
+	pairs := map[string]string{}
+	maps.Copy(pairs, now.Metadata)
+	for name, value := range patch {
+		delete(pairs, name)
+		if value != nil {
+			pairs[name] = *value
+		}
+	}
+	change = book.Annotation{Of: m.of, Read: book.Stamp(sealed)}
+	change.Texts, err = a.seal(c, m.kind, texts{Description: now.Description, Metadata: pairs})
+	return change, err
+}
+
+// turns let one node merge one change of a thing at a time, since all but one of those at once would have to be repeated.
+type turns struct {
+	seed  maphash.Seed
+	lanes [256]chan struct{}
+}
+
+func newTurns() *turns {
+	t := &turns{seed: maphash.MakeSeed()}
+	for i := range t.lanes {
+		t.lanes[i] = make(chan struct{}, 1)
+	}
+	return t
+}
+
+func (t *turns) turnOf(name string) chan struct{} {
+	return t.lanes[maphash.String(t.seed, name)%uint64(len(t.lanes))]
+}
