@@ -14,7 +14,7 @@ ifeq ($(shell command -v $(firstword $(shell $(GO) env CC))),)
 export CGO_ENABLED = 0
 endif
 
-.PHONY: help run cluster build dist check program test tests race lint golangci bench golden geth provider previous faults soak fuzz clients screenshots picture clean
+.PHONY: help run cluster build dist check program test tests race lint golangci bench golden geth provider typescript previous faults soak fuzz clients screenshots picture clean
 
 help: ## Show the targets.
 	@grep -hE '^[a-z]+:.*##' $(MAKEFILE_LIST) | sed 's/:.*## /\t/' | expand -t 12
@@ -30,9 +30,10 @@ build: ## Build bin/coffer.
 
 SOURCE_DATE_EPOCH ?= $(shell git log -1 --format=%ct 2>/dev/null || echo 0)
 
-dist: ## Build static programs and Debian packages for amd64 and arm64 into bin/dist, reproducibly.
+dist: ## Build static programs and Debian packages for amd64 and arm64, and pack the clients, into bin/dist, reproducibly.
 	rm -rf bin/dist
-	GOFLAGS='$(GIVEN_FLAGS)' $(GO) run -trimpath ./node/tools/dist -version $(VERSION) -tags $(TAGS) -time $(SOURCE_DATE_EPOCH) -out bin/dist
+	-@$(MAKE) -s typescript
+	GOFLAGS='$(GIVEN_FLAGS)' $(GO) run -trimpath ./node/tools/dist -version $(VERSION) -tags $(TAGS) -time $(SOURCE_DATE_EPOCH) -tsc "$(TSC)" -out bin/dist
 
 # The packages whose tests drive a browser.
 PAGES = $(shell grep -rl --include='*_test.go' '"coffer/http/page/pagetest"' * | sed -E 's|^|coffer/|; s|/[^/]*$$||' | sort -u)
@@ -50,7 +51,7 @@ PROGRAM := $(CURDIR)/bin/test/coffer
 # detector and with -short, which leaves out their slow tests that make one call at a time.
 CONCURRENT := ./node ./cluster ./store ./snapshot ./snapshot/audit ./fsm ./ledgerchain \
   ./node/archiver ./node/dev ./node/display ./node/logging ./node/offline ./node/offsite/place ./node/offsite/replay ./node/offsite/shipper ./node/task ./node/witness \
-  ./http/api ./http/api/budget ./http/api/ratelimit ./http/apitest ./http/auth ./http/console ./http/egress ./http/mail ./http/names ./http/phone ./http/secret \
+  ./http/api ./http/api/budget ./http/api/ratelimit ./http/apitest ./http/auth ./http/console ./http/egress ./http/ledger/client ./http/mail ./http/names ./http/phone ./http/secret \
   ./http/rail/evm ./http/rail/evm/eth ./http/rail/stripe ./http/aevion/veilnetx ./http/vaultspay/atlas ./http/vaultspay/webhooks/decision
 
 # Long tests start early, so that short ones fill the time in which they wait. The rig has
@@ -125,6 +126,15 @@ provider: ## Install npm's oidc-provider once. Without it the test of single sig
 	@cmp -s $(PROVIDER_LOCK) "$(PROVIDER_DIR)/installed" && exit; \
 	mkdir -p "$(PROVIDER_DIR)" && cp $(dir $(PROVIDER_LOCK))package*.json "$(PROVIDER_DIR)" && cd "$(PROVIDER_DIR)" && rm -f installed && \
 	npm ci --ignore-scripts --no-audit --no-fund --loglevel=error && cp package-lock.json installed
+
+# Where node/tools/rig looks for the compiler of the client for TypeScript.
+TYPESCRIPT     := 5.9.3
+TYPESCRIPT_DIR := $(USER_CACHE)/coffer/typescript
+TSC            := $(TYPESCRIPT_DIR)/node_modules/.bin/tsc
+
+typescript: ## Install npm's typescript once. Without it the client for TypeScript is neither packed nor tested.
+	@"$(TSC)" --version 2>/dev/null | grep -qx 'Version $(TYPESCRIPT)' && exit; \
+	npm install --prefix "$(TYPESCRIPT_DIR)" --ignore-scripts --no-audit --no-fund --loglevel=error typescript@$(TYPESCRIPT)
 
 # The release that shares a cluster with these sources in fault T23. node/tools/rig looks for it there.
 PREVIOUS     := 55a99afe

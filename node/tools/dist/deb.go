@@ -95,7 +95,10 @@ func (r release) appendMember(archive []byte, name string, content []byte) []byt
 }
 
 // tarball holds files and their directories, sorted, all of root and of one time.
-func (r release) tarball(files tree) ([]byte, error) {
+func (r release) tarball(files tree) ([]byte, error) { return r.tarballBelow("./", files) }
+
+// tarballBelow puts a prefix before each name.
+func (r release) tarballBelow(prefix string, files tree) ([]byte, error) {
 	all := maps.Clone(files)
 	for name := range files {
 		for dir := path.Dir(name); dir != "."; dir = path.Dir(dir) {
@@ -107,7 +110,7 @@ func (r release) tarball(files tree) ([]byte, error) {
 	w := tar.NewWriter(packed)
 	for _, name := range all.paths() {
 		f := all[name]
-		header := &tar.Header{Name: "./" + name, Mode: int64(f.mode), Size: int64(len(f.content)), ModTime: r.time, Uname: "root", Gname: "root", Format: tar.FormatGNU}
+		header := &tar.Header{Name: prefix + name, Mode: int64(f.mode), Size: int64(len(f.content)), ModTime: r.time, Uname: "root", Gname: "root", Format: tar.FormatGNU}
 		if err := w.WriteHeader(header); err != nil {
 			return nil, err
 		}

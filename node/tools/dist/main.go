@@ -24,6 +24,8 @@ type release struct {
 	tags          string
 	time          time.Time
 	architectures []string
+	tsc           string // the compiler of TypeScript
+	extras        tree   // further files, which the sums cover too
 }
 
 func main() {
@@ -32,9 +34,15 @@ func main() {
 	flag.StringVar(&r.tags, "tags", "", "build tags")
 	seconds := flag.Int64("time", 0, "time of the packaged files, in Unix seconds")
 	out := flag.String("out", "bin/dist", "directory of the results")
+	flag.StringVar(&r.tsc, "tsc", "tsc", "compiler of TypeScript")
+	onlyClients := flag.Bool("only-clients", false, "pack the clients of the ledger API, and nothing else")
 	flag.Parse()
 	r.time = time.Unix(*seconds, 0).UTC()
-	files, err := r.build()
+	files, err := r.clients()
+	if err == nil && !*onlyClients {
+		r.extras = files
+		files, err = r.build()
+	}
 	if err == nil {
 		err = write(*out, files)
 	}
@@ -66,6 +74,7 @@ func (r release) build() (tree, error) {
 		return nil, err
 	}
 	files := tree{"NOTICES": {0o644, notices}, "coffer.service": {0o644, unit}}
+	maps.Copy(files, r.extras)
 	for _, architecture := range r.architectures {
 		program, err := r.compile(architecture)
 		if err != nil {

@@ -1,0 +1,180 @@
+package client
+
+import (
+	"encoding/json"
+	"strconv"
+	"time"
+)
+
+// Limit is an overdraft or a ceiling.
+type Limit int64
+
+// Unlimited is no limit.
+const Unlimited Limit = -1
+
+const unlimited = `"unlimited"`
+
+// MarshalJSON implements json.Marshaler.
+func (l Limit) MarshalJSON() ([]byte, error) {
+	if l == Unlimited {
+		return []byte(unlimited), nil
+	}
+	return strconv.AppendInt(nil, int64(l), 10), nil
+}
+
+// UnmarshalJSON implements json.Unmarshaler.
+func (l *Limit) UnmarshalJSON(text []byte) error {
+	if string(text) == unlimited {
+		*l = Unlimited
+		return nil
+	}
+	return json.Unmarshal(text, (*int64)(l))
+}
+
+// NewAccount asks for an account. Its type is asset, liability, equity, revenue or expense.
+type NewAccount struct {
+	Name      string            `json:"name"`
+	Type      string            `json:"type"`
+	Currency  string            `json:"currency"`
+	Overdraft *Limit            `json:"overdraft,omitempty"` // nil is 0 for a liability, and otherwise Unlimited
+	Ceiling   *Limit            `json:"ceiling,omitempty"`   // nil is Unlimited
+	Metadata  map[string]string `json:"metadata,omitempty"`
+}
+
+// AccountChange leaves as it is what is not set. A status is open, frozen or closed.
+type AccountChange struct {
+	Status    string `json:"status,omitempty"`
+	Overdraft *Limit `json:"overdraft,omitempty"`
+	Ceiling   *Limit `json:"ceiling,omitempty"`
+}
+
+// Account is one of a ledger. Its balance is positive on the side on which it grows.
+type Account struct {
+	Name      string            `json:"name"`
+	Type      string            `json:"type"`
+	Currency  string            `json:"currency"`
+	Status    string            `json:"status"`
+	Overdraft Limit             `json:"overdraft"`
+	Ceiling   Limit             `json:"ceiling"`
+	Balance   int64             `json:"balance"`
+	Held      int64             `json:"held"`
+	Available int64             `json:"available"`
+	Metadata  map[string]string `json:"metadata"`
+	CreatedAt time.Time         `json:"createdAt"`
+}
+
+// Posting debits one account and credits another.
+type Posting struct {
+	Debit  string `json:"debit"`
+	Credit string `json:"credit"`
+	Amount int64  `json:"amount"`
+	UpTo   bool   `json:"upTo,omitempty"` // books as much of the amount as fits
+}
+
+// Assertion says what the balance of an account must be after a transaction.
+type Assertion struct {
+	Account string `json:"account"`
+	Balance *int64 `json:"balance,omitempty"`
+	AtLeast *int64 `json:"atLeast,omitempty"`
+	AtMost  *int64 `json:"atMost,omitempty"`
+}
+
+// NewTransaction asks for postings, all or none.
+type NewTransaction struct {
+	Postings    []Posting         `json:"postings"`
+	Reference   string            `json:"reference,omitempty"` // unique in the ledger for ever
+	Date        string            `json:"date,omitempty"`      // today if it is empty
+	Description string            `json:"description,omitempty"`
+	Metadata    map[string]string `json:"metadata,omitempty"`
+	Assert      []Assertion       `json:"assert,omitempty"`
+	Force       bool              `json:"force,omitempty"` // passes overdrafts, ceilings and freezes
+}
+
+// Reversal has the members of a NewTransaction that do not follow from the original.
+type Reversal struct {
+	Reference   string            `json:"reference,omitempty"`
+	Date        string            `json:"date,omitempty"`
+	Description string            `json:"description,omitempty"`
+	Metadata    map[string]string `json:"metadata,omitempty"`
+	Force       bool              `json:"force,omitempty"`
+}
+
+// Transaction is one that is booked.
+type Transaction struct {
+	ID          string            `json:"id"`
+	Reference   string            `json:"reference"`
+	Date        string            `json:"date"`
+	Description string            `json:"description"`
+	Metadata    map[string]string `json:"metadata"`
+	Postings    []Posting         `json:"postings"`
+	Balances    map[string]int64  `json:"balances"` // by account, as its booking has left them
+	CreatedAt   time.Time         `json:"createdAt"`
+	Reverses    string            `json:"reverses"`
+	ReversedBy  string            `json:"reversedBy"`
+	HoldID      string            `json:"holdId"`
+	Force       bool              `json:"force"`
+}
+
+// Line is one of a statement. Its amount is positive if the account grows.
+type Line struct {
+	TransactionID string `json:"transactionId"`
+	Date          string `json:"date"`
+	Reference     string `json:"reference"`
+	Description   string `json:"description"`
+	Amount        int64  `json:"amount"`
+	Balance       int64  `json:"balance"`
+}
+
+// NewHold asks for money to be reserved on the account Debit.
+type NewHold struct {
+	Debit       string            `json:"debit"`
+	Credit      string            `json:"credit"`
+	Amount      int64             `json:"amount"`
+	ExpiresAt   *time.Time        `json:"expiresAt,omitempty"` // nil for never
+	Reference   string            `json:"reference,omitempty"`
+	Description string            `json:"description,omitempty"`
+	Metadata    map[string]string `json:"metadata,omitempty"`
+}
+
+// Adjustment leaves as it is what is nil.
+type Adjustment struct {
+	Amount    *int64     `json:"amount,omitempty"` // the whole, with what was captured
+	ExpiresAt *time.Time `json:"expiresAt,omitempty"`
+}
+
+// Capture takes all that remains of a hold, unless it has an amount or postings. The amount is a
+// pointer so that one of 0 is refused, and does not take everything.
+type Capture struct {
+	Amount      *int64            `json:"amount,omitempty"`
+	Postings    []Posting         `json:"postings,omitempty"`
+	Final       *bool             `json:"final,omitempty"` // nil frees the rest, as true does
+	Reference   string            `json:"reference,omitempty"`
+	Date        string            `json:"date,omitempty"`
+	Description string            `json:"description,omitempty"`
+	Metadata    map[string]string `json:"metadata,omitempty"`
+}
+
+// Hold is reserved money. Its status is held, captured, released or expired.
+type Hold struct {
+	ID            string            `json:"id"`
+	Debit         string            `json:"debit"`
+	Credit        string            `json:"credit"`
+	Amount        int64             `json:"amount"`
+	Captured      int64             `json:"captured"`
+	Remaining     int64             `json:"remaining"`
+	Status        string            `json:"status"`
+	Reference     string            `json:"reference"`
+	Description   string            `json:"description"`
+	Metadata      map[string]string `json:"metadata"`
+	ExpiresAt     time.Time         `json:"expiresAt"` // zero for never
+	CreatedAt     time.Time         `json:"createdAt"`
+	TransactionID string            `json:"transactionId"` // of the capture that has returned it
+}
+
+// Event is one change of a ledger. The first word of its type says whether Data is a Transaction, an Account or a Hold.
+type Event struct {
+	ID        string          `json:"id"`
+	Type      string          `json:"type"`
+	CreatedAt time.Time       `json:"createdAt"`
+	Data      json.RawMessage `json:"data"`
+}

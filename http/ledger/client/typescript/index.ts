@@ -1,0 +1,145 @@
+import { LedgerError } from "./error.js";
+import { Nodes } from "./retry.js";
+import type {
+  Account, AccountChange, Adjustment, Capture, Hold, LedgerEvent, Line, NewAccount, NewHold, NewTransaction, Query, Reversal, Transaction,
+} from "./types.js";
+
+export { LedgerError, type Problem } from "./error.js";
+export type * from "./types.js";
+export { verifyWebhook, type WebhookHeaders } from "./webhook.js";
+
+export interface Config {
+  /** The addresses of some nodes of one cluster, such as https://ledger-1.example.org. */
+  urls: string[];
+  /** An API key of the ledger. */
+  key: string;
+  /** How long a call is tried. It is a minute unless given. */
+  patienceMs?: number;
+}
+
+export interface Options {
+  /** Up to 255 visible ASCII characters. Unless it is given, each write gets a new one. */
+  idempotencyKey?: string | undefined;
+  /** Answers as if, and changes nothing. */
+  dryRun?: boolean;
+  signal?: AbortSignal;
+}
+
+const prefix = "/ledger/v1";
+const visible = /^[!-~]+$/;
+
+/**
+ * Ledger calls Coffer's ledger API. Every write gets an idempotency key, and is repeated on any of the
+ * nodes until its outcome is known, so it counts once through a change of leader. To be safe from a crash
+ * of your own program too, give transactions and holds a reference. A call that fails throws a LedgerError.
+ */
+export class Ledger {
+  readonly #nodes: Nodes;
+
+  constructor(config: Config) {
+    const key = (config.key ?? "").trim();
+    if (!visible.test(key) || !config.urls?.length || !config.urls.every((url) => /^https?:\/\/[^\s/?][^\s?]*$/.test(url))) {
+      throw new TypeError("a ledger needs a key, and urls like https://HOST");
+    }
+    const urls = config.urls.map((url) => url.replace(/(\/ledger\/v1)?\/*$/, "") + prefix);
+    this.#nodes = new Nodes(urls, key, config.patienceMs ?? 60_000);
+  }
+
+  /** Opens an account, or returns the one that has the same facts. */
+  openAccount(account: NewAccount, options?: Options): Promise<Account> {
+    return this.request("POST", "/accounts", account, options);
+  }
+
+  account(name: string, options?: Options): Promise<Account> {
+    return this.request("GET", pathOf("/accounts", name), undefined, options);
+  }
+
+  changeAccount(name: string, change: AccountChange, options?: Options): Promise<Account> {
+    return this.request("PATCH", pathOf("/accounts", name), change, options);
+  }
+
+  /** Books postings, all or none. */
+  post(transaction: NewTransaction, options?: Options): Promise<Transaction> {
+    return this.request("POST", "/transactions", transaction, options);
+  }
+
+  transaction(id: string, options?: Options): Promise<Transaction> {
+    return this.request("GET", pathOf("/transactions", id), undefined, options);
+  }
+
+  /** Books a transaction the other way round, and returns the reversal. */
+  reverse(id: string, reversal: Reversal = {}, options?: Options): Promise<Transaction> {
+    return this.request("POST", pathOf("/transactions", id, "/reverse"), reversal, options);
+  }
+
+  placeHold(hold: NewHold, options?: Options): Promise<Hold> {
+    return this.request("POST", "/holds", hold, options);
+  }
+
+  adjustHold(id: string, adjustment: Adjustment, options?: Options): Promise<Hold> {
+    return this.request("POST", pathOf("/holds", id, "/adjust"), adjustment, options);
+  }
+
+  captureHold(id: string, capture: Capture = {}, options?: Options): Promise<Hold> {
+    return this.request("POST", pathOf("/holds", id, "/capture"), capture, options);
+  }
+
+  releaseHold(id: string, options?: Options): Promise<Hold> {
+    return this.request("POST", pathOf("/holds", id, "/release"), {}, options);
+  }
+
+  accounts(query?: Query, options?: Options): AsyncGenerator<Account> {
+    return this.list("/accounts", query, options);
+  }
+
+  transactions(query?: Query, options?: Options): AsyncGenerator<Transaction> {
+    return this.list("/transactions", query, options);
+  }
+
+  statement(name: string, query?: Query, options?: Options): AsyncGenerator<Line> {
+    return this.list(pathOf("/accounts", name, "/statement"), query, options);
+  }
+
+  holds(query?: Query, options?: Options): AsyncGenerator<Hold> {
+    return this.list("/holds", query, options);
+  }
+
+  /** Visits the events after the one with an id, or all. It ends at the newest. */
+  events(after?: string, options?: Options): AsyncGenerator<LedgerEvent> {
+    return this.list("/events", { after, limit: 1000 }, options);
+  }
+
+  /** Visits the items of any list below /ledger/v1, and fetches each page when it is needed. */
+  async *list<Item>(path: string, query: Query = {}, options?: Options): AsyncGenerator<Item> {
+    const asked = new URLSearchParams();
+    for (const [name, value] of Object.entries(query)) {
+      if (value !== undefined) {
+        asked.set(name, String(value));
+      }
+    }
+    for (;;) {
+      const page = await this.request<{ items: Item[]; nextCursor?: string }>("GET", `${path}?${asked}`, undefined, options);
+      yield* page.items;
+      if (!page.nextCursor) {
+        return;
+      }
+      asked.set("cursor", page.nextCursor);
+    }
+  }
+
+  /** Makes any call below /ledger/v1, with the same retries as all others. An answer that is no JSON comes as text. */
+  async request<Answer>(method: "GET" | "POST" | "PUT" | "PATCH" | "DELETE", path: string, body?: object, options: Options = {}): Promise<Answer> {
+    const key = method === "GET" ? undefined : (options.idempotencyKey ?? crypto.randomUUID());
+    if (key !== undefined && !visible.test(key)) {
+      throw new LedgerError({ code: "invalid_request", detail: "an idempotency key must be visible ASCII characters" });
+    }
+    const dryRun = key !== undefined && options.dryRun === true;
+    const target = dryRun ? `${path}${path.includes("?") ? "&" : "?"}dryRun=true` : path;
+    const text = body === undefined || method === "GET" ? undefined : JSON.stringify(body);
+    return (await this.#nodes.send({ method, path: target, body: text, key, dryRun, signal: options.signal })) as Answer;
+  }
+}
+
+function pathOf(list: string, id: string, act = ""): string {
+  return `${list}/${encodeURIComponent(id)}${act}`;
+}

@@ -1,0 +1,41 @@
+package client
+
+import (
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/json"
+	"net/http"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// webhookTolerance is how far the time of a webhook may be from this machine's, so that nobody can replay an old one.
+const webhookTolerance = 5 * time.Minute
+
+// VerifyWebhook returns the event of a webhook, given the secret, the headers and the body as it came.
+// Any other request gives the code invalid_signature. An event can arrive twice, so ignore an id that you have seen.
+func VerifyWebhook(secret string, header http.Header, body []byte) (Event, error) {
+	refuse := func(why string) (Event, error) { return Event{}, &Error{Code: "invalid_signature", Detail: why} }
+	key, err := base64.StdEncoding.DecodeString(strings.TrimPrefix(secret, "whsec_"))
+	if err != nil || len(key) == 0 {
+		return refuse("the secret is not one of a webhook")
+	}
+	timestamp := header.Get("Webhook-Timestamp")
+	seconds, err := strconv.ParseInt(timestamp, 10, 64)
+	if err != nil || time.Since(time.Unix(seconds, 0)).Abs() > webhookTolerance {
+		return refuse("the webhook was not sent within five minutes of now")
+	}
+	mac := hmac.New(sha256.New, key)
+	mac.Write([]byte(header.Get("Webhook-Id") + "." + timestamp + "."))
+	mac.Write(body)
+	wanted := []byte("v1," + base64.StdEncoding.EncodeToString(mac.Sum(nil)))
+	for signature := range strings.FieldsSeq(header.Get("Webhook-Signature")) {
+		var e Event
+		if hmac.Equal([]byte(signature), wanted) && json.Unmarshal(body, &e) == nil {
+			return e, nil
+		}
+	}
+	return refuse("no signature fits the body")
+}

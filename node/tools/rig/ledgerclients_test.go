@@ -1,0 +1,233 @@
+//go:build linux
+
+package rig
+
+import (
+	"bufio"
+	"encoding/json"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	ledger "coffer/http/ledger/client"
+)
+
+const checkout = "../../.."
+
+// TestT26ClientsCountEachCallOnce installs the clients as make dist packs them, each in an empty project,
+// and lets both move money on three nodes while the leader is killed again and again.
+func TestT26ClientsCountEachCallOnce(t *testing.T) {
+	t.Parallel()
+	packs, tsc := t.TempDir(), typeScriptCompiler()
+	shell(t, checkout, nil, `go run ./node/tools/dist -only-clients -tsc "$1" -out "$2"`, tsc, packs)
+	builders := []*builder{install(t, "coffer-go", "./program", `tar -xzf "$1"/coffer-ledger-go_*.tar.gz
+		go mod init shop
+		go mod edit -replace coffer/http/ledger/client=./coffer-ledger
+		go mod tidy
+		go build -o program`, packs)}
+	if _, err := exec.LookPath(tsc); err == nil {
+		builders = append(builders, install(t, "coffer-typescript", "node main.js", `echo '{"type":"module"}' > package.json
+			npm install --offline --no-audit --no-fund "$1"/coffer-ledger-*.tgz
+			"$2" --strict --target es2022 --module nodenext main.ts`, packs, tsc))
+	} else {
+		t.Log("there is no tsc, so the client for TypeScript is not tried: make typescript installs it")
+	}
+	c := New(t)
+	hook := catchWebhook(t, c)
+	for _, b := range builders {
+		b.start(t, c, hook)
+	}
+	kills := 2
+	if atLength {
+		kills = 100
+	}
+	if count, err := strconv.Atoi(os.Getenv("COUNT")); err == nil {
+		kills = count
+	}
+	for range kills {
+		awaitBookings(t, builders)
+		leader := c.Leader()
+		leader.Kill()
+		awaitBookings(t, builders)
+		leader.Start()
+	}
+	for _, b := range builders {
+		b.finish(t)
+		t.Logf("%s: %d transactions, %d leaders killed", b.name, len(b.told), kills)
+	}
+}
+
+// typeScriptCompiler is where make typescript installs it.
+func typeScriptCompiler() string {
+	cache, _ := os.UserCacheDir() // Without one, the path leads nowhere.
+	return filepath.Join(cache, "coffer", "typescript", "node_modules", ".bin", "tsc")
+}
+
+func shell(t *testing.T, dir string, variables []string, script string, arguments ...string) {
+	t.Helper()
+	command := exec.CommandContext(t.Context(), "sh", append([]string{"-ec", script, "sh"}, arguments...)...)
+	command.Dir = dir
+	command.Env = append(os.Environ(), variables...)
+	if out, err := command.CombinedOutput(); err != nil {
+		t.Fatalf("%s: %v\n%s", script, err, out)
+	}
+}
+
+// builder is a program that uses one of the clients, with a ledger of its own.
+type builder struct {
+	name, dir, run string
+
+	books    *ledger.Client
+	process  *exec.Cmd
+	input    io.Closer
+	messages strings.Builder
+	ended    chan struct{}
+	mu       sync.Mutex
+	told     []string // ids of transactions
+}
+
+func install(t *testing.T, name, run, script string, arguments ...string) *builder {
+	t.Helper()
+	b := &builder{name: name, dir: t.TempDir(), run: run, ended: make(chan struct{})}
+	if err := os.CopyFS(b.dir, os.DirFS(filepath.Join(checkout, "testdata", "clients", name))); err != nil {
+		t.Fatal(err)
+	}
+	shell(t, b.dir, []string{"GOPROXY=off"}, script, arguments...)
+	return b
+}
+
+// createLedger returns its key, and a client on all nodes.
+func createLedger(t *testing.T, c *Cluster, name string) (key string, urls []string, books *ledger.Client) {
+	t.Helper()
+	key = strings.TrimSpace(mustRun(t, "ledger", "create", name, "--data-dir", c.Leader().Dir))
+	for _, n := range append([]*Node{c.Leader()}, c.Others(c.Leader())...) {
+		urls = append(urls, "http://"+n.HTTP)
+	}
+	books, err := ledger.New(ledger.Config{URLs: urls, Key: key})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return key, urls, books
+}
+
+// catchWebhook returns a webhook of the cluster with its secret, as JSON.
+func catchWebhook(t *testing.T, c *Cluster) string {
+	var hook struct {
+		Secret  string            `json:"secret"`
+		Headers map[string]string `json:"headers"`
+		Body    string            `json:"body"`
+	}
+	type delivery struct {
+		header http.Header
+		body   []byte
+	}
+	caught := make(chan delivery, 1)
+	receiver := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		body, _ := io.ReadAll(r.Body) // A cut body fails its signature.
+		select {
+		case caught <- delivery{r.Header, body}:
+		default:
+		}
+	}))
+	defer receiver.Close()
+	_, _, books := createLedger(t, c, "hooks")
+	err := books.Do(t.Context(), "POST", "/webhooks", map[string]string{"url": receiver.URL}, &hook)
+	if err == nil {
+		_, err = books.OpenAccount(t.Context(), ledger.NewAccount{Name: "a", Type: "asset", Currency: "EUR", Metadata: map[string]string{"name": "Zoë"}})
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	select {
+	case d := <-caught:
+		hook.Body = string(d.body)
+		hook.Headers = map[string]string{}
+		for _, name := range []string{"Webhook-Id", "Webhook-Timestamp", "Webhook-Signature"} {
+			hook.Headers[name] = d.header.Get(name)
+		}
+	case <-time.After(Patience):
+		t.Fatal("no webhook has come")
+	}
+	encoded, _ := json.Marshal(hook) // Texts cannot fail.
+	return string(encoded)
+}
+
+func (b *builder) start(t *testing.T, c *Cluster, hook string) {
+	key, urls, books := createLedger(t, c, b.name)
+	b.books = books
+	words := strings.Fields(b.run)
+	b.process = exec.CommandContext(t.Context(), words[0], words[1:]...)
+	b.process.Dir = b.dir
+	b.process.Env = append(os.Environ(), "KEY="+key, "URLS="+strings.Join(urls, " "), "WEBHOOK="+hook, "CLOSED_URL=http://"+c.address(9))
+	b.process.Stderr = &b.messages
+	input, errInput := b.process.StdinPipe()
+	output, errOutput := b.process.StdoutPipe()
+	if err := b.process.Start(); err != nil || errInput != nil || errOutput != nil {
+		t.Fatal(err, errInput, errOutput)
+	}
+	b.input = input
+	go func() {
+		defer close(b.ended)
+		for lines := bufio.NewScanner(output); lines.Scan(); {
+			b.mu.Lock()
+			b.told = append(b.told, lines.Text())
+			b.mu.Unlock()
+		}
+	}()
+}
+
+func (b *builder) count() int {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return len(b.told)
+}
+
+// awaitBookings waits until each program has been told of more transactions than it can have under way.
+func awaitBookings(t *testing.T, builders []*builder) {
+	t.Helper()
+	for _, b := range builders {
+		goal := b.count() + 50
+		Eventually(t, b.name+" books transactions", func() bool {
+			select {
+			case <-b.ended:
+				t.Fatalf("%s has ended: %v\n%s", b.name, b.process.Wait(), &b.messages)
+			default:
+			}
+			return b.count() >= goal
+		})
+	}
+}
+
+// finish wants the ledger to hold exactly the transactions that the program was told of, and no open hold.
+func (b *builder) finish(t *testing.T) {
+	_ = b.input.Close() // The program's end shows whether it has noticed.
+	<-b.ended
+	if err := b.process.Wait(); err != nil {
+		t.Fatalf("%s: %v\n%s", b.name, err, &b.messages)
+	}
+	var listed []string
+	for booked, err := range b.books.Transactions(t.Context(), url.Values{"limit": {"1000"}}) {
+		if err != nil {
+			t.Fatal(err)
+		}
+		listed = append(listed, booked.ID)
+	}
+	slices.Sort(listed)
+	slices.Sort(b.told)
+	if !slices.Equal(listed, b.told) {
+		t.Errorf("%s was told of %d transactions, and the ledger has %d others", b.name, len(b.told), len(listed))
+	}
+	if ann, err := b.books.Account(t.Context(), "ann"); err != nil || ann.Held != 0 {
+		t.Errorf("%s has captured each of its holds, and %d are still held (%v)", b.name, ann.Held, err)
+	}
+}

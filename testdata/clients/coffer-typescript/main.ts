@@ -1,0 +1,62 @@
+// This program moves money with the TypeScript client until its standard input ends. It prints the id of
+// each transaction that it was told of, and stops at the first error. It gives no references, so only the
+// client keeps a call from counting twice. At the end it checks errors, pages and a webhook.
+import { Ledger, LedgerError, verifyWebhook } from "coffer-ledger";
+
+declare const process: { env: Record<string, string>; stdin: { on(event: "end", then: () => void): void; resume(): void } };
+
+function check(holds: boolean, what: string): void {
+  if (!holds) {
+    throw new Error(what);
+  }
+}
+
+async function codeOf(call: Promise<unknown>): Promise<string> {
+  return call.then(() => "none", (error: unknown) => (error instanceof LedgerError ? error.code : String(error)));
+}
+
+const ledger = new Ledger({ urls: process.env.URLS.split(" "), key: process.env.KEY });
+await ledger.openAccount({ name: "bank", type: "asset", currency: "EUR" });
+await ledger.openAccount({ name: "ann", type: "liability", currency: "EUR" });
+
+let running = true;
+let booked = 0;
+process.stdin.on("end", () => (running = false));
+process.stdin.resume();
+const topUp = { postings: [{ debit: "bank", credit: "ann", amount: 100 }] };
+
+async function caller(): Promise<void> {
+  for (let round = 0; running; round++) {
+    console.log((await ledger.post(topUp)).id);
+    booked++;
+    if (round % 10 === 0) {
+      const hold = await ledger.placeHold({ debit: "ann", credit: "bank", amount: 30 });
+      console.log((await ledger.captureHold(hold.id)).transactionId);
+      booked++;
+    }
+    await new Promise((resolve) => setTimeout(resolve, 20));
+  }
+}
+await Promise.all(Array.from({ length: 8 }, caller));
+
+await ledger.post(topUp, { dryRun: true });
+let listed = 0;
+for await (const line of ledger.statement("ann", { order: "desc", limit: 50 })) {
+  listed += Math.sign(Math.abs(line.amount));
+}
+check(listed === booked, `the statement has ${listed} lines, and ${booked} were booked`);
+
+const tooMuch = { postings: [{ debit: "ann", credit: "bank", amount: 1e15 }] };
+check((await codeOf(ledger.post(tooMuch))) === "insufficient_funds", "a refusal lacks its code");
+const nowhere = new Ledger({ urls: [process.env.CLOSED_URL], key: "ck_none", patienceMs: 200 });
+check((await codeOf(nowhere.post(topUp))) === "outcome_unknown", "a write without an answer is not in doubt");
+check((await codeOf(nowhere.account("ann"))) === "unavailable", "a read without an answer is in doubt");
+
+const hook = JSON.parse(process.env.WEBHOOK) as { secret: string; headers: Record<string, string>; body: string };
+const realNow = Date.now;
+Date.now = () => 1000 * Number(hook.headers["Webhook-Timestamp"]);
+check((await verifyWebhook(hook.secret, hook.headers, hook.body)).type === "account.created", "a webhook is not read");
+check((await verifyWebhook(hook.secret, new Headers(hook.headers), new TextEncoder().encode(hook.body))).id !== "", "a webhook is not read from bytes");
+check((await codeOf(verifyWebhook(hook.secret, hook.headers, hook.body + " "))) === "invalid_signature", "an altered webhook passes");
+Date.now = () => realNow() + 600_000;
+check((await codeOf(verifyWebhook(hook.secret, hook.headers, hook.body))) === "invalid_signature", "an old webhook passes");
