@@ -100,7 +100,7 @@ func financialCSV(out *bufio.Writer, f Financial) error {
 	for _, b := range totals {
 		for _, s := range f.sections() {
 			for _, t := range s.totals {
-				if err == nil {
+				if err == nil && t.name != "" {
 					err = file.Write([]string{t.name, "total", b.Code, Account{Decimals: b.Decimals}.Decimal(t.of(&b))})
 				}
 			}

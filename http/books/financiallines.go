@@ -21,6 +21,7 @@ type section struct {
 }
 
 // total is one member of the bottom line, with its name in JSON and CSV and its words for people.
+// One without a name is for people only.
 type total struct {
 	name, words string
 	of          func(*Bottom) ledger.Amount
@@ -38,6 +39,7 @@ var (
 			{"equity", "Total equity accounts", func(b *Bottom) ledger.Amount { return b.Equity }},
 			{"retained", "Retained earnings", func(b *Bottom) ledger.Amount { return b.Retained }},
 			resultTotal,
+			{"", "Total liabilities and equity", func(b *Bottom) ledger.Amount { return b.Liabilities + b.Equity + b.Retained + b.Result }},
 		}},
 	}
 	resultTotal = total{"result", "Result of the period", func(b *Bottom) ledger.Amount { return b.Result }}

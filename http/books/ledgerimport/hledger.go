@@ -164,12 +164,12 @@ func (h *hledgerFile) warnings() (all []string) {
 		lineCount
 		text string
 	}{
-		{h.virtual, "%d virtual postings, from line %d on, have no other side, and are booked against " + virtualPrefix + "CURRENCY"},
-		{h.dated, "%d postings, from line %d on, have a date of their own, and are booked on that of their transaction"},
-		{h.overfull, "%d transactions, from line %d on, have more comments and tags than 32 pairs of metadata hold, and lose the rest"},
+		{h.virtual, "virtual postings without another side, booked against " + virtualPrefix + "CURRENCY"},
+		{h.dated, "postings with a date of their own, booked on that of their transaction"},
+		{h.overfull, "transactions that lose the comments and tags beyond 32 pairs of metadata"},
 	} {
 		if w.rows > 0 {
-			all = append(all, fmt.Sprintf(w.text, w.rows, w.first))
+			all = append(all, fmt.Sprintf("%s: %d, from line %d on", w.text, w.rows, w.first))
 		}
 	}
 	return all

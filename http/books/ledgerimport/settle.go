@@ -79,7 +79,7 @@ func (r *reader) value(c statement.Cell, way, line, account int) (ledger.Amount,
 	amount, exact := c.In(way)
 	code := r.Accounts[account].Currency
 	if !exact && r.hledger != nil {
-		return 0, faultAt(line, "the amount is too large, or has more than the %d decimals of %s: define a currency with more, and name it with --currency", r.decimals[code], code)
+		return 0, faultAt(line, "the amount is too large, or has more than the %d decimals of %s: round it in the journal, or define a currency with more and name it with --currency", r.decimals[code], code)
 	}
 	if !exact {
 		return 0, faultAt(line, "the amount is too large, or has more than the %d decimals of %s", r.decimals[code], code)

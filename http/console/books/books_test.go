@@ -109,7 +109,7 @@ func TestAnAccountantReadsTheBottomLine(t *testing.T) {
 		Reads("Income statement of club", "2025-03-01 to 2025-03-31", "fees 7.00 EUR", "Total revenue 7.00 EUR", "Result of the period 7.00 EUR")
 	income.Follows("fees").Reads("Closing balance 7.00 EUR")
 	income.Follows("Balance sheet").Reads("bank 7.00 EUR", "Total assets 7.00 EUR", "Retained earnings 0.00 EUR", "Result of the period 7.00 EUR")
-	april := c.Get("/console/books/balance-sheet?ledger=club&month=2025-04").Reads("Retained earnings 7.00 EUR", "Result of the period 0.00 EUR")
+	april := c.Get("/console/books/balance-sheet?ledger=club&month=2025-04").Reads("Retained earnings 7.00 EUR", "Result of the period 0.00 EUR", "Total liabilities and equity 7.00 EUR")
 	for link, has := range map[string]string{"Balance sheet as CSV": "retained,total,EUR,7.00\n", "Balance sheet as PDF": "%PDF-"} {
 		if file := april.Follows(link); !strings.Contains(file.Body, has) {
 			t.Errorf("%s lacks %q", link, has)

@@ -32,8 +32,7 @@ func TestT26ClientsCountEachCallOnce(t *testing.T) {
 	shell(t, checkout, nil, `go run ./node/tools/dist -only-clients -tsc "$1" -out "$2"`, tsc, packs)
 	builders := []*builder{install(t, "coffer-go", "./program", `tar -xzf "$1"/coffer-ledger-go_*.tar.gz
 		go mod init shop
-		go mod edit -replace coffer/http/ledger/client=./coffer-ledger
-		go mod tidy
+		go mod edit -require coffer/http/ledger/client@v0.0.0 -replace coffer/http/ledger/client=./coffer-ledger
 		go build -o program`, packs)}
 	if _, err := exec.LookPath(tsc); err == nil {
 		builders = append(builders, install(t, "coffer-typescript", "node main.js", `echo '{"type":"module"}' > package.json

@@ -135,9 +135,17 @@ export class Ledger {
     }
     const dryRun = key !== undefined && options.dryRun === true;
     const target = dryRun ? `${path}${path.includes("?") ? "&" : "?"}dryRun=true` : path;
-    const text = body === undefined || method === "GET" ? undefined : JSON.stringify(body);
+    const text = body === undefined || method === "GET" ? undefined : JSON.stringify(body, onlyWhole);
     return (await this.#nodes.send({ method, path: target, body: text, key, dryRun, signal: options.signal })) as Answer;
   }
+}
+
+/** JSON would send NaN as null, which the API reads as "no limit given". */
+function onlyWhole(field: string, value: unknown): unknown {
+  if (typeof value === "number" && !Number.isSafeInteger(value)) {
+    throw new LedgerError({ code: "invalid_request", field, detail: `${field} must be a whole number of at most 2^53-1` });
+  }
+  return value;
 }
 
 function pathOf(list: string, id: string, act = ""): string {
