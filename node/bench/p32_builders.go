@@ -37,8 +37,8 @@ var builders = benchmark{id: "P32", verb: "ledger", measure: func(ctx context.Co
 	return figures, err
 }}
 
-// throughClient measures in turns, since the machine drifts. The single requests are those of P22, whose
-// generator does far less than a real program. The lone caller is compared with one that uses net/http and encoding/json.
+// throughClient measures in turns, since the machine drifts. It compares the client with the single requests of P22,
+// whose generator does far less than a real program, and with a program that uses net/http and encoding/json.
 func (l *books) throughClient(ctx context.Context, customers []string) ([]figure, error) {
 	address := "http://" + l.nodes[0].address
 	c, err := ledger.New(ledger.Config{URLs: []string{address}, Key: l.key})
@@ -53,7 +53,10 @@ func (l *books) throughClient(ctx context.Context, customers []string) ([]figure
 		_, err := c.Post(ctx, next())
 		return err
 	}
-	var singles, gathered float64
+	plain := &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: l.Clients}}
+	defer plain.CloseIdleConnections()
+	postAlone := func() error { return postPlainly(ctx, plain, address, l.key, next()) }
+	var singles, gathered, without float64
 	for range 3 {
 		m, err := l.transfer(ctx, l.single(func() transaction { return between(customers) }))
 		if err != nil {
@@ -63,16 +66,23 @@ func (l *books) throughClient(ctx context.Context, customers []string) ([]figure
 		if err != nil {
 			return nil, err
 		}
+		plainRate, err := closedLoop(l.Clients, l.Duration, postAlone)
+		if err != nil {
+			return nil, err
+		}
 		singles += m.perSecond / 3
 		gathered += rate / 3
+		without += plainRate / 3
 	}
-	plain := &http.Client{Transport: new(http.Transport)}
-	defer plain.CloseIdleConnections()
-	waits, err := alternate(l.Duration, post, func() error { return postPlainly(ctx, plain, address, l.key, next()) })
+	waits, err := alternate(l.Duration, post, postAlone)
 	return []figure{
 		{
 			what: fmt.Sprintf("%d goroutines with the Go client against single requests", l.Clients), value: gathered / singles, unit: "x", atLeast: 2,
 			note: fmt.Sprintf("%s/s against %s/s", whole(gathered), whole(singles)),
+		},
+		{
+			what: "  against the same goroutines with net/http alone", value: gathered / without, unit: "x", atLeast: 2,
+			note: fmt.Sprintf("%s/s against %s/s", whole(gathered), whole(without)),
 		},
 		{
 			what: "wait of a lone caller with the Go client against without", value: finite(millis(waits[0]) / millis(waits[1])), unit: "x", atMost: 1.03,

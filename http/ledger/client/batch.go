@@ -12,7 +12,7 @@ import (
 
 const (
 	// lanes is how many requests with transactions are under way at once. While one is being answered, the next is gathered.
-	lanes = 2
+	lanes = 3
 	// A batch stays far below the limits of a request.
 	mostRows  = 500
 	mostBytes = 256 << 10
@@ -31,9 +31,9 @@ type row struct {
 	done chan result // with room for one
 }
 
-// result is the answer to a row. Without answer and failure, its caller sends it alone.
+// result is the answer to a row. With neither transaction nor failure, its caller sends it alone.
 type result struct {
-	answer  []byte
+	booked  *Transaction
 	failure *Error
 	doubt   bool
 }
@@ -41,18 +41,23 @@ type result struct {
 // Post books a transaction. It leaves at once if the client is idle. Otherwise it leaves in one batch
 // with those of other callers, and fares as it would have alone.
 func (c *Client) Post(ctx context.Context, t NewTransaction, options ...Option) (Transaction, error) {
-	var booked Transaction
 	r, err := newRequest(http.MethodPost, "/transactions", t, options)
 	if err != nil {
-		return booked, err
+		return Transaction{}, err
 	}
-	var answer []byte
-	var failure *Error
 	if r.dryRun || len(r.body) > mostBytes/2 {
-		answer, failure = c.send(ctx, r)
-	} else {
-		answer, failure = c.sendInTurn(ctx, r)
+		return c.postAlone(ctx, r)
 	}
+	waits := c.queue.join(r)
+	if waits == nil {
+		defer c.passLane()
+		return c.postAlone(ctx, r)
+	}
+	return c.await(ctx, waits)
+}
+
+func (c *Client) postAlone(ctx context.Context, r *request) (booked Transaction, err error) {
+	answer, failure := c.send(ctx, r)
 	if failure != nil {
 		return booked, r.judge(failure)
 	}
@@ -60,24 +65,22 @@ func (c *Client) Post(ctx context.Context, t NewTransaction, options ...Option) 
 	return booked, err
 }
 
-func (c *Client) sendInTurn(ctx context.Context, r *request) ([]byte, *Error) {
-	waits := c.queue.join(r)
-	if waits == nil {
-		defer c.passLane()
-		return c.send(ctx, r)
-	}
+func (c *Client) await(ctx context.Context, r *row) (Transaction, error) {
 	ctx, cancel := context.WithTimeout(ctx, c.patience)
 	defer cancel()
 	select {
-	case done := <-waits.done:
+	case done := <-r.done:
 		r.doubt = done.doubt
-		if done.answer == nil && done.failure == nil {
-			return c.send(ctx, r)
+		if done.booked != nil {
+			return *done.booked, nil
 		}
-		return done.answer, done.failure
+		if done.failure != nil {
+			return Transaction{}, r.judge(done.failure)
+		}
+		return c.postAlone(ctx, r.request)
 	case <-ctx.Done():
-		r.doubt = !c.queue.leave(waits)
-		return nil, &Error{Code: CodeUnavailable, Detail: "no node has answered", cause: ctx.Err()}
+		r.doubt = !c.queue.leave(r)
+		return Transaction{}, r.judge(&Error{Code: CodeUnavailable, Detail: "no node has answered", cause: ctx.Err()})
 	}
 }
 
@@ -144,34 +147,48 @@ func (c *Client) sendBatch(rows []*row) {
 	}
 	batch.body = append(batch.body[:len(batch.body)-1], "]}"...)
 	answer, failure := c.send(context.Background(), batch)
-	var answered struct {
-		Results []json.RawMessage `json:"results"`
-	}
-	if failure == nil && (json.Unmarshal(answer, &answered) != nil || len(answered.Results) != len(rows)) {
-		batch.doubt = true
-		answered.Results = nil
+	var results []result
+	if failure == nil {
+		results = resultsOf(answer)
 	}
 	for i, r := range rows {
 		switch {
 		case failure != nil && failure.passing:
 			r.done <- result{failure: failure, doubt: batch.doubt}
-		case answered.Results == nil:
-			r.done <- result{doubt: batch.doubt}
+		case len(results) != len(rows):
+			r.done <- result{doubt: batch.doubt || failure == nil}
 		default:
-			r.done <- resultOf(answered.Results[i])
+			r.done <- results[i]
 		}
 	}
 }
 
-func resultOf(answer json.RawMessage) result {
-	var head struct {
-		Status int `json:"status"`
+// resultsOf returns nothing for an answer that cannot be read. Decoding is most of a caller's cost, so
+// an answer is read a second time only if it has refusals.
+func resultsOf(answer []byte) []result {
+	var all struct {
+		Results []struct {
+			Transaction
+			Status int `json:"status"`
+		} `json:"results"`
 	}
-	if json.Unmarshal(answer, &head) != nil {
-		return result{doubt: true}
+	var raw struct {
+		Results []json.RawMessage `json:"results"`
 	}
-	if head.Status >= http.StatusMultipleChoices {
-		return result{failure: problemOf(head.Status, answer)}
+	if json.Unmarshal(answer, &all) != nil {
+		return nil
 	}
-	return result{answer: answer}
+	results := make([]result, len(all.Results))
+	for i := range all.Results {
+		one := &all.Results[i]
+		if one.Status < http.StatusMultipleChoices {
+			results[i].booked = &one.Transaction
+			continue
+		}
+		if raw.Results == nil && json.Unmarshal(answer, &raw) != nil {
+			return nil
+		}
+		results[i].failure = problemOf(one.Status, raw.Results[i])
+	}
+	return results
 }
