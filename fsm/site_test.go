@@ -17,10 +17,10 @@ func TestASupersededClusterOnlyRunsItself(t *testing.T) {
 	})
 	fsmtest.Must(p.Machine, addTo, add{Name: "a", By: 1})
 	p.AsNode(func() { fsmtest.Must(p.Machine, fsm.RaiseAlarm, superseded) })
-	fsmtest.Rejects(p.Machine, addTo, add{Name: "a", By: 1}, fsm.ErrWriteFrozen)
-	fsmtest.Rejects(p.Machine, survey, add{Name: "s"}, fsm.ErrWriteFrozen) // It runs under every other alarm.
+	_ = fsmtest.Rejects(p.Machine, addTo, add{Name: "a", By: 1}, fsm.ErrWriteFrozen)
+	_ = fsmtest.Rejects(p.Machine, survey, add{Name: "s"}, fsm.ErrWriteFrozen) // It runs under every other alarm.
 	p.As(fsm.Actor{Kind: fsm.Operator, ID: "root"})
-	fsmtest.Rejects(p.Machine, fsm.DisarmAlarm, superseded, fsm.ErrNotPermitted)
+	_ = fsmtest.Rejects(p.Machine, fsm.DisarmAlarm, superseded, fsm.ErrNotPermitted)
 	p.AsNode(func() { fsmtest.Must(p.Machine, fsm.DisarmAlarm, superseded) })
 	fsmtest.Must(p.Machine, addTo, add{Name: "a", By: 1})
 }
@@ -28,7 +28,7 @@ func TestASupersededClusterOnlyRunsItself(t *testing.T) {
 func TestTheAlarmsOfASiteWaitForTheUpgrade(t *testing.T) {
 	p := newProbe(t, fsmtest.Options{Version: 2})
 	p.AsNode(func() {
-		fsmtest.Rejects(p.Machine, fsm.RaiseAlarm, fsm.AlarmChange{Kind: fsm.Superseded, Node: "cluster"}, fsm.ErrUnknownAlarm)
+		_ = fsmtest.Rejects(p.Machine, fsm.RaiseAlarm, fsm.AlarmChange{Kind: fsm.Superseded, Node: "cluster"}, fsm.ErrUnknownAlarm)
 	})
 }
 

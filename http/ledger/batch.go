@@ -76,7 +76,7 @@ func (a *area) nameRows(c *api.Call, given []draft, drafts []book.Draft) (err er
 	var sent struct {
 		Transactions []struct {
 			Key  string         `json:"idempotencyKey"`
-			Rest jsontext.Value `json:",embed"`
+			Rest jsontext.Value `json:",embed"` //nolint:staticcheck // It knows only the options of encoding/json, and this one takes all other members.
 		} `json:"transactions"`
 	}
 	for i := range given {

@@ -129,8 +129,8 @@ func (p *financialPage) content(v *console.Visit) console.Content {
 	}
 	content.Headline += " of " + p.label
 	content.Lead = "Amounts are positive on the account's normal side."
-	if p.financialLines.period != "" {
-		content.Lead = console.Text("Period: %v. %v", p.financialLines.period, content.Lead)
+	if p.period != "" {
+		content.Lead = console.Text("Period: %v. %v", p.period, content.Lead)
 	}
 	if p.financialLines.addedUp != 0 {
 		content.Lead += console.Text(" Added up %v.", v.When(p.financialLines.addedUp))

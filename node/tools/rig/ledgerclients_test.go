@@ -12,6 +12,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -108,7 +109,8 @@ func install(t *testing.T, name, run, script string, arguments ...string) *build
 // createLedger returns its key, and a client on all nodes.
 func createLedger(t *testing.T, c *Cluster, name string) (key string, urls []string, books *ledger.Client) {
 	t.Helper()
-	key = strings.TrimSpace(mustRun(t, "ledger", "create", name, "--data-dir", c.Leader().Dir))
+	said := mustRun(t, "ledger", "create", name, "--data-dir", c.Leader().Dir)
+	key = regexp.MustCompile(`(?m)^ck_\S+`).FindString(said) // Standard error has a note about it.
 	for _, n := range append([]*Node{c.Leader()}, c.Others(c.Leader())...) {
 		urls = append(urls, "http://"+n.HTTP)
 	}
