@@ -169,6 +169,9 @@ func (e *endpoint) variations(body string) (bodies []string) {
 	if e.described.RequestBody == nil {
 		return nil
 	}
+	if e.route.Spec.Pairs {
+		return []string{`{"another":"pair"}`}
+	}
 	for name := range e.described.RequestBody.Value.Content["application/json"].Schema.Value.Properties {
 		members := map[string]any{}
 		_ = json.Unmarshal([]byte(body), &members) // none is {}

@@ -47,6 +47,7 @@ func walkRoads(t *testing.T, c *apiContract) (left int) {
 		"encryption":  walkEncryption,
 		"paths":       walkPaths,
 		"transport":   walkTransport,
+		"books":       walkLargeBooks,
 	}
 	left = len(roads)
 	for name, walk := range roads {
