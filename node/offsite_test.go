@@ -61,10 +61,18 @@ func TestNothingIsWrittenWhereTheDiskOfTheStoreIsNotMounted(t *testing.T) {
 	noError(t, os.Mkdir(s.root, 0o700))
 	s.pay()
 	s.awaitAlarm(t, fsm.OffsiteBehind, "no offsite store")
+	noError(t, os.RemoveAll(s.root)) // A write that was under way may have left an object, which does not count.
+	noError(t, os.Mkdir(s.root, 0o700))
+	unshipped := s.pay()
+	waiting, cancel := context.WithTimeout(t.Context(), time.Second)
+	defer cancel()
+	if s.site.restorable.await(waiting, unshipped.Index) >= unshipped.Index {
+		t.Error("a deposit counts as shipped while the disk is gone")
+	}
 	noError(t, os.Remove(s.root)) // It fails unless the folder is empty.
 	noError(t, os.Rename(s.root+".away", s.root))
 	s.payShipped()
-	s.restores(offsite.Point{}, 2)
+	s.restores(offsite.Point{}, 3)
 }
 
 func TestUnderOffsiteWaitNothingIsAnsweredOrCalledThatTheStoreLacks(t *testing.T) {

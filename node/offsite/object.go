@@ -46,7 +46,7 @@ func (s *Store) keyOf(name string) (objectKey, error) {
 	return objectKey{key}, err
 }
 
-// create stores a header and a body, which may be nil. It fails as Create of the place does.
+// create stores a header and a body, which may be nil. It fails as Create of the place does, and the object may exist after an error.
 func (s *Store) create(ctx context.Context, name string, header any, body io.Reader) error {
 	key, err := s.keyOf(name)
 	if err != nil {
@@ -65,7 +65,11 @@ func (s *Store) create(ctx context.Context, name string, header any, body io.Rea
 	if err != nil {
 		return err
 	}
-	return s.Place.Create(ctx, name, sealed)
+	err = s.Place.Create(ctx, name, sealed)
+	if err != nil {
+		return err
+	}
+	return s.checkMounted(ctx) // A disk that has gone since the first look does not have the object.
 }
 
 // Object is the body of an open object. Every byte that it returns is authentic, but only io.EOF shows
