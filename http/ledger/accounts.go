@@ -103,7 +103,8 @@ func (a *area) openAccount(c *api.Call, in openRequest) (openedAccount, error) {
 	}
 	t := texts{Metadata: in.pairs}
 	var err error
-	if o.Texts, err = a.seal(c, books.OfAccounts, t); err != nil {
+	o.Texts, err = a.seal(c, books.OfAccounts, t)
+	if err != nil {
 		return openedAccount{}, err
 	}
 	opened, err := book.OpenAccount.Submit(c, a.Proposer, o)
@@ -140,7 +141,8 @@ func (a *area) changeAccount(c *api.Call, in changeRequest) (_ accountView, err 
 	if len(in.Ceiling) > 0 {
 		change.Ceiling = &in.ceiling
 	}
-	if change.Texts, err = a.seal(c, books.OfAccounts, texts{Metadata: in.pairs}); err != nil {
+	change.Texts, err = a.seal(c, books.OfAccounts, texts{Metadata: in.pairs})
+	if err != nil {
 		return accountView{}, err
 	}
 	changed, err := book.ChangeAccount.Submit(c, a.Proposer, change)

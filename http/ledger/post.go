@@ -99,7 +99,8 @@ func (a *area) draftOf(c *api.Call, in *draft, offset book.Offset) (d book.Draft
 	for _, want := range in.Assert {
 		want.addTo(&d)
 	}
-	if d.Texts, err = a.seal(c, books.OfTransactions, in.texts()); err == nil && in.Reference != "" {
+	d.Texts, err = a.seal(c, books.OfTransactions, in.texts())
+	if err == nil && in.Reference != "" {
 		d.Reference, err = books.Reference(c, a.Personal, in.Reference, in.Postings, in.texts())
 	}
 	return d, err
