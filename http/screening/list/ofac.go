@@ -1,0 +1,133 @@
+package list
+
+import (
+	"bytes"
+	"encoding/csv"
+	"errors"
+	"fmt"
+	"io"
+	"regexp"
+	"strings"
+	"unicode/utf8"
+
+	"golang.org/x/text/encoding/charmap"
+)
+
+// OFAC's files have no header. The number of their columns tells them apart.
+const (
+	entryColumns   = 12
+	aliasColumns   = 5
+	addressColumns = 6
+	commentColumns = 2
+)
+
+// endOfFile is the last byte of each of OFAC's files.
+const endOfFile = "\x1a"
+
+var ofacStart = regexp.MustCompile(`^(\xef\xbb\xbf)?"?\d+"?,`)
+
+func isOFAC(f File) bool {
+	return ofacStart.MatchString(string(f.Content[:min(len(f.Content), 32)])) || string(f.Content) == endOfFile
+}
+
+var ofacTypes = map[string]Type{"": Company, "entity": Company, "individual": Person, "vessel": Vessel, "aircraft": Vessel}
+
+// nonSDN are programs that do not block. A few entries of the SDN list have one as well, and most of the other list's.
+var nonSDN = regexp.MustCompile(`\b(NS-|CMIC|UKRAINE-EO13662|561-|CAPTA|SSIDES|FSE-)`)
+
+func readOFAC(files []File) (*List, error) {
+	rows := map[int][][]string{}
+	byColumns := map[int]File{}
+	for _, f := range files {
+		records, columns, err := ofacRecords(f)
+		if _, twice := byColumns[columns]; twice && err == nil {
+			err = errors.New("another file has the same columns: import each list by itself")
+		}
+		if err != nil {
+			return nil, inFile(f, err)
+		}
+		rows[columns] = records
+		byColumns[columns] = f
+	}
+	if rows[entryColumns] == nil {
+		return nil, errors.New("the file with the entries is missing: sdn.csv or cons_prim.csv")
+	}
+	l := ofacList(rows[entryColumns], rows[aliasColumns], rows[commentColumns])
+	for _, columns := range [...]int{entryColumns, aliasColumns, addressColumns, commentColumns} {
+		if f, given := byColumns[columns]; given {
+			l.Files = append(l.Files, f)
+		}
+	}
+	return l, nil
+}
+
+func ofacRecords(f File) (records [][]string, columns int, err error) {
+	text, whole := bytes.CutSuffix(bytes.TrimRight(f.Content, "\r\n"), []byte(endOfFile))
+	switch {
+	case !isOFAC(f):
+		return nil, 0, errors.New("it is none of OFAC's files")
+	case !whole:
+		return nil, 0, errors.New("it is cut: OFAC's files end with the byte 0x1A. Download it again; a list of your own needs a header")
+	case !utf8.Valid(text):
+		text, _ = charmap.Windows1252.NewDecoder().Bytes(text) // Every byte has a character.
+	}
+	in := csv.NewReader(bytes.NewReader(bytes.TrimPrefix(text, byteOrderMark)))
+	in.LazyQuotes = true
+	for columns = commentColumns; ; {
+		record, err := in.Read()
+		if errors.Is(err, io.EOF) {
+			return records, columns, nil
+		}
+		if err != nil {
+			return nil, 0, err
+		}
+		columns = len(record)
+		if columns != entryColumns && columns != aliasColumns && columns != addressColumns && columns != commentColumns {
+			return nil, 0, fmt.Errorf("none of OFAC's files has %d columns", columns)
+		}
+		for i, cell := range record {
+			if strings.TrimSpace(cell) == "-0-" {
+				record[i] = ""
+			}
+		}
+		records = append(records, record)
+	}
+}
+
+func ofacList(entries, aliases, comments [][]string) *List {
+	l := &List{Format: SDN, Entries: make([]Entry, len(entries))}
+	places := make(map[string]int, len(entries))
+	others := 0
+	for i, row := range entries {
+		places[row[0]] = i
+		l.Entries[i] = Entry{ID: strings.Clone(row[0]), Type: Any}
+		if kind, known := ofacTypes[strings.ToLower(strings.TrimSpace(row[2]))]; known {
+			l.Entries[i].Type = kind
+		}
+		l.Entries[i].addName(false, strings.Clone(row[1]))
+		if nonSDN.MatchString(row[3]) {
+			others++
+		}
+	}
+	if 2*others > len(entries) {
+		l.Format = NonSDN
+	}
+	for _, row := range aliases {
+		if i, known := places[row[0]]; known {
+			l.Entries[i].addName(false, strings.Clone(row[3]))
+		} else {
+			l.Skipped++
+		}
+	}
+	for _, row := range comments { // Remarks are cut after 1,000 characters, even within a word.
+		if i, known := places[row[0]]; known {
+			entries[i][11] += row[1]
+		} else {
+			l.Skipped++
+		}
+	}
+	for i, row := range entries {
+		l.Entries[i].addRemarks(row[11])
+	}
+	return l
+}

@@ -1,0 +1,152 @@
+package list
+
+import (
+	"bytes"
+	"cmp"
+	"compress/gzip"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"unicode/utf8"
+)
+
+// Limits of one list.
+const (
+	MaxBytes   = 64 << 20 // of all its files, unpacked
+	MaxEntries = 200_000
+	MaxName    = 500 // characters
+)
+
+// The formats. Each but Own is also the usual name of its list.
+const (
+	SDN    = "ofac-sdn"
+	NonSDN = "ofac-non-sdn"
+	UN     = "un"
+	EU     = "eu"
+	UK     = "uk"
+	Own    = "own"
+)
+
+// File is one file of a list, gzipped or not.
+type File struct {
+	Name    string `json:"name"`
+	Content []byte `json:"content"`
+}
+
+// List is what the files of one version say.
+type List struct {
+	Format  string
+	Entries []Entry
+	Skipped int    // aliases and remarks of entries that the list lacks
+	Files   []File // unpacked, in the order in which SHA256 has them
+}
+
+// SHA256 is the hash of the unpacked files, one after the other.
+func (l *List) SHA256() string {
+	sum := sha256.New()
+	for _, f := range l.Files {
+		sum.Write(f.Content)
+	}
+	return hex.EncodeToString(sum.Sum(nil))
+}
+
+// Aliases counts all names but the first of each entry.
+func (l *List) Aliases() (count int) {
+	for i := range l.Entries {
+		count += max(len(l.Entries[i].Names)-1, 0)
+	}
+	return count
+}
+
+// Read reads the files of one list. Only OFAC's has several. An error names the file and the cause, and no listed party.
+func Read(files []File) (*List, error) {
+	unpacked, err := unpack(files)
+	if err != nil {
+		return nil, err
+	}
+	var l *List
+	first := unpacked[0]
+	switch {
+	case slices.ContainsFunc(unpacked, isOFAC):
+		l, err = readOFAC(unpacked)
+	case len(unpacked) > 1:
+		return nil, errors.New("only OFAC's list has several files: import each of these by itself")
+	case isXML(first.Content):
+		l, err = readXML(first.Content)
+		err = inFile(first, err)
+	default:
+		l, err = readOwn(first.Content)
+		err = inFile(first, err)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if l.Files == nil {
+		l.Files = unpacked
+	}
+	return l, inFile(l.Files[0], l.check())
+}
+
+func inFile(f File, err error) error {
+	if err == nil {
+		return nil
+	}
+	return fmt.Errorf("%s: %w", cmp.Or(f.Name, "the file"), err)
+}
+
+func (l *List) check() error {
+	if len(l.Entries) == 0 {
+		return errors.New("it has no entries")
+	}
+	if len(l.Entries) > MaxEntries {
+		return fmt.Errorf("it has more than %d entries", MaxEntries)
+	}
+	seen := make(map[string]bool, len(l.Entries))
+	tooLong := func(n Name) bool { return utf8.RuneCountInString(n.Text) > MaxName }
+	for i, e := range l.Entries {
+		switch {
+		case e.ID == "" || len(e.ID) > 100 || seen[e.ID]:
+			return fmt.Errorf("entry number %d needs an id of its own, of at most 100 bytes", i+1)
+		case len(e.Names) == 0 && len(e.Identifiers) == 0:
+			return fmt.Errorf("the entry %q has neither a name nor an identifier", e.ID)
+		case slices.ContainsFunc(e.Names, tooLong):
+			return fmt.Errorf("the entry %q has a name of more than %d characters", e.ID, MaxName)
+		}
+		seen[e.ID] = true
+	}
+	return nil
+}
+
+func unpack(files []File) (unpacked []File, err error) {
+	if len(files) == 0 {
+		return nil, errors.New("a list needs a file")
+	}
+	room := int64(MaxBytes)
+	for _, f := range files {
+		if bytes.HasPrefix(f.Content, []byte{0x1f, 0x8b}) {
+			f.Content, err = gunzip(f.Content, room+1)
+		}
+		room -= int64(len(f.Content))
+		switch {
+		case err != nil:
+			return nil, inFile(f, fmt.Errorf("its gzip is cut or damaged: %w", err))
+		case room < 0:
+			return nil, inFile(f, fmt.Errorf("a list may have %d MiB, unpacked", MaxBytes>>20))
+		case len(bytes.TrimSpace(f.Content)) == 0:
+			return nil, inFile(f, errors.New("it is empty"))
+		}
+		unpacked = append(unpacked, f)
+	}
+	return unpacked, nil
+}
+
+func gunzip(packed []byte, most int64) ([]byte, error) {
+	in, err := gzip.NewReader(bytes.NewReader(packed))
+	if err != nil {
+		return nil, err
+	}
+	return io.ReadAll(io.LimitReader(in, most))
+}
