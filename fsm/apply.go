@@ -134,6 +134,7 @@ func (a *application) request(ordinal uint32, encoded store.Raw) (Outcome, error
 	}
 	m.applied.Time = max(ctx.last, now)
 	outcome, err := a.settle(ctx, h, &r, result, err)
+	outcome.Unchecked = ctx.unchecked && outcome.Rejection == nil
 	if version := store.VersionOf(ctx); version != m.applied.Version {
 		m.applied.Version, a.configures = version, true // defaults of settings depend on it
 	}

@@ -23,6 +23,8 @@ type Context struct {
 	Reason  string            // of an operator, encrypted
 	// Approver is the user or operator who lets Actor do this, where a second person has to.
 	Approver store.ID
+	// Check is the sanctions check that the next chain entries name, as canonical JSON. It is usually empty.
+	Check string
 
 	machine *Machine
 	seed    [16]byte
@@ -33,7 +35,12 @@ type Context struct {
 	halt    error      // see Halt
 
 	staffRoles []string // see ActsAsStaff
+	unchecked  bool     // see AwaitCheck
 }
+
+// AwaitCheck says that the command has left something for the leader to screen. The node that has
+// proposed it waits for that, so the caller's next request does not find it stopped.
+func (ctx *Context) AwaitCheck() { ctx.unchecked = true }
 
 // Salts are those that this node has. Others may have more: a missing one is a reason to Halt, never to refuse.
 func (ctx *Context) Salts() *ledgerchain.KeyRing { return ctx.machine.options.Salts }

@@ -12,6 +12,7 @@ type Outcome struct {
 	Result    cbor.RawMessage `cbor:"2,keyasint,omitempty"`
 	Rejection *Rejection      `cbor:"3,keyasint,omitempty"`
 	Replayed  bool            `cbor:"4,keyasint,omitempty"` // answered from the request table
+	Unchecked bool            `cbor:"5,keyasint,omitempty"` // see Context.AwaitCheck
 
 	Archived []store.ArchivedRow `cbor:"-"` // that a dry run has read
 }

@@ -6,6 +6,7 @@ import "coffer/store"
 type Danger struct {
 	Command string
 	Payload []byte
+	Strict  bool // it takes two outside development, whatever the settings say
 }
 
 // Dangerous is fired before an operator does such an act alone. A listener may refuse it.
@@ -24,4 +25,12 @@ func (c Command[In, Out]) Agreed(ctx *Context, in In) error {
 		return nil
 	}
 	return Dangerous.Fire(ctx, Danger{Command: c.Name, Payload: store.Encode(&in)})
+}
+
+// StrictlyAgreed is Agreed for an act that is Strict.
+func (c Command[In, Out]) StrictlyAgreed(ctx *Context, in In) error {
+	if ctx.Actor.Kind != Operator || ctx.Approver != "" {
+		return nil
+	}
+	return Dangerous.Fire(ctx, Danger{Command: c.Name, Payload: store.Encode(&in), Strict: true})
 }

@@ -31,6 +31,13 @@ const (
 	KindEpoch      = "epoch"       // first entry of a new origin after a restore
 )
 
+// KindScreening is the kind of every entry about sanctions screening: an import, a check, a round or a decision.
+// Only its private members say which, so a public ledger betrays no hit.
+const KindScreening = "screening"
+
+// CheckMember is the private member in which the entry of a payment names its last sanctions check.
+const CheckMember = "check"
+
 // Hash is one SHA-256 or HMAC-SHA-256 value.
 type Hash [HashSize]byte
 

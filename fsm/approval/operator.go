@@ -18,7 +18,8 @@ const (
 // secondOperator keeps a dangerous act as a wish and refuses it, unless another operator
 // has asked for the very same: then two want it.
 func secondOperator(ctx *fsm.Context, act fsm.Danger) error {
-	if !settings.DualControl.Of(ctx) {
+	strict := act.Strict && settings.Mode.Of(ctx) != settings.Development
+	if !settings.DualControl.Of(ctx) && !strict {
 		return nil
 	}
 	person := ctx.Actor.Person()

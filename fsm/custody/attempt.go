@@ -6,6 +6,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/money/asset"
+	"coffer/fsm/screening"
 	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
@@ -40,6 +41,9 @@ func observeWithdrawal(ctx *fsm.Context, o *Observation) (w Withdrawal, applied 
 
 // observe books what the signer reports of a withdrawal, and stores it.
 func (w *Withdrawal) observe(ctx *fsm.Context, o *Observation) (applied bool, err error) {
+	if err := screening.Overtake(ctx, w.ID); err != nil {
+		return false, err
+	}
 	a := attempt{Withdrawal: w.ID, TxID: o.TxID}
 	if known, ok := attempts.Get(ctx, a.key()); ok {
 		a = known
@@ -120,6 +124,7 @@ func (w *Withdrawal) follow(ctx *fsm.Context) (changed bool, err error) {
 	if !w.paid() {
 		return changed, nil
 	}
+	defer screening.Cite(ctx, w.ID)()
 	err = w.outflow().Capture(ctx, w.Transaction)
 	w.become(ctx, Confirmed)
 	return true, err

@@ -53,7 +53,7 @@ func sign(ctx *fsm.Context, c Signature) (Withdrawal, error) {
 // Signable tells that it waits for signatures, and that neither the Travel Rule, a flag nor
 // the standing of its owner stops it.
 func (w *Withdrawal) Signable(r store.Reader, now store.Time) bool {
-	return w.Status == AwaitingSignatures && now < w.ExpiresAt && !w.TravelOpen && funds.MayLeave(r, w.Transaction, now)
+	return w.Status == AwaitingSignatures && now < w.ExpiresAt && !w.TravelOpen && !w.held(r) && funds.MayLeave(r, w.Transaction, now)
 }
 
 // Rollback is the input of RollBack.
@@ -70,7 +70,7 @@ func rollBack(ctx *fsm.Context, c Rollback) (Withdrawal, error) {
 	w, err := find(ctx, rbac.RollBackWithdrawal, c.ID)
 	switch w.Reason = c.Reason; {
 	case err != nil:
-	case w.Status.State() == Requested:
+	case w.Status.State() == Requested && !w.held(ctx):
 		err = w.abandon(ctx, c.Epoch)
 	case w.Status == Signed && store.ID(ctx.Actor.ID) != w.User:
 		w.become(ctx, Cancelling)

@@ -51,6 +51,10 @@ func attendDue(ctx *fsm.Context, _ fsm.Nothing) (fsm.Nothing, error) {
 
 func (w *Withdrawal) attend(ctx *fsm.Context) error {
 	switch w.PlayAt = 0; {
+	case w.held(ctx):
+		w.ExpiresAt = ctx.Now.Add(store.Day)
+		withdrawals.Put(ctx, *w)
+		return nil
 	case w.Status == AwaitingSignatures:
 		w.Cause = "expired"
 		return w.abandon(ctx, firstEpoch)

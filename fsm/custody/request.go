@@ -9,7 +9,9 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/money"
 	"coffer/fsm/money/asset"
+	"coffer/fsm/screening"
 	"coffer/fsm/settings"
+	"coffer/fsm/wallet"
 	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
@@ -23,7 +25,7 @@ type Order struct {
 // Request holds amount and fee of a withdrawal of the acting customer.
 var Request = fsm.Command[Order, Withdrawal]{
 	Name:    "custody.request/1",
-	Rejects: rbac.Rejections.And(ErrAsset, ErrAddress, ErrAmount, ErrBeneficiary, funds.ErrKYCRequired, funds.ErrLimit, funds.ErrInsufficient),
+	Rejects: rbac.Rejections.And(ErrAsset, ErrAddress, ErrAmount, ErrBeneficiary, funds.ErrKYCRequired, funds.ErrLimit, funds.ErrInsufficient, wallet.ErrInactive),
 }
 
 func request(ctx *fsm.Context, c Order) (w Withdrawal, err error) {
@@ -35,6 +37,7 @@ func request(ctx *fsm.Context, c Order) (w Withdrawal, err error) {
 	if w.Transaction, err = w.outflow().Hold(ctx); err != nil {
 		return w, err
 	}
+	screening.Ask(ctx, w.Ref())
 	w.Approvals.Required = int64(asset.People(ctx, t.Amount, t.Asset))
 	w.Transfer, err = travel(ctx, Movement{Withdrawal: w.ID, Asset: t.Asset, Network: t.Network, Amount: t.Amount, Parties: c.Parties})
 	switch w.TravelOpen = w.Transfer != ""; {

@@ -55,7 +55,7 @@ func (w *Withdrawal) Clear(ctx *fsm.Context, accepted bool) {
 
 // Decline rolls back an unsigned withdrawal whose transfer is rejected. Its owner does not learn why.
 func (w *Withdrawal) Decline(ctx *fsm.Context) error {
-	if w.Status.State() != Requested {
+	if w.Status.State() != Requested || w.held(ctx) {
 		return nil
 	}
 	w.Cause = "declined"

@@ -70,6 +70,7 @@ func create(ctx *fsm.Context, c Register) (User, error) {
 	}
 	u := User{ID: newUserID(ctx), Tenant: ctx.Actor.Tenant, Email: c.Email, Address: c.Address, Name: c.Name, CreatedAt: ctx.Now}
 	users.Put(ctx, u)
+	Identified(ctx, u.ID)
 	credentials.Put(ctx, Credential{User: u.ID, Hash: c.Hash, Version: 1, ChangedAt: ctx.Now, Visits: []store.Bytes16{c.Visit}})
 	addDataKey(ctx, u.ID, c.Key)
 	countUser(ctx, &u, 1)
@@ -141,6 +142,7 @@ func rename(ctx *fsm.Context, c Rename) (User, error) {
 	}
 	u.Name = c.Name
 	users.Put(ctx, u)
+	Identified(ctx, u.ID)
 	Audit(ctx, AuthTrail, u.ID, "profile.update")
 	return u, nil
 }

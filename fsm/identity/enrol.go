@@ -29,6 +29,7 @@ func enrol(ctx *fsm.Context, c Enrolment) (User, error) {
 		Status: UserPending, CreatedAt: ctx.Now, UpdatedAt: ctx.Now,
 	}
 	users.Put(ctx, u)
+	Identified(ctx, u.ID)
 	addDataKey(ctx, u.ID, c.Key)
 	countUser(ctx, &u, 1)
 	countStatus(ctx, &u, 1)

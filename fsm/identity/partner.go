@@ -57,7 +57,7 @@ func OpenPartner(ctx *fsm.Context, platform, name string, number uint64) Tenant 
 	for !NumberFree(ctx, t.Number) {
 		t.Number = ctx.Draw(1_000_000_000)
 	}
-	tenants.Put(ctx, t)
+	putPartner(ctx, t)
 	return t
 }
 
@@ -68,7 +68,7 @@ func NumberFree(r store.Reader, number uint64) bool {
 }
 
 // SavePartner stores a changed partner. Who calls it has checked the right to that.
-func SavePartner(ctx *fsm.Context, t Tenant) { tenants.Put(ctx, t) }
+func SavePartner(ctx *fsm.Context, t Tenant) { putPartner(ctx, t) }
 
 // PartnerChange is the input of SuspendPartner.
 type PartnerChange struct {

@@ -23,6 +23,8 @@ const (
 	QashOperator = "qash-operator"   // acts as an operator of Qash
 	CardStaff    = "vaultspay-staff" // sees the holders and cards of all apps
 	Accountant   = "accountant"      // reads all books and closes periods, and moves no money
+
+	ScreeningOfficer = "screening-officer" // decides the cases of screening and monitoring on all APIs
 )
 
 // The staff roles of VirtuOZ, beside Auditor. Package rbac says what they may do.
@@ -50,6 +52,7 @@ var roles = []role{
 	{AEVION, CardStaff, settings.Words{}},
 	{AEVION, QashOperator, settings.Words{}},
 	{AEVION, Accountant, settings.Words{}},
+	{AEVION, ScreeningOfficer, settings.Words{}},
 	{VirtuOZ, Support, settings.Words{}},
 	{VirtuOZ, Editor, settings.Words{}},
 	{VirtuOZ, Compliance, settings.Words{}},

@@ -58,6 +58,7 @@ func Add(ctx *fsm.Context, tenant, name string, key WrappedKey) User {
 	id := ctx.NewID("usr")
 	u := User{ID: id, Tenant: tenant, Email: string(id), Name: name, CreatedAt: ctx.Now}
 	users.Put(ctx, u)
+	Identified(ctx, u.ID)
 	addDataKey(ctx, id, key)
 	countUser(ctx, &u, 1)
 	Audit(ctx, AuthTrail, id, "register")

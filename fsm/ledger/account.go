@@ -61,6 +61,8 @@ const (
 	Closed Flags = 16
 	// Capped marks a named account that nothing raises above its Ceiling, unless it is forced.
 	Capped Flags = 32
+	// Stopped marks a named account of a party that screening stops. It is like Frozen, and nothing forces it.
+	Stopped Flags = 64
 )
 
 // Balance is credits less debits. It is negative on accounts of assets and expenses.
@@ -208,6 +210,13 @@ const (
 // a transfer between two of them moves nothing there. Over all apps it is zero.
 const BetweenApps = "between-apps"
 
+// Blocked has the money of payments that sanctions forbid to pay or to give back, since version 3. It is owed.
+// Its part BlockedCredits has what came to the bank account, and has Bank as its other side.
+const (
+	Blocked        = "blocked"
+	BlockedCredits = "credits"
+)
+
 // System returns the id of one of a tenant's own accounts; it is opened at its
 // first posting.
 func System(tenant, code, currency string) store.ID {
@@ -247,7 +256,7 @@ var systemKinds = []struct {
 	{Escrow, Liability, NoOverdraft}, {Suspense, Liability, NoOverdraft}, {Receivable, Liability, 0},
 	{Bank, Asset, 0}, {BankCharges, Expense, 0}, {InterestPaid, Expense, 0}, {InterestEarned, Revenue, 0}, {Returning, Liability, 0},
 	{Provider, Asset, 0}, {ProviderFees, Expense, 0}, {ProviderOther, Asset, 0}, {InTransit, Asset, 0}, {Converted, Asset, 0},
-	{BetweenApps, Asset, 0},
+	{BetweenApps, Asset, 0}, {Blocked, Liability, NoOverdraft},
 }
 
 // KindOf returns the type of a built-in account by its id, for whoever has the chain and no accounts.

@@ -261,3 +261,6 @@ func (f *Fact) movement(leg int) Movement {
 	m.ID = m.Sibling(leg)
 	return m
 }
+
+// EarlierOf returns the height of the entry before this one on the account of a leg, or 0 for none.
+func (f *Fact) EarlierOf(leg int) uint64 { return f.row.Link(leg).Account }

@@ -53,6 +53,9 @@ func (p *Poster) private(t *Transaction) []Member {
 			members = insert(members, m)
 		}
 	}
+	if p.ctx.Check != "" {
+		members = insert(members, Value(ledgerchain.CheckMember, p.ctx.Check))
+	}
 	if t.Day != 0 {
 		members = insert(members, Text(dateMember, t.Day.String()))
 	}

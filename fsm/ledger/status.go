@@ -37,6 +37,8 @@ func (a *Account) admits(r store.Reader, change Amount, forced bool) error {
 		return refuse(ErrTooLarge)
 	case change > 0 && a.Flags&Capped != 0 && !forced && change > a.Room(1, 0, false):
 		return refuse(ErrCeiling)
+	case change < 0 && a.Flags&Stopped != 0:
+		return refuse(ErrFrozen)
 	case change >= 0 || forced:
 		return nil
 	case a.Flags&Frozen != 0:
@@ -57,7 +59,7 @@ func (a *Account) Room(sign, change Amount, thawed bool) Amount {
 	if sign < 0 && a.Flags&NoOverdraft != 0 {
 		room = a.Free().PlusCapped(change).PlusCapped(a.CreditLimit)
 	}
-	if sign < 0 && a.Flags&Frozen != 0 && !thawed {
+	if sign < 0 && (a.Flags&Frozen != 0 && !thawed || a.Flags&Stopped != 0) {
 		room = min(room, change)
 	}
 	return max(room, 0)
@@ -71,4 +73,13 @@ func Restrict(ctx *fsm.Context, a *Account) error {
 	}
 	a.save(ctx)
 	return nil
+}
+
+// SetStopped marks a named account as Stopped, or takes the mark away.
+func SetStopped(ctx *fsm.Context, id store.ID, stopped bool) {
+	a, _ := accounts.Get(ctx, id)
+	if stopped != (a.Flags&Stopped != 0) {
+		a.Flags ^= Stopped
+		accounts.Put(ctx, a)
+	}
 }

@@ -3,6 +3,7 @@ package modules
 import (
 	"coffer/fsm"
 	"coffer/fsm/identity/access"
+	"coffer/fsm/screening"
 	"coffer/store"
 )
 
@@ -13,7 +14,7 @@ var standing = []func(store.Reader) []fsm.Alarm{
 	rateAlarms, entryAlarms, keyAlarms, access.GuardsOff, exportAlarms, leftOutAlarms, payoutAlarms,
 	stripeAlarms, strangerAlarms, addressAlarms, publicAlarms, withdrawnAlarms, overdueAlarms,
 	disagreementAlarms,
-	factorAlarms,
+	factorAlarms, screening.Alarms,
 }
 
 // Alarms returns all that an operator has to look at: the alarms that were raised, then the

@@ -6,6 +6,7 @@ import (
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/identity/rbac"
 	"coffer/fsm/product/compliance"
+	"coffer/fsm/regulatory"
 	"coffer/store"
 )
 
@@ -18,7 +19,7 @@ func complianceWork(b *bank.Bank) {
 	b.Staff("reporting officer", rbac.Compliance)
 	fsmtest.Must(b.Machine, compliance.ViewKYC, compliance.Look{User: id})
 	fsmtest.Must(b.Machine, compliance.DecideKYC, compliance.Decision{User: id, Status: kyc.Verified, Note: "sealed"})
-	filing := compliance.Filing{Jurisdiction: "EU", Type: "SAR", Narrative: "sealed", Subject: id, DetectedAt: 1, PeriodFrom: "2026-01-01", PeriodTo: "2026-01-31"}
+	filing := regulatory.Filing{Jurisdiction: "EU", Type: "SAR", Narrative: "sealed", Subject: id, DetectedAt: 1, PeriodFrom: "2026-01-01", PeriodTo: "2026-01-31"}
 	draft := fsmtest.Must(b.Machine, compliance.AddReport, filing)
 	filing.Supersedes, filing.Filed, filing.Reference = draft.ID, true, "sealed"
 	fsmtest.Must(b.Machine, compliance.AddReport, filing)

@@ -38,6 +38,8 @@ import (
 	"coffer/fsm/product/governance"
 	"coffer/fsm/product/platform"
 	"coffer/fsm/product/ticket"
+	"coffer/fsm/regulatory"
+	"coffer/fsm/screening"
 	"coffer/fsm/serial"
 	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
@@ -62,6 +64,8 @@ func All() []fsm.Module {
 		ledger.Module(),
 		wallet.Module(),
 		approval.Module(),
+		regulatory.Module(),
+		screening.Module(),
 		access.Module(),
 		settlement.Module(),
 		payment.Module(),

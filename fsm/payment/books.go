@@ -91,6 +91,8 @@ func BooksOf(r store.Reader, tenant string) (list []Books) {
 		}
 		balance := func(code string) ledger.Amount { return ledger.SystemBalance(r, tenant, code, s.Currency) }
 		b.Own, b.Returning = balance(ledger.InterestEarned)+balance(ledger.InterestPaid)+balance(ledger.BankCharges), balance(ledger.Returning)
+		blocked, _ := ledger.Get(r, blockedCredits(tenant, s.Currency))
+		b.Returning += blocked.Balance()
 		b.FromApps = -balance(ledger.BetweenApps)
 		bank, _ := ledger.Get(r, ledger.System(tenant, ledger.Bank, s.Currency))
 		b.BankIn, b.BankOut = bank.Debits, bank.Credits

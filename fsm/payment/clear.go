@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
+	"coffer/fsm/screening"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )
@@ -41,13 +42,15 @@ type Clear struct {
 var (
 	ErrLineUnfit = fsm.Reject(fsm.Conflict, "line_cannot_be_cleared_so")
 	ErrNoPayee   = fsm.Reject(fsm.NotFound, "line_payee_not_found")
+
+	ErrLineScreened = fsm.Reject(fsm.Conflict, "line_waits_for_screening")
 )
 
 // ClearLine books a line of a bank that waits, and ends its wait. The row stays, so the same line is
 // known when it is stated again. Callers ask for it with Clear.Act, which brings in the second person.
 var ClearLine = fsm.Command[Clear, Unmatched]{
 	Name: "payment.clear_line/1", Since: 2,
-	Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNoUnmatched, ErrLineUnfit, ErrNoPayee,
+	Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNoUnmatched, ErrLineUnfit, ErrNoPayee, ErrLineScreened,
 		wallet.ErrInactive, wallet.ErrRefConflict, ledger.ErrCurrency, ledger.ErrTooLarge},
 }
 
@@ -94,6 +97,10 @@ func clearLine(ctx *fsm.Context, c Clear) (Unmatched, error) {
 	if c.concernsStaff(ctx) {
 		return Unmatched{}, identity.ErrSecondPerson
 	}
+	if u.Held(ctx, c.As) {
+		return Unmatched{}, ErrLineScreened
+	}
+	defer screening.Cite(ctx, u.ID)()
 	p, err := c.book(ctx, &u)
 	if err != nil {
 		return Unmatched{}, err

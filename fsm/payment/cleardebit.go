@@ -77,7 +77,7 @@ func (u *Unmatched) takeFromWallet(ctx *fsm.Context, id store.ID) (Payment, erro
 	}
 	op := wallet.Operation{
 		Kind: "withdrawal", Action: "bank_debit", Event: "wallet.withdrawal", Uncounted: true, Overdraft: true,
-		Payer:   wallet.Side{Missing: ErrNoPayee, Fact: true},
+		Payer:   wallet.Side{Missing: ErrNoPayee, Fact: true, Unstoppable: true},
 		Payee:   wallet.Side{System: ledger.Payout, Rail: Bank},
 		Public:  []ledger.Member{ledger.Text("provider", Bank)},
 		Private: []ledger.Member{ledger.Text(unmatchedID, string(u.ID))},

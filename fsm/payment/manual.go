@@ -5,6 +5,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment/settlement"
+	"coffer/fsm/screening"
 	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
 	"coffer/store"
@@ -106,6 +107,9 @@ func (c *Manual) mayRepeatLine(ctx *fsm.Context, platform string) bool {
 // mayWithdraw tells that the partner has the money, and owes none in another currency.
 func (c *Manual) mayWithdraw(ctx *fsm.Context) bool {
 	tenant := string(c.Partner)
+	if screening.Stops(ctx, c.Partner) {
+		return false
+	}
 	return wallet.Balance(ctx, settlement.Account(tenant, c.Currency)) >= c.Amount && (settlement.Covered(ctx, tenant) || settings.Sandbox.Of(ctx))
 }
 
@@ -118,7 +122,7 @@ func (c *Manual) ofPayout(ctx *fsm.Context) error {
 		return ErrOtherAmount
 	case p.taken(ctx, c.External):
 		return wallet.ErrRefConflict
-	case c.Kind == PayoutSettled && p.Unpaid(ctx, c.External):
+	case c.Kind == PayoutSettled && p.Unpaid(ctx, c.External), c.Kind == PayoutReturned && p.Held(ctx):
 		return wallet.ErrInactive
 	}
 	if c.Kind == PayoutReturned && settings.QashCheckEntries.Of(ctx) {
@@ -150,5 +154,5 @@ func (p *Payment) explains(ctx *fsm.Context, external string, debit bool) error 
 // fits tells that a line waits, and says the same as a payment. Only for a payout that it
 // names may the bank have kept charges.
 func (u *Unmatched) fits(p *Payment, debit bool) bool {
-	return u.Waits() && u.Debit == debit && (p.Direction == Out && u.Payment == p.ID || u.Amount == p.Amount && u.Currency == p.Currency)
+	return u.Waits() && u.Reason != Screening && u.Debit == debit && (p.Direction == Out && u.Payment == p.ID || u.Amount == p.Amount && u.Currency == p.Currency)
 }

@@ -3,6 +3,7 @@ package payment
 import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
+	"coffer/fsm/screening"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )
@@ -12,7 +13,7 @@ func Module() fsm.Module {
 	return fsm.Module{
 		Name: "payment",
 		Tables: []store.Shape{omissions, payments, sums, batches, resumptions, reversals, unmatched, splits, totals, lines, statements, intakes, files, aliases, standings,
-			lostPayouts, providerEntries, providerChecks, transits},
+			lostPayouts, providerEntries, providerChecks, transits, heldCredits},
 		Commands: []fsm.Handler{
 			fsm.Handle(LeaveOut, leaveOut), fsm.Handle(FailLeftOut, failLeftOut),
 			fsm.Handle(RequestPayout, requestPayout), fsm.Handle(ApprovePayout, approvePayout),
@@ -28,7 +29,7 @@ func Module() fsm.Module {
 			fsm.Handle(PayUnclaimed, payUnclaimed), fsm.Handle(ClearLine, clearLine), fsm.Handle(BookProvider, bookProvider),
 		},
 		Listens: []fsm.Listener{identity.AccountDeleted.Listen(ownerDeleted), wallet.Closing.Listen(walletCloses),
-			wallet.Returning.Listen(returns), wallet.Returned.Listen(returned)},
+			wallet.Returning.Listen(returns), wallet.Returned.Listen(returned), screening.Changed.Listen(screened)},
 		Invariants: []fsm.Invariant{
 			{Name: "what is on its way out is the sum of open payouts", Check: leavingAddsUp},
 			{Name: "each line of a statement is booked, waits or was dealt with", Check: linesAddUp},

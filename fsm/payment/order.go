@@ -72,7 +72,7 @@ func Ordered(r store.Reader, tenant, id string) (Payment, bool) {
 var OrderPayout = fsm.Command[Order, Payment]{
 	Name: "payment.order_payout/1",
 	Rejects: fsm.Rejections{identity.ErrInvalidKey, wallet.ErrNoRail, wallet.ErrNotFound, wallet.ErrRefConflict,
-		ledger.ErrInsufficient, ledger.ErrCurrency, ledger.ErrTooLarge, settlement.ErrUncovered},
+		ledger.ErrInsufficient, ledger.ErrCurrency, ledger.ErrTooLarge, settlement.ErrUncovered, wallet.ErrInactive},
 }
 
 func orderPayout(ctx *fsm.Context, c Order) (Payment, error) {
@@ -90,7 +90,8 @@ func orderPayout(ctx *fsm.Context, c Order) (Payment, error) {
 		Out: Outgoing{Reference: c.Reference, Facts: c.Facts, Fails: c.Fails},
 	}
 	done, err := p.hold(ctx, c.Payout)
-	if err == nil && done.Payment.stopped(ctx) {
+	p = done.Payment
+	if err == nil && (p.uncovered(ctx) || p.ownerWaits(ctx)) { // Screening lets it wait, and tells nobody.
 		return Payment{}, settlement.ErrUncovered
 	}
 	return done.Payment, err

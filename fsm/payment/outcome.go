@@ -6,6 +6,7 @@ import (
 	"coffer/fsm/identity/reputation"
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
+	"coffer/fsm/screening"
 	"coffer/fsm/wallet"
 	"coffer/fsm/wallet/limits"
 	"coffer/store"
@@ -29,6 +30,10 @@ func (p *Payment) settle(ctx *fsm.Context, external string) error {
 	if err := p.name(ctx, external); err != nil {
 		return err
 	}
+	if err := screening.Overtake(ctx, p.ID); err != nil {
+		return err
+	}
+	defer screening.Cite(ctx, p.ID)()
 	if p.ReturnsLine() {
 		return p.settleReturn(ctx)
 	}
@@ -64,6 +69,9 @@ func (p *Payment) settle(ctx *fsm.Context, external string) error {
 
 // release gives amount and fee back, to a frozen or closed wallet too: they are the customer's.
 func (p *Payment) release(ctx *fsm.Context, reason, external string) error {
+	if err := screening.Overtake(ctx, p.ID); err != nil {
+		return err
+	}
 	if p.ReturnsLine() {
 		return p.failReturn(ctx, reason, external)
 	}

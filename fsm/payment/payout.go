@@ -9,6 +9,7 @@ import (
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
+	"coffer/fsm/screening"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )
@@ -169,7 +170,7 @@ func walletCloses(ctx *fsm.Context, w wallet.Wallet) error {
 func ownerDeleted(ctx *fsm.Context, owner store.ID) error {
 	var left []Payment
 	for _, p := range ByOwner(ctx, owner, Out, nil) {
-		if p.open() && p.Status != Submitted && p.Out.AskedBy == "" {
+		if p.open() && p.Status != Submitted && p.Out.AskedBy == "" && !screening.Stops(ctx, p.ID) {
 			left = append(left, p)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
+	"coffer/fsm/screening"
 	"coffer/store"
 )
 
@@ -50,6 +51,8 @@ type Stated struct {
 	Known   bool    `cbor:"3,keyasint,omitempty"`
 	Certain bool    `cbor:"4,keyasint,omitempty"` // the file shows that it is no repeat of the line that it is like
 	Closes  bool    `cbor:"5,keyasint,omitempty"` // it is the last part of its entry that is recorded
+
+	Check *screening.Check `cbor:"6,keyasint,omitempty" since:"3"` // of a credit's payer and text, on the Basis of its step
 }
 
 // Step is the input of RecordLines.
@@ -60,6 +63,8 @@ type Step struct {
 	Statements []Statement `cbor:"4,keyasint,omitempty"` // whose lines are all recorded with this step
 	Columns    string      `cbor:"5,keyasint,omitempty"` // replaces Intake.Columns
 	File       uint64      `cbor:"6,keyasint,omitempty"` // keyed hash of a CSV file that ends with this step
+
+	Basis screening.Basis `cbor:"7,keyasint,omitempty" since:"3"`
 }
 
 // ErrOtherImport answers a step that another import of the same bank account has overtaken.
@@ -85,7 +90,7 @@ func recordLines(ctx *fsm.Context, c Step) (Credits, error) {
 	for i := range c.Lines {
 		var err error
 		s := &c.Lines[i]
-		done.Rows[i], err = s.record(ctx, c.Tenant)
+		done.Rows[i], err = s.record(ctx, c.Tenant, c.Basis)
 		if err != nil {
 			return Credits{}, err
 		}
@@ -113,7 +118,7 @@ func recordLines(ctx *fsm.Context, c Step) (Credits, error) {
 }
 
 // record stores one line, or what is new about it, and books it unless its money counts already.
-func (s *Stated) record(ctx *fsm.Context, tenant string) (Credit, error) {
+func (s *Stated) record(ctx *fsm.Context, tenant string, basis screening.Basis) (Credit, error) {
 	l, stored := LineAt(ctx, tenant, s.Line.Number)
 	if stored != s.Known { // a dry run has not kept its earlier steps
 		return Credit{Repeated: true}, nil
@@ -156,7 +161,7 @@ func (s *Stated) record(ctx *fsm.Context, tenant string) (Credit, error) {
 		return Credit{Repeated: stored || l.Amount != 0}, nil
 	}
 	r.Reversal = l.Reversal
-	credit, err := l.book(ctx, r)
+	credit, err := l.bookScreened(ctx, r, basis, s.Check)
 	credit.Twice = twice && credit.Repeated
 	return credit, err
 }
@@ -221,7 +226,7 @@ func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
 		return credit, l.followRecall(ctx, true)
 	case !stated:
 		setAside(ctx, l.Tenant, Bank, r, credit)
-	case doubtEnds, learnsPayment:
+	case doubtEnds, learnsPayment, u.Reason == Screening:
 		u.Reason = credit.Reason
 		u.Payment = credit.Payment
 		u.Reference = r.Reference

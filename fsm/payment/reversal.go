@@ -217,7 +217,7 @@ func (p *Payment) move(ctx *fsm.Context, op *wallet.Operation, t wallet.Transfer
 func reversing(rail string) *wallet.Operation {
 	return &wallet.Operation{
 		Kind: "refund", Action: "refund_issued", Event: "wallet.refunded", Uncounted: true, Overdraft: true,
-		Payer: wallet.Side{Missing: wallet.ErrNotFound, Fact: true}, Payee: wallet.Side{System: ledger.Funding, Rail: rail},
+		Payer: wallet.Side{Missing: wallet.ErrNotFound, Fact: true, Unstoppable: true}, Payee: wallet.Side{System: ledger.Funding, Rail: rail},
 		Public: []ledger.Member{ledger.Text("provider", rail)},
 	}
 }

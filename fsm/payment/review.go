@@ -75,7 +75,7 @@ func settlePayout(ctx *fsm.Context, c Review) (Payment, error) {
 
 // RejectPayout gives amount and fee back, unless a bank has the payout. On the
 // sandbox an administrator plays the bank, which may return what it has paid.
-var RejectPayout = fsm.Command[Review, Payment]{Name: "payment.reject_payout/1", Rejects: reviewRejections.And(ErrWalletClosed)}
+var RejectPayout = fsm.Command[Review, Payment]{Name: "payment.reject_payout/1", Rejects: reviewRejections.And(ErrWalletClosed, wallet.ErrInactive)}
 
 func rejectPayout(ctx *fsm.Context, c Review) (Payment, error) {
 	states := []Status{Requested, Approved}
@@ -85,6 +85,9 @@ func rejectPayout(ctx *fsm.Context, c Review) (Payment, error) {
 	p, err := reviewed(ctx, c.ID, states...)
 	if err != nil {
 		return Payment{}, err
+	}
+	if p.Held(ctx) {
+		return Payment{}, wallet.ErrInactive
 	}
 	err = p.release(ctx, c.Reason, "")
 	return p, err
@@ -111,9 +114,13 @@ func reviewed(ctx *fsm.Context, id store.ID, states ...Status) (Payment, error) 
 	return Payment{}, ErrPayoutState.With(fsm.Text("currentStatus", string(p.Status)))
 }
 
-// Waits tells that a payout has not left, and that wallet.Stopped holds it back. So does the
+// Waits tells that a payout has not left, and that wallet.Stopped or screening holds it back. So does the
 // withdrawn identity of a partner's user, who is pending again.
 func (p *Payment) Waits(r store.Reader) bool {
+	return p.Held(r) || p.Unsent() && wallet.Screened(r, p.Wallet) || p.ownerWaits(r)
+}
+
+func (p *Payment) ownerWaits(r store.Reader) bool {
 	if p.Status != Requested && p.Status != Approved || p.Out.AskedBy != "" {
 		return false
 	}
@@ -130,9 +137,11 @@ func (p *Payment) Unpaid(r store.Reader, external string) bool {
 // stopped tells that a payout may not be approved, exported or marked paid now. What a
 // partner has ordered also stops while its money is not covered.
 func (p *Payment) stopped(r store.Reader) bool {
-	if p.Out.Claims > 0 || p.Waits(r) {
-		return true
-	}
+	return p.Out.Claims > 0 || p.Waits(r) || p.uncovered(r)
+}
+
+// uncovered is the part of stopped that depends on a partner's money. In version 1 it is a frozen wallet too.
+func (p *Payment) uncovered(r store.Reader) bool {
 	if p.holder() != p.Tenant {
 		return !p.Carried() && p.Rail != Sandbox && !settlement.Covered(r, p.Tenant)
 	}

@@ -7,6 +7,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
+	"coffer/fsm/screening"
 	"coffer/fsm/wallet/limits"
 	"coffer/store"
 )
@@ -34,9 +35,11 @@ func SumOf(r store.Reader, of string, states ...Status) (all Sum) {
 
 // save stores a payout and counts it in its new state.
 func (p *Payment) save(ctx *fsm.Context) {
-	if before, known := payments.Get(ctx, p.ID); known {
+	before, known := payments.Get(ctx, p.ID)
+	if known {
 		before.count(ctx, -1)
 	}
+	p.screenPayee(ctx, &before)
 	p.count(ctx, 1)
 	payments.Put(ctx, *p)
 }
@@ -95,6 +98,9 @@ func leavingAddsUp(v *store.View) error {
 		owed[account] += 0
 		if p.open() {
 			owed[account] += p.Amount + p.Fee
+		}
+		if screening.IsBlocked(v, p.ID) {
+			owed[account] -= p.Amount
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(owed)) {

@@ -27,7 +27,7 @@ var ErrNotUnclaimed = fsm.Reject(fsm.NotFound, "unclaimed_not_found")
 // the money is unclaimed again.
 var PayUnclaimed = fsm.Command[Claim, Payment]{
 	Name: "payment.pay_unclaimed/1", Since: 2,
-	Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNotUnclaimed, wallet.ErrNoRail},
+	Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNotUnclaimed, wallet.ErrNoRail, wallet.ErrInactive},
 }
 
 func payUnclaimed(ctx *fsm.Context, c Claim) (Payment, error) {

@@ -9,6 +9,7 @@ import (
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
+	"coffer/fsm/screening"
 	"coffer/store"
 )
 
@@ -60,10 +61,14 @@ func setAside(ctx *fsm.Context, tenant, rail string, r *Receipt, c Credit) {
 	if unmatched.Has(ctx, externalOf(tenant, rail, r.External)) {
 		return
 	}
-	unmatched.Put(ctx, Unmatched{
+	u := Unmatched{
 		ID: ctx.NewID("unm"), Tenant: tenant, Rail: rail, External: r.External, Payment: c.Payment, Reference: r.Reference,
 		Amount: r.Amount, Currency: r.Currency, Reason: c.Reason, At: ctx.Now, Debit: r.Debit,
-	})
+	}
+	unmatched.Put(ctx, u)
+	if u.IsScreened() {
+		screening.Ask(ctx, u.Ref())
+	}
 	outbox.Emit(ctx, outbox.Event{Kind: "payment.unmatched", Tenant: tenant, Facts: []fsm.Detail{
 		fsm.Text("rail", rail), fsm.Text("externalRef", r.External), fsm.Text("reason", c.Reason),
 		fsm.Number("amount", int64(r.Amount)), fsm.Text("currency", r.Currency),
@@ -100,7 +105,7 @@ var ErrNoUnmatched = fsm.Reject(fsm.NotFound, "unmatched_not_found")
 // EndUnmatched says what a person has done about money that nobody was credited for. No
 // balance changes: the money has been sent back, or it is sent in another way.
 var EndUnmatched = fsm.Command[Ending, Unmatched]{
-	Name: "payment.end_unmatched/1", Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNoUnmatched},
+	Name: "payment.end_unmatched/1", Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNoUnmatched, ErrLineScreened},
 }
 
 func endUnmatched(ctx *fsm.Context, c Ending) (Unmatched, error) {
@@ -111,6 +116,9 @@ func endUnmatched(ctx *fsm.Context, c Ending) (Unmatched, error) {
 	u, ok := unmatchedByID.Get(ctx, c.ID)
 	if !ok || u.Tenant != ctx.Actor.Tenant && !identity.Operates(ctx, ctx.Actor, u.Tenant) || !u.Waits() {
 		return Unmatched{}, ErrNoUnmatched
+	}
+	if u.Held(ctx, AsDismissed) {
+		return Unmatched{}, ErrLineScreened
 	}
 	u.EndedAt, u.EndedBy, u.Ending = ctx.Now, store.ID(ctx.Actor.ID), c.Reason
 	unmatched.Put(ctx, u)

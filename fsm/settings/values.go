@@ -86,6 +86,10 @@ var PrivateLedger = DefaultForNewLedgers(2, "0", "1", Since(2, boolean("AEVION_P
 var QashCheckEntries = DefaultForNewLedgers(3, "1", "1", Since(3, boolean("QASH_CHECK_ENTRIES", false, false,
 	"a manual entry is refused if a statement has booked the same amount for its partner in the last three days")))
 
+// ScreeningThreshold is the lowest score that is a hit on a sanctions list.
+var ScreeningThreshold = Since(3, integer("COFFER_SCREENING_THRESHOLD", 85, 50, 100,
+	"score from which a name is a hit on a sanctions list; a lower one finds more, and raises more false alarms"))
+
 // StatementDays bounds the time for which a booking that counts twice can go unnoticed.
 var StatementDays = Since(3, integer("COFFER_STATEMENT_DAYS", 5, 0, 366,
 	"days after which an imported line raises an alarm if no statement with a balance has followed; 0 for a bank that gives no balances"))
@@ -225,6 +229,7 @@ var dangers = []struct {
 }{
 	{DualControl.Setting, "an operator who switches it off can act alone from then on"},
 	{DualControlKeys.Setting, "one operator alone could make a key and book anything with it"},
+	{ScreeningThreshold.Setting, "a higher one lets misspelt names of listed parties pass"},
 	{Mode.Setting, "development mode turns off the strict defaults of all other settings"},
 	{Sandbox.Setting, "payments settle without any money"},
 	{FourEyes.Setting, "one administrator alone could move other people's money"},

@@ -37,7 +37,7 @@ func closeWallet(ctx *fsm.Context, c Close) (fsm.Nothing, error) {
 	if w.Status == Closed {
 		return fsm.Nothing{}, ErrAlreadyClosed
 	}
-	if w.Status == Frozen {
+	if w.Status == Frozen || Screened(ctx, w.ID) {
 		return fsm.Nothing{}, ErrIsFrozen
 	}
 	if !empty(ctx, w.ID) {

@@ -5,6 +5,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
+	"coffer/fsm/screening"
 	"coffer/store"
 )
 
@@ -15,8 +16,8 @@ var guards []func(r store.Reader, id store.ID) bool
 func AddGuard(stops func(r store.Reader, id store.ID) bool) { guards = append(guards, stops) }
 
 // Stopped is the one answer to "may money leave this wallet now?". It is true for a frozen or
-// closed wallet, for one whose owner is suspended, and wherever a guard says so. Move, Hold and
-// the payouts of all APIs ask it.
+// closed wallet, for one whose owner is suspended or stopped by screening, and wherever a guard says so.
+// Move, Hold and the payouts of all APIs ask it.
 //
 // It is false throughout version 1, where each command keeps the checks that it had, so that
 // an older log replays to the same state.
@@ -25,6 +26,9 @@ func Stopped(r store.Reader, id store.ID) bool {
 		return false
 	}
 	a, _ := ledger.Get(r, id)
+	if screening.StopsCustomer(r, a.Tenant, a.Owner) {
+		return true
+	}
 	return a.Flags&ledger.Inactive != 0 || slices.ContainsFunc(guards, func(stops func(store.Reader, store.ID) bool) bool { return stops(r, id) })
 }
 

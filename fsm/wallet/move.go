@@ -83,6 +83,8 @@ type mover struct {
 	fees     store.ID // account of fees
 	feesIn   string   // its currency
 
+	passedStop bool // see screen
+
 	totals  totals
 	people  [2]tally // room for those of a single movement
 	notices [2]notice
@@ -161,6 +163,9 @@ func (m *mover) check(c *Transfer) error {
 	if err := m.op.Payer.pays(m.ctx, &m.from); err != nil {
 		return err
 	}
+	if err := m.screen(); err != nil {
+		return err
+	}
 	if m.op.Agree != nil {
 		if err := m.op.Agree(m.ctx, c); err != nil {
 			return err
@@ -227,6 +232,7 @@ func (m *mover) post(c *Transfer) (Moved, error) {
 	if err != nil {
 		return Moved{}, err
 	}
+	m.noteStop(posted.Height)
 	full := m.totals.moved == 0 || c.Reference != "" // nobody asks for more of a row among many
 	if m.from.Owner != "" {
 		done.Out, done.FromBalance = posted.Transaction(0), m.poster.Balance(m.from.ID)

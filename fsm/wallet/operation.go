@@ -53,6 +53,9 @@ type Side struct {
 	// Fact lets the wallet take part in any state, because the movement books what has happened
 	// (a clearing, a return, a refund) or what staff have ordered. Inactive then refuses only in version 1.
 	Fact bool
+	// Unstoppable lets a payer pay whom screening stops. It is for what has happened outside, and for money
+	// that stays with its owner. What staff order is not.
+	Unstoppable bool
 }
 
 // open puts a tenant's own account on its side, opposite a wallet.

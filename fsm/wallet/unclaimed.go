@@ -54,7 +54,7 @@ func (w *Wallet) successor(r store.Reader) store.ID {
 // forwarding shows in histories as a transfer between the owner's wallets.
 var forwarding = Operation{
 	Kind: transferring.Kind, Action: passingOn.Action, Event: passingOn.Event, Uncounted: true,
-	Payer: Side{Missing: ErrNotFound, Fact: true}, Payee: Side{Missing: ErrNotFound, Fact: true, Notice: "payment_received"},
+	Payer: Side{Missing: ErrNotFound, Fact: true, Unstoppable: true}, Payee: Side{Missing: ErrNotFound, Fact: true, Notice: "payment_received"},
 }
 
 // rescue keeps the money of an abandoned wallet from getting stuck. It goes to the owner's open

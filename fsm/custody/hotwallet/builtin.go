@@ -24,7 +24,7 @@ func (b *books) openBuiltIn() {
 // runBuiltIn does with an approved transaction what rail and chain would.
 func (b *books) runBuiltIn(t *Transaction) {
 	switch {
-	case !b.BuiltIn || b.Paused():
+	case !b.BuiltIn || b.Paused() || t.screenedOut(b.ctx):
 	case t.Kind == Transfer:
 		b.mine(t)
 	case strings.HasSuffix(t.To, "dead"):

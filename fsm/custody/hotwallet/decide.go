@@ -7,6 +7,7 @@ import (
 	"coffer/fsm/custody"
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/access"
+	"coffer/fsm/screening"
 	"coffer/store"
 )
 
@@ -29,6 +30,9 @@ func Decide(ctx *fsm.Context, d Decision) (Transaction, error) {
 		if err := access.Apart(ctx, ctx.Actor, store.ID(t.Customer), t.Request.Person); err != nil {
 			return t, err
 		}
+		if t.held(ctx) || d.Approve && t.screenedOut(ctx) {
+			return t, identity.ErrSuspended
+		}
 		t.Request.DecidedBy, t.Request.DecidedAt, t.Request.Rejected = store.ID(ctx.Actor.ID), ctx.Now, !d.Approve
 		if !d.Approve {
 			b.enter(&t, custody.Failed, "")
@@ -45,7 +49,7 @@ func Decide(ctx *fsm.Context, d Decision) (Transaction, error) {
 }
 
 // Cancel ends an unsigned payout. For a signed one it asks for a filler, and a block decides.
-// It may answer ErrNoTransaction, ErrCompleted and ErrUnread.
+// It may answer ErrNoTransaction, ErrCompleted, ErrUnread and identity.ErrSuspended.
 func Cancel(ctx *fsm.Context, id store.ID) (Transaction, error) {
 	return changeOne(ctx, id, func(b *books, t Transaction) (Transaction, error) {
 		switch {
@@ -55,6 +59,8 @@ func Cancel(ctx *fsm.Context, id store.ID) (Transaction, error) {
 			return t, ErrNoTransaction
 		case t.unsigned() && b.Pause.Unread: // a transaction that the books forgot may have paid it
 			return t, ErrUnread
+		case t.held(ctx):
+			return t, identity.ErrSuspended
 		case t.unsigned():
 			b.enter(&t, custody.Failed, CancelledByRequest)
 		default:
@@ -75,13 +81,13 @@ func changeOne(ctx *fsm.Context, id store.ID, work func(*books, Transaction) (Tr
 
 // allUnsigned lists what waits for a person or a signature. MaxOpen and maxSweeps bound it.
 func (b *books) allUnsigned() []Transaction {
-	return append(rows(queue.Scan(b.ctx, path(b.ID, string(custody.Requested)), nil)), rows(Unsigned(b.ctx, b.ID))...)
+	return append(rows(queue.Scan(b.ctx, path(b.ID, string(custody.Requested)), nil)), rows(approved(b.ctx, b.ID))...)
 }
 
 // reconsider hands each unsigned payout to a person for which there is a remark.
 func (b *books) reconsider(remark func(Transaction) string) {
 	for _, t := range b.allUnsigned() {
-		if t.Remark = remark(t); t.Kind == Withdraw && t.Remark != "" {
+		if t.Remark = remark(t); t.Kind == Withdraw && t.Remark != "" && !screening.IsBlocked(b.ctx, t.ID) {
 			t.Request.Automatic = false
 			b.enter(&t, custody.Requested, "")
 		}
@@ -114,7 +120,7 @@ func expire(ctx *fsm.Context, done fsm.Nothing) (fsm.Nothing, error) {
 	}
 	due := func(t Transaction, count int) bool { return t.ExpiresAt <= ctx.Now && count < store.MaxLimit }
 	end := func(b *books, t Transaction) (Transaction, error) {
-		if b.Has(Restored) { // it may have been paid since the backup
+		if b.Has(Restored) || t.held(ctx) { // it may have been paid since the backup, or people have yet to decide
 			t.ExpiresAt = expiry(t.State, ctx.Now)
 			b.save(&t)
 		} else {

@@ -7,6 +7,7 @@ import (
 	"coffer/fsm/custody"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/fsm/screening"
 	"coffer/store"
 )
 
@@ -19,7 +20,7 @@ func Module() fsm.Module {
 			fsm.Handle(Pin, pin), fsm.Handle(Observe, observe), fsm.Handle(Rewind, rewind),
 			fsm.Handle(Note, note), fsm.Handle(Sign, sign), fsm.Handle(Expire, expire),
 		},
-		Listens: []fsm.Listener{identity.Suspended.Listen(askerSuspended)},
+		Listens: []fsm.Listener{identity.Suspended.Listen(askerSuspended), screening.Changed.Listen(screened)},
 		Invariants: []fsm.Invariant{
 			{Name: "sums of tokens are those of their transactions", Check: sumsAddUp},
 			{Name: "the ledger has the tokens that have settled", Check: settledIsPosted},
@@ -54,6 +55,9 @@ func settledIsPosted(v *store.View) error {
 		p, _ := c.postingOf(t)
 		if t.Posted != 0 && (t.Posted != p.Amount || t.State != custody.Settled) {
 			return fmt.Errorf("%s is %s and worth %d, but %d is posted", t.ID, t.State, p.Amount, t.Posted)
+		}
+		if screening.IsBlocked(v, t.ID) {
+			net[p.Debit] -= p.Amount
 		}
 		net[p.Debit] -= t.Posted
 		net[p.Credit] += t.Posted

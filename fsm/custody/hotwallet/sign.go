@@ -38,7 +38,12 @@ var queue = store.AddIndex(transactions, "unsigned", func(t *Transaction) (store
 })
 
 // Unsigned visits the approved payouts and sweeps, the oldest first. Each sends Amount from From to To.
+// It leaves out what screening stops.
 func Unsigned(r store.Reader, customer string) iter.Seq2[store.Cursor, Transaction] {
+	return keeping(approved(r, customer), func(t Transaction) bool { return !t.screenedOut(r) })
+}
+
+func approved(r store.Reader, customer string) iter.Seq2[store.Cursor, Transaction] {
 	return queue.Scan(r, path(customer, string(custody.Approved)), nil)
 }
 
@@ -87,7 +92,7 @@ func (b *books) submit(s Signature) bool {
 	}
 	t, _ := Get(b.ctx, s.Transaction)
 	switch {
-	case t.Customer != b.ID || t.State != custody.Approved || t.Fuel.Underway:
+	case t.Customer != b.ID || t.State != custody.Approved || t.Fuel.Underway || t.screenedOut(b.ctx):
 		return false
 	case s.Coins == "" && s.Sender == t.From:
 		t.Nonce, t.Hash = s.Nonce, s.Variant.Hash

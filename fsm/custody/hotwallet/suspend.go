@@ -6,6 +6,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/custody"
 	"coffer/fsm/identity"
+	"coffer/fsm/screening"
 	"coffer/store"
 )
 
@@ -17,7 +18,7 @@ func askerSuspended(ctx *fsm.Context, s identity.Suspension) error {
 		return nil
 	}
 	for _, t := range rows(queue.Scan(ctx, store.All{}, nil)) {
-		if t.Kind != Withdraw || t.Request.By != asker {
+		if t.Kind != Withdraw || t.Request.By != asker || screening.IsBlocked(ctx, t.ID) {
 			continue
 		}
 		_, err := changeOne(ctx, t.ID, func(b *books, t Transaction) (Transaction, error) {

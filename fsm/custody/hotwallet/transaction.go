@@ -7,6 +7,7 @@ import (
 	"coffer/fsm/custody"
 	"coffer/fsm/identity/access"
 	"coffer/fsm/ledger"
+	"coffer/fsm/screening"
 	"coffer/store"
 )
 
@@ -139,9 +140,12 @@ func (b *books) enter(t *Transaction, state custody.State, code Code) {
 	before, _ := transactions.Get(b.ctx, t.ID)
 	t.State, t.Code = state, code
 	t.CreatedAt, t.UpdatedAt = cmp.Or(t.CreatedAt, b.ctx.Now), b.ctx.Now
+	b.screen(&before, t)
 	if state != before.State {
 		t.ExpiresAt = expiry(state, b.ctx.Now)
+		cited := screening.Cite(b.ctx, t.ID)
 		b.post(t)
+		cited()
 	}
 	transactions.Put(b.ctx, *t)
 	b.resum(before, *t)

@@ -1,6 +1,9 @@
 package hotwallet
 
-import "coffer/fsm/custody"
+import (
+	"coffer/fsm/custody"
+	"coffer/fsm/screening"
+)
 
 // use notes what a block has done with a nonce. Nothing is freed before that block is final.
 func (b *books) use(u Use) {
@@ -54,7 +57,9 @@ func (b *books) finalize() {
 	needed, mined := b.Finality(b.ctx), depth(b.ID, false)
 	deep := func(block uint64) bool { return b.Read.Number-block+1 >= needed && !b.AwaitsFinality(block) }
 	for _, t := range rowsWhile(seenIn.Scan(b.ctx, mined, nil), func(t Transaction, _ int) bool { return deep(t.Block) }) {
-		b.enter(&t, custody.Settled, "")
+		if !screening.Stops(b.ctx, t.ID) {
+			b.enter(&t, custody.Settled, "")
+		}
 	}
 	for _, s := range rowsWhile(usedSlots.Scan(b.ctx, mined, nil), func(s Slot, _ int) bool { return deep(s.Block) }) {
 		s.Final = true

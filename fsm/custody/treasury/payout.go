@@ -43,7 +43,8 @@ func decide(ctx *fsm.Context, d Decision) (Shown, error) {
 
 // Cancel ends a payout. Once it is signed, the chain decides.
 var Cancel = fsm.Command[Subject, Shown]{
-	Name: "treasury.cancel/1", Rejects: fsm.Rejections{hotwallet.ErrNoTransaction, identity.ErrForbidden, identity.ErrWeakSession, hotwallet.ErrCompleted, hotwallet.ErrUnread},
+	Name: "treasury.cancel/1", Rejects: fsm.Rejections{hotwallet.ErrNoTransaction, identity.ErrForbidden, identity.ErrWeakSession, hotwallet.ErrCompleted, hotwallet.ErrUnread,
+		identity.ErrSuspended},
 }
 
 func cancel(ctx *fsm.Context, s Subject) (Shown, error) {

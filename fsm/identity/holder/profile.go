@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"coffer/fsm"
+	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/serial"
 	"coffer/store"
@@ -99,6 +100,7 @@ func statePersonal(ctx *fsm.Context, c Statement) (Record, error) {
 	}
 	p.Personal = c.over(p.Personal)
 	profiles.Put(ctx, p)
+	identity.Identified(ctx, h.User)
 	return h.revise(ctx, "personal", nil)
 }
 

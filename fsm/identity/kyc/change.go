@@ -48,7 +48,11 @@ func (k *Case) put(ctx *fsm.Context, to Status) {
 	case Rejected:
 		k.RejectedAt = ctx.Now
 	}
+	before, _ := cases.Get(ctx, k.ID)
 	cases.Put(ctx, *k)
+	if k.FullName != before.FullName || k.Number != before.Number || k.Details != before.Details || !slices.Equal(k.Documents, before.Documents) {
+		identity.Identified(ctx, k.User)
+	}
 	standings.Put(ctx, standing{User: k.User, Tenant: k.Tenant, Case: k.ID, Status: to, Until: k.Until})
 }
 

@@ -26,12 +26,14 @@ const (
 	HoldExpired
 	HoldAdjusted
 	TransactionUpdated
+	PartyUpdated
+	ScreeningUpdated
 )
 
 // EventNames are the names of the types for clients.
 var EventNames = [...]string{
 	"transaction.created", "account.created", "account.updated", "hold.created", "hold.captured", "hold.released", "hold.expired",
-	"hold.adjusted", "transaction.updated",
+	"hold.adjusted", "transaction.updated", "party.updated", "screening.updated",
 }
 
 // Event is one change of a ledger. That of a transaction is not stored, because its entry says it all.
@@ -48,6 +50,8 @@ type Event struct {
 	Left *AccountState `cbor:"12,keyasint,omitempty" since:"3"` // of the account afterwards
 	// Terms are those of the hold afterwards, once it has been adjusted.
 	Terms *Terms `cbor:"13,keyasint,omitempty" since:"3"`
+	// Screened is set for the events that only keys with the scope Screen may know of.
+	Screened *Screened `cbor:"14,keyasint,omitempty" since:"3"`
 }
 
 // AccountState is all that can change of an account.

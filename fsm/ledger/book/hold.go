@@ -51,11 +51,13 @@ type Placing struct {
 	ExpiresAt store.Time `cbor:"2,keyasint,omitempty"`
 	Reference Reference  `cbor:"3,keyasint,omitempty"`
 	Texts     Texts      `cbor:"4,keyasint,omitempty" since:"3"`
+	Screening store.ID   `cbor:"5,keyasint,omitempty" since:"3"` // must be clear
 }
 
 // PlaceHold reserves money on an account that grows by credits. A repetition returns the first hold as it is now.
 var PlaceHold = fsm.Command[Placing, Hold]{Name: "book.place_hold/1", Since: 2, Rejects: fsm.Rejections{
 	ErrReadOnly, ErrNoAccount, ErrInvalid, ErrReference, ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge,
+	ErrNotClear,
 }}
 
 func placeHold(ctx *fsm.Context, p Placing) (Hold, error) {
@@ -73,6 +75,9 @@ func placeHold(ctx *fsm.Context, p Placing) (Hold, error) {
 			h, _ = ledger.HoldOf(ctx, u.Hold)
 			return Hold{State: h, Debit: p.Posting.Debit, Credit: p.Posting.Credit, Repeated: true, Texts: p.Texts.Sealed}, nil
 		}
+	}
+	if err := cleared(ctx, name, p.Screening); err != nil {
+		return Hold{}, err
 	}
 	debit, credit, err := (&clerk{ctx: ctx, ledger: name}).sides(&p.Posting)
 	switch {

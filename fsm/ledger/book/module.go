@@ -8,6 +8,7 @@ package book
 import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
+	"coffer/fsm/screening"
 	"coffer/store"
 )
 
@@ -17,7 +18,7 @@ func Module() fsm.Module {
 		Name: "book",
 		Tables: []store.Shape{
 			ledgers, keyRates, currencies, accountTexts, accountTags, events, allDetails, pages, reversals, transactionTags, references, permits, periods, blocks, payees, keyPermits,
-			revisions, holdDetails, holdTags,
+			revisions, holdDetails, holdTags, parties, holdings, screenings,
 		},
 		Commands: []fsm.Handler{
 			fsm.Handle(Create, create), fsm.Handle(IssueKey, issueKey), fsm.Handle(RevokeKey, revokeKey), fsm.Handle(AllowKey, allowKey),
@@ -27,9 +28,10 @@ func Module() fsm.Module {
 			fsm.Handle(PlaceHold, placeHold), fsm.Handle(CaptureHold, captureHold), fsm.Handle(ReleaseHold, releaseHold),
 			fsm.Handle(AdjustHold, adjustHold), fsm.Handle(DefineCurrencyIn, defineCurrencyIn),
 			fsm.Handle(AnnotateAccount, annotateAccount), fsm.Handle(AnnotateTransaction, annotateTransaction),
+			fsm.Handle(PutParty, putParty), fsm.Handle(AskScreening, askScreening),
 			fsm.Handle(ClosePeriod, closePeriod), fsm.Handle(HashBalances, hashBalances),
 		},
-		Listens: []fsm.Listener{ledger.HoldExpired.Listen(holdExpired)},
+		Listens: []fsm.Listener{ledger.HoldExpired.Listen(holdExpired), screening.Changed.Listen(screened)},
 		Invariants: []fsm.Invariant{
 			{Name: "the transactions of ledgers are their entries", Check: detailsAddUp},
 			{Name: "references lead to what has them", Check: referencesLead},

@@ -6,6 +6,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
+	"coffer/fsm/screening"
 	"coffer/store"
 )
 
@@ -41,6 +42,8 @@ type Draft struct {
 	Bounds    []Bound    `cbor:"8,keyasint,omitempty" since:"3"` // that must hold afterwards
 	// Once makes a draft of a batch count once, as if it were a request of Post with that id.
 	Once *fsm.Once `cbor:"9,keyasint,omitempty" since:"3"`
+	// Screening must be clear, and the entry names it.
+	Screening store.ID `cbor:"10,keyasint,omitempty" since:"3"`
 }
 
 // Booked is what a draft has become. Of one that is Repeated it has only the ID, and First.
@@ -62,7 +65,7 @@ var (
 
 	postingRejections = fsm.Rejections{
 		ErrReadOnly, ErrNoAccount, ErrReference, ErrFuture, ErrPeriodClosed, ErrAssertion,
-		ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge, ledger.ErrCeiling,
+		ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge, ledger.ErrCeiling, ErrNotClear,
 	}
 )
 
@@ -113,6 +116,13 @@ func (c *clerk) book(d *Draft, t ledger.Transaction) (Booked, error) {
 			return Booked{ID: first.TransactionID(), Repeated: true}, nil
 		}
 		t.Private = append(t.Private, ledger.Text(referenceMember, d.Reference.Text))
+	}
+	if err := cleared(c.ctx, c.ledger, d.Screening); err != nil {
+		return Booked{}, err
+	}
+	if d.Screening != "" {
+		checked, _ := screening.SubjectOf(c.ctx, d.Screening)
+		defer checked.Basis.Cite(c.ctx, d.Screening)()
 	}
 	amounts, err := c.prepare(d, &t)
 	if err != nil {

@@ -49,7 +49,7 @@ func DepositOf(r store.Reader, tenant, transaction string) (Deposit, bool) {
 // An external id that comes again answers the first deposit, or refuses other facts.
 var DepositFunds = fsm.Command[Order, Deposit]{
 	Name:    "settlement.deposit/1",
-	Rejects: fsm.Rejections{wallet.ErrNotFound, wallet.ErrRefConflict, ErrUncovered, ledger.ErrCurrency, ledger.ErrTooLarge},
+	Rejects: fsm.Rejections{wallet.ErrNotFound, wallet.ErrRefConflict, ErrUncovered, ledger.ErrCurrency, ledger.ErrTooLarge, wallet.ErrInactive},
 }
 
 var depositing = wallet.Operation{
@@ -98,7 +98,7 @@ var (
 // ReverseDeposit takes a deposit of the acting tenant back, once. It does so of a
 // suspended user too, but only while the money is there.
 var ReverseDeposit = fsm.Command[Reverse, Deposit]{
-	Name: "settlement.reverse/1", Rejects: fsm.Rejections{ErrNoDeposit, ErrReversed, ledger.ErrInsufficient, ledger.ErrTooLarge},
+	Name: "settlement.reverse/1", Rejects: fsm.Rejections{ErrNoDeposit, ErrReversed, ledger.ErrInsufficient, ledger.ErrTooLarge, wallet.ErrInactive},
 }
 
 var reversing = wallet.Operation{

@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/identity/holder"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
+	"coffer/fsm/screening"
 	"coffer/fsm/wallet/account"
 	"coffer/store"
 )
@@ -25,7 +26,7 @@ func Module() fsm.Module {
 			fsm.Handle(ReportEntry, reportEntry), fsm.Handle(DecideEntry, decideEntry), fsm.Handle(FundSandbox, fundSandbox),
 		},
 		Listens: []fsm.Listener{payment.Arriving.Listen(arriving), payment.Concluded.Listen(concluded), holder.Leaving.Listen(holderLeaves),
-			payment.DebitTaken.Listen(debitTaken)},
+			payment.DebitTaken.Listen(debitTaken), screening.Changed.Listen(screened)},
 		Invariants: []fsm.Invariant{{Name: "transactions follow their payments", Check: transactionsFollow}},
 	}
 }
@@ -41,7 +42,12 @@ func transactionsFollow(v *store.View) error {
 			for l := range t.Lines(v) {
 				posted += l.Amount
 			}
-			if state, held, want := expected(&p); t.State != state || t.Held != held || posted != want {
+			state, held, want := expected(&p)
+			if screening.IsBlocked(v, p.ID) {
+				held -= p.Amount
+				want -= p.Amount
+			}
+			if t.State != state || t.Held != held || posted != want {
 				return fmt.Errorf("payment %s of %d is %s; its transaction is %s, holds %d and posts %d", p.ID, p.Amount, p.Status, t.State, t.Held, posted)
 			}
 		}

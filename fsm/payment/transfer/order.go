@@ -84,6 +84,9 @@ func (o *Order) route(ctx *fsm.Context) (way route, err error) {
 	}
 	h, present := holder.Get(ctx, way.from.Tenant, way.from.Holder)
 	if way.unclaimed = !present && takesOver(ctx, &way.to); way.unclaimed {
+		if wallet.Screened(ctx, way.from.Wallet) {
+			return way, account.ErrInactive
+		}
 		return way, cmp.Or(err, fits(ctx, &way.from, o.Amount))
 	}
 	if wallet.Stopped(ctx, way.from.Wallet) {

@@ -17,29 +17,16 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "compliance",
-		Tables: []store.Shape{reports, transfers},
+		Tables: []store.Shape{transfers},
 		Commands: []fsm.Handler{
 			fsm.Handle(SubmitKYC, submitKYC), fsm.Handle(DecideKYC, decideKYC), fsm.Handle(ViewKYC, viewKYC),
 			fsm.Handle(AddReport, addReport), fsm.Handle(SaveTransfer, saveTransfer),
 		},
 		Listens: []fsm.Listener{kyc.Stepped.Listen(recordStep), custody.Travelling.Listen(travelling)},
 		Invariants: []fsm.Invariant{
-			{Name: "superseded reports and their successors name each other", Check: reportsLinked},
 			{Name: "Travel Rule transfers are complete, with an event for each version", Check: transfersRecorded},
 		},
 	}
-}
-
-func reportsLinked(v *store.View) error {
-	for _, r := range reports.Scan(v, store.All{}, nil) {
-		if next, _ := reports.Get(v, r.SupersededBy); (r.Status == Superseded) != (next.Filing.Supersedes == r.ID) {
-			return fmt.Errorf("report %s is %s with the successor %q", r.ID, r.Status, r.SupersededBy)
-		}
-		if former, _ := reports.Get(v, r.Filing.Supersedes); r.Filing.Supersedes != "" && former.SupersededBy != r.ID {
-			return fmt.Errorf("report %s supersedes %s, which does not say so", r.ID, r.Filing.Supersedes)
-		}
-	}
-	return nil
 }
 
 func transfersRecorded(v *store.View) error {

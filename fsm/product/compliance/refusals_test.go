@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/identity/rbac"
 	"coffer/fsm/product/compliance"
+	"coffer/fsm/regulatory"
 	"coffer/store"
 )
 
@@ -82,16 +83,16 @@ func recordRefusals() []bank.Refusal {
 		})
 	}
 	return []bank.Refusal{
-		refusal(add, identity.ErrNoUser, func(desk) compliance.Filing { return compliance.Filing{Subject: "usr_0"} }),
-		refusal(add, compliance.ErrNoTransaction, func(desk) compliance.Filing { return compliance.Filing{Transactions: []store.ID{"tx_0"}} }),
-		refusal(add, compliance.ErrNoReport, func(d desk) compliance.Filing {
-			r := bank.By(d.Bank, d.Actor, add, compliance.Filing{Subject: d.Join("ann")})
+		refusal(add, identity.ErrNoUser, func(desk) regulatory.Filing { return regulatory.Filing{Subject: "usr_0"} }),
+		refusal(add, compliance.ErrNoTransaction, func(desk) regulatory.Filing { return regulatory.Filing{Transactions: []store.ID{"tx_0"}} }),
+		refusal(add, compliance.ErrNoReport, func(d desk) regulatory.Filing {
+			r := bank.By(d.Bank, d.Actor, add, regulatory.Filing{Subject: d.Join("ann")})
 			d.hire(r.Filing.Subject)
-			return compliance.Filing{Supersedes: r.ID}
+			return regulatory.Filing{Supersedes: r.ID}
 		}),
-		refusal(add, compliance.ErrSuperseded, func(d desk) compliance.Filing {
-			first := bank.By(d.Bank, d.Actor, add, compliance.Filing{})
-			return bank.By(d.Bank, d.Actor, add, compliance.Filing{Supersedes: first.ID}).Filing
+		refusal(add, compliance.ErrSuperseded, func(d desk) regulatory.Filing {
+			first := bank.By(d.Bank, d.Actor, add, regulatory.Filing{})
+			return bank.By(d.Bank, d.Actor, add, regulatory.Filing{Supersedes: first.ID}).Filing
 		}),
 		update(compliance.ErrNoTransfer, compliance.Exchange{Transfer: "trv_0", Facts: facts}),
 		update(compliance.ErrVersion, compliance.Exchange{Facts: facts, Version: 1}),

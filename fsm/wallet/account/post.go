@@ -64,11 +64,21 @@ type Posting struct {
 	// OtherApp marks a transfer whose other side is in another tenant. Since version 2 it is booked
 	// against ledger.BetweenApps, because the money stays in the appliance.
 	OtherApp bool
+	Blocked  bool // its other side is ledger.Blocked
 }
 
 // Hold sets what the transaction holds of its account; zero releases all. More than funds
 // cover is ledger.ErrInsufficient, which leaves no trace. Less never fails.
 func (t *Transaction) Hold(ctx *fsm.Context, amount ledger.Amount) error {
+	return t.hold(ctx, amount, wallet.Hold)
+}
+
+// HoldAgain is Hold for money that has come back to wait for the same payment. It passes every stop.
+func (t *Transaction) HoldAgain(ctx *fsm.Context, amount ledger.Amount) error {
+	return t.hold(ctx, amount, ledger.SetHold)
+}
+
+func (t *Transaction) hold(ctx *fsm.Context, amount ledger.Amount, raise func(*fsm.Context, store.ID, store.ID, ledger.Amount) error) error {
 	if amount == t.Held {
 		return nil
 	}
@@ -76,7 +86,7 @@ func (t *Transaction) Hold(ctx *fsm.Context, amount ledger.Amount) error {
 	id := store.ID("txn_" + strconv.FormatUint(1<<48+t.Number, 16)) // of one length, so in order
 	set := ledger.SetHold
 	if amount > t.Held {
-		set = wallet.Hold
+		set = raise
 	}
 	if err := set(ctx, id, a.Wallet, amount); err != nil {
 		return err
@@ -119,6 +129,7 @@ func (t *Transaction) Note(ctx *fsm.Context, p Posting) error {
 func (t *Transaction) Send(ctx *fsm.Context, to *Account, unclaimed bool) error {
 	from, _ := Get(ctx, t.Tenant, t.Account)
 	op := t.operation("transfer", unclaimed)
+	op.Payer.Unstoppable = unclaimed && from.Holder == to.Holder
 	done, err := wallet.Move(ctx, &op, &wallet.Transfer{From: from.Wallet, To: to.Wallet, Amount: t.Amount, Booking: Booking})
 	if err != nil {
 		return err
@@ -147,7 +158,11 @@ func (t *Transaction) force(ctx *fsm.Context, a *Account, p Posting) error {
 	if p.OtherApp && ctx.Version >= 2 {
 		how.opposite = ledger.BetweenApps
 	}
+	if p.Blocked {
+		how.opposite = ledger.Blocked
+	}
 	op, opposite := t.operation(how.kind, true), wallet.Side{System: how.opposite, Rail: cmp.Or(how.rail, p.Rail)}
+	op.Payer.Unstoppable = true
 	move := wallet.Transfer{Amount: max(p.Amount, -p.Amount), Booking: Booking}
 	if move.Amount > ledger.MaxAmount {
 		return ledger.ErrTooLarge

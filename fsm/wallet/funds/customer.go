@@ -6,6 +6,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/money/asset"
 	"coffer/fsm/payment"
+	"coffer/fsm/screening"
 	"coffer/fsm/settings"
 	"coffer/store"
 )
@@ -72,6 +73,9 @@ func giveOpening(ctx *fsm.Context, user store.ID, amount ledger.Amount, currency
 // leaving keeps a customer who has open business, or more than the opening money.
 func leaving(ctx *fsm.Context, user store.ID) error {
 	m, _ := member.Get(ctx, user)
+	if screening.Stops(ctx, user) {
+		return member.InState(m.Status)
+	}
 	for range WaitingOf(ctx, user, PendingQueue, nil) {
 		return member.InState(m.Status)
 	}

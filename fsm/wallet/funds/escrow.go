@@ -6,6 +6,8 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
+	"coffer/fsm/screening"
+	"coffer/fsm/wallet"
 	"coffer/store"
 )
 
@@ -49,6 +51,9 @@ func Unlock(ctx *fsm.Context, s Stake, to Shares) (Booked, error) {
 	}
 	if to.Buyer+to.Seller != s.Amount || min(to.Buyer, to.Fee, to.Seller-to.Fee) < 0 {
 		return Booked{}, fmt.Errorf("%+v are no shares of %d", to, s.Amount)
+	}
+	if to.Seller > 0 && screening.Stops(ctx, s.Buyer) { // The stake is still the buyer's money.
+		return Booked{}, wallet.ErrInactive
 	}
 	buyer, from := positionOf(ctx, s.Buyer, s.Currency), house(ledger.Escrow, s.Currency, "")
 	buyer.InEscrow -= s.Amount

@@ -7,6 +7,7 @@ import (
 	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
+	"coffer/fsm/wallet"
 	"coffer/store"
 )
 
@@ -26,7 +27,7 @@ var byExternal = store.AddUnique(transactions, "external", func(t *Transaction) 
 // Enter makes a manual credit or debit, which waits for a second person. A credit from outside
 // counts as the bank's line of its reference, so no statement credits it again.
 var Enter = fsm.Command[Entry, Transaction]{
-	Name: "funds.enter/1", Rejects: rbac.Rejections.And(ErrNoCustomer, ErrNotFound, ErrReference, ErrInsufficient),
+	Name: "funds.enter/1", Rejects: rbac.Rejections.And(ErrNoCustomer, ErrNotFound, ErrReference, ErrInsufficient, wallet.ErrInactive),
 }
 
 func enter(ctx *fsm.Context, c Entry) (t Transaction, err error) {

@@ -12,6 +12,7 @@ import (
 	"coffer/fsm/identity/member"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
+	"coffer/fsm/screening"
 	"coffer/store"
 )
 
@@ -27,7 +28,7 @@ func Module() fsm.Module {
 		Listens: []fsm.Listener{
 			member.Registered.Listen(registered), member.Leaving.Listen(leaving), member.Left.Listen(left),
 			payment.Arriving.Listen(arriving), payment.Concluded.Listen(concluded), kyc.Stepped.Listen(identityJudged),
-			payment.Missed.Listen(missed), payment.DebitTaken.Listen(debitTaken),
+			payment.Missed.Listen(missed), payment.DebitTaken.Listen(debitTaken), screening.Changed.Listen(screened),
 		},
 		Invariants: []fsm.Invariant{
 			{Name: "escrow holds what buyers have in it", Check: escrowAddsUp},
@@ -58,7 +59,7 @@ var carriedAs = map[payment.Status]Status{
 func transactionsAgree(v *store.View) error {
 	for _, t := range transactions.Scan(v, store.All{}, nil) {
 		want := t.Review.Held
-		if t.Status == Pending && t.Type != ManualCredit && t.Type != CryptoDeposit {
+		if t.Status == Pending && t.Type != ManualCredit && t.Type != CryptoDeposit && !screening.IsBlocked(v, t.Reference.ID) {
 			want += t.Amount
 		}
 		switch p := t.carrier(v); {

@@ -12,6 +12,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/money/asset"
 	"coffer/fsm/payment"
+	"coffer/fsm/screening"
 	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
 	"coffer/store"
@@ -47,7 +48,7 @@ func (t *Transaction) Submitted() bool { return t.Status == Pending && t.Record 
 
 // RequestPayout holds money of the acting customer until staff have decided and the bank has paid.
 var RequestPayout = fsm.Command[Payout, Transaction]{
-	Name: "funds.request_payout/1", Rejects: rbac.Rejections.And(wallet.ErrNoRail, ErrKYCRequired, ErrLimit, ErrInsufficient),
+	Name: "funds.request_payout/1", Rejects: rbac.Rejections.And(wallet.ErrNoRail, ErrKYCRequired, ErrLimit, ErrInsufficient, wallet.ErrInactive),
 }
 
 func requestPayout(ctx *fsm.Context, c Payout) (Transaction, error) {
@@ -65,6 +66,7 @@ func requestPayout(ctx *fsm.Context, c Payout) (Transaction, error) {
 		return t, err
 	}
 	t.Approvals.Required = int64(t.people(ctx))
+	screening.Ask(ctx, t.Ref())
 	t.become(ctx, Pending, 0)
 	tellOwner(ctx, t.wallet(ctx), 0)
 	return t, nil

@@ -105,7 +105,7 @@ func (t *Transaction) hold(ctx *fsm.Context) error {
 	if err := covers(ctx, t.wallet(ctx), t.Amount, t.Currency); err != nil {
 		return err
 	}
-	if t.Type.Manual() { // staff may take money from a suspended customer
+	if t.Type.Manual() && !wallet.Screened(ctx, t.wallet(ctx)) { // staff may take money from a suspended customer
 		return ledger.SetHold(ctx, t.ID, t.wallet(ctx), t.Amount)
 	}
 	return wallet.Hold(ctx, t.ID, t.wallet(ctx), t.Amount)

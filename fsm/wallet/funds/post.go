@@ -55,7 +55,8 @@ func move(ctx *fsm.Context, kind Type, memo string, private []ledger.Member, pos
 	transfer := wallet.Transfer{Amount: postings[0].Amount, Memo: memo, Booking: booking}
 	transfer.From, op.Payer = sideOf(postings[0].Debit)
 	transfer.To, op.Payee = sideOf(postings[0].Credit)
-	op.Payer.Fact = kind != EscrowFund // all other debits were held before, or are ordered by staff
+	op.Payer.Fact = kind != EscrowFund   // all other debits were held before, or are ordered by staff
+	op.Payer.Unstoppable = op.Payer.Fact // see screeningAllows
 	done, err := wallet.Move(ctx, &op, &transfer)
 	if err != nil {
 		return done, err

@@ -68,6 +68,8 @@ func resolve(ctx *fsm.Context, c Decision) (Transaction, error) {
 // flagged; an approved payout can be declined while it is held up and no bank has it.
 func (t *Transaction) Allows(r store.Reader, o Outcome, now store.Time) bool {
 	switch {
+	case !t.screeningAllows(r, o):
+		return false
 	case o == Clear:
 		return isFlagged(t) && t.InSuspense(r) == 0
 	case o == Reverse:

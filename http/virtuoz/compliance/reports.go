@@ -1,6 +1,7 @@
 package compliance
 
 import (
+	"coffer/fsm/regulatory"
 	"coffer/fsm/product/compliance"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
@@ -12,7 +13,7 @@ type Report struct {
 	ID           store.ID                `json:"report_id"`
 	Jurisdiction string                  `json:"jurisdiction"`
 	Type         string                  `json:"type" validate:"oneof=SAR STR CTR PERIODIC"`
-	Status       compliance.ReportStatus `json:"status" validate:"oneof=draft filed superseded"`
+	Status       regulatory.ReportStatus `json:"status" validate:"oneof=draft filed superseded"`
 	Narrative    string                  `json:"narrative"`
 	Subject      *string                 `json:"subject_user_id"`
 	Transactions []store.ID              `json:"transaction_ids"`
@@ -29,7 +30,7 @@ type Report struct {
 }
 
 // ShowReport shows a report as it stands at a time. Text decrypts.
-func ShowReport(r compliance.Report, text func(string) string, now store.Time) Report {
+func ShowReport(r regulatory.Report, text func(string) string, now store.Time) Report {
 	f := r.Filing
 	return Report{
 		ID: r.ID, Jurisdiction: f.Jurisdiction, Type: f.Type, Status: r.Status, Narrative: text(f.Narrative),
@@ -43,7 +44,7 @@ func ShowReport(r compliance.Report, text func(string) string, now store.Time) R
 type reportRequest struct {
 	Jurisdiction string                  `json:"jurisdiction" validate:"required,eq=EU|iso3166_1_alpha2" doc:"ISO 3166-1 alpha-2, or EU"`
 	Type         string                  `json:"type" validate:"required,oneof=SAR STR CTR PERIODIC"`
-	Status       compliance.ReportStatus `json:"status" validate:"omitempty,oneof=draft filed" doc:"draft by default"`
+	Status       regulatory.ReportStatus `json:"status" validate:"omitempty,oneof=draft filed" doc:"draft by default"`
 	Narrative    string                  `json:"narrative" mod:"trim" validate:"required,max=20000"`
 	Subject      store.ID                `json:"subject_user_id" validate:"omitempty,id"`
 	Transactions []store.ID              `json:"transaction_ids" validate:"max=200,dive,id"`
@@ -70,8 +71,8 @@ func (a area) addReport(c *api.Call, in reportRequest) (Report, error) {
 	if err != nil {
 		return Report{}, err
 	}
-	r, err := compliance.AddReport.Submit(c, a.Proposer, compliance.Filing{
-		Jurisdiction: in.Jurisdiction, Type: in.Type, Filed: in.Status == compliance.Filed, Narrative: key.Seal(in.Narrative),
+	r, err := compliance.AddReport.Submit(c, a.Proposer, regulatory.Filing{
+		Jurisdiction: in.Jurisdiction, Type: in.Type, Filed: in.Status == regulatory.Filed, Narrative: key.Seal(in.Narrative),
 		Subject: in.Subject, Transactions: in.Transactions, DetectedAt: in.DetectedAt.Store(),
 		PeriodFrom: in.PeriodFrom, PeriodTo: in.PeriodTo, Reference: key.Seal(in.Reference), Supersedes: in.Supersedes,
 	})
@@ -79,7 +80,7 @@ func (a area) addReport(c *api.Call, in reportRequest) (Report, error) {
 }
 
 type reportQuery struct {
-	Status compliance.ReportStatus `query:"status" validate:"omitempty,oneof=draft filed superseded" doc:"By default all that are not superseded"`
+	Status regulatory.ReportStatus `query:"status" validate:"omitempty,oneof=draft filed superseded" doc:"By default all that are not superseded"`
 	wire.Page
 }
 
@@ -89,7 +90,7 @@ type jurisdictionQuery struct {
 }
 
 func (a area) reportsOfJurisdiction(c *api.Call, in jurisdictionQuery) (wire.List[Report], error) {
-	return a.reports(c, compliance.ReportFilter{Jurisdiction: in.Jurisdiction, Status: in.Status}, in.Page)
+	return a.reports(c, regulatory.ReportFilter{Jurisdiction: in.Jurisdiction, Status: in.Status}, in.Page)
 }
 
 type subjectQuery struct {
@@ -98,14 +99,14 @@ type subjectQuery struct {
 }
 
 func (a area) allReports(c *api.Call, in subjectQuery) (wire.List[Report], error) {
-	return a.reports(c, compliance.ReportFilter{Subject: in.User, Status: in.Status}, in.Page)
+	return a.reports(c, regulatory.ReportFilter{Subject: in.User, Status: in.Status}, in.Page)
 }
 
-func (a area) reports(c *api.Call, filter compliance.ReportFilter, page wire.Page) (out wire.List[Report], err error) {
+func (a area) reports(c *api.Call, filter regulatory.ReportFilter, page wire.Page) (out wire.List[Report], err error) {
 	filter.Reader = store.ID(c.Actor().ID)
 	err = c.Read(func(v *store.View) error {
 		people := a.Personal.In(v)
-		out = wire.ListOf(compliance.Reports(v, filter, page.Cursor.Store()), page, func(r compliance.Report) Report {
+		out = wire.ListOf(regulatory.Reports(v, filter, page.Cursor.Store()), page, func(r regulatory.Report) Report {
 			return ShowReport(r, people.Text, store.TimeOf(c.Time()))
 		})
 		return nil

@@ -1,6 +1,7 @@
 package events
 
 import (
+	"coffer/fsm/regulatory"
 	"coffer/fsm"
 	"coffer/fsm/custody"
 	"coffer/fsm/identity"
@@ -89,7 +90,7 @@ func findTicket(r store.Reader, id store.ID) (object, bool) {
 }
 
 func findReport(r store.Reader, id store.ID) (object, bool) {
-	report, ok := compliance.GetReport(r, id)
+	report, ok := regulatory.GetReport(r, id)
 	trail := history.TrailOf(r, id)
 	return object{trail: trail, keptFrom: report.Filing.Subject, replay: func(r store.Reader) *history.Replay {
 		p := trail.Replay(r)

@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"strings"
 
+	"coffer/fsm/regulatory"
 	"coffer/fsm/custody"
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/member"
@@ -37,7 +38,7 @@ func Find(s *console.Search) {
 	if t, ok := compliance.GetTransfer(s.View, id); ok {
 		addHit(s, "travel-rule", id, "Travel Rule transfer", string(t.Status))
 	}
-	if r, ok := compliance.GetReport(s.View, id); ok && !s.Is(r.Filing.Subject) {
+	if r, ok := regulatory.GetReport(s.View, id); ok && !s.Is(r.Filing.Subject) {
 		addHit(s, "reports", id, "Report", reportTitle(&r))
 	}
 	if w, ok := custody.GetWithdrawal(s.View, id); ok {

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"coffer/fsm/regulatory"
 	"coffer/fsm/identity/rbac"
 	"coffer/fsm/product/compliance"
 	"coffer/http/console"
@@ -19,9 +20,9 @@ func reportPages() []console.Page {
 	}
 }
 
-func reportTitle(r *compliance.Report) string { return r.Filing.Type + " for " + r.Filing.Jurisdiction }
+func reportTitle(r *regulatory.Report) string { return r.Filing.Type + " for " + r.Filing.Jurisdiction }
 
-func reportState(v *console.Visit, r *compliance.Report) console.HTML {
+func reportState(v *console.Visit, r *regulatory.Report) console.HTML {
 	if r.Overdue(v.Now()) {
 		return console.Fail("Draft, overdue")
 	}
@@ -29,11 +30,11 @@ func reportState(v *console.Visit, r *compliance.Report) console.HTML {
 }
 
 func showReports(v *console.Visit) (console.Content, error) {
-	status := v.Choose("status", "Status", choices("", compliance.Draft, compliance.Filed, compliance.Superseded)...)
+	status := v.Choose("status", "Status", choices("", regulatory.Draft, regulatory.Filed, regulatory.Superseded)...)
 	status.Choices[0].Label = "Draft or filed"
-	f := compliance.ReportFilter{Subject: param(v, "user"), Status: compliance.ReportStatus(status.Value), Reader: reader(v)}
-	reports, older := console.Paged(v, func(after store.Cursor) iter.Seq2[store.Cursor, compliance.Report] {
-		return compliance.Reports(v.View, f, after)
+	f := regulatory.ReportFilter{Subject: param(v, "user"), Status: regulatory.ReportStatus(status.Value), Reader: reader(v)}
+	reports, older := console.Paged(v, func(after store.Cursor) iter.Seq2[store.Cursor, regulatory.Report] {
+		return regulatory.Reports(v.View, f, after)
 	})
 	table := console.Table{Empty: "There is no such report.", Older: older, Columns: []console.Column{
 		console.Main("Report"), console.Free("About"), console.Free("Due"), console.State("Status"), console.State("Written"),
@@ -43,12 +44,12 @@ func showReports(v *console.Visit) (console.Content, error) {
 	}
 	return console.Content{
 		Headline: counted(v, len(reports), older, "report", "reports"), Lead: "The newest first. Whom one is about never sees it.",
-		Acts: reportActs(v, "Write a report…", compliance.Filing{Subject: f.Subject}, nil), Blocks: []console.Block{filter(v, status), table},
+		Acts: reportActs(v, "Write a report…", regulatory.Filing{Subject: f.Subject}, nil), Blocks: []console.Block{filter(v, status), table},
 	}, nil
 }
 
 func showReport(v *console.Visit) (console.Content, error) {
-	r, ok := compliance.GetReport(v.View, param(v, "id"))
+	r, ok := regulatory.GetReport(v.View, param(v, "id"))
 	f := r.Filing
 	if !ok || v.Is(f.Subject) {
 		return console.Content{}, console.ErrNotFound
@@ -66,7 +67,7 @@ func showReport(v *console.Visit) (console.Content, error) {
 			console.F("Transactions", named), console.F("Supersedes", linkTo("reports", f.Supersedes)), console.F("Superseded by", linkTo("reports", r.SupersededBy)),
 		}, trace(v, "report", r.ID)...),
 	}
-	if r.Status != compliance.Superseded {
+	if r.Status != regulatory.Superseded {
 		page.Acts = reportActs(v, "File or correct…", f, body{"supersedes_report_id": r.ID})
 	}
 	return page, nil
@@ -78,14 +79,14 @@ var reportTypes = []console.Choice{
 }
 
 // reportActs offer a new report, filled in from a filing.
-func reportActs(v *console.Visit, open string, f compliance.Filing, known body) []console.Ask {
+func reportActs(v *console.Visit, open string, f regulatory.Filing, known body) []console.Ask {
 	detected := day("detected_at", "Detected on", "In UTC. The deadline counts from it.")
 	if at := f.DetectedAt.Std().UTC(); f.DetectedAt != 0 {
 		detected.Value, detected.Suffix = at.Format(time.DateOnly), at.Format("T15:04:05.000Z")
 	}
-	status := console.Field{Name: "status", Label: "Status", Choices: choices(compliance.Draft, compliance.Filed)}
+	status := console.Field{Name: "status", Label: "Status", Choices: choices(regulatory.Draft, regulatory.Filed)}
 	if f.Filed {
-		status.Value = string(compliance.Filed)
+		status.Value = string(regulatory.Filed)
 	}
 	ids := make([]string, len(f.Transactions))
 	for i, id := range f.Transactions {

@@ -118,7 +118,7 @@ var rules = []rule{
 }
 
 // cores stand in the order in which they may know each other.
-var cores = list("money settings serial identity identity/rbac wallet/limits outbox outbox/history file identity/kyc identity/reputation ledger ledger/book money/asset wallet approval " +
+var cores = list("money settings serial identity identity/rbac wallet/limits outbox outbox/history file identity/kyc identity/reputation ledger approval regulatory screening ledger/book money/asset wallet " +
 	"identity/access payment/settlement payment identity/member wallet/funds custody custody/hotwallet identity/holder wallet/account card/issuing")
 
 func list(names string) []string { return strings.Fields(names) }

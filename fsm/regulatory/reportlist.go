@@ -1,4 +1,4 @@
-package compliance
+package regulatory
 
 import (
 	"iter"
@@ -28,13 +28,18 @@ func listReports(name string, shared func(*Report) string) reportList {
 		return store.PairOf(store.PairOf(store.Text(shared(r)), store.Text(s)), store.Newest(r.CreatedAt))
 	}
 	return reportList{
-		store.AddIndex(reports, name+"_status", func(r *Report) (reportKey, bool) { return key(r, r.Status), shared(r) != "" }),
-		store.AddIndex(reports, name, func(r *Report) (reportKey, bool) { return key(r, ""), shared(r) != "" && r.Status != Superseded }),
+		store.AddIndex(reports, name+"_status", func(r *Report) (reportKey, bool) { return key(r, r.Status), shared(r) != "" && r.Platform == "" }),
+		store.AddIndex(reports, name, func(r *Report) (reportKey, bool) {
+			return key(r, ""), shared(r) != "" && r.Status != Superseded && r.Platform == ""
+		}),
 	}
 }
 
-// GetReport returns the report of an id.
-func GetReport(r store.Reader, id store.ID) (Report, bool) { return reports.Get(r, id) }
+// GetReport returns the report of an id, if it is VirtuOZ's.
+func GetReport(r store.Reader, id store.ID) (Report, bool) {
+	report, found := reports.Get(r, id)
+	return report, found && report.Platform == ""
+}
 
 // ReportFilter chooses reports: those of a subject, else those of a jurisdiction, else all.
 type ReportFilter struct {

@@ -1,0 +1,178 @@
+package book
+
+import (
+	"iter"
+	"slices"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/fsm/screening"
+	"coffer/store"
+)
+
+// Screen is the scope of keys that keep parties, ask for screenings and read cases.
+const Screen = "screening"
+
+// Party is a person or a company behind accounts of a ledger. While it is not clear, they are ledger.Stopped.
+type Party struct {
+	Subject  store.ID   `cbor:"1,keyasint"`
+	Ledger   string     `cbor:"2,keyasint"`
+	Name     string     `cbor:"3,keyasint"` // the id that the ledger's program has given it
+	Who      Who        `cbor:"4,keyasint"`
+	Accounts []store.ID `cbor:"5,keyasint,omitempty"`
+}
+
+// Who is what is screened of a party or a payee.
+type Who struct {
+	Sealed string `cbor:"1,keyasint"` // under the appliance's key
+	Facts  string `cbor:"2,keyasint"` // a keyed hash of the same
+}
+
+// Ref names a party as a subject of screening.
+func (p *Party) Ref() screening.Ref {
+	return screening.Ref{ID: p.Subject, Kind: screening.Party, Tenant: p.Ledger}
+}
+
+// holding says that a party stands behind an account.
+type holding struct {
+	Account store.ID `cbor:"1,keyasint"`
+	Party   store.ID `cbor:"2,keyasint"`
+}
+
+var (
+	parties  = store.NewTable("book.parties", func(p *Party) store.ID { return p.Subject }).Since(screening.Since)
+	byName   = store.AddUnique(parties, "name", func(p *Party) (store.Pair[store.Text, store.Text], bool) { return nameIn(p.Ledger, p.Name), true })
+	holdings = store.NewTable("book.holdings", func(h *holding) store.Pair[store.ID, store.ID] { return store.PairOf(h.Account, h.Party) }).Since(screening.Since)
+)
+
+func nameIn(ledger, name string) store.Pair[store.Text, store.Text] {
+	return store.PairOf(store.Text(ledger), store.Text(name))
+}
+
+// Limits of parties.
+const (
+	MaxPartyAccounts = 100
+	MaxParties       = 100 // of one account
+)
+
+// ErrNoParty answers an id that is of no party of the ledger.
+var ErrNoParty = fsm.Reject(fsm.NotFound, "party_not_found")
+
+// FindParty returns a party of a ledger by the id that its program has given it.
+func FindParty(r store.Reader, ledger, name string) (Party, bool) {
+	return byName.Get(r, nameIn(ledger, name))
+}
+
+// PartyOf returns the party that is a subject.
+func PartyOf(r store.Reader, subject store.ID) (Party, bool) { return parties.Get(r, subject) }
+
+// Parties visits those of all ledgers.
+func Parties(r store.Reader, after store.Cursor) iter.Seq2[store.Cursor, Party] {
+	return parties.Scan(r, store.All{}, after)
+}
+
+// PartiesOf returns the subjects that stand behind an account.
+func PartiesOf(r store.Reader, account store.ID) (subjects []store.ID) {
+	for _, h := range holdings.Scan(r, account, nil) {
+		subjects = append(subjects, h.Party)
+	}
+	return subjects
+}
+
+// Naming is the input of PutParty.
+type Naming struct {
+	Name     string   `cbor:"1,keyasint"`
+	Who      Who      `cbor:"2,keyasint"`
+	Accounts []string `cbor:"3,keyasint,omitempty"`
+}
+
+// PutParty makes or replaces a party, and has it screened if who it is has changed. One that is stopped loses no account.
+var PutParty = fsm.Command[Naming, Party]{
+	Name: "book.put_party/1", Since: screening.Since, Rejects: fsm.Rejections{ErrReadOnly, screening.ErrNoList, ErrNoAccount, ErrInvalid},
+}
+
+func putParty(ctx *fsm.Context, n Naming) (Party, error) {
+	name, err := screeningIn(ctx)
+	if err != nil {
+		return Party{}, err
+	}
+	before, known := FindParty(ctx, name, n.Name)
+	p := Party{Subject: before.Subject, Ledger: name, Name: n.Name, Who: n.Who}
+	if !known {
+		p.Subject = ctx.NewID("pty")
+	}
+	if screening.Stops(ctx, p.Subject) {
+		p.Accounts = slices.Clone(before.Accounts)
+	}
+	if err := p.addAccounts(ctx, n.Accounts); err != nil {
+		return Party{}, err
+	}
+	parties.Put(ctx, p)
+	if before.Who.Facts != p.Who.Facts {
+		screening.Ask(ctx, p.Ref())
+	}
+	for _, id := range before.Accounts {
+		holdings.Delete(ctx, store.PairOf(id, p.Subject))
+	}
+	for _, id := range p.Accounts {
+		holdings.Put(ctx, holding{id, p.Subject})
+	}
+	followParties(ctx, slices.Concat(before.Accounts, p.Accounts))
+	return p, nil
+}
+
+// screeningIn is writing for what needs a list.
+func screeningIn(ctx *fsm.Context) (string, error) {
+	name, err := writing(ctx)
+	if err == nil && !screening.On(ctx) {
+		err = screening.ErrNoList
+	}
+	return name, err
+}
+
+func (p *Party) addAccounts(ctx *fsm.Context, names []string) error {
+	for _, name := range names {
+		a, err := (&clerk{ctx: ctx, ledger: p.Ledger}).account(name, "accounts")
+		if err != nil {
+			return err
+		}
+		others := PartiesOf(ctx, a.ID)
+		if len(others) >= MaxParties && !slices.Contains(others, p.Subject) {
+			return invalid("accounts", "must name no account that has 100 parties already")
+		}
+		if !slices.Contains(p.Accounts, a.ID) {
+			p.Accounts = append(p.Accounts, a.ID)
+		}
+	}
+	if len(p.Accounts) > MaxPartyAccounts {
+		return invalid("accounts", "must be at most 100, with those that a party keeps while it is not clear")
+	}
+	return nil
+}
+
+func followParties(ctx *fsm.Context, accounts []store.ID) {
+	for _, id := range accounts {
+		stopped := slices.ContainsFunc(PartiesOf(ctx, id), func(party store.ID) bool { return screening.Stops(ctx, party) })
+		ledger.SetStopped(ctx, id, stopped)
+	}
+}
+
+// screened lets the accounts of a party follow, and tells the ledger's program of a new status.
+func screened(ctx *fsm.Context, c *screening.Change) error {
+	e := Event{Ledger: c.Ref.Tenant, Subject: c.Ref.ID, Screened: &Screened{Standing: c.Standing, Set: c.Basis.Set}}
+	switch c.Ref.Kind {
+	case screening.Party:
+		p, _ := PartyOf(ctx, c.Ref.ID)
+		followParties(ctx, p.Accounts)
+		e.Type = PartyUpdated
+	case screening.Payment:
+		e.Type = ScreeningUpdated
+	default:
+		return nil
+	}
+	if c.Standing != c.Was {
+		e.At = ctx.Tick()
+		record(ctx, e)
+	}
+	return nil
+}

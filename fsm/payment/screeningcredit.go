@@ -1,0 +1,153 @@
+package payment
+
+import (
+	"cmp"
+	"slices"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/fsm/screening"
+	"coffer/store"
+)
+
+// Screening is why a credit waits that is not clear. Nobody can credit, return or dismiss it.
+const Screening = "screening"
+
+// AsBlocked ends the wait of a credit whose case has blocked it. People cannot ask for it with Clear.
+const AsBlocked ClearAs = "block"
+
+// heldCredit is what a line needs to go on when screening lets it.
+type heldCredit struct {
+	ID      store.ID `cbor:"1,keyasint"`           // of the Unmatched
+	Receipt *Receipt `cbor:"2,keyasint,omitempty"` // of a line that has not been matched yet
+	Reason  string   `cbor:"3,keyasint,omitempty"` // for which it had waited before
+}
+
+var heldCredits = store.NewTable("payment.held_credits", func(h *heldCredit) store.ID { return h.ID }).Since(screening.Since)
+
+// Ref names a line that waits as a subject of screening.
+func (u *Unmatched) Ref() screening.Ref {
+	return screening.Ref{ID: u.ID, Kind: screening.Credit, Tenant: u.Tenant}
+}
+
+// IsScreened reports whether a line is of those that screening checks: a credit of a bank that waits.
+func (u *Unmatched) IsScreened() bool { return u.Rail == Bank && !u.Debit && u.Waits() }
+
+// Held reports whether screening keeps people from clearing a line. They may return one that it has rejected.
+func (u *Unmatched) Held(r store.Reader, as ClearAs) bool {
+	s, _ := screening.SubjectOf(r, u.ID)
+	return u.IsScreened() && screening.Holds(r, u.ID) && (s.Standing != screening.Rejected || as != AsReturn)
+}
+
+// bookScreened is book for a line of a file. A credit is matched only if its check is current and has found nobody.
+// Otherwise it waits, for people or for the leader's check.
+func (l *Line) bookScreened(ctx *fsm.Context, r *Receipt, basis screening.Basis, check *screening.Check) (Credit, error) {
+	id := externalOf(l.Tenant, Bank, l.External)
+	u, stated := unmatched.Get(ctx, id)
+	_, _, used := booked(ctx, id)
+	if r.Debit || !screening.On(ctx) || used || splits.Has(ctx, id) || stated && !u.Waits() {
+		return l.book(ctx, r)
+	}
+	isChecked := check != nil && basis.IsCurrent(ctx)
+	isNew := func(f screening.Finding) bool { return screening.IsNew(ctx, u.ID, &f, ctx.Now) }
+	if isChecked && !slices.ContainsFunc(check.Findings, isNew) && !screening.Stops(ctx, u.ID) {
+		defer basis.Cite(ctx, store.ID(l.External))()
+		return l.book(ctx, r)
+	}
+	held := *r
+	held.External = l.External
+	setAside(ctx, l.Tenant, Bank, &held, Credit{Reason: Screening})
+	u, _ = unmatched.Get(ctx, id)
+	heldCredits.Put(ctx, heldCredit{ID: u.ID, Receipt: r})
+	u.Reason = Screening
+	unmatched.Put(ctx, u)
+	if !screening.Stops(ctx, u.ID) {
+		screening.Ask(ctx, u.Ref())
+	}
+	if !isChecked {
+		return Credit{Reason: Screening, Line: l.External}, nil
+	}
+	s, _ := screening.SubjectOf(ctx, u.ID)
+	check.Ref = u.Ref()
+	check.Asked = s.Asked
+	err := screening.Record(ctx, basis, check)
+	if p, _, used := booked(ctx, id); used { // Its list only opens cases.
+		return Credit{Payment: p.ID, Transaction: p.Transaction}, err
+	}
+	u, _ = unmatched.Get(ctx, id)
+	return Credit{Payment: u.Payment, Reason: u.Reason, Line: l.External}, err
+}
+
+func screenedCredit(ctx *fsm.Context, c *screening.Change) error {
+	u, found := unmatchedByID.Get(ctx, c.Ref.ID)
+	if c.Blocks() || c.Rejects() {
+		if !found || !u.Waits() || u.Amount > ledger.MaxAmount {
+			return screening.ErrUnfit
+		}
+	}
+	if c.Blocks() || c.Unblocks() {
+		if err := u.park(ctx, c); err != nil {
+			return err
+		}
+	}
+	switch {
+	case !found || !u.Waits():
+		return nil
+	case c.Rejects() && c.WayBack != "":
+		return u.returnRejected(ctx, c.WayBack)
+	case c.Standing == screening.Clear:
+		return u.goOn(ctx)
+	case u.Reason != Screening:
+		heldCredits.Put(ctx, heldCredit{ID: u.ID, Reason: u.Reason})
+		u.Reason = Screening
+		unmatched.Put(ctx, u)
+	}
+	return nil
+}
+
+// park takes a blocked credit into the books, or out of them again.
+func (u *Unmatched) park(ctx *fsm.Context, c *screening.Change) error {
+	u.EndedAt = 0
+	u.Cleared = ""
+	if c.Blocks() {
+		u.EndedAt = ctx.Now
+		u.Cleared = AsBlocked
+	}
+	unmatched.Put(ctx, *u)
+	return screening.Park(ctx, c, u.Tenant, ledger.System(u.Tenant, ledger.Bank, u.Currency), blockedCredits(u.Tenant, u.Currency), u.Currency, u.Amount)
+}
+
+func (u *Unmatched) returnRejected(ctx *fsm.Context, payer string) error {
+	screening.Exempt(ctx, screening.Ref{ID: u.returnID(ctx), Kind: screening.Payout, Tenant: u.Tenant})
+	p, err := u.sendBack(ctx, payer)
+	u.Payment = p.ID
+	u.EndedAt = ctx.Now
+	u.Cleared = AsReturn
+	unmatched.Put(ctx, *u)
+	heldCredits.Delete(ctx, u.ID)
+	return err
+}
+
+// goOn matches a line that is clear now, as its import would have, or lets it wait for what it had waited before.
+func (u *Unmatched) goOn(ctx *fsm.Context) error {
+	held, wasHeld := heldCredits.Get(ctx, u.ID)
+	if !wasHeld {
+		return nil
+	}
+	heldCredits.Delete(ctx, u.ID)
+	l, _ := LineOf(ctx, u.Tenant, u.External)
+	if held.Receipt == nil || u.Reason == Recalled {
+		u.Reason = cmp.Or(held.Reason, u.Reason)
+		unmatched.Put(ctx, *u)
+		return nil
+	}
+	defer screening.Cite(ctx, u.ID)()
+	node := ctx.Actor
+	defer func() { ctx.Actor = node }()
+	ctx.Actor = fsm.Actor{Kind: fsm.Operator}
+	credit, err := l.book(ctx, held.Receipt)
+	if credit.Repeated {
+		endWait(ctx, externalOf(u.Tenant, Bank, u.External), u.Amount, u.Currency)
+	}
+	return err
+}

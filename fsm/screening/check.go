@@ -1,0 +1,122 @@
+package screening
+
+import (
+	"slices"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/store"
+)
+
+// Finding is one hit.
+type Finding struct {
+	// Pair is a keyed hash of who was checked and of the listed entry, with the names, births and identifiers of both.
+	Pair   string `cbor:"1,keyasint"`
+	Stops  bool   `cbor:"2,keyasint,omitempty"` // its list has the effect Stop
+	Sealed string `cbor:"3,keyasint"`           // both sides, under the appliance's key
+}
+
+// Check is what a node has found for one subject.
+type Check struct {
+	Ref      Ref       `cbor:"1,keyasint,omitempty"`
+	Asked    uint64    `cbor:"2,keyasint,omitempty"` // as the subject had it: a check of an earlier name does not count
+	Findings []Finding `cbor:"3,keyasint,omitempty"`
+	// WayBack is the payer of a credit as a payment.BankAccount under the appliance's key, if the bank has stated an account.
+	WayBack string `cbor:"4,keyasint,omitempty"`
+}
+
+// clearance remembers that people have cleared a pair.
+type clearance struct {
+	Pair  string     `cbor:"1,keyasint"`
+	Until store.Time `cbor:"2,keyasint"`
+}
+
+// clearedFor is how long a clearance lasts.
+const clearedFor = 365 * store.Day
+
+var clearances = store.NewTable("screening.clearances", func(c *clearance) store.Text { return store.Text(c.Pair) }).Since(Since)
+
+// IsNew reports whether a hit on a subject needs people: its pair is neither cleared nor in the case that stands.
+func IsNew(r store.Reader, subject store.ID, f *Finding, now store.Time) bool {
+	s, _ := subjects.Get(r, subject)
+	c, _ := cases.Get(r, s.Case)
+	if c.stands() && slices.ContainsFunc(c.Findings, func(known Finding) bool { return known.Pair == f.Pair && (known.Stops || !f.Stops) }) {
+		return false
+	}
+	cleared, _ := clearances.Get(r, store.Text(f.Pair))
+	return cleared.Until <= now
+}
+
+// Checks is the input of RecordChecks.
+type Checks struct {
+	Basis  Basis   `cbor:"1,keyasint"`
+	Checks []Check `cbor:"2,keyasint,omitempty"`
+	Step   *Step   `cbor:"3,keyasint,omitempty"` // of a round, which has only the checks with findings
+}
+
+// ErrOutdated refuses what a node has found under an older set, or behind another node's back. It looks again.
+var ErrOutdated = fsm.Reject(fsm.Conflict, "screening_outdated")
+
+// RecordChecks opens the cases for what a node has found, and lets the clear subjects go on.
+var RecordChecks = fsm.Command[Checks, fsm.Nothing]{
+	Name: "screening.record_checks/1", Since: Since, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrOutdated},
+}
+
+func recordChecks(ctx *fsm.Context, in Checks) (fsm.Nothing, error) {
+	if ctx.Actor.Kind != fsm.Node {
+		return fsm.Nothing{}, fsm.ErrNotPermitted
+	}
+	if !in.Basis.IsCurrent(ctx) {
+		return fsm.Nothing{}, ErrOutdated
+	}
+	for i := range in.Checks {
+		if err := Record(ctx, in.Basis, &in.Checks[i]); err != nil {
+			return fsm.Nothing{}, err
+		}
+	}
+	if in.Step == nil {
+		return fsm.Nothing{}, nil
+	}
+	return fsm.Nothing{}, in.Step.take(ctx, in.Basis, len(in.Checks))
+}
+
+// IsCurrent reports whether a check has used the set that counts now.
+func (b Basis) IsCurrent(r store.Reader) bool { return b.Set != 0 && b.Set == StateOf(r).Set }
+
+// Record takes one check whose basis is current. It leaves out one of a subject that has changed since, and is due.
+func Record(ctx *fsm.Context, basis Basis, c *Check) error {
+	s, _ := subjects.Get(ctx, c.Ref.ID)
+	if s.Asked != c.Asked || s.Exempt {
+		return nil
+	}
+	was := s.Standing
+	s.Ref = c.Ref
+	s.Due = 0
+	s.DueAt = 0
+	s.Basis = basis
+	fresh := slices.DeleteFunc(slices.Clone(c.Findings), func(f Finding) bool { return !IsNew(ctx, c.Ref.ID, &f, ctx.Now) })
+	if len(fresh) > 0 && s.Standing != Rejected {
+		s.addFindings(ctx, fresh, c.WayBack)
+	}
+	if err := recordCheck(ctx, &s); err != nil {
+		return err
+	}
+	return change(ctx, Change{Subject: s, Was: was})
+}
+
+// Cite has the chain entries that a command makes until the returned function is called name the last check of a payment.
+func Cite(ctx *fsm.Context, id store.ID) (done func()) {
+	s, _ := subjects.Get(ctx, id)
+	if s.Basis.Set == 0 {
+		return func() {}
+	}
+	size, uncite := ledger.Size(ctx), s.Basis.Cite(ctx, id)
+	return func() {
+		uncite()
+		if ledger.Size(ctx) > size {
+			s, _ = subjects.Get(ctx, id)
+			s.Paid = size + 1
+			subjects.Put(ctx, s)
+		}
+	}
+}

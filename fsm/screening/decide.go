@@ -1,0 +1,166 @@
+package screening
+
+import (
+	"cmp"
+	"slices"
+
+	"coffer/fsm"
+	"coffer/fsm/approval"
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/store"
+)
+
+// Verdict is what people decide on a case.
+type Verdict string
+
+// The verdicts.
+const (
+	FalseAlarm Verdict = "clear"   // everything continues, and the pairs are remembered
+	Block      Verdict = "block"   // a customer stays stopped; a payment's money moves to ledger.Blocked
+	Reject     Verdict = "reject"  // a payment's money goes back
+	Release    Verdict = "release" // a block ends
+	Report     Verdict = "report"  // a case that holds no money ends with a report
+)
+
+// Verdicts lists them all.
+var Verdicts = []Verdict{FalseAlarm, Block, Reject, Release, Report}
+
+var statuses = map[Verdict]Status{FalseAlarm: WasCleared, Block: WasBlocked, Reject: WasRejected, Release: WasReleased, Report: WasReported}
+
+// Allows reports whether a case is of a kind and in a state for a verdict.
+func (c *Case) Allows(v Verdict) bool {
+	switch {
+	case c.Status == WasBlocked:
+		return v == Release
+	case c.Status != Open:
+		return false
+	case v == Block:
+		return c.Subject.Kind != Alert && !c.Overtaken
+	case v == Reject: // Coffer sends no coins back by itself.
+		return c.Subject.Kind.IsPayment() && c.Subject.Kind != Deposit && !c.Overtaken
+	case v == Report:
+		return !c.Stops() || c.Overtaken
+	}
+	return v == FalseAlarm
+}
+
+// Decision is the input of Decide.
+type Decision struct {
+	Case     store.ID `cbor:"1,keyasint"`
+	Revision uint64   `cbor:"2,keyasint"`
+	Verdict  Verdict  `cbor:"3,keyasint"`
+	Reason   string   `cbor:"4,keyasint,omitempty"` // of an officer, under the appliance's key; an operator's is that of the request
+}
+
+// Decided is a decision on the record.
+type Decided struct {
+	Verdict Verdict    `cbor:"1,keyasint"`
+	Reason  string     `cbor:"2,keyasint"` // encrypted
+	By      string     `cbor:"3,keyasint"` // a user's id, or an operator's account
+	Second  string     `cbor:"4,keyasint,omitempty"`
+	At      store.Time `cbor:"5,keyasint"`
+	Height  uint64     `cbor:"6,keyasint"` // of its chain entry
+}
+
+// Rejections of decisions.
+var (
+	ErrUnfit    = fsm.Reject(fsm.Conflict, "decision_unfit")
+	ErrRevised  = fsm.Reject(fsm.Conflict, "case_changed")
+	ErrNoReason = fsm.Reject(fsm.Invalid, "reason_required")
+)
+
+// Decide ends a case, or a block. Outside development it takes two people: officers ask for it with Decision.Act.
+var Decide = fsm.Command[Decision, Case]{
+	Name: "screening.decide/1", Since: Since, Rejects: fsm.Rejections{identity.ErrForbidden, ErrNoCase, ErrUnfit, ErrRevised, ErrNoReason},
+}
+
+// Act is the input of approval.AskFor for an officer of a tenant.
+func (d Decision) Act(home string) approval.Act {
+	act := approval.ActOf("case_"+string(d.Verdict), Decide, d)
+	act.Roles = []string{Officers(home)}
+	act.Strict = true
+	return act
+}
+
+// find returns a case to an operator or an officer, and to their approver.
+func find(ctx *fsm.Context, id store.ID) (Case, error) {
+	if ctx.Actor.Kind != fsm.Operator && !identity.Holds(ctx, ctx.Actor, Officers(ctx.Actor.Tenant)) {
+		return Case{}, identity.ErrForbidden
+	}
+	second := ctx.Actor
+	second.ID = string(ctx.Approver)
+	second.From = string(ctx.Approver)
+	c, found := cases.Get(ctx, id)
+	if !found || !c.Sees(ctx, ctx.Actor) || !c.Sees(ctx, second) {
+		return Case{}, ErrNoCase
+	}
+	return c, nil
+}
+
+func decide(ctx *fsm.Context, d Decision) (Case, error) {
+	c, err := find(ctx, d.Case)
+	if err != nil {
+		return Case{}, err
+	}
+	made := d.madeBy(ctx)
+	switch {
+	case !c.Allows(d.Verdict):
+		return Case{}, ErrUnfit.With(fsm.Text("caseStatus", string(c.Status)), fsm.Text("kind", string(c.Subject.Kind)))
+	case d.Revision != c.Revision:
+		return Case{}, ErrRevised
+	case made.Reason == "":
+		return Case{}, ErrNoReason
+	}
+	if err := Decide.StrictlyAgreed(ctx, d); err != nil {
+		return Case{}, err
+	}
+	c.Status = statuses[d.Verdict]
+	made.Height, err = recordDecision(ctx, &c, d.Verdict)
+	if err != nil {
+		return Case{}, err
+	}
+	c.Decisions = append(slices.Clip(c.Decisions), made)
+	if d.Verdict == Block || d.Verdict == Reject || d.Verdict == Report {
+		c.draftReport(ctx, made)
+	}
+	if c.standing() == Clear {
+		for _, f := range c.Findings {
+			clearances.Put(ctx, clearance{Pair: f.Pair, Until: ctx.Now.Add(clearedFor)})
+		}
+	}
+	c.Revision++
+	cases.Put(ctx, c)
+	return c, c.tellSubject(ctx)
+}
+
+// madeBy names who decides. Where an operator has asked before, the reason is theirs.
+func (d Decision) madeBy(ctx *fsm.Context) Decided {
+	made := Decided{Verdict: d.Verdict, Reason: d.Reason, By: ctx.Actor.ID, Second: string(ctx.Approver), At: ctx.Now}
+	if ctx.Actor.Kind != fsm.Operator {
+		return made
+	}
+	made.By = cmp.Or(ctx.Actor.From, ctx.Actor.ID)
+	made.Reason = ctx.Reason
+	w, waits := approval.Wanted(ctx, fsm.Danger{Command: Decide.Name, Payload: store.Encode(&d)}, ctx.Now)
+	if waits {
+		made.Second = cmp.Or(made.Second, made.By)
+		made.By = w.From
+		made.Reason = w.Act.Request
+	}
+	return made
+}
+
+func (c *Case) tellSubject(ctx *fsm.Context) error {
+	if c.Subject.Kind == Alert {
+		return nil
+	}
+	s, _ := subjects.Get(ctx, c.Subject.ID)
+	was := s.Standing
+	s.Standing = c.standing()
+	err := change(ctx, Change{Subject: s, Was: was, WayBack: c.WayBack})
+	if ledger.ErrInsufficient.Is(err) || ledger.ErrTooLarge.Is(err) {
+		return ErrUnfit
+	}
+	return err
+}

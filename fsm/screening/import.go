@@ -1,0 +1,118 @@
+package screening
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/approval"
+	"coffer/fsm/ledger"
+	"coffer/store"
+)
+
+// Limits of lists.
+const (
+	MaxLists = 16
+	MaxFresh = 2000 // ids in a Version
+	// mostLost is the percentage of its entries or aliases that a list may lose unasked.
+	mostLost = 5
+)
+
+// Rejections of imports.
+var (
+	ErrNoList       = fsm.Reject(fsm.Conflict, "no_list")
+	ErrOtherImport  = fsm.Reject(fsm.Conflict, "list_changed")
+	ErrShrinks      = fsm.Reject(fsm.Conflict, "list_shrinks")
+	ErrTooManyLists = fsm.Reject(fsm.Conflict, "too_many_lists")
+)
+
+// AddChunk stores a piece of a list's files. It changes nothing that is screened, and a piece that no version takes is removed again.
+var AddChunk = fsm.Command[Chunk, fsm.Nothing]{Name: "screening.add_chunk/1", Since: Since, Unrecorded: true, Rejects: fsm.Rejections{fsm.ErrNotPermitted}}
+
+func addChunk(ctx *fsm.Context, c Chunk) (fsm.Nothing, error) {
+	if ctx.Actor.Kind != fsm.Operator {
+		return fsm.Nothing{}, fsm.ErrNotPermitted
+	}
+	const sweptAtOnce = 4 // more than one, so that they get fewer
+	oldest, _ := store.Collect(unkept.Scan(ctx, store.All{}, nil), sweptAtOnce)
+	for _, old := range oldest {
+		if old.Until < ctx.Now && old.Hash != c.Hash {
+			chunks.Delete(ctx, numberIn(old.Hash, old.Number))
+		}
+	}
+	if known, found := chunks.Get(ctx, numberIn(c.Hash, c.Number)); !found || known.Until != 0 {
+		c.Until = ctx.Now.Add(2 * approval.OperatorLifetime)
+		chunks.Put(ctx, c)
+	}
+	return fsm.Nothing{}, nil
+}
+
+// Import is the input of Switch. The caller has read the files, and compared them with the version before.
+type Import struct {
+	Version  Version `cbor:"1,keyasint"` // its Number is the next one
+	Official bool    `cbor:"2,keyasint,omitempty"`
+	Shrink   bool    `cbor:"3,keyasint,omitempty"` // the operator expects it to lose much
+}
+
+// Switch makes a version the one that counts, and begins a new set. The same files with the same effect make no
+// version. A list that loses much, or no longer stops, takes two operators under dual control.
+var Switch = fsm.Command[Import, Version]{
+	Name: "screening.switch/1", Since: Since, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrOtherImport, ErrShrinks, ErrTooManyLists, ledger.ErrUnfounded},
+}
+
+func switchList(ctx *fsm.Context, in Import) (Version, error) {
+	if ctx.Actor.Kind != fsm.Operator {
+		return Version{}, fsm.ErrNotPermitted
+	}
+	v := in.Version
+	l, known := lists.Get(ctx, store.Text(v.List))
+	before, _ := VersionOf(ctx, v.List, 0)
+	if known && before.SHA256 == v.SHA256 && before.Effect == v.Effect {
+		l.ImportedAt = ctx.Now
+		lists.Put(ctx, l)
+		return before, nil
+	}
+	if err := in.check(ctx, &before); err != nil {
+		return Version{}, err
+	}
+	for number := range v.Bundle.Chunks {
+		c, found := chunks.Get(ctx, numberIn(v.Bundle.Hash, number))
+		if !found {
+			return Version{}, ErrOtherImport
+		}
+		c.Until = 0
+		chunks.Put(ctx, c)
+	}
+	state := StateOf(ctx)
+	state.Set++
+	if state.UnscreenedSince == 0 {
+		state.UnscreenedSince = ctx.Now
+	}
+	states.Put(ctx, state)
+	lists.Put(ctx, List{Name: v.List, Version: v.Number, Official: in.Official, ImportedAt: ctx.Now, ChangedAt: ctx.Now})
+	v.Set = state.Set
+	v.At = ctx.Now
+	versions.Put(ctx, v)
+	var err error
+	v.Height, err = recordImport(ctx, &v)
+	versions.Put(ctx, v)
+	return v, err
+}
+
+// Shrinks reports whether a version loses more of the one before than a list usually does.
+func (v *Version) Shrinks(before *Version) bool {
+	return 100*v.Removed > mostLost*before.Entries || 100*v.LostAliases > mostLost*before.Aliases
+}
+
+func (in Import) check(ctx *fsm.Context, before *Version) error {
+	v := &in.Version
+	others, _ := store.Collect(lists.Scan(ctx, store.All{}, nil), MaxLists)
+	switch shrinks := v.Shrinks(before); {
+	case v.Number != before.Number+1:
+		return ErrOtherImport
+	case v.Number == 1 && len(others) == MaxLists:
+		return ErrTooManyLists
+	case shrinks && !in.Shrink:
+		return ErrShrinks
+	case shrinks, before.Effect == Stop && v.Effect != Stop:
+		return Switch.Agreed(ctx, in)
+	}
+	return nil
+}

@@ -1,0 +1,127 @@
+package screening
+
+import (
+	"iter"
+
+	"coffer/store"
+)
+
+// Effect is what a hit on a list does.
+type Effect string
+
+// The effects. Both open a case.
+const (
+	Stop       Effect = "stop"
+	OnlyReview Effect = "review"
+)
+
+// List is a sanctions list as it stands.
+type List struct {
+	Name       string     `cbor:"1,keyasint"`
+	Version    uint64     `cbor:"2,keyasint"`
+	Official   bool       `cbor:"3,keyasint,omitempty"` // an authority publishes it, so it goes stale
+	ImportedAt store.Time `cbor:"4,keyasint"`           // also of the same bytes again
+	ChangedAt  store.Time `cbor:"5,keyasint"`
+}
+
+// Version is one import of a list. It is kept for good, with its files.
+type Version struct {
+	List    string `cbor:"1,keyasint"`
+	Number  uint64 `cbor:"2,keyasint"` // from 1
+	Effect  Effect `cbor:"3,keyasint"`
+	SHA256  string `cbor:"4,keyasint"` // of its files
+	Bundle  Bundle `cbor:"5,keyasint"`
+	Entries int64  `cbor:"6,keyasint"`
+	Aliases int64  `cbor:"7,keyasint,omitempty"`
+
+	// These compare it with the version before.
+	Added       int64    `cbor:"8,keyasint,omitempty"`
+	Changed     int64    `cbor:"9,keyasint,omitempty"`
+	Removed     int64    `cbor:"10,keyasint,omitempty"`
+	LostAliases int64    `cbor:"11,keyasint,omitempty"`
+	Fresh       []string `cbor:"12,keyasint,omitempty"` // ids of the added and changed entries, unless AllFresh
+	AllFresh    bool     `cbor:"13,keyasint,omitempty"`
+
+	Set    uint64     `cbor:"14,keyasint,omitempty"` // that it has begun
+	Height uint64     `cbor:"15,keyasint,omitempty"` // of its chain entry
+	At     store.Time `cbor:"16,keyasint,omitempty"`
+}
+
+// Bundle names the packed files of a version.
+type Bundle struct {
+	Hash   string `cbor:"1,keyasint"`
+	Chunks uint64 `cbor:"2,keyasint"`
+}
+
+// Chunk is a piece of a bundle, and the input of AddChunk.
+type Chunk struct {
+	Hash   string     `cbor:"1,keyasint"`
+	Number uint64     `cbor:"2,keyasint,omitempty"` // from 0
+	Sealed []byte     `cbor:"3,keyasint"`           // under the appliance's key
+	Until  store.Time `cbor:"4,keyasint,omitempty"` // it is kept until then, or for good once a version has it
+}
+
+// State is where screening stands. It is zero while screening is off.
+type State struct {
+	// Set stands for the versions of all lists. It rises with each new version.
+	Set uint64 `cbor:"1,keyasint"`
+	// UnscreenedSince is when the oldest set began that no round has covered, or zero.
+	UnscreenedSince store.Time `cbor:"2,keyasint,omitempty"`
+	Running         Round      `cbor:"3,keyasint,omitempty"`
+	Finished        Round      `cbor:"4,keyasint,omitempty"`
+	FullAt          store.Time `cbor:"5,keyasint,omitempty"` // when the last finished round with all entries began
+}
+
+type numbered = store.Pair[store.Text, store.Uint64]
+
+func numberIn(name string, number uint64) numbered {
+	return store.PairOf(store.Text(name), store.Uint64(number))
+}
+
+var (
+	states   = store.NewTable("screening.state", func(*State) store.ID { return "state" }).Since(Since).Popular()
+	lists    = store.NewTable("screening.lists", func(l *List) store.Text { return store.Text(l.Name) }).Since(Since)
+	versions = store.NewTable("screening.versions", func(v *Version) numbered { return numberIn(v.List, v.Number) }).Since(Since)
+	bySet    = store.AddUnique(versions, "set", func(v *Version) (store.Uint64, bool) { return store.Uint64(v.Set), true })
+	chunks   = store.NewTable("screening.chunks", func(c *Chunk) numbered { return numberIn(c.Hash, c.Number) }).Since(Since)
+	unkept   = store.AddIndex(chunks, "unkept", func(c *Chunk) (store.Time, bool) { return c.Until, c.Until != 0 })
+)
+
+// StateOf returns where screening stands.
+func StateOf(r store.Reader) State {
+	s, _ := states.Get(r, "state")
+	return s
+}
+
+// On reports whether a list has been imported.
+func On(r store.Reader) bool { return states.Has(r, "state") }
+
+// Lists visits the lists by name, each with its newest version.
+func Lists(r store.Reader) iter.Seq2[List, Version] {
+	return func(yield func(List, Version) bool) {
+		for _, l := range lists.Scan(r, store.All{}, nil) {
+			v, _ := VersionOf(r, l.Name, l.Version)
+			if !yield(l, v) {
+				return
+			}
+		}
+	}
+}
+
+// VersionOf returns a version of a list. The number 0 stands for the newest.
+func VersionOf(r store.Reader, list string, number uint64) (Version, bool) {
+	if number == 0 {
+		l, _ := lists.Get(r, store.Text(list))
+		number = l.Version
+	}
+	return versions.Get(r, numberIn(list, number))
+}
+
+// VersionAt returns the version that has begun a set.
+func VersionAt(r store.Reader, set uint64) (Version, bool) { return bySet.Get(r, store.Uint64(set)) }
+
+// ChunkOf returns a piece of a bundle as it was sealed, or nil.
+func ChunkOf(r store.Reader, hash string, number uint64) []byte {
+	c, _ := chunks.Get(r, numberIn(hash, number))
+	return c.Sealed
+}

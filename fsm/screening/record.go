@@ -1,0 +1,116 @@
+package screening
+
+import (
+	"iter"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/ledgerchain"
+	"coffer/store"
+)
+
+// record finds a chain entry about a subject. Those of rounds have the subject everybody.
+type record struct {
+	Subject store.ID `cbor:"1,keyasint"`
+	Height  uint64   `cbor:"2,keyasint"`
+	Set     uint64   `cbor:"3,keyasint,omitempty"` // zero for a decision
+}
+
+const everybody store.ID = "*"
+
+var records = store.NewTable("screening.records", func(r *record) store.Pair[store.ID, store.Uint64] {
+	return store.PairOf(r.Subject, ^store.Uint64(r.Height))
+}).Since(Since)
+
+// recordsBelow visits the records of a subject below a height, newest first.
+func recordsBelow(r store.Reader, subject store.ID, height uint64) iter.Seq2[store.Cursor, record] {
+	return records.Scan(r, subject, store.CursorBefore(^store.Uint64(height)))
+}
+
+// Evidence returns the heights of the entries that say how a subject stood at a height: its last check or, for a customer, a
+// later round; the decisions on it; and the imports that have begun their sets. It is empty if nothing had screened the subject.
+func Evidence(r store.Reader, subject Ref, height uint64) (heights []uint64) {
+	var checks []record
+	for _, earlier := range recordsBelow(r, subject.ID, height) {
+		if earlier.Set == 0 && len(heights) < mostKept {
+			heights = append(heights, earlier.Height)
+		}
+		if earlier.Set != 0 && len(checks) == 0 {
+			checks = append(checks, earlier)
+		}
+	}
+	round, _ := store.Collect(recordsBelow(r, everybody, height), 1)
+	if len(round) > 0 && !subject.Kind.IsPayment() && (len(checks) == 0 || round[0].Height > checks[0].Height) {
+		checks = append(checks, round[0])
+	}
+	for _, check := range checks {
+		v, _ := VersionAt(r, check.Set)
+		heights = append(heights, check.Height, v.Height)
+	}
+	return heights
+}
+
+func post(ctx *fsm.Context, event string, members ...ledger.Member) (height uint64, err error) {
+	cited := ctx.Check
+	defer func() { ctx.Check = cited }()
+	ctx.Check = ""
+	posted, err := ledger.Post(ctx, &ledger.Transaction{Module: ledger.AuditModule, Kind: ledgerchain.KindScreening, Private: append(members, ledger.Text("event", event))})
+	return posted.Height, err
+}
+
+// recordImport names the version of every list, so that one entry says what a set is.
+func recordImport(ctx *fsm.Context, v *Version) (height uint64, err error) {
+	var e ledgerchain.Encoder
+	e.BeginArray()
+	for _, current := range Lists(ctx) {
+		e.BeginObject()
+		e.Key("effect").String(string(current.Effect))
+		e.Key("list").String(current.List)
+		e.Key("sha256").String(current.SHA256)
+		e.Key("version").Int(int64(current.Number))
+		e.EndObject()
+	}
+	e.EndArray()
+	all, err := e.Bytes()
+	if err != nil {
+		return 0, err
+	}
+	return post(ctx, "import", ledger.Number("set", int64(v.Set)), ledger.Text("list", v.List), ledger.Value("lists", string(all)))
+}
+
+func (b Basis) members(more ...ledger.Member) []ledger.Member {
+	return append(more, ledger.Number("set", int64(b.Set)), ledger.Number("matcher", b.Matcher), ledger.Number("threshold", b.Threshold))
+}
+
+// Cite has the chain entries that a command makes until the returned function is called name a check of a subject.
+// The member says nothing of hits: a payment that is booked was clear, or the entry of its case says otherwise.
+func (b Basis) Cite(ctx *fsm.Context, subject store.ID) (done func()) {
+	before := ctx.Check
+	ctx.Check = string(ledger.WithMembers([]byte("{}"), b.members(ledger.Text("subject", string(subject)))...))
+	return func() { ctx.Check = before }
+}
+
+func recordCheck(ctx *fsm.Context, s *Subject) error {
+	result := "clear"
+	if s.Standing != Clear {
+		result = "hit"
+	}
+	height, err := post(ctx, "check", s.Basis.members(ledger.Text("subject", string(s.Ref.ID)), ledger.Text("result", result))...)
+	records.Put(ctx, record{Subject: s.Ref.ID, Height: height, Set: s.Basis.Set})
+	return err
+}
+
+func recordRound(ctx *fsm.Context, round *Round) error {
+	height, err := post(ctx, "round", round.Basis.members(ledger.Number("checked", round.Checked), ledger.Number("hits", round.Hits))...)
+	records.Put(ctx, record{Subject: everybody, Height: height, Set: round.Basis.Set})
+	return err
+}
+
+func recordDecision(ctx *fsm.Context, c *Case, v Verdict) (height uint64, err error) {
+	height, err = post(ctx, "decision", ledger.Text("case", string(c.ID)), ledger.Text("subject", string(c.Subject.ID)),
+		ledger.Text("subjectKind", string(c.Subject.Kind)), ledger.Text("verdict", string(v)))
+	if c.Subject.Kind != Alert {
+		records.Put(ctx, record{Subject: c.Subject.ID, Height: height})
+	}
+	return height, err
+}
