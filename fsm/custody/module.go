@@ -7,6 +7,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/money/asset"
 	"coffer/fsm/outbox/history"
+	"coffer/fsm/screening"
 	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
@@ -31,6 +32,7 @@ func Module() fsm.Module {
 			fsm.Handle(Allocate, allocate), fsm.Handle(Request, request), fsm.Handle(Sign, sign), fsm.Handle(RollBack, rollBack),
 			fsm.Handle(Ingest, ingest), fsm.Handle(AttendDue, attendDue),
 		},
+		Listens: []fsm.Listener{screening.Changed.Listen(screened)},
 		Invariants: []fsm.Invariant{
 			{Name: "no address lies ahead of its counter", Check: addressesCounted},
 			{Name: "deposits are booked as their chains say", Check: depositsBooked},

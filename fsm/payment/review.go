@@ -117,7 +117,7 @@ func reviewed(ctx *fsm.Context, id store.ID, states ...Status) (Payment, error) 
 // Waits tells that a payout has not left, and that wallet.Stopped or screening holds it back. So does the
 // withdrawn identity of a partner's user, who is pending again.
 func (p *Payment) Waits(r store.Reader) bool {
-	return p.Held(r) || p.Unsent() && wallet.Screened(r, p.Wallet) || p.ownerWaits(r)
+	return p.Held(r) || p.Undispatched() && wallet.Screened(r, p.Wallet) || p.ownerWaits(r)
 }
 
 func (p *Payment) ownerWaits(r store.Reader) bool {

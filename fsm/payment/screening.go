@@ -10,8 +10,8 @@ import (
 // Declined is why a payout has failed that screening has rejected. Its owner reads it, so it says no more.
 const Declined = "declined"
 
-// Unsent reports whether a payout is open, and no bank has it.
-func (p *Payment) Unsent() bool {
+// Undispatched reports whether a payout is open, and no bank has it.
+func (p *Payment) Undispatched() bool {
 	return p.Direction == Out && (p.Status == Requested || p.Status == Approved)
 }
 
@@ -21,13 +21,13 @@ func (p *Payment) Ref() screening.Ref {
 }
 
 // Held reports whether screening keeps a payout from going either way.
-func (p *Payment) Held(r store.Reader) bool { return p.Unsent() && screening.Holds(r, p.ID) }
+func (p *Payment) Held(r store.Reader) bool { return p.Undispatched() && screening.Holds(r, p.ID) }
 
-// screenPayee has a payout checked that is new, or whose payee has been named since.
+// screenPayee has a payout checked that is new, whose payee has been named since, or that is back from its bank.
 func (p *Payment) screenPayee(ctx *fsm.Context, before *Payment) {
 	switch {
-	case !p.Unsent():
-	case before.ID != "" && before.Out.Name != p.Out.Name:
+	case !p.Undispatched():
+	case before.ID != "" && (before.Out.Name != p.Out.Name || !before.Undispatched()):
 		screening.Ask(ctx, p.Ref())
 	case before.ID == "":
 		screening.AskOnce(ctx, p.Ref()) // The domain of a carried one may have asked.
@@ -42,7 +42,7 @@ func screened(ctx *fsm.Context, c *screening.Change) error {
 	switch {
 	case !found:
 		return nil
-	case (c.Blocks() || c.Rejects()) && !p.Unsent():
+	case (c.Blocks() || c.Rejects()) && !p.Undispatched():
 		return screening.ErrUnfit
 	case c.Rejects():
 		return p.release(ctx, Declined, "")

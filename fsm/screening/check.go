@@ -51,7 +51,7 @@ func IsNew(r store.Reader, subject store.ID, f *Finding, now store.Time) bool {
 type Checks struct {
 	Basis  Basis   `cbor:"1,keyasint"`
 	Checks []Check `cbor:"2,keyasint,omitempty"`
-	Step   *Step   `cbor:"3,keyasint,omitempty"` // of a round, which has only the checks with findings
+	Step   *Step   `cbor:"3,keyasint,omitempty"` // of a round, which has only the checks of payments and those with findings
 }
 
 // ErrOutdated refuses what a node has found under an older set, or behind another node's back. It looks again.
@@ -69,7 +69,9 @@ func recordChecks(ctx *fsm.Context, in Checks) (fsm.Nothing, error) {
 	if !in.Basis.IsCurrent(ctx) {
 		return fsm.Nothing{}, ErrOutdated
 	}
+	hits := 0
 	for i := range in.Checks {
+		hits += min(1, len(in.Checks[i].Findings))
 		if err := Record(ctx, in.Basis, &in.Checks[i]); err != nil {
 			return fsm.Nothing{}, err
 		}
@@ -77,7 +79,7 @@ func recordChecks(ctx *fsm.Context, in Checks) (fsm.Nothing, error) {
 	if in.Step == nil {
 		return fsm.Nothing{}, nil
 	}
-	return fsm.Nothing{}, in.Step.take(ctx, in.Basis, len(in.Checks))
+	return fsm.Nothing{}, in.Step.take(ctx, in.Basis, hits)
 }
 
 // IsCurrent reports whether a check has used the set that counts now.

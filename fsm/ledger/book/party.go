@@ -45,10 +45,6 @@ var (
 	holdings = store.NewTable("book.holdings", func(h *holding) store.Pair[store.ID, store.ID] { return store.PairOf(h.Account, h.Party) }).Since(screening.Since)
 )
 
-func nameIn(ledger, name string) store.Pair[store.Text, store.Text] {
-	return store.PairOf(store.Text(ledger), store.Text(name))
-}
-
 // Limits of parties.
 const (
 	MaxPartyAccounts = 100

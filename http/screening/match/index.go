@@ -139,9 +139,9 @@ type Hit struct {
 // Match returns the entries that score at least the threshold, the best first. Among narrows the entries, unless it is nil.
 func (x *Index) Match(q Query, threshold int, among func(list, id string) bool) []Hit {
 	best := map[int32]verdict{}
+	counts := func(entry int32) bool { return among == nil || among(x.entries[entry].list, x.entries[entry].ID) }
 	keep := func(entry int32, v verdict) {
-		e := x.entries[entry]
-		if v.score >= float64(threshold) && v.score > best[entry].score && (among == nil || among(e.list, e.ID)) {
+		if v.score >= float64(threshold) && v.score > best[entry].score && counts(entry) {
 			best[entry] = v
 		}
 	}
@@ -152,8 +152,9 @@ func (x *Index) Match(q Query, threshold int, among func(list, id string) bool) 
 	}
 	for _, r := range x.readingsOf(&q) {
 		for _, number := range x.candidates(&r) {
-			n := &x.names[number]
-			keep(n.entry, x.judge(&q, &r, n))
+			if n := &x.names[number]; counts(n.entry) {
+				keep(n.entry, x.judge(&q, &r, n))
+			}
 		}
 	}
 	hits := make([]Hit, 0, len(best))

@@ -1,0 +1,104 @@
+package screener
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"coffer/fsm"
+	"coffer/fsm/screening"
+	"coffer/http/screening/list"
+	"coffer/http/screening/match"
+)
+
+// Name is one name, text or identifier of a subject.
+type Name struct {
+	Field       string            `json:"field,omitempty" doc:"What it is to the subject, such as payee or text"`
+	Name        string            `json:"name,omitempty"`
+	Type        list.Type         `json:"type,omitempty"`
+	Birth       string            `json:"birth,omitempty"`
+	Identifiers []list.Identifier `json:"identifiers,omitempty"`
+}
+
+// textField is the Field of a free text, in which a listed name may stand anywhere.
+const textField = "text"
+
+// Hit is a listed party that a name may stand for.
+type Hit struct {
+	List  string   `json:"list"`
+	Entry string   `json:"entry"`
+	Name  string   `json:"name" doc:"The name of the entry that has matched best"`
+	Score int      `json:"score" doc:"Up to 100"`
+	Why   []string `json:"why"`
+}
+
+// Finding is a hit with both sides, as its case keeps it.
+type Finding struct {
+	Hit
+	Version uint64           `json:"version" doc:"Of the list"`
+	Effect  screening.Effect `json:"effect"`
+	Checked Name             `json:"checked"`
+	Listed  Listed           `json:"listed"`
+}
+
+// Listed is what a list has said of an entry. Each member has at most 20 items.
+type Listed struct {
+	Type        list.Type         `json:"type"`
+	Names       []string          `json:"names"`
+	Births      []string          `json:"births,omitempty"`
+	Identifiers []list.Identifier `json:"identifiers,omitempty"`
+}
+
+const mostListed = 20
+
+func listedOf(e *list.Entry) Listed {
+	l := Listed{Type: e.Type, Names: []string{}, Identifiers: e.Identifiers[:min(len(e.Identifiers), mostListed)]}
+	for _, name := range e.Names[:min(len(e.Names), mostListed)] {
+		l.Names = append(l.Names, name.Text)
+	}
+	for _, birth := range e.Births[:min(len(e.Births), mostListed)] {
+		l.Births = append(l.Births, birth.String())
+	}
+	return l
+}
+
+func hitOf(h *match.Hit) Hit {
+	return Hit{List: h.List, Entry: h.Entry.ID, Name: h.Name, Score: h.Score, Why: h.Why}
+}
+
+// match looks at all of a name, however long it is: one beyond the matcher's limit is read as a text, in overlapping parts.
+func (l *lists) match(n *Name, threshold int64, among func(list, id string) bool) (hits []match.Hit) {
+	const overlap = 200 // characters, which hold any usual name
+	q := match.Query{Type: cmp.Or(n.Type, list.Any), Identifiers: n.Identifiers}
+	q.Birth, _ = list.ParseBirth(n.Birth) // An unknown one lowers no score.
+	rest := []rune(n.Name)
+	q.IsText = n.Field == textField || len(rest) > match.MaxName
+	for {
+		q.Name = string(rest[:min(len(rest), match.MaxText)])
+		for _, h := range l.index.Match(q, int(threshold), among) {
+			if !slices.ContainsFunc(hits, func(known match.Hit) bool { return known.Entry == h.Entry }) {
+				hits = append(hits, h)
+			}
+		}
+		if len(rest) <= match.MaxText {
+			return hits
+		}
+		rest = rest[match.MaxText-overlap:]
+	}
+}
+
+// Try matches names, and stores nothing. A threshold of zero stands for the setting.
+func (s *Screener) Try(ctx context.Context, names []Name, threshold int64) (set uint64, hits [][]Hit, err error) {
+	l, basis, err := s.current(ctx, fsm.Linearizable)
+	if err != nil {
+		return 0, nil, err
+	}
+	hits = make([][]Hit, len(names))
+	for i := range names {
+		hits[i] = []Hit{}
+		for _, h := range l.match(&names[i], cmp.Or(threshold, basis.Threshold), nil) {
+			hits[i] = append(hits[i], hitOf(&h))
+		}
+	}
+	return basis.Set, hits, nil
+}

@@ -1,0 +1,173 @@
+package screener
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"regexp"
+	"slices"
+
+	"coffer/fsm"
+	"coffer/fsm/screening"
+	"coffer/http/screening/list"
+	"coffer/store"
+)
+
+// Import is the files of one list, and how to take them.
+type Import struct {
+	Origin fsm.Origin // who imports, and why
+	Files  []list.File
+	List   string           // the name of its format, if it is empty
+	Effect screening.Effect // if it is empty, the one that the list has; a new list stops
+	Shrink bool             // the operator expects the list to lose much
+}
+
+// Imported is the version that counts after an import. Its differences are zero if the import has made none.
+type Imported struct {
+	List      string           `json:"list"`
+	Version   uint64           `json:"version"`
+	Set       uint64           `json:"set"`
+	Effect    screening.Effect `json:"effect"`
+	Entries   int64            `json:"entries"`
+	Aliases   int64            `json:"aliases"`
+	Added     int64            `json:"added"`
+	Changed   int64            `json:"changed"`
+	Removed   int64            `json:"removed"`
+	Skipped   int              `json:"skipped" doc:"Aliases and remarks of entries that the list lacks"`
+	SHA256    string           `json:"sha256" doc:"Of its unpacked files, one after the other"`
+	Unchanged bool             `json:"unchanged,omitzero" doc:"The list had these files already"`
+}
+
+// ErrList refuses the files of a list. Its detail "reason" says why.
+var ErrList = fsm.Reject(fsm.Invalid, "invalid_list")
+
+// ImportRejections are all that Import can answer.
+var ImportRejections = screening.Switch.Rejects.And(ErrList)
+
+var listName = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{0,39}$`)
+
+// Import stores the files in steps, and switches to them with its last command. Until then the version before counts.
+func (s *Screener) Import(ctx context.Context, p fsm.Proposer, in Import) (Imported, error) {
+	l, err := list.Read(in.Files)
+	if err != nil {
+		return Imported{}, ErrList.With(fsm.Text("reason", err.Error()))
+	}
+	name := cmp.Or(in.List, l.Format)
+	if !listName.MatchString(name) {
+		return Imported{}, ErrList.With(fsm.Text("reason", "the name of a list has up to 40 small letters, digits and hyphens"))
+	}
+	var before screening.Version
+	var set uint64
+	err = s.Reader.Read(ctx, fsm.Linearizable, func(v *store.View) error {
+		before, _ = screening.VersionOf(v, name, 0)
+		set = screening.StateOf(v).Set
+		return nil
+	})
+	if err != nil {
+		return Imported{}, err
+	}
+	next := screening.Version{
+		List: name, Number: before.Number + 1, Effect: cmp.Or(in.Effect, before.Effect, screening.Stop),
+		SHA256: l.SHA256(), Entries: int64(len(l.Entries)), Aliases: int64(l.Aliases()),
+	}
+	if err := s.prepare(ctx, p, &in, l, &before, &next); err != nil {
+		return Imported{}, err
+	}
+	made, err := submitStep(ctx, p, in.Origin, screening.Switch, screening.Import{Version: next, Official: l.Format != list.Own, Shrink: in.Shrink})
+	done := Imported{
+		List: name, Version: made.Number, Set: max(set, made.Set), Effect: made.Effect, Entries: made.Entries, Aliases: made.Aliases,
+		Skipped: l.Skipped, SHA256: made.SHA256, Unchanged: made.Number == before.Number,
+	}
+	if !done.Unchanged {
+		done.Added = made.Added
+		done.Changed = made.Changed
+		done.Removed = made.Removed
+	}
+	return done, err
+}
+
+// prepare compares a version with the one before, and stores its files unless it is refused.
+func (s *Screener) prepare(ctx context.Context, p fsm.Proposer, in *Import, l *list.List, before, next *screening.Version) (err error) {
+	next.AllFresh = next.Effect != before.Effect
+	if next.SHA256 == before.SHA256 {
+		next.Bundle = before.Bundle
+		return nil
+	}
+	old := new(list.List)
+	if before.Number > 0 {
+		old, err = s.stored(ctx, before)
+		if err != nil {
+			return err
+		}
+	}
+	compare(old.Entries, l.Entries, next)
+	if next.Shrinks(before) && !in.Shrink {
+		return screening.ErrShrinks.With(fsm.Text("reason", fmt.Sprintf("%s would lose %d of %d entries and %d of %d aliases",
+			next.List, next.Removed, before.Entries, next.LostAliases, before.Aliases)))
+	}
+	next.Bundle, err = s.store(ctx, p, in.Origin, l.Files)
+	return err
+}
+
+// compare counts what a version changes. Aliases that go with their entry count as lost too.
+func compare(old, fresh []list.Entry, v *screening.Version) {
+	byID := make(map[string]*list.Entry, len(old))
+	for i := range old {
+		byID[old[i].ID] = &old[i]
+	}
+	for i := range fresh {
+		e := &fresh[i]
+		was, known := byID[e.ID]
+		delete(byID, e.ID)
+		switch {
+		case !known:
+			v.Added++
+		case was.Digest() != e.Digest():
+			v.Changed++
+			v.LostAliases += lostAliases(was, e.Names)
+		default:
+			continue
+		}
+		v.Fresh = append(v.Fresh, e.ID)
+	}
+	for _, was := range byID {
+		v.Removed++
+		v.LostAliases += lostAliases(was, nil)
+	}
+	v.AllFresh = v.AllFresh || len(v.Fresh) > screening.MaxFresh
+	if v.AllFresh {
+		v.Fresh = nil
+	}
+}
+
+func lostAliases(was *list.Entry, kept []list.Name) (lost int64) {
+	for i, name := range was.Names {
+		if i > 0 && !slices.Contains(kept, name) {
+			lost++
+		}
+	}
+	return lost
+}
+
+func (s *Screener) store(ctx context.Context, p fsm.Proposer, by fsm.Origin, files []list.File) (b screening.Bundle, err error) {
+	key, err := s.Personal.Of(ctx, "")
+	if err != nil {
+		return b, err
+	}
+	packed, err := pack(files)
+	if err != nil {
+		return b, err
+	}
+	sum := sha256.Sum256(packed)
+	b.Hash = hex.EncodeToString(sum[:])
+	for plain := range slices.Chunk(packed, chunkBytes) {
+		chunk := screening.Chunk{Hash: b.Hash, Number: b.Chunks, Sealed: key.SealBytes(plain, placeOf(b.Hash, b.Chunks))}
+		if _, err := submitStep(ctx, p, by, screening.AddChunk, chunk); err != nil {
+			return b, err
+		}
+		b.Chunks++
+	}
+	return b, nil
+}
