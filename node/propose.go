@@ -52,7 +52,11 @@ func (n *Node) Propose(ctx context.Context, r fsm.Request) (fsm.Outcome, error) 
 			return fsm.Outcome{}, err
 		}
 	}
-	return fsm.WithArchive(ctx, r, n.propose, n.Try)
+	outcome, err := fsm.WithArchive(ctx, r, n.propose, n.Try)
+	if outcome.Unchecked && r.Actor.Kind != fsm.Node {
+		n.awaitChecks(ctx, outcome.Index)
+	}
+	return outcome, err
 }
 
 func (n *Node) propose(ctx context.Context, r fsm.Request) (fsm.Outcome, error) {

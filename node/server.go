@@ -24,6 +24,7 @@ import (
 	"coffer/http/mail"
 	nameindex "coffer/http/names"
 	"coffer/http/personal"
+	"coffer/http/screening/screener"
 	"coffer/http/secret"
 	"coffer/node/datadir"
 	"coffer/node/listen"
@@ -50,6 +51,7 @@ func (n *Node) openServer() error {
 		return err
 	}
 	n.names = nameindex.New(n.personal)
+	n.screener = &screener.Screener{Reader: n, Personal: n.personal}
 	n.office = &mail.Office{Reader: n, Personal: n.personal, Link: n.link, Server: n.config.Mail, Refused: n.noteMailRefusals()}
 	n.config.Mail.DialThrough(n.gate)
 	n.config.Mail.FetchTokensWith(n.operatorsEgress())
