@@ -66,8 +66,8 @@ func (n *Node) openServer() error {
 	}
 	operators, err := coffer.NewAdmin(coffer.AdminOptions{
 		Reader: n, Deps: admin.Deps{Proposer: n.acknowledger(), Personal: n.personal, Tokens: tokens, AuditKeys: n.publicAuditKeys, NewestSalt: n.newestSalt(), ResetLink: n.office.ResetLink, Export: n.exporter(), Archiver: n.archiverWithinGate(), Status: n.status, Cluster: n, User: userOf, Describe: n.describe, Logger: n.logger,
-			Configuration: n.configuration,
-			Services:      api.Services{Proposer: n.acknowledger(), Reader: n, Watch: n.machine.Watch, Stopping: n.stopping}}, Epoch: n.epoch, Reasons: n.Reasons,
+			Configuration: n.configuration, Screener: n.screener,
+			Services: api.Services{Proposer: n.acknowledger(), Reader: n, Watch: n.machine.Watch, Stopping: n.stopping}}, Epoch: n.epoch, Reasons: n.Reasons,
 		Backup: n.Backup, Metrics: metrics, Profiles: n.config.Pprof, Logger: n.logger, Fatal: n.fatal,
 	})
 	if err != nil {
@@ -102,6 +102,7 @@ func (n *Node) publicHandler(metrics http.Handler) (*coffer.Server, error) {
 	n.invitation = n.invite()
 	o.Console.Recent, o.Console.Node, o.Console.Invitation = n.recent, n.forStaff(), n.invitation
 	o.Console.Names = n.names
+	o.Console.Screener = n.screener
 	return coffer.New(o)
 }
 

@@ -18,6 +18,7 @@ import (
 	"coffer/http/api"
 	"coffer/http/books"
 	"coffer/http/personal"
+	"coffer/http/screening/screener"
 	"coffer/http/secret"
 	"coffer/store"
 )
@@ -28,6 +29,7 @@ type Deps struct {
 	Status   func() Status
 	Cluster  Cluster
 	Personal *personal.Keys
+	Screener *screener.Screener
 	Tokens   *secret.Tokens // hashes the keys of ledgers as the public API does
 	// Canonical returns the value of a setting in the form that counts, or why it is
 	// none. Hide makes a change to such a value fit for the log.

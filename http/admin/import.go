@@ -35,7 +35,7 @@ func (a *area) take(c *api.Call, in importRequest, file io.Reader, progress func
 	if err := c.Read(in.checkBank); err != nil {
 		return Imported{}, err
 	}
-	importer := bankimport.Importer{Reader: a.Personal.Reader, Proposer: a.Proposer, Personal: a.Personal}
+	importer := bankimport.Importer{Reader: a.Personal.Reader, Proposer: a.Proposer, Personal: a.Personal, Screener: a.Screener}
 	return importer.Import(c.Context, bankimport.Request{ // the call itself has a deadline
 		Origin: c.Origin(), Tenant: in.Tenant, File: file, Columns: in.Columns, Progress: progress,
 	})

@@ -23,6 +23,7 @@ import (
 	"coffer/http/names"
 	"coffer/http/oidc"
 	"coffer/http/page"
+	"coffer/http/screening/screener"
 	"coffer/http/secret"
 )
 
@@ -34,7 +35,8 @@ type Options struct {
 	api.Services
 	Recent   *Recent // an empty one when nil
 	Node     *Node
-	Names    *names.Index // the search finds nobody by name when nil
+	Screener *screener.Screener // checks the payers in a statement that staff import
+	Names    *names.Index       // the search finds nobody by name when nil
 	Parts    []Part
 	Surfaces func() []*api.Surface // that answer now
 	Off      func() []string       // why the others do not

@@ -73,7 +73,7 @@ func (p permission) Check(r store.Reader, who fsm.Actor, now store.Time) error {
 // branch makes the console of a part that has an office.
 func (c *Console) branch(part Part) *Console {
 	b := &Console{
-		Options: Options{Services: c.Services, SSO: c.SSO, Names: c.Names, Parts: []Part{part}},
+		Options: Options{Services: c.Services, SSO: c.SSO, Names: c.Names, Screener: c.Screener, Parts: []Part{part}},
 		keys:    c.keys, office: part.Office, tenant: part.Platform, root: Path(part.Platform), trunk: c,
 	}
 	start := Page{Title: part.Office.Name, Roles: part.Staff, Show: firstPage}

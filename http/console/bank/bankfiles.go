@@ -64,7 +64,7 @@ func previewBankFile(v *console.Visit) (api.Responder, error) {
 	if err := readUpload(v.Request, &r); err != nil {
 		return v.NotDone("The file was not read", console.Path("bank-files"), err), nil
 	}
-	done, err := bankimport.Importer{Reader: c.Personal.Reader, Proposer: c.Proposer, Personal: c.Personal}.Import(v.Request.Context(), r)
+	done, err := bankimport.Importer{Reader: c.Personal.Reader, Proposer: c.Proposer, Personal: c.Personal, Screener: c.Screener}.Import(v.Request.Context(), r)
 	if _, tooLarge := errors.AsType[*http.MaxBytesError](err); tooLarge {
 		err = bankimport.ErrFile.With(fsm.Text("reason", fmt.Sprintf("the console takes %d MiB: use coffer payment import --dry-run", api.MaxBodyLimit>>20)))
 	}

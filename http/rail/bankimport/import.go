@@ -18,6 +18,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/http/personal"
 	"coffer/http/rail/statement"
+	"coffer/http/screening/screener"
 	"coffer/store"
 )
 
@@ -26,6 +27,8 @@ type Importer struct {
 	Reader   fsm.Reader
 	Proposer fsm.Proposer
 	Personal *personal.Keys
+	// Screener checks the payers of credits. Without it, they wait for the leader's check.
+	Screener *screener.Screener
 }
 
 // Request is one file of one bank account.

@@ -7,6 +7,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/http/personal"
 	"coffer/http/rail/statement"
+	"coffer/http/screening/screener"
 	"coffer/http/secret"
 	"coffer/store"
 )
@@ -58,6 +59,7 @@ func (j *job) statements() error {
 type recorder struct {
 	*job
 	key       *secret.Key              // of the appliance: a payer is no user
+	credits   *screener.Credits        // nil if this import screens nothing
 	ownerKeys map[store.ID]*secret.Key // of those whose payouts the file returns
 	sources   []*source
 	recorded  map[uint64]bool // the statements whose balances are stored
@@ -181,7 +183,13 @@ func (r *recorder) findKeys(v *store.View, s *source) (err error) {
 	return nil
 }
 
-func (r *recorder) record() error {
+func (r *recorder) record() (err error) {
+	if r.Screener != nil {
+		r.credits, err = r.Screener.Credits(r.ctx, r.Origin.DryRun)
+		if err != nil {
+			return err
+		}
+	}
 	for _, s := range r.sources {
 		for i := range s.items {
 			if err := r.add(s, &s.items[i]); err != nil {
@@ -215,6 +223,7 @@ func (r *recorder) add(s *source, it *item) error {
 		stated := payment.Stated{Line: s.line(it), Receipt: r.receipt(it), Known: it.same != nil, Certain: it.certain, Closes: it.closes}
 		stated.Line.Account = r.account
 		stated.Line.Details = personal.SealValue(r.key, detailsOf(it.detail()))
+		r.screen(&stated, it)
 		const rest = 600 // bytes that the members of a line take at most, without its two encrypted texts
 		r.step.Lines = append(r.step.Lines, stated)
 		r.bytes = r.bytes + len(stated.Line.Details) + len(stated.Receipt.Reason) + rest
@@ -224,6 +233,17 @@ func (r *recorder) add(s *source, it *item) error {
 		return r.flush()
 	}
 	return nil
+}
+
+// screen adds the check of its payer and its text to a credit.
+func (r *recorder) screen(stated *payment.Stated, it *item) {
+	if r.credits == nil || it.amount() <= 0 {
+		return
+	}
+	check, bytes := r.credits.Check(r.Tenant, stated.Line.Number, detailsOf(it.detail()))
+	stated.Check = check
+	r.step.Basis = r.credits.Basis()
+	r.bytes += bytes
 }
 
 func detailsOf(d *statement.Detail) payment.Details {

@@ -29,7 +29,9 @@ type subject struct {
 // add leaves out what is empty or known.
 func (s *subject) add(n Name) {
 	n.Identifiers = slices.DeleteFunc(slices.Clone(n.Identifiers), func(id list.Identifier) bool { return list.Plain(id.Text) == "" })
-	isKnown := func(known Name) bool { return known.Name == n.Name && known.Field != textField && len(n.Identifiers) == 0 }
+	isKnown := func(known Name) bool {
+		return known.Name == n.Name && known.Field != textField && len(n.Identifiers) == 0
+	}
 	if (n.Name != "" || len(n.Identifiers) > 0) && !slices.ContainsFunc(s.names, isKnown) {
 		s.names = append(s.names, n)
 	}

@@ -1,8 +1,8 @@
 package compliance
 
 import (
-	"coffer/fsm/regulatory"
 	"coffer/fsm/product/compliance"
+	"coffer/fsm/regulatory"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"

@@ -1,7 +1,6 @@
 package events
 
 import (
-	"coffer/fsm/regulatory"
 	"coffer/fsm"
 	"coffer/fsm/custody"
 	"coffer/fsm/identity"
@@ -12,6 +11,7 @@ import (
 	"coffer/fsm/product/content"
 	"coffer/fsm/product/escrow"
 	"coffer/fsm/product/ticket"
+	"coffer/fsm/regulatory"
 	"coffer/fsm/wallet/funds"
 	"coffer/http/api/binding"
 	"coffer/http/virtuoz/wire"

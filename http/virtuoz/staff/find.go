@@ -5,7 +5,6 @@ import (
 	"regexp"
 	"strings"
 
-	"coffer/fsm/regulatory"
 	"coffer/fsm/custody"
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/member"
@@ -15,6 +14,7 @@ import (
 	"coffer/fsm/product/compliance"
 	"coffer/fsm/product/escrow"
 	"coffer/fsm/product/ticket"
+	"coffer/fsm/regulatory"
 	"coffer/fsm/wallet/funds"
 	"coffer/http/console"
 	"coffer/store"

@@ -5,9 +5,8 @@ import (
 	"strings"
 	"time"
 
-	"coffer/fsm/regulatory"
 	"coffer/fsm/identity/rbac"
-	"coffer/fsm/product/compliance"
+	"coffer/fsm/regulatory"
 	"coffer/http/console"
 	"coffer/store"
 )
