@@ -27,6 +27,7 @@ var payoutCodes = api.Codes{
 	errPartner.Code:                 {Status: http.StatusUnprocessableEntity, Message: "A partner has no bank account of its own: say --tenant"},
 	errNoBank.Code:                  {Status: http.StatusUnprocessableEntity, Message: "The ledger API's ledgers and MyPayVerse cannot have a bank account, so they have no bank files, and safeguarding does not cover them."},
 	payment.ErrNoUnmatched.Code:     {Message: "No such line of a statement waits: see coffer payment waiting. Unclaimed money is paid out, not dismissed."},
+	payment.ErrLineScreened.Code:    {Message: "The line waits for screening. Only the decision on its case lets it go on."},
 	errNoBatch.Code:                 {Message: "There is no such batch."},
 	errFile.Code:                    {Status: http.StatusUnprocessableEntity, Message: "Nothing was taken from the file:"},
 	payment.ErrNothingApproved.Code: {Message: "No approved payout waits for the bank. Those of partners need --tenant qash or vaultspay, and those of suspended users or stopped accounts are held back."},

@@ -33,6 +33,7 @@ var codes = api.Codes{
 
 	"account_exists":         {Message: "An account has this name and other facts."},
 	"account_not_empty":      {Message: "Only an account at zero and without holds can be closed."},
+	"screening_not_clear":    {Message: "The screening is unknown, is not clear, or was made before the newest list. Ask for it again."},
 	"account_frozen":         {Message: "The account is frozen, so nothing may lower what is available."},
 	"account_closed":         {Message: "The account is closed."},
 	"currency_exists":        {Message: "The currency exists with other decimals."},

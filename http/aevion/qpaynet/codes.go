@@ -79,6 +79,7 @@ var codes = api.Codes{
 	"ledger_not_founded":             {Status: http.StatusServiceUnavailable, Code: "unavailable", Message: "The ledger is not founded yet."},
 
 	"checkout_not_found":                 {Status: missing, Message: "There is no such checkout."},
+	"line_waits_for_screening":           {Status: http.StatusConflict, Message: "The line waits for screening. Only the decision on its case lets it go on."},
 	"unmatched_not_found":                {Status: missing, Message: "No such money waits for a person."},
 	"unclaimed_not_found":                {Status: missing, Message: "That wallet is empty, or its owner can still use it."},
 	"already_paid":                       {Status: refused, Message: "The checkout is paid already."},

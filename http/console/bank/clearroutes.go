@@ -30,6 +30,7 @@ var clearingCodes = api.Codes{
 	approval.ErrNotFound.Code:     {Message: "There is no such request."},
 	approval.ErrDecided.Code:      {Message: "The request has been decided, or has expired."},
 	payment.ErrNoUnmatched.Code:   {Message: "The line waits no more."},
+	payment.ErrLineScreened.Code:  {Message: "The line waits for screening. Only the decision on its case lets it go on."},
 	payment.ErrLineUnfit.Code:     {Message: "Only a credit can be credited or returned, and only a debit that names no open payout can be taken from a customer."},
 	payment.ErrNoPayee.Code:       {Message: "No such customer, wallet, account or partner can take this currency."},
 	wallet.ErrInactive.Code:       {Message: "The wallet is closed."},

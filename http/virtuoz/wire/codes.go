@@ -66,6 +66,7 @@ func codes() api.Codes {
 		identity.ErrWeakSession.Code:  MFARequired,
 		identity.ErrSecondPerson.Code: FourEyesRequired,
 		identity.ErrNoUser.Code:       NotFound,
+		wallet.ErrInactive.Code:       AccountSuspended,
 		ledger.ErrInsufficient.Code:   InsufficientFunds,
 		ledger.ErrTooLarge.Code:       LimitExceeded,
 		ledger.ErrUnfounded.Code:      {Status: http.StatusServiceUnavailable, Code: api.CodeUnavailable, Message: "Nothing was changed; try again later."},
