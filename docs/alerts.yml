@@ -200,6 +200,21 @@ groups:
         annotations:
           summary: No balance of the bank confirms what {{ $labels.job }} has imported. Payments go on.
           action: Run coffer alarm list, and import a statement with a closing balance for the account that it names.
+      - alert: CofferScreeningStale
+        expr: max by (job, type) (coffer_alarm{type=~"list_stale|screening_behind"}) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: A sanctions list of {{ $labels.job }} is old, or its screening is late ({{ $labels.type }}).
+          action: Run coffer alarm list and coffer screening status, and follow docs/operate/screening.md.
+      - alert: CofferScreeningWaiting
+        expr: max by (job) (coffer_alarm{type="screening_waiting"}) > 0
+        for: 1h
+        labels:
+          severity: ticket
+        annotations:
+          summary: A case or a report of screening has waited at {{ $labels.job }} for an hour.
+          action: Tell the screening officers. See docs/operate/screening-cases.md.
       - alert: CofferSettingsDisagree
         expr: max by (job) (coffer_alarm{type="settings_disagree"}) > 0
         for: 15m

@@ -107,12 +107,17 @@ func Record(ctx *fsm.Context, basis Basis, c *Check) error {
 }
 
 // Cite has the chain entries that a command makes until the returned function is called name the last check of a payment.
+// One that the outside has paid in spite of its case names none, so no proof can call it cleared.
 func Cite(ctx *fsm.Context, id store.ID) (done func()) {
 	s, _ := subjects.Get(ctx, id)
 	if s.Basis.Set == 0 {
 		return func() {}
 	}
-	size, uncite := ledger.Size(ctx), s.Basis.Cite(ctx, id)
+	size := ledger.Size(ctx)
+	uncite := func() {}
+	if !s.Stops() {
+		uncite = s.Basis.Cite(ctx, id)
+	}
 	return func() {
 		uncite()
 		if ledger.Size(ctx) > size {

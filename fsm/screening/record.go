@@ -83,10 +83,10 @@ func (b Basis) members(more ...ledger.Member) []ledger.Member {
 }
 
 // Cite has the chain entries that a command makes until the returned function is called name a check of a subject.
-// The member says nothing of hits: a payment that is booked was clear, or the entry of its case says otherwise.
+// The subject is clear. Its customer can read the member in a receipt, so that says nothing of hits or of the threshold.
 func (b Basis) Cite(ctx *fsm.Context, subject store.ID) (done func()) {
 	before := ctx.Check
-	ctx.Check = string(ledger.WithMembers([]byte("{}"), b.members(ledger.Text("subject", string(subject)))...))
+	ctx.Check = string(ledger.WithMembers([]byte("{}"), ledger.Number("set", int64(b.Set)), ledger.Text("subject", string(subject))))
 	return func() { ctx.Check = before }
 }
 

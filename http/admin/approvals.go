@@ -12,6 +12,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
+	"coffer/fsm/screening"
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/personal"
@@ -42,7 +43,8 @@ func (a *area) approvalRoutes() []api.Route {
 		api.Post("/approvals/approve", a.approve, api.Spec{
 			Summary: "Let an act of another operator happen", Auth: auth, Rejections: decisions,
 			Acts: changeRejections.And(seal.ErrNeeded, seal.ErrSaltUsed, errSaltMissing, payment.ErrNoRestore).
-				And(settings.UpdateSettings.Rejects...).And(identity.GrantRole.Rejects...).And(fsm.DisarmAlarm.Rejects...),
+				And(settings.UpdateSettings.Rejects...).And(identity.GrantRole.Rejects...).And(fsm.DisarmAlarm.Rejects...).
+				And(screening.Switch.Rejects...).And(screening.Decide.Rejects...),
 		}),
 		api.Post("/approvals/reject", a.reject, api.Spec{Summary: "End the wish of another operator", Auth: auth, Rejections: decisions}),
 		api.Post("/approvals/alone", a.alone, api.Spec{
@@ -122,6 +124,12 @@ func (a *area) describeAct(v *store.View, people *personal.Reader, act approval.
 		return describeKey(approval.InputOf(act, book.AllowKey)), nil
 	case archive.Permit.Name:
 		return describeArchiving(approval.InputOf(act, archive.Permit)), nil
+	case screening.Switch.Name:
+		return describeSwitch(approval.InputOf(act, screening.Switch)), nil
+	case screening.Decide.Name:
+		return describeDecision(approval.InputOf(act, screening.Decide)), nil
+	case screening.SetRules.Name:
+		return describeRules(approval.InputOf(act, screening.SetRules)), nil
 	case seal.RotateSalt.Name:
 		return "rotate the chain to salt " + approval.InputOf(act, seal.RotateSalt).ID, nil
 	case identity.ResetFactor.Name, identity.VerifyEmail.Name, identity.OfferReset.Name:

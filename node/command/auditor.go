@@ -76,6 +76,15 @@ func (v *verifyBalanceCommand) Run() error {
 	return v.run(func(policy *audit.Policy) (*audit.Report, error) { return audit.VerifyBalance(policy, v.File), nil })
 }
 
+type verifyScreeningCommand struct {
+	offlineFlags
+	File string `arg:"" help:"The proof, as coffer screening proof prints it."`
+}
+
+func (v *verifyScreeningCommand) Run() error {
+	return v.run(func(policy *audit.Policy) (*audit.Report, error) { return audit.VerifyScreening(policy, v.File), nil })
+}
+
 type verifyConsistencyCommand struct {
 	offlineFlags
 	Old   string `arg:"" help:"File of the earlier checkpoint."`

@@ -25,37 +25,38 @@ import (
 type program struct {
 	File string `name:"config" env:"COFFER_CONFIG" placeholder:"FILE" help:"Configuration file with lines of NAME=value, for any variable. Flags and environment variables override it."`
 
-	Dev      devCommand      `cmd:"" help:"Run a single node in development mode, with the same code as in production."`
-	Serve    serveCommand    `cmd:"" help:"Run a node in production mode."`
-	Config   configCommand   `cmd:"" help:"Check the configuration of a node before it starts."`
-	Init     initCommand     `cmd:"" help:"Create the first node of a cluster, or prepare a stopped single node for peers."`
-	Join     joinCommand     `cmd:"" help:"Create another node of a cluster, with a join token."`
-	Token    tokenCommand    `cmd:"" help:"Let another node join."`
-	Cluster  clusterCommand  `cmd:"" help:"Show and change the members of the cluster."`
-	Backup   backupCommand   `cmd:"" help:"Make, inspect, verify and restore backups."`
-	Archive  archiveCommand  `cmd:"" help:"Move the history of closed periods out of state.db into compressed files, and list them."`
-	Approval approvalCommand `cmd:"" help:"List, approve and reject the requests that wait for a second operator (dual control)."`
-	Audit    auditCommand    `cmd:"" help:"Read the audit log, export the ledger for auditors, and manage seals and signing keys."`
-	Alarm    alarmCommand    `cmd:"" help:"List and clear alarms."`
-	Cert     certCommand     `cmd:"" help:"Renew the certificates of the cluster port, or replace their certificate authority."`
-	Recover  recoverCommand  `cmd:"" help:"After a lost quorum, inspect a stopped node or continue with it alone."`
-	Check    checkCommand    `cmd:"" help:"Check the files of a stopped node: pages, rows, log and invariants."`
-	Compact  compactCommand  `cmd:"" help:"Shrink the state file of a stopped node by rewriting it without its free pages."`
-	Upgrade  upgradeCommand  `cmd:"" help:"Convert the directory of a stopped node of release 8e3049b."`
-	Keys     keysCommand     `cmd:"" help:"Show and rotate the key that encrypts personal data, and wrap secrets."`
-	Verify   verifyCommand   `cmd:"" help:"Verify files: those of a stopped node, a snapshot, a receipt, the proof of a balance, or two checkpoints."`
-	User     userCommand     `cmd:"" help:"List users, give them roles and suspend them."`
-	Roles    rolesCommand    `cmd:"" help:"Print which role of VirtuOZ has which permission."`
-	Ledger   ledgerCommand   `cmd:"" help:"Create ledgers for the ledger API, and manage their keys."`
-	Books    booksCommand    `cmd:"" help:"Print the trial balance, journal and statements of any ledger, and close periods."`
-	Payment  paymentCommand  `cmd:"" help:"Export payout files for the bank, and import its results and statements."`
-	Settings settingsCommand `cmd:"" help:"Show and change the settings of a running cluster."`
-	Witness  witnessCommand  `cmd:"" help:"Cosign checkpoints on an auditor's machine, over HTTP or by files."`
-	Smoke    smokeCommand    `cmd:"" help:"Run a smoke test of each module of a running server."`
-	Watch    watchCommand    `cmd:"" help:"Show health and response times of all modules of running servers."`
-	Report   reportCommand   `cmd:"" help:"Print a report of the last days as Markdown or JSON."`
-	Bench    bench.Command   `cmd:"" help:"Measure a node's throughput and latency, and compare them with PostgreSQL."`
-	Version  versionCommand  `cmd:"" help:"Print the version."`
+	Dev       devCommand       `cmd:"" help:"Run a single node in development mode, with the same code as in production."`
+	Serve     serveCommand     `cmd:"" help:"Run a node in production mode."`
+	Config    configCommand    `cmd:"" help:"Check the configuration of a node before it starts."`
+	Init      initCommand      `cmd:"" help:"Create the first node of a cluster, or prepare a stopped single node for peers."`
+	Join      joinCommand      `cmd:"" help:"Create another node of a cluster, with a join token."`
+	Token     tokenCommand     `cmd:"" help:"Let another node join."`
+	Cluster   clusterCommand   `cmd:"" help:"Show and change the members of the cluster."`
+	Backup    backupCommand    `cmd:"" help:"Make, inspect, verify and restore backups."`
+	Archive   archiveCommand   `cmd:"" help:"Move the history of closed periods out of state.db into compressed files, and list them."`
+	Approval  approvalCommand  `cmd:"" help:"List, approve and reject the requests that wait for a second operator (dual control)."`
+	Audit     auditCommand     `cmd:"" help:"Read the audit log, export the ledger for auditors, and manage seals and signing keys."`
+	Alarm     alarmCommand     `cmd:"" help:"List and clear alarms."`
+	Cert      certCommand      `cmd:"" help:"Renew the certificates of the cluster port, or replace their certificate authority."`
+	Recover   recoverCommand   `cmd:"" help:"After a lost quorum, inspect a stopped node or continue with it alone."`
+	Check     checkCommand     `cmd:"" help:"Check the files of a stopped node: pages, rows, log and invariants."`
+	Compact   compactCommand   `cmd:"" help:"Shrink the state file of a stopped node by rewriting it without its free pages."`
+	Upgrade   upgradeCommand   `cmd:"" help:"Convert the directory of a stopped node of release 8e3049b."`
+	Keys      keysCommand      `cmd:"" help:"Show and rotate the key that encrypts personal data, and wrap secrets."`
+	Verify    verifyCommand    `cmd:"" help:"Verify files: those of a stopped node, a snapshot, a receipt, the proof of a balance or of screening, or two checkpoints."`
+	User      userCommand      `cmd:"" help:"List users, give them roles and suspend them."`
+	Roles     rolesCommand     `cmd:"" help:"Print which role of VirtuOZ has which permission."`
+	Ledger    ledgerCommand    `cmd:"" help:"Create ledgers for the ledger API, and manage their keys."`
+	Books     booksCommand     `cmd:"" help:"Print the trial balance, journal and statements of any ledger, and close periods."`
+	Payment   paymentCommand   `cmd:"" help:"Export payout files for the bank, and import its results and statements."`
+	Screening screeningCommand `cmd:"" help:"Import sanctions lists, check names, decide cases, and set the rules of transaction monitoring."`
+	Settings  settingsCommand  `cmd:"" help:"Show and change the settings of a running cluster."`
+	Witness   witnessCommand   `cmd:"" help:"Cosign checkpoints on an auditor's machine, over HTTP or by files."`
+	Smoke     smokeCommand     `cmd:"" help:"Run a smoke test of each module of a running server."`
+	Watch     watchCommand     `cmd:"" help:"Show health and response times of all modules of running servers."`
+	Report    reportCommand    `cmd:"" help:"Print a report of the last days as Markdown or JSON."`
+	Bench     bench.Command    `cmd:"" help:"Measure a node's throughput and latency, and compare them with PostgreSQL."`
+	Version   versionCommand   `cmd:"" help:"Print the version."`
 }
 
 // Build is what the program was built with.

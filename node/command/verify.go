@@ -13,6 +13,7 @@ type verifyCommand struct {
 	Snapshot    verifySnapshotCommand    `cmd:"" help:"Check an exported ledger: signatures, Merkle tree, hash chain, the content of entries, and balances."`
 	Receipt     verifyReceiptCommand     `cmd:"" help:"Check that an entry is in the signed ledger."`
 	Balance     verifyBalanceCommand     `cmd:"" help:"Check that a closing balance is in the signed ledger."`
+	Screening   verifyScreeningCommand   `cmd:"" help:"Check under which versions of which sanctions lists a payment was cleared."`
 	Consistency verifyConsistencyCommand `cmd:"" help:"Check that one checkpoint extends another."`
 }
 

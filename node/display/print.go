@@ -3,6 +3,8 @@ package display
 import (
 	"encoding/json"
 	"io"
+	"strings"
+	"unicode"
 )
 
 // PrintJSON writes a report for people and programs alike.
@@ -18,4 +20,14 @@ func OrDash(text string) string {
 		return "-"
 	}
 	return text
+}
+
+// Printable keeps a text that somebody else has written from moving the cursor of a terminal, or from breaking a table.
+func Printable(text string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsGraphic(r) {
+			return r
+		}
+		return unicode.ReplacementChar
+	}, text)
 }

@@ -16,14 +16,17 @@ func (f *Finding) advise(advice string) *Finding {
 	return f
 }
 
-// adviceOnKind names the command for a file that is a well-formed receipt or proof of a
-// balance. It is empty for any other file.
+// adviceOnKind names the command for a file that is a well-formed receipt or proof.
+// It is empty for any other file.
 func adviceOnKind(text []byte) string {
 	if new(receiptCheck).parse(text) == nil {
 		return "This file is a receipt. Check it with coffer verify receipt."
 	}
 	if new(balanceCheck).parse(text) == nil {
 		return "This file is the proof of a balance. Check it with coffer verify balance."
+	}
+	if new(screeningCheck).parse(text) == nil {
+		return "This file is a proof of screening. Check it with coffer verify screening."
 	}
 	return ""
 }

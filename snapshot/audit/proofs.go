@@ -28,12 +28,16 @@ func VerifyReceipt(policy *Policy, path string) *Report {
 		{"inclusion", c.checkInclusion}, {"content", c.checkContent},
 	})
 	if r.OK {
-		r.Entry = &Proven{
-			ID: ledgerchain.EntryID(c.Index, ledgerchain.Leaf(c.Entry)), Index: c.Index, Kind: c.entry.Kind,
-			Time: time.UnixMicro(c.entry.Time).UTC().Format(time.RFC3339Nano), Payload: ledgerchain.Row{Opening: c.Opening}.Payload(),
-		}
+		r.Entry = c.proven()
 	}
 	return &r
+}
+
+func (c *receiptCheck) proven() *Proven {
+	return &Proven{
+		ID: ledgerchain.EntryID(c.Index, ledgerchain.Leaf(c.Entry)), Index: c.Index, Kind: c.entry.Kind,
+		Time: time.UnixMicro(c.entry.Time).UTC().Format(time.RFC3339Nano), Payload: ledgerchain.Row{Opening: c.Opening}.Payload(),
+	}
 }
 
 func (c *receiptCheck) read(path string) *Finding {

@@ -36,6 +36,8 @@ type Report struct {
 	Finding   *Finding `json:"finding,omitempty"`
 
 	Balance *ledgerchain.ClosingBalance `json:"balance,omitempty"` // of a proof of a balance
+
+	Screened []Screened `json:"screened,omitempty"` // of a proof of screening
 }
 
 // Check is one step of a verification.
@@ -139,6 +141,9 @@ func (r *Report) Print(out io.Writer) error {
 	}
 	if r.Balance != nil {
 		fmt.Fprintln(&text, printable(describeBalance(r.Balance)))
+	}
+	for _, s := range r.Screened {
+		fmt.Fprintln(&text, printable(s.String()))
 	}
 	if r.Finding != nil && r.Finding.Advice != "" {
 		fmt.Fprintln(&text, printable(r.Finding.Advice))

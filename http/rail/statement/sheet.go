@@ -180,3 +180,21 @@ func (n *Notation) Way() (int, error) {
 	}
 	return way, nil
 }
+
+// EachLine visits the lines of a text in UTF-8, whatever encoding and line breaks it was saved with. A fault of the file is an *Error.
+func EachLine(in io.Reader, visit func(number int, text string) error) error {
+	buffered, _ := withoutMark(bufio.NewReaderSize(in, MaxRow))
+	lines := &textLines{in: buffered}
+	for {
+		line, err := lines.next()
+		if errors.Is(err, io.EOF) {
+			return nil
+		}
+		if err == nil {
+			err = visit(line.number, line.text)
+		}
+		if err != nil {
+			return err
+		}
+	}
+}

@@ -1,4 +1,5 @@
-// Package cases shows the cases of screening and monitoring, for the admin API, the ledger API and the console.
+// Package cases shows the cases of screening and monitoring, for the admin API, the ledger API and the console, and finds
+// the evidence for a payment.
 // It decrypts names, so its callers first make sure that the reader may see the case.
 package cases
 

@@ -28,7 +28,7 @@ type rule struct {
 // rules are the architecture. The first rule whose folder matches counts.
 var rules = []rule{
 	{"", list("node/command"), nil},
-	{"node/command", list("fsm/ledger http/books node node/display node/variables node/exit node/keystore node/offline node/operator node/pki snapshot/audit node/bench node/probe node/witness node/offsite/... node/transit http/egress http/secret"), list("github.com/alecthomas/kong github.com/dustin/go-humanize/...")},
+	{"node/command", list("fsm/ledger fsm/screening http/admin http/books node node/display node/variables node/exit node/keystore node/offline node/operator node/pki snapshot/audit node/bench node/probe node/witness node/offsite/... node/transit http/egress http/secret"), list("github.com/alecthomas/kong github.com/dustin/go-humanize/...")},
 	{"node/probe", list("node node/exit http http/api"), nil},
 	{"store/osfile", nil, list("golang.org/x/sys/...")},
 	{"store/boltpage", nil, nil},
@@ -72,7 +72,7 @@ var rules = []rule{
 	{"http/screening/match", list("http/latin http/screening/list"), list("golang.org/x/text/...")},
 	{"http/screening/screener", list("http/personal http/screening/list http/screening/match http/secret fsm/... store"), nil},
 	{"http/screening/monitor", list("fsm/... ledgerchain store"), nil},
-	{"http/screening/cases", list("http/api http/personal http/screening/screener fsm/... store"), nil},
+	{"http/screening/cases", list("http/api http/personal http/screening/screener fsm/... ledgerchain store"), nil},
 	{"http/ledger/client", nil, nil},
 	{"http/books/ledgerimport", list("http/api http/books http/latin http/personal http/rail/statement fsm/... store ledgerchain"), nil},
 	{"http/rail/bankimport", list("http/personal http/secret http/rail/bankfile http/rail/statement http/screening/screener fsm fsm/ledger fsm/money fsm/payment fsm/wallet/account fsm/wallet/funds store"), nil},
@@ -117,7 +117,7 @@ var rules = []rule{
 	{"node/keystore", list("node/datadir node/exit node/pki node/transit fsm/audit/... fsm/settings http/rail/evm http/secret ledgerchain store store/osfile"), nil},
 	{"node/adminsocket", list("node/datadir node/exit http/api"), nil},
 	{"node/dev", list("node/adminsocket node/datadir node/exit http/admin http/api fsm/identity fsm/ledger/book store"), nil},
-	{"node/operator", list("node/adminsocket node/archiver node/datadir node/display node/exit http/admin http/api http/auditlog http/books/... http/rail/bankfile http/rail/statement ledgerchain fsm/... snapshot/... store/..."), nil},
+	{"node/operator", list("node/adminsocket node/archiver node/datadir node/display node/exit http/admin http/api http/auditlog http/books/... http/rail/bankfile http/rail/statement http/screening/... ledgerchain fsm/... snapshot/... store/..."), nil},
 	{"node/offline", list("node/datadir node/display node/exit node/keystore node/listen node/offsite/... node/pki node/upgrade cluster fsm/... http/books http/secret ledgerchain snapshot/... store/..."), list("github.com/hashicorp/raft")},
 	{"node", list("..."), list("...")},
 }

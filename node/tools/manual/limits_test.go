@@ -17,11 +17,16 @@ import (
 	"coffer/fsm/payment/transfer"
 	"coffer/fsm/product/escrow"
 	"coffer/fsm/product/ticket"
+	"coffer/fsm/screening"
 	"coffer/fsm/wallet"
+	"coffer/http/admin"
 	"coffer/http/api"
 	"coffer/http/api/binding"
 	"coffer/http/egress"
 	"coffer/http/rail/statement"
+	"coffer/http/screening/cases"
+	"coffer/http/screening/list"
+	"coffer/http/screening/monitor"
 	"coffer/http/secret"
 	vaultspay "coffer/http/vaultspay/access"
 	virtuoz "coffer/http/virtuoz/wire"
@@ -56,6 +61,16 @@ func TestTheReferenceOfLimitsIsCurrent(t *testing.T) {
 	size("One row, record or XML token of such a file", statement.MaxRow)
 	count("Nesting of its XML", statement.MaxDepth)
 	count("Characters that are kept of a payer's text", statement.MaxText)
+
+	section("Screening")
+	count("Lists", screening.MaxLists)
+	size("Files of one list, unpacked", list.MaxBytes)
+	count("Entries of one list", list.MaxEntries)
+	count("Characters of a listed name", list.MaxName)
+	count("Characters of a name in coffer screening check", admin.MaxNameChars)
+	count("Rules of monitoring", monitor.MaxRules)
+	count("Latest payments of a customer that a rule looks at", monitor.MaxPayments)
+	count("Entries in a proof of screening", cases.MaxEvidence)
 
 	section("Users")
 	count("Sessions of a user; a new one replaces an old one", identity.MaxSessions)

@@ -1,0 +1,92 @@
+package admin
+
+import (
+	"net/http"
+
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/screening"
+	"coffer/http/api"
+	"coffer/http/books"
+	"coffer/http/screening/cases"
+	"coffer/http/screening/screener"
+	"coffer/ledgerchain"
+	"coffer/store"
+)
+
+var screeningCodes = api.Codes{
+	screener.ErrList.Code:          {Status: http.StatusUnprocessableEntity, Message: "The list is as it was, because the files were refused:"},
+	screening.ErrNoList.Code:       {Message: "No list has been imported: run coffer screening import."},
+	screening.ErrOtherImport.Code:  {Message: "The list has changed meanwhile, or the request is too old: import the files again."},
+	screening.ErrShrinks.Code:      {Message: "The list is as it was. If the files are whole, import them with --shrink:"},
+	screening.ErrTooManyLists.Code: {Message: "There are 16 lists already: add the entries to one of them."},
+	errNoVersion.Code:              {Message: "There is no such list or version: see coffer screening status."},
+	screening.ErrNoCase.Code:       {Message: "There is no such case: see coffer screening case list."},
+	screening.ErrUnfit.Code:        {Message: "The case does not take this decision now. coffer screening case show lists those that it takes."},
+	screening.ErrRevised.Code:      {Message: "Something was added to the case. Read it again, and decide anew."},
+	screening.ErrNoDraft.Code:      {Message: "The case has no report, or it is filed already."},
+	cases.ErrNotBooked.Code:        {Message: "No booked payment, transaction or entry has this id. A payout is booked when it has settled."},
+	cases.ErrNotScreened.Code:      {Message: "Nothing had screened this payment or its customers when it was booked."},
+	cases.ErrTooMuch.Code:          {Message: "The proof would have more than 1,000 entries. coffer audit export has them all."},
+	identity.ErrForbidden.Code:     {Status: http.StatusForbidden, Message: "You may not do this."},
+}
+
+func (a *area) screeningRoutes() []api.Route {
+	spec := func(summary string, rejections ...*fsm.Rejection) api.Spec {
+		return api.Spec{Summary: summary, Auth: api.Require(operator), Version: screening.Since, Rejections: rejections}
+	}
+	importing := spec("Import the files of a sanctions list", screener.ImportRejections...)
+	importing.BodyLimit = api.MaxBodyLimit
+	importing.NoDryRun = true
+	files := spec("The files of a version of a list, as a ZIP", errNoVersion)
+	files.Media = []string{zipMedia}
+	checking := spec("Match names, and store nothing", screening.ErrNoList)
+	checking.ReadOnly = true
+	testing := spec("Try rules on the payments of the past")
+	testing.ReadOnly = true
+	proving := spec("The proof of how a payment was screened", cases.ErrNotBooked, cases.ErrNotScreened, cases.ErrTooMuch, books.ErrPending)
+	proving.Follows = true
+	deciding := spec("Decide a case", screening.Decide.Rejects...)
+	deciding.Words = api.Codes{errNoReason.Code: {Status: http.StatusUnprocessableEntity, Message: "Say why, for the record: COFFER_REASON='…' coffer screening case decide …"}}
+	prover := &books.Prover{Services: a.Services}
+	return []api.Route{
+		api.Get("/screening", screeningStatus, spec("The lists, re-screening, and the rules of monitoring")),
+		api.Post("/screening/import", a.importList, importing),
+		api.Get("/screening/lists/{name}/files", a.listFiles, files),
+		api.Post("/screening/check", a.checkNames, checking),
+		api.Get("/screening/cases", a.listCases, spec("Cases, newest first")),
+		api.Get("/screening/cases/{id}", a.showCase, spec("One case", screening.ErrNoCase)),
+		api.Post("/screening/cases/{id}/decide", a.decideCase, deciding),
+		api.Post("/screening/cases/{id}/report", a.fileReport, spec("Record that the report of a case is filed", screening.FileReport.Rejects...)),
+		api.Post("/screening/rules", a.setRules, spec("Replace the rules of monitoring", screening.SetRules.Rejects...)),
+		api.Post("/screening/backtest", a.backtest, testing),
+		api.Get("/screening/proof", func(c *api.Call, in screeningProofRequest) (ledgerchain.ScreeningProof, error) {
+			return proveScreening(c, prover, in)
+		}, proving),
+	}
+}
+
+type screeningProofRequest struct {
+	Payment   string `query:"payment" validate:"required,max=100"`
+	Witnesses int    `query:"witnesses" validate:"min=0,max=16"`
+}
+
+func proveScreening(c *api.Call, prover *books.Prover, in screeningProofRequest) (proof ledgerchain.ScreeningProof, err error) {
+	var evidence cases.Evidence
+	err = c.Read(func(v *store.View) (err error) {
+		evidence, err = cases.EvidenceOf(v, in.Payment)
+		return err
+	})
+	if err != nil {
+		return proof, err
+	}
+	var receipts []string
+	for _, height := range append([]uint64{evidence.Payment}, evidence.Entries...) {
+		receipt, err := prover.Receipt(c, in.Witnesses, func(*store.View) uint64 { return height })
+		if err != nil {
+			return proof, err
+		}
+		receipts = append(receipts, string(receipt))
+	}
+	return ledgerchain.ScreeningProof{Payment: receipts[0], Customers: evidence.Customers, Entries: receipts[1:]}, nil
+}

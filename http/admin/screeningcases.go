@@ -1,0 +1,138 @@
+package admin
+
+import (
+	"cmp"
+	"fmt"
+
+	"coffer/fsm/screening"
+	"coffer/http/api"
+	"coffer/http/screening/cases"
+	"coffer/store"
+)
+
+// Case is a case with the decisions that it takes now.
+type Case struct {
+	cases.Case
+	Takes []screening.Verdict `json:"takes"`
+}
+
+func (a *area) caseOf(v *store.View, c *screening.Case) Case {
+	shown := Case{Case: cases.Show(v, a.Personal.In(v), c), Takes: []screening.Verdict{}}
+	for _, verdict := range screening.Verdicts {
+		if c.Allows(verdict) {
+			shown.Takes = append(shown.Takes, verdict)
+		}
+	}
+	return shown
+}
+
+// Cases is one page of cases.
+type Cases struct {
+	Cases []Case     `json:"cases"`
+	Next  api.Cursor `json:"next,omitzero" doc:"As after, it gives the next page"`
+}
+
+const casesPerPage = 50
+
+type casesRequest struct {
+	Status  screening.Status `query:"status" validate:"omitempty,oneof=open cleared blocked rejected released reported"`
+	Unfiled bool             `query:"unfiled" doc:"Only those whose report is a draft, oldest first"`
+	After   api.Cursor       `query:"after"`
+}
+
+func (a *area) listCases(c *api.Call, in casesRequest) (out Cases, err error) {
+	out.Cases = []Case{}
+	err = c.Read(func(v *store.View) error {
+		rows := screening.Cases(v, in.Status, in.After.Store())
+		if in.Unfiled {
+			rows = screening.Unfiled(v, in.After.Store())
+		}
+		for cursor, row := range rows {
+			if row.Sees(v, c.Actor()) && row.Status == cmp.Or(in.Status, row.Status) {
+				out.Cases = append(out.Cases, a.caseOf(v, &row))
+			}
+			if len(out.Cases) == casesPerPage {
+				out.Next = api.Cursor(append(store.Cursor(nil), cursor...))
+				break
+			}
+		}
+		return nil
+	})
+	return out, err
+}
+
+type caseID struct {
+	ID string `path:"id" validate:"required,max=100"`
+}
+
+func (a *area) showCase(c *api.Call, in caseID) (out Case, err error) {
+	err = c.Read(func(v *store.View) error {
+		row, found := screening.CaseOf(v, store.ID(in.ID))
+		if !found || !row.Sees(v, c.Actor()) {
+			return screening.ErrNoCase
+		}
+		out = a.caseOf(v, &row)
+		return nil
+	})
+	return out, err
+}
+
+// changed shows a case as its command has left it.
+func (a *area) changed(c *api.Call, row *screening.Case) (out Case, err error) {
+	err = c.Read(func(v *store.View) error {
+		out = a.caseOf(v, row)
+		return nil
+	})
+	return out, err
+}
+
+// CaseDecision decides a case. Its reason is that of the request.
+type CaseDecision struct {
+	Decision screening.Verdict `json:"decision" validate:"required,oneof=clear block reject release report"`
+	Revision int64             `json:"revision,omitzero" validate:"min=0" doc:"Of the case as it was read. Default: the newest"`
+}
+
+type decideRequest struct {
+	caseID
+	CaseDecision
+}
+
+func (a *area) decideCase(c *api.Call, in decideRequest) (Case, error) {
+	now, err := a.showCase(c, in.caseID)
+	if err != nil {
+		return Case{}, err
+	}
+	decision := screening.Decision{Case: now.ID, Revision: cmp.Or(uint64(in.Revision), now.Revision), Verdict: in.Decision}
+	decided, err := screening.Decide.Submit(c, a.Proposer, decision)
+	if err != nil {
+		return Case{}, err
+	}
+	return a.changed(c, &decided)
+}
+
+// describeDecision names no subject, since any operator reads it.
+func describeDecision(d screening.Decision) string {
+	return fmt.Sprintf("decide %s on the case %s", d.Verdict, d.Case)
+}
+
+// CaseReport says that the report of a case has gone to its authority.
+type CaseReport struct {
+	Reference string `json:"reference" validate:"required,max=200" doc:"The authority's number"`
+}
+
+type reportFiling struct {
+	caseID
+	CaseReport
+}
+
+func (a *area) fileReport(c *api.Call, in reportFiling) (Case, error) {
+	key, err := a.Personal.Of(c, "")
+	if err != nil {
+		return Case{}, err
+	}
+	filed, err := screening.FileReport.Submit(c, a.Proposer, screening.Filing{Case: store.ID(in.ID), Reference: key.Seal(in.Reference)})
+	if err != nil {
+		return Case{}, err
+	}
+	return a.changed(c, &filed)
+}

@@ -1,0 +1,131 @@
+package command
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+
+	"coffer/fsm/screening"
+	"coffer/http/admin"
+	"coffer/node/display"
+	"coffer/node/exit"
+	"coffer/node/operator"
+)
+
+type screeningCommand struct {
+	running
+	Import   screeningImportCommand `cmd:"" help:"Import a sanctions list. The first one switches screening on. A damaged file changes nothing, and neither does importing the same files again."`
+	Status   screeningStatusCommand `cmd:"" help:"Show the lists, how far re-screening has come, and the rules of monitoring."`
+	Check    screeningCheckCommand  `cmd:"" help:"Match the names in a file against the lists, and store nothing."`
+	Files    screeningFilesCommand  `cmd:"" help:"Save the files of a version of a list as a ZIP."`
+	Case     caseCommand            `cmd:"" help:"List, show and decide cases."`
+	Rules    rulesCommand           `cmd:"" help:"Set the rules of transaction monitoring."`
+	Backtest backtestCommand        `cmd:"" help:"Show which alerts rules would have raised in the past, and change nothing."`
+	Proof    screeningProofCommand  `cmd:"" help:"Print the proof of how a payment was screened, for coffer verify screening."`
+}
+
+// jsonLines is the flag of the commands that print one object on a line.
+type jsonLines struct {
+	JSON bool `name:"json" help:"Print JSON, one object on a line."`
+}
+
+type screeningImportCommand struct {
+	jsonLines
+	Files  []string `arg:"" name:"file" type:"existingfile" help:"OFAC's CSV files, the XML of the UN, the EU or the UK, or a CSV with the header id,type,name,birth,identifier. They may be gzipped."`
+	List   string   `placeholder:"NAME" help:"Name of the list. Default: ofac-sdn, ofac-non-sdn, un, eu, uk or own, by the content."`
+	Effect string   `placeholder:"EFFECT" help:"stop, or review for a list that only opens cases. Default: the one that the list has, or stop."`
+	Shrink bool     `help:"Accept that the list loses more than 5 % of its entries or aliases."`
+}
+
+func (i *screeningImportCommand) Run(ctx context.Context, s *screeningCommand) error {
+	done, err := s.operator().ImportList(ctx, admin.ListImport{List: i.List, Effect: screening.Effect(i.Effect), Shrink: i.Shrink}, i.Files...)
+	switch {
+	case err != nil:
+		return err
+	case i.JSON:
+		return operator.PrintLine(os.Stdout, done)
+	case done.Unchanged:
+		fmt.Printf("%s has these files already, as version %d\n", done.List, done.Version)
+		return nil
+	}
+	fmt.Printf("%s version %d, set %d, effect %s: %d entries, %d added, %d changed, %d removed\n",
+		done.List, done.Version, done.Set, done.Effect, done.Entries, done.Added, done.Changed, done.Removed)
+	if done.Skipped > 0 {
+		fmt.Printf("aliases and remarks of entries that the list lacks: %d\n", done.Skipped)
+	}
+	return nil
+}
+
+type screeningStatusCommand struct{ jsonLines }
+
+func (c *screeningStatusCommand) Run(ctx context.Context, s *screeningCommand) error {
+	status, err := s.operator().ScreeningStatus(ctx)
+	switch {
+	case err != nil:
+		return err
+	case c.JSON:
+		return operator.PrintLine(os.Stdout, status)
+	}
+	return operator.PrintScreeningStatus(os.Stdout, &status)
+}
+
+type screeningCheckCommand struct {
+	jsonLines
+	Names     *os.File `required:"" placeholder:"FILE" help:"File with tabs and a header, or - for standard input. Its columns name, type and birth are read."`
+	Threshold *int64   `placeholder:"SCORE" help:"Score from which a name is a hit, from 50 to 100. Default: COFFER_SCREENING_THRESHOLD."`
+}
+
+// Help lists the exit codes.
+func (screeningCheckCommand) Help() string {
+	return "It exits with 0 despite hits, with 1 if there is no list, and with 2 if a line is invalid."
+}
+
+func (c *screeningCheckCommand) Run(ctx context.Context, s *screeningCommand) error {
+	var threshold int64
+	if c.Threshold != nil {
+		threshold = *c.Threshold
+		if threshold < 50 || threshold > 100 {
+			return exit.Usage{Err: errors.New("--threshold must be from 50 to 100")}
+		}
+	}
+	return s.operator().CheckNames(ctx, c.Names, threshold, func(name *operator.CheckedName) error {
+		if c.JSON {
+			return operator.PrintLine(os.Stdout, name)
+		}
+		_, err := fmt.Println(name)
+		return err
+	})
+}
+
+type screeningFilesCommand struct {
+	List    string `arg:"" help:"Name of the list."`
+	File    string `arg:"" help:"A new ZIP file. Its files, one after the other, have the SHA-256 that a proof names."`
+	Version uint64 `placeholder:"N" help:"Default: the newest."`
+}
+
+func (c *screeningFilesCommand) Run(ctx context.Context, s *screeningCommand) error {
+	packed, err := s.operator().ListFiles(ctx, c.List, c.Version)
+	if err != nil {
+		return err
+	}
+	file, err := os.OpenFile(c.File, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if err != nil {
+		return exit.Usage{Err: err}
+	}
+	_, err = file.Write(packed)
+	return errors.Join(err, file.Close())
+}
+
+type screeningProofCommand struct {
+	Payment   string `arg:"" help:"Id of a settled payout, a deposit, a transaction or an entry of the hash chain."`
+	Witnesses int    `placeholder:"N" help:"Wait until this many witnesses have cosigned the checkpoint."`
+}
+
+func (c *screeningProofCommand) Run(ctx context.Context, s *screeningCommand) error {
+	proof, err := s.operator().ScreeningProof(ctx, c.Payment, c.Witnesses)
+	if err != nil {
+		return err
+	}
+	return display.PrintJSON(os.Stdout, proof)
+}

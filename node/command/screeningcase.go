@@ -1,0 +1,126 @@
+package command
+
+import (
+	"context"
+	"fmt"
+	"os"
+
+	"coffer/fsm/screening"
+	"coffer/http/admin"
+	"coffer/node/operator"
+)
+
+type caseCommand struct {
+	List   caseListCommand   `cmd:"" help:"List cases, newest first."`
+	Show   caseShowCommand   `cmd:"" help:"Show a case with both sides of each hit."`
+	Decide caseDecideCommand `cmd:"" help:"Decide a case. COFFER_REASON must say why. In production another operator has to approve."`
+	Filed  caseFiledCommand  `cmd:"" help:"Record that the report of a case has gone to its authority."`
+}
+
+type caseListCommand struct {
+	jsonLines
+	Status  string `placeholder:"STATUS" help:"Only cases that are open, cleared, blocked, rejected, released or reported."`
+	Unfiled bool   `help:"Only cases whose report is not filed yet, oldest first."`
+}
+
+func (c *caseListCommand) Run(ctx context.Context, s *screeningCommand) error {
+	if !c.JSON {
+		return s.operator().ShowCases(ctx, c.Status, c.Unfiled, os.Stdout)
+	}
+	return s.operator().EachCase(ctx, c.Status, c.Unfiled, func(each *admin.Case) error { return operator.PrintLine(os.Stdout, each) })
+}
+
+// oneCase is what the commands about one case take.
+type oneCase struct {
+	jsonLines
+	ID string `arg:"" help:"Id of the case, as coffer screening case list shows it."`
+}
+
+func (o *oneCase) print(c admin.Case, err error) error {
+	switch {
+	case err != nil:
+		return err
+	case o.JSON:
+		return operator.PrintLine(os.Stdout, c)
+	}
+	return operator.PrintCase(os.Stdout, &c)
+}
+
+type caseShowCommand struct{ oneCase }
+
+func (c *caseShowCommand) Run(ctx context.Context, s *screeningCommand) error {
+	return c.print(s.operator().Case(ctx, c.ID))
+}
+
+type caseDecideCommand struct {
+	oneCase
+	Decision string `arg:"" enum:"clear,block,reject,release,report" help:"clear, block, reject, release or report."`
+	Revision int64  `placeholder:"N" help:"Refuse the decision if something was added to the case after this revision."`
+}
+
+func (c *caseDecideCommand) Run(ctx context.Context, s *screeningCommand) error {
+	return c.print(s.operator().DecideCase(ctx, c.ID, admin.CaseDecision{Decision: screening.Verdict(c.Decision), Revision: c.Revision}))
+}
+
+type caseFiledCommand struct {
+	oneCase
+	Reference string `arg:"" help:"The authority's number for the report."`
+}
+
+func (c *caseFiledCommand) Run(ctx context.Context, s *screeningCommand) error {
+	return c.print(s.operator().FileReport(ctx, c.ID, c.Reference))
+}
+
+type rulesCommand struct {
+	Set rulesSetCommand `cmd:"" help:"Replace all rules, for the payments from now on. An empty array switches monitoring off."`
+}
+
+// rulesFile is what the commands about rules take.
+type rulesFile struct {
+	jsonLines
+	File string `arg:"" type:"existingfile" help:"A JSON array of the rules large, structuring, pass_through, fan and dormant."`
+}
+
+type rulesSetCommand struct{ rulesFile }
+
+func (c *rulesSetCommand) Run(ctx context.Context, s *screeningCommand) error {
+	rules, err := operator.ReadRules(c.File)
+	if err != nil {
+		return err
+	}
+	set, err := s.operator().SetRules(ctx, rules)
+	switch {
+	case err != nil:
+		return err
+	case c.JSON:
+		return operator.PrintLine(os.Stdout, set)
+	}
+	fmt.Printf("version %d of the rules counts; rules: %d\n", set.Version, len(set.Rules))
+	return nil
+}
+
+type backtestCommand struct {
+	rulesFile
+	From string `placeholder:"DATE" help:"First day of booking, such as 2026-01-01. Default: the beginning."`
+	To   string `placeholder:"DATE" help:"Last day of booking. Default: today."`
+}
+
+func (c *backtestCommand) Run(ctx context.Context, s *screeningCommand) error {
+	rules, err := operator.ReadRules(c.File)
+	if err != nil {
+		return err
+	}
+	done, err := s.operator().Backtest(ctx, admin.Backtest{Rules: rules, From: c.From, To: c.To})
+	if err != nil {
+		return err
+	}
+	if !c.JSON {
+		return operator.PrintBacktest(os.Stdout, done.Results)
+	}
+	for _, result := range done.Results {
+		if err := operator.PrintLine(os.Stdout, result); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,83 @@
+package operator
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+
+	"coffer/http/admin"
+	"coffer/http/rail/statement"
+	"coffer/http/screening/cases"
+	"coffer/node/exit"
+)
+
+// ReadRules reads a file with a JSON array of rules, in whichever encoding an editor has saved it.
+func ReadRules(path string) (admin.Rules, error) {
+	const mostBytes = 1 << 20
+	file, err := os.Open(path)
+	if err != nil {
+		return admin.Rules{}, exit.Usage{Err: err}
+	}
+	var text bytes.Buffer
+	err = statement.EachLine(io.LimitReader(file, mostBytes), func(_ int, line string) error {
+		text.WriteString(line + "\n")
+		return nil
+	})
+	err = errors.Join(err, file.Close())
+	var rules admin.Rules
+	if err == nil {
+		rules.Rules, err = decodeRules(&text)
+	}
+	if err != nil {
+		return rules, exit.Usage{Err: fmt.Errorf(`%s must hold an array like [{"rule":"large","currency":"EUR","amount":1000000}], with amounts in minor units: %w`, path, err)}
+	}
+	return rules, nil
+}
+
+func decodeRules(text io.Reader) (rules []cases.Rule, err error) {
+	decoder := json.NewDecoder(text)
+	decoder.DisallowUnknownFields()
+	if err := decoder.Decode(&rules); err != nil {
+		return nil, err
+	}
+	if _, err := decoder.Token(); rules == nil || !errors.Is(err, io.EOF) {
+		return nil, errors.New("it has something else")
+	}
+	return rules, nil
+}
+
+// SetRules replaces all rules of monitoring.
+func (o *Operator) SetRules(ctx context.Context, rules admin.Rules) (set admin.Monitoring, err error) {
+	err = o.Call(ctx, http.MethodPost, screeningPath+"/rules", rules, &set)
+	return set, err
+}
+
+// Backtest tries rules on the payments of the past.
+func (o *Operator) Backtest(ctx context.Context, test admin.Backtest) (done admin.Backtested, err error) {
+	err = o.callPatiently(ctx, screeningPath+"/backtest", test, &done)
+	return done, err
+}
+
+// PrintBacktest writes the results as a table.
+func PrintBacktest(out io.Writer, results []admin.RuleResult) error {
+	rows := []string{"RULE\tTRANSACTIONS\tALERTS\tCUSTOMERS"}
+	for _, r := range results {
+		rows = append(rows, fmt.Sprintf("%s\t%d\t%d\t%d", ruleText(&r.Rule), r.Transactions, r.Alerts, r.Customers))
+	}
+	return printTable(out, rows)
+}
+
+func ruleText(r *cases.Rule) string {
+	number := func(name string, value int64) string {
+		if value == 0 {
+			return ""
+		}
+		return fmt.Sprintf("%s=%d", name, value)
+	}
+	return joinKnown(" ", r.Name, r.Currency, number("amount", int64(r.Amount)), number("count", r.Count), number("hours", r.Hours), number("days", r.Days))
+}

@@ -1,0 +1,129 @@
+package operator
+
+import (
+	"bytes"
+	"compress/gzip"
+	"context"
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"os"
+	"path/filepath"
+	"strconv"
+
+	"coffer/http/admin"
+	"coffer/http/api"
+	"coffer/http/screening/list"
+	"coffer/http/screening/screener"
+	"coffer/ledgerchain"
+	"coffer/node/exit"
+)
+
+const screeningPath = "/admin/v1/screening"
+
+// callPatiently is Call for a request that may take minutes.
+func (o *Operator) callPatiently(ctx context.Context, path string, in, out any) error {
+	caller := o.caller()
+	caller.Client = o.streaming
+	return caller.Call(ctx, http.MethodPost, path, in, out)
+}
+
+// ImportList sends the files of one list. The request needs no Files.
+func (o *Operator) ImportList(ctx context.Context, request admin.ListImport, paths ...string) (done screener.Imported, err error) {
+	const envelope = 4096 // bytes for the names and the other members
+	size := envelope
+	for _, path := range paths {
+		packed, err := readPacked(path)
+		if err != nil {
+			return done, exit.Usage{Err: err}
+		}
+		content := base64.StdEncoding.EncodeToString(packed)
+		request.Files = append(request.Files, admin.ListFile{Name: filepath.Base(path), Content: content})
+		size += len(content)
+	}
+	if size > api.MaxBodyLimit {
+		return done, exit.Usage{Err: fmt.Errorf("the files of a list may have %d MiB with gzip", api.MaxBodyLimit/4*3>>20)}
+	}
+	err = o.callPatiently(ctx, screeningPath+"/import", request, &done)
+	return done, err
+}
+
+// readPacked returns a file with gzip, whether it has that already or not.
+func readPacked(path string) ([]byte, error) {
+	file, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	content, err := io.ReadAll(io.LimitReader(file, list.MaxBytes+1))
+	err = errors.Join(err, file.Close())
+	if len(content) > list.MaxBytes {
+		err = fmt.Errorf("%s: a list may have %d MiB", path, list.MaxBytes>>20)
+	}
+	if err != nil || bytes.HasPrefix(content, []byte{0x1f, 0x8b}) {
+		return content, err
+	}
+	var packed bytes.Buffer
+	w := gzip.NewWriter(&packed)
+	_, err = w.Write(content)
+	err = errors.Join(err, w.Close())
+	return packed.Bytes(), err
+}
+
+// ListFiles returns the files of a version of a list as a ZIP. The version 0 is the newest.
+func (o *Operator) ListFiles(ctx context.Context, name string, version uint64) ([]byte, error) {
+	path := fmt.Sprintf("%s/lists/%s/files?version=%d", screeningPath, url.PathEscape(name), version)
+	response, err := o.stream(ctx, http.MethodGet, path, nil)
+	if err != nil {
+		return nil, err
+	}
+	packed, err := io.ReadAll(response.Body)
+	return packed, errors.Join(err, response.Body.Close())
+}
+
+// ScreeningStatus returns where screening and monitoring stand.
+func (o *Operator) ScreeningStatus(ctx context.Context) (s admin.ScreeningStatus, err error) {
+	err = o.Call(ctx, http.MethodGet, screeningPath, nil, &s)
+	return s, err
+}
+
+// PrintScreeningStatus writes the status for people.
+func PrintScreeningStatus(out io.Writer, s *admin.ScreeningStatus) error {
+	rows := []string{"Screening is off until a list is imported."}
+	if s.Set != 0 {
+		rows = []string{fmt.Sprintf("Set %d, threshold %d.", s.Set, s.Threshold), "LIST\tVERSION\tEFFECT\tENTRIES\tALIASES\tIMPORTED\tCHANGED"}
+	}
+	for _, l := range s.Lists {
+		rows = append(rows, fmt.Sprintf("%s\t%d\t%s\t%d\t%d\t%s\t%s", l.List, l.Version, l.Effect, l.Entries, l.Aliases, l.ImportedAt.Store(), l.ChangedAt.Store()))
+	}
+	if r := s.Rescreened; r != nil {
+		rows = append(rows, fmt.Sprintf("All customers were screened under set %d at %s: %d checked, %d with new hits.", r.Set, r.EndedAt.Store(), r.Checked, r.Hits))
+	}
+	if r := s.Rescreening; r != nil {
+		rows = append(rows, fmt.Sprintf("They are being screened under set %d: %d checked so far, %d with new hits.", r.Set, r.Checked, r.Hits))
+	}
+	if m := s.Monitoring; m != nil {
+		rows = append(rows, fmt.Sprintf("Monitoring has version %d of its rules, and is %d entries behind.", m.Version, m.Behind))
+		for _, rule := range m.Rules {
+			rows = append(rows, "  "+ruleText(&rule))
+		}
+	}
+	return printTable(out, rows)
+}
+
+// ScreeningProof returns the proof of how a payment was screened.
+func (o *Operator) ScreeningProof(ctx context.Context, payment string, witnesses int) (proof ledgerchain.ScreeningProof, err error) {
+	query := url.Values{"payment": {payment}, "witnesses": {strconv.Itoa(witnesses)}}
+	err = o.Call(ctx, http.MethodGet, screeningPath+"/proof?"+query.Encode(), nil, &proof)
+	return proof, err
+}
+
+// PrintLine writes a value as one line of JSON.
+func PrintLine(out io.Writer, value any) error {
+	lines := json.NewEncoder(out)
+	lines.SetEscapeHTML(false)
+	return lines.Encode(value)
+}

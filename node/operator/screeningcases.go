@@ -1,0 +1,143 @@
+package operator
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"strconv"
+	"strings"
+
+	"coffer/http/admin"
+	"coffer/http/screening/list"
+	"coffer/http/screening/screener"
+	"coffer/node/display"
+)
+
+func casePath(id string) string { return screeningPath + "/cases/" + url.PathEscape(id) }
+
+// EachCase visits the cases in a state, or all for "". With unfiled it visits those whose report is a draft.
+func (o *Operator) EachCase(ctx context.Context, status string, unfiled bool, visit func(*admin.Case) error) error {
+	query := url.Values{"unfiled": {strconv.FormatBool(unfiled)}}
+	if status != "" {
+		query.Set("status", status)
+	}
+	for {
+		var page admin.Cases
+		if err := o.Call(ctx, http.MethodGet, screeningPath+"/cases?"+query.Encode(), nil, &page); err != nil {
+			return err
+		}
+		for i := range page.Cases {
+			if err := visit(&page.Cases[i]); err != nil {
+				return err
+			}
+		}
+		if page.Next.IsZero() {
+			return nil
+		}
+		query.Set("after", page.Next.Store().String())
+	}
+}
+
+// ShowCases prints a table of the cases that EachCase visits.
+func (o *Operator) ShowCases(ctx context.Context, status string, unfiled bool, out io.Writer) error {
+	rows := []string{"ID\tSTATUS\tKIND\tTENANT\tSUBJECT\tOPENED\tFOUND"}
+	err := o.EachCase(ctx, status, unfiled, func(c *admin.Case) error {
+		rows = append(rows, fmt.Sprintf("%s\t%s\t%s\t%s\t%s\t%s\t%s", c.ID, c.Status, c.Kind, c.Tenant, c.Subject, c.OpenedAt.Store(), firstFound(c)))
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	return printTable(out, rows)
+}
+
+func firstFound(c *admin.Case) string {
+	switch {
+	case len(c.Hits) > 0:
+		return hitText(&c.Hits[0].Hit)
+	case len(c.Alerts) > 0:
+		return ruleText(&c.Alerts[0].Rule)
+	}
+	return "-"
+}
+
+// Case returns one case.
+func (o *Operator) Case(ctx context.Context, id string) (c admin.Case, err error) {
+	err = o.Call(ctx, http.MethodGet, casePath(id), nil, &c)
+	return c, err
+}
+
+// DecideCase gives the operator's Reason as that of the decision.
+func (o *Operator) DecideCase(ctx context.Context, id string, d admin.CaseDecision) (c admin.Case, err error) {
+	err = o.Call(ctx, http.MethodPost, casePath(id)+"/decide", d, &c)
+	return c, err
+}
+
+// FileReport records that the report of a case has gone to its authority.
+func (o *Operator) FileReport(ctx context.Context, id, reference string) (c admin.Case, err error) {
+	err = o.Call(ctx, http.MethodPost, casePath(id)+"/report", admin.CaseReport{Reference: reference}, &c)
+	return c, err
+}
+
+// PrintCase writes a case for people, with both sides of each hit.
+func PrintCase(out io.Writer, c *admin.Case) error {
+	lines := []string{fmt.Sprintf("%s is %s: %s %s of %s, opened at %s, revision %d", c.ID, c.Status, c.Kind, c.Subject, c.Tenant, c.OpenedAt.Store(), c.Revision)}
+	for i := range c.Hits {
+		lines = append(lines, findingLines(&c.Hits[i])...)
+	}
+	for _, a := range c.Alerts {
+		lines = append(lines, fmt.Sprintf("alert: %s, on %s", ruleText(&a.Rule), strings.Join(a.Transactions, " ")))
+	}
+	if len(c.Booked) > 0 {
+		lines = append(lines, fmt.Sprintf("booked in spite of the case, at the heights %v", c.Booked))
+	}
+	if c.Omitted > 0 {
+		lines = append(lines, fmt.Sprintf("further alerts or bookings: %d", c.Omitted))
+	}
+	if c.Overtaken {
+		lines = append(lines, "the bank or the blockchain has ended the payment in spite of the case")
+	}
+	for _, d := range c.Decisions {
+		lines = append(lines, fmt.Sprintf("decision: %s at %s by %s: %s", d.Decision, d.At.Store(), joinKnown(" and ", d.By, d.Second), d.Reason))
+	}
+	if r := c.Report; r != nil {
+		lines = append(lines, joinKnown(", ", "report: "+string(r.ID), string(r.Status), "due at "+r.DueAt.Store().String(), r.Reference))
+	}
+	if len(c.Takes) > 0 {
+		lines = append(lines, "takes: "+strings.Trim(fmt.Sprint(c.Takes), "[]"))
+	}
+	for i := range lines {
+		lines[i] = display.Printable(lines[i])
+	}
+	_, err := fmt.Fprintln(out, strings.Join(lines, "\n"))
+	return err
+}
+
+func findingLines(f *screener.Finding) []string {
+	ours, theirs := &f.Checked, &f.Listed
+	return []string{
+		"hit: " + hitText(&f.Hit),
+		"  checked: " + joinKnown("; ", ours.Field, ours.Name, ours.Birth, identifierText(ours.Identifiers)),
+		"  listed:  " + joinKnown("; ", string(theirs.Type), strings.Join(theirs.Names, " / "), strings.Join(theirs.Births, " / "), identifierText(theirs.Identifiers)),
+	}
+}
+
+func identifierText(all []list.Identifier) string {
+	var texts []string
+	for _, id := range all {
+		texts = append(texts, id.Text)
+	}
+	return strings.Join(texts, " / ")
+}
+
+func joinKnown(separator string, texts ...string) string {
+	var known []string
+	for _, text := range texts {
+		if text != "" {
+			known = append(known, text)
+		}
+	}
+	return strings.Join(known, separator)
+}

@@ -1,0 +1,147 @@
+package audit
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/go-json-experiment/json"
+
+	"coffer/ledgerchain"
+)
+
+// screeningCheck is what the checks of a proof of screening hand on to each other.
+type screeningCheck struct {
+	proof    ledgerchain.ScreeningProof
+	receipts []receiptCheck // the payment's comes first
+	events   []screeningEvent
+	screened []Screened
+}
+
+// VerifyScreening checks a proof of screening. Only a report that is OK says how the payment and its customers were screened.
+func VerifyScreening(policy *Policy, path string) *Report {
+	var r Report
+	var c screeningCheck
+	r.run([]step{
+		{"proof", func() (string, *Finding) { return "well-formed", c.read(path) }},
+		{"checkpoint", func() (string, *Finding) {
+			for i := range slices.Backward(c.receipts) { // The report keeps the signers of the last.
+				tree, wrong := policy.accept(&r, path, c.receipts[i].Checkpoint)
+				if wrong != nil {
+					return "", wrong
+				}
+				c.receipts[i].tree = tree
+			}
+			return r.signers(), c.checkOneLedger()
+		}},
+		{"inclusion", c.each((*receiptCheck).checkInclusion, "are in the ledger")},
+		{"content", c.each((*receiptCheck).checkContent, "match their commitments")},
+		{"screening", c.checkScreening},
+	})
+	if r.OK {
+		r.Entry = c.receipts[0].proven()
+		r.Screened = c.screened
+	}
+	return &r
+}
+
+func (c *screeningCheck) read(path string) *Finding {
+	text, wrong := readGiven(path)
+	if wrong != nil {
+		return wrong
+	}
+	if err := c.parse(text); err != nil {
+		return damaged(path, err).advise(adviceOnKind(text))
+	}
+	return nil
+}
+
+// parse refuses unknown and repeated members, so the file shows nothing that is not proven.
+func (c *screeningCheck) parse(text []byte) error {
+	if err := json.Unmarshal(bytes.TrimPrefix(text, []byte("\uFEFF")), &c.proof, json.RejectUnknownMembers(true)); err != nil {
+		return err
+	}
+	for _, receipt := range append([]string{c.proof.Payment}, c.proof.Entries...) {
+		var parsed receiptCheck
+		if err := parsed.parse([]byte(receipt)); err != nil {
+			return err
+		}
+		c.receipts = append(c.receipts, parsed)
+	}
+	return nil
+}
+
+// checkOneLedger keeps the entries of another ledger or another epoch out, which one policy may trust as well.
+func (c *screeningCheck) checkOneLedger() *Finding {
+	origin := c.receipts[0].tree.Origin
+	for i := range c.receipts {
+		if other := c.receipts[i].tree.Origin; other != origin {
+			return found(ExitSignature, "other_origin", origin, other).at(c.receipts[i].Index)
+		}
+	}
+	return nil
+}
+
+func (c *screeningCheck) each(check func(*receiptCheck) (string, *Finding), claim string) func() (string, *Finding) {
+	return func() (string, *Finding) {
+		for i := range c.receipts {
+			if _, wrong := check(&c.receipts[i]); wrong != nil {
+				return "", wrong
+			}
+		}
+		return fmt.Sprintf("%d entries %s", len(c.receipts), claim), nil
+	}
+}
+
+// readEvents looks at the module too: users can write entries of any kind, but of no module of their choice.
+func (c *screeningCheck) readEvents() *Finding {
+	paid := c.receipts[0].Index
+	for _, receipt := range c.receipts[1:] {
+		var payload struct {
+			Module  string         `json:"module"`
+			Private screeningEvent `json:"private"`
+		}
+		err := json.Unmarshal(ledgerchain.Row{Opening: receipt.Opening}.Payload(), &payload)
+		if err != nil || receipt.entry.Kind != ledgerchain.KindScreening || payload.Module != "audit" {
+			return found(ExitAccounts, "not_a_screening", "an entry of screening with its content", receipt.entry.Kind).at(receipt.Index)
+		}
+		if receipt.Index >= paid {
+			return found(ExitAccounts, "after_the_payment", fmt.Sprintf("an entry before %d", paid), receipt.Index).at(receipt.Index)
+		}
+		payload.Private.index = receipt.Index
+		c.events = append(c.events, payload.Private)
+	}
+	slices.SortFunc(c.events, func(a, b screeningEvent) int { return cmp.Compare(a.index, b.index) })
+	return nil
+}
+
+func (c *screeningCheck) checkScreening() (string, *Finding) {
+	if wrong := c.readEvents(); wrong != nil {
+		return "", wrong
+	}
+	var payload struct {
+		Private struct {
+			Check screeningEvent `json:"check"`
+		} `json:"private"`
+	}
+	payment := &c.receipts[0]
+	if err := json.Unmarshal(ledgerchain.Row{Opening: payment.Opening}.Payload(), &payload); err != nil {
+		return "", found(ExitAccounts, "not_a_payment", "an entry with its content", payment.entry.Kind).at(payment.Index)
+	}
+	c.screened = []Screened{ofPayment(c.events, &payload.Private.Check)}
+	for _, customer := range c.proof.Customers {
+		c.screened = append(c.screened, ofCustomer(c.events, customer))
+	}
+	for i := range c.screened {
+		s := &c.screened[i]
+		s.Lists = listsOf(c.events, s.Set)
+		if s.Set != 0 && len(s.Lists) == 0 {
+			return "", found(ExitAccounts, "import_missing", fmt.Sprintf("the import that has begun set %d", s.Set), "none").at(payment.Index)
+		}
+	}
+	if len(c.events) == 0 {
+		return "", found(ExitAccounts, "not_screened", "an entry of screening", "none").at(payment.Index)
+	}
+	return "all lie before the payment", nil
+}
