@@ -90,7 +90,7 @@ func setRules(ctx *fsm.Context, in Rules) (Rules, error) {
 type Raised struct {
 	Rule         Rule     `cbor:"1,keyasint"`
 	Version      uint64   `cbor:"2,keyasint"` // of the rules
-	Customer     Ref      `cbor:"3,keyasint"` // a user, or a party
+	Customer     Ref      `cbor:"3,keyasint"` // a user, a party, or a ledger's account without one
 	Transactions []string `cbor:"4,keyasint"` // the one on which it has fired comes last
 }
 
@@ -111,23 +111,35 @@ func recordAlerts(ctx *fsm.Context, in Alerts) (fsm.Nothing, error) {
 	switch {
 	case ctx.Actor.Kind != fsm.Node:
 		return fsm.Nothing{}, fsm.ErrNotPermitted
-	case m.Version == 0 || in.From != m.Height || in.To > ledger.Size(ctx):
+	case m.Version == 0 || in.From != m.Height || in.To < in.From || in.To > ledger.Size(ctx):
 		return fsm.Nothing{}, ErrOutdated
 	}
+	var customers []Ref
+	alertsOf := map[store.ID][]Raised{}
 	for _, raised := range in.Raised {
-		c, open := openAlerts.Get(ctx, raised.Customer.ID)
-		if !open {
-			c = newCase(ctx, raised.Customer)
-			c.Subject.Kind = Alert
+		id := raised.Customer.ID
+		if alertsOf[id] == nil {
+			customers = append(customers, raised.Customer)
 		}
-		if len(c.Alerts) < mostKept {
-			c.Alerts = append(slices.Clip(c.Alerts), raised)
-		} else {
-			c.Omitted++
-		}
-		c.revise(ctx)
+		alertsOf[id] = append(alertsOf[id], raised)
+	}
+	for _, customer := range customers {
+		addAlerts(ctx, customer, alertsOf[customer.ID])
 	}
 	m.Height = in.To
 	monitors.Put(ctx, m)
 	return fsm.Nothing{}, nil
+}
+
+// addAlerts stores a case once, however many alerts it gets.
+func addAlerts(ctx *fsm.Context, customer Ref, alerts []Raised) {
+	c, open := openAlerts.Get(ctx, customer.ID)
+	if !open {
+		c = newCase(ctx, customer)
+		c.Subject.Kind = Alert
+	}
+	kept := min(len(alerts), mostKept-len(c.Alerts))
+	c.Alerts = slices.Concat(c.Alerts, alerts[:kept])
+	c.Omitted += int64(len(alerts) - kept)
+	c.revise(ctx)
 }

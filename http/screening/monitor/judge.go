@@ -1,0 +1,121 @@
+package monitor
+
+import (
+	"slices"
+
+	"coffer/fsm/ledger"
+	"coffer/fsm/screening"
+	"coffer/store"
+)
+
+// Limits of alerts. Together they let those of a step fit into one command.
+const (
+	// MaxTransactions is how many transactions an alert names: the latest of those that it is about.
+	MaxTransactions = 20
+	// MaxAlerts is how many alerts one entry raises. Earlier rules come first.
+	MaxAlerts = 1000
+	// Enough is the number of alerts from which a step judges no further entry.
+	Enough = 128
+)
+
+// stepWork ends a step after the entry with which so many entries and legs are read. That takes some 20 ms.
+const stepWork = 16 << 10
+
+// Judge applies one version of the rules to the entries of the chain, in order. It is not safe for concurrent
+// use, and of no further use once a step has failed for lack of the archive.
+type Judge struct {
+	rules   screening.Rules
+	height  uint64
+	windows windows
+	seen    map[store.ID]struct{} // for fan
+}
+
+// NewJudge returns a judge of the entries above a height. The rules must have passed Check.
+func NewJudge(rules screening.Rules, height uint64) *Judge {
+	j := &Judge{rules: rules, height: height, windows: windows{most: maxWeight, kept: map[key]window{}}, seen: map[store.ID]struct{}{}}
+	for _, r := range rules.Rules {
+		j.windows.hours = max(j.windows.hours, r.Hours)
+	}
+	return j
+}
+
+// Height is that of the last entry that was judged.
+func (j *Judge) Height() uint64 { return j.height }
+
+// Version is that of its rules.
+func (j *Judge) Version() uint64 { return j.rules.Version }
+
+// Step judges some more entries, up to a height at most, and appends their alerts to raised. It is short enough for one view.
+func (j *Judge) Step(v *store.View, through uint64, raised []screening.Raised) []screening.Raised {
+	r := newReader(v)
+	if len(j.rules.Rules) == 0 {
+		j.height = max(j.height, through)
+	}
+	for j.height < through && r.work < stepWork && len(raised) < Enough {
+		for _, a := range j.next(r).alerts {
+			raised = append(raised, j.raise(r, &a))
+		}
+	}
+	return raised
+}
+
+// judged is what the rules make of one entry.
+type judged struct {
+	currencies []string // of its payments
+	alerts     []alert
+}
+
+// alert is one firing. Its payments are good until the next entry is judged.
+type alert struct {
+	rule     int
+	customer *customer
+	payments []*payment
+}
+
+func (j *Judge) next(r *reader) (out judged) {
+	f := r.entry(j.height + 1)
+	for _, c := range r.customersIn(&f) {
+		p := r.paymentOf(&f, c)
+		if p.amount != 0 && !slices.Contains(out.currencies, p.currency) {
+			out.currencies = append(out.currencies, p.currency)
+		}
+		needsWindow := slices.ContainsFunc(j.rules.Rules, func(rule screening.Rule) bool { return rule.Hours != 0 && concerns(&rule, &p) })
+		window := j.windows.follow(r, &f, c, &p, needsWindow)
+		for i := range j.rules.Rules {
+			if found := j.find(r, &j.rules.Rules[i], &f, c, &p, window); len(found) > 0 {
+				out.alerts = append(out.alerts, alert{rule: i, customer: c, payments: slices.Clone(found[max(0, len(found)-MaxTransactions):])})
+			}
+		}
+	}
+	slices.SortStableFunc(out.alerts, func(a, b alert) int { return a.rule - b.rule })
+	out.alerts = out.alerts[:min(len(out.alerts), MaxAlerts)]
+	j.height++
+	return out
+}
+
+// find returns the payments that make a rule fire on p, or none.
+func (j *Judge) find(r *reader, rule *screening.Rule, f *ledger.Fact, c *customer, p *payment, window []payment) []*payment {
+	if !concerns(rule, p) {
+		return nil
+	}
+	switch rule.Name {
+	case Structuring:
+		return structuring(rule, window)
+	case PassThrough:
+		return passThrough(rule, window)
+	case Fan:
+		return fan(rule, window, j.seen)
+	}
+	if rule.Name == Dormant && !r.wasSilent(f, c, p, rule.Days) {
+		return nil
+	}
+	return []*payment{p}
+}
+
+func (j *Judge) raise(r *reader, a *alert) screening.Raised {
+	raised := screening.Raised{Rule: j.rules.Rules[a.rule], Version: j.rules.Version, Customer: a.customer.ref}
+	for _, p := range a.payments {
+		raised.Transactions = append(raised.Transactions, r.transactionOf(a.customer, p))
+	}
+	return raised
+}
