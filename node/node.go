@@ -376,7 +376,7 @@ func (n *Node) tasks() []task.Task {
 	all := []task.Task{task.Expiry(), task.Requests(), task.Votes(), task.Cards(), task.Erasure(), task.Approvals(), task.Assertion(), task.ChainScan(n.salts), task.Seals(), task.Days(), n.rewrapDataKeys(),
 		task.Files(), task.Cases(), task.Escrows(), task.Withdrawals(), task.Issuing(), task.Authorizations(), task.Sandbox(), task.Settlements(), task.Rates(n.egress), task.Alerts(n.alertsEgress(), n.alerts)}
 	all = append(all, n.publishCheckpoints(), task.Indexes(n.logger), task.Lines(), task.Calendar(), task.Closings(), task.Safeguarding())
-	all = append(all, task.Screening(n.screener), task.Rescreening(n.screener))
+	all = append(all, task.Screening(n.screener), task.Rescreening(n.screener), task.Monitoring())
 	all = append(all, n.webhooks()...)
 	all = append(all, n.chains()...)
 	all = append(all, n.cosignatures())
