@@ -17,7 +17,7 @@ import (
 
 // Rules are all rules of monitoring. Without any, monitoring is off.
 type Rules struct {
-	Rules []cases.Rule `json:"rules" validate:"max=50,dive"`
+	Rules []cases.Rule `json:"rules" validate:"max=50"`
 }
 
 // checked refuses a currency that no ledger knows, since a rule with a misspelt one would never fire.

@@ -17,7 +17,7 @@ import (
 
 // ListImport is the files of one list, and how to take them.
 type ListImport struct {
-	Files  []ListFile       `json:"files" validate:"required,min=1,max=8,dive"`
+	Files  []ListFile       `json:"files" validate:"required,min=1,max=8"`
 	List   string           `json:"list,omitempty" validate:"max=100" doc:"Default: the name of the format"`
 	Effect screening.Effect `json:"effect,omitempty" validate:"omitempty,oneof=stop review" doc:"Default: the one that the list has, or stop"`
 	Shrink bool             `json:"shrink,omitzero" doc:"The list is expected to lose more than 5 % of its entries or aliases"`
@@ -138,7 +138,7 @@ const (
 
 // NameCheck is names to be matched.
 type NameCheck struct {
-	Names     []Name `json:"names" validate:"max=200,dive"`
+	Names     []Name `json:"names" validate:"max=200"`
 	Threshold int64  `json:"threshold,omitzero" validate:"omitempty,min=50,max=100" doc:"Default: COFFER_SCREENING_THRESHOLD"`
 }
 
