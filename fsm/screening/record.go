@@ -2,6 +2,7 @@ package screening
 
 import (
 	"iter"
+	"strings"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
@@ -60,22 +61,18 @@ func post(ctx *fsm.Context, event string, members ...ledger.Member) (height uint
 
 // recordImport names the version of every list, so that one entry says what a set is.
 func recordImport(ctx *fsm.Context, v *Version) (height uint64, err error) {
-	var e ledgerchain.Encoder
-	e.BeginArray()
+	var objects []string
 	for _, current := range Lists(ctx) {
-		e.BeginObject()
-		e.Key("effect").String(string(current.Effect))
-		e.Key("list").String(current.List)
-		e.Key("sha256").String(current.SHA256)
-		e.Key("version").Int(int64(current.Number))
-		e.EndObject()
+		objects = append(objects, object(ledger.Text("effect", string(current.Effect)), ledger.Text("list", current.List),
+			ledger.Text("sha256", current.SHA256), ledger.Number("version", int64(current.Number))))
 	}
-	e.EndArray()
-	all, err := e.Bytes()
-	if err != nil {
-		return 0, err
-	}
-	return post(ctx, "import", ledger.Number("set", int64(v.Set)), ledger.Text("list", v.List), ledger.Value("lists", string(all)))
+	all := "[" + strings.Join(objects, ",") + "]"
+	return post(ctx, "import", ledger.Number("set", int64(v.Set)), ledger.Text("list", v.List), ledger.Value("lists", all))
+}
+
+// object is canonical JSON.
+func object(members ...ledger.Member) string {
+	return string(ledger.WithMembers([]byte("{}"), members...))
 }
 
 func (b Basis) members(more ...ledger.Member) []ledger.Member {
@@ -86,7 +83,7 @@ func (b Basis) members(more ...ledger.Member) []ledger.Member {
 // The subject is clear. Its customer can read the member in a receipt, so that says nothing of hits or of the threshold.
 func (b Basis) Cite(ctx *fsm.Context, subject store.ID) (done func()) {
 	before := ctx.Check
-	ctx.Check = string(ledger.WithMembers([]byte("{}"), ledger.Number("set", int64(b.Set)), ledger.Text("subject", string(subject))))
+	ctx.Check = object(ledger.Number("set", int64(b.Set)), ledger.Text("subject", string(subject)))
 	return func() { ctx.Check = before }
 }
 
