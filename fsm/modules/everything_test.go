@@ -66,6 +66,7 @@ func everything(b *bank.Bank) {
 	payers(b)
 	ownLedgers(b)
 	singleSignOns(b)
+	screenings(b)
 	restored(b)
 	b.AsNode(func() {
 		fsmtest.Must(b.Machine, ledger.RecordScan, ledger.Scan{To: 3, OK: true, Head: []byte{1, 2}})

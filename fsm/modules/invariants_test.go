@@ -162,6 +162,7 @@ func TestEveryInvariantFindsWhatItIsFor(t *testing.T) {
 		{"a closed wallet with money", "wallet.wallets", once(active, 5, "closed"), "wallets and accounts belong together"},
 		{"a wallet too many", "wallet.stats", once(anyRow, 2, uint64(99)), "wallet statistics count the wallets"},
 		{"a decision of nobody", "approval.wishes", once(with(3, "approved"), 9, ""), "decisions name who has made them"},
+		{"a block without its case", "screening.cases", once(with(3, "blocked"), 3, "released"), "a subject that is not clear has a case that says so"},
 		{"a payout with another amount", "payment.payments", once(with(5, "submitted"), 9, uint64(1)), "what is on its way out is the sum of open payouts"},
 		{"a fee of Stripe that nobody has booked", "payment.provider_entries", once(anyRow, 4, uint64(99)), "the accounts of Stripe hold what its entries say"},
 		{"a line that is nowhere", "payment.lines", once(anyRow, 3, "elsewhere"), "each line of a statement is booked, waits or was dealt with"},
