@@ -49,6 +49,9 @@ type RoleChange struct {
 	Role    string  `cbor:"2,keyasint"`
 }
 
+// VersionNeeded keeps a role out of the log until every node knows it.
+func (c RoleChange) VersionNeeded() uint32 { return RoleSince(c.Role) }
+
 // GrantRole gives a user a role, whatever the lists in the settings say.
 var GrantRole = fsm.Command[RoleChange, Standing]{
 	Name: "identity.grant_role/1", Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoUser, ErrUnknownRole, ErrLinked},
@@ -59,8 +62,8 @@ func grantRole(ctx *fsm.Context, c RoleChange) (Standing, error) {
 	if err != nil {
 		return Standing{}, err
 	}
-	if !slices.Contains(RoleNames(u.Tenant), c.Role) {
-		return Standing{}, ErrUnknownRole.With(fsm.Text("reason", "must be one of "+strings.Join(RoleNames(u.Tenant), ", ")))
+	if known := RoleNamesAt(u.Tenant, ctx.Version); !slices.Contains(known, c.Role) {
+		return Standing{}, ErrUnknownRole.With(fsm.Text("reason", "must be one of "+strings.Join(known, ", ")))
 	}
 	if key := store.PairOf(u.ID, store.Text(c.Role)); !grants.Has(ctx, key) {
 		if err := GrantRole.Agreed(ctx, c); err != nil {

@@ -139,6 +139,19 @@ func RoleNames(tenant string) []string {
 	return names
 }
 
+// RoleSince is the state-machine version from which a role can be held.
+func RoleSince(name string) uint32 {
+	if name == ScreeningOfficer {
+		return 3
+	}
+	return fsm.FirstVersion
+}
+
+// RoleNamesAt is RoleNames without the roles of later versions.
+func RoleNamesAt(tenant string, version uint32) []string {
+	return slices.DeleteFunc(RoleNames(tenant), func(name string) bool { return RoleSince(name) > version })
+}
+
 // FactorShownAt is when the session of an actor has last seen a code of a second factor,
 // 0 for never.
 func FactorShownAt(r store.Reader, who fsm.Actor, f SecondFactor) store.Time {

@@ -53,7 +53,7 @@ func signIn(ctx *fsm.Context, c Arrival) (Arrived, error) {
 	}
 	done := Arrived{Until: ctx.Clock.Add(settings.SSOSession.Of(ctx))}
 	for _, tenant := range identity.StaffTenants {
-		if err := c.enter(ctx, c.link(tenant), &done); err != nil {
+		if err := c.enter(ctx, c.link(tenant, ctx.Version), &done); err != nil {
 			return Arrived{}, err
 		}
 	}
@@ -67,13 +67,14 @@ func signIn(ctx *fsm.Context, c Arrival) (Arrived, error) {
 	return Arrived{}, fsm.Declined(ErrNoRole)
 }
 
-// link has only roles that the tenant knows, and of VirtuOZ the one that counts there.
-func (c *Arrival) link(tenant string) identity.Link {
+// link has only roles that the tenant knows in a version, and of VirtuOZ the one that counts there.
+// So a group that gives a later role locks nobody out during an upgrade.
+func (c *Arrival) link(tenant string, version uint32) identity.Link {
 	at := slices.IndexFunc(c.Links, func(l identity.Link) bool { return l.Tenant == tenant })
 	if at < 0 {
 		return identity.Link{Tenant: tenant}
 	}
-	l, known := c.Links[at], identity.RoleNames(tenant)
+	l, known := c.Links[at], identity.RoleNamesAt(tenant, version)
 	if tenant == identity.VirtuOZ {
 		known = slices.Clone(rbac.Roles[1:]) // all but the customer's, the one that wins last
 	}
