@@ -11,11 +11,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"runtime/debug"
 	"time"
 
 	"coffer/fsm"
 	"coffer/fsm/payment"
+	"coffer/http/collector"
 	"coffer/http/personal"
 	"coffer/http/rail/statement"
 	"coffer/http/screening/screener"
@@ -56,10 +56,6 @@ func refuse(at statement.Place, format string, values ...any) error {
 // turn lets one import run at a time in a process, which bounds their memory.
 var turn = make(chan struct{}, 1)
 
-// collectorShare is how far the heap may grow between two collections during an import, in percent.
-// A node allows far more, which would multiply the memory that a large file takes.
-const collectorShare = 25
-
 // Import takes a file, or with a dry run says what it would do. After an error other than ErrFile
 // some steps may have been recorded. A large file takes minutes, so ctx should have no deadline.
 func (i Importer) Import(ctx context.Context, r Request) (Result, error) {
@@ -92,22 +88,23 @@ func (i Importer) Import(ctx context.Context, r Request) (Result, error) {
 // weighed makes the collector work harder once a file has turned out to be large.
 type weighed struct {
 	io.Reader
-	bytes, share int // share is the collector's before, once it has been changed
+	bytes int
+	relax func() // nil until the collector is hurried
 }
 
 func (w *weighed) Read(p []byte) (int, error) {
 	const large = 256 << 10
 	n, err := w.Reader.Read(p)
 	w.bytes += n
-	if w.bytes > large && w.share == 0 {
-		w.share = debug.SetGCPercent(collectorShare)
+	if w.bytes > large && w.relax == nil {
+		w.relax = collector.Hurry()
 	}
 	return n, err
 }
 
 func (w *weighed) release() {
-	if w.share != 0 {
-		debug.SetGCPercent(w.share)
+	if w.relax != nil {
+		w.relax()
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/screening"
+	"coffer/http/collector"
 	"coffer/http/personal"
 	"coffer/http/screening/list"
 	"coffer/http/screening/match"
@@ -66,6 +67,7 @@ func (s *Screener) load(ctx context.Context, set uint64, versions []screening.Ve
 		}
 		known = s.loaded.entries
 	}
+	defer collector.Hurry()()
 	l := &lists{set: set, versions: map[string]screening.Version{}, entries: map[string][]list.Entry{}}
 	var sources []match.Source
 	for _, version := range versions {
