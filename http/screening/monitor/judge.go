@@ -13,7 +13,7 @@ const (
 	// MaxTransactions is how many transactions an alert names: the latest of those that it is about.
 	MaxTransactions = 20
 	// MaxAlerts is how many alerts one entry raises. Earlier rules come first.
-	MaxAlerts = 1000
+	MaxAlerts = 800
 	// Enough is the number of alerts from which a step judges no further entry.
 	Enough = 128
 )
