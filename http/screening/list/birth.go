@@ -3,6 +3,7 @@ package list
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -29,16 +30,39 @@ func (b Birth) String() string {
 }
 
 var (
-	years     = regexp.MustCompile(`\b(18|19|20)\d\d\b`)
-	timeOfDay = regexp.MustCompile(`[T ]\d\d?:\d\d.*$`)
-	layouts   = []string{"2006-1-2", "2006/1/2", "2006.1.2", "20060102", "2 Jan 2006", "2-Jan-2006", "2 January 2006", "Jan 2, 2006", "January 2, 2006", "2.1.2006", "2/1/2006", "1/2/2006", "2-1-2006", "1-2-2006"}
+	years      = regexp.MustCompile(`\b(18|19|20)\d\d\b`)
+	timeOfDay  = regexp.MustCompile(`[T ]\d\d?:\d\d.*$`)
+	layouts    = []string{"2006-1-2", "2006/1/2", "2006.1.2", "20060102", "2 Jan 2006", "2-Jan-2006", "2 January 2006", "Jan 2, 2006", "January 2, 2006", "2.1.2006"}
+	dayFirst   = []string{"2/1/2006", "2-1-2006"}
+	monthFirst = []string{"1/2/2006", "1-2-2006"}
+	anyOrder   = slices.Concat(layouts, dayFirst, monthFirst)
 )
 
 // circa is how many years a date may be off that its authority calls approximate.
 const circa = 2
 
 // ParseBirth reads a date, a year or a range of years. Of a date that can be read in two ways it keeps the year.
-func ParseBirth(text string) (Birth, bool) {
+func ParseBirth(text string) (Birth, bool) { return parseBirth(text, anyOrder) }
+
+// layoutsOf returns the layouts for the dates of one file. One such as 14/03/1971 says how all the others are meant.
+func layoutsOf(texts []string) []string {
+	var hasDayFirst, hasMonthFirst bool
+	for _, text := range texts {
+		byDay, _ := parseBirth(text, dayFirst)
+		byMonth, _ := parseBirth(text, monthFirst)
+		hasDayFirst = hasDayFirst || byDay.MonthDay != 0 && byMonth.MonthDay == 0
+		hasMonthFirst = hasMonthFirst || byMonth.MonthDay != 0 && byDay.MonthDay == 0
+	}
+	switch {
+	case hasDayFirst == hasMonthFirst:
+		return anyOrder
+	case hasDayFirst:
+		return slices.Concat(layouts, dayFirst)
+	}
+	return slices.Concat(layouts, monthFirst)
+}
+
+func parseBirth(text string, layouts []string) (Birth, bool) {
 	text = timeOfDay.ReplaceAllString(strings.TrimSpace(text), "")
 	var b Birth
 	for _, layout := range layouts {

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"golang.org/x/text/unicode/norm"
 )
 
 // Type says what an entry or a name stands for.
@@ -57,15 +59,15 @@ func (e *Entry) Digest() [32]byte {
 
 func (e *Entry) addName(weak bool, parts ...string) {
 	name := Name{Text: strings.Join(strings.Fields(strings.Join(parts, " ")), " "), Weak: weak}
-	if name.Text != "" && !slices.Contains(e.Names, name) {
-		e.Names = append(e.Names, name)
+	if name.Text != "" {
+		e.Names = with(e.Names, name)
 	}
 }
 
 func (e *Entry) addBirth(text string) {
 	birth, ok := ParseBirth(text)
-	if ok && !slices.Contains(e.Births, birth) {
-		e.Births = append(e.Births, birth)
+	if ok {
+		e.Births = with(e.Births, birth)
 	}
 }
 
@@ -78,10 +80,16 @@ func (e *Entry) addIdentifier(kind, text string) bool {
 	if len(Plain(text)) < shortestNumber || kind == Document && !strings.ContainsFunc(text, unicode.IsDigit) {
 		return false
 	}
-	if !slices.Contains(e.Identifiers, id) {
-		e.Identifiers = append(e.Identifiers, id)
-	}
+	e.Identifiers = with(e.Identifiers, id)
 	return true
+}
+
+// with adds what is new. It ends one beyond MaxFacts, for which the list is refused.
+func with[T comparable](all []T, one T) []T {
+	if len(all) > MaxFacts || slices.Contains(all, one) {
+		return all
+	}
+	return append(all, one)
 }
 
 // Plain is an identifier as it is compared: its letters and digits, in capitals.
@@ -91,5 +99,5 @@ func Plain(identifier string) string {
 			return -1
 		}
 		return unicode.ToUpper(r)
-	}, identifier)
+	}, norm.NFKC.String(identifier))
 }

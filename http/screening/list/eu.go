@@ -11,7 +11,8 @@ type euParty struct {
 	Subject struct {
 		Code string `xml:"code,attr"`
 	} `xml:"subjectType"`
-	Names []struct {
+	Remarks []string `xml:"remark"`
+	Names   []struct {
 		Whole  string `xml:"wholeName,attr"`
 		First  string `xml:"firstName,attr"`
 		Middle string `xml:"middleName,attr"`
@@ -38,7 +39,7 @@ func (p *euParty) entry() Entry {
 		e.Type = Person
 	}
 	for _, n := range p.Names {
-		e.addName(n.Strong == "false", cmp.Or(n.Whole, strings.Join([]string{n.First, n.Middle, n.Last}, " ")))
+		e.addNames(n.Strong == "false", cmp.Or(n.Whole, strings.Join([]string{n.First, n.Middle, n.Last}, " ")))
 	}
 	for _, b := range p.Births {
 		text := cmp.Or(b.Date, strings.Join([]string{b.Year, b.First, b.Last}, " "))
@@ -50,11 +51,14 @@ func (p *euParty) entry() Entry {
 		}
 	}
 	for _, d := range p.Documents {
-		kind := Document
 		if d.Type == "swiftbic" {
-			kind = BIC
+			e.addIdentifier(BIC, d.Number)
+		} else {
+			e.addNumbers(d.Number)
 		}
-		e.addIdentifier(kind, d.Number)
+	}
+	for _, remark := range p.Remarks {
+		e.addAddresses(remark)
 	}
 	return e
 }

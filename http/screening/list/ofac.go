@@ -21,10 +21,13 @@ const (
 	commentColumns = 2
 )
 
+// maxRows bounds the memory for one file.
+const maxRows = 2 * MaxEntries
+
 // endOfFile is the last byte of each of OFAC's files.
 const endOfFile = "\x1a"
 
-var ofacStart = regexp.MustCompile(`^(\xef\xbb\xbf)?"?\d+"?,`)
+var ofacStart = regexp.MustCompile(`^\x{FEFF}?"?\d+"?,`)
 
 func isOFAC(f File) bool {
 	return ofacStart.MatchString(string(f.Content[:min(len(f.Content), 32)])) || string(f.Content) == endOfFile
@@ -85,6 +88,9 @@ func ofacRecords(f File) (records [][]string, columns int, err error) {
 		if columns != entryColumns && columns != aliasColumns && columns != addressColumns && columns != commentColumns {
 			return nil, 0, fmt.Errorf("none of OFAC's files has %d columns", columns)
 		}
+		if len(records) == maxRows {
+			return nil, 0, fmt.Errorf("it has more than %d rows", maxRows)
+		}
 		for i, cell := range record {
 			if strings.TrimSpace(cell) == "-0-" {
 				record[i] = ""
@@ -119,15 +125,16 @@ func ofacList(entries, aliases, comments [][]string) *List {
 			l.Skipped++
 		}
 	}
+	rests := map[int][]string{}
 	for _, row := range comments { // Remarks are cut after 1,000 characters, even within a word.
 		if i, known := places[row[0]]; known {
-			entries[i][11] += row[1]
+			rests[i] = append(rests[i], row[1])
 		} else {
 			l.Skipped++
 		}
 	}
 	for i, row := range entries {
-		l.Entries[i].addRemarks(row[11])
+		l.Entries[i].addRemarks(row[11] + strings.Join(rests[i], ""))
 	}
 	return l
 }

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/text/unicode/norm"
+
 	"coffer/http/rail/statement"
 )
 
@@ -16,7 +18,7 @@ var ownColumns = []string{"id", "type", "name", "birth", "identifier"}
 func ParseType(text string) (Type, bool) {
 	kind, known := map[string]Type{
 		"": Any, "any": Any, "person": Person, "individual": Person, "company": Company, "entity": Company, "vessel": Vessel,
-	}[strings.ToLower(strings.TrimSpace(text))]
+	}[strings.ToLower(strings.TrimSuffix(strings.TrimSpace(text), "."))]
 	return kind, known
 }
 
@@ -26,30 +28,63 @@ func readOwn(content []byte) (*List, error) {
 	if err != nil {
 		return nil, fmt.Errorf("it is no list of OFAC, the UN, the EU or the UK, and no CSV with the header %s: %w", strings.Join(ownColumns, ","), err)
 	}
-	l := &List{Format: Own}
-	places := map[string]int{}
-	err = sheet.Each(func(row statement.SheetRow) error {
-		id := row.Cell("id")
-		if _, known := places[id]; !known {
-			places[id] = len(l.Entries)
-			l.Entries = append(l.Entries, Entry{ID: id, Type: Any})
-		}
-		if fault := l.Entries[places[id]].addRow(row); fault != "" {
-			return fmt.Errorf("line %d: %s", row.Line(), fault)
-		}
+	if !sheet.Has("identifier") && len(sheet.Others(ownColumns...)) > 0 {
+		return nil, fmt.Errorf("line %d: the header has unknown columns, and none is called identifier: rename the one with identifiers, or add an empty one", sheet.Line())
+	}
+	own := ownList{places: map[string]int{}}
+	if err := sheet.Each(own.addRow); err != nil {
+		return nil, err
+	}
+	layouts := layoutsOf(own.births)
+	for i, text := range own.births {
+		e := &own.entries[own.bornPlaces[i]]
+		birth, _ := parseBirth(text, layouts)
+		e.Births = with(e.Births, birth)
+	}
+	return &List{Format: Own, Entries: own.entries}, nil
+}
+
+// ownList gathers rows. Dates of birth wait until all are known, because one may say how the others are written.
+type ownList struct {
+	entries    []Entry
+	places     map[string]int // in entries, by id
+	births     []string
+	bornPlaces []int // of each of the births
+}
+
+func (l *ownList) addRow(row statement.SheetRow) error {
+	id := withoutPoint(row.Cell("id"))
+	if strings.EqualFold(id, "total") && row.Cell("name") == "" {
 		return nil
-	})
-	return l, err
+	}
+	place, known := l.places[id]
+	if !known {
+		place = len(l.entries)
+		l.places[id] = place
+		l.entries = append(l.entries, Entry{ID: id, Type: Any})
+	}
+	if len(l.entries) > MaxEntries {
+		return errTooMany
+	}
+	if fault := l.entries[place].addRow(row); fault != "" {
+		return fmt.Errorf("line %d: %s", row.Line(), fault)
+	}
+	if birth := valueOf(row, "birth"); birth != "" {
+		l.births = append(l.births, birth)
+		l.bornPlaces = append(l.bornPlaces, place)
+	}
+	return nil
 }
 
 // addRow returns what is wrong with a row. It quotes no cell, since those are personal.
 func (e *Entry) addRow(row statement.SheetRow) (fault string) {
-	kind, isType := ParseType(row.Cell("type"))
-	birth, identifier := row.Cell("birth"), row.Cell("identifier")
+	kind, isType := ParseType(valueOf(row, "type"))
+	birth := valueOf(row, "birth")
+	identifier := withoutPoint(valueOf(row, "identifier"))
 	_, isBirth := ParseBirth(birth)
 	switch {
 	case e.ID == "":
-		return "the id is missing"
+		return "the id is missing: if the row is a note, delete it"
 	case !isType:
 		return "the type must be person, company, vessel or any"
 	case kind != Any && !slices.Contains([]Type{Any, kind}, e.Type):
@@ -65,9 +100,28 @@ func (e *Entry) addRow(row statement.SheetRow) (fault string) {
 		e.Type = kind
 	}
 	e.addName(false, row.Cell("name"))
-	e.addBirth(birth)
+	if len(e.Names) == 0 && len(e.Identifiers) == 0 {
+		return "the first row of an id needs a name or an identifier: if the row is a note, delete it"
+	}
 	return ""
 }
+
+// nothing is what people and programs write into a cell that has no value.
+var nothing = []string{"-", "–", "—", "n/a", "na", "nan", "null", "none", "unknown"}
+
+// valueOf returns a cell that is no name, with the usual letters and digits in the place of wide ones.
+func valueOf(row statement.SheetRow, column string) string {
+	text := norm.NFKC.String(row.Cell(column))
+	if slices.Contains(nothing, strings.ToLower(text)) {
+		return ""
+	}
+	return text
+}
+
+var wholeNumber = regexp.MustCompile(`^(\d+)\.0$`)
+
+// withoutPoint undoes what a program does that takes a column of digits for numbers.
+func withoutPoint(text string) string { return wholeNumber.ReplaceAllString(text, "$1") }
 
 var (
 	bicForm     = regexp.MustCompile(`^[A-Z]{6}[A-Z0-9]{2}([A-Z0-9]{3})?$`)

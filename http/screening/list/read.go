@@ -17,7 +17,8 @@ import (
 const (
 	MaxBytes   = 64 << 20 // of all its files, unpacked
 	MaxEntries = 200_000
-	MaxName    = 500 // characters
+	MaxName    = 500  // characters
+	MaxFacts   = 2000 // of each kind in one entry: names, dates of birth, identifiers
 )
 
 // The formats. Each but Own is also the usual name of its list.
@@ -40,7 +41,7 @@ type File struct {
 type List struct {
 	Format  string
 	Entries []Entry
-	Skipped int    // aliases and remarks of entries that the list lacks
+	Skipped int    // aliases and remarks of entries that the list lacks, and an authority's entries without name or identifier
 	Files   []File // unpacked, in the order in which SHA256 has them
 }
 
@@ -87,7 +88,10 @@ func Read(files []File) (*List, error) {
 	if l.Files == nil {
 		l.Files = unpacked
 	}
-	return l, inFile(l.Files[0], l.check())
+	if err := l.check(); err != nil {
+		return nil, inFile(l.Files[0], err)
+	}
+	return l, nil
 }
 
 func inFile(f File, err error) error {
@@ -97,12 +101,14 @@ func inFile(f File, err error) error {
 	return fmt.Errorf("%s: %w", cmp.Or(f.Name, "the file"), err)
 }
 
+var errTooMany = fmt.Errorf("it has more than %d entries", MaxEntries)
+
 func (l *List) check() error {
 	if len(l.Entries) == 0 {
 		return errors.New("it has no entries")
 	}
 	if len(l.Entries) > MaxEntries {
-		return fmt.Errorf("it has more than %d entries", MaxEntries)
+		return errTooMany
 	}
 	seen := make(map[string]bool, len(l.Entries))
 	tooLong := func(n Name) bool { return utf8.RuneCountInString(n.Text) > MaxName }
@@ -114,6 +120,8 @@ func (l *List) check() error {
 			return fmt.Errorf("the entry %q has neither a name nor an identifier", e.ID)
 		case slices.ContainsFunc(e.Names, tooLong):
 			return fmt.Errorf("the entry %q has a name of more than %d characters", e.ID, MaxName)
+		case max(len(e.Names), len(e.Births), len(e.Identifiers)) > MaxFacts:
+			return fmt.Errorf("the entry %q has more than %d names, dates of birth or identifiers", e.ID, MaxFacts)
 		}
 		seen[e.ID] = true
 	}

@@ -14,6 +14,7 @@ type ukParty struct {
 		Name6                             string // the surname, or the whole name of a company
 		NameType, AliasStrength           string
 	} `xml:"Names>Name"`
+	Information   string   `xml:"OtherInformation"`
 	NonLatin      []string `xml:"NonLatinNames>NonLatinName>NameNonLatinScript"`
 	Births        []string `xml:"IndividualDetails>Individual>DOBs>DOB"`
 	Passports     []string `xml:"IndividualDetails>Individual>PassportDetails>Passport>PassportNumber"`
@@ -31,18 +32,19 @@ func (p *ukParty) entry() Entry {
 	for _, isMain := range [...]bool{true, false} {
 		for _, n := range p.Names {
 			if strings.EqualFold(n.NameType, "Primary Name") == isMain {
-				e.addName(strings.HasPrefix(n.AliasStrength, "Low"), n.Name1, n.Name2, n.Name3, n.Name4, n.Name5, n.Name6)
+				e.addNames(!isMain && strings.HasPrefix(n.AliasStrength, "Low"), n.Name1, n.Name2, n.Name3, n.Name4, n.Name5, n.Name6)
 			}
 		}
 	}
 	for _, name := range p.NonLatin {
-		e.addName(false, name)
+		e.addNames(false, name)
 	}
 	for _, birth := range p.Births {
 		e.addBirth(strings.ReplaceAll(birth, "/", ".")) // The day comes first, which dots say.
 	}
 	for _, number := range slices.Concat(p.Passports, p.Numbers, p.Registrations) {
-		e.addIdentifier(Document, number)
+		e.addNumbers(number)
 	}
+	e.addAddresses(p.Information)
 	return e
 }

@@ -30,16 +30,15 @@ type unParty struct {
 type unAlias struct {
 	Quality string `xml:"QUALITY"`
 	Name    string `xml:"ALIAS_NAME"`
+	Birth   string `xml:"DATE_OF_BIRTH"` // that goes with this name
 }
 
 func (p *unParty) entry() Entry {
 	e := Entry{ID: strings.TrimSpace(p.Reference), Type: p.kind}
-	e.addName(false, p.First, p.Second, p.Third, p.Fourth)
-	e.addName(false, p.Original)
+	e.addNames(false, p.First, p.Second, p.Third, p.Fourth)
+	e.addNames(false, p.Original)
 	for _, alias := range slices.Concat(p.Aliases, p.Others) {
-		for name := range strings.SplitSeq(alias.Name, ";") {
-			e.addName(alias.Quality == "Low", name)
-		}
+		e.addNames(alias.Quality == "Low", alias.Name)
 	}
 	for _, b := range p.Births {
 		text := strings.Join([]string{b.Date, b.Year, b.First, b.Last}, " ")
@@ -48,8 +47,13 @@ func (p *unParty) entry() Entry {
 		}
 		e.addBirth(text)
 	}
+	for _, alias := range p.Aliases {
+		if len(e.Births) > 0 { // Otherwise the true one is unknown, and none must lower a score.
+			e.addBirth(alias.Birth)
+		}
+	}
 	for _, number := range p.Documents {
-		e.addIdentifier(Document, number)
+		e.addNumbers(number)
 	}
 	return e
 }

@@ -60,11 +60,23 @@ func readXML(content []byte) (*List, error) {
 		if begin := parties[start.Name.Local]; starts && begin != nil {
 			party := begin()
 			err = in.DecodeElement(party, &start)
-			l.Entries = append(l.Entries, party.entry())
+			l.add(party.entry())
 		}
 		if err != nil {
 			line, _ := in.InputPos()
 			return nil, fmt.Errorf("its XML is cut or damaged in line %d", line)
 		}
+		if len(l.Entries) > MaxEntries {
+			return nil, errTooMany
+		}
 	}
+}
+
+// add skips an entry that nothing could hit. A bank cannot mend an authority's file, and must not be left without its list.
+func (l *List) add(e Entry) {
+	if len(e.Names) == 0 && len(e.Identifiers) == 0 {
+		l.Skipped++
+		return
+	}
+	l.Entries = append(l.Entries, e)
 }
