@@ -89,7 +89,7 @@ func arabicWords(text string) []word {
 	if rest, is := strings.CutPrefix(text, "عبد"); is && strings.HasPrefix(rest, "ال") {
 		return append(arabicWords("عبد"), arabicWords(rest)...)
 	}
-	if rest, is := strings.CutPrefix(text, "ال"); is && len([]rune(rest)) > 2 {
+	if rest, is := strings.CutPrefix(text, "ال"); is && len([]rune(rest)) > 2 && spell(rest) != "" {
 		return []word{{plain: "al"}, {plain: spell(rest), arabic: rest}}
 	}
 	if spell(text) == "" {

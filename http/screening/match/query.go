@@ -61,6 +61,7 @@ type reading struct {
 	weight  float64 // of the words that must be explained
 	whole   int     // how many of them are more than a letter
 	hasForm bool
+	isText  bool
 	mayEnd  bool // the name may have been cut
 	why     reason
 }
@@ -87,7 +88,7 @@ func (x *Index) readingsOf(q *Query) []reading {
 	if strings.HasPrefix(text, "1/") && !q.IsText {
 		text = swiftLine.ReplaceAllStringFunc(text, func(mark string) string { return strings.ReplaceAll(mark, "1/", "") })
 	}
-	words := split(text)
+	words := withoutRepetitions(split(text))
 	r := reader{Index: x, query: q, mayEnd: !q.IsText && (length == cutAt || length == cutAt-1), known: map[word][]likeness{}}
 	all := []reading{r.read(words, 0)}
 	if form := all[0].hasForm; form && q.Type != list.Company && !q.IsText { // Sa, Ao and Co are people's names too.
@@ -124,7 +125,7 @@ func (r *reader) lookUp(w word) []likeness {
 }
 
 func (r *reader) read(words []word, why reason) reading {
-	out := reading{all: words, mayEnd: r.mayEnd, why: why}
+	out := reading{all: words, isText: r.query.IsText, mayEnd: r.mayEnd, why: why}
 	if r.mayEnd {
 		words = withoutCutForm(words)
 	}

@@ -24,12 +24,14 @@ type pairing struct {
 
 func (p *pairing) uses(word int) bool { return slices.Contains(p.asked[:], word+1) }
 
+// option is a word of a reading that may stand for a word of a listed name.
+type option struct {
+	likeness
+	asked, listed int
+}
+
 // pair takes the best pairs first. Then a letter stands for a word that begins with it, and so does the last word of a name that was cut.
 func (x *Index) pair(r *reading, n *name) (p pairing) {
-	type option struct {
-		likeness
-		asked, listed int
-	}
 	options := make([]option, 0, 16)
 	for i := range r.words {
 		w := &r.words[i]
@@ -45,6 +47,9 @@ func (x *Index) pair(r *reading, n *name) (p pairing) {
 				options = append(options, option{likeness{loss: initialLoss, why: initial}, i, j})
 			}
 		}
+	}
+	if r.isText {
+		options = x.densest(options, n)
 	}
 	slices.SortStableFunc(options, func(a, b option) int { return cmp.Compare(a.loss, b.loss) })
 	for _, o := range options {
