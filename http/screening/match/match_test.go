@@ -45,6 +45,7 @@ func invented() []list.Entry {
 		entry("brandelow", list.Person, "BRANDELOW, Ilse Marguerite"),
 		entry("long", list.Company, "TRANSVELDORIAN PETROCHEMICAL ENGINEERING CONSORTIUM"),
 		entry("korvex", list.Company, "KORVEX INTERNATIONAL TRADING"),
+		entry("co", list.Person, "LE, Van Co"),
 		entry("ship", list.Vessel, "MARABEL STAR"),
 	}
 	for i := range 300 { // These make two words common.
@@ -71,6 +72,7 @@ func TestEachKindOfSpellingHitsAndSaysWhy(t *testing.T) {
 		{"a title", Query{Name: "Mr. Dr. Temur Vorlane"}, "vorlane", "exact"},
 		{"no legal form", Query{Name: "Quillmark Ostravel Bank"}, "quillmark", "exact"},
 		{"another legal form", Query{Name: "Quillmark Ostravel Bank S.A.R.L."}, "quillmark", "exact"},
+		{"a person's name of particles and a legal form", Query{Name: "Le Van Co"}, "co", "exact"},
 		{"a wrong letter", Query{Name: "Temur Vorlame"}, "vorlane", "typo"},
 		{"a missing letter", Query{Name: "Temur Volane"}, "vorlane", "typo"},
 		{"swapped letters", Query{Name: "Temur Volrane"}, "vorlane", "typo"},

@@ -91,7 +91,8 @@ func (x *Index) readingsOf(q *Query) []reading {
 	words := withoutRepetitions(split(text))
 	r := reader{Index: x, query: q, mayEnd: !q.IsText && (length == cutAt || length == cutAt-1), known: map[word][]likeness{}}
 	all := []reading{r.read(words, 0)}
-	if form := all[0].hasForm; form && q.Type != list.Company && !q.IsText { // Sa, Ao and Co are people's names too.
+	hasForm := all[0].hasForm || slices.ContainsFunc(all[0].words, func(a asked) bool { return legalFormAt([]word{a.word}) > 0 })
+	if hasForm && q.Type != list.Company && !q.IsText { // Sa, Ao and Co are people's names too.
 		r.isPerson = true
 		all = append(all, r.read(words, 0))
 		r.isPerson = false
