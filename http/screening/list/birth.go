@@ -30,12 +30,12 @@ func (b Birth) String() string {
 }
 
 var (
-	years      = regexp.MustCompile(`\b(18|19|20)\d\d\b`)
-	timeOfDay  = regexp.MustCompile(`[T ]\d\d?:\d\d.*$`)
-	layouts    = []string{"2006-1-2", "2006/1/2", "2006.1.2", "20060102", "2 Jan 2006", "2-Jan-2006", "2 January 2006", "Jan 2, 2006", "January 2, 2006", "2.1.2006"}
-	dayFirst   = []string{"2/1/2006", "2-1-2006"}
-	monthFirst = []string{"1/2/2006", "1-2-2006"}
-	anyOrder   = slices.Concat(layouts, dayFirst, monthFirst)
+	years       = regexp.MustCompile(`\b(18|19|20)\d\d\b`)
+	timeOfDay   = regexp.MustCompile(`[T ]\d\d?:\d\d.*$`)
+	unambiguous = []string{"2006-1-2", "2006/1/2", "2006.1.2", "20060102", "2 Jan 2006", "2-Jan-2006", "2 January 2006", "Jan 2, 2006", "January 2, 2006", "2.1.2006"}
+	dayFirst    = []string{"2/1/2006", "2-1-2006"}
+	monthFirst  = []string{"1/2/2006", "1-2-2006"}
+	anyOrder    = slices.Concat(unambiguous, dayFirst, monthFirst)
 )
 
 // circa is how many years a date may be off that its authority calls approximate.
@@ -57,9 +57,9 @@ func layoutsOf(texts []string) []string {
 	case hasDayFirst == hasMonthFirst:
 		return anyOrder
 	case hasDayFirst:
-		return slices.Concat(layouts, dayFirst)
+		return slices.Concat(unambiguous, dayFirst)
 	}
-	return slices.Concat(layouts, monthFirst)
+	return slices.Concat(unambiguous, monthFirst)
 }
 
 func parseBirth(text string, layouts []string) (Birth, bool) {

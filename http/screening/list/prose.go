@@ -47,15 +47,15 @@ func clip(name string) string {
 	return string(letters[:min(len(letters), MaxName)])
 }
 
-// number is some groups with digits, and perhaps one or two capitals before them.
-var number = regexp.MustCompile(`\b(?:[A-Z]{1,2} )?[\pL/-]*\d[\pL\d./-]*(?: [A-Z]*\d[A-Z\d./-]*)*`)
+// numberInText is some groups with digits, and perhaps one or two capitals before them.
+var numberInText = regexp.MustCompile(`\b(?:[A-Z]{1,2} )?[\pL/-]*\d[\pL\d./-]*(?: [A-Z]*\d[A-Z\d./-]*)*`)
 
 // addNumbers takes the numbers of documents out of a text such as "Passport number AB 123456 (expired 2016)".
 func (e *Entry) addNumbers(text string) {
 	if !strings.ContainsFunc(text, unicode.IsLower) && !strings.ContainsAny(text, "(,;:") {
 		e.addIdentifier(Document, text)
 	}
-	for _, found := range number.FindAllString(brackets.ReplaceAllString(text, ","), -1) {
+	for _, found := range numberInText.FindAllString(brackets.ReplaceAllString(text, ","), -1) {
 		e.addIdentifier(Document, strings.TrimRight(found, "./-"))
 	}
 }
