@@ -18,8 +18,8 @@ const (
 	Enough = 128
 )
 
-// stepWork ends a step after the entry with which so many entries and legs are read. That takes some 20 ms.
-const stepWork = 16 << 10
+// stepWork ends a step after the entry with which so many entries and legs are read. That is about 1,300 transfers.
+const stepWork = 4 << 10
 
 // Judge applies one version of the rules to the entries of the chain, in order. It is not safe for concurrent
 // use, and of no further use once a step has failed for lack of the archive.
