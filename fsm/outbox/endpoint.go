@@ -20,6 +20,12 @@ const (
 	DecisionRequest = "card.authorization.request" // see Decider; no part of AllTypes
 )
 
+// These types of letters tell of sanctions screening. They are no part of AllTypes, so only an endpoint that names them gets them.
+const (
+	PartyUpdated     = "party.updated"
+	ScreeningUpdated = "screening.updated"
+)
+
 // EndpointAdded is the event that greets the subscription in its fact "endpoint", and no other.
 const EndpointAdded = "outbox.endpoint_added"
 

@@ -48,6 +48,9 @@ const SecretOverlap = store.Day
 
 // Wants tells whether a subscription hears of a type of events.
 func (s *Subscription) Wants(kind string) bool {
+	if kind == PartyUpdated || kind == ScreeningUpdated {
+		return slices.Contains(s.Events, kind)
+	}
 	return len(s.Events) == 0 || slices.Contains(s.Events, kind) || s.Number != 0 && slices.Contains(s.Events, AllTypes)
 }
 
