@@ -51,6 +51,7 @@ func (a *Account) admits(r store.Reader, change Amount, forced bool) error {
 
 // Room is how far a named account can be raised (sign 1) or lowered (sign -1), after a change that the
 // same transaction has made already. A frozen account gives only what that change has brought, unless it is thawed.
+// A stopped one gives nothing.
 func (a *Account) Room(sign, change Amount, thawed bool) Amount {
 	room := Amount(math.MaxInt64)
 	if sign > 0 && a.Flags&Capped != 0 {
@@ -59,8 +60,11 @@ func (a *Account) Room(sign, change Amount, thawed bool) Amount {
 	if sign < 0 && a.Flags&NoOverdraft != 0 {
 		room = a.Free().PlusCapped(change).PlusCapped(a.CreditLimit)
 	}
-	if sign < 0 && (a.Flags&Frozen != 0 && !thawed || a.Flags&Stopped != 0) {
+	if sign < 0 && a.Flags&Frozen != 0 && !thawed {
 		room = min(room, change)
+	}
+	if sign < 0 && a.Flags&Stopped != 0 {
+		room = 0
 	}
 	return max(room, 0)
 }
