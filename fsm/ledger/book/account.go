@@ -219,9 +219,9 @@ type Change struct {
 }
 
 // ChangeAccount sets status, limits or metadata. A lower limit may leave the account beyond
-// it, and a closed account can be opened again.
+// it, and a closed account can be opened again. A stopped account stays stopped, and cannot be closed.
 var ChangeAccount = fsm.Command[Change, Account]{
-	Name: "book.change_account/1", Since: 2, Rejects: fsm.Rejections{ErrReadOnly, ErrNoAccount, ledger.ErrNotEmpty},
+	Name: "book.change_account/1", Since: 2, Rejects: fsm.Rejections{ErrReadOnly, ErrNoAccount, ledger.ErrNotEmpty, ledger.ErrFrozen},
 }
 
 // writableAccount returns an account of the acting key's ledger.
@@ -241,6 +241,10 @@ func changeAccount(ctx *fsm.Context, c Change) (Account, error) {
 	a, err := writableAccount(ctx, c.Name)
 	if err != nil {
 		return Account{}, err
+	}
+	closes := c.SetStatus && c.Status&ledger.Closed != 0 && a.Flags&ledger.Closed == 0
+	if closes && a.Flags&ledger.Stopped != 0 {
+		return Account{}, ledger.ErrFrozen.With(fsm.Text("account", c.Name), field("status"))
 	}
 	if statuses := ledger.Frozen | ledger.Closed; c.SetStatus {
 		a.Flags = a.Flags&^statuses | c.Status&statuses

@@ -33,7 +33,7 @@ const (
 // EventNames are the names of the types for clients.
 var EventNames = [...]string{
 	"transaction.created", "account.created", "account.updated", "hold.created", "hold.captured", "hold.released", "hold.expired",
-	"hold.adjusted", "transaction.updated", "party.updated", "screening.updated",
+	"hold.adjusted", "transaction.updated", outbox.PartyUpdated, outbox.ScreeningUpdated,
 }
 
 // Event is one change of a ledger. That of a transaction is not stored, because its entry says it all.
@@ -42,7 +42,7 @@ type Event struct {
 	At      store.Time `cbor:"2,keyasint"` // no other event has it; of a transaction it is that of the entry
 	Type    EventType  `cbor:"3,keyasint,omitempty"`
 	Height  uint64     `cbor:"4,keyasint,omitempty"` // of a transaction, also of a capture's
-	Subject store.ID   `cbor:"5,keyasint,omitempty"` // an account or a hold
+	Subject store.ID   `cbor:"5,keyasint,omitempty"` // an account, a hold, a party or a screening
 
 	Taken  ledger.Amount     `cbor:"10,keyasint,omitempty"` // of the hold afterwards, as Status
 	Status ledger.HoldStatus `cbor:"11,keyasint,omitempty"`
@@ -67,7 +67,9 @@ type AccountState struct {
 
 type eventKey = store.Pair[store.Text, store.Time]
 
-var events = store.NewTable("book.events", func(e *Event) eventKey { return store.PairOf(store.Text(e.Ledger), e.At) }).Since(2)
+func (e *Event) key() eventKey { return store.PairOf(store.Text(e.Ledger), e.At) }
+
+var events = store.NewTable("book.events", (*Event).key).Since(2)
 
 // Published is the kind of the outbox's event for each Event of a ledger that has webhooks. Its
 // fact "at" finds the Event.
@@ -94,6 +96,9 @@ func publish(ctx *fsm.Context, name string, at store.Time) {
 // EventAt returns the event that a ledger has at a time.
 func EventAt(r store.Reader, name string, at store.Time) (Event, bool) {
 	if e, ok := events.Get(r, store.PairOf(store.Text(name), at)); ok {
+		return e, true
+	}
+	if e, ok := screeningEvents.Get(r, store.PairOf(store.Text(name), at)); ok {
 		return e, true
 	}
 	e, ok := nextTransaction(r, name, ledger.HeightAfter(r, at-1)-1)

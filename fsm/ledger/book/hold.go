@@ -17,6 +17,7 @@ type Hold struct {
 	Transaction string      `cbor:"4,keyasint,omitempty"`           // of the capture that returns it
 	Repeated    bool        `cbor:"5,keyasint,omitempty"`           // its reference was known
 	Texts       string      `cbor:"6,keyasint,omitempty" since:"3"` // sealed
+	Screening   store.ID    `cbor:"7,keyasint,omitempty" since:"3"` // with which it was placed
 }
 
 // Rejections of holds.
@@ -32,6 +33,7 @@ func DescribeHold(r store.Reader, h ledger.Hold) Hold {
 		named.Credit = ledger.NameOf(r, h.Credit)
 		more, _ := holdDetails.Get(r, h.ID)
 		named.Texts = more.Texts.Sealed
+		named.Screening = more.Screening
 	}
 	return named
 }
@@ -51,7 +53,7 @@ type Placing struct {
 	ExpiresAt store.Time `cbor:"2,keyasint,omitempty"`
 	Reference Reference  `cbor:"3,keyasint,omitempty"`
 	Texts     Texts      `cbor:"4,keyasint,omitempty" since:"3"`
-	Screening store.ID   `cbor:"5,keyasint,omitempty" since:"3"` // must be clear
+	Screening store.ID   `cbor:"5,keyasint,omitempty" since:"3"` // must be clear, now and for each capture
 }
 
 // PlaceHold reserves money on an account that grows by credits. A repetition returns the first hold as it is now.
@@ -73,7 +75,8 @@ func placeHold(ctx *fsm.Context, p Placing) (Hold, error) {
 		}
 		if used {
 			h, _ = ledger.HoldOf(ctx, u.Hold)
-			return Hold{State: h, Debit: p.Posting.Debit, Credit: p.Posting.Credit, Repeated: true, Texts: p.Texts.Sealed}, nil
+			more, _ := holdDetails.Get(ctx, h.ID)
+			return Hold{State: h, Debit: p.Posting.Debit, Credit: p.Posting.Credit, Repeated: true, Texts: p.Texts.Sealed, Screening: more.Screening}, nil
 		}
 	}
 	if err := cleared(ctx, name, p.Screening); err != nil {
@@ -99,9 +102,9 @@ func placeHold(ctx *fsm.Context, p Placing) (Hold, error) {
 	if p.Reference.Text != "" {
 		references.Put(ctx, used{Ledger: name, Reference: p.Reference, Hold: h.ID})
 	}
-	keepHoldTexts(ctx, &h, p.Texts)
+	keepHoldDetails(ctx, &h, &p)
 	recordHold(ctx, HoldCreated, h, 0)
-	return Hold{State: h, Debit: p.Posting.Debit, Credit: p.Posting.Credit, Texts: p.Texts.Sealed}, nil
+	return Hold{State: h, Debit: p.Posting.Debit, Credit: p.Posting.Credit, Texts: p.Texts.Sealed, Screening: p.Screening}, nil
 }
 
 func recordHold(ctx *fsm.Context, what EventType, h ledger.Hold, height uint64) {
@@ -145,13 +148,14 @@ type Capture struct {
 	Offset    Offset        `cbor:"6,keyasint,omitempty"`
 	Reference Reference     `cbor:"7,keyasint,omitempty" since:"3"` // of the transaction
 	Day       ledger.Day    `cbor:"8,keyasint,omitempty" since:"3"` // today unless it is set
+	Screening store.ID      `cbor:"9,keyasint,omitempty" since:"3"` // a newer one of the same payee, in place of the hold's own
 }
 
-// CaptureHold posts held money. It passes the limit and the freeze of the held account only.
+// CaptureHold posts held money. It passes the limit and the freeze of the held account only, and never a stop.
 // A repetition returns the hold as it is now, with the first transaction.
 var CaptureHold = fsm.Command[Capture, Hold]{Name: "book.capture_hold/1", Since: 2, Rejects: fsm.Rejections{
 	ErrReadOnly, ledger.ErrNoHold, ErrHoldEnded, ErrExceedsHold, ErrInvalid, ErrNoAccount, ErrReference, ErrFuture, ErrPeriodClosed,
-	ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge, ledger.ErrCeiling,
+	ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge, ledger.ErrCeiling, ErrNotClear,
 }}
 
 // earlier returns what answers a capture whose reference is known. That may have ended the hold, so it is asked first.
@@ -183,6 +187,10 @@ func captureHold(ctx *fsm.Context, c Capture) (Hold, error) {
 	if err != nil {
 		return Hold{}, err
 	}
+	c.Screening, err = screeningOfCapture(ctx, h.ID, c.Screening)
+	if err != nil {
+		return Hold{}, err
+	}
 	named, member, sum := DescribeHold(ctx, h), "postings", ledger.Amount(0)
 	if len(c.Postings) == 0 {
 		member = "amount"
@@ -203,7 +211,7 @@ func captureHold(ctx *fsm.Context, c Capture) (Hold, error) {
 	}
 	err = withClerk(ctx, func(books *clerk) error {
 		t := ledger.Transaction{Covered: h.Account, Private: []ledger.Member{ledger.Text(holdMember, string(h.ID))}}
-		done, err := books.book(&Draft{Postings: c.Postings, Day: c.Day, Reference: c.Reference, Texts: c.Texts, Offset: c.Offset}, t)
+		done, err := books.book(&Draft{Postings: c.Postings, Day: c.Day, Reference: c.Reference, Texts: c.Texts, Offset: c.Offset, Screening: c.Screening}, t)
 		named.Transaction = done.ID
 		if err == nil {
 			recordHold(ctx, HoldCaptured, named.State, books.height)

@@ -26,7 +26,7 @@ type Adjustment struct {
 // AdjustHold changes the amount or the expiry of an open hold. A raise is judged like a new hold of
 // the difference. A hold that is lowered to what was captured has ended.
 var AdjustHold = fsm.Command[Adjustment, Hold]{Name: "book.adjust_hold/1", Since: 3, Rejects: fsm.Rejections{
-	ErrReadOnly, ledger.ErrNoHold, ErrHoldEnded, ErrInvalid, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrTooLarge,
+	ErrReadOnly, ledger.ErrNoHold, ErrHoldEnded, ErrInvalid, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrTooLarge, ErrNotClear,
 }}
 
 func adjustHold(ctx *fsm.Context, c Adjustment) (Hold, error) {
@@ -47,11 +47,16 @@ func adjustHold(ctx *fsm.Context, c Adjustment) (Hold, error) {
 	case after == before:
 		return DescribeHold(ctx, h), nil
 	}
+	more, _ := holdDetails.Get(ctx, h.ID)
+	if after.Amount > before.Amount {
+		if err := cleared(ctx, h.Tenant, more.Screening); err != nil {
+			return Hold{}, err
+		}
+	}
 	h, err = ledger.Adjust(ctx, h, after.Amount, after.ExpiresAt)
 	if err != nil {
 		return Hold{}, blame(err, "amount")
 	}
-	more, _ := holdDetails.Get(ctx, h.ID)
 	more.Hold = h.ID
 	more.Placed = cmp.Or(more.Placed, before)
 	holdDetails.Put(ctx, more)

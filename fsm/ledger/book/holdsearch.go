@@ -14,6 +14,8 @@ type holdDetail struct {
 	Texts Texts    `cbor:"2,keyasint,omitempty"`
 	// Placed are the first terms of a hold that was adjusted. The events before that show them.
 	Placed Terms `cbor:"3,keyasint,omitempty"`
+	// Screening must be clear for each capture and each raise.
+	Screening store.ID `cbor:"4,keyasint,omitempty"`
 }
 
 type holdTag struct {
@@ -32,11 +34,11 @@ var (
 	holdTags    = store.NewTable("book.hold_tags", (*holdTag).key).Since(3)
 )
 
-func keepHoldTexts(ctx *fsm.Context, h *ledger.Hold, texts Texts) {
-	if texts.Sealed != "" {
-		holdDetails.Put(ctx, holdDetail{Hold: h.ID, Texts: texts})
+func keepHoldDetails(ctx *fsm.Context, h *ledger.Hold, p *Placing) {
+	if p.Texts.Sealed != "" || p.Screening != "" {
+		holdDetails.Put(ctx, holdDetail{Hold: h.ID, Texts: p.Texts, Screening: p.Screening})
 	}
-	for _, tag := range texts.Tags {
+	for _, tag := range p.Texts.Tags {
 		holdTags.Put(ctx, holdTag{Tag: tag, CreatedAt: h.CreatedAt, Hold: h.ID})
 	}
 }

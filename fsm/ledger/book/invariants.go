@@ -51,6 +51,17 @@ func detailsAddUp(v *store.View) error {
 	return nil
 }
 
+func stopsFollowParties(v *store.View) error {
+	for _, l := range ledgers.Scan(v, store.All{}, nil) {
+		for _, a := range ledger.Accounts(v, l.Name, "", nil) {
+			if stopped := a.Flags&ledger.Stopped != 0; stopped != hasStoppedParty(v, a.ID) {
+				return fmt.Errorf("account %s is stopped: %t, and its parties say otherwise", a.ID, stopped)
+			}
+		}
+	}
+	return nil
+}
+
 func ledgerOf(r store.Reader, f *ledger.Fact) string {
 	if len(f.Legs) == 0 {
 		return ""

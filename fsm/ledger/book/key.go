@@ -2,9 +2,11 @@ package book
 
 import (
 	"cmp"
+	"slices"
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
+	"coffer/fsm/screening"
 	"coffer/store"
 )
 
@@ -13,6 +15,8 @@ const (
 	Read  = "read"
 	Write = "write"
 	Close = "close"
+	// Screen keeps parties, asks for screenings, and reads their cases and events. A ledger's first key lacks it.
+	Screen = "screening"
 )
 
 // keyRate is how many requests a key may make in a minute. Most keys have no row, and no limit.
@@ -62,6 +66,14 @@ type KeyOrder struct {
 	Ledger    string          `cbor:"1,keyasint"`
 	Key       identity.NewKey `cbor:"2,keyasint"`
 	PerMinute int64           `cbor:"3,keyasint,omitempty"`
+}
+
+// VersionNeeded implements fsm.Versioned.
+func (o KeyOrder) VersionNeeded() uint32 {
+	if slices.Contains(o.Key.Scopes, Screen) {
+		return screening.Since
+	}
+	return 0
 }
 
 // IssueKey makes a key of a ledger, built in or not. Only operators may, and under dual control

@@ -47,10 +47,11 @@ func allowKey(ctx *fsm.Context, c WantedKey) (fsm.Nothing, error) {
 	return fsm.Nothing{}, nil
 }
 
-// agreeOnKey refuses a key that can write while settings want a second operator for it, and uses up
-// the actor's permit if they have one. Handlers call it before they write.
+// agreeOnKey refuses a key that can write postings or parties while settings want a second operator for it, and
+// uses up the actor's permit if they have one. Handlers call it before they write.
 func agreeOnKey(ctx *fsm.Context, wanted WantedKey) error {
-	if !settings.DualControlKeys.Of(ctx) || !slices.Contains(wanted.Scopes, Write) {
+	writes := slices.Contains(wanted.Scopes, Write) || slices.Contains(wanted.Scopes, Screen)
+	if !settings.DualControlKeys.Of(ctx) || !writes {
 		return nil
 	}
 	name := nameIn(wanted.Ledger, ctx.Actor.Person())

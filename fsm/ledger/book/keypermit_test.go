@@ -78,6 +78,11 @@ func TestTheFirstKeyOfALedgerTakesTwoOperators(t *testing.T) {
 	b.Equal(fsmtest.Must(b.Machine, book.Create, mill).Tenant, "mill")
 }
 
+func TestAKeyThatScreensTakesTwoOperators(t *testing.T) {
+	b := controlled(bank.New(t, fsmtest.Options{}))
+	_ = fsmtest.Rejects(b.Machine, book.IssueKey, drawn("h", book.Screen), fsm.ErrSecondOperator)
+}
+
 func TestAKeyThatCannotWriteTakesOneOperator(t *testing.T) {
 	b := controlled(bank.New(t, fsmtest.Options{}))
 	key := fsmtest.Must(b.Machine, book.IssueKey, drawn("h", book.Close, book.Read))

@@ -18,7 +18,7 @@ func Module() fsm.Module {
 		Name: "book",
 		Tables: []store.Shape{
 			ledgers, keyRates, currencies, accountTexts, accountTags, events, allDetails, pages, reversals, transactionTags, references, permits, periods, blocks, payees, keyPermits,
-			revisions, holdDetails, holdTags, parties, holdings, screenings,
+			revisions, holdDetails, holdTags, parties, holdings, screenings, screeningEvents,
 		},
 		Commands: []fsm.Handler{
 			fsm.Handle(Create, create), fsm.Handle(IssueKey, issueKey), fsm.Handle(RevokeKey, revokeKey), fsm.Handle(AllowKey, allowKey),
@@ -35,6 +35,7 @@ func Module() fsm.Module {
 		Invariants: []fsm.Invariant{
 			{Name: "the transactions of ledgers are their entries", Check: detailsAddUp},
 			{Name: "references lead to what has them", Check: referencesLead},
+			{Name: "an account is stopped while one of its parties is not clear", Check: stopsFollowParties},
 			{Name: "closed periods have the balances of their closing", Check: periodsHold},
 		},
 	}

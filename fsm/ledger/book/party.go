@@ -10,9 +10,6 @@ import (
 	"coffer/store"
 )
 
-// Screen is the scope of keys that keep parties, ask for screenings and read cases.
-const Screen = "screening"
-
 // Party is a person or a company behind accounts of a ledger. While it is not clear, they are ledger.Stopped.
 type Party struct {
 	Subject  store.ID   `cbor:"1,keyasint"`
@@ -41,7 +38,7 @@ type holding struct {
 
 var (
 	parties  = store.NewTable("book.parties", func(p *Party) store.ID { return p.Subject }).Since(screening.Since)
-	byName   = store.AddUnique(parties, "name", func(p *Party) (store.Pair[store.Text, store.Text], bool) { return nameIn(p.Ledger, p.Name), true })
+	byName   = store.AddUnique(parties, "name", func(p *Party) (nameKey, bool) { return nameIn(p.Ledger, p.Name), true })
 	holdings = store.NewTable("book.holdings", func(h *holding) store.Pair[store.ID, store.ID] { return store.PairOf(h.Account, h.Party) }).Since(screening.Since)
 )
 
@@ -146,29 +143,14 @@ func (p *Party) addAccounts(ctx *fsm.Context, names []string) error {
 	return nil
 }
 
+// followParties marks each account as stopped while one of its parties is not clear. It records no
+// event of the account, because every key that reads would see that.
 func followParties(ctx *fsm.Context, accounts []store.ID) {
 	for _, id := range accounts {
-		stopped := slices.ContainsFunc(PartiesOf(ctx, id), func(party store.ID) bool { return screening.Stops(ctx, party) })
-		ledger.SetStopped(ctx, id, stopped)
+		ledger.SetStopped(ctx, id, hasStoppedParty(ctx, id))
 	}
 }
 
-// screened lets the accounts of a party follow, and tells the ledger's program of a new status.
-func screened(ctx *fsm.Context, c *screening.Change) error {
-	e := Event{Ledger: c.Ref.Tenant, Subject: c.Ref.ID, Screened: &Screened{Standing: c.Standing, Set: c.Basis.Set}}
-	switch c.Ref.Kind {
-	case screening.Party:
-		p, _ := PartyOf(ctx, c.Ref.ID)
-		followParties(ctx, p.Accounts)
-		e.Type = PartyUpdated
-	case screening.Payment:
-		e.Type = ScreeningUpdated
-	default:
-		return nil
-	}
-	if c.Standing != c.Was {
-		e.At = ctx.Tick()
-		record(ctx, e)
-	}
-	return nil
+func hasStoppedParty(r store.Reader, account store.ID) bool {
+	return slices.ContainsFunc(PartiesOf(r, account), func(party store.ID) bool { return screening.Stops(r, party) })
 }

@@ -209,6 +209,9 @@ func (c *clerk) resolve(postings []Posting, t *ledger.Transaction) error {
 		if err != nil {
 			return err
 		}
+		if err := cmp.Or(c.checkStop(&debit, -1), c.checkStop(&credit, 1)); err != nil {
+			return err
+		}
 		mixed = mixed || i > 0 && debit.Currency != t.Currency
 		t.Postings[i] = ledger.Posting{Debit: debit.ID, Credit: credit.ID, Amount: postings[i].Amount}
 		t.Currency = debit.Currency
@@ -217,6 +220,15 @@ func (c *clerk) resolve(postings []Posting, t *ledger.Transaction) error {
 	if mixed {
 		t.Currency = ""
 		t.Amount = 0
+	}
+	return nil
+}
+
+// checkStop refuses a debit (-1) or a credit (1) that lowers a stopped account. The ledger judges only the net
+// effect of a transaction, which would let money pass through such an account.
+func (c *clerk) checkStop(a *ledger.Account, side ledger.Amount) error {
+	if a.Flags&(ledger.Stopped|ledger.Closed) == ledger.Stopped && a.Signed(side) < 0 {
+		return ledger.ErrFrozen.With(c.nameOf(a), field("postings"))
 	}
 	return nil
 }

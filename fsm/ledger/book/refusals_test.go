@@ -103,11 +103,12 @@ func wrapped[Part, In any](parts cases[Part], wrap func(*shop, Part) In, more ca
 func postingRefusals() []bank.Refusal {
 	one := []book.Posting{move("ann", "bob", 1)}
 	drafts := wrapped(refusedPostings, func(_ *shop, p book.Posting) book.Draft { return draft(p) }, cases[book.Draft]{
-		"reference_conflict": func(*shop) book.Draft { return book.Draft{Postings: one, Reference: reference("paid", 2)} },
-		"date_in_future":     func(s *shop) book.Draft { return book.Draft{Postings: one, Day: s.paid.Day + 1} },
-		"period_closed":      func(s *shop) book.Draft { return book.Draft{Postings: one, Day: s.closedDay()} },
-		"ceiling_exceeded":   func(s *shop) book.Draft { return draft(move("ann", s.capped("bob"), 1)) },
-		"assertion_failed":   func(*shop) book.Draft { return book.Draft{Postings: one, Asserts: []book.Balance{{Account: "bob"}}} },
+		"reference_conflict":  func(*shop) book.Draft { return book.Draft{Postings: one, Reference: reference("paid", 2)} },
+		"date_in_future":      func(s *shop) book.Draft { return book.Draft{Postings: one, Day: s.paid.Day + 1} },
+		"period_closed":       func(s *shop) book.Draft { return book.Draft{Postings: one, Day: s.closedDay()} },
+		"ceiling_exceeded":    func(s *shop) book.Draft { return draft(move("ann", s.capped("bob"), 1)) },
+		"screening_not_clear": func(*shop) book.Draft { return book.Draft{Postings: one, Screening: "scr_0"} },
+		"assertion_failed":    func(*shop) book.Draft { return book.Draft{Postings: one, Asserts: []book.Balance{{Account: "bob"}}} },
 	})
 	atomic := func(_ *shop, d book.Draft) book.Batch { return book.Batch{Drafts: []book.Draft{d}, Atomic: true} }
 	batches := wrapped(drafts, atomic, cases[book.Batch]{fsm.ErrKeyReused.Code: func(*shop) book.Batch {
@@ -147,24 +148,26 @@ func reversalRefusals() []bank.Refusal {
 func holdRefusals() []bank.Refusal {
 	place := func(_ *shop, p book.Posting) book.Placing { return book.Placing{Posting: p} }
 	all := refusals(book.PlaceHold, "read_only", wrapped(refusedPostings, place, cases[book.Placing]{
-		"invalid_request":    func(s *shop) book.Placing { return place(s, move("cash", "ann", 1)) },
-		"insufficient_funds": func(s *shop) book.Placing { return place(s, move("ann", "bob", 701)) },
-		"account_frozen":     func(s *shop) book.Placing { return place(s, move(s.status("ann", ledger.Frozen), "bob", 1)) },
-		"amount_overflow":    func(s *shop) book.Placing { return place(s, move("owner", s.full(), 1)) },
-		"reference_conflict": func(*shop) book.Placing { return book.Placing{Reference: reference("held", 2)} },
+		"invalid_request":     func(s *shop) book.Placing { return place(s, move("cash", "ann", 1)) },
+		"insufficient_funds":  func(s *shop) book.Placing { return place(s, move("ann", "bob", 701)) },
+		"account_frozen":      func(s *shop) book.Placing { return place(s, move(s.status("ann", ledger.Frozen), "bob", 1)) },
+		"amount_overflow":     func(s *shop) book.Placing { return place(s, move("owner", s.full(), 1)) },
+		"reference_conflict":  func(*shop) book.Placing { return book.Placing{Reference: reference("held", 2)} },
+		"screening_not_clear": func(*shop) book.Placing { return book.Placing{Screening: "scr_0"} },
 	}))
 	capture := func(s *shop, p book.Posting) book.Capture {
 		return book.Capture{ID: s.hold, Postings: []book.Posting{p}}
 	}
 	all = append(all, refusals(book.CaptureHold, "read_only", wrapped(refusedPostings, capture, cases[book.Capture]{
-		"hold_not_found":     func(*shop) book.Capture { return book.Capture{ID: "hld_0"} },
-		"hold_ended":         func(s *shop) book.Capture { return book.Capture{ID: s.released()} },
-		"ceiling_exceeded":   func(s *shop) book.Capture { return capture(s, move("ann", s.capped("bob"), 1)) },
-		"reference_conflict": func(s *shop) book.Capture { return book.Capture{ID: s.hold, Reference: reference("paid", 2)} },
-		"date_in_future":     func(s *shop) book.Capture { return book.Capture{ID: s.hold, Day: s.paid.Day + 1} },
-		"period_closed":      func(s *shop) book.Capture { return book.Capture{ID: s.hold, Day: s.closedDay()} },
-		"exceeds_hold":       func(s *shop) book.Capture { return book.Capture{ID: s.hold, Amount: 301} },
-		"invalid_request":    func(s *shop) book.Capture { return capture(s, move("owner", "bob", 1)) },
+		"hold_not_found":      func(*shop) book.Capture { return book.Capture{ID: "hld_0"} },
+		"hold_ended":          func(s *shop) book.Capture { return book.Capture{ID: s.released()} },
+		"ceiling_exceeded":    func(s *shop) book.Capture { return capture(s, move("ann", s.capped("bob"), 1)) },
+		"reference_conflict":  func(s *shop) book.Capture { return book.Capture{ID: s.hold, Reference: reference("paid", 2)} },
+		"date_in_future":      func(s *shop) book.Capture { return book.Capture{ID: s.hold, Day: s.paid.Day + 1} },
+		"period_closed":       func(s *shop) book.Capture { return book.Capture{ID: s.hold, Day: s.closedDay()} },
+		"screening_not_clear": func(s *shop) book.Capture { return book.Capture{ID: s.outdatedHold()} },
+		"exceeds_hold":        func(s *shop) book.Capture { return book.Capture{ID: s.hold, Amount: 301} },
+		"invalid_request":     func(s *shop) book.Capture { return capture(s, move("owner", "bob", 1)) },
 	}))...)
 	return append(all, refusals(book.ReleaseHold, "read_only", cases[book.Releasing]{
 		"hold_not_found": func(*shop) book.Releasing { return book.Releasing{ID: "hld_0"} },
@@ -174,10 +177,11 @@ func holdRefusals() []bank.Refusal {
 
 func changeRefusals() []bank.Refusal {
 	all := refusals(book.AdjustHold, "read_only", cases[book.Adjustment]{
-		"hold_not_found":     func(*shop) book.Adjustment { return book.Adjustment{ID: "hld_0"} },
-		"hold_ended":         func(s *shop) book.Adjustment { return book.Adjustment{ID: s.released()} },
-		"invalid_request":    func(s *shop) book.Adjustment { return book.Adjustment{ID: s.hold, SetExpiry: true, ExpiresAt: 1} },
-		"insufficient_funds": func(s *shop) book.Adjustment { return book.Adjustment{ID: s.hold, Amount: 1001} },
+		"hold_not_found":      func(*shop) book.Adjustment { return book.Adjustment{ID: "hld_0"} },
+		"hold_ended":          func(s *shop) book.Adjustment { return book.Adjustment{ID: s.released()} },
+		"invalid_request":     func(s *shop) book.Adjustment { return book.Adjustment{ID: s.hold, SetExpiry: true, ExpiresAt: 1} },
+		"insufficient_funds":  func(s *shop) book.Adjustment { return book.Adjustment{ID: s.hold, Amount: 1001} },
+		"screening_not_clear": func(s *shop) book.Adjustment { return book.Adjustment{ID: s.outdatedHold(), Amount: 101} },
 		"account_frozen": func(s *shop) book.Adjustment {
 			s.status("ann", ledger.Frozen)
 			return book.Adjustment{ID: s.hold, Amount: 301}
@@ -228,7 +232,7 @@ func closingRefusals() []bank.Refusal {
 }
 
 func TestEveryRejectionOfALedgerIsReached(t *testing.T) {
-	all := slices.Concat(postingRefusals(), reversalRefusals(), holdRefusals(), changeRefusals(), closingRefusals())
+	all := slices.Concat(postingRefusals(), reversalRefusals(), holdRefusals(), changeRefusals(), closingRefusals(), screeningRefusals())
 	all = append(all, refusals(book.Create, "not_permitted", cases[book.Creation]{
 		"ledger_exists":   func(s *shop) book.Creation { s.As(bank.Root); return book.Creation{Name: identity.AEVION} },
 		"invalid_request": func(s *shop) book.Creation { s.As(bank.Root); return book.Creation{} },
@@ -259,6 +263,10 @@ func TestEveryRejectionOfALedgerIsReached(t *testing.T) {
 	})...)
 	all = append(all, refusals(book.ChangeAccount, "read_only", cases[book.Change]{
 		"account_not_found": func(*shop) book.Change { return book.Change{Name: "nobody"} },
+		"account_frozen": func(s *shop) book.Change {
+			s.party("olga", "Olga", "owner")
+			return book.Change{Name: "owner", SetStatus: true, Status: ledger.Closed}
+		},
 		"account_not_empty": func(*shop) book.Change { return book.Change{Name: "ann", SetStatus: true, Status: ledger.Closed} },
 	})...)
 	bank.CheckRefusals(t, "book.", all)

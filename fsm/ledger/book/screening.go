@@ -1,8 +1,13 @@
 package book
 
 import (
+	"bytes"
+	"cmp"
+
 	"coffer/fsm"
+	"coffer/fsm/ledger"
 	"coffer/fsm/screening"
+	"coffer/ledgerchain"
 	"coffer/store"
 )
 
@@ -20,15 +25,9 @@ func (s *Screening) Ref() screening.Ref {
 	return screening.Ref{ID: s.ID, Kind: screening.Payment, Tenant: s.Ledger}
 }
 
-// Screened is how an event has left a party or a screening.
-type Screened struct {
-	Standing screening.Standing `cbor:"1,keyasint,omitempty"`
-	Set      uint64             `cbor:"2,keyasint"`
-}
-
 var (
 	screenings           = store.NewTable("book.screenings", func(s *Screening) store.ID { return s.ID }).Since(screening.Since)
-	screeningByReference = store.AddUnique(screenings, "reference", func(s *Screening) (store.Pair[store.Text, store.Text], bool) {
+	screeningByReference = store.AddUnique(screenings, "reference", func(s *Screening) (nameKey, bool) {
 		return nameIn(s.Ledger, s.Reference), s.Reference != ""
 	})
 )
@@ -60,7 +59,8 @@ func askScreening(ctx *fsm.Context, in Screening) (Screening, error) {
 		s = Screening{ID: ctx.NewID("scr"), Ledger: name, Reference: in.Reference, Who: in.Who}
 		screenings.Put(ctx, s)
 	}
-	if subject, _ := screening.SubjectOf(ctx, s.ID); !subject.Basis.IsCurrent(ctx) {
+	// Asking again for one that is due would discard the check that is under way.
+	if subject, _ := screening.SubjectOf(ctx, s.ID); subject.Due == 0 && !subject.Basis.IsCurrent(ctx) {
 		screening.Ask(ctx, s.Ref())
 	}
 	s.Repeated = repeated
@@ -76,4 +76,29 @@ func cleared(r store.Reader, name string, id store.ID) error {
 		return ErrNotClear.With(field("screening"))
 	}
 	return nil
+}
+
+// screeningOfCapture returns the screening that the capture of a hold needs: the hold's own, unless the capture names
+// another. That must be of the same payee, and never replaces one that a case stops.
+func screeningOfCapture(r store.Reader, hold, named store.ID) (store.ID, error) {
+	more, _ := holdDetails.Get(r, hold)
+	if more.Screening == "" || named == "" {
+		return cmp.Or(named, more.Screening), nil
+	}
+	own, _ := screenings.Get(r, more.Screening)
+	other, _ := screenings.Get(r, named)
+	if screening.Stops(r, own.ID) || other.Who.Facts != own.Who.Facts {
+		return "", ErrNotClear.With(field("screening"))
+	}
+	return named, nil
+}
+
+// screeningOfEntry returns the screening that a transaction has named, or none.
+func screeningOfEntry(f *ledger.Fact) store.ID {
+	check, named := ledgerchain.Member(f.Private, ledgerchain.CheckMember)
+	if !named {
+		return ""
+	}
+	quoted, _ := ledgerchain.Member(check, "subject")
+	return store.ID(bytes.Trim(quoted, `"`)) // An id has no character that is escaped.
 }

@@ -35,6 +35,7 @@ type Transaction struct {
 	Kind       string     `cbor:"12,keyasint,omitempty"` // of the entry, in a built-in ledger
 	Repeated   bool       `cbor:"13,keyasint,omitempty"` // Reverse has found it
 	Forced     bool       `cbor:"14,keyasint,omitempty" since:"3"`
+	Screening  store.ID   `cbor:"15,keyasint,omitempty" since:"3"` // that was clear when it was booked
 }
 
 // ErrNoTransaction answers an id that is unknown, or of another ledger.
@@ -67,6 +68,7 @@ func summary(r store.Reader, f *ledger.Fact) (Transaction, details) {
 	t.Reverses = f.PrivateText(reversesMember)
 	t.Hold = store.ID(f.PrivateText(holdMember))
 	t.Forced = f.PrivateText(forceMember) != ""
+	t.Screening = screeningOfEntry(f)
 	t.Texts = e.Texts.Sealed
 	if reversed, ok := reversals.Get(r, store.Uint64(f.Entry.Index+1)); ok {
 		reversal := ledger.FactAt(r, reversed.By-1)
