@@ -29,7 +29,7 @@ func (a *area) ledgerRoutes() []api.Route {
 		return api.Spec{Summary: summary, Auth: api.Require(operator), Version: 2, Status: status, Rejections: rejections}
 	}
 	return []api.Route{
-		api.Post("/ledgers", a.createLedger, spec("Create a ledger with a key that has all scopes", http.StatusCreated, book.Create.Rejects)),
+		api.Post("/ledgers", a.createLedger, spec("Create a ledger with a key that reads, writes and closes", http.StatusCreated, book.Create.Rejects)),
 		api.Get("/ledgers", ledgers, spec("All ledgers, the built-in ones last", http.StatusOK, nil)),
 		api.Post("/ledgers/{name}/keys", a.issueLedgerKey, spec("Make a key of a ledger", http.StatusCreated, book.IssueKey.Rejects)),
 		api.Get("/ledgers/{name}/keys", ledgerKeys, spec("The keys of a ledger, newest first", http.StatusOK, fsm.Rejections{book.ErrNoLedger})),
@@ -124,7 +124,7 @@ type ledgerName struct {
 
 // NewLedgerKey asks for a key.
 type NewLedgerKey struct {
-	Scopes []string `json:"scopes" validate:"required,min=1,max=16,dive,oneof=read write close"`
+	Scopes []string `json:"scopes" validate:"required,min=1,max=16,dive,oneof=read write close screening"`
 	Rate   int64    `json:"rate,omitempty" validate:"min=0,max=100000000"`
 }
 
