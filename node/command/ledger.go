@@ -12,7 +12,7 @@ import (
 type ledgerCommand struct {
 	running
 	JSON     bool                  `name:"json" help:"Print JSON."`
-	Create   ledgerCreateCommand   `cmd:"" help:"Create a ledger, and print a key that has all scopes."`
+	Create   ledgerCreateCommand   `cmd:"" help:"Create a ledger, and print a key that reads, writes and closes."`
 	List     ledgerListCommand     `cmd:"" help:"List all ledgers, including the built-in ledgers of the payment APIs."`
 	Import   ledgerImportCommand   `cmd:"" help:"Import accounts, opening balances or a journal from CSV. Running it again books nothing twice."`
 	Currency ledgerCurrencyCommand `cmd:"" help:"Define a currency of a ledger's own, such as points or shares."`
@@ -63,7 +63,7 @@ func (c ledgerCurrencyCommand) Run(ctx context.Context, l *ledgerCommand) error 
 
 type ledgerKeyCreateCommand struct {
 	Ledger string   `arg:"" help:"Name of the ledger."`
-	Scope  []string `required:"" enum:"read,write,close" help:"What the key may do: read, write or close. No scope includes another, so repeat the flag for each one."`
+	Scope  []string `required:"" enum:"read,write,close,screening" help:"What the key may do: read, write, close or screening. No scope includes another, so repeat the flag for each one."`
 	Rate   int64    `placeholder:"N" help:"Rate limit of the key, in requests per minute on each node. Default: no limit."`
 }
 
