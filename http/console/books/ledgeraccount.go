@@ -17,7 +17,7 @@ func accountStatus(a *ledger.Account) string {
 	switch {
 	case a.Flags&ledger.Closed != 0:
 		return "Closed"
-	case a.Flags&ledger.Frozen != 0:
+	case a.Flags&(ledger.Frozen|ledger.Stopped) != 0:
 		return "Frozen"
 	case a.Flags&ledger.Inactive != 0:
 		return "Inactive"
