@@ -59,7 +59,7 @@ func statusOf(a *ledger.Account) string {
 	switch {
 	case a.Flags&ledger.Closed != 0:
 		return "closed"
-	case a.Flags&(ledger.Frozen|ledger.Inactive) != 0:
+	case a.Flags&(ledger.Frozen|ledger.Stopped|ledger.Inactive) != 0:
 		return "frozen"
 	}
 	return "open"

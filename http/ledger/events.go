@@ -17,15 +17,17 @@ import (
 func (a *area) eventRoutes() []api.Route {
 	return []api.Route{api.Get("/events", a.events, api.Spec{
 		Summary: "List all that has happened, in its order", Operation: "listEvents",
-		Description: "Events are kept for good. Ask again with the last id as after, and none is missed.", Rejections: fsm.Rejections{ledger.ErrNotReady},
+		Description: "Events are kept for good. Ask again with the last id as after, and none is missed. " +
+			"Only a key that also has the scope screening sees party.updated and screening.updated.",
+		Rejections: fsm.Rejections{ledger.ErrNotReady},
 	})}
 }
 
 type eventView struct {
 	ID        store.ID `json:"id"`
-	Type      string   `json:"type" validate:"oneof=transaction.created account.created account.updated hold.created hold.captured hold.released hold.expired hold.adjusted transaction.updated"`
+	Type      string   `json:"type" validate:"oneof=transaction.created account.created account.updated hold.created hold.captured hold.released hold.expired hold.adjusted transaction.updated party.updated screening.updated"`
 	CreatedAt api.Time `json:"createdAt"`
-	Data      any      `json:"data" holds:"object" doc:"The transaction, hold or account as the event has left it"`
+	Data      any      `json:"data" holds:"object" doc:"The transaction, hold or account, or the status of a party or a screening, as the event has left it"`
 }
 
 const eventPrefix = "evt_"
@@ -39,6 +41,11 @@ func showEvent(v *store.View, e *book.Event, open func(string) texts) eventView 
 	case book.AccountCreated, book.AccountUpdated:
 		account := e.Account(v)
 		view.Data = showAccount(&account, open(account.Texts))
+	case book.PartyUpdated:
+		p, _ := book.PartyOf(v, e.Subject)
+		view.Data = showStatus(p.Name, *e.Screened)
+	case book.ScreeningUpdated:
+		view.Data = showStatus(string(e.Subject), *e.Screened)
 	default:
 		h := book.DescribeHold(v, e.Hold(v))
 		if e.Height != 0 {
@@ -80,8 +87,12 @@ type eventList struct {
 
 func (a *area) events(c *api.Call, in eventsRequest) (out eventList, err error) {
 	err = readHistory(c, func(v *store.View, l book.Ledger) error {
+		visible := book.Events
+		if screens(c, v) {
+			visible = book.EventsWithScreening
+		}
 		rows := func(yield func(store.Time, book.Event) bool) {
-			book.Events(v, l, in.at)(func(e book.Event) bool { return yield(e.At, e) })
+			visible(v, l, in.at)(func(e book.Event) bool { return yield(e.At, e) })
 		}
 		cursor, open := func(at store.Time) api.Cursor { return binary.BigEndian.AppendUint64(nil, uint64(at)) }, a.textsIn(v)
 		out.Items, out.Next = page(c, in.paging, rows, cursor, func(e book.Event) (eventView, bool) { return showEvent(v, &e, open), true })

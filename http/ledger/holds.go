@@ -21,7 +21,9 @@ func (a *area) holdRoutes() []api.Route {
 		}),
 		api.Post("/holds/{id}/capture", a.captureHold, api.Spec{
 			Summary: "Post some or all of a hold", Operation: "captureHold",
-			Description: "The same reference with the same facts posts nothing more.", Rejections: book.CaptureHold.Rejects,
+			Description: "The same reference with the same facts posts nothing more. " +
+				"The screening of the hold must still be clear under the current set, unless the capture names a newer one of the same payee.",
+			Rejections: book.CaptureHold.Rejects,
 		}),
 		api.Post("/holds/{id}/adjust", a.adjustHold, api.Spec{
 			Summary: "Change the amount or the expiry of a hold", Operation: "adjustHold", Description: "A raise is judged like a new hold of the difference.",
@@ -49,6 +51,7 @@ type holdView struct {
 	Metadata    api.JSON          `json:"metadata" validate:"object"`
 	ExpiresAt   api.Time          `json:"expiresAt" nullable:"true"`
 	CreatedAt   api.Time          `json:"createdAt"`
+	Screening   store.ID          `json:"screening,omitempty" doc:"The screening with which it was placed"`
 	Transaction string            `json:"transactionId,omitempty" doc:"Of the capture that answers"`
 }
 
@@ -57,7 +60,7 @@ func showHold(h book.Hold, said texts) holdView {
 	return holdView{
 		ID: s.ID, Debit: h.Debit, Credit: orNull(h.Credit), Amount: s.Amount, Captured: s.Taken, Remaining: s.Remaining(), Status: s.Status,
 		Reference: orNull(s.Reference), ExpiresAt: api.Time(s.ExpiresAt), CreatedAt: api.Time(s.CreatedAt), Transaction: h.Transaction,
-		Description: said.Description, Metadata: said.shown(),
+		Description: said.Description, Metadata: said.shown(), Screening: h.Screening,
 	}
 }
 
@@ -80,11 +83,12 @@ type placeRequest struct {
 	ExpiresAt api.Optional[api.Time] `json:"expiresAt,omitzero" doc:"Never, unless given"`
 	Reference string                 `json:"reference,omitempty" validate:"max=200" doc:"Unique among the ledger's holds for ever"`
 	described
+	screened
 }
 
 // Check refuses what only a transaction takes.
 func (r *placeRequest) Check() *api.Violation {
-	return cmp.Or(r.posting.Check(), r.annotated.Check(), checkExact(r.posting))
+	return cmp.Or(r.posting.Check(), r.annotated.Check(), r.screened.Check(), checkExact(r.posting))
 }
 
 func checkExact(postings ...posting) *api.Violation {
@@ -122,7 +126,9 @@ func (a *area) placeHold(c *api.Call, in placeRequest) (placedHold, error) {
 	if err := cmp.Or(errSeal, errHash); err != nil {
 		return placedHold{}, err
 	}
-	h, err := book.PlaceHold.Submit(c, a.Proposer, book.Placing{Posting: book.Posting(in.posting), ExpiresAt: expiry, Reference: reference, Texts: sealed})
+	h, err := book.PlaceHold.Submit(c, a.Proposer, book.Placing{
+		Posting: book.Posting(in.posting), ExpiresAt: expiry, Reference: reference, Texts: sealed, Screening: in.screeningID(),
+	})
 	return placedHold{showHold(h, in.texts()), made{h.Repeated}}, err
 }
 
@@ -137,6 +143,7 @@ type captureRequest struct {
 	Final    *bool                       `json:"final,omitempty" doc:"Frees the rest; true unless given"`
 	dated
 	described
+	screened
 }
 
 // Check wants an amount or postings, or neither.
@@ -147,7 +154,7 @@ func (r *captureRequest) Check() *api.Violation {
 	if r.Postings != nil && (r.Amount.Set || len(r.Postings) == 0) {
 		return &api.Violation{Field: "postings", Reason: "must have at least 1 item, and cannot stand beside amount"}
 	}
-	return cmp.Or(checkExact(r.Postings...), r.dated.Check(), r.annotated.Check())
+	return cmp.Or(checkExact(r.Postings...), r.dated.Check(), r.annotated.Check(), r.screened.Check())
 }
 
 func (a *area) captureHold(c *api.Call, in captureRequest) (holdView, error) {
@@ -155,6 +162,7 @@ func (a *area) captureHold(c *api.Call, in captureRequest) (holdView, error) {
 	sealed, errSeal := a.seal(c, books.OfTransactions, in.texts())
 	capture := book.Capture{
 		ID: in.ID, Amount: in.Amount.Value, Postings: postingsOf(in.Postings), Partial: in.Final != nil && !*in.Final, Texts: sealed, Offset: offset, Day: in.day,
+		Screening: in.screeningID(),
 	}
 	reference, errHash := books.Reference(c, a.Personal, in.Reference, in.ID, capture.Amount, in.Postings, capture.Partial, in.texts())
 	if err := cmp.Or(errZone, errSeal, errHash); err != nil {

@@ -104,6 +104,8 @@ func (h holdView) weight() int { return len(h.Description) + len(h.Metadata) }
 
 func (a accountView) weight() int { return len(a.Metadata) }
 
+func (c caseView) weight() int { return (len(c.Hits) + len(c.Alerts) + len(c.Decisions)) << 10 }
+
 func (e eventView) weight() int {
 	if data, varies := e.Data.(weighty); varies {
 		return data.weight()

@@ -79,15 +79,16 @@ func (d *dated) Check() *api.Violation { return books.ReadDay("date", d.Date, &d
 type draft struct {
 	dated
 	described
+	screened
 	Postings []posting   `json:"postings" validate:"required,min=1,max=128"`
 	Assert   []assertion `json:"assert,omitempty" validate:"max=256"`
 	Force    bool        `json:"force,omitempty" doc:"Passes overdrafts, ceilings and freezes, as a fee or a chargeback may"`
 	Key      *string     `json:"idempotencyKey,omitempty" doc:"Only in a batch: what the header Idempotency-Key is to a single request. The two share their keys"`
 }
 
-// Check reads date, metadata and key.
+// Check reads date, metadata, screening and key.
 func (d *draft) Check() *api.Violation {
-	wrong := cmp.Or(d.dated.Check(), d.annotated.Check())
+	wrong := cmp.Or(d.dated.Check(), d.annotated.Check(), d.screened.Check())
 	if wrong == nil && d.Key != nil {
 		return api.CheckKey("idempotencyKey", *d.Key)
 	}
@@ -95,7 +96,7 @@ func (d *draft) Check() *api.Violation {
 }
 
 func (a *area) draftOf(c *api.Call, in *draft, offset book.Offset) (d book.Draft, err error) {
-	d = book.Draft{Postings: postingsOf(in.Postings), Day: in.day, Offset: offset, Force: in.Force}
+	d = book.Draft{Postings: postingsOf(in.Postings), Day: in.day, Offset: offset, Force: in.Force, Screening: in.screeningID()}
 	for _, want := range in.Assert {
 		want.addTo(&d)
 	}
@@ -137,6 +138,7 @@ func showPosted(in *draft, d *book.Draft, done *book.Booked) postedTransaction {
 	}
 	t := book.Transaction{
 		ID: done.ID, Entry: done.Entry, At: done.At, Day: done.Day, Reference: in.Reference, Postings: book.Fitted(d.Postings, done.Amounts), Forced: d.Force,
+		Screening: d.Screening,
 	}
 	for _, p := range t.Postings {
 		for _, name := range [...]string{p.Debit, p.Credit} {

@@ -13,6 +13,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/outbox"
+	"coffer/fsm/screening"
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/auth"
@@ -47,6 +48,7 @@ func New(s api.Services) api.Surface {
 		part("holds", a.holdRoutes()),
 		part("events", a.eventRoutes(), a.webhookRoutes()),
 		part("books", a.reportRoutes(), a.financialRoutes(), a.periodRoutes()),
+		part("screening", a.partyRoutes(), a.screeningRoutes(), a.caseRoutes()),
 		part("documents"),
 	}
 	parts[3].Tellers = map[string]api.Teller{book.Published: a.tell}
@@ -70,6 +72,7 @@ var tags = []openapi.Tag{
 	{Name: "holds", Description: "Money that is reserved until it is captured, released or expires"},
 	{Name: "events", Description: "All that has happened, by cursor or by webhook"},
 	{Name: "books", Description: "Trial balance, financial statements, journal, closed periods and the proofs of their balances"},
+	{Name: "screening", Description: "Parties and payees that are checked against sanctions lists, and the cases that follow"},
 	{Name: "documents", Description: "This document"},
 }
 
@@ -79,6 +82,9 @@ var unknownInPath = map[string]*fsm.Rejection{
 	"currencies":   errNoCurrency.With(fsm.Text("field", "code")),
 	"transactions": book.ErrNoTransaction.With(fsm.Text("field", "id")),
 	"holds":        ledger.ErrNoHold.With(fsm.Text("field", "id")),
+	"parties":      book.ErrNoParty.With(fsm.Text("field", "id")),
+	"screenings":   book.ErrNoScreening.With(fsm.Text("field", "id")),
+	"cases":        screening.ErrNoCase.With(fsm.Text("field", "id")),
 	"webhooks":     outbox.ErrNoSubscription.With(fsm.Text("field", "id")),
 }
 

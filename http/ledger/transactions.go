@@ -43,13 +43,14 @@ type transactionView struct {
 	ReversedBy  string    `json:"reversedBy,omitempty"`
 	Hold        store.ID  `json:"holdId,omitempty" doc:"The hold that it captures"`
 	Force       bool      `json:"force,omitzero" doc:"It was booked past limits and freezes"`
+	Screening   store.ID  `json:"screening,omitempty" doc:"The screening that was clear when it was booked"`
 }
 
 func showTransaction(t *book.Transaction, said texts) transactionView {
 	view := transactionView{
 		ID: t.ID, Reference: orNull(t.Reference), Date: t.Day.String(), Description: cmp.Or(t.Kind, said.Description), Metadata: said.shown(),
 		Postings: make([]posting, len(t.Postings)), Entry: t.Entry, CreatedAt: api.Time(t.At), Reverses: t.Reverses, ReversedBy: t.ReversedBy, Hold: t.Hold,
-		Force: t.Forced,
+		Force: t.Forced, Screening: t.Screening,
 	}
 	for i, p := range t.Postings {
 		view.Postings[i] = posting(p)

@@ -48,7 +48,9 @@ var webhooks = api.Webhooks{
 func (a *area) webhookRoutes() []api.Route {
 	return []api.Route{
 		api.Post("/webhooks", a.addWebhook, api.Spec{
-			Summary: "Have all later events sent to a URL", Operation: "addWebhook", Description: "They are signed as Standard Webhooks, and may arrive in any order or twice.",
+			Summary: "Have all later events sent to a URL", Operation: "addWebhook",
+			Description: "They are signed as Standard Webhooks, and may arrive in any order or twice. " +
+				"party.updated and screening.updated are among them only if this key also has the scope screening.",
 			Status: http.StatusCreated, Rejections: fsm.Rejections{fsm.ErrNotPermitted, outbox.ErrTooMany},
 		}),
 		api.Get("/webhooks", a.listWebhooks, api.Spec{Summary: "List the webhooks", Operation: "listWebhooks"}),
@@ -85,6 +87,11 @@ func (a *area) addWebhook(c *api.Call, in webhookRequest) (webhookView, error) {
 	_, _ = rand.Read(random[:]) // It never fails.
 	secret := secretPrefix + base64.StdEncoding.EncodeToString(random[:])
 	endpoint := outbox.Endpoint{Surface: book.Platform, URL: key.Seal(in.URL), Secret: key.Seal(secret)}
+	v := a.Latest() // The scopes of a key never change.
+	if screens(c, v) {
+		endpoint.Events = []string{outbox.AllTypes, outbox.PartyUpdated, outbox.ScreeningUpdated}
+	}
+	v.Close()
 	s, err := outbox.AddEndpoint.Submit(c, a.Proposer, endpoint)
 	view := showWebhook(&s, in.URL)
 	if s.Secret == endpoint.Secret { // Else the request is repeated.
