@@ -87,7 +87,8 @@ type NewTransaction struct {
 	Description string            `json:"description,omitempty"`
 	Metadata    map[string]string `json:"metadata,omitempty"`
 	Assert      []Assertion       `json:"assert,omitempty"`
-	Force       bool              `json:"force,omitempty"` // passes overdrafts, ceilings and freezes
+	Force       bool              `json:"force,omitempty"`     // passes overdrafts, ceilings and freezes
+	Screening   string            `json:"screening,omitempty"` // the id of one that must be clear; an empty one asks for no check
 }
 
 // Reversal has the members of a NewTransaction that do not follow from the original.
@@ -113,6 +114,7 @@ type Transaction struct {
 	ReversedBy  string            `json:"reversedBy"`
 	HoldID      string            `json:"holdId"`
 	Force       bool              `json:"force"`
+	Screening   string            `json:"screening"`
 }
 
 // Line is one of a statement. Its amount is positive if the account grows.
@@ -134,6 +136,7 @@ type NewHold struct {
 	Reference   string            `json:"reference,omitempty"`
 	Description string            `json:"description,omitempty"`
 	Metadata    map[string]string `json:"metadata,omitempty"`
+	Screening   string            `json:"screening,omitempty"` // the id of one that must be clear, now and for each capture
 }
 
 // Adjustment leaves as it is what is nil.
@@ -152,6 +155,7 @@ type Capture struct {
 	Date        string            `json:"date,omitempty"`
 	Description string            `json:"description,omitempty"`
 	Metadata    map[string]string `json:"metadata,omitempty"`
+	Screening   string            `json:"screening,omitempty"` // a newer one of the same payee, in place of the hold's own
 }
 
 // Hold is reserved money. Its status is held, captured, released or expired.
@@ -169,9 +173,11 @@ type Hold struct {
 	ExpiresAt     time.Time         `json:"expiresAt"` // zero for never
 	CreatedAt     time.Time         `json:"createdAt"`
 	TransactionID string            `json:"transactionId"` // of the capture that has returned it
+	Screening     string            `json:"screening"`
 }
 
 // Event is one change of a ledger. The first word of its type says whether Data is a Transaction, an Account or a Hold.
+// For a party or a screening it is a Standing.
 type Event struct {
 	ID        string          `json:"id"`
 	Type      string          `json:"type"`

@@ -1,7 +1,8 @@
 import { LedgerError } from "./error.js";
 import { Nodes } from "./retry.js";
 import type {
-  Account, AccountChange, Adjustment, Capture, Hold, LedgerEvent, Line, NewAccount, NewHold, NewTransaction, Query, Reversal, Transaction,
+  Account, AccountChange, Adjustment, Capture, Case, Hold, LedgerEvent, Line, NewAccount, NewHold, NewParty, NewScreening, NewTransaction,
+  Party, Query, Reversal, Screening, Standing, Transaction,
 } from "./types.js";
 
 export { LedgerError, type Problem } from "./error.js";
@@ -86,6 +87,32 @@ export class Ledger {
 
   releaseHold(id: string, options?: Options): Promise<Hold> {
     return this.request("POST", pathOf("/holds", id, "/release"), {}, options);
+  }
+
+  /** Makes or replaces a party, and has it screened. Parties, screenings and cases need the scope screening. */
+  putParty(id: string, party: NewParty, options?: Options): Promise<Standing> {
+    return this.request("PUT", pathOf("/parties", id), party, options);
+  }
+
+  party(id: string, options?: Options): Promise<Party> {
+    return this.request("GET", pathOf("/parties", id), undefined, options);
+  }
+
+  /** Checks a payee or a payer. The same reference returns the first screening, which is checked again if the lists have changed. */
+  screen(screening: NewScreening, options?: Options): Promise<Standing> {
+    return this.request("POST", "/screenings", screening, options);
+  }
+
+  screening(id: string, options?: Options): Promise<Screening> {
+    return this.request("GET", pathOf("/screenings", id), undefined, options);
+  }
+
+  case(id: string, options?: Options): Promise<Case> {
+    return this.request("GET", pathOf("/cases", id), undefined, options);
+  }
+
+  cases(query?: Query, options?: Options): AsyncGenerator<Case> {
+    return this.list("/cases", query, options);
   }
 
   accounts(query?: Query, options?: Options): AsyncGenerator<Account> {

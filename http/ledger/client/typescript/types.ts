@@ -58,6 +58,8 @@ export interface NewTransaction extends Reversal {
   /** With upTo, a posting books as much of its amount as fits. */
   postings: (Posting & { upTo?: boolean })[];
   assert?: { account: string; balance?: Amount; atLeast?: Amount; atMost?: Amount }[];
+  /** The id of a screening that must be clear. */
+  screening?: string;
 }
 
 export interface Transaction {
@@ -74,6 +76,7 @@ export interface Transaction {
   reversedBy?: string;
   holdId?: string;
   force?: boolean;
+  screening?: string;
 }
 
 /** A line of a statement. Its amount is positive if the account grows. */
@@ -88,6 +91,8 @@ export interface Line {
 
 export interface NewHold extends Posting, Omit<Details, "date"> {
   expiresAt?: string;
+  /** The id of a screening that must be clear, now and for each capture. */
+  screening?: string;
 }
 
 export interface Adjustment {
@@ -103,6 +108,8 @@ export interface Capture extends Details {
   postings?: Posting[];
   /** Unless it is false, the rest is freed. */
   final?: boolean;
+  /** A newer screening of the same payee, in place of the hold's own. */
+  screening?: string;
 }
 
 export interface Hold {
@@ -120,6 +127,64 @@ export interface Hold {
   createdAt: string;
   /** Of the capture that has returned the hold. */
   transactionId?: string;
+  screening?: string;
+}
+
+/** Who a party or a payee is. */
+export interface Who {
+  type: "person" | "company" | "any";
+  name: string;
+  /** A date, a year or a range of years. */
+  birth?: string;
+  /** Numbers of documents, BICs and crypto addresses. */
+  identifiers?: string[];
+}
+
+export interface NewParty extends Who {
+  accounts?: string[];
+}
+
+export interface NewScreening extends Who {
+  /** Their account number or crypto address. */
+  account?: string;
+  /** The text of the payment. */
+  text?: string;
+  /** It is unique among the ledger's screenings for ever. */
+  reference?: string;
+}
+
+/** How a party or a screening stands. */
+export interface Standing {
+  id: string;
+  status: "clear" | "review" | "blocked" | "rejected";
+  /** It stands for the versions of all lists, and is 0 while a check is due. */
+  set: number;
+}
+
+export interface Party extends Standing, Who {
+  accounts: string[];
+  /** Of its latest case. */
+  caseId?: string;
+}
+
+export interface Screening extends Standing, Omit<NewScreening, "reference"> {
+  reference: string | null;
+  /** Of its latest case. */
+  caseId?: string;
+}
+
+/** What people decide about hits. */
+export interface Case {
+  id: string;
+  kind: "party" | "screening" | "alert";
+  /** For the kind screening, the id of that. */
+  subject: string;
+  /** For the kind party, the id of that. */
+  party?: string;
+  status: "open" | "cleared" | "blocked" | "rejected" | "released" | "reported";
+  set: number;
+  openedAt: string;
+  hits: { list: string; entry: string; name: string; score: number; why: string[] }[];
 }
 
 /** One change of a ledger. A later release may add types. */
@@ -127,4 +192,5 @@ export type LedgerEvent = { id: string; createdAt: string } & (
   | { type: "transaction.created" | "transaction.updated"; data: Transaction }
   | { type: "account.created" | "account.updated"; data: Account }
   | { type: "hold.created" | "hold.adjusted" | "hold.captured" | "hold.released" | "hold.expired"; data: Hold }
+  | { type: "party.updated" | "screening.updated"; data: Standing }
 );

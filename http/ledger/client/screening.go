@@ -1,0 +1,101 @@
+package client
+
+import (
+	"context"
+	"iter"
+	"net/http"
+	"net/url"
+	"time"
+)
+
+// NewParty says who stands behind accounts. Its type is person, company or any.
+type NewParty struct {
+	Type        string   `json:"type"`
+	Name        string   `json:"name"`
+	Birth       string   `json:"birth,omitempty"`       // a date, a year or a range of years
+	Identifiers []string `json:"identifiers,omitempty"` // numbers of documents, BICs and crypto addresses
+	Accounts    []string `json:"accounts,omitempty"`
+}
+
+// NewScreening asks for the check of a payee or a payer. It begins like a NewParty.
+type NewScreening struct {
+	Type        string   `json:"type"`
+	Name        string   `json:"name"`
+	Birth       string   `json:"birth,omitempty"`
+	Identifiers []string `json:"identifiers,omitempty"`
+	Account     string   `json:"account,omitempty"`   // their account number or crypto address
+	Text        string   `json:"text,omitempty"`      // of the payment
+	Reference   string   `json:"reference,omitempty"` // unique among the ledger's screenings for ever
+}
+
+// Standing is how a party or a screening stands. Its status is clear, review, blocked or rejected.
+type Standing struct {
+	ID     string `json:"id"`
+	Status string `json:"status"`
+	Set    uint64 `json:"set"` // stands for the versions of all lists; 0 while a check is due
+}
+
+// Party is one of a ledger.
+type Party struct {
+	Standing
+	NewParty
+	CaseID string `json:"caseId"` // of its latest case
+}
+
+// Screening is one that was asked for.
+type Screening struct {
+	Standing
+	NewScreening
+	CaseID string `json:"caseId"` // of its latest case
+}
+
+// Case is what people decide about hits. Its status is open, cleared, blocked, rejected, released or reported.
+type Case struct {
+	ID       string    `json:"id"`
+	Kind     string    `json:"kind"`    // party, screening or alert
+	Subject  string    `json:"subject"` // for the kind screening, the id of that
+	Party    string    `json:"party"`   // for the kind party, the id of that
+	Status   string    `json:"status"`
+	Set      uint64    `json:"set"`
+	OpenedAt time.Time `json:"openedAt"`
+	Hits     []Hit     `json:"hits"`
+}
+
+// Hit is an entry of a list that a name may stand for.
+type Hit struct {
+	List  string   `json:"list"`
+	Entry string   `json:"entry"`
+	Name  string   `json:"name"`
+	Score int      `json:"score"` // up to 100
+	Why   []string `json:"why"`
+}
+
+// PutParty makes or replaces a party, and has it screened. This and all calls below need the scope screening.
+func (c *Client) PutParty(ctx context.Context, id string, p NewParty, options ...Option) (Standing, error) {
+	return call[Standing](ctx, c, http.MethodPut, pathOf("/parties", id, ""), p, options)
+}
+
+// Party returns a party by the id that PutParty has given it.
+func (c *Client) Party(ctx context.Context, id string) (Party, error) {
+	return call[Party](ctx, c, http.MethodGet, pathOf("/parties", id, ""), nil, nil)
+}
+
+// Screen checks a payee or a payer. The same reference returns the first screening, which is checked again if the lists have changed.
+func (c *Client) Screen(ctx context.Context, s NewScreening, options ...Option) (Standing, error) {
+	return call[Standing](ctx, c, http.MethodPost, "/screenings", s, options)
+}
+
+// Screening returns a screening by its id.
+func (c *Client) Screening(ctx context.Context, id string) (Screening, error) {
+	return call[Screening](ctx, c, http.MethodGet, pathOf("/screenings", id, ""), nil, nil)
+}
+
+// Case returns a case by its id.
+func (c *Client) Case(ctx context.Context, id string) (Case, error) {
+	return call[Case](ctx, c, http.MethodGet, pathOf("/cases", id, ""), nil, nil)
+}
+
+// Cases visits the cases of the ledger, newest first.
+func (c *Client) Cases(ctx context.Context, query url.Values) iter.Seq2[Case, error] {
+	return List[Case](ctx, c, "/cases", query)
+}
