@@ -3,6 +3,7 @@ package contract
 import (
 	"net/http"
 	"strconv"
+	"strings"
 	"testing"
 
 	"golang.org/x/sync/errgroup"
@@ -52,5 +53,24 @@ func walkLargeBooks(t *testing.T, c *apiContract) {
 			}
 			c.saw(t, "", request, "", response, answer)
 		}
+	}
+}
+
+// walkOutdatedScreening raises a hold whose screening was clear under the list before.
+func walkOutdatedScreening(t *testing.T, c *apiContract) {
+	b := openScreenedBooks(t)
+	type made struct{ ID string }
+	asked := must[made](t, b.client, "POST", "/screenings", b.key, `{"type":"company","name":"Example Trading"}`)
+	hold := must[made](t, b.client, "POST", "/holds", b.key, `{"debit":"ann","credit":"sales","amount":100,"screening":"`+asked.ID+`"}`)
+	importList(t, b.node, sanctioned+"3,person,Osk Berrowin,,\n")
+	request, err := http.NewRequestWithContext(t.Context(), http.MethodPost, b.url+"/holds/"+hold.ID+"/adjust", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	request.Header.Set("Authorization", "Bearer "+b.key)
+	request.Header.Set("Content-Type", "application/json")
+	road := apiRoad{t: t, contract: c, node: b.node}
+	if _, answer := road.send(request, `{"amount":101}`); !strings.Contains(answer, `"screening_not_clear"`) {
+		t.Errorf("the raise answers %s", answer)
 	}
 }

@@ -48,6 +48,7 @@ func walkRoads(t *testing.T, c *apiContract) (left int) {
 		"paths":       walkPaths,
 		"transport":   walkTransport,
 		"books":       walkLargeBooks,
+		"screening":   walkOutdatedScreening,
 	}
 	left = len(roads)
 	for name, walk := range roads {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"coffer/fsm/identity"
+	"coffer/fsm/ledger/book"
 	"coffer/http/apitest"
 )
 
@@ -16,6 +17,9 @@ const anotherUser = "another user"
 // strangers are who must not find what belongs to others: another user of the
 // surface, and a user of another tenant who has got hold of a credential.
 func (w *apiWitness) strangers() map[string]apitest.User {
+	if w.surface == book.Platform && w.others == nil { // A key without the scope screening would be refused for that alone.
+		w.others = map[string]apitest.User{anotherUser: ledgerAccount(w.t, w.node, "stranger.all"), "another tenant": ledgerAccount(w.t, w.node, "foreign-stranger.all")}
+	}
 	if own, ok := doors[w.surface]; ok && w.others == nil {
 		w.others = map[string]apitest.User{anotherUser: own.account(w.t, w.node, "stranger"), "another tenant": own.account(w.t, w.node, "foreign-stranger")}
 	}

@@ -192,8 +192,12 @@ func apiSend(r *http.Request, body string) (*http.Response, []byte, error) {
 // hides the balance of a payee, and opens no page at Stripe.
 var passingParts = regexp.MustCompile(`"request_id":"[^"]*"|"url":"[^"]*/(qpaynet/deposit\?|pay/cs_)[^"]*"|\bRF\d{11}\b|"toBalance(Kzt|Cents)":(\d+|null)|eyJ[A-Za-z0-9_.-]+|whsec_[A-Za-z0-9+/]{43}=|(qpn_live|qash_key_live|qash_secret_live|whsec)_[A-Za-z0-9_-]+|aev-mask-[0-9a-f]+|\b[a-z]{2,5}_[0-9a-f]{32}\b|\b[0-9a-f]{64}\b|\d{4}-\d\d-\d\dT[\d:.]+Z`)
 
+// screenedStatus is what the ledger API says of a party or a payee, whom a dry run does not screen.
+var screenedStatus = regexp.MustCompile(`"status":"(clear|review|blocked|rejected)","set":\d+}`)
+
 // answerText is an answer without what differs from call to call.
 func answerText(r *http.Response, body []byte) string {
+	body = screenedStatus.ReplaceAll(body, nil)
 	members := strings.Split(withoutDrawn(withoutShortIDs(string(body))), `,"`)
 	for i, member := range members {
 		if i > 0 {

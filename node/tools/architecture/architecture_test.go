@@ -379,6 +379,7 @@ var skips = map[string]string{
 	"node/task/short_test.go skipIfShort":                                         "make test runs it without the race detector",
 	"snapshot/audit/short_test.go skipIfShort":                                    "make test runs it without the race detector",
 	"node/offsite/offsitetest/servers.go Program":                                 "needs SeaweedFS or Vault",
+	"http/contract/ledgerscreening_test.go TestTheTypeScriptClientScreens":        "needs tsc, which make typescript installs",
 	"node/promtool_test.go promtool":                                              "needs promtool",
 	"node/tools/dist/main_test.go built":                                          "needs the licence of Go, which some distributions move",
 	"node/tools/dist/main_test.go TestDebianReadsThePackage":                      "needs dpkg-deb",
