@@ -150,6 +150,8 @@ var customerActs = map[string]string{
 	"member.change_status":          "set the status of {user:Order.User} to {words:Status}",
 	"outbox.resend":                 "send webhook delivery {Delivery} again",
 	"reputation.ingest":             "change the reputation of {user:User}",
+	"screening.decide":              "give the verdict “{Verdict}” on screening case {Case}",
+	"screening.file_report":         "record that the report of screening case {Case} is filed",
 	"system.record_action=look":     "look at {About}",
 	"ticket.comment":                "answer ticket {ticket:Addition.Ticket}",
 	"ticket.create":                 "open a ticket for {user:Requester}",
@@ -216,6 +218,8 @@ var contentActs = map[string]string{
 var settingActs = map[string]string{
 	"platform.reload_policy":        "load a signed policy",
 	"platform.reload_texts":         "load a signed bundle of texts",
+	"screening.set_rules":           "replace the rules of monitoring",
+	"screening.switch":              "import the sanctions list {Version.List} with {Version.Entries} entries and the effect “{Version.Effect}”",
 	"settings.record_configuration": "record the configuration of {Node}",
 	"settings.update":               "set {changes:Changes}",
 }

@@ -9,6 +9,7 @@ import (
 	"coffer/fsm/approval"
 	"coffer/fsm/audit/staff"
 	"coffer/fsm/identity"
+	"coffer/fsm/screening"
 	"coffer/store"
 )
 
@@ -145,6 +146,7 @@ func (r *Reader) word(a *act, l *Line) {
 		s.write("’s " + cmp.Or(a.words.noun, "request to "+a.words.verb))
 	}
 	switch {
+	case a.Command == screening.Decide.Name: // Its reason may name the subject, who may read this log. The case has it.
 	case l.Outcome != Rejected:
 		l.Note = s.notes(append(s.storedNotes(), a.Reason)...)
 	case l.Source == Staff:

@@ -60,6 +60,8 @@ var kept = map[string]string{
 	"payment.settle_payout/1":     "ID Reason",
 	"platform.raise_epoch/1":      "Reason",
 	"reputation.ingest/1":         "User Weight",
+	"screening.decide/1":          "Case Verdict",
+	"screening.file_report/1":     "Case",
 	"ticket.comment/1":            "Addition.Ticket Status",
 	"ticket.create/1":             "Requester",
 	"ticket.link/1":               "Addition.Ticket Object",
