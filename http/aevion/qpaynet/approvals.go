@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/fsm/product/donation"
+	"coffer/fsm/screening"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/http/personal"
@@ -101,7 +102,9 @@ func (a *Area) approvals(c *api.Call, in approvalsRequest) (approvalsResponse, e
 }
 
 // ofConsole tells a wish that no route here has made. The console shows its facts, and decides it.
-func ofConsole(w *approval.Wish) bool { return w.Act.Command == payment.ClearLine.Name }
+func ofConsole(w *approval.Wish) bool {
+	return w.Act.Command == payment.ClearLine.Name || w.Act.Command == screening.Decide.Name
+}
 
 func wishOf(w *approval.Wish, people *personal.Reader) wishView {
 	view := wishView{
