@@ -79,12 +79,18 @@ func waiting(ctx *fsm.Context, id store.ID) (Wish, error) {
 	return w, kyc.Unconcerned(ctx, w.AskedBy)
 }
 
+// Opening is fired before somebody approves or rejects a wish. A listener hides it from them with ErrNotFound.
+var Opening = fsm.NewHook[*Wish]("approval.opening")
+
 // open returns a wish that nobody has decided. It does not exist for whoever lacks the
 // role.
 func open(ctx *fsm.Context, id store.ID) (Wish, error) {
 	w, ok := Get(ctx, ctx.Actor.Tenant, id)
 	if !ok || ctx.Actor.Kind != fsm.Operator && !identity.Holds(ctx, ctx.Actor, w.Act.Roles...) {
 		return Wish{}, ErrNotFound
+	}
+	if err := Opening.Fire(ctx, &w); err != nil {
+		return Wish{}, err
 	}
 	if w.Status == Waiting && w.ExpiresAt <= ctx.Now {
 		w.Status = Expired

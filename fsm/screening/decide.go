@@ -98,6 +98,18 @@ func find(ctx *fsm.Context, id store.ID) (Case, error) {
 	return c, nil
 }
 
+// hideOwn keeps people from turning down a decision on their own case.
+func hideOwn(ctx *fsm.Context, w *approval.Wish) error {
+	if w.Act.Command != Decide.Name {
+		return nil
+	}
+	c, _ := cases.Get(ctx, approval.InputOf(w.Act, Decide).Case)
+	if !c.Sees(ctx, ctx.Actor) {
+		return approval.ErrNotFound
+	}
+	return nil
+}
+
 func decide(ctx *fsm.Context, d Decision) (Case, error) {
 	c, err := find(ctx, d.Case)
 	if err != nil {
@@ -129,8 +141,7 @@ func decide(ctx *fsm.Context, d Decision) (Case, error) {
 			clearances.Put(ctx, clearance{Pair: f.Pair, Until: ctx.Now.Add(clearedFor)})
 		}
 	}
-	c.Revision++
-	cases.Put(ctx, c)
+	c.revise(ctx)
 	return c, c.tellSubject(ctx)
 }
 

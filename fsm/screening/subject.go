@@ -118,6 +118,9 @@ func Ask(ctx *fsm.Context, ref Ref) {
 		return
 	}
 	s, _ := subjects.Get(ctx, ref.ID)
+	if s.Exempt { // No check would ever answer it.
+		return
+	}
 	s.Ref = ref
 	s.Asked++
 	if s.Due == 0 {
