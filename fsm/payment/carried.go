@@ -77,7 +77,7 @@ func (f *Fact) Check(r store.Reader) error {
 	p := &f.Of
 	u, stated := unmatched.Get(r, externalOf(p.holder(), p.Rail, f.id()))
 	switch {
-	case p.taken(r, f.id()), stated && !u.fits(p, f.Debit):
+	case p.taken(r, f.id()), stated && !u.fits(r, p, f.Debit):
 		return wallet.ErrRefConflict
 	case p.ID == "", p.mayLeave(), p.Status == Settled && !f.Debit, p.Status == Credited && f.Debit:
 		return nil

@@ -23,7 +23,7 @@ type Confirm struct {
 var ConfirmCheckout = fsm.Command[Confirm, Payment]{
 	Name: "payment.confirm/1",
 	Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNoCheckout, ErrAlreadyPaid, wallet.ErrRefConflict, wallet.ErrInactive,
-		ledger.ErrCurrency, ledger.ErrTooLarge, ledger.ErrUnfounded},
+		ErrLineScreened, ledger.ErrCurrency, ledger.ErrTooLarge, ledger.ErrUnfounded},
 }
 
 func confirmCheckout(ctx *fsm.Context, c Confirm) (Payment, error) {
@@ -46,6 +46,9 @@ func confirmCheckout(ctx *fsm.Context, c Confirm) (Payment, error) {
 	stated, known := unmatched.Get(ctx, externalOf(p.Tenant, p.Rail, c.External))
 	if p.taken(ctx, c.External) || known && (!stated.Waits() || stated.Debit || stated.Amount != c.Amount || stated.Currency != p.Currency) {
 		return Payment{}, wallet.ErrRefConflict
+	}
+	if stated.Held(ctx, AsCredit) {
+		return Payment{}, ErrLineScreened
 	}
 	if closed(ctx, &p) {
 		return Payment{}, wallet.ErrInactive

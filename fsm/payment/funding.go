@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
 	"coffer/fsm/payment/settlement"
+	"coffer/fsm/screening"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )
@@ -56,6 +57,9 @@ func fund(ctx *fsm.Context, partner identity.Tenant, status Status, r *Receipt) 
 	})
 	if err != nil {
 		return Payment{}, err
+	}
+	if status != Credited {
+		screening.Note(ctx, p.Tenant, "", posted.Height)
 	}
 	p.Transaction = posted.Transaction(0)
 	payments.Put(ctx, p)

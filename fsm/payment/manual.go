@@ -71,6 +71,8 @@ func (c *Manual) ofPartner(ctx *fsm.Context) error {
 	case c.Kind == CreditLimit:
 		settlement.SetCreditLimit(ctx, string(partner.ID), c.Currency, c.Amount)
 		return nil
+	case c.Kind != Funded && screening.Stops(ctx, c.Partner): // Only a statement's line takes money from it.
+		return wallet.ErrInactive
 	case c.Kind == Withdrawn && !c.mayWithdraw(ctx):
 		return settlement.ErrUncovered
 	case settings.QashCheckEntries.Of(ctx) && c.mayRepeatLine(ctx, partner.Platform):
@@ -107,9 +109,6 @@ func (c *Manual) mayRepeatLine(ctx *fsm.Context, platform string) bool {
 // mayWithdraw tells that the partner has the money, and owes none in another currency.
 func (c *Manual) mayWithdraw(ctx *fsm.Context) bool {
 	tenant := string(c.Partner)
-	if screening.Stops(ctx, c.Partner) {
-		return false
-	}
 	return wallet.Balance(ctx, settlement.Account(tenant, c.Currency)) >= c.Amount && (settlement.Covered(ctx, tenant) || settings.Sandbox.Of(ctx))
 }
 
@@ -143,7 +142,7 @@ func (p *Payment) explains(ctx *fsm.Context, external string, debit bool) error 
 	switch {
 	case !stated:
 		return nil
-	case !u.fits(p, debit):
+	case !u.fits(ctx, p, debit):
 		return wallet.ErrRefConflict
 	}
 	u.Payment, u.EndedAt, u.EndedBy = p.ID, ctx.Now, store.ID(ctx.Actor.ID)
@@ -151,8 +150,8 @@ func (p *Payment) explains(ctx *fsm.Context, external string, debit bool) error 
 	return nil
 }
 
-// fits tells that a line waits, and says the same as a payment. Only for a payout that it
+// fits tells that a line waits for people, and says the same as a payment. Only for a payout that it
 // names may the bank have kept charges.
-func (u *Unmatched) fits(p *Payment, debit bool) bool {
-	return u.Waits() && u.Reason != Screening && u.Debit == debit && (p.Direction == Out && u.Payment == p.ID || u.Amount == p.Amount && u.Currency == p.Currency)
+func (u *Unmatched) fits(r store.Reader, p *Payment, debit bool) bool {
+	return u.Waits() && !u.Held(r, AsCredit) && u.Debit == debit && (p.Direction == Out && u.Payment == p.ID || u.Amount == p.Amount && u.Currency == p.Currency)
 }

@@ -92,6 +92,8 @@ func earlier(ctx *fsm.Context, tenant, rail string, r *Receipt) (credit Credit, 
 		return Credit{Payment: u.Payment, Reason: OtherFacts}, true
 	case stated && !u.Waits():
 		return Credit{Payment: u.Payment, Reason: u.Reason, Ended: true}, true
+	case u.Held(ctx, AsCredit):
+		return Credit{Reason: Screening}, true
 	}
 	return Credit{Payment: p.ID, Reason: OtherFacts}, used
 }

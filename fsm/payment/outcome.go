@@ -55,6 +55,7 @@ func (p *Payment) settle(ctx *fsm.Context, external string) error {
 	if err != nil {
 		return err
 	}
+	screening.Note(ctx, p.Tenant, p.Owner, posted.Height)
 	p.Status, p.EndedAt = Settled, ctx.Now
 	p.save(ctx)
 	if p.Out.Booking.Score != "" {

@@ -176,7 +176,7 @@ func (l *Line) split(ctx *fsm.Context, parts int64) {
 		return
 	}
 	if u, stated := unmatched.Get(ctx, id); stated && u.Waits() {
-		unmatched.Delete(ctx, id)
+		u.drop(ctx)
 	} else if stated {
 		l.Doubt = Doubtful
 	}

@@ -15,7 +15,7 @@ import (
 
 func TestRefusals(t *testing.T) {
 	bank.CheckRefusals(t, "payment.", slices.Concat(requestRefusals(), reviewRefusals(), batchRefusals(), verdictRefusals(), leftOutRefusals(), restoreRefusals(), checkoutRefusals(), orderRefusals(), manualRefusals(), claimRefusals(), clearRefusals(),
-		statementRefusals(), providerRefusals()))
+		statementRefusals(), providerRefusals(), screeningRefusals()))
 }
 
 func requestRefusals() []bank.Refusal {

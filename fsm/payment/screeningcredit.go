@@ -39,6 +39,15 @@ func (u *Unmatched) Held(r store.Reader, as ClearAs) bool {
 	return u.IsScreened() && screening.Holds(r, u.ID) && (s.Standing != screening.Rejected || as != AsReturn)
 }
 
+// drop removes a line that waits, because other facts account for its money. An open case learns that it can no longer hold it.
+func (u *Unmatched) drop(ctx *fsm.Context) {
+	unmatched.Delete(ctx, externalOf(u.Tenant, u.Rail, u.External))
+	if heldCredits.Has(ctx, u.ID) {
+		heldCredits.Delete(ctx, u.ID)
+	}
+	_ = screening.Overtake(ctx, u.ID) // Only blocked money can fail to come back, and its line does not wait.
+}
+
 // bookScreened is book for a line of a file. A credit is matched only if its check is current and has found nobody.
 // Otherwise it waits, for people or for the leader's check.
 func (l *Line) bookScreened(ctx *fsm.Context, r *Receipt, basis screening.Basis, check *screening.Check) (Credit, error) {
@@ -107,14 +116,20 @@ func screenedCredit(ctx *fsm.Context, c *screening.Change) error {
 
 // park takes a blocked credit into the books, or out of them again.
 func (u *Unmatched) park(ctx *fsm.Context, c *screening.Change) error {
-	u.EndedAt = 0
-	u.Cleared = ""
+	err := screening.Park(ctx, c, u.Tenant, ledger.System(u.Tenant, ledger.Bank, u.Currency), blockedCredits(u.Tenant, u.Currency), u.Currency, u.Amount)
+	if err != nil {
+		return err
+	}
 	if c.Blocks() {
 		u.EndedAt = ctx.Now
 		u.Cleared = AsBlocked
+	} else {
+		releases.Put(ctx, Released{Tenant: u.Tenant, Currency: u.Currency, Amount: u.Amount, From: u.EndedAt, Until: ctx.Now, Height: ledger.Size(ctx)})
+		u.EndedAt = 0
+		u.Cleared = ""
 	}
 	unmatched.Put(ctx, *u)
-	return screening.Park(ctx, c, u.Tenant, ledger.System(u.Tenant, ledger.Bank, u.Currency), blockedCredits(u.Tenant, u.Currency), u.Currency, u.Amount)
+	return nil
 }
 
 func (u *Unmatched) returnRejected(ctx *fsm.Context, payer string) error {

@@ -42,6 +42,11 @@ func TestRefusals(t *testing.T) {
 		deposit("currency_mismatch", func(p partner) settlement.Order {
 			return settlement.Order{Payment: wallet.Payment{Wallet: p.Pesos, Amount: 1, Currency: "USD"}}
 		}),
+		deposit("wallet_inactive", func(p partner) settlement.Order {
+			p.Stop(bank.PartnerRef(p.Tenant.ID))
+			return bank.Deposit(p.Pesos, 1, "")
+		}),
+		reverse("wallet_inactive", func(p partner, _ settlement.Reverse) { p.Stop(bank.CustomerRef(p.User)) }),
 		reverse("amount_overflow", func(p partner, _ settlement.Reverse) { p.WearOut() }),
 		reverse("deposit_not_found", func(p partner, _ settlement.Reverse) { p.As(p.NewPartner().Server) }),
 		reverse("deposit_reversed", func(p partner, r settlement.Reverse) { fsmtest.Must(p.Machine, settlement.ReverseDeposit, r) }),

@@ -77,6 +77,8 @@ func (r *Report) fact(v store.Reader, a *account.Account) (payment.Fact, error) 
 		return f, payment.ErrOtherAmount
 	case r.Type == Settled && f.Of.Unpaid(v, r.Reference):
 		return f, account.ErrInactive
+	case r.Type == Returned && f.Of.Held(v), r.Type == CreditReversed && wallet.Screened(v, a.Wallet): // Only the bank's own word passes screening.
+		return f, account.ErrInactive
 	}
 	return f, f.Check(v)
 }

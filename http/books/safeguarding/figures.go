@@ -90,7 +90,7 @@ func (c *Comparison) survey(a *account, day ledger.Day) (*survey, error) {
 	if err := cmp.Or(a.books.Assets(day, s.addAsset), s.readLines()); err != nil {
 		return nil, err
 	}
-	if err := s.readPayments(); err != nil {
+	if err := cmp.Or(s.readPayments(), s.readReleases()); err != nil {
 		return nil, err
 	}
 	s.settleOtherwise()

@@ -63,6 +63,20 @@ func (s *survey) readPayments() error {
 	return nil
 }
 
+// readReleases pairs the two postings of each credit that was blocked for a time. Its line is paired with what came after.
+func (s *survey) readReleases() error {
+	for _, api := range s.account.apis {
+		if err := scan(s, func(v *store.View, after store.Cursor) iter.Seq2[store.Cursor, payment.Released] {
+			return payment.Releases(v, api, after)
+		}, func(_ *store.View, r *payment.Released) {
+			s.pair(r.Currency, "", s.inBooks(r.Amount, r.From), s.inBooks(-r.Amount, r.Until))
+		}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // addPayment pairs each posting of a payment on the bank account with the bank's line. A payout of a batch
 // that has no line of its amount is left in unpaired.
 func (s *survey) addPayment(r store.Reader, api string, p *payment.Payment, unpaired *batchedPayouts) {
