@@ -7,6 +7,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/fsm/screening"
 	"coffer/fsm/wallet/limits"
 	"coffer/store"
 )
@@ -130,7 +131,11 @@ func giveBack(ctx *fsm.Context, op Operation, m *ledger.Movement, c Transfer) (R
 	payer := 0 // the first wallet of the movement
 	c.From, c.To = m.Legs[1].Account, m.Legs[0].Account
 	if ledger.IsSystem(c.From) && op.Payer.System == "" { // the payee had no wallet then
-		c.From, op.Payer = PlaceOf(ctx, store.ID(ledger.RailOf(c.From)), m.Currency, op.Payer)
+		payee := store.ID(ledger.RailOf(c.From))
+		if screening.Stops(ctx, payee) { // What waits for them is theirs.
+			return Refunded{}, ErrInactive
+		}
+		c.From, op.Payer = PlaceOf(ctx, payee, m.Currency, op.Payer)
 	}
 	if ledger.IsSystem(c.To) {
 		payer, c.To, op.Payee = 1, "", Side{System: ledger.Funding, Rail: way.Rail}

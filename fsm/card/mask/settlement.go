@@ -5,6 +5,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
+	"coffer/fsm/screening"
 	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
 	"coffer/store"
@@ -36,10 +37,10 @@ func (a *attempt) pay(ctx *fsm.Context) error {
 	return err
 }
 
-// note puts a payment without money on the chain. Whoever is suspended makes none.
+// note puts a payment without money on the chain. Whoever is suspended or stopped by screening makes none.
 func (a *attempt) note(ctx *fsm.Context, op *wallet.Operation) error {
 	c := &a.charge
-	if u, ok := identity.Active(ctx, a.card.Tenant, c.Owner); !ok || u.SuspendedAt != 0 {
+	if u, ok := identity.Active(ctx, a.card.Tenant, c.Owner); !ok || u.SuspendedAt != 0 || screening.Stops(ctx, c.Owner) {
 		return ErrNoFunds
 	}
 	posted, err := ledger.Post(ctx, &ledger.Transaction{

@@ -5,6 +5,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
+	"coffer/fsm/screening"
 	"coffer/fsm/wallet"
 	"coffer/fsm/wallet/limits"
 	"coffer/store"
@@ -50,6 +51,9 @@ func refund(ctx *fsm.Context, c Return) (Returned, error) {
 	}
 	if err := from.holds(d.whole()); err != nil {
 		return Returned{}, err
+	}
+	if screening.Stops(ctx, from.Organizer) { // The treasury is owed to them.
+		return Returned{}, wallet.ErrInactive
 	}
 	given, _ := ledger.Find(ctx, d.Transaction)
 	done, err := wallet.GiveBackFrom(ctx, wallet.Operation{

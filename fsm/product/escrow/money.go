@@ -6,6 +6,7 @@ import (
 	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox/history"
+	"coffer/fsm/wallet"
 	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
@@ -17,7 +18,7 @@ type Subject struct {
 
 // Fund moves the whole amount from the buyer into escrow.
 var Fund = fsm.Command[Subject, Shown]{
-	Name: "escrow.fund/1", Rejects: rejectionsOf(rbac.UseEscrow).And(funds.ErrKYCRequired, funds.ErrLimit, funds.ErrInsufficient),
+	Name: "escrow.fund/1", Rejects: rejectionsOf(rbac.UseEscrow).And(funds.ErrKYCRequired, funds.ErrLimit, funds.ErrInsufficient, wallet.ErrInactive),
 }
 
 func fund(ctx *fsm.Context, s Subject) (Shown, error) {
@@ -43,7 +44,7 @@ func fund(ctx *fsm.Context, s Subject) (Shown, error) {
 }
 
 // Release pays the seller. A self-held contract pays the buyer back, free of charge.
-var Release = fsm.Command[Subject, Shown]{Name: "escrow.release/1", Rejects: rejectionsOf(rbac.UseEscrow).And(funds.ErrLimit)}
+var Release = fsm.Command[Subject, Shown]{Name: "escrow.release/1", Rejects: rejectionsOf(rbac.UseEscrow).And(funds.ErrLimit, wallet.ErrInactive)}
 
 func release(ctx *fsm.Context, s Subject) (Shown, error) {
 	c, _, err := begin(ctx, rbac.UseEscrow, s.ID, history.EscrowReleased)

@@ -14,6 +14,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/product/compliance"
 	"coffer/fsm/product/escrow"
+	"coffer/fsm/wallet"
 	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
@@ -26,6 +27,12 @@ func on[In, Out any](c fsm.Command[In, Out], want *fsm.Rejection, prepare func(*
 func (m *market) approve() {
 	bank.By(m.Bank, m.ann, compliance.SubmitKYC, m.Application(m.ann, "passport"))
 	bank.By(m.Bank, m.judge, compliance.DecideKYC, compliance.Decision{User: store.ID(m.ann.ID), Status: kyc.Verified})
+}
+
+// stopsBuyer puts ann under review, and returns the contract.
+func (m *market) stopsBuyer(contract store.ID) store.ID {
+	m.Stop(bank.CustomerRef(m.ann))
+	return contract
 }
 
 // causes bring about what most commands refuse, given a funded contract.
@@ -70,6 +77,9 @@ func TestRefusals(t *testing.T) {
 		usual(escrow.AddEvidence, func(id store.ID) escrow.Exhibit { return escrow.Exhibit{ID: id} }),
 		usual(escrow.DeleteEvidence, func(id store.ID) escrow.Removal { return escrow.Removal{ID: id} })),
 
+		on(escrow.Fund, wallet.ErrInactive, func(m *market) escrow.Subject { return named(m.stopsBuyer(m.created(1))) }),
+		on(escrow.Release, wallet.ErrInactive, func(m *market) escrow.Subject { return named(m.stopsBuyer(m.funded(1))) }),
+		on(escrow.Resolve, wallet.ErrInactive, func(m *market) escrow.Decision { return giveIn(m.stopsBuyer(m.funded(1))) }),
 		on(escrow.Create, escrow.ErrAmount, func(*market) escrow.Draft { return draft(-1, "") }),
 		on(escrow.Create, escrow.ErrCounterparty, func(*market) escrow.Draft { return draft(1, "judge") }),
 		on(escrow.Create, escrow.ErrCounterparty, func(m *market) escrow.Draft {

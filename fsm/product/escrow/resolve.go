@@ -13,6 +13,7 @@ import (
 	"coffer/fsm/money"
 	"coffer/fsm/money/asset"
 	"coffer/fsm/outbox/history"
+	"coffer/fsm/wallet"
 	"coffer/fsm/wallet/funds"
 	"coffer/store"
 )
@@ -55,7 +56,7 @@ var ErrShares = fsm.Reject(fsm.Invalid, "escrow_shares_invalid")
 // Resolve pays a contract out, disputed or not: at once where a party gives in, else when
 // as many staff as its value asks for have sent the same decision.
 var Resolve = fsm.Command[Decision, Shown]{
-	Name: "escrow.resolve/1", Rejects: rejectionsOf(rbac.DecideDispute).And(ErrShares, identity.ErrSecondPerson, funds.ErrLimit),
+	Name: "escrow.resolve/1", Rejects: rejectionsOf(rbac.DecideDispute).And(ErrShares, identity.ErrSecondPerson, funds.ErrLimit, wallet.ErrInactive),
 }
 
 func resolve(ctx *fsm.Context, d Decision) (Shown, error) {

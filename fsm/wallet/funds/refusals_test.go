@@ -55,7 +55,9 @@ var refusals = []bank.Refusal{
 	on(funds.RequestPayout, funds.ErrKYCRequired, func(f *fixture) funds.Payout { f.Customer("bob"); return payout(1) }),
 	on(funds.RequestPayout, funds.ErrLimit, func(f *fixture) funds.Payout { f.As(f.ann); return payout(100_000_01) }),
 	on(funds.RequestPayout, funds.ErrInsufficient, func(f *fixture) funds.Payout { f.As(f.ann); return payout(1001) }),
+	on(funds.RequestPayout, wallet.ErrInactive, func(f *fixture) funds.Payout { f.Stop(bank.CustomerRef(f.ann)); f.As(f.ann); return payout(1) }),
 
+	on(funds.Enter, wallet.ErrInactive, func(f *fixture) funds.Entry { f.Stop(bank.CustomerRef(f.ann)); return f.entry(-1, "A", "") }),
 	on(funds.Enter, funds.ErrNoCustomer, func(f *fixture) funds.Entry { f.user = store.ID(f.operator.ID); return f.entry(1, "A", "") }),
 	on(funds.Enter, funds.ErrNotFound, func(f *fixture) funds.Entry { return f.entry(1, "A", "pay_0") }),
 	on(funds.Enter, funds.ErrReference, func(f *fixture) funds.Entry { return f.entry(1, "first", "") }),
