@@ -61,6 +61,7 @@ func TestRefusals(t *testing.T) {
 			custody.ErrAddress:     func(d *desk, o *custody.Order) { o.Terms.To = d.address },
 			custody.ErrAmount:      func(_ *desk, o *custody.Order) { o.Terms.Amount = ledger.MaxAmount },
 			custody.ErrBeneficiary: func(_ *desk, o *custody.Order) { o.Terms.Beneficiary = "" },
+			wallet.ErrInactive:     func(d *desk, _ *custody.Order) { d.Stop(bank.CustomerRef(d.ann)) },
 			funds.ErrKYCRequired:   func(d *desk, _ *custody.Order) { d.Customer("bob") },
 			funds.ErrLimit:         func(_ *desk, o *custody.Order) { o.Terms.Amount = 2 * coin },
 			funds.ErrInsufficient:  func(_ *desk, o *custody.Order) { o.Terms.Amount = coin - fee + 1 },

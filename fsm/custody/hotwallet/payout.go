@@ -134,7 +134,7 @@ func (b *books) withinLimits(t Transaction) bool {
 
 // approve holds the tokens of a payout.
 func (b *books) approve(t Transaction, s Sight) (Transaction, error) {
-	if !b.covers(b.ctx, t.Amount, b.balance(b.ctx)) && !b.covers(b.ctx, t.Amount, b.balanceBy(s.Hot)) {
+	if !b.covers(b.ctx, t.Amount, b.balance(b.ctx)) && !b.covers(b.ctx, t.Amount.Plus(b.stoppedInHot()), b.balanceBy(s.Hot)) {
 		return t, ErrInsufficient
 	}
 	t.From = b.Hot

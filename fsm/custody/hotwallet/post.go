@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/custody"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
+	"coffer/fsm/screening"
 	"coffer/store"
 )
 
@@ -59,6 +60,9 @@ func (b *books) post(t *Transaction) {
 	var err error
 	if posted != t.Posted {
 		err = b.record(kind, b.Currency(), p, ledger.Text("reference", string(t.ID)))
+	}
+	if err == nil && posted > t.Posted && (t.Kind == Withdraw || t.Kind == Debit) {
+		screening.Note(b.ctx, t.Customer, t.Request.Person, ledger.Size(b.ctx))
 	}
 	if !fits || errors.Is(err, ledger.ErrTooLarge) {
 		b.raise(LedgerOverflow, b.ctx.Now)

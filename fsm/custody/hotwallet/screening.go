@@ -61,6 +61,19 @@ func (b *books) screen(before, t *Transaction) {
 	}
 }
 
+// stoppedInHot is what the chain shows in the hot wallet of deposits that screening stops. No payout may spend it.
+func (b *books) stoppedInHot() (sum custody.Native) {
+	if !screening.On(b.ctx) {
+		return ""
+	}
+	for _, t := range seenIn.Scan(b.ctx, depth(b.ID, false), nil) {
+		if t.To == b.Hot && screening.Stops(b.ctx, t.ID) {
+			sum = sum.Plus(t.Amount)
+		}
+	}
+	return sum
+}
+
 // parked returns the account from which a block takes the money of a transaction, and how much.
 func (c Customer) parked(t Transaction) (from store.ID, amount ledger.Amount) {
 	p, _ := c.postingOf(t) // An amount beyond the ledger is none.

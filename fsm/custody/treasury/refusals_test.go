@@ -164,6 +164,7 @@ func payoutRefusals() []bank.Refusal {
 			}),
 			on(treasury.SpeedUp, hotwallet.ErrNotStuck, paid),
 			on(treasury.Cancel, hotwallet.ErrCompleted, paid),
+			on(treasury.Cancel, identity.ErrSuspended, paid, func(f *firm) { f.ImportList() }),
 			on(treasury.Cancel, hotwallet.ErrUnread, func(f *firm) treasury.Subject { return f.Pays("500") }, halted),
 		},
 	)
