@@ -28,7 +28,10 @@ func screenings(b *bank.Bank) {
 	b.Stop(listed)
 	blocked := b.Decide(listed.ID, screening.Block)
 	bank.By(b, officer, screening.FileReport, screening.Filing{Case: blocked.ID, Reference: "sealed"})
-	screenedLine(b)
+	screenedLine(b, "listed payer")
+	delisted := screenedLine(b, "delisted payer")
+	b.Decide(delisted, screening.Block)
+	b.Decide(delisted, screening.Release)
 	screenedLedger(b)
 	b.PassChecks()
 	b.AsNode(func() {
@@ -37,14 +40,18 @@ func screenings(b *bank.Bank) {
 	monitoring(b, namesake)
 }
 
-func screenedLine(b *bank.Bank) {
+// screenedLine imports a credit with a hit, and returns its id.
+func screenedLine(b *bank.Bank, payer string) store.ID {
 	var intake payment.Intake
 	b.Read(func(v *store.View) { intake = payment.IntakeOf(v, identity.AEVION) })
 	bank.By(b, bank.Root, payment.RecordLines, payment.Step{Tenant: identity.AEVION, After: intake.Steps, Basis: b.Basis(), Lines: []payment.Stated{{
 		Line:    payment.Line{Number: intake.Lines + 1, Day: 20260303, Amount: 600, Currency: "KZT", Details: "sealed", Occurrence: 1},
-		Receipt: payment.Receipt{External: "listed payer"},
-		Check:   &screening.Check{Findings: []screening.Finding{bank.Hit("payer")}, WayBack: "sealed"},
+		Receipt: payment.Receipt{External: payer},
+		Check:   &screening.Check{Findings: []screening.Finding{bank.Hit(payer)}, WayBack: "sealed"},
 	}}})
+	var newest []payment.Unmatched
+	b.Read(func(v *store.View) { newest, _ = store.Collect(payment.AllUnmatched(v, identity.AEVION, true, nil), 1) })
+	return newest[0].ID
 }
 
 func screenedLedger(b *bank.Bank) {
