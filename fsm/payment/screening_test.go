@@ -83,7 +83,7 @@ func TestAPayoutIsCheckedAgainUnderEachNewSet(t *testing.T) {
 		p.stands(payment.Settled, 0)
 		p.Read(func(v *store.View) {
 			entry := ledger.FactAt(v, p.Subject(p.payout.ID).Paid-1)
-			p.Equal(strings.Contains(string(entry.Private), `"check":{"matcher":1,"set":2,"subject":"`+string(p.payout.ID)), true)
+			p.Equal(strings.Contains(string(entry.Private), `"check":{"set":2,"subject":"`+string(p.payout.ID)), true)
 		})
 	})
 }

@@ -84,10 +84,12 @@ func plasticThere(a *attempt) Decline {
 	return when(needed, cmp.Or(when(a.card.Converting(), notActivated), when(a.card.Type == issuing.Virtual, Decline{"57", "NOT_PERMITTED"})))
 }
 
+var accountUnavailable = Decline{"05", "ACCOUNT_UNAVAILABLE"}
+
 func ownerActive(a *attempt) Decline {
 	h, _ := holder.Get(a.ctx, a.Tenant, a.card.Holder)
 	stopped := h.Status != holder.Active || a.account.Status != account.Active || wallet.Stopped(a.ctx, a.account.Wallet)
-	return when(stopped, Decline{"05", "ACCOUNT_UNAVAILABLE"})
+	return when(stopped, accountUnavailable)
 }
 
 func rightCVV(a *attempt) Decline {

@@ -4,6 +4,8 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
+	"coffer/fsm/wallet"
+	"coffer/fsm/wallet/account"
 	"coffer/store"
 )
 
@@ -72,10 +74,13 @@ var refusals = map[Decider]Decline{ByPartner: {"05", "PARTNER_DECLINED"}, ByTime
 func (p *payment) settle(ctx *fsm.Context, by Decider, approve bool) error {
 	defer p.answered(ctx)
 	p.Card.DecidedBy = uint8(by)
-	if approve {
-		return p.approve(ctx)
+	if !approve {
+		return p.decline(ctx, refusals[by])
 	}
-	return p.decline(ctx, refusals[by])
+	if a, _ := account.Get(ctx, p.Tenant, p.Account); wallet.Screened(ctx, a.Wallet) { // The stop has come since the question.
+		return p.decline(ctx, accountUnavailable)
+	}
+	return p.approve(ctx)
 }
 
 // answered makes the present standing the answer to the request, for good.

@@ -83,7 +83,7 @@ func (c Customer) Covers(r store.Reader, amount Tokens) bool {
 }
 
 func (c Customer) covers(r store.Reader, amount, balance custody.Native) bool {
-	return amount.Plus(c.sum(r, unpaidSum)).Compare(balance) <= 0
+	return amount.Plus(c.sum(r, unpaidSum)).Plus(c.stoppedInHot(r)).Compare(balance) <= 0
 }
 
 func (b *books) draft(o Order) (t Transaction, err error) {
@@ -134,7 +134,7 @@ func (b *books) withinLimits(t Transaction) bool {
 
 // approve holds the tokens of a payout.
 func (b *books) approve(t Transaction, s Sight) (Transaction, error) {
-	if !b.covers(b.ctx, t.Amount, b.balance(b.ctx)) && !b.covers(b.ctx, t.Amount.Plus(b.stoppedInHot()), b.balanceBy(s.Hot)) {
+	if !b.covers(b.ctx, t.Amount, b.balance(b.ctx)) && !b.covers(b.ctx, t.Amount, b.balanceBy(s.Hot)) {
 		return t, ErrInsufficient
 	}
 	t.From = b.Hot

@@ -61,13 +61,13 @@ func (b *books) screen(before, t *Transaction) {
 	}
 }
 
-// stoppedInHot is what the chain shows in the hot wallet of deposits that screening stops. No payout may spend it.
-func (b *books) stoppedInHot() (sum custody.Native) {
-	if !screening.On(b.ctx) {
+// stoppedInHot is what the hot wallets have got from senders whom screening stops. No payout may spend it.
+func (c Customer) stoppedInHot(r store.Reader) (sum custody.Native) {
+	if !screening.On(r) {
 		return ""
 	}
-	for _, t := range seenIn.Scan(b.ctx, depth(b.ID, false), nil) {
-		if t.To == b.Hot && screening.Stops(b.ctx, t.ID) {
+	for _, t := range seenIn.Scan(r, depth(c.ID, false), nil) {
+		if c.isHot(t.To) && screening.Stops(r, t.ID) {
 			sum = sum.Plus(t.Amount)
 		}
 	}
