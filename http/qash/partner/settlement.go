@@ -19,7 +19,7 @@ func (a *area) settlementRoutes() []api.Route {
 		api.Get("/settlement", a.balances, api.Spec{Summary: "Settlement balances, and where to pay in", Auth: wire.Partner}),
 		api.Post("/deposits/{id}/reverse", a.reverse, api.Spec{
 			Summary: "Take back a wrong or bounced deposit", Auth: wire.Partner, Status: http.StatusCreated,
-			Rejections: settlement.ReverseDeposit.Rejects, NotFound: settlement.ErrNoDeposit,
+			Rejections: settlement.ReverseDeposit.Rejects, NotFound: settlement.ErrNoDeposit, Words: wire.Stopped,
 		}),
 	}
 }

@@ -21,11 +21,12 @@ func (a *area) moneyRoutes() []api.Route {
 		api.Post("/deposit", a.deposit, api.Spec{
 			Summary: "Credit the user from the partner's settlement balance", Auth: wire.User, Rejections: settlement.DepositFunds.Rejects,
 			Description: "Provider and metadata.externalId name a deposit for good: the same facts again answer the first one.",
+			Words:       wire.Stopped,
 		}),
 		api.Post("/transfer", a.transfer, api.Spec{
 			Summary: "Move money to an account of any active user of the partner", Auth: wire.User, Status: http.StatusCreated,
 			Rejections: fsm.Rejections{wallet.ErrSameWallet, wallet.ErrSenderNotFound, wallet.ErrReceiverNotFound, wallet.ErrReceiverInactive,
-				ledger.ErrCurrency, ledger.ErrInsufficient, ledger.ErrTooLarge},
+				wallet.ErrSenderInactive, ledger.ErrCurrency, ledger.ErrInsufficient, ledger.ErrTooLarge},
 		}),
 	}
 }

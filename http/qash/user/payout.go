@@ -17,6 +17,7 @@ import (
 func (a *area) payoutRoutes() []api.Route {
 	return []api.Route{api.Post("/payout", a.payout, api.Spec{
 		Summary: "Pay out to a Colombian bank account", Auth: wire.User, Status: http.StatusCreated, Rejections: payment.OrderPayout.Rejects,
+		Words: wire.Stopped,
 		Description: "The money leaves the account at once, and comes back if the payout fails. " +
 			"The sandbox answers within two seconds; there, account numbers that end in 9999 are closed.",
 	})}

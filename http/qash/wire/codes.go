@@ -77,6 +77,7 @@ var codes = api.Codes{
 	wallet.ErrTooMany.Code:          {Status: http.StatusBadRequest, Code: "Account limit reached"},
 	wallet.ErrNotFound.Code:         {Status: http.StatusNotFound, Code: "Account not found"},
 	wallet.ErrSenderNotFound.Code:   {Status: http.StatusNotFound, Code: "Account not found"},
+	wallet.ErrSenderInactive.Code:   suspended,
 	wallet.ErrReceiverNotFound.Code: {Status: http.StatusNotFound, Code: "Account not found"},
 	wallet.ErrReceiverInactive.Code: {Status: http.StatusNotFound, Code: "Account not found"},
 	wallet.ErrSameWallet.Code:       {Status: http.StatusBadRequest, Code: "Accounts must be different"},
@@ -102,6 +103,11 @@ var codes = api.Codes{
 	exchange.ErrLimit.Code:        {Status: http.StatusUnprocessableEntity, Code: "Exchange limit reached"},
 	exchange.ErrNoRate.Code:       {Status: http.StatusServiceUnavailable, Code: "Exchange rate unavailable"},
 }
+
+var suspended = api.Answer{Status: http.StatusForbidden, Code: "User account is suspended"}
+
+// Stopped is how a partner hears that no money may leave: in the words for a suspended user, which say nothing of screening.
+var Stopped = api.Codes{wallet.ErrInactive.Code: suspended}
 
 // NameConflict names the member whose value was used before, if an error says that one was.
 func NameConflict(field string, err error) error {
