@@ -39,6 +39,7 @@ func walkRoads(t *testing.T, c *apiContract) (left int) {
 		"hearing":     walkNotifications,
 		"late":        walkLate,
 		"lapsed":      walkLapsed,
+		"stopped":     walkStopped,
 		"expired":     walkExpired,
 		"otp":         walkExpiredOTP,
 		"masks":       walkExpiredMask,
