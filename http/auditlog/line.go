@@ -40,6 +40,8 @@ type Line struct {
 	Concerns string // the platform that its input names, else Platform
 	OfNodes  bool   // it concerns the cluster or its settings, and no customer
 
+	Case store.ID // of screening, if the act is on one; only those who see the case may see the line
+
 	Who     Person // has acted, or has asked for the act
 	Second  Person // has approved or rejected it
 	Outcome string

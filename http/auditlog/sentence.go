@@ -93,6 +93,9 @@ func (r *Reader) heading(a *act) Line {
 	if tenant := a.tenant(); tenant != "" {
 		l.Concerns = identity.PlatformOf(r.View, tenant)
 	}
+	if strings.HasPrefix(l.Command, "screening.") {
+		l.Case = store.ID(usable(a.in.text("Case")))
+	}
 	l.OfNodes = strings.HasPrefix(l.Command, "system.") || strings.HasPrefix(l.Command, "settings.")
 	if a.Command == fsm.RecordAction.Name {
 		l.OfNodes = slices.Contains(nodeNotes, a.in.text("Action"))
