@@ -7,7 +7,9 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/fsm"
+	"coffer/fsm/approval"
 	"coffer/fsm/identity"
+	"coffer/fsm/screening"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/http/api/binding"
@@ -82,7 +84,7 @@ func (a *Area) audit(c *api.Call, in auditRequest) (auditResponse, error) {
 				break
 			}
 			searched, last = searched+1, number
-			if row.ID == "" || in.Action != "" && row.Action != in.Action {
+			if row.ID == "" || in.Action != "" && row.Action != in.Action || tellsOfCase(v, c.Actor().Tenant, &row) {
 				continue
 			}
 			view, err := auditOf(&row, people)
@@ -95,6 +97,17 @@ func (a *Area) audit(c *api.Call, in auditRequest) (auditResponse, error) {
 		return nil
 	})
 	return out, err
+}
+
+// tellsOfCase reports whether a row is about a wish to decide a case of screening. Only those who see the case may know of it.
+func tellsOfCase(v *store.View, tenant string, row *identity.AuditRow) bool {
+	for _, d := range row.Details {
+		if d.Name == "approvalId" {
+			w, _ := approval.Get(v, tenant, store.ID(d.Text))
+			return w.Act.Command == screening.Decide.Name
+		}
+	}
+	return false
 }
 
 // auditRows are those of one user, named by an id or the hash of an address, or of
