@@ -6,6 +6,7 @@ import (
 	"coffer/http/console"
 	"coffer/http/console/bank"
 	"coffer/http/console/books"
+	"coffer/http/console/screening"
 	"coffer/http/ledger"
 	"coffer/http/mypayverse"
 	"coffer/http/qash"
@@ -41,7 +42,7 @@ func Surfaces(s api.Services) []api.Surface {
 	return all
 }
 
-// console makes the web console with the pages of the books, the bank and all surfaces.
+// console makes the web console with the pages of the books, the bank, screening and all surfaces.
 func (s *Server) console() api.Surface {
 	o := s.options.Console
 	o.Services, o.Surfaces = s.options.Services, s.On
@@ -60,6 +61,6 @@ func (s *Server) console() api.Surface {
 
 func init() {
 	console.RegisterCommonParts(func(s api.Services, surfaces []console.Part) []console.Part {
-		return []console.Part{books.Part(s, surfaces), bank.Part()}
+		return []console.Part{books.Part(s, surfaces), bank.Part(), screening.Part()}
 	})
 }

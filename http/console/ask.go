@@ -148,7 +148,7 @@ func (v *Visit) askAgain(a act, err error) api.Responder {
 	case api.CodeKeyReused:
 		return v.Done(a.Back, "<b>This form was sent before, with other words.</b> The first one counts.")
 	}
-	if detail(r.Problem, "currentStatus") != "" { // the same button would be refused again
+	if detail(r.Problem, "currentStatus") != "" || isOutdatedDecision(r) { // the same button would be refused again
 		return v.NotDone("Nothing was changed", cmp.Or(a.Then, a.Back), err)
 	}
 	for i := range a.Fields {

@@ -33,6 +33,8 @@ var commandTitles = map[string]string{
 	"clearing.authorize": "Card authorization", "clearing.decide": "Decision on an authorization", "clearing.clear": "Card clearing", "clearing.reverse": "Card reversal", "clearing.refund": "Card refund",
 	"issuing.issue": "New card", "holder.register": "Registration", "holder.decide": "KYC decision", "holder.hand_in": "KYC application", "kyc.decide": "KYC decision",
 	"client.found_app": "New app", "client.log_in": "Sign-in", "client.refresh": "New token", "outbox.subscribe": "New webhook", "outbox.test": "Test of a webhook",
+	"screening.add_chunk": "Part of a sanctions list", "screening.record_checks": "Screening", "screening.record_alerts": "Monitoring",
+	"screening.decide": "Decision on a case", "screening.file_report": "Filing of a report", "screening.set_rules": "Rules of monitoring",
 	"outbox.prefer": "Change of preferences", "wallet.request": "Payment request", "donation.donate": "Donation", "governance.propose": "New proposal", "governance.vote": "Vote",
 }
 

@@ -6,9 +6,9 @@
 // It writes nothing itself. An [Ask] names a route of the API, which is called as the
 // signed-in user: validation, roles, idempotency and second persons are the API's.
 // A surface adds pages, queues and finders of its own as a [Part], and so do the packages
-// books and bank below this one. With an [Office] a surface's own users are its staff, with
-// a cookie and pages of their own. Menu, queue and search join all offices in which a
-// browser is signed in.
+// books, bank and screening below this one. With an [Office] a surface's own users are its
+// staff, with a cookie and pages of their own. Menu, queue and search join all offices in
+// which a browser is signed in.
 package console
 
 import (
@@ -52,6 +52,8 @@ type Console struct {
 	pages  []Page
 	common []Common       // of the parts without a platform; Parts has only the others
 	keys   *secret.Tokens // sign cookies and forms
+
+	commonQueues []labelled
 
 	office   *Office
 	tenant   string     // of who signs in
@@ -109,6 +111,7 @@ func New(o Options) api.Surface {
 		parts[i].Queues = c.withLines(parts[i].Queues)
 	}
 	c.Parts = slices.DeleteFunc(slices.Clone(parts), func(p Part) bool { return p.Office != nil || p.Platform == "" })
+	c.addCommonQueues()
 	c.pages = c.own()
 	for _, part := range parts {
 		if part.Office != nil {
@@ -117,6 +120,7 @@ func New(o Options) api.Surface {
 			c.add(part.Pages)
 		}
 	}
+	c.addCommonPages()
 	surface.Schemes = []api.Scheme{relayed}
 	c.addTo(&surface, asset("console.css"), asset("console.js"))
 	for _, b := range c.branches {

@@ -165,8 +165,9 @@ type Card struct {
 	Asked   HTML // who has asked, when, and how many approvals it takes
 	Sum     HTML
 	Facts   Facts
-	Unusual []HTML // to be looked at first
-	Checked []HTML // shown when nothing is unusual
+	Unusual []HTML  // to be looked at first
+	Checked []HTML  // shown when nothing is unusual
+	Blocks  []Block // below the facts, as wide as the card
 	Acts    []Ask
 	Note    HTML // what happens without a decision
 

@@ -6,13 +6,14 @@ import (
 	"coffer/fsm/approval"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
+	"coffer/fsm/screening"
 	"coffer/http/personal"
 	"coffer/http/rail/bankimport"
 	"coffer/store"
 )
 
-// Booking tells that a wish waits to book a payment or a bank's line, by any id of theirs.
-// The wish then stands in its place.
+// Booking tells that a wish waits to book a payment or a bank's line, by any id of theirs, or to
+// decide a case of screening. The wish then stands in its place.
 func (v *Visit) Booking(tenant string, id store.ID) bool { return v.bookingWish(tenant, id) != "" }
 
 // bookingWish is the id of that wish, or empty.
@@ -26,7 +27,7 @@ func (v *Visit) bookingWish(tenant string, id store.ID) store.ID {
 	return v.bookings[tenant][id]
 }
 
-// mostQueued is how many of the newest wishes are searched for those that clear a line.
+// mostQueued is how many of the newest wishes are searched for those that clear a line or decide a case.
 const mostQueued = 500
 
 func bookings(v *Visit, tenant string) map[store.ID]store.ID {
@@ -39,7 +40,7 @@ func bookings(v *Visit, tenant string) map[store.ID]store.ID {
 	}
 	wishes, _ = store.Collect(Wishes(v.console.tenant)(v), mostQueued)
 	for _, w := range wishes {
-		ids[approval.InputOf(w.Act, payment.ClearLine).ID] = w.ID
+		ids[cmp.Or(approval.InputOf(w.Act, payment.ClearLine).ID, approval.InputOf(w.Act, screening.Decide).Case)] = w.ID
 	}
 	return ids
 }
@@ -53,6 +54,7 @@ func Side(debit bool) string {
 }
 
 var whyUnmatched = map[string]string{
+	payment.Screening:     string(waitsForScreening),
 	payment.NoCheckout:    "No deposit has its reference",
 	payment.PaidBefore:    "Other money has paid its deposit before",
 	payment.OtherAmount:   "The amount is not the expected one",

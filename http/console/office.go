@@ -77,8 +77,10 @@ func (c *Console) branch(part Part) *Console {
 		keys:    c.keys, office: part.Office, tenant: part.Platform, root: Path(part.Platform), trunk: c,
 	}
 	start := Page{Title: part.Office.Name, Roles: part.Staff, Show: firstPage}
+	b.addCommonQueues()
 	b.pages = slices.Concat(b.sessionPages(), []Page{start}, b.waitingPages())
 	b.add(part.Pages)
+	b.addCommonPages()
 	b.add(recordPagesFor(part.Staff))
 	return b
 }

@@ -38,6 +38,11 @@ type Part struct {
 type Common struct {
 	// Areas are the routes that its forms call, made with Console.Area. It is called once for each console.
 	Areas func(*Console) []api.Area
+	// Pages and Queues are what it adds to a console, which may be that of an Office.
+	Pages  func(*Console) []Page
+	Queues func(*Console) []Queue
+	// Label stands in place of the name of an API on the cards of its Queues in the main console.
+	Label string
 	// Overview begins the first page, and its notices go to the very top. If no part has blocks for the reader,
 	// Visit.ChainFigures do.
 	Overview func(*Visit) []Block
@@ -88,6 +93,34 @@ func (c *Console) add(pages []Page) {
 		c.pages = slices.Insert(c.pages, at+1, p)
 	}
 }
+
+// addCommonQueues must come before the pages of the queue are made, whose roles are those of all queues.
+func (c *Console) addCommonQueues() {
+	for _, common := range c.trunk.common {
+		if common.Queues == nil {
+			continue
+		}
+		label := common.Label
+		if !c.main() {
+			label = c.office.Name
+		}
+		for _, q := range common.Queues(c) {
+			c.commonQueues = append(c.commonQueues, labelled{q, label})
+		}
+	}
+}
+
+// addCommonPages comes last, so that such a page can follow any other.
+func (c *Console) addCommonPages() {
+	for _, common := range c.trunk.common {
+		if common.Pages != nil {
+			c.add(common.Pages(c))
+		}
+	}
+}
+
+// Tenant is that of the users who sign in to the console.
+func (c *Console) Tenant() string { return c.tenant }
 
 // keepsSecret reports whether a part hides who has asked for a command.
 func (c *Console) keepsSecret(command string) bool {

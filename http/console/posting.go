@@ -6,6 +6,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/wallet"
+	"coffer/ledgerchain"
 	"coffer/store"
 )
 
@@ -38,6 +39,7 @@ var entryKinds = map[string]string{
 	"bank-charge": "Bank charge", "bank-interest": "Interest", "bank-return": "Return to a payer",
 	"provider-fee": "Stripe’s fee", "provider-payout": "Stripe’s payout", "provider-exchange": "Converted by Stripe", "provider-other": "Other money at Stripe",
 	"posting": "Transaction", "account-open": "New account", "period-close": "Closing",
+	ledgerchain.KindScreening: "Record of screening",
 }
 
 // entryKind is what an entry is called. Customers choose the kind of their own notes, which
@@ -57,6 +59,15 @@ func entryKind(f *ledger.Fact) string {
 // EntryLine is an entry in a row of a table.
 func (v *Visit) EntryLine(f *ledger.Fact) HTML {
 	return Text("%v %v", Link(entryPath(f), entryKind(f)), Quiet(v.entryStory(f)))
+}
+
+// EntryMention is EntryLine for a page whose reader may be unable to open the entry, and the amounts that it has moved.
+func (v *Visit) EntryMention(f *ledger.Fact) (HTML, []Value) {
+	values := v.scales().shown(f)
+	if v.Opens("/ledger/{height}") && v.seesEntry(f) {
+		return v.EntryLine(f), values
+	}
+	return Text("%v %v", entryKind(f), Quiet(v.entryStory(f))), values
 }
 
 // entryStory says who paid whom, and what for: "Bob to Ann: Rent".
@@ -79,6 +90,7 @@ var systemAccounts = map[string]string{
 	ledger.Matching: "Matching pool", ledger.Waiting: "Waiting for a wallet", ledger.Settlement: "Settlement balance",
 	ledger.BankCharges: "Bank charges", ledger.InterestPaid: "Interest paid", ledger.InterestEarned: "Interest earned", ledger.Returning: "Pending returns",
 	ledger.Provider: "Stripe", ledger.ProviderFees: "Stripe’s fees", ledger.ProviderOther: "External account", ledger.InTransit: "In transit to the bank", ledger.Converted: "Conversion",
+	ledger.Blocked: "Blocked money",
 }
 
 // holderName is the owner of a wallet, or what another account is for.

@@ -148,7 +148,7 @@ func (c *Console) queues() (all []labelled) {
 			all = append(all, labelled{q, api})
 		}
 	}
-	return all
+	return append(all, c.commonQueues...)
 }
 
 // mostCounted is how many rows of one queue are read for the menu.

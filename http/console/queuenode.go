@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/approval"
 	"coffer/fsm/identity"
 	"coffer/fsm/modules"
+	"coffer/fsm/screening"
 	"coffer/store"
 )
 
@@ -44,10 +45,15 @@ func alarmQueue() Queue {
 // details may name customers, whom on-call does not see.
 func dangerQueue() Queue {
 	return QueueOf[approval.Wish]{
-		Roles:  []string{identity.OnCall},
-		Kind:   "Second approvals",
-		Index:  WaitingWishes(""),
-		Matter: func(_ *Visit, w approval.Wish) Matter { return Matter{ID: w.ID, Since: w.CreatedAt, Others: true} },
+		Roles: []string{identity.OnCall},
+		Kind:  "Second approvals",
+		Index: WaitingWishes(""),
+		Matter: func(_ *Visit, w approval.Wish) Matter {
+			if w.Act.Command == screening.Decide.Name { // The page of its case shows it.
+				return Matter{}
+			}
+			return Matter{ID: w.ID, Since: w.CreatedAt, Others: true}
+		},
 		Head: func(v *Visit, w approval.Wish) Card {
 			return Card{Title: Text("Dangerous act of %v", w.From), Asked: Text("Asked for %v. A second operator decides, at a node.", v.When(w.CreatedAt))}
 		},

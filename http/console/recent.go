@@ -84,7 +84,7 @@ func (v *Visit) commands(kept ...*latest[fsm.Answered]) iter.Seq[fsm.Answered] {
 	return func(yield func(fsm.Answered) bool) {
 		for _, l := range kept {
 			for a := range l.all {
-				if a.Index <= v.View.Index() && v.seesActor(a.Actor) && !yield(a) {
+				if a.Index <= v.View.Index() && v.seesActor(a.Actor) && !v.hidesCaseWork(&a) && !yield(a) {
 					return
 				}
 			}

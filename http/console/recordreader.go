@@ -38,9 +38,12 @@ func (offices recordOffices) of(platform string) *Visit {
 
 // sees leaves what is done in an office that is apart to its administrators and auditors. They also
 // see what operators do to their platform. Only auditors see the rest of what concerns customers.
+// An act on a case of screening is for those who see the case, wherever it was done.
 func (offices recordOffices) sees(l *auditlog.Line) bool {
 	return slices.ContainsFunc(offices, func(o *Visit) bool {
 		switch {
+		case l.Case != "":
+			return o.seesActOn(l.Case)
 		case !o.console.main():
 			return l.Platform == o.console.tenant || l.Platform == "" && l.Concerns == o.console.tenant
 		case o.console.apart(l.Platform):

@@ -59,7 +59,7 @@ func recordSentence(v, office *Visit, l *auditlog.Line) HTML {
 
 // objectPages are the pages of the kinds of objects that sentences name, in the office that has them.
 var objectPages = map[string]string{
-	"campaign": "/campaigns/{id}", "contract": "/contracts/{id}", "customer": "/customers/{id}", "ledger": "/ledgers/{ledger}",
+	"campaign": "/campaigns/{id}", "case": "/cases/{id}", "contract": "/contracts/{id}", "customer": "/customers/{id}", "ledger": "/ledgers/{ledger}",
 	"partner": "/partners/{id}", "setting": "/settings/{name}", "ticket": "/tickets/{id}", "transaction": "/transactions/{id}",
 	"user": "/users/{id}", "vote": "/votes/{id}", "withdrawal": "/withdrawals/{id}",
 }

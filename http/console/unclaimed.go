@@ -26,6 +26,9 @@ func UnclaimedQueue(platform string, roles []string, offer func(*Visit, wallet.U
 		Fill: func(v *Visit, u wallet.Unclaimed, c *Card) {
 			c.Facts = Facts{F("Owner", v.Person(u.Tenant, u.Owner)), F("Wallet", Mono(string(u.Wallet)))}
 			offer(v, u, c)
+			if wallet.Screened(v.View, u.Wallet) {
+				v.AwaitScreening(c, u.Owner)
+			}
 		},
 	}
 }

@@ -33,7 +33,8 @@ func paymentMatter(v *console.Visit, p payment.Payment) console.Matter {
 	if v.Booking(p.Tenant, p.ID) || p.Direction == payment.In && p.Rail != payment.Bank {
 		return console.Matter{}
 	}
-	return console.Matter{ID: p.ID, Since: p.CreatedAt, Own: v.Concerned(p.Owner), Others: p.Status == payment.Requested && v.Concerned(p.Out.AskedBy)}
+	hasAsked := p.Status == payment.Requested && v.Concerned(p.Out.AskedBy)
+	return console.Matter{ID: p.ID, Since: p.CreatedAt, Own: v.Concerned(p.Owner), Others: hasAsked || p.Held(v.View)}
 }
 
 func payoutHead(v *console.Visit, p payment.Payment) console.Card {
@@ -96,6 +97,7 @@ func fillPayout(v *console.Visit, p payment.Payment, c *console.Card) {
 		c.Acts[0].Fields = []console.Field{{Name: "payeeName", Label: "Name of the payee", Optional: true, Hint: "As the bank knows the holder of the account, if you know it."}}
 	}
 	c.Lapsed(p.Lapse(v.View))
+	v.CheckScreening(c, &p, rejectPayout(v, &p))
 }
 
 func rejectPayout(v *console.Visit, p *payment.Payment) console.Ask {
@@ -115,6 +117,7 @@ func fillSent(v *console.Visit, p payment.Payment, c *console.Card) {
 	v.CheckLeftOut(p.Tenant, p.ID, c)
 	if p.Status == payment.Approved {
 		c.Acts, c.Note = append(c.Acts, rejectPayout(v, &p)), "No file has taken it to the bank yet."
+		v.CheckScreening(c, &p, rejectPayout(v, &p))
 	}
 }
 

@@ -96,6 +96,9 @@ func paidWish(v *console.Visit, act approval.Act) wish {
 			c.Facts = payoutFacts(v, &p)
 			v.CheckLine(p.Tenant, console.Line{External: in.External, Debit: true, Amount: p.Amount, Currency: p.Currency}, c)
 			c.Check(p.Out.Batch == 0, "No file has taken it to the bank", console.Text("File %v has taken it to the bank", p.Out.Batch))
+			if v.IsScreened(&p) && p.Unpaid(v.View, in.External) {
+				v.AwaitScreening(c, p.Owner, c.Acts...)
+			}
 		},
 	}
 }
@@ -124,6 +127,9 @@ func lineWish(v *console.Visit, act approval.Act) wish {
 		fill: func(c *console.Card) {
 			c.Facts = console.Facts{console.F("What was done", v.People.Text(in.Reason))}
 			v.DescribeLine(u, c)
+			if u.Held(v.View, payment.AsDismissed) {
+				v.AwaitScreening(c, "", c.Acts...)
+			}
 		},
 	}
 }

@@ -34,7 +34,7 @@ func lineQueue(platform string, roles []string, offer func(*console.Visit, payme
 			if v.Booking(platform, u.ID) || v.Booking(platform, store.ID(u.External)) {
 				return console.Matter{}
 			}
-			return console.Matter{ID: u.ID, Since: u.At}
+			return console.Matter{ID: u.ID, Since: u.At, Others: u.Held(v.View, payment.AsReturn)}
 		},
 		Head: func(v *console.Visit, u payment.Unmatched) console.Card {
 			return console.Card{
@@ -44,6 +44,10 @@ func lineQueue(platform string, roles []string, offer func(*console.Visit, payme
 		},
 		Fill: func(v *console.Visit, u payment.Unmatched, c *console.Card) {
 			v.DescribeLine(u, c)
+			if u.Held(v.View, payment.AsCredit) {
+				offerWhileHeld(v, u, c)
+				return
+			}
 			Suggest(v, u, c)
 			offerClearing(v, u, c)
 			if offer != nil {

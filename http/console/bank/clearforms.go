@@ -44,6 +44,15 @@ func offerClearing(v *console.Visit, u payment.Unmatched, c *console.Card) {
 	}
 }
 
+// offerWhileHeld offers nothing for a line that screening holds, unless it has to go back and names no account for that.
+func offerWhileHeld(v *console.Visit, u payment.Unmatched, c *console.Card) {
+	v.AwaitScreening(c, "")
+	if !u.Held(v.View, payment.AsReturn) {
+		c.Unusual = []console.HTML{"It can only be returned to its payer"}
+		c.Acts = []console.Ask{clearAsk(v, u, payment.AsReturn, "Return…", payerFields(v, u)...)}
+	}
+}
+
 func clearAsk(v *console.Visit, u payment.Unmatched, as payment.ClearAs, open string, fields ...console.Field) console.Ask {
 	words, counts := clearingWords(u, as), "It counts at once."
 	if act := (payment.Clear{Tenant: u.Tenant, As: as}).Act(); act.TakesTwo(v.View) {
@@ -139,6 +148,9 @@ func returnQueue(platform string, roles []string) console.Queue {
 			v.CheckLeftOut(platform, p.ID, c)
 			c.Timeline = v.PayoutTimeline(&p)
 			c.Note = "Only the bank’s answer ends it. If it fails or comes back, its line waits again."
+			if p.Held(v.View) {
+				v.AwaitScreening(c, "")
+			}
 		},
 	}
 }

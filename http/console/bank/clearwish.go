@@ -60,6 +60,10 @@ func fillClearing(v *console.Visit, w approval.Wish, c *console.Card) {
 		return
 	}
 	v.DescribeLine(u, c)
+	if u.Held(v.View, order.As) {
+		v.AwaitScreening(c, "", c.Acts...)
+		return
+	}
 	words, to := clearingWords(u, order.As), describeClearing(v, u, order, c)
 	c.Facts = append(c.Facts, console.F("Note", v.People.Text(order.Note)))
 	c.Acts = append([]console.Ask{{

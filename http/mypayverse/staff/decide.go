@@ -5,10 +5,12 @@ import (
 	"iter"
 
 	"coffer/fsm/approval"
+	"coffer/fsm/custody"
 	"coffer/fsm/custody/hotwallet"
 	"coffer/fsm/custody/treasury"
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/access"
+	"coffer/fsm/screening"
 	"coffer/http/console"
 	"coffer/store"
 )
@@ -50,8 +52,15 @@ func undecided(v *console.Visit) iter.Seq2[store.Cursor, hotwallet.Transaction] 
 
 func decides(v *console.Visit, t hotwallet.Transaction) bool {
 	customer := store.ID(t.Customer)
-	return t.Status() == hotwallet.Waiting && access.Require(v.View, v.Actor(), customer, access.Decide) == nil &&
+	return t.Status() == hotwallet.Waiting && !isHeld(v, t) && access.Require(v.View, v.Actor(), customer, access.Decide) == nil &&
 		access.Apart(v.View, v.Actor(), customer, t.Request.Person) == nil
+}
+
+// isHeld reports whether screening keeps a payout from going either way. The readers of this console
+// are customers, so its pages only leave out the buttons, and never say why.
+func isHeld(v *console.Visit, t hotwallet.Transaction) bool {
+	isUnsigned := t.State == custody.Requested || t.State == custody.Approved
+	return t.Kind == hotwallet.Withdraw && isUnsigned && screening.Holds(v.View, t.ID)
 }
 
 func asked(v *console.Visit, t hotwallet.Transaction) console.HTML {

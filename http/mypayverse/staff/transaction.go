@@ -41,7 +41,7 @@ func showTransaction(v *console.Visit) (console.Content, error) {
 		page.Acts = append(page.Acts, higherFee(t))
 	}
 	open := t.Status() == hotwallet.Waiting || t.Status() == hotwallet.Pending
-	if t.Kind == hotwallet.Withdraw && open && !t.Request.Cancelling && may(v, c, access.Pay) {
+	if t.Kind == hotwallet.Withdraw && open && !t.Request.Cancelling && !isHeld(v, t) && may(v, c, access.Pay) {
 		page.Acts = append(page.Acts, cancellation(t))
 	}
 	return page, nil

@@ -62,6 +62,7 @@ func fillPayout(v *console.Visit, p payment.Payment, c *console.Card) {
 	id := console.Field{Name: "bankReference", Label: "Bank’s id", Hint: "As the statement has it. It counts once."}
 	c.Acts = []console.Ask{enterFact(payment.PayoutSettled, sum, facts, id), enterFact(payment.PayoutReturned, sum, facts, id)}
 	c.Note = "If you pay it by hand, enter that before the next file is exported."
+	v.CheckScreening(c, &p, enterFact(payment.PayoutReturned, sum, facts, id))
 }
 
 // offerForLine puts the entries that may explain a line before the ways to clear it.

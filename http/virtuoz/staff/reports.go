@@ -19,7 +19,13 @@ func reportPages() []console.Page {
 	}
 }
 
-func reportTitle(r *regulatory.Report) string { return r.Filing.Type + " for " + r.Filing.Jurisdiction }
+// reportTitle names no jurisdiction for a report that a case has drafted, which has none.
+func reportTitle(r *regulatory.Report) string {
+	if r.Filing.Jurisdiction == "" {
+		return r.Filing.Type + " from screening"
+	}
+	return r.Filing.Type + " for " + r.Filing.Jurisdiction
+}
 
 func reportState(v *console.Visit, r *regulatory.Report) console.HTML {
 	if r.Overdue(v.Now()) {
@@ -65,6 +71,12 @@ func showReport(v *console.Visit) (console.Content, error) {
 			console.F("Period from", f.PeriodFrom), console.F("Period to", f.PeriodTo), console.F("Authority’s number", v.People.Text(f.Reference)),
 			console.F("Transactions", named), console.F("Supersedes", linkTo("reports", f.Supersedes)), console.F("Superseded by", linkTo("reports", r.SupersededBy)),
 		}, trace(v, "report", r.ID)...),
+	}
+	if r.Case != "" {
+		page.Lead = console.Text("%v. Written for a decision on a case %v.", reportState(v, &r), v.When(r.CreatedAt))
+	}
+	if r.Case != "" && v.Opens("/cases/{id}") {
+		page.Aside = append(page.Aside, console.F("Case", linkTo("cases", r.Case)))
 	}
 	if r.Status != regulatory.Superseded {
 		page.Acts = reportActs(v, "File or correct…", f, body{"supersedes_report_id": r.ID})

@@ -7,6 +7,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/identity/rbac"
+	"coffer/fsm/screening"
 	"coffer/fsm/wallet/funds"
 	"coffer/http/console"
 	"coffer/store"
@@ -28,7 +29,7 @@ func signatureQueue() console.Queue {
 			return console.ValueOf(w.Terms.Amount, w.Terms.Asset)
 		},
 		Matter: func(v *console.Visit, w custody.Withdrawal) console.Matter {
-			return console.Matter{ID: w.ID, Since: w.CreatedAt, Own: v.Is(w.User), Others: awaitsOthers(v, w.Approvals)}
+			return console.Matter{ID: w.ID, Since: w.CreatedAt, Own: v.Is(w.User), Others: awaitsOthers(v, w.Approvals) || screening.Holds(v.View, w.ID)}
 		},
 		Fill: func(v *console.Visit, w custody.Withdrawal, c *console.Card) {
 			fillWithdrawal(v, w, c)

@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/identity/rbac"
 	"coffer/fsm/money/asset"
 	"coffer/fsm/payment"
+	"coffer/fsm/screening"
 	"coffer/fsm/wallet/funds"
 	"coffer/http/console"
 	"coffer/http/console/bank"
@@ -45,12 +46,22 @@ func transactionQueue() console.Queue {
 			if withBank := t.Submitted() && !flagged(&t); withBank || t.ConcernsPerson(v.View, reader(v)) {
 				return console.Matter{}
 			}
-			return console.Matter{ID: t.ID, Since: t.CreatedAt, Others: v.Is(t.Askers()...) || !flagged(&t) && awaitsOthers(v, t.Approvals)}
+			waits := !flagged(&t) && (awaitsOthers(v, t.Approvals) || isHeldPayout(v, &t))
+			return console.Matter{ID: t.ID, Since: t.CreatedAt, Others: v.Is(t.Askers()...) || waits}
 		},
 	}
 }
 
 func flagged(t *funds.Transaction) bool { return t.Review.Status == funds.Flagged }
+
+// isHeldPayout reports whether screening keeps a payout that no bank has from going either way.
+func isHeldPayout(v *console.Visit, t *funds.Transaction) bool {
+	if t.Type != funds.BankPayout {
+		return false
+	}
+	p, _ := payment.Get(v.View, identity.VirtuOZ, t.ID)
+	return t.Undecided() && screening.Holds(v.View, t.ID) || p.Held(v.View)
+}
 
 func transactionState(t *funds.Transaction) console.HTML {
 	switch {
@@ -117,6 +128,9 @@ func fillTransaction(v *console.Visit, t funds.Transaction, c *console.Card) {
 	checkCustomer(v, t.User, c)
 	c.Acts = slices.Concat(resolveActs(v, &t), flagActs(v, &t), reconcileActs(v, &t), suspenseActs(v, &t, c.Suggested))
 	c.Lapsed(t.Lapse(v.View))
+	if isHeldPayout(v, &t) || t.Type == funds.BankPayout && t.Undecided() && screening.Stops(v.View, t.User) {
+		v.AwaitScreening(c, t.User, c.Acts...)
+	}
 	if (flagged(&t) || t.Status == funds.Pending) && v.Is(t.Askers()...) {
 		c.Note = "You have entered or flagged it, so another person decides."
 	}

@@ -6,6 +6,7 @@ import (
 
 	"coffer/fsm/custody"
 	"coffer/fsm/identity/rbac"
+	"coffer/fsm/screening"
 	"coffer/http/console"
 	"coffer/http/personal"
 	custodyapi "coffer/http/virtuoz/custody"
@@ -106,4 +107,12 @@ func fillWithdrawal(v *console.Visit, w custody.Withdrawal, c *console.Card) {
 	}
 	c.Timeline = withdrawalTimeline(v, &w)
 	c.Acts = append(signActs(v, &w), rollbackActs(v, &w)...)
+	switch {
+	case w.Status.State() != custody.Requested:
+	case screening.Holds(v.View, w.ID):
+		c.Note = ""
+		v.AwaitScreening(c, w.User)
+	case screening.Stops(v.View, w.User):
+		v.AwaitScreening(c, w.User, rollbackActs(v, &w)...)
+	}
 }

@@ -1,0 +1,128 @@
+package screening
+
+import (
+	"slices"
+
+	"coffer/fsm/approval"
+	"coffer/fsm/screening"
+	"coffer/http/console"
+	"coffer/http/screening/cases"
+	"coffer/store"
+)
+
+// showCase answers: is this the listed party, or are these payments suspicious, and what was decided?
+func showCase(v *console.Visit) (console.Content, error) {
+	c, seen := visibleCase(v, store.ID(v.Param("id")))
+	if !seen {
+		return console.Content{}, console.ErrNotFound
+	}
+	shown := cases.Show(v.View, v.People, &c)
+	about := subjectOf(v, c.Subject)
+	wishes := wishesOn(v, &c)
+	page := console.Content{
+		Headline: about.title, Lead: console.Text("%v. %v", statusWords(c.Status), standingWords(&c)), Aside: caseFacts(v, &c, about),
+	}
+	if isOfficer(v) {
+		page.Acts = decisionAsks(v, &c)
+	}
+	for _, warning := range warnings(&c) {
+		page.Blocks = append(page.Blocks, console.Notice{Tone: console.LookAt, Title: "Look at this first", Text: warning + "."})
+	}
+	for _, w := range wishes {
+		switch {
+		case w.Status != approval.Waiting:
+		case w.Tenant == v.Console().Tenant():
+			page.Acts = nil
+			page.Blocks = append(page.Blocks, wishCard(v, &c, &w))
+		case decisionOf(&w).Revision == c.Revision:
+			page.Blocks = append(page.Blocks, foreignWish(v, &w))
+		}
+	}
+	for _, f := range bestFirst(shown.Hits) {
+		page.Blocks = append(page.Blocks, hitSection(&f))
+	}
+	page.Blocks = slices.Concat(page.Blocks, alertSections(v, &shown), bookedSection(v, &shown), reportSection(v, &c))
+	page.Blocks = append(page.Blocks, history(v, &shown, wishes))
+	return page, nil
+}
+
+func statusWords(s screening.Status) console.HTML {
+	switch s {
+	case screening.Open:
+		return console.Look("Open")
+	case screening.WasBlocked:
+		return console.Fail("Blocked")
+	}
+	return console.Plain(console.Words(s))
+}
+
+// standingWords says what a case does to money now.
+func standingWords(c *screening.Case) string {
+	isPayment := c.Subject.Kind.IsPayment()
+	switch {
+	case c.Status == screening.WasBlocked && isPayment:
+		return "The payment goes neither on nor back until the block is released."
+	case c.Status == screening.WasBlocked:
+		return "No money leaves until the block is released."
+	case c.Status == screening.WasRejected:
+		return "The payment is forbidden."
+	case c.Status != screening.Open || !c.Stops() || c.Overtaken:
+		return "This case stops nothing."
+	case isPayment:
+		return "The payment waits until the case is decided."
+	}
+	return "No money leaves until the case is decided. Credits arrive and stay."
+}
+
+func warnings(c *screening.Case) (all []console.HTML) {
+	if c.Overtaken {
+		all = append(all, "The bank or the blockchain has ended this payment in spite of the case, so it can no longer be blocked or rejected")
+	}
+	if len(c.Booked) > 0 {
+		all = append(all, "Money has left in spite of the case, because it had been paid outside already")
+	}
+	if c.Omitted > 0 {
+		all = append(all, console.Text("The case is full, and lacks %v", console.Count(c.Omitted, "later alert or booking", "later alerts or bookings")))
+	}
+	return all
+}
+
+func caseFacts(v *console.Visit, c *screening.Case, about subject) console.Facts {
+	id := console.Mono(c.Subject.ID)
+	if about.path != "" {
+		id = console.Link(about.path, id)
+	}
+	label := "Id"
+	if c.Subject.Kind.IsPayment() {
+		label = kindWords[c.Subject.Kind]
+	}
+	facts := console.Facts{
+		console.F("Amount", about.value.Amount()), console.F("Customer", customerOf(v, c.Subject)), console.F("API", whereOf(v, c)),
+		console.F(label, id), console.F("Case", console.Mono(c.ID)),
+	}
+	if c.Set != 0 {
+		facts = append(facts, console.F("Latest hit", "Under set "+console.Number(c.Set)+" of the lists"))
+	}
+	return facts
+}
+
+// history has the decisions on a case, and the requests that came to nothing.
+func history(v *console.Visit, c *cases.Case, wishes []approval.Wish) console.Section {
+	var t console.Timeline
+	t.Add(store.Time(c.OpenedAt), "Opened")
+	for i := range wishes {
+		addEndedWish(v, &t, &wishes[i])
+	}
+	for _, d := range c.Decisions {
+		by := officerName(v, d.By)
+		if d.Second != "" {
+			by += ", approved by " + officerName(v, d.Second)
+		}
+		t.Add(store.Time(d.At), console.Text("<b>%v</b> by %v<br>%v", verdicts[d.Decision].done, by, console.Typed(d.Reason)))
+	}
+	table := console.Table{Columns: []console.Column{console.Main("What"), console.State("When")}}
+	for _, step := range t {
+		table.Add(step.What, v.Time(step.At))
+	}
+	return console.Titled("History", table)
+}

@@ -1,0 +1,75 @@
+package screening
+
+import (
+	"coffer/fsm/screening"
+	"coffer/http/console"
+)
+
+// verdictWords are the words of one decision.
+type verdictWords struct {
+	open, button string // "Block…", "Block"
+	done         string // "Blocked"
+	hint         string // says what the reason should name
+}
+
+var verdicts = map[screening.Verdict]verdictWords{
+	screening.FalseAlarm: {"Clear…", "Clear as a false alarm", "Cleared as a false alarm", "Say what shows that nothing is wrong."},
+	screening.Block:      {"Block…", "Block under sanctions", "Blocked", "Say what confirms the hit. It becomes the text of the report."},
+	screening.Reject:     {"Reject…", "Reject the payment", "Rejected the payment", "Say what forbids the payment. It becomes the text of the report."},
+	screening.Release:    {"Release…", "Release the block", "Released the block", "Name the licence or the delisting."},
+	screening.Report:     {"Report…", "Close with a report", "Closed with a report", "Say what is suspicious. It becomes the text of the report."},
+}
+
+const drafts = " A report is drafted, and is due in ten business days."
+
+// effectOf says what a verdict does to a case.
+func effectOf(c *screening.Case, verdict screening.Verdict) string {
+	isPayment := c.Subject.Kind.IsPayment()
+	isBooked := isPayment && c.Subject.Kind != screening.Payment // A ledger's own program moves its money.
+	switch {
+	case verdict == screening.FalseAlarm && c.Subject.Kind == screening.Alert:
+		return "The case ends. A later alert opens a new one."
+	case verdict == screening.FalseAlarm:
+		return "Everything continues. These hits open no case again for a year, unless either side’s names, birth or identifiers change."
+	case verdict == screening.Block && isBooked:
+		return "The money moves to the account of blocked money, and not back to its sender." + drafts
+	case verdict == screening.Block && isPayment:
+		return "No transaction can name this screening. The ledger’s program has to hold the money itself." + drafts
+	case verdict == screening.Block:
+		return "No money leaves until the block is released. Credits arrive and stay." + drafts
+	case verdict == screening.Reject && isBooked:
+		return "The money goes back to its sender, so choose this only if no listed party has an interest in it." + drafts
+	case verdict == screening.Reject:
+		return "No transaction can name this screening, and that is final." + drafts
+	case verdict == screening.Release && isPayment:
+		return "The block ends, and the payment continues."
+	case verdict == screening.Release:
+		return "The block ends, and money can leave again."
+	}
+	return "The case ends, and stops nothing." + drafts
+}
+
+// decisionAsks are the forms for the verdicts that a case allows. Each names the revision that the reader sees.
+func decisionAsks(v *console.Visit, c *screening.Case) (asks []console.Ask) {
+	for _, verdict := range screening.Verdicts {
+		if !c.Allows(verdict) {
+			continue
+		}
+		words := verdicts[verdict]
+		counts := "It counts at once."
+		if act := (screening.Decision{Verdict: verdict}).Act(v.Console().Tenant()); act.TakesTwo(v.View) {
+			counts = "A second officer has to agree."
+		}
+		asks = append(asks, console.Ask{
+			Open: words.open, Question: console.Text("<b>%v?</b> %v %v", words.button, effectOf(c, verdict), counts),
+			Fields: []console.Field{reasonField(words.hint)}, Button: words.button, Grave: verdict == screening.Reject,
+			Request: request(v, "/decide", map[string]any{"case": c.ID, "revision": c.Revision, "verdict": verdict}),
+			Done:    console.Text("<b>%v.</b>", words.done), Refused: "Not decided",
+		})
+	}
+	return asks
+}
+
+func reasonField(hint string) console.Field {
+	return console.Field{Name: "reason", Label: "Reason", Type: "textarea", Hint: hint + " The customer never reads it."}
+}

@@ -1,0 +1,54 @@
+// Package screening is the console's part for the cases of sanctions screening and transaction monitoring.
+// The main console has those of all APIs, and VirtuOZ's office has that API's own.
+//
+// Every page, queue and count asks [console.Visit.SeesCase] before it shows or decrypts anything of a case.
+package screening
+
+import (
+	"net/url"
+
+	"coffer/fsm/identity"
+	"coffer/fsm/screening"
+	"coffer/http/console"
+	"coffer/store"
+)
+
+const casesPath = "/cases"
+
+// Part is what screening adds to the console.
+func Part() console.Part {
+	return console.Part{Common: console.Common{Label: "Screening", Pages: pages, Queues: queues, Areas: areas}}
+}
+
+// officersOf lists the roles that decide cases in a console. MyPayVerse's has none, because its users are customers.
+func officersOf(c *console.Console) []string {
+	if c.Tenant() != identity.AEVION && c.Tenant() != identity.VirtuOZ {
+		return nil
+	}
+	return []string{screening.Officers(c.Tenant())}
+}
+
+func pages(c *console.Console) []console.Page {
+	roles := officersOf(c)
+	if roles == nil {
+		return nil
+	}
+	return []console.Page{
+		{Path: casesPath, Title: "Screening", Menu: console.People, Roles: roles, Show: showCases},
+		{Path: casesPath + "/{id}", Title: "Case", Under: casesPath, Roles: roles, Show: showCase},
+	}
+}
+
+// pathIn is the address of an object's page in the reader's console.
+func pathIn(v *console.Visit, list string, id store.ID) string {
+	return v.Console().Root() + list + "/" + url.PathEscape(string(id))
+}
+
+// visibleCase returns a case if it exists for the reader.
+func visibleCase(v *console.Visit, id store.ID) (screening.Case, bool) {
+	c, _ := screening.CaseOf(v.View, id)
+	return c, v.SeesCase(&c)
+}
+
+// isOfficer is false for an auditor, who reads cases and gets no forms.
+func isOfficer(v *console.Visit) bool { return v.Holds(officersOf(v.Console())...) }

@@ -1,0 +1,146 @@
+package screening
+
+import (
+	"net/http"
+	"slices"
+
+	"coffer/fsm/approval"
+	"coffer/fsm/identity"
+	"coffer/fsm/identity/rbac"
+	"coffer/fsm/screening"
+	"coffer/http/api"
+	"coffer/http/console"
+	"coffer/store"
+)
+
+// routesPath is where a console has the routes that its forms call. Nothing else reaches them: see console.Console.Area.
+const routesPath = "/screening"
+
+var codes = api.Codes{
+	identity.ErrSecondPerson.Code: {Message: "Another officer has to do this: you have asked for it."},
+	rbac.ErrStepUp.Code:           {Message: "Give a new code of your second factor."},
+	approval.ErrLapsed.Code:       {Message: "The officer who has asked for this is suspended, or has lost the role or the second factor for it. It can only be rejected."},
+	approval.ErrNotFound.Code:     {Message: "There is no such request."},
+	approval.ErrDecided.Code:      {Message: "The request has been decided, has expired, or has ended because something was added to its case."},
+	screening.ErrNoCase.Code:      {Message: "There is no such case."},
+	screening.ErrUnfit.Code:       {Message: "The case has been decided since, or its money cannot follow this decision."},
+	screening.ErrRevised.Code:     {Message: "The case has changed since you opened it. Read it again before you decide."},
+	screening.ErrNoReason.Code:    {Message: "A decision needs a reason."},
+	screening.ErrNoDraft.Code:     {Message: "The report is filed already."},
+}
+
+func areas(c *console.Console) []api.Area {
+	base := api.Spec{Auth: api.Bearer, Roles: officersOf(c), Hidden: true, NoDryRun: true, Version: screening.Since}
+	if base.Roles == nil {
+		return nil
+	}
+	if c.Tenant() == identity.VirtuOZ { // It wants a fresh second factor for every decision about money.
+		base.Permission = rbac.ResolveTransaction
+		base.Rejections = rbac.Rejections
+	}
+	ask, second, file := base, base, base
+	ask.Rejections = slices.Concat(base.Rejections, screening.Decide.Rejects)
+	second.Rejections = slices.Concat(ask.Rejections, approval.ApproveWish.Rejects)
+	file.Rejections = slices.Concat(base.Rejections, screening.FileReport.Rejects)
+	o := officer{c}
+	return []api.Area{c.Area(routesPath, codes, api.Post("/decide", o.decide, ask), api.Post("/second", o.second, second), api.Post("/file", o.file, file))}
+}
+
+// request is a call of one of these routes in the reader's console.
+func request(v *console.Visit, route string, body map[string]any) console.Request {
+	return console.Post(v.Console().Root()+routesPath+route, body)
+}
+
+// officer has the handlers of one console's routes.
+type officer struct{ *console.Console }
+
+// seal encrypts under the appliance's key, because a case outlasts its officers and its customer.
+func (o officer) seal(call *api.Call, text string) (string, error) {
+	key, err := o.Personal.Of(call, "")
+	if err != nil {
+		return "", err
+	}
+	return key.Seal(text), nil
+}
+
+type answer struct {
+	Waits bool `json:"waits"`
+}
+
+// StatusCode is 202 while a second officer has to agree.
+func (a answer) StatusCode() int {
+	if a.Waits {
+		return http.StatusAccepted
+	}
+	return http.StatusOK
+}
+
+type decideRequest struct {
+	Case     store.ID          `json:"case" validate:"required,max=100"`
+	Revision uint64            `json:"revision" validate:"required"`
+	Verdict  screening.Verdict `json:"verdict" validate:"required,oneof=clear block reject release report"`
+	Reason   string            `json:"reason" mod:"trim" validate:"required,max=2000"`
+}
+
+func (o officer) decide(call *api.Call, in decideRequest) (answer, error) {
+	reason, err := o.seal(call, in.Reason)
+	if err != nil {
+		return answer{}, err
+	}
+	d := screening.Decision{Case: in.Case, Revision: in.Revision, Verdict: in.Verdict, Reason: reason}
+	asked, err := approval.AskFor.Submit(call, o.Proposer, d.Act(o.Tenant()))
+	return answer{Waits: asked.Wish.ID != ""}, err
+}
+
+type secondRequest struct {
+	ID      store.ID `json:"id" validate:"required,max=100"`
+	Approve bool     `json:"approve,omitzero"`
+	Reason  string   `json:"reason,omitempty" mod:"trim" validate:"max=2000"`
+}
+
+// Check wants the reason of a rejection, which the first officer reads.
+func (in *secondRequest) Check() *api.Violation {
+	if !in.Approve && in.Reason == "" {
+		return &api.Violation{Field: "reason", Reason: "must be given"}
+	}
+	return nil
+}
+
+// second looks at the case itself, because approval.RejectWish does not know whose it is.
+func (o officer) second(call *api.Call, in secondRequest) (answer, error) {
+	err := call.Read(func(v *store.View) error {
+		w, _ := approval.Get(v, o.Tenant(), in.ID)
+		c, found := screening.CaseOf(v, decisionOf(&w).Case)
+		if !found || !c.Sees(v, call.Actor()) {
+			return approval.ErrNotFound
+		}
+		return nil
+	})
+	if err != nil {
+		return answer{}, err
+	}
+	reason, err := o.seal(call, in.Reason)
+	if err != nil {
+		return answer{}, err
+	}
+	command := approval.RejectWish
+	if in.Approve {
+		command = approval.ApproveWish
+	}
+	_, err = command.Submit(call, o.Proposer, approval.Decide{ID: in.ID, Reason: reason})
+	return answer{}, err
+}
+
+type fileRequest struct {
+	Case      store.ID `json:"case" validate:"required,max=100"`
+	Reference string   `json:"reference" mod:"trim" validate:"required,max=200"`
+}
+
+func (o officer) file(call *api.Call, in fileRequest) (answer, error) {
+	reference, err := o.seal(call, in.Reference)
+	if err != nil {
+		return answer{}, err
+	}
+	_, err = screening.FileReport.Submit(call, o.Proposer, screening.Filing{Case: in.Case, Reference: reference})
+	return answer{}, err
+}
