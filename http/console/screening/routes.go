@@ -77,7 +77,7 @@ func (a answer) StatusCode() int {
 
 type decideRequest struct {
 	Case     store.ID          `json:"case" validate:"required,max=100"`
-	Revision uint64            `json:"revision" validate:"required"`
+	Revision int64             `json:"revision" validate:"required,min=1"`
 	Verdict  screening.Verdict `json:"verdict" validate:"required,oneof=clear block reject release report"`
 	Reason   string            `json:"reason" mod:"trim" validate:"required,max=2000"`
 }
@@ -87,7 +87,7 @@ func (o officer) decide(call *api.Call, in decideRequest) (answer, error) {
 	if err != nil {
 		return answer{}, err
 	}
-	d := screening.Decision{Case: in.Case, Revision: in.Revision, Verdict: in.Verdict, Reason: reason}
+	d := screening.Decision{Case: in.Case, Revision: uint64(in.Revision), Verdict: in.Verdict, Reason: reason}
 	asked, err := approval.AskFor.Submit(call, o.Proposer, d.Act(o.Tenant()))
 	return answer{Waits: asked.Wish.ID != ""}, err
 }

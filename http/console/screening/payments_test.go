@@ -1,0 +1,114 @@
+package screening_test
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+
+	"coffer/fsm/identity"
+	"coffer/http/console/consoletest"
+	"coffer/http/page/pagetest"
+)
+
+// decide has both officers agree on the newest case whose title begins so.
+func (b bank) decide(title, button string) *pagetest.Page {
+	b.T.Helper()
+	page := caseOf(b.olga, title).Presses(button, "reason", "Looked into it")
+	return b.omar.Get(page.Path).Presses(button)
+}
+
+func TestAHeldPayoutOffersItsAdministratorsNothing(t *testing.T) {
+	b := openBank(t)
+	dana := b.Enters(b.Dana)
+	card := waiting + "/" + b.paysOut(b.Ann, b.WalletID)
+
+	dana.Get(waiting).Reads("Nothing waits for you", "Payout to ann")
+	dana.Get(card).Reads("It waits for screening").Lacks("Approve…", "Reject…", "cas_", "Score")
+	page := caseOf(b.olga, "Payout of ann").Reads("50.00 KZT", "The payment waits", "Text of the payment", hostile, "Reject…")
+	for _, link := range page.Links() {
+		wantsStatus(t, b.olga.Get(link), http.StatusOK)
+	}
+	b.Grants(b.Timur, identity.ScreeningOfficer)
+	b.Enters(b.Timur).Get(page.Path).Follows("po_").Reads("Payout requested")
+
+	b.decide("Payout of ann", "Block under sanctions").Reads("neither on nor back")
+	dana.Get("/console/transactions").Reads("Pending payouts to Blocked money")
+	dana.Get(card).Reads("It waits for screening").Lacks("Approve…")
+	b.decide("Payout of ann", "Release the block")
+	dana.Get(card).Lacks("screening").Presses("Send 50.00 KZT").Reads("Approved 50.00 KZT")
+}
+
+func TestThePayoutOfAStoppedCustomerCanOnlyBeRejected(t *testing.T) {
+	b := openBank(t)
+	card := b.Payout(5000)
+	imports(b.Bank, "more", "stop", "id,type,name,birth,identifier\n7,person,Ann Pellworth,,\n")
+	b.Send(http.MethodPatch, b.Ann, "/api/auth/me", object{"name": "Ann Pellworth"})
+	awaits(t, b.Enters(b.Dana), card, "Reject…").Reads("It waits for screening").Lacks("Approve…").Presses("Reject payout", "reason", "Not now").Reads("Rejected the payout")
+}
+
+func TestAnAdministratorIsNotToldWhyTheirOwnPayoutWaits(t *testing.T) {
+	b := openBank(t)
+	wallet := b.Wallet(b.Dana, 0)
+	b.Transfer(wallet, 9000)
+	b.Enters(b.Dana).Get(waiting+"/"+b.paysOut(b.Dana, wallet)).Reads("It concerns your own account").Lacks("screening", "Approve…")
+}
+
+func TestAHeldLineOffersNoClearing(t *testing.T) {
+	b := openBank(t)
+	dana := b.Enters(b.Dana)
+	for _, reference := range []string{"FIRST-HIT", "SECOND-HIT"} {
+		consoletest.BankSays(b.Bank, identity.AEVION, consoletest.Notice("CRDT", reference, "<RltdPties><Dbtr><Pty><Nm>Ilse Quandrill</Nm></Pty></Dbtr></RltdPties>"))
+	}
+	line := dana.Get(waiting).Reads("Nothing waits for you").Follows("Unmatched credit FIRST-HIT").Reads("It waits for screening").
+		Lacks("Credit to", "Return…", "Close…", "Book as")
+	b.decide("Credit FIRST-HIT", "Clear as a false alarm")
+	dana.Get(line.Path).Reads("Credit to a customer…").Lacks("screening")
+
+	b.decide("Credit SECOND-HIT", "Reject the payment") // The bank has stated no account to send it back to.
+	dana.Get(waiting).Follows("Unmatched credit SECOND-HIT").Reads("It can only be returned").Lacks("Credit to", "Close…", "screening").
+		Presses("Return 7.00 KZT", "account", iban).Reads("A second person has to agree")
+	b.Enters(b.Timur).Get(waiting + "?kind=second-approvals").Presses("Return 7.00 KZT").Reads("Approved the return")
+}
+
+func TestAnAlertShowsItsTransactions(t *testing.T) {
+	b := openBank(t)
+	operates(b.Bank, "/rules", object{"rules": []object{{"rule": "structuring", "currency": "KZT", "amount": 10000, "count": 2, "hours": 72}}})
+	to := b.Wallet(b.Joins("bob"), 0)
+	b.Transfer(to, 9500)
+	b.Transfer(to, 9700)
+
+	page := awaits(t, b.olga, allCases, "Payments of ann").Follows("Payments of ann")
+	page.Reads("This case stops nothing", "2 or more payments just below 100.00 KZT within 72 hours", "ann to bob", "95.00 KZT", "97.00 KZT").Lacks("Block…", "Reject…")
+	if links := strings.Join(page.Links(), " "); strings.Contains(links, "/ledger/") || strings.Contains(links, "/customers/") {
+		t.Errorf("an officer is led to pages that they may not open: %s", links)
+	}
+	b.Grants(b.Dana, identity.ScreeningOfficer)
+	b.Enters(b.Dana).Get(page.Path).Follows("Transfer").Reads("ann sent bob 97.00 KZT")
+	b.olga.Get(waiting).Reads("2 or more payments", "(1 alert)")
+	b.decide("Payments of ann", "Close with a report").Reads("Reported", "Not filed")
+}
+
+func TestThePagesOfCasesFitAndKeepTextsAsTexts(t *testing.T) {
+	b := openBank(t)
+	r := pagetest.NewReader(t)
+	registers(b.Bank, "temur", "Temur Vorlanne")
+	b.paysOut(b.Ann, b.WalletID)
+	caseOf(b.olga, "Payout of ann").Presses("Block under sanctions", "reason", "The invoice names it.\n"+hostile)
+
+	r.Enters(b.Bank, b.Hires("oleg", identity.ScreeningOfficer))
+	r.Open(b.URL + waiting)
+	r.Reads("2 decisions wait")
+	r.Looks("screening-queue")
+	r.Presses("Approve…")
+	r.Presses("Block under sanctions")
+	r.Reads("Report to file")
+	r.Open(b.URL + allCases)
+	r.Looks("screening-cases")
+	r.Presses("Payout of ann")
+	r.Reads("Report to the authority")
+	r.Looks("screening-case-blocked")
+	r.Open(b.URL + caseOf(b.olga, "Customer Temur").Path)
+	r.Presses("Clear…")
+	r.Reads("Everything continues")
+	r.Looks("screening-case")
+}
