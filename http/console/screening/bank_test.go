@@ -1,7 +1,6 @@
 package screening_test
 
 import (
-	"net/http"
 	"strings"
 	"testing"
 	"time"
@@ -21,12 +20,10 @@ const (
 )
 
 // listed are the rows of the bank's own list. All names are invented.
-const listed = `id,type,name,birth,identifier
-1,person,"VORLANE, Temur",1971-04-02,P4471902
+const listed = `1,person,"VORLANE, Temur",1971-04-02,P4471902
 1,person,"Tim <img src=x onerror=""throw 1"">",,
 2,person,Ilse Quandrill,,
-3,company,Brindlewick Shipping,,
-`
+3,company,Brindlewick Shipping,,`
 
 type object = map[string]any
 
@@ -39,21 +36,8 @@ type bank struct {
 func openBank(t *testing.T, variables ...string) bank {
 	t.Parallel()
 	o := consoletest.OpenOffice(t, append(variables, "VIRTUOZ_RATE_STRICT", "0", "AEVION_RATE_STRICT", "0")...)
-	imports(o.Bank, "own", "stop", listed)
+	consoletest.ImportList(o.Bank, "own", "stop", listed)
 	return bank{o, o.Enters(o.Hires("olga", identity.ScreeningOfficer)), o.Enters(o.Hires("omar", identity.ScreeningOfficer))}
-}
-
-// operates calls the admin API.
-func operates(b *pagetest.Bank, path string, in any) {
-	b.T.Helper()
-	if err := b.Operator.Call(b.T.Context(), http.MethodPost, "/admin/v1/screening"+path, in, new(object)); err != nil {
-		b.T.Fatal(err)
-	}
-}
-
-func imports(b *pagetest.Bank, name, effect, rows string) {
-	b.T.Helper()
-	operates(b, "/import", object{"list": name, "effect": effect, "files": []object{{"name": name + ".csv", "content": []byte(rows)}}})
 }
 
 // registers opens an account of AEVION under a name.
@@ -63,11 +47,14 @@ func registers(b *pagetest.Bank, mailbox, name string) (id string) {
 	return pagetest.Call[struct{ User struct{ ID string } }](b, pagetest.Person{}, "/api/auth/register", account).User.ID
 }
 
-// paysOut asks for a payout of 50.00 KZT whose text names a listed company.
-func (b bank) paysOut(who pagetest.Person, wallet string) (id string) {
+// toListed is the text of a payment that names a listed company.
+const toListed = "For Brindlewick Shipping " + hostile
+
+// paysOut asks for a payout of 50.00 KZT.
+func (b bank) paysOut(who pagetest.Person, wallet, text string) (id string) {
 	b.T.Helper()
 	return pagetest.Call[struct{ ID string }](b.Bank, who, "/api/qpaynet/payouts", object{
-		"walletId": wallet, "amountKzt": 5000, "method": "kaspi", "destination": "+77015554821", "memo": "For Brindlewick Shipping " + hostile,
+		"walletId": wallet, "amountKzt": 5000, "method": "kaspi", "destination": "+77015554821", "memo": text,
 	}).ID
 }
 

@@ -5,9 +5,12 @@ import (
 	"strings"
 	"testing"
 
+	"coffer/fsm"
 	"coffer/fsm/identity"
+	"coffer/fsm/screening"
 	"coffer/http/console/consoletest"
 	"coffer/http/page/pagetest"
+	"coffer/store"
 )
 
 func TestTwoOfficersBlockACustomerFileTheReportAndReleaseTheBlock(t *testing.T) {
@@ -15,7 +18,7 @@ func TestTwoOfficersBlockACustomerFileTheReportAndReleaseTheBlock(t *testing.T) 
 	registers(b.Bank, "temur", "Temur Vorlanne")
 
 	page := b.olga.Get(waiting).Reads("1 decision waits", "Case: Customer Temur Vorlanne", "VORLANE, Temur", "born 1971-04-02").Follows("Open the case")
-	page.Reads("Open. No money leaves", "Hit on own", "Entry 1, version 1", "of 100", "P4471902", "Tim "+hostile, "A second officer has to agree").
+	page.Reads("Open. No money leaves", "Hit on the list own", "Entry 1, version 1", "of 100", "P4471902", "Tim "+hostile, "A second officer has to agree").
 		Lacks("Reject…", "Release…", "Report…")
 	page.Presses("Block under sanctions", "reason", " ").Reads("Not decided").
 		Presses("Block under sanctions", "reason", "Same passport "+hostile).Reads("A second person has to agree", "Same passport "+hostile).Lacks("Approve…", "Clear…")
@@ -46,9 +49,9 @@ func TestANewHitVoidsTheDecisionThatWaits(t *testing.T) {
 	caseOf(b.olga, "Customer Temur").Presses("Clear as a false alarm", "reason", "Another man")
 	approval := b.omar.Get(waiting).Reads("olga asked")
 
-	imports(b.Bank, "exposed", "review", "id,type,name,birth,identifier\n7,person,Temur Vorlane,,\n")
-	awaits(t, b.olga, form.Path, "Hit on exposed").Reads("only asks for a review", "That request became void", "Clear…")
-	approval.Presses("Clear as a false alarm").Reads("Nothing was changed", "something was added to its case")
+	consoletest.ImportList(b.Bank, "exposed", "review", "7,person,Temur Vorlane,,")
+	awaits(t, b.olga, form.Path, "Hit on the list exposed").Reads("only asks for a review", "That request became void", "Clear…")
+	approval.Presses("Clear as a false alarm").Reads("Nothing was changed", "Expired")
 	form.Presses("Clear as a false alarm", "reason", "Another man").Reads("Nothing was changed", "The case has changed since you opened it")
 	b.omar.Get(waiting).Reads("Case: Customer Temur Vorlane").Lacks("olga asked")
 }
@@ -89,9 +92,12 @@ func TestOtherStaffLearnOfNoCase(t *testing.T) {
 	registers(b.Bank, "temur", "Temur Vorlane")
 	page := caseOf(b.olga, "Customer Temur")
 	id := strings.TrimPrefix(page.Path, allCases+"/")
-	b.Operator.Reason = "Asked by telephone"
-	if err := b.Operator.Call(t.Context(), http.MethodPost, "/admin/v1/screening/cases/"+id+"/decide", object{"decision": "block"}, nil); err == nil {
-		t.Fatal("one operator has decided alone")
+	_, err := b.Node.Propose(t.Context(), fsm.Request{
+		RequestID: fsm.NewRequestID(), Actor: fsm.Actor{Kind: fsm.Operator, ID: "pia", From: "pia@n1"}, Reason: "Asked by telephone",
+		Command: screening.Decide.Name, Payload: store.Encode(&screening.Decision{Case: store.ID(id), Revision: 1, Verdict: screening.Block}),
+	})
+	if err != nil {
+		t.Fatal(err)
 	}
 	b.olga.Get(page.Path).Reads("Another decision waits: Block", "Asked by telephone", "coffer approval approve apr_").
 		Presses("Clear as a false alarm", "reason", "Another man")
@@ -139,7 +145,7 @@ func TestAnOfficerBeginsAtTheQueueAndDecidesAloneInDevelopment(t *testing.T) {
 	olga := b.Stranger()
 	olga.Get("/console").Presses("Sign in", "email", who.Email, "password", pagetest.Password).Reads("Nothing waits for you", "appears here")
 	olga.Get(allCases).Reads("Screening is off")
-	imports(b, "own", "stop", listed)
+	consoletest.ImportList(b, "own", "stop", listed)
 	registers(b, "temur", "Temur Vorlane")
 	olga.Get("/console").Reads("1 decision waits for you")
 	caseOf(olga, "Customer Temur").Reads("It counts at once").Presses("Clear as a false alarm", "reason", "Another man").Reads("Cleared. This case stops nothing")

@@ -109,7 +109,7 @@ func hitSection(f *screener.Finding) console.Section {
 		verdict += " This list only asks for a review, and stops nothing."
 	}
 	return console.Section{
-		Title: "Hit on " + f.List, Note: console.Text("Entry %v, version %v of the list", f.Entry, f.Version),
+		Title: "Hit on the list " + f.List, Note: console.Text("Entry %v, version %v", f.Entry, f.Version),
 		Blocks: []console.Block{console.Paragraph(verdict), table},
 	}
 }
@@ -130,7 +130,7 @@ func hitSummary(hits []screener.Finding) []console.Block {
 	table := console.Table{Columns: []console.Column{side("Ours"), side("On the list"), console.Numeric("Score")}}
 	for _, f := range bestFirst(hits)[:min(len(hits), hitsOnCard)] {
 		ours := console.Text("<b><bdi>%v</bdi></b>%v<small>%v%v</small>", f.Checked.Name, identifierLines(f.Checked.Identifiers), fieldOf(&f), born(f.Checked.Birth))
-		listed := console.Text("<b><bdi>%v</bdi></b><small>%v%v</small><small>%v</small>", f.Name, f.List, born(f.Listed.Births...), why(&f))
+		listed := console.Text("<b><bdi>%v</bdi></b><small>List %v%v</small><small>%v</small>", f.Name, f.List, born(f.Listed.Births...), why(&f))
 		table.Add(ours, listed, f.Score)
 	}
 	if len(hits) <= hitsOnCard {

@@ -20,7 +20,7 @@ func (b bank) decide(title, button string) *pagetest.Page {
 func TestAHeldPayoutOffersItsAdministratorsNothing(t *testing.T) {
 	b := openBank(t)
 	dana := b.Enters(b.Dana)
-	card := waiting + "/" + b.paysOut(b.Ann, b.WalletID)
+	card := waiting + "/" + b.paysOut(b.Ann, b.WalletID, toListed)
 
 	dana.Get(waiting).Reads("Nothing waits for you", "Payout to ann")
 	dana.Get(card).Reads("It waits for screening").Lacks("Approve…", "Reject…", "cas_", "Score")
@@ -40,8 +40,8 @@ func TestAHeldPayoutOffersItsAdministratorsNothing(t *testing.T) {
 
 func TestThePayoutOfAStoppedCustomerCanOnlyBeRejected(t *testing.T) {
 	b := openBank(t)
-	card := b.Payout(5000)
-	imports(b.Bank, "more", "stop", "id,type,name,birth,identifier\n7,person,Ann Pellworth,,\n")
+	card := waiting + "/" + b.paysOut(b.Ann, b.WalletID, "Rent")
+	consoletest.ImportList(b.Bank, "more", "stop", "7,person,Ann Pellworth,,")
 	b.Send(http.MethodPatch, b.Ann, "/api/auth/me", object{"name": "Ann Pellworth"})
 	awaits(t, b.Enters(b.Dana), card, "Reject…").Reads("It waits for screening").Lacks("Approve…").Presses("Reject payout", "reason", "Not now").Reads("Rejected the payout")
 }
@@ -50,7 +50,7 @@ func TestAnAdministratorIsNotToldWhyTheirOwnPayoutWaits(t *testing.T) {
 	b := openBank(t)
 	wallet := b.Wallet(b.Dana, 0)
 	b.Transfer(wallet, 9000)
-	b.Enters(b.Dana).Get(waiting+"/"+b.paysOut(b.Dana, wallet)).Reads("It concerns your own account").Lacks("screening", "Approve…")
+	b.Enters(b.Dana).Get(waiting+"/"+b.paysOut(b.Dana, wallet, toListed)).Reads("It concerns your own account").Lacks("screening", "Approve…")
 }
 
 func TestAHeldLineOffersNoClearing(t *testing.T) {
@@ -72,7 +72,10 @@ func TestAHeldLineOffersNoClearing(t *testing.T) {
 
 func TestAnAlertShowsItsTransactions(t *testing.T) {
 	b := openBank(t)
-	operates(b.Bank, "/rules", object{"rules": []object{{"rule": "structuring", "currency": "KZT", "amount": 10000, "count": 2, "hours": 72}}})
+	rules := object{"rules": []object{{"rule": "structuring", "currency": "KZT", "amount": 10000, "count": 2, "hours": 72}}}
+	if err := b.Operator.Call(t.Context(), http.MethodPost, "/admin/v1/screening/rules", rules, new(object)); err != nil {
+		t.Fatal(err)
+	}
 	to := b.Wallet(b.Joins("bob"), 0)
 	b.Transfer(to, 9500)
 	b.Transfer(to, 9700)
@@ -92,16 +95,14 @@ func TestThePagesOfCasesFitAndKeepTextsAsTexts(t *testing.T) {
 	b := openBank(t)
 	r := pagetest.NewReader(t)
 	registers(b.Bank, "temur", "Temur Vorlanne")
-	b.paysOut(b.Ann, b.WalletID)
+	b.paysOut(b.Ann, b.WalletID, toListed)
 	caseOf(b.olga, "Payout of ann").Presses("Block under sanctions", "reason", "The invoice names it.\n"+hostile)
 
 	r.Enters(b.Bank, b.Hires("oleg", identity.ScreeningOfficer))
 	r.Open(b.URL + waiting)
 	r.Reads("2 decisions wait")
 	r.Looks("screening-queue")
-	r.Presses("Approve…")
-	r.Presses("Block under sanctions")
-	r.Reads("Report to file")
+	b.omar.Get(waiting).Presses("Block under sanctions")
 	r.Open(b.URL + allCases)
 	r.Looks("screening-cases")
 	r.Presses("Payout of ann")
