@@ -34,7 +34,7 @@ func showCase(v *console.Visit) (console.Content, error) {
 		case w.Tenant == v.Console().Tenant():
 			page.Acts = nil
 			page.Blocks = append(page.Blocks, wishCard(v, &c, &w))
-		case decisionOf(&w).Revision == c.Revision:
+		default:
 			page.Blocks = append(page.Blocks, foreignWish(v, &w))
 		}
 	}

@@ -99,7 +99,7 @@ func hitSection(f *screener.Finding) console.Section {
 	}
 	table.Add("Name", console.Text("<b><bdi>%v</bdi></b><small>%v</small>", f.Checked.Name, fieldOf(f)), console.Text("<b><bdi>%v</bdi></b>", f.Name))
 	if others := slices.DeleteFunc(slices.Clone(f.Listed.Names), func(name string) bool { return name == f.Name }); len(others) > 0 {
-		table.Add("Other names", "", lines(others...))
+		table.Add("Other\u00a0names", "", lines(others...))
 	}
 	add("Type", typeWords(f.Checked.Type), typeWords(f.Listed.Type))
 	add("Born", lines(f.Checked.Birth), lines(f.Listed.Births...))

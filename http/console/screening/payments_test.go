@@ -70,6 +70,34 @@ func TestAHeldLineOffersNoClearing(t *testing.T) {
 	b.Enters(b.Timur).Get(waiting + "?kind=second-approvals").Presses("Return 7.00 KZT").Reads("Approved the return")
 }
 
+func TestACaseShowsWhatWasBookedInSpiteOfIt(t *testing.T) {
+	b := openBank(t)
+	b.Send(http.MethodPatch, b.Ann, "/api/auth/me", object{"name": "Ilse Quandrill"})
+	consoletest.BankStates(b.Bank, identity.AEVION, "RECALL,-700,KZT,recalled by the payer")
+	b.Enters(b.Dana).Get(waiting).Presses("Take 7.00 KZT", "payee", b.Ann.ID)
+	b.Enters(b.Timur).Get(waiting).Presses("Take 7.00 KZT").Reads("Took 7.00 KZT")
+
+	b.olga.Get(waiting).Reads("Money has left in spite of the case").Follows("Open the case").Reads("Booked in spite of the case", "7.00 KZT")
+}
+
+func TestThePartiesAndPaymentsOfALedgerHaveCases(t *testing.T) {
+	b := openBank(t)
+	shop := consoletest.CreateLedger(b.Bank, "shop")
+	shop.Opens("liability", "EUR", "customers:temur")
+	var made struct{ Key string }
+	if err := b.Operator.Call(t.Context(), http.MethodPost, "/admin/v1/ledgers/shop/keys", object{"scopes": []string{"read", "write", "screening"}}, &made); err != nil {
+		t.Fatal(err)
+	}
+	shop.Key.Token = made.Key
+	shop.Send(http.MethodPut, shop.Key, "/ledger/v1/parties/temur", object{
+		"type": "person", "name": "Temur Vorlane", "birth": "1971-04-02", "accounts": []string{"customers:temur"},
+	})
+	shop.Posts("/screenings", object{"type": "company", "name": "Brindlewick Shipping", "account": iban, "reference": "pay-17"})
+
+	caseOf(b.olga, "Party temur").Reads("Ledger API: shop", "Born 1971-04-02 1971-04-02", "the dates of birth agree")
+	b.decide("Payment pay-17", "Reject the payment").Reads("Rejected. The payment is forbidden", "Not filed")
+}
+
 func TestAnAlertShowsItsTransactions(t *testing.T) {
 	b := openBank(t)
 	rules := object{"rules": []object{{"rule": "structuring", "currency": "KZT", "amount": 10000, "count": 2, "hours": 72}}}

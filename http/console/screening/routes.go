@@ -106,19 +106,7 @@ func (in *secondRequest) Check() *api.Violation {
 	return nil
 }
 
-// second looks at the case itself, because approval.RejectWish does not know whose it is.
 func (o officer) second(call *api.Call, in secondRequest) (answer, error) {
-	err := call.Read(func(v *store.View) error {
-		w, _ := approval.Get(v, o.Tenant(), in.ID)
-		c, found := screening.CaseOf(v, decisionOf(&w).Case)
-		if !found || !c.Sees(v, call.Actor()) {
-			return approval.ErrNotFound
-		}
-		return nil
-	})
-	if err != nil {
-		return answer{}, err
-	}
 	reason, err := o.seal(call, in.Reason)
 	if err != nil {
 		return answer{}, err

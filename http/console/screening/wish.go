@@ -65,11 +65,6 @@ func fillWish(v *console.Visit, c *screening.Case, w *approval.Wish, card *conso
 		Open: "Reject…", Question: "The case stays as it is, and can be decided anew.", Fields: []console.Field{reasonField("The first officer reads it.")},
 		Button: "Reject request", Request: request(v, "/second", map[string]any{"id": w.ID}), Done: "<b>Rejected the request.</b>", Refused: "Not rejected",
 	}
-	card.Acts = []console.Ask{reject}
-	if d.Revision != c.Revision {
-		card.Unusual = append(card.Unusual, "The case has changed since, so this can only be rejected")
-		return
-	}
 	card.Acts = []console.Ask{{
 		Open: "Approve…", Question: console.Text("<b>%v?</b> %v", words.button, effectOf(c, d.Verdict)), Button: words.button, Grave: d.Verdict == screening.Reject,
 		Request: request(v, "/second", map[string]any{"id": w.ID, "approve": true}), Done: console.Text("<b>%v.</b>", words.done), Refused: "Not approved",
@@ -108,7 +103,7 @@ func addEndedWish(v *console.Visit, t *console.Timeline, w *approval.Wish) {
 	case w.Status != approval.Expired:
 		return
 	case w.DecidedAt < w.ExpiresAt:
-		end = "That request became void: something was added to the case, or its author has left"
+		end = "That request became void: the case has changed, or its author has left"
 	default:
 		end = "That request expired without a second officer"
 	}
