@@ -1,7 +1,3 @@
-// Package bankimport takes a bank's file into the books. It reads the whole file first, so a
-// damaged one changes nothing. It then compares each statement with the lines that are stored,
-// which says what is new, what is a repeat and what only a person can tell. Last it records the
-// lines in small steps. An import that is cut short is finished by importing the file again.
 package bankimport
 
 import (
