@@ -34,7 +34,7 @@ type Config struct {
 	Advertise   string        `name:"cluster-advertise" env:"COFFER_CLUSTER_ADVERTISE" placeholder:"HOST:PORT" help:"Address under which peers reach the cluster port. Default: --cluster-addr."`
 	Peers       []string      `name:"cluster-peers" env:"COFFER_CLUSTER_PEERS" placeholder:"HOST:PORT" help:"New addresses of the cluster's members, if all of them have moved. It is enough that one responds."`
 	WAN         bool          `name:"wan" env:"COFFER_WAN" help:"Use timeouts for round trips of up to 60 ms between nodes."`
-	LedgerID    string        `name:"ledger-id" env:"COFFER_LEDGER_ID" placeholder:"NAME" help:"Permanent name of the ledger, fixed by the first start. Default coffer.local/<cluster id>."`
+	LedgerID    string        `name:"ledger-id" env:"COFFER_LEDGER_ID" placeholder:"NAME" help:"Permanent name of the hash chain, fixed by the first start. Default coffer.local/<cluster id>."`
 	TLSCert     string        `name:"tls-cert" env:"COFFER_TLS_CERT" type:"path" placeholder:"FILE" help:"Certificate of the public API, PEM. Without one it listens on loopback only."`
 	TLSKey      string        `name:"tls-key" env:"COFFER_TLS_KEY" type:"path" placeholder:"FILE" help:"Private key of the certificate, PEM."`
 	Plain       bool          `name:"plain-http" env:"COFFER_PLAIN_HTTP" help:"Allow plain HTTP on addresses other than loopback, behind a proxy that terminates TLS."`

@@ -11,13 +11,13 @@ import (
 type auditCommand struct {
 	running
 	sealCommands
-	Export auditExportCommand `cmd:"" help:"Write the ledger as files that an auditor verifies without a node."`
+	Export auditExportCommand `cmd:"" help:"Write the hash chain and the balances as files that an auditor verifies without a node."`
 
 	List auditListCommand `cmd:"" help:"Print what staff, operators and the identity provider have done, oldest first."`
 
 	MakeKeys    makeAuditKeysCommand   `cmd:"" help:"Create the log key and the snapshot key if this node lacks them. Nodes that join afterwards receive them."`
 	Policy      auditPolicyCommand     `cmd:"" help:"Print the policy file for auditors. It holds the public keys of the log, the snapshots and the witnesses."`
-	BeginOrigin beginOriginCommand     `cmd:"" help:"Resume signing checkpoints after a restore or a recovery. They get a new origin, which is the ledger's name in a checkpoint."`
+	BeginOrigin beginOriginCommand     `cmd:"" help:"Resume signing checkpoints after a restore or a recovery. They get a new origin, which is the hash chain's name in a checkpoint."`
 	RotateKeys  rotateAuditKeysCommand `cmd:"" help:"Make the cluster sign with this node's log key and snapshot key. Copy the new keys to every node first."`
 }
 

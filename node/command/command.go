@@ -35,7 +35,7 @@ type program struct {
 	Backup    backupCommand    `cmd:"" help:"Make, inspect, verify and restore backups."`
 	Archive   archiveCommand   `cmd:"" help:"Move the history of closed periods out of state.db into compressed files, and list them."`
 	Approval  approvalCommand  `cmd:"" help:"List, approve and reject the requests that wait for a second operator (dual control)."`
-	Audit     auditCommand     `cmd:"" help:"Read the audit log, export the ledger for auditors, and manage seals and signing keys."`
+	Audit     auditCommand     `cmd:"" help:"Read the audit log, export the hash chain for auditors, and manage seals and signing keys."`
 	Alarm     alarmCommand     `cmd:"" help:"List and clear alarms."`
 	Cert      certCommand      `cmd:"" help:"Renew the certificates of the cluster port, or replace their certificate authority."`
 	Recover   recoverCommand   `cmd:"" help:"After a lost quorum, inspect a stopped node or continue with it alone."`

@@ -15,7 +15,7 @@ import (
 
 type initCommand struct {
 	DataDir string `name:"data-dir" env:"COFFER_DATA_DIR" default:"./coffer-data" placeholder:"DIR" help:"Data directory to create."`
-	Cluster string `name:"cluster" placeholder:"NAME" help:"Permanent name of the ledger. Default coffer.local/<cluster id>."`
+	Cluster string `name:"cluster" placeholder:"NAME" help:"Permanent name of the hash chain. Default coffer.local/<cluster id>."`
 }
 
 func (c *initCommand) Run(from *sources) error {

@@ -10,9 +10,9 @@ import (
 
 type verifyCommand struct {
 	Node        verifyNodeCommand        `cmd:"" default:"withargs" help:"Recompute everything that can be recomputed from the files of a stopped node. This is the default, so coffer verify --data-dir DIR does the same."`
-	Snapshot    verifySnapshotCommand    `cmd:"" help:"Check an exported ledger: signatures, Merkle tree, hash chain, the content of entries, and balances."`
-	Receipt     verifyReceiptCommand     `cmd:"" help:"Check that an entry is in the signed ledger."`
-	Balance     verifyBalanceCommand     `cmd:"" help:"Check that a closing balance is in the signed ledger."`
+	Snapshot    verifySnapshotCommand    `cmd:"" help:"Check an exported snapshot: signatures, Merkle tree, hash chain, the content of entries, and balances."`
+	Receipt     verifyReceiptCommand     `cmd:"" help:"Check that an entry is in the signed hash chain."`
+	Balance     verifyBalanceCommand     `cmd:"" help:"Check that a closing balance is in the signed hash chain."`
 	Screening   verifyScreeningCommand   `cmd:"" help:"Check under which versions of which sanctions lists a payment was cleared."`
 	Consistency verifyConsistencyCommand `cmd:"" help:"Check that one checkpoint extends another."`
 }
