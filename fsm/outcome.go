@@ -11,8 +11,8 @@ type Outcome struct {
 	Index     uint64          `cbor:"1,keyasint"` // of the entry that applied it; a replay repeats it
 	Result    cbor.RawMessage `cbor:"2,keyasint,omitempty"`
 	Rejection *Rejection      `cbor:"3,keyasint,omitempty"`
-	Replayed  bool            `cbor:"4,keyasint,omitempty"` // answered from the request table
-	Unchecked bool            `cbor:"5,keyasint,omitempty"` // see Context.AwaitCheck
+	Replayed  bool            `cbor:"4,keyasint,omitempty"`           // answered from the request table
+	Unchecked bool            `cbor:"5,keyasint,omitempty" since:"3"` // see Context.AwaitCheck
 
 	Archived []store.ArchivedRow `cbor:"-"` // that a dry run has read
 }

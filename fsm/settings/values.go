@@ -102,7 +102,7 @@ var StripeReconcileEvery = Since(2, durationFrom(store.Second, "QPAYNET_STRIPE_R
 
 // StripeReconcileFrom is the day to which an upgraded ledger's reconciliation goes back, or zero.
 var StripeReconcileFrom = Since(2, parsed("QPAYNET_STRIPE_RECONCILE_FROM", "", "",
-	"day in UTC, such as 2026-01-31, back to which an upgraded ledger reads Stripe's balance transactions and corrects wallets",
+	"day in UTC, such as 2026-01-31, back to which an upgraded installation reads Stripe's balance transactions and corrects wallets",
 	func(text string) (store.Time, error) {
 		if text == "" {
 			return 0, nil

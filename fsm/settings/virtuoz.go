@@ -19,7 +19,7 @@ var (
 	VirtuOZDocs        = truth("VIRTUOZ_DOCS_ENABLED", true, true, "the API browser shows VirtuOZ")
 
 	OperatorKeys = parsed("VIRTUOZ_OPERATOR_KEYS", "", "", "keys that may sign reloads, each as key_id:Ed25519 public key in base64url", parseKeys)
-	Audience     = freeText("VIRTUOZ_CLUSTER_ID", "", "audience of signed payloads; empty is the name of the ledger")
+	Audience     = freeText("VIRTUOZ_CLUSTER_ID", "", "audience of signed payloads; empty is the installation's --ledger-id")
 	StaffMFA     = truth("VIRTUOZ_STAFF_MFA_REQUIRED", false, true, "staff without a second factor reach only their own account")
 
 	OpeningBalance = parsed("VIRTUOZ_OPENING_BALANCE", "USD:10000.00", "", "opening balance of each new customer on the sandbox", parseFigures)

@@ -52,7 +52,7 @@ func (i *screeningImportCommand) Run(ctx context.Context, s *screeningCommand) e
 	fmt.Printf("%s version %d, set %d, effect %s: %d entries, %d added, %d changed, %d removed\n",
 		done.List, done.Version, done.Set, done.Effect, done.Entries, done.Added, done.Changed, done.Removed)
 	if done.Skipped > 0 {
-		fmt.Printf("aliases and remarks of entries that the list lacks: %d\n", done.Skipped)
+		fmt.Printf("left out, because they belong to no entry or have no name: %d\n", done.Skipped)
 	}
 	return nil
 }

@@ -1,6 +1,7 @@
 package operator
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -44,7 +45,7 @@ func (o *Operator) EachCase(ctx context.Context, status string, unfiled bool, vi
 func (o *Operator) ShowCases(ctx context.Context, status string, unfiled bool, out io.Writer) error {
 	rows := []string{"ID\tSTATUS\tKIND\tTENANT\tSUBJECT\tOPENED\tFOUND"}
 	err := o.EachCase(ctx, status, unfiled, func(c *admin.Case) error {
-		rows = append(rows, fmt.Sprintf("%s\t%s\t%s\t%s\t%s\t%s\t%s", c.ID, c.Status, c.Kind, c.Tenant, c.Subject, c.OpenedAt.Store(), firstFound(c)))
+		rows = append(rows, fmt.Sprintf("%s\t%s\t%s\t%s\t%s\t%s\t%s", c.ID, c.Status, c.Kind, c.Tenant, subjectOf(c), c.OpenedAt.Store(), firstFound(c)))
 		return nil
 	})
 	if err != nil {
@@ -52,6 +53,8 @@ func (o *Operator) ShowCases(ctx context.Context, status string, unfiled bool, o
 	}
 	return printTable(out, rows)
 }
+
+func subjectOf(c *admin.Case) string { return cmp.Or(c.Account, string(c.Subject)) }
 
 func firstFound(c *admin.Case) string {
 	switch {
@@ -83,7 +86,7 @@ func (o *Operator) FileReport(ctx context.Context, id, reference string) (c admi
 
 // PrintCase writes a case for people, with both sides of each hit.
 func PrintCase(out io.Writer, c *admin.Case) error {
-	lines := []string{fmt.Sprintf("%s is %s: %s %s of %s, opened at %s, revision %d", c.ID, c.Status, c.Kind, c.Subject, c.Tenant, c.OpenedAt.Store(), c.Revision)}
+	lines := []string{fmt.Sprintf("%s is %s: %s %s of %s, opened at %s, revision %d", c.ID, c.Status, c.Kind, subjectOf(c), c.Tenant, c.OpenedAt.Store(), c.Revision)}
 	for i := range c.Hits {
 		lines = append(lines, findingLines(&c.Hits[i])...)
 	}

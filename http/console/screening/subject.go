@@ -54,10 +54,13 @@ func subjectOf(v *console.Visit, ref screening.Ref) subject {
 	return s
 }
 
-// ownerName is what the user, the party or else the tenant is called whom a subject belongs to.
+// ownerName is what the user, the party, the account or else the tenant is called whom a subject belongs to.
 func ownerName(v *console.Visit, ref screening.Ref) string {
 	if party, isParty := book.PartyOf(v.View, ref.ID); isParty {
 		return party.Name
+	}
+	if _, isAccount := ledger.Get(v.View, ref.ID); isAccount {
+		return ledger.NameOf(v.View, ref.ID)
 	}
 	if ref.Owner != "" {
 		return v.Name(identity.TenantOf(v.View, ref.Owner), ref.Owner)

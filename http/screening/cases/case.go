@@ -20,6 +20,7 @@ type Case struct {
 	Tenant    string             `json:"tenant"`
 	Subject   store.ID           `json:"subject"`
 	Customer  store.ID           `json:"customer,omitempty" doc:"The user whom it concerns"`
+	Account   string             `json:"account,omitempty" doc:"The name of the subject, if that is a ledger's account without a party"`
 	Status    screening.Status   `json:"status" doc:"open, cleared, blocked, rejected, released or reported"`
 	Set       uint64             `json:"set" doc:"Under which its latest hit was found"`
 	OpenedAt  api.Time           `json:"openedAt"`
@@ -79,6 +80,9 @@ func Show(r store.Reader, people *personal.Reader, c *screening.Case) Case {
 		ID: c.ID, Kind: c.Subject.Kind, Tenant: c.Subject.Tenant, Subject: c.Subject.ID, Customer: c.Subject.Owner,
 		Status: c.Status, Set: c.Set, OpenedAt: api.Time(c.OpenedAt), Revision: c.Revision,
 		Hits: []screener.Finding{}, Booked: c.Booked, Omitted: c.Omitted, Overtaken: c.Overtaken,
+	}
+	if _, isAccount := ledger.Get(r, c.Subject.ID); isAccount {
+		shown.Account = ledger.NameOf(r, c.Subject.ID)
 	}
 	for _, f := range c.Findings {
 		shown.Hits = append(shown.Hits, personal.Value[screener.Finding](people, f.Sealed))

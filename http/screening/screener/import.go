@@ -36,7 +36,7 @@ type Imported struct {
 	Added     int64            `json:"added"`
 	Changed   int64            `json:"changed"`
 	Removed   int64            `json:"removed"`
-	Skipped   int              `json:"skipped" doc:"Aliases and remarks of entries that the list lacks"`
+	Skipped   int              `json:"skipped" doc:"Aliases and remarks of entries that the list lacks, and entries without a name"`
 	SHA256    string           `json:"sha256" doc:"Of its unpacked files, one after the other"`
 	Unchanged bool             `json:"unchanged,omitzero" doc:"The list had these files already"`
 }
