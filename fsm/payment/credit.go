@@ -151,9 +151,7 @@ func (p Payment) credit(ctx *fsm.Context, external string) (Payment, error) {
 	p.External, p.Transaction = external, done.In
 	payments.Put(ctx, p)
 	total(ctx, &p, p.Amount, 0)
-	if u, stated := unmatched.Get(ctx, externalOf(p.Tenant, p.Rail, external)); stated {
-		u.drop(ctx)
-	}
+	dropLine(ctx, externalOf(p.Tenant, p.Rail, external))
 	notify(ctx, &p, "deposit_received", done.In, p.Amount)
 	p, _, err = p.followReversal(ctx)
 	return p, err

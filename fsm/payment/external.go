@@ -55,6 +55,6 @@ func bookingID(r store.Reader, holder, external string, debit bool) string {
 // endWait forgets a line that has waited, and is booked now.
 func endWait(ctx *fsm.Context, id externalID, amount ledger.Amount, currency string) {
 	if u, ok := unmatched.Get(ctx, id); ok && u.Waits() && u.Amount == amount && u.Currency == currency {
-		u.drop(ctx)
+		dropLine(ctx, id)
 	}
 }

@@ -176,7 +176,7 @@ func (l *Line) split(ctx *fsm.Context, parts int64) {
 		return
 	}
 	if u, stated := unmatched.Get(ctx, id); stated && u.Waits() {
-		u.drop(ctx)
+		dropLine(ctx, id)
 	} else if stated {
 		l.Doubt = Doubtful
 	}

@@ -39,9 +39,11 @@ func (u *Unmatched) Held(r store.Reader, as ClearAs) bool {
 	return u.IsScreened() && screening.Holds(r, u.ID) && (s.Standing != screening.Rejected || as != AsReturn)
 }
 
-// drop removes a line that waits, because other facts account for its money. An open case learns that it can no longer hold it.
-func (u *Unmatched) drop(ctx *fsm.Context) {
-	unmatched.Delete(ctx, externalOf(u.Tenant, u.Rail, u.External))
+// dropLine removes the line that waits under an id, because other facts account for its money. An open case learns that it can
+// no longer hold it. It deletes even where there is no line, because the digests of released logs count that.
+func dropLine(ctx *fsm.Context, id externalID) {
+	u, _ := unmatched.Get(ctx, id)
+	unmatched.Delete(ctx, id)
 	if heldCredits.Has(ctx, u.ID) {
 		heldCredits.Delete(ctx, u.ID)
 	}
