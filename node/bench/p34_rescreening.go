@@ -26,7 +26,8 @@ var rescreening = benchmark{id: "P34", verb: "screening", cluster: true, environ
 	done, err := b.rescreenWithout(ctx, leader, customers/2)
 	took := time.Since(began).Seconds()
 	paid := end()
-	if all := customers + len(b.tokens); err == nil && done.Checked != all {
+	const ofApp = 2 // The app of VaultsPay is a partner, and has a user of its own.
+	if all := customers + len(b.tokens) + ofApp; err == nil && done.Checked != all {
 		err = fmt.Errorf("%d customers were checked, of %d", done.Checked, all)
 	}
 	return []figure{{
