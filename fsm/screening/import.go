@@ -52,7 +52,7 @@ type Import struct {
 }
 
 // Switch makes a version the one that counts, and begins a new set. The same files with the same effect make no
-// version. A list that loses much, or no longer stops, takes two operators under dual control.
+// version. A list that loses much, has many entries rewritten, or no longer stops, takes two operators under dual control.
 var Switch = fsm.Command[Import, Version]{
 	Name: "screening.switch/1", Since: Since, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrOtherImport, ErrShrinks, ErrTooManyLists, ledger.ErrUnfounded},
 }
@@ -111,7 +111,7 @@ func (in Import) check(ctx *fsm.Context, before *Version) error {
 		return ErrTooManyLists
 	case shrinks && !in.Shrink:
 		return ErrShrinks
-	case shrinks, before.Effect == Stop && v.Effect != Stop:
+	case shrinks, 100*(v.Removed+v.Weakened) > mostLost*before.Entries, before.Effect == Stop && v.Effect != Stop:
 		return Switch.Agreed(ctx, in)
 	}
 	return nil

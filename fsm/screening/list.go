@@ -41,6 +41,7 @@ type Version struct {
 	LostAliases int64    `cbor:"11,keyasint,omitempty"`
 	Fresh       []string `cbor:"12,keyasint,omitempty"` // ids of the added and changed entries, unless AllFresh
 	AllFresh    bool     `cbor:"13,keyasint,omitempty"`
+	Weakened    int64    `cbor:"17,keyasint,omitempty"` // changed entries that have lost their main name or an identifier
 
 	Set    uint64     `cbor:"14,keyasint,omitempty"` // that it has begun
 	Height uint64     `cbor:"15,keyasint,omitempty"` // of its chain entry

@@ -27,7 +27,7 @@ var approvalCodes = api.Codes{
 	identity.ErrSecondPerson.Code: {Status: http.StatusForbidden, Message: "You have asked for this yourself, so another operator decides. " +
 		"If there is none, coffer approval alone raises an alarm and lets you, an hour later."},
 	approval.ErrNotFound.Code:   {Message: "There is no such approval: see coffer approval list."},
-	approval.ErrDecided.Code:    {Message: "The approval waits no more: it was decided, or has expired after a day. Ask again if it is still needed."},
+	approval.ErrDecided.Code:    {Message: "The approval waits no more: it was decided, has expired after a day, or its case has changed. Ask again if it is still needed."},
 	approval.ErrNeverAlone.Code: {Status: http.StatusForbidden, Message: "Nobody ends dual control, or the alarm about who acts alone, by themselves: it takes another operator."},
 	errNoReason.Code:            {Status: http.StatusUnprocessableEntity, Message: "Say why, for the record: COFFER_REASON='…' coffer approval alone …"},
 }

@@ -30,7 +30,7 @@ var payoutCodes = api.Codes{
 	payment.ErrLineScreened.Code:    {Message: "The line waits for screening. Only the decision on its case lets it go on."},
 	errNoBatch.Code:                 {Message: "There is no such batch."},
 	errFile.Code:                    {Status: http.StatusUnprocessableEntity, Message: "Nothing was taken from the file:"},
-	payment.ErrNothingApproved.Code: {Message: "No approved payout waits for the bank. Those of partners need --tenant qash or vaultspay, and those of suspended users or stopped accounts are held back."},
+	payment.ErrNothingApproved.Code: {Message: "No approved payout waits for the bank. Those of partners need --tenant qash or vaultspay, and those of suspended users or stopped accounts are held back, as are those that wait for screening."},
 	payment.ErrNoPayout.Code:        {Message: "Nothing was taken from the file: there is no such payout at a bank."},
 	payment.ErrPayoutState.Code:     {Message: "Nothing was taken from the file: the payout is in another state."},
 	payment.ErrWalletClosed.Code:    {Message: "Nothing was taken from the file: the wallet to which the money returns is closed."},

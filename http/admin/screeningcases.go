@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"fmt"
 
+	"coffer/fsm/approval"
+	"coffer/fsm/identity"
 	"coffer/fsm/screening"
 	"coffer/http/api"
 	"coffer/http/screening/cases"
@@ -13,7 +15,15 @@ import (
 // Case is a case with the decisions that it takes now.
 type Case struct {
 	cases.Case
-	Takes []screening.Verdict `json:"takes"`
+	Takes   []screening.Verdict `json:"takes"`
+	Waiting []WaitingDecision   `json:"waiting,omitempty" doc:"Decisions that need a second person"`
+}
+
+// WaitingDecision is one that somebody has asked for.
+type WaitingDecision struct {
+	Approval store.ID          `json:"approval"`
+	Decision screening.Verdict `json:"decision"`
+	AskedBy  string            `json:"askedBy" doc:"An officer's id, or an operator's account"`
 }
 
 func (a *area) caseOf(v *store.View, c *screening.Case) Case {
@@ -23,7 +33,21 @@ func (a *area) caseOf(v *store.View, c *screening.Case) Case {
 			shown.Takes = append(shown.Takes, verdict)
 		}
 	}
+	for _, home := range [...]string{"", identity.AEVION, identity.VirtuOZ} {
+		for _, w := range approval.In(v, home, approval.Waiting, nil) {
+			if d := approval.InputOf(w.Act, screening.Decide); d.Case == c.ID {
+				shown.Waiting = append(shown.Waiting, WaitingDecision{Approval: w.ID, Decision: d.Verdict, AskedBy: askerOf(&w)})
+			}
+		}
+	}
 	return shown
+}
+
+func askerOf(w *approval.Wish) string {
+	if w.Operator {
+		return w.From
+	}
+	return string(w.AskedBy)
 }
 
 // Cases is one page of cases.

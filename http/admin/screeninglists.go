@@ -44,8 +44,9 @@ func (a *area) importList(c *api.Call, in ListImport) (screener.Imported, error)
 
 func describeSwitch(in screening.Import) string {
 	v := &in.Version
-	return fmt.Sprintf("switch to version %d of the list %s, with the effect %s and %d entries; it loses %d entries and %d aliases, and its files have the SHA-256 %s",
-		v.Number, v.List, v.Effect, v.Entries, v.Removed, v.LostAliases, v.SHA256)
+	return fmt.Sprintf("switch to version %d of the list %s, with the effect %s and %d entries; "+
+		"it loses %d entries and %d aliases, %d entries lose their main name or an identifier, and its files have the SHA-256 %s",
+		v.Number, v.List, v.Effect, v.Entries, v.Removed, v.LostAliases, v.Weakened, v.SHA256)
 }
 
 const zipMedia = "application/zip"

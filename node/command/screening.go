@@ -51,6 +51,9 @@ func (i *screeningImportCommand) Run(ctx context.Context, s *screeningCommand) e
 	}
 	fmt.Printf("%s version %d, set %d, effect %s: %d entries, %d added, %d changed, %d removed\n",
 		done.List, done.Version, done.Set, done.Effect, done.Entries, done.Added, done.Changed, done.Removed)
+	if done.Weakened > 0 {
+		fmt.Printf("entries that have lost their main name or an identifier: %d; check that no file is missing\n", done.Weakened)
+	}
 	if done.Skipped > 0 {
 		fmt.Printf("left out, because they belong to no entry or have no name: %d\n", done.Skipped)
 	}

@@ -2,6 +2,7 @@ package operator
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -42,7 +43,11 @@ func ReadRules(path string) (admin.Rules, error) {
 func decodeRules(text io.Reader) (rules []cases.Rule, err error) {
 	decoder := json.NewDecoder(text)
 	decoder.DisallowUnknownFields()
-	if err := decoder.Decode(&rules); err != nil {
+	err = decoder.Decode(&rules)
+	if wrong, isType := errors.AsType[*json.UnmarshalTypeError](err); isType {
+		return nil, fmt.Errorf("%s cannot be this %s", cmp.Or(wrong.Field, "the array or a rule"), wrong.Value)
+	}
+	if err != nil {
 		return nil, err
 	}
 	if _, err := decoder.Token(); rules == nil || !errors.Is(err, io.EOF) {

@@ -61,7 +61,7 @@ func firstFound(c *admin.Case) string {
 	case len(c.Hits) > 0:
 		return hitText(&c.Hits[0].Hit)
 	case len(c.Alerts) > 0:
-		return ruleText(&c.Alerts[0].Rule)
+		return fmt.Sprintf("%s; alerts: %d", ruleText(&c.Alerts[0].Rule), len(c.Alerts))
 	}
 	return "-"
 }
@@ -107,6 +107,9 @@ func PrintCase(out io.Writer, c *admin.Case) error {
 	}
 	if r := c.Report; r != nil {
 		lines = append(lines, joinKnown(", ", "report: "+string(r.ID), string(r.Status), "due at "+r.DueAt.Store().String(), r.Reference))
+	}
+	for _, w := range c.Waiting {
+		lines = append(lines, fmt.Sprintf("waits: %s, asked by %s as %s", w.Decision, w.AskedBy, w.Approval))
 	}
 	if len(c.Takes) > 0 {
 		lines = append(lines, "takes: "+strings.Trim(fmt.Sprint(c.Takes), "[]"))

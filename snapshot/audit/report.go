@@ -145,6 +145,9 @@ func (r *Report) Print(out io.Writer) error {
 	for _, s := range r.Screened {
 		fmt.Fprintln(&text, printable(s.String()))
 	}
+	if len(r.Screened) > 1 {
+		fmt.Fprintln(&text, customersCaveat)
+	}
 	if r.Finding != nil && r.Finding.Advice != "" {
 		fmt.Fprintln(&text, printable(r.Finding.Advice))
 	}

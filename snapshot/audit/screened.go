@@ -118,3 +118,6 @@ func (s Screened) String() string {
 	}
 	return s.Customer + ": " + line
 }
+
+// customersCaveat follows the lines about customers. Unlike the payment's own, those rest on what the file has chosen to show.
+const customersCaveat = "The file names the customers itself, and may lack entries about them. Only a snapshot shows that none is missing."

@@ -63,7 +63,7 @@ func TestAProofOfScreeningSaysWhatItsEntriesSay(t *testing.T) {
 		code     int
 		words    string
 	}{
-		{payout, "ann", []int64{firstImport}, ExitOK, "\ncleared under set 1: own version 1, sha256 aa\nann: unchecked\n"},
+		{payout, "ann", []int64{firstImport}, ExitOK, "\ncleared under set 1: own version 1, sha256 aa\nann: unchecked\n" + customersCaveat},
 		{payout, "ann", []int64{secondImport}, ExitAccounts, "import_missing"},
 		{payout, "ann", []int64{firstImport, annsHit}, ExitOK, "ann: stopped under set 1"},
 		{plainPayment, "ann", []int64{round, secondImport, annsDecision, annsHit}, ExitOK, "ann: cleared " + both + "; people have decided clear on cas_1"},

@@ -48,3 +48,11 @@ func TestADigestChangesOnlyWithWhatIsMatched(t *testing.T) {
 	}
 	equal(t, digest("SDGT", "SYRIA"), digest("", ""))
 }
+
+func TestTheAliasesOfAnotherListAreRefused(t *testing.T) {
+	foreign := strings.Repeat(`77777,2,"aka","NOBODY, Known",-0- `+"\r\n", 101) + endOfFile
+	_, err := Read([]File{{Name: "sdn.csv", Content: []byte(sdnFile)}, {Name: "alt.csv", Content: []byte(foreign)}})
+	if err == nil || !strings.Contains(err.Error(), "not of one list") {
+		t.Errorf("the error is %v", err)
+	}
+}

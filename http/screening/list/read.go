@@ -110,6 +110,10 @@ func (l *List) check() error {
 	if len(l.Entries) > MaxEntries {
 		return errTooMany
 	}
+	const fewSkipped = 100
+	if l.Skipped > max(fewSkipped, len(l.Entries)) {
+		return fmt.Errorf("%d aliases and remarks are of entries that it lacks, so the files are not of one list", l.Skipped)
+	}
 	seen := make(map[string]bool, len(l.Entries))
 	tooLong := func(n Name) bool { return utf8.RuneCountInString(n.Text) > MaxName }
 	for i, e := range l.Entries {

@@ -208,3 +208,16 @@ func FuzzMatch(f *testing.F) {
 		}
 	})
 }
+
+func TestSubsidiariesDoNotHideTheNameOfTheirParent(t *testing.T) {
+	var subsidiaries []list.Entry
+	for i := range 500 {
+		subsidiaries = append(subsidiaries, entry(fmt.Sprint("branch", i), list.Company, fmt.Sprintf("ZORBANK BRANCH%dX", i)))
+	}
+	x := New(Source{"authority", []list.Entry{entry("parent", list.Company, "PJSC ZORBANK")}}, Source{"own", subsidiaries})
+	for _, name := range []string{"Zorbank", "ПАО Зорбанк", "Zorbank Ltd"} {
+		if hits := x.Match(Query{Name: name, Type: list.Any}, threshold, nil); len(hits) == 0 || hits[0].Entry.ID != "parent" {
+			t.Errorf("%s has the hits %v", name, hits)
+		}
+	}
+}

@@ -170,6 +170,9 @@ func (x *Index) judge(q *Query, r *reading, n *name) verdict {
 	a := account{why: r.why}
 	x.weighListed(&a, r, n, &p, isPerson)
 	a.weighAsked(r, &p, isPerson)
+	if a.words == 1 && len(n.words) == 1 && !q.IsText && e.Type != list.Person {
+		a.evidence = evidenceAlone(x.terms[n.words[0].term].plain)
+	}
 	if a.words == 0 || a.words == 1 && !x.mayHitAlone(q, r, n, &a) {
 		return verdict{}
 	}
@@ -191,6 +194,16 @@ func (x *Index) judge(q *Query, r *reading, n *name) verdict {
 		v.why = v.why&^(address|exact) | inText
 	}
 	return v.withFacts(q, r, e.Entry)
+}
+
+// evidenceAlone is that of a company's name of one word. It does not depend on the lists, because
+// the subsidiaries of a listed company would otherwise make its own name look like a common word.
+func evidenceAlone(plain string) float64 {
+	const longWord = 8 // letters, which few other names come near by chance
+	if len(plain) >= longWord {
+		return usualEvidence
+	}
+	return weightOf(plain, 1)
 }
 
 // commonWord is the weight of a word such as International, which names nobody without what stands beside it.

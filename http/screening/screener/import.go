@@ -36,6 +36,7 @@ type Imported struct {
 	Added     int64            `json:"added"`
 	Changed   int64            `json:"changed"`
 	Removed   int64            `json:"removed"`
+	Weakened  int64            `json:"weakened" doc:"Changed entries that have lost their main name or an identifier"`
 	Skipped   int              `json:"skipped" doc:"Aliases and remarks of entries that the list lacks, and entries without a name"`
 	SHA256    string           `json:"sha256" doc:"Of its unpacked files, one after the other"`
 	Unchanged bool             `json:"unchanged,omitzero" doc:"The list had these files already"`
@@ -86,6 +87,7 @@ func (s *Screener) Import(ctx context.Context, p fsm.Proposer, in Import) (Impor
 		done.Added = made.Added
 		done.Changed = made.Changed
 		done.Removed = made.Removed
+		done.Weakened = made.Weakened
 	}
 	return done, err
 }
@@ -129,6 +131,9 @@ func compare(old, fresh []list.Entry, v *screening.Version) {
 		case was.Digest() != e.Digest():
 			v.Changed++
 			v.LostAliases += lostAliases(was, e.Names)
+			if isWeaker(e, was) {
+				v.Weakened++
+			}
 		default:
 			continue
 		}
@@ -142,6 +147,12 @@ func compare(old, fresh []list.Entry, v *screening.Version) {
 	if v.AllFresh {
 		v.Fresh = nil
 	}
+}
+
+// isWeaker reports whether an entry has lost its main name or an identifier.
+func isWeaker(e, was *list.Entry) bool {
+	lacksName := len(was.Names) > 0 && !slices.Contains(e.Names, was.Names[0])
+	return lacksName || slices.ContainsFunc(was.Identifiers, func(id list.Identifier) bool { return !slices.Contains(e.Identifiers, id) })
 }
 
 func lostAliases(was *list.Entry, kept []list.Name) (lost int64) {

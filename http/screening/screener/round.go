@@ -13,6 +13,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/fsm/screening"
+	"coffer/fsm/wallet"
 	"coffer/fsm/wallet/funds"
 	"coffer/http/screening/match"
 	"coffer/store"
@@ -76,7 +77,7 @@ func customerStages() []stage {
 	all := []stage{
 		func(r store.Reader, after store.Cursor) iter.Seq2[store.Cursor, screening.Ref] {
 			return refs(identity.AllUsers(r, after), func(u *identity.User) (screening.Ref, bool) {
-				return screening.Ref{ID: u.ID, Kind: screening.Customer, Tenant: u.Tenant, Owner: u.ID}, u.DeletedAt == 0
+				return screening.Ref{ID: u.ID, Kind: screening.Customer, Tenant: u.Tenant, Owner: u.ID}, u.DeletedAt == 0 || hasMoney(r, u.ID)
 			})
 		},
 		func(r store.Reader, after store.Cursor) iter.Seq2[store.Cursor, screening.Ref] {
@@ -91,6 +92,16 @@ func customerStages() []stage {
 		})
 	}
 	return all
+}
+
+// hasMoney keeps a deleted customer in the rounds, with the name of their identity check, while staff could pay their money out.
+func hasMoney(r store.Reader, user store.ID) bool {
+	for _, w := range wallet.ByOwner(r, user, nil) {
+		if wallet.Balance(r, w.ID) > 0 {
+			return true
+		}
+	}
+	return false
 }
 
 // placed is a subject of a round, with the place behind it.
