@@ -209,11 +209,11 @@ groups:
           action: Run coffer alarm list and coffer screening status, and follow docs/operate/screening.md.
       - alert: CofferScreeningWaiting
         expr: max by (job) (coffer_alarm{type="screening_waiting"}) > 0
-        for: 1h
+        for: 15m
         labels:
-          severity: ticket
+          severity: page
         annotations:
-          summary: A case or a report of screening has waited at {{ $labels.job }} for an hour.
+          summary: A case or a report of screening has waited at {{ $labels.job }} for 15 minutes. Route this alert to the officers.
           action: Tell the screening officers. See docs/operate/screening-cases.md.
       - alert: CofferSettingsDisagree
         expr: max by (job) (coffer_alarm{type="settings_disagree"}) > 0

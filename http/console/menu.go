@@ -85,7 +85,7 @@ func (v *Visit) accounts() (all []whoLine) {
 	last := ""
 	for _, o := range v.offices() {
 		a := whoLine{Roles: strings.Join(o.roles, ", ")}
-		if o.console.main() && len(o.roles) == len(everyRole()) {
+		if o.console.main() && len(o.roles) == len(v.rolesInForce()) {
 			a.Roles = "Administrator"
 		}
 		if len(v.offices()) > 1 && !o.console.main() {

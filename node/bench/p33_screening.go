@@ -12,10 +12,14 @@ import (
 // screening is P33: what screening costs one node. It cannot be switched off again, so a second node without
 // lists takes turns with it. Targets: 0.97 of the rate of P1, 1 ms for a name, and 150 MiB more.
 var screening = benchmark{id: "P33", verb: "screening", measure: func(ctx context.Context, b *bank) ([]figure, error) {
-	plain := &bank{options: b.options, cluster: cluster{program: b.program, dir: filepath.Join(b.dir, "plain")}}
+	dir, err := os.MkdirTemp(b.Dir, "coffer-plain-")
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = os.RemoveAll(dir) }() // What is left is only a temporary directory.
+	plain := &bank{options: b.options, cluster: cluster{program: b.program, dir: dir}}
 	defer plain.kill()
 	for _, step := range []func(context.Context) error{
-		func(context.Context) error { return os.Mkdir(plain.dir, 0o700) },
 		func(ctx context.Context) error { return plain.found(ctx, 1) },
 		func(ctx context.Context) error { return plain.open(ctx, b.Wallets) },
 		b.importLists,
