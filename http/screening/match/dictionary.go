@@ -153,11 +153,12 @@ func compare(plain, folded string, t *term) likeness {
 	}
 	sound := likeness{loss: 1, why: spelling}
 	letters := float64(max(len(folded), len(t.folded)))
-	if edits := distance(folded, t.folded, soundCosts); edits <= 0.5+letters/8 && min(len(plain), len(t.plain)) > 2 {
+	allowed := 0.5 + letters/8
+	if edits := distance(folded, t.folded, soundCosts, allowed); edits <= allowed && min(len(plain), len(t.plain)) > 2 {
 		sound.loss = spellingLoss + editLoss*edits/letters
 	}
 	slip := likeness{loss: editLoss / float64(max(len(plain), len(t.plain))), why: typo}
-	if slip.loss < sound.loss && distance(plain, t.plain, plainCosts) == 1 {
+	if slip.loss < sound.loss && distance(plain, t.plain, plainCosts, 1) == 1 {
 		sound = slip
 	}
 	if plain[0] != t.plain[0] && folded[0] != t.folded[0] && letters < 6 { // Khan and Than are two names.

@@ -9,9 +9,9 @@ var sounds = strings.NewReplacer(
 	"tz", "ts", "z", "s", "w", "v", "ou", "u", "oo", "u", "j", "i", "y", "i",
 )
 
-func isVowel(letter byte) bool {
-	return letter == 'a' || letter == 'e' || letter == 'i' || letter == 'o' || letter == 'u'
-}
+var vowels = [256]bool{'a': true, 'e': true, 'i': true, 'o': true, 'u': true}
+
+func isVowel(letter byte) bool { return vowels[letter] }
 
 // fold is the same for most transliterations of a word. It drops doubled letters, the i that
 // only softens a vowel, and silent endings.
@@ -51,58 +51,78 @@ func withoutVowels(folded string) string {
 	return string(kept)
 }
 
-// costs say what an edit of a word counts.
+// costs say what the edits of a word count, by letter. They are tables because matching spends most of its time on them.
 type costs struct {
-	vowel float64 // added, dropped, or changed to another one
-	kin   float64 // a consonant for one that other transliterations have in its place
+	of     [256]float32 // a letter that is added or dropped
+	change [256][256]float32
 }
 
 var (
-	plainCosts = costs{vowel: 1, kin: 1}
-	soundCosts = costs{vowel: 0.5, kin: 0.5}
+	plainCosts = newCosts(1)
+	soundCosts = newCosts(0.5)
 )
 
-func (c costs) of(letter byte) float64 {
-	if isVowel(letter) {
-		return c.vowel
+// newCosts gives the cost to an edit of vowels, and to a consonant for one that other transliterations have in its place. Other edits count 1.
+func newCosts(cost float32) *costs {
+	c := new(costs)
+	for a := range c.of {
+		c.of[a] = 1
+		if vowels[a] {
+			c.of[a] = cost
+		}
+		for b := range c.of {
+			c.change[a][b] = 1
+			if vowels[a] && vowels[b] {
+				c.change[a][b] = cost
+			}
+		}
+		c.change[a][a] = 0
 	}
-	return 1
-}
-
-func (c costs) change(a, b byte) float64 {
-	switch pair := string([]byte{min(a, b), max(a, b)}); {
-	case a == b:
-		return 0
-	case isVowel(a) && isVowel(b):
-		return c.vowel
-	case pair == "gh" || pair == "Xh" || pair == "Xs" || pair == "Xk" || pair == "uv":
-		return c.kin
+	for _, kin := range []string{"gh", "Xh", "Xs", "Xk", "uv"} {
+		c.change[kin[0]][kin[1]] = cost
+		c.change[kin[1]][kin[0]] = cost
 	}
-	return 1
+	return c
 }
 
 // longestWord is how many letters of a word are compared loosely. A longer one must be the same.
 const longestWord = 40
 
-// distance counts the edits that turn one word into another. Two swapped letters are one. Words that are far apart get a large number.
-func distance(a, b string, c costs) float64 {
-	if len(a) > longestWord || len(b) > longestWord || max(len(a)-len(b), len(b)-len(a)) > 3 {
+// distance counts the edits that turn one word into another. Two swapped letters are one. Words that are further apart than most get a large number.
+func distance(a, b string, c *costs, most float64) float64 {
+	lengths := max(len(a)-len(b), len(b)-len(a))
+	if len(a) > longestWord || len(b) > longestWord || lengths > 3 || float64(lengths)*float64(c.of['a']) > most {
 		return longestWord
 	}
-	var rows [3][longestWord + 1]float64
+	var rows [3][longestWord + 1]float32
 	older, above, row := &rows[0], &rows[1], &rows[2]
 	for j := range len(b) {
-		row[j+1] = row[j] + c.of(b[j])
+		row[j+1] = row[j] + c.of[b[j]]
 	}
 	for i := range len(a) {
 		older, above, row = above, row, older
-		row[0] = above[0] + c.of(a[i])
+		dropped, changed := c.of[a[i]], &c.change[a[i]]
+		row[0] = above[0] + dropped
+		least := row[0]
 		for j := range len(b) {
-			row[j+1] = min(above[j+1]+c.of(a[i]), row[j]+c.of(b[j]), above[j]+c.change(a[i], b[j]))
+			edits := smaller(smaller(above[j+1]+dropped, row[j]+c.of[b[j]]), above[j]+changed[b[j]])
 			if i > 0 && j > 0 && a[i] == b[j-1] && a[i-1] == b[j] {
-				row[j+1] = min(row[j+1], older[j-1]+1)
+				edits = smaller(edits, older[j-1]+1)
 			}
+			row[j+1] = edits
+			least = smaller(least, edits)
+		}
+		if float64(least) > most { // No later row has a smaller one.
+			return longestWord
 		}
 	}
-	return row[len(b)]
+	return float64(row[len(b)])
+}
+
+// smaller is min without its care for NaN and negative zero.
+func smaller(a, b float32) float32 {
+	if a < b {
+		return a
+	}
+	return b
 }

@@ -48,7 +48,7 @@ func phrasesOf(text string) (phrases [][]string) {
 // legalFormAt returns how many words at the start are a legal form. A long word of it may have a typo.
 func legalFormAt(words []word) int {
 	fits := func(w word, want string) bool {
-		return w.plain == want || len(want) > 4 && distance(w.plain, want, plainCosts) <= 1
+		return w.plain == want || len(want) > 4 && distance(w.plain, want, plainCosts, 1) <= 1
 	}
 	for _, phrase := range legalPhrases {
 		if len(words) >= len(phrase) && slices.EqualFunc(words[:len(phrase)], phrase, fits) {
