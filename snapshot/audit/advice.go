@@ -16,6 +16,10 @@ func (f *Finding) advise(advice string) *Finding {
 	return f
 }
 
+// adviceOnQuorum is for a checkpoint that the company has signed and too few witnesses have cosigned.
+const adviceOnQuorum = "The file may have been fetched before your witnesses cosigned. Ask for it again with ?witnesses=N. " +
+	"Verify a file from before your witnesses with the policy of that time."
+
 // adviceOnKind names the command for a file that is a well-formed receipt or proof.
 // It is empty for any other file.
 func adviceOnKind(text []byte) string {
@@ -44,11 +48,11 @@ func unknownSigners(refusal error) []note.Signature {
 // adviceOnPolicy says that the policy may be out of date, if one of the unknown signatures names
 // a log of the policy or another epoch of it. It is empty otherwise.
 func (p *Policy) adviceOnPolicy(unknown []note.Signature) string {
-	const remedy = "Get the current policy from the company in person, and verify again. Until then the file proves nothing."
+	const remedy = "Get the new log line from the company in person, add it to your policy, and verify again. Until then the file proves nothing."
 	for _, signature := range unknown {
 		name := signature.Name
 		if slices.ContainsFunc(p.logs, func(log note.Verifier) bool { return log.Name() == name }) {
-			return fmt.Sprintf("Your policy has another key for %s. That is expected after a rotation of keys. %s", name, remedy)
+			return fmt.Sprintf("Your policy has another key for %s. Either the key was rotated, or the file is forged. %s", name, remedy)
 		}
 		if slices.ContainsFunc(p.logs, func(log note.Verifier) bool { return isOriginOf(ledgerIDOf(log.Name()), name) }) {
 			return fmt.Sprintf("Your policy has no key for the origin %s. A restore or a recovery begins such an origin. %s", name, remedy)

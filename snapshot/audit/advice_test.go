@@ -41,3 +41,13 @@ func TestAnOldPolicyIsNamedAsACauseAndTheFileStaysRefused(t *testing.T) {
 		})
 	}
 }
+
+func TestAMissingCosignatureIsRefusedWithTheWayToGetIt(t *testing.T) {
+	h := newHistory(5)
+	h.witnesses = nil
+	report := VerifyReceipt(policy, fileWith(t, h.receipt(2).Append(nil)))
+	expect(t, report, ExitSignature, "no_quorum")
+	if !strings.Contains(report.Finding.Advice, "?witnesses=") {
+		t.Errorf("the advice is %q", report.Finding.Advice)
+	}
+}

@@ -65,7 +65,7 @@ func (p *Policy) accept(r *Report, file string, signed []byte) (ledgerchain.Chec
 	var met bool
 	r.Origin, r.Entries, r.Root = c.Origin, c.Size, c.Root.String()
 	if r.Witnesses, met = p.cosigners(c.Note); !met {
-		return c.Checkpoint, found(ExitSignature, "no_quorum", "the quorum "+p.quorum, r.signers()).in(file)
+		return c.Checkpoint, found(ExitSignature, "no_quorum", "the quorum "+p.quorum, r.signers()).in(file).advise(adviceOnQuorum)
 	}
 	return c.Checkpoint, nil
 }
