@@ -212,6 +212,9 @@ func (n *Node) awaitPeers() {
 }
 
 func (n *Node) openDir() (err error) {
+	if err := n.checkMayBeMember(); err != nil {
+		return err
+	}
 	if n.dir, err = datadir.OpenDataDir(n.config.DataDir, n.config.LedgerID); err != nil {
 		return err
 	}

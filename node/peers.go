@@ -7,6 +7,8 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"os"
+	"slices"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -23,6 +25,24 @@ import (
 	"coffer/store"
 )
 
+func (n *Node) noMember() error {
+	return exit.Refused("%s is no member of a cluster: run coffer init or coffer join first", n.config.DataDir)
+}
+
+// checkMayBeMember refuses a cluster address for a missing or empty directory. It does so before
+// any file is made, because coffer join needs the directory empty.
+func (n *Node) checkMayBeMember() error {
+	if n.config.Cluster == "" {
+		return nil
+	}
+	files, err := os.ReadDir(n.config.DataDir)
+	files = slices.DeleteFunc(files, func(file os.DirEntry) bool { return file.Name() == datadir.VolumeDir })
+	if errors.Is(err, os.ErrNotExist) || (err == nil && len(files) == 0) {
+		return n.noMember()
+	}
+	return nil
+}
+
 // stream carries the connections between nodes. A node without credentials is
 // the only one of its cluster, and so is a rehearsal, whatever credentials it was given.
 func (n *Node) stream() (raft.StreamLayer, error) {
@@ -30,7 +50,7 @@ func (n *Node) stream() (raft.StreamLayer, error) {
 	case n.gate.Check() != nil, !pki.HasCredentials(n.dir) && n.config.Cluster == "":
 		return cluster.NoPeers(n.dir.Identity.NodeID), nil
 	case !pki.HasCredentials(n.dir):
-		return nil, exit.Refused("%s is no member of a cluster: run coffer init or coffer join first", n.config.DataDir)
+		return nil, n.noMember()
 	case n.config.Cluster == "":
 		return nil, exit.Refused("%s is a member of a cluster: give --cluster-addr", n.config.DataDir)
 	}
