@@ -51,6 +51,7 @@ type AccountChange struct {
 // Account is one of a ledger. Its balance is positive on the side on which it grows.
 type Account struct {
 	Name      string            `json:"name"`
+	ID        string            `json:"id"` // by which receipts and exports name it
 	Type      string            `json:"type"`
 	Currency  string            `json:"currency"`
 	Status    string            `json:"status"`

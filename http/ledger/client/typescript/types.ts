@@ -25,6 +25,8 @@ export interface AccountChange {
 }
 
 export interface Account extends Required<NewAccount> {
+  /** Receipts and exports name the account by it. */
+  id: string;
   status: AccountStatus;
   /** It is positive on the side on which the account grows. */
   balance: Amount;
