@@ -67,7 +67,7 @@ func decrypt(from io.Reader, secrets []string) (stream io.Reader, encrypted bool
 	}
 	parsed, err := age.ParseIdentities(strings.NewReader(strings.Join(secrets, "\n")))
 	if err != nil {
-		return nil, true, errors.New("read the backup key: it is not one of age") // the cause may quote the key
+		return nil, true, errors.New("read the backup key: it is not a key that coffer backup key or age-keygen has made") // the cause may quote the key
 	}
 	opened, err := age.Decrypt(buffered, parsed...)
 	if err != nil {

@@ -25,7 +25,7 @@ var Groups = []Group{
 		{"COFFER_LOG_KEY", "[Signs checkpoints](../operate/checkpoints.md#keys), in place of `secrets/log.key`."},
 		{"COFFER_SNAPSHOT_KEY", "Signs exports for auditors, in place of `secrets/snapshot.key`."},
 		{"ZTIDE_SERVICE_KEY", "The credential of a service that reports reputation events to AEVION."},
-		{"QASH_ADMIN_TOKEN", "The [tokens of Qash's operators](../api/qash.md#the-operator-admits-a-partner)."},
+		{"QASH_ADMIN_TOKEN", "The [tokens of Qash's staff](../api/qash.md#staff-admit-a-partner)."},
 		{"VAULTSPAY_CLIENT_ID", "The credential of the first VaultsPay app. Without it, card issuing is off."},
 		{"VAULTSPAY_CLIENT_SECRET", "The secret of that credential."},
 		{"VIRTUOZ_SERVICE_KEY", "The credential of the [signer](../api/virtuoz-custody.md) for crypto custody."},
