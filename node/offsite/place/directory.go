@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"strings"
+	"sync"
 	"syscall"
 	"time"
 
@@ -116,9 +117,10 @@ func (d *Directory) List(ctx context.Context, folder, after string, visit func(n
 	if err != nil {
 		return err
 	}
-	defer d.release(ctx, dir)
+	open := &openFolder{dir: dir}
+	defer d.release(ctx, open)
 	for {
-		names, err := d.readNames(ctx, dir)
+		names, err := d.readNames(ctx, open)
 		if err != nil || len(names) == 0 {
 			return err
 		}
@@ -130,11 +132,30 @@ func (d *Directory) List(ctx context.Context, folder, after string, visit func(n
 	}
 }
 
+// openFolder is closed only between two reads, since a read that was given up may still be running.
+// Package os does not bear both at once: some later listing of the process would crash.
+type openFolder struct {
+	mu  sync.Mutex
+	dir *os.File
+}
+
+func (f *openFolder) next() ([]string, error) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return f.dir.Readdirnames(listedAtOnce)
+}
+
+func (f *openFolder) Close() error {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return f.dir.Close()
+}
+
 // readNames returns the next names of a folder, and none at its end.
-func (d *Directory) readNames(ctx context.Context, dir *os.File) ([]string, error) {
+func (d *Directory) readNames(ctx context.Context, folder *openFolder) ([]string, error) {
 	var names []string
 	err := d.call(ctx, func() (err error) {
-		names, err = dir.Readdirnames(listedAtOnce)
+		names, err = folder.next()
 		if errors.Is(err, io.EOF) {
 			return nil
 		}
@@ -147,7 +168,7 @@ func (d *Directory) readNames(ctx context.Context, dir *os.File) ([]string, erro
 }
 
 // release closes a file that was only read. If the disk hangs, the garbage collector does it later.
-func (d *Directory) release(ctx context.Context, file *os.File) {
+func (d *Directory) release(ctx context.Context, file io.Closer) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), diskPatience)
 	defer cancel()
 	_ = d.call(ctx, file.Close) // Nothing was written, so nothing can be lost.

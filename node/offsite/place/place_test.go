@@ -2,6 +2,7 @@ package place_test
 
 import (
 	"bytes"
+	"context"
 	"crypto/rand"
 	"errors"
 	"fmt"
@@ -108,6 +109,25 @@ func oneWriterWins(t *testing.T, p place.Place) {
 }
 
 func TestADirectoryIsAPlace(t *testing.T) { conforms(t, place.NewDirectory(t.TempDir())) }
+
+// The race detector sees it if a folder is closed under a read that goes on.
+func TestAListingThatIsGivenUpHarmsNoLaterOne(t *testing.T) {
+	const files = 300
+	root := t.TempDir()
+	for i := range files {
+		want(t, os.WriteFile(filepath.Join(root, fmt.Sprint(i)), nil, 0o600), nil)
+	}
+	for i := range 500 {
+		ctx, cancel := context.WithTimeout(t.Context(), time.Duration(i)*time.Microsecond)
+		_ = place.NewDirectory(root).List(ctx, "", "", func(string) {}) // It may end in time or not.
+		cancel()
+	}
+	found := 0
+	want(t, place.NewDirectory(root).List(t.Context(), "", "", func(string) { found++ }), nil)
+	if found != files {
+		t.Errorf("the listing has %d of %d files", found, files)
+	}
+}
 
 func TestADirectoryIsNeverMade(t *testing.T) {
 	root := filepath.Join(t.TempDir(), "unmounted")
