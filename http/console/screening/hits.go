@@ -27,6 +27,7 @@ var whyWords = map[string]string{
 	"joined":       "words are joined or split",
 	"cut":          "our name seems to be cut off",
 	"address":      "an address seems to follow the name",
+	"joint":        "the name is that of one of several holders",
 	"in_text":      "the name stands in a longer text",
 	"same_birth":   "the dates of birth agree",
 	"other_birth":  "the dates of birth differ",

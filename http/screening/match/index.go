@@ -150,12 +150,14 @@ func (x *Index) Match(q Query, threshold int, among func(list, id string) bool) 
 			keep(entry, verdict{score: 100, why: identifier})
 		}
 	}
-	for _, r := range x.readingsOf(&q) {
-		for _, number := range x.candidates(&r) {
-			if n := &x.names[number]; counts(n.entry) {
-				keep(n.entry, x.judge(&q, &r, n))
+	x.judgeCandidates(&q, counts, keep)
+	for _, holder := range q.holders() {
+		x.judgeCandidates(&holder, counts, func(entry int32, v verdict) {
+			v.why |= joint
+			if mayHoldJointly(x.entries[entry].Entry) {
+				keep(entry, v)
 			}
-		}
+		})
 	}
 	hits := make([]Hit, 0, len(best))
 	for entry, v := range best {
@@ -170,4 +172,14 @@ func (x *Index) Match(q Query, threshold int, among func(list, id string) bool) 
 		return cmp.Or(b.Score-a.Score, strings.Compare(a.List, b.List), strings.Compare(a.Entry.ID, b.Entry.ID))
 	})
 	return hits
+}
+
+func (x *Index) judgeCandidates(q *Query, counts func(entry int32) bool, keep func(entry int32, v verdict)) {
+	for _, r := range x.readingsOf(q) {
+		for _, number := range x.candidates(&r) {
+			if n := &x.names[number]; counts(n.entry) {
+				keep(n.entry, x.judge(q, &r, n))
+			}
+		}
+	}
 }

@@ -93,6 +93,12 @@ func TestEachKindOfSpellingHitsAndSaysWhy(t *testing.T) {
 		{"a near year of birth", Query{Name: "Temur Vorlane", Birth: born("1973")}, "vorlane", "exact other_birth"},
 		{"a weak alias with the day of birth", Query{Name: "Grey Heron", Birth: born("1971-03-14")}, "vorlane", "exact weak_alias same_birth"},
 		{"another type", Query{Name: "Temur Vorlane", Type: list.Company}, "vorlane", "exact other_type"},
+		{"the first holder of a joint account", Query{Name: "Temur Vorlane & Annika Lindqvist"}, "vorlane", "exact joint"},
+		{"the second holder, with the birth of the first", Query{Name: "Annika Lindqvist and Temur Vorlane", Birth: born("1995")}, "vorlane", "exact joint"},
+		{"holders who share a surname", Query{Name: "Temur und Annika Marie Vorlane"}, "vorlane", "exact joint"},
+		{"holders behind their surname", Query{Name: "Vorlane, Annika Marie / Temur"}, "vorlane", "exact joint"},
+		{"a birth that stands for none", Query{Name: "Temur Vorlane", Birth: born("1900-01-01")}, "vorlane", "exact"},
+		{"a birth in the future", Query{Name: "Temur Vorlane", Birth: born("2971-03-14")}, "vorlane", "exact"},
 		{"a ship", Query{Name: "Marabel Star"}, "ship", "exact"},
 		{"a name in a text", Query{Name: "Invoice 17 for Temur Vorlane, with thanks", IsText: true}, "vorlane", "in_text"},
 		{"a name in a text that has one of its words twice", Query{Name: "Bank transfer, invoice 17, Quillmark Ostravel Bank", IsText: true}, "quillmark", "in_text"},
@@ -115,6 +121,7 @@ func TestEachKindOfSpellingHitsAndSaysWhy(t *testing.T) {
 func TestWhatDoesNotHit(t *testing.T) {
 	for kind, q := range map[string]Query{
 		"nothing":                            {},
+		"the words of two holders":           {Name: "Temur Lindqvist & Annika Vorlane"},
 		"a surname alone":                    {Name: "Vorlane"},
 		"another given name":                 {Name: "Gustav Vorlane"},
 		"common words without the rare one":  {Name: "Sample International Trading"},

@@ -22,12 +22,13 @@ const (
 	sameBirth
 	otherBirth
 	otherType
+	joint
 )
 
 // reasonNames are in the order of the constants. Programs rely on them.
 var reasonNames = [...]string{
 	"exact", "identifier", "alias", "weak_alias", "order", "spelling", "consonants", "typo", "initial", "missing_word", "extra_word",
-	"joined", "cut", "address", "in_text", "same_birth", "other_birth", "other_type",
+	"joined", "cut", "address", "in_text", "same_birth", "other_birth", "other_type", "joint",
 }
 
 func (r reason) names() (names []string) {

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"time"
 
 	"coffer/http/screening/list"
 )
@@ -251,7 +252,7 @@ func (v verdict) withFacts(q *Query, r *reading, e *list.Entry) verdict {
 	case sameDay:
 		v.score = min(v.score+sameBirthPoints, 100)
 		v.why |= sameBirth
-	case years > 1:
+	case years > 1 && !isPlaceholder(q.Birth):
 		v.score -= otherBirthPoints * min(1, float64(years-1)/4)
 		v.why |= otherBirth
 	}
@@ -264,6 +265,12 @@ func (v verdict) withFacts(q *Query, r *reading, e *list.Entry) verdict {
 		v.why |= otherType
 	}
 	return v
+}
+
+// isPlaceholder reports whether a birth is what programs store for an unknown one, or cannot be that of a living person.
+func isPlaceholder(b list.Birth) bool {
+	unixEpoch := list.Birth{FirstYear: 1970, LastYear: 1970, MonthDay: 101}
+	return b.LastYear <= 1901 || b.FirstYear > time.Now().Year() || b == unixEpoch
 }
 
 // birthsApart returns the years to the nearest listed birth. That is none if either is unknown.

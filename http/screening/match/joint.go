@@ -1,0 +1,49 @@
+package match
+
+import (
+	"regexp"
+	"strings"
+
+	"coffer/http/screening/list"
+)
+
+// conjunction stands between the holders of a joint account.
+var conjunction = regexp.MustCompile(`(?i)\s(?:and/or|c/o|and|or|und|oder|u\.|et|ou|y|e|en|и)\s|[&+;/]`)
+
+// mostHolders bounds the work for one name.
+const mostHolders = 6
+
+// holders returns a query for each person in the name of a joint account. A lone given name, as in "Ann & Bob Example" or
+// "Example, Ann & Bob", gets the surname. None has the birth, because nothing says whose that is.
+func (q *Query) holders() (all []Query) {
+	if q.IsText || strings.HasPrefix(q.Name, "1/") {
+		return nil
+	}
+	parts := conjunction.Split(q.bounded(), mostHolders)
+	if len(parts) < 2 {
+		return nil
+	}
+	surname := sharedSurname(parts)
+	for _, part := range parts {
+		if len(strings.Fields(part)) == 1 {
+			part += " " + surname
+		}
+		all = append(all, Query{Name: part, Type: q.Type})
+	}
+	return all
+}
+
+func sharedSurname(parts []string) string {
+	first := strings.Fields(parts[0])
+	last := strings.Fields(parts[len(parts)-1])
+	switch {
+	case len(last) > 1:
+		return last[len(last)-1]
+	case len(first) > 1:
+		return strings.TrimSuffix(first[0], ",")
+	}
+	return ""
+}
+
+// mayHoldJointly leaves out companies and ships, since half of "Example Trading and Shipping" names nobody.
+func mayHoldJointly(e *list.Entry) bool { return e.Type == list.Person || e.Type == list.Any }
