@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 
 	"github.com/go-json-experiment/json"
@@ -131,6 +132,9 @@ func (c *screeningCheck) checkScreening() (string, *Finding) {
 	}
 	c.screened = []Screened{ofPayment(c.events, &payload.Private.Check)}
 	for _, customer := range c.proof.Customers {
+		if !customerID.MatchString(customer) {
+			return "", found(ExitDamaged, "damaged_file", "the id of a customer", "another text").at(payment.Index)
+		}
 		c.screened = append(c.screened, ofCustomer(c.events, customer))
 	}
 	for i := range c.screened {
@@ -145,3 +149,6 @@ func (c *screeningCheck) checkScreening() (string, *Finding) {
 	}
 	return "all lie before the payment", nil
 }
+
+// customerID keeps words out of the report that could pass for a result, since nothing signs the list of customers.
+var customerID = regexp.MustCompile(`^[\w.-]{1,200}$`)

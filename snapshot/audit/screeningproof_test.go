@@ -72,6 +72,7 @@ func TestAProofOfScreeningSaysWhatItsEntriesSay(t *testing.T) {
 		{plainPayment, "bob", []int64{secondImport, bobsHit, forged}, ExitAccounts, "not_a_screening"},
 		{plainPayment, "bob", []int64{secondImport, bobsHit, lateDecision}, ExitAccounts, "after_the_payment"},
 		{plainPayment, "bob", []int64{payout}, ExitAccounts, "not_a_screening"},
+		{payout, "ann: cleared under set 1", []int64{firstImport}, ExitDamaged, "the id of a customer"},
 		{plainPayment, "bob", nil, ExitAccounts, "not_screened"},
 	} {
 		report := VerifyScreening(policy, fileWith(t, must(json.Marshal(screeningProof(h, c.payment, []string{c.customer}, c.entries...)))))
