@@ -11,7 +11,7 @@ import (
 const (
 	MaxLists = 16
 	MaxFresh = 2000 // ids in a Version
-	// mostLost is the percentage of its entries or aliases that a list may lose unasked.
+	// mostLost is the percentage of its entries, aliases or crypto addresses that a list may lose unasked.
 	mostLost = 5
 )
 
@@ -98,7 +98,7 @@ func switchList(ctx *fsm.Context, in Import) (Version, error) {
 
 // Shrinks reports whether a version loses more of the one before than a list usually does.
 func (v *Version) Shrinks(before *Version) bool {
-	return 100*v.Removed > mostLost*before.Entries || 100*v.LostAliases > mostLost*before.Aliases
+	return 100*v.Removed > mostLost*before.Entries || 100*v.LostAliases > mostLost*before.Aliases || 100*v.LostAddresses > mostLost*before.Addresses
 }
 
 func (in Import) check(ctx *fsm.Context, before *Version) error {

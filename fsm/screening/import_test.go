@@ -63,6 +63,7 @@ func TestAListThatLosesMuchOrNoLongerStopsTakesTwoOperators(t *testing.T) {
 	}{
 		"five of a hundred entries go": {change: func(v *screening.Version) { v.Removed = 5 }},
 		"six entries go":               {func(v *screening.Version) { v.Removed = 6 }, true, true},
+		"its crypto addresses go":      {func(v *screening.Version) { v.LostAddresses = 1 }, true, true},
 		"six aliases go":               {func(v *screening.Version) { v.LostAliases = 6 }, true, true},
 		"it only opens cases":          {func(v *screening.Version) { v.Effect = screening.OnlyReview }, false, true},
 	} {

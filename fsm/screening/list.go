@@ -26,22 +26,24 @@ type List struct {
 
 // Version is one import of a list. It is kept for good, with its files.
 type Version struct {
-	List    string `cbor:"1,keyasint"`
-	Number  uint64 `cbor:"2,keyasint"` // from 1
-	Effect  Effect `cbor:"3,keyasint"`
-	SHA256  string `cbor:"4,keyasint"` // of its files
-	Bundle  Bundle `cbor:"5,keyasint"`
-	Entries int64  `cbor:"6,keyasint"`
-	Aliases int64  `cbor:"7,keyasint,omitempty"`
+	List      string `cbor:"1,keyasint"`
+	Number    uint64 `cbor:"2,keyasint"` // from 1
+	Effect    Effect `cbor:"3,keyasint"`
+	SHA256    string `cbor:"4,keyasint"` // of its files
+	Bundle    Bundle `cbor:"5,keyasint"`
+	Entries   int64  `cbor:"6,keyasint"`
+	Aliases   int64  `cbor:"7,keyasint,omitempty"`
+	Addresses int64  `cbor:"18,keyasint,omitempty"` // of crypto wallets
 
 	// These compare it with the version before.
-	Added       int64    `cbor:"8,keyasint,omitempty"`
-	Changed     int64    `cbor:"9,keyasint,omitempty"`
-	Removed     int64    `cbor:"10,keyasint,omitempty"`
-	LostAliases int64    `cbor:"11,keyasint,omitempty"`
-	Fresh       []string `cbor:"12,keyasint,omitempty"` // ids of the added and changed entries, unless AllFresh
-	AllFresh    bool     `cbor:"13,keyasint,omitempty"`
-	Weakened    int64    `cbor:"17,keyasint,omitempty"` // changed entries that have lost their main name or an identifier
+	Added         int64    `cbor:"8,keyasint,omitempty"`
+	Changed       int64    `cbor:"9,keyasint,omitempty"`
+	Removed       int64    `cbor:"10,keyasint,omitempty"`
+	LostAliases   int64    `cbor:"11,keyasint,omitempty"`
+	Fresh         []string `cbor:"12,keyasint,omitempty"` // ids of the added and changed entries, unless AllFresh
+	AllFresh      bool     `cbor:"13,keyasint,omitempty"`
+	Weakened      int64    `cbor:"17,keyasint,omitempty"` // changed entries that have lost their main name or an identifier
+	LostAddresses int64    `cbor:"19,keyasint,omitempty"` // that the entries which stay have fewer
 
 	Set    uint64     `cbor:"14,keyasint,omitempty"` // that it has begun
 	Height uint64     `cbor:"15,keyasint,omitempty"` // of its chain entry

@@ -97,6 +97,7 @@ func (s *Screener) prepare(ctx context.Context, p fsm.Proposer, in *Import, l *l
 	next.AllFresh = next.Effect != before.Effect
 	if next.SHA256 == before.SHA256 {
 		next.Bundle = before.Bundle
+		next.Addresses = before.Addresses
 		return nil
 	}
 	old := new(list.List)
@@ -108,8 +109,8 @@ func (s *Screener) prepare(ctx context.Context, p fsm.Proposer, in *Import, l *l
 	}
 	compare(old.Entries, l.Entries, next)
 	if next.Shrinks(before) && !in.Shrink {
-		return screening.ErrShrinks.With(fsm.Text("reason", fmt.Sprintf("%s would lose %d of %d entries and %d of %d aliases",
-			next.List, next.Removed, before.Entries, next.LostAliases, before.Aliases)))
+		return screening.ErrShrinks.With(fsm.Text("reason", fmt.Sprintf("%s would lose %d of %d entries, %d of %d aliases and %d of %d crypto addresses",
+			next.List, next.Removed, before.Entries, next.LostAliases, before.Aliases, next.LostAddresses, before.Addresses)))
 	}
 	next.Bundle, err = s.store(ctx, p, in.Origin, l.Files)
 	return err
@@ -123,6 +124,7 @@ func compare(old, fresh []list.Entry, v *screening.Version) {
 	}
 	for i := range fresh {
 		e := &fresh[i]
+		v.Addresses += addressesOf(e)
 		was, known := byID[e.ID]
 		delete(byID, e.ID)
 		switch {
@@ -131,6 +133,7 @@ func compare(old, fresh []list.Entry, v *screening.Version) {
 		case was.Digest() != e.Digest():
 			v.Changed++
 			v.LostAliases += lostAliases(was, e.Names)
+			v.LostAddresses += max(addressesOf(was)-addressesOf(e), 0)
 			if isWeaker(e, was) {
 				v.Weakened++
 			}
@@ -153,6 +156,15 @@ func compare(old, fresh []list.Entry, v *screening.Version) {
 func isWeaker(e, was *list.Entry) bool {
 	lacksName := len(was.Names) > 0 && !slices.Contains(e.Names, was.Names[0])
 	return lacksName || slices.ContainsFunc(was.Identifiers, func(id list.Identifier) bool { return !slices.Contains(e.Identifiers, id) })
+}
+
+func addressesOf(e *list.Entry) (count int64) {
+	for _, id := range e.Identifiers {
+		if id.Kind == list.Address {
+			count++
+		}
+	}
+	return count
 }
 
 func lostAliases(was *list.Entry, kept []list.Name) (lost int64) {
