@@ -8,25 +8,26 @@ import (
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
+	"coffer/http/rail/banklink/double"
 	"coffer/store"
 )
 
 func TestAStatementThatComesAfterItsCorrectionRaisesAnAlarm(t *testing.T) {
 	w := newWeek(t, 1, nil)
-	credit := w.model.book(movement{amount: 50, text: w.payIn()})
-	w.model.misstate([]movement{credit, w.model.numbered(movement{amount: 700, text: w.payIn()})})
+	credit := w.model.Book(double.Movement{Amount: 50, Text: w.payIn()})
+	w.model.Misstate([]double.Movement{credit, w.model.Numbered(double.Movement{Amount: 700, Text: w.payIn()})})
 	w.endDay()
-	w.take(w.model.outbox[1])
+	w.take(w.model.Outbox[1])
 	w.Equal(w.alarms(), []string(nil))
-	w.take(w.model.outbox[0])
+	w.take(w.model.Outbox[0])
 	w.Equal(w.alarms(), []string{fsm.Safeguarding})
 }
 
 func TestTheNextStatementConfirmsACorrectionThatAddsACredit(t *testing.T) {
 	w := newWeek(t, 1, nil)
-	w.model.book(movement{amount: 50, text: w.payIn()})
-	w.model.misstate(w.model.bookings)
-	w.model.book(movement{amount: 700, text: w.payIn()})
+	w.model.Book(double.Movement{Amount: 50, Text: w.payIn()})
+	w.model.Misstate(w.model.Bookings)
+	w.model.Book(double.Movement{Amount: 700, Text: w.payIn()})
 	w.endDay()
 	w.takeAll()
 	w.Equal(w.alarms(), []string{fsm.Safeguarding})

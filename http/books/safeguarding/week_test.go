@@ -18,6 +18,7 @@ import (
 	"coffer/http/personal"
 	"coffer/http/rail/bankfile"
 	"coffer/http/rail/bankimport"
+	"coffer/http/rail/banklink/double"
 	"coffer/http/secret"
 	"coffer/store"
 )
@@ -58,21 +59,21 @@ const (
 	usersMoney = 500_000
 )
 
-// week is a partner, its user and an operator who deal with a modelBank.
+// week is a partner, its user and an operator who deal with a simulated bank.
 type week struct {
 	*desk
 	partner  *bank.Partner
 	importer bankimport.Importer
 	random   *rand.Rand
-	model    *modelBank
+	model    *double.Bank
 
 	due   map[habit]int // the day on which the bank shows each of its habits
 	shown map[habit]bool
 
-	credits  []movement // that the bank may still recall
+	credits  []double.Movement // that the bank may still recall
 	orders   int
 	given    ledger.Amount // to the user
-	imported []bankFile
+	imported []double.File
 	alarmed  bool     // an alarm was up after some step
 	steps    []string // for the report of a failure
 }
@@ -82,7 +83,9 @@ func newWeek(t *testing.T, seed uint64, habits []habit) *week {
 	d, partner := qash(bank.New(t, fsmtest.Options{Unchecked: true})) // A replay of the log would take longer than the week.
 	d.Set("QASH_HOLDER_ADDRESS", ";;;Frankfurt;DE")
 	w := &week{desk: d, partner: partner, random: rand.New(rand.NewPCG(seed, 0)), due: map[habit]int{}, shown: map[habit]bool{}}
-	w.model = newModelBank(w.random, d.Clock.Std())
+	w.model = double.New(iban, "COP", d.Clock.Std())
+	w.model.Random = w.random
+	w.model.Swift = w.random.IntN(2) == 0
 	for _, h := range habits {
 		w.due[h] = 1 + w.random.IntN(weekDays)
 	}
@@ -96,7 +99,7 @@ func newWeek(t *testing.T, seed uint64, habits []habit) *week {
 	w.AsNode(func() { fsmtest.Must(w.Machine, identity.UseKeyVersion, first) })
 	w.importer = bankimport.Importer{Reader: d, Proposer: w.Proposer(), Personal: keys}
 
-	w.model.book(movement{amount: 2 * usersMoney, text: w.payIn()})
+	w.model.Book(double.Movement{Amount: 2 * usersMoney, Text: w.payIn()})
 	w.endDay()
 	w.takeAll()
 	w.give(usersMoney)
@@ -118,7 +121,7 @@ func (w *week) run() {
 		w.endDay()
 	}
 	if w.has(reorders) {
-		slices.Reverse(w.model.outbox)
+		slices.Reverse(w.model.Outbox)
 	}
 	w.takeAll()
 }
@@ -128,7 +131,7 @@ func (w *week) askTheBank() {
 	var unpaid []store.ID
 	w.Bank.Read(func(v *store.View) {
 		for _, p := range payment.PayoutsInDoubt(v, w.api) {
-			if w.model.rejected[strings.TrimPrefix(string(p.ID), "pay_")] {
+			if w.model.Rejected[strings.TrimPrefix(string(p.ID), "pay_")] {
 				unpaid = append(unpaid, p.ID)
 			}
 		}
@@ -142,9 +145,9 @@ func (w *week) askTheBank() {
 // followAdvice ends the doubts, and imports each file once more in the bank's order, as alarms and notes advise.
 func (w *week) followAdvice() {
 	w.askTheBank()
-	bySerial := map[int]bankFile{}
+	bySerial := map[int]double.File{}
 	for _, f := range w.imported {
-		bySerial[f.serial] = f
+		bySerial[f.Serial] = f
 	}
 	for _, serial := range slices.Sorted(maps.Keys(bySerial)) {
 		w.take(bySerial[serial])
@@ -180,36 +183,36 @@ func (w *week) give(amount ledger.Amount) {
 
 func (w *week) payInto(day int) {
 	for range 1 + w.random.IntN(2) {
-		w.credits = append(w.credits, w.model.credit(w.amount(), w.payIn()))
+		w.credits = append(w.credits, w.model.Credit(w.amount(), w.payIn()))
 	}
 	if w.shows(rebooks, day) {
 		right := w.amount()
-		w.model.reverse(w.model.credit(10*right, w.payIn()))
-		w.model.credit(right, w.payIn())
+		w.model.Reverse(w.model.Credit(10*right, w.payIn()))
+		w.model.Credit(right, w.payIn())
 	}
 	if w.shows(netsCharge, day) {
 		gross := 100_000 + w.amount() // like no other credit, so its notice is booked and does not wait as a repeat
-		w.model.creditNet(gross, 1+w.random.Int64N(50), w.payIn())
+		w.model.CreditNet(gross, 1+w.random.Int64N(50), w.payIn())
 	}
 }
 
 // payOut sends a file of payouts on the first day, on some others, and on each on which a habit needs one.
 func (w *week) payOut(day int) {
-	h := handling{asOneSum: w.shows(netsBatch, day), rejectsFirst: w.shows(rejectsPayout, day)}
+	h := double.Handling{AsOneSum: w.shows(netsBatch, day), RejectsFirst: w.shows(rejectsPayout, day)}
 	sendsTwice := w.shows(rejectsCopy, day)
 	comesBack := w.shows(returnsPayout, day)
-	if h == (handling{}) && !sendsTwice && !comesBack && day > 1 && w.random.IntN(3) > 0 {
+	if h == (double.Handling{}) && !sendsTwice && !comesBack && day > 1 && w.random.IntN(3) > 0 {
 		return
 	}
-	h.asOneSum = h.asOneSum || w.has(netsBatch)
+	h.AsOneSum = h.AsOneSum || w.has(netsBatch)
 	file := w.export(2 + w.random.IntN(2))
-	id, paid, err := w.model.receive(file, h)
+	receipt, err := w.model.Receive(file, h)
 	w.must(err)
 	if sendsTwice {
-		w.sendAgain(file, id)
+		w.sendAgain(file, receipt.ID)
 	}
 	if comesBack {
-		w.model.bringBack(paid[w.random.IntN(len(paid))])
+		w.model.BringBack(receipt.Paid[w.random.IntN(len(receipt.Paid))])
 	}
 }
 
@@ -218,12 +221,12 @@ func (w *week) sendAgain(file []byte, id string) {
 	if w.random.IntN(2) == 0 {
 		w.fetch()
 	}
-	reason := copyReasons[w.random.IntN(len(copyReasons))]
-	accepted := slices.ContainsFunc(w.imported, func(f bankFile) bool { return f.accepts == id })
+	reason := double.CopyReasons[w.random.IntN(len(double.CopyReasons))]
+	accepted := slices.ContainsFunc(w.imported, func(f double.File) bool { return f.Accepts == id })
 	if accepted && w.random.IntN(2) == 0 {
-		reason = noFunds
+		reason = double.NoFunds
 	}
-	_, _, err := w.model.receive(file, handling{copyReason: reason})
+	_, err := w.model.Receive(file, double.Handling{CopyReason: reason})
 	w.must(err)
 }
 
@@ -249,26 +252,26 @@ func (w *week) export(count int) []byte {
 
 func (w *week) recall(day int) {
 	if w.shows(recalls, day) {
-		w.model.reverse(w.someCredit())
+		w.model.Reverse(w.someCredit())
 	}
 	if w.shows(recallsSilently, day) {
-		w.model.takeBack(w.someCredit())
+		w.model.TakeBack(w.someCredit())
 	}
 	// This comes last, because a partner in debt can order no more payouts.
 	if day == weekDays && w.has(recallsSpent) {
-		credit := w.model.book(movement{amount: usersMoney, text: w.payIn()}) // more than later credits make good
-		w.model.notify(credit)
+		credit := w.model.Book(double.Movement{Amount: usersMoney, Text: w.payIn()}) // more than later credits make good
+		w.model.Notify(credit)
 		w.takeAll()
 		w.give(w.partner.Position().Balance)
-		w.model.reverse(credit)
+		w.model.Reverse(credit)
 		w.shown[recallsSpent] = true
 	}
 }
 
 // someCredit returns a credit of today or of an earlier day that has not been recalled.
-func (w *week) someCredit() movement {
+func (w *week) someCredit() double.Movement {
 	if len(w.credits) == 0 {
-		return w.model.credit(w.amount(), w.payIn())
+		return w.model.Credit(w.amount(), w.payIn())
 	}
 	at := w.random.IntN(len(w.credits))
 	credit := w.credits[at]
@@ -278,43 +281,43 @@ func (w *week) someCredit() movement {
 
 // misstate lets the bank send a statement with the mistakes that are due.
 func (w *week) misstate(day int) {
-	var wrong []movement
-	var right []movement
+	var wrong []double.Movement
+	var right []double.Movement
 	if w.shows(addsLine, day) {
-		right = append(right, movement{amount: w.amount(), text: w.payIn()})
+		right = append(right, double.Movement{Amount: w.amount(), Text: w.payIn()})
 	}
 	if w.shows(withdrawsLine, day) {
-		wrong = append(wrong, w.model.numbered(movement{amount: w.amount(), text: w.payIn()}))
+		wrong = append(wrong, w.model.Numbered(double.Movement{Amount: w.amount(), Text: w.payIn()}))
 	}
 	if w.shows(changesAmount, day) {
-		m := movement{amount: w.amount(), reference: "TYPED", text: w.payIn()}
+		m := double.Movement{Amount: w.amount(), Reference: "TYPED", Text: w.payIn()}
 		right = append(right, m)
-		m.amount += 90
+		m.Amount += 90
 		wrong = append(wrong, m)
 	}
 	if len(wrong)+len(right) == 0 {
 		return
 	}
-	w.model.misstate(slices.Concat(w.model.bookings, wrong))
+	w.model.Misstate(slices.Concat(w.model.Bookings, wrong))
 	for _, m := range right {
-		w.model.book(m)
+		w.model.Book(m)
 	}
 }
 
 func (w *week) endDay() {
-	w.model.closeDay()
+	w.model.CloseDay()
 	w.Advance(store.Day)
 }
 
 // fetch imports what the bank has ready. A bank that reorders keeps some files for later.
 func (w *week) fetch() {
-	files := w.model.outbox
+	files := w.model.Outbox
 	ready := len(files)
 	if w.has(reorders) {
 		w.random.Shuffle(len(files), func(i, j int) { files[i], files[j] = files[j], files[i] })
 		ready = w.random.IntN(len(files) + 1)
 	}
-	w.model.outbox = files[ready:]
+	w.model.Outbox = files[ready:]
 	for _, f := range files[:ready] {
 		w.takeNew(f)
 	}
@@ -325,24 +328,24 @@ func (w *week) fetch() {
 }
 
 func (w *week) takeAll() {
-	for _, f := range w.model.outbox {
+	for _, f := range w.model.Outbox {
 		w.takeNew(f)
 	}
-	w.model.outbox = nil
+	w.model.Outbox = nil
 }
 
-func (w *week) takeNew(f bankFile) {
-	if slices.ContainsFunc(w.imported, func(before bankFile) bool { return before.serial > f.serial }) {
+func (w *week) takeNew(f double.File) {
+	if slices.ContainsFunc(w.imported, func(before double.File) bool { return before.Serial > f.Serial }) {
 		w.shown[reorders] = true
 	}
 	w.take(f)
 }
 
-func (w *week) take(f bankFile) {
+func (w *week) take(f double.File) {
 	w.imported = append(w.imported, f)
-	_, err := w.importer.Import(w.Context(), bankimport.Request{Origin: fsm.Origin{Actor: bank.Root}, Tenant: w.api, File: strings.NewReader(f.text)})
+	_, err := w.importer.Import(w.Context(), bankimport.Request{Origin: fsm.Origin{Actor: bank.Root}, Tenant: w.api, File: strings.NewReader(f.Text)})
 	if err != nil {
-		w.Fatalf("%s: %v\n%s", f.name, err, f.text)
+		w.Fatalf("%s: %v\n%s", f.Name, err, f.Text)
 	}
-	w.check(f.name)
+	w.check(f.Name)
 }

@@ -15,6 +15,7 @@ import (
 	"coffer/fsm/modules"
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet"
+	"coffer/http/rail/banklink/double"
 	"coffer/store"
 )
 
@@ -84,7 +85,7 @@ func (w *week) alarms() (kinds []string) {
 // measured by those that have. Only the alarm about the bank's balance excuses a disagreement.
 func (w *week) check(step string) {
 	w.Helper()
-	books, balance, alarms := w.standing(), balanceAccordingTo(w.imported), w.alarms()
+	books, balance, alarms := w.standing(), double.BalanceAccordingTo(w.imported), w.alarms()
 	w.steps = append(w.steps, fmt.Sprintf("%s: bank %d, books %+v, alarms %v", step, balance, books, alarms))
 	w.alarmed = w.alarmed || len(alarms) > 0
 	if !books.agreesWith(balance) && !slices.Contains(alarms, fsm.Safeguarding) {
@@ -101,8 +102,8 @@ func (w *week) checkPayouts() {
 	var paid, left int64
 	w.Bank.Read(func(v *store.View) {
 		left = int64(wallet.Balance(v, w.partner.Pesos))
-		for endToEnd, debit := range w.model.paid {
-			paid -= debit.amount
+		for endToEnd, debit := range w.model.Paid {
+			paid -= debit.Amount
 			p, _ := payment.PayoutByDigits(v, w.api, endToEnd)
 			if p.Status != payment.Submitted && p.Status != payment.Settled {
 				refunded = append(refunded, endToEnd)
@@ -118,11 +119,11 @@ func (w *week) checkPayouts() {
 // the bank has not paid, and nothing needs a person.
 func (w *week) wantsAllSettled() {
 	w.Helper()
-	w.Equal(w.standing(), standing{Booked: w.model.balance, Owed: w.model.balance})
+	w.Equal(w.standing(), standing{Booked: w.model.Balance, Owed: w.model.Balance})
 	w.Equal(w.alarms(), []string(nil))
 	left := int64(w.given)
-	for _, debit := range w.model.paid {
-		left += debit.amount
+	for _, debit := range w.model.Paid {
+		left += debit.Amount
 	}
 	p := w.partner.Position()
 	w.Equal([]int64{int64(p.Users), int64(p.Leaving)}, []int64{left, 0})
@@ -141,7 +142,7 @@ func runWeek(t *testing.T, choose func(*rand.Rand) []habit, atEnd func(*week)) {
 		}()
 		w.run()
 		w.Equal(slices.Sorted(maps.Keys(w.shown)), slices.Sorted(slices.Values(habits)))
-		w.Equal(balanceAccordingTo(w.imported), w.model.balance)
+		w.Equal(double.BalanceAccordingTo(w.imported), w.model.Balance)
 		atEnd(w)
 		w.CheckInvariants()
 	})
@@ -181,7 +182,7 @@ func TestAWeekWithOneHarmfulHabitEndsWithAnAlarm(t *testing.T) {
 	for _, h := range harmful {
 		t.Run(string(h), func(t *testing.T) {
 			runWeek(t, only(h), func(w *week) {
-				w.Equal(w.standing().agreesWith(w.model.balance), false)
+				w.Equal(w.standing().agreesWith(w.model.Balance), false)
 				w.Equal(w.alarms(), []string{fsm.Safeguarding})
 			})
 		})
@@ -191,7 +192,7 @@ func TestAWeekWithOneHarmfulHabitEndsWithAnAlarm(t *testing.T) {
 func TestAWeekOfLosslessHabitsEndsInAgreement(t *testing.T) {
 	runWeek(t, only(lossless...), func(w *week) {
 		w.followAdvice()
-		w.Equal(w.standing().agreesWith(w.model.balance), true)
+		w.Equal(w.standing().agreesWith(w.model.Balance), true)
 	})
 }
 

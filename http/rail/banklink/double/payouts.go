@@ -1,0 +1,126 @@
+package double
+
+import (
+	"cmp"
+	"encoding/xml"
+	"errors"
+	"fmt"
+	"regexp"
+	"strconv"
+)
+
+// Handling is how the bank treats a file of payouts.
+type Handling struct {
+	AsOneSum     bool
+	RejectsFirst bool   // the first payee's account is closed
+	CopyReason   Status // for a file that the bank has had before; DuplicateFile if empty
+}
+
+// Receipt says what the bank has done with a file of payouts.
+type Receipt struct {
+	ID   string   // its MsgId
+	Paid []string // by EndToEndId
+}
+
+// Receive pays a pain.001, or rejects it if it has had the MsgId before. Like most banks it pays a payout
+// again that comes in another file. A file that it cannot read changes nothing.
+func (b *Bank) Receive(pain001 []byte, h Handling) (Receipt, error) {
+	id, debits, err := b.read(pain001)
+	if err != nil {
+		return Receipt{}, fmt.Errorf("read a pain.001: %w", err)
+	}
+	b.Received[id]++
+	for _, debit := range debits {
+		b.Given[debit.EndToEnd]++
+	}
+	switch {
+	case b.Received[id] > 1:
+		b.Report(id, cmp.Or(h.CopyReason, DuplicateFile))
+		return Receipt{ID: id}, nil
+	case h.RejectsFirst:
+		b.Report(id, closedAccount(debits[0].EndToEnd))
+		b.Rejected[debits[0].EndToEnd] = true
+		debits = debits[1:]
+	case !b.byChance():
+		b.send(File{Name: "pain.002-acceptance.xml", Text: b.pain002(id, acceptance), Accepts: id})
+	}
+	return Receipt{ID: id, Paid: b.pay(id, debits, h.AsOneSum)}, nil
+}
+
+// Report writes a rejection about the file with a MsgId. It moves no money.
+func (b *Bank) Report(id string, rejection Status) {
+	b.send(File{Name: "pain.002-rejection.xml", Text: b.pain002(id, rejection)})
+}
+
+// BringBack credits a payout that the payee's bank has returned.
+func (b *Bank) BringBack(endToEnd string) Movement {
+	debit := b.Paid[endToEnd]
+	delete(b.Paid, endToEnd)
+	return b.bookAndPerhapsNotify(Movement{Amount: -debit.Amount, EndToEnd: endToEnd, Text: "Returned", Reversal: true, Reason: "AC04"}, debit)
+}
+
+func (b *Bank) pay(id string, debits []Movement, asOneSum bool) (paid []string) {
+	sum := Movement{Batch: id, Text: "Bulk order"}
+	for _, debit := range debits {
+		if asOneSum {
+			debit = b.Numbered(debit)
+		} else {
+			debit = b.bookAndPerhapsNotify(debit)
+		}
+		b.Paid[debit.EndToEnd] = debit
+		paid = append(paid, debit.EndToEnd)
+		sum.Amount += debit.Amount
+		sum.Shares = append(sum.Shares, debit)
+	}
+	if asOneSum && len(paid) > 0 {
+		b.bookAndPerhapsNotify(sum)
+	}
+	return paid
+}
+
+// payoutFile is what the bank reads of a pain.001.
+type payoutFile struct {
+	ID        string `xml:"CstmrCdtTrfInitn>GrpHdr>MsgId"`
+	Count     int    `xml:"CstmrCdtTrfInitn>GrpHdr>NbOfTxs"`
+	Account   string `xml:"CstmrCdtTrfInitn>PmtInf>DbtrAcct>Id>IBAN"`
+	Transfers []struct {
+		EndToEnd string `xml:"PmtId>EndToEndId"`
+		Amount   struct {
+			Currency string `xml:"Ccy,attr"`
+			Decimal  string `xml:",chardata"`
+		} `xml:"Amt>InstdAmt"`
+	} `xml:"CstmrCdtTrfInitn>PmtInf>CdtTrfTxInf"`
+}
+
+func (b *Bank) read(pain001 []byte) (id string, debits []Movement, err error) {
+	var file payoutFile
+	err = xml.Unmarshal(pain001, &file)
+	switch {
+	case err != nil:
+		return "", nil, err
+	case file.Count == 0 || file.Count != len(file.Transfers):
+		return "", nil, fmt.Errorf("it announces %d payouts and has %d", file.Count, len(file.Transfers))
+	case file.Account != b.IBAN:
+		return "", nil, errors.New("it debits another account")
+	}
+	for _, t := range file.Transfers {
+		amount, ok := ReadAmount(t.Amount.Decimal)
+		if !ok || t.Amount.Currency != b.Currency {
+			return "", nil, errors.New("a payout has no amount in " + b.Currency)
+		}
+		debits = append(debits, Movement{Amount: -amount, EndToEnd: t.EndToEnd, Text: "Transfer"})
+	}
+	return file.ID, debits, nil
+}
+
+var decimal = regexp.MustCompile(`^(\d{1,9})(?:\.(\d\d?))?$`)
+
+// ReadAmount returns the minor units of an amount from 0.01 to 999999999.99.
+func ReadAmount(text string) (amount int64, ok bool) {
+	parts := decimal.FindStringSubmatch(text)
+	if parts == nil {
+		return 0, false
+	}
+	amount, err := strconv.ParseInt(parts[1]+(parts[2] + "00")[:2], 10, 64)
+	return amount, err == nil && amount > 0
+}
