@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/outbox"
+	"coffer/fsm/payment"
 	"coffer/store"
 )
 
@@ -43,6 +44,7 @@ func ownLedgers(b *bank.Bank) {
 	fsmtest.Must(b.Machine, book.PlaceHold, book.Placing{Posting: bank.Move("ann", "hotel", 10)})                           // It stays open.
 	fsmtest.Must(b.Machine, book.Post, book.Draft{Postings: []book.Posting{bank.Move("cash", "hotel", 1)}, Day: first.Day}) // It ends a second stretch of today.
 	laterChanges(b, first.ID)
+	boundLedger(b)
 	closedPeriods(b)
 }
 
@@ -59,6 +61,20 @@ func laterChanges(b *bank.Bank, transaction string) {
 	fsmtest.Must(b.Machine, book.AdjustHold, book.Adjustment{ID: held.State.ID, Amount: 20})
 	fsmtest.Must(b.Machine, book.AnnotateAccount, book.Annotation{Of: "ann", Read: book.Stamp("sealed"), Texts: texts})
 	fsmtest.Must(b.Machine, book.AnnotateTransaction, book.Annotation{Of: transaction, Read: book.Stamp("sealed"), Texts: texts})
+}
+
+// boundLedger gives the bakery a bank account, books its lines, and ends payouts in each way.
+func boundLedger(b *bank.Bank) {
+	bank.By(b, bank.Root, book.Bind, bank.Binding("bakery"))
+	b.StateLine(400, payment.Receipt{Reference: fsmtest.Must(b.Machine, book.GiveReference, book.OfAccount{Name: "ann"}).Reference})
+	fsmtest.Must(b.Machine, book.BookLine, book.LineBooking{Line: b.StateLine(-3, payment.Receipt{}), Postings: []book.Posting{bank.Move("ann", "cash", 3)}, Force: true})
+	fsmtest.Must(b.Machine, book.CancelPayout, b.PayOut("pay-1", "ann", 10))
+	bank.By(b, bank.Root, book.RejectPayout, b.PayOut("pay-2", "ann", 200))
+	rent := b.PayOut("pay-3", "ann", 201)
+	bank.By(b, bank.Root, book.ApprovePayout, rent)
+	bank.By(b, bank.Root, payment.ExportPayouts, payment.Export{Tenant: "bakery"})
+	b.StateLine(-201, bank.Naming(rent, false))
+	b.StateLine(201, bank.Naming(rent, true))
 }
 
 // closedPeriods dates the built-in ledgers in another zone, and closes one of them and the bakery.

@@ -42,6 +42,9 @@ func stakesOf(b *bank.Bank) stakes {
 			}
 			s.addBankPayouts(v, platform)
 		}
+		for _, name := range payment.BoundLedgers(v) {
+			s.addBankPayouts(v, name)
+		}
 		for _, t := range funds.Waiting(v, funds.PendingQueue, nil) {
 			if t.Undecided() {
 				s.payouts = append(s.payouts, t.Ref())
@@ -57,7 +60,7 @@ func (s *stakes) add(v *store.View, tenant string, owner store.ID, what string, 
 	if owner != "" {
 		s.figures[stake{screening.Ref{ID: owner, Kind: screening.Customer, Tenant: identity.TenantOf(v, owner), Owner: owner}, what}] += amount
 	}
-	if identity.PlatformOf(v, tenant) != tenant {
+	if identity.PlatformOf(v, tenant) != tenant && !payment.IsBound(v, tenant) {
 		s.figures[stake{bank.PartnerRef(store.ID(tenant)), what}] += amount
 	}
 }
@@ -106,6 +109,10 @@ func (s *stakes) addBankPayouts(v *store.View, platform string) {
 	for steps, status := range []payment.Status{payment.Requested, payment.Approved, payment.Submitted, payment.Settled} {
 		for _, p := range payment.ByStatus(v, platform, payment.Out, status, nil) {
 			s.addPayout(v, p.Ref(), steps)
+			if p.OfLedger() {
+				party := screening.Ref{ID: store.ID(ledger.NameOf(v, p.Wallet)), Kind: screening.Party, Tenant: platform}
+				s.figures[stake{party, "payouts"}] -= ledger.Amount(steps)
+			}
 		}
 	}
 }

@@ -23,7 +23,7 @@ var staysHere = map[string]string{
 
 // obeysStops lists, by domain, those that take money, but not theirs.
 var obeysStops = map[string]string{
-	"book":       "adjust_hold capture_hold import_step place_hold post post_batch reverse",
+	"book":       "adjust_hold approve_payout book_line capture_hold import_step order_payout place_hold post post_batch reverse",
 	"card":       "charge refund",
 	"clearing":   "authorize",
 	"custody":    "request sign",
@@ -47,8 +47,8 @@ var takesNothing = map[string]string{
 	"account":  "close_days open update",
 	"approval": "approve approve_danger ask_for expire prepare_alone reject reject_danger",
 	"archive":  "add_file keep permit release",
-	"book": "allow_key annotate_account annotate_transaction ask_screening begin_import change_account close_period create define_currency " +
-		"define_currency_in hash_balances issue_key open_account put_party release_hold revoke_key",
+	"book": "allow_key annotate_account annotate_transaction ask_screening begin_import bind cancel_payout change_account close_period create define_currency " +
+		"define_currency_in give_reference hash_balances issue_key open_account put_party reject_payout release_hold revoke_key",
 	"card":       "issue renew revoke",
 	"checkpoint": "begin_origin cosign publish rotate_keys",
 	"clearing":   "decide expire open_dispute refund reverse set_controls set_limit set_security",

@@ -51,7 +51,7 @@ func (p *Payment) arrive(ctx *fsm.Context, external string) {
 
 func (p *Payment) recall(ctx *fsm.Context, external string) error {
 	p.Status, p.Out.ReturnedAt, p.Out.ReturnedBy = Reversed, ctx.Now, external
-	if err := Concluded.Fire(ctx, *p); err != nil {
+	if err := Concluded.Fire(ctx, p); err != nil {
 		return err
 	}
 	p.hasGoneBack(ctx, p.Amount)

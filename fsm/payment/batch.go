@@ -180,6 +180,7 @@ func (o *Outcome) book(ctx *fsm.Context, tenant string) (known bool, err error) 
 	}
 	o.External = bookingID(ctx, p.holder(), o.External, !o.Returned)
 	endWait(ctx, externalOf(p.holder(), Bank, o.External), p.Amount, p.Currency)
+	defer touchLine(ctx, tenant, o.External)
 	return p.conclude(ctx, o)
 }
 

@@ -11,11 +11,11 @@ import (
 
 // Carried tells that a payment belongs to the transaction record of a later domain. That
 // domain holds and moves the money; its way over the rail is kept here.
-func (p *Payment) Carried() bool { return p.In.Record != 0 || p.Out.Record != 0 }
+func (p *Payment) Carried() bool { return p.In.Record != 0 || p.Out.Record != 0 || p.OfLedger() }
 
 // Concluded is fired when a carried payment becomes Settled, Failed, Returned or Reversed.
-// The listener moves the money.
-var Concluded = fsm.NewHook[Payment]("payment.concluded")
+// The listener moves the money, and may note its transaction in a payout.
+var Concluded = fsm.NewHook[*Payment]("payment.concluded")
 
 // Dispatch hands a carried payout to its rail. The caller has put its money on hold,
 // and may have given it an id.
@@ -38,7 +38,7 @@ func Withhold(ctx *fsm.Context, id store.ID, change int64) {
 // becomes ends a carried payout.
 func (p *Payment) becomes(ctx *fsm.Context, s Status) error {
 	p.Status = s
-	if err := Concluded.Fire(ctx, *p); err != nil {
+	if err := Concluded.Fire(ctx, p); err != nil {
 		return err
 	}
 	p.save(ctx)
@@ -103,7 +103,7 @@ func (f *Fact) Book(ctx *fsm.Context) (err error) {
 }
 
 var byRecord = store.AddUnique(payments, "record", func(p *Payment) (numbered, bool) {
-	return store.PairOf(store.Text(p.Tenant), store.Uint64(max(p.In.Record, p.Out.Record))), p.Carried()
+	return store.PairOf(store.Text(p.Tenant), store.Uint64(max(p.In.Record, p.Out.Record))), p.Carried() && !p.OfLedger()
 })
 
 // OfRecord returns the payment that carries a transaction record of a tenant.

@@ -68,19 +68,23 @@ func (u *Unmatched) sendBack(ctx *fsm.Context, payer string) (Payment, error) {
 		p.Status = Submitted
 		p.Out.Batch = lost.Batch
 	}
-	posted, err := p.postReturn(ctx, false)
+	transaction, err := p.postReturn(ctx, false)
 	if err != nil {
 		return Payment{}, err
 	}
-	p.Transaction = posted.Transaction(0)
+	p.Transaction = transaction
 	p.save(ctx)
 	return p, nil
 }
 
-// postReturn takes the money of a return into the books, or with debit out of them.
-func (p *Payment) postReturn(ctx *fsm.Context, debit bool) (ledger.Posted, error) {
+// postReturn takes the money of a return into the books, or with debit out of them. It never enters those of a ledger.
+func (p *Payment) postReturn(ctx *fsm.Context, debit bool) (transaction string, err error) {
+	if IsBound(ctx, p.Tenant) {
+		return "", nil
+	}
 	e := bankEntry{kind: returnEntry, tenant: p.Tenant, currency: p.Currency, against: ledger.Returning, amount: p.Amount, debit: debit}
-	return e.post(ctx, ledger.Text(payoutID, string(p.ID)))
+	posted, err := e.post(ctx, p.Member())
+	return posted.Transaction(0), err
 }
 
 // settleReturn books that the payer has the money again.
@@ -117,5 +121,6 @@ func (p *Payment) failReturn(ctx *fsm.Context, reason, external string) error {
 	unmatched.Delete(ctx, id)
 	line := Receipt{External: p.Out.Line, Reference: u.Reference, Amount: p.Amount, Currency: p.Currency}
 	setAside(ctx, p.Tenant, Bank, &line, Credit{Payment: p.ID, Reason: ReturnFailed})
+	touchLine(ctx, p.Tenant, p.Out.Line)
 	return nil
 }

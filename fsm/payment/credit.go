@@ -21,6 +21,8 @@ type Receipt struct {
 	Reason    string        `cbor:"9,keyasint,omitempty"`  // of a return, encrypted
 	PartOf    string        `cbor:"10,keyasint,omitempty"` // the id of an entry that has several
 	Account   string        `cbor:"11,keyasint,omitempty"` // number of the account of ours that it names
+	// Transactions are those of its ids that are the reference of a transaction in its ledger.
+	Transactions []string `cbor:"12,keyasint,omitempty" since:"3"`
 }
 
 // Receipts is the input of CreditReceipts: lines of a statement, or one event.

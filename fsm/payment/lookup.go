@@ -12,11 +12,19 @@ func OfEntry(r store.Reader, f *ledger.Fact) (Payment, bool) {
 	if f.Kind == "deposit" {
 		return byTransaction.Get(r, store.Text(f.Transaction()))
 	}
-	if id := cmp.Or(f.PublicText(payoutID), f.PrivateText(payoutID)); id != "" {
-		return payments.Get(r, store.ID(id))
+	if id := NamedIn(f); id != "" {
+		return payments.Get(r, id)
 	}
 	return Payment{}, false
 }
+
+// NamedIn returns the id of the payout that an entry belongs to, or nothing.
+func NamedIn(f *ledger.Fact) store.ID {
+	return store.ID(cmp.Or(f.PublicText(payoutID), f.PrivateText(payoutID)))
+}
+
+// Member names a payout in a chain entry, so that NamedIn finds it.
+func (p *Payment) Member() ledger.Member { return ledger.Text(payoutID, string(p.ID)) }
 
 // FindReturned returns the payout whose return a rail knows by an id of its own.
 func FindReturned(r store.Reader, tenant, rail, external string) (Payment, bool) {

@@ -59,6 +59,9 @@ func matchText(ctx *fsm.Context, tenant, rail string, r *Receipt) (Credit, error
 	if p, ok := PayoutByDigits(ctx, tenant, r.Payout); ok && p.Rail == rail {
 		return p.matchPayout(ctx, r)
 	}
+	if IsBound(ctx, tenant) {
+		return matchLost(ctx, r), nil
+	}
 	if (HasAccountNumbers(tenant) || hasStandingReferences(tenant) && rail == Bank) && !r.Debit {
 		return matchAccount(ctx, tenant, r)
 	}

@@ -13,7 +13,7 @@ func Module() fsm.Module {
 	return fsm.Module{
 		Name: "payment",
 		Tables: []store.Shape{omissions, payments, sums, batches, resumptions, reversals, unmatched, splits, totals, lines, statements, intakes, files, aliases, standings,
-			lostPayouts, providerEntries, providerChecks, transits, heldCredits, releases},
+			lostPayouts, providerEntries, providerChecks, transits, heldCredits, releases, bindings},
 		Commands: []fsm.Handler{
 			fsm.Handle(LeaveOut, leaveOut), fsm.Handle(FailLeftOut, failLeftOut),
 			fsm.Handle(RequestPayout, requestPayout), fsm.Handle(ApprovePayout, approvePayout),

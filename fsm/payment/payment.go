@@ -110,6 +110,9 @@ type Outgoing struct {
 	// Details is a BankAccount with the bank, the address and the reference of a payee whose
 	// Destination is only a number. It is encrypted like that.
 	Details string `cbor:"18,keyasint,omitempty" since:"3"`
+	// Hold has the money of a ledger's payout, and ReturnTransaction has credited it back. See OfLedger.
+	Hold              store.ID `cbor:"19,keyasint,omitempty" since:"3"`
+	ReturnTransaction string   `cbor:"20,keyasint,omitempty" since:"3"`
 }
 
 // Incoming is what only money in has.

@@ -39,6 +39,9 @@ func hasStandingReferences(tenant string) bool { return tenant == identity.Virtu
 // BankOf returns the bank account of a tenant, or of its platform. Without one, the
 // refusal names the setting that is missing.
 func BankOf(r store.Reader, tenant string) (settings.Account, error) {
+	if b, bound := BindingOf(r, tenant); bound {
+		return b.Account, nil
+	}
 	for _, bank := range banks {
 		if !identity.Within(r, tenant, bank.tenant) {
 			continue
@@ -58,7 +61,7 @@ func AddressSetting(platform string) string {
 			return bank.account.Address.Name
 		}
 	}
-	return ""
+	return "--address of coffer payment bind"
 }
 
 // RailOf returns the rail on which a tenant pays out: the sandbox of a test

@@ -64,6 +64,7 @@ func (l *Line) followRecall(ctx *fsm.Context, isBooked bool) error {
 		return nil
 	case isBooked:
 		_, err := other.book(ctx, &Receipt{Amount: u.Amount, Currency: u.Currency, Debit: true, Reversal: true, Reference: u.Reference})
+		touchLine(ctx, other.Tenant, other.External)
 		return err
 	case !l.Reversal:
 		u, _ = unmatched.Get(ctx, externalOf(l.Tenant, Bank, l.External))
@@ -71,6 +72,7 @@ func (l *Line) followRecall(ctx *fsm.Context, isBooked bool) error {
 	if u.Reason != Doubtful {
 		u.Reason = Recalled
 		unmatched.Put(ctx, u)
+		touchLine(ctx, u.Tenant, u.External)
 	}
 	return nil
 }

@@ -64,7 +64,8 @@ type Step struct {
 	Columns    string      `cbor:"5,keyasint,omitempty"` // replaces Intake.Columns
 	File       uint64      `cbor:"6,keyasint,omitempty"` // keyed hash of a CSV file that ends with this step
 
-	Basis screening.Basis `cbor:"7,keyasint,omitempty" since:"3"`
+	Basis  screening.Basis `cbor:"7,keyasint,omitempty" since:"3"`
+	Offset int64           `cbor:"8,keyasint,omitempty" since:"3"` // replaces that of a Binding
 }
 
 // ErrOtherImport answers a step that another import of the same bank account has overtaken.
@@ -86,6 +87,7 @@ func recordLines(ctx *fsm.Context, c Step) (Credits, error) {
 		return Credits{}, ErrOtherImport
 	}
 	ctx.Bulk()
+	c.followZone(ctx)
 	done := Credits{Rows: make([]Credit, len(c.Lines))}
 	for i := range c.Lines {
 		var err error
@@ -153,6 +155,7 @@ func (s *Stated) record(ctx *fsm.Context, tenant string, basis screening.Basis) 
 		l.Like = entry.Number
 	}
 	lines.Put(ctx, l)
+	defer touchLine(ctx, tenant, l.External)
 	if closed, ok := LineAt(ctx, tenant, s.Line.Entry); ok && s.Closes {
 		closed.Open = false
 		lines.Put(ctx, closed)
@@ -171,11 +174,13 @@ func (l *Line) split(ctx *fsm.Context, parts int64) {
 	l.Parts = parts
 	l.Open = true
 	id := externalOf(l.Tenant, Bank, l.External)
-	_, _, l.Whole = booked(ctx, id)
+	u, stated := unmatched.Get(ctx, id)
+	_, _, used := booked(ctx, id)
+	l.Whole = used || u.Cleared == AsPosted
 	if l.Whole {
 		return
 	}
-	if u, stated := unmatched.Get(ctx, id); stated && u.Waits() {
+	if stated && u.Waits() {
 		dropLine(ctx, id)
 	} else if stated {
 		l.Doubt = Doubtful
@@ -208,6 +213,10 @@ func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
 		if err != nil {
 			return Credit{}, err
 		}
+	}
+	credit, err = l.offer(ctx, r, credit)
+	if err != nil {
+		return Credit{}, err
 	}
 	if !stated {
 		u = Unmatched{Tenant: l.Tenant, Rail: Bank, External: l.External, Payment: credit.Payment, Amount: r.Amount, Currency: r.Currency,

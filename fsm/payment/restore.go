@@ -24,8 +24,9 @@ var resumptions = store.NewTable("payment.resumptions", func(r *resumption) stor
 
 // lostPayout is one that the bank has had and the books do not know. It may be the return of a line.
 type lostPayout struct {
-	ID    store.ID `cbor:"1,keyasint"`
-	Batch uint64   `cbor:"2,keyasint"`
+	ID    store.ID  `cbor:"1,keyasint"`
+	Batch uint64    `cbor:"2,keyasint"`
+	Lines []Receipt `cbor:"3,keyasint,omitempty" since:"3"` // that wait for it in a ledger
 }
 
 var lostPayouts = store.NewTable("payment.lost_payouts", func(l *lostPayout) store.ID { return l.ID }).Since(2)
@@ -57,14 +58,14 @@ func Paused(r store.Reader, tenant string) bool {
 	return settings.PauseExports.Of(r) && RestoreOf(r, tenant).Open()
 }
 
-// BankTenants lists the tenants whose bank account is set.
+// BankTenants lists the tenants whose bank account is set: the payment APIs, and then the ledgers.
 func BankTenants(r store.Reader) (tenants []string) {
 	for _, bank := range banks {
 		if _, set := bank.account.Of(r); set {
 			tenants = append(tenants, bank.tenant)
 		}
 	}
-	return tenants
+	return append(tenants, BoundLedgers(r)...)
 }
 
 // nextNumber is the number of a new batch. After a restore the numbers go on from its time in
@@ -142,7 +143,9 @@ func (s *Sent) enter(ctx *fsm.Context, tenant string) (marked int64, err error) 
 			}
 		}
 		if p, known := PayoutByDigits(ctx, tenant, digits); !known {
-			lostPayouts.Put(ctx, lostPayout{store.ID("po_" + digits), b.Number})
+			id := store.ID("po_" + digits)
+			before, _ := lostPayouts.Get(ctx, id)
+			lostPayouts.Put(ctx, lostPayout{ID: id, Batch: b.Number, Lines: before.Lines})
 		} else if p.Unsent() {
 			p.Status = Submitted
 			p.ApprovedAt = cmp.Or(p.ApprovedAt, ctx.Now)

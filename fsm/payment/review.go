@@ -124,6 +124,9 @@ func (p *Payment) ownerWaits(r store.Reader) bool {
 	if p.Status != Requested && p.Status != Approved || p.Out.AskedBy != "" {
 		return false
 	}
+	if p.OfLedger() {
+		return p.accountWaits(r)
+	}
 	owner, _ := identity.Get(r, p.Tenant, p.Owner)
 	return wallet.Stopped(r, p.Wallet) || owner.Status == identity.UserPending && store.VersionOf(r) >= 2
 }

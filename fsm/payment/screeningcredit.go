@@ -91,6 +91,7 @@ func (l *Line) bookScreened(ctx *fsm.Context, r *Receipt, basis screening.Basis,
 
 func screenedCredit(ctx *fsm.Context, c *screening.Change) error {
 	u, found := unmatchedByID.Get(ctx, c.Ref.ID)
+	defer touchLine(ctx, u.Tenant, u.External)
 	if c.Blocks() || c.Rejects() {
 		if !found || !u.Waits() || u.Amount > ledger.MaxAmount {
 			return screening.ErrUnfit
@@ -116,8 +117,11 @@ func screenedCredit(ctx *fsm.Context, c *screening.Change) error {
 	return nil
 }
 
-// park takes a blocked credit into the books, or out of them again.
+// park takes a blocked credit into the books, or out of them again. A ledger has no account for that, so its line goes on waiting.
 func (u *Unmatched) park(ctx *fsm.Context, c *screening.Change) error {
+	if IsBound(ctx, u.Tenant) {
+		return nil
+	}
 	err := screening.Park(ctx, c, u.Tenant, ledger.System(u.Tenant, ledger.Bank, u.Currency), blockedCredits(u.Tenant, u.Currency), u.Currency, u.Amount)
 	if err != nil {
 		return err

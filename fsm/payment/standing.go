@@ -51,16 +51,21 @@ func giveReference(ctx *fsm.Context, c OfWallet) (PayIn, error) {
 	if a, _ := ledger.Get(ctx, w.ID); a.Flags&ledger.Inactive != 0 {
 		return PayIn{}, wallet.ErrInactive
 	}
-	account, err := BankOf(ctx, w.Tenant)
+	return StandingPayIn(ctx, w.Tenant, w.ID, w.Currency)
+}
+
+// StandingPayIn returns the standing reference of a wallet or of a ledger's account, and draws it if there is none.
+func StandingPayIn(ctx *fsm.Context, tenant string, id store.ID, currency string) (PayIn, error) {
+	account, err := BankOf(ctx, tenant)
 	if err != nil {
 		return PayIn{}, err
 	}
-	s, drawn := standingOfWallet.Get(ctx, w.ID)
+	s, drawn := standingOfWallet.Get(ctx, id)
 	if !drawn {
-		s = Standing{Reference: newReference(ctx), Tenant: w.Tenant, Wallet: w.ID}
+		s = Standing{Reference: newReference(ctx), Tenant: tenant, Wallet: id}
 		standings.Put(ctx, s)
 	}
-	return PayIn{Reference: s.Reference, Currency: w.Currency, Name: account.Name, IBAN: account.Number, BIC: account.BIC}, nil
+	return PayIn{Reference: s.Reference, Currency: currency, Name: account.Name, IBAN: account.Number, BIC: account.BIC}, nil
 }
 
 // match credits a receipt to the wallet, or says why not. No checkout has asked the customer's

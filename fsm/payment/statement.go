@@ -154,3 +154,14 @@ func (s *Statement) isNumberedByDate() bool {
 // coversOpeningDay tells that the opening balance is that of its day's start. MT940 dates it with
 // the day whose end it is.
 func (s *Statement) coversOpeningDay() bool { return s.Format != "mt940" }
+
+// FirstDay is the first day whose bookings a statement has. A daily one may date its opening balance with the evening before.
+func (s *Statement) FirstDay() Day {
+	switch {
+	case s.Opening.Day == 0, s.Opening.Day.Plus(1) >= s.Closing.Day:
+		return s.Closing.Day
+	case s.coversOpeningDay():
+		return s.Opening.Day
+	}
+	return s.Opening.Day.Plus(1)
+}

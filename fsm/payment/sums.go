@@ -42,12 +42,18 @@ func (p *Payment) save(ctx *fsm.Context) {
 	p.screenPayee(ctx, &before)
 	p.count(ctx, 1)
 	payments.Put(ctx, *p)
+	if p.OfLedger() && p.Status != before.Status {
+		_ = Advanced.Fire(ctx, Advance{Payout: p, IsNew: !known}) // Its listener only records.
+	}
 }
 
 // countedFor names the sums that a payout is in.
 func (p *Payment) countedFor() []store.Text {
 	if p.ReturnsLine() {
 		return []store.Text{store.Text(ReturnsOf(p.Tenant))}
+	}
+	if p.OfLedger() {
+		return []store.Text{store.Text(p.Tenant)}
 	}
 	return []store.Text{store.Text(p.Owner), store.Text(p.Tenant)}
 }
@@ -88,7 +94,7 @@ func sumsAddUp(v *store.View) error {
 func leavingAddsUp(v *store.View) error {
 	owed := map[store.ID]ledger.Amount{}
 	for _, p := range payments.Scan(v, store.All{}, nil) {
-		if p.Direction != Out || p.Carried() {
+		if p.Direction != Out || p.Carried() || IsBound(v, p.Tenant) {
 			continue
 		}
 		account := ledger.System(p.Tenant, ledger.Leaving, p.Currency)

@@ -33,6 +33,8 @@ type Unmatched struct {
 	Debit     bool          `cbor:"14,keyasint,omitempty"` // the money has left
 	// Cleared is what ClearLine has made of it.
 	Cleared ClearAs `cbor:"15,keyasint,omitempty" since:"2"`
+	// Transaction stands for it in its ledger: see AsPosted.
+	Transaction string `cbor:"16,keyasint,omitempty" since:"3"`
 }
 
 // Waits tells that a person still has to look.
@@ -62,7 +64,7 @@ func setAside(ctx *fsm.Context, tenant, rail string, r *Receipt, c Credit) {
 		return
 	}
 	u := Unmatched{
-		ID: ctx.NewID("unm"), Tenant: tenant, Rail: rail, External: r.External, Payment: c.Payment, Reference: r.Reference,
+		ID: newUnmatchedID(ctx, tenant, r.External, c.Reason), Tenant: tenant, Rail: rail, External: r.External, Payment: c.Payment, Reference: r.Reference,
 		Amount: r.Amount, Currency: r.Currency, Reason: c.Reason, At: ctx.Now, Debit: r.Debit,
 	}
 	unmatched.Put(ctx, u)
@@ -122,6 +124,7 @@ func endUnmatched(ctx *fsm.Context, c Ending) (Unmatched, error) {
 	}
 	u.EndedAt, u.EndedBy, u.Ending = ctx.Now, store.ID(ctx.Actor.ID), c.Reason
 	unmatched.Put(ctx, u)
+	touchLine(ctx, u.Tenant, u.External)
 	if err := u.closedByHand(ctx); err != nil {
 		return Unmatched{}, err
 	}

@@ -65,6 +65,9 @@ func DepositLike(r store.Reader, p *Payment, today Day) (Line, bool) {
 		first = max(first, debit.Day)
 	}
 	for l := range Lines(r, clue, first, today.Plus(NearDays)) {
+		if l.wasDepositedTo(r, p) {
+			return l, true
+		}
 		deposit, found := Find(r, p.holder(), Bank, l.External)
 		if !found || deposit.Status != Credited || deposit.CreatedAt < p.CreatedAt {
 			continue

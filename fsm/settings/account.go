@@ -94,6 +94,19 @@ func readAccount(text string) (string, error) {
 	return parts[0] + ";" + number + ";" + bic, err
 }
 
+// ParseAccount reads name;IBAN;BIC by the rules for a new value of a setting.
+func ParseAccount(text string) (Account, error) {
+	text, err := readAccount(text)
+	parts := strings.Split(text, ";")
+	if len(parts) != 3 {
+		return Account{}, errors.New("is not name;IBAN;BIC")
+	}
+	if err == nil {
+		err = checkAccount(text, isNational)
+	}
+	return Account{Name: parts[0], Number: parts[1], BIC: parts[2]}, err
+}
+
 // CheckNew refuses what an operator may not set any more. Check still takes such a value, so that
 // one in the state or in the environment stops no node.
 func (s *Setting) CheckNew(text string) (err error) {

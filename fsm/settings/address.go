@@ -10,12 +10,12 @@ import (
 // withAddress declares the setting that has the postal address of an account's holder.
 func (s BankOf) withAddress(name string) BankOf {
 	doc := "street;building number;postcode;town;country of the holder of " + s.Name + ", which payouts abroad need"
-	s.Address = Since(3, parsed(name, "", "", doc, parseAddress))
+	s.Address = Since(3, parsed(name, "", "", doc, ParseAddress))
 	return s
 }
 
-// parseAddress reads an address of which only town and country must be given. An empty text is none.
-func parseAddress(text string) (money.Address, error) {
+// ParseAddress reads an address of which only town and country must be given. An empty text is none.
+func ParseAddress(text string) (money.Address, error) {
 	if text == "" {
 		return money.Address{}, nil
 	}

@@ -8,6 +8,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
+	"coffer/fsm/payment"
 	"coffer/ledgerchain"
 	"coffer/store"
 )
@@ -28,12 +29,17 @@ const (
 	TransactionUpdated
 	PartyUpdated
 	ScreeningUpdated
+	LineCreated
+	LineUpdated
+	PayoutCreated
+	PayoutUpdated
 )
 
 // EventNames are the names of the types for clients.
 var EventNames = [...]string{
 	"transaction.created", "account.created", "account.updated", "hold.created", "hold.captured", "hold.released", "hold.expired",
 	"hold.adjusted", "transaction.updated", outbox.PartyUpdated, outbox.ScreeningUpdated,
+	"line.created", "line.updated", "payout.created", "payout.updated",
 }
 
 // Event is one change of a ledger. That of a transaction is not stored, because its entry says it all.
@@ -42,7 +48,7 @@ type Event struct {
 	At      store.Time `cbor:"2,keyasint"` // no other event has it; of a transaction it is that of the entry
 	Type    EventType  `cbor:"3,keyasint,omitempty"`
 	Height  uint64     `cbor:"4,keyasint,omitempty"` // of a transaction, also of a capture's
-	Subject store.ID   `cbor:"5,keyasint,omitempty"` // an account, a hold, a party or a screening
+	Subject store.ID   `cbor:"5,keyasint,omitempty"` // an account, a hold, a party, a screening or a payout
 
 	Taken  ledger.Amount     `cbor:"10,keyasint,omitempty"` // of the hold afterwards, as Status
 	Status ledger.HoldStatus `cbor:"11,keyasint,omitempty"`
@@ -52,6 +58,9 @@ type Event struct {
 	Terms *Terms `cbor:"13,keyasint,omitempty" since:"3"`
 	// Screened is set for the events that only keys with the scope Screen may know of.
 	Screened *Screened `cbor:"14,keyasint,omitempty" since:"3"`
+
+	Line         *ListedLine    `cbor:"15,keyasint,omitempty" since:"3"` // afterwards
+	PayoutStatus payment.Status `cbor:"16,keyasint,omitempty" since:"3"` // likewise
 }
 
 // AccountState is all that can change of an account.

@@ -129,6 +129,9 @@ func openHold(ctx *fsm.Context, id store.ID) (ledger.Hold, error) {
 		return ledger.Hold{}, err
 	}
 	h, err := FindHold(ctx, name, id)
+	if more, _ := holdDetails.Get(ctx, h.ID); more.Payout != "" {
+		return h, ErrHoldOfPayout.With(field("id"), fsm.Text("payoutId", string(more.Payout)))
+	}
 	if h.Status == ledger.Held && h.ExpiresAt != 0 && h.ExpiresAt <= ctx.Now {
 		h.Status = ledger.Expired
 	}
@@ -154,7 +157,7 @@ type Capture struct {
 // CaptureHold posts held money. It passes the limit and the freeze of the held account only, and never a stop.
 // A repetition returns the hold as it is now, with the first transaction.
 var CaptureHold = fsm.Command[Capture, Hold]{Name: "book.capture_hold/1", Since: 2, Rejects: fsm.Rejections{
-	ErrReadOnly, ledger.ErrNoHold, ErrHoldEnded, ErrExceedsHold, ErrInvalid, ErrNoAccount, ErrReference, ErrFuture, ErrPeriodClosed,
+	ErrReadOnly, ledger.ErrNoHold, ErrHoldEnded, ErrHoldOfPayout, ErrExceedsHold, ErrInvalid, ErrNoAccount, ErrReference, ErrFuture, ErrPeriodClosed,
 	ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge, ledger.ErrCeiling, ErrNotClear,
 }}
 
@@ -228,7 +231,7 @@ type Releasing struct {
 
 // ReleaseHold frees what a hold still reserves.
 var ReleaseHold = fsm.Command[Releasing, Hold]{
-	Name: "book.release_hold/1", Since: 2, Rejects: fsm.Rejections{ErrReadOnly, ledger.ErrNoHold, ErrHoldEnded},
+	Name: "book.release_hold/1", Since: 2, Rejects: fsm.Rejections{ErrReadOnly, ledger.ErrNoHold, ErrHoldEnded, ErrHoldOfPayout},
 }
 
 func releaseHold(ctx *fsm.Context, c Releasing) (Hold, error) {

@@ -26,7 +26,7 @@ type Adjustment struct {
 // AdjustHold changes the amount or the expiry of an open hold. A raise is judged like a new hold of
 // the difference. A hold that is lowered to what was captured has ended.
 var AdjustHold = fsm.Command[Adjustment, Hold]{Name: "book.adjust_hold/1", Since: 3, Rejects: fsm.Rejections{
-	ErrReadOnly, ledger.ErrNoHold, ErrHoldEnded, ErrInvalid, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrTooLarge, ErrNotClear,
+	ErrReadOnly, ledger.ErrNoHold, ErrHoldEnded, ErrHoldOfPayout, ErrInvalid, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrTooLarge, ErrNotClear,
 }}
 
 func adjustHold(ctx *fsm.Context, c Adjustment) (Hold, error) {

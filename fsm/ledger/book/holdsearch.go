@@ -16,6 +16,8 @@ type holdDetail struct {
 	Placed Terms `cbor:"3,keyasint,omitempty"`
 	// Screening must be clear for each capture and each raise.
 	Screening store.ID `cbor:"4,keyasint,omitempty"`
+	// Payout alone can end the hold.
+	Payout store.ID `cbor:"5,keyasint,omitempty"`
 }
 
 type holdTag struct {

@@ -17,6 +17,9 @@ const (
 	Close = "close"
 	// Screen keeps parties, asks for screenings, and reads their cases and events. A ledger's first key lacks it.
 	Screen = "screening"
+	// BookLines books the lines of the bank and makes references, and Pay orders and cancels payouts. The first key lacks them too.
+	BookLines = "bank"
+	Pay       = "payout"
 )
 
 // keyRate is how many requests a key may make in a minute. Most keys have no row, and no limit.
@@ -72,6 +75,9 @@ type KeyOrder struct {
 func (o KeyOrder) VersionNeeded() uint32 {
 	if slices.Contains(o.Key.Scopes, Screen) {
 		return screening.Since
+	}
+	if slices.Contains(o.Key.Scopes, BookLines) || slices.Contains(o.Key.Scopes, Pay) {
+		return BankVersion
 	}
 	return 0
 }

@@ -47,10 +47,10 @@ func allowKey(ctx *fsm.Context, c WantedKey) (fsm.Nothing, error) {
 	return fsm.Nothing{}, nil
 }
 
-// agreeOnKey refuses a key that can write postings or parties while settings want a second operator for it, and
+// agreeOnKey refuses a key that can write postings, payouts or parties while settings want a second operator for it, and
 // uses up the actor's permit if they have one. Handlers call it before they write.
 func agreeOnKey(ctx *fsm.Context, wanted WantedKey) error {
-	writes := slices.Contains(wanted.Scopes, Write) || slices.Contains(wanted.Scopes, Screen)
+	writes := slices.ContainsFunc(wanted.Scopes, func(scope string) bool { return scope != Read && scope != Close })
 	if !settings.DualControlKeys.Of(ctx) || !writes {
 		return nil
 	}

@@ -128,6 +128,7 @@ func reversalRefusals() []bank.Refusal {
 		"account_frozen":        func(s *shop) book.Reversal { s.status("ann", ledger.Frozen); return paid(s, draft()) },
 		"amount_overflow":       func(s *shop) book.Reversal { return book.Reversal{ID: s.Book(move(s.full(), "ann", 1)).ID} },
 		"ceiling_exceeded":      func(s *shop) book.Reversal { return book.Reversal{ID: s.Book(move(s.capped("ann"), "bob", 1)).ID} },
+		"transaction_has_line":  func(s *shop) book.Reversal { return book.Reversal{ID: s.line(s.matched()).State.Transaction} },
 		"period_closed": func(s *shop) book.Reversal {
 			old := fsmtest.Must(s.Machine, book.Post, book.Draft{Postings: []book.Posting{move("cash", "bob", 1)}, Day: s.paid.Day - 2})
 			return book.Reversal{ID: old.ID, Draft: book.Draft{Day: s.closedDay()}, Force: true}
@@ -161,6 +162,7 @@ func holdRefusals() []bank.Refusal {
 	all = append(all, refusals(book.CaptureHold, "read_only", wrapped(refusedPostings, capture, cases[book.Capture]{
 		"hold_not_found":      func(*shop) book.Capture { return book.Capture{ID: "hld_0"} },
 		"hold_ended":          func(s *shop) book.Capture { return book.Capture{ID: s.released()} },
+		"hold_of_payout":      func(s *shop) book.Capture { return book.Capture{ID: s.holdOfPayout()} },
 		"ceiling_exceeded":    func(s *shop) book.Capture { return capture(s, move("ann", s.capped("bob"), 1)) },
 		"reference_conflict":  func(s *shop) book.Capture { return book.Capture{ID: s.hold, Reference: reference("paid", 2)} },
 		"date_in_future":      func(s *shop) book.Capture { return book.Capture{ID: s.hold, Day: s.paid.Day + 1} },
@@ -172,6 +174,7 @@ func holdRefusals() []bank.Refusal {
 	return append(all, refusals(book.ReleaseHold, "read_only", cases[book.Releasing]{
 		"hold_not_found": func(*shop) book.Releasing { return book.Releasing{ID: "hld_0"} },
 		"hold_ended":     func(s *shop) book.Releasing { return book.Releasing{ID: s.released()} },
+		"hold_of_payout": func(s *shop) book.Releasing { return book.Releasing{ID: s.holdOfPayout()} },
 	})...)
 }
 
@@ -179,6 +182,7 @@ func changeRefusals() []bank.Refusal {
 	all := refusals(book.AdjustHold, "read_only", cases[book.Adjustment]{
 		"hold_not_found":      func(*shop) book.Adjustment { return book.Adjustment{ID: "hld_0"} },
 		"hold_ended":          func(s *shop) book.Adjustment { return book.Adjustment{ID: s.released()} },
+		"hold_of_payout":      func(s *shop) book.Adjustment { return book.Adjustment{ID: s.holdOfPayout()} },
 		"invalid_request":     func(s *shop) book.Adjustment { return book.Adjustment{ID: s.hold, SetExpiry: true, ExpiresAt: 1} },
 		"insufficient_funds":  func(s *shop) book.Adjustment { return book.Adjustment{ID: s.hold, Amount: 1001} },
 		"screening_not_clear": func(s *shop) book.Adjustment { return book.Adjustment{ID: s.outdatedHold(), Amount: 101} },
@@ -232,7 +236,7 @@ func closingRefusals() []bank.Refusal {
 }
 
 func TestEveryRejectionOfALedgerIsReached(t *testing.T) {
-	all := slices.Concat(postingRefusals(), reversalRefusals(), holdRefusals(), changeRefusals(), closingRefusals(), screeningRefusals())
+	all := slices.Concat(postingRefusals(), reversalRefusals(), holdRefusals(), changeRefusals(), closingRefusals(), screeningRefusals(), bankRefusals())
 	all = append(all, refusals(book.Create, "not_permitted", cases[book.Creation]{
 		"ledger_exists":   func(s *shop) book.Creation { s.As(bank.Root); return book.Creation{Name: identity.AEVION} },
 		"invalid_request": func(s *shop) book.Creation { s.As(bank.Root); return book.Creation{} },

@@ -20,7 +20,7 @@ var ErrReversed = fsm.Reject(fsm.Conflict, "already_reversed")
 // Reverse books the postings of a transaction the other way round, once, with a date of its own.
 var Reverse = fsm.Command[Reversal, Transaction]{Name: "book.reverse/1", Since: 2, Rejects: fsm.Rejections{
 	ErrReadOnly, ErrNoTransaction, ErrReversed, ErrInvalid, ErrReference, ErrFuture, ErrPeriodClosed, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge,
-	ledger.ErrCeiling,
+	ledger.ErrCeiling, ErrHasLine,
 }}
 
 func reverse(ctx *fsm.Context, r Reversal) (reversal Transaction, err error) {
@@ -50,6 +50,9 @@ func (c *clerk) reverse(r *Reversal) (Booked, error) {
 	}
 	if original.ReversedBy != "" {
 		return Booked{}, ErrReversed.With(field("id"), fsm.Text("reversedBy", original.ReversedBy))
+	}
+	if standsForBank(c.ctx, &f) {
+		return Booked{}, ErrHasLine.With(field("id"))
 	}
 	if cmp.Or(d.Day, d.Offset.today(c.ctx)) < original.Day {
 		return Booked{}, invalid("date", "must not be before that of the original, "+original.Day.String())

@@ -6,6 +6,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
+	"coffer/fsm/payment"
 	"coffer/fsm/screening"
 	"coffer/ledgerchain"
 	"coffer/store"
@@ -96,7 +97,7 @@ func screeningOfCapture(r store.Reader, hold, named store.ID) (store.ID, error) 
 // screeningOfEntry returns the screening that a transaction has named, or none.
 func screeningOfEntry(f *ledger.Fact) store.ID {
 	check, named := ledgerchain.Member(f.Private, ledgerchain.CheckMember)
-	if !named {
+	if !named || f.PrivateText(lineMember) != "" || payment.NamedIn(f) != "" { // Those cite the check of a line or a payout.
 		return ""
 	}
 	quoted, _ := ledgerchain.Member(check, "subject")

@@ -36,17 +36,17 @@ func recordOf(r store.Reader, p *payment.Payment) account.Transaction {
 
 // concluded moves the money of a payment whose rail has spoken. Should that fail, all of
 // the command does.
-func concluded(ctx *fsm.Context, p payment.Payment) error {
+func concluded(ctx *fsm.Context, p *payment.Payment) error {
 	if p.Platform != identity.VaultsPay {
 		return nil
 	}
-	t := recordOf(ctx, &p)
+	t := recordOf(ctx, p)
 	a, _ := account.Get(ctx, t.Tenant, t.Account)
-	kind, posting := outcomeOf(&p)
+	kind, posting := outcomeOf(p)
 	if err := cmp.Or(t.Hold(ctx, 0), t.Post(ctx, posting)); err != nil {
 		return fmt.Errorf("book payment %s: %w", p.ID, err)
 	}
-	state, _, _ := expected(&p)
+	state, _, _ := expected(p)
 	if state == account.Reversed {
 		t.Count(ctx, account.OfUser(a.Holder), 0)
 		t.Charges = nil

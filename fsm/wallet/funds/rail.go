@@ -103,11 +103,11 @@ func (t *Transaction) receive(ctx *fsm.Context) (p payment.Payment, err error) {
 }
 
 // concluded moves the money of a payment whose rail has spoken.
-func concluded(ctx *fsm.Context, p payment.Payment) error {
+func concluded(ctx *fsm.Context, p *payment.Payment) error {
 	if p.Tenant != identity.VirtuOZ {
 		return nil
 	}
-	t, _ := OfPayment(ctx, &p)
+	t, _ := OfPayment(ctx, p)
 	switch p.Status {
 	case payment.Settled:
 		if t.External = cmp.Or(t.External, p.External); p.Rail == payment.Bank && t.Reconciliation.Status != Matched {

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"regexp"
 	"strconv"
-	"strings"
 
 	"coffer/fsm/payment"
 )
@@ -16,7 +15,7 @@ func MessageID(b payment.Batch) string {
 	return cmp.Or(b.Message, fmt.Sprintf("%s%s-%d", messagePrefix(b.Tenant), b.At.Std().Format("20060102"), b.Number))
 }
 
-func messagePrefix(tenant string) string { return fmt.Sprintf("%.8s-", strings.ToUpper(tenant)) }
+func messagePrefix(tenant string) string { return payment.MessagePrefix(tenant) + "-" }
 
 var messageForm = regexp.MustCompile(`^.{1,8}-\d{8}-([1-9]\d{0,11})$`)
 

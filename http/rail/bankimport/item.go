@@ -39,6 +39,8 @@ type item struct {
 	byHand  bool    // a person may have booked it under another reference
 	// withdraws is the line that it takes back. No file states such an item.
 	withdraws *stored
+	// transactions are the references of those in a ledger that it names.
+	transactions []string
 }
 
 func (it *item) detail() *statement.Detail {

@@ -40,6 +40,8 @@ func nameOf(v *store.View, tenant string, d *statement.Detail, debit bool) (n na
 			if p, ok := payment.PayoutByDigits(v, tenant, digits); ok {
 				n.payout = digits
 				n.owner = p.Owner
+			} else if payment.IsBound(v, tenant) && payment.IsLost(v, digits) {
+				n.payout = digits
 			}
 		}
 	}

@@ -239,7 +239,7 @@ func (p *planner) decide(s *source, it *item) {
 	it.opens = it.split() && (l.Parts == 0 || l.Open)
 	it.certain = p.isNoRepeat(s, it, l)
 	again := s.line(it)
-	retry := (l.waits != nil || l.planned) && (it.named != nil || it.reversal())
+	retry := (l.waits != nil || l.planned) && (it.named != nil || it.reversal() || len(it.transactions) > 0)
 	it.send = l.Learn(&again) || it.opens || it.certain || retry
 	it.again = l.planned
 	if it.certain {

@@ -105,6 +105,9 @@ func (r *recorder) plan(v *store.View, h hasher) error {
 		r.all += len(s.items)
 		ours[s.id] = true
 	}
+	if err := r.consultLedger(v); err != nil {
+		return err
+	}
 	p := planner{view: v, tenant: r.Tenant, last: intake.Lines, lines: map[uint64]*stored{}, loaded: map[search][]*stored{}, planned: map[payment.Clue][]*stored{}}
 	p.withdrawals = map[payment.Clue][]*stored{}
 	p.today = payment.DayOf(v.Applied().Time)
@@ -253,7 +256,7 @@ func detailsOf(d *statement.Detail) payment.Details {
 
 // receipt is what an item names. A reason that is about no payout stays in the line's details.
 func (r *recorder) receipt(it *item) payment.Receipt {
-	receipt := payment.Receipt{External: it.former(), Reversal: it.reversal()}
+	receipt := payment.Receipt{External: it.former(), Reversal: it.reversal(), Transactions: it.transactions}
 	if n := it.named; n != nil {
 		receipt.Reference = n.reference
 		receipt.Account = n.account
@@ -303,7 +306,7 @@ func (r *recorder) flush() (err error) {
 	if r.Progress != nil {
 		r.Progress(r.done, r.all)
 	}
-	r.step = payment.Step{Tenant: r.Tenant, After: r.step.After}
+	r.step = payment.Step{Tenant: r.Tenant, After: r.step.After, Offset: r.step.Offset}
 	r.items = r.items[:0]
 	r.bytes = 0
 	return nil

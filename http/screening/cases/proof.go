@@ -72,6 +72,11 @@ func heightOf(r store.Reader, id string) uint64 {
 	if f, found := ledger.FindEntry(r, id); found {
 		return f.Entry.Index + 1
 	}
+	for _, name := range payment.BoundLedgers(r) {
+		if l, err := book.FindLine(r, name, store.ID(id)); err == nil {
+			return ledger.HeightOf(l.State.Transaction)
+		}
+	}
 	for _, platform := range [...]string{identity.AEVION, identity.Qash, identity.VaultsPay, identity.VirtuOZ} {
 		p, found := payment.Get(r, platform, store.ID(id))
 		if found && (p.Direction != payment.Out || p.Status == payment.Settled) {

@@ -1,6 +1,7 @@
 package screener
 
 import (
+	"bytes"
 	"context"
 	"iter"
 	"slices"
@@ -43,17 +44,45 @@ var platforms = []string{identity.AEVION, identity.Qash, identity.VaultsPay, ide
 var stages = slices.Concat(bankStages(), otherPayoutStages(), customerStages())
 
 func bankStages() (all []stage) {
-	for _, platform := range platforms {
-		for _, status := range []payment.Status{payment.Requested, payment.Approved} {
-			all = append(all, func(r store.Reader, after store.Cursor) iter.Seq2[store.Cursor, screening.Ref] {
-				return refs(payment.ByStatus(r, platform, payment.Out, status, after), func(p *payment.Payment) (screening.Ref, bool) { return p.Ref(), true })
-			})
+	for _, stageOf := range []func(tenant string) stage{payoutStage(payment.Requested), payoutStage(payment.Approved), creditStage} {
+		for _, platform := range platforms {
+			all = append(all, stageOf(platform))
 		}
-		all = append(all, func(r store.Reader, after store.Cursor) iter.Seq2[store.Cursor, screening.Ref] {
-			return refs(payment.AllUnmatched(r, platform, true, after), func(u *payment.Unmatched) (screening.Ref, bool) { return u.Ref(), u.IsScreened() })
-		})
+		all = append(all, ofLedgers(stageOf))
 	}
 	return all
+}
+
+func payoutStage(status payment.Status) func(tenant string) stage {
+	return func(tenant string) stage {
+		return func(r store.Reader, after store.Cursor) iter.Seq2[store.Cursor, screening.Ref] {
+			return refs(payment.ByStatus(r, tenant, payment.Out, status, after), func(p *payment.Payment) (screening.Ref, bool) { return p.Ref(), true })
+		}
+	}
+}
+
+func creditStage(tenant string) stage {
+	return func(r store.Reader, after store.Cursor) iter.Seq2[store.Cursor, screening.Ref] {
+		return refs(payment.AllUnmatched(r, tenant, true, after), func(u *payment.Unmatched) (screening.Ref, bool) { return u.Ref(), u.IsScreened() })
+	}
+}
+
+// ofLedgers goes through a stage of each ledger that has a bank account. Its cursors begin with the ledger's name and a space.
+func ofLedgers(stageOf func(tenant string) stage) stage {
+	return func(r store.Reader, after store.Cursor) iter.Seq2[store.Cursor, screening.Ref] {
+		return func(yield func(store.Cursor, screening.Ref) bool) {
+			reached, within, _ := bytes.Cut(after, []byte(" "))
+			ledgers := payment.BoundLedgers(r)
+			for _, name := range ledgers[max(slices.Index(ledgers, string(reached)), 0):] {
+				for at, ref := range stageOf(name)(r, within) {
+					if !yield(append(store.Cursor(name+" "), at...), ref) {
+						return
+					}
+				}
+				within = nil
+			}
+		}
+	}
 }
 
 func otherPayoutStages() []stage {

@@ -80,7 +80,7 @@ var rules = []rule{
 	{"http/screening/cases", list("http/api http/personal http/screening/screener fsm/... ledgerchain store"), nil},
 	{"http/ledger/client", nil, nil},
 	{"http/books/ledgerimport", list("http/api http/books http/latin http/personal http/rail/statement fsm/... store ledgerchain"), nil},
-	{"http/rail/bankimport", list("http/collector http/personal http/secret http/rail/bankfile http/rail/statement http/screening/screener fsm fsm/ledger fsm/money fsm/payment fsm/wallet/account fsm/wallet/funds store"), nil},
+	{"http/rail/bankimport", list("fsm/ledger/book http/books http/collector http/personal http/secret http/rail/bankfile http/rail/statement http/screening/screener fsm fsm/ledger fsm/money fsm/payment fsm/wallet/account fsm/wallet/funds store"), nil},
 	{"http/rail/statement", list("fsm/money"), list("golang.org/x/text/...")},
 	{"http/vaultspay/carddata", list("http/latin http/personal http/secret fsm/wallet/account fsm/card/issuing fsm/settings fsm store"), nil},
 	{"http/books/typeset", nil, list("codeberg.org/go-pdf/fpdf codeberg.org/go-fonts/dejavu/... github.com/go-text/typesetting/bidi golang.org/x/image/font/sfnt golang.org/x/text/unicode/norm")},
@@ -129,8 +129,8 @@ var rules = []rule{
 }
 
 // cores stand in the order in which they may know each other.
-var cores = list("money settings serial identity identity/rbac wallet/limits outbox outbox/history file identity/kyc identity/reputation ledger approval regulatory screening ledger/book money/asset wallet " +
-	"identity/access payment/settlement payment identity/member wallet/funds custody custody/hotwallet identity/holder wallet/account card/issuing")
+var cores = list("money settings serial identity identity/rbac wallet/limits outbox outbox/history file identity/kyc identity/reputation ledger approval regulatory screening money/asset wallet " +
+	"identity/access payment/settlement payment ledger/book identity/member wallet/funds custody custody/hotwallet identity/holder wallet/account card/issuing")
 
 func list(names string) []string { return strings.Fields(names) }
 
@@ -159,7 +159,7 @@ func allowed(folder, path string) bool {
 // but no other surface.
 func allowedInSurface(surface, path string) bool {
 	name, _, _ := strings.Cut(surface, "/")
-	patterns := list("coffer/http/api coffer/http/auth coffer/http/books coffer/http/console coffer/http/console/bank coffer/http/egress coffer/http/rail/evm coffer/http/markdown coffer/http/notice coffer/http/openapi coffer/http/page coffer/http/payee coffer/http/screening/... coffer/http/secret coffer/http/personal coffer/http/phone coffer/http/rail/stripe coffer/fsm/... coffer/store coffer/ledgerchain " +
+	patterns := list("coffer/http/api coffer/http/auth coffer/http/books coffer/http/books/safeguarding coffer/http/rail/bankfile coffer/http/console coffer/http/console/bank coffer/http/egress coffer/http/rail/evm coffer/http/markdown coffer/http/notice coffer/http/openapi coffer/http/page coffer/http/payee coffer/http/screening/... coffer/http/secret coffer/http/personal coffer/http/phone coffer/http/rail/stripe coffer/fsm/... coffer/store coffer/ledgerchain " +
 		"github.com/hashicorp/golang-lru/v2 github.com/go-json-experiment/json/... coffer/http/" + name + "/...")
 	return slices.ContainsFunc(patterns, func(p string) bool { return matches(p, path) })
 }

@@ -1,0 +1,173 @@
+package book
+
+import (
+	"slices"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/fsm/money"
+	"coffer/fsm/payment"
+	"coffer/fsm/settings"
+	"coffer/store"
+)
+
+// BankVersion is the state-machine version since which a ledger can have a bank account.
+const BankVersion = 3
+
+// Bank is how a ledger's accounts stand to its bank account, which package payment keeps.
+type Bank struct {
+	Ledger   string         `cbor:"1,keyasint"`
+	Accounts []BoundAccount `cbor:"2,keyasint"`
+	// Safeguard are the beginnings of the names of the liabilities that the bank account must cover. Without any it must cover all.
+	Safeguard []string   `cbor:"3,keyasint,omitempty"`
+	BoundAt   store.Time `cbor:"4,keyasint"` // for the first time
+}
+
+// BoundAccount is the asset account that mirrors the bank account in one currency.
+type BoundAccount struct {
+	Currency   string        `cbor:"1,keyasint"`
+	ID         store.ID      `cbor:"2,keyasint"`
+	DailyLimit ledger.Amount `cbor:"3,keyasint,omitempty"` // of the payouts that no person approves
+}
+
+var banks = store.NewTable("book.banks", func(b *Bank) store.Text { return store.Text(b.Ledger) }).Since(BankVersion).Popular()
+
+// ErrNoBank answers a ledger that has no bank account, or none in the currency of the detail "currency".
+var ErrNoBank = fsm.Reject(fsm.Conflict, "no_bank_account")
+
+// BankOf answers ErrNoBank unless the ledger is bound.
+func BankOf(r store.Reader, name string) (Bank, error) {
+	b, bound := banks.Get(r, store.Text(name))
+	if !bound {
+		return Bank{}, ErrNoBank
+	}
+	return b, nil
+}
+
+// banking is writing for what needs a bank account.
+func banking(ctx *fsm.Context) (Bank, error) {
+	name, err := writing(ctx)
+	if err != nil {
+		return Bank{}, err
+	}
+	return BankOf(ctx, name)
+}
+
+// In returns the bound account of a currency.
+func (b *Bank) In(currency string) (BoundAccount, bool) {
+	at := b.indexOf(currency)
+	if at < 0 {
+		return BoundAccount{}, false
+	}
+	return b.Accounts[at], true
+}
+
+func (b *Bank) indexOf(currency string) int {
+	return slices.IndexFunc(b.Accounts, func(a BoundAccount) bool { return a.Currency == currency })
+}
+
+// Safeguards reports whether the bank account must cover the liability of a name.
+func (b *Bank) Safeguards(name string) bool {
+	return len(b.Safeguard) == 0 || slices.ContainsFunc(b.Safeguard, func(prefix string) bool { return strings.HasPrefix(name, prefix) })
+}
+
+// Binding is the input of Bind.
+type Binding struct {
+	Ledger    string           `cbor:"1,keyasint"`
+	Bank      settings.Account `cbor:"2,keyasint"`
+	Accounts  []string         `cbor:"3,keyasint"`
+	Safeguard []string         `cbor:"4,keyasint,omitempty"`
+	Limits    []DailyLimit     `cbor:"5,keyasint,omitempty"`
+	Offset    Offset           `cbor:"6,keyasint,omitempty"`
+}
+
+// DailyLimit is that of one of the accounts in a Binding.
+type DailyLimit struct {
+	Currency string        `cbor:"1,keyasint"`
+	Amount   ledger.Amount `cbor:"2,keyasint,omitempty"`
+}
+
+// Bind gives a ledger a bank account, or changes its terms. The accounts that it names get the limits that it names, or
+// zero. Other currencies stay as they are, and so do the address and what is safeguarded unless it names them.
+var Bind = fsm.Command[Binding, Bank]{
+	Name: "book.bind/1", Since: BankVersion, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoLedger, ErrReadOnly, payment.ErrUnbindable},
+}
+
+func bind(ctx *fsm.Context, c Binding) (Bank, error) {
+	if err := mayImport(ctx, c.Ledger); err != nil {
+		return Bank{}, err
+	}
+	account := payment.Binding{Tenant: c.Ledger, Account: c.Bank, Offset: int64(c.Offset)}
+	if c.Bank.Address == (money.Address{}) {
+		before, _ := payment.BindingOf(ctx, c.Ledger)
+		account.Account.Address = before.Account.Address
+	}
+	if err := account.Check(ctx); err != nil {
+		return Bank{}, err
+	}
+	b, err := c.bank(ctx)
+	if err != nil {
+		return Bank{}, err
+	}
+	if err := Bind.Agreed(ctx, c); err != nil {
+		return Bank{}, err
+	}
+	account.Save(ctx)
+	banks.Put(ctx, b)
+	return b, nil
+}
+
+func unbindable(reason string) error { return payment.ErrUnbindable.With(fsm.Text("reason", reason)) }
+
+// bank returns the row as the binding would leave it.
+func (c *Binding) bank(ctx *fsm.Context) (Bank, error) {
+	b := Bank{Ledger: c.Ledger, Safeguard: c.Safeguard, BoundAt: ctx.Now}
+	for _, name := range c.Accounts {
+		if err := b.add(ctx, name); err != nil {
+			return Bank{}, err
+		}
+	}
+	for _, limit := range c.Limits {
+		at := b.indexOf(limit.Currency)
+		if at < 0 {
+			return Bank{}, unbindable("a daily limit is in " + limit.Currency + ", and none of the named accounts is")
+		}
+		b.Accounts[at].DailyLimit = limit.Amount
+	}
+	before, bound := banks.Get(ctx, store.Text(c.Ledger))
+	if !bound {
+		return b, nil
+	}
+	b.BoundAt = before.BoundAt
+	if len(b.Safeguard) == 0 {
+		b.Safeguard = before.Safeguard
+	}
+	for _, old := range before.Accounts {
+		now, named := b.In(old.Currency)
+		if !named {
+			b.Accounts = append(b.Accounts, old)
+		} else if now.ID != old.ID && payment.HasUsedBank(ctx, c.Ledger) {
+			return Bank{}, unbindable(old.Currency + " is bound to " + ledger.NameOf(ctx, old.ID) + ", which cannot change after the first statement or payout")
+		}
+	}
+	return b, nil
+}
+
+func (b *Bank) add(r store.Reader, name string) error {
+	a, found := ledger.Named(r, b.Ledger, name)
+	switch {
+	case !found:
+		return unbindable("the ledger has no account " + name)
+	case a.Kind != ledger.Asset:
+		return unbindable(name + " has the type " + KindNames[a.Kind] + ", and money at a bank is an asset")
+	case a.Flags&ledger.Closed != 0:
+		return unbindable(name + " is closed")
+	case money.Of(a.Currency).Numeric == "":
+		return unbindable(name + " is in " + a.Currency + ", which is no currency of ISO 4217")
+	case b.indexOf(a.Currency) >= 0:
+		return unbindable("two of the accounts are in " + a.Currency)
+	}
+	b.Accounts = append(b.Accounts, BoundAccount{Currency: a.Currency, ID: a.ID})
+	return nil
+}

@@ -1,0 +1,100 @@
+package book
+
+import (
+	"fmt"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/fsm/payment"
+	"coffer/fsm/screening"
+	"coffer/store"
+)
+
+// ErrHoldOfPayout refuses to end or change the hold of a payout. Its detail "payoutId" names that.
+var ErrHoldOfPayout = fsm.Reject(fsm.Conflict, "hold_of_payout")
+
+// concluded moves the money of a payout that has ended. A refusal leaves no trace, because an import goes on after it.
+func concluded(ctx *fsm.Context, p *payment.Payment) error {
+	if !p.OfLedger() {
+		return nil
+	}
+	hold, _ := ledger.HoldOf(ctx, p.Out.Hold)
+	switch p.Status {
+	case payment.Settled:
+		return settlePayout(ctx, p, hold.Credit)
+	case payment.Returned:
+		return returnPayout(ctx, p, hold.Credit)
+	default:
+		released, err := ledger.Release(ctx, hold.ID)
+		if err == nil {
+			recordHold(ctx, HoldReleased, released, 0)
+		}
+		return err
+	}
+}
+
+// settlePayout captures the hold. The bank has paid, so this alone passes a stop, and the cases of the account's parties note it.
+func settlePayout(ctx *fsm.Context, p *payment.Payment, bound store.ID) error {
+	ledger.SetStopped(ctx, p.Wallet, false)
+	ledger.SetStopped(ctx, bound, false)
+	posting := ledger.Posting{Debit: p.Wallet, Credit: bound, Amount: p.Amount}
+	done, err := postFact(ctx, lineOrToday(ctx, p, p.External), posting, ledger.Text(holdMember, string(p.Out.Hold)), p.Member())
+	followParties(ctx, []store.ID{p.Wallet, bound})
+	if err != nil {
+		return err
+	}
+	hold, err := takeHold(ctx, p)
+	if err != nil {
+		return err
+	}
+	p.Transaction = done.ID
+	recordHold(ctx, HoldCaptured, hold, ledger.HeightOf(done.ID))
+	for _, party := range append(PartiesOf(ctx, p.Wallet), PartiesOf(ctx, bound)...) {
+		screening.Note(ctx, p.Tenant, party, ledger.HeightOf(done.ID))
+	}
+	return nil
+}
+
+func returnPayout(ctx *fsm.Context, p *payment.Payment, bound store.ID) error {
+	done, err := postFact(ctx, lineOrToday(ctx, p, p.Out.ReturnedBy), ledger.Posting{Debit: bound, Credit: p.Wallet, Amount: p.Amount}, p.Member())
+	if ledger.ErrClosed.Is(err) {
+		return payment.ErrWalletClosed
+	}
+	p.Out.ReturnTransaction = done.ID
+	return err
+}
+
+// lineOrToday returns the line under an id of a payout. It has no date if a file of outcomes has brought that id.
+func lineOrToday(r store.Reader, p *payment.Payment, external string) *payment.Line {
+	l, _ := payment.LineOf(r, p.Tenant, external)
+	l.Tenant = p.Tenant
+	return &l
+}
+
+func takeHold(ctx *fsm.Context, p *payment.Payment) (ledger.Hold, error) {
+	hold, _ := ledger.HoldOf(ctx, p.Out.Hold)
+	return ledger.Take(ctx, hold, hold.Amount, true)
+}
+
+// standsForBank reports whether an entry has a line, or is that of a payout whose line is still to come.
+func standsForBank(r store.Reader, f *ledger.Fact) bool {
+	_, hasLine := LineOfEntry(r, f.Entry.Index+1)
+	return hasLine || payment.NamedIn(f) != ""
+}
+
+func holdsFollowPayouts(v *store.View) error {
+	wanted := map[payment.Status]ledger.HoldStatus{
+		payment.Requested: ledger.Held, payment.Approved: ledger.Held, payment.Submitted: ledger.Held,
+		payment.Settled: ledger.Captured, payment.Returned: ledger.Captured, payment.Failed: ledger.Released,
+	}
+	for _, name := range payment.BoundLedgers(v) {
+		for _, p := range payment.All(v, name, payment.Out, nil) {
+			hold, _ := ledger.HoldOf(v, p.Out.Hold)
+			follows := hold.Status == wanted[p.Status] && hold.Amount == p.Amount && hold.Account == p.Wallet
+			if p.OfLedger() && !follows {
+				return fmt.Errorf("payout %s of %d is %s, and its hold of %d is %s", p.ID, p.Amount, p.Status, hold.Amount, hold.Status)
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,114 @@
+package payment
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"strconv"
+
+	"coffer/fsm"
+	"coffer/store"
+)
+
+// Why a line of a ledger waits, or was dismissed without a person.
+const (
+	NoMatch         = "no_match"
+	PayoutLost      = "payout_lost"       // it names a payout that a restore has lost
+	Split           = "split"             // its parts count in its place
+	ReturnedToPayer = "returned_to_payer" // it is a credit that screening has rejected, or a line of its way back
+)
+
+// AsPosted ends the wait of a line for which its ledger has a transaction. People cannot ask for it with Clear.
+const AsPosted ClearAs = "posted"
+
+// LineStatus is how far a line of a ledger has come.
+type LineStatus string
+
+// The statuses. A line that moves no money itself has none.
+const (
+	LineWaiting   LineStatus = "waiting"
+	LineBooked    LineStatus = "booked"
+	LineDismissed LineStatus = "dismissed"
+)
+
+// LineState is what has become of a line of a ledger.
+type LineState struct {
+	Status LineStatus `cbor:"1,keyasint"`
+	Reason string     `cbor:"2,keyasint,omitempty"`
+	Payout store.ID   `cbor:"3,keyasint,omitempty"`
+	// Transaction is empty for a booked line only if the return of its payout came before the debit. Those two cancel each other.
+	Transaction string `cbor:"4,keyasint,omitempty"`
+}
+
+const (
+	linePrefix = "lin_"
+	lineDigits = 12 // of the number in an id
+)
+
+// ID names a line of a ledger. A restore may give its number to another line, which the hash at the end tells apart.
+func (l *Line) ID() store.ID {
+	sum := sha256.Sum256(fmt.Appendln(nil, l.Tenant, l.External, l.Amount, l.Currency))
+	return store.ID(fmt.Sprintf("%s%0*x%x", linePrefix, lineDigits, l.Number, sum[:10]))
+}
+
+// LineByID returns the line of a ledger that has an ID.
+func LineByID(r store.Reader, tenant string, id store.ID) (Line, bool) {
+	if len(id) < len(linePrefix)+lineDigits {
+		return Line{}, false
+	}
+	number, err := strconv.ParseUint(string(id[len(linePrefix):][:lineDigits]), 16, 64)
+	l, found := LineAt(r, tenant, number)
+	if err != nil || !found || l.ID() != id {
+		return Line{}, false
+	}
+	return l, true
+}
+
+// newUnmatchedID is the id under which money waits. A ledger's line has the same one for its program and for
+// operators, unless it waits a second time.
+func newUnmatchedID(ctx *fsm.Context, tenant, external, reason string) store.ID {
+	if IsBound(ctx, tenant) && reason != ReturnFailed {
+		if l, stated := LineOf(ctx, tenant, external); stated {
+			return l.ID()
+		}
+	}
+	return ctx.NewID("unm")
+}
+
+// State works out what has become of a line of a ledger.
+func (l *Line) State(r store.Reader) LineState {
+	id := externalOf(l.Tenant, Bank, l.External)
+	u, stated := unmatched.Get(r, id)
+	switch {
+	case stated && u.Waits():
+		return LineState{Status: LineWaiting, Reason: u.Reason, Payout: u.Payment}
+	case u.Cleared == AsPosted:
+		return LineState{Status: LineBooked, Payout: u.Payment, Transaction: u.Transaction}
+	case u.Cleared == AsReturn:
+		return LineState{Status: LineDismissed, Reason: ReturnedToPayer, Payout: u.Payment}
+	}
+	p, debit, used := booked(r, id)
+	isPayouts := used && p.Currency == l.Currency && p.Amount == max(l.Amount, -l.Amount)
+	switch {
+	case isPayouts && p.ReturnsLine():
+		return LineState{Status: LineDismissed, Reason: ReturnedToPayer, Payout: p.ID}
+	case isPayouts && debit:
+		return LineState{Status: LineBooked, Payout: p.ID, Transaction: p.Transaction}
+	case isPayouts:
+		return LineState{Status: LineBooked, Payout: p.ID, Transaction: p.Out.ReturnTransaction}
+	case stated:
+		return LineState{Status: LineDismissed, Reason: u.Reason, Payout: u.Payment}
+	}
+	return LineState{}
+}
+
+// LineTouched is fired for a line of a ledger whose State may have changed.
+var LineTouched = fsm.NewHook[*Line]("payment.line_touched")
+
+func touchLine(ctx *fsm.Context, tenant, external string) {
+	if !IsBound(ctx, tenant) {
+		return
+	}
+	if l, stated := LineOf(ctx, tenant, external); stated {
+		_ = LineTouched.Fire(ctx, &l) // Its listener only records.
+	}
+}

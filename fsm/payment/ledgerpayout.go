@@ -1,0 +1,139 @@
+package payment
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"iter"
+	"slices"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/store"
+)
+
+// Cancelled is why a payout of a ledger has failed that its program or an operator has taken back.
+const Cancelled = "cancelled"
+
+// OfLedger reports whether a ledger's program has ordered the payout. Its Wallet is a named account, and it has no Owner.
+func (p *Payment) OfLedger() bool { return p.Out.Hold != "" }
+
+// Advanced is fired when a payout of a ledger is new or has another status.
+var Advanced = fsm.NewHook[Advance]("payment.advanced")
+
+// Advance is a payout as it has just been stored.
+type Advance struct {
+	Payout *Payment
+	IsNew  bool
+}
+
+// PayoutID is the id of the payout that has a reference. One that a restore has lost gets the same id again, and
+// so is known from the file that has sent it.
+func (b *Binding) PayoutID(reference string) store.ID {
+	sum := sha256.Sum256([]byte("payout " + b.Account.Number + " " + reference))
+	return store.ID("po_" + hex.EncodeToString(sum[:16]))
+}
+
+// LedgerPayout returns the payout of any ledger that has an id.
+func LedgerPayout(r store.Reader, id store.ID) (Payment, bool) {
+	p, _ := payments.Get(r, id)
+	if !p.OfLedger() {
+		return Payment{}, false
+	}
+	return p, true
+}
+
+// PayoutsIn visits the payouts of a tenant in one state, or in all for "". Ascending is the oldest first.
+func PayoutsIn(order store.Order, r store.Reader, tenant string, s Status, after store.Cursor) iter.Seq2[store.Cursor, Payment] {
+	out := store.Text(tenant + " " + string(Out))
+	if s == "" {
+		return byCreated.ScanIn(!order, r, out, after)
+	}
+	return byStatus.ScanIn(!order, r, store.PairOf(out, store.Text(s)), after)
+}
+
+// Enter stores a new payout of a ledger, which is Requested or Approved, and whose money the caller has put on hold.
+// If the bank has had it before a restore, it is Submitted at once, and ends by the lines that have waited for it.
+func Enter(ctx *fsm.Context, p Payment) (Payment, error) {
+	p.Direction = Out
+	p.Rail = Bank
+	p.Method = ToAccount
+	p.CreatedAt = ctx.Now
+	lost, sent := lostPayouts.Get(ctx, p.ID)
+	if sent {
+		p.Status = Submitted
+		p.Out.Batch = lost.Batch
+	}
+	if p.Status != Requested {
+		p.ApprovedAt = ctx.Now
+	}
+	p.save(ctx)
+	for _, r := range lost.Lines {
+		l, _ := LineOf(ctx, p.Tenant, r.External)
+		u, _ := FindUnmatched(ctx, p.Tenant, Bank, r.External)
+		if u.Held(ctx, AsCredit) {
+			continue
+		}
+		if _, err := l.book(ctx, &r); err != nil {
+			return Payment{}, err
+		}
+		touchLine(ctx, l.Tenant, l.External)
+	}
+	p, _ = payments.Get(ctx, p.ID)
+	return p, nil
+}
+
+// IsLost reports whether the bank has had a payout with these digits that a restore has lost.
+func IsLost(r store.Reader, digits string) bool { return lostPayouts.Has(r, store.ID("po_"+digits)) }
+
+// mostLostLines is how many lines are kept for a lost payout. It has a debit and perhaps a return.
+const mostLostLines = 4
+
+// matchLost is the verdict on a ledger's line that names no known payout. A line of a lost one is kept for Enter.
+func matchLost(ctx *fsm.Context, r *Receipt) Credit {
+	lost, found := lostPayouts.Get(ctx, store.ID("po_"+r.Payout))
+	if !found {
+		return Credit{Reason: NoMatch}
+	}
+	isKept := slices.ContainsFunc(lost.Lines, func(kept Receipt) bool { return kept.External == r.External })
+	if !isKept && len(lost.Lines) < mostLostLines {
+		lost.Lines = append(slices.Clip(lost.Lines), *r)
+		lostPayouts.Put(ctx, lost)
+	}
+	return Credit{Reason: PayoutLost}
+}
+
+// accountWaits reports whether the account of a ledger's payout is frozen or stopped.
+func (p *Payment) accountWaits(r store.Reader) bool {
+	a, _ := ledger.Get(r, p.Wallet)
+	return a.Flags&(ledger.Frozen|ledger.Stopped) != 0
+}
+
+// Approve lets a Requested payout of a ledger go into the next batch. The caller has checked who may.
+func (p *Payment) Approve(ctx *fsm.Context) {
+	p.Status = Approved
+	p.ApprovedAt = ctx.Now
+	p.save(ctx)
+}
+
+// Cancel frees the money of a ledger's payout that is Undispatched.
+func (p *Payment) Cancel(ctx *fsm.Context) error { return p.release(ctx, Cancelled, "") }
+
+// EndBy settles or returns a ledger's payout by a waiting line whose money the caller has posted.
+func (p *Payment) EndBy(ctx *fsm.Context, u *Unmatched, transaction string) {
+	if p.taken(ctx, u.External) {
+		u = &Unmatched{Debit: u.Debit} // A file of outcomes has used the line's id.
+	}
+	if u.Debit {
+		p.Status = Settled
+		p.External = u.External
+		p.Transaction = transaction
+		p.EndedAt = ctx.Now
+	} else {
+		p.Status = Returned
+		p.Reason = ReturnedByBank
+		p.Out.ReturnedBy = u.External
+		p.Out.ReturnTransaction = transaction
+		p.Out.ReturnedAt = ctx.Now
+	}
+	p.save(ctx)
+}
