@@ -67,12 +67,20 @@ func SummedCurrency(ledgerName, code string, decimals int) string {
 }
 
 // Positions says what is owed to customers at the end of a day, or today for zero, by currency. It reads every account.
-func (g Group) Positions(day ledger.Day) (all []Position, err error) {
+func (g Group) Positions(day ledger.Day) ([]Position, error) {
+	return g.PositionsOf(day, func(string) bool { return true })
+}
+
+// PositionsOf is Positions for the accounts whose names count.
+func (g Group) PositionsOf(day ledger.Day, counts func(name string) bool) (all []Position, err error) {
 	for _, b := range g {
 		name := b.ledgers[0].Name
 		for row, err := range b.Rows(Scope{Ledger: name, To: day}, "") {
 			if err != nil {
 				return nil, err
+			}
+			if !counts(row.Name) {
+				continue
 			}
 			if b.summed {
 				row.Currency = SummedCurrency(name, row.Currency, row.Decimals)

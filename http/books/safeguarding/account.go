@@ -24,6 +24,8 @@ type account struct {
 	// linesSince is, for each API of an upgraded ledger, from when its imports have stored lines.
 	linesSince map[string]store.Time
 	imported   bool // a file of the bank has been recorded for one of its APIs
+	// ledger is set if its one tenant is a ledger of the ledger API.
+	ledger *boundLedger
 }
 
 type closing struct {
@@ -42,11 +44,11 @@ func numberedOf(s *payment.Statement) numbered {
 	return numbered{closing{s.Currency, dayOf(s.Closing.Day)}, s.Format, s.Sequence, s.Opening}
 }
 
-func accountsOf(r store.Reader) (all []*account) {
-	for _, api := range payment.BankTenants(r) {
+func accountsOf(r store.Reader, tenants []string) (all []*account) {
+	for _, api := range tenants {
 		bank, _ := payment.BankOf(r, api) // BankTenants lists those that have one.
 		at := slices.IndexFunc(all, func(a *account) bool { return a.number == bank.Number })
-		if at < 0 {
+		if at < 0 || payment.IsBound(r, api) {
 			at, all = len(all), append(all, &account{
 				number: bank.Number, stated: map[closing]payment.Statement{}, lowest: map[numbered]ledger.Amount{}, linesSince: map[string]store.Time{},
 			})
@@ -58,6 +60,7 @@ func accountsOf(r store.Reader) (all []*account) {
 
 func (a *account) add(r store.Reader, api string) {
 	a.apis = append(a.apis, api)
+	a.ledger = ledgerOf(r, api)
 	a.imported = a.imported || payment.IntakeOf(r, api).Steps > 0
 	if fsm.BeganAt(r) < 2 {
 		a.linesSince[api] = cmp.Or(payment.IntakeOf(r, api).Since, never)

@@ -87,14 +87,21 @@ func (c *Comparison) survey(a *account, day ledger.Day) (*survey, error) {
 			s.of(at.currency)
 		}
 	}
-	if err := cmp.Or(a.books.Assets(day, s.addAsset), s.readLines()); err != nil {
-		return nil, err
-	}
-	if err := cmp.Or(s.readPayments(), s.readReleases()); err != nil {
+	if err := s.read(); err != nil {
 		return nil, err
 	}
 	s.settleOtherwise()
 	return s, s.explain()
+}
+
+func (s *survey) read() error {
+	if s.account.ledger != nil {
+		return s.readLedger()
+	}
+	if err := cmp.Or(s.account.books.Assets(s.day, s.addAsset), s.readLines()); err != nil {
+		return err
+	}
+	return cmp.Or(s.readPayments(), s.readReleases())
 }
 
 func (s *survey) of(currency string) *figures {
@@ -151,6 +158,9 @@ func (s *survey) item(currency string) Item {
 	owed := s.sum(f.owed, -f.elsewhere)
 	i := Item{API: s.account.name(), Account: s.account.number, Currency: currency, Owed: max(owed, 0), InTransit: f.sums[InTransit]}
 	i.Own = s.sum(f.own, f.ownAtStripe, min(owed, 0))
+	if s.account.ledger != nil {
+		i.Books = &f.assets
+	}
 	statement, stated := s.account.stated[closing{currency, s.day}]
 	rest := func() ledger.Amount {
 		return s.sum(statement.Closing.Amount, -i.Owed, -i.Own, -f.sums[Unmatched], -i.InTransit)

@@ -22,6 +22,19 @@ type strayLines struct {
 	byPayment map[store.ID][]*dismissal
 }
 
+func newStrayLines() strayLines {
+	return strayLines{
+		waiting: map[lineID]bool{}, awaited: map[sum]bool{}, named: map[store.ID]bool{},
+		bySum: map[sum][]*dismissal{}, byPayment: map[store.ID][]*dismissal{},
+	}
+}
+
+func (l *strayLines) addDismissal(d *dismissal) {
+	key := sum{d.currency, d.amount}
+	l.dismissed = append(l.dismissed, d)
+	l.bySum[key] = append(l.bySum[key], d)
+}
+
 type lineID struct{ api, external string }
 
 type sum struct {
@@ -61,10 +74,7 @@ func scan[T any](s *survey, list func(*store.View, store.Cursor) iter.Seq2[store
 
 // readLines reads what waits before what has ended, so a line that is cleared meanwhile counts as waiting.
 func (s *survey) readLines() error {
-	s.lines = strayLines{
-		waiting: map[lineID]bool{}, awaited: map[sum]bool{}, named: map[store.ID]bool{},
-		bySum: map[sum][]*dismissal{}, byPayment: map[store.ID][]*dismissal{},
-	}
+	s.lines = newStrayLines()
 	for _, waits := range [...]bool{true, false} {
 		for _, api := range s.account.apis {
 			if err := scan(s, func(v *store.View, after store.Cursor) iter.Seq2[store.Cursor, payment.Unmatched] {
@@ -110,8 +120,7 @@ func (s *survey) addLine(v *store.View, u *payment.Unmatched) {
 		s.pair(u.Currency, "", line, s.inBooks(line.amount, u.EndedAt))
 	case u.Cleared != payment.AsReturn && !bookedAs(v, u) && !s.countsElsewhere(v, &l, false):
 		d := &dismissal{booking: line, currency: u.Currency, doubtful: u.Reason == payment.Doubtful, excess: excessOf(v, u)}
-		key := sum{u.Currency, line.amount}
-		s.lines.dismissed, s.lines.bySum[key] = append(s.lines.dismissed, d), append(s.lines.bySum[key], d)
+		s.lines.addDismissal(d)
 		s.lines.byPayment[u.Payment] = append(s.lines.byPayment[u.Payment], d)
 	case u.Cleared != payment.AsReturn && bookedAs(v, u) && line.day <= s.day:
 		f := s.of(u.Currency)

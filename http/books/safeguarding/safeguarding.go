@@ -24,7 +24,7 @@ import (
 type Report struct {
 	Date  string `json:"date"`
 	Items []Item `json:"items"`
-	// NotCovered names the ledgers of the ledger API. They have no bank account, so nothing compares their money.
+	// NotCovered names the ledgers of the ledger API that have no bank account, so that nothing compares their money.
 	NotCovered []string `json:"notCovered,omitempty"`
 }
 
@@ -33,7 +33,8 @@ type Item struct {
 	API        string         `json:"api"` // several that share the account are joined by "+"
 	Account    string         `json:"account"`
 	Currency   string         `json:"currency"`
-	Bank       *ledger.Amount `json:"bank"` // nil, like Difference, unless a statement closes on the day
+	Bank       *ledger.Amount `json:"bank"`           // nil, like Difference, unless a statement closes on the day
+	Books      *ledger.Amount `json:"books,omitzero"` // of a ledger of the ledger API: the balance of its bound account
 	Owed       ledger.Amount  `json:"owed"`
 	Own        ledger.Amount  `json:"own"`
 	Unmatched  ledger.Amount  `json:"unmatched"`
@@ -66,14 +67,25 @@ type Comparison struct {
 }
 
 // Open fixes the moment of a view, which must be closed before the comparison is read. It answers books.Rejections.
-func Open(ctx context.Context, v *store.View, reader fsm.Reader) (c *Comparison, err error) {
-	c = &Comparison{accounts: accountsOf(v), moment: v.Applied().Time, calendar: ledger.CalendarOf(v), version: store.VersionOf(v)}
+func Open(ctx context.Context, v *store.View, reader fsm.Reader) (*Comparison, error) {
+	c, err := OpenFor(ctx, v, reader, payment.BankTenants(v)...)
+	if err != nil {
+		return nil, err
+	}
 	for l := range book.All(v) {
 		if l.BuiltIn() { // The created ledgers come first.
 			break
 		}
-		c.notCovered = append(c.notCovered, l.Name)
+		if !payment.IsBound(v, l.Name) {
+			c.notCovered = append(c.notCovered, l.Name)
+		}
 	}
+	return c, nil
+}
+
+// OpenFor is Open for some of payment.BankTenants, which share their bank accounts with no others.
+func OpenFor(ctx context.Context, v *store.View, reader fsm.Reader, tenants ...string) (c *Comparison, err error) {
+	c = &Comparison{accounts: accountsOf(v, tenants), moment: v.Applied().Time, calendar: ledger.CalendarOf(v), version: store.VersionOf(v)}
 	for _, a := range c.accounts {
 		if a.books, err = books.OpenGroup(ctx, v, reader, a.apis...); err != nil {
 			return nil, err
@@ -88,6 +100,9 @@ func (c *Comparison) Keep(sees func(api string) bool) {
 		c.notCovered = nil
 	}
 	c.accounts = slices.DeleteFunc(c.accounts, func(a *account) bool {
+		if a.ledger != nil {
+			return !sees(book.Platform)
+		}
 		return slices.ContainsFunc(a.apis, func(api string) bool { return !sees(api) })
 	})
 }
@@ -153,7 +168,7 @@ func known(amounts map[string]ledger.Amount, currency string) *ledger.Amount {
 
 // listed leaves out a currency in which nothing is held, and tokens, which lie on a chain.
 func (i *Item) listed() bool {
-	return i.Bank != nil || i.IsShort() || money.Of(i.Currency).Numeric != "" && (i.Owed != 0 || i.Own != 0 || len(i.Between) > 0)
+	return i.Bank != nil || i.Books != nil || i.IsShort() || money.Of(i.Currency).Numeric != "" && (i.Owed != 0 || i.Own != 0 || len(i.Between) > 0)
 }
 
 // Alarms names each bank account and currency in which the bank holds less than is owed now, or whose latest

@@ -39,6 +39,9 @@ func (all surveys) withPositions(day ledger.Day) (*survey, error) {
 	if err != nil {
 		return nil, err
 	}
+	if all.account.ledger != nil {
+		return s, s.splitLedgerBooks()
+	}
 	positions, err := all.account.books.Positions(day)
 	for _, p := range positions {
 		f := s.of(p.Currency)

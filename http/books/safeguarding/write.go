@@ -91,5 +91,5 @@ func (r Report) remarks() string {
 
 // NotCoveredText is the sentence that names the ledgers in NotCovered.
 func (r Report) NotCoveredText() string {
-	return "Not covered, because a ledger of the ledger API has no bank account: " + strings.Join(r.NotCovered, ", ") + "."
+	return "Not covered, because the ledger has no bank account: " + strings.Join(r.NotCovered, ", ") + "."
 }
