@@ -1,0 +1,124 @@
+package bench
+
+import (
+	"context"
+	"errors"
+	"io"
+	"net/http"
+	"regexp"
+	"slices"
+	"strconv"
+	"sync"
+	"time"
+)
+
+// burstLength is long enough for dozens of log entries.
+const burstLength = 150 * time.Millisecond
+
+// contestant is a running build with clients that stay connected to its leader.
+type contestant struct {
+	*bank
+	weight  int
+	clients []*client
+	streams []stream
+	spent   cost // until the last sample
+}
+
+// cost is what all nodes of a build have used.
+type cost struct {
+	processor   time.Duration
+	allocations float64
+}
+
+// sample is what one build has done in the bursts of one block.
+type sample struct {
+	cost
+	payments  float64
+	loaded    time.Duration
+	latencies []time.Duration
+}
+
+func newContestant(ctx context.Context, b *bank, l workload) (*contestant, error) {
+	if err := b.found(ctx, l.nodes); err != nil {
+		return nil, err
+	}
+	p, errLoad := l.prepare(ctx, b)
+	leader, errLeader := b.leader(ctx)
+	if err := errors.Join(errLoad, errLeader); err != nil {
+		return nil, err
+	}
+	c := &contestant{bank: b, weight: p.weight}
+	for range p.clients {
+		connected, err := dial(ctx, leader.address)
+		if err != nil {
+			return nil, err
+		}
+		c.clients = append(c.clients, connected)
+		c.streams = append(c.streams, p.stream())
+	}
+	return c, nil
+}
+
+// burst adds one burst to a sample. It ends when the last answer has come.
+func (c *contestant) burst(s *sample) error {
+	began := time.Now()
+	length := min(burstLength, c.Duration)
+	failures := make([]error, len(c.clients))
+	latencies := make([][]time.Duration, len(c.clients))
+	var running sync.WaitGroup
+	for i, connected := range c.clients {
+		running.Go(func() {
+			failures[i] = connected.SetDeadline(began.Add(answerLimit))
+			for sent := began; failures[i] == nil && sent.Sub(began) < length; sent = time.Now() {
+				failures[i] = connected.expect(c.streams[i]())
+				latencies[i] = append(latencies[i], time.Since(sent))
+			}
+		})
+	}
+	running.Wait()
+	s.loaded += time.Since(began)
+	s.latencies = append(s.latencies, slices.Concat(latencies...)...)
+	s.payments = float64(len(s.latencies) * c.weight)
+	return errors.Join(failures...)
+}
+
+// account gives a sample all that was used since the one before. So a flush counts even if it ran during the other build's burst.
+func (c *contestant) account(ctx context.Context, s *sample) error {
+	var now cost
+	for _, n := range c.nodes {
+		used, errTime := processorTime(n.pid())
+		allocated, errCount := n.allocations(ctx)
+		if err := errors.Join(errTime, errCount); err != nil {
+			return err
+		}
+		now.processor += used
+		now.allocations += allocated
+	}
+	s.cost = cost{processor: now.processor - c.spent.processor, allocations: now.allocations - c.spent.allocations}
+	c.spent = now
+	slices.Sort(s.latencies)
+	return nil
+}
+
+var allocationsMetric = regexp.MustCompile(`(?m)^go_memstats_mallocs_total (\S+)$`)
+
+// allocations is how many objects a node has put on its heap so far.
+func (n *node) allocations(ctx context.Context) (float64, error) {
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+n.address+"/metrics", nil)
+	if err != nil {
+		return 0, err
+	}
+	answer, err := http.DefaultClient.Do(request)
+	if err != nil {
+		return 0, err
+	}
+	metrics, err := io.ReadAll(answer.Body)
+	if err := errors.Join(err, answer.Body.Close()); err != nil {
+		return 0, err
+	}
+	found := allocationsMetric.FindSubmatch(metrics)
+	if found == nil {
+		return 0, errors.New("the metrics do not count allocations")
+	}
+	return strconv.ParseFloat(string(found[1]), 64)
+}
