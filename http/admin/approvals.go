@@ -44,7 +44,9 @@ func (a *area) approvalRoutes() []api.Route {
 			Summary: "Let an act of another operator happen", Auth: auth, Rejections: decisions,
 			Acts: changeRejections.And(seal.ErrNeeded, seal.ErrSaltUsed, errSaltMissing, payment.ErrNoRestore).
 				And(settings.UpdateSettings.Rejects...).And(identity.GrantRole.Rejects...).And(fsm.DisarmAlarm.Rejects...).
-				And(screening.Switch.Rejects...).And(screening.Decide.Rejects...),
+				And(screening.Switch.Rejects...).And(screening.Decide.Rejects...).
+				And(book.Bind.Rejects...).And(book.ApprovePayout.Rejects...),
+			Words: decisionCodes,
 		}),
 		api.Post("/approvals/reject", a.reject, api.Spec{Summary: "End the wish of another operator", Auth: auth, Rejections: decisions}),
 		api.Post("/approvals/alone", a.alone, api.Spec{
@@ -120,6 +122,10 @@ func (a *area) describeAct(v *store.View, people *personal.Reader, act approval.
 		return describeResume(approval.InputOf(act, payment.ResumeExports)), nil
 	case book.BeginImport.Name:
 		return describeImport(approval.InputOf(act, book.BeginImport)), nil
+	case book.Bind.Name:
+		return describeBinding(approval.InputOf(act, book.Bind)), nil
+	case book.ApprovePayout.Name:
+		return describeApproval(v, people, approval.InputOf(act, book.ApprovePayout)), nil
 	case book.AllowKey.Name:
 		return describeKey(approval.InputOf(act, book.AllowKey)), nil
 	case archive.Permit.Name:

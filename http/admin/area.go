@@ -14,6 +14,7 @@ import (
 	"coffer/fsm/audit/checkpoint"
 	"coffer/fsm/identity"
 	"coffer/fsm/modules"
+	"coffer/fsm/payment"
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/books"
@@ -213,7 +214,9 @@ func (a *area) update(c *api.Call, in Update) (Updated, error) {
 		}
 		command.Changes = append(command.Changes, change)
 	}
-	if err := c.Read(func(v *store.View) error { return modules.CheckRates(v, command.Changes) }); err != nil {
+	if err := c.Read(func(v *store.View) error {
+		return cmp.Or(modules.CheckRates(v, command.Changes), payment.CheckSettings(v, command.Changes))
+	}); err != nil {
 		return Updated{}, err
 	}
 	done, err := settings.UpdateSettings.Submit(c, a.Proposer, command)

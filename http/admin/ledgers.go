@@ -124,7 +124,7 @@ type ledgerName struct {
 
 // NewLedgerKey asks for a key.
 type NewLedgerKey struct {
-	Scopes []string `json:"scopes" validate:"required,min=1,max=16,dive,oneof=read write close screening"`
+	Scopes []string `json:"scopes" validate:"required,min=1,max=16,dive,oneof=read write close screening bank payout"`
 	Rate   int64    `json:"rate,omitempty" validate:"min=0,max=100000000"`
 }
 

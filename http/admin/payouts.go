@@ -25,9 +25,10 @@ var (
 var payoutCodes = api.Codes{
 	errFormat.Code:                  {Message: "No file was made; CSV would do:"},
 	errPartner.Code:                 {Status: http.StatusUnprocessableEntity, Message: "A partner has no bank account of its own: say --tenant"},
-	errNoBank.Code:                  {Status: http.StatusUnprocessableEntity, Message: "The ledger API's ledgers and MyPayVerse cannot have a bank account, so they have no bank files, and safeguarding does not cover them."},
+	errNoBank.Code:                  {Status: http.StatusUnprocessableEntity, Message: "A ledger has no bank files before coffer payment bind, and MyPayVerse cannot have a bank account."},
 	payment.ErrNoUnmatched.Code:     {Message: "No such line of a statement waits: see coffer payment waiting. Unclaimed money is paid out, not dismissed."},
 	payment.ErrLineScreened.Code:    {Message: "The line waits for screening. Only the decision on its case lets it go on."},
+	payment.ErrUnbindable.Code:      {Message: "Nothing has changed:"},
 	errNoBatch.Code:                 {Message: "There is no such batch."},
 	errFile.Code:                    {Status: http.StatusUnprocessableEntity, Message: "Nothing was taken from the file:"},
 	payment.ErrNothingApproved.Code: {Message: "No approved payout waits for the bank. Those of partners need --tenant qash or vaultspay, and those of suspended users or stopped accounts are held back, as are those that wait for screening."},
@@ -42,7 +43,8 @@ var payoutCodes = api.Codes{
 
 func (a *area) payoutRoutes() []api.Route {
 	auth := api.Require(operator)
-	return []api.Route{
+	return append(a.ledgerPayoutRoutes(),
+		a.bindRoute(),
 		api.Post("/payments/import", a.importFile, api.Spec{
 			Summary: "Take what the bank says, of payouts or of money that has come", Auth: auth, BodyLimit: api.MaxBodyLimit,
 			Rejections: bankimport.Rejections.And(errNoTenant, errPartner, errNoBank),
@@ -57,7 +59,7 @@ func (a *area) payoutRoutes() []api.Route {
 		api.Post("/payments/dismiss", a.dismissLine, api.Spec{
 			Summary: "Say what was done about a line that waits; no balance changes", Auth: auth, Rejections: fsm.Rejections{payment.ErrNoUnmatched},
 		}),
-	}
+	)
 }
 
 // tenantOf is whose payouts an operator means.
@@ -79,6 +81,9 @@ func (t *tenantOf) check(c *api.Call) error {
 func (t *tenantOf) checkHolder(v *store.View) error {
 	if !identity.HasTenant(v, t.Tenant) {
 		return errNoTenant
+	}
+	if payment.IsBound(v, t.Tenant) {
+		return nil
 	}
 	if identity.Within(v, t.Tenant, book.Platform) {
 		return errNoBank

@@ -60,6 +60,7 @@ func (a *area) waitingLines(c *api.Call, in waitingRequest) (out WaitingLines, e
 				return nil
 			}
 		}
+		out.Lines = append(out.Lines, requestedPayouts(v, people, in.Tenant)...)
 		some, _ := store.Collect(wallet.AllUnclaimed(v, in.Tenant, nil), linesPerPage) // the last page ends with them
 		for _, u := range some {
 			money := Waiting{Amount: wallet.Balance(v, u.Wallet), Currency: u.Currency, Reason: "unclaimed"}

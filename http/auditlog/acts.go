@@ -82,6 +82,8 @@ var moneyActs = map[string]string{
 	"payment.book_by_hand=credit_limit":    "set the credit limit of {party:Partner} to {sum:Amount}",
 	"payment.book_by_hand=payout_returned": "mark payout {Payout} as returned",
 	"payment.book_by_hand=payout_settled":  "mark payout {Payout} as paid",
+	"book.approve_payout":                  "approve {ledgerPayout:ID}",
+	"book.reject_payout":                   "reject {ledgerPayout:ID}",
 	"payment.clear_line":                   "clear {line:ID}",
 	"payment.clear_line=charge":            "book {line:ID} as a charge of the bank",
 	"payment.clear_line=credit":            "credit {lineSum:ID} to {party:To} (bank line {lineName:ID})",
@@ -189,6 +191,7 @@ var accessActs = map[string]string{
 var bookActs = map[string]string{
 	"archive.permit":               "permit the archiving of closed periods",
 	"book.begin_import":            "start an import of {transactions:Transactions} into the ledger {ledger:Ledger}",
+	"book.bind":                    "give the ledger {ledger:Ledger} the bank account {Bank.Number}",
 	"book.close_period":            "close the books of {ledger:Ledger} through {Through}",
 	"book.create":                  "create the ledger {ledger:Name} and {ledgerKey:Name}{scopes:Key.Scopes}",
 	"book.define_currency_in":      "define the currency {Code} in the ledger {ledger:Ledger}",

@@ -25,9 +25,10 @@ var writers = map[string]func(s *sentence, path string){
 	"entries": writeEntries,
 	"lines":   writeImported,
 
-	"ledgerKey":  writeLedgerKey,
-	"partnerKey": writePartnerKey,
-	"scopes":     writeScopes,
+	"ledgerKey":    writeLedgerKey,
+	"ledgerPayout": writeLedgerPayout,
+	"partnerKey":   writePartnerKey,
+	"scopes":       writeScopes,
 
 	"user":     func(s *sentence, path string) { s.user(s.id(path)) },
 	"party":    writeParty,
@@ -146,6 +147,14 @@ func writePayment(noun string) func(*sentence, string) {
 			}
 		}
 		s.object("payment", string(id), noun+" "+string(id))
+	}
+}
+
+func writeLedgerPayout(s *sentence, path string) {
+	s.plain("payout " + string(s.id(path)))
+	if p, found := payment.LedgerPayout(s.View, s.id(path)); found {
+		s.plain(" of " + sum(p.Amount, p.Currency) + " in the ledger ")
+		s.object("ledger", p.Tenant, p.Tenant)
 	}
 }
 

@@ -32,6 +32,8 @@ var codes = api.Codes{
 	"party_not_found":              {Message: "The ledger has no such party."},
 	"screening_not_found":          {Message: "The ledger has no such screening."},
 	"case_not_found":               {Message: "The ledger has no such case."},
+	"line_not_found":               {Message: "The ledger has no such line."},
+	"payout_not_found":             {Message: "The ledger has no such payout."},
 	"not_found_or_already_revoked": {Code: "webhook_not_found", Message: "The ledger has no such webhook."},
 
 	"account_exists":         {Message: "An account has this name and other facts."},
@@ -58,6 +60,14 @@ var codes = api.Codes{
 	"format_unsuitable":      {Status: unprocessable, Message: "The format cannot hold this statement."},
 	"unknown_currency":       {Status: unprocessable, Message: "The currency is not one of ISO 4217, and the ledger has not defined it."},
 	"date_in_future":         {Status: unprocessable, Message: "The date is after today in the ledger's time zone, or a day to close is not over."},
+
+	"no_bank_account":          {Message: "The ledger has no bank account. An operator gives it one with coffer payment bind."},
+	"line_ended":               {Message: "The line is booked or dismissed already."},
+	"line_mismatch":            {Status: unprocessable, Message: "The transaction does not move the bound account by the line's amount."},
+	"line_waits_for_screening": {Message: "The line waits for screening."},
+	"transaction_has_line":     {Message: "The transaction stands for a booking of the bank. Correct it by a transfer between other accounts."},
+	"hold_of_payout":           {Message: "The hold is that of a payout, and ends with it."},
+	"invalid_state_transition": {Message: "The payout has ended, or the bank may have it."},
 }
 
 const readOnly = "Another API keeps this ledger, so it can only be read here."

@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/outbox"
 	"coffer/http/api"
+	"coffer/http/personal"
 	"coffer/store"
 )
 
@@ -25,14 +26,15 @@ func (a *area) eventRoutes() []api.Route {
 
 type eventView struct {
 	ID        store.ID `json:"id"`
-	Type      string   `json:"type" validate:"oneof=transaction.created account.created account.updated hold.created hold.captured hold.released hold.expired hold.adjusted transaction.updated party.updated screening.updated"`
+	Type      string   `json:"type" validate:"oneof=transaction.created account.created account.updated hold.created hold.captured hold.released hold.expired hold.adjusted transaction.updated party.updated screening.updated line.created line.updated payout.created payout.updated"`
 	CreatedAt api.Time `json:"createdAt"`
-	Data      any      `json:"data" holds:"object" doc:"The transaction, hold or account, or the status of a party or a screening, as the event has left it"`
+	Data      any      `json:"data" holds:"object" doc:"The transaction, hold, account, line or payout, or the status of a party or a screening, as the event has left it"`
 }
 
 const eventPrefix = "evt_"
 
-func showEvent(v *store.View, e *book.Event, open func(string) texts) eventView {
+func showEvent(v *store.View, e *book.Event, people *personal.Reader) eventView {
+	open := textsOf(people)
 	view := eventView{ID: store.ID(fmt.Sprintf("%s%016x", eventPrefix, int64(e.At))), Type: book.EventNames[e.Type], CreatedAt: api.Time(e.At)}
 	switch e.Type {
 	case book.TransactionCreated, book.TransactionUpdated:
@@ -46,6 +48,10 @@ func showEvent(v *store.View, e *book.Event, open func(string) texts) eventView 
 		view.Data = showStatus(p.Name, *e.Screened)
 	case book.ScreeningUpdated:
 		view.Data = showStatus(string(e.Subject), *e.Screened)
+	case book.LineCreated, book.LineUpdated:
+		view.Data = showBankLine(v, e.Line, people)
+	case book.PayoutCreated, book.PayoutUpdated:
+		view.Data = showPayout(e.Payout(v), people.Text)
 	default:
 		h := book.DescribeHold(v, e.Hold(v))
 		if e.Height != 0 {
@@ -94,8 +100,9 @@ func (a *area) events(c *api.Call, in eventsRequest) (out eventList, err error) 
 		rows := func(yield func(store.Time, book.Event) bool) {
 			visible(v, l, in.at)(func(e book.Event) bool { return yield(e.At, e) })
 		}
-		cursor, open := func(at store.Time) api.Cursor { return binary.BigEndian.AppendUint64(nil, uint64(at)) }, a.textsIn(v)
-		out.Items, out.Next = page(c, in.paging, rows, cursor, func(e book.Event) (eventView, bool) { return showEvent(v, &e, open), true })
+		cursor := func(at store.Time) api.Cursor { return binary.BigEndian.AppendUint64(nil, uint64(at)) }
+		people := a.Personal.In(v)
+		out.Items, out.Next = page(c, in.paging, rows, cursor, func(e book.Event) (eventView, bool) { return showEvent(v, &e, people), true })
 		return nil
 	})
 	return out, err
@@ -108,6 +115,6 @@ func (a *area) tell(v *store.View, published outbox.Event) []api.Message {
 	if !ok {
 		return nil
 	}
-	view := showEvent(v, &e, a.textsIn(v))
+	view := showEvent(v, &e, a.Personal.In(v))
 	return []api.Message{{ID: view.ID, Type: view.Type, Data: view}}
 }

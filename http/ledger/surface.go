@@ -13,6 +13,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/outbox"
+	"coffer/fsm/payment"
 	"coffer/fsm/screening"
 	"coffer/fsm/settings"
 	"coffer/http/api"
@@ -49,6 +50,7 @@ func New(s api.Services) api.Surface {
 		part("events", a.eventRoutes(), a.webhookRoutes()),
 		part("books", a.reportRoutes(), a.financialRoutes(), a.periodRoutes()),
 		part("screening", a.partyRoutes(), a.screeningRoutes(), a.caseRoutes()),
+		part("bank", a.bankRoutes(), a.lineRoutes(), a.payoutRoutes()),
 		part("documents"),
 	}
 	parts[3].Tellers = map[string]api.Teller{book.Published: a.tell}
@@ -73,6 +75,7 @@ var tags = []openapi.Tag{
 	{Name: "events", Description: "All that has happened, by cursor or by webhook"},
 	{Name: "books", Description: "Trial balance, financial statements, journal, closed periods and the proofs of their balances"},
 	{Name: "screening", Description: "Parties and payees that are checked against sanctions lists, and the cases that follow"},
+	{Name: "bank", Description: "The lines, payouts and reconciliation of a ledger that coffer payment bind has given a bank account"},
 	{Name: "documents", Description: "This document"},
 }
 
@@ -85,6 +88,8 @@ var unknownInPath = map[string]*fsm.Rejection{
 	"parties":      book.ErrNoParty.With(fsm.Text("field", "id")),
 	"screenings":   book.ErrNoScreening.With(fsm.Text("field", "id")),
 	"cases":        screening.ErrNoCase.With(fsm.Text("field", "id")),
+	"bank":         book.ErrNoLine.With(fsm.Text("field", "id")),
+	"payouts":      payment.ErrNoPayout.With(fsm.Text("field", "id")),
 	"webhooks":     outbox.ErrNoSubscription.With(fsm.Text("field", "id")),
 }
 

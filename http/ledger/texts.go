@@ -62,8 +62,9 @@ func (t texts) shown() api.JSON {
 	return object
 }
 
-func (a *area) textsIn(v *store.View) func(sealed string) texts {
-	people := a.Personal.In(v)
+func (a *area) textsIn(v *store.View) func(sealed string) texts { return textsOf(a.Personal.In(v)) }
+
+func textsOf(people *personal.Reader) func(sealed string) texts {
 	return func(sealed string) texts { return personal.Value[texts](people, sealed) }
 }
 

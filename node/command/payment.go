@@ -10,12 +10,16 @@ import (
 
 type paymentCommand struct {
 	running
-	Tenant  string                `name:"tenant" default:"aevion" placeholder:"ID" help:"API whose bank account is used: aevion (default), qash, vaultspay or virtuoz."`
+	Tenant  string                `name:"tenant" default:"aevion" placeholder:"ID" help:"Whose bank account is used: aevion (default), qash, vaultspay, virtuoz, or the name of a ledger."`
 	Export  paymentExportCommand  `cmd:"" help:"Write the approved payouts to a file for the bank. From then on they count as sent."`
 	Resume  paymentResumeCommand  `cmd:"" help:"Resume payout exports after a restore, given the files that were sent to the bank since the backup. Without arguments, list the payouts that may have been sent."`
 	Import  paymentImportCommand  `cmd:"" help:"Import the bank's payout results or an account statement. A damaged file changes nothing, and neither does importing a file twice."`
-	Waiting paymentWaitingCommand `cmd:"" help:"List the statement lines that match no payment and need a decision."`
+	Waiting paymentWaitingCommand `cmd:"" help:"List the statement lines that match no payment and need a decision, and a ledger's payouts that need approval."`
 	Dismiss paymentDismissCommand `cmd:"" help:"Close an unmatched statement line permanently, without changing any balance."`
+
+	Bind    paymentBindCommand    `cmd:"" help:"Give the ledger that --tenant names a bank account, or change its terms."`
+	Approve paymentApproveCommand `cmd:"" help:"Let a ledger's payout above the daily limit go to the bank."`
+	Reject  paymentRejectCommand  `cmd:"" help:"Cancel a ledger's payout that is in no batch yet, and free its money."`
 
 	LeftOut paymentLeftOutCommand `cmd:"" name:"left-out" help:"List the approved payouts that an export could not write, with the causes."`
 	Fail    paymentFailCommand    `cmd:"" help:"Fail a payout that an export has left out, and give its money back."`

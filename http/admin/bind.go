@@ -1,0 +1,120 @@
+package admin
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/fsm/money"
+	"coffer/fsm/payment"
+	"coffer/fsm/settings"
+	"coffer/http/api"
+	"coffer/http/books"
+	"coffer/store"
+)
+
+func (a *area) bindRoute() api.Route {
+	return api.Post("/payments/bind", a.bind, api.Spec{
+		Summary: "Give a ledger a bank account, or change its terms", Auth: api.Require(operator), Version: book.BankVersion, Rejections: book.Bind.Rejects,
+	})
+}
+
+// Bind asks for a ledger's bank account. See book.Bind.
+type Bind struct {
+	Tenant      string   `json:"tenant" validate:"required,max=100"`
+	Bank        string   `json:"bank" validate:"required,max=200" doc:"name;IBAN;BIC"`
+	Address     string   `json:"address,omitempty" validate:"max=200" doc:"street;building number;postcode;town;country"`
+	Accounts    []string `json:"accounts" validate:"required,min=1,max=50,dive,max=200"`
+	Safeguard   []string `json:"safeguard,omitempty" validate:"max=50,dive,min=1,max=200"`
+	DailyLimits []string `json:"dailyLimits,omitempty" validate:"max=50,dive,max=40" doc:"Such as EUR:500000, in minor units"`
+}
+
+// Bound is how a ledger stands to its bank account.
+type Bound struct {
+	Number    string         `json:"number"`
+	Accounts  []BoundAccount `json:"accounts"`
+	Safeguard []string       `json:"safeguard" doc:"Empty for all liabilities"`
+}
+
+// BoundAccount is the account of one currency.
+type BoundAccount struct {
+	Name       string        `json:"name"`
+	Currency   string        `json:"currency"`
+	DailyLimit ledger.Amount `json:"dailyLimit"`
+}
+
+func (in *Bind) command() (c book.Binding, err error) {
+	c = book.Binding{Ledger: in.Tenant, Accounts: in.Accounts, Safeguard: in.Safeguard}
+	c.Bank, err = settings.ParseAccount(in.Bank)
+	if err != nil {
+		return c, api.Invalid("bank", err.Error())
+	}
+	c.Bank.Address, err = settings.ParseAddress(in.Address)
+	if err != nil {
+		return c, api.Invalid("address", err.Error())
+	}
+	if slices.ContainsFunc(in.Safeguard, func(prefix string) bool { return !book.IsName(strings.TrimSuffix(prefix, ":")) }) {
+		return c, api.Invalid("safeguard", "must be the beginning of the names of accounts, such as customers:")
+	}
+	for _, text := range in.DailyLimits {
+		code, digits, _ := strings.Cut(strings.ToUpper(text), ":")
+		amount, err := strconv.ParseUint(digits, 10, 53)
+		repeats := slices.ContainsFunc(c.Limits, func(l book.DailyLimit) bool { return l.Currency == code })
+		if err != nil || repeats || money.Of(code).Numeric == "" {
+			return c, api.Invalid("dailyLimits", "must name each currency once, with whole minor units: EUR:500000 is 5,000.00 EUR")
+		}
+		c.Limits = append(c.Limits, book.DailyLimit{Currency: code, Amount: ledger.Amount(amount)})
+	}
+	return c, nil
+}
+
+func (a *area) bind(c *api.Call, in Bind) (Bound, error) {
+	command, err := in.command()
+	if err != nil {
+		return Bound{}, err
+	}
+	err = c.Read(func(v *store.View) error {
+		l, err := book.Writable(v, in.Tenant)
+		if book.ErrReadOnly.Is(err) {
+			return payment.ErrUnbindable.With(fsm.Text("reason", "--tenant must name a ledger of coffer ledger create; a payment API has its bank account in a setting"))
+		}
+		if err == nil {
+			command.Offset, err = books.OffsetAt(l.Zone, c.Time())
+		}
+		return err
+	})
+	if err != nil {
+		return Bound{}, err
+	}
+	b, err := book.Bind.Submit(c, a.Proposer, command)
+	if err != nil {
+		return Bound{}, err
+	}
+	out := Bound{Number: command.Bank.Number, Safeguard: b.Safeguard}
+	err = c.Read(func(v *store.View) error {
+		for _, bound := range b.Accounts {
+			out.Accounts = append(out.Accounts, BoundAccount{Name: ledger.NameOf(v, bound.ID), Currency: bound.Currency, DailyLimit: bound.DailyLimit})
+		}
+		return nil
+	})
+	return out, err
+}
+
+// describeBinding says in words what a second operator is asked to approve.
+func describeBinding(c book.Binding) string {
+	var limits []string
+	for _, l := range c.Limits {
+		limits = append(limits, money.Format(l.Amount, l.Currency)+" "+l.Currency)
+	}
+	words := fmt.Sprintf("bind %s of the ledger %s to the bank account %s of %q at %s, and let keys pay out %s a day without a person",
+		strings.Join(c.Accounts, ", "), c.Ledger, c.Bank.Number, c.Bank.Name, c.Bank.BIC, cmp.Or(strings.Join(limits, " and "), "nothing"))
+	if len(c.Safeguard) > 0 {
+		words += "; safeguard only " + strings.Join(c.Safeguard, ", ")
+	}
+	return words
+}

@@ -1,0 +1,67 @@
+package admin
+
+import (
+	"fmt"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/fsm/money"
+	"coffer/fsm/payment"
+	"coffer/http/api"
+	"coffer/http/personal"
+	"coffer/store"
+)
+
+func (a *area) ledgerPayoutRoutes() []api.Route {
+	spec := func(summary string, rejections fsm.Rejections) api.Spec {
+		return api.Spec{Summary: summary, Auth: api.Require(operator), Version: book.BankVersion, Rejections: rejections, Words: decisionCodes}
+	}
+	return []api.Route{
+		api.Post("/payouts/approve", a.decidePayout(book.ApprovePayout), spec("Let a ledger's payout above the daily limit go to the bank", book.ApprovePayout.Rejects)),
+		api.Post("/payouts/reject", a.decidePayout(book.RejectPayout), spec("Cancel a ledger's payout that is in no batch yet", book.RejectPayout.Rejects)),
+	}
+}
+
+var decisionCodes = api.Codes{
+	payment.ErrNoPayout.Code:    {Message: "No ledger has such a payout: see coffer payment waiting --tenant LEDGER. Those of the payment APIs are decided in the console."},
+	payment.ErrPayoutState.Code: {Message: "The payout does not wait for this decision."},
+	ledger.ErrFrozen.Code:       {Message: "The payout waits for screening, or its account is frozen:"},
+}
+
+// DecidedPayout is a ledger's payout after an operator's decision.
+type DecidedPayout struct {
+	ID       store.ID      `json:"id"`
+	Status   string        `json:"status"`
+	Amount   ledger.Amount `json:"amount"`
+	Currency string        `json:"currency"`
+}
+
+func (a *area) decidePayout(command fsm.Command[book.OfPayout, book.Payout]) func(*api.Call, decision) (DecidedPayout, error) {
+	return func(c *api.Call, in decision) (DecidedPayout, error) {
+		p, err := command.Submit(c, a.Proposer, book.OfPayout{ID: in.ID})
+		return DecidedPayout{ID: p.State.ID, Status: p.Status(), Amount: p.State.Amount, Currency: p.State.Currency}, err
+	}
+}
+
+// requestedPayouts returns the oldest payouts of a ledger that wait for an operator, at most as many as a batch has.
+func requestedPayouts(v *store.View, people *personal.Reader, tenant string) (waiting []WaitingLine) {
+	if !payment.IsBound(v, tenant) {
+		return nil
+	}
+	oldest, _ := store.Collect(payment.PayoutsIn(store.Ascending, v, tenant, payment.Requested, nil), payment.MaxBatch)
+	for _, p := range oldest {
+		to := personal.Value[payment.BankAccount](people, p.Destination)
+		sum := Waiting{Reference: p.Out.Reference, Amount: -p.Amount, Currency: p.Currency, Reason: string(payment.Requested), Payment: p.ID}
+		waiting = append(waiting, WaitingLine{Waiting: sum, ID: p.ID, Rail: p.Rail, Since: api.Time(p.CreatedAt), Name: to.Owner + ", " + to.Number, Text: to.Note})
+	}
+	return waiting
+}
+
+// describeApproval says in words what a second operator is asked to let go to the bank.
+func describeApproval(v *store.View, people *personal.Reader, c book.OfPayout) string {
+	p, _ := payment.LedgerPayout(v, c.ID)
+	to := personal.Value[payment.BankAccount](people, p.Destination)
+	return fmt.Sprintf("pay %s %s from %s of the ledger %s to %q, %s (%s)",
+		money.Format(p.Amount, p.Currency), p.Currency, ledger.NameOf(v, p.Wallet), p.Tenant, to.Owner, to.Number, p.ID)
+}

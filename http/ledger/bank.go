@@ -1,0 +1,77 @@
+package ledger
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/http/api"
+	"coffer/http/books"
+	"coffer/http/books/safeguarding"
+	"coffer/store"
+)
+
+func (a *area) bankRoutes() []api.Route {
+	return []api.Route{
+		api.Post("/accounts/{name}/bank-reference", a.bankReference, api.Spec{
+			Summary: "Tell where and with which reference to pay into an account", Operation: "getBankReference", Description: "The reference is always the same.",
+			Scope: book.BookLines, Version: book.BankVersion, Rejections: book.GiveReference.Rejects,
+		}),
+		api.Get("/bank/reconciliation", a.reconciliation, api.Spec{
+			Summary: "Compare the bank's balance with the books at the end of a day", Operation: "getReconciliation",
+			Description: "bank = books + unmatched + inTransit + difference, and books = owed + own.",
+			Version:     book.BankVersion, Rejections: fsm.Rejections{book.ErrNoBank, ledger.ErrNotReady},
+		}),
+	}
+}
+
+// readBound is read for a ledger that must have a bank account.
+func readBound(c *api.Call, show func(v *store.View, l book.Ledger) error) error {
+	return read(c, func(v *store.View, l book.Ledger) error {
+		if _, err := book.BankOf(v, l.Name); err != nil {
+			return err
+		}
+		return show(v, l)
+	})
+}
+
+type bankReferenceView struct {
+	Reference string `json:"reference" doc:"A creditor reference of ISO 11649, which the payer writes on each transfer"`
+	Name      string `json:"name" doc:"Of the holder of the bank account"`
+	IBAN      string `json:"iban"`
+	BIC       string `json:"bic"`
+}
+
+func (a *area) bankReference(c *api.Call, in named) (bankReferenceView, error) {
+	to, err := book.GiveReference.Submit(c, a.Proposer, book.OfAccount{Name: in.Name})
+	return bankReferenceView{Reference: to.Reference, Name: to.Name, IBAN: to.IBAN, BIC: to.BIC}, err
+}
+
+type reconciliationRequest struct {
+	Date string `query:"date" doc:"The last stated day unless given, or yesterday without a statement"`
+
+	day ledger.Day
+}
+
+// Check reads the date.
+func (r *reconciliationRequest) Check() *api.Violation { return books.ReadDay("date", r.Date, &r.day) }
+
+type reconciliationView struct {
+	Date  string              `json:"date"`
+	Items []safeguarding.Item `json:"items" doc:"One for each currency"`
+}
+
+func (a *area) reconciliation(c *api.Call, in reconciliationRequest) (reconciliationView, error) {
+	var comparison *safeguarding.Comparison
+	err := readBound(c, func(v *store.View, l book.Ledger) (err error) {
+		comparison, err = safeguarding.OpenFor(c.Context, v, a.Reader, l.Name)
+		return err
+	})
+	if err != nil {
+		return reconciliationView{}, err
+	}
+	if in.day == 0 {
+		in.day = comparison.UsualDay(c.Time())
+	}
+	report, err := comparison.Report(in.day)
+	return reconciliationView{Date: report.Date, Items: report.Items}, err
+}

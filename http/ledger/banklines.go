@@ -1,0 +1,146 @@
+package ledger
+
+import (
+	"cmp"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/fsm/payment"
+	"coffer/http/api"
+	"coffer/http/books"
+	"coffer/http/personal"
+	"coffer/store"
+)
+
+func (a *area) lineRoutes() []api.Route {
+	return []api.Route{
+		api.Get("/bank/lines", a.bankLines, api.Spec{
+			Summary: "List the lines of the bank's statements in the order of their import", Operation: "listBankLines",
+			Version: book.BankVersion, Rejections: fsm.Rejections{book.ErrNoBank},
+		}),
+		api.Get("/bank/lines/{id}", a.bankLine, api.Spec{
+			Summary: "Show a line of a statement", Operation: "getBankLine", Version: book.BankVersion, Rejections: fsm.Rejections{book.ErrNoBank, book.ErrNoLine},
+		}),
+		api.Post("/bank/lines/{id}/book", a.bookLine, api.Spec{
+			Summary: "Post a line that waits, or match it with a transaction", Operation: "bookBankLine",
+			Description: "Either must move the bound account by the line's amount. Postings take the bank's day, or the nearest open one. " +
+				"If the line names a payout, postings that take its amount from its account settle it, and postings that credit that account return it.",
+			Scope: book.BookLines, Version: book.BankVersion, Rejections: book.BookLine.Rejects,
+		}),
+	}
+}
+
+type bankLineView struct {
+	ID            store.ID           `json:"id"`
+	BankReference string             `json:"bankReference" doc:"With a suffix such as #2 or ~17 if several lines have it"`
+	Date          string             `json:"date" doc:"On which the bank has booked it"`
+	Amount        ledger.Amount      `json:"amount" doc:"Below zero for a debit"`
+	Currency      string             `json:"currency"`
+	Party         otherParty         `json:"party" doc:"The payer of a credit, or the payee of a debit"`
+	Text          string             `json:"text"`
+	Status        payment.LineStatus `json:"status" validate:"oneof=waiting booked dismissed"`
+	Reason        *string            `json:"reason" doc:"Why it is not booked"`
+	Transaction   *string            `json:"transactionId"`
+	Payout        *string            `json:"payoutId" doc:"That it names"`
+}
+
+type otherParty struct {
+	Name    string `json:"name"`
+	Account string `json:"account"`
+}
+
+func (l bankLineView) weight() int { return len(l.Text) }
+
+func showBankLine(v *store.View, l *book.ListedLine, people *personal.Reader) bankLineView {
+	stated := l.Stated(v)
+	said := personal.Value[payment.Details](people, stated.Details)
+	payout, _ := payment.LedgerPayout(v, l.State.Payout) // The way back of a rejected credit is no payout of this API.
+	reason := l.State.Reason
+	if reason == payment.WalletClosed {
+		reason = ledger.ErrClosed.Code
+	}
+	return bankLineView{
+		ID: stated.ID(), BankReference: stated.External, Date: l.Day.String(), Amount: l.Amount, Currency: l.Currency,
+		Party: otherParty{Name: said.Name, Account: said.Account}, Text: said.Text,
+		Status: l.State.Status, Reason: orNull(reason), Transaction: orNull(l.State.Transaction), Payout: orNull(string(payout.ID)),
+	}
+}
+
+type bankLinesRequest struct {
+	Status payment.LineStatus `query:"status" validate:"omitempty,oneof=waiting booked dismissed"`
+	ordered
+	paging
+}
+
+type bankLineList struct {
+	Items []bankLineView `json:"items"`
+	Next  api.Cursor     `json:"nextCursor,omitzero"`
+}
+
+func (a *area) bankLines(c *api.Call, in bankLinesRequest) (out bankLineList, err error) {
+	err = readBound(c, func(v *store.View, l book.Ledger) error {
+		people := a.Personal.In(v)
+		rows := book.BankLines(in.order(), v, l.Name, in.Status, in.Cursor.Store())
+		out.Items, out.Next = page(c, in.paging, rows, storeCursor, func(line book.ListedLine) (bankLineView, bool) {
+			return showBankLine(v, &line, people), true
+		})
+		return nil
+	})
+	return out, err
+}
+
+type bankLineID struct {
+	ID store.ID `path:"id" validate:"max=200"`
+}
+
+func (a *area) bankLine(c *api.Call, in bankLineID) (out bankLineView, err error) {
+	err = readBound(c, func(v *store.View, l book.Ledger) error {
+		line, err := book.FindLine(v, l.Name, in.ID)
+		if err == nil {
+			out = showBankLine(v, &line, a.Personal.In(v))
+		}
+		return err
+	})
+	return out, err
+}
+
+type bookLineRequest struct {
+	bankLineID
+	Postings    []posting `json:"postings,omitempty" validate:"max=128"`
+	Transaction string    `json:"transactionId,omitempty" validate:"max=200" doc:"Of a transaction that has no line, in place of postings"`
+	Force       bool      `json:"force,omitempty" doc:"Lets the postings pass overdrafts, ceilings and freezes, as a recall may need"`
+	described
+}
+
+// Check wants postings or a transaction.
+func (r *bookLineRequest) Check() *api.Violation {
+	makesOne := r.Postings != nil || r.Force || r.Description != "" || len(r.Metadata) > 0
+	switch {
+	case r.Transaction != "" && makesOne:
+		return &api.Violation{Field: "transactionId", Reason: "cannot stand beside postings, force, description or metadata"}
+	case r.Transaction == "" && len(r.Postings) == 0:
+		return &api.Violation{Field: "postings", Reason: "must have at least 1 item, unless transactionId is given"}
+	}
+	return cmp.Or(checkExact(r.Postings...), r.annotated.Check())
+}
+
+func (a *area) bookLine(c *api.Call, in bookLineRequest) (bankLineView, error) {
+	offset, errZone := a.offset(c)
+	sealed, errSeal := a.seal(c, books.OfTransactions, in.texts())
+	if err := cmp.Or(errZone, errSeal); err != nil {
+		return bankLineView{}, err
+	}
+	// What the bank has stated is read first, because this node may not have applied the booking when that is answered.
+	out, err := a.bankLine(c, in.bankLineID)
+	if err != nil {
+		return bankLineView{}, err
+	}
+	line, err := book.BookLine.Submit(c, a.Proposer, book.LineBooking{
+		Line: in.ID, Transaction: in.Transaction, Postings: postingsOf(in.Postings), Texts: sealed, Force: in.Force, Offset: offset,
+	})
+	out.Status = line.State.Status
+	out.Reason = nil
+	out.Transaction = &line.State.Transaction
+	return out, err
+}

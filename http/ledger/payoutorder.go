@@ -1,0 +1,102 @@
+package ledger
+
+import (
+	"cmp"
+	"strings"
+	"unicode"
+
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/fsm/money"
+	"coffer/fsm/payment"
+	"coffer/http/api"
+	"coffer/http/books"
+	"coffer/http/payee"
+	"coffer/http/personal"
+	"coffer/http/rail/bankfile"
+	"coffer/store"
+)
+
+type payoutPayee struct {
+	Name    string `json:"name" mod:"trim" validate:"required,max=70"`
+	IBAN    string `json:"iban" validate:"required,max=64"`
+	BIC     string `json:"bic,omitempty" validate:"max=20"`
+	Town    string `json:"town,omitempty" mod:"trim" validate:"max=35" doc:"Banks need town and country for most payouts that leave the European Economic Area"`
+	Country string `json:"country,omitempty" validate:"omitempty,iso3166_1_alpha2"`
+}
+
+// Check wants what any bank needs. What only some routes need is left to checkWritable.
+func (p *payoutPayee) Check() *api.Violation {
+	_, isIBAN := money.ParseIBAN(p.IBAN)
+	switch {
+	case !strings.ContainsFunc(p.Name, unicode.IsLetter):
+		return &api.Violation{Field: "name", Reason: "must have a letter"}
+	case !isIBAN:
+		return &api.Violation{Field: "iban", Reason: "must be an IBAN with the length of its country and fitting check digits"}
+	case p.Town != "" && p.Country == "":
+		return &api.Violation{Field: "country", Reason: "must be given with town"}
+	case p.Country != "" && p.address().Check() != nil:
+		return &api.Violation{Field: "town", Reason: "must be the name of a town where country is given"}
+	}
+	return payee.CheckBIC("bic", p.BIC)
+}
+
+func (p *payoutPayee) address() money.Address { return money.Address{Town: p.Town, Country: p.Country} }
+
+type payoutRequest struct {
+	Reference string        `json:"reference" validate:"required,max=200" doc:"Unique among the ledger's payouts for ever, and stored in clear. The id follows from it"`
+	Debit     string        `json:"debit" required:"true" doc:"An account that grows by credits"`
+	Amount    ledger.Amount `json:"amount" validate:"required,min=1,max=9007199254740991" doc:"Minor units of that account's currency"`
+	Payee     payoutPayee   `json:"payee" validate:"required" doc:"Stored encrypted, like text"`
+	Text      string        `json:"text,omitempty" validate:"max=140" doc:"For the payee's statement"`
+}
+
+// Check wants the name of an account.
+func (r *payoutRequest) Check() *api.Violation { return checkName("debit", r.Debit) }
+
+func (r *payoutRequest) destination() payment.BankAccount {
+	p := &r.Payee
+	return payment.BankAccount{Owner: p.Name, Number: p.IBAN, BIC: p.BIC, Address: p.address(), Note: r.Text}.Electronic()
+}
+
+// checkWritable refuses a new payout that no pain.001 of the ledger's bank account could carry. The command refuses all else.
+func (r *payoutRequest) checkWritable(v *store.View, l book.Ledger) error {
+	bank, _ := book.BankOf(v, l.Name) // readBound has found it.
+	binding, _ := payment.BindingOf(v, l.Name)
+	debit, _ := ledger.Named(v, l.Name, r.Debit)
+	_, hasCurrency := bank.In(debit.Currency)
+	_, isKnown := payment.LedgerPayout(v, binding.PayoutID(r.Reference))
+	if isKnown || !hasCurrency {
+		return nil
+	}
+	trial := bankfile.Batch{
+		Batch:   payment.Batch{Tenant: l.Name, Version: store.VersionOf(v), Debtor: binding.Account},
+		Payouts: []bankfile.Payout{{Amount: r.Amount, Currency: debit.Currency, Method: payment.ToAccount, To: r.destination()}},
+	}
+	if _, unfit := trial.Choose(bankfile.Pain001); len(unfit) > 0 {
+		return api.Invalid("payee", "cannot be paid, because the payout "+unfit[0].Reason)
+	}
+	return nil
+}
+
+type orderedPayout struct {
+	payoutView
+	made `json:"-"`
+}
+
+func (a *area) orderPayout(c *api.Call, in payoutRequest) (orderedPayout, error) {
+	to := in.destination()
+	offset, errZone := a.offset(c)
+	key, errKey := a.Personal.Of(c, "")
+	reference, errHash := books.Reference(c, a.Personal, in.Reference, in.Debit, in.Amount, to)
+	if err := cmp.Or(errZone, errKey, errHash, readBound(c, in.checkWritable)); err != nil {
+		return orderedPayout{}, err
+	}
+	p, err := book.OrderPayout.Submit(c, a.Proposer, book.PayoutOrder{
+		Reference: reference, Debit: in.Debit, Amount: in.Amount, Payee: personal.SealValue(key, to), Offset: offset,
+	})
+	if err != nil {
+		return orderedPayout{}, err
+	}
+	return orderedPayout{showPayout(p, key.Text), made{p.Repeated}}, nil
+}

@@ -1,0 +1,121 @@
+package ledger
+
+import (
+	"net/http"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/fsm/payment"
+	"coffer/http/api"
+	"coffer/http/personal"
+	"coffer/store"
+)
+
+func (a *area) payoutRoutes() []api.Route {
+	return []api.Route{
+		api.Post("/payouts", a.orderPayout, api.Spec{
+			Summary: "Hold money, and have the bank pay it", Operation: "orderPayout",
+			Description: "The same reference with the same facts answers 200 with the first payout. Above the daily limit a payout waits for an operator.",
+			Scope:       book.Pay, Version: book.BankVersion, Status: http.StatusCreated, Repeats: true, Rejections: book.OrderPayout.Rejects,
+		}),
+		api.Post("/payouts/{id}/cancel", a.cancelPayout, api.Spec{
+			Summary: "Take back a payout that is in no batch yet", Operation: "cancelPayout", Scope: book.Pay, Version: book.BankVersion, Rejections: book.CancelPayout.Rejects,
+		}),
+		api.Get("/payouts/{id}", a.payout, api.Spec{
+			Summary: "Show a payout", Operation: "getPayout", Version: book.BankVersion, Rejections: fsm.Rejections{book.ErrNoBank, payment.ErrNoPayout},
+		}),
+		api.Get("/payouts", a.payouts, api.Spec{
+			Summary: "List payouts, the oldest first", Operation: "listPayouts", Version: book.BankVersion, Rejections: fsm.Rejections{book.ErrNoBank},
+		}),
+	}
+}
+
+type payoutView struct {
+	ID          store.ID      `json:"id"`
+	Reference   string        `json:"reference"`
+	Debit       string        `json:"debit"`
+	Amount      ledger.Amount `json:"amount"`
+	Currency    string        `json:"currency"`
+	Payee       payoutPayee   `json:"payee"`
+	Text        string        `json:"text"`
+	Status      string        `json:"status" validate:"oneof=requested approved submitted settled cancelled failed returned"`
+	Reason      *string       `json:"reason" doc:"Why it has failed or come back. It begins with the bank's code, if the bank has given one"`
+	Hold        store.ID      `json:"holdId"`
+	Transaction *string       `json:"transactionId" doc:"That has settled it"`
+	Return      *string       `json:"returnTransactionId" doc:"That has credited it back"`
+	CreatedAt   api.Time      `json:"createdAt"`
+}
+
+// showPayout decrypts with open.
+func showPayout(p book.Payout, open func(sealed string) string) payoutView {
+	s := &p.State
+	to := personal.Parse[payment.BankAccount](open(s.Destination))
+	view := payoutView{
+		ID: s.ID, Reference: s.Out.Reference, Debit: p.Debit, Amount: s.Amount, Currency: s.Currency, Text: to.Note, Status: p.Status(),
+		Payee: payoutPayee{Name: to.Owner, IBAN: to.Number, BIC: to.BIC, Town: to.Address.Town, Country: to.Address.Country},
+		Hold:  s.Out.Hold, Transaction: orNull(s.Transaction), Return: orNull(s.Out.ReturnTransaction), CreatedAt: api.Time(s.CreatedAt),
+	}
+	if s.Reason != payment.Cancelled {
+		view.Reason = orNull(open(s.Reason))
+	}
+	return view
+}
+
+type payoutID struct {
+	ID store.ID `path:"id" validate:"max=200"`
+}
+
+func (a *area) cancelPayout(c *api.Call, in payoutID) (payoutView, error) {
+	key, err := a.Personal.Of(c, "")
+	if err != nil {
+		return payoutView{}, err
+	}
+	p, err := book.CancelPayout.Submit(c, a.Proposer, book.OfPayout{ID: in.ID})
+	if err != nil {
+		return payoutView{}, err
+	}
+	return showPayout(p, key.Text), nil
+}
+
+func (a *area) payout(c *api.Call, in payoutID) (out payoutView, err error) {
+	err = readBound(c, func(v *store.View, l book.Ledger) error {
+		p, err := book.FindPayout(v, l.Name, in.ID)
+		if err == nil {
+			out = showPayout(p, a.Personal.In(v).Text)
+		}
+		return err
+	})
+	return out, err
+}
+
+type payoutsRequest struct {
+	Status string `query:"status" validate:"omitempty,oneof=requested approved submitted settled cancelled failed returned"`
+	ordered
+	paging
+}
+
+type payoutList struct {
+	Items []payoutView `json:"items"`
+	Next  api.Cursor   `json:"nextCursor,omitzero"`
+}
+
+func (a *area) payouts(c *api.Call, in payoutsRequest) (out payoutList, err error) {
+	stored := payment.Status(in.Status)
+	if in.Status == payment.Cancelled {
+		stored = payment.Failed
+	}
+	err = readBound(c, func(v *store.View, l book.Ledger) error {
+		people := a.Personal.In(v)
+		rows := payment.PayoutsIn(in.order(), v, l.Name, stored, in.Cursor.Store())
+		out.Items, out.Next = page(c, in.paging, rows, storeCursor, func(p payment.Payment) (payoutView, bool) {
+			if !p.OfLedger() {
+				return payoutView{}, false
+			}
+			view := showPayout(book.DescribePayout(v, p), people.Text)
+			return view, in.Status == "" || view.Status == in.Status
+		})
+		return nil
+	})
+	return out, err
+}

@@ -1,0 +1,59 @@
+package command
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+
+	"coffer/http/admin"
+)
+
+type paymentBindCommand struct {
+	Bank       string   `name:"bank" required:"" placeholder:"NAME;IBAN;BIC" help:"The bank account and its holder. The IBAN cannot change after the first statement or payout."`
+	Account    []string `name:"account" required:"" placeholder:"NAME" help:"The asset account that mirrors the bank account, one for each currency. Currencies that are not named stay as they are."`
+	Safeguard  []string `name:"safeguard" placeholder:"PREFIX" help:"The liabilities that the bank account must cover, such as customers:. At first these are all. Without the flag they stay as they are."`
+	DailyLimit []string `name:"daily-limit" placeholder:"CODE:AMOUNT" help:"Minor units that keys may pay out in a day without a person, such as EUR:500000. It is 0 for a named account unless given."`
+	Address    string   `name:"address" placeholder:"TEXT" help:"street;building number;postcode;town;country of the holder, which payouts abroad need."`
+}
+
+// Run prints the terms that count from now on.
+func (b *paymentBindCommand) Run(ctx context.Context, p *paymentCommand) error {
+	bound, err := p.operator().Bind(ctx, admin.Bind{
+		Tenant: p.Tenant, Bank: b.Bank, Address: b.Address, Accounts: b.Account, Safeguard: b.Safeguard, DailyLimits: b.DailyLimit,
+	})
+	if err != nil {
+		return err
+	}
+	for _, a := range bound.Accounts {
+		fmt.Printf("%s is bound to %s, daily limit %s:%d\n", a.Name, bound.Number, a.Currency, a.DailyLimit)
+	}
+	fmt.Println("safeguarded:", cmp.Or(strings.Join(bound.Safeguard, " "), "all liabilities"))
+	return nil
+}
+
+type payoutDecision struct {
+	ID string `arg:"" help:"The payout, as coffer payment waiting or the ledger API names it."`
+}
+
+func (d *payoutDecision) run(ctx context.Context, p *paymentCommand, verb string) error {
+	decided, err := p.operator().DecidePayout(ctx, verb, d.ID)
+	if err == nil {
+		fmt.Printf("%s: %s, %d %s\n", decided.Status, decided.ID, decided.Amount, decided.Currency)
+	}
+	return err
+}
+
+type paymentApproveCommand struct{ payoutDecision }
+
+// Run says what will go to the bank.
+func (a *paymentApproveCommand) Run(ctx context.Context, p *paymentCommand) error {
+	return a.run(ctx, p, "approve")
+}
+
+type paymentRejectCommand struct{ payoutDecision }
+
+// Run says what is free again.
+func (r *paymentRejectCommand) Run(ctx context.Context, p *paymentCommand) error {
+	return r.run(ctx, p, "reject")
+}
