@@ -200,6 +200,13 @@ groups:
         annotations:
           summary: No balance of the bank confirms what {{ $labels.job }} has imported. Payments go on.
           action: Run coffer alarm list, and import a statement with a closing balance for the account that it names.
+      - alert: CofferBankLink
+        expr: max by (job, type) (coffer_alarm{type=~"bank_link|bank_silent|bank_file"}) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: Files between {{ $labels.job }} and a bank need a person ({{ $labels.type }}).
+          action: Run coffer alarm list, then the coffer payment link status that it names, and follow docs/operate/bank-link.md.
       - alert: CofferScreeningStale
         expr: max by (job, type) (coffer_alarm{type=~"list_stale|screening_behind"}) > 0
         labels:

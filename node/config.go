@@ -54,6 +54,7 @@ type Config struct {
 	MaxMemory   int64         `name:"max-memory" env:"COFFER_MAX_MEMORY" type:"size" default:"768MiB" help:"Soft limit of the heap, capped at half of the memory of the container or the machine. 0 is no limit."`
 
 	ArchiveDir string `name:"archive-dir" env:"COFFER_ARCHIVE_DIR" placeholder:"DIR" help:"Directory in which coffer archive writes old history, and from which the node reads it."`
+	LinkDir    string `name:"link-dir" env:"COFFER_LINK_DIR" placeholder:"DIR" help:"Directory in which links keep the files to and from banks. All nodes should share it."`
 
 	Backups BackupPlan  `embed:""`
 	Offsite OffsitePlan `embed:""`
@@ -128,7 +129,7 @@ func (c *Config) validate() error {
 		"AEVION_ENV %q is neither %s nor %s", c.Mode, settings.Development, settings.Production)
 	require(c.Mode != settings.Production || runtime.GOOS == "linux",
 		"AEVION_ENV %s %w. On %s run coffer dev", c.Mode, errNeedsLinux, runtime.GOOS)
-	mistakes = append(mistakes, c.checkAddress(), c.checkMetricsAddress(), c.Backups.check())
+	mistakes = append(mistakes, c.checkAddress(), c.checkMetricsAddress(), c.Backups.check(), c.checkLinkDir())
 	if c.Backups.Dir == "" && c.Offsite.URL != "" {
 		mistakes = append(mistakes, c.Backups.checkSchedule())
 	}

@@ -51,6 +51,11 @@ func (c *Config) lackingAnother(lookup func(string) (string, bool)) (warnings []
 			warn(name, group.needs)
 		}
 	}
+	if c.LinkDir == "" {
+		for _, name := range expand([]string{"COFFER_LINK_"}) {
+			warn(name, "COFFER_LINK_DIR")
+		}
+	}
 	if c.Backups.Dir == "" {
 		for _, name := range backupVariables {
 			if c.Offsite.URL == "" || name == "COFFER_BACKUP_RECIPIENT" { // An offsite store follows the schedule too.

@@ -382,7 +382,7 @@ func (n *Node) tasks() []task.Task {
 	all = append(all, task.Screening(n.screener), task.Rescreening(n.screener), task.Monitoring())
 	all = append(all, n.webhooks()...)
 	all = append(all, n.chains()...)
-	all = append(all, n.cosignatures())
+	all = append(all, n.cosignatures(), n.bankLinks())
 	all = append(all, n.stripeTasks()...)
 	if n.config.Mail != nil {
 		all = append(all, task.Mail(n.office.Deliver))

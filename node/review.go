@@ -59,6 +59,7 @@ func (c *Config) Review(lookup func(string) (string, bool)) Review {
 	r.Mistakes = append(r.Mistakes, c.Doubts(lookup)...)
 	n := &Node{config: *c, dir: &datadir.DataDir{Path: c.DataDir}}
 	r.tryCertificate(n)
+	r.add(n.linkMachine().CheckSecrets())
 	r.findZoneTables(c.Environment[settings.Timezone.Name], zoneDirs)
 	if hasKeys := r.trySigningKeys(n); c.Mode == settings.Production {
 		r.findLacks(c, hasKeys)

@@ -66,7 +66,7 @@ func (n *Node) openServer() error {
 	}
 	operators, err := coffer.NewAdmin(coffer.AdminOptions{
 		Reader: n, Deps: admin.Deps{Proposer: n.acknowledger(), Personal: n.personal, Tokens: tokens, AuditKeys: n.publicAuditKeys, NewestSalt: n.newestSalt(), ResetLink: n.office.ResetLink, Export: n.exporter(), Archiver: n.archiverWithinGate(), Status: n.status, Cluster: n, User: userOf, Describe: n.describe, Logger: n.logger,
-			Configuration: n.configuration, Screener: n.screener,
+			Configuration: n.configuration, Screener: n.screener, Link: n.linkMachine(),
 			Services: api.Services{Proposer: n.acknowledger(), Reader: n, Watch: n.machine.Watch, Stopping: n.stopping}}, Epoch: n.epoch, Reasons: n.Reasons,
 		Backup: n.Backup, Metrics: metrics, Profiles: n.config.Pprof, Logger: n.logger, Fatal: n.fatal,
 	})

@@ -3,6 +3,7 @@ package modules
 import (
 	"coffer/fsm"
 	"coffer/fsm/identity/access"
+	"coffer/fsm/payment/link"
 	"coffer/fsm/screening"
 	"coffer/store"
 )
@@ -14,7 +15,7 @@ var standing = []func(store.Reader) []fsm.Alarm{
 	rateAlarms, entryAlarms, keyAlarms, access.GuardsOff, exportAlarms, leftOutAlarms, payoutAlarms,
 	stripeAlarms, strangerAlarms, addressAlarms, publicAlarms, withdrawnAlarms, overdueAlarms,
 	disagreementAlarms,
-	factorAlarms, screening.Alarms,
+	factorAlarms, screening.Alarms, link.Alarms,
 }
 
 // Alarms returns all that an operator has to look at: the alarms that were raised, then the

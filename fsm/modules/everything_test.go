@@ -66,6 +66,7 @@ func everything(b *bank.Bank) {
 	payers(b)
 	ownLedgers(b)
 	singleSignOns(b)
+	bankLinks(b)
 	screenings(b)
 	restored(b)
 	b.AsNode(func() {

@@ -91,6 +91,8 @@ func TestEveryInvariantFindsWhatItIsFor(t *testing.T) {
 		{"money out of nothing", "ledger.accounts", once(customer, 7, uint64(123_456)), "debits equal credits for each tenant and currency"},
 		{"a balance the chain does not know", "ledger.accounts", once(customer, 7, uint64(123_456)), "balances are the sums of the postings in the chain"},
 		{"a transfer that only one app has booked", "ledger.accounts", once(with(2, "fees"), 2, "between-apps"), "what apps owe each other adds up to zero"},
+		{"a batch that is sent by no upload", "link.batches", once(anyRow, 3, "sending"), "the batches of a link are exported, and have one upload while they are sent"},
+		{"a file that no hash would find", "link.files", once(anyRow, 2, "none"), "the files of a link are known by their hashes"},
 		{"a gap among events", "history.events", once(anyRow, 10, uint64(2)), "the events of an object follow each other"},
 		{"a debit beyond the balance", "ledger.accounts", once(customer, 6, uint64(1<<40)), "no account is overdrawn"},
 		{"a closed member who can sign in", "member.accounts", once(with(4, "active"), 4, "closed"), "members stand as their users do"},

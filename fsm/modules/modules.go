@@ -29,6 +29,7 @@ import (
 	"coffer/fsm/outbox/history"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/exchange"
+	"coffer/fsm/payment/link"
 	"coffer/fsm/payment/settlement"
 	"coffer/fsm/payment/transfer"
 	"coffer/fsm/product/compliance"
@@ -94,6 +95,7 @@ func All() []fsm.Module {
 		book.Module(),
 		sso.Module(),
 		archive.Module(),
+		link.Module(),
 		staff.Module(),
 	}
 }

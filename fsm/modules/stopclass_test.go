@@ -33,6 +33,7 @@ var obeysStops = map[string]string{
 	"funds":      "enter reconcile request_payout resolve",
 	"hotwallet":  "sign",
 	"identity":   "grant_role",
+	"link":       "make_batch",
 	"member":     "change_status",
 	"payment":    "approve_payout book_by_hand export order_payout pay_unclaimed play_sandbox request_payout settle_payout",
 	"settlement": "deposit reverse",
@@ -73,6 +74,8 @@ var takesNothing = map[string]string{
 		"track_manufacturing use_link",
 	"kyc":    "add_documents decide decide_submission expire open submit",
 	"ledger": "append_external expire_hold index_lines record_scan set_calendar",
+	"link": "accept begin_sending confirm finish_sending halt record_attempt record_backlog record_import record_silence resend run set " +
+		"start stop write_out",
 	"member": "appoint confirm_email disable_factor end_session end_sessions enrol_factor finish_login log_in refresh register remove_factor " +
 		"reset_password show_code",
 	"outbox": "add_endpoint change_endpoint change_subscription dispatch dispatch_postponed forget mail_news prefer read_notice read_notices " +

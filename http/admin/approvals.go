@@ -12,6 +12,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
+	"coffer/fsm/payment/link"
 	"coffer/fsm/screening"
 	"coffer/fsm/settings"
 	"coffer/http/api"
@@ -42,7 +43,7 @@ func (a *area) approvalRoutes() []api.Route {
 		api.Get("/approvals", a.approvals, api.Spec{Summary: "Dangerous acts that wait for a second operator", Auth: auth}),
 		api.Post("/approvals/approve", a.approve, api.Spec{
 			Summary: "Let an act of another operator happen", Auth: auth, Rejections: decisions,
-			Acts: changeRejections.And(seal.ErrNeeded, seal.ErrSaltUsed, errSaltMissing, payment.ErrNoRestore).
+			Acts: changeRejections.And(seal.ErrNeeded, seal.ErrSaltUsed, errSaltMissing, payment.ErrNoRestore).And(linkActs...).
 				And(settings.UpdateSettings.Rejects...).And(identity.GrantRole.Rejects...).And(fsm.DisarmAlarm.Rejects...).
 				And(screening.Switch.Rejects...).And(screening.Decide.Rejects...).
 				And(book.Bind.Rejects...).And(book.ApprovePayout.Rejects...),
@@ -136,6 +137,8 @@ func (a *area) describeAct(v *store.View, people *personal.Reader, act approval.
 		return describeDecision(approval.InputOf(act, screening.Decide)), nil
 	case screening.SetRules.Name:
 		return describeRules(approval.InputOf(act, screening.SetRules)), nil
+	case link.Set.Name, link.Start.Name, link.Accept.Name, link.Resend.Name:
+		return describeLinkAct(v, act), nil
 	case seal.RotateSalt.Name:
 		return "rotate the chain to salt " + approval.InputOf(act, seal.RotateSalt).ID, nil
 	case identity.ResetFactor.Name, identity.VerifyEmail.Name, identity.OfferReset.Name:

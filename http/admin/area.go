@@ -19,6 +19,7 @@ import (
 	"coffer/http/api"
 	"coffer/http/books"
 	"coffer/http/personal"
+	"coffer/http/rail/banklink"
 	"coffer/http/screening/screener"
 	"coffer/http/secret"
 	"coffer/store"
@@ -50,6 +51,7 @@ type Deps struct {
 	Describe func(command string, input []byte) ([]byte, error)
 	Export   api.Exporter
 	Archiver Archiver
+	Link     banklink.Machine
 	Logger   *slog.Logger
 	// Services has Proposer, Reader, Watch and Stopping, for reports and for calls that wait.
 	Services api.Services
@@ -96,7 +98,7 @@ func Surface(deps Deps) api.Surface {
 			Name: "admin", Prefix: "/admin/v1", Tag: "Admin", StrictFields: true, NoKeys: true,
 			Envelope: api.ProblemDetails{}, ProblemMedia: api.ProblemDetailsMedia,
 			Codes: codes(), Rejections: fsm.Rejections{fsm.ErrNoVote, fsm.ErrSecondOperator, fsm.ErrUnknownOperator},
-			Routes: append(slices.Concat(a.clusterRoutes(), a.userRoutes(), a.keyRoutes(), a.importRoutes(), a.sealRoutes(), a.signerRoutes(), a.witnessRoutes(), a.exportRoutes(), a.payoutRoutes(), a.approvalRoutes(), a.reportRoutes(), a.ledgerRoutes(), a.bookRoutes(), a.archiveRoutes(), a.screeningRoutes()),
+			Routes: append(slices.Concat(a.clusterRoutes(), a.userRoutes(), a.keyRoutes(), a.importRoutes(), a.sealRoutes(), a.signerRoutes(), a.witnessRoutes(), a.exportRoutes(), a.payoutRoutes(), a.approvalRoutes(), a.reportRoutes(), a.ledgerRoutes(), a.bookRoutes(), a.archiveRoutes(), a.screeningRoutes(), a.linkRoutes()),
 				a.auditRoute(), a.auditLinesRoute(), a.snapshotRoute(),
 				api.Get("/status", a.status, api.Spec{Summary: "This node and its part in the cluster", Auth: api.Require(operator), Read: fsm.Stale}),
 				api.Get("/settings", a.list, api.Spec{Summary: "All settings with default and origin", Auth: api.Require(operator)}),
@@ -130,6 +132,7 @@ func codes() api.Codes {
 	maps.Copy(all, books.OperatorCodes())
 	maps.Copy(all, archiveCodes)
 	maps.Copy(all, screeningCodes)
+	maps.Copy(all, linkCodes)
 	return all
 }
 

@@ -2,15 +2,14 @@ package admin
 
 import (
 	"net/http"
-	"slices"
 	"strings"
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/identity"
 	"coffer/fsm/payment"
+	"coffer/fsm/payment/link"
 	"coffer/http/api"
-	"coffer/http/personal"
+	"coffer/http/rail/bankexport"
 	"coffer/http/rail/bankfile"
 	"coffer/store"
 )
@@ -32,7 +31,7 @@ func (a *area) exportRoutes() []api.Route {
 			Summary: "Put approved payouts into a new batch for the bank", Auth: auth, Rejections: payment.ExportPayouts.Rejects.And(holder...).And(errFormat),
 		}),
 		api.Get("/payouts/batch", a.payoutBatch, api.Spec{
-			Summary: "The file of a batch, always the same", Auth: auth, Rejections: holder.And(errNoBatch, errFormat, errForgotten),
+			Summary: "The file of a batch, always the same", Auth: auth, Rejections: holder.And(errNoBatch, errFormat, errForgotten, link.ErrBatchState),
 		}),
 		api.Get("/payouts/left-out", a.leftOut, api.Spec{
 			Summary: "The payouts that the last export could not write, with the causes", Auth: auth, Rejections: holder,
@@ -74,7 +73,7 @@ type exportRequest struct {
 // exportPayouts tries the file first, because a batch cannot be taken back. Should
 // something change in between, CSV can still say it.
 func (a *area) exportPayouts(c *api.Call, in exportRequest) (out Batch, err error) {
-	var plan batchPlan
+	var plan bankexport.Plan
 	err = c.Read(func(v *store.View) (err error) {
 		if err := in.checkHolder(v); err != nil {
 			return err
@@ -82,76 +81,30 @@ func (a *area) exportPayouts(c *api.Call, in exportRequest) (out Batch, err erro
 		if err := checkPause(v, in.Tenant); err != nil {
 			return err
 		}
-		plan, err = a.planBatch(v, in, store.TimeOf(c.Time()))
+		now := store.TimeOf(c.Time())
+		order := bankexport.Order{Tenant: in.Tenant, Format: in.Format, Currency: strings.ToUpper(in.Currency)}
+		order.Date, err = in.day(now)
+		if err != nil {
+			return err
+		}
+		plan, err = order.Plan(v, a.Personal, now)
+		out = Batch{Left: plan.Left, Unfit: plan.Unfit, Warning: restoreWarning(v, in.Tenant, plan.Payouts)}
 		return err
 	})
 	if err != nil {
 		return Batch{}, err
 	}
-	if plan.omissions != nil && !c.DryRun() {
-		if _, err := payment.LeaveOut.Submit(c.Aside(), a.Proposer, *plan.omissions); err != nil {
+	if plan.Omissions != nil && !c.DryRun() {
+		if _, err := payment.LeaveOut.Submit(c.Aside(), a.Proposer, *plan.Omissions); err != nil {
 			return Batch{}, err
 		}
 	}
-	if plan.noneFit != nil {
-		return Batch{}, plan.noneFit
+	if plan.NoneFit != nil {
+		return Batch{}, plan.NoneFit
 	}
-	b, err := payment.ExportPayouts.Submit(c, a.Proposer, plan.export)
-	out = plan.out
+	b, err := payment.ExportPayouts.Submit(c, a.Proposer, plan.Export)
 	out.Number, out.Count = b.Number, b.Count
 	return out, err
-}
-
-// batchPlan is what an export is about to do.
-type batchPlan struct {
-	export    payment.Export
-	out       Batch
-	omissions *payment.Omissions // nil if the state has them already
-	noneFit   error              // the refusal, if all payouts are left out
-}
-
-// planBatch chooses the payouts of a new batch. At version 1 it sets no new member of the
-// command unless it has to, so that a batch of all payouts needs no finalized upgrade.
-func (a *area) planBatch(v *store.View, in exportRequest, now store.Time) (plan batchPlan, err error) {
-	plan.export.Tenant = in.Tenant
-	plan.export.Date, err = in.day(now)
-	if err != nil {
-		return plan, err
-	}
-	trial := bankfile.Batch{Batch: payment.Batch{Tenant: in.Tenant, At: now, Version: store.VersionOf(v)}}
-	trial.Debtor, _ = payment.BankOf(v, in.Tenant) // a format that needs it says so
-	ready, all := readyPayouts(v, in.Tenant, strings.ToUpper(in.Currency))
-	if len(ready) == 0 {
-		return plan, payment.ErrNothingApproved
-	}
-	leavesOut := bankfile.IsPain(in.Format) || in.Format == bankfile.Pacs008 && trial.Version >= 3
-	if leavesOut {
-		slices.Reverse(ready)
-		trial.Payouts = a.inClear(v, ready)
-		trial.Payouts, plan.out.Unfit = trial.Choose(in.Format)
-		plan.omissions = omissionsAfter(v, in.Tenant, ready, plan.out.Unfit)
-	} else {
-		trial.Payouts = a.inClear(v, ready[:min(len(ready), payment.MaxBatch)])
-	}
-	if len(trial.Payouts) == 0 {
-		plan.noneFit = noneFit(plan.out.Unfit)
-		return plan, nil
-	}
-	if _, err := writeFile(in.Format, &trial); err != nil {
-		return plan, err
-	}
-	plan.out.Left, plan.out.Warning = all-len(trial.Payouts), restoreWarning(v, in.Tenant, trial.Payouts)
-	finalized := trial.Version >= 2
-	selective := leavesOut || in.Currency != ""
-	if selective && (finalized || plan.out.Left > 0) {
-		for _, p := range trial.Payouts {
-			plan.export.Only = append(plan.export.Only, store.ID(p.ID))
-		}
-	}
-	if plan.export.Date == 0 && finalized {
-		plan.export.Date = bankfile.BusinessDay(now, trial.Payouts)
-	}
-	return plan, nil
 }
 
 // day is the start of the day that the operator has named, or 0. West of Greenwich it may
@@ -167,27 +120,14 @@ func (in *exportRequest) day(now store.Time) (store.Time, error) {
 	return 0, api.Invalid("date", "must be a day from today to a year ahead, written like "+now.Std().Format(time.DateOnly))
 }
 
-// readyPayouts returns the payouts of a currency, or of any, that may go to the bank now, newest
-// first. It also counts those of all currencies.
-func readyPayouts(v *store.View, tenant, currency string) (ready []payment.Payment, all int) {
-	payable := payment.Payable(v, tenant)
-	for _, p := range payment.ByStatus(v, tenant, payment.Out, payment.Approved, nil) {
-		if !payable(&p) {
-			continue
-		}
-		if all++; currency == "" || p.Currency == currency {
-			ready = append(ready, p)
-		}
-	}
-	return ready, all
-}
-
 type batchRequest struct {
 	fileRequest
 	Number int64 `query:"number" validate:"min=1"`
 }
 
 func (a *area) payoutBatch(c *api.Call, in batchRequest) (out Batch, err error) {
+	var linked link.Batch
+	var epoch uint32
 	err = c.Read(func(v *store.View) error {
 		if err := in.checkHolder(v); err != nil {
 			return err
@@ -198,48 +138,16 @@ func (a *area) payoutBatch(c *api.Call, in batchRequest) (out Batch, err error) 
 			return errNoBatch
 		case b.Forgotten:
 			return errForgotten
-		case b.Debtor.Number == "":
-			b.Debtor, _ = payment.BankOf(v, b.Tenant) // a format that needs it says so
 		}
-		var payouts []payment.Payment
-		for _, p := range payment.InBatch(v, in.Tenant, b.Number) {
-			payouts = append(payouts, p)
-		}
-		file, err := writeFile(in.Format, &bankfile.Batch{Batch: b, Payouts: a.inClear(v, payouts)})
+		linked, _ = link.BatchOf(v, in.Tenant, b.Number)
+		epoch = link.Epoch(v)
+		file, err := bankexport.File(v, a.Personal, b, in.Format)
 		out = Batch{Number: b.Number, Count: b.Count, File: string(file)}
 		return err
 	})
-	return out, err
-}
-
-func writeFile(format string, b *bankfile.Batch) ([]byte, error) {
-	file, err := bankfile.Write(format, b)
 	if err != nil {
-		return nil, errFormat.With(fsm.Text("reason", err.Error()))
+		return Batch{}, err
 	}
-	return file, nil
-}
-
-// inClear reads destinations: the bank has to know them.
-func (a *area) inClear(v *store.View, payouts []payment.Payment) (list []bankfile.Payout) {
-	people := a.Personal.In(v)
-	people.Auditor = true // the owner may have left since
-	for _, p := range payouts {
-		list = append(list, bankfile.Payout{ID: string(p.ID), Amount: p.Amount, Currency: p.Currency, Method: p.Method, To: payeeOf(v, people, &p)})
-	}
-	return list
-}
-
-// payeeOf is empty once the owner's key is destroyed.
-func payeeOf(v *store.View, people *personal.Reader, p *payment.Payment) payment.BankAccount {
-	if p.Method != payment.ToAccount {
-		to := personal.Value[payment.BankAccount](people, p.Out.Details)
-		to.Number, to.Owner = people.Text(p.Destination), payment.Names{State: v, Open: people.Text}.Payee(p)
-		return to
-	}
-	to := personal.Value[payment.BankAccount](people, p.Destination)
-	if p.Platform == identity.Qash {
-		to.Country = "CO" // its API takes only Colombian accounts
-	}
-	return to
+	out.Warning, err = a.takeFromLink(c, linked, epoch)
+	return out, err
 }

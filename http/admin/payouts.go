@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet"
 	"coffer/http/api"
+	"coffer/http/rail/bankexport"
 	"coffer/http/rail/bankimport"
 	"coffer/store"
 )
@@ -17,7 +18,7 @@ import (
 var (
 	errNoBatch = fsm.Reject(fsm.NotFound, "batch_not_found")
 	errFile    = bankimport.ErrFile
-	errFormat  = fsm.Reject(fsm.Conflict, "format_unfit")
+	errFormat  = bankexport.ErrFormat
 	errPartner = fsm.Reject(fsm.Invalid, "tenant_is_partner")
 	errNoBank  = fsm.Reject(fsm.Invalid, "tenant_has_no_bank_account")
 )

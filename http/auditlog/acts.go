@@ -77,6 +77,16 @@ var moneyActs = map[string]string{
 	"funds.flag":                           "flag transaction {transaction:ID}",
 	"funds.reconcile":                      "match transaction {transaction:ID} with {sum:Amount} at the bank",
 	"funds.resolve":                        "give the verdict “{words:Outcome}” on transaction {transaction:ID}",
+	"link.accept":                          "accept the bank’s file {SHA256} for {Tenant}",
+	"link.confirm":                         "record that the bank has batch {Number} of {Tenant}",
+	"link.halt":                            "stop the bank link of {Link.Tenant} at the unknown batch {Number}",
+	"link.make_batch":                      "export {payouts:Only} of {Link.Tenant} for the bank link",
+	"link.resend":                          "let the bank link of {Tenant} send batch {Number} again",
+	"link.run":                             "let the bank link of {Tenant} send and fetch now",
+	"link.set":                             "set the bank link of {Tenant} to send to {Send} and fetch from {Fetch}",
+	"link.start":                           "start the bank link of {Tenant}",
+	"link.stop":                            "stop the bank link of {Tenant}",
+	"link.write_out":                       "take batch {Number} of {Tenant} from the bank link",
 	"payment.approve_payout":               "approve {payout:ID}",
 	"payment.book_by_hand":                 "book {sum:Amount} as “{words:Kind}” for {party:Partner}",
 	"payment.book_by_hand=credit_limit":    "set the credit limit of {party:Partner} to {sum:Amount}",
@@ -280,7 +290,7 @@ func wordingOf(command string, in input) wording {
 
 var irregular = map[string]string{
 	"admit": "admitted", "cancel": "cancelled", "flag": "flagged", "freeze": "froze", "give": "gave", "leave": "left", "let": "let",
-	"make": "made", "pay": "paid", "permit": "permitted", "run": "ran", "send": "sent", "set": "set", "sweep": "swept",
+	"make": "made", "pay": "paid", "permit": "permitted", "run": "ran", "send": "sent", "set": "set", "stop": "stopped", "sweep": "swept",
 	"take": "took", "unfreeze": "unfroze", "verify": "verified", "write": "wrote",
 }
 

@@ -25,6 +25,8 @@ type paymentCommand struct {
 	Fail    paymentFailCommand    `cmd:"" help:"Fail a payout that an export has left out, and give its money back."`
 
 	Statements paymentStatementsCommand `cmd:"" help:"List the balances of the imported statements, and say where one is missing."`
+
+	Link paymentLinkCommand `cmd:"" help:"Let files travel to and from the bank by themselves."`
 }
 
 type paymentImportCommand struct {

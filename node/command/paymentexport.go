@@ -42,6 +42,9 @@ func (e *paymentExportCommand) Run(ctx context.Context, p *paymentCommand) error
 	if err == nil {
 		fmt.Fprintf(os.Stderr, "batch %d: %d payouts\n", b.Number, b.Count)
 	}
+	if b.Warning != "" {
+		fmt.Fprintln(os.Stderr, "warning:", b.Warning)
+	}
 	return err
 }
 

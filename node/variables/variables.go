@@ -30,6 +30,8 @@ var Groups = []Group{
 		{"VAULTSPAY_CLIENT_SECRET", "The secret of that credential."},
 		{"VIRTUOZ_SERVICE_KEY", "The credential of the [signer](../api/virtuoz-custody.md) for crypto custody."},
 		{"COFFER_CHAIN_KEY", "The [master keys of hot wallets](../operate/keys.md#keys-of-hot-wallets). Without it, MyPayVerse is off."},
+		{"COFFER_LINK_SSH_KEY", "The private SSH key of the [links to banks](../operate/bank-link.md)."},
+		{"COFFER_LINK_PGP_KEY", "Their private OpenPGP key."},
 		{"STRIPE_SECRET_KEY", "The API key for [top-ups by card](../operate/payments.md#by-card)."},
 		{"QPAYNET_STRIPE_WEBHOOK_SECRET", "The signing secret of Stripe's events."},
 	}},

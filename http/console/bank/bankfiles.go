@@ -38,6 +38,7 @@ func showBankFiles(v *console.Visit) (console.Content, error) {
 			table.Add(s.Closing.Day.String(), s.Format+" "+s.Sequence, console.Number(s.Entries), console.Amount(s.Closing.Amount, s.Currency))
 		}
 		section.Blocks = append(section.Blocks, table)
+		section.Blocks = append(section.Blocks, linkBlocks(v, tenant)...)
 		page.Blocks = append(page.Blocks, section)
 	}
 	if len(accounts) == 0 {

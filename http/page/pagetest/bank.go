@@ -52,7 +52,7 @@ func OpenAt(t *testing.T, clock func() time.Time, variables ...string) *Bank {
 func configure(t *testing.T, clock func() time.Time, variables []string) node.Config {
 	t.Helper()
 	c := node.Config{
-		DataDir: t.TempDir(), HTTPAddr: "127.0.0.1:0", Isolated: true, Version: "test", Strict: true, Logger: slog.New(slog.DiscardHandler),
+		DataDir: t.TempDir(), LinkDir: t.TempDir(), HTTPAddr: "127.0.0.1:0", Isolated: true, Version: "test", Strict: true, Logger: slog.New(slog.DiscardHandler),
 		FlushBytes: 64 << 20, FlushEvery: time.Minute, LogBudget: 1 << 30, Clock: clock, PasswordCost: secret.Cost{MemoryKiB: 256, Passes: 1, Threads: 1},
 		Exit: func(code int) { t.Errorf("the node ends the process with code %d", code) },
 	}

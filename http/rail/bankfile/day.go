@@ -13,7 +13,7 @@ import (
 func BusinessDay(from store.Time, payouts []Payout) store.Time {
 	euros := slices.ContainsFunc(payouts, func(p Payout) bool { return p.Currency == "EUR" })
 	day := from.Day().Std()
-	for isWeekend(day) || euros && targetCloses(day) {
+	for isWeekend(day) || euros && TargetCloses(day) {
 		day = day.AddDate(0, 0, 1)
 	}
 	return store.TimeOf(day)
@@ -27,7 +27,8 @@ func (b *Batch) day() store.Time {
 	return BusinessDay(b.At, b.Payouts)
 }
 
-func targetCloses(day time.Time) bool {
+// TargetCloses tells that a day, given as its start in UTC, is a holiday of TARGET.
+func TargetCloses(day time.Time) bool {
 	sunday := easter(day.Year())
 	return slices.Contains([]string{"01-01", "05-01", "12-25", "12-26"}, day.Format("01-02")) ||
 		day.Equal(sunday.AddDate(0, 0, -2)) || day.Equal(sunday.AddDate(0, 0, 1))

@@ -37,6 +37,10 @@ type Request struct {
 	Columns string
 	// Progress is told after each step how many lines are done. It may be nil.
 	Progress func(done, all int)
+	// Unattended says that nobody reads the notes, so a status report for another sender is refused.
+	Unattended bool
+	// ReadOnly ends the import once the file has proved whole and of this account.
+	ReadOnly bool
 }
 
 // ErrFile refuses a whole file. Its detail "reason" says why, and "name" where.
@@ -67,6 +71,9 @@ func (i Importer) Import(ctx context.Context, r Request) (Result, error) {
 	if err := job.read(file); err != nil {
 		return Result{}, err
 	}
+	if err := job.refuseForeignReports(); err != nil || r.ReadOnly {
+		return Result{}, err
+	}
 	err := job.statements()
 	// An import on another node has come between two steps. What both have recorded is known now.
 	for tries := 1; tries < 5 && payment.ErrOtherImport.Is(err); tries++ {
@@ -77,6 +84,9 @@ func (i Importer) Import(ctx context.Context, r Request) (Result, error) {
 	}
 	if err == nil {
 		err = job.reports()
+	}
+	if err == nil {
+		err = job.confirmBatches()
 	}
 	return job.result, err
 }

@@ -76,14 +76,15 @@ func (j *job) verdictsOf(v *store.View, report *statement.StatusReport) (verdict
 	listed := map[store.ID]bool{}
 	for _, own := range report.Payments {
 		p, known := payment.PayoutByDigits(v, j.Tenant, statement.FindPayout(own.Of))
-		s := inherit(own, cmp.Or(statuses[p.Out.Batch], wholeOf(report, report.Groups)))
+		whole := cmp.Or(statuses[p.Out.Batch], wholeOf(report, report.Groups))
+		s := inherit(own, whole)
 		if !known || p.Rail != payment.Bank {
 			if s.Verdict == rejects {
 				j.result.note("The bank has rejected %q, which is no payout of this bank account.", s.Of)
 			}
 			continue
 		}
-		f := findingOf(s)
+		f := j.afterResend(v, p.Out.Batch, findingOf(s), whole)
 		switch {
 		case f == payment.Rejected && hasCopy:
 			f = payment.Duplicate
@@ -96,7 +97,7 @@ func (j *job) verdictsOf(v *store.View, report *statement.StatusReport) (verdict
 	for _, b := range batches {
 		s, payouts := statuses[b.Number], payoutsOf(v, b)
 		s.Duplicate = s.Duplicate || hasCopy
-		f := findingOfBatch(s, payouts)
+		f := j.afterResend(v, b.Number, findingOfBatch(s, payouts), s)
 		// An acceptance of the file does not speak of a payout that was rejected singly.
 		ofRest := f.Accepts() && slices.ContainsFunc(payouts, func(p payment.Payment) bool { return p.Status != payment.Failed })
 		for _, p := range payouts {

@@ -1,0 +1,146 @@
+package link
+
+import (
+	"slices"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/store"
+)
+
+// ErrNotHeld answers who accepts a file that does not wait for that.
+var ErrNotHeld = fsm.Reject(fsm.Conflict, "file_not_held")
+
+// MaxWaiting is how many held and refused files a link lists. The others follow as these leave.
+const MaxWaiting = 200
+
+// Hash is a SHA-256 in lower-case hexadecimal.
+type Hash string
+
+// Valid tells that h has that form.
+func (h Hash) Valid() bool { return len(h) == 64 && strings.Trim(string(h), "0123456789abcdef") == "" }
+
+// FileStatus says what has become of a file from the bank.
+type FileStatus string
+
+// The states of a file.
+const (
+	Held     FileStatus = "held"
+	Refused  FileStatus = "refused"
+	Accepted FileStatus = "accepted" // a person has allowed its import; it is listed as held until then
+	Imported FileStatus = "imported"
+)
+
+// File is a file from the bank.
+type File struct {
+	Tenant string `cbor:"1,keyasint"`
+	// SHA256 is that of the decrypted content. A file that could not be decrypted has that of its
+	// bytes, and one that could not be read has none.
+	SHA256 Hash       `cbor:"2,keyasint,omitempty"`
+	Status FileStatus `cbor:"3,keyasint"`
+	Name   string     `cbor:"4,keyasint,omitempty"` // encrypted
+	Reason string     `cbor:"5,keyasint,omitempty"` // encrypted: why it is refused, or the notes of its import
+	At     store.Time `cbor:"6,keyasint,omitempty"` // of its import
+	// DebitWaits says that its import has left a debit waiting, which a later status report may explain.
+	DebitWaits bool `cbor:"7,keyasint,omitempty"`
+}
+
+func (f *File) fits() bool {
+	isUnread := f.Status == Refused && f.SHA256 == ""
+	return (isUnread || f.SHA256.Valid()) && max(len(f.Name), len(f.Reason)) <= MaxSealed
+}
+
+// Backlog is the held and the refused files that are in the bank's folder. It is also the input of RecordBacklog.
+type Backlog struct {
+	Link  Ref    `cbor:"1,keyasint"`
+	Files []File `cbor:"2,keyasint,omitempty"`
+}
+
+type fileKey = store.Pair[store.Text, store.Text]
+
+func fileAt(tenant string, h Hash) fileKey { return store.PairOf(store.Text(tenant), store.Text(h)) }
+
+var (
+	backlogs = store.NewTable("link.backlogs", func(b *Backlog) store.Text { return store.Text(b.Link.Tenant) }).Since(3)
+	files    = store.NewTable("link.files", func(f *File) fileKey { return fileAt(f.Tenant, f.SHA256) }).Since(3)
+	imports  = store.AddIndex(files, "imported", func(f *File) (store.Pair[store.Text, store.Newest], bool) {
+		return store.PairOf(store.Text(f.Tenant), store.Newest(f.At)), f.Status == Imported
+	})
+)
+
+// StatusOf says whether a content is Accepted or Imported. It is empty for any other.
+func StatusOf(r store.Reader, tenant string, h Hash) FileStatus {
+	f, _ := files.Get(r, fileAt(tenant, h))
+	return f.Status
+}
+
+// LatestImports returns up to so many imported files, the newest first.
+func LatestImports(r store.Reader, tenant string, most int) []File {
+	latest, _ := store.Collect(imports.Scan(r, store.Text(tenant), nil), most)
+	return latest
+}
+
+// Waiting lists the files that are held or refused.
+func Waiting(r store.Reader, tenant string) []File {
+	b, _ := backlogs.Get(r, store.Text(tenant))
+	return slices.DeleteFunc(slices.Clone(b.Files), func(f File) bool { return StatusOf(r, tenant, f.SHA256) == Imported })
+}
+
+// RecordBacklog replaces the list of the files that wait. So a file that leaves the folder leaves the list.
+var RecordBacklog = fsm.Command[Backlog, fsm.Nothing]{Name: "link.record_backlog/1", Since: 3, Rejects: ofWork.And(ErrInvalid)}
+
+func recordBacklog(ctx *fsm.Context, c Backlog) (fsm.Nothing, error) {
+	if _, err := workOn(ctx, c.Link); err != nil {
+		return fsm.Nothing{}, err
+	}
+	isUnfit := func(f File) bool { return !f.fits() || f.Status != Held && f.Status != Refused }
+	if len(c.Files) > MaxWaiting || slices.ContainsFunc(c.Files, isUnfit) {
+		return fsm.Nothing{}, Invalid("a backlog has up to %d held or refused files", MaxWaiting)
+	}
+	backlogs.Put(ctx, c)
+	return fsm.Nothing{}, nil
+}
+
+// Acceptance is the input of Accept.
+type Acceptance struct {
+	Tenant string `cbor:"1,keyasint"`
+	SHA256 Hash   `cbor:"2,keyasint"`
+}
+
+// Accept allows the import of exactly one content that is held, and asks for a fetch.
+var Accept = fsm.Command[Acceptance, Link]{Name: "link.accept/1", Since: 3, Rejects: ofLink.And(ErrNotHeld)}
+
+func accept(ctx *fsm.Context, c Acceptance) (Link, error) {
+	l, err := linkFor(ctx, fsm.Operator, c.Tenant)
+	if err != nil {
+		return Link{}, err
+	}
+	isMeant := func(f File) bool { return f.SHA256 == c.SHA256 && f.Status == Held }
+	if !slices.ContainsFunc(Waiting(ctx, c.Tenant), isMeant) {
+		return Link{}, ErrNotHeld
+	}
+	if err := Accept.Agreed(ctx, c); err != nil {
+		return Link{}, err
+	}
+	files.Put(ctx, File{Tenant: c.Tenant, SHA256: c.SHA256, Status: Accepted})
+	l.Fetching.Asked++
+	links.Put(ctx, l)
+	return l, nil
+}
+
+// RecordImport says that all of a file is in the books, so that its original may be removed.
+var RecordImport = fsm.Command[File, fsm.Nothing]{Name: "link.record_import/1", Since: 3, Rejects: ofLink.And(ErrInvalid)}
+
+func recordImport(ctx *fsm.Context, f File) (fsm.Nothing, error) {
+	if _, err := linkFor(ctx, fsm.Node, f.Tenant); err != nil {
+		return fsm.Nothing{}, err
+	}
+	if f.Status != Imported || !f.fits() {
+		return fsm.Nothing{}, Invalid("an imported file needs a hash, and texts within their limits")
+	}
+	if StatusOf(ctx, f.Tenant, f.SHA256) != Imported {
+		f.At = ctx.Now
+		files.Put(ctx, f)
+	}
+	return fsm.Nothing{}, nil
+}

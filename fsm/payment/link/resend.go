@@ -1,0 +1,99 @@
+package link
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/payment"
+	"coffer/store"
+)
+
+// MaxLost is how many lost batches one Start takes.
+const MaxLost = 5000
+
+// Lost describes the copy of a batch that a restore has lost, and that payment.ResumeExports has entered.
+type Lost struct {
+	Number uint64 `cbor:"1,keyasint"`
+	Count  int64  `cbor:"2,keyasint"`
+	SHA256 Hash   `cbor:"3,keyasint"`
+}
+
+// batch returns the row of a lost batch that has none. It counts as sent. The copy is written before
+// the upload, so the bank may not have it, and its silence then raises the alarm.
+func (l Lost) batch(ctx *fsm.Context, tenant string) (b Batch, isLost bool) {
+	entered, _ := payment.BatchOf(ctx, tenant, l.Number)
+	if !entered.Forgotten || !l.SHA256.Valid() || batches.Has(ctx, batchAt(tenant, l.Number)) {
+		return Batch{}, false
+	}
+	b = Batch{Tenant: tenant, Number: l.Number, Status: Sent, Count: l.Count, At: ctx.Clock, SHA256: l.SHA256}
+	reported := func(p *payment.Payment) bool { return p.Out.Taken != "" || p.Out.Doubt != "" }
+	if b.hasPayout(ctx, reported) || b.Debited(ctx) {
+		b.Status = Confirmed
+	}
+	return b, true
+}
+
+// Resending is the input of Resend.
+type Resending struct {
+	Tenant string `cbor:"1,keyasint"`
+	Number uint64 `cbor:"2,keyasint"`
+	// Resends and Epoch keep an approval from counting twice, or after a restore.
+	Resends uint64 `cbor:"3,keyasint,omitempty"`
+	Epoch   uint32 `cbor:"4,keyasint,omitempty"`
+}
+
+// Resend lets a batch leave once more, with the same content, as soon as the link runs.
+var Resend = fsm.Command[Resending, Batch]{Name: "link.resend/1", Since: 3, Rejects: ofLink.And(ErrChanged, ErrBatchState)}
+
+func resend(ctx *fsm.Context, c Resending) (Batch, error) {
+	if _, err := linkFor(ctx, fsm.Operator, c.Tenant); err != nil {
+		return Batch{}, err
+	}
+	b, known := BatchOf(ctx, c.Tenant, c.Number)
+	switch {
+	case !known:
+		return Batch{}, refuseBatch("the link has not made it, or a restore has lost it and the link was not started since")
+	case b.Status == Exported:
+		return Batch{}, refuseBatch("a person has written it out, so the link never sends it")
+	case b.outgoing(ctx):
+		return Batch{}, refuseBatch("the link has yet to send it")
+	case c.Resends != b.Resends || c.Epoch != Epoch(ctx):
+		return Batch{}, ErrChanged
+	}
+	if err := b.CheckPayouts(ctx); err != nil {
+		return Batch{}, err
+	}
+	if err := Resend.Agreed(ctx, c); err != nil {
+		return Batch{}, err
+	}
+	b.Resends++
+	b.Epoch = c.Epoch
+	b.become(ctx, Made)
+	return b, nil
+}
+
+// MayHaveLostResend tells that a batch may be the link's, and is older than a restore.
+func MayHaveLostResend(r store.Reader, tenant string, number uint64) bool {
+	b, known := BatchOf(r, tenant, number)
+	if known {
+		return b.Epoch != Epoch(r)
+	}
+	entered, _ := payment.BatchOf(r, tenant, number)
+	return entered.Forgotten && links.Has(r, store.Text(tenant))
+}
+
+// WriteOut comes before a person gets the file of a batch. A batch that is only made is theirs from
+// then on. One whose upload may be renamed at any moment is refused.
+var WriteOut = fsm.Command[Numbered, Batch]{Name: "link.write_out/1", Since: 3, Rejects: ofLink.And(ErrBatchState)}
+
+func writeOut(ctx *fsm.Context, c Numbered) (Batch, error) {
+	if _, err := linkFor(ctx, fsm.Operator, c.Tenant); err != nil {
+		return Batch{}, err
+	}
+	b, _ := BatchOf(ctx, c.Tenant, c.Number)
+	if b.Status == Sending && b.outgoing(ctx) {
+		return Batch{}, refuseBatch("the link is sending it, and the bank may have it")
+	}
+	if b.Status == Made {
+		b.become(ctx, Exported)
+	}
+	return b, nil
+}

@@ -1,0 +1,139 @@
+package admin
+
+import (
+	"encoding/base64"
+	"fmt"
+	"net/http"
+
+	"coffer/fsm"
+	"coffer/fsm/approval"
+	"coffer/fsm/payment/link"
+	"coffer/http/api"
+	"coffer/http/rail/banklink"
+	"coffer/store"
+)
+
+var (
+	errLinkDown     = fsm.Reject(fsm.Conflict, "link_down")
+	errLinkNotReady = fsm.Reject(fsm.Conflict, "link_not_ready")
+	errUnknownBatch = fsm.Reject(fsm.Conflict, "unknown_batch")
+)
+
+var linkCodes = api.Codes{
+	link.ErrNoLink.Code:     {Message: "This tenant has no link to its bank: see --tenant, and coffer payment link set."},
+	link.ErrInvalid.Code:    {Status: http.StatusUnprocessableEntity, Message: "The link is unchanged:"},
+	link.ErrStopped.Code:    {Message: "The link is stopped until coffer payment link start."},
+	link.ErrChanged.Code:    {Message: "The link has changed since this was asked for. Look at its status, and ask again."},
+	link.ErrBatchState.Code: {Message: "The batch stays as it is:"},
+	link.ErrNotHeld.Code:    {Message: "No file with this SHA-256 is held: see coffer payment link status."},
+	errLinkDown.Code:        {Message: "The link has failed to"},
+	errLinkNotReady.Code:    {Message: "This node cannot work on a link:"},
+	errUnknownBatch.Code:    {Message: "The bank may have batches that the ledger does not know. Make sure that no other cluster sends, and give coffer payment resume"},
+}
+
+// linkActs are the rejections of what a second operator may approve.
+var linkActs = link.Start.Rejects.And(link.ErrBatchState, link.ErrNotHeld)
+
+func (a *area) linkRoutes() []api.Route {
+	spec := func(summary string, rejections fsm.Rejections) api.Spec {
+		return api.Spec{Summary: summary, Auth: api.Require(operator), Version: 3, Rejections: rejections.And(errNoTenant, errPartner, errNoBank, link.ErrNoLink)}
+	}
+	set := spec("Replace all values of the link to a bank", link.Set.Rejects.And(errLinkNotReady))
+	set.BodyLimit = 4 * link.MaxBankKey
+	return []api.Route{
+		api.Get("/link", a.linkStatus, spec("The state of the link to a bank, its batches and its files", nil)),
+		api.Post("/link/set", a.setLink, set),
+		api.Post("/link/start", a.startLink, spec("Let the leader send and fetch", link.Start.Rejects.And(errLinkNotReady, errUnknownBatch))),
+		api.Post("/link/stop", a.stopLink, spec("Send and fetch no more", link.Stop.Rejects)),
+		api.Post("/link/run", a.runLink, spec("Ask the leader to send and fetch now", link.Run.Rejects)),
+		api.Get("/link/run", a.linkRun, spec("Whether the leader has done that", fsm.Rejections{link.ErrStopped, errLinkDown})),
+		api.Post("/link/accept", a.acceptFile, spec("Allow the import of a file that is held", link.Accept.Rejects)),
+		api.Post("/link/resend", a.resendBatch, spec("Send a batch once more", link.Resend.Rejects)),
+	}
+}
+
+// readLink reads the state with the link of the tenant.
+func (t *tenantOf) readLink(c *api.Call, read func(*store.View, *link.Link) error) error {
+	return c.Read(func(v *store.View) error {
+		if err := t.checkBank(v); err != nil {
+			return err
+		}
+		l, known := link.Of(v, t.Tenant)
+		if !known {
+			return link.ErrNoLink
+		}
+		return read(v, &l)
+	})
+}
+
+// LinkStatus is a link as people see it.
+type LinkStatus = banklink.Status
+
+// LinkListed is how many of the latest batches and imports a status lists.
+const LinkListed = store.MaxLimit
+
+func (a *area) linkStatus(c *api.Call, in tenantOf) (out LinkStatus, err error) {
+	err = in.readLink(c, func(v *store.View, l *link.Link) error {
+		out = banklink.StatusOf(v, a.Personal.In(v), l, LinkListed)
+		return nil
+	})
+	return out, err
+}
+
+// LinkValues is a configuration as an operator writes it.
+type LinkValues = banklink.Values
+
+// NewLink is all values of a link.
+type NewLink struct {
+	LinkValues
+	BankKey string `json:"bankKey,omitempty" doc:"The bank's public OpenPGP key in base64"`
+}
+
+type setLinkRequest struct {
+	tenantOf
+	NewLink
+}
+
+// LinkChanged is the answer to a change of a link.
+type LinkChanged struct {
+	Revision uint64 `json:"revision"`
+}
+
+func (a *area) setLink(c *api.Call, in setLinkRequest) (LinkChanged, error) {
+	if err := c.Read(in.checkBank); err != nil {
+		return LinkChanged{}, err
+	}
+	bankKey, err := base64.StdEncoding.DecodeString(in.BankKey)
+	if err != nil {
+		return LinkChanged{}, api.Invalid("bankKey", "must be base64")
+	}
+	config, err := in.Config(in.Tenant, bankKey)
+	if err != nil {
+		return LinkChanged{}, err
+	}
+	if a.Link.Dir == "" {
+		return LinkChanged{}, errLinkNotReady.With(fsm.Text("reason", banklink.DirVariable+" is not set"))
+	}
+	if err := a.Link.CheckApart(&config); err != nil {
+		return LinkChanged{}, err
+	}
+	l, err := link.Set.Submit(c, a.Proposer, config)
+	return LinkChanged{l.Revision}, err
+}
+
+// describeLinkAct says in words what a second operator is asked to approve.
+func describeLinkAct(v *store.View, act approval.Act) string {
+	switch act.Command {
+	case link.Set.Name:
+		config := approval.InputOf(act, link.Set)
+		return fmt.Sprintf("set the link of %s to %s", config.Tenant, banklink.Flags(&config))
+	case link.Start.Name:
+		l, _ := link.Of(v, approval.InputOf(act, link.Start).Tenant)
+		return fmt.Sprintf("start the link of %s with %s", l.Config.Tenant, banklink.Flags(&l.Config))
+	case link.Accept.Name:
+		file := approval.InputOf(act, link.Accept)
+		return fmt.Sprintf("let the link of %s import the file with the SHA-256 %s", file.Tenant, file.SHA256)
+	}
+	batch := approval.InputOf(act, link.Resend)
+	return fmt.Sprintf("resend batch %d of %s, which the bank may then have twice", batch.Number, batch.Tenant)
+}

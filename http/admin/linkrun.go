@@ -1,0 +1,162 @@
+package admin
+
+import (
+	"fmt"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/fsm/payment/link"
+	"coffer/http/api"
+	"coffer/http/rail/banklink"
+	"coffer/store"
+)
+
+// startLink checks this node's keys and copies. The leader checks its own before each step.
+func (a *area) startLink(c *api.Call, in tenantOf) (LinkChanged, error) {
+	var config link.Config
+	var starting link.Starting
+	var paused error
+	err := in.readLink(c, func(v *store.View, l *link.Link) error {
+		config = l.Config
+		starting = link.Starting{Tenant: in.Tenant, Revision: l.Revision, Epoch: link.Epoch(v)}
+		paused = checkPause(v, in.Tenant)
+		return nil
+	})
+	if err != nil {
+		return LinkChanged{}, err
+	}
+	starting.Lost, err = a.lostBatches(c, &config)
+	if err != nil {
+		return LinkChanged{}, err
+	}
+	if paused != nil {
+		return LinkChanged{}, paused
+	}
+	l, err := link.Start.Submit(c, a.Proposer, starting)
+	return LinkChanged{l.Revision}, err
+}
+
+// lostBatches returns the copies that the link takes over, unless there are some that the ledger does not know.
+func (a *area) lostBatches(c *api.Call, config *link.Config) ([]link.Lost, error) {
+	const mostNamed = 20
+	if err := a.Link.Check(c, config); err != nil {
+		return nil, errLinkNotReady.With(fsm.Text("reason", err.Error()))
+	}
+	survey, err := a.Link.Survey(c, a.Personal.Reader, config.Tenant)
+	if err != nil {
+		return nil, errLinkNotReady.With(fsm.Text("reason", err.Error()))
+	}
+	if len(survey.Unknown) == 0 {
+		return survey.Lost, nil
+	}
+	var names []string
+	for _, unknown := range survey.Unknown[:min(len(survey.Unknown), mostNamed)] {
+		names = append(names, unknown.Name)
+	}
+	return nil, errUnknownBatch.With(fsm.Text("reason", fmt.Sprintf("%d files of sent/, such as %q", len(survey.Unknown), names)))
+}
+
+func (a *area) stopLink(c *api.Call, in tenantOf) (LinkChanged, error) {
+	if err := c.Read(in.checkBank); err != nil {
+		return LinkChanged{}, err
+	}
+	l, err := link.Stop.Submit(c, a.Proposer, link.Named{Tenant: in.Tenant})
+	return LinkChanged{l.Revision}, err
+}
+
+// LinkRun names the attempts that a person has asked for. Zero stands for none.
+type LinkRun struct {
+	Send  uint64 `json:"send"`
+	Fetch uint64 `json:"fetch"`
+}
+
+func (a *area) runLink(c *api.Call, in tenantOf) (LinkRun, error) {
+	if err := c.Read(in.checkBank); err != nil {
+		return LinkRun{}, err
+	}
+	l, err := link.Run.Submit(c, a.Proposer, link.Named{Tenant: in.Tenant})
+	return LinkRun{Send: l.Sending.Asked, Fetch: l.Fetching.Asked}, err
+}
+
+type linkRunRequest struct {
+	tenantOf
+	Send  int64 `query:"send" validate:"min=0"`
+	Fetch int64 `query:"fetch" validate:"min=0"`
+}
+
+// LinkProgress tells whether the attempts of a LinkRun have succeeded yet.
+type LinkProgress struct {
+	Done bool `json:"done"`
+}
+
+func (a *area) linkRun(c *api.Call, in linkRunRequest) (out LinkProgress, err error) {
+	err = in.readLink(c, func(v *store.View, l *link.Link) error {
+		if !l.Running(v) {
+			return l.Stopped(v)
+		}
+		out.Done = l.Sending.Answered >= uint64(in.Send) && l.Fetching.Answered >= uint64(in.Fetch)
+		var faults []string
+		if in.Send > 0 && l.Sending.AnswerFault != "" {
+			faults = append(faults, "send: "+a.Personal.In(v).Text(l.Sending.AnswerFault))
+		}
+		if in.Fetch > 0 && l.Fetching.AnswerFault != "" {
+			faults = append(faults, "fetch: "+a.Personal.In(v).Text(l.Fetching.AnswerFault))
+		}
+		if out.Done && len(faults) > 0 {
+			return errLinkDown.With(fsm.Text("reason", strings.Join(faults, "; and to ")))
+		}
+		return nil
+	})
+	return out, err
+}
+
+type acceptRequest struct {
+	tenantOf
+	SHA256 string `json:"sha256" validate:"required,len=64,hexadecimal"`
+}
+
+func (a *area) acceptFile(c *api.Call, in acceptRequest) (LinkRun, error) {
+	if err := c.Read(in.checkBank); err != nil {
+		return LinkRun{}, err
+	}
+	l, err := link.Accept.Submit(c, a.Proposer, link.Acceptance{Tenant: in.Tenant, SHA256: link.Hash(strings.ToLower(in.SHA256))})
+	return LinkRun{Fetch: l.Fetching.Asked}, err
+}
+
+type resendRequest struct {
+	tenantOf
+	Number int64 `json:"number" validate:"min=1"`
+}
+
+func (a *area) resendBatch(c *api.Call, in resendRequest) (Batch, error) {
+	resending := link.Resending{Tenant: in.Tenant, Number: uint64(in.Number)}
+	err := in.readLink(c, func(v *store.View, _ *link.Link) error {
+		if banklink.IsRestoring(v) {
+			return link.ErrChanged
+		}
+		b, _ := link.BatchOf(v, in.Tenant, resending.Number)
+		resending.Resends = b.Resends
+		resending.Epoch = link.Epoch(v)
+		return nil
+	})
+	if err != nil {
+		return Batch{}, err
+	}
+	b, err := link.Resend.Submit(c, a.Proposer, resending)
+	return Batch{Number: b.Number, Count: b.Count}, err
+}
+
+// takeFromLink makes sure that the link does not send a batch whose file a person is about to get.
+// It returns what that person has to know.
+func (a *area) takeFromLink(c *api.Call, b link.Batch, epoch uint32) (warning string, err error) {
+	if b.Status == link.Made || b.Status == link.Sending {
+		b, err = link.WriteOut.Submit(c.Aside(), a.Proposer, link.Numbered{Tenant: b.Tenant, Number: b.Number})
+	}
+	switch {
+	case err != nil || b.Number == 0:
+		return "", err
+	case b.Status == link.Exported && b.Resends == 0 && b.Epoch == epoch:
+		return "The link has made this batch and will not send it. Take it to the bank yourself.", nil
+	}
+	return "The link has sent this batch, or may have. Ask the bank before you send it again.", nil
+}

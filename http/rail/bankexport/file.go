@@ -1,0 +1,57 @@
+package bankexport
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/payment"
+	"coffer/http/personal"
+	"coffer/http/rail/bankfile"
+	"coffer/store"
+)
+
+// ErrFormat refuses payouts that a format cannot carry. Its detail "reason" says why.
+var ErrFormat = fsm.Reject(fsm.Conflict, "format_unfit")
+
+// File writes a batch. The bytes stay the same until a payee's data is erased.
+func File(v *store.View, keys *personal.Keys, b payment.Batch, format string) ([]byte, error) {
+	if b.Debtor.Number == "" {
+		b.Debtor, _ = payment.BankOf(v, b.Tenant) // a format that needs it says so
+	}
+	var payouts []payment.Payment
+	for _, p := range payment.InBatch(v, b.Tenant, b.Number) {
+		payouts = append(payouts, p)
+	}
+	return write(format, &bankfile.Batch{Batch: b, Payouts: inClear(v, keys, payouts)})
+}
+
+func write(format string, b *bankfile.Batch) ([]byte, error) {
+	file, err := bankfile.Write(format, b)
+	if err != nil {
+		return nil, ErrFormat.With(fsm.Text("reason", err.Error()))
+	}
+	return file, nil
+}
+
+// inClear reads destinations: the bank has to know them.
+func inClear(v *store.View, keys *personal.Keys, payouts []payment.Payment) (list []bankfile.Payout) {
+	people := keys.In(v)
+	people.Auditor = true // the owner may have left since
+	for _, p := range payouts {
+		list = append(list, bankfile.Payout{ID: string(p.ID), Amount: p.Amount, Currency: p.Currency, Method: p.Method, To: payeeOf(v, people, &p)})
+	}
+	return list
+}
+
+// payeeOf is empty once the owner's key is destroyed.
+func payeeOf(v *store.View, people *personal.Reader, p *payment.Payment) payment.BankAccount {
+	if p.Method != payment.ToAccount {
+		to := personal.Value[payment.BankAccount](people, p.Out.Details)
+		to.Number, to.Owner = people.Text(p.Destination), payment.Names{State: v, Open: people.Text}.Payee(p)
+		return to
+	}
+	to := personal.Value[payment.BankAccount](people, p.Destination)
+	if p.Platform == identity.Qash {
+		to.Country = "CO" // its API takes only Colombian accounts
+	}
+	return to
+}

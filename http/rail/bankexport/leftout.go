@@ -1,0 +1,46 @@
+package bankexport
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/fsm/payment"
+	"coffer/http/rail/bankfile"
+	"coffer/store"
+)
+
+// mostNamed is how many unfit payouts a refusal names.
+const mostNamed = 20
+
+// noneFit is the refusal of an export that has left all payouts out.
+func noneFit(unfit []bankfile.Unfit) error {
+	var causes []string
+	for _, u := range unfit[:min(len(unfit), mostNamed)] {
+		causes = append(causes, u.String())
+	}
+	return ErrFormat.With(fsm.Text("reason", fmt.Sprintf("none of %d payouts is fit: %s", len(unfit), strings.Join(causes, "; "))))
+}
+
+// omissionsAfter returns what is left out once an export has judged some payouts and found some of them
+// unfit. Those that it has not judged stay listed. It is nil if nothing changes, and before version 3.
+func omissionsAfter(v *store.View, tenant string, judged []payment.Payment, unfit []bankfile.Unfit) *payment.Omissions {
+	if store.VersionOf(v) < payment.LeaveOut.Since {
+		return nil
+	}
+	isJudged := map[store.ID]bool{}
+	for _, p := range judged {
+		isJudged[p.ID] = true
+	}
+	before := payment.LeftOut(v, tenant)
+	after := slices.DeleteFunc(slices.Clone(before), func(o payment.Omission) bool { return isJudged[o.Payout] })
+	for _, u := range unfit {
+		after = append(after, payment.Omission{Payout: store.ID(u.Payout), Cause: u.Reason})
+	}
+	after = after[:min(len(after), payment.MaxBatch)]
+	if slices.Equal(before, after) {
+		return nil
+	}
+	return &payment.Omissions{Tenant: tenant, Payouts: after}
+}

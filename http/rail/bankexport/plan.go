@@ -1,0 +1,92 @@
+// Package bankexport chooses the payouts of a new batch, and writes the file of a batch from the state.
+// An operator's export and the link to the bank both use it.
+package bankexport
+
+import (
+	"cmp"
+	"slices"
+
+	"coffer/fsm/payment"
+	"coffer/http/personal"
+	"coffer/http/rail/bankfile"
+	"coffer/store"
+)
+
+// Order says which payouts a batch may take.
+type Order struct {
+	Tenant     string
+	Format     string
+	Currency   string     // in upper case; empty for any
+	ApprovedBy store.Time // leaves later approvals out, unless it is zero
+	Date       store.Time // start of the day on which the bank is to pay; zero for the first business day
+	Today      store.Time // from which that day is counted; zero for today in UTC
+}
+
+// Plan is what an export is about to do.
+type Plan struct {
+	Export    payment.Export
+	Payouts   []bankfile.Payout
+	Left      int                // approved payouts that wait for another batch
+	Unfit     []bankfile.Unfit   // those of them that the format cannot carry
+	Omissions *payment.Omissions // nil if the state has them already
+	NoneFit   error              // the refusal, if all payouts are left out
+}
+
+// Plan chooses the payouts of a new batch and tries its file, because a batch cannot be taken back. At
+// version 1 it sets no new member of the command unless it has to, so that a batch of all payouts needs
+// no finalized upgrade.
+func (o Order) Plan(v *store.View, keys *personal.Keys, now store.Time) (Plan, error) {
+	plan := Plan{Export: payment.Export{Tenant: o.Tenant, Date: o.Date}}
+	trial := bankfile.Batch{Batch: payment.Batch{Tenant: o.Tenant, At: now, Version: store.VersionOf(v)}}
+	trial.Debtor, _ = payment.BankOf(v, o.Tenant) // a format that needs it says so
+	ready, all := o.readyPayouts(v)
+	if len(ready) == 0 {
+		return plan, payment.ErrNothingApproved
+	}
+	leavesOut := bankfile.IsPain(o.Format) || o.Format == bankfile.Pacs008 && trial.Version >= 3
+	if leavesOut {
+		slices.Reverse(ready)
+		trial.Payouts = inClear(v, keys, ready)
+		trial.Payouts, plan.Unfit = trial.Choose(o.Format)
+		plan.Omissions = omissionsAfter(v, o.Tenant, ready, plan.Unfit)
+	} else {
+		trial.Payouts = inClear(v, keys, ready[:min(len(ready), payment.MaxBatch)])
+	}
+	if len(trial.Payouts) == 0 {
+		plan.NoneFit = noneFit(plan.Unfit)
+		return plan, nil
+	}
+	if _, err := write(o.Format, &trial); err != nil {
+		return plan, err
+	}
+	plan.Payouts = trial.Payouts
+	plan.Left = all - len(trial.Payouts)
+	finalized := trial.Version >= 2
+	selective := leavesOut || o.Currency != "" || o.ApprovedBy != 0
+	if selective && (finalized || plan.Left > 0) {
+		for _, p := range trial.Payouts {
+			plan.Export.Only = append(plan.Export.Only, store.ID(p.ID))
+		}
+	}
+	if o.Date == 0 && finalized {
+		plan.Export.Date = bankfile.BusinessDay(cmp.Or(o.Today, now), trial.Payouts)
+	}
+	return plan, nil
+}
+
+// readyPayouts returns the payouts of the order that may go to the bank now, newest first. Its count
+// includes those that the order leaves out.
+func (o Order) readyPayouts(v *store.View) (ready []payment.Payment, all int) {
+	payable := payment.Payable(v, o.Tenant)
+	for _, p := range payment.ByStatus(v, o.Tenant, payment.Out, payment.Approved, nil) {
+		if !payable(&p) {
+			continue
+		}
+		all++
+		inTime := o.ApprovedBy == 0 || p.ApprovedAt <= o.ApprovedBy
+		if inTime && (o.Currency == "" || p.Currency == o.Currency) {
+			ready = append(ready, p)
+		}
+	}
+	return ready, all
+}

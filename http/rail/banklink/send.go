@@ -1,0 +1,112 @@
+package banklink
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"coffer/fsm/payment"
+	"coffer/fsm/payment/link"
+	"coffer/http/rail/bankexport"
+	"coffer/http/rail/bankfile"
+	"coffer/http/rail/banklink/folder"
+	"coffer/http/rail/banklink/pgp"
+	"coffer/store"
+)
+
+func (w *worker) sending() *duty { return &duty{worker: w, direction: link.Send, attempt: w.send} }
+
+// sender is one attempt to send.
+type sender struct {
+	*worker
+	bank *folder.Folder
+	keys keys
+}
+
+// send finishes the batches that are on their way, and on an occasion makes new ones. It tries all that
+// it can before it makes one, because payouts can be cancelled only until then.
+func (w *worker) send(ctx context.Context, why occasion) error {
+	days, err := calendarOf(w.config.Calendar)
+	if err != nil {
+		return err
+	}
+	bank, k, err := w.open(ctx, &w.config, w.config.Send)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = bank.Close() }() // Each write was answered before.
+	s := sender{worker: w, bank: bank, keys: k}
+	if _, _, err := s.wrap(nil); err != nil {
+		return err
+	}
+	if err := w.guard(ctx); err != nil {
+		return err
+	}
+	var outgoing []link.Batch
+	order := bankexport.Order{Tenant: w.ref.Tenant, Format: bankfile.Pain001, Today: store.TimeOf(days.openFrom(days.dayOf(w.Clock())))}
+	err = w.view(ctx, func(v *store.View) error {
+		outgoing = link.Outgoing(v, w.ref.Tenant)
+		order.ApprovedBy = v.Applied().Time
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	var firstStuck error
+	for _, b := range outgoing {
+		err := s.deliver(ctx, b)
+		if err != nil && !errors.Is(err, errStuck) {
+			return err
+		}
+		firstStuck = cmp.Or(firstStuck, err)
+	}
+	if why.asked || why.cutoff {
+		err = s.export(ctx, order)
+	}
+	return cmp.Or(err, firstStuck)
+}
+
+// export sends one batch after another, until no payout of the order is left that a file can take.
+func (s *sender) export(ctx context.Context, order bankexport.Order) error {
+	for {
+		plan, err := s.plan(ctx, order)
+		if payment.ErrNothingApproved.Is(err) {
+			return nil
+		}
+		if err != nil || plan.NoneFit != nil {
+			return err
+		}
+		b, err := submit(ctx, s.Engine, link.MakeBatch, link.Making{Link: s.ref, Only: plan.Export.Only, Date: plan.Export.Date})
+		if payment.ErrNothingApproved.Is(err) {
+			continue // These were cancelled or exported meanwhile.
+		}
+		if err != nil {
+			return err
+		}
+		err = s.deliver(ctx, b)
+		if err != nil && !errors.Is(err, errStuck) { // The next attempt reports a batch that is stuck.
+			return err
+		}
+	}
+}
+
+// plan chooses the next batch, and records the payouts that are left out, which raises their alarm.
+func (s *sender) plan(ctx context.Context, order bankexport.Order) (plan bankexport.Plan, err error) {
+	err = s.view(ctx, func(v *store.View) (err error) {
+		plan, err = order.Plan(v, s.Personal, store.TimeOf(s.Clock()))
+		return err
+	})
+	if err == nil && plan.Omissions != nil {
+		_, err = payment.LeaveOut.Submit(step{ctx, link.Operator}, s.Proposer, *plan.Omissions)
+	}
+	return plan, err
+}
+
+// wrap returns a file as the bank gets it, and how its name ends.
+func (s *sender) wrap(content []byte) (file []byte, ending string, err error) {
+	if s.keys.bank == nil {
+		return content, ".xml", nil
+	}
+	file, err = pgp.Seal(content, s.keys.own, s.keys.bank)
+	return file, ".xml.pgp", err
+}

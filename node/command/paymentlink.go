@@ -1,0 +1,107 @@
+package command
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"strings"
+	"time"
+
+	"coffer/http/admin"
+)
+
+type paymentLinkCommand struct {
+	Set    linkSetCommand    `cmd:"" help:"Replace all values of the link. A new link is stopped."`
+	Start  linkStartCommand  `cmd:"" help:"Let the leader send at each cut-off, and fetch."`
+	Stop   linkStopCommand   `cmd:"" help:"Send and fetch no more."`
+	Now    linkRunCommand    `cmd:"" name:"run" help:"Send and fetch now, and wait for it."`
+	Status linkStatusCommand `cmd:"" help:"Show the link, its batches and its files."`
+	Accept linkAcceptCommand `cmd:"" help:"Import a file that is held."`
+	Resend linkResendCommand `cmd:"" help:"Send a batch again, with the same content. Ask the bank first."`
+}
+
+type linkSetCommand struct {
+	Send    string        `name:"send" required:"" placeholder:"URL" help:"Folder for payouts: sftp://USER@HOST[:PORT]/PATH or file:///PATH."`
+	Fetch   string        `name:"fetch" required:"" placeholder:"URL" help:"Folder of statements and status reports."`
+	HostKey string        `name:"host-key" placeholder:"KEY" help:"The SFTP server's public key, as in 'ssh-ed25519 AAAA…'."`
+	PGP     string        `name:"pgp" placeholder:"FILE" help:"The bank's public OpenPGP key. Payouts are then signed and encrypted."`
+	Trust   string        `name:"trust" placeholder:"WHAT" help:"signature imports what the bank has signed, and channel every file. By default files are held."`
+	Every   time.Duration `name:"every" default:"5m" help:"Time between two fetches."`
+	Silence time.Duration `name:"silence" default:"4h" help:"Time after which an unconfirmed batch raises an alarm."`
+	Cutoff  []string      `name:"cutoff" placeholder:"HH:MM[:SS]" help:"Times at which payouts are sent. Without any, only run sends."`
+	Zone    string        `name:"zone" default:"UTC" help:"Zone of the cut-offs and days."`
+	Days    []string      `name:"days" default:"mon-fri" help:"Banking days of the week."`
+	Closed  []string      `name:"closed" placeholder:"DAY" help:"Holidays as YYYY-MM-DD, and target for those of TARGET."`
+}
+
+// Run shows what is set, so that the fingerprint of the bank's key can be compared.
+func (s *linkSetCommand) Run(ctx context.Context, p *paymentCommand) error {
+	values := admin.LinkValues{
+		Send: s.Send, Fetch: s.Fetch, HostKey: s.HostKey, Trust: s.Trust, Every: s.Every.String(), Silence: s.Silence.String(),
+		Cutoff: strings.Join(s.Cutoff, ","), Zone: s.Zone, Days: strings.Join(s.Days, ","), Closed: strings.Join(s.Closed, ","),
+	}
+	if err := p.operator().SetLink(ctx, p.Tenant, values, s.PGP); err != nil {
+		return err
+	}
+	status, err := p.operator().LinkStatus(ctx, p.Tenant)
+	return sayUnless(err, "state: %s\nset: %s\n", status.State, status.Flags)
+}
+
+// sayUnless prints a result if there is no error.
+func sayUnless(err error, format string, values ...any) error {
+	if err == nil {
+		fmt.Printf(format, values...)
+	}
+	return err
+}
+
+type linkStartCommand struct{}
+
+func (linkStartCommand) Run(ctx context.Context, p *paymentCommand) error {
+	return sayUnless(p.operator().StartLink(ctx, p.Tenant), "state: running\n")
+}
+
+type linkStopCommand struct{}
+
+func (linkStopCommand) Run(ctx context.Context, p *paymentCommand) error {
+	return sayUnless(p.operator().StopLink(ctx, p.Tenant), "state: stopped\n")
+}
+
+type linkRunCommand struct{}
+
+func (linkRunCommand) Run(ctx context.Context, p *paymentCommand) error {
+	return sayUnless(p.operator().RunLink(ctx, p.Tenant), "sent and fetched\n")
+}
+
+type linkStatusCommand struct {
+	JSON bool `name:"json" help:"Print JSON."`
+}
+
+func (s *linkStatusCommand) Run(ctx context.Context, p *paymentCommand) error {
+	return p.operator().ShowLink(ctx, p.Tenant, s.JSON, os.Stdout)
+}
+
+type linkAcceptCommand struct {
+	SHA256 string `arg:"" name:"sha256" help:"The file's hash, as status shows it."`
+}
+
+// Run waits for the import. The acceptance stands if the link is stopped or down, so that is no failure.
+func (a *linkAcceptCommand) Run(ctx context.Context, p *paymentCommand) error {
+	run, err := p.operator().AcceptFile(ctx, p.Tenant, a.SHA256)
+	if err != nil {
+		return err
+	}
+	fmt.Println("accepted:", a.SHA256)
+	if err := p.operator().AwaitRun(ctx, p.Tenant, run); err != nil {
+		fmt.Fprintln(os.Stderr, "The import may have to wait for a later fetch.", err)
+	}
+	return nil
+}
+
+type linkResendCommand struct {
+	Number uint64 `arg:"" help:"Number of the batch."`
+}
+
+func (r *linkResendCommand) Run(ctx context.Context, p *paymentCommand) error {
+	return sayUnless(p.operator().ResendBatch(ctx, p.Tenant, r.Number), "batch %d leaves again as soon as the link runs\n", r.Number)
+}
