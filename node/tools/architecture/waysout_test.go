@@ -55,6 +55,7 @@ var knownWaysOut = map[string]string{
 	"http/rail/stripe/rail.go stripe.GetBackendWithConfig": "it is given the node's client",
 	"cluster/portserve.go net.Dialer":                      "a node behind a shut gate opens no cluster port",
 	"node/relay_rig.go net.Dialer":                         "a node behind a shut gate opens no cluster port",
+	"node/linksteps_rig.go net.Dial":                       "it reaches a Unix socket of a test, and no release has it",
 	"node/listen/address.go net.LookupPort":                "it reads the name of a port from this machine",
 
 	"node/offsite.go egress.NewTransport":         "a node behind a shut gate starts no shipper",

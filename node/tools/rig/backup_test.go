@@ -63,12 +63,7 @@ func reportOf(t testing.TB, output string) (r offline.BackupReport) {
 func (c *Cluster) restored(l *Load, path string, r offline.BackupReport) {
 	c.t.Helper()
 	second := path + ".again"
-	n := &Node{ID: "restored", Dir: filepath.Join(c.dir, "r"), HTTP: c.address(249), t: c.t}
-	mustRun(c.t, "backup", "restore", "--data-dir", n.Dir, path)
-	check(c.t, os.MkdirAll(n.File("secrets"), 0o700))
-	for _, name := range []string{"chain.salt", "jwt.key", "data.key"} { // what an operator has kept apart
-		copyFile(c.t, filepath.Join(c.Nodes[0].File("secrets"), name), filepath.Join(n.File("secrets"), name))
-	}
+	n := c.restoreInto("r", path)
 	defer func() {
 		n.Kill()
 		check(c.t, errors.Join(os.RemoveAll(n.Dir), os.RemoveAll(second)))
@@ -93,6 +88,18 @@ func (c *Cluster) restored(l *Load, path string, r offline.BackupReport) {
 	if len(again.Sums) == 0 || len(again.Sums) != len(r.Sums) || again.Sums[0] != r.Sums[0] || again.Head != r.Head {
 		c.t.Errorf("the restored node has %+v and head %s, the backup %+v and %s", again.Sums, again.Head, r.Sums, r.Head)
 	}
+}
+
+// restoreInto makes a single node of a backup, and does not start it.
+func (c *Cluster) restoreInto(dir, path string) *Node {
+	c.t.Helper()
+	n := &Node{ID: "restored", Dir: filepath.Join(c.dir, dir), HTTP: c.address(249), t: c.t, env: c.env}
+	mustRun(c.t, "backup", "restore", "--data-dir", n.Dir, path)
+	check(c.t, os.MkdirAll(n.File("secrets"), 0o700))
+	for _, name := range []string{"chain.salt", "jwt.key", "data.key"} { // what an operator has kept apart
+		copyFile(c.t, filepath.Join(c.Nodes[0].File("secrets"), name), filepath.Join(n.File("secrets"), name))
+	}
+	return n
 }
 
 // checkDamage flips one byte in the middle: verify must refuse the file.

@@ -44,6 +44,7 @@ var faults = []fault{
 	{name: "T24_postings", stated: 200, inflict: killUnderPostings, lap: 5, lanes: 1, pace: 2 * time.Millisecond},
 	{name: "T25_site_lost", stated: 200, inflict: loseSite, lap: 1, lanes: 3, pace: 30 * time.Millisecond, found: foundShipping(), destroys: true},
 	{name: "T25_site_lost_waiting", stated: 200, inflict: loseSite, lap: 1, lanes: 3, pace: 30 * time.Millisecond, found: foundShipping("--offsite-wait"), destroys: true},
+	{name: "T27_bank_link", stated: 300, inflict: breakLink, lap: linkLap, lanes: 2, destroys: true},
 }
 
 // TestFaults inflicts all of them. As a test they meet two clusters, one after the
