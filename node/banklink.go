@@ -7,6 +7,7 @@ import (
 
 	"coffer/http/rail/bankimport"
 	"coffer/http/rail/banklink"
+	"coffer/node/dev"
 	"coffer/node/task"
 )
 
@@ -16,7 +17,8 @@ func (n *Node) linkMachine() banklink.Machine {
 		text, err := n.config.Secrets.Named(name)
 		return string(text), err
 	}
-	return banklink.Machine{Dir: n.config.LinkDir, Secret: secret, Gate: n.gate}
+	ownDir := func(tenant string) string { return dev.LinkDirOf(n.config.DataDir, tenant) }
+	return banklink.Machine{Dir: n.config.LinkDir, OwnDir: ownDir, Secret: secret, Gate: n.gate}
 }
 
 // bankLinks is the leader's work on them. Each link paces its own attempts and has its own alarms.

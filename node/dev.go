@@ -25,6 +25,11 @@ func Tour(ctx context.Context, n *Node, out io.Writer) error {
 	return dev.Tour(ctx, host, out)
 }
 
+// PlayBank plays the bank of the tour's ledger, if there is one, until the node stops.
+func PlayBank(ctx context.Context, n *Node) {
+	n.background.Go(func() { dev.PlayBank(ctx, n.config.DataDir, n.logger, n.every) })
+}
+
 // RunLocalCluster starts a cluster of so many nodes and serves until the context ends.
 // On an empty directory it founds the cluster and lets the others join; later it
 // only starts them again.

@@ -111,7 +111,7 @@ func (a *area) setLink(c *api.Call, in setLinkRequest) (LinkChanged, error) {
 	if err != nil {
 		return LinkChanged{}, err
 	}
-	if a.Link.Dir == "" {
+	if a.Link.DirOf(in.Tenant) == "" {
 		return LinkChanged{}, errLinkNotReady.With(fsm.Text("reason", banklink.DirVariable+" is not set"))
 	}
 	if err := a.Link.CheckApart(&config); err != nil {

@@ -12,7 +12,7 @@ import (
 type devCommand struct {
 	node.Config
 	Nodes int  `placeholder:"N" help:"Run a cluster of this many nodes on this machine, each in a directory below the data directory."`
-	Tour  bool `help:"Make a split payment, a hold and a transfer through the API, and print each call. This happens only on an empty directory."`
+	Tour  bool `help:"Make a split payment, a hold, a deposit, a payout and a transfer through the API, and print each call. This happens only on an empty directory."`
 
 	Attached bool `hidden:"" help:"Stop when standard input ends, and leave Ctrl-C to the process that holds it."`
 }
@@ -36,6 +36,7 @@ func (d *devCommand) Run(ctx context.Context, build Build, from *sources) error 
 				return err
 			}
 		}
+		node.PlayBank(ctx, n)
 		fmt.Printf("# The console: %s\n", n.ConsoleLink())
 		return nil
 	})

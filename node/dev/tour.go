@@ -92,9 +92,22 @@ func (t *tour) visit(h Host, surface *api.Surface) error {
 	if err != nil {
 		return err
 	}
+	wider, noBank := createBankKey(t.ctx, h.DataDir, made)
+	if noBank == nil {
+		made = wider
+	}
 	t.kept[api.LedgerKeyName] = made.Key
-	t.say("coffer ledger create %s has made a ledger and its key. Paste this to make the calls below yourself.\n%s=%s", tourLedger, api.LedgerKeyName, made.Key)
-	return t.walk(surface.Tour)
+	t.say("coffer ledger create %s has made a ledger, and this is a key of it. Paste this to make the calls below yourself.\n%s=%s", tourLedger, api.LedgerKeyName, made.Key)
+	if err := t.walk(surface.Tour); err != nil {
+		return err
+	}
+	if noBank == nil {
+		noBank = t.visitBank(h.DataDir)
+	}
+	if noBank != nil { // Settings such as dual control keep the bank from working, but must not stop the node.
+		t.say("The tour goes on without the bank: %v", noBank)
+	}
+	return nil
 }
 
 func (t *tour) walk(steps []api.Step) error {

@@ -30,7 +30,7 @@ const (
 // copies is the directory of one tenant.
 type copies struct{ root, tenant string }
 
-func (m Machine) copiesOf(tenant string) copies { return copies{m.Dir, tenant} }
+func (m Machine) copiesOf(tenant string) copies { return copies{m.DirOf(tenant), tenant} }
 
 func (c copies) path(dir, name string) string { return filepath.Join(c.root, c.tenant, dir, name) }
 

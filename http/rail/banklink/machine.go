@@ -1,6 +1,7 @@
 package banklink
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -31,6 +32,17 @@ type Machine struct {
 	Dir    string // empty if it has none
 	Secret func(name string) (string, error)
 	Gate   Gate
+
+	// OwnDir returns what stands for Dir in one tenant's link, or nothing. It may be nil. The tour of coffer dev needs it.
+	OwnDir func(tenant string) string
+}
+
+// DirOf returns the directory that has a tenant's copies below it, or nothing if the node has none.
+func (m Machine) DirOf(tenant string) string {
+	if m.OwnDir == nil {
+		return m.Dir
+	}
+	return cmp.Or(m.OwnDir(tenant), m.Dir)
 }
 
 // keys are those of one attempt. Each attempt reads them anew, so the file of a secret may be replaced.

@@ -76,7 +76,7 @@ func (w *watcher) lastStatement(v *store.View) store.Time {
 
 // guardCopies halts a running link soon after an unknown batch appears, however far off its next attempt is.
 func (w *worker) guardCopies(ctx context.Context) {
-	for w.Dir != "" && await(ctx, guardEvery) {
+	for w.copies.root != "" && await(ctx, guardEvery) {
 		err := w.view(ctx, func(*store.View) error { return nil })
 		if link.ErrChanged.Is(err) {
 			return

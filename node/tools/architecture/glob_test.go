@@ -2,7 +2,6 @@ package architecture
 
 import (
 	"go/ast"
-	"path"
 	"slices"
 	"strings"
 	"testing"
@@ -10,7 +9,7 @@ import (
 
 // forTests tells that a file is a test, or belongs to a package that only tests use.
 func (s source) forTests() bool {
-	return s.test || strings.HasSuffix(s.folder, "test") || s.folder == "node/tools/rig" || path.Base(s.folder) == "double"
+	return s.test || strings.HasSuffix(s.folder, "test") || s.folder == "node/tools/rig" || s.folder == "http/rail/stripe/double"
 }
 
 // A path may hold [, *, ? and \, which mean something else in a pattern.

@@ -1,0 +1,114 @@
+package dev
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"coffer/http/admin"
+	"coffer/http/api"
+)
+
+// bankPatience is how long the tour waits for its link.
+const bankPatience = 30 * time.Second
+
+// The bank gets accounts of its own. Examples post to bank and customers: without any statement, which would raise an alarm.
+var (
+	tourBinding = admin.Bind{
+		Tenant: tourLedger, Bank: "Tour Ltd;" + tourIBAN + ";TOURDEFF",
+		Accounts: []string{"savings-bank"}, Safeguard: []string{"savers:"}, DailyLimits: []string{"EUR:500000"},
+	}
+	openSavings = []api.Step{
+		ledgerStep("Now money moves through a bank, which coffer dev plays. This asset mirrors the account there.",
+			"POST /accounts", `{"name":"savings-bank","type":"asset","currency":"EUR"}`),
+		ledgerStep("Cleo saves with you.", "POST /accounts", `{"name":"savers:cleo","type":"liability","currency":"EUR"}`),
+	}
+	askReference = ledgerStep("Cleo gets a reference for her transfers.", "POST /accounts/savers:cleo/bank-reference", `{}`)
+	showDeposit  = ledgerStep("The link has fetched the bank's camt.053, and the deposit is booked.", "GET /bank/lines", "")
+	orderPayout  = ledgerStep("A payout of 30.00 EUR holds her money.", "POST /payouts",
+		`{"reference":"tour-payout-1","debit":"savers:cleo","amount":3000,"payee":{"name":"Cleo Example","iban":"DE02120300000000202051"},"text":"Savings"}`)
+	showSettled = []api.Step{
+		ledgerStep("The bank has paid, and its next camt.053 has settled the payout.", "GET /payouts", ""),
+		ledgerStep("Bank and books agree on 50.00 EUR.", "GET /bank/reconciliation?date=$TODAY", ""),
+	}
+)
+
+func ledgerStep(say, route, body string) api.Step {
+	method, path, _ := strings.Cut(route, " ")
+	return api.Step{Say: say, Method: method, Path: "/ledger/v1" + path, As: api.LedgerKeyName, Body: body}
+}
+
+// visitBank shows a deposit and a payout. The tour moves the bank itself, so that each call shows a finished step.
+func (t *tour) visitBank(dataDir string) error {
+	b, err := bankIn(dataDir)
+	if err != nil {
+		return err
+	}
+	if err := t.walk(openSavings); err != nil {
+		return err
+	}
+	if err := bind(t.ctx, dataDir, tourBinding); err != nil {
+		return err
+	}
+	if err := b.link(t.ctx); err != nil {
+		return err
+	}
+	t.say("coffer payment bind has tied that asset to the bank account, and coffer payment link carries the files.")
+	if err := t.deposit(b); err != nil {
+		return err
+	}
+	return t.payOut(b)
+}
+
+func (t *tour) deposit(b *playedBank) error {
+	answer, err := t.call(askReference)
+	if err != nil {
+		return err
+	}
+	transfer := fmt.Sprint("80.00 ", answer["reference"])
+	path := filepath.Join(b.dataDir, bankDir, depositsDir, "Cleo")
+	t.say("She transfers 80.00 EUR. Paste this to play another deposit.\necho %s > %s", transfer, quoted(path))
+	if err := os.WriteFile(path, []byte(transfer), 0o600); err != nil {
+		return err
+	}
+	if err := t.exchangeFiles(b); err != nil {
+		return err
+	}
+	_, err = t.call(showDeposit)
+	return err
+}
+
+func (t *tour) payOut(b *playedBank) error {
+	if _, err := t.call(orderPayout); err != nil {
+		return err
+	}
+	t.say("This sends all approved payouts as a pain.001. The files are kept in %s.\ncoffer payment link run --tenant %s --data-dir %s",
+		filepath.Join(b.dataDir, bankDir, copiesDir), tourLedger, quoted(b.dataDir))
+	for range 2 { // The first exchange sends the file, and the second fetches its answers.
+		if err := t.exchangeFiles(b); err != nil {
+			return err
+		}
+	}
+	if len(b.Account.Paid) == 0 {
+		return errors.New("the payout has not left: see coffer payment waiting")
+	}
+	t.kept["TODAY"] = b.Account.Today.Format(time.DateOnly)
+	return t.walk(showSettled)
+}
+
+// exchangeFiles lets first the bank work, and then the link.
+func (t *tour) exchangeFiles(b *playedBank) error {
+	ctx, cancel := context.WithTimeout(t.ctx, bankPatience)
+	defer cancel()
+	if err := b.work(ctx, time.Now()); err != nil {
+		return err
+	}
+	return runLink(ctx, b.dataDir)
+}
+
+// quoted is one word for a shell.
+func quoted(text string) string { return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'" }
