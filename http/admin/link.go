@@ -132,7 +132,7 @@ func describeLinkAct(v *store.View, act approval.Act) string {
 		return fmt.Sprintf("start the link of %s with %s", l.Config.Tenant, banklink.Flags(&l.Config))
 	case link.Accept.Name:
 		file := approval.InputOf(act, link.Accept)
-		return fmt.Sprintf("let the link of %s import the file with the SHA-256 %s", file.Tenant, file.SHA256)
+		return fmt.Sprintf("let the link of %s import the file with the SHA-256 %s", file.Tenant, file.Hash)
 	}
 	batch := approval.InputOf(act, link.Resend)
 	return fmt.Sprintf("resend batch %d of %s, which the bank may then have twice", batch.Number, batch.Tenant)

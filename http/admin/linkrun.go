@@ -53,7 +53,7 @@ func (a *area) lostBatches(c *api.Call, config *link.Config) ([]link.Lost, error
 	for _, unknown := range survey.Unknown[:min(len(survey.Unknown), mostNamed)] {
 		names = append(names, unknown.Name)
 	}
-	return nil, errUnknownBatch.With(fsm.Text("reason", fmt.Sprintf("%d files of sent/, such as %q", len(survey.Unknown), names)))
+	return nil, errUnknownBatch.With(fsm.Text("reason", fmt.Sprintf("these files of sent/: %q (%d in all)", names, len(survey.Unknown))))
 }
 
 func (a *area) stopLink(c *api.Call, in tenantOf) (LinkChanged, error) {

@@ -77,7 +77,7 @@ var moneyActs = map[string]string{
 	"funds.flag":                           "flag transaction {transaction:ID}",
 	"funds.reconcile":                      "match transaction {transaction:ID} with {sum:Amount} at the bank",
 	"funds.resolve":                        "give the verdict “{words:Outcome}” on transaction {transaction:ID}",
-	"link.accept":                          "accept the bank’s file {SHA256} for {Tenant}",
+	"link.accept":                          "accept the bank’s file {Hash} for {Tenant}",
 	"link.confirm":                         "record that the bank has batch {Number} of {Tenant}",
 	"link.halt":                            "stop the bank link of {Link.Tenant} at the unknown batch {Number}",
 	"link.make_batch":                      "export {payouts:Only} of {Link.Tenant} for the bank link",

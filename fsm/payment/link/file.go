@@ -104,7 +104,7 @@ func recordBacklog(ctx *fsm.Context, c Backlog) (fsm.Nothing, error) {
 // Acceptance is the input of Accept.
 type Acceptance struct {
 	Tenant string `cbor:"1,keyasint"`
-	SHA256 Hash   `cbor:"2,keyasint"`
+	Hash   Hash   `cbor:"2,keyasint"`
 }
 
 // Accept allows the import of exactly one content that is held, and asks for a fetch.
@@ -115,14 +115,14 @@ func accept(ctx *fsm.Context, c Acceptance) (Link, error) {
 	if err != nil {
 		return Link{}, err
 	}
-	isMeant := func(f File) bool { return f.SHA256 == c.SHA256 && f.Status == Held }
+	isMeant := func(f File) bool { return f.SHA256 == c.Hash && f.Status == Held }
 	if !slices.ContainsFunc(Waiting(ctx, c.Tenant), isMeant) {
 		return Link{}, ErrNotHeld
 	}
 	if err := Accept.Agreed(ctx, c); err != nil {
 		return Link{}, err
 	}
-	files.Put(ctx, File{Tenant: c.Tenant, SHA256: c.SHA256, Status: Accepted})
+	files.Put(ctx, File{Tenant: c.Tenant, SHA256: c.Hash, Status: Accepted})
 	l.Fetching.Asked++
 	links.Put(ctx, l)
 	return l, nil

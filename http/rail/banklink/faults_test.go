@@ -36,6 +36,7 @@ var faults = map[string]fault{
 // TestNoFaultAroundAnyStepPaysOrCreditsTwice has a round for the moment before and after each step. The
 // bank takes files at once, so a missing file proves nothing.
 func TestNoFaultAroundAnyStepPaysOrCreditsTwice(t *testing.T) {
+	skipIfShort(t)
 	for name, strike := range faults {
 		t.Run(name, func(t *testing.T) {
 			s := newSite(t, Values{Trust: "channel"})

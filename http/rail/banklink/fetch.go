@@ -40,6 +40,7 @@ type fetcher struct {
 	bank    *folder.Folder
 	keys    keys
 	waiting []link.File
+	forbids bool // a removal has failed
 }
 
 func (w *worker) fetching() *duty {
@@ -65,6 +66,7 @@ func (f *fetcher) fetch(ctx context.Context, why occasion) (err error) {
 		return err
 	}
 	f.waiting = nil
+	f.forbids = false
 	var failed error
 	for _, o := range originals {
 		err := f.attend(ctx, o, why)
@@ -122,13 +124,14 @@ func (f *fetcher) attend(ctx context.Context, o *original, why occasion) error {
 		}
 		o.readAt = began
 	}
-	if o.result.Status != link.Imported || o.stays && !why.asked {
+	if o.result.Status != link.Imported || o.stays && f.forbids {
 		return nil
 	}
 	return f.remove(ctx, o)
 }
 
-// remove takes an imported file out of the folder, unless it has changed. A bank may forbid that.
+// remove takes an imported file out of the folder, unless it has changed. A bank may forbid that,
+// and each attempt then tries only one of the files that have stayed.
 func (f *fetcher) remove(ctx context.Context, o *original) error {
 	if err := f.Gate.Pass(ctx); err != nil {
 		return err
@@ -150,5 +153,6 @@ func (f *fetcher) remove(ctx context.Context, o *original) error {
 	}
 	err = f.bank.Remove(o.Name)
 	o.stays = err != nil
+	f.forbids = f.forbids || o.stays
 	return nil
 }

@@ -130,20 +130,31 @@ func TestOnlyTheBanksSignatureIsTrustedAndCopiesAreDecrypted(t *testing.T) {
 	s.Equal([]any{signed, opened.String()}, []any{true, string(copied)})
 }
 
-func TestAFileThatMayNotBeRemovedCountsOnceAndIsSoonReadNoMore(t *testing.T) {
+func TestFilesThatMayNotBeRemovedCountOnceAndAreNotAllReadAgain(t *testing.T) {
 	s := newSite(t, Values{Trust: "channel"})
-	s.offer("day.xml", s.credit("A"))
-	s.failing("remove", fs.ErrPermission)
-	fetching := s.leader().fetching()
-	for round := range 3 {
-		if round == 2 {
-			s.failing("read", errLost)
-		}
-		s.Advance(store.Hour)
-		s.must(fetching.step(t.Context()))
+	for _, name := range []string{"A", "B", "C"} {
+		s.offer(name, s.credit(name))
 	}
-	s.shows("imported")
-	s.Equal([]int{s.credits(), len(s.names(s.out))}, []int{1, 1})
+	steps := map[string]int{}
+	forbidden := true
+	s.intercept(func(step string, do func() error) error {
+		steps[step]++
+		if step == "remove" && forbidden {
+			return fs.ErrPermission
+		}
+		return do()
+	})
+	fetching := s.leader().fetching()
+	for range 3 {
+		clear(steps)
+		s.must(fetching.step(t.Context()))
+		s.Advance(store.Hour)
+	}
+	s.shows("imported imported imported")
+	s.Equal([]int{s.credits(), len(s.names(s.out)), steps["read"]}, []int{3, 3, 1})
+	forbidden = false
+	s.must(fetching.step(t.Context()))
+	s.Equal([]int{s.credits(), len(s.names(s.out))}, []int{3, 0})
 }
 
 func TestAFileThatIsReplacedDuringItsImportIsNotRemoved(t *testing.T) {

@@ -383,6 +383,7 @@ var skips = map[string]string{
 	"snapshot/short_test.go skipIfShort":                                          "make test runs it without the race detector",
 	"store/short_test.go skipIfShort":                                             "make test runs it without the race detector",
 	"node/archiver/short_test.go skipIfShort":                                     "make test runs it without the race detector",
+	"http/rail/banklink/short_test.go skipIfShort":                                "make test runs it without the race detector",
 	"node/task/short_test.go skipIfShort":                                         "make test runs it without the race detector",
 	"snapshot/audit/short_test.go skipIfShort":                                    "make test runs it without the race detector",
 	"node/offsite/offsitetest/servers.go Program":                                 "needs SeaweedFS or Vault",

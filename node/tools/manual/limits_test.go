@@ -14,7 +14,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
-	"coffer/fsm/payment/link"
+	banklink "coffer/fsm/payment/link"
 	"coffer/fsm/payment/transfer"
 	"coffer/fsm/product/escrow"
 	"coffer/fsm/product/ticket"
@@ -59,11 +59,11 @@ func TestTheReferenceOfLimitsIsCurrent(t *testing.T) {
 	count("Files in such a ZIP", statement.MaxMembers)
 	count("Statements in a file from the bank", statement.MaxStatements)
 	count("Entries and their parts in a file from the bank", statement.MaxLines)
-	count("Links to banks", link.MaxLinks)
-	count("Cut-offs of a link", link.MaxCutoffs)
-	count("Its closed days", link.MaxClosedDays)
-	size("Its bank's OpenPGP key", link.MaxBankKey)
-	count("Held and refused files that it lists", link.MaxWaiting)
+	count("Links to banks", banklink.MaxLinks)
+	count("Cut-offs of a link", banklink.MaxCutoffs)
+	count("Its closed days", banklink.MaxClosedDays)
+	size("Its bank's OpenPGP key", banklink.MaxBankKey)
+	count("Held and refused files that it lists", banklink.MaxWaiting)
 	count("Confirmed batches, and imported files, that it lists", admin.LinkListed)
 	size("One row, record or XML token of such a file", statement.MaxRow)
 	count("Nesting of its XML", statement.MaxDepth)
