@@ -38,7 +38,7 @@ func bankLinks(b *bank.Bank) {
 		fsmtest.Must(b.Machine, link.RecordSilence, link.Silent{Tenant: tenant, Silence: link.Silence{Batch: batch.Number}})
 		fsmtest.Must(b.Machine, link.RecordBacklog, link.Backlog{Link: l.Ref(), Files: []link.File{{Tenant: tenant, SHA256: hash, Status: link.Held, Name: "sealed"}}})
 	})
-	fsmtest.Must(b.Machine, link.Accept, link.Acceptance{Tenant: tenant, SHA256: hash})
+	fsmtest.Must(b.Machine, link.Accept, link.Acceptance{Tenant: tenant, Hash: hash})
 	fsmtest.Must(b.Machine, link.Confirm, batch)
 	fsmtest.Must(b.Machine, link.Resend, link.Resending{Tenant: tenant, Number: batch.Number})
 	fsmtest.Must(b.Machine, link.WriteOut, batch)

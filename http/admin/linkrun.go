@@ -119,7 +119,7 @@ func (a *area) acceptFile(c *api.Call, in acceptRequest) (LinkRun, error) {
 	if err := c.Read(in.checkBank); err != nil {
 		return LinkRun{}, err
 	}
-	l, err := link.Accept.Submit(c, a.Proposer, link.Acceptance{Tenant: in.Tenant, SHA256: link.Hash(strings.ToLower(in.SHA256))})
+	l, err := link.Accept.Submit(c, a.Proposer, link.Acceptance{Tenant: in.Tenant, Hash: link.Hash(strings.ToLower(in.SHA256))})
 	return LinkRun{Fetch: l.Fetching.Asked}, err
 }
 

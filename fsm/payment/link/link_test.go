@@ -98,7 +98,7 @@ func TestOnlyStoppingTakesOnePerson(t *testing.T) {
 	bank.By(l.Bank, dave, approval.ApproveDanger, wish(l, link.Set, config))
 	bank.By(l.Bank, dave, approval.ApproveDanger, wish(l, link.Start, l.starting()))
 	bank.By(l.Bank, dave, approval.ApproveDanger, wish(l, link.Resend, again))
-	bank.By(l.Bank, dave, approval.ApproveDanger, wish(l, link.Accept, link.Acceptance{Tenant: tenant, SHA256: hash}))
+	bank.By(l.Bank, dave, approval.ApproveDanger, wish(l, link.Accept, link.Acceptance{Tenant: tenant, Hash: hash}))
 	l.Read(func(v *store.View) {
 		l.Equal(link.StatusOf(v, tenant, hash), link.Accepted)
 		l.Equal(len(link.Outgoing(v, tenant)), 1)

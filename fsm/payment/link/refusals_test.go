@@ -61,7 +61,7 @@ func TestEveryRefusalIsReached(t *testing.T) {
 		}),
 		on(link.Accept, root, "file_not_held", func(l *linked) link.Acceptance {
 			bank.By(l.Bank, node, link.RecordBacklog, link.Backlog{Link: l.ref(), Files: []link.File{{SHA256: hash, Status: link.Refused}}})
-			return link.Acceptance{Tenant: tenant, SHA256: hash}
+			return link.Acceptance{Tenant: tenant, Hash: hash}
 		}),
 		on(link.Resend, root, state, func(*linked) link.Resending { return again }),
 		on(link.Resend, root, changed, func(l *linked) link.Resending {

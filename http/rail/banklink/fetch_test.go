@@ -25,7 +25,7 @@ func TestAFileIsHeldUntilItsVeryContentIsAccepted(t *testing.T) {
 	s.shows("held bank_file")
 	hash := hashOf([]byte(s.credit("A")))
 	s.Equal([][]string{s.names(s.kept(heldDir)), s.names(s.kept(fetchedDir))}, [][]string{{string(hash)}, nil})
-	order(s, link.Accept, link.Acceptance{Tenant: tenant, SHA256: hash})
+	order(s, link.Accept, link.Acceptance{Tenant: tenant, Hash: hash})
 	s.offer(name, s.credit("B"))
 	s.must(s.run())
 	s.shows("held bank_file")
