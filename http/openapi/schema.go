@@ -55,6 +55,10 @@ func (d *document) known(p jsonschema.InterceptSchemaParams) (stop bool, err err
 		if t.Kind() == reflect.Int64 && p.Schema.HasType(jsonschema.Integer) {
 			p.Schema.WithFormat("int64") // else generated clients may have 32 bits
 		}
+		if t.Kind() == reflect.Int64 && t.PkgPath() != "" {
+			// All routes share the component of a named number. So a pointer to one must allow null itself, even if it comes first.
+			p.Schema.RemoveType(jsonschema.Null)
+		}
 		return false, nil
 	}
 	switch {
