@@ -132,15 +132,22 @@ func (a *area) bookLine(c *api.Call, in bookLineRequest) (bankLineView, error) {
 		return bankLineView{}, err
 	}
 	// What the bank has stated is read first, because this node may not have applied the booking when that is answered.
-	out, err := a.bankLine(c, in.bankLineID)
-	if err != nil {
-		return bankLineView{}, err
+	// Refusing is left to the command, which knows of frozen writes and of idempotency keys.
+	out, errRead := a.bankLine(c, in.bankLineID)
+	if _, refused := fsm.AsRejection(errRead); errRead != nil && !refused {
+		return bankLineView{}, errRead
 	}
 	line, err := book.BookLine.Submit(c, a.Proposer, book.LineBooking{
 		Line: in.ID, Transaction: in.Transaction, Postings: postingsOf(in.Postings), Texts: sealed, Force: in.Force, Offset: offset,
 	})
+	if err != nil {
+		return bankLineView{}, err
+	}
+	if errRead != nil { // The line was imported in between.
+		return a.bankLine(c, in.bankLineID)
+	}
 	out.Status = line.State.Status
 	out.Reason = nil
 	out.Transaction = &line.State.Transaction
-	return out, err
+	return out, nil
 }

@@ -61,7 +61,7 @@ func (r *payoutRequest) destination() payment.BankAccount {
 
 // checkWritable refuses a new payout that no pain.001 of the ledger's bank account could carry. The command refuses all else.
 func (r *payoutRequest) checkWritable(v *store.View, l book.Ledger) error {
-	bank, _ := book.BankOf(v, l.Name) // readBound has found it.
+	bank, _ := book.BankOf(v, l.Name) // An unbound ledger has no currency.
 	binding, _ := payment.BindingOf(v, l.Name)
 	debit, _ := ledger.Named(v, l.Name, r.Debit)
 	_, hasCurrency := bank.In(debit.Currency)
@@ -89,7 +89,7 @@ func (a *area) orderPayout(c *api.Call, in payoutRequest) (orderedPayout, error)
 	offset, errZone := a.offset(c)
 	key, errKey := a.Personal.Of(c, "")
 	reference, errHash := books.Reference(c, a.Personal, in.Reference, in.Debit, in.Amount, to)
-	if err := cmp.Or(errZone, errKey, errHash, readBound(c, in.checkWritable)); err != nil {
+	if err := cmp.Or(errZone, errKey, errHash, read(c, in.checkWritable)); err != nil {
 		return orderedPayout{}, err
 	}
 	p, err := book.OrderPayout.Submit(c, a.Proposer, book.PayoutOrder{
