@@ -52,8 +52,8 @@ type Screening struct {
 // Case is what people decide about hits. Its status is open, cleared, blocked, rejected, released or reported.
 type Case struct {
 	ID       string    `json:"id"`
-	Kind     string    `json:"kind"`    // party, screening or alert
-	Subject  string    `json:"subject"` // for the kind screening, the id of that
+	Kind     string    `json:"kind"`    // party, screening, payout, credit or alert
+	Subject  string    `json:"subject"` // the id of a screening, a payout or a credit's line
 	Party    string    `json:"party"`   // for the kind party, the id of that
 	Status   string    `json:"status"`
 	Set      uint64    `json:"set"`

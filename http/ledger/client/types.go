@@ -177,8 +177,8 @@ type Hold struct {
 	Screening     string            `json:"screening"`
 }
 
-// Event is one change of a ledger. The first word of its type says whether Data is a Transaction, an Account or a Hold.
-// For a party or a screening it is a Standing.
+// Event is one change of a ledger. The first word of its type says whether Data is a Transaction, an Account, a Hold,
+// a BankLine or a Payout. For a party or a screening it is a Standing.
 type Event struct {
 	ID        string          `json:"id"`
 	Type      string          `json:"type"`

@@ -1,8 +1,8 @@
 import { LedgerError } from "./error.js";
 import { Nodes } from "./retry.js";
 import type {
-  Account, AccountChange, Adjustment, Capture, Case, Hold, LedgerEvent, Line, NewAccount, NewHold, NewParty, NewScreening, NewTransaction,
-  Party, Query, Reversal, Screening, Standing, Transaction,
+  Account, AccountChange, Adjustment, BankLine, BankReference, Capture, Case, Hold, LedgerEvent, Line, LineBooking, NewAccount, NewHold,
+  NewParty, NewPayout, NewScreening, NewTransaction, Party, Payout, Query, Reconciliation, Reversal, Screening, Standing, Transaction,
 } from "./types.js";
 
 export { LedgerError, type Problem } from "./error.js";
@@ -113,6 +113,48 @@ export class Ledger {
 
   cases(query?: Query, options?: Options): AsyncGenerator<Case> {
     return this.list("/cases", query, options);
+  }
+
+  /** Returns how to pay into an account, which is always the same. It needs the scope bank. */
+  bankReference(name: string, options?: Options): Promise<BankReference> {
+    return this.request("POST", pathOf("/accounts", name, "/bank-reference"), {}, options);
+  }
+
+  bankLine(id: string, options?: Options): Promise<BankLine> {
+    return this.request("GET", pathOf("/bank/lines", id), undefined, options);
+  }
+
+  bankLines(query?: Query, options?: Options): AsyncGenerator<BankLine> {
+    return this.list("/bank/lines", query, options);
+  }
+
+  /** Posts a line that waits, or matches it with a transaction. It needs the scope bank. */
+  bookBankLine(id: string, booking: LineBooking, options?: Options): Promise<BankLine> {
+    return this.request("POST", pathOf("/bank/lines", id, "/book"), booking, options);
+  }
+
+  /** Returns that of a date such as 2026-11-30, or else of the last stated day. */
+  reconciliation(date?: string, options?: Options): Promise<Reconciliation> {
+    const query = date ? `?date=${encodeURIComponent(date)}` : "";
+    return this.request("GET", `/bank/reconciliation${query}`, undefined, options);
+  }
+
+  /** Holds money until the bank has paid it. The same reference returns the first payout. It needs the scope payout. */
+  orderPayout(payout: NewPayout, options?: Options): Promise<Payout> {
+    return this.request("POST", "/payouts", payout, options);
+  }
+
+  /** Frees the money of a payout that is in no batch yet. It needs the scope payout. */
+  cancelPayout(id: string, options?: Options): Promise<Payout> {
+    return this.request("POST", pathOf("/payouts", id, "/cancel"), {}, options);
+  }
+
+  payout(id: string, options?: Options): Promise<Payout> {
+    return this.request("GET", pathOf("/payouts", id), undefined, options);
+  }
+
+  payouts(query?: Query, options?: Options): AsyncGenerator<Payout> {
+    return this.list("/payouts", query, options);
   }
 
   accounts(query?: Query, options?: Options): AsyncGenerator<Account> {

@@ -178,8 +178,8 @@ export interface Screening extends Standing, Omit<NewScreening, "reference"> {
 /** What people decide about hits. */
 export interface Case {
   id: string;
-  kind: "party" | "screening" | "alert";
-  /** For the kind screening, the id of that. */
+  kind: "party" | "screening" | "payout" | "credit" | "alert";
+  /** The id of a screening, a payout or a credit's line. */
   subject: string;
   /** For the kind party, the id of that. */
   party?: string;
@@ -189,10 +189,117 @@ export interface Case {
   hits: { list: string; entry: string; name: string; score: number; why: string[] }[];
 }
 
+/** Where a payer sends money, and what they write on the transfer so that one account gets it. */
+export interface BankReference {
+  reference: string;
+  /** Of the holder of the bank account. */
+  name: string;
+  iban: string;
+  bic: string;
+}
+
+/** A line of the bank's statements. Its amount is below zero for a debit. */
+export interface BankLine {
+  id: string;
+  bankReference: string;
+  date: string;
+  amount: Amount;
+  currency: string;
+  /** The payer of a credit, or the payee of a debit. */
+  party: { name: string; account: string };
+  text: string;
+  status: "waiting" | "booked" | "dismissed";
+  /** Why it is not booked. */
+  reason: string | null;
+  transactionId: string | null;
+  payoutId: string | null;
+}
+
+/** Either new postings, or a transaction that has no line yet. */
+export type LineBooking =
+  | { postings: Posting[]; description?: string; metadata?: Metadata; force?: boolean; transactionId?: never }
+  | { transactionId: string; postings?: never };
+
+/** Banks need town and country for most payouts that leave the European Economic Area. */
+export interface Payee {
+  name: string;
+  iban: string;
+  bic?: string;
+  town?: string;
+  /** Two capital letters. */
+  country?: string;
+}
+
+export interface NewPayout {
+  /** It is unique among the ledger's payouts for ever. */
+  reference: string;
+  debit: string;
+  amount: Amount;
+  payee: Payee;
+  /** For the payee's statement. */
+  text?: string;
+}
+
+export interface Payout extends Required<NewPayout> {
+  id: string;
+  currency: string;
+  status: "requested" | "approved" | "submitted" | "settled" | "cancelled" | "failed" | "returned";
+  /** Why it has failed or come back. It begins with the bank's code, if there is one. */
+  reason: string | null;
+  holdId: string;
+  /** That has settled it. */
+  transactionId: string | null;
+  /** That has credited it back. */
+  returnTransactionId: string | null;
+  createdAt: string;
+}
+
+/** The bank's balance and the books at the end of a day. */
+export interface Reconciliation {
+  date: string;
+  items: ReconciliationItem[];
+}
+
+/** One currency, in which bank = books + unmatched + inTransit + difference, and books = owed + own. */
+export interface ReconciliationItem {
+  /** The name of the ledger. */
+  api: string;
+  /** At the bank. */
+  account: string;
+  currency: string;
+  /** It is null, like difference, unless a statement closes on the day. */
+  bank: Amount | null;
+  books: Amount;
+  owed: Amount;
+  own: Amount;
+  unmatched: Amount;
+  inTransit: Amount;
+  difference: Amount | null;
+  between: OpenItem[];
+  /** How many more open items the figures count. */
+  omitted: number;
+  /** By how much the bank held less than was owed. It is null while the bank has stated nothing. */
+  shortfall: Amount | null;
+  shortfallNow: Amount | null;
+}
+
+/** It stands between the bank's balance and the books, and adds its amount to a figure. */
+export interface OpenItem {
+  figure: "unmatched" | "inTransit" | "difference";
+  kind: "waiting" | "bank_only" | "books_only" | "dismissed" | "overdue";
+  date: string;
+  amount: Amount;
+  reference?: string;
+  /** The id of a payout. */
+  payment?: string;
+}
+
 /** One change of a ledger. A later release may add types. */
 export type LedgerEvent = { id: string; createdAt: string } & (
   | { type: "transaction.created" | "transaction.updated"; data: Transaction }
   | { type: "account.created" | "account.updated"; data: Account }
   | { type: "hold.created" | "hold.adjusted" | "hold.captured" | "hold.released" | "hold.expired"; data: Hold }
   | { type: "party.updated" | "screening.updated"; data: Standing }
+  | { type: "line.created" | "line.updated"; data: BankLine }
+  | { type: "payout.created" | "payout.updated"; data: Payout }
 );
