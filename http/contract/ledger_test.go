@@ -21,14 +21,18 @@ import (
 // shopBooks is a ledger in which the customer ann has 1,000.
 type shopBooks struct {
 	*client
-	t    *testing.T
-	node *node.Node
-	key  string
+	t       *testing.T
+	node    *node.Node
+	key     string
+	dataDir string
 }
 
-func openShopBooks(t *testing.T) shopBooks {
-	n := startAPI(t, nil)
-	b := shopBooks{newClient(n.URL() + "/ledger/v1"), t, n, ledgerKey(t, n, "shop")}
+func openShopBooks(t *testing.T) shopBooks { return openShopBooksWith(t, nil) }
+
+func openShopBooksWith(t *testing.T, environment map[string]string) shopBooks {
+	dir := t.TempDir()
+	n := startAPIIn(t, dir, environment)
+	b := shopBooks{newClient(n.URL() + "/ledger/v1"), t, n, ledgerKey(t, n, "shop"), dir}
 	t.Cleanup(b.close)
 	for name, kind := range map[string]string{"bank": "asset", "ann": "liability", "sales": "revenue"} {
 		must[any](t, b.client, "POST", "/accounts", b.key, fmt.Sprintf(`{"name":%q,"type":%q,"currency":"EUR"}`, name, kind))

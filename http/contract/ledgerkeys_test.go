@@ -21,8 +21,8 @@ func (e *endpoint) ofLedgers() bool { return e.surface.Name == book.Platform }
 
 // ledgerAccount makes whom scripts of the ledger API name with as=. A name is that of a ledger, which
 // its first use creates, and stands for a key that reads, writes and closes. shop.read has only that scope,
-// shop.slow may ask once a minute, and shop.revoked has ended. shop.all also has the scope screening,
-// and so has shop.screener, whose first use imports the list sanctioned. ann is a user of AEVION.
+// shop.slow may ask once a minute, and shop.revoked has ended. shop.all has every scope.
+// shop.screener adds the scope screening, and its first use imports the list sanctioned. ann is a user of AEVION.
 func ledgerAccount(t testing.TB, n *node.Node, name string) apitest.User {
 	t.Helper()
 	if name == "ann" {
@@ -36,10 +36,10 @@ func ledgerKey(t testing.TB, n *node.Node, name string) string {
 	name, kind, _ := strings.Cut(name, ".")
 	wanted, rate, exists := identity.NewKey{Scopes: []string{book.Read, book.Write, book.Close}}, int64(0), false
 	switch kind {
-	case book.Read, book.Write, book.Close, book.Screen:
+	case book.Read, book.Write, book.Close, book.Screen, book.BookLines, book.Pay:
 		wanted.Scopes = []string{kind}
 	case "all":
-		wanted.Scopes = append(wanted.Scopes, book.Screen)
+		wanted.Scopes = append(wanted.Scopes, book.Screen, book.BookLines, book.Pay)
 	case "screener":
 		wanted.Scopes = append(wanted.Scopes, book.Screen)
 		importList(t, n, sanctioned)
@@ -75,7 +75,7 @@ func walkLedgerCredentials(r *apiRoad, e *endpoint) {
 	for _, wrong := range []string{"", "Bearer ck_0", of("shop") + "x", of("shop.revoked"), r.user("aevion", "ann").Header.Get("Authorization")} {
 		refusals[wrong] = api.CodeAuthRequired
 	}
-	for _, scope := range []string{book.Read, book.Write, book.Close, book.Screen} {
+	for _, scope := range []string{book.Read, book.Write, book.Close, book.Screen, book.BookLines, book.Pay} {
 		if scope != e.route.Spec.Scope {
 			refusals[of("shop."+scope)] = api.CodeForbidden
 		}

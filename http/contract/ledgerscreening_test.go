@@ -39,7 +39,7 @@ func importList(t testing.TB, n *node.Node, file string) {
 	})
 }
 
-// openScreenedBooks is openShopBooks with a list, and a key that has all scopes.
+// openScreenedBooks is openShopBooks with a list, and a key that may screen.
 func openScreenedBooks(t *testing.T) shopBooks {
 	b := openShopBooks(t)
 	b.key = ledgerKey(t, b.node, "shop.screener")
@@ -189,22 +189,28 @@ func TestAKeyOfABuiltInLedgerSeesNoCase(t *testing.T) {
 
 func TestTheTypeScriptClientScreens(t *testing.T) {
 	t.Parallel()
+	want := "clear pay-17\ntrue\nreview screening_not_clear\nreview account_frozen\nowner 1\nparty open\nscreening open\n"
+	openScreenedBooks(t).runTypeScript("coffer-typescript-screening", want)
+}
+
+// runTypeScript compiles a program of testdata/clients with the client, and compares what it prints.
+func (b shopBooks) runTypeScript(name, want string) {
+	t := b.t
 	cache, _ := os.UserCacheDir() // Without one, the path leads nowhere.
 	tsc, err := exec.LookPath(filepath.Join(cache, "coffer", "typescript", "node_modules", ".bin", "tsc"))
 	if err != nil {
 		t.Skip("there is no tsc: make typescript installs it")
 	}
-	b, dir := openScreenedBooks(t), t.TempDir()
-	for _, sources := range []string{"../ledger/client/typescript", "../../testdata/clients/coffer-typescript-screening"} {
+	dir := t.TempDir()
+	for _, sources := range []string{"../ledger/client/typescript", "../../testdata/clients/" + name} {
 		if err := os.CopyFS(dir, os.DirFS(sources)); err != nil {
 			t.Fatal(err)
 		}
 	}
-	program := exec.CommandContext(t.Context(), "sh", "-ec", `"$1" --strict --target es2022 --module nodenext main.ts; node main.js`, "sh", tsc)
+	program := exec.CommandContext(t.Context(), "sh", "-ec", `"$1" --strict --skipLibCheck --target es2022 --module nodenext main.ts; node main.js`, "sh", tsc)
 	program.Dir = dir
 	program.Env = append(os.Environ(), "URL="+b.node.URL(), "KEY="+b.key)
 	got, err := program.CombinedOutput()
-	want := "clear pay-17\ntrue\nreview screening_not_clear\nreview account_frozen\nowner 1\nparty open\nscreening open\n"
 	if err != nil || string(got) != want {
 		t.Errorf("%v: got\n%swant\n%s", err, got, want)
 	}

@@ -61,7 +61,8 @@ func TestAPI(t *testing.T) {
 func playScript(t *testing.T, path string, contract *apiContract) {
 	environment := scriptEnvironment(t, path)
 	withStripe(t, environment)
-	n := startAPI(t, environment)
+	dir := t.TempDir()
+	n := startAPIIn(t, dir, environment)
 	if limited(environment) {
 		awaitWindow()
 	}
@@ -75,6 +76,7 @@ func playScript(t *testing.T, path string, contract *apiContract) {
 		Transport:     payloadSigner{signer{&apiWitness{t: t, contract: contract, node: n, surface: surface, origin: originOf(path, environment), once: limited(environment)}}},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
+	server.Client.Transport = newOutside(t, dir, server.Client.Transport)
 	apitest.RunFile(t, path, server)
 	checkHealth(t, n)
 }

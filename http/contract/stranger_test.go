@@ -17,7 +17,7 @@ const anotherUser = "another user"
 // strangers are who must not find what belongs to others: another user of the
 // surface, and a user of another tenant who has got hold of a credential.
 func (w *apiWitness) strangers() map[string]apitest.User {
-	if w.surface == book.Platform && w.others == nil { // A key without the scope screening would be refused for that alone.
+	if w.surface == book.Platform && w.others == nil { // A key without a route's scope would be refused for that alone.
 		w.others = map[string]apitest.User{anotherUser: ledgerAccount(w.t, w.node, "stranger.all"), "another tenant": ledgerAccount(w.t, w.node, "foreign-stranger.all")}
 	}
 	if own, ok := doors[w.surface]; ok && w.others == nil {

@@ -1,0 +1,131 @@
+package contract
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"coffer/http/admin"
+	"coffer/http/rail/banklink/double"
+	"coffer/node/operator"
+)
+
+const shopIBAN = "DE89370400440532013000"
+
+// outside is the bank of the ledger shop, and the operator who carries its files. No route of an API does
+// their work, so scripts ask for it with POST /outside/ACT, which never reaches the node. The method act lists the acts.
+type outside struct {
+	t        *testing.T
+	operator *operator.Operator
+	bank     *double.Bank
+	api      http.RoundTripper // gets all other requests
+}
+
+func newOutside(t *testing.T, dataDir string, api http.RoundTripper) *outside {
+	return &outside{t, operator.NewOperator(dataDir), double.New(shopIBAN, "EUR", time.Now()), api}
+}
+
+// outsideWish is the body of any act.
+type outsideWish struct {
+	admin.Bind
+	double.Handling
+	ID       string // of a payout or a line
+	Date     string // of a statement; today if it is empty
+	Bookings []double.Movement
+}
+
+// RoundTrip implements http.RoundTripper.
+func (o *outside) RoundTrip(r *http.Request) (*http.Response, error) {
+	act, isOutside := strings.CutPrefix(r.URL.Path, "/outside/")
+	if !isOutside {
+		return o.api.RoundTrip(r)
+	}
+	var wish outsideWish
+	body := json.NewDecoder(r.Body)
+	body.DisallowUnknownFields()
+	if err := body.Decode(&wish); err != nil {
+		return nil, err
+	}
+	o.must(act, wish)
+	answer := httptest.NewRecorder()
+	answer.WriteHeader(http.StatusNoContent)
+	return answer.Result(), nil
+}
+
+// must does an act, and imports the files that the bank has written meanwhile.
+func (o *outside) must(act string, wish outsideWish) {
+	o.t.Helper()
+	if err := errors.Join(o.act(act, wish), o.importFiles()); err != nil {
+		o.t.Fatalf("%s: %v", act, err)
+	}
+}
+
+func (o *outside) act(act string, wish outsideWish) (err error) {
+	switch act {
+	case "bind":
+		_, err = o.operator.Bind(o.t.Context(), wish.Bind)
+	case "approve", "reject":
+		_, err = o.operator.DecidePayout(o.t.Context(), act, wish.ID)
+	case "dismiss":
+		_, err = o.operator.DismissLine(o.t.Context(), wish.ID, "Not ours")
+	case "batch":
+		err = o.sendBatch(wish.Handling)
+	case "return":
+		o.bank.BringBack(strings.TrimPrefix(wish.ID, "po_"))
+	case "statement":
+		err = o.state(wish.Date, wish.Bookings)
+	default:
+		err = errors.New("there is no such act")
+	}
+	return err
+}
+
+// sendBatch gives the bank a pain.001, which it answers with a pain.002.
+func (o *outside) sendBatch(h double.Handling) error {
+	var file bytes.Buffer
+	if _, err := o.operator.ExportPayouts(o.t.Context(), "shop", "pain.001", 0, &file); err != nil {
+		return err
+	}
+	_, err := o.bank.Receive(file.Bytes(), h)
+	return err
+}
+
+// state has the bank write a camt.053 with what it has paid and got back since the last one, and with further bookings.
+func (o *outside) state(date string, bookings []double.Movement) error {
+	berlin, err := time.LoadLocation("Europe/Berlin")
+	if err != nil {
+		return err
+	}
+	o.bank.Today, err = time.Parse(time.DateOnly, cmp.Or(date, time.Now().In(berlin).Format(time.DateOnly)))
+	if err != nil {
+		return err
+	}
+	for _, m := range bookings {
+		o.bank.Book(m)
+	}
+	o.bank.State()
+	return nil
+}
+
+func (o *outside) importFiles() error {
+	for _, file := range o.bank.Outbox {
+		path := filepath.Join(o.t.TempDir(), file.Name)
+		if err := os.WriteFile(path, []byte(file.Text), 0o600); err != nil {
+			return err
+		}
+		if _, err := o.operator.ImportFile(o.t.Context(), "shop", path); err != nil {
+			return fmt.Errorf("import %s: %w", file.Name, err)
+		}
+	}
+	o.bank.Outbox = nil
+	return nil
+}
