@@ -67,6 +67,8 @@ var whyUnmatched = map[string]string{
 	payment.NoReturn:      "It names a payout, but the bank does not call it a return",
 	payment.NoAccount:     "It names no account of ours, or several",
 	payment.NoPartner:     "No partner has its reference",
+	payment.NoMatch:       "It names no payout, transaction or account that fits",
+	payment.PayoutLost:    "It names a payout that a restore has lost. The ledger’s program has to order that again",
 	payment.ReturnFailed:  "It was sent back to its payer, and the bank has refused or returned that",
 
 	payment.Doubtful:   "This may be a second mention of money that is booked already. If it is the same money, dismiss it with “Close…”: anything else counts it twice",

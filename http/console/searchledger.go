@@ -80,6 +80,7 @@ func (s *Search) inLedgers() {
 		switch {
 		case api.Value == book.Platform && s.SeesBooks(api.Value):
 			s.inCreatedLedgers()
+			s.inBoundLedgers()
 		case api.Value != allAPIs && s.OnlyBooks(api.Value):
 			s.onDay(api.Value, s.Tenants(api.Value))
 		}

@@ -22,6 +22,8 @@ var ofAccountants = []string{
 	"GET /console/books/income-statement", "GET /console/books/balance-sheet",
 	"GET /console/ledgers", "GET /console/ledgers/{ledger}", "GET /console/ledgers/{ledger}/holds", "GET /console/ledgers/{ledger}/accounts/{account}",
 	"GET /console/ledgers/{ledger}/accounts/{account}/statement", "GET /console/ledgers/{ledger}/accounts/{account}/proof",
+	"GET /console/ledgers/{ledger}/bank", "GET /console/ledgers/{ledger}/lines", "GET /console/ledgers/{ledger}/lines/{id}",
+	"GET /console/ledgers/{ledger}/payouts", "GET /console/ledgers/{ledger}/payouts/{id}",
 	"POST /console/closings",
 }
 

@@ -39,21 +39,22 @@ type closingQuestion struct {
 func (c *closingChecks) section(v *console.Visit, name string, through ledger.Day) (section console.Section, pending bool) {
 	section = console.Titled("Before you close through " + through.String())
 	l, _ := book.Find(v.View, name)
-	if !l.BuiltIn() {
+	if !l.BuiltIn() && !payment.IsBound(v.View, l.Name) {
 		section.Blocks = []console.Block{console.Paragraph("This ledger has no bank account in Coffer. Compare it with your bank’s statement yourself.")}
 		return section, false
 	}
-	if l.API != l.Name {
+	api := bankTenant(l)
+	if api != l.Name {
 		section.Note = "For the bank account that all partners of its API share"
 	}
-	waiting, complete := safeguarding.WaitingThrough(v.View, l.API, through, mostWaitingLines)
+	waiting, complete := safeguarding.WaitingThrough(v.View, api, through, mostWaitingLines)
 	table := console.Table{Columns: []console.Column{console.Main("Check"), {Head: "Result", Class: "free state"}}}
-	table.Add(underlined(waitingLinesPath(v, l.API, through), "Waiting lines"), waitingResult(waiting, complete))
-	if !slices.Contains(payment.BankTenants(v.View), l.API) {
+	table.Add(underlined(waitingLinesPath(v, api, through), "Waiting lines"), waitingResult(waiting, complete))
+	if !slices.Contains(payment.BankTenants(v.View), api) {
 		section.Blocks = []console.Block{table, console.Paragraph("No bank account is set for this ledger, so there is no statement to compare it with.")}
 		return section, false
 	}
-	known := c.compare(v, closingQuestion{l.API, through, safeguarding.Imports(v.View), waiting})
+	known := c.compare(v, closingQuestion{api, through, safeguarding.Imports(v.View), waiting})
 	difference, statements := differenceResult(known.Value), statementResult(v.View, l, known.Value, through)
 	switch {
 	case known.Pending:
@@ -69,6 +70,14 @@ func (c *closingChecks) section(v *console.Visit, name string, through ledger.Da
 	table.Add(underlined(statementsPath(v, through), "Bank statements"), statements)
 	section.Blocks = []console.Block{table}
 	return section, known.Pending || known.Renewing
+}
+
+// bankTenant is whose bank account holds the money of a ledger.
+func bankTenant(l book.Ledger) string {
+	if l.BuiltIn() {
+		return l.API
+	}
+	return l.Name
 }
 
 func (c *closingChecks) compare(v *console.Visit, q closingQuestion) console.SlowAnswer[[]safeguarding.Standing] {
@@ -89,7 +98,11 @@ func underlined(path, words string) console.HTML {
 }
 
 // waitingLinesPath leads to the queue if the reader finds the lines there, and else to the report that lists them.
+// A bound ledger has a list of its own.
 func waitingLinesPath(v *console.Visit, api string, through ledger.Day) string {
+	if payment.IsBound(v.View, api) {
+		return waitingLines.path(api)
+	}
 	home, roles := payment.Clearers(api)
 	if home == identity.AEVION && v.Reads(roles...) {
 		return console.Path("waiting")
@@ -149,7 +162,7 @@ func statementResult(r store.Reader, l book.Ledger, all []safeguarding.Standing,
 			missing = append(missing, "The last statement in "+s.Currency+" closes on "+s.Day.String())
 		}
 	}
-	gaps := gapsWithin(r, l.API, ledger.LockOf(r, l.Name).Through, through)
+	gaps := gapsWithin(r, bankTenant(l), ledger.LockOf(r, l.Name).Through, through)
 	for _, gap := range gaps[:min(len(gaps), mostGaps)] {
 		missing = append(missing, fmt.Sprintf("A statement in %s is missing between those of %s and %s", gap.After.Currency, gap.After.Closing.Day, gap.Before.Closing.Day))
 	}

@@ -57,6 +57,11 @@ func bookEntry(v *console.Visit, f *ledger.Fact) console.Content {
 	if t.Hold != "" {
 		facts = append(facts, console.F("Captures the hold", console.Mono(t.Hold)))
 	}
+	line, hasLine := book.LineOfEntry(v.View, f.Entry.Index+1)
+	if hasLine {
+		stated := line.Stated(v.View)
+		facts = append(facts, console.F("Bank line", lineLink(&stated)), console.F("Payout", payoutLink(v, line.State.Payout)))
+	}
 	accounts := console.Section{Title: "Accounts", Note: "Balances as in their statements", Blocks: []console.Block{v.PostingTable(f)}}
 	return console.Content{
 		Headline: "Transaction in " + tenant,

@@ -21,11 +21,7 @@ func showHolds(v ledgerVisit) (console.Content, error) {
 		content = console.Content{Headline: "Holds on " + name, Lead: console.Text("They reserve %v of %v in %v. Oldest first.",
 			console.AmountOn(v.View, &a, a.Pending), console.Link(v.StatementPath(&a), name), v.link())}
 	}
-	choices := []console.Choice{{Value: "", Label: "All"}}
-	for _, status := range []ledger.HoldStatus{ledger.Held, ledger.Captured, ledger.Released, ledger.Expired} {
-		choices = append(choices, console.Choice{Value: string(status), Label: console.Words(status)})
-	}
-	status := v.Choose("status", "Status", choices...)
+	status := statusField(v, ledger.Held, ledger.Captured, ledger.Released, ledger.Expired)
 	content.Blocks = []console.Block{
 		v.Filter(console.Field{Name: "account", Type: "hidden", Value: name}, status),
 		v.holdTable(a.ID, ledger.HoldStatus(status.Value)),

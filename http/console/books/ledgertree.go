@@ -44,7 +44,7 @@ func showAccounts(v ledgerVisit) (console.Content, error) {
 	if v.Reads(accountants...) {
 		content.Lead += console.Text(" %v", console.Link(console.WithQuery(console.Path("books"), url.Values{"ledger": {v.books.Name}}), "Trial balance"))
 	}
-	content.Lead += console.Text(" %v", v.keysLink())
+	content.Lead += console.Text(" %v %v", v.keysLink(), v.bankLinks())
 	table := console.Table{
 		Columns: []console.Column{console.Main("Name"), console.State("Type"), console.Amounts("Balance")},
 		Empty:   "This ledger has no account yet.",

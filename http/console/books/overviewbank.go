@@ -79,8 +79,11 @@ func bankTable(all []safeguarding.Standing) console.Table {
 	return table
 }
 
-// accountLabel names a bank account by its APIs and its currency.
+// accountLabel names a bank account by its APIs or its ledger, and its currency.
 func accountLabel(i *safeguarding.Item) string {
+	if isOfLedger(i) {
+		return i.API + ", " + i.Currency
+	}
 	var labels []string
 	for _, api := range console.Platforms {
 		if slices.Contains(i.APIs(), api.Value) {

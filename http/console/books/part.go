@@ -1,5 +1,5 @@
 // Package books is the console's part for the books of all ledgers: trial balance, financial statements, volume and fees,
-// closings, accounts with their statements, safeguarding and reconciliation.
+// closings, accounts with their statements, the lines and payouts of bound ledgers, safeguarding and reconciliation.
 //
 // A page is a function of a [console.Visit] in a file of its own, and a line in [Part].
 package books
@@ -35,7 +35,12 @@ func Part(s api.Services, surfaces []console.Part) console.Part {
 			{Path: "/ledgers/{ledger}/accounts/{account}/proof", Under: "/ledgers", Roles: readers, Follows: true, Serve: balanceProver(prover)},
 			{Path: "/ledgers/{ledger}/holds", Title: "Holds", Under: "/ledgers", Roles: readers, Show: inLedger(showHolds)},
 			{Path: "/ledgers/{ledger}/keys", Title: "Keys and webhooks", Under: "/ledgers", Roles: keyReaders, Show: inLedger(showKeys)},
+			{Path: "/ledgers/{ledger}/bank", Title: "Bank account", Under: "/ledgers", Roles: readers, Show: inBoundLedger(new(keptReconciliations).showBank)},
+			{Path: "/ledgers/{ledger}/lines", Title: "Bank lines", Under: "/ledgers", Roles: readers, Show: inBoundLedger(showLines)},
+			{Path: "/ledgers/{ledger}/lines/{id}", Title: "Bank line", Under: "/ledgers", Roles: readers, Show: inBoundLedger(showLine)},
+			{Path: "/ledgers/{ledger}/payouts", Title: "Payouts", Under: "/ledgers", Roles: readers, Show: inBoundLedger(showPayouts)},
+			{Path: "/ledgers/{ledger}/payouts/{id}", Title: "Payout", Under: "/ledgers", Roles: readers, Show: inBoundLedger(showPayout)},
 		},
-		Common: console.Common{Areas: closingAreas, Overview: first.blocks, Entry: entryContent, Wallet: walletFiles},
+		Common: console.Common{Areas: closingAreas, Overview: first.blocks, Entry: entryContent, Wallet: walletFiles, Queues: ledgerQueues, Label: "Ledger API"},
 	}
 }

@@ -75,7 +75,7 @@ func safeguardingContent(report safeguarding.Report) console.Content {
 			notices = append(notices, shortfallNotice(&i))
 		}
 		wasShort = wasShort || i.WasShort()
-		table.Add(console.Text("%v<br>%v", strings.ToUpper(i.API), console.Quiet(i.Account)), bank, console.Amount(i.Owed, i.Currency), console.Amount(i.Own, i.Currency),
+		table.Add(console.Text("%v<br>%v", holderLink(&i), console.Quiet(i.Account)), bank, console.Amount(i.Owed, i.Currency), console.Amount(i.Own, i.Currency),
 			console.Amount(i.Unmatched, i.Currency), console.Amount(i.InTransit, i.Currency), rest, shortfallCell(&i))
 		if len(i.Between) > 0 {
 			between = append(between, entriesBetween(&i))
@@ -101,9 +101,27 @@ func safeguardingContent(report safeguarding.Report) console.Content {
 	return content
 }
 
+// isOfLedger reports whether the bank account is that of a bound ledger, and not of payment APIs.
+func isOfLedger(i *safeguarding.Item) bool { return i.Books != nil }
+
+// holderName is the name of a bank account's ledger, or its APIs in capitals.
+func holderName(i *safeguarding.Item) string {
+	if isOfLedger(i) {
+		return i.API
+	}
+	return strings.ToUpper(i.API)
+}
+
+func holderLink(i *safeguarding.Item) console.HTML {
+	if isOfLedger(i) {
+		return console.Link(console.Path("ledgers", i.API, "bank"), i.API)
+	}
+	return console.Plain(holderName(i))
+}
+
 func shortfallNotice(i *safeguarding.Item) console.Block {
 	return console.Notice{
-		Tone: console.Failed, Title: "The bank now holds " + console.Sum(*i.ShortfallNow, i.Currency) + " less than " + strings.ToUpper(i.API) + " owes",
+		Tone: console.Failed, Title: "The bank now holds " + console.Sum(*i.ShortfallNow, i.Currency) + " less than " + holderName(i) + " owes",
 		Text: "This counts every line that has been imported. Take a waiting debit from its customer, or pay the money in.",
 	}
 }
@@ -137,5 +155,5 @@ func entriesBetween(i *safeguarding.Item) console.Block {
 	if i.Omitted > 0 {
 		blocks = append(blocks, console.Paragraph(console.Text("The figures count %v more.", console.Number(i.Omitted))))
 	}
-	return console.Titled("Between the bank and "+strings.ToUpper(i.API)+", in "+i.Currency, blocks...)
+	return console.Titled("Between the bank and "+holderName(i)+", in "+i.Currency, blocks...)
 }

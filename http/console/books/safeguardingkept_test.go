@@ -3,7 +3,6 @@ package books_test
 import (
 	"net/http"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -22,12 +21,7 @@ func TestLargeBooksAreComparedOnceAndShownByRole(t *testing.T) {
 	olga, timur := b.Enters(b.Hires("olga", identity.Accountant)), b.Enters(b.Hires("timur", identity.QashOperator))
 	dana := b.Enters(b.Hires("dana", identity.MoneyAdmin))
 	compared := func(c *pagetest.Client) *pagetest.Page {
-		for limit := time.Now().Add(time.Minute); ; time.Sleep(10 * time.Millisecond) {
-			page := c.Get(path)
-			if !strings.Contains(page.Body, "are being compared") || time.Now().After(limit) {
-				return page.Reads("Compared")
-			}
-		}
+		return whenCompared(c, path).Reads("Compared")
 	}
 	yesterday := time.Now().UTC().AddDate(0, 0, -1)
 

@@ -1,6 +1,7 @@
 package consoletest
 
 import (
+	"errors"
 	"net/http"
 	"strings"
 
@@ -65,4 +66,44 @@ func OpenShop(b *pagetest.Bank) (shop CreatedLedger, payment string) {
 	hold := shop.Posts("/holds", object{"debit": "customers:ann", "credit": "merchants:bakery", "amount": 300_00, "reference": "stay-4", "expiresAt": "2090-01-01T00:00:00Z"})
 	shop.Posts("/holds/"+hold+"/capture", object{"amount": 120_00, "final": false})
 	return shop, payment
+}
+
+// The bank account of OpenBoundShop, and that of its payees.
+const (
+	ShopIBAN  = "DE89370400440532013000"
+	PayeeIBAN = "FR7630006000011234567890189"
+)
+
+// OpenBoundShop creates the ledger shop with a bank account and a daily limit of 20.00 EUR. Its first statement has brought
+// customers:ann 100.00 EUR, by the standing reference that it returns.
+func OpenBoundShop(b *pagetest.Bank) (shop CreatedLedger, reference string) {
+	b.T.Helper()
+	shop = CreateLedger(b, "shop")
+	shop.Opens("asset", "EUR", "bank")
+	shop.Opens("liability", "EUR", "customers:ann")
+	var made struct{ Key string }
+	errKey := b.Operator.Call(b.T.Context(), http.MethodPost, "/admin/v1/ledgers/shop/keys", object{"scopes": []string{"read", "write", "bank", "payout"}}, &made)
+	terms := object{"tenant": "shop", "bank": "Example Ltd;" + ShopIBAN + ";COBADEFF", "accounts": []string{"bank"}, "dailyLimits": []string{"EUR:2000"}}
+	errBind := b.Operator.Call(b.T.Context(), http.MethodPost, "/admin/v1/payments/bind", terms, new(object))
+	if err := errors.Join(errKey, errBind); err != nil {
+		b.T.Fatal(err)
+	}
+	shop.Key.Token = made.Key
+	reference = pagetest.Call[struct{ Reference string }](b, shop.Key, "/ledger/v1/accounts/customers:ann/bank-reference", object{}).Reference
+	shop.States(":28C:1", ":60F:C260302EUR0,00", ":61:260302C100,00NTRFNONREF//B1", ":86:"+reference, ":62F:C260302EUR100,00")
+	return shop, reference
+}
+
+// States imports an MT940 for the ledger of OpenBoundShop, from its fields behind the account.
+func (l CreatedLedger) States(fields ...string) {
+	l.T.Helper()
+	BankSays(l.Bank, "shop", ":20:SHOP\n:25:"+ShopIBAN+"\n"+strings.Join(fields, "\n")+"\n-\n")
+}
+
+// PaysOut orders a payout from customers:ann, and returns its id.
+func (l CreatedLedger) PaysOut(reference, payee string, amount int) string {
+	l.T.Helper()
+	return l.Posts("/payouts", object{
+		"reference": reference, "debit": "customers:ann", "amount": amount, "payee": object{"name": payee, "iban": PayeeIBAN}, "text": pagetest.Hostile,
+	})
 }

@@ -1,6 +1,7 @@
 package screening
 
 import (
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/screening"
 	"coffer/http/console"
 )
@@ -31,6 +32,10 @@ func effectOf(c *screening.Case, verdict screening.Verdict) string {
 		return "The case ends. A later alert opens a new one."
 	case verdict == screening.FalseAlarm:
 		return "Everything continues. These hits open no case again for a year, unless either side’s names, birth or identifiers change."
+	case verdict == screening.Block && c.Platform == book.Platform && c.Subject.Kind == screening.Payout:
+		return "The money stays held on its account, and the payout can be neither sent nor cancelled." + drafts
+	case verdict == screening.Block && c.Platform == book.Platform && c.Subject.Kind == screening.Credit:
+		return "The line goes on waiting, and can be neither booked nor sent back." + drafts
 	case verdict == screening.Block && isBooked:
 		return "The money moves to the account of blocked money, and not back to its sender." + drafts
 	case verdict == screening.Block && isPayment:

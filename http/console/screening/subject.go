@@ -71,6 +71,13 @@ func ownerName(v *console.Visit, ref screening.Ref) string {
 func creditOf(v *console.Visit, ref screening.Ref) subject {
 	u, _ := payment.GetUnmatched(v.View, ref.Tenant, ref.ID)
 	s := subject{title: "Credit " + u.External, value: console.ValueOf(u.Amount, u.Currency)}
+	if payment.IsBound(v.View, ref.Tenant) {
+		line, stated := payment.LineOf(v.View, ref.Tenant, u.External)
+		if stated && opensLedger(v, ref.Tenant) {
+			s.path = console.LinePath(&line)
+		}
+		return s
+	}
 	home, clearers := payment.Clearers(ref.Tenant)
 	if u.Waits() && home == v.Console().Tenant() && v.Reads(clearers...) {
 		s.path = pathIn(v, "/waiting", u.ID)
@@ -98,10 +105,22 @@ func paymentOf(v *console.Visit, ref screening.Ref) subject {
 	}
 	p, _ := payment.Get(v.View, ref.Tenant, ref.ID)
 	s.value = console.ValueOf(p.Amount, p.Currency)
+	if p.OfLedger() {
+		s.title = "Payout " + p.Out.Reference + " of " + ledger.NameOf(v.View, p.Wallet)
+		if opensLedger(v, p.Tenant) {
+			s.path = console.PayoutPath(&p)
+		}
+		return s
+	}
 	if height := ledger.HeightOf(p.Transaction); height != 0 && v.Opens("/ledger/{height}") && v.SeesBooks(p.Tenant) {
 		s.path = console.Path("ledger", height)
 	}
 	return s
+}
+
+// opensLedger reports whether the reader may open the pages of a ledger.
+func opensLedger(v *console.Visit, name string) bool {
+	return v.Opens("/ledgers/{ledger}") && v.SeesBooks(name)
 }
 
 // pathInOffice is the page of something of VirtuOZ. Only that API's own office has it.

@@ -1,0 +1,144 @@
+package books
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/fsm/payment"
+	"coffer/http/books/safeguarding"
+	"coffer/http/console"
+)
+
+// inBoundLedger is inLedger for a page that only a ledger with a bank account has.
+func inBoundLedger(show func(ledgerVisit) (console.Content, error)) func(*console.Visit) (console.Content, error) {
+	return inLedger(func(v ledgerVisit) (console.Content, error) {
+		if !payment.IsBound(v.View, v.books.Name) {
+			return console.Content{}, console.ErrNotFound
+		}
+		return show(v)
+	})
+}
+
+// bankLinks lead to the pages of the ledger's bank account, if it has one.
+func (v ledgerVisit) bankLinks() console.HTML {
+	if !payment.IsBound(v.View, v.books.Name) {
+		return ""
+	}
+	return console.Dotted([]console.HTML{
+		console.Link(console.Path("ledgers", v.books.Name, "bank"), "Bank account"),
+		console.Link(console.Path("ledgers", v.books.Name, "lines"), "Bank lines"),
+		console.Link(console.Path("ledgers", v.books.Name, "payouts"), "Payouts"),
+	})
+}
+
+// bankTrail is the lead of those pages.
+func (v ledgerVisit) bankTrail() console.HTML { return console.Text("%v: %v", v.link(), v.bankLinks()) }
+
+// keptReconciliations are those of bound ledgers. Each reads all accounts of its ledger.
+type keptReconciliations struct {
+	slow console.Slow[closingQuestion, []safeguarding.Standing]
+}
+
+// showBank answers: on which terms does this ledger use its bank account, and do the books agree with the bank?
+func (kept *keptReconciliations) showBank(v ledgerVisit) (console.Content, error) {
+	if !ledger.Ready(v.View) {
+		return beingIndexed(), nil
+	}
+	bank, _ := book.BankOf(v.View, v.books.Name) // inBoundLedger has found it.
+	binding, _ := payment.BindingOf(v.View, v.books.Name)
+	known := kept.compare(v)
+	page := console.Content{
+		Headline: "Bank account of " + v.books.Name, Lead: v.bankTrail(),
+		Blocks: slices.Concat(bankNotices(known.Value), v.reconciliation(known), []console.Block{v.boundAccounts(&bank)}),
+		Aside: console.Facts{
+			console.F("Holder", binding.Account.Name), console.F("Account", console.Mono(binding.Account.Number)), console.F("BIC", binding.Account.BIC),
+			console.F("Safeguarded", cmp.Or(strings.Join(bank.Safeguard, ", "), "All liabilities")), console.F("Bound", v.Day(bank.BoundAt)),
+			console.F("To change the terms", console.Mono("coffer payment bind")),
+		},
+	}
+	if known.Pending || known.Renewing {
+		page.Live = 2 * time.Second
+	}
+	return page, nil
+}
+
+func (kept *keptReconciliations) compare(v ledgerVisit) console.SlowAnswer[[]safeguarding.Standing] {
+	reader := v.Console().Reader
+	now := v.Call.Time()
+	q := closingQuestion{api: v.books.Name, through: ledger.CalendarOf(v.View).DayAt(v.Now()), imports: payment.IntakeOf(v.View, v.books.Name).Steps}
+	q.waiting, _ = safeguarding.WaitingThrough(v.View, q.api, ledger.LastDay, console.MostExamined)
+	return kept.slow.Answer(v.Visit, q, func(ctx context.Context) ([]safeguarding.Standing, error) {
+		comparison, err := openComparison(ctx, reader)
+		if err != nil {
+			return nil, err
+		}
+		comparison.Only(q.api)
+		return comparison.Standings(max(q.through, comparison.UsualDay(now)))
+	})
+}
+
+// reconciliation has the figures of each currency on its last stated day.
+func (v ledgerVisit) reconciliation(known console.SlowAnswer[[]safeguarding.Standing]) (blocks []console.Block) {
+	switch {
+	case known.Pending:
+		return []console.Block{console.Paragraph("The books are being compared with the bank.")}
+	case known.Err != nil:
+		return []console.Block{console.Paragraph(console.Look("The books could not be compared with the bank."))}
+	}
+	for _, s := range known.Value {
+		section := console.Titled("Reconciliation in "+s.Currency, standingFacts(&s))
+		section.Note = console.Link(safeguardingPath(s.Day), "At the end of "+s.Day.String())
+		if known.Dated != 0 {
+			section.Note += console.Text(" · Compared %v", v.When(known.Dated))
+		}
+		blocks = append(blocks, section)
+		if len(s.Between) > 0 {
+			blocks = append(blocks, entriesBetween(&s.Item))
+		}
+	}
+	return blocks
+}
+
+func standingFacts(s *safeguarding.Standing) console.Facts {
+	fact := func(label string, amount *ledger.Amount) console.Fact {
+		if amount == nil {
+			return console.Fact{}
+		}
+		return console.F(label, console.Amount(*amount, s.Currency))
+	}
+	return console.Facts{
+		console.F("Result", bankResult(s)), fact("At the bank", s.Bank), fact("In the books", s.Books), fact("Of that owed", &s.Owed), fact("Of that own", &s.Own),
+		fact("Unmatched", &s.Unmatched), fact("In transit", &s.InTransit), fact("Difference", s.Difference),
+	}
+}
+
+func (v ledgerVisit) boundAccounts(bank *book.Bank) console.Block {
+	table := console.Table{Columns: []console.Column{console.Main("Account"), console.Numeric("Daily limit"), console.Amounts("Balance now")}}
+	for _, bound := range bank.Accounts {
+		a, _ := ledger.Get(v.View, bound.ID)
+		table.Add(statementLink(v.Visit, a.ID), console.Amount(bound.DailyLimit, a.Currency), console.Amount(a.Signed(a.Balance()), a.Currency))
+	}
+	return console.Section{Title: "Bound accounts", Note: "Payouts above the limit wait for an operator", Blocks: []console.Block{table}}
+}
+
+// statusField chooses one of some statuses, or all.
+func statusField[S ~string](v ledgerVisit, statuses ...S) console.Field {
+	choices := []console.Choice{{Value: "", Label: "All"}}
+	for _, status := range statuses {
+		choices = append(choices, console.Choice{Value: string(status), Label: console.Words(status)})
+	}
+	return v.Choose("status", "Status", choices...)
+}
+
+// personal decrypts what may name a payer or a payee. An accountant gets nothing of it.
+func (v ledgerVisit) personal(sealed string) string {
+	if v.OnlyBooks(v.books.Name) {
+		return ""
+	}
+	return v.People.Text(sealed)
+}

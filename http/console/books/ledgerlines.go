@@ -1,0 +1,121 @@
+package books
+
+import (
+	"cmp"
+	"iter"
+
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/fsm/payment"
+	"coffer/http/console"
+	"coffer/http/personal"
+	"coffer/store"
+)
+
+// showLines answers: what has the bank stated, and what of it do the books lack?
+func showLines(v ledgerVisit) (console.Content, error) {
+	status := statusField(v, payment.LineWaiting, payment.LineBooked, payment.LineDismissed)
+	lines, older := console.Paged(v.Visit, func(after store.Cursor) iter.Seq2[store.Cursor, book.ListedLine] {
+		return book.BankLines(store.Descending, v.View, v.books.Name, payment.LineStatus(status.Value), after)
+	})
+	table := console.Table{
+		Columns: []console.Column{console.Main("Line"), console.State("Status"), console.State("Booked on"), console.Amounts("Amount")},
+		Empty:   "There is no such line.", Older: older,
+	}
+	for _, l := range lines {
+		stated := l.Stated(v.View)
+		what := console.Text("%v %v", lineLink(&stated), console.Quiet(v.lineDetails(&stated).Name))
+		table.Add(what, lineStatus(l.State.Status), l.Day.String(), console.Change(l.Amount, l.Currency))
+	}
+	return console.Content{Headline: "Bank lines of " + v.books.Name, Lead: v.bankTrail(), Blocks: []console.Block{v.Filter(status), table}}, nil
+}
+
+// showLine answers: what has become of this line, and who can end its wait?
+func showLine(v ledgerVisit) (console.Content, error) {
+	l, err := book.FindLine(v.View, v.books.Name, store.ID(v.Param("id")))
+	if err != nil {
+		return console.Content{}, console.ErrNotFound
+	}
+	stated := l.Stated(v.View)
+	said := v.lineDetails(&stated)
+	party := "Payer"
+	if l.Amount < 0 {
+		party = "Payee"
+	}
+	page := console.Content{
+		Headline: console.LineTitle(&stated), Lead: v.bankTrail(),
+		Blocks: []console.Block{
+			console.Figures{console.F("Amount", console.Change(l.Amount, l.Currency)), console.F("Status", lineStatus(l.State.Status))},
+			console.Facts{
+				console.F("Why", whyNotBooked(l.State)), console.F("Booked on", l.Day.String()), console.F(party, said.Name),
+				console.F(party+"’s account", said.Account), console.F("Text", console.Typed(said.Text)), console.F("End-to-end id", said.EndToEnd),
+			},
+		},
+		Aside: console.Facts{
+			console.F("Transaction", transactionLink(v.Visit, l.State.Transaction)), console.F("Accounts", v.accountLinks(l.State.Transaction)),
+			console.F("Payout", payoutLink(v.Visit, l.State.Payout)), console.F("Imported", v.Time(l.At)), console.F("Line", console.Mono(stated.ID())),
+		},
+	}
+	if l.State.Status == payment.LineWaiting {
+		page.Blocks = append(page.Blocks, v.lineDecisions(&stated))
+	}
+	return page, nil
+}
+
+func (v ledgerVisit) lineDetails(l *payment.Line) payment.Details {
+	return personal.Parse[payment.Details](v.personal(l.Details))
+}
+
+func lineLink(l *payment.Line) console.HTML {
+	return console.Link(console.LinePath(l), console.LineTitle(l))
+}
+
+func lineStatus(s payment.LineStatus) console.HTML {
+	if s == payment.LineWaiting {
+		return console.Look("Waiting")
+	}
+	return console.Plain(console.Words(s))
+}
+
+// ledgerReasons stand in place of those words of console.WhyItWaits that speak of wallets or of the queue's buttons.
+var ledgerReasons = map[string]string{
+	payment.WalletClosed: "The account of its payout is closed",
+	payment.Doubtful:     "This may be a second mention of money that is booked already. If it is the same money, dismiss it: booking counts it twice",
+	payment.Recalled:     "The bank has taken this money back by a debit that waits too. Dismiss both",
+}
+
+func whyNotBooked(s payment.LineState) string {
+	switch {
+	case s.Status == payment.LineWaiting:
+		return cmp.Or(ledgerReasons[s.Reason], console.WhyItWaits(s.Reason))
+	case s.Reason == payment.Split:
+		return "It is the sum of a batch, whose parts count in its place"
+	case s.Reason == payment.ReturnedToPayer:
+		return "The money goes back to its payer, and the books never have it"
+	case s.Status == payment.LineDismissed:
+		return "It was closed without a posting"
+	}
+	return ""
+}
+
+// accountLinks lead to the accounts of a transaction. They are nothing for an empty id.
+func (v ledgerVisit) accountLinks(transaction string) (links console.HTML) {
+	if transaction == "" {
+		return ""
+	}
+	for _, leg := range ledger.FactAt(v.View, ledger.HeightOf(transaction)-1).Legs {
+		links += console.Text("<div>%v</div>", statementLink(v.Visit, leg.Account))
+	}
+	return links
+}
+
+func (v ledgerVisit) lineDecisions(l *payment.Line) console.Block {
+	u, _ := payment.FindUnmatched(v.View, l.Tenant, payment.Bank, l.External)
+	if u.Held(v.View, payment.AsCredit) {
+		return console.Paragraph("Nobody can book or dismiss it while screening holds it.")
+	}
+	return console.Titled("To decide it",
+		console.Code{Label: "The ledger’s program books it, with the scope bank", Text: "POST /ledger/v1/bank/lines/" + string(l.ID()) + "/book"},
+		console.Code{Label: "An operator closes it without a posting", Text: "coffer payment dismiss " + string(u.ID) + " --reason TEXT"},
+	)
+}

@@ -1,0 +1,135 @@
+package books
+
+import (
+	"encoding/hex"
+	"strings"
+
+	"coffer/fsm/ledger/book"
+	"coffer/fsm/payment"
+	"coffer/http/console"
+	"coffer/http/personal"
+	"coffer/store"
+)
+
+// showPayouts answers: what has this ledger's program ordered, and how far has each payout come?
+func showPayouts(v ledgerVisit) (console.Content, error) {
+	status := statusField(v, payment.Requested, payment.Approved, payment.Submitted, payment.Settled, payment.Cancelled, payment.Failed, payment.Returned)
+	return console.Content{
+		Headline: "Payouts of " + v.books.Name, Lead: v.bankTrail(), Blocks: []console.Block{v.Filter(status), v.payoutTable(status.Value)},
+	}, nil
+}
+
+// payoutTable is a page of the payouts with a status, or with any, newest first. It may be empty and still lead to older ones.
+func (v ledgerVisit) payoutTable(status string) console.Table {
+	table := console.Table{
+		Columns: []console.Column{console.Main("Payout"), console.Free("From"), console.State("Status"), console.State("Ordered"), console.Amounts("Amount")},
+		Empty:   "There is no such payout.",
+	}
+	stored := payment.Status(status)
+	if status == payment.Cancelled {
+		stored = payment.Failed
+	}
+	last := ""
+	examined := 0
+	for at, row := range payment.PayoutsIn(store.Descending, v.View, v.books.Name, stored, v.After()) {
+		if len(table.Rows) == console.PageRows || examined == console.MostExamined {
+			table.Older = v.With("after", last)
+			table.Empty = "None is among these " + console.Number(console.MostExamined) + " payouts."
+			break
+		}
+		last = hex.EncodeToString(at)
+		examined++
+		if !row.OfLedger() {
+			continue
+		}
+		p := book.DescribePayout(v.View, row)
+		if status == "" || p.Status() == status {
+			what := console.Text("%v %v", payoutLink(v.Visit, row.ID), console.Quiet(v.payee(&row).Owner))
+			table.Add(what, p.Debit, payoutStatus(&p), v.Time(row.CreatedAt), console.Amount(row.Amount, row.Currency))
+		}
+	}
+	return table
+}
+
+// showPayout answers: where is the money of this payout, and who acts next?
+func showPayout(v ledgerVisit) (console.Content, error) {
+	found, err := book.FindPayout(v.View, v.books.Name, store.ID(v.Param("id")))
+	if err != nil {
+		return console.Content{}, console.ErrNotFound
+	}
+	p := &found.State
+	to := v.payee(p)
+	facts := console.Facts{
+		console.F("Payee", to.Owner), console.F("Payee’s account", to.Number), console.F("BIC", to.BIC),
+		console.F("Town", strings.TrimSpace(to.Address.Town+" "+to.Address.Country)), console.F("Text", console.Typed(to.Note)),
+		console.F("Ordered", v.Time(p.CreatedAt)), console.F("Approved", v.Time(p.ApprovedAt)),
+	}
+	if p.Out.Batch != 0 {
+		facts = append(facts, console.F("Batch", p.Out.Batch))
+	}
+	if p.Reason != payment.Cancelled {
+		facts = append(facts, console.F("Reason", v.personal(p.Reason)))
+	}
+	figures := console.Figures{console.F("Amount", console.Amount(p.Amount, p.Currency)), console.F("Status", payoutStatus(&found))}
+	return console.Content{
+		Headline: "Payout " + p.Out.Reference, Lead: v.bankTrail(), Blocks: append([]console.Block{figures, facts}, v.payoutSteps(p)...),
+		Aside: console.Facts{
+			console.F("From", statementLink(v.Visit, p.Wallet)), console.F("Settled by", transactionLink(v.Visit, p.Transaction)),
+			console.F("Credited back by", transactionLink(v.Visit, p.Out.ReturnTransaction)),
+			console.F("Hold", console.Mono(p.Out.Hold)), console.F("Payout", console.Mono(p.ID)),
+		},
+	}, nil
+}
+
+// payoutSteps say what an open payout waits for, and offer only the commands that its state allows.
+func (v ledgerVisit) payoutSteps(p *payment.Payment) []console.Block {
+	next := console.Titled("What comes next")
+	cause, isLeftOut := payment.CauseOfOmission(v.View, p.Tenant, p.ID)
+	var step console.Block
+	switch {
+	case p.Status == payment.Submitted:
+		step = console.Paragraph("Its money stays held until a statement debits it, or the bank rejects it.")
+	case !p.Undispatched():
+		return nil
+	case p.Held(v.View):
+		step = console.Paragraph("It waits for screening, and its money stays held.")
+	case p.Waits(v.View):
+		step = console.Paragraph("It waits while its account is frozen.")
+	case p.Status == payment.Requested:
+		step = console.Code{Label: "It did not fit into the daily limit, so an operator approves it", Text: "coffer payment approve " + string(p.ID)}
+	case isLeftOut:
+		step = console.Paragraph(console.Look("The export has left it out, because it " + cause))
+	default:
+		step = console.Paragraph("It goes to the bank with the next batch.")
+	}
+	next.Blocks = []console.Block{step}
+	if p.Undispatched() && !p.Held(v.View) {
+		next.Blocks = append(next.Blocks, console.Code{Label: "An operator can cancel it, as the ledger’s program can", Text: "coffer payment reject " + string(p.ID)})
+	}
+	return []console.Block{next}
+}
+
+func (v ledgerVisit) payee(p *payment.Payment) payment.BankAccount {
+	return personal.Parse[payment.BankAccount](v.personal(p.Destination))
+}
+
+// payoutLink is the reference of a ledger's payout, which leads to its page. It is nothing for any other id.
+func payoutLink(v *console.Visit, id store.ID) console.HTML {
+	p, found := payment.LedgerPayout(v.View, id)
+	if !found {
+		return ""
+	}
+	return console.Link(console.PayoutPath(&p), p.Out.Reference)
+}
+
+func payoutStatus(p *book.Payout) console.HTML {
+	words := console.Words(p.Status())
+	switch payment.Status(p.Status()) {
+	case payment.Requested:
+		return console.Look(words)
+	case payment.Failed, payment.Returned:
+		return console.Fail(words)
+	default:
+		return console.Plain(words)
+	}
+}

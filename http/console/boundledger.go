@@ -1,0 +1,58 @@
+package console
+
+import (
+	"strings"
+
+	"coffer/fsm/ledger/book"
+	"coffer/fsm/money"
+	"coffer/fsm/payment"
+	"coffer/store"
+)
+
+// LinePath is the address of the page of a bound ledger's line.
+func LinePath(l *payment.Line) string { return Path("ledgers", l.Tenant, "lines", l.ID()) }
+
+// LineTitle names a line by its side and the bank's reference.
+func LineTitle(l *payment.Line) string { return Words(Side(l.Amount < 0)) + " " + l.External }
+
+// PayoutPath is the address of the page of a bound ledger's payout.
+func PayoutPath(p *payment.Payment) string { return Path("ledgers", p.Tenant, "payouts", p.ID) }
+
+// inBoundLedgers finds a bank account by its IBAN, an account by its standing reference, a line by its id or
+// the bank's reference, and a payout by its id, its end-to-end id or its reference.
+func (s *Search) inBoundLedgers() {
+	standing, found := payment.FindStanding(s.View, s.Text)
+	if found && payment.IsBound(s.View, standing.Tenant) {
+		s.AddAccount(standing.Wallet)
+	}
+	s.addLedgerPayout(store.ID("po_" + strings.TrimPrefix(strings.ToLower(s.Text), "po_")))
+	number, _, _ := money.ReadAccount(s.Text) // What is no account number equals none.
+	for _, name := range payment.BoundLedgers(s.View) {
+		binding, _ := payment.BindingOf(s.View, name)
+		if binding.Account.Number == number {
+			s.addInBooks(name, Path("ledgers", name, "bank"), "Bank account of "+name, number)
+		}
+		s.addLedgerPayout(binding.PayoutID(s.Text))
+		s.addLedgerLine(name, store.ID(s.Text))
+		line, stated := payment.LineOf(s.View, name, s.Text)
+		if stated {
+			s.addLedgerLine(name, line.ID())
+		}
+	}
+}
+
+func (s *Search) addLedgerPayout(id store.ID) {
+	p, found := payment.LedgerPayout(s.View, id)
+	if found {
+		s.addInBooks(p.Tenant, PayoutPath(&p), "Payout "+p.Out.Reference, Sum(p.Amount, p.Currency))
+	}
+}
+
+func (s *Search) addLedgerLine(name string, id store.ID) {
+	listed, err := book.FindLine(s.View, name, id)
+	if err != nil {
+		return
+	}
+	l := listed.Stated(s.View)
+	s.addInBooks(name, LinePath(&l), LineTitle(&l), Sum(l.Amount, l.Currency))
+}

@@ -1,0 +1,29 @@
+package screening_test
+
+import (
+	"net/http"
+	"testing"
+
+	"coffer/fsm/identity"
+	"coffer/http/console/consoletest"
+)
+
+func TestTheBlockedMoneyOfABoundLedgerStaysWhereItIs(t *testing.T) {
+	b := openBank(t)
+	shop, _ := consoletest.OpenBoundShop(b.Bank)
+	shop.PaysOut("pay-17", "Brindlewick Shipping", 30_00)
+	shop.States(":28C:2", ":60F:C260302EUR100,00", ":61:260303C7,00NTRFNONREF//B2", ":86:166?00TRANSFER?20SVWZ+Cake?32Ilse Quandrill", ":62F:C260303EUR107,00")
+	b.Grants(b.Timur, identity.ScreeningOfficer)
+	timur := b.Enters(b.Timur)
+	for _, c := range []struct{ title, amount, effect, id string }{
+		{"Payout pay-17 of customers:ann", "30.00 EUR", "stays held on its account", "po_"},
+		{"Credit B2", "7.00 EUR", "The line goes on waiting", "lin_"},
+	} {
+		page := awaits(t, b.olga, allCases, c.title).Follows(c.title).Reads("Ledger API: shop", c.amount, c.effect).Lacks("account of blocked money")
+		for _, link := range page.Links() {
+			wantsStatus(t, b.olga.Get(link), http.StatusOK)
+		}
+		b.decide(c.title, "Block under sanctions")
+		timur.Get(page.Path).Follows(c.id).Reads(c.amount, "It waits for screening").Lacks("coffer payment", "cas_")
+	}
+}
