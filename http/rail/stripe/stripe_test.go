@@ -4,6 +4,7 @@ import (
 	"errors"
 	"net/http"
 	"net/http/httptest"
+	"reflect"
 	"strings"
 	"testing"
 	"time"
@@ -106,7 +107,7 @@ func TestWhatAnEventSays(t *testing.T) {
 		t.Errorf("a session that is not paid is %+v", e.Received)
 	}
 	session["payment_status"] = "paid"
-	if e := read("checkout.session.completed", session); *e.Received != (payment.Receipt{External: "pi_1", Checkout: "chk_1", Amount: 500, Currency: "KZT"}) {
+	if e := read("checkout.session.completed", session); !reflect.DeepEqual(*e.Received, payment.Receipt{External: "pi_1", Checkout: "chk_1", Amount: 500, Currency: "KZT"}) {
 		t.Errorf("a session is %+v", e.Received)
 	}
 	session["metadata"] = map[string]any{tag: "chk\x00"}
@@ -125,7 +126,7 @@ func TestWhatAnEventSays(t *testing.T) {
 		t.Errorf("a refund of somebody else is %+v", e.Received)
 	}
 	failed["metadata"] = map[string]any{"coffer_refund_id": "tx_1"}
-	if e := read("refund.failed", failed); *e.Received != (payment.Receipt{External: "re_1 failed", Checkout: "tx_1", Amount: 70, Currency: "KZT"}) {
+	if e := read("refund.failed", failed); !reflect.DeepEqual(*e.Received, payment.Receipt{External: "re_1 failed", Checkout: "tx_1", Amount: 70, Currency: "KZT"}) {
 		t.Errorf("money that no card has taken is %+v", e.Received)
 	}
 	body := double.Event("evt_1", "charge.refunded", nil)
