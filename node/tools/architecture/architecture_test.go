@@ -102,7 +102,7 @@ var rules = []rule{
 	{"http", list("http/... fsm/... store"), list("github.com/swaggest/swgui/...")},
 	{"node/task", list("fsm/... store ledgerchain http/api http/books/... http/egress http/personal http/rail/stripe http/screening/... http/secret"), nil},
 	{"node/tools/measure", list("node/bench"), nil},
-	{"node/bench", list("node/exit http/ledger/client"), list("go.etcd.io/bbolt/... github.com/alecthomas/kong github.com/prometheus/procfs golang.org/x/net/html golang.org/x/sys/unix")},
+	{"node/bench", list("node/exit http/ledger/client http/rail/banklink/double"), list("go.etcd.io/bbolt/... github.com/alecthomas/kong github.com/prometheus/procfs golang.org/x/net/html golang.org/x/sys/unix")},
 	{"node/witness", list("fsm fsm/audit/checkpoint fsm/settings ledgerchain node/task store store/osfile"), list("golang.org/x/mod/sumdb/note golang.org/x/net/netutil")},
 	{"node/upgrade", list("fsm/... store store/osfile snapshot http http/api http/personal http/secret ledgerchain"), nil},
 	{"node/archiver", list("fsm fsm/audit/archive fsm/ledger ledgerchain store/..."), nil},
