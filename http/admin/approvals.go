@@ -47,7 +47,7 @@ func (a *area) approvalRoutes() []api.Route {
 				And(settings.UpdateSettings.Rejects...).And(identity.GrantRole.Rejects...).And(fsm.DisarmAlarm.Rejects...).
 				And(screening.Switch.Rejects...).And(screening.Decide.Rejects...).
 				And(book.Bind.Rejects...).And(book.ApprovePayout.Rejects...),
-			Words: decisionCodes,
+			Words: payoutApprovalCodes,
 		}),
 		api.Post("/approvals/reject", a.reject, api.Spec{Summary: "End the wish of another operator", Auth: auth, Rejections: decisions}),
 		api.Post("/approvals/alone", a.alone, api.Spec{

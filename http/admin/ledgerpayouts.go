@@ -29,6 +29,12 @@ var decisionCodes = api.Codes{
 	ledger.ErrFrozen.Code:       {Message: "The payout waits for screening, or its account is frozen:"},
 }
 
+// payoutApprovalCodes leaves out payment.ErrPayoutState, whose code also says that an approval is decided.
+var payoutApprovalCodes = api.Codes{
+	payment.ErrNoPayout.Code: decisionCodes[payment.ErrNoPayout.Code],
+	ledger.ErrFrozen.Code:    decisionCodes[ledger.ErrFrozen.Code],
+}
+
 // DecidedPayout is a ledger's payout after an operator's decision.
 type DecidedPayout struct {
 	ID       store.ID      `json:"id"`
