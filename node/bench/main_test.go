@@ -36,7 +36,7 @@ func small(t *testing.T, flags ...string) options {
 		t.Fatal(err)
 	}
 	_, err = parser.Parse(append([]string{
-		"--program", program, "--dir", t.TempDir(), "--duration", "200ms", "--clients", "4", "--wallets", "40", "--transfers", "20000", "--kills", "1",
+		"--program", program, "--dir", shortDir(t), "--duration", "200ms", "--clients", "4", "--wallets", "40", "--transfers", "20000", "--kills", "1",
 	}, flags...))
 	if err != nil {
 		t.Fatal(err)
@@ -139,4 +139,15 @@ func TestARequestCountsAsFarAsItLiesWithinThePhase(t *testing.T) {
 			t.Errorf("from %d to %d: %v, want %v", c.sent, c.done, got, c.want)
 		}
 	}
+}
+
+// shortDir is a t.TempDir without the test's name, which leaves room for the path of a node's admin socket.
+func shortDir(t *testing.T) string {
+	t.Helper()
+	dir, err := os.MkdirTemp("", "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = os.RemoveAll(dir) })
+	return dir
 }
