@@ -47,7 +47,7 @@ func dropLine(ctx *fsm.Context, id externalID) {
 	if heldCredits.Has(ctx, u.ID) {
 		heldCredits.Delete(ctx, u.ID)
 	}
-	_ = screening.Overtake(ctx, u.ID) // Only blocked money can fail to come back, and its line does not wait.
+	_ = screening.Overtake(ctx, u.ID) // Only parked money can fail to come back, and its line does not wait.
 }
 
 // bookScreened is book for a line of a file. A credit is matched only if its check is current and has found nobody.
@@ -119,7 +119,7 @@ func screenedCredit(ctx *fsm.Context, c *screening.Change) error {
 
 // park takes a blocked credit into the books, or out of them again. A ledger has no account for that, so its line goes on waiting.
 func (u *Unmatched) park(ctx *fsm.Context, c *screening.Change) error {
-	if IsBound(ctx, u.Tenant) {
+	if IsBound(ctx, c.Ref.Tenant) {
 		return nil
 	}
 	err := screening.Park(ctx, c, u.Tenant, ledger.System(u.Tenant, ledger.Bank, u.Currency), blockedCredits(u.Tenant, u.Currency), u.Currency, u.Amount)

@@ -148,6 +148,23 @@ func TestABlockedCreditWaitsUntilItIsReleased(t *testing.T) {
 	s.has("bob", 50, 0)
 }
 
+func TestABlockedCreditThatTheBankSplitsHasItsCaseOpenedAgain(t *testing.T) {
+	s := boundShop(t)
+	id := s.hit()
+	s.Decide(id, screening.Block)
+	step := payment.Step{Tenant: s.Actor.Tenant}
+	s.Read(func(v *store.View) {
+		whole, _ := payment.LineByID(v, step.Tenant, id)
+		whole.Parts = 2
+		step.After = payment.IntakeOf(v, step.Tenant).Steps
+		step.Lines = []payment.Stated{{Line: whole, Known: true}}
+	})
+	bank.By(s.Bank, bank.Root, payment.RecordLines, step)
+	s.Equal(s.fate(id), "dismissed split")
+	s.Equal(s.Subject(id).Standing, screening.Review)
+	s.has("cash", 1000, 0)
+}
+
 func TestARejectedCreditGoesBackWithoutEnteringTheBooks(t *testing.T) {
 	s := boundShop(t)
 	id := s.hit()
