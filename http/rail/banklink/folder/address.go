@@ -93,10 +93,10 @@ func parseHostKey(line string) (ssh.PublicKey, error) {
 	return key, nil
 }
 
-// isPlain tells that a name stays inside its folder, and does nothing to a terminal.
+// isPlain tells that a name stays inside its folder. Banks name their files in any encoding.
 func isPlain(name string) bool {
-	staysInside := name != "." && filepath.IsLocal(name) && !strings.ContainsAny(name, `/\`)
-	return staysInside && len(name) <= maxNameBytes && isPrintable(name)
+	staysInside := name != "." && filepath.IsLocal(name) && !strings.ContainsAny(name, "/\\\x00")
+	return staysInside && len(name) <= maxNameBytes
 }
 
 func isPrintable(text string) bool {

@@ -79,8 +79,8 @@ func Open(ctx context.Context, address string, a Access) (*Folder, error) {
 // Close ends the connection to a server.
 func (f *Folder) Close() error { return f.files.close() }
 
-// List returns the regular files, sorted by name. It leaves out names that have a slash, a backslash
-// or a character that cannot be printed.
+// List returns the regular files, sorted by name. It leaves out names that have a slash or a backslash.
+// The others may have any bytes, so clean a name before you print it.
 func (f *Folder) List() ([]File, error) {
 	var entries []fs.FileInfo
 	err := f.step("list", func() (err error) {

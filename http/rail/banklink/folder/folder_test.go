@@ -107,7 +107,7 @@ func TestAFileIsRenamedOnceAndNeverReplaced(t *testing.T) {
 
 func TestOnlyRegularFilesWithPlainNamesCount(t *testing.T) {
 	everywhere(t, func(t *testing.T, s site) {
-		for _, name := range []string{"b", "a", "clear\x1b[2J", `back\slash`} {
+		for _, name := range []string{"b", "a", `back\slash`} {
 			check(t, os.WriteFile(filepath.Join(s.dir, name), []byte("text"), 0o600))
 		}
 		check(t, os.Mkdir(filepath.Join(s.dir, "archive"), 0o700))
