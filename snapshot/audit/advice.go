@@ -52,7 +52,7 @@ func (p *Policy) adviceOnPolicy(unknown []note.Signature) string {
 	for _, signature := range unknown {
 		name := signature.Name
 		if slices.ContainsFunc(p.logs, func(log note.Verifier) bool { return log.Name() == name }) {
-			return fmt.Sprintf("Your policy has another key for %s. Either the key was rotated, or the file is forged. %s", name, remedy)
+			return fmt.Sprintf("Your policy has another key for %s. That is to be expected if the key was rotated since you got the policy. %s", name, remedy)
 		}
 		if slices.ContainsFunc(p.logs, func(log note.Verifier) bool { return isOriginOf(ledgerIDOf(log.Name()), name) }) {
 			return fmt.Sprintf("Your policy has no key for the origin %s. A restore or a recovery begins such an origin. %s", name, remedy)
