@@ -51,7 +51,7 @@ func TestTheReferenceOfLimitsIsCurrent(t *testing.T) {
 
 	section("Money")
 	count("One amount, in minor units", int64(ledger.MaxAmount))
-	size("Content of one ledger entry", ledgerchain.MaxPayload)
+	size("Content of one entry of the chain", ledgerchain.MaxPayload)
 	count("Transfers in one batch", wallet.MaxTransfers)
 	count("Payouts in a file for the bank, and outcomes in one from it", payment.MaxBatch)
 	size("A file from the bank, or all that its ZIP unpacks to", statement.MaxBytes)
