@@ -18,7 +18,7 @@ func (n *Node) linkMachine() banklink.Machine {
 		return string(text), err
 	}
 	ownDir := func(tenant string) string { return dev.LinkDirOf(n.config.DataDir, tenant) }
-	return banklink.Machine{Dir: n.config.LinkDir, OwnDir: ownDir, Secret: secret, Gate: n.gate}
+	return banklink.Machine{Dir: n.config.LinkDir, DataDir: n.config.DataDir, OwnDir: ownDir, Secret: secret, Gate: n.gate}
 }
 
 // bankLinks is the leader's work on them. Each link paces its own attempts and has its own alarms.

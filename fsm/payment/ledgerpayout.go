@@ -85,6 +85,12 @@ func Enter(ctx *fsm.Context, p Payment) (Payment, error) {
 // IsLost reports whether the bank has had a payout with these digits that a restore has lost.
 func IsLost(r store.Reader, digits string) bool { return lostPayouts.Has(r, store.ID("po_"+digits)) }
 
+// LostTerms returns the terms on which the bank has had a payout that a restore has lost, or zero.
+func LostTerms(r store.Reader, id store.ID) Terms {
+	lost, _ := lostPayouts.Get(r, id)
+	return lost.Terms
+}
+
 // mostLostLines is how many lines are kept for a lost payout. It has a debit and perhaps a return.
 const mostLostLines = 4
 

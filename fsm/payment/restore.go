@@ -27,6 +27,7 @@ type lostPayout struct {
 	ID    store.ID  `cbor:"1,keyasint"`
 	Batch uint64    `cbor:"2,keyasint"`
 	Lines []Receipt `cbor:"3,keyasint,omitempty" since:"3"` // that wait for it in a ledger
+	Terms Terms     `cbor:"4,keyasint,omitempty" since:"3"`
 }
 
 var lostPayouts = store.NewTable("payment.lost_payouts", func(l *lostPayout) store.ID { return l.ID }).Since(2)
@@ -82,9 +83,13 @@ func nextNumber(ctx *fsm.Context, tenant string) uint64 {
 // Sent is what a file that went to the bank says of its batch.
 type Sent struct {
 	Number  uint64   `cbor:"1,keyasint"`
-	Message string   `cbor:"2,keyasint,omitempty"` // see Batch
-	Payouts []string `cbor:"3,keyasint"`           // see PayoutByDigits
+	Message string   `cbor:"2,keyasint,omitempty"`           // see Batch
+	Payouts []string `cbor:"3,keyasint"`                     // see PayoutByDigits
+	Terms   []Terms  `cbor:"4,keyasint,omitempty" since:"3"` // of each of them, for a ledger
 }
+
+// Terms is a keyed hash of how much a payout pays to which account, or zero if that is not known.
+type Terms uint64
 
 // Resume is the input of ResumeExports.
 type Resume struct {
@@ -136,7 +141,7 @@ func (s *Sent) enter(ctx *fsm.Context, tenant string) (marked int64, err error) 
 	if taken {
 		b.Number = nextNumber(ctx, tenant)
 	}
-	for _, digits := range s.Payouts {
+	for i, digits := range s.Payouts {
 		if _, ok := PayoutByDigits(ctx, tenant, digits); !ok {
 			if err := Missed.Fire(ctx, Payment{ID: store.ID("pay_" + digits), Tenant: tenant}); err != nil {
 				return 0, err
@@ -144,8 +149,13 @@ func (s *Sent) enter(ctx *fsm.Context, tenant string) (marked int64, err error) 
 		}
 		if p, known := PayoutByDigits(ctx, tenant, digits); !known {
 			id := store.ID("po_" + digits)
-			before, _ := lostPayouts.Get(ctx, id)
-			lostPayouts.Put(ctx, lostPayout{ID: id, Batch: b.Number, Lines: before.Lines})
+			lost, _ := lostPayouts.Get(ctx, id)
+			lost.ID = id
+			lost.Batch = b.Number
+			if i < len(s.Terms) {
+				lost.Terms = s.Terms[i]
+			}
+			lostPayouts.Put(ctx, lost)
 		} else if p.Unsent() {
 			p.Status = Submitted
 			p.ApprovedAt = cmp.Or(p.ApprovedAt, ctx.Now)

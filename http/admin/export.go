@@ -28,7 +28,7 @@ func (a *area) exportRoutes() []api.Route {
 	auth, holder := api.Require(operator), fsm.Rejections{errNoTenant, errPartner, errNoBank}
 	return []api.Route{
 		api.Post("/payouts/export", a.exportPayouts, api.Spec{
-			Summary: "Put approved payouts into a new batch for the bank", Auth: auth, Rejections: payment.ExportPayouts.Rejects.And(holder...).And(errFormat),
+			Summary: "Put approved payouts into a new batch for the bank", Auth: auth, Rejections: payment.ExportPayouts.Rejects.And(holder...).And(errFormat, errLinkNotReady, errUnknownBatch),
 		}),
 		api.Get("/payouts/batch", a.payoutBatch, api.Spec{
 			Summary: "The file of a batch, always the same", Auth: auth, Rejections: holder.And(errNoBatch, errFormat, errForgotten, link.ErrBatchState),
@@ -43,7 +43,7 @@ func (a *area) exportRoutes() []api.Route {
 			Summary: "The last restore, and the payouts that may have left since its backup", Auth: auth, Rejections: holder.And(payment.ErrNoRestore),
 		}),
 		api.Post("/payouts/resume", a.resume, api.Spec{
-			Summary: "Say which batches the bank has had since the backup, and let exports go on", Auth: auth, BodyLimit: 1 << 20,
+			Summary: "Say which batches the bank has had since the backup, and let exports go on", Auth: auth, BodyLimit: 2 << 20,
 			Rejections: payment.ResumeExports.Rejects.And(holder...).And(errSent),
 		}),
 	}
@@ -73,6 +73,9 @@ type exportRequest struct {
 // exportPayouts tries the file first, because a batch cannot be taken back. Should
 // something change in between, CSV can still say it.
 func (a *area) exportPayouts(c *api.Call, in exportRequest) (out Batch, err error) {
+	if err := a.checkCopies(c, in.Tenant); err != nil {
+		return out, err
+	}
 	var plan bankexport.Plan
 	err = c.Read(func(v *store.View) (err error) {
 		if err := in.checkHolder(v); err != nil {

@@ -38,11 +38,30 @@ func (a *area) startLink(c *api.Call, in tenantOf) (LinkChanged, error) {
 
 // lostBatches returns the copies that the link takes over, unless there are some that the ledger does not know.
 func (a *area) lostBatches(c *api.Call, config *link.Config) ([]link.Lost, error) {
-	const mostNamed = 20
 	if err := a.Link.Check(c, config); err != nil {
 		return nil, errLinkNotReady.With(fsm.Text("reason", err.Error()))
 	}
-	survey, err := a.Link.Survey(c, a.Personal.Reader, config.Tenant)
+	return a.surveyCopies(c, config.Tenant)
+}
+
+// checkCopies refuses an export by hand while a link's copies show that the books lack a batch, whose payouts
+// would leave again. A pause has a refusal of its own.
+func (a *area) checkCopies(c *api.Call, tenant string) error {
+	applies := false
+	err := c.Read(func(v *store.View) error {
+		_, linked := link.Of(v, tenant)
+		applies = linked && checkPause(v, tenant) == nil
+		return nil
+	})
+	if applies && a.Link.DirOf(tenant) != "" {
+		_, err = a.surveyCopies(c, tenant)
+	}
+	return err
+}
+
+func (a *area) surveyCopies(c *api.Call, tenant string) ([]link.Lost, error) {
+	const mostNamed = 20
+	survey, err := a.Link.Survey(c, a.Personal.Reader, tenant)
 	if err != nil {
 		return nil, errLinkNotReady.With(fsm.Text("reason", err.Error()))
 	}

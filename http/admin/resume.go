@@ -12,6 +12,7 @@ import (
 	"coffer/fsm/wallet/funds"
 	"coffer/http/api"
 	"coffer/http/rail/bankfile"
+	"coffer/http/secret"
 	"coffer/store"
 )
 
@@ -22,9 +23,10 @@ var errSent = fsm.Reject(fsm.Invalid, "invalid_sent_files")
 
 // SentFile is what a file that went to the bank says of its batch.
 type SentFile struct {
-	Number  int64    `json:"number" validate:"min=1,max=999999999999"`
-	Message string   `json:"message,omitempty" validate:"max=35" doc:"Its MsgId; CSV has none"`
-	Payouts []string `json:"payouts" validate:"required,min=1,max=5000,dive,len=32,hexadecimal,lowercase" doc:"The digits of their ids"`
+	Number  int64            `json:"number" validate:"min=1,max=999999999999"`
+	Message string           `json:"message,omitempty" validate:"max=35" doc:"Its MsgId; CSV has none"`
+	Payouts []string         `json:"payouts" validate:"required,min=1,max=5000,dive,len=32,hexadecimal,lowercase" doc:"The digits of their ids"`
+	Terms   []bankfile.Terms `json:"terms,omitempty" validate:"max=5000,dive,max=16" doc:"For a ledger: a hash of amount and payee of each payout"`
 }
 
 // Resume says which files the bank has had since a backup.
@@ -43,10 +45,16 @@ type Resumed struct {
 	GivenBack []store.ID `json:"givenBack,omitempty" doc:"Payouts that were rejected here: the money has left, and is back in the wallet"`
 	Twice     []store.ID `json:"twice,omitempty" doc:"Payouts that are in another batch too"`
 	Gaps      []uint64   `json:"gaps,omitempty" doc:"Batches after which the numbers leap, so that a file may be missing"`
+	Other     []store.ID `json:"other,omitempty" doc:"Payouts of a ledger that the bank has had with another amount or payee"`
+	OfLedger  bool       `json:"ofLedger,omitzero" doc:"The tenant is a ledger"`
 }
 
 func (a *area) resume(c *api.Call, in Resume) (out Resumed, err error) {
-	command, err := in.command()
+	hashes, err := a.Personal.Hashes(c)
+	if err != nil {
+		return out, err
+	}
+	command, err := in.command(hashes)
 	if err != nil {
 		return out, err
 	}
@@ -58,6 +66,8 @@ func (a *area) resume(c *api.Call, in Resume) (out Resumed, err error) {
 			return payment.ErrNoRestore
 		}
 		out, err = compareSent(v, command)
+		out.OfLedger = payment.IsBound(v, in.Tenant)
+		out.Other = in.withOtherTerms(v, a.Personal.In(v))
 		return err
 	})
 	if err != nil || in.Preview {
@@ -69,7 +79,7 @@ func (a *area) resume(c *api.Call, in Resume) (out Resumed, err error) {
 }
 
 // command puts the files in order, so that two operators who give the same ask for the same.
-func (in *Resume) command() (payment.Resume, error) {
+func (in *Resume) command(hashes *secret.Tokens) (payment.Resume, error) {
 	command, count := payment.Resume{Tenant: in.Tenant}, 0
 	if in.NoneSent == (len(in.Files) > 0) {
 		return command, errSent.With(fsm.Text("reason", "give either the files that were sent, or say that none was"))
@@ -78,7 +88,10 @@ func (in *Resume) command() (payment.Resume, error) {
 		if number, _ := bankfile.BatchNumber(file.Message); file.Message != "" && number != uint64(file.Number) {
 			return command, errSent.With(fsm.Text("reason", fmt.Sprintf("the MsgId of batch %d has another number", file.Number)))
 		}
-		command.Sent = append(command.Sent, payment.Sent{Number: uint64(file.Number), Message: file.Message, Payouts: file.Payouts})
+		if len(file.Terms) > len(file.Payouts) {
+			return command, errSent.With(fsm.Text("reason", fmt.Sprintf("batch %d has more terms than payouts", file.Number)))
+		}
+		command.Sent = append(command.Sent, payment.Sent{Number: uint64(file.Number), Message: file.Message, Payouts: file.Payouts, Terms: file.keyedTerms(hashes)})
 		count += len(file.Payouts)
 	}
 	if count > MaxSentPayouts {

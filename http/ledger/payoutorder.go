@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode"
 
+	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/money"
@@ -14,6 +15,7 @@ import (
 	"coffer/http/payee"
 	"coffer/http/personal"
 	"coffer/http/rail/bankfile"
+	"coffer/http/secret"
 	"coffer/store"
 )
 
@@ -59,8 +61,9 @@ func (r *payoutRequest) destination() payment.BankAccount {
 	return payment.BankAccount{Owner: p.Name, Number: p.IBAN, BIC: p.BIC, Address: p.address(), Note: r.Text}.Electronic()
 }
 
-// checkWritable refuses a new payout that no pain.001 of the ledger's bank account could carry. The command refuses all else.
-func (r *payoutRequest) checkWritable(v *store.View, l book.Ledger) error {
+// checkWritable refuses a new payout that no pain.001 of the ledger's bank account could carry, or whose reference has
+// paid something else before a restore. The command refuses all else.
+func (r *payoutRequest) checkWritable(v *store.View, l book.Ledger, hashes *secret.Tokens) error {
 	bank, _ := book.BankOf(v, l.Name) // An unbound ledger has no currency.
 	binding, _ := payment.BindingOf(v, l.Name)
 	debit, _ := ledger.Named(v, l.Name, r.Debit)
@@ -68,6 +71,10 @@ func (r *payoutRequest) checkWritable(v *store.View, l book.Ledger) error {
 	_, isKnown := payment.LedgerPayout(v, binding.PayoutID(r.Reference))
 	if isKnown || !hasCurrency {
 		return nil
+	}
+	sent := payment.LostTerms(v, binding.PayoutID(r.Reference))
+	if sent != 0 && sent != bankfile.TermsOf(r.Amount, debit.Currency, r.destination().Number).Keyed(hashes.Name) {
+		return book.ErrReference.With(fsm.Text("field", "reference"))
 	}
 	trial := bankfile.Batch{
 		Batch:   payment.Batch{Tenant: l.Name, Version: store.VersionOf(v), Debtor: binding.Account},
@@ -89,7 +96,12 @@ func (a *area) orderPayout(c *api.Call, in payoutRequest) (orderedPayout, error)
 	offset, errZone := a.offset(c)
 	key, errKey := a.Personal.Of(c, "")
 	reference, errHash := books.Reference(c, a.Personal, in.Reference, in.Debit, in.Amount, to)
-	if err := cmp.Or(errZone, errKey, errHash, read(c, in.checkWritable)); err != nil {
+	hashes, errHashes := a.Personal.Hashes(c)
+	if err := cmp.Or(errZone, errKey, errHash, errHashes); err != nil {
+		return orderedPayout{}, err
+	}
+	err := read(c, func(v *store.View, l book.Ledger) error { return in.checkWritable(v, l, hashes) })
+	if err != nil {
 		return orderedPayout{}, err
 	}
 	p, err := book.OrderPayout.Submit(c, a.Proposer, book.PayoutOrder{

@@ -70,7 +70,16 @@ func (linkStopCommand) Run(ctx context.Context, p *paymentCommand) error {
 type linkRunCommand struct{}
 
 func (linkRunCommand) Run(ctx context.Context, p *paymentCommand) error {
-	return sayUnless(p.operator().RunLink(ctx, p.Tenant), "sent and fetched\n")
+	if err := p.operator().RunLink(ctx, p.Tenant); err != nil {
+		return err
+	}
+	fmt.Println("sent and fetched")
+	status, _ := p.operator().LinkStatus(ctx, p.Tenant) // The run has succeeded, and the alarm says this too.
+	waiting := status.WaitingFiles()
+	if waiting > 0 {
+		fmt.Printf("files held or refused: %d (see coffer payment link status)\n", waiting)
+	}
+	return nil
 }
 
 type linkStatusCommand struct {

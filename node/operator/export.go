@@ -62,14 +62,22 @@ func (o *Operator) ShowPause(ctx context.Context, tenant string, out io.Writer) 
 // one sees it too. A preview ends there.
 func (o *Operator) ResumeExports(ctx context.Context, tenant string, paths []string, preview bool, out io.Writer) (done admin.Resumed, err error) {
 	resume := admin.Resume{Tenant: tenant, NoneSent: len(paths) == 0, Preview: true}
+	var withTerms []admin.SentFile
 	for _, path := range paths {
 		file, err := readSent(tenant, path)
 		if err != nil {
 			return done, exit.Usage{Err: err}
 		}
+		withTerms = append(withTerms, file)
+		file.Terms = nil // Only a ledger needs them, and a node of an older release refuses them.
 		resume.Files = append(resume.Files, file)
 	}
-	if err := o.Call(ctx, http.MethodPost, "/admin/v1/payouts/resume", resume, &done); err != nil {
+	err = o.Call(ctx, http.MethodPost, "/admin/v1/payouts/resume", resume, &done)
+	if err == nil && done.OfLedger {
+		resume.Files = withTerms
+		err = o.Call(ctx, http.MethodPost, "/admin/v1/payouts/resume", resume, &done)
+	}
+	if err != nil {
 		return done, err
 	}
 	if _, err := io.WriteString(out, describeResumed(&done)); err != nil || preview {
@@ -93,14 +101,21 @@ func readSent(tenant, path string) (admin.SentFile, error) {
 	if err != nil {
 		return admin.SentFile{}, fmt.Errorf("%s %w", path, err)
 	}
-	return admin.SentFile{Number: int64(sent.Number), Message: sent.Message, Payouts: sent.Payouts}, nil
+	return admin.SentFile{Number: int64(sent.Number), Message: sent.Message, Payouts: sent.Payouts, Terms: bankfile.SentTerms(data)}, nil
 }
 
 func describeResumed(r *admin.Resumed) string {
 	var text strings.Builder
 	fmt.Fprintf(&text, "%d payouts to mark as sent, %d known as sent\n", r.Marked, r.Known)
+	sequel := "no wallet was charged"
+	if r.OfLedger {
+		sequel = "the ledger's program has to order it again with its reference"
+	}
 	for _, digits := range r.Unknown {
-		fmt.Fprintf(&text, "unknown: %s is not in the books: its money has left the bank, and no wallet was charged, unless it returns a line of a statement\n", digits)
+		fmt.Fprintf(&text, "unknown: %s is not in the books: its money has left the bank, and %s, unless it returns a line of a statement\n", digits, sequel)
+	}
+	for _, id := range r.Other {
+		fmt.Fprintf(&text, "other: %s has the reference of a lost payout to another payee or of another amount: the bank pays only that one\n", id)
 	}
 	for _, id := range r.GivenBack {
 		fmt.Fprintf(&text, "given back: %s was rejected here: its money has left the bank, and is in the wallet again\n", id)

@@ -194,6 +194,22 @@ func TestAFileThatWasSentNamesItsBatchAndItsPayoutsAndNothingThatACustomerWrote(
 	}
 }
 
+func TestTheTermsOfPayoutsAreFoundInTheirFile(t *testing.T) {
+	b := sepaBatch()
+	b.Payouts = b.Payouts[:2]
+	b.Payouts[0].To.Note = `<Amt Ccy="EUR">9.99<CdtrAcct><Id><IBAN>X<`
+	var want []Terms
+	for _, p := range b.Payouts {
+		want = append(want, TermsOf(p.Amount, p.Currency, p.To.Electronic().Number))
+	}
+	for _, format := range []string{Pacs008, Pain09, Pain03} {
+		got := SentTerms([]byte(written(t, format, b)))
+		if !slices.Equal(got, want) {
+			t.Errorf("%s has %q, want %q", format, got, want)
+		}
+	}
+}
+
 func FuzzReadSent(f *testing.F) {
 	for _, format := range []string{CSV, Pain09} {
 		file, _ := Write(format, sepaBatch())
@@ -203,6 +219,10 @@ func FuzzReadSent(f *testing.F) {
 		sent, err := ReadSent("vaultspay", file)
 		if err == nil && (sent.Number == 0 || sent.Number >= 1e12 || slices.ContainsFunc(sent.Payouts, func(digits string) bool { return len(digits) != 32 })) {
 			t.Errorf("%+v", sent)
+		}
+		terms := SentTerms(file)
+		if err == nil && terms != nil && len(terms) != len(sent.Payouts) {
+			t.Errorf("%d payouts have %d terms", len(sent.Payouts), len(terms))
 		}
 	})
 }

@@ -36,7 +36,7 @@ func ReadSent(tenant string, file []byte) (sent payment.Sent, err error) {
 	case err != nil:
 		return sent, err
 	case len(sent.Payouts) == 0:
-		return sent, errors.New("names no payout: it must be a file that coffer payment export has written")
+		return sent, errors.New("names no payout: it must be a file that coffer payment export has written, or a link's copy in sent/")
 	case len(sent.Payouts) > payment.MaxBatch:
 		return sent, fmt.Errorf("has more than %d payouts, which no batch has", payment.MaxBatch)
 	}

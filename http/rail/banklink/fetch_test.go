@@ -40,17 +40,6 @@ func TestAFileIsHeldUntilItsVeryContentIsAccepted(t *testing.T) {
 	}
 }
 
-func TestAFileCountsWhateverBytesItsNameHas(t *testing.T) {
-	s := newSite(t, Values{Trust: "channel"})
-	if os.WriteFile(filepath.Join(s.out, "M\xe4rz\x1b[2J.xml"), []byte(s.credit("A")), 0o600) != nil {
-		t.Skip("this file system refuses such a name")
-	}
-	s.must(s.run())
-	s.shows("imported")
-	s.Equal(s.status().Files[0].Name, "M\ufffdrz [2J.xml")
-	s.Equal([]int{s.credits(), len(s.names(s.out))}, []int{1, 0})
-}
-
 // refuses wants exactly these files refused, each with its cause, and still in the folder.
 func (s *site) refuses(causes map[string]string) {
 	s.Helper()

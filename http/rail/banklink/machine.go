@@ -29,9 +29,10 @@ type Gate interface {
 
 // Machine is what one node has for its links.
 type Machine struct {
-	Dir    string // empty if it has none
-	Secret func(name string) (string, error)
-	Gate   Gate
+	Dir     string // empty if it has none
+	DataDir string // of the node
+	Secret  func(name string) (string, error)
+	Gate    Gate
 
 	// OwnDir returns what stands for Dir in one tenant's link, or nothing. It may be nil. The tour of coffer dev needs it.
 	OwnDir func(tenant string) string

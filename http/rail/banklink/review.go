@@ -31,11 +31,16 @@ func (m Machine) CheckSecrets() error {
 }
 
 // CheckApart refuses a folder of the bank among the link's own copies, which a fetch would remove.
+// It also refuses the data directory itself, whose files are no bank's.
 func (m Machine) CheckApart(c *link.Config) error {
 	for _, address := range []string{c.Send, c.Fetch} {
 		u, err := url.Parse(address)
 		if err == nil && u.Scheme == "file" && Within(u.Path, m.copiesOf(c.Tenant).path("", "")) {
 			return link.Invalid("the bank's folders must be outside the tenant's directory in %s", DirVariable)
+		}
+		isDataDir := err == nil && u.Scheme == "file" && Within(u.Path, m.DataDir) && Within(m.DataDir, u.Path)
+		if isDataDir {
+			return link.Invalid("a folder of the bank cannot be the data directory")
 		}
 	}
 	return nil

@@ -47,6 +47,16 @@ type FileStatus struct {
 	Reason string          `json:"reason,omitempty" doc:"Why it is refused, or the notes of its import"`
 }
 
+// WaitingFiles counts the files that need a person.
+func (s *Status) WaitingFiles() (count int) {
+	for _, f := range s.Files {
+		if f.Status == link.Held || f.Status == link.Refused {
+			count++
+		}
+	}
+	return count
+}
+
 // StatusOf describes a link with up to so many of its latest batches and imports.
 func StatusOf(v *store.View, people *personal.Reader, l *link.Link, latest int) Status {
 	tenant := l.Config.Tenant
