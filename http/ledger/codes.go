@@ -53,7 +53,7 @@ var codes = api.Codes{
 	"screening_not_clear":    {Message: "The screening is unknown, is not clear, or was made before the newest list. Ask for it again."},
 	"no_list":                {Message: "Screening is off, because no sanctions list has been imported."},
 	"amount_overflow":        {Message: "A sum would exceed 2^63-1."},
-	"checkpoint_pending":     {Message: "No signed checkpoint covers the entry yet; try again."},
+	"checkpoint_pending":     {Message: "No signed checkpoint covers the entry yet, or too few witnesses have cosigned; try again."},
 	"too_many_subscriptions": {Code: "too_many_webhooks", Message: "The ledger has as many webhooks as there may be."},
 	"history_not_indexed":    {Message: "History is being indexed, after an upgrade or a change of the time zone; try again later."},
 	"currency_mismatch":      {Status: unprocessable, Message: "The two accounts of a posting have different currencies."},
@@ -94,6 +94,8 @@ func detailOf(answer api.Answer, p *api.Problem) string {
 	switch account := text("account"); {
 	case text("field") == "amount" && text("reason") == "must be an integer":
 		return "amount must be an integer of minor units, without quotes: 10050 is 100.50 in a currency with two decimals"
+	case p.Code == "scope_missing":
+		return "The key lacks the scope " + text("required") + ". An operator makes one with: coffer ledger key create LEDGER --scope " + text("required")
 	case text("reason") != "":
 		return strings.TrimSpace(text("field") + " " + text("reason"))
 	case account != "":

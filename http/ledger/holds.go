@@ -151,8 +151,11 @@ func (r *captureRequest) Check() *api.Violation {
 	if r.Amount.Null { // A client's unset variable must not take the whole hold.
 		return &api.Violation{Field: "amount", Reason: "must be an integer, or left out to capture all that remains"}
 	}
-	if r.Postings != nil && (r.Amount.Set || len(r.Postings) == 0) {
-		return &api.Violation{Field: "postings", Reason: "must have at least 1 item, and cannot stand beside amount"}
+	if r.Postings != nil && r.Amount.Set {
+		return &api.Violation{Field: "postings", Reason: "cannot stand beside amount: give one of them, not both"}
+	}
+	if r.Postings != nil && len(r.Postings) == 0 {
+		return &api.Violation{Field: "postings", Reason: "must have at least 1 item"}
 	}
 	return cmp.Or(checkExact(r.Postings...), r.dated.Check(), r.annotated.Check(), r.screened.Check())
 }

@@ -40,7 +40,7 @@ var codes = api.Codes{
 	api.CodeForbidden:    {Status: http.StatusForbidden, Code: "not_admin", Message: "This needs an administrator of QPayNet."},
 	"tile_not_found":     {Status: http.StatusNotFound, Message: "There is no such tile."},
 	"tree_not_found":     {Status: http.StatusNotFound, Message: "The tree has not reached this size."},
-	"checkpoint_pending": {Status: http.StatusConflict, Message: "No such checkpoint is signed yet: ask again, or with wait=true. None comes while the node lacks COFFER_LOG_KEY."},
+	"checkpoint_pending": {Status: http.StatusConflict, Message: "No such checkpoint is signed yet: ask again, or with wait=true. None comes while the node lacks COFFER_LOG_KEY, or has fewer witnesses than you ask for."},
 	"module_reserved":    {Status: http.StatusForbidden, Message: "Only the platform writes entries of this module."},
 	"invalid_module":     {Status: http.StatusBadRequest, Message: "This module is not known."},
 	"invalid_kind":       {Status: http.StatusBadRequest, Message: "This kind is not known."},

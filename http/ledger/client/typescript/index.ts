@@ -212,7 +212,8 @@ export class Ledger {
 /** JSON would send NaN as null, which the API reads as "no limit given". */
 function onlyWhole(field: string, value: unknown): unknown {
   if (typeof value === "number" && !Number.isSafeInteger(value)) {
-    throw new LedgerError({ code: "invalid_request", field, detail: `${field} must be a whole number of at most 2^53-1` });
+    const units = field === "amount" ? ", in minor units: 10050 is 100.50 in a currency with two decimals" : "";
+    throw new LedgerError({ code: "invalid_request", field, detail: `${field} must be a whole number of at most 2^53-1${units}` });
   }
   return value;
 }
