@@ -40,9 +40,12 @@ func (r *Receipt) Append(dst []byte) []byte {
 
 // ParseReceipt reads the text that Append writes and refuses every other. It verifies nothing.
 func ParseReceipt(text []byte) (Receipt, error) {
+	if bytes.HasPrefix(text, []byte(receiptHeader+"\r\n")) {
+		return Receipt{}, errors.New("parse receipt: its lines end with CRLF, as after a mail program or an editor: convert them to LF")
+	}
 	rest, ok := bytes.CutPrefix(text, []byte(receiptHeader+"\nextra "))
 	if !ok {
-		return Receipt{}, errors.New("parse receipt: not a proof of version 1 with an extra line")
+		return Receipt{}, errors.New("parse receipt: it does not begin with " + receiptHeader + " and an entry, as a receipt does")
 	}
 	line, rest, _ := bytes.Cut(rest, []byte("\n"))
 	extra, ok := decodeBase64(string(line))

@@ -1,7 +1,9 @@
 package command
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 	"os"
 
 	"coffer/node/display"
@@ -16,7 +18,11 @@ type auditExportCommand struct {
 }
 
 func (e *auditExportCommand) Run(ctx context.Context, a *auditCommand) error {
-	return operator.ExportSnapshot(ctx, a.DataDir, e.Dir, e.Witnesses, os.Stderr)
+	err := operator.ExportSnapshot(ctx, a.DataDir, e.Dir, e.Witnesses, os.Stderr)
+	if err == nil {
+		fmt.Fprintf(os.Stderr, "wrote the hash chain, its checkpoint and all balances to %s, for coffer verify snapshot\n", e.Dir)
+	}
+	return err
 }
 
 // offlineFlags are the flags of every verification that trusts only a policy.
@@ -54,8 +60,17 @@ type verifySnapshotCommand struct {
 
 func (v *verifySnapshotCommand) Run(ctx context.Context) error {
 	return v.run(func(policy *audit.Policy) (*audit.Report, error) {
-		return offline.VerifySnapshot(ctx, audit.Snapshot{Dir: os.DirFS(v.Dir), Policy: policy, Pin: v.Pin, Cosigned: v.Checkpoint}, v.SaltFile, os.Stderr)
+		report, err := offline.VerifySnapshot(ctx, audit.Snapshot{Dir: os.DirFS(v.Dir), Policy: policy, Pin: v.Pin, Cosigned: v.Checkpoint}, v.SaltFile, os.Stderr)
+		if err == nil && report.Finding != nil && isRegular(v.Dir) {
+			report.Finding.Advice = cmp.Or(audit.AdviceOnPath(v.Dir), "This is a file, and a snapshot is a folder.")
+		}
+		return report, err
 	})
+}
+
+func isRegular(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.Mode().IsRegular()
 }
 
 type verifyReceiptCommand struct {

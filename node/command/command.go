@@ -81,10 +81,7 @@ func Run(ctx context.Context, build Build, arguments []string) int {
 	}
 	parsed, err := parser.Parse(arguments)
 	if err != nil {
-		if cause, _, _ := strings.Cut(err.Error(), ","); cause == "unexpected argument restore" {
-			err = errors.New(cause + `, did you mean "coffer backup restore"?`)
-		}
-		fmt.Fprintln(os.Stderr, "coffer:", err)
+		fmt.Fprintln(os.Stderr, "coffer:", explainUsage(err))
 		if len(arguments) > 0 && arguments[0] == "verify" {
 			return offline.VerifyUsage // its 2 would blame a signature
 		}
@@ -94,6 +91,26 @@ func Run(ctx context.Context, build Build, arguments []string) int {
 		return exitCode(err)
 	}
 	return exitCode(parsed.Run())
+}
+
+// explainUsage words an error of the parser, and names the command that was probably meant.
+func explainUsage(err error) string {
+	cause, _, _ := strings.Cut(err.Error(), ",")
+	switch {
+	case cause == "unexpected argument restore":
+		return cause + `, did you mean "coffer backup restore"?`
+	case cause == "unexpected argument help":
+		return cause + `, did you mean "--help"?`
+	case isVerifyingNode(err) && (cause == "unknown flag --policy" || strings.HasPrefix(cause, "unexpected argument")):
+		return err.Error() + "\nSay what to verify, as in coffer verify snapshot FOLDER, receipt FILE or balance FILE; a stopped node takes --data-dir DIR."
+	}
+	return err.Error()
+}
+
+// isVerifyingNode reports whether the parser has failed in the default command of coffer verify.
+func isVerifyingNode(err error) bool {
+	failed, ok := errors.AsType[*kong.ParseError](err)
+	return ok && failed.Context != nil && slices.Contains([]string{"verify", "verify node"}, failed.Context.Command())
 }
 
 // checkSystem keeps nodes that are meant to last on the system whose crashes are

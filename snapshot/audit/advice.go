@@ -20,20 +20,8 @@ func (f *Finding) advise(advice string) *Finding {
 const adviceOnQuorum = "The file may have been fetched before your witnesses cosigned. Ask for it again with ?witnesses=N. " +
 	"Verify a file from before your witnesses with the policy of that time."
 
-// adviceOnKind names the command for a file that is a well-formed receipt or proof.
-// It is empty for any other file.
-func adviceOnKind(text []byte) string {
-	if new(receiptCheck).parse(text) == nil {
-		return "This file is a receipt. Check it with coffer verify receipt."
-	}
-	if new(balanceCheck).parse(text) == nil {
-		return "This file is the proof of a balance. Check it with coffer verify balance."
-	}
-	if new(screeningCheck).parse(text) == nil {
-		return "This file is a proof of screening. Check it with coffer verify screening."
-	}
-	return ""
-}
+// adviceOnOrder is for two checkpoints of which the first is the larger.
+const adviceOnOrder = "The older checkpoint goes first. If you gave them in that order, the history was rolled back."
 
 // unknownSigners returns the signatures of a note that was refused only because the policy has
 // none of its keys.
@@ -45,17 +33,17 @@ func unknownSigners(refusal error) []note.Signature {
 	return unverified.Note.UnverifiedSigs
 }
 
-// adviceOnPolicy says that the policy may be out of date, if one of the unknown signatures names
+// adviceOnPolicy says that the policy may lack a newer or an older key, if one of the unknown signatures names
 // a log of the policy or another epoch of it. It is empty otherwise.
 func (p *Policy) adviceOnPolicy(unknown []note.Signature) string {
-	const remedy = "Get the new log line from the company in person, add it to your policy, and verify again. Until then the file proves nothing."
+	const remedy = "Get the missing log line from the company in person, add it beside those in your policy, and verify again. Until then the file proves nothing."
 	for _, signature := range unknown {
 		name := signature.Name
 		if slices.ContainsFunc(p.logs, func(log note.Verifier) bool { return log.Name() == name }) {
-			return fmt.Sprintf("Your policy has another key for %s. That is to be expected if the key was rotated since you got the policy. %s", name, remedy)
+			return fmt.Sprintf("Your policy has another key for %s. After a rotation, older files and pins need the old key, and newer ones the new. %s", name, remedy)
 		}
 		if slices.ContainsFunc(p.logs, func(log note.Verifier) bool { return isOriginOf(ledgerIDOf(log.Name()), name) }) {
-			return fmt.Sprintf("Your policy has no key for the origin %s. A restore or a recovery begins such an origin. %s", name, remedy)
+			return fmt.Sprintf("Your policy has no key for the origin %s. A restore or a recovery begins a new origin, and older files keep the old one. %s", name, remedy)
 		}
 	}
 	return ""

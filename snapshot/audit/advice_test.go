@@ -9,8 +9,14 @@ import (
 
 func TestTheWrongCommandNamesTheRightOne(t *testing.T) {
 	receipt := fileWith(t, newHistory(5).receipt(2).Append(nil))
-	expect(t, VerifyBalance(policy, receipt), ExitDamaged, "Check it with coffer verify receipt.\nREFUSED")
-	expect(t, VerifyReceipt(policy, fileWith(t, soundProof())), ExitDamaged, "Check it with coffer verify balance.\nREFUSED")
+	expect(t, VerifyBalance(policy, receipt), ExitDamaged, "Check it with coffer verify receipt.\nNOT JUDGED")
+	expect(t, VerifyReceipt(policy, fileWith(t, soundProof())), ExitDamaged, "Check it with coffer verify balance.\nNOT JUDGED")
+	expect(t, VerifyBalance(policy, receipt), ExitDamaged, receipt+": expected the proof of a balance, found something else")
+	expect(t, VerifyReceipt(policy, fileWith(t, nil)), ExitDamaged, "This file is empty")
+	expect(t, VerifyReceipt(policy, t.TempDir()), ExitUsage, "coffer verify snapshot.\nNOT JUDGED")
+	expect(t, VerifyReceipt(policy, fileWith(t, []byte("{}"))), ExitDamaged, "as a receipt does\nREFUSED")
+	mailed := strings.ReplaceAll(string(newHistory(5).receipt(2).Append(nil)), "\n", "\r\n")
+	expect(t, VerifyReceipt(policy, fileWith(t, []byte(mailed))), ExitDamaged, "CRLF")
 
 	if advice := VerifyReceipt(policy, fileWith(t, []byte("{}"))).Finding.Advice; advice != "" {
 		t.Errorf("a damaged file gets the advice %q", advice)
@@ -24,7 +30,7 @@ func TestAnOldPolicyIsNamedAsACauseAndTheFileStaysRefused(t *testing.T) {
 		{"after a restore", ledgerID + "/e3", logLine(ledgerID) + "quorum none\n", afterRestore},
 		{"after a second restore", ledgerID + "/e3", logLine(ledgerID+"/e2") + "quorum none\n", afterRestore},
 		{"after a restore that a witness follows", ledgerID + "/e3", policyText, afterRestore},
-		{"after a rotation", ledgerID, rotated, "Your policy has another key for " + ledgerID + "."},
+		{"after a rotation", ledgerID, rotated, "Your policy has another key for " + ledgerID + ". After a rotation, older files and pins need the old key"},
 		{"a stranger's signature has no honest cause", "stranger.example", policyText, ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -24,16 +24,7 @@ func VerifyBalance(policy *Policy, path string) *Report {
 	var r Report
 	var c balanceCheck
 	r.run([]step{
-		{"proof", func() (string, *Finding) {
-			text, wrong := readGiven(path)
-			if wrong != nil {
-				return "", wrong
-			}
-			if err := c.parse(text); err != nil {
-				return "", damaged(path, err).advise(adviceOnKind(text))
-			}
-			return "well-formed", nil
-		}},
+		{"proof", func() (string, *Finding) { return "well-formed", readProof(path, "the proof of a balance", c.parse) }},
 		{"checkpoint", func() (_ string, wrong *Finding) {
 			c.tree, wrong = policy.accept(&r, path, c.Checkpoint)
 			return r.signers(), wrong

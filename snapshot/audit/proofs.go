@@ -20,7 +20,7 @@ func VerifyReceipt(policy *Policy, path string) *Report {
 	var r Report
 	var c receiptCheck
 	r.run([]step{
-		{"receipt", func() (string, *Finding) { return "well-formed", c.read(path) }},
+		{"receipt", func() (string, *Finding) { return "well-formed", readProof(path, "a receipt", c.parse) }},
 		{"checkpoint", func() (_ string, wrong *Finding) {
 			c.tree, wrong = policy.accept(&r, path, c.Checkpoint)
 			return r.signers(), wrong
@@ -38,17 +38,6 @@ func (c *receiptCheck) proven() *Proven {
 		ID: ledgerchain.EntryID(c.Index, ledgerchain.Leaf(c.Entry)), Index: c.Index, Kind: c.entry.Kind,
 		Time: time.UnixMicro(c.entry.Time).UTC().Format(time.RFC3339Nano), Payload: ledgerchain.Row{Opening: c.Opening}.Payload(),
 	}
-}
-
-func (c *receiptCheck) read(path string) *Finding {
-	text, wrong := readGiven(path)
-	if wrong != nil {
-		return wrong
-	}
-	if err := c.parse(text); err != nil {
-		return damaged(path, err).advise(adviceOnKind(text))
-	}
-	return nil
 }
 
 func (c *receiptCheck) parse(text []byte) (err error) {
@@ -109,7 +98,7 @@ func VerifyConsistency(policy *Policy, olderPath, newerPath, proofPath string) *
 
 func checkExtends(older, newer ledgerchain.Checkpoint, proofPath string) *Finding {
 	if older.Size > newer.Size {
-		return rollback(older.Size, newer.Size)
+		return rollback(older.Size, newer.Size).advise(adviceOnOrder)
 	}
 	text, wrong := readGiven(proofPath)
 	if wrong != nil {

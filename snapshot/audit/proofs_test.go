@@ -71,6 +71,7 @@ func TestConsistency(t *testing.T) {
 	expect(t, VerifyConsistency(policy, older, newer, proof+".gone"), ExitUsage, ".gone")
 	expect(t, VerifyConsistency(policy, older, fileWith(t, h.export(7).Signed), proof), ExitSignature, "no_quorum")
 	expect(t, VerifyConsistency(policy, newer, older, proof), ExitPin, "rollback")
+	expect(t, VerifyConsistency(policy, newer, older, proof), ExitPin, "The older checkpoint goes first")
 	expect(t, VerifyConsistency(policy, fork, newer, proof), ExitPin, "fork")
 	expect(t, VerifyConsistency(policy, fork, older, empty), ExitPin, "fork")
 	expect(t, VerifyConsistency(policy, older, newer, older), ExitDamaged, "no hash in line 1")

@@ -65,7 +65,8 @@ type Finding struct {
 	Found    string  `json:"found"`
 	Advice   string  `json:"advice,omitempty"` // an honest cause to rule out first
 
-	code int
+	code     int
+	mistaken bool // the file is not of the kind that the command verifies
 }
 
 func found(code int, reason string, expected, actual any) *Finding {
@@ -89,7 +90,10 @@ func (f *Finding) at(index uint64) *Finding {
 }
 
 func (f *Finding) String() string {
-	text := fmt.Sprintf("%s: expected %s, found %s", f.Reason, f.Expected, f.Found)
+	text := fmt.Sprintf("expected %s, found %s", f.Expected, f.Found)
+	if !f.mistaken {
+		text = f.Reason + ": " + text
+	}
 	if f.Index != nil {
 		text = fmt.Sprintf("entry %d: %s", *f.Index, text)
 	}
@@ -152,7 +156,7 @@ func (r *Report) Print(out io.Writer) error {
 		fmt.Fprintln(&text, printable(r.Finding.Advice))
 	}
 	verdict := "verified\n"
-	if r.ExitCode == ExitUsage {
+	if r.ExitCode == ExitUsage || r.Finding != nil && r.Finding.mistaken {
 		verdict = "NOT JUDGED\n"
 	} else if !r.OK {
 		verdict = "REFUSED\n"

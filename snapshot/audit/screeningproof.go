@@ -25,7 +25,7 @@ func VerifyScreening(policy *Policy, path string) *Report {
 	var r Report
 	var c screeningCheck
 	r.run([]step{
-		{"proof", func() (string, *Finding) { return "well-formed", c.read(path) }},
+		{"proof", func() (string, *Finding) { return "well-formed", readProof(path, "a proof of screening", c.parse) }},
 		{"checkpoint", func() (string, *Finding) {
 			for i := range slices.Backward(c.receipts) { // The report keeps the signers of the last.
 				tree, wrong := policy.accept(&r, path, c.receipts[i].Checkpoint)
@@ -45,17 +45,6 @@ func VerifyScreening(policy *Policy, path string) *Report {
 		r.Screened = c.screened
 	}
 	return &r
-}
-
-func (c *screeningCheck) read(path string) *Finding {
-	text, wrong := readGiven(path)
-	if wrong != nil {
-		return wrong
-	}
-	if err := c.parse(text); err != nil {
-		return damaged(path, err).advise(adviceOnKind(text))
-	}
-	return nil
 }
 
 // parse refuses unknown and repeated members, so the file shows nothing that is not proven.
