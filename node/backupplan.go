@@ -33,8 +33,13 @@ func (p BackupPlan) check() error {
 
 // checkSchedule checks what scheduled backups share with the bases of an offsite store.
 func (p BackupPlan) checkSchedule() (err error) {
-	if p.Every < time.Minute || 24*time.Hour%p.Every != 0 {
-		err = errors.Join(err, fmt.Errorf("--backup-every %v is below 1m or does not divide 24h", p.Every))
+	switch {
+	case p.Every < time.Minute:
+		err = fmt.Errorf("--backup-every %v is below 1m", p.Every)
+	case p.Every > 24*time.Hour:
+		err = fmt.Errorf("--backup-every %v is above 24h", p.Every)
+	case 24*time.Hour%p.Every != 0:
+		err = fmt.Errorf("--backup-every %v does not divide 24h", p.Every)
 	}
 	if p.Keep < 1 || min(p.Weeks, p.Months) < 0 || max(p.Keep, p.Weeks, p.Months) > 1000 {
 		err = errors.Join(err, errors.New("--backup-keep takes 1 to 1000, --backup-weeks and --backup-months 0 to 1000"))

@@ -108,14 +108,15 @@ func join(d *datadir.DataDir, ctx context.Context, f JoinFlags, token cluster.To
 	case errors.Is(err, cluster.ErrJoinRefused):
 		return exit.Refused("%v", err)
 	case err != nil:
-		return fmt.Errorf("%w: %w", exit.ErrUnreachable, err)
+		return fmt.Errorf("%w: %w; --peer must be the --cluster-addr of a running member, not the address of its API", exit.ErrUnreachable, err)
 	}
 	var shared keystore.JoinSecrets
 	if err := json.Unmarshal(reply.Extra, &shared); err != nil {
 		return fmt.Errorf("read the reply of %s: %w", f.Peer, err)
 	}
 	if err := f.Secrets.Fit(shared); err != nil {
-		return err
+		return fmt.Errorf("%w. The token is used up, and the cluster lists this node: run coffer cluster remove %s on a voter, "+
+			"then join with the cluster's secrets, a new token and another node id", err, f.NodeID)
 	}
 	if err := keystore.KeepSecrets(d, shared); err != nil {
 		return err

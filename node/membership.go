@@ -5,6 +5,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"coffer/cluster"
@@ -132,6 +133,9 @@ func (n *Node) report(by requester, verb string, about []string, err error) {
 func changeError(err error) error {
 	if errors.Is(err, cluster.ErrNoVote) {
 		return fsm.ErrNoVote
+	}
+	if errors.Is(err, cluster.ErrNotEligible) && strings.HasSuffix(err.Error(), "is no member") {
+		err = fmt.Errorf("%w; coffer cluster members lists the ids", err)
 	}
 	for _, known := range []struct {
 		cause  error

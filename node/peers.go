@@ -26,7 +26,7 @@ import (
 )
 
 func (n *Node) noMember() error {
-	return exit.Refused("%s is no member of a cluster: run coffer init or coffer join first", n.config.DataDir)
+	return exit.Refused("%s is no member of a cluster: run coffer init or coffer join first, or omit --cluster-addr", n.config.DataDir)
 }
 
 // checkMayBeMember refuses a cluster address for a missing or empty directory. It does so before

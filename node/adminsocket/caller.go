@@ -73,7 +73,7 @@ func (c Caller) Call(ctx context.Context, method, path string, in, out any) erro
 	}
 	response, err := c.Client.Do(request)
 	if err != nil {
-		return fmt.Errorf("%w through %s: %w", exit.ErrUnreachable, c.Socket, err)
+		return c.Unreachable(err)
 	}
 	answer, err := io.ReadAll(response.Body)
 	if err := errors.Join(err, response.Body.Close()); err != nil {
@@ -83,6 +83,16 @@ func (c Caller) Call(ctx context.Context, method, path string, in, out any) erro
 		return Refusal(response.StatusCode, answer)
 	}
 	return json.Unmarshal(answer, out)
+}
+
+// Unreachable is the exit.ErrUnreachable for a request without an answer. It names the next step if no connection was made.
+func (c Caller) Unreachable(cause error) error {
+	err := fmt.Errorf("%w through %s: %w", exit.ErrUnreachable, c.Socket, cause)
+	failed, ok := errors.AsType[*net.OpError](cause)
+	if !ok || failed.Op != "dial" || errors.Is(cause, os.ErrPermission) {
+		return err
+	}
+	return fmt.Errorf("%w; start the node, or give the --data-dir of one that runs", err)
 }
 
 // longestReason is what a node records, in bytes.

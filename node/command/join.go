@@ -97,6 +97,9 @@ type tokenCommand struct {
 }
 
 func (t *tokenCommand) Run(ctx context.Context) error {
+	if t.Create.TTL > day {
+		return exit.Usage{Err: errors.New("--ttl must be at most 24h")}
+	}
 	token, err := t.Create.operator().NewToken(ctx, t.Create.NodeID, t.Create.TTL)
 	if err == nil {
 		fmt.Println(token)

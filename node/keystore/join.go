@@ -28,7 +28,7 @@ func (s Secrets) Fit(shared JoinSecrets) error {
 			return exit.Usage{Err: fmt.Errorf("COFFER_DATA_KEY: %w", err)}
 		}
 		if !given.Has(shared.DataKey) {
-			return exit.Refused("COFFER_DATA_KEY is %s, the cluster has %s", given.Newest(), shared.DataKey)
+			return exit.Refused("COFFER_DATA_KEY has the fingerprint %s, the cluster's key has %s", given.Newest(), shared.DataKey)
 		}
 	}
 	if s.Salt == "" {
@@ -39,7 +39,7 @@ func (s Secrets) Fit(shared JoinSecrets) error {
 		return err
 	}
 	if salt.ID() != shared.SaltID {
-		return exit.Refused("VEILNETX_SALT is %s, the cluster has %s", salt.ID(), shared.SaltID)
+		return exit.Refused("VEILNETX_SALT has the fingerprint %s, the cluster's salt has %s", salt.ID(), shared.SaltID)
 	}
 	return holdsSalts(salts, shared.Salts)
 }

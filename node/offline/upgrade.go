@@ -127,7 +127,8 @@ func (u *Upgrading) leaveAlone(notLegacy error) error {
 	if err == nil {
 		// A crash behind the last step of an upgrade leaves this folder, empty.
 		_ = os.Remove(u.Dir.File(datadir.BuiltDir))
-		return errors.Join(db.Close(), u.tell("%s is of release b52b99c or later: there is nothing to upgrade.", u.DataDir))
+		const next = "Start every node with this program, and then run coffer cluster finalize-upgrade."
+		return errors.Join(db.Close(), u.tell("%s is of release b52b99c or later: there is nothing to upgrade offline. %s", u.DataDir, next))
 	}
 	var system *fs.PathError
 	switch _, tooNew := errors.AsType[*store.TooNewError](err); {

@@ -16,7 +16,6 @@ import (
 	"coffer/http/admin"
 	"coffer/node/adminsocket"
 	"coffer/node/display"
-	"coffer/node/exit"
 )
 
 // Members returns all nodes of the cluster as a node sees them.
@@ -93,7 +92,7 @@ func (o *Operator) stream(ctx context.Context, method, path string, body io.Read
 	o.caller().Sign(request)
 	response, err := o.streaming.Do(request)
 	if err != nil {
-		return nil, fmt.Errorf("%w through %s: %w", exit.ErrUnreachable, o.socket, err)
+		return nil, o.caller().Unreachable(err)
 	}
 	if response.StatusCode >= http.StatusMultipleChoices {
 		text, err := io.ReadAll(io.LimitReader(response.Body, 1<<16))
