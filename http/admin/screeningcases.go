@@ -6,6 +6,7 @@ import (
 
 	"coffer/fsm/approval"
 	"coffer/fsm/identity"
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/screening"
 	"coffer/http/api"
 	"coffer/http/screening/cases"
@@ -15,6 +16,7 @@ import (
 // Case is a case with the decisions that it takes now.
 type Case struct {
 	cases.Case
+	Party   string              `json:"party,omitempty" doc:"The id that the ledger's program has given the subject, if that is a party"`
 	Takes   []screening.Verdict `json:"takes"`
 	Waiting []WaitingDecision   `json:"waiting,omitempty" doc:"Decisions that need a second person"`
 }
@@ -27,7 +29,8 @@ type WaitingDecision struct {
 }
 
 func (a *area) caseOf(v *store.View, c *screening.Case) Case {
-	shown := Case{Case: cases.Show(v, a.Personal.In(v), c), Takes: []screening.Verdict{}}
+	party, _ := book.PartyOf(v, c.Subject.ID)
+	shown := Case{Case: cases.Show(v, a.Personal.In(v), c), Party: party.Name, Takes: []screening.Verdict{}}
 	for _, verdict := range screening.Verdicts {
 		if c.Allows(verdict) {
 			shown.Takes = append(shown.Takes, verdict)

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"strings"
 
 	"coffer/fsm/screening"
 	"coffer/http/admin"
@@ -40,6 +41,10 @@ type screeningImportCommand struct {
 
 func (i *screeningImportCommand) Run(ctx context.Context, s *screeningCommand) error {
 	done, err := s.operator().ImportList(ctx, admin.ListImport{List: i.List, Effect: screening.Effect(i.Effect), Shrink: i.Shrink}, i.Files...)
+	if len(done.Missing) > 0 {
+		fmt.Fprintf(os.Stderr, "warning: without %s, aliases or identifiers of %s are not screened: import all of its files together\n",
+			strings.Join(done.Missing, " and "), done.List)
+	}
 	switch {
 	case err != nil:
 		return err
@@ -52,7 +57,7 @@ func (i *screeningImportCommand) Run(ctx context.Context, s *screeningCommand) e
 	fmt.Printf("%s version %d, set %d, effect %s: %d entries, %d added, %d changed, %d removed\n",
 		done.List, done.Version, done.Set, done.Effect, done.Entries, done.Added, done.Changed, done.Removed)
 	if done.Weakened > 0 {
-		fmt.Printf("entries that have lost their main name or an identifier: %d; check that no file is missing\n", done.Weakened)
+		fmt.Printf("entries in which the main name or an identifier was replaced or removed: %d\n", done.Weakened)
 	}
 	if done.Skipped > 0 {
 		fmt.Printf("left out, because they belong to no entry or have no name: %d\n", done.Skipped)

@@ -87,6 +87,9 @@ func (o *Operator) FileReport(ctx context.Context, id, reference string) (c admi
 // PrintCase writes a case for people, with both sides of each hit.
 func PrintCase(out io.Writer, c *admin.Case) error {
 	lines := []string{fmt.Sprintf("%s is %s: %s %s of %s, opened at %s, revision %d", c.ID, c.Status, c.Kind, subjectOf(c), c.Tenant, c.OpenedAt.Store(), c.Revision)}
+	if c.Party != "" {
+		lines = append(lines, "party: "+c.Party)
+	}
 	for i := range c.Hits {
 		lines = append(lines, findingLines(&c.Hits[i])...)
 	}

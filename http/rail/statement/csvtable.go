@@ -212,11 +212,16 @@ func (t *csvTable) holdsRow(cell string) bool {
 	return false
 }
 
+func (t *csvTable) tooWide(row csvRow) error {
+	width := len(t.first.cells)
+	return refuse(row.line, "the row has %d cells, but line %d has %d: a cell that holds the separator %q needs quotes", len(row.cells), t.first.line, width, t.separator)
+}
+
 // checkWidth refuses a row whose cells may have slipped into other columns, or that is cut.
 func (t *csvTable) checkWidth(row csvRow) error {
 	width := len(t.first.cells)
 	if len(row.cells) > width && (csvRow{cells: row.cells[width:]}).filled() > 0 {
-		return refuse(row.line, "the row has %d cells, but line %d has %d: a cell that holds the separator %q needs quotes", len(row.cells), t.first.line, width, t.separator)
+		return t.tooWide(row)
 	}
 	for t.headed && width > 0 && t.first.cells[width-1] == "" {
 		width--

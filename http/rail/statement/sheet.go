@@ -80,6 +80,15 @@ func (r SheetRow) Line() int { return r.row.line }
 // Cell returns a cell without quotes, padding and a leading apostrophe.
 func (r SheetRow) Cell(column string) string { return r.table.cell(r.row, columnKey(column)) }
 
+// Surplus returns an error if the row has more cells than the header. Each lets empty ones pass,
+// but they may be why another cell makes no sense.
+func (r SheetRow) Surplus() error {
+	if len(r.row.cells) <= len(r.table.first.cells) {
+		return nil
+	}
+	return r.table.tooWide(r.row)
+}
+
 // Verbatim returns a cell without its quotes, and otherwise as it is written.
 func (r SheetRow) Verbatim(column string) string {
 	return r.table.cell(csvRow{cells: r.row.texts}, columnKey(column))

@@ -72,6 +72,10 @@ func heightOf(r store.Reader, id string) uint64 {
 	if f, found := ledger.FindEntry(r, id); found {
 		return f.Entry.Index + 1
 	}
+	payout, found := payment.LedgerPayout(r, store.ID(id))
+	if found {
+		return ledger.HeightOf(payout.Transaction)
+	}
 	for _, name := range payment.BoundLedgers(r) {
 		if l, err := book.FindLine(r, name, store.ID(id)); err == nil {
 			return ledger.HeightOf(l.State.Transaction)

@@ -61,7 +61,22 @@ func readOFAC(files []File) (*List, error) {
 			l.Files = append(l.Files, f)
 		}
 	}
+	l.Missing = missingFiles(l.Format, byColumns)
 	return l, nil
+}
+
+// missingFiles leaves out the file of postal addresses, since those are not matched.
+func missingFiles(format string, byColumns map[int]File) (missing []string) {
+	names := map[int]string{aliasColumns: "alt.csv", commentColumns: "sdn_comments.csv"}
+	if format == NonSDN {
+		names = map[int]string{aliasColumns: "cons_alt.csv", commentColumns: "cons_comments.csv"}
+	}
+	for _, columns := range [...]int{aliasColumns, commentColumns} {
+		if byColumns[columns].Content == nil {
+			missing = append(missing, names[columns])
+		}
+	}
+	return missing
 }
 
 func ofacRecords(f File) (records [][]string, columns int, err error) {

@@ -32,6 +32,7 @@ func TestOFACsFilesAreReadTogetherInAnyOrder(t *testing.T) {
 
 func TestOFACsOtherListIsKnownByItsPrograms(t *testing.T) {
 	equal(t, mustRead(t, strings.Replace(sdnFile, "SDGT", "NS-PLC", 1)).Format, NonSDN)
+	equal(t, mustRead(t, strings.Replace(sdnFile, "SDGT", "NS-PLC", 1), altFile).Missing, []string{"cons_comments.csv"})
 }
 
 func TestOFACsFilesMayBeInWindows1252AndHaveNoRows(t *testing.T) {

@@ -2,6 +2,7 @@ package list
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -67,7 +68,7 @@ func (l *ownList) addRow(row statement.SheetRow) error {
 		return errTooMany
 	}
 	if fault := l.entries[place].addRow(row); fault != "" {
-		return fmt.Errorf("line %d: %s", row.Line(), fault)
+		return cmp.Or(row.Surplus(), fmt.Errorf("line %d: %s", row.Line(), fault))
 	}
 	if birth := valueOf(row, "birth"); birth != "" {
 		l.births = append(l.births, birth)

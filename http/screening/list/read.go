@@ -41,8 +41,9 @@ type File struct {
 type List struct {
 	Format  string
 	Entries []Entry
-	Skipped int    // aliases and remarks of entries that the list lacks, and an authority's entries without name or identifier
-	Files   []File // unpacked, in the order in which SHA256 has them
+	Skipped int      // aliases and remarks of entries that the list lacks, and an authority's entries without name or identifier
+	Missing []string // OFAC's files with aliases and remarks that were not given
+	Files   []File   // unpacked, in the order in which SHA256 has them
 }
 
 // SHA256 is the hash of the unpacked files, one after the other.

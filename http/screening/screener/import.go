@@ -38,6 +38,7 @@ type Imported struct {
 	Removed   int64            `json:"removed"`
 	Weakened  int64            `json:"weakened" doc:"Changed entries that have lost their main name or an identifier"`
 	Skipped   int              `json:"skipped" doc:"Aliases and remarks of entries that the list lacks, and entries without a name"`
+	Missing   []string         `json:"missing,omitempty" doc:"Files of OFAC that belong to the list, and were not given"`
 	SHA256    string           `json:"sha256" doc:"Of its unpacked files, one after the other"`
 	Unchanged bool             `json:"unchanged,omitzero" doc:"The list had these files already"`
 }
@@ -81,7 +82,7 @@ func (s *Screener) Import(ctx context.Context, p fsm.Proposer, in Import) (Impor
 	made, err := submitStep(ctx, p, in.Origin, screening.Switch, screening.Import{Version: next, Official: l.Format != list.Own, Shrink: in.Shrink})
 	done := Imported{
 		List: name, Version: made.Number, Set: max(set, made.Set), Effect: made.Effect, Entries: made.Entries, Aliases: made.Aliases,
-		Skipped: l.Skipped, SHA256: made.SHA256, Unchanged: made.Number == before.Number,
+		Skipped: l.Skipped, Missing: l.Missing, SHA256: made.SHA256, Unchanged: made.Number == before.Number,
 	}
 	if !done.Unchanged {
 		done.Added = made.Added
