@@ -39,6 +39,7 @@ type Bound struct {
 	Number    string         `json:"number"`
 	Accounts  []BoundAccount `json:"accounts"`
 	Safeguard []string       `json:"safeguard" doc:"Empty for all liabilities"`
+	Unmatched []string       `json:"unmatched,omitempty" doc:"The prefixes of safeguard under which the ledger has no liability"`
 }
 
 // BoundAccount is the account of one currency.
@@ -100,9 +101,24 @@ func (a *area) bind(c *api.Call, in Bind) (Bound, error) {
 		for _, bound := range b.Accounts {
 			out.Accounts = append(out.Accounts, BoundAccount{Name: ledger.NameOf(v, bound.ID), Currency: bound.Currency, DailyLimit: bound.DailyLimit})
 		}
+		for _, prefix := range b.Safeguard {
+			if lacksLiability(v, in.Tenant, prefix) {
+				out.Unmatched = append(out.Unmatched, prefix)
+			}
+		}
 		return nil
 	})
 	return out, err
+}
+
+// lacksLiability reports whether no liability of a ledger has a name with this prefix.
+func lacksLiability(r store.Reader, name, prefix string) bool {
+	for _, account := range ledger.Accounts(r, name, prefix, nil) {
+		if account.Kind == ledger.Liability {
+			return false
+		}
+	}
+	return true
 }
 
 // describeBinding says in words what a second operator is asked to approve.

@@ -1,12 +1,15 @@
 package admin
 
 import (
+	"fmt"
 	"net/http"
 
 	"coffer/fsm"
+	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
 	"coffer/http/books"
+	"coffer/http/books/safeguarding"
 	"coffer/ledgerchain"
 	"coffer/store"
 )
@@ -51,8 +54,39 @@ type closeRequest struct {
 	books.Closing
 }
 
-func (a *area) closePeriod(c *api.Call, in closeRequest) (books.PeriodView, error) {
-	return books.CloseNamed(c, a.Services, in.Name, in.Day())
+// ClosedPeriod is the answer to a Closing.
+type ClosedPeriod struct {
+	books.PeriodView
+	Warning string `json:"warning,omitempty" doc:"Says that statement lines of the period wait, which stops no closing"`
+}
+
+func (a *area) closePeriod(c *api.Call, in closeRequest) (out ClosedPeriod, err error) {
+	l, err := books.FindLedger(c, in.Name)
+	if err != nil {
+		return out, err
+	}
+	err = c.Read(func(v *store.View) error {
+		out.Warning = closingWarning(v, l, in.Day())
+		return nil
+	})
+	if err != nil {
+		return out, err
+	}
+	out.PeriodView, err = books.Close(c, a.Services, l, in.Day())
+	return out, err
+}
+
+func closingWarning(r store.Reader, l book.Ledger, through ledger.Day) string {
+	tenant := safeguarding.BankTenant(l)
+	count, complete := safeguarding.WaitingThrough(r, tenant, through, safeguarding.MostWaitingLines)
+	sequel := "A closed period cannot take them; see coffer payment waiting --tenant " + tenant
+	switch {
+	case !complete:
+		return fmt.Sprintf("more than %d statement lines wait, some perhaps from later days. %s", safeguarding.MostWaitingLines, sequel)
+	case count > 0:
+		return fmt.Sprintf("statement lines up to %s that still wait: %d. %s", through, count, sequel)
+	}
+	return ""
 }
 
 // Periods lists closings.

@@ -18,7 +18,7 @@ var messages = map[string]message{
 	book.ErrNoLedger.Code:     {operator: "There is no such ledger:", staff: "There is no such ledger."},
 	book.ErrNoAccount.Code:    {operator: "The ledger has no such account:"},
 	book.ErrNoPeriod.Code:     {operator: "The ledger has no such period:"},
-	book.ErrFuture.Code:       {operator: "This day is not over. In the ledger's time zone today is", staff: "This day is not over in the ledger’s time zone."},
+	book.ErrFuture.Code:       {operator: "The period is not over. In the ledger's time zone today is", staff: "This day is not over in the ledger’s time zone."},
 	book.ErrPeriodClosed.Code: {operator: "The books are closed already through", staff: "This day is closed already."},
 	fsm.ErrNotPermitted.Code:  {staff: "Only an accountant closes a period."},
 	ledger.ErrTooLarge.Code:   {operator: "A sum exceeds 2^63-1."},

@@ -136,6 +136,7 @@ type closeCommand struct {
 	All     bool   `xor:"which" help:"Close every ledger that has transactions. The exit code is 1 if one of them could not be closed."`
 	Through string `xor:"end" placeholder:"DATE" help:"Last day of the period, such as 2026-11-30."`
 	Month   string `xor:"end" placeholder:"YYYY-MM" help:"Close through the last day of this month, instead of --through."`
+	DryRun  bool   `name:"dry-run" help:"Close nothing, but show refusals and warn of waiting statement lines."`
 	JSON    bool   `name:"json" help:"Print JSON."`
 }
 
@@ -149,6 +150,9 @@ func (c closeCommand) Run(ctx context.Context, b *booksCommand) error {
 	}
 	if c.Through == "" {
 		return exit.Usage{Err: errors.New("give --through or --month")}
+	}
+	if c.DryRun {
+		return c.try(ctx, b.operator())
 	}
 	if c.All {
 		return c.closeAll(ctx, b.operator())
@@ -164,6 +168,17 @@ func (c closeCommand) Run(ctx context.Context, b *booksCommand) error {
 		return display.PrintJSON(os.Stdout, p)
 	}
 	return operator.PrintPeriods(os.Stdout, p)
+}
+
+func (c closeCommand) try(ctx context.Context, o *operator.Operator) error {
+	if c.Ledger == "" || c.JSON {
+		return exit.Usage{Err: errors.New("--dry-run needs --ledger, and takes neither --all nor --json")}
+	}
+	err := o.TryClosing(ctx, c.Ledger, c.Through, os.Stderr)
+	if err == nil {
+		fmt.Printf("dry run: %s would be closed through %s\n", c.Ledger, c.Through)
+	}
+	return err
 }
 
 func (c closeCommand) closeAll(ctx context.Context, o *operator.Operator) error {

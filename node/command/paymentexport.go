@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 
+	"coffer/fsm/money"
 	"coffer/node/exit"
 )
 
@@ -65,7 +66,7 @@ func (f *paymentFailCommand) Run(ctx context.Context, p *paymentCommand) error {
 	if err != nil {
 		return err
 	}
-	fmt.Printf("failed: %s, %d %s\n", failed.ID, failed.Amount, failed.Currency)
+	fmt.Printf("failed: %s, %s %s\n", failed.ID, money.Format(failed.Amount, failed.Currency), failed.Currency)
 	return nil
 }
 

@@ -46,9 +46,24 @@ func (o *Operator) Periods(ctx context.Context, name string) (all admin.Periods,
 	return all, err
 }
 
+// TryClosing gives the refusal or the warning that ClosePeriod would give, and closes nothing.
+func (o *Operator) TryClosing(ctx context.Context, name, through string, terminal *os.File) error {
+	_, err := o.askToClose(ctx, periodsPath(name)+"?dryRun=true", through, terminal)
+	return err
+}
+
+func (o *Operator) askToClose(ctx context.Context, path, through string, terminal *os.File) (books.PeriodView, error) {
+	var closed admin.ClosedPeriod
+	err := o.Call(ctx, http.MethodPost, path, books.Closing{Through: through}, &closed)
+	if closed.Warning != "" {
+		fmt.Fprintln(terminal, "warning:", closed.Warning)
+	}
+	return closed.PeriodView, err
+}
+
 // ClosePeriod closes a ledger through a day and waits for the root. The node goes on if the caller does not wait.
 func (o *Operator) ClosePeriod(ctx context.Context, name, through string, terminal *os.File) (p books.PeriodView, err error) {
-	err = o.Call(ctx, http.MethodPost, periodsPath(name), books.Closing{Through: through}, &p)
+	p, err = o.askToClose(ctx, periodsPath(name), through, terminal)
 	bar := display.NewProgressBar(terminal)
 	defer bar.Clear()
 	for err == nil && p.Root == nil {

@@ -103,12 +103,15 @@ func (p *Plan) pass(n Node, dryRun bool, progress func(done, all uint64)) (sum S
 	return sum, nil
 }
 
-// advise adds what helps if a second file of hledger has the numbers of the first.
+// advise adds what helps if a reference is taken, as when a second file of hledger has the numbers of the first.
 func (p *Plan) advise(reason string) string {
-	if p.numbered && strings.Contains(reason, book.ErrReference.Code) {
+	if !strings.Contains(reason, book.ErrReference.Code) {
+		return reason
+	}
+	if p.numbered {
 		return reason + ": if this is another journal than the one before, add --id-prefix NAME"
 	}
-	return reason
+	return reason + ": what is booked never changes, so import a correction as a transaction with a new number and reference"
 }
 
 // steps visits those of the accounts, and then those of the transactions.

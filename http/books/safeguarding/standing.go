@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/store"
 )
@@ -62,6 +63,17 @@ func (c *Comparison) standingsOf(a *account, until ledger.Day) (all []Standing, 
 	slices.SortFunc(all, func(x, y Standing) int { return cmp.Compare(x.Currency, y.Currency) })
 	return all, nil
 }
+
+// BankTenant is whose bank account holds the money of a ledger.
+func BankTenant(l book.Ledger) string {
+	if l.BuiltIn() {
+		return l.API
+	}
+	return l.Name
+}
+
+// MostWaitingLines bounds the waiting lines that are read before a closing.
+const MostWaitingLines = 10_000
 
 // WaitingThrough counts the lines of an API that wait for a person and are dated on or before a day.
 // It reads at most limit waiting lines, and reports whether these were all.

@@ -84,7 +84,7 @@ func (r Report) remarks() string {
 		}
 	}
 	if len(r.NotCovered) > 0 {
-		fmt.Fprintf(&text, "\n%s\n", r.NotCoveredText())
+		fmt.Fprintf(&text, "\n%s\nGive a ledger one with coffer payment bind.\n", r.NotCoveredText())
 	}
 	return text.String()
 }

@@ -14,12 +14,8 @@ import (
 	"coffer/store"
 )
 
-const (
-	// mostWaitingLines bounds the waiting lines that are read before a closing.
-	mostWaitingLines = 10_000
-	// mostGaps bounds the missing statements that are named.
-	mostGaps = 5
-)
+// mostGaps bounds the missing statements that are named.
+const mostGaps = 5
 
 // closingChecks keeps the comparisons with the bank that were asked for before closings.
 type closingChecks struct {
@@ -43,11 +39,11 @@ func (c *closingChecks) section(v *console.Visit, name string, through ledger.Da
 		section.Blocks = []console.Block{console.Paragraph("This ledger has no bank account in Coffer. Compare it with your bank’s statement yourself.")}
 		return section, false
 	}
-	api := bankTenant(l)
+	api := safeguarding.BankTenant(l)
 	if api != l.Name {
 		section.Note = "For the bank account that all partners of its API share"
 	}
-	waiting, complete := safeguarding.WaitingThrough(v.View, api, through, mostWaitingLines)
+	waiting, complete := safeguarding.WaitingThrough(v.View, api, through, safeguarding.MostWaitingLines)
 	table := console.Table{Columns: []console.Column{console.Main("Check"), {Head: "Result", Class: "free state"}}}
 	table.Add(underlined(waitingLinesPath(v, api, through), "Waiting lines"), waitingResult(waiting, complete))
 	if !slices.Contains(payment.BankTenants(v.View), api) {
@@ -70,14 +66,6 @@ func (c *closingChecks) section(v *console.Visit, name string, through ledger.Da
 	table.Add(underlined(statementsPath(v, through), "Bank statements"), statements)
 	section.Blocks = []console.Block{table}
 	return section, known.Pending || known.Renewing
-}
-
-// bankTenant is whose bank account holds the money of a ledger.
-func bankTenant(l book.Ledger) string {
-	if l.BuiltIn() {
-		return l.API
-	}
-	return l.Name
 }
 
 func (c *closingChecks) compare(v *console.Visit, q closingQuestion) console.SlowAnswer[[]safeguarding.Standing] {
@@ -121,7 +109,7 @@ func statementsPath(v *console.Visit, through ledger.Day) string {
 func waitingResult(count int, complete bool) console.HTML {
 	switch {
 	case !complete:
-		return console.Look("More than " + console.Number(mostWaitingLines) + " lines wait, some perhaps from later days")
+		return console.Look("More than " + console.Number(safeguarding.MostWaitingLines) + " lines wait, some perhaps from later days")
 	case count > 0:
 		return console.Look(console.Count(count, "line up to this day waits", "lines up to this day wait") + " for a decision")
 	}
@@ -162,7 +150,7 @@ func statementResult(r store.Reader, l book.Ledger, all []safeguarding.Standing,
 			missing = append(missing, "The last statement in "+s.Currency+" closes on "+s.Day.String())
 		}
 	}
-	gaps := gapsWithin(r, bankTenant(l), ledger.LockOf(r, l.Name).Through, through)
+	gaps := gapsWithin(r, safeguarding.BankTenant(l), ledger.LockOf(r, l.Name).Through, through)
 	for _, gap := range gaps[:min(len(gaps), mostGaps)] {
 		missing = append(missing, fmt.Sprintf("A statement in %s is missing between those of %s and %s", gap.After.Currency, gap.After.Closing.Day, gap.Before.Closing.Day))
 	}
