@@ -21,8 +21,8 @@ func readProof(path, expected string, parse func([]byte) error) *Finding {
 		return nil
 	}
 	advice := adviceOnKind(path, text)
-	if advice == "" {
-		return damaged(path, err)
+	if advice == "" || len(text) == 0 {
+		return damaged(path, err).advise(advice)
 	}
 	wrong = damaged(path, "something else").advise(advice)
 	wrong.Expected = expected
