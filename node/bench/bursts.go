@@ -16,11 +16,15 @@ type workload struct {
 	prepare func(context.Context, *bank) (phase, error)
 }
 
+// forwarded is the load whose clients are at all nodes. Those of the others are at the leader.
+const forwarded = "forwarded"
+
 var workloads = []workload{
 	{"postings", 1, singlePostings},
 	{"transfers", 1, func(ctx context.Context, b *bank) (phase, error) { return b.singles(), b.open(ctx, b.Wallets) }},
 	{"batches", 1, batchedPostings},
 	{"cluster", 3, singlePostings},
+	{forwarded, 3, singlePostings},
 	{"lone", 1, func(ctx context.Context, b *bank) (phase, error) {
 		p, err := singlePostings(ctx, b)
 		p.clients = 1
@@ -94,6 +98,9 @@ func (o options) runPair(ctx context.Context, l workload, first int) (blocks [][
 		if err != nil {
 			return nil, err
 		}
+	}
+	if err := errors.Join(sides[0].connect(ctx, l), sides[1].connect(ctx, l)); err != nil {
+		return nil, err
 	}
 	for range 1 + max(o.Bursts/burstsInBlock, 1) {
 		block, err := runBlock(ctx, sides, first)

@@ -15,10 +15,10 @@ import (
 // burstLength is long enough for dozens of log entries.
 const burstLength = 150 * time.Millisecond
 
-// contestant is a running build with clients that stay connected to its leader.
+// contestant is a running build with clients that stay connected.
 type contestant struct {
 	*bank
-	weight  int
+	load    phase
 	clients []*client
 	streams []stream
 	spent   cost // until the last sample
@@ -42,21 +42,29 @@ func newContestant(ctx context.Context, b *bank, l workload) (*contestant, error
 	if err := b.found(ctx, l.nodes); err != nil {
 		return nil, err
 	}
-	p, errLoad := l.prepare(ctx, b)
-	leader, errLeader := b.leader(ctx)
-	if err := errors.Join(errLoad, errLeader); err != nil {
-		return nil, err
+	p, err := l.prepare(ctx, b)
+	return &contestant{bank: b, load: p}, err
+}
+
+// connect must come right before the first burst, because a node closes a connection that sends nothing.
+func (c *contestant) connect(ctx context.Context, l workload) error {
+	leader, err := c.leader(ctx)
+	if err != nil {
+		return err
 	}
-	c := &contestant{bank: b, weight: p.weight}
-	for range p.clients {
-		connected, err := dial(ctx, leader.address)
+	for i := range c.load.clients {
+		address := leader.address
+		if l.id == forwarded {
+			address = c.nodes[i%len(c.nodes)].address
+		}
+		connected, err := dial(ctx, address)
 		if err != nil {
-			return nil, err
+			return err
 		}
 		c.clients = append(c.clients, connected)
-		c.streams = append(c.streams, p.stream())
+		c.streams = append(c.streams, c.load.stream())
 	}
-	return c, nil
+	return nil
 }
 
 // burst adds one burst to a sample. It ends when the last answer has come.
@@ -78,7 +86,7 @@ func (c *contestant) burst(s *sample) error {
 	running.Wait()
 	s.loaded += time.Since(began)
 	s.latencies = append(s.latencies, slices.Concat(latencies...)...)
-	s.payments = float64(len(s.latencies) * c.weight)
+	s.payments = float64(len(s.latencies) * c.load.weight)
 	return errors.Join(failures...)
 }
 
