@@ -86,6 +86,9 @@ func (b *binder) decode(c *Call, body []byte, v reflect.Value, f *binding.Found,
 		return nil, err
 	}
 	c.parse(func() {
+		if b.readInOnePass(c, body, v, f, strict) {
+			return
+		}
 		checked := c.key != "" // the canonical form refuses both
 		if checked {
 			if err = c.fingerprintJSON(body); err != nil {
@@ -98,6 +101,24 @@ func (b *binder) decode(c *Call, body []byte, v reflect.Value, f *binding.Found,
 		}
 	})
 	return ignored, err
+}
+
+// readInOnePass decodes and fingerprints a body that has no fault and no unknown member. It reports whether it has.
+func (b *binder) readInOnePass(c *Call, body []byte, v reflect.Value, f *binding.Found, strict bool) (ok bool) {
+	pass := binding.Pass{Body: body, Text: c.body, Strict: strict}
+	if c.key == "" {
+		*f, ok = pass.Read(b.plan, v)
+		return ok
+	}
+	buffer := buffers.Get().(*[]byte)
+	defer buffers.Put(buffer)
+	pass.Canonical = slices.Grow(c.appendTarget((*buffer)[:0]), len(body))
+	*f, ok = pass.Read(b.plan, v)
+	if ok {
+		c.bodyHash = c.mux.options.BodyHash(pass.Canonical)
+	}
+	keep(buffer, pass.Canonical)
+	return ok
 }
 
 // readAll reads at most limit bytes. A longer body is refused, before it is

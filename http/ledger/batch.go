@@ -34,13 +34,13 @@ type batchView struct {
 	full []byte // the whole answer, if it was asked for with full results
 }
 
-// MarshalJSONTo implements json.MarshalerTo.
-func (b batchView) MarshalJSONTo(out *jsontext.Encoder) error {
+// AppendJSON implements binding.Appender.
+func (b batchView) AppendJSON(dst []byte) ([]byte, error) {
 	if b.full != nil {
-		return out.WriteValue(b.full)
+		return append(dst, b.full...), nil
 	}
 	type short batchView
-	return json.MarshalEncode(out, short(b))
+	return binding.AppendJSON(dst, short(b))
 }
 
 func (a *area) postBatch(c *api.Call, in batchRequest) (batchView, error) {

@@ -37,6 +37,9 @@ func (f *Found) Note(step int, fault *Violation) {
 	}
 }
 
+// has reports whether a step may have a value. It is certain in a plan of up to 64 steps.
+func (f *Found) has(step int) bool { return f.there&(1<<(step&63)) != 0 }
+
 // UnmarshalJSONFrom fills the body members of a request. What does not fit them
 // becomes the fault, not an error.
 func (r *Reading) UnmarshalJSONFrom(d *jsontext.Decoder) error {
@@ -108,8 +111,8 @@ func (r *Reading) value(m *Member, v reflect.Value) (*Violation, error) {
 		if err != nil {
 			return nil, err
 		}
-		if end := int(r.InputOffset()); (m.plain || v.Type() == textPointer) && raw.Kind() == '"' && bytes.IndexByte(raw, '\\') < 0 {
-			if !m.plain {
+		if end := int(r.InputOffset()); (m.scalar == scalarText || m.scalar == scalarTextPointer) && raw.Kind() == '"' && bytes.IndexByte(raw, '\\') < 0 {
+			if m.scalar == scalarTextPointer {
 				v.Set(reflect.ValueOf(new(string)))
 				v = v.Elem()
 			}

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"strings"
 
-	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
 )
 
@@ -67,19 +66,9 @@ func holdsZero(body []byte) bool {
 	}
 }
 
-// AppendJSON appends out as JSON. Equal values give equal bytes, a nil slice is
-// [] and a nil map {}. Envelopes write their bodies with it.
-func AppendJSON(dst []byte, out any) ([]byte, error) {
-	buffer := bytes.NewBuffer(dst)
-	if err := json.MarshalWrite(buffer, out, json.Deterministic(true)); err != nil {
-		return dst, err
-	}
-	return buffer.Bytes(), nil
-}
-
 // AppendText appends text as a JSON string. Invalid UTF-8 is replaced.
 func AppendText(dst []byte, text string) []byte {
-	quoted, err := jsontext.AppendQuote(dst, text)
+	quoted, err := appendQuoted(dst, text)
 	if err != nil {
 		quoted, _ = jsontext.AppendQuote(dst, strings.ToValidUTF8(text, "\uFFFD"))
 	}

@@ -40,11 +40,7 @@ func measure(body []byte) (depth, members int) {
 		case ':':
 			members++
 		case '"':
-			for at++; at < len(body) && body[at] != '"'; at++ {
-				if body[at] == '\\' {
-					at++
-				}
-			}
+			at = closingQuote(body, at)
 		}
 	}
 	return depth, members

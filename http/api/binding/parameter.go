@@ -17,7 +17,7 @@ func (m *Member) Parse(text string, v reflect.Value) *Violation {
 	if err != nil || strings.IndexByte(text, 0) >= 0 {
 		return Wrong("must be valid text")
 	}
-	if m.plain {
+	if m.scalar == scalarText {
 		v.SetString(text)
 	} else if violation := decode(unquoted(text, quoted, inside(v.Type()).Kind()), v, false); violation != nil {
 		return violation

@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"strings"
 	"sync"
+	"unicode/utf8"
 )
 
 // Plan is a request type, compiled: its members in declaration order, those of
@@ -29,7 +30,7 @@ type Member struct {
 	Index  []int                    // from the struct of the plan
 	nested *Plan                    // of an object, or of the rows of a list
 	limit  int                      // most items of a list, 0 for other types
-	plain  bool                     // a string without methods of its own
+	scalar scalar                   // of the value, or of the items of a list
 	nulls  bool                     // null is a value, not an absent one
 	rules  string                   // for the validator library
 	idle   bool                     // the rules hold for an absent value
@@ -143,7 +144,8 @@ func (m *Member) from(f reflect.StructField) (named bool, err error) {
 		if named {
 			return false, errors.New("has two of the tags json, path, query, header, form")
 		}
-		if name == "" || strings.Contains(options, "string") {
+		isASCII := utf8.RuneCountInString(name) == len(name)
+		if name == "" || !isASCII || strings.Contains(options, "string") {
 			return false, fmt.Errorf("tag %s needs a plain name", key)
 		}
 		m.Source, m.Name, named = source(candidate), name, true

@@ -7,15 +7,17 @@ import (
 	"reflect"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
 )
 
 var (
-	integerType = reflect.TypeFor[Integer]()
-	textPointer = reflect.TypeFor[*string]()
-	rawType     = reflect.TypeFor[jsontext.Value]()
+	integerType  = reflect.TypeFor[Integer]()
+	durationType = reflect.TypeFor[time.Duration]()
+	textPointer  = reflect.TypeFor[*string]()
+	rawType      = reflect.TypeFor[jsontext.Value]()
 )
 
 // shape finds out how values of a type are read: objects and lists here, all
@@ -23,7 +25,7 @@ var (
 func (c compiler) shape(m *Member, t reflect.Type) (err error) {
 	switch {
 	case isWhole(t):
-		m.plain = t.Kind() == reflect.String && !decodesItself(t)
+		m.scalar = scalarOf(t)
 		m.nulls = isOptional(t) && m.limit == 0
 		return nil
 	case t.Kind() == reflect.Slice && t.Elem().Kind() != reflect.Uint8 && m.limit == 0:

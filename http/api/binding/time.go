@@ -40,13 +40,17 @@ func (t Time) IsZero() bool { return t == 0 }
 
 // MarshalJSONTo writes the timestamp, or null for zero.
 func (t Time) MarshalJSONTo(e *jsontext.Encoder) error {
+	return e.WriteValue(t.appendJSON(e.AvailableBuffer()))
+}
+
+func (t Time) appendJSON(dst []byte) []byte {
 	if t == 0 {
-		return e.WriteToken(jsontext.Null)
+		return append(dst, "null"...)
 	}
 	at := t.Store().Std()
-	quoted := at.AppendFormat(append(e.AvailableBuffer(), '"'), time.RFC3339) // the one layout that is not interpreted
+	quoted := at.AppendFormat(append(dst, '"'), time.RFC3339) // the one layout that is not interpreted
 	ms := at.Nanosecond() / 1e6
-	return e.WriteValue(append(quoted[:len(quoted)-1], '.', '0'+byte(ms/100), '0'+byte(ms/10%10), '0'+byte(ms%10), 'Z', '"'))
+	return append(quoted[:len(quoted)-1], '.', '0'+byte(ms/100), '0'+byte(ms/10%10), '0'+byte(ms%10), 'Z', '"')
 }
 
 // UnmarshalJSON reads a timestamp or null.

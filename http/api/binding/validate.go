@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"reflect"
 	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/go-json-experiment/json/jsontext"
@@ -64,18 +63,6 @@ func (m *Member) try(p *Plan, owner reflect.Type, f reflect.StructField) (err er
 	return nil
 }
 
-// shortcut makes a test for the rules that the rows of a batch have. It only ever
-// says yes for the library, which takes 0.3 µs a member: too much for thousands.
-func shortcut(rules string, t reflect.Type) func(reflect.Value) bool {
-	switch {
-	case t.Kind() == reflect.String && slices.Contains([]string{"id", "required,id", "omitempty,id"}, rules):
-		return func(v reflect.Value) bool { return IsID(v.String()) }
-	case t == integerType && rules == "omitnil,min=1":
-		return func(v reflect.Value) bool { return v.Field(0).Int() >= 1 }
-	}
-	return nil
-}
-
 // judge asks the library about one value. Rules over several members look at
 // the struct around it.
 func (m *Member) judge(v, around reflect.Value) *Violation {
@@ -113,7 +100,7 @@ func (p *Plan) Check(v reflect.Value, f Found) (*Violation, source) {
 			}
 		case f.fault != nil && f.first == i:
 			return s.named(f.fault), s.Source
-		case !s.idle || f.there&(1<<(i&63)) != 0:
+		case !s.idle || f.has(i):
 			if violation := s.verify(v); violation != nil {
 				return s.named(violation), s.Source
 			}
