@@ -31,6 +31,7 @@ type connections struct {
 // connection is that of one client.
 type connection struct {
 	net.Conn
+	leaves departure
 	room   *connections
 	source string
 	busy   atomic.Bool // a whole request has come, and no whole answer has gone
@@ -58,7 +59,8 @@ func (c *connections) Accept() (net.Conn, error) {
 		return nil, err
 	}
 	address, _, _ := net.SplitHostPort(accepted.RemoteAddr().String())
-	client := &connection{Conn: accepted, room: c, source: api.SourceOf(address)}
+	client := &connection{Conn: newLazyConn(accepted), room: c, source: api.SourceOf(address)}
+	client.leaves.socket = client.Conn
 	if !c.admit(client) {
 		return nil, errors.Join(net.ErrClosed, accepted.Close())
 	}
@@ -117,6 +119,16 @@ func (c *connections) remove(client *connection) {
 	c.changed.Signal()
 }
 
+// Read has nothing for the read of one byte by which net/http watches a client during its request, and takes
+// that duty over. Under TLS the read looks like any other, and happens.
+func (c *connection) Read(p []byte) (int, error) {
+	if len(p) == 1 && c.busy.Load() {
+		c.leaves.watch()
+		return 0, nil
+	}
+	return c.leaves.Read(p)
+}
+
 // Close makes room for the next client.
 func (c *connection) Close() error {
 	c.room.mu.Lock()
@@ -139,7 +151,11 @@ type connectionKey struct{}
 
 // Name puts a connection into the context of its requests, for http.Server.ConnContext.
 func (c *connections) Name(ctx context.Context, conn net.Conn) context.Context {
-	return context.WithValue(ctx, connectionKey{}, connectionOf(conn))
+	client := connectionOf(conn)
+	if client != nil {
+		ctx, client.leaves.cancel = context.WithCancel(ctx)
+	}
+	return context.WithValue(ctx, connectionKey{}, client)
 }
 
 func connectionOf(conn net.Conn) *connection {
