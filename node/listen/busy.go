@@ -22,6 +22,9 @@ func MarkBusy(next http.Handler) http.Handler {
 			} else {
 				r.Body = body
 			}
+			client.room.underWay.Add(1)
+			defer client.room.underWay.Add(-1)
+			client.room.endStage()
 		}
 		next.ServeHTTP(w, r)
 	})

@@ -18,7 +18,8 @@ import (
 // address with many; while all are busy, new ones wait.
 type connections struct {
 	net.Listener
-	limit int
+	limit    int
+	underWay atomic.Int32 // requests in their handlers
 
 	mu      sync.Mutex
 	changed *sync.Cond
@@ -126,7 +127,14 @@ func (c *connection) Read(p []byte) (int, error) {
 		c.leaves.watch()
 		return 0, nil
 	}
+	c.room.endStage()
+	defer c.room.endStage()
 	return c.leaves.Read(p)
+}
+
+func (c *connection) Write(p []byte) (int, error) {
+	c.room.endStage()
+	return c.Conn.Write(p)
 }
 
 // Close makes room for the next client.
