@@ -94,7 +94,7 @@ func (l *logs) close() {
 func NewLogger(out io.Writer, level slog.Level) (logger *slog.Logger, closeLogs func()) {
 	l := newLogs(out)
 	handler := slog.NewJSONHandler(l, &slog.HandlerOptions{Level: level})
-	return slog.New(urgent{handler, l}), l.close
+	return slog.New(plain{urgent{handler, l}}), l.close
 }
 
 // urgent writes the buffer out behind every warning and error.
