@@ -80,15 +80,12 @@ func (c *Cluster) answer(ctx context.Context, peer string, f frame) *frame {
 	if f.wait > 0 {
 		wait = min(f.wait, wait)
 	}
+	if f.kind == askPropose {
+		return c.answerProposal(&timeLimit{ctx, time.Now().Add(wait)}, peer, f.body)
+	}
 	ctx, cancel := context.WithTimeout(ctx, wait)
 	defer cancel()
 	switch f.kind {
-	case askPropose:
-		request, err := c.cfg.Vet(f.body, peer, func() bool { return c.Votes(peer) })
-		if err != nil {
-			return replyOutcome(nil, fmt.Errorf("the leader cannot read the request: %w", err))
-		}
-		return replyOutcome(c.attempt(ctx, request, false))
 	case askIndex:
 		index, err := c.leaderIndex(ctx)
 		return replyTo(binary.BigEndian.AppendUint64(nil, index), err)
@@ -111,6 +108,14 @@ func (c *Cluster) answer(ctx context.Context, peer string, f frame) *frame {
 		return replyTo(c.cfg.Certify(peer, c.Votes(peer), f.body))
 	}
 	return replyTo(nil, fmt.Errorf("unknown question %d", f.kind))
+}
+
+func (c *Cluster) answerProposal(limit patience, peer string, body []byte) *frame {
+	request, err := c.cfg.Vet(body, peer, func() bool { return c.Votes(peer) })
+	if err != nil {
+		return replyOutcome(nil, fmt.Errorf("the leader cannot read the request: %w", err))
+	}
+	return replyOutcome(c.attempt(limit, request, false))
 }
 
 // answerTerm tells this voter's term. Raft stores a new term before it votes in it, and changes it on its main

@@ -188,6 +188,22 @@ func (c *caller) endLocked(err error) {
 // call asks one question. Its error is of the kind errNotSent or errLost, or it is the end of ctx without errNotSent,
 // which is in doubt too.
 func (c *caller) call(ctx context.Context, k kind, body []byte) (frame, error) {
+	p, err := c.send(ctx, k, body)
+	if err != nil {
+		return frame{}, err
+	}
+	select {
+	case f := <-p.answer:
+		return f, nil
+	case <-ctx.Done():
+		return c.last(p, context.Cause(ctx))
+	case <-c.done:
+		return c.lost(p)
+	}
+}
+
+// send begins a call, which must end with its answer, last or lost.
+func (c *caller) send(ctx context.Context, k kind, body []byte) (*pendingCall, error) {
 	p := &pendingCall{frame: frame{kind: k, body: body}, answer: make(chan frame, 1)}
 	if deadline, ok := ctx.Deadline(); ok {
 		p.wait = max(time.Until(deadline), time.Millisecond)
@@ -198,19 +214,17 @@ func (c *caller) call(ctx context.Context, k kind, body []byte) (frame, error) {
 	c.pending[p.number] = p
 	c.mu.Unlock()
 	if err := c.out.put(&p.frame); err != nil {
-		return frame{}, c.fail(p, err)
+		return nil, c.fail(p, err)
 	}
-	select {
-	case f := <-p.answer:
-		return f, nil
-	case <-ctx.Done():
-		return c.last(p, context.Cause(ctx))
-	case <-c.done:
-		c.mu.Lock()
-		err := c.err
-		c.mu.Unlock()
-		return c.last(p, fmt.Errorf("%w: %w", errLost, err))
-	}
+	return p, nil
+}
+
+// lost ends a call whose connection has ended.
+func (c *caller) lost(p *pendingCall) (frame, error) {
+	c.mu.Lock()
+	err := c.err
+	c.mu.Unlock()
+	return c.last(p, fmt.Errorf("%w: %w", errLost, err))
 }
 
 // last gives an answer that arrived just in time precedence over the reason why waiting ended.

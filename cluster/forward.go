@@ -43,28 +43,38 @@ func (c *Cluster) askLeader(ctx context.Context, l lane, k kind, body []byte) (f
 	if id == "" || id == c.id {
 		return frame{}, errNotSent
 	}
-	ctx, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
-	done := make(chan struct{})
-	defer close(done)
-	go func() {
-		for {
-			select {
-			case <-changed:
-			case <-c.stop:
-				cancel(ErrStopping)
-				return
-			case <-done:
-				return
-			}
+	conn, err := c.callers.to(peerLane{string(id), string(address), l})
+	if err != nil {
+		return frame{}, err
+	}
+	p, err := conn.send(ctx, k, body)
+	if err != nil {
+		return frame{}, err
+	}
+	var over <-chan struct{}
+	if k != askPropose { // A request makes a timer when it is asked for this, and most are answered within moments.
+		over = ctx.Done()
+	}
+	for soon := c.timer.wait(); ; {
+		select {
+		case f := <-p.answer:
+			return f, nil
+		case <-conn.done:
+			return conn.lost(p)
+		case <-c.stop:
+			return conn.last(p, ErrStopping)
+		case <-soon:
+			soon = nil
+			over = ctx.Done()
+		case <-over:
+			return conn.last(p, context.Cause(ctx))
+		case <-changed:
 			changed = c.watch.change()
 			if _, now := c.raft().LeaderWithID(); now != "" && now != id {
-				cancel(errLeaderChanged)
-				return
+				return conn.last(p, errLeaderChanged)
 			}
 		}
-	}()
-	return c.callers.call(ctx, peerLane{string(id), string(address), l}, k, body)
+	}
 }
 
 // try makes one attempt at a proposal, here or at the leader. It forwards the request as it is: only the leader seals.

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"context"
 	"sync"
 	"time"
 )
@@ -29,4 +30,20 @@ func (t *sharedTimer) wait() <-chan struct{} {
 		})
 	}
 	return t.next
+}
+
+// patience is what a waiter asks of its context at each of those moments.
+type patience interface{ Err() error }
+
+// timeLimit ends a patience at a deadline, without a timer.
+type timeLimit struct {
+	parent   patience
+	deadline time.Time
+}
+
+func (l *timeLimit) Err() error {
+	if time.Now().After(l.deadline) {
+		return context.DeadlineExceeded
+	}
+	return l.parent.Err()
 }
