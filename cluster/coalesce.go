@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"runtime"
 	"slices"
 	"sync"
 
@@ -119,13 +120,37 @@ func (q *queue) wake() {
 	}
 }
 
+func (q *queue) awaitReady() {
+	for !q.ready() && !q.ended {
+		q.due.Wait()
+	}
+}
+
+// Once a crowd of requests is unanswered, or was in the entry before, an entry lets other goroutines go first so many times.
+const (
+	crowd        = 8
+	gatherYields = 4
+)
+
+// gather lets the requests that this node has read already reach the queue. Otherwise the first of them leaves in
+// an entry of its own. It takes no time when there is nothing else to run. The caller holds the lock.
+func (q *queue) gather() {
+	q.mu.Unlock()
+	defer q.mu.Lock()
+	for range gatherYields {
+		runtime.Gosched()
+	}
+}
+
 // take waits until an entry may leave and moves its requests into batch, in order of arrival.
 // It returns false at the end.
 func (q *queue) take(batch []*waiter) ([]*waiter, bool) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	for !q.ready() && !q.ended {
-		q.due.Wait()
+	q.awaitReady()
+	if max(len(batch), q.requests) >= crowd && q.bytes < entryWorthBytes {
+		q.gather()
+		q.awaitReady()
 	}
 	if q.ended {
 		return nil, false
