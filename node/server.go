@@ -16,6 +16,7 @@ import (
 
 	"coffer/cluster"
 	"coffer/fsm"
+	"coffer/fsm/identity"
 	"coffer/fsm/settings"
 	coffer "coffer/http"
 	"coffer/http/admin"
@@ -93,6 +94,7 @@ func (n *Node) publicHandler(metrics http.Handler) (*coffer.Server, error) {
 		Services: services, Epoch: n.epoch, BodyHash: func(message []byte) [32]byte { return n.salt.BodyHash(message) },
 		TrustProxy: n.config.TrustProxy, Reasons: n.Reasons, Access: access, Fatal: n.fatal, Strict: n.config.Strict, Legacy: n.legacyRequests(),
 		Observe: api.Observer{Started: n.metrics.httpInflight.Inc, Finished: n.metrics.answered}, BodyBudget: n.config.bodyBudget(),
+		KeyView: n.db.LatestOf(identity.KeyTables()...),
 	}
 	if !services.Production {
 		o.Metrics, o.Mails = metrics, n.office

@@ -34,6 +34,7 @@ type Batch struct {
 	tables   []*cells      // by rank, of tables and partitions; nil until touched
 	touched  []rank        // those with rows of this entry
 	changed  []rank        // those with rows of this command; may repeat
+	order    []rank        // those of the last write set
 	index    *overlay      // index entries
 	journals []pendingTail // by rank
 	appended []rank        // of journals with rows of this entry
@@ -161,7 +162,8 @@ func (db *DB) WriteSet(sum hash.Hash) {
 	}
 	db.beginEntry()
 	b.scratch = b.scratch[:0]
-	for _, r := range b.writeOrder() {
+	b.order = b.writeOrder()
+	for _, r := range b.order {
 		b.writeRank(r)
 		if len(b.scratch) > scratchLimit {
 			b.digest(sum)
@@ -183,7 +185,8 @@ func (b *Batch) digest(sum hash.Hash) {
 
 // writeOrder lists the ranks with writes, in order.
 func (b *Batch) writeOrder() []rank {
-	order := append(slices.Clone(b.touched), b.appended...)
+	order := append(b.order[:0], b.touched...)
+	order = append(order, b.appended...)
 	for _, drop := range b.drops {
 		order = append(order, drop.rank)
 	}

@@ -28,6 +28,8 @@ type DB struct {
 	durable   atomic.Uint64 // index of the last flushed entry
 	unflushed atomic.Int64  // bytes of both generations
 
+	writtenAt []atomic.Uint64 // by rank: index of the last entry that has written to the bucket
+
 	// viewMu guards the use of bases. It may be taken while mu is held.
 	viewMu   sync.Mutex
 	viewIdle *sync.Cond
@@ -94,6 +96,9 @@ func (db *DB) Commit(applied Applied) {
 	full := g.memory.bytes >= db.options.FlushBytes || db.options.FlushInterval < 0
 	if full {
 		db.freezeOrWait()
+	}
+	for _, r := range db.write.order {
+		db.writtenAt[r].Store(applied.Index)
 	}
 	db.publish(&applied)
 	db.writing = false

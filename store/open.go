@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -27,6 +28,7 @@ func Open(o Options) (*DB, error) {
 	}
 	db.mapped = mapped
 	db.write = newBatch(db)
+	db.writtenAt = make([]atomic.Uint64, len(db.schema.ranked))
 	db.flusher.Go(db.runFlusher)
 	filters := db.filterWork()
 	db.scrubber.Go(func() { db.runScrub(filters) })

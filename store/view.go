@@ -78,6 +78,25 @@ func (db *DB) View(index uint64) *View {
 // Latest opens a snapshot of the last published entry.
 func (db *DB) Latest() *View { return db.View(db.Published()) }
 
+// LatestOf returns a function that opens a snapshot in which some tables are as the last published entry
+// has left them. All else in it may be older. While those tables stay the same it copies nothing, whereas
+// Latest makes the writer copy each node of a tree that the next entry changes.
+func (db *DB) LatestOf(tables ...Shape) func() *View {
+	var ranks []rank
+	for _, table := range tables {
+		for _, b := range table.shape().buckets() {
+			ranks = append(ranks, db.schema.rank(b))
+		}
+	}
+	return func() *View {
+		var written uint64
+		for _, r := range ranks {
+			written = max(written, db.writtenAt[r].Load())
+		}
+		return db.View(min(written, db.Published()))
+	}
+}
+
 func (db *DB) sharedView(index uint64) *View {
 	db.viewMu.Lock()
 	defer db.viewMu.Unlock()

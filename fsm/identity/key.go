@@ -78,6 +78,9 @@ func TenantOfKey(r store.Reader, id store.ID) string {
 	return k.Tenant
 }
 
+// KeyTables are all that TenantOfKey, Within and AuthorizeKey read.
+func KeyTables() []store.Shape { return []store.Shape{keys, tenants, users} }
+
 // AuthorizeKey returns the key behind an actor if it holds and has a scope.
 func AuthorizeKey(r store.Reader, who fsm.Actor, scope string, now store.Time) (Key, error) {
 	k, holds := KeyOf(r, who, now)

@@ -33,6 +33,8 @@ type Options struct {
 	// protected route, whatever the kind of the actor, and its error is answered. On
 	// a surface of many tenants it says which one a key belongs to.
 	Authorise func(v *store.View, actor *fsm.Actor, route *Route) error
+	// KeyView opens a view in which all that Authorise reads for a key is as new as this node has it; may be nil.
+	KeyView func() *store.View
 	// BodyHash is the keyed hash of fingerprints; idempotent routes need it.
 	BodyHash func(message []byte) [32]byte
 	// Legacy tells whether a request of release 8e3049b is remembered under an id; may be nil.

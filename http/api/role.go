@@ -21,7 +21,7 @@ func (c *Call) checkRights() *Problem {
 	if len(c.target.Spec.Roles) == 0 && c.target.Spec.Permission == nil && c.actor.Kind != fsm.Key && c.actor.Key == "" {
 		return nil
 	}
-	refused := c.permitted(fsm.Stale)
+	refused := c.permittedHere()
 	if refused == nil {
 		return nil
 	}
@@ -45,6 +45,17 @@ func (c *Call) actFor() *Problem {
 	}
 	c.actor.Kind, c.actor.ID, c.actor.Key = fsm.User, user, c.actor.ID
 	return c.checkRights()
+}
+
+// permittedHere asks the state that this node has.
+func (c *Call) permittedHere() error {
+	open := c.mux.options.KeyView
+	if open == nil || c.actor.Kind != fsm.Key || c.exchange.Authorise != nil {
+		return c.permitted(fsm.Stale)
+	}
+	v := open()
+	defer v.Close()
+	return c.authorise(v)
 }
 
 // permitted asks a state that is as fresh as the level says.

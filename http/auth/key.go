@@ -2,8 +2,11 @@ package auth
 
 import (
 	"cmp"
+	"crypto/subtle"
+	"hash/maphash"
 	"net/http"
 	"strings"
+	"sync/atomic"
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
@@ -28,7 +31,17 @@ type Keys struct {
 	// service in the tenant FirstOf, and makes the first key. Empty matches nothing.
 	First   string
 	FirstOf string // empty for the only tenant of the surface
+
+	recent [64]atomic.Pointer[readKey] // by the hash of their texts
 }
+
+// readKey is what the text of a key says. It proves nothing, so a revocation need not reach it.
+type readKey struct{ text, id, proof string }
+
+// longestKept bounds the text of a readKey, in bytes.
+const longestKept = 200
+
+var recentSeed = maphash.MakeSeed()
 
 // idDigits is how many digits an id has behind its prefix.
 const idDigits = 32
@@ -45,11 +58,29 @@ func (k *Keys) Identify(r *http.Request) (fsm.Actor, error) {
 	if k.First != "" && secret.Equal(text, k.First) {
 		return fsm.Actor{Kind: fsm.Service, ID: k.ID + "_first", Tenant: k.FirstOf}, nil
 	}
-	rest, ours := strings.CutPrefix(text, k.Prefix)
-	if !ours || len(rest) <= idDigits || !binding.IsID(k.ID+"_"+rest[:idDigits]) {
+	key := k.parse(text)
+	if key == nil {
 		return fsm.Actor{}, errKey
 	}
-	return fsm.Actor{Kind: fsm.Key, ID: k.ID + "_" + rest[:idDigits], Session: k.Tokens.Hash(rest[idDigits:])}, nil
+	return fsm.Actor{Kind: fsm.Key, ID: key.id, Session: key.proof}, nil
+}
+
+// parse returns nil for what is no key of the surface. It hashes the secret of a busy key only once.
+func (k *Keys) parse(text string) *readKey {
+	slot := &k.recent[maphash.String(recentSeed, text)%uint64(len(k.recent))]
+	key := slot.Load()
+	if key != nil && subtle.ConstantTimeCompare([]byte(key.text), []byte(text)) == 1 {
+		return key
+	}
+	rest, ours := strings.CutPrefix(text, k.Prefix)
+	if !ours || len(rest) <= idDigits || !binding.IsID(k.ID+"_"+rest[:idDigits]) {
+		return nil
+	}
+	key = &readKey{text: text, id: k.ID + "_" + rest[:idDigits], proof: k.Tokens.Hash(rest[idDigits:])}
+	if len(text) <= longestKept {
+		slot.Store(key)
+	}
+	return key
 }
 
 func (k *Keys) read(r *http.Request) (string, error) {
