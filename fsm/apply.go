@@ -102,13 +102,18 @@ type application struct {
 	index   uint64
 
 	configures bool // one of its commands may have changed settings
+
+	// Each request in turn has this memory, which so stays in the processor's cache.
+	current Request
+	ctx     Context
 }
 
 // request runs one request. An error means that this node cannot go on.
 func (a *application) request(ordinal uint32, encoded store.Raw) (Outcome, error) {
-	var r Request
+	a.current = Request{}
+	r := &a.current
 	m := a.machine
-	if err := store.Decode(encoded, &r); err != nil {
+	if err := store.Decode(encoded, r); err != nil {
 		return a.unreadable(err)
 	}
 	h, err := m.Handler(r.Command)
@@ -119,27 +124,28 @@ func (a *application) request(ordinal uint32, encoded store.Raw) (Outcome, error
 	now := max(a.entry.Time, m.applied.Time+1)
 	m.applied.Time = now
 	batch := m.db.Begin()
-	if outcome, seen := m.remembered(batch, &r); seen {
+	if outcome, seen := m.remembered(batch, r); seen {
 		batch.Discard()
-		a.answered(ordinal, &r, now, outcome)
+		a.answered(ordinal, r, now, outcome)
 		return outcome, nil
 	}
-	ctx := m.context(batch, &r, now, m.applied.Version)
+	a.ctx = *m.context(batch, r, now, m.applied.Version)
+	ctx := &a.ctx
 	ctx.Index, ctx.Clock, ctx.seed, ctx.ordinal = a.index, a.entry.Time, a.entry.Seed, ordinal
 	ctx.elapsed = m.applied.Elapsed
-	result, err := m.run(ctx, h, &r)
+	result, err := m.run(ctx, h, r)
 	if ctx.halt != nil {
 		ctx.Batch.Discard()
 		return Outcome{}, ctx.halt
 	}
 	m.applied.Time = max(ctx.last, now)
-	outcome, err := a.settle(ctx, h, &r, result, err)
+	outcome, err := a.settle(ctx, h, r, result, err)
 	outcome.Unchecked = ctx.unchecked && outcome.Rejection == nil
 	if version := store.VersionOf(ctx); version != m.applied.Version {
 		m.applied.Version, a.configures = version, true // defaults of settings depend on it
 	}
 	if err == nil {
-		a.answered(ordinal, &r, now, outcome)
+		a.answered(ordinal, r, now, outcome)
 	}
 	return outcome, err
 }

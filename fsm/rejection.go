@@ -109,7 +109,5 @@ var (
 
 // AsRejection returns the rejection in an error's chain.
 func AsRejection(err error) (*Rejection, bool) {
-	var r *Rejection
-	ok := errors.As(err, &r)
-	return r, ok
+	return errors.AsType[*Rejection](err)
 }

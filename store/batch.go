@@ -43,12 +43,12 @@ type Batch struct {
 	dropped  int           // of drops, those before this command
 	attached []ArchivedRow // see Attach
 
-	memory  arena                                         // of rows of journals
-	scratch []byte                                        // the write set, as the digest sees it
-	encoded []byte                                        // one row at a time
-	near    btree.PathHint                                // where the row before went: rows come sorted
-	room    [8]byte                                       // for the key of a journal row
-	keys    struct{ asked, before, after [usualKey]byte } // of a row, see keyRoom, and of its entries in one index
+	memory  arena                                                   // of rows of journals
+	scratch []byte                                                  // the write set, as the digest sees it
+	encoded []byte                                                  // one row at a time
+	near    btree.PathHint                                          // where the row before went: rows come sorted
+	room    [8]byte                                                 // for the key of a journal row
+	keys    struct{ asked, hourless, before, after [usualKey]byte } // of a row, see keyRoom, and of its entries in one index
 }
 
 func newBatch(db *DB) *Batch {

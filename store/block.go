@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"iter"
 	"math"
+	"slices"
 
 	"go.etcd.io/bbolt"
 )
@@ -35,7 +36,10 @@ func blockStart(key []byte) (first uint64, ok bool) {
 }
 
 // pack returns the block of so many sealed rows, nil if they are too large.
-func pack(rows *[blockRows][]byte) block {
+func pack(rows *[blockRows][]byte) block { return appendBlock(nil, rows) }
+
+// appendBlock appends that block, and returns nil if the rows are too large.
+func appendBlock(dst []byte, rows *[blockRows][]byte) []byte {
 	size := blockHeader
 	for _, row := range rows {
 		size += len(row)
@@ -43,12 +47,13 @@ func pack(rows *[blockRows][]byte) block {
 	if size > math.MaxUint16 {
 		return nil
 	}
-	b := make(block, blockHeader, size)
+	start := len(dst)
+	dst = slices.Grow(dst, size)[:start+blockHeader]
 	for i, row := range rows {
-		b = append(b, row...)
-		binary.BigEndian.PutUint16(b[2*i:], uint16(len(b)))
+		dst = append(dst, row...)
+		binary.BigEndian.PutUint16(dst[start+2*i:], uint16(len(dst)-start))
 	}
-	return b
+	return dst
 }
 
 // row returns a sealed row. Where the header is damaged it is empty, and so fails its checksum.

@@ -3,6 +3,7 @@ package store
 import (
 	"bytes"
 	"encoding/binary"
+	"slices"
 
 	"github.com/klauspost/compress/s2"
 	"go.etcd.io/bbolt"
@@ -38,13 +39,18 @@ func bundleStart(key []byte) (first uint64, ok bool) {
 
 // compress returns what the file holds of so many sealed rows, nil if they are too large.
 func compress(rows *[bundleRows][]byte) []byte {
-	var blocks [bundleRows / blockRows][]byte
-	for i := range blocks {
-		if blocks[i] = pack((*[blockRows][]byte)(rows[i*blockRows:])); blocks[i] == nil {
+	buffer := scratch.Get().(*[]byte)
+	defer scratch.Put(buffer)
+	blocks := (*buffer)[:0]
+	for first := 0; first < bundleRows; first += blockRows {
+		blocks = appendBlock(blocks, (*[blockRows][]byte)(rows[first:]))
+		if blocks == nil {
 			return nil
 		}
 	}
-	return s2.Encode(nil, bytes.Join(blocks[:], nil))
+	*buffer = slices.Grow(blocks, s2.MaxEncodedLen(len(blocks)))
+	room := (*buffer)[len(blocks):cap(*buffer)]
+	return bytes.Clone(s2.Encode(room, blocks))
 }
 
 // expand reverses compress. What is damaged gives an empty bundle, whose rows fail their checksums.

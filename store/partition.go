@@ -84,11 +84,19 @@ func (p *Partitioned[K, T]) Drop(w Writer, before Time) {
 // Get returns the newest row under key. Whether it still counts is the
 // caller's to decide: rows outlive their retention until their hour is dropped.
 func (p *Partitioned[K, T]) Get(r Reader, key K) (row T, ok bool) {
-	found, ok := p.untyped.get(r, key.appendKey(nil)).(*T)
+	found, ok := p.untyped.get(r, key.appendKey(partitionKeyRoom(r))).(*T)
 	if ok {
 		row = *found
 	}
 	return row, ok
+}
+
+// partitionKeyRoom is keyRoom for a key without its hour. A lookup needs that one for the key with it.
+func partitionKeyRoom(r Reader) []byte {
+	if b := r.batch(); b != nil {
+		return b.keys.hourless[:0]
+	}
+	return nil
 }
 
 func (p untypedPartitions) get(r Reader, key []byte) any {

@@ -17,6 +17,9 @@ func DayOf(at store.Time) Day { return Day(int64(at) / store.Day) }
 
 // ParseDay reads a date such as 2026-11-30, from 1971 on.
 func ParseDay(text string) (Day, bool) {
+	if text == "" { // Most requests have no date, and the parser's error is costly.
+		return 0, false
+	}
 	at, err := time.Parse(time.DateOnly, text)
 	if err != nil || at.Year() <= 1970 {
 		return 0, false
@@ -26,7 +29,9 @@ func ParseDay(text string) (Day, bool) {
 
 // String writes the date as ParseDay reads it.
 func (d Day) String() string {
-	return store.Time(int64(d) * store.Day).Std().UTC().Format(time.DateOnly)
+	var room [32]byte
+	stamp := store.Time(int64(d)*store.Day).Std().UTC().AppendFormat(room[:0], time.RFC3339) // This is the one layout that is not interpreted.
+	return string(stamp[:len(stamp)-len("T00:00:00Z")])
 }
 
 // Day returns the value date of an entry: the one that it names, else the day of its booking.

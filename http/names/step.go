@@ -63,7 +63,10 @@ func (x *Index) follow(v *store.View, end uint64) error {
 func concerned(v *store.View, start, end uint64) (users []store.ID, archived error) {
 	defer store.CatchArchiveError(&archived)
 	for number := start; number < end; number++ {
-		users = append(users, identity.AuditAt(v, number+1).User)
+		row := identity.AuditAt(v, number+1)
+		if !isPayment(&row) {
+			users = append(users, row.User)
+		}
 	}
 	return slices.Compact(users), nil
 }
@@ -83,4 +86,9 @@ func (x *Index) fill(v *store.View) error {
 	}
 	x.progress.filled = true
 	return nil
+}
+
+// isPayment recognises the row that a payment leaves. Most rows are such, and none of them changes a name.
+func isPayment(row *identity.AuditRow) bool {
+	return row.Trail == identity.MoneyTrail && len(row.Details) > 0 && row.Details[0].Name == "transactionId"
 }

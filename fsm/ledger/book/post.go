@@ -93,10 +93,11 @@ func (c *clerk) post(d *Draft) (Booked, error) {
 
 // clerk books the transactions of one command.
 type clerk struct {
-	ctx    *fsm.Context
-	ledger string
-	poster *ledger.Poster
-	height uint64 // of the last one
+	ctx     *fsm.Context
+	ledger  string
+	poster  *ledger.Poster
+	height  uint64             // of the last one
+	current ledger.Transaction // that is being booked
 }
 
 func withClerk(ctx *fsm.Context, work func(*clerk) error) error {
@@ -124,7 +125,9 @@ func (c *clerk) book(d *Draft, t ledger.Transaction) (Booked, error) {
 		checked, _ := screening.SubjectOf(c.ctx, d.Screening)
 		defer checked.Basis.Cite(c.ctx, d.Screening)()
 	}
-	amounts, err := c.prepare(d, &t)
+	t.Postings = c.current.Postings[:0]
+	c.current = t
+	amounts, err := c.prepare(d, &c.current)
 	if err != nil {
 		return Booked{}, err
 	}
@@ -134,15 +137,15 @@ func (c *clerk) book(d *Draft, t ledger.Transaction) (Booked, error) {
 		return Booked{}, err
 	}
 	c.height = posted.Height
-	keepDetails(c.ctx, c.ledger, posted.Height, details{Splits: splitsOf(t.Postings), Balances: balances, Texts: d.Texts})
+	keepDetails(c.ctx, c.ledger, posted.Height, details{Splits: splitsOf(c.current.Postings), Balances: balances, Texts: d.Texts})
 	publish(c.ctx, c.ledger, posted.At)
 	for _, tag := range d.Texts.Tags {
-		transactionTags.Put(c.ctx, transactionTag{tag, t.Day, posted.Height})
+		transactionTags.Put(c.ctx, transactionTag{tag, c.current.Day, posted.Height})
 	}
 	if d.Reference.Text != "" {
 		references.Put(c.ctx, used{Ledger: c.ledger, Reference: d.Reference, Height: posted.Height})
 	}
-	return Booked{ID: posted.Transaction(0), Entry: posted.Entry(), At: posted.At, Day: t.Day, Balances: balances, Amounts: amounts}, nil
+	return Booked{ID: posted.Transaction(0), Entry: posted.Entry(), At: posted.At, Day: c.current.Day, Balances: balances, Amounts: amounts}, nil
 }
 
 // prepare judges a draft and leaves it ready to be committed. It returns the amounts if they were fitted.
@@ -202,7 +205,7 @@ func (c *clerk) resolve(postings []Posting, t *ledger.Transaction) error {
 	t.Tenant = c.ledger
 	t.Module = Platform
 	t.Kind = transactionEntry
-	t.Postings = make([]ledger.Posting, len(postings))
+	t.Postings = slices.Grow(t.Postings[:0], len(postings))[:len(postings)]
 	mixed := false
 	for i := range postings {
 		debit, credit, err := c.sides(&postings[i])
