@@ -218,13 +218,13 @@ func (b *Batch) set(r rank, declared *bucket, key, value []byte) {
 	g := b.db.live.active
 	memory := append(g.memory.grow(len(key)+len(value)+checksumLength), key...)
 	memory = declared.appendSealed(memory, key, value)
-	g.set(r, item{key: textOf(memory[:len(key)]), value: slices.Clip(memory[len(key):])}, &b.near)
+	g.set(r, itemOf(textOf(memory[:len(key)]), slices.Clip(memory[len(key):])), &b.near)
 	b.record(opPut, declared, key, value)
 }
 
 func (b *Batch) remove(r rank, declared *bucket, key []byte) {
 	g := b.db.live.active
-	g.set(r, item{key: textOf(append(g.memory.grow(len(key)), key...))}, &b.near)
+	g.set(r, itemOf(textOf(append(g.memory.grow(len(key)), key...)), nil), &b.near)
 	b.record(opDelete, declared, key, nil)
 }
 

@@ -40,6 +40,7 @@ type cells struct {
 	kind       *rowKind
 	incoming   any // the row that is being put, so that a put allocates nothing
 	young, old map[string]*cell
+	last       *cell   // of young, that was found last; most rows are put right after they are read
 	changed    []*cell // written by this entry
 	mark       int     // of changed, those before this command
 	undo       []saved
@@ -64,12 +65,16 @@ func newCells(b *Batch, r rank, kind *rowKind) *cells {
 
 // find returns the cell for key, nil for a row the writer does not know.
 func (s *cells) find(key []byte) *cell {
+	if s.last != nil && string(s.last.key) == string(key) {
+		return s.last
+	}
 	c := s.young[string(key)]
 	if c == nil && len(s.old) > 0 {
 		if c = s.old[string(key)]; c != nil {
 			s.young[textOf(c.key)] = c
 		}
 	}
+	s.last = c
 	return c
 }
 
@@ -101,6 +106,7 @@ func (s *cells) add(key []byte, c *cell) *cell {
 func (s *cells) age() {
 	if len(s.young) >= s.limit {
 		s.young, s.old = map[string]*cell{}, s.young
+		s.last = nil
 	}
 }
 
@@ -187,6 +193,7 @@ func (s *cells) takeSpare() any {
 // drop forgets a row. Only a cell that was never in old is dropped, so its key can be used again.
 func (s *cells) drop(c *cell) {
 	delete(s.young, textOf(c.key))
+	s.last = nil
 	if len(s.pool) < keptCells {
 		s.kind.copy(c.row, s.kind.zero)
 		c.cellState = cellState{}

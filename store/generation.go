@@ -1,6 +1,7 @@
 package store
 
 import (
+	"encoding/binary"
 	"time"
 	"unsafe"
 
@@ -11,6 +12,27 @@ import (
 type item struct {
 	key   string
 	value []byte
+
+	// These are the first bytes of key, as numbers. A tree finds most places by them, and so
+	// does not fetch each key from another part of memory. Items of a tree come from itemOf.
+	head0, head1 uint64
+}
+
+func itemOf(key string, value []byte) item {
+	var head [16]byte
+	copy(head[:], key)
+	return item{key, value, binary.BigEndian.Uint64(head[:]), binary.BigEndian.Uint64(head[8:])}
+}
+
+// isBefore is the order of the keys.
+func isBefore(a, b item) bool {
+	if a.head0 != b.head0 {
+		return a.head0 < b.head0
+	}
+	if a.head1 != b.head1 {
+		return a.head1 < b.head1
+	}
+	return a.key < b.key
 }
 
 // treeDegree weighs search depth against what a write after a copy must copy.
@@ -27,8 +49,7 @@ func rowsOf(tree opaque) *btree.BTreeG[item] {
 }
 
 func newTree() *btree.BTreeG[item] {
-	return btree.NewBTreeGOptions(func(a, b item) bool { return a.key < b.key },
-		btree.Options{NoLocks: true, Degree: treeDegree})
+	return btree.NewBTreeGOptions(isBefore, btree.Options{NoLocks: true, Degree: treeDegree})
 }
 
 // tail is the newest part of a journal: rows first, first+1, ...
@@ -58,7 +79,7 @@ func newGeneration(before *generation) *generation {
 		applied: before.applied,
 	}
 	for i, t := range before.tails {
-		g.tails[i].first = t.end()
+		g.tails[i] = tail{first: t.end(), rows: make([][]byte, 0, len(t.rows)*5/4)} // The load mostly stays as it was.
 	}
 	return g
 }
@@ -89,7 +110,7 @@ func (g *generation) get(r rank, key []byte) (value []byte, found bool) {
 	if !g.holds(r) {
 		return nil, false
 	}
-	it, found := rowsOf(g.trees[r]).Get(item{key: textOf(key)})
+	it, found := rowsOf(g.trees[r]).Get(itemOf(textOf(key), nil))
 	return it.value, found
 }
 

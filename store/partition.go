@@ -174,7 +174,7 @@ func (g *generation) hours(r rank) (hours []int64) {
 	var from []byte
 	for {
 		found := false
-		rowsOf(g.trees[r]).Ascend(item{key: string(from)}, func(it item) bool {
+		rowsOf(g.trees[r]).Ascend(itemOf(string(from), nil), func(it item) bool {
 			hours, found = append(hours, int64(binary.BigEndian.Uint64(bytesOf(it.key)))), true
 			return false
 		})

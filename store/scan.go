@@ -107,7 +107,7 @@ type treeLayer struct {
 
 func openTree(tree *btree.BTreeG[item], start []byte) *treeLayer {
 	l := &treeLayer{rows: tree.Iter()}
-	l.more = l.rows.Seek(item{key: textOf(start)})
+	l.more = l.rows.Seek(itemOf(textOf(start), nil))
 	return l
 }
 
