@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"slices"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -189,6 +190,7 @@ func (a *archive) emptyLeaf(t *testing.T, path string, leaf boltpage.Page) error
 	}
 	defer db.Abandon()
 	db.write = newBatch(db)
+	db.writtenAt = make([]atomic.Uint64, len(db.schema.ranked))
 	b := db.Begin()
 	for i := 1; i < leaf.Count(); i++ {
 		key, _, _ := ID("").cutKey(leaf.Key(i))
