@@ -56,7 +56,7 @@ func (o *Operator) askToClose(ctx context.Context, path, through string, termina
 	var closed admin.ClosedPeriod
 	err := o.Call(ctx, http.MethodPost, path, books.Closing{Through: through}, &closed)
 	if closed.Warning != "" {
-		fmt.Fprintln(terminal, "warning:", closed.Warning)
+		_, _ = fmt.Fprintln(terminal, "warning:", closed.Warning) // The closing stands either way.
 	}
 	return closed.PeriodView, err
 }

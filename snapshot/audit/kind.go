@@ -44,7 +44,7 @@ func AdviceOnPath(path string) string {
 	if err != nil {
 		return ""
 	}
-	defer file.Close()
+	defer func() { _ = file.Close() }()
 	start, err := io.ReadAll(io.LimitReader(file, maxFile))
 	if err != nil {
 		return ""
