@@ -57,6 +57,19 @@ func TestTheOverviewAddsUpLedgersOnlyWithinOneCurrencyAndScale(t *testing.T) {
 	b.Enters(b.Hires("quim", identity.QashOperator)).Get("/console?currency=KZT").Reads("No money is held").Lacks("KZT", "POINTS")
 }
 
+// The node's clock is a day ahead of the page's, as the date is in a ledger further east around midnight.
+func TestABookingOfTomorrowMovesOnlyTheChartOfItsCurrency(t *testing.T) {
+	t.Parallel()
+	b := pagetest.OpenAt(t, func() time.Time { return daysAgo(-1) })
+	owing(b, "east", "EUR", 2, 5_00, 29, -1)
+	owing(b, "west", "USD", 2, 7_00, 29, 0)
+	oldest, tomorrow := " "+daysAgo(29).Format("2 Jan")+" ", " "+daysAgo(-1).Format("2 Jan")+" "
+
+	alma := b.Enters(b.Hires("alma", identity.Accountant))
+	settled(alma, "/console?currency=EUR", "Volume by day 5.00 EUR").Reads(tomorrow + "5.00 EUR").Lacks(oldest + "5.00 EUR")
+	settled(alma, "/console?currency=USD", "Volume by day 14.00 USD").Reads(oldest + "7.00 USD").Lacks(tomorrow + "0.00 USD")
+}
+
 func TestTheOverviewAddsUpAnAPIWithManyPartners(t *testing.T) {
 	t.Parallel()
 	b := pagetest.OpenProduction(t, "QASH_ADMIN_TOKEN", "root:"+qashToken, "QASH_BANK_ACCOUNT", "Qash SAS;0012345678;COLOCOBM")

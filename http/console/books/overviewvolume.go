@@ -2,6 +2,7 @@ package books
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"coffer/fsm/ledger"
@@ -16,14 +17,15 @@ func volumeSection(v *console.Visit, shares []share) console.Section {
 		return section
 	}
 	today := ledger.CalendarOf(v.View).DayAt(v.Now())
-	first, last := chartedPeriod(shares, today)
-	all := busiestFirst(shares, first)
+	all := busiestFirst(shares, today-chartedDays+1)
 	if len(all) == 0 {
 		section.Blocks = []console.Block{console.Table{Empty: "Nothing was booked in these days."}}
 		return section
 	}
 	asked := slices.IndexFunc(all, func(s series) bool { return s.Code == v.Param("currency") })
 	chosen := all[max(asked, 0)]
+	first, last := chartedPeriod(chosen, today)
+	maps.DeleteFunc(chosen.days, func(day ledger.Day, _ *turnover) bool { return day < first }) // The total is that of the bars.
 	var days []span
 	for day := first; day <= last; day++ {
 		days = append(days, span{console.DateOf(day).Format("2 Jan"), day, day})
@@ -37,15 +39,11 @@ func volumeSection(v *console.Visit, shares []share) console.Section {
 	return section
 }
 
-// chartedPeriod ends today, or tomorrow if a ledger has booked on that day already.
-func chartedPeriod(shares []share, today ledger.Day) (first, last ledger.Day) {
+// chartedPeriod ends today, or tomorrow if a ledger further east has booked in this currency on that day already.
+func chartedPeriod(s series, today ledger.Day) (first, last ledger.Day) {
 	last = today
-	for _, s := range shares {
-		for _, one := range s.moved {
-			if one.days[today+1] != nil {
-				last = today + 1
-			}
-		}
+	if s.days[today+1] != nil {
+		last = today + 1
 	}
 	return last - chartedDays + 1, last
 }
