@@ -2,7 +2,6 @@ package api
 
 import (
 	"cmp"
-	"errors"
 	"io"
 	"mime"
 	"net/http"
@@ -65,15 +64,14 @@ func (b *binder) readBody(c *Call, v reflect.Value, f *binding.Found) *Problem {
 		}
 	}
 	if err != nil {
-		return c.malformed(err)
+		return c.malformed(body, err)
 	}
 	return nil
 }
 
 // malformed refuses a body that is not the JSON which requests may have.
-func (c *Call) malformed(err error) *Problem {
-	says := binding.Because("must be valid JSON")
-	errors.As(err, &says)
+func (c *Call) malformed(body []byte, err error) *Problem {
+	says := binding.WhyMalformed(body, err)
 	problem := beyond(cmp.Or(c.area.Malformed, CodeValidation), "body", string(says), binding.LimitOf(says))
 	problem.Cause = err
 	return problem
@@ -139,9 +137,10 @@ func readAll(c *Call, dst []byte, limit int64) ([]byte, *Problem) {
 		case int64(len(dst)) > limit:
 			return dst, tooLarge(c, "body", limit)
 		case err == io.EOF:
+			c.bodyArrived()
 			return dst, nil
 		case err != nil:
-			return dst, cmp.Or(c.turn.refusal(), badRequest("body", "ended before it was complete", err))
+			return dst, cmp.Or(c.turn.refusal(), incomplete(err, ReadTimeout))
 		case len(dst) == cap(dst):
 			room := max(r.ContentLength, min(2*int64(len(dst)), limit))
 			dst = append(make([]byte, 0, room+1), dst...)

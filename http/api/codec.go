@@ -101,7 +101,7 @@ func (c *Call) readPlain(dst []byte, limit int64) ([]byte, *Problem) {
 	}
 	err := binding.CheckShape(body)
 	if err != nil {
-		return body, c.malformed(err)
+		return body, c.malformed(body, err)
 	}
 	var plain []byte
 	c.parse(func() { plain, err = c.exchange.Decode(body) })

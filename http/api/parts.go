@@ -8,6 +8,7 @@ import (
 	"io"
 	"mime"
 	"mime/multipart"
+	"os"
 	"slices"
 	"strings"
 	"time"
@@ -72,6 +73,7 @@ func (c *Call) Parts(each func(*Arrived) error) error {
 			return Violated(&Violation{Field: declared.Name, Reason: "is required"})
 		}
 	}
+	c.bodyArrived()
 	if c.key != "" {
 		c.fingerprint(digest.Sum(nil))
 	}
@@ -130,7 +132,7 @@ func brokenParts(err error) error {
 		return err
 	}
 	if errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, io.EOF) {
-		return badRequest("body", "ended before it was complete", err)
+		return incomplete(err, PartsTimeout)
 	}
 	return err
 }
@@ -139,6 +141,9 @@ func brokenParts(err error) error {
 func unreadable(err error) error {
 	if known, ok := errors.AsType[*Problem](brokenParts(err)); ok {
 		return known
+	}
+	if errors.Is(err, os.ErrDeadlineExceeded) {
+		return incomplete(err, PartsTimeout)
 	}
 	return badRequest("body", "cannot be read as multipart/form-data", err)
 }

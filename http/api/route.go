@@ -127,7 +127,7 @@ func Raw(pattern string, handler http.Handler, spec Spec) Route {
 func Unbound(method, pattern string, handle func(*Call, *http.Request) (Responder, error), spec Spec) Route {
 	run := func(c *Call, _ *binder) (any, error) {
 		c.setPathValues()
-		c.request.Body = http.MaxBytesReader(c.writer, c.request.Body, spec.MaxBody())
+		c.request.Body = http.MaxBytesReader(c.writer, awaitedBody{c.request.Body, c}, spec.MaxBody())
 		return handle(c, c.request)
 	}
 	return Route{Method: method, Pattern: pattern, Spec: spec, In: emptyType, Out: emptyType, run: run, unbound: true}

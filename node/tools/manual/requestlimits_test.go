@@ -45,6 +45,7 @@ func requestLimits(p *page) {
 	span("Time to send the headers", api.ReadHeaderTimeout)
 	span("Time to send a body", api.ReadTimeout)
 	span("Time to send a multipart upload", api.PartsTimeout)
+	span("Time to read a response, from the end of the request's headers", api.WriteTimeout)
 	span("Time to send a large body while others wait", api.BodyPace)
 	size("Body that needs no turn", api.SmallBody)
 	span("Wait for a turn", api.MaxTurnWait)
