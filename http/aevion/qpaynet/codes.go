@@ -45,7 +45,7 @@ var codes = api.Codes{
 	codeDestination:                  {Status: refused, Message: "destination must have 4 to 200 characters."},
 	"iin_already_verified":           {Status: conflict, Message: "This person is verified on another account."},
 	"api_key_required":               {Status: http.StatusUnauthorized, Message: "Send the key of a merchant as X-API-Key."},
-	"invalid_api_key":                {Status: forbidden, Code: "invalid_or_revoked_key", Message: "The key does not hold, or no longer."},
+	"invalid_api_key":                {Status: forbidden, Code: "invalid_or_revoked_key", Message: "The key is not valid, or has been revoked."},
 	"scope_missing":                  {Status: forbidden, Message: "The key was not made for this."},
 	"too_many_api_keys":              {Status: refused, Message: "You have as many keys as anybody may; revoke one first."},
 	"api_key_not_found":              {Status: missing, Code: "key_not_found_or_revoked", Message: "You have no such key in force."},
