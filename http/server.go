@@ -22,8 +22,8 @@ type Options struct {
 	Console  console.Options // what the console knows of the node
 	Epoch    func() uint32
 	BodyHash func(message []byte) [32]byte
-	KeyView  func() *store.View       // see api.Options
-	Legacy   func(fsm.RequestID) bool // see api.Options
+	KeyView  func() *store.View                 // see api.Options
+	Legacy   func(id func() fsm.RequestID) bool // see api.Options
 
 	TrustProxy bool
 	BodyBudget int64               // see api.Options

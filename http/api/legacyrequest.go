@@ -11,7 +11,7 @@ import (
 // key, and that the answer is still remembered. The log then gives that answer, whatever
 // command the handler submits.
 func (c *Call) RepeatsLegacy() bool {
-	return c.key != "" && c.mux.options.Legacy != nil && c.mux.options.Legacy(c.legacyRequestID())
+	return c.key != "" && c.mux.options.Legacy != nil && c.mux.options.Legacy(c.legacyRequestID)
 }
 
 // legacyRequestID is requestID as 8e3049b derived it: without the tenant.

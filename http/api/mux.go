@@ -38,7 +38,8 @@ type Options struct {
 	// BodyHash is the keyed hash of fingerprints; idempotent routes need it.
 	BodyHash func(message []byte) [32]byte
 	// Legacy tells whether a request of release 8e3049b is remembered under an id; may be nil.
-	Legacy func(fsm.RequestID) bool
+	// The id is a hash, so it asks for it only while there are such requests.
+	Legacy func(id func() fsm.RequestID) bool
 	// RefuseUnknown tells that all areas refuse unknown members now; nil for never. It is
 	// asked only when a body has one. It needs Retention, which is how long the log
 	// remembers idempotency keys, in microseconds.

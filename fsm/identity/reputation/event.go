@@ -62,7 +62,10 @@ func Add(ctx *fsm.Context, e Event) Added {
 			fsm.Text("previousRank", added.Previous.ID), fsm.Text("newRank", added.Rank.ID), fsm.Number("score", s.Score),
 		}})
 	}
-	if _, known := identity.Active(ctx, e.Tenant, e.User); known && added.Rank.Min > added.Previous.Min {
+	if added.Rank.Min <= added.Previous.Min {
+		return added
+	}
+	if _, known := identity.Active(ctx, e.Tenant, e.User); known {
 		outbox.Notify(ctx, outbox.Notice{User: e.User, Kind: "rank_promoted", Ref: added.Rank.ID})
 	}
 	return added
