@@ -72,20 +72,14 @@ func (e *Encoder) Key(key string) *Encoder {
 		e.buffer = append(e.buffer, ',')
 	}
 	top.key, top.some, top.keyed = key, true, true
-	plain := true
+	var bits byte
 	for i := range len(key) {
-		if key[i] >= utf8.RuneSelf {
-			return e.fail(fmt.Errorf("key %q is not ASCII", key))
-		}
-		plain = plain && key[i] >= 0x20 && key[i] != '"' && key[i] != '\\'
+		bits |= key[i]
 	}
-	if !plain {
-		e.buffer = append(AppendString(e.buffer, key), ':')
-		return e
+	if bits >= utf8.RuneSelf {
+		return e.fail(fmt.Errorf("key %q is not ASCII", key))
 	}
-	e.buffer = append(e.buffer, '"')
-	e.buffer = append(e.buffer, key...)
-	e.buffer = append(e.buffer, '"', ':')
+	e.buffer = append(AppendString(e.buffer, key), ':')
 	return e
 }
 

@@ -40,9 +40,9 @@ type cells struct {
 	kind       *rowKind
 	incoming   any // the row that is being put, so that a put allocates nothing
 	young, old map[string]*cell
-	last       *cell   // of young, that was found last; most rows are put right after they are read
-	changed    []*cell // written by this entry
-	mark       int     // of changed, those before this command
+	last       [2]*cell // of young, that were found last; most rows are put soon after they are read, and a posting has two
+	changed    []*cell  // written by this entry
+	mark       int      // of changed, those before this command
 	undo       []saved
 	pool       []*cell
 	spares     []any    // rows for the undo list
@@ -65,8 +65,10 @@ func newCells(b *Batch, r rank, kind *rowKind) *cells {
 
 // find returns the cell for key, nil for a row the writer does not know.
 func (s *cells) find(key []byte) *cell {
-	if s.last != nil && string(s.last.key) == string(key) {
-		return s.last
+	for _, c := range s.last {
+		if c != nil && string(c.key) == string(key) {
+			return c
+		}
 	}
 	c := s.young[string(key)]
 	if c == nil && len(s.old) > 0 {
@@ -74,7 +76,7 @@ func (s *cells) find(key []byte) *cell {
 			s.young[textOf(c.key)] = c
 		}
 	}
-	s.last = c
+	s.last = [2]*cell{c, s.last[0]}
 	return c
 }
 
@@ -106,7 +108,7 @@ func (s *cells) add(key []byte, c *cell) *cell {
 func (s *cells) age() {
 	if len(s.young) >= s.limit {
 		s.young, s.old = map[string]*cell{}, s.young
-		s.last = nil
+		s.last = [2]*cell{}
 	}
 }
 
@@ -193,7 +195,7 @@ func (s *cells) takeSpare() any {
 // drop forgets a row. Only a cell that was never in old is dropped, so its key can be used again.
 func (s *cells) drop(c *cell) {
 	delete(s.young, textOf(c.key))
-	s.last = nil
+	s.last = [2]*cell{}
 	if len(s.pool) < keptCells {
 		s.kind.copy(c.row, s.kind.zero)
 		c.cellState = cellState{}

@@ -57,10 +57,19 @@ func (p *Poster) private(t *Transaction) []Member {
 		members = insert(members, Value(ledgerchain.CheckMember, p.ctx.Check))
 	}
 	if t.Day != 0 {
-		members = insert(members, Text(dateMember, t.Day.String()))
+		members = insert(members, Text(dateMember, p.dateOf(t.Day)))
 	}
 	p.members = members
 	return members
+}
+
+// dateOf is the String of a day that is not zero.
+func (p *Poster) dateOf(day Day) string {
+	if day != p.day {
+		p.day = day
+		p.date = day.String()
+	}
+	return p.date
 }
 
 // sorted copies members in the order of their names. It is good until the next

@@ -28,6 +28,8 @@ type Poster struct {
 	calendar Calendar
 	turnover Turnover
 	page     journalPage
+	day      Day    // the latest value date
+	date     string // its text, which nearly all transactions share
 }
 
 // leg is what one transaction does to one account, all its postings together.
@@ -47,6 +49,9 @@ type Posted struct {
 
 // Entry returns the API id of the chain entry.
 func (p *Posted) Entry() string { return ledgerchain.EntryID(p.Height-1, p.leaf) }
+
+// Tag returns the part of the transaction's ids that does not follow from its height.
+func (p *Posted) Tag() [8]byte { return p.tag }
 
 // Transaction returns the id of the transaction as one of its legs sees it.
 func (p *Posted) Transaction(leg int) string {

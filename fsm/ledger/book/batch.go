@@ -72,7 +72,7 @@ func postBatch(ctx *fsm.Context, b Batch) (Results, error) {
 				results.Others = append(results.Others, Result{ID: done.ID, Repeated: done.Repeated, Refusal: refusal, Place: uint64(i), Replayed: replayed})
 				continue
 			}
-			_, _, tag, _ := ledgerchain.ParseTransactionID(done.ID)
+			tag := c.posted.Tag()
 			results.Tags = append(results.Tags, tag[:]...)
 		}
 		return nil
@@ -87,7 +87,7 @@ func (c *clerk) row(d *Draft, full bool) (done Booked, replayed bool, err error)
 		return done, false, err
 	}
 	if d.Once == nil {
-		done, err = c.book(d, ledger.Transaction{})
+		done, err = c.bookWithoutIDs(d, ledger.Transaction{})
 		return done, false, err
 	}
 	kept := new(Booked)

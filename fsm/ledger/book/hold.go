@@ -217,7 +217,7 @@ func captureHold(ctx *fsm.Context, c Capture) (Hold, error) {
 		done, err := books.book(&Draft{Postings: c.Postings, Day: c.Day, Reference: c.Reference, Texts: c.Texts, Offset: c.Offset, Screening: c.Screening}, t)
 		named.Transaction = done.ID
 		if err == nil {
-			recordHold(ctx, HoldCaptured, named.State, books.height)
+			recordHold(ctx, HoldCaptured, named.State, books.posted.Height)
 		}
 		return err
 	})

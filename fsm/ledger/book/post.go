@@ -96,7 +96,7 @@ type clerk struct {
 	ctx     *fsm.Context
 	ledger  string
 	poster  *ledger.Poster
-	height  uint64             // of the last one
+	posted  ledger.Posted      // the last one
 	current ledger.Transaction // that is being booked
 }
 
@@ -110,6 +110,16 @@ func withClerk(ctx *fsm.Context, work func(*clerk) error) error {
 
 // book posts a draft with what t says of force and private members. A refusal leaves no trace.
 func (c *clerk) book(d *Draft, t ledger.Transaction) (Booked, error) {
+	done, err := c.bookWithoutIDs(d, t)
+	if err == nil && !done.Repeated {
+		done.ID = c.posted.Transaction(0)
+		done.Entry = c.posted.Entry()
+	}
+	return done, err
+}
+
+// bookWithoutIDs is book for the rows of a batch, whose result keeps only the tag of a new transaction.
+func (c *clerk) bookWithoutIDs(d *Draft, t ledger.Transaction) (Booked, error) {
 	if d.Reference.Text != "" {
 		if first, err := d.Reference.earlier(c.ctx, c.ledger, d.Day); err != nil {
 			return Booked{}, err
@@ -136,7 +146,7 @@ func (c *clerk) book(d *Draft, t ledger.Transaction) (Booked, error) {
 	if err != nil {
 		return Booked{}, err
 	}
-	c.height = posted.Height
+	c.posted = posted
 	keepDetails(c.ctx, c.ledger, posted.Height, details{Splits: splitsOf(c.current.Postings), Balances: balances, Texts: d.Texts})
 	publish(c.ctx, c.ledger, posted.At)
 	for _, tag := range d.Texts.Tags {
@@ -145,7 +155,7 @@ func (c *clerk) book(d *Draft, t ledger.Transaction) (Booked, error) {
 	if d.Reference.Text != "" {
 		references.Put(c.ctx, used{Ledger: c.ledger, Reference: d.Reference, Height: posted.Height})
 	}
-	return Booked{ID: posted.Transaction(0), Entry: posted.Entry(), At: posted.At, Day: c.current.Day, Balances: balances, Amounts: amounts}, nil
+	return Booked{At: posted.At, Day: c.current.Day, Balances: balances, Amounts: amounts}, nil
 }
 
 // prepare judges a draft and leaves it ready to be committed. It returns the amounts if they were fitted.

@@ -63,7 +63,7 @@ func (c *clerk) reverse(r *Reversal) (Booked, error) {
 	}
 	done, err := c.book(d, ledger.Transaction{Overdraft: r.Force, Private: []ledger.Member{ledger.Text(reversesMember, original.ID)}})
 	if err == nil {
-		reversals.Put(c.ctx, reversal{Height: f.Entry.Index + 1, By: c.height})
+		reversals.Put(c.ctx, reversal{Height: f.Entry.Index + 1, By: c.posted.Height})
 	}
 	return done, err
 }
