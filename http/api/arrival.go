@@ -37,7 +37,7 @@ func incomplete(cause error, allowed time.Duration) *Problem {
 		return badRequest("body", "ended before it was complete", cause)
 	}
 	seconds := int64(allowed / time.Second)
-	problem := badRequest("body", fmt.Sprintf("must arrive within %d seconds", seconds), cause)
-	problem.Limit = seconds
+	problem := beyond(CodeValidation, "body", fmt.Sprintf("must arrive within %d seconds", seconds), seconds)
+	problem.Cause = cause
 	return problem
 }
