@@ -12,6 +12,7 @@ import (
 	"github.com/hashicorp/raft"
 	"go.etcd.io/bbolt"
 
+	"coffer/node/tools/testenv"
 	"coffer/store/boltpage"
 )
 
@@ -95,7 +96,7 @@ func TestTheInspectionMeasuresTheLog(t *testing.T) {
 func TestTruncatedFilesAreRefused(t *testing.T) {
 	_, content := usedFile(t, 200, 300)
 	used := len(content)
-	seed := rand.Uint64()
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 0))
 	lengths := []int{0, 1, 80, 4095, 4096, 8191, 8192, 8193, 16384, used / 2, used - 4096}
 	for range 20 {
@@ -218,8 +219,9 @@ func TestT14FlippedBitsNeverPanicNorLie(t *testing.T) {
 	if os.Getenv("FAULTS") != "" {
 		rounds = 5000
 	}
-	for _, size := range []int{0, 300, 9000} {
-		flipBits(t, rand.Uint64(), size, rounds)
+	seed := testenv.Seed(t)
+	for i, size := range []int{0, 300, 9000} {
+		flipBits(t, seed+uint64(i), size, rounds)
 	}
 }
 

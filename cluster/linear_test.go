@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"github.com/anishathalye/porcupine"
+
+	"coffer/node/tools/testenv"
 )
 
 // The history of one register per key, for porcupine.
@@ -176,7 +178,7 @@ func disturb(g *group, random *rand.Rand) string {
 
 func TestHistoriesAreLinearizableUnderFaults(t *testing.T) {
 	t.Parallel()
-	checkHistory(t, 4*time.Second)
+	checkHistory(t, testenv.Seed(t), 4*time.Second)
 }
 
 func TestLongHistories(t *testing.T) {
@@ -184,13 +186,12 @@ func TestLongHistories(t *testing.T) {
 		t.Skip("takes ten minutes: run it with make faults")
 	}
 	for round := range 20 {
-		t.Run(fmt.Sprint(round), func(t *testing.T) { checkHistory(t, 30*time.Second) })
+		t.Run(fmt.Sprint(round), func(t *testing.T) { checkHistory(t, testenv.Seed(t)+uint64(round), 30*time.Second) })
 	}
 }
 
 // checkHistory lets clients work for a while under faults and checks what they saw.
-func checkHistory(t *testing.T, duration time.Duration) {
-	seed := uint64(time.Now().UnixNano())
+func checkHistory(t *testing.T, seed uint64, duration time.Duration) {
 	g := newGroup(t, 3, nil)
 	firstTerm := g.leader().Status().Term
 	h := &history{began: time.Now()}

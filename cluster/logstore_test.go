@@ -13,6 +13,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/hashicorp/raft"
+
+	"coffer/node/tools/testenv"
 )
 
 // recordedLogs notes every deletion and what the log looks like after it.
@@ -178,7 +180,7 @@ func TestDeletingFromTheMiddleIsRefused(t *testing.T) {
 func TestTheLogStaysContiguous(t *testing.T) {
 	skipIfShort(t)
 	t.Parallel()
-	seed := rand.Uint64()
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 0))
 	logs, inner := openLogs(t)
 	first, last, changes := uint64(0), uint64(0), 50

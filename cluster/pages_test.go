@@ -10,6 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"coffer/node/tools/testenv"
 	"coffer/store/boltpage"
 )
 
@@ -52,8 +53,9 @@ func TestNoFileThatWasWrittenIsRefused(t *testing.T) {
 	if os.Getenv("FAULTS") != "" {
 		files, calls = 30, 300
 	}
-	for range files {
-		seed := rand.Uint64()
+	firstSeed := testenv.Seed(t)
+	for i := range files {
+		seed := firstSeed + uint64(i)
 		random := rand.New(rand.NewPCG(seed, 0))
 		dir := t.TempDir()
 		pastOf(t, random, dir, calls, random.IntN(17), func(files *storage, call int) {
@@ -94,7 +96,7 @@ func TestAPageThatIsFullToItsLastByteIsAccepted(t *testing.T) {
 func TestT14EveryFlippedBitOfTheTreeIsNoticed(t *testing.T) {
 	skipIfShort(t)
 	t.Parallel()
-	seed := rand.Uint64()
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 0))
 	dir, calls, step := t.TempDir(), 20, 32 // one bit in so many, others each time
 	if os.Getenv("FAULTS") != "" {

@@ -2,13 +2,13 @@ package cluster
 
 import (
 	"context"
-	"crypto/rand"
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"net"
 	"os"
 	"slices"
@@ -18,6 +18,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"coffer/node/tools/testenv"
 )
 
 // talks says whether a connection to node-1 is of any use: the server refuses only after the client is content.
@@ -124,7 +126,10 @@ func TestGarbageOnThePortChangesNothing(t *testing.T) {
 	n := g.members[0]
 	before := n.Status()
 	noise := make([]byte, 64<<10)
-	rand.Read(noise)
+	random := rand.New(rand.NewPCG(testenv.Seed(t), 0))
+	for i := range noise {
+		noise[i] = byte(random.Uint32())
+	}
 	for name, content := range map[string][]byte{
 		"noise": noise, "nothing": nil, "HTTP": []byte("GET / HTTP/1.1\r\nHost: x\r\n\r\n"), "zeros": make([]byte, 4096),
 	} {

@@ -12,6 +12,8 @@ import (
 
 	"github.com/hashicorp/raft"
 	"go.etcd.io/bbolt"
+
+	"coffer/node/tools/testenv"
 )
 
 // promised is what a raft.db holds: the data of its entries, and under 0 the vote.
@@ -194,8 +196,9 @@ func TestT5PowerLossOfTheLog(t *testing.T) {
 	if os.Getenv("FAULTS") != "" {
 		files, images = 50, 5
 	}
-	results, first := map[string]int{}, rand.Uint64()
-	for seed := first; seed < first+uint64(files); seed++ {
+	results, first := map[string]int{}, testenv.Seed(t)
+	for i := range files {
+		seed := first + uint64(i)
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			o := newOutage(t, seed, results)
 			for range calls {

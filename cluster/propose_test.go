@@ -10,6 +10,8 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"coffer/node/tools/testenv"
 )
 
 func TestTooLargeARequestIsRefused(t *testing.T) {
@@ -249,12 +251,7 @@ func (s *closeStorm) check(t *testing.T, applied map[string]int) {
 // TestAStormWithRandomClosesLosesNothing runs proposers against a node that is closed and opened again.
 func TestAStormWithRandomClosesLosesNothing(t *testing.T) {
 	t.Parallel()
-	seed := rand.Uint64()
-	t.Cleanup(func() {
-		if t.Failed() {
-			t.Logf("seed %d", seed)
-		}
-	})
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 0))
 	dir, file := t.TempDir(), &stateFile{}
 	s := &closeStorm{acknowledged: map[string]bool{}, refused: map[string]bool{}}

@@ -5,11 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"math/rand/v2"
 	"os"
 	"reflect"
 	"testing"
 
+	"coffer/node/tools/testenv"
 	"coffer/store/boltpage"
 )
 
@@ -39,8 +39,7 @@ func TestWithTwoSyncsBboltCommitsAlone(t *testing.T) {
 
 // Every call that has returned is found by the next start, whichever mode wrote it and whichever reads it.
 func TestALogChangesBetweenOneSyncAndTwoAtAnyStart(t *testing.T) {
-	seed := rand.Uint64()
-	t.Log("seed", seed)
+	seed := testenv.Seed(t)
 	o := newOutage(t, seed, map[string]int{})
 	for range 20 {
 		o.reopen(o.random.IntN(2) == 0)

@@ -7,6 +7,8 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"coffer/node/tools/testenv"
 )
 
 // TestVerifyReadsWhatNoStartReads flips bits of a log of which a start replays hardly anything. What verify accepts is
@@ -14,7 +16,7 @@ import (
 func TestVerifyReadsWhatNoStartReads(t *testing.T) {
 	skipIfShort(t)
 	t.Parallel()
-	seed := rand.Uint64()
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 0))
 	_, content := usedFile(t, 200, 300)
 	const state = 185

@@ -2,11 +2,12 @@ package cluster
 
 import (
 	"fmt"
-	"math/rand/v2"
 	"os"
 	"os/exec"
 	"strconv"
 	"testing"
+
+	"coffer/node/tools/testenv"
 )
 
 // heals runs a group through so many heals and returns its violations.
@@ -43,8 +44,9 @@ func stormSize() (groups, each int) {
 func TestT10VoteStorms(t *testing.T) {
 	t.Parallel()
 	groups, each := stormSize()
-	for range groups {
-		seed := rand.Uint64()
+	firstSeed := testenv.Seed(t)
+	for i := range groups {
+		seed := firstSeed + uint64(i)
 		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {
 			t.Parallel()
 			for _, fault := range heals(t, seed, each, false) {
@@ -72,7 +74,7 @@ func TestT10StockHeartbeats(t *testing.T) {
 		t.Skip("the comparison with the stock transport takes long: run it with make faults")
 	}
 	t.Parallel()
-	seed := rand.Uint64()
+	seed := testenv.Seed(t)
 	command := exec.Command(os.Args[0], "-test.run=^TestT10StockHeartbeats$", "-test.v", "-test.timeout=30m")
 	command.Env = append(os.Environ(), fmt.Sprintf("%s=%d", stockSeed, seed))
 	said, err := command.CombinedOutput()

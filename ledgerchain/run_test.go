@@ -10,6 +10,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"coffer/node/tools/testenv"
 )
 
 // testChain seals n entries with payloads and links of various sizes.
@@ -267,8 +269,7 @@ func TestRunFollowsSaltRotations(t *testing.T) {
 
 // TestRunsJoin verifies parts of a chain at the same time, also parts with a fault in them.
 func TestRunsJoin(t *testing.T) {
-	seed := rand.Uint64()
-	t.Logf("seed %d", seed)
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 0))
 	salt := mustSalt(t, vectorSecret)
 	state, good := testChain(t, salt, 300)

@@ -8,6 +8,8 @@ import (
 	"math/rand/v2"
 	"slices"
 	"testing"
+
+	"coffer/node/tools/testenv"
 )
 
 // rfcRoot is the definition of RFC 6962 section 2.1, word for word.
@@ -71,8 +73,7 @@ func TestParseTreeRefusesSizesBeyondTheLimit(t *testing.T) {
 
 // TestRangesJoin cuts trees at random places, hashes the parts apart and joins them in random order.
 func TestRangesJoin(t *testing.T) {
-	seed := rand.Uint64()
-	t.Logf("seed %d", seed)
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 0))
 	leaves := testLeaves(2000)
 	for range 200 {
@@ -151,8 +152,7 @@ func TestProofsAtEverySize(t *testing.T) {
 // TestProofsOverTiles proves in trees with several levels of tiles.
 func TestProofsOverTiles(t *testing.T) {
 	skipIfShort(t)
-	seed := rand.Uint64()
-	t.Logf("seed %d", seed)
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 0))
 	leaves := testLeaves(TileWidth*TileWidth + 3*TileWidth + 5)
 	for _, n := range []int{TileWidth - 1, TileWidth, TileWidth + 1, 5 * TileWidth, TileWidth*TileWidth + 1, len(leaves)} {

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
-	"coffer/fsm/fsmtest"
 	"coffer/node/datadir"
+	"coffer/node/tools/testenv"
 )
 
 // rounds is how many random cases a test tries.
@@ -52,7 +52,7 @@ func TestT14FlippedBits(t *testing.T) {
 	skipIfShort(t)
 	t.Parallel()
 	s := crashedDirOf(t, 0)
-	seed := fsmtest.RandomSeed()
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 2))
 	var all tally
 	for _, file := range []string{datadir.StateFile, datadir.LogFile} {
@@ -80,8 +80,9 @@ func TestT14VerifyFlippedBits(t *testing.T) {
 	s := crashedDirOf(t, 0)
 	dir := t.TempDir()
 	s.image.write(t, dir)
-	for _, name := range []string{datadir.StateFile, datadir.LogFile} {
-		s.verifyFlipped(t, dir, name, fsmtest.RandomSeed())
+	seed := testenv.Seed(t)
+	for i, name := range []string{datadir.StateFile, datadir.LogFile} {
+		s.verifyFlipped(t, dir, name, seed+uint64(i))
 	}
 }
 
@@ -119,7 +120,7 @@ func (s *crashedDir) verifyFlipped(t *testing.T, dir, name string, seed uint64) 
 func TestT14Truncated(t *testing.T) {
 	t.Parallel()
 	s := crashedDirOf(t, 0)
-	seed := fsmtest.RandomSeed()
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 4))
 	for _, name := range []string{datadir.StateFile, datadir.LogFile} {
 		whole := s.image[name]

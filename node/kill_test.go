@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"coffer/fsm/fsmtest"
+	"coffer/node/tools/testenv"
 )
 
 // cyclesPerDir is how often one directory is killed at most: its whole log stays in
@@ -29,8 +29,9 @@ func TestT3Kill(t *testing.T) {
 	if os.Getenv("FAULTS") != "" {
 		dirs, cycles = 17, cyclesPerDir // 510 in all
 	}
-	for range dirs {
-		killer := newKiller(t, fsmtest.RandomSeed())
+	seed := testenv.Seed(t)
+	for i := range dirs {
+		killer := newKiller(t, seed+uint64(i))
 		for killer.cycle = range cycles {
 			killer.once()
 			if t.Failed() {

@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"coffer/fsm/fsmtest"
 	"coffer/node/exit"
+	"coffer/node/tools/testenv"
 )
 
 // TestStopStorm asks the real program to stop while many customers move money.
@@ -24,7 +24,7 @@ func TestStopStorm(t *testing.T) {
 	if os.Getenv("FAULTS") != "" {
 		cycles = 60
 	}
-	seed := fsmtest.RandomSeed()
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 1))
 	dir := filepath.Join(t.TempDir(), "data")
 	n := start(t, dir, unlimited, "--no-access-log")

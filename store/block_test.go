@@ -8,12 +8,13 @@ import (
 	"path/filepath"
 	"testing"
 	"time"
+
+	"coffer/node/tools/testenv"
 )
 
 // Flushes of any length mix blocks with single rows; rewrites meet both, in memory and in the file.
 func TestAJournalReadsTheSameInBlocksAndSingly(t *testing.T) {
-	seed := rand.Uint64()
-	t.Logf("seed %d", seed)
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 1))
 	path := filepath.Join(t.TempDir(), "state.db")
 	var want [][]byte

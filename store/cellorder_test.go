@@ -5,10 +5,12 @@ import (
 	"math/rand/v2"
 	"slices"
 	"testing"
+
+	"coffer/node/tools/testenv"
 )
 
 func TestCellsAreSortedAsTheirKeys(t *testing.T) {
-	seed := rand.Uint64()
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 0))
 	// Few different bytes give keys that are equal far into them, or end where others have a zero.
 	someBytes := func(most int) []byte {

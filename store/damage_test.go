@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"coffer/node/tools/testenv"
 	"coffer/store/boltpage"
 )
 
@@ -346,7 +347,7 @@ func TestABranchKeyThatIsNotTheFirstOfItsChildIsDamage(t *testing.T) {
 // However bbolt splits and merges pages, what it writes passes the checks of pages.
 func TestNoTreeThatWasWrittenIsRefused(t *testing.T) {
 	t.Parallel()
-	seed, a := rand.Uint64(), newAtlas(t)
+	seed, a := testenv.Seed(t), newAtlas(t)
 	random := rand.New(rand.NewPCG(seed, 0))
 	db := a.open(t, filepath.Join(t.TempDir(), "state.db"), 1<<30)
 	defer db.Close()

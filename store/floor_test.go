@@ -8,14 +8,15 @@ import (
 	"path/filepath"
 	"testing"
 	"time"
+
+	"coffer/node/tools/testenv"
 )
 
 // A journal passes from version 1 to 2, so bundles meet blocks and single rows. Drops and rewrites
 // meet all three, in memory, in the file and in a copy of it.
 func TestAJournalKeepsItsNewerRowsThroughBundlesAndDrops(t *testing.T) {
 	skipIfShort(t)
-	seed := rand.Uint64()
-	t.Logf("seed %d", seed)
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 1))
 	path := filepath.Join(t.TempDir(), "state.db")
 	var want [][]byte

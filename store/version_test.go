@@ -16,6 +16,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"go.etcd.io/bbolt"
+
+	"coffer/node/tools/testenv"
 )
 
 // laterCity is a city as the next release has it.
@@ -228,8 +230,7 @@ func TestABucketThatWasLostIsNotMadeAnew(t *testing.T) {
 // Steps alternate with changes on both sides of the last row that was entered, with commands
 // that are discarded, and with restarts. The file passes its check after every step.
 func TestAnIndexOverOldRowsIsFilledInSteps(t *testing.T) {
-	seed := rand.Uint64()
-	t.Log("seed", seed)
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 0))
 	_, a := finalized(t)
 	db := a.open(t)

@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"coffer/fsm/custody"
-	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/ledger"
+	"coffer/node/tools/testenv"
 	"coffer/store"
 )
 
@@ -86,8 +86,7 @@ func (c *chain) deliver() (applied bool) {
 }
 
 func TestTheBooksFollowTheChainInWhateverOrderItIsReported(t *testing.T) {
-	seed := fsmtest.RandomSeed()
-	t.Log("seed", seed)
+	seed := testenv.Seed(t)
 	c := chain{desk: start(t), random: rand.New(rand.NewPCG(seed, 0)), worth: coin, coins: coin}
 	for round := range 8 {
 		c.reports = nil

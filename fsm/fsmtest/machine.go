@@ -6,7 +6,6 @@ package fsmtest
 
 import (
 	"context"
-	"crypto/rand"
 	"crypto/sha256"
 	"encoding/binary"
 	"log/slog"
@@ -20,6 +19,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/ledgerchain"
+	"coffer/node/tools/testenv"
 	"coffer/store"
 )
 
@@ -342,9 +342,5 @@ func (m *Machine) Digest() [32]byte {
 	return v.Applied().Digest
 }
 
-// RandomSeed returns a seed for a random test; log it.
-func RandomSeed() uint64 {
-	var seed [8]byte
-	_, _ = rand.Read(seed[:])
-	return binary.BigEndian.Uint64(seed[:])
-}
+// RandomSeed returns the variable SEED, or else a random seed. The caller logs it as "SEED=n".
+func RandomSeed() uint64 { return testenv.RandomSeed() }

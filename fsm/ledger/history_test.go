@@ -15,6 +15,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/wallet"
 	"coffer/ledgerchain"
+	"coffer/node/tools/testenv"
 	"coffer/store"
 )
 
@@ -98,8 +99,7 @@ func cursor(p place) store.Cursor {
 }
 
 func TestHistoriesComeInPages(t *testing.T) {
-	seed := fsmtest.RandomSeed()
-	t.Logf("seed %d", seed)
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 0))
 	b := newVault(t, fsmtest.Options{FlushBytes: 8 << 10})
 	want := someMoney(b, random, 60)

@@ -13,6 +13,7 @@ import (
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/modules"
 	"coffer/ledgerchain"
+	"coffer/node/tools/testenv"
 	"coffer/snapshot"
 	"coffer/store"
 )
@@ -127,8 +128,7 @@ func (l library) decodesAlike(t *testing.T, of reflect.Type, data []byte) {
 }
 
 func TestEveryTypeIsEncodedAsByTheLibrary(t *testing.T) {
-	seed := fsmtest.RandomSeed()
-	t.Log("seed", seed)
+	seed := testenv.Seed(t)
 	l, r := newLibrary(t), rand.New(rand.NewPCG(seed, 0))
 	types := encodedTypes(t)
 	for _, name := range sortedKeys(types) {

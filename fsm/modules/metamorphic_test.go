@@ -21,6 +21,7 @@ import (
 	"coffer/fsm/wallet"
 	"coffer/fsm/wallet/limits"
 	"coffer/ledgerchain"
+	"coffer/node/tools/testenv"
 	"coffer/store"
 )
 
@@ -51,8 +52,9 @@ func TestRandomHistories(t *testing.T) {
 	seeds := []uint64{*historySeed}
 	if *historySeed == 0 {
 		seeds = []uint64{knownSeed}
-		for range *histories {
-			seeds = append(seeds, fsmtest.RandomSeed())
+		first := testenv.Seed(t)
+		for i := range *histories {
+			seeds = append(seeds, first+uint64(i))
 		}
 	}
 	for _, seed := range seeds {

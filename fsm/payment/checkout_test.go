@@ -12,6 +12,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet"
+	"coffer/node/tools/testenv"
 	"coffer/store"
 )
 
@@ -244,8 +245,7 @@ func TestATransferIsFoundByItsReference(t *testing.T) {
 // Whatever order facts come in and however often, the wallet ends with what the rail
 // has left of them.
 func TestFactsInAnyOrderEndWithTheRightBalance(t *testing.T) {
-	seed := fsmtest.RandomSeed()
-	t.Logf("seed %d", seed)
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 1))
 	for range 12 {
 		b, w := customer(t)

@@ -12,6 +12,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/modules"
 	"coffer/fsm/payment"
+	"coffer/node/tools/testenv"
 	"coffer/store"
 )
 
@@ -63,8 +64,7 @@ func TestAFailureThatOvertakesItsRefundCancelsNoOther(t *testing.T) {
 // TestRefundsFailInAnyOrder delivers events and lists late, twice and shuffled, the payment's own
 // among them. In the end the wallet has what Stripe has left.
 func TestRefundsFailInAnyOrder(t *testing.T) {
-	seed := fsmtest.RandomSeed()
-	t.Log("seed", seed)
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 0))
 	b, w := customer(t)
 	var want ledger.Amount

@@ -14,6 +14,7 @@ import (
 	"coffer/fsm/outbox"
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet"
+	"coffer/node/tools/testenv"
 	"coffer/store"
 )
 
@@ -217,8 +218,7 @@ func TestNothingLeavesWhileAnOwnerIsSuspended(t *testing.T) {
 // Whatever becomes of payouts, nobody gains or loses a tiyin: the invariants of the
 // books are checked at the end, the sum here.
 func TestMoneyIsConservedWhateverBecomesOfPayouts(t *testing.T) {
-	seed := fsmtest.RandomSeed()
-	t.Log("seed", seed)
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 0))
 	rail := []string{payment.Sandbox, payment.Bank}[random.IntN(2)]
 	c := open(bank.New(t, fsmtest.Options{}), rail == payment.Bank)

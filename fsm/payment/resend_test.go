@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
+	"coffer/node/tools/testenv"
 	"coffer/store"
 )
 
@@ -104,8 +105,7 @@ func (m *refundModel) step(b *bank.Bank, random *rand.Rand, now store.Time, admi
 // TestAdministratorsAndTheDashboardRefundInAnyOrder delivers events at once while administrators
 // take part. Then it delivers all again, shuffled with those of more refunds and failures.
 func TestAdministratorsAndTheDashboardRefundInAnyOrder(t *testing.T) {
-	seed := fsmtest.RandomSeed()
-	t.Log("seed", seed)
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 0))
 	b, w := customer(t)
 	var want ledger.Amount

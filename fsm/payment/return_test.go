@@ -13,6 +13,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet"
+	"coffer/node/tools/testenv"
 	"coffer/store"
 )
 
@@ -149,8 +150,7 @@ type charge struct {
 // come late, twice and in any order. Nobody gets back more than was paid, and in the
 // end the wallet has what Stripe has left.
 func TestRefundsHereAndAtStripeInAnyOrder(t *testing.T) {
-	seed := fsmtest.RandomSeed()
-	t.Logf("seed %d", seed)
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 2))
 	for range 8 {
 		b, w := customer(t)

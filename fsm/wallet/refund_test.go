@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/wallet"
+	"coffer/node/tools/testenv"
 	"coffer/store"
 )
 
@@ -106,8 +107,7 @@ func TestAFrozenWalletGivesMoneyBack(t *testing.T) {
 // nothing is given back twice, and nothing is lost. The invariants at the end count
 // again.
 func TestRefundsInAnyOrderConserveMoney(t *testing.T) {
-	seed := fsmtest.RandomSeed()
-	t.Logf("seed %d", seed)
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 0))
 	s := openShop(newBank(t))
 	s.Set("QPAYNET_FEE_PPM", "0")

@@ -19,6 +19,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/http/books"
 	"coffer/http/personal"
+	"coffer/node/tools/testenv"
 	"coffer/store"
 )
 
@@ -100,8 +101,7 @@ var (
 )
 
 func newPaperBooks(t *testing.T, transactions int) *paperBooks {
-	seed := fsmtest.RandomSeed()
-	t.Log("seed", seed)
+	seed := testenv.Seed(t)
 	p := &paperBooks{office: newOffice(t), random: rand.New(rand.NewPCG(seed, 0)), keys: map[string]fsm.Actor{}, accounts: map[string][]books.Account{}}
 	for i, name := range paperLedgers {
 		p.CreateLedger(name)

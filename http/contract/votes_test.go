@@ -13,11 +13,11 @@ import (
 	"time"
 
 	"coffer/fsm"
-	"coffer/fsm/fsmtest"
 	"coffer/fsm/identity"
 	"coffer/fsm/product/governance"
 	"coffer/http/api"
 	"coffer/node"
+	"coffer/node/tools/testenv"
 	"coffer/store"
 )
 
@@ -70,8 +70,7 @@ func citizens(t *testing.T, n *node.Node, count int) []apiUser {
 // others runs out. From what is public then, anybody can recompute what was decided.
 func TestAnybodyCanCountTheBallots(t *testing.T) {
 	t.Parallel()
-	seed := fsmtest.RandomSeed()
-	t.Log("seed", seed)
+	seed := testenv.Seed(t)
 	n := startAPI(t, nil)
 	c := newClient(n.URL())
 	t.Cleanup(c.close)

@@ -9,6 +9,7 @@ import (
 
 	"coffer/http/secret"
 	"coffer/node/offsite/place"
+	"coffer/node/tools/testenv"
 )
 
 func noError(t *testing.T, err error) {
@@ -63,8 +64,7 @@ func TestAStrayFileIsNoClaim(t *testing.T) {
 
 // An entry is in a range exactly if some base reaches it by segments that are all there and hold no gap.
 func TestRangesAreWhatABaseAndItsSegmentsReach(t *testing.T) {
-	seed := rand.Uint64()
-	t.Log("seed", seed)
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 0))
 	for range 20 {
 		s, err := joiner(t)("bank", 1)

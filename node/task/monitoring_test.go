@@ -16,6 +16,7 @@ import (
 	"coffer/fsm/screening"
 	"coffer/fsm/wallet"
 	"coffer/http/screening/monitor"
+	"coffer/node/tools/testenv"
 	"coffer/store"
 )
 
@@ -211,8 +212,7 @@ func (tr *traffic) pay() {
 }
 
 func TestTheLeaderRaisesTheAlertsOfTheBacktest(t *testing.T) {
-	seed := fsmtest.RandomSeed()
-	t.Log("seed", seed)
+	seed := testenv.Seed(t)
 	b, lead := openMonitored(t)
 	tr := newTraffic(b, rand.New(rand.NewPCG(seed, 0)))
 	rules := []screening.Rule{

@@ -14,11 +14,12 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
 	"coffer/fsm/wallet/account"
+	"coffer/node/tools/testenv"
 	"coffer/store"
 )
 
 var (
-	seed      = flag.Uint64("seed", fsmtest.RandomSeed(), "of the random histories")
+	seed      = flag.Uint64("seed", 0, "of the random histories; SEED or random when zero")
 	histories = flag.Int("histories", 10, "how many of them at least")
 )
 
@@ -253,13 +254,13 @@ func (m *model) step() string {
 }
 
 func TestHeldPostedAndAvailableAddUpInRandomHistories(t *testing.T) {
-	t.Logf("-seed %d", *seed)
+	chosen := testenv.SeedOr(t, *seed)
 	counts, i := map[string]int{}, 0
 	for ; (i < *histories || len(counts) < kindsOfStep && i < 100) && !t.Failed(); i++ {
 		t.Run("", func(t *testing.T) {
 			b := bank.New(t, fsmtest.Options{Version: 1, Unchecked: i > 0}) // a replay costs far more than its history
 			defer b.CheckInvariants()
-			m := &model{shop: shopIn(b), Rand: rand.New(rand.NewPCG(*seed, uint64(i)))}
+			m := &model{shop: shopIn(b), Rand: rand.New(rand.NewPCG(chosen, uint64(i)))}
 			m.Set("VAULTSPAY_CHARGES", `[{"transactionType":"PURCHASE","fixed":10,"percent":"2"}]`)
 			m.Set("VAULTSPAY_LIMITS", `[{"transactionType":"PURCHASE","frequency":"DAILY","limitType":"LIMIT","limit":9000000,"allowedLimit":9000000}]`)
 			m.endpoint = m.askPartner(i%2 == 0)

@@ -13,6 +13,7 @@ import (
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/ledger"
 	"coffer/fsm/wallet/account"
+	"coffer/node/tools/testenv"
 	"coffer/store"
 )
 
@@ -289,12 +290,12 @@ func (t *telling) tell() {
 }
 
 func TestBalanceAndHoldDoNotDependOnTheOrderOrRepetitionOfEvents(t *testing.T) {
-	t.Logf("-seed %d", *seed)
+	chosen := testenv.SeedOr(t, *seed)
 	for i := 0; i < *histories && !t.Failed(); i++ {
 		t.Run("", func(t *testing.T) {
 			b := bank.New(t, fsmtest.Options{Unchecked: i > 0}) // a replay costs far more than its history
 			defer b.CheckInvariants()
-			s, r, partnerDecides := shopIn(b), rand.New(rand.NewPCG(*seed, uint64(i))), i%3 == 2
+			s, r, partnerDecides := shopIn(b), rand.New(rand.NewPCG(chosen, uint64(i))), i%3 == 2
 			s.Set("VAULTSPAY_CHARGES", `[{"transactionType":"PURCHASE","fixed":10,"percent":"2"},{"transactionType":"ATM_WITHDRAWAL","fixed":300}]`)
 			if partnerDecides {
 				s.askPartner(true)

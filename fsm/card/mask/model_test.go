@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/wallet"
 	"coffer/fsm/wallet/limits"
+	"coffer/node/tools/testenv"
 	"coffer/store"
 )
 
@@ -55,8 +56,7 @@ func (c *plainCard) turn(now store.Time) {
 
 // A random history of cards ends as one on paper does.
 func TestCardsBehaveAsOnPaper(t *testing.T) {
-	seed := fsmtest.RandomSeed()
-	t.Log("seed", seed)
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 0))
 	s := open(bank.New(t, fsmtest.Options{}))
 	s.Verify() // so that no month ends early

@@ -14,6 +14,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/reputation"
 	"coffer/fsm/outbox"
+	"coffer/node/tools/testenv"
 	"coffer/store"
 )
 
@@ -149,8 +150,7 @@ type standing struct {
 }
 
 func TestTheLeaderboardIsInOrder(t *testing.T) {
-	seed := fsmtest.RandomSeed()
-	t.Logf("seed %d", seed)
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 0))
 	b := service(bank.New(t, fsmtest.Options{FlushBytes: 16 << 10}))
 	model := map[string]standing{}

@@ -13,6 +13,7 @@ import (
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
+	"coffer/node/tools/testenv"
 	"coffer/store"
 )
 
@@ -67,8 +68,7 @@ func newTrial(b *bank.Bank, random *rand.Rand, name string, offset book.Offset, 
 
 // Two ledgers have the same names and references, and their entries alternate on the chain.
 func TestLedgersAgreeWithAModel(t *testing.T) {
-	seed := fsmtest.RandomSeed()
-	t.Log("seed", seed)
+	seed := testenv.Seed(t)
 	b, random, height := bank.New(t, fsmtest.Options{}), rand.New(rand.NewPCG(seed, 0)), new(uint64)
 	trials := []*trial{newTrial(b, random, "shop", 0, height), newTrial(b, random, "shop2", -11*3600, height)}
 	for step := 1; step <= 700; step++ {

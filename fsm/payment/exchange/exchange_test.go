@@ -13,6 +13,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/money"
 	"coffer/fsm/payment/exchange"
+	"coffer/node/tools/testenv"
 	"coffer/store"
 )
 
@@ -58,8 +59,7 @@ func TestRefusals(t *testing.T) {
 // Even without a spread nobody gains on the way there and back, and everybody can
 // recompute an amount from its price.
 func TestRemaindersAreTheOperators(t *testing.T) {
-	seed := fsmtest.RandomSeed()
-	t.Log("seed", seed)
+	seed := testenv.Seed(t)
 	random, b := rand.New(rand.NewPCG(seed, 0)), bank.New(t, fsmtest.Options{Unchecked: true})
 	b.Set("QASH_FX_SPREAD_BPS", "0")
 	whole := func(units int64, decimals int) *big.Rat {

@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/settlement"
 	"coffer/fsm/wallet"
+	"coffer/node/tools/testenv"
 	"coffer/store"
 )
 
@@ -69,8 +70,7 @@ func TestAnExternalIDHoldsForEverAndInOneTenant(t *testing.T) {
 // Whatever happens, users get only what was confirmed or lent, and nothing is paid out while
 // the partner is beyond its limit.
 func TestRandomHistoriesAgainstAModel(t *testing.T) {
-	seed := fsmtest.RandomSeed()
-	t.Log("seed", seed)
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 0))
 	p := bank.New(t, fsmtest.Options{}).NewPartner().OnBankRail()
 	var want settlement.Position

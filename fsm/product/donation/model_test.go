@@ -5,9 +5,9 @@ import (
 	"testing"
 
 	"coffer/fsm"
-	"coffer/fsm/fsmtest"
 	"coffer/fsm/ledger"
 	"coffer/fsm/product/donation"
+	"coffer/node/tools/testenv"
 	"coffer/store"
 )
 
@@ -61,8 +61,7 @@ func (m *model) pays(amount ledger.Amount) string {
 // TestARandomHistoryFitsAPlainModel lets people give, take back and pay out at random.
 // The invariants of the ledger say the rest: no money appears or vanishes.
 func TestARandomHistoryFitsAPlainModel(t *testing.T) {
-	seed := fsmtest.RandomSeed()
-	t.Logf("seed %d", seed)
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 1))
 	c := newCharity(t)
 	id := c.collects(5000)

@@ -1,7 +1,6 @@
 package escrow_test
 
 import (
-	"cmp"
 	"flag"
 	"fmt"
 	"math/rand/v2"
@@ -15,6 +14,7 @@ import (
 	"coffer/fsm/identity/rbac"
 	"coffer/fsm/ledger"
 	"coffer/fsm/product/escrow"
+	"coffer/node/tools/testenv"
 	"coffer/store"
 )
 
@@ -31,8 +31,7 @@ type game struct {
 
 func TestARandomHistoryAgreesWithAPlainModel(t *testing.T) {
 	const contracts, actsEach = 150, 16
-	seed := cmp.Or(*givenSeed, fsmtest.RandomSeed())
-	t.Logf("-seed %d", seed)
+	seed := testenv.SeedOr(t, *givenSeed)
 	m := open(bank.New(t, fsmtest.Options{}))
 	g := &game{
 		market: m, Rand: rand.New(rand.NewPCG(seed, 0)), counts: map[string]int{},

@@ -13,6 +13,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/product/governance"
+	"coffer/node/tools/testenv"
 	"coffer/store"
 )
 
@@ -268,8 +269,7 @@ func TestManyBallotsAreCountedOutsideOfTheLog(t *testing.T) {
 
 // A run-off is compared with one that a person would do on paper.
 func TestRandomElectionsAgreeWithAPlainCount(t *testing.T) {
-	seed := fsmtest.RandomSeed()
-	t.Log("seed", seed)
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 0))
 	b := bank.New(t, fsmtest.Options{Unchecked: true})
 	voters := citizens(b, 12)

@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
 	"coffer/fsm/product/governance"
+	"coffer/node/tools/testenv"
 	"coffer/store"
 )
 
@@ -80,8 +81,7 @@ func codeOf(b *bank.Bank, err error) string {
 }
 
 func TestRandomHistoriesAgreeWithAPlainModel(t *testing.T) {
-	seed := fsmtest.RandomSeed()
-	t.Log("seed", seed)
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 0))
 	b := bank.New(t, fsmtest.Options{})
 	users := append(citizens(b, 4), b.Admin()) // those who are here; the administrator stays

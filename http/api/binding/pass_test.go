@@ -13,6 +13,7 @@ import (
 	coffer "coffer/http"
 	"coffer/http/api"
 	"coffer/http/api/binding"
+	"coffer/node/tools/testenv"
 )
 
 // routes are those of all six APIs.
@@ -44,8 +45,7 @@ func plans(t testing.TB) (all []*binding.Plan) {
 }
 
 func seeded(t *testing.T) *rand.Rand {
-	seed := rand.Uint64()
-	t.Log("seed", seed)
+	seed := testenv.Seed(t)
 	return rand.New(rand.NewPCG(seed, 0))
 }
 

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/go-playground/validator/v10"
+
+	"coffer/node/tools/testenv"
 )
 
 // sample has rules on types that the validator library knows by itself.
@@ -51,12 +53,7 @@ func randomSample(random *rand.Rand) sample {
 // The plan asks the library about single members, most of them never. It must
 // find what the library finds when it is given the whole struct.
 func TestMembersAgreeWithTheWholeStruct(t *testing.T) {
-	seed := rand.Uint64()
-	defer func() {
-		if t.Failed() {
-			t.Logf("seed %d", seed)
-		}
-	}()
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 1))
 	p, err := compiler{}.plan(reflect.TypeFor[sample]())
 	if err != nil {

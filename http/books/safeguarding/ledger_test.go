@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/http/books/safeguarding"
+	"coffer/node/tools/testenv"
 )
 
 // shop is a ledger whose owner had 500 at the bank before the first statement. Ann pays in 1,000 on day 1.
@@ -82,8 +83,7 @@ func TestADismissedLineOfALedgerIsADifferenceUntilItsMoneyIsPosted(t *testing.T)
 }
 
 func TestEveryDayOfARandomLedgerIsExplained(t *testing.T) {
-	seed := rand.Uint64()
-	t.Log("seed", seed)
+	seed := testenv.Seed(t)
 	random := rand.New(rand.NewPCG(seed, 0))
 	d := shop(t)
 	const days = 12

@@ -129,15 +129,16 @@ func (w *week) wantsAllSettled() {
 	w.Equal([]int64{int64(p.Users), int64(p.Leaving)}, []int64{left, 0})
 }
 
-// runWeek runs a week under the name of its seed, and then the checks of its end.
-func runWeek(t *testing.T, choose func(*rand.Rand) []habit, atEnd func(*week)) {
-	seed := cmp.Or(*chosenSeed, fsmtest.RandomSeed())
+// runWeek runs a week under the name of its seed, and then the checks of its end. The weeks of a
+// loop count their rounds from zero, so that they differ while SEED is set.
+func runWeek(t *testing.T, round int, choose func(*rand.Rand) []habit, atEnd func(*week)) {
+	seed := cmp.Or(*chosenSeed, fsmtest.RandomSeed()+uint64(round))
 	t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 		habits := choose(rand.New(rand.NewPCG(seed, 1)))
 		w := newWeek(t, seed, habits)
 		defer func() {
 			if t.Failed() {
-				t.Logf("again with -seed %d; the bank %q\n%s", seed, habits, strings.Join(w.steps, "\n"))
+				t.Logf("again with SEED=%d; the bank %q\n%s", seed, habits, strings.Join(w.steps, "\n"))
 			}
 		}()
 		w.run()
@@ -165,23 +166,23 @@ func settlesByAdvice(w *week) {
 }
 
 func TestAWeekAtAnOrderlyBankNeverRaisesAnAlarm(t *testing.T) {
-	runWeek(t, only(), func(w *week) {
+	runWeek(t, 0, only(), func(w *week) {
 		w.wantsAllSettled()
 		w.Equal(w.alarmed, false)
 	})
 }
 
 func TestAWeekOfHarmlessHabitsEndsWithoutAnAlarm(t *testing.T) {
-	runWeek(t, only(harmless...), settlesByAdvice)
-	for range *weeks {
-		runWeek(t, someOf(harmless), settlesByAdvice)
+	runWeek(t, 0, only(harmless...), settlesByAdvice)
+	for i := range *weeks {
+		runWeek(t, i, someOf(harmless), settlesByAdvice)
 	}
 }
 
 func TestAWeekWithOneHarmfulHabitEndsWithAnAlarm(t *testing.T) {
 	for _, h := range harmful {
 		t.Run(string(h), func(t *testing.T) {
-			runWeek(t, only(h), func(w *week) {
+			runWeek(t, 0, only(h), func(w *week) {
 				w.Equal(w.standing().agreesWith(w.model.Balance), false)
 				w.Equal(w.alarms(), []string{fsm.Safeguarding})
 			})
@@ -190,7 +191,7 @@ func TestAWeekWithOneHarmfulHabitEndsWithAnAlarm(t *testing.T) {
 }
 
 func TestAWeekOfLosslessHabitsEndsInAgreement(t *testing.T) {
-	runWeek(t, only(lossless...), func(w *week) {
+	runWeek(t, 0, only(lossless...), func(w *week) {
 		w.followAdvice()
 		w.Equal(w.standing().agreesWith(w.model.Balance), true)
 	})
@@ -201,7 +202,7 @@ func TestAWeekOfAnyHabitsAgreesOrRaisesAnAlarm(t *testing.T) {
 	choose := func(random *rand.Rand) []habit {
 		return append(someOf(lossless)(random), harmful[random.IntN(len(harmful))])
 	}
-	for range *weeks {
-		runWeek(t, choose, (*week).followAdvice)
+	for i := range *weeks {
+		runWeek(t, i, choose, (*week).followAdvice)
 	}
 }

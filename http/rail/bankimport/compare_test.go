@@ -12,6 +12,7 @@ import (
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
+	"coffer/node/tools/testenv"
 )
 
 type waits = map[string]ledger.Amount
@@ -178,8 +179,9 @@ func deal(random *rand.Rand, entries []entry) (files []string) {
 // However the bookings of a week are dealt into files, the partner never has more than was paid,
 // and what is missing waits. Once all files have been seen in the light of the others, it has all.
 func TestMoneyIsCreditedOnceInAnyOrderAndOverlap(t *testing.T) {
-	for range *weeks {
-		seed := cmp.Or(*chosenSeed, fsmtest.RandomSeed())
+	firstSeed := testenv.SeedOr(t, *chosenSeed)
+	for i := range *weeks {
+		seed := cmp.Or(*chosenSeed, firstSeed+uint64(i))
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			random, b := rand.New(rand.NewPCG(seed, 0)), newBooks(t, fsmtest.Options{})
 			entries, owed := week(random)

@@ -18,7 +18,7 @@ import (
 func TestT4CrashedInstall(t *testing.T) {
 	needsTime(t)
 	tracer := tracing(t)
-	seed, random := newSeed()
+	seed, random := newSeed(t)
 	c := New(t, forgetful...)
 	f := newFiller(t, c, seed, 400)
 	l := NewLoad(t, c, seed)

@@ -98,7 +98,7 @@ var verbs = []verb{
 func TestT4CrashedVerbs(t *testing.T) {
 	t.Parallel()
 	tracer := tracing(t)
-	seed, random := newSeed()
+	seed, random := newSeed(t)
 	b := newVerbBench(t)
 	some := verbs
 	if !atLength {
@@ -282,7 +282,7 @@ func (b *verbBench) serve(t *testing.T) {
 // a cluster of three.
 func newVerbBench(t *testing.T) *verbBench {
 	t.Helper()
-	seed, _ := newSeed()
+	seed, _ := newSeed(t)
 	lost := Prepare(t)
 	b := &verbBench{dir: filepath.Join(lost.dir, "tried"), sole: filepath.Join(lost.dir, "sole"),
 		lost: lost.Nodes[0].Dir, backup: filepath.Join(lost.dir, "backup")}

@@ -30,7 +30,7 @@ func TestT15Foreign(t *testing.T) {
 			continue
 		}
 		t.Run(one.name, func(t *testing.T) {
-			seed, _ := newSeed()
+			seed, _ := newSeed(t)
 			c := New(t)
 			l := NewLoad(t, c, seed)
 			l.Start(3, 1)
@@ -73,7 +73,7 @@ func ofAnother(file string) func(*testing.T, *Cluster, *Node) {
 // forgotten what it promised, and the others must notice.
 func TestT15OldCopy(t *testing.T) {
 	t.Parallel()
-	seed, _ := newSeed()
+	seed, _ := newSeed(t)
 	c := New(t)
 	l := NewLoad(t, c, seed)
 	l.Start(3, 1)

@@ -104,7 +104,7 @@ func (s *stamped) Write(p []byte) (int, error) {
 func TestT12DiskFull(t *testing.T) {
 	t.Parallel()
 	const size, reserve = 160 << 20, 8 << 20
-	seed, random := newSeed()
+	seed, random := newSeed(t)
 	c := Prepare(t, "--disk-reserve", fmt.Sprint(reserve), "--probation", "300ms")
 	victim := c.Nodes[1]
 	mount(t, victim, size)

@@ -3,7 +3,6 @@
 package rig
 
 import (
-	"math/rand/v2"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -16,19 +15,22 @@ import (
 type moment struct {
 	name   string
 	method string
-	at     func(call gethtest.Call, kill func()) gethtest.Answer
+	at     func(call gethtest.Call, kill func(), delay time.Duration) gethtest.Answer
 }
 
 var moments = []moment{
 	{"before_signing", "eth_estimateGas", killSoonAfter},
-	{"before_broadcast", gethtest.Broadcast, func(_ gethtest.Call, kill func()) gethtest.Answer { kill(); return gethtest.Answer{} }},
-	{"during_broadcast", gethtest.Broadcast, func(call gethtest.Call, kill func()) gethtest.Answer { defer kill(); return call.Forward() }},
+	{"before_broadcast", gethtest.Broadcast, func(_ gethtest.Call, kill func(), _ time.Duration) gethtest.Answer { kill(); return gethtest.Answer{} }},
+	{"during_broadcast", gethtest.Broadcast, func(call gethtest.Call, kill func(), _ time.Duration) gethtest.Answer {
+		defer kill()
+		return call.Forward()
+	}},
 	{"after_broadcast", gethtest.Broadcast, killSoonAfter},
 }
 
 // killSoonAfter lets the answer through. The kill meets what follows from it, within 0.25 to 128 ms.
-func killSoonAfter(call gethtest.Call, kill func()) gethtest.Answer {
-	defer time.AfterFunc(250*time.Microsecond<<rand.IntN(10), kill)
+func killSoonAfter(call gethtest.Call, kill func(), delay time.Duration) gethtest.Answer {
+	defer time.AfterFunc(delay, kill)
 	return call.Forward()
 }
 
@@ -55,14 +57,15 @@ func killSenders(t *testing.T, nodes int) {
 			defer p.hand(p.t)
 			p.hand(t)
 			b := p.register(t, chain).funded()
-			b.endure(1, 100, m.inflict)
+			_, random := newSeed(t)
+			b.endure(1, 100, func(b *business, _ int) { m.inflict(b, 250*time.Microsecond<<random.IntN(10)) })
 			b.equal("nonces used", int(b.chain.Nonce(b.hot)), len(b.owed))
 		})
 	}
 }
 
 // inflict kills the leader over one payout, whose client repeats its request.
-func (m moment) inflict(b *business, _ int) {
+func (m moment) inflict(b *business, delay time.Duration) {
 	leader, to := b.platform.Leader(), gethtest.NewAddress()
 	life := leader.run
 	var met atomic.Bool
@@ -73,7 +76,7 @@ func (m moment) inflict(b *business, _ int) {
 		return m.at(call, func() {
 			_ = life.command.Process.Kill() // a failed test has ended it
 			<-life.ended
-		})
+		}, delay)
 	}, m.method)
 	first := make(chan envelope, 1)
 	go func() { first <- b.withdraw(to, "0.01", to) }()

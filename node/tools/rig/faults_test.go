@@ -7,6 +7,8 @@ import (
 	"math/rand/v2"
 	"testing"
 	"time"
+
+	"coffer/node/tools/testenv"
 )
 
 // fault is one way to break a running cluster, and what must hold meanwhile. All
@@ -54,7 +56,7 @@ func TestFaults(t *testing.T) {
 	t.Parallel()
 	if atLength {
 		for _, f := range faults {
-			t.Run(f.name, func(t *testing.T) { newLongRun(f).run(t) })
+			t.Run(f.name, func(t *testing.T) { newLongRun(f, testenv.Seed(t)).run(t) })
 		}
 		return
 	}
@@ -70,6 +72,7 @@ func TestFaults(t *testing.T) {
 // inflictFew tries every so-manieth fault from the first on, a few times each, on one
 // cluster.
 func inflictFew(t *testing.T, first, step int) {
+	firstSeed := testenv.Seed(t)
 	c := New(t, drained...)
 	for i := first; i < len(faults); i += step {
 		f := faults[i]
@@ -89,7 +92,7 @@ func inflictFew(t *testing.T, first, step int) {
 			return
 		}
 	}
-	c.Finish(NewLoad(t, c, 0))
+	c.Finish(NewLoad(t, c, firstSeed+uint64(len(faults))))
 }
 
 // drained lets balancers see that a node stops.

@@ -37,7 +37,7 @@ var cuttings = []cutting{
 // state or the new one, everything becomes level, and nobody keeps a copy.
 func TestT16Install(t *testing.T) {
 	needsTime(t)
-	seed, random := newSeed()
+	seed, random := newSeed(t)
 	c := New(t, forgetful...)
 	f := newFiller(t, c, seed, 400)
 	l := NewLoad(t, c, seed)

@@ -22,6 +22,7 @@ type longRun struct {
 	fault  fault
 	lanes  int
 	stated int
+	seed   uint64    // of the first lap
 	until  time.Time // no lap begins later
 
 	mu      sync.Mutex
@@ -34,8 +35,8 @@ type longRun struct {
 	figures figures
 }
 
-func newLongRun(f fault) *longRun {
-	s := &longRun{fault: f, stated: rounds(f.few, f.stated), until: deadline()}
+func newLongRun(f fault, seed uint64) *longRun {
+	s := &longRun{fault: f, seed: seed, stated: rounds(f.few, f.stated), until: deadline()}
 	s.left = s.stated
 	s.lanes = wish("LANES", max(1, f.lanes*runtime.NumCPU()))
 	return s
@@ -63,7 +64,7 @@ func (s *longRun) run(t *testing.T) {
 	}
 	all.Wait()
 	t.Logf("FAULTS %s: %d of %d, %d violations, %d lanes, %d laps, %v; seeds %d to %d; %s%s%s", s.fault.name, s.done, s.stated,
-		len(s.failed), s.lanes, s.laps, time.Since(began).Round(time.Second), firstSeed, firstSeed+uint64(max(1, s.laps)-1),
+		len(s.failed), s.lanes, s.laps, time.Since(began).Round(time.Second), s.seed, s.seed+uint64(max(1, s.laps)-1),
 		s.counts, &s.figures, strings.Join(append([]string{""}, s.failed...), "\n  violation: "))
 	if s.done == 0 && !s.skipped {
 		t.Error("no lap came to its end: the test proves nothing")
@@ -88,7 +89,7 @@ func (s *longRun) next() (lap, count int) {
 // lap gives the fault a new cluster. All it does follows from its seed, but for
 // T4, which aims by what other laps have learned and logs each call it kills at.
 func (s *longRun) lap(t *testing.T, lap, count int) {
-	seed := firstSeed + uint64(lap)
+	seed := s.seed + uint64(lap)
 	var l *Load
 	defer func() {
 		s.mu.Lock()
@@ -129,9 +130,6 @@ func (f fault) cluster(t *testing.T) *Cluster {
 	c.begin()
 	return c
 }
-
-// firstSeed is the seed of the first lap of every fault; SEED repeats a run.
-var firstSeed = uint64(wish("SEED", int(time.Now().UnixNano())))
 
 func randomOf(seed uint64) *rand.Rand { return rand.New(rand.NewPCG(seed, 1)) }
 

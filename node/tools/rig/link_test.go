@@ -51,7 +51,7 @@ func TestNoPayoutReachesTheBankTwice(t *testing.T) {
 	t.Parallel()
 	run := func(t *testing.T, secured bool, faults ...linkFault) {
 		t.Parallel()
-		seed, random := newSeed()
+		seed, random := newSeed(t)
 		s := newShop(t, Prepare(t), &Load{Seed: seed}, random, secured)
 		for _, f := range faults {
 			s.meet(f)

@@ -13,7 +13,7 @@ import (
 // "Nothing was changed" to a transfer that had happened.
 func TestReplaysBehindALostLeader(t *testing.T) {
 	t.Parallel()
-	seed, random := newSeed()
+	seed, random := newSeed(t)
 	c := New(t)
 	l := NewLoad(t, c, seed)
 	l.Start(8, 1)

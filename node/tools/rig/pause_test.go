@@ -203,7 +203,7 @@ func (late *waitingClients) ask(t *testing.T) {
 // and ended.
 func TestALongPauseIsNoStuckDisk(t *testing.T) {
 	needsTime(t)
-	seed, _ := newSeed()
+	seed, _ := newSeed(t)
 	c := New(t)
 	l := NewLoad(t, c, seed)
 	l.Start(8, 0)

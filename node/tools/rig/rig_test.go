@@ -7,7 +7,8 @@ import (
 	"math/rand/v2"
 	"os"
 	"testing"
-	"time"
+
+	"coffer/node/tools/testenv"
 )
 
 // clustersAtOnce is how many run side by side: they wait more than they work.
@@ -40,8 +41,9 @@ func rounds(few, stated int) int {
 }
 
 // newSeed seeds a test; every failure and every report prints it.
-func newSeed() (uint64, *rand.Rand) {
-	seed := uint64(wish("SEED", int(time.Now().UnixNano())))
+func newSeed(t testing.TB) (uint64, *rand.Rand) {
+	t.Helper()
+	seed := testenv.Seed(t)
 	return seed, randomOf(seed)
 }
 

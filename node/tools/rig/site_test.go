@@ -44,10 +44,11 @@ func (c *Cluster) storeURL() string { return "file://" + c.storeDir() }
 func TestASiteIsLostUnderOffsiteWait(t *testing.T) {
 	t.Parallel()
 	c := foundShipping("--offsite-wait")(t)
-	l := NewLoad(t, c, firstSeed)
+	seed, random := newSeed(t)
+	l := NewLoad(t, c, seed)
 	l.Pace = 10 * time.Millisecond
-	loseSite(t, c, l, randomOf(firstSeed), 1)
-	t.Logf("seed %d: %s%s", firstSeed, l.Counts, &l.figures)
+	loseSite(t, c, l, random, 1)
+	t.Logf("seed %d: %s%s", seed, l.Counts, &l.figures)
 }
 
 // siteLoss is one run of T25.

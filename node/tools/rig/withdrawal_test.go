@@ -61,7 +61,7 @@ func (c *custodian) failed(w object) call {
 // with the keys of the moment, so the signer's key is replaced on the way.
 func TestT22Withdrawal(t *testing.T) {
 	t.Parallel()
-	seed, random := newSeed()
+	seed, random := newSeed(t)
 	stated, done, fates := rounds(1, 60), 0, map[string]int{}
 	began, limit := time.Now(), time.Duration(wish("MINUTES", 0))*time.Minute
 	for ; done < stated && (limit == 0 || time.Since(began) < limit); done++ {
