@@ -240,7 +240,8 @@ func flipBits(t *testing.T, seed uint64, size, rounds int) {
 	must(t, err)
 	used := len(content)
 	refused, opened := 0, 0
-	for round := range rounds {
+	lacksOutcome := func() bool { return refused == 0 || opened == 0 }
+	for round := 0; round < rounds || lacksOutcome() && round < 100*rounds; round++ {
 		damaged := bytes.Clone(content)
 		state := []uint64{30, 185}[round%2] // most of the log is replayed, or hardly any
 		for range 1 + random.IntN(16)*(1-round%2) {
@@ -265,7 +266,7 @@ func flipBits(t *testing.T, seed uint64, size, rounds int) {
 		}
 		must(t, files.close())
 	}
-	if refused == 0 || opened == 0 {
+	if lacksOutcome() {
 		t.Errorf("seed %d, size %d: %d refused, %d opened: the test proves nothing", seed, size, refused, opened)
 	}
 }

@@ -203,7 +203,8 @@ func checkHistory(t *testing.T, seed uint64, duration time.Duration) {
 	random := rand.New(rand.NewPCG(seed, 99))
 	var faults []string
 	var longest time.Duration
-	for time.Since(h.began) < duration {
+	undisturbed := func() bool { return g.network.blocked() == 0 && g.leader().Status().Term == firstTerm }
+	for time.Since(h.began) < duration || undisturbed() && len(faults) < 100 {
 		faults = append(faults, disturb(g, random))
 		before, healed := h.writes(), time.Now()
 		eventually(t, "writes resume after "+faults[len(faults)-1], func() bool { return h.writes() >= before+10 })
@@ -218,7 +219,7 @@ func checkHistory(t *testing.T, seed uint64, duration time.Duration) {
 	}
 	t.Logf("seed %d: %d installs, %d operations, %d unknown, %d refused, longest pause after a fault %s, faults %q", seed, installs, len(h.operations), h.unknown, len(h.refused), longest, faults)
 
-	if g.network.blocked() == 0 && g.leader().Status().Term == firstTerm {
+	if undisturbed() {
 		t.Error("no fault happened")
 	}
 	if len(h.done) == 0 {

@@ -197,8 +197,9 @@ func TestT5PowerLossOfTheLog(t *testing.T) {
 		files, images = 50, 5
 	}
 	results, first := map[string]int{}, testenv.Seed(t)
-	for i := range files {
-		seed := first + uint64(i)
+	tried := 0
+	for ; tried < files || len(results) < 3 && tried < 50; tried++ {
+		seed := first + uint64(tried)
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			o := newOutage(t, seed, results)
 			for range calls {
@@ -206,7 +207,7 @@ func TestT5PowerLossOfTheLog(t *testing.T) {
 			}
 		})
 	}
-	t.Logf("FAULTS T5 of the log: %d images, %v", files*calls*images, results)
+	t.Logf("FAULTS T5 of the log: %d images, %v", tried*calls*images, results)
 	if len(results) < 3 {
 		t.Error("not every outcome came about: the test proves nothing")
 	}

@@ -255,7 +255,7 @@ func TestAStormWithRandomClosesLosesNothing(t *testing.T) {
 	random := rand.New(rand.NewPCG(seed, 0))
 	dir, file := t.TempDir(), &stateFile{}
 	s := &closeStorm{acknowledged: map[string]bool{}, refused: map[string]bool{}}
-	for round := range 6 {
+	for round := 0; round < 6 || len(s.acknowledged) == 0 && round < 200; round++ {
 		n := start(t, testConfig(dir), file, testHooks{})
 		var group sync.WaitGroup
 		for proposer := range 50 {

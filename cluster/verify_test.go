@@ -21,7 +21,8 @@ func TestVerifyReadsWhatNoStartReads(t *testing.T) {
 	_, content := usedFile(t, 200, 300)
 	const state = 185
 	refused, accepted, unmet := 0, 0, 0
-	for round := range 150 {
+	lacksOutcome := func() bool { return refused == 0 || accepted == 0 || unmet == 0 }
+	for round := 0; round < 150 || lacksOutcome() && round < 5000; round++ {
 		damaged := bytes.Clone(content)
 		offset := random.IntN(len(content))
 		damaged[offset] ^= 1 << random.IntN(8)
@@ -51,7 +52,7 @@ func TestVerifyReadsWhatNoStartReads(t *testing.T) {
 			t.Fatalf("seed %d, round %d: verify has written", seed, round)
 		}
 	}
-	if refused == 0 || accepted == 0 || unmet == 0 {
+	if lacksOutcome() {
 		t.Errorf("seed %d: %d refused, %d accepted, %d that no start meets: the test proves too little", seed, refused, accepted, unmet)
 	}
 }

@@ -57,7 +57,9 @@ func TestT14FlippedBits(t *testing.T) {
 	var all tally
 	for _, file := range []string{datadir.StateFile, datadir.LogFile} {
 		var counts tally
-		for range rounds(12) {
+		lacksOutcome := func() bool { return all.refused+counts.refused == 0 || all.served+counts.served == 0 }
+		isLast := file == datadir.LogFile
+		for round := 0; round < rounds(12) || isLast && lacksOutcome() && round < 400; round++ {
 			changed, at := flipped(random, s.image[file])
 			if file == datadir.LogFile && at/pageSize == newestMeta(s.image[file]) {
 				continue // TestALostLogWrite
@@ -95,7 +97,8 @@ func (s *crashedDir) verifyFlipped(t *testing.T, dir, name string, seed uint64) 
 	random := rand.New(rand.NewPCG(seed, 3))
 	var counts tally
 	// Few bits of a log are unused, so twenty draws may miss them all.
-	for round := 0; round < rounds(20) || counts.served == 0 && round < 400; round++ {
+	lacksOutcome := func() bool { return counts.refused == 0 || counts.served == 0 }
+	for round := 0; round < rounds(20) || lacksOutcome() && round < 400; round++ {
 		changed, at := flipped(random, s.image[name])
 		if _, err := file.WriteAt(changed.content[at:at+1], int64(at)); err != nil {
 			t.Fatal(err)
@@ -111,7 +114,7 @@ func (s *crashedDir) verifyFlipped(t *testing.T, dir, name string, seed uint64) 
 		t.Fatal(err)
 	}
 	t.Logf("seed %d: verify of %s with a flipped bit: %d found, %d as before", seed, name, counts.refused, counts.served)
-	if counts.refused == 0 || counts.served == 0 {
+	if lacksOutcome() {
 		t.Errorf("seed %d: %s: %+v proves too little", seed, name, counts)
 	}
 }

@@ -223,7 +223,7 @@ func TestMoneyIsConservedWhateverBecomesOfPayouts(t *testing.T) {
 	rail := []string{payment.Sandbox, payment.Bank}[random.IntN(2)]
 	c := open(bank.New(t, fsmtest.Options{}), rail == payment.Bank)
 	var ids []store.ID
-	for step := range 300 {
+	for step := 0; step < 300 || len(ids) <= 10 && step < 5000; step++ {
 		var id store.ID
 		if len(ids) > 0 {
 			id = ids[random.IntN(len(ids))]
@@ -233,7 +233,11 @@ func TestMoneyIsConservedWhateverBecomesOfPayouts(t *testing.T) {
 		switch random.IntN(7) {
 		case 0, 1:
 			c.As(c.ann)
-			if p, err := payment.RequestPayout.Submit(c.Caller(), c.Proposer(), c.payout(ledger.Amount(1+random.IntN(2500)))); err == nil {
+			amount := ledger.Amount(1 + random.IntN(2500))
+			if len(ids) <= 10 {
+				amount = min(amount, c.Balance(c.wallet)/3) // Money must be left for more than ten payouts.
+			}
+			if p, err := payment.RequestPayout.Submit(c.Caller(), c.Proposer(), c.payout(amount)); err == nil {
 				ids = append(ids, p.Payment.ID)
 			}
 		case 2:

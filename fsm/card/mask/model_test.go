@@ -63,7 +63,7 @@ func TestCardsBehaveAsOnPaper(t *testing.T) {
 	purse, paid := ledger.Amount(10_000_000), ledger.Amount(0)
 	var cards []*plainCard
 	var charges []*plainCharge
-	for step := range 250 {
+	for step := 0; step < 250 || len(charges) <= 5 && step < 5000; step++ {
 		if len(cards) == 0 || random.IntN(12) == 0 {
 			c := s.issue(func(t *mask.Terms) {
 				t.Limits[0] = mask.Limit{Window: []mask.Window{mask.Total, mask.Month}[random.IntN(2)], Amount: ledger.Amount(1000 * (1 + random.IntN(5000)))}

@@ -38,7 +38,9 @@ func TestARandomHistoryAgreesWithAPlainModel(t *testing.T) {
 		model:  model{money: map[string]ledger.Amount{"ann": opening, "bob": opening, "cid": opening}},
 		actors: map[string]fsm.Actor{"ann": m.ann, "bob": m.bob, "cid": m.Customer("cid"), "judge": m.judge, "second": m.Staff("second", rbac.Admin)},
 	}
-	for range contracts {
+	neverSucceeded := func(verb string) bool { return g.counts[verb] == 0 }
+	drawn := 0
+	for ; drawn < contracts || slices.ContainsFunc(verbs, neverSucceeded) && drawn < 10*contracts; drawn++ {
 		g.draw()
 		for range actsEach {
 			g.act()
@@ -50,9 +52,9 @@ func TestARandomHistoryAgreesWithAPlainModel(t *testing.T) {
 	for _, who := range append([]string{""}, customers...) {
 		m.Read(func(v *store.View) { g.compareLists(v, who) })
 	}
-	t.Logf("%d contracts, %d acts: %v", contracts, contracts*actsEach, g.counts)
+	t.Logf("%d contracts, %d acts: %v", drawn, drawn*actsEach, g.counts)
 	for _, verb := range verbs {
-		if g.counts[verb] == 0 {
+		if neverSucceeded(verb) {
 			t.Errorf("no %s has succeeded", verb)
 		}
 	}

@@ -88,7 +88,7 @@ func TestOnePassReadsEveryRouteAsTheGeneralPathDoes(t *testing.T) {
 	random := seeded(t)
 	for _, plan := range plans(t) {
 		taken := 0
-		for round := range 200 {
+		for round := 0; round < 200 || taken == 0 && round < 20_000; round++ {
 			body := []byte(plan.RandomBody(random))
 			if round%5 == 0 {
 				const marks = "{}[]\",:\\ -0e.n\xff"
