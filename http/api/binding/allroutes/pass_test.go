@@ -1,4 +1,6 @@
-package binding_test
+// Package allroutes tests the fast paths of package binding on the types of every route. It has only
+// tests. In the folder of binding, they would make Go compile all APIs a second time.
+package allroutes
 
 import (
 	"bytes"
@@ -28,7 +30,7 @@ var routes = sync.OnceValue(func() (all []api.Route) {
 
 // plans are those of the routes that take a body, and first one with every kind of member.
 func plans(t testing.TB) (all []*binding.Plan) {
-	inputs := []reflect.Type{binding.Everything}
+	inputs := []reflect.Type{reflect.TypeFor[everything]()}
 	for _, r := range routes() {
 		if r.In != nil && r.HasBody() {
 			inputs = append(inputs, r.In)
@@ -80,7 +82,9 @@ func compareReading(t *testing.T, plan *binding.Plan, body []byte, strict, keyed
 	case keyed && !bytes.Equal(pass.Canonical, canonical):
 		t.Fatalf("%s: %q has the canonical form %q, want %q", plan.Of, body, pass.Canonical, canonical)
 	}
-	plan.CompareShortcuts(t, general.Into)
+	if err := plan.CheckShortcuts(general.Into); err != nil {
+		t.Fatal(err)
+	}
 	return taken
 }
 
@@ -89,7 +93,7 @@ func TestOnePassReadsEveryRouteAsTheGeneralPathDoes(t *testing.T) {
 	for _, plan := range plans(t) {
 		taken := 0
 		for round := 0; round < 200 || taken == 0 && round < 20_000; round++ {
-			body := []byte(plan.RandomBody(random))
+			body := []byte(randomBody(plan, random))
 			if round%5 == 0 {
 				const marks = "{}[]\",:\\ -0e.n\xff"
 				body[random.IntN(len(body))] = marks[random.IntN(len(marks))]
@@ -108,7 +112,7 @@ func FuzzPass(f *testing.F) {
 	all := plans(f)
 	random := rand.New(rand.NewPCG(1, 0))
 	for i, plan := range all {
-		f.Add(uint16(i), []byte(plan.RandomBody(random)), i%2 == 0, true)
+		f.Add(uint16(i), []byte(randomBody(plan, random)), i%2 == 0, true)
 	}
 	for _, body := range []string{`{"int":1,"int":1}`, `{"list":["a",]}`, `{"flag":truefalse}`, `{"text":"a",}`, `{"words":{"a":"","a":""}}`, `{} x`, `{"int":-0}`} {
 		f.Add(uint16(0), []byte(body), false, false)

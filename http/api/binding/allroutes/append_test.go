@@ -1,4 +1,4 @@
-package binding_test
+package allroutes
 
 import (
 	"bytes"
@@ -55,7 +55,7 @@ func fill(v reflect.Value, random *rand.Rand, text string, depth int) {
 		}
 	case !v.CanSet() || random.IntN(5) <= depth:
 	case v.Type() == reflect.TypeFor[binding.JSON]():
-		v.SetBytes([]byte(binding.RandomValue(random)))
+		v.SetBytes([]byte(randomValue(random)))
 	case kind == reflect.String:
 		v.SetString([]string{text, "plain", "<é\u2028\x7f>", "\"\\\n\x01"}[random.IntN(4)])
 	case kind == reflect.Bool:
