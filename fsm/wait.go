@@ -51,6 +51,9 @@ func (m *Machine) Watch() (signal <-chan struct{}, cancel func()) {
 	}
 }
 
+// Wake signals every Watch without a new entry, so that its owner looks at the state again.
+func (m *Machine) Wake() { m.wake() }
+
 func (m *Machine) wake() {
 	applied, halted := m.Applied(), m.Err() != nil
 	m.mu.Lock()

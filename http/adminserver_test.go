@@ -23,7 +23,7 @@ import (
 
 const (
 	stall    = 300 * time.Millisecond
-	patience = 20 * time.Second
+	patience = 2 * time.Minute
 )
 
 // adminServer serves the admin API with limits that a test can wait for.

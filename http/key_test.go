@@ -75,7 +75,7 @@ func newShop(t *testing.T) *shop {
 				api.Get("/closed", who, api.Spec{Summary: "x", Auth: api.Require("apiKey")}),
 			},
 		}}}},
-		Reader: s, Authorise: authorise, BodyHash: func([]byte) [32]byte { return [32]byte{} }, Strict: true,
+		Reader: s, Authorise: authoriser(s), BodyHash: func([]byte) [32]byte { return [32]byte{} }, Strict: true,
 		Fatal: func(err error) { t.Error(err) }, Logger: slog.New(slog.DiscardHandler),
 		Now: func() time.Time { return time.Unix(1_790_000_000, 0) }, // all calls fall into one window
 	})

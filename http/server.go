@@ -6,12 +6,12 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"time"
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/settings"
 	"coffer/http/api"
+	"coffer/http/clock"
 	"coffer/http/console"
 	"coffer/store"
 )
@@ -66,7 +66,7 @@ func New(o Options) (*Server, error) {
 	}
 	var err error
 	s.mux, err = api.NewMux(api.Options{
-		Surfaces: append(able, s.console()), Reader: o.Reader, Proposer: o.Proposer, Authorise: authorise, BodyHash: o.BodyHash, From: o.Personal.From, Reason: o.Personal.Reason, Epoch: o.Epoch,
+		Surfaces: append(able, s.console()), Reader: o.Reader, Proposer: o.Proposer, Authorise: authoriser(o.Reader), BodyHash: o.BodyHash, From: o.Personal.From, Reason: o.Personal.Reason, Epoch: o.Epoch,
 		Proxies: api.Proxies{LastHop: o.TrustProxy}, Hosts: o.Hosts, Logger: o.Access, Observe: o.Observe, Fatal: o.Fatal, Strict: o.Strict, Legacy: o.Legacy,
 		RefuseUnknown: func() bool { return *strict() }, Retention: settings.RequestKeep.Of, BodyBudget: o.BodyBudget, KeyView: o.KeyView,
 	})
@@ -76,30 +76,37 @@ func New(o Options) (*Server, error) {
 	return s, nil
 }
 
+// authoriser returns authorise at the time of a node.
+func authoriser(node fsm.Reader) func(*store.View, *fsm.Actor, *api.Route) error {
+	return func(v *store.View, who *fsm.Actor, route *api.Route) error {
+		return authorise(v, who, route, store.TimeOf(clock.Now(node)))
+	}
+}
+
 // authorise checks in a view that an actor's session or key holds, and that a user
 // has one of the roles of the route, or a key its scope. Auditors may read whatever
 // needs a role.
-func authorise(v *store.View, who *fsm.Actor, route *api.Route) error {
+func authorise(v *store.View, who *fsm.Actor, route *api.Route, now store.Time) error {
 	if who.Kind == fsm.Key {
 		if tenant := identity.TenantOfKey(v, store.ID(who.ID)); who.Tenant == "" || identity.Within(v, tenant, who.Tenant) {
 			who.Tenant = tenant
 		}
-		k, err := identity.AuthorizeKey(v, *who, route.Spec.Scope, store.TimeOf(time.Now()))
+		k, err := identity.AuthorizeKey(v, *who, route.Spec.Scope, now)
 		who.Signs = k.Signs
 		return err
 	}
 	if who.Key != "" {
-		err := identity.AuthorizeEnrolled(v, *who, store.TimeOf(time.Now()))
+		err := identity.AuthorizeEnrolled(v, *who, now)
 		if route.Spec.AnyStatus && identity.ErrNotActive.Is(err) {
 			return nil
 		}
 		return err
 	}
-	if err := identity.AuthorizeAt(v, *who, store.TimeOf(time.Now())); err != nil {
+	if err := identity.AuthorizeAt(v, *who, now); err != nil {
 		return err
 	}
 	if p := route.Spec.Permission; p != nil && who.Kind != fsm.Service { // a service comes only where a route names its key
-		return p.Check(v, *who, store.TimeOf(time.Now()))
+		return p.Check(v, *who, now)
 	}
 	roles := route.Spec.Roles
 	if len(roles) == 0 || who.Kind == fsm.Service {

@@ -22,7 +22,7 @@ func (n *Node) Backup(ctx context.Context, to io.Writer, recipients []string) (s
 	hash := sha256.New()
 	summary, err := n.snaps.Backup(ctx, io.MultiWriter(to, hash), recipients, n.jobs.backingUp)
 	if !errors.Is(err, snapshot.ErrBusy) {
-		n.jobs.backedUp(summary.Bytes, err)
+		n.jobs.backedUp(n.Now(), summary.Bytes, err)
 	}
 	if err != nil {
 		return "", backupError(err)

@@ -176,7 +176,7 @@ func (s *backupSchedule) publish(ctx context.Context, aside, path string, secret
 	}
 	n.logger.Info("backup made and verified", "file", path, "index", report.Index, "bytes", report.Bytes, "sha256", report.SHA256, "archives_not_read", len(report.Archives))
 	n.metrics.backups.SetToCurrentTime()
-	n.jobs.backedUp(report.Bytes, nil)
+	n.jobs.backedUp(n.Now(), report.Bytes, nil)
 	return nil
 }
 

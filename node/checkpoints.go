@@ -98,7 +98,7 @@ func (m *metrics) watchCheckpoints(n *Node) {
 		var age, canSign float64
 		if latest.Size < ledgerchain.Size(v) {
 			oldest, _ := ledgerchain.EntryAt(v, max(latest.Size, ledgerchain.Journal().First(v))) // A scrape never waits for the archive.
-			age = max(0, time.Since(time.UnixMicro(oldest.Time)).Seconds())
+			age = max(0, n.Now().Sub(time.UnixMicro(oldest.Time)).Seconds())
 		}
 		if _, _, err := n.signerIn(v); err == nil {
 			canSign = 1

@@ -77,7 +77,7 @@ type Config struct {
 	Strict      bool              `kong:"-"` // for tests: answers that a route does not declare are failures
 	File        string            `kong:"-"` // path of the configuration file; empty for none
 	Warnings    []string          `kong:"-"` // about the file and the variables, for the log
-	// Clock is the time of log entries and what peers compare theirs with; time.Now when nil.
+	// Clock decides every date and expiry (see package clock), and peers compare theirs with it; time.Now when nil.
 	Clock func() time.Time `kong:"-"`
 	// ArchiveDisk takes the place of the disk of ArchiveDir, unless it is nil. Tests give one that hangs.
 	ArchiveDisk *store.ArchiveDisk `kong:"-"`

@@ -21,13 +21,14 @@ func Tour(ctx context.Context, n *Node, out io.Writer) error {
 		Latest:     n.db.Latest,
 		Version:    n.machine.Version,
 		AwaitMails: n.awaitMails,
+		Node:       n,
 	}
 	return dev.Tour(ctx, host, out)
 }
 
 // PlayBank plays the bank of the tour's ledger, if there is one, until the node stops.
 func PlayBank(ctx context.Context, n *Node) {
-	n.background.Go(func() { dev.PlayBank(ctx, n.config.DataDir, n.logger, n.every) })
+	n.background.Go(func() { dev.PlayBankOn(ctx, n.Now, n.config.DataDir, n.logger, n.every) })
 }
 
 // RunLocalCluster starts a cluster of so many nodes and serves until the context ends.

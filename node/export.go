@@ -91,7 +91,7 @@ func (n *Node) awaitExport(ctx context.Context, size uint64, witnesses int) (exp
 // exportOf takes from a view what later views would show otherwise.
 func (n *Node) exportOf(v *store.View, signed checkpoint.Signed) (e *audit.Export, err error) {
 	e = &audit.Export{
-		Created: time.Now(), Term: v.Applied().Term, Index: v.Index(), Signed: signed.Note,
+		Created: n.Now(), Term: v.Applied().Term, Index: v.Index(), Signed: signed.Note,
 		Checkpoint: ledgerchain.Checkpoint{Origin: signed.Origin, Size: signed.Size, Root: signed.Root},
 		Balances:   ledger.Balances(v), BalancesAt: ledgerchain.Size(v), Rows: n.visitRows,
 	}

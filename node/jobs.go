@@ -42,10 +42,10 @@ func (j *jobs) backingUp(step string, done, total int64) {
 	})
 }
 
-func (j *jobs) backedUp(bytes int64, failed error) {
+func (j *jobs) backedUp(at time.Time, bytes int64, failed error) {
 	j.change(func(all *console.Jobs) {
 		if all.Backup = (console.Job{}); failed == nil {
-			all.BackupAt, all.BackupBytes = store.TimeOf(time.Now()), bytes
+			all.BackupAt, all.BackupBytes = store.TimeOf(at), bytes
 		}
 	})
 }
@@ -90,7 +90,7 @@ func (n *Node) scanUpTo(ledgerID string, end *ledgerchain.State) (ledger.Scan, e
 		inTree = cmp.Or(inTree, fault)
 		n.jobs.change(func(all *console.Jobs) { all.Verification.Done = run.End().Size })
 	}
-	err, head, now := run.CheckEnd(end), run.End(), store.TimeOf(time.Now())
+	err, head, now := run.CheckEnd(end), run.End(), store.TimeOf(n.Now())
 	scan := ledger.Scan{OK: err == nil, To: head.Size, Head: head.Chain[:], At: now, Recorded: now}
 	if fault := cmp.Or(run.Fault(), inTree); fault != nil {
 		scan.OK, scan.BrokenAt, scan.Reason, err = false, fault.Index+1, string(fault.Reason), nil

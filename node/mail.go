@@ -59,7 +59,7 @@ func (n *Node) printMails() task.Task {
 				fmt.Fprintln(n.config.Terminal, latest[len(latest)-1-i])
 			}
 			n.printed.Store(next)
-			pausedUntil = store.TimeOf(time.Now()).Add(int64(len(latest)) * printPause)
+			pausedUntil = store.TimeOf(n.Now()).Add(int64(len(latest)) * printPause)
 			return nil
 		},
 	}

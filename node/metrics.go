@@ -131,8 +131,8 @@ func (m *metrics) counters(name, help string, labels ...string) *prometheus.Coun
 	return c
 }
 
-func (m *metrics) flushed(f store.Flushed) {
-	m.lastFlush.Store(&console.Flush{At: store.TimeOf(time.Now()), Took: f.Took})
+func (m *metrics) flushed(f store.Flushed, at time.Time) {
+	m.lastFlush.Store(&console.Flush{At: store.TimeOf(at), Took: f.Took})
 	m.flushSeconds.Observe(f.Took.Seconds())
 	m.flushBytes.Add(float64(f.Bytes))
 }

@@ -10,7 +10,6 @@ import (
 	"os"
 	"sync"
 	"sync/atomic"
-	"time"
 
 	"coffer/cluster"
 	"coffer/fsm"
@@ -112,7 +111,7 @@ func Start(ctx context.Context, c Config) (*Node, error) {
 		attempts: newAttempts(), hangups: make(chan os.Signal, 1), opened: make(chan struct{}), alerts: make(chan string, 64), stopping: make(chan struct{}), ended: make(chan error, 1),
 	}
 	if n.config.Clock == nil {
-		n.config.Clock = time.Now
+		n.config.Clock = defaultClock()
 	}
 	n.hearHangups()
 	if n.logger == nil {
@@ -269,7 +268,7 @@ func (n *Node) openState() error {
 	n.db, err = store.Open(store.Options{
 		Path: n.dir.File(datadir.StateFile), Schema: schema, Stamp: n.dir.Identity.Stamp(), Program: n.config.Version,
 		FlushBytes: n.config.FlushBytes, FlushInterval: interval,
-		Logger: n.logger, Fatal: n.fatal, Observe: n.metrics.flushed,
+		Logger: n.logger, Fatal: n.fatal, Observe: func(f store.Flushed) { n.metrics.flushed(f, n.Now()) },
 	})
 	if err != nil {
 		return exit.Refused("%v", err)

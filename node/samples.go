@@ -42,7 +42,7 @@ func (n *Node) sample() {
 		n.logger.Warn("no sample for the charts", "err", err)
 		return
 	}
-	n.samples.add(time.Now(), n.cluster.Status().Leader, counts)
+	n.samples.add(n.Now(), n.cluster.Status().Leader, counts)
 }
 
 // every does something at once and after each interval, until the node stops.

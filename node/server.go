@@ -100,6 +100,7 @@ func (n *Node) publicHandler(metrics http.Handler) (*coffer.Server, error) {
 		o.Metrics, o.Mails = metrics, n.office
 	}
 	n.config.SSO.CallWith(n.signOnEgress())
+	n.config.SSO.SetClock(n.Now)
 	o.Console.SSO = n.config.SSO
 	n.invitation = n.invite()
 	o.Console.Recent, o.Console.Node, o.Console.Invitation = n.recent, n.forStaff(), n.invitation

@@ -36,7 +36,7 @@ func (m *metrics) watchWitnesses(n *Node) {
 			}
 			lag, behind := checkpoint.LagOf(v, w.Key)
 			if behind {
-				age = max(0, time.Since(time.UnixMicro(int64(lag.Since))))
+				age = max(0, n.Now().Sub(time.UnixMicro(int64(lag.Since))))
 			}
 			export(entries, float64(lag.Entries), witness.Label(w.Key), via)
 			export(seconds, age.Seconds(), witness.Label(w.Key), via)

@@ -22,6 +22,7 @@ import (
 	"coffer/http/aevion/ztide"
 	"coffer/http/api"
 	credentials "coffer/http/auth"
+	"coffer/http/clock"
 	"coffer/http/personal"
 	"coffer/store"
 )
@@ -38,7 +39,7 @@ func New(s api.Services) api.Surface {
 		return read
 	})
 	tokens, err := credentials.NewTokens(credentials.Options{
-		Secret: []byte(s.Secret("AUTH_JWT_SECRET")), Lifetime: func() time.Duration { return values().lifetime },
+		Secret: []byte(s.Secret("AUTH_JWT_SECRET")), Lifetime: func() time.Duration { return values().lifetime }, Now: clock.Of(s.Reader),
 	})
 	if err != nil {
 		surface.Off = fmt.Sprintf("AUTH_JWT_SECRET: %v", err)

@@ -11,7 +11,7 @@ import (
 // bodyArrived must be called when a body has been read to its end. If the client has taken more than a tenth of
 // the call's time for it, the call gets the time of a new one. A quick client thus costs no timer.
 func (c *Call) bodyArrived() {
-	waited := c.mux.options.Now().Sub(c.start)
+	waited := time.Since(c.start)
 	if waited > c.mux.options.Deadline/10 {
 		c.renew()
 	}

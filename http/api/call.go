@@ -24,7 +24,8 @@ type Call struct {
 	request *http.Request
 	writer  http.ResponseWriter
 	header  http.Header // of the answer
-	start   time.Time
+	start   time.Time   // by the clock of the system, for deadlines and durations
+	now     time.Time   // see Time
 	trace   string
 	ip      string
 	params  []string // of the path, in order
@@ -124,7 +125,7 @@ func (c *Call) Index() uint64 { return c.index }
 
 // Time is this node's clock when the request came. Handlers show it; state uses
 // the time of the log.
-func (c *Call) Time() time.Time { return c.start }
+func (c *Call) Time() time.Time { return c.now }
 
 // DryRun tells that nothing will be committed.
 func (c *Call) DryRun() bool { return c.dryRun }

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"coffer/fsm"
@@ -132,11 +133,13 @@ func TestAgent(t *testing.T) {
 	}
 }
 
-func TestDeadline(t *testing.T) {
+func TestDeadline(t *testing.T) { synctest.Test(t, testDeadline) }
+
+func testDeadline(t *testing.T) {
 	var b *bank
 	waited := make(chan error, 1)
 	b = newBank(t, Post("/wait", func(c *Call, _ Empty) (Empty, error) {
-		if d, ok := c.Deadline(); !ok || !d.Equal(b.now.Add(b.options.Deadline)) {
+		if d, ok := c.Deadline(); !ok || !d.Equal(time.Now().Add(b.options.Deadline)) {
 			t.Errorf("deadline %v %v", d, ok)
 		}
 		child, cancel := context.WithCancel(c)
@@ -146,7 +149,6 @@ func TestDeadline(t *testing.T) {
 		return Empty{}, c.Err()
 	}, Spec{Summary: "Waits", Auth: Public}))
 	b.options.Deadline = time.Millisecond
-	b.now = time.Now()
 	a := do(t, b.mux(), "POST", "/api/money/wait", "")
 	a.is(t, 503, "error", CodeOutcomeUnknown)
 	if err := <-waited; !errors.Is(err, context.DeadlineExceeded) {

@@ -64,7 +64,7 @@ func (c *Call) hintAtProxy() {
 	if c.request.Header[headerForwarded] == nil || proxies.LastHop || len(proxies.Networks) > 0 {
 		return
 	}
-	now, before := c.start.Unix(), c.mux.hinted.Load()
+	now, before := c.now.Unix(), c.mux.hinted.Load()
 	if now-before >= int64(hintInterval/time.Second) && c.mux.hinted.CompareAndSwap(before, now) {
 		c.mux.options.Logger.Warn("limits count all clients behind one address together: if it is a proxy of yours, start with --trust-proxy",
 			"header", headerForwarded)

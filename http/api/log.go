@@ -38,7 +38,7 @@ func (c *Call) log() {
 	if !handler.Enabled(ctx, level) {
 		return
 	}
-	now := c.mux.options.Now()
+	now := time.Now()
 	record := slog.NewRecord(now, level, "request", 0)
 	attributes := [...]slog.Attr{
 		slog.String("route", c.label()),

@@ -4,12 +4,15 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
 )
 
-func TestLogHasNoSecrets(t *testing.T) {
+func TestLogHasNoSecrets(t *testing.T) { synctest.Test(t, testLogHasNoSecrets) }
+
+func testLogHasNoSecrets(t *testing.T) {
 	b := newBank(t)
 	m := b.mux()
 	do(t, m, "POST", "/api/money/transfer?dryRun=false&token=query-secret", goodTransfer, as("usr_ann"), key("key-secret"),
@@ -37,7 +40,9 @@ func TestLogHasNoSecrets(t *testing.T) {
 	}
 }
 
-func TestObserver(t *testing.T) {
+func TestObserver(t *testing.T) { synctest.Test(t, testObserver) }
+
+func testObserver(t *testing.T) {
 	b := newBank(t)
 	started := 0
 	var finished []string

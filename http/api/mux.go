@@ -16,6 +16,7 @@ import (
 	"coffer/http/api/budget"
 	"coffer/http/api/ratelimit"
 	"coffer/http/api/router"
+	"coffer/http/clock"
 	"coffer/store"
 )
 
@@ -68,7 +69,7 @@ type Options struct {
 	// Strict answers internal_error for a code that the route does not declare,
 	// for tests.
 	Strict bool
-	// Now is the clock of windows and durations, time.Now when nil.
+	// Now is the clock of Call.Time and of rate limits; that of Reader when nil.
 	Now func() time.Time
 }
 
@@ -103,7 +104,7 @@ func NewMux(o Options) (*Mux, error) {
 	o.Logger = cmp.Or(o.Logger, slog.Default())
 	o.Deadline = cmp.Or(o.Deadline, defaultDeadline)
 	if o.Now == nil {
-		o.Now = time.Now
+		o.Now = clock.Of(o.Reader)
 	}
 	if o.Fatal == nil {
 		return nil, errors.New("there is no Options.Fatal")

@@ -102,11 +102,11 @@ func (c *Call) Ration(what string, times int) error {
 
 // RationAll is Ration for all who ask for the same thing together.
 func (c *Call) RationAll(what string, times int) error {
-	if times <= 0 || int(c.mux.limiter.Add(c.area.write.number, what, 1, c.start)) <= times {
+	if times <= 0 || int(c.mux.limiter.Add(c.area.write.number, what, 1, c.now)) <= times {
 		return nil
 	}
 	p := beyond(CodeRateLimit, "request", fmt.Sprintf("must not be one of more than %d of its kind in a minute", times), int64(times))
-	p.Kind, p.RetryAfter = fsm.Limited, c.start.Truncate(ratelimit.Window).Add(ratelimit.Window).Sub(c.start)
+	p.Kind, p.RetryAfter = fsm.Limited, c.now.Truncate(ratelimit.Window).Add(ratelimit.Window).Sub(c.now)
 	return p
 }
 
@@ -158,7 +158,7 @@ func (c *Call) Charge(requests int) {
 // count adds to what a client has used of a limit, and tells them. The window ends
 // in reset seconds.
 func (c *Call) count(of class, allowed Limit, cost uint32) (used int, reset int64) {
-	now, client := c.start, c.actor.Tenant
+	now, client := c.now, c.actor.Tenant
 	if !allowed.ByTenant {
 		client = allowed.apart + c.clientKey(allowed.ByUser)
 	}

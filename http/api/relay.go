@@ -3,6 +3,7 @@ package api
 import (
 	"net/http"
 	"slices"
+	"time"
 
 	"coffer/fsm"
 )
@@ -40,7 +41,7 @@ func (c *Call) Relay(w http.ResponseWriter, r *http.Request, as Credential) erro
 	r.Header.Set("User-Agent", c.Header("User-Agent"))
 	inner := &Call{
 		Context: c.Context, mux: c.mux, area: c.mux.fallback, request: r, writer: w, header: w.Header(),
-		start: c.mux.options.Now(), trace: c.trace, ip: c.ip, relay: &relay{as: as},
+		start: time.Now(), now: c.mux.options.Now(), trace: c.trace, ip: c.ip, relay: &relay{as: as},
 	}
 	c.mux.answer(inner)
 	return inner.relay.refusal

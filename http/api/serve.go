@@ -8,6 +8,7 @@ import (
 	"net/url"
 	"runtime/debug"
 	"strings"
+	"time"
 
 	"coffer/fsm"
 	"coffer/http/api/binding"
@@ -18,7 +19,7 @@ import (
 func (m *Mux) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	c := &Call{
 		Context: r.Context(), mux: m, area: m.fallback, request: r, writer: w, header: w.Header(),
-		start: m.options.Now(), trace: traceOf(r.Header), ip: m.options.Proxies.Client(r),
+		start: time.Now(), now: m.options.Now(), trace: traceOf(r.Header), ip: m.options.Proxies.Client(r),
 	}
 	c.meter()
 	defer c.turn.end()
@@ -163,7 +164,7 @@ func (m *Mux) end(c *Call) {
 	c.release()
 	c.log()
 	if observe := m.options.Observe.Finished; observe != nil {
-		observe(c.area.surface.Name, c.label(), c.status, m.options.Now().Sub(c.start))
+		observe(c.area.surface.Name, c.label(), c.status, time.Since(c.start))
 	}
 	if reason == http.ErrAbortHandler || (reason != nil && c.broken) {
 		panic(http.ErrAbortHandler)

@@ -120,7 +120,7 @@ func (c *Call) choose() *Problem {
 	}
 	problem = c.admit()
 	if problem == nil && first.fit == nil && counted != "" {
-		c.mux.limiter.Refund(first.class.number, counted, c.start)
+		c.mux.limiter.Refund(first.class.number, counted, c.now)
 	}
 	return problem
 }

@@ -15,7 +15,7 @@ func (c *Call) verify() *Problem {
 	c.rewind(body)
 	for i := range c.target.schemes {
 		if verify := c.target.schemes[i].Verify; verify != nil {
-			if err := verify(c.request, body, c.start); err != nil {
+			if err := verify(c.request, body, c.now); err != nil {
 				return ProblemOf(err, false)
 			}
 			return nil

@@ -130,7 +130,7 @@ func (c *Call) repeat(asked Asked, origin fsm.Origin, again func(fsm.Request) (f
 	request.Host = c.request.Host
 	request.Header.Set(headerContentType, "application/json")
 	inner := &Call{
-		Context: c.Context, mux: c.mux, area: c.area, request: request, header: http.Header{}, start: c.start, trace: c.trace, ip: c.ip,
+		Context: c.Context, mux: c.mux, area: c.area, request: request, header: http.Header{}, start: c.start, now: c.now, trace: c.trace, ip: c.ip,
 		actor: c.actor, dryRun: c.dryRun, origin: &origin, again: again,
 	}
 	defer inner.release()

@@ -11,7 +11,7 @@
 //
 // Lines beginning with # between exchanges are comments. A request line is the
 // method, the path and attributes: as=NAME, idempotency-key=KEY,
-// header:NAME=VALUE (an empty value removes the header), times=N, and within=5s for
+// header:NAME=VALUE (an empty value removes the header), times=N, and within=2m for
 // what comes about by itself: the request is repeated until the answer is right.
 // Values with spaces are quoted as in Go. Body lines follow, up to the line --. A body line
 // raw "…" is a string as Go quotes it, raw "…"*N repeats it, hex … is bytes;

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"coffer/http/clock/clocktest"
 	"coffer/http/secret"
 )
 
@@ -75,7 +76,7 @@ func (v variables) code(appSecret, when string) string {
 
 // codeOf is what an authenticator shows, or has shown before, or will after that.
 func codeOf(appSecret, when string) string {
-	at := time.Now()
+	at := clocktest.Now()
 	switch when {
 	case "before":
 		at = at.Add(-30 * time.Second)

@@ -9,6 +9,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
+	"coffer/http/clock"
 	"coffer/http/personal"
 	"coffer/store"
 )
@@ -127,7 +128,7 @@ func (b *Live) heightFor(v *store.View, l *liveLedger, s Scope) uint64 {
 
 // Today implements Source.
 func (b *Live) Today() (today ledger.Day, err error) {
-	now := time.Now()
+	now := clock.Now(b.reader)
 	for _, l := range b.ledgers {
 		offset, err := OffsetAt(l.Zone, now)
 		if err != nil {

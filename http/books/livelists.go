@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"iter"
 	"slices"
-	"time"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
+	"coffer/http/clock"
 	"coffer/store"
 )
 
@@ -126,7 +126,7 @@ func (b *Live) Statement(s Scope, name string) (st Statement, err error) {
 	if at < 0 {
 		return st, book.ErrNoLedger.With(fsm.Text("name", s.Ledger))
 	}
-	l, now := &b.ledgers[at], time.Now()
+	l, now := &b.ledgers[at], clock.Now(b.reader)
 	offset, err := OffsetAt(l.Zone, now)
 	if err != nil {
 		return st, err

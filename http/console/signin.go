@@ -10,6 +10,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/http/api"
+	"coffer/http/clock"
 	"coffer/store"
 )
 
@@ -27,7 +28,7 @@ type session struct {
 
 func (c *Console) identify(r *http.Request) (fsm.Actor, error) {
 	var s session
-	if !c.kept(r, c.named(sessionCookie), &s) || !time.Now().Before(s.Until) {
+	if !c.kept(r, c.named(sessionCookie), &s) || !clock.Now(c.Reader).Before(s.Until) {
 		return fsm.Actor{}, api.ErrNoCredential
 	}
 	return fsm.Actor{Kind: fsm.User, ID: s.User, Session: s.ID, Tenant: c.tenant}, nil

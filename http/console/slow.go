@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"coffer/http/clock"
 	"coffer/store"
 )
 
@@ -62,7 +63,12 @@ func (s *Slow[Q, A]) Answer(v *Visit, question Q, work func(context.Context) (A,
 		}
 		return value, err
 	}
-	return s.answer(v.View.Index(), v.console.beside, question, logged)
+	answer := s.answer(v.View.Index(), v.console.beside, question, logged)
+	if answer.Dated != 0 { // Its age is measured, but the page shows a time of the node's clock.
+		age := time.Since(answer.Dated.Std())
+		answer.Dated = store.TimeOf(clock.Now(v.console.Reader).Add(-age))
+	}
+	return answer
 }
 
 // beside starts work with the node's help, or on its own in a console whose Node offers none.

@@ -28,7 +28,7 @@ func alerted(t *testing.T) (n *node.Node, hears func(text string)) {
 			if want := `{"text":"Coffer: ` + text + `"}`; got != want {
 				t.Errorf("the operator hears %s, want %s", got, want)
 			}
-		case <-time.After(20 * time.Second):
+		case <-time.After(patience):
 			t.Fatalf("the operator does not hear that %s", text)
 		}
 	}

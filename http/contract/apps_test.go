@@ -33,7 +33,7 @@ var someNode = fsm.Actor{Kind: fsm.Node, ID: "test"}
 func appAccount(t testing.TB, n *node.Node, name string) apitest.User {
 	t.Helper()
 	made := submit(t, n, someNode, apps.FoundApp, newApp(t, n, "Operator", identity.NewKey{Name: "Settings", Hash: keyHashes(t).Hash(apiTokenKey + "\n" + apiTokenKey)}))
-	first, key, issued := made.Credential.Key.Actor(), identity.NewKey{Name: name, Scopes: apps.Scopes, Hash: rand.Text()}, time.Now()
+	first, key, issued := made.Credential.Key.Actor(), identity.NewKey{Name: name, Scopes: apps.Scopes, Hash: rand.Text()}, n.Now()
 	switch {
 	case name == "app" || name == "visitor":
 	case name == "expired":

@@ -8,7 +8,6 @@ import (
 	"os"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -20,6 +19,7 @@ import (
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/books/safeguarding"
+	"coffer/http/clock/clocktest"
 	"coffer/node"
 	"coffer/node/operator"
 	"coffer/store"
@@ -128,22 +128,20 @@ type agedBank struct {
 	t            *testing.T
 	node         *node.Node
 	dir, archive string
-	behind       atomic.Int64 // the clock of the log, in nanoseconds
+	clock        *clocktest.Clock
+	midnight     time.Time // which ends its first day
 	receiver     *receiver
 }
 
-// openAgedBank chooses a time zone in which it is between one and two at night. So yesterday is
-// only three hours ago, and nothing that waits expires.
+// openAgedBank begins five minutes before midnight in its time zone. So nothing that waits
+// expires when the day ends, and no token either.
 func openAgedBank(t *testing.T, environment map[string]string) *agedBank {
+	const zone = "Etc/GMT-1"
 	b := &agedBank{t: t, dir: t.TempDir(), archive: t.TempDir(), receiver: newReceiver(t)}
-	b.behind.Store(int64(3 * time.Hour))
-	hoursWest := (time.Now().UTC().Hour()+10)%24 - 11
-	zone := fmt.Sprintf("Etc/GMT%+d", hoursWest)
+	b.midnight = clocktest.Now().Truncate(24 * time.Hour).Add(23 * time.Hour)
+	b.clock = clocktest.At(b.midnight.Add(-5 * time.Minute))
 	environment[settings.Timezone.Name] = zone
-	b.node = startAPIIn(t, b.dir, environment, func(c *node.Config) {
-		c.ArchiveDir = b.archive
-		c.Clock = func() time.Time { return time.Now().Add(-time.Duration(b.behind.Load())) }
-	})
+	b.node = startAPIOn(t, b.clock, b.dir, environment, func(c *node.Config) { c.ArchiveDir = b.archive })
 	eventually(t, "the time zone is in force", func() (ready bool) {
 		look(t, b.node, func(v *store.View) { ready = ledger.CalendarOf(v).Zone == zone && ledger.Ready(v) })
 		return ready
@@ -157,7 +155,7 @@ func (b *agedBank) archiveAway() (mount func()) {
 	var entries uint64
 	look(t, b.node, func(v *store.View) { entries = ledger.Size(v) })
 	b.bookOften()
-	b.behind.Store(0)
+	b.clock.Set(b.midnight)
 	var closings []book.Closing
 	look(t, b.node, func(v *store.View) {
 		for l := range book.All(v) {

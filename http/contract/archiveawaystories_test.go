@@ -69,7 +69,7 @@ func qashStory(b *business) (today func()) {
 		b.does("ann", at+"/payout", payout, 2)
 		b.does("ben", "POST /api/v1/admin/qash/entries/"+funding+"/decision", `{"approve":true}`)
 		b.hears("b-1")
-		b.does("partner", "GET /api/v1/partner/statement?asset=COP&from="+time.Now().UTC().AddDate(0, 0, 1).Format(time.DateOnly), "")
+		b.does("partner", "GET /api/v1/partner/statement?asset=COP&from="+b.node.Now().UTC().AddDate(0, 0, 1).Format(time.DateOnly), "")
 	}
 }
 

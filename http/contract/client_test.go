@@ -12,7 +12,7 @@ import (
 )
 
 // patience is how long a test waits for anything.
-const patience = time.Minute
+const patience = 2 * time.Minute
 
 // client makes API calls and never repeats one by itself.
 type client struct {

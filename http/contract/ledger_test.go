@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"net/http"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"coffer/http/clock/clocktest"
 	"coffer/node"
 )
 
@@ -25,14 +25,19 @@ type shopBooks struct {
 	node    *node.Node
 	key     string
 	dataDir string
+	clock   *clocktest.Clock
 }
 
 func openShopBooks(t *testing.T) shopBooks { return openShopBooksWith(t, nil) }
 
 func openShopBooksWith(t *testing.T, environment map[string]string) shopBooks {
+	return openShopBooksOn(t, &clocktest.Clock{}, environment)
+}
+
+func openShopBooksOn(t *testing.T, clock *clocktest.Clock, environment map[string]string) shopBooks {
 	dir := t.TempDir()
-	n := startAPIIn(t, dir, environment)
-	b := shopBooks{newClient(n.URL() + "/ledger/v1"), t, n, ledgerKey(t, n, "shop"), dir}
+	n := startAPIOn(t, clock, dir, environment)
+	b := shopBooks{newClient(n.URL() + "/ledger/v1"), t, n, ledgerKey(t, n, "shop"), dir, clock}
 	t.Cleanup(b.close)
 	for name, kind := range map[string]string{"bank": "asset", "ann": "liability", "sales": "revenue"} {
 		must[any](t, b.client, "POST", "/accounts", b.key, fmt.Sprintf(`{"name":%q,"type":%q,"currency":"EUR"}`, name, kind))
@@ -104,7 +109,7 @@ func verifiesAsStandardWebhook(got received, secret string) bool {
 	key, errKey := base64.StdEncoding.DecodeString(encoded)
 	timestamp := got.header.Get("webhook-timestamp")
 	seconds, errTime := strconv.ParseInt(timestamp, 10, 64)
-	if !prefixed || errKey != nil || len(key) < 24 || len(key) > 64 || errTime != nil || time.Since(time.Unix(seconds, 0)).Abs() > 5*time.Minute {
+	if !prefixed || errKey != nil || len(key) < 24 || len(key) > 64 || errTime != nil || clocktest.Now().Sub(time.Unix(seconds, 0)).Abs() > 5*time.Minute {
 		return false
 	}
 	mac := hmac.New(sha256.New, key)
@@ -120,12 +125,10 @@ func TestAnExpiredHoldIsToldAsAStandardWebhook(t *testing.T) {
 		return must[struct{ Secret string }](t, b.client, "POST", "/webhooks", key, `{"url":"`+shop.URL+path+`"}`).Secret
 	}
 	secret, otherSecret := subscribe(b.key, "/shop"), subscribe(ledgerKey(t, b.node, "rival"), "/rival")
-	life := 50 * time.Millisecond
-	eventually(t, "a hold is placed before its end", func() bool {
-		life *= 2
-		r, err := b.do("POST", "/holds", b.key, "", fmt.Appendf(nil, `{"debit":"ann","credit":"sales","amount":1000,"expiresAt":%q}`, time.Now().Add(life).Format(time.RFC3339Nano)))
-		return err == nil && r.status == http.StatusCreated
-	})
+	const life = 4 * time.Minute // within the age that a receiver allows a signature
+	end := b.clock.Now().Add(life)
+	must[any](t, b.client, "POST", "/holds", b.key, fmt.Sprintf(`{"debit":"ann","credit":"sales","amount":1000,"expiresAt":%q}`, end.Format(time.RFC3339Nano)))
+	b.clock.Set(end)
 	must[any](t, b.client, "POST", "/transactions", b.key, `{"description":"Top-up","postings":[{"debit":"bank","credit":"ann","amount":5}]}`)
 	eventually(t, "the shop hears", func() bool { return len(shop.at("/shop")) >= 3 })
 

@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"coffer/http/clock/clocktest"
 	ledger "coffer/http/ledger/client"
 )
 
@@ -138,7 +139,7 @@ func TestTheGoClientHoldsReversesAndPages(t *testing.T) {
 
 func TestTheGoClientVerifiesAWebhook(t *testing.T) {
 	t.Parallel()
-	c := openShopBooks(t).through(nil, 0)
+	c := openShopBooksOn(t, clocktest.System(), nil).through(nil, 0) // The client knows no other clock.
 	var hook struct{ Secret string }
 	ready, verdicts := make(chan struct{}), make(chan string, 1)
 	receiver := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {

@@ -10,18 +10,21 @@ import (
 	"time"
 
 	"coffer/http/api"
+	"coffer/http/clock/clocktest"
 	"coffer/store"
 )
 
 // walkExpiredMask charges a mask until its time is over, and waits for the leader to see
 // it, too.
 func walkExpiredMask(t *testing.T, c *apiContract) {
-	r := newRoad(t, c, startAPI(t, nil))
+	clock := &clocktest.Clock{}
+	r := newRoad(t, c, startAPIOn(t, clock, t.TempDir(), nil))
 	client := newClient(r.node.URL())
 	t.Cleanup(client.close)
 	owner, merchant := signUp(t, r.node, "owner"), signUp(t, r.node, "merchant")
 	number := must[struct{ VirtualPan string }](t, client, "POST", "/api/qmaskcard/masks", owner.token, fmt.Sprintf(
-		`{"label":"A","kind":"recurring","spendLimitCents":100000,"expiresAt":%q}`, time.Now().Add(time.Second).Format(time.RFC3339Nano))).VirtualPan
+		`{"label":"A","kind":"recurring","spendLimitCents":100000,"expiresAt":%q}`, clock.Now().Add(time.Hour).Format(time.RFC3339Nano))).VirtualPan
+	clock.Advance(time.Hour)
 	eventually(t, "the mask pays no more", func() bool {
 		request, err := http.NewRequest(http.MethodPost, r.node.URL()+"/api/qmaskcard/charges", nil)
 		if err != nil {

@@ -32,7 +32,7 @@ func memberAccount(t testing.TB, n *node.Node, name string) apitest.User {
 		return apiUser{token: apiEnvironment["VIRTUOZ_SERVICE_KEY"]}.inScripts(name)
 	}
 	if name == "foreign-stranger" {
-		return withMemberToken(t, signUp(t, n, name), 0).inScripts(name)
+		return withMemberToken(t, n, signUp(t, n, name), 0).inScripts(name)
 	}
 	user, key := registration(t, n, name)
 	visitor := fsm.Actor{Tenant: virtuoz, From: key.Seal("127.0.0.1 test")}
@@ -57,7 +57,7 @@ func memberAccount(t testing.TB, n *node.Node, name string) apitest.User {
 	case name == "expired":
 		age = 16 * time.Minute
 	}
-	who := withMemberToken(t, apiUser{id: self.ID, session: string(session)}, age).inScripts(name)
+	who := withMemberToken(t, n, apiUser{id: self.ID, session: string(session)}, age).inScripts(name)
 	hashes, err := n.Personal().Hashes(t.Context())
 	if err != nil {
 		t.Fatal(err)
@@ -72,11 +72,11 @@ func roleOf(name string) string {
 }
 
 // withMemberToken claims the highest role for everybody: only the state may count.
-func withMemberToken(t testing.TB, who apiUser, age time.Duration) apiUser {
+func withMemberToken(t testing.TB, n *node.Node, who apiUser, age time.Duration) apiUser {
 	t.Helper()
-	tokens, err := auth.NewTokens(auth.Options{Secret: []byte(apiTokenKey), Issuer: virtuoz, Lifetime: func() time.Duration { return 15 * time.Minute }})
+	tokens, err := auth.NewTokens(auth.Options{Now: n.Now, Secret: []byte(apiTokenKey), Issuer: virtuoz, Lifetime: func() time.Duration { return 15 * time.Minute }})
 	if err == nil {
-		who.token, err = tokens.Issue(auth.Claims{Subject: who.id, Role: rbac.Admin, Session: who.session, Issued: time.Now().Add(-age)})
+		who.token, err = tokens.Issue(auth.Claims{Subject: who.id, Role: rbac.Admin, Session: who.session, Issued: n.Now().Add(-age)})
 	}
 	if err != nil {
 		t.Fatal(err)

@@ -5,11 +5,14 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"coffer/http/clock/clocktest"
 )
 
 func TestWhatIsUnreadComesByMail(t *testing.T) {
 	t.Parallel()
-	n := startAPI(t, nil)
+	clock := &clocktest.Clock{}
+	n := startAPIOn(t, clock, t.TempDir(), nil)
 	c := newClient(n.URL())
 	t.Cleanup(c.close)
 	ann := signUp(t, n, "ann")
@@ -17,15 +20,12 @@ func TestWhatIsUnreadComesByMail(t *testing.T) {
 	for range 2 {
 		must[any](t, c, "POST", "/api/qpaynet/deposit", ann.token, fmt.Sprintf(`{"walletId":%q,"amount":1050}`, purse))
 	}
-	page := ""
-	for end := time.Now().Add(20 * time.Second); strings.Count(page, "10.50 KZT is in your wallet.") < 2; <-time.After(100 * time.Millisecond) {
-		if time.Now().After(end) {
-			t.Fatalf("no mail tells of both deposits:\n%s", page)
-		}
+	clock.Advance(time.Hour)
+	eventually(t, "a mail tells of both deposits", func() bool {
 		r, err := c.do("GET", "/dev/mail", "", "", nil)
 		if err != nil {
 			t.Fatal(err)
 		}
-		page = string(r.body)
-	}
+		return strings.Count(string(r.body), "10.50 KZT is in your wallet.") >= 2
+	})
 }

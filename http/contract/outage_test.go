@@ -16,6 +16,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/settings"
 	"coffer/http/api"
+	"coffer/http/clock/clocktest"
 	"coffer/node"
 	"coffer/node/exit"
 	"coffer/store"
@@ -68,7 +69,7 @@ func walkClosed(t *testing.T, c *apiContract) {
 func dyingNode(t *testing.T, dir string, exited func(code int)) *node.Node {
 	t.Helper()
 	c := node.Config{
-		DataDir: dir, HTTPAddr: "127.0.0.1:0", Isolated: true, Strict: true, Version: "test", Logger: apiLog(t),
+		DataDir: dir, HTTPAddr: "127.0.0.1:0", Isolated: true, Strict: true, Version: "test", Logger: apiLog(t), Clock: clocktest.Now,
 		FlushBytes: 64 << 20, FlushEvery: time.Minute, LogBudget: 1 << 30, Exit: exited,
 	}
 	err := c.Complete(settings.Development, func(name string) (string, bool) {

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"coffer/http/admin"
+	"coffer/http/clock/clocktest"
 	"coffer/http/rail/banklink/double"
 	"coffer/node/operator"
 )
@@ -31,7 +32,7 @@ type outside struct {
 }
 
 func newOutside(t *testing.T, dataDir string, api http.RoundTripper) *outside {
-	return &outside{t, operator.NewOperator(dataDir), double.New(shopIBAN, "EUR", time.Now()), api}
+	return &outside{t, operator.NewOperator(dataDir), double.New(shopIBAN, "EUR", clocktest.Now()), api}
 }
 
 // outsideWish is the body of any act.
@@ -105,7 +106,7 @@ func (o *outside) state(date string, bookings []double.Movement) error {
 	if err != nil {
 		return err
 	}
-	o.bank.Today, err = time.Parse(time.DateOnly, cmp.Or(date, time.Now().In(berlin).Format(time.DateOnly)))
+	o.bank.Today, err = time.Parse(time.DateOnly, cmp.Or(date, clocktest.Now().In(berlin).Format(time.DateOnly)))
 	if err != nil {
 		return err
 	}

@@ -7,8 +7,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 
+	"coffer/http/clock/clocktest"
 	"coffer/store"
 )
 
@@ -99,7 +99,7 @@ func TestCursorsOfTheLeaderboardHoldNoTime(t *testing.T) {
 	if err != nil || len(cursor) == 0 {
 		t.Fatalf("the cursor is %q: %v", next, err)
 	}
-	now := store.TimeOf(time.Now())
+	now := store.TimeOf(clocktest.Now())
 	for i := range len(cursor) - 7 {
 		number := store.Time(binary.BigEndian.Uint64(cursor[i:]) &^ (1 << 63))
 		if number > now.Add(-store.Hour) && number < now.Add(store.Hour) {

@@ -12,6 +12,8 @@ import (
 	"path"
 	"strings"
 	"time"
+
+	"coffer/http/clock/clocktest"
 )
 
 // The key of the operators of VirtuOZ on all test nodes.
@@ -22,7 +24,7 @@ var (
 
 // signPayload makes the body of a reload. What the members leave out is right.
 func signPayload(route, members string) string {
-	purpose, now := strings.ReplaceAll(path.Base(path.Dir(route)), "-", "_")+".reload", time.Now()
+	purpose, now := strings.ReplaceAll(path.Base(path.Dir(route)), "-", "_")+".reload", clocktest.Now()
 	payload := map[string]any{"purpose": purpose, "audience": "virtuoz-test", "issued_at": now, "expires_at": now.Add(5 * time.Minute), "nonce": rand.Text()}
 	misread := json.Unmarshal([]byte(members), &payload)
 	text, err := json.Marshal(payload)

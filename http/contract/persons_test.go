@@ -14,6 +14,7 @@ import (
 	"coffer/http/api"
 	"coffer/http/apitest"
 	"coffer/http/auth"
+	"coffer/http/clock/clocktest"
 	"coffer/http/mypayverse/wire"
 	"coffer/http/rail/evm"
 	"coffer/node"
@@ -35,7 +36,7 @@ func anySecret(name string) string {
 func personAccount(t testing.TB, n *node.Node, name string) apitest.User {
 	t.Helper()
 	if name == "foreign-stranger" {
-		return withPersonToken(t, signUp(t, n, name), 0).inScripts(name)
+		return withPersonToken(t, n, signUp(t, n, name), 0).inScripts(name)
 	}
 	user, key := registration(t, n, name)
 	visitor := fsm.Actor{Tenant: mypayverse, From: key.Seal("127.0.0.1 test")}
@@ -57,17 +58,17 @@ func personAccount(t testing.TB, n *node.Node, name string) apitest.User {
 	case "admin-halted":
 		haltedCustomer(t, n, self)
 	}
-	who := withPersonToken(t, apiUser{id: self.ID, session: self.Session}, age).inScripts(name)
+	who := withPersonToken(t, n, apiUser{id: self.ID, session: self.Session}, age).inScripts(name)
 	who.Vars[name] = wire.ID(id)
 	return who
 }
 
 // withPersonToken claims the highest role for everybody: only the state may count.
-func withPersonToken(t testing.TB, who apiUser, age time.Duration) apiUser {
+func withPersonToken(t testing.TB, n *node.Node, who apiUser, age time.Duration) apiUser {
 	t.Helper()
-	tokens, err := wire.NewTokens(apiTokenKey)
+	tokens, err := wire.NewTokensOn(n.Now, apiTokenKey)
 	if err == nil {
-		who.token, err = tokens.Issue(auth.Claims{Subject: who.id, Role: identity.Admin, Session: who.session, Issued: time.Now().Add(-age)})
+		who.token, err = tokens.Issue(auth.Claims{Subject: who.id, Role: identity.Admin, Session: who.session, Issued: n.Now().Add(-age)})
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -108,16 +109,16 @@ func walkPersonCredentials(r *apiRoad, e *endpoint) {
 		appendsNothing(r.t, r.node, func() { try(bad) })
 	}
 	try(bearer(mypayverse, "suspended"))
-	try("Bearer " + withPersonToken(r.t, apiUser{id: r.user("aevion", "ann").Vars["ann"], session: r.user("aevion", "ann").Vars["annSession"]}, 0).token)
+	try("Bearer " + withPersonToken(r.t, r.node, apiUser{id: r.user("aevion", "ann").Vars["ann"], session: r.user("aevion", "ann").Vars["annSession"]}, 0).token)
 }
 
 // walkExpiredOTP answers codes that were mailed ten minutes ago.
 func walkExpiredOTP(t *testing.T, c *apiContract) {
-	r := bareRoad(t, c, startAPIIn(t, t.TempDir(), nil, func(c *node.Config) {
-		c.Clock = func() time.Time { return time.Now().Add(-10 * time.Minute) }
-	}))
+	clock := &clocktest.Clock{}
+	r := bareRoad(t, c, startAPIOn(t, clock, t.TempDir(), nil))
 	id := store.ID("usr_" + r.user(mypayverse, "pending").Vars["pending"])
 	submit(t, r.node, fsm.Actor{Tenant: mypayverse}, identity.RequestOTP, identity.Request{User: id, Kind: identity.PasswordCode})
+	clock.Advance(10 * time.Minute)
 	for _, path := range []string{"verify-otp", "reset-password"} {
 		request, _ := http.NewRequest(http.MethodPost, r.node.URL()+"/api/auth/"+path, nil)
 		request.Header.Set("Content-Type", "application/json")

@@ -18,6 +18,7 @@ import (
 	"coffer/fsm/wallet"
 	"coffer/http/api/binding"
 	"coffer/http/apitest"
+	"coffer/http/clock/clocktest"
 	"coffer/http/qash/wire"
 	"coffer/node"
 	"coffer/store"
@@ -176,7 +177,9 @@ func TestAPartnerHearsOfItsOwnUsersAlone(t *testing.T) {
 func TestRatesComeFromTheirFeed(t *testing.T) {
 	t.Parallel()
 	feed := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		day := func(ahead int) string { return time.Now().AddDate(0, 0, ahead).Format(time.DateOnly) + "T00:00:00.000" }
+		day := func(ahead int) string {
+			return clocktest.Now().AddDate(0, 0, ahead).Format(time.DateOnly) + "T00:00:00.000"
+		}
 		fmt.Fprintf(w, `[{"valor":"5000.00","vigenciadesde":%q,"vigenciahasta":%[1]q},{"valor":"4000.50","vigenciadesde":%q,"vigenciahasta":%q}]`, day(3), day(-2), day(2))
 	}))
 	t.Cleanup(feed.Close)

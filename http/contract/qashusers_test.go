@@ -15,6 +15,7 @@ import (
 	"coffer/fsm/payment/exchange"
 	"coffer/http/apitest"
 	"coffer/http/auth"
+	"coffer/http/clock/clocktest"
 	"coffer/http/personal"
 	"coffer/http/qash/wire"
 	"coffer/node"
@@ -40,7 +41,7 @@ func qashAccount(t testing.TB, n *node.Node, name string) apitest.User {
 		return apitest.User{Header: header, Vars: map[string]string{name: server.Tenant}}
 	}
 	id := enrol(t, n, server, name)
-	token := qashToken(t, id, time.Now())
+	token := qashToken(t, id, n.Now())
 	header.Set("Authorization", "Bearer "+token)
 	return apitest.User{Header: header, Vars: map[string]string{name: id, name + "Token": token, company: server.Tenant}}
 }
@@ -99,7 +100,7 @@ func enrol(t testing.TB, n *node.Node, server fsm.Actor, name string) string {
 
 func qashToken(t testing.TB, user string, issued time.Time) string {
 	t.Helper()
-	tokens, err := wire.NewTokens(apiTokenKey)
+	tokens, err := wire.NewTokensOn(func() time.Time { return issued }, apiTokenKey)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -124,7 +125,7 @@ func walkQashCredentials(r *apiRoad, e *endpoint) {
 		{"invalid_api_key", []string{"X-Api-Secret", rival.Header.Get("X-Api-Secret"), "Authorization", ""}},
 		{"user_token_required", []string{"Authorization", ""}},
 		{"invalid_user_token", []string{"Authorization", ann.Header.Get("Authorization") + "x"}},
-		{"invalid_user_token", []string{"Authorization", "Bearer " + qashToken(r.t, ann.Vars["ann"], time.Now().Add(-time.Hour))}},
+		{"invalid_user_token", []string{"Authorization", "Bearer " + qashToken(r.t, ann.Vars["ann"], clocktest.Now().Add(-time.Hour))}},
 		{"invalid_user_token", []string{"Authorization", r.user("aevion", "ann").Header.Get("Authorization")}},
 		{"user_of_another_tenant", []string{"Authorization", rival.Header.Get("Authorization")}},
 		{"user_not_active", []string{"Authorization", r.user("qash", "pending").Header.Get("Authorization")}},
@@ -153,7 +154,7 @@ func renewQuote(r *apiRoad, e *endpoint, body string) string {
 	}
 	name := r.contract.good[e].user
 	signature, err := auth.NewSigner[exchange.Quote](apiTokenKey, "qash quote v1").Sign(r.user("qash", name).Vars[name],
-		exchange.Quote{From: "USD", To: "USDC", Sold: 1, Bought: 10_000, ExpiresAt: store.TimeOf(time.Now().Add(-time.Minute))})
+		exchange.Quote{From: "USD", To: "USDC", Sold: 1, Bought: 10_000, ExpiresAt: store.TimeOf(clocktest.Now().Add(-time.Minute))})
 	if err != nil {
 		r.t.Fatal(err)
 	}

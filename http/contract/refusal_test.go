@@ -11,6 +11,7 @@ import (
 	"github.com/golang-jwt/jwt/v5"
 
 	"coffer/http/api"
+	"coffer/http/clock/clocktest"
 	"coffer/node"
 )
 
@@ -45,7 +46,7 @@ var badCredentials = map[string]func(t *testing.T, n *node.Node, who apiUser) st
 // forge signs the claims of a user in a way of its own.
 func forge(t *testing.T, method jwt.SigningMethod, key any, who apiUser, life time.Duration) string {
 	t.Helper()
-	now := time.Now()
+	now := clocktest.Now()
 	signed, err := jwt.NewWithClaims(method, jwt.MapClaims{
 		"sub": who.id, "email": who.email, "role": "USER", "sid": who.session,
 		"iat": now.Add(-time.Hour).Unix(), "exp": now.Add(life).Unix(),
@@ -186,7 +187,7 @@ func checkLimitHeaders(t *testing.T, operation string, response *http.Response) 
 	}
 	reset, until := number("RateLimit-Reset"), number("X-RateLimit-Reset")
 	onTime := until%60 == 0
-	if date, err := http.ParseTime(response.Header.Get("Date")); err == nil && strings.HasPrefix(operation, mypayverse) {
+	if date := clocktest.Now(); strings.HasPrefix(operation, mypayverse) {
 		onTime = until > date.Add(-patience).Unix() && until <= date.Unix()+reset // a bucket knows no full minutes
 	}
 	right := number("RateLimit-Limit") == 1 && number("X-RateLimit-Limit") == 1 &&

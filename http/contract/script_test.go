@@ -21,6 +21,7 @@ import (
 	coffer "coffer/http"
 	"coffer/http/api"
 	"coffer/http/apitest"
+	"coffer/http/clock/clocktest"
 	"coffer/http/secret"
 	"coffer/ledgerchain"
 	"coffer/node"
@@ -62,9 +63,10 @@ func playScript(t *testing.T, path string, contract *apiContract) {
 	environment := scriptEnvironment(t, path)
 	withStripe(t, environment)
 	dir := t.TempDir()
-	n := startAPIIn(t, dir, environment)
+	clock := &clocktest.Clock{}
+	n := startAPIOn(t, clock, dir, environment)
 	if limited(environment) {
-		awaitWindow()
+		clock.Pause()
 	}
 	surface := filepath.Base(filepath.Dir(filepath.Dir(path)))
 	if surface == "vaultspay" {
@@ -97,15 +99,6 @@ func limited(environment map[string]string) bool {
 		}
 	}
 	return false
-}
-
-// awaitWindow leaves a script enough time before its requests are counted anew, which
-// happens with each minute.
-func awaitWindow() {
-	const enough = 15 * time.Second
-	if left := time.Until(time.Now().Truncate(time.Minute).Add(time.Minute)); left < enough {
-		time.Sleep(left)
-	}
 }
 
 var wishForm = regexp.MustCompile(`(?m)^# with ([A-Z][A-Z0-9_]*)=(.*)$`)
@@ -172,12 +165,21 @@ func startAPI(t testing.TB, environment map[string]string) *node.Node {
 	return startAPIIn(t, t.TempDir(), environment)
 }
 
+// startAPIOn starts a node whose time the test moves.
+func startAPIOn(t testing.TB, clock *clocktest.Clock, dir string, environment map[string]string, changes ...func(*node.Config)) *node.Node {
+	t.Helper()
+	changes = append(changes, func(c *node.Config) { c.Clock = clock.Now })
+	n := startAPIIn(t, dir, environment, changes...)
+	clock.OnMove(n.ClockMoved)
+	return n
+}
+
 func startAPIIn(t testing.TB, dir string, environment map[string]string, changes ...func(*node.Config)) *node.Node {
 	t.Helper()
 	c := node.Config{
 		PasswordCost: secret.Cost{MemoryKiB: 256, Passes: 1, Threads: 1},
 
-		DataDir: dir, HTTPAddr: "127.0.0.1:0", Isolated: true, Strict: true, Version: "test", Logger: apiLog(t),
+		DataDir: dir, HTTPAddr: "127.0.0.1:0", Isolated: true, Strict: true, Version: "test", Logger: apiLog(t), Clock: clocktest.Now,
 		FlushBytes: 64 << 20, FlushEvery: time.Minute, LogBudget: 1 << 30,
 		TrustProxy: environment["AEVION_TRUST_PROXY"] == "1",
 		Exit:       func(code int) { t.Errorf("the node ends the process with code %d", code) },
@@ -289,7 +291,7 @@ func apiServer(n *node.Node, surface string, contract *apiContract) *apitest.Ser
 	return &apitest.Server{
 		BaseURL: n.URL(),
 		Vars: map[string]string{
-			"serviceKey": apiServiceKey, "receiver": shopURL(), "now": strconv.FormatInt(time.Now().Unix(), 10),
+			"serviceKey": apiServiceKey, "receiver": shopURL(), "now": strconv.FormatInt(clocktest.Now().Unix(), 10),
 		},
 		As: func(t testing.TB, name string) apitest.User {
 			who := account(t, n, surface, name)

@@ -15,6 +15,7 @@ import (
 	"coffer/fsm/wallet"
 	"coffer/http/aevion/wire"
 	"coffer/http/auth"
+	"coffer/http/clock/clocktest"
 	"coffer/http/secret"
 	"coffer/ledgerchain"
 	"coffer/node"
@@ -78,7 +79,8 @@ func (c *client) send(t *testing.T, path, body string, headers map[string]string
 // A key that signs needs a signature of now, of this body and with itself.
 func TestSignedChargesAreOfTheKeyTheTimeAndTheBody(t *testing.T) {
 	t.Parallel()
-	n := startAPI(t, nil)
+	clock := &clocktest.Clock{}
+	n := startAPIOn(t, clock, t.TempDir(), nil)
 	c := newClient(n.URL())
 	t.Cleanup(c.close)
 	shop, ann := signUp(t, n, "shop"), signUp(t, n, "ann")
@@ -93,21 +95,22 @@ func TestSignedChargesAreOfTheKeyTheTimeAndTheBody(t *testing.T) {
 			headerMerchant: key, wire.HeaderTimestamp: timestamp, wire.HeaderSignature: wire.Signature(key, timestamp, []byte(signed)),
 		})
 	}
+	clock.Pause()
 	for name, wrong := range map[string]struct {
 		body, signed string
 		at           time.Time
 		code         string
 	}{
-		"another body":        {body, body + " ", time.Now(), "signature_mismatch"},
-		"no JSON":             {"no JSON", "", time.Now(), "signature_mismatch"}, // before the body is read
-		"too old":             {body, body, time.Now().Add(-wire.MaxDrift - 2*time.Second), "signature_timestamp_drift"},
-		"too far in the time": {body, body, time.Now().Add(wire.MaxDrift + 10*time.Second), "signature_timestamp_drift"},
+		"another body":        {body, body + " ", clock.Now(), "signature_mismatch"},
+		"no JSON":             {"no JSON", "", clock.Now(), "signature_mismatch"}, // before the body is read
+		"too old":             {body, body, clock.Now().Add(-wire.MaxDrift - 2*time.Second), "signature_timestamp_drift"},
+		"too far in the time": {body, body, clock.Now().Add(wire.MaxDrift + 10*time.Second), "signature_timestamp_drift"},
 	} {
 		if status, answer := try(wrong.body, wrong.signed, wrong.at); status != http.StatusUnauthorized || !strings.Contains(answer, wrong.code) {
 			t.Errorf("%s: answered %d %s", name, status, answer)
 		}
 	}
-	if status, answer := try(body, body, time.Now().Add(-wire.MaxDrift/2)); status != http.StatusOK {
+	if status, answer := try(body, body, clock.Now().Add(-wire.MaxDrift/2)); status != http.StatusOK {
 		t.Errorf("a good signature is answered %d %s", status, answer)
 	}
 	if left := c.balance(t, ann.token, purse); left != 10_000-1001 {
@@ -193,13 +196,14 @@ func TestRefundTransferAndCloseAtOnce(t *testing.T) {
 // walkExpired pays a request whose time has come, before and after the leader has
 // noticed.
 func walkExpired(t *testing.T, c *apiContract) {
-	r := newRoad(t, c, startAPI(t, nil))
+	clock := &clocktest.Clock{}
+	r := newRoad(t, c, startAPIOn(t, clock, t.TempDir(), nil))
 	client := newClient(r.node.URL())
 	t.Cleanup(client.close)
 	payee, payer := signUp(t, r.node, "payee"), signUp(t, r.node, "payer")
 	purse := openWallet(t, client, payer.token, "purse")
 	link := must[struct{ Token string }](t, client, "POST", "/api/qpaynet/requests", payee.token, fmt.Sprintf(`{"toWalletId":%q,"amountKzt":1,"expiresAt":%q}`,
-		openWallet(t, client, payee.token, "till"), time.Now().Add(time.Second).Format(time.RFC3339Nano))).Token
+		openWallet(t, client, payee.token, "till"), clock.Now().Add(time.Hour).Format(time.RFC3339Nano))).Token
 	pay := func() string {
 		request, err := http.NewRequest(http.MethodPost, r.node.URL()+"/api/qpaynet/requests/"+link+"/pay", nil)
 		if err != nil {
@@ -210,6 +214,7 @@ func walkExpired(t *testing.T, c *apiContract) {
 		_, answer := r.send(request, fmt.Sprintf(`{"fromWalletId":%q}`, purse))
 		return answer
 	}
+	clock.Advance(time.Hour)
 	eventually(t, "the request cannot be paid any more", func() bool { return strings.Contains(pay(), `"request_expired"`) })
 	eventually(t, "the leader ends it", func() bool {
 		return must[struct{ PaymentRequests struct{ Expired int } }](t, client, "GET", "/api/qpaynet/me/dashboard", payee.token, "").PaymentRequests.Expired == 1

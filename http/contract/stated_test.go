@@ -5,12 +5,12 @@ import (
 	"regexp"
 	"strconv"
 	"testing"
-	"time"
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
+	"coffer/http/clock/clocktest"
 	"coffer/node"
 	"coffer/store"
 )
@@ -33,7 +33,7 @@ func stateFunding(t *testing.T, n *node.Node, path string) {
 	}
 	partner, _ := qashPartner(t, n, "partner")
 	line := payment.Stated{
-		Line:    payment.Line{Number: 1, Day: payment.DayOf(store.TimeOf(time.Now())), Amount: ledger.Amount(amount), Currency: wish[2]},
+		Line:    payment.Line{Number: 1, Day: payment.DayOf(store.TimeOf(clocktest.Now())), Amount: ledger.Amount(amount), Currency: wish[2]},
 		Receipt: payment.Receipt{External: "stated"},
 	}
 	err = n.Read(t.Context(), fsm.Linearizable, func(v *store.View) error {

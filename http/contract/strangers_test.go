@@ -13,13 +13,15 @@ import (
 	apps "coffer/fsm/identity/client"
 	"coffer/fsm/modules"
 	"coffer/fsm/settings"
+	"coffer/http/clock/clocktest"
 	"coffer/http/vaultspay/access"
 	"coffer/store"
 )
 
 func TestCallersWithoutATokenHaveASmallAllowanceOfRSA(t *testing.T) {
 	t.Parallel()
-	n := startAPI(t, map[string]string{settings.StrangerKeys.Name: "2", "AEVION_TRUST_PROXY": "1"})
+	clock := &clocktest.Clock{}
+	n := startAPIOn(t, clock, t.TempDir(), map[string]string{settings.StrangerKeys.Name: "2", "AEVION_TRUST_PROXY": "1"})
 	offerTestPair(t, n)
 	private, kept := testPair()
 	as := map[string]http.Header{}
@@ -51,7 +53,7 @@ func TestCallersWithoutATokenHaveASmallAllowanceOfRSA(t *testing.T) {
 		}
 	}
 	const read, login = "GET /be/api/v1/currencies", "POST /as/api/v1/saas-login"
-	awaitWindow()
+	clock.Pause()
 	expect("app", read, 1, kept, 200)
 	expect("expired", read, 1, "", 401, 401, 429)
 	expect("deleted", read, 2, "", 401, 401, 429)

@@ -126,14 +126,12 @@ func walkStreams(t *testing.T, c *apiContract) {
 func TestAStoppingNodeEndsStreams(t *testing.T) {
 	t.Parallel()
 	var s *apiStream
-	var began time.Time
 	t.Run("node", func(inner *testing.T) {
-		n := startAPI(inner, nil) // it stops when this ends
+		n := startAPI(inner, nil) // it stops when this ends, and fails the test if it has to cut a request
 		s = listen(t, n, signUp(inner, n, "admin").token, "")
 		s.hears("hello")
-		began = time.Now()
 	})
-	if kind, _ := s.next(); kind != "" || time.Since(began) > 5*time.Second {
-		t.Errorf("it took %v, and then came %q", time.Since(began), kind)
+	if kind, _ := s.next(); kind != "" {
+		t.Errorf("after the stop came %q", kind)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"coffer/fsm/payment"
+	"coffer/http/clock/clocktest"
 	"coffer/http/rail/stripe/double"
 )
 
@@ -43,7 +44,7 @@ func (s signer) RoundTrip(r *http.Request) (*http.Response, error) {
 	}
 	seconds, _ := strconv.Atoi(age) // none is now
 	signed := r.Clone(r.Context())
-	signed.Header.Set("Stripe-Signature", double.Sign(body, secret, time.Now().Add(-time.Duration(seconds)*time.Second)))
+	signed.Header.Set("Stripe-Signature", double.Sign(body, secret, clocktest.Now().Add(-time.Duration(seconds)*time.Second)))
 	signed.Body = io.NopCloser(strings.NewReader(string(body)))
 	return s.next.RoundTrip(signed)
 }

@@ -92,7 +92,7 @@ func signUpIn(t testing.TB, n *node.Node, tenant, name string) apiUser {
 	user, key := registration(t, n, name)
 	in := submit(t, n, fsm.Actor{Tenant: tenant, From: key.Seal("127.0.0.1 test")}, identity.RegisterUser, user)
 	who := apiUser{id: string(in.User.ID), session: string(in.Session), email: name + "@example.org"}
-	who.token = sign(t, who)
+	who.token = sign(t, n, who)
 	return who
 }
 
@@ -125,14 +125,14 @@ func askedBy(t testing.TB, actor fsm.Actor) fsm.Caller {
 }
 
 // sign makes the token of a session with the key of all nodes.
-func sign(t testing.TB, who apiUser) string {
+func sign(t testing.TB, n *node.Node, who apiUser) string {
 	t.Helper()
 	const week = 7 * 24 * time.Hour
-	tokens, err := auth.NewTokens(auth.Options{Secret: []byte(apiTokenKey), Lifetime: func() time.Duration { return week }})
+	tokens, err := auth.NewTokens(auth.Options{Now: n.Now, Secret: []byte(apiTokenKey), Lifetime: func() time.Duration { return week }})
 	if err != nil {
 		t.Fatal(err)
 	}
-	now := time.Now()
+	now := n.Now()
 	token, err := tokens.Issue(auth.Claims{
 		Subject: who.id, Email: who.email, Role: "USER", Session: who.session, Issued: now, Expires: now.Add(week),
 	})

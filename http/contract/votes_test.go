@@ -16,6 +16,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/product/governance"
 	"coffer/http/api"
+	"coffer/http/clock/clocktest"
 	"coffer/node"
 	"coffer/node/tools/testenv"
 	"coffer/store"
@@ -71,14 +72,15 @@ func citizens(t *testing.T, n *node.Node, count int) []apiUser {
 func TestAnybodyCanCountTheBallots(t *testing.T) {
 	t.Parallel()
 	seed := testenv.Seed(t)
-	n := startAPI(t, nil)
+	clock := &clocktest.Clock{}
+	n := startAPIOn(t, clock, t.TempDir(), nil)
 	c := newClient(n.URL())
 	t.Cleanup(c.close)
 	ann, admin, voters := signUp(t, n, "ann"), signUp(t, n, "admin"), citizens(t, n, 16)
-	ends := time.Now().Add(2 * time.Second)
+	ends := clock.Now().Add(30 * time.Minute)
 	options := []string{"north", "south", "east", "west"}
 	votes := map[string]string{
-		"yes-no-abstain": propose(t, c, ann, admin, "yes-no-abstain", "[]", time.Now().Add(time.Hour)),
+		"yes-no-abstain": propose(t, c, ann, admin, "yes-no-abstain", "[]", clocktest.Now().Add(time.Hour)),
 		"ranked-choice":  propose(t, c, ann, admin, "ranked-choice", `["north","south","east","west"]`, ends),
 		"weighted":       propose(t, c, ann, admin, "weighted", `["north","south","east","west"]`, ends),
 	}
@@ -114,6 +116,7 @@ func TestAnybodyCanCountTheBallots(t *testing.T) {
 		})
 	}
 	calls.Wait()
+	clock.Set(ends)
 	if closes[0].status+closes[1].status != http.StatusOK+http.StatusNotFound {
 		t.Errorf("two closes at once are answered %d %s and %d %s", closes[0].status, closes[0].body, closes[1].status, closes[1].body)
 	}
@@ -213,7 +216,7 @@ func TestClosingWaitsForTheCount(t *testing.T) {
 	c := newClient(n.URL())
 	t.Cleanup(c.close)
 	ann, admin, voters := signUp(t, n, "ann"), signUp(t, n, "admin"), citizens(t, n, 101)
-	id := propose(t, c, ann, admin, "yes-no-abstain", "[]", time.Now().Add(time.Hour))
+	id := propose(t, c, ann, admin, "yes-no-abstain", "[]", clocktest.Now().Add(time.Hour))
 	var voting sync.WaitGroup
 	for _, voter := range voters {
 		voting.Go(func() {

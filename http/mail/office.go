@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-	"time"
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
@@ -17,6 +16,7 @@ import (
 	"coffer/fsm/outbox/history"
 	"coffer/fsm/settings"
 	"coffer/http/auth"
+	"coffer/http/clock"
 	"coffer/http/personal"
 	"coffer/store"
 )
@@ -114,7 +114,7 @@ func (o *Office) ResetLink(ctx context.Context, s identity.Subject) (link string
 			return identity.ErrNoUser
 		}
 		credential, _ := identity.CredentialOf(v, u)
-		link, err = o.link(ctx, v, identity.ResetPassword, u, o.Personal.In(v).Text(u.Address), credential.Version, store.TimeOf(time.Now()))
+		link, err = o.link(ctx, v, identity.ResetPassword, u, o.Personal.In(v).Text(u.Address), credential.Version, store.TimeOf(clock.Now(o.Reader)))
 		return err
 	})
 	return link, err

@@ -2,6 +2,7 @@ package mypayverse
 
 import (
 	"coffer/http/api"
+	"coffer/http/clock"
 	"coffer/http/console"
 	"coffer/http/mypayverse/staff"
 	"coffer/http/mypayverse/wire"
@@ -11,7 +12,7 @@ import (
 // Console is that of the people of customers, apart from the appliance's. It is zero while
 // a secret of the surface is missing.
 func Console(s api.Services) console.Part {
-	tokens, err := wire.NewTokens(s.Secret("AUTH_JWT_SECRET"))
+	tokens, err := wire.NewTokensOn(clock.Of(s.Reader), s.Secret("AUTH_JWT_SECRET"))
 	if err != nil || evm.Open(s) == nil {
 		return console.Part{}
 	}

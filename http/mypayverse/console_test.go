@@ -4,10 +4,10 @@ import (
 	"net/http"
 	"strings"
 	"testing"
-	"time"
 
 	"coffer/fsm/custody/hotwallet"
 	"coffer/fsm/settings"
+	"coffer/http/clock/clocktest"
 	"coffer/http/page/pagetest"
 	"coffer/http/secret"
 	"coffer/store"
@@ -54,7 +54,7 @@ func TestTheConsoleAsksAnOwnerForASecondFactor(t *testing.T) {
 		weak.Get(root+page).Reads("Set up a second factor").Lacks("Acme", "TEST")
 	}
 	offer := weak.Get(root).Presses("Show the key", "password", pagetest.Password)
-	code, err := secret.AppCode(offer.Code()[0], time.Now())
+	code, err := secret.AppCode(offer.Code()[0], clocktest.Now())
 	if err != nil {
 		t.Fatal(err)
 	}

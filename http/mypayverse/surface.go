@@ -9,6 +9,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/settings"
 	"coffer/http/api"
+	"coffer/http/clock"
 	"coffer/http/mypayverse/accounts"
 	"coffer/http/mypayverse/customers"
 	"coffer/http/mypayverse/payouts"
@@ -25,7 +26,7 @@ func New(s api.Services) api.Surface {
 		Name: wire.Surface, Title: "MyPayVerse", Tenant: identity.MyPayVerse, Webhooks: wire.Webhooks,
 		Limits: limits(s), Hosts: func() []string { return *hosts() },
 	}
-	tokens, err := wire.NewTokens(s.Secret("AUTH_JWT_SECRET"))
+	tokens, err := wire.NewTokensOn(clock.Of(s.Reader), s.Secret("AUTH_JWT_SECRET"))
 	if err != nil {
 		surface.Off = fmt.Sprintf("AUTH_JWT_SECRET: %v", err)
 		return surface

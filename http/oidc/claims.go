@@ -58,9 +58,9 @@ func (c claims) time(name string) time.Time {
 const lastSecond = 253402300799
 
 // authTime is the Unix epoch also for a time that has not come.
-func (c claims) authTime() time.Time {
+func (c claims) authTime(now time.Time) time.Time {
 	at := c.time("auth_time")
-	if time.Until(at) > clockSkew {
+	if at.Sub(now) > clockSkew {
 		return time.Unix(0, 0)
 	}
 	return at
@@ -80,7 +80,7 @@ func (p *Provider) identityOf(said claims) Identity {
 	return Identity{
 		Subject: said.text("sub"), Session: said.text("sid"), Email: said.shown("email"),
 		Name:  cmp.Or(said.shown("name"), said.shown("preferred_username"), said.shown("email"), said.shown("sub")),
-		Roles: p.rolesOf(groups), Groups: len(groups), Factor: p.showsFactor(said), At: said.authTime(),
+		Roles: p.rolesOf(groups), Groups: len(groups), Factor: p.showsFactor(said), At: said.authTime(p.now()),
 		CodeOrKey: said.used("otp", "hwk"), NoFactor: whyNoFactor(said), NoGroups: p.whyNoGroups(said),
 		EmailDoubted: said["email_verified"] == false || said["email_verified"] == "false",
 	}

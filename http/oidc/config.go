@@ -11,6 +11,7 @@ import (
 	"net/url"
 	"strings"
 	"sync/atomic"
+	"time"
 	"unicode"
 )
 
@@ -39,6 +40,7 @@ type Provider struct {
 	development bool
 
 	client *http.Client
+	now    func() time.Time
 	latest atomic.Pointer[discovery]
 }
 
@@ -50,6 +52,7 @@ func New(variable func(name string) string, development bool) (*Provider, error)
 	p := &Provider{
 		Issuer: read(IssuerVariable), clientID: read(clientVariable), secret: func() string { return secret }, development: development,
 		claim: cmp.Or(read(claimVariable), "groups"), scopes: words(read(scopesVariable)), factorACRs: words(read(ACRVariable)),
+		now: time.Now,
 	}
 	if p.Issuer+p.clientID+secret+roles == "" {
 		return nil, nil

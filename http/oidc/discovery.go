@@ -20,6 +20,14 @@ const (
 	discoveryLife = 10 * time.Minute
 )
 
+// SetClock gives the provider the clock by which sign-ins and tokens expire. It must be called
+// before the first use, and does nothing for a nil provider.
+func (p *Provider) SetClock(now func() time.Time) {
+	if p != nil {
+		p.now = now
+	}
+}
+
 // CallWith gives the provider the client for its calls, which must be one of package egress.
 // It does nothing for a nil provider.
 func (p *Provider) CallWith(client *http.Client) {

@@ -34,7 +34,7 @@ func (p *Provider) Begin(ctx context.Context, redirect string, fresh bool) (Atte
 	if err != nil {
 		return Attempt{}, "", err
 	}
-	a := Attempt{State: rand.Text(), Nonce: rand.Text(), Verifier: oauth2.GenerateVerifier(), Redirect: redirect, Fresh: fresh, Began: time.Now()}
+	a := Attempt{State: rand.Text(), Nonce: rand.Text(), Verifier: oauth2.GenerateVerifier(), Redirect: redirect, Fresh: fresh, Began: p.now()}
 	options := []oauth2.AuthCodeOption{oidc.Nonce(a.Nonce), oauth2.S256ChallengeOption(a.Verifier)}
 	if len(p.factorACRs) > 0 {
 		options = append(options, oauth2.SetAuthURLParam("acr_values", strings.Join(p.factorACRs, " ")))
@@ -48,7 +48,7 @@ func (p *Provider) Begin(ctx context.Context, redirect string, fresh bool) (Atte
 // Finish redeems the code in the query of the callback, and says who has signed in. Its error is a *Failure.
 func (p *Provider) Finish(ctx context.Context, a Attempt, query url.Values) (Identity, error) {
 	switch {
-	case a.State == "" || query.Get("state") != a.State || time.Since(a.Began) > AttemptLife:
+	case a.State == "" || query.Get("state") != a.State || p.now().Sub(a.Began) > AttemptLife:
 		return Identity{}, refused("This sign-in is over, took too long, or began in another browser or at another address.", nil)
 	case query.Has("iss") && query.Get("iss") != p.Issuer: // RFC 9207
 		return Identity{}, refused("The answer comes from another issuer than "+IssuerVariable+".", nil)
@@ -123,18 +123,18 @@ func (p *Provider) verify(ctx context.Context, d *discovery, a Attempt, granted 
 		return nil, refused("The ID token names no subject.", nil)
 	case party != p.clientID && (party != "" || len(token.Audience) > 1):
 		return nil, refused("The ID token was issued to another client.", nil)
-	case a.Fresh && said.authTime().Before(a.Began.Add(-clockSkew)):
-		return nil, notFresh(said.time("auth_time"))
+	case a.Fresh && said.authTime(p.now()).Before(a.Began.Add(-clockSkew)):
+		return nil, notFresh(said.time("auth_time"), p.now())
 	}
 	return said, nil
 }
 
 // notFresh explains an auth_time that shows no new authentication.
-func notFresh(at time.Time) *Failure {
+func notFresh(at, now time.Time) *Failure {
 	switch {
 	case at.Unix() == 0:
 		return refused("The identity provider does not say when you have signed in: its ID token has no auth_time. An operator has to make it send one."+entraAdvice, nil)
-	case at.After(time.Now()):
+	case at.After(now):
 		return refused("The auth_time of the ID token is in the future."+clockAdvice, nil)
 	}
 	return refused("The identity provider has not authenticated you anew, or its clock is behind: the auth_time of its ID token is old.", nil)

@@ -37,7 +37,7 @@ func (p *Provider) Logout(ctx context.Context, raw string) (Logout, error) {
 	if err != nil {
 		return Logout{}, err
 	}
-	if age := time.Since(token.IssuedAt); age > logoutLife || age < -clockSkew {
+	if age := p.now().Sub(token.IssuedAt); age > logoutLife || age < -clockSkew {
 		return Logout{}, refused("The iat of the logout token is missing, too old or in the future.", nil)
 	}
 	id := fmt.Sprintf("%q %q %q %d", token.TokenID, token.Subject, token.SessionID, token.IssuedAt.Unix())

@@ -59,6 +59,7 @@ const clockAdvice = " An operator has to compare the clocks of the identity prov
 
 // checkEnvelope refuses a signed token that is not from this issuer, for this client and of this time.
 func (p *Provider) checkEnvelope(kind, issuer string, audience []string, notBefore, expiry time.Time) error {
+	now := p.now()
 	switch {
 	case issuer != p.Issuer:
 		return refused("The "+kind+" names another issuer than "+IssuerVariable+".", fmt.Errorf("iss is %q", issuer))
@@ -66,10 +67,10 @@ func (p *Provider) checkEnvelope(kind, issuer string, audience []string, notBefo
 		return refused("The "+kind+" names another audience than "+clientVariable+".", fmt.Errorf("aud is %q", audience))
 	case expiry.IsZero():
 		return refused("The "+kind+" has no exp.", nil)
-	case time.Since(expiry) > clockSkew:
-		return refused("The "+kind+" has expired."+clockAdvice, fmt.Errorf("exp was %s ago", time.Since(expiry).Round(time.Second)))
-	case time.Until(notBefore) > earlyUse:
-		return refused("The "+kind+" is not valid yet."+clockAdvice, fmt.Errorf("nbf is in %s", time.Until(notBefore).Round(time.Second)))
+	case now.Sub(expiry) > clockSkew:
+		return refused("The "+kind+" has expired."+clockAdvice, fmt.Errorf("exp was %s ago", now.Sub(expiry).Round(time.Second)))
+	case notBefore.Sub(now) > earlyUse:
+		return refused("The "+kind+" is not valid yet."+clockAdvice, fmt.Errorf("nbf is in %s", notBefore.Sub(now).Round(time.Second)))
 	}
 	return nil
 }

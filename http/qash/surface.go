@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/auth"
+	"coffer/http/clock"
 	"coffer/http/openapi"
 	"coffer/http/qash/inquiry"
 	"coffer/http/qash/operator"
@@ -24,7 +25,7 @@ const operatorTokens = "QASH_ADMIN_TOKEN"
 // New makes the surface.
 func New(s api.Services) api.Surface {
 	surface := api.Surface{Name: wire.Surface, Title: "Qash partner API", Tenant: identity.Qash, Webhooks: wire.Webhooks, Limits: limits(s)}
-	tokens, err := wire.NewTokens(s.Secret("AUTH_JWT_SECRET"))
+	tokens, err := wire.NewTokensOn(clock.Of(s.Reader), s.Secret("AUTH_JWT_SECRET"))
 	if err != nil {
 		surface.Off = fmt.Sprintf("AUTH_JWT_SECRET: %v", err)
 		return surface

@@ -55,6 +55,11 @@ func LinkDirOf(dataDir, tenant string) string {
 // PlayBank pays the files of the tour's ledger and states its deposits, for as long as every calls it.
 // It returns at once for a directory that has had no tour.
 func PlayBank(ctx context.Context, dataDir string, logger *slog.Logger, every func(time.Duration, func())) {
+	PlayBankOn(ctx, time.Now, dataDir, logger, every)
+}
+
+// PlayBankOn is PlayBank with the clock that dates the statements.
+func PlayBankOn(ctx context.Context, now func() time.Time, dataDir string, logger *slog.Logger, every func(time.Duration, func())) {
 	b, err := loadBank(dataDir)
 	if errors.Is(err, fs.ErrNotExist) {
 		return
@@ -65,7 +70,7 @@ func PlayBank(ctx context.Context, dataDir string, logger *slog.Logger, every fu
 	}
 	reported := ""
 	every(bankEvery, func() {
-		err := b.work(ctx, time.Now())
+		err := b.work(ctx, now())
 		if err != nil && err.Error() != reported && ctx.Err() == nil {
 			logger.Warn("the bank of the tour has a problem", "err", err)
 		}
@@ -73,13 +78,13 @@ func PlayBank(ctx context.Context, dataDir string, logger *slog.Logger, every fu
 	})
 }
 
-func bankIn(dataDir string) (*playedBank, error) {
+func bankIn(dataDir string, now time.Time) (*playedBank, error) {
 	dir, err := filepath.Abs(filepath.Join(dataDir, bankDir))
-	return &playedBank{Account: double.New(tourIBAN, "EUR", time.Now().UTC()), dataDir: dataDir, dir: dir}, err
+	return &playedBank{Account: double.New(tourIBAN, "EUR", now.UTC()), dataDir: dataDir, dir: dir}, err
 }
 
 func loadBank(dataDir string) (*playedBank, error) {
-	b, err := bankIn(dataDir)
+	b, err := bankIn(dataDir, time.Time{}) // The file has its day.
 	if err != nil {
 		return nil, err
 	}

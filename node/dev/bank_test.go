@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"coffer/http/clock/clocktest"
 )
 
 func TestTheBankStatesDepositsAndNewDaysAcrossRestarts(t *testing.T) {
@@ -16,7 +18,7 @@ func TestTheBankStatesDepositsAndNewDaysAcrossRestarts(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	b, err := bankIn(t.TempDir())
+	b, err := bankIn(t.TempDir(), clocktest.Now())
 	must(err)
 	b.LinkedAt = b.dir
 	for _, name := range []string{"in", "out", depositsDir} {

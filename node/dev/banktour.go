@@ -44,7 +44,7 @@ func ledgerStep(say, route, body string) api.Step {
 
 // visitBank shows a deposit and a payout. The tour moves the bank itself, so that each call shows a finished step.
 func (t *tour) visitBank(dataDir string) error {
-	b, err := bankIn(dataDir)
+	b, err := bankIn(dataDir, t.now())
 	if err != nil {
 		return err
 	}
@@ -104,7 +104,7 @@ func (t *tour) payOut(b *playedBank) error {
 func (t *tour) exchangeFiles(b *playedBank) error {
 	ctx, cancel := context.WithTimeout(t.ctx, bankPatience)
 	defer cancel()
-	if err := b.work(ctx, time.Now()); err != nil {
+	if err := b.work(ctx, t.now()); err != nil {
 		return err
 	}
 	return runLink(ctx, b.dataDir)

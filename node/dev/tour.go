@@ -9,10 +9,13 @@ import (
 	"io"
 	"net/http"
 	"strings"
+	"time"
 
+	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
+	"coffer/http/clock"
 	"coffer/store"
 )
 
@@ -25,13 +28,14 @@ type Host struct {
 	Latest     func() *store.View
 	Version    func() uint32 // of the state machine
 	AwaitMails func(context.Context)
+	Node       fsm.Reader // whose clock the played bank follows; may be nil
 }
 
 // Tour walks the main job of each surface once through the node's own API and
 // prints each call as a curl line, ready to be pasted, with its answer. A
 // directory that has been used is left alone.
 func Tour(ctx context.Context, h Host, out io.Writer) error {
-	t := &tour{ctx: ctx, url: h.URL, out: out, kept: map[string]string{}}
+	t := &tour{ctx: ctx, now: clock.Of(h.Node), url: h.URL, out: out, kept: map[string]string{}}
 	switch used := h.users(); {
 	case used > 0:
 		t.say("%d accounts exist in %s: the tour is for an empty directory.", used, h.DataDir)
@@ -59,6 +63,7 @@ func (h Host) users() int64 {
 // tour is one walk.
 type tour struct {
 	ctx  context.Context
+	now  func() time.Time
 	url  string
 	out  io.Writer
 	kept map[string]string // tokens and ids, by name

@@ -8,6 +8,7 @@ import (
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/settings"
+	"coffer/http/clock"
 	"coffer/store"
 )
 
@@ -41,7 +42,7 @@ func Calendar() Task {
 			}
 			defer pause(ctx, beat)
 			if missed {
-				return submit(ctx, lead, ledger.SetCalendar, wanted.CatchUp(store.TimeOf(time.Now())))
+				return submit(ctx, lead, ledger.SetCalendar, wanted.CatchUp(store.TimeOf(clock.Now(lead))))
 			}
 			return submit(ctx, lead, ledger.SetCalendar, wanted)
 		},

@@ -7,6 +7,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/settings"
+	"coffer/http/clock"
 	"coffer/ledgerchain"
 	"coffer/store"
 )
@@ -30,7 +31,8 @@ func ChainScan(salts *ledgerchain.KeyRing) Task {
 	settling := Interval{Length: 10 * time.Minute}
 	settling.Begin()
 	return Task{
-		Name: "chainscan",
+		Name:  "chainscan",
+		Begin: settling.BeginOn,
 		Next: func(r store.Reader, now store.Time) (store.Time, bool) {
 			settled, _ := settling.Next(r, now)
 			return nextScan(r, now, settled)
@@ -68,7 +70,7 @@ func scanChain(ctx context.Context, lead Lead, salts *ledgerchain.KeyRing) error
 	var result ledger.Scan
 	var size uint64
 	err := lead.Read(ctx, fsm.Stale, func(v *store.View) error {
-		result, size = scanStart(v, store.TimeOf(time.Now())), ledgerchain.Size(v)
+		result, size = scanStart(v, store.TimeOf(clock.Now(lead))), ledgerchain.Size(v)
 		return nil
 	})
 	if err != nil {

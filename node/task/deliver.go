@@ -8,6 +8,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/outbox"
+	"coffer/http/clock"
 	"coffer/store"
 )
 
@@ -86,7 +87,7 @@ func (d *delivering) start(ctx context.Context) (next time.Duration, err error) 
 	next = longestWait
 	var lanes []lane
 	err = d.lead.Read(ctx, fsm.Stale, func(v *store.View) error {
-		now, slow, made := store.TimeOf(time.Now()), 0, 0
+		now, slow, made := store.TimeOf(clock.Now(d.lead)), 0, 0
 		most, rest := share(d.pace.look(v), sentAtOnce)
 		for id := range d.lanes {
 			if d.slow[id] {

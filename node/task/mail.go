@@ -3,9 +3,9 @@ package task
 import (
 	"context"
 	"errors"
-	"time"
 
 	"coffer/fsm/outbox"
+	"coffer/http/clock"
 	"coffer/store"
 )
 
@@ -17,7 +17,7 @@ const mailsPerPass = 64
 func Mail(deliver func(context.Context, []outbox.Waiting, store.Time) ([]outbox.Posted, error)) Task {
 	return dueRows("mail", values(outbox.MailsDue), func(w outbox.Waiting) store.Time { return w.Due }, mailsPerPass,
 		func(ctx context.Context, lead Lead, due []outbox.Waiting) error {
-			posted, err := deliver(ctx, due, store.TimeOf(time.Now()))
+			posted, err := deliver(ctx, due, store.TimeOf(clock.Now(lead)))
 			if len(posted) == 0 {
 				return err
 			}

@@ -7,6 +7,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/outbox"
+	"coffer/http/clock"
 	"coffer/store"
 )
 
@@ -22,7 +23,7 @@ func News(pause time.Duration) Task {
 		Pass: func(ctx context.Context, lead Lead) error {
 			var news outbox.Digest
 			err := lead.Read(ctx, fsm.Stale, func(v *store.View) error {
-				news = outbox.NewsUntil(v, store.TimeOf(time.Now().Add(-pause)))
+				news = outbox.NewsUntil(v, store.TimeOf(clock.Now(lead).Add(-pause)))
 				return nil
 			})
 			if err != nil || news.To == news.From {

@@ -14,6 +14,7 @@ import (
 	"coffer/fsm/money"
 	"coffer/fsm/payment/exchange"
 	"coffer/fsm/settings"
+	"coffer/http/clock"
 	"coffer/http/egress"
 	"coffer/store"
 )
@@ -55,8 +56,8 @@ func (f *rateFeed) next(r store.Reader, now store.Time) (store.Time, bool) {
 }
 
 func (f *rateFeed) refresh(ctx context.Context, lead Lead) error {
-	f.interval.Begin()
-	rates, err := f.fetch(ctx)
+	f.interval.BeginOn(lead)
+	rates, err := f.fetch(ctx, clock.Now(lead))
 	if err != nil {
 		return fmt.Errorf("read the feed of %s: %w", settings.QashRate.Name, err)
 	}
@@ -72,7 +73,7 @@ func (f *rateFeed) refresh(ctx context.Context, lead Lead) error {
 	return err
 }
 
-func (f *rateFeed) fetch(ctx context.Context) ([]exchange.Rate, error) {
+func (f *rateFeed) fetch(ctx context.Context, now time.Time) ([]exchange.Rate, error) {
 	ctx, cancel := context.WithTimeout(ctx, feedTimeout)
 	defer cancel()
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, f.address, nil)
@@ -87,7 +88,7 @@ func (f *rateFeed) fetch(ctx context.Context) ([]exchange.Rate, error) {
 	if response.StatusCode != http.StatusOK {
 		return nil, fmt.Errorf("it answers %d", response.StatusCode)
 	}
-	return readRates(io.LimitReader(response.Body, feedBytes), exchange.DayOf(store.TimeOf(time.Now())))
+	return readRates(io.LimitReader(response.Body, feedBytes), exchange.DayOf(store.TimeOf(now)))
 }
 
 // readRates reads the rates that are not over, as datos.gov.co publishes them.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"coffer/fsm"
+	"coffer/http/clock"
 	"coffer/store"
 )
 
@@ -41,7 +42,7 @@ func dueRows[T any](name string, rows func(store.Reader) iter.Seq[T], at func(T)
 		Next: func(r store.Reader, _ store.Time) (store.Time, bool) { return next(r) },
 		Pass: func(ctx context.Context, lead Lead) error {
 			var due []T
-			now := store.TimeOf(time.Now())
+			now := store.TimeOf(clock.Now(lead))
 			err := lead.Read(ctx, fsm.Stale, func(v *store.View) error {
 				for row := range rows(v) {
 					if at(row) > now || len(due) == most {

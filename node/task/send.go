@@ -12,6 +12,7 @@ import (
 
 	"coffer/fsm/outbox"
 	"coffer/http/api"
+	"coffer/http/clock"
 	"coffer/http/egress"
 	"coffer/store"
 )
@@ -94,7 +95,7 @@ func (l *lane) send(ctx context.Context, d *delivering) {
 					r.unsent = true
 				default:
 					begun := time.Now()
-					r.Error, r.Silent = l.post(ctx, d.Client, p)
+					r.Error, r.Silent = l.post(ctx, d.Client, p, clock.Now(d.lead))
 					r.Answer, r.DurationMillis = int64(p.answer), time.Since(begun).Milliseconds()
 					if r.Error != "" && l.jitters {
 						r.JitterPermille = rand.Int64N(outbox.MaxJitterPermille + 1)
@@ -116,10 +117,10 @@ func (l *lane) send(ctx context.Context, d *delivering) {
 }
 
 // post does one attempt. It returns why it failed, empty if the parcel was taken.
-func (l *lane) post(ctx context.Context, client *http.Client, p *parcel) (failure string, silent bool) {
+func (l *lane) post(ctx context.Context, client *http.Client, p *parcel, now time.Time) (failure string, silent bool) {
 	ctx, cancel := context.WithTimeout(ctx, answerWithin)
 	defer cancel()
-	request, err := l.surface.Webhooks.Request(ctx, l.url, api.Signing{ID: p.Letter, Type: p.Type, At: time.Now(), Secrets: l.secrets, Body: []byte(p.body)})
+	request, err := l.surface.Webhooks.Request(ctx, l.url, api.Signing{ID: p.Letter, Type: p.Type, At: now, Secrets: l.secrets, Body: []byte(p.body)})
 	if err != nil {
 		return "the address is not valid", false
 	}

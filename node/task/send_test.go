@@ -70,7 +70,7 @@ func TestWhoAnswersAfterHalfAMinuteIsNotWaitedFor(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l := lane{surface: &api.Surface{Webhooks: api.Webhooks{Sign: func(http.Header, api.Signing) {}}}, url: "http://shop.example"}
 		begun := time.Now()
-		failure, silent := l.post(t.Context(), &http.Client{Transport: lazy(30 * time.Second)}, &parcel{})
+		failure, silent := l.post(t.Context(), &http.Client{Transport: lazy(30 * time.Second)}, &parcel{}, begun)
 		if waited := time.Since(begun); failure == "" || !silent || waited != 10*time.Second {
 			t.Errorf("after %v: failure %q, silent %v", waited, failure, silent)
 		}

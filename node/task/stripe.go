@@ -13,6 +13,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/fsm/settings"
+	"coffer/http/clock"
 	"coffer/http/rail/stripe"
 	"coffer/store"
 )
@@ -33,7 +34,7 @@ const (
 func Reconciliation(cards *stripe.Rail, alert func(text string, about ...any)) Task {
 	r := &reconciler{cards: cards, alert: alert}
 	r.idle.Begin()
-	return Task{Name: "stripe", Next: r.next, Pass: r.pass}
+	return Task{Name: "stripe", Begin: r.idle.BeginOn, Next: r.next, Pass: r.pass}
 }
 
 type reconciler struct {
@@ -131,7 +132,7 @@ func asStripe(ctx context.Context, lead Lead) stripe.Provider {
 // hand, so it goes back only as far as the operator asks.
 func cursor(ctx context.Context, lead Lead) (at payment.ProviderCursor, err error) {
 	var after store.Cursor
-	now := store.TimeOf(time.Now())
+	now := store.TimeOf(clock.Now(lead))
 	for first := true; err == nil && (first || after != nil); first = false {
 		err = lead.Read(ctx, fsm.Stale, func(v *store.View) error {
 			stored := payment.ProviderCheckOf(v, identity.AEVION).Cursor

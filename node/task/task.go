@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"coffer/fsm"
+	"coffer/http/clock"
 	"coffer/store"
 )
 
@@ -24,6 +25,8 @@ type Lead interface {
 // Task is one kind of leader work.
 type Task struct {
 	Name string
+	// Begin is called once in a leadership, before Next. It may be nil.
+	Begin func(lead Lead)
 	// Next tells when there is something to do, by the wall clock of this node;
 	// ok is false while there is nothing.
 	Next func(r store.Reader, now store.Time) (due store.Time, ok bool)
@@ -40,14 +43,22 @@ type Task struct {
 type Interval struct {
 	Length time.Duration
 	began  time.Time
+	node   fsm.Reader // whose clock counts; nil for that of the system
 }
 
 // Begin says that the work begins now.
-func (i *Interval) Begin() { i.began = time.Now() }
+func (i *Interval) Begin() { i.began = clock.Now(i.node) }
+
+// BeginOn is Begin for an interval that follows the clock of the leader from now on. One
+// that only paces work, as between two probes of peers, keeps the clock of the system.
+func (i *Interval) BeginOn(lead Lead) {
+	i.node = lead
+	i.Begin()
+}
 
 // Next is the Next of a Task.
 func (i *Interval) Next(_ store.Reader, now store.Time) (due store.Time, ok bool) {
-	return now.Add((i.Length - time.Since(i.began)).Microseconds()), true
+	return now.Add((i.Length - clock.Now(i.node).Sub(i.began)).Microseconds()), true
 }
 
 // Run works on all tasks until the leadership ends, then waits for them.
@@ -73,6 +84,9 @@ const (
 func (t Task) run(ctx context.Context, lead Lead, retry *Retry) {
 	signal, cancel := lead.Watch()
 	defer cancel()
+	if t.Begin != nil {
+		t.Begin(lead)
+	}
 	for ctx.Err() == nil {
 		wait, err := t.step(ctx, lead, retry)
 		if err != nil {
@@ -108,7 +122,7 @@ func pause(ctx context.Context, d time.Duration) {
 func (t Task) step(ctx context.Context, lead Lead, retry *Retry) (wait time.Duration, err error) {
 	var due store.Time
 	var ok bool
-	now := store.TimeOf(time.Now())
+	now := store.TimeOf(clock.Now(lead))
 	err = lead.Read(ctx, fsm.Stale, func(v *store.View) error {
 		due, ok = t.Next(v, now)
 		return nil

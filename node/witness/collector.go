@@ -13,6 +13,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/audit/checkpoint"
 	"coffer/fsm/settings"
+	"coffer/http/clock"
 	"coffer/ledgerchain"
 	"coffer/node/task"
 	"coffer/store"
@@ -80,7 +81,7 @@ func (c Collector) pass(ctx context.Context, lead task.Lead) error {
 	// A stale state would take a witness that is up to date for one that is ahead.
 	err := lead.Read(ctx, fsm.Linearizable, func(v *store.View) error {
 		latest, _ := checkpoint.Latest(v)
-		now := store.TimeOf(time.Now())
+		now := store.TimeOf(clock.Now(lead))
 		for _, w := range settings.Witnesses.Of(v) {
 			if due, ok := c.due(v, w, now); ok && due <= now {
 				questions = append(questions, &question{witness: w, signed: latest, old: latest.OldSize(v, w.Key)})

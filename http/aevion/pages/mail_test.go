@@ -5,10 +5,10 @@ import (
 	"net/http"
 	"strings"
 	"testing"
-	"time"
 
 	"coffer/http/secret"
 
+	"coffer/http/clock/clocktest"
 	"coffer/http/page/pagetest"
 )
 
@@ -59,7 +59,7 @@ func TestALinkLeadsToANewPassword(t *testing.T) {
 	r, b := pagetest.NewReader(t), pagetest.Open(t)
 	ann := b.Joins("ann")
 	app := pagetest.Call[struct{ Secret string }](b, ann, "/api/auth/mfa", map[string]string{"password": pagetest.Password}).Secret
-	code, err := secret.AppCode(app, time.Now())
+	code, err := secret.AppCode(app, clocktest.Now())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,7 +14,7 @@ func asks(b *pagetest.Bank, who pagetest.Person, wallet, memo string, expires ti
 	b.T.Helper()
 	body := map[string]any{"toWalletId": wallet, "amountKzt": 500_000, "memo": memo}
 	if expires > 0 {
-		body["expiresAt"] = time.Now().Add(expires)
+		body["expiresAt"] = b.Clock.Now().Add(expires)
 	}
 	asked := pagetest.Call[struct{ ID, PayURL string }](b, who, "/api/qpaynet/requests", body)
 	return asked.ID, asked.PayURL
@@ -61,7 +61,7 @@ func TestARequestSaysWhyItCannotBePaid(t *testing.T) {
 	b.Wallet(ann, 100_000)
 	wallet := b.Wallet(bob, 0)
 
-	_, late := asks(b, bob, wallet, "", time.Second)
+	_, late := asks(b, bob, wallet, "", time.Hour)
 	id, cancelled := asks(b, bob, wallet, "", 0)
 	b.Send(http.MethodDelete, bob, "/api/qpaynet/requests/"+id, struct{}{})
 	r.Open(cancelled)
@@ -78,6 +78,7 @@ func TestARequestSaysWhyItCannotBePaid(t *testing.T) {
 	r.Presses("Sign out")
 	r.SignsIn(bob)
 	r.Reads("This wallet cannot pay", "cannot_pay_own_request")
+	b.Clock.Advance(time.Hour)
 	r.Open(late)
 	r.Reads("bob asked for 5,000.00 KZT", "The time to pay is over")
 }

@@ -11,6 +11,7 @@ import (
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/http/auth"
+	"coffer/http/clock"
 	"coffer/http/rail/stripe"
 	"coffer/store"
 )
@@ -41,7 +42,7 @@ func booking(score string) wallet.Booking {
 func New(s api.Services, keys *auth.Keys) api.Area {
 	a := &Area{Services: s, keys: keys}
 	liveOnly := api.Settings(s, func(v *store.View) bool { return settings.RefusesTestMode(v) })
-	guard := stripe.Guard{LiveOnly: func() bool { return *liveOnly() }, Observe: s.ObserveStripe}
+	guard := stripe.Guard{LiveOnly: func() bool { return *liveOnly() }, Observe: s.ObserveStripe, Now: clock.Of(s.Reader)}
 	a.cards = sync.OnceValue(func() *stripe.Rail { return stripe.Open(a.Secret, a.Egress, guard) })
 	a.sandbox = api.Settings(s, func(v *store.View) bool { return settings.Sandbox.Of(v) })
 	var routes []api.Route

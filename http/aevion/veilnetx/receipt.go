@@ -30,7 +30,8 @@ const (
 // awaitCoverage returns once a checkpoint reaches a size, the time is up, or client or node leave.
 func (a *Area) awaitCoverage(c *api.Call, wanted coverage, size uint64) {
 	defer c.Insist() // waiting has used up the time of the call
-	for time.Since(c.Time()) < coveragePatience && a.worthWaiting(wanted, size) {
+	began := time.Now()
+	for time.Since(began) < coveragePatience && a.worthWaiting(wanted, size) {
 		select {
 		case <-time.After(time.Until(time.Now().Truncate(coverageBeat).Add(coverageBeat))):
 		case <-a.Stopping:

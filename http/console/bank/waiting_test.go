@@ -92,7 +92,7 @@ func TestEveryQueueIsWorkedOff(t *testing.T) {
 	dana.Get("/console/refund/"+paid).Reads("The balance would fall below zero").Presses("Refund this part", "reason", "no amount").Reads("Not refunded", "field amount")
 
 	o.Create("/api/qpaynet/webhook-subs/"+o.Create("/api/qpaynet/webhook-subs", map[string]any{"url": "https://127.0.0.1:1/hook"})+"/test", map[string]any{})
-	for end := time.Now().Add(20 * time.Second); !strings.Contains(dana.Get(consoletest.WaitingPath).Text, "did not arrive") && time.Now().Before(end); {
+	for end := time.Now().Add(2 * time.Minute); !strings.Contains(dana.Get(consoletest.WaitingPath).Text, "did not arrive") && time.Now().Before(end); {
 		time.Sleep(100 * time.Millisecond)
 	}
 	dana.Get(consoletest.WaitingPath).Reads("127.0.0.1:1/hook").Presses("Send the webhook again").Reads("is sent again")

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"coffer/fsm/identity"
+	"coffer/http/clock/clocktest"
 	"coffer/http/console/consoletest"
 	"coffer/http/page/pagetest"
 	"coffer/ledgerchain"
@@ -38,7 +38,7 @@ func TestAnAccountantClosesAMonth(t *testing.T) {
 	r := pagetest.NewReader(t)
 	r.Open(b.URL + "/console/books")
 	r.SignsIn(b.Hires("alma", identity.Accountant))
-	r.Reads("Trial balance of all ledgers, "+time.Now().UTC().Format("January 2006"), "aevion:customers", "shop:merchants")
+	r.Reads("Trial balance of all ledgers, "+clocktest.Now().UTC().Format("January 2006"), "aevion:customers", "shop:merchants")
 	r.Looks("books")
 	r.Presses("shop:merchants")
 	r.Reads("Accounts in merchants", consoletest.LongName)

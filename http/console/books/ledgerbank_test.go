@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"coffer/fsm/identity"
+	"coffer/http/clock/clocktest"
 	"coffer/http/console"
 	"coffer/http/console/consoletest"
 	"coffer/http/page/pagetest"
@@ -32,7 +33,7 @@ func openBoundShop(t *testing.T) (s boundShop) {
 	if _, err := s.Operator.ExportPayouts(t.Context(), "shop", "pain.001", 0, io.Discard); err != nil {
 		t.Fatal(err)
 	}
-	today := time.Now().UTC().Format("060102")
+	today := clocktest.Now().UTC().Format("060102")
 	s.States(":28C:3", ":60F:C260303EUR107,00", ":61:"+today+"D10,00NTRFNONREF//B3", ":86:EREF+"+strings.TrimPrefix(s.settled, "po_"), ":62F:C"+today+"EUR97,00")
 	return s
 }

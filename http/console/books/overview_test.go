@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"coffer/fsm/identity"
+	"coffer/http/clock/clocktest"
 	"coffer/http/console/consoletest"
 	"coffer/http/page/pagetest"
 )
@@ -24,7 +25,7 @@ func settled(c *pagetest.Client, path, text string) *pagetest.Page {
 	return page.Reads(text)
 }
 
-func daysAgo(days int) time.Time { return time.Now().UTC().AddDate(0, 0, -days) }
+func daysAgo(days int) time.Time { return clocktest.Now().UTC().AddDate(0, 0, -days) }
 
 func dateAgo(days int) string { return daysAgo(days).Format(time.DateOnly) }
 
@@ -57,10 +58,11 @@ func TestTheOverviewAddsUpLedgersOnlyWithinOneCurrencyAndScale(t *testing.T) {
 	b.Enters(b.Hires("quim", identity.QashOperator)).Get("/console?currency=KZT").Reads("No money is held").Lacks("KZT", "POINTS")
 }
 
-// The node's clock is a day ahead of the page's, as the date is in a ledger further east around midnight.
+// At 23:30 UTC it is tomorrow in Berlin, where these ledgers are.
 func TestABookingOfTomorrowMovesOnlyTheChartOfItsCurrency(t *testing.T) {
 	t.Parallel()
-	b := pagetest.OpenAt(t, func() time.Time { return daysAgo(-1) })
+	late := daysAgo(0).Truncate(24 * time.Hour).Add(23*time.Hour + 30*time.Minute)
+	b := pagetest.OpenAt(t, clocktest.At(late).Now)
 	owing(b, "east", "EUR", 2, 5_00, 29, -1)
 	owing(b, "west", "USD", 2, 7_00, 29, 0)
 	oldest, tomorrow := " "+daysAgo(29).Format("2 Jan")+" ", " "+daysAgo(-1).Format("2 Jan")+" "

@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/http/admin"
+	"coffer/http/clock/clocktest"
 	"coffer/http/console/consoletest"
 	"coffer/http/page/pagetest"
 	"coffer/store"
@@ -38,7 +39,7 @@ func awaitSafeguarding(t *testing.T, b *pagetest.Bank, raised bool) {
 
 func TestADifferenceAtTheBankIsShownAndRaisesAnAlarmUntilItIsGone(t *testing.T) {
 	b := pagetest.OpenProduction(t, "QASH_ADMIN_TOKEN", "root:"+qashToken, "QASH_BANK_ACCOUNT", "Qash SAS;0012345678;COLOCOBM")
-	ana, day := b.Enters(b.Hires("ana", identity.QashOperator)), time.Now().UTC().AddDate(0, 0, -1)
+	ana, day := b.Enters(b.Hires("ana", identity.QashOperator)), clocktest.Now().UTC().AddDate(0, 0, -1)
 	ana.Get("/console/books/safeguarding").Reads("No bank has stated a balance for")
 
 	consoletest.BankSays(b, identity.Qash, closingAt(day, 25))
@@ -60,7 +61,7 @@ func TestTheReportOnAnAPIAddsUpItsPartners(t *testing.T) {
 	for i, name := range []string{"Acme", "Bolt"} {
 		consoletest.BankStates(b, identity.Qash, fmt.Sprintf("W%d,%d,USD,%s", i, 100+i, partnerReference(b, name)))
 	}
-	today := ledger.DayOf(store.TimeOf(time.Now()))
+	today := ledger.DayOf(store.TimeOf(clocktest.Now()))
 	r, err := b.Operator.ReportOf(t.Context(), identity.Qash, today-1, today)
 	moved, owed := []admin.Moved{{Kind: "settlement", Currency: "USD", Count: 2, Amount: 201}}, []admin.CurrencyReport{{Currency: "USD", Decimals: 2, Owed: 201}}
 	if err != nil || !slices.Equal(r.Moved, moved) || !slices.Equal(r.Books, owed) {

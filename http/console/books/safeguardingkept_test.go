@@ -4,9 +4,9 @@ import (
 	"net/http"
 	"slices"
 	"testing"
-	"time"
 
 	"coffer/fsm/identity"
+	"coffer/http/clock/clocktest"
 	"coffer/http/console/consoletest"
 	"coffer/http/page/pagetest"
 )
@@ -23,7 +23,7 @@ func TestLargeBooksAreComparedOnceAndShownByRole(t *testing.T) {
 	compared := func(c *pagetest.Client) *pagetest.Page {
 		return whenCompared(c, path).Reads("Compared")
 	}
-	yesterday := time.Now().UTC().AddDate(0, 0, -1)
+	yesterday := clocktest.Now().UTC().AddDate(0, 0, -1)
 
 	consoletest.BankSays(b, identity.Qash, closingAt(yesterday, 25))
 	compared(dana).Lacks("USD")

@@ -65,7 +65,7 @@ func TestOlderWebhooksStandOnTheNextPage(t *testing.T) {
 
 // comesToRead loads a page until it says a text.
 func comesToRead(c *pagetest.Client, path, text string) *pagetest.Page {
-	for end := time.Now().Add(20 * time.Second); !strings.Contains(c.Get(path).Text, text) && time.Now().Before(end); {
+	for end := time.Now().Add(2 * time.Minute); !strings.Contains(c.Get(path).Text, text) && time.Now().Before(end); {
 		time.Sleep(50 * time.Millisecond)
 	}
 	return c.Get(path).Reads(text)

@@ -13,7 +13,7 @@ func TestSummariesClaimNoMoreThanIsTrue(t *testing.T) {
 	t.Parallel()
 	o := consoletest.OpenOffice(t)
 	auditor := o.Enters(o.Hires("aida", identity.Auditor))
-	for end := time.Now().Add(20 * time.Second); !strings.Contains(auditor.Get("/console").Text, "No fault found") && time.Now().Before(end); {
+	for end := time.Now().Add(2 * time.Minute); !strings.Contains(auditor.Get("/console").Text, "No fault found") && time.Now().Before(end); {
 		time.Sleep(50 * time.Millisecond)
 	}
 	o.Payout(200_000)

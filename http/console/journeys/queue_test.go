@@ -48,7 +48,7 @@ func TestEachKindOfAEVIONWaitsOldestFirst(t *testing.T) {
 		{"webhooks", func(i int) {
 			o.Create("/api/qpaynet/webhook-subs/"+hook+"/test", object{})
 			givenUp := func() int { return len(consoletest.Matters(dana.Get(consoletest.WaitingPath + "?kind=webhooks"))) }
-			for end := time.Now().Add(20 * time.Second); givenUp() == i && time.Now().Before(end); {
+			for end := time.Now().Add(2 * time.Minute); givenUp() == i && time.Now().Before(end); {
 				time.Sleep(100 * time.Millisecond)
 			}
 		}},

@@ -2,9 +2,9 @@ package journeys_test
 
 import (
 	"testing"
-	"time"
 
 	"coffer/fsm/identity"
+	"coffer/http/clock/clocktest"
 	"coffer/http/console/consoletest"
 	"coffer/http/page/pagetest"
 	"coffer/http/secret"
@@ -19,7 +19,7 @@ func TestAWrongFirstCodeIsNoDeadEnd(t *testing.T) {
 		form := b.Stranger().Get("/console").Presses("Sign in", "email", who.Email, "password", pagetest.Password).
 			Presses("Show the key", "password", pagetest.Password).Presses("Turn", "code", "12345x").Reads("The code must").
 			Follows("Start again").Presses("Show the key", "password", pagetest.Password)
-		code, err := secret.AppCode(form.Code()[0], time.Now())
+		code, err := secret.AppCode(form.Code()[0], clocktest.Now())
 		if err != nil {
 			t.Fatal(err)
 		}

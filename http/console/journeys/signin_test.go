@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"coffer/fsm/identity"
+	"coffer/http/clock/clocktest"
 	"coffer/http/console/consoletest"
 	"coffer/http/page/pagetest"
 	"coffer/http/secret"
@@ -31,7 +31,7 @@ func TestNewStaffSetUpASecondFactorAndSignIn(t *testing.T) {
 	r.Reads("Add Coffer to your app")
 	r.Looks("second-factor")
 	const shown = `document.querySelector("pre").textContent.split("\n")[0]`
-	code, err := secret.AppCode(pagetest.Ask[string](r, shown), time.Now())
+	code, err := secret.AppCode(pagetest.Ask[string](r, shown), clocktest.Now())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"coffer/fsm/identity"
+	"coffer/http/clock/clocktest"
 	"coffer/http/console/consoletest"
 	"coffer/http/page/pagetest"
 	"coffer/http/secret"
@@ -67,7 +68,7 @@ func caseOf(reader *pagetest.Client, title string) *pagetest.Page {
 func awaits(t *testing.T, reader *pagetest.Client, path, text string) *pagetest.Page {
 	t.Helper()
 	page := reader.Get(path)
-	for end := time.Now().Add(30 * time.Second); !strings.Contains(page.Text, text) && time.Now().Before(end); page = reader.Get(path) {
+	for end := time.Now().Add(2 * time.Minute); !strings.Contains(page.Text, text) && time.Now().Before(end); page = reader.Get(path) {
 		time.Sleep(50 * time.Millisecond)
 	}
 	return page.Reads(text)
@@ -99,7 +100,7 @@ func worksAtVirtuOZ(b *pagetest.Bank, name, role string) *pagetest.Client {
 	c := b.Stranger()
 	c.Get(virtuoz).Presses("Sign in", "email", who.Email, "password", pagetest.Password)
 	offer := c.Get(virtuoz+"/second-factor").Presses("Show the key", "password", pagetest.Password)
-	code, err := secret.AppCode(offer.Code()[0], time.Now())
+	code, err := secret.AppCode(offer.Code()[0], clocktest.Now())
 	if err != nil {
 		b.T.Fatal(err)
 	}

@@ -17,8 +17,11 @@ import (
 var Bearer = api.Bearer.Refusing(identity.KeyRejections...)
 
 // NewTokens makes those of people. They hold for seven days, and on no other surface.
-func NewTokens(key string) (*auth.Tokens, error) {
-	return auth.NewTokens(auth.Options{Secret: []byte(key), Issuer: Surface, Lifetime: func() time.Duration { return 7 * 24 * time.Hour }})
+func NewTokens(key string) (*auth.Tokens, error) { return NewTokensOn(time.Now, key) }
+
+// NewTokensOn is NewTokens with the clock by which the tokens expire.
+func NewTokensOn(now func() time.Time, key string) (*auth.Tokens, error) {
+	return auth.NewTokens(auth.Options{Secret: []byte(key), Issuer: Surface, Lifetime: func() time.Duration { return 7 * 24 * time.Hour }, Now: now})
 }
 
 // NewKeys reads and writes the keys of customers.

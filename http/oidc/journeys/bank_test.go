@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"coffer/fsm/identity"
 	"coffer/http/oidc/oidctest"
@@ -34,11 +33,12 @@ type bank struct {
 	provider *oidctest.Provider
 }
 
-func openBank(t *testing.T, clock func() time.Time, variables ...string) bank {
+func openBank(t *testing.T, variables ...string) bank {
 	t.Helper()
 	t.Parallel()
 	p := oidctest.Start(t)
-	b := pagetest.OpenAt(t, clock, append(variables, oidctest.Variables(p.Issuer, groupRoles)...)...)
+	b := pagetest.Open(t, append(variables, oidctest.Variables(p.Issuer, groupRoles)...)...)
+	p.Now = b.Node.Now
 	p.Register(b.URL)
 	return bank{b, p}
 }

@@ -2,6 +2,7 @@ package journeys
 
 import (
 	"testing"
+	"time"
 
 	"coffer/http/oidc/oidctest"
 	"coffer/http/page/pagetest"
@@ -12,7 +13,7 @@ func TestStaffSignInAndOutAtACertifiedProvider(t *testing.T) {
 	t.Parallel()
 	p := oidctest.StartCertified(t)
 	r := pagetest.NewReader(t, p.Issuer)
-	b := pagetest.Open(t, append(oidctest.Variables(p.Issuer, groupRoles), "AEVION_ADMIN_REQUIRE_MFA", "1")...)
+	b := pagetest.OpenAt(t, time.Now, append(oidctest.Variables(p.Issuer, groupRoles), "AEVION_ADMIN_REQUIRE_MFA", "1")...)
 	p.Register(b.URL)
 	signsIn := func(user string) {
 		t.Helper()

@@ -7,12 +7,13 @@ import (
 	"time"
 
 	"coffer/fsm/identity"
+	"coffer/http/clock/clocktest"
 	"coffer/http/oidc/oidctest"
 	"coffer/http/page/pagetest"
 )
 
 // in is a claim of time, that far from now.
-func in(d time.Duration) int64 { return time.Now().Add(d).Unix() }
+func in(d time.Duration) int64 { return clocktest.Now().Add(d).Unix() }
 
 func TestPageAndLogNameTheCauseOfAFailedSignIn(t *testing.T) {
 	t.Parallel()
@@ -92,7 +93,7 @@ func TestAWrongIssuerIsNamedAsTheCause(t *testing.T) {
 }
 
 func TestAClosedAccountIsNotBlamedOnTheGroups(t *testing.T) {
-	b := openBank(t, nil)
+	b := openBank(t)
 	b.enters(employee("vera", "escrow"), identity.VirtuOZ)
 	id := b.linkedUser(identity.VirtuOZ, "vera@example.org")
 	b.refuses(employee("vera"), http.StatusForbidden, noRole)
@@ -106,7 +107,7 @@ func TestAClosedAccountIsNotBlamedOnTheGroups(t *testing.T) {
 }
 
 func TestTheProvidersClockMayBeTwoMinutesOff(t *testing.T) {
-	b := openBank(t, nil)
+	b := openBank(t)
 	// issued gives the times of a token that lives for a second, by a clock that is off.
 	issued := func(off time.Duration) said {
 		return said{"iat": in(off), "nbf": in(off), "auth_time": in(off), "exp": in(off + time.Second)}

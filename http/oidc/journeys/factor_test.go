@@ -11,7 +11,7 @@ import (
 var factorsEverywhere = []string{"AEVION_ADMIN_REQUIRE_MFA", "1", "VIRTUOZ_STAFF_MFA_REQUIRED", "1", "MYPAYVERSE_REQUIRE_MFA", "1"}
 
 func TestACodeOrAKeyAloneOpensNoConsole(t *testing.T) {
-	b, dana := openBank(t, nil, factorsEverywhere...), employee("dana", everyGroup...)
+	b, dana := openBank(t, factorsEverywhere...), employee("dana", everyGroup...)
 	for _, method := range []string{"otp", "hwk"} {
 		c, page := b.signsIn(saying(dana, said{"amr": []string{method}}))
 		b.refused(c, page, http.StatusForbidden, `has confirmed only the amr "`+method+`"`)
@@ -24,7 +24,7 @@ func TestACodeOrAKeyAloneOpensNoConsole(t *testing.T) {
 }
 
 func TestACodeOrAKeyAloneCountsWhileTheGuardIsOff(t *testing.T) {
-	b, dana := openBank(t, nil, append([]string{"COFFER_OIDC_TWO_FACTORS", "0"}, factorsEverywhere...)...), employee("dana", everyGroup...)
+	b, dana := openBank(t, append([]string{"COFFER_OIDC_TWO_FACTORS", "0"}, factorsEverywhere...)...), employee("dana", everyGroup...)
 	for _, method := range []string{"otp", "hwk"} {
 		b.enters(saying(dana, said{"amr": []string{method}}), identity.StaffTenants...)
 	}

@@ -11,7 +11,7 @@ import (
 const bankAccount = "Example LLP;KZ86125KZT5004100100;KCJBKZKX"
 
 func TestStaffAreNotOfferedThePayoutOfTheirOwnCustomerAccount(t *testing.T) {
-	b := openBank(t, nil, "AEVION_FOUR_EYES", "1", "AEVION_RATE_STRICT", "0")
+	b := openBank(t, "AEVION_FOUR_EYES", "1", "AEVION_RATE_STRICT", "0")
 	alma := b.Joins("alma")
 	if _, err := b.Operator.ChangeUser(t.Context(), "verify", identity.AEVION, alma.ID, ""); err != nil {
 		t.Fatal(err)
@@ -41,7 +41,7 @@ func TestTheQueueOffersNoApprovalOfALapsedRequest(t *testing.T) {
 		"has lost the role": func(b bank) { b.enters(employee("dora", "ops")) },
 	} {
 		t.Run(why, func(t *testing.T) {
-			b := openBank(t, nil, "AEVION_FOUR_EYES", "1", "QPAYNET_BANK_ACCOUNT", bankAccount)
+			b := openBank(t, "AEVION_FOUR_EYES", "1", "QPAYNET_BANK_ACCOUNT", bankAccount)
 			payee := b.Wallet(b.Joins("ann"), 0)
 			consoletest.BankStates(b.Bank, identity.AEVION, "STRAY,700,KZT,no reference")
 			b.enters(employee("dora", "treasury"), identity.AEVION).Get(consoletest.WaitingPath).Presses("Credit 7.00 KZT", "payee", payee)

@@ -49,7 +49,7 @@ var requests = map[string]func(o *consoletest.Office, asker *pagetest.Client){
 
 // annIsCustomer opens a bank whose customer ann has not confirmed her address yet.
 func annIsCustomer(t *testing.T) (bank, *consoletest.Office) {
-	b := openBank(t, nil, "AEVION_FOUR_EYES", "1", "AEVION_RATE_STRICT", "0", "QPAYNET_BANK_ACCOUNT", bankAccount)
+	b := openBank(t, "AEVION_FOUR_EYES", "1", "AEVION_RATE_STRICT", "0", "QPAYNET_BANK_ACCOUNT", bankAccount)
 	o := &consoletest.Office{Bank: b.Bank, Ann: b.Joins("ann")}
 	o.WalletID = b.Wallet(o.Ann, 0)
 	consoletest.BankStates(b.Bank, identity.AEVION, "FIRST,1000000,KZT,"+o.Announce(1_000_000))
@@ -94,7 +94,7 @@ func TestTheCardOfTheReadersOwnPayoutSaysWhyItIsNotTheirs(t *testing.T) {
 }
 
 func TestTheCustomerPageOfStaffSaysWhoTheyAre(t *testing.T) {
-	b := openBank(t, nil, "AEVION_RATE_STRICT", "0")
+	b := openBank(t, "AEVION_RATE_STRICT", "0")
 	ann, local := b.Joins("ann"), b.Hires("dana", identity.OnCall)
 	bob, cleo := b.enters(employee("bob", "treasury"), identity.AEVION), b.enters(employee("cleo", "treasury"), identity.AEVION)
 	bob.Get("/console/customers/"+ann.ID).Reads("The customer can read it").Lacks("member of staff", "their acts").
@@ -107,7 +107,7 @@ func TestTheCustomerPageOfStaffSaysWhoTheyAre(t *testing.T) {
 }
 
 func TestTheOverviewCountsNoStaffOfSingleSignOnOnAnyAPI(t *testing.T) {
-	b := openBank(t, nil, "AEVION_RATE_STRICT", "0")
+	b := openBank(t, "AEVION_RATE_STRICT", "0")
 	b.enters(employee("bob", everyGroup...), identity.StaffTenants...)
 	b.Enters(b.Hires("alma", identity.Accountant)).Get("/console").Reads("Customers 1 Ledger entries") // Her account is local.
 }

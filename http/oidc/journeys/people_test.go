@@ -11,7 +11,7 @@ import (
 const noRole = "None of your groups has a role here"
 
 func TestGroupsDecideWhoGetsIn(t *testing.T) {
-	b := openBank(t, nil)
+	b := openBank(t)
 	b.run("nobody without a mapped group", func(t *testing.T, b bank) {
 		for _, groups := range [][]string{{}, {"canteen", "Treasury", "qpaynet-admin"}} {
 			b.refuses(saying(employee("eve"), said{"groups": groups}), http.StatusForbidden, noRole)
@@ -90,7 +90,7 @@ func (b bank) linkedUser(tenant, email string) string {
 
 func TestAMatchingAddressGivesNothing(t *testing.T) {
 	const listed = "boss@example.org"
-	b := openBank(t, nil, "QPAYNET_ADMIN_EMAILS", listed, "VIRTUOZ_ADMIN_EMAILS", listed, "MYPAYVERSE_ADMIN_EMAILS", listed, "AEVION_RATE_STRICT", "0")
+	b := openBank(t, "QPAYNET_ADMIN_EMAILS", listed, "VIRTUOZ_ADMIN_EMAILS", listed, "MYPAYVERSE_ADMIN_EMAILS", listed, "AEVION_RATE_STRICT", "0")
 	isCustomer := func(b bank, who pagetest.Person) {
 		b.T.Helper()
 		b.opens(b.Enters(who))
@@ -125,14 +125,14 @@ func TestAMatchingAddressGivesNothing(t *testing.T) {
 }
 
 func TestStaffAreNoCustomers(t *testing.T) {
-	b := openBank(t, nil)
+	b := openBank(t)
 	b.Joins("ann")
 	page := b.enters(employee("dana", everyGroup...), identity.StaffTenants...).Get("/console/customers")
 	page.Reads("AEVION has 1 customer", "ann@example.org").Lacks("dana@example.org")
 }
 
 func TestTheStaffPageNamesTheProviderAndNoSearchForCustomersFindsItsPeople(t *testing.T) {
-	b := openBank(t, nil)
+	b := openBank(t)
 	c := b.enters(employee("dana", everyGroup...), identity.StaffTenants...)
 	for _, root := range []string{"/console", "/console/virtuoz", "/console/mypayverse"} {
 		c.Get(root+"/staff").Reads("1 person has a role", "admin From the identity provider", "None at the last sign-in")

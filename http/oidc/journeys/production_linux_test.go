@@ -11,6 +11,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/settings"
+	"coffer/http/clock/clocktest"
 	"coffer/http/oidc/oidctest"
 	"coffer/http/page/pagetest"
 	"coffer/node"
@@ -41,6 +42,7 @@ func TestProductionWithAProviderOnTLS(t *testing.T) {
 	t.Setenv("SSL_CERT_FILE", certificate)
 	b := bank{pagetest.OpenProduction(t, append(oidctest.Variables(p.Issuer, groupRoles), "COFFER_OIDC_MFA_ACR", "gold",
 		"COFFER_CHAIN_KEY", strings.Repeat("5a17", 16), "QPAYNET_BANK_ACCOUNT", "Example LLP;KZ86125KZT5004100100;KCJBKZKX")...), p}
+	p.Now = b.Node.Now
 	p.Register(b.URL)
 
 	b.run("amr or acr has to show a second factor", func(_ *testing.T, b bank) {
@@ -54,7 +56,7 @@ func TestProductionWithAProviderOnTLS(t *testing.T) {
 	})
 	b.run("a fresh sign-in needs a recent auth_time", func(_ *testing.T, b bank) {
 		c, dana := b.Stranger(), saying(employee("dana", "treasury"), said{"acr": "gold"})
-		remembered := saying(dana, said{"auth_time": time.Now().Add(-time.Hour).Unix()})
+		remembered := saying(dana, said{"auth_time": clocktest.Now().Add(-time.Hour).Unix()})
 		b.refused(c, c.Get(b.approves(b.leaves(c, "?fresh=1"), remembered)), http.StatusUnauthorized, "auth_time")
 		c.Get(b.approves(b.leaves(c, "?fresh=1"), dana)).Reads("Sign out")
 	})
@@ -70,7 +72,7 @@ func aRoleInVirtuOZTakesTwo(t *testing.T, b bank) {
 	}
 	user, vera := "/console/virtuoz/users/"+id, saying(employee("vera", "escrow"), said{"acr": "gold"})
 	second := b.enters(saying(employee("walter", "escrow"), said{"acr": "gold"}), identity.VirtuOZ)
-	c := b.enters(saying(vera, said{"auth_time": time.Now().Add(-time.Hour).Unix()}), identity.VirtuOZ)
+	c := b.enters(saying(vera, said{"auth_time": clocktest.Now().Add(-time.Hour).Unix()}), identity.VirtuOZ)
 	gives := func(p *pagetest.Page) *pagetest.Page {
 		return p.Presses("Give the role", "role", identity.Support, "reason", "Hired")
 	}

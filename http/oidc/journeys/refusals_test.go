@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"coffer/fsm/identity"
+	"coffer/http/clock/clocktest"
 	"coffer/http/oidc/oidctest"
 	"coffer/http/page/pagetest"
 )
@@ -19,7 +20,7 @@ func badTokens() map[string]oidctest.Token {
 		"no audience":            {Claims: said{"aud": nil}},
 		"another issuer":         {Claims: said{"iss": "https://other.example"}},
 		"a wrong nonce":          {Claims: said{"nonce": "of another sign-in"}},
-		"an expired token":       {Claims: said{"iat": time.Now().Add(-10 * time.Minute).Unix(), "exp": time.Now().Add(-5 * time.Minute).Unix()}},
+		"an expired token":       {Claims: said{"iat": clocktest.Now().Add(-10 * time.Minute).Unix(), "exp": clocktest.Now().Add(-5 * time.Minute).Unix()}},
 		"no subject, no session": {Claims: said{"sub": nil, "sid": nil}},
 		"another key":            {Signature: oidctest.OtherKey},
 		"the algorithm none":     {Signature: oidctest.Unsigned},
@@ -28,7 +29,7 @@ func badTokens() map[string]oidctest.Token {
 }
 
 func TestAWrongIDTokenOpensNoSession(t *testing.T) {
-	b, tokens := openBank(t, nil), badTokens()
+	b, tokens := openBank(t), badTokens()
 	tokens["no nonce"] = oidctest.Token{Claims: said{"nonce": nil}}
 	tokens["no expiry"] = oidctest.Token{Claims: said{"exp": nil}}
 	tokens["a token of another party"] = oidctest.Token{Claims: said{"aud": []string{oidctest.ClientID, "payroll"}, "azp": "payroll"}}
@@ -48,7 +49,7 @@ func TestAWrongIDTokenOpensNoSession(t *testing.T) {
 }
 
 func TestACallbackCountsOnceAndOnlyInItsBrowser(t *testing.T) {
-	b, dana := openBank(t, nil), employee("dana", "treasury")
+	b, dana := openBank(t), employee("dana", "treasury")
 	const foreign = "began in another browser"
 	for name, state := range map[string]string{"a wrong state": "&state=wrong&was=", "no state": "&was="} {
 		b.run(name, func(_ *testing.T, b bank) {
@@ -105,17 +106,17 @@ func TestACallbackCountsOnceAndOnlyInItsBrowser(t *testing.T) {
 }
 
 func TestAWrongClientSecretIsNamedAsTheCause(t *testing.T) {
-	openBank(t, nil, "COFFER_OIDC_CLIENT_SECRET", "of last year").refuses(employee("dana", "treasury"), http.StatusUnauthorized, "invalid_client")
+	openBank(t, "COFFER_OIDC_CLIENT_SECRET", "of last year").refuses(employee("dana", "treasury"), http.StatusUnauthorized, "invalid_client")
 }
 
 func TestTheSecretGoesIntoTheFormWhereTheProviderWantsIt(t *testing.T) {
-	b := openBank(t, nil)
+	b := openBank(t)
 	b.provider.WantSecretInForm()
 	b.enters(employee("dana", "treasury"), identity.AEVION)
 }
 
 func TestKeysRotateAndTheProviderGoesDown(t *testing.T) {
-	b, dana := openBank(t, nil), employee("dana", "treasury")
+	b, dana := openBank(t), employee("dana", "treasury")
 	const unavailable = "The identity provider is not available"
 	b.provider.SetDown(true)
 	c := b.Stranger()

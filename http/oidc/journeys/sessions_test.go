@@ -2,17 +2,17 @@ package journeys
 
 import (
 	"net/http"
-	"sync/atomic"
 	"testing"
 	"time"
 
 	"coffer/fsm/identity"
+	"coffer/http/clock/clocktest"
 	"coffer/http/oidc/oidctest"
 	"coffer/http/page/pagetest"
 )
 
 func TestOnlyTheProvidersLogoutTokenEndsSessions(t *testing.T) {
-	b, all := openBank(t, nil), identity.StaffTenants
+	b, all := openBank(t), identity.StaffTenants
 	atDesk, atHome := employee("dana", everyGroup...), employee("dana", everyGroup...)
 	desk, home, timur := b.enters(atDesk, all...), b.enters(atHome, all...), b.enters(employee("timur", everyGroup...), all...)
 
@@ -20,7 +20,7 @@ func TestOnlyTheProvidersLogoutTokenEndsSessions(t *testing.T) {
 	tokens["no event"] = oidctest.Token{Claims: said{"events": nil}}
 	tokens["another event"] = oidctest.Token{Claims: said{"events": said{"https://other.example/event": said{}}}}
 	tokens["an event that is no object"] = oidctest.Token{Claims: said{"events": said{oidctest.LogoutEvent: true}}}
-	tokens["an old token"] = oidctest.Token{Claims: said{"iat": time.Now().Add(-time.Hour).Unix()}}
+	tokens["an old token"] = oidctest.Token{Claims: said{"iat": clocktest.Now().Add(-time.Hour).Unix()}}
 	for name, token := range tokens {
 		b.run(name, func(_ *testing.T, b bank) {
 			token.Claims = saying(atDesk, token.Claims).Claims
@@ -46,13 +46,13 @@ func TestOnlyTheProvidersLogoutTokenEndsSessions(t *testing.T) {
 }
 
 func TestASessionEndsAfterItsLife(t *testing.T) {
-	var ago atomic.Int64 // at which the log opens a session
-	ago.Store(int64(11 * time.Minute))
-	b := openBank(t, func() time.Time { return time.Now().Add(-time.Duration(ago.Load())) }, "COFFER_OIDC_SESSION", "10m")
-	old, page := b.signsIn(employee("dana", everyGroup...))
-	page.Lacks("Not signed in")
-	ago.Store(int64(8 * time.Minute))
-	b.enters(employee("dana", everyGroup...), identity.StaffTenants...)
+	b := openBank(t, "COFFER_OIDC_SESSION", "10m")
+	old := b.enters(employee("dana", everyGroup...), identity.StaffTenants...)
+	b.Clock.Advance(3 * time.Minute)
+	newer := b.enters(employee("dana", everyGroup...), identity.StaffTenants...)
+	b.Clock.Pause()
+	b.Clock.Advance(8 * time.Minute)
+	b.opens(newer, identity.StaffTenants...)
 	b.opens(old)
 }
 

@@ -64,7 +64,7 @@ func (p *Provider) Authorize(location string, login Login) (*url.URL, error) {
 	}
 	if login.Error == "" {
 		code := rand.Text()
-		p.codes[code], response = grant{login, request, time.Now()}, url.Values{"code": {code}}
+		p.codes[code], response = grant{login, request, p.Now()}, url.Values{"code": {code}}
 	}
 	if request.Has("state") {
 		response.Set("state", request.Get("state"))

@@ -13,6 +13,9 @@ import (
 	"path/filepath"
 	"sync"
 	"testing"
+	"time"
+
+	"coffer/http/clock/clocktest"
 )
 
 // The one client that both providers know. The secret has characters that RFC 6749, 2.3.1
@@ -32,6 +35,9 @@ const (
 type Provider struct {
 	// Issuer is its identifier and its address.
 	Issuer string
+	// Now is its clock, which may be replaced before Register. Start gives it that of test nodes, and
+	// StartTLS that of the system.
+	Now func() time.Time
 
 	mu        sync.Mutex
 	down      bool
@@ -47,6 +53,7 @@ type Provider struct {
 func Start(t *testing.T) *Provider {
 	t.Helper()
 	p, _ := start(t, (*httptest.Server).Start)
+	p.Now = clocktest.Now
 	return p
 }
 
@@ -62,7 +69,7 @@ func StartTLS(t *testing.T) (p *Provider, certificateFile string) {
 }
 
 func start(t *testing.T, listen func(*httptest.Server)) (*Provider, *httptest.Server) {
-	p := &Provider{key: firstKey(), failing: map[string]int{}, codes: map[string]grant{}, users: map[string]Claims{}}
+	p := &Provider{Now: time.Now, key: firstKey(), failing: map[string]int{}, codes: map[string]grant{}, users: map[string]Claims{}}
 	routes := http.NewServeMux()
 	routes.HandleFunc("GET "+DiscoveryPath, p.describe)
 	routes.HandleFunc("GET "+KeysPath, p.publishKeys)

@@ -80,7 +80,7 @@ func (p *Provider) LogoutToken(token Token) string {
 
 // sign adds the claims that all tokens have.
 func (p *Provider) sign(kind string, usual Claims, token Token) string {
-	now := time.Now()
+	now := p.Now()
 	claims := jwt.MapClaims{"iss": p.Issuer, "aud": ClientID, "iat": now.Unix(), "exp": now.Add(2 * time.Minute).Unix()}
 	maps.Copy(claims, usual)
 	maps.Copy(claims, token.Claims)

@@ -16,6 +16,7 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/settings"
+	"coffer/http/clock/clocktest"
 	"coffer/http/secret"
 	"coffer/node"
 	"coffer/node/operator"
@@ -33,6 +34,7 @@ type Bank struct {
 	URL      string
 	Node     *node.Node
 	Operator *operator.Operator
+	Clock    *clocktest.Clock // of the node, unless OpenAt was given another
 
 	config node.Config
 }
@@ -43,7 +45,7 @@ func Open(t *testing.T, variables ...string) *Bank {
 	return OpenAt(t, nil, variables...)
 }
 
-// OpenAt is Open with a clock for the entries of the log.
+// OpenAt is Open with a clock that takes the place of Bank.Clock, unless it is nil.
 func OpenAt(t *testing.T, clock func() time.Time, variables ...string) *Bank {
 	t.Helper()
 	return start(t, configure(t, clock, variables))
@@ -71,6 +73,11 @@ func configure(t *testing.T, clock func() time.Time, variables []string) node.Co
 
 func start(t *testing.T, c node.Config) *Bank {
 	t.Helper()
+	var clock *clocktest.Clock
+	if c.Clock == nil {
+		clock = &clocktest.Clock{}
+		c.Clock = clock.Now
+	}
 	n, err := node.Start(t.Context(), c)
 	if err != nil {
 		t.Fatal(err)
@@ -80,7 +87,10 @@ func start(t *testing.T, c node.Config) *Bank {
 			t.Error(err)
 		}
 	})
-	return &Bank{t, n.URL(), n, operator.NewOperator(c.DataDir), c}
+	if clock != nil {
+		clock.OnMove(n.ClockMoved)
+	}
+	return &Bank{t, n.URL(), n, operator.NewOperator(c.DataDir), clock, c}
 }
 
 // OpenProduction starts a node without a sandbox, whose staff need second factors.
@@ -174,7 +184,7 @@ func (b *Bank) Hires(name string, roles ...string) Person {
 	b.T.Helper()
 	who := b.Joins(name)
 	b.Grants(who, roles...)
-	code, err := secret.AppCode(Call[struct{ Secret string }](b, who, "/api/auth/mfa", map[string]string{"password": Password}).Secret, time.Now())
+	code, err := secret.AppCode(Call[struct{ Secret string }](b, who, "/api/auth/mfa", map[string]string{"password": Password}).Secret, b.Node.Now())
 	if err != nil {
 		b.T.Fatal(err)
 	}

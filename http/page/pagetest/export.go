@@ -6,10 +6,12 @@ import (
 	"net/url"
 	"strings"
 	"time"
+
+	"coffer/http/clock/clocktest"
 )
 
 // Today is the date in UTC. Tests that search by day use it with money that has just moved.
-func Today() string { return time.Now().UTC().Format(time.DateOnly) }
+func Today() string { return clocktest.Now().UTC().Format(time.DateOnly) }
 
 // Searches opens what the console's search answers.
 func (c *Client) Searches(text string) *Page {

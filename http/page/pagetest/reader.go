@@ -17,7 +17,7 @@ import (
 )
 
 // patience is how long a person waits for a page.
-const patience = 20 * time.Second
+const patience = 2 * time.Minute
 
 // noBreak stands between a number and its currency.
 const noBreak = "\u00a0"

@@ -2,11 +2,11 @@ package bankimport
 
 import (
 	"slices"
-	"time"
 
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/http/books"
+	"coffer/http/clock"
 	"coffer/store"
 )
 
@@ -21,7 +21,7 @@ func (r *recorder) consultLedger(v *store.View) error {
 		}
 	}
 	l, _ := book.Find(v, r.Tenant)
-	offset, err := books.OffsetAt(l.Zone, time.Now())
+	offset, err := books.OffsetAt(l.Zone, clock.Now(r.Reader))
 	r.step.Offset = int64(offset)
 	return err
 }

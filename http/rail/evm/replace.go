@@ -3,9 +3,9 @@ package evm
 import (
 	"context"
 	"math/big"
-	"time"
 
 	"coffer/fsm/custody/hotwallet"
+	"coffer/http/clock"
 )
 
 // replaceStuck signs a filler for what was cancelled, and higher fees for what has waited too long.
@@ -32,8 +32,8 @@ func (b *books) requestOf(slot hotwallet.Slot) hotwallet.Request {
 }
 
 // overdue tells that a slot has waited too long since a variant, for the settings or for a person.
-func (b *books) overdue(slot hotwallet.Slot, since hotwallet.Variant) bool {
-	return time.Since(timeOf(since.At)) >= b.stuckAfter || b.requestOf(slot).Outbid == slot.Last().Hash
+func (p *pass) overdue(slot hotwallet.Slot, since hotwallet.Variant) bool {
+	return clock.Now(p.lead).Sub(timeOf(since.At)) >= p.stuckAfter || p.requestOf(slot).Outbid == slot.Last().Hash
 }
 
 // replace signs the next variant if cap and coins allow it. It is made of the stored bytes, so

@@ -9,6 +9,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/custody/hotwallet"
+	"coffer/http/clock"
 )
 
 // A fresh transaction is looked for more often than the chain is polled: somebody waits for it,
@@ -120,7 +121,7 @@ func (p *pass) rest() time.Duration {
 	}
 	rest := p.poll
 	for _, slot := range p.slots {
-		if age := time.Since(timeOf(slot.Last().At)); age < freshFor {
+		if age := clock.Now(p.lead).Sub(timeOf(slot.Last().At)); age < freshFor {
 			rest = min(rest, max(age/8, beat), freshPoll)
 		}
 	}

@@ -37,7 +37,7 @@ func (r *Rail) Read(body []byte, signature string) (Event, error) {
 	why := ErrSignature
 	for _, secret := range r.signing {
 		// The version of an event is that of the account; what is read here is in all.
-		e, err := webhook.ConstructEventWithOptions(body, signature, secret, webhook.ConstructEventOptions{IgnoreAPIVersionMismatch: true})
+		e, err := webhook.ConstructEventWithOptions(body, signature, secret, webhook.ConstructEventOptions{IgnoreAPIVersionMismatch: true, Tolerance: r.guard.tolerance()})
 		if err == nil {
 			return r.believe(&e, body)
 		}

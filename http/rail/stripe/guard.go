@@ -29,10 +29,12 @@ var (
 	ErrTestMode = errors.New("stripe is in test mode, and this is no sandbox")
 )
 
-// Guard ties a rail to its node. Either function may be nil.
+// Guard ties a rail to its node. Each function may be nil.
 type Guard struct {
 	// LiveOnly tells that test mode must not count.
 	LiveOnly func() bool
+	// Now is the clock by which the signature of an event expires.
+	Now func() time.Time
 	// Observe hears how each use has ended, with nil if it went well.
 	Observe func(use Use, err error)
 }
@@ -70,4 +72,14 @@ func (r *Rail) get(ctx context.Context, path string, query url.Values, into stri
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	return r.api.CallRaw(http.MethodGet, path, r.key, []byte(query.Encode()), &stripe.Params{Context: ctx}, into)
+}
+
+// tolerance returns how old a signature may be by the system's clock, which Stripe's library
+// reads, so that it is at most five minutes old by the clock of the node.
+func (g Guard) tolerance() time.Duration {
+	const maxAge = 5 * time.Minute
+	if g.Now == nil {
+		return maxAge
+	}
+	return maxAge + time.Since(g.Now())
 }

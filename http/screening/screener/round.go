@@ -5,7 +5,6 @@ import (
 	"context"
 	"iter"
 	"slices"
-	"time"
 
 	"coffer/fsm"
 	"coffer/fsm/custody"
@@ -16,6 +15,7 @@ import (
 	"coffer/fsm/screening"
 	"coffer/fsm/wallet"
 	"coffer/fsm/wallet/funds"
+	"coffer/http/clock"
 	"coffer/http/screening/match"
 	"coffer/store"
 )
@@ -206,7 +206,7 @@ func (s *Screener) CheckRound(ctx context.Context) (screening.Checks, error) {
 	var step screening.Step
 	var rows []placed
 	var among func(list, id string) bool
-	now := store.TimeOf(time.Now())
+	now := store.TimeOf(clock.Now(s.Reader))
 	err = s.read(ctx, func(r *reading) {
 		round, _ := screening.NextRound(r.view, match.Version, now)
 		step = screening.Step{Since: round.Since, From: round.Place}

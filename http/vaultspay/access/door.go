@@ -15,6 +15,7 @@ import (
 	"coffer/fsm/identity/client"
 	"coffer/fsm/settings"
 	"coffer/http/api"
+	"coffer/http/clock"
 	"coffer/http/vaultspay/wire"
 	"coffer/store"
 )
@@ -53,7 +54,7 @@ func New(s api.Services) (*Door, error) {
 	}
 	partners, _ := lru.New[string, struct{}](mostPartnerSources) // only a size below 1 fails
 	return &Door{
-		partners: partners, Services: s, tokens: NewTokens(key), keys: newKeyRing(s), firstID: id,
+		partners: partners, Services: s, tokens: NewTokensOn(clock.Of(s.Reader), key), keys: newKeyRing(s), firstID: id,
 		first: func() string { return s.Tokens.Hash(id + "\n" + secret) },
 		rules: api.Settings(s, func(v *store.View) rules {
 			return rules{settings.Sandbox.Of(v), int(settings.AppRequests.Of(v)), int(settings.StrangerKeys.Of(v))}

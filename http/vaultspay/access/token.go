@@ -13,7 +13,10 @@ import (
 )
 
 // Tokens signs and reads access tokens. Whether their credential holds is checked in state.
-type Tokens struct{ signer auth.Signer[claims] }
+type Tokens struct {
+	signer auth.Signer[claims]
+	now    func() time.Time
+}
 
 type claims struct {
 	Key     string     `json:"key"`
@@ -23,8 +26,11 @@ type claims struct {
 }
 
 // NewTokens derives their key from a secret of all nodes.
-func NewTokens(secret string) Tokens {
-	return Tokens{auth.NewSigner[claims](secret, "vaultspay access token v1")}
+func NewTokens(secret string) Tokens { return NewTokensOn(time.Now, secret) }
+
+// NewTokensOn is NewTokens with the clock by which the tokens expire.
+func NewTokensOn(now func() time.Time, secret string) Tokens {
+	return Tokens{auth.NewSigner[claims](secret, "vaultspay access token v1"), now}
 }
 
 // Access is an access token with its end.
@@ -49,7 +55,7 @@ func (t Tokens) identify(r *http.Request) (fsm.Actor, error) {
 	if err != nil {
 		return fsm.Actor{}, err
 	}
-	if c.Expires <= store.TimeOf(time.Now()) {
+	if c.Expires <= store.TimeOf(t.now()) {
 		return fsm.Actor{}, api.ProblemOf(errExpired, false)
 	}
 	return fsm.Actor{Kind: fsm.Key, ID: c.Key, Session: c.Proof, Tenant: c.Tenant}, nil

@@ -13,6 +13,7 @@ import (
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/auth"
+	"coffer/http/clock"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
 )
@@ -30,7 +31,7 @@ const accessLife = 15 * time.Minute
 // New makes the areas, and the schemes by which all areas know a user.
 func New(s api.Services) ([]api.Area, []api.Scheme, error) {
 	tokens, err := auth.NewTokens(auth.Options{
-		Secret: []byte(s.Secret("AUTH_JWT_SECRET")), Issuer: wire.Surface, Lifetime: func() time.Duration { return accessLife },
+		Secret: []byte(s.Secret("AUTH_JWT_SECRET")), Issuer: wire.Surface, Lifetime: func() time.Duration { return accessLife }, Now: clock.Of(s.Reader),
 	})
 	if err != nil {
 		return nil, nil, fmt.Errorf("AUTH_JWT_SECRET: %w", err)

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/rbac"
@@ -40,7 +39,7 @@ func (h house) walk(c *pagetest.Client, start string, each func(*pagetest.Page))
 }
 
 func TestAPageOpensToWhomTheAPIAnswers(t *testing.T) {
-	h := open(t, time.Now)
+	h := open(t)
 	b := h.trades()
 	routes := map[string]string{
 		"/users": "/admin/users", "/users/" + b.buyer.ID: "/admin/users/" + b.buyer.ID,
@@ -97,7 +96,7 @@ func (h house) cookies(at string, who pagetest.Person) string {
 }
 
 func TestNoSessionOpensAPageOfTheOtherConsole(t *testing.T) {
-	h := open(t, time.Now)
+	h := open(t)
 	b, pages, outsider := h.trades(), guarded(), h.Joins("erlan")
 	h.Grants(outsider, slices.DeleteFunc(identity.RoleNames(identity.AEVION), func(role string) bool { return role == identity.Accountant })...)
 	if !slices.Contains(pages[console.Prefix], [2]string{http.MethodPost, "/console/backup"}) || len(pages[root]) == 0 {
@@ -135,7 +134,7 @@ func TestNoSessionOpensAPageOfTheOtherConsole(t *testing.T) {
 }
 
 func TestAnAccountantReadsTheBooksAndNothingOfThePeople(t *testing.T) {
-	h := open(t, time.Now)
+	h := open(t)
 	b, alma, dana := h.trades(), h.Joins("alma"), h.Joins("dana")
 	h.Grants(alma, identity.Accountant)
 	h.Grants(dana, identity.Auditor)

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"net/http"
 	"testing"
-	"time"
 
 	"coffer/fsm/identity/rbac"
 	"coffer/http/page/pagetest"
@@ -25,7 +24,7 @@ type custodian struct {
 }
 
 func openCustodian(t *testing.T, variables ...string) custodian {
-	h := open(t, time.Now, append(variables, "VIRTUOZ_SERVICE_KEY", serviceKey, "VIRTUOZ_XPUB_BITCOIN", accountKey, "VIRTUOZ_WITHDRAWAL_FEES", "BTC:0.0001")...)
+	h := open(t, append(variables, "VIRTUOZ_SERVICE_KEY", serviceKey, "VIRTUOZ_XPUB_BITCOIN", accountKey, "VIRTUOZ_WITHDRAWAL_FEES", "BTC:0.0001")...)
 	customer, officer := h.joins("zarina", rbac.Customer), h.joins("dana", rbac.Compliance)
 	h.showsPassport(customer)
 	h.post(officer, "/admin/kyc/"+customer.ID+"/decision", body{"decision": "approve"}, "")
@@ -37,7 +36,7 @@ func openCustodian(t *testing.T, variables ...string) custodian {
 func txID(n int) string { return fmt.Sprintf("%x", sha256.Sum256([]byte{byte(n)})) }
 
 func (c custodian) hears(kind string, facts body) {
-	facts["type"], facts["network"], facts["observed_at"] = kind, "bitcoin", time.Now()
+	facts["type"], facts["network"], facts["observed_at"] = kind, "bitcoin", h.Clock.Now()
 	c.post(pagetest.Person{Token: serviceKey}, "/platform/crypto/scanner/ingest", facts, "")
 }
 

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/rbac"
@@ -13,7 +12,7 @@ import (
 )
 
 func TestTheSearchFindsWhatARoleCanOpen(t *testing.T) {
-	h := open(t, time.Now, "VIRTUOZ_BANK_ACCOUNT", "Example LLP;KZ86125KZT5004100100;KCJBKZKX")
+	h := open(t, "VIRTUOZ_BANK_ACCOUNT", "Example LLP;KZ86125KZT5004100100;KCJBKZKX")
 	b := h.trades()
 	ticket := h.post(b.buyer, "/helpdesk/tickets", body{"subject": "No payout", "body": "Where is it?"}, "ticket_id")
 	h.imports("reference,amount_minor,currency,details\nWIRE-7,4200,USD,no reference\nFEE,-900,USD,account fee\n")
@@ -39,7 +38,7 @@ func TestTheSearchFindsWhatARoleCanOpen(t *testing.T) {
 }
 
 func TestAllTransactionsAreListedOnce(t *testing.T) {
-	h := open(t, time.Now)
+	h := open(t)
 	b := h.trades()
 	c := h.enters(h.registers("carl", rbac.Compliance))
 	c.Get(root + "/transactions?status=waiting").Reads("1 transaction waits")
@@ -78,7 +77,7 @@ func TestAllTransactionsAreListedOnce(t *testing.T) {
 }
 
 func TestOneBrowserSearchesAndListsInTwoConsoles(t *testing.T) {
-	h := open(t, time.Now)
+	h := open(t)
 	b, namesake := h.trades(), h.Joins("zarina")
 	h.Wallet(namesake, 8000_00)
 	c := h.Enters(h.Hires("dana", identity.MoneyAdmin))

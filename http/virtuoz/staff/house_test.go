@@ -5,7 +5,6 @@ import (
 	"net/http"
 	"strings"
 	"testing"
-	"time"
 
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/rbac"
@@ -24,9 +23,9 @@ type body = map[string]any
 // house is VirtuOZ on a node.
 type house struct{ *pagetest.Bank }
 
-func open(t *testing.T, clock func() time.Time, variables ...string) house {
+func open(t *testing.T, variables ...string) house {
 	t.Parallel()
-	return house{pagetest.OpenAt(t, clock, append(variables, "VIRTUOZ_RATE_STRICT", "0", "AEVION_RATE_STRICT", "0")...)}
+	return house{pagetest.Open(t, append(variables, "VIRTUOZ_RATE_STRICT", "0", "AEVION_RATE_STRICT", "0")...)}
 }
 
 // post calls the API and returns one text of its answer.
@@ -67,7 +66,7 @@ func (h house) enters(who pagetest.Person) *pagetest.Client {
 
 func (h house) appCode(key string) string {
 	h.T.Helper()
-	code, err := secret.AppCode(key, time.Now())
+	code, err := secret.AppCode(key, h.Clock.Now())
 	if err != nil {
 		h.T.Fatal(err)
 	}

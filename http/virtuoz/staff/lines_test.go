@@ -4,7 +4,6 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -31,10 +30,7 @@ const reversedDebit = `<Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.054.
 <BookgDt><Dt>2026-03-02</Dt></BookgDt><AcctSvcrRef>BACK</AcctSvcrRef></Ntry></Ntfctn></BkToCstmrDbtCdtNtfctn></Document>`
 
 func TestTwoOperatorsClearLinesWithAFreshSecondFactor(t *testing.T) {
-	var lag atomic.Int64 // of the log's clock, so that the factor is old at once
-	lag.Store(int64(6 * time.Minute))
-	h := open(t, func() time.Time { return time.Now().Add(-time.Duration(lag.Load())) },
-		"VIRTUOZ_STAFF_MFA_REQUIRED", "true", "AEVION_FOUR_EYES", "1", "VIRTUOZ_BANK_ACCOUNT", "Example LLP;KZ86125KZT5004100100;KCJBKZKX")
+	h := open(t, "VIRTUOZ_STAFF_MFA_REQUIRED", "true", "AEVION_FOUR_EYES", "1", "VIRTUOZ_BANK_ACCOUNT", "Example LLP;KZ86125KZT5004100100;KCJBKZKX")
 	hire := func(name, role string) (c *pagetest.Client, recovery []string) {
 		c = h.enters(h.registers(name, role))
 		offer := c.Get(root+"/waiting").Presses("Show the key", "password", pagetest.Password)
@@ -44,7 +40,7 @@ func TestTwoOperatorsClearLinesWithAFreshSecondFactor(t *testing.T) {
 	timur, timurs := hire("timur", rbac.Admin)
 	compliance, _ := hire("carl", rbac.Compliance)
 	zarina := h.registers("zarina", rbac.Customer)
-	lag.Store(0)
+	h.Clock.Advance(6 * time.Minute) // Now the factor is old.
 	h.imports(reversedDebit)
 	h.imports("reference,amount_minor,currency,details\nFEE,-900,USD,account fee\n")
 

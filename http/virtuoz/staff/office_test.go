@@ -5,7 +5,6 @@ import (
 	"net/http"
 	"regexp"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -14,14 +13,12 @@ import (
 )
 
 func TestStaffSetUpASecondFactorAndStepUp(t *testing.T) {
-	var lag atomic.Int64 // of the log's clock, so that the factor is old at once
-	lag.Store(int64(6 * time.Minute))
-	h := open(t, func() time.Time { return time.Now().Add(-time.Duration(lag.Load())) }, "VIRTUOZ_STAFF_MFA_REQUIRED", "true")
+	h := open(t, "VIRTUOZ_STAFF_MFA_REQUIRED", "true")
 	dana, user := h.registers("dana", rbac.Compliance), root+"/users/"+h.registers("zarina", rbac.Customer).ID
 	c := h.enters(dana)
 	offer := c.Get(user).Reads("Set up a second factor").Presses("Show the key", "password", pagetest.Password)
 	recovery := strings.Fields(offer.Presses("Turn the second factor on", "code", strings.Join(strings.Split(h.appCode(offer.Code()[0]), ""), "\u00a0")).Reads("Recovery codes").Code()[0])
-	lag.Store(0)
+	h.Clock.Advance(6 * time.Minute) // Now the factor is old.
 
 	page := c.Get(user)
 	dana.Token = h.post(dana, "/auth/login", body{"email": dana.Email, "password": pagetest.Password, "recovery_code": recovery[0]}, "access_token")
@@ -53,7 +50,7 @@ func (h house) allRenewed(who pagetest.Person, count int) {
 		h.T.Fatalf("the sessions are %v: %v", sessions, err)
 	}
 	for _, s := range sessions.Items {
-		if left := time.Until(s.Until); left < 25*time.Minute {
+		if left := s.Until.Sub(h.Clock.Now()); left < 25*time.Minute {
 			h.T.Errorf("a session has %v left", left)
 		}
 	}

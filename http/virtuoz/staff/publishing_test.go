@@ -8,7 +8,6 @@ import (
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	"coffer/fsm/identity/rbac"
 	"coffer/http/page/pagetest"
@@ -36,7 +35,7 @@ func (h house) atOnce(people []pagetest.Person, path string, bodies ...body) []i
 
 func TestTwoPeopleSaveAndPublishAtOnce(t *testing.T) {
 	const desk = "/admin/cms/legal"
-	h := open(t, time.Now)
+	h := open(t)
 	editors := []pagetest.Person{h.joins("edith", rbac.Editor), h.joins("ed", rbac.Editor)}
 	officers := []pagetest.Person{h.joins("dana", rbac.Compliance), h.joins("cora", rbac.Compliance)}
 	var approved []body

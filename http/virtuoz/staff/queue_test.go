@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"net/http"
 	"testing"
-	"time"
 
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/rbac"
@@ -18,7 +17,7 @@ func TestWithdrawalsWaitOldestFirst(t *testing.T) {
 }
 
 func TestMoneyInSuspenseSuggestsTheCustomerOfAMistypedReference(t *testing.T) {
-	h := open(t, time.Now, "VIRTUOZ_BANK_ACCOUNT", "Example LLP;KZ86125KZT5004100100;KCJBKZKX")
+	h := open(t, "VIRTUOZ_BANK_ACCOUNT", "Example LLP;KZ86125KZT5004100100;KCJBKZKX")
 	zarina := h.joins("zarina", rbac.Customer)
 	var wallet struct {
 		PayIn struct{ Reference string } `json:"pay_in"`

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"net/http"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -22,10 +21,7 @@ func (h house) alsoEnters(c *pagetest.Client, role string) {
 }
 
 func TestTheOneQueueStepsUpInTheOfficeOfTheCard(t *testing.T) {
-	var lag atomic.Int64 // of the log's clock, so that the factor is old at once
-	lag.Store(int64(6 * time.Minute))
-	h := open(t, func() time.Time { return time.Now().Add(-time.Duration(lag.Load())) },
-		"VIRTUOZ_STAFF_MFA_REQUIRED", "true", "AEVION_FOUR_EYES", "1", "VIRTUOZ_BANK_ACCOUNT", "Example LLP;KZ86125KZT5004100100;KCJBKZKX")
+	h := open(t, "VIRTUOZ_STAFF_MFA_REQUIRED", "true", "AEVION_FOUR_EYES", "1", "VIRTUOZ_BANK_ACCOUNT", "Example LLP;KZ86125KZT5004100100;KCJBKZKX")
 	c, zarina := h.enters(h.registers("dana", rbac.Operator)), h.registers("zarina", rbac.Customer)
 	h.imports(reversedDebit)
 	c.Get("/console/waiting").Reads("Set up a second factor")
@@ -33,7 +29,7 @@ func TestTheOneQueueStepsUpInTheOfficeOfTheCard(t *testing.T) {
 	offer := c.Get("/console/waiting").Reads("The decisions of VirtuOZ are not listed").Lacks("Unmatched").
 		Follows("second factor").Presses("Show the key", "password", pagetest.Password)
 	recovery := strings.Fields(offer.Presses("Turn the second factor on", "code", h.appCode(offer.Code()[0])).Code()[0])
-	lag.Store(0)
+	h.Clock.Advance(6 * time.Minute) // Now the factor is old.
 
 	done := c.Get("/console/waiting").Presses("Credit 7.00 USD", "payee", zarina.Email).Reads("This needs a new code").
 		Presses("Credit 7.00 USD", "second-factor", recovery[0]).Reads("A second person has to agree", "Waiting for another person")
@@ -43,13 +39,11 @@ func TestTheOneQueueStepsUpInTheOfficeOfTheCard(t *testing.T) {
 }
 
 func TestWorkInAnotherOfficeKeepsTheSessionAlive(t *testing.T) {
-	var lag atomic.Int64 // of the log's clock, so that the session has been idle
-	lag.Store(int64(20 * time.Minute))
-	h := open(t, func() time.Time { return time.Now().Add(-time.Duration(lag.Load())) })
+	h := open(t)
 	dana, c := h.registers("dana", rbac.Compliance), h.Stranger()
 	h.alsoEnters(c, identity.OnCall)
 	c.Get(root+"/sign-in").Presses("Sign in", "email", dana.Email, "password", pagetest.Password)
-	lag.Store(0)
+	h.Clock.Advance(20 * time.Minute) // Now the session has been idle.
 	dana.Token = h.post(dana, "/auth/login", body{"email": dana.Email, "password": pagetest.Password}, "access_token")
 
 	c.Do(http.MethodGet, "/console", nil, "Sec-Fetch-Dest", "empty").Reads("VirtuOZ: compliance") // as the script of a live page asks
@@ -61,7 +55,7 @@ func TestWorkInAnotherOfficeKeepsTheSessionAlive(t *testing.T) {
 	if err := json.Unmarshal(h.Send(http.MethodGet, dana, "/api/v1/auth/sessions", nil), &sessions); err != nil || len(sessions.Items) != 2 {
 		t.Fatalf("the sessions are %v: %v", sessions, err)
 	}
-	if left := min(time.Until(sessions.Items[0].Until), time.Until(sessions.Items[1].Until)); left > 10*time.Minute {
+	if left := min(sessions.Items[0].Until.Sub(h.Clock.Now()), sessions.Items[1].Until.Sub(h.Clock.Now())); left > 10*time.Minute {
 		t.Errorf("an unattended page has left the session %v", left)
 	}
 	c.Get("/console/cluster").Reads("The only node is healthy")

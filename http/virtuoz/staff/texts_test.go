@@ -3,14 +3,13 @@ package staff_test
 import (
 	"net/http"
 	"testing"
-	"time"
 
 	"coffer/fsm/identity/rbac"
 	"coffer/http/page/pagetest"
 )
 
 func TestATextGoesFromTheEditorToItsReaders(t *testing.T) {
-	h := open(t, time.Now)
+	h := open(t)
 	editor, officer := h.enters(h.registers("edith", rbac.Editor)), h.enters(h.registers("dana", rbac.Compliance))
 	const terms = root + "/texts/legal:terms:en"
 	live := func() *pagetest.Page {
@@ -46,7 +45,7 @@ func TestATextGoesFromTheEditorToItsReaders(t *testing.T) {
 }
 
 func TestAnEditorWritesInABrowser(t *testing.T) {
-	h, r := open(t, time.Now), pagetest.NewReader(t)
+	h, r := open(t), pagetest.NewReader(t)
 	r.Open(h.URL + root + "/write/help")
 	r.SignsIn(h.registers("edith", rbac.Editor))
 	r.Reads("Write the help article")

@@ -3,7 +3,6 @@ package staff_test
 import (
 	"net/http"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -12,12 +11,10 @@ import (
 )
 
 func TestSupportWorksOffALateTicket(t *testing.T) {
-	var lag atomic.Int64 // of the log's clock, so that an urgent ticket is late at once
-	lag.Store(int64(time.Hour))
-	h := open(t, func() time.Time { return time.Now().Add(-time.Duration(lag.Load())) })
+	h := open(t)
 	zarina := h.joins("zarina", rbac.Customer)
 	id := h.post(zarina, "/helpdesk/tickets", body{"subject": "No payout " + hostile, "body": "Where is it?\n" + hostile}, "ticket_id")
-	lag.Store(0)
+	h.Clock.Advance(time.Hour) // Now an urgent ticket is late.
 	sam := h.registers("sam", rbac.Support)
 	c := h.enters(sam)
 	page := c.Get(root).Follows("Tickets").Reads("1 ticket").Lacks("Late since").Follows("#1").Reads("Where is it? "+hostile).

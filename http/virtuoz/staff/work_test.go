@@ -10,7 +10,7 @@ import (
 )
 
 func TestAnOfficerWorksInABrowser(t *testing.T) {
-	h := open(t, time.Now)
+	h := open(t)
 	b, r := h.trades(), pagetest.NewReader(t)
 	r.Open(h.URL + root)
 	r.SignsIn(h.registers("dana", rbac.Compliance))
@@ -39,7 +39,7 @@ type desks struct {
 }
 
 func TestStaffWorkOffWhatWaits(t *testing.T) {
-	h := open(t, time.Now)
+	h := open(t)
 	b := h.trades()
 	d := desks{h, b, h.enters(h.registers("dana", rbac.Compliance)), h.enters(h.registers("timur", rbac.Operator)), h.enters(b.admin)}
 	d.checkIdentity()
@@ -58,7 +58,7 @@ func (d desks) checkIdentity() {
 		d.T.Errorf("two looks are recorded as: %s", history.Text)
 	}
 	page.Presses("Approve the identity", "expires_at", "2001-01-01").Reads("Not approved").
-		Presses("Approve the identity", "expires_at", time.Now().AddDate(1, 0, 0).Format(time.DateOnly)).Reads("0 identity checks")
+		Presses("Approve the identity", "expires_at", h.Clock.Now().AddDate(1, 0, 0).Format(time.DateOnly)).Reads("0 identity checks")
 	page.Presses("Ask the customer", "note", "too late").Reads("Not asked")
 }
 

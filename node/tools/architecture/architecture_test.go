@@ -41,7 +41,7 @@ var rules = []rule{
 	{"fsm/money", nil, nil},
 	{"fsm/custody/address", nil, list("github.com/btcsuite/btcd/... golang.org/x/crypto/sha3")},
 	{"fsm/modules", list("fsm/... store"), nil},
-	{"fsm/fsmtest/...", list("fsm/... store store/archivefile ledgerchain node/tools/testenv"), list("github.com/... go.etcd.io/bbolt/...")},
+	{"fsm/fsmtest/...", list("fsm/... store store/archivefile ledgerchain"), list("github.com/... go.etcd.io/bbolt/...")},
 	{"cluster", list("store/boltpage store/osfile"), list("github.com/hashicorp/... go.etcd.io/bbolt/... github.com/cespare/xxhash/v2")},
 	{"http/api/binding", list("fsm store"), list("github.com/go-playground/validator/v10 github.com/go-json-experiment/json/... golang.org/x/net/idna golang.org/x/text/secure/precis golang.org/x/text/unicode/norm")},
 	{"http/api/budget", nil, nil},
@@ -54,6 +54,8 @@ var rules = []rule{
 	{"http/auth", list("http/api http/personal http/secret fsm store fsm/identity fsm/settings"), list("github.com/golang-jwt/jwt/v5 github.com/hashicorp/golang-lru/v2")},
 	{"http/names", list("http/latin http/personal fsm/identity fsm/identity/kyc store"), list("golang.org/x/text/unicode/norm")},
 	{"http/latin", nil, list("github.com/gosimple/unidecode golang.org/x/text/unicode/norm")},
+	{"http/clock", list("fsm"), nil},
+	{"http/clock/clocktest", nil, nil},
 	{"http/collector", nil, nil},
 	{"http/phone", nil, list("github.com/nyaruka/phonenumbers")},
 	{"http/notice", list("fsm/money fsm/outbox"), nil},
@@ -108,6 +110,7 @@ var rules = []rule{
 	{"node/archiver", list("fsm fsm/audit/archive fsm/ledger ledgerchain store/..."), nil},
 	{"node/tools/dist", nil, nil},
 	{"node/tools/testenv", nil, nil},
+	{"node/tools/testreport", nil, nil},
 	{"node/tools/vet", nil, list("golang.org/x/tools/...")},
 	{"node/tools/rig", list("cluster node node/datadir node/exit node/offline node/operator http/admin snapshot"), list("github.com/anishathalye/porcupine")},
 	{"node/offsite/place", list("http/egress store store/osfile"), list("github.com/aws/aws-sdk-go-v2/aws/... github.com/aws/aws-sdk-go-v2/service/s3/... github.com/aws/smithy-go/...")},
@@ -144,6 +147,12 @@ func allowed(folder, path string) bool {
 	}
 	if path == "coffer/http/api/binding" && !strings.HasPrefix(folder, "http/api") {
 		path = "coffer/http/api" // whoever declares requests may use what binds them
+	}
+	if path == "coffer/http/clock" {
+		return matches("http/...", folder) || matches("node/...", folder)
+	}
+	if path == "coffer/http/clock/clocktest" || path == "coffer/node/tools/testenv" {
+		return strings.HasSuffix(folder, "test")
 	}
 	for _, r := range rules {
 		if !matches(r.folder, folder) {

@@ -13,6 +13,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/outbox"
 	"coffer/http/api"
+	"coffer/http/clock"
 	"coffer/http/vaultspay/webhooks/letter"
 	"coffer/store"
 )
@@ -36,10 +37,11 @@ func Ask(ctx context.Context, s api.Services, subscription store.ID, data any) V
 	reading, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
 	var to target
+	now := store.TimeOf(clock.Now(s.Reader))
 	err := s.Reader.Read(reading, fsm.Linearizable, func(v *store.View) error {
 		key, err := s.Personal.Find(v, "")
 		if e, ok := outbox.GetSubscription(v, subscription); ok && err == nil {
-			to = target{key.Text(e.URL), e.Secrets(store.TimeOf(time.Now()), key.Text), time.Duration(e.TimeoutMillis) * time.Millisecond}
+			to = target{key.Text(e.URL), e.Secrets(now, key.Text), time.Duration(e.TimeoutMillis) * time.Millisecond}
 		}
 		return err
 	})
@@ -47,7 +49,7 @@ func Ask(ctx context.Context, s api.Services, subscription store.ID, data any) V
 		s.Logger.Warn("a partner cannot be asked for a decision", "subscription", subscription, "err", err)
 		return Verdict{}
 	}
-	return to.ask(ctx, s.Egress, data)
+	return to.ask(ctx, s.Egress, now, data)
 }
 
 // target is an endpoint in the clear.
@@ -57,10 +59,10 @@ type target struct {
 	timeout time.Duration
 }
 
-func (t target) ask(ctx context.Context, client *http.Client, data any) Verdict {
+func (t target) ask(ctx context.Context, client *http.Client, now store.Time, data any) Verdict {
 	ctx, cancel := context.WithTimeout(ctx, t.timeout)
 	defer cancel()
-	request, err := t.request(ctx, data)
+	request, err := t.request(ctx, now, data)
 	if err != nil {
 		return Verdict{}
 	}
@@ -75,10 +77,9 @@ func (t target) ask(ctx context.Context, client *http.Client, data any) Verdict 
 	return read(answer.Body)
 }
 
-func (t target) request(ctx context.Context, data any) (*http.Request, error) {
+func (t target) request(ctx context.Context, now store.Time, data any) (*http.Request, error) {
 	var random [32]byte
 	rand.Read(random[:])
-	now := store.TimeOf(time.Now())
 	l := api.Letter{ID: letter.Webhooks.ID(now, random), Type: outbox.DecisionRequest, At: now, Data: data}
 	body, err := letter.Webhooks.Write(l)
 	if err != nil {

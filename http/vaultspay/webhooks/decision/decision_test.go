@@ -45,7 +45,7 @@ func TestOnlyAClearAnswerInTimeDecides(t *testing.T) {
 		if c.status == 0 {
 			to.timeout = 20 * time.Millisecond
 		}
-		if got := to.ask(t.Context(), partner.Client(), api.Empty{}); got != c.want {
+		if got := to.ask(t.Context(), partner.Client(), 1, api.Empty{}); got != c.want {
 			t.Errorf("%d %.40s gives %+v", c.status, c.body, got)
 		}
 		partner.Close()
