@@ -35,24 +35,29 @@ func (s *server) ask(c call) answer {
 // release has answered, and verifies the directory afterwards. The calls read from
 // all five APIs with old credentials, repeat an idempotency key, and make a new transfer.
 // Further steps run on the started node, before the calls.
-func serveAndCompare(t *testing.T, folder, dir string, first ...func()) {
-	t.Helper()
-	p := programFor(t, folder)
+func (p program) serveAndCompare(folder, dir string, first ...func()) {
+	p.t.Helper()
 	s := p.start("serve", dir)
 	for _, step := range first {
 		step()
 	}
-	for _, e := range decode[[]exchange](t, read(t, filepath.Join(folder, "answers.json.gz"))) {
+	s.compare(decode[[]exchange](p.t, read(p.t, filepath.Join(folder, "answers.json.gz"))))
+	s.stop()
+	p.run("verify", "--data-dir", dir)
+}
+
+// compare repeats calls, and fails for each member of their answers that is gone or changed.
+func (s *server) compare(exchanges []exchange) {
+	s.t.Helper()
+	for _, e := range exchanges {
 		if time.Now().Before(e.NotBefore) {
-			t.Logf("%s is left out: the clock is before %s", e.Request, e.NotBefore)
+			s.t.Logf("%s is left out: the clock is before %s", e.Request, e.NotBefore)
 			continue
 		}
 		for _, change := range e.Answer.changedIn(s.ask(e.call)) {
-			t.Errorf("%s: %s", e.Request, change)
+			s.t.Errorf("%s: %s", e.Request, change)
 		}
 	}
-	s.stop()
-	p.run("verify", "--data-dir", dir)
 }
 
 // eachWithData runs a parallel subtest for every release that TestRecord has recorded
@@ -64,18 +69,19 @@ func eachWithData(t *testing.T, test func(t *testing.T, folder string)) {
 
 func TestAStoppedDirectoryHasEverything(t *testing.T) {
 	eachWithData(t, func(t *testing.T, folder string) {
-		serveAndCompare(t, folder, unpack(t, filepath.Join(folder, "stopped.tar.gz")))
+		programFor(t, folder).serveAndCompare(folder, unpack(t, filepath.Join(folder, "stopped.tar.gz")))
 	})
 }
 
 func TestAKilledDirectoryHasEverything(t *testing.T) {
 	eachWithData(t, func(t *testing.T, folder string) {
 		dir := unpack(t, filepath.Join(folder, "killed.tar.gz"))
-		state := programFor(t, folder).run("recover", "--inspect", "--data-dir", dir)
+		p := programFor(t, folder)
+		state := p.run("recover", "--inspect", "--data-dir", dir)
 		if member(t, state, "applied") == member(t, state, "lastIndex") {
 			t.Fatalf("the log has no tail: %s", state)
 		}
-		serveAndCompare(t, folder, dir)
+		p.serveAndCompare(folder, dir)
 	})
 }
 
@@ -83,13 +89,14 @@ func TestAKilledDirectoryHasEverything(t *testing.T) {
 func TestAFinalizedDirectoryHasEverything(t *testing.T) {
 	eachWithData(t, func(t *testing.T, folder string) {
 		dir := unpack(t, filepath.Join(folder, "stopped.tar.gz"))
-		p := programFor(t, folder).with("COFFER_DATA_DIR="+dir, "COFFER_REASON=all-nodes-are-upgraded")
-		serveAndCompare(t, folder, dir, func() {
+		p := programFor(t, folder)
+		operator := p.with("COFFER_DATA_DIR="+dir, "COFFER_REASON=all-nodes-are-upgraded")
+		p.serveAndCompare(folder, dir, func() {
 			if versionOf(t, folder) == fsm.NewestVersion {
 				return
 			}
-			p.run("cluster", "finalize-upgrade")
-			if record := p.run("audit", "list"); !finalized.Match(record) {
+			operator.run("cluster", "finalize-upgrade")
+			if record := operator.run("audit", "list"); !finalized.Match(record) {
 				t.Errorf("the record of operators has no upgrade with its reason:\n%s", record)
 			}
 		})
@@ -108,16 +115,18 @@ func unpackBackup(t *testing.T, folder string) string {
 func TestARestoredBackupHasEverything(t *testing.T) {
 	eachWithData(t, func(t *testing.T, folder string) {
 		dir := filepath.Join(shortDir(t), "restored")
-		programFor(t, folder).run("backup", "restore", unpackBackup(t, folder), "--data-dir", dir)
-		serveAndCompare(t, folder, dir)
+		p := programFor(t, folder)
+		p.run("backup", "restore", unpackBackup(t, folder), "--data-dir", dir)
+		p.serveAndCompare(folder, dir)
 	})
 }
 
 func TestACompactedDirectoryHasEverything(t *testing.T) {
 	eachWithData(t, func(t *testing.T, folder string) {
 		dir := unpack(t, filepath.Join(folder, "killed.tar.gz"))
-		programFor(t, folder).run("compact", "--data-dir", dir)
-		serveAndCompare(t, folder, dir)
+		p := programFor(t, folder)
+		p.run("compact", "--data-dir", dir)
+		p.serveAndCompare(folder, dir)
 	})
 }
 

@@ -38,6 +38,9 @@ var offeredDifferences = map[string][]difference{
 	},
 }
 
+// clientDifferences are by release. Only a change with which all callers still compile belongs here, such as a new optional parameter.
+var clientDifferences = map[string][]difference{}
+
 var keyWithSpaces = difference{"`Idempotency-Key` from " + regexp.QuoteMeta("`^[!-~]+$` to `^[ -~]+$`"), "the new pattern takes all that the old one took"}
 
 // apiDifferences are by release. The document for partners has the paths of QPayNet without their prefix.

@@ -151,6 +151,19 @@ type call struct {
 // send makes a call that must succeed, and returns the body and the headers of the answer.
 func (s *server) send(c call) ([]byte, http.Header) {
 	s.t.Helper()
+	status, body, header := s.try(c)
+	if status >= http.StatusMultipleChoices {
+		s.t.Fatalf("%s answers %d: %s", c.Request, status, body)
+	}
+	for name, path := range c.Keep {
+		s.kept[name] = member(s.t, body, path)
+	}
+	return body, header
+}
+
+// try makes a call that may be refused, and returns the status, the body and the headers of the answer.
+func (s *server) try(c call) (int, []byte, http.Header) {
+	s.t.Helper()
 	method, path, _ := strings.Cut(s.expand(c.Request), " ")
 	request, err := http.NewRequestWithContext(s.t.Context(), method, s.url+path, strings.NewReader(s.expand(c.Body)))
 	check(s.t, err)
@@ -164,13 +177,7 @@ func (s *server) send(c call) ([]byte, http.Header) {
 	check(s.t, err)
 	body, err := io.ReadAll(response.Body)
 	check(s.t, cmp.Or(err, response.Body.Close()))
-	if response.StatusCode >= http.StatusMultipleChoices {
-		s.t.Fatalf("%s answers %s: %s", c.Request, response.Status, body)
-	}
-	for name, path := range c.Keep {
-		s.kept[name] = member(s.t, body, path)
-	}
-	return body, response.Header
+	return response.StatusCode, body, response.Header
 }
 
 // expand replaces the names that are kept, and leaves all others as they are.

@@ -37,11 +37,13 @@ func TestRecord(t *testing.T) {
 	check(t, os.Mkdir(folder, 0o755))
 	writeLines(t, filepath.Join(folder, "offered.txt"), offered(t, fsm.NewestVersion).lines())
 	writeLines(t, filepath.Join(folder, "stored.txt.gz"), slices.Sorted(maps.Keys(stored(t))))
+	writeLines(t, filepath.Join(folder, clientsFixture), exported(t, clientSources).lines())
 	recordDocuments(t, folder)
 	recordInputs(t, folder)
 	recordLog(t, folder)
 	recordUpgradeLog(t, folder)
 	recordData(t, folder)
+	recordBound(t, folder)
 }
 
 func recordDocuments(t *testing.T, folder string) {

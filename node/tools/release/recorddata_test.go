@@ -44,7 +44,7 @@ const (
 )
 
 // recordData lets the program fill a directory, with an archived ledger, by the tour and then under
-// serve, and records it killed, stopped, backed up, exported and as the survivor of a cluster.
+// serve, and records it killed, stopped, backed up, shipped offsite, exported and as the survivor of a cluster.
 func recordData(t *testing.T, folder string) {
 	file := func(name string) string { return filepath.Join(folder, name) }
 	writeLines(t, file("environment.txt"), recordedEnvironment)
@@ -58,10 +58,17 @@ func recordData(t *testing.T, folder string) {
 
 	tour := p.start("dev", dir, "--tour")
 	tour.await(regexp.MustCompile(`(The console): `))
+	// The tour's link has absolute paths. A copy of the directory must not look for files there.
+	p.run("payment", "link", "stop", "--tenant", "tour")
 	tour.stop()
 
 	provider, singleSignOn := startProvider(t)
-	s := p.with(singleSignOn...).start("serve", dir, "--flush-interval", "1m")
+	offsite := shortDir(t)
+	p.run("backup", "init", "file://"+offsite)
+	shipping := p.with("COFFER_OFFSITE=file://" + offsite)
+	s := shipping.with(singleSignOn...).start("serve", dir, "--flush-interval", "1m")
+	s.await(regexp.MustCompile(`(base proven)`))
+	p.run("archive") // This uploads the files that are older than the store.
 	s.kept["MARKET"] = market
 	signInStaff(s, provider)
 	for _, token := range regexp.MustCompile(`(?m)^(ANN|BOB)=(\S+)$`).FindAllSubmatch(read(t, tour.output), -1) {
@@ -73,7 +80,7 @@ func recordData(t *testing.T, folder string) {
 	pack(t, file("killed.tar.gz"), dir)
 
 	kept := s.kept
-	s = p.start("serve", dir)
+	s = shipping.start("serve", dir)
 	s.kept = kept
 	scratch := t.TempDir()
 	p.run("audit", "export", filepath.Join(scratch, "export"))
@@ -85,6 +92,7 @@ func recordData(t *testing.T, folder string) {
 	write(t, file("backup.coffer.gz"), read(t, filepath.Join(scratch, "backup")))
 	s.stop()
 	pack(t, file("stopped.tar.gz"), dir)
+	pack(t, file(offsiteFixture), offsite)
 
 	pack(t, file("survivor.tar.gz"), loseQuorum(p, dir, kept))
 	recordAnswers(t, folder, calls)

@@ -16,7 +16,7 @@ import (
 )
 
 // recordUpgradeLog records what the golden history cannot reach: a ledger of the first version is
-// finalized and indexed, a hold expires, and history is archived.
+// finalized and indexed, a key is allowed, a hold expires, and history is archived.
 func recordUpgradeLog(t *testing.T, folder string) {
 	b := bank.New(t, fsmtest.Options{Version: fsm.FirstVersion, Unchecked: true})
 	bank.By(b, bank.Root, fsm.FinalizeUpgrade, fsm.Upgrade{Version: fsm.NewestVersion})
@@ -30,6 +30,7 @@ func recordUpgradeLog(t *testing.T, folder string) {
 	})
 
 	b.CreateLedger("shop")
+	bank.By(b, bank.Root, book.AllowKey, book.WantedKey{Ledger: "shop", Scopes: []string{book.Write}})
 	b.OpenAccounts(ledger.Liability, "EUR", book.Unlimited, "ann", "bob")
 	yesterday := ledger.DayOf(b.Clock) - 1
 	var batch book.Batch

@@ -1,0 +1,96 @@
+package release
+
+import (
+	"io/fs"
+	"os"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+// clientsFixture lists what the clients of the ledger API export. Releases before 38a5aa41 have none.
+const clientsFixture = "clients.txt"
+
+// clientSources holds the client for Go, and below it the one for TypeScript.
+var clientSources = os.DirFS(root + "/http/ledger/client")
+
+// exported lists what programs can use of both clients.
+func exported(t *testing.T, sources fs.FS) inventory {
+	typescript, err := fs.Sub(sources, "typescript")
+	check(t, err)
+	in := inventory{}
+	in.addGoClient(t, sources)
+	in.addTypeScriptModule(t, typescript, "index")
+	return in
+}
+
+func TestWhatTheClientsExportedIsStillExported(t *testing.T) {
+	t.Parallel()
+	eachFixture(t, clientsFixture, func(t *testing.T, path string) {
+		expectOnly(t, clientDifferences[releaseOf(path)], exported(t, clientSources).breaks(readLines(t, path)))
+	})
+}
+
+var sampleClients = map[string]string{
+	"client.go": `package client
+const Unlimited = -1
+type Hold struct { Amount int64; secret string }
+func (h *Hold) Release(reason string) error { return nil }
+`,
+	"typescript/index.ts": `export { type Hold, verify } from "./types.js";
+
+export class Ledger {
+  readonly #nodes: Nodes;
+
+  /** Returns a hold. */
+  hold(id: string): Hold {
+    return find(id);
+  }
+}
+`,
+	"typescript/types.ts": `export interface Hold {
+  status: "open" | "released";
+  text?: string;
+}
+export type Internal = number;
+export function verify(): void {
+  find();
+}
+`,
+}
+
+func TestABrokenClientIsNoticed(t *testing.T) {
+	list := func(replacements ...string) inventory {
+		sources := fstest.MapFS{}
+		for name, text := range sampleClients {
+			sources[name] = &fstest.MapFile{Data: []byte(strings.NewReplacer(replacements...).Replace(text))}
+		}
+		return exported(t, sources)
+	}
+	released := list().lines()
+	for _, change := range []struct{ from, to, broken string }{
+		{"-1", "-2", "go const Unlimited = -1"},
+		{"int64", "int32", "go field Hold.Amount int64"},
+		{"reason string", "reason, note string", "go func (*Hold) Release(string) error"},
+		{", verify", "", "typescript function verify(): void"},
+		{"id: string", "id: number", "typescript member of Ledger: hold(id: string): Hold"},
+		{"text?", "text", "typescript member of Hold: text?: string"},
+		{` | "released"`, "", `typescript member of Hold: status: "released"`},
+		{from: "reason", to: "why"},
+		{from: "secret", to: "Added"},
+		{from: `"open"`, to: `"open" | "expired"`},
+		{from: "#nodes", to: "#peers"},
+		{from: "Internal", to: "Hidden"},
+		{from: "find", to: "search"},
+	} {
+		var want []string
+		if change.broken != "" {
+			want = []string{"gone or changed: " + change.broken}
+		}
+		if diff := cmp.Diff(want, list(change.from, change.to).breaks(released)); diff != "" {
+			t.Errorf("%q becomes %q (-want +got):\n%s", change.from, change.to, diff)
+		}
+	}
+}
