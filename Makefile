@@ -137,7 +137,7 @@ typescript: ## Install npm's typescript once. Without it the client for TypeScri
 	npm install --prefix "$(TYPESCRIPT_DIR)" --ignore-scripts --no-audit --no-fund --loglevel=error typescript@$(TYPESCRIPT)
 
 # The release that shares a cluster with these sources in fault T23. node/tools/rig looks for it there.
-PREVIOUS     := 55a99afe
+PREVIOUS     := 38a5aa41
 PREVIOUS_DIR := $(USER_CACHE)/coffer/release-$(PREVIOUS)
 
 previous: ## Build the previous release once, from the history of git, for the mixed cluster of make faults.

@@ -16,7 +16,10 @@ import (
 )
 
 // previousRelease is the commit that make previous builds.
-const previousRelease = "55a99afe"
+const previousRelease = "38a5aa41"
+
+// previousVersion is the state-machine version of that release.
+const previousVersion = 3
 
 // release is one of the two programs of a mixed cluster.
 type release struct {

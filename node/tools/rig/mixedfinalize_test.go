@@ -4,6 +4,7 @@ package rig
 
 import (
 	"crypto/sha256"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -14,6 +15,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"coffer/fsm"
 	"coffer/node/exit"
 )
 
@@ -63,6 +65,7 @@ func (m *mixed) expectRefusal(culprit *Node, why string) {
 // is then killed before its flush is due, and somebody starts the previous release on it.
 func (m *mixed) finalize() outdatedCopy {
 	last := m.Nodes[slices.IndexFunc(m.Nodes, func(n *Node) bool { return m.releaseOf(n) == m.previous })]
+	m.expectVersion(previousVersion)
 	outdated := outdatedCopy{of: last, dir: filepath.Join(m.dir, "outdated")}
 	m.gracefully(func() {
 		last.Stop()
@@ -71,6 +74,7 @@ func (m *mixed) finalize() outdatedCopy {
 		last.Start("--flush-interval", "1m")
 		mustRun(m.t, "cluster", "finalize-upgrade", "--data-dir", anyOf(m.random, m.Nodes).Dir)
 	})
+	m.expectVersion(fsm.NewestVersion)
 	m.load.Tally("upgrades finalized", 1)
 	m.withKills(func() {
 		m.kill(last)
@@ -78,6 +82,16 @@ func (m *mixed) finalize() outdatedCopy {
 		last.Start()
 	})
 	return outdated
+}
+
+// expectVersion waits until every node says that a state-machine version is in force.
+func (m *mixed) expectVersion(version uint32) {
+	m.t.Helper()
+	for _, n := range m.Nodes {
+		Eventually(m.t, fmt.Sprintf("version %d is in force on %s", version, n.ID), func() bool {
+			return statusOf(m.t, n).MachineVersion == version
+		})
+	}
 }
 
 // expectEnd starts the previous release on a stopped node of a finalized cluster, and
