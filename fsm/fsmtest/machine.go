@@ -6,11 +6,14 @@ package fsmtest
 
 import (
 	"context"
+	"crypto/rand"
 	"crypto/sha256"
 	"encoding/binary"
 	"log/slog"
+	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"testing"
 	"time"
 
@@ -19,7 +22,6 @@ import (
 
 	"coffer/fsm"
 	"coffer/ledgerchain"
-	"coffer/node/tools/testenv"
 	"coffer/store"
 )
 
@@ -342,5 +344,18 @@ func (m *Machine) Digest() [32]byte {
 	return v.Applied().Digest
 }
 
-// RandomSeed returns the variable SEED, or else a random seed. The caller logs it as "SEED=n".
-func RandomSeed() uint64 { return testenv.RandomSeed() }
+// RandomSeed returns the variable SEED, or else a random seed. It panics if SEED is malformed.
+// The caller logs the seed as "SEED=n". Most tests use testenv.Seed, which does that for them.
+func RandomSeed() uint64 {
+	text := os.Getenv("SEED")
+	if text != "" {
+		given, err := strconv.ParseUint(text, 10, 64)
+		if err != nil {
+			panic("SEED is not a decimal uint64: " + text)
+		}
+		return given
+	}
+	var seed [8]byte
+	_, _ = rand.Read(seed[:])
+	return binary.BigEndian.Uint64(seed[:])
+}

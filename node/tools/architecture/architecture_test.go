@@ -112,7 +112,7 @@ var rules = []rule{
 	{"node/tools/testenv", nil, nil},
 	{"node/tools/testreport", nil, nil},
 	{"node/tools/vet", nil, list("golang.org/x/tools/...")},
-	{"node/tools/rig", list("cluster node node/datadir node/exit node/offline node/operator http/admin snapshot"), list("github.com/anishathalye/porcupine")},
+	{"node/tools/rig", list("cluster node node/datadir node/exit node/offline node/operator node/tools/testenv http/admin snapshot"), list("github.com/anishathalye/porcupine")},
 	{"node/offsite/place", list("http/egress store store/osfile"), list("github.com/aws/aws-sdk-go-v2/aws/... github.com/aws/aws-sdk-go-v2/service/s3/... github.com/aws/smithy-go/...")},
 	{"node/offsite", list("node/exit node/offsite/place http/secret store/..."), list("filippo.io/age")},
 	{"node/offsite/replay", list("node/exit node/keystore node/offsite node/offsite/place fsm fsm/modules snapshot store"), list("github.com/hashicorp/raft")},

@@ -33,15 +33,6 @@ func SeedOr(t testing.TB, flag uint64) uint64 {
 	return flag
 }
 
-// RandomSeed is Seed for a caller that prints the seed itself. It panics if SEED is malformed.
-func RandomSeed() uint64 {
-	seed, err := parseSeed(os.Getenv("SEED"))
-	if err != nil {
-		panic(err)
-	}
-	return seed
-}
-
 func parseSeed(text string) (uint64, error) {
 	if text == "" {
 		return rand.Uint64(), nil

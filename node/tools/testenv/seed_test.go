@@ -20,7 +20,7 @@ func (r *recorder) Fatal(values ...any) { r.fatal += fmt.Sprint(values...) }
 func TestTheVariableSetsTheSeed(t *testing.T) {
 	for _, want := range []uint64{0, 7, math.MaxUint64} {
 		t.Setenv("SEED", fmt.Sprint(want))
-		for _, got := range []uint64{Seed(t), SeedOr(t, 0), RandomSeed()} {
+		for _, got := range []uint64{Seed(t), SeedOr(t, 0)} {
 			if got != want {
 				t.Errorf("the seed is %d, want %d", got, want)
 			}
