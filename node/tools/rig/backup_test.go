@@ -69,9 +69,9 @@ func (c *Cluster) restored(l *Load, path string, r offline.BackupReport) {
 		check(c.t, errors.Join(os.RemoveAll(n.Dir), os.RemoveAll(second)))
 	}()
 	n.Start()
-	status, err := n.Status()
-	if err != nil || status.ClusterID == r.ClusterID {
-		c.t.Errorf("the restored node: %+v, %v", status, err)
+	status := n.awaitStatus()
+	if status.ClusterID == r.ClusterID {
+		c.t.Errorf("the restored node: %+v", status)
 	}
 	head := l.Head(n)
 	if head.Height != r.Entries || head.Hash != r.Head {

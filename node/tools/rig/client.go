@@ -13,7 +13,7 @@ import (
 	"time"
 )
 
-// client makes API calls and never repeats one by itself.
+// client makes API calls and repeats none, except in doWhenAvailable.
 type client struct{ http *http.Client }
 
 func newClient(patience time.Duration) *client {
@@ -73,10 +73,24 @@ func (c *client) do(ctx context.Context, n *Node, what call) (reply, error) {
 	return reply{response.StatusCode, response.Header.Get("Idempotent-Replayed") == "true", response.Header.Get("Retry-After"), answer}, nil
 }
 
+// doWhenAvailable makes a call without the client's own timeout, and repeats it after a 503 where
+// that is safe. On a busy machine a cluster may hold an election at any time.
+func (c *client) doWhenAvailable(ctx context.Context, n *Node, what call) (r reply, err error) {
+	slow := &client{&http.Client{Timeout: max(c.http.Timeout, Patience), Transport: c.http.Transport}}
+	idempotent := what.method == http.MethodGet || what.key != ""
+	within(Patience, func() bool {
+		r, err = slow.do(ctx, n, what)
+		unavailable := err == nil && r.status == http.StatusServiceUnavailable
+		repeatable := idempotent || !r.doubtful()
+		return !unavailable || !repeatable
+	})
+	return r, err
+}
+
 // must makes a call that has to succeed and decodes its answer.
 func must[T any](t testing.TB, c *client, n *Node, what call) (out T) {
 	t.Helper()
-	r, err := c.do(t.Context(), n, what)
+	r, err := c.doWhenAvailable(t.Context(), n, what)
 	if err != nil {
 		t.Fatalf("%s %s at %s: %v\n%s", what.method, what.path, n.ID, err, n.Log())
 	}

@@ -48,8 +48,7 @@ var clusters atomic.Int64
 // address is where a place of this cluster serves the API.
 func (c *Cluster) address(place int) string { return fmt.Sprint(host, place+1, ":", c.port) }
 
-// template is a stopped cluster of three voters, made once: a newcomer must be
-// healthy for ten seconds before it may vote.
+// template is a stopped cluster of three voters, made once, because joining takes seconds.
 var template struct {
 	once sync.Once
 	dir  string
@@ -171,14 +170,17 @@ func (c *Cluster) add(place int, flags []string) *Node {
 	return n
 }
 
+// shortProbation lets a newcomer vote without the usual ten seconds of waiting.
+var shortProbation = []string{"--probation", "300ms"}
+
 // found makes a cluster of three voters as an operator would and stops it.
 func found(t testing.TB) string {
 	t.Helper()
 	c := newCluster(t)
 	mustRun(t, "init", "--data-dir", filepath.Join(c.dir, "n1"))
-	c.add(0, nil).Start()
+	c.add(0, shortProbation).Start()
 	for range 2 {
-		c.Join().Start()
+		c.Join(shortProbation...).Start()
 	}
 	c.Promote(c.Nodes[1].ID, c.Nodes[2].ID)
 	for _, n := range c.Nodes {
@@ -256,15 +258,11 @@ func (c *Cluster) Others(than *Node) (others []*Node) {
 	return others
 }
 
-// Term is the newest term that any node knows of.
+// Term is the newest term that any running node knows of. No node may be paused.
 func (c *Cluster) Term() (term uint64) {
-	for _, n := range c.Nodes {
-		if !n.Running() {
-			continue
-		}
-		if status, err := n.Status(); err == nil {
-			term = max(term, status.Term)
-		}
+	c.t.Helper()
+	for _, n := range c.Others(nil) {
+		term = max(term, n.awaitStatus().Term)
 	}
 	return term
 }

@@ -90,7 +90,7 @@ func demote(ctx context.Context, c *Cluster, n *Node) {
 func crashAnywhere(t *testing.T, c *Cluster, l *Load, random *rand.Rand, count int) {
 	tracer := tracing(t)
 	sites := newCrashes(l.Seed)
-	for sites.total() < count && sites.aimed < 4*count+8 {
+	for sites.total() < count && sites.aimed < 4*count+maxExtraRounds {
 		sites.aimed++
 		c.runScenario(t, tracer, targets.choose(random), l, sites, random)
 		if t.Failed() {

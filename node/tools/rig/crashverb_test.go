@@ -129,7 +129,7 @@ type aim struct {
 	nth              int
 }
 
-// crash kills a verb at each of its sites. No site is aimed at more than three
+// crash kills a verb at each of its sites. After the first crash no site is aimed at more than three
 // times as often as it is to be met, so that a rare one does not use up the run.
 func (b *verbBench) crash(t *testing.T, tracer string, v verb, c *crashes, random *rand.Rand) {
 	b.prepare(t, v)
@@ -144,7 +144,11 @@ func (b *verbBench) crash(t *testing.T, tracer string, v verb, c *crashes, rando
 	goal := rounds(1, 40)
 	tries := map[string]int{}
 	for atLength || c.aimed < 2 || c.total() == 0 {
-		aims = slices.DeleteFunc(aims, func(a aim) bool { return c.at[v.name+", "+a.site] >= goal || tries[a.site] >= 3*goal })
+		maxTries := 3 * goal
+		if c.total() == 0 {
+			maxTries += maxExtraRounds
+		}
+		aims = slices.DeleteFunc(aims, func(a aim) bool { return c.at[v.name+", "+a.site] >= goal || tries[a.site] >= maxTries })
 		if len(aims) == 0 {
 			return
 		}

@@ -3,12 +3,17 @@
 package rig
 
 import (
+	"encoding/json"
 	"os"
 	"strings"
 	"testing"
 	"time"
 
+	"coffer/fsm"
+	"coffer/fsm/modules"
+	"coffer/node/datadir"
 	"coffer/node/exit"
+	"coffer/store"
 )
 
 // TestT15Foreign gives a node files that are not what it had: without its log,
@@ -82,12 +87,17 @@ func TestT15OldCopy(t *testing.T) {
 	victim.Stop()
 	copied := victim.Dir + ".old"
 	check(t, copyPrivately(copied, victim.Dir))
-	for _, lasts := range []time.Duration{0, 6 * time.Second} { // the leader notes every five seconds who has said what
+	runFor := func(lasts time.Duration) {
 		victim.Start()
 		l.AwaitProgress(20)
 		Pass(lasts)
 		victim.Stop()
 	}
+	runFor(0)
+	Eventually(t, "the cluster has recorded a later start", func() bool {
+		runFor(6 * time.Second) // the leader notes every five seconds who has said what
+		return lastStartIsRecorded(t, victim)
+	})
 	check(t, os.RemoveAll(victim.Dir))
 	check(t, os.Rename(copied, victim.Dir))
 	victim.Launch()
@@ -119,6 +129,23 @@ func TestT15OldCopy(t *testing.T) {
 	l.Stop()
 	victim.Kill()
 	c.Finish(l)
+}
+
+// lastStartIsRecorded reports whether the state of a stopped node has counted all its starts.
+func lastStartIsRecorded(t *testing.T, n *Node) bool {
+	text, err := os.ReadFile(n.File(datadir.IdentityFile))
+	check(t, err)
+	var identity datadir.Identity
+	check(t, json.Unmarshal(text, &identity))
+	schema, err := fsm.Schema(modules.All())
+	check(t, err)
+	db, err := store.Inspect(store.Options{Path: n.File(datadir.StateFile), Schema: schema, Stamp: identity.Stamp()})
+	check(t, err)
+	v := db.Latest()
+	member, _ := fsm.MemberOf(v, n.ID)
+	v.Close()
+	check(t, db.Close())
+	return member.Seen.Boots == identity.Boots
 }
 
 func check(t testing.TB, err error) {

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"coffer/node/exit"
+	"coffer/node/tools/testenv"
 )
 
 // diskErrors lets the n-th write or sync of one file of a node fail under
@@ -56,7 +57,7 @@ func diskErrors(t *testing.T, c *Cluster, l *Load, random *rand.Rand, count int)
 		l.Settle()
 		t.Logf("%s, call %d to %s of %s: it ended %v later", fault, nth, file, victim.ID, took)
 	}
-	if slowest > time.Second {
+	if testenv.Deadlines() && slowest > time.Second {
 		t.Errorf("seed %d: a node lived for %v after its disk had failed", l.Seed, slowest)
 	}
 }
@@ -122,11 +123,11 @@ func TestT12DiskFull(t *testing.T) {
 		fill(t, stuffing, victim.Dir, 3*reserve)
 		Eventually(t, "the alarm no_space", func() bool { return c.alarmed("no_space") })
 		l.Stop()
-		r, err := l.client.do(t.Context(), c.leading(), l.next(random).call)
+		r, err := l.client.doWhenAvailable(t.Context(), c.leading(), l.next(random).call)
 		if err != nil || r.status != http.StatusInsufficientStorage || !bytes.Contains(r.body, []byte("no_space")) {
 			t.Fatalf("seed %d: a write with the alarm: %d %s %v", seed, r.status, r.body, err)
 		}
-		if !l.read(t.Context(), random, c.leading(), l.client) {
+		if !within(Patience, func() bool { return l.read(t.Context(), random, c.leading(), l.client) }) {
 			t.Errorf("seed %d: no reads with the alarm", seed)
 		}
 		if round%2 == 0 { // and further, until the node gives up

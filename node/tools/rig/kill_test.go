@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"coffer/cluster"
+	"coffer/node/tools/testenv"
 )
 
 // killOne kills one random node with signal 9 under load, again and again.
@@ -41,7 +42,7 @@ func killNodes(t *testing.T, c *Cluster, l *Load, random *rand.Rand, count int, 
 		victim.Start()
 		l.AwaitProgress(50)
 		elections := c.Term() - term
-		if victim == leader && took > resumeGoal(elections) {
+		if testenv.Deadlines() && victim == leader && took > resumeGoal(elections) {
 			t.Errorf("seed %d: writes resumed after %v and %d elections, the goal is %v", l.Seed, took, elections, resumeGoal(elections))
 		}
 		l.Stop()
@@ -68,7 +69,7 @@ func resumeGoal(elections uint64) time.Duration {
 // killAll kills all nodes at once under load: the cluster comes back with
 // everything it has acknowledged.
 func killAll(t *testing.T, c *Cluster, l *Load, random *rand.Rand, count int) {
-	for range count {
+	for round := 0; round < count || l.Counts.Doubts == 0 && round < count+maxExtraRounds; round++ {
 		l.Start(4, 1)
 		l.AwaitProgress(20 + random.IntN(100))
 		for _, n := range c.Nodes {

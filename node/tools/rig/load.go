@@ -45,6 +45,7 @@ type Load struct {
 	client  *client
 	began   time.Time
 	names   atomic.Int64
+	sending sync.RWMutex // read-locked from the routing of a write to its answer
 
 	mu       sync.Mutex
 	writes   []*Write
@@ -113,9 +114,7 @@ func NewLoad(t testing.TB, c *Cluster, seed uint64) *Load {
 	l.end = func() {}
 	t.Cleanup(l.Stop)
 	n := c.Leader()
-	patient := newClient(Patience) // hashing a password takes seconds when many clusters share the cores
-	defer patient.http.CloseIdleConnections()
-	l.token = must[struct{ Token string }](t, patient, n, call{method: "POST", path: "/api/auth/register",
+	l.token = must[struct{ Token string }](t, l.client, n, call{method: "POST", path: "/api/auth/register",
 		body: fmt.Appendf(nil, `{"email":"customer%d@example.org","password":%q}`, seed, password)}).Token
 	for i := range l.wallets {
 		l.wallets[i] = must[struct{ ID string }](t, l.client, n, call{method: "POST", path: "/api/qpaynet/wallets", token: l.token,
@@ -213,7 +212,7 @@ func (l *Load) write(ctx context.Context, random *rand.Rand) {
 	l.writes = append(l.writes, w)
 	l.mu.Unlock()
 	// A client that has asked waits for its answer, also when all end.
-	for !l.send(context.Background(), l.route(random), w) && ctx.Err() == nil {
+	for !l.routeAndSend(random, w) && ctx.Err() == nil {
 		if !w.doubted && random.IntN(2) == 0 {
 			l.abandon(w)
 			return
@@ -223,6 +222,13 @@ func (l *Load) write(ctx context.Context, random *rand.Rand) {
 	if w.end != 0 && random.IntN(100) < l.Repeats {
 		l.repeat(context.Background(), l.route(random), w)
 	}
+}
+
+// routeAndSend sends a write to the node that Route picks.
+func (l *Load) routeAndSend(random *rand.Rand, w *Write) bool {
+	l.sending.RLock()
+	defer l.sending.RUnlock()
+	return l.send(context.Background(), l.route(random), w)
 }
 
 // rest keeps a client from asking a broken cluster all the time.
@@ -366,6 +372,13 @@ func (l *Load) Acked() int {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.Counts.Acked
+}
+
+// counted returns Counts while clients run.
+func (l *Load) counted() Counts {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.Counts
 }
 
 // AwaitProgress waits until so many more writes are acknowledged, and returns how

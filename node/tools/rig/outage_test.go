@@ -18,7 +18,7 @@ func TestReplaysBehindALostLeader(t *testing.T) {
 	l := NewLoad(t, c, seed)
 	l.Start(8, 1)
 	l.AwaitProgress(20)
-	for range rounds(40, 2000) {
+	cut := func() {
 		a := anyOf(random, c.Nodes)
 		b := anyOf(random, c.Others(a))
 		c.Network.Hold(a.ID, b.ID)
@@ -26,10 +26,21 @@ func TestReplaysBehindALostLeader(t *testing.T) {
 		c.Network.Reset()
 		c.Network.Release(a.ID, b.ID)
 	}
+	metCut := func() bool {
+		counts := l.counted()
+		return counts.Doubts+counts.Refused+counts.Replays > 0
+	}
+	for range rounds(40, 2000) {
+		cut()
+	}
+	for extra := 0; !metCut() && extra < 10*maxExtraRounds; extra++ {
+		l.AwaitProgress(20) // The nodes have connections again, so that there is something to cut.
+		cut()
+	}
 	l.AwaitProgress(20)
 	l.Stop()
 	c.Finish(l)
-	if l.Counts.Doubts+l.Counts.Refused+l.Counts.Replays == 0 {
+	if !metCut() {
 		t.Errorf("seed %d: no request met a cut: the test proves too little", seed)
 	}
 }

@@ -7,6 +7,8 @@ import (
 	"math/rand/v2"
 	"testing"
 	"time"
+
+	"coffer/node/tools/testenv"
 )
 
 // partition is one way to cut the network of a cluster, or to make it bad.
@@ -70,14 +72,17 @@ var partitions = []partition{
 	{name: "links flap every 100 ms"},
 }
 
-// last spoils the network for a while.
+// last spoils the network for a while, and until something has met a spoiled link.
 func (p partition) last(c *Cluster, random *rand.Rand, lasts time.Duration) (minority *Node) {
+	before := c.Network.Affected()
+	met := func() bool { return c.Network.Affected() != before }
 	if p.spoil != nil {
 		minority = p.spoil(c, random, c.Leader())
 		Pass(lasts)
+		within(Patience, met)
 		return minority
 	}
-	for began := time.Now(); time.Since(began) < lasts; {
+	for began := time.Now(); time.Since(began) < lasts || !met() && time.Since(began) < Patience; {
 		a := anyOf(random, c.Nodes)
 		b := anyOf(random, c.Others(a))
 		c.Network.Hold(a.ID, b.ID)
@@ -127,7 +132,7 @@ func cutNetwork(t *testing.T, c *Cluster, l *Load, random *rand.Rand, count int)
 		l.Tally("rounds: "+p.name, 1)
 		l.Stop()
 		l.Settle()
-		if took > 30*time.Second {
+		if testenv.Deadlines() && took > 30*time.Second {
 			t.Errorf("seed %d: level %v after the heal of: %s", l.Seed, took, p.name)
 		}
 		if c.Network.Affected() == before {

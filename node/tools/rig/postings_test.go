@@ -19,10 +19,14 @@ func killUnderPostings(t *testing.T, c *Cluster, l *Load, random *rand.Rand, cou
 	p := newPostings(t, c, l)
 	l.job = p
 	killNodes(t, c, l, random, count, true)
+	provesTooLittle := func() bool { return l.Counts.Doubts == 0 || len(p.captured) == 0 }
+	for extra := 0; provesTooLittle() && extra < maxExtraRounds; extra++ {
+		killNodes(t, c, l, random, 1, true)
+	}
 	l.Tally("transactions", len(p.transactions))
 	l.Tally("holds", len(p.holds))
 	l.Tally("captures", len(p.captured))
-	if l.Counts.Doubts == 0 || len(p.captured) == 0 {
+	if provesTooLittle() {
 		t.Errorf("seed %d: %d doubts and %d captures: the test proves too little", l.Seed, l.Counts.Doubts, len(p.captured))
 	}
 }

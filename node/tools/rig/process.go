@@ -17,6 +17,7 @@ import (
 	"coffer/http/admin"
 	"coffer/node/exit"
 	"coffer/node/operator"
+	"coffer/node/tools/testenv"
 )
 
 // Node is one member of a cluster: a directory and, mostly, a process.
@@ -177,14 +178,18 @@ const stopLimit = 20 * time.Second
 // Stop asks the process to end and expects that it does so well, and soon.
 func (n *Node) Stop() {
 	n.t.Helper()
+	timeout := Patience
+	if testenv.Deadlines() {
+		timeout = stopLimit
+	}
 	n.Signal(syscall.SIGTERM)
 	select {
 	case <-n.run.ended:
-	case <-time.After(stopLimit):
+	case <-time.After(timeout):
 		n.Signal(syscall.SIGQUIT)
 		<-n.run.ended
 		text := n.run.log.String()
-		n.t.Fatalf("%s did not stop within %v\n%s", n.ID, stopLimit, text[max(0, len(text)-100_000):])
+		n.t.Fatalf("%s did not stop within %v\n%s", n.ID, timeout, text[max(0, len(text)-100_000):])
 	}
 	if code := n.Wait(); code != exit.ExitOK {
 		n.t.Fatalf("%s: exit code %d after SIGTERM\n%s", n.ID, code, n.Log())
@@ -226,6 +231,17 @@ func (n *Node) Status() (admin.Status, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 	defer cancel()
 	return n.Operator().Status(ctx)
+}
+
+// awaitStatus asks until the node answers. The status is empty if the node ends first.
+func (n *Node) awaitStatus() (status admin.Status) {
+	n.t.Helper()
+	Eventually(n.t, "the status of "+n.ID, func() bool {
+		var err error
+		status, err = n.Status()
+		return err == nil || !n.Running()
+	})
+	return status
 }
 
 // File is the path of one of the node's files.

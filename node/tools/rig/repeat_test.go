@@ -14,17 +14,21 @@ import (
 func repeatWrites(t *testing.T, c *Cluster, l *Load, random *rand.Rand, goal int) {
 	l.Repeats = 43 // of a hundred writes: three in ten requests
 	requests, failovers := 0, 0
-	for requests < goal || failovers < 2 {
+	tooFewRepeats := func() bool { return l.Counts.Repeated*5 < l.Counts.Acked }
+	for requests < goal || failovers < 2 || tooFewRepeats() && failovers < maxExtraRounds {
 		l.Start(8, 0)
 		l.AwaitProgress(100)
-		leader, term := c.Leader(), c.Term()
+		term, leader := c.Term(), c.Leader()
 		switch failovers % 3 {
 		case 1:
 			leader.Kill()
 			l.AwaitProgress(50)
 			leader.Start()
 		case 0:
-			_ = leader.Operator().TransferLeadership(t.Context(), "") // it may have stepped down by itself
+			Eventually(t, "the leader hands over", func() bool {
+				_ = leader.Operator().TransferLeadership(t.Context(), "") // it may have stepped down by itself
+				return c.Term() > term
+			})
 		case 2:
 			leader.Signal(syscall.SIGSTOP)
 			l.AwaitProgress(50)
@@ -38,7 +42,7 @@ func repeatWrites(t *testing.T, c *Cluster, l *Load, random *rand.Rand, goal int
 		requests = l.Counts.Acked + l.Counts.Repeated
 	}
 	t.Logf("%d requests over %d failovers, %d of them repeats", requests, failovers, l.Counts.Repeated)
-	if l.Counts.Repeated*5 < l.Counts.Acked {
+	if tooFewRepeats() {
 		t.Errorf("seed %d: %d repeats: the test proves too little", l.Seed, l.Counts.Repeated)
 	}
 }

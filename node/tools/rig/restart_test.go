@@ -5,9 +5,12 @@ package rig
 import (
 	"math/rand/v2"
 	"net/http"
+	"slices"
 	"sync"
 	"testing"
 	"time"
+
+	"coffer/node/tools/testenv"
 )
 
 // restartAll stops and starts one node after the other under 300
@@ -15,6 +18,9 @@ import (
 // answers and 503 with Retry-After; no write is lost, and none waits for long.
 func restartAll(t *testing.T, c *Cluster, l *Load, _ *rand.Rand, count int) {
 	l.Rate = 300
+	if !testenv.Deadlines() {
+		l.client.http.Timeout = Patience
+	}
 	b := watchReady(t, c)
 	l.Route = b.pick
 	gaps := l.watchGaps()
@@ -23,7 +29,7 @@ func restartAll(t *testing.T, c *Cluster, l *Load, _ *rand.Rand, count int) {
 	terms := c.Term()
 	for range count {
 		for _, n := range append(c.Others(c.Leader()), c.Leader()) {
-			n.Stop()
+			b.stopNode(l, n)
 			n.Start()
 			c.AwaitLevel()
 			l.AwaitProgress(100)
@@ -40,7 +46,7 @@ func restartAll(t *testing.T, c *Cluster, l *Load, _ *rand.Rand, count int) {
 	if after == terms {
 		t.Errorf("seed %d: no leader was restarted: the test proves too little", l.Seed)
 	}
-	if longest > 2*time.Second {
+	if testenv.Deadlines() && longest > 2*time.Second {
 		t.Errorf("seed %d: no write was acknowledged for %v", l.Seed, longest)
 	}
 	if l.Counts.Refused != l.Counts.Unavailable || l.Counts.Doubts > 0 {
@@ -56,6 +62,9 @@ type balancer struct {
 	ready []*Node
 	ended chan struct{}
 	done  sync.WaitGroup
+
+	probing sync.Mutex // held during a round of probes, and for removed
+	removed *Node      // is not probed, and so gets no requests
 }
 
 func watchReady(t testing.TB, c *Cluster) *balancer {
@@ -70,8 +79,12 @@ func (b *balancer) watch() {
 	ticker := time.NewTicker(50 * time.Millisecond)
 	defer ticker.Stop()
 	for {
+		b.probing.Lock()
 		var ready []*Node
 		for _, n := range b.nodes {
+			if n == b.removed {
+				continue
+			}
 			if r, err := probe.Get("http://" + n.HTTP + "/readyz"); err == nil {
 				_ = r.Body.Close()
 				if r.StatusCode == http.StatusOK {
@@ -84,6 +97,7 @@ func (b *balancer) watch() {
 			b.ready = ready
 			b.mu.Unlock()
 		}
+		b.probing.Unlock()
 		select {
 		case <-ticker.C:
 		case <-b.ended:
@@ -96,6 +110,33 @@ func (b *balancer) pick(random *rand.Rand) *Node {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.ready[random.IntN(len(b.ready))]
+}
+
+// stopNode stops a node gracefully. If deadlines are judged, the balancer must notice that within
+// the drain delay. A busy machine can outlast any delay, so otherwise the balancer is told first.
+func (b *balancer) stopNode(l *Load, n *Node) {
+	if !testenv.Deadlines() {
+		b.remove(n)
+		defer b.remove(nil)
+		Eventually(l.t, "the balancer avoids "+n.ID, func() bool { return b.avoids(l, n) })
+	}
+	n.Stop()
+}
+
+// remove takes one node out of the rotation, in place of the one before.
+func (b *balancer) remove(n *Node) {
+	b.probing.Lock()
+	defer b.probing.Unlock()
+	b.removed = n
+}
+
+// avoids waits for the writes that are under way, and reports whether all later ones go to other nodes.
+func (b *balancer) avoids(l *Load, n *Node) bool {
+	l.sending.Lock()
+	defer l.sending.Unlock()
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return !slices.Contains(b.ready, n)
 }
 
 func (b *balancer) stop() {

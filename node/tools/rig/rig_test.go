@@ -40,6 +40,9 @@ func rounds(few, stated int) int {
 	return wish("COUNT", few)
 }
 
+// maxExtraRounds is how often a fault is repeated beyond its count while it has not met what it aims at.
+const maxExtraRounds = 50
+
 // newSeed seeds a test; every failure and every report prints it.
 func newSeed(t testing.TB) (uint64, *rand.Rand) {
 	t.Helper()

@@ -143,10 +143,7 @@ func (s *siteLoss) run(report any, arguments ...string) {
 
 // awaitCurrent waits until the store has caught up with the troubles so far.
 func (s *siteLoss) awaitCurrent() {
-	status, err := s.c.Leader().Status()
-	if err != nil {
-		s.t.Fatal(err)
-	}
+	status := s.c.Leader().awaitStatus()
 	Eventually(s.t, "the store is current", func() bool {
 		var report struct{ Ranges []struct{ To string } }
 		s.run(&report, "backup", "status", s.c.storeURL(), "--json")

@@ -108,7 +108,7 @@ const (
 // killDuring sends a call to the leader and kills it. A moment that is missed is one of the others.
 func (c *custodian) killDuring(leader *Node, what call, moment int, random *rand.Rand) (acknowledged bool) {
 	followers := c.cluster.Others(leader)
-	before, _ := leader.Status()
+	before := leader.awaitStatus()
 	if moment == unconfirmed {
 		for _, n := range followers {
 			c.cluster.Network.Slow(n.ID, leader.ID, 150*time.Millisecond)
