@@ -29,7 +29,7 @@ func (g *group) rule(port *Port, over *groupMember) error {
 
 func TestAStrangerWithAGoodCertificateCannotLead(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 3, nil)
+	g := newGroup(t, 3, keepsLeader)
 	leader := g.leader()
 	term := leader.Status().Term
 	stranger := testPort(t, g.authority, "stranger", nil)
@@ -40,7 +40,7 @@ func TestAStrangerWithAGoodCertificateCannotLead(t *testing.T) {
 		if err := g.asker(testCredentials(t, g.authority, "stranger"), nil); err == nil {
 			t.Errorf("%s answers a stranger", m.id)
 		}
-		if _, err := m.stream.(*Port).dial(g.within(5*time.Second), protocolCall, "stranger", stranger.Addr().String()); !errors.Is(err, errNotMember) {
+		if _, err := m.stream.(*Port).dial(g.within(time.Minute), protocolCall, "stranger", stranger.Addr().String()); !errors.Is(err, errNotMember) {
 			t.Errorf("%s calls a stranger: %v", m.id, err)
 		}
 		if s := m.Status(); s.Term != term || s.Leader != leader.id {
@@ -53,11 +53,11 @@ func TestAStrangerWithAGoodCertificateCannotLead(t *testing.T) {
 // Raft obeys the highest term, so one heartbeat of a member without a vote would be enough to write the log.
 func TestANodeWithoutAVoteCannotLead(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 3, nil)
+	g := newGroup(t, 3, keepsLeader)
 	leader := g.leader()
 	term := leader.Status().Term
 	nonvoter := testPort(t, g.authority, "nonvoter", nil)
-	_, err := leader.AddNonvoter(g.within(10*time.Second), 0, "nonvoter", nonvoter.Addr().String())
+	_, err := leader.AddNonvoter(g.within(time.Minute), 0, "nonvoter", nonvoter.Addr().String())
 	must(t, err)
 	eventually(t, "all know the nonvoter", func() bool {
 		return !slices.ContainsFunc(g.members, func(m *groupMember) bool { return !m.Membership().has("nonvoter") })
@@ -79,19 +79,20 @@ func TestANodeWithoutAVoteCannotLead(t *testing.T) {
 func TestANodeThatHasJustJoinedObeysWhoeverLeads(t *testing.T) {
 	t.Parallel()
 	g := newGroup(t, 3, func(cfg *Config) {
+		keepsLeader(cfg)
 		own := cfg.NodeID
 		cfg.Admitted = func(id string) bool { return own != "node-4" && id == "node-4" }
 	})
 	old := g.leader()
 	fresh := g.followers(old)[0]
-	must(t, old.Transfer(g.within(10*time.Second), fresh.id))
+	must(t, old.Transfer(g.within(time.Minute), fresh.id))
 	eventually(t, "the named node leads", func() bool { return fresh.Ready() })
 	newcomer := g.add("node-4") // it replays a membership that is only node-1, from a leader that joined later
 	g.start(newcomer, false)
 	if err := newcomer.dialed(g, fresh); err != nil {
 		t.Errorf("admitted, but not in the membership yet: %v", err)
 	}
-	_, err := fresh.AddNonvoter(g.within(10*time.Second), 0, newcomer.id, newcomer.address)
+	_, err := fresh.AddNonvoter(g.within(time.Minute), 0, newcomer.id, newcomer.address)
 	must(t, err)
 	g.promote(newcomer.id)
 	eventually(t, "the newcomer is settled", func() bool { return newcomer.Membership().has(newcomer.id) })
@@ -109,10 +110,10 @@ func TestANodeThatWasAwayObeysALeaderThatAMemberVouchesFor(t *testing.T) {
 	g.stop(away)
 	newcomer := g.add("node-4")
 	g.start(newcomer, false)
-	_, err := leader.AddNonvoter(g.within(10*time.Second), 0, newcomer.id, newcomer.address)
+	_, err := leader.AddNonvoter(g.within(time.Minute), 0, newcomer.id, newcomer.address)
 	must(t, err)
 	g.promote(newcomer.id)
-	must(t, leader.Transfer(g.within(10*time.Second), newcomer.id))
+	must(t, leader.Transfer(g.within(time.Minute), newcomer.id))
 	eventually(t, "the newcomer leads", func() bool { return newcomer.Ready() })
 	g.network.isolate(away.id, true, leader.id) // which may still be about to send what it had
 	g.start(away, false)
@@ -131,11 +132,14 @@ func TestANodeThatWasAwayObeysALeaderThatAMemberVouchesFor(t *testing.T) {
 
 func TestAConnectionOfANodeThatIsNoMemberAnyMoreIsCut(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 3, func(cfg *Config) { cfg.RemoveMember = nil }) // its id is free again, but it is no member
+	g := newGroup(t, 3, func(cfg *Config) {
+		keepsLeader(cfg)
+		cfg.RemoveMember = nil // its id is free again, but it is no member
+	})
 	leader := g.leader()
 	gone, stays := g.followers(leader)[0], g.followers(leader)[1]
 	must(t, gone.dialed(g, stays))
-	_, err := leader.Remove(g.within(10*time.Second), 0, gone.id)
+	_, err := leader.Remove(g.within(time.Minute), 0, gone.id)
 	must(t, err)
 	for _, m := range []*groupMember{leader, stays} {
 		eventually(t, "its connections are cut", func() bool {
@@ -186,7 +190,7 @@ func TestUnfinishedHandshakesLeaveRoomForPeers(t *testing.T) {
 			conn.Close()
 		}
 	})
-	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	peer := testPort(t, authority, "node-2", nil)
 	if _, err := peer.dial(ctx, protocolCall, "node-1", port.Addr().String()); err != nil {

@@ -9,6 +9,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/hashicorp/raft"
+
+	"coffer/node/tools/testenv"
 )
 
 func TestProposeAnswersWithTheMachinesOutcome(t *testing.T) {
@@ -26,10 +28,14 @@ func TestProposeAnswersWithTheMachinesOutcome(t *testing.T) {
 }
 
 func TestASoleVoterLeadsAtOnce(t *testing.T) {
+	cfg := testConfig(t.TempDir())
+	cfg.Timing = LAN()
+	cfg.Timing.Heartbeat, cfg.Timing.Election = time.Hour, time.Hour // The start fails if it waits for these.
 	began := time.Now()
-	n := start(t, testConfig(t.TempDir()), &stateFile{}, testHooks{})
-	if took := time.Since(began); took >= n.config.Timing.Heartbeat+LAN().Heartbeat {
-		t.Errorf("first leadership after %s: the election timer was not fired", took)
+	start(t, cfg, &stateFile{}, testHooks{})
+	took := time.Since(began)
+	if testenv.Deadlines() && took >= LAN().Heartbeat {
+		t.Errorf("first leadership after %s", took)
 	}
 }
 

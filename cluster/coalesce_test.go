@@ -8,7 +8,6 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
-	"time"
 )
 
 // sealRecorder notes the size of every entry.
@@ -236,9 +235,11 @@ func TestARequestThatCannotBeSealedFailsAlone(t *testing.T) {
 func TestAMachineThatMiscountsEndsTheNode(t *testing.T) {
 	n := start(t, testConfig(t.TempDir()), &stateFile{}, testHooks{})
 	n.Cluster.seal = func([][]byte) ([]byte, error) { return sealTest([][]byte{[]byte("a"), []byte("b")}) }
-	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Millisecond)
-	defer cancel()
-	if _, err := n.Propose(ctx, []byte("one")); !errors.Is(err, ErrUnknown) {
+	err := untilSent(t, func(ctx context.Context) error {
+		_, err := n.Propose(ctx, []byte("one"))
+		return err
+	})
+	if !errors.Is(err, ErrUnknown) {
 		t.Errorf("error %v, want unknown", err)
 	}
 	if err := n.awaitFatal(t); !contains(err, "2 outcomes for entry 4 of 1 requests") {

@@ -361,7 +361,10 @@ func TestT11ACutOffLeaderConvergesAndLeadsAgain(t *testing.T) {
 
 func TestASlowFollowerAnswersHeartbeats(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 3, nil)
+	g := newGroup(t, 3, func(cfg *Config) {
+		// The leader sends ten heartbeats within this time, so it cannot be a minute.
+		cfg.Timing.Heartbeat, cfg.Timing.Election, cfg.Timing.LeaderLease = 5*time.Second, 5*time.Second, 5*time.Second
+	})
 	leader := g.leader()
 	slow := g.followers(leader)[0]
 	term := leader.Status().Term

@@ -57,7 +57,7 @@ func TestAnElectionAfterAQuietTimeMeetsNoDeadConnection(t *testing.T) {
 	g := newGroup(t, 3, func(cfg *Config) { cfg.Logger = slog.New(said) })
 	for _, m := range g.members { // each has led once, so each has connections to all
 		if !m.Ready() {
-			must(t, g.leader().Transfer(g.within(10*time.Second), m.id))
+			must(t, g.leader().Transfer(g.within(time.Minute), m.id))
 			eventually(t, m.id+" leads", m.Ready)
 		}
 	}

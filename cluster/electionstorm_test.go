@@ -329,7 +329,7 @@ func (s *electionStorm) check() {
 		n.machine.mu.Unlock()
 	}
 	for _, n := range s.nodes {
-		deadline := time.Now().Add(15 * time.Second)
+		deadline := time.Now().Add(time.Minute)
 		for _, request := range acked {
 			for !n.machine.has(request) {
 				if time.Now().After(deadline) {

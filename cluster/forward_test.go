@@ -59,15 +59,15 @@ func TestWhatAForwardedProposalCameTo(t *testing.T) {
 
 func TestThereIsNoSecondHop(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 3, nil)
+	g := newGroup(t, 3, keepsLeader)
 	leader := g.leader()
 	asker, asked := g.followers(leader)[0], g.followers(leader)[1]
-	f, err := asker.callers.call(g.within(10*time.Second), peerLane{asked.id, asked.address, laneBulk}, askPropose, []byte("once hop"))
+	f, err := asker.callers.call(g.within(time.Minute), peerLane{asked.id, asked.address, laneBulk}, askPropose, []byte("once hop"))
 	must(t, err)
 	if _, err := forwarded(f, nil); !errors.Is(err, ErrNotApplied) || !errors.Is(err, ErrNotLeader) {
 		t.Errorf("a follower answered a forwarded proposal with %v", err)
 	}
-	f, err = asker.callers.call(g.within(10*time.Second), peerLane{asked.id, asked.address, laneQuick}, askIndex, nil)
+	f, err = asker.callers.call(g.within(time.Minute), peerLane{asked.id, asked.address, laneQuick}, askIndex, nil)
 	must(t, err)
 	if _, err := bodyNumber(f); !errors.Is(err, ErrNotLeader) {
 		t.Errorf("a follower answered a read index with %v", err)
@@ -77,6 +77,7 @@ func TestThereIsNoSecondHop(t *testing.T) {
 func TestALeaderVetsWhatAPeerHasEncoded(t *testing.T) {
 	t.Parallel()
 	g := newGroup(t, 2, func(cfg *Config) {
+		keepsLeader(cfg)
 		cfg.Vet = func(request []byte, peer string, votes func() bool) ([]byte, error) {
 			if bytes.Contains(request, []byte("newer")) {
 				return nil, errors.New("unknown command")
@@ -85,7 +86,7 @@ func TestALeaderVetsWhatAPeerHasEncoded(t *testing.T) {
 		}
 	})
 	follower := g.followers(g.leader())[0]
-	_, err := follower.Propose(g.within(10*time.Second), []byte("once newer"))
+	_, err := follower.Propose(g.within(time.Minute), []byte("once newer"))
 	if !errors.Is(err, ErrNotApplied) || !strings.Contains(err.Error(), "unknown command") {
 		t.Errorf("a request that the leader cannot read: %v", err)
 	}
@@ -99,15 +100,16 @@ func TestALeaderVetsWhatAPeerHasEncoded(t *testing.T) {
 func TestANodeWithoutAVoteChangesNoMembership(t *testing.T) {
 	t.Parallel()
 	g := newGroup(t, 3, func(cfg *Config) {
+		keepsLeader(cfg)
 		cfg.RefuseChange = func(what string, by Requester) []byte { return []byte("once " + by.Node + " may not " + what) }
 	})
 	nonvoter := g.add("node-4")
 	g.start(nonvoter, false)
 	leader := g.leader()
-	_, err := leader.AddNonvoter(g.within(10*time.Second), 0, nonvoter.id, nonvoter.address)
+	_, err := leader.AddNonvoter(g.within(time.Minute), 0, nonvoter.id, nonvoter.address)
 	must(t, err)
 	g.connected(nonvoter)
-	ctx := WithRequester(g.within(20*time.Second), Requester{Name: "ann", Node: leader.id})
+	ctx := WithRequester(g.within(time.Minute), Requester{Name: "ann", Node: leader.id})
 	for what, ask := range map[string]func() (uint64, error){
 		"promote node-4":  func() (uint64, error) { return nonvoter.Promote(ctx, 0, nonvoter.id) },
 		"demote node-2":   func() (uint64, error) { return nonvoter.Demote(ctx, 0, "node-2") },
@@ -169,12 +171,15 @@ func TestAForwardedProposalOutlivesItsLeader(t *testing.T) {
 
 func TestAProposalInDoubtIsReportedAsUnknown(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 3, func(cfg *Config) { cfg.Timing.Heartbeat, cfg.Timing.Election = time.Minute, time.Minute })
+	g := newGroup(t, 3, keepsLeader)
 	leader := g.leader()
 	asker := g.followers(leader)[0]
 	asker.propose(t, "once first")
 	g.network.hold(leader.id, asker.id, true) // the answer
-	_, err := asker.Propose(g.within(300*time.Millisecond), []byte("once unanswered"))
+	err := untilSent(t, func(ctx context.Context) error {
+		_, err := asker.Propose(ctx, []byte("once unanswered"))
+		return err
+	})
 	if !errors.Is(err, ErrUnknown) || !errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("a proposal whose answer is lost: %v", err)
 	}

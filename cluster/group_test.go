@@ -38,6 +38,12 @@ func testTiming() Timing {
 	return t
 }
 
+// keepsLeader is for tests in which no leader fails. Its timeouts outlast any stall of a busy machine,
+// so that the leadership moves only when it is handed over.
+func keepsLeader(cfg *Config) {
+	cfg.Timing.Heartbeat, cfg.Timing.Election, cfg.Timing.LeaderLease = time.Minute, time.Minute, time.Minute
+}
+
 // newGroup starts a cluster of count voters. The first one bootstraps it, the others join as non-voters and are promoted.
 func newGroup(t testing.TB, count int, edit func(*Config)) *group {
 	t.Helper()
@@ -45,7 +51,7 @@ func newGroup(t testing.TB, count int, edit func(*Config)) *group {
 	t.Cleanup(g.close)
 	first := g.add("node-1")
 	g.start(first, true)
-	ctx := g.within(20 * time.Second)
+	ctx := g.within(time.Minute)
 	must(t, first.WaitReady(ctx))
 	var ids []string
 	for i := 2; i <= count; i++ {

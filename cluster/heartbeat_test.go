@@ -29,11 +29,11 @@ func (s *heldStable) SetUint64(key []byte, value uint64) error {
 // meetLeader makes a node stand for election in term 2 and holds it while it writes that term. Meanwhile the leader of
 // term 7 sends a heartbeat. It returns whether that was answered before the node had done with its write, and the answer
 // to a request for a vote in term 3 afterwards.
-func meetLeader(t *testing.T, network func(raft.StreamLayer) raft.Transport) (meanwhile, votes bool) {
+func meetLeader(t *testing.T, maxHold time.Duration, network func(raft.StreamLayer) raft.Transport) (meanwhile, votes bool) {
 	t.Helper()
 	here, there := newWire("node-1:7000"), newWire("node-2:7000")
 	here.peer, there.peer = there, here
-	other := raft.NewNetworkTransport(there, 1, 10*time.Second, io.Discard)
+	other := raft.NewNetworkTransport(there, 1, time.Minute, io.Discard)
 	defer other.Close()
 	header := raft.RPCHeader{ProtocolVersion: 3, ID: []byte("node-2"), Addr: []byte("node-2:7000")}
 	done := make(chan struct{})
@@ -84,7 +84,7 @@ func meetLeader(t *testing.T, network func(raft.StreamLayer) raft.Transport) (me
 		must(t, err)
 		meanwhile = true
 		close(stable.release)
-	case <-time.After(500 * time.Millisecond):
+	case <-time.After(maxHold):
 		close(stable.release)
 		must(t, <-answered)
 	}
@@ -100,8 +100,8 @@ func meetLeader(t *testing.T, network func(raft.StreamLayer) raft.Transport) (me
 // that ours replaces.
 func TestStockHeartbeatsMakeATermFall(t *testing.T) {
 	t.Parallel()
-	meanwhile, votes := meetLeader(t, func(stream raft.StreamLayer) raft.Transport {
-		return raft.NewNetworkTransport(stream, 1, 10*time.Second, io.Discard)
+	meanwhile, votes := meetLeader(t, time.Minute, func(stream raft.StreamLayer) raft.Transport {
+		return raft.NewNetworkTransport(stream, 1, time.Minute, io.Discard)
 	})
 	if !meanwhile || !votes {
 		t.Errorf("answered beside the main goroutine: %v, votes in a past term: %v; our transport is no longer needed if not", meanwhile, votes)
@@ -110,7 +110,7 @@ func TestStockHeartbeatsMakeATermFall(t *testing.T) {
 
 func TestOurHeartbeatsNeverMakeATermFall(t *testing.T) {
 	t.Parallel()
-	meanwhile, votes := meetLeader(t, func(stream raft.StreamLayer) raft.Transport {
+	meanwhile, votes := meetLeader(t, 500*time.Millisecond, func(stream raft.StreamLayer) raft.Transport {
 		cfg := Config{Stream: stream, Timing: LAN(), Logger: testLogger()}
 		ours := newTransport(cfg, newFlowControl(func() uint64 { return 1 << 60 }))
 		go func() {

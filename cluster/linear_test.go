@@ -239,7 +239,7 @@ func checkHistory(t *testing.T, seed uint64, duration time.Duration) {
 			t.Errorf("%q was refused and applied all the same", request)
 		}
 	}
-	if result := porcupine.CheckOperationsTimeout(registers, h.operations, 30*time.Second); result != porcupine.Ok {
+	if result := porcupine.CheckOperationsTimeout(registers, h.operations, time.Minute); result != porcupine.Ok {
 		t.Errorf("seed %d: the history is not linearizable: %s", seed, result)
 	}
 }

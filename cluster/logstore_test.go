@@ -343,11 +343,11 @@ func TestADamagedEntryEndsTheNode(t *testing.T) {
 func TestAStuckCallEndsTheNode(t *testing.T) {
 	t.Parallel()
 	faulty, seams := faulty()
-	seams.watchdog = 300 * time.Millisecond
+	seams.watchdog = 3 * time.Second // The writes of the start must stay below it.
 	n := start(t, testConfig(t.TempDir()), &stateFile{}, seams)
 	faulty.storing.hold()
 	go n.Propose(t.Context(), []byte("a"))
-	if err := n.awaitFatal(t); !contains(err, "store has been stuck for 300ms") {
+	if err := n.awaitFatal(t); !contains(err, "store has been stuck for 3s") {
 		t.Errorf("fatal error %v", err)
 	}
 	faulty.storing.release()

@@ -301,7 +301,7 @@ func start(t testing.TB, cfg Config, file *stateFile, s testHooks) *node {
 		t.Fatalf("open: %v", err)
 	}
 	t.Cleanup(func() { n.shut(t) })
-	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	if err := n.WaitReady(ctx); err != nil {
 		t.Fatalf("wait for leader: %v", err)
@@ -312,7 +312,7 @@ func start(t testing.TB, cfg Config, file *stateFile, s testHooks) *node {
 func (n *node) shut(t testing.TB) {
 	t.Helper()
 	n.machine.gate.release()
-	ctx, cancel := context.WithTimeout(context.Background(), 20*time.Second)
+	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
 	if err := n.Close(ctx); err != nil {
 		t.Errorf("close: %v", err)
@@ -321,7 +321,7 @@ func (n *node) shut(t testing.TB) {
 
 func (n *node) propose(t testing.TB, request string) string {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	outcome, err := n.Propose(ctx, []byte(request))
 	if err != nil {
@@ -342,13 +342,28 @@ func eventually(t testing.TB, what string, condition func() bool) {
 	}
 }
 
+// untilSent makes a call that gets no answer, and returns its error. If the timeout has passed
+// before the request was even sent, it tries again with a longer one.
+func untilSent(t testing.TB, call func(context.Context) error) (err error) {
+	for timeout := 200 * time.Millisecond; timeout < time.Minute; timeout *= 2 {
+		ctx, cancel := context.WithTimeout(t.Context(), timeout)
+		err = call(ctx)
+		cancel()
+		unsent := errors.Is(err, context.DeadlineExceeded) && !errors.Is(err, ErrUnknown)
+		if !unsent {
+			break
+		}
+	}
+	return err
+}
+
 // awaitFatal returns the storage failure that the node reported.
 func (n *node) awaitFatal(t testing.TB) error {
 	t.Helper()
 	select {
 	case err := <-n.fatal:
 		return err
-	case <-time.After(15 * time.Second):
+	case <-time.After(time.Minute):
 		t.Fatal("no storage failure was reported")
 		return nil
 	}

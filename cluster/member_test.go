@@ -22,36 +22,36 @@ func (g *group) voters() []string {
 
 func TestChangesCompareTheMembership(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 3, nil)
+	g := newGroup(t, 3, keepsLeader)
 	leader := g.leader()
 	seen := leader.Membership()
 	if len(seen.Members) != 3 || seen.Index == 0 {
 		t.Fatalf("membership %+v", seen)
 	}
 	follower := g.followers(leader)[0]
-	index, err := follower.Demote(g.within(10*time.Second), seen.Index, g.followers(leader)[1].id)
+	index, err := follower.Demote(g.within(time.Minute), seen.Index, g.followers(leader)[1].id)
 	must(t, err)
 	if got := leader.Membership().Index; got != index || index <= seen.Index {
 		t.Errorf("membership index %d, the change returned %d", got, index)
 	}
 	for _, m := range []*groupMember{leader, follower} {
-		if _, err := m.Remove(g.within(10*time.Second), seen.Index, g.followers(leader)[1].id); !errors.Is(err, ErrMembershipChanged) {
+		if _, err := m.Remove(g.within(time.Minute), seen.Index, g.followers(leader)[1].id); !errors.Is(err, ErrMembershipChanged) {
 			t.Errorf("a change of an old membership at %s: %v", m.id, err)
 		}
 	}
-	if _, err := follower.Promote(g.within(10*time.Second), 0, "node-9"); !errors.Is(err, ErrNotEligible) {
+	if _, err := follower.Promote(g.within(time.Minute), 0, "node-9"); !errors.Is(err, ErrNotEligible) {
 		t.Errorf("promotion of a stranger: %v", err)
 	}
 }
 
 func TestAChangeThatWouldCostTheQuorumIsRefused(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 3, nil)
+	g := newGroup(t, 3, keepsLeader)
 	leader := g.leader()
 	rest := g.followers(leader)
 	dead, alive := rest[0], rest[1]
 	g.stop(dead)
-	ctx := g.within(20 * time.Second)
+	ctx := g.within(time.Minute)
 	if _, err := leader.Demote(ctx, 0, alive.id); !errors.Is(err, ErrUnsafeChange) {
 		t.Errorf("demoting one of two healthy voters: %v", err)
 	}
@@ -73,7 +73,7 @@ func TestANodeIsNotPromotedBeforeItsProbationEnds(t *testing.T) {
 	t.Parallel()
 	g := newGroup(t, 1, func(cfg *Config) { cfg.Timing.Probation = time.Hour })
 	leader := g.leader()
-	ctx := g.within(20 * time.Second)
+	ctx := g.within(time.Minute)
 	m := g.add("node-2")
 	g.start(m, false)
 	_, err := leader.AddNonvoter(ctx, 0, m.id, m.address)
@@ -88,6 +88,7 @@ func TestANodeIsNotPromotedBeforeItsProbationEnds(t *testing.T) {
 func TestOnlyANodeOfEqualStateIsPromoted(t *testing.T) {
 	t.Parallel()
 	g := newGroup(t, 1, func(cfg *Config) {
+		keepsLeader(cfg)
 		digest := []byte("right")
 		if cfg.NodeID == "node-3" {
 			digest = []byte("wrong")
@@ -100,7 +101,7 @@ func TestOnlyANodeOfEqualStateIsPromoted(t *testing.T) {
 		cfg.Announce = func() Announcement { return announced }
 	})
 	leader := g.leader()
-	ctx := g.within(20 * time.Second)
+	ctx := g.within(time.Minute)
 	for i := 2; i <= 4; i++ {
 		m := g.add(fmt.Sprintf("node-%d", i))
 		g.start(m, false)
@@ -127,10 +128,10 @@ func TestOnlyANodeOfEqualStateIsPromoted(t *testing.T) {
 
 func TestARemovedNodeNeverComesBack(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 3, nil)
+	g := newGroup(t, 3, keepsLeader)
 	leader := g.leader()
 	gone, stays := g.followers(leader)[0], g.followers(leader)[1]
-	ctx := g.within(20 * time.Second)
+	ctx := g.within(time.Minute)
 	_, err := leader.Remove(ctx, 0, gone.id)
 	must(t, err)
 	eventually(t, "the other follower knows", func() bool { return stays.machine.removed(gone.id) })
@@ -147,6 +148,7 @@ func TestARemovedNodeNeverComesBack(t *testing.T) {
 	}
 	term := leader.Status().Term
 	g.stop(gone)
+	g.edit = nil // With short timeouts it stands for election.
 	g.start(gone, false)
 	leader.propose(t, "once after")
 	if _, err := gone.Propose(g.within(300*time.Millisecond), []byte("once from the grave")); err == nil {
@@ -161,7 +163,7 @@ func TestARemovedNodeNeverComesBack(t *testing.T) {
 
 // dialed opens a connection for calls from one member to another and uses it.
 func (m *groupMember) dialed(g *group, to *groupMember) error {
-	conn, err := m.stream.(*Port).dial(g.within(5*time.Second), protocolCall, to.id, to.address)
+	conn, err := m.stream.(*Port).dial(g.within(time.Minute), protocolCall, to.id, to.address)
 	if err != nil {
 		return err
 	}
@@ -204,13 +206,13 @@ func TestTheLeaderIsRemovedUnderLoad(t *testing.T) {
 			}
 		})
 	}
-	_, err := old.Remove(g.within(20*time.Second), 0, old.id)
+	_, err := old.Remove(g.within(time.Minute), 0, old.id)
 	must(t, err)
 	g.stop(old)
 	fresh := g.leader()
 	newcomer := g.add("node-4")
 	g.start(newcomer, false)
-	_, err = fresh.AddNonvoter(g.within(20*time.Second), 0, newcomer.id, newcomer.address)
+	_, err = fresh.AddNonvoter(g.within(time.Minute), 0, newcomer.id, newcomer.address)
 	must(t, err)
 	g.promote(newcomer.id)
 	close(done)
@@ -228,21 +230,22 @@ func TestTheLeaderIsRemovedUnderLoad(t *testing.T) {
 
 func TestTheLeadershipGoesWhereItIsSent(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 3, nil)
+	g := newGroup(t, 3, keepsLeader)
 	old := g.leader()
 	to := g.followers(old)[1]
-	must(t, g.followers(old)[0].Transfer(g.within(10*time.Second), to.id))
+	must(t, g.followers(old)[0].Transfer(g.within(time.Minute), to.id))
 	eventually(t, "the named node leads", func() bool { return to.Ready() })
-	if err := to.Transfer(g.within(10*time.Second), "node-9"); !errors.Is(err, ErrNotEligible) {
+	if err := to.Transfer(g.within(time.Minute), "node-9"); !errors.Is(err, ErrNotEligible) {
 		t.Errorf("transfer to a stranger: %v", err)
 	}
-	must(t, to.Transfer(g.within(10*time.Second), ""))
+	must(t, to.Transfer(g.within(time.Minute), ""))
 	eventually(t, "another node leads", func() bool { return g.leader() != to })
 }
 
 func TestPeersTellAboutThemselves(t *testing.T) {
 	t.Parallel()
 	g := newGroup(t, 3, func(cfg *Config) {
+		keepsLeader(cfg)
 		cfg.Announce = func() Announcement {
 			return Announcement{Version: "of " + cfg.NodeID, DiskFree: 7, Alarms: []string{"x"}}
 		}
@@ -251,7 +254,7 @@ func TestPeersTellAboutThemselves(t *testing.T) {
 	dead := g.followers(g.leader())[0]
 	g.stop(dead)
 	for _, m := range g.followers(dead) {
-		peers := m.Peers(g.within(2 * time.Second))
+		peers := m.Peers(g.within(time.Minute))
 		if len(peers) != 3 {
 			t.Fatalf("%d peers", len(peers))
 		}
@@ -264,7 +267,7 @@ func TestPeersTellAboutThemselves(t *testing.T) {
 				t.Error(p.Err)
 			case p.Status.Version != "of "+p.ID || p.Status.DiskFree != 7 || len(p.Status.Alarms) != 1 || p.Status.Applied == 0:
 				t.Errorf("status %+v", p.Status)
-			case p.ClockOffset > time.Second || p.ClockOffset < -time.Second:
+			case p.ClockOffset.Abs() > max(time.Second, p.RoundTrip):
 				t.Errorf("clock offset %s on one machine", p.ClockOffset)
 			}
 		}

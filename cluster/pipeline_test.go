@@ -56,7 +56,7 @@ func TestARefusedPipelineDoesNotHang(t *testing.T) {
 		if errors.Is(err, io.EOF) {
 			t.Errorf("the follower closed the connection: %v", err)
 		}
-	case <-time.After(10 * time.Second):
+	case <-time.After(time.Minute):
 		t.Error("a send hangs behind a refusal")
 	}
 }

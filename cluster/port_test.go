@@ -25,7 +25,7 @@ import (
 // talks says whether a connection to node-1 is of any use: the server refuses only after the client is content.
 func talks(conn net.Conn) error {
 	defer conn.Close()
-	if err := conn.SetDeadline(time.Now().Add(10 * time.Second)); err != nil {
+	if err := conn.SetDeadline(time.Now().Add(time.Minute)); err != nil {
 		return err
 	}
 	question := frame{kind: askTerm, number: 7}
@@ -107,7 +107,7 @@ func TestADialRefusesAnotherNode(t *testing.T) {
 			}
 		}
 	}()
-	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	if _, err := one.dial(ctx, protocolCall, "node-2", two.Addr().String()); err != nil {
 		t.Errorf("node-2: %v", err)
@@ -135,7 +135,7 @@ func TestGarbageOnThePortChangesNothing(t *testing.T) {
 	} {
 		conn, err := net.Dial("tcp", n.address)
 		must(t, err)
-		conn.SetDeadline(time.Now().Add(20 * time.Second))
+		conn.SetDeadline(time.Now().Add(time.Minute))
 		conn.Write(content) // may fail when the port has hung up already
 		if len(content) > 0 {
 			if _, err := io.ReadAll(io.LimitReader(conn, 1<<20)); errors.Is(err, context.DeadlineExceeded) {
@@ -159,7 +159,7 @@ func TestGarbageOnThePortChangesNothing(t *testing.T) {
 			must(t, err)
 			conn.Write(content)
 			conn.CloseWrite()
-			conn.SetDeadline(time.Now().Add(20 * time.Second))
+			conn.SetDeadline(time.Now().Add(time.Minute))
 			if _, err := io.ReadAll(conn); err != nil && contains(err, "timeout") {
 				t.Errorf("%s: %x keeps the connection open", protocol, content[:4])
 			}
@@ -174,7 +174,7 @@ func TestGarbageOnThePortChangesNothing(t *testing.T) {
 
 func TestACallInAnotherNodesNameIsCut(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 2, nil)
+	g := newGroup(t, 2, keepsLeader)
 	n := g.members[0]
 	term := n.Status().Term
 	thief := testPort(t, g.authority, "node-2", nil)
@@ -244,14 +244,14 @@ func TestTheAuthorityIsReplacedWhileRunning(t *testing.T) {
 	recognised("both are trusted, the new one signs")
 	rotate(next, next.Certificate())
 	recognised("the new one alone is trusted")
-	must(t, conn.SetReadDeadline(time.Now().Add(20*time.Second)))
+	must(t, conn.SetReadDeadline(time.Now().Add(time.Minute)))
 	if _, err := conn.Read(make([]byte, 1)); err == nil || errors.Is(err, os.ErrDeadlineExceeded) {
 		t.Errorf("a connection under the old authority stays open: %v", err)
 	}
 	late, err := open()
 	if err == nil { // the server judges last in TLS 1.3
 		defer late.Close()
-		must(t, late.SetReadDeadline(time.Now().Add(20*time.Second)))
+		must(t, late.SetReadDeadline(time.Now().Add(time.Minute)))
 		_, err = late.Read(make([]byte, 1))
 	}
 	if err == nil || errors.Is(err, os.ErrDeadlineExceeded) {

@@ -75,12 +75,13 @@ func TestAnEndedContextIsNotApplied(t *testing.T) {
 }
 
 func TestWithoutALeaderItTriesUntilTheDeadline(t *testing.T) {
+	t.Parallel()
 	cfg := testConfig(t.TempDir())
 	cfg.Bootstrap = false
 	n, err := openNode(cfg, &stateFile{}, testHooks{})
 	must(t, err)
 	defer n.shut(t)
-	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Millisecond)
+	ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 	defer cancel()
 	_, err = n.Propose(ctx, []byte("a"))
 	if !errors.Is(err, ErrNotApplied) || !errors.Is(err, ErrNotLeader) || !errors.Is(err, context.DeadlineExceeded) {

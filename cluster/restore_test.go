@@ -15,20 +15,20 @@ import (
 
 func TestARestoreReachesEveryNode(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 3, nil)
+	g := newGroup(t, 3, keepsLeader)
 	g.leader().propose(t, "once before")
 	g.agree()
 	leader := g.leader()
 	content, err := json.Marshal(testImage{Indexes: []uint64{1}, Requests: []string{"restored"}})
 	must(t, err)
 	meta := &raft.SnapshotMeta{Version: 1, Size: int64(len(content))}
-	if err := g.followers(leader)[0].Restore(g.within(time.Second), meta, bytes.NewReader(content)); !errors.Is(err, ErrNotLeader) {
+	if err := g.followers(leader)[0].Restore(g.within(time.Minute), meta, bytes.NewReader(content)); !errors.Is(err, ErrNotLeader) {
 		t.Errorf("a restore on a follower: %v", err)
 	}
 
 	reader, writer := io.Pipe()
 	restored := make(chan error, 1)
-	go func() { restored <- leader.Restore(g.within(20*time.Second), meta, reader) }()
+	go func() { restored <- leader.Restore(g.within(time.Minute), meta, reader) }()
 	_, err = writer.Write(content[:4]) // raft is reading the state now
 	must(t, err)
 	if _, err := leader.Propose(g.within(300*time.Millisecond), []byte("once meanwhile")); !errors.Is(err, ErrNotApplied) || !errors.Is(err, ErrNotReady) {
@@ -53,7 +53,7 @@ func TestARestoreReachesEveryNode(t *testing.T) {
 			t.Errorf("%s holds %q", m.id, got)
 		}
 	}
-	if index, err := g.followers(leader)[0].ReadIndex(g.within(5 * time.Second)); err != nil || index < leader.machine.visible.Load() {
+	if index, err := g.followers(leader)[0].ReadIndex(g.within(time.Minute)); err != nil || index < leader.machine.visible.Load() {
 		t.Errorf("read index %d, %v", index, err)
 	}
 	g.agree()

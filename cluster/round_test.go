@@ -36,7 +36,7 @@ func TestAFormerLeaderConfirmsNoRead(t *testing.T) {
 	waiting := make(chan string, 8)
 	for range cap(waiting) {
 		go func() {
-			got, err := old.read(g.within(20*time.Second), "key")
+			got, err := old.read(g.within(time.Minute), "key")
 			if err != nil {
 				got = "new" // refused, which is right too
 			}
@@ -66,11 +66,11 @@ func TestANonvoterConfirmsNoRead(t *testing.T) {
 	leader, rest := g.members[0], g.members[1:]
 	nonvoter := g.add("node-4")
 	g.start(nonvoter, false)
-	_, err := leader.AddNonvoter(g.within(10*time.Second), 0, nonvoter.id, nonvoter.address)
+	_, err := leader.AddNonvoter(g.within(time.Minute), 0, nonvoter.id, nonvoter.address)
 	must(t, err)
 	leader.propose(t, "once before")
 	eventually(t, "the non-voter follows", func() bool { return nonvoter.machine.visible.Load() == leader.machine.visible.Load() })
-	_, err = leader.ReadIndex(g.within(10 * time.Second))
+	_, err = leader.ReadIndex(g.within(time.Minute))
 	must(t, err)
 	g.network.isolate(leader.id, true, ids(rest)...)
 	stock := make(chan error, 1)
@@ -83,7 +83,7 @@ func TestANonvoterConfirmsNoRead(t *testing.T) {
 		if err != nil {
 			t.Errorf("stock VerifyLeader no longer counts non-voters: %v", err)
 		}
-	case <-g.within(15 * time.Second).Done():
+	case <-g.within(time.Minute).Done():
 		t.Error("stock VerifyLeader did not answer")
 	}
 	g.network.isolate(leader.id, false, ids(rest)...)
@@ -113,7 +113,7 @@ func TestReadsThatWaitShareOneRound(t *testing.T) {
 		}
 	})
 	leader, rest := g.members[0], g.members[1:]
-	_, err := leader.ReadIndex(g.within(10 * time.Second))
+	_, err := leader.ReadIndex(g.within(time.Minute))
 	must(t, err)
 	for _, m := range rest {
 		g.network.hold(m.id, leader.id, true)
@@ -122,7 +122,7 @@ func TestReadsThatWaitShareOneRound(t *testing.T) {
 	var reading sync.WaitGroup
 	var waiting atomic.Int64
 	read := func() {
-		ctx := watchedContext{g.within(20 * time.Second), sync.OnceFunc(func() { waiting.Add(1) })}
+		ctx := watchedContext{g.within(time.Minute), sync.OnceFunc(func() { waiting.Add(1) })}
 		if _, err := leader.ReadIndex(ctx); err != nil {
 			t.Error(err)
 		}
@@ -159,7 +159,7 @@ func TestAReadWithoutAMajorityEnds(t *testing.T) {
 	for _, m := range g.followers(leader) {
 		g.stop(m)
 	}
-	_, err := leader.ReadIndex(g.within(20 * time.Second))
+	_, err := leader.ReadIndex(g.within(time.Minute))
 	if !errors.Is(err, ErrNoMajority) && !errors.Is(err, ErrNotLeader) && !errors.Is(err, ErrNotReady) {
 		t.Errorf("read index: %v", err)
 	}

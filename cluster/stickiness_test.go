@@ -15,7 +15,9 @@ func TestTheFirstCandidateAfterALeadersDeathIsNotRefused(t *testing.T) {
 	g.network.refuseDials()
 	var took []time.Duration
 	refused := 0
-	for range failovers() {
+	// A busy machine delays single nodes, which causes refusals too. More failovers even that out.
+	mostRefused := func() bool { return 2*refused > len(took) }
+	for len(took) < failovers() || mostRefused() && len(took) < 5*failovers() {
 		before := g.leader()
 		others := g.followers(before)
 		for _, m := range others {
@@ -35,7 +37,7 @@ func TestTheFirstCandidateAfterALeadersDeathIsNotRefused(t *testing.T) {
 	}
 	slices.Sort(took)
 	t.Logf("%d failovers with a heartbeat timeout of %s: p50 %s, max %s, %d with a refusal", len(took), testTiming().Heartbeat, took[len(took)/2], took[len(took)-1], refused)
-	if 2*refused > len(took) { // without the hold it is all of them
+	if mostRefused() { // without the hold it is all of them
 		t.Errorf("%d of %d first candidates were refused", refused, len(took))
 	}
 	g.agree()

@@ -33,7 +33,7 @@ func TestATransferThatHappenedSucceedsWithoutItsAnswer(t *testing.T) {
 		}
 		g.connected(asker)
 		g.network.hold(old.id, asker.id, true) // nothing from the old leader arrives any more
-		if err := asker.Transfer(g.within(10*time.Second), id); err != nil {
+		if err := asker.Transfer(g.within(time.Minute), id); err != nil {
 			t.Errorf("transfer to %q: %v", id, err)
 		}
 		g.network.hold(old.id, asker.id, false)
@@ -46,13 +46,16 @@ func TestATransferThatHappenedSucceedsWithoutItsAnswer(t *testing.T) {
 
 func TestAChangeWhoseAnswerIsLostIsInDoubt(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 3, nil)
+	g := newGroup(t, 3, keepsLeader)
 	leader := g.leader()
 	asker := g.followers(leader)[0]
 	g.connected(asker)
 	g.network.hold(leader.id, asker.id, true)
-	ctx := g.within(200 * time.Millisecond)
-	if _, err := asker.AddNonvoter(ctx, 0, "node-4", "127.0.0.1:1"); !errors.Is(err, ErrUnknown) {
+	err := untilSent(t, func(ctx context.Context) error {
+		_, err := asker.AddNonvoter(ctx, 0, "node-4", "127.0.0.1:1")
+		return err
+	})
+	if !errors.Is(err, ErrUnknown) {
 		t.Errorf("the answer was lost: %v", err)
 	}
 	g.network.hold(leader.id, asker.id, false)
@@ -66,11 +69,12 @@ func TestAChangeWhoseAnswerIsLostIsInDoubt(t *testing.T) {
 func TestARemovalThatTheMachineRefusesToRememberIsRefused(t *testing.T) {
 	t.Parallel()
 	g := newGroup(t, 3, func(cfg *Config) {
+		keepsLeader(cfg)
 		cfg.RemoveMember = func(string, Requester) []byte { return []byte("no such member") } // a rejection is an outcome, too
 	})
 	leader := g.leader()
 	stays := g.followers(leader)[0]
-	if _, err := leader.Remove(g.within(10*time.Second), 0, stays.id); !contains(err, "refuses to record") {
+	if _, err := leader.Remove(g.within(time.Minute), 0, stays.id); !contains(err, "refuses to record") {
 		t.Errorf("removed with %v", err)
 	}
 	if !slices.Contains(g.voters(), stays.id) {

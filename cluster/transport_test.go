@@ -145,7 +145,6 @@ func startPair(t *testing.T) (*node, *voter) {
 	cfg := testConfig(dir)
 	cfg.Stream = here
 	cfg.Timing = LAN()
-	cfg.Timing.Heartbeat, cfg.Timing.Election = 200*time.Millisecond, 200*time.Millisecond
-	cfg.Timing.LeaderLease = 100 * time.Millisecond
+	cfg.Timing.Heartbeat, cfg.Timing.Election = cfg.Timing.LeaderLease, cfg.Timing.LeaderLease
 	return start(t, cfg, &stateFile{}, testHooks{}), other
 }
