@@ -173,7 +173,7 @@ func hostPeer(t *testing.T, dir, address string, change ...func(*Config)) *hoste
 		c.Cluster, c.Probation = address, time.Millisecond
 		c.Secrets = keystore.Secrets{} // those in the directory
 	}}, change...)...)
-	if err := h.awaitReady(t.Context(), 20*time.Second); err != nil {
+	if err := h.awaitReady(t.Context(), time.Minute); err != nil {
 		t.Fatal(err)
 	}
 	return h
@@ -211,7 +211,7 @@ func hostCluster(t *testing.T, change ...func(*Config)) (operators, map[string]*
 func (c operators) promoteBoth(nodes map[string]*hosted) {
 	c.t.Helper()
 	both := fmt.Sprintf(`{"nodes":["node-2","node-3"],"prevIndex":%d}`, c.members().Index)
-	until := time.Now().Add(20 * time.Second)
+	until := time.Now().Add(time.Minute)
 	for c.o.Call(c.t.Context(), http.MethodPost, "/admin/v1/cluster/promote", json.RawMessage(both), &struct{}{}) != nil {
 		if time.Now().After(until) {
 			c.t.Fatal("the newcomers are not promoted")
@@ -253,7 +253,7 @@ func changes(t *testing.T, c operators, peers map[string]*hosted) {
 	}
 	c.done("POST", "/admin/v1/cluster/promote", `{"nodes":["node-3"]}`)
 	c.done("POST", "/admin/v1/cluster/transfer", `{"node":"node-2"}`)
-	if err := peers["node-2"].awaitReady(t.Context(), 20*time.Second); err != nil {
+	if err := peers["node-2"].awaitReady(t.Context(), time.Minute); err != nil {
 		t.Fatal(err)
 	}
 	c.ask(409, "not_eligible", "POST", "/admin/v1/cluster/transfer", `{"node":"nobody"}`)

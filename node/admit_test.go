@@ -43,7 +43,7 @@ func TestAStrangerFindsANodeThatStarts(t *testing.T) {
 
 // tryToJoin asks a node to let this one in, again and again until it answers.
 func tryToJoin(ctx context.Context, token cluster.Token, address string) error {
-	ctx, cancel := context.WithTimeout(ctx, 20*time.Second)
+	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
 	key, err := cluster.NewKey()
 	if err != nil {

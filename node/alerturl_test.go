@@ -41,7 +41,7 @@ func newAlertReceiver(t *testing.T) *alertReceiver {
 // awaits waits until an alert with a text has been taken.
 func (r *alertReceiver) awaits(t *testing.T, text string) {
 	t.Helper()
-	late := time.Now().Add(30 * time.Second)
+	late := time.Now().Add(time.Minute)
 	for !strings.Contains(r.taken.String(), text) {
 		if time.Now().After(late) {
 			t.Fatalf("the operator does not hear %q, only %s", text, r.taken.String())

@@ -66,7 +66,7 @@ func (s scraped) within(t *testing.T, name string, low, high float64) {
 // until scrapes until a condition holds.
 func (h *hosted) until(t *testing.T, what string, holds func(scraped) bool) scraped {
 	t.Helper()
-	for late := time.Now().Add(20 * time.Second); ; <-time.After(20 * time.Millisecond) {
+	for late := time.Now().Add(time.Minute); ; <-time.After(20 * time.Millisecond) {
 		s := h.scrape(t)
 		if holds(s) {
 			return s

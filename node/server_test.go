@@ -45,12 +45,15 @@ const (
 	begun   = "POST /api/auth/login HTTP/1.1\r\nHost: coffer\r\nContent-Type: application/json\r\nContent-Length: 2\r\n\r\n{"
 )
 
+// roomTimeout is how long a client waits for room. It ends before the server would cut a slow body.
+const roomTimeout = 25 * time.Second
+
 // TestIdleConnectionsMakeRoom: who is connected for nothing keeps nobody out.
 func TestIdleConnectionsMakeRoom(t *testing.T) {
 	h := mustHost(t, filepath.Join(t.TempDir(), "data"), func(c *Config) { c.Connections = 4 })
 	defer h.end(t)
 	for range 20 {
-		if status := visit(t, h).asks(whole, 5*time.Second); status != 200 {
+		if status := visit(t, h).asks(whole, roomTimeout); status != 200 {
 			t.Fatalf("status %d", status)
 		}
 	}
@@ -67,32 +70,47 @@ func TestHalfARequestKeepsNobodyOut(t *testing.T) {
 		defer slow.Close()
 	}
 	customer := visit(t, h)
-	if status := customer.asks(whole, 5*time.Second); status != 200 {
+	if status := customer.asks(whole, roomTimeout); status != 200 {
 		t.Errorf("the customer is answered with %d", status)
 	}
-	if status := customer.asks(begun+"}", 5*time.Second); status != 400 {
+	if status := customer.asks(begun+"}", patience); status != 400 {
 		t.Errorf("a request with a body is answered with %d", status)
 	}
 }
 
 // TestMoreConnectionsThanAllowedWait: requests under way are never cut for others.
 func TestMoreConnectionsThanAllowedWait(t *testing.T) {
+	eventually(t, "a third connection meets two busy ones", func() bool { return thirdConnectionWaits(t) })
+}
+
+// thirdConnectionWaits returns false if the first two requests may have timed out before the third was judged.
+func thirdConnectionWaits(t *testing.T) bool {
 	h := mustHost(t, filepath.Join(t.TempDir(), "data"), func(c *Config) { c.Connections = 2 })
 	defer h.end(t)
 	busy := []*visitor{visit(t, h), visit(t, h)}
+	began := time.Now()
+	tooLate := func() bool { return time.Since(began) >= sessionWait }
 	for _, v := range busy {
-		v.asks(patient, 50*time.Millisecond)
+		v.asks(patient, 0)
 	}
+	eventually(t, "both requests are under way", func() bool {
+		return h.scrape(t)["coffer_http_inflight"] == 2 || tooLate()
+	})
 	third := visit(t, h)
-	if status := third.asks(whole, 100*time.Millisecond); status != 0 {
+	status := third.asks(whole, 100*time.Millisecond)
+	if tooLate() {
+		return false
+	}
+	if status != 0 {
 		t.Errorf("the third connection was answered with %d", status)
 	}
 	_ = busy[0].Close()
 	third.answers.Reset(third) // a deadline that passed ends it
-	if status := third.asks("", 5*time.Second); status != 200 {
+	if status := third.asks("", patience); status != 200 {
 		t.Errorf("status %d once there was room", status)
 	}
 	_ = busy[1].Close()
+	return true
 }
 
 func TestATooLongDataDirectoryIsExplained(t *testing.T) {

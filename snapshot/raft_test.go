@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/hashicorp/go-hclog"
@@ -130,37 +131,39 @@ func level(t testing.TB, all ...*member) {
 // TestRaftInstallsAFollowerFarBehind runs the library itself: the log that the
 // newcomers need is gone, so they get the state.
 func TestRaftInstallsAFollowerFarBehind(t *testing.T) {
-	one := newMember(t, 1)
-	eventually(t, "a leader", func() bool { return one.raft.State() == raft.Leader })
-	one.apply(t, 60)
-	container, made := one.backup(t)
-	must(t, one.raft.Snapshot().Error())
-	one.apply(t, 60)
-	must(t, one.raft.Snapshot().Error())
-	if first, err := one.logs.FirstIndex(); err != nil || first < 100 {
-		t.Fatalf("the log begins at %d: %v", first, err)
-	}
-	all := []*member{one, newMember(t, 2), newMember(t, 3)}
-	for _, a := range all {
-		for _, b := range all {
-			a.transport.Connect(b.transport.LocalAddr(), b.transport)
+	synctest.Test(t, func(t *testing.T) {
+		one := newMember(t, 1)
+		eventually(t, "a leader", func() bool { return one.raft.State() == raft.Leader })
+		one.apply(t, 60)
+		container, made := one.backup(t)
+		must(t, one.raft.Snapshot().Error())
+		one.apply(t, 60)
+		must(t, one.raft.Snapshot().Error())
+		if first, err := one.logs.FirstIndex(); err != nil || first < 100 {
+			t.Fatalf("the log begins at %d: %v", first, err)
 		}
-	}
-	for _, m := range all[1:] {
-		must(t, one.raft.AddNonvoter(m.id, m.transport.LocalAddr(), 0, time.Second).Error())
-	}
-	for _, m := range all[1:] {
-		eventually(t, "an install", func() bool { return m.machine.installed.Load() > 0 })
-		must(t, one.raft.AddVoter(m.id, m.transport.LocalAddr(), 0, time.Second).Error())
-	}
-	one.apply(t, 20)
-	level(t, all...)
-	restoreAll(t, all, container, made)
-	for _, m := range all {
-		if left := files(t, filepath.Join(m.dir, "snap")); len(left) > 0 {
-			t.Errorf("%s has left %v", m.id, left)
+		all := []*member{one, newMember(t, 2), newMember(t, 3)}
+		for _, a := range all {
+			for _, b := range all {
+				a.transport.Connect(b.transport.LocalAddr(), b.transport)
+			}
 		}
-	}
+		for _, m := range all[1:] {
+			must(t, one.raft.AddNonvoter(m.id, m.transport.LocalAddr(), 0, time.Second).Error())
+		}
+		for _, m := range all[1:] {
+			eventually(t, "an install", func() bool { return m.machine.installed.Load() > 0 })
+			must(t, one.raft.AddVoter(m.id, m.transport.LocalAddr(), 0, time.Second).Error())
+		}
+		one.apply(t, 20)
+		level(t, all...)
+		restoreAll(t, all, container, made)
+		for _, m := range all {
+			if left := files(t, filepath.Join(m.dir, "snap")); len(left) > 0 {
+				t.Errorf("%s has left %v", m.id, left)
+			}
+		}
+	})
 }
 
 // restoreAll takes the whole cluster back to a container.

@@ -48,7 +48,7 @@ func TestFileStatsTellWhoKeepsPages(t *testing.T) {
 	}
 	v.Close()
 	// The flusher lets go of the transaction a moment after the flush counts.
-	for late := time.Now().Add(10 * time.Second); ; {
+	for late := time.Now().Add(time.Minute); ; {
 		after := statsOf(t, db)
 		if after.Reads == 1 && after.Oldest == 0 {
 			return

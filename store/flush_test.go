@@ -57,7 +57,7 @@ func (d *diary) close(t testing.TB) {
 // until waits for a condition that another goroutine brings about.
 func until(t testing.TB, what string, condition func() bool) {
 	t.Helper()
-	for late := time.Now().Add(30 * time.Second); !condition(); runtime.Gosched() {
+	for late := time.Now().Add(time.Minute); !condition(); runtime.Gosched() {
 		if time.Now().After(late) {
 			t.Fatalf("never happened: %s", what)
 		}

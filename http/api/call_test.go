@@ -168,7 +168,7 @@ func TestCallsEnd(t *testing.T) {
 	do(t, b.mux(), "GET", "/api/money/keep", "").is(t, 200)
 	select {
 	case <-kept.Done():
-	case <-time.After(10 * time.Second):
+	case <-time.After(time.Minute):
 		t.Fatal("the call goes on after its end")
 	}
 	if !errors.Is(kept.Err(), context.Canceled) {

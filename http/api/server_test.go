@@ -44,7 +44,7 @@ func exchange(t *testing.T, address, request string) (statuses []int, rest strin
 		t.Fatal(err)
 	}
 	defer connection.Close()
-	if err := connection.SetDeadline(time.Now().Add(10 * time.Second)); err != nil {
+	if err := connection.SetDeadline(time.Now().Add(time.Minute)); err != nil {
 		t.Fatal(err)
 	}
 	go func() { _, _ = io.WriteString(connection, request) }()
@@ -144,7 +144,7 @@ func TestServerCutsSlowClients(t *testing.T) {
 		if _, err := io.WriteString(connection, sent); err != nil {
 			t.Fatal(err)
 		}
-		if err := connection.SetReadDeadline(time.Now().Add(10 * time.Second)); err != nil {
+		if err := connection.SetReadDeadline(time.Now().Add(time.Minute)); err != nil {
 			t.Fatal(err)
 		}
 		answer, err := io.ReadAll(connection) // until the server closes

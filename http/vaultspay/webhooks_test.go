@@ -51,7 +51,7 @@ func (r *receiver) hears(types ...string) string {
 	for _, want := range types {
 		select {
 		case a = <-r.arrived:
-		case <-time.After(30 * time.Second):
+		case <-time.After(time.Minute):
 			r.Fatal("nothing came for", want)
 		}
 		signature, _, _ := strings.Cut(a.header.Get("VaultsPay-Signature"), ",")

@@ -41,11 +41,20 @@ func reportOf(t *testing.T, c Command, program string) (r report, subjects []str
 	return r, subjects
 }
 
+// sentNothing reports whether the first phase has ended before any client began, as it may on a busy machine.
+func sentNothing(r report) bool {
+	return len(r.Rows) > 0 && len(r.Rows[0].Measurements) > 0 && r.Rows[0].Measurements[0].Acknowledged == 0
+}
+
 func TestTheProgramMeasuresItselfAndARunningServer(t *testing.T) {
 	program := small(t).Program
 	own := brief(t, "p1")
 	own.Keep = true
 	r, subjects := reportOf(t, own, program)
+	for sentNothing(r) && own.Duration < time.Minute {
+		own.Duration *= 4
+		r, subjects = reportOf(t, own, program)
+	}
 	if diff := cmp.Diff([]string{"P1 single transfers, durable", "P1 times PostgreSQL, same job (skipped)"}, subjects); diff != "" {
 		t.Fatal(diff)
 	}

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 )
 
@@ -34,26 +35,28 @@ func (e *echo) RoundTrip(r *http.Request) (*http.Response, error) {
 }
 
 func TestCallersAtOnceShareRequestsButNotResults(t *testing.T) {
-	network := new(echo)
-	c, err := New(Config{URLs: []string{"http://node.invalid"}, Key: "key", Transport: network})
-	if err != nil {
-		t.Fatal(err)
-	}
-	const callers, rounds = 64, 20
-	var running sync.WaitGroup
-	for caller := range callers {
-		running.Go(func() {
-			for round := range rounds {
-				reference := strconv.Itoa(caller*rounds + round)
-				got, err := c.Post(t.Context(), NewTransaction{Reference: reference})
-				if err != nil || got.Reference != reference {
-					t.Errorf("%s gets %q, %v", reference, got.Reference, err)
+	synctest.Test(t, func(t *testing.T) {
+		network := new(echo)
+		c, err := New(Config{URLs: []string{"http://node.invalid"}, Key: "key", Transport: network})
+		if err != nil {
+			t.Fatal(err)
+		}
+		const callers, rounds = 64, 20
+		var running sync.WaitGroup
+		for caller := range callers {
+			running.Go(func() {
+				for round := range rounds {
+					reference := strconv.Itoa(caller*rounds + round)
+					got, err := c.Post(t.Context(), NewTransaction{Reference: reference})
+					if err != nil || got.Reference != reference {
+						t.Errorf("%s gets %q, %v", reference, got.Reference, err)
+					}
 				}
-			}
-		})
-	}
-	running.Wait()
-	if sent := network.requests.Load(); sent >= callers*rounds {
-		t.Errorf("%d calls took %d requests", callers*rounds, sent)
-	}
+			})
+		}
+		running.Wait()
+		if sent := network.requests.Load(); sent >= callers*rounds {
+			t.Errorf("%d calls took %d requests", callers*rounds, sent)
+		}
+	})
 }
