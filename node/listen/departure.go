@@ -2,7 +2,9 @@ package listen
 
 import (
 	"context"
+	"errors"
 	"io"
+	"os"
 	"sync"
 	"time"
 )
@@ -65,7 +67,9 @@ func (d *departure) look(request uint64) {
 	d.early = d.early[:n]
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if err != nil && d.running { // Otherwise Read meets the error itself.
+	// A timeout says nothing about the client: net/http sets a past deadline at the end of a request.
+	hasLeft := err != nil && !errors.Is(err, os.ErrDeadlineExceeded)
+	if hasLeft && d.running { // Otherwise Read meets the error itself.
 		d.cancel()
 	}
 }

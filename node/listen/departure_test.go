@@ -2,12 +2,14 @@ package listen
 
 import (
 	"bufio"
+	"context"
 	"crypto/tls"
 	"io"
 	"net"
 	"net/http"
 	"net/http/httptest"
 	"testing"
+	"testing/synctest"
 	"time"
 )
 
@@ -19,7 +21,7 @@ type visitor struct {
 	ended   chan struct{} // gets a value when a request's context has ended
 }
 
-func visit(t *testing.T, encrypted bool) *visitor {
+func visit(t *testing.T, encrypted bool, idleTimeout time.Duration) *visitor {
 	v := &visitor{t: t, ended: make(chan struct{}, 10)}
 	server := httptest.NewUnstartedServer(MarkBusy(http.HandlerFunc(v.serve)))
 	room := LimitConnections(server.Listener, 1)
@@ -27,7 +29,7 @@ func visit(t *testing.T, encrypted bool) *visitor {
 	server.Config.ConnContext = room.Name
 	server.Config.ConnState = room.Watch
 	server.Config.ReadTimeout = time.Minute
-	server.Config.IdleTimeout = time.Second
+	server.Config.IdleTimeout = idleTimeout
 	var err error
 	if encrypted {
 		server.StartTLS()
@@ -39,7 +41,7 @@ func visit(t *testing.T, encrypted bool) *visitor {
 	t.Cleanup(server.Close)
 	check(t, err)
 	t.Cleanup(func() { _ = v.Close() })
-	check(t, v.SetDeadline(time.Now().Add(30*time.Second)))
+	check(t, v.SetDeadline(time.Now().Add(2*time.Minute)))
 	v.answers = bufio.NewReader(v)
 	return v
 }
@@ -74,7 +76,7 @@ func (v *visitor) wantAnswer() {
 func TestAClientThatLeavesEndsItsRequest(t *testing.T) {
 	for _, encrypted := range []bool{false, true} {
 		for _, before := range []string{"0.0s", "0.1s"} {
-			v := visit(t, encrypted)
+			v := visit(t, encrypted, time.Minute)
 			v.ask(before)
 			v.wantAnswer()
 			v.ask("020s")
@@ -90,7 +92,7 @@ func TestAClientThatLeavesEndsItsRequest(t *testing.T) {
 
 func TestAWatchedConnectionLosesNoByteAndStillTimesOut(t *testing.T) {
 	for _, encrypted := range []bool{false, true} {
-		v := visit(t, encrypted)
+		v := visit(t, encrypted, time.Minute)
 		v.ask("0.2s")
 		<-time.After(4 * watchAfter)
 		v.ask("0.1s")
@@ -100,9 +102,40 @@ func TestAWatchedConnectionLosesNoByteAndStillTimesOut(t *testing.T) {
 		}
 		v.ask("0.1s")
 		v.wantAnswer()
+
+		v = visit(t, encrypted, watchAfter)
+		v.ask("0.1s")
+		v.wantAnswer()
 		_, err := v.answers.ReadByte()
 		if err != io.EOF {
 			t.Errorf("an idle connection ends with %v", err)
 		}
 	}
+}
+
+// On a busy machine, net/http may set its past deadline while a look waits. To cancel then would
+// fail every later write of that connection.
+func TestADeadlineAtTheEndOfASlowRequestIsNoDeparture(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		socket, client := net.Pipe()
+		ctx, cancel := context.WithCancel(t.Context())
+		defer cancel()
+		d := &departure{socket: socket, cancel: cancel}
+		d.watch()
+		time.Sleep(2 * watchAfter)
+		check(t, socket.SetReadDeadline(time.Unix(1, 0)))
+		synctest.Wait()
+		if ctx.Err() != nil {
+			t.Fatal("the requests of a client that is still there are cancelled")
+		}
+
+		check(t, socket.SetReadDeadline(time.Time{}))
+		d.watch()
+		time.Sleep(2 * watchAfter)
+		check(t, client.Close())
+		synctest.Wait()
+		if ctx.Err() == nil {
+			t.Error("the request of a client that has left goes on")
+		}
+	})
 }
