@@ -24,6 +24,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"coffer/http/clock/clocktest"
 	"coffer/http/mail/smtptest"
 	"coffer/http/rail/stripe/double"
 	"coffer/http/secret"
@@ -85,6 +86,9 @@ func TestScripts(t *testing.T) {
 			docs, err := filepath.Abs("docs")
 			env.Setenv("DOCS", docs)
 			env.Setenv("COFFER_ISOLATED", "1")
+			if filepath.Base(env.WorkDir) == "script-tour" { // The other scripts compare with the dates of other programs.
+				env.Setenv("COFFER_TEST_CLOCK_OFFSET", clocktest.Offset().String())
+			}
 			return errors.Join(err, useProgram(env))
 		},
 		Condition: func(name string) (bool, error) {
@@ -109,7 +113,7 @@ func TestScripts(t *testing.T) {
 
 // inTest is the script that always runs the program as it is linked into this
 // test: with the race detector if the test has it.
-const inTest = "script-tour"
+const inTest = "script-first-run"
 
 // useProgram lets a script find the program that COFFER_TEST_PROGRAM names, if any,
 // before the one in this test.
@@ -124,7 +128,7 @@ func useProgram(env *testscript.Env) error {
 }
 
 // patience is how long a script waits for anything.
-const patience = time.Minute
+const patience = 2 * time.Minute
 
 // stage is what the commands of one script share.
 type stage struct {

@@ -205,6 +205,7 @@ func startAPIIn(t testing.TB, dir string, environment map[string]string, changes
 		if err := n.Stop(context.Background()); err != nil {
 			t.Error(err)
 		}
+		n = nil // Go keeps this function until all scripts have ended, and a node holds megabytes.
 	})
 	return n
 }

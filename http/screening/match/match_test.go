@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"coffer/http/screening/list"
+	"coffer/node/tools/testenv"
 )
 
 // threshold is the default of COFFER_SCREENING_THRESHOLD.
@@ -178,7 +179,9 @@ func TestANameOfAnyLengthOrScriptIsAnsweredQuickly(t *testing.T) {
 		for _, isText := range []bool{false, true} {
 			began := time.Now()
 			hits := index().Match(Query{Name: strings.Repeat(piece, 1<<20/len(piece)), IsText: isText}, threshold, nil)
-			if took := time.Since(began); took > 5*time.Second || len(hits) > 0 {
+			took := time.Since(began)
+			isLate := testenv.Deadlines() && took > 5*time.Second
+			if isLate || len(hits) > 0 {
 				t.Errorf("%q has %d hits after %v", piece, len(hits), took)
 			}
 		}

@@ -30,7 +30,7 @@ func TestASecondRestoreGivesOtherAddressesAndKeepsTheCoinsOfTheFirstApart(t *tes
 	c.Bank = c.Restored(backup)
 	lost := c.newcomersAddress("bolat")
 	heard := pagetest.Call[struct{ Branches []struct{ Branch uint32 } }](c.Bank, pagetest.Person{Token: serviceKey}, "/api/v1/platform/crypto/scanner/ingest",
-		body{"type": "heartbeat", "network": "bitcoin", "observed_at": h.Clock.Now(), "block_height": 1})
+		body{"type": "heartbeat", "network": "bitcoin", "observed_at": c.Node.Now(), "block_height": 1})
 	branch := heard.Branches[0].Branch
 	c.enters(c.officer).Get(root + "/chains").Reads(fmt.Sprintf("/%d/*", branch))
 	if want, err := address.DeriveOn(address.Bitcoin, accountKey, branch, 0); lost != want || err != nil {

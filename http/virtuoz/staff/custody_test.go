@@ -36,7 +36,7 @@ func openCustodian(t *testing.T, variables ...string) custodian {
 func txID(n int) string { return fmt.Sprintf("%x", sha256.Sum256([]byte{byte(n)})) }
 
 func (c custodian) hears(kind string, facts body) {
-	facts["type"], facts["network"], facts["observed_at"] = kind, "bitcoin", h.Clock.Now()
+	facts["type"], facts["network"], facts["observed_at"] = kind, "bitcoin", c.Node.Now()
 	c.post(pagetest.Person{Token: serviceKey}, "/platform/crypto/scanner/ingest", facts, "")
 }
 

@@ -58,7 +58,7 @@ func (d desks) checkIdentity() {
 		d.T.Errorf("two looks are recorded as: %s", history.Text)
 	}
 	page.Presses("Approve the identity", "expires_at", "2001-01-01").Reads("Not approved").
-		Presses("Approve the identity", "expires_at", h.Clock.Now().AddDate(1, 0, 0).Format(time.DateOnly)).Reads("0 identity checks")
+		Presses("Approve the identity", "expires_at", d.Node.Now().AddDate(1, 0, 0).Format(time.DateOnly)).Reads("0 identity checks")
 	page.Presses("Ask the customer", "note", "too late").Reads("Not asked")
 }
 
