@@ -15,9 +15,10 @@ export CGO_ENABLED = 0
 endif
 
 .PHONY: help run cluster build dist check program test tests race lint golangci bench golden geth provider typescript previous faults soak fuzz clients screenshots picture clean
+.PHONY: format vet slowest test-packages test-releases test-smoke test-system test-race test-dates test-new-year test-summer-time test-deadlines test-faults test-all
 
 help: ## Show the targets.
-	@grep -hE '^[a-z]+:.*##' $(MAKEFILE_LIST) | sed 's/:.*## /\t/' | expand -t 12
+	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed 's/:.*## /\t/' | expand -t 16
 
 run: build ## Build, start one node on 127.0.0.1:4001 and walk the main job once.
 	bin/coffer dev --tour --no-access-log --log-level warn
@@ -47,41 +48,97 @@ check: ## Test domains and APIs, but no package with pages, without the race det
 # The program that tests start as a process, built once: without the race detector, with the switches of the tag rig.
 PROGRAM := $(CURDIR)/bin/test/coffer
 
-# The packages in which goroutines share memory. make test runs them a second time, under the race
+# The packages in which goroutines share memory. make test-race runs them a second time, under the race
 # detector and with -short, which leaves out their slow tests that make one call at a time.
 CONCURRENT := ./node ./cluster ./store ./snapshot ./snapshot/audit ./fsm ./ledgerchain \
   ./node/archiver ./node/dev ./node/display ./node/listen ./node/logging ./node/offline ./node/offsite/place ./node/offsite/replay ./node/offsite/shipper ./node/task ./node/witness ./http/rail/banklink \
   ./http/api ./http/api/budget ./http/api/ratelimit ./http/apitest ./http/auth ./http/console ./http/egress ./http/ledger/client ./http/mail ./http/names ./http/phone ./http/secret \
   ./http/rail/evm ./http/rail/evm/eth ./http/rail/stripe ./http/aevion/veilnetx ./http/vaultspay/atlas ./http/vaultspay/webhooks/decision
 
-# Long tests start early, so that short ones fill the time in which they wait. The rig has
-# deadlines, and therefore runs beside the tests of the domains, which use one core each.
-EARLY    := ./node/tools/rig ./fsm/... . ./http/contract ./node ./cluster ./node/bench ./http/console/...
+# Long tests start early, so that short ones fill the time in which they wait.
+EARLY    := ./node/tools/rig . ./http/contract ./node ./cluster ./node/bench ./http/console/... ./fsm/modules
 PACKAGES  = $(shell $(GO) list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' $(EARLY) ./...)
 
-# The run without the detector keeps its files in memory, where Linux offers 4 GB that may hold programs.
+# make test-system has the packages with a browser, an outside server, a compiler or a cluster in real time.
+# make test has all others, so that a new package cannot be forgotten.
+SYSTEM = $(PAGES) coffer $(addprefix coffer/,cluster node node/bench node/offsite/place node/tools/dist node/tools/rig \
+  node/tools/testreport node/tools/vet http/rail/banklink/folder http/rail/banklink/pgp http/rail/evm)
+RELEASES := coffer/node/tools/release
+
+# make test also has these tests of SYSTEM: the tour, three nodes that lose their leader, and the data of the first release.
+SMOKE := ^TestScripts$$/^tour$$|^TestAClusterSurvivesTheLossOfItsLeader$$|^TestLegacyDataIsUpgraded$$|^TestLegacyBackupsAreRestored$$
+
+# These tests also judge how long the product takes when DEADLINES is set.
+TIMED := ^TestFaults$$//^(T1|T7|T8|T19)_|^TestASoleVoterLeadsAtOnce|^TestGracefulRestartsOneByOne|^TestALeaderThatClosesHandsOver|^TestANameOfAnyLength
+
+# The runs without the race detector keep their files in memory, where Linux offers 4 GB that may hold programs.
 # The run with the detector and make faults use the disk.
 IN_MEMORY = $(shell grep -s ' /dev/shm ' /proc/mounts | grep -qv noexec && df -Pk /dev/shm | awk 'NR == 2 && $$4 > 4e6 { print "TMPDIR=/dev/shm" }')
 
-# Garbage is collected as by a node (node/memory.go).
-TEST := COFFER_TEST_PROGRAM=$(PROGRAM) GOGC=400 GORACE=atexit_sleep_ms=0 $(GO) test -count=1 -vet=off -timeout 30m
+# Garbage is collected as by a node (node/memory.go). Each target leaves the events of its tests in RESULTS.
+# Go reuses the result of an unchanged package unless TESTFLAGS is -count=1. It cannot see a change of
+# PROGRAM or of a server, so the tests that start one always get that flag.
+RESULTS := bin/test/results
+TEST     = COFFER_TEST_PROGRAM=$(PROGRAM) GOGC=400 GORACE=atexit_sleep_ms=0 bin/testreport run $(RESULTS)/$@.json \
+  $(GO) test -json -vet=off -timeout 30m $(TESTFLAGS)
+EACH     = $(MAKE) --no-print-directory --keep-going --assume-old=program
 
 program:
-	@command -v strace >/dev/null || echo "There is no strace: no node is killed at a chosen system call."
-	@test -x "$(GETH_DIR)/geth" || echo "There is no geth: no payout meets a real chain. make geth builds it."
 	GOGC=400 $(GO) build -tags $(TAGS),rig -ldflags=-w -o $(PROGRAM) .
+	$(GO) build -o bin/ ./node/tools/testreport
 
-test: ## Lint, and beside it run all tests but the long ones of make faults; then concurrent code with the race detector.
-	@$(MAKE) --no-print-directory --keep-going --jobs=2 lint tests
+# Few programs run at once, each with a limit, so that 4 GB are enough on any number of cores.
+test: export GOMEMLIMIT ?= 800MiB
+test: export GOMAXPROCS ?= 2
+test: program ## Check format, vet, and test every domain and API, all releases' data, the tour and a failover. Needs only Go.
+	@$(EACH) format vet test-packages test-releases test-smoke
 
-# An empty test of a standard package shows whether the detector can be built here.
+test-packages: program
+	@$(IN_MEMORY) $(TEST) -p 3 $(filter-out $(SYSTEM) $(RELEASES),$(PACKAGES))
+
+test-releases: program
+	@$(IN_MEMORY) $(TEST) -count=1 -parallel 3 $(RELEASES)
+
+test-smoke: program
+	@$(IN_MEMORY) $(TEST) -count=1 -p 3 -run '$(SMOKE)' . ./node ./node/tools/rig
+
+test-system: program ## Test with browsers, outside servers and real clusters. A test whose tool is missing is skipped.
+	@$(IN_MEMORY) $(TEST) -count=1 $(OVERLAP) $(filter $(SYSTEM),$(PACKAGES))
+
+# An empty test of a standard package shows whether the detector can be built here. CI insists on it.
+test-race: program ## Test the packages with goroutines under the race detector.
+	@if $(GO) test -race -run '^$$' errors >/dev/null 2>&1; then $(TEST) -count=1 $(OVERLAP) -race -short $(CONCURRENT); else \
+	  echo "The race detector needs a C compiler: no test has run with it."; test -z "$(CI)"; fi
+
+# DATED has the packages whose results depend on the day, and UNDATED their tests that do not.
+DATED   := ./http/contract ./http/console/books ./http/console/bank ./http/vaultspay ./http/virtuoz/staff
+UNDATED := ^TestAPI$$/^road$$|^TestOpenAPI$$|^TestTheTypeScriptClient
+
+test-dates: program ## Run the dated tests at 23:30 on 31 December, and while Europe's summer time ends.
+	@$(EACH) test-new-year test-summer-time
+
+test-new-year:    export CLOCK = 2027-12-31T23:30:00Z
+test-summer-time: export CLOCK = 2027-10-31T00:59:55Z
+test-new-year test-summer-time: program
+	@TZ=Europe/Berlin $(IN_MEMORY) $(TEST) -count=1 $(OVERLAP) -skip '$(UNDATED)' $(DATED)
+
+test-deadlines: program ## Judge the product's deadlines, such as that of a failover. Needs an idle machine.
+	@DEADLINES=1 $(IN_MEMORY) $(TEST) -count=1 -p 1 -run '$(TIMED)' ./cluster ./http/screening/match ./node/tools/rig
+
+test-faults: program previous ## Run one round each of the faults T17, T23 and T24. Needs an idle machine.
+	@FAULTS=1 COUNT=1 LANES=1 $(IN_MEMORY) $(TEST) -count=1 -run '^TestFaults$$/^(T17|T23|T24)_' ./node/tools/rig
+
+test-all: program ## Run all test targets above and lint, with the tools that are installed.
+	@$(EACH) TESTFLAGS=-count=1 test test-system test-dates test-race lint test-deadlines test-faults
+
 tests: program
-	$(IN_MEMORY) $(TEST) $(OVERLAP) $(PACKAGES)
-	@if $(GO) test -race -run '^$$' errors >/dev/null 2>&1; then $(TEST) $(OVERLAP) -race -short $(CONCURRENT); else \
-	  echo "The race detector needs a C compiler: the tests have run without it."; fi
+	@$(EACH) TESTFLAGS=-count=1 test-packages test-releases test-system test-race
 
-race: program ## Run the tests of make test, all with the race detector.
-	$(TEST) -race ./...
+slowest: ## List the slowest packages and tests of the latest runs.
+	@$(GO) run ./node/tools/testreport slowest $(RESULTS)/*.json
+
+race: program ## Run the tests of make test and make test-system, all with the race detector.
+	$(TEST) -count=1 -race ./...
 
 screenshots: ## Picture every page, wide and narrow, light and dark, into screenshots/. Needs Chromium.
 	SCREENSHOTS=$(CURDIR)/screenshots $(GO) test -count=1 $(PAGES)
@@ -93,9 +150,14 @@ picture: ## Renew the README's picture of the console. Needs Chromium.
 clients: ## Generate clients for Go and TypeScript, and move money with them.
 	CLIENTS=1 $(GO) test ./http/contract -run GeneratedClients
 
+format:
+	@files=$$("$$($(GO) env GOROOT)/bin/gofmt" -l .) && test -z "$$files" || { echo "$$files"; echo "gofmt these files"; exit 1; }
+
+vet:
+	GOGC=400 $(GO) vet ./...
+
 lint: export GOGC = 400
-lint: ## Check format, and vet for Linux, macOS and Windows.
-	@test -z "$$(gofmt -l .)" || { gofmt -l .; echo "gofmt these files"; exit 1; }
+lint: format ## Check format, and vet for Linux, macOS and Windows.
 	$(GO) build -o bin/ ./node/tools/vet
 	nice bin/vet linux/amd64,$(TAGS) linux/amd64,$(TAGS),rig linux/arm64,$(TAGS) darwin/arm64,$(TAGS) windows/amd64,$(TAGS)
 

@@ -30,7 +30,7 @@ const (
 
 const patience = 2 * time.Minute
 
-// Find returns the path of a server that is where .ci/run installs it or in PATH, and nothing without one.
+// Find returns the path of a server that is where .ci/install installs it or in PATH, and nothing without one.
 func Find(name string) string {
 	cache, _ := os.UserCacheDir() // Without one, only PATH counts.
 	for _, candidate := range []string{filepath.Join(cache, "coffer", "offsite", "bin", name), name} {
@@ -47,7 +47,7 @@ func Program(t testing.TB, name string) string {
 	t.Helper()
 	path := Find(name)
 	if path == "" {
-		t.Skipf("there is no %s: install the conda-forge packages seaweedfs and vault, as .ci/run does", name)
+		t.Skipf("there is no %s: install the conda-forge packages seaweedfs and vault, as .ci/install does", name)
 	}
 	return path
 }
