@@ -151,7 +151,7 @@ func allowed(folder, path string) bool {
 	if path == "coffer/http/clock" {
 		return matches("http/...", folder) || matches("node/...", folder)
 	}
-	if path == "coffer/http/clock/clocktest" || path == "coffer/node/tools/testenv" {
+	if path == "coffer/http/clock/clocktest" {
 		return strings.HasSuffix(folder, "test")
 	}
 	for _, r := range rules {
