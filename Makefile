@@ -15,7 +15,8 @@ export CGO_ENABLED = 0
 endif
 
 .PHONY: help run cluster build dist check program test tests race lint golangci bench golden geth provider typescript previous faults soak fuzz clients screenshots picture clean
-.PHONY: format vet slowest test-packages test-releases test-smoke test-system test-race test-dates test-new-year test-summer-time test-deadlines test-faults test-all
+.PHONY: format vet slowest test-packages test-releases test-smoke test-system test-system-packages test-slow
+.PHONY: test-race test-dates test-new-year test-summer-time test-deadlines test-faults test-all
 
 help: ## Show the targets.
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed 's/:.*## /\t/' | expand -t 16
@@ -68,6 +69,11 @@ RELEASES := coffer/node/tools/release
 # make test also has these tests of SYSTEM: the tour, three nodes that lose their leader, and the data of the first release.
 SMOKE := ^TestScripts$$/^tour$$|^TestAClusterSurvivesTheLossOfItsLeader$$|^TestLegacyDataIsUpgraded$$|^TestLegacyBackupsAreRestored$$
 
+# make test leaves these tests of its packages to make test-system. They take long, start a compiler, or race a timeout of the product.
+SLOW := ^TestNoCommandTakesMoneyFromWhomScreeningStops|^TestEveryInvariantFindsWhatItIsFor|^TestEveryTypeIsEncodedAsByTheLibrary
+SLOW := $(SLOW)|^TestProofsAreTheSameWhenTheLowestTiles|^TestTheTypeScriptClient|^TestAPartnerIsAskedOnce
+SLOW_PACKAGES := ./fsm/modules ./http/contract ./node/archiver
+
 # These tests also judge how long the product takes when DEADLINES is set.
 TIMED := ^TestFaults$$//^(T1|T7|T8|T19)_|^TestASoleVoterLeadsAtOnce|^TestGracefulRestartsOneByOne|^TestALeaderThatClosesHandsOver|^TestANameOfAnyLength
 
@@ -94,7 +100,7 @@ test: program ## Check format, vet, and test every domain and API, all releases'
 	@$(EACH) format vet test-packages test-releases test-smoke
 
 test-packages: program
-	@$(IN_MEMORY) $(TEST) -p 3 $(filter-out $(SYSTEM) $(RELEASES),$(PACKAGES))
+	@$(IN_MEMORY) $(TEST) -p 3 -skip '$(SLOW)' $(filter-out $(SYSTEM) $(RELEASES),$(PACKAGES))
 
 test-releases: program
 	@$(IN_MEMORY) $(TEST) -count=1 -parallel 3 $(RELEASES)
@@ -103,6 +109,12 @@ test-smoke: program
 	@$(IN_MEMORY) $(TEST) -count=1 -p 3 -run '$(SMOKE)' . ./node ./node/tools/rig
 
 test-system: program ## Test with browsers, outside servers and real clusters. A test whose tool is missing is skipped.
+	@$(EACH) test-system-packages test-slow
+
+test-slow: program
+	@$(IN_MEMORY) $(TEST) -count=1 $(OVERLAP) -run '$(SLOW)' $(SLOW_PACKAGES)
+
+test-system-packages: program
 	@$(IN_MEMORY) $(TEST) -count=1 $(OVERLAP) $(filter $(SYSTEM),$(PACKAGES))
 
 # An empty test of a standard package shows whether the detector can be built here. CI insists on it.
@@ -112,7 +124,7 @@ test-race: program ## Test the packages with goroutines under the race detector.
 
 # DATED has the packages whose results depend on the day, and UNDATED their tests that do not.
 DATED   := ./http/contract ./http/console/books ./http/console/bank ./http/vaultspay ./http/virtuoz/staff
-UNDATED := ^TestAPI$$/^road$$|^TestOpenAPI$$|^TestTheTypeScriptClient
+UNDATED := ^TestAPI$$/^road$$|^TestOpenAPI$$|$(SLOW)
 
 test-dates: program ## Run the dated tests at 23:30 on 31 December, and while Europe's summer time ends.
 	@$(EACH) test-new-year test-summer-time

@@ -128,7 +128,7 @@ var rules = []rule{
 	{"node/pki", list("node/datadir node/exit cluster store/osfile"), nil},
 	{"node/keystore", list("node/datadir node/exit node/pki node/transit fsm/audit/... fsm/settings http/rail/evm http/secret ledgerchain store store/osfile"), nil},
 	{"node/adminsocket", list("node/datadir node/exit http/api"), nil},
-	{"node/dev", list("node/adminsocket node/datadir node/exit http/admin http/api http/rail/banklink/double fsm/identity fsm/ledger/book store store/osfile"), nil},
+	{"node/dev", list("node/adminsocket node/datadir node/exit http/admin http/api http/rail/banklink/double fsm fsm/identity fsm/ledger/book store store/osfile"), nil},
 	{"node/operator", list("node/adminsocket node/archiver node/datadir node/display node/exit http/admin http/api http/auditlog http/books/... http/rail/bankfile http/rail/statement http/screening/... ledgerchain fsm/... snapshot/... store/..."), nil},
 	{"node/offline", list("node/datadir node/display node/exit node/keystore node/listen node/offsite/... node/pki node/upgrade cluster fsm/... http/books http/secret ledgerchain snapshot/... store/..."), list("github.com/hashicorp/raft")},
 	{"node", list("..."), list("...")},
