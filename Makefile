@@ -75,7 +75,8 @@ SLOW := $(SLOW)|^TestProofsAreTheSameWhenTheLowestTiles|^TestTheTypeScriptClient
 SLOW_PACKAGES := ./fsm/modules ./http/contract ./node/archiver
 
 # These tests also judge how long the product takes when DEADLINES is set.
-TIMED := ^TestFaults$$//^(T1|T7|T8|T19)_|^TestASoleVoterLeadsAtOnce|^TestGracefulRestartsOneByOne|^TestALeaderThatClosesHandsOver|^TestANameOfAnyLength
+TIMED := ^TestFaults$$//^(T1|T7|T8|T19)_|^TestASoleVoterLeadsAtOnce|^TestGracefulRestartsOneByOne|^TestALeaderThatClosesHandsOver
+TIMED := $(TIMED)|^TestANameOfAnyLength|^TestNoPayoutReachesTheBankTwice
 
 # The runs without the race detector keep their files in memory, where Linux offers 4 GB that may hold programs.
 # The run with the detector and make faults use the disk.
