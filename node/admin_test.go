@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"coffer/fsm"
 	"coffer/http/admin"
 	"coffer/node/keystore"
 	"coffer/node/operator"
@@ -226,7 +227,7 @@ func (c operators) promoteBoth(nodes map[string]*hosted) {
 func TestAdminOfACluster(t *testing.T) {
 	c, nodes := hostCluster(t)
 	defer nodes["node-1"].end(t)
-	c.ask(409, "member_too_old", "POST", "/admin/v1/cluster/finalize-upgrade", `{"version":4}`)
+	c.ask(409, "member_too_old", "POST", "/admin/v1/cluster/finalize-upgrade", fmt.Sprintf(`{"version":%d}`, fsm.NewestVersion+1))
 	c.ask(400, "validation_failed", "POST", "/admin/v1/tokens", `{"seconds":86401}`)
 	c.ask(409, "membership_changed", "POST", "/admin/v1/cluster/promote", `{"nodes":["node-2"],"prevIndex":1}`)
 	c.promoteBoth(nodes)
