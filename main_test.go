@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"math/rand/v2"
 	"net"
 	"net/http"
 	"os"
@@ -29,6 +28,7 @@ import (
 	"coffer/http/rail/stripe/double"
 	"coffer/http/secret"
 	"coffer/node/offsite/offsitetest"
+	"coffer/node/tools/testenv"
 )
 
 var update = flag.Bool("update", false, "write what scripts compare into the scripts")
@@ -253,25 +253,10 @@ func use(ts *testscript.TestScript, args []string) {
 // a fleet of nodes needs them.
 func ports(ts *testscript.TestScript, args []string) {
 	arguments(ts, args, 1, "ports NAME...")
-	free := func(port int) bool {
-		listener, err := net.Listen("tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(port)))
-		return err == nil && listener.Close() == nil
+	first := testenv.Ports(stageOf(ts).t, len(args))
+	for i, name := range args {
+		ts.Setenv(name, strconv.Itoa(first+i))
 	}
-	for range 1000 {
-		// Below the range from which the system takes the ports of outgoing connections.
-		first, all := 20000+rand.IntN(8000), true
-		for i := range args {
-			all = all && free(first+i) && free(first+i+3000)
-		}
-		if !all {
-			continue
-		}
-		for i, name := range args {
-			ts.Setenv(name, strconv.Itoa(first+i))
-		}
-		return
-	}
-	ts.Fatalf("no free ports")
 }
 
 func takeLine(ts *testscript.TestScript, args []string) {

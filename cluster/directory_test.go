@@ -1,9 +1,10 @@
 package cluster
 
 import (
-	"net"
 	"testing"
 	"time"
+
+	"coffer/node/tools/testenv"
 )
 
 // Every node gets another address at once, so none finds another by the membership. Each is told one address, that of the
@@ -22,10 +23,7 @@ func TestNodesThatHaveAllMovedFindEachOtherAgain(t *testing.T) {
 	}
 	addresses := map[string]string{}
 	for _, m := range g.members {
-		listener, err := net.Listen("tcp", "127.0.0.1:0")
-		must(t, err)
-		m.address = listener.Addr().String()
-		must(t, listener.Close())
+		m.address = testenv.Address(t)
 		addresses[m.id] = m.address
 	}
 	meeting = g.members[0].address

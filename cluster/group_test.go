@@ -9,6 +9,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"coffer/node/tools/testenv"
 )
 
 // group is a cluster of several nodes in one process, over real TLS on loopback.
@@ -85,13 +87,10 @@ func (g *group) promote(ids ...string) {
 // add creates a member that does not run yet.
 func (g *group) add(id string) *groupMember {
 	g.Helper()
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	must(g, err)
 	m := &groupMember{
-		id: id, dir: g.TempDir(), address: listener.Addr().String(), file: &stateFile{},
+		id: id, dir: g.TempDir(), address: testenv.Address(g), file: &stateFile{},
 		credentials: testCredentials(g, g.authority, id),
 	}
-	must(g, listener.Close())
 	g.members = append(g.members, m)
 	return m
 }

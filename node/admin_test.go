@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"path/filepath"
 	"slices"
@@ -18,6 +17,7 @@ import (
 	"coffer/http/admin"
 	"coffer/node/keystore"
 	"coffer/node/operator"
+	"coffer/node/tools/testenv"
 )
 
 // operators talks to the admin socket of a hosted node.
@@ -157,14 +157,7 @@ func (w writer) Write(p []byte) (int, error) { return w(p) }
 // freeAddress is a loopback address that nobody listens on.
 func freeAddress(t *testing.T) string {
 	t.Helper()
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := listener.Close(); err != nil {
-		t.Fatal(err)
-	}
-	return listener.Addr().String()
+	return testenv.Address(t)
 }
 
 // hostPeer starts a node with peers and waits until it serves.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
@@ -21,8 +20,10 @@ type cluster struct {
 // found makes so many nodes and waits until all serve. Several are made by
 // `dev --nodes`, which ends when one of them does: each is started again by itself.
 func (c *cluster) found(ctx context.Context, size int) error {
-	// Ports below those of outgoing connections: none takes that of a node that is down.
-	port := 20_000 + rand.IntN(9_000)
+	port, err := freePorts(size)
+	if err != nil {
+		return err
+	}
 	for i := range size {
 		id := "node-" + strconv.Itoa(i+1)
 		c.nodes = append(c.nodes, &node{id: id, dir: filepath.Join(c.dir, id), address: "127.0.0.1:" + strconv.Itoa(port+i)})

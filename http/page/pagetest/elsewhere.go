@@ -1,12 +1,12 @@
 package pagetest
 
 import (
-	"net"
 	"net/http"
 	"testing"
 	"time"
 
 	"coffer/node"
+	"coffer/node/tools/testenv"
 )
 
 // In is the same node for a subtest, which its failures then belong to.
@@ -21,7 +21,7 @@ func OpenPair(t *testing.T, variables ...string) (leader, follower *Bank) {
 	t.Helper()
 	first := configure(t, nil, append(variables, Secrets()...))
 	second := first
-	first.Cluster, second.Cluster, second.DataDir = freeAddress(t), freeAddress(t), t.TempDir()
+	first.Cluster, second.Cluster, second.DataDir = testenv.Address(t), testenv.Address(t), t.TempDir()
 	if _, err := node.Init(node.InitFlags{DataDir: first.DataDir}); err != nil {
 		t.Fatal(err)
 	}
@@ -35,18 +35,6 @@ func OpenPair(t *testing.T, variables ...string) (leader, follower *Bank) {
 		t.Fatal(err)
 	}
 	return leader, start(t, second).ready()
-}
-
-func freeAddress(t *testing.T) string {
-	t.Helper()
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	if err == nil {
-		err = listener.Close()
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	return listener.Addr().String()
 }
 
 // ready waits for a node with peers, whose start does not.

@@ -7,7 +7,6 @@ import (
 	"encoding/hex"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"os"
 	"os/exec"
@@ -19,6 +18,8 @@ import (
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	v4 "github.com/aws/aws-sdk-go-v2/aws/signer/v4"
+
+	"coffer/node/tools/testenv"
 )
 
 // The credentials of the servers.
@@ -52,16 +53,12 @@ func Program(t testing.TB, name string) string {
 	return path
 }
 
-// freePorts returns different ports that nobody listens on.
+// freePorts returns different ports that the test has reserved.
 func freePorts(t testing.TB, count int) (ports []string) {
 	t.Helper()
-	for range count {
-		listener, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer func() { _ = listener.Close() }()
-		ports = append(ports, strconv.Itoa(listener.Addr().(*net.TCPAddr).Port))
+	first := testenv.Ports(t, count)
+	for i := range count {
+		ports = append(ports, strconv.Itoa(first+i))
 	}
 	return ports
 }
@@ -206,7 +203,7 @@ type Vault struct {
 func StartVault(t testing.TB) *Vault {
 	t.Helper()
 	program := Program(t, "vault")
-	address := "127.0.0.1:" + freePorts(t, 1)[0]
+	address := testenv.Address(t)
 	s := start(t, program, nil, "server", "-dev", "-dev-no-store-token", "-dev-root-token-id="+VaultToken, "-dev-listen-address="+address)
 	for _, call := range [][2]string{{"sys/mounts/transit", `{"type":"transit"}`}, {"transit/keys/coffer", "{}"}} {
 		s.insist(func() *http.Request {

@@ -101,7 +101,7 @@ func waysOut(file *ast.File) []string {
 }
 
 func TestEveryWayOutObeysTheGate(t *testing.T) {
-	tools := list("http/ledger/client node/bench node/tools/dist node/tools/measure node/tools/testreport node/tools/vet") // They run no node in their own process.
+	tools := list("http/ledger/client node/bench node/tools/dist node/tools/measure node/tools/testenv node/tools/testreport node/tools/vet") // They run no node in their own process.
 	unseen := maps.Clone(knownWaysOut)
 	for _, s := range sources(t) {
 		if s.forTests() || slices.ContainsFunc(tools, func(tool string) bool { return matches(tool, s.folder) }) {

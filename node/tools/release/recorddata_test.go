@@ -5,7 +5,6 @@ package release
 import (
 	"fmt"
 	"maps"
-	"net"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -14,6 +13,7 @@ import (
 	"time"
 
 	"coffer/node/tools/rig"
+	"coffer/node/tools/testenv"
 )
 
 // recordedEnvironment has secrets that guard nothing but fixtures.
@@ -107,7 +107,7 @@ func recordData(t *testing.T, folder string) {
 // returns the directory of the node that joined, whose log ends with a transfer.
 func loseQuorum(p program, dir string, kept map[string]string) string {
 	p = p.with("COFFER_PROBATION=0.5s", "COFFER_FLUSH_INTERVAL=1m")
-	joined, first, second := filepath.Join(shortDir(p.t), "joined"), freeAddress(p.t), freeAddress(p.t)
+	joined, first, second := filepath.Join(shortDir(p.t), "joined"), testenv.Address(p.t), testenv.Address(p.t)
 	p.run("init")
 	leader := p.start("serve", dir, "--cluster-addr", first)
 	token := strings.TrimSpace(string(p.run("token", "create")))
@@ -124,13 +124,6 @@ func loseQuorum(p program, dir string, kept map[string]string) string {
 	follower.kill()
 	leader.kill()
 	return joined
-}
-
-func freeAddress(t *testing.T) string {
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	check(t, err)
-	check(t, listener.Close())
-	return listener.Addr().String()
 }
 
 // recordAnswers makes the calls on copies of the stopped and the killed directory,

@@ -1,4 +1,4 @@
-// Package testenv reads the environment variables that steer the tests of all packages.
+// Package testenv reads the environment variables that steer the tests of all packages, and reserves their ports.
 // It imports only the standard library, so that any test can use it.
 package testenv
 
