@@ -9,6 +9,7 @@ import (
 	"coffer/node/upgrade"
 	"coffer/snapshot"
 	"coffer/store"
+	"coffer/store/osfile"
 )
 
 // CheckRelease refuses a directory that needs `coffer upgrade`, and writes nothing. It
@@ -66,5 +67,5 @@ func LockToRead(dir string) (unlock func(), err error) {
 	if err != nil {
 		return nil, err
 	}
-	return func() { _ = lock.Close() }, nil // nothing was written
+	return func() { _ = osfile.Release(lock) }, nil // nothing was written
 }

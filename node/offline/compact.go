@@ -10,6 +10,7 @@ import (
 	"coffer/node/datadir"
 	"coffer/node/display"
 	"coffer/snapshot"
+	"coffer/store/osfile"
 )
 
 // Compact writes the state of a stopped node anew. It returns the sizes before
@@ -28,7 +29,7 @@ func Compact(ctx context.Context, dir string, terminal *os.File) (before, after 
 	}
 	schema, err := fsm.Schema(modules.All())
 	if err != nil {
-		return 0, 0, errors.Join(err, lock.Close())
+		return 0, 0, errors.Join(err, osfile.Release(lock))
 	}
 	bar := display.NewProgressBar(terminal)
 	before, after, err = snapshot.Compact(ctx, snapshot.Compaction{
@@ -36,5 +37,5 @@ func Compact(ctx context.Context, dir string, terminal *os.File) (before, after 
 		Progress: func(step string, done, total int64) { bar.Show(step, uint64(done), uint64(max(0, total))) },
 	})
 	bar.Clear()
-	return before, after, errors.Join(err, lock.Close())
+	return before, after, errors.Join(err, osfile.Release(lock))
 }

@@ -86,7 +86,7 @@ func lockToUpgrade(dir string) (unlock func(), err error) {
 	if err != nil {
 		return nil, err
 	}
-	return func() { _ = lock.Close() }, nil // nothing was written to it
+	return func() { _ = osfile.Release(lock) }, nil // nothing was written to it
 }
 
 // upgradeError gives an error the class that decides the exit code. Whatever is wrong with

@@ -42,7 +42,7 @@ func openSecrets(dir string) (d *datadir.DataDir, unlock func() error, err error
 	if err := osfile.Lock(lock); err != nil {
 		return nil, nil, errors.Join(exit.Refused("another command changes the credentials of %s: %v", dir, err), lock.Close())
 	}
-	return d, lock.Close, nil
+	return d, func() error { return osfile.Release(lock) }, nil
 }
 
 // MakeAuthority makes a further authority for the cluster of a node and writes it

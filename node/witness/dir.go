@@ -57,7 +57,7 @@ func Open(dir string) (*Witness, error) {
 }
 
 // Close leaves the directory to others.
-func (w *Witness) Close() error { return w.lock.Close() }
+func (w *Witness) Close() error { return osfile.Release(w.lock) }
 
 func (w *Witness) load() error {
 	if err := osfile.Lock(w.lock); err != nil {
