@@ -16,7 +16,7 @@ endif
 
 .PHONY: help run cluster build dist check program test tests race lint golangci bench golden geth provider typescript previous faults soak fuzz clients screenshots picture clean
 .PHONY: format vet slowest test-packages test-releases test-smoke test-system test-system-packages test-slow
-.PHONY: test-race test-dates test-new-year test-summer-time test-deadlines test-faults test-all
+.PHONY: test-race test-dates test-new-year test-summer-time test-deadlines test-faults test-mixed-releases test-other-faults test-all
 
 help: ## Show the targets.
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed 's/:.*## /\t/' | expand -t 16
@@ -138,8 +138,14 @@ test-new-year test-summer-time: program
 test-deadlines: program ## Judge the product's deadlines, such as that of a failover. Needs an idle machine.
 	@DEADLINES=1 $(IN_MEMORY) $(TEST) -count=1 -p 1 -run '$(TIMED)' ./cluster ./http/screening/match ./node/tools/rig
 
-test-faults: program previous ## Run one round each of the faults T17, T23 and T24. Needs an idle machine.
-	@FAULTS=1 COUNT=1 LANES=1 $(IN_MEMORY) $(TEST) -count=1 -run '^TestFaults$$/^(T17|T23|T24)_' ./node/tools/rig
+# These clusters mostly wait, so the longest round runs beside the other two.
+test-faults: program previous ## Run one round each of the faults membership, mixed-releases and postings. Needs an idle machine.
+	@$(EACH) --jobs=2 test-mixed-releases test-other-faults
+
+test-mixed-releases: ROUNDS = T23
+test-other-faults:   ROUNDS = T17|T24
+test-mixed-releases test-other-faults: program
+	@FAULTS=1 COUNT=1 LANES=1 $(IN_MEMORY) $(TEST) -count=1 -run '^TestFaults$$/^($(ROUNDS))_' ./node/tools/rig
 
 test-all: program ## Run all test targets above and lint, with the tools that are installed.
 	@$(EACH) TESTFLAGS=-count=1 test test-system test-dates test-race lint test-deadlines test-faults
@@ -177,7 +183,7 @@ lint: format ## Check format, and vet for Linux, macOS and Windows.
 golangci: ## Run golangci-lint on the Go files added after the release b52b99c; installs it once.
 	GOGC=400 GOMEMLIMIT=3GiB .ci/golangci
 
-bench: build ## Measure. BENCH="--only P1,P3 --against OTHER/coffer" compares two builds in pairs; --help lists the rest.
+bench: build ## Measure. BENCH="--only transfers,batches --against OTHER/coffer" compares two builds in pairs; --help lists the rest.
 	$(GO) run ./node/tools/measure $(BENCH)
 
 golden: ## Rewrite all goldens; read the diff. What is in testdata/releases is never rewritten.
@@ -223,13 +229,19 @@ previous: ## Build the previous release once, from the history of git, for the m
 	git archive $(PREVIOUS) | tar -x -C "$$sources" && cd "$$sources" && \
 	GOGC=400 $(GO) build -buildvcs=false -ldflags "-w -X main.version=$(PREVIOUS)" -o bin/ . && mv bin/coffer "$(PREVIOUS_DIR)/coffer"
 
+# FAULT is a name or a code. The tests are named by the codes.
+FAULT_NAMES := kill-one:T1 kill-all:T2 kill-single:T3 crash:T4 power-loss:T5 disk-errors:T7 partition:T8 paused-leader:T9 vote-storm:T10
+FAULT_NAMES := $(FAULT_NAMES) divergent-log:T11 disk-full:T12 bit-flips:T14 foreign-files:T15 cut-snapshot:T16 membership:T17 rolling-restart:T19 repeats:T20
+FAULT_NAMES := $(FAULT_NAMES) backup:T21 withdrawal:T22 mixed-releases:T23 postings:T24 site-loss:T25 clients:T26 bank-link:T27 blockchain:EVM
+override FAULT := $(or $(patsubst $(FAULT):%,%,$(filter $(FAULT):%,$(FAULT_NAMES))),$(FAULT))
+
 # With FAULTS a fault runs as often as it is stated, in lanes: clusters side by side,
 # each renewed after a few rounds. FAULT=T8 picks one fault, COUNT=20 how often, over
 # all lanes, LANES=6 how many lanes instead of the fault's own number, MINUTES=40
 # begins no lap later than that (of each fault; a lap takes one to three minutes),
 # SEED=1 the first seed. Every fault ends with a line "FAULTS ...": counts, violations
 # and figures, also when its time was over. Of a lap that failed the files stay.
-faults: $(if $(filter T23,$(FAULT)),,geth) $(if $(filter-out T23,$(FAULT)),,previous) ## Long fault loops on every package. FAULT=T8 COUNT=20 MINUTES=40 LANES=6 SEED=1: see docs/contribute/testing.md.
+faults: $(if $(filter T23,$(FAULT)),,geth) $(if $(filter-out T23,$(FAULT)),,previous) ## Long fault loops on every package. FAULT=partition COUNT=20 MINUTES=40 LANES=6 SEED=1: see docs/contribute/faults.md.
 	@if [ -n "$(FAULT)" ]; then \
 	  grep -rqE 'func Test$(FAULT)[A-Z]|"$(FAULT)_' --include=*_test.go store cluster node || { echo "there is no fault $(FAULT)"; exit 2; }; \
 	  FAULTS=1 $(GO) test -count=1 -timeout 24h ./store ./cluster ./node ./node/tools/rig -run '^TestFaults$$/^$(FAULT)_|^Test$(FAULT)[A-Z]' -v; \

@@ -17,23 +17,23 @@ import (
 // Command is `coffer bench`: the program measures itself, or a running server. Its flags and
 // its report are a promise to the scripts of operators. A flag that is zero takes its default.
 type Command struct {
-	Only          []string      `placeholder:"ID" help:"Benchmarks to run, such as P1,P3. Default all."`
+	Only          []string      `placeholder:"ID" help:"Benchmarks to run: transfers, latency, reads, batches, growth, backup, start or verification. The codes of the report work too. Default all."`
 	URL           string        `name:"url" placeholder:"URL" help:"Measure a running node instead of one of our own."`
 	Dir           string        `placeholder:"DIR" help:"Where temporary directories go."`
 	Keep          bool          `help:"Leave the temporary directory behind."`
 	JSON          bool          `name:"json" help:"Print the report as JSON."`
 	Users         int           `help:"Owners of all wallets." default:"4"`
-	Wallets       int           `help:"Wallets of P1, P3 and P10." default:"10000"`
-	GrowthWallets int           `help:"Wallets of P7." default:"100000"`
-	Growth        int64         `help:"Transfers that P7 loads." default:"10000000"`
-	Load          int64         `help:"Least transfers on disk for P6 and P8." default:"1000000"`
-	Clients       int           `help:"Connections of P1 and P10." default:"64"`
+	Wallets       int           `help:"Wallets of the benchmarks transfers, batches and reads." default:"10000"`
+	GrowthWallets int           `help:"Wallets of the benchmark growth." default:"100000"`
+	Growth        int64         `help:"Transfers that the benchmark growth loads." default:"10000000"`
+	Load          int64         `help:"Least transfers on disk for the benchmarks verification and start." default:"1000000"`
+	Clients       int           `help:"Connections of the benchmarks transfers and reads." default:"64"`
 	BatchClients  int           `help:"Batch requests in flight." default:"4"`
-	Duration      time.Duration `help:"Of P1 and P10, each." default:"20s"`
-	BatchDuration time.Duration `help:"Of P3." default:"60s"`
+	Duration      time.Duration `help:"How long the benchmarks transfers and reads run, each." default:"20s"`
+	BatchDuration time.Duration `help:"How long the benchmark batches runs." default:"60s"`
 	State         int64         `name:"state" placeholder:"BYTES" help:"State that a follower lacks when it joins again." default:"268435456"`
 	NoPostgres    bool          `name:"no-postgres" help:"Do not measure PostgreSQL even if it is installed."`
-	Nodes         int           `placeholder:"N" help:"Measure a cluster of so many nodes on this machine instead: P2, P4, P9, failover, rejoin."`
+	Nodes         int           `placeholder:"N" help:"Measure a cluster of so many nodes on this machine instead, with the benchmarks cluster-transfers, cluster-batches, backup, failover and rejoin."`
 }
 
 // Run prints the report. Rows that were finished are printed also when one fails or ctx
@@ -116,19 +116,19 @@ func (c *Command) chosen() ([]reported, error) {
 		all = ofACluster
 	}
 	for _, id := range c.Only {
-		if !slices.ContainsFunc(all, func(b reported) bool { return strings.EqualFold(b.id, id) }) {
+		if !slices.ContainsFunc(all, func(b reported) bool { return b.isCalled(id) }) {
 			return nil, fmt.Errorf("no benchmark %q for this number of nodes; one node has %s, three have %s", id, idsOf(ofOneNode), idsOf(ofACluster))
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(all), func(b reported) bool {
-		return len(c.Only) > 0 && !slices.ContainsFunc(c.Only, func(id string) bool { return strings.EqualFold(b.id, id) })
+		return len(c.Only) > 0 && !b.isAmong(c.Only)
 	}), nil
 }
 
 func idsOf(all []reported) string {
 	var ids []string
 	for _, b := range all {
-		ids = append(ids, b.id)
+		ids = append(ids, b.name())
 	}
 	return strings.Join(ids, ", ")
 }

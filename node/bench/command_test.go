@@ -97,7 +97,7 @@ func TestWrongFlagsAreNamed(t *testing.T) {
 		"nodes neither 1 nor 3 to 7": {Nodes: 2},
 		"without url":                {Nodes: 3, URL: "http://127.0.0.1:1"},
 		"http://host:port":           {URL: "127.0.0.1:1"},
-		`no benchmark "P2" for this number of nodes; one node has P1, P5, P10, P3, P7, P9, P8, P6, three have P9, P2, P4, failover, rejoin`: {Only: []string{"P2"}},
+		`no benchmark "P2" for this number of nodes; one node has transfers, latency, reads, batches, growth, backup, start, verification, three have backup, cluster-transfers, cluster-batches, failover, rejoin`: {Only: []string{"P2"}},
 	} {
 		var out bytes.Buffer
 		if err := c.run(t.Context(), "", &out); err == nil || !strings.Contains(err.Error(), want) || out.Len() > 0 {

@@ -20,7 +20,6 @@ import (
 	"os/signal"
 	"runtime"
 	"slices"
-	"strings"
 	"syscall"
 	"time"
 
@@ -29,7 +28,7 @@ import (
 
 // options are the command line. The defaults are what the targets are for.
 type options struct {
-	Only      []string      `placeholder:"ID" help:"Benchmarks to run, such as P1,P3. Default all."`
+	Only      []string      `placeholder:"ID" help:"Benchmarks to run, by name or code, such as postings,batches. Default all."`
 	Program   string        `placeholder:"FILE" default:"bin/coffer" type:"existingfile" help:"Build to measure."`
 	Against   string        `placeholder:"FILE" type:"existingfile" help:"Another build: both take turns, and the ratios of their medians are printed."`
 	Pairs     int           `default:"3" help:"How many turns each of the two takes."`
@@ -131,21 +130,21 @@ func onDisk() string {
 // chosen are the benchmarks that the options name.
 func (o options) chosen() ([]benchmark, error) {
 	for _, id := range o.Only {
-		if !slices.ContainsFunc(benchmarks, func(b benchmark) bool { return strings.EqualFold(b.id, id) }) {
-			return nil, fmt.Errorf("there is no benchmark %q", id)
+		if !slices.ContainsFunc(benchmarks, func(b benchmark) bool { return b.isCalled(id) }) {
+			return nil, fmt.Errorf("there is no benchmark %q, only %s", id, namesOf(benchmarks))
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(benchmarks), func(b benchmark) bool {
 		if len(o.Only) == 0 {
 			return o.Nodes > 0 && !b.cluster
 		}
-		return !slices.ContainsFunc(o.Only, func(id string) bool { return strings.EqualFold(b.id, id) })
+		return !b.isAmong(o.Only)
 	}), nil
 }
 
 // measure runs one benchmark on new nodes of a program and leaves nothing behind.
 func (o options) measure(ctx context.Context, b benchmark, program string) (figures []figure, err error) {
-	fmt.Fprintf(os.Stderr, "%s %s: %s\n", time.Now().Format(time.TimeOnly), b.id, program)
+	fmt.Fprintf(os.Stderr, "%s %s (%s): %s\n", time.Now().Format(time.TimeOnly), b.name(), b.id, program)
 	dir, err := os.MkdirTemp(o.Dir, "coffer-bench-")
 	if err != nil {
 		return nil, err

@@ -3,7 +3,6 @@ package bench
 import (
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 )
@@ -79,7 +78,7 @@ func grown(c *Command, b *bank) {
 
 // restartTransfers is the size of the ledger of P8: that of P7 if both run.
 func (c *Command) restartTransfers() int64 {
-	if len(c.Only) == 0 || slices.ContainsFunc(c.Only, func(id string) bool { return strings.EqualFold(id, growth.id) }) {
+	if len(c.Only) == 0 || growth.isAmong(c.Only) {
 		return max(c.Load, c.Growth)
 	}
 	return c.Load

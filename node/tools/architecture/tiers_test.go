@@ -63,3 +63,18 @@ func TestTheSystemTierHasEverySlowTest(t *testing.T) {
 		}
 	}
 }
+
+func TestTheManualAndTheMakefileGiveFaultsTheSameNames(t *testing.T) {
+	page, err := os.ReadFile(filepath.Join(root, "docs", "contribute", "faults.md"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var inManual []string
+	for _, row := range regexp.MustCompile("(?m)^\\| `([a-z-]+)` \\| (\\w+) \\|").FindAllStringSubmatch(string(page), -1) {
+		inManual = append(inManual, row[1]+":"+row[2])
+	}
+	inMakefile := regexp.MustCompile(`[a-z-]+:\w+`).FindAllString(makeVariable(t, "FAULT_NAMES"), -1)
+	if len(inManual) == 0 || !slices.Equal(inManual, inMakefile) {
+		t.Errorf("the manual has %v\nthe Makefile has %v", inManual, inMakefile)
+	}
+}
