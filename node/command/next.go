@@ -100,7 +100,7 @@ func (b *backupRestoreCommand) stepsAfterRestore(from *sources) []string {
 		"Sign checkpoints again:\n  coffer audit begin-origin"+dir,
 		"With a bank account, say which files of payouts the bank has had, and then\nimport its statements since the backup again:\n  coffer payment resume --tenant TENANT"+dir,
 		"A link to a bank stays stopped until you have done that, and then:\n  coffer payment link start --tenant TENANT"+dir,
-		"With hot wallets, crypto custody or cards, see \"Restore\" in\ndocs/operate/backups.md.")
+		"With hot wallets, crypto custody or cards, see\ndocs/operate/restore.md.")
 	if b.Advertise == "" {
 		return append(steps, "For peers, stop the node and run:\n  coffer init"+dir)
 	}

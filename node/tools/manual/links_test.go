@@ -16,7 +16,7 @@ var (
 	heading     = regexp.MustCompile(`(?m)^#+ (.*)$`)
 	punctuation = regexp.MustCompile(`[^\pL\pN _-]`)
 	// mention matches the path of a page in the repository, in the Debian package, or in a script.
-	mention = regexp.MustCompile(`(?:docs|/usr/share/doc/coffer|\$DOCS)/([\w/-]+\.md)\b`)
+	mention = regexp.MustCompile(`(?:docs|/usr/share/doc/coffer|\$DOCS)/([\w/.-]+\.md)\b`)
 )
 
 // filesBelow lists the files in a folder of the repository and in all folders below it.
