@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"strings"
 	"testing"
-	"time"
 
 	"coffer/node"
 )
@@ -30,7 +29,7 @@ func listen(t testing.TB, n *node.Node, token, last string) *apiStream {
 
 func listenAt(t testing.TB, url, token, last string) *apiStream {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	t.Cleanup(cancel)
 	r, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 	if err != nil {
