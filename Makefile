@@ -14,7 +14,7 @@ ifeq ($(shell command -v $(firstword $(shell $(GO) env CC))),)
 export CGO_ENABLED = 0
 endif
 
-.PHONY: help run cluster build dist check program test tests race lint golangci bench golden geth provider typescript previous faults soak fuzz clients screenshots picture clean
+.PHONY: help run cluster build dist check program test tests race lint golangci bench golden geth provider typescript previous check-faults faults soak fuzz clients screenshots picture clean
 .PHONY: format vet slowest test-packages test-releases test-smoke test-system test-system-packages test-slow
 .PHONY: test-race test-dates test-new-year test-summer-time test-deadlines test-faults test-mixed-releases test-other-faults test-all
 
@@ -58,7 +58,7 @@ CONCURRENT := ./node ./cluster ./store ./snapshot ./snapshot/audit ./fsm ./ledge
 
 # Long tests start early, so that short ones fill the time in which they wait.
 EARLY    := ./node/tools/rig . ./http/contract ./node ./cluster ./node/bench ./http/console/... ./fsm/modules
-PACKAGES  = $(shell $(GO) list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' $(EARLY) ./...)
+PACKAGES  = $(shell $(GO) list -e -f '{{if or .Error .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' $(EARLY) ./...)
 
 # make test-system has the packages with a browser, an outside server, a compiler or a cluster in real time.
 # make test has all others, so that a new package cannot be forgotten.
@@ -88,11 +88,12 @@ IN_MEMORY = $(shell grep -s ' /dev/shm ' /proc/mounts | grep -qv noexec && df -P
 RESULTS := bin/test/results
 TEST     = COFFER_TEST_PROGRAM=$(PROGRAM) GOGC=400 GORACE=atexit_sleep_ms=0 bin/testreport run $(RESULTS)/$@.json \
   $(GO) test -json -vet=off -timeout 30m $(TESTFLAGS)
-EACH     = $(MAKE) --no-print-directory --keep-going --assume-old=program
+# Tiers and their parts run in turn also under make -j: they share a budget of memory, or need an idle machine.
+EACH     = $(MAKE) --no-print-directory --keep-going --assume-old=program --jobs=1
 
 program:
-	GOGC=400 $(GO) build -tags $(TAGS),rig -ldflags=-w -o $(PROGRAM) .
 	$(GO) build -o bin/ ./node/tools/testreport
+	GOGC=400 $(GO) build -tags $(TAGS),rig -ldflags=-w -o $(PROGRAM) .
 
 # Few programs run at once, each with a limit, so that 4 GB are enough on any number of cores.
 test: export GOMEMLIMIT ?= 800MiB
@@ -130,8 +131,8 @@ UNDATED := ^TestAPI$$/^road$$|^TestOpenAPI$$|$(SLOW)
 test-dates: program ## Run the dated tests at 23:30 on 31 December, and while Europe's summer time ends.
 	@$(EACH) test-new-year test-summer-time
 
-test-new-year:    export CLOCK = 2027-12-31T23:30:00Z
-test-summer-time: export CLOCK = 2027-10-31T00:59:55Z
+test-new-year:    override export CLOCK = 2027-12-31T23:30:00Z
+test-summer-time: override export CLOCK = 2027-10-31T00:59:55Z
 test-new-year test-summer-time: program
 	@TZ=Europe/Berlin $(IN_MEMORY) $(TEST) -count=1 $(OVERLAP) -skip '$(UNDATED)' $(DATED)
 
@@ -241,13 +242,20 @@ override FAULT := $(or $(patsubst $(FAULT):%,%,$(filter $(FAULT):%,$(FAULT_NAMES
 # begins no lap later than that (of each fault; a lap takes one to three minutes),
 # SEED=1 the first seed. Every fault ends with a line "FAULTS ...": counts, violations
 # and figures, also when its time was over. Of a lap that failed the files stay.
-faults: $(if $(filter T23,$(FAULT)),,geth) $(if $(filter-out T23,$(FAULT)),,previous) ## Long fault loops on every package. FAULT=partition COUNT=20 MINUTES=40 LANES=6 SEED=1: see docs/contribute/faults.md.
+faults: check-faults $(if $(filter T23,$(FAULT)),,geth) $(if $(filter-out T23,$(FAULT)),,previous) ## Long fault loops on every package. FAULT=partition COUNT=20 MINUTES=40 LANES=6 SEED=1: see docs/contribute/faults.md.
 	@if [ -n "$(FAULT)" ]; then \
-	  grep -rqE 'func Test$(FAULT)[A-Z]|"$(FAULT)_' --include=*_test.go store cluster node || { echo "there is no fault $(FAULT)"; exit 2; }; \
 	  FAULTS=1 $(GO) test -count=1 -timeout 24h ./store ./cluster ./node ./node/tools/rig -run '^TestFaults$$/^$(FAULT)_|^Test$(FAULT)[A-Z]' -v; \
 	else \
 	  FAULTS=1 $(GO) test -count=1 -timeout 96h ./store ./cluster ./node ./node/tools/rig -v; \
 	fi
+
+# A mistyped value is refused before anything is built, and does not turn a short run into one of hours.
+check-faults:
+	@test -z '$(FAULT)' || grep -rqE 'func Test$(FAULT)[A-Z]|"$(FAULT)_' --include=*_test.go store cluster node || { \
+	  echo 'There is no fault $(FAULT). The names and codes are: $(FAULT_NAMES)'; exit 2; }
+	@for given in 'COUNT=$(COUNT)' 'LANES=$(LANES)' 'MINUTES=$(MINUTES)'; do \
+	  echo "$$given" | grep -qE '=([0-9]*[1-9][0-9]*)?$$' || { echo "$$given: give a whole number above zero"; exit 2; }; \
+	done
 
 soak: faults ## The former name of make faults.
 

@@ -15,11 +15,20 @@ import (
 // Noon is the default start: a Wednesday, far from the end of its day and of its month.
 const Noon = "2027-02-17T12:00:00Z"
 
+// A time.Duration reaches every instant of these years from today.
+const (
+	minYear = 1970
+	maxYear = 2200
+)
+
 // offset is how far the time of this test program is ahead of the system's.
 var offset = sync.OnceValue(func() time.Duration {
 	start, err := time.Parse(time.RFC3339, cmp.Or(os.Getenv("CLOCK"), Noon))
 	if err != nil {
 		panic(fmt.Sprintf("CLOCK must be an instant such as %s: %v", Noon, err))
+	}
+	if start.Year() < minYear || start.Year() > maxYear {
+		panic(fmt.Sprintf("CLOCK must lie in the years %d to %d", minYear, maxYear))
 	}
 	return time.Until(start)
 })

@@ -14,7 +14,6 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -47,13 +46,7 @@ func TestT26ClientsCountEachCallOnce(t *testing.T) {
 	for _, b := range builders {
 		b.start(t, c, hook)
 	}
-	kills := 2
-	if atLength {
-		kills = 100
-	}
-	if count, err := strconv.Atoi(os.Getenv("COUNT")); err == nil {
-		kills = count
-	}
+	kills := rounds(2, 100)
 	for range kills {
 		awaitBookings(t, builders)
 		leader := c.Leader()

@@ -50,6 +50,7 @@ func TestARunFailsAndShowsTheCause(t *testing.T) {
 	for name, c := range map[string]struct{ source, pattern, want string }{
 		"a test fails":          {sample, "Good|Bad", "SEED=7"},
 		"the program dies":      {sample, "Good|Dying", "last words"},
+		"it dies in silence":    {sample + "func TestSilent(*testing.T) { os.Exit(3) }", "Good|Silent", "UNFINISHED: TestSilent"},
 		"it does not compile":   {sample + "var _ = missing", "Good", "undefined: missing"},
 		"no test has that name": {sample, "Renamed", "0 passed, 0 failed"},
 	} {

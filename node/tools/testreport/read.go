@@ -85,13 +85,15 @@ func readFiles(paths []string) ([]result, error) {
 }
 
 func (t transcript) add(e event) {
-	if strings.HasPrefix(e.Output, "=== ") { // Such a line only says whose output follows.
-		return
-	}
 	if t[e.Package] == nil {
 		t[e.Package] = map[string][]string{}
 	}
-	t[e.Package][e.Test] = append(t[e.Package][e.Test], e.Output)
+	lines := t[e.Package][e.Test]
+	if !strings.HasPrefix(e.Output, "=== ") { // Such a line only says whose output follows.
+		lines = append(lines, e.Output)
+	}
+	// A test that has said nothing gets its entry too, so that it is named if it never ends.
+	t[e.Package][e.Test] = lines
 }
 
 // end forgets the output of what has ended, and returns the part of it to print.
