@@ -27,6 +27,11 @@ func (j *job) keepOwn() error {
 		j.notes = append(j.notes, fmt.Sprintf("What the file says of account %q is left out: the one set up is %q.", named, j.account))
 		return true
 	})
+	for _, s := range j.file.Statements {
+		if s.Fault != nil {
+			return refuse(statement.Place{Member: s.Member, Line: s.Fault.Line}, "%s", s.Fault.Reason)
+		}
+	}
 	if len(j.file.Statements)+len(j.file.Outcomes)+len(j.file.Reports) > 0 {
 		return nil
 	}

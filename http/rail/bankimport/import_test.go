@@ -79,6 +79,37 @@ func TestOtherAccountsAreLeftOutAndNamed(t *testing.T) {
 	b.Equal(b.standing(), standing{Credited: 100})
 }
 
+func TestTheEntryOfALoanRefusesAFileOnlyInTheAccountThatIsSetUp(t *testing.T) {
+	b := newBooks(t, fsmtest.Options{})
+	file := func(withCredit, withLoan string) string {
+		return "01,B,U,260303,0600,1,,,2/\n02,U,B,1,260302,,COP/\n03," + withCredit + "/\n16,195,100,Z,A,," + b.payIn + "\n49,100,3/\n" +
+			"03," + withLoan + "/\n16,721,60/\n49,60,3/\n98,160,2,8/\n99,160,1,10/\n"
+	}
+	_, err := b.importer.Import(b.Context(), b.request(file("770001", iban)))
+	refusal, _ := fsm.AsRejection(err)
+	if why, _ := refusal.Detail("reason"); !strings.Contains(why.Text, "that of a loan") {
+		t.Errorf("the refusal does not name the loan: %v", err)
+	}
+	b.take(file(iban, "770001"))
+	b.Equal(b.standing(), standing{Credited: 100})
+}
+
+func TestWhatIsSaidOfTheStatusesOfOneKindOfCSVDoesNotReachTheOther(t *testing.T) {
+	b := newBooks(t, fsmtest.Options{})
+	takeWith := func(columns, text string) {
+		request := b.request(text)
+		request.Columns = columns
+		_, err := b.importer.Import(b.Context(), request)
+		b.must(err)
+	}
+	const own = "reference,amount_minor,currency,details,date,state\n"
+	takeWith("date=Day,amount=Sum,text=Purpose,currency=COP,status=none", "Day;Sum;Purpose\n23.03.2026;1,50;PAYIN\n")
+	takeWith("status=none", own+"A,20,COP,PAYIN,2026-01-05,CA\n")
+	b.take(own + "B,4000,COP,PAYIN,2026-02-05,pending\n")
+	b.take("Day;Sum;Purpose\n23.04.2026;3,00;PAYIN\n")
+	b.Equal(b.standing(), standing{Credited: 470})
+}
+
 func TestTheColumnsOfABanksExportAreNamedOnce(t *testing.T) {
 	b := newBooks(t, fsmtest.Options{})
 	first := b.request("Day;Sum;Purpose\n23.03.2026;1,50;PAYIN\n")

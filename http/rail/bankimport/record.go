@@ -78,7 +78,7 @@ func (r *recorder) plan(v *store.View, h hasher) error {
 	intake := payment.IntakeOf(v, r.Tenant)
 	r.step = payment.Step{Tenant: r.Tenant, After: intake.Steps}
 	r.recorded = map[uint64]bool{}
-	if r.Columns != intake.Columns {
+	if r.Columns != intake.Columns && statement.NamesColumns(r.Columns) {
 		r.step.Columns = r.Columns
 	}
 	chain := payment.Statements(v, r.Tenant)

@@ -2,6 +2,7 @@ package statement
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -272,6 +273,7 @@ func (r *bai2Reader) entry(record bai2Record) error {
 	}
 	code := d.typeCode
 	isDebit := code >= "400" && code <= "699" || code >= "960"
+	isLoan := code >= "700" && code <= "799"
 	hasNoDirection := code < "100" || code >= "700" && code < "920"
 	switch {
 	case code == "890": // information without money
@@ -284,6 +286,9 @@ func (r *bai2Reader) entry(record bai2Record) error {
 			"its type code gives the direction")
 	case isDebit:
 		amount = -amount
+	case isLoan:
+		r.refuseAccount(record, code)
+		return nil
 	case hasNoDirection:
 		return refuse(record.line, "the type code %q is neither a credit (100 to 399, 920 to 959) "+
 			"nor a debit (400 to 699, 960 to 999)", code)
@@ -304,4 +309,12 @@ func (r *bai2Reader) entry(record bai2Record) error {
 	r.open.Entries = append(r.open.Entries, e)
 	r.sum.add(amount)
 	return r.budget.line(record.line)
+}
+
+// refuseAccount notes the entry of a loan, which has no direction. A file often has a company's loans beside its other accounts.
+func (r *bai2Reader) refuseAccount(record bai2Record, code string) {
+	if r.open.Fault == nil {
+		reason := fmt.Sprintf("the type code %q is that of a loan, and neither a credit nor a debit", code)
+		r.open.Fault = &Error{Place: Place{Line: record.line}, Reason: reason}
+	}
 }

@@ -29,6 +29,27 @@ func bai2With(code string) string {
 	return fmt.Sprintf("01,B,U,260303,0600,1,,,2/\n02,U,B,1,260302/\n03,4711/\n16,%s,100/\n49,100,3/\n98,100,1,5/\n99,100,1,7/\n", code)
 }
 
+// padded is bai2Day with records of one length, and a line break only after each block of so many records.
+func padded(length, block int) string {
+	var text strings.Builder
+	records := strings.Split(strings.TrimSpace(strings.Replace(bai2Day, ",1,,,2/", fmt.Sprintf(",1,%d,%d,2/", length, block), 1)), "\n")
+	for i, record := range records {
+		fmt.Fprintf(&text, "%-*s", length, record)
+		if (i+1)%block == 0 {
+			text.WriteString("\r\n")
+		}
+	}
+	return text.String()
+}
+
+func TestTheEntryOfALoanIsAFaultOfItsAccountAlone(t *testing.T) {
+	withLoan := strings.NewReplacer("49,14,2/", "16,721,60/\n49,74,3/", "1314,2,11", "1374,2,12", "1314,1,13", "1374,1,14").Replace(bai2Day)
+	got := mustReadText(t, withLoan, "").Statements
+	if got[0].Fault != nil || len(got[0].Entries) != 2 || got[1].Fault == nil || got[1].Fault.Line != 11 || len(got[1].Entries) != 0 {
+		t.Errorf("got %+v", got)
+	}
+}
+
 func TestBAI2IsReadHoweverItIsSaved(t *testing.T) {
 	want := []Statement{{
 		Format: BAI2, Accounts: []string{"4711"}, Opening: &Balance{20260302, -100, "CAD"}, Closing: &Balance{20260302, 250, "CAD"},
@@ -49,6 +70,8 @@ func TestBAI2IsReadHoweverItIsSaved(t *testing.T) {
 		"no final line break":        strings.TrimSpace(bai2Day),
 		"a time with colons":         with(",0600,", ",06:00:15,"),
 		"a comma before a 88":        with("+250,,/", "+250,,,/"),
+		"records of a fixed length":  padded(80, 100),
+		"such records in blocks":     padded(70, 3),
 		"no slashes":                 with("/\n", "\n"),
 		"records share lines":        with("/\n", "/  "),
 		"a line break in a text":     with("88,of", "of", ",7/", ",6/", ",11/", ",10/", ",13/", ",12/"),
@@ -96,7 +119,7 @@ func TestADamagedBAI2IsRefusedWithItsLine(t *testing.T) {
 		"decimals":             {with("698,150", "698,1.50"), "line 7: the record 16"},
 		"a minus":              {with("698,150", "698,-150"), "line 7: the record 16 must have an amount without a minus"},
 		"too much":             {with("698,150", "698,9007199254740992"), "line 7: an amount is too large"},
-		"no direction":         {bai2With("721"), `line 4: the type code "721"`},
+		"no direction":         {bai2With("821"), `line 4: the type code "821"`},
 	} {
 		t.Run(name, func(t *testing.T) { wantTextRefused(t, c.text, "", c.want) })
 	}
@@ -107,6 +130,7 @@ func TestADamagedBAI2IsRefusedWithItsLine(t *testing.T) {
 
 func FuzzBAI2(f *testing.F) {
 	f.Add(bai2Day)
+	f.Add(padded(80, 3))
 	f.Add(strings.ReplaceAll(bai2With("557"), "\n", ""))
 	f.Fuzz(func(t *testing.T, text string) { checkAnyText(t, text, "") })
 }

@@ -1,6 +1,7 @@
 package statement
 
 import (
+	"bytes"
 	"errors"
 	"io"
 	"regexp"
@@ -14,6 +15,29 @@ var (
 	// bai2Border stands between two records on one line.
 	bai2Border = regexp.MustCompile(`/\s*(?:0[123]|16|49|88|9[89]),`)
 )
+
+// bai2Length finds the length of a physical record in a file's header.
+var bai2Length = regexp.MustCompile(`^01,[^,]*,[^,]*,\d{6},[\d:]{0,8},[^,]*,(\d{2,4}),`)
+
+// fixedRecordBytes returns the length that a file of BAI2 states for its records, if it pads them to that
+// length and ends them with no line break. It returns zero for any other text.
+func fixedRecordBytes(head []byte) int {
+	stated := bai2Length.FindSubmatch(head)
+	if stated == nil {
+		return 0
+	}
+	length, _ := strconv.Atoi(string(stated[1]))
+	if length >= len(head) {
+		return 0
+	}
+	header := head[:length]
+	standsAlone := !bytes.ContainsAny(header, "\r\n") && !bai2Border.Match(header)
+	isPadded := bytes.HasSuffix(header, []byte(" "))
+	if standsAlone && isPadded && bai2Code.Match(head[length:]) {
+		return length
+	}
+	return 0
+}
 
 // bai2Record is a record with its continuations (88), each without its code and closing slash.
 type bai2Record struct {

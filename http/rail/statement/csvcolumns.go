@@ -65,6 +65,13 @@ func CheckColumns(text string) error {
 	return err
 }
 
+// NamesColumns reports whether a text for Options.Columns describes a bank's export. Otherwise it is
+// empty or wrong, or speaks only of the statuses in a file of Coffer's own kind.
+func NamesColumns(text string) bool {
+	l, err := parseColumns(text)
+	return err == nil && len(l.names) > 0
+}
+
 func parseColumns(text string) (l csvLayout, err error) {
 	text = strings.TrimSpace(text)
 	if text == "" {
@@ -85,6 +92,8 @@ func parseColumns(text string) (l csvLayout, err error) {
 		text = text[len(item[0]):]
 	}
 	switch {
+	case len(l.names) == 0 && (l.noStatus || len(l.statusWords) > 0):
+		// That is all that Coffer's own kind needs to be told.
 	case l.has(keyAmount) == l.has(keyDebit) || l.has(keyDebit) != l.has(keyCredit):
 		return l, errors.New("the columns must name either amount, or both debit and credit")
 	case l.has(keyDirection) && !l.has(keyAmount):

@@ -36,6 +36,15 @@ func ownTable(line textLine, columns map[string]columnKey) *csvTable {
 	return nil
 }
 
+// ownLayout takes columns that speak only of statuses. Those that name a column are about a bank's export.
+func ownLayout(columns string) csvLayout {
+	given, err := parseColumns(columns)
+	if err != nil || len(given.names) > 0 {
+		return csvLayout{own: true}
+	}
+	return csvLayout{own: true, noStatus: given.noStatus, statusWords: given.statusWords}
+}
+
 // reference returns the bank's id in a row, or nothing where it has none.
 func (t *csvTable) reference(row csvRow) (string, error) {
 	text := t.cell(row, keyReference)

@@ -126,7 +126,7 @@ func (c *csvEntries) checkBooked(row csvRow) error {
 	}
 	switch {
 	case status == statusUnknown && c.layout.own:
-		return refuse(row.line, "the status %q in column %d is not known to mean booked: write booked if the bank has booked the row, or else delete the row", word, column+1)
+		return refuse(row.line, "the status %q in column %d is not known to mean booked: write booked if the bank has booked the row, or else delete the row; give --columns status=none if that column holds no status", word, column+1)
 	case status == statusUnknown:
 		return refuse(row.line, "the status %q in column %d is not known to mean booked: add booked=%[1]s or unbooked=%[1]s to --columns, or status=none if that column holds no status", word, column+1)
 	case status == statusBooked:

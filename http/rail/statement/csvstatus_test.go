@@ -64,3 +64,20 @@ func TestAPurchaseWithoutABookingDateIsPending(t *testing.T) {
 	s := mustReadText(t, "Bought;D;A;R\n2026-03-03;;-2,10;K8\n2026-03-02;2026-03-02;7,00;K9\n", "date=D,amount=A,reference=R").Statements[0]
 	noDiff(t, []int{1, 1}, []int{len(s.Entries), s.Pending})
 }
+
+func TestCoffersOwnKindMayHaveAColumnThatOnlyLooksLikeAStatus(t *testing.T) {
+	const text = "state," + ownHeader + "CA,a,1,EUR,Rent\n"
+	for _, columns := range []string{"status=none", "booked=CA"} {
+		file, err := Read(strings.NewReader(text), Options{Columns: columns})
+		if err != nil {
+			t.Fatalf("%s: %v", columns, err)
+		}
+		if entries := file.Statements[0].Entries; len(entries) != 1 || entries[0].Amount != 1 {
+			t.Errorf("%s: got %+v", columns, entries)
+		}
+	}
+	wantTextRefused(t, text, "", "--columns status=none")
+	if _, err := Read(strings.NewReader("D;A\n2026-03-02;1,50\n"), Options{Columns: "status=none"}); err == nil {
+		t.Error("a bank's export is read without the names of its columns")
+	}
+}

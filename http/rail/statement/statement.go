@@ -68,6 +68,8 @@ type Statement struct {
 	Replaces *Scope
 	// SharedBalances says that it is a page which repeats the balances of its whole statement.
 	SharedBalances bool
+	// Fault says why the entries of this account cannot be booked. It refuses the file only for whoever imports this account.
+	Fault *Error
 	// Caveats are sentences for the operator on what the reader has left out or could not check.
 	Caveats []string
 }

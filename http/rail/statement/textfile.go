@@ -16,7 +16,8 @@ var errUnknown = errors.New("not a bank file")
 // readText reads CSV, MT940 or BAI2, whichever the first lines show. The text comes without a
 // byte order mark.
 func readText(in *bufio.Reader, o Options, b *budget, into *File) error {
-	lines := &textLines{in: in}
+	start, _ := in.Peek(MaxRow) // A shorter file is no fault, and the reading meets any other.
+	lines := &textLines{in: in, fixedBytes: fixedRecordBytes(start)}
 	head := lines.head(headLines)
 	quoted := false // a cell of CSV may quote a message of SWIFT
 	for _, line := range head {
@@ -31,7 +32,7 @@ func readText(in *bufio.Reader, o Options, b *budget, into *File) error {
 			return t.readOutcomes(lines, b, into)
 		}
 		if t := ownTable(line, entryColumns); t != nil {
-			return t.readEntries(lines, csvLayout{own: true}, b, into)
+			return t.readEntries(lines, ownLayout(o.Columns), b, into)
 		}
 	}
 	err := readExport(lines, head, o, b, into)

@@ -20,12 +20,13 @@ type textLine struct {
 
 // textLines reads lines that end in CRLF, LF or CR, and holds no more than MaxRow bytes of one.
 type textLines struct {
-	in       *bufio.Reader
-	ahead    []textLine // what head has read and next has not yet returned
-	err      error      // what ended the reading: io.EOF, or a fault
-	count    int
-	raw      []byte
-	cyrillic bool
+	in         *bufio.Reader
+	ahead      []textLine // what head has read and next has not yet returned
+	err        error      // what ended the reading: io.EOF, or a fault
+	count      int
+	raw        []byte
+	cyrillic   bool
+	fixedBytes int // after which a line ends without a line break; zero for most files
 }
 
 // head returns the first lines, at most so many. Next returns them again, and then any fault.
@@ -59,6 +60,11 @@ func (t *textLines) read() (textLine, error) {
 		}
 		buffered, _ := t.in.Peek(min(t.in.Buffered(), 512))
 		end := bytes.IndexAny(buffered, "\r\n")
+		room := t.fixedBytes - len(t.raw)
+		overflows := t.fixedBytes > 0 && room < len(buffered) && (end < 0 || end > room)
+		if overflows {
+			end = room
+		}
 		if end >= 0 {
 			buffered = buffered[:end]
 		}
@@ -69,7 +75,9 @@ func (t *textLines) read() (textLine, error) {
 		} else if t.count == MaxTextLines {
 			t.err = refuse(t.count+1, "a file may have %d lines: have the bank export a shorter period", MaxTextLines)
 		} else if end >= 0 {
-			t.skipBreak()
+			if !overflows {
+				t.skipBreak()
+			}
 			return t.decoded(true), nil
 		}
 	}
