@@ -5,6 +5,7 @@ package bankexport
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"coffer/fsm/payment"
 	"coffer/http/personal"
@@ -20,6 +21,8 @@ type Order struct {
 	ApprovedBy store.Time // leaves later approvals out, unless it is zero
 	Date       store.Time // start of the day on which the bank is to pay; zero for the first business day
 	Today      store.Time // from which that day is counted; zero for today in UTC
+	// IsClosed is the calendar of the bank, for a day that is given as its start in UTC. It is nil if that is not known.
+	IsClosed func(day time.Time) bool
 }
 
 // Plan is what an export is about to do.
@@ -69,7 +72,7 @@ func (o Order) Plan(v *store.View, keys *personal.Keys, now store.Time) (Plan, e
 		}
 	}
 	if o.Date == 0 && finalized {
-		plan.Export.Date = bankfile.BusinessDay(cmp.Or(o.Today, now), trial.Payouts)
+		plan.Export.Date = bankfile.BankingDay(cmp.Or(o.Today, now), trial.Payouts, o.IsClosed)
 	}
 	return plan, nil
 }

@@ -11,12 +11,32 @@ import (
 // these payouts: no Saturday or Sunday, and with a payout in euros no closing day of TARGET.
 // National holidays are left to the bank, which pays on the day after.
 func BusinessDay(from store.Time, payouts []Payout) store.Time {
-	euros := slices.ContainsFunc(payouts, func(p Payout) bool { return p.Currency == "EUR" })
-	day := from.Day().Std()
-	for isWeekend(day) || euros && TargetCloses(day) {
-		day = day.AddDate(0, 0, 1)
+	return BankingDay(from, payouts, nil)
+}
+
+// maxWaitDays is for how long a bank's calendar is searched for a day on which TARGET is open too.
+const maxWaitDays = 800
+
+// BankingDay is BusinessDay for a bank whose own calendar replaces the weekend. That calendar must have
+// an open day. Euros still move only while TARGET is open, unless the bank never works on such a day.
+func BankingDay(from store.Time, payouts []Payout, isClosed func(day time.Time) bool) store.Time {
+	if isClosed == nil {
+		isClosed = isWeekend
 	}
-	return store.TimeOf(day)
+	first := from.Day().Std()
+	for isClosed(first) {
+		first = first.AddDate(0, 0, 1)
+	}
+	if !slices.ContainsFunc(payouts, func(p Payout) bool { return p.Currency == "EUR" }) {
+		return store.TimeOf(first)
+	}
+	for wait := range maxWaitDays {
+		day := first.AddDate(0, 0, wait)
+		if !isClosed(day) && !isWeekend(day) && !TargetCloses(day) {
+			return store.TimeOf(day)
+		}
+	}
+	return store.TimeOf(first)
 }
 
 // day is when the bank is to pay. A batch of version 1 has stored none.
