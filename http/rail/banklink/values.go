@@ -38,7 +38,11 @@ func (v *Values) Config(tenant string, bankKey []byte) (c link.Config, err error
 		return c, link.Invalid("--fetch: %v", err)
 	}
 	if len(bankKey) > 0 {
-		if _, err := pgp.ReadBankKey(bankKey); err != nil {
+		key, err := pgp.ReadBankKey(bankKey)
+		if err == nil {
+			err = key.Check()
+		}
+		if err != nil {
 			return c, link.Invalid("--pgp: %v", err)
 		}
 	}

@@ -34,18 +34,58 @@ func (f *Folder) Read(name string) (io.ReadCloser, error) {
 	return &reader{ReadCloser: file, folder: f, missing: info.Size()}, nil
 }
 
-// Write makes a new file, syncs it where the server can, and checks its size. It returns fs.ErrExist if the name
-// is taken. After any other failure it removes what it has written, if the folder can still be reached.
+// Write is Upload without a step before the first byte. After a failure it removes what it has written,
+// if the folder can still be reached.
 func (f *Folder) Write(name string, content []byte) error {
+	isCreated := false
+	err := f.Upload(name, content, func() error {
+		isCreated = true
+		return nil
+	})
+	if err != nil && isCreated {
+		_ = f.files.remove(f.pathOf(name)) // The first error says more.
+	}
+	return err
+}
+
+// Upload makes a new file, syncs it where the server can, and checks its size. It returns fs.ErrExist if the
+// name is taken. It calls created while the file exists and is still empty, and writes only if that succeeds.
+// After a failure the file stays. A file that is gone once it is closed counts as written, because a
+// bank's gateway may take it at once.
+func (f *Folder) Upload(name string, content []byte, created func() error) error {
 	err := f.checkFree(name)
 	if err != nil {
 		return err
 	}
-	err = f.step("write", func() error { return f.write(f.pathOf(name), content) })
+	var unclosed io.WriteCloser
+	defer func() {
+		if unclosed != nil {
+			_ = unclosed.Close() // Nothing was written to it.
+		}
+	}()
+	err = f.step("create", func() error {
+		file, err := f.files.create(f.pathOf(name))
+		if err == nil {
+			unclosed = file
+		}
+		return err
+	})
 	if err != nil {
 		return f.failure("write a file", err)
 	}
-	return nil
+	if err := created(); err != nil {
+		return err
+	}
+	err = f.step("write", func() error {
+		file := unclosed
+		unclosed = nil
+		_, err := file.Write(content)
+		return cmp.Or(err, file.Close())
+	})
+	if err != nil {
+		return f.failure("write a file", err)
+	}
+	return f.checkSize(name, int64(len(content)))
 }
 
 // Rename returns fs.ErrExist if to exists, and otherwise fs.ErrNotExist if from does not. After any other error
@@ -113,26 +153,13 @@ func (f *Folder) failureWith(name, doing string, err error) error {
 	return f.failure(doing, err)
 }
 
-func (f *Folder) write(path string, content []byte) error {
-	file, err := f.files.create(path)
-	if err != nil {
-		return err
-	}
-	_, err = file.Write(content)
-	err = cmp.Or(err, file.Close())
-	if err == nil {
-		err = f.checkSize(path, int64(len(content)))
-	}
-	if err != nil {
-		_ = f.files.remove(path) // The first error says more.
-	}
-	return err
-}
-
-func (f *Folder) checkSize(path string, size int64) error {
-	info, err := f.files.lstat(path)
-	if err == nil && info.Size() != size {
-		return fmt.Errorf("%d of %d bytes have arrived", info.Size(), size)
+func (f *Folder) checkSize(name string, size int64) error {
+	info, err := f.find(name)
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		return nil
+	case err == nil && info.Size() != size:
+		return fmt.Errorf("write a file: %d of %d bytes have arrived", info.Size(), size)
 	}
 	return err
 }

@@ -51,7 +51,7 @@ type fileSystem interface {
 	close() error
 }
 
-// Intercept runs each step that reaches, lists, reads, writes, renames or removes. Only a program that is built for
+// Intercept runs each step that reaches, lists, reads, creates, writes, renames or removes. Only a program that is built for
 // fault tests replaces it, so that they can strike right before and after a step.
 var Intercept = func(step string, do func() error) error { return do() }
 

@@ -16,6 +16,9 @@ import (
 // chunkBytes is how much of a file one exchange carries. Its packets travel together, which hides the latency.
 const chunkBytes = 256 << 10
 
+// packetBytes is the largest read that the library makes as one request, which it repeats until it has all bytes.
+const packetBytes = 32 << 10
+
 // server is the file system of an SFTP server.
 type server struct {
 	connection
@@ -40,7 +43,7 @@ func (s *server) open(path string, _ fs.FileInfo) (io.ReadCloser, error) {
 	if err != nil {
 		return nil, err
 	}
-	from := download{s, file}
+	from := &download{server: s, file: file, maxBytes: chunkBytes}
 	return struct {
 		io.Reader
 		io.Closer
@@ -78,15 +81,23 @@ func (s *server) close() error {
 }
 
 type download struct {
-	server *server
-	file   *sftp.File
+	server   *server
+	file     *sftp.File
+	maxBytes int // of one exchange
 }
 
-func (d download) Read(p []byte) (int, error) {
-	return ask(d.server, d.file.Read, p[:min(len(p), chunkBytes)])
+// Read believes the end of a file only if no byte came with it. A server may answer with fewer bytes
+// than were asked for, and the library takes that for the end when it reads several packets at once.
+func (d *download) Read(p []byte) (int, error) {
+	n, err := ask(d.server, d.file.Read, p[:min(len(p), d.maxBytes)])
+	if n > 0 && errors.Is(err, io.EOF) {
+		d.maxBytes = packetBytes
+		return n, nil
+	}
+	return n, err
 }
 
-func (d download) Close() error { return d.server.exchange(d.file.Close) }
+func (d *download) Close() error { return d.server.exchange(d.file.Close) }
 
 type upload struct {
 	server *server

@@ -90,6 +90,7 @@ func readPrivateKey(data []byte) (ssh.Signer, error) {
 
 func signIn(conn net.Conn, at location, signer ssh.Signer) (*sftp.Client, error) {
 	secured, channels, requests, err := ssh.NewClientConn(conn, at.server, &ssh.ClientConfig{
+		Config:            ssh.Config{KeyExchanges: keyExchanges()},
 		User:              at.user,
 		Auth:              []ssh.AuthMethod{ssh.PublicKeys(signer)},
 		HostKeyAlgorithms: algorithmsOf(at.hostKey),
@@ -102,20 +103,12 @@ func signIn(conn net.Conn, at location, signer ssh.Signer) (*sftp.Client, error)
 	})
 	mismatch, isMismatch := errors.AsType[*ssh.AlgorithmNegotiationError](err)
 	switch {
-	case isMismatch && mismatch.What == "host key":
-		return nil, fmt.Errorf("%w: it offers none of %v", ErrHostKey, algorithmsOf(at.hostKey))
+	case isMismatch:
+		return nil, explainMismatch(mismatch, at.hostKey)
 	case errors.Is(err, ErrHostKey):
 		return nil, err
 	case err != nil:
 		return nil, fmt.Errorf("%.300q", err.Error()) // It may hold words of the server.
 	}
 	return sftp.NewClient(ssh.NewClient(secured, channels, requests), sftp.UseConcurrentWrites(true))
-}
-
-// algorithmsOf makes a server with several keys show the pinned one.
-func algorithmsOf(key ssh.PublicKey) []string {
-	if key.Type() == ssh.KeyAlgoRSA {
-		return []string{ssh.KeyAlgoRSASHA512, ssh.KeyAlgoRSASHA256}
-	}
-	return []string{key.Type()}
 }

@@ -31,6 +31,7 @@ type Server struct {
 
 	mu        sync.Mutex
 	hostKeys  []string // arguments of sshd
+	options   []string // further arguments of sshd
 	forbidden string   // arguments of internal-sftp
 }
 
@@ -100,6 +101,13 @@ func (s *Server) Forbid(requests ...string) {
 	}
 }
 
+// SetOption replaces the one further line of the server's configuration, such as "KexAlgorithms=…".
+func (s *Server) SetOption(option string) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.options = []string{"-o", option}
+}
+
 func (s *Server) file(name string) string { return filepath.Join(s.dir, name) }
 
 func (s *Server) accept(running *sync.WaitGroup) {
@@ -124,7 +132,7 @@ func (s *Server) serve(conn *net.TCPConn) {
 	}
 	defer func() { _ = socket.Close() }()
 	s.mu.Lock()
-	arguments := slices.Concat(s.hostKeys, []string{"-i", "-f", s.file("config"), "-E", s.file("log"), "-o", "ForceCommand=internal-sftp" + s.forbidden})
+	arguments := slices.Concat(s.hostKeys, s.options, []string{"-i", "-f", s.file("config"), "-E", s.file("log"), "-o", "ForceCommand=internal-sftp" + s.forbidden})
 	s.mu.Unlock()
 	command := exec.Command(s.sshd, arguments...)
 	command.Stdin = socket

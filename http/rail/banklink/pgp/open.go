@@ -33,15 +33,14 @@ var errDamaged = &Refusal{"the OpenPGP message is damaged, cut or of an unsuppor
 func Open(w io.Writer, file io.Reader, own *OwnKey, bank *BankKey, limit int64) (signedByBank bool, err error) {
 	withEnvelope := limit + limit/2 + envelopeBytes // Armor adds more than a third.
 	o := &opening{
-		in:   source{file, meter{limit: withEnvelope}},
-		out:  sink{w, meter{limit: limit}},
-		bank: bank,
-		keys: newKeyRing(own, bank),
-		config: &packet.Config{
-			MaxDecompressedMessageSize: &withEnvelope,
-			Time:                       func() time.Time { return time.Now().Add(clockLead) },
-		},
+		in:     source{file, meter{limit: withEnvelope}},
+		out:    sink{w, meter{limit: limit}},
+		bank:   bank,
+		keys:   newKeyRing(own, bank),
+		config: newConfig(),
 	}
+	o.config.MaxDecompressedMessageSize = &withEnvelope
+	o.config.Time = func() time.Time { return time.Now().Add(clockLead) }
 	message, err := o.read()
 	err = cmp.Or(o.in.err, o.out.err, err)
 	if err != nil || message == nil || !message.IsSigned || bank == nil {

@@ -1,0 +1,95 @@
+package pgp
+
+import (
+	"errors"
+	"sort"
+	"time"
+
+	"github.com/ProtonMail/go-crypto/openpgp/packet"
+	openpgp "github.com/ProtonMail/go-crypto/openpgp/v2"
+)
+
+// newConfig takes two habits of the programs of banks, as gpg does. A key without usage flags serves for
+// all that its algorithm can do, and a file may be encrypted for the primary key in place of the subkey.
+func newConfig() *packet.Config {
+	return &packet.Config{InsecureAllowAllKeyFlagsWhenMissing: true, InsecureAllowDecryptionWithSigningKeys: true}
+}
+
+// Check returns the one cause for which no file can be encrypted for the bank now, or nil.
+func (k *BankKey) Check() error {
+	now := time.Now()
+	if k.encryptsAt(now) {
+		return nil
+	}
+	return errors.New("the bank's key " + whyUnusable(k.entity, now, k.encryptsAt, "encryption"))
+}
+
+func (k *BankKey) encryptsAt(at time.Time) bool {
+	_, found := k.entity.EncryptionKey(at, newConfig())
+	return found
+}
+
+func (k *OwnKey) check() error {
+	now := time.Now()
+	if k.signsAt(now) {
+		return nil
+	}
+	return errors.New("the link's own key " + whyUnusable(k.entity, now, k.signsAt, "signing"))
+}
+
+func (k *OwnKey) signsAt(at time.Time) bool {
+	_, found := k.entity.SigningKey(at, newConfig())
+	return found
+}
+
+// whyUnusable continues a sentence about a key that does not serve now.
+func whyUnusable(entity *openpgp.Entity, now time.Time, servesAt func(time.Time) bool, purpose string) string {
+	isRevoked := entity.Revoked(now)
+	isWeakKey := isWeak(entity.PrimaryKey)
+	hasServed := servesAt(entity.PrimaryKey.CreationTime)
+	signature, err := entity.PrimarySelfSignature(time.Time{}, newConfig())
+	if err == nil {
+		hasServed = hasServed || servesAt(signature.CreationTime)
+	}
+	for _, subkey := range entity.Subkeys {
+		isWeakKey = isWeakKey || isWeak(subkey.PublicKey)
+		for _, binding := range subkey.Bindings {
+			hasServed = hasServed || servesAt(binding.Packet.CreationTime)
+		}
+	}
+	switch {
+	case isRevoked:
+		return "is revoked"
+	case entity.PrimaryKey.CreationTime.After(now):
+		return "is dated in the future: compare the clocks"
+	case hasServed:
+		return "has expired"
+	case isWeakKey:
+		return "is too weak: Coffer takes no DSA, no ElGamal, and no RSA below 2048 bits"
+	case err != nil:
+		return "has no self-signature that Coffer accepts"
+	}
+	return "has no valid part whose usage flags allow " + purpose
+}
+
+func isWeak(key *packet.PublicKey) bool {
+	config := newConfig()
+	bits, _ := key.BitLength() // An unknown length counts as too short.
+	isShortRSA := key.PubKeyAlgo == packet.PubKeyAlgoRSA && bits < config.MinimumRSABits()
+	return isShortRSA || config.RejectPublicKeyAlgorithm(key.PubKeyAlgo)
+}
+
+// maxLifeSeconds is how far ahead Expiry looks, which is about 34 years.
+const maxLifeSeconds = 1 << 30
+
+// Expiry returns the second from which no file can be encrypted for the bank any more. It is zero
+// for a key that never expires, and for one that Check refuses.
+func (k *BankKey) Expiry() time.Time {
+	now := time.Now().Truncate(time.Second)
+	after := func(seconds int) time.Time { return now.Add(time.Duration(seconds) * time.Second) }
+	seconds := sort.Search(maxLifeSeconds, func(seconds int) bool { return !k.encryptsAt(after(seconds)) })
+	if seconds == 0 || seconds == maxLifeSeconds {
+		return time.Time{}
+	}
+	return after(seconds)
+}
