@@ -201,7 +201,7 @@ groups:
           summary: No balance of the bank confirms what {{ $labels.job }} has imported. Payments go on.
           action: Run coffer alarm list, and import a statement with a closing balance for the account that it names.
       - alert: CofferBankLink
-        expr: max by (job, type) (coffer_alarm{type=~"bank_link|bank_silent|bank_file"}) > 0
+        expr: max by (job, type) (coffer_alarm{type=~"bank_link|bank_silent|bank_file|bank_key"}) > 0
         labels:
           severity: page
         annotations:

@@ -248,7 +248,7 @@ func (m *metrics) watch(n *Node) {
 		fsm.Diverged, fsm.NoSpace, fsm.ClockSkew, fsm.RolledBack, fsm.Safeguarding, account.Overdrawn, modules.NoRate, modules.ExportsPaused, modules.LineWithdrawn,
 		modules.PayoutsLeftOut, modules.PayoutInDoubt, modules.PayoutPaidTwice, modules.PayoutAcceptedLate, modules.WrongKeyDepth, access.GuardOff,
 		modules.StatementOverdue, modules.SettingsDisagree, fsm.ArchiveUnreadable, fsm.OffsiteBehind, fsm.OffsiteDamaged, fsm.Superseded,
-		screening.ListStale, screening.Behind, screening.Waiting, link.BankLink, link.BankSilent, link.BankFile,
+		screening.ListStale, screening.Behind, screening.Waiting, link.BankLink, link.BankSilent, link.BankFile, link.BankKey,
 	}
 	m.watchAlarms(n, alarms)
 	m.watchFindings(n)

@@ -32,6 +32,10 @@ func bankLinks(b *bank.Bank) {
 	batch := link.Numbered{Tenant: tenant}
 	b.AsNode(func() {
 		batch.Number = fsmtest.Must(b.Machine, link.MakeBatch, link.Making{Link: l.Ref(), Only: []store.ID{p.Payment.ID}}).Number
+		broken := link.Renamed{Tenant: tenant, Number: batch.Number, Part: ".0.part"}
+		fsmtest.Must(b.Machine, link.BeginUpload, link.Upload{Link: l.Ref(), Number: batch.Number, SHA256: hash, Part: broken.Part, Name: "1.xml"})
+		fsmtest.Must(b.Machine, link.CancelUpload, broken)
+		fsmtest.Must(b.Machine, link.RetryUpload, broken)
 		fsmtest.Must(b.Machine, link.BeginSending, link.Upload{Link: l.Ref(), Number: batch.Number, SHA256: hash, Part: ".1.part", Name: "1.xml"})
 		fsmtest.Must(b.Machine, link.FinishSending, link.Renamed{Tenant: tenant, Number: batch.Number, Part: ".1.part"})
 		fsmtest.Must(b.Machine, link.RecordAttempt, link.Attempt{Link: l.Ref(), Direction: link.Send, Answers: 1, Fault: "sealed"})
@@ -39,6 +43,7 @@ func bankLinks(b *bank.Bank) {
 		fsmtest.Must(b.Machine, link.RecordBacklog, link.Backlog{Link: l.Ref(), Files: []link.File{{Tenant: tenant, SHA256: hash, Status: link.Held, Name: "sealed"}}})
 	})
 	fsmtest.Must(b.Machine, link.Accept, link.Acceptance{Tenant: tenant, Hash: hash})
+	fsmtest.Must(b.Machine, link.Dismiss, link.Acceptance{Tenant: tenant, Hash: hash})
 	fsmtest.Must(b.Machine, link.Confirm, batch)
 	fsmtest.Must(b.Machine, link.Resend, link.Resending{Tenant: tenant, Number: batch.Number})
 	fsmtest.Must(b.Machine, link.WriteOut, batch)

@@ -137,7 +137,7 @@ func (a *area) describeAct(v *store.View, people *personal.Reader, act approval.
 		return describeDecision(approval.InputOf(act, screening.Decide)), nil
 	case screening.SetRules.Name:
 		return describeRules(approval.InputOf(act, screening.SetRules)), nil
-	case link.Set.Name, link.Start.Name, link.Accept.Name, link.Resend.Name:
+	case link.Set.Name, link.Start.Name, link.Accept.Name, link.Dismiss.Name, link.Resend.Name:
 		return describeLinkAct(v, act), nil
 	case seal.RotateSalt.Name:
 		return "rotate the chain to salt " + approval.InputOf(act, seal.RotateSalt).ID, nil

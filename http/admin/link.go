@@ -26,13 +26,14 @@ var linkCodes = api.Codes{
 	link.ErrChanged.Code:    {Message: "The link has changed since this was asked for. Look at its status, and ask again."},
 	link.ErrBatchState.Code: {Message: "The batch stays as it is:"},
 	link.ErrNotHeld.Code:    {Message: "No file with this SHA-256 is held: see coffer payment link status."},
+	link.ErrNotWaiting.Code: {Message: "No file with this SHA-256 is held or refused: see coffer payment link status."},
 	errLinkDown.Code:        {Message: "The link has failed to"},
 	errLinkNotReady.Code:    {Message: "This node cannot work on a link:"},
 	errUnknownBatch.Code:    {Message: "The bank may have batches that the ledger does not know. Make sure that no other cluster sends, and give coffer payment resume"},
 }
 
 // linkActs are the rejections of what a second operator may approve.
-var linkActs = link.Start.Rejects.And(link.ErrBatchState, link.ErrNotHeld)
+var linkActs = link.Start.Rejects.And(link.ErrBatchState, link.ErrNotHeld, link.ErrNotWaiting)
 
 func (a *area) linkRoutes() []api.Route {
 	spec := func(summary string, rejections fsm.Rejections) api.Spec {
@@ -40,6 +41,8 @@ func (a *area) linkRoutes() []api.Route {
 	}
 	set := spec("Replace all values of the link to a bank", link.Set.Rejects.And(errLinkNotReady))
 	set.BodyLimit = 4 * link.MaxBankKey
+	dismiss := spec("End the wait of a file that is held or refused", link.Dismiss.Rejects)
+	dismiss.Version = link.Dismiss.Since
 	return []api.Route{
 		api.Get("/link", a.linkStatus, spec("The state of the link to a bank, its batches and its files", nil)),
 		api.Post("/link/set", a.setLink, set),
@@ -48,6 +51,7 @@ func (a *area) linkRoutes() []api.Route {
 		api.Post("/link/run", a.runLink, spec("Ask the leader to send and fetch now", link.Run.Rejects)),
 		api.Get("/link/run", a.linkRun, spec("Whether the leader has done that", fsm.Rejections{link.ErrStopped, errLinkDown})),
 		api.Post("/link/accept", a.acceptFile, spec("Allow the import of a file that is held", link.Accept.Rejects)),
+		api.Post("/link/dismiss", a.dismissFile, dismiss),
 		api.Post("/link/resend", a.resendBatch, spec("Send a batch once more", link.Resend.Rejects)),
 	}
 }
@@ -133,6 +137,9 @@ func describeLinkAct(v *store.View, act approval.Act) string {
 	case link.Accept.Name:
 		file := approval.InputOf(act, link.Accept)
 		return fmt.Sprintf("let the link of %s import the file with the SHA-256 %s", file.Tenant, file.Hash)
+	case link.Dismiss.Name:
+		file := approval.InputOf(act, link.Dismiss)
+		return fmt.Sprintf("dismiss the file of %s with the SHA-256 %s, so that nothing in it is booked", file.Tenant, file.Hash)
 	}
 	batch := approval.InputOf(act, link.Resend)
 	return fmt.Sprintf("resend batch %d of %s, which the bank may then have twice", batch.Number, batch.Tenant)

@@ -135,10 +135,18 @@ type acceptRequest struct {
 }
 
 func (a *area) acceptFile(c *api.Call, in acceptRequest) (LinkRun, error) {
+	return a.decideOnFile(c, in, link.Accept)
+}
+
+func (a *area) dismissFile(c *api.Call, in acceptRequest) (LinkRun, error) {
+	return a.decideOnFile(c, in, link.Dismiss)
+}
+
+func (a *area) decideOnFile(c *api.Call, in acceptRequest, decision fsm.Command[link.Acceptance, link.Link]) (LinkRun, error) {
 	if err := c.Read(in.checkBank); err != nil {
 		return LinkRun{}, err
 	}
-	l, err := link.Accept.Submit(c, a.Proposer, link.Acceptance{Tenant: in.Tenant, Hash: link.Hash(strings.ToLower(in.SHA256))})
+	l, err := decision.Submit(c, a.Proposer, link.Acceptance{Tenant: in.Tenant, Hash: link.Hash(strings.ToLower(in.SHA256))})
 	return LinkRun{Fetch: l.Fetching.Asked}, err
 }
 

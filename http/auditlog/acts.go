@@ -79,6 +79,7 @@ var moneyActs = map[string]string{
 	"funds.resolve":                        "give the verdict “{words:Outcome}” on transaction {transaction:ID}",
 	"link.accept":                          "accept the bank’s file {Hash} for {Tenant}",
 	"link.confirm":                         "record that the bank has batch {Number} of {Tenant}",
+	"link.dismiss":                         "dismiss the bank’s file {Hash} for {Tenant}",
 	"link.halt":                            "stop the bank link of {Link.Tenant} at the unknown batch {Number}",
 	"link.make_batch":                      "export {payouts:Only} of {Link.Tenant} for the bank link",
 	"link.resend":                          "let the bank link of {Tenant} send batch {Number} again",

@@ -11,13 +11,14 @@ import (
 )
 
 type paymentLinkCommand struct {
-	Set    linkSetCommand    `cmd:"" help:"Replace all values of the link. A new link is stopped."`
-	Start  linkStartCommand  `cmd:"" help:"Let the leader send at each cut-off, and fetch."`
-	Stop   linkStopCommand   `cmd:"" help:"Send and fetch no more."`
-	Now    linkRunCommand    `cmd:"" name:"run" help:"Send and fetch now, and wait for it."`
-	Status linkStatusCommand `cmd:"" help:"Show the link, its batches and its files."`
-	Accept linkAcceptCommand `cmd:"" help:"Import a file that is held."`
-	Resend linkResendCommand `cmd:"" help:"Send a batch again, with the same content. Ask the bank first."`
+	Set     linkSetCommand     `cmd:"" help:"Replace all values of the link. A new link is stopped."`
+	Start   linkStartCommand   `cmd:"" help:"Let the leader send at each cut-off, and fetch."`
+	Stop    linkStopCommand    `cmd:"" help:"Send and fetch no more."`
+	Now     linkRunCommand     `cmd:"" name:"run" help:"Send and fetch now, and wait for it."`
+	Status  linkStatusCommand  `cmd:"" help:"Show the link, its batches and its files."`
+	Accept  linkAcceptCommand  `cmd:"" help:"Import a file that is held."`
+	Dismiss linkDismissCommand `cmd:"" help:"End the wait of a held or refused file, and import nothing."`
+	Resend  linkResendCommand  `cmd:"" help:"Send a batch again, with the same content. Ask the bank first."`
 }
 
 type linkSetCommand struct {
@@ -105,6 +106,14 @@ func (a *linkAcceptCommand) Run(ctx context.Context, p *paymentCommand) error {
 		fmt.Fprintln(os.Stderr, "The import may have to wait for a later fetch.", err)
 	}
 	return nil
+}
+
+type linkDismissCommand struct {
+	SHA256 string `arg:"" name:"sha256" help:"The file's hash, as status shows it."`
+}
+
+func (d *linkDismissCommand) Run(ctx context.Context, p *paymentCommand) error {
+	return sayUnless(p.operator().DismissFile(ctx, p.Tenant, d.SHA256), "dismissed: %s\n", d.SHA256)
 }
 
 type linkResendCommand struct {

@@ -95,6 +95,11 @@ func (o *Operator) AcceptFile(ctx context.Context, tenant, sha256 string) (run a
 	return run, o.Call(ctx, http.MethodPost, linkPath("/accept", tenant), map[string]string{"sha256": sha256}, &run)
 }
 
+// DismissFile ends the wait of a file that is held or refused.
+func (o *Operator) DismissFile(ctx context.Context, tenant, sha256 string) error {
+	return o.Call(ctx, http.MethodPost, linkPath("/dismiss", tenant), map[string]string{"sha256": sha256}, new(admin.LinkRun))
+}
+
 // ResendBatch has the link send a batch once more.
 func (o *Operator) ResendBatch(ctx context.Context, tenant string, number uint64) error {
 	return o.Call(ctx, http.MethodPost, linkPath("/resend", tenant), map[string]uint64{"number": number}, new(admin.Batch))

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"coffer/fsm"
+	"coffer/fsm/payment"
 	"coffer/store"
 )
 
@@ -12,6 +13,7 @@ const (
 	BankLink   = "bank_link"
 	BankSilent = "bank_silent"
 	BankFile   = "bank_file"
+	BankKey    = "bank_key"
 )
 
 // Alarms returns those of all links.
@@ -29,6 +31,7 @@ func (l *Link) Alarms(r store.Reader) (alarms []fsm.Alarm) {
 		{Kind: BankLink, Node: tenant, Reason: l.whyDown(r)},
 		{Kind: BankSilent, Node: tenant, Reason: l.whySilent(r)},
 		{Kind: BankFile, Node: tenant, Reason: l.whatWaits(r)},
+		{Kind: BankKey, Node: tenant, Reason: l.whatExpires(r)},
 	} {
 		if a.Reason != "" {
 			a.Reason += "; see coffer payment link status --tenant " + tenant
@@ -66,6 +69,8 @@ func (l *Link) whyDown(r store.Reader) string {
 func (l *Link) whySilent(r store.Reader) string {
 	b, known := BatchOf(r, l.Config.Tenant, l.Silence.Batch)
 	switch {
+	case known && b.unconfirmed() && b.Interrupted():
+		return fmt.Sprintf("the upload of batch %d broke off, and the bank may have it or not", b.Number)
 	case known && b.unconfirmed():
 		return fmt.Sprintf("batch %d is %s, and the bank has not confirmed it", b.Number, b.Status)
 	case l.Silence.Statements && l.Running(r):
@@ -83,4 +88,11 @@ func (l *Link) whatWaits(r store.Reader) string {
 		return ""
 	}
 	return fmt.Sprintf("files from the bank wait: %d held, %d refused", counts[Held], counts[Refused])
+}
+
+func (l *Link) whatExpires(r store.Reader) string {
+	if l.Silence.KeyExpiry == 0 || !l.Running(r) {
+		return ""
+	}
+	return "the bank's OpenPGP key expires on " + payment.DayOf(l.Silence.KeyExpiry).String() + ", and no payout leaves after that"
 }

@@ -16,8 +16,8 @@ type BatchStatus string
 
 // The states of a batch.
 const (
-	Made      BatchStatus = "made"      // no upload of it may be renamed
-	Sending   BatchStatus = "sending"   // one upload may be renamed, or has been
+	Made      BatchStatus = "made"      // the bank has no byte of it
+	Sending   BatchStatus = "sending"   // one upload is being written, may be renamed, or has been
 	Sent      BatchStatus = "sent"      // that upload is gone
 	Confirmed BatchStatus = "confirmed" // a status report or a debit shows that the bank has it
 	Exported  BatchStatus = "exported"  // a person has written it out before it left, so the link never sends it
@@ -36,6 +36,8 @@ type Batch struct {
 	Part    string      `cbor:"9,keyasint,omitempty"`  // the name of the upload, while it is Sending
 	Name    string      `cbor:"10,keyasint,omitempty"` // which that upload gets
 	Over    bool        `cbor:"11,keyasint,omitempty"` // see IsOver
+	// Progress is that of its upload. A batch that is Sent keeps it, and the bank may lack it unless that is Whole.
+	Progress Progress `cbor:"12,keyasint,omitempty" since:"4"`
 }
 
 type batchKey = store.Pair[store.Text, store.Uint64]
@@ -88,6 +90,9 @@ func (b *Batch) outgoing(r store.Reader) bool {
 func (b *Batch) become(ctx *fsm.Context, status BatchStatus) {
 	b.Status = status
 	b.Part = ""
+	if status != Sent {
+		b.Progress = Whole
+	}
 	b.At = ctx.Clock
 	batches.Put(ctx, *b)
 }

@@ -11,6 +11,9 @@ import (
 // ErrNotHeld answers who accepts a file that does not wait for that.
 var ErrNotHeld = fsm.Reject(fsm.Conflict, "file_not_held")
 
+// ErrNotWaiting answers who dismisses a file that is neither held nor refused.
+var ErrNotWaiting = fsm.Reject(fsm.Conflict, "file_not_waiting")
+
 // MaxWaiting is how many held and refused files a link lists. The others follow as these leave.
 const MaxWaiting = 200
 
@@ -25,10 +28,11 @@ type FileStatus string
 
 // The states of a file.
 const (
-	Held     FileStatus = "held"
-	Refused  FileStatus = "refused"
-	Accepted FileStatus = "accepted" // a person has allowed its import; it is listed as held until then
-	Imported FileStatus = "imported"
+	Held      FileStatus = "held"
+	Refused   FileStatus = "refused"
+	Accepted  FileStatus = "accepted" // a person has allowed its import; it is listed as held until then
+	Imported  FileStatus = "imported"
+	Dismissed FileStatus = "dismissed" // a person has decided that it needs no import
 )
 
 // File is a file from the bank.
@@ -50,7 +54,7 @@ func (f *File) fits() bool {
 	return (isUnread || f.SHA256.Valid()) && max(len(f.Name), len(f.Reason)) <= MaxSealed
 }
 
-// Backlog is the held and the refused files that are in the bank's folder. It is also the input of RecordBacklog.
+// Backlog is the held and the refused files that wait for a person. It is also the input of RecordBacklog.
 type Backlog struct {
 	Link  Ref    `cbor:"1,keyasint"`
 	Files []File `cbor:"2,keyasint,omitempty"`
@@ -68,7 +72,7 @@ var (
 	})
 )
 
-// StatusOf says whether a content is Accepted or Imported. It is empty for any other.
+// StatusOf says whether a content is Accepted, Imported or Dismissed. It is empty for any other.
 func StatusOf(r store.Reader, tenant string, h Hash) FileStatus {
 	f, _ := files.Get(r, fileAt(tenant, h))
 	return f.Status
@@ -83,10 +87,13 @@ func LatestImports(r store.Reader, tenant string, most int) []File {
 // Waiting lists the files that are held or refused.
 func Waiting(r store.Reader, tenant string) []File {
 	b, _ := backlogs.Get(r, store.Text(tenant))
-	return slices.DeleteFunc(slices.Clone(b.Files), func(f File) bool { return StatusOf(r, tenant, f.SHA256) == Imported })
+	return slices.DeleteFunc(slices.Clone(b.Files), func(f File) bool { return StatusOf(r, tenant, f.SHA256).IsFinal() })
 }
 
-// RecordBacklog replaces the list of the files that wait. So a file that leaves the folder leaves the list.
+// IsFinal tells that a file needs nobody any more.
+func (s FileStatus) IsFinal() bool { return s == Imported || s == Dismissed }
+
+// RecordBacklog replaces the list of the files that wait.
 var RecordBacklog = fsm.Command[Backlog, fsm.Nothing]{Name: "link.record_backlog/1", Since: 3, Rejects: ofWork.And(ErrInvalid)}
 
 func recordBacklog(ctx *fsm.Context, c Backlog) (fsm.Nothing, error) {
@@ -101,7 +108,7 @@ func recordBacklog(ctx *fsm.Context, c Backlog) (fsm.Nothing, error) {
 	return fsm.Nothing{}, nil
 }
 
-// Acceptance is the input of Accept.
+// Acceptance is the input of Accept and Dismiss.
 type Acceptance struct {
 	Tenant string `cbor:"1,keyasint"`
 	Hash   Hash   `cbor:"2,keyasint"`
@@ -123,6 +130,28 @@ func accept(ctx *fsm.Context, c Acceptance) (Link, error) {
 		return Link{}, err
 	}
 	files.Put(ctx, File{Tenant: c.Tenant, SHA256: c.Hash, Status: Accepted})
+	l.Fetching.Asked++
+	links.Put(ctx, l)
+	return l, nil
+}
+
+// Dismiss ends the wait of one content that is held or refused, and asks for a fetch, which removes its
+// original. It takes two people under dual control, because the file may state money that nobody books then.
+var Dismiss = fsm.Command[Acceptance, Link]{Name: "link.dismiss/1", Since: 4, Rejects: ofLink.And(ErrNotWaiting)}
+
+func dismiss(ctx *fsm.Context, c Acceptance) (Link, error) {
+	l, err := linkFor(ctx, fsm.Operator, c.Tenant)
+	if err != nil {
+		return Link{}, err
+	}
+	isMeant := func(f File) bool { return f.SHA256 == c.Hash }
+	if !c.Hash.Valid() || !slices.ContainsFunc(Waiting(ctx, c.Tenant), isMeant) {
+		return Link{}, ErrNotWaiting
+	}
+	if err := Dismiss.Agreed(ctx, c); err != nil {
+		return Link{}, err
+	}
+	files.Put(ctx, File{Tenant: c.Tenant, SHA256: c.Hash, Status: Dismissed})
 	l.Fetching.Asked++
 	links.Put(ctx, l)
 	return l, nil

@@ -31,6 +31,23 @@ func TestABatchHasOneUploadUntilAPersonResendsTheSameContent(t *testing.T) {
 	l.Read(func(v *store.View) { l.Equal(len(link.Outgoing(v, tenant)), 1) })
 }
 
+func TestAnUploadIsEitherCancelledOrWholeWhicheverLeaderComesFirst(t *testing.T) {
+	l := open(bank.New(t, fsmtest.Options{}))
+	a := link.Renamed{Tenant: tenant, Number: 1, Part: "a"}
+	bank.By(l.Bank, node, link.BeginUpload, l.upload("a"))
+	_ = fsmtest.Rejects(l.Machine, link.WriteOut, first, link.ErrBatchState)
+	l.Equal(bank.By(l.Bank, node, link.RetryUpload, a).Status, link.Sending)
+	l.Equal(bank.By(l.Bank, node, link.CancelUpload, a).Progress, link.Cancelled)
+	l.refuses(l.upload("a"), link.ErrBatchState)
+	l.Equal(bank.By(l.Bank, node, link.RetryUpload, a).Status, link.Made)
+
+	b := link.Renamed{Tenant: tenant, Number: 1, Part: "b"}
+	bank.By(l.Bank, node, link.BeginUpload, l.upload("b"))
+	bank.By(l.Bank, node, link.BeginSending, l.upload("b"))
+	l.Equal(bank.By(l.Bank, node, link.CancelUpload, b).Progress, link.Whole)
+	l.Equal(bank.By(l.Bank, node, link.RetryUpload, b).Status, link.Sending)
+}
+
 func TestABatchThatAPersonHasWrittenOutNeverLeaves(t *testing.T) {
 	l := open(bank.New(t, fsmtest.Options{}))
 	l.Equal(fsmtest.Must(l.Machine, link.WriteOut, first).Status, link.Exported)
@@ -103,6 +120,8 @@ func TestOnlyStoppingTakesOnePerson(t *testing.T) {
 		l.Equal(link.StatusOf(v, tenant, hash), link.Accepted)
 		l.Equal(len(link.Outgoing(v, tenant)), 1)
 	})
+	bank.By(l.Bank, dave, approval.ApproveDanger, wish(l, link.Dismiss, link.Acceptance{Tenant: tenant, Hash: hash}))
+	l.Equal(l.alarms(), "")
 	l.As(dave)
 	_ = fsmtest.Rejects(l.Machine, approval.ApproveDanger, ofOldValues, link.ErrChanged)
 }

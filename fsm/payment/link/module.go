@@ -1,8 +1,8 @@
 // Package link is what the cluster knows of the files that travel between a tenant and its bank by
 // themselves. It holds states and hashes, never a file. The leader does the work, in package banklink.
 //
-// A batch reaches the bank by the renaming of an upload, and a file can be renamed only once.
-// BeginSending accepts one upload for a batch, so no crash and no second leader can send it twice.
+// A batch may reach the bank from the first byte of its upload on. BeginUpload accepts one upload for a
+// batch, and another only after the link has removed the first, so no crash and no second leader can send it twice.
 // A restore may forget all that, so it stops the link, and leaves the older batches to a person.
 package link
 
@@ -25,6 +25,8 @@ func Module() fsm.Module {
 			fsm.Handle(MakeBatch, makeBatch), fsm.Handle(BeginSending, beginSending), fsm.Handle(FinishSending, finishSending),
 			fsm.Handle(Confirm, confirm), fsm.Handle(Resend, resend), fsm.Handle(WriteOut, writeOut),
 			fsm.Handle(RecordBacklog, recordBacklog), fsm.Handle(Accept, accept), fsm.Handle(RecordImport, recordImport),
+			fsm.Handle(BeginUpload, beginUpload), fsm.Handle(CancelUpload, cancelUpload), fsm.Handle(RetryUpload, retryUpload),
+			fsm.Handle(Dismiss, dismiss),
 		},
 		Invariants: []fsm.Invariant{
 			{Name: "the batches of a link are exported, and have one upload while they are sent", Check: batchesAreSound},
@@ -49,8 +51,8 @@ func batchesAreSound(v *store.View) error {
 
 func filesAreSound(v *store.View) error {
 	for _, f := range files.Scan(v, store.All{}, nil) {
-		isTaken := f.Status == Accepted || f.Status == Imported
-		if !isTaken || !f.SHA256.Valid() || !links.Has(v, store.Text(f.Tenant)) {
+		isDecided := f.Status == Accepted || f.Status == Imported || f.Status == Dismissed
+		if !isDecided || !f.SHA256.Valid() || !links.Has(v, store.Text(f.Tenant)) {
 			return fmt.Errorf("file %q of %s is %s, or has no link", f.SHA256, f.Tenant, f.Status)
 		}
 	}

@@ -44,6 +44,7 @@ func TestEveryRefusalIsReached(t *testing.T) {
 		empty(link.Accept, root, missing), empty(link.Resend, root, missing), empty(link.WriteOut, root, missing), empty(link.Confirm, root, missing),
 		empty(link.Halt, node, changed), empty(link.RecordAttempt, node, changed), empty(link.RecordBacklog, node, changed),
 		empty(link.MakeBatch, node, changed), empty(link.BeginSending, node, changed),
+		empty(link.BeginUpload, node, changed), empty(link.CancelUpload, node, missing), empty(link.RetryUpload, node, missing), empty(link.Dismiss, root, missing),
 		empty(link.FinishSending, node, missing), empty(link.RecordSilence, node, missing), empty(link.RecordImport, node, missing),
 	)
 	bank.CheckRefusals(t, "link.", append(cases,
@@ -78,6 +79,12 @@ func TestEveryRefusalIsReached(t *testing.T) {
 			l.send()
 			return l.upload("a")
 		}),
+		on(link.BeginUpload, node, invalid, func(l *linked) link.Upload { return l.upload("") }),
+		on(link.BeginUpload, node, state, func(l *linked) link.Upload {
+			bank.By(l.Bank, node, link.BeginUpload, l.upload("a"))
+			return l.upload("b")
+		}),
+		on(link.Dismiss, root, "file_not_waiting", func(*linked) link.Acceptance { return link.Acceptance{Tenant: tenant, Hash: hash} }),
 		on(link.RecordAttempt, node, invalid, func(l *linked) link.Attempt { return link.Attempt{Link: l.ref(), Answers: 1} }),
 		on(link.RecordBacklog, node, invalid, func(l *linked) link.Backlog {
 			return link.Backlog{Link: l.ref(), Files: slices.Repeat([]link.File{{Status: link.Refused}}, link.MaxWaiting+1)}

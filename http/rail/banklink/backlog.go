@@ -10,26 +10,35 @@ import (
 	"coffer/store"
 )
 
-// publish commits the files that wait, if they differ from the state. Until the attempt is complete
-// it only adds to them.
+// publish commits the files that wait, if they differ from the state. A file that was read stays
+// listed until it is judged anew, even if this node has no copy. The others stay until the attempt is complete.
 func (f *fetcher) publish(ctx context.Context, complete bool) error {
 	var listed []link.File
+	var canDismiss bool
 	files := slices.Clone(f.waiting)
 	err := f.view(ctx, func(v *store.View) error {
 		listed = inClear(f.Personal.In(v), link.Waiting(v, f.ref.Tenant))
-		files = slices.DeleteFunc(files, func(w link.File) bool { return link.StatusOf(v, w.Tenant, w.SHA256) == link.Imported })
+		files = slices.DeleteFunc(files, func(w link.File) bool { return link.StatusOf(v, w.Tenant, w.SHA256).IsFinal() })
+		canDismiss = store.VersionOf(v) >= link.Dismiss.Since
 		return nil
 	})
 	if err != nil {
 		return err
 	}
 	for _, old := range listed {
-		if !complete && !slices.ContainsFunc(files, func(w link.File) bool { return w.Name == old.Name }) {
+		stays := !complete && !slices.ContainsFunc(files, func(w link.File) bool { return w.Name == old.Name })
+		if canDismiss && old.SHA256 != "" {
+			stays = !f.judged[old.SHA256]
+		}
+		if stays {
 			files = append(files, old)
 		}
 	}
 	// Held files come first, because only a listed one can be accepted.
-	slices.SortFunc(files, func(a, b link.File) int { return cmp.Or(cmp.Compare(a.Status, b.Status), cmp.Compare(a.Name, b.Name)) })
+	slices.SortFunc(files, func(a, b link.File) int {
+		return cmp.Or(cmp.Compare(a.Status, b.Status), cmp.Compare(a.Name, b.Name), cmp.Compare(a.SHA256, b.SHA256))
+	})
+	files = slices.Compact(files)
 	files = files[:min(len(files), link.MaxWaiting)]
 	if slices.Equal(files, listed) {
 		return nil

@@ -20,11 +20,13 @@ import (
 
 // The folders of a tenant: see the package comment.
 const (
-	sentDir    = "sent"
-	fetchedDir = "fetched"
-	heldDir    = "held"
-	claimsDir  = "claims"
-	tmpDir     = "tmp"
+	sentDir      = "sent"
+	fetchedDir   = "fetched"
+	heldDir      = "held"
+	inboxDir     = "inbox"
+	dismissedDir = "dismissed"
+	claimsDir    = "claims"
+	tmpDir       = "tmp"
 )
 
 // copies is the directory of one tenant.
@@ -42,7 +44,7 @@ func (c copies) prepare() error {
 	if !filepath.IsLocal(c.tenant) {
 		return fmt.Errorf("this system allows no directory named %q", c.tenant)
 	}
-	for _, dir := range []string{sentDir, fetchedDir, heldDir, claimsDir, tmpDir} {
+	for _, dir := range []string{sentDir, fetchedDir, heldDir, inboxDir, dismissedDir, claimsDir, tmpDir} {
 		info, err := os.Stat(c.path(dir, ""))
 		if err == nil && info.IsDir() {
 			continue

@@ -2,23 +2,18 @@ package banklink
 
 import (
 	"context"
-	"crypto/rand"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"strconv"
-	"strings"
 
-	"coffer/fsm"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
 	"coffer/http/rail/bankexport"
 	"coffer/http/rail/bankfile"
 	"coffer/store"
 )
-
-const partEnding = ".part"
 
 // errStuck is about one batch that needs a person. It holds up no other.
 var errStuck = errors.New("cannot be sent")
@@ -29,8 +24,18 @@ func stuck(b link.Batch, cause error) error {
 
 // deliver takes a batch that is made or sending to the bank.
 func (s *sender) deliver(ctx context.Context, b link.Batch) error {
-	if b.Status == link.Sending {
+	if b.Status == link.Sending && b.Progress != link.Whole {
+		var err error
+		b, err = s.withdraw(ctx, b.Number, b.Part)
+		if err != nil {
+			return err
+		}
+	}
+	if b.Status == link.Sending && b.Progress == link.Whole {
 		return s.finish(ctx, b)
+	}
+	if b.Status != link.Made {
+		return nil
 	}
 	exported, content, err := s.contentOf(ctx, b)
 	if err != nil {
@@ -98,37 +103,6 @@ func (s *sender) keepCopy(ctx context.Context, b link.Batch, exported payment.Ba
 	}
 	defer func() { _ = os.Remove(spooled) }()
 	return keep(spooled, s.copies.path(sentDir, message+".xml"))
-}
-
-// upload writes the file under a name that the bank ignores, and commits that name. If the answer is
-// lost the upload stays, because it may be the committed one.
-func (s *sender) upload(ctx context.Context, b link.Batch, message string, content []byte) (link.Batch, error) {
-	file, ending, err := s.wrap(content)
-	if err != nil {
-		return b, err
-	}
-	earlier, _ := s.bank.List() // A bank need not show this folder.
-	prefix := "." + message + "."
-	part := prefix + rand.Text() + partEnding
-	if err := s.bank.Write(part, file); err != nil {
-		return b, err
-	}
-	b, err = submit(ctx, s.Engine, link.BeginSending, link.Upload{
-		Link: s.ref, Number: b.Number, Resends: b.Resends, SHA256: hashOf(content), Part: part, Name: message + ending,
-	})
-	if _, refused := fsm.AsRejection(err); refused {
-		_ = s.bank.Remove(part) // If it stays, nobody renames it.
-	}
-	if err != nil {
-		return b, err
-	}
-	// The uploads that were there before this one was chosen can never be chosen.
-	for _, f := range earlier {
-		if strings.HasPrefix(f.Name, prefix) && strings.HasSuffix(f.Name, partEnding) {
-			_ = s.bank.Remove(f.Name)
-		}
-	}
-	return b, nil
 }
 
 // finish goes on with an upload that an earlier attempt has committed. People may have given up on

@@ -7,9 +7,11 @@
 //
 // The directory of a tenant below COFFER_LINK_DIR holds:
 //
-//	sent/     each batch, from before its first upload
-//	fetched/  each file that was trusted or accepted, from before its import
-//	held/     each file that waits for a person, under its hash
-//	claims/   which cluster has made the batch of a MsgId
-//	tmp/      files that are being written
+//	sent/       each batch, from before its first upload
+//	inbox/      each file as the bank gave it, from before it is judged until it is imported or dismissed
+//	fetched/    each file that was trusted or accepted, from before its import
+//	held/       each file that waits for a person, under its hash
+//	dismissed/  the files of inbox/ that a person has dismissed
+//	claims/     which cluster has made the batch of a MsgId
+//	tmp/        files that are being written
 package banklink

@@ -99,7 +99,7 @@ func (w *worker) begin(ctx context.Context, working *sync.WaitGroup) context.Can
 	ctx, end := context.WithCancel(ctx)
 	working.Go(func() { w.sending().work(ctx) })
 	working.Go(func() { w.fetching().work(ctx) })
-	working.Go(func() { (&watcher{worker: w}).work(ctx) })
+	working.Go(func() { w.watching().work(ctx) })
 	working.Go(func() { w.guardCopies(ctx) })
 	return end
 }

@@ -78,7 +78,7 @@ func TestNoFaultAroundAnyStepPaysOrCreditsTwice(t *testing.T) {
 				s.Equal([]int{times(taken, payout), s.credits(), len(s.names(s.out)), len(s.names(s.kept(sentDir)))}, []int{1, round, 0, round})
 				s.shows(strings.TrimSpace(strings.Repeat("sent ", round) + strings.Repeat("imported ", round)))
 			}
-			for _, step := range []string{link.MakeBatch.Name, "write", link.BeginSending.Name, "rename", link.FinishSending.Name, payment.RecordLines.Name, link.RecordImport.Name, "remove"} {
+			for _, step := range []string{link.MakeBatch.Name, "create", link.BeginUpload.Name, "write", link.BeginSending.Name, "rename", link.FinishSending.Name, payment.RecordLines.Name, link.RecordImport.Name, "remove"} {
 				s.Equal([]any{step, strings.Count(struck, step+" ") >= 2}, []any{step, true})
 			}
 			s.Equal(s.names(s.in), []string(nil))
@@ -137,7 +137,7 @@ func TestNothingIsSentOrImportedWithoutItsCopy(t *testing.T) {
 	s.Equal([]int{len(s.names(s.in)), len(s.names(s.out)), s.credits()}, []int{0, 1, 0})
 }
 
-func TestNothingIsRenamedBeforeTheOffsiteStoreHasItsName(t *testing.T) {
+func TestNothingIsWrittenBeforeTheOffsiteStoreHasItsName(t *testing.T) {
 	s := newSite(t, Values{})
 	payout := s.pay(london)
 	s.engine.Gate = egress.Gate{Admit: func(context.Context) error {
@@ -147,7 +147,9 @@ func TestNothingIsRenamedBeforeTheOffsiteStoreHasItsName(t *testing.T) {
 		}
 		return nil
 	}}
+	mend := s.failing("write", errLost)
 	s.fails("offsite store")
+	mend()
 	s.Equal(s.collect(), "")
 	s.engine.Gate = egress.Gate{}
 	s.must(s.run())

@@ -28,9 +28,9 @@ func TestAFileIsHeldUntilItsVeryContentIsAccepted(t *testing.T) {
 	order(s, link.Accept, link.Acceptance{Tenant: tenant, Hash: hash})
 	s.offer(name, s.credit("B"))
 	s.must(s.run())
-	s.shows("held bank_file")
-	s.Equal(s.credits(), 0)
-	s.offer(name, s.credit("A"))
+	s.shows("imported held bank_file")
+	s.Equal(s.credits(), 1)
+	s.dismissAll()
 	s.offer("repeated.xml", s.credit("A"))
 	s.must(s.run())
 	s.shows("imported")
@@ -73,8 +73,9 @@ func TestBadFilesAreRefusedAndStayAndHoldUpNoOther(t *testing.T) {
 		s.Equal(s.status().Files[0].Name, "sound.xml")
 		s.Equal([]int{len(s.names(s.kept(fetchedDir))), len(s.names(s.kept(tmpDir)))}, []int{s.credits(), 0})
 		s.offer("cut.xml", s.credit("A"))
-		for _, name := range []string{"foreign.xml", "report.xml", "large.xml"} {
-			s.must(os.Remove(filepath.Join(s.out, name)))
+		s.must(os.Remove(filepath.Join(s.out, "large.xml")))
+		for _, content := range []string{strings.Replace(s.credit("B"), iban, london, 1), report("OTHER-20260921-1", "ACCP", "")} {
+			order(s, link.Dismiss, link.Acceptance{Tenant: tenant, Hash: hashOf([]byte(content))})
 		}
 		s.must(s.run())
 		s.shows(want)
@@ -88,9 +89,11 @@ type keyPair struct {
 	other           *pgp.BankKey
 }
 
-func (s *site) newKeyPair() *keyPair {
+func (s *site) newKeyPair() *keyPair { return s.newKeyPairFor(0) }
+
+func (s *site) newKeyPairFor(lifetimeSeconds uint32) *keyPair {
 	var k keyPair
-	entity, err := openpgp.NewEntity("Example", "", "key@example.org", &packet.Config{Algorithm: packet.PubKeyAlgoEdDSA})
+	entity, err := openpgp.NewEntity("Example", "", "key@example.org", &packet.Config{Algorithm: packet.PubKeyAlgoEdDSA, KeyLifetimeSecs: lifetimeSeconds})
 	s.must(err)
 	s.must(entity.SerializePrivate(&k.private, nil))
 	s.must(entity.Serialize(&k.public))

@@ -210,14 +210,20 @@ func (s *site) shows(want string) {
 	for _, f := range status.Files {
 		words = append(words, string(f.Status))
 	}
-	s.Read(func(v *store.View) {
-		for _, a := range link.Alarms(v) {
-			words = append(words, a.Kind)
-		}
-	})
+	words = append(words, strings.Fields(s.alarms())...)
 	if strings.Join(words, " ") != want {
 		s.Fatalf("got %q, want %q: %+v", words, want, status)
 	}
+}
+
+func (s *site) alarms() string {
+	var kinds []string
+	s.Read(func(v *store.View) {
+		for _, a := range link.Alarms(v) {
+			kinds = append(kinds, a.Kind)
+		}
+	})
+	return strings.Join(kinds, " ")
 }
 
 func (s *site) names(dir string) (names []string) {

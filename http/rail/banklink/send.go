@@ -19,8 +19,9 @@ func (w *worker) sending() *duty { return &duty{worker: w, direction: link.Send,
 // sender is one attempt to send.
 type sender struct {
 	*worker
-	bank *folder.Folder
-	keys keys
+	bank    *folder.Folder
+	keys    keys
+	version uint32 // of the state machine
 }
 
 // send finishes the batches that are on their way, and on an occasion makes new ones. It tries all that
@@ -43,9 +44,10 @@ func (w *worker) send(ctx context.Context, why occasion) error {
 		return err
 	}
 	var outgoing []link.Batch
-	order := bankexport.Order{Tenant: w.ref.Tenant, Format: bankfile.Pain001, Today: store.TimeOf(days.openFrom(days.dayOf(w.Clock())))}
+	order := bankexport.Order{Tenant: w.ref.Tenant, Format: bankfile.Pain001, Today: store.TimeOf(days.dayOf(w.Clock())), IsClosed: days.isClosed}
 	err = w.view(ctx, func(v *store.View) error {
 		outgoing = link.Outgoing(v, w.ref.Tenant)
+		s.version = store.VersionOf(v)
 		order.ApprovedBy = v.Applied().Time
 		return nil
 	})

@@ -53,7 +53,7 @@ func TestAnIdleLinkWritesNothingToTheLog(t *testing.T) {
 	s.Equal(len(s.History()), entries)
 }
 
-func (s *site) watch() { s.must((&watcher{worker: s.leader()}).step(s.Context())) }
+func (s *site) watch() { s.must(s.leader().watching().step(s.Context())) }
 
 func TestSilenceAlarmsUntilTheBankAnswers(t *testing.T) {
 	s := newSite(t, Values{Trust: "channel", Closed: "2026-09-22"})

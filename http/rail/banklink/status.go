@@ -103,6 +103,8 @@ func batchesOf(v *store.View, tenant string, latest int) []BatchStatus {
 		case b.Status == link.Confirmed || b.Status == link.Exported:
 		case b.Over:
 			shown.Reason = "all its payouts have ended"
+		case b.Interrupted():
+			shown.Reason = "its upload broke off, and could not be taken back: resend it only if the bank does not have it"
 		case b.Epoch != link.Epoch(v):
 			shown.Reason = "it is older than a restore: resend it only if the bank does not have it"
 		}

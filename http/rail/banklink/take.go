@@ -15,8 +15,14 @@ import (
 )
 
 // take reads a file, and imports, holds or refuses it. An error is a fault of the link.
-func (f *fetcher) take(ctx context.Context, o *original) error {
-	d, err := f.download(o)
+func (f *fetcher) take(ctx context.Context, o *original) (err error) {
+	var d opened
+	if !o.isGone {
+		err = f.download(o)
+	}
+	if err == nil {
+		d, err = f.decrypt(o)
+	}
 	result := link.File{Tenant: f.ref.Tenant, SHA256: d.hash, Name: clip(o.Name)}
 	if err == nil {
 		result.Status, err = f.judge(ctx, o, d)
@@ -28,9 +34,25 @@ func (f *fetcher) take(ctx context.Context, o *original) error {
 	if err != nil {
 		result.Status = link.Refused
 		result.Reason = clip(causeOf(err))
+		status, err := f.statusOf(ctx, d.hash)
+		if err != nil {
+			return err
+		}
+		if status == link.Dismissed {
+			result.Status = status
+		}
 	}
 	o.result = result
+	f.copies.release(o)
 	return nil
+}
+
+func (f *fetcher) statusOf(ctx context.Context, h link.Hash) (status link.FileStatus, err error) {
+	err = f.view(ctx, func(v *store.View) error {
+		status = link.StatusOf(v, f.ref.Tenant, h)
+		return nil
+	})
+	return status, err
 }
 
 // isAboutFile tells that the same file would get the same error again.
@@ -44,17 +66,18 @@ func isAboutFile(err error) bool {
 	return !passes && slices.ContainsFunc(bankimport.Rejections, func(r *fsm.Rejection) bool { return r.Is(err) })
 }
 
-func (f *fetcher) judge(ctx context.Context, o *original, d download) (link.FileStatus, error) {
-	var status link.FileStatus
-	err := f.view(ctx, func(v *store.View) error {
-		status = link.StatusOf(v, f.ref.Tenant, d.hash)
-		return nil
-	})
+func (f *fetcher) judge(ctx context.Context, o *original, d opened) (link.FileStatus, error) {
+	status, err := f.statusOf(ctx, d.hash)
 	trust := f.config.Trust
+	isSigned := trust == link.TrustSignature && d.signed
+	// Trust in the channel does not extend to whoever can write to inbox/.
+	cameByChannel := trust == link.TrustChannel && f.downloaded[o.raw]
+	// The bank may send a dismissed content again, with the signature that it lacked.
+	staysDismissed := status == link.Dismissed && !isSigned
 	switch {
-	case err != nil, status == link.Imported:
+	case err != nil, status == link.Imported, staysDismissed:
 		return status, err
-	case status == link.Accepted, trust == link.TrustChannel, trust == link.TrustSignature && d.signed:
+	case status == link.Accepted, cameByChannel, isSigned:
 		return link.Imported, f.book(ctx, o, d)
 	case trust == link.TrustSignature:
 		return "", refusal("has no signature of the bank's key")
@@ -66,9 +89,9 @@ func (f *fetcher) judge(ctx context.Context, o *original, d download) (link.File
 	return link.Held, keep(d.path, f.copies.path(heldDir, string(d.hash)))
 }
 
-// book keeps the copy of a file, imports it, and commits that. After a crash the original is still
-// there, and its next import finishes the work.
-func (f *fetcher) book(ctx context.Context, o *original, d download) error {
+// book keeps the copy of a file, imports it, and commits that. After a crash the file is still in
+// inbox/, and its next import finishes the work.
+func (f *fetcher) book(ctx context.Context, o *original, d opened) error {
 	if len(f.waiting) > 0 { // Their alarm must not wait for a long import.
 		if err := f.publish(ctx, false); err != nil {
 			return err

@@ -13,7 +13,7 @@ import (
 // Each commit of the link lies between two of these points, or after the last. Sending and fetching
 // begin side by side, so "after reach" stops whichever comes first.
 var (
-	sendingPoints  = []string{"after reach", "before write", "after write", "before rename", "after rename"}
+	sendingPoints  = []string{"after reach", "after create", "before write", "after write", "before rename", "after rename"}
 	fetchingPoints = []string{"after read", "before remove", "after remove"}
 )
 

@@ -61,13 +61,27 @@ func (s *shop) offerLargeFile() {
 	s.workPastBadFile("MiB")
 }
 
-// workPastBadFile wants the file to stay, and to hold up no other. Then a person removes it.
+// workPastBadFile wants the file to stay, and to hold up no other. Then a person dismisses it,
+// or removes one that was never read.
 func (s *shop) workPastBadFile(cause string) {
 	s.awaitRefused(badName, cause)
 	s.order()
 	s.deposit(50_000)
 	s.agree()
-	check(s.t, os.Remove(filepath.Join(s.bank.Out, badName)))
+	if !s.dismissRefused() {
+		check(s.t, os.Remove(filepath.Join(s.bank.Out, badName)))
+	}
+}
+
+// dismissRefused reports whether there was a refused file with a hash.
+func (s *shop) dismissRefused() (found bool) {
+	for _, f := range s.status().Files {
+		if f.Status == "refused" && f.SHA256 != "" {
+			s.mustCommand("link", "dismiss", string(f.SHA256))
+			found = true
+		}
+	}
+	return found
 }
 
 func (s *shop) cutFile() {
@@ -77,6 +91,10 @@ func (s *shop) cutFile() {
 	check(s.t, err)
 	check(s.t, s.bank.Put(name, content[:1+s.random.IntN(len(content)-2)]))
 	s.awaitRefused(name, "")
+	if s.gpg != nil { // The bank encrypts the whole file anew, so that does not replace the cut one.
+		s.agree()
+		s.dismissRefused()
+	}
 }
 
 func (s *shop) awaitRefused(name, cause string) {

@@ -1,0 +1,100 @@
+package banklink
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"io/fs"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/fsm/payment/link"
+)
+
+const partEnding = ".part"
+
+// upload writes the file under a name that most banks ignore, and commits that it is whole.
+func (s *sender) upload(ctx context.Context, b link.Batch, message string, content []byte) (link.Batch, error) {
+	file, ending, err := s.wrap(content)
+	if err != nil {
+		return b, err
+	}
+	earlier, _ := s.bank.List() // A bank need not show this folder.
+	prefix := "." + message + "."
+	u := link.Upload{
+		Link: s.ref, Number: b.Number, Resends: b.Resends, SHA256: hashOf(content), Part: prefix + rand.Text() + partEnding, Name: message + ending,
+	}
+	write := s.writeRecorded
+	if s.version < link.BeginUpload.Since {
+		write = s.writeUnrecorded
+	}
+	b, err = write(ctx, u, file)
+	if err != nil {
+		return b, err
+	}
+	// The uploads that were there before this one was chosen can never be chosen.
+	for _, f := range earlier {
+		if strings.HasPrefix(f.Name, prefix) && strings.HasSuffix(f.Name, partEnding) {
+			_ = s.bank.Remove(f.Name)
+		}
+	}
+	return b, nil
+}
+
+// writeRecorded commits the name of an upload while its file exists and is empty. After a crash at any
+// point, a file that is still there therefore shows that the bank has not taken the batch.
+func (s *sender) writeRecorded(ctx context.Context, u link.Upload, file []byte) (b link.Batch, err error) {
+	isCreated := false
+	err = s.bank.Upload(u.Part, file, func() error {
+		isCreated = true
+		if _, err := submit(ctx, s.Engine, link.BeginUpload, u); err != nil {
+			return err
+		}
+		return s.Gate.Pass(ctx)
+	})
+	if err == nil {
+		b, err = submit(ctx, s.Engine, link.BeginSending, u)
+	}
+	if err != nil && isCreated {
+		_, _ = s.withdraw(ctx, u.Number, u.Part) // If this fails too, the next attempt does it.
+	}
+	return b, err
+}
+
+// writeUnrecorded is for a cluster whose upgrade is not finalized. If the answer is lost the upload
+// stays, because it may be the committed one.
+func (s *sender) writeUnrecorded(ctx context.Context, u link.Upload, file []byte) (link.Batch, error) {
+	if err := s.bank.Write(u.Part, file); err != nil {
+		return link.Batch{}, err
+	}
+	b, err := submit(ctx, s.Engine, link.BeginSending, u)
+	if _, refused := fsm.AsRejection(err); refused {
+		_ = s.bank.Remove(u.Part) // If it stays, nobody renames it.
+	}
+	return b, err
+}
+
+// withdraw takes back an upload that has broken off, and returns its batch. That is Made again only if the
+// link has removed the file itself. Otherwise the bank may have the batch, or may still take it, so a person decides.
+func (s *sender) withdraw(ctx context.Context, number uint64, part string) (link.Batch, error) {
+	upload := link.Renamed{Tenant: s.ref.Tenant, Number: number, Part: part}
+	b, err := submit(ctx, s.Engine, link.CancelUpload, upload)
+	switch {
+	case err != nil:
+		return b, err
+	case b.Part != part:
+		_ = s.bank.Remove(part) // It was never chosen, or has been replaced, so nobody renames it.
+		return b, nil
+	case b.Progress == link.Whole:
+		return b, nil
+	}
+	err = s.bank.Remove(part)
+	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, fs.ErrPermission) {
+		_, err = submit(ctx, s.Engine, link.FinishSending, upload)
+		return b, err
+	}
+	if err != nil {
+		return b, stuck(b, err)
+	}
+	return submit(ctx, s.Engine, link.RetryUpload, upload)
+}
