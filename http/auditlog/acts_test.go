@@ -36,7 +36,7 @@ var unrecorded = map[string]string{
 	"issuing":    "activate apply_conversion attend_due block change_account close decide_conversion decline_report enrol file_report issue make_link produce renew replace resume reveal reveal_batch review_report set_pin toggle_freeze track_delivery track_manufacturing use_link",
 	"kyc":        "expire submit",
 	"ledger":     "append_external expire_hold index_lines set_calendar",
-	"link":       "begin_sending finish_sending record_attempt record_backlog record_import record_silence",
+	"link":       "begin_sending begin_upload cancel_upload finish_sending record_attempt record_backlog record_import record_silence retry_upload",
 	"member":     "confirm_email disable_factor end_session end_sessions enrol_factor finish_login log_in refresh register reset_password show_code",
 	"outbox":     "add_endpoint change_endpoint change_subscription dispatch dispatch_postponed forget mail_news prefer read_notice read_notices record_attempts record_mails remove_endpoint resend_letter revoke_subscription set_target subscribe test",
 	"payment":    "book_provider close_refund expire_checkouts give_reference open_checkout order_payout play_sandbox request_payout settle_sandbox",
