@@ -16,6 +16,7 @@ const (
 	MaxAddress    = 2000     // bytes of an address or of a host key
 	MaxBankKey    = 32 << 10 // bytes
 	MaxCutoffs    = 96
+	MaxPatterns   = 20
 	MaxClosedDays = 400
 	MaxDuration   = 30 * store.Day
 )
@@ -50,6 +51,8 @@ type Config struct {
 	Every    int64    `cbor:"7,keyasint"` // microseconds between two fetches
 	Silence  int64    `cbor:"8,keyasint"` // microseconds within which the bank answers a batch
 	Calendar Calendar `cbor:"9,keyasint"`
+	// FetchOnly are the patterns of the names that the link fetches. Without any, it fetches all.
+	FetchOnly []string `cbor:"10,keyasint,omitempty" since:"4"`
 }
 
 // Invalid refuses an input, and names the cause.
@@ -58,6 +61,7 @@ func Invalid(format string, values ...any) error {
 }
 
 func (c *Config) check() error {
+	isTooLong := func(pattern string) bool { return len(pattern) > maxNameBytes }
 	switch {
 	case c.Send == "" || c.Fetch == "":
 		return Invalid("--send and --fetch are required")
@@ -65,6 +69,8 @@ func (c *Config) check() error {
 		return Invalid("an address or a host key may have %d bytes", MaxAddress)
 	case len(c.BankKey) > MaxBankKey:
 		return Invalid("--pgp may have %d KiB", MaxBankKey>>10)
+	case len(c.FetchOnly) > MaxPatterns || slices.ContainsFunc(c.FetchOnly, isTooLong):
+		return Invalid("--fetch-only takes up to %d patterns of %d bytes", MaxPatterns, maxNameBytes)
 	case c.Trust != TrustNobody && c.Trust != TrustSignature && c.Trust != TrustChannel:
 		return Invalid("--trust must be signature or channel")
 	case c.Trust == TrustSignature && len(c.BankKey) == 0:

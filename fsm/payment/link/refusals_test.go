@@ -104,6 +104,7 @@ func TestAWrongValueIsNamed(t *testing.T) {
 		"--every":              func(c *link.Config) { c.Every = store.Second - 1 },
 		"--silence":            func(c *link.Config) { c.Silence = link.MaxDuration + 1 },
 		"--cutoff":             func(c *link.Config) { c.Calendar.Cutoffs = []int64{86400} },
+		"--fetch-only":         func(c *link.Config) { c.FetchOnly = make([]string, link.MaxPatterns+1) },
 		"--days":               func(c *link.Config) { c.Calendar.Weekdays = 0 },
 		"--closed":             func(c *link.Config) { c.Calendar.Closed = make([]payment.Day, link.MaxClosedDays+1) },
 	} {

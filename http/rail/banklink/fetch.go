@@ -171,12 +171,13 @@ func (f *fetcher) list() (originals []*original, err error) {
 	return originals, nil
 }
 
-// skips is true for unfinished files, and for the link's own if the bank has one folder for both ways.
+// skips is true for unfinished and unwanted files, and for the link's own if the bank has one folder for both ways.
 func (f *fetcher) skips(file folder.File) bool {
 	name := strings.ToLower(file.Name)
 	isUnfinished := strings.HasPrefix(name, ".") || strings.HasSuffix(name, partEnding) || strings.HasSuffix(name, ".tmp")
 	_, isBatch := bankfile.BatchNumber(messageOf(file.Name))
-	return isUnfinished || isBatch && f.config.Send == f.config.Fetch
+	isOwn := isBatch && f.config.Send == f.config.Fetch
+	return isUnfinished || isOwn || !isWanted(f.config.FetchOnly, file.Name)
 }
 
 // attend reads a file unless its result is known, and removes it once it is imported or dismissed. A person's

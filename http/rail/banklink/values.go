@@ -16,16 +16,17 @@ import (
 
 // Values is a configuration as an operator writes it. What is empty has its default.
 type Values struct {
-	Send    string `json:"send" validate:"required,max=2000"`
-	Fetch   string `json:"fetch" validate:"required,max=2000"`
-	HostKey string `json:"hostKey,omitempty" validate:"max=2000"`
-	Trust   string `json:"trust,omitempty" validate:"max=100"`
-	Every   string `json:"every,omitempty" validate:"max=100"`
-	Silence string `json:"silence,omitempty" validate:"max=100"`
-	Cutoff  string `json:"cutoff,omitempty" validate:"max=2000"`
-	Zone    string `json:"zone,omitempty" validate:"max=100"`
-	Days    string `json:"days,omitempty" validate:"max=100"`
-	Closed  string `json:"closed,omitempty" validate:"max=10000"`
+	Send      string `json:"send" validate:"required,max=2000"`
+	Fetch     string `json:"fetch" validate:"required,max=2000"`
+	HostKey   string `json:"hostKey,omitempty" validate:"max=2000"`
+	Trust     string `json:"trust,omitempty" validate:"max=100"`
+	Every     string `json:"every,omitempty" validate:"max=100"`
+	Silence   string `json:"silence,omitempty" validate:"max=100"`
+	Cutoff    string `json:"cutoff,omitempty" validate:"max=2000"`
+	Zone      string `json:"zone,omitempty" validate:"max=100"`
+	Days      string `json:"days,omitempty" validate:"max=100"`
+	Closed    string `json:"closed,omitempty" validate:"max=10000"`
+	FetchOnly string `json:"fetchOnly,omitempty" validate:"max=10000" doc:"Patterns of names, separated by commas"`
 }
 
 // Config reads the values. It refuses with link.ErrInvalid, and leaves the limits to link.Set.
@@ -45,6 +46,10 @@ func (v *Values) Config(tenant string, bankKey []byte) (c link.Config, err error
 		if err != nil {
 			return c, link.Invalid("--pgp: %v", err)
 		}
+	}
+	c.FetchOnly, err = readPatterns(v.FetchOnly)
+	if err != nil {
+		return c, err
 	}
 	every, everyErr := time.ParseDuration(cmp.Or(v.Every, "5m"))
 	silence, silenceErr := time.ParseDuration(cmp.Or(v.Silence, "4h"))
@@ -139,6 +144,7 @@ func Flags(c *link.Config) string {
 		{"send", c.Send}, {"fetch", c.Fetch}, {"host-key", c.HostKey}, {"pgp", fingerprint(c.BankKey)}, {"trust", string(c.Trust)},
 		{"every", durationOf(c.Every).String()}, {"silence", durationOf(c.Silence).String()}, {"cutoff", strings.Join(cutoffs, ",")},
 		{"zone", c.Calendar.Zone}, {"days", strings.Join(days, ",")}, {"closed", strings.Join(closed, ",")},
+		{"fetch-only", strings.Join(c.FetchOnly, ",")},
 	} {
 		if flag[1] != "" {
 			flags = append(flags, fmt.Sprintf("--%s %q", flag[0], flag[1]))
