@@ -74,7 +74,7 @@ var takesNothing = map[string]string{
 		"track_manufacturing use_link",
 	"kyc":    "add_documents decide decide_submission expire open submit",
 	"ledger": "append_external expire_hold index_lines record_scan set_calendar",
-	"link": "accept begin_sending confirm finish_sending halt record_attempt record_backlog record_import record_silence resend run set " +
+	"link": "accept begin_sending begin_upload cancel_upload confirm dismiss finish_sending halt record_attempt record_backlog record_import record_silence resend retry_upload run set " +
 		"start stop write_out",
 	"member": "appoint confirm_email disable_factor end_session end_sessions enrol_factor finish_login log_in refresh register remove_factor " +
 		"reset_password show_code",
