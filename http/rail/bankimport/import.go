@@ -126,16 +126,21 @@ type job struct {
 	result  Result
 }
 
+// strictCSVVersion is the version of the state machine from which a new ledger refuses a CSV file
+// that leaves a doubt. An older ledger has programs that rely on such files being read.
+const strictCSVVersion = 3
+
 // read reads the whole file, and leaves out the statements of other accounts.
 func (j *job) read(from io.Reader) error {
-	columns := j.Columns
+	var options statement.Options
 	err := j.view(func(v *store.View) error {
 		bank, err := payment.BankOf(v, j.Tenant)
 		if err != nil {
 			return ErrFile.With(fsm.Text("reason", "no bank account is set for "+j.Tenant+": see --tenant, and coffer settings list"))
 		}
 		j.account = bank.Number
-		columns = cmp.Or(columns, payment.IntakeOf(v, j.Tenant).Columns)
+		options.Columns = cmp.Or(j.Columns, payment.IntakeOf(v, j.Tenant).Columns)
+		options.Legacy = fsm.BeganAt(v) < strictCSVVersion
 		return nil
 	})
 	if err != nil {
@@ -147,7 +152,7 @@ func (j *job) read(from io.Reader) error {
 		}
 	}
 	digest := sha256.New()
-	j.file, err = statement.Read(io.TeeReader(from, digest), statement.Options{Columns: columns})
+	j.file, err = statement.Read(io.TeeReader(from, digest), options)
 	j.digest = string(digest.Sum(nil))
 	if wrong, refused := errors.AsType[*statement.Error](err); refused {
 		return refuse(wrong.Place, "%s", wrong.Reason)

@@ -46,6 +46,8 @@ func (x *xmlReader) camtPayment(e *camtEntry) *camtPayment {
 			e.addOrder(x.text())
 		case "Refs/UETR":
 			p.UETR = strings.ToLower(bankID(x.text()))
+		case "Refs/TxId":
+			p.TxID = bankID(x.text())
 		case "Refs/EndToEndId":
 			p.EndToEnd = x.endToEnd()
 		case "Amt":

@@ -22,9 +22,10 @@ type csvEntries struct {
 	directions     directionSigns   // of the column that gives the direction
 	unnamed        []directionSigns // of every column, if the amount alone gives the direction
 	statuses       statusColumns
-	skipping       bool        // the last row of a payment was left out, and so are the rows that continue it
-	lastReference  string      // of the last row with an amount
-	partRows       int         // rows that continue the last entry with an amount of their own
+	skipping       bool     // the last row of a payment was left out, and so are the rows that continue it
+	lastReference  string   // of the last row with an amount
+	parts          partRows // of the last entry
+	assumed        assumptions
 	failed         *failedRows // nil until a row has failed
 }
 
@@ -51,6 +52,9 @@ func (t *csvTable) readEntries(lines *textLines, layout csvLayout, b *budget, in
 	if err != nil {
 		return err
 	}
+	if err := c.checkAssumedStatuses(); err != nil {
+		return err
+	}
 	if layout.own && len(c.values)+c.statement.Pending+c.statement.Failed == 0 {
 		return t.noRows()
 	}
@@ -60,6 +64,7 @@ func (t *csvTable) readEntries(lines *textLines, layout csvLayout, b *budget, in
 	if c.failed != nil {
 		c.statement.Cancelled = c.failed.entries(&c)
 	}
+	c.statement.Caveats = c.caveats()
 	into.Statements = append(into.Statements, c.statement)
 	return cmp.Or(c.checkDirections(), c.checkDistinct())
 }
@@ -77,7 +82,7 @@ func (c *csvEntries) add(row csvRow) error {
 // read appends the entry of a row, whose booking date is read by the function that is given.
 func (c *csvEntries) read(row csvRow, day func(csvRow, columnKey) (readings, error)) (err error) {
 	c.skipping = false
-	c.partRows = 0
+	c.parts = partRows{}
 	e := Entry{Line: row.line, Currency: c.layout.currency}
 	e.Name = field(c.cell(row, keyName))
 	e.Account = field(Compact(c.cell(row, keyAccount)))

@@ -22,7 +22,7 @@ var (
 func (c *csvEntries) leaveOut(row csvRow) (bool, error) {
 	date, reference := c.cell(row, keyDate), c.cell(row, keyReference)
 	hasAmount := c.cell(row, keyAmount)+c.cell(row, keyDebit)+c.cell(row, keyCredit) != ""
-	status, _ := c.status(row)
+	status := c.status(row)
 	if !c.layout.own && pendingLabel.MatchString(date) {
 		status = statusPending
 	}
@@ -30,6 +30,9 @@ func (c *csvEntries) leaveOut(row csvRow) (bool, error) {
 	if hasAmount {
 		c.lastReference = reference
 	}
+	continuesAbove := isPart || c.skipping && reference == ""
+	isUnbooked := status >= statusPending && (hasAmount || date != "")
+	isAnnouncement := status == statusPending && !continuesAbove // It may have no amount and no date yet.
 	isLabelledSum := c.layout.own && isLabel(reference) && c.cell(row, keyCurrency) != ""
 	mayBeBalance := hasAmount && reference == "" && isDate(date)
 	lacksReference := reference == "" || isLabel(reference)
@@ -37,7 +40,7 @@ func (c *csvEntries) leaveOut(row csvRow) (bool, error) {
 	mayBeDated := hasAmount && date != "" || isDate(date)
 	mayBeFooter := c.has(keyDate) && len(c.values) > 0 && c.cell(row, keyName)+c.cell(row, keyAccount) == ""
 	switch {
-	case status >= statusPending && (hasAmount || date != ""):
+	case isUnbooked, isAnnouncement:
 		return true, c.skip(row, status)
 	case isLabelledSum, mayBeBalance && slices.ContainsFunc(row.cells, balanceLabel.MatchString):
 		return false, refuse(row.line, "the row seems to be a total or a balance, not a payment: delete it")
@@ -71,7 +74,8 @@ func (c *csvEntries) skip(row csvRow, status rowStatus) error {
 	} else {
 		c.statement.Pending++
 	}
-	err := c.checkWidth(row)
+	c.noteUnbooked(row)
+	err := c.checkSkippedWidth(row, status)
 	if err != nil {
 		return err
 	}
@@ -95,13 +99,13 @@ func (c *csvEntries) continueEntry(row csvRow) {
 	}
 	last := &c.statement.Entries[len(c.values)-1]
 	last.Text = c.text(row, last.Text)
-	for at, cell := range row.cells {
-		if !c.isNamed(at) && strings.ContainsAny(cell, ".,") && isAmount(cell) {
-			c.partRows++
-			break
-		}
+	if !c.addPart(row, last.Currency) {
+		return
 	}
-	last.Batch = c.partRows > 1
+	c.parts.rows++
+	if c.parts.rows > 1 {
+		c.markBatch()
+	}
 }
 
 // currencyHeader names a column that decides which money a row is, even if nobody has named it.

@@ -1,6 +1,7 @@
 package statement
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 )
@@ -26,7 +27,7 @@ const (
 // statusWords are the statuses that Coffer knows, as headerKey writes them. "Reversed", "returned"
 // and "refunded" are not among them: some banks have booked such a row, and others have not.
 var statusWords = wordsByStatus(map[rowStatus]string{
-	statusBooked: "booked book posted completed complete cleared settled executed processed success successful succeeded reconciled " +
+	statusBooked: "booked book paid posted completed complete cleared settled executed processed success successful succeeded reconciled " +
 		"gebucht umsatzgebucht ausgeführt abgeschlossen geboekt voltooid uitgevoerd comptabilisé comptabilisée exécuté terminé " +
 		"contabilizado completado ejecutado contabilizzato eseguito completato bokförd bokført " +
 		"ok проведен проведён проведена проведено исполнен исполнена исполнено выполнен выполнена выполнено успешно",
@@ -56,24 +57,32 @@ var (
 
 // statusColumns are the positions, from 0, of the columns that may say whether a row is booked.
 type statusColumns struct {
-	certain []int // they hold nothing but a status
-	info    []int // German savings banks put the status under "Info", and other banks any text
+	read    []int // their cells are read as statuses; they include info and address
+	info    []int // German savings banks put the status under "Info", and other banks any text or the direction
+	address []int // they seem to hold a part of an address, so only a word for an unbooked row counts
 	unnamed []int // nobody has said what they hold
 }
 
 // findStatusColumns goes by --columns, or else by the header.
 func (c *csvEntries) findStatusColumns() (found statusColumns) {
 	if c.has(keyStatus) || c.layout.noStatus {
-		return statusColumns{certain: c.columns[keyStatus]}
+		return statusColumns{read: c.columns[keyStatus]}
 	}
 	hasAddress := slices.ContainsFunc(c.first.cells, func(cell string) bool { return slices.Contains(addressHeaders, headerKey(cell)) })
 	for at, cell := range c.first.cells {
 		header := headerKey(cell)
-		isAddress := hasAddress && header == "state"
+		hasStatusHeader := c.headed && slices.Contains(statusHeaders, header)
 		switch {
-		case c.headed && slices.Contains(statusHeaders, header) && !isAddress:
-			found.certain = append(found.certain, at)
+		case hasStatusHeader && slices.Contains(c.columns[keyDirection], at):
+			found.read = append(found.read, at)
+			found.info = append(found.info, at)
+		case hasStatusHeader && hasAddress && header == "state":
+			found.read = append(found.read, at)
+			found.address = append(found.address, at)
+		case hasStatusHeader:
+			found.read = append(found.read, at)
 		case c.headed && header == "info" && !c.layout.own:
+			found.read = append(found.read, at)
 			found.info = append(found.info, at)
 		case !c.isNamed(at) && !c.layout.own:
 			found.unnamed = append(found.unnamed, at)
@@ -82,24 +91,30 @@ func (c *csvEntries) findStatusColumns() (found statusColumns) {
 	return found
 }
 
-// status returns the status of a row, and the position of the column that states it.
-func (c *csvEntries) status(row csvRow) (status rowStatus, column int) {
-	for _, at := range c.statuses.certain {
-		stated := c.layout.statusOf(row.at(at))
-		if stated > status {
-			status = stated
-			column = at
+// status returns the status of a row.
+func (c *csvEntries) status(row csvRow) (status rowStatus) {
+	for _, at := range c.statuses.read {
+		stated := c.statusAt(row, at)
+		isAddress := slices.Contains(c.statuses.address, at) && stated < statusPending
+		if !isAddress {
+			status = max(status, stated)
 		}
 	}
-	for _, at := range c.statuses.info {
-		stated := c.layout.statusOf(row.at(at))
-		isText := stated == statusUnknown && !strings.HasPrefix(strings.ToLower(row.at(at)), "umsatz ")
-		if stated > status && !isText {
-			status = stated
-			column = at
-		}
+	return status
+}
+
+// statusAt returns what one of the columns that are read says of a row.
+func (c *csvEntries) statusAt(row csvRow, at int) rowStatus {
+	stated := c.layout.statusOf(row.at(at))
+	lacksAddress := row.at(at) == "" && slices.Contains(c.statuses.address, at)
+	if lacksAddress && stated == statusPending {
+		return statusUnknown // The operator may have meant the empty cells of another column.
 	}
-	return status, column
+	mayBeText := stated == statusUnknown && slices.Contains(c.statuses.info, at)
+	if mayBeText && !strings.HasPrefix(strings.ToLower(row.at(at)), "umsatz ") {
+		return statusUnstated
+	}
+	return stated
 }
 
 // statusOf reads one cell. What the operator has said of a word goes before what Coffer knows of it.
@@ -119,17 +134,17 @@ func (l *csvLayout) statusOf(cell string) rowStatus {
 
 // checkBooked refuses a row that is about to count, unless nothing casts doubt on its being booked.
 func (c *csvEntries) checkBooked(row csvRow) error {
-	status, column := c.status(row)
-	word := cut(oneLine(row.at(column)), 30)
-	if word == "" {
-		word = emptyStatus
+	for _, at := range c.statuses.read {
+		if c.statusAt(row, at) != statusUnknown {
+			continue
+		}
+		cell := statusCell{line: row.line, column: at, word: shownStatus(row.at(at))}
+		if !c.mayAssumeBooked(row, at) {
+			return c.unknownStatus(cell)
+		}
+		c.seenIn(at).assume(cell)
 	}
-	switch {
-	case status == statusUnknown && c.layout.own:
-		return refuse(row.line, "the status %q in column %d is not known to mean booked: write booked if the bank has booked the row, or else delete the row; give --columns status=none if that column holds no status", word, column+1)
-	case status == statusUnknown:
-		return refuse(row.line, "the status %q in column %d is not known to mean booked: add booked=%[1]s or unbooked=%[1]s to --columns, or status=none if that column holds no status", word, column+1)
-	case status == statusBooked:
+	if c.status(row) == statusBooked {
 		return nil
 	}
 	for _, at := range c.statuses.unnamed {
@@ -140,12 +155,29 @@ func (c *csvEntries) checkBooked(row csvRow) error {
 	return nil
 }
 
+// statusCell is a status as a message shows it.
+type statusCell struct {
+	line   int
+	column int // from 0
+	word   string
+}
+
+func shownStatus(cell string) string {
+	return cmp.Or(cut(oneLine(cell), 30), emptyStatus)
+}
+
+func (c *csvEntries) unknownStatus(cell statusCell) error {
+	if c.layout.own {
+		return refuse(cell.line, "the status %q in column %d is not known to mean booked: write booked if the bank has booked the row, or else delete the row; give --columns status=none if that column holds no status", cell.word, cell.column+1)
+	}
+	return refuse(cell.line, "the status %q in column %d is not known to mean booked: add booked=%[1]s or unbooked=%[1]s to --columns, or status=none if that column holds no status", cell.word, cell.column+1)
+}
+
 // awaitsBooking reports whether a row has an amount and some date, such as that of a purchase by
 // card, but no booking date yet.
 func (c *csvEntries) awaitsBooking(row csvRow) bool {
-	status, _ := c.status(row)
 	lacksDate := c.has(keyDate) && c.cell(row, keyDate) == ""
-	if c.layout.own || !lacksDate || status == statusBooked {
+	if c.layout.own || !lacksDate || c.status(row) == statusBooked {
 		return false
 	}
 	for at, cell := range row.cells {

@@ -81,3 +81,36 @@ func TestCoffersOwnKindMayHaveAColumnThatOnlyLooksLikeAStatus(t *testing.T) {
 		t.Error("a bank's export is read without the names of its columns")
 	}
 }
+
+func TestAStateBesideACityMayStillBeAStatus(t *testing.T) {
+	text := withStatuses("State;City", "Completed;Akron", "Pending;Akron", "Failed;Akron")
+	for _, columns := range []string{plainColumns, plainColumns + ",text=State"} {
+		s := mustReadText(t, text, columns).Statements[0]
+		noDiff(t, []int{1, 1, 1, 0}, []int{len(s.Entries), s.Pending, s.Failed, len(s.Caveats)})
+	}
+	own := mustReadText(t, "state,city,"+ownHeader+"failed,Akron,a,1,EUR,Rent\n", "").Statements[0]
+	noDiff(t, []int{0, 1}, []int{len(own.Entries), own.Failed})
+
+	wantTextRefused(t, withStatuses("State;City", "Held;Akron", "Pending;Akron"), plainColumns, `the status "Held"`)
+	wantTextRefused(t, withStatuses("State;City", ";Akron", "Pending;Akron"), plainColumns, `the status "(empty)"`)
+	wantTextRefused(t, withStatuses("State;City;Outcome", "OK;Tulsa;Failed"), plainColumns, `column 5 says "Failed"`)
+}
+
+func TestAnAddressWithoutAStateIsNotPending(t *testing.T) {
+	s := mustReadText(t, withStatuses("State;City;Status", ";Paris;Booked", "OH;Akron;"), plainColumns+",unbooked=(empty)").Statements[0]
+	noDiff(t, []int{1, 1}, []int{len(s.Entries), s.Pending})
+}
+
+func TestAColumnCalledStatusMayHoldTheDirection(t *testing.T) {
+	wantEntries(t, withStatuses("Status", "CR", "DR", "Pending"), plainColumns+",direction=Status",
+		Entry{Day: 20260301, Amount: 150, Currency: "EUR"},
+		Entry{Day: 20260302, Amount: -150, Currency: "EUR"})
+}
+
+func TestAPendingRowNeedsNoAmountAndNoDate(t *testing.T) {
+	for _, reference := range []string{"K2", ""} {
+		text := "D;A;R;T;Status\n2026-03-02;1,50;K1;Rent;Booked\n;;" + reference + ";Hotel;Pending\n"
+		wantEntries(t, text, plainColumns+",reference=R,text=T",
+			Entry{Day: 20260302, Amount: 150, Currency: "EUR", Reference: "K1", Detail: Detail{Text: "Rent"}})
+	}
+}

@@ -128,6 +128,7 @@ type Part struct {
 type Detail struct {
 	OwnReference string // the bank's id of this payment (TxDtls/Refs/AcctSvcrRef), like Entry.Reference
 	UETR         string // in lower case
+	TxID         string // the id that the payer's bank gave it
 	EndToEnd     string // the id that whoever ordered the payment gave it; empty for NOTPROVIDED
 	// Name and Account are the other party's: the payer's of a credit, the payee's of a debit.
 	Name, Account string

@@ -32,7 +32,7 @@ func readText(in *bufio.Reader, o Options, b *budget, into *File) error {
 			return t.readOutcomes(lines, b, into)
 		}
 		if t := ownTable(line, entryColumns); t != nil {
-			return t.readEntries(lines, ownLayout(o.Columns), b, into)
+			return t.readEntries(lines, ownLayout(o), b, into)
 		}
 	}
 	err := readExport(lines, head, o, b, into)
