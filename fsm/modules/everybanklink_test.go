@@ -21,6 +21,7 @@ func bankLinks(b *bank.Bank) {
 	b.Set("COFFER_SANDBOX", "0")
 	defer b.Set("COFFER_SANDBOX", "1")
 	p := fsmtest.Must(b.Machine, payment.RequestPayout, payment.Payout{Method: "card", Destination: "sealed", Transfer: wallet.Transfer{Booking: bank.Withdrawals, From: from, Amount: 700}})
+	bank.By(b, bank.Root, payment.SupplyAddress, payment.Addressed{Tenant: tenant, Payout: p.Payment.ID, Address: "sealed"})
 	bank.By(b, b.Admin(), payment.ApprovePayout, payment.Review{ID: p.Payment.ID})
 
 	b.As(bank.Root)
@@ -32,6 +33,7 @@ func bankLinks(b *bank.Bank) {
 	batch := link.Numbered{Tenant: tenant}
 	b.AsNode(func() {
 		batch.Number = fsmtest.Must(b.Machine, link.MakeBatch, link.Making{Link: l.Ref(), Only: []store.ID{p.Payment.ID}}).Number
+		fsmtest.Must(b.Machine, link.Recheck, batch)
 		broken := link.Renamed{Tenant: tenant, Number: batch.Number, Part: ".0.part"}
 		fsmtest.Must(b.Machine, link.BeginUpload, link.Upload{Link: l.Ref(), Number: batch.Number, SHA256: hash, Part: broken.Part, Name: "1.xml"})
 		fsmtest.Must(b.Machine, link.CancelUpload, broken)

@@ -2,17 +2,21 @@ package modules
 
 import (
 	"fmt"
+	"slices"
 
 	"coffer/fsm"
+	"coffer/fsm/identity/access"
 	"coffer/fsm/payment"
+	"coffer/fsm/settings"
 	"coffer/store"
 )
 
-// The kinds of the alarms about what a bank has said of payouts. The last two are standing ones.
+// The kinds of the alarms about what a bank has said of payouts. All but the first are standing ones.
 const (
 	PayoutAcceptedLate = payment.AcceptedLate
 	PayoutInDoubt      = "payout_in_doubt"
 	PayoutPaidTwice    = "payout_paid_twice"
+	PayoutOverdue      = "payout_overdue"
 )
 
 // payoutAlarms names each bank account with a payout in doubt or a payout that was paid twice. An
@@ -29,6 +33,42 @@ func payoutAlarms(r store.Reader) (alarms []fsm.Alarm) {
 				"the bank has debited payout %s, which was given back or debited before; recover the money and clear line %s", u.Payment, u.ID)})
 			break
 		}
+	}
+	return alarms
+}
+
+// overduePayoutAlarms names each bank account with a payout that no statement has debited in time, and the oldest one.
+func overduePayoutAlarms(r store.Reader) (alarms []fsm.Alarm) {
+	v, isView := r.(*store.View)
+	if !isView || store.VersionOf(r) < 3 {
+		return nil
+	}
+	for _, tenant := range payment.BankTenants(r) {
+		for p := range payment.OverduePayouts(r, tenant, v.Applied().Time) {
+			alarms = append(alarms, fsm.Alarm{Kind: PayoutOverdue, Node: tenant, Reason: fmt.Sprintf(
+				"no statement has debited payout %s of batch %d; see coffer payment waiting --tenant %s, and ask the bank", p.ID, p.Out.Batch, tenant)})
+			break
+		}
+	}
+	return alarms
+}
+
+// payoutGuardAlarms warns an upgraded production ledger that has used a bank account of the settings that it has kept.
+func payoutGuardAlarms(r store.Reader) (alarms []fsm.Alarm) {
+	check, lenient := settings.CheckPayouts, settings.PayoutsWithoutAddress
+	if store.VersionOf(r) < check.Since() || settings.Mode.Of(r) != settings.Production {
+		return nil
+	}
+	if !check.Of(r) {
+		alarms = append(alarms, fsm.Alarm{Kind: access.GuardOff, Node: check.Name,
+			Reason: "a payout could take recalled money, or be charged twice; run coffer settings set " + check.Name + " 1"})
+	}
+	if lenient.Of(r) && !lenient.IsSet(r) {
+		alarms = append(alarms, fsm.Alarm{Kind: access.GuardOff, Node: lenient.Name,
+			Reason: "payouts leave without the addresses that banks need; run coffer settings set " + lenient.Name + " with 0 once clients send them, or with 1"})
+	}
+	if len(alarms) == 0 || !slices.ContainsFunc(payment.BankTenants(r), func(tenant string) bool { return payment.HasUsedBank(r, tenant) }) {
+		return nil
 	}
 	return alarms
 }

@@ -74,13 +74,13 @@ var takesNothing = map[string]string{
 		"track_manufacturing use_link",
 	"kyc":    "add_documents decide decide_submission expire open submit",
 	"ledger": "append_external expire_hold index_lines record_scan set_calendar",
-	"link": "accept begin_sending begin_upload cancel_upload confirm dismiss finish_sending halt record_attempt record_backlog record_import record_silence resend retry_upload run set " +
+	"link": "recheck accept begin_sending begin_upload cancel_upload confirm dismiss finish_sending halt record_attempt record_backlog record_import record_silence resend retry_upload run set " +
 		"start stop write_out",
 	"member": "appoint confirm_email disable_factor end_session end_sessions enrol_factor finish_login log_in refresh register remove_factor " +
 		"reset_password show_code",
 	"outbox": "add_endpoint change_endpoint change_subscription dispatch dispatch_postponed forget mail_news prefer read_notice read_notices " +
 		"record_attempts record_mails remove_endpoint resend resend_letter revoke_subscription set_target subscribe test",
-	"payment": "book_provider close_refund confirm end_unmatched expire_checkouts fail_left_out give_reference leave_out open_checkout " +
+	"payment": "supply_address book_provider close_refund confirm end_unmatched expire_checkouts fail_left_out give_reference leave_out open_checkout " +
 		"record_verdicts reject_payout resume_exports settle_sandbox",
 	"platform":   "raise_epoch reload_policy reload_texts",
 	"reputation": "claim_streak close_days ingest",

@@ -25,6 +25,10 @@ type Batch struct {
 	// file. At is then the time of that, and Message the file's MsgId, if it has one.
 	Forgotten bool   `cbor:"8,keyasint,omitempty" since:"2"`
 	Message   string `cbor:"9,keyasint,omitempty" since:"2"`
+	// Unaddressed says that its payouts lack what their routes need, so that its files have the layout of version 2.
+	Unaddressed bool `cbor:"10,keyasint,omitempty" since:"4"`
+	// Initiator is the id by which the bank knows the sender of a pain.001.
+	Initiator string `cbor:"11,keyasint,omitempty" since:"4"`
 }
 
 type (
@@ -68,8 +72,10 @@ var ErrNothingApproved = fsm.Reject(fsm.Conflict, "nothing_to_export")
 type Export struct {
 	Tenant string `cbor:"1,keyasint"`
 	// Only leaves all other payouts out. The caller chooses, because destinations are encrypted.
-	Only []store.ID `cbor:"2,keyasint,omitempty" since:"2"`
-	Date store.Time `cbor:"3,keyasint,omitempty" since:"2"` // see Batch
+	Only        []store.ID `cbor:"2,keyasint,omitempty" since:"2"`
+	Date        store.Time `cbor:"3,keyasint,omitempty" since:"2"` // see Batch, like the following
+	Unaddressed bool       `cbor:"4,keyasint,omitempty" since:"4"`
+	Initiator   string     `cbor:"5,keyasint,omitempty" since:"4"`
 }
 
 // ExportPayouts puts all approved payouts of the bank rail into a new batch. From now
@@ -90,9 +96,9 @@ func exportPayouts(ctx *fsm.Context, c Export) (Batch, error) {
 		chosen[id] = true
 	}
 	var ready []Payment
-	payable := Payable(ctx, c.Tenant)
+	payable, short := Payable(ctx, c.Tenant), Short(ctx, c.Tenant)
 	for _, p := range ByStatus(ctx, c.Tenant, Out, Approved, nil) {
-		if (len(chosen) == 0 || chosen[p.ID]) && payable(&p) && len(ready) < MaxBatch {
+		if (len(chosen) == 0 || chosen[p.ID]) && payable(&p) && !short(&p) && len(ready) < MaxBatch {
 			ready = append(ready, p)
 		}
 	}
@@ -100,6 +106,8 @@ func exportPayouts(ctx *fsm.Context, c Export) (Batch, error) {
 		return Batch{}, ErrNothingApproved
 	}
 	b := Batch{Tenant: c.Tenant, Number: nextNumber(ctx, c.Tenant), Count: int64(len(ready)), At: ctx.Now, Version: ctx.Version, Date: c.Date}
+	b.Unaddressed = c.Unaddressed
+	b.Initiator = c.Initiator
 	b.Debtor, _ = BankOf(ctx, c.Tenant) // CSV needs none
 	batches.Put(ctx, b)
 	for _, p := range ready {
@@ -181,6 +189,9 @@ func (o *Outcome) book(ctx *fsm.Context, tenant string) (known bool, err error) 
 	o.External = bookingID(ctx, p.holder(), o.External, !o.Returned)
 	endWait(ctx, externalOf(p.holder(), Bank, o.External), p.Amount, p.Currency)
 	defer touchLine(ctx, tenant, o.External)
+	if p.mayLeave() && !o.Returned {
+		p.Out.SettledBy = ByOutcome
+	}
 	return p.conclude(ctx, o)
 }
 
@@ -190,7 +201,7 @@ func (p *Payment) conclude(ctx *fsm.Context, o *Outcome) (known bool, err error)
 	switch {
 	case o.Returned && p.Out.ReturnedBy == o.External, !o.Returned && p.External == o.External:
 		return true, nil
-	case (p.Status == Settled || p.Status == Returned || p.Out.Bounced) && p.External == "" && !o.Returned: // a person or the return was faster
+	case (p.Status == Settled || p.Status == Returned || p.Out.Bounced) && p.External == "" && p.Out.SettledBy != ByLine && !o.Returned: // a person or the return was faster
 		if err := p.name(ctx, o.External); err != nil {
 			return false, err
 		}

@@ -24,6 +24,7 @@ const (
 	AsInterest  ClearAs = "interest" // earned by a credit, paid by a debit
 	AsDismissed ClearAs = "dismiss"  // no balance changes
 	AsDebit     ClearAs = "debit"    // from a customer or a partner; for debits only, since version 3
+	AsPayout    ClearAs = "payout"   // it settles or returns the payout that it names, and the rest is a charge; since version 4
 )
 
 // Clear is the input of ClearLine.
@@ -51,7 +52,7 @@ var (
 var ClearLine = fsm.Command[Clear, Unmatched]{
 	Name: "payment.clear_line/1", Since: 2,
 	Rejects: fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNoUnmatched, ErrLineUnfit, ErrNoPayee, ErrLineScreened,
-		wallet.ErrInactive, wallet.ErrRefConflict, ledger.ErrCurrency, ledger.ErrTooLarge},
+		ErrMayBePayout, wallet.ErrInactive, wallet.ErrRefConflict, ledger.ErrCurrency, ledger.ErrTooLarge},
 }
 
 // Clearers returns who clears the lines of a tenant's bank account: the users of home who have one
@@ -140,6 +141,8 @@ func (c *Clear) book(ctx *fsm.Context, u *Unmatched) (Payment, error) {
 		return u.creditTo(ctx, c.To)
 	case c.As == AsDebit && ctx.Version >= DebitVersion && u.MayBeTaken(ctx):
 		return u.takeFrom(ctx, c.To)
+	case c.As == AsPayout && ctx.Version >= PayoutVersion:
+		return u.endPayout(ctx)
 	case c.As == AsReturn && !u.Debit && c.Payer != "":
 		return u.sendBack(ctx, c.Payer)
 	}

@@ -299,6 +299,16 @@ func clearRefusals() []bank.Refusal {
 		}),
 		on("currency_mismatch", other(payment.Receipt{External: "L2", Amount: 1, Currency: "EUR"}, payment.AsCredit)),
 		on("amount_overflow", other(strayLine("L2", -ledger.MaxAmount-1), payment.AsCharge)),
+		bank.On(payment.ClearLine.Name, "line_may_be_payout", func(b *bank.Bank) error {
+			c := open(b, true)
+			id := c.submitted(100)
+			var p payment.Payment
+			b.Read(func(v *store.View) { p, _ = payment.Get(v, identity.AEVION, id) })
+			d := clearingDesk{Bank: b, tenant: identity.AEVION, to: p.Wallet}
+			debit := d.order(payment.Receipt{External: "cut", Amount: 100, Currency: p.Currency, Debit: true}, payment.AsDebit)
+			b.As(c.admin)
+			return bank.Submit(b, payment.ClearLine, debit)
+		}),
 		on("payment_ref_conflict", func(d *clearingDesk, c *payment.Clear) {
 			id := d.clear(strayLine("L2", 5), payment.AsReturn).Payment
 			d.states(payment.Receipt{External: "L3", Amount: 5, Currency: "USD", Debit: true, Payout: strings.TrimPrefix(string(id), "po_")})

@@ -5,6 +5,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
+	"coffer/fsm/settings"
 	"coffer/fsm/wallet"
 	"coffer/store"
 )
@@ -12,12 +13,9 @@ import (
 // DebitVersion is the state-machine version since which a line can be cleared AsDebit.
 const DebitVersion = 3
 
-// VersionNeeded keeps AsDebit out of the log until every node knows it.
+// VersionNeeded keeps AsDebit and AsPayout out of the log until every node knows them.
 func (c Clear) VersionNeeded() uint32 {
-	if c.As == AsDebit {
-		return DebitVersion
-	}
-	return 0
+	return map[ClearAs]uint32{AsDebit: DebitVersion, AsPayout: PayoutVersion}[c.As]
 }
 
 // Taking is a waiting debit that staff take from a customer whose wallet another domain keeps.
@@ -45,6 +43,9 @@ func (u *Unmatched) takeFrom(ctx *fsm.Context, from store.ID) (Payment, error) {
 	if line.taken(ctx, u.External) {
 		return Payment{}, wallet.ErrRefConflict
 	}
+	if err := u.checkNotPayoutOf(ctx, from); err != nil {
+		return Payment{}, err
+	}
 	if u.Tenant == identity.AEVION {
 		return u.takeFromWallet(ctx, from)
 	}
@@ -58,6 +59,22 @@ func (u *Unmatched) takeFrom(ctx *fsm.Context, from store.ID) (Payment, error) {
 	taking := Taking{Line: *u, From: from}
 	err := DebitTaken.Fire(ctx, &taking)
 	return Payment{Tenant: u.Tenant, Owner: taking.Owner}, err
+}
+
+// checkNotPayoutOf refuses a debit that names no payout, and may be that of one which the bank has from
+// the same wallet, customer or partner.
+func (u *Unmatched) checkNotPayoutOf(r store.Reader, from store.ID) error {
+	l, _ := LineOf(r, u.Tenant, u.External)
+	if !settings.CheckPayouts.Of(r) || l.Reversal || u.Payment != "" || from == "" {
+		return nil
+	}
+	var theirs []Payment
+	for _, p := range ByStatus(r, u.Tenant, Out, Submitted, nil) {
+		if p.Currency == u.Currency && (p.Wallet == from || p.Owner == from || p.Tenant == string(from)) {
+			theirs = append(theirs, p)
+		}
+	}
+	return CheckNotPayout(u.Amount, theirs)
 }
 
 // takeFromWallet refuses the wallet of somebody who asks or approves. Clear.book calls it only since DebitVersion.

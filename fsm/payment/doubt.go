@@ -34,9 +34,15 @@ func PaidTwice(r store.Reader, tenant string) iter.Seq[Unmatched] {
 		if !namingDebits.Ready(r) {
 			return
 		}
+		debits := map[store.ID]int{}
 		for _, u := range namingDebits.Scan(r, store.Text(tenant), nil) {
 			p, _ := payments.Get(r, u.Payment)
-			if p.Direction == Out && p.expectsNoDebit(r) && !yield(u) {
+			if p.Direction != Out || !p.expectsNoDebit(r) || u.isCharge(&p) {
+				continue
+			}
+			debits[p.ID]++
+			isBookedGross := p.Status == Failed && debits[p.ID] == 1 && u.hasComeBack(r)
+			if !isBookedGross && !yield(u) {
 				return
 			}
 		}
@@ -47,5 +53,24 @@ func PaidTwice(r store.Reader, tenant string) iter.Seq[Unmatched] {
 // its debit. The bank has yet to state that these have left.
 func (p *Payment) expectsNoDebit(r store.Reader) bool {
 	_, debited := LineOf(r, p.holder(), p.External)
-	return debited || p.Status == Failed && !p.Out.Bounced
+	return debited || p.Out.SettledBy == ByLine || p.Status == Failed && !p.Out.Bounced
+}
+
+// isCharge reports whether a debit is too small to pay the payout that it names.
+func (u *Unmatched) isCharge(p *Payment) bool {
+	return u.Currency == p.Currency && u.Amount < p.Amount-p.Amount/10
+}
+
+// hasComeBack reports whether a credit of a debit's amount names the same payout and waits too. Some banks
+// book a payout that they reject in this way.
+func (u *Unmatched) hasComeBack(r store.Reader) bool {
+	debit, _ := LineOf(r, u.Tenant, u.External)
+	credits := Clue{Tenant: u.Tenant, Currency: u.Currency, Amount: u.Amount}
+	for l := range Lines(r, credits, debit.Day.Plus(-NearDays), debit.Day.Plus(debitDays)) {
+		credit, found := FindUnmatched(r, u.Tenant, Bank, l.External)
+		if found && credit.Waits() && credit.Payment == u.Payment && credit.Reason != Doubtful {
+			return true
+		}
+	}
+	return false
 }

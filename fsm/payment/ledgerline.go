@@ -12,6 +12,7 @@ import (
 // Why a line of a ledger waits, or was dismissed without a person.
 const (
 	NoMatch         = "no_match"
+	Conflicting     = "conflicting_rules" // it names two transactions, or one transaction and another account
 	PayoutLost      = "payout_lost"       // it names a payout that a restore has lost
 	Split           = "split"             // its parts count in its place
 	ReturnedToPayer = "returned_to_payer" // it is a credit that screening has rejected, or a line of its way back

@@ -133,6 +133,7 @@ func (p *Payment) EndBy(ctx *fsm.Context, u *Unmatched, transaction string) {
 		p.Status = Settled
 		p.External = u.External
 		p.Transaction = transaction
+		p.Out.SettledBy = ByLine
 		p.EndedAt = ctx.Now
 	} else {
 		p.Status = Returned

@@ -36,7 +36,17 @@ func leftOutRefusals() []bank.Refusal {
 			return bank.Submit(b, payment.FailLeftOut, left)
 		})
 	}
+	address := func(code string, payout func(*counter) store.ID) bank.Refusal {
+		return bank.On(payment.SupplyAddress.Name, code, func(b *bank.Bank) error {
+			id := payout(open(b, true))
+			b.As(operator)
+			return bank.Submit(b, payment.SupplyAddress, payment.Addressed{Tenant: identity.AEVION, Payout: id})
+		})
+	}
 	return []bank.Refusal{
+		bank.On(payment.SupplyAddress.Name, "not_permitted", func(b *bank.Bank) error { return bank.Submit(b, payment.SupplyAddress, payment.Addressed{}) }),
+		address("payout_not_found", func(*counter) store.ID { return "po_0" }),
+		address("invalid_state_transition", func(c *counter) store.ID { return c.submitted(100) }),
 		bank.On(payment.LeaveOut.Name, "not_permitted", func(b *bank.Bank) error { return bank.Submit(b, payment.LeaveOut, payment.Omissions{}) }),
 		on("not_permitted", func(c *counter, _ *payment.Omitted) { c.As(c.admin) }),
 		on("exports_paused", func(c *counter, _ *payment.Omitted) { c.restored(2) }),

@@ -73,6 +73,8 @@ type Line struct {
 	Party    uint64 `cbor:"24,keyasint,omitempty"` // keyed hash of the other party's IBAN
 	Reversal bool   `cbor:"25,keyasint,omitempty"` // the bank says that it undoes or returns another booking
 	Stripe   bool   `cbor:"26,keyasint,omitempty"` // its other party or its text names Stripe
+	// TxID is a keyed hash of the id that the payer's bank has given to the transaction.
+	TxID uint64 `cbor:"27,keyasint,omitempty" since:"4"`
 }
 
 // Mention is how the first file of one format has stated a line. Formats word one booking
@@ -95,6 +97,8 @@ type Details struct {
 	EndToEnd string `json:"endToEnd,omitempty"`
 	UETR     string `json:"uetr,omitempty"`
 	Code     string `json:"code,omitempty"` // the bank's kind of transaction
+	// Creditor is the account to which the payer has sent a credit. It may be a virtual one.
+	Creditor string `json:"creditor,omitempty"`
 }
 
 // In returns the mention of a line in a format.
@@ -140,6 +144,10 @@ func (l *Line) Learn(again *Line) (learnt bool) {
 	}
 	if l.UETR == 0 && again.UETR != 0 {
 		l.UETR = again.UETR
+		learnt = true
+	}
+	if l.TxID == 0 && again.TxID != 0 {
+		l.TxID = again.TxID
 		learnt = true
 	}
 	if l.Names == 0 && again.Names != 0 {

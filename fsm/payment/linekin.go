@@ -36,3 +36,13 @@ func LinesOfAnyAmount(r store.Reader, c Clue) iter.Seq2[uint64, Day] {
 		}
 	}
 }
+
+var linesByTxID = store.AddIndex(lines, "tx_id", func(l *Line) (numbered, bool) { return lineAt(l.Tenant, l.TxID), l.TxID != 0 }).Since(4)
+
+// LinesOfTxID visits the lines whose TxID is this hash, the newest first. It visits none until they are indexed.
+func LinesOfTxID(r store.Reader, tenant string, hash uint64) iter.Seq2[store.Cursor, Line] {
+	if !linesByTxID.Ready(r) {
+		return func(func(store.Cursor, Line) bool) {}
+	}
+	return linesByTxID.ScanIn(store.Descending, r, lineAt(tenant, hash), nil)
+}

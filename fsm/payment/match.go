@@ -25,6 +25,23 @@ func PayoutByDigits(r store.Reader, tenant, digits string) (Payment, bool) {
 	return Payment{}, false
 }
 
+// PayoutByPrefix returns the one payout of a tenant whose 32 digits begin with these, which a bank has cut short.
+func PayoutByPrefix(r store.Reader, tenant, digits string) (only Payment, found bool) {
+	for _, prefix := range [...]string{"pay_", "po_"} {
+		first := store.ID(prefix + digits + strings.Repeat("0", 32-len(digits)))
+		for _, p := range payments.Scan(r, store.All{}, store.CursorBefore(first)) {
+			if !strings.HasPrefix(string(p.ID), prefix+digits) {
+				break
+			}
+			if found || p.Direction != Out || p.holder() != tenant {
+				return Payment{}, false
+			}
+			only, found = p, true
+		}
+	}
+	return only, found
+}
+
 // match books one receipt for the payment that it names, or says why not.
 func match(ctx *fsm.Context, tenant, rail string, r *Receipt) (Credit, error) {
 	if rail == Bank {

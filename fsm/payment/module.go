@@ -15,7 +15,7 @@ func Module() fsm.Module {
 		Tables: []store.Shape{omissions, payments, sums, batches, resumptions, reversals, unmatched, splits, totals, lines, statements, intakes, files, aliases, standings,
 			lostPayouts, providerEntries, providerChecks, transits, heldCredits, releases, bindings},
 		Commands: []fsm.Handler{
-			fsm.Handle(LeaveOut, leaveOut), fsm.Handle(FailLeftOut, failLeftOut),
+			fsm.Handle(LeaveOut, leaveOut), fsm.Handle(FailLeftOut, failLeftOut), fsm.Handle(SupplyAddress, supplyAddress),
 			fsm.Handle(RequestPayout, requestPayout), fsm.Handle(ApprovePayout, approvePayout),
 			fsm.Handle(SettlePayout, settlePayout), fsm.Handle(RejectPayout, rejectPayout),
 			fsm.Handle(ExportPayouts, exportPayouts), fsm.Handle(ResumeExports, resumeExports), fsm.Handle(ImportOutcomes, importOutcomes),

@@ -113,6 +113,10 @@ type Outgoing struct {
 	// Hold has the money of a ledger's payout, and ReturnTransaction has credited it back. See OfLedger.
 	Hold              store.ID `cbor:"19,keyasint,omitempty" since:"3"`
 	ReturnTransaction string   `cbor:"20,keyasint,omitempty" since:"3"`
+	// SettledBy is set where the payout's id at the bank does not show what has settled it.
+	SettledBy Evidence `cbor:"21,keyasint,omitempty" since:"4"`
+	// Address is the payee's as staff have supplied it. It is a money.Address, encrypted like Destination.
+	Address string `cbor:"22,keyasint,omitempty" since:"4"`
 }
 
 // Incoming is what only money in has.

@@ -53,6 +53,8 @@ type Stated struct {
 	Closes  bool    `cbor:"5,keyasint,omitempty"` // it is the last part of its entry that is recorded
 
 	Check *screening.Check `cbor:"6,keyasint,omitempty" since:"3"` // of a credit's payer and text, on the Basis of its step
+	// ByHand says that people may have booked a Known line in another way while it waited, so it becomes Doubtful.
+	ByHand bool `cbor:"7,keyasint,omitempty" since:"4"`
 }
 
 // Step is the input of RecordLines.
@@ -136,6 +138,9 @@ func (s *Stated) record(ctx *fsm.Context, tenant string, basis screening.Basis) 
 		if s.Certain {
 			l.Doubt = ""
 			l.Like = 0
+		}
+		if s.ByHand {
+			l.Doubt = Doubtful
 		}
 	} else {
 		l = s.Line
@@ -228,6 +233,7 @@ func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
 		}
 	}
 	doubtEnds := u.Reason == Doubtful && credit.Reason != Doubtful
+	learnsReason := ctx.Version >= 4 && (credit.Reason == Doubtful || credit.Reason == Conflicting)
 	learnsPayment := u.Payment == "" && credit.Payment != ""
 	switch {
 	case credit.Reason == "":
@@ -235,7 +241,7 @@ func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
 		return credit, l.followRecall(ctx, true)
 	case !stated:
 		setAside(ctx, l.Tenant, Bank, r, credit)
-	case doubtEnds, learnsPayment, u.Reason == Screening:
+	case doubtEnds, learnsReason && u.Reason != credit.Reason, learnsPayment, u.Reason == Screening:
 		u.Reason = credit.Reason
 		u.Payment = credit.Payment
 		u.Reference = r.Reference

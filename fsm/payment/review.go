@@ -1,6 +1,7 @@
 package payment
 
 import (
+	"cmp"
 	"coffer/fsm"
 	"coffer/fsm/approval"
 	"coffer/fsm/identity"
@@ -19,6 +20,8 @@ type Review struct {
 	Reason   string   `cbor:"3,keyasint,omitempty"` // of a rejection, encrypted
 	// Payee is the name that an approver gives, encrypted under the owner's key.
 	Payee string `cbor:"4,keyasint,omitempty" since:"2"`
+	// Address is the payee's as an approver gives it: see Outgoing.
+	Address string `cbor:"5,keyasint,omitempty" since:"4"`
 }
 
 var reviewRejections = fsm.Rejections{identity.ErrForbidden, identity.ErrSecondPerson, ErrNoPayout, ErrPayoutState}
@@ -44,6 +47,7 @@ func approvePayout(ctx *fsm.Context, c Review) (Payment, error) {
 	}
 	p.Status, p.ApprovedAt, p.DecidedBy = Approved, ctx.Now, store.ID(ctx.Actor.ID)
 	p.Out.Name = p.NameOnApproval(ctx, c.Payee)
+	p.Out.Address = cmp.Or(c.Address, p.Out.Address)
 	p.save(ctx)
 	identity.Audit(ctx, identity.MoneyTrail, p.Owner, "payout_approved", fsm.Text(payoutID, string(p.ID)))
 	p.notify(ctx, "payout_approved")

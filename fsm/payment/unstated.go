@@ -37,26 +37,45 @@ func UnstatedFundings(r store.Reader, platform string, since Day) (found []Unsta
 	return found
 }
 
-// UnstatedReturns lists the payouts of a bank account that were paid and have come back, although
-// no stored line says so: a person or a file of outcomes has. It reads the returned payouts that
-// were asked for on a day or later, so it is for an import and not for a command.
+// UnstatedReturns lists the payouts of a bank account that the bank has had and that have come back, although
+// no stored line says so: a person, a status report or a file of outcomes has. It reads the failed and the returned
+// payouts that were asked for on a day or later, so it is for an import and not for a command.
 func UnstatedReturns(r store.Reader, tenant string, since Day) (found []Payment) {
-	for _, p := range ByStatus(r, tenant, Out, Returned, nil) {
-		if DayOf(p.CreatedAt) < since {
+	for _, status := range []Status{Returned, Failed} {
+		for _, p := range ByStatus(r, tenant, Out, status, nil) {
+			if DayOf(p.CreatedAt) < since {
+				break
+			}
+			_, stated := LineOf(r, tenant, p.Out.ReturnedBy)
+			if !stated && p.Rail == Bank && (status == Returned || p.Out.Batch != 0) {
+				found = append(found, p)
+			}
+		}
+	}
+	return found
+}
+
+// UnstatedDeposits lists the deposits that people have booked since a time, and that no stored line accounts for.
+// It reads every deposit of that time.
+func UnstatedDeposits(r store.Reader, tenant string, since store.Time) (found []Payment) {
+	for _, p := range All(r, tenant, In, nil) {
+		if p.CreatedAt < since {
 			break
 		}
-		_, stated := LineOf(r, tenant, p.Out.ReturnedBy)
-		if !stated && p.Rail == Bank {
+		_, stated := LineOf(r, tenant, p.External)
+		if !stated && p.Rail == Bank && p.Status == Credited {
 			found = append(found, p)
 		}
 	}
 	return found
 }
 
-// DepositLike returns a line that may be the return of a settled payout, and that has been booked
-// to the payout's wallet as a deposit. It looks at the lines of the last NearDays days.
+// DepositLike returns a line that may be the return of a payout, and that has been booked to the payout's wallet
+// as a deposit. It looks at the lines of the last NearDays days. Only a CSV file states the return of a payout
+// that is still Submitted as a plain credit and without its debit, so for such a payout no other line counts.
 func DepositLike(r store.Reader, p *Payment, today Day) (Line, bool) {
-	if p.Status != Settled {
+	isUnderWay := p.Status == Submitted && store.VersionOf(r) >= 4
+	if p.Status != Settled && !isUnderWay {
 		return Line{}, false
 	}
 	clue := Clue{Tenant: p.holder(), Currency: p.Currency, Amount: p.Amount}
@@ -65,6 +84,9 @@ func DepositLike(r store.Reader, p *Payment, today Day) (Line, bool) {
 		first = max(first, debit.Day)
 	}
 	for l := range Lines(r, clue, first, today.Plus(NearDays)) {
+		if isUnderWay && !l.mayReturnUndebited(r, p) {
+			continue
+		}
 		if l.wasDepositedTo(r, p) {
 			return l, true
 		}
@@ -77,4 +99,10 @@ func DepositLike(r store.Reader, p *Payment, today Day) (Line, bool) {
 		}
 	}
 	return Line{}, false
+}
+
+func (l *Line) mayReturnUndebited(r store.Reader, p *Payment) bool {
+	b, _ := BatchOf(r, l.Tenant, p.Out.Batch)
+	_, isInCSV := l.In("csv")
+	return isInCSV && len(l.Mentions) == 1 && l.At >= b.At
 }

@@ -86,6 +86,14 @@ var PrivateLedger = DefaultForNewLedgers(2, "0", "1", Since(2, boolean("AEVION_P
 var QashCheckEntries = DefaultForNewLedgers(3, "1", "1", Since(3, boolean("QASH_CHECK_ENTRIES", false, false,
 	"a manual entry is refused if a statement has booked the same amount for its partner in the last three days")))
 
+// CheckPayouts closes two holes of release 38a5aa41, as PauseExports does.
+var CheckPayouts = DefaultForNewLedgers(4, "1", "1", Since(4, boolean("COFFER_CHECK_PAYOUTS", false, false,
+	"a payout waits while a recall leaves its account short, and a debit that looks like a payout's is not taken from the customer again")))
+
+// PayoutsWithoutAddress keeps the clients of release 55a99afe working, which have no field for an address.
+var PayoutsWithoutAddress = DefaultForNewLedgers(3, "0", "0", Since(4, boolean("COFFER_PAYOUTS_WITHOUT_ADDRESS", true, true,
+	"payouts that lack an address or the payee's bank leave in a batch of their own; otherwise they are left out")))
+
 // ScreeningThreshold is the lowest score that is a hit on a sanctions list.
 var ScreeningThreshold = Since(3, integer("COFFER_SCREENING_THRESHOLD", 85, 50, 100,
 	"score from which a name is a hit on a sanctions list; a lower one finds more, and raises more false alarms"))
@@ -248,6 +256,7 @@ var dangers = []struct {
 	{PrivateLedger.Setting, "everybody could read the amount and time of each payment"},
 	{QashBankAccount.Setting, "partners pay to the account that it names"},
 	{QashCheckEntries.Setting, "a manual entry could count a line of a statement a second time"},
+	{CheckPayouts.Setting, "a payout could take recalled money, or be charged twice"},
 	{QashRate.Setting, "money is exchanged at the rate that it names"},
 	{QashSpread.Setting, "every exchange pays it"},
 	{QashPosition.Setting, "it limits the loss from a wrong exchange rate"},

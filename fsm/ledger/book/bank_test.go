@@ -77,7 +77,10 @@ func TestTheFirstFittingRuleDecidesALine(t *testing.T) {
 	doubtful := payment.Line{Day: payment.DayOf(s.Clock), Amount: 1000, Currency: "EUR", Doubt: payment.Doubtful}
 	s.Equal(s.fate(s.ImportLine(doubtful, both)), "waiting maybe_repeat")
 	s.Equal(s.fate(s.StateLine(-1000, both)), "waiting no_match")
-	s.Equal(s.line(s.StateLine(1000, both)).State, payment.LineState{Status: payment.LineBooked, Transaction: s.paid.ID})
+	s.Equal(s.fate(s.StateLine(1000, both)), "waiting conflicting_rules") // The transaction has credited Ann.
+	agreeing := s.payIn("ann")
+	agreeing.Transactions = both.Transactions
+	s.Equal(s.line(s.StateLine(1000, agreeing)).State, payment.LineState{Status: payment.LineBooked, Transaction: s.paid.ID})
 	s.has("bob", 0, 0)
 
 	s.status(s.capped("bob"), ledger.Frozen)

@@ -17,7 +17,7 @@ var (
 	ErrHasLine      = fsm.Reject(fsm.Conflict, "transaction_has_line")
 )
 
-// LineBooking is the input of BookLine. It has postings or a transaction.
+// LineBooking is the input of BookLine. It has a transaction, or else postings, payouts or both.
 type LineBooking struct {
 	Line        store.ID  `cbor:"1,keyasint"`
 	Transaction string    `cbor:"2,keyasint,omitempty"`
@@ -25,11 +25,15 @@ type LineBooking struct {
 	Texts       Texts     `cbor:"4,keyasint,omitempty"`
 	Force       bool      `cbor:"5,keyasint,omitempty"`
 	Offset      Offset    `cbor:"6,keyasint,omitempty"`
+	// Payouts are those that the line pays, or the one that it returns. NoPayout says that there are none.
+	Payouts  []payment.Share `cbor:"7,keyasint,omitempty" since:"4"`
+	NoPayout bool            `cbor:"8,keyasint,omitempty" since:"4"`
 }
 
-// BookLine ends the wait of a line, by a new transaction or by one that has no line yet.
+// BookLine ends the wait of a line, by a new transaction, by one that has no line yet, or by the payouts that it pays.
 var BookLine = fsm.Command[LineBooking, ListedLine]{Name: "book.book_line/1", Since: BankVersion, Rejects: fsm.Rejections{
 	ErrReadOnly, ErrNoBank, ErrNoLine, ErrLineEnded, payment.ErrLineScreened, ErrLineMismatch, ErrNoTransaction, ErrHasLine,
+	payment.ErrNoPayout, payment.ErrMayBePayout,
 	ErrNoAccount, ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge, ledger.ErrCeiling,
 }}
 
@@ -50,16 +54,9 @@ func bookLine(ctx *fsm.Context, c LineBooking) (ListedLine, error) {
 	if w.row.Held(ctx, payment.AsCredit) {
 		return ListedLine{}, payment.ErrLineScreened.With(field("id"))
 	}
-	var transaction string
-	if len(c.Postings) > 0 {
-		transaction, err = w.post(ctx, &c)
-	} else {
-		transaction, err = w.match(ctx, c.Transaction)
-	}
-	if err != nil {
+	if err := w.book(ctx, &c); err != nil {
 		return ListedLine{}, err
 	}
-	w.row.Posted(ctx, transaction)
 	return FindLine(ctx, b.Ledger, c.Line)
 }
 
@@ -70,6 +67,30 @@ type waitingLine struct {
 	row  payment.Unmatched
 }
 
+func (w *waitingLine) book(ctx *fsm.Context, c *LineBooking) error {
+	named, err := w.namedPayouts(ctx, c)
+	if err != nil {
+		return err
+	}
+	if len(named) > 0 && len(c.Postings) == 0 {
+		if w.row.Debit {
+			return w.line.Pay(ctx, c.Payouts)
+		}
+		bound, _ := w.bank.In(w.line.Currency)
+		c.Postings = []Posting{{Debit: ledger.NameOf(ctx, bound.ID), Credit: ledger.NameOf(ctx, named[0].Wallet), Amount: w.line.Amount}}
+	}
+	var transaction string
+	if len(c.Postings) > 0 {
+		transaction, err = w.post(ctx, c, named)
+	} else {
+		transaction, err = w.match(ctx, c)
+	}
+	if err == nil {
+		w.row.Posted(ctx, transaction)
+	}
+	return err
+}
+
 func (w *waitingLine) mismatch(r store.Reader, member string) error {
 	reason := "cannot fit, because no account is bound in " + w.line.Currency
 	if bound, found := w.bank.In(w.line.Currency); found {
@@ -78,35 +99,45 @@ func (w *waitingLine) mismatch(r store.Reader, member string) error {
 	return ErrLineMismatch.With(field(member), fsm.Text("reason", reason))
 }
 
-func (w *waitingLine) match(r store.Reader, id string) (transaction string, err error) {
+func (w *waitingLine) match(ctx *fsm.Context, c *LineBooking) (transaction string, err error) {
 	const member = "transactionId"
-	f, err := FindEntry(r, w.bank.Ledger, id)
+	f, err := FindEntry(ctx, w.bank.Ledger, c.Transaction)
 	if err != nil {
 		return "", ErrNoTransaction.With(field(member))
 	}
-	if _, hasLine := LineOfEntry(r, f.Entry.Index+1); hasLine {
+	if _, hasLine := LineOfEntry(ctx, f.Entry.Index+1); hasLine {
 		return "", ErrHasLine.With(field(member))
 	}
-	if !w.bank.isMovedBy(f.Legs, &w.line) {
-		return "", w.mismatch(r, member)
+	if !w.bank.Moves(f.Legs, w.line.Amount, w.line.Currency) {
+		return "", w.mismatch(ctx, member)
+	}
+	if payment.NamedIn(&f) != "" || !w.isChecked(ctx, c) {
+		return f.TransactionID(), nil
+	}
+	for _, leg := range f.Legs {
+		if err := checkNotPayout(ctx, leg.Account, -leg.Net); err != nil {
+			return "", err
+		}
 	}
 	return f.TransactionID(), nil
 }
 
-func (w *waitingLine) post(ctx *fsm.Context, c *LineBooking) (transaction string, err error) {
+func (w *waitingLine) post(ctx *fsm.Context, c *LineBooking, named []payment.Payment) (transaction string, err error) {
 	bound, found := w.bank.In(w.line.Currency)
 	if !found || debitsOf(c.Postings, ledger.NameOf(ctx, bound.ID)) != w.line.Amount {
 		return "", w.mismatch(ctx, "postings")
 	}
+	ended, err := w.payoutsEndedBy(ctx, c, named)
+	if err != nil {
+		return "", err
+	}
 	t := ledger.Transaction{Private: []ledger.Member{ledger.Text(lineMember, string(c.Line))}}
-	p, endsPayout := w.payoutEndedBy(ctx, c.Postings)
-	captures := endsPayout && w.row.Debit
 	subject := w.row.ID
-	var hold ledger.Hold
-	if captures {
-		subject = p.ID
-		t.Private = append(t.Private, ledger.Text(holdMember, string(p.Out.Hold)))
-		hold, err = takeHold(ctx, &p)
+	var holds []ledger.Hold
+	if w.row.Debit && len(ended) > 0 {
+		subject = ended[0].ID
+		t.Private = append(t.Private, ledger.Text(holdMember, string(ended[0].Out.Hold)))
+		holds, err = takeHolds(ctx, ended)
 		if err != nil {
 			return "", err
 		}
@@ -117,27 +148,27 @@ func (w *waitingLine) post(ctx *fsm.Context, c *LineBooking) (transaction string
 	if err != nil {
 		return "", err
 	}
-	if captures {
+	for _, hold := range holds {
 		recordHold(ctx, HoldCaptured, hold, ledger.HeightOf(done.ID))
 	}
-	if endsPayout {
-		p.EndBy(ctx, &w.row, done.ID)
+	for i := range ended {
+		ended[i].EndBy(ctx, &w.row, done.ID)
+	}
+	if len(named) == 1 {
+		w.row.Payment = named[0].ID
 	}
 	return done.ID, nil
 }
 
-// payoutEndedBy returns the payout that the line names, if the postings stand for its debit or its return. That ends one
-// for which the bank has kept charges, or whose account is closed. A mere fee that names a payout does not end it.
-func (w *waitingLine) payoutEndedBy(r store.Reader, postings []Posting) (payment.Payment, bool) {
-	p, named := payment.LedgerPayout(r, w.row.Payment)
-	if !named {
-		return p, false
+func takeHolds(ctx *fsm.Context, payouts []payment.Payment) (holds []ledger.Hold, err error) {
+	for i := range payouts {
+		hold, err := takeHold(ctx, &payouts[i])
+		if err != nil {
+			return nil, err
+		}
+		holds = append(holds, hold)
 	}
-	taken := debitsOf(postings, ledger.NameOf(r, p.Wallet))
-	if w.row.Debit {
-		return p, p.Status == payment.Submitted && taken >= p.Amount
-	}
-	return p, p.Status == payment.Settled && (taken < 0 || w.row.Reason == payment.WalletClosed)
+	return holds, nil
 }
 
 // debitsOf is what at most MaxPostings postings debit an account, less what they credit it.

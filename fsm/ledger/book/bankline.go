@@ -126,9 +126,27 @@ func linesMoveBoundAccounts(v *store.View) error {
 		stated := l.Stated(v)
 		b, _ := banks.Get(v, store.Text(l.Ledger))
 		f, err := FindEntry(v, l.Ledger, l.State.Transaction)
-		if err != nil || !b.isMovedBy(f.Legs, &stated) || f.Day(v) != l.PostedOn {
+		if err != nil || !b.Moves(f.Legs, stated.Amount, stated.Currency) || f.Day(v) != l.PostedOn {
 			return fmt.Errorf("line %d of %s has a transaction of another amount or day", l.Number, l.Ledger)
 		}
 	}
 	return nil
+}
+
+// OriginOf returns the payout that an entry settles or returns, or else the line for which it was posted. Both are
+// zero for any other entry.
+func OriginOf(r store.Reader, f *ledger.Fact) (payment.Payment, payment.Line) {
+	if id := payment.NamedIn(f); id != "" {
+		p, _ := payment.LedgerPayout(r, id)
+		return p, payment.Line{}
+	}
+	if f.PrivateText(lineMember) == "" {
+		return payment.Payment{}, payment.Line{}
+	}
+	l, _ := LineOfEntry(r, f.Entry.Index+1)
+	p, _ := payment.LedgerPayout(r, l.State.Payout)
+	if p.Transaction == f.TransactionID() || p.Out.ReturnTransaction == f.TransactionID() {
+		return p, payment.Line{}
+	}
+	return payment.Payment{}, l.Stated(r)
 }

@@ -5,6 +5,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
 	"coffer/store"
+	"slices"
 )
 
 // lineMember is the private member of an entry that names the line for which it was posted.
@@ -18,7 +19,12 @@ func offered(ctx *fsm.Context, o *payment.Offer) error {
 		o.Reason = payment.OtherCurrency
 		return nil
 	}
-	o.Transaction = b.firstFitting(ctx, o.References, o.Line)
+	named, conflicts := b.named(ctx, o)
+	if conflicts {
+		o.Reason = payment.Conflicting
+		return nil
+	}
+	o.Transaction = named
 	if o.Transaction != "" || o.Account == "" || o.Account == bound.ID {
 		return nil
 	}
@@ -35,29 +41,43 @@ func offered(ctx *fsm.Context, o *payment.Offer) error {
 	return err
 }
 
-// firstFitting returns the first transaction with one of the references that has the amount of a line, and no line
-// yet. It passes over one that was reversed, because the books no longer have its money.
-func (b *Bank) firstFitting(r store.Reader, references []string, l *payment.Line) string {
-	for _, reference := range references {
-		height, found := ByReference(r, b.Ledger, reference)
-		_, hasLine := LineOfEntry(r, height)
-		if !found || hasLine || reversals.Has(r, store.Uint64(height)) {
+// named returns the transaction that a line names, that has its amount and no line yet. It passes over one that was
+// reversed, because the books no longer have its money. Payers choose their ids, so two of them may use the same.
+// From version 4 on, a second such transaction is a conflict, and so is one that does not credit the account of the line's reference.
+func (b *Bank) named(ctx *fsm.Context, o *payment.Offer) (transaction string, conflicts bool) {
+	for _, reference := range o.References {
+		height, found := ByReference(ctx, b.Ledger, reference)
+		if !found || !IsUnstated(ctx, height) {
 			continue
 		}
-		f := ledger.FactAt(r, height-1)
-		if b.isMovedBy(f.Legs, l) {
-			return f.TransactionID()
+		f := ledger.FactAt(ctx, height-1)
+		if !b.Moves(f.Legs, o.Line.Amount, o.Line.Currency) {
+			continue
 		}
+		if ctx.Version < 4 {
+			return f.TransactionID(), false
+		}
+		credits := func(leg ledger.Leg) bool { return leg.Account == o.Account && leg.Net > 0 }
+		if transaction != "" || o.Account != "" && !slices.ContainsFunc(f.Legs, credits) {
+			return "", true
+		}
+		transaction = f.TransactionID()
 	}
-	return ""
+	return transaction, false
 }
 
-// isMovedBy reports whether the legs of a transaction move the bound account of a line's currency by its amount.
-func (b *Bank) isMovedBy(legs []ledger.Leg, l *payment.Line) bool {
-	bound, _ := b.In(l.Currency)
+// IsUnstated reports whether the transaction at a height has neither a line nor a reversal. It needs no archive.
+func IsUnstated(r store.Reader, height uint64) bool {
+	_, hasLine := LineOfEntry(r, height)
+	return !hasLine && !reversals.Has(r, store.Uint64(height))
+}
+
+// Moves reports whether the legs of a transaction move the bound account of a currency by the amount of a line.
+func (b *Bank) Moves(legs []ledger.Leg, amount ledger.Amount, currency string) bool {
+	bound, _ := b.In(currency)
 	for _, leg := range legs {
 		if leg.Account == bound.ID {
-			return leg.Net == -l.Amount
+			return leg.Net == -amount
 		}
 	}
 	return false

@@ -57,6 +57,13 @@ func lineRefusals() []bank.Refusal {
 		"account_frozen":        func(s *shop) book.LineBooking { return beside(s, move(s.status("owner", ledger.Frozen), "ann", 1)) },
 		"ceiling_exceeded":      func(s *shop) book.LineBooking { return beside(s, move("ann", s.capped("bob"), 1)) },
 		"transaction_not_found": func(s *shop) book.LineBooking { return match(s, "tx_0") },
+		"payout_not_found": func(s *shop) book.LineBooking {
+			return paying(s.StateLine(-5, payment.Receipt{}), book.OfPayout{ID: "po_0"})
+		},
+		"line_may_be_payout": func(s *shop) book.LineBooking {
+			s.submitted("ann", 5)
+			return book.LineBooking{Line: s.StateLine(-5, payment.Receipt{}), Postings: []book.Posting{move("ann", "cash", 5)}}
+		},
 		"transaction_has_line": func(s *shop) book.LineBooking {
 			s.matched()
 			return match(s, s.paid.ID)

@@ -38,6 +38,9 @@ type Batch struct {
 	Over    bool        `cbor:"11,keyasint,omitempty"` // see IsOver
 	// Progress is that of its upload. A batch that is Sent keeps it, and the bank may lack it unless that is Whole.
 	Progress Progress `cbor:"12,keyasint,omitempty" since:"4"`
+	Format   string   `cbor:"13,keyasint,omitempty" since:"4"` // as the link had it when the batch was made
+	// DirectSize is how many bytes the upload has if it is written under Name. No file is called Part then.
+	DirectSize int64 `cbor:"14,keyasint,omitempty" since:"4"`
 }
 
 type batchKey = store.Pair[store.Text, store.Uint64]
@@ -90,6 +93,7 @@ func (b *Batch) outgoing(r store.Reader) bool {
 func (b *Batch) become(ctx *fsm.Context, status BatchStatus) {
 	b.Status = status
 	b.Part = ""
+	b.DirectSize = 0
 	if status != Sent {
 		b.Progress = Whole
 	}

@@ -53,6 +53,13 @@ type Config struct {
 	Calendar Calendar `cbor:"9,keyasint"`
 	// FetchOnly are the patterns of the names that the link fetches. Without any, it fetches all.
 	FetchOnly []string `cbor:"10,keyasint,omitempty" since:"4"`
+	// Format is that of new batches, or empty for pain.001. Initiator is as in payment.Batch.
+	Format    string `cbor:"11,keyasint,omitempty" since:"4"`
+	Initiator string `cbor:"12,keyasint,omitempty" since:"4"`
+	// FileName is the pattern of the name that a batch has at the bank, or empty for the usual one.
+	FileName string `cbor:"13,keyasint,omitempty" since:"4"`
+	// Direct says that a batch is written under that name, and not renamed.
+	Direct bool `cbor:"14,keyasint,omitempty" since:"4"`
 }
 
 // Invalid refuses an input, and names the cause.
@@ -71,6 +78,8 @@ func (c *Config) check() error {
 		return Invalid("--pgp may have %d KiB", MaxBankKey>>10)
 	case len(c.FetchOnly) > MaxPatterns || slices.ContainsFunc(c.FetchOnly, isTooLong):
 		return Invalid("--fetch-only takes up to %d patterns of %d bytes", MaxPatterns, maxNameBytes)
+	case isTooLong(c.Format) || isTooLong(c.Initiator) || isTooLong(c.FileName):
+		return Invalid("--format, --initiator-id and --file-name may have %d bytes", maxNameBytes)
 	case c.Trust != TrustNobody && c.Trust != TrustSignature && c.Trust != TrustChannel:
 		return Invalid("--trust must be signature or channel")
 	case c.Trust == TrustSignature && len(c.BankKey) == 0:

@@ -26,7 +26,7 @@ func Module() fsm.Module {
 			fsm.Handle(Confirm, confirm), fsm.Handle(Resend, resend), fsm.Handle(WriteOut, writeOut),
 			fsm.Handle(RecordBacklog, recordBacklog), fsm.Handle(Accept, accept), fsm.Handle(RecordImport, recordImport),
 			fsm.Handle(BeginUpload, beginUpload), fsm.Handle(CancelUpload, cancelUpload), fsm.Handle(RetryUpload, retryUpload),
-			fsm.Handle(Dismiss, dismiss),
+			fsm.Handle(Dismiss, dismiss), fsm.Handle(Recheck, recheck),
 		},
 		Invariants: []fsm.Invariant{
 			{Name: "the batches of a link are exported, and have one upload while they are sent", Check: batchesAreSound},

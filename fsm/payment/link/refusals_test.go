@@ -45,6 +45,13 @@ func TestEveryRefusalIsReached(t *testing.T) {
 		empty(link.Halt, node, changed), empty(link.RecordAttempt, node, changed), empty(link.RecordBacklog, node, changed),
 		empty(link.MakeBatch, node, changed), empty(link.BeginSending, node, changed),
 		empty(link.BeginUpload, node, changed), empty(link.CancelUpload, node, missing), empty(link.RetryUpload, node, missing), empty(link.Dismiss, root, missing),
+		[]bank.Refusal{
+			on(link.Recheck, node, missing, func(*linked) link.Numbered { return link.Numbered{} }),
+			bank.On(link.Recheck.Name, "not_permitted", func(b *bank.Bank) error {
+				b.Register("ann@example.org")
+				return bank.Submit(b, link.Recheck, link.Numbered{})
+			}),
+		},
 		empty(link.FinishSending, node, missing), empty(link.RecordSilence, node, missing), empty(link.RecordImport, node, missing),
 	)
 	bank.CheckRefusals(t, "link.", append(cases,

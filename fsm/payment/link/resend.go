@@ -1,6 +1,7 @@
 package link
 
 import (
+	"cmp"
 	"coffer/fsm"
 	"coffer/fsm/payment"
 	"coffer/store"
@@ -53,12 +54,15 @@ func resend(ctx *fsm.Context, c Resending) (Batch, error) {
 		return Batch{}, refuseBatch("the link has not made it, or a restore has lost it and the link was not started since")
 	case b.Status == Exported:
 		return Batch{}, refuseBatch("a person has written it out, so the link never sends it")
+	case b.Count == 0:
+		return Batch{}, ErrEmptyBatch
 	case b.outgoing(ctx):
 		return Batch{}, refuseBatch("the link has yet to send it")
 	case c.Resends != b.Resends || c.Epoch != Epoch(ctx):
 		return Batch{}, ErrChanged
 	}
-	if err := b.CheckPayouts(ctx); err != nil {
+	stops := b.Stops(ctx) // The link has outdated checks repeated before the upload.
+	if err := cmp.Or(b.CheckPayouts(ctx), refuseStopped(&stops)); err != nil {
 		return Batch{}, err
 	}
 	if err := Resend.Agreed(ctx, c); err != nil {
@@ -92,8 +96,12 @@ func writeOut(ctx *fsm.Context, c Numbered) (Batch, error) {
 	if b.Status == Sending && b.outgoing(ctx) {
 		return Batch{}, refuseBatch("the link is sending it, and the bank may have it")
 	}
-	if b.Status == Made {
-		b.become(ctx, Exported)
+	if b.Status != Made {
+		return b, nil
 	}
+	if err := b.CheckStops(ctx); err != nil {
+		return Batch{}, err
+	}
+	b.become(ctx, Exported)
 	return b, nil
 }

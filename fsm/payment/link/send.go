@@ -11,9 +11,10 @@ var Operator = fsm.Actor{Kind: fsm.Operator, ID: "bank-link"}
 
 // Making is the input of MakeBatch.
 type Making struct {
-	Link Ref        `cbor:"1,keyasint"`
-	Only []store.ID `cbor:"2,keyasint,omitempty"` // see payment.Export
-	Date store.Time `cbor:"3,keyasint,omitempty"`
+	Link        Ref        `cbor:"1,keyasint"`
+	Only        []store.ID `cbor:"2,keyasint,omitempty"` // see payment.Export
+	Date        store.Time `cbor:"3,keyasint,omitempty"`
+	Unaddressed bool       `cbor:"4,keyasint,omitempty" since:"4"`
 }
 
 // MakeBatch exports payouts, and makes their batch the link's in the same step.
@@ -26,7 +27,7 @@ func makeBatch(ctx *fsm.Context, c Making) (Batch, error) {
 	if err != nil {
 		return Batch{}, err
 	}
-	export := payment.Export{Tenant: c.Link.Tenant, Only: c.Only, Date: c.Date}
+	export := payment.Export{Tenant: c.Link.Tenant, Only: c.Only, Date: c.Date, Unaddressed: c.Unaddressed, Initiator: l.Config.Initiator}
 	result, err := ctx.Perform(Operator, payment.ExportPayouts.Name, store.Encode(&export))
 	if err != nil {
 		return Batch{}, err
@@ -35,12 +36,12 @@ func makeBatch(ctx *fsm.Context, c Making) (Batch, error) {
 	if err := store.Decode(result, &exported); err != nil {
 		return Batch{}, err
 	}
-	b := Batch{Tenant: exported.Tenant, Number: exported.Number, Count: exported.Count, Epoch: l.Epoch}
+	b := Batch{Tenant: exported.Tenant, Number: exported.Number, Count: exported.Count, Epoch: l.Epoch, Format: l.Config.Format}
 	b.become(ctx, Made)
 	return b, nil
 }
 
-// Numbered is the input of Confirm and WriteOut.
+// Numbered is the input of Confirm, Recheck and WriteOut.
 type Numbered struct {
 	Tenant string `cbor:"1,keyasint"`
 	Number uint64 `cbor:"2,keyasint"`

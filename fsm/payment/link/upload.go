@@ -23,6 +23,9 @@ type Upload struct {
 	SHA256  Hash   `cbor:"4,keyasint"`
 	Part    string `cbor:"5,keyasint"`
 	Name    string `cbor:"6,keyasint"`
+	// Count keeps a file from leaving that was written before Recheck took payouts out.
+	Count      int64 `cbor:"7,keyasint,omitempty" since:"4"`
+	DirectSize int64 `cbor:"8,keyasint,omitempty" since:"4"`
 }
 
 // BeginUpload chooses the one file at the bank into which a batch may be written. It comes before the
@@ -56,13 +59,21 @@ func recordUpload(ctx *fsm.Context, c Upload, progress Progress) (Batch, error) 
 		return b, nil
 	case !awaitsUpload && !isBeingWritten:
 		return Batch{}, refuseBatch("it waits for no upload")
+	case c.Count != 0 && c.Count != b.Count:
+		return Batch{}, refuseBatch("payouts were taken out of it since its file was written")
 	case b.SHA256 != "" && b.SHA256 != c.SHA256:
 		return Batch{}, refuseBatch("it was sent with another content")
 	}
 	if err := b.CheckPayouts(ctx); err != nil {
 		return Batch{}, err
 	}
+	if awaitsUpload {
+		if err := b.CheckStops(ctx); err != nil {
+			return Batch{}, err
+		}
+	}
 	b.Status = Sending
+	b.DirectSize = c.DirectSize
 	b.Progress = progress
 	b.At = ctx.Clock
 	b.SHA256 = c.SHA256
@@ -78,6 +89,10 @@ type Renamed struct {
 	Tenant string `cbor:"1,keyasint"`
 	Number uint64 `cbor:"2,keyasint"`
 	Part   string `cbor:"3,keyasint"`
+	// Whole tells FinishSending that a direct upload has arrived in full.
+	Whole bool `cbor:"4,keyasint,omitempty" since:"4"`
+	// Unwritten tells RetryUpload that no upload of the batch has ever had a byte, so its content may still change.
+	Unwritten bool `cbor:"5,keyasint,omitempty" since:"4"`
 }
 
 // batch returns the batch, and whether this upload is still the one that it is being sent with.
@@ -94,6 +109,9 @@ var FinishSending = fsm.Command[Renamed, fsm.Nothing]{Name: "link.finish_sending
 
 func finishSending(ctx *fsm.Context, c Renamed) (fsm.Nothing, error) {
 	b, isCurrent, err := c.batch(ctx)
+	if c.Whole {
+		b.Progress = Whole
+	}
 	if isCurrent {
 		b.become(ctx, Sent)
 	}
@@ -119,10 +137,14 @@ var RetryUpload = fsm.Command[Renamed, Batch]{Name: "link.retry_upload/1", Since
 
 func retryUpload(ctx *fsm.Context, c Renamed) (Batch, error) {
 	b, isCurrent, err := c.batch(ctx)
-	if isCurrent && b.Progress == Cancelled {
-		b.become(ctx, Made)
+	if !isCurrent || b.Progress != Cancelled {
+		return b, err
 	}
-	return b, err
+	if c.Unwritten {
+		b.SHA256 = ""
+	}
+	b.become(ctx, Made)
+	return b, nil
 }
 
 // Interrupted tells that the upload of a batch broke off, and that nobody knows how much of it the bank has.

@@ -1,0 +1,130 @@
+package book
+
+import (
+	"fmt"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/fsm/payment"
+	"coffer/fsm/settings"
+	"coffer/store"
+)
+
+const payoutsMember = "payoutIds"
+
+func wrongPayouts(format string, values ...any) error {
+	return ErrLineMismatch.With(field(payoutsMember), fsm.Text("reason", fmt.Sprintf(format, values...)))
+}
+
+// namedPayouts returns the payouts that a booking names. Without postings, they must add up to the line.
+func (w *waitingLine) namedPayouts(r store.Reader, c *LineBooking) (named []payment.Payment, err error) {
+	if len(c.Payouts) > payment.MaxBatch || len(c.Payouts) > 1 && !w.row.Debit {
+		return nil, wrongPayouts("must name up to %d payouts for a debit, and one for a credit", payment.MaxBatch)
+	}
+	seen := map[store.ID]bool{}
+	var sum ledger.Amount
+	for _, share := range c.Payouts {
+		p, found := payment.LedgerPayout(r, share.Payout)
+		if !found || p.Tenant != w.bank.Ledger {
+			return nil, payment.ErrNoPayout.With(field(payoutsMember))
+		}
+		if seen[p.ID] {
+			return nil, wrongPayouts("names %s twice", p.ID)
+		}
+		if err := w.checkMayEnd(r, &p, len(c.Postings) > 0); err != nil {
+			return nil, err
+		}
+		seen[p.ID] = true
+		sum = min(sum+p.Amount, ledger.MaxAmount+1)
+		named = append(named, p)
+	}
+	if len(named) > 0 && len(c.Postings) == 0 && sum != w.row.Amount {
+		return nil, wrongPayouts("add up to %d, and the line has %d; give postings for the whole line if the bank has kept charges", sum, w.row.Amount)
+	}
+	return named, nil
+}
+
+// checkMayEnd refuses a payout whose debit or return the line cannot be.
+func (w *waitingLine) checkMayEnd(r store.Reader, p *payment.Payment, hasPostings bool) error {
+	described := Payout{State: *p}
+	lacksLine := p.Transaction != "" && IsUnstated(r, ledger.HeightOf(p.Transaction))
+	switch {
+	case p.Currency != w.line.Currency && !hasPostings:
+		return wrongPayouts("names %s, which is in %s", p.ID, p.Currency)
+	case !w.row.Debit && p.Status != payment.Settled:
+		return wrongPayouts("names %s, which is %s; only a settled payout can be returned", p.ID, described.Status())
+	case !w.row.Debit, p.Status == payment.Submitted, lacksLine && !hasPostings:
+		return nil
+	case lacksLine:
+		return wrongPayouts("names %s, which a file of outcomes has posted already; give no postings, or post only the charges and dismiss the line", p.ID)
+	}
+	return wrongPayouts("names %s, which is %s and awaits no debit", p.ID, described.Status())
+}
+
+// payoutsEndedBy returns the payouts that the postings of a booking settle or return.
+func (w *waitingLine) payoutsEndedBy(ctx *fsm.Context, c *LineBooking, named []payment.Payment) ([]payment.Payment, error) {
+	if len(named) > 0 {
+		return named, w.checkCovered(ctx, c.Postings, named)
+	}
+	p, isNamed := payment.LedgerPayout(ctx, w.row.Payment)
+	if isNamed && !c.NoPayout && w.ends(ctx, &p, c.Postings) {
+		return []payment.Payment{p}, nil
+	}
+	if !w.isChecked(ctx, c) {
+		return nil, nil
+	}
+	for _, posting := range c.Postings {
+		account, _ := ledger.OwnID(ctx, w.bank.Ledger, posting.Debit)
+		if err := checkNotPayout(ctx, account, debitsOf(c.Postings, posting.Debit)); err != nil {
+			return nil, err
+		}
+	}
+	return nil, nil
+}
+
+// checkCovered wants the postings of a debit to take the amount of each payout from its account. Those of a
+// return may credit any account, because the payout's own may be closed.
+func (w *waitingLine) checkCovered(r store.Reader, postings []Posting, payouts []payment.Payment) error {
+	if !w.row.Debit {
+		return nil
+	}
+	owed := map[store.ID]ledger.Amount{}
+	for _, p := range payouts {
+		owed[p.Wallet] += p.Amount
+		name := ledger.NameOf(r, p.Wallet)
+		if debitsOf(postings, name) < owed[p.Wallet] {
+			return wrongPayouts("names %s, and the postings do not take its amount from %s", p.ID, name)
+		}
+	}
+	return nil
+}
+
+// ends reports whether postings stand for the debit or the return of the payout that their line names. That ends one
+// for which the bank has kept charges, or whose account is closed. A charge or its refund does not end it.
+func (w *waitingLine) ends(ctx *fsm.Context, p *payment.Payment, postings []Posting) bool {
+	taken := debitsOf(postings, ledger.NameOf(ctx, p.Wallet))
+	if w.row.Debit {
+		return p.Status == payment.Submitted && taken >= p.Amount
+	}
+	isReturn := ctx.Version < 4 || w.line.Reversal && w.line.MayReturn(ctx, p)
+	return isReturn && p.Status == payment.Settled && (taken < 0 || w.row.Reason == payment.WalletClosed)
+}
+
+// isChecked reports whether a booking has to pass checkNotPayout. A debit that the bank calls a reversal is no payout's.
+func (w *waitingLine) isChecked(r store.Reader, c *LineBooking) bool {
+	return w.row.Debit && !w.line.Reversal && !c.NoPayout && settings.CheckPayouts.Of(r)
+}
+
+// checkNotPayout refuses to take from an account what a payout of it will take again, or has taken.
+func checkNotPayout(ctx *fsm.Context, account store.ID, taken ledger.Amount) error {
+	if taken <= 0 || account == "" {
+		return nil
+	}
+	var awaited []payment.Payment
+	for p := range payment.AwaitingDebit(ctx, account, ctx.Now) {
+		if p.Transaction == "" || IsUnstated(ctx, ledger.HeightOf(p.Transaction)) {
+			awaited = append(awaited, p)
+		}
+	}
+	return payment.CheckNotPayout(taken, awaited)
+}

@@ -1,0 +1,42 @@
+package payment
+
+import (
+	"slices"
+
+	"coffer/fsm"
+	"coffer/store"
+)
+
+// Addressed is the input of SupplyAddress.
+type Addressed struct {
+	Tenant  string   `cbor:"1,keyasint"`
+	Payout  store.ID `cbor:"2,keyasint"`
+	Address string   `cbor:"3,keyasint"` // see Outgoing
+}
+
+// SupplyAddress gives the payee of a payout an address, in place of any other, while the payout is in no batch.
+// The payout no longer counts as left out, until an export finds another cause.
+var SupplyAddress = fsm.Command[Addressed, Payment]{
+	Name: "payment.supply_address/1", Since: 4, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoPayout, ErrPayoutState},
+}
+
+func supplyAddress(ctx *fsm.Context, c Addressed) (Payment, error) {
+	if ctx.Actor.Kind != fsm.Operator {
+		return Payment{}, fsm.ErrNotPermitted
+	}
+	p, found := Get(ctx, c.Tenant, c.Payout)
+	if !found || p.Direction != Out {
+		return Payment{}, ErrNoPayout
+	}
+	if !p.Undispatched() {
+		return Payment{}, ErrPayoutState.With(fsm.Text("currentStatus", string(p.Status)))
+	}
+	p.Out.Address = c.Address
+	p.save(ctx)
+	row, listed := omissions.Get(ctx, store.Text(p.holder()))
+	if listed {
+		row.Payouts = slices.DeleteFunc(slices.Clone(row.Payouts), func(o Omission) bool { return o.Payout == p.ID })
+		omissions.Put(ctx, row)
+	}
+	return p, nil
+}

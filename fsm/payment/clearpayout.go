@@ -1,0 +1,93 @@
+package payment
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/identity/kyc"
+	"coffer/fsm/ledger"
+	"coffer/store"
+)
+
+// PayoutVersion is the state-machine version since which a line can be cleared AsPayout.
+const PayoutVersion = 4
+
+// AsPayout returns the payout whose debit or return a waiting line can be, and what the banks have then charged.
+func (u *Unmatched) AsPayout(r store.Reader) (p Payment, charge ledger.Amount, fits bool) {
+	p, _ = payments.Get(r, u.Payment)
+	l, stated := LineOf(r, u.Tenant, u.External)
+	if !stated || l.Doubt != "" || p.Direction != Out || p.Currency != u.Currency || u.Reason == ReturnFailed || u.Debit && l.Reversal {
+		return Payment{}, 0, false
+	}
+	charge = -l.Amount - p.Amount
+	isOpen, endedBy := p.Status == Submitted, p.External
+	if !u.Debit {
+		charge = p.Amount - l.Amount
+		isOpen, endedBy = isOpen || p.Status == Settled, p.Out.ReturnedBy
+	}
+	_, hasLine := LineOf(r, u.Tenant, endedBy)
+	wasEndedByHand := (p.Status == Settled || p.Status == Returned) && (!hasLine || endedBy == u.External)
+	isInState := isOpen && charge >= 0 || wasEndedByHand && charge > 0
+	return p, charge, isInState && (u.Debit || l.MayReturn(r, &p))
+}
+
+// endPayout books a line as its payout's debit or return. With a charge, the line becomes two.
+func (u *Unmatched) endPayout(ctx *fsm.Context) (Payment, error) {
+	p, charge, fits := u.AsPayout(ctx)
+	if !fits {
+		return Payment{}, ErrLineUnfit
+	}
+	if u.Tenant == identity.AEVION && p.Owner != "" {
+		if err := kyc.Unconcerned(ctx, p.Owner); err != nil {
+			return Payment{}, err
+		}
+	}
+	l, _ := LineOf(ctx, u.Tenant, u.External)
+	if charge == 0 {
+		return p, l.endPayout(ctx, &p)
+	}
+	parts := []Line{{Amount: l.Amount + charge, Names: l.Names}, {Amount: -charge}}
+	l.divide(ctx, parts)
+	fee := parts[1].closed(ctx, AsCharge)
+	unmatched.Put(ctx, fee)
+	if err := fee.bookOwn(ctx, AsCharge); err != nil {
+		return Payment{}, err
+	}
+	// A file of outcomes may have given the payout the id of the whole line.
+	if p.External == l.External {
+		p.External = parts[0].External
+		p.save(ctx)
+	} else if p.Out.ReturnedBy == l.External {
+		p.Out.ReturnedBy = parts[0].External
+		p.save(ctx)
+	}
+	return p, parts[0].endPayout(ctx, &p)
+}
+
+// endPayout ends a payout by a line of its amount. If people have ended it already, the line is closed.
+func (l *Line) endPayout(ctx *fsm.Context, p *Payment) error {
+	closed := l.closed(ctx, AsDismissed)
+	// The staff may be users of another tenant than the customer, so the line is booked as an import is.
+	staff := ctx.Actor
+	ctx.Actor = fsm.Actor{Kind: fsm.Operator, ID: staff.ID}
+	defer func() { ctx.Actor = staff }()
+	credit, err := p.matchPayout(ctx, &Receipt{External: l.External, Amount: p.Amount, Currency: p.Currency, Debit: l.Amount < 0, Reversal: l.Amount > 0})
+	switch {
+	case err != nil || credit.Reason == "":
+		return err
+	case credit.Reason != OtherState:
+		return refusalFor(credit.Reason)
+	}
+	closed.Payment = p.ID
+	unmatched.Put(ctx, closed)
+	return nil
+}
+
+// closed returns the row of a part that the actor clears.
+func (l *Line) closed(ctx *fsm.Context, as ClearAs) Unmatched {
+	u := l.unmatched()
+	u.Reason = OtherAmount
+	u.Cleared = as
+	u.EndedAt = ctx.Now
+	u.EndedBy = store.ID(ctx.Actor.ID)
+	return u
+}
