@@ -65,7 +65,7 @@ func (a *area) clusterRoutes() []api.Route {
 		change("remove", "Remove a node for good"),
 		api.Post("/cluster/transfer", a.transfer, api.Spec{Summary: "Let another voter lead", Auth: auth, Rejections: changeRejections}),
 		api.Post("/cluster/finalize-upgrade", a.finalize, api.Spec{
-			Summary: "Put a state-machine version in force for good", Auth: auth, Rejections: fsm.FinalizeUpgrade.Rejects,
+			Summary: "Put a state-machine version in force for good", Auth: auth, Rejections: fsm.FinalizeUpgrade.Rejects.And(errStranded),
 		}),
 		api.Post("/tokens", a.token, api.Spec{
 			Summary: "Let one more node join", Auth: auth, Rejections: fsm.CreateToken.Rejects.And(ErrNoPort),
@@ -167,9 +167,15 @@ func (a *area) transfer(c *api.Call, in Transfer) (api.Empty, error) {
 // Finalize names a state-machine version.
 type Finalize struct {
 	Version int64 `json:"version" validate:"min=1,max=4294967295"`
+	Strand  bool  `json:"strand,omitzero" doc:"Finalizes even if no pain.001 takes some payouts afterwards"`
 }
 
 func (a *area) finalize(c *api.Call, in Finalize) (api.Empty, error) {
+	if !in.Strand {
+		if err := a.checkNotStranded(c, uint32(in.Version)); err != nil {
+			return api.Empty{}, err
+		}
+	}
 	return api.Empty{}, a.Cluster.Finalize(c, uint32(in.Version))
 }
 

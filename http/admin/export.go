@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"fmt"
 	"net/http"
 	"strings"
 	"time"
@@ -21,6 +22,7 @@ var exportCodes = api.Codes{
 	payment.ErrNoRestore.Code:  {Message: "No restore or recovery is on record, or there was another one since this was asked for."},
 	errForgotten.Code:          {Message: "This batch went to the bank before a restore, and only its file has all of it."},
 	payment.ErrNotLeftOut.Code: {Message: "No such payout is left out: see coffer payment left-out. A file may have taken it, or somebody may be paying it by hand."},
+	errStranded.Code:           {Message: "Nothing has changed, because no pain.001 would take some payouts afterwards. Export or reject them first, or finalize with --strand-payouts:"},
 	errSent.Code:               {Status: http.StatusUnprocessableEntity, Message: "Nothing has changed:"},
 }
 
@@ -38,6 +40,10 @@ func (a *area) exportRoutes() []api.Route {
 		}),
 		api.Post("/payouts/fail", a.failLeftOut, api.Spec{
 			Summary: "Give back the money of a payout that was left out", Auth: auth, Version: 3, Rejections: payment.FailLeftOut.Rejects.And(holder...),
+		}),
+		api.Post("/payouts/address", a.supplyAddress, api.Spec{
+			Summary: "Give the payee of a payout an address", Auth: auth, Version: payment.SupplyAddress.Since,
+			Rejections: payment.SupplyAddress.Rejects.And(holder...), Words: addressCodes,
 		}),
 		api.Get("/payouts/pause", a.pause, api.Spec{
 			Summary: "The last restore, and the payouts that may have left since its backup", Auth: auth, Rejections: holder.And(payment.ErrNoRestore),
@@ -129,8 +135,12 @@ type batchRequest struct {
 }
 
 func (a *area) payoutBatch(c *api.Call, in batchRequest) (out Batch, err error) {
+	if err := a.recheckMadeBatch(c, in.Tenant, uint64(in.Number)); err != nil {
+		return Batch{}, err
+	}
 	var linked link.Batch
 	var epoch uint32
+	var warnings []string
 	err = c.Read(func(v *store.View) error {
 		if err := in.checkHolder(v); err != nil {
 			return err
@@ -141,9 +151,12 @@ func (a *area) payoutBatch(c *api.Call, in batchRequest) (out Batch, err error) 
 			return errNoBatch
 		case b.Forgotten:
 			return errForgotten
+		case b.Count == 0:
+			return link.ErrEmptyBatch
 		}
 		linked, _ = link.BatchOf(v, in.Tenant, b.Number)
 		epoch = link.Epoch(v)
+		warnings = warningsOf(v, &b)
 		file, err := bankexport.File(v, a.Personal, b, in.Format)
 		out = Batch{Number: b.Number, Count: b.Count, File: string(file)}
 		return err
@@ -151,6 +164,22 @@ func (a *area) payoutBatch(c *api.Call, in batchRequest) (out Batch, err error) 
 	if err != nil {
 		return Batch{}, err
 	}
-	out.Warning, err = a.takeFromLink(c, linked, epoch)
+	ofLink, err := a.takeFromLink(c, linked, epoch)
+	out.Warning = strings.TrimSpace(strings.Join(append(warnings, ofLink), " "))
 	return out, err
+}
+
+// warningsOf says what speaks against sending the file of a batch.
+func warningsOf(v *store.View, b *payment.Batch) (warnings []string) {
+	if b.Unaddressed {
+		warnings = append(warnings, bankexport.UnaddressedWarning)
+	}
+	stops := payment.StopsOf(v, b.Tenant, b.Number)
+	if len(stops.Stopped) > 0 {
+		warnings = append(warnings, fmt.Sprintf("Payout %s has been stopped since the batch was made (%d in all).", stops.Stopped[0].ID, len(stops.Stopped)))
+	}
+	if len(stops.Outdated) > 0 {
+		warnings = append(warnings, "The sanctions lists have changed since its payees were screened.")
+	}
+	return warnings
 }

@@ -118,6 +118,9 @@ func (a *area) setLink(c *api.Call, in setLinkRequest) (LinkChanged, error) {
 	if a.Link.DirOf(in.Tenant) == "" {
 		return LinkChanged{}, errLinkNotReady.With(fsm.Text("reason", banklink.DirVariable+" is not set"))
 	}
+	if err := c.Read(func(v *store.View) error { return banklink.CheckFormat(v, &config) }); err != nil {
+		return LinkChanged{}, err
+	}
 	if err := a.Link.CheckApart(&config); err != nil {
 		return LinkChanged{}, err
 	}

@@ -173,11 +173,29 @@ func (a *area) resendBatch(c *api.Call, in resendRequest) (Batch, error) {
 	return Batch{Number: b.Number, Count: b.Count}, err
 }
 
+// recheckMadeBatch treats a batch that the link has yet to send as the link would, because a person is about to send it.
+func (a *area) recheckMadeBatch(c *api.Call, tenant string, number uint64) error {
+	var b link.Batch
+	err := c.Read(func(v *store.View) error {
+		b, _ = link.BatchOf(v, tenant, number)
+		return nil
+	})
+	if err != nil || b.Status != link.Made {
+		return err
+	}
+	_, err = banklink.Checker{Reader: a.Personal.Reader, Proposer: a.Proposer, Actor: c.Actor()}.Recheck(c, b)
+	return err
+}
+
 // takeFromLink makes sure that the link does not send a batch whose file a person is about to get.
 // It returns what that person has to know.
 func (a *area) takeFromLink(c *api.Call, b link.Batch, epoch uint32) (warning string, err error) {
 	if b.Status == link.Made || b.Status == link.Sending {
+		written := b.Count
 		b, err = link.WriteOut.Submit(c.Aside(), a.Proposer, link.Numbered{Tenant: b.Tenant, Number: b.Number})
+		if err == nil && b.Count != written {
+			err = link.ErrBatchState.With(fsm.Text("reason", "payouts were taken out of it meanwhile; write it again"))
+		}
 	}
 	switch {
 	case err != nil || b.Number == 0:

@@ -39,14 +39,15 @@ type Resume struct {
 
 // Resumed says what the books make of the payouts in those files.
 type Resumed struct {
-	Marked    int        `json:"marked" doc:"Payouts that count as sent from now on"`
-	Known     int        `json:"known" doc:"Payouts of which the books know that the bank has had them"`
-	Unknown   []string   `json:"unknown,omitempty" doc:"Digits of payouts that were asked for after the backup: the money has left, and the books still have it"`
-	GivenBack []store.ID `json:"givenBack,omitempty" doc:"Payouts that were rejected here: the money has left, and is back in the wallet"`
-	Twice     []store.ID `json:"twice,omitempty" doc:"Payouts that are in another batch too"`
-	Gaps      []uint64   `json:"gaps,omitempty" doc:"Batches after which the numbers leap, so that a file may be missing"`
-	Other     []store.ID `json:"other,omitempty" doc:"Payouts of a ledger that the bank has had with another amount or payee"`
-	OfLedger  bool       `json:"ofLedger,omitzero" doc:"The tenant is a ledger"`
+	Marked     int        `json:"marked" doc:"Payouts that count as sent from now on"`
+	Known      int        `json:"known" doc:"Payouts of which the books know that the bank has had them"`
+	Unknown    []string   `json:"unknown,omitempty" doc:"Digits of payouts that were asked for after the backup: the money has left, and the books still have it"`
+	GivenBack  []store.ID `json:"givenBack,omitempty" doc:"Payouts that were rejected here: the money has left, and is back in the wallet"`
+	Twice      []store.ID `json:"twice,omitempty" doc:"Payouts that are in another batch too"`
+	Gaps       []uint64   `json:"gaps,omitempty" doc:"Batches after which the numbers leap, so that a file may be missing"`
+	Other      []store.ID `json:"other,omitempty" doc:"Payouts of a ledger that the bank has had with another amount or payee"`
+	PassedOver []store.ID `json:"passedOver,omitempty" doc:"Payouts that the backup has as approved, and that none of the files has: they may have been cancelled since"`
+	OfLedger   bool       `json:"ofLedger,omitzero" doc:"The tenant is a ledger"`
 }
 
 func (a *area) resume(c *api.Call, in Resume) (out Resumed, err error) {
@@ -66,6 +67,7 @@ func (a *area) resume(c *api.Call, in Resume) (out Resumed, err error) {
 			return payment.ErrNoRestore
 		}
 		out, err = compareSent(v, command)
+		out.PassedOver = passedOver(v, command)
 		out.OfLedger = payment.IsBound(v, in.Tenant)
 		out.Other = in.withOtherTerms(v, a.Personal.In(v))
 		return err
@@ -127,6 +129,29 @@ func compareSent(v *store.View, command payment.Resume) (out Resumed, err error)
 		}
 	}
 	return out, nil
+}
+
+// passedOver finds the payouts of the backup that were ready to leave, and that no batch after it has taken.
+func passedOver(v *store.View, command payment.Resume) (ids []store.ID) {
+	sent, isLater := map[string]bool{}, false
+	for _, file := range command.Sent {
+		b, known := payment.BatchOf(v, command.Tenant, file.Number)
+		isLater = isLater || !known || b.Forgotten
+		for _, digits := range file.Payouts {
+			sent[digits] = true
+		}
+	}
+	if !isLater {
+		return nil
+	}
+	restored := payment.RestoreOf(v, command.Tenant).Time
+	for _, p := range payment.PayoutsIn(store.Ascending, v, command.Tenant, payment.Approved, nil) {
+		_, digits, _ := strings.Cut(string(p.ID), "_")
+		if p.Unsent() && p.ApprovedAt < restored && !sent[digits] {
+			ids = append(ids, p.ID)
+		}
+	}
+	return ids
 }
 
 // count says what a payout is that the bank has had in the batch of a number.

@@ -2,6 +2,7 @@ package admin
 
 import (
 	"encoding/hex"
+	"fmt"
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
@@ -61,6 +62,7 @@ func (a *area) waitingLines(c *api.Call, in waitingRequest) (out WaitingLines, e
 			}
 		}
 		out.Lines = append(out.Lines, requestedPayouts(v, people, in.Tenant)...)
+		out.Lines = append(out.Lines, overduePayouts(v, in.Tenant, store.TimeOf(c.Time()))...)
 		some, _ := store.Collect(wallet.AllUnclaimed(v, in.Tenant, nil), linesPerPage) // the last page ends with them
 		for _, u := range some {
 			money := Waiting{Amount: wallet.Balance(v, u.Wallet), Currency: u.Currency, Reason: "unclaimed"}
@@ -69,6 +71,18 @@ func (a *area) waitingLines(c *api.Call, in waitingRequest) (out WaitingLines, e
 		return nil
 	})
 	return out, err
+}
+
+// overduePayouts returns the oldest payouts that the bank should have debited, at most as many as a batch has.
+func overduePayouts(v *store.View, tenant string, now store.Time) (waiting []WaitingLine) {
+	for p := range payment.OverduePayouts(v, tenant, now) {
+		sum := Waiting{Reference: p.Out.Reference, Amount: -p.Amount, Currency: p.Currency, Reason: payment.Overdue, Payment: p.ID}
+		waiting = append(waiting, WaitingLine{Waiting: sum, ID: p.ID, Rail: p.Rail, Since: api.Time(p.CreatedAt), Text: fmt.Sprint("batch ", p.Out.Batch)})
+		if len(waiting) == payment.MaxBatch {
+			break
+		}
+	}
+	return waiting
 }
 
 type dismissRequest struct {

@@ -176,5 +176,8 @@ func EntryOf(v *store.View, keys *personal.Keys, f *ledger.Fact) Entry {
 			Description string `json:"description"`
 		}](keys.In(v), t.Texts).Description
 	}
+	if e.Description == "" {
+		e.Description = describeBankEntry(v, keys, f)
+	}
 	return e
 }

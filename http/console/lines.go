@@ -68,6 +68,7 @@ var whyUnmatched = map[string]string{
 	payment.NoAccount:     "It names no account of ours, or several",
 	payment.NoPartner:     "No partner has its reference",
 	payment.NoMatch:       "It names no payout, transaction or account that fits",
+	payment.Conflicting:   "It names two transactions, or a transaction and another account",
 	payment.PayoutLost:    "It names a payout that a restore has lost. The ledger’s program has to order that again",
 	payment.ReturnFailed:  "It was sent back to its payer, and the bank has refused or returned that",
 

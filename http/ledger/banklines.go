@@ -10,6 +10,7 @@ import (
 	"coffer/http/api"
 	"coffer/http/books"
 	"coffer/http/personal"
+	"coffer/http/rail/bankimport"
 	"coffer/store"
 )
 
@@ -25,7 +26,8 @@ func (a *area) lineRoutes() []api.Route {
 		api.Post("/bank/lines/{id}/book", a.bookLine, api.Spec{
 			Summary: "Post a line that waits, or match it with a transaction", Operation: "bookBankLine",
 			Description: "Either must move the bound account by the line's amount. Postings take the bank's day, or the nearest open one. " +
-				"If the line names a payout, postings that take its amount from its account settle it, and postings that credit that account return it.",
+				"If the line names a payout, postings that take its amount from its account settle it. Those that credit that account return it " +
+				"if the bank calls the line a return. With payoutIds, the line settles or returns those payouts whatever it names.",
 			Scope: book.BookLines, Version: book.BankVersion, Rejections: book.BookLine.Rejects,
 		}),
 	}
@@ -39,6 +41,9 @@ type bankLineView struct {
 	Currency      string             `json:"currency"`
 	Party         otherParty         `json:"party" doc:"The payer of a credit, or the payee of a debit"`
 	Text          string             `json:"text"`
+	EndToEnd      string             `json:"endToEndId" doc:"Given by whoever has ordered the payment, so two payers may use the same"`
+	Creditor      string             `json:"creditorAccount" doc:"At the bank, if its file names one. It may be a virtual IBAN"`
+	Account       *string            `json:"account" doc:"Of the ledger: the one that its transaction has credited, or debited for a debit. Null if there are several"`
 	Status        payment.LineStatus `json:"status" validate:"oneof=waiting booked dismissed"`
 	Reason        *string            `json:"reason" doc:"Why it is not booked"`
 	Transaction   *string            `json:"transactionId"`
@@ -60,11 +65,47 @@ func showBankLine(v *store.View, l *book.ListedLine, people *personal.Reader) ba
 	if reason == payment.WalletClosed {
 		reason = ledger.ErrClosed.Code
 	}
+	postings, _ := postingsAt(v, l.Ledger, l.State.Transaction) // Without the archive, the line is shown without its account.
 	return bankLineView{
+		EndToEnd: said.EndToEnd, Creditor: said.Creditor, Account: accountOf(v, l, postings),
 		ID: stated.ID(), BankReference: stated.External, Date: l.Day.String(), Amount: l.Amount, Currency: l.Currency,
 		Party: otherParty{Name: said.Name, Account: said.Account}, Text: said.Text,
 		Status: l.State.Status, Reason: orNull(reason), Transaction: orNull(l.State.Transaction), Payout: orNull(string(payout.ID)),
 	}
+}
+
+// postingsAt returns the postings of a transaction, and none for an empty or unknown id.
+func postingsAt(v *store.View, name, transaction string) (postings []book.Posting, err error) {
+	defer store.CatchArchiveError(&err)
+	if transaction == "" {
+		return nil, nil
+	}
+	f, err := book.FindEntry(v, name, transaction)
+	if err != nil {
+		return nil, err
+	}
+	return book.TransactionOf(v, &f).Postings, nil
+}
+
+// accountOf returns the one account that postings put against the bound account, or nil.
+func accountOf(v *store.View, l *book.ListedLine, postings []book.Posting) *string {
+	bank, _ := book.BankOf(v, l.Ledger) // A ledger with lines has one.
+	bound, _ := bank.In(l.Currency)
+	name, only := ledger.NameOf(v, bound.ID), ""
+	for _, p := range postings {
+		near, far := p.Debit, p.Credit
+		if l.Amount < 0 {
+			near, far = far, near
+		}
+		if near != name {
+			continue
+		}
+		if only != "" && only != far {
+			return nil
+		}
+		only = far
+	}
+	return orNull(only)
 }
 
 type bankLinesRequest struct {
@@ -107,20 +148,26 @@ func (a *area) bankLine(c *api.Call, in bankLineID) (out bankLineView, err error
 
 type bookLineRequest struct {
 	bankLineID
-	Postings    []posting `json:"postings,omitempty" validate:"max=128"`
-	Transaction string    `json:"transactionId,omitempty" validate:"max=200" doc:"Of a transaction that has no line, in place of postings"`
-	Force       bool      `json:"force,omitempty" doc:"Lets the postings pass overdrafts, ceilings and freezes, as a recall may need"`
+	Postings    []posting  `json:"postings,omitempty" validate:"max=128"`
+	Transaction string     `json:"transactionId,omitempty" validate:"max=200" doc:"Of a transaction that has no line, in place of postings"`
+	Force       bool       `json:"force,omitempty" doc:"Lets the postings pass overdrafts, ceilings and freezes, as a recall may need"`
+	Payouts     []store.ID `json:"payoutIds,omitempty" validate:"max=5000,dive,max=200" doc:"That the line pays, or the one that it returns. Without postings they must add up to the line, and several each get a line of their own"`
+	NoPayout    bool       `json:"noPayout,omitempty" doc:"Says that the line neither pays nor returns a payout, though it may look so"`
 	described
 }
 
-// Check wants postings or a transaction.
+// Check wants a transaction, or else postings, payouts or both.
 func (r *bookLineRequest) Check() *api.Violation {
-	makesOne := r.Postings != nil || r.Force || r.Description != "" || len(r.Metadata) > 0
+	hasTexts := r.Description != "" || len(r.Metadata) > 0
 	switch {
-	case r.Transaction != "" && makesOne:
+	case r.Transaction != "" && (r.Postings != nil || r.Force || hasTexts):
 		return &api.Violation{Field: "transactionId", Reason: "cannot stand beside postings, force, description or metadata"}
-	case r.Transaction == "" && len(r.Postings) == 0:
-		return &api.Violation{Field: "postings", Reason: "must have at least 1 item, unless transactionId is given"}
+	case len(r.Payouts) > 0 && (r.Transaction != "" || r.NoPayout):
+		return &api.Violation{Field: "payoutIds", Reason: "cannot stand beside transactionId or noPayout"}
+	case len(r.Payouts) > 0 && len(r.Postings) == 0 && hasTexts:
+		return &api.Violation{Field: "postings", Reason: "must have at least 1 item if description or metadata is given"}
+	case r.Transaction == "" && len(r.Postings)+len(r.Payouts) == 0:
+		return &api.Violation{Field: "postings", Reason: "must have at least 1 item, unless transactionId or payoutIds is given"}
 	}
 	return cmp.Or(checkExact(r.Postings...), r.annotated.Check())
 }
@@ -128,18 +175,23 @@ func (r *bookLineRequest) Check() *api.Violation {
 func (a *area) bookLine(c *api.Call, in bookLineRequest) (bankLineView, error) {
 	offset, errZone := a.offset(c)
 	sealed, errSeal := a.seal(c, books.OfTransactions, in.texts())
-	if err := cmp.Or(errZone, errSeal); err != nil {
+	hashes, errHashes := a.Personal.Hashes(c)
+	if err := cmp.Or(errZone, errSeal, errHashes); err != nil {
 		return bankLineView{}, err
+	}
+	booking := book.LineBooking{
+		Line: in.ID, Transaction: in.Transaction, Postings: postingsOf(in.Postings), Texts: sealed, Force: in.Force, Offset: offset, NoPayout: in.NoPayout,
+	}
+	for _, id := range in.Payouts {
+		booking.Payouts = append(booking.Payouts, bankimport.ShareOf(hashes, id))
 	}
 	// What the bank has stated is read first, because this node may not have applied the booking when that is answered.
 	// Refusing is left to the command, which knows of frozen writes and of idempotency keys.
-	out, errRead := a.bankLine(c, in.bankLineID)
+	out, errRead := a.previewBooking(c, &booking)
 	if _, refused := fsm.AsRejection(errRead); errRead != nil && !refused {
 		return bankLineView{}, errRead
 	}
-	line, err := book.BookLine.Submit(c, a.Proposer, book.LineBooking{
-		Line: in.ID, Transaction: in.Transaction, Postings: postingsOf(in.Postings), Texts: sealed, Force: in.Force, Offset: offset,
-	})
+	line, err := book.BookLine.Submit(c, a.Proposer, booking)
 	if err != nil {
 		return bankLineView{}, err
 	}
@@ -147,7 +199,33 @@ func (a *area) bookLine(c *api.Call, in bookLineRequest) (bankLineView, error) {
 		return a.bankLine(c, in.bankLineID)
 	}
 	out.Status = line.State.Status
-	out.Reason = nil
-	out.Transaction = &line.State.Transaction
+	out.Reason = orNull(line.State.Reason)
+	out.Transaction = orNull(line.State.Transaction)
 	return out, nil
+}
+
+// previewBooking shows a line with the account and the payout that a booking would give it.
+func (a *area) previewBooking(c *api.Call, booking *book.LineBooking) (out bankLineView, err error) {
+	err = readBound(c, func(v *store.View, l book.Ledger) error {
+		line, err := book.FindLine(v, l.Name, booking.Line)
+		if err != nil {
+			return err
+		}
+		out = showBankLine(v, &line, a.Personal.In(v))
+		postings := booking.Postings
+		if booking.Transaction != "" {
+			postings, _ = postingsAt(v, l.Name, booking.Transaction) // The command refuses what cannot be read.
+		}
+		out.Account = accountOf(v, &line, postings)
+		if len(booking.Payouts) != 1 {
+			return nil
+		}
+		p, err := book.FindPayout(v, l.Name, booking.Payouts[0].Payout)
+		out.Payout = orNull(string(p.State.ID))
+		if len(postings) == 0 {
+			out.Account = &p.Debit
+		}
+		return err
+	})
+	return out, err
 }

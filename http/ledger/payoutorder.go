@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"cmp"
+	"regexp"
 	"strings"
 	"unicode"
 
@@ -19,21 +20,44 @@ import (
 	"coffer/store"
 )
 
+// payoutPayee is a payee as it is shown. Older clients rely on its IBAN being there.
 type payoutPayee struct {
-	Name    string `json:"name" mod:"trim" validate:"required,max=70"`
-	IBAN    string `json:"iban" validate:"required,max=64"`
-	BIC     string `json:"bic,omitempty" validate:"max=20"`
-	Town    string `json:"town,omitempty" mod:"trim" validate:"max=35" doc:"Banks need town and country for most payouts that leave the European Economic Area"`
-	Country string `json:"country,omitempty" validate:"omitempty,iso3166_1_alpha2"`
+	payeeDetails
+	IBAN string `json:"iban" validate:"max=64" doc:"Empty if the payee has accountNumber"`
 }
 
+// newPayee is a payee as a request gives it.
+type newPayee struct {
+	payeeDetails
+	IBAN string `json:"iban,omitempty" validate:"max=64" doc:"Required unless accountNumber is given"`
+}
+
+type payeeDetails struct {
+	Name          string `json:"name" mod:"trim" validate:"required,max=70"`
+	AccountNumber string `json:"accountNumber,omitempty" mod:"trim" validate:"max=34" doc:"A national number in place of iban. It needs bankCode or bic"`
+	BankCode      string `json:"bankCode,omitempty" mod:"trim" validate:"max=35" doc:"The bank's code in its country, such as a routing number or a sort code"`
+	BIC           string `json:"bic,omitempty" validate:"max=20"`
+	Town          string `json:"town,omitempty" mod:"trim" validate:"max=35" doc:"Banks need town and country for most payouts that leave the European Economic Area"`
+	Country       string `json:"country,omitempty" validate:"omitempty,iso3166_1_alpha2"`
+}
+
+var bankCodeForm = regexp.MustCompile(`^([A-Za-z0-9]+([ -][A-Za-z0-9]+)*)?$`)
+
 // Check wants what any bank needs. What only some routes need is left to checkWritable.
-func (p *payoutPayee) Check() *api.Violation {
+func (p *newPayee) Check() *api.Violation {
 	_, isIBAN := money.ParseIBAN(p.IBAN)
 	switch {
 	case !strings.ContainsFunc(p.Name, unicode.IsLetter):
 		return &api.Violation{Field: "name", Reason: "must have a letter"}
-	case !isIBAN:
+	case p.AccountNumber != "" && p.IBAN != "":
+		return &api.Violation{Field: "accountNumber", Reason: "cannot stand beside iban"}
+	case p.AccountNumber == "" && p.IBAN == "":
+		return &api.Violation{Field: "iban", Reason: "is required, unless accountNumber is given"}
+	case p.AccountNumber != "" && p.BankCode == "" && p.BIC == "":
+		return &api.Violation{Field: "bankCode", Reason: "must be given with accountNumber, unless bic is"}
+	case !bankCodeForm.MatchString(p.BankCode):
+		return &api.Violation{Field: "bankCode", Reason: "must be letters and digits, which spaces or hyphens may separate"}
+	case p.IBAN != "" && !isIBAN:
 		return &api.Violation{Field: "iban", Reason: "must be an IBAN with the length of its country and fitting check digits"}
 	case p.Town != "" && p.Country == "":
 		return &api.Violation{Field: "country", Reason: "must be given with town"}
@@ -43,13 +67,23 @@ func (p *payoutPayee) Check() *api.Violation {
 	return payee.CheckBIC("bic", p.BIC)
 }
 
-func (p *payoutPayee) address() money.Address { return money.Address{Town: p.Town, Country: p.Country} }
+func (p *newPayee) address() money.Address { return money.Address{Town: p.Town, Country: p.Country} }
+
+// payeeOf shows a stored payee. An IBAN is shown as one however it was given.
+func payeeOf(to payment.BankAccount) payoutPayee {
+	var p payoutPayee
+	p.payeeDetails = payeeDetails{Name: to.Owner, AccountNumber: to.Number, BankCode: to.BankCode, BIC: to.BIC, Town: to.Address.Town, Country: to.Address.Country}
+	if _, isIBAN := money.ParseIBAN(to.Number); isIBAN {
+		p.IBAN, p.AccountNumber = to.Number, ""
+	}
+	return p
+}
 
 type payoutRequest struct {
 	Reference string        `json:"reference" validate:"required,max=200" doc:"Unique among the ledger's payouts for ever, and stored in clear. The id follows from it"`
 	Debit     string        `json:"debit" required:"true" doc:"An account that grows by credits"`
 	Amount    ledger.Amount `json:"amount" validate:"required,min=1,max=9007199254740991" doc:"Minor units of that account's currency"`
-	Payee     payoutPayee   `json:"payee" validate:"required" doc:"Stored encrypted, like text"`
+	Payee     newPayee      `json:"payee" validate:"required" doc:"Stored encrypted, like text"`
 	Text      string        `json:"text,omitempty" validate:"max=140" doc:"For the payee's statement"`
 }
 
@@ -58,7 +92,7 @@ func (r *payoutRequest) Check() *api.Violation { return checkName("debit", r.Deb
 
 func (r *payoutRequest) destination() payment.BankAccount {
 	p := &r.Payee
-	return payment.BankAccount{Owner: p.Name, Number: p.IBAN, BIC: p.BIC, Address: p.address(), Note: r.Text}.Electronic()
+	return payment.BankAccount{Owner: p.Name, Number: cmp.Or(p.IBAN, p.AccountNumber), BankCode: p.BankCode, BIC: p.BIC, Address: p.address(), Note: r.Text}.Electronic()
 }
 
 // checkWritable refuses a new payout that no pain.001 of the ledger's bank account could carry, or whose reference has

@@ -1,11 +1,13 @@
 package ledger
 
 import (
+	"cmp"
 	"net/http"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
+	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/http/api"
 	"coffer/http/personal"
@@ -51,9 +53,10 @@ type payoutView struct {
 func showPayout(p book.Payout, open func(sealed string) string) payoutView {
 	s := &p.State
 	to := personal.Parse[payment.BankAccount](open(s.Destination))
+	to.Address = cmp.Or(personal.Parse[money.Address](open(s.Out.Address)), to.Address)
 	view := payoutView{
 		ID: s.ID, Reference: s.Out.Reference, Debit: p.Debit, Amount: s.Amount, Currency: s.Currency, Text: to.Note, Status: p.Status(),
-		Payee: payoutPayee{Name: to.Owner, IBAN: to.Number, BIC: to.BIC, Town: to.Address.Town, Country: to.Address.Country},
+		Payee: payeeOf(to),
 		Hold:  s.Out.Hold, Transaction: orNull(s.Transaction), Return: orNull(s.Out.ReturnTransaction), CreatedAt: api.Time(s.CreatedAt),
 	}
 	if s.Reason != payment.Cancelled {

@@ -4,6 +4,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/payment"
 	"coffer/http/api"
+	"coffer/http/payee"
 	"coffer/http/personal"
 	"coffer/store"
 )
@@ -87,7 +88,8 @@ type payoutID struct {
 
 type approvePayoutRequest struct {
 	payoutID
-	PayeeName string `json:"payeeName,omitempty" mod:"trim" validate:"max=140" doc:"Counts unless the request or a verified identity names the payee"`
+	PayeeName    string         `json:"payeeName,omitempty" mod:"trim" validate:"max=140" doc:"Counts unless the request or a verified identity names the payee"`
+	PayeeAddress *payee.Address `json:"payeeAddress,omitempty" doc:"Replaces that of the request. Banks need it for most payouts abroad"`
 }
 
 func (a *Area) approvePayout(c *api.Call, in approvePayoutRequest) (statusResponse, error) {
@@ -103,6 +105,9 @@ func (a *Area) approvePayout(c *api.Call, in approvePayoutRequest) (statusRespon
 		}
 		names := payment.Names{State: v, Open: a.Personal.In(v).Text} // what staff have asked for is not under the owner's key
 		review.Payee = key.Seal(names.Real(p.Tenant, p.Owner, in.PayeeName))
+		if in.PayeeAddress != nil {
+			review.Address = personal.SealValue(key, in.PayeeAddress.Stored())
+		}
 		p.Out.Name = p.NameOnApproval(v, review.Payee)
 		return requireName(v, p.Method, names.Open(p.Destination), names.Payee(&p))
 	})

@@ -40,7 +40,7 @@ func (s *survey) pairBatch(currency string, payouts []batchedPayout) {
 	debit := s.debitOf(currency, payouts)
 	for _, p := range payouts {
 		if debit.day != 0 {
-			p.line = booking{bank: true, day: debit.day, amount: -p.posting.amount, reference: debit.reference}
+			p.line = debit.shareOf(p.posting)
 		}
 		s.pair(currency, p.id, p.posting, p.line)
 	}
@@ -69,4 +69,10 @@ func (s *survey) debitOf(currency string, payouts []batchedPayout) booking {
 		}
 	}
 	return booking{}
+}
+
+// shareOf is the part of a line that cancels a posting.
+func (b booking) shareOf(posting booking) booking {
+	b.amount = -posting.amount
+	return b
 }

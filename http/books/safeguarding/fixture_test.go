@@ -99,11 +99,13 @@ func (d *desk) books(day int, amount ledger.Amount, r payment.Receipt) {
 func (d *desk) state(through int) {
 	d.Helper()
 	step := payment.Step{Tenant: d.api}
-	d.Bank.Read(func(v *store.View) { step.After = payment.IntakeOf(v, d.api).Steps })
+	var intake payment.Intake
+	d.Bank.Read(func(v *store.View) { intake = payment.IntakeOf(v, d.api) })
+	step.After = intake.Steps
 	for i := d.imported[d.api]; i < len(d.booked); i++ {
 		b := d.booked[i]
 		l := payment.Line{
-			Number: uint64(i + 1), Account: iban, Day: d.bankDay(b.day), Undated: b.day == 0, Amount: b.amount, Currency: d.currency,
+			Number: intake.Lines + uint64(len(step.Lines)+1), Account: iban, Day: d.bankDay(b.day), Undated: b.day == 0, Amount: b.amount, Currency: d.currency,
 			Reversal: b.receipt.Reversal, References: []string{b.receipt.External}, Doubt: b.doubt, Stripe: b.receipt.External == "stripe",
 		}
 		step.Lines = append(step.Lines, payment.Stated{Line: l, Receipt: b.receipt})

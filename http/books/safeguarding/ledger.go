@@ -19,6 +19,7 @@ func (s *survey) readLedger() error {
 	}
 	s.lines = newStrayLines()
 	unposted := map[store.ID][]openLine{}
+	dismissed := map[store.ID][]*dismissal{}
 	for _, line := range l.lines {
 		s.of(line.Currency).atBank = true
 		switch {
@@ -29,14 +30,17 @@ func (s *survey) readLedger() error {
 		case line.State.Status == payment.LineBooked, line.State.Reason == payment.ReturnedToPayer:
 			unposted[line.State.Payout] = append(unposted[line.State.Payout], line)
 		case line.State.Reason != payment.Split && line.State.Reason != payment.Doubtful:
-			s.lines.addDismissal(&dismissal{booking: line.booking, currency: line.Currency})
+			d := &dismissal{booking: line.booking, currency: line.Currency}
+			s.lines.addDismissal(d)
+			dismissed[line.State.Payout] = append(dismissed[line.State.Payout], d)
 		}
 	}
 	for _, payout := range slices.Sorted(maps.Keys(unposted)) {
 		s.addUnposted(unposted[payout])
 	}
-	for _, t := range l.lineless {
-		s.addLineless(&t)
+	shares := s.sharesOf(l.lineless, dismissed)
+	for i := range l.lineless {
+		s.addLineless(&l.lineless[i], shares[i])
 	}
 	return nil
 }
@@ -78,9 +82,9 @@ func (s *survey) addUnposted(lines []openLine) {
 	f.unclaimed = s.sum(f.unclaimed, max(rest.amount, 0))
 }
 
-// addLineless keeps a transaction in transit until it is reversed, unless a dismissed line stands for it.
-func (s *survey) addLineless(t *lineless) {
-	other := booking{day: t.reversedOn, amount: -t.amount}
+// addLineless keeps a transaction in transit until it is reversed, unless a dismissed line or a share of one stands for it.
+func (s *survey) addLineless(t *lineless, share booking) {
+	other := cmp.Or(share, booking{day: t.reversedOn, amount: -t.amount})
 	if other.day == 0 {
 		other = s.lines.standIn(t.currency, "", t.booking)
 	}

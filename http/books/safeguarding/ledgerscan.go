@@ -37,6 +37,10 @@ type lineless struct {
 	currency   string
 	payout     store.ID
 	reversedOn ledger.Day
+	// These are set for the debit of a payout. Those of one file of outcomes have one time.
+	batch     uint64
+	settledAt store.Time
+	requested ledger.Day
 }
 
 // mostLineless is how many such transactions are read one by one. The rest counts as one sum for each day.
@@ -157,12 +161,12 @@ func (l *boundLedger) walk(v *store.View, w *dayWalk) (err error) {
 		f := ledger.FactAt(v, posted.Height-1)
 		w.debits -= max(-posted.Net, 0)
 		w.credits -= max(posted.Net, 0)
-		l.addLineless(&f, lineless{booking: booking{day: posted.Day, amount: posted.Net}, currency: a.Currency})
+		l.addLineless(v, &f, lineless{booking: booking{day: posted.Day, amount: posted.Net}, currency: a.Currency})
 	}
 	return nil
 }
 
-func (l *boundLedger) addLineless(f *ledger.Fact, t lineless) {
+func (l *boundLedger) addLineless(r store.Reader, f *ledger.Fact, t lineless) {
 	original, reverses := l.places[t.currency+book.OriginalOf(f)]
 	if reverses {
 		l.lineless[original].reversedOn = t.day
@@ -170,6 +174,12 @@ func (l *boundLedger) addLineless(f *ledger.Fact, t lineless) {
 	}
 	t.reference = cmp.Or(book.ReferenceOf(f), f.TransactionID())
 	t.payout = payment.NamedIn(f)
+	if t.payout != "" && t.amount > 0 {
+		p, _ := payment.LedgerPayout(r, t.payout)
+		t.batch = p.Out.Batch
+		t.settledAt = p.EndedAt
+		t.requested = ledger.DayOf(p.CreatedAt)
+	}
 	l.places[t.currency+f.TransactionID()] = len(l.lineless)
 	l.lineless = append(l.lineless, t)
 }

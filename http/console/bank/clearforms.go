@@ -26,6 +26,9 @@ func offerClearing(v *console.Visit, u payment.Unmatched, c *console.Card) {
 		)
 		return
 	}
+	if _, _, fits := u.AsPayout(v.View); fits && store.VersionOf(v.View) >= payment.PayoutVersion {
+		c.Acts = append(c.Acts, clearAsk(v, u, payment.AsPayout, "Book as payout…"))
+	}
 	if !u.Debit {
 		payee, noun := payeeField(v, u)
 		payee.Value = string(c.Suggested)
@@ -88,6 +91,10 @@ func clearingWords(u payment.Unmatched, as payment.ClearAs) clearing {
 		return clearing{"Take " + sum, "Took " + sum, "What the balance does not cover becomes a debt."}
 	case as == payment.AsReturn:
 		return clearing{"Return " + sum, "Approved the return of " + sum, "It leaves with the next file for the bank."}
+	case as == payment.AsPayout && u.Debit:
+		return clearing{"Settle the payout", "Settled the payout", "What the bank has debited beyond its amount is booked as a charge."}
+	case as == payment.AsPayout:
+		return clearing{"Return the payout", "Returned the payout", "The customer gets all of it back, and what the banks have kept is booked as a charge."}
 	case as == payment.AsCharge && u.Debit:
 		return own("a charge")
 	case as == payment.AsCharge:

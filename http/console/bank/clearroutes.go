@@ -31,7 +31,8 @@ var clearingCodes = api.Codes{
 	approval.ErrDecided.Code:      {Message: "The request has been decided, or has expired."},
 	payment.ErrNoUnmatched.Code:   {Message: "The line waits no more."},
 	payment.ErrLineScreened.Code:  {Message: "The line waits for screening. Only the decision on its case lets it go on."},
-	payment.ErrLineUnfit.Code:     {Message: "Only a credit can be credited or returned, and only a debit that names no open payout can be taken from a customer."},
+	payment.ErrLineUnfit.Code:     {Message: "Only a credit can be credited or returned, and only a debit that names no open payout can be taken from a customer. A line can be booked as a payout only while that awaits it."},
+	payment.ErrMayBePayout.Code:   {Message: "The customer has a payout of about this amount at the bank, and would pay for it twice. Record that payout’s outcome first, and close this line if it is its debit."},
 	payment.ErrNoPayee.Code:       {Message: "No such customer, wallet, account or partner can take this currency."},
 	wallet.ErrInactive.Code:       {Message: "The wallet is closed."},
 	wallet.ErrRefConflict.Code:    {Message: "Another payment is booked under the bank’s id of this line."},
@@ -66,7 +67,7 @@ type clearer struct{ *console.Console }
 type clearRequest struct {
 	Tenant  string          `json:"tenant" validate:"required,max=100"`
 	ID      store.ID        `json:"id" validate:"required,max=100"`
-	As      payment.ClearAs `json:"as" validate:"required,oneof=credit return charge interest dismiss debit"`
+	As      payment.ClearAs `json:"as" validate:"required,oneof=credit return charge interest dismiss debit payout"`
 	Payee   string          `json:"payee,omitempty" mod:"trim" validate:"max=254"`
 	Name    string          `json:"name,omitempty" mod:"trim" validate:"max=140"`
 	Account string          `json:"account,omitempty" mod:"trim" validate:"max=100"`

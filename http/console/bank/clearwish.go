@@ -111,6 +111,9 @@ func describeClearing(v *console.Visit, u payment.Unmatched, order payment.Clear
 			c.Unusual = append(c.Unusual, "The bank has not stated that the money came from this account. Check it before you agree")
 		}
 		return " to " + payer.Owner
+	case payment.AsPayout:
+		_, charge, _ := u.AsPayout(v.View)
+		c.Facts = append(c.Facts, console.F("Charge", console.Sum(charge, u.Currency)))
 	case payment.AsCharge, payment.AsInterest:
 		debit, credit := ledger.System(u.Tenant, ledger.Bank, u.Currency), ledger.System(u.Tenant, u.OwnAccount(order.As), u.Currency)
 		if u.Debit {

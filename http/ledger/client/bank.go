@@ -17,17 +17,20 @@ type BankReference struct {
 
 // BankLine is a line of the bank's statements. Its status is waiting, booked or dismissed.
 type BankLine struct {
-	ID            string       `json:"id"`
-	BankReference string       `json:"bankReference"`
-	Date          string       `json:"date"`
-	Amount        int64        `json:"amount"` // below zero for a debit
-	Currency      string       `json:"currency"`
-	Party         Counterparty `json:"party"`
-	Text          string       `json:"text"`
-	Status        string       `json:"status"`
-	Reason        string       `json:"reason"` // why it is not booked
-	TransactionID string       `json:"transactionId"`
-	PayoutID      string       `json:"payoutId"`
+	ID              string       `json:"id"`
+	BankReference   string       `json:"bankReference"`
+	Date            string       `json:"date"`
+	Amount          int64        `json:"amount"` // below zero for a debit
+	Currency        string       `json:"currency"`
+	Party           Counterparty `json:"party"`
+	Text            string       `json:"text"`
+	Status          string       `json:"status"`
+	Reason          string       `json:"reason"` // why it is not booked
+	TransactionID   string       `json:"transactionId"`
+	PayoutID        string       `json:"payoutId"`
+	EndToEndID      string       `json:"endToEndId"`
+	Account         string       `json:"account"`         // of the ledger, which its transaction has credited or debited; empty if there are several
+	CreditorAccount string       `json:"creditorAccount"` // at the bank, which may be a virtual one
 }
 
 // Counterparty is the payer of a credit, or the payee of a debit.
@@ -36,13 +39,15 @@ type Counterparty struct {
 	Account string `json:"account"`
 }
 
-// LineBooking has either postings, or only the id of a transaction that has no line yet.
+// LineBooking has the id of a transaction that has no line yet, or else postings, payouts or both.
 type LineBooking struct {
 	TransactionID string            `json:"transactionId,omitempty"`
 	Postings      []Posting         `json:"postings,omitempty"`
 	Description   string            `json:"description,omitempty"`
 	Metadata      map[string]string `json:"metadata,omitempty"`
-	Force         bool              `json:"force,omitempty"` // passes overdrafts, ceilings and freezes
+	Force         bool              `json:"force,omitempty"`     // passes overdrafts, ceilings and freezes
+	PayoutIDs     []string          `json:"payoutIds,omitempty"` // that the line pays, or the one that it returns
+	NoPayout      bool              `json:"noPayout,omitempty"`  // the line only looks like a payout's
 }
 
 // Reconciliation compares the bank's balance with the books at the end of a day.

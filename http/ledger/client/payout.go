@@ -11,10 +11,13 @@ import (
 // Payee is who gets a payout. Banks need town and country for most payouts that leave the European Economic Area.
 type Payee struct {
 	Name    string `json:"name"`
-	IBAN    string `json:"iban"`
+	IBAN    string `json:"iban"` // empty with AccountNumber
 	BIC     string `json:"bic,omitempty"`
 	Town    string `json:"town,omitempty"`
 	Country string `json:"country,omitempty"` // two capital letters
+	// AccountNumber is a national number in place of IBAN. It needs BankCode or BIC.
+	AccountNumber string `json:"accountNumber,omitempty"`
+	BankCode      string `json:"bankCode,omitempty"`
 }
 
 // NewPayout asks the bank to pay money of the account Debit.

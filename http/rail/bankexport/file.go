@@ -1,8 +1,10 @@
 package bankexport
 
 import (
+	"cmp"
 	"coffer/fsm"
 	"coffer/fsm/identity"
+	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/http/personal"
 	"coffer/http/rail/bankfile"
@@ -37,7 +39,9 @@ func inClear(v *store.View, keys *personal.Keys, payouts []payment.Payment) (lis
 	people := keys.In(v)
 	people.Auditor = true // the owner may have left since
 	for _, p := range payouts {
-		list = append(list, bankfile.Payout{ID: string(p.ID), Amount: p.Amount, Currency: p.Currency, Method: p.Method, To: payeeOf(v, people, &p)})
+		to := payeeOf(v, people, &p)
+		to.Address = cmp.Or(personal.Value[money.Address](people, p.Out.Address), to.Address)
+		list = append(list, bankfile.Payout{ID: string(p.ID), Amount: p.Amount, Currency: p.Currency, Method: p.Method, To: to})
 	}
 	return list
 }

@@ -14,13 +14,24 @@ import (
 // mostNamed is how many unfit payouts a refusal names.
 const mostNamed = 20
 
-// noneFit is the refusal of an export that has left all payouts out.
-func noneFit(unfit []bankfile.Unfit) error {
+// uncovered is the cause for which a payout is left out that is payment.Short.
+const uncovered = "is not covered, because the bank has recalled a deposit or its account is overdrawn"
+
+// noneFit is the refusal of an export that has left all payouts out, whether or not the format is to blame.
+func noneFit(unfit []bankfile.Unfit, byFormat bool) error {
+	if !byFormat {
+		return payment.ErrNothingApproved.With(fsm.Text("reason", "Left out: "+Causes(unfit)))
+	}
+	return ErrFormat.With(fsm.Text("reason", fmt.Sprintf("none of %d payouts is fit: %s", len(unfit), Causes(unfit))))
+}
+
+// Causes names the first payouts with their causes.
+func Causes(unfit []bankfile.Unfit) string {
 	var causes []string
 	for _, u := range unfit[:min(len(unfit), mostNamed)] {
 		causes = append(causes, u.String())
 	}
-	return ErrFormat.With(fsm.Text("reason", fmt.Sprintf("none of %d payouts is fit: %s", len(unfit), strings.Join(causes, "; "))))
+	return strings.Join(causes, "; ")
 }
 
 // omissionsAfter returns what is left out once an export has judged some payouts and found some of them

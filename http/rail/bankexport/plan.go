@@ -42,23 +42,29 @@ func (o Order) Plan(v *store.View, keys *personal.Keys, now store.Time) (Plan, e
 	plan := Plan{Export: payment.Export{Tenant: o.Tenant, Date: o.Date}}
 	trial := bankfile.Batch{Batch: payment.Batch{Tenant: o.Tenant, At: now, Version: store.VersionOf(v)}}
 	trial.Debtor, _ = payment.BankOf(v, o.Tenant) // a format that needs it says so
-	ready, all := o.readyPayouts(v)
-	if len(ready) == 0 {
+	ready, short, all := o.readyPayouts(v)
+	if len(ready)+len(short) == 0 {
 		return plan, payment.ErrNothingApproved
+	}
+	judged := short
+	for _, p := range short {
+		plan.Unfit = append(plan.Unfit, bankfile.Unfit{Payout: string(p.ID), Reason: uncovered})
 	}
 	leavesOut := bankfile.IsPain(o.Format) || o.Format == bankfile.Pacs008 && trial.Version >= 3
 	if leavesOut {
 		slices.Reverse(ready)
+		judged = slices.Concat(short, ready)
 		trial.Payouts = inClear(v, keys, ready)
-		trial.Payouts, plan.Unfit = trial.Choose(o.Format)
-		plan.Omissions = omissionsAfter(v, o.Tenant, ready, plan.Unfit)
+		plan.Unfit = append(plan.Unfit, choose(v, &trial, o.Format)...)
 	} else {
 		trial.Payouts = inClear(v, keys, ready[:min(len(ready), payment.MaxBatch)])
 	}
+	plan.Omissions = omissionsAfter(v, o.Tenant, judged, plan.Unfit)
 	if len(trial.Payouts) == 0 {
-		plan.NoneFit = noneFit(plan.Unfit)
+		plan.NoneFit = noneFit(plan.Unfit, len(ready) > 0)
 		return plan, nil
 	}
+	plan.Export.Unaddressed = trial.Unaddressed
 	if _, err := write(o.Format, &trial); err != nil {
 		return plan, err
 	}
@@ -77,19 +83,23 @@ func (o Order) Plan(v *store.View, keys *personal.Keys, now store.Time) (Plan, e
 	return plan, nil
 }
 
-// readyPayouts returns the payouts of the order that may go to the bank now, newest first. Its count
-// includes those that the order leaves out.
-func (o Order) readyPayouts(v *store.View) (ready []payment.Payment, all int) {
-	payable := payment.Payable(v, o.Tenant)
+// readyPayouts returns the payouts of the order that may go to the bank now, and those that are short, newest
+// first. Its count includes those that the order leaves out.
+func (o Order) readyPayouts(v *store.View) (ready, short []payment.Payment, all int) {
+	payable, isShort := payment.Payable(v, o.Tenant), payment.Short(v, o.Tenant)
 	for _, p := range payment.ByStatus(v, o.Tenant, payment.Out, payment.Approved, nil) {
 		if !payable(&p) {
 			continue
 		}
 		all++
 		inTime := o.ApprovedBy == 0 || p.ApprovedAt <= o.ApprovedBy
-		if inTime && (o.Currency == "" || p.Currency == o.Currency) {
+		switch {
+		case !inTime || o.Currency != "" && p.Currency != o.Currency:
+		case isShort(&p):
+			short = append(short, p)
+		default:
 			ready = append(ready, p)
 		}
 	}
-	return ready, all
+	return ready, short, all
 }

@@ -24,13 +24,9 @@ func (u Unfit) String() string { return "payout " + u.Payout + " " + u.Reason }
 func (b *Batch) Choose(format string) (chosen []Payout, unfit []Unfit) {
 	var first string
 	for _, p := range b.Payouts {
-		reason, kind := "", ""
-		switch {
-		case IsPain(format):
-			reason = b.painFault(&p)
+		reason, kind := b.Fault(format, &p), ""
+		if IsPain(format) {
 			kind = p.Currency + " " + b.kind(&p)
-		case format == Pacs008:
-			reason = b.pacsFault(&p)
 		}
 		if reason != "" {
 			unfit = append(unfit, Unfit{p.ID, reason})
@@ -42,6 +38,24 @@ func (b *Batch) Choose(format string) (chosen []Payout, unfit []Unfit) {
 		}
 	}
 	return chosen, unfit
+}
+
+// Fault says why a file of a format cannot carry a payout of the batch, or nothing.
+func (b *Batch) Fault(format string, p *Payout) string {
+	switch {
+	case IsPain(format):
+		return b.painFault(p)
+	case format == Pacs008:
+		return b.pacsFault(p)
+	}
+	return ""
+}
+
+// LacksDetails reports whether a payout is unfit only for want of an address, a name or the payee's bank. A batch
+// that is Unaddressed can carry it.
+func (b *Batch) LacksDetails(format string, p *Payout) bool {
+	fault := b.Fault(format, p)
+	return fault != "" && fault == b.partyFault(p)
 }
 
 // kind is the same for payouts that can share a PmtInf. It tells SEPA from other transfers to accounts,

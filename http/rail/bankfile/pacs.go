@@ -83,7 +83,7 @@ type identifier struct {
 
 func writePacs(b *Batch) ([]byte, error) {
 	if bicOf(b.Debtor.BIC) == "" {
-		return nil, errors.New("pacs.008 needs a bank account with a BIC such as COLOCOBM")
+		return nil, errNoBIC
 	}
 	day := b.day()
 	if b.legacy() {

@@ -70,7 +70,7 @@ func writePain(b *Batch, version string) ([]byte, error) {
 		return nil, errors.New("pain.001 needs a bank account")
 	}
 	if b.routed() && version == Pain03 && isSwiss(bankCountry(b.Debtor.Number, b.Debtor.BIC)) {
-		return nil, errors.New("a Swiss bank takes pain.001.001.09, not pain.001.001.03")
+		return nil, errSwissVersion
 	}
 	chosen, unfit := b.Choose(version)
 	switch {
@@ -85,9 +85,13 @@ func writePain(b *Batch, version string) ([]byte, error) {
 	} else {
 		order = b.legacyInstruction(version)
 	}
+	initiator := party{Name: order.Debtor.Name}
+	if b.Initiator != "" {
+		initiator.Organisation = &identifier{ID: b.Initiator}
+	}
 	return document(pain{
 		XMLName: xml.Name{Space: "urn:iso:std:iso:20022:tech:xsd:" + version, Local: "Document"},
-		Header:  painHeader{ID: order.ID, Created: b.At.Std().Format(time.RFC3339), Count: order.Count, Sum: order.Sum, Initiator: party{Name: order.Debtor.Name}},
+		Header:  painHeader{ID: order.ID, Created: b.At.Std().Format(time.RFC3339), Count: order.Count, Sum: order.Sum, Initiator: initiator},
 		Order:   order,
 	})
 }

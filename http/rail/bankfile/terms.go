@@ -16,8 +16,8 @@ import (
 type Terms string
 
 // TermsOf returns the Terms that SentTerms finds in the file of such a payout.
-func TermsOf(amount ledger.Amount, currency, iban string) Terms {
-	return hashTerms(currency, money.Format(amount, currency), iban)
+func TermsOf(amount ledger.Amount, currency, account string) Terms {
+	return hashTerms(currency, money.Format(amount, currency), oneLine(account))
 }
 
 // Keyed returns the terms as the state may keep them, under a keyed hash.
@@ -34,10 +34,9 @@ func hashTerms(parts ...string) Terms {
 	return Terms(hex.EncodeToString(sum[:8]))
 }
 
-var sentTerms = regexp.MustCompile(`(?s)Amt Ccy="(\w+)">([\d.]+)<.*?<CdtrAcct>\s*<Id>\s*<IBAN>(\w+)<`)
+var sentTerms = regexp.MustCompile(`(?s)Amt Ccy="(\w+)">([\d.]+)<.*?<CdtrAcct>\s*<Id>\s*(?:<IBAN>|<Othr>\s*<Id>)([^<]+)<`)
 
-// SentTerms returns the Terms of the payouts that ReadSent finds in XML, in their order. They are empty for a
-// payout that goes to no IBAN, and there are none for CSV.
+// SentTerms returns the Terms of the payouts that ReadSent finds in XML, in their order. There are none for CSV.
 func SentTerms(file []byte) (all []Terms) {
 	if !sentMessage.Match(file) {
 		return nil

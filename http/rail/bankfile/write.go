@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/csv"
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -13,6 +14,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/money"
 	"coffer/fsm/payment"
+	"coffer/fsm/settings"
 	"coffer/http/api"
 )
 
@@ -39,8 +41,8 @@ type Batch struct {
 func (b *Batch) legacy() bool { return b.Version < 2 }
 
 // routed tells that the batch was made at version 3 or later, so that its files follow the rules of
-// each payout's route. Those of an older batch keep their bytes.
-func (b *Batch) routed() bool { return b.Version >= 3 }
+// each payout's route. Those of an older batch keep their bytes, and an Unaddressed one is laid out like them.
+func (b *Batch) routed() bool { return b.Version >= 3 && !b.Unaddressed }
 
 // Payout is one transfer, in the clear.
 type Payout struct {
@@ -64,8 +66,26 @@ func Write(format string, b *Batch) ([]byte, error) {
 	case Pain03:
 		return writePain(b, Pain03)
 	}
-	return nil, fmt.Errorf("the format must be %s, %s, %s or %s", CSV, Pain001, Pain03, Pacs008)
+	return nil, CheckFormat(format, b.Debtor)
 }
+
+// CheckFormat says why no file of a format can be written for a bank account.
+func CheckFormat(format string, debtor settings.Account) error {
+	switch {
+	case format != CSV && format != Pacs008 && !IsPain(format):
+		return fmt.Errorf("the format must be %s, %s, %s or %s", CSV, Pain001, Pain03, Pacs008)
+	case format == Pacs008 && bicOf(debtor.BIC) == "":
+		return errNoBIC
+	case format == Pain03 && isSwiss(bankCountry(debtor.Number, debtor.BIC)):
+		return errSwissVersion
+	}
+	return nil
+}
+
+var (
+	errNoBIC        = errors.New("pacs.008 needs a bank account with a BIC such as COLOCOBM")
+	errSwissVersion = errors.New("a Swiss bank takes pain.001.001.09, not pain.001.001.03")
+)
 
 // digits name a payout to banks: the whole id is too long, and they refuse "_".
 func (p *Payout) digits() string { return p.ID[strings.LastIndex(p.ID, "_")+1:] }

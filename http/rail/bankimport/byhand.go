@@ -8,19 +8,22 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet/account"
 	"coffer/fsm/wallet/funds"
+	"coffer/http/rail/statement"
 )
 
 // lateEntryDays is how long after the bank's booking a person may have entered it by hand.
 const lateEntryDays = 31
 
+// sum is an amount in its currency.
+type sum struct {
+	currency string
+	amount   ledger.Amount
+}
+
 // doubtManualEntries marks the new items that may be money which a person has booked under another
 // reference, such as the one that the bank's portal shows. Each manual entry casts doubt on one item
 // of the file: one that names its partner if there is any, or else one that names nobody.
 func (p *planner) doubtManualEntries(sources []*source) {
-	type sum struct {
-		currency string
-		amount   ledger.Amount
-	}
 	fresh, stated, first := map[sum][]*item{}, map[string]bool{}, p.today
 	for _, s := range sources {
 		for i := range s.items {
@@ -71,8 +74,8 @@ func (it *item) namesOnly(reference string) bool {
 // lateReturnDays is how long after it was asked for a payout may still come back.
 const lateReturnDays = 120
 
-// doubtManualReturns marks the new credits that may be a payout's return which was entered under
-// another reference. Such a line often quotes the reference of the payout's owner, and would be a
+// doubtManualReturns marks the new credits that may be the money of a payout which has come back by
+// an outcome or a rejection. Such a line often quotes the reference of the payout's owner, and would be a
 // deposit. Each return casts doubt on one item of the file.
 func (p *planner) doubtManualReturns(sources []*source) {
 	returned := payment.UnstatedReturns(p.view, p.tenant, p.today.Plus(-lateReturnDays))
@@ -80,6 +83,7 @@ func (p *planner) doubtManualReturns(sources []*source) {
 		return
 	}
 	credits := map[ledger.Amount][]*item{}
+	inCSV := map[*item]bool{}
 	stated := map[string]bool{}
 	for _, s := range sources {
 		for i := range s.items {
@@ -87,13 +91,18 @@ func (p *planner) doubtManualReturns(sources []*source) {
 			stated[it.former()] = true
 			if it.mayBeRestated() {
 				credits[it.amount()] = append(credits[it.amount()], it)
+				inCSV[it] = s.Format == statement.CSV
 			}
 		}
 	}
 	for i := range returned {
 		payout := &returned[i]
 		items := credits[payout.Amount]
-		at := slices.IndexFunc(items, func(it *item) bool { return !it.byHand && p.mayReturn(it, payout) })
+		at := slices.IndexFunc(items, func(it *item) bool {
+			// Other formats mark the return of a rejected payout, or show its debit too, which raises an alarm.
+			isNewMoney := payout.Status == payment.Failed && !inCSV[it]
+			return !it.byHand && !isNewMoney && p.mayReturn(it, payout)
+		})
 		if at >= 0 && !stated[payout.Out.ReturnedBy] {
 			items[at].byHand = true
 		}

@@ -27,7 +27,7 @@ func (s *source) caveats(chain []payment.Statement, today payment.Day) []string 
 		notes = append(notes, "The file names no account, so it could not be checked that it is of this one.")
 	}
 	switch {
-	case len(s.Caveats) > 0: // the reader has said what has become of the balances
+	case len(s.Caveats) > 0 && s.Format != statement.CSV: // the reader has said what has become of the balances
 	case s.SharedBalances:
 		notes = append(notes, "A page repeats the balances of its whole statement, so its entries could not be checked against them. Import all its pages.")
 		notes = append(notes, s.missingPages(chain)...)

@@ -23,6 +23,7 @@
 //   - Two CSV or two BAI2 files have the same day and text under different references.
 //   - Two camt.054 files have the same text without a reference, or one reference with two texts.
 //   - A CSV file is imported again with other columns, which make a line look new.
+//   - Two lines within a week have one amount and one transaction id.
 //   - The bank may have stated a stored credit or recall again, with another amount, day or customer.
 //
 // A doubtful debit may mean that the bank has paid a payout twice, and then raises the alarm
@@ -38,6 +39,8 @@
 //     accounts for that entry.
 //   - It may be a payout's return that was entered by hand or as an outcome. If the credit came
 //     first, the outcome is refused for seven days.
+//
+// A line that waits becomes doubtful too, if a later file names its customer and its amount has been booked by hand meanwhile.
 //
 // # Withdrawn entries
 //

@@ -115,6 +115,7 @@ type entry struct {
 	day, valueDay       int
 	amount              int64
 	ref, uetr, endToEnd string
+	txID                string
 	text                string
 	reversal            bool
 	count               int // of a batch whose parts are not listed
@@ -144,7 +145,7 @@ func pesos(amount int64) string {
 }
 
 func (e entry) details(own string) string {
-	return element("TxDtls", element("Refs", element("AcctSvcrRef", own)+element("EndToEndId", e.endToEnd)+element("UETR", e.uetr))+
+	return element("TxDtls", element("Refs", element("AcctSvcrRef", own)+element("EndToEndId", e.endToEnd)+element("UETR", e.uetr)+element("TxId", e.txID))+
 		pesos(e.amount)+element("RmtInf", element("Ustrd", e.text)))
 }
 

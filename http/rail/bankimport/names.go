@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/wallet/account"
 	"coffer/http/rail/statement"
+	"coffer/http/secret"
 	"coffer/store"
 )
 
@@ -45,10 +46,33 @@ func nameOf(v *store.View, tenant string, d *statement.Detail, debit bool) (n na
 			}
 		}
 	}
+	if n.payout == "" {
+		n.payout, n.owner = payoutByPrefix(v, tenant, d.EndToEnd+" "+d.Text)
+	}
 	if payment.HasAccountNumbers(tenant) && !debit {
 		n.account = cmp.Or(onlyAccount(v, d.Credited), onlyAccount(v, append(free, d.Structured)...))
 	}
 	return n
+}
+
+// cutID is the id of a payout as a field of 16 characters or more has left it.
+var cutID = regexp.MustCompile(`\b[0-9a-fA-F]{16,31}\b`)
+
+// payoutByPrefix returns all 32 digits and the owner of the payout whose id a bank has cut short.
+func payoutByPrefix(v *store.View, tenant, text string) (digits string, owner store.ID) {
+	const mostInText = 4
+	for _, word := range cutID.FindAllString(text, mostInText) {
+		p, found := payment.PayoutByPrefix(v, tenant, strings.ToLower(word))
+		if found {
+			return statement.FindPayout(string(p.ID)), p.Owner
+		}
+	}
+	return "", ""
+}
+
+// ShareOf names a payout for book.BookLine as an import would name its line.
+func ShareOf(hashes *secret.Tokens, payout store.ID) payment.Share {
+	return payment.Share{Payout: payout, Names: hasher{hashes}.of(statement.FindPayout(string(payout)))}
 }
 
 func hasOtherReference(first string, texts ...string) bool {

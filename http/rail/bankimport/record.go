@@ -105,7 +105,7 @@ func (r *recorder) plan(v *store.View, h hasher) error {
 		r.all += len(s.items)
 		ours[s.id] = true
 	}
-	if err := r.consultLedger(v); err != nil {
+	if err := r.consultLedger(v, chain); err != nil {
 		return err
 	}
 	p := planner{view: v, tenant: r.Tenant, last: intake.Lines, lines: map[uint64]*stored{}, loaded: map[search][]*stored{}, planned: map[payment.Clue][]*stored{}}
@@ -133,6 +133,7 @@ func (r *recorder) plan(v *store.View, h hasher) error {
 	p.doubtRestatements(r.sources)
 	p.doubtManualEntries(r.sources)
 	p.doubtManualReturns(r.sources)
+	p.doubtWaitingLines(r.sources)
 	r.noteLeftOut()
 	for _, gap := range payment.Gaps(chain) {
 		if ours[gap.After.Source] || ours[gap.Before.Source] {
@@ -224,6 +225,7 @@ func (r *recorder) add(s *source, it *item) error {
 	r.items = append(r.items, it)
 	if it.send {
 		stated := payment.Stated{Line: s.line(it), Receipt: r.receipt(it), Known: it.same != nil, Certain: it.certain, Closes: it.closes}
+		stated.ByHand = it.byHand && stated.Known && it.same.waits != nil && s.version >= 4
 		stated.Line.Account = r.account
 		stated.Line.Details = personal.SealValue(r.key, detailsOf(it.detail()))
 		r.screen(&stated, it)
@@ -251,7 +253,7 @@ func (r *recorder) screen(stated *payment.Stated, it *item) {
 
 func detailsOf(d *statement.Detail) payment.Details {
 	text := strings.TrimSpace(strings.Join(slices.DeleteFunc([]string{d.Structured, d.Text, d.Reason}, func(t string) bool { return t == "" }), "\n"))
-	return payment.Details{Name: d.Name, Account: d.Account, Text: text, EndToEnd: d.EndToEnd, UETR: d.UETR, Code: d.Code}
+	return payment.Details{Name: d.Name, Account: d.Account, Text: text, EndToEnd: d.EndToEnd, UETR: d.UETR, Code: d.Code, Creditor: d.Credited}
 }
 
 // receipt is what an item names. A reason that is about no payout stays in the line's details.

@@ -69,6 +69,7 @@ func (j *job) reports() error {
 // verdictsOf returns what a report says of each payout that it lists, and of the other payouts of its batches.
 func (j *job) verdictsOf(v *store.View, report *statement.StatusReport) (verdicts []verdict) {
 	add := func(p *payment.Payment, s statement.Status, f payment.Finding) {
+		f = j.afterDeposit(v, p, f)
 		verdicts = append(verdicts, verdict{payout: p.ID, owner: p.Owner, batch: p.Out.Batch, before: p.Status, finding: f, status: s, place: report.Place})
 	}
 	batches, statuses := j.batchesOf(v, report)
@@ -107,6 +108,19 @@ func (j *job) verdictsOf(v *store.View, report *statement.StatusReport) (verdict
 		}
 	}
 	return verdicts
+}
+
+// afterDeposit leaves a rejected payout in doubt if a credit may have given its money back already.
+func (j *job) afterDeposit(v *store.View, p *payment.Payment, f payment.Finding) payment.Finding {
+	if !f.Fails() || p.Status != payment.Submitted {
+		return f
+	}
+	l, found := payment.DepositLike(v, p, payment.DayOf(v.Applied().Time))
+	if !found {
+		return f
+	}
+	j.result.note("The line %q has credited the amount of the rejected payout %s to its owner, and may be its return.", l.External, p.ID)
+	return payment.Contradicted
 }
 
 // findingOfBatch is findingOf for a whole file. The rejection of a file of which the bank has taken
@@ -222,7 +236,7 @@ func (j *job) recordVerdictsInVersion2(verdicts []verdict) error {
 var doubts = map[payment.Finding]string{
 	payment.Duplicate:    "for a reason that may mean a duplicate",
 	payment.Unexplained:  "without a reason that rules out a duplicate",
-	payment.Contradicted: "after it had accepted them or their file",
+	payment.Contradicted: "after it had accepted them or their file, or credited their amount",
 }
 
 // tell notes what has become of a verdict.

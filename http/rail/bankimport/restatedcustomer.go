@@ -33,6 +33,9 @@ func (r *restatements) doubtByCustomer() {
 			return !r.mayLack(items[0], l) || !r.stillCounts(items[0], l)
 		})
 		summed := slices.DeleteFunc(slices.Clone(lacking), r.source.isNextNotice)
+		if r.source.addsToSeveralFiles(summed) {
+			summed = nil
+		}
 		if len(lacking) > 0 && !doubtSums(items, summed) {
 			r.doubtNearest(items, lacking)
 		}
@@ -46,6 +49,20 @@ func (r *restatements) mayLack(it *item, l *stored) bool {
 
 // isNextNotice reports whether both the source and the file of a line are notices, each of its own bookings.
 func (s *source) isNextNotice(l *stored) bool { return s.Format == statement.Camt054 && s.knows(l) }
+
+// addsToSeveralFiles reports whether each of several lines is from another file in the source's format. Such a bank
+// states only new bookings in each file, so the next one sums up none of them.
+func (s *source) addsToSeveralFiles(lines []*stored) bool {
+	files := map[uint64]bool{}
+	for _, l := range lines {
+		m, known := l.In(string(s.Format))
+		if !known || files[m.Source] {
+			return false
+		}
+		files[m.Source] = true
+	}
+	return len(files) > 1
+}
 
 // doubtSums reports whether several of the items add up to a line, or several lines to an item, and doubts those items.
 func doubtSums(items []*item, lacking []*stored) bool {

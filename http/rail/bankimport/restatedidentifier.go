@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/payment"
 )
 
-// doubtByIdentifier finds the items that have the UETR or the reference of a line.
+// doubtByIdentifier finds the items that have the UETR, the transaction id or the reference of a line.
 func (r *restatements) doubtByIdentifier() {
 	for i := range r.source.items {
 		it := &r.source.items[i]
@@ -71,6 +71,8 @@ func (s *source) mayCorrect(it *item, l *stored) bool {
 		return true
 	case !withinAWeek(it.day, l.Day) && !sameValueDay(it, l):
 		return false
+	case it.txID != 0 && it.txID == l.TxID && it.amount() == l.Amount && !differ(it.names, l.Names) && !differ(it.party, l.Party):
+		return true
 	}
 	sameCustomer := it.names == l.Names && (it.names != 0 || slices.Contains(l.texts(), it.text))
 	otherCustomer := sameDay && it.amount() == l.Amount && differ(it.names, l.Names)

@@ -12,16 +12,19 @@ const mostKin = 1000
 // commonDays is on how many other days a reference must have stood to count as that of a standing order.
 const commonDays = 3
 
-// kinKey selects lines by a reference, by a UETR, or by a customer and a day.
+// kinKey selects lines by a reference, by a UETR, by a transaction id, or by a customer and a day.
 type kinKey struct {
-	reference   string
-	uetr, names uint64
-	day         payment.Day
+	reference         string
+	uetr, txID, names uint64
+	day               payment.Day
 }
 
 func (it *item) identifiers() (keys []kinKey) {
 	if it.uetr != 0 {
 		keys = append(keys, kinKey{uetr: it.uetr})
+	}
+	if it.txID != 0 {
+		keys = append(keys, kinKey{txID: it.txID})
 	}
 	best, other := it.references()
 	for _, reference := range []string{best, other} {
@@ -58,8 +61,12 @@ func (r *restatements) kin(key kinKey) []*stored {
 
 func (r *restatements) load(key kinKey) (found []*stored) {
 	seen := 0
-	if key.names != 0 {
-		for _, l := range payment.LinesNaming(r.view, r.tenant, key.names, key.day) {
+	if key.names != 0 || key.txID != 0 {
+		lines := payment.LinesOfTxID(r.view, r.tenant, key.txID)
+		if key.names != 0 {
+			lines = payment.LinesNaming(r.view, r.tenant, key.names, key.day)
+		}
+		for _, l := range lines {
 			if !r.stated[l.Number] {
 				found = append(found, r.keep(l))
 			}

@@ -1,6 +1,7 @@
 package banklink
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -24,6 +25,9 @@ func stuck(b link.Batch, cause error) error {
 
 // deliver takes a batch that is made or sending to the bank.
 func (s *sender) deliver(ctx context.Context, b link.Batch) error {
+	if b.DirectSize > 0 {
+		return s.endDirectUpload(ctx, link.Renamed{Tenant: b.Tenant, Number: b.Number, Part: b.Part})
+	}
 	if b.Status == link.Sending && b.Progress != link.Whole {
 		var err error
 		b, err = s.withdraw(ctx, b.Number, b.Part)
@@ -37,6 +41,18 @@ func (s *sender) deliver(ctx context.Context, b link.Batch) error {
 	if b.Status != link.Made {
 		return nil
 	}
+	b, err := s.recheck(ctx, b)
+	if err != nil || b.Status != link.Made {
+		return err
+	}
+	if b.Count == 0 {
+		return s.dropCopy(ctx, b)
+	}
+	return s.start(ctx, b)
+}
+
+// start sends a batch that is made.
+func (s *sender) start(ctx context.Context, b link.Batch) error {
 	exported, content, err := s.contentOf(ctx, b)
 	if err != nil {
 		return err
@@ -48,6 +64,9 @@ func (s *sender) deliver(ctx context.Context, b link.Batch) error {
 	// Of two clusters that have each written a copy, at least one sees the other's now.
 	if err := s.guard(ctx); err != nil {
 		return err
+	}
+	if s.config.Direct {
+		return s.uploadDirectly(ctx, b, bankfile.MessageID(exported), content)
 	}
 	b, err = s.upload(ctx, b, bankfile.MessageID(exported), content)
 	if err != nil {
@@ -65,7 +84,7 @@ func (s *sender) contentOf(ctx context.Context, b link.Batch) (exported payment.
 			return stuck(b, err)
 		}
 		exported, _ = payment.BatchOf(v, b.Tenant, b.Number)
-		content, unwritable = bankexport.File(v, s.Personal, exported, bankfile.Pain001)
+		content, unwritable = bankexport.File(v, s.Personal, exported, cmp.Or(b.Format, bankfile.Pain001))
 		return nil
 	})
 	switch {
@@ -76,11 +95,13 @@ func (s *sender) contentOf(ctx context.Context, b link.Batch) (exported payment.
 	case b.SHA256 == "" || b.SHA256 == hashOf(content):
 		return exported, content, nil
 	}
-	content, err = s.copies.readSent(bankfile.MessageID(exported) + ".xml")
-	if err != nil || hashOf(content) != b.SHA256 {
-		return exported, nil, stuck(b, errors.New("the leader's sent/ lacks the file as it was sent before"))
+	for _, ending := range endings {
+		content, err = s.copies.readSent(bankfile.MessageID(exported) + ending)
+		if err == nil && hashOf(content) == b.SHA256 {
+			return exported, content, nil
+		}
 	}
-	return exported, content, nil
+	return exported, nil, stuck(b, errors.New("the leader's sent/ lacks the file as it was sent before"))
 }
 
 func (s *sender) keepCopy(ctx context.Context, b link.Batch, exported payment.Batch, content []byte) error {
@@ -102,11 +123,22 @@ func (s *sender) keepCopy(ctx context.Context, b link.Batch, exported payment.Ba
 		return err
 	}
 	defer func() { _ = os.Remove(spooled) }()
-	return keep(spooled, s.copies.path(sentDir, message+".xml"))
+	return keep(spooled, s.copies.path(sentDir, message+endingOf(content)))
+}
+
+// dropCopy removes the copy of a batch that has lost all its payouts, which a restore would otherwise count as sent.
+func (s *sender) dropCopy(ctx context.Context, b link.Batch) error {
+	return s.view(ctx, func(v *store.View) error {
+		exported, _ := payment.BatchOf(v, b.Tenant, b.Number)
+		for _, ending := range endings {
+			_ = os.Remove(s.copies.path(sentDir, bankfile.MessageID(exported)+ending)) // There is at most one.
+		}
+		return nil
+	})
 }
 
 // finish goes on with an upload that an earlier attempt has committed. People may have given up on
-// its payouts since, and then it must not be renamed.
+// its payouts since, or one may have been stopped, and then it must not be renamed.
 func (s *sender) finish(ctx context.Context, b link.Batch) error {
 	err := s.view(ctx, func(v *store.View) error { return b.CheckPayouts(v) })
 	if link.ErrBatchState.Is(err) {
@@ -114,6 +146,11 @@ func (s *sender) finish(ctx context.Context, b link.Batch) error {
 	}
 	if err != nil {
 		return err
+	}
+	if _, err := s.bank.Stat(b.Part); !errors.Is(err, fs.ErrNotExist) {
+		if _, err := s.recheck(ctx, b); err != nil {
+			return err
+		}
 	}
 	return s.rename(ctx, b)
 }

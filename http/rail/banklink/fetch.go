@@ -175,7 +175,7 @@ func (f *fetcher) list() (originals []*original, err error) {
 func (f *fetcher) skips(file folder.File) bool {
 	name := strings.ToLower(file.Name)
 	isUnfinished := strings.HasPrefix(name, ".") || strings.HasSuffix(name, partEnding) || strings.HasSuffix(name, ".tmp")
-	_, isBatch := bankfile.BatchNumber(messageOf(file.Name))
+	_, isBatch := bankfile.BatchNumber(messageAtBank(&f.config, file.Name))
 	isOwn := isBatch && f.config.Send == f.config.Fetch
 	return isUnfinished || isOwn || !isWanted(f.config.FetchOnly, file.Name)
 }

@@ -37,14 +37,14 @@ func (w *worker) send(ctx context.Context, why occasion) error {
 	}
 	defer func() { _ = bank.Close() }() // Each write was answered before.
 	s := sender{worker: w, bank: bank, keys: k}
-	if _, _, err := s.wrap(nil); err != nil {
+	if _, err := s.wrap(nil); err != nil {
 		return err
 	}
 	if err := w.guard(ctx); err != nil {
 		return err
 	}
 	var outgoing []link.Batch
-	order := bankexport.Order{Tenant: w.ref.Tenant, Format: bankfile.Pain001, Today: store.TimeOf(days.dayOf(w.Clock())), IsClosed: days.isClosed}
+	order := bankexport.Order{Tenant: w.ref.Tenant, Format: cmp.Or(w.config.Format, bankfile.Pain001), Today: store.TimeOf(days.dayOf(w.Clock())), IsClosed: days.isClosed}
 	err = w.view(ctx, func(v *store.View) error {
 		outgoing = link.Outgoing(v, w.ref.Tenant)
 		s.version = store.VersionOf(v)
@@ -78,7 +78,9 @@ func (s *sender) export(ctx context.Context, order bankexport.Order) error {
 		if err != nil || plan.NoneFit != nil {
 			return err
 		}
-		b, err := submit(ctx, s.Engine, link.MakeBatch, link.Making{Link: s.ref, Only: plan.Export.Only, Date: plan.Export.Date})
+		b, err := submit(ctx, s.Engine, link.MakeBatch, link.Making{
+			Link: s.ref, Only: plan.Export.Only, Date: plan.Export.Date, Unaddressed: plan.Export.Unaddressed,
+		})
 		if payment.ErrNothingApproved.Is(err) {
 			continue // These were cancelled or exported meanwhile.
 		}
@@ -104,11 +106,10 @@ func (s *sender) plan(ctx context.Context, order bankexport.Order) (plan bankexp
 	return plan, err
 }
 
-// wrap returns a file as the bank gets it, and how its name ends.
-func (s *sender) wrap(content []byte) (file []byte, ending string, err error) {
+// wrap returns a file as the bank gets it.
+func (s *sender) wrap(content []byte) ([]byte, error) {
 	if s.keys.bank == nil {
-		return content, ".xml", nil
+		return content, nil
 	}
-	file, err = pgp.Seal(content, s.keys.own, s.keys.bank)
-	return file, ".xml.pgp", err
+	return pgp.Seal(content, s.keys.own, s.keys.bank)
 }

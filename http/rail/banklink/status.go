@@ -101,12 +101,16 @@ func batchesOf(v *store.View, tenant string, latest int) []BatchStatus {
 		shown := BatchStatus{Number: b.Number, MessageID: bankfile.MessageID(exported), Status: b.Status, Payouts: b.Count, Resends: b.Resends}
 		switch {
 		case b.Status == link.Confirmed || b.Status == link.Exported:
+		case b.Count == 0:
+			shown.Reason = "all its payouts were stopped, and taken out of it"
 		case b.Over:
 			shown.Reason = "all its payouts have ended"
 		case b.Interrupted():
 			shown.Reason = "its upload broke off, and could not be taken back: resend it only if the bank does not have it"
 		case b.Epoch != link.Epoch(v):
 			shown.Reason = "it is older than a restore: resend it only if the bank does not have it"
+		case exported.Unaddressed:
+			shown.Reason = "its payouts lack an address or the payee's bank, so the bank may reject it"
 		}
 		list = append(list, shown)
 	}

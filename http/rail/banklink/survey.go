@@ -84,7 +84,11 @@ func (c copies) sent() (all []Copy, err error) {
 
 // messageOf returns the MsgId in the name of a batch's file.
 func messageOf(name string) string {
-	return strings.TrimSuffix(strings.TrimSuffix(name, ".pgp"), ".xml")
+	name = strings.TrimSuffix(name, ".pgp")
+	for _, ending := range endings {
+		name = strings.TrimSuffix(name, ending)
+	}
+	return name
 }
 
 // batch finds the batch of a copy. One whose number was taken has been entered under another.

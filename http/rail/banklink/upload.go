@@ -13,17 +13,28 @@ import (
 
 const partEnding = ".part"
 
+// prepareUpload returns a new upload of a batch, and its file as the bank gets it.
+func (s *sender) prepareUpload(b link.Batch, message string, content []byte) (u link.Upload, file []byte, err error) {
+	file, err = s.wrap(content)
+	u = link.Upload{
+		Link: s.ref, Number: b.Number, Resends: b.Resends, SHA256: hashOf(content), Part: partPrefix(message) + rand.Text() + partEnding,
+		Name: nameAtBank(&s.config, message, content),
+	}
+	if s.version >= link.BeginUpload.Since {
+		u.Count = b.Count
+	}
+	return u, file, err
+}
+
+func partPrefix(message string) string { return "." + message + "." }
+
 // upload writes the file under a name that most banks ignore, and commits that it is whole.
 func (s *sender) upload(ctx context.Context, b link.Batch, message string, content []byte) (link.Batch, error) {
-	file, ending, err := s.wrap(content)
+	u, file, err := s.prepareUpload(b, message, content)
 	if err != nil {
 		return b, err
 	}
 	earlier, _ := s.bank.List() // A bank need not show this folder.
-	prefix := "." + message + "."
-	u := link.Upload{
-		Link: s.ref, Number: b.Number, Resends: b.Resends, SHA256: hashOf(content), Part: prefix + rand.Text() + partEnding, Name: message + ending,
-	}
 	write := s.writeRecorded
 	if s.version < link.BeginUpload.Since {
 		write = s.writeUnrecorded
@@ -34,7 +45,7 @@ func (s *sender) upload(ctx context.Context, b link.Batch, message string, conte
 	}
 	// The uploads that were there before this one was chosen can never be chosen.
 	for _, f := range earlier {
-		if strings.HasPrefix(f.Name, prefix) && strings.HasSuffix(f.Name, partEnding) {
+		if strings.HasPrefix(f.Name, partPrefix(message)) && strings.HasSuffix(f.Name, partEnding) {
 			_ = s.bank.Remove(f.Name)
 		}
 	}

@@ -16,17 +16,21 @@ import (
 
 // Values is a configuration as an operator writes it. What is empty has its default.
 type Values struct {
-	Send      string `json:"send" validate:"required,max=2000"`
-	Fetch     string `json:"fetch" validate:"required,max=2000"`
-	HostKey   string `json:"hostKey,omitempty" validate:"max=2000"`
-	Trust     string `json:"trust,omitempty" validate:"max=100"`
-	Every     string `json:"every,omitempty" validate:"max=100"`
-	Silence   string `json:"silence,omitempty" validate:"max=100"`
-	Cutoff    string `json:"cutoff,omitempty" validate:"max=2000"`
-	Zone      string `json:"zone,omitempty" validate:"max=100"`
-	Days      string `json:"days,omitempty" validate:"max=100"`
-	Closed    string `json:"closed,omitempty" validate:"max=10000"`
-	FetchOnly string `json:"fetchOnly,omitempty" validate:"max=10000" doc:"Patterns of names, separated by commas"`
+	Send        string `json:"send" validate:"required,max=2000"`
+	Fetch       string `json:"fetch" validate:"required,max=2000"`
+	HostKey     string `json:"hostKey,omitempty" validate:"max=2000"`
+	Trust       string `json:"trust,omitempty" validate:"max=100"`
+	Every       string `json:"every,omitempty" validate:"max=100"`
+	Silence     string `json:"silence,omitempty" validate:"max=100"`
+	Cutoff      string `json:"cutoff,omitempty" validate:"max=2000"`
+	Zone        string `json:"zone,omitempty" validate:"max=100"`
+	Days        string `json:"days,omitempty" validate:"max=100"`
+	Closed      string `json:"closed,omitempty" validate:"max=10000"`
+	FetchOnly   string `json:"fetchOnly,omitempty" validate:"max=10000" doc:"Patterns of names, separated by commas"`
+	Format      string `json:"format,omitempty" validate:"max=100"`
+	InitiatorID string `json:"initiatorId,omitempty" validate:"max=1000"`
+	FileName    string `json:"fileName,omitempty" validate:"max=1000"`
+	Upload      string `json:"upload,omitempty" validate:"max=100"`
 }
 
 // Config reads the values. It refuses with link.ErrInvalid, and leaves the limits to link.Set.
@@ -49,6 +53,9 @@ func (v *Values) Config(tenant string, bankKey []byte) (c link.Config, err error
 	}
 	c.FetchOnly, err = readPatterns(v.FetchOnly)
 	if err != nil {
+		return c, err
+	}
+	if err := v.readFormat(&c); err != nil {
 		return c, err
 	}
 	every, everyErr := time.ParseDuration(cmp.Or(v.Every, "5m"))
@@ -140,11 +147,15 @@ func Flags(c *link.Config) string {
 	for _, day := range c.Calendar.Closed {
 		closed = append(closed, day.String())
 	}
+	upload := ""
+	if c.Direct {
+		upload = uploadDirect
+	}
 	for _, flag := range [][2]string{
 		{"send", c.Send}, {"fetch", c.Fetch}, {"host-key", c.HostKey}, {"pgp", fingerprint(c.BankKey)}, {"trust", string(c.Trust)},
 		{"every", durationOf(c.Every).String()}, {"silence", durationOf(c.Silence).String()}, {"cutoff", strings.Join(cutoffs, ",")},
 		{"zone", c.Calendar.Zone}, {"days", strings.Join(days, ",")}, {"closed", strings.Join(closed, ",")},
-		{"fetch-only", strings.Join(c.FetchOnly, ",")},
+		{"fetch-only", strings.Join(c.FetchOnly, ",")}, {"format", c.Format}, {"initiator-id", c.Initiator}, {"file-name", c.FileName}, {"upload", upload},
 	} {
 		if flag[1] != "" {
 			flags = append(flags, fmt.Sprintf("--%s %q", flag[0], flag[1]))

@@ -213,17 +213,29 @@ export interface BankLine {
   reason: string | null;
   transactionId: string | null;
   payoutId: string | null;
+  endToEndId: string;
+  /** The account of the ledger that its transaction has credited or debited. It is null if there are several. */
+  account: string | null;
+  /** The account at the bank to which the payer has sent it, which may be a virtual one. */
+  creditorAccount: string;
 }
 
-/** Either new postings, or a transaction that has no line yet. */
+/** New postings, the payouts that the line pays or returns, or a transaction that has no line yet. */
 export type LineBooking =
+  | { postings: Posting[]; description?: string; metadata?: Metadata; force?: boolean; payoutIds?: string[]; noPayout?: boolean; transactionId?: never }
+  | { payoutIds: string[]; force?: boolean; postings?: never; transactionId?: never }
+  | { transactionId: string; noPayout: boolean; postings?: never }
   | { postings: Posting[]; description?: string; metadata?: Metadata; force?: boolean; transactionId?: never }
   | { transactionId: string; postings?: never };
 
 /** Banks need town and country for most payouts that leave the European Economic Area. */
 export interface Payee {
   name: string;
+  /** Empty if accountNumber is given. */
   iban: string;
+  /** A national number, which needs bankCode or bic. */
+  accountNumber?: string;
+  bankCode?: string;
   bic?: string;
   town?: string;
   /** Two capital letters. */

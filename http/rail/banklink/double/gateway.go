@@ -19,10 +19,32 @@ type Gateway struct {
 }
 
 // Collect takes each finished file out of In, and receives it. One that it cannot read holds up no other.
-func (g *Gateway) Collect(h Handling) (receipts []Receipt, err error) {
+func (g *Gateway) Collect(h Handling) ([]Receipt, error) {
+	return g.collect(h, func(name string) bool {
+		return !strings.HasPrefix(name, ".") && strings.HasSuffix(name, ".xml"+g.suffix())
+	})
+}
+
+// CollectUploads is Collect for a mailbox that takes each file as soon as it is closed, whatever its name.
+func (g *Gateway) CollectUploads(h Handling) ([]Receipt, error) {
+	return g.collect(h, func(string) bool { return true })
+}
+
+// Withdraw empties Out, as a mailbox does that hands each file out once.
+func (g *Gateway) Withdraw() error {
+	entries, err := os.ReadDir(g.Out)
+	for _, entry := range entries {
+		err = errors.Join(err, os.Remove(filepath.Join(g.Out, entry.Name())))
+	}
+	return err
+}
+
+// collect leaves an empty file, which its sender has yet to write.
+func (g *Gateway) collect(h Handling, wants func(name string) bool) (receipts []Receipt, err error) {
 	entries, err := os.ReadDir(g.In)
 	for _, entry := range entries {
-		if strings.HasPrefix(entry.Name(), ".") || !strings.HasSuffix(entry.Name(), ".xml"+g.suffix()) {
+		info, gone := entry.Info()
+		if gone != nil || info.Size() == 0 || !wants(entry.Name()) {
 			continue
 		}
 		receipt, failure := g.take(entry.Name(), h)

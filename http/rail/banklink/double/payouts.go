@@ -13,6 +13,9 @@ import (
 type Handling struct {
 	AsOneSum     bool
 	RejectsFirst bool   // the first payee's account is closed
+	BooksGross   bool   // it debits that payout all the same, and credits it again at once
+	IDLength     int    // how many characters of an id its statements have, or zero for all
+	HidesBatch   bool   // a sum has no id at all
 	CopyReason   Status // for a file that the bank has had before; DuplicateFile if empty
 }
 
@@ -40,11 +43,15 @@ func (b *Bank) Receive(pain001 []byte, h Handling) (Receipt, error) {
 	case h.RejectsFirst:
 		b.Report(id, closedAccount(debits[0].EndToEnd))
 		b.Rejected[debits[0].EndToEnd] = true
+		if h.BooksGross {
+			b.Book(debits[0])
+			b.Book(returnOf(debits[0]))
+		}
 		debits = debits[1:]
 	case !b.byChance():
 		b.send(File{Name: "pain.002-acceptance.xml", Text: b.pain002(id, acceptance), Accepts: id})
 	}
-	return Receipt{ID: id, Paid: b.pay(id, debits, h.AsOneSum)}, nil
+	return Receipt{ID: id, Paid: b.pay(id, debits, h)}, nil
 }
 
 // Report writes a rejection about the file with a MsgId. It moves no money.
@@ -56,23 +63,39 @@ func (b *Bank) Report(id string, rejection Status) {
 func (b *Bank) BringBack(endToEnd string) Movement {
 	debit := b.Paid[endToEnd]
 	delete(b.Paid, endToEnd)
-	return b.bookAndPerhapsNotify(Movement{Amount: -debit.Amount, EndToEnd: endToEnd, Text: "Returned", Reversal: true, Reason: "AC04"}, debit)
+	return b.bookAndPerhapsNotify(returnOf(debit), debit)
 }
 
-func (b *Bank) pay(id string, debits []Movement, asOneSum bool) (paid []string) {
+func returnOf(debit Movement) Movement {
+	return Movement{Amount: -debit.Amount, EndToEnd: debit.EndToEnd, Text: "Returned", Reversal: true, Reason: "AC04"}
+}
+
+// Charge books a charge for a payout in a line of its own, or its refund if the amount is below zero.
+func (b *Bank) Charge(endToEnd string, amount int64) {
+	b.Book(Movement{Amount: -amount, EndToEnd: endToEnd, Text: "Charge"})
+}
+
+func (b *Bank) pay(id string, debits []Movement, h Handling) (paid []string) {
 	sum := Movement{Batch: id, Text: "Bulk order"}
+	if h.HidesBatch {
+		sum.Batch = ""
+	}
 	for _, debit := range debits {
-		if asOneSum {
+		endToEnd := debit.EndToEnd
+		if h.IDLength > 0 {
+			debit.EndToEnd = endToEnd[:min(len(endToEnd), h.IDLength)]
+		}
+		if h.AsOneSum {
 			debit = b.Numbered(debit)
 		} else {
 			debit = b.bookAndPerhapsNotify(debit)
 		}
-		b.Paid[debit.EndToEnd] = debit
-		paid = append(paid, debit.EndToEnd)
+		b.Paid[endToEnd] = debit
+		paid = append(paid, endToEnd)
 		sum.Amount += debit.Amount
 		sum.Shares = append(sum.Shares, debit)
 	}
-	if asOneSum && len(paid) > 0 {
+	if h.AsOneSum && len(paid) > 0 {
 		b.bookAndPerhapsNotify(sum)
 	}
 	return paid

@@ -1,0 +1,76 @@
+package admin
+
+import (
+	"fmt"
+
+	"coffer/fsm"
+	"coffer/fsm/payment"
+	"coffer/fsm/settings"
+	"coffer/http/api"
+	"coffer/http/personal"
+	"coffer/http/rail/bankexport"
+	"coffer/store"
+)
+
+var addressCodes = api.Codes{
+	payment.ErrNoPayout.Code:    {Message: "This bank account has no such payout: see --tenant, and coffer payment left-out."},
+	payment.ErrPayoutState.Code: {Message: "The payout is in a batch already, or has ended."},
+}
+
+type addressRequest struct {
+	tenantOf
+	ID      store.ID `json:"id" validate:"required,max=100"`
+	Address string   `json:"address" validate:"required,max=1000" doc:"street;building number;postcode;town;country"`
+}
+
+// supplyAddress encrypts under the key of the payout's owner, so that the address is erased with their data.
+func (a *area) supplyAddress(c *api.Call, in addressRequest) (LeftOutPayout, error) {
+	address, err := settings.ParseAddress(in.Address)
+	if err != nil {
+		return LeftOutPayout{}, api.Invalid("address", err.Error())
+	}
+	command := payment.Addressed{Tenant: in.Tenant, Payout: in.ID}
+	err = c.Read(func(v *store.View) error {
+		if err := in.checkHolder(v); err != nil {
+			return err
+		}
+		p, _ := payment.Get(v, in.Tenant, in.ID) // The command refuses an unknown one.
+		if p.Out.AskedBy != "" {
+			p.Owner = "" // The owner's key may be gone.
+		}
+		key, err := a.Personal.Find(v, p.Owner)
+		if err == nil {
+			command.Address = personal.SealValue(key, address)
+		}
+		return err
+	})
+	if err != nil {
+		return LeftOutPayout{}, err
+	}
+	p, err := payment.SupplyAddress.Submit(c, a.Proposer, command)
+	return LeftOutPayout{ID: p.ID, Amount: p.Amount, Currency: p.Currency}, err
+}
+
+var errStranded = fsm.Reject(fsm.Conflict, "payouts_stranded")
+
+// checkNotStranded refuses to finalize while that would keep payouts from the bank which could leave now.
+func (a *area) checkNotStranded(c *api.Call, version uint32) error {
+	own, err := a.Configuration(c)
+	if err != nil {
+		return err
+	}
+	return c.Read(func(v *store.View) error {
+		if version <= store.VersionOf(v) {
+			return nil
+		}
+		lenient := settings.PayoutsWithoutAddress.Of(v)
+		if text, configured := own.Text(settings.PayoutsWithoutAddress.Name); configured {
+			lenient = text == "1" // The variable takes effect at finalizing.
+		}
+		stranded := bankexport.Stranded(v, a.Personal, version, lenient)
+		if len(stranded) == 0 {
+			return nil
+		}
+		return errStranded.With(fsm.Text("reason", fmt.Sprintf("%s (%d in all)", bankexport.Causes(stranded), len(stranded))))
+	})
+}
