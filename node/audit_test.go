@@ -35,7 +35,7 @@ func TestOperatorsAreOnTheRecord(t *testing.T) {
 		t.Fatal(err)
 	}
 	var refusal *exit.RefusedError
-	if err := c.o.FinalizeUpgrade(t.Context(), 1); !errors.As(err, &refusal) {
+	if err := c.o.FinalizeUpgrade(t.Context(), admin.Finalize{Version: 1}); !errors.As(err, &refusal) {
 		t.Errorf("finalize: %v", err)
 	}
 	if _, err := c.o.ChangeMembers(t.Context(), "promote", 0, "nobody"); !errors.As(err, &refusal) {

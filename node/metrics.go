@@ -246,7 +246,7 @@ func (m *metrics) watch(n *Node) {
 	alarms := []string{
 		fsm.ActsAlone,
 		fsm.Diverged, fsm.NoSpace, fsm.ClockSkew, fsm.RolledBack, fsm.Safeguarding, account.Overdrawn, modules.NoRate, modules.ExportsPaused, modules.LineWithdrawn,
-		modules.PayoutsLeftOut, modules.PayoutInDoubt, modules.PayoutPaidTwice, modules.PayoutAcceptedLate, modules.WrongKeyDepth, access.GuardOff,
+		modules.PayoutsLeftOut, modules.PayoutInDoubt, modules.PayoutPaidTwice, modules.PayoutAcceptedLate, modules.PayoutOverdue, modules.WrongKeyDepth, access.GuardOff,
 		modules.StatementOverdue, modules.SettingsDisagree, fsm.ArchiveUnreadable, fsm.OffsiteBehind, fsm.OffsiteDamaged, fsm.Superseded,
 		screening.ListStale, screening.Behind, screening.Waiting, link.BankLink, link.BankSilent, link.BankFile, link.BankKey,
 	}

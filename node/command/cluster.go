@@ -73,8 +73,9 @@ func (t *clusterTransferCommand) Run(ctx context.Context, c *clusterCommand) err
 
 type clusterFinalizeCommand struct {
 	Version *int64 `arg:"" optional:"" help:"State-machine version. Default: the newest that this program knows."`
+	Strand  bool   `name:"strand-payouts" help:"Finalize even if no pain.001 takes some of the waiting payouts afterwards."`
 }
 
 func (f *clusterFinalizeCommand) Run(ctx context.Context, c *clusterCommand) error {
-	return operator.FinalizeUpgrade(ctx, c.DataDir, f.Version, os.Stdout)
+	return operator.FinalizeUpgrade(ctx, c.DataDir, f.Version, f.Strand, os.Stdout)
 }

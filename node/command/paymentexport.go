@@ -56,6 +56,16 @@ func (paymentLeftOutCommand) Run(ctx context.Context, p *paymentCommand) error {
 	return p.operator().ShowLeftOut(ctx, p.Tenant, os.Stdout)
 }
 
+type paymentAddressCommand struct {
+	ID      string `arg:"" help:"The payout, as coffer payment left-out names it."`
+	Address string `arg:"" help:"street;building number;postcode;town;country, of which the first three may be empty."`
+}
+
+// Run confirms the payout, and does not repeat the address.
+func (a *paymentAddressCommand) Run(ctx context.Context, p *paymentCommand) error {
+	return sayUnless(p.operator().SupplyAddress(ctx, p.Tenant, a.ID, a.Address), "addressed: %s\n", a.ID)
+}
+
 type paymentFailCommand struct {
 	ID string `arg:"" help:"The payout, as coffer payment left-out names it."`
 }

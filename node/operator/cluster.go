@@ -38,8 +38,8 @@ func (o *Operator) TransferLeadership(ctx context.Context, node string) error {
 }
 
 // FinalizeUpgrade puts a state-machine version in force.
-func (o *Operator) FinalizeUpgrade(ctx context.Context, version int64) error {
-	return o.Call(ctx, http.MethodPost, "/admin/v1/cluster/finalize-upgrade", admin.Finalize{Version: version}, &struct{}{})
+func (o *Operator) FinalizeUpgrade(ctx context.Context, wanted admin.Finalize) error {
+	return o.Call(ctx, http.MethodPost, "/admin/v1/cluster/finalize-upgrade", wanted, &struct{}{})
 }
 
 // NewToken makes a join token.

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/url"
 	"os"
+	"path/filepath"
 	"strings"
 	"text/tabwriter"
 
@@ -101,6 +102,11 @@ func readSent(tenant, path string) (admin.SentFile, error) {
 	if err != nil {
 		return admin.SentFile{}, fmt.Errorf("%s %w", path, err)
 	}
+	// A CSV file has no MsgId, but a link's copy of one is named after it.
+	name := strings.TrimSuffix(filepath.Base(path), ".csv")
+	if number, _ := bankfile.BatchNumber(name); sent.Message == "" && number == sent.Number {
+		sent.Message = name
+	}
 	return admin.SentFile{Number: int64(sent.Number), Message: sent.Message, Payouts: sent.Payouts, Terms: bankfile.SentTerms(data)}, nil
 }
 
@@ -122,6 +128,9 @@ func describeResumed(r *admin.Resumed) string {
 	}
 	for _, id := range r.Twice {
 		fmt.Fprintf(&text, "twice: %s is in another batch too: have the bank stop one of them\n", id)
+	}
+	for _, id := range r.PassedOver {
+		fmt.Fprintf(&text, "passed over: %s was approved before the backup, and no later file has it: if it was cancelled since, cancel it again, or the next batch pays it\n", id)
 	}
 	for _, number := range r.Gaps {
 		fmt.Fprintf(&text, "gap: no file of batch %d was given: if the bank has one, resume with it before you export\n", number+1)

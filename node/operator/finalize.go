@@ -18,7 +18,7 @@ func RunsRelease(nodeID, release string, newest uint32) string {
 
 // FinalizeUpgrade asks a running node to put a version in force. Without a version it is
 // the newest of this program. That an upgrade to it was finalized before is no error.
-func FinalizeUpgrade(ctx context.Context, dataDir string, version *int64, out io.Writer) error {
+func FinalizeUpgrade(ctx context.Context, dataDir string, version *int64, strand bool, out io.Writer) error {
 	o := NewOperator(dataDir)
 	s, err := o.Status(ctx)
 	if err != nil {
@@ -41,7 +41,7 @@ func FinalizeUpgrade(ctx context.Context, dataDir string, version *int64, out io
 		_, err = fmt.Fprintf(out, "state-machine version %d is in force already\n", s.MachineVersion)
 		return err
 	}
-	if err := o.FinalizeUpgrade(ctx, wanted); err != nil {
+	if err := o.FinalizeUpgrade(ctx, admin.Finalize{Version: wanted, Strand: strand}); err != nil {
 		return err
 	}
 	_, err = fmt.Fprintf(out, "state-machine version %d is in force\n", wanted)

@@ -73,7 +73,7 @@ var rules = []rule{
 	{"http/rail/evm", list("http/api http/egress http/personal fsm fsm/custody fsm/custody/hotwallet fsm/settings store http/rail/evm/eth"), list("github.com/btcsuite/btcd/btcec/v2/... golang.org/x/crypto/sha3")},
 	{"http/rail/stripe", list("fsm fsm/ledger fsm/money fsm/payment store"), list("github.com/stripe/stripe-go/v85/...")},
 	{"http/rail/stripe/double", nil, list("github.com/stripe/stripe-go/v85/...")},
-	{"http/rail/bankexport", list("http/personal http/rail/bankfile fsm fsm/identity fsm/payment store"), nil},
+	{"http/rail/bankexport", list("http/personal http/rail/bankfile fsm fsm/identity fsm/money fsm/payment fsm/settings store"), nil},
 	{"http/rail/banklink", list("http/books http/personal http/rail/bankexport http/rail/bankfile http/rail/bankimport http/rail/banklink/folder http/rail/banklink/pgp http/rail/statement fsm fsm/payment fsm/payment/link store store/osfile"), list("golang.org/x/crypto/ssh")},
 	{"http/payee", list("http/api fsm fsm/money store"), nil},
 	{"http/rail/bankfile", list("http/api http/latin store fsm/ledger fsm/money fsm/payment fsm/settings"), nil},
@@ -171,7 +171,7 @@ func allowed(folder, path string) bool {
 // but no other surface.
 func allowedInSurface(surface, path string) bool {
 	name, _, _ := strings.Cut(surface, "/")
-	patterns := list("coffer/http/api coffer/http/auth coffer/http/books coffer/http/books/safeguarding coffer/http/rail/bankfile coffer/http/console coffer/http/console/bank coffer/http/egress coffer/http/rail/evm coffer/http/markdown coffer/http/notice coffer/http/openapi coffer/http/page coffer/http/payee coffer/http/screening/... coffer/http/secret coffer/http/personal coffer/http/phone coffer/http/rail/stripe coffer/fsm/... coffer/store coffer/ledgerchain " +
+	patterns := list("coffer/http/api coffer/http/auth coffer/http/books coffer/http/books/safeguarding coffer/http/rail/bankfile coffer/http/rail/bankimport coffer/http/console coffer/http/console/bank coffer/http/egress coffer/http/rail/evm coffer/http/markdown coffer/http/notice coffer/http/openapi coffer/http/page coffer/http/payee coffer/http/screening/... coffer/http/secret coffer/http/personal coffer/http/phone coffer/http/rail/stripe coffer/fsm/... coffer/store coffer/ledgerchain " +
 		"github.com/hashicorp/golang-lru/v2 github.com/go-json-experiment/json/... coffer/http/" + name + "/...")
 	return slices.ContainsFunc(patterns, func(p string) bool { return matches(p, path) })
 }

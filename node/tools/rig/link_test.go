@@ -12,20 +12,20 @@ import (
 // linkLap is how many rounds of T27 one cluster meets.
 const linkLap = 15
 
-// linkFault is one round of T27. Afterwards the link must settle everything without a person.
+// linkFault is one round of T27. Afterwards the link must settle everything by itself.
 type linkFault struct {
 	name    string
 	inflict func(*shop)
 }
 
 // breakLink is fault T27. Laps with an even seed use a directory, and the others OpenSSH and gpg. Successive
-// seeds deal from one deck, so 10 laps try each fault in both ways. The last round destroys the cluster.
+// seeds deal from one deck, so 14 laps try each fault in both ways. The last round destroys the cluster.
 func breakLink(t *testing.T, c *Cluster, l *Load, random *rand.Rand, count int) {
 	for _, n := range c.Nodes {
 		n.Stop() // They lack the variables of a link.
 	}
 	s := newShop(t, c, l, random, l.Seed%2 == 1)
-	deck := slices.Concat(bankFaults, fileFaults, folderFaults)
+	deck := slices.Concat(bankFaults, fileFaults, folderFaults, bookingHabits, mailboxHabits())
 	if s.sshd != nil {
 		deck = slices.Concat(deck, serverFaults, signatureFaults)
 	}
@@ -59,7 +59,7 @@ func TestNoPayoutReachesTheBankTwice(t *testing.T) {
 		s.close()
 	}
 	t.Run("in a directory", func(t *testing.T) {
-		run(t, false, slices.Concat(bankFaults, []linkFault{lostAnswer.at("after rename"), wakingLeader.at("before rename")})...)
+		run(t, false, slices.Concat(bankFaults, bookingHabits, []linkFault{lostAnswer.at("after rename"), wakingLeader.at("before rename")})...)
 	})
 	t.Run("behind OpenSSH and gpg", func(t *testing.T) { run(t, true, suddenKill.at("after rename")) })
 }

@@ -8,6 +8,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -69,7 +70,7 @@ func newShop(t *testing.T, c *Cluster, l *Load, random *rand.Rand, secured bool)
 		}
 	})
 	s.openLedger()
-	s.mustCommand(append([]string{"link", "set", "--every", "1s", "--silence", linkSilence.String()}, s.linkFlags()...)...)
+	s.setLink()
 	s.mustCommand("link", "start")
 	s.deposit(100_000_000)
 	s.settle()
@@ -96,6 +97,10 @@ func (s *shop) secure() []string {
 	s.bank.Seal = func(file []byte) ([]byte, error) { return s.gpg.Seal(file, "bank@", "shop@") }
 	check(s.t, os.WriteFile(s.path("bank.asc"), s.gpg.Public("bank@"), 0o600))
 	return []string{"COFFER_LINK_SSH_KEY=" + string(s.sshd.ClientKey), "COFFER_LINK_PGP_KEY=" + string(s.gpg.Private("shop@"))}
+}
+
+func (s *shop) setLink(flags ...string) {
+	s.mustCommand(slices.Concat([]string{"link", "set", "--every", "1s", "--silence", linkSilence.String()}, s.linkFlags(), flags)...)
 }
 
 func (s *shop) linkFlags() []string {
