@@ -60,7 +60,7 @@ func (s *shop) uploadDirectly(b blow, point string) {
 		s.sshd.Forbid("rename", "posix-rename")
 		defer s.sshd.Forbid()
 	}
-	payouts := s.order()
+	s.order()
 	leader, h := s.runTo(point)
 	s.collect(double.Handling{})
 	b.strike(s, leader, h)
@@ -75,9 +75,6 @@ func (s *shop) uploadDirectly(b blow, point string) {
 		s.t.Fatalf("the bank lacks the batch %+v, and nobody is told", last)
 	}
 	s.awaitAlarm("bank_silent")
-	for _, o := range payouts {
-		o.resends++
-	}
 	s.mustCommand("link", "resend", fmt.Sprint(last.Number))
 	s.send(double.Handling{})
 }
