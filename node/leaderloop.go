@@ -15,6 +15,11 @@ import (
 // environment unless it has done so since its start, found a new cluster, then run the leader tasks.
 // Customers write once there is a cluster, so no request meets the settings of another mode.
 func (n *Node) leaderLoop(ctx context.Context) {
+	n.leading.Lock()
+	defer n.leading.Unlock()
+	if ctx.Err() != nil {
+		return // The store may be closed already.
+	}
 	for _, step := range []func(context.Context) error{n.dropInheritedAlarms, n.beginLedger, n.beginDataKey, n.applyEnvironment, n.foundCluster, n.beginEpoch, n.admitSelf, n.finalizeAlone} {
 		if !n.retryStep(ctx, "leadership cannot begin yet", step) {
 			return

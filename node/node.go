@@ -97,6 +97,7 @@ type Node struct {
 	stopping   chan struct{} // closed when Stop begins
 	once       sync.Once
 	background sync.WaitGroup // what runs beside the servers until stopping
+	leading    sync.Mutex     // held by leaderLoop, for which a closed cluster may not have waited
 	ended      chan error     // why the node wants to be stopped
 }
 

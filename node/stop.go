@@ -54,12 +54,14 @@ func (n *Node) Stop(ctx context.Context) error {
 	return n.stop(ctx)
 }
 
-// awaitBackground waits for what runs beside the servers.
+// awaitBackground waits for what runs beside the servers, and for the leader's tasks.
 func (n *Node) awaitBackground(ctx context.Context) error {
 	signal.Stop(n.hangups)
 	done := make(chan struct{})
 	go func() {
 		n.background.Wait()
+		n.leading.Lock()
+		defer n.leading.Unlock()
 		close(done)
 	}()
 	select {
