@@ -29,7 +29,7 @@ func (s *sender) uploadDirectly(ctx context.Context, b link.Batch, message strin
 		})
 	}
 	switch {
-	case err == nil:
+	case err == nil, errors.Is(err, fs.ErrExist) && s.liesUntaken(b, &u):
 		upload.Whole = true
 		_, err = submit(ctx, s.Engine, link.FinishSending, upload)
 		return err
@@ -44,6 +44,16 @@ func (s *sender) uploadDirectly(ctx context.Context, b link.Batch, message strin
 		_, _ = submit(ctx, s.Engine, link.RetryUpload, upload) // If this fails, a person decides.
 	}
 	return err
+}
+
+// liesUntaken reports whether the bank's folder still has the whole file of a batch that a person resends. That file
+// then stands for the new upload, which would otherwise follow it as soon as the bank has taken it.
+func (s *sender) liesUntaken(b link.Batch, u *link.Upload) bool {
+	const maxVariation = 16 // bytes by which two encryptions of one file differ
+	file, err := s.bank.Stat(u.Name)
+	missing := u.DirectSize - file.Size
+	isWhole := missing == 0 || len(s.config.BankKey) > 0 && max(missing, -missing) <= maxVariation
+	return err == nil && b.Resends > 0 && isWhole
 }
 
 // makeWay removes an empty file of a name, which an attempt has left whose answer was lost.

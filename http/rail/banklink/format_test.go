@@ -33,6 +33,21 @@ func TestABatchHasTheFormatAndTheNameThatItsBankWants(t *testing.T) {
 	}
 }
 
+func TestAResendAddsNothingToAFileThatTheBankHasYetToTake(t *testing.T) {
+	for _, upload := range []string{"", uploadDirect} {
+		s := newSite(t, Values{Upload: upload})
+		payout := s.pay(london)
+		s.must(s.run())
+		order(s, link.Resend, link.Resending{Tenant: tenant, Number: 1})
+		taken := ""
+		for range 2 {
+			s.must(s.run())
+			taken += s.collectAll()
+		}
+		s.Equal(times(taken, payout), 1)
+	}
+}
+
 func TestAWrongFormatOrNameIsRefusedWithItsFlag(t *testing.T) {
 	for _, c := range []struct {
 		values Values

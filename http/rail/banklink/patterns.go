@@ -16,7 +16,7 @@ func readPatterns(list string) (patterns []string, err error) {
 	for pattern := range strings.SplitSeq(list, ",") {
 		pattern = strings.TrimSpace(pattern)
 		_, malformed := path.Match(pattern, "")
-		if pattern == "" || strings.Contains(pattern, "/") || malformed != nil {
+		if pattern == "" || strings.ContainsAny(pattern, "/{}") || malformed != nil {
 			return nil, link.Invalid("--fetch-only %q is no pattern for the name of a file, such as camt*.xml", pattern)
 		}
 		patterns = append(patterns, pattern)

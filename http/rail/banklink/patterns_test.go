@@ -17,7 +17,7 @@ func TestAFileThatFitsNoPatternIsNeitherReadNorRemoved(t *testing.T) {
 }
 
 func TestAPatternThatCanFitNoNameIsRefused(t *testing.T) {
-	for _, list := range []string{"camt[", "out/*.xml", "*.xml,"} {
+	for _, list := range []string{"camt[", "out/*.xml", "*.xml,", "*.{xml,sta}"} {
 		if _, err := readPatterns(list); !link.ErrInvalid.Is(err) {
 			t.Errorf("%q: got %v", list, err)
 		}
