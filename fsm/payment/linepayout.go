@@ -48,14 +48,19 @@ func AwaitingDebit(r store.Reader, account store.ID, now store.Time) iter.Seq[Pa
 // ErrMayBePayout refuses to take a debit from a customer whose payout it may be. Its detail "payoutId" names that.
 var ErrMayBePayout = fsm.Reject(fsm.Conflict, "line_may_be_payout")
 
+// MaxCharges is the most by which a debit may exceed its payouts and still pass for theirs.
+func MaxCharges(paid ledger.Amount) ledger.Amount { return paid / 2 }
+
 // CheckNotPayout returns ErrMayBePayout if an amount is that of one of the payouts, or their sum in one batch.
-// Charges of up to half of that may come on top.
+// It may be a tenth less, or have charges on top.
 func CheckNotPayout(taken ledger.Amount, payouts []Payment) error {
 	ofBatch := map[uint64]ledger.Amount{}
 	for _, p := range payouts {
 		ofBatch[p.Out.Batch] = min(ofBatch[p.Out.Batch]+p.Amount, ledger.MaxAmount)
 	}
-	fits := func(amount ledger.Amount) bool { return amount <= taken && taken-amount <= amount/2 }
+	fits := func(amount ledger.Amount) bool {
+		return taken >= amount-amount/10 && taken-amount <= MaxCharges(amount)
+	}
 	for _, p := range payouts {
 		if fits(p.Amount) || fits(ofBatch[p.Out.Batch]) {
 			return ErrMayBePayout.With(fsm.Text(payoutID, string(p.ID)))
@@ -88,30 +93,59 @@ type Share struct {
 }
 
 // Pay ends the wait of a ledger's debit with the payouts whose sum it is. Each gets a line and a transaction of its
-// own, as if the bank had listed them. The caller has checked that each is Submitted, or settled without a line.
+// own, as if the bank had listed them. What the debit has beyond their sum waits as one more line. The caller has
+// checked that each payout is Submitted, settled without a line, or has failed after it left.
 func (l *Line) Pay(ctx *fsm.Context, shares []Share) error {
-	if len(shares) == 1 {
+	var parts []Line
+	charges := l.Amount
+	for _, share := range shares {
+		p, _ := payments.Get(ctx, share.Payout)
+		parts = append(parts, Line{Amount: -p.Amount, Names: share.Names})
+		charges += p.Amount
+	}
+	if charges != 0 {
+		parts = append(parts, Line{Amount: charges})
+	}
+	if len(parts) == 1 {
 		return l.pay(ctx, shares[0].Payout)
 	}
 	ctx.Bulk()
-	parts := make([]Line, len(shares))
-	for i, share := range shares {
-		p, _ := payments.Get(ctx, share.Payout)
-		parts[i] = Line{Amount: -p.Amount, Names: share.Names}
-	}
 	l.divide(ctx, parts)
 	dropLine(ctx, externalOf(l.Tenant, Bank, l.External))
 	touchLine(ctx, l.Tenant, l.External)
-	for i := range parts {
-		if err := parts[i].pay(ctx, shares[i].Payout); err != nil {
+	for i, share := range shares {
+		if err := parts[i].pay(ctx, share.Payout); err != nil {
 			return err
 		}
+	}
+	if charges != 0 {
+		parts[len(shares)].follow(ctx, Credit{Reason: NoMatch})
 	}
 	return nil
 }
 
+// debit returns the receipt of a debit that has no text.
+func (l *Line) debit() *Receipt {
+	return &Receipt{External: l.External, Amount: -l.Amount, Currency: l.Currency, Debit: true}
+}
+
+// follow lets a debit wait or ends its wait, as its match says.
+func (l *Line) follow(ctx *fsm.Context, matched Credit) {
+	if matched.Reason == "" {
+		endWait(ctx, externalOf(l.Tenant, Bank, l.External), -l.Amount, l.Currency)
+	} else {
+		setAside(ctx, l.Tenant, Bank, l.debit(), matched)
+	}
+	touchLine(ctx, l.Tenant, l.External)
+}
+
 func (l *Line) pay(ctx *fsm.Context, payout store.ID) error {
 	p, _ := payments.Get(ctx, payout)
+	if p.Status == Failed { // Its debit cancels its return, or waits as if it had named the payout.
+		matched, err := p.matchPayout(ctx, l.debit())
+		l.follow(ctx, matched)
+		return err
+	}
 	p.Out.SettledBy = ByLine
 	external := l.External
 	if p.taken(ctx, external) {

@@ -7,6 +7,7 @@ import (
 	"coffer/fsm/payment"
 	"coffer/fsm/settings"
 	"coffer/http/api"
+	"coffer/http/payee"
 	"coffer/http/personal"
 	"coffer/http/rail/bankexport"
 	"coffer/store"
@@ -28,6 +29,9 @@ func (a *area) supplyAddress(c *api.Call, in addressRequest) (LeftOutPayout, err
 	address, err := settings.ParseAddress(in.Address)
 	if err != nil {
 		return LeftOutPayout{}, api.Invalid("address", err.Error())
+	}
+	if !payee.IsCountry(address.Country) {
+		return LeftOutPayout{}, api.Invalid("address", "has a country that ISO 3166 does not know")
 	}
 	command := payment.Addressed{Tenant: in.Tenant, Payout: in.ID}
 	err = c.Read(func(v *store.View) error {

@@ -3,6 +3,8 @@
 package payee
 
 import (
+	"github.com/go-playground/validator/v10"
+
 	"coffer/fsm"
 	"coffer/fsm/money"
 	"coffer/http/api"
@@ -67,3 +69,6 @@ func CheckVersion(c *api.Call, given bool) error {
 		return nil
 	})
 }
+
+// IsCountry reports whether ISO 3166 has a code of two capital letters.
+func IsCountry(code string) bool { return validator.New().Var(code, "iso3166_1_alpha2") == nil }

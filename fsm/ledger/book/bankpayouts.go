@@ -16,7 +16,8 @@ func wrongPayouts(format string, values ...any) error {
 	return ErrLineMismatch.With(field(payoutsMember), fsm.Text("reason", fmt.Sprintf(format, values...)))
 }
 
-// namedPayouts returns the payouts that a booking names. Without postings, they must add up to the line.
+// namedPayouts returns the payouts that a booking names. Without postings, they must add up to the line, less
+// the charges of a debit.
 func (w *waitingLine) namedPayouts(r store.Reader, c *LineBooking) (named []payment.Payment, err error) {
 	if len(c.Payouts) > payment.MaxBatch || len(c.Payouts) > 1 && !w.row.Debit {
 		return nil, wrongPayouts("must name up to %d payouts for a debit, and one for a credit", payment.MaxBatch)
@@ -31,22 +32,26 @@ func (w *waitingLine) namedPayouts(r store.Reader, c *LineBooking) (named []paym
 		if seen[p.ID] {
 			return nil, wrongPayouts("names %s twice", p.ID)
 		}
-		if err := w.checkMayEnd(r, &p, len(c.Postings) > 0); err != nil {
+		if err := w.checkMayEnd(r, &p, c); err != nil {
 			return nil, err
 		}
 		seen[p.ID] = true
 		sum = min(sum+p.Amount, ledger.MaxAmount+1)
 		named = append(named, p)
 	}
-	if len(named) > 0 && len(c.Postings) == 0 && sum != w.row.Amount {
-		return nil, wrongPayouts("add up to %d, and the line has %d; give postings for the whole line if the bank has kept charges", sum, w.row.Amount)
+	rest := w.row.Amount - sum
+	isCharges := w.row.Debit && rest > 0 && rest <= payment.MaxCharges(sum)
+	if len(named) > 0 && len(c.Postings) == 0 && rest != 0 && !isCharges {
+		return nil, wrongPayouts("add up to %d, and the line has %d; name all its payouts, or give postings for the whole line", sum, w.row.Amount)
 	}
 	return named, nil
 }
 
 // checkMayEnd refuses a payout whose debit or return the line cannot be.
-func (w *waitingLine) checkMayEnd(r store.Reader, p *payment.Payment, hasPostings bool) error {
+func (w *waitingLine) checkMayEnd(r store.Reader, p *payment.Payment, c *LineBooking) error {
 	described := Payout{State: *p}
+	hasPostings := len(c.Postings) > 0
+	failedAtBank := p.Status == payment.Failed && p.Out.Batch != 0 && p.External == ""
 	lacksLine := p.Transaction != "" && IsUnstated(r, ledger.HeightOf(p.Transaction))
 	switch {
 	case p.Currency != w.line.Currency && !hasPostings:
@@ -55,8 +60,10 @@ func (w *waitingLine) checkMayEnd(r store.Reader, p *payment.Payment, hasPosting
 		return wrongPayouts("names %s, which is %s; only a settled payout can be returned", p.ID, described.Status())
 	case !w.row.Debit, p.Status == payment.Submitted, lacksLine && !hasPostings:
 		return nil
-	case lacksLine:
-		return wrongPayouts("names %s, which a file of outcomes has posted already; give no postings, or post only the charges and dismiss the line", p.ID)
+	case failedAtBank && !hasPostings && (p.Out.Bounced || len(c.Payouts) > 1):
+		return nil
+	case lacksLine, failedAtBank && len(c.Payouts) > 1:
+		return wrongPayouts("names %s, which is %s already; give no postings, and any charges will wait as a line of their own", p.ID, described.Status())
 	}
 	return wrongPayouts("names %s, which is %s and awaits no debit", p.ID, described.Status())
 }
@@ -69,6 +76,10 @@ func (w *waitingLine) payoutsEndedBy(ctx *fsm.Context, c *LineBooking, named []p
 	p, isNamed := payment.LedgerPayout(ctx, w.row.Payment)
 	if isNamed && !c.NoPayout && w.ends(ctx, &p, c.Postings) {
 		return []payment.Payment{p}, nil
+	}
+	if isNamed && !c.NoPayout && w.returnsUndebited(ctx, &p) {
+		reason := fmt.Sprintf("would return %s, whose debit is not booked yet; book that first, or send noPayout", p.ID)
+		return nil, ErrLineMismatch.With(field("postings"), fsm.Text("reason", reason))
 	}
 	if !w.isChecked(ctx, c) {
 		return nil, nil
@@ -108,6 +119,13 @@ func (w *waitingLine) ends(ctx *fsm.Context, p *payment.Payment, postings []Post
 	}
 	isReturn := ctx.Version < 4 || w.line.Reversal && w.line.MayReturn(ctx, p)
 	return isReturn && p.Status == payment.Settled && (taken < 0 || w.row.Reason == payment.WalletClosed)
+}
+
+// returnsUndebited reports whether the line is the return of a payout that still holds its money. Postings would
+// give that money back, and so would a later failure of the payout.
+func (w *waitingLine) returnsUndebited(r store.Reader, p *payment.Payment) bool {
+	isReturn := !w.row.Debit && w.line.Reversal && w.line.MayReturn(r, p)
+	return isReturn && p.Status == payment.Submitted && settings.CheckPayouts.Of(r)
 }
 
 // isChecked reports whether a booking has to pass checkNotPayout. A debit that the bank calls a reversal is no payout's.

@@ -95,7 +95,7 @@ func TestASumWithChargesSettlesThePayoutsThatItsPostingsCover(t *testing.T) {
 func TestADebitThatMayBeAPayoutIsNotTakenFromItsAccountAgain(t *testing.T) {
 	s := boundShop(t)
 	first, second := s.batchOfTwo()
-	for _, amount := range []ledger.Amount{10, 13, 30} {
+	for _, amount := range []ledger.Amount{9, 10, 13, 30} {
 		s.refusesBooking(posting(s.StateLine(-amount, payment.Receipt{}), move("ann", "cash", amount)), payment.ErrMayBePayout)
 	}
 	debit := s.StateLine(-10, payment.Receipt{})
@@ -162,4 +162,16 @@ func TestAPayoutWaitsWhileARecallLeavesItsAccountShort(t *testing.T) {
 	s.exportsNothing()
 	s.StateLine(50, s.payIn("bob"))
 	s.export()
+}
+
+func TestAReturnLessChargesWaitsForTheDebitOfItsPayout(t *testing.T) {
+	s := boundShop(t)
+	p := s.submitted("ann", 50)
+	debit := s.StateLine(-50, payment.Receipt{})
+	givingBack := posting(s.StateLine(45, bank.Naming(p, true)), move("cash", "ann", 45))
+	s.refusesBooking(givingBack, book.ErrLineMismatch)
+	fsmtest.Must(s.Machine, book.BookLine, paying(debit, p))
+	fsmtest.Must(s.Machine, book.BookLine, givingBack)
+	s.Equal(s.payout(p).Status(), "returned")
+	s.has("ann", 995, 300)
 }

@@ -65,6 +65,42 @@ func TestEachRemedyForASumWithoutIDEndsWithNoDifference(t *testing.T) {
 	}
 }
 
+func TestASumWithChargesOrAFailedPayoutEndsWithNoDifference(t *testing.T) {
+	returned := func(d *desk, ids []store.ID) { d.books(2, 10, naming(ids[0], "back", true)) }
+	for name, c := range map[string]struct {
+		sum     ledger.Amount
+		prepare func(*desk, []store.ID)
+		finish  func(*desk)
+		want    figures
+	}{
+		"one came back before the sum was booked": {-30, returned, func(*desk) {}, figures{1480, 980, 500}},
+		"one was rejected, and booked gross": {-30, func(d *desk, ids []store.ID) {
+			d.outcome(payment.Outcome{Payout: ids[0], External: "report", Returned: true, Reason: "AC04"})
+			returned(d, ids)
+		}, func(d *desk) {
+			d.dismiss("sum#1")
+			d.dismiss("back")
+		}, figures{1480, 980, 500}},
+		"both were settled by hand, and it has charges": {-33, func(d *desk, ids []store.ID) { d.settleByHand(ids...) }, func(d *desk) {
+			fsmtest.Must(d.Machine, book.BookLine, book.LineBooking{Line: d.line("sum#3"), Postings: []book.Posting{bank.Move("owner", "cash", 3)}})
+		}, figures{1467, 970, 497}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			d := shop(t)
+			ids := d.ledgerBatch(10, 20)
+			d.books(2, c.sum, payment.Receipt{External: "sum"})
+			c.prepare(d, ids)
+			d.on(3)
+			d.state(3)
+			fsmtest.Must(d.Machine, book.BookLine, book.LineBooking{Line: d.line("sum"), Payouts: []payment.Share{{Payout: ids[0]}, {Payout: ids[1]}}})
+			c.finish(d)
+			d.on(30)
+			d.state(30)
+			d.wantsOn(30, c.want)
+		})
+	}
+}
+
 func TestADismissedDebitWithChargesAgreesWithItsOutcomeAndAPostedCharge(t *testing.T) {
 	d := shop(t)
 	id := d.ledgerBatch(50)[0]
