@@ -95,7 +95,7 @@ func update(ctx *fsm.Context, c Update) (Updated, error) {
 		if differs && setting == DualControl.Setting && ctx.Actor.Person() == "" {
 			return Updated{}, fsm.ErrUnknownOperator // nobody could switch it off again
 		}
-		news, dangerous = append(news, change), dangerous || differs && setting.Danger() != ""
+		news, dangerous = append(news, change), dangerous || differs && setting.DangerIn(ctx) != ""
 	}
 	if dangerous {
 		if err := UpdateSettings.Agreed(ctx, c); err != nil {
@@ -123,7 +123,7 @@ func update(ctx *fsm.Context, c Update) (Updated, error) {
 // guarded tells that no node may change a setting to what its environment says: whoever
 // starts a node is one person. The switch itself needs an operator whom the system knows.
 func guarded(r store.Reader, s *Setting) bool {
-	return s == DualControl.Setting || s.Danger() != "" && DualControl.Of(r)
+	return s == DualControl.Setting || s.DangerIn(r) != "" && DualControl.Of(r)
 }
 
 // differs tells whether a change makes a value another one.

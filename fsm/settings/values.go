@@ -237,6 +237,9 @@ var dangers = []struct {
 }{
 	{DualControl.Setting, "an operator who switches it off can act alone from then on"},
 	{DualControlKeys.Setting, "one operator alone could make a key and book anything with it"},
+	{StrictDualControl.Setting, "one operator alone could type a credit, or take over a customer's account"},
+	{StrictScopes.Setting, "a key that only books lines could move any sum between any accounts"},
+	{StrictScreening.Setting, "a stopped party could draw its loan"},
 	{ScreeningThreshold.Setting, "a higher one lets misspelt names of listed parties pass"},
 	{Mode.Setting, "development mode turns off the strict defaults of all other settings"},
 	{Sandbox.Setting, "payments settle without any money"},

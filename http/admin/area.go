@@ -164,7 +164,7 @@ func (a *area) list(c *api.Call, _ api.Empty) (out Settings, err error) {
 			}
 			shown := Setting{
 				Name: s.Setting.Name, Value: value, Default: s.Setting.DefaultIn(v, mode), Origin: s.Origin,
-				SetAt: api.Time(s.At), Doc: s.Setting.Doc, Danger: s.Setting.Danger(),
+				SetAt: api.Time(s.At), Doc: s.Setting.Doc, Danger: s.Setting.DangerIn(v),
 			}
 			out.Settings = append(out.Settings, shown)
 			if s.Setting.Former != "" { // older programs look for a setting in this list

@@ -52,13 +52,13 @@ func showSetting(v *Visit) (Content, error) {
 	if len(changes) > PageRows || settings.Revision(v.View) > changesSearched {
 		history.Note = Text("Older changes by operators are on %v", Link(Path("record")+"?q="+name, "their record"))
 	}
-	facts := Facts{{"In force", v.inForce(s)}, F("Meaning", s.Setting.Doc), F("Default", auditlog.SettingText(name, s.Setting.DefaultIn(v.View, settings.Mode.Of(v.View)))), F("Dangerous", s.Setting.Danger())}
+	facts := Facts{{"In force", v.inForce(s)}, F("Meaning", s.Setting.Doc), F("Default", auditlog.SettingText(name, s.Setting.DefaultIn(v.View, settings.Mode.Of(v.View)))), F("Dangerous", s.Setting.DangerIn(v.View))}
 	content := Content{Headline: name + " follows its default"}
 	if s.At != 0 {
 		content = Content{Headline: name + " was set", Lead: Text("By %v, %v.", s.Origin, v.When(s.At))}
 	}
 	label := "An operator runs this on a node"
-	if s.Setting.Danger() != "" && settings.DualControl.Of(v.View) {
+	if s.Setting.DangerIn(v.View) != "" && settings.DualControl.Of(v.View) {
 		label += ", and a second one has to approve it"
 	}
 	content.Blocks = []Block{facts, history, Titled("Change it", Code{Label: label, Text: "coffer settings set " + name + " VALUE"})}

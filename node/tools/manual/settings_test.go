@@ -62,5 +62,12 @@ func TestTheReferenceOfSettingsIsCurrent(t *testing.T) {
 			p.row(code(s.Name), s.Danger())
 		}
 	}
+	p.printf("\nWhile `COFFER_DUAL_CONTROL_STRICT` is 1, so do these.\n")
+	p.table("setting", "why")
+	for _, s := range all {
+		if s.StrictDanger() != "" {
+			p.row(code(s.Name), s.StrictDanger())
+		}
+	}
 	p.expectIn(t, "settings.md")
 }

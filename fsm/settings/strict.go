@@ -1,0 +1,54 @@
+package settings
+
+import "coffer/store"
+
+// These close holes of release 38a5aa41. Each is on for a new ledger, and raises an alarm while an upgraded one has it off.
+var (
+	StrictDualControl = DefaultForNewLedgers(4, "1", "1", Since(4, boolean("COFFER_DUAL_CONTROL_STRICT", false, false,
+		"under dual control, bank files, dismissed lines, customers' accounts, limits and the slow weakening of a list need a second operator too")))
+	StrictScopes = DefaultForNewLedgers(4, "1", "1", Since(4, boolean("COFFER_STRICT_SCOPES", false, false,
+		"a key of a ledger without the scope write books no more than a bank's line or its payouts explain")))
+	StrictScreening = DefaultForNewLedgers(4, "1", "1", Since(4, boolean("COFFER_STRICT_SCREENING", false, false,
+		"a stopped party's loans and other assets take no posting, and an older file does not replace a sanctions list")))
+)
+
+// strictDangers says why DualControl guards a setting while StrictDualControl is on.
+var strictDangers = map[*Setting]string{
+	DailyDepositCap.Setting:      "it limits what unverified customers can deposit",
+	MaxTransfer.Setting:          "it limits what unverified customers can send",
+	KYCThreshold.Setting:         "below this sum nobody has to prove who they are",
+	VerifiedFactor.Setting:       "it limits the loss from a stolen account",
+	CapRates.Setting:             "a rate that is too low lets large amounts pass every limit",
+	MerchantCharges.Setting:      "any merchant could charge a new wallet",
+	StripeReconcileEvery.Setting: "refunds and disputes at Stripe would go unnoticed",
+	StripeReconcileFrom.Setting:  "wallets are corrected back to that day",
+	RateStrict.Setting:           "passwords and codes could be guessed",
+	VirtuOZRateStrict.Setting:    "passwords and codes could be guessed",
+	TokenLifetime.Setting:        "a stolen session would last longer",
+	SSOSession.Setting:           "staff would keep roles that the identity provider has taken away",
+	RequestKeep.Setting:          "a request that is repeated would pay again",
+	RequirePayeeName.Setting:     "a payee without a name is not screened by name",
+	StatementDays.Setting:        "nobody would notice that statements are missing",
+	ChainScan.Setting:            "damage to the hash chain would go unnoticed",
+	Banks.Setting:                "transfers go to the banks that it names",
+	Limits.Setting:               "it limits the loss from a stolen card",
+	Tiers.Setting:                "they set the limits and fees of cards",
+	HomeCountry.Setting:          "it decides which payments the controls of a card call foreign",
+	FirstApp.Setting:             "it names the app of the operator",
+	RequireAccountKey.Setting:    "deposit addresses could come from a key that exposes all others",
+	Audience.Setting:             "payloads that were signed for another installation would count",
+}
+
+// StrictDanger says why DualControl guards a setting while StrictDualControl is on. It is empty for all others.
+func (s *Setting) StrictDanger() string { return strictDangers[s] }
+
+// DangerIn says why a change of the setting takes two operators if DualControl is on. It is empty if one is enough.
+func (s *Setting) DangerIn(r store.Reader) string {
+	if why := s.StrictDanger(); why != "" && StrictDualControl.Of(r) {
+		return why
+	}
+	return s.Danger()
+}
+
+// WantsTwoStrictly reports whether both DualControl and StrictDualControl are on.
+func WantsTwoStrictly(r store.Reader) bool { return DualControl.Of(r) && StrictDualControl.Of(r) }
