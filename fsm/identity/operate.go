@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"coffer/fsm"
+	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -128,7 +129,9 @@ func verifyEmail(ctx *fsm.Context, c Subject) (Standing, error) {
 	}
 	proved := u
 	proved.VerifiedAt = ctx.Now
-	if len(RolesOf(ctx, proved)) > len(RolesOf(ctx, u)) { // a list in the settings names the address
+	gainsRole := len(RolesOf(ctx, proved)) > len(RolesOf(ctx, u))            // a list in the settings names the address
+	gainsPayments := u.VerifiedAt == 0 && settings.StrictDualControl.Of(ctx) // those that are sent to the address
+	if gainsRole || gainsPayments {
 		if err := VerifyEmail.Agreed(ctx, c); err != nil {
 			return Standing{}, err
 		}
@@ -148,7 +151,7 @@ func offerReset(ctx *fsm.Context, c Subject) (Standing, error) {
 	if err != nil {
 		return Standing{}, err
 	}
-	if len(RolesOf(ctx, u)) > 0 { // whoever has the link has the roles
+	if len(RolesOf(ctx, u)) > 0 || settings.StrictDualControl.Of(ctx) { // whoever has the link has the roles, and the money
 		if err := OfferReset.Agreed(ctx, c); err != nil {
 			return Standing{}, err
 		}

@@ -2,6 +2,7 @@ package identity
 
 import (
 	"coffer/fsm"
+	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -54,6 +55,11 @@ func resumeUser(ctx *fsm.Context, c Subject) (Standing, error) {
 	u, err := subject(ctx, c)
 	if err != nil || u.SuspendedAt == 0 || u.Status == UserBanned {
 		return StandingOf(ctx, u), err
+	}
+	if settings.StrictDualControl.Of(ctx) {
+		if err := ResumeUser.Agreed(ctx, c); err != nil {
+			return Standing{}, err
+		}
 	}
 	Audit(ctx, AuthTrail, u.ID, "account.resume")
 	return SetSuspended(ctx, u, false)
