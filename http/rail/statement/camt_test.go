@@ -155,7 +155,7 @@ func TestAnEntryHasAllThatTheBankSaysOfIt(t *testing.T) {
 		ntry("6", nest("BookgDt/Dt", "2026-02-30"), nest("AcctSvcrRef", "NONREF"), nest("BkTxCd/Prtry/Cd", "166")))
 	noDiff(t, []Entry{
 		{Line: 1, Day: 20260302, ValueDay: 20260303, Amount: 500, Currency: "EUR", Detail: Detail{OwnReference: "T", UETR: "0a0b0c0d-0000-4000-8000-00000000000f",
-			Name: "Ann Lee", Account: "CA-1", Credited: "AE07", Structured: "R1 R2", Text: "one\ntwo\nthree\nfour", Code: "PMNT-RCDT-ESCT"}},
+			Name: "Ann Lee", Account: "CA-1", Credited: "AE07", OtherNames: "Us", Structured: "R1 R2", Text: "one\ntwo\nthree\nfour", Code: "PMNT-RCDT-ESCT"}},
 		{Line: 1, Amount: 600, Currency: "EUR", Detail: Detail{Code: "166"}},
 	}, mustRead(t, text).Statements[0].Entries)
 }

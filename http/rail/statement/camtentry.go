@@ -127,6 +127,11 @@ func (e *camtEntry) detail(p *camtPayment, owner party) Detail {
 	d := p.Detail
 	d.Name = other.name
 	d.Account = other.account
+	for _, named := range [...]party{p.debtor, p.creditor} {
+		if named.name != other.name {
+			d.addName(named.name)
+		}
+	}
 	d.Credited = p.creditor.account
 	d.Code = cmp.Or(p.Code, e.Code)
 	return d

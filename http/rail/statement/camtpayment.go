@@ -80,6 +80,8 @@ func (x *xmlReader) camtPayment(e *camtEntry) *camtPayment {
 			p.Reason = field(code + " " + words)
 		case "AddtlTxInf":
 			banks.add(x.text())
+		default:
+			x.camtOther(&p.Detail, path)
 		}
 	}
 	p.Returned = p.Returned || marksReturn(p.Code+"+"+e.Code, cmp.Or(p.indicator, e.indicator))

@@ -89,7 +89,7 @@ func TestTheFormsOfField86AreTakenApart(t *testing.T) {
 	}{
 		"numbered": {
 			"166?00CREDIT?10931?20EREF+0123456789abcdef012345?216789abcdef?22MREF+M1?23SVWZ+Why? Top?\n24-up?30TESTDEFF?31DE89370400440532013000?32Tam\nm ?33Oy",
-			Detail{EndToEnd: csvPayout, Name: "Tamm Oy", Account: "DE89370400440532013000", Text: "Why? Top\n-up\nCREDIT\nMREF+M1"},
+			Detail{EndToEnd: csvPayout, Name: "Tamm Oy", Account: "DE89370400440532013000", OtherIDs: "TESTDEFF", Text: "Why? Top\n-up\nCREDIT\nMREF+M1"},
 		},
 		"a numbered return": {"159?20EREF+E-1?21Account closed?34902", Detail{EndToEnd: "E-1", Text: "Account closed", Returned: true, Reason: "902"}},
 		"no id is provided": {"166?20EREF+NOTPROVIDED?21SVWZ+Rent", Detail{Text: "Rent"}},
@@ -98,7 +98,7 @@ func TestTheFormsOfField86AreTakenApart(t *testing.T) {
 			"/TRTP/SEPA/IBAN/FI2112345600000785/NAME/Tamm Oy/RE\nMI/Invoice 7/2026/EREF/E-1",
 			Detail{EndToEnd: "E-1", Name: "Tamm Oy", Account: "FI2112345600000785", Text: "Invoice 7/2026\nTRTP SEPA"},
 		},
-		"a counterparty":       {"/CNTP/4712/TESTNL2A/Tamm Oy/Turku//REMI/USTD//Rent/", Detail{Name: "Tamm Oy", Account: "4712", Text: "Rent"}},
+		"a counterparty":       {"/CNTP/4712/TESTNL2A/Tamm Oy/Turku//REMI/USTD//Rent/", Detail{Name: "Tamm Oy", Account: "4712", OtherIDs: "TESTNL2A", Text: "Rent"}},
 		"a creditor reference": {"/REMI/STRD/ISO/RF18539007547034/", Detail{Structured: "RF18539007547034"}},
 		"a return by its word": {"/RTRN/AC04//EREF/E-1/", Detail{EndToEnd: "E-1", Returned: true, Reason: "AC04"}},
 		"a payer's word":       {"/REMI/Rent/RTRN/AC04/", Detail{Text: "Rent\nRTRN AC04"}},

@@ -106,6 +106,8 @@ func (d *Detail) readNumbered(text, separator string, lossless bool) []string {
 			iban = value
 		case number == "34":
 			code = value
+		case number == "30" && separator != ">":
+			d.addID(value)
 		case number != "10" && number != "30" && number != "31" || separator == ">":
 			banks = append(banks, value)
 		}
@@ -139,6 +141,7 @@ func (d *Detail) readCodeWords(text string) []string {
 			party := strings.Split(value+"//", "/") // account, BIC, name and town
 			account = party[0]
 			name = party[2]
+			d.addID(party[1])
 		case word == "RTRN" && (d.Returned || !strings.Contains(text[:at[0]], "/REMI")): // behind REMI a payer may have written it
 			d.Returned = true
 			d.Reason = field(value)

@@ -140,7 +140,9 @@ type Detail struct {
 	Text     string
 	Returned bool   // the bank says that this payment has come back (RtrInf)
 	Reason   string // of the return: its code, then its words
-	Code     string // the bank's kind of transaction, such as "PMNT-RCDT-ESCT", "NTRF" or "195"
+	// OtherNames and OtherIDs are those of the further parties and banks that the line names, one on a line. An id is a BIC or an account.
+	OtherNames, OtherIDs string
+	Code                 string // the bank's kind of transaction, such as "PMNT-RCDT-ESCT", "NTRF" or "195"
 }
 
 // Outcome is one row of a CSV file that says what became of payouts.
