@@ -191,8 +191,16 @@ func finalizeUpgrade(ctx *Context, c Upgrade) (Nothing, error) {
 	if m, found := TooOld(ctx, c.Version); found {
 		return Nothing{}, ErrMemberTooOld.With(Text("node", m.ID), Number("newest", int64(m.Seen.Newest)))
 	}
-	return Nothing{}, ctx.activate(c.Version)
+	before := ctx.Version
+	if err := ctx.activate(c.Version); err != nil || c.Version < 4 {
+		return Nothing{}, err
+	}
+	return Nothing{}, Finalized.Fire(ctx, before)
 }
+
+// Finalized is fired once an upgrade has put version 4 or a later one in force, with the version before.
+// Its listeners bring old rows up to date, and refuse nothing.
+var Finalized = NewHook[uint32]("system.finalized")
 
 // EpochReason is the input of BeginEpoch.
 type EpochReason struct {

@@ -14,6 +14,8 @@ type Finding struct {
 	Pair   string `cbor:"1,keyasint"`
 	Stops  bool   `cbor:"2,keyasint,omitempty"` // its list has the effect Stop
 	Sealed string `cbor:"3,keyasint"`           // both sides, under the appliance's key
+	// Listed is the set since which the entry has stood on its list as it is.
+	Listed uint64 `cbor:"4,keyasint,omitempty" since:"4"`
 }
 
 // Check is what a node has found for one subject.
@@ -25,26 +27,14 @@ type Check struct {
 	WayBack string `cbor:"4,keyasint,omitempty"`
 }
 
-// clearance remembers that people have cleared a pair.
-type clearance struct {
-	Pair  string     `cbor:"1,keyasint"`
-	Until store.Time `cbor:"2,keyasint"`
-}
-
-// clearedFor is how long a clearance lasts.
-const clearedFor = 365 * store.Day
-
-var clearances = store.NewTable("screening.clearances", func(c *clearance) store.Text { return store.Text(c.Pair) }).Since(Since)
-
-// IsNew reports whether a hit on a subject needs people: its pair is neither cleared nor in the case that stands.
+// IsNew reports whether a hit on a subject needs people: it is not in the case that stands, and no decision covers it.
 func IsNew(r store.Reader, subject store.ID, f *Finding, now store.Time) bool {
 	s, _ := subjects.Get(r, subject)
 	c, _ := cases.Get(r, s.Case)
 	if c.stands() && slices.ContainsFunc(c.Findings, func(known Finding) bool { return known.Pair == f.Pair && (known.Stops || !f.Stops) }) {
 		return false
 	}
-	cleared, _ := clearances.Get(r, store.Text(f.Pair))
-	return cleared.Until <= now
+	return !isCovered(r, subject, f, now)
 }
 
 // Checks is the input of RecordChecks.

@@ -19,7 +19,7 @@ const (
 	FalseAlarm Verdict = "clear"   // everything continues, and the pairs are remembered
 	Block      Verdict = "block"   // a customer stays stopped; a payment's money moves to ledger.Blocked
 	Reject     Verdict = "reject"  // a payment's money goes back
-	Release    Verdict = "release" // a block ends
+	Release    Verdict = "release" // a block ends, for this subject only
 	Report     Verdict = "report"  // a case that holds no money ends with a report
 )
 
@@ -137,9 +137,7 @@ func decide(ctx *fsm.Context, d Decision) (Case, error) {
 		c.draftReport(ctx, made)
 	}
 	if c.standing() == Clear {
-		for _, f := range c.Findings {
-			clearances.Put(ctx, clearance{Pair: f.Pair, Until: ctx.Now.Add(clearedFor)})
-		}
+		c.remember(ctx)
 	}
 	c.revise(ctx)
 	return c, c.tellSubject(ctx)

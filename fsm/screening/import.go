@@ -4,6 +4,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/approval"
 	"coffer/fsm/ledger"
+	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -48,11 +49,13 @@ func addChunk(ctx *fsm.Context, c Chunk) (fsm.Nothing, error) {
 type Import struct {
 	Version  Version `cbor:"1,keyasint"` // its Number is the next one
 	Official bool    `cbor:"2,keyasint,omitempty"`
-	Shrink   bool    `cbor:"3,keyasint,omitempty"` // the operator expects it to lose much
+	Shrink   bool    `cbor:"3,keyasint,omitempty"`           // the operator expects it to lose much
+	Older    bool    `cbor:"4,keyasint,omitempty" since:"4"` // the operator wants it although it is older than the version before
 }
 
 // Switch makes a version the one that counts, and begins a new set. The same files with the same effect make no
-// version. A list that loses much, has many entries rewritten, or no longer stops, takes two operators under dual control.
+// version. A list that loses much, has many entries rewritten, goes back in time or no longer stops takes two operators
+// under dual control. While settings.WantsTwoStrictly, the losses of several imports add up.
 var Switch = fsm.Command[Import, Version]{
 	Name: "screening.switch/1", Since: Since, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrOtherImport, ErrShrinks, ErrTooManyLists, ledger.ErrUnfounded},
 }
@@ -72,6 +75,9 @@ func switchList(ctx *fsm.Context, in Import) (Version, error) {
 	if err := in.check(ctx, &before); err != nil {
 		return Version{}, err
 	}
+	if err := in.agree(ctx, &l, &before); err != nil {
+		return Version{}, err
+	}
 	for number := range v.Bundle.Chunks {
 		c, found := chunks.Get(ctx, numberIn(v.Bundle.Hash, number))
 		if !found {
@@ -86,7 +92,7 @@ func switchList(ctx *fsm.Context, in Import) (Version, error) {
 		state.UnscreenedSince = ctx.Now
 	}
 	states.Put(ctx, state)
-	lists.Put(ctx, List{Name: v.List, Version: v.Number, Official: in.Official, ImportedAt: ctx.Now, ChangedAt: ctx.Now})
+	lists.Put(ctx, List{Name: v.List, Version: v.Number, Official: in.Official, ImportedAt: ctx.Now, ChangedAt: ctx.Now, Agreed: l.Agreed, Lost: l.Lost})
 	v.Set = state.Set
 	v.At = ctx.Now
 	versions.Put(ctx, v)
@@ -96,23 +102,37 @@ func switchList(ctx *fsm.Context, in Import) (Version, error) {
 	return v, err
 }
 
-// Shrinks reports whether a version loses more of the one before than a list usually does.
-func (v *Version) Shrinks(before *Version) bool {
-	return 100*v.Removed > mostLost*before.Entries || 100*v.LostAliases > mostLost*before.Aliases || 100*v.LostAddresses > mostLost*before.Addresses
-}
-
 func (in Import) check(ctx *fsm.Context, before *Version) error {
 	v := &in.Version
 	others, _ := store.Collect(lists.Scan(ctx, store.All{}, nil), MaxLists)
-	switch shrinks := v.Shrinks(before); {
+	switch {
 	case v.Number != before.Number+1:
 		return ErrOtherImport
 	case v.Number == 1 && len(others) == MaxLists:
 		return ErrTooManyLists
-	case shrinks && !in.Shrink:
+	case v.Shrinks(before) && !in.Shrink:
 		return ErrShrinks
-	case shrinks, 100*(v.Removed+v.Weakened) > mostLost*before.Entries, before.Effect == Stop && v.Effect != Stop:
-		return Switch.Agreed(ctx, in)
 	}
 	return nil
+}
+
+// agree refuses an import that weakens a list to one operator under dual control, and keeps the list's count of losses.
+func (in Import) agree(ctx *fsm.Context, l *List, before *Version) error {
+	v := &in.Version
+	isRewritten := 100*(v.Removed+v.Weakened) > mostLost*before.Entries
+	endsStops := before.Effect == Stop && v.Effect != Stop
+	weakens := v.Shrinks(before) || isRewritten || endsStops || in.Older
+	if settings.WantsTwoStrictly(ctx) && !weakens {
+		l.addLosses(before, v)
+		weakens = l.Lost.exceeds(l.Agreed)
+		if !weakens {
+			return nil
+		}
+	}
+	l.Agreed = Size{}
+	l.Lost = Size{}
+	if !weakens {
+		return nil
+	}
+	return Switch.Agreed(ctx, in)
 }

@@ -22,6 +22,10 @@ type List struct {
 	Official   bool       `cbor:"3,keyasint,omitempty"` // an authority publishes it, so it goes stale
 	ImportedAt store.Time `cbor:"4,keyasint"`           // also of the same bytes again
 	ChangedAt  store.Time `cbor:"5,keyasint"`
+	// Agreed is the size of the list when single operators began to change it under dual control, and Lost is what
+	// their imports have taken from it since. An import by two operators clears both.
+	Agreed Size `cbor:"6,keyasint,omitempty" since:"4"`
+	Lost   Size `cbor:"7,keyasint,omitempty" since:"4"`
 }
 
 // Version is one import of a list. It is kept for good, with its files.
@@ -42,8 +46,9 @@ type Version struct {
 	LostAliases   int64    `cbor:"11,keyasint,omitempty"`
 	Fresh         []string `cbor:"12,keyasint,omitempty"` // ids of the added and changed entries, unless AllFresh
 	AllFresh      bool     `cbor:"13,keyasint,omitempty"`
-	Weakened      int64    `cbor:"17,keyasint,omitempty"` // changed entries that have lost their main name or an identifier
-	LostAddresses int64    `cbor:"19,keyasint,omitempty"` // that the entries which stay have fewer
+	Weakened      int64    `cbor:"17,keyasint,omitempty"`           // changed entries that have lost their main name or an identifier
+	LostAddresses int64    `cbor:"19,keyasint,omitempty"`           // that the entries which stay have fewer
+	Narrowed      int64    `cbor:"20,keyasint,omitempty" since:"4"` // further changed entries that another birth or type lets fewer names hit
 
 	Set    uint64     `cbor:"14,keyasint,omitempty"` // that it has begun
 	Height uint64     `cbor:"15,keyasint,omitempty"` // of its chain entry

@@ -30,7 +30,7 @@ func Module() fsm.Module {
 			fsm.Handle(AddChunk, addChunk), fsm.Handle(Switch, switchList), fsm.Handle(RecordChecks, recordChecks),
 			fsm.Handle(Decide, decide), fsm.Handle(FileReport, fileReport), fsm.Handle(SetRules, setRules), fsm.Handle(RecordAlerts, recordAlerts),
 		},
-		Listens:    []fsm.Listener{identity.Named.Listen(customerNamed), identity.PartnerNamed.Listen(partnerNamed), approval.Opening.Listen(hideOwn)},
+		Listens:    []fsm.Listener{identity.Named.Listen(customerNamed), identity.PartnerNamed.Listen(partnerNamed), approval.Opening.Listen(hideOwn), fsm.Finalized.Listen(narrowClearances)},
 		Invariants: []fsm.Invariant{{Name: "a subject that is not clear has a case that says so", Check: standingsHaveCases}},
 	}
 }

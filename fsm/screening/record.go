@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"coffer/fsm"
+	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/ledgerchain"
 	"coffer/store"
@@ -28,6 +29,30 @@ func recordsBelow(r store.Reader, subject store.ID, height uint64) iter.Seq2[sto
 	return records.Scan(r, subject, store.CursorBefore(^store.Uint64(height)))
 }
 
+// WasChecked reports whether a subject has had a check of its own below a height.
+func WasChecked(r store.Reader, subject store.ID, height uint64) bool {
+	for _, earlier := range recordsBelow(r, subject, height) {
+		if earlier.Set != 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// isInRounds reports whether the rounds below a height have covered a subject. One that came after screening was switched
+// on is left to its own first check.
+func isInRounds(r store.Reader, subject Ref, height uint64) bool {
+	first, _ := VersionAt(r, 1)
+	since := store.Time(0)
+	if u, isUser := identity.Get(r, identity.TenantOf(r, subject.ID), subject.ID); isUser {
+		since = u.CreatedAt
+	} else if t, isPartner := identity.Partner(r, identity.PlatformOf(r, string(subject.ID)), subject.ID); isPartner {
+		since = t.CreatedAt
+	}
+	isOlder := since != 0 && since <= first.At
+	return !subject.Kind.IsPayment() && (isOlder || WasChecked(r, subject.ID, height))
+}
+
 // Evidence returns the heights of the entries that say how a subject stood at a height: its last check or, for a customer, a
 // later round; the decisions on it; and the imports that have begun their sets. It is empty if nothing had screened the subject.
 func Evidence(r store.Reader, subject Ref, height uint64) (heights []uint64) {
@@ -41,7 +66,7 @@ func Evidence(r store.Reader, subject Ref, height uint64) (heights []uint64) {
 		}
 	}
 	round, _ := store.Collect(recordsBelow(r, everybody, height), 1)
-	if len(round) > 0 && !subject.Kind.IsPayment() && (len(checks) == 0 || round[0].Height > checks[0].Height) {
+	if len(round) > 0 && isInRounds(r, subject, height) && (len(checks) == 0 || round[0].Height > checks[0].Height) {
 		checks = append(checks, round[0])
 	}
 	for _, check := range checks {

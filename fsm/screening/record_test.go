@@ -46,6 +46,17 @@ func TestEvidenceIsWhatWasKnownBeforeAPayment(t *testing.T) {
 	o.Equal(o.evidence(screening.Ref{ID: "po_0", Kind: screening.Payout}, afterBoth), []string(nil))
 }
 
+func TestARoundIsNoEvidenceForWhoCameAfterIt(t *testing.T) {
+	o := start(t)
+	finishRound(o.Bank)
+	o.Advance(store.Minute)
+	late := bank.CustomerRef(o.Register("late@example.org"))
+	o.Equal(o.evidence(late, chainSize(o.Bank)+1), []string(nil))
+	o.PassChecks()
+	finishRound(o.Bank)
+	o.Equal(o.evidence(late, chainSize(o.Bank)+1), []string{"check clear", "import own", "round ", "import own"})
+}
+
 func TestThePublicSideOfTheChainTellsNoHitFromAnImport(t *testing.T) {
 	o := start(t)
 	imported := chainSize(o.Bank)
