@@ -45,6 +45,7 @@ func leftOutRefusals() []bank.Refusal {
 	}
 	return []bank.Refusal{
 		bank.On(payment.SupplyAddress.Name, "not_permitted", func(b *bank.Bank) error { return bank.Submit(b, payment.SupplyAddress, payment.Addressed{}) }),
+		bank.On(payment.AllowFile.Name, "not_permitted", func(b *bank.Bank) error { return bank.Submit(b, payment.AllowFile, payment.WantedFile{}) }),
 		address("payout_not_found", func(*counter) store.ID { return "po_0" }),
 		address("invalid_state_transition", func(c *counter) store.ID { return c.submitted(100) }),
 		bank.On(payment.LeaveOut.Name, "not_permitted", func(b *bank.Bank) error { return bank.Submit(b, payment.LeaveOut, payment.Omissions{}) }),

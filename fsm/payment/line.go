@@ -99,6 +99,9 @@ type Details struct {
 	Code     string `json:"code,omitempty"` // the bank's kind of transaction
 	// Creditor is the account to which the payer has sent a credit. It may be a virtual one.
 	Creditor string `json:"creditor,omitempty"`
+	// OtherNames and OtherIDs are those of the further parties and banks that a credit names, one on a line.
+	OtherNames string `json:"otherNames,omitempty"`
+	OtherIDs   string `json:"otherIds,omitempty"`
 }
 
 // In returns the mention of a line in a format.

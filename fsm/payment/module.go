@@ -13,13 +13,13 @@ func Module() fsm.Module {
 	return fsm.Module{
 		Name: "payment",
 		Tables: []store.Shape{omissions, payments, sums, batches, resumptions, reversals, unmatched, splits, totals, lines, statements, intakes, files, aliases, standings,
-			lostPayouts, providerEntries, providerChecks, transits, heldCredits, releases, bindings},
+			lostPayouts, providerEntries, providerChecks, transits, heldCredits, releases, bindings, filePermits},
 		Commands: []fsm.Handler{
 			fsm.Handle(LeaveOut, leaveOut), fsm.Handle(FailLeftOut, failLeftOut), fsm.Handle(SupplyAddress, supplyAddress),
 			fsm.Handle(RequestPayout, requestPayout), fsm.Handle(ApprovePayout, approvePayout),
 			fsm.Handle(SettlePayout, settlePayout), fsm.Handle(RejectPayout, rejectPayout),
 			fsm.Handle(ExportPayouts, exportPayouts), fsm.Handle(ResumeExports, resumeExports), fsm.Handle(ImportOutcomes, importOutcomes),
-			fsm.Handle(RecordVerdicts, recordVerdicts),
+			fsm.Handle(RecordVerdicts, recordVerdicts), fsm.Handle(AllowFile, allowFile),
 			fsm.Handle(RecordLines, recordLines), fsm.Handle(GiveReference, giveReference),
 			fsm.Handle(OpenCheckout, openCheckout), fsm.Handle(ExpireCheckouts, expireCheckouts),
 			fsm.Handle(CreditReceipts, creditReceipts), fsm.Handle(ConfirmCheckout, confirmCheckout),

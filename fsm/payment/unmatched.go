@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
 	"coffer/fsm/screening"
+	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -122,6 +123,11 @@ func endUnmatched(ctx *fsm.Context, c Ending) (Unmatched, error) {
 	if u.Held(ctx, AsDismissed) {
 		return Unmatched{}, ErrLineScreened
 	}
+	if settings.StrictDualControl.Of(ctx) { // A recall that is dismissed no longer holds payouts back.
+		if err := EndUnmatched.Agreed(ctx, c); err != nil {
+			return Unmatched{}, err
+		}
+	}
 	u.EndedAt, u.EndedBy, u.Ending = ctx.Now, store.ID(ctx.Actor.ID), c.Reason
 	unmatched.Put(ctx, u)
 	touchLine(ctx, u.Tenant, u.External)
@@ -138,6 +144,12 @@ func endUnmatched(ctx *fsm.Context, c Ending) (Unmatched, error) {
 	identity.Audit(ctx, identity.MoneyTrail, cmp.Or(p.Owner, u.EndedBy), "unmatched_ended",
 		fsm.Text("unmatchedId", string(u.ID)), fsm.Text("externalRef", u.External))
 	return u, nil
+}
+
+// UnmatchedByID returns such money of any tenant. It is zero for an unknown id.
+func UnmatchedByID(r store.Reader, id store.ID) Unmatched {
+	u, _ := unmatchedByID.Get(r, id)
+	return u
 }
 
 // GetUnmatched returns such money of a tenant.

@@ -46,7 +46,7 @@ func (o *Operator) Import(ctx context.Context, i BankFile) (admin.Imported, erro
 	query := url.Values{"tenant": {i.Tenant}, "columns": {i.Columns}, "dryRun": {strconv.FormatBool(i.DryRun)}}
 	response, err := o.stream(ctx, http.MethodPost, "/admin/v1/payments/upload?"+query.Encode(), file)
 	if err != nil {
-		return admin.Imported{}, err
+		return admin.Imported{}, withAdvice(err, "after the approval, import the file again")
 	}
 	defer func() { _ = response.Body.Close() }()
 	progress, events := display.NewProgressLines(i.Progress), json.NewDecoder(response.Body)

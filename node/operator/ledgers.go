@@ -36,8 +36,13 @@ func (o *Operator) IssueLedgerKey(ctx context.Context, name string, scopes []str
 
 // withKeyAdvice tells an operator who has to wait for a second one that the approval itself makes no key.
 func withKeyAdvice(err error) error {
+	return withAdvice(err, "no key was made. After the approval, run this command again to get it")
+}
+
+// withAdvice adds to the refusal that asks for a second operator what to do afterwards.
+func withAdvice(err error, advice string) error {
 	if err != nil && strings.Contains(err.Error(), fsm.ErrSecondOperator.Code) {
-		return fmt.Errorf("%w; no key was made. After the approval, run this command again to get it", err)
+		return fmt.Errorf("%w; %s", err, advice)
 	}
 	return err
 }

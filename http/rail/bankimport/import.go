@@ -38,6 +38,7 @@ type Request struct {
 	// Progress is told after each step how many lines are done. It may be nil.
 	Progress func(done, all int)
 	// Unattended says that nobody reads the notes, so a status report for another sender is refused.
+	// Only a link may set it, because no second operator is asked for such a file.
 	Unattended bool
 	// ReadOnly ends the import once the file has proved whole and of this account.
 	ReadOnly bool
@@ -72,6 +73,9 @@ func (i Importer) Import(ctx context.Context, r Request) (Result, error) {
 		return Result{}, err
 	}
 	if err := job.refuseForeignReports(); err != nil || r.ReadOnly {
+		return Result{}, err
+	}
+	if err := job.askPermit(); err != nil {
 		return Result{}, err
 	}
 	err := job.statements()
@@ -120,6 +124,8 @@ type job struct {
 	Request
 	ctx     context.Context
 	account string // the number that is set up
+	holder  string // its name
+	columns string // by which a CSV file is read
 	file    *statement.File
 	digest  string   // of its bytes
 	notes   []string // about the file itself
@@ -139,7 +145,9 @@ func (j *job) read(from io.Reader) error {
 			return ErrFile.With(fsm.Text("reason", "no bank account is set for "+j.Tenant+": see --tenant, and coffer settings list"))
 		}
 		j.account = bank.Number
-		options.Columns = cmp.Or(j.Columns, payment.IntakeOf(v, j.Tenant).Columns)
+		j.holder = bank.Name
+		j.columns = cmp.Or(j.Columns, payment.IntakeOf(v, j.Tenant).Columns)
+		options.Columns = j.columns
 		options.Legacy = fsm.BeganAt(v) < strictCSVVersion
 		return nil
 	})

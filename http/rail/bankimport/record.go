@@ -227,7 +227,7 @@ func (r *recorder) add(s *source, it *item) error {
 		stated := payment.Stated{Line: s.line(it), Receipt: r.receipt(it), Known: it.same != nil, Certain: it.certain, Closes: it.closes}
 		stated.ByHand = it.byHand && stated.Known && it.same.waits != nil && s.version >= 4
 		stated.Line.Account = r.account
-		stated.Line.Details = personal.SealValue(r.key, detailsOf(it.detail()))
+		stated.Line.Details = personal.SealValue(r.key, r.detailsOf(it))
 		r.screen(&stated, it)
 		const rest = 600 // bytes that the members of a line take at most, without its two encrypted texts
 		r.step.Lines = append(r.step.Lines, stated)
@@ -245,10 +245,22 @@ func (r *recorder) screen(stated *payment.Stated, it *item) {
 	if r.credits == nil || it.amount() <= 0 {
 		return
 	}
-	check, bytes := r.credits.Check(r.Tenant, stated.Line.Number, detailsOf(it.detail()))
+	check, bytes := r.credits.Check(r.Tenant, stated.Line.Number, r.detailsOf(it))
 	stated.Check = check
 	r.step.Basis = r.credits.Basis()
 	r.bytes += bytes
+}
+
+// detailsOf adds to a credit the further parties that it names, for screening. The holder of the account is none of them.
+func (r *recorder) detailsOf(it *item) payment.Details {
+	d := it.detail()
+	details := detailsOf(d)
+	if it.amount() > 0 {
+		isHolder := func(name string) bool { return strings.EqualFold(name, r.holder) }
+		details.OtherNames = strings.Join(slices.DeleteFunc(strings.Split(d.OtherNames, "\n"), isHolder), "\n")
+		details.OtherIDs = d.OtherIDs
+	}
+	return details
 }
 
 func detailsOf(d *statement.Detail) payment.Details {
