@@ -64,6 +64,7 @@ var codes = api.Codes{
 	"no_bank_account":          {Message: "The ledger has no bank account. An operator gives it one with coffer payment bind."},
 	"line_ended":               {Message: "The line is booked or dismissed already."},
 	"line_mismatch":            {Status: unprocessable, Message: "The transaction does not move the bound account by the line's amount."},
+	"booking_exceeds_line":     {Message: "Without the scope write, the postings may move no more than the line or its payouts explain."},
 	"line_may_be_payout":       {Message: "The debit may be that of a payout, which would then be charged twice. Name it in payoutIds, or send noPayout."},
 	"line_waits_for_screening": {Message: "The line waits for screening."},
 	"transaction_has_line":     {Message: "The transaction stands for a booking of the bank. Correct it by a transfer between other accounts."},

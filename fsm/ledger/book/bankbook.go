@@ -33,7 +33,7 @@ type LineBooking struct {
 // BookLine ends the wait of a line, by a new transaction, by one that has no line yet, or by the payouts that it pays.
 var BookLine = fsm.Command[LineBooking, ListedLine]{Name: "book.book_line/1", Since: BankVersion, Rejects: fsm.Rejections{
 	ErrReadOnly, ErrNoBank, ErrNoLine, ErrLineEnded, payment.ErrLineScreened, ErrLineMismatch, ErrNoTransaction, ErrHasLine,
-	payment.ErrNoPayout, payment.ErrMayBePayout,
+	payment.ErrNoPayout, payment.ErrMayBePayout, ErrBeyondLine,
 	ErrNoAccount, ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge, ledger.ErrCeiling,
 }}
 
@@ -129,6 +129,9 @@ func (w *waitingLine) post(ctx *fsm.Context, c *LineBooking, named []payment.Pay
 	}
 	ended, err := w.payoutsEndedBy(ctx, c, named)
 	if err != nil {
+		return "", err
+	}
+	if err := w.checkExplained(ctx, c.Postings, ended); err != nil {
 		return "", err
 	}
 	t := ledger.Transaction{Private: []ledger.Member{ledger.Text(lineMember, string(c.Line))}}

@@ -64,6 +64,10 @@ func lineRefusals() []bank.Refusal {
 			s.submitted("ann", 5)
 			return book.LineBooking{Line: s.StateLine(-5, payment.Receipt{}), Postings: []book.Posting{move("ann", "cash", 5)}}
 		},
+		"booking_exceeds_line": func(s *shop) book.LineBooking {
+			s.actForLinesOnly()
+			return beside(s, move("ann", "bob", 6))
+		},
 		"transaction_has_line": func(s *shop) book.LineBooking {
 			s.matched()
 			return match(s, s.paid.ID)

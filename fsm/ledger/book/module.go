@@ -22,7 +22,7 @@ func Module() fsm.Module {
 		Name: "book",
 		Tables: []store.Shape{
 			ledgers, keyRates, currencies, accountTexts, accountTags, events, allDetails, pages, reversals, transactionTags, references, permits, periods, blocks, payees, keyPermits,
-			revisions, holdDetails, holdTags, parties, holdings, screenings, screeningEvents, banks, listedLines, approvedSums,
+			revisions, holdDetails, holdTags, parties, holdings, endedHoldings, screenings, screeningEvents, banks, listedLines, approvedSums,
 		},
 		Commands: []fsm.Handler{
 			fsm.Handle(Create, create), fsm.Handle(IssueKey, issueKey), fsm.Handle(RevokeKey, revokeKey), fsm.Handle(AllowKey, allowKey),

@@ -30,16 +30,9 @@ func (p *Party) Ref() screening.Ref {
 	return screening.Ref{ID: p.Subject, Kind: screening.Party, Tenant: p.Ledger}
 }
 
-// holding says that a party stands behind an account.
-type holding struct {
-	Account store.ID `cbor:"1,keyasint"`
-	Party   store.ID `cbor:"2,keyasint"`
-}
-
 var (
-	parties  = store.NewTable("book.parties", func(p *Party) store.ID { return p.Subject }).Since(screening.Since)
-	byName   = store.AddUnique(parties, "name", func(p *Party) (nameKey, bool) { return nameIn(p.Ledger, p.Name), true })
-	holdings = store.NewTable("book.holdings", func(h *holding) store.Pair[store.ID, store.ID] { return store.PairOf(h.Account, h.Party) }).Since(screening.Since)
+	parties = store.NewTable("book.parties", func(p *Party) store.ID { return p.Subject }).Since(screening.Since)
+	byName  = store.AddUnique(parties, "name", func(p *Party) (nameKey, bool) { return nameIn(p.Ledger, p.Name), true })
 )
 
 // Limits of parties.
@@ -62,14 +55,6 @@ func PartyOf(r store.Reader, subject store.ID) (Party, bool) { return parties.Ge
 // Parties visits those of all ledgers.
 func Parties(r store.Reader, after store.Cursor) iter.Seq2[store.Cursor, Party] {
 	return parties.Scan(r, store.All{}, after)
-}
-
-// PartiesOf returns the subjects that stand behind an account.
-func PartiesOf(r store.Reader, account store.ID) (subjects []store.ID) {
-	for _, h := range holdings.Scan(r, account, nil) {
-		subjects = append(subjects, h.Party)
-	}
-	return subjects
 }
 
 // Naming is the input of PutParty.
@@ -104,12 +89,7 @@ func putParty(ctx *fsm.Context, n Naming) (Party, error) {
 	if before.Who.Facts != p.Who.Facts {
 		screening.Ask(ctx, p.Ref())
 	}
-	for _, id := range before.Accounts {
-		holdings.Delete(ctx, store.PairOf(id, p.Subject))
-	}
-	for _, id := range p.Accounts {
-		holdings.Put(ctx, holding{id, p.Subject})
-	}
+	p.replaceHoldings(ctx, before.Accounts)
 	followParties(ctx, slices.Concat(before.Accounts, p.Accounts))
 	return p, nil
 }

@@ -63,6 +63,30 @@ func TestAPartyIsStoppedUntilItsNameIsChecked(t *testing.T) {
 	s.Equal(s.stopped(), []string{"bob"})
 }
 
+func TestAStoppedPartyGetsNoMoneyOnAnyTypeOfAccount(t *testing.T) {
+	for _, kind := range []ledger.Kind{ledger.Asset, ledger.Expense, ledger.Liability, ledger.Equity, ledger.Revenue} {
+		s := openShop(bank.New(t, fsmtest.Options{}), "shop")
+		s.OpenAccounts(kind, "EUR", book.Unlimited, "theirs")
+		s.Stop(s.party("temur", "Temur", "theirs").Ref())
+		_ = fsmtest.Rejects(s.Machine, book.Post, book.Draft{Postings: []book.Posting{move("theirs", "bob", 5)}, Force: true}, ledger.ErrFrozen)
+	}
+}
+
+func TestALoanIsDrawnWhileTheStrictGuardIsOff(t *testing.T) {
+	s := openShop(bank.New(t, fsmtest.Options{}), "shop")
+	s.Stop(s.party("temur", "Temur", "till").Ref())
+	s.Set("COFFER_STRICT_SCREENING", "0")
+	s.Book(move("till", "bob", 5))
+	s.has("bob", 5, 0)
+}
+
+func TestMoneyStillArrivesAtABankThatIsStopped(t *testing.T) {
+	s := boundShop(t)
+	s.Stop(s.party("bank", "The Bank", "cash").Ref())
+	s.Book(move("cash", "bob", 5))
+	s.has("bob", 5, 0)
+}
+
 func TestNothingLeavesTheAccountOfAStoppedParty(t *testing.T) {
 	s := openShop(bank.New(t, fsmtest.Options{}), "shop")
 	ann := s.party("ann", "Ann", "ann")

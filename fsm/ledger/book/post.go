@@ -7,6 +7,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/fsm/screening"
+	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -240,10 +241,21 @@ func (c *clerk) resolve(postings []Posting, t *ledger.Transaction) error {
 // checkStop refuses a debit (-1) or a credit (1) that lowers a stopped account. The ledger judges only the net
 // effect of a transaction, which would let money pass through such an account.
 func (c *clerk) checkStop(a *ledger.Account, side ledger.Amount) error {
-	if a.Flags&(ledger.Stopped|ledger.Closed) == ledger.Stopped && a.Signed(side) < 0 {
+	if a.Flags&(ledger.Stopped|ledger.Closed) != ledger.Stopped {
+		return nil
+	}
+	if a.Signed(side) < 0 || side < 0 && c.lends(a) {
 		return ledger.ErrFrozen.With(c.nameOf(a), field("postings"))
 	}
 	return nil
+}
+
+// lends reports whether a debit that raises a stopped account gives its party money, as the drawing of a loan does.
+// On an account that is bound to the bank it only books money that has come.
+func (c *clerk) lends(a *ledger.Account) bool {
+	bank, _ := BankOf(c.ctx, c.ledger)
+	bound, _ := bank.In(a.Currency)
+	return bound.ID != a.ID && settings.StrictScreening.Of(c.ctx)
 }
 
 // splitsOf names the sides of postings by their legs, which stand in the order of first mention.

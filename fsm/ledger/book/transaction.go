@@ -129,6 +129,16 @@ func asBooked(r store.Reader, f *ledger.Fact) Transaction {
 	return t
 }
 
+// PostingsOf returns the postings of a ledger's own transaction that has several, and otherwise none. Unlike
+// the legs of its entry, they show what has entered an account and left it again.
+func PostingsOf(r store.Reader, f *ledger.Fact) (postings []ledger.Posting) {
+	e, _ := detailsOf(r, f)
+	for _, s := range e.Splits {
+		postings = append(postings, ledger.Posting{Debit: f.Legs[s.Debit].Account, Credit: f.Legs[s.Credit].Account, Amount: s.Amount})
+	}
+	return postings
+}
+
 // pairUp makes postings of legs of one currency: each debit goes to the credits in their order.
 func pairUp(legs []ledger.Leg) (splits []split) {
 	left := slices.Clone(legs)
