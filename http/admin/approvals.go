@@ -46,7 +46,7 @@ func (a *area) approvalRoutes() []api.Route {
 			Acts: changeRejections.And(seal.ErrNeeded, seal.ErrSaltUsed, errSaltMissing, payment.ErrNoRestore).And(linkActs...).
 				And(settings.UpdateSettings.Rejects...).And(identity.GrantRole.Rejects...).And(fsm.DisarmAlarm.Rejects...).
 				And(screening.Switch.Rejects...).And(screening.Decide.Rejects...).
-				And(book.Bind.Rejects...).And(book.ApprovePayout.Rejects...),
+				And(book.Bind.Rejects...).And(book.ApprovePayout.Rejects...).And(payment.ErrNoUnmatched, payment.ErrLineScreened),
 			Words: payoutApprovalCodes,
 		}),
 		api.Post("/approvals/reject", a.reject, api.Spec{Summary: "End the wish of another operator", Auth: auth, Rejections: decisions}),
@@ -121,6 +121,10 @@ func (a *area) describeAct(v *store.View, people *personal.Reader, act approval.
 		return "erase for good the openings of " + strings.Join(approval.InputOf(act, seal.EraseOpenings).Entries, ", "), nil
 	case payment.ResumeExports.Name:
 		return describeResume(approval.InputOf(act, payment.ResumeExports)), nil
+	case payment.AllowFile.Name:
+		return describeFile(approval.InputOf(act, payment.AllowFile)), nil
+	case payment.EndUnmatched.Name:
+		return describeDismissal(v, people, approval.InputOf(act, payment.EndUnmatched)), nil
 	case book.BeginImport.Name:
 		return describeImport(approval.InputOf(act, book.BeginImport)), nil
 	case book.Bind.Name:
@@ -132,7 +136,7 @@ func (a *area) describeAct(v *store.View, people *personal.Reader, act approval.
 	case archive.Permit.Name:
 		return describeArchiving(approval.InputOf(act, archive.Permit)), nil
 	case screening.Switch.Name:
-		return describeSwitch(approval.InputOf(act, screening.Switch)), nil
+		return describeSwitch(v, approval.InputOf(act, screening.Switch)), nil
 	case screening.Decide.Name:
 		return describeDecision(approval.InputOf(act, screening.Decide)), nil
 	case screening.SetRules.Name:
@@ -141,12 +145,12 @@ func (a *area) describeAct(v *store.View, people *personal.Reader, act approval.
 		return describeLinkAct(v, act), nil
 	case seal.RotateSalt.Name:
 		return "rotate the chain to salt " + approval.InputOf(act, seal.RotateSalt).ID, nil
-	case identity.ResetFactor.Name, identity.VerifyEmail.Name, identity.OfferReset.Name:
+	case identity.ResetFactor.Name, identity.VerifyEmail.Name, identity.OfferReset.Name, identity.ResumeUser.Name:
 		var subject identity.Subject
 		err := store.Decode(act.Payload, &subject)
 		verb := map[string]string{
 			identity.ResetFactor.Name: "end the second factor of ", identity.VerifyEmail.Name: "take as proved the address of ",
-			identity.OfferReset.Name: "make a link that replaces the password of ",
+			identity.OfferReset.Name: "make a link that replaces the password of ", identity.ResumeUser.Name: "end the suspension of ",
 		}[act.Command]
 		return verb + subjectOf(v, people, subject), err
 	}
@@ -162,8 +166,8 @@ func changeOf(v *store.View, people *personal.Reader, c settings.Change) string 
 		after = `"` + c.Text + `"`
 	}
 	why := ""
-	if s, known := settings.Find(c.Name); known && s.Danger() != "" {
-		why = " (" + s.Danger() + ")"
+	if s, known := settings.Find(c.Name); known && s.DangerIn(v) != "" {
+		why = " (" + s.DangerIn(v) + ")"
 	}
 	return "set " + c.Name + " to " + after + why
 }

@@ -19,6 +19,7 @@ var screeningCodes = api.Codes{
 	screening.ErrNoList.Code:       {Message: "No list has been imported: run coffer screening import."},
 	screening.ErrOtherImport.Code:  {Message: "The list has changed meanwhile, or the request is too old: import the files again."},
 	screening.ErrShrinks.Code:      {Message: "The list is as it was. If the files are whole, import them with --shrink:"},
+	screener.ErrOlder.Code:         {Message: "The list is as it was, because the files are older. If you want to go back to them, import them with --older:"},
 	screening.ErrTooManyLists.Code: {Message: "There are 16 lists already: add the entries to one of them."},
 	errNoVersion.Code:              {Message: "There is no such list or version: see coffer screening status."},
 	screening.ErrNoCase.Code:       {Message: "There is no such case: see coffer screening case list."},
@@ -88,5 +89,5 @@ func proveScreening(c *api.Call, prover *books.Prover, in screeningProofRequest)
 		}
 		receipts = append(receipts, string(receipt))
 	}
-	return ledgerchain.ScreeningProof{Payment: receipts[0], Customers: evidence.Customers, Entries: receipts[1:]}, nil
+	return ledgerchain.ScreeningProof{Payment: receipts[0], Customers: evidence.Customers, Unchecked: evidence.Unchecked, Entries: receipts[1:]}, nil
 }

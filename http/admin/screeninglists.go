@@ -21,6 +21,7 @@ type ListImport struct {
 	List   string           `json:"list,omitempty" validate:"max=100" doc:"Default: the name of the format"`
 	Effect screening.Effect `json:"effect,omitempty" validate:"omitempty,oneof=stop review" doc:"Default: the one that the list has, or stop"`
 	Shrink bool             `json:"shrink,omitzero" doc:"The list is expected to lose more than 5 % of its entries or aliases"`
+	Older  bool             `json:"older,omitzero" doc:"The files are wanted even if they are older than those of the list"`
 }
 
 // ListFile is one file of a list.
@@ -30,7 +31,7 @@ type ListFile struct {
 }
 
 func (a *area) importList(c *api.Call, in ListImport) (screener.Imported, error) {
-	request := screener.Import{Origin: c.Origin(), List: in.List, Effect: in.Effect, Shrink: in.Shrink}
+	request := screener.Import{Origin: c.Origin(), List: in.List, Effect: in.Effect, Shrink: in.Shrink, Older: in.Older}
 	for _, f := range in.Files {
 		content, err := base64.StdEncoding.DecodeString(f.Content)
 		if err != nil {
@@ -42,11 +43,23 @@ func (a *area) importList(c *api.Call, in ListImport) (screener.Imported, error)
 	return a.Screener.Import(c.Context, a.Proposer, request) // Each of its steps has a deadline of its own.
 }
 
-func describeSwitch(in screening.Import) string {
+func describeSwitch(r store.Reader, in screening.Import) string {
 	v := &in.Version
-	return fmt.Sprintf("switch to version %d of the list %s, with the effect %s and %d entries; "+
+	words := fmt.Sprintf("switch to version %d of the list %s, with the effect %s and %d entries; "+
 		"it loses %d entries and %d aliases, %d entries lose their main name or an identifier, and its files have the SHA-256 %s",
 		v.Number, v.List, v.Effect, v.Entries, v.Removed, v.LostAliases, v.Weakened, v.SHA256)
+	if v.Narrowed > 0 {
+		words += fmt.Sprintf("; %d entries get another birth or type", v.Narrowed)
+	}
+	if in.Older {
+		words += "; the files are older than those of the list"
+	}
+	for l := range screening.Lists(r) {
+		if l.Name == v.List && l.Agreed.Entries > 0 {
+			words += fmt.Sprintf("; it had %d entries before single operators changed it, who have removed or weakened %d", l.Agreed.Entries, l.Lost.Entries)
+		}
+	}
+	return words
 }
 
 const zipMedia = "application/zip"

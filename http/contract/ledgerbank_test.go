@@ -168,6 +168,26 @@ func TestANewListHoldsALedgersOpenPayoutsAndWaitingCredits(t *testing.T) {
 	checkHealth(t, b.node)
 }
 
+func TestALicenceCoversOnePayoutAndAPayoutAtTheBankGetsACase(t *testing.T) {
+	t.Parallel()
+	b := openBoundBooks(t)
+	importList(t, b.node, sanctioned)
+	c := b.through(nil, 0)
+	var log notes
+	licensed, errFirst := c.OrderPayout(t.Context(), payoutTo("Quillhaven Freight", 100))
+	b.decide(b.casesBySubject()[licensed.ID].ID, screening.Block)
+	b.decide(b.casesBySubject()[licensed.ID].ID, screening.Release)
+	later, errSecond := c.OrderPayout(t.Context(), payoutTo("Quillhaven Freight", 101))
+	sent, errThird := c.OrderPayout(t.Context(), payoutTo("Osk Berrowin", 50))
+	b.outside.must("batch", outsideWish{})
+	log.add(errors.Join(errFirst, errSecond, errThird), len(b.outside.bank.Paid), b.casesBySubject()[later.ID].Status)
+
+	importList(t, b.node, sanctioned+"3,person,Osk Berrowin,,\n")
+	cases := b.casesBySubject()
+	log.add(nil, cases[licensed.ID].Status, cases[sent.ID].Status, len(cases))
+	log.are(t, "2 open", "released open 3")
+}
+
 func (b boundBooks) casesBySubject() map[string]ledger.Case {
 	cases := map[string]ledger.Case{}
 	for _, c := range must[struct{ Items []ledger.Case }](b.t, b.client, "GET", "/cases", b.key, "").Items {

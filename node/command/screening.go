@@ -37,10 +37,11 @@ type screeningImportCommand struct {
 	List   string   `placeholder:"NAME" help:"Name of the list. Default: ofac-sdn, ofac-non-sdn, un, eu, uk or own, by the content."`
 	Effect string   `placeholder:"EFFECT" help:"stop, or review for a list that only opens cases. Default: the one that the list has, or stop."`
 	Shrink bool     `help:"Accept that the list loses more than 5 % of its entries or aliases."`
+	Older  bool     `help:"Accept files that are older than those of the list."`
 }
 
 func (i *screeningImportCommand) Run(ctx context.Context, s *screeningCommand) error {
-	done, err := s.operator().ImportList(ctx, admin.ListImport{List: i.List, Effect: screening.Effect(i.Effect), Shrink: i.Shrink}, i.Files...)
+	done, err := s.operator().ImportList(ctx, admin.ListImport{List: i.List, Effect: screening.Effect(i.Effect), Shrink: i.Shrink, Older: i.Older}, i.Files...)
 	if len(done.Missing) > 0 {
 		fmt.Fprintf(os.Stderr, "warning: without %s, aliases or identifiers of %s are not screened: import all of its files together\n",
 			strings.Join(done.Missing, " and "), done.List)

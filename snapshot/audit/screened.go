@@ -2,6 +2,7 @@ package audit
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -82,6 +83,10 @@ func ofCustomer(events []screeningEvent, customer string) Screened {
 		s.Result = cleared
 	}
 	return s
+}
+
+func withoutRounds(events []screeningEvent) []screeningEvent {
+	return slices.DeleteFunc(slices.Clone(events), func(e screeningEvent) bool { return e.Event == "round" })
 }
 
 func listsOf(events []screeningEvent, set uint64) []ListVersion {

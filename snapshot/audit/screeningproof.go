@@ -124,6 +124,10 @@ func (c *screeningCheck) checkScreening() (string, *Finding) {
 		if !customerID.MatchString(customer) {
 			return "", found(ExitDamaged, "damaged_file", "the id of a customer", "another text").at(payment.Index)
 		}
+		if slices.Contains(c.proof.Unchecked, customer) {
+			c.screened = append(c.screened, ofCustomer(withoutRounds(c.events), customer))
+			continue
+		}
 		c.screened = append(c.screened, ofCustomer(c.events, customer))
 	}
 	for i := range c.screened {

@@ -83,6 +83,13 @@ func TestAProofOfScreeningSaysWhatItsEntriesSay(t *testing.T) {
 	}
 }
 
+func TestARoundDoesNotClearWhomTheProofCallsUnchecked(t *testing.T) {
+	proof := screeningProof(screenedHistory(), plainPayment, []string{"cy"}, round, secondImport)
+	expect(t, VerifyScreening(policy, fileWith(t, must(json.Marshal(proof)))), ExitOK, "cy: cleared")
+	proof.Unchecked = proof.Customers
+	expect(t, VerifyScreening(policy, fileWith(t, must(json.Marshal(proof)))), ExitOK, "cy: unchecked")
+}
+
 func TestEveryReceiptOfAProofOfScreeningIsVerified(t *testing.T) {
 	h := screenedHistory()
 	for _, c := range []struct {

@@ -18,6 +18,7 @@ import (
 type Evidence struct {
 	Payment   uint64   // the height of its entry
 	Customers []string // behind its accounts
+	Unchecked []string // those of them whom nothing had screened yet
 	Entries   []uint64 // their heights, rising
 }
 
@@ -48,7 +49,11 @@ func EvidenceOf(r store.Reader, id string) (Evidence, error) {
 	}
 	for _, customer := range customersOf(r, &f) {
 		e.Customers = append(e.Customers, string(customer))
-		e.Entries = append(e.Entries, screening.Evidence(r, screening.Ref{ID: customer, Kind: screening.Customer}, e.Payment)...)
+		own := screening.Evidence(r, screening.Ref{ID: customer, Kind: screening.Customer}, e.Payment)
+		if len(own) == 0 {
+			e.Unchecked = append(e.Unchecked, string(customer))
+		}
+		e.Entries = append(e.Entries, own...)
 	}
 	slices.Sort(e.Entries)
 	e.Entries = slices.Compact(e.Entries)
@@ -93,7 +98,7 @@ func heightOf(r store.Reader, id string) uint64 {
 func customersOf(r store.Reader, f *ledger.Fact) (customers []store.ID) {
 	for _, leg := range f.Legs {
 		a, _ := ledger.Get(r, leg.Account)
-		customers = append(customers, book.PartiesOf(r, a.ID)...)
+		customers = append(customers, book.PartiesAt(r, a.ID, f.Entry.Index+1)...)
 		if _, isUser := identity.Get(r, a.Tenant, a.Owner); isUser {
 			customers = append(customers, a.Owner)
 		}

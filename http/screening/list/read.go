@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"time"
 	"unicode/utf8"
 )
 
@@ -39,11 +40,12 @@ type File struct {
 
 // List is what the files of one version say.
 type List struct {
-	Format  string
-	Entries []Entry
-	Skipped int      // aliases and remarks of entries that the list lacks, and an authority's entries without name or identifier
-	Missing []string // OFAC's files with aliases and remarks that were not given
-	Files   []File   // unpacked, in the order in which SHA256 has them
+	Format    string
+	Entries   []Entry
+	Skipped   int      // aliases and remarks of entries that the list lacks, and an authority's entries without name or identifier
+	Missing   []string // OFAC's files with aliases and remarks that were not given
+	Files     []File   // unpacked, in the order in which SHA256 has them
+	Published time.Time
 }
 
 // SHA256 is the hash of the unpacked files, one after the other.

@@ -19,8 +19,13 @@ func (r *reader) history(c *customer, next []uint64, above uint64, after store.T
 				return
 			}
 			f := r.entry(height)
-			if store.Time(f.Entry.Time) <= after || !yield(r.paymentOf(&f, c)) {
+			if store.Time(f.Entry.Time) <= after {
 				return
+			}
+			for _, p := range slices.Backward(r.paymentsOf(&f, c)) {
+				if !yield(p) {
+					return
+				}
 			}
 			next = slices.DeleteFunc(next, func(other uint64) bool { return other == height })
 			next = append(next, r.links(&f, c)...)

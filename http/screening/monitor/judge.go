@@ -65,32 +65,47 @@ type judged struct {
 	alerts     []alert
 }
 
-// alert is one firing. Its payments are good until the next entry is judged.
+// alert is one firing.
 type alert struct {
 	rule     int
 	customer *customer
-	payments []*payment
+	payments []payment
 }
 
 func (j *Judge) next(r *reader) (out judged) {
 	f := r.entry(j.height + 1)
 	for _, c := range r.customersIn(&f) {
-		p := r.paymentOf(&f, c)
-		if p.amount != 0 && !slices.Contains(out.currencies, p.currency) {
-			out.currencies = append(out.currencies, p.currency)
-		}
-		needsWindow := slices.ContainsFunc(j.rules.Rules, func(rule screening.Rule) bool { return rule.Hours != 0 && concerns(&rule, &p) })
-		window := j.windows.follow(r, &f, c, &p, needsWindow)
-		for i := range j.rules.Rules {
-			if found := j.find(r, &j.rules.Rules[i], &f, c, &p, window); len(found) > 0 {
-				out.alerts = append(out.alerts, alert{rule: i, customer: c, payments: slices.Clone(found[max(0, len(found)-MaxTransactions):])})
-			}
-		}
+		j.judge(r, &f, c, &out)
 	}
 	slices.SortStableFunc(out.alerts, func(a, b alert) int { return a.rule - b.rule })
 	out.alerts = out.alerts[:min(len(out.alerts), MaxAlerts)]
 	j.height++
 	return out
+}
+
+// judge adds what the rules make of the payments of one customer in an entry.
+func (j *Judge) judge(r *reader, f *ledger.Fact, c *customer, out *judged) {
+	payments := r.paymentsOf(f, c)
+	needsWindow := slices.ContainsFunc(payments, func(p payment) bool {
+		return slices.ContainsFunc(j.rules.Rules, func(rule screening.Rule) bool { return rule.Hours != 0 && concerns(&rule, &p) })
+	})
+	for _, p := range payments {
+		if p.amount != 0 && !slices.Contains(out.currencies, p.currency) {
+			out.currencies = append(out.currencies, p.currency)
+		}
+		window := j.windows.follow(r, f, c, &p, needsWindow)
+		for i := range j.rules.Rules {
+			found := j.find(r, &j.rules.Rules[i], f, c, &p, window)
+			if len(found) == 0 {
+				continue
+			}
+			fired := alert{rule: i, customer: c}
+			for _, named := range found[max(0, len(found)-MaxTransactions):] {
+				fired.payments = append(fired.payments, *named)
+			}
+			out.alerts = append(out.alerts, fired)
+		}
+	}
 }
 
 // find returns the payments that make a rule fire on p, or none.
@@ -115,7 +130,8 @@ func (j *Judge) find(r *reader, rule *screening.Rule, f *ledger.Fact, c *custome
 func (j *Judge) raise(r *reader, a *alert) screening.Raised {
 	raised := screening.Raised{Rule: j.rules.Rules[a.rule], Version: j.rules.Version, Customer: a.customer.ref}
 	for _, p := range a.payments {
-		raised.Transactions = append(raised.Transactions, r.transactionOf(a.customer, p))
+		raised.Transactions = append(raised.Transactions, r.transactionOf(a.customer, &p))
 	}
+	raised.Transactions = slices.Compact(raised.Transactions)
 	return raised
 }

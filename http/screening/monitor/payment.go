@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
 	"coffer/store"
 )
 
@@ -34,6 +35,38 @@ func (r *reader) customersIn(f *ledger.Fact) (all []*customer) {
 		}
 	}
 	return all
+}
+
+// paymentsOf returns what an entry is to a customer. That is one payment, unless money has both come and left in it.
+// Then what has come stands first.
+func (r *reader) paymentsOf(f *ledger.Fact, c *customer) []payment {
+	net := r.paymentOf(f, c)
+	if c.ref.Owner != "" {
+		return []payment{net}
+	}
+	came := payment{height: net.height, at: net.at, currency: c.currency, leg: net.leg}
+	left := came
+	for _, posting := range book.PostingsOf(r.view, f) {
+		debit, credit := r.account(posting.Debit), r.account(posting.Credit)
+		switch {
+		case debit.aside || credit.aside || debit.isOf(c) == credit.isOf(c):
+		case credit.isOf(c):
+			came.add(posting.Amount, debit)
+		default:
+			left.add(-posting.Amount, credit)
+		}
+	}
+	if came.amount == 0 || left.amount == 0 {
+		return []payment{net}
+	}
+	return []payment{came, left}
+}
+
+func (p *payment) add(amount ledger.Amount, other *account) {
+	p.amount = p.amount.PlusCapped(amount)
+	if len(other.customers) > 0 && !slices.Contains(p.others, other.customers[0].ref.ID) {
+		p.others = append(p.others, other.customers[0].ref.ID)
+	}
 }
 
 // paymentOf returns what an entry has moved between a customer and others. What moves between the

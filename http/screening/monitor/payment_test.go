@@ -122,6 +122,19 @@ func TestOneTransactionHasManyPayeesAFeeAndTwoCurrencies(t *testing.T) {
 	}})
 }
 
+func TestMoneyThatComesAndLeavesInOneTransactionCountsOnBothSides(t *testing.T) {
+	b := openLedger(t)
+	b.Book(bank.Move(outside, "ann", 5000), bank.Move("ann", outside, 4900))
+	both := sizeOf(b.Bank)
+	passing := screening.Rule{Name: PassThrough, Currency: "KZT", Amount: 1000, Hours: 1}
+	b.Equal(alertsOn(b.Bank, accountOf(b.Bank, "ann"), large1000), [][]uint64{{both}, {both}})
+	b.Equal(alertsOn(b.Bank, accountOf(b.Bank, "ann"), passing), [][]uint64{{both}})
+
+	b.Book(bank.Move(outside, "bob", 5000), bank.Move("bob", outside, 100))
+	b.Book(bank.Move("bob", outside, 4500))
+	b.Equal(alertsOn(b.Bank, accountOf(b.Bank, "bob"), passing), [][]uint64{{both + 1, both + 2}})
+}
+
 func TestAnErasedTransactionStillCounts(t *testing.T) {
 	b := openLedger(t)
 	first := b.Book(bank.Move(outside, "ann", 950))

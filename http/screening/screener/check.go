@@ -54,6 +54,8 @@ type checker struct {
 	basis  screening.Basis
 	key    *secret.Key
 	hashes *secret.Tokens
+	// version is that of the state machine.
+	version uint32
 }
 
 func (s *Screener) checker(ctx context.Context, level fsm.Level) (c checker, err error) {
@@ -63,6 +65,12 @@ func (s *Screener) checker(ctx context.Context, level fsm.Level) (c checker, err
 	}
 	if err == nil {
 		c.hashes, err = s.Personal.Hashes(ctx)
+	}
+	if err == nil {
+		err = s.Reader.Read(ctx, fsm.Stale, func(v *store.View) error {
+			c.version = store.VersionOf(v)
+			return nil
+		})
 	}
 	return c, err
 }
@@ -84,6 +92,9 @@ func (c *checker) check(s *subject, among func(list, id string) bool) screening.
 			version := c.versions[h.List]
 			found := Finding{Hit: hitOf(&h), Version: version.Number, Effect: version.Effect, Checked: *n, Listed: listedOf(h.Entry)}
 			f := screening.Finding{Pair: pair, Stops: version.Effect == screening.Stop, Sealed: personal.SealValue(c.key, found)}
+			if c.version >= 4 {
+				f.Listed = c.listed.since(h.List, h.Entry.ID)
+			}
 			if f.Stops {
 				stopping = append(stopping, f)
 			} else {

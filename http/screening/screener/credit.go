@@ -2,6 +2,7 @@ package screener
 
 import (
 	"fmt"
+	"strings"
 
 	"coffer/fsm/payment"
 	"coffer/http/personal"
@@ -22,6 +23,10 @@ func (s *subject) addPayer(tenant string, line uint64, d payment.Details) {
 	s.add(Name{Field: "payer", Name: d.Name, Type: list.Any})
 	s.add(Name{Field: "identifier", Identifiers: identifiers(d.Account)})
 	s.add(Name{Field: textField, Name: d.Text})
+	for name := range strings.SplitSeq(d.OtherNames, "\n") {
+		s.add(Name{Field: "party", Name: name, Type: list.Any})
+	}
+	s.add(Name{Field: "bank", Identifiers: identifiers(strings.Fields(d.OtherIDs)...)})
 	if d.Name != "" && d.Account != "" {
 		s.wayBack = new(payment.BankAccount{Owner: d.Name, Number: d.Account}.Electronic())
 	}

@@ -23,6 +23,7 @@ type Import struct {
 	List   string           // the name of its format, if it is empty
 	Effect screening.Effect // if it is empty, the one that the list has; a new list stops
 	Shrink bool             // the operator expects the list to lose much
+	Older  bool             // the operator wants the files even if they are older than the list
 }
 
 // Imported is the version that counts after an import. Its differences are zero if the import has made none.
@@ -36,7 +37,7 @@ type Imported struct {
 	Added     int64            `json:"added"`
 	Changed   int64            `json:"changed"`
 	Removed   int64            `json:"removed"`
-	Weakened  int64            `json:"weakened" doc:"Changed entries that have lost their main name or an identifier"`
+	Weakened  int64            `json:"weakened" doc:"Changed entries that have lost their main name or an identifier, or have another birth or type"`
 	Skipped   int              `json:"skipped" doc:"Aliases and remarks of entries that the list lacks, and entries without a name"`
 	Missing   []string         `json:"missing,omitempty" doc:"Files of OFAC that belong to the list, and were not given"`
 	SHA256    string           `json:"sha256" doc:"Of its unpacked files, one after the other"`
@@ -47,7 +48,7 @@ type Imported struct {
 var ErrList = fsm.Reject(fsm.Invalid, "invalid_list")
 
 // ImportRejections are all that Import can answer.
-var ImportRejections = screening.Switch.Rejects.And(ErrList)
+var ImportRejections = screening.Switch.Rejects.And(ErrList, ErrOlder)
 
 var listName = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{0,39}$`)
 
@@ -64,9 +65,11 @@ func (s *Screener) Import(ctx context.Context, p fsm.Proposer, in Import) (Impor
 	}
 	var before screening.Version
 	var set uint64
+	var rules importRules
 	err = s.Reader.Read(ctx, fsm.Linearizable, func(v *store.View) error {
 		before, _ = screening.VersionOf(v, name, 0)
 		set = screening.StateOf(v).Set
+		rules = importRulesOf(v, l, &before)
 		return nil
 	})
 	if err != nil {
@@ -76,10 +79,11 @@ func (s *Screener) Import(ctx context.Context, p fsm.Proposer, in Import) (Impor
 		List: name, Number: before.Number + 1, Effect: cmp.Or(in.Effect, before.Effect, screening.Stop),
 		SHA256: l.SHA256(), Entries: int64(len(l.Entries)), Aliases: int64(l.Aliases()),
 	}
-	if err := s.prepare(ctx, p, &in, l, &before, &next); err != nil {
+	wanted := screening.Import{Version: next, Official: l.Format != list.Own, Shrink: in.Shrink}
+	if err := s.prepare(ctx, p, &in, l, &before, &wanted, rules); err != nil {
 		return Imported{}, err
 	}
-	made, err := submitStep(ctx, p, in.Origin, screening.Switch, screening.Import{Version: next, Official: l.Format != list.Own, Shrink: in.Shrink})
+	made, err := submitStep(ctx, p, in.Origin, screening.Switch, wanted)
 	done := Imported{
 		List: name, Version: made.Number, Set: max(set, made.Set), Effect: made.Effect, Entries: made.Entries, Aliases: made.Aliases,
 		Skipped: l.Skipped, Missing: l.Missing, SHA256: made.SHA256, Unchanged: made.Number == before.Number,
@@ -88,13 +92,14 @@ func (s *Screener) Import(ctx context.Context, p fsm.Proposer, in Import) (Impor
 		done.Added = made.Added
 		done.Changed = made.Changed
 		done.Removed = made.Removed
-		done.Weakened = made.Weakened
+		done.Weakened = made.Weakened + made.Narrowed
 	}
 	return done, err
 }
 
 // prepare compares a version with the one before, and stores its files unless it is refused.
-func (s *Screener) prepare(ctx context.Context, p fsm.Proposer, in *Import, l *list.List, before, next *screening.Version) (err error) {
+func (s *Screener) prepare(ctx context.Context, p fsm.Proposer, in *Import, l *list.List, before *screening.Version, wanted *screening.Import, rules importRules) (err error) {
+	next := &wanted.Version
 	next.AllFresh = next.Effect != before.Effect
 	if next.SHA256 == before.SHA256 {
 		next.Bundle = before.Bundle
@@ -108,73 +113,20 @@ func (s *Screener) prepare(ctx context.Context, p fsm.Proposer, in *Import, l *l
 			return err
 		}
 	}
+	wanted.Older, err = rules.checkAge(old, l, in.Older)
+	if err != nil {
+		return err
+	}
 	compare(old.Entries, l.Entries, next)
+	if !rules.countsNarrowed {
+		next.Narrowed = 0
+	}
 	if next.Shrinks(before) && !in.Shrink {
 		return screening.ErrShrinks.With(fsm.Text("reason", fmt.Sprintf("%s would lose %d of %d entries, %d of %d aliases and %d of %d crypto addresses",
 			next.List, next.Removed, before.Entries, next.LostAliases, before.Aliases, next.LostAddresses, before.Addresses)))
 	}
 	next.Bundle, err = s.store(ctx, p, in.Origin, l.Files)
 	return err
-}
-
-// compare counts what a version changes. Aliases that go with their entry count as lost too.
-func compare(old, fresh []list.Entry, v *screening.Version) {
-	byID := make(map[string]*list.Entry, len(old))
-	for i := range old {
-		byID[old[i].ID] = &old[i]
-	}
-	for i := range fresh {
-		e := &fresh[i]
-		v.Addresses += addressesOf(e)
-		was, known := byID[e.ID]
-		delete(byID, e.ID)
-		switch {
-		case !known:
-			v.Added++
-		case was.Digest() != e.Digest():
-			v.Changed++
-			v.LostAliases += lostAliases(was, e.Names)
-			v.LostAddresses += max(addressesOf(was)-addressesOf(e), 0)
-			if isWeaker(e, was) {
-				v.Weakened++
-			}
-		default:
-			continue
-		}
-		v.Fresh = append(v.Fresh, e.ID)
-	}
-	for _, was := range byID {
-		v.Removed++
-		v.LostAliases += lostAliases(was, nil)
-	}
-	v.AllFresh = v.AllFresh || len(v.Fresh) > screening.MaxFresh
-	if v.AllFresh {
-		v.Fresh = nil
-	}
-}
-
-// isWeaker reports whether an entry has lost its main name or an identifier.
-func isWeaker(e, was *list.Entry) bool {
-	lacksName := len(was.Names) > 0 && !slices.Contains(e.Names, was.Names[0])
-	return lacksName || slices.ContainsFunc(was.Identifiers, func(id list.Identifier) bool { return !slices.Contains(e.Identifiers, id) })
-}
-
-func addressesOf(e *list.Entry) (count int64) {
-	for _, id := range e.Identifiers {
-		if id.Kind == list.Address {
-			count++
-		}
-	}
-	return count
-}
-
-func lostAliases(was *list.Entry, kept []list.Name) (lost int64) {
-	for i, name := range was.Names {
-		if i > 0 && !slices.Contains(kept, name) {
-			lost++
-		}
-	}
-	return lost
 }
 
 func (s *Screener) store(ctx context.Context, p fsm.Proposer, by fsm.Origin, files []list.File) (b screening.Bundle, err error) {

@@ -41,16 +41,28 @@ var platforms = []string{identity.AEVION, identity.Qash, identity.VaultsPay, ide
 
 // stages are the order of a round. Open payments come first, because a new set holds them until they are checked again.
 // The place of a round is the number of a stage and a cursor, so a change of this list needs a new match.Version.
-var stages = slices.Concat(bankStages(), otherPayoutStages(), customerStages())
+var stages = slices.Concat(bankStages(), otherPayoutStages(), sentStages(), customerStages())
 
-func bankStages() (all []stage) {
-	for _, stageOf := range []func(tenant string) stage{payoutStage(payment.Requested), payoutStage(payment.Approved), creditStage} {
-		for _, platform := range platforms {
-			all = append(all, stageOf(platform))
+func bankStages() []stage {
+	return slices.Concat(ofBankAccounts(payoutStage(payment.Requested)), ofBankAccounts(payoutStage(payment.Approved)), ofBankAccounts(creditStage))
+}
+
+// sentStages go through the payouts that a bank has and has not paid, so that an officer can still call the bank.
+func sentStages() []stage {
+	return ofBankAccounts(func(tenant string) stage {
+		return func(r store.Reader, after store.Cursor) iter.Seq2[store.Cursor, screening.Ref] {
+			isKnown := store.VersionOf(r) >= 4
+			return refs(payment.ByStatus(r, tenant, payment.Out, payment.Submitted, after), func(p *payment.Payment) (screening.Ref, bool) { return p.Ref(), isKnown })
 		}
-		all = append(all, ofLedgers(stageOf))
+	})
+}
+
+// ofBankAccounts makes a stage for each payment API, and one for all ledgers.
+func ofBankAccounts(stageOf func(tenant string) stage) (all []stage) {
+	for _, platform := range platforms {
+		all = append(all, stageOf(platform))
 	}
-	return all
+	return append(all, ofLedgers(stageOf))
 }
 
 func payoutStage(status payment.Status) func(tenant string) stage {
@@ -171,23 +183,6 @@ func (r *reading) needsCheck(ref screening.Ref) bool {
 	return !s.Exempt && !s.Basis.IsCurrent(r.view)
 }
 
-// freshSince returns which entries were added or changed after a set. It is nil for the set zero, after which all were.
-func freshSince(r store.Reader, since, set uint64) func(list, id string) bool {
-	if since == 0 {
-		return nil
-	}
-	whole := map[string]bool{}
-	fresh := map[[2]string]bool{}
-	for later := since + 1; later <= set; later++ {
-		v, _ := screening.VersionAt(r, later)
-		whole[v.List] = whole[v.List] || v.AllFresh
-		for _, id := range v.Fresh {
-			fresh[[2]string{v.List, id}] = true
-		}
-	}
-	return func(list, id string) bool { return whole[list] || fresh[[2]string{list, id}] }
-}
-
 // NextRound tells when there is a step of a round to take.
 func NextRound(r store.Reader, now store.Time) (due store.Time, ok bool) {
 	if !screening.On(r) {
@@ -211,7 +206,7 @@ func (s *Screener) CheckRound(ctx context.Context) (screening.Checks, error) {
 		round, _ := screening.NextRound(r.view, match.Version, now)
 		step = screening.Step{Since: round.Since, From: round.Place}
 		rows, step.To = r.from(round.Place)
-		among = freshSince(r.view, round.Since, c.basis.Set)
+		among = c.listed.freshSince(round.Since)
 	})
 	if err != nil {
 		return screening.Checks{}, err

@@ -31,6 +31,7 @@ type lists struct {
 	versions map[string]screening.Version // by list
 	entries  map[string][]list.Entry      // by the hash of a version's files
 	index    *match.Index
+	listed   listings
 }
 
 // current returns the lists of the set that counts, and the basis of a check with them. It
@@ -82,6 +83,13 @@ func (s *Screener) load(ctx context.Context, set uint64, versions []screening.Ve
 		l.versions[version.List] = version
 		l.entries[version.SHA256] = entries
 		sources = append(sources, match.Source{Name: version.List, Entries: entries})
+	}
+	err := s.Reader.Read(ctx, fsm.Stale, func(v *store.View) error {
+		l.listed = listingsOf(v, set)
+		return nil
+	})
+	if err != nil {
+		return nil, err
 	}
 	l.index = match.New(sources...)
 	s.loaded = l

@@ -1,0 +1,41 @@
+package admin
+
+import (
+	"fmt"
+	"strings"
+
+	"coffer/fsm/money"
+	"coffer/fsm/payment"
+	"coffer/http/personal"
+	"coffer/store"
+)
+
+// describeFile says what a bank file has whose import waits for a second operator.
+func describeFile(f payment.WantedFile) string {
+	var content []string
+	for _, sum := range f.Sums {
+		content = append(content, fmt.Sprintf("credits of %s and debits of %s %s",
+			money.Format(sum.Credits, sum.Currency), money.Format(sum.Debits, sum.Currency), sum.Currency))
+	}
+	if f.Outcomes > 0 {
+		content = append(content, fmt.Sprintf("outcomes of payouts (%d)", f.Outcomes))
+	}
+	if f.Reports > 0 {
+		content = append(content, fmt.Sprintf("status reports (%d)", f.Reports))
+	}
+	if len(content) == 0 {
+		content = append(content, "no booking")
+	}
+	words := fmt.Sprintf("let them repeat the import of the bank file with the SHA-256 %s for %s, which has %s", f.SHA256, f.Tenant, strings.Join(content, ", "))
+	if f.Columns != "" {
+		words += fmt.Sprintf(", read with the columns %q", f.Columns)
+	}
+	return words
+}
+
+// describeDismissal says which line an operator wants to close without a booking, and why.
+func describeDismissal(v *store.View, people *personal.Reader, c payment.Ending) string {
+	u := payment.UnmatchedByID(v, c.ID)
+	return fmt.Sprintf("close the line %s of %s %s for %s without a booking, because: %q",
+		c.ID, money.Format(signed(u.Amount, u.Debit), u.Currency), u.Currency, u.Tenant, people.Text(c.Reason))
+}
