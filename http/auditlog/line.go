@@ -83,7 +83,7 @@ type Row struct {
 	Source      string   `json:"source" doc:"staff, operators or provider"`
 	Act         string   `json:"act" doc:"The command, without its version"`
 	Outcome     string   `json:"outcome" doc:"done, waiting, approved, rejected or refused"`
-	Who         string   `json:"who" doc:"Id or name of who has acted or asked"`
+	Who         string   `json:"who" doc:"Id or login account of who has acted or asked"`
 	Roles       []string `json:"roles,omitempty" doc:"That they held then"`
 	Second      string   `json:"second,omitempty" doc:"Id or account of who has approved or rejected it"`
 	SecondRoles []string `json:"secondRoles,omitempty"`

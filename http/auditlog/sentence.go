@@ -183,6 +183,8 @@ func (r *Reader) who(a *act) Person {
 		p.Name = "The node " + a.Actor.ID
 	case isOfPlatform(a.Actor):
 		p.Name = a.Actor.ID + " of " + a.Actor.Tenant
+	case a.Actor.Kind == fsm.Operator:
+		p.ID = cmp.Or(a.Actor.Person(), p.ID) // Operators share the account under which the command runs.
 	}
 	return p
 }

@@ -25,6 +25,13 @@ var writers = map[string]func(s *sentence, path string){
 	"entries": writeEntries,
 	"lines":   writeImported,
 
+	"dailyLimits": writeDailyLimits,
+	"fileSums":    writeFileSums,
+	"lineSums":    writeLineSums,
+	"losses":      writeLosses,
+	"returns":     writeReturns,
+	"rules":       writeCount("rule", "rules"),
+
 	"ledgerKey":    writeLedgerKey,
 	"ledgerPayout": writeLedgerPayout,
 	"partnerKey":   writePartnerKey,
