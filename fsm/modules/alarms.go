@@ -14,7 +14,7 @@ import (
 var standing = []func(store.Reader) []fsm.Alarm{
 	rateAlarms, entryAlarms, keyAlarms, access.GuardsOff, exportAlarms, leftOutAlarms, payoutAlarms,
 	stripeAlarms, strangerAlarms, addressAlarms, publicAlarms, withdrawnAlarms, overdueAlarms,
-	disagreementAlarms, overduePayoutAlarms, payoutGuardAlarms,
+	disagreementAlarms, overduePayoutAlarms, payoutGuardAlarms, strictAlarms,
 	factorAlarms, screening.Alarms, link.Alarms,
 }
 

@@ -21,6 +21,9 @@ func bankLinks(b *bank.Bank) {
 	b.Set("COFFER_SANDBOX", "0")
 	defer b.Set("COFFER_SANDBOX", "1")
 	p := fsmtest.Must(b.Machine, payment.RequestPayout, payment.Payout{Method: "card", Destination: "sealed", Transfer: wallet.Transfer{Booking: bank.Withdrawals, From: from, Amount: 700}})
+	bank.By(b, bank.Root, payment.AllowFile, payment.WantedFile{
+		Tenant: tenant, SHA256: "hash", Columns: "date=day", Sums: []payment.FileSum{{Currency: "KZT", Credits: 5, Debits: 3}}, Outcomes: 1, Reports: 1,
+	})
 	bank.By(b, bank.Root, payment.SupplyAddress, payment.Addressed{Tenant: tenant, Payout: p.Payment.ID, Address: "sealed"})
 	bank.By(b, b.Admin(), payment.ApprovePayout, payment.Review{ID: p.Payment.ID})
 
