@@ -31,6 +31,7 @@ var rules = []rule{
 	{"node/command", list("fsm/ledger fsm/money fsm/screening http/admin http/books node node/display node/variables node/exit node/keystore node/offline node/operator node/pki snapshot/audit node/bench node/probe node/witness node/offsite/... node/transit http/egress http/secret"), list("github.com/alecthomas/kong github.com/dustin/go-humanize/...")},
 	{"node/probe", list("node node/exit http http/api"), nil},
 	{"store/osfile", nil, list("golang.org/x/sys/...")},
+	{"store/visible", nil, list("golang.org/x/text/width")},
 	{"store/boltpage", nil, nil},
 	{"store/archivefile", nil, list("github.com/klauspost/compress/zstd")},
 	{"store", list("store/archivefile store/boltpage store/osfile"), list("github.com/klauspost/compress/s2 go.etcd.io/bbolt/... github.com/fxamacker/cbor/v2 github.com/tidwall/btree")},
@@ -147,6 +148,9 @@ func allowed(folder, path string) bool {
 	}
 	if path == "coffer/http/api/binding" && !strings.HasPrefix(folder, "http/api") {
 		path = "coffer/http/api" // whoever declares requests may use what binds them
+	}
+	if path == "coffer/store/visible" {
+		return matches("http/...", folder) || matches("node/...", folder) || folder == "snapshot/audit"
 	}
 	if path == "coffer/http/clock" {
 		return matches("http/...", folder) || matches("node/...", folder)
