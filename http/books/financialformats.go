@@ -9,6 +9,7 @@ import (
 	"github.com/go-json-experiment/json"
 
 	"coffer/fsm/ledger"
+	"coffer/store/visible"
 )
 
 // FigureView is a Figure in JSON.
@@ -110,7 +111,7 @@ func financialCSV(out *bufio.Writer, f Financial) error {
 }
 
 func financialTable(out *bufio.Writer, f Financial) error {
-	_, _ = fmt.Fprintf(out, "%s of %s, %s\n", f.Title(), cmp.Or(f.Ledger, "all ledgers"), f.Period()) // The next write reports a failure.
+	_, _ = visible.Fprintf(out, "%s of %s, %s\n", f.Title(), cmp.Or(f.Ledger, "all ledgers"), f.Period()) // The next write reports a failure.
 	t := table{out: out, sides: "lrl"}
 	for l, err := range f.Lines() {
 		switch {

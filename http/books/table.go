@@ -6,10 +6,11 @@ import (
 	"fmt"
 	"strings"
 	"unicode"
-	"unicode/utf8"
+
+	"coffer/store/visible"
 )
 
-// OneLine makes a customer's text one line that can steer no terminal and reverse no neighbour.
+// OneLine makes a customer's text one line of a file or a page, which reverses no neighbour. Text for a terminal passes visible.Text.
 func OneLine(text string) string {
 	return strings.Join(strings.FieldsFunc(text, func(r rune) bool {
 		return unicode.IsSpace(r) || unicode.IsControl(r) || unicode.Is(unicode.Bidi_Control, r)
@@ -19,7 +20,7 @@ func OneLine(text string) string {
 // tableRows is how many rows are aligned together. A longer table gets wider where it must.
 const tableRows = 10_000
 
-// table aligns cells for a terminal.
+// table aligns cells for a terminal, and passes each through visible.Text.
 type table struct {
 	out    *bufio.Writer
 	sides  string // of each column: l or r
@@ -30,7 +31,8 @@ type table struct {
 func (t *table) add(cells ...string) error {
 	t.widths = append(t.widths, make([]int, len(t.sides)-len(t.widths))...)
 	for i, cell := range cells {
-		t.widths[i] = max(t.widths[i], utf8.RuneCountInString(cell))
+		cells[i] = visible.Text(cell)
+		t.widths[i] = max(t.widths[i], visible.Width(cells[i]))
 	}
 	if t.rows = append(t.rows, cells); len(t.rows) < tableRows {
 		return nil
@@ -42,11 +44,12 @@ func (t *table) flush() (err error) {
 	for _, cells := range t.rows {
 		var line strings.Builder
 		for i, cell := range cells {
-			width := t.widths[i]
+			padding := strings.Repeat(" ", t.widths[i]-visible.Width(cell))
 			if t.sides[i] == 'l' {
-				width = -width
+				line.WriteString(cell + padding + "  ")
+			} else {
+				line.WriteString(padding + cell + "  ")
 			}
-			fmt.Fprintf(&line, "%*s  ", width, cell)
 		}
 		_, err = fmt.Fprintln(t.out, strings.TrimRight(line.String(), " "))
 	}
@@ -70,11 +73,11 @@ func trialTable(out *bufio.Writer, books Source, r Request) error {
 }
 
 func statementTable(out *bufio.Writer, s *Statement) error {
-	_, err := fmt.Fprintf(out, "%s of %s, in %s\n\n", s.Name, s.Ledger, s.Currency)
+	_, err := visible.Fprintf(out, "%s of %s, in %s\n\n", s.Name, s.Ledger, s.Currency)
 	t, from := table{out: out, sides: "lrrll"}, dayOrNothing(s.openingDay())
 	err = cmp.Or(err, t.add("DATE", "AMOUNT", "BALANCE", "REFERENCE", "DESCRIPTION"), t.add(from, "", s.Decimal(s.Opening), "", "Opening balance"))
 	for l, unread := range s.Lines {
-		if err = cmp.Or(err, unread, t.add(l.Day.String(), s.Decimal(l.Amount), s.Decimal(l.Balance), OneLine(l.Reference), OneLine(l.Description))); err != nil {
+		if err = cmp.Or(err, unread, t.add(l.Day.String(), s.Decimal(l.Amount), s.Decimal(l.Balance), l.Reference, l.Description)); err != nil {
 			return err
 		}
 	}

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"io"
 	"strings"
-	"unicode"
 
 	"coffer/ledgerchain"
+	"coffer/store/visible"
 )
 
 // The exit codes of a verification.
@@ -138,22 +138,22 @@ func (r *Report) Print(out io.Writer) error {
 		if !c.OK {
 			verdict = "FAILED"
 		}
-		fmt.Fprintf(&text, "%-11s %-6s %s\n", c.Name, verdict, printable(c.Note))
+		visible.Fprintf(&text, "%-11s %-6s %s\n", c.Name, verdict, c.Note)
 	}
 	if e := r.Entry; e != nil {
-		fmt.Fprintln(&text, strings.TrimSpace(fmt.Sprintf("%s %s %s %s", e.ID, e.Time, e.Kind, printable(string(e.Payload)))))
+		visible.Fprintln(&text, strings.TrimSpace(fmt.Sprintf("%s %s %s %s", e.ID, e.Time, e.Kind, string(e.Payload))))
 	}
 	if r.Balance != nil {
-		fmt.Fprintln(&text, printable(describeBalance(r.Balance)))
+		visible.Fprintln(&text, describeBalance(r.Balance))
 	}
 	for _, s := range r.Screened {
-		fmt.Fprintln(&text, printable(s.String()))
+		visible.Fprintln(&text, s.String())
 	}
 	if len(r.Screened) > 1 {
-		fmt.Fprintln(&text, customersCaveat)
+		visible.Fprintln(&text, customersCaveat)
 	}
 	if r.Finding != nil && r.Finding.Advice != "" {
-		fmt.Fprintln(&text, printable(r.Finding.Advice))
+		visible.Fprintln(&text, r.Finding.Advice)
 	}
 	verdict := "verified\n"
 	if r.ExitCode == ExitUsage || r.Finding != nil && r.Finding.mistaken {
@@ -163,14 +163,4 @@ func (r *Report) Print(out io.Writer) error {
 	}
 	_, err := io.WriteString(out, text.String()+verdict)
 	return err
-}
-
-// printable keeps what a file says from moving the cursor of a terminal over the verdict.
-func printable(text string) string {
-	return strings.Map(func(r rune) rune {
-		if unicode.IsGraphic(r) {
-			return r
-		}
-		return unicode.ReplacementChar
-	}, text)
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"coffer/ledgerchain"
+	"coffer/store/visible"
 )
 
 // Verified is a snapshot that has passed all checks. Its files may change afterwards, so whatever it
@@ -67,7 +68,7 @@ func (v *Verified) load(number uint64) error {
 		v.openings, wrong = v.readers[1].openings(v.dir, number, v.Size)
 	}
 	if wrong != nil {
-		return changed(printable(wrong.String()))
+		return changed(visible.Text(wrong.String()))
 	}
 	leaves := make([]ledgerchain.Hash, len(entries))
 	for i, entry := range entries {

@@ -2,17 +2,15 @@ package safeguarding
 
 import (
 	"encoding/csv"
-	"fmt"
 	"io"
 	"strings"
-	"text/tabwriter"
 
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/money"
-	"coffer/http/books"
+	"coffer/store/visible"
 )
 
 // Write writes the report as "json", as "csv" with decimal amounts, or else as tables for a terminal.
@@ -32,11 +30,10 @@ func (r Report) Write(to io.Writer, format string) error {
 		}
 		return csv.NewWriter(to).WriteAll(rows)
 	}
-	out := tabwriter.NewWriter(to, 0, 0, 2, ' ', 0)
-	if _, err := io.WriteString(out, r.tables()+r.remarks()); err != nil {
-		return err
-	}
-	return out.Flush()
+	table := visible.NewTable(to)
+	r.addFigures(table)
+	r.addRemarks(table)
+	return table.Flush()
 }
 
 func (i *Item) cells(unstated string) []string {
@@ -51,42 +48,39 @@ func (i *Item) cells(unstated string) []string {
 	return cells
 }
 
-// tables separates its cells by tabs.
-func (r Report) tables() string {
+// addFigures adds the figures of each account, and then what lies between the bank and the books.
+func (r Report) addFigures(table *visible.Table) {
 	if len(r.Items) == 0 {
-		return "No bank account has a statement or holds money at the end of " + r.Date + ".\n"
+		table.Printf("No bank account has a statement or holds money at the end of %s.\n", r.Date)
+		return
 	}
-	var text strings.Builder
-	fmt.Fprintf(&text, "At the end of %s\n\nAPI\tACCOUNT\tCURRENCY\tBANK\tOWED\tOWN\tUNMATCHED\tIN TRANSIT\tDIFFERENCE\tSHORTFALL\tSHORTFALL NOW\n", r.Date)
+	table.Printf("At the end of %s\n\nAPI\tACCOUNT\tCURRENCY\tBANK\tOWED\tOWN\tUNMATCHED\tIN TRANSIT\tDIFFERENCE\tSHORTFALL\tSHORTFALL NOW\n", r.Date)
 	for i := range r.Items {
-		fmt.Fprintln(&text, strings.Join(r.Items[i].cells("-"), "\t"))
+		table.Row(r.Items[i].cells("-")...)
 	}
 	for _, i := range r.Items {
 		if len(i.Between) > 0 {
-			fmt.Fprintf(&text, "\nBetween the bank and %s, in %s\n\nDATE\tFIGURE\tKIND\tAMOUNT\tREFERENCE\n", i.API, i.Currency)
+			table.Printf("\nBetween the bank and %s, in %s\n\nDATE\tFIGURE\tKIND\tAMOUNT\tREFERENCE\n", i.API, i.Currency)
 		}
 		for _, e := range i.Between {
-			fmt.Fprintf(&text, "%s\t%s\t%s\t%s\t%s\n", e.Date, e.Figure, e.Kind, money.Format(e.Amount, i.Currency), books.OneLine(e.Reference+" "+string(e.Payment)))
+			table.Printf("%s\t%s\t%s\t%s\t%s\n", e.Date, e.Figure, e.Kind, money.Format(e.Amount, i.Currency), strings.TrimSpace(e.Reference+" "+string(e.Payment)))
 		}
 		if i.Omitted > 0 {
-			fmt.Fprintf(&text, "and %d more\n", i.Omitted)
+			table.Printf("and %d more\n", i.Omitted)
 		}
 	}
-	return text.String()
 }
 
-// remarks says in words what must not be overlooked among the figures.
-func (r Report) remarks() string {
-	var text strings.Builder
+// addRemarks says in words what must not be overlooked among the figures.
+func (r Report) addRemarks(table *visible.Table) {
 	for _, i := range r.Items {
 		if i.IsShort() {
-			fmt.Fprintf(&text, "\nThe bank now holds %s %s less than %s owes.\n", money.Format(*i.ShortfallNow, i.Currency), i.Currency, i.API)
+			table.Printf("\nThe bank now holds %s %s less than %s owes.\n", money.Format(*i.ShortfallNow, i.Currency), i.Currency, i.API)
 		}
 	}
 	if len(r.NotCovered) > 0 {
-		fmt.Fprintf(&text, "\n%s\nGive a ledger one with coffer payment bind.\n", r.NotCoveredText())
+		table.Printf("\n%s\nGive a ledger one with coffer payment bind.\n", r.NotCoveredText())
 	}
-	return text.String()
 }
 
 // NotCoveredText is the sentence that names the ledgers in NotCovered.
