@@ -2,13 +2,13 @@ package node
 
 import (
 	"context"
-	"fmt"
 	"time"
 
 	"coffer/fsm/outbox"
 	"coffer/fsm/settings"
 	"coffer/node/task"
 	"coffer/store"
+	"coffer/store/visible"
 )
 
 // mailIsOff tells that customers wait for mails in vain. Developers read them here.
@@ -56,7 +56,7 @@ func (n *Node) printMails() task.Task {
 				return err
 			}
 			for i := range latest {
-				fmt.Fprintln(n.config.Terminal, latest[len(latest)-1-i])
+				visible.Fprintln(n.config.Terminal, latest[len(latest)-1-i])
 			}
 			n.printed.Store(next)
 			pausedUntil = store.TimeOf(n.Now()).Add(int64(len(latest)) * printPause)

@@ -101,7 +101,7 @@ func (c *Config) Complete(usual string, lookup func(string) (string, bool)) erro
 		return err
 	}
 	if err := c.complete(usual, lookup); err != nil {
-		return exit.Usage{Err: fmt.Errorf("configuration:\n%w", err)}
+		return exit.Usage{Err: errors.Join(errors.New("configuration:"), err)}
 	}
 	return nil
 }

@@ -2,7 +2,6 @@ package node
 
 import (
 	"cmp"
-	"fmt"
 	"strings"
 	"time"
 
@@ -12,6 +11,7 @@ import (
 
 	"coffer/fsm/outbox"
 	"coffer/node/task"
+	"coffer/store/visible"
 )
 
 // webhooks is the work of telling subscribers of events.
@@ -34,7 +34,7 @@ func (n *Node) noteWebhook(sent task.Sent, failures *rate.Sometimes) {
 	}
 	n.metrics.webhooks.WithLabelValues(result).Inc()
 	if n.config.Terminal != nil {
-		fmt.Fprintln(n.config.Terminal, strings.Join([]string{"webhook to " + sent.URL, sent.Type, cmp.Or(sent.Failure, result), sent.Body}, " | "))
+		visible.Fprintln(n.config.Terminal, strings.Join([]string{"webhook to " + sent.URL, sent.Type, cmp.Or(sent.Failure, result), sent.Body}, " | "))
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"coffer/node/exit"
 	"coffer/node/witness"
+	"coffer/store/visible"
 )
 
 type witnessRequestCommand struct {
@@ -63,7 +64,7 @@ func (c *witnessAcceptCommand) Run(ctx context.Context) error {
 	}
 	done, err := c.operator().WitnessReply(ctx, reply)
 	if err == nil {
-		fmt.Println("cosigned by", done.Name)
+		visible.Println("cosigned by", done.Name)
 	}
 	return err
 }

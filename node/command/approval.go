@@ -2,12 +2,12 @@ package command
 
 import (
 	"context"
-	"fmt"
 	"os"
 
 	"github.com/alecthomas/kong"
 
 	"coffer/node/operator"
+	"coffer/store/visible"
 )
 
 type approvalCommand struct {
@@ -33,12 +33,12 @@ func (d *approvalDecideCommand) Run(ctx context.Context, parsed *kong.Context, a
 	if err != nil {
 		return err
 	}
-	fmt.Printf("%s: %s, asked by %s\n", done.Status, done.Act, done.AskedBy)
+	visible.Printf("%s: %s, asked by %s\n", done.Status, done.Act, done.AskedBy)
 	if done.AloneFrom != 0 && done.Status == "waiting" {
-		fmt.Printf("an alarm is raised; from %s on: coffer approval approve %s\n", done.AloneFrom.Store(), done.ID)
+		visible.Printf("an alarm is raised; from %s on: coffer approval approve %s\n", done.AloneFrom.Store(), done.ID)
 	}
 	if done.Link != "" {
-		fmt.Println(done.Link)
+		visible.Println(done.Link)
 	}
 	return nil
 }

@@ -2,11 +2,11 @@ package command
 
 import (
 	"context"
-	"fmt"
 	"os"
 
 	"coffer/node/display"
 	"coffer/node/operator"
+	"coffer/store/visible"
 )
 
 type archiveCommand struct {
@@ -39,7 +39,7 @@ func (l *archiveListCommand) Run(ctx context.Context, a *archiveCommand) error {
 		return operator.PrintArchive(os.Stdout, listed)
 	}
 	for _, f := range listed.Files {
-		fmt.Printf("%s  %s\n", f.SHA256, f.Name)
+		visible.Printf("%s  %s\n", f.SHA256, f.Name)
 	}
 	return nil
 }

@@ -3,13 +3,13 @@ package command
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"os"
 
 	"coffer/node/display"
 	"coffer/node/offline"
 	"coffer/node/operator"
 	"coffer/snapshot/audit"
+	"coffer/store/visible"
 )
 
 type auditExportCommand struct {
@@ -20,7 +20,7 @@ type auditExportCommand struct {
 func (e *auditExportCommand) Run(ctx context.Context, a *auditCommand) error {
 	err := operator.ExportSnapshot(ctx, a.DataDir, e.Dir, e.Witnesses, os.Stderr)
 	if err == nil {
-		fmt.Fprintf(os.Stderr, "wrote the hash chain, its checkpoint and all balances to %s, for coffer verify snapshot\n", e.Dir)
+		visible.Eprintf("wrote the hash chain, its checkpoint and all balances to %s, for coffer verify snapshot\n", e.Dir)
 	}
 	return err
 }

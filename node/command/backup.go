@@ -13,6 +13,7 @@ import (
 	"coffer/node/offline"
 	"coffer/node/offsite/place"
 	"coffer/node/operator"
+	"coffer/store/visible"
 )
 
 type backupCommand struct {
@@ -35,7 +36,7 @@ type backupCreateCommand struct {
 func (b *backupCreateCommand) Run(ctx context.Context) error {
 	sum, err := operator.CreateBackup(ctx, b.DataDir, b.File, b.Recipients, os.Stderr)
 	if err == nil {
-		fmt.Printf("%s  %s\n", sum, b.File)
+		visible.Printf("%s  %s\n", sum, b.File)
 	}
 	return err
 }
@@ -102,7 +103,7 @@ func (b *backupVerifyCommand) Run(ctx context.Context) error {
 		if code == offline.VerifyUsage {
 			verdict = "NOT JUDGED"
 		}
-		fmt.Fprintf(os.Stderr, "%s: %s\n", b.File, verdict)
+		visible.Eprintf("%s: %s\n", b.File, verdict)
 		return coded{code, err}
 	}
 	printVerdict(os.Stderr, "verified", &report)
@@ -139,11 +140,11 @@ func (b *backupRestoreCommand) Run(ctx context.Context, from *sources) error {
 		return err
 	}
 	printVerdict(os.Stderr, "verified, and restored to "+b.DataDir, &report)
-	fmt.Fprintln(os.Stderr, "  The report's sha256 is not the file's, but the checksum inside the backup.")
+	visible.Eprintln("  The report's sha256 is not the file's, but the checksum inside the backup.")
 	if report.WithoutArchives {
-		fmt.Fprintln(os.Stderr, "  Without --archive-dir, archived entries were not verified, and the balances were compared with the latest seal.")
+		visible.Eprintln("  Without --archive-dir, archived entries were not verified, and the balances were compared with the latest seal.")
 	}
-	fmt.Fprintln(os.Stderr, b.whomItCalls())
+	_, _ = visible.WriteLines(os.Stderr, b.whomItCalls()+"\n")
 	printSteps(os.Stderr, b.stepsAfterRestore(from))
 	return report.Print(os.Stdout)
 }
@@ -155,7 +156,7 @@ type backupKeyCommand struct {
 func (b *backupKeyCommand) Run() error {
 	recipient, err := offline.MakeBackupKey(b.File)
 	if err == nil {
-		fmt.Println(recipient)
+		visible.Println(recipient)
 	}
 	return err
 }

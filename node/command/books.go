@@ -16,6 +16,7 @@ import (
 	"coffer/node/exit"
 	"coffer/node/offline"
 	"coffer/node/operator"
+	"coffer/store/visible"
 )
 
 type booksCommand struct {
@@ -176,7 +177,7 @@ func (c closeCommand) try(ctx context.Context, o *operator.Operator) error {
 	}
 	err := o.TryClosing(ctx, c.Ledger, c.Through, os.Stderr)
 	if err == nil {
-		fmt.Printf("dry run: %s would be closed through %s\n", c.Ledger, c.Through)
+		visible.Printf("dry run: %s would be closed through %s\n", c.Ledger, c.Through)
 	}
 	return err
 }

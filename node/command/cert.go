@@ -1,10 +1,10 @@
 package command
 
 import (
-	"fmt"
 	"time"
 
 	"coffer/node/pki"
+	"coffer/store/visible"
 )
 
 // member names the directory of a node, which may be running.
@@ -46,7 +46,7 @@ func (a *authorityNewCommand) Run(c *certCommand) error {
 	if err := pki.MakeAuthority(c.DataDir, a.File); err != nil {
 		return err
 	}
-	fmt.Printf("%s holds a new authority and its key: whoever has it can add nodes.\n", a.File)
+	visible.Printf("%s holds a new authority and its key: whoever has it can add nodes.\n", a.File)
 	return nil
 }
 
@@ -80,4 +80,4 @@ func (a *authorityDropCommand) Run(c *certCommand) error {
 	return pki.DropAuthority(c.DataDir)
 }
 
-func sayValid(expires time.Time) { fmt.Println("valid until", expires.UTC().Format(time.RFC3339)) }
+func sayValid(expires time.Time) { visible.Println("valid until", expires.UTC().Format(time.RFC3339)) }

@@ -2,13 +2,13 @@ package command
 
 import (
 	"context"
-	"fmt"
 	"os"
 
 	"github.com/alecthomas/kong"
 
 	"coffer/node/display"
 	"coffer/node/operator"
+	"coffer/store/visible"
 )
 
 // running names the node that a command talks to.
@@ -58,7 +58,7 @@ type clusterChangeCommand struct {
 func (p *clusterChangeCommand) Run(ctx context.Context, parsed *kong.Context, c *clusterCommand) error {
 	done, err := c.operator().ChangeMembers(ctx, parsed.Selected().Name, p.Prev, p.Nodes...)
 	if err == nil {
-		fmt.Println("membership of entry", done)
+		visible.Println("membership of entry", done)
 	}
 	return err
 }

@@ -19,6 +19,7 @@ import (
 	"coffer/node/exit"
 	"coffer/node/keystore"
 	"coffer/node/offline"
+	"coffer/store/visible"
 )
 
 // program is the command line: flags, environment and help in one struct.
@@ -76,12 +77,12 @@ func Run(ctx context.Context, build Build, arguments []string) int {
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true}),
 	)
 	if err != nil {
-		fmt.Fprintln(os.Stderr, "coffer:", err)
+		printError(err)
 		return exit.ExitFailed
 	}
 	parsed, err := parser.Parse(arguments)
 	if err != nil {
-		fmt.Fprintln(os.Stderr, "coffer:", explainUsage(err))
+		_, _ = visible.WriteLines(os.Stderr, "coffer: "+explainUsage(err)+"\n")
 		if len(arguments) > 0 && arguments[0] == "verify" {
 			return offline.VerifyUsage // its 2 would blame a signature
 		}
@@ -95,16 +96,17 @@ func Run(ctx context.Context, build Build, arguments []string) int {
 
 // explainUsage words an error of the parser, and names the command that was probably meant.
 func explainUsage(err error) string {
-	cause, _, _ := strings.Cut(err.Error(), ",")
+	message := visible.Error(err)
+	cause, _, _ := strings.Cut(message, ",")
 	switch {
 	case cause == "unexpected argument restore":
 		return cause + `, did you mean "coffer backup restore"?`
 	case cause == "unexpected argument help":
 		return cause + `, did you mean "--help"?`
 	case isVerifyingNode(err) && (cause == "unknown flag --policy" || strings.HasPrefix(cause, "unexpected argument")):
-		return err.Error() + "\nSay what to verify, as in coffer verify snapshot FOLDER, receipt FILE or balance FILE; a stopped node takes --data-dir DIR."
+		return message + "\nSay what to verify, as in coffer verify snapshot FOLDER, receipt FILE or balance FILE; a stopped node takes --data-dir DIR."
 	}
-	return err.Error()
+	return message
 }
 
 // isVerifyingNode reports whether the parser has failed in the default command of coffer verify.
@@ -145,24 +147,29 @@ func exitCode(err error) int {
 	case err == nil:
 		return exit.ExitOK
 	case errors.Is(err, keystore.ErrWrapped):
-		fmt.Fprintln(os.Stderr, "coffer:", err)
+		printError(err)
 		return exit.ExitUnreachable
 	case errors.As(err, &c):
 		if c.err != nil {
-			fmt.Fprintln(os.Stderr, "coffer:", c.err)
+			printError(c.err)
 		}
 		return c.code
 	}
-	fmt.Fprintln(os.Stderr, "coffer:", err)
+	printError(err)
 	if errors.Is(err, offline.ErrStorage) {
 		return exit.ExitStorage
 	}
 	return exit.CodeOf(err)
 }
 
+// printError writes why the program ends. The message may quote what anybody has written.
+func printError(err error) {
+	_, _ = visible.WriteLines(os.Stderr, "coffer: "+visible.Error(err)+"\n")
+}
+
 type versionCommand struct{}
 
 func (versionCommand) Run(build Build) error {
-	fmt.Println("coffer", build.Version)
+	visible.Println("coffer", build.Version)
 	return nil
 }

@@ -9,6 +9,7 @@ import (
 
 	"coffer/node"
 	"coffer/node/exit"
+	"coffer/store/visible"
 )
 
 type configCommand struct {
@@ -35,21 +36,21 @@ func (c *configCheckCommand) Run(s *sources) error {
 		warnings = append(warnings, s.differences...)
 	}
 	for _, line := range s.file.InOrder(mistakes) {
-		fmt.Println("error:", line)
+		visible.Println("error:", line)
 	}
 	for _, line := range s.file.InOrder(warnings) {
-		fmt.Println("warning:", line)
+		visible.Println("warning:", line)
 	}
 	counts := english.Plural(len(mistakes), "error", "") + " and " + english.Plural(len(warnings), "warning", "")
 	switch {
 	case len(mistakes) > 0 || c.FailOnWarning && len(warnings) > 0:
 		return exit.Usage{Err: fmt.Errorf("the configuration has %s", counts)}
 	case len(review.Needs) > 0:
-		fmt.Println("Every entry is valid, but coffer serve would not start with these alone.")
+		visible.Println("Every entry is valid, but coffer serve would not start with these alone.")
 	case len(warnings) > 0:
-		fmt.Printf("The configuration is valid, with %s.\n", english.Plural(len(warnings), "warning", ""))
+		visible.Printf("The configuration is valid, with %s.\n", english.Plural(len(warnings), "warning", ""))
 	default:
-		fmt.Println("The configuration is valid.")
+		visible.Println("The configuration is valid.")
 	}
 	return nil
 }

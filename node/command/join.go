@@ -11,6 +11,7 @@ import (
 	"coffer/node"
 	"coffer/node/exit"
 	"coffer/node/keystore"
+	"coffer/store/visible"
 )
 
 type initCommand struct {
@@ -23,9 +24,9 @@ func (c *initCommand) Run(from *sources) error {
 	if err != nil {
 		return err
 	}
-	fmt.Printf("%s is node %s, the first of cluster %s with ledger %s.\n", c.DataDir, id.NodeID, id.ClusterID, id.LedgerID)
+	visible.Printf("%s is node %s, the first of cluster %s with ledger %s.\n", c.DataDir, id.NodeID, id.ClusterID, id.LedgerID)
 	if !isTerminal(os.Stdout) { // a person reads the steps, which know the configuration file
-		fmt.Println("Start it with coffer serve --cluster-addr HOST:PORT.")
+		visible.Println("Start it with coffer serve --cluster-addr HOST:PORT.")
 	}
 	printSteps(os.Stderr, stepsAfterInit(from, c.DataDir))
 	return nil
@@ -58,7 +59,7 @@ func (c *joinCommand) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	fmt.Printf("%s is node %s of cluster %s.\nStart it with coffer serve --cluster-addr %s, then, on a node with a vote, coffer cluster promote %s.\n",
+	visible.Printf("%s is node %s of cluster %s.\nStart it with coffer serve --cluster-addr %s, then, on a node with a vote, coffer cluster promote %s.\n",
 		c.DataDir, id.NodeID, id.ClusterID, c.Advertise, id.NodeID)
 	return nil
 }
@@ -102,7 +103,7 @@ func (t *tokenCommand) Run(ctx context.Context) error {
 	}
 	token, err := t.Create.operator().NewToken(ctx, t.Create.NodeID, t.Create.TTL)
 	if err == nil {
-		fmt.Println(token)
+		visible.Println(token)
 	}
 	return err
 }

@@ -11,6 +11,7 @@ import (
 	"coffer/node/exit"
 	"coffer/node/keystore"
 	"coffer/node/transit"
+	"coffer/store/visible"
 )
 
 type keysWrapCommand struct {
@@ -33,7 +34,7 @@ func (w *keysWrapCommand) Run(ctx context.Context) error {
 	if err != nil {
 		return coded{exit.ExitUnreachable, err}
 	}
-	_, err = fmt.Println(line)
+	_, err = visible.Fprintln(os.Stdout, line)
 	return err
 }
 

@@ -7,6 +7,7 @@ import (
 	"os"
 
 	"coffer/node/operator"
+	"coffer/store/visible"
 )
 
 type ledgerCommand struct {
@@ -30,7 +31,7 @@ func showAs[T any](l *ledgerCommand, plain func(io.Writer, T) error) func(T, err
 		case err != nil:
 			return err
 		case l.JSON:
-			return json.NewEncoder(os.Stdout).Encode(answer)
+			return json.NewEncoder(visible.JSON(os.Stdout)).Encode(answer)
 		}
 		return plain(os.Stdout, answer)
 	}

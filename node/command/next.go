@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"coffer/node/offline"
+	"coffer/store/visible"
 )
 
 // What this file writes is for people and goes to standard error. Scripts read standard output.
@@ -19,7 +20,7 @@ func printSteps(out io.Writer, steps []string) {
 	for i, step := range steps {
 		text += fmt.Sprintf("  %d. %s\n", i+1, strings.ReplaceAll(step, "\n", "\n     "))
 	}
-	_, _ = io.WriteString(out, text) // the work is done, whether or not anybody reads this
+	_, _ = visible.WriteLines(out, text) // the work is done, whether or not anybody reads this
 }
 
 var plainWord = regexp.MustCompile(`^[\w@%+=:,./-]+$`)
@@ -113,13 +114,13 @@ func printVerdict(out io.Writer, verdict string, r *offline.BackupReport) {
 	if !r.Keyed {
 		keyed = "not checked; give --salt-file or VEILNETX_SALT for that"
 	}
-	_, _ = fmt.Fprintf(out, "%s: %s\n  ledger:       %s\n  state of:     %s, log index %d\n  entries:      %d\n  keyed hashes: %s\n  file SHA-256: %s\n",
+	_, _ = visible.Fprintf(out, "%s: %s\n  ledger:       %s\n  state of:     %s, log index %d\n  entries:      %d\n  keyed hashes: %s\n  file SHA-256: %s\n",
 		r.File, verdict, r.LedgerID, r.Time.UTC().Format("2006-01-02 15:04:05 UTC"), r.Index, r.Entries, keyed, r.FileSHA256)
 	if r.Rehearsal {
-		_, _ = fmt.Fprintln(out, "  rehearsal:    yes, so it never becomes a live node")
+		_, _ = visible.Fprintln(out, "  rehearsal:    yes, so it never becomes a live node")
 	}
 	if len(r.Archives) > 0 {
-		_, _ = fmt.Fprintf(out, "  archive:      %d files belong to it, which a node reads from its --archive-dir\n", len(r.Archives))
+		_, _ = visible.Fprintf(out, "  archive:      %d files belong to it, which a node reads from its --archive-dir\n", len(r.Archives))
 	}
 }
 

@@ -6,8 +6,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"strings"
-	"text/tabwriter"
 	"time"
 
 	"coffer/http/egress"
@@ -19,6 +17,7 @@ import (
 	"coffer/node/offline"
 	"coffer/node/offsite"
 	"coffer/node/offsite/place"
+	"coffer/store/visible"
 )
 
 // offsiteStore is the store that a command is about.
@@ -108,7 +107,7 @@ func (b *backupInitCommand) Run(ctx context.Context) error {
 	if err != nil {
 		return offsiteError(err)
 	}
-	fmt.Println(address.Location, "is an offsite store now")
+	visible.Println(address.Location, "is an offsite store now")
 	printSteps(os.Stderr, []string{
 		"Give every node this, and restart them in turn:\n  COFFER_OFFSITE=" + shellWord(b.URL),
 		"See that it can restore:\n  coffer backup status " + shellWord(b.URL),
@@ -143,7 +142,7 @@ func (b *backupStatusCommand) Run(ctx context.Context) error {
 		return offsiteError(err)
 	}
 	if end.Index > 0 && (len(ranges) == 0 || ranges[len(ranges)-1].To.Compare(end) < 0) {
-		fmt.Fprintf(os.Stderr, "warning: the log goes on to entry %s, which cannot be restored. Unless a base is being made, an object is lost, and coffer backup verify names it.\n", end)
+		visible.Eprintf("warning: the log goes on to entry %s, which cannot be restored. Unless a base is being made, an object is lost, and coffer backup verify names it.\n", end)
 	}
 	if b.JSON {
 		return display.PrintJSON(os.Stdout, map[string][]offsite.Range{"ranges": ranges})
@@ -153,17 +152,15 @@ func (b *backupStatusCommand) Run(ctx context.Context) error {
 
 func printRanges(out io.Writer, ranges []offsite.Range) error {
 	if len(ranges) == 0 {
-		_, err := fmt.Fprintln(out, "Nothing can be restored: the store has no sound base.")
+		_, err := visible.Fprintln(out, "Nothing can be restored: the store has no sound base.")
 		return err
 	}
-	var rows strings.Builder
-	rows.WriteString("FROM\tTO\tFROM TIME\tTO TIME\n")
+	table := visible.NewTable(out)
+	table.Row("FROM", "TO", "FROM TIME", "TO TIME")
 	for _, r := range ranges {
-		fmt.Fprintf(&rows, "%s\t%s\t%s\t%s\n", r.From, r.To, r.FromTime.Format(time.RFC3339Nano), r.ToTime.Format(time.RFC3339Nano))
+		table.Printf("%s\t%s\t%s\t%s\n", r.From, r.To, r.FromTime.Format(time.RFC3339Nano), r.ToTime.Format(time.RFC3339Nano))
 	}
-	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	_, err := io.WriteString(table, rows.String())
-	return errors.Join(err, table.Flush())
+	return table.Flush()
 }
 
 type backupFollowCommand struct {
@@ -210,9 +207,9 @@ func (b *backupRestoreCommand) restoreOffsite(ctx context.Context, from *sources
 	}
 	printOffsiteVerdict("restored to "+b.DataDir, &report)
 	if report.WithoutArchives {
-		fmt.Fprintln(os.Stderr, "  Without --archive-dir the archive was not fetched, so old history cannot be read.")
+		visible.Eprintln("  Without --archive-dir the archive was not fetched, so old history cannot be read.")
 	}
-	fmt.Fprintln(os.Stderr, b.whatItIs(&report))
+	_, _ = visible.WriteLines(os.Stderr, b.whatItIs(&report)+"\n")
 	printSteps(os.Stderr, b.stepsAfterOffsite(from, report.Complete))
 	return display.PrintJSON(os.Stdout, report)
 }
@@ -234,7 +231,7 @@ func (b *backupRestoreCommand) checkOffsiteFlags() (offsite.Point, error) {
 }
 
 func printOffsiteVerdict(verdict string, r *offline.OffsiteReport) {
-	fmt.Fprintf(os.Stderr, "%s: %s\n  ledger:   %s\n  state of: %s, entry %s\n  entries:  %d\n", r.File, verdict, r.LedgerID, r.AtTime.Format(time.RFC3339Nano), r.At, r.Entries)
+	visible.Eprintf("%s: %s\n  ledger:   %s\n  state of: %s, entry %s\n  entries:  %d\n", r.File, verdict, r.LedgerID, r.AtTime.Format(time.RFC3339Nano), r.At, r.Entries)
 }
 
 func (b *backupRestoreCommand) whatItIs(r *offline.OffsiteReport) string {

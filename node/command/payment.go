@@ -2,10 +2,10 @@ package command
 
 import (
 	"context"
-	"fmt"
 	"os"
 
 	"coffer/node/operator"
+	"coffer/store/visible"
 )
 
 type paymentCommand struct {
@@ -42,18 +42,18 @@ func (i *paymentImportCommand) Run(ctx context.Context, p *paymentCommand) error
 	if err != nil {
 		return err
 	}
-	fmt.Printf("%d new, %d known\n", done.New, done.Known)
+	visible.Printf("%d new, %d known\n", done.New, done.Known)
 	for _, w := range done.Waiting {
-		fmt.Printf("waiting: %s, %d %s, %s %s\n", w.Reference, w.Amount, w.Currency, w.Reason, w.Payment)
+		visible.Printf("waiting: %s, %d %s, %s %s\n", w.Reference, w.Amount, w.Currency, w.Reason, w.Payment)
 	}
 	for _, totals := range done.Totals {
-		fmt.Fprintln(os.Stderr, totals)
+		visible.Eprintln(totals)
 	}
 	for _, note := range done.Notes {
-		fmt.Fprintln(os.Stderr, note)
+		visible.Eprintln(note)
 	}
 	if i.DryRun {
-		fmt.Fprintln(os.Stderr, "This was a dry run: nothing has changed.")
+		visible.Eprintln("This was a dry run: nothing has changed.")
 	}
 	return nil
 }
@@ -78,7 +78,7 @@ type paymentDismissCommand struct {
 func (d *paymentDismissCommand) Run(ctx context.Context, p *paymentCommand) error {
 	line, err := p.operator().DismissLine(ctx, d.ID, d.Reason)
 	if err == nil {
-		fmt.Printf("dismissed: %s, %d %s\n", line.Reference, line.Amount, line.Currency)
+		visible.Printf("dismissed: %s, %d %s\n", line.Reference, line.Amount, line.Currency)
 	}
 	return err
 }

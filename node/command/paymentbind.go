@@ -3,12 +3,11 @@ package command
 import (
 	"cmp"
 	"context"
-	"fmt"
-	"os"
 	"strings"
 
 	"coffer/fsm/money"
 	"coffer/http/admin"
+	"coffer/store/visible"
 )
 
 type paymentBindCommand struct {
@@ -28,11 +27,11 @@ func (b *paymentBindCommand) Run(ctx context.Context, p *paymentCommand) error {
 		return err
 	}
 	for _, a := range bound.Accounts {
-		fmt.Printf("%s is bound to %s, daily limit %s:%d\n", a.Name, bound.Number, a.Currency, a.DailyLimit)
+		visible.Printf("%s is bound to %s, daily limit %s:%d\n", a.Name, bound.Number, a.Currency, a.DailyLimit)
 	}
-	fmt.Println("safeguarded:", cmp.Or(strings.Join(bound.Safeguard, " "), "all liabilities"))
+	visible.Println("safeguarded:", cmp.Or(strings.Join(bound.Safeguard, " "), "all liabilities"))
 	for _, prefix := range bound.Unmatched {
-		fmt.Fprintf(os.Stderr, "warning: no liability begins with %q. If that is misspelt, a shortfall stays hidden: bind again with the right --safeguard\n", prefix)
+		visible.Eprintf("warning: no liability begins with %q. If that is misspelt, a shortfall stays hidden: bind again with the right --safeguard\n", prefix)
 	}
 	return nil
 }
@@ -44,7 +43,7 @@ type payoutDecision struct {
 func (d *payoutDecision) run(ctx context.Context, p *paymentCommand, verb string) error {
 	decided, err := p.operator().DecidePayout(ctx, verb, d.ID)
 	if err == nil {
-		fmt.Printf("%s: %s, %s %s\n", decided.Status, decided.ID, money.Format(decided.Amount, decided.Currency), decided.Currency)
+		visible.Printf("%s: %s, %s %s\n", decided.Status, decided.ID, money.Format(decided.Amount, decided.Currency), decided.Currency)
 	}
 	return err
 }

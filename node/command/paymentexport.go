@@ -3,11 +3,11 @@ package command
 import (
 	"context"
 	"errors"
-	"fmt"
 	"os"
 
 	"coffer/fsm/money"
 	"coffer/node/exit"
+	"coffer/store/visible"
 )
 
 type paymentExportCommand struct {
@@ -30,21 +30,21 @@ func (e *paymentExportCommand) Run(ctx context.Context, p *paymentCommand) error
 		}
 		number = made.Number
 		for _, unfit := range made.Unfit {
-			fmt.Fprintln(os.Stderr, "left out:", unfit)
+			visible.Eprintln("left out:", unfit)
 		}
 		if made.Left > 0 {
-			fmt.Fprintf(os.Stderr, "%d other payouts still wait: export again for those of another currency or kind\n", made.Left)
+			visible.Eprintf("%d other payouts still wait: export again for those of another currency or kind\n", made.Left)
 		}
 		if made.Warning != "" {
-			fmt.Fprintln(os.Stderr, "warning:", made.Warning)
+			visible.Eprintln("warning:", made.Warning)
 		}
 	}
 	b, err := p.operator().ExportPayouts(ctx, p.Tenant, e.Format, number, os.Stdout)
 	if err == nil {
-		fmt.Fprintf(os.Stderr, "batch %d: %d payouts\n", b.Number, b.Count)
+		visible.Eprintf("batch %d: %d payouts\n", b.Number, b.Count)
 	}
 	if b.Warning != "" {
-		fmt.Fprintln(os.Stderr, "warning:", b.Warning)
+		visible.Eprintln("warning:", b.Warning)
 	}
 	return err
 }
@@ -76,7 +76,7 @@ func (f *paymentFailCommand) Run(ctx context.Context, p *paymentCommand) error {
 	if err != nil {
 		return err
 	}
-	fmt.Printf("failed: %s, %s %s\n", failed.ID, money.Format(failed.Amount, failed.Currency), failed.Currency)
+	visible.Printf("failed: %s, %s %s\n", failed.ID, money.Format(failed.Amount, failed.Currency), failed.Currency)
 	return nil
 }
 
@@ -96,7 +96,7 @@ func (r *paymentResumeCommand) Run(ctx context.Context, p *paymentCommand) error
 	}
 	done, err := p.operator().ResumeExports(ctx, p.Tenant, r.Files, r.DryRun, os.Stdout)
 	if err == nil && !r.DryRun {
-		fmt.Printf("resumed: %d payouts are marked as sent, and exports go on\n", done.Marked)
+		visible.Printf("resumed: %d payouts are marked as sent, and exports go on\n", done.Marked)
 	}
 	return err
 }

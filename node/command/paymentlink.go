@@ -2,12 +2,12 @@ package command
 
 import (
 	"context"
-	"fmt"
 	"os"
 	"strings"
 	"time"
 
 	"coffer/http/admin"
+	"coffer/store/visible"
 )
 
 type paymentLinkCommand struct {
@@ -57,7 +57,7 @@ func (s *linkSetCommand) Run(ctx context.Context, p *paymentCommand) error {
 // sayUnless prints a result if there is no error.
 func sayUnless(err error, format string, values ...any) error {
 	if err == nil {
-		fmt.Printf(format, values...)
+		visible.Printf(format, values...)
 	}
 	return err
 }
@@ -80,11 +80,11 @@ func (linkRunCommand) Run(ctx context.Context, p *paymentCommand) error {
 	if err := p.operator().RunLink(ctx, p.Tenant); err != nil {
 		return err
 	}
-	fmt.Println("sent and fetched")
+	visible.Println("sent and fetched")
 	status, _ := p.operator().LinkStatus(ctx, p.Tenant) // The run has succeeded, and the alarm says this too.
 	waiting := status.WaitingFiles()
 	if waiting > 0 {
-		fmt.Printf("files held or refused: %d (see coffer payment link status)\n", waiting)
+		visible.Printf("files held or refused: %d (see coffer payment link status)\n", waiting)
 	}
 	return nil
 }
@@ -107,9 +107,9 @@ func (a *linkAcceptCommand) Run(ctx context.Context, p *paymentCommand) error {
 	if err != nil {
 		return err
 	}
-	fmt.Println("accepted:", a.SHA256)
+	visible.Println("accepted:", a.SHA256)
 	if err := p.operator().AwaitRun(ctx, p.Tenant, run); err != nil {
-		fmt.Fprintln(os.Stderr, "The import may have to wait for a later fetch.", err)
+		visible.Eprintln("The import may have to wait for a later fetch.", err)
 	}
 	return nil
 }

@@ -3,7 +3,6 @@ package command
 import (
 	"context"
 	"errors"
-	"fmt"
 	"os"
 	"strings"
 
@@ -12,6 +11,7 @@ import (
 	"coffer/node/display"
 	"coffer/node/exit"
 	"coffer/node/operator"
+	"coffer/store/visible"
 )
 
 type screeningCommand struct {
@@ -43,7 +43,7 @@ type screeningImportCommand struct {
 func (i *screeningImportCommand) Run(ctx context.Context, s *screeningCommand) error {
 	done, err := s.operator().ImportList(ctx, admin.ListImport{List: i.List, Effect: screening.Effect(i.Effect), Shrink: i.Shrink, Older: i.Older}, i.Files...)
 	if len(done.Missing) > 0 {
-		fmt.Fprintf(os.Stderr, "warning: without %s, aliases or identifiers of %s are not screened: import all of its files together\n",
+		visible.Eprintf("warning: without %s, aliases or identifiers of %s are not screened: import all of its files together\n",
 			strings.Join(done.Missing, " and "), done.List)
 	}
 	switch {
@@ -52,16 +52,16 @@ func (i *screeningImportCommand) Run(ctx context.Context, s *screeningCommand) e
 	case i.JSON:
 		return operator.PrintLine(os.Stdout, done)
 	case done.Unchanged:
-		fmt.Printf("%s has these files already, as version %d\n", done.List, done.Version)
+		visible.Printf("%s has these files already, as version %d\n", done.List, done.Version)
 		return nil
 	}
-	fmt.Printf("%s version %d, set %d, effect %s: %d entries, %d added, %d changed, %d removed\n",
+	visible.Printf("%s version %d, set %d, effect %s: %d entries, %d added, %d changed, %d removed\n",
 		done.List, done.Version, done.Set, done.Effect, done.Entries, done.Added, done.Changed, done.Removed)
 	if done.Weakened > 0 {
-		fmt.Printf("entries in which the main name or an identifier was replaced or removed: %d\n", done.Weakened)
+		visible.Printf("entries in which the main name or an identifier was replaced or removed: %d\n", done.Weakened)
 	}
 	if done.Skipped > 0 {
-		fmt.Printf("left out, because they belong to no entry or have no name: %d\n", done.Skipped)
+		visible.Printf("left out, because they belong to no entry or have no name: %d\n", done.Skipped)
 	}
 	return nil
 }
@@ -102,7 +102,7 @@ func (c *screeningCheckCommand) Run(ctx context.Context, s *screeningCommand) er
 		if c.JSON {
 			return operator.PrintLine(os.Stdout, name)
 		}
-		_, err := fmt.Println(name)
+		_, err := visible.WriteLines(os.Stdout, name.String()+"\n")
 		return err
 	})
 }

@@ -2,12 +2,12 @@ package command
 
 import (
 	"context"
-	"fmt"
 	"os"
 
 	"coffer/fsm/screening"
 	"coffer/http/admin"
 	"coffer/node/operator"
+	"coffer/store/visible"
 )
 
 type caseCommand struct {
@@ -95,7 +95,7 @@ func (c *rulesSetCommand) Run(ctx context.Context, s *screeningCommand) error {
 	case c.JSON:
 		return operator.PrintLine(os.Stdout, set)
 	}
-	fmt.Printf("version %d of the rules counts; rules: %d\n", set.Version, len(set.Rules))
+	visible.Printf("version %d of the rules counts; rules: %d\n", set.Version, len(set.Rules))
 	return nil
 }
 

@@ -2,9 +2,9 @@ package command
 
 import (
 	"context"
-	"fmt"
 
 	"coffer/node/operator"
+	"coffer/store/visible"
 )
 
 // sealCommands are those of coffer audit that write to the chain.
@@ -19,7 +19,7 @@ type sealCommand struct{}
 func (sealCommand) Run(ctx context.Context, a *auditCommand) error {
 	done, err := operator.NewOperator(a.DataDir).Seal(ctx)
 	if err == nil {
-		fmt.Printf("entry %s seals %d balances after %d entries\n", done.Entry, done.Balances, done.Size)
+		visible.Printf("entry %s seals %d balances after %d entries\n", done.Entry, done.Balances, done.Size)
 	}
 	return err
 }
@@ -31,7 +31,7 @@ type eraseCommand struct {
 func (e *eraseCommand) Run(ctx context.Context, a *auditCommand) error {
 	done, err := operator.NewOperator(a.DataDir).Erase(ctx, e.Entries)
 	if err == nil {
-		fmt.Printf("%d openings erased\n", done.Count)
+		visible.Printf("%d openings erased\n", done.Count)
 	}
 	return err
 }
@@ -41,7 +41,7 @@ type rotateSaltCommand struct{}
 func (rotateSaltCommand) Run(ctx context.Context, a *auditCommand) error {
 	done, err := operator.NewOperator(a.DataDir).RotateSalt(ctx)
 	if err == nil {
-		fmt.Printf("after entry %s the chain goes on under salt %s\n", done.Entry, done.SaltID)
+		visible.Printf("after entry %s the chain goes on under salt %s\n", done.Entry, done.SaltID)
 	}
 	return err
 }

@@ -2,11 +2,11 @@ package command
 
 import (
 	"context"
-	"fmt"
 	"os"
 
 	"coffer/node"
 	"coffer/node/operator"
+	"coffer/store/visible"
 )
 
 type devCommand struct {
@@ -37,7 +37,7 @@ func (d *devCommand) Run(ctx context.Context, build Build, from *sources) error 
 			}
 		}
 		node.PlayBank(ctx, n)
-		fmt.Printf("# The console: %s\n", n.ConsoleLink())
+		visible.Printf("# The console: %s\n", n.ConsoleLink())
 		return nil
 	})
 }

@@ -13,6 +13,7 @@ import (
 	"coffer/node"
 	"coffer/node/exit"
 	"coffer/node/variables"
+	"coffer/store/visible"
 )
 
 // sources says where the values of a command come from, and what is wrong with them.
@@ -61,13 +62,13 @@ func (p *program) BeforeReset(ctx *kong.Context, s *sources) error {
 		s.unknown = append(s.unknown, s.names.Strays(os.Environ())...)
 	} else {
 		for _, line := range s.unknown {
-			fmt.Fprintln(os.Stderr, "coffer: warning:", line)
+			visible.Eprintln("coffer: warning:", line)
 		}
 	}
 	if err := s.tryFlags(ctx.Flags()); err != nil || checks || len(s.mistakes) == 0 {
 		return err
 	}
-	return errors.New("configuration:\n" + strings.Join(s.file.InOrder(s.mistakes), "\n"))
+	return errors.Join(errors.New("configuration:"), visible.ErrorOfLines(s.file.InOrder(s.mistakes)...))
 }
 
 // knownNames returns every variable that some command reads.
@@ -131,7 +132,7 @@ func (s *sources) complete(c *node.Config, mode string) error {
 	c.File = s.file.Path
 	err := c.Complete(mode, os.LookupEnv)
 	if _, wrong := errors.AsType[exit.Usage](err); wrong {
-		return exit.Usage{Err: errors.New(strings.Join(append(s.locate(strings.Split(err.Error(), "\n")...), s.unknown...), "\n"))}
+		return exit.Usage{Err: visible.ErrorOfLines(append(s.locate(strings.Split(err.Error(), "\n")...), s.unknown...)...)}
 	}
 	c.Warnings = slices.Concat(s.unknown, s.file.Warnings, s.overridden, s.locate(c.Doubts(os.LookupEnv)...), c.IdleVariables(os.LookupEnv))
 	return err

@@ -2,12 +2,12 @@ package command
 
 import (
 	"context"
-	"fmt"
 	"os"
 
 	"github.com/alecthomas/kong"
 
 	"coffer/node/operator"
+	"coffer/store/visible"
 )
 
 type userCommand struct {
@@ -80,7 +80,7 @@ type userResetCommand struct {
 func (r *userResetCommand) Run(ctx context.Context, u *userCommand) error {
 	out, err := u.operator().ResetLink(ctx, u.Tenant, r.User)
 	if err == nil {
-		_, err = fmt.Println(out.Link)
+		_, err = visible.Fprintln(os.Stdout, out.Link)
 	}
 	return err
 }

@@ -2,10 +2,10 @@ package command
 
 import (
 	"context"
-	"fmt"
 	"os"
 
 	"coffer/node/offline"
+	"coffer/store/visible"
 )
 
 type verifyCommand struct {
@@ -59,7 +59,7 @@ type compactCommand struct {
 func (c *compactCommand) Run(ctx context.Context) error {
 	before, after, err := offline.Compact(ctx, c.DataDir, os.Stderr)
 	if err == nil {
-		fmt.Printf("state.db had %d bytes and has %d\n", before, after)
+		visible.Printf("state.db had %d bytes and has %d\n", before, after)
 	}
 	return err
 }

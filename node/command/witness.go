@@ -12,6 +12,7 @@ import (
 
 	"coffer/node/exit"
 	"coffer/node/witness"
+	"coffer/store/visible"
 )
 
 type witnessCommand struct {
@@ -45,7 +46,7 @@ type witnessInitCommand struct {
 func (c *witnessInitCommand) Run() error {
 	key, err := witness.Init(c.Dir, c.Name)
 	if err == nil {
-		fmt.Println(key)
+		visible.Println(key)
 	}
 	return err
 }
@@ -59,7 +60,7 @@ func (c *witnessFollowCommand) Run() error {
 	return c.use(func(w *witness.Witness) error {
 		origin, err := w.Follow(c.Key)
 		if err == nil {
-			fmt.Println("following", origin)
+			visible.Println("following", origin)
 		}
 		return err
 	})
@@ -76,7 +77,7 @@ func (c *witnessServeCommand) Run(ctx context.Context) error {
 		if err != nil {
 			return fmt.Errorf("--http-addr: %w", err)
 		}
-		logger := slog.New(slog.NewJSONHandler(os.Stderr, nil))
+		logger := slog.New(slog.NewJSONHandler(visible.JSON(os.Stderr), nil))
 		logger.Info("ready", "url", "http://"+listener.Addr().String())
 		return w.Serve(ctx, listener, logger)
 	})
@@ -89,12 +90,12 @@ func (c *witnessStatusCommand) Run() error {
 	if err != nil {
 		return err
 	}
-	fmt.Println(state.Key)
+	visible.Println(state.Key)
 	for _, origin := range slices.Sorted(maps.Keys(state.Logs)) {
 		log := state.Logs[origin]
-		fmt.Printf("%s is cosigned up to size %d\n", origin, log.Size())
+		visible.Printf("%s is cosigned up to size %d\n", origin, log.Size())
 		for _, signed := range log.Fork {
-			fmt.Print("\n", signed)
+			_, _ = visible.WriteLines(os.Stdout, "\n"+signed)
 			err = coded{exit.ExitRefused, fmt.Errorf("%s has signed two trees of one size", origin)}
 		}
 	}

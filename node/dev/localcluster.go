@@ -166,7 +166,8 @@ func (e ending) Error() string {
 		return text // killed: it had no time for a last word
 	}
 	log, _ := os.ReadFile(e.node.dir + ".log") // the name is told all the same
-	return text + ", which ends with\n  " + string(log[bytes.LastIndexByte(bytes.TrimSpace(log), '\n')+1:])
+	log = bytes.TrimSpace(log)
+	return text + ", which ends with: " + string(log[bytes.LastIndexByte(log, '\n')+1:])
 }
 
 func (f *localCluster) address(offset int) string {

@@ -3,13 +3,13 @@ package display
 import (
 	"encoding/json"
 	"io"
-	"strings"
-	"unicode"
+
+	"coffer/store/visible"
 )
 
 // PrintJSON writes a report for people and programs alike.
 func PrintJSON(out io.Writer, report any) error {
-	encoder := json.NewEncoder(out)
+	encoder := json.NewEncoder(visible.JSON(out))
 	encoder.SetIndent("", "  ")
 	return encoder.Encode(report)
 }
@@ -20,14 +20,4 @@ func OrDash(text string) string {
 		return "-"
 	}
 	return text
-}
-
-// Printable keeps a text that somebody else has written from moving the cursor of a terminal, or from breaking a table.
-func Printable(text string) string {
-	return strings.Map(func(r rune) rune {
-		if unicode.IsGraphic(r) {
-			return r
-		}
-		return unicode.ReplacementChar
-	}, text)
 }

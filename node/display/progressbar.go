@@ -6,6 +6,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"coffer/store/visible"
 )
 
 // progressBar shows progress on a terminal and nothing anywhere else. It moves also
@@ -80,7 +82,7 @@ func (b *progressBar) draw(now time.Time) {
 		return
 	}
 	b.last = now
-	_, _ = fmt.Fprint(b.out, barLine+b.line(now.Sub(b.began)))
+	_, _ = fmt.Fprint(b.out, barLine+visible.Text(b.line(now.Sub(b.began))))
 }
 
 func (b *progressBar) line(took time.Duration) string {

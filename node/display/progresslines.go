@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"io"
 	"time"
+
+	"coffer/store/visible"
 )
 
 // ProgressLines shows progress in whole lines, which suit a log as well as a terminal:
@@ -40,5 +42,5 @@ func (p *ProgressLines) Show(step string, done, total uint64) {
 
 // Say writes one line. An output that does not take it stops nothing.
 func (p *ProgressLines) Say(format string, values ...any) {
-	_, _ = fmt.Fprintf(p.out, format+"\n", values...)
+	_, _ = visible.Fprintf(p.out, format+"\n", values...)
 }

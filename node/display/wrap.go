@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"golang.org/x/term"
+
+	"coffer/store/visible"
 )
 
 // Width returns how many columns text should take on a terminal, or 0 if out is none.
@@ -22,10 +24,10 @@ func Width(out io.Writer) int {
 }
 
 // Wrap breaks a text into lines of at most width characters, after a space, comma or semicolon
-// where it can. The first line is indented by first spaces, and the others by rest.
+// where it can. The first line is indented by first spaces, and the others by rest. The text passes visible.Text.
 func Wrap(text string, width, first, rest int) string {
 	var lines strings.Builder
-	left := []rune(strings.Join(strings.Fields(text), " "))
+	left := []rune(strings.Join(strings.Fields(visible.Text(text)), " "))
 	for indent := first; len(left) > 0; indent = rest {
 		end := min(max(width-indent, 1), len(left))
 		for i := end; i > 0 && end < len(left); i-- {

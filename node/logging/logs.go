@@ -7,6 +7,8 @@ import (
 	"log/slog"
 	"sync"
 	"time"
+
+	"coffer/store/visible"
 )
 
 // logs writes JSON lines through a buffer, so that a request does not wait for
@@ -92,7 +94,7 @@ func (l *logs) close() {
 // NewLogger makes the logger of a node: one JSON object per line. Close writes
 // what is left.
 func NewLogger(out io.Writer, level slog.Level) (logger *slog.Logger, closeLogs func()) {
-	l := newLogs(out)
+	l := newLogs(visible.JSON(out))
 	handler := slog.NewJSONHandler(l, &slog.HandlerOptions{Level: level})
 	return slog.New(plain{urgent{handler, l}}), l.close
 }

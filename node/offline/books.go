@@ -13,6 +13,7 @@ import (
 	"coffer/node/display"
 	"coffer/snapshot/audit"
 	"coffer/store"
+	"coffer/store/visible"
 )
 
 // WriteBooks verifies an auditor's export and writes a report from it. It returns an exit code of
@@ -36,7 +37,7 @@ func WriteBooks(ctx context.Context, dir, policyFile string, r books.Request, ou
 		err = b.introduce(r.Scope, terminal)
 	}
 	if err == nil {
-		err = r.Write(out, b)
+		err = display.Document(out, r.Format, func(to io.Writer) error { return r.Write(to, b) })
 	}
 	if err != nil {
 		return audit.ExitUsage, err
@@ -132,7 +133,7 @@ func (b *exportedBooks) introduce(s books.Scope, terminal io.Writer) error {
 	if unplaced > 0 {
 		remarks += fmt.Sprintf("Accounts that no entry connects with a ledger: %d. They are listed under the ledger %s.\n", unplaced, unknownLedger)
 	}
-	_, err := io.WriteString(terminal, remarks)
+	_, err := visible.WriteLines(terminal, remarks)
 	return err
 }
 

@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"io"
 	"time"
 
@@ -12,6 +11,7 @@ import (
 	"coffer/node/offsite"
 	"coffer/node/offsite/place"
 	"coffer/node/offsite/replay"
+	"coffer/store/visible"
 )
 
 const (
@@ -38,7 +38,7 @@ func Follow(ctx context.Context, f OffsiteFlags, dataDir string, out io.Writer) 
 	if err != nil {
 		return err
 	}
-	b := &standby{flags: f, out: json.NewEncoder(out), options: f.replayOptions(ctx, s, d.Path)}
+	b := &standby{flags: f, out: json.NewEncoder(visible.JSON(out)), options: f.replayOptions(ctx, s, d.Path)}
 	b.quietReplay()
 	defer func() { err = errors.Join(err, b.close()) }()
 	for {
@@ -134,7 +134,7 @@ func (b *standby) judge(err error) error {
 		reason = err.Error()
 	}
 	if reason != "" && (b.waitsFor == "" || !errors.Is(err, place.ErrUnusable) && reason != b.waitsFor) {
-		_, _ = fmt.Fprintln(b.flags.Messages, "waiting:", reason) // The standby goes on without a reader.
+		_, _ = visible.Fprintln(b.flags.Messages, "waiting:", reason) // The standby goes on without a reader.
 	}
 	b.waitsFor = reason
 	return nil

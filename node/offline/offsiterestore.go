@@ -17,6 +17,7 @@ import (
 	"coffer/node/offsite/replay"
 	"coffer/store"
 	"coffer/store/osfile"
+	"coffer/store/visible"
 )
 
 // endMarkPatience is how long a take-over waits for the old leader's own end mark.
@@ -53,7 +54,8 @@ func RestoreOffsite(ctx context.Context, f OffsiteRestore) (OffsiteReport, error
 		return report, d.Close()
 	}
 	if run.claimed != 0 {
-		err = fmt.Errorf("%w\nEpoch %d is claimed, so the old site is superseded: run the restore again", err, run.claimed)
+		advice := fmt.Sprintf("Epoch %d is claimed, so the old site is superseded: run the restore again", run.claimed)
+		err = errors.Join(err, visible.ErrorOfLines(advice))
 	}
 	if d.IsStandby() {
 		return OffsiteReport{}, errors.Join(err, d.AbandonPromotion(), d.Close())

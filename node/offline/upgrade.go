@@ -25,6 +25,7 @@ import (
 	"coffer/snapshot"
 	"coffer/store"
 	"coffer/store/osfile"
+	"coffer/store/visible"
 )
 
 // UpgradeFlags are those of `coffer upgrade`.
@@ -116,7 +117,7 @@ func (u *Upgrading) reached(step string) {
 }
 
 func (u *Upgrading) tell(format string, values ...any) error {
-	_, err := fmt.Fprintf(u.Out, format+"\n", values...)
+	_, err := visible.Fprintf(u.Out, format+"\n", values...)
 	return err
 }
 
@@ -310,12 +311,13 @@ func (u *Upgrading) report() error {
 	if err := errors.Join(err, db.Close()); err != nil {
 		return err
 	}
-	text := fmt.Sprintf("%s is %s at log index %d: %d entries, head %s.\n"+
+	text := visible.Sprintf("%s is %s at log index %d: %d entries, head %s.\n"+
 		"Its state has version %d. Start the node with this program, and then run coffer cluster finalize-upgrade.",
 		u.DataDir, upgradedFrom, index, chain.Head.Size, chain.Head.Chain, upgrade.Version)
 	if id.Epoch != nil && strings.HasPrefix(id.Epoch.Reason, upgradedFrom) {
-		text += fmt.Sprintf("\n%s is now the only voter of its cluster, in epoch %d. Never start or upgrade the directories of its peers: "+
+		text += visible.Sprintf("\n%s is now the only voter of its cluster, in epoch %d. Never start or upgrade the directories of its peers: "+
 			"let them join anew, each in an empty directory and under a new id.", id.NodeID, id.Epoch.Number)
 	}
-	return u.tell("%s", text)
+	_, err = visible.WriteLines(u.Out, text+"\n")
+	return err
 }

@@ -14,6 +14,7 @@ import (
 	"coffer/node/display"
 	"coffer/node/exit"
 	"coffer/node/keystore"
+	"coffer/store/visible"
 )
 
 // VerifyFlags are those of `coffer verify`.
@@ -48,7 +49,7 @@ func VerifyCommand(ctx context.Context, f VerifyFlags, lookup func(string) (stri
 	report.ExitCode = report.Code()
 	report.OK = report.ExitCode == VerifyOK
 	if f.JSON {
-		encoder := json.NewEncoder(f.Out)
+		encoder := json.NewEncoder(visible.JSON(f.Out))
 		encoder.SetIndent("", "  ")
 		err = encoder.Encode(report)
 	} else {
@@ -83,19 +84,19 @@ func StoredSalt(dir, file string, lookup func(string) (string, bool)) (keystore.
 // print writes one line per check, and what is wrong below it.
 func (r *VerifyReport) print(out io.Writer) error {
 	var text strings.Builder
-	fmt.Fprintf(&text, "%s: ledger %s, node %s\n", r.DataDir, display.OrDash(r.LedgerID), display.OrDash(r.NodeID))
-	fmt.Fprintf(&text, "state of log index %d: %d entries, head %s, root %s\n", r.Index, r.Entries, display.OrDash(r.HeadHash), display.OrDash(r.RootHash))
+	visible.Fprintf(&text, "%s: ledger %s, node %s\n", r.DataDir, display.OrDash(r.LedgerID), display.OrDash(r.NodeID))
+	visible.Fprintf(&text, "state of log index %d: %d entries, head %s, root %s\n", r.Index, r.Entries, display.OrDash(r.HeadHash), display.OrDash(r.RootHash))
 	for _, c := range r.Checks {
 		verdict := "ok"
 		if !c.OK {
 			verdict = "FAILED"
 		}
-		line := fmt.Sprintf("%-11s %-7s %12d rows %9.2f s  %s", c.Name, verdict, c.Rows, c.Seconds, c.Note)
-		fmt.Fprintln(&text, strings.TrimRight(line, " "))
+		line := visible.Sprintf("%-11s %-7s %12d rows %9.2f s  %s", c.Name, verdict, c.Rows, c.Seconds, c.Note)
+		visible.Fprintln(&text, strings.TrimRight(line, " "))
 		for _, problem := range c.Problems {
-			fmt.Fprintf(&text, "            %s\n", problem)
+			visible.Fprintf(&text, "            %s\n", problem)
 		}
 	}
-	_, err := io.WriteString(out, text.String())
+	_, err := visible.WriteLines(out, text.String())
 	return err
 }

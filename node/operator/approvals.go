@@ -2,13 +2,12 @@ package operator
 
 import (
 	"context"
-	"fmt"
 	"io"
 	"net/http"
-	"text/tabwriter"
 
 	"coffer/http/admin"
 	"coffer/node/display"
+	"coffer/store/visible"
 )
 
 // Approvals returns what waits for a second operator.
@@ -28,10 +27,10 @@ func ShowApprovals(ctx context.Context, dataDir string, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(table, "ID\tASKED BY\tUNTIL\tACT\tREASON")
+	table := visible.NewTable(out)
+	table.Row("ID", "ASKED BY", "UNTIL", "ACT", "REASON")
 	for _, a := range all.Approvals {
-		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n", a.ID, a.AskedBy, a.ExpiresAt.Store(), a.Act, display.OrDash(a.Reason))
+		table.Printf("%s\t%s\t%s\t%s\t%s\n", a.ID, a.AskedBy, a.ExpiresAt.Store(), a.Act, display.OrDash(a.Reason))
 	}
 	return table.Flush()
 }

@@ -16,6 +16,7 @@ import (
 	"coffer/http/admin"
 	"coffer/node/archiver"
 	"coffer/node/display"
+	"coffer/store/visible"
 )
 
 // ArchiveFiles returns the archive as the node sees it.
@@ -57,7 +58,7 @@ func (o *Operator) Archive(ctx context.Context, keep bool, out io.Writer, termin
 	case keep:
 		verdict = "No row has left state.db. Copy the files from " + before.Dir + ", and then run coffer archive without --keep."
 	}
-	_, err = fmt.Fprintf(out, "%s\n%s\n%s", verdict, before.Why, describeOpen(before.Open))
+	_, err = visible.WriteLines(out, visible.Sprintf("%s\n%s\n", verdict, before.Why)+describeOpen(before.Open))
 	return err
 }
 
@@ -73,7 +74,7 @@ func describeOpen(open []admin.OpenLedger) string {
 	}
 	lines := []string{fmt.Sprintf("Open ledgers that hold the archive back: %d. To close them, run: coffer books close --all --through DATE", len(open))}
 	for _, l := range open[:min(len(open), openShown)] {
-		lines = append(lines, fmt.Sprintf("  %s: entry %d, dated %s", l.Name, l.Entry, l.Date))
+		lines = append(lines, visible.Sprintf("  %s: entry %d, dated %s", l.Name, l.Entry, l.Date))
 	}
 	if len(open) > openShown {
 		lines = append(lines, fmt.Sprintf("  and %d more, which coffer archive list --json names", len(open)-openShown))
@@ -111,7 +112,7 @@ func (o *Operator) runArchive(ctx context.Context, keep bool, out io.Writer, ter
 		} else if s.What != archiver.Unknown {
 			steps++
 		}
-		if _, err := fmt.Fprintln(out, describeStep(s)); err != nil {
+		if _, err := visible.Fprintln(out, describeStep(s)); err != nil {
 			return steps, left, err
 		}
 	}
@@ -133,7 +134,9 @@ func describeStep(s admin.ArchiveStep) string {
 
 // PrintArchive lists the files, and returns an error if one is missing or damaged.
 func PrintArchive(out io.Writer, a admin.Archive) error {
-	rows, unreadable := []string{"FILE\tROWS\tBYTES\tSTATUS"}, 0
+	unreadable := 0
+	table := visible.NewTable(out)
+	table.Row("FILE", "ROWS", "BYTES", "STATUS")
 	for _, f := range a.Files {
 		status := "archived"
 		switch {
@@ -144,12 +147,13 @@ func PrintArchive(out io.Writer, a admin.Archive) error {
 		case !f.Released:
 			status = "its rows are still in state.db"
 		}
-		rows = append(rows, fmt.Sprintf("%s\t%d\t%d\t%s", f.Name, f.Rows, f.Bytes, status))
+		table.Printf("%s\t%d\t%d\t%s\n", f.Name, f.Rows, f.Bytes, status)
 	}
-	if err := printTable(out, rows); err != nil {
+	if err := table.Flush(); err != nil {
 		return err
 	}
-	if _, err := fmt.Fprintf(out, "%d entries are sealed and in closed periods. %s\n%s", a.Border, a.Why, describeOpen(a.Open)); err != nil || unreadable == 0 {
+	border := visible.Sprintf("%d entries are sealed and in closed periods. %s\n", a.Border, a.Why)
+	if _, err := visible.WriteLines(out, border+describeOpen(a.Open)); err != nil || unreadable == 0 {
 		return err
 	}
 	return fmt.Errorf("%d of %d archive files are not in place on this node, or are damaged", unreadable, len(a.Files))

@@ -1,7 +1,6 @@
 package operator
 
 import (
-	"bufio"
 	"context"
 	"encoding/csv"
 	"errors"
@@ -10,16 +9,14 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
-	"strings"
-	"text/tabwriter"
 	"time"
-	"unicode"
 
 	"coffer/http/admin"
 	"coffer/http/auditlog"
 	"coffer/node/display"
 	"coffer/node/exit"
 	"coffer/store"
+	"coffer/store/visible"
 )
 
 // The formats of ListAudit.
@@ -96,7 +93,7 @@ func (l *AuditListing) remarkOn(olderActs bool) error {
 	if !olderActs || !wanted || l.Remarks == nil {
 		return nil
 	}
-	_, err := fmt.Fprintln(l.Remarks, "note: acts of staff from before the upgrade was finalized are only in --format sentences or csv")
+	_, err := visible.Fprintln(l.Remarks, "note: acts of staff from before the upgrade was finalized are only in --format sentences or csv")
 	return err
 }
 
@@ -127,25 +124,26 @@ func (o *Operator) auditLines(ctx context.Context, l *AuditListing) (lines []aud
 
 // printAuditRecords aligns only the columns before the input, so that a long record widens no other line.
 func printAuditRecords(out io.Writer, records []admin.AuditRecord) error {
-	lines := []string{"NUMBER\tENTRY\tTIME\tACTOR\tCOMMAND\tINPUT  REFUSED  REASON  WHAT"}
+	table := visible.NewTable(out)
+	table.Row("NUMBER", "ENTRY", "TIME", "ACTOR", "COMMAND", "INPUT  REFUSED  REASON  WHAT")
 	for _, r := range records {
-		rest := strings.Join([]string{string(r.Input), display.OrDash(r.Refused), display.OrDash(r.Reason), display.OrDash(r.Sentence)}, "  ")
-		lines = append(lines, fmt.Sprintf("%d\t%d\t%s\t%s\t%s\t%s",
-			r.Number, r.Index, auditTime(store.Time(r.Time)), oneLine(actorLabel(r)), oneLine(r.Command), oneLine(rest)))
+		table.Printf("%d\t%d\t%s\t%s\t%s\t%s  %s  %s  %s\n", r.Number, r.Index, auditTime(store.Time(r.Time)), actorLabel(r), r.Command,
+			string(r.Input), display.OrDash(r.Refused), display.OrDash(r.Reason), display.OrDash(r.Sentence))
 	}
-	return printAligned(out, lines)
+	return table.Flush()
 }
 
 func printAuditSentences(out io.Writer, rows []auditlog.Row) error {
-	lines := []string{"NUMBER\tTIME\tWHAT"}
+	table := visible.NewTable(out)
+	table.Row("NUMBER", "TIME", "WHAT")
 	for _, r := range rows {
 		number := "-"
 		if r.Number != 0 {
 			number = fmt.Sprint(r.Number)
 		}
-		lines = append(lines, number+"\t"+auditTime(store.Time(r.Time))+"\t"+oneLine(r.Sentence))
+		table.Row(number, auditTime(store.Time(r.Time)), r.Sentence)
 	}
-	return printAligned(out, lines)
+	return table.Flush()
 }
 
 func printAuditCSV(out io.Writer, rows []auditlog.Row) error {
@@ -153,31 +151,7 @@ func printAuditCSV(out io.Writer, rows []auditlog.Row) error {
 	for _, r := range rows {
 		cells = append(cells, r.Cells(time.UTC))
 	}
-	return csv.NewWriter(out).WriteAll(cells)
-}
-
-func printAligned(out io.Writer, lines []string) error {
-	buffered := bufio.NewWriter(out)
-	table := tabwriter.NewWriter(buffered, 0, 0, 2, ' ', 0)
-	for _, line := range lines {
-		if _, err := fmt.Fprintln(table, line); err != nil {
-			return err
-		}
-	}
-	if err := table.Flush(); err != nil {
-		return err
-	}
-	return buffered.Flush()
+	return display.Document(out, AuditCSV, func(to io.Writer) error { return csv.NewWriter(to).WriteAll(cells) })
 }
 
 func auditTime(at store.Time) string { return at.Std().Format(time.RFC3339) }
-
-// oneLine keeps names and notes from forging a line, from reordering one, and from steering a terminal.
-func oneLine(text string) string {
-	return strings.Map(func(r rune) rune {
-		if unicode.In(r, unicode.Cc, unicode.Zl, unicode.Zp, unicode.Bidi_Control) {
-			return ' '
-		}
-		return r
-	}, text)
-}

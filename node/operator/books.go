@@ -15,24 +15,29 @@ import (
 	"coffer/http/books"
 	"coffer/ledgerchain"
 	"coffer/node/display"
+	"coffer/store/visible"
 )
 
 // Books writes a report as the node streams it.
 func (o *Operator) Books(ctx context.Context, r books.Request, out io.Writer) error {
-	return o.copyReport(ctx, "/admin/v1/books/report?"+r.Query().Encode(), out)
+	return o.copyReport(ctx, "/admin/v1/books/report?"+r.Query().Encode(), r.Format, out)
 }
 
 // Safeguarding writes the comparison of the banks' balances with the books. The node chooses the day if date is empty.
 func (o *Operator) Safeguarding(ctx context.Context, date, format string, out io.Writer) error {
-	return o.copyReport(ctx, "/admin/v1/books/safeguarding?"+url.Values{"date": {date}, "format": {format}}.Encode(), out)
+	return o.copyReport(ctx, "/admin/v1/books/safeguarding?"+url.Values{"date": {date}, "format": {format}}.Encode(), format, out)
 }
 
-func (o *Operator) copyReport(ctx context.Context, path string, out io.Writer) error {
+func (o *Operator) copyReport(ctx context.Context, path, format string, out io.Writer) error {
 	response, err := o.stream(ctx, http.MethodGet, path, nil)
 	if err != nil {
 		return err
 	}
-	if _, err = io.Copy(out, response.Body); err != nil {
+	err = display.Document(out, format, func(to io.Writer) error {
+		_, err := io.Copy(to, response.Body)
+		return err
+	})
+	if err != nil {
 		err = fmt.Errorf("the report is incomplete: %w", err)
 	}
 	return errors.Join(err, response.Body.Close())
@@ -56,7 +61,7 @@ func (o *Operator) askToClose(ctx context.Context, path, through string, termina
 	var closed admin.ClosedPeriod
 	err := o.Call(ctx, http.MethodPost, path, books.Closing{Through: through}, &closed)
 	if closed.Warning != "" {
-		_, _ = fmt.Fprintln(terminal, "warning:", closed.Warning) // The closing stands either way.
+		_, _ = visible.Fprintln(terminal, "warning:", closed.Warning) // The closing stands either way.
 	}
 	return closed.PeriodView, err
 }
@@ -92,13 +97,14 @@ func (o *Operator) BalanceProof(ctx context.Context, name, account, through stri
 
 // PrintPeriods writes closings as a table.
 func PrintPeriods(out io.Writer, all ...books.PeriodView) error {
-	rows := []string{"THROUGH\tCLOSED AT\tACCOUNTS\tROOT"}
+	table := visible.NewTable(out)
+	table.Row("THROUGH", "CLOSED AT", "ACCOUNTS", "ROOT")
 	for _, p := range all {
 		root := "being computed"
 		if p.Root != nil {
 			root = *p.Root
 		}
-		rows = append(rows, fmt.Sprintf("%s\t%s\t%d\t%s", p.Through, p.ClosedAt.Store(), p.Accounts, root))
+		table.Printf("%s\t%s\t%d\t%s\n", p.Through, p.ClosedAt.Store(), p.Accounts, root)
 	}
-	return printTable(out, rows)
+	return table.Flush()
 }

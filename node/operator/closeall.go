@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/http/admin"
 	"coffer/http/books"
+	"coffer/store/visible"
 )
 
 // Closing is what CloseAll has done with one ledger. Exactly one of Period, Skipped and Error is set.
@@ -70,7 +71,8 @@ func (o *Operator) closeOne(ctx context.Context, l admin.Ledger, through ledger.
 
 // PrintClosings writes the result of CloseAll as a table.
 func PrintClosings(out io.Writer, all []Closing) error {
-	rows := []string{"LEDGER\tRESULT"}
+	table := visible.NewTable(out)
+	table.Row("LEDGER", "RESULT")
 	for _, c := range all {
 		result := "skipped: " + c.Skipped
 		switch {
@@ -79,7 +81,7 @@ func PrintClosings(out io.Writer, all []Closing) error {
 		case c.Period != nil:
 			result = fmt.Sprintf("closed through %s: %d accounts, root %s", c.Period.Through, c.Period.Accounts, *c.Period.Root)
 		}
-		rows = append(rows, c.Ledger+"\t"+result)
+		table.Row(c.Ledger, result)
 	}
-	return printTable(out, rows)
+	return table.Flush()
 }

@@ -10,12 +10,12 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"coffer/http/admin"
 	"coffer/node/adminsocket"
 	"coffer/node/display"
+	"coffer/store/visible"
 )
 
 // Members returns all nodes of the cluster as a node sees them.
@@ -124,8 +124,8 @@ func ShowCluster(ctx context.Context, dataDir string, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(table, "NODE\tADDRESS\tVOTE\tSTATE\tTERM\tLAST\tAPPLIED\tLAG\tDIGEST\tRTT\tCLOCK\tDISK FREE\tMACHINE\tVERSION\tALARMS")
+	table := visible.NewTable(out)
+	table.Row("NODE", "ADDRESS", "VOTE", "STATE", "TERM", "LAST", "APPLIED", "LAG", "DIGEST", "RTT", "CLOCK", "DISK FREE", "MACHINE", "VERSION", "ALARMS")
 	var newest uint64
 	for _, one := range m.Members {
 		newest = max(newest, one.LastIndex)
@@ -133,21 +133,21 @@ func ShowCluster(ctx context.Context, dataDir string, out io.Writer) error {
 	for _, one := range m.Members {
 		vote := map[bool]string{true: "voter", false: "-"}[one.Voter]
 		if !one.Reachable {
-			fmt.Fprintf(table, "%s\t%s\t%s\tunreachable: %s\n", one.ID, one.Address, vote, one.Problem)
+			table.Printf("%s\t%s\t%s\tunreachable: %s\n", one.ID, one.Address, vote, one.Problem)
 			continue
 		}
-		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%d\t%d\t%d\t%d\t%s\t%.1f ms\t%+.1f ms\t%.1f GiB\t%s\t%s\t%s\n", one.ID, one.Address, vote,
+		table.Printf("%s\t%s\t%s\t%s\t%d\t%d\t%d\t%d\t%s\t%.1f ms\t%+.1f ms\t%.1f GiB\t%s\t%s\t%s\n", one.ID, one.Address, vote,
 			one.State, one.Term, one.LastIndex, one.Applied, newest-min(newest, one.Applied), digestLabel(one), one.RoundTrip, one.Offset,
 			float64(one.DiskFree)/(1<<30), one.Machine, one.Version, display.OrDash(strings.Join(one.Alarms, ", ")))
 	}
-	fmt.Fprintf(table, "membership of entry %d, leader %s\n", m.Index, display.OrDash(m.Leader))
+	table.Printf("membership of entry %d, leader %s\n", m.Index, display.OrDash(m.Leader))
 	if m.Rehearsal {
-		fmt.Fprintln(table, "this node is a rehearsal: it calls nobody, and never becomes a live node")
+		table.Row("this node is a rehearsal: it calls nobody, and never becomes a live node")
 	}
 	if err := table.Flush(); err != nil {
 		return err
 	}
-	if _, err := io.WriteString(out, voterWarning(m.Members)); err != nil {
+	if _, err := visible.WriteLines(out, voterWarning(m.Members)); err != nil {
 		return err
 	}
 	return showUpgrade(ctx, o, out)
@@ -174,7 +174,7 @@ func ShowMembers(ctx context.Context, dataDir string, out io.Writer) error {
 		case one.Voter:
 			role = "voter"
 		}
-		if _, err := fmt.Fprintf(out, "%s %s %s\n", one.ID, one.Address, role); err != nil {
+		if _, err := visible.Fprintf(out, "%s %s %s\n", one.ID, one.Address, role); err != nil {
 			return err
 		}
 	}
@@ -187,14 +187,14 @@ func ShowAlarms(ctx context.Context, dataDir string, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(table, "KIND\tNODE\tRAISED\tREASON")
+	table := visible.NewTable(out)
+	table.Row("KIND", "NODE", "RAISED", "REASON")
 	for _, a := range all.Alarms {
 		raised := "-" // a standing alarm has no time
 		if !a.Raised.IsZero() {
 			raised = time.UnixMicro(int64(a.Raised)).UTC().Format(time.RFC3339)
 		}
-		fmt.Fprintf(table, "%s\t%s\t%s\t%s\n", a.Kind, display.OrDash(a.Node), raised, a.Reason)
+		table.Printf("%s\t%s\t%s\t%s\n", a.Kind, display.OrDash(a.Node), raised, a.Reason)
 	}
 	return table.Flush()
 }

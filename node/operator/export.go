@@ -9,11 +9,11 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"text/tabwriter"
 
 	"coffer/http/admin"
 	"coffer/http/rail/bankfile"
 	"coffer/node/exit"
+	"coffer/store/visible"
 )
 
 // NewBatch puts approved payouts into a new batch, whose file ExportPayouts writes. Currency and
@@ -43,18 +43,15 @@ func (o *Operator) ShowPause(ctx context.Context, tenant string, out io.Writer) 
 	if pause.Paused {
 		state = "Exports are paused."
 	}
-	var text strings.Builder
-	fmt.Fprintf(&text, "%s\nThe backup knows %s. %d of its payouts count as not sent.\n", pause.Restore, last, len(pause.Unsent))
+	table := visible.NewTable(out)
+	table.Printf("%s\nThe backup knows %s. %d of its payouts count as not sent.\n", pause.Restore, last, len(pause.Unsent))
 	for _, p := range pause.Unsent {
-		fmt.Fprintf(&text, "%s\t%s\t%d %s\n", p.ID, p.Status, p.Amount, p.Currency)
+		table.Printf("%s\t%s\t%d %s\n", p.ID, p.Status, p.Amount, p.Currency)
 	}
 	if !pause.Resumed {
 		state += fmt.Sprintf(" Run coffer payment resume --tenant %s with every file that the bank has had since the backup, or with --none-sent.", tenant)
 	}
-	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	if _, err := fmt.Fprintln(table, text.String()+state); err != nil {
-		return err
-	}
+	table.Row(state)
 	return table.Flush()
 }
 
@@ -81,7 +78,7 @@ func (o *Operator) ResumeExports(ctx context.Context, tenant string, paths []str
 	if err != nil {
 		return done, err
 	}
-	if _, err := io.WriteString(out, describeResumed(&done)); err != nil || preview {
+	if _, err := visible.WriteLines(out, describeResumed(&done)); err != nil || preview {
 		return done, err
 	}
 	resume.Preview = false
@@ -112,28 +109,28 @@ func readSent(tenant, path string) (admin.SentFile, error) {
 
 func describeResumed(r *admin.Resumed) string {
 	var text strings.Builder
-	fmt.Fprintf(&text, "%d payouts to mark as sent, %d known as sent\n", r.Marked, r.Known)
+	text.WriteString(visible.Sprintf("%d payouts to mark as sent, %d known as sent\n", r.Marked, r.Known))
 	sequel := "no wallet was charged"
 	if r.OfLedger {
 		sequel = "the ledger's program has to order it again with its reference"
 	}
 	for _, digits := range r.Unknown {
-		fmt.Fprintf(&text, "unknown: %s is not in the books: its money has left the bank, and %s, unless it returns a line of a statement\n", digits, sequel)
+		text.WriteString(visible.Sprintf("unknown: %s is not in the books: its money has left the bank, and %s, unless it returns a line of a statement\n", digits, sequel))
 	}
 	for _, id := range r.Other {
-		fmt.Fprintf(&text, "other: %s has the reference of a lost payout to another payee or of another amount: the bank pays only that one\n", id)
+		text.WriteString(visible.Sprintf("other: %s has the reference of a lost payout to another payee or of another amount: the bank pays only that one\n", id))
 	}
 	for _, id := range r.GivenBack {
-		fmt.Fprintf(&text, "given back: %s was rejected here: its money has left the bank, and is in the wallet again\n", id)
+		text.WriteString(visible.Sprintf("given back: %s was rejected here: its money has left the bank, and is in the wallet again\n", id))
 	}
 	for _, id := range r.Twice {
-		fmt.Fprintf(&text, "twice: %s is in another batch too: have the bank stop one of them\n", id)
+		text.WriteString(visible.Sprintf("twice: %s is in another batch too: have the bank stop one of them\n", id))
 	}
 	for _, id := range r.PassedOver {
-		fmt.Fprintf(&text, "passed over: %s was approved before the backup, and no later file has it: if it was cancelled since, cancel it again, or the next batch pays it\n", id)
+		text.WriteString(visible.Sprintf("passed over: %s was approved before the backup, and no later file has it: if it was cancelled since, cancel it again, or the next batch pays it\n", id))
 	}
 	for _, number := range r.Gaps {
-		fmt.Fprintf(&text, "gap: no file of batch %d was given: if the bank has one, resume with it before you export\n", number+1)
+		text.WriteString(visible.Sprintf("gap: no file of batch %d was given: if the bank has one, resume with it before you export\n", number+1))
 	}
 	return text.String()
 }

@@ -2,13 +2,13 @@ package operator
 
 import (
 	"context"
-	"fmt"
 	"io"
 	"strings"
 
 	"coffer/fsm"
 	"coffer/http/admin"
 	"coffer/node/exit"
+	"coffer/store/visible"
 )
 
 // RunsRelease says which release a node runs, and the newest version that it knows.
@@ -38,13 +38,13 @@ func FinalizeUpgrade(ctx context.Context, dataDir string, version *int64, strand
 		return exit.Refused("%s (%s)", RunsRelease(s.NodeID, s.Version, newest), fsm.ErrMemberTooOld.Code)
 	}
 	if wanted == fsm.NewestVersion && int64(s.MachineVersion) >= wanted {
-		_, err = fmt.Fprintf(out, "state-machine version %d is in force already\n", s.MachineVersion)
+		_, err = visible.Fprintf(out, "state-machine version %d is in force already\n", s.MachineVersion)
 		return err
 	}
 	if err := o.FinalizeUpgrade(ctx, admin.Finalize{Version: wanted, Strand: strand}); err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(out, "state-machine version %d is in force\n", wanted)
+	_, err = visible.Fprintf(out, "state-machine version %d is in force\n", wanted)
 	return err
 }
 
@@ -54,10 +54,10 @@ func showUpgrade(ctx context.Context, o *Operator, out io.Writer) error {
 	switch {
 	case err != nil:
 	case s.MachineVersion < s.NewestMachineVersion:
-		_, err = fmt.Fprintf(out, "state-machine version %d is in force: when every node can run %d, run coffer cluster finalize-upgrade\n",
+		_, err = visible.Fprintf(out, "state-machine version %d is in force: when every node can run %d, run coffer cluster finalize-upgrade\n",
 			s.MachineVersion, s.NewestMachineVersion)
 	case len(s.Filling) > 0:
-		_, err = fmt.Fprintf(out, "new indexes are being filled: %s\n", strings.Join(s.Filling, ", "))
+		_, err = visible.Fprintf(out, "new indexes are being filled: %s\n", strings.Join(s.Filling, ", "))
 	}
 	return err
 }

@@ -10,13 +10,13 @@ import (
 	"net/url"
 	"os"
 	"strconv"
-	"text/tabwriter"
 
 	"coffer/fsm/money"
 	"coffer/http/admin"
 	"coffer/http/rail/statement"
 	"coffer/node/display"
 	"coffer/node/exit"
+	"coffer/store/visible"
 )
 
 // BankFile is a file from the bank, and how to take it.
@@ -73,19 +73,18 @@ func (o *Operator) ShowStatements(ctx context.Context, tenant string, out io.Wri
 	if err := o.Call(ctx, http.MethodGet, "/admin/v1/payments/statements?"+url.Values{"tenant": {tenant}}.Encode(), nil, &all); err != nil {
 		return err
 	}
-	text := "FORMAT\tNUMBER\tCURRENCY\tFROM\tOPENING\tTO\tCLOSING\tENTRIES\n"
+	table := visible.NewTable(out)
+	table.Row("FORMAT", "NUMBER", "CURRENCY", "FROM", "OPENING", "TO", "CLOSING", "ENTRIES")
 	for _, s := range all.Statements {
-		opening := "-\t-"
+		from, opening := "-", "-"
 		if s.Opening != nil {
-			opening = s.Opening.Day + "\t" + money.Format(s.Opening.Amount, s.Currency)
+			from, opening = s.Opening.Day, money.Format(s.Opening.Amount, s.Currency)
 		}
-		text += fmt.Sprintf("%s\t%s\t%s\t%s\t%s\t%s\t%d\n", s.Format, display.OrDash(s.Number), s.Currency, opening,
+		table.Printf("%s\t%s\t%s\t%s\t%s\t%s\t%s\t%d\n", s.Format, display.OrDash(s.Number), s.Currency, from, opening,
 			s.Closing.Day, money.Format(s.Closing.Amount, s.Currency), s.Entries)
 	}
 	for _, gap := range all.Gaps {
-		text += gap + "\n"
+		table.Row(gap)
 	}
-	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	_, err := io.WriteString(table, text)
-	return errors.Join(err, table.Flush())
+	return table.Flush()
 }

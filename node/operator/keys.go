@@ -2,13 +2,12 @@ package operator
 
 import (
 	"context"
-	"fmt"
 	"io"
 	"net/http"
-	"text/tabwriter"
 	"time"
 
 	"coffer/http/admin"
+	"coffer/store/visible"
 )
 
 // KeyVersions returns the keys that wrap data keys, the one in use last.
@@ -22,14 +21,14 @@ func ShowKeys(ctx context.Context, dataDir string, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(table, "VERSION\tFINGERPRINT\tSINCE\tDATA KEYS\tGIVEN")
+	table := visible.NewTable(out)
+	table.Row("VERSION", "FINGERPRINT", "SINCE", "DATA KEYS", "GIVEN")
 	for _, v := range all.Versions {
 		given := "no"
 		if v.Given {
 			given = "yes"
 		}
-		fmt.Fprintf(table, "%d\t%s\t%s\t%d\t%s\n", v.Number, v.Fingerprint, time.UnixMicro(int64(v.Since)).UTC().Format(time.RFC3339), v.Wraps, given)
+		table.Printf("%d\t%s\t%s\t%d\t%s\n", v.Number, v.Fingerprint, time.UnixMicro(int64(v.Since)).UTC().Format(time.RFC3339), v.Wraps, given)
 	}
 	return table.Flush()
 }
@@ -45,7 +44,7 @@ func RotateKeys(ctx context.Context, dataDir string, out io.Writer) error {
 	if err := o.Call(ctx, http.MethodPost, "/admin/v1/keys/rotate", nil, &inUse); err != nil {
 		return err
 	}
-	fmt.Fprintf(out, "version %d is in use: %s\n", inUse.Number, inUse.Fingerprint)
+	visible.Fprintf(out, "version %d is in use: %s\n", inUse.Number, inUse.Fingerprint)
 	ticker := time.NewTicker(rotationStep)
 	defer ticker.Stop()
 	for before := int64(-1); ; {
@@ -58,7 +57,7 @@ func RotateKeys(ctx context.Context, dataDir string, out io.Writer) error {
 			left += v.Wraps
 		}
 		if left != before {
-			fmt.Fprintf(out, "%d data keys need an older version\n", left)
+			visible.Fprintf(out, "%d data keys need an older version\n", left)
 		}
 		if before = left; left == 0 {
 			return nil

@@ -19,6 +19,7 @@ import (
 	"coffer/http/books/ledgerimport"
 	"coffer/node/display"
 	"coffer/node/exit"
+	"coffer/store/visible"
 )
 
 // LedgerFile is a CSV file for a ledger, and how to take it.
@@ -43,7 +44,7 @@ func (o *Operator) ImportLedger(ctx context.Context, f LedgerFile, out io.Writer
 	case err != nil:
 		return err
 	case f.JSON:
-		err = json.NewEncoder(out).Encode(sum)
+		err = json.NewEncoder(visible.JSON(out)).Encode(sum)
 	case len(sum.Problems) == 0:
 		err = printImport(out, &sum)
 	}
@@ -57,7 +58,7 @@ func (o *Operator) ImportLedger(ctx context.Context, f LedgerFile, out io.Writer
 	if sum.Unlisted > 0 {
 		lines = append(lines, fmt.Sprintf("  %d more errors like these are not listed.", sum.Unlisted))
 	}
-	return errors.Join(exit.Usage{Err: errors.New(strings.Join(lines, "\n"))}, err)
+	return errors.Join(exit.Usage{Err: visible.ErrorOfLines(lines...)}, err)
 }
 
 func (o *Operator) runImport(ctx context.Context, f LedgerFile) (ledgerimport.Summary, error) {
@@ -96,22 +97,22 @@ func (o *Operator) zoneOf(ctx context.Context, name string) (*time.Location, err
 }
 
 func printImport(out io.Writer, s *ledgerimport.Summary) error {
-	text := fmt.Sprintf("%s, %d rows\naccounts: %d new, %d known\ntransactions: %d new, %d known\n",
+	text := visible.Sprintf("%s, %d rows\naccounts: %d new, %d known\ntransactions: %d new, %d known\n",
 		s.Kind, s.Rows, s.Accounts.New, s.Accounts.Known, s.Transactions.New, s.Transactions.Known)
 	if s.Empty > 0 {
 		text += fmt.Sprintf("transactions that move nothing, and are left out: %d\n", s.Empty)
 	}
 	text += describeRenamed(s)
 	if len(s.Ignored) > 0 {
-		text += "columns that were not read: " + strings.Join(s.Ignored, ", ") + "\n"
+		text += visible.Sprintf("columns that were not read: %s\n", strings.Join(s.Ignored, ", "))
 	}
 	for _, warning := range s.Warnings {
-		text += "warning: " + warning + "\n"
+		text += visible.Sprintf("warning: %s\n", warning)
 	}
 	if s.DryRun {
 		text += "dry run: nothing was imported\n"
 	}
-	_, err := io.WriteString(out, text)
+	_, err := visible.WriteLines(out, text)
 	return err
 }
 
@@ -121,10 +122,10 @@ func describeRenamed(s *ledgerimport.Summary) string {
 		return ""
 	}
 	var text strings.Builder
-	fmt.Fprintf(&text, "accounts with a new name, and the old one in metadata.name: %d\n", len(s.Renamed))
+	text.WriteString(visible.Sprintf("accounts with a new name, and the old one in metadata.name: %d\n", len(s.Renamed)))
 	for _, r := range s.Renamed {
 		if s.DryRun {
-			fmt.Fprintf(&text, "  %s -> %s\n", books.OneLine(r.From), r.To)
+			text.WriteString(visible.Sprintf("  %s -> %s\n", r.From, r.To))
 		}
 	}
 	return text.String()
@@ -139,7 +140,7 @@ func (o *Operator) DefineCurrency(ctx context.Context, name, code string, decima
 
 // PrintCurrency says what was defined.
 func PrintCurrency(out io.Writer, c admin.OwnCurrency) error {
-	_, err := fmt.Fprintf(out, "%s has %d decimals\n", c.Code, c.Decimals)
+	_, err := visible.Fprintf(out, "%s has %d decimals\n", c.Code, c.Decimals)
 	return err
 }
 

@@ -6,12 +6,11 @@ import (
 	"io"
 	"net/http"
 	"net/url"
-	"os"
 	"strings"
-	"text/tabwriter"
 
 	"coffer/fsm"
 	"coffer/http/admin"
+	"coffer/store/visible"
 )
 
 const ledgersPath = "/admin/v1/ledgers"
@@ -61,29 +60,31 @@ func (o *Operator) RevokeLedgerKey(ctx context.Context, id string) (key admin.Le
 
 // PrintLedgerKey writes a new key alone, so that a script can take it, and a hint to standard error.
 func PrintLedgerKey(out io.Writer, k admin.LedgerKey) error {
-	_, _ = fmt.Fprintf(os.Stderr, "Key %s of the ledger %s. It is shown only now.\n", k.ID, k.Ledger)
-	_, err := fmt.Fprintln(out, k.Key)
+	visible.Eprintf("Key %s of the ledger %s. It is shown only now.\n", k.ID, k.Ledger)
+	_, err := visible.Fprintln(out, k.Key)
 	return err
 }
 
 // PrintRevokedKey confirms that a key has ended.
 func PrintRevokedKey(out io.Writer, k admin.LedgerKey) error {
-	_, err := fmt.Fprintf(out, "%s of %s is revoked\n", k.ID, k.Ledger)
+	_, err := visible.Fprintf(out, "%s of %s is revoked\n", k.ID, k.Ledger)
 	return err
 }
 
 // PrintLedgers writes them as a table.
 func PrintLedgers(out io.Writer, all admin.Ledgers) error {
-	rows := []string{"NAME\tAPI\tTIME ZONE"}
+	table := visible.NewTable(out)
+	table.Row("NAME", "API", "TIME ZONE")
 	for _, l := range all.Items {
-		rows = append(rows, l.Name+"\t"+l.API+"\t"+l.Timezone)
+		table.Row(l.Name, l.API, l.Timezone)
 	}
-	return printTable(out, rows)
+	return table.Flush()
 }
 
 // PrintLedgerKeys writes them as a table.
 func PrintLedgerKeys(out io.Writer, all admin.LedgerKeys) error {
-	rows := []string{"ID\tSCOPES\tREQUESTS A MINUTE\tCREATED\tSTATUS"}
+	table := visible.NewTable(out)
+	table.Row("ID", "SCOPES", "REQUESTS A MINUTE", "CREATED", "STATUS")
 	for _, k := range all.Items {
 		rate, status := "any", "active"
 		if k.Rate > 0 {
@@ -92,15 +93,7 @@ func PrintLedgerKeys(out io.Writer, all admin.LedgerKeys) error {
 		if k.RevokedAt != 0 {
 			status = "revoked"
 		}
-		rows = append(rows, strings.Join([]string{string(k.ID), strings.Join(k.Scopes, ","), rate, k.CreatedAt.Store().String(), status}, "\t"))
-	}
-	return printTable(out, rows)
-}
-
-func printTable(out io.Writer, rows []string) error {
-	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	if _, err := fmt.Fprintln(table, strings.Join(rows, "\n")); err != nil {
-		return err
+		table.Row(string(k.ID), strings.Join(k.Scopes, ","), rate, k.CreatedAt.Store().String(), status)
 	}
 	return table.Flush()
 }

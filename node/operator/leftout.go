@@ -2,14 +2,12 @@ package operator
 
 import (
 	"context"
-	"fmt"
 	"io"
 	"net/http"
 	"net/url"
-	"strings"
-	"text/tabwriter"
 
 	"coffer/http/admin"
+	"coffer/store/visible"
 )
 
 // ShowLeftOut prints the approved payouts that an export could not write, with the causes.
@@ -18,14 +16,10 @@ func (o *Operator) ShowLeftOut(ctx context.Context, tenant string, out io.Writer
 	if err := o.Call(ctx, http.MethodGet, "/admin/v1/payouts/left-out?"+url.Values{"tenant": {tenant}}.Encode(), nil, &left); err != nil {
 		return err
 	}
-	var text strings.Builder
-	text.WriteString("ID\tMINOR UNITS\tCAUSE\n")
+	table := visible.NewTable(out)
+	table.Row("ID", "MINOR UNITS", "CAUSE")
 	for _, p := range left.Payouts {
-		fmt.Fprintf(&text, "%s\t%d %s\t%s\n", p.ID, p.Amount, p.Currency, p.Cause)
-	}
-	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	if _, err := io.WriteString(table, text.String()); err != nil {
-		return err
+		table.Printf("%s\t%d %s\t%s\n", p.ID, p.Amount, p.Currency, p.Cause)
 	}
 	return table.Flush()
 }

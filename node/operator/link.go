@@ -4,20 +4,18 @@ import (
 	"context"
 	"encoding/base64"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"net/http"
 	"net/url"
 	"os"
-	"strings"
-	"text/tabwriter"
 	"time"
 
 	"coffer/fsm/payment/link"
 	"coffer/http/admin"
 	"coffer/node/display"
 	"coffer/node/exit"
+	"coffer/store/visible"
 )
 
 // runPatience is how long an operator waits for the leader to send and fetch.
@@ -117,22 +115,20 @@ func (o *Operator) ShowLink(ctx context.Context, tenant string, asJSON bool, out
 		return err
 	}
 	if asJSON {
-		return json.NewEncoder(out).Encode(s)
+		return json.NewEncoder(visible.JSON(out)).Encode(s)
 	}
-	var text strings.Builder
-	fmt.Fprintf(&text, "state: %s\nset: %s\nnext cut-off: %s\n", s.State, s.Flags, display.OrDash(s.NextCutoff))
+	table := visible.NewTable(out)
+	table.Printf("state: %s\nset: %s\nnext cut-off: %s\n", s.State, s.Flags, display.OrDash(s.NextCutoff))
 	for _, problem := range s.Problems {
-		fmt.Fprintf(&text, "problem: %s\n", problem)
+		table.Printf("problem: %s\n", problem)
 	}
-	text.WriteString("\nBATCH\tMSGID\tPAYOUTS\tSTATUS\tREASON\n")
+	table.Printf("\nBATCH\tMSGID\tPAYOUTS\tSTATUS\tREASON\n")
 	for _, b := range s.Batches {
-		fmt.Fprintf(&text, "%d\t%s\t%d\t%s\t%s\n", b.Number, display.Printable(b.MessageID), b.Payouts, b.Status, display.OrDash(b.Reason))
+		table.Printf("%d\t%s\t%d\t%s\t%s\n", b.Number, b.MessageID, b.Payouts, b.Status, display.OrDash(b.Reason))
 	}
-	text.WriteString("\nFILE\tSHA-256\tSTATUS\tREASON\n")
+	table.Printf("\nFILE\tSHA-256\tSTATUS\tREASON\n")
 	for _, f := range s.Files {
-		fmt.Fprintf(&text, "%s\t%s\t%s\t%s\n", f.Name, display.OrDash(string(f.SHA256)), f.Status, display.OrDash(f.Reason))
+		table.Printf("%s\t%s\t%s\t%s\n", f.Name, display.OrDash(string(f.SHA256)), f.Status, display.OrDash(f.Reason))
 	}
-	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	_, err = io.WriteString(table, text.String())
-	return errors.Join(err, table.Flush())
+	return table.Flush()
 }

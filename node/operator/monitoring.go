@@ -15,6 +15,7 @@ import (
 	"coffer/http/rail/statement"
 	"coffer/http/screening/cases"
 	"coffer/node/exit"
+	"coffer/store/visible"
 )
 
 // ReadRules reads a file with a JSON array of rules, in whichever encoding an editor has saved it.
@@ -70,11 +71,12 @@ func (o *Operator) Backtest(ctx context.Context, test admin.Backtest) (done admi
 
 // PrintBacktest writes the results as a table.
 func PrintBacktest(out io.Writer, results []admin.RuleResult) error {
-	rows := []string{"RULE\tTRANSACTIONS\tALERTS\tCUSTOMERS"}
+	table := visible.NewTable(out)
+	table.Row("RULE", "TRANSACTIONS", "ALERTS", "CUSTOMERS")
 	for _, r := range results {
-		rows = append(rows, fmt.Sprintf("%s\t%d\t%d\t%d", ruleText(&r.Rule), r.Transactions, r.Alerts, r.Customers))
+		table.Printf("%s\t%d\t%d\t%d\n", ruleText(&r.Rule), r.Transactions, r.Alerts, r.Customers)
 	}
-	return printTable(out, rows)
+	return table.Flush()
 }
 
 func ruleText(r *cases.Rule) string {

@@ -8,10 +8,10 @@ import (
 	"net/url"
 	"strconv"
 	"strings"
-	"text/tabwriter"
 
 	"coffer/http/admin"
 	"coffer/node/display"
+	"coffer/store/visible"
 )
 
 // ExportPayouts writes the file of a batch for the bank. Number 0 makes a new one of
@@ -36,15 +36,15 @@ func (o *Operator) ExportPayouts(ctx context.Context, tenant, format string, num
 
 // ShowWaiting prints all money that fits no payment, newest first, and then unclaimed money.
 func (o *Operator) ShowWaiting(ctx context.Context, tenant string, out io.Writer) error {
-	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(table, "ID\tSINCE\tRAIL\tREFERENCE\tMINOR UNITS\tREASON\tPAYMENT\tBOOKED\tNAME\tTEXT")
+	table := visible.NewTable(out)
+	table.Row("ID", "SINCE", "RAIL", "REFERENCE", "MINOR UNITS", "REASON", "PAYMENT", "BOOKED", "NAME", "TEXT")
 	for query := (url.Values{"tenant": {tenant}}); ; {
 		var page admin.WaitingLines
 		if err := o.Call(ctx, http.MethodGet, "/admin/v1/payments/waiting?"+query.Encode(), nil, &page); err != nil {
 			return err
 		}
 		for _, w := range page.Lines {
-			fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%d %s\t%s\t%s\t%s\t%s\t%s\n", w.ID, w.Since.Store(), display.OrDash(w.Rail), display.OrDash(w.Reference),
+			table.Printf("%s\t%s\t%s\t%s\t%d %s\t%s\t%s\t%s\t%s\t%s\n", w.ID, w.Since.Store(), display.OrDash(w.Rail), display.OrDash(w.Reference),
 				w.Amount, w.Currency, w.Reason, display.OrDash(string(w.Payment)),
 				display.OrDash(w.Day), display.OrDash(w.Name), display.OrDash(strings.ReplaceAll(w.Text, "\n", " ")))
 		}

@@ -21,6 +21,7 @@ import (
 	"coffer/http/books"
 	"coffer/node/display"
 	"coffer/store"
+	"coffer/store/visible"
 )
 
 // Report is the digest of a tenant's latest days.
@@ -83,26 +84,26 @@ func PrintReport(out io.Writer, asJSON bool, r *admin.Report) error {
 	}
 	var text strings.Builder
 	day := func(at api.Time) string { return at.Store().Std().Format("2006-01-02 15:04") }
-	fmt.Fprintf(&text, "# %s, %s to %s (UTC)\n\n| Money moved | Number | Amount | Fees |\n|---|--:|--:|--:|\n", r.Tenant, day(r.Since), day(r.Until))
+	visible.Fprintf(&text, "# %s, %s to %s (UTC)\n\n| Money moved | Number | Amount | Fees |\n|---|--:|--:|--:|\n", r.Tenant, day(r.Since), day(r.Until))
 	for _, m := range r.Moved {
-		fmt.Fprintf(&text, "| %s | %d | %s %s | %s |\n", m.Kind, m.Count, format(m.Amount, m.Currency), m.Currency, format(m.Fees, m.Currency))
+		visible.Fprintf(&text, "| %s | %d | %s %s | %s |\n", m.Kind, m.Count, format(m.Amount, m.Currency), m.Currency, format(m.Fees, m.Currency))
 	}
-	fmt.Fprintf(&text, "\n| Books | Owed to customers | Drift | Drift of cards |\n|---|--:|--:|--:|\n")
+	visible.Fprintf(&text, "\n| Books | Owed to customers | Drift | Drift of cards |\n|---|--:|--:|--:|\n")
 	for _, b := range r.Books {
-		fmt.Fprintf(&text, "| %s | %s | %s | %s |\n", b.Currency, format(b.Owed, b.Currency), format(b.Drift, b.Currency), format(b.Cards, b.Currency))
+		visible.Fprintf(&text, "| %s | %s | %s | %s |\n", b.Currency, format(b.Owed, b.Currency), format(b.Drift, b.Currency), format(b.Cards, b.Currency))
 	}
-	fmt.Fprintf(&text, "\n* New users: %d\n", r.NewUsers)
-	fmt.Fprintf(&text, "* Wallets: %d active, %d frozen, %d in all\n", r.Wallets.Active, r.Wallets.Frozen, r.Wallets.Total)
-	fmt.Fprintf(&text, "* Payouts that wait: %d for an administrator, %d for a file, %d for the bank\n",
+	visible.Fprintf(&text, "\n* New users: %d\n", r.NewUsers)
+	visible.Fprintf(&text, "* Wallets: %d active, %d frozen, %d in all\n", r.Wallets.Active, r.Wallets.Frozen, r.Wallets.Total)
+	visible.Fprintf(&text, "* Payouts that wait: %d for an administrator, %d for a file, %d for the bank\n",
 		r.Payouts.Requested, r.Payouts.Approved, r.Payouts.Submitted)
-	fmt.Fprintf(&text, "* Statement lines that wait: %d, of which debits: %d\n", r.Lines.Credits+r.Lines.Debits, r.Lines.Debits)
-	fmt.Fprintf(&text, "* Webhook deliveries: %d dead, %d on their way\n", r.Deliveries.Dead, r.Deliveries.Waiting)
-	fmt.Fprintf(&text, "* Chain: %s\n", chainLine(&r.Chain))
-	fmt.Fprintf(&text, "* Alarms: %d\n", len(r.Alarms))
+	visible.Fprintf(&text, "* Statement lines that wait: %d, of which debits: %d\n", r.Lines.Credits+r.Lines.Debits, r.Lines.Debits)
+	visible.Fprintf(&text, "* Webhook deliveries: %d dead, %d on their way\n", r.Deliveries.Dead, r.Deliveries.Waiting)
+	visible.Fprintf(&text, "* Chain: %s\n", chainLine(&r.Chain))
+	visible.Fprintf(&text, "* Alarms: %d\n", len(r.Alarms))
 	for _, a := range r.Alarms {
-		fmt.Fprintf(&text, "  * %s about %s since %s: %s\n", a.Kind, a.Node, day(a.Raised), a.Reason)
+		visible.Fprintf(&text, "  * %s about %s since %s: %s\n", a.Kind, a.Node, day(a.Raised), a.Reason)
 	}
-	_, err := io.WriteString(out, text.String())
+	_, err := visible.WriteLines(out, text.String())
 	return err
 }
 

@@ -1,19 +1,17 @@
 package operator
 
 import (
-	"fmt"
 	"io"
 	"slices"
-	"strings"
-	"text/tabwriter"
 
 	"coffer/fsm/identity/rbac"
+	"coffer/store/visible"
 )
 
 // PrintRoles writes the table that routes and commands of VirtuOZ ask.
 func PrintRoles(out io.Writer) error {
-	table := tabwriter.NewWriter(out, 0, 4, 2, ' ', 0)
-	fmt.Fprintf(table, "PERMISSION\t%s\tALLOWS TO\n", strings.Join(rbac.Roles, "\t"))
+	table := visible.NewTable(out)
+	table.Row(slices.Concat([]string{"PERMISSION"}, rbac.Roles, []string{"ALLOWS TO"})...)
 	for _, p := range rbac.All() {
 		row := []string{p.Name}
 		for _, role := range rbac.Roles {
@@ -26,8 +24,8 @@ func PrintRoles(out io.Writer) error {
 				row = append(row, "-")
 			}
 		}
-		fmt.Fprintln(table, strings.Join(append(row, p.Doc), "\t"))
+		table.Row(append(row, p.Doc)...)
 	}
-	fmt.Fprintln(table, "\n2F: with a second factor that is not older than 5 minutes. Customers reach only what is their own.")
+	table.Printf("\n2F: with a second factor that is not older than 5 minutes. Customers reach only what is their own.\n")
 	return table.Flush()
 }

@@ -21,6 +21,7 @@ import (
 	"coffer/http/screening/screener"
 	"coffer/ledgerchain"
 	"coffer/node/exit"
+	"coffer/store/visible"
 )
 
 const screeningPath = "/admin/v1/screening"
@@ -92,26 +93,29 @@ func (o *Operator) ScreeningStatus(ctx context.Context) (s admin.ScreeningStatus
 
 // PrintScreeningStatus writes the status for people.
 func PrintScreeningStatus(out io.Writer, s *admin.ScreeningStatus) error {
-	rows := []string{"Screening is off until a list is imported."}
-	if s.Set != 0 {
-		rows = []string{fmt.Sprintf("Set %d, threshold %d.", s.Set, s.Threshold), "LIST\tVERSION\tEFFECT\tENTRIES\tALIASES\tIMPORTED\tCHANGED"}
+	table := visible.NewTable(out)
+	if s.Set == 0 {
+		table.Row("Screening is off until a list is imported.")
+	} else {
+		table.Printf("Set %d, threshold %d.\n", s.Set, s.Threshold)
+		table.Row("LIST", "VERSION", "EFFECT", "ENTRIES", "ALIASES", "IMPORTED", "CHANGED")
 	}
 	for _, l := range s.Lists {
-		rows = append(rows, fmt.Sprintf("%s\t%d\t%s\t%d\t%d\t%s\t%s", l.List, l.Version, l.Effect, l.Entries, l.Aliases, l.ImportedAt.Store(), l.ChangedAt.Store()))
+		table.Printf("%s\t%d\t%s\t%d\t%d\t%s\t%s\n", l.List, l.Version, l.Effect, l.Entries, l.Aliases, l.ImportedAt.Store(), l.ChangedAt.Store())
 	}
 	if r := s.Rescreened; r != nil {
-		rows = append(rows, fmt.Sprintf("All customers were screened under set %d at %s: %d checked, %d with new hits.", r.Set, r.EndedAt.Store(), r.Checked, r.Hits))
+		table.Printf("All customers were screened under set %d at %s: %d checked, %d with new hits.\n", r.Set, r.EndedAt.Store(), r.Checked, r.Hits)
 	}
 	if r := s.Rescreening; r != nil {
-		rows = append(rows, fmt.Sprintf("They are being screened under set %d: %d checked so far, %d with new hits.", r.Set, r.Checked, r.Hits))
+		table.Printf("They are being screened under set %d: %d checked so far, %d with new hits.\n", r.Set, r.Checked, r.Hits)
 	}
 	if m := s.Monitoring; m != nil {
-		rows = append(rows, fmt.Sprintf("Monitoring has version %d of its rules, and is %d entries behind.", m.Version, m.Behind))
+		table.Printf("Monitoring has version %d of its rules, and is %d entries behind.\n", m.Version, m.Behind)
 		for _, rule := range m.Rules {
-			rows = append(rows, "  "+ruleText(&rule))
+			table.Printf("  %s\n", ruleText(&rule))
 		}
 	}
-	return printTable(out, rows)
+	return table.Flush()
 }
 
 // ScreeningProof returns the proof of how a payment was screened.
@@ -123,7 +127,7 @@ func (o *Operator) ScreeningProof(ctx context.Context, payment string, witnesses
 
 // PrintLine writes a value as one line of JSON.
 func PrintLine(out io.Writer, value any) error {
-	lines := json.NewEncoder(out)
+	lines := json.NewEncoder(visible.JSON(out))
 	lines.SetEscapeHTML(false)
 	return lines.Encode(value)
 }

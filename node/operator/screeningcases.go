@@ -13,7 +13,7 @@ import (
 	"coffer/http/admin"
 	"coffer/http/screening/list"
 	"coffer/http/screening/screener"
-	"coffer/node/display"
+	"coffer/store/visible"
 )
 
 func casePath(id string) string { return screeningPath + "/cases/" + url.PathEscape(id) }
@@ -43,15 +43,16 @@ func (o *Operator) EachCase(ctx context.Context, status string, unfiled bool, vi
 
 // ShowCases prints a table of the cases that EachCase visits.
 func (o *Operator) ShowCases(ctx context.Context, status string, unfiled bool, out io.Writer) error {
-	rows := []string{"ID\tSTATUS\tKIND\tTENANT\tSUBJECT\tOPENED\tFOUND"}
+	table := visible.NewTable(out)
+	table.Row("ID", "STATUS", "KIND", "TENANT", "SUBJECT", "OPENED", "FOUND")
 	err := o.EachCase(ctx, status, unfiled, func(c *admin.Case) error {
-		rows = append(rows, fmt.Sprintf("%s\t%s\t%s\t%s\t%s\t%s\t%s", c.ID, c.Status, c.Kind, c.Tenant, subjectOf(c), c.OpenedAt.Store(), firstFound(c)))
+		table.Printf("%s\t%s\t%s\t%s\t%s\t%s\t%s\n", c.ID, c.Status, c.Kind, c.Tenant, subjectOf(c), c.OpenedAt.Store(), firstFound(c))
 		return nil
 	})
 	if err != nil {
 		return err
 	}
-	return printTable(out, rows)
+	return table.Flush()
 }
 
 func subjectOf(c *admin.Case) string { return cmp.Or(c.Account, string(c.Subject)) }
@@ -118,9 +119,9 @@ func PrintCase(out io.Writer, c *admin.Case) error {
 		lines = append(lines, "takes: "+strings.Trim(fmt.Sprint(c.Takes), "[]"))
 	}
 	for i := range lines {
-		lines[i] = display.Printable(lines[i])
+		lines[i] = visible.Text(lines[i])
 	}
-	_, err := fmt.Fprintln(out, strings.Join(lines, "\n"))
+	_, err := visible.WriteLines(out, strings.Join(lines, "\n")+"\n")
 	return err
 }
 

@@ -14,8 +14,8 @@ import (
 	"coffer/http/rail/statement"
 	"coffer/http/screening/list"
 	"coffer/http/screening/screener"
-	"coffer/node/display"
 	"coffer/node/exit"
+	"coffer/store/visible"
 )
 
 // CheckedName is the result for one line of a file of names.
@@ -31,7 +31,7 @@ type CheckedName struct {
 
 // String is the result for people, with a line for each hit.
 func (c *CheckedName) String() string {
-	text := strings.TrimSpace(fmt.Sprintf("line %d: %s %s", c.Line, c.Result, c.Reason))
+	text := strings.TrimSpace(visible.Sprintf("line %d: %s %s", c.Line, c.Result, c.Reason))
 	for _, h := range c.Hits {
 		text += "\n  " + hitText(&h)
 	}
@@ -39,7 +39,7 @@ func (c *CheckedName) String() string {
 }
 
 func hitText(h *screener.Hit) string {
-	return display.Printable(fmt.Sprintf("%s %s: %s, score %d (%s)", h.List, h.Entry, h.Name, h.Score, strings.Join(h.Why, ", ")))
+	return visible.Sprintf("%s %s: %s, score %d (%s)", h.List, h.Entry, h.Name, h.Score, strings.Join(h.Why, ", "))
 }
 
 // CheckNames matches the names of a file with tabs and a header, and tells the result of each in order.

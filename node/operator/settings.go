@@ -4,11 +4,11 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"text/tabwriter"
 
 	"coffer/fsm/settings"
 	"coffer/node/display"
 	"coffer/node/exit"
+	"coffer/store/visible"
 )
 
 // The modes a node may run in.
@@ -26,13 +26,13 @@ func ListSettings(ctx context.Context, dataDir string, out io.Writer) error {
 	if width := display.Width(out); width > 0 {
 		return wrapSettings(all.Settings, width, out)
 	}
-	table := tabwriter.NewWriter(out, 0, 4, 2, ' ', 0)
-	fmt.Fprintln(table, "NAME\tVALUE\tDEFAULT\tORIGIN\tMEANING")
+	table := visible.NewTable(out)
+	table.Row("NAME", "VALUE", "DEFAULT", "ORIGIN", "MEANING")
 	for _, s := range all.Settings {
 		if s.Danger != "" {
 			s.Doc += " [dangerous: " + s.Danger + "]"
 		}
-		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n", s.Name, display.OrDash(s.Value), display.OrDash(s.Default), s.Origin, s.Doc)
+		table.Printf("%s\t%s\t%s\t%s\t%s\n", s.Name, display.OrDash(s.Value), display.OrDash(s.Default), s.Origin, s.Doc)
 	}
 	return table.Flush()
 }
@@ -45,7 +45,7 @@ func GetSetting(ctx context.Context, dataDir, name string, out io.Writer) error 
 	}
 	for _, s := range all.Settings {
 		if s.Name == name {
-			_, err := fmt.Fprintln(out, s.Value)
+			_, err := visible.Fprintln(out, s.Value)
 			return err
 		}
 	}
@@ -60,12 +60,12 @@ func SetSetting(ctx context.Context, dataDir, name string, value *string, out, w
 		return err
 	}
 	for _, warning := range done.Warnings {
-		fmt.Fprintln(warnings, "warning:", warning)
+		visible.Fprintln(warnings, "warning:", warning)
 	}
 	if done.Changed == 0 {
-		_, err = fmt.Fprintln(out, "unchanged")
+		_, err = visible.Fprintln(out, "unchanged")
 		return err
 	}
-	_, err = fmt.Fprintln(out, "changed")
+	_, err = visible.Fprintln(out, "changed")
 	return err
 }

@@ -7,6 +7,7 @@ import (
 
 	"coffer/http/admin"
 	"coffer/node/display"
+	"coffer/store/visible"
 )
 
 // wrapSettings prints a paragraph for each setting, because their table is wider than any terminal.
@@ -23,6 +24,6 @@ func wrapSettings(all []admin.Setting, width int, out io.Writer) error {
 			text.WriteString(display.Wrap("Dangerous: "+s.Danger, width, indent, indent))
 		}
 	}
-	_, err := io.WriteString(out, text.String())
+	_, err := visible.WriteLines(out, text.String())
 	return err
 }

@@ -2,7 +2,6 @@ package operator
 
 import (
 	"context"
-	"fmt"
 	"io"
 	"net/http"
 	"os"
@@ -10,6 +9,7 @@ import (
 
 	"coffer/http/admin"
 	"coffer/node/exit"
+	"coffer/store/visible"
 )
 
 // ShowPolicy prints the file by which verifiers decide whom to believe.
@@ -47,6 +47,6 @@ func changeSigner(ctx context.Context, dataDir, path string, in any, out io.Writ
 	if err := NewOperator(dataDir).Call(ctx, http.MethodPost, path, in, &s); err != nil {
 		return err
 	}
-	_, err := fmt.Fprintf(out, "# in force from now on: tell auditors and witnesses\nlog %s\nlog %s\n", s.LogKey, s.SnapshotKey)
+	_, err := visible.Fprintf(out, "# in force from now on: tell auditors and witnesses\nlog %s\nlog %s\n", s.LogKey, s.SnapshotKey)
 	return err
 }

@@ -8,11 +8,11 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
-	"text/tabwriter"
 
 	"coffer/http/admin"
 	"coffer/http/api/binding"
 	"coffer/node/display"
+	"coffer/store/visible"
 )
 
 // Users returns all users of a tenant, newest first.
@@ -64,8 +64,8 @@ func PrintUsers(out io.Writer, asJSON bool, users ...admin.User) error {
 		}
 		return display.PrintJSON(out, json.RawMessage(text))
 	}
-	table := tabwriter.NewWriter(out, 0, 4, 2, ' ', 0)
-	fmt.Fprintln(table, "ID\tEMAIL\tVERIFIED\tROLES\tSTATE\tCREATED")
+	table := visible.NewTable(out)
+	table.Row("ID", "EMAIL", "VERIFIED", "ROLES", "STATE", "CREATED")
 	for _, u := range users {
 		state, verified := "active", "no"
 		if u.SuspendedAt != 0 {
@@ -80,7 +80,7 @@ func PrintUsers(out io.Writer, asJSON bool, users ...admin.User) error {
 		if u.Person != "" && u.Email == "" {
 			u.Email = fmt.Sprintf("%q", u.Name) // in quotes, a name neither passes for an address nor controls the terminal
 		}
-		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\t%s\n",
+		table.Printf("%s\t%s\t%s\t%s\t%s\t%s\n",
 			u.ID, u.Email, verified, display.OrDash(strings.Join(u.Roles, ",")), state, u.CreatedAt.Store())
 	}
 	return table.Flush()

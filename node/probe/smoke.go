@@ -14,6 +14,7 @@ import (
 	coffer "coffer/http"
 	"coffer/http/api"
 	"coffer/node/exit"
+	"coffer/store/visible"
 )
 
 // Smoke walks the critical paths of modules. The help of its command says what they leave
@@ -111,10 +112,10 @@ func known(modules []string) error {
 // note adds a step to a module and prints it.
 func (s *Smoke) note(m *Module, step Step) {
 	m.Steps = append(m.Steps, step)
-	line := fmt.Sprintf("%-16s %8.1f ms  %s", m.Name, step.Milliseconds, step.Say)
+	line := visible.Sprintf("%-16s %8.1f ms  %s", m.Name, step.Milliseconds, step.Say)
 	if step.Fault != "" {
 		m.State = Failed
-		line += ": FAILED, " + step.Fault + "\n  " + step.Request + "\n  " + step.Answer
+		line += visible.Sprintf(": FAILED, %s\n  %s\n  %s", step.Fault, step.Request, strings.TrimSpace(step.Answer))
 	}
 	s.say(line)
 }
@@ -122,10 +123,10 @@ func (s *Smoke) note(m *Module, step Step) {
 // end closes a module that was not walked to its end.
 func (s *Smoke) end(m *Module, state State, why string) {
 	m.State, m.Note = state, why
-	s.say(fmt.Sprintf("%-16s %11s  %s", m.Name, "-", why))
+	s.say(visible.Sprintf("%-16s %11s  %s", m.Name, "-", why))
 }
 
-func (s *Smoke) say(line string) { fmt.Fprintln(s.Out, line) }
+func (s *Smoke) say(line string) { _, _ = visible.WriteLines(s.Out, line+"\n") }
 
 // errStopped ends a test that was interrupted.
 var errStopped = errors.New("interrupted")

@@ -8,10 +8,10 @@ import (
 	"net/http"
 	"slices"
 	"sync"
-	"text/tabwriter"
 	"time"
 
 	"coffer/http/api"
+	"coffer/store/visible"
 )
 
 // Watch asks modules of servers for their health again and again. Each time a majority of
@@ -162,7 +162,7 @@ func (w *Watch) print(all []*health) error {
 	}
 	now := time.Now().UTC().Format(time.RFC3339)
 	for _, h := range all {
-		if _, err := fmt.Fprintf(w.Out, "%s %s %s %q p50=%s p95=%s\n", now, h.base, h.module, h.state, h.quantile(50), h.quantile(95)); err != nil {
+		if _, err := visible.Fprintf(w.Out, "%s %s %s %q p50=%s p95=%s\n", now, h.base, h.module, h.state, h.quantile(50), h.quantile(95)); err != nil {
 			return err
 		}
 	}
@@ -170,10 +170,10 @@ func (w *Watch) print(all []*health) error {
 }
 
 func (w *Watch) table(all []*health) error {
-	table := tabwriter.NewWriter(w.Out, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(table, "SERVER\tMODULE\tHEALTH\tP50\tP95\tANSWERS")
+	table := visible.NewTable(w.Out)
+	table.Row("SERVER", "MODULE", "HEALTH", "P50", "P95", "ANSWERS")
 	for _, h := range all {
-		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\t%d\n", h.base, h.module, h.state, h.quantile(50), h.quantile(95), len(h.times))
+		table.Printf("%s\t%s\t%s\t%s\t%s\t%d\n", h.base, h.module, h.state, h.quantile(50), h.quantile(95), len(h.times))
 	}
 	return table.Flush()
 }
