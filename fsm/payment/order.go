@@ -28,6 +28,8 @@ type BankAccount struct {
 	Note           string `json:"note,omitempty"` // for the owner to read
 	// Address is that of the owner. It is given from version 3 on.
 	Address money.Address `json:"address,omitzero"`
+	// Birth is that of the owner, as a date or a year. It is given from version 4 on. It serves screening, and no file for a bank has it.
+	Birth string `json:"birth,omitempty"`
 }
 
 // Electronic returns the account with its IBAN and BIC as banks read them. A bank code that is a

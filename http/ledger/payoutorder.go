@@ -39,6 +39,7 @@ type payeeDetails struct {
 	BIC           string `json:"bic,omitempty" validate:"max=20"`
 	Town          string `json:"town,omitempty" mod:"trim" validate:"max=35" doc:"Banks need town and country for most payouts that leave the European Economic Area"`
 	Country       string `json:"country,omitempty" validate:"omitempty,iso3166_1_alpha2"`
+	Birth         string `json:"birth,omitempty" mod:"trim" validate:"max=10" doc:"A date such as 1980-02-01, or a year. Only screening reads it, and no bank gets it"`
 }
 
 var bankCodeForm = regexp.MustCompile(`^([A-Za-z0-9]+([ -][A-Za-z0-9]+)*)?$`)
@@ -64,7 +65,7 @@ func (p *newPayee) Check() *api.Violation {
 	case p.Country != "" && p.address().Check() != nil:
 		return &api.Violation{Field: "town", Reason: "must be the name of a town where country is given"}
 	}
-	return payee.CheckBIC("bic", p.BIC)
+	return cmp.Or(payee.CheckBIC("bic", p.BIC), payee.CheckBirth("birth", p.Birth))
 }
 
 func (p *newPayee) address() money.Address { return money.Address{Town: p.Town, Country: p.Country} }
@@ -72,7 +73,9 @@ func (p *newPayee) address() money.Address { return money.Address{Town: p.Town, 
 // payeeOf shows a stored payee. An IBAN is shown as one however it was given.
 func payeeOf(to payment.BankAccount) payoutPayee {
 	var p payoutPayee
-	p.payeeDetails = payeeDetails{Name: to.Owner, AccountNumber: to.Number, BankCode: to.BankCode, BIC: to.BIC, Town: to.Address.Town, Country: to.Address.Country}
+	p.payeeDetails = payeeDetails{
+		Name: to.Owner, AccountNumber: to.Number, BankCode: to.BankCode, BIC: to.BIC, Town: to.Address.Town, Country: to.Address.Country, Birth: to.Birth,
+	}
 	if _, isIBAN := money.ParseIBAN(to.Number); isIBAN {
 		p.IBAN, p.AccountNumber = to.Number, ""
 	}
@@ -92,7 +95,9 @@ func (r *payoutRequest) Check() *api.Violation { return checkName("debit", r.Deb
 
 func (r *payoutRequest) destination() payment.BankAccount {
 	p := &r.Payee
-	return payment.BankAccount{Owner: p.Name, Number: cmp.Or(p.IBAN, p.AccountNumber), BankCode: p.BankCode, BIC: p.BIC, Address: p.address(), Note: r.Text}.Electronic()
+	return payment.BankAccount{
+		Owner: p.Name, Number: cmp.Or(p.IBAN, p.AccountNumber), BankCode: p.BankCode, BIC: p.BIC, Address: p.address(), Note: r.Text, Birth: p.Birth,
+	}.Electronic()
 }
 
 // checkWritable refuses a new payout that no pain.001 of the ledger's bank account could carry, or whose reference has
@@ -126,6 +131,9 @@ type orderedPayout struct {
 }
 
 func (a *area) orderPayout(c *api.Call, in payoutRequest) (orderedPayout, error) {
+	if err := payee.CheckBirthVersion(c, in.Payee.Birth); err != nil {
+		return orderedPayout{}, err
+	}
 	to := in.destination()
 	offset, errZone := a.offset(c)
 	key, errKey := a.Personal.Of(c, "")

@@ -1,4 +1,4 @@
-// Package payee has the members with which a request of any API gives the address and the bank of
+// Package payee has the members with which a request of any API gives the address, the bank and the birth of
 // a payee. They are personal data, so the caller encrypts them with the payee's name.
 package payee
 
@@ -62,9 +62,13 @@ func CheckVersion(c *api.Call, given bool) error {
 	if !given {
 		return nil
 	}
+	return requireVersion(c, version)
+}
+
+func requireVersion(c *api.Call, needed uint32) error {
 	return c.Read(func(v *store.View) error {
-		if store.VersionOf(v) < version {
-			return fsm.ErrNotFinalized.With(fsm.Number("version", version))
+		if store.VersionOf(v) < needed {
+			return fsm.ErrNotFinalized.With(fsm.Number("version", int64(needed)))
 		}
 		return nil
 	})

@@ -15,6 +15,7 @@ import (
 	"coffer/fsm/wallet"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
+	"coffer/http/payee"
 	"coffer/http/personal"
 	"coffer/http/secret"
 	"coffer/store"
@@ -134,6 +135,9 @@ type payoutCommand struct {
 }
 
 func (a *Area) submitPayout(c *api.Call, key *secret.Key, in *payoutCommand) (payment.PaidOut, error) {
+	if err := payee.CheckBirthVersion(c, in.details.PayeeBirth); err != nil {
+		return payment.PaidOut{}, err
+	}
 	destination, err := readDestination(in.destination)
 	if err != nil {
 		return payment.PaidOut{}, err

@@ -7,6 +7,7 @@ import (
 	"coffer/fsm/wallet"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
+	"coffer/http/payee"
 	"coffer/store"
 )
 
@@ -57,6 +58,9 @@ type claimRequest struct {
 }
 
 func (a *Area) payUnclaimed(c *api.Call, in claimRequest) (payoutView, error) {
+	if err := payee.CheckBirthVersion(c, in.PayeeBirth); err != nil {
+		return payoutView{}, err
+	}
 	key, err := a.Personal.Of(c, "")
 	if err != nil {
 		return payoutView{}, err

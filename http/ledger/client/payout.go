@@ -18,6 +18,8 @@ type Payee struct {
 	// AccountNumber is a national number in place of IBAN. It needs BankCode or BIC.
 	AccountNumber string `json:"accountNumber,omitempty"`
 	BankCode      string `json:"bankCode,omitempty"`
+	// Birth is a date such as 1980-02-01, or a year. Only screening reads it, and no bank gets it.
+	Birth string `json:"birth,omitempty"`
 }
 
 // NewPayout asks the bank to pay money of the account Debit.

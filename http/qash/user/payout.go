@@ -41,6 +41,9 @@ type payoutResponse struct {
 }
 
 func (a *area) payout(c *api.Call, in payoutRequest) (payoutResponse, error) {
+	if err := payee.CheckBirthVersion(c, in.Destination.Birth); err != nil {
+		return payoutResponse{}, err
+	}
 	if err := payee.CheckVersion(c, in.Destination.Address != nil || in.Destination.BIC != ""); err != nil {
 		return payoutResponse{}, err
 	}

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"cmp"
 	"strings"
 	"unicode"
 
@@ -20,6 +21,7 @@ type Destination struct {
 	DocumentNumber string         `json:"ownerDocumentNumber" validate:"required,alphanum,min=4,max=20"`
 	BIC            string         `json:"bankBic,omitempty" mod:"trim" validate:"max=30" doc:"Needed where the operator's bank is outside Colombia"`
 	Address        *payee.Address `json:"ownerAddress,omitempty" doc:"Likewise"`
+	Birth          string         `json:"ownerBirthDate,omitempty" mod:"trim" validate:"max=10" doc:"A date such as 1980-02-01, or a year. Only screening reads it, and no bank gets it"`
 }
 
 // Check wants a name that a bank can write. Banks repeat a destination when money comes
@@ -31,20 +33,20 @@ func (d *Destination) Check() *api.Violation {
 	if _, found := payment.FindReference(d.Address.Stored().String()); found {
 		return &api.Violation{Field: "ownerAddress", Reason: "must have no payment reference"}
 	}
-	return payee.CheckBIC("bankBic", d.BIC)
+	return cmp.Or(payee.CheckBIC("bankBic", d.BIC), payee.CheckBirth("ownerBirthDate", d.Birth))
 }
 
 // Account is the destination as rails take it.
 func (d Destination) Account() payment.BankAccount {
 	return payment.BankAccount{
 		Number: d.Number, Savings: d.Type == "H", BankCode: d.BankNumber, BankName: d.BankName,
-		Owner: d.Owner, DocumentType: d.DocumentType, DocumentNumber: d.DocumentNumber, BIC: d.BIC, Address: d.Address.Stored(),
+		Owner: d.Owner, DocumentType: d.DocumentType, DocumentNumber: d.DocumentNumber, BIC: d.BIC, Address: d.Address.Stored(), Birth: d.Birth,
 	}
 }
 
 // DestinationOf is the way back.
 func DestinationOf(a payment.BankAccount) Destination {
-	d := Destination{a.Number, "C", a.BankCode, a.BankName, a.Owner, a.DocumentType, a.DocumentNumber, a.BIC, payee.AddressOf(a.Address)}
+	d := Destination{a.Number, "C", a.BankCode, a.BankName, a.Owner, a.DocumentType, a.DocumentNumber, a.BIC, payee.AddressOf(a.Address), a.Birth}
 	if a.Savings {
 		d.Type = "H"
 	}

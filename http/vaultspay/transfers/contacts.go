@@ -35,10 +35,13 @@ type contactRequest struct {
 	User    wire.ID        `json:"userId,omitempty" doc:"Without one it serves all accounts of the app"`
 	BIC     string         `json:"swiftCode,omitempty" mod:"trim" validate:"max=30" doc:"Counts for a bank that is not in the directory"`
 	Address *payee.Address `json:"address,omitempty" doc:"Of the payee; banks need it for most transfers abroad"`
+	Birth   string         `json:"dob,omitempty" mod:"trim" validate:"max=10" doc:"A date such as 1980-02-01, or a year. Only screening reads it, and no bank gets it"`
 }
 
-// Check wants a BIC that a bank can read.
-func (in *contactRequest) Check() *api.Violation { return payee.CheckBIC("swiftCode", in.BIC) }
+// Check wants a BIC that a bank can read, and a birth that screening can.
+func (in *contactRequest) Check() *api.Violation {
+	return cmp.Or(payee.CheckBIC("swiftCode", in.BIC), payee.CheckBirth("dob", in.Birth))
+}
 
 type paymentContact struct {
 	ID      uint64       `json:"id"`
@@ -54,6 +57,9 @@ func (a *area) hashIBAN(ctx context.Context, tenant, number string) (string, err
 }
 
 func (a *area) addContact(c *api.Call, in contactRequest) (paymentContact, error) {
+	if err := payee.CheckBirthVersion(c, in.Birth); err != nil {
+		return paymentContact{}, err
+	}
 	if err := payee.CheckVersion(c, in.Address != nil || in.BIC != ""); err != nil {
 		return paymentContact{}, err
 	}
@@ -75,6 +81,7 @@ func (a *area) addContact(c *api.Call, in contactRequest) (paymentContact, error
 	}
 	bic, _ := money.ReadBIC(in.BIC) // Check has read it
 	to.BIC, to.Address = cmp.Or(to.BIC, bic), in.Address.Stored()
+	to.Birth = in.Birth
 	made := transfer.Contact{Holder: uint64(in.User), Title: key.Seal(in.Title), Payee: personal.SealValue(key, to)}
 	if made.IBAN, err = a.hashIBAN(c, c.Actor().Tenant, to.Number); err != nil {
 		return paymentContact{}, err

@@ -6,6 +6,7 @@ import (
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
 	"coffer/http/api"
+	"coffer/http/payee"
 	"coffer/http/personal"
 	"coffer/http/secret"
 	"coffer/http/virtuoz/compliance"
@@ -38,6 +39,9 @@ func (a area) request(c *api.Call, in order) (Withdrawal, error) {
 	}
 	o := custody.Order{Terms: custody.Terms{Asset: in.Asset, Network: in.Network, Amount: in.minor, To: in.To, Note: key.Seal(in.Note)}}
 	if in.Beneficiary != nil {
+		if err := payee.CheckBirthVersion(c, in.Beneficiary.Birth); err != nil {
+			return Withdrawal{}, err
+		}
 		o.Terms.Beneficiary = personal.SealValue(key, in.Beneficiary)
 		if o.Parties, err = a.parties(c, in.Beneficiary, in.To); err != nil {
 			return Withdrawal{}, err

@@ -7,6 +7,7 @@ import (
 	"coffer/fsm/custody"
 	"coffer/fsm/identity/rbac"
 	"coffer/http/api"
+	"coffer/http/payee"
 	"coffer/http/personal"
 	"coffer/http/secret"
 	"coffer/http/virtuoz/wire"
@@ -18,7 +19,11 @@ type Beneficiary struct {
 	Name    string  `json:"name" mod:"trim" validate:"required,max=140"`
 	VASP    *string `json:"vasp" mod:"trim" validate:"min=1,max=140" doc:"The provider that keeps the address"`
 	Country *string `json:"country" validate:"iso3166_1_alpha2"`
+	Birth   string  `json:"birth_date,omitempty" mod:"trim" validate:"max=10" doc:"A date such as 1980-02-01, or a year. Only screening reads it"`
 }
+
+// Check wants a birth that screening can read.
+func (b *Beneficiary) Check() *api.Violation { return payee.CheckBirth("birth_date", b.Birth) }
 
 // Withdrawal is one in the clear.
 type Withdrawal struct {

@@ -87,7 +87,8 @@ func fillWithdrawal(v *console.Visit, w custody.Withdrawal, c *console.Card) {
 	to := personal.Value[custodyapi.Beneficiary](v.People, w.Terms.Beneficiary)
 	c.Facts = console.Facts{
 		console.F("Customer", person(v, w.User)), console.F("To", console.Mono(w.Terms.To)),
-		console.F("Beneficiary", to.Name), console.F("Beneficiary’s VASP", given(to.VASP)), console.F("Country", given(to.Country)),
+		console.F("Beneficiary", to.Name), console.F("Date of birth", to.Birth),
+		console.F("Beneficiary’s VASP", given(to.VASP)), console.F("Country", given(to.Country)),
 		console.F("Fee", console.Sum(w.Fee, w.Terms.Asset)), console.F("Customer’s note", console.Typed(v.People.Text(w.Terms.Note))),
 		console.F("Digest", console.Mono(w.Digest())), console.F("Signed by", agreed(v, w.Approvals.By)),
 		console.F("Reason", console.Typed(cmp.Or(v.People.Text(w.Reason), console.Words(w.Cause)))),

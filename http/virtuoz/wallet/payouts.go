@@ -24,6 +24,7 @@ type payoutRequest struct {
 	Country   string         `json:"country" validate:"required,iso3166_1_alpha2"`
 	Reference string         `json:"reference,omitempty" mod:"trim" validate:"max=140" doc:"For the beneficiary to read; a QR-IBAN needs its QR reference here"`
 	Address   *payee.Address `json:"beneficiary_address,omitempty" doc:"Banks need it for most payouts abroad"`
+	Birth     string         `json:"beneficiary_birth_date,omitempty" mod:"trim" validate:"max=10" doc:"A date such as 1980-02-01, or a year. Only screening reads it, and no bank gets it"`
 }
 
 var numberForm = regexp.MustCompile(`^([A-Za-z0-9][A-Za-z0-9 ./-]*)?$`)
@@ -45,11 +46,13 @@ func (in *payoutRequest) Check() *api.Violation {
 	case !numberForm.MatchString(to.BankCode), len(to.BankCode) > maxBankCode:
 		return &api.Violation{Field: "bank_code", Reason: "must be a BIC, or at most 11 letters and digits"}
 	}
-	return nil
+	return payee.CheckBirth("beneficiary_birth_date", in.Birth)
 }
 
 func (in *payoutRequest) destination() payment.BankAccount {
-	return payment.BankAccount{Number: in.Account, Owner: in.Name, BankCode: in.BankCode, Country: in.Country, Note: in.Reference, Address: in.Address.Stored()}.Electronic()
+	return payment.BankAccount{
+		Number: in.Account, Owner: in.Name, BankCode: in.BankCode, Country: in.Country, Note: in.Reference, Address: in.Address.Stored(), Birth: in.Birth,
+	}.Electronic()
 }
 
 type payout struct {
@@ -76,6 +79,9 @@ func showPayout(t *funds.Transaction, to payment.BankAccount, staff bool) payout
 }
 
 func (a *area) requestPayout(c *api.Call, in payoutRequest) (payout, error) {
+	if err := payee.CheckBirthVersion(c, in.Birth); err != nil {
+		return payout{}, err
+	}
 	if err := payee.CheckVersion(c, in.Address != nil); err != nil {
 		return payout{}, err
 	}

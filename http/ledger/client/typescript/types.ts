@@ -240,6 +240,8 @@ export interface Payee {
   town?: string;
   /** Two capital letters. */
   country?: string;
+  /** A date such as 1980-02-01, or a year. Only screening reads it, and no bank gets it. */
+  birth?: string;
 }
 
 export interface NewPayout {
