@@ -3,12 +3,14 @@ package screener
 import (
 	"cmp"
 	"context"
+	"slices"
+	"strings"
+	"unicode"
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/fsm/identity/holder"
-	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger/book"
+	"coffer/fsm/payment"
 	"coffer/fsm/screening"
 	"coffer/http/personal"
 	"coffer/http/screening/list"
@@ -60,45 +62,37 @@ func (r *reading) subject(ref screening.Ref) subject {
 	return s
 }
 
-// identityDetails has the members in which the APIs keep a date of birth and the number of a document.
-type identityDetails struct {
-	QashBirth    string `json:"birthDate"`
-	VirtuOZBirth string `json:"birth_date"`
-	Number       string `json:"number"`
-	Document     struct {
-		Number string `json:"number"`
-	} `json:"document"`
-}
-
-// addCustomer adds the name of the account and that of the latest identity check. An account may be a company's.
+// addCustomer adds the name of the account and those of the latest identity check. An account may be a company's.
 func (r *reading) addCustomer(s *subject) {
 	u, _ := identity.Get(r.view, s.ref.Tenant, s.ref.ID)
-	k := kyc.Of(r.view, u.Tenant, u.ID)
-	details := personal.Parse[identityDetails](r.text(k.Details))
-	birth := cmp.Or(details.QashBirth, details.VirtuOZBirth, r.birthOfHolder(u.ID))
-	numbers := []list.Identifier{{Kind: list.Document, Text: cmp.Or(r.text(k.Number), details.Document.Number)}}
-	for _, d := range k.Documents {
-		numbers = append(numbers, list.Identifier{Kind: list.Document, Text: personal.Parse[identityDetails](r.text(d.Details)).Number})
+	who := IdentityOf(r.view, r.text, &u)
+	var numbers []list.Identifier
+	for _, number := range who.Numbers {
+		numbers = append(numbers, list.Identifier{Kind: list.Document, Text: number})
 	}
-	legal := r.text(k.FullName)
-	if legal != "" {
-		s.add(Name{Field: "identity", Name: legal, Type: list.Any, Birth: birth})
-	}
-	s.add(Name{Field: "name", Name: r.text(u.Name), Type: list.Any, Birth: birth})
+	s.add(Name{Field: "identity", Name: who.LegalName, Type: list.Any, Birth: who.Birth})
+	s.add(Name{Field: "name", Name: who.AccountName, Type: list.Any, Birth: who.Birth, never: r.excludedTypes(&u, &who)})
+	s.add(Name{Field: "identity", Name: who.ProfileName, Type: list.Any, Birth: who.Birth})
 	s.add(Name{Field: "document", Identifiers: numbers})
 }
 
-func (r *reading) birthOfHolder(user store.ID) string {
-	h, holds := holder.OfUser(r.view, user)
-	if !holds {
-		return ""
+// excludedTypes lists the types of entry that the name of an account cannot stand for. A name that Coffer has made of an e-mail
+// address is only a person's, and so is one word of the name of somebody with a birth, which is matched in full.
+// Any other single word may be a company's, but is no ship's.
+func (r *reading) excludedTypes(u *identity.User, who *Identity) []list.Type {
+	name := who.AccountName
+	mayBeMadeUp := u.Tenant == identity.AEVION || u.Person() != "" // All other users have to give a name, or have none.
+	isMailbox := mayBeMadeUp && payment.Names{State: r.view, Open: r.text}.Real(u.Tenant, u.ID, name) == ""
+	isPartOfLegal := who.Birth != "" && slices.ContainsFunc(strings.Fields(who.LegalName), func(word string) bool { return strings.EqualFold(word, name) })
+	switch {
+	case store.VersionOf(r.view) < widerSince:
+		return nil
+	case isMailbox || isPartOfLegal:
+		return []list.Type{list.Company, list.Vessel}
+	case !strings.ContainsFunc(name, func(letter rune) bool { return !unicode.IsLetter(letter) }):
+		return []list.Type{list.Vessel}
 	}
-	for _, f := range h.Profile(r.view).Personal {
-		if f.Name == "dob" {
-			return personal.Parse[string](r.text(f.Sealed))
-		}
-	}
-	return ""
+	return nil
 }
 
 // Stated is who a ledger's program says that a party or a payee is. book.Who has it encrypted.

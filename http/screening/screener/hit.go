@@ -3,6 +3,7 @@ package screener
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 
 	"coffer/fsm"
@@ -18,6 +19,19 @@ type Name struct {
 	Type        list.Type         `json:"type,omitempty"`
 	Birth       string            `json:"birth,omitempty"`
 	Identifiers []list.Identifier `json:"identifiers,omitempty"`
+
+	never []list.Type // of the entries that it cannot stand for
+}
+
+// Format prints only the facts of a name. The pair of a clearance is a hash of that text, so whatever changes it ends all clearances.
+func (n Name) Format(f fmt.State, verb rune) {
+	facts := struct {
+		Field, Name string
+		Type        list.Type
+		Birth       string
+		Identifiers []list.Identifier
+	}{n.Field, n.Name, n.Type, n.Birth, n.Identifiers}
+	_, _ = fmt.Fprintf(f, fmt.FormatString(f, verb), facts) // A State writes to memory.
 }
 
 // textField is the Field of a free text, in which a listed name may stand anywhere.
@@ -76,7 +90,8 @@ func (l *lists) match(n *Name, threshold int64, among func(list, id string) bool
 	for {
 		q.Name = string(rest[:min(len(rest), match.MaxText)])
 		for _, h := range l.index.Match(q, int(threshold), among) {
-			if !slices.ContainsFunc(hits, func(known match.Hit) bool { return known.Entry == h.Entry }) {
+			isKnown := slices.ContainsFunc(hits, func(known match.Hit) bool { return known.Entry == h.Entry })
+			if !isKnown && !slices.Contains(n.never, h.Entry.Type) {
 				hits = append(hits, h)
 			}
 		}

@@ -5,23 +5,25 @@ import (
 
 	"coffer/fsm/custody"
 	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/identity"
 	"coffer/fsm/payment"
 	"coffer/fsm/screening"
 	"coffer/fsm/wallet/funds"
 	"coffer/http/personal"
 	"coffer/http/screening/list"
+	"coffer/store"
 )
 
 // addPayment adds the other side of a payout or a crypto deposit, whichever domain has it.
 func (r *reading) addPayment(s *subject) {
 	if p, found := payment.Get(r.view, s.ref.Tenant, s.ref.ID); found {
-		s.addPayee(r.payeeOf(&p), r.text(p.Memo))
+		s.addPayee(PayeeOf(r.view, r.text, &p), r.text(p.Memo))
 		return
 	}
 	if w, found := custody.GetWithdrawal(r.view, s.ref.ID); found {
-		to := personal.Parse[beneficiary](r.text(w.Terms.Beneficiary))
+		to := personal.Parse[Beneficiary](r.text(w.Terms.Beneficiary))
 		s.addAddress(w.Terms.To)
-		s.add(Name{Field: "payee", Name: to.Name, Type: list.Any})
+		s.add(Name{Field: "payee", Name: to.Name, Type: list.Any, Birth: to.Birth})
 		s.add(Name{Field: "provider", Name: to.Provider, Type: list.Company})
 		s.add(Name{Field: textField, Name: r.text(w.Terms.Note)})
 		return
@@ -41,25 +43,34 @@ func (r *reading) addPayment(s *subject) {
 	s.addPayee(personal.Parse[payment.BankAccount](r.text(t.Destination)), r.text(t.Description))
 }
 
-type beneficiary struct {
+// Beneficiary is who a crypto withdrawal pays. custody.Terms has it encrypted.
+type Beneficiary struct {
 	Name     string `json:"name"`
 	Provider string `json:"vasp"`
+	Country  string `json:"country"`
+	Birth    string `json:"birth_date"`
 }
 
-// payeeOf returns whom the file for the bank will name.
-func (r *reading) payeeOf(p *payment.Payment) payment.BankAccount {
+// PayeeOf returns whom the file for the bank will name, and decrypts with open. Where a payout goes to its
+// owner unless it names somebody else, a payee with the name of the owner's identity check has the owner's birth.
+func PayeeOf(r store.Reader, open func(stored string) string, p *payment.Payment) payment.BankAccount {
 	if p.Method == payment.ToAccount {
-		return personal.Parse[payment.BankAccount](r.text(p.Destination))
+		return personal.Parse[payment.BankAccount](open(p.Destination))
 	}
-	to := personal.Parse[payment.BankAccount](r.text(p.Out.Details))
-	to.Number = r.text(p.Destination)
-	to.Owner = payment.Names{State: r.view, Open: r.text}.Payee(p)
+	to := personal.Parse[payment.BankAccount](open(p.Out.Details))
+	to.Number = open(p.Destination)
+	to.Owner = payment.Names{State: r, Open: open}.Payee(p)
+	u, _ := identity.Get(r, p.Tenant, p.Owner)
+	owner := IdentityOf(r, open, &u)
+	if to.Birth == "" && to.Owner == owner.LegalName {
+		to.Birth = owner.Birth
+	}
 	return to
 }
 
 func (s *subject) addPayee(to payment.BankAccount, memo string) {
 	s.account = to.Number
-	s.add(Name{Field: "payee", Name: to.Owner, Type: list.Any})
+	s.add(Name{Field: "payee", Name: to.Owner, Type: list.Any, Birth: to.Birth})
 	s.add(Name{Field: "bank", Name: to.BankName, Type: list.Company})
 	s.add(Name{Field: "identifier", Identifiers: append(identifiers(to.Number, to.DocumentNumber), list.Identifier{Kind: list.BIC, Text: to.BIC})})
 	for _, text := range [...]string{to.Note, to.Purpose, memo} {
