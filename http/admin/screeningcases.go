@@ -19,6 +19,7 @@ type Case struct {
 	Party   string              `json:"party,omitempty" doc:"The id that the ledger's program has given the subject, if that is a party"`
 	Takes   []screening.Verdict `json:"takes"`
 	Waiting []WaitingDecision   `json:"waiting,omitempty" doc:"Decisions that need a second person"`
+	Facts   *cases.Facts        `json:"facts,omitempty" doc:"What is on record of the subject now. Only the request for one case has it"`
 }
 
 // WaitingDecision is one that somebody has asked for.
@@ -99,6 +100,7 @@ func (a *area) showCase(c *api.Call, in caseID) (out Case, err error) {
 			return screening.ErrNoCase
 		}
 		out = a.caseOf(v, &row)
+		out.Facts = new(cases.FactsOf(v, a.Personal.In(v), row.Subject))
 		return nil
 	})
 	return out, err

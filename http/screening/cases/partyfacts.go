@@ -1,0 +1,68 @@
+package cases
+
+import (
+	"slices"
+
+	"coffer/fsm/identity"
+	"coffer/fsm/identity/holder"
+	"coffer/fsm/identity/kyc"
+	"coffer/fsm/ledger/book"
+	"coffer/fsm/screening"
+	"coffer/http/personal"
+	"coffer/http/screening/screener"
+)
+
+// party returns whom a case is about that is not about one payment. It is nil for a ledger's account without a party.
+func (r factReader) party(ref screening.Ref) *Party {
+	if p, isParty := book.PartyOf(r.state, ref.ID); isParty {
+		shown, _ := r.stated(asParty, p.Who)
+		return shown
+	}
+	if u, isUser := identity.Get(r.state, identity.TenantOf(r.state, ref.Owner), ref.Owner); isUser {
+		return r.customer(&u)
+	}
+	if partner, isPartner := identity.Partner(r.state, identity.PlatformOf(r.state, ref.Tenant), ref.ID); isPartner {
+		return &Party{Role: asPartner, Names: known(r.people.Text(partner.Name))}
+	}
+	return nil
+}
+
+// stated returns what a ledger's program has said of somebody, and the text of its payment if it has given one.
+func (r factReader) stated(role string, who book.Who) (party *Party, text string) {
+	s := personal.Value[screener.Stated](r.people, who.Sealed)
+	return &Party{Role: role, Names: known(s.Name), Birth: s.Birth, Account: s.Account, Numbers: known(s.Identifiers...)}, s.Text
+}
+
+func (r factReader) customer(u *identity.User) *Party {
+	who := screener.IdentityOf(r.state, r.people.Text, u)
+	k := kyc.Of(r.state, u.Tenant, u.ID)
+	numbers := who.Numbers
+	for _, d := range k.Documents {
+		if reference := r.people.Text(d.Reference); reference != "" {
+			numbers = append(numbers, joined(" ", r.people.Text(d.Type), reference))
+		}
+	}
+	return &Party{
+		Role: asCustomer, Names: known(who.LegalName, who.ProfileName, who.AccountName), Birth: who.Birth,
+		Addresses: known(slices.Insert(r.addressesOfHolder(u), 0, r.people.Text(k.Address))...),
+		Numbers:   known(numbers...), IdentityCheck: string(k.Status),
+	}
+}
+
+// place is a city or a country in the address of a card holder.
+type place struct {
+	Name string `json:"name"`
+}
+
+func (r factReader) addressesOfHolder(u *identity.User) (addresses []string) {
+	h, holds := holder.OfUser(r.state, u.ID)
+	if !holds {
+		return nil
+	}
+	for _, a := range h.Profile(r.state).Addresses {
+		text := func(name string) string { return personal.Value[string](r.people, holder.SealedOf(a.Fields, name)) }
+		named := func(name string) string { return personal.Value[place](r.people, holder.SealedOf(a.Fields, name)).Name }
+		addresses = append(addresses, joined(", ", text("addressLine1"), text("addressLine2"), text("postalCode"), named("city"), named("country")))
+	}
+	return addresses
+}

@@ -1,0 +1,98 @@
+package cases
+
+import (
+	"cmp"
+
+	"coffer/fsm/custody"
+	"coffer/fsm/custody/hotwallet"
+	"coffer/fsm/custody/treasury"
+	"coffer/fsm/ledger"
+	"coffer/fsm/money"
+	"coffer/fsm/payment"
+	"coffer/fsm/screening"
+	"coffer/fsm/wallet/funds"
+	"coffer/http/personal"
+	"coffer/http/screening/screener"
+)
+
+// IsAtBank reports whether a payout is in a file for its bank, which has not reported the outcome. No case holds such a payout back.
+func IsAtBank(p *payment.Payment) bool {
+	return p.Direction == payment.Out && p.Rail == payment.Bank && p.Status == payment.Submitted
+}
+
+func paymentOf(amount ledger.Amount, currency, status string, texts ...string) *Payment {
+	return &Payment{Amount: money.Format(amount, currency), Currency: currency, Status: status, Texts: known(texts...)}
+}
+
+// payment finds a payout or a crypto deposit in whichever domain has it.
+func (r factReader) payment(ref screening.Ref) Facts {
+	if p, found := payment.Get(r.state, ref.Tenant, ref.ID); found {
+		return r.payout(&p)
+	}
+	if w, found := custody.GetWithdrawal(r.state, ref.ID); found {
+		return r.withdrawal(&w)
+	}
+	if t, found := hotwallet.Get(r.state, ref.ID); found {
+		return r.tokens(ref.Kind, t)
+	}
+	if t, found := funds.Get(r.state, ref.ID); found {
+		to := personal.Value[payment.BankAccount](r.people, t.Destination)
+		return Facts{Payment: paymentOf(t.Amount, t.Currency, string(t.PayoutStatus()), to.Note, r.people.Text(t.Description)), Party: payeeOf(&to)}
+	}
+	return Facts{}
+}
+
+func (r factReader) payout(p *payment.Payment) Facts {
+	to := screener.PayeeOf(r.state, r.people.Text, p)
+	to.Address = cmp.Or(personal.Value[money.Address](r.people, p.Out.Address), to.Address)
+	shown := paymentOf(p.Amount, p.Currency, string(p.Status), to.Note, to.Purpose, r.people.Text(p.Memo))
+	shown.AtBank = IsAtBank(p)
+	shown.Batch = p.Out.Batch
+	return Facts{Payment: shown, Party: payeeOf(&to)}
+}
+
+func payeeOf(to *payment.BankAccount) *Party {
+	return &Party{
+		Role: asPayee, Names: known(to.Owner), Birth: to.Birth, Addresses: known(cmp.Or(to.Address.String(), to.Country)), Account: to.Number,
+		Bank: known(to.BankName, to.BIC, to.BankCode), Numbers: known(joined(" ", to.DocumentType, to.DocumentNumber)),
+	}
+}
+
+func (r factReader) withdrawal(w *custody.Withdrawal) Facts {
+	to := personal.Value[screener.Beneficiary](r.people, w.Terms.Beneficiary)
+	return Facts{
+		Payment: paymentOf(w.Terms.Amount, w.Terms.Asset, string(w.Status), r.people.Text(w.Terms.Note)),
+		Party:   &Party{Role: asPayee, Names: known(to.Name), Birth: to.Birth, Addresses: known(to.Country), Account: w.Terms.To, Bank: known(to.Provider)},
+	}
+}
+
+// tokens has only the address of the other side, because MyPayVerse knows no names.
+func (r factReader) tokens(kind screening.Kind, t hotwallet.Transaction) Facts {
+	c := treasury.CustomerOf(r.state, t)
+	shown := &Payment{Amount: string(c.Tokens(t.Amount)), Currency: cmp.Or(c.Custody.Chain.Symbol, "tokens"), Status: string(t.State)}
+	if kind == screening.Deposit {
+		return Facts{Payment: shown, Party: &Party{Role: asPayer, Account: t.From}}
+	}
+	return Facts{Payment: shown, Party: &Party{Role: asPayee, Account: t.To}}
+}
+
+// credit has no payer if an operator has reported it without a statement.
+func (r factReader) credit(ref screening.Ref) Facts {
+	u, _ := payment.GetUnmatched(r.state, ref.Tenant, ref.ID)
+	line, _ := payment.LineOf(r.state, u.Tenant, u.External)
+	d := personal.Value[payment.Details](r.people, line.Details)
+	status := "waiting"
+	if !u.Waits() {
+		status = "no_longer_waiting"
+	}
+	shown := paymentOf(u.Amount, u.Currency, status, d.Text)
+	shown.Creditor = d.Creditor
+	return Facts{Payment: shown, Party: payerOf(&d)}
+}
+
+// payerOf has all names and identifiers that the bank has stated for a credit, the payer's first.
+func payerOf(d *payment.Details) *Party {
+	names := []string{d.Name}
+	var numbers []string
+	return &Party{Role: asPayer, Names: known(names...), Account: d.Account, Numbers: known(numbers...)}
+}
