@@ -21,6 +21,7 @@ type Ask struct {
 	Grave    bool   // it harms and cannot be undone
 
 	Request Request
+	Items   []Item `json:",omitzero"` // are sent in place of Request, one by one; a page with their outcomes leads on to Then
 	Counts  bool   `json:",omitzero"` // it may be one approval of several, see Office.Waits
 	Queues  bool   `json:",omitzero"` // its 202 means done, not that a second person has to agree
 	Done    HTML   // stands on the next page, such as "<b>Sent 480,000.00 KZT.</b>"
@@ -117,6 +118,9 @@ func relayAct(v *Visit) (api.Responder, error) {
 		return v.Answer(http.StatusBadRequest, Content{
 			Headline: "Nothing was done", Lead: "The form is from an earlier sign-in. Load its page again.",
 		}), nil
+	}
+	if len(a.Items) > 0 {
+		return v.relayItems(a), nil
 	}
 	var answer recorder
 	request, err := a.fill(v.Request.PostForm)

@@ -180,6 +180,7 @@ type Acts []Ask
 
 // Form is fields that are always shown. It goes to Page.Do, or with Get to Page.Show.
 type Form struct {
+	ID     string // for inputs that stand elsewhere on the page; may be empty
 	Path   string
 	Get    bool
 	Fields []Field

@@ -37,6 +37,11 @@ func (v Value) Amount() HTML {
 	return Text("%v <i>%v</i>", Decimal(whole+part, len(part)), v.Currency)
 }
 
+// Compare orders values by their currency, and then by their amount. The zero value comes first.
+func (v Value) Compare(other Value) int {
+	return cmp.Or(cmp.Compare(v.Currency, other.Currency), compareDecimals(v.Decimal, other.Decimal))
+}
+
 // Selection is what the filter of a List asks for. What is zero leaves nothing out.
 type Selection struct {
 	Status       string     // the value of one of List.Statuses

@@ -133,7 +133,11 @@ const longestParameter = 300
 
 // Param is a parameter of the path, else of the query. What could be no key of a row is empty.
 func (v *Visit) Param(name string) string {
-	text := cmp.Or(v.Request.PathValue(name), strings.TrimSpace(v.Request.URL.Query().Get(name)))
+	return Key(cmp.Or(v.Request.PathValue(name), strings.TrimSpace(v.Request.URL.Query().Get(name))))
+}
+
+// Key returns a text of a request, or nothing if it could be no key of a row.
+func Key(text string) string {
 	if len(text) > longestParameter || strings.ContainsRune(text, 0) || !utf8.ValidString(text) {
 		return ""
 	}

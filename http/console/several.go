@@ -1,0 +1,69 @@
+package console
+
+import (
+	"net/http"
+	"slices"
+	"strconv"
+
+	"coffer/http/api"
+)
+
+// Item is one of the requests of an Ask that acts on several things.
+type Item struct {
+	Label   HTML // names the thing among the outcomes
+	Request Request
+}
+
+// relayItems sends the request of each item, with the same fields, and says what has become of each. A refusal of one stops no other.
+// Each item has an idempotency key of its own, so the form can be sent again and does only what is left.
+func (v *Visit) relayItems(a act) api.Responder {
+	table := Table{Columns: []Column{Main("What"), Free("Outcome")}}
+	done := 0
+	for i, item := range a.Items {
+		status, err := v.relayItem(&a, i)
+		if i == 0 && err != nil && a.isFaultOfForm(err) {
+			return v.askAgain(a, err)
+		}
+		a.NeedsCode = false // A code counts once.
+		table.Add(item.Label, a.outcomeWords(status, err))
+		if err == nil {
+			done++
+		}
+	}
+	content := Content{Headline: Number(done) + " of " + Number(len(a.Items)) + " done", Blocks: []Block{table, Paragraph(Link(a.Then, "Back"))}}
+	if done < len(a.Items) {
+		content.Lead = Look("Each of the others says why it was not done.")
+	}
+	return v.Answer(http.StatusOK, content)
+}
+
+func (v *Visit) relayItem(a *act, i int) (status int, err error) {
+	one := *a // It shares the fields, which keep what was typed.
+	one.Request = a.Items[i].Request
+	one.Request.Step = "-" + strconv.Itoa(i)
+	request, err := one.fill(v.Request.PostForm)
+	if err != nil {
+		return 0, err
+	}
+	var answer recorder
+	err = v.steppingUp(a, func() error { return v.relay(&answer, request, a.Key) })
+	return answer.status, err
+}
+
+// isFaultOfForm reports whether every item would be refused alike: a field is wrong, or a code is missing.
+func (a *act) isFaultOfForm(err error) bool {
+	field := detail(refusalOf(err).Problem, "field")
+	return a.NeedsCode || slices.ContainsFunc(a.Fields, func(f Field) bool { return f.Name == field })
+}
+
+func (a *act) outcomeWords(status int, err error) HTML {
+	switch {
+	case err == nil && status == http.StatusAccepted:
+		return "<b>Asked for.</b> A second person has to agree."
+	case err == nil:
+		return a.Done
+	case refusalOf(err).Problem.Code == api.CodeOutcomeUnknown:
+		return Look("The answer got lost on its way. Load this page again: it cannot happen twice.")
+	}
+	return Text("%v %v", Look(a.Refused+"."), cause(refusalOf(err)))
+}
