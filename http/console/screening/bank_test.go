@@ -93,6 +93,13 @@ func joinsVirtuOZ(b *pagetest.Bank, mailbox, name string) pagetest.Person {
 // worksAtVirtuOZ signs somebody in to that API's office, with a role and a fresh second factor.
 func worksAtVirtuOZ(b *pagetest.Bank, name, role string) *pagetest.Client {
 	b.T.Helper()
+	c, _ := enrolsAtVirtuOZ(b, name, role)
+	return c
+}
+
+// enrolsAtVirtuOZ is worksAtVirtuOZ that also returns the recovery codes.
+func enrolsAtVirtuOZ(b *pagetest.Bank, name, role string) (officer *pagetest.Client, recovery []string) {
+	b.T.Helper()
 	who := joinsVirtuOZ(b, name, name)
 	if _, err := b.Operator.ChangeUser(b.T.Context(), "grant", identity.VirtuOZ, who.ID, role); err != nil {
 		b.T.Fatal(err)
@@ -104,6 +111,6 @@ func worksAtVirtuOZ(b *pagetest.Bank, name, role string) *pagetest.Client {
 	if err != nil {
 		b.T.Fatal(err)
 	}
-	offer.Presses("Turn the second factor on", "code", code).Reads("Recovery codes")
-	return c
+	codes := offer.Presses("Turn the second factor on", "code", code).Reads("Recovery codes")
+	return c, strings.Fields(codes.Code()[0])
 }

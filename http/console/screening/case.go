@@ -20,12 +20,12 @@ func showCase(v *console.Visit) (console.Content, error) {
 	about := subjectOf(v, c.Subject)
 	wishes := wishesOn(v, &c)
 	page := console.Content{
-		Headline: about.title, Lead: console.Text("%v. %v", statusWords(c.Status), standingWords(&c)), Aside: caseFacts(v, &c, about),
+		Headline: about.title, Lead: console.Text("%v. %v", statusWords(c.Status), standingWords(&c, about)), Aside: caseFacts(v, &c, about),
 	}
 	if isOfficer(v) {
 		page.Acts = decisionAsks(v, &c)
 	}
-	for _, warning := range warnings(&c) {
+	for _, warning := range warnings(&c, about) {
 		page.Blocks = append(page.Blocks, console.Notice{Tone: console.LookAt, Title: "Look at this first", Text: warning + "."})
 	}
 	for _, w := range wishes {
@@ -38,6 +38,7 @@ func showCase(v *console.Visit) (console.Content, error) {
 			page.Blocks = append(page.Blocks, foreignWish(v, &w))
 		}
 	}
+	page.Blocks = append(page.Blocks, factsSection(v, &c)...)
 	for _, f := range bestFirst(shown.Hits) {
 		page.Blocks = append(page.Blocks, hitSection(&f))
 	}
@@ -57,9 +58,11 @@ func statusWords(s screening.Status) console.HTML {
 }
 
 // standingWords says what a case does to money now.
-func standingWords(c *screening.Case) string {
+func standingWords(c *screening.Case, about subject) string {
 	isPayment := c.Subject.Kind.IsPayment()
 	switch {
+	case about.atBank && c.Status == screening.Open:
+		return "The payout is already at the bank, and does not wait for this case."
 	case c.Status == screening.WasBlocked && isPayment:
 		return "The payment goes neither on nor back until the block is released."
 	case c.Status == screening.WasBlocked:
@@ -74,7 +77,11 @@ func standingWords(c *screening.Case) string {
 	return "No money leaves until the case is decided. Credits arrive and stay."
 }
 
-func warnings(c *screening.Case) (all []console.HTML) {
+func warnings(c *screening.Case, about subject) (all []console.HTML) {
+	if about.atBank && c.Status != screening.WasCleared && c.Status != screening.WasReleased {
+		all = append(all, console.Text("This payout is already at the bank, in batch %v, unless the bank link still holds that file back. "+
+			"Only the bank can stop it there: call the bank now if the hit is true", about.batch))
+	}
 	if c.Overtaken {
 		all = append(all, "The bank or the blockchain has ended this payment in spite of the case, so it can no longer be blocked or rejected")
 	}

@@ -61,18 +61,28 @@ func decisionAsks(v *console.Visit, c *screening.Case) (asks []console.Ask) {
 			continue
 		}
 		words := verdicts[verdict]
-		counts := "It counts at once."
-		if act := (screening.Decision{Verdict: verdict}).Act(v.Console().Tenant()); act.TakesTwo(v.View) {
-			counts = "A second officer has to agree."
-		}
 		asks = append(asks, console.Ask{
-			Open: words.open, Question: console.Text("<b>%v?</b> %v %v", words.button, effectOf(c, verdict), counts),
+			Open: words.open, Question: console.Text("<b>%v?</b> %v %v", words.button, effectOf(c, verdict), countsWords(v, verdict)),
 			Fields: []console.Field{reasonField(words.hint)}, Button: words.button, Grave: verdict == screening.Reject,
-			Request: request(v, "/decide", map[string]any{"case": c.ID, "revision": c.Revision, "verdict": verdict}),
+			Request: decideRequestOf(v, c, verdict),
 			Done:    console.Text("<b>%v.</b>", words.done), Refused: "Not decided",
 		})
 	}
 	return asks
+}
+
+// decideRequestOf names the revision that the reader sees, so the case is decided only while it has that.
+func decideRequestOf(v *console.Visit, c *screening.Case, verdict screening.Verdict) console.Request {
+	return request(v, "/decide", map[string]any{"case": c.ID, "revision": c.Revision, "verdict": verdict})
+}
+
+// countsWords says when a decision of the reader takes effect.
+func countsWords(v *console.Visit, verdict screening.Verdict) string {
+	act := screening.Decision{Verdict: verdict}.Act(v.Console().Tenant())
+	if act.TakesTwo(v.View) {
+		return "A second officer has to agree."
+	}
+	return "It counts at once."
 }
 
 func reasonField(hint string) console.Field {

@@ -2,12 +2,12 @@ package screening
 
 import (
 	"encoding/hex"
+	"strings"
 
 	"coffer/fsm/identity"
 	"coffer/fsm/regulatory"
 	"coffer/fsm/screening"
 	"coffer/http/console"
-	"coffer/http/screening/cases"
 	"coffer/store"
 )
 
@@ -22,30 +22,67 @@ func showCases(v *console.Visit) (console.Content, error) {
 		choices = append(choices, console.Choice{Value: string(s), Label: console.Words(s)})
 	}
 	status := v.Choose("status", "Status", choices...)
-	rows, older := pageOfCases(v, screening.Status(status.Value))
-	table := console.Table{Empty: "There is no such case.", Older: older, Columns: []console.Column{
-		console.Main("Case"), console.Free("Found"), console.State("API"), console.State("Status"), console.State("Opened"), console.Amounts("Amount"),
-	}}
-	for _, c := range rows {
-		about := subjectOf(v, c.Subject)
-		state := statusWords(c.Status)
-		if c.ReportOf(v.View).Status == regulatory.Draft {
-			state += "<small>Report not filed</small>"
+	order := v.Choose("order", "Order", orderChoices...)
+	search := console.Field{Name: "find", Label: "Name, listed name or id", Value: v.Param("find"), Optional: true}
+	page := console.Content{Lead: "Whom a case is about never sees it.", Blocks: []console.Block{v.Filter(search, status, order)}}
+	if search.Value == "" && strings.TrimSpace(v.Request.URL.Query().Get(search.Name)) != "" { // Param has dropped it.
+		search.Wrong = "Give a short text."
+		return console.Content{Headline: "The filter cannot be read", Blocks: []console.Block{v.Filter(search, status, order)}}, nil
+	}
+	var table console.Table
+	if search.Value == "" && order.Value == "" {
+		newest, older := pageOfCases(v, screening.Status(status.Value), console.PageRows)
+		table = caseTable(v, rowsOf(v, newest))
+		table.Older = older
+	} else {
+		found, older := findCases(v, screening.Status(status.Value), search.Value, order.Value)
+		rows, next := pageOfRows(v, found)
+		table = caseTable(v, rows)
+		table.Next = next
+		if older != "" {
+			page.Lead += console.Text(" A search or an order covers %v cases at a time, the newest first. %v", console.Number(console.MostExamined), console.Link(older, "Go on with older ones"))
 		}
-		table.Add(console.Link(pathIn(v, casesPath, c.ID), about.title), foundIn(v, &c), apiName(c.Platform), state, v.Time(c.OpenedAt), about.value.Amount())
 	}
-	page := console.Content{
-		Headline: console.Count(len(rows), "case", "cases"), Lead: "The newest first. Whom a case is about never sees it.",
-		Blocks: []console.Block{v.Filter(status), table, statusSection(v)},
-	}
-	if older != "" || v.After() != nil {
+	page.Headline = console.Count(len(table.Rows), "case", "cases")
+	if table.Older != "" || table.Next != "" || v.After() != nil || v.Param("skip") != "" {
 		page.Headline += " on this page"
 	}
+	page.Blocks = append(page.Blocks, table)
+	if isOfficer(v) && len(table.Rows) > 0 {
+		page.Blocks = append(page.Blocks, choiceSection(v))
+	}
+	page.Blocks = append(page.Blocks, statusSection(v))
 	return page, nil
 }
 
-// pageOfCases looks at up to console.MostExamined cases, and returns the address of those behind them.
-func pageOfCases(v *console.Visit, status screening.Status) (rows []screening.Case, older string) {
+func caseTable(v *console.Visit, rows []row) console.Table {
+	table := console.Table{Empty: "There is no such case.", Columns: []console.Column{
+		console.Main("Case"), console.Free("Found"), console.State("API"), console.State("Status"), console.State("Opened"), console.Amounts("Amount"),
+	}}
+	for _, r := range rows {
+		title := tick(v, &r) + console.Link(pathIn(v, casesPath, r.ID), r.about.title)
+		table.Add(title, foundIn(&r), apiName(r.Platform), stateOf(v, &r), v.Time(r.OpenedAt), r.about.value.Amount())
+	}
+	return table
+}
+
+// stateOf is the status of a case, and what else an officer has to know of it.
+func stateOf(v *console.Visit, r *row) console.HTML {
+	state := statusWords(r.Status)
+	if r.about.atBank {
+		state += "<small>Already at the bank</small>"
+	}
+	if v.Booking(v.Console().Tenant(), r.ID) {
+		state += "<small>A decision waits</small>"
+	}
+	if r.ReportOf(v.View).Status == regulatory.Draft {
+		state += "<small>Report not filed</small>"
+	}
+	return state
+}
+
+// pageOfCases looks at up to console.MostExamined cases until it has enough, and returns the address of those behind them.
+func pageOfCases(v *console.Visit, status screening.Status, enough int) (rows []screening.Case, older string) {
 	all := screening.Cases(v.View, status, v.After())
 	if tenant := v.Console().Tenant(); tenant != identity.AEVION {
 		all = screening.CasesOf(v.View, tenant, v.After())
@@ -54,8 +91,10 @@ func pageOfCases(v *console.Visit, status screening.Status) (rows []screening.Ca
 	examined := 0
 	for cursor, c := range all {
 		fits := (status == "" || c.Status == status) && v.SeesCase(&c)
-		if examined == console.MostExamined || fits && len(rows) == console.PageRows {
-			return rows, v.With("after", hex.EncodeToString(last))
+		if examined == console.MostExamined || fits && len(rows) == enough {
+			query := v.Request.URL.Query()
+			query.Del("skip")
+			return rows, console.WithQuery(v.Request.URL.EscapedPath(), query, "after", hex.EncodeToString(last))
 		}
 		examined++
 		if fits {
@@ -69,10 +108,10 @@ func pageOfCases(v *console.Visit, status screening.Status) (rows []screening.Ca
 }
 
 // foundIn names the best hit of a case, or counts its alerts.
-func foundIn(v *console.Visit, c *screening.Case) console.HTML {
-	hits := bestFirst(cases.Show(v.View, v.People, c).Hits)
+func foundIn(r *row) console.HTML {
+	hits := r.hits
 	if len(hits) == 0 {
-		return console.Plain(console.Count(len(c.Alerts), "alert", "alerts"))
+		return console.Plain(console.Count(len(r.Alerts), "alert", "alerts"))
 	}
 	more := ""
 	if len(hits) > 1 {

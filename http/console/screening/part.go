@@ -36,6 +36,7 @@ func pages(c *console.Console) []console.Page {
 	return []console.Page{
 		{Path: casesPath, Title: "Screening", Menu: console.People, Roles: roles, Show: showCases},
 		{Path: casesPath + "/{id}", Title: "Case", Under: casesPath, Roles: roles, Show: showCase},
+		{Path: severalPath, Title: "Several cases", Under: casesPath, Roles: roles, Show: showSeveral},
 	}
 }
 

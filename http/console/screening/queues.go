@@ -45,7 +45,7 @@ func caseQueue(roles []string) console.Queue {
 			return console.Matter{ID: c.ID, Since: c.OpenedAt}
 		},
 		Head: func(v *console.Visit, c screening.Case) console.Card {
-			return headOf(v, &c, "Case", console.Text("Opened %v. %v", v.When(c.OpenedAt), standingWords(&c)))
+			return headOf(v, &c, "Case", console.Text("Opened %v. %v", v.When(c.OpenedAt), standingWords(&c, subjectOf(v, c.Subject))))
 		},
 		Fill: func(v *console.Visit, c screening.Case, card *console.Card) {
 			describe(v, &c, card)
@@ -80,6 +80,9 @@ func wishQueue(home string, roles []string) console.Queue {
 			describe(v, &c, card)
 			fillWish(v, &c, &w, card)
 			card.Note += " " + caseLink(v, &c)
+			if !isAsker(v, &w) {
+				card.Note += " " + approveSeveralLink(v)
+			}
 		},
 	}
 }
@@ -126,6 +129,6 @@ func caseLink(v *console.Visit, c *screening.Case) console.HTML {
 func describe(v *console.Visit, c *screening.Case, card *console.Card) {
 	shown := cases.Show(v.View, v.People, c)
 	card.Facts = console.Facts{console.F("Customer", customerOf(v, c.Subject)), console.F("API", whereOf(v, c)), console.F("Found", alertSummary(v, &shown))}
-	card.Unusual = warnings(c)
+	card.Unusual = warnings(c, subjectOf(v, c.Subject))
 	card.Blocks = hitSummary(shown.Hits)
 }

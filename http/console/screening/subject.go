@@ -14,6 +14,7 @@ import (
 	"coffer/fsm/screening"
 	"coffer/fsm/wallet/funds"
 	"coffer/http/console"
+	"coffer/http/screening/cases"
 	"coffer/store"
 )
 
@@ -22,6 +23,9 @@ type subject struct {
 	title string        // such as "Payout of Ann"
 	value console.Value // of a payment
 	path  string        // of its own page, if the reader may open that
+	// atBank says that a payout has left for its bank, in the file that has the number batch.
+	atBank bool
+	batch  uint64
 }
 
 var kindWords = map[screening.Kind]string{
@@ -88,6 +92,9 @@ func creditOf(v *console.Visit, ref screening.Ref) subject {
 // paymentOf finds a payout or a crypto deposit in whichever domain has it.
 func paymentOf(v *console.Visit, ref screening.Ref) subject {
 	s := subject{title: kindWords[ref.Kind] + " of " + ownerName(v, ref)}
+	p, _ := payment.Get(v.View, ref.Tenant, ref.ID)
+	s.atBank = cases.IsAtBank(&p)
+	s.batch = p.Out.Batch
 	if w, found := custody.GetWithdrawal(v.View, ref.ID); found {
 		s.value = console.ValueOf(w.Terms.Amount, w.Terms.Asset)
 		s.path = pathInOffice(v, ref, "/withdrawals", w.ID)
@@ -103,7 +110,6 @@ func paymentOf(v *console.Visit, ref screening.Ref) subject {
 		s.value = console.Value{Decimal: string(c.Tokens(t.Amount)), Currency: cmp.Or(c.Custody.Chain.Symbol, "tokens")}
 		return s
 	}
-	p, _ := payment.Get(v.View, ref.Tenant, ref.ID)
 	s.value = console.ValueOf(p.Amount, p.Currency)
 	if p.OfLedger() {
 		s.title = "Payout " + p.Out.Reference + " of " + ledger.NameOf(v.View, p.Wallet)

@@ -97,7 +97,7 @@ var rules = []rule{
 	{"http/console", list("http/admin http/api http/auditlog http/rail/bankimport http/mail http/names http/oidc http/page http/screening/screener http/personal http/secret fsm/... store ledgerchain"), list("github.com/mileusna/useragent github.com/boombuler/barcode/qr github.com/dustin/go-humanize")},
 	{"http/console/books", list("http/console http/api http/books/... http/personal fsm/... store"), list("github.com/dustin/go-humanize")},
 	{"http/console/bank", list("http/console http/api http/rail/bankimport http/rail/banklink http/payee http/personal fsm/... store"), nil},
-	{"http/console/screening", list("http/console http/api http/screening/... fsm/... store"), nil},
+	{"http/console/screening", list("http/console http/api http/names http/screening/... fsm/... store"), nil},
 	{"http/console/consoletest", list("http/page/pagetest fsm/identity ledgerchain"), nil},
 	{"http/console/journeys", nil, nil},
 	{"http/openapi", list("http/api http/secret fsm store fsm/identity fsm/settings"), list("github.com/swaggest/... github.com/go-json-experiment/json/...")},
