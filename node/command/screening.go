@@ -60,6 +60,9 @@ func (i *screeningImportCommand) Run(ctx context.Context, s *screeningCommand) e
 	if done.Weakened > 0 {
 		visible.Printf("entries in which the main name or an identifier was replaced or removed: %d\n", done.Weakened)
 	}
+	if done.Narrowed > 0 {
+		visible.Printf("further entries that have another birth or type: %d\n", done.Narrowed)
+	}
 	if done.Skipped > 0 {
 		visible.Printf("left out, because they belong to no entry or have no name: %d\n", done.Skipped)
 	}

@@ -91,6 +91,11 @@ func PrintCase(out io.Writer, c *admin.Case) error {
 	if c.Party != "" {
 		lines = append(lines, "party: "+c.Party)
 	}
+	if c.Facts != nil {
+		for _, fact := range c.Facts.Lines() {
+			lines = append(lines, strings.ToLower(fact.Label)+": "+strings.Join(fact.Texts, "; "))
+		}
+	}
 	for i := range c.Hits {
 		lines = append(lines, findingLines(&c.Hits[i])...)
 	}

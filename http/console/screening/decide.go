@@ -47,16 +47,20 @@ func effectOf(c *screening.Case, verdict screening.Verdict) string {
 	case verdict == screening.Reject:
 		return "No transaction can name this screening, and that is final." + drafts
 	case verdict == screening.Release && isPayment:
-		return "The block ends, and the payment continues."
+		return "The block ends, and this payment continues. Another one to the same party opens a new case."
 	case verdict == screening.Release:
-		return "The block ends, and money can leave again."
+		return "The block ends, and money can leave again. A new or changed listing opens a new case."
 	}
 	return "The case ends, and stops nothing." + drafts
 }
 
 // decisionAsks are the forms for the verdicts that a case allows. Each names the revision that the reader sees.
 func decisionAsks(v *console.Visit, c *screening.Case) (asks []console.Ask) {
+	atBank := subjectOf(v, c.Subject).atBank
 	for _, verdict := range screening.Verdicts {
+		if atBank && (verdict == screening.Block || verdict == screening.Reject) {
+			continue // Neither can reach its money.
+		}
 		if !c.Allows(verdict) {
 			continue
 		}

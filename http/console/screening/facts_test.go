@@ -40,19 +40,19 @@ func TestTheBirthInAnIINClearsANamesakeAndTheirOwnPayouts(t *testing.T) {
 	b.olga.Get(allCases).Reads("0 cases")
 }
 
-func TestAPayeesBirthClearsANamesakeAndShowsInACase(t *testing.T) {
+func TestABirthThatACustomerGivesAPayeeClearsOnlyASimilarName(t *testing.T) {
 	b := openBank(t)
-	pays := func(birth string) {
+	pays := func(name, birth string) {
 		b.Create("/api/qpaynet/payouts", object{
-			"walletId": b.WalletID, "amountKzt": 5000, "method": "bank_transfer", "destination": iban, "payeeName": "Temur Vorlane", "payeeBirthDate": birth,
+			"walletId": b.WalletID, "amountKzt": 5000, "method": "bank_transfer", "destination": iban, "payeeName": name, "payeeBirthDate": birth,
 			"payeeBic": "COBADEFF", "payeeAddress": object{"town": "Leeds", "country": "GB"}, "payeeReference": "Violin lessons", "memo": "<b>May</b>",
 		})
 	}
-	pays("1990-01-01")
+	pays("Temur Vorlanne", "1990-01-01")
 	b.olga.Get(allCases).Reads("0 cases")
-	pays("1971")
+	pays("Temur Vorlane", "1990")
 	caseOf(b.olga, "Payout of ann").
-		Reads("Payee Temur Vorlane", "Born 1971", "Leeds, GB", iban, "COBADEFF", "Status requested", "Violin lessons <b>May</b>").Lacks("at the bank")
+		Reads("Payee Temur Vorlane", "Born 1990", "Leeds, GB", iban, "COBADEFF", "Status requested", "Violin lessons <b>May</b>").Lacks("at the bank")
 }
 
 func TestALedgersPayeeHasABirthThatNoBankGets(t *testing.T) {

@@ -2,6 +2,7 @@ package cases
 
 import (
 	"cmp"
+	"strings"
 
 	"coffer/fsm/custody"
 	"coffer/fsm/custody/hotwallet"
@@ -92,7 +93,7 @@ func (r factReader) credit(ref screening.Ref) Facts {
 
 // payerOf has all names and identifiers that the bank has stated for a credit, the payer's first.
 func payerOf(d *payment.Details) *Party {
-	names := []string{d.Name}
-	var numbers []string
+	names := strings.Split(d.Name+"\n"+d.OtherNames, "\n")
+	numbers := strings.Split(d.OtherIDs, "\n")
 	return &Party{Role: asPayer, Names: known(names...), Account: d.Account, Numbers: known(numbers...)}
 }

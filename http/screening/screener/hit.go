@@ -21,6 +21,8 @@ type Name struct {
 	Identifiers []list.Identifier `json:"identifiers,omitempty"`
 
 	never []list.Type // of the entries that it cannot stand for
+	// isClaimed says that a customer has typed the birth of somebody else. Such a birth clears no exact name.
+	isClaimed bool
 }
 
 // Format prints only the facts of a name. The pair of a clearance is a hash of that text, so whatever changes it ends all clearances.
@@ -89,7 +91,12 @@ func (l *lists) match(n *Name, threshold int64, among func(list, id string) bool
 	q.IsText = n.Field == textField || len(rest) > match.MaxName
 	for {
 		q.Name = string(rest[:min(len(rest), match.MaxText)])
-		for _, h := range l.index.Match(q, int(threshold), among) {
+		found := l.index.Match(q, int(threshold), among)
+		if n.isClaimed && n.Birth != "" {
+			const exact = 100
+			found = append(found, l.index.Match(match.Query{Name: q.Name, Type: q.Type, IsText: q.IsText}, exact, among)...)
+		}
+		for _, h := range found {
 			isKnown := slices.ContainsFunc(hits, func(known match.Hit) bool { return known.Entry == h.Entry })
 			if !isKnown && !slices.Contains(n.never, h.Entry.Type) {
 				hits = append(hits, h)

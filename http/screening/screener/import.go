@@ -37,7 +37,8 @@ type Imported struct {
 	Added     int64            `json:"added"`
 	Changed   int64            `json:"changed"`
 	Removed   int64            `json:"removed"`
-	Weakened  int64            `json:"weakened" doc:"Changed entries that have lost their main name or an identifier, or have another birth or type"`
+	Weakened  int64            `json:"weakened" doc:"Changed entries that have lost their main name or an identifier"`
+	Narrowed  int64            `json:"narrowed,omitzero" doc:"Further changed entries that another birth or type lets fewer names hit"`
 	Skipped   int              `json:"skipped" doc:"Aliases and remarks of entries that the list lacks, and entries without a name"`
 	Missing   []string         `json:"missing,omitempty" doc:"Files of OFAC that belong to the list, and were not given"`
 	SHA256    string           `json:"sha256" doc:"Of its unpacked files, one after the other"`
@@ -92,7 +93,8 @@ func (s *Screener) Import(ctx context.Context, p fsm.Proposer, in Import) (Impor
 		done.Added = made.Added
 		done.Changed = made.Changed
 		done.Removed = made.Removed
-		done.Weakened = made.Weakened + made.Narrowed
+		done.Weakened = made.Weakened
+		done.Narrowed = made.Narrowed
 	}
 	return done, err
 }

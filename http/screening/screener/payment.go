@@ -17,13 +17,13 @@ import (
 // addPayment adds the other side of a payout or a crypto deposit, whichever domain has it.
 func (r *reading) addPayment(s *subject) {
 	if p, found := payment.Get(r.view, s.ref.Tenant, s.ref.ID); found {
-		s.addPayee(PayeeOf(r.view, r.text, &p), r.text(p.Memo))
+		r.addPayee(s, PayeeOf(r.view, r.text, &p), r.text(p.Memo))
 		return
 	}
 	if w, found := custody.GetWithdrawal(r.view, s.ref.ID); found {
 		to := personal.Parse[Beneficiary](r.text(w.Terms.Beneficiary))
 		s.addAddress(w.Terms.To)
-		s.add(Name{Field: "payee", Name: to.Name, Type: list.Any, Birth: to.Birth})
+		s.add(r.payeeName(s, to.Name, to.Birth))
 		s.add(Name{Field: "provider", Name: to.Provider, Type: list.Company})
 		s.add(Name{Field: textField, Name: r.text(w.Terms.Note)})
 		return
@@ -40,7 +40,7 @@ func (r *reading) addPayment(s *subject) {
 	if !found {
 		r.err = fmt.Errorf("no domain has the payment %s", s.ref.ID)
 	}
-	s.addPayee(personal.Parse[payment.BankAccount](r.text(t.Destination)), r.text(t.Description))
+	r.addPayee(s, personal.Parse[payment.BankAccount](r.text(t.Destination)), r.text(t.Description))
 }
 
 // Beneficiary is who a crypto withdrawal pays. custody.Terms has it encrypted.
@@ -68,14 +68,25 @@ func PayeeOf(r store.Reader, open func(stored string) string, p *payment.Payment
 	return to
 }
 
-func (s *subject) addPayee(to payment.BankAccount, memo string) {
+func (r *reading) addPayee(s *subject, to payment.BankAccount, memo string) {
 	s.account = to.Number
-	s.add(Name{Field: "payee", Name: to.Owner, Type: list.Any, Birth: to.Birth})
+	s.add(r.payeeName(s, to.Owner, to.Birth))
 	s.add(Name{Field: "bank", Name: to.BankName, Type: list.Company})
 	s.add(Name{Field: "identifier", Identifiers: append(identifiers(to.Number, to.DocumentNumber), list.Identifier{Kind: list.BIC, Text: to.BIC})})
 	for _, text := range [...]string{to.Note, to.Purpose, memo} {
 		s.add(Name{Field: textField, Name: text})
 	}
+}
+
+// payeeName believes the birth of a payee if a ledger's or a partner's program has given it, or if it is the customer's own.
+func (r *reading) payeeName(s *subject, name, birth string) Name {
+	n := Name{Field: "payee", Name: name, Type: list.Any, Birth: birth}
+	u, isCustomer := identity.Get(r.view, s.ref.Tenant, s.ref.Owner)
+	if isCustomer && birth != "" {
+		who := IdentityOf(r.view, r.text, &u)
+		n.isClaimed = name != who.LegalName || birth != who.Birth
+	}
+	return n
 }
 
 func (s *subject) addAddress(address string) {
