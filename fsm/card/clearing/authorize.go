@@ -78,7 +78,8 @@ type attempt struct {
 
 func newAttempt(ctx *fsm.Context, r *Request, e *early) *attempt {
 	a, tenant := &attempt{ctx: ctx, request: r, defaulted: e.Defaulted}, ctx.Actor.Tenant
-	a.card, _ = r.Message.Card.Card(ctx, tenant)
+	presented, _ := r.Message.Card.Card(ctx, tenant)
+	a.card = presented.ForPayment(ctx)
 	a.account, _ = account.Get(ctx, tenant, a.card.Account)
 	var first account.Transaction
 	if e.Cleared != 0 {

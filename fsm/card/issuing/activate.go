@@ -27,7 +27,7 @@ type NewPIN struct {
 
 func (in NewPIN) number() uint64 { return in.Subject.Card }
 
-// SetPIN sets or changes the PIN of a physical card, and lifts its lock.
+// SetPIN sets or changes the PIN of a physical card and of the other issues of its number, and lifts its lock.
 var SetPIN = command[NewPIN, Card]("set_pin", ErrWeakPIN, ErrType, ErrStatus)
 
 func (c *Card) takesPIN() error {
@@ -38,9 +38,11 @@ func setPIN(ctx *fsm.Context, c *Card, in NewPIN) error {
 	if err := cmp.Or(unless(in.PIN.Hash != "", ErrWeakPIN), c.takesPIN()); err != nil {
 		return err
 	}
-	c.PIN = in.PIN
-	c.save(ctx)
-	forgivePINs(ctx, triesOf(ctx, c))
+	for _, issue := range c.openIssues(ctx) {
+		issue.PIN = in.PIN
+		issue.save(ctx)
+	}
+	c.setWrongPINs(ctx, 0)
 	c.tell(ctx, PINSet)
 	c.audit(ctx, "card_pin_set")
 	return nil

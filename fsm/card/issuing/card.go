@@ -38,6 +38,8 @@ type Card struct {
 	Reported  Incident `cbor:"20,keyasint,omitempty"` // by a report that is open or has led to a replacement
 	Successor uint64   `cbor:"21,keyasint,omitempty"`
 	Times     Times    `cbor:"22,keyasint"`
+	// Stop is Frozen or Blocked while the number is. It outlasts the expiry, and passes to a renewal.
+	Stop Status `cbor:"23,keyasint,omitempty" since:"4"`
 }
 
 // Type tells whether a card has plastic.

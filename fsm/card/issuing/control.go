@@ -2,6 +2,7 @@ package issuing
 
 import (
 	"cmp"
+	"slices"
 
 	"coffer/fsm"
 )
@@ -46,17 +47,22 @@ func (c Card) result() Card {
 	return c
 }
 
-// load returns a card in the status that it has by now.
+// load returns a card in the status that it has by now. It first spreads a stop that an earlier
+// release has left on one issue, so that no command loses it by closing that issue.
 func load(ctx *fsm.Context, tenant string, number uint64) (Card, error) {
 	c, found := Get(ctx, tenant, number)
 	if !found {
 		return c, ErrNoCard
 	}
+	if err := c.spreadStop(ctx); err != nil {
+		return c, err
+	}
 	err := c.expire(ctx)
 	return c, err
 }
 
-// Commands that change a status. No card is resumed while it has an open report.
+// Commands that change the status of every issue of a number. No card is resumed while it has an
+// open report, or while the report of any issue exposes the number.
 var (
 	BlockCard    = command[Subject, Card]("block", ErrStatus)
 	ResumeCard   = command[Subject, Card]("resume", ErrStatus, ErrReport)
@@ -68,18 +74,38 @@ func (t transition) run(ctx *fsm.Context, c *Card, in Subject) error {
 	return t.apply(ctx, c, in.Remarks)
 }
 
-func resume(ctx *fsm.Context, c *Card, in Subject) error {
-	if err := cmp.Or(resuming.allows(c), unless(c.Report == 0, ErrReport)); err != nil {
+// stop freezes or blocks a number, which a renewal that is not activated yet may name too.
+func (t transition) stop(ctx *fsm.Context, c *Card, in Subject) error {
+	if ctx.Version < numberVersion {
+		return t.run(ctx, c, in)
+	}
+	allowed := slices.ContainsFunc(c.issues(ctx), func(issue *Card) bool { return t.allows(issue) == nil })
+	if err := cmp.Or(c.in(living...), unless(allowed, ErrStatus)); err != nil {
 		return err
 	}
-	return resuming.run(ctx, c, in)
+	return c.stopNumber(ctx, t.to, in.Remarks)
+}
+
+func resume(ctx *fsm.Context, c *Card, in Subject) error {
+	unreported := c.Report == 0 && exposure(c.issues(ctx)) == ""
+	if err := cmp.Or(resuming.allows(c), unless(unreported, ErrReport)); err != nil {
+		return err
+	}
+	return c.resumeNumber(ctx, in.Remarks)
+}
+
+func closeCard(ctx *fsm.Context, c *Card, in Subject) error {
+	if err := closing.allows(c); err != nil {
+		return err
+	}
+	return c.closeNumber(ctx, in.Remarks)
 }
 
 func toggleFreeze(ctx *fsm.Context, c *Card, in Subject) error {
 	if c.Status == Frozen {
 		return resume(ctx, c, in)
 	}
-	return freezing.run(ctx, c, in)
+	return freezing.stop(ctx, c, in)
 }
 
 // Choice says yes or no about a card.
@@ -93,14 +119,19 @@ func (in Choice) number() uint64 { return in.Subject.Card }
 // ErrNoThreeDS refuses for a tier without 3-D Secure.
 var ErrNoThreeDS = fsm.Reject(fsm.Conflict, "three_ds_not_available")
 
-// EnrolCard puts a card into 3-D Secure, or takes it out.
+// EnrolCard puts a card number into 3-D Secure, or takes it out.
 var EnrolCard = command[Choice, Card]("enrol", ErrStatus, ErrNoThreeDS)
 
 func enrol(ctx *fsm.Context, c *Card, in Choice) error {
 	err := cmp.Or(c.in(usable...), unless(c.Enrolled || c.Terms(ctx).ThreeDS, ErrNoThreeDS))
-	if err == nil && c.Enrolled != in.Yes {
-		c.Enrolled = in.Yes
-		c.save(ctx)
+	if err != nil {
+		return err
 	}
-	return err
+	for _, issue := range c.openIssues(ctx) {
+		if issue.Enrolled != in.Yes {
+			issue.Enrolled = in.Yes
+			issue.save(ctx)
+		}
+	}
+	return nil
 }

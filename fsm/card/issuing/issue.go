@@ -117,7 +117,7 @@ type NewAccount struct {
 
 func (in NewAccount) number() uint64 { return in.Subject.Card }
 
-// ChangeAccount has later payments of a card come from another account of its holder.
+// ChangeAccount has later payments of a card number come from another account of its holder.
 var ChangeAccount = command[NewAccount, Card]("change_account", funding.And(ErrStatus)...)
 
 func changeAccount(ctx *fsm.Context, c *Card, in NewAccount) error {
@@ -126,7 +126,10 @@ func changeAccount(ctx *fsm.Context, c *Card, in NewAccount) error {
 	if err := cmp.Or(unfit, c.in(living...), inactive); err != nil {
 		return err
 	}
-	c.save(ctx)
-	c.audit(ctx, "card_account", fsm.Number("account", int64(c.Account)))
+	for _, issue := range c.issues(ctx) { // Clearings and refunds still come for closed issues.
+		issue.Account = in.Account
+		issue.save(ctx)
+		issue.audit(ctx, "card_account", fsm.Number("account", int64(in.Account)))
+	}
 	return nil
 }

@@ -17,7 +17,7 @@ func Module() fsm.Module {
 			fsm.Handle(IssueCard, issue), change(ChangeAccount, changeAccount), change(EnrolCard, enrol),
 			change(ProduceCard, produce), change(TrackManufacturing, trackManufacturing), change(TrackDelivery, trackDelivery),
 			change(SetPIN, setPIN), change(ActivateCard, activateCard),
-			change(BlockCard, blocking.run), change(ResumeCard, resume), change(ToggleFreeze, toggleFreeze), change(CloseCard, closing.run),
+			change(BlockCard, blocking.stop), change(ResumeCard, resume), change(ToggleFreeze, toggleFreeze), change(CloseCard, closeCard),
 			handle(FileReport, fileReport), handle(ReviewReport, reviewReport), change(DeclineReport, declineReport),
 			handle(ReplaceCard, replace), handle(RenewCard, renew), fsm.Handle(AttendDue, attendDue),
 			change(ApplyConversion, applyConversion), change(DecideConversion, decideConversion),
@@ -58,6 +58,9 @@ func activeCardsRight(v *store.View) error {
 		}
 		if c.Report != 0 || c.Reported != "" || !c.Activated() {
 			return fmt.Errorf("card %d is active: report %d %s, activated %v", c.Number, c.Report, c.Reported, c.Activated())
+		}
+		if c.Stop != "" {
+			return fmt.Errorf("card %d is active, and its number has the stop %s", c.Number, c.Stop)
 		}
 		for _, earlier := range Issues(v, c.Tenant, c.PAN.Hash) {
 			if earlier.Issue < c.Issue && earlier.Status != Closed {

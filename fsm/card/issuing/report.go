@@ -86,7 +86,8 @@ type Reported struct {
 	Card   Card   `cbor:"2,keyasint"`
 }
 
-// Commands of a report. Filing freezes the card; declining leaves it so.
+// Commands of a report. Filing freezes the card, and every issue of a number that the incident exposes.
+// Declining leaves the number frozen.
 var (
 	FileReport    = command[Filing, Reported]("file_report", ErrStatus, ErrReport)
 	ReviewReport  = command[Subject, Reported]("review_report", ErrReport)
@@ -94,7 +95,7 @@ var (
 )
 
 func fileReport(ctx *fsm.Context, c *Card, in Filing) (Reported, error) {
-	if err := cmp.Or(reporting.apply(ctx, c, in.Reason), unless(c.Report == 0, ErrReport)); err != nil {
+	if err := cmp.Or(c.freezeFor(ctx, in), unless(c.Report == 0, ErrReport)); err != nil {
 		return Reported{}, err
 	}
 	r := Report{
@@ -107,7 +108,18 @@ func fileReport(ctx *fsm.Context, c *Card, in Filing) (Reported, error) {
 	}
 	c.Report, c.Reported = r.Number, r.Incident
 	c.save(ctx)
-	return Reported{r, c.result()}, nil
+	err := c.spreadStop(ctx)
+	return Reported{r, c.result()}, err
+}
+
+// freezeFor freezes a card that is being reported. A closed issue still bears its number, so it
+// takes a report that exposes the number for as long as another issue is open.
+func (c *Card) freezeFor(ctx *fsm.Context, in Filing) error {
+	superseded := c.inUse(ctx) != c
+	if superseded && in.Incident.exposes() {
+		return nil
+	}
+	return reporting.apply(ctx, c, in.Reason)
 }
 
 // openReport returns that of the card, if it has come exactly so far.
@@ -128,10 +140,11 @@ func reviewReport(ctx *fsm.Context, c *Card, in Subject) (Reported, error) {
 
 func declineReport(ctx *fsm.Context, c *Card, in Subject) error {
 	r, err := c.openReport(ctx, Reviewed)
-	if err == nil {
-		c.resolve(ctx, r, Declined, in.Remarks)
+	if err != nil {
+		return err
 	}
-	return err
+	c.resolve(ctx, r, Declined, in.Remarks)
+	return c.spreadStop(ctx)
 }
 
 // resolve ends the open report. Only a replaced card remembers its incident.

@@ -55,6 +55,11 @@ var (
 	reporting  = transition{[]Status{InProgress, Arrived, Active}, Frozen, []Status{Frozen, Blocked, Expired}, "Card reported"}
 	closing    = transition{append([]Status{Expired}, living...), Closed, nil, "Card closed"}
 	expiring   = transition{living, Expired, nil, "Card expired"}
+
+	// An issue takes these when its number is stopped or resumed.
+	followingFreeze = transition{[]Status{InProgress, Arrived, Active}, Frozen, []Status{Frozen, Expired}, freezing.reason}
+	followingBlock  = transition{[]Status{InProgress, Arrived, Active, Frozen}, Blocked, []Status{Blocked, Expired}, blocking.reason}
+	awaitingReport  = transition{[]Status{Blocked}, Frozen, nil, reporting.reason}
 )
 
 // Refusals by what a card is.

@@ -19,7 +19,7 @@ func (in Replacement) number() uint64 { return in.Subject.Card }
 var (
 	// ReplaceCard gives a new PAN, and closes every issue of the old one.
 	ReplaceCard = command[Replacement, Card]("replace", eligibility.And(ErrReport, ErrQuota, ErrNoPAN)...)
-	// RenewCard keeps PAN and PIN. The old card works until the new one is activated.
+	// RenewCard keeps PAN and PIN, and a block or freeze of the number. The old card works until the new one is activated.
 	RenewCard = command[Subject, Card]("renew", eligibility.And(ErrReport, ErrQuota)...)
 )
 
@@ -34,7 +34,7 @@ func replace(ctx *fsm.Context, c *Card, in Replacement) (Card, error) {
 	if err != nil {
 		return Card{}, err
 	}
-	next := c.successor(ctx)
+	next := c.inUse(ctx).successor(ctx)
 	next.PAN, err = freePAN(ctx, in.PANs)
 	if err := cmp.Or(c.takesSuccessor(ctx), err); err != nil {
 		return Card{}, err
@@ -50,13 +50,16 @@ func renew(ctx *fsm.Context, c *Card, in Subject) (Card, error) {
 		return Card{}, err
 	}
 	next := c.reissue(ctx)
+	if err := next.spreadStop(ctx); err != nil {
+		return Card{}, err
+	}
 	c.resolve(ctx, r, Renewed, in.Remarks)
 	switch {
 	case next.Activated():
 		err = next.closeEarlier(ctx)
 	case c.Status == Expired:
 		err = closing.apply(ctx, c, reasonRenewed)
-	case c.Status == Frozen:
+	case c.Status == Frozen && c.Stop == "":
 		err = resuming.apply(ctx, c, reasonRenewed)
 	}
 	return next.result(), err

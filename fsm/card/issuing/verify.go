@@ -104,20 +104,24 @@ func CheckPIN(ctx *fsm.Context, c *Card, p Presented) Verdict {
 	case t.WrongPINs >= mostWrongPINs:
 		return Locked
 	case p.PIN == c.PIN.Hash:
-		forgivePINs(ctx, t)
+		c.setWrongPINs(ctx, 0)
 		return Right
 	}
 	t.WrongPINs++
-	allTries.Put(ctx, t)
+	c.setWrongPINs(ctx, t.WrongPINs)
 	if t.WrongPINs == mostWrongPINs {
 		return Locked
 	}
 	return Wrong
 }
 
-func forgivePINs(ctx *fsm.Context, t tries) {
-	if t.WrongPINs != 0 {
-		t.WrongPINs = 0
-		allTries.Put(ctx, t)
+// setWrongPINs stores the count for every open issue of the number, so a renewal brings no new guesses.
+func (c *Card) setWrongPINs(ctx *fsm.Context, count uint8) {
+	for _, issue := range c.openIssues(ctx) {
+		t := triesOf(ctx, issue)
+		if t.WrongPINs != count {
+			t.WrongPINs = count
+			allTries.Put(ctx, t)
+		}
 	}
 }
