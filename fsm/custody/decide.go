@@ -20,7 +20,7 @@ type Signature struct {
 // Sign counts one person's approval. With the last one the signer may fetch the withdrawal,
 // and only its report frees the money again.
 var Sign = fsm.Command[Signature, Withdrawal]{
-	Name: "custody.sign/1", Rejects: rbac.Rejections.And(ErrNotFound, member.ErrState, ErrDigest, identity.ErrSecondPerson),
+	Name: "custody.sign/1", Rejects: rbac.Rejections.And(ErrNotFound, member.ErrState, ErrAddress, ErrDigest, identity.ErrSecondPerson),
 }
 
 func sign(ctx *fsm.Context, c Signature) (Withdrawal, error) {
@@ -28,6 +28,8 @@ func sign(ctx *fsm.Context, c Signature) (Withdrawal, error) {
 	switch {
 	case err != nil:
 		return w, err
+	case w.Status == AwaitingSignatures && w.Misdirected(ctx):
+		return w, refuseDestination(w.destination(ctx).Fault())
 	case !w.Signable(ctx, ctx.Now):
 		return w, member.InState(w.Status)
 	case c.Digest != w.Digest():
@@ -50,10 +52,17 @@ func sign(ctx *fsm.Context, c Signature) (Withdrawal, error) {
 	return w, nil
 }
 
-// Signable tells that it waits for signatures, and that neither the Travel Rule, a flag nor
-// the standing of its owner stops it.
+// Signable tells that it waits for signatures, and that neither its destination, the Travel Rule,
+// a flag nor the standing of its owner stops it.
 func (w *Withdrawal) Signable(r store.Reader, now store.Time) bool {
-	return w.Status == AwaitingSignatures && now < w.ExpiresAt && !w.TravelOpen && !w.held(r) && funds.MayLeave(r, w.Transaction, now)
+	waits := w.Status == AwaitingSignatures && now < w.ExpiresAt
+	return waits && !w.Misdirected(r) && !w.TravelOpen && !w.held(r) && funds.MayLeave(r, w.Transaction, now)
+}
+
+// Misdirected reports whether a withdrawal may not be signed because of its destination, which was
+// allowed when the withdrawal was requested.
+func (w *Withdrawal) Misdirected(r store.Reader) bool {
+	return store.VersionOf(r) >= DestinationVersion && w.destination(r).Fault() != ""
 }
 
 // Rollback is the input of RollBack.

@@ -6,6 +6,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/custody"
+	"coffer/fsm/custody/address"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/member"
@@ -72,7 +73,14 @@ func TestRefusals(t *testing.T) {
 			d.As(d.operator)
 			return signature(w)
 		}, causes[custody.Signature]{
-			custody.ErrNotFound:      func(_ *desk, s *custody.Signature) { s.ID = "wd_0" },
+			custody.ErrNotFound: func(_ *desk, s *custody.Signature) { s.ID = "wd_0" },
+			custody.ErrAddress: func(d *desk, s *custody.Signature) {
+				o := order(1)
+				o.Terms.To, _ = address.DeriveOn(bitcoin, address.TestKey(bitcoin), 0, 1)
+				*s = signature(bank.By(d.Bank, d.ann, custody.Request, o))
+				bank.By(d.Bank, d.Customer("bob"), custody.Allocate, forBitcoin)
+				d.As(d.operator)
+			},
 			custody.ErrDigest:        func(d *desk, s *custody.Signature) { s.ID = d.request(1).ID },
 			member.ErrState:          func(d *desk, s *custody.Signature) { *s = signature(d.request(large)) },
 			identity.ErrSecondPerson: func(d *desk, s *custody.Signature) { bank.By(d.Bank, d.operator, custody.Sign, *s) },

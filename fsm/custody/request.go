@@ -56,15 +56,27 @@ func (w *Withdrawal) checkTerms(r store.Reader) error {
 	if _, err := networkOf(t.Network, t.Asset); err != nil {
 		return err
 	}
-	switch to, err := address.Parse(t.Network, t.To); {
-	case err != nil:
-		return ErrAddress.With(fsm.Text("field", "to_address"), fsm.Text("reason", "must be an address of the network, with its checksum"))
-	case addresses.Has(r, store.Text(to)):
-		return ErrAddress.With(fsm.Text("field", "to_address"), fsm.Text("reason", "must not be one of ours"))
+	fault := w.destination(r).Fault()
+	if store.VersionOf(r) < DestinationVersion {
+		fault = w.destination(r).legacyFault()
+	}
+	switch {
+	case fault != "":
+		return refuseDestination(fault)
 	case t.Amount <= 0 || t.Amount > ledger.MaxAmount-w.Fee:
 		return ErrAmount.With(fsm.Text("field", "amount"))
 	}
 	return nil
+}
+
+func (w *Withdrawal) destination(r store.Reader) Destination {
+	to, err := address.Parse(w.Terms.Network, w.Terms.To)
+	own := err == nil && addresses.Has(r, store.Text(to))
+	return Destination{Network: w.Terms.Network, Address: w.Terms.To, Own: own}
+}
+
+func refuseDestination(fault string) error {
+	return ErrAddress.With(fsm.Text("field", "to_address"), fsm.Text("reason", fault))
 }
 
 func (w *Withdrawal) awaitSignatures(ctx *fsm.Context) {

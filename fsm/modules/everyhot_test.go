@@ -27,7 +27,7 @@ func hotWallets(b *bank.Bank) {
 	defer b.As(b.Actor)
 	admin := b.RegisterIn(identity.MyPayVerse, "hotwallet@example.org")
 	bank.By(b, bank.Root, identity.GrantRole, identity.RoleChange{Subject: identity.Subject{Tenant: admin.Tenant, User: store.ID(admin.ID)}, Role: identity.Admin})
-	profile, hot, anns := treasury.Profile{ID: hotCustomer, Name: "Shop"}, chainKey(1), chainKey(2)
+	profile, hot, anns := treasury.Profile{ID: hotCustomer, Name: "Shop"}, chainKey(1), chainKey(2<<16)
 	fsmtest.Must(b.Machine, treasury.Create, treasury.Creation{Profile: profile, Opening: hotwallet.Opening{RPC: "sealed", Token: chainKey(3).Address, Hot: hot}})
 	fsmtest.Must(b.Machine, treasury.Configure, treasury.Change{Profile: profile, Fields: []string{treasury.AutoLimit}, Settings: hotwallet.Settings{AutoLimit: "5"}})
 	fsmtest.Must(b.Machine, treasury.Provision, treasury.NewWallet{Customer: hotCustomer, For: "ann", Key: anns})

@@ -15,6 +15,12 @@ const (
 	builtInCost   Tokens = "0.0001" // never charged
 )
 
+// A payout to an address with one of these endings fails, or stays pending.
+const (
+	revertingSuffix = "dead"
+	pendingSuffix   = "face"
+)
+
 func (b *books) openBuiltIn() {
 	decimals := builtInChain.Decimals
 	b.Chain, b.Coins, b.PayoutCost = builtInChain, builtInCoins.units(decimals), builtInCost.units(decimals)
@@ -24,12 +30,12 @@ func (b *books) openBuiltIn() {
 // runBuiltIn does with an approved transaction what rail and chain would.
 func (b *books) runBuiltIn(t *Transaction) {
 	switch {
-	case !b.BuiltIn || b.Paused() || t.screenedOut(b.ctx):
+	case !b.BuiltIn || b.Paused() || t.screenedOut(b.ctx) || b.misdirected(b.ctx, *t):
 	case t.Kind == Transfer:
 		b.mine(t)
-	case strings.HasSuffix(t.To, "dead"):
+	case strings.HasSuffix(t.To, revertingSuffix):
 		b.enter(t, custody.Failed, WouldRevert)
-	case !strings.HasSuffix(t.To, "face"):
+	case !strings.HasSuffix(t.To, pendingSuffix):
 		b.mine(t)
 		if w, ok := b.wallet(t.To); ok {
 			arrived, _ := b.see(Deposit, w.User, Log{Hash: t.Hash, Block: t.Block, From: t.From, To: t.To, Amount: t.Amount})

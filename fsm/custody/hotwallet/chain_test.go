@@ -86,7 +86,7 @@ func (c *chain) account(address string) hotwallet.Account {
 	return a
 }
 
-func address(n int) string { return fmt.Sprintf("0x%040x", n) }
+func address(n int) string { return fmt.Sprintf("0xa%039x", n) }
 
 func tokens(text string) custody.Native {
 	n, _ := custody.ParseNative(text, 18)

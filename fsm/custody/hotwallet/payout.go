@@ -1,8 +1,6 @@
 package hotwallet
 
 import (
-	"slices"
-
 	"coffer/fsm"
 	"coffer/fsm/custody"
 	"coffer/fsm/identity/access"
@@ -11,8 +9,6 @@ import (
 
 // MaxOpen is how many payouts of a customer may be open at once.
 const MaxOpen = 10_000
-
-const zeroAddress = "0x0000000000000000000000000000000000000000"
 
 // Order is the input of Pay.
 type Order struct {
@@ -108,13 +104,6 @@ func (b *books) draft(o Order) (t Transaction, err error) {
 		Customer: b.ID, Kind: Withdraw, User: o.User, From: b.Hot, To: o.To, Amount: amount,
 		Request: Request{Key: o.Key, By: store.ID(b.ctx.Actor.ID), Person: access.Person(b.ctx, b.ctx.Actor)},
 	}, nil
-}
-
-func (b *books) mayPay(to string) bool {
-	if to == zeroAddress || b.isHot(to) || to == b.Settings.Token && !b.BuiltIn {
-		return false
-	}
-	return len(b.Settings.Destinations) == 0 || slices.Contains(b.Settings.Destinations, to)
 }
 
 func (b *books) justSent(t Transaction) bool {

@@ -89,7 +89,7 @@ func TestAPayoutNeedsTokenChainAndADestination(t *testing.T) {
 	refused(s, pay, o, hotwallet.ErrUnreachable)
 	o.Sight.Contact = hotwallet.Contact{Chain: testChain, Start: s.head()}
 	must(s, pay, o)
-	for _, o.To = range []string{address(0), token, hot} {
+	for _, o.To = range []string{zero, burn, tether, token, hot} {
 		refused(s, pay, o, hotwallet.ErrDestination)
 	}
 	for _, amount := range []hotwallet.Tokens{"0", "-1", "0.0000000000000000001"} {

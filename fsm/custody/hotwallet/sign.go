@@ -38,9 +38,10 @@ var queue = store.AddIndex(transactions, "unsigned", func(t *Transaction) (store
 })
 
 // Unsigned visits the approved payouts and sweeps, the oldest first. Each sends Amount from From to To.
-// It leaves out what screening stops.
+// It leaves out what screening stops, and payouts to a destination that is refused.
 func Unsigned(r store.Reader, customer string) iter.Seq2[store.Cursor, Transaction] {
-	return keeping(approved(r, customer), func(t Transaction) bool { return !t.screenedOut(r) })
+	c, _ := CustomerOf(r, customer)
+	return keeping(approved(r, customer), func(t Transaction) bool { return !t.screenedOut(r) && !c.misdirected(r, t) })
 }
 
 func approved(r store.Reader, customer string) iter.Seq2[store.Cursor, Transaction] {
@@ -92,7 +93,7 @@ func (b *books) submit(s Signature) bool {
 	}
 	t, _ := Get(b.ctx, s.Transaction)
 	switch {
-	case t.Customer != b.ID || t.State != custody.Approved || t.Fuel.Underway || t.screenedOut(b.ctx):
+	case t.Customer != b.ID || t.State != custody.Approved || t.Fuel.Underway || t.screenedOut(b.ctx), b.misdirected(b.ctx, t):
 		return false
 	case s.Coins == "" && s.Sender == t.From:
 		t.Nonce, t.Hash = s.Nonce, s.Variant.Hash

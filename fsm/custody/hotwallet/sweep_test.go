@@ -68,7 +68,7 @@ func TestTheBuiltInChainConfirmsAtOnce(t *testing.T) {
 	}
 	s.shows(to(token), hotwallet.Completed, "")
 	s.shows(to(token), hotwallet.Completed, "")
-	s.shows(to(address(0xdead)), hotwallet.Cancelled, hotwallet.WouldRevert)
+	s.shows(to(burn), hotwallet.Cancelled, hotwallet.WouldRevert)
 	s.shows(to(address(0xface)), hotwallet.Pending, "")
 	must(s, pause, true)
 	s.shows(to(anns), hotwallet.Pending, hotwallet.Paused)

@@ -57,7 +57,7 @@ func (b *Bank) NewFirm(builtIn bool) *Firm {
 
 // NewWallet has an address that no earlier command has had.
 func (f *Firm) NewWallet(name string) treasury.NewWallet {
-	return treasury.NewWallet{Customer: f.ID, For: name, Key: hotwallet.Key{Address: fmt.Sprintf("0x%040d", len(f.History()))}}
+	return treasury.NewWallet{Customer: f.ID, For: name, Key: hotwallet.Key{Address: fmt.Sprintf("0xa%039d", len(f.History()))}}
 }
 
 // Hires gives a new person a role.

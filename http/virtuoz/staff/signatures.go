@@ -46,6 +46,7 @@ func checkWithdrawal(v *console.Visit, w *custody.Withdrawal, c *console.Card) {
 	}
 	t, _ := funds.Get(v.View, w.Transaction)
 	silent, _ := custody.Silent(v.View, v.Now())
+	c.Check(w.Misdirected(v.View), "Nothing may be sent to its address", "")
 	c.Check(flagged(&t), "Its transaction is flagged", "")
 	owed := t.Debt(v.View)
 	c.Check(owed > 0, console.Text("The customer owes %v", console.Sum(owed, t.Currency)), "")
