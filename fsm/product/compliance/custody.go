@@ -12,6 +12,7 @@ func travelling(ctx *fsm.Context, m custody.Movement) error {
 		t.Facts.Direction = "outgoing"
 	}
 	t.Particulars = Particulars{Originator: m.Parties.Originator, Beneficiary: m.Parties.Beneficiary, VASP: m.Parties.VASP, TxID: m.Parties.TxID}
+	t.DepositTxID = m.Parties.TxID
 	t.save(ctx, "")
 	return nil
 }

@@ -64,6 +64,8 @@ type Transfer struct {
 	CreatedAt   store.Time     `cbor:"8,keyasint"`
 	UpdatedAt   store.Time     `cbor:"9,keyasint"`
 	Withdrawal  store.ID       `cbor:"10,keyasint,omitempty"` // that waits for it
+	// DepositTxID is the transaction of a deposit as the signer has reported it, encrypted.
+	DepositTxID string `cbor:"11,keyasint,omitempty" since:"4"`
 }
 
 // lacks names the first thing that the transfer needs in its state; "" for nothing.

@@ -84,14 +84,23 @@ func (a area) saveTransfer(c *api.Call, in exchangeRequest) (savedTransfer, erro
 	if in.ExternalID != "" {
 		e.Facts.External, err = a.Personal.Hash(c, personal.Facts, "travel rule "+in.ExternalID)
 	}
-	if err == nil && in.Amount != nil {
-		err = c.Read(func(v *store.View) error { return setAmount(v, &e, *in.Amount) })
+	if err != nil {
+		return savedTransfer{}, err
 	}
+	var chain compliance.OnChain
+	err = c.Read(func(v *store.View) error {
+		known, _ := e.Named(v)
+		chain = known.OnChain(v)
+		if in.Amount == nil {
+			return nil
+		}
+		return setAmount(v, &e, *in.Amount)
+	})
 	if err != nil {
 		return savedTransfer{}, err
 	}
 	t, err := compliance.SaveTransfer.Submit(c, a.Proposer, e)
-	return savedTransfer{ShowTransfer(t, key.Text)}, err
+	return savedTransfer{ShowTransfer(t, chain, key.Text)}, err
 }
 
 // setAmount reads an amount in the asset of an exchange, which an update may leave out.

@@ -1,6 +1,8 @@
 package compliance
 
 import (
+	"cmp"
+
 	"coffer/fsm/money/asset"
 	"coffer/fsm/product/compliance"
 	"coffer/http/api"
@@ -39,7 +41,8 @@ type Transfer struct {
 	Originator  *Person                   `json:"originator"`
 	Beneficiary *Person                   `json:"beneficiary"`
 	VASP        *Provider                 `json:"counterparty_vasp"`
-	TxID        *string                   `json:"txid"`
+	TxID        *string                   `json:"txid" doc:"What the signer has reported, or else what an officer has entered"`
+	To          *string                   `json:"to_address" doc:"That its withdrawal pays, whatever the beneficiary's account says; null without a withdrawal"`
 	Status      compliance.TransferStatus `json:"status" validate:"oneof=pending accepted rejected"`
 	Note        *string                   `json:"note"`
 	USD         *string                   `json:"usd_value" doc:"When it was made; null without a rate"`
@@ -51,12 +54,13 @@ type Transfer struct {
 }
 
 // ShowTransfer shows a transfer. Text decrypts.
-func ShowTransfer(t compliance.Transfer, text func(string) string) Transfer {
+func ShowTransfer(t compliance.Transfer, chain compliance.OnChain, text func(string) string) Transfer {
 	f, p := t.Facts, t.Particulars
 	shown := Transfer{
 		ID: t.ID, ExternalID: wire.Text(text(p.ExternalID)), Direction: f.Direction, Asset: f.Asset, Network: f.Network, Amount: wire.Format(f.Amount, f.Asset),
 		Originator: personal.Parse[*Person](text(p.Originator)), Beneficiary: personal.Parse[*Person](text(p.Beneficiary)),
-		VASP: personal.Parse[*Provider](text(p.VASP)), TxID: wire.Text(text(p.TxID)), Status: t.Status, Note: wire.Text(text(p.Note)),
+		VASP: personal.Parse[*Provider](text(p.VASP)), TxID: wire.Text(text(cmp.Or(chain.TxID, p.TxID))), To: wire.Text(chain.Address),
+		Status: t.Status, Note: wire.Text(text(p.Note)),
 		Withdrawal: wire.Text(t.Withdrawal), Version: t.Version, UpdatedBy: wire.Text(t.UpdatedBy), CreatedAt: api.Time(t.CreatedAt), UpdatedAt: api.Time(t.UpdatedAt),
 	}
 	if t.USD != asset.Unrated {
@@ -74,7 +78,7 @@ func (a area) transfers(c *api.Call, in transferQuery) (out wire.List[Transfer],
 	err = c.Read(func(v *store.View) error {
 		people := a.Personal.In(v)
 		out = wire.ListOf(compliance.Transfers(v, in.Status, in.Cursor.Store()), in.Page, func(t compliance.Transfer) Transfer {
-			return ShowTransfer(t, people.Text)
+			return ShowTransfer(t, t.OnChain(v), people.Text)
 		})
 		return nil
 	})

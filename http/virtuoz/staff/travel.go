@@ -52,7 +52,7 @@ func showTransfers(v *console.Visit) (console.Content, error) {
 		console.Main("What"), console.Free("From"), console.Free("To"), console.State("Status"), console.State("Since"), console.Amounts("Amount"),
 	}}
 	for _, t := range rows {
-		head, shown := transferHead(v, t), complianceapi.ShowTransfer(t, v.People.Text)
+		head, shown := transferHead(v, t), complianceapi.ShowTransfer(t, t.OnChain(v.View), v.People.Text)
 		table.Add(console.Link(path("travel-rule", t.ID), head.Title), given(shown.Originator).Name, given(shown.Beneficiary).Name, state(t.Status), v.Time(t.CreatedAt), head.Sum)
 	}
 	return console.Content{
@@ -79,7 +79,7 @@ func transferHead(v *console.Visit, t compliance.Transfer) console.Card {
 }
 
 func fillTransfer(v *console.Visit, row compliance.Transfer, c *console.Card) {
-	t := complianceapi.ShowTransfer(row, v.People.Text)
+	t := complianceapi.ShowTransfer(row, row.OnChain(v.View), v.People.Text)
 	side := func(p complianceapi.Person) console.HTML {
 		return console.Typed(strings.TrimSpace(p.Name + "\n" + p.Account + "\n" + given(p.Address)))
 	}
@@ -87,6 +87,9 @@ func fillTransfer(v *console.Visit, row compliance.Transfer, c *console.Card) {
 		console.F("Originator", side(given(t.Originator))), console.F("Beneficiary", side(given(t.Beneficiary))),
 		console.F("Counterparty VASP", given(t.VASP).Name), console.F("Country of the VASP", given(given(t.VASP).Country)), console.F("External id", given(t.ExternalID)),
 		console.F("On the chain", given(t.TxID)), console.F("Note", given(t.Note)), console.F("Withdrawal", linkTo("withdrawals", row.Withdrawal)),
+	}
+	if t.To != nil {
+		c.Facts = append(c.Facts, console.F("Address paid", console.Mono(*t.To)))
 	}
 	if row.USD != asset.Unrated {
 		c.Facts = append(c.Facts, console.F("Value", console.Sum(row.USD, "USD")))
