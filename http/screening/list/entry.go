@@ -5,7 +5,6 @@ package list
 import (
 	"crypto/sha256"
 	"encoding/json"
-	"slices"
 	"strings"
 	"unicode"
 
@@ -60,14 +59,14 @@ func (e *Entry) Digest() [32]byte {
 func (e *Entry) addName(weak bool, parts ...string) {
 	name := Name{Text: strings.Join(strings.Fields(strings.Join(parts, " ")), " "), Weak: weak}
 	if name.Text != "" {
-		e.Names = with(e.Names, name)
+		e.Names = append(e.Names, name)
 	}
 }
 
 func (e *Entry) addBirth(text string) {
 	birth, ok := ParseBirth(text)
 	if ok {
-		e.Births = with(e.Births, birth)
+		e.Births = append(e.Births, birth)
 	}
 }
 
@@ -80,16 +79,30 @@ func (e *Entry) addIdentifier(kind, text string) bool {
 	if len(Plain(text)) < shortestNumber || kind == Document && !strings.ContainsFunc(text, unicode.IsDigit) {
 		return false
 	}
-	e.Identifiers = with(e.Identifiers, id)
+	e.Identifiers = append(e.Identifiers, id)
 	return true
 }
 
-// with adds what is new. It ends one beyond MaxFacts, for which the list is refused.
-func with[T comparable](all []T, one T) []T {
-	if len(all) > MaxFacts || slices.Contains(all, one) {
+// dropRepetitions keeps the first of each fact.
+func (e *Entry) dropRepetitions() {
+	e.Names = distinct(e.Names)
+	e.Births = distinct(e.Births)
+	e.Identifiers = distinct(e.Identifiers)
+}
+
+func distinct[T comparable](all []T) []T {
+	if len(all) < 2 {
 		return all
 	}
-	return append(all, one)
+	var kept []T
+	seen := map[T]bool{}
+	for _, one := range all {
+		if !seen[one] {
+			seen[one] = true
+			kept = append(kept, one)
+		}
+	}
+	return kept
 }
 
 // Plain is an identifier as it is compared: its letters and digits, in capitals.

@@ -2,7 +2,6 @@ package list
 
 import (
 	"bytes"
-	"encoding/csv"
 	"errors"
 	"fmt"
 	"io"
@@ -38,11 +37,11 @@ var ofacTypes = map[string]Type{"": Company, "entity": Company, "individual": Pe
 // nonSDN are programs that do not block. A few entries of the SDN list have one as well, and most of the other list's.
 var nonSDN = regexp.MustCompile(`\b(NS-|CMIC|UKRAINE-EO13662|561-|CAPTA|SSIDES|FSE-)`)
 
-func readOFAC(files []File) (*List, error) {
+func readOFAC(files []File, b *budget) (*List, error) {
 	rows := map[int][][]string{}
 	byColumns := map[int]File{}
 	for _, f := range files {
-		records, columns, err := ofacRecords(f)
+		records, columns, err := ofacRecords(f, b)
 		if _, twice := byColumns[columns]; twice && err == nil {
 			err = errors.New("another file has the same columns: import each list by itself")
 		}
@@ -55,7 +54,10 @@ func readOFAC(files []File) (*List, error) {
 	if rows[entryColumns] == nil {
 		return nil, errors.New("the file with the entries is missing: sdn.csv or cons_prim.csv")
 	}
-	l := ofacList(rows[entryColumns], rows[aliasColumns], rows[commentColumns])
+	l, err := ofacList(rows[entryColumns], rows[aliasColumns], rows[commentColumns], b)
+	if err != nil {
+		return nil, inFile(byColumns[entryColumns], err)
+	}
 	for _, columns := range [...]int{entryColumns, aliasColumns, addressColumns, commentColumns} {
 		if f, given := byColumns[columns]; given {
 			l.Files = append(l.Files, f)
@@ -79,7 +81,7 @@ func missingFiles(format string, byColumns map[int]File) (missing []string) {
 	return missing
 }
 
-func ofacRecords(f File) (records [][]string, columns int, err error) {
+func ofacRecords(f File, b *budget) (records [][]string, columns int, err error) {
 	text, whole := bytes.CutSuffix(bytes.TrimRight(f.Content, "\r\n"), []byte(endOfFile))
 	switch {
 	case !isOFAC(f):
@@ -89,10 +91,9 @@ func ofacRecords(f File) (records [][]string, columns int, err error) {
 	case !utf8.Valid(text):
 		text, _ = charmap.Windows1252.NewDecoder().Bytes(text) // Every byte has a character.
 	}
-	in := csv.NewReader(bytes.NewReader(bytes.TrimPrefix(text, byteOrderMark)))
-	in.LazyQuotes = true
+	in := newOFACRows(bytes.TrimPrefix(text, byteOrderMark), b)
 	for columns = commentColumns; ; {
-		record, err := in.Read()
+		record, err := in.next()
 		if errors.Is(err, io.EOF) {
 			return records, columns, nil
 		}
@@ -115,7 +116,10 @@ func ofacRecords(f File) (records [][]string, columns int, err error) {
 	}
 }
 
-func ofacList(entries, aliases, comments [][]string) *List {
+func ofacList(entries, aliases, comments [][]string, b *budget) (*List, error) {
+	if len(entries) > MaxEntries {
+		return nil, errTooMany
+	}
 	l := &List{Format: SDN, Entries: make([]Entry, len(entries))}
 	places := make(map[string]int, len(entries))
 	others := 0
@@ -149,7 +153,14 @@ func ofacList(entries, aliases, comments [][]string) *List {
 		}
 	}
 	for i, row := range entries {
-		l.Entries[i].addRemarks(row[11] + strings.Join(rests[i], ""))
+		remarks := row[11] + strings.Join(rests[i], "")
+		if len(remarks) > MaxEntryBytes && !b.isStored {
+			return nil, fmt.Errorf("the remarks on entry number %d have more than %d MiB", i+1, MaxEntryBytes>>20)
+		}
+		l.Entries[i].addRemarks(remarks)
+		if err := b.spend(new(Entry), &l.Entries[i]); err != nil {
+			return nil, err
+		}
 	}
-	return l
+	return l, nil
 }

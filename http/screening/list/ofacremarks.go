@@ -20,6 +20,9 @@ var (
 func (e *Entry) addRemarks(remarks string) {
 	for remark := range strings.SplitSeq(strings.TrimSuffix(strings.TrimSpace(remarks), "."), ";") {
 		remark = strings.TrimPrefix(strings.TrimSpace(remark), "alt. ")
+		if len(remark) < len("DOB 1971") { // No shorter one says anything.
+			continue
+		}
 		if birth, is := strings.CutPrefix(remark, "DOB "); is {
 			e.addBirth(birth)
 		}
@@ -35,4 +38,5 @@ func (e *Entry) addRemarks(remarks string) {
 			}
 		}
 	}
+	e.addIMONumbers(remarks)
 }

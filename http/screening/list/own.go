@@ -24,7 +24,7 @@ func ParseType(text string) (Type, bool) {
 }
 
 // readOwn reads a bank's own CSV. Further rows with the same id add names, dates of birth and identifiers.
-func readOwn(content []byte) (*List, error) {
+func readOwn(content []byte, b *budget) (*List, error) {
 	sheet, err := statement.OpenSheet(bytes.NewReader(content), ownColumns, []string{"id"}, []string{"name"})
 	if err != nil {
 		return nil, fmt.Errorf("it is no list of OFAC, the UN, the EU or the UK, and no CSV with the header %s: %w", strings.Join(ownColumns, ","), err)
@@ -32,7 +32,7 @@ func readOwn(content []byte) (*List, error) {
 	if !sheet.Has("identifier") && len(sheet.Others(ownColumns...)) > 0 {
 		return nil, fmt.Errorf("line %d: the header has unknown columns, and none is called identifier: rename the one with identifiers, or add an empty one", sheet.Line())
 	}
-	own := ownList{places: map[string]int{}}
+	own := ownList{budget: b, places: map[string]int{}}
 	if err := sheet.Each(own.addRow); err != nil {
 		return nil, err
 	}
@@ -40,13 +40,14 @@ func readOwn(content []byte) (*List, error) {
 	for i, text := range own.births {
 		e := &own.entries[own.bornPlaces[i]]
 		birth, _ := parseBirth(text, layouts)
-		e.Births = with(e.Births, birth)
+		e.Births = append(e.Births, birth)
 	}
 	return &List{Format: Own, Entries: own.entries}, nil
 }
 
 // ownList gathers rows. Dates of birth wait until all are known, because one may say how the others are written.
 type ownList struct {
+	budget     *budget
 	entries    []Entry
 	places     map[string]int // in entries, by id
 	births     []string
@@ -67,14 +68,16 @@ func (l *ownList) addRow(row statement.SheetRow) error {
 	if len(l.entries) > MaxEntries {
 		return errTooMany
 	}
+	before := l.entries[place]
 	if fault := l.entries[place].addRow(row); fault != "" {
 		return cmp.Or(row.Surplus(), fmt.Errorf("line %d: %s", row.Line(), fault))
 	}
 	if birth := valueOf(row, "birth"); birth != "" {
 		l.births = append(l.births, birth)
 		l.bornPlaces = append(l.bornPlaces, place)
+		l.budget.facts++
 	}
-	return nil
+	return l.budget.spend(&before, &l.entries[place])
 }
 
 // addRow returns what is wrong with a row. It quotes no cell, since those are personal.

@@ -11,15 +11,6 @@ import (
 	"io"
 	"slices"
 	"time"
-	"unicode/utf8"
-)
-
-// Limits of one list.
-const (
-	MaxBytes   = 64 << 20 // of all its files, unpacked
-	MaxEntries = 200_000
-	MaxName    = 500  // characters
-	MaxFacts   = 2000 // of each kind in one entry: names, dates of birth, identifiers
 )
 
 // The formats. Each but Own is also the usual name of its list.
@@ -40,11 +31,14 @@ type File struct {
 
 // List is what the files of one version say.
 type List struct {
-	Format    string
-	Entries   []Entry
-	Skipped   int      // aliases and remarks of entries that the list lacks, and an authority's entries without name or identifier
-	Missing   []string // OFAC's files with aliases and remarks that were not given
-	Files     []File   // unpacked, in the order in which SHA256 has them
+	Format  string
+	Entries []Entry
+	Skipped int      // aliases and remarks of entries that the list lacks, and an authority's entries without name or identifier
+	Missing []string // OFAC's files with aliases and remarks that were not given
+	Files   []File   // unpacked, in the order in which SHA256 has them
+
+	// Published is when the file says that it was made, in UTC. It is zero if the file has no such date, as CSV, or one that cannot be read.
+	// The UK states only the day, which counts from midnight.
 	Published time.Time
 }
 
@@ -67,6 +61,21 @@ func (l *List) Aliases() (count int) {
 
 // Read reads the files of one list. Only OFAC's has several. An error names the file and the cause, and no listed party.
 func Read(files []File) (*List, error) {
+	l, err := read(files, new(budget))
+	if err != nil {
+		return nil, err
+	}
+	if err := l.check(); err != nil {
+		return nil, inFile(l.Files[0], err)
+	}
+	return l, nil
+}
+
+// ReadStored reads files that Read has accepted, in this release or an earlier one. No limit that was added since refuses them.
+// It must not be given other files, because those can take any amount of memory.
+func ReadStored(files []File) (*List, error) { return read(files, &budget{isStored: true}) }
+
+func read(files []File, b *budget) (*List, error) {
 	unpacked, err := unpack(files)
 	if err != nil {
 		return nil, err
@@ -75,14 +84,14 @@ func Read(files []File) (*List, error) {
 	first := unpacked[0]
 	switch {
 	case slices.ContainsFunc(unpacked, isOFAC):
-		l, err = readOFAC(unpacked)
+		l, err = readOFAC(unpacked, b)
 	case len(unpacked) > 1:
 		return nil, errors.New("only OFAC's list has several files: import each of these by itself")
 	case isXML(first.Content):
-		l, err = readXML(first.Content)
+		l, err = readXML(first.Content, b)
 		err = inFile(first, err)
 	default:
-		l, err = readOwn(first.Content)
+		l, err = readOwn(first.Content, b)
 		err = inFile(first, err)
 	}
 	if err != nil {
@@ -91,8 +100,8 @@ func Read(files []File) (*List, error) {
 	if l.Files == nil {
 		l.Files = unpacked
 	}
-	if err := l.check(); err != nil {
-		return nil, inFile(l.Files[0], err)
+	for i := range l.Entries {
+		l.Entries[i].dropRepetitions()
 	}
 	return l, nil
 }
@@ -102,37 +111,6 @@ func inFile(f File, err error) error {
 		return nil
 	}
 	return fmt.Errorf("%s: %w", cmp.Or(f.Name, "the file"), err)
-}
-
-var errTooMany = fmt.Errorf("it has more than %d entries", MaxEntries)
-
-func (l *List) check() error {
-	if len(l.Entries) == 0 {
-		return errors.New("it has no entries")
-	}
-	if len(l.Entries) > MaxEntries {
-		return errTooMany
-	}
-	const fewSkipped = 100
-	if l.Skipped > max(fewSkipped, len(l.Entries)) {
-		return fmt.Errorf("%d aliases and remarks are of entries that it lacks, so the files are not of one list", l.Skipped)
-	}
-	seen := make(map[string]bool, len(l.Entries))
-	tooLong := func(n Name) bool { return utf8.RuneCountInString(n.Text) > MaxName }
-	for i, e := range l.Entries {
-		switch {
-		case e.ID == "" || len(e.ID) > 100 || seen[e.ID]:
-			return fmt.Errorf("entry number %d needs an id of its own, of at most 100 bytes", i+1)
-		case len(e.Names) == 0 && len(e.Identifiers) == 0:
-			return fmt.Errorf("the entry %q has neither a name nor an identifier", e.ID)
-		case slices.ContainsFunc(e.Names, tooLong):
-			return fmt.Errorf("the entry %q has a name of more than %d characters", e.ID, MaxName)
-		case max(len(e.Names), len(e.Births), len(e.Identifiers)) > MaxFacts:
-			return fmt.Errorf("the entry %q has more than %d names, dates of birth or identifiers", e.ID, MaxFacts)
-		}
-		seen[e.ID] = true
-	}
-	return nil
 }
 
 func unpack(files []File) (unpacked []File, err error) {

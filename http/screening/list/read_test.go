@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-	"unicode/utf8"
 
 	"github.com/google/go-cmp/cmp"
 )
@@ -61,6 +60,15 @@ func names(texts ...string) (all []Name) {
 	return all
 }
 
+// numbered repeats a format with the numbers from zero.
+func numbered(count int, format string) string {
+	var text strings.Builder
+	for i := range count {
+		fmt.Fprintf(&text, format, i)
+	}
+	return text.String()
+}
+
 var samples = map[string]string{SDN: sdnFile, UN: unFile, EU: euFile, UK: ukFile, Own: ownFile}
 
 func TestAFormatIsKnownByItsContentGzippedOrNot(t *testing.T) {
@@ -88,13 +96,6 @@ func TestAFileOfAnAuthorityThatIsCutAnywhereIsRefused(t *testing.T) {
 }
 
 func TestWhatIsNoListIsRefusedWithItsCause(t *testing.T) {
-	numbered := func(count int, format string) string {
-		var text strings.Builder
-		for i := range count {
-			fmt.Fprintf(&text, format, i)
-		}
-		return text.String()
-	}
 	for name, c := range map[string]struct {
 		want  string
 		files []string
@@ -134,34 +135,4 @@ func TestDatesOfBirth(t *testing.T) {
 		birth, ok := ParseBirth(text)
 		equal(t, []any{text, birth.String(), ok}, []any{text, want, want != ""})
 	}
-}
-
-func FuzzRead(f *testing.F) {
-	for _, content := range samples {
-		f.Add([]byte(content), []byte(nil))
-	}
-	f.Add([]byte(gzipped(sdnFile)), []byte(altFile))
-	f.Add([]byte(sdnFile), []byte(commentsFile))
-	f.Fuzz(func(t *testing.T, first, second []byte) {
-		files := []File{{Content: first}}
-		if len(second) > 0 {
-			files = append(files, File{Content: second})
-		}
-		l, err := Read(files)
-		if err != nil {
-			return
-		}
-		for _, e := range l.Entries {
-			for _, n := range e.Names {
-				if n.Text == "" || !utf8.ValidString(n.Text) {
-					t.Errorf("the name %q", n.Text)
-				}
-			}
-		}
-		again, err := Read(l.Files) // Other nodes have only these.
-		if err != nil {
-			t.Fatal(err)
-		}
-		equal(t, again, l)
-	})
 }

@@ -20,6 +20,7 @@ type ukParty struct {
 	Passports     []string `xml:"IndividualDetails>Individual>PassportDetails>Passport>PassportNumber"`
 	Numbers       []string `xml:"IndividualDetails>Individual>NationalIdentifierDetails>NationalIdentifier>NationalIdentifierNumber"`
 	Registrations []string `xml:"EntityDetails>Entity>BusinessRegistrationNumbers>BusinessRegistrationNumber"`
+	IMONumbers    []string `xml:"ShipDetails>Ship>IMONumbers>IMONumber"`
 }
 
 var ukTypes = map[string]Type{"Individual": Person, "Entity": Company, "Ship": Vessel}
@@ -46,5 +47,10 @@ func (p *ukParty) entry() Entry {
 		e.addNumbers(number)
 	}
 	e.addAddresses(p.Information)
+	for _, number := range p.IMONumbers {
+		e.addIMONumbers("IMO " + number) // It is written with these letters and without.
+	}
+	e.addIMONumbers(p.Registrations...)
+	e.addIMONumbers(p.Information)
 	return e
 }

@@ -15,6 +15,7 @@ type unParty struct {
 	Third     string    `xml:"THIRD_NAME"`
 	Fourth    string    `xml:"FOURTH_NAME"`
 	Original  string    `xml:"NAME_ORIGINAL_SCRIPT"`
+	Comments  string    `xml:"COMMENTS1"`
 	Aliases   []unAlias `xml:"INDIVIDUAL_ALIAS"`
 	Others    []unAlias `xml:"ENTITY_ALIAS"`
 	Births    []struct {
@@ -55,5 +56,6 @@ func (p *unParty) entry() Entry {
 	for _, number := range p.Documents {
 		e.addNumbers(number)
 	}
+	e.addIMONumbers(p.Comments)
 	return e
 }

@@ -32,44 +32,84 @@ var xmlFormats = map[string]struct {
 	"Designations": {UK, map[string]func() element{"Designation": func() element { return new(ukParty) }}},
 }
 
-func readXML(content []byte) (*List, error) {
-	in := xml.NewDecoder(bytes.NewReader(bytes.TrimPrefix(content, byteOrderMark)))
-	in.CharsetReader = func(label string, text io.Reader) (io.Reader, error) {
-		encoding, err := htmlindex.Get(label)
-		if err != nil {
+func readXML(content []byte, b *budget) (*List, error) {
+	content = bytes.TrimPrefix(content, byteOrderMark)
+	if !b.isStored {
+		if err := checkXML(content); err != nil {
 			return nil, err
 		}
-		return encoding.NewDecoder().Reader(text), nil
 	}
-	l := new(List)
-	var parties map[string]func() element
+	r := xmlList{in: xml.NewDecoder(bytes.NewReader(content)), budget: b}
+	r.in.CharsetReader = inEncoding
 	for {
-		token, err := in.Token()
+		token, err := r.in.Token()
 		if errors.Is(err, io.EOF) {
-			return l, nil
-		}
-		start, starts := token.(xml.StartElement)
-		if starts && parties == nil {
-			format, known := xmlFormats[start.Name.Local]
-			if !known {
-				return nil, fmt.Errorf("XML with the root %.40q is not the list of the UN, the EU or the UK. Of OFAC's take the CSV", start.Name.Local)
-			}
-			l.Format = format.name
-			parties = format.parties
-		}
-		if begin := parties[start.Name.Local]; starts && begin != nil {
-			party := begin()
-			err = in.DecodeElement(party, &start)
-			l.add(party.entry())
+			return &r.List, nil
 		}
 		if err != nil {
-			line, _ := in.InputPos()
-			return nil, fmt.Errorf("its XML is cut or damaged in line %d", line)
+			return nil, r.damaged()
 		}
-		if len(l.Entries) > MaxEntries {
-			return nil, errTooMany
+		if err := r.take(token); err != nil {
+			return nil, err
 		}
 	}
+}
+
+func inEncoding(label string, text io.Reader) (io.Reader, error) {
+	encoding, err := htmlindex.Get(label)
+	if err != nil {
+		return nil, err
+	}
+	return encoding.NewDecoder().Reader(text), nil
+}
+
+// xmlList gathers the entries of an authority's XML.
+type xmlList struct {
+	List
+	in      *xml.Decoder
+	budget  *budget
+	parties map[string]func() element // of the format that the root names
+	isDate  bool                      // the last token has begun the date of the UK's list
+}
+
+func (r *xmlList) take(token xml.Token) error {
+	if text, isText := token.(xml.CharData); isText && r.isDate {
+		r.Published = parsePublished(string(text))
+	}
+	start, starts := token.(xml.StartElement)
+	r.isDate = r.Format == UK && start.Name.Local == "DateGenerated"
+	switch {
+	case !starts:
+		return nil
+	case r.parties == nil:
+		return r.takeRoot(start)
+	case r.parties[start.Name.Local] == nil:
+		return nil
+	}
+	party := r.parties[start.Name.Local]()
+	if err := r.in.DecodeElement(party, &start); err != nil {
+		return r.damaged()
+	}
+	e := party.entry()
+	r.add(e)
+	return r.budget.spend(new(Entry), &e)
+}
+
+func (r *xmlList) takeRoot(root xml.StartElement) error {
+	format, known := xmlFormats[root.Name.Local]
+	if !known {
+		return fmt.Errorf("XML with the root %.40q is not the list of the UN, the EU or the UK. Of OFAC's take the CSV", root.Name.Local)
+	}
+	r.Format = format.name
+	r.Published = publishedOf(root)
+	r.parties = format.parties
+	return nil
+}
+
+// damaged stands for a fault of the decoder, whose own message may quote a name.
+func (r *xmlList) damaged() error {
+	line, _ := r.in.InputPos()
+	return fmt.Errorf("its XML is cut or damaged in line %d", line)
 }
 
 // add skips an entry that nothing could hit. A bank cannot mend an authority's file, and must not be left without its list.

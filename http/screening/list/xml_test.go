@@ -94,6 +94,7 @@ func TestNotesInANameHideNoName(t *testing.T) {
 	} {
 		var e Entry
 		e.addNames(false, text)
+		e.dropRepetitions()
 		equal(t, e.Names, names(want...))
 	}
 }
@@ -106,10 +107,28 @@ func TestWordsAroundANumberHideNoNumber(t *testing.T) {
 	} {
 		var e Entry
 		e.addNumbers(text)
+		e.dropRepetitions()
 		var got []string
 		for _, id := range e.Identifiers {
 			got = append(got, Plain(id.Text))
 		}
 		equal(t, got, want)
+	}
+}
+
+func TestAnAliasIsWeakIfTheEUsRemarkSaysSo(t *testing.T) {
+	const good = `<nameAlias wholeName="Temur Vorlane" strong="true"/>`
+	for name, c := range map[string]struct{ others, remark, want string }{
+		"low quality":                {good, "low quality alias", "weak: Abu Quillan"},
+		"in other words":             {good, "(Low-quality a.k.a.)", "weak: Abu Quillan"},
+		"good quality":               {good, "good quality alias", "Abu Quillan"},
+		"a remark about two aliases": {good, "good quality alias; Quillan is a low quality alias", "Abu Quillan"},
+		"the only name":              {"", "low quality alias", "Abu Quillan"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			alias := `<nameAlias wholeName="Abu Quillan" strong="true"><remark>` + c.remark + `</remark></nameAlias>`
+			l := mustRead(t, `<export><sanctionEntity logicalId="8">`+alias+c.others+`</sanctionEntity></export>`)
+			equal(t, l.Entries[0].Names[:1], names(c.want))
+		})
 	}
 }
