@@ -1,6 +1,7 @@
 // Package match finds the listed parties that a name may stand for. It compares words in any order,
 // weighs rare ones more, and allows for what happens to a name on its way: other scripts and
-// transliterations, typos, initials, missing and joined words, a cut, and an address behind it.
+// transliterations, typos, initials, missing and joined words, a cut, an address behind it, and a town,
+// a branch or an agent beside a company.
 package match
 
 import (
@@ -13,7 +14,7 @@ import (
 )
 
 // Version rises whenever the same name and lists can give another score. All customers are then screened again.
-const Version = 1
+const Version = 2
 
 // Source is one list of an index.
 type Source struct {
@@ -43,6 +44,8 @@ type name struct {
 	weight  float64
 	hasForm bool   // it had a legal form
 	written string // see writtenOf; only for a name of one word
+	// givenFrom is the first word behind a comma, and not above zero without one.
+	givenFrom int8
 }
 
 // part is a word of a listed name.
@@ -76,7 +79,7 @@ func New(sources ...Source) *Index {
 func (x *Index) addEntry(e listed) {
 	entry := int32(len(x.entries))
 	x.entries = append(x.entries, e)
-	for _, id := range e.Identifiers {
+	for _, id := range withIMONumbers(e.Identifiers, e.Type == list.Vessel) {
 		key := identifierKey(id)
 		x.identifiers[key] = append(x.identifiers[key], entry)
 	}
@@ -85,6 +88,7 @@ func (x *Index) addEntry(e listed) {
 		words, hasForm := weighty(all, e.Type == list.Person || e.Type == list.Vessel)
 		words = words[:min(len(words), mostWords)]
 		added := name{entry: entry, number: int32(number), hasForm: hasForm, words: make([]part, len(words))}
+		added.givenFrom = int8(slices.IndexFunc(words, func(w word) bool { return !w.surname }))
 		if len(words) == 1 {
 			added.written = writtenOf(all)
 		}
@@ -116,15 +120,6 @@ func neededOf(words []word, i int) float32 {
 		return secondSurname
 	}
 	return middleName
-}
-
-// identifierKey is the same for a BIC and those of its branches. A document's number is no BIC or address of the same text.
-func identifierKey(id list.Identifier) string {
-	plain := list.Plain(id.Text)
-	if id.Kind == list.BIC {
-		return "BIC " + plain[:min(len(plain), 8)]
-	}
-	return plain
 }
 
 // Hit is a listed party that a query may stand for.
@@ -159,6 +154,16 @@ func (x *Index) Match(q Query, threshold int, among func(list, id string) bool) 
 			}
 		})
 	}
+	for _, party := range q.parties() {
+		x.judgeCandidates(&party, counts, func(entry int32, v verdict) {
+			v.why = v.why&^exact | extraWord
+			keep(entry, v)
+		})
+	}
+	return x.hitsOf(best)
+}
+
+func (x *Index) hitsOf(best map[int32]verdict) []Hit {
 	hits := make([]Hit, 0, len(best))
 	for entry, v := range best {
 		e := x.entries[entry]
@@ -175,10 +180,12 @@ func (x *Index) Match(q Query, threshold int, among func(list, id string) bool) 
 }
 
 func (x *Index) judgeCandidates(q *Query, counts func(entry int32) bool, keep func(entry int32, v verdict)) {
-	for _, r := range x.readingsOf(q) {
+	readings := x.readingsOf(q)
+	x.judgeInitials(q, &readings[0], keep)
+	for _, r := range readings {
 		for _, number := range x.candidates(&r) {
 			if n := &x.names[number]; counts(n.entry) {
-				keep(n.entry, x.judge(q, &r, n))
+				keep(n.entry, better(x.judge(q, &r, n), x.judgeBeside(q, &r, n)))
 			}
 		}
 	}

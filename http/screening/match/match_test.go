@@ -39,6 +39,8 @@ func invented() []list.Entry {
 	vorlane.Identifiers = []list.Identifier{{Kind: list.Document, Text: "P 4471902"}, {Kind: list.Address, Text: wallet}}
 	bank := entry("quillmark", list.Company, "QUILLMARK OSTRAVEL BANK LIMITED")
 	bank.Identifiers = []list.Identifier{{Kind: list.BIC, Text: "QUILZZ2X"}}
+	ship := entry("ship", list.Vessel, "MARABEL STAR")
+	ship.Identifiers = []list.Identifier{{Kind: list.Document, Text: "IMO 1234567"}}
 	all := []list.Entry{
 		vorlane, bank,
 		entry("zhelkov", list.Person, "ZHELKOVSKIY, Yevgeniy Mikhaylovich"),
@@ -47,7 +49,7 @@ func invented() []list.Entry {
 		entry("long", list.Company, "TRANSVELDORIAN PETROCHEMICAL ENGINEERING CONSORTIUM"),
 		entry("korvex", list.Company, "KORVEX INTERNATIONAL TRADING"),
 		entry("co", list.Person, "LE, Van Co"),
-		entry("ship", list.Vessel, "MARABEL STAR"),
+		ship,
 	}
 	for i := range 300 { // These make two words common.
 		all = append(all, entry(fmt.Sprint("common", i), list.Company, fmt.Sprintf("FILLER%dX INTERNATIONAL TRADING", i)))
@@ -171,7 +173,7 @@ func TestHitsComeBestFirstAndCanBeNarrowed(t *testing.T) {
 // odd are pieces of names that are hard on a matcher.
 var odd = []string{
 	"a", "a ", "s.a.", ",", "1/", "1 ", "abdul", "ab ", "limited ", "international trading ", "korvextrading", "\xff\xfe", "\x00", "\u0301", "\u202e", "ﷺ", "㍿",
-	"ال", "الءءء ", "عبدال", "ثجذضظقژ ", "ـ", "王", "김 ", "ъь ", "щ", "ก", "नाम ", "Ω", "😀", "٣ ",
+	"x c/o ", "dubai branch ", "t.o. ", "imo 123456 ", "(", "ال", "الءءء ", "عبدال", "ثجذضظقژ ", "ـ", "王", "김 ", "ъь ", "щ", "ก", "नाम ", "Ω", "😀", "٣ ",
 }
 
 func TestANameOfAnyLengthOrScriptIsAnsweredQuickly(t *testing.T) {

@@ -4,7 +4,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"unicode"
 	"unicode/utf8"
 
 	"coffer/http/screening/list"
@@ -25,21 +24,6 @@ type Query struct {
 	Identifiers []list.Identifier
 }
 
-// identifiers adds the addresses and BICs that stand in the name. Only a whole name counts as the number of a document.
-func (q *Query) identifiers() []list.Identifier {
-	all := slices.Clone(q.Identifiers)
-	parts := strings.FieldsFunc(q.bounded(), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
-	for _, text := range parts {
-		if kind := list.KindOf(text); kind != list.Document {
-			all = append(all, list.Identifier{Kind: kind, Text: text})
-		}
-	}
-	if !q.IsText {
-		all = append(all, list.Identifier{Kind: list.Document, Text: q.bounded()})
-	}
-	return all
-}
-
 func (q *Query) bounded() string {
 	most := MaxName
 	if q.IsText {
@@ -56,14 +40,15 @@ func (q *Query) bounded() string {
 
 // reading is one way to take a query as words.
 type reading struct {
-	words   []asked
-	all     []word  // also those that weigh nothing
-	weight  float64 // of the words that must be explained
-	whole   int     // how many of them are more than a letter
-	hasForm bool
-	isText  bool
-	mayEnd  bool // the name may have been cut
-	why     reason
+	words    []asked
+	all      []word  // also those that weigh nothing
+	weight   float64 // of the words that must be explained
+	whole    int     // how many of them are more than a letter
+	hasForm  bool
+	isText   bool
+	isPerson bool // what looks like a legal form is taken for a name
+	mayEnd   bool // the name may have been cut
+	why      reason
 }
 
 // asked is a word of a reading.
@@ -73,6 +58,18 @@ type asked struct {
 	weight float64
 	// needed is the share of its weight that a reading loses if the listed name lacks it: none in an address or a text.
 	needed float64
+
+	qualifies   bool // it belongs to a place, a branch or a legal status
+	namesBranch bool // a word such as "branch" follows it
+}
+
+// likenessTo reports whether the word may be a term.
+func (a *asked) likenessTo(term int32) (likeness, bool) {
+	at, found := slices.BinarySearchFunc(a.like, term, func(l likeness, term int32) int { return int(l.term - term) })
+	if !found {
+		return likeness{}, false
+	}
+	return a.like[at], true
 }
 
 // swiftLine is the number before a line of SWIFT's structured party. The first line is the name.
@@ -126,7 +123,7 @@ func (r *reader) lookUp(w word) []likeness {
 }
 
 func (r *reader) read(words []word, why reason) reading {
-	out := reading{all: words, isText: r.query.IsText, mayEnd: r.mayEnd, why: why}
+	out := reading{all: words, isText: r.query.IsText, isPerson: r.isPerson, mayEnd: r.mayEnd, why: why}
 	if r.mayEnd {
 		words = withoutCutForm(words)
 	}
@@ -157,6 +154,7 @@ func (r *reader) read(words []word, why reason) reading {
 	if r.query.IsText {
 		out.weight = rarest * mostWords
 	}
+	markQualifiers(out.words)
 	return out
 }
 

@@ -17,6 +17,14 @@ type verdict struct {
 	name  int32 // its number in the entry
 }
 
+// better prefers the first of two verdicts with the same score.
+func better(a, b verdict) verdict {
+	if b.score > a.score {
+		return b
+	}
+	return a
+}
+
 // pairing says which word of a reading stands for each word of a listed name.
 type pairing struct {
 	asked [mostWords]int // from 1; 0 for none
@@ -37,11 +45,11 @@ func (x *Index) pair(r *reading, n *name) (p pairing) {
 	for i := range r.words {
 		w := &r.words[i]
 		for j, listed := range n.words {
-			at, found := slices.BinarySearchFunc(w.like, listed.term, func(l likeness, term int32) int { return int(l.term - term) })
+			l, found := w.likenessTo(listed.term)
 			plain := x.terms[listed.term].plain
 			switch {
 			case found:
-				options = append(options, option{w.like[at], i, j})
+				options = append(options, option{l, i, j})
 			case r.mayEnd && i == len(r.words)-1 && strings.HasPrefix(plain, w.plain):
 				options = append(options, option{likeness{loss: cutLoss, why: cut}, i, j})
 			case (len(w.plain) == 1 || len(plain) == 1) && w.plain[0] == plain[0] && w.needed > 0 && !isNumber(plain):
@@ -84,6 +92,11 @@ func (a *account) add(weight, loss float64, why reason) {
 	if loss > 0 {
 		a.why |= why
 	}
+}
+
+// score is 100 for names without a difference.
+func (a *account) score() float64 {
+	return 100 - 100*a.lost/a.all*math.Sqrt(usualEvidence/a.evidence)
 }
 
 // weighListed goes through the listed name.
@@ -177,7 +190,7 @@ func (x *Index) judge(q *Query, r *reading, n *name) verdict {
 	if a.words == 0 || a.words == 1 && !x.mayHitAlone(q, r, n, &a) {
 		return verdict{}
 	}
-	v := verdict{score: 100 - 100*a.lost/a.all*math.Sqrt(usualEvidence/a.evidence), why: a.why, name: n.number}
+	v := verdict{score: a.score(), why: a.why, name: n.number}
 	if a.lost > 0 && !isPerson && !inOrder(&p) {
 		v.score -= orderPoints
 	}

@@ -64,6 +64,7 @@ func legalFormAt(words []word) int {
 // weighty leaves out titles, particles and, unless the name is a person's, legal forms. It reports whether there
 // was a legal form. A name that has nothing else stays as it is.
 func weighty(words []word, isPerson bool) (kept []word, hasForm bool) {
+	behindForm := false
 	for i := 0; i < len(words); i++ {
 		form := 0
 		if !isPerson {
@@ -73,7 +74,13 @@ func weighty(words []word, isPerson bool) (kept []word, hasForm bool) {
 		case form > 0:
 			i += form - 1
 			hasForm = true
+			behindForm = true
+			if len(kept) > 0 {
+				kept[len(kept)-1].beforeForm = true
+			}
 		case !titles[w.plain] && (!particles[w.plain] || w.dotted && len(w.plain) == 1):
+			w.behindForm = behindForm
+			behindForm = false
 			kept = append(kept, w)
 		}
 	}

@@ -17,6 +17,10 @@ type word struct {
 	arabic  string // as it is written, if that is in Arabic script
 	surname bool   // it stands before a comma
 	dotted  bool   // a dot follows it
+
+	beforeBreak bool // a comma, a bracket, a dash or the like follows it
+	// beforeForm and behindForm say that weighty has left out a legal form beside it.
+	beforeForm, behindForm bool
 }
 
 // split cuts a name into words, whatever its case, accents and script. An apostrophe or an invisible
@@ -30,6 +34,7 @@ func split(name string) (words []word) {
 		letters = letters[:0]
 	}
 	hasComma := false
+	previous := ' '
 	for _, r := range norm.NFKC.String(name) {
 		switch {
 		case unicode.In(r, unicode.M, unicode.Cf) || strings.ContainsRune("'`’‘ʻʼʿʾ´ـ", r):
@@ -46,9 +51,18 @@ func split(name string) (words []word) {
 			words[i].surname = true
 		}
 		hasComma = hasComma || r == ','
+		if len(words) > 0 && isBreak(previous, r) {
+			words[len(words)-1].beforeBreak = true
+		}
+		previous = r
 	}
 	end(' ')
 	return joinAbbreviations(words)
+}
+
+// isBreak reports whether a character sets two parts of a line apart. A hyphen does so only behind a space.
+func isBreak(previous, r rune) bool {
+	return strings.ContainsRune(",;:/|()[]\"«»“”–—\n", r) || r == '-' && previous == ' '
 }
 
 // servant is the start of names such as Abdul Hamid, which are written in one, two or three words.
