@@ -142,6 +142,13 @@ func TestAStolenNumberThatVersion3HasRenewedStopsWithTheUpgrade(t *testing.T) {
 	s.Equal([]any{replacement.Account, s.stored(next.Number).Status}, []any{second, issuing.Closed})
 }
 
+func TestCancellingARenewalLeavesTheCardInUse(t *testing.T) {
+	s := newShop(t)
+	next := s.renew(s.card)
+	must(s, issuing.CloseCard, subjectOf(next))
+	s.Equal([]issuing.Status{s.stored(s.card.Number).Status, s.stored(next.Number).Status}, []issuing.Status{issuing.Active, issuing.Closed})
+}
+
 func TestABlockThatVersion3HasLeftOnOneIssueOutlastsThatIssue(t *testing.T) {
 	s := shopIn(bank.New(t, fsmtest.Options{Version: 3}))
 	activation := s.Ship(s.renew(s.card))

@@ -194,8 +194,9 @@ func (n *paperNumber) pause(i *paperIssue) {
 
 func (n *paperNumber) close(i *paperIssue) {
 	if n.random.IntN(4) == 0 && accepts(n, issuing.CloseCard, subjectOf(i.card)) {
+		cancelsRenewal := i != n.issues[0] && !i.activated
 		for _, each := range n.issues {
-			each.closed = true
+			each.closed = each.closed || each == i || !cancelsRenewal
 		}
 	}
 }
@@ -244,7 +245,9 @@ func TestEveryIssuePaysAsItsNumberDoesOnPaper(t *testing.T) {
 			n.noteRenewals()
 			paid += n.tryEveryIssue()
 		}
-		accepts(n, issuing.CloseCard, subjectOf(n.issues[len(n.issues)-1].card))
+		for _, i := range n.issues {
+			accepts(n, issuing.CloseCard, subjectOf(i.card))
+		}
 	}
 	s.Equal(paid >= numbers/2, true)
 }

@@ -94,7 +94,11 @@ func resume(ctx *fsm.Context, c *Card, in Subject) error {
 	return c.resumeNumber(ctx, in.Remarks)
 }
 
+// closeCard closes the number. Closing a renewal that was never activated only cancels that.
 func closeCard(ctx *fsm.Context, c *Card, in Subject) error {
+	if c.Issue > 0 && !c.Activated() {
+		return closing.run(ctx, c, in)
+	}
 	if err := closing.allows(c); err != nil {
 		return err
 	}
