@@ -27,12 +27,13 @@ func (c Customer) misdirected(r store.Reader, t Transaction) bool {
 	return t.Kind == Withdraw && store.VersionOf(r) >= custody.DestinationVersion && c.refuses(t.To)
 }
 
-// refuses applies the rules for destinations. The built-in chain takes the addresses with which
-// programs ask it for a failed or a pending payout, and moves no token to them.
+// refuses applies the rules for destinations. The built-in chain loses nothing, so it takes the addresses with which
+// programs ask it for a failed or a pending payout, and made-up ones such as 0x00…01.
 func (c Customer) refuses(to string) bool {
 	d := c.destination(to)
-	simulated := c.BuiltIn && (strings.HasSuffix(to, revertingSuffix) || strings.HasSuffix(to, pendingSuffix))
-	if simulated {
+	asksForOutcome := strings.HasSuffix(to, revertingSuffix) || strings.HasSuffix(to, pendingSuffix)
+	isMadeUp := to != zeroAddress && address.Burns(d.Network, to)
+	if c.BuiltIn && (asksForOutcome || isMadeUp) {
 		return d.Own
 	}
 	return d.Fault() != ""
