@@ -86,7 +86,7 @@ func (s *Screener) stored(ctx context.Context, version *screening.Version) (*lis
 	var l *list.List
 	files, err := unpack(packed)
 	if err == nil {
-		l, err = list.Read(files)
+		l, err = list.ReadStored(files)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("version %d of the list %s: %w", version.Number, version.List, err)
