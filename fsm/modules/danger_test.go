@@ -156,6 +156,10 @@ func dangers(b *bank.Bank) {
 	b.Set("QPAYNET_MAX_TRANSFER", "7")
 	bank.By(b, bank.Root, settings.UpdateSettings, settings.Update{By: "operator", Changes: []settings.Change{{Name: "QPAYNET_MAX_TRANSFER", Reset: true}}})
 	bank.By(b, bank.Root, payment.EndUnmatched, payment.Ending{ID: waitingDebit(b, identity.AEVION, "KZT"), Reason: "sealed"})
+	b.CreateLedger("shop")
+	bank.By(b, bank.Root, book.IssueKey, book.KeyOrder{Ledger: "shop", Key: bank.LedgerKey})
+	mount := b.ArchiveAway()
+	mount()
 	b.ImportList()
 	bank.By(b, bank.Root, screening.Switch, b.NextVersion("own", screening.OnlyReview))
 }
