@@ -31,6 +31,8 @@ func TestWithoutWriteABookingMovesOnlyWhatItsLineExplains(t *testing.T) {
 		"a transfer stands beside it":     {11, false, []book.Posting{move("cash", "owner", 11), move("ann", "bob", 1)}, false},
 		"it goes through the bank":        {11, false, []book.Posting{move("ann", "cash", 900), move("cash", "bob", 911)}, false},
 		"it is in another currency":       {11, false, []book.Posting{move("cash", "owner", 11), move("dollars", "more-dollars", 1)}, false},
+		"a cent stands for a payout":      {-1, true, []book.Posting{move("ann", "cash", 1), move("ann", "owner", 49)}, false},
+		"a payout goes to a customer":     {-20, true, []book.Posting{move("ann", "cash", 20), move("ann", "bob", 30)}, false},
 		"it takes more than a payout has": {-50, true, []book.Posting{move("ann", "cash", 50), move("ann", "bob", 1)}, false},
 	} {
 		t.Run(name, func(t *testing.T) {

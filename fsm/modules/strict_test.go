@@ -1,0 +1,52 @@
+package modules_test
+
+import (
+	"strings"
+	"testing"
+
+	"coffer/fsm"
+	"coffer/fsm/fsmtest"
+	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/fsm/modules"
+	"coffer/fsm/settings"
+	"coffer/store"
+)
+
+func strictAlarmsOf(b *bank.Bank) (names []string) {
+	b.Read(func(v *store.View) {
+		for _, a := range modules.Alarms(v) {
+			if a.Kind == "guard_off" && strings.Contains(a.Node, "STRICT") {
+				names = append(names, a.Node)
+			}
+		}
+	})
+	return names
+}
+
+func TestAnUpgradedLedgerHearsOfEachStrictGuardThatConcernsIt(t *testing.T) {
+	b := bank.New(t, fsmtest.Options{Version: 3})
+	b.CreateLedger("shop")
+	b.OpenAccounts(ledger.Asset, "EUR", book.Unlimited, "cash")
+	bank.By(b, bank.Root, book.Bind, bank.Binding("shop"))
+	b.Set(settings.Mode.Name, settings.Production)
+	bank.By(b, bank.Root, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 4})
+	b.Equal(strictAlarmsOf(b), []string(nil))
+
+	bank.By(b, bank.Root, book.IssueKey, book.KeyOrder{Ledger: "shop", Key: identity.NewKey{Prefix: "key", Scopes: []string{book.BookLines}, Hash: "lines"}})
+	b.ImportList()
+	switchDualControlOn(b)
+	guards := []string{settings.StrictDualControl.Name, settings.StrictScopes.Name, settings.StrictScreening.Name}
+	b.Equal(strictAlarmsOf(b), guards)
+
+	update := settings.Update{By: "operator"}
+	for _, name := range guards {
+		update.Changes = append(update.Changes, settings.Change{Name: name, Text: "1"})
+	}
+	b.As(firstOperator)
+	_ = fsmtest.Rejects(b.Machine, settings.UpdateSettings, update, fsm.ErrSecondOperator)
+	bank.By(b, secondOperator, settings.UpdateSettings, update)
+	b.Equal(strictAlarmsOf(b), []string(nil))
+}
