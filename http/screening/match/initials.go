@@ -28,6 +28,9 @@ var commonSurnames = setOf(`adams allen andersen anderson andersson bailey baker
 // transliteratedInitials are what single Cyrillic letters become.
 var transliteratedInitials = setOf(`ch ia iu kh sh shch ts ya ye yu zh`)
 
+// soleTraders are the legal forms that stand before the name of a person in business, in Russia and its neighbours.
+var soleTraders = setOf(`chp fop ie ip`)
+
 // mostInitials is how many initials a name may have.
 const mostInitials = 4
 
@@ -40,6 +43,9 @@ type abbreviated struct {
 // abbreviatedOf reports whether the words are one surname and initials. Those may be written as one word, as in "TO", and may look like a legal form.
 func abbreviatedOf(words []word) (a abbreviated, is bool) {
 	const shortest = 5 // letters of a surname
+	if len(words) > 2 && soleTraders[words[0].plain] {
+		words = words[1:]
+	}
 	hasJoined := false
 	pieces := 0
 	for _, w := range words[:addressAt(words)] {

@@ -35,6 +35,7 @@ func TestARareSurnameHitsWithItsInitials(t *testing.T) {
 		"more than the list has":      {"Brandelow I.M.", "one: initial"},
 		"that look like a legal form": {"Dunmarrov S.A.", "form: initial"},
 		"in Cyrillic":                 {"Желковский Ю.Е.", "yuriy: spelling initial"},
+		"of a sole trader":            {"ИП Ворланских Т.О.", "temur: initial"},
 		"with a particle":             {"H.M. al-Zarba", "short: initial"},
 		"with an address":             {"Vorlanskikh T.O. 12 Harbour Road", "temur: initial"},
 		"in a joint account":          {"Ann Example & T.O. Vorlanskikh", "temur: initial joint"},

@@ -91,10 +91,10 @@ func (l *lists) match(n *Name, threshold int64, among func(list, id string) bool
 	q.IsText = n.Field == textField || len(rest) > match.MaxName
 	for {
 		q.Name = string(rest[:min(len(rest), match.MaxText)])
-		found := l.index.Match(q, int(threshold), among)
+		found := l.lookUp(q, int(threshold), among)
 		if n.isClaimed && n.Birth != "" {
 			const exact = 100
-			found = append(found, l.index.Match(match.Query{Name: q.Name, Type: q.Type, IsText: q.IsText}, exact, among)...)
+			found = append(found, l.lookUp(match.Query{Name: q.Name, Type: q.Type, IsText: q.IsText}, exact, among)...)
 		}
 		for _, h := range found {
 			isKnown := slices.ContainsFunc(hits, func(known match.Hit) bool { return known.Entry == h.Entry })
@@ -107,6 +107,15 @@ func (l *lists) match(n *Name, threshold int64, among func(list, id string) bool
 		}
 		rest = rest[match.MaxText-overlap:]
 	}
+}
+
+// lookUp returns the hits on all lists, the best first.
+func (l *lists) lookUp(q match.Query, threshold int, among func(list, id string) bool) (hits []match.Hit) {
+	for _, index := range l.indexes {
+		hits = append(hits, index.Match(q, threshold, among)...)
+	}
+	slices.SortStableFunc(hits, func(a, b match.Hit) int { return b.Score - a.Score })
+	return hits
 }
 
 // Try matches names, and stores nothing. A threshold of zero stands for the setting.

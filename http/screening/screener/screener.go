@@ -30,8 +30,10 @@ type lists struct {
 	set      uint64
 	versions map[string]screening.Version // by list
 	entries  map[string][]list.Entry      // by the hash of a version's files
-	index    *match.Index
-	listed   listings
+	// indexes has one for each effect. A word weighs less the more names of its index have it, so a long list for review
+	// would otherwise let names pass that a list stops.
+	indexes []*match.Index
+	listed  listings
 }
 
 // current returns the lists of the set that counts, and the basis of a check with them. It
@@ -70,7 +72,7 @@ func (s *Screener) load(ctx context.Context, set uint64, versions []screening.Ve
 	}
 	defer collector.Hurry()()
 	l := &lists{set: set, versions: map[string]screening.Version{}, entries: map[string][]list.Entry{}}
-	var sources []match.Source
+	sources := map[screening.Effect][]match.Source{}
 	for _, version := range versions {
 		entries := known[version.SHA256]
 		if entries == nil {
@@ -82,7 +84,7 @@ func (s *Screener) load(ctx context.Context, set uint64, versions []screening.Ve
 		}
 		l.versions[version.List] = version
 		l.entries[version.SHA256] = entries
-		sources = append(sources, match.Source{Name: version.List, Entries: entries})
+		sources[version.Effect] = append(sources[version.Effect], match.Source{Name: version.List, Entries: entries})
 	}
 	err := s.Reader.Read(ctx, fsm.Stale, func(v *store.View) error {
 		l.listed = listingsOf(v, set)
@@ -91,7 +93,11 @@ func (s *Screener) load(ctx context.Context, set uint64, versions []screening.Ve
 	if err != nil {
 		return nil, err
 	}
-	l.index = match.New(sources...)
+	for _, effect := range [...]screening.Effect{screening.Stop, screening.OnlyReview} {
+		if len(sources[effect]) > 0 {
+			l.indexes = append(l.indexes, match.New(sources[effect]...))
+		}
+	}
 	s.loaded = l
 	return l, nil
 }
