@@ -31,12 +31,7 @@ type WaitingDecision struct {
 
 func (a *area) caseOf(v *store.View, c *screening.Case) Case {
 	party, _ := book.PartyOf(v, c.Subject.ID)
-	shown := Case{Case: cases.Show(v, a.Personal.In(v), c), Party: party.Name, Takes: []screening.Verdict{}}
-	for _, verdict := range screening.Verdicts {
-		if c.Allows(verdict) {
-			shown.Takes = append(shown.Takes, verdict)
-		}
-	}
+	shown := Case{Case: cases.Show(v, a.Personal.In(v), c), Party: party.Name, Takes: cases.Takes(v, c)}
 	for _, home := range [...]string{"", identity.AEVION, identity.VirtuOZ} {
 		for _, w := range approval.In(v, home, approval.Waiting, nil) {
 			if d := approval.InputOf(w.Act, screening.Decide); d.Case == c.ID {

@@ -177,7 +177,9 @@ func TestALicenceCoversOnePayoutAndAPayoutAtTheBankGetsACase(t *testing.T) {
 	licensed, errFirst := c.OrderPayout(t.Context(), payoutTo("Quillhaven Freight", 100))
 	b.decide(b.casesBySubject()[licensed.ID].ID, screening.Block)
 	b.decide(b.casesBySubject()[licensed.ID].ID, screening.Release)
-	later, errSecond := c.OrderPayout(t.Context(), payoutTo("Quillhaven Freight", 101))
+	again := payoutTo("Quillhaven Freight", 101)
+	again.Reference = "again"
+	later, errSecond := c.OrderPayout(t.Context(), again)
 	sent, errThird := c.OrderPayout(t.Context(), payoutTo("Osk Berrowin", 50))
 	b.outside.must("batch", outsideWish{})
 	log.add(errors.Join(errFirst, errSecond, errThird), len(b.outside.bank.Paid), b.casesBySubject()[later.ID].Status)
@@ -186,6 +188,12 @@ func TestALicenceCoversOnePayoutAndAPayoutAtTheBankGetsACase(t *testing.T) {
 	cases := b.casesBySubject()
 	log.add(nil, cases[licensed.ID].Status, cases[sent.ID].Status, len(cases))
 	log.are(t, "2 open", "released open 3")
+
+	b.state()
+	proof, err := b.outside.operator.ScreeningProof(t.Context(), sent.ID, 0)
+	if err != nil || !slices.Equal(proof.Customers, []string{sent.ID}) {
+		t.Errorf("the proof of the payout that the bank has paid all the same names %q: %v", proof.Customers, err)
+	}
 }
 
 func (b boundBooks) casesBySubject() map[string]ledger.Case {

@@ -4,6 +4,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/screening"
 	"coffer/http/console"
+	"coffer/http/screening/cases"
 )
 
 // verdictWords are the words of one decision.
@@ -56,14 +57,7 @@ func effectOf(c *screening.Case, verdict screening.Verdict) string {
 
 // decisionAsks are the forms for the verdicts that a case allows. Each names the revision that the reader sees.
 func decisionAsks(v *console.Visit, c *screening.Case) (asks []console.Ask) {
-	atBank := subjectOf(v, c.Subject).atBank
-	for _, verdict := range screening.Verdicts {
-		if atBank && (verdict == screening.Block || verdict == screening.Reject) {
-			continue // Neither can reach its money.
-		}
-		if !c.Allows(verdict) {
-			continue
-		}
+	for _, verdict := range cases.Takes(v.View, c) {
 		words := verdicts[verdict]
 		asks = append(asks, console.Ask{
 			Open: words.open, Question: console.Text("<b>%v?</b> %v %v", words.button, effectOf(c, verdict), countsWords(v, verdict)),

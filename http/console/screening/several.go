@@ -7,6 +7,7 @@ import (
 	"coffer/fsm/approval"
 	"coffer/fsm/screening"
 	"coffer/http/console"
+	"coffer/http/screening/cases"
 	"coffer/store"
 )
 
@@ -108,7 +109,7 @@ func (s *several) visible(v *console.Visit, ids []string) (chosen []screening.Ca
 func (s *several) addDecisions(v *console.Visit, chosen []screening.Case, verdict screening.Verdict) {
 	for _, c := range chosen {
 		switch {
-		case !c.Allows(verdict):
+		case !slices.Contains(cases.Takes(v.View, &c), verdict):
 			s.leftOut.Add(titleLink(v, &c), console.Text("It does not take this decision. Its status is “%v”.", console.Words(c.Status)))
 		case v.Booking(v.Console().Tenant(), c.ID):
 			s.leftOut.Add(titleLink(v, &c), "Another decision waits for a second officer.")

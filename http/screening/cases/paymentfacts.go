@@ -2,6 +2,7 @@ package cases
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"coffer/fsm/custody"
@@ -14,11 +15,21 @@ import (
 	"coffer/fsm/wallet/funds"
 	"coffer/http/personal"
 	"coffer/http/screening/screener"
+	"coffer/store"
 )
 
 // IsAtBank reports whether a payout is in a file for its bank, which has not reported the outcome. No case holds such a payout back.
 func IsAtBank(p *payment.Payment) bool {
 	return p.Direction == payment.Out && p.Rail == payment.Bank && p.Status == payment.Submitted
+}
+
+// Takes returns the verdicts that a case takes now. Neither a block nor a rejection reaches the money of a payout that IsAtBank.
+func Takes(r store.Reader, c *screening.Case) []screening.Verdict {
+	p, _ := payment.Get(r, c.Subject.Tenant, c.Subject.ID)
+	return slices.DeleteFunc(slices.Clone(screening.Verdicts), func(v screening.Verdict) bool {
+		needsMoney := v == screening.Block || v == screening.Reject
+		return !c.Allows(v) || needsMoney && IsAtBank(&p)
+	})
 }
 
 func paymentOf(amount ledger.Amount, currency, status string, texts ...string) *Payment {

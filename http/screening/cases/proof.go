@@ -47,6 +47,10 @@ func EvidenceOf(r store.Reader, id string) (Evidence, error) {
 	if v, found := screening.VersionAt(r, check.Set); found {
 		e.Entries = append(screening.Evidence(r, screening.Ref{ID: check.Subject, Kind: screening.Payment}, e.Payment), v.Height)
 	}
+	if s, _ := screening.SubjectOf(r, store.ID(id)); check.Set == 0 && s.Paid == e.Payment { // The bank has paid it in spite of its case.
+		e.Customers = append(e.Customers, id)
+		e.Entries = screening.Evidence(r, s.Ref, e.Payment)
+	}
 	for _, customer := range customersOf(r, &f) {
 		e.Customers = append(e.Customers, string(customer))
 		own := screening.Evidence(r, screening.Ref{ID: customer, Kind: screening.Customer}, e.Payment)
