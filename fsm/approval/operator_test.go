@@ -100,9 +100,24 @@ func TestDangerousActsOfOperatorsNeedTwo(t *testing.T) {
 	o.Equal(o.value(settings.TransferFee.Setting), "0")
 	// What puts nothing in danger is done at once.
 	fsmtest.Must(o.Machine, identity.RevokeRole, identity.RoleChange{Subject: customer, Role: identity.Auditor})
-	fsmtest.Must(o.Machine, identity.OfferReset, customer)
-	if err := o.change("QPAYNET_MAX_TRANSFER", "7"); err != nil {
+	if err := o.change("AEVION_RATE_CSV", "7"); err != nil {
 		t.Error(err)
+	}
+}
+
+func TestACustomersAccountAndLimitsTakeTwoOnlyUnderTheStrictGuard(t *testing.T) {
+	for _, strict := range []string{"0", "1"} {
+		b := bank.New(t, fsmtest.Options{})
+		b.Set(settings.StrictDualControl.Name, strict)
+		o := control(b)
+		customer := identity.Subject{Tenant: identity.AEVION, User: store.ID(o.customer.ID)}
+		errReset, errVerify := bank.Submit(b, identity.OfferReset, customer), bank.Submit(b, identity.VerifyEmail, customer)
+		fsmtest.Must(b.Machine, identity.SuspendUser, customer)
+		for i, err := range []error{errReset, errVerify, bank.Submit(b, identity.ResumeUser, customer), o.change("QPAYNET_MAX_TRANSFER", "7")} {
+			if errors.Is(err, fsm.ErrSecondOperator) != (strict == "1") || err != nil && strict == "0" {
+				t.Errorf("act %d with the guard at %s: %v", i, strict, err)
+			}
+		}
 	}
 }
 
@@ -111,6 +126,7 @@ func TestDangerousActsOfOperatorsNeedTwo(t *testing.T) {
 func TestVerifyingAnAddressIsNoWayToARole(t *testing.T) {
 	b := bank.New(t, fsmtest.Options{})
 	b.Set("AEVION_REQUIRE_VERIFIED_EMAIL", "1")
+	b.Set(settings.StrictDualControl.Name, "0")
 	o := control(b)
 	for user, dangerous := range map[string]bool{o.first.ID: true, o.customer.ID: false} {
 		err := bank.Submit(b, identity.VerifyEmail, identity.Subject{Tenant: identity.AEVION, User: store.ID(user)})
@@ -169,7 +185,7 @@ func TestNoNodeChangesWhatTwoOperatorsGuard(t *testing.T) {
 	o := control(bank.New(t, fsmtest.Options{}))
 	o.AsNode(func() {
 		done := fsmtest.Must(o.Machine, settings.UpdateSettings, settings.Update{By: "environment", Changes: []settings.Change{
-			{Name: settings.DualControl.Name, Text: "0"}, {Name: "QPAYNET_FEE_PPM", Text: "0"}, {Name: "QPAYNET_MAX_TRANSFER", Text: "7"},
+			{Name: settings.DualControl.Name, Text: "0"}, {Name: "QPAYNET_FEE_PPM", Text: "0"}, {Name: "AEVION_RATE_CSV", Text: "7"},
 		}})
 		o.Equal(done, settings.Updated{Count: 1, Kept: []string{settings.DualControl.Name, "QPAYNET_FEE_PPM"}})
 	})

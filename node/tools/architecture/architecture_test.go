@@ -85,7 +85,7 @@ var rules = []rule{
 	{"http/screening/cases", list("http/api http/personal http/screening/screener fsm/... ledgerchain store"), nil},
 	{"http/ledger/client", nil, nil},
 	{"http/books/ledgerimport", list("http/api http/books http/latin http/personal http/rail/statement fsm/... store ledgerchain"), nil},
-	{"http/rail/bankimport", list("fsm/ledger/book http/books http/collector http/personal http/secret http/rail/bankfile http/rail/statement http/screening/screener fsm fsm/ledger fsm/money fsm/payment fsm/payment/link fsm/wallet/account fsm/wallet/funds store"), nil},
+	{"http/rail/bankimport", list("fsm/ledger/book http/books http/collector http/personal http/secret http/rail/bankfile http/rail/statement http/screening/screener fsm fsm/ledger fsm/money fsm/payment fsm/payment/link fsm/settings fsm/wallet/account fsm/wallet/funds store"), nil},
 	{"http/rail/statement", list("fsm/money"), list("golang.org/x/text/...")},
 	{"http/vaultspay/carddata", list("http/latin http/personal http/secret fsm/wallet/account fsm/card/issuing fsm/settings fsm store"), nil},
 	{"http/books/typeset", nil, list("codeberg.org/go-pdf/fpdf codeberg.org/go-fonts/dejavu/... github.com/go-text/typesetting/bidi golang.org/x/image/font/sfnt golang.org/x/text/unicode/norm")},
