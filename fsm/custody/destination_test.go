@@ -68,9 +68,9 @@ func TestAWithdrawalToNobodyFromVersion3IsNotSignedAfterTheUpgrade(t *testing.T)
 
 	bank.By(d.Bank, bank.Root, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 4})
 	d.As(d.ann)
-	fsmtest.Rejects(d.Machine, custody.Request, o, custody.ErrAddress)
+	_ = fsmtest.Rejects(d.Machine, custody.Request, o, custody.ErrAddress)
 	d.As(d.operator)
-	fsmtest.Rejects(d.Machine, custody.Sign, signature(w), custody.ErrAddress)
+	_ = fsmtest.Rejects(d.Machine, custody.Sign, signature(w), custody.ErrAddress)
 	bank.By(d.Bank, d.ann, custody.RollBack, custody.Rollback{ID: w.ID})
 	d.Equal(d.books().Available, coin)
 }

@@ -68,7 +68,7 @@ func (p *program) BeforeReset(ctx *kong.Context, s *sources) error {
 	if err := s.tryFlags(ctx.Flags()); err != nil || checks || len(s.mistakes) == 0 {
 		return err
 	}
-	return errors.Join(errors.New("configuration:"), visible.ErrorOfLines(s.file.InOrder(s.mistakes)...))
+	return errors.Join(errors.New("configuration:"), visible.ErrorOfLines(s.file.InOrder(s.mistakes)...)) //nolint:staticcheck // The colon heads the lines that follow.
 }
 
 // knownNames returns every variable that some command reads.

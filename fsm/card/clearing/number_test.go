@@ -44,8 +44,8 @@ func TestAReportThatExposesANumberStopsEveryIssue(t *testing.T) {
 	activation := s.Ship(next)
 	s.ReportCard(s.card, issuing.Stolen)
 
-	fsmtest.Rejects(s.Machine, issuing.ActivateCard, activation, issuing.ErrStatus)
-	fsmtest.Rejects(s.Machine, issuing.ResumeCard, subjectOf(next), issuing.ErrReport)
+	_ = fsmtest.Rejects(s.Machine, issuing.ActivateCard, activation, issuing.ErrStatus)
+	_ = fsmtest.Rejects(s.Machine, issuing.ResumeCard, subjectOf(next), issuing.ErrReport)
 	s.answers(s.purchaseWith(next), "43 CARD_STOLEN")
 
 	must(s, issuing.DeclineReport, s.it())
@@ -73,7 +73,7 @@ func TestOldPlasticCanBeReportedStolenAfterItsRenewal(t *testing.T) {
 	s := newShop(t)
 	next := s.renew(s.card)
 	must(s, issuing.ActivateCard, s.Ship(next))
-	fsmtest.Rejects(s.Machine, issuing.CloseCard, s.it(), issuing.ErrStatus)
+	_ = fsmtest.Rejects(s.Machine, issuing.CloseCard, s.it(), issuing.ErrStatus)
 	s.ReportCard(s.card, issuing.Stolen)
 	s.answers(s.purchaseWith(next), "43 CARD_STOLEN")
 }
@@ -87,7 +87,7 @@ func TestNoRenewalLiftsABlockOrAFreeze(t *testing.T) {
 		activation := s.Ship(s.renew(s.card))
 		must(s, c.stop, activation.Subject)
 		s.answers(s.purchaseWith(s.card), c.decline)
-		fsmtest.Rejects(s.Machine, issuing.ActivateCard, activation, issuing.ErrStatus)
+		_ = fsmtest.Rejects(s.Machine, issuing.ActivateCard, activation, issuing.ErrStatus)
 
 		virtual := s.IssueCard(s.card.Holder, s.card.Account, issuing.Virtual)
 		next := s.renew(must(s, c.stop, subjectOf(virtual)))
@@ -155,11 +155,11 @@ func TestABlockThatVersion3HasLeftOnOneIssueOutlastsThatIssue(t *testing.T) {
 	must(s, issuing.BlockCard, s.it())
 
 	s.finalize()
-	fsmtest.Rejects(s.Machine, issuing.ActivateCard, activation, issuing.ErrStatus)
+	_ = fsmtest.Rejects(s.Machine, issuing.ActivateCard, activation, issuing.ErrStatus)
 	s.Clock = s.card.Expiry.End()
 	s.AsNode(func() { must(s, issuing.AttendDue, fsm.Nothing{}) })
 	s.Equal(s.stored(s.card.Number).Status, issuing.Closed)
-	fsmtest.Rejects(s.Machine, issuing.ActivateCard, activation, issuing.ErrStatus)
+	_ = fsmtest.Rejects(s.Machine, issuing.ActivateCard, activation, issuing.ErrStatus)
 }
 
 func (s *shop) finalize() {
