@@ -246,7 +246,7 @@ faults: check-faults $(if $(filter T23,$(FAULT)),,geth) $(if $(filter-out T23,$(
 	@if [ -n "$(FAULT)" ]; then \
 	  FAULTS=1 $(GO) test -count=1 -timeout 24h ./store ./cluster ./node ./node/tools/rig -run '^TestFaults$$/^$(FAULT)_|^Test$(FAULT)[A-Z]' -v; \
 	else \
-	  FAULTS=1 $(GO) test -count=1 -timeout 96h ./store ./cluster ./node ./node/tools/rig -v; \
+	  FAULTS=1 $(GO) test -count=1 -timeout 96h ./store/... ./cluster ./node ./node/tools/rig -v; \
 	fi
 
 # A mistyped value is refused before anything is built, and does not turn a short run into one of hours.

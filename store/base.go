@@ -12,6 +12,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"coffer/store/boltpage"
+	"coffer/store/runs"
 )
 
 // stateFile is an open state.db: what bbolt needs to read and write it, and
@@ -33,6 +34,10 @@ type base struct {
 	refs   int        // guarded by DB.viewMu; the database holds one
 
 	blocks []atomic.Pointer[fileLayer] // by rank: in the block of a journal that was read last
+
+	catalog *runs.Catalog
+	parts   *runFile
+	runs    map[runs.Name]*runs.Reader
 
 	popular []atomic.Value // by rank: the popularRows of a table
 }
@@ -60,6 +65,9 @@ func openBase(file *stateFile, schema *Schema) (b *base, err error) {
 	if !file.sound.Load() {
 		b.pages.verifyBuckets(schema, panicOn)
 	}
+	if err := b.openRuns(schema); err != nil {
+		return nil, err
+	}
 	for i, declared := range schema.ranked {
 		if err := b.openRows(rank(i), declared); err != nil {
 			return nil, err
@@ -71,7 +79,7 @@ func openBase(file *stateFile, schema *Schema) (b *base, err error) {
 // openPages finds the meta page of a transaction. It is still there as long as
 // no newer one has committed twice.
 func openPages(file *stateFile, tx *bbolt.Tx) (*pages, error) {
-	p := &pages{boltpage.File{Bytes: file.bytes, PageSize: file.bolt.Info().PageSize}}
+	p := &pages{File: boltpage.File{Bytes: file.bytes, PageSize: file.bolt.Info().PageSize}}
 	page := make([]byte, boltpage.HeaderSize+boltpage.MetaSize)
 	if _, err := file.bytes.ReadAt(page, int64(tx.ID()%2)*int64(p.PageSize)); err != nil {
 		return nil, fmt.Errorf("read the meta page: %w", err)
@@ -93,6 +101,9 @@ func (b *base) openRows(r rank, declared *bucket) error {
 	if rows == nil {
 		return checkAbsent(b.tx, declared)
 	}
+	if !b.rows[r].parent {
+		b.rows[r].runs = b.runs[b.rows[r].runName()]
+	}
 	b.floors[r] = readFloor(b.tx, declared)
 	if declared.kind == journalBucket {
 		b.ends[r] = max(b.rows[r].journalEnd(), uint64(b.floors[r]))
@@ -107,7 +118,7 @@ type fileRows struct {
 	hour   []byte        // of a partition: its checksums cover it
 	parent bool          // its rows are partitions
 	rows   *bbolt.Bucket // nil before its version: it reads as empty
-	path   *path         // of a scan that has left its first leaf
+	runs   *runs.Reader  // newer than the rows of the tree; nil without runs
 }
 
 // get reads one row of the file. bbolt asserts what its pages must look like;
@@ -116,9 +127,14 @@ func (f fileRows) get(key []byte) (value []byte, found bool) {
 	if f.rows == nil {
 		return nil, false
 	}
-	f.cover(key, 1, false)
 	defer asCorruption(f.bucket, key)
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
+	if f.runs != nil {
+		if value, found = f.runs.Get(key); found {
+			return value, true
+		}
+	}
+	f.cover(key, 1, false)
 	value = f.rows.Get(key)
 	return value, value != nil
 }
@@ -131,7 +147,8 @@ func (f fileRows) cover(key []byte, leaves int, wide bool) (next []byte) {
 		return nil // an inline bucket was verified with the page it is in
 	}
 	w := newWalk(f.base.pages)
-	w.from, w.leaves, w.wide, w.path = key, leaves, wide, f.path
+	w.from, w.leaves, w.wide = key, leaves, wide
+	w.isLookup = true
 	w.report = func(key []byte, err error) {
 		Corrupt(f.bucket.name, append(append([]byte(nil), f.hour...), key...), err)
 	}
@@ -153,7 +170,9 @@ func (f fileRows) partition(hour []byte) (p fileRows, found bool) {
 	defer asCorruption(f.bucket, hour)
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	rows := f.rows.Bucket(hour)
-	return fileRows{base: f.base, bucket: f.bucket, hour: hour, rows: rows}, rows != nil
+	p = fileRows{base: f.base, bucket: f.bucket, hour: hour, rows: rows}
+	p.runs = f.base.runs[p.runName()]
+	return p, rows != nil
 }
 
 // hours lists the partitions, oldest first.
@@ -206,7 +225,7 @@ type fileLayer struct {
 	room     [8]byte // for its key, which next overwrites
 }
 
-// seek starts at the first key that is not before start.
+// seek starts at the first key of the tree that is not before start. It leaves the runs out.
 func (f fileRows) seek(start []byte) *fileLayer {
 	l := &fileLayer{rows: f, ahead: f.cover(start, 1, false)}
 	if f.rows == nil {
@@ -255,9 +274,6 @@ func (l *fileLayer) unpack(sequence uint64) {
 // coverMore keeps the leaf ahead of the current one verified.
 func (l *fileLayer) coverMore() {
 	for l.end != nil && l.key != nil && bytes.Compare(l.key, l.end) >= 0 {
-		if l.rows.path == nil {
-			l.rows.path = new(path)
-		}
 		l.coverNext()
 	}
 }

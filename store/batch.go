@@ -32,6 +32,7 @@ type Batch struct {
 	merged  uint32 // version in force before this command
 
 	tables   []*cells      // by rank, of tables and partitions; nil until touched
+	cached   int64         // bytes of the rows that they know
 	touched  []rank        // those with rows of this entry
 	changed  []rank        // those with rows of this command; may repeat
 	order    []rank        // those of the last write set
@@ -141,8 +142,10 @@ func (b *Batch) forget() {
 	}
 	if b.bulk {
 		clear(b.tables)
+		b.cached = 0
 		b.bulk = false
 	}
+	b.trimCache()
 	b.index.reset()
 	b.touched, b.appended, b.drops = b.touched[:0], b.appended[:0], b.drops[:0]
 	b.close()
@@ -218,13 +221,13 @@ func (b *Batch) set(r rank, declared *bucket, key, value []byte) {
 	g := b.db.live.active
 	memory := append(g.memory.grow(len(key)+len(value)+checksumLength), key...)
 	memory = declared.appendSealed(memory, key, value)
-	g.set(r, itemOf(textOf(memory[:len(key)]), slices.Clip(memory[len(key):])), &b.near)
+	g.set(b.under.base, r, itemOf(textOf(memory[:len(key)]), slices.Clip(memory[len(key):])), &b.near)
 	b.record(opPut, declared, key, value)
 }
 
 func (b *Batch) remove(r rank, declared *bucket, key []byte) {
 	g := b.db.live.active
-	g.set(r, itemOf(textOf(append(g.memory.grow(len(key)), key...)), nil), &b.near)
+	g.set(b.under.base, r, itemOf(textOf(append(g.memory.grow(len(key)), key...)), nil), &b.near)
 	b.record(opDelete, declared, key, nil)
 }
 

@@ -143,7 +143,7 @@ func (b *Builder) enter(r Row) error {
 		return errRowOrder
 	}
 	declared := b.options.Schema.names[r.Bucket]
-	if declared == nil {
+	if declared == nil || declared == runRows {
 		return errUnknownBucket
 	}
 	err := b.putTail()

@@ -11,7 +11,7 @@ import (
 func (e *Export) Values(name string, visit func(value []byte) error) (err error) {
 	schema := e.view.db.schema
 	declared := schema.names[name]
-	if declared == nil || declared == metaRows {
+	if declared == nil || declared == metaRows || declared == runRows {
 		return fmt.Errorf("there is no bucket %q", name)
 	}
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))

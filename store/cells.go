@@ -12,6 +12,8 @@ type cell struct {
 	room [48]byte // holds a usual key, so that who has compared the key has the cell in the processor's cache
 	row  any      // points to the cell's own row, which means nothing unless it exists
 	cellState
+	asked   uint64 // the command that has read it last
+	encoded int32  // bytes of the row when it was last read or written
 }
 
 // cellState is what a command changes in a cell besides its row, and an undo brings back.
@@ -36,19 +38,21 @@ func (c *cell) value() any {
 // command. Rows that are only written, such as the tiles of a tree, take no room
 // once they are written. Nobody outside keeps a pointer to a cell.
 type cells struct {
-	rank       rank
-	kind       *rowKind
-	incoming   any // the row that is being put, so that a put allocates nothing
-	young, old map[string]*cell
-	last       [2]*cell // of young, that were found last; most rows are put soon after they are read, and a posting has two
-	changed    []*cell  // written by this entry
-	mark       int      // of changed, those before this command
-	undo       []saved
-	pool       []*cell
-	spares     []any    // rows for the undo list
-	limit      int      // of young and of old; one entry may go beyond
-	order      []placed // see sorted
-	hours      []int64  // of a partitioned table, those that this entry has put rows into
+	rank     rank
+	kind     *rowKind
+	incoming any // the row that is being put, so that a put allocates nothing
+	owner    *Batch
+	known    map[string]*cell
+	hits     float64  // how often a command has found a row that an earlier one has left, see trimCache
+	bytes    int64    // of memory that those take, see weight
+	last     [2]*cell // that were found last; most rows are put soon after they are read, and a posting has two
+	changed  []*cell  // written by this entry
+	mark     int      // of changed, those before this command
+	undo     []saved
+	pool     []*cell
+	spares   []any    // rows for the undo list
+	order    []placed // see sorted
+	hours    []int64  // of a partitioned table, those that this entry has put rows into
 }
 
 // saved is a cell as it was before the command, or that there was none.
@@ -60,7 +64,7 @@ type saved struct {
 }
 
 func newCells(b *Batch, r rank, kind *rowKind) *cells {
-	return &cells{rank: r, kind: kind, incoming: kind.newRow(), young: map[string]*cell{}, limit: b.db.options.knownRows}
+	return &cells{rank: r, kind: kind, incoming: kind.newRow(), owner: b, known: map[string]*cell{}}
 }
 
 // find returns the cell for key, nil for a row the writer does not know.
@@ -70,12 +74,7 @@ func (s *cells) find(key []byte) *cell {
 			return c
 		}
 	}
-	c := s.young[string(key)]
-	if c == nil && len(s.old) > 0 {
-		if c = s.old[string(key)]; c != nil {
-			s.young[textOf(c.key)] = c
-		}
-	}
+	c := s.known[string(key)]
 	s.last = [2]*cell{c, s.last[0]}
 	return c
 }
@@ -96,20 +95,12 @@ func (s *cells) blank() *cell {
 // add makes a blank cell that of a row which is not known.
 func (s *cells) add(key []byte, c *cell) *cell {
 	c.key = append(c.key[:0], key...)
-	if len(s.changed) == 0 {
-		s.age()
+	if len(s.changed) == 0 && s.bytes > s.owner.db.options.CacheBytes {
+		s.evict() // One entry may read any number of rows.
 	}
-	s.young[textOf(c.key)] = c
+	s.known[textOf(c.key)] = c
+	s.count(s.weight(c))
 	return c
-}
-
-// age forgets rows that nobody has asked for in a while. No row of the entry may
-// be among them.
-func (s *cells) age() {
-	if len(s.young) >= s.limit {
-		s.young, s.old = map[string]*cell{}, s.young
-		s.last = [2]*cell{}
-	}
 }
 
 // save readies a cell for a change by this command: what it was before is kept.
@@ -192,13 +183,15 @@ func (s *cells) takeSpare() any {
 	return row
 }
 
-// drop forgets a row. Only a cell that was never in old is dropped, so its key can be used again.
+// drop forgets a row, and keeps its cell for another.
 func (s *cells) drop(c *cell) {
-	delete(s.young, textOf(c.key))
+	delete(s.known, textOf(c.key))
+	s.count(-s.weight(c))
 	s.last = [2]*cell{}
 	if len(s.pool) < keptCells {
 		s.kind.copy(c.row, s.kind.zero)
 		c.cellState = cellState{}
+		c.encoded = 0
 		s.pool = append(s.pool, c)
 	}
 }
@@ -222,7 +215,6 @@ func (s *cells) reset() {
 	s.order = s.order[:0]
 	s.hours = s.hours[:0]
 	s.keep()
-	s.age()
 }
 
 // sorted lists the changed cells in the order of their keys. The list is good until the next call.
@@ -239,6 +231,7 @@ func (s *cells) write(b *Batch, declared *bucket) {
 			continue
 		}
 		b.encoded = appendEncoded(b.encoded[:0], c.row)
+		s.resize(c.cell, len(b.encoded))
 		b.set(s.rank, declared, c.key, b.encoded)
 		if declared.kind == partitionBucket {
 			b.db.filters[s.rank].add(int64(binary.BigEndian.Uint64(c.key)), c.key[8:])

@@ -26,6 +26,7 @@ func (v *View) Check(report func(Problem), progress func(Checked)) {
 	for _, found := range v.base.pages.verifyBuckets(v.db.schema, report) {
 		trees[v.db.schema.named(found.name)] = found.root
 	}
+	v.checkRuns(trees[runRows], report)
 	for _, shape := range v.db.schema.shapes {
 		buckets := shape.shape().buckets()
 		damaged := false
@@ -39,6 +40,21 @@ func (v *View) Check(report func(Problem), progress func(Checked)) {
 			rows = checkShape(v, shape, report)
 		}
 		progress(Checked{Name: buckets[0].name, Rows: rows})
+	}
+}
+
+// checkRuns verifies the pages of the sorted runs, and then the runs themselves.
+func (v *View) checkRuns(root uint64, report func(Problem)) {
+	damaged := false
+	if root != 0 {
+		v.base.pages.verifyBucket(runRows, root, func(p Problem) {
+			damaged = true
+			report(p)
+		})
+	}
+	if !damaged {
+		defer onCorruption(func(damage Corruption) { report(Problem(damage)) })
+		v.base.catalog.Check(v.base.parts)
 	}
 }
 
@@ -169,10 +185,10 @@ func (p untypedPartitions) check(v *View, report func(Problem)) (rows uint64) {
 			report(Problem{Bucket: p.bucket.name, Key: name, Err: errPartitionName})
 			continue
 		}
-		for l := partition.seek(nil); l.key != nil; l.next() {
+		for key, sealed := range partition.all() {
 			rows++
-			if err := p.checkRow(append(bytes.Clone(name), l.key...), l.value); err != nil {
-				report(Problem{Bucket: p.bucket.name, Key: bytes.Clone(l.key), Err: err})
+			if err := p.checkRow(append(bytes.Clone(name), key...), sealed); err != nil {
+				report(Problem{Bucket: p.bucket.name, Key: bytes.Clone(key), Err: err})
 			}
 		}
 	}

@@ -28,6 +28,9 @@ type DB struct {
 	durable   atomic.Uint64 // index of the last flushed entry
 	unflushed atomic.Int64  // bytes of both generations
 
+	flushing      *running      // of the frozen generation, under mu
+	fullFlushTime time.Duration // how long the flush of a full generation takes, under mu
+
 	writtenAt []atomic.Uint64 // by rank: index of the last entry that has written to the bucket
 
 	// viewMu guards the use of bases. It may be taken while mu is held.
@@ -81,7 +84,7 @@ func (db *DB) DurableApplied() (Applied, error) {
 func (db *DB) Unflushed() int64 { return db.unflushed.Load() }
 
 // Commit ends one log entry: what its commands have merged becomes visible as
-// the state of applied.Index. It waits while the disk is far behind.
+// the state of applied.Index. It waits a little while the disk is behind.
 func (db *DB) Commit(applied Applied) {
 	if !db.writing {
 		db.WriteSet(nil)
@@ -93,10 +96,12 @@ func (db *DB) Commit(applied Applied) {
 		g.born = time.Now()
 	}
 	db.unflushed.Store(db.pendingBytes())
-	full := g.memory.bytes >= db.options.FlushBytes || db.options.FlushInterval < 0
+	full := db.fullness(g) >= 1 || db.options.FlushInterval < 0
 	if full {
 		db.freezeOrWait()
 	}
+	flushing := db.flushing
+	fullness := db.fullness(db.live.active)
 	for _, r := range db.write.order {
 		db.writtenAt[r].Store(applied.Index)
 	}
@@ -106,6 +111,7 @@ func (db *DB) Commit(applied Applied) {
 	if full || first {
 		db.signal() // from the first entry on its age counts
 	}
+	flushing.throttle(fullness)
 	if db.options.FlushInterval < 0 {
 		_ = db.AwaitDurable(applied.Index) // a failed flush is told to Fatal
 	}
@@ -144,6 +150,7 @@ func (db *DB) freezeOrWait() {
 func (db *DB) freeze() {
 	full := db.live.active
 	db.live = &View{db: db, base: db.live.base, frozen: full, active: newGeneration(full)}
+	db.beginFlush(full)
 }
 
 func (db *DB) stopping() bool {

@@ -10,6 +10,10 @@
 // raft log after a crash. Damage found on the way panics with Corruption:
 // callers stop the node, they never answer from damaged rows.
 //
+// A table whose keys are scattered keeps its newer rows in sorted runs above its
+// tree, see Table.Scattered. They are a form of the file and no part of the state,
+// so replicas may differ in them and a copy of the state has none.
+//
 // Rows carry checksums, bbolt's pages do not: a flipped bit in one could hide
 // rows. So every page of the file is verified before it is first relied on:
 // all at open in a small file, in a large one each as it is read or rewritten,

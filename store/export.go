@@ -2,6 +2,7 @@ package store
 
 import (
 	"bytes"
+	"coffer/store/boltpage"
 	"encoding/binary"
 	"fmt"
 	"runtime"
@@ -54,7 +55,11 @@ func (e *Export) Used() (int64, error) {
 	if err != nil {
 		return 0, fmt.Errorf("export %s: %w", e.view.db.options.Path, err)
 	}
-	return e.Size() - int64(len(free)*p.PageSize), nil
+	used := e.Size() - int64(len(free)*p.PageSize)
+	for _, set := range e.view.base.catalog.Sets {
+		used += set.Rows()*boltpage.ElementSize + set.Bytes()/4 // A copy puts the rows of runs into leaves, which keep some room.
+	}
+	return used, nil
 }
 
 // Close ends the read transaction.
@@ -139,13 +144,13 @@ func (x *exporter) bucket(r rank, declared *bucket) error {
 
 func (x *exporter) rows(stored fileRows, hour []byte) error {
 	declared := stored.bucket
-	for l := stored.seek(nil); l.key != nil; l.next() {
-		if err := declared.verify(hour, l.key, l.value); err != nil {
-			Corrupt(declared.name, append(bytes.Clone(hour), l.key...), err)
+	for key, sealed := range stored.all() {
+		if err := declared.verify(hour, key, sealed); err != nil {
+			Corrupt(declared.name, append(bytes.Clone(hour), key...), err)
 		}
-		row := Row{Bucket: declared.name, Key: l.key, Sealed: l.value}
+		row := Row{Bucket: declared.name, Key: key, Sealed: sealed}
 		if hour != nil {
-			x.key = append(append(x.key[:0], hour...), l.key...)
+			x.key = append(append(x.key[:0], hour...), key...)
 			row.Key = x.key
 		}
 		if err := x.visit(row); err != nil {

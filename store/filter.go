@@ -118,9 +118,13 @@ func (db *DB) buildFilter(w filterWork) {
 		return // dropped meanwhile
 	}
 	partition.cover(nil, allLeaves, false)
-	filter := newBloom(max(smallestFilter, partition.rows.Stats().KeyN))
-	for l := partition.seek(nil); l.key != nil; l.next() {
-		filter.add(maphash.Bytes(w.seed, l.key))
+	keys := partition.rows.Stats().KeyN
+	if partition.runs != nil {
+		keys += int(partition.runs.Set().Rows())
+	}
+	filter := newBloom(max(smallestFilter, keys))
+	for key := range partition.all() {
+		filter.add(maphash.Bytes(w.seed, key))
 		if db.stopping() {
 			return
 		}

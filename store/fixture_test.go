@@ -124,7 +124,7 @@ func pagesOf(t testing.TB, file []byte) *pages {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &pages{boltpage.File{Bytes: bytes.NewReader(file), PageSize: size, Meta: head}}
+	return &pages{File: boltpage.File{Bytes: bytes.NewReader(file), PageSize: size, Meta: head}}
 }
 
 func mustRead(t testing.TB, path string) []byte {
@@ -159,7 +159,7 @@ func (a *archive) fill(db *DB, random *rand.Rand) {
 	}
 	a.log.Add(b, visit{ID: "large", City: strings.Repeat("large", 4000)})
 	b.Merge()
-	db.Commit(Applied{Index: 1, Term: 1, Membership: []byte("members")})
+	db.Commit(Applied{Index: 1, Term: 1, Version: a.version, Membership: []byte("members")})
 }
 
 func archiveCity(i int, random *rand.Rand) city {
@@ -189,7 +189,7 @@ func (a *archive) churn(db *DB, random *rand.Rand, changes int) {
 		}
 	}
 	b.Merge()
-	db.Commit(Applied{Index: db.Published() + 1, Term: 1})
+	db.Commit(Applied{Index: db.Published() + 1, Term: 1, Version: a.version})
 }
 
 // place writes bytes as the state file of a new directory.

@@ -102,6 +102,7 @@ func (db *DB) flush(g *generation) error {
 // readable from the file. The caller holds mu.
 func (db *DB) switchBase(fresh *base, g *generation) {
 	db.live = &View{db: db, base: fresh, active: db.live.active}
+	db.endFlush(g)
 	db.durable.Store(g.applied.Index)
 	db.unflushed.Store(db.pendingBytes())
 	db.viewMu.Lock()

@@ -3,8 +3,8 @@ package store
 import (
 	"bytes"
 	"encoding/binary"
+	"iter"
 
-	"github.com/tidwall/btree"
 	"go.etcd.io/bbolt"
 )
 
@@ -18,83 +18,103 @@ func (db *DB) writeRows(tx *bbolt.Tx, g *generation) error {
 	if err := putVersion(tx, db.options, g.applied.Version); err != nil {
 		return err
 	}
-	for i := range db.schema.ranked {
+	sorted, err := newRunWriter(tx, db.base)
+	if err != nil {
+		return err
+	}
+	for i, declared := range db.schema.ranked {
 		if err := writeTail(tx, db.base.rows[i], g.tails[i], g.applied.Version); err != nil {
 			return err
 		}
 		// The tree of a journal holds rewritten rows, which may be of that tail.
-		if err := writeTree(tx, db.base.rows[i], rowsOf(g.trees[i]), g.floors[i]); err != nil {
+		if err := db.writeTree(tx, sorted, g, rank(i)); err != nil {
 			return err
 		}
 		if err := writeFloor(tx, db.base.rows[i], g.floors[i]); err != nil {
 			return err
 		}
+		if declared.kind == partitionBucket {
+			sorted.catalog.Expire(declared.name, g.floors[i])
+		}
+	}
+	if err := sorted.finish(); err != nil {
+		return err
 	}
 	return putMeta(tx.Bucket([]byte(metaBucket)), appliedKey, Encode(g.applied))
 }
 
 // writeTree puts the rows of a table, an index or partitions in key order.
-func writeTree(tx *bbolt.Tx, stored fileRows, tree *btree.BTreeG[item], floor int64) (err error) {
-	if tree == nil {
+func (db *DB) writeTree(tx *bbolt.Tx, sorted *runWriter, g *generation, r rank) error {
+	if !g.holds(r) {
 		return nil
 	}
+	stored := db.base.rows[r]
 	rows := tx.Bucket([]byte(stored.bucket.name))
 	if stored.bucket.dense {
 		rows.FillPercent = appendFill
 	}
-	w := treeWriter{stored: stored, floor: floor, bucket: rows, hour: -1, hours: rows, covered: coverage{rows: stored}}
-	tree.Scan(func(it item) bool {
-		err = w.write(it)
-		return err == nil
-	})
-	return err
-}
-
-// treeWriter remembers the partition of the row before, since rows come sorted.
-type treeWriter struct {
-	stored  fileRows // the file as it is before
-	floor   int64
-	bucket  *bbolt.Bucket
-	hour    int64
-	hours   *bbolt.Bucket // parent of the partitions, for a partitioned bucket
-	covered coverage
-}
-
-func (w *treeWriter) write(it item) error {
-	key := bytesOf(it.key) // bbolt copies it
-	if w.stored.parent {
-		hour := int64(binary.BigEndian.Uint64(key))
-		if hour < w.floor {
-			return nil
+	w := treeWriter{sorted: sorted, startsRuns: db.startsRuns(g, r)}
+	if !stored.parent {
+		return w.write(rows, stored, g.below(r, nil))
+	}
+	for _, hour := range g.hours(r) {
+		if hour < g.floors[r] {
+			continue
 		}
-		if err := w.openPartition(hour, key[:8]); err != nil {
+		name := appendHour(nil, hour)
+		before, _ := stored.partition(name)
+		partition, err := rows.CreateBucketIfNotExists(name)
+		if err != nil {
 			return err
 		}
-		key = key[8:]
+		if err := w.write(partition, before, g.below(r, name)); err != nil {
+			return err
+		}
 	}
-	if it.value == nil {
-		w.covered.remove(key)
-		return w.bucket.Delete(key)
-	}
-	w.covered.put(key)
-	if w.stored.bucket.kind == journalBucket {
-		sequence := binary.BigEndian.Uint64(key)
-		w.stored.cover(blockKey(sequence), 1, false)
-		w.stored.cover(bundleKey(sequence), 1, false)
-		return putRewritten(w.bucket, w.stored.bucket, sequence, it.value)
-	}
-	return w.bucket.Put(key, it.value)
+	return nil
 }
 
-func (w *treeWriter) openPartition(hour int64, name []byte) (err error) {
-	if w.hour == hour {
-		return nil
+// treeWriter writes the rows of one bucket.
+type treeWriter struct {
+	sorted     *runWriter
+	startsRuns bool
+}
+
+// write stores the rows of one table or partition, which stored shows as it is before. Once it has runs
+// it keeps them, because they hide what its tree holds under the same keys.
+func (w treeWriter) write(to *bbolt.Bucket, stored fileRows, rows iter.Seq2[[]byte, []byte]) error {
+	inRuns := w.startsRuns || stored.runs != nil
+	if inRuns {
+		if err := w.sorted.write(stored.runName(), stored.bucket.scattered, rows); err != nil {
+			return err
+		}
 	}
-	w.hour = hour
-	stored, found := w.stored.partition(name)
-	w.covered = coverage{rows: stored, done: !found}
-	w.bucket, err = w.hours.CreateBucketIfNotExists(name)
-	return err
+	covered := coverage{rows: stored}
+	for key, sealed := range rows {
+		var err error
+		switch {
+		case sealed == nil:
+			covered.remove(key)
+			err = to.Delete(key)
+		case !inRuns:
+			covered.put(key)
+			err = putRow(to, stored, key, sealed)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func putRow(to *bbolt.Bucket, stored fileRows, key, sealed []byte) error {
+	if stored.bucket.kind != journalBucket {
+		return to.Put(key, sealed) // bbolt copies the key.
+	}
+	sequence := binary.BigEndian.Uint64(key)
+	stored.cover(blockKey(sequence), 1, false)
+	stored.cover(bundleKey(sequence), 1, false)
+	return putRewritten(to, stored.bucket, sequence, sealed)
 }
 
 // coverage verifies the leaves that are about to change, in key order.

@@ -1,7 +1,9 @@
 package store
 
 import (
+	"bytes"
 	"encoding/binary"
+	"iter"
 	"time"
 	"unsafe"
 
@@ -68,6 +70,7 @@ type generation struct {
 	floors  []int64  // by rank; partitions below are dropped
 	applied Applied  // of its last entry
 	memory  arena
+	load    flushLoad
 	born    time.Time // of its first row; zero while empty
 }
 
@@ -77,6 +80,7 @@ func newGeneration(before *generation) *generation {
 		tails:   make([]tail, len(before.tails)),
 		floors:  append([]int64(nil), before.floors...),
 		applied: before.applied,
+		load:    flushLoad{rows: make([]int, len(before.tails)), pages: make([]int64, len(before.tails))},
 	}
 	for i, t := range before.tails {
 		g.tails[i] = tail{first: t.end(), rows: make([][]byte, 0, len(t.rows)*5/4)} // The load mostly stays as it was.
@@ -97,6 +101,7 @@ func (g *generation) snapshot() *generation {
 	copied.tails = append([]tail(nil), g.tails...)
 	copied.floors = append([]int64(nil), g.floors...)
 	copied.memory = arena{}
+	copied.load = flushLoad{}
 	return &copied
 }
 
@@ -114,13 +119,25 @@ func (g *generation) get(r rank, key []byte) (value []byte, found bool) {
 	return it.value, found
 }
 
-// set puts a row whose bytes are in the generation's memory.
-func (g *generation) set(r rank, it item, near *btree.PathHint) {
+// below visits the rows whose keys begin with a prefix, and leaves the prefix out. A tombstone has nil.
+func (g *generation) below(r rank, prefix []byte) iter.Seq2[[]byte, []byte] {
+	return func(yield func(key, sealed []byte) bool) {
+		rowsOf(g.trees[r]).Ascend(itemOf(string(prefix), nil), func(it item) bool {
+			key, found := bytes.CutPrefix(bytesOf(it.key), prefix)
+			return found && yield(key, it.value)
+		})
+	}
+}
+
+// set puts a row whose bytes are in the generation's memory, above the rows of a base.
+func (g *generation) set(under *base, r rank, it item, near *btree.PathHint) {
 	if g.trees[r] == nil {
 		g.trees[r] = newTree()
 	}
 	g.memory.bytes += rowOverhead
-	rowsOf(g.trees[r]).SetHint(it, near)
+	if _, replaced := rowsOf(g.trees[r]).SetHint(it, near); !replaced {
+		g.weigh(under.rows[r], r, it)
+	}
 }
 
 // arena hands out memory in blocks, because what is in a generation dies as a

@@ -36,7 +36,8 @@ type atlas struct {
 	log       *Journal[visit]
 	visits    *Partitioned[ID, visit]
 	schema    *Schema
-	unproven  bool // open it as a large file, of which nothing is verified before, and keep few rows decoded
+	version   uint32 // of its entries, see scatter
+	unproven  bool   // open it as a large file, of which nothing is verified before, and keep few rows decoded
 }
 
 func newAtlas(t testing.TB) *atlas {
@@ -64,8 +65,9 @@ func (a *atlas) open(t testing.TB, path string, flushBytes int64) *DB {
 		Fatal: func(err error) { t.Error(err) }, Logger: slog.New(slog.DiscardHandler),
 	}
 	if a.unproven {
-		o.verifyLimit, o.knownRows = -1, 3
+		o.verifyLimit, o.CacheBytes = -1, 2000
 	}
+	o.EagerRuns = a.version >= runsVersion
 	db, err := Open(o)
 	if err != nil {
 		t.Fatal(err)
@@ -299,7 +301,7 @@ func (a *atlas) entry(t testing.TB, random *rand.Rand, db *DB, m *model) [32]byt
 		b.Merge()
 	}
 	db.WriteSet(sum)
-	db.Commit(Applied{Index: m.index, Term: 1})
+	db.Commit(Applied{Index: m.index, Term: 1, Version: a.version})
 	return [32]byte(sum.Sum(nil))
 }
 
@@ -312,13 +314,19 @@ func TestModel(t *testing.T) {
 		entries = 60
 	}
 	for seed := range uint64(12) {
-		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { runModel(t, seed, entries) })
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { newAtlas(t).runModel(t, seed, entries) })
 	}
 }
 
 func FuzzModel(f *testing.F) {
 	f.Add(uint64(99), uint16(60))
-	f.Fuzz(func(t *testing.T, seed uint64, entries uint16) { runModel(t, seed, int(entries%400)) })
+	f.Fuzz(func(t *testing.T, seed uint64, entries uint16) {
+		a := newAtlas(t)
+		if seed%4 >= 2 {
+			a.scatter()
+		}
+		a.runModel(t, seed, int(entries%400))
+	})
 }
 
 type held struct {
@@ -326,9 +334,8 @@ type held struct {
 	model *model
 }
 
-func runModel(t *testing.T, seed uint64, entries int) {
+func (a *atlas) runModel(t *testing.T, seed uint64, entries int) {
 	random := rand.New(rand.NewPCG(seed, 77))
-	a := newAtlas(t)
 	a.unproven = seed%2 == 1
 	path := filepath.Join(t.TempDir(), "state.db")
 	db := a.open(t, path, 2000)

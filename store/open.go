@@ -49,14 +49,15 @@ func Inspect(o Options) (*DB, error) {
 
 func newDB(o Options, file *stateFile) (*DB, error) {
 	db := &DB{
-		options:   o,
-		schema:    o.Schema,
-		file:      file,
-		filters:   make([]*partitionFilters, len(o.Schema.ranked)),
-		wake:      make(chan struct{}, 1),
-		accounted: make(chan struct{}),
-		stop:      make(chan struct{}),
-		older:     map[*base]time.Time{},
+		options:       o,
+		schema:        o.Schema,
+		file:          file,
+		filters:       make([]*partitionFilters, len(o.Schema.ranked)),
+		wake:          make(chan struct{}, 1),
+		accounted:     make(chan struct{}),
+		stop:          make(chan struct{}),
+		fullFlushTime: firstFlushTime,
+		older:         map[*base]time.Time{},
 	}
 	db.unfrozen = sync.NewCond(&db.mu)
 	db.viewIdle = sync.NewCond(&db.viewMu)

@@ -14,7 +14,8 @@ type Options struct {
 	Schema        *Schema       // every bucket the file may hold
 	Stamp         []byte        // of the data directory; a file stamped otherwise is refused
 	Program       string        // release that writes, for an older one to name when it refuses the file; empty keeps the name
-	FlushBytes    int64         // size at which a generation is frozen; 64 MiB when zero
+	FlushBytes    int64         // size of its rows at which a generation is frozen, or half that of its pages; 64 MiB when zero
+	CacheBytes    int64         // of the decoded rows that the writer keeps between entries; 96 MiB when zero
 	FlushInterval time.Duration // age at which it is; 1 s when zero, every entry when negative
 	Logger        *slog.Logger  // slog.Default when nil
 	// Fatal is told of a failed flush or of damage found in the background,
@@ -23,10 +24,11 @@ type Options struct {
 	Fatal func(error)
 	// Observe is told of each flush that reached the disk; may be nil.
 	Observe func(Flushed)
+	// EagerRuns gives scattered tables sorted runs however small they are. It is for tests.
+	EagerRuns bool
 
 	mapFloor    int           // bytes that are mapped at least
 	verifyLimit int64         // size up to which a file is verified before it is opened
-	knownRows   int           // decoded rows of a table that the writer keeps, at most twice
 	patience    time.Duration // how long readers wait for those that keep the file from being mapped anew
 }
 
@@ -41,7 +43,7 @@ const (
 	defaultFlushBytes    = 64 << 20
 	defaultFlushInterval = time.Second
 	defaultVerifyLimit   = 256 << 20
-	defaultKnownRows     = 128 << 10
+	defaultCacheBytes    = 96 << 20
 	defaultPatience      = time.Second
 )
 
@@ -67,8 +69,8 @@ func (o *Options) setDefaults() {
 	if o.verifyLimit == 0 {
 		o.verifyLimit = defaultVerifyLimit
 	}
-	if o.knownRows == 0 {
-		o.knownRows = defaultKnownRows
+	if o.CacheBytes == 0 {
+		o.CacheBytes = defaultCacheBytes
 	}
 	if o.patience == 0 {
 		o.patience = defaultPatience

@@ -1,13 +1,53 @@
 package store
 
-import "coffer/store/boltpage"
+import (
+	"bytes"
+	"sync/atomic"
+
+	"coffer/store/boltpage"
+)
 
 const maxHeight = 24 // of a tree
 
 // pages are the pages of the file as one transaction sees them. They are read
 // as bytes and verified on the way, where bbolt would follow them through its
 // mapping and crash, loop or miss a row in silence.
-type pages struct{ boltpage.File }
+type pages struct {
+	boltpage.File
+	branches [1024]atomic.Pointer[branch] // by the rest of their number
+}
+
+// branch is a page above the leaves, which was verified between two bounds.
+type branch struct {
+	page      boltpage.Page
+	low, high []byte
+}
+
+// readBetween returns a page whose layout and keys are verified.
+func (p *pages) readBetween(buffer *[]byte, id uint64, low, high []byte) (boltpage.Page, error) {
+	page, err := p.read(buffer, id)
+	if err != nil {
+		return nil, err
+	}
+	if err := page.VerifyKeys(low, high); err != nil {
+		return nil, boltpage.At(id, err)
+	}
+	return page, nil
+}
+
+// recallBetween is readBetween for lookups, which pass the same branches again and again.
+func (p *pages) recallBetween(buffer *[]byte, id uint64, low, high []byte) (boltpage.Page, error) {
+	slot := &p.branches[id%uint64(len(p.branches))]
+	known := slot.Load()
+	if known != nil && known.page.ID() == id && bytes.Equal(known.low, low) && bytes.Equal(known.high, high) {
+		return known.page, nil
+	}
+	page, err := p.readBetween(buffer, id, low, high)
+	if err == nil && page.Kind() == boltpage.Branch {
+		slot.Store(&branch{page: bytes.Clone(page), low: bytes.Clone(low), high: bytes.Clone(high)})
+	}
+	return page, err
+}
 
 // read returns a branch or leaf page, verified but for its keys and rows. The
 // page is in buffer, which grows as needed.

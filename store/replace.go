@@ -120,6 +120,7 @@ func (db *DB) adopt(n *nextState) {
 	db.file, db.mapped = n.file, n.mapped
 	db.live = &View{db: db, base: n.base, active: emptyGeneration(n.base, n.applied)}
 	db.demanded = false
+	db.flushing = nil
 	db.write, db.filters = newBatch(db), n.filters
 	db.viewMu.Lock()
 	db.older[db.base] = time.Now()

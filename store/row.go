@@ -19,6 +19,11 @@ func (b *bucket) appendSealed(dst, key, value []byte) []byte {
 	return binary.BigEndian.AppendUint32(append(dst, value...), b.checksum(key, value))
 }
 
+// seal appends the checksum to a value, in its own memory if that has room.
+func (b *bucket) seal(key, value []byte) []byte {
+	return binary.BigEndian.AppendUint32(value, b.checksum(key, value))
+}
+
 // open returns the value of a sealed row, or why it is damaged.
 func (b *bucket) open(key, sealed []byte) ([]byte, error) {
 	split := len(sealed) - checksumLength

@@ -41,7 +41,7 @@ func (v *View) openLayers(b *bucket, prefix []byte, after Cursor, above []item) 
 		start = append(start, 0)
 	}
 	r := v.db.schema.rank(b)
-	layers := make([]layer, 0, 4)
+	layers := make([]layer, 0, 5)
 	if len(above) > 0 {
 		layers = append(layers, openSlice(above, start))
 	}
@@ -50,7 +50,7 @@ func (v *View) openLayers(b *bucket, prefix []byte, after Cursor, above []item) 
 			layers = append(layers, openTree(rowsOf(g.trees[r]), start))
 		}
 	}
-	return append(layers, v.base.rows[r].seek(start))
+	return v.base.rows[r].appendLayers(layers, start)
 }
 
 func closeLayers(layers []layer) {

@@ -56,7 +56,11 @@ func (v *View) openBackward(b *bucket, end []byte, above []item) []layer {
 			layers = append(layers, openBackTree(rowsOf(g.trees[r]), end))
 		}
 	}
-	return append(layers, v.base.rows[r].seekBack(end))
+	stored := v.base.rows[r]
+	if stored.runs != nil {
+		layers = append(layers, runLayer{stored.runs.SeekBefore(end)})
+	}
+	return append(layers, stored.seekBack(end))
 }
 
 // stepBack takes the largest key of all layers; the newest layer's value wins.

@@ -35,14 +35,15 @@ type bucket struct {
 	seed uint32       // checksum of the name, where every row checksum starts
 	slot atomic.Int32 // its rank in the schema used last: a hint, always verified
 
-	chained bool   // see NewChainedJournal
-	dense   bool   // see Table.Dense
-	since   uint32 // version from which it exists; 0 for all
-	members uint32 // highest version that a member of its rows declares
+	chained   bool   // see NewChainedJournal
+	scattered Access // see Table.Scattered; 0 for a table that is not
+	dense     bool   // see Table.Dense
+	since     uint32 // version from which it exists; 0 for all
+	members   uint32 // highest version that a member of its rows declares
 }
 
 func newBucket(name string, kind bucketKind) *bucket {
-	if name == "" || strings.HasPrefix(name, metaBucket) {
+	if name == "" || strings.HasPrefix(name, metaBucket) || name == runsBucket {
 		panic("store: bucket name " + name + " is reserved")
 	}
 	return &bucket{name: name, kind: kind, seed: checksumSeed(name)}
@@ -53,7 +54,7 @@ type Schema struct {
 	shapes []Shape
 	ranked []*bucket
 	ranks  map[*bucket]rank
-	names  map[string]*bucket // the meta bucket is one of them
+	names  map[string]*bucket // the meta bucket and that of runs are among them
 	late   []lateIndex        // by name
 	newest uint32             // see UpTo
 }
@@ -63,7 +64,7 @@ type rank uint16
 
 // NewSchema collects shapes; two of one name are refused.
 func NewSchema(shapes ...Shape) (*Schema, error) {
-	s := &Schema{shapes: shapes, ranks: map[*bucket]rank{}, names: map[string]*bucket{metaBucket: metaRows}}
+	s := &Schema{shapes: shapes, ranks: map[*bucket]rank{}, names: map[string]*bucket{metaBucket: metaRows, runsBucket: runRows}}
 	s.addLateIndexes()
 	for _, shape := range s.shapes {
 		s.ranked = append(s.ranked, shape.shape().buckets()...)

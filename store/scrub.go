@@ -60,6 +60,10 @@ func (db *DB) account() (sound bool) {
 // scrubRows verifies all rows, tree by tree.
 func (db *DB) scrubRows() error {
 	started := time.Now()
+	// The runs come first, since most writes read them.
+	if err := db.scrubTree(func(b *base) (fileRows, bool) { return b.parts.stored, true }); err != nil {
+		return err
+	}
 	for i, declared := range db.schema.ranked {
 		if declared.kind != partitionBucket {
 			if err := db.scrubTree(func(b *base) (fileRows, bool) { return b.rows[i], true }); err != nil {

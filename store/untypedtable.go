@@ -49,8 +49,11 @@ func (t *untypedTable) get(r Reader, key []byte) any {
 	c := set.find(key)
 	if c == nil {
 		c = set.add(key, t.loadCell(b.under, set, key))
+	} else if c.asked != b.command {
+		set.hits++
 	}
-	c.read = true
+	c.asked = b.command
+	c.read = c.read || c.exists // A row that is asked for only to be created, such as a reference, is seldom read again.
 	return c.value()
 }
 
@@ -61,6 +64,7 @@ func (t *untypedTable) loadCell(v *View, set *cells, key []byte) *cell {
 	if found {
 		t.decodeInto(c.row, key, sealed)
 		c.exists = true
+		c.encoded = int32(len(sealed))
 	}
 	return c
 }

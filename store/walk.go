@@ -25,8 +25,8 @@ type walk struct {
 	next   []byte // afterwards, the first key not covered; nil at the end
 	report func(key []byte, err error)
 
-	buffers [maxHeight][]byte
-	path    *path // of a scan, whose walks come the same way; may be nil
+	buffers  [maxHeight][]byte
+	isLookup bool // it may trust the branches that others have verified in the same transaction
 }
 
 const allLeaves = -1
@@ -58,31 +58,12 @@ func (w *walk) visit(depth int, id uint64, low, high []byte) {
 	}
 }
 
-// path holds the branches on the way to the latest leaf, verified between their bounds.
-type path [maxHeight]struct {
-	page      boltpage.Page
-	low, high []byte
-}
-
 // read returns a page whose layout and keys are verified.
 func (w *walk) read(depth int, id uint64, low, high []byte) (boltpage.Page, error) {
-	if w.path != nil {
-		if known := &w.path[depth]; known.page != nil && known.page.ID() == id && bytes.Equal(known.low, low) && bytes.Equal(known.high, high) {
-			return known.page, nil
-		}
+	if w.isLookup {
+		return w.pages.recallBetween(&w.buffers[depth], id, low, high)
 	}
-	page, err := w.pages.read(&w.buffers[depth], id)
-	if err != nil {
-		return nil, err
-	}
-	if err := page.VerifyKeys(low, high); err != nil {
-		return nil, boltpage.At(id, err)
-	}
-	if w.path != nil && page.Kind() == boltpage.Branch {
-		known := &w.path[depth]
-		known.page, known.low, known.high = bytes.Clone(page), bytes.Clone(low), bytes.Clone(high)
-	}
-	return page, nil
+	return w.pages.readBetween(&w.buffers[depth], id, low, high)
 }
 
 // start is the child that covers from, or the one before it.

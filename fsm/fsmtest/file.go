@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"io"
+	"iter"
 	"os"
 	"path/filepath"
 	"testing"
@@ -26,33 +27,78 @@ func (m *Machine) Dump() []string {
 	return m.fileRows(copyFile(m, m.file(), filepath.Join(m.TempDir(), "copy.db"))) // an open file is locked
 }
 
-// fileRows reads a file that no store has open.
+// fileRows reads a file that no store has open. It lists the rows of sorted runs with those of their tables.
 func (m *Machine) fileRows(path string) (rows []string) {
 	m.Helper()
-	file, err := bbolt.Open(path, 0o600, &bbolt.Options{ReadOnly: true})
+	meta, partitioned, err := fileLayout(path)
 	if err != nil {
 		m.Fatal(err)
 	}
-	defer func() { _ = file.Close() }()
-	err = file.View(func(tx *bbolt.Tx) error {
-		return tx.ForEach(func(name []byte, b *bbolt.Bucket) error { return listRows(string(name), b, &rows) })
-	})
-	if err != nil {
-		m.Fatal(err)
-	}
-	return rows
-}
-
-func listRows(path string, b *bbolt.Bucket, rows *[]string) error {
-	return b.ForEach(func(key, value []byte) error {
-		if nested := b.Bucket(key); nested != nil {
-			return listRows(fmt.Sprintf("%s/%x", path, key), nested, rows)
+	err = m.exportFile(path, func(r store.Row) error {
+		if r.Bucket >= metaBucket {
+			rows = append(rows, meta...)
+			meta = nil
 		}
-		for key, sealed := range store.Unpack(key, value) {
-			*rows = append(*rows, fmt.Sprintf("%s %x = %x", path, key, sealed))
+		switch {
+		case r.Bucket == metaBucket: // It is among those of the layout.
+		case partitioned[r.Bucket]:
+			rows = append(rows, fmt.Sprintf("%s/%x %x = %x", r.Bucket, r.Key[:8], r.Key[8:], r.Sealed))
+		default:
+			rows = append(rows, fmt.Sprintf("%s %x = %x", r.Bucket, r.Key, r.Sealed))
 		}
 		return nil
 	})
+	if err != nil {
+		m.Fatal(err)
+	}
+	return append(rows, meta...)
+}
+
+const metaBucket = "store.meta"
+
+// fileLayout returns the meta rows of a file but for its list of runs, and the buckets that have partitions.
+func fileLayout(path string) (meta []string, partitioned map[string]bool, err error) {
+	file, err := bbolt.Open(path, 0o600, &bbolt.Options{ReadOnly: true})
+	if err != nil {
+		return nil, nil, err
+	}
+	partitioned = map[string]bool{}
+	err = file.View(func(tx *bbolt.Tx) error {
+		for key, value := range pairs(tx.Bucket([]byte(metaBucket))) {
+			if string(key) != "runs" {
+				meta = append(meta, fmt.Sprintf("%s %x = %x", metaBucket, key, value))
+			}
+		}
+		return tx.ForEach(func(name []byte, b *bbolt.Bucket) error {
+			first, value := b.Cursor().First()
+			partitioned[string(name)] = first != nil && value == nil
+			return nil
+		})
+	})
+	return meta, partitioned, errors.Join(err, file.Close())
+}
+
+func pairs(b *bbolt.Bucket) iter.Seq2[[]byte, []byte] {
+	return func(yield func(key, value []byte) bool) {
+		cursor := b.Cursor()
+		for key, value := cursor.First(); key != nil && yield(key, value); {
+			key, value = cursor.Next()
+		}
+	}
+}
+
+func (m *Machine) exportFile(path string, visit func(store.Row) error) (err error) {
+	db, err := store.Inspect(store.Options{Path: path, Schema: m.schema, Stamp: []byte("test")})
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, db.Close()) }()
+	e, err := db.Export()
+	if err != nil {
+		return err
+	}
+	defer e.Close()
+	return e.Rows(visit)
 }
 
 func (m *Machine) file() string { return filepath.Join(m.dir, "state.db") }

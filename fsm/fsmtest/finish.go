@@ -70,6 +70,7 @@ func (m *Machine) checkStore() {
 func (m *Machine) replay(batch int, flushBytes int64, want [32]byte, rows []string) {
 	second := &Machine{TB: m.TB, options: m.options, dir: m.TempDir()}
 	second.options.FlushBytes, second.options.Observe = flushBytes, fsm.Observer{}
+	second.options.EagerRuns = batch == 1 // So the history of every test also meets sorted runs.
 	second.open()
 	for start := 0; start < len(m.history); start += batch {
 		second.fsm.ApplyBatch(m.history[start:min(start+batch, len(m.history))])

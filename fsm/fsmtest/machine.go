@@ -37,6 +37,7 @@ type Machine struct {
 	options Options
 	dir     string
 	db      *store.DB
+	schema  *store.Schema
 	fsm     *fsm.Machine
 	history []*raft.Log
 	index   uint64
@@ -50,13 +51,15 @@ type Options struct {
 	Salts      *ledgerchain.KeyRing // to which the chain may rotate
 	ArchiveDir string
 	FlushBytes int64
-	FlushEach  bool // every entry is in the file before it is answered
-	Observe    fsm.Observer
-	Halt       func(error) // told why the machine stopped; the test fails when nil
-	Unchecked  bool        // a benchmark, or a file with damage: no replay at the end
-	Lenient    bool        // do not fail on undeclared rejections and panics
-	Unfounded  bool        // the ledger has no name yet
-	Version    uint32      // at which the ledger begins; fsm.NewestVersion when zero
+	// EagerRuns stores scattered tables in sorted runs, as a large ledger does.
+	EagerRuns bool
+	FlushEach bool // every entry is in the file before it is answered
+	Observe   fsm.Observer
+	Halt      func(error) // told why the machine stopped; the test fails when nil
+	Unchecked bool        // a benchmark, or a file with damage: no replay at the end
+	Lenient   bool        // do not fail on undeclared rejections and panics
+	Unfounded bool        // the ledger has no name yet
+	Version   uint32      // at which the ledger begins; fsm.NewestVersion when zero
 }
 
 // Start is the first log time of all test machines.
@@ -125,13 +128,14 @@ func (m *Machine) open() {
 	if err != nil {
 		m.Fatal(err)
 	}
+	m.schema = schema
 	interval := time.Hour
 	if m.options.FlushEach {
 		interval = -1
 	}
 	m.db, err = store.Open(store.Options{
 		Path: filepath.Join(m.dir, "state.db"), Schema: schema, Stamp: []byte("test"),
-		FlushBytes: m.options.FlushBytes, FlushInterval: interval,
+		FlushBytes: m.options.FlushBytes, FlushInterval: interval, EagerRuns: m.options.EagerRuns,
 		Fatal: func(err error) { m.Error(err) },
 	})
 	if err != nil {

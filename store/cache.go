@@ -1,0 +1,71 @@
+package store
+
+import "unsafe"
+
+// The writer keeps decoded rows between entries, so that a busy row is not read and decoded for each
+// command. All tables share Options.CacheBytes. When they need more, the table whose memory has spared
+// the fewest reads of late forgets some rows at random.
+const (
+	// cellOverhead is a cell with its place in the map, without its row.
+	cellOverhead = int64(unsafe.Sizeof(cell{})) + 48
+	// evictedShare is the part of a table's rows that it forgets at once.
+	evictedShare = 16
+	// smallShare is the part of the whole cache up to which a table keeps its rows while others have more.
+	smallShare = 128
+	// hitDecay is the part of its hits that a table forgets with each eviction.
+	hitDecay = 64
+)
+
+// weight is about the memory of a cell: its row has about as many bytes of texts and lists as its encoding.
+func (s *cells) weight(c *cell) int64 {
+	return cellOverhead + int64(s.kind.typ.Size()) + int64(c.encoded)
+}
+
+// count adds to the memory that the table's rows take.
+func (s *cells) count(bytes int64) {
+	s.bytes += bytes
+	s.owner.cached += bytes
+}
+
+// resize notes the size of a known cell's encoding.
+func (s *cells) resize(c *cell, encoded int) {
+	s.count(int64(encoded) - int64(c.encoded))
+	c.encoded = int32(encoded)
+}
+
+// evict forgets some of the rows, at least one. No row of the table may be written by the entry.
+func (s *cells) evict() {
+	left := len(s.known) / evictedShare
+	for _, c := range s.known {
+		s.drop(c)
+		if left--; left < 0 {
+			return
+		}
+	}
+}
+
+// trimCache brings the memory of all known rows within its limit, between two entries.
+func (b *Batch) trimCache() {
+	limit := b.db.options.CacheBytes
+	for b.cached > limit {
+		var victim *cells
+		for _, s := range b.tables {
+			if s == nil || s.bytes == 0 {
+				continue
+			}
+			s.hits -= s.hits / hitDecay
+			if victim == nil || s.waste(limit) > victim.waste(limit) {
+				victim = s
+			}
+		}
+		victim.evict()
+	}
+}
+
+// waste is the memory that the table takes for each read that it has spared. It is 0 for a small table.
+func (s *cells) waste(limit int64) float64 {
+	if s.bytes <= limit/smallShare {
+		return 0
+	}
+	return float64(s.bytes) / (1 + s.hits)
+}

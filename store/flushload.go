@@ -1,0 +1,107 @@
+package store
+
+import (
+	"bytes"
+
+	"coffer/store/boltpage"
+)
+
+// bbolt keeps every page that a transaction changes in memory until it commits. One row with a random
+// key costs it a whole leaf, so the size of a generation's rows says little about its flush. The writer
+// therefore estimates the pages too, from a sample of the rows.
+const (
+	sampleEvery = 64
+	leafCost    = 8 << 10 // the new page, and bbolt's list of its elements
+	leafBytes   = 3 << 10 // of the elements in a usual leaf
+	// pageShare is how many times Options.FlushBytes the pages of one flush may take.
+	pageShare = 2
+	// runShare is the part of those pages from which a scattered table leaves its tree for sorted runs.
+	runShare = 64
+)
+
+// flushLoad is the estimate of what the flush of a generation will hold in memory.
+type flushLoad struct {
+	rows  []int   // by rank
+	pages []int64 // by rank, in bytes
+	total int64
+}
+
+// fullness is 1 for a generation whose rows or pages have reached their limit.
+func (db *DB) fullness(g *generation) float64 {
+	return float64(max(g.memory.bytes, g.load.total/pageShare)) / float64(db.options.FlushBytes)
+}
+
+// startsRuns tells that a flush would rewrite so many leaves of a table that runs are cheaper.
+func (db *DB) startsRuns(g *generation, r rank) bool {
+	mayHaveRuns := db.schema.ranked[r].scattered != 0 && g.applied.Version >= runsVersion
+	isCostly := g.load.pages[r] >= db.options.FlushBytes*pageShare/runShare
+	return mayHaveRuns && (isCostly || db.options.EagerRuns)
+}
+
+// weigh counts a row that is new in the generation.
+func (g *generation) weigh(stored fileRows, r rank, it item) {
+	g.load.rows[r]++
+	if g.load.rows[r]%sampleEvery != 0 {
+		return
+	}
+	cost := int64(sampleEvery * g.costOf(stored, r, it))
+	g.load.pages[r] += cost
+	g.load.total += cost
+}
+
+// costOf estimates the bytes of pages that one row adds to a flush.
+func (g *generation) costOf(stored fileRows, r rank, it item) (cost float64) {
+	defer onCorruption(func(Corruption) { cost = leafCost }) // The flush meets the same page, and reports it.
+	if stored.bucket.kind == journalBucket {
+		return leafCost
+	}
+	key := bytesOf(it.key)
+	var hour []byte
+	if stored.parent {
+		hour = key[:8]
+		stored, _ = stored.partition(hour)
+	}
+	switch {
+	case stored.runs != nil && it.value == nil:
+		return 4 * leafCost // a block with its neighbour, in about two runs
+	case stored.runs != nil:
+		return 2 * stored.runs.Set().Cost() * float64(len(key)+len(it.value)) // Each block is held as a value and as a page.
+	}
+	// The row costs a leaf unless one of its neighbours in the generation lies in the same one.
+	before, after := g.neighbours(r, it)
+	share := 1.0
+	if before != nil && bytes.HasPrefix(before, hour) {
+		share *= stored.leavesBetween(before[len(hour):], key[len(hour):])
+	}
+	if share > 0 && after != nil && bytes.HasPrefix(after, hour) {
+		share *= stored.leavesBetween(key[len(hour):], after[len(hour):])
+	}
+	return share * leafCost
+}
+
+// neighbours returns the keys before and after a row of the generation, nil for none.
+func (g *generation) neighbours(r rank, it item) (before, after []byte) {
+	tree := rowsOf(g.trees[r])
+	tree.Descend(it, func(other item) bool {
+		if other.key != it.key {
+			before = bytesOf(other.key)
+		}
+		return before == nil
+	})
+	tree.Ascend(it, func(other item) bool {
+		if other.key != it.key {
+			after = bytesOf(other.key)
+		}
+		return after == nil
+	})
+	return before, after
+}
+
+// leavesBetween is how much of a leaf the tree's rows from one key up to another fill, at most 1.
+func (f fileRows) leavesBetween(from, to []byte) float64 {
+	size := 0
+	for l := f.seek(from); l.key != nil && size < leafBytes && bytes.Compare(l.key, to) < 0; l.next() {
+		size += boltpage.ElementSize + len(l.key) + len(l.value)
+	}
+	return min(1, float64(size)/leafBytes)
+}

@@ -1,0 +1,147 @@
+package store
+
+import (
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"iter"
+	"runtime/debug"
+	"sync/atomic"
+
+	"go.etcd.io/bbolt"
+
+	"coffer/store/runs"
+)
+
+// runsBucket holds the parts of all sorted runs, each sealed like a row. Like the meta bucket it is no
+// part of the state: a copy of the state has the rows in their tables.
+const runsBucket = "store.runs"
+
+var (
+	runRows = &bucket{name: runsBucket, kind: rowBucket, seed: checksumSeed(runsBucket)}
+	// catalogKey is the meta row with the runs.Catalog. It exists exactly if the bucket of runs does.
+	catalogKey = []byte("runs")
+)
+
+var errRunsLost = errors.New("the sorted runs or their catalog are missing")
+
+// readCatalog returns the catalog of a file, which is empty if the file has never had a run.
+func readCatalog(tx *bbolt.Tx) (*runs.Catalog, error) {
+	catalog := new(runs.Catalog)
+	hasCatalog := tx.Bucket([]byte(metaBucket)).Get(catalogKey) != nil
+	hasRuns := tx.Bucket([]byte(runsBucket)) != nil
+	if hasCatalog != hasRuns {
+		return nil, Corruption{Bucket: runsBucket, Err: errRunsLost}
+	}
+	if !hasCatalog {
+		return catalog, nil
+	}
+	value, err := readMeta(tx, catalogKey)
+	if err == nil {
+		err = Decode(value, catalog)
+	}
+	if err != nil {
+		return nil, Corruption{Bucket: metaBucket, Key: catalogKey, Err: err}
+	}
+	return catalog, nil
+}
+
+// openRuns makes a reader for each set of runs in the file.
+func (b *base) openRuns(schema *Schema) (err error) {
+	b.catalog, err = readCatalog(b.tx)
+	if err != nil {
+		return err
+	}
+	stored := fileRows{base: b, bucket: runRows, rows: b.tx.Bucket([]byte(runsBucket))}
+	b.parts = &runFile{stored: stored, rows: stored.rows}
+	b.runs = make(map[runs.Name]*runs.Reader, len(b.catalog.Sets))
+	for i := range b.catalog.Sets {
+		set := &b.catalog.Sets[i]
+		if schema.names[set.Name.Table] == nil {
+			return fmt.Errorf("%s: %w %q", runsBucket, errUnknownBucket, set.Name.Table)
+		}
+		b.runs[set.Name] = runs.NewReader(b.parts, set)
+	}
+	return nil
+}
+
+// runFile is the bucket of runs in one transaction. It implements runs.File.
+type runFile struct {
+	stored fileRows                     // whose pages are verified before they are followed
+	rows   *bbolt.Bucket                // that of stored, or that of the write transaction above it
+	spare  atomic.Pointer[bbolt.Cursor] // so that most seeks allocate none
+}
+
+// Seek implements runs.File.
+func (f *runFile) Seek(key []byte) (found, value []byte) { return f.seek(key, true) }
+
+// Peek implements runs.File.
+func (f *runFile) Peek(key []byte) (found, value []byte) { return f.seek(key, false) }
+
+// Damaged implements runs.File.
+func (f *runFile) Damaged(key []byte, err error) { Corrupt(runsBucket, key, err) }
+
+func (f *runFile) seek(key []byte, verified bool) (found, value []byte) {
+	if f.rows == nil {
+		return nil, nil
+	}
+	f.stored.cover(key, 2, false) // The key that is found may be the first of the next leaf.
+	defer asCorruption(runRows, key)
+	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
+	cursor := f.spare.Swap(nil)
+	if cursor == nil {
+		cursor = f.rows.Cursor()
+	}
+	found, sealed := cursor.Seek(key)
+	f.spare.Store(cursor)
+	if found != nil && verified {
+		return found, runRows.mustOpen(found, sealed)
+	}
+	return found, sealed[:max(0, len(sealed)-checksumLength)]
+}
+
+// runName is the name of the runs that a table or partition has, or would have.
+func (f fileRows) runName() runs.Name {
+	name := runs.Name{Table: f.bucket.name}
+	if f.hour != nil {
+		name.Partition = int64(binary.BigEndian.Uint64(f.hour))
+	}
+	return name
+}
+
+// runLayer is the runs of a table as one layer of a scan.
+type runLayer struct{ cursor *runs.Cursor }
+
+func (l runLayer) peek() (key, value []byte, ok bool) {
+	return l.cursor.Key, l.cursor.Value, l.cursor.Key != nil
+}
+
+func (l runLayer) next()  { l.cursor.Next() }
+func (l runLayer) close() {}
+
+// appendLayers appends the runs and the tree, from the first key on that is not before start.
+func (f fileRows) appendLayers(layers []layer, start []byte) []layer {
+	if f.runs != nil {
+		layers = append(layers, runLayer{f.runs.Seek(start)})
+	}
+	return append(layers, f.seek(start))
+}
+
+// all visits the sealed rows of runs and tree, in the order of their keys. A key is good until the next.
+func (f fileRows) all() iter.Seq2[[]byte, []byte] {
+	return func(yield func(key, sealed []byte) bool) {
+		if f.runs == nil {
+			for l := f.seek(nil); l.key != nil && yield(l.key, l.value); {
+				l.next()
+			}
+			return
+		}
+		layers := f.appendLayers(nil, nil)
+		for {
+			key, sealed, ok := step(layers, nil)
+			if !ok || !yield(key, sealed) {
+				return
+			}
+		}
+	}
+}
