@@ -28,7 +28,7 @@ type (
 )
 
 var (
-	requestIDs = store.NewPartitioned("system.request_ids", func(p *requestPlace) store.Bytes16 { return store.Bytes16(p.ID) }).Since(2)
+	requestIDs = store.NewPartitioned("system.request_ids", func(p *requestPlace) store.Bytes16 { return store.Bytes16(p.ID) }).Since(2).Scattered()
 	outcomes   = store.NewJournal[outcomeRow]("system.outcomes").Since(2)
 )
 

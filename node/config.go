@@ -43,7 +43,7 @@ type Config struct {
 	AccessLog   bool          `name:"access-log" env:"COFFER_ACCESS_LOG" default:"true" negatable:"" help:"Log every request."`
 	Pprof       bool          `name:"pprof" env:"COFFER_PPROF" help:"Serve Go profiles on the admin socket, below /debug/pprof/."`
 	DrainDelay  time.Duration `name:"drain-delay" env:"COFFER_DRAIN_DELAY" default:"0s" help:"How long a stopping node still serves while it reports not ready."`
-	FlushBytes  int64         `name:"flush-bytes" env:"COFFER_FLUSH_BYTES" type:"size" default:"64MiB" help:"Flush to state.db when this much new state is in memory."`
+	FlushBytes  int64         `name:"flush-bytes" env:"COFFER_FLUSH_BYTES" type:"size" default:"64MiB" help:"Flush to state.db when this much new state is in memory, or when the pages that it changes take twice as much."`
 	FlushEvery  time.Duration `name:"flush-interval" env:"COFFER_FLUSH_INTERVAL" default:"1s" help:"Flush to state.db when new state in memory is this old. 0 flushes before every response."`
 	LogBudget   int64         `name:"log-budget" env:"COFFER_LOG_BUDGET" type:"size" default:"1GiB" help:"Size up to which raft.db keeps the Raft log."`
 	TwoSyncs    bool          `name:"log-two-syncs" env:"COFFER_LOG_TWO_SYNCS" help:"Let bbolt sync each append to raft.db itself, which takes two syncs instead of one."`

@@ -12,6 +12,9 @@ import (
 // far, because a limit on memory ends the growth earlier.
 const collectorShare = 400
 
+// eagerRuns is store.Options.EagerRuns. Only tests of faults set it.
+var eagerRuns bool
+
 // limitMemory keeps the garbage collector from spending memory that the page cache
 // needs, and lets it rest below. GOMEMLIMIT and GOGC in the environment win.
 func (c *Config) limitMemory() {
@@ -39,6 +42,10 @@ func (c *Config) bodyBudget() int64 {
 	}
 	return c.MaxMemory / 12
 }
+
+// cacheBytes is the memory of the rows that the state machine keeps decoded. Without a limit on
+// memory it is 0, which leaves the choice to the store.
+func (c *Config) cacheBytes() int64 { return max(0, c.MaxMemory/8) }
 
 // availableMemory is what the container may use, else what the machine has, in bytes.
 func availableMemory() int64 {

@@ -91,8 +91,8 @@ type owner struct {
 }
 
 var (
-	accounts = store.NewTable("ledger.accounts", func(a *Account) store.ID { return a.ID })
-	owners   = store.NewTable("ledger.owners", func(o *owner) store.ID { return o.ID })
+	accounts = store.NewTable("ledger.accounts", func(a *Account) store.ID { return a.ID }).Scattered(store.ByKey)
+	owners   = store.NewTable("ledger.owners", func(o *owner) store.ID { return o.ID }).Scattered(store.ByKey)
 	// debtors has a row of its own: an index would cost every movement.
 	debtors = store.NewTable("ledger.debtors", (*debtor).key)
 )

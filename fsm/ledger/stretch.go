@@ -71,8 +71,8 @@ func keyOfStretch(account store.ID, day Day, number uint64) stretchKey {
 }
 
 var (
-	stretches = store.NewTable("ledger.stretches", func(p *placed) stretchKey { return keyOfStretch(p.Account, p.Stretch.Day, p.Number) }).Since(2).Dense()
-	dayBlocks = store.NewTable("ledger.days", func(b *dayBlock) numberOf { return store.PairOf(b.Account, store.Uint64(b.Number)) }).Since(2)
+	stretches = store.NewTable("ledger.stretches", func(p *placed) stretchKey { return keyOfStretch(p.Account, p.Stretch.Day, p.Number) }).Since(2).Dense().Scattered(store.ByKey)
+	dayBlocks = store.NewTable("ledger.days", func(b *dayBlock) numberOf { return store.PairOf(b.Account, store.Uint64(b.Number)) }).Since(2).Scattered(store.ByKey)
 )
 
 // index enters a line of the account, whose row the caller stores.

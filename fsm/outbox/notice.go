@@ -42,7 +42,7 @@ type Preferences struct {
 
 var (
 	notices = store.NewJournal[Notice]("outbox.notices")
-	inboxes = store.NewTable("outbox.inboxes", func(i *Inbox) store.ID { return i.User })
+	inboxes = store.NewTable("outbox.inboxes", func(i *Inbox) store.ID { return i.User }).Scattered(store.ByKey)
 )
 
 // NoticesHistory lets notices move to the archive. No mail is written about them there.

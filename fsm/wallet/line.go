@@ -33,11 +33,11 @@ type lineCount struct {
 }
 
 var (
-	lines         = store.NewTable("wallet.lines", func(l *line) lineKey { return lineAt(l.Holder, l.Number) })
+	lines         = store.NewTable("wallet.lines", func(l *line) lineKey { return lineAt(l.Holder, l.Number) }).Scattered(store.ByKey)
 	linesOfHolder = store.AddUnique(lines, "transaction", func(l *line) (store.Pair[store.ID, store.Text], bool) {
 		return store.PairOf(l.Holder, store.Text(l.Transaction)), true
-	})
-	lineCounts = store.NewTable("wallet.line_counts", func(c *lineCount) store.ID { return c.Holder })
+	}).Scattered()
+	lineCounts = store.NewTable("wallet.line_counts", func(c *lineCount) store.ID { return c.Holder }).Scattered(store.ByKey)
 )
 
 // LineCount is how many lines an account or a user has.

@@ -38,7 +38,7 @@ type charged struct {
 
 type payerMerchant = store.Pair[store.ID, store.ID]
 
-var chargedSums = store.NewTable("wallet.charged", func(c *charged) payerMerchant { return store.PairOf(c.Payer, c.Merchant) })
+var chargedSums = store.NewTable("wallet.charged", func(c *charged) payerMerchant { return store.PairOf(c.Payer, c.Merchant) }).Scattered(store.ByKey)
 
 // chargedOf is what a merchant has charged a wallet in this month.
 func chargedOf(ctx *fsm.Context, payer, merchant store.ID) charged {

@@ -19,7 +19,7 @@ type paymentRef struct {
 
 type refKey = store.Pair[store.Text, store.Pair[store.ID, store.Text]]
 
-var paymentRefs = store.NewTable("wallet.payment_refs", (*paymentRef).key)
+var paymentRefs = store.NewTable("wallet.payment_refs", (*paymentRef).key).Scattered(store.ByKey)
 
 func (p *paymentRef) key() refKey {
 	return store.PairOf(store.Text(p.Kind), store.PairOf(p.Wallet, store.Text(p.Reference)))

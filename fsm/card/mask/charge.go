@@ -98,7 +98,7 @@ type reference struct {
 var (
 	charges    = store.NewJournal[Charge]("card.charges")
 	refundeds  = store.NewTable("card.refunded", func(f *refunded) store.Uint64 { return store.Uint64(f.Charge) })
-	references = store.NewTable("card.references", func(f *reference) store.Pair[store.ID, store.Text] { return store.PairOf(f.By, store.Text(f.Text)) })
+	references = store.NewTable("card.references", func(f *reference) store.Pair[store.ID, store.Text] { return store.PairOf(f.By, store.Text(f.Text)) }).Scattered(store.ByKey)
 )
 
 // idOf names a charge by its number, so that no index is kept, and by random digits.

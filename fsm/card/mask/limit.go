@@ -56,7 +56,7 @@ type moment struct {
 	At store.Time `cbor:"1,keyasint"`
 }
 
-var usages = store.NewTable("card.usages", func(u *Usage) store.ID { return u.Card })
+var usages = store.NewTable("card.usages", func(u *Usage) store.ID { return u.Card }).Scattered(store.ByKey)
 
 // UsageOf returns what a card was used for.
 func UsageOf(r store.Reader, card store.ID) Usage {

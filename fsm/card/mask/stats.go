@@ -57,7 +57,7 @@ type Sum struct {
 	Amount   ledger.Amount `cbor:"2,keyasint"`
 }
 
-var stats = store.NewTable("card.stats", func(s *Stats) store.ID { return s.Owner })
+var stats = store.NewTable("card.stats", func(s *Stats) store.ID { return s.Owner }).Scattered(store.ByKey)
 
 // StatsOf returns the statistics of a user.
 func StatsOf(r store.Reader, user store.ID) Stats {

@@ -15,7 +15,7 @@ type claim struct {
 	At   store.Time    `cbor:"2,keyasint"`
 }
 
-var nonces = store.NewPartitioned("client.nonces", func(c *claim) store.Bytes16 { return c.Name })
+var nonces = store.NewPartitioned("client.nonces", func(c *claim) store.Bytes16 { return c.Name }).Scattered()
 
 // ErrReplayed refuses a nonce that is claimed.
 var ErrReplayed = fsm.Reject(fsm.Conflict, "nonce_replayed")

@@ -57,7 +57,7 @@ type Totals struct {
 }
 
 var (
-	scores      = store.NewTable("reputation.scores", func(s *Score) tenantUser { return store.PairOf(store.Text(s.Tenant), s.User) })
+	scores      = store.NewTable("reputation.scores", func(s *Score) tenantUser { return store.PairOf(store.Text(s.Tenant), s.User) }).Scattered(store.ByKey)
 	leaderboard = store.AddIndex(scores, "standing", func(s *Score) (store.Pair[store.Text, standing], bool) {
 		public := s.Public()
 		return store.PairOf(store.Text(s.Tenant), store.PairOf(descending(public.Score), public.LastAt)), public.Events > 0

@@ -33,7 +33,7 @@ func (t *holdTag) key() store.Pair[store.Bytes16, store.Pair[store.Time, store.I
 
 var (
 	holdDetails = store.NewTable("book.hold_details", func(d *holdDetail) store.ID { return d.Hold }).Since(3)
-	holdTags    = store.NewTable("book.hold_tags", (*holdTag).key).Since(3)
+	holdTags    = store.NewTable("book.hold_tags", (*holdTag).key).Since(3).Scattered(store.ByScan)
 )
 
 func keepHoldDetails(ctx *fsm.Context, h *ledger.Hold, p *Placing) {

@@ -34,7 +34,7 @@ func referenceKey(name, text string, ofHold bool) store.Pair[store.Text, nameKey
 
 var references = store.NewTable("book.references", func(u *used) store.Pair[store.Text, nameKey] {
 	return referenceKey(u.Ledger, u.Reference.Text, u.Hold != "")
-}).Since(2)
+}).Since(2).Scattered(store.ByKey)
 
 // ErrReference refuses a reference that something else has.
 var ErrReference = fsm.Reject(fsm.Conflict, "reference_conflict")

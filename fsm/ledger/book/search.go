@@ -18,7 +18,7 @@ func (t *transactionTag) key() store.Pair[store.Bytes16, store.Pair[store.Uint64
 	return store.PairOf(t.Tag, store.PairOf(store.Uint64(t.Day), store.Uint64(t.Height)))
 }
 
-var transactionTags = store.NewTable("book.transaction_tags", (*transactionTag).key).Since(2)
+var transactionTags = store.NewTable("book.transaction_tags", (*transactionTag).key).Since(2).Scattered(store.ByScan)
 
 // Span is the positions between two, which are both left out, in an order.
 type Span struct {

@@ -26,7 +26,7 @@ type head struct {
 const markEvery = 64
 
 var (
-	heads = store.NewTable("history.heads", func(h *head) store.ID { return h.Object })
+	heads = store.NewTable("history.heads", func(h *head) store.ID { return h.Object }).Scattered(store.ByKey)
 	marks = store.NewTable("history.marks", func(h *head) store.Pair[store.ID, store.Uint64] {
 		return store.PairOf(h.Object, store.Uint64(h.Trail.Count))
 	})

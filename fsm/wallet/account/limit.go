@@ -75,7 +75,7 @@ type window struct {
 	Count  int64 `cbor:"3,keyasint"`
 }
 
-var allowances = store.NewTable("account.allowances", func(a *allowance) store.Text { return store.Text(a.Subject) })
+var allowances = store.NewTable("account.allowances", func(a *allowance) store.Text { return store.Text(a.Subject) }).Scattered(store.ByKey)
 
 func allowanceOf(r store.Reader, s Subject) allowance {
 	a, _ := allowances.Get(r, store.Text(s))

@@ -17,7 +17,7 @@ type reference struct {
 	Answer []byte     `cbor:"3,keyasint"`
 }
 
-var references = store.NewTable("account.references", func(r *reference) store.Text { return r.Name })
+var references = store.NewTable("account.references", func(r *reference) store.Text { return r.Name }).Scattered(store.ByKey)
 
 // ErrReference answers a reference that was used before with other facts.
 var ErrReference = fsm.Reject(fsm.Conflict, "reference_conflict")

@@ -68,7 +68,7 @@ type line struct {
 
 var lines = store.NewTable("funds.lines", func(l *line) store.Pair[userTime, store.ID] {
 	return store.PairOf(store.PairOf(l.User, store.Newest(l.At)), l.Transaction)
-})
+}).Scattered(store.ByScan)
 
 func list(ctx *fsm.Context, user, transaction store.ID) {
 	if user != "" {

@@ -22,7 +22,7 @@ type position struct {
 
 var positions = store.NewTable("funds.positions", func(p *position) store.Pair[store.ID, store.Text] {
 	return store.PairOf(p.User, store.Text(p.Currency))
-})
+}).Scattered(store.ByKey)
 
 // positionOf has no wallet for who never had the currency.
 func positionOf(r store.Reader, user store.ID, currency string) position {

@@ -35,7 +35,7 @@ const MinorPerUnit = 100
 
 var volumes = store.NewTable("limits.volumes", func(v *Volume) store.Pair[store.ID, store.Uint64] {
 	return store.PairOf(v.User, store.Uint64(v.Month))
-})
+}).Scattered(store.ByKey)
 
 // MonthOf is the calendar month of a time, and its day.
 func MonthOf(at store.Time) (month, day int64) {

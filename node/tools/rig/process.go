@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"sync"
 	"syscall"
 	"testing"
@@ -98,6 +99,8 @@ func (n *Node) Launch(flags ...string) {
 	line := append(append(append([]string{}, n.prefix...), n.executable()), arguments...)
 	p := &process{command: exec.Command(line[0], line[1:]...), ended: make(chan struct{})}
 	p.command.Env = append([]string{"PATH=" + os.Getenv("PATH"), "COFFER_ISOLATED=1", "COFFER_TEST_RELAY=" + n.relay}, append(unlimited, n.env...)...)
+	// Every other node has sorted runs, so that each fault meets both forms of the same state.
+	p.command.Env = append(p.command.Env, "COFFER_TEST_EAGER_RUNS="+strconv.FormatBool(n.place%2 == 0))
 	p.command.Stderr, p.command.Stdout = &p.log, &p.log
 	p.command.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	if err := p.command.Start(); err != nil {
