@@ -104,7 +104,7 @@ func (b *binder) decode(c *Call, body []byte, v reflect.Value, f *binding.Found,
 // readInOnePass decodes and fingerprints a body that has no fault and no unknown member. It reports whether it has.
 func (b *binder) readInOnePass(c *Call, body []byte, v reflect.Value, f *binding.Found, strict bool) (ok bool) {
 	pass := binding.Pass{Body: body, Text: c.body, Strict: strict}
-	if c.key == "" {
+	if c.key == "" && !b.plan.MayHaveKeyedRows(c.body) {
 		*f, ok = pass.Read(b.plan, v)
 		return ok
 	}
@@ -113,6 +113,9 @@ func (b *binder) readInOnePass(c *Call, body []byte, v reflect.Value, f *binding
 	pass.Canonical = slices.Grow(c.appendTarget((*buffer)[:0]), len(body))
 	*f, ok = pass.Read(b.plan, v)
 	if ok {
+		c.keyedRows = pass.KeyedRows
+	}
+	if ok && c.key != "" {
 		c.bodyHash = c.mux.options.BodyHash(pass.Canonical)
 	}
 	keep(buffer, pass.Canonical)

@@ -39,13 +39,14 @@ type Call struct {
 	unread   bool     // parts of the body are still to come
 	turn     *turn    // nil for a body that is known to be small
 
-	key      string // Idempotency-Key, on routes that honour it
-	bodyHash [32]byte
-	dryRun   bool
-	settled  bool // the log has answered
-	vetted   bool // the session of the actor has been checked
-	replayed bool // the log has answered for an idempotency key it knew
-	asked    bool // Origin was called
+	key       string // Idempotency-Key, on routes that honour it
+	bodyHash  [32]byte
+	keyedRows [][]byte // see KeyedRows
+	dryRun    bool
+	settled   bool // the log has answered
+	vetted    bool // the session of the actor has been checked
+	replayed  bool // the log has answered for an idempotency key it knew
+	asked     bool // Origin was called
 
 	origin *fsm.Origin                            // of a request that is repeated
 	again  func(fsm.Request) (fsm.Outcome, error) // takes its command

@@ -3,13 +3,14 @@ package books
 import (
 	"bytes"
 	"context"
-	"fmt"
 	"slices"
+	"strconv"
 	"unicode/utf8"
 
 	"github.com/go-json-experiment/json"
 
 	"coffer/fsm/ledger/book"
+	"coffer/http/api/binding"
 	"coffer/http/personal"
 	"coffer/store"
 )
@@ -20,16 +21,63 @@ type Texts struct {
 	Metadata    map[string]string `json:"metadata,omitempty"`
 }
 
+// EncodedTexts are texts with their JSON, which is both what is encrypted and a fact of a Reference.
+type EncodedTexts struct {
+	pairs map[string]string
+	json  []byte // nil for no texts
+}
+
+// Encode writes the JSON that the library would write of the texts, with the names in order.
+func (t Texts) Encode() EncodedTexts {
+	if t.Description == "" && len(t.Metadata) == 0 {
+		return EncodedTexts{}
+	}
+	const usualPairs = 128
+	object := append(make([]byte, 0, len(t.Description)+usualPairs), '{')
+	if t.Description != "" {
+		object = binding.AppendText(append(object, `"description":`...), t.Description)
+		object = append(object, ',')
+	}
+	if len(t.Metadata) > 0 {
+		object = AppendPairs(append(object, `"metadata":`...), t.Metadata)
+		object = append(object, ',')
+	}
+	object[len(object)-1] = '}'
+	return EncodedTexts{pairs: t.Metadata, json: object}
+}
+
+// AppendPairs appends metadata as a JSON object, with its names in order.
+func AppendPairs(dst []byte, pairs map[string]string) []byte {
+	names := make([]string, 0, book.MaxPairs)
+	for name := range pairs {
+		names = append(names, name)
+	}
+	slices.Sort(names)
+	dst = append(dst, '{')
+	for i, name := range names {
+		if i > 0 {
+			dst = append(dst, ',')
+		}
+		dst = append(binding.AppendText(dst, name), ':')
+		dst = binding.AppendText(dst, pairs[name])
+	}
+	return append(dst, '}')
+}
+
 // Seal encrypts the texts. It returns nothing for none.
 func (t Texts) Seal(ctx context.Context, keys *personal.Keys) (string, error) {
-	if t.Description == "" && len(t.Metadata) == 0 {
+	return t.Encode().seal(ctx, keys)
+}
+
+func (e EncodedTexts) seal(ctx context.Context, keys *personal.Keys) (string, error) {
+	if e.json == nil {
 		return "", nil
 	}
 	key, err := keys.Of(ctx, "")
 	if err != nil {
 		return "", err
 	}
-	return personal.SealValue(key, t), nil
+	return key.Seal(string(e.json)), nil
 }
 
 // Reference ties a client's name to the facts that a repetition must have too. It is empty without a name.
@@ -41,9 +89,36 @@ func Reference(ctx context.Context, keys *personal.Keys, text string, facts ...a
 	if err != nil {
 		return book.Reference{}, err
 	}
-	canonical, err := json.Marshal(facts, json.Deterministic(true))
+	canonical, err := encodeFacts(facts)
 	hash := hashes.Name("ledger reference " + text + " " + string(canonical))
 	return book.Reference{Text: text, Facts: hash[:]}, err
+}
+
+// encodeFacts writes a JSON list. Hashes of these bytes are stored for ever, so they must never change.
+func encodeFacts(facts []any) ([]byte, error) {
+	list := append(make([]byte, 0, 256), '[')
+	for i, fact := range facts {
+		if i > 0 {
+			list = append(list, ',')
+		}
+		encoded, err := encodeFact(fact)
+		if err != nil {
+			return nil, err
+		}
+		list = append(list, encoded...)
+	}
+	return append(list, ']'), nil
+}
+
+func encodeFact(fact any) ([]byte, error) {
+	switch texts, isEncoded := fact.(EncodedTexts); {
+	case !isEncoded:
+		return json.Marshal(fact, json.Deterministic(true))
+	case texts.json == nil:
+		return []byte("{}"), nil
+	default:
+		return texts.json, nil
+	}
 }
 
 // The kinds of things with metadata. The same pair has another tag in each.
@@ -66,11 +141,16 @@ func FitsPair(name, value string) bool {
 
 // Stored encrypts the texts of a thing in a ledger, and hashes the pairs by which it is found.
 func (t Texts) Stored(ctx context.Context, keys *personal.Keys, ledgerName, kind string) (book.Texts, error) {
-	sealed, err := t.Seal(ctx, keys)
+	return t.Encode().Stored(ctx, keys, ledgerName, kind)
+}
+
+// Stored is that of Texts.
+func (e EncodedTexts) Stored(ctx context.Context, keys *personal.Keys, ledgerName, kind string) (book.Texts, error) {
+	sealed, err := e.seal(ctx, keys)
 	if err != nil {
 		return book.Texts{}, err
 	}
-	tags, err := Tags(ctx, keys, ledgerName, kind, t.Metadata)
+	tags, err := Tags(ctx, keys, ledgerName, kind, e.pairs)
 	return book.Texts{Sealed: sealed, Tags: tags}, err
 }
 
@@ -83,8 +163,9 @@ func Tags(ctx context.Context, keys *personal.Keys, ledgerName, kind string, pai
 	if err != nil {
 		return nil, err
 	}
+	tags = make([]store.Bytes16, 0, len(pairs))
 	for name, value := range pairs {
-		tags = append(tags, hashes.Name(fmt.Sprintf("ledger tag %s %s %d %s%s", ledgerName, kind, len(name), name, value)))
+		tags = append(tags, hashes.Name("ledger tag "+ledgerName+" "+kind+" "+strconv.Itoa(len(name))+" "+name+value))
 	}
 	slices.SortFunc(tags, func(x, y store.Bytes16) int { return bytes.Compare(x[:], y[:]) })
 	return tags, nil

@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"slices"
 	"strconv"
 
 	"github.com/go-json-experiment/json"
@@ -71,32 +72,46 @@ func (a *area) postBatch(c *api.Call, in batchRequest) (batchView, error) {
 }
 
 // nameRows gives each draft with an idempotency key the name that it would have as a single request.
-// That name covers the members as they were sent, so the body is read a second time.
 func (a *area) nameRows(c *api.Call, given []draft, drafts []book.Draft) (err error) {
-	var sent struct {
-		Transactions []struct {
-			Key  string         `json:"idempotencyKey"`
-			Rest jsontext.Value `json:",embed"` //nolint:staticcheck // It knows only the options of encoding/json, and this one takes all other members.
-		} `json:"transactions"`
+	bodies := c.KeyedRows()
+	if bodies == nil && slices.ContainsFunc(given, func(d draft) bool { return d.Key != nil }) {
+		bodies, err = keyedRowsOf(c.Body())
 	}
-	for i := range given {
+	for i := 0; err == nil && i < len(given); i++ {
 		if given[i].Key == nil {
 			continue
 		}
-		if sent.Transactions == nil {
-			err = json.Unmarshal([]byte(c.Body()), &sent)
-		}
-		if err == nil {
-			drafts[i].Once, err = c.Once(Prefix+"/transactions", *given[i].Key, sent.Transactions[i].Rest)
-		}
-		if err == nil {
-			drafts[i].Once.BodyHash, err = a.Personal.Fingerprint(c, drafts[i].Once.BodyHash)
-		}
-		if err != nil {
-			return err
-		}
+		once := c.Once(Prefix+"/transactions", *given[i].Key, bodies[0])
+		once.BodyHash, err = a.Personal.Fingerprint(c, once.BodyHash)
+		drafts[i].Once = once
+		bodies = bodies[1:]
 	}
-	return nil
+	return err
+}
+
+// keyedRowsOf is api.Call.KeyedRows for a body that must be read a second time, because a name covers
+// the members as they were sent.
+func keyedRowsOf(body string) (bodies [][]byte, err error) {
+	var sent struct {
+		Transactions []struct {
+			Key  *string        `json:"idempotencyKey"`
+			Rest jsontext.Value `json:",embed"` //nolint:staticcheck // It knows only the options of encoding/json, and this one takes all other members.
+		} `json:"transactions"`
+	}
+	if err := json.Unmarshal([]byte(body), &sent); err != nil {
+		return nil, err
+	}
+	for _, row := range sent.Transactions {
+		if row.Key == nil {
+			continue
+		}
+		canonical, err := binding.CanonicalJSON(nil, row.Rest)
+		if err != nil {
+			return nil, err
+		}
+		bodies = append(bodies, canonical)
+	}
+	return bodies, nil
 }
 
 func showResult(r *book.Result) resultView {

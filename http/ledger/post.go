@@ -83,7 +83,7 @@ type draft struct {
 	Postings []posting   `json:"postings" validate:"required,min=1,max=128"`
 	Assert   []assertion `json:"assert,omitempty" validate:"max=256"`
 	Force    bool        `json:"force,omitempty" doc:"Passes overdrafts, ceilings and freezes, as a fee or a chargeback may"`
-	Key      *string     `json:"idempotencyKey,omitempty" doc:"Only in a batch: what the header Idempotency-Key is to a single request. The two share their keys"`
+	Key      *string     `json:"idempotencyKey,omitempty" rowkey:"true" doc:"Only in a batch: what the header Idempotency-Key is to a single request. The two share their keys"`
 }
 
 // Check reads date, metadata, screening and key.
@@ -100,9 +100,10 @@ func (a *area) draftOf(c *api.Call, in *draft, offset book.Offset) (d book.Draft
 	for _, want := range in.Assert {
 		want.addTo(&d)
 	}
-	d.Texts, err = a.seal(c, books.OfTransactions, in.texts())
+	encoded := books.Texts(in.texts()).Encode()
+	d.Texts, err = encoded.Stored(c, a.Personal, c.Actor().Tenant, books.OfTransactions)
 	if err == nil && in.Reference != "" {
-		d.Reference, err = books.Reference(c, a.Personal, in.Reference, in.Postings, in.texts())
+		d.Reference, err = books.Reference(c, a.Personal, in.Reference, in.Postings, encoded)
 	}
 	return d, err
 }

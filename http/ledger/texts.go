@@ -8,6 +8,7 @@ import (
 
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
+	"coffer/http/api/binding"
 	"coffer/http/books"
 	"coffer/http/personal"
 	"coffer/store"
@@ -23,24 +24,39 @@ type annotated struct {
 	pairs map[string]string
 }
 
-// Check reads the pairs.
+// Check reads the pairs. Each struct that embeds it asks again, and then it has nothing to do.
 func (m *annotated) Check() *api.Violation {
-	if len(m.Metadata) == 0 {
+	if len(m.Metadata) == 0 || m.pairs != nil {
 		return nil
 	}
-	var given map[string]*string
-	ok := json.Unmarshal(m.Metadata, &given) == nil && fitPairs(given, book.MaxPairs)
-	m.pairs = make(map[string]string, len(given))
-	for name, value := range given {
-		ok = ok && value != nil
-		if ok {
-			m.pairs[name] = *value
-		}
-	}
+	pairs, ok := binding.PlainPairs(m.Metadata)
 	if !ok {
+		pairs, ok = decodePairs(m.Metadata)
+	}
+	for name, value := range pairs {
+		ok = ok && books.FitsPair(name, value)
+	}
+	if !ok || len(pairs) > book.MaxPairs {
 		return &api.Violation{Field: "metadata", Reason: "must have at most 32 pairs of texts, with names of 1 to 64 characters and values of at most 512"}
 	}
+	m.pairs = pairs
 	return nil
+}
+
+// decodePairs reads an object of texts, none of which may be null.
+func decodePairs(object api.JSON) (pairs map[string]string, ok bool) {
+	var given map[string]*string
+	if json.Unmarshal(object, &given) != nil {
+		return nil, false
+	}
+	pairs = make(map[string]string, len(given))
+	for name, value := range given {
+		if value == nil {
+			return nil, false
+		}
+		pairs[name] = *value
+	}
+	return pairs, true
 }
 
 // fitPairs tells that there are at most so many pairs, each within its bounds. A value may be nil.
@@ -58,8 +74,7 @@ func (t texts) shown() api.JSON {
 	if len(t.Metadata) == 0 {
 		return api.JSON("{}")
 	}
-	object, _ := json.Marshal(t.Metadata, json.Deterministic(true)) // A map of valid texts cannot fail.
-	return object
+	return books.AppendPairs(nil, t.Metadata)
 }
 
 func (a *area) textsIn(v *store.View) func(sealed string) texts { return textsOf(a.Personal.In(v)) }

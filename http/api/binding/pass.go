@@ -15,12 +15,16 @@ type Pass struct {
 
 	// Canonical gets what CanonicalJSON would append to it, unless it is nil.
 	Canonical []byte
+	// KeyedRows gets the canonical form of each row that has a key of its own, without that key, in the order
+	// of the body. See rowKeyTag. It stays nil if Canonical is.
+	KeyedRows [][]byte
 
-	at    int // in Body
-	depth int // of objects
+	at    int    // in Body
+	depth int    // of objects
+	rows  []byte // the memory of KeyedRows
 }
 
-// Read fills the zero value of a request. If it gives up, it leaves the value zero, and Canonical is of no use.
+// Read fills the zero value of a request. If it gives up, it leaves the value zero, and Canonical and KeyedRows are of no use.
 func (p *Pass) Read(plan *Plan, into reflect.Value) (f Found, ok bool) {
 	ok = p.object(plan, into, &f)
 	p.skipBlanks()
@@ -54,6 +58,9 @@ func (p *Pass) object(plan *Plan, v reflect.Value, f *Found) bool {
 		members = append(members, span{m.Name, start, len(p.Canonical)})
 	}
 	p.depth--
+	if p.Canonical != nil && plan.rowKey != "" && p.depth > 0 {
+		p.keepRow(plan, members)
+	}
 	if p.Canonical != nil {
 		p.Canonical = sortMembers(p.Canonical, members)
 	}

@@ -16,6 +16,7 @@ const (
 	scalarBool
 	scalarInt
 	scalarInteger
+	scalarPairs
 )
 
 func scalarOf(t reflect.Type) scalar {
@@ -24,6 +25,8 @@ func scalarOf(t reflect.Type) scalar {
 		return scalarInteger
 	case t == textPointer:
 		return scalarTextPointer
+	case t == jsonType:
+		return scalarPairs
 	case decodesItself(t), t == durationType:
 		return scalarNone
 	case t.Kind() == reflect.String:
@@ -56,6 +59,8 @@ func (p *Pass) plainValue(s scalar, v reflect.Value) bool {
 		isPlain := p.integer(v.Field(0))
 		v.Field(1).SetBool(isPlain)
 		return isPlain
+	case scalarPairs:
+		return p.plainPairs(v)
 	default:
 		return false
 	}

@@ -15,6 +15,7 @@ type Plan struct {
 	Of     reflect.Type
 	Steps  []step
 	byName map[string]int // body members, by wire name
+	rowKey string         // wire name of the member with rowKeyTag; empty for none
 }
 
 // step is one thing to look at in declaration order: a member or a Checker.
@@ -128,6 +129,9 @@ func (c compiler) addField(p *Plan, owner reflect.Type, f reflect.StructField, i
 			return fmt.Errorf("member %q is declared twice", m.Name)
 		}
 		p.byName[m.Name] = len(p.Steps)
+	}
+	if _, isKey := f.Tag.Lookup(rowKeyTag); isKey {
+		p.rowKey = m.Name
 	}
 	p.Steps = append(p.Steps, step{Member: m})
 	return nil

@@ -70,7 +70,7 @@ func (d Door) Take(c *api.Call, name string, s *Step) (Outcome, error) {
 }
 
 func (d Door) draft(c *api.Call, name string, t *Transaction, offset book.Offset) (book.Draft, error) {
-	texts := books.Texts{Description: t.Description, Metadata: t.Metadata}
+	texts := books.Texts{Description: t.Description, Metadata: t.Metadata}.Encode()
 	stored, errSeal := texts.Stored(c, d.Personal, name, books.OfTransactions)
 	reference, errHash := books.Reference(c, d.Personal, t.Reference, t.Postings, texts)
 	draft := book.Draft{Day: t.Day, Reference: reference, Texts: stored, Offset: offset}
