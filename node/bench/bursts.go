@@ -23,6 +23,7 @@ var workloads = []workload{
 	{"postings", 1, singlePostings},
 	{"transfers", 1, func(ctx context.Context, b *bank) (phase, error) { return b.singles(), b.open(ctx, b.Wallets) }},
 	{"batches", 1, batchedPostings},
+	{"bank-batches", 1, batchedBankPostings},
 	{"cluster", 3, singlePostings},
 	{forwarded, 3, singlePostings},
 	{"lone", 1, func(ctx context.Context, b *bank) (phase, error) {
@@ -44,6 +45,13 @@ func batchedPostings(ctx context.Context, b *bank) (phase, error) {
 	l, customers, err := b.fundedBooks(ctx, "")
 	batches := func() stream { return l.batches(smallBatch, func() transaction { return between(customers) }) }
 	return phase{clients: b.Clients, stream: batches, weight: smallBatch}, err
+}
+
+// batchedBankPostings are the batches of P36, on as many accounts as there are wallets.
+func batchedBankPostings(ctx context.Context, b *bank) (p phase, err error) {
+	l := new(fullLedger)
+	l.books, l.customers, err = b.fundedBooks(ctx, daysAgo(1))
+	return phase{clients: 4, stream: func() stream { return l.bankBatches("") }, weight: bankBatchRows}, err
 }
 
 // burstsInBlock is how many bursts of each build give one sample. That spans several flushes and collections of garbage.

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"bytes"
 	"context"
+	"crypto/tls"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -11,6 +12,7 @@ import (
 	"net"
 	"slices"
 	"strconv"
+	"strings"
 )
 
 // client is one keep-alive HTTP/1.1 connection that sends ready-made bytes and
@@ -25,17 +27,33 @@ type client struct {
 
 // dial connects to host:port, or to a socket if the address is a path.
 func dial(ctx context.Context, address string) (*client, error) {
-	network := "tcp"
-	if address[0] == '/' {
-		network = "unix"
-	}
-	connection, err := new(net.Dialer).DialContext(ctx, network, address)
+	connection, err := connect(ctx, address)
 	if err != nil {
 		return nil, err
 	}
 	detach := context.AfterFunc(ctx, func() { connection.Close() })
 	return &client{Conn: connection, reader: bufio.NewReader(connection), detach: detach}, nil
 }
+
+func connect(ctx context.Context, address string) (net.Conn, error) {
+	if address[0] == '/' {
+		return new(net.Dialer).DialContext(ctx, "unix", address)
+	}
+	address, isTLS := strings.CutPrefix(address, tlsScheme)
+	if !isTLS {
+		return new(net.Dialer).DialContext(ctx, "tcp", address)
+	}
+	own, err := ownCertificate()
+	if err != nil {
+		return nil, err
+	}
+	return (&tls.Dialer{Config: own.clients}).DialContext(ctx, "tcp", address)
+}
+
+// refusal is an answer whose status is not one of success.
+type refusal struct{ status, body string }
+
+func (r *refusal) Error() string { return fmt.Sprintf("answer %s: %.300s", r.status, r.body) }
 
 func (c *client) close() {
 	c.detach()
@@ -72,7 +90,7 @@ func (c *client) exchange(request []byte) ([]byte, error) {
 		return nil, err
 	}
 	if !good {
-		return nil, fmt.Errorf("answer %s: %.300s", status, c.body)
+		return nil, &refusal{status: status, body: string(c.body)}
 	}
 	return c.body, nil
 }

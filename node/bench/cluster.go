@@ -15,6 +15,7 @@ type cluster struct {
 	program, dir string
 	environment  []string
 	nodes        []*node
+	served       bool // its one node runs under `serve`, with TLS
 }
 
 // found makes so many nodes and waits until all serve. Several are made by
@@ -27,6 +28,11 @@ func (c *cluster) found(ctx context.Context, size int) error {
 	for i := range size {
 		id := "node-" + strconv.Itoa(i+1)
 		c.nodes = append(c.nodes, &node{id: id, dir: filepath.Join(c.dir, id), address: "127.0.0.1:" + strconv.Itoa(port+i)})
+	}
+	if c.served {
+		if err := c.prepareServe(); err != nil {
+			return err
+		}
 	}
 	if size > 1 {
 		if err := c.assemble(ctx); err != nil {

@@ -17,7 +17,7 @@ import (
 // Command is `coffer bench`: the program measures itself, or a running server. Its flags and
 // its report are a promise to the scripts of operators. A flag that is zero takes its default.
 type Command struct {
-	Only          []string      `placeholder:"ID" help:"Benchmarks to run: transfers, latency, reads, batches, growth, backup, start or verification. The codes of the report work too. Default all."`
+	Only          []string      `placeholder:"ID" help:"Benchmarks to run: full-ledger, transfers, latency, reads, batches, growth, backup, start or verification. The codes of the report work too. Default all."`
 	URL           string        `name:"url" placeholder:"URL" help:"Measure a running node instead of one of our own."`
 	Dir           string        `placeholder:"DIR" help:"Where temporary directories go."`
 	Keep          bool          `help:"Leave the temporary directory behind."`
@@ -25,7 +25,7 @@ type Command struct {
 	Users         int           `help:"Owners of all wallets." default:"4"`
 	Wallets       int           `help:"Wallets of the benchmarks transfers, batches and reads." default:"10000"`
 	GrowthWallets int           `help:"Wallets of the benchmark growth." default:"100000"`
-	Growth        int64         `help:"Transfers that the benchmark growth loads." default:"10000000"`
+	Growth        int64         `help:"Transfers that the benchmark growth loads. The benchmark full-ledger loads a twentieth as many postings." default:"10000000"`
 	Load          int64         `help:"Least transfers on disk for the benchmarks verification and start." default:"1000000"`
 	Clients       int           `help:"Connections of the benchmarks transfers and reads." default:"64"`
 	BatchClients  int           `help:"Batch requests in flight." default:"4"`

@@ -97,7 +97,7 @@ func TestWrongFlagsAreNamed(t *testing.T) {
 		"nodes neither 1 nor 3 to 7": {Nodes: 2},
 		"without url":                {Nodes: 3, URL: "http://127.0.0.1:1"},
 		"http://host:port":           {URL: "127.0.0.1:1"},
-		`no benchmark "P2" for this number of nodes; one node has transfers, latency, reads, batches, growth, backup, start, verification, three have backup, cluster-transfers, cluster-batches, failover, rejoin`: {Only: []string{"P2"}},
+		`no benchmark "P2" for this number of nodes; one node has full-ledger, transfers, latency, reads, batches, growth, backup, start, verification, three have backup, cluster-transfers, cluster-batches, failover, rejoin`: {Only: []string{"P2"}},
 	} {
 		var out bytes.Buffer
 		if err := c.run(t.Context(), "", &out); err == nil || !strings.Contains(err.Error(), want) || out.Len() > 0 {
@@ -109,7 +109,7 @@ func TestWrongFlagsAreNamed(t *testing.T) {
 func TestTheTableShowsEachFigureBesideItsTarget(t *testing.T) {
 	load := measured{perSecond: 25_617, latencies: []time.Duration{2400 * time.Microsecond}, memory: 420 << 20}
 	r := report{Peer: &peer{Name: "PostgreSQL 15", Runs: []peerRun{{1, 2_060, percentiles{P50Millis: 0.48, P99Millis: 0.9}}}}}
-	r.Rows = ofOneNode[0].rows(new(Command), load.rate("", 20_000))
+	r.Rows = ofOneNode[1].rows(new(Command), load.rate("", 20_000))
 	r.Rows = append(r.Rows, r.Peer.ratio(r.Rows[0]),
 		rowOf("P7", "memory", figure{value: 1536, unit: "MiB", atMost: 1024}), rowOf("P8", "start", figure{value: 0.345, unit: "s", atMost: 2}),
 		skip{"chain", "it is not ours"}.row("P6"))

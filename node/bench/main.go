@@ -32,12 +32,12 @@ type options struct {
 	Program   string        `placeholder:"FILE" default:"bin/coffer" type:"existingfile" help:"Build to measure."`
 	Against   string        `placeholder:"FILE" type:"existingfile" help:"Another build: both take turns, and the ratios of their medians are printed."`
 	Pairs     int           `default:"3" help:"How many turns each of the two takes."`
-	Bursts    int           `placeholder:"N" help:"With --against: each pair runs side by side, and takes N bursts of 150 ms in turns. --only then names postings, transfers, batches, cluster, forwarded or lone."`
+	Bursts    int           `placeholder:"N" help:"With --against: each pair runs side by side, and takes N bursts of 150 ms in turns. --only then names postings, transfers, batches, bank-batches, cluster, forwarded or lone."`
 	Nodes     int           `placeholder:"N" help:"Run only the benchmarks of a cluster, with so many nodes on this machine. Those of a cluster take 3 otherwise."`
 	Duration  time.Duration `default:"20s" help:"Of a timed phase; P3 takes three times as long."`
 	Clients   int           `default:"64" help:"Connections with one request each under way; batches take 4."`
 	Wallets   int           `default:"10000" help:"Wallets, of 4 owners."`
-	Transfers int64         `default:"10000000" help:"Transfers on disk for P7 and P8; P6, P9, P21, P23, P24, P30, P32 and each month of P29 take a tenth, P16 a hundredth as contracts, P30, P32 and P34 as customers, and P35 as lines."`
+	Transfers int64         `default:"10000000" help:"Transfers on disk for P7, P8 and P37; P36 takes a twentieth; P6, P9, P21, P23, P24, P30, P32 and each month of P29 take a tenth, P16 a hundredth as contracts, P30, P32 and P34 as customers, and P35 as lines."`
 	State     int64         `default:"1073741824" help:"Bytes of state that a follower lacks when it joins again."`
 	Kills     int           `default:"10" help:"How often the leader is killed."`
 	Lists     []string      `placeholder:"DIR" type:"existingdir" help:"Folders with the files of one sanctions list each, for P33 and P34. Default a made-up list."`
@@ -58,6 +58,7 @@ type benchmark struct {
 	id      string
 	cluster bool   // it takes several nodes
 	empty   bool   // its ledger begins without wallets
+	served  bool   // its node runs under `serve`, with TLS
 	verb    string // of the program that it needs and an earlier release lacks; may be empty
 	// environment of its nodes beside that of all.
 	environment []string
@@ -66,8 +67,8 @@ type benchmark struct {
 
 // benchmarks stand in the order in which they run.
 var benchmarks = []benchmark{
-	transfers, floor, postgres, latency, reads, batches, growth, backups, restarts, verification, snapshots, webhooks, votes, masks, console, authorizations, escrows, texts, checkpoints,
-	postings, history, monthEnd, transferCosts, postingCosts, tenMonths, pages, offsite, builders, screening, bankDay,
+	fullAgainstEmpty, transfers, floor, postgres, latency, reads, batches, growth, backups, restarts, verification, snapshots, webhooks, votes, masks, console, authorizations, escrows, texts, checkpoints,
+	postings, history, monthEnd, transferCosts, postingCosts, tenMonths, pages, offsite, builders, screening, bankDay, tenTimesAsFull,
 	clusterTransfers, clusterBatches, clusterTransferCosts, clusterPostingCosts, failover, rejoin, rescreening,
 }
 
@@ -150,7 +151,7 @@ func (o options) measure(ctx context.Context, b benchmark, program string) (figu
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	ledger := &bank{options: o, cluster: cluster{program: program, dir: dir, environment: b.environment}}
+	ledger := &bank{options: o, cluster: cluster{program: program, dir: dir, environment: b.environment, served: b.served}}
 	defer ledger.kill()
 	nodes := 1
 	if b.cluster {

@@ -42,6 +42,8 @@ var names = map[string]string{
 	"P33": "screening",
 	"P34": "rescreening",
 	"P35": "bank-day",
+	"P36": "full-ledger",
+	"P37": "ten-million",
 }
 
 func (b benchmark) name() string { return cmp.Or(names[b.id], b.id) }

@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strings"
 	"syscall"
 	"time"
 
@@ -22,7 +23,7 @@ const patience = 3 * time.Minute
 // node is one directory and mostly a process.
 type node struct {
 	id, dir string
-	address string // host:port of the public API
+	address string // host:port of the public API, behind tlsScheme if it is served
 	flags   []string
 	running *process // nil for a server that is not ours
 }
@@ -49,10 +50,15 @@ func (c *cluster) command(ctx context.Context, arguments ...string) *exec.Cmd {
 	return command
 }
 
-// start executes `dev` on the node's directory; it may not be ready at once.
+// start executes `dev` or `serve` on the node's directory; it may not be ready at once.
 func (c *cluster) start(n *node) error {
+	verb := "dev"
+	if c.served {
+		verb = "serve"
+	}
+	address := strings.TrimPrefix(n.address, tlsScheme)
 	p := &process{
-		Cmd: c.command(context.Background(), append([]string{"dev", "--data-dir", n.dir, "--http-addr", n.address}, n.flags...)...),
+		Cmd: c.command(context.Background(), append([]string{verb, "--data-dir", n.dir, "--http-addr", address}, n.flags...)...),
 		log: filepath.Join(c.dir, n.id+".log"), exited: make(chan struct{}),
 	}
 	log, err := os.Create(p.log)

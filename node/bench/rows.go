@@ -3,6 +3,7 @@ package bench
 import (
 	"context"
 	"fmt"
+	"math"
 	"strings"
 	"time"
 )
@@ -30,6 +31,15 @@ func (s skip) row(id string) row {
 // The benchmarks of `coffer bench`, in the order in which they run.
 var (
 	ofOneNode = []reported{
+		{
+			benchmark: fullAgainstEmpty, size: func(c *Command, b *bank) { b.Transfers = c.Growth }, unlike: smallLedger,
+			subjects: []string{
+				"a bank's single postings, processor time, full against empty", "a bank's single postings, bytes written, full against empty",
+				"a bank's batches, processor time, full against empty", "a bank's batches, bytes written, full against empty",
+				"slowest batch against the median", "anonymous memory, highest",
+			},
+			ownNodeOnly: &skip{"a bank's postings on a full ledger", "it takes two nodes of our own"},
+		},
 		{benchmark: transfers, subjects: []string{"single transfers, durable"}},
 		{benchmark: latency, subjects: []string{"latency of one transfer, one client"}},
 		{benchmark: reads, subjects: []string{"reads of a balance", "reads of a transaction"}},
@@ -92,6 +102,10 @@ func littleGrowth(c *Command) string {
 	return targetFor(c.Growth < targetTransfers || c.GrowthWallets < targetWallets, whole(targetTransfers)+" transfers and "+whole(targetWallets)+" wallets")
 }
 
+func smallLedger(c *Command) string {
+	return targetFor(c.Growth < targetTransfers, whole(targetTransfers/20)+" postings")
+}
+
 func smallRestart(c *Command) string {
 	return targetFor(c.restartTransfers() < targetTransfers, whole(targetTransfers)+" transfers")
 }
@@ -133,6 +147,8 @@ func (b reported) rows(c *Command, figures []figure) (rows []row) {
 		r := rowOf(b.id, b.subjects[len(rows)], f)
 		if r.Unit == inBytes && r.Figure == 0 {
 			r.Verdict, r.Notes = skipped, []string{"the memory of this server cannot be read"}
+		} else if math.IsNaN(f.value) {
+			r.Verdict, r.Notes = skipped, []string{"this system does not tell what a process has used"}
 		} else if b.unlike != nil && b.unlike(c) != "" {
 			r.Verdict, r.Notes = onlyMeasured, append(r.Notes, b.unlike(c))
 		}

@@ -62,7 +62,7 @@ func (s *session) rowsOf(ctx context.Context, b reported) ([]row, error) {
 func (s *session) measure(ctx context.Context, b reported) (figures []figure, err error) {
 	ledger := &bank{
 		options: options{Duration: s.Duration, Clients: s.Clients, Wallets: s.Wallets, State: s.State, Kills: failovers},
-		cluster: cluster{program: s.program, dir: filepath.Join(s.dir, b.id), environment: b.environment},
+		cluster: cluster{program: s.program, dir: filepath.Join(s.dir, b.id), environment: b.environment, served: b.served},
 		sizes:   sizes{users: s.Users, batchClients: s.BatchClients, batchDuration: s.BatchDuration},
 	}
 	if b.size != nil {
@@ -77,10 +77,10 @@ func (s *session) measure(ctx context.Context, b reported) (figures []figure, er
 	} else {
 		err = ledger.visit(s.URL)
 	}
-	if err != nil {
-		return nil, err
+	if err == nil && !b.empty {
+		err = ledger.open(ctx, ledger.Wallets)
 	}
-	if err := ledger.open(ctx, ledger.Wallets); err != nil {
+	if err != nil {
 		return nil, err
 	}
 	return b.measure(ctx, ledger)

@@ -1,0 +1,127 @@
+package bench
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+)
+
+// fullAgainstEmpty is P36, the main benchmark: a bank's postings under `coffer serve` with TLS and default
+// flags, on 200,000 accounts with 500,000 postings of four days, and on 2,000 accounts without any. Targets,
+// full against empty: 1.5 and 2 times the processor time for single postings and for batches, and 1.8 and 2.2
+// times the bytes written. It also reads balances and statements of the full ledger, for --against.
+var fullAgainstEmpty = benchmark{id: "P36", verb: "ledger", empty: true, served: true, measure: func(ctx context.Context, b *bank) ([]figure, error) {
+	size := ledgerSize{accounts: max(2, int(b.Transfers/50)), postings: int(b.Transfers / 20), days: 4}
+	none := ledgerSize{accounts: max(2, size.accounts/100)}
+	empty, full, err := b.compareLedgers(ctx, none, size, size.postings/5)
+	if err != nil {
+		return nil, err
+	}
+	balances, err := b.load(ctx, full.readsOf("", `"balance":`))
+	if err != nil {
+		return nil, err
+	}
+	statements, err := b.load(ctx, full.readsOf("/statement?from="+daysAgo(size.days), `"closing":`))
+	if err != nil {
+		return nil, err
+	}
+	return slices.Concat(
+		costsAgainst("single postings", &full.singles, &empty.singles, 1.5, 1.8),
+		costsAgainst("batches", &full.batches, &empty.batches, 2, 2.2),
+		full.steadiness(),
+		balances.rate("reads of a balance, full ledger", 0),
+		statements.rate("reads of a statement, full ledger", 0),
+	), nil
+}}
+
+// tenTimesAsFull is P37: the same load on a million accounts with ten million postings of ten days, against a
+// tenth of both. Targets: 0.7 of the rates, and those of steadiness.
+var tenTimesAsFull = benchmark{id: "P37", verb: "ledger", empty: true, served: true, measure: func(ctx context.Context, b *bank) ([]figure, error) {
+	size := ledgerSize{accounts: max(2, int(b.Transfers/10)), postings: int(b.Transfers), days: 10}
+	tenth := ledgerSize{accounts: max(2, size.accounts/10), postings: size.postings / 10, days: size.days}
+	small, large, err := b.compareLedgers(ctx, tenth, size, size.postings/25)
+	if err != nil {
+		return nil, err
+	}
+	stateBytes := float64(b.nodes[0].stateBytes(ctx, b.Duration))
+	postings := float64(large.filling.postings + large.singles.postings + large.batches.postings)
+	return slices.Concat(
+		rateAgainst("single postings", &large.singles, &small.singles),
+		rateAgainst("batches", &large.batches, &small.batches),
+		large.steadiness(),
+		[]figure{{what: "size of state.db for each posting", value: stateBytes / postings, unit: "B", note: binarySize(stateBytes)}},
+	), nil
+}}
+
+// rounds is how many turns each of two ledgers takes, so that a change in the machine's speed hits both.
+const rounds = 4
+
+// compareLedgers fills the bank's node to the larger size and a second node to the smaller. It then sends
+// both so many postings in batches, and half as many singly.
+func (b *bank) compareLedgers(ctx context.Context, less, more ledgerSize, postings int) (small, large *fullLedger, err error) {
+	ctx, cancel := context.WithCancel(ctx) // This ends the watch on their memory.
+	defer cancel()
+	second, err := b.secondNode(ctx)
+	defer second.kill()
+	if err == nil {
+		small, err = second.openFullLedger(ctx, less)
+	}
+	if err == nil {
+		large, err = b.openFullLedger(ctx, more)
+	}
+	turns := [rounds][2]*fullLedger{{small, large}, {large, small}, {large, small}, {small, large}}
+	for _, turn := range turns {
+		for _, l := range turn {
+			if err == nil {
+				err = l.sendSingles(ctx, postings/2/rounds)
+			}
+			if err == nil {
+				err = l.sendBatches(ctx, &l.batches, postings/rounds, "")
+			}
+		}
+	}
+	return small, large, err
+}
+
+// costsAgainst compares what a posting costs on a full ledger and on an empty one.
+func costsAgainst(what string, full, empty *work, maxProcessor, maxWritten float64) []figure {
+	return []figure{
+		{what: what + ", processor time, full against empty", value: full.processorMicros() / empty.processorMicros(), unit: "x", atMost: maxProcessor},
+		full.figure("  on the full ledger"),
+		empty.figure("  on the empty ledger"),
+		{what: what + ", bytes written, full against empty", value: full.writtenEach() / empty.writtenEach(), unit: "x", atMost: maxWritten},
+	}
+}
+
+func rateAgainst(what string, large, small *work) []figure {
+	return []figure{
+		{what: what + ", rate against a tenth of the size", value: large.perSecond() / small.perSecond(), unit: "x", atLeast: 0.7},
+		large.figure("  on the large ledger"),
+		small.figure("  on the small ledger"),
+	}
+}
+
+func (w *work) figure(what string) figure {
+	note := fmt.Sprintf("%.0f us and %.1f KB written for each; p50 %.1f ms, p99 %.1f ms",
+		w.processorMicros(), w.writtenEach()/1000, millis(percentile(w.latencies, 50)), millis(percentile(w.latencies, 99)))
+	return figure{what: what, value: w.perSecond(), unit: "/s", note: note}
+}
+
+// defaultMaxMemoryMiB is --max-memory of the nodes.
+const defaultMaxMemoryMiB = 768
+
+// steadiness covers all that the ledger was sent, its filling too. Targets: no batch takes ten times as long
+// as the median one, none gets 503, and the node stays within --max-memory.
+func (l *fullLedger) steadiness() []figure {
+	batches := slices.Concat(l.filling.latencies, l.batches.latencies)
+	slices.Sort(batches)
+	median, slowest := percentile(batches, 50), percentile(batches, 100)
+	note := fmt.Sprintf("%v against %v; %v", slowest.Round(time.Millisecond), median.Round(time.Millisecond), l.size)
+	return []figure{
+		{what: "slowest batch against the median", value: slowest.Seconds() / median.Seconds(), unit: "x", atMost: 10, note: note},
+		l.filling.figure("  batches while the ledger was filled"),
+		{what: "  answers with the status 503", value: float64(l.filling.unavailable + l.singles.unavailable + l.batches.unavailable)},
+		{what: "anonymous memory, highest", value: float64(l.memory.Load()) / (1 << 20), unit: "MiB", atMost: defaultMaxMemoryMiB},
+	}
+}
