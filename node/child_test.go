@@ -20,7 +20,6 @@ import (
 var scratch string
 
 func TestMain(m *testing.M) {
-	eagerRuns = true // Nodes in this process then have sorted runs, and those in a child have trees.
 	var err error
 	if scratch, err = os.MkdirTemp("", "coffer-node-test"); err != nil {
 		fmt.Fprintln(os.Stderr, err)

@@ -75,6 +75,7 @@ type Config struct {
 	Version     string            `kong:"-"` // of the program
 	Finalize    bool              `kong:"-"` // an upgrade is finalized without an operator, as soon as all members can
 	Strict      bool              `kong:"-"` // for tests: answers that a route does not declare are failures
+	EagerRuns   bool              `kong:"-"` // for tests: even a small ledger has sorted runs
 	File        string            `kong:"-"` // path of the configuration file; empty for none
 	Warnings    []string          `kong:"-"` // about the file and the variables, for the log
 	// Clock decides every date and expiry (see package clock), and peers compare theirs with it; time.Now when nil.

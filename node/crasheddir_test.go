@@ -44,7 +44,7 @@ func crashedDirOf(t testing.TB, node int) *crashedDir {
 func newCrashedDir(t testing.TB) *crashedDir {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "data")
-	n := mustHost(t, dir)
+	n := mustHost(t, dir, func(c *Config) { c.EagerRuns = true }) // Damage then hits both runs and trees.
 	c := newClient(n.URL())
 	defer c.close()
 	s := &crashedDir{}

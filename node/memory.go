@@ -12,7 +12,7 @@ import (
 // far, because a limit on memory ends the growth earlier.
 const collectorShare = 400
 
-// eagerRuns is store.Options.EagerRuns. Only tests of faults set it.
+// eagerRuns is Config.EagerRuns for a program that a test of faults starts.
 var eagerRuns bool
 
 // limitMemory keeps the garbage collector from spending memory that the page cache

@@ -21,6 +21,8 @@ type stateFile struct {
 	bolt  *bbolt.DB
 	bytes *os.File     // the one bbolt has open
 	sound *atomic.Bool // every page was verified since the database was opened
+	// soundRuns is the same for the pages of the sorted runs, which are verified first.
+	soundRuns *atomic.Bool
 }
 
 // base is one read transaction of the file, shared by all views of its time.
@@ -73,6 +75,7 @@ func openBase(file *stateFile, schema *Schema) (b *base, err error) {
 			return nil, err
 		}
 	}
+	b.checkRunNames(schema)
 	return b, nil
 }
 
@@ -143,7 +146,8 @@ func (f fileRows) get(key []byte) (value []byte, found bool) {
 // leaves, that many from it on. It returns the first key not covered, nil at
 // the end. In a sound file there is nothing to do.
 func (f fileRows) cover(key []byte, leaves int, wide bool) (next []byte) {
-	if f.base.file.sound.Load() || f.rows == nil || f.rows.Root() == 0 {
+	isSound := f.base.file.sound.Load() || f.bucket == runRows && f.base.file.soundRuns.Load()
+	if isSound || f.rows == nil || f.rows.Root() == 0 {
 		return nil // an inline bucket was verified with the page it is in
 	}
 	w := newWalk(f.base.pages)
@@ -172,6 +176,9 @@ func (f fileRows) partition(hour []byte) (p fileRows, found bool) {
 	rows := f.rows.Bucket(hour)
 	p = fileRows{base: f.base, bucket: f.bucket, hour: hour, rows: rows}
 	p.runs = f.base.runs[p.runName()]
+	if p.runs != nil && rows == nil {
+		Corrupt(f.bucket.name, hour, errRunsWithoutTree)
+	}
 	return p, rows != nil
 }
 

@@ -32,7 +32,7 @@ type Batch struct {
 	merged  uint32 // version in force before this command
 
 	tables   []*cells      // by rank, of tables and partitions; nil until touched
-	cached   int64         // bytes of the rows that they know
+	cached   int64         // bytes of the known rows of all tables
 	touched  []rank        // those with rows of this entry
 	changed  []rank        // those with rows of this command; may repeat
 	order    []rank        // those of the last write set

@@ -10,7 +10,7 @@ const (
 	cellOverhead = int64(unsafe.Sizeof(cell{})) + 48
 	// evictedShare is the part of a table's rows that it forgets at once.
 	evictedShare = 16
-	// smallShare is the part of the whole cache up to which a table keeps its rows while others have more.
+	// A table that takes less than 1/smallShare of the cache is the last to forget rows.
 	smallShare = 128
 	// hitDecay is the part of its hits that a table forgets with each eviction.
 	hitDecay = 64

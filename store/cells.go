@@ -43,8 +43,8 @@ type cells struct {
 	incoming any // the row that is being put, so that a put allocates nothing
 	owner    *Batch
 	known    map[string]*cell
+	bytes    int64    // of memory that the known cells take, see weight
 	hits     float64  // how often a command has found a row that an earlier one has left, see trimCache
-	bytes    int64    // of memory that those take, see weight
 	last     [2]*cell // that were found last; most rows are put soon after they are read, and a posting has two
 	changed  []*cell  // written by this entry
 	mark     int      // of changed, those before this command

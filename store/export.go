@@ -2,11 +2,12 @@ package store
 
 import (
 	"bytes"
-	"coffer/store/boltpage"
 	"encoding/binary"
 	"fmt"
 	"runtime"
 	"runtime/debug"
+
+	"coffer/store/boltpage"
 )
 
 // Export reads the whole state of the last flush for a copy of it. It pins

@@ -83,7 +83,7 @@ func openReadable(o Options) (*stateFile, error) {
 // openBolt opens a file that exists. bbolt maps it, and asserts what it finds
 // there, so reading a damaged one may fault or panic.
 func openBolt(path string, options *bbolt.Options) (file *stateFile, err error) {
-	file = &stateFile{sound: new(atomic.Bool)}
+	file = &stateFile{sound: new(atomic.Bool), soundRuns: new(atomic.Bool)}
 	options.OpenFile = func(name string, flag int, mode os.FileMode) (*os.File, error) {
 		opened, err := os.OpenFile(name, flag&^os.O_CREATE, mode)
 		if err != nil {

@@ -76,9 +76,11 @@ func (db *DB) flushDue() error {
 // log holds the rest.
 func (db *DB) flush(g *generation) error {
 	started := time.Now()
+	writing := started
 	err := db.writeGeneration(g)
 	for errors.Is(err, bberrors.ErrMaxSizeReached) {
 		if err = db.remap(); err == nil {
+			writing = time.Now()
 			err = db.writeGeneration(g)
 		}
 	}
@@ -91,6 +93,7 @@ func (db *DB) flush(g *generation) error {
 	}
 	db.mu.Lock()
 	old := db.base
+	db.endFlush(g, time.Since(writing))
 	db.switchBase(fresh, g)
 	db.mu.Unlock()
 	db.release(old)
@@ -102,7 +105,6 @@ func (db *DB) flush(g *generation) error {
 // readable from the file. The caller holds mu.
 func (db *DB) switchBase(fresh *base, g *generation) {
 	db.live = &View{db: db, base: fresh, active: db.live.active}
-	db.endFlush(g)
 	db.durable.Store(g.applied.Index)
 	db.unflushed.Store(db.pendingBytes())
 	db.viewMu.Lock()

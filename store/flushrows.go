@@ -37,7 +37,7 @@ func (db *DB) writeRows(tx *bbolt.Tx, g *generation) error {
 			sorted.catalog.Expire(declared.name, g.floors[i])
 		}
 	}
-	if err := sorted.finish(); err != nil {
+	if err := sorted.finish(db.sweptParts()); err != nil {
 		return err
 	}
 	return putMeta(tx.Bucket([]byte(metaBucket)), appliedKey, Encode(g.applied))

@@ -10,8 +10,9 @@ import (
 	"coffer/store/runs"
 )
 
-// sweptParts is how many parts of expired runs one flush deletes: 16 MiB, more than a flush adds to a partition.
-const sweptParts = 4096
+// sweptParts is how many parts of expired runs one flush deletes. That is more than it can add to a partition,
+// since a part has about 4 KiB.
+func (db *DB) sweptParts() int { return 64 + int(db.options.FlushBytes/(4<<10)) }
 
 // runWriter changes the sorted runs within one flush. It implements runs.WritableFile.
 type runWriter struct {
@@ -62,8 +63,8 @@ func (w *runWriter) write(name runs.Name, access Access, rows iter.Seq2[[]byte, 
 	return w.err
 }
 
-// finish deletes some of what has expired, and stores the catalog.
-func (w *runWriter) finish() error {
+// finish deletes up to so many parts of expired runs, and stores the catalog.
+func (w *runWriter) finish(sweptParts int) error {
 	if w.rows == nil {
 		return nil
 	}

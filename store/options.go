@@ -14,7 +14,7 @@ type Options struct {
 	Schema        *Schema       // every bucket the file may hold
 	Stamp         []byte        // of the data directory; a file stamped otherwise is refused
 	Program       string        // release that writes, for an older one to name when it refuses the file; empty keeps the name
-	FlushBytes    int64         // size of its rows at which a generation is frozen, or half that of its pages; 64 MiB when zero
+	FlushBytes    int64         // a generation is frozen when its rows take this much, or its pages twice as much; 64 MiB when zero
 	CacheBytes    int64         // of the decoded rows that the writer keeps between entries; 96 MiB when zero
 	FlushInterval time.Duration // age at which it is; 1 s when zero, every entry when negative
 	Logger        *slog.Logger  // slog.Default when nil

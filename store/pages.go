@@ -14,7 +14,7 @@ const maxHeight = 24 // of a tree
 // mapping and crash, loop or miss a row in silence.
 type pages struct {
 	boltpage.File
-	branches [1024]atomic.Pointer[branch] // by the rest of their number
+	branches [1024]atomic.Pointer[branch] // by page id modulo their number
 }
 
 // branch is a page above the leaves, which was verified between two bounds.

@@ -20,7 +20,7 @@ func (db *DB) remap() error {
 	defer db.mu.Unlock()
 	defer db.readmit()
 	db.options.Logger.Info("the state file has outgrown its mapping", "bytes", db.base.tx.Size())
-	sound := db.file.sound
+	before := db.file
 	if err := errors.Join(db.base.tx.Rollback(), db.file.bolt.Close()); err != nil {
 		return fmt.Errorf("close the file: %w", err)
 	}
@@ -29,7 +29,8 @@ func (db *DB) remap() error {
 	if err != nil {
 		return err
 	}
-	file.sound = sound
+	file.sound = before.sound
+	file.soundRuns = before.soundRuns
 	fresh, err := openBase(file, db.schema)
 	if err != nil {
 		return errors.Join(err, file.bolt.Close())

@@ -23,7 +23,10 @@ var (
 	catalogKey = []byte("runs")
 )
 
-var errRunsLost = errors.New("the sorted runs or their catalog are missing")
+var (
+	errRunsLost        = errors.New("the sorted runs or their catalog are missing")
+	errRunsWithoutTree = errors.New("the table or partition of some sorted runs is missing")
+)
 
 // readCatalog returns the catalog of a file, which is empty if the file has never had a run.
 func readCatalog(tx *bbolt.Tx) (*runs.Catalog, error) {
@@ -63,6 +66,20 @@ func (b *base) openRuns(schema *Schema) (err error) {
 		b.runs[set.Name] = runs.NewReader(b.parts, set)
 	}
 	return nil
+}
+
+// checkRunNames makes sure that each set of runs is found by its table or partition. The name of a partition
+// has no checksum but those of the rows in its tree, and that tree may be empty.
+func (b *base) checkRunNames(schema *Schema) {
+	for name, reader := range b.runs {
+		stored := b.rows[schema.rank(schema.names[name.Table])]
+		if stored.parent {
+			stored, _ = stored.partition(appendHour(nil, name.Partition))
+		}
+		if stored.runs != reader {
+			Corrupt(name.Table, nil, errRunsWithoutTree)
+		}
+	}
 }
 
 // runFile is the bucket of runs in one transaction. It implements runs.File.

@@ -18,20 +18,21 @@ const runsVersion = 4
 // rewrite many of its leaves, its rows go into sorted runs above its tree: see package runs.
 // That changes the speed and the size of the file, never a result.
 //
-// A value that was overwritten may stay in an older run for long. So a table must not be scattered if it
-// erases personal data in another way than by deleting the row.
+// A value that was overwritten stays in an older run or in the tree, perhaps until the file is compacted.
+// So does one whose key is deleted and soon put again. A table that erases personal data in either way must
+// not be scattered. Deleting a key for good removes all its values.
 func (t *Table[K, T]) Scattered(access Access) *Table[K, T] {
 	t.bucket.scattered = access
 	return t
 }
 
-// Scattered declares the index as that of Table declares a table. It suits an index whose entries never move.
+// Scattered is Table.Scattered for an index. It suits an index whose entries never move.
 func (x *Unique[K, T, X]) Scattered() *Unique[K, T, X] {
 	x.bucket.scattered = ByKey
 	return x
 }
 
-// Scattered declares each partition as that of Table declares a table.
+// Scattered is Table.Scattered for each partition.
 func (p *Partitioned[K, T]) Scattered() *Partitioned[K, T] {
 	p.bucket.scattered = ByKey
 	return p

@@ -249,3 +249,24 @@ func TestTheWriterFindsKeysInTheRunsOfAPartitionAfterAStart(t *testing.T) {
 		t.Error("the writer reads other rows than were stored")
 	}
 }
+
+// An hour that begins in the middle of a busy flush has all its rows in runs, and none in its tree.
+func TestADamagedNameOfAPartitionWithOnlyRunsIsRefused(t *testing.T) {
+	t.Parallel()
+	const hour = 499_999
+	a := newAtlas(t)
+	a.scatter()
+	path := filepath.Join(t.TempDir(), "state.db")
+	db := a.open(t, path, 1<<30)
+	b := db.Begin()
+	a.visits.Put(b, Time(hour*Hour), visit{ID: "request"})
+	b.Merge()
+	db.Commit(Applied{Index: 1, Version: a.version})
+	mustClose(t, db)
+	name := appendHour(nil, hour)
+	file := bytes.ReplaceAll(mustRead(t, path), name, appendHour(nil, hour^1))
+	_, err := Open(Options{Path: new(archive).place(t, file), Schema: a.schema, Stamp: []byte("atlas")})
+	if !errors.Is(err, errRunsWithoutTree) {
+		t.Errorf("got %v", err)
+	}
+}

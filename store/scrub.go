@@ -64,6 +64,7 @@ func (db *DB) scrubRows() error {
 	if err := db.scrubTree(func(b *base) (fileRows, bool) { return b.parts.stored, true }); err != nil {
 		return err
 	}
+	db.markRunsSound()
 	for i, declared := range db.schema.ranked {
 		if declared.kind != partitionBucket {
 			if err := db.scrubTree(func(b *base) (fileRows, bool) { return b.rows[i], true }); err != nil {
@@ -83,6 +84,12 @@ func (db *DB) scrubRows() error {
 	b.file.sound.Store(true)
 	db.options.Logger.Info("the state file is sound", "bytes", b.tx.Size(), "took", time.Since(started))
 	return nil
+}
+
+func (db *DB) markRunsSound() {
+	b := db.hold()
+	defer db.release(b)
+	b.file.soundRuns.Store(true)
 }
 
 func (db *DB) storedHours(r rank) []int64 {

@@ -26,11 +26,11 @@ func (db *DB) beginFlush(g *generation) {
 	db.flushing = &running{began: time.Now(), expected: time.Duration(expected), ended: make(chan struct{})}
 }
 
-// endFlush lets the writer go on, and learns how long a full generation takes. A small flush says
-// nothing about that, since most of its time is the sync. The caller holds mu.
-func (db *DB) endFlush(g *generation) {
+// endFlush lets the writer go on, and learns how long a full generation takes to write. A small flush
+// says nothing about that, since most of its time is the sync. The caller holds mu.
+func (db *DB) endFlush(g *generation, writing time.Duration) {
 	if fullness := db.fullness(g); fullness >= freeShare {
-		db.fullFlushTime = time.Duration(float64(time.Since(db.flushing.began)) / fullness)
+		db.fullFlushTime = time.Duration(float64(writing) / fullness)
 	}
 	close(db.flushing.ended)
 	db.flushing = nil

@@ -4,7 +4,7 @@ import "iter"
 
 // untypedTable is a Table without its types. A key is its encoded bytes. A row is a pointer to
 // the table's type of row, and nil where there is none. A row that a method returns belongs to
-// the store: the caller copies it before the next write, and never changes it.
+// the store: the caller copies it before it reads or writes the table again, and never changes it.
 type untypedTable struct {
 	bucket *bucket
 	rowKind

@@ -144,7 +144,7 @@ func (t Texts) Stored(ctx context.Context, keys *personal.Keys, ledgerName, kind
 	return t.Encode().Stored(ctx, keys, ledgerName, kind)
 }
 
-// Stored is that of Texts.
+// Stored is Texts.Stored for texts that are encoded already.
 func (e EncodedTexts) Stored(ctx context.Context, keys *personal.Keys, ledgerName, kind string) (book.Texts, error) {
 	sealed, err := e.seal(ctx, keys)
 	if err != nil {

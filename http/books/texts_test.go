@@ -20,7 +20,7 @@ func FuzzEncodedTextsAreWhatTheLibraryWrites(f *testing.F) {
 		}
 		for _, text := range []string{description, first, second, value} {
 			if !utf8.ValidString(text) {
-				t.Skip("no request brings such a text")
+				return // No request brings such a text.
 			}
 		}
 		want, err := json.Marshal([]any{"id", texts, 7}, json.Deterministic(true))

@@ -83,7 +83,7 @@ func (a *appender) putFilter() {
 	if len(a.hashes) == 0 {
 		return
 	}
-	seed := uint32(a.run.ID<<24) ^ uint32(a.run.Rows) // A line that is written to another filter's place then fails its checksum.
+	seed := uint32((a.run.ID<<32 ^ uint64(a.run.Rows)) * goldenRatio >> 32) // A line that lands in another filter then fails its checksum.
 	a.filter = appendFilter(a.filter[:0], seed, a.hashes)
 	a.filters.put(part{low: a.filterLow, high: a.last, payload: a.filter})
 	a.hashes = a.hashes[:0]

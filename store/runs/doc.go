@@ -13,8 +13,8 @@
 // every key has exactly one part, which says so itself under a checksum. A lookup that finds any
 // other part has found damage: a lost or damaged part never reads as an absent row.
 //
-// Nothing about a run is kept in memory but its line in the Catalog. Filters are read from the
-// file, one cache line at a time, and each line has a checksum of its own.
+// Filters are read from the file, one cache line at a time, and each line has a checksum of its own.
+// Memory holds only the Catalog, and for a busy run the place of each filter: one for 4,000 keys.
 //
 // A merge moves the smallest keys of its inputs to the end of its output, a few times the size of
 // each flush. Every run is whole after each step, so a merge needs no recovery after a crash and

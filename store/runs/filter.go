@@ -16,6 +16,9 @@ const (
 	seedSize    = 4
 )
 
+// goldenRatio stirs the bits of a number that is multiplied by it.
+const goldenRatio = 0x9e3779b97f4a7c15
+
 // filterKeys is the most keys of one filter. With its bounds it then takes nearly 8 KiB.
 const filterKeys = 124 * keysPerLine
 
@@ -89,6 +92,6 @@ func (f filter) checksum(number int) uint32 {
 
 // nextProbe stirs a hash, and takes the place of a bit from its upper half.
 func nextProbe(hash uint64) (next, bit uint64) {
-	next = hash * 0x9e3779b97f4a7c15
+	next = hash * goldenRatio
 	return next, (next >> 32) * lineBits >> 32
 }

@@ -10,8 +10,6 @@ import (
 // maxPlainPairs bounds the search for a name that comes twice.
 const maxPlainPairs = 32
 
-var jsonType = reflect.TypeFor[JSON]()
-
 // plainPairs reads free-form JSON if it is an object of plain texts, as metadata nearly always is.
 // Otherwise it takes nothing.
 func (p *Pass) plainPairs(v reflect.Value) bool {

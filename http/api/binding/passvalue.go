@@ -25,7 +25,7 @@ func scalarOf(t reflect.Type) scalar {
 		return scalarInteger
 	case t == textPointer:
 		return scalarTextPointer
-	case t == jsonType:
+	case t == rawType:
 		return scalarPairs
 	case decodesItself(t), t == durationType:
 		return scalarNone

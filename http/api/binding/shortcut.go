@@ -67,7 +67,7 @@ func testOf(rule string, t reflect.Type, size func(reflect.Value) int64) test {
 		return func(v reflect.Value) bool { return size(v) <= bound }
 	case name == "len" && err == nil:
 		return func(v reflect.Value) bool { return size(v) == bound }
-	case name == "object" && t == jsonType:
+	case name == "object" && t == rawType:
 		return func(v reflect.Value) bool { return v.Len() > 0 && v.Bytes()[0] == '{' }
 	case name == "id" && isText:
 		return func(v reflect.Value) bool { return IsID(v.String()) }
