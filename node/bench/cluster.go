@@ -27,7 +27,7 @@ func (c *cluster) found(ctx context.Context, size int) error {
 	}
 	for i := range size {
 		id := "node-" + strconv.Itoa(i+1)
-		c.nodes = append(c.nodes, &node{id: id, dir: filepath.Join(c.dir, id), address: "127.0.0.1:" + strconv.Itoa(port+i)})
+		c.nodes = append(c.nodes, &node{id: id, dir: filepath.Join(c.dir, id), address: loopback(port + i)})
 	}
 	if c.served {
 		if err := c.prepareServe(); err != nil {

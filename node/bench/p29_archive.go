@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"os"
 	"path/filepath"
 	"slices"
@@ -102,17 +101,15 @@ func (b *bank) openClusterPort(ctx context.Context) error {
 	if _, err := b.execute(ctx, "init", "--data-dir", n.dir); err != nil {
 		return err
 	}
-	n.flags = []string{"--cluster-addr", portAbove(n.address, 1)}
+	port, err := freePorts(1)
+	if err != nil {
+		return err
+	}
+	n.flags = []string{"--cluster-addr", loopback(port)}
 	if err := b.start(n); err != nil {
 		return err
 	}
 	return n.ready(ctx)
-}
-
-func portAbove(address string, by int) string {
-	host, port, _ := net.SplitHostPort(address)
-	number, _ := strconv.Atoi(port)
-	return net.JoinHostPort(host, strconv.Itoa(number+by))
 }
 
 func (l *books) footprint(ctx context.Context, newcomer string) (f footprint, err error) {
@@ -150,7 +147,11 @@ func (l *books) outgrowLog(ctx context.Context) error {
 // catchUp lets a new node join, takes the seconds until it has the newest entry, and removes it.
 func (b *bank) catchUp(ctx context.Context, id string) (seconds float64, err error) {
 	old := b.nodes[0]
-	n := &node{id: id, dir: filepath.Join(b.dir, id), address: portAbove(old.address, 2), flags: []string{"--cluster-addr", portAbove(old.address, 3)}}
+	port, err := freePorts(2)
+	if err != nil {
+		return 0, err
+	}
+	n := &node{id: id, dir: filepath.Join(b.dir, id), address: loopback(port), flags: []string{"--cluster-addr", loopback(port + 1)}}
 	height, errHeight := old.height(ctx)
 	token, errToken := b.execute(ctx, "token", "create", "--data-dir", old.dir)
 	if err := errors.Join(errHeight, errToken); err != nil {

@@ -43,10 +43,12 @@ func freePorts(count int) (int, error) {
 
 func areFree(first, count int) bool {
 	for port := first; port < first+count; port++ {
-		listener, err := net.Listen("tcp", "127.0.0.1:"+strconv.Itoa(port))
+		listener, err := net.Listen("tcp", loopback(port))
 		if err != nil || listener.Close() != nil {
 			return false
 		}
 	}
 	return true
 }
+
+func loopback(port int) string { return "127.0.0.1:" + strconv.Itoa(port) }
