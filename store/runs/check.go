@@ -33,7 +33,8 @@ func (r *Run) check(file File) {
 		if bytes.Compare(last, c.Key) >= 0 || endsBlock != bytes.Equal(c.Key, in.part.high) {
 			file.Damaged(in.blocks.keyOf(&in.part), errOrder)
 		}
-		if r.Filtered && !filters.passes(index.find(c.Key), hashOf(c.Key)) {
+		hash := hashOf(c.Key)
+		if r.Filtered && !filters.passes(index.find(c.Key).lineFor(hash), hash) {
 			file.Damaged(filters.storedKey(keyMark, c.Key), errUnfiltered)
 		}
 		last = c.Key

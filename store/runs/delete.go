@@ -19,7 +19,7 @@ func (r *Run) delete(file WritableFile, key []byte, hash uint64) {
 	var covering part
 	if r.Filtered {
 		covering = filters.find(key)
-		if !filters.passes(covering.payload, hash) {
+		if !filters.passes(filters.filterOf(&covering).lineFor(hash), hash) {
 			return
 		}
 	}

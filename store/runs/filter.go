@@ -24,70 +24,84 @@ const filterKeys = 124 * keysPerLine
 
 func hashOf(key []byte) uint64 { return xxhash.Sum64(key) }
 
-// filter is a Bloom filter in which all bits of a key lie in one line. It is a seed and then the lines,
-// each of which ends with a checksum that starts from the seed plus the line's number. The
-// filter that ends a series is empty.
-type filter []byte
+// filter is a Bloom filter in which all bits of a key lie in one line. Its payload is the seed and then
+// the lines. The filter that ends a series has no payload.
+type filter struct {
+	seed  uint32
+	lines []byte
+}
 
-// appendFilter appends the filter of some hashes, at least one.
+// filterLine is one line of a filter. It ends with a checksum that starts from the filter's seed
+// plus the line's number. An empty filter has an empty line, which no key passes.
+type filterLine struct {
+	seed  uint32
+	bytes []byte
+}
+
+// appendFilter appends the payload of the filter of some hashes, at least one.
 func appendFilter(dst []byte, seed uint32, hashes []uint64) []byte {
 	lines := (len(hashes) + keysPerLine - 1) / keysPerLine
-	start := len(dst)
 	dst = binary.BigEndian.AppendUint32(dst, seed)
+	start := len(dst)
 	dst = append(dst, make([]byte, lines*lineSize)...)
-	f := filter(dst[start:])
+	f := filter{seed: seed, lines: dst[start:]}
 	for _, hash := range hashes {
-		line := f.line(f.lineOf(hash))
+		line := f.lineFor(hash)
 		for range probes {
 			var bit uint64
 			hash, bit = nextProbe(hash)
-			line[bit/8] |= 1 << (bit % 8)
+			line.bytes[bit/8] |= 1 << (bit % 8)
 		}
 	}
 	for number := range lines {
-		binary.BigEndian.PutUint32(f.line(number)[lineBits/8:], f.checksum(number))
+		line := f.line(number)
+		binary.BigEndian.PutUint32(line.bytes[lineBits/8:], line.checksum())
 	}
 	return dst
 }
 
-// mayHold tells whether the filter's rows may have a key with this hash. The answer counts only if ok.
-func (f filter) mayHold(hash uint64) (may, ok bool) {
-	if len(f) < seedSize+lineSize {
-		return false, len(f) == 0
+// filterOf splits the payload of a part of the series. Its lines are verified when they are used.
+func (s series) filterOf(p *part) filter {
+	if len(p.payload) == 0 {
+		return filter{}
 	}
-	number := f.lineOf(hash)
-	line := f.line(number)
-	if binary.BigEndian.Uint32(line[lineBits/8:]) != f.checksum(number) {
-		return false, false
+	if len(p.payload) < seedSize+lineSize {
+		s.file.Damaged(s.keyOf(p), errFilter)
+	}
+	return filter{seed: binary.BigEndian.Uint32(p.payload), lines: p.payload[seedSize:]}
+}
+
+// lineFor returns the line that has the bits of a key with this hash. It does not read that line.
+func (f filter) lineFor(hash uint64) filterLine {
+	lines := uint64(len(f.lines)) / lineSize
+	if lines == 0 {
+		return filterLine{}
+	}
+	return f.line(int((hash >> 32) * lines >> 32))
+}
+
+func (f filter) line(number int) filterLine {
+	return filterLine{seed: f.seed + uint32(number), bytes: f.lines[number*lineSize:][:lineSize]}
+}
+
+func (l filterLine) checksum() uint32 { return crc32.Update(l.seed, castagnoli, l.bytes[:lineBits/8]) }
+
+// passes tells whether the run may have a key with this hash, by that key's line in a filter of the series.
+func (s series) passes(line filterLine, hash uint64) bool {
+	if len(line.bytes) == 0 {
+		return false
+	}
+	if binary.BigEndian.Uint32(line.bytes[lineBits/8:]) != line.checksum() {
+		s.file.Damaged(s.storedKey(keyMark, nil), errFilter)
 	}
 	for range probes {
 		var bit uint64
 		hash, bit = nextProbe(hash)
-		if line[bit/8]&(1<<(bit%8)) == 0 {
-			return false, true
+		if line.bytes[bit/8]&(1<<(bit%8)) == 0 {
+			return false
 		}
 	}
-	return true, true
-}
-
-// passes tells whether a key with this hash passes the filter in a payload of the series.
-func (s series) passes(payload []byte, hash uint64) bool {
-	may, ok := filter(payload).mayHold(hash)
-	if !ok {
-		s.file.Damaged(s.storedKey(keyMark, nil), errFilter)
-	}
-	return may
-}
-
-func (f filter) lineOf(hash uint64) int {
-	lines := uint64(len(f)-seedSize) / lineSize
-	return int((hash >> 32) * lines >> 32)
-}
-
-func (f filter) line(number int) []byte { return f[seedSize+number*lineSize:][:lineSize] }
-
-func (f filter) checksum(number int) uint32 {
-	return crc32.Update(binary.BigEndian.Uint32(f)+uint32(number), castagnoli, f.line(number)[:lineBits/8])
+	return true
 }
 
 // nextProbe stirs a hash, and takes the place of a bit from its upper half.

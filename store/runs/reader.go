@@ -2,6 +2,7 @@ package runs
 
 import (
 	"bytes"
+	"runtime"
 	"sort"
 	"sync/atomic"
 )
@@ -21,12 +22,17 @@ func NewReader(file File, set *Set) *Reader {
 // Set returns what the reader reads.
 func (r *Reader) Set() *Set { return r.set }
 
+// usualRuns is more runs than a set has with a hundred million rows.
+const usualRuns = 32
+
 // Get returns the newest value of a key.
 func (r *Reader) Get(key []byte) (value []byte, found bool) {
 	hash := hashOf(key)
+	lines := r.appendFilterLines(make([]filterLine, 0, usualRuns), key, hash)
 	for i := range r.set.Runs {
 		run := &r.set.Runs[i]
-		if run.Filtered && !r.filters[i].pass(r.file, run, key, hash) {
+		filters := series{file: r.file, run: run.ID, kind: filterKind}
+		if run.Filtered && !filters.passes(lines[i], hash) {
 			continue
 		}
 		blocks := series{file: r.file, run: run.ID, kind: rowKind}
@@ -38,6 +44,26 @@ func (r *Reader) Get(key []byte) (value []byte, found bool) {
 		}
 	}
 	return nil, false
+}
+
+// appendFilterLines appends the line that decides about a key for each run. It then touches all of
+// them in a tight loop, so that the processor fetches them from memory side by side, not one by one.
+func (r *Reader) appendFilterLines(lines []filterLine, key []byte, hash uint64) []filterLine {
+	for i := range r.set.Runs {
+		var line filterLine
+		if run := &r.set.Runs[i]; run.Filtered {
+			line = r.filters[i].find(r.file, run, key).lineFor(hash)
+		}
+		lines = append(lines, line)
+	}
+	var touched byte
+	for _, line := range lines {
+		if len(line.bytes) == lineSize {
+			touched += line.bytes[0] + line.bytes[lineSize-1]
+		}
+	}
+	runtime.KeepAlive(touched)
+	return lines
 }
 
 // Seek returns a cursor at the first key that is not before start.
@@ -53,22 +79,24 @@ type runFilters struct {
 	index    atomic.Pointer[filterIndex]
 }
 
-func (f *runFilters) pass(file File, run *Run, key []byte, hash uint64) bool {
-	filters := series{file: file, run: run.ID, kind: filterKind}
+// find returns the filter that covers a key.
+func (f *runFilters) find(file File, run *Run, key []byte) filter {
 	if index := f.index.Load(); index != nil {
-		return filters.passes(index.find(key), hash)
+		return index.find(key)
 	}
+	filters := series{file: file, run: run.ID, kind: filterKind}
 	if f.searches.Add(1) == 2+run.Rows/filterKeys {
 		f.index.Store(readFilterIndex(filters))
 	}
-	return filters.passes(filters.find(key).payload, hash)
+	p := filters.find(key)
+	return filters.filterOf(&p)
 }
 
-// filterIndex has the last key of each filter of a run, side by side in memory. The filters stay in the file.
+// filterIndex has the last key of each filter of a run, side by side in memory. The lines stay in the file.
 type filterIndex struct {
-	keys     []byte
-	starts   []int // of each key, and the end of the last
-	payloads [][]byte
+	keys    []byte
+	starts  []int // of each key, and the end of the last
+	filters []filter
 }
 
 func readFilterIndex(filters series) *filterIndex {
@@ -76,18 +104,18 @@ func readFilterIndex(filters series) *filterIndex {
 	for p := filters.find(nil); !p.isEnd(); p = filters.after(&p) {
 		index.keys = append(index.keys, p.high...)
 		index.starts = append(index.starts, len(index.keys))
-		index.payloads = append(index.payloads, p.payload)
+		index.filters = append(index.filters, filters.filterOf(&p))
 	}
 	return index
 }
 
 // find returns the filter that covers a key, which is empty behind the last key of the run.
-func (x *filterIndex) find(key []byte) []byte {
-	at := sort.Search(len(x.payloads), func(i int) bool {
+func (x *filterIndex) find(key []byte) filter {
+	at := sort.Search(len(x.filters), func(i int) bool {
 		return bytes.Compare(x.keys[x.starts[i]:x.starts[i+1]], key) >= 0
 	})
-	if at == len(x.payloads) {
-		return nil
+	if at == len(x.filters) {
+		return filter{}
 	}
-	return x.payloads[at]
+	return x.filters[at]
 }

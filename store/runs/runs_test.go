@@ -163,11 +163,13 @@ func TestAFilterPassesFewAbsentKeys(t *testing.T) {
 	for number := range filterKeys {
 		hashes = append(hashes, hashOf([]byte(keyOf(number))))
 	}
-	f := filter(appendFilter(nil, 7, hashes))
+	var filters series
+	f := filters.filterOf(&part{payload: appendFilter(nil, 7, hashes)})
 	const absent = 100_000
 	passed := 0
 	for number := range absent {
-		if may, _ := f.mayHold(hashOf([]byte(keyOf(filterKeys + number)))); may {
+		hash := hashOf([]byte(keyOf(filterKeys + number)))
+		if filters.passes(f.lineFor(hash), hash) {
 			passed++
 		}
 	}
