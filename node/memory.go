@@ -45,7 +45,7 @@ func (c *Config) bodyBudget() int64 {
 
 // cacheBytes is the memory of the rows that the state machine keeps decoded. Without a limit on
 // memory it is 0, which leaves the choice to the store.
-func (c *Config) cacheBytes() int64 { return max(0, c.MaxMemory/8) }
+func (c *Config) cacheBytes() int64 { return max(0, c.MaxMemory/16) }
 
 // availableMemory is what the container may use, else what the machine has, in bytes.
 func availableMemory() int64 {

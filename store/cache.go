@@ -9,7 +9,7 @@ const (
 	// cellOverhead is a cell with its place in the map, without its row.
 	cellOverhead = int64(unsafe.Sizeof(cell{})) + 48
 	// evictedShare is the part of a table's rows that it forgets at once.
-	evictedShare = 16
+	evictedShare = 8
 	// A table that takes less than 1/smallShare of the cache is the last to forget rows.
 	smallShare = 128
 	// hitDecay is the part of its hits that a table forgets with each eviction.
@@ -33,14 +33,35 @@ func (s *cells) resize(c *cell, encoded int) {
 	c.encoded = int32(encoded)
 }
 
+// noteHit records that the command has asked for a row that the writer knew.
+func (s *cells) noteHit(c *cell) {
+	if c.asked != s.owner.command {
+		s.hits++
+		s.misses <<= 1
+	}
+	s.noteAsked(c)
+}
+
+// noteMiss records that the command has asked for a row that had to be read from the layers.
+func (s *cells) noteMiss(c *cell) {
+	s.misses = s.misses<<1 | 1
+	s.noteAsked(c)
+}
+
+func (s *cells) noteAsked(c *cell) {
+	c.asked = s.owner.command
+	c.read = c.read || c.exists // A row that is asked for only to be created, such as a reference, is seldom read again.
+}
+
 // evict forgets some of the rows, at least one. No row of the table may be written by the entry.
+// It takes them from all over the map, which would otherwise empty some of its parts and grow the others.
 func (s *cells) evict() {
-	left := len(s.known) / evictedShare
+	visited := 0
 	for _, c := range s.known {
-		s.drop(c)
-		if left--; left < 0 {
-			return
+		if visited%evictedShare == 0 {
+			s.drop(c)
 		}
+		visited++
 	}
 }
 

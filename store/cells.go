@@ -45,6 +45,7 @@ type cells struct {
 	known    map[string]*cell
 	bytes    int64    // of memory that the known cells take, see weight
 	hits     float64  // how often a command has found a row that an earlier one has left, see trimCache
+	misses   uint64   // has a bit for each of the last lookups, which is set if the row was not known
 	last     [2]*cell // that were found last; most rows are put soon after they are read, and a posting has two
 	changed  []*cell  // written by this entry
 	mark     int      // of changed, those before this command

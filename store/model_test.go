@@ -257,6 +257,18 @@ func (a *atlas) mutate(random *rand.Rand, b *Batch, m *model) {
 	}
 }
 
+// preloadAll preloads each row that the model may have, which must change nothing.
+func (a *atlas) preloadAll(b *Batch) {
+	var cities []Text
+	var notes []ID
+	for number := range names {
+		cities = append(cities, Text(fmt.Sprint("n", number)))
+		notes = append(notes, ID(fmt.Sprint("n", number)))
+	}
+	a.cities.Preload(b, cities)
+	a.notes.Preload(b, notes)
+}
+
 func (a *atlas) putCity(random *rand.Rand, b *Batch, m *model, name string) {
 	row := city{Name: name, Country: countries[random.IntN(3)], People: int64(random.IntN(5))}
 	if random.IntN(2) == 0 {
@@ -281,7 +293,10 @@ func (a *atlas) entry(t testing.TB, random *rand.Rand, db *DB, m *model) [32]byt
 			b.Bulk()
 		}
 		attempt := m.clone()
-		for range random.IntN(6) {
+		for step := range random.IntN(6) {
+			if (m.index+uint64(step))%4 == 0 {
+				a.preloadAll(b)
+			}
 			a.mutate(random, b, attempt)
 		}
 		if random.IntN(4) == 0 {

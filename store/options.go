@@ -15,7 +15,7 @@ type Options struct {
 	Stamp         []byte        // of the data directory; a file stamped otherwise is refused
 	Program       string        // release that writes, for an older one to name when it refuses the file; empty keeps the name
 	FlushBytes    int64         // a generation is frozen when its rows take this much, or its pages twice as much; 64 MiB when zero
-	CacheBytes    int64         // of the decoded rows that the writer keeps between entries; 96 MiB when zero
+	CacheBytes    int64         // of the decoded rows that the writer keeps between entries; 48 MiB when zero
 	FlushInterval time.Duration // age at which it is; 1 s when zero, every entry when negative
 	Logger        *slog.Logger  // slog.Default when nil
 	// Fatal is told of a failed flush or of damage found in the background,
@@ -43,7 +43,7 @@ const (
 	defaultFlushBytes    = 64 << 20
 	defaultFlushInterval = time.Second
 	defaultVerifyLimit   = 256 << 20
-	defaultCacheBytes    = 96 << 20
+	defaultCacheBytes    = 48 << 20
 	defaultPatience      = time.Second
 )
 

@@ -49,24 +49,28 @@ func (t *untypedTable) get(r Reader, key []byte) any {
 	c := set.find(key)
 	if c == nil {
 		c = set.add(key, t.loadCell(b.under, set, key))
-	} else if c.asked != b.command {
-		set.hits++
+		set.noteMiss(c)
+	} else {
+		set.noteHit(c)
 	}
-	c.asked = b.command
-	c.read = c.read || c.exists // A row that is asked for only to be created, such as a reference, is seldom read again.
 	return c.value()
 }
 
 // loadCell returns a blank cell that has the row of the layers, if they have one.
 func (t *untypedTable) loadCell(v *View, set *cells, key []byte) *cell {
 	c := set.blank()
+	t.fillCell(c, v, key)
+	return c
+}
+
+// fillCell changes nothing but a blank cell, so several goroutines may each fill one at once.
+func (t *untypedTable) fillCell(c *cell, v *View, key []byte) {
 	sealed, found := v.get(t.bucket, key)
 	if found {
 		t.decodeInto(c.row, key, sealed)
 		c.exists = true
 		c.encoded = int32(len(sealed))
 	}
-	return c
 }
 
 func (t *untypedTable) load(v *View, key []byte) any {

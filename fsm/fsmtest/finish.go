@@ -71,6 +71,10 @@ func (m *Machine) replay(batch int, flushBytes int64, want [32]byte, rows []stri
 	second := &Machine{TB: m.TB, options: m.options, dir: m.TempDir()}
 	second.options.FlushBytes, second.options.Observe = flushBytes, fsm.Observer{}
 	second.options.EagerRuns = batch == 1 // So the history of every test also meets sorted runs.
+	second.options.CacheBytes = 0
+	if batch == 1 {
+		second.options.CacheBytes = 16 << 10 // And it meets a cache that forgets.
+	}
 	second.open()
 	for start := 0; start < len(m.history); start += batch {
 		second.fsm.ApplyBatch(m.history[start:min(start+batch, len(m.history))])

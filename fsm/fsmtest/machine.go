@@ -51,6 +51,7 @@ type Options struct {
 	Salts      *ledgerchain.KeyRing // to which the chain may rotate
 	ArchiveDir string
 	FlushBytes int64
+	CacheBytes int64
 	// EagerRuns stores scattered tables in sorted runs, as a large ledger does.
 	EagerRuns bool
 	FlushEach bool // every entry is in the file before it is answered
@@ -135,7 +136,7 @@ func (m *Machine) open() {
 	}
 	m.db, err = store.Open(store.Options{
 		Path: filepath.Join(m.dir, "state.db"), Schema: schema, Stamp: []byte("test"),
-		FlushBytes: m.options.FlushBytes, FlushInterval: interval, EagerRuns: m.options.EagerRuns,
+		FlushBytes: m.options.FlushBytes, FlushInterval: interval, EagerRuns: m.options.EagerRuns, CacheBytes: m.options.CacheBytes,
 		Fatal: func(err error) { m.Error(err) },
 	})
 	if err != nil {

@@ -78,8 +78,8 @@ var (
 // index enters a line of the account, whose row the caller stores.
 func (a *Account) index(ctx *fsm.Context, at Position, net Amount) {
 	s := &a.Newest
-	if s.Lines > 0 && (s.Day != at.Day || s.Lines == stretchLines) {
-		b, _ := dayBlocks.Get(ctx, store.PairOf(a.ID, store.Uint64(s.Day/blockDays)))
+	if s.endsBefore(at.Day) {
+		b, _ := dayBlocks.Get(ctx, a.newestBlock())
 		switch p, d := b.add(a); p.Number {
 		case 0:
 			d.First = s.First
@@ -101,6 +101,16 @@ func (a *Account) index(ctx *fsm.Context, at Position, net Amount) {
 	s.Lines++
 	s.Debits += max(-net, 0)
 	s.Credits += max(net, 0)
+}
+
+// endsBefore tells that a line of this day begins a new stretch.
+func (s *Stretch) endsBefore(day Day) bool {
+	return s.Lines > 0 && (s.Day != day || s.Lines == stretchLines)
+}
+
+// newestBlock is the key of the block that will count the account's newest stretch.
+func (a *Account) newestBlock() numberOf {
+	return store.PairOf(a.ID, store.Uint64(a.Newest.Day/blockDays))
 }
 
 // add counts the newest stretch of an account in the block of its day, and returns it with its place and its day.

@@ -57,6 +57,9 @@ func postBatch(ctx *fsm.Context, b Batch) (Results, error) {
 	results := Results{First: ledger.Size(ctx)}
 	err := withClerk(ctx, func(c *clerk) error {
 		for i := range b.Drafts {
+			if i%preloadedDrafts == 0 {
+				c.preload(b.Drafts[i:])
+			}
 			done, replayed, err := c.row(&b.Drafts[i], b.Full)
 			refusal, refused := fsm.AsRejection(err)
 			if refused && b.Atomic {

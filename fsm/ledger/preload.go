@@ -1,0 +1,38 @@
+package ledger
+
+import (
+	"coffer/fsm"
+	"coffer/store"
+)
+
+// Upcoming is a line that a command is about to book to a named account.
+type Upcoming struct {
+	Account string
+	Day     Day
+}
+
+// AccountsAreCold tells that Preload is worth its cost. Like store.Table.IsCold it must decide nothing else.
+func AccountsAreCold(ctx *fsm.Context) bool { return accounts.IsCold(ctx) }
+
+// Preload reads the rows that booking these lines will need, side by side. It changes no result.
+func Preload(ctx *fsm.Context, tenant string, lines []Upcoming) {
+	names := make([]textPair, len(lines))
+	for i, line := range lines {
+		names[i] = pairOf(tenant, line.Account)
+	}
+	chart.Preload(ctx, names)
+
+	ids := make([]store.ID, len(lines))
+	for i, line := range lines {
+		ids[i], _ = OwnID(ctx, tenant, line.Account)
+	}
+	accounts.Preload(ctx, ids)
+
+	blocks := make([]numberOf, 0, len(lines))
+	for i, line := range lines {
+		if a, _ := accounts.Get(ctx, ids[i]); a.Newest.endsBefore(line.Day) {
+			blocks = append(blocks, a.newestBlock())
+		}
+	}
+	dayBlocks.Preload(ctx, blocks)
+}
