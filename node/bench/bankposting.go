@@ -38,17 +38,19 @@ func appendUUID(to []byte) []byte {
 	return hex.AppendEncode(to, id[10:])
 }
 
-// bankPostings are requests of one posting each, between random customers.
-func (l *fullLedger) bankPostings() stream {
+// bankPostings are requests of one posting each, between random customers. An empty date is today.
+func (l *fullLedger) bankPostings(date string) stream {
 	var request, body []byte
 	return func() ([]byte, string) {
-		body = appendBankPosting(body[:0], between(l.customers), false)
+		t := between(l.customers)
+		t.date = date
+		body = appendBankPosting(body[:0], t, false)
 		request = appendRequest(request[:0], "POST", "/ledger/v1/transactions", l.key, body)
 		return request, `"entry":"`
 	}
 }
 
-// bankBatches are atomic batches of such postings with one value date, which is today if it is empty.
+// bankBatches are atomic batches of such postings with one value date.
 func (l *fullLedger) bankBatches(date string) stream {
 	var request, body []byte
 	return func() ([]byte, string) {

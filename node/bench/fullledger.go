@@ -17,9 +17,27 @@ import (
 	"github.com/prometheus/procfs"
 )
 
-// ledgerSize is what a ledger holds before it is measured. The postings are spread over the days before today.
+// ledgerSize is what a ledger holds before it is measured. The postings are spread over the days before that.
 type ledgerSize struct {
 	accounts, postings, days int
+	// dayPerRound makes each measured round another day. Otherwise all rounds are today.
+	dayPerRound bool
+}
+
+// daysBack is how many days before today a measured round is dated.
+func (s ledgerSize) daysBack(round int) int {
+	if s.dayPerRound {
+		return rounds - 1 - round
+	}
+	return 0
+}
+
+// dateOf is the value date of a measured round, which is empty for today.
+func (s ledgerSize) dateOf(round int) string {
+	if s.daysBack(round) == 0 {
+		return ""
+	}
+	return daysAgo(s.daysBack(round))
 }
 
 func (s ledgerSize) String() string {
@@ -40,12 +58,13 @@ type fullLedger struct {
 func (b *bank) openFullLedger(ctx context.Context, size ledgerSize) (_ *fullLedger, err error) {
 	l := &fullLedger{size: size, memory: b.nodes[0].watchMemory(ctx)}
 	b.Wallets = size.accounts
-	l.books, l.customers, err = b.fundedBooks(ctx, daysAgo(size.days+1))
+	firstDay := size.days + size.daysBack(0)
+	l.books, l.customers, err = b.fundedBooks(ctx, daysAgo(firstDay+1))
 	for day := range size.days {
 		if err != nil {
 			return nil, err
 		}
-		err = l.sendBatches(ctx, &l.filling, size.postings/size.days, daysAgo(size.days-day))
+		err = l.sendBatches(ctx, &l.filling, size.postings/size.days, daysAgo(firstDay-day))
 	}
 	return l, err
 }
@@ -74,8 +93,9 @@ func (w *work) perSecond() float64       { return float64(w.postings) / w.elapse
 func (w *work) processorMicros() float64 { return w.processorSeconds * 1e6 / float64(w.postings) }
 func (w *work) writtenEach() float64     { return float64(w.written) / float64(w.postings) }
 
-func (l *fullLedger) sendSingles(ctx context.Context, postings int) error {
-	return l.send(ctx, &l.singles, phase{clients: l.Clients, stream: l.bankPostings, weight: 1}, postings)
+func (l *fullLedger) sendSingles(ctx context.Context, postings int, date string) error {
+	singles := func() stream { return l.bankPostings(date) }
+	return l.send(ctx, &l.singles, phase{clients: l.Clients, stream: singles, weight: 1}, postings)
 }
 
 func (l *fullLedger) sendBatches(ctx context.Context, w *work, postings int, date string) error {

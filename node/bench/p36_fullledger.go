@@ -39,7 +39,8 @@ var fullAgainstEmpty = benchmark{id: "P36", verb: "ledger", empty: true, served:
 // tenth of both. Targets: 0.7 of the rates, and those of steadiness.
 var tenTimesAsFull = benchmark{id: "P37", verb: "ledger", empty: true, served: true, measure: func(ctx context.Context, b *bank) ([]figure, error) {
 	size := ledgerSize{accounts: max(2, int(b.Transfers/10)), postings: int(b.Transfers), days: 10}
-	tenth := ledgerSize{accounts: max(2, size.accounts/10), postings: size.postings / 10, days: size.days}
+	// One round is more than a day of the smaller ledger, and an account's first posting of a day costs most.
+	tenth := ledgerSize{accounts: max(2, size.accounts/10), postings: size.postings / 10, days: size.days, dayPerRound: true}
 	small, large, err := b.compareLedgers(ctx, tenth, size, size.postings/25)
 	if err != nil {
 		return nil, err
@@ -71,13 +72,13 @@ func (b *bank) compareLedgers(ctx context.Context, less, more ledgerSize, postin
 		large, err = b.openFullLedger(ctx, more)
 	}
 	turns := [rounds][2]*fullLedger{{small, large}, {large, small}, {large, small}, {small, large}}
-	for _, turn := range turns {
+	for round, turn := range turns {
 		for _, l := range turn {
 			if err == nil {
-				err = l.sendSingles(ctx, postings/2/rounds)
+				err = l.sendSingles(ctx, postings/2/rounds, l.size.dateOf(round))
 			}
 			if err == nil {
-				err = l.sendBatches(ctx, &l.batches, postings/rounds, "")
+				err = l.sendBatches(ctx, &l.batches, postings/rounds, l.size.dateOf(round))
 			}
 		}
 	}
