@@ -178,7 +178,7 @@ groups:
           severity: page
         annotations:
           summary: After a restore or a recovery, {{ $labels.job }} sends no payouts to a bank.
-          action: Resume the exports with the files that you have sent, as docs/operate/bank-payouts.md says.
+          action: Resume the exports with the files that you have sent, as docs/operate/bank-payouts-restored.md says.
       - alert: CofferSafeguarding
         expr: max by (job) (coffer_alarm{type="safeguarding"}) > 0
         labels:

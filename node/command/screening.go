@@ -36,7 +36,7 @@ type screeningImportCommand struct {
 	Files  []string `arg:"" name:"file" type:"existingfile" help:"OFAC's CSV files, the XML of the UN, the EU or the UK, or a CSV with the header id,type,name,birth,identifier. They may be gzipped."`
 	List   string   `placeholder:"NAME" help:"Name of the list. Default: ofac-sdn, ofac-non-sdn, un, eu, uk or own, by the content."`
 	Effect string   `placeholder:"EFFECT" help:"stop, or review for a list that only opens cases. Default: the one that the list has, or stop."`
-	Shrink bool     `help:"Accept that the list loses more than 5 % of its entries or aliases."`
+	Shrink bool     `help:"Accept that the list loses more than 5 % of its entries, aliases or crypto addresses."`
 	Older  bool     `help:"Accept files that are older than those of the list."`
 }
 

@@ -28,7 +28,7 @@ var Groups = []Group{
 		{"QASH_ADMIN_TOKEN", "The [tokens of Qash's staff](../api/qash.md#staff-admit-a-partner)."},
 		{"VAULTSPAY_CLIENT_ID", "The credential of the first VaultsPay app. Without it, card issuing is off."},
 		{"VAULTSPAY_CLIENT_SECRET", "The secret of that credential."},
-		{"VIRTUOZ_SERVICE_KEY", "The credential of the [signer](../api/virtuoz-custody.md) for crypto custody."},
+		{"VIRTUOZ_SERVICE_KEY", "The credential of the [signer](../api/virtuoz-signer.md) for crypto custody."},
 		{"COFFER_CHAIN_KEY", "The [master keys of hot wallets](../operate/keys.md#keys-of-hot-wallets). Without it, MyPayVerse is off."},
 		{"COFFER_LINK_SSH_KEY", "The private SSH key of the [links to banks](../operate/bank-link.md)."},
 		{"COFFER_LINK_PGP_KEY", "Their private OpenPGP key."},

@@ -83,7 +83,7 @@ func TestTheReferenceOfLimitsIsCurrent(t *testing.T) {
 	count("Characters of a listed name", list.MaxName)
 	count("Characters of a name in coffer screening check", admin.MaxNameChars)
 	count("Rules of monitoring", monitor.MaxRules)
-	count("Latest payments of a customer that a rule looks at", monitor.MaxPayments)
+	count("Latest entries of a customer that a rule looks at, payments or not", monitor.MaxPayments)
 	count("Entries in a proof of screening", cases.MaxEvidence)
 
 	section("Users")
