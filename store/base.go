@@ -137,6 +137,9 @@ func (f fileRows) get(key []byte) (value []byte, found bool) {
 			return value, true
 		}
 	}
+	if f.provesAbsence() {
+		return f.getOrProveAbsent(key)
+	}
 	f.cover(key, 1, false)
 	value = f.rows.Get(key)
 	return value, value != nil
