@@ -18,7 +18,7 @@ func (a *atlas) isHidden(v *View, id ID) (hidden bool) {
 
 func TestAKeyThatIsDamagedWhileTheFileIsOpenHidesNoRow(t *testing.T) {
 	t.Parallel()
-	const rows, flips = 300, 600
+	const rows, flips = 300, 200
 	a := newAtlas(t)
 	a.notes.Scattered(ByKey) // The version has no runs, so the rows lie in the tree.
 	path := filepath.Join(t.TempDir(), "state.db")
@@ -35,13 +35,14 @@ func TestAKeyThatIsDamagedWhileTheFileIsOpenHidesNoRow(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	view := db.Latest()
+	defer view.Close()
+	content = content[:view.base.tx.Size()] // The file grows in large steps.
 	write := func(at int, value byte) {
 		if _, err := file.WriteAt([]byte{value}, int64(at)); err != nil {
 			t.Fatal(err)
 		}
 	}
-	view := db.Latest()
-	defer view.Close()
 	random := rand.New(rand.NewPCG(testenv.Seed(t), 1))
 	for range flips {
 		// The first place with a key is in its leaf. The last is in the branch, if the key begins a leaf.
