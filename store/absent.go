@@ -19,7 +19,7 @@ func (f fileRows) provesAbsence() bool {
 func (f fileRows) getOrProveAbsent(key []byte) (sealed []byte, found bool) {
 	cursor := f.rows.Cursor()
 	next, sealed := cursor.Seek(key)
-	if bytes.Equal(next, key) {
+	if next != nil && bytes.Equal(next, key) {
 		return sealed, true
 	}
 	var before []byte

@@ -63,3 +63,17 @@ func TestAKeyThatIsDamagedWhileTheFileIsOpenHidesNoRow(t *testing.T) {
 		}
 	}
 }
+
+func TestAnEmptyTreeDoesNotHoldTheEmptyKey(t *testing.T) {
+	t.Parallel()
+	a := newAtlas(t)
+	a.notes.Scattered(ByKey)
+	db := a.open(t, filepath.Join(t.TempDir(), "state.db"), 1<<30)
+	defer mustClose(t, db)
+	view := db.Latest()
+	defer view.Close()
+	stored := view.base.rows[a.schema.rank(a.notes.bucket)]
+	if _, found := stored.getOrProveAbsent(nil); found {
+		t.Error("the empty key is found")
+	}
+}
