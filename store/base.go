@@ -154,7 +154,9 @@ func (f fileRows) cover(key []byte, leaves int, wide bool) (next []byte) {
 		return nil // an inline bucket was verified with the page it is in
 	}
 	w := newWalk(f.base.pages)
-	w.from, w.leaves, w.wide = key, leaves, wide
+	w.from = key
+	w.leaves = leaves
+	w.wide = wide
 	w.isLookup = true
 	w.report = func(key []byte, err error) {
 		Corrupt(f.bucket.name, append(append([]byte(nil), f.hour...), key...), err)

@@ -22,7 +22,7 @@ func NewReader(file File, set *Set) *Reader {
 // Set returns what the reader reads.
 func (r *Reader) Set() *Set { return r.set }
 
-// usualRuns is more runs than a set has with a hundred million rows.
+// usualRuns is how many filter lines a lookup keeps on its stack. A set may have more runs.
 const usualRuns = 32
 
 // Get returns the newest value of a key.
