@@ -1,9 +1,7 @@
 package runs
 
 import (
-	"bytes"
 	"runtime"
-	"sort"
 	"sync/atomic"
 )
 
@@ -90,32 +88,4 @@ func (f *runFilters) find(file File, run *Run, key []byte) filter {
 	}
 	p := filters.find(key)
 	return filters.filterOf(&p)
-}
-
-// filterIndex has the last key of each filter of a run, side by side in memory. The lines stay in the file.
-type filterIndex struct {
-	keys    []byte
-	starts  []int // of each key, and the end of the last
-	filters []filter
-}
-
-func readFilterIndex(filters series) *filterIndex {
-	index := &filterIndex{starts: []int{0}}
-	for p := filters.find(nil); !p.isEnd(); p = filters.after(&p) {
-		index.keys = append(index.keys, p.high...)
-		index.starts = append(index.starts, len(index.keys))
-		index.filters = append(index.filters, filters.filterOf(&p))
-	}
-	return index
-}
-
-// find returns the filter that covers a key, which is empty behind the last key of the run.
-func (x *filterIndex) find(key []byte) filter {
-	at := sort.Search(len(x.filters), func(i int) bool {
-		return bytes.Compare(x.keys[x.starts[i]:x.starts[i+1]], key) >= 0
-	})
-	if at == len(x.filters) {
-		return filter{}
-	}
-	return x.filters[at]
 }
