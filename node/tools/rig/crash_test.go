@@ -181,7 +181,7 @@ func (c *Cluster) killed(tracer string, s scenario, victim *Node, call string, n
 		// strace waits for good if what it lets go of is dying just then.
 		defer time.AfterFunc(lasts, func() { _ = attached.Process.Kill() }).Stop()
 		_ = attached.Wait() // its code is that of what it traced
-		if text = out.String(); !ended && s.over == nil {
+		if text = out.String(); !ended {
 			ended = victim.dying()
 		}
 	}()
