@@ -20,25 +20,20 @@ import (
 // ledgerSize is what a ledger holds before it is measured. The postings are spread over the days before that.
 type ledgerSize struct {
 	accounts, postings, days int
-	// dayPerRound makes each measured round another day. Otherwise all rounds are today.
-	dayPerRound bool
+	// measuredDays is how many days, up to and including today, the measured turns are spread over.
+	measuredDays int
 }
 
-// daysBack is how many days before today a measured round is dated.
-func (s ledgerSize) daysBack(round int) int {
-	if s.dayPerRound {
-		return rounds - 1 - round
-	}
-	return 0
-}
-
-// dateOf is the value date of a measured round, which is empty for today.
-func (s ledgerSize) dateOf(round int) string {
-	if s.daysBack(round) == 0 {
+// dateOf is the value date of one of so many measured turns, which is empty for today.
+func (s ledgerSize) dateOf(turn, turns int) string {
+	daysBack := s.measuredDays - 1 - turn*s.measuredDays/turns
+	if daysBack == 0 {
 		return ""
 	}
-	return daysAgo(s.daysBack(round))
+	return daysAgo(daysBack)
 }
+
+func (s ledgerSize) postingsPerDay() int { return s.postings / s.days }
 
 func (s ledgerSize) String() string {
 	return fmt.Sprintf("%s accounts, %s postings", whole(float64(s.accounts)), whole(float64(s.postings)))
@@ -58,13 +53,13 @@ type fullLedger struct {
 func (b *bank) openFullLedger(ctx context.Context, size ledgerSize) (_ *fullLedger, err error) {
 	l := &fullLedger{size: size, memory: b.nodes[0].watchMemory(ctx)}
 	b.Wallets = size.accounts
-	firstDay := size.days + size.daysBack(0)
+	firstDay := size.days + size.measuredDays - 1
 	l.books, l.customers, err = b.fundedBooks(ctx, daysAgo(firstDay+1))
 	for day := range size.days {
 		if err != nil {
 			return nil, err
 		}
-		err = l.sendBatches(ctx, &l.filling, size.postings/size.days, daysAgo(firstDay-day))
+		err = l.sendBatches(ctx, &l.filling, size.postingsPerDay(), daysAgo(firstDay-day))
 	}
 	return l, err
 }

@@ -12,9 +12,14 @@ import (
 // full against empty: 1.5 and 2 times the processor time for single postings and for batches, and 1.8 and 2.2
 // times the bytes written. It also reads balances and statements of the full ledger, for --against.
 var fullAgainstEmpty = benchmark{id: "P36", verb: "ledger", empty: true, served: true, measure: func(ctx context.Context, b *bank) ([]figure, error) {
-	size := ledgerSize{accounts: max(2, int(b.Transfers/50)), postings: int(b.Transfers / 20), days: 4}
-	none := ledgerSize{accounts: max(2, size.accounts/100)}
-	empty, full, err := b.compareLedgers(ctx, none, size, size.postings/5)
+	size := ledgerSize{accounts: max(2, int(b.Transfers/50)), postings: int(b.Transfers / 20), days: 4, measuredDays: 1}
+	none := ledgerSize{accounts: max(2, size.accounts/100), measuredDays: 1}
+	empty, full, err := b.compareLedgers(ctx, none, size, rounds, func(l *fullLedger, _ int) error {
+		if err := l.sendSingles(ctx, size.postings/10/rounds, ""); err != nil {
+			return err
+		}
+		return l.sendBatches(ctx, &l.batches, size.postings/5/rounds, "")
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -38,10 +43,18 @@ var fullAgainstEmpty = benchmark{id: "P36", verb: "ledger", empty: true, served:
 // tenTimesAsFull is P37: the same load on a million accounts with ten million postings of ten days, against a
 // tenth of both. Targets: 0.7 of the rates, and those of steadiness.
 var tenTimesAsFull = benchmark{id: "P37", verb: "ledger", empty: true, served: true, measure: func(ctx context.Context, b *bank) ([]figure, error) {
-	size := ledgerSize{accounts: max(2, int(b.Transfers/10)), postings: int(b.Transfers), days: 10}
-	// One round is more than a day of the smaller ledger, and an account's first posting of a day costs most.
-	tenth := ledgerSize{accounts: max(2, size.accounts/10), postings: size.postings / 10, days: size.days, dayPerRound: true}
-	small, large, err := b.compareLedgers(ctx, tenth, size, size.postings/25)
+	// An account's first posting of a day costs most. So both ledgers get their batches as whole days like
+	// those of their filling: the larger one day, and the smaller a day in each turn. Single postings follow.
+	const turns = 2 * rounds
+	size := ledgerSize{accounts: max(2, int(b.Transfers/10)), postings: int(b.Transfers), days: 10, measuredDays: 2}
+	tenth := ledgerSize{accounts: max(2, size.accounts/10), postings: size.postings / 10, days: size.days, measuredDays: turns}
+	small, large, err := b.compareLedgers(ctx, tenth, size, turns, func(l *fullLedger, turn int) error {
+		date := l.size.dateOf(turn, turns)
+		if turn < rounds {
+			return l.sendBatches(ctx, &l.batches, l.size.postingsPerDay()*l.size.measuredDays/turns, date)
+		}
+		return l.sendSingles(ctx, size.postings/50/rounds, date)
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -50,17 +63,19 @@ var tenTimesAsFull = benchmark{id: "P37", verb: "ledger", empty: true, served: t
 	return slices.Concat(
 		rateAgainst("single postings", &large.singles, &small.singles),
 		rateAgainst("batches", &large.batches, &small.batches),
+		[]figure{small.filling.figure("  while the small ledger was filled")},
 		large.steadiness(),
 		[]figure{{what: "size of state.db for each posting", value: stateBytes / postings, unit: "B", note: binarySize(stateBytes)}},
 	), nil
 }}
 
-// rounds is how many turns each of two ledgers takes, so that a change in the machine's speed hits both.
+// rounds is how many turns each of two ledgers takes with one kind of request, so that a change in the
+// machine's speed hits both.
 const rounds = 4
 
-// compareLedgers fills the bank's node to the larger size and a second node to the smaller. It then sends
-// both so many postings in batches, and half as many singly.
-func (b *bank) compareLedgers(ctx context.Context, less, more ledgerSize, postings int) (small, large *fullLedger, err error) {
+// compareLedgers fills the bank's node to the larger size and a second node to the smaller. Each of them then
+// takes so many turns.
+func (b *bank) compareLedgers(ctx context.Context, less, more ledgerSize, turns int, take func(l *fullLedger, turn int) error) (small, large *fullLedger, err error) {
 	ctx, cancel := context.WithCancel(ctx) // This ends the watch on their memory.
 	defer cancel()
 	second, err := b.secondNode(ctx)
@@ -71,14 +86,11 @@ func (b *bank) compareLedgers(ctx context.Context, less, more ledgerSize, postin
 	if err == nil {
 		large, err = b.openFullLedger(ctx, more)
 	}
-	turns := [rounds][2]*fullLedger{{small, large}, {large, small}, {large, small}, {small, large}}
-	for round, turn := range turns {
-		for _, l := range turn {
+	orders := [rounds][2]*fullLedger{{small, large}, {large, small}, {large, small}, {small, large}}
+	for turn := range turns {
+		for _, l := range orders[turn%rounds] {
 			if err == nil {
-				err = l.sendSingles(ctx, postings/2/rounds, l.size.dateOf(round))
-			}
-			if err == nil {
-				err = l.sendBatches(ctx, &l.batches, postings/rounds, l.size.dateOf(round))
+				err = take(l, turn)
 			}
 		}
 	}
