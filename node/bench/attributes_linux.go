@@ -2,6 +2,7 @@ package bench
 
 import (
 	"io/fs"
+	"os"
 	"syscall"
 )
 
@@ -9,6 +10,11 @@ import (
 func attributes() *syscall.SysProcAttr {
 	return &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL}
 }
+
+// suspend keeps a process from running until resume. One that has ended shows at its next request.
+func suspend(process *os.Process) { _ = process.Signal(syscall.SIGSTOP) }
+
+func resume(process *os.Process) { _ = process.Signal(syscall.SIGCONT) }
 
 // allocated is the disk space of a file, which bbolt makes longer than that.
 func allocated(info fs.FileInfo) int64 {

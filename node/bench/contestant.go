@@ -67,8 +67,23 @@ func (c *contestant) connect(ctx context.Context, l workload) error {
 	return nil
 }
 
+// wake lets the nodes run until sleep is called. A build sleeps between its turns, because its flushes would
+// otherwise slow the other build, and the one with the costlier flushes would seem the faster.
+func (c *contestant) wake() (sleep func()) {
+	for _, n := range c.nodes {
+		resume(n.running.Process)
+	}
+	return func() {
+		for _, n := range c.nodes {
+			suspend(n.running.Process)
+		}
+	}
+}
+
 // burst adds one burst to a sample. It ends when the last answer has come.
 func (c *contestant) burst(s *sample) error {
+	sleep := c.wake()
+	defer sleep()
 	began := time.Now()
 	length := min(burstLength, c.Duration)
 	failures := make([]error, len(c.clients))
@@ -90,8 +105,10 @@ func (c *contestant) burst(s *sample) error {
 	return errors.Join(failures...)
 }
 
-// account gives a sample all that was used since the one before. So a flush counts even if it ran during the other build's burst.
+// account gives a sample all that was used since the one before.
 func (c *contestant) account(ctx context.Context, s *sample) error {
+	sleep := c.wake()
+	defer sleep()
 	var now cost
 	for _, n := range c.nodes {
 		used, errTime := processorTime(n.pid())
