@@ -20,7 +20,7 @@ type filterIndex struct {
 func readFilterIndex(filters series) *filterIndex {
 	index := new(filterIndex)
 	for p := filters.find(nil); !p.isEnd(); p = filters.after(&p) {
-		index.lastKeys = append(index.lastKeys, p.high)
+		index.lastKeys = append(index.lastKeys, bytes.Clone(p.high)) // Later damage to the file must not move a verified bound.
 		index.filters = append(index.filters, filters.filterOf(&p))
 	}
 	index.abbreviate()
