@@ -18,7 +18,7 @@ func (a *atlas) isHidden(v *View, id ID) (hidden bool) {
 
 func TestAKeyThatIsDamagedWhileTheFileIsOpenHidesNoRow(t *testing.T) {
 	t.Parallel()
-	const rows, flips = 300, 200
+	const rows, flips = 300, 600
 	a := newAtlas(t)
 	a.notes.Scattered(ByKey) // The version has no runs, so the rows lie in the tree.
 	path := filepath.Join(t.TempDir(), "state.db")
