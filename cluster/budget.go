@@ -74,7 +74,7 @@ func (c *Cluster) enforceBudget() {
 // fitLog renews the plan and truncates if the log is too large. It returns false if that did not work.
 func (c *Cluster) fitLog() bool {
 	fit, all := c.storage.logs.fitting(c.budget.low())
-	trailing, threshold := c.budget.keep(fit, all, c.mostTrailing())
+	trailing, threshold := c.budget.keep(fit, all, c.maxTrailing())
 	c.reload(func(r *raft.ReloadableConfig) { r.TrailingLogs, r.SnapshotThreshold = trailing, threshold })
 	_, _, bytes := c.storage.logs.measure()
 	if !c.budget.due(bytes, all, trailing) {

@@ -59,8 +59,8 @@ func (c *Cluster) answerShipped(ctx context.Context, body []byte) ([]byte, error
 	return binary.BigEndian.AppendUint64(nil, shipped), nil
 }
 
-// mostTrailing is how many entries a truncation leaves if the byte budget allows it.
-func (c *Cluster) mostTrailing() uint64 {
+// maxTrailing is how many entries a truncation leaves if the byte budget allows it.
+func (c *Cluster) maxTrailing() uint64 {
 	if c.cfg.HoldLog != nil && c.cfg.HoldLog() {
 		return math.MaxUint32
 	}

@@ -12,8 +12,8 @@ import (
 	"coffer/store"
 )
 
-// announcePatience is how long finalizing waits for the leader to record what members run.
-const announcePatience = recordInterval + 2*probeInterval
+// announceTimeout is how long finalizing waits for the leader to record what members run.
+const announceTimeout = recordInterval + 2*probeInterval
 
 // Finalize puts a version in force for good. Every member must answer now, with a program
 // that can run it. The log alone is not enough: it may not know yet that a member has gone
@@ -41,7 +41,7 @@ func (n *Node) Finalize(asker fsm.Caller, version uint32) error {
 // awaitAllCanRun refuses at once unless all members can run a version. It then waits a
 // little until the log says so too, and asks them once more.
 func (n *Node) awaitAllCanRun(ctx context.Context, version uint32) error {
-	for until := time.Now().Add(announcePatience); ; {
+	for until := time.Now().Add(announceTimeout); ; {
 		if err := n.checkAllCanRun(ctx, version); err != nil {
 			return err
 		}

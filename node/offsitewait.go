@@ -13,8 +13,8 @@ import (
 	"coffer/http/egress"
 )
 
-// offsitePatience is how long an answer or a call waits for the store under --offsite-wait.
-const offsitePatience = 5 * time.Second
+// offsiteTimeout is how long an answer or a call waits for the store under --offsite-wait.
+const offsiteTimeout = 5 * time.Second
 
 var errUnshipped = errors.New("the offsite store does not have the newest writes, and --offsite-wait is set")
 
@@ -62,7 +62,7 @@ func (r *restorable) await(ctx context.Context, index uint64) uint64 {
 
 // cover reports whether an entry becomes restorable in time. If the time runs out, the store counts as stalled.
 func (r *restorable) cover(ctx context.Context, index uint64) bool {
-	waiting, cancel := context.WithTimeout(ctx, offsitePatience)
+	waiting, cancel := context.WithTimeout(ctx, offsiteTimeout)
 	defer cancel()
 	if r.await(waiting, index) >= index {
 		return true

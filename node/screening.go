@@ -8,13 +8,13 @@ import (
 	"coffer/store"
 )
 
-// checkPatience is how long a request waits for the leader to screen what it has brought.
-const checkPatience = 5 * time.Second
+// checkTimeout is how long a request waits for the leader to screen what it has brought.
+const checkTimeout = 5 * time.Second
 
 // awaitChecks waits until nothing is due that an entry of the log, or an earlier one, has left for screening. If that
 // takes too long the request is answered all the same: it has happened, and its money stands still until the check.
 func (n *Node) awaitChecks(ctx context.Context, index uint64) {
-	ctx, cancel := context.WithTimeout(ctx, checkPatience)
+	ctx, cancel := context.WithTimeout(ctx, checkTimeout)
 	defer cancel()
 	changed, stop := n.machine.Watch()
 	defer stop()

@@ -7,9 +7,9 @@ import (
 	"coffer/cluster"
 )
 
-// voterPatience is how long a voter may leave the leader's questions unanswered before the
+// voterTimeout is how long a voter may leave the leader's questions unanswered before the
 // operator is told. A restart takes less.
-const voterPatience = time.Minute
+const voterTimeout = time.Minute
 
 // silentVoters is what a leader remembers of the voters that do not answer it. It is no alarm
 // in the state, because it is one leader's view and ends with its term.
@@ -24,7 +24,7 @@ type silence struct {
 	told  bool
 }
 
-// reportSilentVoters alerts once for each voter that has been silent for voterPatience. The caller holds n.recording.
+// reportSilentVoters alerts once for each voter that has been silent for voterTimeout. The caller holds n.recording.
 func (n *Node) reportSilentVoters(peers []cluster.Peer) {
 	for _, p := range n.silentVoters.note(n.cluster.Status().Term, peers, time.Now()) {
 		n.alert(silentVoterText(p.ID, peers), "node", p.ID, "err", p.Err)
@@ -48,7 +48,7 @@ func (s *silentVoters) note(term uint64, peers []cluster.Peer, now time.Time) (o
 		if !known {
 			silent.since = now
 		}
-		if !silent.told && now.Sub(silent.since) >= voterPatience {
+		if !silent.told && now.Sub(silent.since) >= voterTimeout {
 			silent.told = true
 			overdue = append(overdue, p)
 		}
@@ -68,5 +68,5 @@ func silentVoterText(id string, peers []cluster.Peer) string {
 		}
 	}
 	return fmt.Sprintf("voter %s has not answered the leader for %.0f s: %d of %d voters answer, and writes need %d",
-		id, voterPatience.Seconds(), answering, voters, voters/2+1)
+		id, voterTimeout.Seconds(), answering, voters, voters/2+1)
 }

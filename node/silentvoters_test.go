@@ -63,7 +63,7 @@ func TestADeadVoterReachesTheOperator(t *testing.T) {
 	}
 
 	leader.recording.Lock()
-	leader.silentVoters.voters["node-3"] = silence{since: time.Now().Add(-voterPatience)}
+	leader.silentVoters.voters["node-3"] = silence{since: time.Now().Add(-voterTimeout)}
 	leader.recording.Unlock()
 	leader.turn(t)
 	receiver.awaits(t, "voter node-3 has not answered the leader for 60 s")

@@ -71,14 +71,14 @@ func noteOf(header []byte) writerNote {
 	return note
 }
 
-// longestProgram bounds how much of a program's name an error repeats, in letters.
-const longestProgram = 80
+// maxProgramLength bounds how much of a program's name an error repeats, in letters.
+const maxProgramLength = 80
 
 // tooNew is the error for a stream that only a later release can read.
 func tooNew(program, why string) error {
 	writer := "a later release"
 	if program != "" {
-		writer = fmt.Sprintf("release %.*q", longestProgram, program)
+		writer = fmt.Sprintf("release %.*q", maxProgramLength, program)
 	}
 	return fmt.Errorf("%w: it is too new, %s wrote it (%s)", ErrNewer, writer, why)
 }

@@ -16,23 +16,26 @@ import (
 var ErrHung = errors.New("the disk does not answer")
 
 const (
-	// MostDiskCalls is how many calls are on the archive's disk at once. A call that hangs cannot be
+	// MaxDiskCalls is how many calls are on the archive's disk at once. A call that hangs cannot be
 	// cancelled and keeps its thread, so this is also the most threads that a hung disk costs.
-	MostDiskCalls = 16
-	// mostFileCalls keeps one file that hangs from taking the turns of all others.
-	mostFileCalls = 4
+	MaxDiskCalls = 16
+	// maxFileCalls keeps one file that hangs from taking the turns of all others.
+	maxFileCalls = 4
 
-	// Reading a whole file and writing keep no customer waiting, and get so many times the patience.
-	verifyPatience = 6
-	changePatience = 24
+	// Reading a whole file and writing keep no customer waiting, and get this multiple of the timeout of a read.
+	verifyTimeoutFactor = 6
+	changeTimeoutFactor = 24
 )
+
+// MostDiskCalls is the former name of MaxDiskCalls.
+const MostDiskCalls = MaxDiskCalls
 
 // ArchiveDisk is the directory of an archive, on a disk that may hang. Callers give up after a while.
 // A file with an overdue call is refused at once, until that call returns.
 // Any goroutine may use it. Its fields are set before the first use.
 type ArchiveDisk struct {
 	Dir      string        // empty for none
-	Patience time.Duration // how long a read waits for its turn, and then for the disk
+	Patience time.Duration // the timeout of a read: how long it waits for its turn, and then for the disk
 	// Open opens a file for reading. Tests put a disk that hangs in its place.
 	Open func(path string) (ArchiveReader, error)
 	// Failed is told of each row that a view could not read. It must not block, and may be nil.
@@ -68,7 +71,7 @@ func (t *diskTurns) take(ctx context.Context) error {
 
 // NewArchiveDisk does not touch the directory, which need not exist.
 func NewArchiveDisk(dir string) *ArchiveDisk {
-	return &ArchiveDisk{Dir: dir, Patience: 5 * time.Second, Open: openRegular, all: newDiskTurns(MostDiskCalls)}
+	return &ArchiveDisk{Dir: dir, Patience: 5 * time.Second, Open: openRegular, all: newDiskTurns(MaxDiskCalls)}
 }
 
 var errNotRegular = errors.New("it is not a regular file")
@@ -98,13 +101,13 @@ func (d *ArchiveDisk) CheckDir(ctx context.Context) error {
 // Change runs a call that lists the directory or writes to it. After an error the call may still be
 // running, so the caller must not touch anything that the call uses or sets.
 func (d *ArchiveDisk) Change(ctx context.Context, call func() error) error {
-	_, err := onDisk(ctx, d, "", changePatience*d.Patience, func() (struct{}, error) { return struct{}{}, call() })
+	_, err := onDisk(ctx, d, "", changeTimeoutFactor*d.Patience, func() (struct{}, error) { return struct{}{}, call() })
 	return err
 }
 
 // onDisk runs a call about a file in a goroutine of its own. Nobody can wait for the end of that
 // goroutine, so it must hold no view and no lock.
-func onDisk[T any](ctx context.Context, d *ArchiveDisk, name string, patience time.Duration, call func() (T, error)) (T, error) {
+func onDisk[T any](ctx context.Context, d *ArchiveDisk, name string, timeout time.Duration, call func() (T, error)) (T, error) {
 	var none T
 	if d.Dir == "" {
 		return none, ErrNoArchive
@@ -115,7 +118,7 @@ func onDisk[T any](ctx context.Context, d *ArchiveDisk, name string, patience ti
 		return none, err
 	}
 	late, done := make(chan struct{}), make(chan struct{})
-	timer := time.AfterFunc(patience, func() {
+	timer := time.AfterFunc(timeout, func() {
 		d.countOverdue(file, 1)
 		close(late)
 	})
@@ -143,12 +146,12 @@ func onDisk[T any](ctx context.Context, d *ArchiveDisk, name string, patience ti
 
 // takeTurn takes one of the file's turns and one of the disk's, or returns hung.
 func (d *ArchiveDisk) takeTurn(ctx context.Context, name string, hung error) (*diskTurns, error) {
-	known, _ := d.files.LoadOrStore(name, newDiskTurns(mostFileCalls))
+	known, _ := d.files.LoadOrStore(name, newDiskTurns(maxFileCalls))
 	file := known.(*diskTurns)
 	if ctx.Err() != nil {
 		return nil, ctx.Err()
 	}
-	if file.overdue.Load() > 0 || d.all.overdue.Load() == MostDiskCalls {
+	if file.overdue.Load() > 0 || d.all.overdue.Load() == MaxDiskCalls {
 		return nil, hung
 	}
 	ctx, cancel := context.WithTimeoutCause(ctx, d.Patience, hung)

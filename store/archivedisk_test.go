@@ -120,7 +120,7 @@ func TestADiskThatHangsKeepsABoundedNumberOfCalls(t *testing.T) {
 				t.Errorf("file %d gives %v", end, err)
 			}
 		}
-		if d.waiting.Load() != store.MostDiskCalls || time.Since(began) != store.MostDiskCalls*d.Patience {
+		if d.waiting.Load() != store.MaxDiskCalls || time.Since(began) != store.MaxDiskCalls*d.Patience {
 			t.Errorf("%d calls wait after %v", d.waiting.Load(), time.Since(began))
 		}
 		close(d.back)

@@ -35,9 +35,9 @@ type openedFile struct {
 }
 
 // withFile opens a file, reads from it and closes it, in one call to the disk.
-func withFile[T any](ctx context.Context, d *ArchiveDisk, f ArchiveFile, patience time.Duration, read func(openedFile) (T, error)) (T, error) {
+func withFile[T any](ctx context.Context, d *ArchiveDisk, f ArchiveFile, timeout time.Duration, read func(openedFile) (T, error)) (T, error) {
 	name := filepath.Base(f.Name())
-	return onDisk(ctx, d, name, patience, func() (result T, err error) {
+	return onDisk(ctx, d, name, timeout, func() (result T, err error) {
 		file, err := d.find(name)
 		if err != nil {
 			return result, err
@@ -82,7 +82,7 @@ func (d *ArchiveDisk) Verify(ctx context.Context, f ArchiveFile, pace func(bytes
 	sum, buffer := sha256.New(), make([]byte, verifiedAtOnce)
 	// One byte more than the record has is asked for, so that a longer file gets another hash.
 	for offset := int64(0); offset <= f.Bytes; offset += verifiedAtOnce {
-		count, err := withFile(ctx, d, f, verifyPatience*d.Patience, func(file openedFile) (int, error) {
+		count, err := withFile(ctx, d, f, verifyTimeoutFactor*d.Patience, func(file openedFile) (int, error) {
 			return file.readPart(buffer, offset)
 		})
 		if err != nil {
@@ -96,7 +96,7 @@ func (d *ArchiveDisk) Verify(ctx context.Context, f ArchiveFile, pace func(bytes
 	if [sha256.Size]byte(sum.Sum(nil)) != f.SHA256 {
 		return nil, fmt.Errorf("%w: it has another SHA-256", archivefile.ErrDamaged)
 	}
-	return withFile(ctx, d, f, verifyPatience*d.Patience, func(file openedFile) (*archivefile.Index, error) {
+	return withFile(ctx, d, f, verifyTimeoutFactor*d.Patience, func(file openedFile) (*archivefile.Index, error) {
 		defer file.forget() // It would push pages of state.db out of the cache.
 		return f.readIndex(file)
 	})
@@ -123,7 +123,7 @@ func (file openedFile) forget() {
 
 // Block returns the verified rows of one block of a file, whose index Verify has returned.
 func (d *ArchiveDisk) Block(ctx context.Context, f ArchiveFile, x *archivefile.Index, block uint64) ([][]byte, error) {
-	return withFile(ctx, d, f, verifyPatience*d.Patience, func(file openedFile) ([][]byte, error) { return x.Block(file, block) })
+	return withFile(ctx, d, f, verifyTimeoutFactor*d.Patience, func(file openedFile) ([][]byte, error) { return x.Block(file, block) })
 }
 
 // readIndex returns the index of the opened file, if that is the one on record.

@@ -36,7 +36,7 @@ func (r *archiveReader) Read(to []byte) (int, error) {
 
 func (r *archiveReader) fill() {
 	offset := r.offset
-	count, err := withFile(r.ctx, r.disk, r.file, verifyPatience*r.disk.Patience, func(file openedFile) (int, error) {
+	count, err := withFile(r.ctx, r.disk, r.file, verifyTimeoutFactor*r.disk.Patience, func(file openedFile) (int, error) {
 		return file.readPart(r.buffer, offset)
 	})
 	switch {

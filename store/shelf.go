@@ -58,7 +58,7 @@ func (s *shelf) row(f *ArchiveFile, number uint64) ([]byte, error) {
 	return rows[place], nil
 }
 
-// read keeps its caller, and so the caller's view, for twice the disk's patience at most.
+// read keeps its caller, and so the caller's view, for twice the disk's timeout at most.
 func (s *shelf) read(f ArchiveFile, block uint64) ([][]byte, error) {
 	if s.disk == nil {
 		return nil, ErrNoArchive

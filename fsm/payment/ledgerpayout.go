@@ -91,8 +91,8 @@ func LostTerms(r store.Reader, id store.ID) Terms {
 	return lost.Terms
 }
 
-// mostLostLines is how many lines are kept for a lost payout. It has a debit and perhaps a return.
-const mostLostLines = 4
+// maxLostLines is how many lines are kept for a lost payout. It has a debit and perhaps a return.
+const maxLostLines = 4
 
 // matchLost is the verdict on a ledger's line that names no known payout. A line of a lost one is kept for Enter.
 func matchLost(ctx *fsm.Context, r *Receipt) Credit {
@@ -101,7 +101,7 @@ func matchLost(ctx *fsm.Context, r *Receipt) Credit {
 		return Credit{Reason: NoMatch}
 	}
 	isKept := slices.ContainsFunc(lost.Lines, func(kept Receipt) bool { return kept.External == r.External })
-	if !isKept && len(lost.Lines) < mostLostLines {
+	if !isKept && len(lost.Lines) < maxLostLines {
 		lost.Lines = append(slices.Clip(lost.Lines), *r)
 		lostPayouts.Put(ctx, lost)
 	}

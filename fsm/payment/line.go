@@ -114,8 +114,8 @@ func (l *Line) In(format string) (Mention, bool) {
 	return Mention{}, false
 }
 
-// mostReferences bounds the references of a line. Each format gives at most two.
-const mostReferences = 12
+// maxReferences bounds the references of a line. Each format gives at most two.
+const maxReferences = 12
 
 // Learn adds what another file says of the same booking, and tells whether any of it was new.
 func (l *Line) Learn(again *Line) (learnt bool) {
@@ -126,7 +126,7 @@ func (l *Line) Learn(again *Line) (learnt bool) {
 		}
 	}
 	for _, reference := range again.References {
-		if len(l.References) < mostReferences && !slices.Contains(l.References, reference) {
+		if len(l.References) < maxReferences && !slices.Contains(l.References, reference) {
 			l.References = append(slices.Clip(l.References), reference)
 			learnt = true
 		}

@@ -11,8 +11,8 @@ var creditsByPayer = store.AddIndex(lines, "payer", func(l *Line) (paidFrom, boo
 
 func payerOf(l *Line) numbered { return store.PairOf(store.Text(l.Tenant), store.Uint64(l.Party)) }
 
-// mostOfPayer bounds the lines that CreditedFrom reads.
-const mostOfPayer = 50
+// maxOfPayer bounds the lines that CreditedFrom reads.
+const maxOfPayer = 50
 
 // CreditedFrom returns the deposits and fundings that the payer's account of a line has paid, newest
 // first. It looks at the latest 50 credits from that account, and leaves out what was taken back.
@@ -21,7 +21,7 @@ func CreditedFrom(r store.Reader, l *Line) (credited []Payment) {
 	if l.Party == 0 || !creditsByPayer.Ready(r) {
 		return nil
 	}
-	others, _ := store.Collect(creditsByPayer.Scan(r, payerOf(l), nil), mostOfPayer)
+	others, _ := store.Collect(creditsByPayer.Scan(r, payerOf(l), nil), maxOfPayer)
 	for _, other := range others {
 		p, booked := Find(r, l.Tenant, Bank, other.External)
 		if booked && other.Number != l.Number && p.Status == Credited {

@@ -21,8 +21,8 @@ func (l *Line) match(ctx *fsm.Context, r *Receipt, former string) (Credit, error
 	return matchUndone(ctx, l.Tenant, Bank, r, undone)
 }
 
-// mostUndone is how many earlier lines with its reference a reversal is compared with.
-const mostUndone = 100
+// maxUndone is how many earlier lines with its reference a reversal is compared with.
+const maxUndone = 100
 
 // undoes returns the payment that a reversal takes back, by their UETR or their reference. Banks
 // use references again, so it is zero if the payments that fit belong to several wallets.
@@ -93,7 +93,7 @@ func (l *Line) waitingOpposite(r store.Reader) (Line, Unmatched, bool) {
 				return other, u, true
 			}
 			seen++
-			if seen == mostUndone {
+			if seen == maxUndone {
 				break
 			}
 		}
@@ -112,7 +112,7 @@ func (l *Line) onlyPayment(r store.Reader, c Clue) (only Payment, found bool) {
 		p, _, used := booked(r, externalOf(l.Tenant, Bank, earlier.External))
 		count++
 		ambiguous := found && (p.Wallet != only.Wallet || p.Direction == Out)
-		if count > mostUndone || !used || ambiguous {
+		if count > maxUndone || !used || ambiguous {
 			return Payment{}, true
 		}
 		if !found || p.Status != Reversed {
@@ -131,7 +131,7 @@ func (l *Line) reused(r store.Reader, reference string) bool {
 		if other.Amount < 0 != (l.Amount < 0) {
 			opposite++
 		}
-		if opposite > 1 || seen > mostUndone {
+		if opposite > 1 || seen > maxUndone {
 			return true
 		}
 	}

@@ -133,7 +133,7 @@ func (s *Statement) followsClosingAlone(last *Statement, all []Statement) bool {
 // Many banks make the number of the date, or of a year or a day and a counter. So a jump counts only
 // if the numbers are no dates, and if a bank can have issued that many statements in the time between.
 func (s *Statement) skipsNumbers(earlier *Statement) bool {
-	const mostPerDay = 2
+	const maxPerDay = 2
 	if earlier.Format != s.Format || earlier.Number() == 0 || s.Number() <= earlier.Number()+1 {
 		return false
 	}
@@ -141,7 +141,7 @@ func (s *Statement) skipsNumbers(earlier *Statement) bool {
 		return false
 	}
 	days := max(s.Closing.Day.Time().Sub(earlier.Closing.Day.Time())/(24*time.Hour), 0)
-	return s.Number()-earlier.Number()-1 <= mostPerDay*(uint64(days)+1)
+	return s.Number()-earlier.Number()-1 <= maxPerDay*(uint64(days)+1)
 }
 
 // isNumberedByDate tells that the number ends in the closing day, as the day of the year or as MMDD.

@@ -35,7 +35,7 @@ type Case struct {
 	Revision  uint64    `cbor:"6,keyasint"`
 	Findings  []Finding `cbor:"7,keyasint,omitempty"`
 	Alerts    []Raised  `cbor:"8,keyasint,omitempty"`
-	Omitted   int64     `cbor:"9,keyasint,omitempty"`  // alerts and bookings beyond mostKept
+	Omitted   int64     `cbor:"9,keyasint,omitempty"`  // alerts and bookings beyond maxKept
 	Booked    []uint64  `cbor:"10,keyasint,omitempty"` // heights of what had happened outside, and was booked in spite of it
 	Overtaken bool      `cbor:"11,keyasint,omitempty"` // the payment itself is among that
 	WayBack   string    `cbor:"12,keyasint,omitempty"` // see Check
@@ -45,8 +45,8 @@ type Case struct {
 	Platform  string    `cbor:"16,keyasint"`           // of its tenant
 }
 
-// mostKept bounds each list of a case.
-const mostKept = 100
+// maxKept bounds each list of a case.
+const maxKept = 100
 
 // Stops reports whether a finding is on a list with the effect Stop.
 func (c *Case) Stops() bool {
@@ -143,9 +143,9 @@ func (s *Subject) addFindings(ctx *fsm.Context, fresh []Finding, wayBack string)
 		c = newCase(ctx, s.Ref)
 	}
 	c.Findings = slices.Concat(fresh, c.Findings)
-	if len(c.Findings) > mostKept { // Those that are dropped are not cleared with the case, and so come again.
+	if len(c.Findings) > maxKept { // Those that are dropped are not cleared with the case, and so come again.
 		slices.SortStableFunc(c.Findings, stoppingFirst)
-		c.Findings = c.Findings[:mostKept]
+		c.Findings = c.Findings[:maxKept]
 	}
 	c.Set = s.Basis.Set
 	c.WayBack = wayBack
@@ -176,7 +176,7 @@ func Note(ctx *fsm.Context, tenant string, user store.ID, height uint64) {
 }
 
 func (c *Case) note(height uint64) {
-	if len(c.Booked) == mostKept {
+	if len(c.Booked) == maxKept {
 		c.Omitted++
 		return
 	}

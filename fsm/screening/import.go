@@ -12,8 +12,8 @@ import (
 const (
 	MaxLists = 16
 	MaxFresh = 2000 // ids in a Version
-	// mostLost is the percentage of its entries, aliases or crypto addresses that a list may lose unasked.
-	mostLost = 5
+	// maxLost is the percentage of its entries, aliases or crypto addresses that a list may lose unasked.
+	maxLost = 5
 )
 
 // Rejections of imports.
@@ -119,7 +119,7 @@ func (in Import) check(ctx *fsm.Context, before *Version) error {
 // agree refuses an import that weakens a list to one operator under dual control, and keeps the list's count of losses.
 func (in Import) agree(ctx *fsm.Context, l *List, before *Version) error {
 	v := &in.Version
-	isRewritten := 100*(v.Removed+v.Weakened) > mostLost*before.Entries
+	isRewritten := 100*(v.Removed+v.Weakened) > maxLost*before.Entries
 	endsStops := before.Effect == Stop && v.Effect != Stop
 	weakens := v.Shrinks(before) || isRewritten || endsStops || in.Older
 	if settings.WantsTwoStrictly(ctx) && !weakens {

@@ -58,7 +58,7 @@ func isInRounds(r store.Reader, subject Ref, height uint64) bool {
 func Evidence(r store.Reader, subject Ref, height uint64) (heights []uint64) {
 	var checks []record
 	for _, earlier := range recordsBelow(r, subject.ID, height) {
-		if earlier.Set == 0 && len(heights) < mostKept {
+		if earlier.Set == 0 && len(heights) < maxKept {
 			heights = append(heights, earlier.Height)
 		}
 		if earlier.Set != 0 && len(checks) == 0 {

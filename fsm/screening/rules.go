@@ -138,7 +138,7 @@ func addAlerts(ctx *fsm.Context, customer Ref, alerts []Raised) {
 		c = newCase(ctx, customer)
 		c.Subject.Kind = Alert
 	}
-	kept := min(len(alerts), mostKept-len(c.Alerts))
+	kept := min(len(alerts), maxKept-len(c.Alerts))
 	c.Alerts = slices.Concat(c.Alerts, alerts[:kept])
 	c.Omitted += int64(len(alerts) - kept)
 	c.revise(ctx)

@@ -9,7 +9,7 @@ type Size struct {
 
 // exceeds reports whether a loss is more than a list of a size usually has.
 func (lost Size) exceeds(of Size) bool {
-	return 100*lost.Entries > mostLost*of.Entries || 100*lost.Aliases > mostLost*of.Aliases || 100*lost.Addresses > mostLost*of.Addresses
+	return 100*lost.Entries > maxLost*of.Entries || 100*lost.Aliases > maxLost*of.Aliases || 100*lost.Addresses > maxLost*of.Addresses
 }
 
 func (v *Version) size() Size { return Size{v.Entries, v.Aliases, v.Addresses} }

@@ -78,11 +78,11 @@ func (a *area) closePeriod(c *api.Call, in closeRequest) (out ClosedPeriod, err 
 
 func closingWarning(r store.Reader, l book.Ledger, through ledger.Day) string {
 	tenant := safeguarding.BankTenant(l)
-	count, complete := safeguarding.WaitingThrough(r, tenant, through, safeguarding.MostWaitingLines)
+	count, complete := safeguarding.WaitingThrough(r, tenant, through, safeguarding.MaxWaitingLines)
 	sequel := "A closed period cannot take them; see coffer payment waiting --tenant " + tenant
 	switch {
 	case !complete:
-		return fmt.Sprintf("more than %d statement lines wait, some perhaps from later days. %s", safeguarding.MostWaitingLines, sequel)
+		return fmt.Sprintf("more than %d statement lines wait, some perhaps from later days. %s", safeguarding.MaxWaitingLines, sequel)
 	case count > 0:
 		return fmt.Sprintf("statement lines up to %s that still wait: %d. %s", through, count, sequel)
 	}

@@ -60,7 +60,7 @@ func (a *area) checkCopies(c *api.Call, tenant string) error {
 }
 
 func (a *area) surveyCopies(c *api.Call, tenant string) ([]link.Lost, error) {
-	const mostNamed = 20
+	const maxNamed = 20
 	survey, err := a.Link.Survey(c, a.Personal.Reader, tenant)
 	if err != nil {
 		return nil, errLinkNotReady.With(fsm.Text("reason", err.Error()))
@@ -69,7 +69,7 @@ func (a *area) surveyCopies(c *api.Call, tenant string) ([]link.Lost, error) {
 		return survey.Lost, nil
 	}
 	var names []string
-	for _, unknown := range survey.Unknown[:min(len(survey.Unknown), mostNamed)] {
+	for _, unknown := range survey.Unknown[:min(len(survey.Unknown), maxNamed)] {
 		names = append(names, unknown.Name)
 	}
 	return nil, errUnknownBatch.With(fsm.Text("reason", fmt.Sprintf("these files of sent/: %q (%d in all)", names, len(survey.Unknown))))

@@ -104,24 +104,24 @@ func (t *turn) note(read int, reading bool) *Problem {
 // length counts as the largest of its route, and no route keeps more than MaxBodyLimit of one.
 func (t *turn) take() {
 	c := t.call
-	bytes, patience := min(c.target.Spec.MaxBody(), MaxBodyLimit), ReadTimeout
+	bytes, timeout := min(c.target.Spec.MaxBody(), MaxBodyLimit), ReadTimeout
 	if length := c.request.ContentLength; length > 0 {
 		bytes = min(bytes, length)
 	}
 	if len(c.target.Spec.Parts) > 0 {
-		patience = PartsTimeout
+		timeout = PartsTimeout
 	}
 	if t.owner == "" {
 		t.owner = c.clientKey(true)
 	}
-	c.allowReading(MaxTurnWait + patience)
+	c.allowReading(MaxTurnWait + timeout)
 	ctx, cancel := context.WithTimeout(c.Context, MaxTurnWait)
 	defer cancel()
 	if err := c.mux.budget.Take(ctx, t.owner, bytes); err != nil {
 		t.refused = noTurn(err)
 		return
 	}
-	c.allowReading(patience)
+	c.allowReading(timeout)
 	c.renew()
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -175,8 +175,8 @@ func (c *Call) parse(build func()) {
 }
 
 // allowReading sets the time that is left for the body. A writer without deadlines has none to set.
-func (c *Call) allowReading(patience time.Duration) {
-	connection, until := http.NewResponseController(c.writer), time.Now().Add(patience)
+func (c *Call) allowReading(timeout time.Duration) {
+	connection, until := http.NewResponseController(c.writer), time.Now().Add(timeout)
 	_, _ = connection.SetReadDeadline(until), connection.SetWriteDeadline(until.Add(WriteTimeout))
 }
 

@@ -35,8 +35,8 @@ func IsAct(text string) bool {
 
 // Limits of the use of the index. Beyond them a filter by person looks at every record.
 const (
-	mostPeople  = 1000 // in the log
-	mostMatches = 20   // of them that fit the filter
+	maxPeople  = 1000 // in the log
+	maxMatches = 20   // of them that fit the filter
 )
 
 // term is a text that is looked for, whatever its case and accents.
@@ -111,7 +111,7 @@ func (p *people) indexed() (ids []string, helps bool) {
 		if p.means(id) {
 			ids = append(ids, id)
 		}
-		if seen > mostPeople || len(ids) > mostMatches {
+		if seen > maxPeople || len(ids) > maxMatches {
 			return nil, false
 		}
 	}

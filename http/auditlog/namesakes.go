@@ -54,7 +54,7 @@ func (r *Reader) isMistakable(l *Line, p Part) bool {
 	return len(staff) > 0 && !slices.Contains(staff, shorten(p.ID))
 }
 
-// staffCalled lists the short ids of the users of a name who have acted or decided. It knows the first mostPeople of the index.
+// staffCalled lists the short ids of the users of a name who have acted or decided. It knows the first maxPeople of the index.
 func (r *Reader) staffCalled(name string) []string {
 	if r.staffByName == nil {
 		r.staffByName = r.readStaff()
@@ -74,7 +74,7 @@ func (r *Reader) readStaff() map[string][]string {
 			byName[name] = append(byName[name], shorten(id))
 		}
 		seen++
-		if seen == mostPeople {
+		if seen == maxPeople {
 			break
 		}
 	}

@@ -317,12 +317,12 @@ var separators = strings.NewReplacer("_", " ", ".", " ")
 // spaced turns a code such as "period_closed" into words.
 func spaced(code string) string { return separators.Replace(code) }
 
-// longestID bounds what is looked up, in bytes.
-const longestID = 200
+// maxIDLength bounds what is looked up, in bytes.
+const maxIDLength = 200
 
 // usable is empty for a text that could be no key of a row. Refused requests are recorded with whatever they held.
 func usable(id string) string {
-	if len(id) > longestID || strings.ContainsRune(id, 0) {
+	if len(id) > maxIDLength || strings.ContainsRune(id, 0) {
 		return ""
 	}
 	return id

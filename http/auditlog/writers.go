@@ -202,12 +202,12 @@ func refundOrders(in input, path string) []wallet.RefundOrder {
 	return orders
 }
 
-// mostNamed bounds the items of a list that a sentence names.
-const mostNamed = 10
+// maxNamed bounds the items of a list that a sentence names.
+const maxNamed = 10
 
 func writeRefunds(s *sentence, path string) {
 	orders := refundOrders(s.in, path)
-	for i, o := range orders[:min(len(orders), mostNamed)] {
+	for i, o := range orders[:min(len(orders), maxNamed)] {
 		if i > 0 {
 			s.plain(", ")
 		}
@@ -220,10 +220,10 @@ func writeRefunds(s *sentence, path string) {
 	s.unnamed(len(orders))
 }
 
-// unnamed counts what a list of a length has beyond mostNamed.
+// unnamed counts what a list of a length has beyond maxNamed.
 func (s *sentence) unnamed(length int) {
-	if length > mostNamed {
-		s.plain(fmt.Sprintf(" and %d more", length-mostNamed))
+	if length > maxNamed {
+		s.plain(fmt.Sprintf(" and %d more", length-maxNamed))
 	}
 }
 
@@ -237,7 +237,7 @@ func writeEntries(s *sentence, path string) {
 	default:
 		s.plain("entries ")
 	}
-	for i, id := range ids[:min(len(ids), mostNamed)] {
+	for i, id := range ids[:min(len(ids), maxNamed)] {
 		if i > 0 {
 			s.plain(", ")
 		}

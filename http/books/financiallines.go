@@ -68,8 +68,8 @@ func (f Financial) Period() string {
 	return "end of " + f.To.String() + ", with the result from " + f.From.String()
 }
 
-// mostKept is how many figures Lines keeps in memory. A longer statement is read again for each section.
-const mostKept = 10_000
+// maxKept is how many figures Lines keeps in memory. A longer statement is read again for each section.
+const maxKept = 10_000
 
 // Lines visits the statement in sections. Any failure but one of reading comes before the first line.
 func (f Financial) Lines() iter.Seq2[FinancialLine, error] {
@@ -95,12 +95,12 @@ func (f Financial) rereadable(totals *BottomLines) (iter.Seq2[Figure, error], er
 		if err != nil {
 			return nil, err
 		}
-		if len(kept) <= mostKept {
+		if len(kept) <= maxKept {
 			kept = append(kept, figure)
 		}
 	}
 	return func(yield func(Figure, error) bool) {
-		if len(kept) > mostKept {
+		if len(kept) > maxKept {
 			f.Figures(new(BottomLines))(yield)
 			return
 		}

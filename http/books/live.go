@@ -26,8 +26,8 @@ type Live struct {
 	size  uint64    // of the chain at the last part
 	began time.Time // the last part
 
-	mostAccounts, accounts int    // that Rows may read, and has read; see Bound
-	reached                string // the last of them, as its row names it
+	maxAccounts, accounts int    // that Rows may read, and has read; see Bound
+	reached               string // the last of them, as its row names it
 }
 
 type liveLedger struct {
@@ -62,17 +62,17 @@ func Open(ctx context.Context, v *store.View, reader fsm.Reader, keys *personal.
 const partRows = 1024
 
 // restFactor is how much longer than it has worked a report rests while payments are being made, and
-// longestRest bounds that for a client that reads slowly.
+// maxRest bounds that for a client that reads slowly.
 const (
-	restFactor  = 7
-	longestRest = 300 * time.Millisecond
+	restFactor = 7
+	maxRest    = 300 * time.Millisecond
 )
 
 // part reads the next part.
 func (b *Live) part(read func(*store.View)) error {
 	if !b.began.IsZero() {
 		select {
-		case <-time.After(min(restFactor*time.Since(b.began), longestRest)):
+		case <-time.After(min(restFactor*time.Since(b.began), maxRest)):
 		case <-b.ctx.Done():
 		}
 	}

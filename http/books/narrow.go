@@ -11,9 +11,9 @@ import (
 var ErrBound = errors.New("the report needs more accounts than it may read")
 
 // Bound lets Rows read so many further accounts, listed or not. It keeps a page quick in any ledger.
-func (b *Live) Bound(accounts int) { b.mostAccounts = b.accounts + accounts }
+func (b *Live) Bound(accounts int) { b.maxAccounts = b.accounts + accounts }
 
-func (b *Live) spent() bool { return b.mostAccounts > 0 && b.accounts >= b.mostAccounts }
+func (b *Live) spent() bool { return b.maxAccounts > 0 && b.accounts >= b.maxAccounts }
 
 // Reached is the name of the last account that Rows has read. After ErrBound, the next page begins behind it.
 func (b *Live) Reached() string { return b.reached }

@@ -12,8 +12,11 @@ import (
 	"coffer/store"
 )
 
-// Patience is how long a call waits for the root of a closing, and for a checkpoint.
-const Patience = 10 * time.Second
+// ClosingTimeout is how long a call waits for the root of a closing, and for a checkpoint.
+const ClosingTimeout = 10 * time.Second
+
+// Patience is the former name of ClosingTimeout.
+const Patience = ClosingTimeout
 
 // ErrPending answers a receipt or proof that no signed checkpoint covers yet.
 var ErrPending = fsm.Reject(fsm.Conflict, "checkpoint_pending")
@@ -44,7 +47,7 @@ func Close(c *api.Call, s api.Services, l book.Ledger, through ledger.Day) (Peri
 	}
 	p, err := book.ClosePeriod.Submit(c, s.Proposer, book.Closing{Ledger: l.Name, Through: through, Offset: offset})
 	if err == nil && p.Height == 0 {
-		c.Follow(s, Patience, func(v *store.View) bool {
+		c.Follow(s, ClosingTimeout, func(v *store.View) bool {
 			if now, found := book.FindPeriod(v, l.Name, through); found {
 				p = now
 			}
@@ -86,7 +89,7 @@ type Prover struct {
 // Height tells which entry, or 0 while there is none yet.
 func (p *Prover) Receipt(c *api.Call, witnesses int, height func(*store.View) uint64) (text []byte, err error) {
 	err = ErrPending.With(fsm.Number(api.RetryAfterDetail, 1))
-	c.Follow(p.Services, Patience, func(v *store.View) bool {
+	c.Follow(p.Services, ClosingTimeout, func(v *store.View) bool {
 		size := height(v)
 		signed, ok := checkpoint.Covering(v, size)
 		if ok = ok && size > 0 && len(signed.Witnesses) >= witnesses; ok {

@@ -25,20 +25,20 @@ func TrialBalance(books Source, s Scope, depth int, first string) iter.Seq2[Row,
 				return
 			}
 			for i, row := range groups {
-				if from = row.Account; i < mostGroups-1 && !yield(row, nil) {
+				if from = row.Account; i < maxGroups-1 && !yield(row, nil) {
 					return
 				}
 			}
-			if len(groups) < mostGroups {
+			if len(groups) < maxGroups {
 				return
 			}
 		}
 	}
 }
 
-// mostGroups bounds the sums that one pass over the accounts keeps. The accounts of a group need not
+// maxGroups bounds the sums that one pass over the accounts keeps. The accounts of a group need not
 // be neighbours, as a, a-b and a:x show, so a pass cannot end early.
-const mostGroups = 50_000
+const maxGroups = 50_000
 
 // Compare is the order of a trial balance.
 func (a Account) Compare(b Account) int {
@@ -50,8 +50,8 @@ func rollUp(rows iter.Seq2[Row, error], depth int, from Account) ([]Row, error) 
 	groups, last := map[Account]Row{}, Account{}
 	first := func() []Row {
 		all := slices.SortedFunc(maps.Values(groups), func(x, y Row) int { return x.Compare(y.Account) })
-		for _, row := range all[min(len(all), mostGroups):] {
-			last = all[mostGroups-1].Account
+		for _, row := range all[min(len(all), maxGroups):] {
+			last = all[maxGroups-1].Account
 			delete(groups, row.Account)
 		}
 		return all[:len(groups)]
@@ -66,7 +66,7 @@ func rollUp(rows iter.Seq2[Row, error], depth int, from Account) ([]Row, error) 
 		if groups[row.Account], err = row.plus(groups[row.Account]); err != nil {
 			return nil, err
 		}
-		if len(groups) == 2*mostGroups {
+		if len(groups) == 2*maxGroups {
 			first()
 		}
 	}

@@ -27,7 +27,7 @@ func (s sortedRows) Rows(_ Scope, first string) iter.Seq2[Row, error] {
 }
 
 func TestMoreGroupsThanOnePassKeepsAreAllAddedUp(t *testing.T) {
-	const groups = 2*mostGroups + 7
+	const groups = 2*maxGroups + 7
 	var source sortedRows
 	for i := range groups {
 		for _, rest := range []string{"", ":x"} { // Between c1 and c1:x stand all of c10 to c19999.

@@ -17,16 +17,16 @@ type TrialPage struct {
 	Cut      bool // it has read as many accounts as it may, and is not full
 }
 
-// Read fills the page with about so many rows. Where a roll-up needs more than mostAccounts, it lists them instead.
-func (p *TrialPage) Read(source *Live, s Scope, rows, mostAccounts int) error {
-	source.Bound(mostAccounts)
+// Read fills the page with about so many rows. Where a roll-up needs more than maxAccounts, it lists them instead.
+func (p *TrialPage) Read(source *Live, s Scope, rows, maxAccounts int) error {
+	source.Bound(maxAccounts)
 	for row, err := range TrialBalance(Branch{Source: source, Name: p.Branch}, s, p.Depth, p.First) {
 		switch bound := errors.Is(err, ErrBound); {
 		case bound && p.Depth > 0:
 			p.Rows = nil
 			p.Depth = 0
 			p.Unrolled = true
-			return p.Read(source, s, rows, mostAccounts)
+			return p.Read(source, s, rows, maxAccounts)
 		case bound:
 			p.Cut = true
 			p.Next = ledger.NameAfter(source.Reached())

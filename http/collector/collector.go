@@ -7,29 +7,33 @@ import (
 	"sync"
 )
 
-// share is how far the heap may grow between two collections meanwhile, in percent.
-const share = 25
+// lowPercent is how far the heap may grow between two collections while a large file is read.
+const lowPercent = 25
 
-var hurried struct {
+var lowered struct {
 	sync.Mutex
-	callers int
-	usual   int // the share before the first of them
+	callers  int
+	previous int // the percentage before the first caller
 }
 
-// Hurry lasts until every caller has called the returned function, once.
-func Hurry() (release func()) {
-	hurried.Lock()
-	defer hurried.Unlock()
-	if hurried.callers == 0 {
-		hurried.usual = debug.SetGCPercent(share)
+// LowerGCPercent makes collections more frequent until every caller has called restore.
+// Each caller must call restore exactly once.
+func LowerGCPercent() (restore func()) {
+	lowered.Lock()
+	defer lowered.Unlock()
+	if lowered.callers == 0 {
+		lowered.previous = debug.SetGCPercent(lowPercent)
 	}
-	hurried.callers++
+	lowered.callers++
 	return func() {
-		hurried.Lock()
-		defer hurried.Unlock()
-		hurried.callers--
-		if hurried.callers == 0 {
-			debug.SetGCPercent(hurried.usual)
+		lowered.Lock()
+		defer lowered.Unlock()
+		lowered.callers--
+		if lowered.callers == 0 {
+			debug.SetGCPercent(lowered.previous)
 		}
 	}
 }
+
+// Hurry is the former name of LowerGCPercent.
+func Hurry() (restore func()) { return LowerGCPercent() }

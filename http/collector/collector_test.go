@@ -7,13 +7,13 @@ import (
 
 func TestTheUsualShareReturnsWithTheLastCaller(t *testing.T) {
 	defer debug.SetGCPercent(debug.SetGCPercent(400))
-	first, second := Hurry(), Hurry()
+	first, second := LowerGCPercent(), LowerGCPercent()
 	first()
-	if got := debug.SetGCPercent(share); got != share {
-		t.Errorf("the share is %d while a caller is left", got)
+	if got := debug.SetGCPercent(lowPercent); got != lowPercent {
+		t.Errorf("the percentage is %d while a caller is left", got)
 	}
 	second()
 	if got := debug.SetGCPercent(400); got != 400 {
-		t.Errorf("the share is %d afterwards", got)
+		t.Errorf("the percentage is %d afterwards", got)
 	}
 }

@@ -23,7 +23,7 @@ func (v *Visit) CustomerCount(tenant string) int64 { return CustomersIn(v.View, 
 // customers, but state has no count of them, so they are taken off only while all users can be read.
 func CustomersIn(r store.Reader, tenant string) int64 {
 	_, total := identity.UsersIn(r, tenant, "", 0, 0)
-	if !slices.Contains(identity.StaffTenants, tenant) || total > MostExamined {
+	if !slices.Contains(identity.StaffTenants, tenant) || total > MaxExamined {
 		return total
 	}
 	for _, u := range identity.Users(r, tenant, nil) {

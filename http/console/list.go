@@ -42,16 +42,19 @@ type Record struct {
 // listPath is that of the List in each console.
 const listPath = "/transactions"
 
-// MostExamined bounds the rows that one scan of one page looks at.
-const MostExamined = 2000
+// MaxExamined bounds the rows that one scan of one page looks at.
+const MaxExamined = 2000
 
-// examineRows looks at rows until it has taken enough, or has seen MostExamined. It returns the place
+// MostExamined is the former name of MaxExamined.
+const MostExamined = MaxExamined
+
+// examineRows looks at rows until it has taken enough, or has seen MaxExamined. It returns the place
 // behind which more rows follow, if any do.
 func examineRows[T any](rows iter.Seq2[string, T], enough int, take func(T) bool) (next string) {
-	return examineUpTo(MostExamined, rows, enough, take)
+	return examineUpTo(MaxExamined, rows, enough, take)
 }
 
-// examineUpTo is examineRows with another bound than MostExamined.
+// examineUpTo is examineRows with another bound than MaxExamined.
 func examineUpTo[T any](most int, rows iter.Seq2[string, T], enough int, take func(T) bool) (next string) {
 	examined, last := 0, ""
 	for place, row := range rows {
@@ -115,7 +118,7 @@ func (l List[T]) Show(v *Visit) (Content, error) {
 	export := Link(WithQuery(home+exportPath, query), "Export as CSV")
 	if older != "" {
 		if older = v.With(l.Cursor, older); len(rows) < PageRows {
-			export += " " + Quiet(Text("A page looks at %v records, and an export at %v. “Older” goes on.", Number(MostExamined), Number(mostExportExamined)))
+			export += " " + Quiet(Text("A page looks at %v records, and an export at %v. “Older” goes on.", Number(MaxExamined), Number(maxExportExamined)))
 		}
 	}
 	content := l.Page(&s, rows, older)

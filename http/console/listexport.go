@@ -18,8 +18,8 @@ const exportPath = listPath + ".csv"
 
 // An export ends after so many transactions, or after it has looked at so many rows.
 const (
-	mostExported       = 100_000
-	mostExportExamined = 1_000_000
+	maxExported       = 100_000
+	maxExportExamined = 1_000_000
 )
 
 var exportColumns = []string{"time", "id", "api", "ledger", "type", "status", "amount", "currency", "reference", "description"}
@@ -52,9 +52,9 @@ func (l List[T]) download(v *Visit) api.Responder {
 // exportLimit is how many transactions the file may have. The parameter "limit" asks for fewer.
 func exportLimit(v *Visit) int {
 	if limit, err := strconv.Atoi(v.Param("limit")); err == nil && limit > 0 {
-		return min(limit, mostExported)
+		return min(limit, maxExported)
 	}
-	return mostExported
+	return maxExported
 }
 
 // export reads each part in a view of its own and sends it once that is closed, so a slow client
@@ -75,12 +75,12 @@ func (l List[T]) export(v *Visit, s *Selection, to io.Writer, room int) error {
 		})
 		return nil
 	}
-	for examined := MostExamined; ; examined += MostExamined {
+	for examined := MaxExamined; ; examined += MaxExamined {
 		// The deadline of a call is too short for a download.
 		if err := v.console.Reader.Read(v.Call.Context, fsm.Stale, func(view *store.View) error { return v.in(view, readPart) }); err != nil {
 			return err
 		}
-		cut := after != "" && (room == 0 || examined >= mostExportExamined)
+		cut := after != "" && (room == 0 || examined >= maxExportExamined)
 		if cut {
 			rows = append(rows, append(make([]string, len(exportColumns)-1), "This export has reached its limit. The rest is at "+v.With(l.Cursor, after)))
 		}

@@ -11,12 +11,15 @@ var Platforms = []Choice{
 	{identity.AEVION, "AEVION"}, {identity.Qash, "Qash"}, {identity.VaultsPay, "VaultsPay"}, {identity.VirtuOZ, "VirtuOZ"}, {identity.MyPayVerse, "MyPayVerse"},
 }
 
-// MostSummed bounds the partners of one platform that a page looks at.
-const MostSummed = 300
+// MaxSummed bounds the partners of one platform that a page looks at.
+const MaxSummed = 300
+
+// MostSummed is the former name of MaxSummed.
+const MostSummed = MaxSummed
 
 // TenantsOn lists a platform and its oldest partners, and reports whether these are all.
 func TenantsOn(r store.Reader, platform string) (tenants []string, complete bool) {
-	partners, next := store.Collect(identity.Partners(r, platform, nil), MostSummed)
+	partners, next := store.Collect(identity.Partners(r, platform, nil), MaxSummed)
 	tenants = []string{platform}
 	for _, p := range partners {
 		tenants = append(tenants, string(p.ID))

@@ -4,8 +4,8 @@ import "slices"
 
 // Limits of one list on the queue's page. It goes on behind them on its next page.
 const (
-	mostQueueRows = 10_000 // that it looks at
-	mostTotalled  = 1000   // that the headline counts
+	maxQueueRows = 10_000 // that it looks at
+	maxTotalled  = 1000   // that the headline counts
 )
 
 // queueList is one page of the matters that wait for the reader, for others, or for the bank.
@@ -20,7 +20,7 @@ type queueList struct {
 
 func (f *queueFilter) yours(v *Visit) queueList {
 	held := func(q openQueue) bool { return q.counted() && q.by.Holds(q.deciders()...) }
-	return f.list(v, yoursAfter, mostTotalled, held, (*item).decidable)
+	return f.list(v, yoursAfter, maxTotalled, held, (*item).decidable)
 }
 
 func (f *queueFilter) others(v *Visit) queueList {
@@ -45,7 +45,7 @@ func (f *queueFilter) list(v *Visit, parameter string, most int, reads func(open
 			break
 		}
 		wanted := it.ID != "" && belongs(&it) && f.fits(&it)
-		if examined == mostQueueRows || wanted && l.count == most {
+		if examined == maxQueueRows || wanted && l.count == most {
 			l.cut = true
 			break
 		}
@@ -77,7 +77,7 @@ func (l *queueList) empty() bool { return l.whole() && len(l.items) == 0 }
 func (l *queueList) table(v *Visit) []Block {
 	table := Table{Columns: []Column{Main("What"), State("API"), State("Since"), Amounts("Amount")}, Empty: "There is nothing newer."}
 	if l.cut {
-		table.Empty = "There is none among the " + Number(mostQueueRows) + " records that this page has looked at."
+		table.Empty = "There is none among the " + Number(maxQueueRows) + " records that this page has looked at."
 	}
 	for _, it := range l.items {
 		head := it.head()

@@ -125,9 +125,9 @@ func TestThePageOfALongQueueReadsFewRows(t *testing.T) {
 }
 
 func TestAListGoesOnBehindTheRowsThatItMayLookAt(t *testing.T) {
-	q, matters := queueOfTimes("q", newestFirstIndex, slices.Repeat([]store.Time{someTime}, mostQueueRows+1), new(int))
+	q, matters := queueOfTimes("q", newestFirstIndex, slices.Repeat([]store.Time{someTime}, maxQueueRows+1), new(int))
 	f := queueFilter{queues: []openQueue{q}}
-	isLast := func(it *item) bool { return it.ID == matters[mostQueueRows].ID }
+	isLast := func(it *item) bool { return it.ID == matters[maxQueueRows].ID }
 	first := pageBehind(&f, "", isLast)
 	if headline := waitingHead(&first, false).Headline; headline != "No decision on this page waits for you" || !first.goesOn() {
 		t.Errorf("the first page says %q, and goes on: %v", headline, first.goesOn())

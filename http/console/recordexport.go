@@ -14,8 +14,8 @@ import (
 	"coffer/store"
 )
 
-// An export of the audit log ends after mostExported lines, or after so many parts. A part costs what a page may.
-const mostRecordParts = 1000
+// An export of the audit log ends after maxExported lines, or after so many parts. A part costs what a page may.
+const maxRecordParts = 1000
 
 func serveRecordExport(v *Visit) (answer api.Responder, err error) {
 	err = v.Read(func() error {
@@ -56,7 +56,7 @@ func exportRecord(v *Visit, filter auditlog.Filter, to io.Writer) error {
 		if page.Unreadable != nil {
 			rows = append(rows, recordRemark("Older acts of staff are missing. They are in the archive, which this node cannot read now."))
 		}
-		cut := below != "" && (room == 0 || parts == mostRecordParts)
+		cut := below != "" && (room == 0 || parts == maxRecordParts)
 		if cut {
 			rows = append(rows, recordRemark("This export has reached its limit. The rest is at "+v.With("below", below)))
 		}

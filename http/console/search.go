@@ -59,7 +59,7 @@ func (s *Search) AddRecord(r Record) {
 
 // All scans of one page share mostSearched rows. A scan that comes after these are spent still examines leastScanned.
 const (
-	mostSearched = 2 * MostExamined
+	mostSearched = 2 * MaxExamined
 	leastScanned = 250
 )
 
@@ -70,7 +70,7 @@ func Scan[T any](s *Search, name string, rows func(after string) iter.Seq2[strin
 	if s.found.resumed && after == "" {
 		return
 	}
-	most := min(max(mostSearched-s.found.examined, leastScanned), MostExamined)
+	most := min(max(mostSearched-s.found.examined, leastScanned), MaxExamined)
 	next := examineUpTo(most, rows(after), PageRows, func(row T) bool {
 		s.found.examined++
 		before := len(s.found.hits)
@@ -197,7 +197,7 @@ func (s *Search) content() Content {
 	}
 	if len(s.found.places) > 0 {
 		table.Older = WithQuery(Path("search"), s.found.places, "q", s.Text, "more", "1")
-		content.Lead += Text(" The search has not read everything: it reads up to %v records of each kind at a time. “Older” goes on.", Number(MostExamined))
+		content.Lead += Text(" The search has not read everything: it reads up to %v records of each kind at a time. “Older” goes on.", Number(MaxExamined))
 	}
 	if s.found.lacksNames {
 		content.Lead += namesIncomplete

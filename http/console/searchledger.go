@@ -14,8 +14,8 @@ import (
 	"coffer/store"
 )
 
-// shortestHash is how many digits of a hash are looked for: as many as tables show.
-const shortestHash = 8
+// minHashLength is how many digits of a hash are looked for: as many as tables show.
+const minHashLength = 8
 
 // chainScan names the walk down the chain.
 const chainScan = "below"
@@ -93,7 +93,7 @@ func (s *Search) inLedgers() {
 	}
 	digits := strings.ToLower(s.Text)
 	Scan(s, chainScan, func(after string) iter.Seq2[string, *ledger.Fact] { return s.entriesBelow(&Selection{}, after) }, func(f *ledger.Fact) {
-		if f.PrivateText("paymentRef") == s.Text || len(digits) >= shortestHash && strings.HasPrefix(f.Entry.Chain.String(), digits) {
+		if f.PrivateText("paymentRef") == s.Text || len(digits) >= minHashLength && strings.HasPrefix(f.Entry.Chain.String(), digits) {
 			s.addEntry(*f)
 		}
 	})

@@ -10,8 +10,8 @@ import (
 	"coffer/store"
 )
 
-// mostNameSteps bounds what a search does for an index that is behind. The node does the rest.
-const mostNameSteps = 4
+// maxNameSteps bounds what a search does for an index that is behind. The node does the rest.
+const maxNameSteps = 4
 
 const namesIncomplete = " This node has not read all names yet, so a customer may be missing. Try again in a minute."
 
@@ -39,7 +39,7 @@ func (s *Search) Named(platform string, legal bool, hit func(*identity.User) Hit
 		s.found.lacksNames = true
 	}
 	candidates := func(after store.Cursor) iter.Seq2[store.Cursor, store.ID] {
-		return index.Candidates(platform, s.words, after, MostExamined+1)
+		return index.Candidates(platform, s.words, after, MaxExamined+1)
 	}
 	Scan(s, "names-"+platform, func(after string) iter.Seq2[string, store.ID] { return Behind(after, candidates) }, func(id store.ID) {
 		u, _ := identity.Get(s.View, identity.TenantOf(s.View, id), id)
@@ -61,7 +61,7 @@ func (s *Search) Named(platform string, legal bool, hit func(*identity.User) Hit
 
 // catchUp lets the index read what has changed just now, and reports whether it then knows all names.
 func (s *Search) catchUp(index *names.Index) bool {
-	for !s.found.namesCurrent && s.found.nameSteps < mostNameSteps {
+	for !s.found.namesCurrent && s.found.nameSteps < maxNameSteps {
 		current, err := index.Step(s.View)
 		s.found.namesCurrent = current && err == nil
 		s.found.nameSteps++

@@ -19,7 +19,7 @@ import (
 )
 
 func TestAScanOfSeveralTenantsReadsEachRowOnce(t *testing.T) {
-	tenants, sizes := []string{"a.b", "empty", "c", "d"}, map[string]int{"a.b": MostExamined + 1, "c": MostExamined - 1, "d": 3}
+	tenants, sizes := []string{"a.b", "empty", "c", "d"}, map[string]int{"a.b": MaxExamined + 1, "c": MaxExamined - 1, "d": 3}
 	rows := Across(tenants, func(tenant, after string) iter.Seq2[string, string] {
 		return func(yield func(string, string) bool) {
 			last, _ := strconv.Atoi(after)
@@ -41,7 +41,7 @@ func TestAScanOfSeveralTenantsReadsEachRowOnce(t *testing.T) {
 		Scan(s, "rows", rows, func(row string) { seen[row], examined = true, examined+1 })
 		places, perPage = s.found.places, append(perPage, examined)
 	}
-	if !slices.Equal(perPage, []int{MostExamined, MostExamined, 3}) || len(seen) != 2*MostExamined+3 {
+	if !slices.Equal(perPage, []int{MaxExamined, MaxExamined, 3}) || len(seen) != 2*MaxExamined+3 {
 		t.Errorf("the pages read %v rows, of which %d differ", perPage, len(seen))
 	}
 }

@@ -12,15 +12,15 @@ import (
 )
 
 const (
-	// slowPatience is how long a page waits for slow figures. Small books are added up within it.
-	slowPatience = 200 * time.Millisecond
-	// Slow figures are kept for slowRest times as long as they took, and at most for longestSlowRest.
-	slowRest        = 100
-	longestSlowRest = 10 * time.Minute
+	// slowTimeout is how long a page waits for slow figures. Small books are added up within it.
+	slowTimeout = 200 * time.Millisecond
+	// Slow figures are kept for slowRest times as long as they took, and at most for maxSlowRest.
+	slowRest    = 100
+	maxSlowRest = 10 * time.Minute
 	// noticeableAge is how old an answer may be before a page says so.
 	noticeableAge = time.Minute
-	// mostSlow bounds the questions whose answers one Slow keeps or works on.
-	mostSlow = 8
+	// maxSlow bounds the questions whose answers one Slow keeps or works on.
+	maxSlow = 8
 )
 
 // Slow keeps answers whose cost grows with the books. They are worked out beside the request, only while somebody
@@ -48,7 +48,7 @@ type slowEntry[A any] struct {
 	began time.Time // zero before the first result
 	took  time.Duration
 	index uint64 // of the state that the work has read at least
-	// worthWaiting is nil unless work is under way. It ends with that work, or after slowPatience.
+	// worthWaiting is nil unless work is under way. It ends with that work, or after slowTimeout.
 	worthWaiting context.Context
 }
 
@@ -99,7 +99,7 @@ func (s *Slow[Q, A]) answer(index uint64, beside func(func(context.Context)), qu
 		return SlowAnswer[A]{Pending: true}
 	}
 	if e.worthWaiting == nil && e.due(index) {
-		waiting, ended := context.WithTimeout(context.Background(), slowPatience)
+		waiting, ended := context.WithTimeout(context.Background(), slowTimeout)
 		e.worthWaiting = waiting
 		beside(func(ctx context.Context) {
 			defer ended()
@@ -107,7 +107,7 @@ func (s *Slow[Q, A]) answer(index uint64, beside func(func(context.Context)), qu
 		})
 	}
 	waiting := e.worthWaiting
-	if waiting != nil && e.took < slowPatience {
+	if waiting != nil && e.took < slowTimeout {
 		s.mu.Unlock()
 		<-waiting.Done()
 		s.mu.Lock()
@@ -132,10 +132,10 @@ func (s *Slow[Q, A]) entry(question Q) *slowEntry[A] {
 	if s.kept[question] != nil {
 		return s.kept[question]
 	}
-	if len(s.kept) == mostSlow {
+	if len(s.kept) == maxSlow {
 		s.forgetOldest()
 	}
-	if len(s.kept) < mostSlow {
+	if len(s.kept) < maxSlow {
 		s.kept[question] = &slowEntry[A]{}
 	}
 	return s.kept[question]
@@ -159,7 +159,7 @@ func (s *Slow[Q, A]) forgetOldest() {
 // due tells that there is no result, or that it may have changed and its rest is over.
 func (e *slowEntry[A]) due(index uint64) bool {
 	unchanged := e.index >= index && e.err == nil
-	rested := time.Since(e.began) >= e.took+min(slowRest*e.took, longestSlowRest)
+	rested := time.Since(e.began) >= e.took+min(slowRest*e.took, maxSlowRest)
 	return e.began.IsZero() || !unchanged && rested
 }
 

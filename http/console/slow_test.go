@@ -50,7 +50,7 @@ func TestSlowFiguresHoldUpNoPageAndRest(t *testing.T) {
 		c := slowCounter{takes: 2 * time.Second}
 		began := time.Now()
 		first, second := c.ask(0, 1), c.ask(0, 2)
-		if !first.Pending || !second.Pending || time.Since(began) != slowPatience {
+		if !first.Pending || !second.Pending || time.Since(began) != slowTimeout {
 			t.Errorf("after %v the answers are %+v and %+v", time.Since(began), first, second)
 		}
 		time.Sleep(100 * time.Second)
@@ -88,16 +88,16 @@ func TestFailedFiguresAreTriedAgain(t *testing.T) {
 func TestSlowQuestionsAreBounded(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := slowCounter{takes: time.Minute}
-		for question := range 3 * mostSlow {
+		for question := range 3 * maxSlow {
 			c.ask(question, 1)
 		}
-		if c.runs != mostSlow {
+		if c.runs != maxSlow {
 			t.Errorf("%d questions are worked on at once", c.runs)
 		}
 		time.Sleep(2 * time.Minute)
 		c.takes = time.Millisecond
 		late := c.ask(-1, 1)
-		if late.Pending || len(c.kept) != mostSlow || c.kept[0] != nil {
+		if late.Pending || len(c.kept) != maxSlow || c.kept[0] != nil {
 			t.Errorf("a later question gets %+v, and %d answers are kept", late, len(c.kept))
 		}
 	})

@@ -68,19 +68,19 @@ func (s Staff) show(v *Visit) (Content, error) {
 	}
 	if !complete {
 		page.Blocks = slices.Insert(page.Blocks, 0, Block(Notice{
-			Tone: LookAt, Title: "The list is incomplete", Text: Text("It covers %v roles. Choose one role to see more of those who have it.", Number(MostExamined)),
+			Tone: LookAt, Title: "The list is incomplete", Text: Text("It covers %v roles. Choose one role to see more of those who have it.", Number(MaxExamined)),
 		}))
 	}
 	return page, nil
 }
 
-// duties lists up to MostExamined, of the chosen role if there is one, and reports whether these are all.
+// duties lists up to MaxExamined, of the chosen role if there is one, and reports whether these are all.
 func (s Staff) duties(v *Visit, chosen string) (all []Duty, complete bool) {
 	for h := range identity.Holdings(v.View, v.console.tenant) {
 		if chosen != "" && h.Role != chosen {
 			continue
 		}
-		if len(all) == MostExamined {
+		if len(all) == MaxExamined {
 			return all, false
 		}
 		all = append(all, Duty{h.User, h.Role, sourceOf(v, &h), h.At})
@@ -89,7 +89,7 @@ func (s Staff) duties(v *Visit, chosen string) (all []Duty, complete bool) {
 		return all, true
 	}
 	for d := range s.More(v) {
-		if len(all) == MostExamined {
+		if len(all) == MaxExamined {
 			return all, false
 		}
 		all = append(all, d)

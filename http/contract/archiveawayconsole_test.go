@@ -118,9 +118,9 @@ func (s staffBrowser) presses(t *testing.T, page, button, done string) {
 	t.Errorf("no card has the button %s: %s", button, page)
 }
 
-// mostOfAShape bounds how many pages are opened whose addresses differ only in ids and parameters.
+// maxOfAShape bounds how many pages are opened whose addresses differ only in ids and parameters.
 // Every matter of the queue is opened.
-const mostOfAShape = 3
+const maxOfAShape = 3
 
 // browses follows the links of the console from its overviews on, and wants every page to open.
 func (s staffBrowser) browses(t *testing.T) {
@@ -133,7 +133,7 @@ func (s staffBrowser) browses(t *testing.T) {
 		for _, link := range consoleLink.FindAllStringSubmatch(page, -1) {
 			path := html.UnescapeString(link[1])
 			shape := varyingPart.ReplaceAllString(path, "*")
-			enough := opened[shape] >= mostOfAShape && !strings.Contains(path, "/waiting/")
+			enough := opened[shape] >= maxOfAShape && !strings.Contains(path, "/waiting/")
 			if !enough && !historyPage.MatchString(path) && !slices.Contains(paths, path) {
 				opened[shape]++
 				paths = append(paths, path)

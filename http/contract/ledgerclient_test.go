@@ -37,8 +37,8 @@ func (n *lossyNetwork) RoundTrip(r *http.Request) (*http.Response, error) {
 	return response, err
 }
 
-func (b shopBooks) through(network http.RoundTripper, patience time.Duration) *ledger.Client {
-	c, err := ledger.New(ledger.Config{URLs: []string{b.node.URL()}, Key: b.key, Transport: network, Patience: patience})
+func (b shopBooks) through(network http.RoundTripper, timeout time.Duration) *ledger.Client {
+	c, err := ledger.New(ledger.Config{URLs: []string{b.node.URL()}, Key: b.key, Transport: network, Patience: timeout})
 	if err != nil {
 		b.t.Fatal(err)
 	}

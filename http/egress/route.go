@@ -74,11 +74,11 @@ var hostName = regexp.MustCompile(`^([a-z0-9_-]+\.)*[a-z][a-z0-9-]*\.?$`)
 // check returns the addresses of a host, IPv4 first, if the guard admits them all. It returns
 // none, and no error, only for a name that is left to a proxy which takes names.
 func (o *Options) check(ctx context.Context, host string) ([]netip.Addr, error) {
-	patience, private := dialTimeout, o.Private()
+	timeout, private := dialTimeout, o.Private()
 	if o.Proxy.byName {
-		patience = lookupTimeout
+		timeout = lookupTimeout
 	}
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	found, err := o.Resolver.LookupNetIP(ctx, "ip", host)
 	named := hostName.MatchString(strings.ToLower(host)) && Admits("https://"+host, private)

@@ -85,13 +85,13 @@ func showStatus(id string, s book.Screened) statusView {
 	return statusView{ID: id, Status: string(s.Standing), Set: s.Set}
 }
 
-// checkPatience is how long a write waits for a check that is still due, as it may be when a request is repeated.
-const checkPatience = 2 * time.Second
+// checkTimeout is how long a write waits for a check that is still due, as it may be when a request is repeated.
+const checkTimeout = 2 * time.Second
 
 // afterCheck returns how the subject of a command stands once the leader has checked it. A dry run reads nothing.
 func (a *area) afterCheck(c *api.Call, subject store.ID) book.Screened {
 	now := book.Unchecked
-	c.Follow(a.Services, checkPatience, func(v *store.View) bool {
+	c.Follow(a.Services, checkTimeout, func(v *store.View) bool {
 		now = book.ScreenedOf(v, subject)
 		return now.Set != 0
 	})

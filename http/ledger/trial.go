@@ -53,10 +53,10 @@ func (t trialView) Respond(c *api.Call, w http.ResponseWriter) error { return t.
 func placeOf(row *books.Row) string { return row.Name + "\x00" + row.Type() + "\x00" + row.Currency }
 
 // The totals of a prefix need all of its accounts. So the first page hands them on in its cursor, behind
-// totalsMark, unless they take more than mostTotalBytes.
+// totalsMark, unless they take more than maxTotalBytes.
 const (
-	totalsMark     = "\x01"
-	mostTotalBytes = 700
+	totalsMark    = "\x01"
+	maxTotalBytes = 700
 )
 
 func (a *area) trialBalance(c *api.Call, in trialRequest) (out trialView, err error) {
@@ -138,7 +138,7 @@ func totalsOfRows(source books.Source, s books.Scope, carried string) (books.Tot
 
 func (t *trialView) carryTotals() error {
 	encoded, err := json.Marshal(t.Totals)
-	if len(encoded) <= mostTotalBytes {
+	if len(encoded) <= maxTotalBytes {
 		t.Next = append(append(t.Next, totalsMark...), encoded...)
 	}
 	return err

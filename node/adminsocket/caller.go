@@ -95,8 +95,8 @@ func (c Caller) Unreachable(cause error) error {
 	return fmt.Errorf("%w; start the node, or give the --data-dir of one that runs", err)
 }
 
-// longestReason is what a node records, in bytes.
-const longestReason = 500
+// maxReasonLength is what a node records, in bytes.
+const maxReasonLength = 500
 
 // CheckReason returns an exit.Usage for a reason that no node would record. HTTP cannot even carry some of them.
 func (c Caller) CheckReason() error {
@@ -106,8 +106,8 @@ func (c Caller) CheckReason() error {
 	switch {
 	case c.Reason == "":
 		return nil
-	case len(sent) > longestReason:
-		wrong = fmt.Sprintf("must have at most %d bytes", longestReason)
+	case len(sent) > maxReasonLength:
+		wrong = fmt.Sprintf("must have at most %d bytes", maxReasonLength)
 	case sent == "", !utf8.ValidString(sent), strings.ContainsFunc(sent, isUnprintable):
 		wrong = "must be one line of printable text"
 	default:

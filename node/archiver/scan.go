@@ -28,8 +28,8 @@ const (
 	retryShare = 10
 	// idlePause is how long the scan rests when no file is due.
 	idlePause = 250 * time.Millisecond
-	// checkPatience is how long Check may read files in doubt.
-	checkPatience = 10 * time.Second
+	// checkTimeout is how long Check may read files in doubt.
+	checkTimeout = 10 * time.Second
 )
 
 // Scan finds the archive files that a node cannot read. It looks often whether each is there, and
@@ -228,10 +228,10 @@ func (s *Scan) verify(ctx context.Context, before finding, now time.Time, pace f
 }
 
 // Check says for each file why it cannot be read, or nil. It looks at all of them now. It also verifies
-// those that were damaged or have changed, as far as checkPatience lasts.
+// those that were damaged or have changed, as far as checkTimeout lasts.
 func (s *Scan) Check(ctx context.Context, files []store.ArchiveFile) []error {
 	problems := s.lookAt(ctx, files)
-	ctx, cancel := context.WithTimeout(ctx, checkPatience)
+	ctx, cancel := context.WithTimeout(ctx, checkTimeout)
 	defer cancel()
 	for i, f := range files {
 		k := s.about(f)

@@ -10,8 +10,8 @@ import (
 	"golang.org/x/net/html"
 )
 
-// mostChoices bounds the options of one field that are tried.
-const mostChoices = 12
+// maxChoices bounds the options of one field that are tried.
+const maxChoices = 12
 
 // typedTexts are tried in every field of text: one that is nowhere, so that a filter reads all that it may,
 // a common name, and an amount that nobody has paid.
@@ -103,7 +103,7 @@ func (f filter) addOption(option *html.Node) {
 	selected := slices.ContainsFunc(option.Attr, func(a html.Attribute) bool { return a.Key == "selected" })
 	if selected {
 		f.usual.Set(name, value)
-	} else if len(f.others[name]) < mostChoices {
+	} else if len(f.others[name]) < maxChoices {
 		f.others.Add(name, value)
 	}
 }

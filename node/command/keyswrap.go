@@ -28,7 +28,7 @@ func (w *keysWrapCommand) Run(ctx context.Context) error {
 	if err != nil {
 		return exit.Usage{Err: err}
 	}
-	ctx, cancel := context.WithTimeout(ctx, transit.Patience)
+	ctx, cancel := context.WithTimeout(ctx, transit.CallTimeout)
 	defer cancel()
 	line, err := service.Wrap(ctx, w.Name, secret)
 	if err != nil {

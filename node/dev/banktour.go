@@ -13,8 +13,8 @@ import (
 	"coffer/http/api"
 )
 
-// bankPatience is how long the tour waits for its link.
-const bankPatience = 30 * time.Second
+// bankTimeout is how long the tour waits for its link.
+const bankTimeout = 30 * time.Second
 
 // The bank gets accounts of its own. Examples post to bank and customers: without any statement, which would raise an alarm.
 var (
@@ -102,7 +102,7 @@ func (t *tour) payOut(b *playedBank) error {
 
 // exchangeFiles lets first the bank work, and then the link.
 func (t *tour) exchangeFiles(b *playedBank) error {
-	ctx, cancel := context.WithTimeout(t.ctx, bankPatience)
+	ctx, cancel := context.WithTimeout(t.ctx, bankTimeout)
 	defer cancel()
 	if err := b.work(ctx, t.now()); err != nil {
 		return err

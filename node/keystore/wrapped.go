@@ -65,7 +65,7 @@ func unwrapLine(lookup func(string) (string, bool), line string) (string, error)
 	if err != nil {
 		return "", err
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), max(transit.Patience-unwrapped.waited, leastPatience))
+	ctx, cancel := context.WithTimeout(context.Background(), max(transit.CallTimeout-unwrapped.waited, minCallTimeout))
 	defer cancel()
 	began := time.Now()
 	plain, err := service.Unwrap(ctx, line)
@@ -77,8 +77,8 @@ func unwrapLine(lookup func(string) (string, bool), line string) (string, error)
 	return string(plain), nil
 }
 
-// leastPatience is what a call gets when earlier ones have used up the time.
-const leastPatience = 250 * time.Millisecond
+// minCallTimeout is what a call gets when earlier ones have used up the time.
+const minCallTimeout = 250 * time.Millisecond
 
 // AsGiven returns a secret in the form in which this process got it. Whoever stores a secret or passes
 // it to another node calls this, so that one that came wrapped is never written in clear.

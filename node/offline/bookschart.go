@@ -18,8 +18,8 @@ import (
 // unknownLedger holds the accounts that no entry connects with a ledger. No ledger can have this name.
 const unknownLedger = "_unknown"
 
-// mostDecimals is more than any currency has.
-const mostDecimals = 18
+// maxDecimals is more than any currency has.
+const maxDecimals = 18
 
 // exportedAccount is what an export tells of an account.
 type exportedAccount struct {
@@ -67,7 +67,7 @@ func (a *exportedAccount) root() *exportedAccount {
 // learn takes the next entry. Money never crosses ledgers, so all accounts of an entry are in the same one.
 func (c exportedChart) learn(f *ledger.Fact) error {
 	if opened, decimals, ok := book.OpenedBy(f); ok {
-		if c[opened.State.ID] != nil || decimals < 0 || decimals > mostDecimals {
+		if c[opened.State.ID] != nil || decimals < 0 || decimals > maxDecimals {
 			return fmt.Errorf("entry %d opens an account that exists, or one with impossible decimals", f.Entry.Index)
 		}
 		c[opened.State.ID] = &exportedAccount{

@@ -20,8 +20,8 @@ import (
 	"coffer/store/visible"
 )
 
-// endMarkPatience is how long a take-over waits for the old leader's own end mark.
-const endMarkPatience = 5 * time.Second
+// endMarkTimeout is how long a take-over waits for the old leader's own end mark.
+const endMarkTimeout = 5 * time.Second
 
 // OffsiteRestore holds the flags of `coffer backup restore URL`.
 type OffsiteRestore struct {
@@ -134,7 +134,7 @@ func (r *restoration) takeOver(ctx context.Context, goal offsite.Goal) (err erro
 // endEarlierEpochs returns the end mark of the preceding epoch. Only its leader is waited for. An older
 // epoch lacks a mark if a recovery ended it, or a take-over that was interrupted.
 func (r *restoration) endEarlierEpochs(ctx context.Context) (preceding offsite.Header, err error) {
-	until := time.Now().Add(endMarkPatience)
+	until := time.Now().Add(endMarkTimeout)
 	epochs, err := r.store.Epochs(ctx)
 	if err != nil {
 		return preceding, err

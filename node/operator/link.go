@@ -18,8 +18,8 @@ import (
 	"coffer/store/visible"
 )
 
-// runPatience is how long an operator waits for the leader to send and fetch.
-const runPatience = time.Hour
+// runTimeout is how long an operator waits for the leader to send and fetch.
+const runTimeout = time.Hour
 
 func linkPath(verb, tenant string) string {
 	return "/admin/v1/link" + verb + "?" + url.Values{"tenant": {tenant}}.Encode()
@@ -73,7 +73,7 @@ func (o *Operator) RunLink(ctx context.Context, tenant string) error {
 // AwaitRun returns once the leader has made some attempts. They go on if the context ends.
 func (o *Operator) AwaitRun(ctx context.Context, tenant string, run admin.LinkRun) error {
 	path := fmt.Sprintf("%s&send=%d&fetch=%d", linkPath("/run", tenant), run.Send, run.Fetch)
-	for began := time.Now(); time.Since(began) < runPatience; {
+	for began := time.Now(); time.Since(began) < runTimeout; {
 		var progress admin.LinkProgress
 		err := o.Call(ctx, http.MethodGet, path, nil, &progress)
 		if err != nil || progress.Done {
@@ -85,7 +85,7 @@ func (o *Operator) AwaitRun(ctx context.Context, tenant string, run admin.LinkRu
 			return ctx.Err()
 		}
 	}
-	return exit.Refused("The leader has not finished after %v: see coffer alarm list (link_down)", runPatience)
+	return exit.Refused("The leader has not finished after %v: see coffer alarm list (link_down)", runTimeout)
 }
 
 // AcceptFile allows the import of a held file, and returns the fetch that will import it.

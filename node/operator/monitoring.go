@@ -20,13 +20,13 @@ import (
 
 // ReadRules reads a file with a JSON array of rules, in whichever encoding an editor has saved it.
 func ReadRules(path string) (admin.Rules, error) {
-	const mostBytes = 1 << 20
+	const maxBytes = 1 << 20
 	file, err := os.Open(path)
 	if err != nil {
 		return admin.Rules{}, exit.Usage{Err: err}
 	}
 	var text bytes.Buffer
-	err = statement.EachLine(io.LimitReader(file, mostBytes), func(_ int, line string) error {
+	err = statement.EachLine(io.LimitReader(file, maxBytes), func(_ int, line string) error {
 		text.WriteString(line + "\n")
 		return nil
 	})
@@ -65,7 +65,7 @@ func (o *Operator) SetRules(ctx context.Context, rules admin.Rules) (set admin.M
 
 // Backtest tries rules on the payments of the past.
 func (o *Operator) Backtest(ctx context.Context, test admin.Backtest) (done admin.Backtested, err error) {
-	err = o.callPatiently(ctx, screeningPath+"/backtest", test, &done)
+	err = o.callWithLongTimeout(ctx, screeningPath+"/backtest", test, &done)
 	return done, err
 }
 

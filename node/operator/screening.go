@@ -26,8 +26,8 @@ import (
 
 const screeningPath = "/admin/v1/screening"
 
-// callPatiently is Call for a request that may take minutes.
-func (o *Operator) callPatiently(ctx context.Context, path string, in, out any) error {
+// callWithLongTimeout is Call for a request that may take minutes.
+func (o *Operator) callWithLongTimeout(ctx context.Context, path string, in, out any) error {
 	caller := o.caller()
 	caller.Client = o.streaming
 	return caller.Call(ctx, http.MethodPost, path, in, out)
@@ -49,7 +49,7 @@ func (o *Operator) ImportList(ctx context.Context, request admin.ListImport, pat
 	if size > api.MaxBodyLimit {
 		return done, exit.Usage{Err: fmt.Errorf("the files of a list may have %d MiB with gzip", api.MaxBodyLimit/4*3>>20)}
 	}
-	err = o.callPatiently(ctx, screeningPath+"/import", request, &done)
+	err = o.callWithLongTimeout(ctx, screeningPath+"/import", request, &done)
 	return done, err
 }
 

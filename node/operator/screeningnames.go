@@ -159,7 +159,7 @@ func (c *nameChecker) flush(ctx context.Context) error {
 		}
 	}
 	var checked admin.NamesChecked
-	if err := c.operator.callPatiently(ctx, screeningPath+"/check", request, &checked); err != nil {
+	if err := c.operator.callWithLongTimeout(ctx, screeningPath+"/check", request, &checked); err != nil {
 		return err
 	}
 	for _, line := range c.lines {

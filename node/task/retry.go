@@ -7,12 +7,15 @@ import (
 	"time"
 )
 
-// The pause after a failure doubles from FirstPause up to LongestPause. Up to a quarter of
+// The pause after a failure doubles from FirstPause up to MaxPause. Up to a quarter of
 // each is left out at random, so that tasks which failed together do not return together.
 const (
-	FirstPause   = time.Second
-	LongestPause = 5 * time.Minute
+	FirstPause = time.Second
+	MaxPause   = 5 * time.Minute
 )
+
+// LongestPause is the former name of MaxPause.
+const LongestPause = MaxPause
 
 // alertAfter is how many failures in a row need a person. They take about two minutes.
 const alertAfter = 8
@@ -39,7 +42,7 @@ func (r *Retry) Failed(ctx context.Context, err error) time.Duration {
 	if ctx.Err() != nil {
 		return 0 // the leadership has ended, which is no failure
 	}
-	wait := min(FirstPause<<min(r.failures, 16), LongestPause)
+	wait := min(FirstPause<<min(r.failures, 16), MaxPause)
 	wait -= rand.N(wait / 4)
 	r.failures++
 	r.observer.Failed(r.task)

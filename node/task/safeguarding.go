@@ -14,10 +14,10 @@ import (
 // After a comparison the task rests for a multiple of the time that it took: briefly before it looks at an import,
 // and long before it looks at any other change.
 const (
-	importRest      = 4
-	changeRest      = 100
-	shortestCompare = time.Second
-	longestCompare  = 10 * time.Minute
+	importRest     = 4
+	changeRest     = 100
+	minCompareRest = time.Second
+	maxCompareRest = 10 * time.Minute
 )
 
 // Safeguarding raises an alarm while a bank holds less than is owed, or the books do not explain its latest balance.
@@ -31,7 +31,7 @@ func Safeguarding() Task {
 	return Task{
 		Name: "safeguarding",
 		Next: func(r store.Reader, now store.Time) (store.Time, bool) {
-			imports, rest := safeguarding.Imports(r), min(max(changeRest*compared.took, shortestCompare), longestCompare)
+			imports, rest := safeguarding.Imports(r), min(max(changeRest*compared.took, minCompareRest), maxCompareRest)
 			if imports == 0 && len(safeguardingAlarms(r)) == 0 || !ledger.Ready(r) {
 				return 0, false
 			}

@@ -27,8 +27,11 @@ const Prefix = "transit:"
 // MaxSecret is the most bytes that a secret may have.
 const MaxSecret = 64 << 10
 
-// Patience is how long one call may take. It lets a command that cannot get a secret end within ten seconds.
-const Patience = 8 * time.Second
+// CallTimeout is how long one call may take. It lets a command that cannot get a secret end within ten seconds.
+const CallTimeout = 8 * time.Second
+
+// Patience is the former name of CallTimeout.
+const Patience = CallTimeout
 
 // The variables that name the service.
 const (
@@ -73,7 +76,7 @@ func New(address, token, authorities string) (*Service, error) {
 	}
 	client := &http.Client{
 		Transport: transport,
-		Timeout:   Patience,
+		Timeout:   CallTimeout,
 		// A redirect would take the token and the secret to an address that the operator has not named.
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}

@@ -135,7 +135,7 @@ func TestRunsStayFewAndNoFlushWritesMuch(t *testing.T) {
 	for name, keyCount := range map[string]int{"new keys": 1 << 40, "the same keys again": 20_000} {
 		random := rand.New(rand.NewPCG(2, 2))
 		b := newTable(true)
-		mostRuns := 0
+		maxRuns := 0
 		for range flushes {
 			rows := map[string]string{}
 			for range rowsEach {
@@ -146,12 +146,12 @@ func TestRunsStayFewAndNoFlushWritesMuch(t *testing.T) {
 			if got := float64(b.file.written-before) / (rowsEach * rowSize); got > 10 {
 				t.Fatalf("%s: a flush wrote %.1f times its rows", name, got)
 			}
-			mostRuns = max(mostRuns, len(b.set().Runs))
+			maxRuns = max(maxRuns, len(b.set().Runs))
 		}
 		rewrites := float64(b.file.written) / (flushes * rowsEach * rowSize)
 		copies := float64(b.set().Rows()) / float64(len(b.rows))
-		t.Logf("%s: at most %d runs, each byte written %.1f times, %.1f copies of a row", name, mostRuns, rewrites, copies)
-		if mostRuns > 20 || rewrites > 6 || copies > 4.5 {
+		t.Logf("%s: at most %d runs, each byte written %.1f times, %.1f copies of a row", name, maxRuns, rewrites, copies)
+		if maxRuns > 20 || rewrites > 6 || copies > 4.5 {
 			t.Errorf("%s: that is too much", name)
 		}
 	}

@@ -12,8 +12,8 @@ const (
 	joiner    = '\u200d'
 	keycap    = "\u20e3"
 
-	// mostMarks is how many accents one letter may carry. A higher pile reaches into the next line.
-	mostMarks = 5
+	// maxMarks is how many accents one letter may carry. A higher pile reaches into the next line.
+	maxMarks = 5
 )
 
 // joiningScripts are those whose spelling needs the joiner or the non-joiner.
@@ -83,7 +83,7 @@ func (c *cluster) allows(r rune, rest string) bool {
 		hasVariants := c.base >= utf8.RuneSelf || c.base != 0 && strings.HasPrefix(rest, keycap)
 		return hasVariants && c.last == c.base
 	case isMark(r):
-		return c.base != 0 && c.marks < mostMarks
+		return c.base != 0 && c.marks < maxMarks
 	}
 	return true
 }

@@ -24,7 +24,7 @@ func TestWhatATerminalObeysOrHidesBecomesAnEscape(t *testing.T) {
 		"\ue000\uffff":                          `\ue000\uffff`,
 		"M\xe4rz\x9b\xe2\x80":                   `M\xe4rz\x9b\xe2\x80`,
 		"\u0336a":                               `\u0336a`,
-		"a" + strings.Repeat("\u0301", 7) + "b": "a" + strings.Repeat("\u0301", mostMarks) + `\u0301\u0301b`,
+		"a" + strings.Repeat("\u0301", 7) + "b": "a" + strings.Repeat("\u0301", maxMarks) + `\u0301\u0301b`,
 	} {
 		if got := Text(text); got != want {
 			t.Errorf("%+q is shown as %+q, want %+q", text, got, want)

@@ -12,7 +12,7 @@ import (
 // Bounds of what is remembered for an authorization that has not come.
 const (
 	awaitedFor      = 30 * store.Day // at least
-	mostEarly       = 16             // reversals, and as many refunds
+	maxEarly        = 16             // reversals, and as many refunds
 	forgottenAtOnce = 2              // for each row that is written, so the table shrinks without a task
 )
 
@@ -80,7 +80,7 @@ func (m *Message) overtakes(ctx *fsm.Context) bool {
 // awaitReversal remembers a reversal until its authorization comes.
 func (m *Message) awaitReversal(ctx *fsm.Context) error {
 	e := earlyFor(ctx, m.Follows)
-	if len(e.Reversals) == mostEarly {
+	if len(e.Reversals) == maxEarly {
 		return errTooManyEarly
 	}
 	e.Reversals = append(slices.Clip(e.Reversals), earlyReversal{m.Reference, m.Money.Amount})
@@ -101,7 +101,7 @@ func (m *Message) awaitCurrency(ctx *fsm.Context) {
 
 // awaitRefund remembers the record of a refund, so that it counts for its payment later.
 func (m *Message) awaitRefund(ctx *fsm.Context, record uint64) {
-	if e := earlyFor(ctx, m.Follows); len(e.Refunds) < mostEarly {
+	if e := earlyFor(ctx, m.Follows); len(e.Refunds) < maxEarly {
 		e.Refunds = append(slices.Clip(e.Refunds), record)
 		e.keep(ctx)
 	}

@@ -16,8 +16,8 @@ var debitsTo = store.AddIndex(transactions, "recipient", func(t *Transaction) (d
 	return t.in(path(t.Customer, t.To)), t.Kind == Debit && t.Remark == ""
 }).Since(2)
 
-// mostCompared is with how many of the newest debits to its recipient a payout is compared.
-const mostCompared = 100
+// maxCompared is with how many of the newest debits to its recipient a payout is compared.
+const maxCompared = 100
 
 // mayArriveAs tells that an amount may be what a token's fee has left of a transaction, if the fee is at most a tenth.
 func (t Transaction) mayArriveAs(arrived custody.Native) bool {
@@ -30,7 +30,7 @@ func (b *books) debitLessFee(t Transaction) (Transaction, bool) {
 	if b.ctx.Version < 2 || !debitsTo.Ready(b.ctx) {
 		return Transaction{}, false
 	}
-	debits, _ := store.Collect(debitsTo.Scan(b.ctx, path(t.Customer, t.To), nil), mostCompared)
+	debits, _ := store.Collect(debitsTo.Scan(b.ctx, path(t.Customer, t.To), nil), maxCompared)
 	if at := slices.IndexFunc(debits, func(d Transaction) bool { return t.mayArriveAs(d.Amount) }); at >= 0 {
 		return debits[at], true
 	}

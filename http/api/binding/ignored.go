@@ -8,8 +8,8 @@ import (
 
 // The bounds of Ignored, in bytes. Proxies refuse an answer whose headers exceed a few thousand.
 const (
-	longestName    = 64
-	longestIgnored = 1024
+	maxNameLength = 64
+	maxIgnored    = 1024
 )
 
 // elided stands for the end of a name, or for further names.
@@ -39,7 +39,7 @@ func (r *Reading) ignore() {
 	}
 	switch path = path[1:]; {
 	case slices.Contains(r.Ignored, path):
-	case len(r.Ignored.String())+len(path)+len(", , "+elided) > longestIgnored:
+	case len(r.Ignored.String())+len(path)+len(", , "+elided) > maxIgnored:
 		r.Ignored = append(r.Ignored, elided)
 	default:
 		r.Ignored = append(r.Ignored, path)
@@ -51,8 +51,8 @@ func escapeName(name string) string {
 	switch {
 	case name == "":
 		return `""`
-	case len(name) > longestName:
-		return escapeName(strings.ToValidUTF8(name[:longestName], "")) + elided
+	case len(name) > maxNameLength:
+		return escapeName(strings.ToValidUTF8(name[:maxNameLength], "")) + elided
 	}
 	return strings.ReplaceAll(url.PathEscape(name), ".", "%2E")
 }

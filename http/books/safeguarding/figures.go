@@ -46,8 +46,11 @@ const (
 	Overdue       Kind = "overdue"        // the other side has not booked it within transitDays
 )
 
-// MostEntries is how many entries an Item lists for each figure. The figures count all.
-const MostEntries = 200
+// MaxEntries is how many entries an Item lists for each figure. The figures count all.
+const MaxEntries = 200
+
+// MostEntries is the former name of MaxEntries.
+const MostEntries = MaxEntries
 
 // survey gathers the figures of one bank account at the end of a day.
 type survey struct {
@@ -144,7 +147,7 @@ func (s *survey) add(currency string, e Entry) {
 	s.noteForShortfall(currency, e)
 	f := s.of(currency)
 	f.sums[e.Figure] = s.sum(f.sums[e.Figure], e.Amount)
-	if f.counts[e.Figure]++; f.counts[e.Figure] <= MostEntries {
+	if f.counts[e.Figure]++; f.counts[e.Figure] <= MaxEntries {
 		f.entries = append(f.entries, e)
 	}
 }
@@ -178,7 +181,7 @@ func (s *survey) item(currency string) Item {
 		i.Between, f.counts[Difference] = slices.DeleteFunc(i.Between, func(e Entry) bool { return e.Figure == Difference }), 0
 	}
 	for _, count := range f.counts {
-		i.Omitted += max(count-MostEntries, 0)
+		i.Omitted += max(count-MaxEntries, 0)
 	}
 	slices.SortStableFunc(i.Between, func(a, b Entry) int {
 		return cmp.Or(cmp.Compare(a.Date, b.Date), cmp.Compare(a.Reference, b.Reference))

@@ -43,8 +43,8 @@ type lineless struct {
 	requested ledger.Day
 }
 
-// mostLineless is how many such transactions are read one by one. The rest counts as one sum for each day.
-const mostLineless = 10_000
+// maxLineless is how many such transactions are read one by one. The rest counts as one sum for each day.
+const maxLineless = 10_000
 
 // ledgerOf returns nil for a payment API.
 func ledgerOf(r store.Reader, tenant string) *boundLedger {
@@ -121,7 +121,7 @@ func (l *boundLedger) findLineless(s *survey, bound book.BoundAccount, day ledge
 		sums = a.Sums(v, day, day, l.height)
 	})
 	w := dayWalk{bound: bound, after: ledger.Position{Day: day}, debits: sums.Debits - matched.Debits, credits: sums.Credits - matched.Credits}
-	for err == nil && w.goesOn() && len(l.lineless) < mostLineless {
+	for err == nil && w.goesOn() && len(l.lineless) < maxLineless {
 		err = s.account.books.Part(func(v *store.View) {
 			_ = l.walk(v, &w) // Without its archive a day counts as a sum.
 		})

@@ -40,7 +40,7 @@ type Item struct {
 	Unmatched  ledger.Amount  `json:"unmatched"`
 	InTransit  ledger.Amount  `json:"inTransit"`
 	Difference *ledger.Amount `json:"difference"`
-	Between    []Entry        `json:"between"` // by date; at most MostEntries for each figure
+	Between    []Entry        `json:"between"` // by date; at most MaxEntries for each figure
 	Omitted    int            `json:"omitted"` // entries beyond those
 	// Shortfall is by how much the bank held less than was owed at the end of the day, and ShortfallNow by how much
 	// it does at present. They are nil if the bank has stated neither a balance nor a line.

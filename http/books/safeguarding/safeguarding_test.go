@@ -239,7 +239,7 @@ func TestEntriesAreBoundedAndTheFiguresCountAll(t *testing.T) {
 	}
 	d.state(1)
 	d.wants(figures{8900, 10_000, 0, -1100})
-	d.Equal([]int{len(d.item(1).Between), d.item(1).Omitted}, []int{safeguarding.MostEntries, 900})
+	d.Equal([]int{len(d.item(1).Between), d.item(1).Omitted}, []int{safeguarding.MaxEntries, 900})
 }
 
 func TestTheReportIsWrittenInThreeFormats(t *testing.T) {

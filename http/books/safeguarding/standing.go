@@ -72,8 +72,11 @@ func BankTenant(l book.Ledger) string {
 	return l.Name
 }
 
-// MostWaitingLines bounds the waiting lines that are read before a closing.
-const MostWaitingLines = 10_000
+// MaxWaitingLines bounds the waiting lines that are read before a closing.
+const MaxWaitingLines = 10_000
+
+// MostWaitingLines is the former name of MaxWaitingLines.
+const MostWaitingLines = MaxWaitingLines
 
 // WaitingThrough counts the lines of an API that wait for a person and are dated on or before a day.
 // It reads at most limit waiting lines, and reports whether these were all.

@@ -119,9 +119,9 @@ func (s *Setter) fitting(chars []rune, style Style, width float64) int {
 
 func (s *Setter) width(r rune, style Style) float64 { return s.glyph(r, style).width * style.Points }
 
-// longestRange bounds how many consecutive characters a font of the document has: the next one comes from a
+// maxRange bounds how many consecutive characters a font of the document has: the next one comes from a
 // second copy. The library's time is cubic in that number, so a customer's texts could keep it busy for hours.
-const longestRange = 128
+const maxRange = 128
 
 // glyph finds the first font that has a character, and adds that font to the document.
 func (s *Setter) glyph(r rune, style Style) glyph {
@@ -140,7 +140,7 @@ func (s *Setter) glyph(r rune, style Style) glyph {
 			continue
 		}
 		name := f.name
-		if r%longestRange == 0 && r > 0xFF {
+		if r%maxRange == 0 && r > 0xFF {
 			name += "2"
 		}
 		if !s.added[name] {

@@ -10,9 +10,9 @@ import (
 	"coffer/store"
 )
 
-// longestMessage is what is left for a payer to read of the 140 characters of a transfer's text,
+// maxMessageLength is what is left for a payer to read of the 140 characters of a transfer's text,
 // which begins with the id of the payout.
-const longestMessage = 100
+const maxMessageLength = 100
 
 // offerClearing adds the ways in which a line can be cleared.
 func offerClearing(v *console.Visit, u payment.Unmatched, c *console.Card) {
@@ -119,7 +119,7 @@ func payerFields(v *console.Visit, u payment.Unmatched) []console.Field {
 		{Name: "name", Label: "Payer’s name", Value: details.Name},
 		{Name: "account", Label: "Payer’s account", Value: details.Account, Hint: "An IBAN, or a national number."},
 		{Name: "bic", Label: "BIC of the payer’s bank", Optional: true},
-		{Name: "message", Label: "Text for the payer", Value: string(message[:min(len(message), longestMessage)])},
+		{Name: "message", Label: "Text for the payer", Value: string(message[:min(len(message), maxMessageLength)])},
 	}, console.AddressFields("address")...)
 }
 

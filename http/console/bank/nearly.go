@@ -11,8 +11,8 @@ var writtenNumber = regexp.MustCompile(`[0-9](?:[ ./-]?[0-9OIL])*`)
 
 var asDigits = strings.NewReplacer("O", "0", "I", "1", "L", "1", " ", "", ".", "", "/", "", "-", "")
 
-// mostNumbers bounds the numbers of one text that nearNumbers varies.
-const mostNumbers = 8
+// maxNumbers bounds the numbers of one text that nearNumbers varies.
+const maxNumbers = 8
 
 // nearNumbers returns the numbers of a length that a payer may have meant by a text. A number may
 // have one digit wrong, missing or too many, or two neighbours swapped. Of a longer one, such as an
@@ -28,7 +28,7 @@ func nearNumbers(text string, length int) (numbers []string) {
 			written = append(written, digits[:length], digits[len(digits)-length:])
 		}
 	}
-	for _, digits := range written[:min(len(written), mostNumbers)] {
+	for _, digits := range written[:min(len(written), maxNumbers)] {
 		numbers = append(numbers, withOneSlip(digits, length)...)
 	}
 	slices.Sort(numbers)

@@ -15,8 +15,8 @@ import (
 
 // Limits of the suggestions for one line.
 const (
-	mostSuggested = 3
-	mostDeposits  = 1000 // open ones that are compared with its amount, from the newest
+	maxSuggested = 3
+	maxDeposits  = 1000 // open ones that are compared with its amount, from the newest
 )
 
 // How many digits payers write to name a payee.
@@ -112,7 +112,7 @@ func (s *suggester) byOpenDeposit() {
 			s.add(s.payeeOf(&p), "They have announced a deposit of this amount, which is still open")
 		}
 		examined++
-		if examined == mostDeposits {
+		if examined == maxDeposits {
 			return
 		}
 	}
@@ -152,7 +152,7 @@ func (s *suggester) show(c *console.Card) {
 		label = "Suggested"
 		c.Suggested = s.found[0].payee
 	}
-	for _, found := range s.found[:min(len(s.found), mostSuggested)] {
+	for _, found := range s.found[:min(len(s.found), maxSuggested)] {
 		name, _ := describePayee(s.v, payment.Clear{Tenant: s.line.Tenant, To: found.payee})
 		text := console.Text("%v<br>%v", name, console.Mono(found.payee))
 		for _, reason := range found.reasons {
@@ -160,7 +160,7 @@ func (s *suggester) show(c *console.Card) {
 		}
 		c.Facts = append(c.Facts, console.F(label, text))
 	}
-	if len(s.found) > mostSuggested {
-		c.Facts = append(c.Facts, console.F(label, console.Count(len(s.found)-mostSuggested, "other payee", "other payees")))
+	if len(s.found) > maxSuggested {
+		c.Facts = append(c.Facts, console.F(label, console.Count(len(s.found)-maxSuggested, "other payee", "other payees")))
 	}
 }

@@ -15,8 +15,8 @@ import (
 	"coffer/store"
 )
 
-// mostFigures is how many accounts a page of a financial statement lists. Its totals cover all.
-const mostFigures = 300
+// maxFigures is how many accounts a page of a financial statement lists. Its totals cover all.
+const maxFigures = 300
 
 // keptFinancials are the financial statements that need more accounts than a request may read.
 type keptFinancials struct {
@@ -37,8 +37,8 @@ type financialLines struct {
 	addedUp  store.Time // zero if the request has read them itself
 }
 
-func readFinancial(source *books.Live, r books.Request, mostAccounts int) (financialLines, error) {
-	source.Bound(mostAccounts)
+func readFinancial(source *books.Live, r books.Request, maxAccounts int) (financialLines, error) {
+	source.Bound(maxAccounts)
 	f, err := r.Financial(source)
 	if err != nil {
 		return financialLines{}, err
@@ -48,7 +48,7 @@ func readFinancial(source *books.Live, r books.Request, mostAccounts int) (finan
 		switch {
 		case err != nil:
 			return read, err
-		case l.IsHeading || l.IsTotal || len(read.lines) < mostFigures:
+		case l.IsHeading || l.IsTotal || len(read.lines) < maxFigures:
 			read.lines = append(read.lines, l)
 		default:
 			read.unlisted++
@@ -79,7 +79,7 @@ func (kept *keptFinancials) serve(report string) func(*console.Visit) (api.Respo
 			return err
 		})
 		if source != nil {
-			p.financialLines, err = readFinancial(source, p.request, mostInTrial)
+			p.financialLines, err = readFinancial(source, p.request, maxInTrial)
 		}
 		if errors.Is(err, books.ErrBound) {
 			err = v.Read(func() error { return kept.addUp(v, &p, source) })
@@ -111,7 +111,7 @@ func (kept *keptFinancials) addUp(v *console.Visit, p *financialPage, source *bo
 		if err != nil {
 			return financialLines{}, err
 		}
-		read, err := readFinancial(all, question.request, mostInKeptTrial)
+		read, err := readFinancial(all, question.request, maxInKeptTrial)
 		read.addedUp = now
 		return read, err
 	})

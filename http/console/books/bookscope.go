@@ -10,15 +10,15 @@ import (
 	"coffer/http/console"
 )
 
-// mostLedgers bounds the ledgers whose sums one page adds up.
-const mostLedgers = 1000
+// maxLedgers bounds the ledgers whose sums one page adds up.
+const maxLedgers = 1000
 
 // bookChoice is the ledger and the period that a page of the section is asked for.
 type bookChoice struct {
 	books.Scope
 	today   ledger.Day
 	label   string          // of the ledger
-	ledgers []string        // that the scope covers; more than mostLedgers if not all are listed
+	ledgers []string        // that the scope covers; more than maxLedgers if not all are listed
 	ready   bool            // all of them can be read
 	fields  []console.Field // ledger, from and to
 }
@@ -34,7 +34,7 @@ func chooseBooks(v *console.Visit) (c bookChoice, err error) {
 	c.ready = ledger.Ready(v.View)
 	choice := console.Field{Name: "ledger", Label: "Ledger", Value: c.Ledger, Choices: []console.Choice{{Value: "", Label: "All ledgers"}}}
 	for l := range book.All(v.View) {
-		if len(c.ledgers) > mostLedgers {
+		if len(c.ledgers) > maxLedgers {
 			break
 		}
 		if !v.SeesBooks(l.Name) {

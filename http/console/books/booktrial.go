@@ -13,9 +13,9 @@ import (
 	"coffer/store"
 )
 
-// mostInTrial bounds the accounts that a request reads to add them up, and again to list them.
+// maxInTrial bounds the accounts that a request reads to add them up, and again to list them.
 // An account takes about 12 us, so both passes fit into the 100 ms of a page.
-const mostInTrial = 3_000
+const maxInTrial = 3_000
 
 // trialPage is one page of a trial balance, and the choice that has led to it.
 type trialPage struct {
@@ -42,7 +42,7 @@ func (kept *keptTrials) serve(v *console.Visit) (api.Responder, error) {
 	})
 	depth := p.Depth
 	if source != nil {
-		err = p.Read(source, p.Scope, console.PageRows, mostInTrial)
+		err = p.Read(source, p.Scope, console.PageRows, maxInTrial)
 	}
 	if err == nil && p.Unrolled {
 		err = v.Read(func() error { return kept.addUp(v, &p, source, depth) })
@@ -134,13 +134,13 @@ func trialBlocks(v *console.Visit, p *trialPage, tooLarge bool) (blocks []consol
 		whole := console.Link(reportPath(p.Scope, books.TrialBalanceReport, "csv", asked.Depth), "Download the sums as CSV")
 		blocks = append(blocks, console.Notice{
 			Tone: "", Title: "The accounts are listed one by one",
-			Text: console.Text("A page adds up at most %v accounts. %v", console.Number(mostInKeptTrial), whole),
+			Text: console.Text("A page adds up at most %v accounts. %v", console.Number(maxInKeptTrial), whole),
 		})
 	}
 	if p.Cut {
 		table.Empty = "None of them has a balance or a line in this period."
 		blocks = append(blocks, console.Notice{
-			Tone: console.LookAt, Title: "This page has stopped after " + console.Number(mostInTrial) + " accounts",
+			Tone: console.LookAt, Title: "This page has stopped after " + console.Number(maxInTrial) + " accounts",
 			Text: "The next page goes on from there, and the download below has all of them.",
 		})
 	}

@@ -11,8 +11,8 @@ import (
 	"coffer/store"
 )
 
-// mostInKeptTrial bounds the accounts that are added up beside a request. That takes a few seconds.
-const mostInKeptTrial = 250_000
+// maxInKeptTrial bounds the accounts that are added up beside a request. That takes a few seconds.
+const maxInKeptTrial = 250_000
 
 // keptTrials are the pages of trial balances whose sums need more accounts than a request may read.
 type keptTrials struct {
@@ -45,7 +45,7 @@ func (kept *keptTrials) addUp(v *console.Visit, p *trialPage, source *books.Live
 			return datedTrial{}, err
 		}
 		page := books.TrialPage{Depth: question.depth, Branch: question.branch, First: question.first}
-		err = page.Read(all, question.scope, console.PageRows, mostInKeptTrial)
+		err = page.Read(all, question.scope, console.PageRows, maxInKeptTrial)
 		return datedTrial{page, now}, err
 	})
 	p.pending = known.Pending

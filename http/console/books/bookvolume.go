@@ -14,8 +14,8 @@ import (
 	"coffer/store"
 )
 
-// mostTurnovers bounds the sums, one for each ledger, currency and day, that a page reads.
-const mostTurnovers = 100_000
+// maxTurnovers bounds the sums, one for each ledger, currency and day, that a page reads.
+const maxTurnovers = 100_000
 
 var tooManySums = console.Notice{Tone: console.LookAt, Title: "This is too much for one page", Text: "Choose one ledger or a shorter period."}
 
@@ -56,13 +56,13 @@ func (all allSeries) sorted() []series {
 
 // turnovers adds up ledgers by currency and day, unless that is beyond the bounds of a page.
 func turnovers(v *console.Visit, s books.Scope, ledgers []string) (all []series, complete bool) {
-	if len(ledgers) > mostLedgers {
+	if len(ledgers) > maxLedgers {
 		return nil, false
 	}
 	found, read := allSeries{}, 0
 	for currency, t := range books.Turnovers(v.View, s, ledgers) {
 		read++
-		if read > mostTurnovers {
+		if read > maxTurnovers {
 			return nil, false
 		}
 		found.add(currency, t)
@@ -131,18 +131,18 @@ type span struct {
 	from, through ledger.Day
 }
 
-// mostBars is how many days, or else months, a chart has a bar each for. Beyond that it has one for each year.
-const mostBars = 62
+// maxBars is how many days, or else months, a chart has a bar each for. Beyond that it has one for each year.
+const maxBars = 62
 
 // spans divides the period. It ends today at the latest, and without a beginning it starts with the first booking.
 func (s series) spans(c *bookChoice) (unit string, spans []span) {
 	days := slices.Sorted(maps.Keys(s.days))
 	from, through := cmp.Or(c.From, days[0]), min(c.Last(), max(c.today, days[len(days)-1]))
 	unit, layout := "day", "2 Jan 2006"
-	if through-from >= mostBars*30 {
+	if through-from >= maxBars*30 {
 		unit = "year"
 		layout = "2006"
-	} else if through-from >= mostBars {
+	} else if through-from >= maxBars {
 		unit = "month"
 		layout = "Jan 2006"
 	}

@@ -14,8 +14,8 @@ import (
 	"coffer/store"
 )
 
-// mostGaps bounds the missing statements that are named.
-const mostGaps = 5
+// maxGaps bounds the missing statements that are named.
+const maxGaps = 5
 
 // closingChecks keeps the comparisons with the bank that were asked for before closings.
 type closingChecks struct {
@@ -43,7 +43,7 @@ func (c *closingChecks) section(v *console.Visit, name string, through ledger.Da
 	if api != l.Name {
 		section.Note = "For the bank account that all partners of its API share"
 	}
-	waiting, complete := safeguarding.WaitingThrough(v.View, api, through, safeguarding.MostWaitingLines)
+	waiting, complete := safeguarding.WaitingThrough(v.View, api, through, safeguarding.MaxWaitingLines)
 	table := console.Table{Columns: []console.Column{console.Main("Check"), {Head: "Result", Class: "free state"}}}
 	table.Add(underlined(waitingLinesPath(v, api, through), "Waiting lines"), waitingResult(waiting, complete))
 	if !slices.Contains(payment.BankTenants(v.View), api) {
@@ -109,7 +109,7 @@ func statementsPath(v *console.Visit, through ledger.Day) string {
 func waitingResult(count int, complete bool) console.HTML {
 	switch {
 	case !complete:
-		return console.Look("More than " + console.Number(safeguarding.MostWaitingLines) + " lines wait, some perhaps from later days")
+		return console.Look("More than " + console.Number(safeguarding.MaxWaitingLines) + " lines wait, some perhaps from later days")
 	case count > 0:
 		return console.Look(console.Count(count, "line up to this day waits", "lines up to this day wait") + " for a decision")
 	}
@@ -151,11 +151,11 @@ func statementResult(r store.Reader, l book.Ledger, all []safeguarding.Standing,
 		}
 	}
 	gaps := gapsWithin(r, safeguarding.BankTenant(l), ledger.LockOf(r, l.Name).Through, through)
-	for _, gap := range gaps[:min(len(gaps), mostGaps)] {
+	for _, gap := range gaps[:min(len(gaps), maxGaps)] {
 		missing = append(missing, fmt.Sprintf("A statement in %s is missing between those of %s and %s", gap.After.Currency, gap.After.Closing.Day, gap.Before.Closing.Day))
 	}
-	if len(gaps) > mostGaps {
-		missing = append(missing, "and "+console.Number(len(gaps)-mostGaps)+" more")
+	if len(gaps) > maxGaps {
+		missing = append(missing, "and "+console.Number(len(gaps)-maxGaps)+" more")
 	}
 	if missing == nil {
 		return "None is missing"

@@ -71,7 +71,7 @@ func (kept *keptReconciliations) compare(v ledgerVisit) console.SlowAnswer[[]saf
 	reader := v.Console().Reader
 	now := v.Call.Time()
 	q := closingQuestion{api: v.books.Name, through: ledger.CalendarOf(v.View).DayAt(v.Now()), imports: payment.IntakeOf(v.View, v.books.Name).Steps}
-	q.waiting, _ = safeguarding.WaitingThrough(v.View, q.api, ledger.LastDay, console.MostExamined)
+	q.waiting, _ = safeguarding.WaitingThrough(v.View, q.api, ledger.LastDay, console.MaxExamined)
 	return kept.slow.Answer(v.Visit, q, func(ctx context.Context) ([]safeguarding.Standing, error) {
 		comparison, err := openComparison(ctx, reader)
 		if err != nil {

@@ -40,9 +40,9 @@ func (v ledgerVisit) holdTable(account store.ID, status ledger.HoldStatus) conso
 	}
 	last, examined := "", 0
 	for at, h := range ledger.Holds(v.View, v.books.Name, account, v.After()) {
-		if len(table.Rows) == console.PageRows || examined == console.MostExamined {
+		if len(table.Rows) == console.PageRows || examined == console.MaxExamined {
 			table.Next = v.With("after", last)
-			table.Empty = "None is among these " + console.Number(console.MostExamined) + " holds."
+			table.Empty = "None is among these " + console.Number(console.MaxExamined) + " holds."
 			break
 		}
 		last = hex.EncodeToString(at)

@@ -32,9 +32,9 @@ func (v ledgerVisit) payoutTable(status string) console.Table {
 	last := ""
 	examined := 0
 	for at, row := range payment.PayoutsIn(store.Descending, v.View, v.books.Name, stored, v.After()) {
-		if len(table.Rows) == console.PageRows || examined == console.MostExamined {
+		if len(table.Rows) == console.PageRows || examined == console.MaxExamined {
 			table.Older = v.With("after", last)
-			table.Empty = "None is among these " + console.Number(console.MostExamined) + " payouts."
+			table.Empty = "None is among these " + console.Number(console.MaxExamined) + " payouts."
 			break
 		}
 		last = hex.EncodeToString(at)

@@ -13,13 +13,13 @@ import (
 	"coffer/store"
 )
 
-// mostInBranch bounds the accounts that are added up for one row of the tree.
-const mostInBranch = 1000
+// maxInBranch bounds the accounts that are added up for one row of the tree.
+const maxInBranch = 1000
 
 // treeRow is one account, or a branch: all accounts whose names share the next segment.
 type treeRow struct {
 	name     string // that of a branch ends with a colon
-	accounts int    // at most mostInBranch + 1
+	accounts int    // at most maxInBranch + 1
 	sums     []treeSum
 }
 
@@ -89,7 +89,7 @@ func (v ledgerVisit) tree(prefix string, after store.Cursor) iter.Seq2[store.Cur
 			var row treeRow
 			for at, a := range ledger.Accounts(v.View, v.books.Name, prefix, after) {
 				name, past := v.rowOf(prefix, at, &a)
-				if row.accounts > mostInBranch || row.accounts > 0 && name != row.name {
+				if row.accounts > maxInBranch || row.accounts > 0 && name != row.name {
 					break
 				}
 				row.name = name
@@ -130,9 +130,9 @@ func (v ledgerVisit) addTreeRow(table *console.Table, row treeRow) {
 	first := &row.sums[0].first
 	path, about := v.branchPath(row.name), console.Count(row.accounts, "account", "accounts")
 	switch {
-	case row.accounts > mostInBranch:
+	case row.accounts > maxInBranch:
 		table.Add(
-			console.Text("%v %v", console.Link(path, row.name), console.Quiet("More than "+console.Number(mostInBranch)+" accounts")),
+			console.Text("%v %v", console.Link(path, row.name), console.Quiet("More than "+console.Number(maxInBranch)+" accounts")),
 			"", console.Quiet("Not added up"),
 		)
 		return

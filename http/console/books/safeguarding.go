@@ -29,7 +29,7 @@ func (kept *keptReports) serve(v *console.Visit) (api.Responder, error) {
 		if day == 0 {
 			day = comparison.UsualDay(v.Call.Time())
 		}
-		large = ledger.Size(v.View) > mostEntriesCompared
+		large = ledger.Size(v.View) > maxEntriesCompared
 		if large {
 			content, err = kept.content(v, day, sees)
 		}

@@ -12,8 +12,8 @@ import (
 	"coffer/store"
 )
 
-// mostEntriesCompared is the length of the chain up to which a request itself compares the books with the bank.
-const mostEntriesCompared = 2000
+// maxEntriesCompared is the length of the chain up to which a request itself compares the books with the bank.
+const maxEntriesCompared = 2000
 
 // keptReports are the safeguarding reports of large books. Such a report reads every account, which takes too long for a page.
 type keptReports struct {

@@ -109,7 +109,7 @@ func reconcile(r store.Reader, platform string) (books map[string]*platformBooks
 	tenants, complete := console.TenantsOn(r, platform)
 	if !complete {
 		notices = append(notices, console.Notice{
-			Tone: console.LookAt, Title: "Only the oldest " + console.Number(console.MostSummed) + " partners are added up here",
+			Tone: console.LookAt, Title: "Only the oldest " + console.Number(console.MaxSummed) + " partners are added up here",
 		})
 	}
 	for _, tenant := range tenants {

@@ -16,8 +16,8 @@ import (
 // chartedDays is how many days the overview draws.
 const chartedDays = 30
 
-// mostAtOnce is how many partners of one API a request adds up itself. More are slow figures.
-const mostAtOnce = 20
+// maxConcurrent is how many partners of one API a request adds up itself. More are slow figures.
+const maxConcurrent = 20
 
 // tally is what the overview knows of all ledgers of one API.
 type tally struct {
@@ -31,7 +31,7 @@ func newTally() *tally { return &tally{held: map[books.Currency]*big.Int{}, move
 // tallyOf adds up an API. That is slow for many partners, and for the ledger API, which keeps no sum of its liabilities.
 func (o *overview) tallyOf(v *console.Visit, api string) console.SlowAnswer[*tally] {
 	today := ledger.CalendarOf(v.View).DayAt(v.Now())
-	partners, more := store.Collect(identity.Partners(v.View, api, nil), mostAtOnce)
+	partners, more := store.Collect(identity.Partners(v.View, api, nil), maxConcurrent)
 	slow := more != nil || api == book.Platform && len(partners) > 0
 	if slow {
 		reader := v.Console().Reader

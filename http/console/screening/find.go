@@ -80,10 +80,10 @@ func caseNamed(v *console.Visit, text string, status screening.Status) (screenin
 	return c, seen && c.Status == cmp.Or(status, c.Status)
 }
 
-// findCases searches and sorts up to console.MostExamined cases, because names are encrypted and have no index.
+// findCases searches and sorts up to console.MaxExamined cases, because names are encrypted and have no index.
 // It also returns the address of the cases behind those.
 func findCases(v *console.Visit, status screening.Status, text, order string) (rows []row, older string) {
-	all, older := pageOfCases(v, status, console.MostExamined)
+	all, older := pageOfCases(v, status, console.MaxExamined)
 	named, exists := caseNamed(v, text, status)
 	if exists && !slices.ContainsFunc(all, func(c screening.Case) bool { return c.ID == named.ID }) {
 		all = append(all, named)

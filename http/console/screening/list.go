@@ -40,7 +40,7 @@ func showCases(v *console.Visit) (console.Content, error) {
 		table = caseTable(v, rows)
 		table.Next = next
 		if older != "" {
-			page.Lead += console.Text(" A search or an order covers %v cases at a time, the newest first. %v", console.Number(console.MostExamined), console.Link(older, "Go on with older ones"))
+			page.Lead += console.Text(" A search or an order covers %v cases at a time, the newest first. %v", console.Number(console.MaxExamined), console.Link(older, "Go on with older ones"))
 		}
 	}
 	page.Headline = console.Count(len(table.Rows), "case", "cases")
@@ -81,7 +81,7 @@ func stateOf(v *console.Visit, r *row) console.HTML {
 	return state
 }
 
-// pageOfCases looks at up to console.MostExamined cases until it has enough, and returns the address of those behind them.
+// pageOfCases looks at up to console.MaxExamined cases until it has enough, and returns the address of those behind them.
 func pageOfCases(v *console.Visit, status screening.Status, enough int) (rows []screening.Case, older string) {
 	all := screening.Cases(v.View, status, v.After())
 	if tenant := v.Console().Tenant(); tenant != identity.AEVION {
@@ -91,7 +91,7 @@ func pageOfCases(v *console.Visit, status screening.Status, enough int) (rows []
 	examined := 0
 	for cursor, c := range all {
 		fits := (status == "" || c.Status == status) && v.SeesCase(&c)
-		if examined == console.MostExamined || fits && len(rows) == enough {
+		if examined == console.MaxExamined || fits && len(rows) == enough {
 			query := v.Request.URL.Query()
 			query.Del("skip")
 			return rows, console.WithQuery(v.Request.URL.EscapedPath(), query, "after", hex.EncodeToString(last))
@@ -100,7 +100,7 @@ func pageOfCases(v *console.Visit, status screening.Status, enough int) (rows []
 		if fits {
 			rows = append(rows, c)
 		}
-		if fits || examined == console.MostExamined { // A cursor has the id of its case.
+		if fits || examined == console.MaxExamined { // A cursor has the id of its case.
 			last = append(last[:0], cursor...)
 		}
 	}

@@ -13,8 +13,8 @@ import (
 
 const (
 	severalPath = "/several-cases"
-	// mostAtOnce is how many cases one form decides, or approves.
-	mostAtOnce = console.PageRows
+	// maxConcurrent is how many cases one form decides, or approves.
+	maxConcurrent = console.PageRows
 	// choiceForm is the id of the form to which the ticks in the list of cases belong.
 	choiceForm = "chosen-cases"
 )
@@ -76,8 +76,8 @@ func titleLink(v *console.Visit, c *screening.Case) console.HTML {
 // showSeveral answers: does one reason hold for all these cases? Without a verdict it has the decisions that wait for the reader.
 func showSeveral(v *console.Visit) (console.Content, error) {
 	ids := v.Request.URL.Query()["case"]
-	if len(ids) > mostAtOnce {
-		return console.Content{Headline: "Too many cases", Lead: console.Text("Choose at most %v at once.", mostAtOnce)}, nil
+	if len(ids) > maxConcurrent {
+		return console.Content{Headline: "Too many cases", Lead: console.Text("Choose at most %v at once.", maxConcurrent)}, nil
 	}
 	s := several{leftOut: console.Table{Columns: []console.Column{console.Main("Case"), console.Free("Why")}}}
 	chosen := s.visible(v, ids)
@@ -123,14 +123,14 @@ func (s *several) addDecisions(v *console.Visit, chosen []screening.Case, verdic
 }
 
 // addWishes adds the decisions that the reader may approve: those on the chosen cases, or else the newest of all.
-// It looks at the newest console.MostExamined wishes that wait.
+// It looks at the newest console.MaxExamined wishes that wait.
 func (s *several) addWishes(v *console.Visit, chosen []screening.Case, takesAll bool) {
-	wishes, _ := store.Collect(approval.In(v.View, v.Console().Tenant(), approval.Waiting, nil), console.MostExamined)
+	wishes, _ := store.Collect(approval.In(v.View, v.Console().Tenant(), approval.Waiting, nil), console.MaxExamined)
 	for _, w := range wishes {
 		d := decisionOf(&w)
 		c, seen := visibleCase(v, d.Case)
 		isChosen := takesAll || slices.ContainsFunc(chosen, func(other screening.Case) bool { return other.ID == c.ID })
-		if !seen || !isChosen || isAsker(v, &w) || slices.Contains(s.cases, c.ID) || len(s.items) == mostAtOnce {
+		if !seen || !isChosen || isAsker(v, &w) || slices.Contains(s.cases, c.ID) || len(s.items) == maxConcurrent {
 			continue
 		}
 		card := headOf(v, &c, verdicts[d.Verdict].button, v.WishAsked(w))
@@ -172,7 +172,7 @@ func (s *several) secondAsks(v *console.Visit) []console.Ask {
 
 // content has the buttons below the cards, so that an officer passes every case on the way to them.
 func (s *several) content(v *console.Visit, headline string, asks ...console.Ask) console.Content {
-	page := console.Content{Headline: headline, Lead: console.Text("One form takes up to %v cases. A case that changes meanwhile is not decided.", mostAtOnce)}
+	page := console.Content{Headline: headline, Lead: console.Text("One form takes up to %v cases. A case that changes meanwhile is not decided.", maxConcurrent)}
 	if len(s.leftOut.Rows) > 0 {
 		page.Blocks = append(page.Blocks, console.Titled("Left out", s.leftOut))
 	}

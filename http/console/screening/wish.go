@@ -18,12 +18,12 @@ func decisionOf(w *approval.Wish) screening.Decision {
 // homes are the tenants that have wishes about cases. Those of operators belong to none.
 var homes = [...]string{identity.AEVION, identity.VirtuOZ, ""}
 
-// wishesOn lists the wishes about a case, the oldest first. It looks at the newest console.MostExamined of each home.
+// wishesOn lists the wishes about a case, the oldest first. It looks at the newest console.MaxExamined of each home.
 func wishesOn(v *console.Visit, c *screening.Case) (all []approval.Wish) {
 	for _, home := range homes {
 		examined := 0
 		for _, w := range approval.All(v.View, home, nil) {
-			if w.CreatedAt < c.OpenedAt || examined == console.MostExamined {
+			if w.CreatedAt < c.OpenedAt || examined == console.MaxExamined {
 				break
 			}
 			examined++

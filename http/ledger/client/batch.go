@@ -14,8 +14,8 @@ const (
 	// lanes is how many requests with transactions are under way at once. While one is being answered, the next is gathered.
 	lanes = 3
 	// A batch stays far below the limits of a request.
-	mostRows  = 500
-	mostBytes = 256 << 10
+	maxRows  = 500
+	maxBytes = 256 << 10
 )
 
 // queue holds the transactions that wait while all lanes are busy.
@@ -45,7 +45,7 @@ func (c *Client) Post(ctx context.Context, t NewTransaction, options ...Option) 
 	if err != nil {
 		return Transaction{}, err
 	}
-	if r.dryRun || len(r.body) > mostBytes/2 {
+	if r.dryRun || len(r.body) > maxBytes/2 {
 		return c.postAlone(ctx, r)
 	}
 	waits := c.queue.join(r)
@@ -111,7 +111,7 @@ func (q *queue) next() []*row {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	count := 0
-	for size := 0; count < min(len(q.waiting), mostRows) && size < mostBytes; count++ {
+	for size := 0; count < min(len(q.waiting), maxRows) && size < maxBytes; count++ {
 		size += len(q.waiting[count].body)
 	}
 	if count == 0 {

@@ -17,7 +17,7 @@ const (
 	// attemptLimit is how long a node may stay silent. It gives up on a write after ten seconds itself.
 	attemptLimit = 15 * time.Second
 	firstPause   = 20 * time.Millisecond
-	longestPause = time.Second
+	maxPause     = time.Second
 )
 
 // send tries one node after the other until one gives a lasting answer, or the time is over.
@@ -26,7 +26,7 @@ func (c *Client) send(ctx context.Context, r *request) ([]byte, *Error) {
 		return nil, &Error{Code: CodeUnavailable, Detail: "the call was not sent", cause: err}
 	}
 	until := time.Now().Add(c.patience)
-	for pause := firstPause; ; pause = min(2*pause, longestPause) {
+	for pause := firstPause; ; pause = min(2*pause, maxPause) {
 		turn := c.current.Load()
 		answer, failure := c.attempt(ctx, c.nodes[turn%uint32(len(c.nodes))], r, until)
 		if failure == nil {

@@ -11,8 +11,8 @@ import (
 	"coffer/store"
 )
 
-// mostNamed is how many unfit payouts a refusal names.
-const mostNamed = 20
+// maxNamed is how many unfit payouts a refusal names.
+const maxNamed = 20
 
 // uncovered is the cause for which a payout is left out that is payment.Short.
 const uncovered = "is not covered, because the bank has recalled a deposit or its account is overdrawn"
@@ -28,7 +28,7 @@ func noneFit(unfit []bankfile.Unfit, byFormat bool) error {
 // Causes names the first payouts with their causes.
 func Causes(unfit []bankfile.Unfit) string {
 	var causes []string
-	for _, u := range unfit[:min(len(unfit), mostNamed)] {
+	for _, u := range unfit[:min(len(unfit), maxNamed)] {
 		causes = append(causes, u.String())
 	}
 	return strings.Join(causes, "; ")

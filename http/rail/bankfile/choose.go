@@ -6,8 +6,8 @@ import (
 	"coffer/fsm/payment"
 )
 
-// longestCode is how many characters ISO 20022 allows a code or an id.
-const longestCode = 35
+// maxCodeLength is how many characters ISO 20022 allows a code or an id.
+const maxCodeLength = 35
 
 // Unfit is a payout that a format cannot carry. The reason repeats nothing of the payee.
 type Unfit struct {

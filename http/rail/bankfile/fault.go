@@ -78,7 +78,7 @@ var plainNumber = regexp.MustCompile(`^[A-Za-z0-9 +()./-]+$`)
 // fault says why no pain.001 of any batch can carry a payout, or nothing.
 func (p *Payout) fault(debtor settings.Account) string {
 	number, _, err := money.ReadAccount(oneLine(p.To.Number))
-	tooLong := func(code string) bool { return utf8.RuneCountInString(code) > longestCode }
+	tooLong := func(code string) bool { return utf8.RuneCountInString(code) > maxCodeLength }
 	switch {
 	case !isoCurrency.MatchString(p.Currency):
 		return "is in " + p.Currency + ", which pain.001 does not know"

@@ -111,7 +111,7 @@ func (b *Batch) instruction(version string, sepa bool) instruction {
 	order := instruction{
 		ID: MessageID(b.Batch), Method: "TRF", Count: len(b.Payouts), ChargeBearer: "DEBT",
 		Debtor: party{Name: clip(b.Debtor.Name, longestText)}, DebtorAccount: accountOf(b.Debtor.Number, ""),
-		DebtorAgent: agent{Code: given(clip(b.Debtor.BIC, longestCode))},
+		DebtorAgent: agent{Code: given(clip(b.Debtor.BIC, maxCodeLength))},
 	}
 	if bic := bicOf(b.Debtor.BIC); bic != "" {
 		order.DebtorAgent = agent{BIC: bic}

@@ -61,7 +61,7 @@ func (r route) payeeBank(payee payment.BankAccount) agent {
 	if isIBAN && listed || isSwiss(r.from) {
 		return agent{BIC: bicOf(payee.BIC)}
 	}
-	bank := memberOf(r.to, r.fit(payee.BankCode, longestCode))
+	bank := memberOf(r.to, r.fit(payee.BankCode, maxCodeLength))
 	if r.from != r.to && bank.System == nil { // only banks of that country can read its code
 		return agent{BIC: bicOf(payee.BIC)}
 	}
@@ -80,5 +80,5 @@ func (r route) holderBank(number, bic string) agent {
 	case isIBAN && isSwiss(r.from):
 		return memberOf(r.from, iban.Bank())
 	}
-	return memberOf(r.from, r.fit(bic, longestCode))
+	return memberOf(r.from, r.fit(bic, maxCodeLength))
 }

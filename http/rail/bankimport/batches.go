@@ -19,9 +19,9 @@ var batchIDEnd = regexp.MustCompile(`-\d{8}-([1-9]\d{0,11})`)
 
 // batchesIn returns the batches whose ids stand in a text.
 func batchesIn(v *store.View, tenant, text string) (batches []payment.Batch) {
-	const mostInText = 8
+	const maxInText = 8
 	text = strings.ToUpper(text)
-	for _, at := range batchIDEnd.FindAllStringSubmatchIndex(text, mostInText) {
+	for _, at := range batchIDEnd.FindAllStringSubmatchIndex(text, maxInText) {
 		number, err := strconv.ParseUint(text[at[2]:at[3]], 10, 64)
 		b, known := payment.BatchOf(v, tenant, number)
 		if err == nil && known && strings.HasSuffix(text[:at[1]], strings.ToUpper(bankfile.MessageID(b))) {

@@ -291,9 +291,9 @@ func lineReferences(hashes func(*stored) []uint64) func(*stored) []key {
 	}
 }
 
-// mostTried is how many items with one key are tried on a line. It keeps the time linear where
+// maxTried is how many items with one key are tried on a line. It keeps the time linear where
 // thousands of payments have one day and amount. Rules with closer keys have paired those before.
-const mostTried = 64
+const maxTried = 64
 
 // pair applies rules, one after the other, to the items and lines that are not paired yet. Each
 // pairs parts with parts and entries with entries first, and then one with the other.
@@ -333,17 +333,17 @@ func (s *source) pair(rules []rule, items []*item, lines []*stored) {
 // only raise the same doubt. So a file of thousands of notices for one amount takes no rule over all.
 func (s *source) narrow(items []*item, lines []*stored) (left []*stored) {
 	const few = 8
-	if len(items) > few || len(lines) <= mostTried {
+	if len(items) > few || len(lines) <= maxTried {
 		return lines
 	}
 	if best, _ := items[0].references(); len(items) == 1 && best != "" {
 		for _, l := range lines {
 			fits := slices.Contains(l.References, best) && s.mayClaim(l) && !s.apart(items[0], l)
-			if fits && len(left) < mostTried {
+			if fits && len(left) < maxTried {
 				left = append(left, l)
 			}
 		}
-		if len(left) > 0 && len(left) < mostTried {
+		if len(left) > 0 && len(left) < maxTried {
 			return left
 		}
 		left = nil
@@ -370,7 +370,7 @@ func (s *source) pairLine(r rule, items []*item, l *stored) []*item {
 	for len(items) > 0 && items[0].paired() {
 		items = items[1:]
 	}
-	for _, it := range items[:min(len(items), mostTried)] {
+	for _, it := range items[:min(len(items), maxTried)] {
 		if it.paired() || s.apart(it, l) {
 			continue
 		}

@@ -107,7 +107,7 @@ func (w *weighed) Read(p []byte) (int, error) {
 	n, err := w.Reader.Read(p)
 	w.bytes += n
 	if w.bytes > large && w.relax == nil {
-		w.relax = collector.Hurry()
+		w.relax = collector.LowerGCPercent()
 	}
 	return n, err
 }
@@ -183,12 +183,12 @@ type step struct {
 func (s step) Origin() fsm.Origin  { return s.origin }
 func (s step) Settled(fsm.Outcome) {}
 
-// stepPatience is how long one step waits for a leader and its answer.
-const stepPatience = 10 * time.Second
+// stepTimeout is how long one step waits for a leader and its answer.
+const stepTimeout = 10 * time.Second
 
 // submit asks for one command of an import.
 func submit[In, Out any](j *job, command fsm.Command[In, Out], in In) (Out, error) {
-	ctx, cancel := context.WithTimeout(j.ctx, stepPatience)
+	ctx, cancel := context.WithTimeout(j.ctx, stepTimeout)
 	defer cancel()
 	origin := fsm.Origin{Actor: j.Origin.Actor, Reason: j.Origin.Reason, DryRun: j.Origin.DryRun, RequestID: fsm.NewRequestID()}
 	return command.Submit(step{ctx, origin}, j.Proposer, in)

@@ -60,8 +60,8 @@ var cutID = regexp.MustCompile(`\b[0-9a-fA-F]{16,31}\b`)
 
 // payoutByPrefix returns all 32 digits and the owner of the payout whose id a bank has cut short.
 func payoutByPrefix(v *store.View, tenant, text string) (digits string, owner store.ID) {
-	const mostInText = 4
-	for _, word := range cutID.FindAllString(text, mostInText) {
+	const maxInText = 4
+	for _, word := range cutID.FindAllString(text, maxInText) {
 		p, found := payment.PayoutByPrefix(v, tenant, strings.ToLower(word))
 		if found {
 			return statement.FindPayout(string(p.ID)), p.Owner
@@ -104,9 +104,9 @@ var accountForm = regexp.MustCompile(`(?i)\b(AE(?: ?\d){21}|\d{14})\b`)
 // onlyAccount returns the number of the one account of ours that texts name by its IBAN or its
 // number. Between two a person has to choose.
 func onlyAccount(v *store.View, texts ...string) (digits string) {
-	const mostInText = 8
+	const maxInText = 8
 	for _, text := range texts {
-		for _, number := range accountForm.FindAllString(strings.ReplaceAll(text, "\n", " "), mostInText) {
+		for _, number := range accountForm.FindAllString(strings.ReplaceAll(text, "\n", " "), maxInText) {
 			a, ok := account.ByIBAN(v, statement.Compact(number))
 			if !ok {
 				a, ok = account.ByDigits(v, number)

@@ -93,7 +93,7 @@ func (r *restatements) doubtNearest(items []*item, lacking []*stored) {
 	for _, l := range lacking {
 		var nearest *item
 		distance := func(it *item) ledger.Amount { return max(it.amount()-l.Amount, l.Amount-it.amount()) }
-		for _, it := range items[:min(len(items), mostKin)] {
+		for _, it := range items[:min(len(items), maxKin)] {
 			if it.like != nil || !r.mayReplace(it, l) {
 				continue
 			}

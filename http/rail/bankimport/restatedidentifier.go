@@ -92,8 +92,8 @@ func (s *source) mayCorrect(it *item, l *stored) bool {
 
 // isCounter reports whether a reference may be the number of a row, which the next day has again.
 func isCounter(reference string) bool {
-	const mostDigits = 4
-	return len(reference) <= mostDigits && strings.Trim(reference, "0123456789") == ""
+	const maxDigits = 4
+	return len(reference) <= maxDigits && strings.Trim(reference, "0123456789") == ""
 }
 
 // withinAWeek is false for the same day of the next week, which a weekly order has.

@@ -6,8 +6,8 @@ import (
 	"coffer/fsm/payment"
 )
 
-// mostKin is how many stored lines of one reference, or of one customer and day, are looked at.
-const mostKin = 1000
+// maxKin is how many stored lines of one reference, or of one customer and day, are looked at.
+const maxKin = 1000
 
 // commonDays is on how many other days a reference must have stood to count as that of a standing order.
 const commonDays = 3
@@ -71,7 +71,7 @@ func (r *restatements) load(key kinKey) (found []*stored) {
 				found = append(found, r.keep(l))
 			}
 			seen++
-			if seen == mostKin {
+			if seen == maxKin {
 				break
 			}
 		}
@@ -86,7 +86,7 @@ func (r *restatements) load(key kinKey) (found []*stored) {
 			found = append(found, r.keep(l))
 		}
 		seen++
-		if seen == mostKin {
+		if seen == maxKin {
 			break
 		}
 	}

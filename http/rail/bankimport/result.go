@@ -55,8 +55,8 @@ func (t Totals) String() string {
 
 // The most lines that wait, and the most notes, that a result lists.
 const (
-	mostWaiting = payment.MaxBatch
-	mostNotes   = 100
+	maxWaiting = payment.MaxBatch
+	maxNotes   = 100
 )
 
 // count adds what has become of one line.
@@ -76,7 +76,7 @@ func (r *Result) count(amount ledger.Amount, currency string, c payment.Credit) 
 		r.New++
 		t.Booked.add(amount)
 	default:
-		if t.Waiting.add(amount); len(r.Waiting) < mostWaiting {
+		if t.Waiting.add(amount); len(r.Waiting) < maxWaiting {
 			r.Waiting = append(r.Waiting, Waiting{c.Line, amount, currency, c.Reason, c.Payment})
 		} else {
 			r.note("More lines wait than are listed here: see coffer payment waiting.")
@@ -87,9 +87,9 @@ func (r *Result) count(amount ledger.Amount, currency string, c payment.Credit) 
 func (r *Result) note(format string, values ...any) {
 	switch text := fmt.Sprintf(format, values...); {
 	case slices.Contains(r.Notes, text):
-	case len(r.Notes) < mostNotes:
+	case len(r.Notes) < maxNotes:
 		r.Notes = append(r.Notes, text)
-	case len(r.Notes) == mostNotes:
+	case len(r.Notes) == maxNotes:
 		r.Notes = append(r.Notes, "More notes are left out.")
 	}
 }

@@ -15,8 +15,8 @@ import (
 
 // The pause after a failed attempt doubles up to the longest, or up to --every if that is shorter.
 const (
-	firstPause   = time.Second
-	longestPause = time.Minute
+	firstPause = time.Second
+	maxPause   = time.Minute
 )
 
 // occasion is why an attempt is made.
@@ -97,7 +97,7 @@ func (d *duty) isDue(state *link.Duty, hasWork bool) bool {
 	case d.ended.IsZero(), state.Asked > d.answered:
 		return true
 	case d.failures > 0:
-		return rested >= min(firstPause<<min(d.failures-1, 10), longestPause, every)
+		return rested >= min(firstPause<<min(d.failures-1, 10), maxPause, every)
 	case state.Failures > 0: // A deposed leader has reported late.
 		return true
 	}
@@ -150,8 +150,8 @@ func causeOf(err error) string {
 	return text
 }
 
-// longestText is how many bytes are kept of a name or a cause. Encrypted, it is within link.MaxSealed.
-const longestText = 600
+// maxTextLength is how many bytes are kept of a name or a cause. Encrypted, it is within link.MaxSealed.
+const maxTextLength = 600
 
 // clip makes a text from outside one short line that a terminal only prints.
 func clip(text string) string {
@@ -161,5 +161,5 @@ func clip(text string) string {
 		}
 		return ' '
 	}, text)
-	return strings.ToValidUTF8(text[:min(len(text), longestText)], "")
+	return strings.ToValidUTF8(text[:min(len(text), maxTextLength)], "")
 }

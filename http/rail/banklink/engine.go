@@ -16,10 +16,10 @@ const (
 	// lookEvery is the time between two looks at the state. All goroutines look at its multiples,
 	// and so share a view.
 	lookEvery = 200 * time.Millisecond
-	// stepPatience is how long one command waits for its answer.
-	stepPatience = 30 * time.Second
-	// endPatience is how long the end of a leadership waits for a directory that hangs.
-	endPatience = 5 * time.Second
+	// stepTimeout is how long one command waits for its answer.
+	stepTimeout = 30 * time.Second
+	// endTimeout is how long the end of a leadership waits for a directory that hangs.
+	endTimeout = 5 * time.Second
 )
 
 // Engine works on all links while its node leads.
@@ -58,7 +58,7 @@ func (e *Engine) Work(ctx context.Context) {
 			end()
 		}
 	}
-	waitAtMost(&working, endPatience)
+	waitAtMost(&working, endTimeout)
 }
 
 // await waits for the next multiple of a duration, and tells whether the context is still alive.
@@ -71,7 +71,7 @@ func await(ctx context.Context, beat time.Duration) bool {
 }
 
 // waitAtMost may leave a worker behind in a system call. If it wakes up, it is like a deposed leader.
-func waitAtMost(working *sync.WaitGroup, patience time.Duration) {
+func waitAtMost(working *sync.WaitGroup, timeout time.Duration) {
 	ended := make(chan struct{})
 	go func() {
 		working.Wait()
@@ -79,7 +79,7 @@ func waitAtMost(working *sync.WaitGroup, patience time.Duration) {
 	}()
 	select {
 	case <-ended:
-	case <-time.After(patience):
+	case <-time.After(timeout):
 	}
 }
 
@@ -125,7 +125,7 @@ func (s step) Settled(fsm.Outcome) {}
 
 // submit asks for a command as the node.
 func submit[In, Out any](ctx context.Context, e *Engine, command fsm.Command[In, Out], in In) (Out, error) {
-	ctx, cancel := context.WithTimeout(ctx, stepPatience)
+	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
 	defer cancel()
 	return command.Submit(step{ctx, e.Node}, e.Proposer, in)
 }

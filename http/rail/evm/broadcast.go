@@ -66,7 +66,7 @@ func (p *pass) sendOnce(ctx context.Context, signed []byte, a *attempt) {
 		a.silence = nil
 		a.refusal = reasonOf(err)
 		a.refusals++
-		if a.refusals == patience {
+		if a.refusals == failureThreshold {
 			p.rail.services.Logger.Warn("a node refuses a signed transaction", "customer", p.ID, "hash", a.hash, "reason", a.refusal, "err", err)
 		}
 	default:
@@ -88,7 +88,7 @@ func reasonOf(err error) hotwallet.Code {
 
 // noteAnswer has the books learn of a refusal that lasts, and of its end. It tells that the node has taken the slot.
 func (p *pass) noteAnswer(slot hotwallet.Slot, a attempt) (taken bool) {
-	taken, lasts := a.refusals == 0 && a.silence == nil && !a.at.IsZero(), a.refusals >= patience
+	taken, lasts := a.refusals == 0 && a.silence == nil && !a.at.IsZero(), a.refusals >= failureThreshold
 	if lasts {
 		p.found[hotwallet.BroadcastRefused] = true
 	}

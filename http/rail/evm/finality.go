@@ -57,10 +57,10 @@ func (p *pass) askFinality(ctx context.Context) finality {
 		return finality{}
 	}
 	p.unanswered++
-	if p.unanswered == patience {
+	if p.unanswered == failureThreshold {
 		p.rail.services.Logger.Warn("a node names no finalized block", "customer", p.ID, "err", err)
 	}
-	if p.unanswered >= patience {
+	if p.unanswered >= failureThreshold {
 		p.found[hotwallet.FinalityStalled] = true
 	}
 	return finality{unfinal: 1}

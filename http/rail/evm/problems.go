@@ -9,8 +9,8 @@ import (
 	"coffer/fsm/custody/hotwallet"
 )
 
-// patience is how many passes in a row fail before that is a problem: nodes drop single calls.
-const patience = 2
+// failureThreshold is how many passes in a row fail before that is a problem: nodes drop single calls.
+const failureThreshold = 2
 
 // lagPatience is how many passes in a row end below the head before that is a problem.
 const lagPatience = 3
@@ -51,14 +51,14 @@ func (p *pass) diagnose(failure error) {
 		p.failures, p.found[hotwallet.RPCUnavailable] = 0, false
 		return
 	}
-	if p.failures++; p.failures == patience {
+	if p.failures++; p.failures == failureThreshold {
 		p.rail.services.Logger.Warn("a chain cannot be served", "customer", p.ID, "err", failure)
 	}
 	_, byNode := errors.AsType[*nodeError](failure)
 	switch {
 	case errors.Is(failure, errOtherChain):
 		p.found[hotwallet.ChainChanged] = true
-	case p.failures < patience:
+	case p.failures < failureThreshold:
 	case errors.Is(failure, errDenied):
 		p.found[hotwallet.ChainChanged] = true
 	case errors.Is(failure, errHistory):

@@ -9,8 +9,8 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// mostShown is how many unknown statuses of one column a caveat names.
-const mostShown = 5
+// maxShown is how many unknown statuses of one column a caveat names.
+const maxShown = 5
 
 // adverseWords speak against a booking, although they do not tell a pending row from a failed one.
 var adverseWords = strings.Fields("not nicht niet non pas не fail failure error fehler erreur ошибка " +
@@ -25,7 +25,7 @@ type assumptions struct {
 
 // seenStatuses are what one column has held so far.
 type seenStatuses struct {
-	unknown  []statusCell // the first cell with each word that was taken for booked, up to mostShown and one more
+	unknown  []statusCell // the first cell with each word that was taken for booked, up to maxShown and one more
 	farthest rowStatus    // from booked, among the rows that are left out
 }
 
@@ -41,7 +41,7 @@ func (c *csvEntries) seenIn(column int) *seenStatuses {
 
 func (s *seenStatuses) assume(cell statusCell) {
 	isSame := func(seen statusCell) bool { return headerKey(seen.word) == headerKey(cell.word) }
-	if len(s.unknown) <= mostShown && !slices.ContainsFunc(s.unknown, isSame) {
+	if len(s.unknown) <= maxShown && !slices.ContainsFunc(s.unknown, isSame) {
 		s.unknown = append(s.unknown, cell)
 	}
 }
@@ -133,11 +133,11 @@ func (c *csvEntries) caveats() (notes []string) {
 // caveat names the unknown statuses. It offers status=none only for a column that has left no row out.
 func (s *seenStatuses) caveat() string {
 	var words, pairs []string
-	for _, cell := range s.unknown[:min(len(s.unknown), mostShown)] {
+	for _, cell := range s.unknown[:min(len(s.unknown), maxShown)] {
 		words = append(words, fmt.Sprintf("%q", cell.word))
 		pairs = append(pairs, "booked="+columnsValue(cell.word))
 	}
-	if len(s.unknown) > mostShown {
+	if len(s.unknown) > maxShown {
 		words = append(words, "and more")
 	}
 	remedy := "To confirm that, add " + strings.Join(pairs, ",") + " to --columns"

@@ -1,7 +1,7 @@
 package statement
 
-// mostFailed is how many failed rows of a file are kept. The others are only counted.
-const mostFailed = 50_000
+// maxFailed is how many failed rows of a file are kept. The others are only counted.
+const maxFailed = 50_000
 
 // failedRows reads the rows that have failed apart from the others. Banks fill such rows
 // carelessly, so they neither refuse a file nor decide how its booked rows are read.
@@ -16,7 +16,7 @@ func (c *csvEntries) keepFailed(row csvRow) {
 		}}
 	}
 	f := c.failed
-	if len(f.values) == mostFailed {
+	if len(f.values) == maxFailed {
 		return
 	}
 	dates, amounts, directions := *f.dates, *f.amounts, f.directions

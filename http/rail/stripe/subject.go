@@ -113,14 +113,14 @@ func (r *Rail) addRefunds(ctx context.Context, t *payment.Taken, u *units) error
 	return nil
 }
 
-// mostSessionPages bounds one call of Paid.
-const mostSessionPages = 10
+// maxSessionPages bounds one call of Paid.
+const maxSessionPages = 10
 
 // Paid returns the payments of the checkout pages that were opened between two times, of the
 // newest 1,000 that were completed.
 func (r *Rail) Paid(ctx context.Context, from, until store.Time) (paid []payment.Receipt, err error) {
 	after := ""
-	for range mostSessionPages {
+	for range maxSessionPages {
 		query := pageAfter(after)
 		query.Set("status", string(stripe.CheckoutSessionStatusComplete))
 		query.Set("created[gte]", strconv.FormatInt(from.Std().Unix(), 10))

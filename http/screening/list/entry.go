@@ -70,13 +70,13 @@ func (e *Entry) addBirth(text string) {
 	}
 }
 
-// shortestNumber keeps numbers out that many unrelated documents have.
-const shortestNumber = 6
+// minNumberLength keeps numbers out that many unrelated documents have.
+const minNumberLength = 6
 
 // addIdentifier tells whether the text can identify anybody.
 func (e *Entry) addIdentifier(kind, text string) bool {
 	id := Identifier{Kind: kind, Text: strings.TrimSpace(text)}
-	if len(Plain(text)) < shortestNumber || kind == Document && !strings.ContainsFunc(text, unicode.IsDigit) {
+	if len(Plain(text)) < minNumberLength || kind == Document && !strings.ContainsFunc(text, unicode.IsDigit) {
 		return false
 	}
 	e.Identifiers = append(e.Identifiers, id)

@@ -100,7 +100,7 @@ func checkEntry(t *testing.T, e *Entry) {
 		}
 	}
 	for _, id := range e.Identifiers {
-		if len(Plain(id.Text)) < shortestNumber {
+		if len(Plain(id.Text)) < minNumberLength {
 			t.Errorf("the identifier %+v", id)
 		}
 	}

@@ -33,8 +33,8 @@ func tidy(consonants string) string {
 	return string(kept)
 }
 
-// mostReadings bounds the readings of one word.
-const mostReadings = 8
+// maxReadings bounds the readings of one word.
+const maxReadings = 8
 
 // readings returns the consonants that a Latin spelling of an Arabic word may have.
 func readings(arabic string) []string {
@@ -50,7 +50,7 @@ func readings(arabic string) []string {
 				all = append(all, start+string(way))
 			}
 		}
-		all = all[:min(len(all), mostReadings)]
+		all = all[:min(len(all), maxReadings)]
 	}
 	for i := range all {
 		all[i] = tidy(all[i])

@@ -156,7 +156,7 @@ func (q *Query) parties() (all []Query) {
 	if q.IsText {
 		return nil
 	}
-	parts := careOf.Split(q.bounded(), mostHolders)
+	parts := careOf.Split(q.bounded(), maxHolders)
 	if len(parts) < 2 {
 		return nil
 	}

@@ -24,7 +24,7 @@ func (x *Index) candidates(r *reading) (names []int32) {
 					t.touched = append(t.touched, number)
 				}
 				if c.last != uint16(i+1) {
-					*c = count{c.weight + float32(x.terms[l.term].weight), min(c.words, mostWords) + 1, uint16(i + 1)}
+					*c = count{c.weight + float32(x.terms[l.term].weight), min(c.words, maxWords) + 1, uint16(i + 1)}
 				}
 			}
 		}

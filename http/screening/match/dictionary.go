@@ -85,7 +85,7 @@ func cluesOf(plain, folded string) iter.Seq[string] {
 		more := yield("-" + withoutVowels(folded))
 		for _, text := range slices.Compact([]string{plain, folded}) {
 			more = more && yield(text)
-			for i := 0; more && len(text) > 2 && len(text) <= longestWord && i < len(text); i++ {
+			for i := 0; more && len(text) > 2 && len(text) <= maxWordLength && i < len(text); i++ {
 				more = yield(text[:i] + text[i+1:])
 			}
 		}
@@ -131,7 +131,7 @@ func (d *dictionary) likeLatin(plain string) (found []likeness) {
 	for _, number := range slices.Compact(near) {
 		l := compare(plain, folded, &d.terms[number])
 		l.term = number
-		if l.loss <= mostWordLoss {
+		if l.loss <= maxWordLoss {
 			found = append(found, l)
 		}
 	}
@@ -144,7 +144,7 @@ const (
 	editLoss      = 0.8 // divided by the letters
 	arabicLoss    = 0.04
 	consonantLoss = 0.14 // divided by the consonants
-	mostWordLoss  = 0.3
+	maxWordLoss   = 0.3
 )
 
 func compare(plain, folded string, t *term) likeness {

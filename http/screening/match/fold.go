@@ -85,16 +85,16 @@ func newCosts(cost float32) *costs {
 	return c
 }
 
-// longestWord is how many letters of a word are compared loosely. A longer one must be the same.
-const longestWord = 40
+// maxWordLength is how many letters of a word are compared loosely. A longer one must be the same.
+const maxWordLength = 40
 
 // distance counts the edits that turn one word into another. Two swapped letters are one. Words that are further apart than most get a large number.
 func distance(a, b string, c *costs, most float64) float64 {
 	lengths := max(len(a)-len(b), len(b)-len(a))
-	if len(a) > longestWord || len(b) > longestWord || lengths > 3 || float64(lengths)*float64(c.of['a']) > most {
-		return longestWord
+	if len(a) > maxWordLength || len(b) > maxWordLength || lengths > 3 || float64(lengths)*float64(c.of['a']) > most {
+		return maxWordLength
 	}
-	var rows [3][longestWord + 1]float32
+	var rows [3][maxWordLength + 1]float32
 	older, above, row := &rows[0], &rows[1], &rows[2]
 	for j := range len(b) {
 		row[j+1] = row[j] + c.of[b[j]]
@@ -113,7 +113,7 @@ func distance(a, b string, c *costs, most float64) float64 {
 			least = smaller(least, edits)
 		}
 		if float64(least) > most { // No later row has a smaller one.
-			return longestWord
+			return maxWordLength
 		}
 	}
 	return float64(row[len(b)])

@@ -55,8 +55,8 @@ type part struct {
 	needed float32
 }
 
-// mostWords is how many words of a listed name count.
-const mostWords = 32
+// maxWords is how many words of a listed name count.
+const maxWords = 32
 
 // New indexes lists. It keeps their entries, which nobody may change afterwards.
 func New(sources ...Source) *Index {
@@ -86,7 +86,7 @@ func (x *Index) addEntry(e listed) {
 	for number, n := range e.Names {
 		all := split(n.Text)
 		words, hasForm := weighty(all, e.Type == list.Person || e.Type == list.Vessel)
-		words = words[:min(len(words), mostWords)]
+		words = words[:min(len(words), maxWords)]
 		added := name{entry: entry, number: int32(number), hasForm: hasForm, words: make([]part, len(words))}
 		added.givenFrom = int8(slices.IndexFunc(words, func(w word) bool { return !w.surname }))
 		if len(words) == 1 {

@@ -31,8 +31,8 @@ var transliteratedInitials = setOf(`ch ia iu kh sh shch ts ya ye yu zh`)
 // soleTraders are the legal forms that stand before the name of a person in business, in Russia and its neighbours.
 var soleTraders = setOf(`chp fop ie ip`)
 
-// mostInitials is how many initials a name may have.
-const mostInitials = 4
+// maxInitials is how many initials a name may have.
+const maxInitials = 4
 
 // abbreviated is a name such as "Vorlanskikh T.O.".
 type abbreviated struct {
@@ -65,7 +65,7 @@ func abbreviatedOf(words []word) (a abbreviated, is bool) {
 			return abbreviated{}, false
 		}
 	}
-	hasInitials := pieces > 0 && len(a.initials) <= mostInitials && (!hasJoined || pieces == 1)
+	hasInitials := pieces > 0 && len(a.initials) <= maxInitials && (!hasJoined || pieces == 1)
 	return a, hasInitials && a.surname.plain != "" && !commonSurnames[a.surname.plain]
 }
 

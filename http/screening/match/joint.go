@@ -10,8 +10,8 @@ import (
 // conjunction stands between the holders of a joint account.
 var conjunction = regexp.MustCompile(`(?i)\s(?:and/or|c/o|and|or|und|oder|u\.|et|ou|y|e|en|и)\s|[&+;/]`)
 
-// mostHolders bounds the work for one name.
-const mostHolders = 6
+// maxHolders bounds the work for one name.
+const maxHolders = 6
 
 // holders returns a query for each person in the name of a joint account. A lone given name, as in "Ann & Bob Example" or
 // "Example, Ann & Bob", gets the surname. None has the birth, because nothing says whose that is.
@@ -19,7 +19,7 @@ func (q *Query) holders() (all []Query) {
 	if q.IsText || strings.HasPrefix(q.Name, "1/") {
 		return nil
 	}
-	parts := conjunction.Split(q.bounded(), mostHolders)
+	parts := conjunction.Split(q.bounded(), maxHolders)
 	if len(parts) < 2 {
 		return nil
 	}

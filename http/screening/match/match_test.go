@@ -193,7 +193,7 @@ func TestANameOfAnyLengthOrScriptIsAnsweredQuickly(t *testing.T) {
 func TestRepeatedWordsAreLeftOutAndHideNoName(t *testing.T) {
 	q := Query{Name: strings.Repeat("ﷺ ", 900) + "Temur Vorlane", IsText: true}
 	words := len(index().readingsOf(&q)[0].words)
-	if hits := index().Match(q, threshold, nil); words > 4*mostRepetitions+2 || len(hits) != 1 {
+	if hits := index().Match(q, threshold, nil); words > 4*maxRepetitions+2 || len(hits) != 1 {
 		t.Errorf("%d words and %d hits", words, len(hits))
 	}
 }
@@ -212,7 +212,7 @@ func FuzzMatch(f *testing.F) {
 			}
 		}
 		words := len(split(listed))
-		if words == 0 || words > mostRepetitions || len(listed) > MaxName || strings.HasPrefix(listed, "weak: ") || strings.Contains(listed, "1/") {
+		if words == 0 || words > maxRepetitions || len(listed) > MaxName || strings.HasPrefix(listed, "weak: ") || strings.Contains(listed, "1/") {
 			return
 		}
 		if hits := x.Match(Query{Name: listed}, threshold, nil); len(hits) != 3 {

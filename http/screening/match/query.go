@@ -152,7 +152,7 @@ func (r *reader) read(words []word, why reason) reading {
 		}
 	}
 	if r.query.IsText {
-		out.weight = rarest * mostWords
+		out.weight = rarest * maxWords
 	}
 	markQualifiers(out.words)
 	return out

@@ -27,8 +27,8 @@ func better(a, b verdict) verdict {
 
 // pairing says which word of a reading stands for each word of a listed name.
 type pairing struct {
-	asked [mostWords]int // from 1; 0 for none
-	like  [mostWords]likeness
+	asked [maxWords]int // from 1; 0 for none
+	like  [maxWords]likeness
 }
 
 func (p *pairing) uses(word int) bool { return slices.Contains(p.asked[:], word+1) }

@@ -75,8 +75,8 @@ func (s *Screener) checker(ctx context.Context, level fsm.Level) (c checker, err
 	return c, err
 }
 
-// mostFindings is how many hits one check has. Those that stop come first.
-const mostFindings = 100
+// maxFindings is how many hits one check has. Those that stop come first.
+const maxFindings = 100
 
 func (c *checker) check(s *subject, among func(list, id string) bool) screening.Check {
 	var stopping, others []screening.Finding
@@ -103,7 +103,7 @@ func (c *checker) check(s *subject, among func(list, id string) bool) screening.
 		}
 	}
 	all := slices.Concat(stopping, others)
-	made := screening.Check{Ref: s.ref, Asked: s.asked, Findings: all[:min(len(all), mostFindings)]}
+	made := screening.Check{Ref: s.ref, Asked: s.asked, Findings: all[:min(len(all), maxFindings)]}
 	if len(all) > 0 && s.wayBack != nil {
 		made.WayBack = personal.SealValue(c.key, s.wayBack)
 	}

@@ -65,14 +65,14 @@ type Listed struct {
 	Identifiers []list.Identifier `json:"identifiers,omitempty"`
 }
 
-const mostListed = 20
+const maxListed = 20
 
 func listedOf(e *list.Entry) Listed {
-	l := Listed{Type: e.Type, Names: []string{}, Identifiers: e.Identifiers[:min(len(e.Identifiers), mostListed)]}
-	for _, name := range e.Names[:min(len(e.Names), mostListed)] {
+	l := Listed{Type: e.Type, Names: []string{}, Identifiers: e.Identifiers[:min(len(e.Identifiers), maxListed)]}
+	for _, name := range e.Names[:min(len(e.Names), maxListed)] {
 		l.Names = append(l.Names, name.Text)
 	}
-	for _, birth := range e.Births[:min(len(e.Births), mostListed)] {
+	for _, birth := range e.Births[:min(len(e.Births), maxListed)] {
 		l.Births = append(l.Births, birth.String())
 	}
 	return l

@@ -55,7 +55,7 @@ var listName = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{0,39}$`)
 
 // Import stores the files in steps, and switches to them with its last command. Until then the version before counts.
 func (s *Screener) Import(ctx context.Context, p fsm.Proposer, in Import) (Imported, error) {
-	defer collector.Hurry()()
+	defer collector.LowerGCPercent()()
 	l, err := list.Read(in.Files)
 	if err != nil {
 		return Imported{}, ErrList.With(fsm.Text("reason", err.Error()))

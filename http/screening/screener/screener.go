@@ -70,7 +70,7 @@ func (s *Screener) load(ctx context.Context, set uint64, versions []screening.Ve
 		}
 		known = s.loaded.entries
 	}
-	defer collector.Hurry()()
+	defer collector.LowerGCPercent()()
 	l := &lists{set: set, versions: map[string]screening.Version{}, entries: map[string][]list.Entry{}}
 	sources := map[screening.Effect][]match.Source{}
 	for _, version := range versions {
@@ -102,8 +102,8 @@ func (s *Screener) load(ctx context.Context, set uint64, versions []screening.Ve
 	return l, nil
 }
 
-// stepPatience is how long one command of an import waits for a leader and its answer.
-const stepPatience = 10 * time.Second
+// stepTimeout is how long one command of an import waits for a leader and its answer.
+const stepTimeout = 10 * time.Second
 
 // step is the caller of one command among several.
 type step struct {
@@ -118,7 +118,7 @@ func (s step) Origin() fsm.Origin { return s.origin }
 func (step) Settled(fsm.Outcome) {}
 
 func submitStep[In, Out any](ctx context.Context, p fsm.Proposer, by fsm.Origin, command fsm.Command[In, Out], in In) (Out, error) {
-	ctx, cancel := context.WithTimeout(ctx, stepPatience)
+	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
 	defer cancel()
 	origin := fsm.Origin{Actor: by.Actor, Reason: by.Reason, RequestID: fsm.NewRequestID()}
 	return command.Submit(step{ctx, origin}, p, in)

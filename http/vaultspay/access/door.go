@@ -52,7 +52,7 @@ func New(s api.Services) (*Door, error) {
 	case key == "":
 		return nil, errors.New("AUTH_JWT_SECRET is not set")
 	}
-	partners, _ := lru.New[string, struct{}](mostPartnerSources) // only a size below 1 fails
+	partners, _ := lru.New[string, struct{}](maxPartnerSources) // only a size below 1 fails
 	return &Door{
 		partners: partners, Services: s, tokens: NewTokensOn(clock.Of(s.Reader), key), keys: newKeyRing(s), firstID: id,
 		first: func() string { return s.Tokens.Hash(id + "\n" + secret) },

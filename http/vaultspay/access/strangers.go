@@ -9,8 +9,8 @@ import (
 // StrangerShares is how many addresses can use their whole allowance before that of the node is gone.
 const StrangerShares = 40
 
-// mostPartnerSources is how many addresses of partners a node remembers.
-const mostPartnerSources = 4096
+// maxPartnerSources is how many addresses of partners a node remembers.
+const maxPartnerSources = 4096
 
 // payForRSA is asked before a key is unwrapped that is not kept. A caller without a valid token
 // pays from a small allowance of the address, and from one that all such callers share.

@@ -29,7 +29,7 @@ const (
 	VaultToken = "test"
 )
 
-const patience = 2 * time.Minute
+const startTimeout = 2 * time.Minute
 
 // Find returns the path of a server that is where .ci/install installs it or in PATH, and nothing without one.
 func Find(name string) string {
@@ -102,7 +102,7 @@ func (s *server) insist(request func() *http.Request) {
 	s.t.Helper()
 	client := &http.Client{Timeout: 10 * time.Second, Transport: &http.Transport{DisableKeepAlives: true}}
 	var last string
-	for end := time.Now().Add(patience); time.Now().Before(end); time.Sleep(100 * time.Millisecond) {
+	for end := time.Now().Add(startTimeout); time.Now().Before(end); time.Sleep(100 * time.Millisecond) {
 		answer, err := client.Do(request())
 		if err != nil {
 			last = err.Error()

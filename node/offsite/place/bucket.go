@@ -18,10 +18,10 @@ import (
 )
 
 const (
-	// answerPatience is how long a small call may take, with its repeats.
-	answerPatience = 8 * time.Second
-	// stallPatience is how long a download may bring no byte.
-	stallPatience = 30 * time.Second
+	// answerTimeout is how long a small call may take, with its repeats.
+	answerTimeout = 8 * time.Second
+	// stallTimeout is how long a download may bring no byte.
+	stallTimeout = 30 * time.Second
 )
 
 // bucket is a place below a prefix in S3.
@@ -33,14 +33,14 @@ type bucket struct {
 
 func (b *bucket) key(name string) *string { return aws.String(b.prefix + name) }
 
-func patiently(ctx context.Context) (context.Context, context.CancelFunc) {
-	return context.WithTimeoutCause(ctx, answerPatience, ErrSilent)
+func withAnswerTimeout(ctx context.Context) (context.Context, context.CancelFunc) {
+	return context.WithTimeoutCause(ctx, answerTimeout, ErrSilent)
 }
 
 // Open implements Place.
 func (b *bucket) Open(ctx context.Context, name string) (io.ReadCloser, error) {
 	ctx, cancel := context.WithCancelCause(ctx)
-	watchdog := time.AfterFunc(answerPatience, func() { cancel(ErrSilent) })
+	watchdog := time.AfterFunc(answerTimeout, func() { cancel(ErrSilent) })
 	object, err := b.client.GetObject(ctx, &s3.GetObjectInput{Bucket: b.name, Key: b.key(name)})
 	watchdog.Stop()
 	if err != nil {
@@ -59,7 +59,7 @@ type download struct {
 }
 
 func (d *download) Read(to []byte) (int, error) {
-	d.watchdog.Reset(stallPatience)
+	d.watchdog.Reset(stallTimeout)
 	count, err := d.body.Read(to)
 	d.watchdog.Stop()
 	if err == nil || err == io.EOF {
@@ -84,7 +84,7 @@ func (b *bucket) Has(ctx context.Context, name string) (bool, error) {
 }
 
 func (b *bucket) head(ctx context.Context, name string) (*s3.HeadObjectOutput, error) {
-	ctx, cancel := patiently(ctx)
+	ctx, cancel := withAnswerTimeout(ctx)
 	defer cancel()
 	object, err := b.client.HeadObject(ctx, &s3.HeadObjectInput{Bucket: b.name, Key: b.key(name)})
 	return object, explain(ctx, err)
@@ -128,7 +128,7 @@ func (b *bucket) List(ctx context.Context, folder, after string, visit func(name
 }
 
 func (b *bucket) listPage(ctx context.Context, query *s3.ListObjectsV2Input) (*s3.ListObjectsV2Output, error) {
-	ctx, cancel := patiently(ctx)
+	ctx, cancel := withAnswerTimeout(ctx)
 	defer cancel()
 	page, err := b.client.ListObjectsV2(ctx, query)
 	err = explain(ctx, err)
@@ -148,7 +148,7 @@ func (b *bucket) Delete(ctx context.Context, name string) error {
 	if err != nil {
 		return err
 	}
-	ctx, cancel := patiently(ctx)
+	ctx, cancel := withAnswerTimeout(ctx)
 	defer cancel()
 	_, err = b.client.DeleteObject(ctx, &s3.DeleteObjectInput{Bucket: b.name, Key: b.key(name), VersionId: object.VersionId})
 	err = explain(ctx, err)

@@ -22,8 +22,8 @@ const (
 	partsPerSize   = 1000
 	// slowestUpload is the rate in bytes a second below which an upload is given up.
 	slowestUpload = 64 << 10
-	// completePatience is how long a server may take to join the parts of an object.
-	completePatience = 10 * time.Minute
+	// completeTimeout is how long a server may take to join the parts of an object.
+	completeTimeout = 10 * time.Minute
 )
 
 // onlyIfAbsent is the value of If-None-Match that keeps an object from being replaced.
@@ -60,7 +60,7 @@ func readPart(part *bytes.Buffer, content io.Reader, number int32) (more bool, e
 }
 
 func forUpload(ctx context.Context, size int) (context.Context, context.CancelFunc) {
-	return context.WithTimeoutCause(ctx, answerPatience+time.Duration(size/slowestUpload)*time.Second, ErrSilent)
+	return context.WithTimeoutCause(ctx, answerTimeout+time.Duration(size/slowestUpload)*time.Second, ErrSilent)
 }
 
 // checksum is against errors on the way. A bucket with an object lock takes no upload without one.
@@ -87,7 +87,7 @@ type upload struct {
 }
 
 func (b *bucket) createInParts(ctx context.Context, name string, first *bytes.Buffer, rest io.Reader) error {
-	beginning, cancel := patiently(ctx)
+	beginning, cancel := withAnswerTimeout(ctx)
 	defer cancel()
 	begun, err := b.client.CreateMultipartUpload(beginning, &s3.CreateMultipartUploadInput{Bucket: b.name, Key: b.key(name)})
 	if err != nil {
@@ -112,7 +112,7 @@ func (u *upload) send(ctx context.Context, part *bytes.Buffer, rest io.Reader) e
 			return err
 		}
 	}
-	ctx, cancel := context.WithTimeoutCause(ctx, completePatience, ErrSilent)
+	ctx, cancel := context.WithTimeoutCause(ctx, completeTimeout, ErrSilent)
 	defer cancel()
 	_, err := u.client.CompleteMultipartUpload(ctx, &s3.CompleteMultipartUploadInput{
 		Bucket:          u.name,
@@ -143,7 +143,7 @@ func (u *upload) sendPart(ctx context.Context, number int32, content []byte) err
 }
 
 func (u *upload) abort(ctx context.Context) error {
-	ctx, cancel := patiently(ctx)
+	ctx, cancel := withAnswerTimeout(ctx)
 	defer cancel()
 	_, err := u.client.AbortMultipartUpload(ctx, &s3.AbortMultipartUploadInput{Bucket: u.name, Key: u.key, UploadId: u.id})
 	return uploadError(ctx, err)
@@ -152,7 +152,7 @@ func (u *upload) abort(ctx context.Context) error {
 // Sweep implements Place. It looks at up to 1,000 uploads, and leaves the others to the next call.
 // Only bases and archive files are sent in parts, and other uploads below the prefix are not ours.
 func (b *bucket) Sweep(ctx context.Context, before time.Time) error {
-	listing, cancel := patiently(ctx)
+	listing, cancel := withAnswerTimeout(ctx)
 	defer cancel()
 	open, err := b.client.ListMultipartUploads(listing, &s3.ListMultipartUploadsInput{Bucket: b.name, Prefix: &b.prefix})
 	if err != nil {

@@ -21,9 +21,9 @@ import (
 )
 
 const (
-	// diskPatience lets one call to the disk take 30 seconds, which is 24 times as long. A call waits
+	// diskTimeout lets one call to the disk take 30 seconds, which is 24 times as long. A call waits
 	// that long for its turn as well, see store.ArchiveDisk.
-	diskPatience = 1250 * time.Millisecond
+	diskTimeout = 1250 * time.Millisecond
 	// callsAtOnce is how many calls store.ArchiveDisk lets a directory have under way.
 	callsAtOnce = 4
 	// listedAtOnce bounds the memory of a listing, since a folder may have millions of segments.
@@ -52,7 +52,7 @@ func openDirectory(u *url.URL) (Place, error) {
 // NewDirectory returns the place of a path, without touching it.
 func NewDirectory(root string) *Directory {
 	disk := store.NewArchiveDisk(root)
-	disk.Patience = diskPatience
+	disk.Patience = diskTimeout
 	return &Directory{root: root, disk: disk, turns: make(chan struct{}, callsAtOnce)}
 }
 
@@ -169,7 +169,7 @@ func (d *Directory) readNames(ctx context.Context, folder *openFolder) ([]string
 
 // release closes a file that was only read. If the disk hangs, the garbage collector does it later.
 func (d *Directory) release(ctx context.Context, file io.Closer) {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), diskPatience)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), diskTimeout)
 	defer cancel()
 	_ = d.call(ctx, file.Close) // Nothing was written, so nothing can be lost.
 }

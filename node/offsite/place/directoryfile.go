@@ -69,7 +69,7 @@ func (d *Directory) publish(file *os.File, name string) error {
 
 // discard removes a temporary file, also after the context has ended. What it leaves, Sweep removes.
 func (d *Directory) discard(ctx context.Context, file *os.File) {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), diskPatience)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), diskTimeout)
 	defer cancel()
 	_ = d.call(ctx, func() error { return errors.Join(file.Close(), os.Remove(file.Name())) })
 }

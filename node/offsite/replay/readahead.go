@@ -8,9 +8,9 @@ import (
 )
 
 const (
-	// mostAhead is how many segments are fetched at once. Under --offsite-wait they are many and small,
+	// maxAhead is how many segments are fetched at once. Under --offsite-wait they are many and small,
 	// and the time of a round trip would set the pace of a replay.
-	mostAhead = 8
+	maxAhead = 8
 	// smallSegment is the number of bytes above which only one more segment is fetched, which bounds memory.
 	smallSegment = 1 << 20
 )
@@ -56,7 +56,7 @@ func (a *readAhead) get(number uint64) (*offsite.Segment, error) {
 	case size(result.segment) > smallSegment:
 		a.window = 2
 	default:
-		a.window = min(2*a.window, mostAhead)
+		a.window = min(2*a.window, maxAhead)
 	}
 	return result.segment, result.err
 }

@@ -17,8 +17,8 @@ import (
 
 // The pause after a base or a proof has failed doubles up to one of these, since each attempt copies the whole state.
 const (
-	longestUrgentPause = time.Minute // while the store cannot restore without the base
-	longestPause       = time.Hour
+	maxUrgentPause = time.Minute // while the store cannot restore without the base
+	maxPause       = time.Hour
 )
 
 var errNoBaseYet = errors.New("the offsite store cannot restore the newest entries until the base that is being made is complete")
@@ -35,9 +35,9 @@ func (s *session) makeBases(ctx context.Context) {
 			listed = time.Now()
 		}
 		now := s.progress()
-		longest := longestPause
+		longest := maxPause
 		if !now.isRestorable() {
-			longest = longestUrgentPause
+			longest = maxUrgentPause
 			notBefore = earlier(notBefore, time.Now().Add(longest))
 		}
 		if !s.isBaseDue(now) || time.Now().Before(notBefore) {

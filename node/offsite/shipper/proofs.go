@@ -27,13 +27,13 @@ func (s *session) proveBases(ctx context.Context) {
 			backoff = s.config.Timing.Look
 			continue
 		}
-		if ctx.Err() == nil && backoff >= longestUrgentPause {
+		if ctx.Err() == nil && backoff >= maxUrgentPause {
 			s.config.Alert("a base of the offsite store cannot be proven", "err", err)
 		} else if ctx.Err() == nil {
 			s.config.Logger.Warn("a base of the offsite store is not proven yet", "err", err)
 		}
 		pause(ctx, backoff)
-		backoff = min(4*backoff, longestPause)
+		backoff = min(4*backoff, maxPause)
 	}
 }
 
@@ -102,8 +102,8 @@ func (s *session) reject(ctx context.Context, b offsite.Base, damage error) erro
 	if err != nil || !errors.Is(damage, replay.ErrUnsoundBase) {
 		return err
 	}
-	if time.Since(s.replacedAt) < longestPause {
-		await(ctx, longestPause-time.Since(s.replacedAt), s.proveNow)
+	if time.Since(s.replacedAt) < maxPause {
+		await(ctx, maxPause-time.Since(s.replacedAt), s.proveNow)
 	}
 	s.replacedAt = time.Now()
 	s.breakAt(b.Segment)

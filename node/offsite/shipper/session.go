@@ -105,7 +105,7 @@ func (s *session) run(ctx context.Context) {
 
 // look makes sure that the store is still there, and that nobody has claimed a later epoch.
 func (s *session) look(ctx context.Context) error {
-	looking, cancel := context.WithTimeoutCause(ctx, joinPatience, place.ErrSilent)
+	looking, cancel := context.WithTimeoutCause(ctx, joinTimeout, place.ErrSilent)
 	defer cancel()
 	err := s.store.CheckMark(looking)
 	if err != nil || s.superseded.Load() {

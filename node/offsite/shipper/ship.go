@@ -15,12 +15,12 @@ import (
 )
 
 const (
-	// putPatience is how long a small segment may take. Two writers that race can hang, so the shipper
+	// putTimeout is how long a small segment may take. Two writers that race can hang, so the shipper
 	// soon gives up and reads what is there. Each bytesPerSecond of a segment get a second more.
-	putPatience    = 3 * time.Second
+	putTimeout     = 3 * time.Second
 	bytesPerSecond = 128 << 10
-	// tailPatience is how long the search for the end of the log may take.
-	tailPatience = time.Minute
+	// tailTimeout is how long the search for the end of the log may take.
+	tailTimeout = time.Minute
 )
 
 // ship writes segments until the session ends.
@@ -86,7 +86,7 @@ func (s *session) put(ctx context.Context, segment *offsite.Segment) error {
 	for _, e := range segment.Entries {
 		bytes += len(e.Data)
 	}
-	ctx, cancel := context.WithTimeoutCause(ctx, putPatience+time.Duration(bytes/bytesPerSecond)*time.Second, place.ErrSilent)
+	ctx, cancel := context.WithTimeoutCause(ctx, putTimeout+time.Duration(bytes/bytesPerSecond)*time.Second, place.ErrSilent)
 	defer cancel()
 	before := s.tail
 	s.tail = nil
@@ -123,7 +123,7 @@ func (s *session) findTail(ctx context.Context) error {
 	if s.forked != nil || s.tail != nil {
 		return s.forked
 	}
-	reading, cancel := context.WithTimeoutCause(ctx, tailPatience, place.ErrSilent)
+	reading, cancel := context.WithTimeoutCause(ctx, tailTimeout, place.ErrSilent)
 	defer cancel()
 	tail, err := s.store.Tail(reading, s.epoch, max(s.progress().next, 1)-1)
 	if err != nil {

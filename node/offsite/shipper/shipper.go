@@ -116,11 +116,11 @@ func (s *Shipper) Run(ctx context.Context) {
 	}
 }
 
-// joinPatience is how long the few calls may take with which a store is opened or looked at.
-const joinPatience = 5 * time.Second
+// joinTimeout is how long the few calls may take with which a store is opened or looked at.
+const joinTimeout = 5 * time.Second
 
 func (s *Shipper) join(ctx context.Context) (*offsite.Store, error) {
-	joining, cancel := context.WithTimeoutCause(ctx, 2*joinPatience, place.ErrSilent)
+	joining, cancel := context.WithTimeoutCause(ctx, 2*joinTimeout, place.ErrSilent)
 	defer cancel()
 	own := offsite.Claim{ClusterID: s.config.ClusterID, Time: store.TimeOf(s.config.Clock())}
 	joined, err := offsite.Join(joining, s.config.Address, s.config.Keys, s.epoch, own)

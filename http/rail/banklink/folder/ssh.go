@@ -18,7 +18,7 @@ var ErrHostKey = errors.New("the host key of the server differs from the pinned 
 
 // The limits of one exchange with a server. Between two exchanges a connection may be idle for any time.
 const (
-	patience       = 20 * time.Second
+	callTimeout    = 20 * time.Second
 	maxAnswerBytes = 64 << 20
 )
 
@@ -41,7 +41,7 @@ func (c *connection) Read(p []byte) (int, error) {
 // exchange runs one call of the server within the limits.
 func (c *connection) exchange(call func() error) error {
 	c.received.Store(0)
-	timer := time.AfterFunc(patience, func() { c.end(fmt.Errorf("the server has not answered within %v", patience)) })
+	timer := time.AfterFunc(callTimeout, func() { c.end(fmt.Errorf("the server has not answered within %v", callTimeout)) })
 	defer timer.Stop()
 	err := call()
 	if err != nil && c.ctx.Err() != nil {
