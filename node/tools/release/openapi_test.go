@@ -30,10 +30,10 @@ func breakingChanges(t *testing.T, released, today []byte) (breaks []string) {
 		check(t, err)
 		return &load.SpecInfo{Spec: document}
 	}
-	report, sources, err := diff.GetWithOperationsSourcesMap(diff.NewConfig(), parse(released), parse(today))
+	report, err := diff.GetFromSpecInfo(diff.NewConfig(), parse(released), parse(today))
 	check(t, err)
 	config, words := checker.NewConfig(checker.GetAllChecks(), checker.WithSeverityLevels(levels)), checker.NewDefaultLocalizer()
-	for _, change := range checker.CheckBackwardCompatibility(config, report, sources) {
+	for _, change := range checker.CheckBackwardCompatibility(config, report) {
 		breaks = append(breaks, fmt.Sprintf("%s %s: %s: %s", change.GetOperation(), change.GetPath(), change.GetId(), change.GetUncolorizedText(words)))
 	}
 	return breaks
