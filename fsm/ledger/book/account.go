@@ -9,10 +9,11 @@ import (
 	"coffer/store"
 )
 
-// Texts are a description and metadata, which may be personal.
+// Texts holds an encrypted description and metadata. Both may contain personal data.
 type Texts struct {
 	Sealed string `cbor:"1,keyasint,omitempty"`
-	// Tags are keyed hashes of the ledger's name with each pair of the metadata, sorted.
+	// Tags has one keyed hash for each key-value pair of the metadata, in sorted order. Each hash also
+	// covers the ledger's name.
 	Tags []store.Bytes16 `cbor:"2,keyasint,omitempty"`
 }
 
@@ -21,8 +22,8 @@ type Account struct {
 	State     ledger.Account `cbor:"1,keyasint"`
 	Name      string         `cbor:"2,keyasint"`
 	Texts     string         `cbor:"3,keyasint,omitempty"`
-	CreatedAt store.Time     `cbor:"4,keyasint,omitempty"` // zero for a built-in one
-	Repeated  bool           `cbor:"5,keyasint,omitempty"` // OpenAccount has found it
+	CreatedAt store.Time     `cbor:"4,keyasint,omitempty"` // zero in a built-in ledger
+	Repeated  bool           `cbor:"5,keyasint,omitempty"` // OpenAccount found that the account already existed
 }
 
 type accountText struct {
@@ -50,23 +51,23 @@ var (
 	ErrNoAccount     = fsm.Reject(fsm.NotFound, "account_not_found")
 )
 
-// KindNames are the types of accounts, by ledger.Kind.
+// KindNames holds the names of the account types, indexed by ledger.Kind.
 var KindNames = [...]string{ledger.Asset: "asset", ledger.Liability: "liability", ledger.Revenue: "revenue", ledger.Expense: "expense", ledger.Equity: "equity"}
 
-// Describe adds name and texts to an account.
+// Describe returns an account together with its name and texts.
 func Describe(r store.Reader, a ledger.Account) Account {
 	title := ledger.TitleOf(r, a.ID)
 	t, _ := accountTexts.Get(r, a.ID)
 	return Account{State: a, Name: title.Name, Texts: t.Texts.Sealed, CreatedAt: title.CreatedAt}
 }
 
-// Tagged visits by name the accounts of a ledger whose metadata has all of some pairs, at least one.
-// It yields a zero account for one that has only the first.
+// Tagged iterates, in name order, over the accounts of a ledger whose metadata has all the given tags. The caller must
+// give at least one tag. For an account that has the first tag but lacks another, Tagged yields a zero account.
 func Tagged(order store.Order, r store.Reader, name string, tags []store.Bytes16, after store.Cursor) iter.Seq2[store.Cursor, ledger.Account] {
 	return func(yield func(store.Cursor, ledger.Account) bool) {
 		for at, tag := range accountTags.ScanIn(order, r, tags[0], after) {
 			a, _ := ledger.Named(r, name, tag.Name)
-			if t, _ := accountTexts.Get(r, a.ID); !t.Texts.have(tags) {
+			if t, _ := accountTexts.Get(r, a.ID); !t.Texts.hasTags(tags) {
 				a = ledger.Account{}
 			}
 			if !yield(at, a) {
@@ -76,14 +77,14 @@ func Tagged(order store.Order, r store.Reader, name string, tags []store.Bytes16
 	}
 }
 
-func (t *Texts) have(tags []store.Bytes16) bool {
+func (t *Texts) hasTags(tags []store.Bytes16) bool {
 	return !slices.ContainsFunc(tags, func(tag store.Bytes16) bool { return !slices.Contains(t.Tags, tag) })
 }
 
 // Unlimited is the overdraft or the ceiling of an account without that limit.
 const Unlimited ledger.Amount = -1
 
-// UsualOverdraft is that of a new account for which none is given.
+// UsualOverdraft returns the default overdraft of a new account of the given kind.
 func UsualOverdraft(kind ledger.Kind) ledger.Amount {
 	if kind == ledger.Liability {
 		return 0
@@ -91,7 +92,7 @@ func UsualOverdraft(kind ledger.Kind) ledger.Amount {
 	return Unlimited
 }
 
-// OverdraftOf is how far what is available on an account may fall below zero.
+// OverdraftOf returns how far the available balance of an account may fall below zero, or Unlimited.
 func OverdraftOf(a *ledger.Account) ledger.Amount {
 	if a.Flags&ledger.NoOverdraft == 0 {
 		return Unlimited
@@ -108,7 +109,7 @@ func setOverdraft(a *ledger.Account, overdraft ledger.Amount) {
 	}
 }
 
-// CeilingOf is the highest balance to which an account may be raised.
+// CeilingOf returns the highest balance that an account may reach, or Unlimited.
 func CeilingOf(a *ledger.Account) ledger.Amount {
 	if a.Flags&ledger.Capped == 0 {
 		return Unlimited
@@ -132,7 +133,7 @@ type Opening struct {
 	Currency  string         `cbor:"3,keyasint"`
 	Overdraft ledger.Amount  `cbor:"4,keyasint,omitempty"`
 	Texts     Texts          `cbor:"5,keyasint,omitempty"`
-	Frozen    bool           `cbor:"6,keyasint,omitempty" since:"3"` // from the start, so that nothing leaves it during an import
+	Frozen    bool           `cbor:"6,keyasint,omitempty" since:"3"` // opens it frozen, so that no money leaves it during an import
 	Ceiling   *ledger.Amount `cbor:"7,keyasint,omitempty" since:"3"` // nil for none
 }
 
@@ -143,16 +144,17 @@ func (o *Opening) ceiling() ledger.Amount {
 	return *o.Ceiling
 }
 
-// openingEntry is the kind of the entry that tells auditors the name and type of an account.
+// openingEntry is the kind of the entry that records the name and type of a new account for auditors.
 const openingEntry = "account-open"
 
-// OpenAccount adds an account to the acting key's ledger. One that has the same facts already is returned.
+// OpenAccount adds an account to the acting key's ledger. If the account already exists with the same type, currency,
+// limits and metadata, OpenAccount returns it.
 var OpenAccount = fsm.Command[Opening, Account]{
 	Name: "book.open_account/1", Since: 2, Rejects: fsm.Rejections{ErrReadOnly, ErrAccountExists, ErrUnknownCurrency},
 }
 
 func openAccount(ctx *fsm.Context, c Opening) (Account, error) {
-	name, err := writing(ctx)
+	name, err := writableLedger(ctx)
 	if err != nil {
 		return Account{}, err
 	}
@@ -206,7 +208,7 @@ func setTexts(ctx *fsm.Context, id store.ID, name string, texts Texts) {
 	}
 }
 
-// Change is the input of ChangeAccount. What is not set stays as it is.
+// Change is the input of ChangeAccount. Properties that it does not set stay unchanged.
 type Change struct {
 	Name         string         `cbor:"1,keyasint"`
 	SetStatus    bool           `cbor:"2,keyasint,omitempty"`
@@ -215,18 +217,19 @@ type Change struct {
 	Overdraft    ledger.Amount  `cbor:"5,keyasint,omitempty"`
 	SetTexts     bool           `cbor:"6,keyasint,omitempty"`
 	Texts        Texts          `cbor:"7,keyasint,omitempty"`
-	Ceiling      *ledger.Amount `cbor:"8,keyasint,omitempty" since:"3"` // it may be Unlimited
+	Ceiling      *ledger.Amount `cbor:"8,keyasint,omitempty" since:"3"` // may point to Unlimited
 }
 
-// ChangeAccount sets status, limits or metadata. A lower limit may leave the account beyond
-// it, and a closed account can be opened again. A stopped account stays stopped, and cannot be closed.
+// ChangeAccount sets the status, limits or metadata of an account. It accepts a lower limit even if
+// the account already exceeds it, and it can reopen a closed account. An account that screening has
+// stopped stays stopped, and cannot be closed.
 var ChangeAccount = fsm.Command[Change, Account]{
 	Name: "book.change_account/1", Since: 2, Rejects: fsm.Rejections{ErrReadOnly, ErrNoAccount, ledger.ErrNotEmpty, ledger.ErrFrozen},
 }
 
 // writableAccount returns an account of the acting key's ledger.
 func writableAccount(ctx *fsm.Context, account string) (ledger.Account, error) {
-	name, err := writing(ctx)
+	name, err := writableLedger(ctx)
 	if err != nil {
 		return ledger.Account{}, err
 	}
@@ -261,7 +264,7 @@ func changeAccount(ctx *fsm.Context, c Change) (Account, error) {
 		}
 	}
 	if err := ledger.Restrict(ctx, &a); err != nil {
-		return Account{}, blame(err, "status")
+		return Account{}, withField(err, "status")
 	}
 	if c.SetTexts {
 		setTexts(ctx, a.ID, c.Name, c.Texts)
@@ -271,8 +274,8 @@ func changeAccount(ctx *fsm.Context, c Change) (Account, error) {
 	return changed, nil
 }
 
-// blame adds the member at fault to a rejection of the ledger.
-func blame(err error, member string) error {
+// withField adds the name of the request field at fault to a rejection. It returns any other error unchanged.
+func withField(err error, member string) error {
 	if r, ok := fsm.AsRejection(err); ok {
 		return r.With(field(member))
 	}

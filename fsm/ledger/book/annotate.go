@@ -10,28 +10,29 @@ import (
 	"coffer/store"
 )
 
-// MaxPairs is the most pairs that the metadata of one thing has.
+// MaxPairs is the maximum number of key-value pairs in the metadata of one object.
 const MaxPairs = 32
 
-// Annotation is the input of AnnotateAccount and AnnotateTransaction. Applying cannot decrypt, so the
-// caller merges the metadata, and says which texts it has read for that.
+// Annotation is the input of AnnotateAccount and AnnotateTransaction. The state machine cannot decrypt, so the caller
+// merges the old and new metadata itself. Read identifies the texts on which the caller based that merge.
 type Annotation struct {
 	Of    string        `cbor:"1,keyasint"` // the name of an account, or the id of a transaction
 	Read  store.Bytes16 `cbor:"2,keyasint"` // see Stamp
 	Texts Texts         `cbor:"3,keyasint,omitempty"`
 }
 
-// Stamp tells sealed texts from all others.
+// Stamp returns a hash that identifies one version of encrypted texts.
 func Stamp(sealed string) store.Bytes16 {
 	sum := sha256.Sum256([]byte(sealed))
 	return store.Bytes16(sum[:16])
 }
 
-// ErrStaleTexts refuses an annotation of texts that have changed since they were read. The caller merges again.
+// ErrStaleTexts refuses an annotation if the texts have changed since the caller read them. The caller
+// must read and merge them again.
 var ErrStaleTexts = fsm.Reject(fsm.Conflict, "metadata_changed")
 
-// judge tells whether the annotation changes the texts that stand now.
-func (a *Annotation) judge(now Texts) (changes bool, err error) {
+// checkChange validates the annotation against the current texts, and reports whether it changes the metadata.
+func (a *Annotation) checkChange(now Texts) (changes bool, err error) {
 	if a.Read != Stamp(now.Sealed) {
 		return false, ErrStaleTexts
 	}
@@ -41,7 +42,7 @@ func (a *Annotation) judge(now Texts) (changes bool, err error) {
 	return !slices.Equal(a.Texts.Tags, now.Tags), nil
 }
 
-// AnnotateAccount replaces the metadata of an account. The same pairs again make no event.
+// AnnotateAccount replaces the metadata of an account. If the pairs are unchanged, it records no event.
 var AnnotateAccount = fsm.Command[Annotation, Account]{
 	Name: "book.annotate_account/1", Since: 3, Rejects: fsm.Rejections{ErrReadOnly, ErrNoAccount, ErrStaleTexts, ErrInvalid},
 }
@@ -52,7 +53,7 @@ func annotateAccount(ctx *fsm.Context, c Annotation) (Account, error) {
 		return Account{}, err
 	}
 	now, _ := accountTexts.Get(ctx, a.ID)
-	changes, err := c.judge(now.Texts)
+	changes, err := c.checkChange(now.Texts)
 	if !changes {
 		return Describe(ctx, a), err
 	}
@@ -62,16 +63,16 @@ func annotateAccount(ctx *fsm.Context, c Annotation) (Account, error) {
 	return changed, nil
 }
 
-// revision is the texts that a transaction has had from an annotation until the next. Its details keep
-// those of its booking, so every event shows the texts of its own time.
+// revision holds the texts that a transaction had from one annotation until the next. The transaction's details keep
+// the texts with which it was booked. So every event can show the texts as they were at its time.
 type revision struct {
 	Height uint64     `cbor:"1,keyasint"`
 	Until  store.Time `cbor:"2,keyasint"`
 	Texts  Texts      `cbor:"3,keyasint,omitempty"`
 }
 
-// standing is the Until of the latest revision.
-const standing store.Time = math.MaxInt64
+// openEnded is the value of Until in the latest revision.
+const openEnded store.Time = math.MaxInt64
 
 func (r *revision) key() store.Pair[store.Uint64, store.Time] {
 	return store.PairOf(store.Uint64(r.Height), r.Until)
@@ -79,15 +80,15 @@ func (r *revision) key() store.Pair[store.Uint64, store.Time] {
 
 var revisions = store.NewTable("book.revisions", (*revision).key).Since(3)
 
-// textsNow returns the texts of a transaction, given those of its booking.
+// textsNow returns the current texts of a transaction: those of its latest revision, or booked if it has no revision.
 func textsNow(r store.Reader, height uint64, booked Texts) Texts {
-	if latest, revised := revisions.Get(r, store.PairOf(store.Uint64(height), standing)); revised {
+	if latest, revised := revisions.Get(r, store.PairOf(store.Uint64(height), openEnded)); revised {
 		return latest.Texts
 	}
 	return booked
 }
 
-// revisedAt returns the texts that the annotation of a time has given a transaction.
+// revisedAt returns the texts that a transaction got from the annotation made at the given time.
 func revisedAt(r store.Reader, height uint64, at store.Time) Texts {
 	for _, then := range revisions.Scan(r, store.Uint64(height), store.CursorBefore(at)) {
 		return then.Texts
@@ -95,14 +96,14 @@ func revisedAt(r store.Reader, height uint64, at store.Time) Texts {
 	return Texts{}
 }
 
-// AnnotateTransaction replaces the texts of a transaction. Its entry and its reference stay as they
-// are, so it is allowed in a closed period. The same pairs again make no event.
+// AnnotateTransaction replaces the texts of a transaction. The transaction's entry and reference do not change, so the
+// command is allowed in a closed period. If the pairs are unchanged, it records no event.
 var AnnotateTransaction = fsm.Command[Annotation, Transaction]{
 	Name: "book.annotate_transaction/1", Since: 3, Rejects: fsm.Rejections{ErrReadOnly, ErrNoTransaction, ErrStaleTexts, ErrInvalid},
 }
 
 func annotateTransaction(ctx *fsm.Context, c Annotation) (Transaction, error) {
-	name, err := writing(ctx)
+	name, err := writableLedger(ctx)
 	if err != nil {
 		return Transaction{}, err
 	}
@@ -113,12 +114,12 @@ func annotateTransaction(ctx *fsm.Context, c Annotation) (Transaction, error) {
 	height := f.Entry.Index + 1
 	d, _ := detailsOf(ctx, &f)
 	now := textsNow(ctx, height, d.Texts)
-	changes, err := c.judge(now)
+	changes, err := c.checkChange(now)
 	if !changes {
 		return TransactionOf(ctx, &f), err
 	}
 	at := ctx.Tick()
-	latest := revision{Height: height, Until: standing, Texts: c.Texts}
+	latest := revision{Height: height, Until: openEnded, Texts: c.Texts}
 	if revisions.Has(ctx, latest.key()) {
 		revisions.Put(ctx, revision{Height: height, Until: at, Texts: now})
 	}
@@ -128,7 +129,7 @@ func annotateTransaction(ctx *fsm.Context, c Annotation) (Transaction, error) {
 	return TransactionOf(ctx, &f), nil
 }
 
-// retag changes the pairs by which a transaction is found.
+// retag replaces the tags under which a search finds a transaction.
 func retag(ctx *fsm.Context, f *ledger.Fact, before, after []store.Bytes16) {
 	row := transactionTag{Day: f.Day(ctx), Height: f.Entry.Index + 1}
 	for _, row.Tag = range before {
@@ -139,8 +140,8 @@ func retag(ctx *fsm.Context, f *ledger.Fact, before, after []store.Bytes16) {
 	}
 }
 
-// eraseRevisions destroys all texts that annotations have given a transaction. The latest revision stays
-// as an empty one, so that a later annotation ends it, and does not show in the events before.
+// eraseRevisions deletes all texts that annotations have given a transaction. It leaves an empty latest revision. A
+// later annotation then ends that revision, so the new texts do not appear in earlier events.
 func eraseRevisions(ctx *fsm.Context, f *ledger.Fact) {
 	var all []revision
 	for _, r := range revisions.Scan(ctx, store.Uint64(f.Entry.Index+1), nil) {
@@ -154,5 +155,5 @@ func eraseRevisions(ctx *fsm.Context, f *ledger.Fact) {
 	}
 	latest := all[len(all)-1]
 	retag(ctx, f, latest.Texts.Tags, nil)
-	revisions.Put(ctx, revision{Height: latest.Height, Until: standing})
+	revisions.Put(ctx, revision{Height: latest.Height, Until: openEnded})
 }

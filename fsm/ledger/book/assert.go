@@ -12,22 +12,22 @@ type Bound struct {
 	AtMost  ledger.Amount `cbor:"3,keyasint,omitempty"`
 }
 
-// assert judges balances as the prepared transaction will leave them.
-func (c *clerk) assert(d *Draft) error {
+// checkAssertions checks the draft's assertions against the balances that the prepared transaction will leave.
+func (c *postingContext) checkAssertions(d *Draft) error {
 	for _, want := range d.Asserts {
-		if err := c.within(Bound{Account: want.Account, AtLeast: want.Amount, AtMost: want.Amount}); err != nil {
+		if err := c.checkBound(Bound{Account: want.Account, AtLeast: want.Amount, AtMost: want.Amount}); err != nil {
 			return err
 		}
 	}
 	for _, want := range d.Bounds {
-		if err := c.within(want); err != nil {
+		if err := c.checkBound(want); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (c *clerk) within(want Bound) error {
+func (c *postingContext) checkBound(want Bound) error {
 	a, err := c.account(want.Account, "assert")
 	if err != nil {
 		return err

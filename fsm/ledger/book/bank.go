@@ -12,31 +12,32 @@ import (
 	"coffer/store"
 )
 
-// BankVersion is the state-machine version since which a ledger can have a bank account.
+// BankVersion is the first state-machine version in which a ledger can have a bank account.
 const BankVersion = 3
 
-// Bank is how a ledger's accounts stand to its bank account, which package payment keeps.
+// Bank links a ledger's accounts to its bank account. Package payment stores the bank account itself.
 type Bank struct {
 	Ledger   string         `cbor:"1,keyasint"`
 	Accounts []BoundAccount `cbor:"2,keyasint"`
-	// Safeguard are the beginnings of the names of the liabilities that the bank account must cover. Without any it must cover all.
+	// Safeguard lists the name prefixes of the liability accounts that the bank account must cover. If it is empty, the
+	// bank account must cover all liabilities.
 	Safeguard []string   `cbor:"3,keyasint,omitempty"`
-	BoundAt   store.Time `cbor:"4,keyasint"` // for the first time
+	BoundAt   store.Time `cbor:"4,keyasint"` // when the ledger was first bound
 }
 
 // BoundAccount is the asset account that mirrors the bank account in one currency.
 type BoundAccount struct {
 	Currency   string        `cbor:"1,keyasint"`
 	ID         store.ID      `cbor:"2,keyasint"`
-	DailyLimit ledger.Amount `cbor:"3,keyasint,omitempty"` // of the payouts that no person approves
+	DailyLimit ledger.Amount `cbor:"3,keyasint,omitempty"` // caps the daily sum of automatically approved payouts
 }
 
 var banks = store.NewTable("book.banks", func(b *Bank) store.Text { return store.Text(b.Ledger) }).Since(BankVersion).Popular()
 
-// ErrNoBank answers a ledger that has no bank account, or none in the currency of the detail "currency".
+// ErrNoBank means that the ledger has no bank account, or no bound account in the currency that the request needs.
 var ErrNoBank = fsm.Reject(fsm.Conflict, "no_bank_account")
 
-// BankOf answers ErrNoBank unless the ledger is bound.
+// BankOf returns the Bank of a ledger, or ErrNoBank if the ledger is not bound to a bank account.
 func BankOf(r store.Reader, name string) (Bank, error) {
 	b, bound := banks.Get(r, store.Text(name))
 	if !bound {
@@ -45,9 +46,9 @@ func BankOf(r store.Reader, name string) (Bank, error) {
 	return b, nil
 }
 
-// banking is writing for what needs a bank account.
-func banking(ctx *fsm.Context) (Bank, error) {
-	name, err := writing(ctx)
+// writableBank is like writableLedger, for commands that need a bank account. It returns the ledger's Bank.
+func writableBank(ctx *fsm.Context) (Bank, error) {
+	name, err := writableLedger(ctx)
 	if err != nil {
 		return Bank{}, err
 	}
@@ -67,7 +68,7 @@ func (b *Bank) indexOf(currency string) int {
 	return slices.IndexFunc(b.Accounts, func(a BoundAccount) bool { return a.Currency == currency })
 }
 
-// Safeguards reports whether the bank account must cover the liability of a name.
+// Safeguards reports whether the bank account must cover the liability account with the given name.
 func (b *Bank) Safeguards(name string) bool {
 	return len(b.Safeguard) == 0 || slices.ContainsFunc(b.Safeguard, func(prefix string) bool { return strings.HasPrefix(name, prefix) })
 }
@@ -82,20 +83,21 @@ type Binding struct {
 	Offset    Offset           `cbor:"6,keyasint,omitempty"`
 }
 
-// DailyLimit is that of one of the accounts in a Binding.
+// DailyLimit is the daily payout limit of one of the accounts in a Binding.
 type DailyLimit struct {
 	Currency string        `cbor:"1,keyasint"`
 	Amount   ledger.Amount `cbor:"2,keyasint,omitempty"`
 }
 
-// Bind gives a ledger a bank account, or changes its terms. The accounts that it names get the limits that it names, or
-// zero. Other currencies stay as they are, and so do the address and what is safeguarded unless it names them.
+// Bind gives a ledger a bank account, or changes the terms of an existing binding. Each account in the input gets the
+// daily limit given for its currency, or zero if none is given. Bound accounts in other currencies stay unchanged. The
+// address and the safeguarded prefixes also stay unchanged unless the input has new ones.
 var Bind = fsm.Command[Binding, Bank]{
 	Name: "book.bind/1", Since: BankVersion, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoLedger, ErrReadOnly, payment.ErrUnbindable},
 }
 
 func bind(ctx *fsm.Context, c Binding) (Bank, error) {
-	if err := mayImport(ctx, c.Ledger); err != nil {
+	if err := checkOperatorMayWrite(ctx, c.Ledger); err != nil {
 		return Bank{}, err
 	}
 	account := payment.Binding{Tenant: c.Ledger, Account: c.Bank, Offset: int64(c.Offset)}
@@ -106,7 +108,7 @@ func bind(ctx *fsm.Context, c Binding) (Bank, error) {
 	if err := account.Check(ctx); err != nil {
 		return Bank{}, err
 	}
-	b, err := c.bank(ctx)
+	b, err := c.buildBank(ctx)
 	if err != nil {
 		return Bank{}, err
 	}
@@ -118,10 +120,12 @@ func bind(ctx *fsm.Context, c Binding) (Bank, error) {
 	return b, nil
 }
 
-func unbindable(reason string) error { return payment.ErrUnbindable.With(fsm.Text("reason", reason)) }
+func unbindableError(reason string) error {
+	return payment.ErrUnbindable.With(fsm.Text("reason", reason))
+}
 
-// bank returns the row as the binding would leave it.
-func (c *Binding) bank(ctx *fsm.Context) (Bank, error) {
+// buildBank returns the row that results from the binding. It stores nothing.
+func (c *Binding) buildBank(ctx *fsm.Context) (Bank, error) {
 	b := Bank{Ledger: c.Ledger, Safeguard: c.Safeguard, BoundAt: ctx.Now}
 	for _, name := range c.Accounts {
 		if err := b.add(ctx, name); err != nil {
@@ -131,7 +135,7 @@ func (c *Binding) bank(ctx *fsm.Context) (Bank, error) {
 	for _, limit := range c.Limits {
 		at := b.indexOf(limit.Currency)
 		if at < 0 {
-			return Bank{}, unbindable("a daily limit is in " + limit.Currency + ", and none of the named accounts is")
+			return Bank{}, unbindableError("a daily limit is in " + limit.Currency + ", and none of the named accounts is")
 		}
 		b.Accounts[at].DailyLimit = limit.Amount
 	}
@@ -148,7 +152,7 @@ func (c *Binding) bank(ctx *fsm.Context) (Bank, error) {
 		if !named {
 			b.Accounts = append(b.Accounts, old)
 		} else if now.ID != old.ID && payment.HasUsedBank(ctx, c.Ledger) {
-			return Bank{}, unbindable(old.Currency + " is bound to " + ledger.NameOf(ctx, old.ID) + ", which cannot change after the first statement or payout")
+			return Bank{}, unbindableError(old.Currency + " is bound to " + ledger.NameOf(ctx, old.ID) + ", which cannot change after the first statement or payout")
 		}
 	}
 	return b, nil
@@ -158,15 +162,15 @@ func (b *Bank) add(r store.Reader, name string) error {
 	a, found := ledger.Named(r, b.Ledger, name)
 	switch {
 	case !found:
-		return unbindable("the ledger has no account " + name)
+		return unbindableError("the ledger has no account " + name)
 	case a.Kind != ledger.Asset:
-		return unbindable(name + " has the type " + KindNames[a.Kind] + ", and money at a bank is an asset")
+		return unbindableError(name + " has the type " + KindNames[a.Kind] + ", and money at a bank is an asset")
 	case a.Flags&ledger.Closed != 0:
-		return unbindable(name + " is closed")
+		return unbindableError(name + " is closed")
 	case money.Of(a.Currency).Numeric == "":
-		return unbindable(name + " is in " + a.Currency + ", which is no currency of ISO 4217")
+		return unbindableError(name + " is in " + a.Currency + ", which is no currency of ISO 4217")
 	case b.indexOf(a.Currency) >= 0:
-		return unbindable("two of the accounts are in " + a.Currency)
+		return unbindableError("two of the accounts are in " + a.Currency)
 	}
 	b.Accounts = append(b.Accounts, BoundAccount{Currency: a.Currency, ID: a.ID})
 	return nil

@@ -10,14 +10,14 @@ import (
 	"coffer/store"
 )
 
-// Rejections of lines.
+// Rejections of statement lines.
 var (
 	ErrLineEnded    = fsm.Reject(fsm.Conflict, "line_ended")
 	ErrLineMismatch = fsm.Reject(fsm.Invalid, "line_mismatch")
 	ErrHasLine      = fsm.Reject(fsm.Conflict, "transaction_has_line")
 )
 
-// LineBooking is the input of BookLine. It has a transaction, or else postings, payouts or both.
+// LineBooking is the input of BookLine. It has either an existing transaction, or postings, payouts or both.
 type LineBooking struct {
 	Line        store.ID  `cbor:"1,keyasint"`
 	Transaction string    `cbor:"2,keyasint,omitempty"`
@@ -25,12 +25,14 @@ type LineBooking struct {
 	Texts       Texts     `cbor:"4,keyasint,omitempty"`
 	Force       bool      `cbor:"5,keyasint,omitempty"`
 	Offset      Offset    `cbor:"6,keyasint,omitempty"`
-	// Payouts are those that the line pays, or the one that it returns. NoPayout says that there are none.
+	// Payouts lists the payouts that the line pays, or the one payout that it returns. NoPayout states
+	// that the line belongs to no payout.
 	Payouts  []payment.Share `cbor:"7,keyasint,omitempty" since:"4"`
 	NoPayout bool            `cbor:"8,keyasint,omitempty" since:"4"`
 }
 
-// BookLine ends the wait of a line, by a new transaction, by one that has no line yet, or by the payouts that it pays.
+// BookLine resolves an unmatched statement line. It posts a new transaction for the line, or matches the line to a
+// transaction that has no line yet, or to the payouts that the line pays.
 var BookLine = fsm.Command[LineBooking, ListedLine]{Name: "book.book_line/1", Since: BankVersion, Rejects: fsm.Rejections{
 	ErrReadOnly, ErrNoBank, ErrNoLine, ErrLineEnded, payment.ErrLineScreened, ErrLineMismatch, ErrNoTransaction, ErrHasLine,
 	payment.ErrNoPayout, payment.ErrMayBePayout, ErrBeyondLine,
@@ -38,7 +40,7 @@ var BookLine = fsm.Command[LineBooking, ListedLine]{Name: "book.book_line/1", Si
 }}
 
 func bookLine(ctx *fsm.Context, c LineBooking) (ListedLine, error) {
-	b, err := banking(ctx)
+	b, err := writableBank(ctx)
 	if err != nil {
 		return ListedLine{}, err
 	}
@@ -60,7 +62,7 @@ func bookLine(ctx *fsm.Context, c LineBooking) (ListedLine, error) {
 	return FindLine(ctx, b.Ledger, c.Line)
 }
 
-// waitingLine is a line that is being booked.
+// waitingLine is an unmatched statement line that BookLine is booking.
 type waitingLine struct {
 	bank Bank
 	line payment.Line
@@ -111,7 +113,7 @@ func (w *waitingLine) match(ctx *fsm.Context, c *LineBooking) (transaction strin
 	if !w.bank.Moves(f.Legs, w.line.Amount, w.line.Currency) {
 		return "", w.mismatch(ctx, member)
 	}
-	if payment.NamedIn(&f) != "" || !w.isChecked(ctx, c) {
+	if payment.NamedIn(&f) != "" || !w.needsPayoutCheck(ctx, c) {
 		return f.TransactionID(), nil
 	}
 	for _, leg := range f.Legs {
@@ -124,14 +126,14 @@ func (w *waitingLine) match(ctx *fsm.Context, c *LineBooking) (transaction strin
 
 func (w *waitingLine) post(ctx *fsm.Context, c *LineBooking, named []payment.Payment) (transaction string, err error) {
 	bound, found := w.bank.In(w.line.Currency)
-	if !found || debitsOf(c.Postings, ledger.NameOf(ctx, bound.ID)) != w.line.Amount {
+	if !found || netDebit(c.Postings, ledger.NameOf(ctx, bound.ID)) != w.line.Amount {
 		return "", w.mismatch(ctx, "postings")
 	}
 	ended, err := w.payoutsEndedBy(ctx, c, named)
 	if err != nil {
 		return "", err
 	}
-	if err := w.checkExplained(ctx, c.Postings, ended); err != nil {
+	if err := w.checkWithinLine(ctx, c.Postings, ended); err != nil {
 		return "", err
 	}
 	t := ledger.Transaction{Private: []ledger.Member{ledger.Text(lineMember, string(c.Line))}}
@@ -174,8 +176,9 @@ func takeHolds(ctx *fsm.Context, payouts []payment.Payment) (holds []ledger.Hold
 	return holds, nil
 }
 
-// debitsOf is what at most MaxPostings postings debit an account, less what they credit it.
-func debitsOf(postings []Posting, account string) (net ledger.Amount) {
+// netDebit returns the sum that the postings debit to an account, less the sum that they credit to it. The caller must
+// pass at most MaxPostings postings.
+func netDebit(postings []Posting, account string) (net ledger.Amount) {
 	for _, p := range postings {
 		if p.Debit == account {
 			net += p.Amount

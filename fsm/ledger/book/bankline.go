@@ -10,16 +10,16 @@ import (
 	"coffer/store"
 )
 
-// ListedLine indexes a payment.Line of a ledger by its state and its transaction. It decides nothing: it follows
-// payment.Line.State, and each change is an event.
+// ListedLine indexes a ledger's payment.Line by its state and by its transaction. It only mirrors payment.Line.State,
+// which decides the state. Each change of a ListedLine records an event.
 type ListedLine struct {
 	Ledger   string            `cbor:"1,keyasint,omitempty"`
 	Number   uint64            `cbor:"2,keyasint"`
-	Day      payment.Day       `cbor:"3,keyasint"` // a later file may date a line that had no date
+	Day      payment.Day       `cbor:"3,keyasint"` // a later file may supply a date that was missing
 	State    payment.LineState `cbor:"4,keyasint"`
 	PostedOn ledger.Day        `cbor:"5,keyasint,omitempty"` // the value date of its transaction
 
-	// These never change. With them a reconciliation need not read each payment.Line.
+	// These fields never change. They are copied here so that a reconciliation need not read each payment.Line.
 	Amount   ledger.Amount `cbor:"6,keyasint"`
 	Currency string        `cbor:"7,keyasint"`
 	At       store.Time    `cbor:"8,keyasint"`
@@ -41,10 +41,10 @@ var (
 	})
 )
 
-// ErrNoLine answers an id that is of no line of the ledger.
+// ErrNoLine means that the ledger has no statement line with the given id.
 var ErrNoLine = fsm.Reject(fsm.NotFound, "line_not_found")
 
-// Stated returns what the bank has said of the line.
+// Stated returns the line as the bank's statement reported it.
 func (l *ListedLine) Stated(r store.Reader) payment.Line {
 	stated, _ := payment.LineAt(r, l.Ledger, l.Number)
 	return stated
@@ -60,7 +60,8 @@ func FindLine(r store.Reader, name string, id store.ID) (ListedLine, error) {
 	return l, nil
 }
 
-// BankLines visits the lines of a ledger in the order of their import: those of one status, or all for "".
+// BankLines iterates over the statement lines of a ledger that have the given status, in import order.
+// An empty status selects all lines.
 func BankLines(order store.Order, r store.Reader, name string, status payment.LineStatus, after store.Cursor) iter.Seq2[store.Cursor, ListedLine] {
 	if status == "" {
 		return listedLines.ScanIn(order, r, store.Text(name), after)
@@ -68,7 +69,7 @@ func BankLines(order store.Order, r store.Reader, name string, status payment.Li
 	return linesByStatus.ScanIn(order, r, nameIn(name, string(status)), after)
 }
 
-// LineOfEntry returns the line for which the transaction at a height stands.
+// LineOfEntry returns the statement line that is matched to the transaction at the given height.
 func LineOfEntry(r store.Reader, height uint64) (ListedLine, bool) {
 	for _, l := range linesByHeight.Scan(r, store.Uint64(height), nil) {
 		return l, true
@@ -76,7 +77,8 @@ func LineOfEntry(r store.Reader, height uint64) (ListedLine, bool) {
 	return ListedLine{}, false
 }
 
-// stateOf is the state in which a line is listed, or zero. The sum of a batch is listed only if it came before its parts.
+// stateOf returns the state in which a line is listed, or zero if the line is not to be listed. A line with the total
+// of a batch is listed only if it arrived before the lines of the batch's parts.
 func stateOf(r store.Reader, stated *payment.Line, wasListed bool) payment.LineState {
 	state := stated.State(r)
 	if state.Status == "" && wasListed {
@@ -85,7 +87,7 @@ func stateOf(r store.Reader, stated *payment.Line, wasListed bool) payment.LineS
 	return state
 }
 
-func lineTouched(ctx *fsm.Context, stated *payment.Line) error {
+func onLineTouched(ctx *fsm.Context, stated *payment.Line) error {
 	before, wasListed := listedLines.Get(ctx, lineIn(stated.Tenant, stated.Number))
 	l := ListedLine{
 		Ledger: stated.Tenant, Number: stated.Number, Day: stated.Day, State: stateOf(ctx, stated, wasListed), PostedOn: before.PostedOn,
@@ -107,7 +109,7 @@ func lineTouched(ctx *fsm.Context, stated *payment.Line) error {
 	return nil
 }
 
-func linesAreListed(v *store.View) error {
+func checkListedLines(v *store.View) error {
 	for _, name := range payment.BoundLedgers(v) {
 		for number := range payment.IntakeOf(v, name).Lines {
 			stated, _ := payment.LineAt(v, name, number+1)
@@ -120,8 +122,9 @@ func linesAreListed(v *store.View) error {
 	return nil
 }
 
-// linesMoveBoundAccounts reads the entries in the order of the chain.
-func linesMoveBoundAccounts(v *store.View) error {
+// checkLineTransactions checks that the transaction of each line moves the bound account by the line's amount, and has
+// the value date that is listed. It reads the entries in chain order.
+func checkLineTransactions(v *store.View) error {
 	for _, l := range linesByHeight.Scan(v, store.All{}, nil) {
 		stated := l.Stated(v)
 		b, _ := banks.Get(v, store.Text(l.Ledger))
@@ -133,8 +136,8 @@ func linesMoveBoundAccounts(v *store.View) error {
 	return nil
 }
 
-// OriginOf returns the payout that an entry settles or returns, or else the line for which it was posted. Both are
-// zero for any other entry.
+// OriginOf returns the payout that an entry settles or returns, or else the statement line for which the entry was
+// posted. Both results are zero for any other entry.
 func OriginOf(r store.Reader, f *ledger.Fact) (payment.Payment, payment.Line) {
 	if id := payment.NamedIn(f); id != "" {
 		p, _ := payment.LedgerPayout(r, id)

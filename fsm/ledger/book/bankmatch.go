@@ -8,18 +8,19 @@ import (
 	"slices"
 )
 
-// lineMember is the private member of an entry that names the line for which it was posted.
+// lineMember is the private member of an entry that holds the id of the statement line for which it was posted.
 const lineMember = "line"
 
-// offered matches a line with a transaction that it names, or else credits it to the account of its standing reference.
-func offered(ctx *fsm.Context, o *payment.Offer) error {
+// onLineOffered matches a statement line to a transaction whose reference the line quotes. If there is none, and the
+// line quotes the standing reference of an account, it credits the amount to that account.
+func onLineOffered(ctx *fsm.Context, o *payment.Offer) error {
 	b, _ := banks.Get(ctx, store.Text(o.Line.Tenant))
 	bound, hasCurrency := b.In(o.Line.Currency)
 	if !hasCurrency {
 		o.Reason = payment.OtherCurrency
 		return nil
 	}
-	named, conflicts := b.named(ctx, o)
+	named, conflicts := b.findNamedTransaction(ctx, o)
 	if conflicts {
 		o.Reason = payment.Conflicting
 		return nil
@@ -32,7 +33,7 @@ func offered(ctx *fsm.Context, o *payment.Offer) error {
 		o.Reason = ledger.ErrTooLarge.Code
 		return nil
 	}
-	done, err := postFact(ctx, o.Line, ledger.Posting{Debit: bound.ID, Credit: o.Account, Amount: o.Line.Amount}, ledger.Text(lineMember, string(o.Line.ID())))
+	done, err := postBankMovement(ctx, o.Line, ledger.Posting{Debit: bound.ID, Credit: o.Account, Amount: o.Line.Amount}, ledger.Text(lineMember, string(o.Line.ID())))
 	if refusal, refused := fsm.AsRejection(err); refused {
 		o.Reason = refusal.Code
 		return nil
@@ -41,10 +42,13 @@ func offered(ctx *fsm.Context, o *payment.Offer) error {
 	return err
 }
 
-// named returns the transaction that a line names, that has its amount and no line yet. It passes over one that was
-// reversed, because the books no longer have its money. Payers choose their ids, so two of them may use the same.
-// From version 4 on, a second such transaction is a conflict, and so is one that does not credit the account of the line's reference.
-func (b *Bank) named(ctx *fsm.Context, o *payment.Offer) (transaction string, conflicts bool) {
+// findNamedTransaction returns the transaction whose reference a line quotes, if that transaction has the line's amount
+// and no line yet. It skips a reversed transaction, because the books no longer hold its money.
+//
+// Payers choose their own ids, so two payers may use the same one. From version 4 on, it therefore reports a conflict
+// if a second transaction matches. It also reports one if the line quotes the standing reference of an account, and the
+// transaction does not credit that account.
+func (b *Bank) findNamedTransaction(ctx *fsm.Context, o *payment.Offer) (transaction string, conflicts bool) {
 	for _, reference := range o.References {
 		height, found := ByReference(ctx, b.Ledger, reference)
 		if !found || !IsUnstated(ctx, height) {
@@ -58,7 +62,9 @@ func (b *Bank) named(ctx *fsm.Context, o *payment.Offer) (transaction string, co
 			return f.TransactionID(), false
 		}
 		credits := func(leg ledger.Leg) bool { return leg.Account == o.Account && leg.Net > 0 }
-		if transaction != "" || o.Account != "" && !slices.ContainsFunc(f.Legs, credits) {
+		isSecondMatch := transaction != ""
+		missesAccount := o.Account != "" && !slices.ContainsFunc(f.Legs, credits)
+		if isSecondMatch || missesAccount {
 			return "", true
 		}
 		transaction = f.TransactionID()
@@ -66,7 +72,8 @@ func (b *Bank) named(ctx *fsm.Context, o *payment.Offer) (transaction string, co
 	return transaction, false
 }
 
-// IsUnstated reports whether the transaction at a height has neither a line nor a reversal. It needs no archive.
+// IsUnstated reports whether the transaction at the given height has neither a statement line nor a
+// reversal. It does not read the archive.
 func IsUnstated(r store.Reader, height uint64) bool {
 	_, hasLine := LineOfEntry(r, height)
 	return !hasLine && !reversals.Has(r, store.Uint64(height))
@@ -83,7 +90,8 @@ func (b *Bank) Moves(legs []ledger.Leg, amount ledger.Amount, currency string) b
 	return false
 }
 
-// valueDay is the day of a line, or the nearest one on which the ledger can post. It is today if the line has no date.
+// valueDay returns the value date for a line's transaction: the line's day, or the nearest day on which the ledger can
+// post. A line without a date counts as today's.
 func valueDay(ctx *fsm.Context, l *payment.Line, offset Offset) ledger.Day {
 	day, dated := ledger.ParseDay(l.Day.String())
 	if !dated || l.Undated {
@@ -92,8 +100,9 @@ func valueDay(ctx *fsm.Context, l *payment.Line, offset Offset) ledger.Day {
 	return max(min(day, offset.today(ctx)), ledger.LockOf(ctx, l.Tenant).Through+1)
 }
 
-// postFact posts what has happened at the bank, so it passes limits and freezes. A refusal leaves no trace.
-func postFact(ctx *fsm.Context, l *payment.Line, p ledger.Posting, private ...ledger.Member) (Booked, error) {
+// postBankMovement posts a movement that has already happened at the bank, so it overrides limits and freezes. A
+// rejection changes nothing.
+func postBankMovement(ctx *fsm.Context, l *payment.Line, p ledger.Posting, private ...ledger.Member) (Booked, error) {
 	binding, _ := payment.BindingOf(ctx, l.Tenant)
 	d := Draft{Offset: Offset(binding.Offset)}
 	d.Day = valueDay(ctx, l, d.Offset)
@@ -101,10 +110,10 @@ func postFact(ctx *fsm.Context, l *payment.Line, p ledger.Posting, private ...le
 	return postIn(ctx, l.Tenant, &d, ledger.Transaction{Overdraft: true, Private: private})
 }
 
-// postIn books one draft in a ledger, whoever acts.
+// postIn books one draft in the named ledger. It does not check who the actor is.
 func postIn(ctx *fsm.Context, name string, d *Draft, t ledger.Transaction) (done Booked, err error) {
 	err = ledger.Append(ctx, func(poster *ledger.Poster) error {
-		c := clerk{ctx: ctx, ledger: name, poster: poster}
+		c := postingContext{ctx: ctx, ledger: name, poster: poster}
 		done, err = c.book(d, t)
 		return err
 	})

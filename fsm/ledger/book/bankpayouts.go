@@ -16,10 +16,12 @@ func wrongPayouts(format string, values ...any) error {
 	return ErrLineMismatch.With(field(payoutsMember), fsm.Text("reason", fmt.Sprintf(format, values...)))
 }
 
-// namedPayouts returns the payouts that a booking names. Without postings, they must add up to the line, less
-// the charges of a debit.
+// namedPayouts returns the payouts that a booking names. If the booking has no postings, the payouts must add up to the
+// line's amount. A debit may exceed their sum by the bank's charges.
 func (w *waitingLine) namedPayouts(r store.Reader, c *LineBooking) (named []payment.Payment, err error) {
-	if len(c.Payouts) > payment.MaxBatch || len(c.Payouts) > 1 && !w.row.Debit {
+	exceedsBatch := len(c.Payouts) > payment.MaxBatch
+	severalForCredit := len(c.Payouts) > 1 && !w.row.Debit
+	if exceedsBatch || severalForCredit {
 		return nil, wrongPayouts("must name up to %d payouts for a debit, and one for a credit", payment.MaxBatch)
 	}
 	seen := map[store.ID]bool{}
@@ -47,12 +49,14 @@ func (w *waitingLine) namedPayouts(r store.Reader, c *LineBooking) (named []paym
 	return named, nil
 }
 
-// checkMayEnd refuses a payout whose debit or return the line cannot be.
+// checkMayEnd refuses a payout if the line can be neither its debit nor its return.
 func (w *waitingLine) checkMayEnd(r store.Reader, p *payment.Payment, c *LineBooking) error {
 	described := Payout{State: *p}
 	hasPostings := len(c.Postings) > 0
 	failedAtBank := p.Status == payment.Failed && p.Out.Batch != 0 && p.External == ""
 	lacksLine := p.Transaction != "" && IsUnstated(r, ledger.HeightOf(p.Transaction))
+	namesSeveral := len(c.Payouts) > 1
+	mayBeDebited := p.Out.Bounced || namesSeveral // although the payout has failed
 	switch {
 	case p.Currency != w.line.Currency && !hasPostings:
 		return wrongPayouts("names %s, which is in %s", p.ID, p.Currency)
@@ -60,9 +64,9 @@ func (w *waitingLine) checkMayEnd(r store.Reader, p *payment.Payment, c *LineBoo
 		return wrongPayouts("names %s, which is %s; only a settled payout can be returned", p.ID, described.Status())
 	case !w.row.Debit, p.Status == payment.Submitted, lacksLine && !hasPostings:
 		return nil
-	case failedAtBank && !hasPostings && (p.Out.Bounced || len(c.Payouts) > 1):
+	case failedAtBank && !hasPostings && mayBeDebited:
 		return nil
-	case lacksLine, failedAtBank && len(c.Payouts) > 1:
+	case lacksLine, failedAtBank && namesSeveral:
 		return wrongPayouts("names %s, which is %s already; give no postings, and any charges will wait as a line of their own", p.ID, described.Status())
 	}
 	return wrongPayouts("names %s, which is %s and awaits no debit", p.ID, described.Status())
@@ -74,27 +78,27 @@ func (w *waitingLine) payoutsEndedBy(ctx *fsm.Context, c *LineBooking, named []p
 		return named, w.checkCovered(ctx, c.Postings, named)
 	}
 	p, isNamed := payment.LedgerPayout(ctx, w.row.Payment)
-	if isNamed && !c.NoPayout && w.ends(ctx, &p, c.Postings) {
+	if isNamed && !c.NoPayout && w.endsPayout(ctx, &p, c.Postings) {
 		return []payment.Payment{p}, nil
 	}
 	if isNamed && !c.NoPayout && w.returnsUndebited(ctx, &p) {
 		reason := fmt.Sprintf("would return %s, whose debit is not booked yet; book that first, or send noPayout", p.ID)
 		return nil, ErrLineMismatch.With(field("postings"), fsm.Text("reason", reason))
 	}
-	if !w.isChecked(ctx, c) {
+	if !w.needsPayoutCheck(ctx, c) {
 		return nil, nil
 	}
 	for _, posting := range c.Postings {
 		account, _ := ledger.OwnID(ctx, w.bank.Ledger, posting.Debit)
-		if err := checkNotPayout(ctx, account, debitsOf(c.Postings, posting.Debit)); err != nil {
+		if err := checkNotPayout(ctx, account, netDebit(c.Postings, posting.Debit)); err != nil {
 			return nil, err
 		}
 	}
 	return nil, nil
 }
 
-// checkCovered wants the postings of a debit to take the amount of each payout from its account. Those of a
-// return may credit any account, because the payout's own may be closed.
+// checkCovered checks that the postings for a debit take the amount of each payout from that payout's account. The
+// postings for a return may credit any account, because the payout's account may be closed.
 func (w *waitingLine) checkCovered(r store.Reader, postings []Posting, payouts []payment.Payment) error {
 	if !w.row.Debit {
 		return nil
@@ -103,37 +107,48 @@ func (w *waitingLine) checkCovered(r store.Reader, postings []Posting, payouts [
 	for _, p := range payouts {
 		owed[p.Wallet] += p.Amount
 		name := ledger.NameOf(r, p.Wallet)
-		if debitsOf(postings, name) < owed[p.Wallet] {
+		if netDebit(postings, name) < owed[p.Wallet] {
 			return wrongPayouts("names %s, and the postings do not take its amount from %s", p.ID, name)
 		}
 	}
 	return nil
 }
 
-// ends reports whether postings stand for the debit or the return of the payout that their line names. That ends one
-// for which the bank has kept charges, or whose account is closed. A charge or its refund does not end it.
-func (w *waitingLine) ends(ctx *fsm.Context, p *payment.Payment, postings []Posting) bool {
-	taken := debitsOf(postings, ledger.NameOf(ctx, p.Wallet))
+// endsPayout reports whether the postings book the debit or the return of the payout that the line names. Such postings
+// are the way to end a payout for which the bank kept charges, or whose account is closed. Postings for only a charge
+// or its refund do not end the payout.
+func (w *waitingLine) endsPayout(ctx *fsm.Context, p *payment.Payment, postings []Posting) bool {
+	taken := netDebit(postings, ledger.NameOf(ctx, p.Wallet))
 	if w.row.Debit {
 		return p.Status == payment.Submitted && taken >= p.Amount
 	}
-	isReturn := ctx.Version < 4 || w.line.Reversal && w.line.MayReturn(ctx, p)
-	return isReturn && p.Status == payment.Settled && (taken < 0 || w.row.Reason == payment.WalletClosed)
+	if ctx.Version >= 4 {
+		isReturn := w.line.Reversal && w.line.MayReturn(ctx, p)
+		if !isReturn {
+			return false
+		}
+	}
+	creditsAccount := taken < 0
+	accountIsClosed := w.row.Reason == payment.WalletClosed
+	refunds := creditsAccount || accountIsClosed
+	return p.Status == payment.Settled && refunds
 }
 
-// returnsUndebited reports whether the line is the return of a payout that still holds its money. Postings would
-// give that money back, and so would a later failure of the payout.
+// returnsUndebited reports whether the line is the return of a payout whose money is still on hold. Booking such a line
+// could refund the money twice: once by the postings, and again if the payout later fails.
 func (w *waitingLine) returnsUndebited(r store.Reader, p *payment.Payment) bool {
 	isReturn := !w.row.Debit && w.line.Reversal && w.line.MayReturn(r, p)
 	return isReturn && p.Status == payment.Submitted && settings.CheckPayouts.Of(r)
 }
 
-// isChecked reports whether a booking has to pass checkNotPayout. A debit that the bank calls a reversal is no payout's.
-func (w *waitingLine) isChecked(r store.Reader, c *LineBooking) bool {
+// needsPayoutCheck reports whether a booking has to pass checkNotPayout. A debit that the bank marks as a reversal
+// never belongs to a payout.
+func (w *waitingLine) needsPayoutCheck(r store.Reader, c *LineBooking) bool {
 	return w.row.Debit && !w.line.Reversal && !c.NoPayout && settings.CheckPayouts.Of(r)
 }
 
-// checkNotPayout refuses to take from an account what a payout of it will take again, or has taken.
+// checkNotPayout refuses to take an amount from an account if one of the account's payouts will take,
+// or has taken, the same money.
 func checkNotPayout(ctx *fsm.Context, account store.ID, taken ledger.Amount) error {
 	if taken <= 0 || account == "" {
 		return nil

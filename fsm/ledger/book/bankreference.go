@@ -10,13 +10,14 @@ type OfAccount struct {
 	Name string `cbor:"1,keyasint"`
 }
 
-// GiveReference answers what payers write on a transfer so that an account gets it. The first call draws the reference.
+// GiveReference returns the details that payers put on a bank transfer so that the money reaches an account. The first
+// call for an account generates its reference.
 var GiveReference = fsm.Command[OfAccount, payment.PayIn]{
 	Name: "book.give_reference/1", Since: BankVersion, Rejects: fsm.Rejections{ErrReadOnly, ErrNoBank, ErrNoAccount, ErrInvalid},
 }
 
 func giveReference(ctx *fsm.Context, c OfAccount) (payment.PayIn, error) {
-	b, err := banking(ctx)
+	b, err := writableBank(ctx)
 	if err != nil {
 		return payment.PayIn{}, err
 	}

@@ -11,10 +11,11 @@ import (
 	"coffer/store"
 )
 
-// ErrBeyondLine refuses postings that move more than a line explains to a key without the scope Write.
+// ErrBeyondLine refuses postings that move more money than the statement line accounts for. It applies
+// only to keys without the scope Write.
 var ErrBeyondLine = fsm.Reject(fsm.Forbidden, "booking_exceeds_line")
 
-// HasKeyForLinesOnly reports whether a ledger has a key that books lines, and may post nothing else.
+// HasKeyForLinesOnly reports whether a ledger has an active key with the scope BookLines and without the scope Write.
 func HasKeyForLinesOnly(r store.Reader, name string) bool {
 	l, _ := Find(r, name)
 	return slices.ContainsFunc(Keys(r, l), func(k identity.Key) bool {
@@ -22,25 +23,26 @@ func HasKeyForLinesOnly(r store.Reader, name string) bool {
 	})
 }
 
-// checkExplained lets a key without Write move no more than the line or the payouts that it ends. It counts what
-// accounts gain or lose in the end, so a fee may be taken out of a deposit in a second posting.
-func (w *waitingLine) checkExplained(ctx *fsm.Context, postings []Posting, ended []payment.Payment) error {
+// checkWithinLine checks that a key without the scope Write moves no more than the amount of the line, or of the
+// payouts that the booking ends. It counts the net change of each account, so a second posting may take a fee out of a
+// deposit. The check applies only under settings.StrictScopes.
+func (w *waitingLine) checkWithinLine(ctx *fsm.Context, postings []Posting, ended []payment.Payment) error {
 	key, _ := identity.FindKey(ctx, store.ID(ctx.Actor.ID))
 	if !settings.StrictScopes.Of(ctx) || slices.Contains(key.Scopes, Write) {
 		return nil
 	}
-	forAll := w.explained(ended)
-	forCustomers := w.explained(nil) // A payout explains nothing on the account of another customer.
+	forAll := w.allowedAmounts(ended)
+	forCustomers := w.allowedAmounts(nil) // A payout does not justify a change to another customer's account.
 	for _, name := range accountsOf(postings) {
 		id, _ := ledger.OwnID(ctx, w.bank.Ledger, name)
 		account, exists := ledger.Get(ctx, id)
 		if !exists {
-			continue // Posting refuses it by its name.
+			continue // The posting step rejects the unknown account and names it.
 		}
-		lost := debitsOf(postings, name)
+		lost := netDebit(postings, name)
 		forAll[account.Currency] -= max(lost, 0)
-		isPayers := slices.ContainsFunc(ended, func(p payment.Payment) bool { return p.Wallet == id })
-		if account.Kind == ledger.Liability && !isPayers {
+		isPayoutAccount := slices.ContainsFunc(ended, func(p payment.Payment) bool { return p.Wallet == id })
+		if account.Kind == ledger.Liability && !isPayoutAccount {
 			forCustomers[account.Currency] -= max(lost, -lost)
 		}
 		if min(forAll[account.Currency], forCustomers[account.Currency]) < 0 {
@@ -50,8 +52,10 @@ func (w *waitingLine) checkExplained(ctx *fsm.Context, postings []Posting, ended
 	return nil
 }
 
-// explained returns what the line and some payouts explain in each currency. Payouts count only if the line has at least half of their sum.
-func (w *waitingLine) explained(payouts []payment.Payment) map[string]ledger.Amount {
+// allowedAmounts returns how much a booking may move in each currency, given the line and the payouts.
+// In the line's currency this is the line's amount. If the payouts add up to more, it is their sum,
+// provided that the line is at least half of that sum.
+func (w *waitingLine) allowedAmounts(payouts []payment.Payment) map[string]ledger.Amount {
 	sums := map[string]ledger.Amount{}
 	for _, p := range payouts {
 		sums[p.Currency] = sums[p.Currency].PlusCapped(p.Amount)
@@ -63,7 +67,7 @@ func (w *waitingLine) explained(payouts []payment.Payment) map[string]ledger.Amo
 	return sums
 }
 
-// accountsOf returns the names that postings have, each once.
+// accountsOf returns the account names in the postings, sorted and without duplicates.
 func accountsOf(postings []Posting) (names []string) {
 	for _, p := range postings {
 		names = append(names, p.Debit, p.Credit)

@@ -10,30 +10,30 @@ import (
 type Batch struct {
 	Drafts []Draft `cbor:"1,keyasint"`
 	Atomic bool    `cbor:"2,keyasint,omitempty"`
-	Full   bool    `cbor:"3,keyasint,omitempty" since:"3"` // each result has all that Post returns
+	Full   bool    `cbor:"3,keyasint,omitempty" since:"3"` // each result includes everything that Post returns
 }
 
-// Result is what has become of one draft of a batch.
+// Result is the outcome of one draft of a batch.
 type Result struct {
 	ID       string         `cbor:"1,keyasint,omitempty"`
 	Repeated bool           `cbor:"2,keyasint,omitempty"`
 	Refusal  *fsm.Rejection `cbor:"3,keyasint,omitempty"`
-	Place    uint64         `cbor:"4,keyasint,omitempty"`           // of its draft
-	Booked   *Booked        `cbor:"5,keyasint,omitempty" since:"3"` // in a batch that is Full
-	Replayed bool           `cbor:"6,keyasint,omitempty" since:"3"` // its Once was known, and this is the result of that time
+	Place    uint64         `cbor:"4,keyasint,omitempty"`           // index of the draft in the batch
+	Booked   *Booked        `cbor:"5,keyasint,omitempty" since:"3"` // set only if the batch is Full
+	Replayed bool           `cbor:"6,keyasint,omitempty" since:"3"` // the draft's Once was seen before, and this is the earlier result
 }
 
-// Results is the result of PostBatch. It is remembered for a day, so it keeps only eight bytes for a
-// new transaction: their entries follow each other in the chain.
+// Results is the result of PostBatch. It is stored for a day, so it keeps only an eight-byte tag for each new
+// transaction. That is enough to rebuild the ids, because the new entries are consecutive in the chain.
 type Results struct {
 	First  uint64   `cbor:"1,keyasint,omitempty"` // index of the first new entry
-	Tags   []byte   `cbor:"2,keyasint,omitempty"` // of the ids of the new transactions
-	Others []Result `cbor:"3,keyasint,omitempty"` // of the drafts that were repeated, replayed or refused, or of all if the batch is Full
+	Tags   []byte   `cbor:"2,keyasint,omitempty"` // the tag from the id of each new transaction
+	Others []Result `cbor:"3,keyasint,omitempty"` // for repeated, replayed or refused drafts, or for all drafts if the batch is Full
 }
 
 const tagBytes = 8
 
-// Rows returns the result of each draft, in their order.
+// Rows returns one result for each draft, in the order of the drafts.
 func (r Results) Rows() []Result {
 	rows := make([]Result, len(r.Tags)/tagBytes+len(r.Others))
 	others, booked := r.Others, uint64(0)
@@ -49,18 +49,18 @@ func (r Results) Rows() []Result {
 	return rows
 }
 
-// PostBatch books drafts in their order, each on the balances that those before it have left. An
-// atomic batch is refused as its first refused draft is, with the detail "index".
+// PostBatch books drafts in order, so each draft sees the balances that the earlier ones left. If a draft of an atomic
+// batch is refused, the whole batch gets that rejection, and the detail "index" identifies the draft.
 var PostBatch = fsm.Command[Batch, Results]{Name: "book.post_batch/1", Since: 2, Rejects: postingRejections.And(fsm.ErrKeyReused)}
 
 func postBatch(ctx *fsm.Context, b Batch) (Results, error) {
 	results := Results{First: ledger.Size(ctx)}
-	err := withClerk(ctx, func(c *clerk) error {
+	err := withPostingContext(ctx, func(c *postingContext) error {
 		for i := range b.Drafts {
 			if i%preloadedDrafts == 0 {
 				c.preload(b.Drafts[i:])
 			}
-			done, replayed, err := c.row(&b.Drafts[i], b.Full)
+			done, replayed, err := c.postBatchRow(&b.Drafts[i], b.Full)
 			refusal, refused := fsm.AsRejection(err)
 			if refused && b.Atomic {
 				return refusal.With(fsm.Number("index", int64(i)))
@@ -83,8 +83,9 @@ func postBatch(ctx *fsm.Context, b Batch) (Results, error) {
 	return results, err
 }
 
-// row books one draft of a batch, unless its Once is known. Like a request, a draft that was refused can be tried again.
-func (c *clerk) row(d *Draft, full bool) (done Booked, replayed bool, err error) {
+// postBatchRow books one draft of a batch. If the draft's Once was seen before, it returns the earlier result instead.
+// A rejection is not remembered, so a refused draft can be retried, like a refused request.
+func (c *postingContext) postBatchRow(d *Draft, full bool) (done Booked, replayed bool, err error) {
 	if d.Once == nil && full {
 		done, err = c.post(d)
 		return done, false, err

@@ -26,8 +26,8 @@ var (
 	ErrUnknownCurrency = fsm.Reject(fsm.Invalid, "unknown_currency")
 )
 
-// Decimals returns those of a currency in a ledger, and whether the ledger knows it: it is one of
-// ISO 4217, its own, or a token that a built-in ledger holds.
+// Decimals returns the number of decimal places of a currency in a ledger, and whether the ledger knows the currency. A
+// ledger knows the ISO 4217 currencies and those that it has defined. A built-in ledger also knows the tokens it holds.
 func Decimals(r store.Reader, name, code string) (decimals int, known bool) {
 	if c, own := currencies.Get(r, nameIn(name, code)); own {
 		return int(c.Decimals), true
@@ -39,18 +39,19 @@ func Decimals(r store.Reader, name, code string) (decimals int, known bool) {
 	return c.Decimals, known || c.Numeric != ""
 }
 
-// DefineBuiltIn gives a built-in ledger a currency of its own, unless it has that code already.
+// DefineBuiltIn defines a currency in a built-in ledger, unless that ledger has already defined the code.
 func DefineBuiltIn(ctx *fsm.Context, name, code string, decimals int) {
 	if !Defines(ctx, name, code) {
 		currencies.Put(ctx, Currency{name, code, int64(decimals)})
 	}
 }
 
-// Defines tells that a currency is a ledger's own. The same code may mean something else in another.
+// Defines reports whether a ledger has defined the currency itself. The same code may mean something
+// else in another ledger.
 func Defines(r store.Reader, name, code string) bool { return currencies.Has(r, nameIn(name, code)) }
 
-// DefineCurrency adds a currency to the acting key's ledger. Its decimals never change, and the same
-// ones again change nothing.
+// DefineCurrency adds a currency to the acting key's ledger. A currency's decimals never change. Defining it again with
+// the same decimals has no effect.
 var DefineCurrency = fsm.Command[Currency, Defined]{
 	Name: "book.define_currency/1", Since: 2, Rejects: fsm.Rejections{ErrReadOnly, ErrCurrencyExists},
 }
@@ -61,7 +62,7 @@ type Defined struct {
 }
 
 func defineCurrency(ctx *fsm.Context, c Currency) (_ Defined, err error) {
-	c.Ledger, err = writing(ctx)
+	c.Ledger, err = writableLedger(ctx)
 	if err != nil {
 		return Defined{}, err
 	}
@@ -74,7 +75,7 @@ var DefineCurrencyIn = fsm.Command[Currency, Defined]{
 }
 
 func defineCurrencyIn(ctx *fsm.Context, c Currency) (Defined, error) {
-	if err := mayImport(ctx, c.Ledger); err != nil {
+	if err := checkOperatorMayWrite(ctx, c.Ledger); err != nil {
 		return Defined{}, err
 	}
 	return define(ctx, c)

@@ -9,15 +9,15 @@ import (
 	"coffer/store"
 )
 
-// details are what the entry of a transaction does not hold. They stand in a journal in the order of
-// the chain, so they cost no key of their own and move to the archive with their entries.
+// details holds the data of a transaction that is not in its entry. Details are stored in a journal in chain order, so
+// they need no key of their own, and they move to the archive with their entries.
 type details struct {
 	Splits   []split         `cbor:"1,keyasint,omitempty"` // none for a single posting
-	Balances []ledger.Amount `cbor:"2,keyasint,omitempty"` // afterwards, by leg
+	Balances []ledger.Amount `cbor:"2,keyasint,omitempty"` // the balance after the transaction, for each leg
 	Texts    Texts           `cbor:"3,keyasint,omitempty"`
 }
 
-// split is a posting between two legs of an entry.
+// split is a posting between two legs of an entry. Debit and Credit are indexes of legs.
 type split struct {
 	Debit  uint64        `cbor:"1,keyasint,omitempty"`
 	Credit uint64        `cbor:"2,keyasint,omitempty"`
@@ -27,12 +27,12 @@ type split struct {
 // pageHeights is how many heights one page covers.
 const pageHeights = 256
 
-// page marks the heights of one ledger's transactions. The pages of Platform mark those of all
-// ledgers, and so count their way to the details.
+// page is a bitmap of the heights that hold one ledger's transactions. The pages of Platform mark the transactions of
+// all ledgers, so counting their marks gives the position of a transaction's details in the journal.
 type page struct {
 	Ledger string                `cbor:"1,keyasint"`
 	Number uint64                `cbor:"2,keyasint,omitempty"`
-	First  uint64                `cbor:"3,keyasint,omitempty"` // number of the details of its first mark
+	First  uint64                `cbor:"3,keyasint,omitempty"` // journal position of the details of the first marked height
 	Marks  [pageHeights / 8]byte `cbor:"4,keyasint"`
 }
 
@@ -48,7 +48,7 @@ var (
 	reversals  = store.NewTable("book.reversals", func(r *reversal) store.Uint64 { return store.Uint64(r.Height) }).Since(2)
 )
 
-// DetailsHistory lets details follow their entries to the archive.
+// DetailsHistory moves details to the archive together with their entries.
 var DetailsHistory = store.History{Journal: &allDetails.RawJournal, Before: func(r store.Reader, at store.Time) uint64 {
 	for height := range heightsOf(r, Platform, ledger.EntriesHistory.Before(r, at)) {
 		number, _ := detailsNumber(r, height)
@@ -63,8 +63,8 @@ func pageKey(name string, number uint64) store.Pair[store.Text, store.Uint64] {
 
 func (p *page) has(height uint64) bool { return p.Marks[height%pageHeights/8]&(1<<(height%8)) != 0 }
 
-// keepDetails stores the details of a ledger's newest transaction.
-func keepDetails(ctx *fsm.Context, name string, height uint64, d details) {
+// storeDetails stores the details of a ledger's newest transaction.
+func storeDetails(ctx *fsm.Context, name string, height uint64, d details) {
 	number := allDetails.Add(ctx, d)
 	for _, name := range [...]string{name, Platform} {
 		p, known := pages.Get(ctx, pageKey(name, height/pageHeights))
@@ -76,8 +76,9 @@ func keepDetails(ctx *fsm.Context, name string, height uint64, d details) {
 	}
 }
 
-// isOf tells that the entry at a height is a transaction of a ledger of this API.
-func isOf(r store.Reader, name string, height uint64) bool {
+// isTransactionOf reports whether the entry at the given height is a transaction of the named ledger. It is always
+// false for a built-in ledger.
+func isTransactionOf(r store.Reader, name string, height uint64) bool {
 	p, _ := pages.Get(r, pageKey(name, height/pageHeights))
 	return p.has(height)
 }
@@ -104,11 +105,11 @@ func detailsOf(r store.Reader, f *ledger.Fact) (details, bool) {
 	return allDetails.At(r, number), true
 }
 
-// heightsOf visits the transactions of a ledger above a height, in the order of booking.
+// heightsOf iterates over the heights of a ledger's transactions that are greater than above, in booking order.
 func heightsOf(r store.Reader, name string, above uint64) iter.Seq[uint64] {
 	return func(yield func(uint64) bool) {
 		var first store.Cursor
-		if number := above / pageHeights; number > 0 { // A scan begins behind a whole key.
+		if number := above / pageHeights; number > 0 { // A scan starts after the key in its cursor, so pass the previous page.
 			first = store.CursorBefore(store.Uint64(number - 1))
 		}
 		for _, p := range pages.Scan(r, store.Text(name), first) {
@@ -121,8 +122,9 @@ func heightsOf(r store.Reader, name string, above uint64) iter.Seq[uint64] {
 	}
 }
 
-// EraseTexts destroys description and metadata of the entry at an index, and tells that it is a
-// transaction of a ledger of this API. Nothing else of such an entry is personal, and statements need it.
+// EraseTexts deletes the description and metadata of the entry at the given index. It reports whether
+// the entry is a transaction of the ledger API. The rest of such an entry is kept, because it is not
+// personal data and statements need it.
 func EraseTexts(ctx *fsm.Context, index uint64) bool {
 	f := ledger.FactAt(ctx, index)
 	d, own := detailsOf(ctx, &f)

@@ -35,35 +35,36 @@ const (
 	PayoutUpdated
 )
 
-// EventNames are the names of the types for clients.
+// EventNames holds the names that clients see, indexed by EventType.
 var EventNames = [...]string{
 	"transaction.created", "account.created", "account.updated", "hold.created", "hold.captured", "hold.released", "hold.expired",
 	"hold.adjusted", "transaction.updated", outbox.PartyUpdated, outbox.ScreeningUpdated,
 	"line.created", "line.updated", "payout.created", "payout.updated",
 }
 
-// Event is one change of a ledger. That of a transaction is not stored, because its entry says it all.
+// Event is one change of a ledger. The event for a new transaction is not stored, because it can be
+// derived from the transaction's entry.
 type Event struct {
 	Ledger  string     `cbor:"1,keyasint"`
-	At      store.Time `cbor:"2,keyasint"` // no other event has it; of a transaction it is that of the entry
+	At      store.Time `cbor:"2,keyasint"` // unique among events; for a new transaction, the time of its entry
 	Type    EventType  `cbor:"3,keyasint,omitempty"`
-	Height  uint64     `cbor:"4,keyasint,omitempty"` // of a transaction, also of a capture's
+	Height  uint64     `cbor:"4,keyasint,omitempty"` // of the transaction, including one that a capture posted
 	Subject store.ID   `cbor:"5,keyasint,omitempty"` // an account, a hold, a party, a screening or a payout
 
-	Taken  ledger.Amount     `cbor:"10,keyasint,omitempty"` // of the hold afterwards, as Status
+	Taken  ledger.Amount     `cbor:"10,keyasint,omitempty"` // Taken and Status describe the hold after the event
 	Status ledger.HoldStatus `cbor:"11,keyasint,omitempty"`
 
-	Left *AccountState `cbor:"12,keyasint,omitempty" since:"3"` // of the account afterwards
-	// Terms are those of the hold afterwards, once it has been adjusted.
+	Left *AccountState `cbor:"12,keyasint,omitempty" since:"3"` // the account's state after the event
+	// Terms holds the hold's terms after the event. It is set only once the hold has been adjusted.
 	Terms *Terms `cbor:"13,keyasint,omitempty" since:"3"`
-	// Screened is set for the events that only keys with the scope Screen may know of.
+	// Screened is set for the events that only keys with the scope Screen may see.
 	Screened *Screened `cbor:"14,keyasint,omitempty" since:"3"`
 
-	Line         *ListedLine    `cbor:"15,keyasint,omitempty" since:"3"` // afterwards
-	PayoutStatus payment.Status `cbor:"16,keyasint,omitempty" since:"3"` // likewise
+	Line         *ListedLine    `cbor:"15,keyasint,omitempty" since:"3"` // the statement line after the event
+	PayoutStatus payment.Status `cbor:"16,keyasint,omitempty" since:"3"` // the payout's status after the event
 }
 
-// AccountState is all that can change of an account.
+// AccountState holds the properties of an account that can change.
 type AccountState struct {
 	Flags       ledger.Flags  `cbor:"1,keyasint"`
 	CreditLimit ledger.Amount `cbor:"2,keyasint,omitempty"`
@@ -80,8 +81,8 @@ func (e *Event) key() eventKey { return store.PairOf(store.Text(e.Ledger), e.At)
 
 var events = store.NewTable("book.events", (*Event).key).Since(2)
 
-// Published is the kind of the outbox's event for each Event of a ledger that has webhooks. Its
-// fact "at" finds the Event.
+// Published is the kind of the outbox event that is published for each Event of a ledger with webhooks. Its fact "at"
+// is the time by which EventAt finds the Event.
 const Published = "book.event"
 
 func record(ctx *fsm.Context, e Event) {
@@ -89,7 +90,8 @@ func record(ctx *fsm.Context, e Event) {
 	publish(ctx, e.Ledger, e.At)
 }
 
-// recordAccount stores the account with its event, so that later changes and postings need not keep any history.
+// recordAccount records an event with a copy of the account's state, so that later changes and
+// postings need not keep any history.
 func recordAccount(ctx *fsm.Context, what EventType, a *Account) {
 	s := &a.State
 	left := AccountState{Flags: s.Flags, CreditLimit: s.CreditLimit, Debits: s.Debits, Credits: s.Credits, Pending: s.Pending, Texts: a.Texts, Ceiling: s.Ceiling}
@@ -102,7 +104,7 @@ func publish(ctx *fsm.Context, name string, at store.Time) {
 	}
 }
 
-// EventAt returns the event that a ledger has at a time.
+// EventAt returns the ledger's event with exactly the given time.
 func EventAt(r store.Reader, name string, at store.Time) (Event, bool) {
 	if e, ok := events.Get(r, store.PairOf(store.Text(name), at)); ok {
 		return e, true
@@ -142,8 +144,8 @@ func ownEvents(r store.Reader, name string, after store.Time, yield func(Event) 
 	transactionsBefore(math.MaxInt64)
 }
 
-// Events visits the events of a ledger after a time, in the order in which they happened. Those of
-// a built-in ledger are its transactions, which needs ledger.Ready.
+// Events iterates over a ledger's events after the given time, oldest first. The only events of a built-in ledger are
+// its transactions, and reading them requires ledger.Ready.
 func Events(r store.Reader, l Ledger, after store.Time) iter.Seq[Event] {
 	return func(yield func(Event) bool) {
 		if !l.BuiltIn() {
@@ -158,13 +160,13 @@ func Events(r store.Reader, l Ledger, after store.Time) iter.Seq[Event] {
 	}
 }
 
-// Hold returns the hold of an event as that has left it.
+// Hold returns the event's hold as it was right after the event.
 func (e *Event) Hold(r store.Reader) ledger.Hold {
 	h, _ := ledger.HoldOf(r, e.Subject)
 	h.Taken = e.Taken
 	h.Status = e.Status
-	more, _ := holdDetails.Get(r, h.ID)
-	terms := cmp.Or(e.Terms, &more.Placed)
+	detail, _ := holdDetails.Get(r, h.ID)
+	terms := cmp.Or(e.Terms, &detail.Placed)
 	if terms.Amount != 0 {
 		h.Amount = terms.Amount
 		h.ExpiresAt = terms.ExpiresAt
@@ -172,8 +174,8 @@ func (e *Event) Hold(r store.Reader) ledger.Hold {
 	return h
 }
 
-// Account returns the account of an event as that has left it. An event from before version 3 has not
-// stored that. It shows the account as it is now, except that a new account was open and empty.
+// Account returns the event's account as it was right after the event. Events from before version 3 do not store that
+// state. For them it returns the current state, except that an AccountCreated event shows the account open and empty.
 func (e *Event) Account(r store.Reader) Account {
 	now, _ := ledger.Get(r, e.Subject)
 	a := Describe(r, now)
@@ -192,7 +194,7 @@ func (e *Event) Account(r store.Reader) Account {
 	return a
 }
 
-// Transaction returns the transaction of an event as that has left it.
+// Transaction returns the event's transaction as it was right after the event.
 func (e *Event) Transaction(r store.Reader) Transaction {
 	f := ledger.FactAt(r, e.Height-1)
 	t := asBooked(r, &f)

@@ -10,11 +10,11 @@ import (
 
 func isUpTo(p Posting) bool { return p.UpTo }
 
-// fit gives each posting that is UpTo the amount that its accounts allow after the postings before it.
-// It returns all amounts, and the postings that move something. Force lets a frozen account give, but
-// makes no room: "whatever is there" must not turn into a debt.
-func (c *clerk) fit(asked []Posting, forced bool) (amounts []ledger.Amount, left []Posting, err error) {
-	changes := map[store.ID]ledger.Amount{} // on the side on which the account grows
+// fitAmounts lowers each UpTo posting to the amount that its accounts allow after the earlier postings. It returns the
+// amounts of all postings, and the postings whose amount is not zero. With forced, money may leave a frozen account,
+// but the limits still apply: a request for "whatever is there" must not create a debt.
+func (c *postingContext) fitAmounts(asked []Posting, forced bool) (amounts []ledger.Amount, left []Posting, err error) {
+	changes := map[store.ID]ledger.Amount{} // positive if the account's balance grows
 	var firstFull *ledger.Account
 	for _, p := range asked {
 		debit, credit, err := c.sides(&p)
@@ -50,11 +50,11 @@ func (c *clerk) fit(asked []Posting, forced bool) (amounts []ledger.Amount, left
 	return amounts, left, nil
 }
 
-func (c *clerk) nameOf(a *ledger.Account) fsm.Detail {
+func (c *postingContext) nameOf(a *ledger.Account) fsm.Detail {
 	return fsm.Text("account", ledger.NameOf(c.ctx, a.ID))
 }
 
-// Fitted returns the postings that a draft has booked, given the Amounts of its result.
+// Fitted returns the postings that were actually booked for a draft, given the Amounts of its result.
 func Fitted(asked []Posting, amounts []ledger.Amount) []Posting {
 	if len(amounts) == 0 {
 		return asked

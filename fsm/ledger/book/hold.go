@@ -14,10 +14,10 @@ type Hold struct {
 	State       ledger.Hold `cbor:"1,keyasint"`
 	Debit       string      `cbor:"2,keyasint"`
 	Credit      string      `cbor:"3,keyasint,omitempty"`           // none in a built-in ledger
-	Transaction string      `cbor:"4,keyasint,omitempty"`           // of the capture that returns it
-	Repeated    bool        `cbor:"5,keyasint,omitempty"`           // its reference was known
+	Transaction string      `cbor:"4,keyasint,omitempty"`           // in the result of a capture, the transaction that it posted
+	Repeated    bool        `cbor:"5,keyasint,omitempty"`           // the request repeated an earlier one with the same reference
 	Texts       string      `cbor:"6,keyasint,omitempty" since:"3"` // sealed
-	Screening   store.ID    `cbor:"7,keyasint,omitempty" since:"3"` // with which it was placed
+	Screening   store.ID    `cbor:"7,keyasint,omitempty" since:"3"` // the screening with which the hold was placed
 }
 
 // Rejections of holds.
@@ -26,14 +26,14 @@ var (
 	ErrExceedsHold = fsm.Reject(fsm.Conflict, "exceeds_hold")
 )
 
-// DescribeHold adds names and texts to a hold.
+// DescribeHold returns a hold together with its account names and texts.
 func DescribeHold(r store.Reader, h ledger.Hold) Hold {
 	named := Hold{State: h, Debit: ledger.NameOf(r, h.Account)}
 	if h.Credit != "" {
 		named.Credit = ledger.NameOf(r, h.Credit)
-		more, _ := holdDetails.Get(r, h.ID)
-		named.Texts = more.Texts.Sealed
-		named.Screening = more.Screening
+		detail, _ := holdDetails.Get(r, h.ID)
+		named.Texts = detail.Texts.Sealed
+		named.Screening = detail.Screening
 	}
 	return named
 }
@@ -56,14 +56,15 @@ type Placing struct {
 	Screening store.ID   `cbor:"5,keyasint,omitempty" since:"3"` // must be clear, now and for each capture
 }
 
-// PlaceHold reserves money on an account that grows by credits. A repetition returns the first hold as it is now.
+// PlaceHold reserves money on an account whose balance grows with credits. A repeated request returns
+// the original hold in its current state.
 var PlaceHold = fsm.Command[Placing, Hold]{Name: "book.place_hold/1", Since: 2, Rejects: fsm.Rejections{
 	ErrReadOnly, ErrNoAccount, ErrInvalid, ErrReference, ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge,
 	ErrNotClear,
 }}
 
 func placeHold(ctx *fsm.Context, p Placing) (Hold, error) {
-	name, err := writing(ctx)
+	name, err := writableLedger(ctx)
 	if err != nil {
 		return Hold{}, err
 	}
@@ -75,14 +76,14 @@ func placeHold(ctx *fsm.Context, p Placing) (Hold, error) {
 		}
 		if used {
 			h, _ = ledger.HoldOf(ctx, u.Hold)
-			more, _ := holdDetails.Get(ctx, h.ID)
-			return Hold{State: h, Debit: p.Posting.Debit, Credit: p.Posting.Credit, Repeated: true, Texts: p.Texts.Sealed, Screening: more.Screening}, nil
+			detail, _ := holdDetails.Get(ctx, h.ID)
+			return Hold{State: h, Debit: p.Posting.Debit, Credit: p.Posting.Credit, Repeated: true, Texts: p.Texts.Sealed, Screening: detail.Screening}, nil
 		}
 	}
-	if err := cleared(ctx, name, p.Screening); err != nil {
+	if err := checkScreeningClear(ctx, name, p.Screening); err != nil {
 		return Hold{}, err
 	}
-	debit, credit, err := (&clerk{ctx: ctx, ledger: name}).sides(&p.Posting)
+	debit, credit, err := (&postingContext{ctx: ctx, ledger: name}).sides(&p.Posting)
 	switch {
 	case err != nil:
 		return Hold{}, err
@@ -97,12 +98,12 @@ func placeHold(ctx *fsm.Context, p Placing) (Hold, error) {
 	h.Credit = credit.ID
 	h, err = ledger.Place(ctx, h)
 	if err != nil {
-		return Hold{}, blame(err, "debit")
+		return Hold{}, withField(err, "debit")
 	}
 	if p.Reference.Text != "" {
-		references.Put(ctx, used{Ledger: name, Reference: p.Reference, Hold: h.ID})
+		references.Put(ctx, usedReference{Ledger: name, Reference: p.Reference, Hold: h.ID})
 	}
-	keepHoldDetails(ctx, &h, &p)
+	storeHoldDetails(ctx, &h, &p)
 	recordHold(ctx, HoldCreated, h, 0)
 	return Hold{State: h, Debit: p.Posting.Debit, Credit: p.Posting.Credit, Texts: p.Texts.Sealed, Screening: p.Screening}, nil
 }
@@ -110,27 +111,27 @@ func placeHold(ctx *fsm.Context, p Placing) (Hold, error) {
 func recordHold(ctx *fsm.Context, what EventType, h ledger.Hold, height uint64) {
 	trackPayee(ctx, &h)
 	e := Event{Ledger: h.Tenant, At: ctx.Tick(), Type: what, Subject: h.ID, Height: height, Taken: h.Taken, Status: h.Status}
-	if more, _ := holdDetails.Get(ctx, h.ID); more.Placed.Amount != 0 {
+	if detail, _ := holdDetails.Get(ctx, h.ID); detail.Placed.Amount != 0 {
 		e.Terms = &Terms{Amount: h.Amount, ExpiresAt: h.ExpiresAt}
 	}
 	record(ctx, e)
 }
 
-func holdExpired(ctx *fsm.Context, h ledger.Hold) error {
+func onHoldExpired(ctx *fsm.Context, h ledger.Hold) error {
 	recordHold(ctx, HoldExpired, h, 0)
 	return nil
 }
 
-// openHold returns a hold of the acting key's ledger that has not ended. One whose time has come has
-// ended, even if the leader has yet to free its money.
-func openHold(ctx *fsm.Context, id store.ID) (ledger.Hold, error) {
-	name, err := writing(ctx)
+// findOpenHold returns an open hold of the acting key's ledger. A hold past its expiry counts as ended, even if the
+// leader has not yet released its money.
+func findOpenHold(ctx *fsm.Context, id store.ID) (ledger.Hold, error) {
+	name, err := writableLedger(ctx)
 	if err != nil {
 		return ledger.Hold{}, err
 	}
 	h, err := FindHold(ctx, name, id)
-	if more, _ := holdDetails.Get(ctx, h.ID); more.Payout != "" {
-		return h, ErrHoldOfPayout.With(field("id"), fsm.Text("payoutId", string(more.Payout)))
+	if detail, _ := holdDetails.Get(ctx, h.ID); detail.Payout != "" {
+		return h, ErrHoldOfPayout.With(field("id"), fsm.Text("payoutId", string(detail.Payout)))
 	}
 	if h.Status == ledger.Held && h.ExpiresAt != 0 && h.ExpiresAt <= ctx.Now {
 		h.Status = ledger.Expired
@@ -141,29 +142,32 @@ func openHold(ctx *fsm.Context, id store.ID) (ledger.Hold, error) {
 	return h, err
 }
 
-// Capture is the input of CaptureHold. Without postings and amount it takes all that remains.
+// Capture is the input of CaptureHold. If it has neither postings nor an amount, all that remains of
+// the hold is captured.
 type Capture struct {
 	ID        store.ID      `cbor:"1,keyasint"`
 	Amount    ledger.Amount `cbor:"2,keyasint,omitempty"`
-	Postings  []Posting     `cbor:"3,keyasint,omitempty"` // which all debit the held account
+	Postings  []Posting     `cbor:"3,keyasint,omitempty"` // each must debit the held account
 	Partial   bool          `cbor:"4,keyasint,omitempty"` // the rest stays held
 	Texts     Texts         `cbor:"5,keyasint,omitempty"`
 	Offset    Offset        `cbor:"6,keyasint,omitempty"`
 	Reference Reference     `cbor:"7,keyasint,omitempty" since:"3"` // of the transaction
 	Day       ledger.Day    `cbor:"8,keyasint,omitempty" since:"3"` // today unless it is set
-	Screening store.ID      `cbor:"9,keyasint,omitempty" since:"3"` // a newer one of the same payee, in place of the hold's own
+	Screening store.ID      `cbor:"9,keyasint,omitempty" since:"3"` // a newer screening of the same payee, used instead of the hold's
 }
 
-// CaptureHold posts held money. It passes the limit and the freeze of the held account only, and never a stop.
-// A repetition returns the hold as it is now, with the first transaction.
+// CaptureHold posts held money. It overrides the limit and the freeze of the held account, but of no
+// other account, and it never overrides a stop by screening. A repeated request returns the hold in
+// its current state, with the original transaction.
 var CaptureHold = fsm.Command[Capture, Hold]{Name: "book.capture_hold/1", Since: 2, Rejects: fsm.Rejections{
 	ErrReadOnly, ledger.ErrNoHold, ErrHoldEnded, ErrHoldOfPayout, ErrExceedsHold, ErrInvalid, ErrNoAccount, ErrReference, ErrFuture, ErrPeriodClosed,
 	ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge, ledger.ErrCeiling, ErrNotClear,
 }}
 
-// earlier returns what answers a capture whose reference is known. That may have ended the hold, so it is asked first.
-func (c *Capture) earlier(ctx *fsm.Context) (Hold, error) {
-	name, err := writing(ctx)
+// findRepeated returns the result for a capture whose reference was used before, or a zero Hold for a new capture. Call
+// it before checking that the hold is open, because the original capture may have ended the hold.
+func (c *Capture) findRepeated(ctx *fsm.Context) (Hold, error) {
+	name, err := writableLedger(ctx)
 	if err != nil || c.Reference.Text == "" {
 		return Hold{}, err
 	}
@@ -171,7 +175,7 @@ func (c *Capture) earlier(ctx *fsm.Context) (Hold, error) {
 	if err != nil {
 		return Hold{}, err
 	}
-	first, err := c.Reference.earlier(ctx, name, c.Day)
+	first, err := c.Reference.findRepeated(ctx, name, c.Day)
 	if first == nil {
 		return Hold{}, err
 	}
@@ -182,11 +186,11 @@ func (c *Capture) earlier(ctx *fsm.Context) (Hold, error) {
 }
 
 func captureHold(ctx *fsm.Context, c Capture) (Hold, error) {
-	first, err := c.earlier(ctx)
+	first, err := c.findRepeated(ctx)
 	if err != nil || first.Repeated {
 		return first, err
 	}
-	h, err := openHold(ctx, c.ID)
+	h, err := findOpenHold(ctx, c.ID)
 	if err != nil {
 		return Hold{}, err
 	}
@@ -212,7 +216,7 @@ func captureHold(ctx *fsm.Context, c Capture) (Hold, error) {
 	if err != nil {
 		return Hold{}, err
 	}
-	err = withClerk(ctx, func(books *clerk) error {
+	err = withPostingContext(ctx, func(books *postingContext) error {
 		t := ledger.Transaction{Covered: h.Account, Private: []ledger.Member{ledger.Text(holdMember, string(h.ID))}}
 		done, err := books.book(&Draft{Postings: c.Postings, Day: c.Day, Reference: c.Reference, Texts: c.Texts, Offset: c.Offset, Screening: c.Screening}, t)
 		named.Transaction = done.ID
@@ -235,7 +239,7 @@ var ReleaseHold = fsm.Command[Releasing, Hold]{
 }
 
 func releaseHold(ctx *fsm.Context, c Releasing) (Hold, error) {
-	h, err := openHold(ctx, c.ID)
+	h, err := findOpenHold(ctx, c.ID)
 	if err == nil {
 		h, err = ledger.Release(ctx, c.ID)
 	}

@@ -9,7 +9,7 @@ import (
 	"coffer/store"
 )
 
-// Terms are what an adjustment changes of a hold.
+// Terms holds the properties of a hold that an adjustment can change.
 type Terms struct {
 	Amount    ledger.Amount `cbor:"1,keyasint,omitempty"`
 	ExpiresAt store.Time    `cbor:"2,keyasint,omitempty"`
@@ -18,19 +18,19 @@ type Terms struct {
 // Adjustment is the input of AdjustHold.
 type Adjustment struct {
 	ID        store.ID      `cbor:"1,keyasint"`
-	Amount    ledger.Amount `cbor:"2,keyasint,omitempty"` // the whole, with what is captured; 0 keeps it
+	Amount    ledger.Amount `cbor:"2,keyasint,omitempty"` // the new total, including what is captured; 0 keeps the amount
 	SetExpiry bool          `cbor:"3,keyasint,omitempty"`
 	ExpiresAt store.Time    `cbor:"4,keyasint,omitempty"` // 0 for never
 }
 
-// AdjustHold changes the amount or the expiry of an open hold. A raise is judged like a new hold of
-// the difference. A hold that is lowered to what was captured has ended.
+// AdjustHold changes the amount or the expiry of an open hold. An increase is checked like a new hold for the
+// difference. Lowering a hold to the amount already captured ends it.
 var AdjustHold = fsm.Command[Adjustment, Hold]{Name: "book.adjust_hold/1", Since: 3, Rejects: fsm.Rejections{
 	ErrReadOnly, ledger.ErrNoHold, ErrHoldEnded, ErrHoldOfPayout, ErrInvalid, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrTooLarge, ErrNotClear,
 }}
 
 func adjustHold(ctx *fsm.Context, c Adjustment) (Hold, error) {
-	h, err := openHold(ctx, c.ID)
+	h, err := findOpenHold(ctx, c.ID)
 	if err != nil {
 		return Hold{}, err
 	}
@@ -47,19 +47,19 @@ func adjustHold(ctx *fsm.Context, c Adjustment) (Hold, error) {
 	case after == before:
 		return DescribeHold(ctx, h), nil
 	}
-	more, _ := holdDetails.Get(ctx, h.ID)
+	detail, _ := holdDetails.Get(ctx, h.ID)
 	if after.Amount > before.Amount {
-		if err := cleared(ctx, h.Tenant, more.Screening); err != nil {
+		if err := checkScreeningClear(ctx, h.Tenant, detail.Screening); err != nil {
 			return Hold{}, err
 		}
 	}
 	h, err = ledger.Adjust(ctx, h, after.Amount, after.ExpiresAt)
 	if err != nil {
-		return Hold{}, blame(err, "amount")
+		return Hold{}, withField(err, "amount")
 	}
-	more.Hold = h.ID
-	more.Placed = cmp.Or(more.Placed, before)
-	holdDetails.Put(ctx, more)
+	detail.Hold = h.ID
+	detail.Placed = cmp.Or(detail.Placed, before)
+	holdDetails.Put(ctx, detail)
 	recordHold(ctx, HoldAdjusted, h, 0)
 	return DescribeHold(ctx, h), nil
 }

@@ -9,8 +9,8 @@ import (
 	"coffer/store"
 )
 
-// holding says that a party stands behind an account, for the entries above the height From. One that has
-// ended did so up to the height Until. From is zero if the holding is older than version 4.
+// holding links a party to an account for the entries above the height From. If the link has ended, Until is the last
+// height that it covers. From is zero if the holding was created before version 4.
 type holding struct {
 	Account store.ID `cbor:"1,keyasint"`
 	Party   store.ID `cbor:"2,keyasint"`
@@ -27,7 +27,7 @@ var (
 	}).Since(4)
 )
 
-// PartiesOf returns the subjects that stand behind an account.
+// PartiesOf returns the screening subject ids of the parties that are linked to an account.
 func PartiesOf(r store.Reader, account store.ID) (subjects []store.ID) {
 	for _, h := range holdings.Scan(r, account, nil) {
 		subjects = append(subjects, h.Party)
@@ -35,11 +35,15 @@ func PartiesOf(r store.Reader, account store.ID) (subjects []store.ID) {
 	return subjects
 }
 
-// PartiesAt returns the subjects that stood behind an account when the entry at a height was booked. Of a holding
-// that is older than version 4 it knows only that its party had been checked by then.
+// PartiesAt is like PartiesOf, for the time at which the entry at the given height was booked. A holding from before
+// version 4 has no start height, so it counts if its party had been checked by then.
 func PartiesAt(r store.Reader, account store.ID, height uint64) (subjects []store.ID) {
 	add := func(h *holding) {
-		if h.From < height && (h.From != 0 || screening.WasChecked(r, h.Party, height)) {
+		if h.From >= height {
+			return
+		}
+		hasStart := h.From != 0
+		if hasStart || screening.WasChecked(r, h.Party, height) {
 			subjects = append(subjects, h.Party)
 		}
 	}
@@ -55,7 +59,7 @@ func PartiesAt(r store.Reader, account store.ID, height uint64) (subjects []stor
 	return subjects
 }
 
-// replaceHoldings lets a party stand behind its accounts in place of those that it had before.
+// replaceHoldings links the party to p.Accounts, and ends its links to the other accounts in before.
 func (p *Party) replaceHoldings(ctx *fsm.Context, before []store.ID) {
 	now := ledger.Size(ctx)
 	from := map[store.ID]uint64{}

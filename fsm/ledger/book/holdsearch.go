@@ -8,15 +8,15 @@ import (
 	"coffer/store"
 )
 
-// holdDetail is what only some holds have.
+// holdDetail stores the optional data of a hold. A hold without such data has no row.
 type holdDetail struct {
 	Hold  store.ID `cbor:"1,keyasint"`
 	Texts Texts    `cbor:"2,keyasint,omitempty"`
-	// Placed are the first terms of a hold that was adjusted. The events before that show them.
+	// Placed holds the original terms of an adjusted hold. Events from before the first adjustment show these terms.
 	Placed Terms `cbor:"3,keyasint,omitempty"`
-	// Screening must be clear for each capture and each raise.
+	// Screening must be clear for each capture and each increase.
 	Screening store.ID `cbor:"4,keyasint,omitempty"`
-	// Payout alone can end the hold.
+	// Payout is the payout that owns the hold. Only that payout can end the hold.
 	Payout store.ID `cbor:"5,keyasint,omitempty"`
 }
 
@@ -26,7 +26,7 @@ type holdTag struct {
 	Hold      store.ID      `cbor:"3,keyasint"`
 }
 
-// key sorts the holds of a tag as ledger.Holds does, and gives the same cursors.
+// key sorts the holds with one tag in the order of ledger.Holds, so both give the same cursors.
 func (t *holdTag) key() store.Pair[store.Bytes16, store.Pair[store.Time, store.ID]] {
 	return store.PairOf(t.Tag, store.PairOf(t.CreatedAt, t.Hold))
 }
@@ -36,7 +36,7 @@ var (
 	holdTags    = store.NewTable("book.hold_tags", (*holdTag).key).Since(3).Scattered(store.ByScan)
 )
 
-func keepHoldDetails(ctx *fsm.Context, h *ledger.Hold, p *Placing) {
+func storeHoldDetails(ctx *fsm.Context, h *ledger.Hold, p *Placing) {
 	if p.Texts.Sealed != "" || p.Screening != "" {
 		holdDetails.Put(ctx, holdDetail{Hold: h.ID, Texts: p.Texts, Screening: p.Screening})
 	}
@@ -45,23 +45,24 @@ func keepHoldDetails(ctx *fsm.Context, h *ledger.Hold, p *Placing) {
 	}
 }
 
-// HoldFilter chooses holds of a ledger. What is empty chooses all.
+// HoldFilter selects holds of a ledger. An empty field matches all holds.
 type HoldFilter struct {
 	Ledger    Ledger
 	Account   store.ID // on which the money is reserved
 	Status    ledger.HoldStatus
 	Reference string
 	Tags      []store.Bytes16
-	Order     store.Order // of their placing
+	Order     store.Order // by the time of placing
 	After     store.Cursor
 }
 
-// SearchHolds visits candidates, with nil for one that does not fit, so that the caller can bound its work.
+// SearchHolds iterates over the holds that may match the filter. It yields nil for each one that does not match, so
+// that the caller can limit its work.
 func SearchHolds(r store.Reader, want HoldFilter) iter.Seq2[store.Cursor, *ledger.Hold] {
 	return func(yield func(store.Cursor, *ledger.Hold) bool) {
 		for at, h := range want.candidates(r) {
 			found := &h
-			if !want.fits(r, found) {
+			if !want.matches(r, found) {
 				found = nil
 			}
 			if !yield(at, found) {
@@ -76,7 +77,7 @@ func (want *HoldFilter) candidates(r store.Reader) iter.Seq2[store.Cursor, ledge
 		switch {
 		case want.Reference != "" && !want.Ledger.BuiltIn():
 			h, found := ledger.HoldOf(r, HoldByReference(r, want.Ledger.Name, want.Reference))
-			if found && len(want.After) == 0 { // One hold fills no page, so no cursor leads to it.
+			if found && len(want.After) == 0 { // A single hold is always on the first page.
 				yield(nil, h)
 			}
 		case len(want.Tags) > 0:
@@ -92,7 +93,7 @@ func (want *HoldFilter) candidates(r store.Reader) iter.Seq2[store.Cursor, ledge
 	}
 }
 
-func (want *HoldFilter) fits(r store.Reader, h *ledger.Hold) bool {
+func (want *HoldFilter) matches(r store.Reader, h *ledger.Hold) bool {
 	switch {
 	case want.Account != "" && h.Account != want.Account,
 		want.Status != "" && h.Status != want.Status,
@@ -101,6 +102,6 @@ func (want *HoldFilter) fits(r store.Reader, h *ledger.Hold) bool {
 	case len(want.Tags) == 0:
 		return true
 	}
-	more, _ := holdDetails.Get(r, h.ID)
-	return h.Tenant == want.Ledger.Name && more.Texts.have(want.Tags)
+	detail, _ := holdDetails.Get(r, h.ID)
+	return h.Tenant == want.Ledger.Name && detail.Texts.hasTags(want.Tags)
 }

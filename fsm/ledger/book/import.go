@@ -9,51 +9,51 @@ import (
 	"coffer/store"
 )
 
-// ImportLifetime is how long the steps of an import are taken after it has begun.
+// ImportLifetime is how long after BeginImport the steps of an import are accepted.
 const ImportLifetime = store.Day
 
-// Import is the input of BeginImport, and all that the operators' record keeps of a file.
+// Import is the input of BeginImport. The audit log keeps only this about the imported file.
 type Import struct {
 	Ledger       string `cbor:"1,keyasint"`
-	File         string `cbor:"2,keyasint"`           // its SHA-256, in hexadecimal
-	Options      string `cbor:"3,keyasint,omitempty"` // the flags that decide how it is read
+	File         string `cbor:"2,keyasint"`           // the file's SHA-256, in hexadecimal
+	Options      string `cbor:"3,keyasint,omitempty"` // the flags that decide how the file is read
 	Accounts     uint64 `cbor:"4,keyasint,omitempty"`
 	Transactions uint64 `cbor:"5,keyasint,omitempty"`
 }
 
-// permit is an import that has begun.
-type permit struct {
+// importPermit records an import that has begun.
+type importPermit struct {
 	Import Import     `cbor:"1,keyasint"`
 	Until  store.Time `cbor:"2,keyasint"`
-	Added  uint64     `cbor:"3,keyasint,omitempty"` // accounts and transactions
+	Added  uint64     `cbor:"3,keyasint,omitempty"` // number of accounts and transactions added so far
 }
 
-var permits = store.NewTable("book.imports", func(p *permit) nameKey { return nameIn(p.Import.Ledger, p.Import.File) }).Since(2)
+var importPermits = store.NewTable("book.imports", func(p *importPermit) nameKey { return nameIn(p.Import.Ledger, p.Import.File) }).Since(2)
 
-// ErrNoImport refuses a step of an import that has not begun, has expired, or would add more than it has announced.
+// ErrNoImport refuses a step if its import has not begun, has expired, or would add more items than it announced.
 var ErrNoImport = fsm.Reject(fsm.Conflict, "import_not_begun")
 
-// BeginImport puts an import on the operators' record and admits its steps. Under dual control it
-// takes a second operator, once: the same import again goes on under the first permission.
+// BeginImport records an import in the audit log and allows its steps. Under dual control it needs a second operator,
+// but only once: repeating the same import continues under the first approval, until that expires.
 var BeginImport = fsm.Command[Import, fsm.Nothing]{
 	Name: "book.begin_import/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoLedger, ErrReadOnly},
 }
 
 func beginImport(ctx *fsm.Context, c Import) (fsm.Nothing, error) {
-	if err := mayImport(ctx, c.Ledger); err != nil {
+	if err := checkOperatorMayWrite(ctx, c.Ledger); err != nil {
 		return fsm.Nothing{}, err
 	}
-	if p, _ := permits.Get(ctx, nameIn(c.Ledger, c.File)); p.Import == c && ctx.Now < p.Until {
+	if p, _ := importPermits.Get(ctx, nameIn(c.Ledger, c.File)); p.Import == c && ctx.Now < p.Until {
 		return fsm.Nothing{}, nil
 	}
 	if err := BeginImport.Agreed(ctx, c); err != nil {
 		return fsm.Nothing{}, err
 	}
-	permits.Put(ctx, permit{Import: c, Until: ctx.Now.Add(ImportLifetime)})
+	importPermits.Put(ctx, importPermit{Import: c, Until: ctx.Now.Add(ImportLifetime)})
 	return fsm.Nothing{}, nil
 }
 
-func mayImport(ctx *fsm.Context, name string) error {
+func checkOperatorMayWrite(ctx *fsm.Context, name string) error {
 	if !identity.Operates(ctx, ctx.Actor, Platform) {
 		return fsm.ErrNotPermitted
 	}
@@ -61,7 +61,7 @@ func mayImport(ctx *fsm.Context, name string) error {
 	return err
 }
 
-// Writable returns a ledger unless it is unknown or built in.
+// Writable returns the named ledger, or a rejection if the ledger is unknown or built in.
 func Writable(r store.Reader, name string) (Ledger, error) {
 	switch l, found := Find(r, name); {
 	case !found:
@@ -79,14 +79,15 @@ type Step struct {
 	File     string    `cbor:"2,keyasint"`
 	Accounts []Opening `cbor:"3,keyasint,omitempty"`
 	Drafts   []Draft   `cbor:"4,keyasint,omitempty"` // each with a reference, so that none is booked twice
-	// Originals make reversals of some drafts. Those get the postings of their original, the other way round.
+	// Originals marks some drafts as reversals. Such a draft gets the postings of its original, with debit
+	// and credit swapped.
 	Originals []Original `cbor:"5,keyasint,omitempty" since:"3"`
 }
 
 // Original names the transaction that a draft of a step reverses: by its id if the ledger had it
 // before the step, and otherwise by its reference.
 type Original struct {
-	Draft     uint64 `cbor:"1,keyasint,omitempty"` // from 0
+	Draft     uint64 `cbor:"1,keyasint,omitempty"` // index in Step.Drafts
 	ID        string `cbor:"2,keyasint,omitempty"`
 	Reference string `cbor:"3,keyasint,omitempty"`
 }
@@ -98,24 +99,24 @@ type Stepped struct {
 	Faults []Fault `cbor:"3,keyasint,omitempty"`
 }
 
-// Fault is a refused item of a step. The accounts count first, from 0, and then the drafts.
+// Fault is a refused item of a step. Items are numbered from 0: first the accounts, then the drafts.
 type Fault struct {
 	Item    uint64         `cbor:"1,keyasint,omitempty"`
 	Refusal *fsm.Rejection `cbor:"2,keyasint"`
 }
 
-// ImportStep opens accounts and books drafts past limits and freezes. It reports every item that is
-// refused, and changes nothing if there is one. A dry run needs no BeginImport, so that a file is
-// checked by the rules that will book it.
+// ImportStep opens accounts and books drafts, overriding limits and freezes. It reports every refused
+// item, and changes nothing if any item is refused. A dry run needs no BeginImport, so a file can be
+// checked beforehand by the same rules that will book it.
 var ImportStep = fsm.Command[Step, Stepped]{
 	Name: "book.import_step/1", Since: 2, Unrecorded: true, Rejects: BeginImport.Rejects.And(ErrNoImport),
 }
 
 func importStep(ctx *fsm.Context, s Step) (done Stepped, err error) {
-	if err := mayImport(ctx, s.Ledger); err != nil {
+	if err := checkOperatorMayWrite(ctx, s.Ledger); err != nil {
 		return done, err
 	}
-	if err := done.take(ctx, &s); err != nil {
+	if err := done.apply(ctx, &s); err != nil {
 		return done, err
 	}
 	if len(done.Faults) > 0 {
@@ -125,16 +126,16 @@ func importStep(ctx *fsm.Context, s Step) (done Stepped, err error) {
 	if ctx.DryRun {
 		return done, nil
 	}
-	p, _ := permits.Get(ctx, nameIn(s.Ledger, s.File))
+	p, _ := importPermits.Get(ctx, nameIn(s.Ledger, s.File))
 	p.Added += done.Opened + done.Booked
 	if ctx.Now >= p.Until || p.Added > p.Import.Accounts+p.Import.Transactions {
 		return Stepped{}, ErrNoImport
 	}
-	permits.Put(ctx, p)
+	importPermits.Put(ctx, p)
 	return done, nil
 }
 
-func (done *Stepped) take(ctx *fsm.Context, s *Step) error {
+func (done *Stepped) apply(ctx *fsm.Context, s *Step) error {
 	count := func(item int, added *uint64, repeated bool, err error) error {
 		if refusal, refused := fsm.AsRejection(err); refused {
 			done.Faults = append(done.Faults, Fault{uint64(item), refusal})
@@ -152,7 +153,7 @@ func (done *Stepped) take(ctx *fsm.Context, s *Step) error {
 		}
 	}
 	return ledger.Append(ctx, func(p *ledger.Poster) error {
-		c := clerk{ctx: ctx, ledger: s.Ledger, poster: p}
+		c := postingContext{ctx: ctx, ledger: s.Ledger, poster: p}
 		for i := range s.Drafts {
 			b, err := c.importDraft(s, i)
 			if err := count(len(s.Accounts)+i, &done.Booked, b.Repeated, err); err != nil {
@@ -163,9 +164,9 @@ func (done *Stepped) take(ctx *fsm.Context, s *Step) error {
 	})
 }
 
-// importDraft books one draft of a step. A dry run has not booked the steps before, so there a
-// reversal whose original is missing is tried as an ordinary transaction.
-func (c *clerk) importDraft(s *Step, i int) (Booked, error) {
+// importDraft books one draft of a step. In a dry run the earlier steps have not been booked, so a reversal whose
+// original is missing is tried as an ordinary transaction.
+func (c *postingContext) importDraft(s *Step, i int) (Booked, error) {
 	d, forced := &s.Drafts[i], ledger.Transaction{Overdraft: true}
 	at := slices.IndexFunc(s.Originals, func(o Original) bool { return o.Draft == uint64(i) })
 	if at < 0 {
@@ -178,7 +179,7 @@ func (c *clerk) importDraft(s *Step, i int) (Booked, error) {
 	return c.reverse(&Reversal{ID: id, Draft: *d, Force: true})
 }
 
-// id is empty if no transaction has the reference.
+// id returns the id of the original transaction. It is empty if o has no ID and no transaction has the reference.
 func (o *Original) id(r store.Reader, name string) string {
 	height, found := ByReference(r, name, o.Reference)
 	if o.ID != "" || !found {

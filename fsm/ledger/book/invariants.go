@@ -8,10 +8,11 @@ import (
 	"coffer/store"
 )
 
-// These checks read entries in the order of the chain, which is the only fast way through an archive.
+// These checks read entries in chain order, which is the only fast way to read an archive.
 
-// detailsAddUp wants each transaction in a ledger's journal to have details whose postings give the legs of its entry.
-func detailsAddUp(v *store.View) error {
+// checkDetails checks that each transaction in a ledger's journal has details whose postings add up to
+// the legs of its entry.
+func checkDetails(v *store.View) error {
 	var booked, listed, marked, reversing uint64
 	for height := range heightsOf(v, Platform, 0) {
 		number, _ := detailsNumber(v, height)
@@ -20,7 +21,7 @@ func detailsAddUp(v *store.View) error {
 			return fmt.Errorf("entry %d is transaction %d, and has no details of that number", height-1, booked)
 		}
 		f := ledger.FactAt(v, height-1)
-		if d := allDetails.At(v, booked); !d.fit(&f) || !isOf(v, ledgerOf(v, &f), height) {
+		if d := allDetails.At(v, booked); !d.matches(&f) || !isTransactionOf(v, ledgerOf(v, &f), height) {
 			return fmt.Errorf("the details of transaction %d do not say what entry %d says", booked, height-1)
 		}
 		booked++
@@ -51,7 +52,7 @@ func detailsAddUp(v *store.View) error {
 	return nil
 }
 
-func stopsFollowParties(v *store.View) error {
+func checkStoppedAccounts(v *store.View) error {
 	for _, l := range ledgers.Scan(v, store.All{}, nil) {
 		for _, a := range ledger.Accounts(v, l.Name, "", nil) {
 			if stopped := a.Flags&ledger.Stopped != 0; stopped != hasStoppedParty(v, a.ID) {
@@ -70,7 +71,7 @@ func ledgerOf(r store.Reader, f *ledger.Fact) string {
 	return a.Tenant
 }
 
-func (d *details) fit(f *ledger.Fact) bool {
+func (d *details) matches(f *ledger.Fact) bool {
 	left := slices.Clone(f.Legs)
 	for _, s := range d.Splits {
 		if max(s.Debit, s.Credit) >= uint64(len(left)) {
@@ -79,11 +80,12 @@ func (d *details) fit(f *ledger.Fact) bool {
 		left[s.Debit].Net += s.Amount
 		left[s.Credit].Net -= s.Amount
 	}
-	balanced := len(d.Splits) == 0 && len(left) == 2 || !slices.ContainsFunc(left, func(l ledger.Leg) bool { return l.Net != 0 })
+	isSinglePosting := len(d.Splits) == 0 && len(left) == 2
+	balanced := isSinglePosting || !slices.ContainsFunc(left, func(l ledger.Leg) bool { return l.Net != 0 })
 	return balanced && len(d.Balances) == len(f.Legs)
 }
 
-func referencesLead(v *store.View) error {
+func checkReferences(v *store.View) error {
 	unmatched := 0
 	for _, u := range references.Scan(v, store.All{}, nil) {
 		if u.Hold == "" {

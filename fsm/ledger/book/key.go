@@ -10,14 +10,16 @@ import (
 	"coffer/store"
 )
 
-// The scopes of keys. None includes another.
+// These are the scopes that a key can have. No scope includes another.
 const (
 	Read  = "read"
 	Write = "write"
 	Close = "close"
-	// Screen keeps parties, asks for screenings, and reads their cases and events. A ledger's first key lacks it.
+	// Screen lets a key maintain parties, ask for screenings, and read their cases and events. A ledger's
+	// first key does not have it.
 	Screen = "screening"
-	// BookLines books the lines of the bank and makes references, and Pay orders and cancels payouts. The first key lacks them too.
+	// BookLines lets a key book statement lines and create payment references. Pay lets a key order and cancel payouts. A
+	// ledger's first key has neither.
 	BookLines = "bank"
 	Pay       = "payout"
 )
@@ -30,14 +32,14 @@ type keyRate struct {
 
 var keyRates = store.NewTable("book.key_rates", func(k *keyRate) store.ID { return k.Key }).Since(2).Popular()
 
-// RateOf returns the requests that a key may make in a minute, 0 for no limit. It never changes.
+// RateOf returns how many requests a key may make in a minute, or 0 for no limit. A key's rate never changes.
 func RateOf(r store.Reader, key store.ID) int64 {
 	k, _ := keyRates.Get(r, key)
 	return k.PerMinute
 }
 
-// OfKey returns the ledger that a key of this API opens. Keys of built-in ledgers belong to Platform,
-// so that the API which keeps such a ledger neither takes nor lists them.
+// OfKey returns the ledger to which a key of the ledger API gives access. Keys of built-in ledgers belong to the tenant
+// Platform, so that the API which owns such a ledger neither accepts nor lists them.
 func OfKey(r store.Reader, key store.ID) (Ledger, bool) {
 	k, _ := identity.FindKey(r, key)
 	if !identity.Within(r, k.Tenant, Platform) {
@@ -46,7 +48,7 @@ func OfKey(r store.Reader, key store.ID) (Ledger, bool) {
 	return Find(r, cmp.Or(string(k.For), k.Tenant))
 }
 
-// Keys returns the keys of a ledger, newest first. Revoked ones are among them.
+// Keys returns the keys of a ledger, newest first, including revoked keys.
 func Keys(r store.Reader, l Ledger) (keys []identity.Key) {
 	holder := l.holder()
 	for _, k := range identity.Keys(r, holder.Tenant, "") {
@@ -82,8 +84,8 @@ func (o KeyOrder) VersionNeeded() uint32 {
 	return 0
 }
 
-// IssueKey makes a key of a ledger, built in or not. Only operators may, and under dual control
-// one that can write takes two, see AllowKey.
+// IssueKey creates a key for a ledger, which may be built in. Only operators may call it. Under dual control, a key
+// that can write needs a second operator; see AllowKey.
 var IssueKey = fsm.Command[KeyOrder, identity.Key]{
 	Name: "book.issue_key/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoLedger, identity.ErrTooManyKeys},
 }
@@ -97,11 +99,11 @@ func issueKey(ctx *fsm.Context, c KeyOrder) (identity.Key, error) {
 		return identity.Key{}, ErrNoLedger.With(fsm.Text("name", c.Ledger))
 	}
 	if !l.BuiltIn() { // no key writes to a built-in ledger
-		if err := agreeOnKey(ctx, WantedKey{Ledger: l.Name, Scopes: c.Key.Scopes, PerMinute: c.PerMinute}); err != nil {
+		if err := requireKeyApproval(ctx, WantedKey{Ledger: l.Name, Scopes: c.Key.Scopes, PerMinute: c.PerMinute}); err != nil {
 			return identity.Key{}, err
 		}
 	}
-	openPlatform(ctx)
+	ensurePlatform(ctx)
 	k, err := identity.AddKey(ctx, c.Key, l.holder())
 	if err == nil && c.PerMinute > 0 {
 		keyRates.Put(ctx, keyRate{k.ID, c.PerMinute})
@@ -109,7 +111,7 @@ func issueKey(ctx *fsm.Context, c KeyOrder) (identity.Key, error) {
 	return k, err
 }
 
-// RevokeKey ends a key of this API for good. Only operators may.
+// RevokeKey permanently revokes a key of the ledger API. Only operators may call it.
 var RevokeKey = fsm.Command[identity.EndKey, identity.Key]{
 	Name: "book.revoke_key/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted, identity.ErrNoKey},
 }

@@ -9,11 +9,11 @@ import (
 	"coffer/store"
 )
 
-// KeyPermitLifetime is how long an operator has to fetch a key that a second one has approved.
+// KeyPermitLifetime is how long an operator has to create a key after a second operator has approved it.
 const KeyPermitLifetime = store.Day
 
-// WantedKey is the input of AllowKey: a key without its secret. Each attempt draws another secret, so
-// this is what two operators can agree on.
+// WantedKey is the input of AllowKey. It describes a key without its secret. Each attempt generates a new secret, so
+// two operators can agree only on this description.
 type WantedKey struct {
 	Ledger    string   `cbor:"1,keyasint"`
 	Scopes    []string `cbor:"2,keyasint"`
@@ -21,7 +21,7 @@ type WantedKey struct {
 	Zone      string   `cbor:"4,keyasint,omitempty"` // only if the ledger is created with this key
 }
 
-// keyPermit lets one operator make one key. A later one for the same ledger and operator replaces it.
+// keyPermit lets one operator create one key. A later permit for the same ledger and operator replaces it.
 type keyPermit struct {
 	Wanted   WantedKey  `cbor:"1,keyasint"`
 	Operator string     `cbor:"2,keyasint"` // see fsm.Actor.Person
@@ -30,9 +30,9 @@ type keyPermit struct {
 
 var keyPermits = store.NewTable("book.key_permits", func(p *keyPermit) nameKey { return nameIn(p.Wanted.Ledger, p.Operator) }).Since(3)
 
-// AllowKey is the act that waits for a second operator when Create or IssueKey is refused under dual
-// control. Once it is approved, the operator who has asked repeats their command and gets the key.
-// So no secret waits anywhere, and who approves never sees it.
+// AllowKey is the command that waits for a second operator's approval when Create or IssueKey is refused under dual
+// control. After the approval, the first operator repeats the original command and gets the key. So no secret is stored
+// during the wait, and the approver never sees it.
 var AllowKey = fsm.Command[WantedKey, fsm.Nothing]{Name: "book.allow_key/1", Since: 3, Rejects: fsm.Rejections{fsm.ErrNotPermitted}}
 
 func allowKey(ctx *fsm.Context, c WantedKey) (fsm.Nothing, error) {
@@ -42,14 +42,15 @@ func allowKey(ctx *fsm.Context, c WantedKey) (fsm.Nothing, error) {
 	if err := AllowKey.Agreed(ctx, c); err != nil {
 		return fsm.Nothing{}, err
 	}
-	forgetExpiredKeyPermits(ctx)
+	deleteExpiredKeyPermits(ctx)
 	keyPermits.Put(ctx, keyPermit{Wanted: c, Operator: ctx.Actor.Person(), Until: ctx.Now.Add(KeyPermitLifetime)})
 	return fsm.Nothing{}, nil
 }
 
-// agreeOnKey refuses a key that can write postings, payouts or parties while settings want a second operator for it, and
-// uses up the actor's permit if they have one. Handlers call it before they write.
-func agreeOnKey(ctx *fsm.Context, wanted WantedKey) error {
+// requireKeyApproval enforces dual control for a key that can write postings, payouts or parties. If the settings
+// require a second operator, it refuses the key unless the actor has a matching permit, which it then deletes. Handlers
+// call it before they write.
+func requireKeyApproval(ctx *fsm.Context, wanted WantedKey) error {
 	writes := slices.ContainsFunc(wanted.Scopes, func(scope string) bool { return scope != Read && scope != Close })
 	if !settings.DualControlKeys.Of(ctx) || !writes {
 		return nil
@@ -67,7 +68,7 @@ func (w WantedKey) equals(other WantedKey) bool {
 	return w.Ledger == other.Ledger && w.PerMinute == other.PerMinute && w.Zone == other.Zone && slices.Equal(w.Scopes, other.Scopes)
 }
 
-func forgetExpiredKeyPermits(ctx *fsm.Context) {
+func deleteExpiredKeyPermits(ctx *fsm.Context) {
 	var expired []nameKey
 	for _, p := range keyPermits.Scan(ctx, store.All{}, nil) {
 		if p.Until <= ctx.Now {

@@ -9,25 +9,29 @@ import (
 	"coffer/store"
 )
 
-// Platform is the tenant whose partners the ledgers are, and the module of their entries.
+// Platform is the parent tenant of all ledgers created through the ledger API, which are its partners. It is also the
+// module name in their entries.
 const Platform = "ledger"
 
-// Ledger is one closed set of books.
+// Ledger is one self-contained set of books.
 type Ledger struct {
-	Name      string     `cbor:"1,keyasint"` // of its tenant
-	Zone      string     `cbor:"2,keyasint"` // in which its days begin; it never changes
+	Name      string     `cbor:"1,keyasint"` // also the name of the ledger's tenant
+	Zone      string     `cbor:"2,keyasint"` // the time zone of the ledger's days; it never changes
 	CreatedAt store.Time `cbor:"3,keyasint,omitempty"`
-	API       string     `cbor:"4,keyasint"` // that writes it: Platform, unless it is built in
+	API       string     `cbor:"4,keyasint"` // the API that writes the ledger: Platform, unless the ledger is built in
 }
 
 var ledgers = store.NewTable("book.ledgers", func(l *Ledger) store.Text { return store.Text(l.Name) }).Since(2).Popular()
 
-// BuiltIn tells that another API keeps this ledger, so that it can only be read here.
+// BuiltIn reports whether another API owns this ledger. The ledger API can only read such a ledger.
 func (l Ledger) BuiltIn() bool { return l.API != Platform }
 
-// Ready tells that the history of the ledger can be read.
+// Ready reports whether the history of the ledger can be read.
 func (l Ledger) Ready(r store.Reader) bool {
-	return ledger.Listed(r) && (!l.BuiltIn() || ledger.Ready(r))
+	if !ledger.Listed(r) {
+		return false
+	}
+	return !l.BuiltIn() || ledger.Ready(r)
 }
 
 // Find returns a ledger, built in or not.
@@ -38,7 +42,7 @@ func Find(r store.Reader, name string) (Ledger, bool) {
 	return Ledger{Name: name, Zone: ledger.CalendarOf(r).Zone, API: identity.PlatformOf(r, name)}, true
 }
 
-// All visits the ledgers that were created, by name, and then the built-in ones.
+// All iterates over the created ledgers in name order, and then over the built-in ledgers.
 func All(r store.Reader) iter.Seq[Ledger] {
 	return func(yield func(Ledger) bool) {
 		for _, l := range ledgers.Scan(r, store.All{}, nil) {
@@ -54,7 +58,7 @@ func All(r store.Reader) iter.Seq[Ledger] {
 			return
 		}
 		for _, platform := range [...]string{identity.Qash, identity.VaultsPay, identity.MyPayVerse} {
-			for range ledger.Supplies(r, platform) { // Its bank's charges and returns are no partner's.
+			for range ledger.Supplies(r, platform) { // A platform's own ledger holds bank charges and returns that belong to no partner.
 				if !builtIn(platform) {
 					return
 				}
@@ -69,7 +73,8 @@ func All(r store.Reader) iter.Seq[Ledger] {
 	}
 }
 
-// Rejections of ledgers. Most of this package's carry the detail "field", which names the member at fault.
+// Rejections of ledgers. Most rejections of this package carry the detail "field", which names the
+// request field at fault.
 var (
 	ErrLedgerExists = fsm.Reject(fsm.Conflict, "ledger_exists")
 	ErrNoLedger     = fsm.Reject(fsm.NotFound, "ledger_not_found")
@@ -90,8 +95,8 @@ type Creation struct {
 	Key  identity.NewKey `cbor:"3,keyasint"`
 }
 
-// Create opens a ledger under a name that no tenant has, and returns its first key. Only operators may,
-// and under dual control it takes two, see AllowKey.
+// Create creates a ledger under a name that no tenant has, and returns the ledger's first key. Only operators may call
+// it. Under dual control it needs a second operator; see AllowKey.
 var Create = fsm.Command[Creation, identity.Key]{
 	Name: "book.create/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrInvalid, ErrLedgerExists},
 }
@@ -106,38 +111,39 @@ func create(ctx *fsm.Context, c Creation) (identity.Key, error) {
 	if c.Name == Platform || identity.HasTenant(ctx, c.Name) {
 		return identity.Key{}, ErrLedgerExists.With(fsm.Text("name", c.Name))
 	}
-	if err := agreeOnKey(ctx, WantedKey{Ledger: c.Name, Scopes: c.Key.Scopes, Zone: c.Zone}); err != nil {
+	if err := requireKeyApproval(ctx, WantedKey{Ledger: c.Name, Scopes: c.Key.Scopes, Zone: c.Zone}); err != nil {
 		return identity.Key{}, err
 	}
 	t := identity.Tenant{ID: store.ID(c.Name), Name: c.Name, CreatedAt: ctx.Now, Platform: Platform}
 	for !identity.NumberFree(ctx, t.Number) {
 		t.Number = ctx.Draw(1_000_000_000)
 	}
-	openPlatform(ctx)
+	ensurePlatform(ctx)
 	identity.SavePartner(ctx, t)
 	ledgers.Put(ctx, Ledger{Name: c.Name, Zone: c.Zone, CreatedAt: ctx.Now, API: Platform})
 	return identity.AddKey(ctx, c.Key, identity.Key{Tenant: c.Name})
 }
 
-func openPlatform(ctx *fsm.Context) {
+func ensurePlatform(ctx *fsm.Context) {
 	if !identity.HasTenant(ctx, Platform) {
 		identity.SavePartner(ctx, identity.Tenant{ID: Platform, Name: "Ledgers", CreatedAt: ctx.Now})
 	}
 }
 
-// writing returns the ledger that the acting key may change. The door has checked its scope.
-func writing(ctx *fsm.Context) (string, error) {
+// writableLedger returns the name of the ledger that the acting key may change. The HTTP layer has
+// already checked the key's scope.
+func writableLedger(ctx *fsm.Context) (string, error) {
 	if ctx.Actor.Kind != fsm.Key || !ledgers.Has(ctx, store.Text(ctx.Actor.Tenant)) {
 		return "", ErrReadOnly
 	}
 	return ctx.Actor.Tenant, nil
 }
 
-// Offset is how many seconds a ledger's zone is ahead of UTC. The node that takes a request says
-// so, because the zone tables of replicas may differ.
+// Offset is how many seconds a ledger's time zone is ahead of UTC. The node that receives a request puts the offset
+// into the command, because replicas may have different time zone databases.
 type Offset int64
 
-// DayAt returns the date that a time has in the zone.
+// DayAt returns the local date of a time at this offset.
 func (o Offset) DayAt(at store.Time) ledger.Day { return ledger.DayOf(at.Add(int64(o) * store.Second)) }
 
 func (o Offset) today(ctx *fsm.Context) ledger.Day { return o.DayAt(ctx.Now) }

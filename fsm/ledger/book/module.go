@@ -1,11 +1,15 @@
-// Package book is the ledger offered as it is: a tenant names its accounts, and posts and holds
-// money on them with an API key. Balances, limits and lines are those of package ledger. This one
-// adds what a client needs around them: references, texts, and a list of events.
+// Package book implements the ledger API: a tenant opens named accounts, and uses an API key to post and hold money on
+// them. Package ledger keeps the balances, limits and account lines. This package adds what a client needs around them:
+// references, descriptions and metadata, and a list of events.
 //
-// A ledger with a bank account is also a tenant of package payment, which keeps its lines and payouts.
-// The files bank*.go and payout*.go move their money.
+// A ledger with a bank account is also a tenant of package payment, which stores its statement lines and payouts. The
+// files bank*.go and payout*.go post the money for both.
 //
-// The door has checked the form of every input, encrypted its texts and hashed what is compared.
+// Before a command gets here, the HTTP layer has validated the form of its input, encrypted its texts, and hashed the
+// values that the command must compare. "Sealed" means encrypted in this way.
+//
+// An "entry" is an entry of the hash chain. Its "height" is its index plus one, and its "legs" are its
+// net effects on each account.
 package book
 
 import (
@@ -16,12 +20,12 @@ import (
 	"coffer/store"
 )
 
-// Module is the domain for the list of all domains.
+// Module returns the tables, commands, listeners and invariants of this domain, for the list of all domains.
 func Module() fsm.Module {
 	return fsm.Module{
 		Name: "book",
 		Tables: []store.Shape{
-			ledgers, keyRates, currencies, accountTexts, accountTags, events, allDetails, pages, reversals, transactionTags, references, permits, periods, blocks, payees, keyPermits,
+			ledgers, keyRates, currencies, accountTexts, accountTags, events, allDetails, pages, reversals, transactionTags, references, importPermits, periods, blocks, payees, keyPermits,
 			revisions, holdDetails, holdTags, parties, holdings, endedHoldings, screenings, screeningEvents, banks, listedLines, approvedSums,
 		},
 		Commands: []fsm.Handler{
@@ -38,17 +42,17 @@ func Module() fsm.Module {
 			fsm.Handle(OrderPayout, orderPayout), fsm.Handle(CancelPayout, cancelPayout), fsm.Handle(ApprovePayout, approvePayout), fsm.Handle(RejectPayout, rejectPayout),
 		},
 		Listens: []fsm.Listener{
-			ledger.HoldExpired.Listen(holdExpired), screening.Changed.Listen(screened),
-			payment.Offered.Listen(offered), payment.LineTouched.Listen(lineTouched), payment.Advanced.Listen(payoutAdvanced), payment.Concluded.Listen(concluded),
+			ledger.HoldExpired.Listen(onHoldExpired), screening.Changed.Listen(onScreeningChanged),
+			payment.Offered.Listen(onLineOffered), payment.LineTouched.Listen(onLineTouched), payment.Advanced.Listen(onPayoutAdvanced), payment.Concluded.Listen(onPaymentConcluded),
 		},
 		Invariants: []fsm.Invariant{
-			{Name: "the transactions of ledgers are their entries", Check: detailsAddUp},
-			{Name: "references lead to what has them", Check: referencesLead},
-			{Name: "an account is stopped while one of its parties is not clear", Check: stopsFollowParties},
-			{Name: "closed periods have the balances of their closing", Check: periodsHold},
-			{Name: "the lines of a ledger's bank are listed in their state", Check: linesAreListed},
-			{Name: "the transaction of a line moves the bound account by its amount", Check: linesMoveBoundAccounts},
-			{Name: "the hold of a payout ends with it", Check: holdsFollowPayouts},
+			{Name: "the transactions of ledgers are their entries", Check: checkDetails},
+			{Name: "references lead to what has them", Check: checkReferences},
+			{Name: "an account is stopped while one of its parties is not clear", Check: checkStoppedAccounts},
+			{Name: "closed periods have the balances of their closing", Check: checkClosedPeriods},
+			{Name: "the lines of a ledger's bank are listed in their state", Check: checkListedLines},
+			{Name: "the transaction of a line moves the bound account by its amount", Check: checkLineTransactions},
+			{Name: "the hold of a payout ends with it", Check: checkPayoutHolds},
 		},
 	}
 }

@@ -10,22 +10,23 @@ import (
 	"coffer/store"
 )
 
-// Party is a person or a company behind accounts of a ledger. While it is not clear, they are ledger.Stopped.
+// Party is a person or a company that is linked to accounts of a ledger. While screening has not cleared the party,
+// these accounts have the flag ledger.Stopped.
 type Party struct {
 	Subject  store.ID   `cbor:"1,keyasint"`
 	Ledger   string     `cbor:"2,keyasint"`
-	Name     string     `cbor:"3,keyasint"` // the id that the ledger's program has given it
+	Name     string     `cbor:"3,keyasint"` // the id that the client has given the party
 	Who      Who        `cbor:"4,keyasint"`
 	Accounts []store.ID `cbor:"5,keyasint,omitempty"`
 }
 
-// Who is what is screened of a party or a payee.
+// Who holds the data of a party or a payee that screening checks.
 type Who struct {
-	Sealed string `cbor:"1,keyasint"` // under the appliance's key
-	Facts  string `cbor:"2,keyasint"` // a keyed hash of the same
+	Sealed string `cbor:"1,keyasint"` // encrypted with the appliance's key
+	Facts  string `cbor:"2,keyasint"` // a keyed hash of the same data
 }
 
-// Ref names a party as a subject of screening.
+// Ref identifies the party as a subject of screening.
 func (p *Party) Ref() screening.Ref {
 	return screening.Ref{ID: p.Subject, Kind: screening.Party, Tenant: p.Ledger}
 }
@@ -41,18 +42,18 @@ const (
 	MaxParties       = 100 // of one account
 )
 
-// ErrNoParty answers an id that is of no party of the ledger.
+// ErrNoParty means that the ledger has no party with the given id.
 var ErrNoParty = fsm.Reject(fsm.NotFound, "party_not_found")
 
-// FindParty returns a party of a ledger by the id that its program has given it.
+// FindParty returns a party of a ledger by the id that the client has given it.
 func FindParty(r store.Reader, ledger, name string) (Party, bool) {
 	return byName.Get(r, nameIn(ledger, name))
 }
 
-// PartyOf returns the party that is a subject.
+// PartyOf returns the party with the given screening subject id.
 func PartyOf(r store.Reader, subject store.ID) (Party, bool) { return parties.Get(r, subject) }
 
-// Parties visits those of all ledgers.
+// Parties iterates over the parties of all ledgers.
 func Parties(r store.Reader, after store.Cursor) iter.Seq2[store.Cursor, Party] {
 	return parties.Scan(r, store.All{}, after)
 }
@@ -64,13 +65,14 @@ type Naming struct {
 	Accounts []string `cbor:"3,keyasint,omitempty"`
 }
 
-// PutParty makes or replaces a party, and has it screened if who it is has changed. One that is stopped loses no account.
+// PutParty creates or replaces a party, and requests a screening if its Who has changed. While screening stops a party,
+// it stays linked to all its accounts, even those that the input leaves out.
 var PutParty = fsm.Command[Naming, Party]{
 	Name: "book.put_party/1", Since: screening.Since, Rejects: fsm.Rejections{ErrReadOnly, screening.ErrNoList, ErrNoAccount, ErrInvalid},
 }
 
 func putParty(ctx *fsm.Context, n Naming) (Party, error) {
-	name, err := screeningIn(ctx)
+	name, err := ledgerForScreening(ctx)
 	if err != nil {
 		return Party{}, err
 	}
@@ -90,13 +92,14 @@ func putParty(ctx *fsm.Context, n Naming) (Party, error) {
 		screening.Ask(ctx, p.Ref())
 	}
 	p.replaceHoldings(ctx, before.Accounts)
-	followParties(ctx, slices.Concat(before.Accounts, p.Accounts))
+	updateStopped(ctx, slices.Concat(before.Accounts, p.Accounts))
 	return p, nil
 }
 
-// screeningIn is writing for what needs a list.
-func screeningIn(ctx *fsm.Context) (string, error) {
-	name, err := writing(ctx)
+// ledgerForScreening is like writableLedger, for commands that need a screening list. It returns screening.ErrNoList if
+// no list has been imported.
+func ledgerForScreening(ctx *fsm.Context) (string, error) {
+	name, err := writableLedger(ctx)
 	if err == nil && !screening.On(ctx) {
 		err = screening.ErrNoList
 	}
@@ -105,7 +108,7 @@ func screeningIn(ctx *fsm.Context) (string, error) {
 
 func (p *Party) addAccounts(ctx *fsm.Context, names []string) error {
 	for _, name := range names {
-		a, err := (&clerk{ctx: ctx, ledger: p.Ledger}).account(name, "accounts")
+		a, err := (&postingContext{ctx: ctx, ledger: p.Ledger}).account(name, "accounts")
 		if err != nil {
 			return err
 		}
@@ -123,9 +126,9 @@ func (p *Party) addAccounts(ctx *fsm.Context, names []string) error {
 	return nil
 }
 
-// followParties marks each account as stopped while one of its parties is not clear. It records no
-// event of the account, because every key that reads would see that.
-func followParties(ctx *fsm.Context, accounts []store.ID) {
+// updateStopped sets the flag ledger.Stopped on each account that has a party which is not clear, and removes it from
+// the others. It records no account event, because every key with read access would see that event.
+func updateStopped(ctx *fsm.Context, accounts []store.ID) {
 	for _, id := range accounts {
 		ledger.SetStopped(ctx, id, hasStoppedParty(ctx, id))
 	}

@@ -6,7 +6,7 @@ import (
 	"coffer/store"
 )
 
-// payee says that an open hold will pay to an account. A hold from before version 3 has no such row.
+// payee records that an open hold will pay to an account. A hold from before version 3 has no such row.
 type payee struct {
 	Account store.ID `cbor:"1,keyasint"`
 	Hold    store.ID `cbor:"2,keyasint"`
@@ -16,7 +16,7 @@ func (p *payee) key() store.Pair[store.ID, store.ID] { return store.PairOf(p.Acc
 
 var payees = store.NewTable("book.payees", (*payee).key).Since(3)
 
-// trackPayee keeps the row of a hold for as long as the hold is open.
+// trackPayee stores the payee row of an open hold, and deletes the row once the hold has ended.
 func trackPayee(ctx *fsm.Context, h *ledger.Hold) {
 	p := payee{Account: h.Credit, Hold: h.ID}
 	if h.Status == ledger.Held {

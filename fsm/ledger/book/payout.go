@@ -13,15 +13,16 @@ import (
 type Payout struct {
 	State    payment.Payment `cbor:"1,keyasint"`
 	Debit    string          `cbor:"2,keyasint"`
-	Repeated bool            `cbor:"3,keyasint,omitempty"` // its reference was known
+	Repeated bool            `cbor:"3,keyasint,omitempty"` // the request repeated an earlier one with the same reference
 }
 
-// DescribePayout adds the name of its account to a payout.
+// DescribePayout returns a payout together with the name of its account.
 func DescribePayout(r store.Reader, p payment.Payment) Payout {
 	return Payout{State: p, Debit: ledger.NameOf(r, p.Wallet)}
 }
 
-// Status is that of the payment, but "cancelled" where it was not the bank that has failed it.
+// Status returns the status of the payment, except that a payout which failed because it was cancelled
+// has the status "cancelled".
 func (p *Payout) Status() string {
 	if p.State.Status == payment.Failed && p.State.Reason == payment.Cancelled {
 		return payment.Cancelled
@@ -43,17 +44,18 @@ type PayoutOrder struct {
 	Reference Reference     `cbor:"1,keyasint"`
 	Debit     string        `cbor:"2,keyasint"`
 	Amount    ledger.Amount `cbor:"3,keyasint"`
-	Payee     string        `cbor:"4,keyasint"` // a payment.BankAccount under the appliance's key
+	Payee     string        `cbor:"4,keyasint"` // a payment.BankAccount, encrypted with the appliance's key
 	Offset    Offset        `cbor:"5,keyasint,omitempty"`
 }
 
-// OrderPayout holds money until the bank has paid it. A repetition returns the first payout as it is now.
+// OrderPayout creates a payout, and holds its money until the bank has paid it. A repeated request returns the original
+// payout in its current state.
 var OrderPayout = fsm.Command[PayoutOrder, Payout]{Name: "book.order_payout/1", Since: BankVersion, Rejects: fsm.Rejections{
 	ErrReadOnly, ErrNoBank, ErrReference, ErrNoAccount, ErrInvalid, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge,
 }}
 
 func orderPayout(ctx *fsm.Context, c PayoutOrder) (Payout, error) {
-	b, err := banking(ctx)
+	b, err := writableBank(ctx)
 	if err != nil {
 		return Payout{}, err
 	}
@@ -69,7 +71,7 @@ func orderPayout(ctx *fsm.Context, c PayoutOrder) (Payout, error) {
 	if used {
 		return Payout{State: first, Debit: c.Debit, Repeated: true}, nil
 	}
-	debit, err := (&clerk{ctx: ctx, ledger: b.Ledger}).account(c.Debit, "debit")
+	debit, err := (&postingContext{ctx: ctx, ledger: b.Ledger}).account(c.Debit, "debit")
 	if err != nil {
 		return Payout{}, err
 	}
@@ -92,16 +94,17 @@ func orderPayout(ctx *fsm.Context, c PayoutOrder) (Payout, error) {
 	return Payout{State: p, Debit: c.Debit}, err
 }
 
-// approvedSum is what has been approved without a person on the latest day on which anything was.
+// approvedSum is the sum of the automatically approved payouts on the latest day that had any.
 type approvedSum struct {
-	Account store.ID      `cbor:"1,keyasint"` // the bound one
+	Account store.ID      `cbor:"1,keyasint"` // the bound account
 	Day     ledger.Day    `cbor:"2,keyasint"`
 	Sum     ledger.Amount `cbor:"3,keyasint"`
 }
 
 var approvedSums = store.NewTable("book.approved_sums", func(s *approvedSum) store.ID { return s.Account }).Since(BankVersion)
 
-// useLimit counts an amount against the daily limit, unless it does not fit. A payout that fails gives nothing of it back.
+// useLimit reports whether an amount fits within the daily limit, and if so adds it to the day's sum. A payout that
+// later fails still counts against the limit.
 func (a *BoundAccount) useLimit(ctx *fsm.Context, today ledger.Day, amount ledger.Amount) (fits bool) {
 	used, _ := approvedSums.Get(ctx, a.ID)
 	if used.Day < today {
@@ -115,7 +118,7 @@ func (a *BoundAccount) useLimit(ctx *fsm.Context, today ledger.Day, amount ledge
 	return true
 }
 
-func payoutAdvanced(ctx *fsm.Context, a payment.Advance) error {
+func onPayoutAdvanced(ctx *fsm.Context, a payment.Advance) error {
 	e := Event{Ledger: a.Payout.Tenant, At: ctx.Tick(), Type: PayoutUpdated, Subject: a.Payout.ID, PayoutStatus: a.Payout.Status}
 	if a.IsNew {
 		e.Type = PayoutCreated
@@ -124,7 +127,7 @@ func payoutAdvanced(ctx *fsm.Context, a payment.Advance) error {
 	return nil
 }
 
-// Payout returns the payout of an event as that has left it.
+// Payout returns the event's payout as it was right after the event.
 func (e *Event) Payout(r store.Reader) Payout {
 	p, _ := payment.LedgerPayout(r, e.Subject)
 	if p.Status == e.PayoutStatus {

@@ -10,11 +10,12 @@ import (
 	"coffer/store"
 )
 
-// ErrHoldOfPayout refuses to end or change the hold of a payout. Its detail "payoutId" names that.
+// ErrHoldOfPayout refuses to end or change the hold of a payout. Its detail "payoutId" names the payout.
 var ErrHoldOfPayout = fsm.Reject(fsm.Conflict, "hold_of_payout")
 
-// concluded moves the money of a payout that has ended. A refusal leaves no trace, because an import goes on after it.
-func concluded(ctx *fsm.Context, p *payment.Payment) error {
+// onPaymentConcluded moves the money of a ledger's payout that has ended. A rejection must change nothing, because the
+// import of the bank's file continues after it.
+func onPaymentConcluded(ctx *fsm.Context, p *payment.Payment) error {
 	if !p.OfLedger() {
 		return nil
 	}
@@ -33,13 +34,14 @@ func concluded(ctx *fsm.Context, p *payment.Payment) error {
 	}
 }
 
-// settlePayout captures the hold. The bank has paid, so this alone passes a stop, and the cases of the account's parties note it.
+// settlePayout captures the payout's hold. The bank has already paid, so this is the only posting that overrides a stop
+// by screening. The posting is noted in the screening cases of the parties of both accounts.
 func settlePayout(ctx *fsm.Context, p *payment.Payment, bound store.ID) error {
 	ledger.SetStopped(ctx, p.Wallet, false)
 	ledger.SetStopped(ctx, bound, false)
 	posting := ledger.Posting{Debit: p.Wallet, Credit: bound, Amount: p.Amount}
-	done, err := postFact(ctx, lineOrToday(ctx, p, p.External), posting, ledger.Text(holdMember, string(p.Out.Hold)), p.Member())
-	followParties(ctx, []store.ID{p.Wallet, bound})
+	done, err := postBankMovement(ctx, lineOrToday(ctx, p, p.External), posting, ledger.Text(holdMember, string(p.Out.Hold)), p.Member())
+	updateStopped(ctx, []store.ID{p.Wallet, bound})
 	if err != nil {
 		return err
 	}
@@ -56,7 +58,7 @@ func settlePayout(ctx *fsm.Context, p *payment.Payment, bound store.ID) error {
 }
 
 func returnPayout(ctx *fsm.Context, p *payment.Payment, bound store.ID) error {
-	done, err := postFact(ctx, lineOrToday(ctx, p, p.Out.ReturnedBy), ledger.Posting{Debit: bound, Credit: p.Wallet, Amount: p.Amount}, p.Member())
+	done, err := postBankMovement(ctx, lineOrToday(ctx, p, p.Out.ReturnedBy), ledger.Posting{Debit: bound, Credit: p.Wallet, Amount: p.Amount}, p.Member())
 	if ledger.ErrClosed.Is(err) {
 		return payment.ErrWalletClosed
 	}
@@ -64,7 +66,8 @@ func returnPayout(ctx *fsm.Context, p *payment.Payment, bound store.ID) error {
 	return err
 }
 
-// lineOrToday returns the line under an id of a payout. It has no date if a file of outcomes has brought that id.
+// lineOrToday returns the statement line with the bank's id external. If that id came from a file of payout outcomes,
+// the result has no date, so its transaction is dated today.
 func lineOrToday(r store.Reader, p *payment.Payment, external string) *payment.Line {
 	l, _ := payment.LineOf(r, p.Tenant, external)
 	l.Tenant = p.Tenant
@@ -76,13 +79,14 @@ func takeHold(ctx *fsm.Context, p *payment.Payment) (ledger.Hold, error) {
 	return ledger.Take(ctx, hold, hold.Amount, true)
 }
 
-// standsForBank reports whether an entry has a line, or is that of a payout whose line is still to come.
-func standsForBank(r store.Reader, f *ledger.Fact) bool {
+// isBankTransaction reports whether an entry is matched to a statement line, or belongs to a payout
+// whose line is still to come.
+func isBankTransaction(r store.Reader, f *ledger.Fact) bool {
 	_, hasLine := LineOfEntry(r, f.Entry.Index+1)
 	return hasLine || payment.NamedIn(f) != ""
 }
 
-func holdsFollowPayouts(v *store.View) error {
+func checkPayoutHolds(v *store.View) error {
 	wanted := map[payment.Status]ledger.HoldStatus{
 		payment.Requested: ledger.Held, payment.Approved: ledger.Held, payment.Submitted: ledger.Held,
 		payment.Settled: ledger.Captured, payment.Returned: ledger.Captured, payment.Failed: ledger.Released,

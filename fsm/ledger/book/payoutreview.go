@@ -15,18 +15,19 @@ type OfPayout struct {
 
 var decisionRejections = fsm.Rejections{payment.ErrNoPayout, payment.ErrPayoutState, ledger.ErrFrozen}
 
-// ApprovePayout lets a payout above the daily limit go to the bank. Only operators may, and under dual control it takes two.
+// ApprovePayout lets a payout above the daily limit go to the bank. Only operators may call it. Under
+// dual control it needs a second operator.
 var ApprovePayout = fsm.Command[OfPayout, Payout]{Name: "book.approve_payout/1", Since: BankVersion, Rejects: decisionRejections.And(fsm.ErrNotPermitted)}
 
 func approvePayout(ctx *fsm.Context, c OfPayout) (Payout, error) {
-	p, err := operatedPayout(ctx, c.ID)
+	p, err := findPayoutAsOperator(ctx, c.ID)
 	switch {
 	case err != nil:
 		return Payout{}, err
 	case p.State.Status != payment.Requested:
-		return Payout{}, p.inOtherState()
+		return Payout{}, p.stateError()
 	case p.State.Waits(ctx):
-		return Payout{}, p.frozen()
+		return Payout{}, p.frozenError()
 	}
 	if err := ApprovePayout.Agreed(ctx, c); err != nil {
 		return Payout{}, err
@@ -35,26 +36,26 @@ func approvePayout(ctx *fsm.Context, c OfPayout) (Payout, error) {
 	return p, nil
 }
 
-// RejectPayout is CancelPayout for one operator.
+// RejectPayout is like CancelPayout, but an operator calls it. It needs no second operator.
 var RejectPayout = fsm.Command[OfPayout, Payout]{
 	Name: "book.reject_payout/1", Since: BankVersion, Rejects: decisionRejections.And(fsm.ErrNotPermitted),
 }
 
 func rejectPayout(ctx *fsm.Context, c OfPayout) (Payout, error) {
-	p, err := operatedPayout(ctx, c.ID)
+	p, err := findPayoutAsOperator(ctx, c.ID)
 	if err != nil {
 		return Payout{}, err
 	}
 	return p.cancel(ctx)
 }
 
-// CancelPayout frees the money of a payout that the bank cannot have.
+// CancelPayout cancels a payout and releases its money. It refuses if the bank may already have received the payout.
 var CancelPayout = fsm.Command[OfPayout, Payout]{
 	Name: "book.cancel_payout/1", Since: BankVersion, Rejects: decisionRejections.And(ErrReadOnly, ErrNoBank),
 }
 
 func cancelPayout(ctx *fsm.Context, c OfPayout) (Payout, error) {
-	b, err := banking(ctx)
+	b, err := writableBank(ctx)
 	if err != nil {
 		return Payout{}, err
 	}
@@ -68,17 +69,17 @@ func cancelPayout(ctx *fsm.Context, c OfPayout) (Payout, error) {
 func (p Payout) cancel(ctx *fsm.Context) (Payout, error) {
 	switch {
 	case !p.State.Undispatched():
-		return Payout{}, p.inOtherState()
+		return Payout{}, p.stateError()
 	case payment.RestoreOf(ctx, p.State.Tenant).Open():
-		return Payout{}, p.inOtherState().With(fsm.Text("reason", "The bank may have had the payout before a restore. An operator has to run coffer payment resume first."))
+		return Payout{}, p.stateError().With(fsm.Text("reason", "The bank may have had the payout before a restore. An operator has to run coffer payment resume first."))
 	case p.State.Held(ctx):
-		return Payout{}, p.frozen()
+		return Payout{}, p.frozenError()
 	}
 	err := p.State.Cancel(ctx)
 	return p, err
 }
 
-func operatedPayout(ctx *fsm.Context, id store.ID) (Payout, error) {
+func findPayoutAsOperator(ctx *fsm.Context, id store.ID) (Payout, error) {
 	if !identity.Operates(ctx, ctx.Actor, Platform) {
 		return Payout{}, fsm.ErrNotPermitted
 	}
@@ -89,9 +90,12 @@ func operatedPayout(ctx *fsm.Context, id store.ID) (Payout, error) {
 	return DescribePayout(ctx, p), nil
 }
 
-func (p *Payout) inOtherState() *fsm.Rejection {
+func (p *Payout) stateError() *fsm.Rejection {
 	return payment.ErrPayoutState.With(fsm.Text("currentStatus", p.Status()))
 }
 
-// frozen is also the answer for a payout that screening holds, so that it tells of no case.
-func (p *Payout) frozen() *fsm.Rejection { return ledger.ErrFrozen.With(fsm.Text("account", p.Debit)) }
+// frozenError returns the rejection for a frozen account. A payout that screening holds gets the same rejection, so
+// that the response does not reveal a screening case.
+func (p *Payout) frozenError() *fsm.Rejection {
+	return ledger.ErrFrozen.With(fsm.Text("account", p.Debit))
+}

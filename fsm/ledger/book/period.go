@@ -11,16 +11,16 @@ import (
 	"coffer/store"
 )
 
-// Period is a closing: nothing is dated on or before its last day any more. Its balances are hashed
-// in steps, and until the last step it has neither Root nor Entry.
+// Period records a closing, after which no transaction can be dated on or before the day Through. The closing balances
+// are hashed in steps. Root and Entry are empty until the last step.
 type Period struct {
 	Ledger   string           `cbor:"1,keyasint"`
 	Through  ledger.Day       `cbor:"2,keyasint"`
 	Number   uint64           `cbor:"3,keyasint"` // see ledger.LockThrough
 	ClosedAt store.Time       `cbor:"4,keyasint"`
-	Key      string           `cbor:"5,keyasint,omitempty"` // of the salts; as confidential as the balances
-	Accounts uint64           `cbor:"6,keyasint,omitempty"` // that are hashed
-	Last     string           `cbor:"7,keyasint,omitempty"` // name of the last of them
+	Key      string           `cbor:"5,keyasint,omitempty"` // the key from which salts are derived; as confidential as the balances
+	Accounts uint64           `cbor:"6,keyasint,omitempty"` // number of accounts hashed so far
+	Last     string           `cbor:"7,keyasint,omitempty"` // name of the last account hashed
 	Root     ledgerchain.Hash `cbor:"8,keyasint"`
 	Height   uint64           `cbor:"9,keyasint,omitempty"`
 	Entry    string           `cbor:"10,keyasint,omitempty"`
@@ -41,16 +41,16 @@ var (
 	ErrNoPeriod     = fsm.Reject(fsm.NotFound, "period_not_found")
 )
 
-func closed(member string, through ledger.Day) error {
+func periodClosedError(member string, through ledger.Day) error {
 	return ErrPeriodClosed.With(field(member), fsm.Text("closedThrough", through.String()))
 }
 
-// FindPeriod returns the closing of a ledger that ends with a day.
+// FindPeriod returns the ledger's closed period that ends on the given day.
 func FindPeriod(r store.Reader, name string, through ledger.Day) (Period, bool) {
 	return periods.Get(r, store.PairOf(store.Text(name), store.Uint64(through)))
 }
 
-// Periods visits the closings of a ledger, oldest first.
+// Periods iterates over the closed periods of a ledger, oldest first.
 func Periods(r store.Reader, name string, after store.Cursor) iter.Seq2[store.Cursor, Period] {
 	return periods.Scan(r, store.Text(name), after)
 }
@@ -65,8 +65,9 @@ type Closing struct {
 // firstBlocks is how many blocks of balances ClosePeriod hashes itself, so that a small ledger is done at once.
 const firstBlocks = 4
 
-// ClosePeriod closes a ledger through a day that is over. Operators and accountants may close any, and a
-// key its own, and each attempt goes into the audit log. The first closing of a built-in ledger fixes the time zone of them all.
+// ClosePeriod closes a ledger through a day that is over. Operators and accountants may close any ledger, and a key may
+// close its own. Each attempt goes into the audit log. The first closing of a built-in ledger permanently fixes the
+// time zone of all built-in ledgers.
 var ClosePeriod = fsm.Command[Closing, Period]{
 	Name: "book.close_period/1", Since: 2, Audited: true, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoLedger, ErrFuture, ErrPeriodClosed, ledger.ErrNotReady},
 }
@@ -89,17 +90,18 @@ func closePeriod(ctx *fsm.Context, c Closing) (Period, error) {
 	case c.Through >= today:
 		return Period{}, ErrFuture.With(field("through"), fsm.Text("today", today.String()))
 	case c.Through <= lock.Through:
-		return Period{}, closed("through", lock.Through)
+		return Period{}, periodClosedError("through", lock.Through)
 	case l.BuiltIn():
 		settings.Timezone.Fix(ctx, "the closing of "+l.Name+" through "+c.Through.String())
 	}
 	p := Period{Ledger: l.Name, Through: c.Through, Number: ledger.LockThrough(ctx, l.Name, c.Through), ClosedAt: ctx.Now, Key: string(ctx.NewID("salt"))}
 	err := p.hash(ctx, firstBlocks)
-	p.Key = "" // Results are remembered and shown.
+	p.Key = "" // The key is secret, and results are stored and shown.
 	return p, err
 }
 
-// mayClose leaves the scope of a key to the door.
+// mayClose reports whether the actor may close the named ledger. It does not check a key's scope,
+// because the HTTP layer does.
 func mayClose(ctx *fsm.Context, name string) bool {
 	if ctx.Actor.Kind == fsm.Key {
 		l, ok := OfKey(ctx, store.ID(ctx.Actor.ID))
@@ -108,7 +110,7 @@ func mayClose(ctx *fsm.Context, name string) bool {
 	return identity.Operates(ctx, ctx.Actor, Platform) || identity.Holds(ctx, ctx.Actor, identity.Accountant)
 }
 
-// Unfinished returns the oldest closing that lacks its root.
+// Unfinished returns the oldest closed period that has no Merkle root yet.
 func Unfinished(r store.Reader) (Period, bool) {
 	for _, p := range unfinished.Scan(r, store.All{}, nil) {
 		return p, true
@@ -116,7 +118,8 @@ func Unfinished(r store.Reader) (Period, bool) {
 	return Period{}, false
 }
 
-// HashBalances takes one step of the oldest closing that is Unfinished. The leader repeats it.
+// HashBalances hashes the next block of balances of the period that Unfinished returns. The leader repeats the command
+// until no such period is left.
 var HashBalances = fsm.Command[fsm.Nothing, fsm.Nothing]{Name: "book.hash_balances/1", Since: 2, Rejects: fsm.Rejections{fsm.ErrNotPermitted}}
 
 func hashBalances(ctx *fsm.Context, _ fsm.Nothing) (fsm.Nothing, error) {
@@ -130,7 +133,8 @@ func hashBalances(ctx *fsm.Context, _ fsm.Nothing) (fsm.Nothing, error) {
 	return fsm.Nothing{}, p.hash(ctx, 1)
 }
 
-// hash adds some blocks to the tree, puts the root on the chain after the last, and stores the period.
+// hash adds up to count blocks to the Merkle tree, and stores the period. After the last block it
+// appends the root to the hash chain.
 func (p *Period) hash(ctx *fsm.Context, count int) error {
 	for ; count > 0 && p.Height == 0; count-- {
 		if p.addBlock(ctx) {

@@ -11,43 +11,43 @@ import (
 	"coffer/store"
 )
 
-// Bounds of a request, which the door keeps.
+// These are the limits of one request. The HTTP layer enforces them before it submits a command.
 const (
 	MaxPostings = 128
 	MaxBatch    = 8190
 )
 
-// Posting moves an amount between two accounts, which it has by name.
+// Posting moves an amount between two accounts, which it identifies by name.
 type Posting struct {
 	Debit  string        `cbor:"1,keyasint"`
 	Credit string        `cbor:"2,keyasint"`
 	Amount ledger.Amount `cbor:"3,keyasint"`
-	UpTo   bool          `cbor:"4,keyasint,omitempty" since:"3"` // in a draft: as much of the amount as fits
+	UpTo   bool          `cbor:"4,keyasint,omitempty" since:"3"` // in a draft: move as much of Amount as the accounts allow
 }
 
-// Balance is that of an account, on the side on which it grows.
+// Balance is the balance of an account. It is positive on the account's normal side, debit or credit.
 type Balance struct {
 	Account string        `cbor:"1,keyasint"`
 	Amount  ledger.Amount `cbor:"2,keyasint,omitempty"`
 }
 
-// Draft is a transaction that is asked for.
+// Draft is a request for a transaction.
 type Draft struct {
 	Postings  []Posting  `cbor:"1,keyasint"`
 	Day       ledger.Day `cbor:"2,keyasint,omitempty"` // today unless it is set
 	Reference Reference  `cbor:"3,keyasint,omitempty"`
 	Texts     Texts      `cbor:"4,keyasint,omitempty"`
-	Asserts   []Balance  `cbor:"5,keyasint,omitempty"` // that must hold afterwards
+	Asserts   []Balance  `cbor:"5,keyasint,omitempty"` // conditions that must hold after the transaction
 	Offset    Offset     `cbor:"6,keyasint,omitempty"`
-	Force     bool       `cbor:"7,keyasint,omitempty" since:"3"` // it passes limits and freezes, and its entry says so
-	Bounds    []Bound    `cbor:"8,keyasint,omitempty" since:"3"` // that must hold afterwards
-	// Once makes a draft of a batch count once, as if it were a request of Post with that id.
+	Force     bool       `cbor:"7,keyasint,omitempty" since:"3"` // overrides limits and freezes, which the entry records
+	Bounds    []Bound    `cbor:"8,keyasint,omitempty" since:"3"` // conditions that must hold after the transaction
+	// Once makes a draft in a batch idempotent, as if the draft were a Post request with that id.
 	Once *fsm.Once `cbor:"9,keyasint,omitempty" since:"3"`
-	// Screening must be clear, and the entry names it.
+	// Screening names a screening that must be clear. The entry records it.
 	Screening store.ID `cbor:"10,keyasint,omitempty" since:"3"`
 }
 
-// Booked is what a draft has become. Of one that is Repeated it has only the ID, and First.
+// Booked is the result of booking a draft. If Repeated is true, the only other fields set are ID and First.
 type Booked struct {
 	ID       string          `cbor:"1,keyasint"`
 	Entry    string          `cbor:"2,keyasint,omitempty"`
@@ -70,19 +70,19 @@ var (
 	}
 )
 
-// Post books a transaction in the acting key's ledger, whole or not at all.
+// Post books a transaction in the acting key's ledger, completely or not at all.
 var Post = fsm.Command[Draft, Booked]{Name: "book.post/1", Since: 2, Rejects: postingRejections}
 
 func post(ctx *fsm.Context, d Draft) (done Booked, err error) {
-	err = withClerk(ctx, func(c *clerk) error {
+	err = withPostingContext(ctx, func(c *postingContext) error {
 		done, err = c.post(&d)
 		return err
 	})
 	return done, err
 }
 
-// post is book with the first transaction for a repetition.
-func (c *clerk) post(d *Draft) (Booked, error) {
+// post is like book, but for a repeated draft it also returns the original transaction in First.
+func (c *postingContext) post(d *Draft) (Booked, error) {
 	done, err := c.book(d, ledger.Transaction{})
 	if done.Repeated {
 		height, _ := ByReference(c.ctx, c.ledger, d.Reference.Text)
@@ -92,25 +92,26 @@ func (c *clerk) post(d *Draft) (Booked, error) {
 	return done, err
 }
 
-// clerk books the transactions of one command.
-type clerk struct {
+// postingContext holds the state for booking the transactions of one command.
+type postingContext struct {
 	ctx     *fsm.Context
 	ledger  string
 	poster  *ledger.Poster
-	posted  ledger.Posted      // the last one
-	current ledger.Transaction // that is being booked
+	posted  ledger.Posted      // the transaction posted last
+	current ledger.Transaction // the transaction being booked
 }
 
-func withClerk(ctx *fsm.Context, work func(*clerk) error) error {
-	name, err := writing(ctx)
+func withPostingContext(ctx *fsm.Context, work func(*postingContext) error) error {
+	name, err := writableLedger(ctx)
 	if err != nil {
 		return err
 	}
-	return ledger.Append(ctx, func(p *ledger.Poster) error { return work(&clerk{ctx: ctx, ledger: name, poster: p}) })
+	return ledger.Append(ctx, func(p *ledger.Poster) error { return work(&postingContext{ctx: ctx, ledger: name, poster: p}) })
 }
 
-// book posts a draft with what t says of force and private members. A refusal leaves no trace.
-func (c *clerk) book(d *Draft, t ledger.Transaction) (Booked, error) {
+// book posts a draft. The caller uses t to override limits and to add private members to the entry. A
+// rejection changes nothing.
+func (c *postingContext) book(d *Draft, t ledger.Transaction) (Booked, error) {
 	done, err := c.bookWithoutIDs(d, t)
 	if err == nil && !done.Repeated {
 		done.ID = c.posted.Transaction(0)
@@ -119,17 +120,18 @@ func (c *clerk) book(d *Draft, t ledger.Transaction) (Booked, error) {
 	return done, err
 }
 
-// bookWithoutIDs is book for the rows of a batch, whose result keeps only the tag of a new transaction.
-func (c *clerk) bookWithoutIDs(d *Draft, t ledger.Transaction) (Booked, error) {
+// bookWithoutIDs is like book, but does not compute the ids of a new transaction. A batch calls it directly, because
+// its result keeps only the tag of each new transaction.
+func (c *postingContext) bookWithoutIDs(d *Draft, t ledger.Transaction) (Booked, error) {
 	if d.Reference.Text != "" {
-		if first, err := d.Reference.earlier(c.ctx, c.ledger, d.Day); err != nil {
+		if first, err := d.Reference.findRepeated(c.ctx, c.ledger, d.Day); err != nil {
 			return Booked{}, err
 		} else if first != nil {
 			return Booked{ID: first.TransactionID(), Repeated: true}, nil
 		}
 		t.Private = append(t.Private, ledger.Text(referenceMember, d.Reference.Text))
 	}
-	if err := cleared(c.ctx, c.ledger, d.Screening); err != nil {
+	if err := checkScreeningClear(c.ctx, c.ledger, d.Screening); err != nil {
 		return Booked{}, err
 	}
 	if d.Screening != "" {
@@ -148,23 +150,23 @@ func (c *clerk) bookWithoutIDs(d *Draft, t ledger.Transaction) (Booked, error) {
 		return Booked{}, err
 	}
 	c.posted = posted
-	keepDetails(c.ctx, c.ledger, posted.Height, details{Splits: splitsOf(c.current.Postings), Balances: balances, Texts: d.Texts})
+	storeDetails(c.ctx, c.ledger, posted.Height, details{Splits: splitsOf(c.current.Postings), Balances: balances, Texts: d.Texts})
 	publish(c.ctx, c.ledger, posted.At)
 	for _, tag := range d.Texts.Tags {
 		transactionTags.Put(c.ctx, transactionTag{tag, c.current.Day, posted.Height})
 	}
 	if d.Reference.Text != "" {
-		references.Put(c.ctx, used{Ledger: c.ledger, Reference: d.Reference, Height: posted.Height})
+		references.Put(c.ctx, usedReference{Ledger: c.ledger, Reference: d.Reference, Height: posted.Height})
 	}
 	return Booked{At: posted.At, Day: c.current.Day, Balances: balances, Amounts: amounts}, nil
 }
 
-// prepare judges a draft and leaves it ready to be committed. It returns the amounts if they were fitted.
-func (c *clerk) prepare(d *Draft, t *ledger.Transaction) (amounts []ledger.Amount, err error) {
+// prepare checks a draft and makes it ready to commit. If a posting is UpTo, it returns the amounts of all postings.
+func (c *postingContext) prepare(d *Draft, t *ledger.Transaction) (amounts []ledger.Amount, err error) {
 	locked := ledger.LockOf(c.ctx, c.ledger).Through
-	today := max(d.Offset.today(c.ctx), locked+1) // The node that closed may know the zone otherwise.
+	today := max(d.Offset.today(c.ctx), locked+1) // The node that closed the period may have had other time zone data.
 	if d.Day != 0 && d.Day <= locked {
-		return nil, closed("date", locked)
+		return nil, periodClosedError("date", locked)
 	}
 	t.Day = cmp.Or(d.Day, today)
 	if t.Day > today {
@@ -176,7 +178,7 @@ func (c *clerk) prepare(d *Draft, t *ledger.Transaction) (amounts []ledger.Amoun
 	}
 	postings := d.Postings
 	if slices.ContainsFunc(postings, isUpTo) {
-		amounts, postings, err = c.fit(postings, d.Force)
+		amounts, postings, err = c.fitAmounts(postings, d.Force)
 		if err != nil {
 			return nil, err
 		}
@@ -185,13 +187,13 @@ func (c *clerk) prepare(d *Draft, t *ledger.Transaction) (amounts []ledger.Amoun
 		return nil, err
 	}
 	if err := c.poster.Prepare(t); err != nil {
-		return nil, blame(err, "postings")
+		return nil, withField(err, "postings")
 	}
-	return amounts, c.assert(d)
+	return amounts, c.checkAssertions(d)
 }
 
-// account finds a name that a member of the request has given.
-func (c *clerk) account(name, member string) (ledger.Account, error) {
+// account looks up an account by name. If there is none, the rejection names member as the request field at fault.
+func (c *postingContext) account(name, member string) (ledger.Account, error) {
 	id, ok := ledger.OwnID(c.ctx, c.ledger, name)
 	if !ok {
 		return ledger.Account{}, ErrNoAccount.With(field(member), fsm.Text("account", name))
@@ -200,8 +202,8 @@ func (c *clerk) account(name, member string) (ledger.Account, error) {
 	return a, nil
 }
 
-// sides finds the two accounts of a posting, which have one currency.
-func (c *clerk) sides(p *Posting) (debit, credit ledger.Account, err error) {
+// sides returns the two accounts of a posting, and checks that they have the same currency.
+func (c *postingContext) sides(p *Posting) (debit, credit ledger.Account, err error) {
 	debit, errDebit := c.account(p.Debit, "debit")
 	credit, errCredit := c.account(p.Credit, "credit")
 	err = cmp.Or(errDebit, errCredit)
@@ -211,8 +213,9 @@ func (c *clerk) sides(p *Posting) (debit, credit ledger.Account, err error) {
 	return debit, credit, err
 }
 
-// resolve fills a transaction in. It gets a currency and an amount unless it has several currencies.
-func (c *clerk) resolve(postings []Posting, t *ledger.Transaction) error {
+// resolve fills in t from the postings. It sets the currency and the total amount only if all postings
+// have the same currency.
+func (c *postingContext) resolve(postings []Posting, t *ledger.Transaction) error {
 	t.Tenant = c.ledger
 	t.Module = Platform
 	t.Kind = transactionEntry
@@ -226,7 +229,9 @@ func (c *clerk) resolve(postings []Posting, t *ledger.Transaction) error {
 		if err := cmp.Or(c.checkStop(&debit, -1), c.checkStop(&credit, 1)); err != nil {
 			return err
 		}
-		mixed = mixed || i > 0 && debit.Currency != t.Currency
+		if i > 0 && debit.Currency != t.Currency {
+			mixed = true
+		}
 		t.Postings[i] = ledger.Posting{Debit: debit.ID, Credit: credit.ID, Amount: postings[i].Amount}
 		t.Currency = debit.Currency
 		t.Amount = min(t.Amount+int64(postings[i].Amount), int64(ledger.MaxAmount))
@@ -238,27 +243,33 @@ func (c *clerk) resolve(postings []Posting, t *ledger.Transaction) error {
 	return nil
 }
 
-// checkStop refuses a debit (-1) or a credit (1) that lowers a stopped account. The ledger judges only the net
-// effect of a transaction, which would let money pass through such an account.
-func (c *clerk) checkStop(a *ledger.Account, side ledger.Amount) error {
+// checkStop refuses a debit (side -1) or a credit (side 1) that lowers the balance of a stopped account, and a debit
+// for which debitIsLoan is true. Package ledger checks only the net effect of a transaction, which would let money pass
+// through a stopped account.
+func (c *postingContext) checkStop(a *ledger.Account, side ledger.Amount) error {
 	if a.Flags&(ledger.Stopped|ledger.Closed) != ledger.Stopped {
 		return nil
 	}
-	if a.Signed(side) < 0 || side < 0 && c.lends(a) {
+	lowersBalance := a.Signed(side) < 0
+	isRaisingDebit := !lowersBalance && side < 0
+	isLoan := isRaisingDebit && c.debitIsLoan(a)
+	if lowersBalance || isLoan {
 		return ledger.ErrFrozen.With(c.nameOf(a), field("postings"))
 	}
 	return nil
 }
 
-// lends reports whether a debit that raises a stopped account gives its party money, as the drawing of a loan does.
-// On an account that is bound to the bank it only books money that has come.
-func (c *clerk) lends(a *ledger.Account) bool {
+// debitIsLoan reports whether a debit that raises a stopped account counts as giving money to its party, as drawing a
+// loan does. That is so only under settings.StrictScreening. It is never so for an account bound to the bank, where a
+// debit only records money that has arrived.
+func (c *postingContext) debitIsLoan(a *ledger.Account) bool {
 	bank, _ := BankOf(c.ctx, c.ledger)
 	bound, _ := bank.In(a.Currency)
 	return bound.ID != a.ID && settings.StrictScreening.Of(c.ctx)
 }
 
-// splitsOf names the sides of postings by their legs, which stand in the order of first mention.
+// splitsOf converts postings to splits, which identify each account by the index of its leg. Legs are in the order in
+// which the postings first mention their accounts. A single posting needs no splits.
 func splitsOf(postings []ledger.Posting) []split {
 	if len(postings) == 1 {
 		return nil

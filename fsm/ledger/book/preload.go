@@ -7,15 +7,15 @@ import (
 	"coffer/store"
 )
 
-// A batch on a large ledger reads the rows of its next preloadedDrafts drafts side by side, but of
-// each draft only those of its first preloadedPostings postings.
+// On a large ledger, a batch reads the rows for its next preloadedDrafts drafts in parallel. It does so only for the
+// first preloadedPostings postings of each draft.
 const (
 	preloadedDrafts   = 256
 	preloadedPostings = 4
 )
 
-// preload readies the rows that the first of some drafts will read. It changes no result.
-func (c *clerk) preload(drafts []Draft) {
+// preload reads ahead the rows that the first preloadedDrafts drafts will need. It affects only speed, never a result.
+func (c *postingContext) preload(drafts []Draft) {
 	if !ledger.AccountsAreCold(c.ctx) {
 		return
 	}

@@ -14,9 +14,9 @@ import (
 	"coffer/store"
 )
 
-// The closing balances of a period are the leaves of a Merkle tree, in the order of their names. They are
-// not stored, because the lines give them at any time. Only the root of each block is, so a proof
-// computes one block again.
+// The closing balances of a period are the leaves of a Merkle tree, ordered by account name. The leaves are not stored,
+// because they can be computed from the account lines at any time. Only the root of each block of leaves is stored, so
+// a proof recomputes one block.
 
 // blockLeaves is a power of two, so that each block is a subtree.
 const blockLeaves = 256
@@ -48,12 +48,12 @@ func rootsOf(all []block) []ledgerchain.Hash {
 	return roots
 }
 
-// leaves returns up to so many closing balances from a name on, with their hashes.
-func (p *Period) leaves(r store.Reader, first string, most uint64) (balances []ledgerchain.ClosingBalance, hashes []ledgerchain.Hash) {
+// leaves returns up to limit closing balances and their hashes, starting at the account name first.
+func (p *Period) leaves(r store.Reader, first string, limit uint64) (balances []ledgerchain.ClosingBalance, hashes []ledgerchain.Hash) {
 	b := ledgerchain.ClosingBalance{Ledger: p.Ledger, Through: p.Through.String()}
 	for name, a := range ledger.Chart(r, p.Ledger, first) {
 		if a.Closings >= p.Number {
-			continue // It was opened afterwards.
+			continue // The account was opened after the closing.
 		}
 		if a.Currency != b.Currency {
 			b.Decimals, _ = Decimals(r, p.Ledger, a.Currency)
@@ -64,7 +64,7 @@ func (p *Period) leaves(r store.Reader, first string, most uint64) (balances []l
 		b.Balance = int64(a.Signed(credits - debits))
 		balances = append(balances, b)
 		hashes = append(hashes, b.Leaf(p.salt(name)))
-		if uint64(len(hashes)) == most {
+		if uint64(len(hashes)) == limit {
 			break
 		}
 	}
@@ -77,7 +77,7 @@ func (p *Period) salt(name string) []byte {
 	return keyed.Sum(nil)[:ledgerchain.BlindSize]
 }
 
-// addBlock hashes the next balances, and tells that more may follow.
+// addBlock hashes the next block of balances, and reports whether more may follow.
 func (p *Period) addBlock(ctx *fsm.Context) bool {
 	balances, hashes := p.leaves(ctx, ledger.NameAfter(p.Last), blockLeaves)
 	if count := len(hashes); count > 0 {
@@ -88,8 +88,8 @@ func (p *Period) addBlock(ctx *fsm.Context) bool {
 	return len(hashes) == blockLeaves
 }
 
-// Prove returns the proof of an account's closing balance, without its receipt. The period must have its
-// root. An account that was opened after the closing has no proof.
+// Prove returns the proof of an account's closing balance, without the receipt. The period must already have its root.
+// An account that was opened after the closing has no proof.
 func (p *Period) Prove(r store.Reader, name string) (proof ledgerchain.BalanceProof, ok bool) {
 	all := p.blocks(r)
 	number := sort.Search(len(all), func(i int) bool { return all[i].First > name }) - 1
@@ -108,8 +108,9 @@ func (p *Period) Prove(r store.Reader, name string) (proof ledgerchain.BalancePr
 	return proof, true
 }
 
-// periodsHold computes every closing again from today's lines, so it also finds a posting into a closed period.
-func periodsHold(v *store.View) error {
+// checkClosedPeriods recomputes every closing from the current account lines, so it also detects a
+// posting into a closed period.
+func checkClosedPeriods(v *store.View) error {
 	for _, p := range periods.Scan(v, store.All{}, nil) {
 		all, first := p.blocks(v), ""
 		for _, b := range all {

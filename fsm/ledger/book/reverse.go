@@ -11,13 +11,14 @@ import (
 type Reversal struct {
 	ID    string `cbor:"1,keyasint"`
 	Draft Draft  `cbor:"2,keyasint"`
-	Force bool   `cbor:"3,keyasint,omitempty"` // it passes limits and freezes
+	Force bool   `cbor:"3,keyasint,omitempty"` // overrides limits and freezes
 }
 
-// ErrReversed refuses a second reversal. Its detail "reversedBy" is the first.
+// ErrReversed refuses a second reversal of a transaction. Its detail "reversedBy" is the id of the first reversal.
 var ErrReversed = fsm.Reject(fsm.Conflict, "already_reversed")
 
-// Reverse books the postings of a transaction the other way round, once, with a date of its own.
+// Reverse books the postings of a transaction with debit and credit swapped. The reversal has its own value date. A
+// transaction can be reversed only once.
 var Reverse = fsm.Command[Reversal, Transaction]{Name: "book.reverse/1", Since: 2, Rejects: fsm.Rejections{
 	ErrReadOnly, ErrNoTransaction, ErrReversed, ErrInvalid, ErrReference, ErrFuture, ErrPeriodClosed, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge,
 	ledger.ErrCeiling, ErrHasLine,
@@ -26,7 +27,7 @@ var Reverse = fsm.Command[Reversal, Transaction]{Name: "book.reverse/1", Since: 
 func reverse(ctx *fsm.Context, r Reversal) (reversal Transaction, err error) {
 	var done Booked
 	r.Draft.Force = r.Force && ctx.Version >= 3
-	err = withClerk(ctx, func(c *clerk) error {
+	err = withPostingContext(ctx, func(c *postingContext) error {
 		done, err = c.reverse(&r)
 		return err
 	})
@@ -39,19 +40,19 @@ func reverse(ctx *fsm.Context, r Reversal) (reversal Transaction, err error) {
 	return reversal, err
 }
 
-func (c *clerk) reverse(r *Reversal) (Booked, error) {
+func (c *postingContext) reverse(r *Reversal) (Booked, error) {
 	f, err := FindEntry(c.ctx, c.ledger, r.ID)
 	if err != nil {
 		return Booked{}, err
 	}
 	d, original := &r.Draft, TransactionOf(c.ctx, &f)
 	if _, used := ByReference(c.ctx, c.ledger, d.Reference.Text); used {
-		return c.book(d, ledger.Transaction{}) // which finds the repetition or the conflict
+		return c.book(d, ledger.Transaction{}) // This returns the earlier result, or a reference conflict.
 	}
 	if original.ReversedBy != "" {
 		return Booked{}, ErrReversed.With(field("id"), fsm.Text("reversedBy", original.ReversedBy))
 	}
-	if standsForBank(c.ctx, &f) {
+	if isBankTransaction(c.ctx, &f) {
 		return Booked{}, ErrHasLine.With(field("id"))
 	}
 	if cmp.Or(d.Day, d.Offset.today(c.ctx)) < original.Day {

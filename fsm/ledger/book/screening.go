@@ -12,16 +12,16 @@ import (
 	"coffer/store"
 )
 
-// Screening is the check of a payee or a payer that a ledger's program has asked for. It is also the input of AskScreening.
+// Screening is a check of a payee or a payer that a client has requested. It is also the input of AskScreening.
 type Screening struct {
 	ID        store.ID `cbor:"1,keyasint,omitempty"`
 	Ledger    string   `cbor:"2,keyasint,omitempty"`
 	Reference string   `cbor:"3,keyasint,omitempty"`
 	Who       Who      `cbor:"4,keyasint"`
-	Repeated  bool     `cbor:"5,keyasint,omitempty"` // in a result: its reference was known
+	Repeated  bool     `cbor:"5,keyasint,omitempty"` // in a result: the reference was used before
 }
 
-// Ref names it as a subject.
+// Ref identifies the screening as a subject in package screening.
 func (s *Screening) Ref() screening.Ref {
 	return screening.Ref{ID: s.ID, Kind: screening.Payment, Tenant: s.Ledger}
 }
@@ -42,13 +42,14 @@ var (
 // ScreeningOf returns a screening of any ledger.
 func ScreeningOf(r store.Reader, id store.ID) (Screening, bool) { return screenings.Get(r, id) }
 
-// AskScreening has a name checked. A reference that comes again answers the first screening, and has it checked anew if the set has changed.
+// AskScreening requests a check of a name. A request with a known reference returns the original screening, and
+// requests a new check if the set of lists has changed since the last one.
 var AskScreening = fsm.Command[Screening, Screening]{
 	Name: "book.ask_screening/1", Since: screening.Since, Rejects: fsm.Rejections{ErrReadOnly, screening.ErrNoList, ErrReference},
 }
 
 func askScreening(ctx *fsm.Context, in Screening) (Screening, error) {
-	name, err := screeningIn(ctx)
+	name, err := ledgerForScreening(ctx)
 	if err != nil {
 		return Screening{}, err
 	}
@@ -60,7 +61,7 @@ func askScreening(ctx *fsm.Context, in Screening) (Screening, error) {
 		s = Screening{ID: ctx.NewID("scr"), Ledger: name, Reference: in.Reference, Who: in.Who}
 		screenings.Put(ctx, s)
 	}
-	// Asking again for one that is due would discard the check that is under way.
+	// If a check is already due, asking again would discard the check that is under way.
 	if subject, _ := screening.SubjectOf(ctx, s.ID); subject.Due == 0 && !subject.Basis.IsCurrent(ctx) {
 		screening.Ask(ctx, s.Ref())
 	}
@@ -68,8 +69,9 @@ func askScreening(ctx *fsm.Context, in Screening) (Screening, error) {
 	return s, nil
 }
 
-// cleared wants a screening of the ledger that is clear under the current set, unless the id is empty.
-func cleared(r store.Reader, name string, id store.ID) error {
+// checkScreeningClear returns ErrNotClear unless the screening belongs to the ledger and is clear under the current set
+// of lists. It accepts an empty id.
+func checkScreeningClear(r store.Reader, name string, id store.ID) error {
 	if id == "" {
 		return nil
 	}
@@ -79,14 +81,15 @@ func cleared(r store.Reader, name string, id store.ID) error {
 	return nil
 }
 
-// screeningOfCapture returns the screening that the capture of a hold needs: the hold's own, unless the capture names
-// another. That must be of the same payee, and never replaces one that a case stops.
+// screeningOfCapture returns the screening that must be clear to capture a hold. That is the hold's
+// own screening, unless the capture names another. A replacement must be for the same payee, and
+// cannot replace a screening that waits for a check or that a case stops.
 func screeningOfCapture(r store.Reader, hold, named store.ID) (store.ID, error) {
-	more, _ := holdDetails.Get(r, hold)
-	if more.Screening == "" || named == "" {
-		return cmp.Or(named, more.Screening), nil
+	detail, _ := holdDetails.Get(r, hold)
+	if detail.Screening == "" || named == "" {
+		return cmp.Or(named, detail.Screening), nil
 	}
-	own, _ := screenings.Get(r, more.Screening)
+	own, _ := screenings.Get(r, detail.Screening)
 	other, _ := screenings.Get(r, named)
 	if screening.Stops(r, own.ID) || other.Who.Facts != own.Who.Facts {
 		return "", ErrNotClear.With(field("screening"))
@@ -94,12 +97,12 @@ func screeningOfCapture(r store.Reader, hold, named store.ID) (store.ID, error) 
 	return named, nil
 }
 
-// screeningOfEntry returns the screening that a transaction has named, or none.
+// screeningOfEntry returns the id of the screening that a transaction named, or an empty id.
 func screeningOfEntry(f *ledger.Fact) store.ID {
 	check, named := ledgerchain.Member(f.Private, ledgerchain.CheckMember)
-	if !named || f.PrivateText(lineMember) != "" || payment.NamedIn(f) != "" { // Those cite the check of a line or a payout.
+	if !named || f.PrivateText(lineMember) != "" || payment.NamedIn(f) != "" { // The entry of a line or a payout cites that item's own check.
 		return ""
 	}
 	quoted, _ := ledgerchain.Member(check, "subject")
-	return store.ID(bytes.Trim(quoted, `"`)) // An id has no character that is escaped.
+	return store.ID(bytes.Trim(quoted, `"`)) // No character of an id needs escaping.
 }

@@ -9,16 +9,17 @@ import (
 	"coffer/store"
 )
 
-// Screened is how a party or a screening stands.
+// Screened is the screening status of a party or a screening.
 type Screened struct {
 	Standing screening.Standing `cbor:"1,keyasint,omitempty"`
-	Set      uint64             `cbor:"2,keyasint"` // of its last check, or zero while it waits for one
+	Set      uint64             `cbor:"2,keyasint"` // the set of lists in the last check, or zero while a check is due
 }
 
-// Unchecked is how a subject stands that waits for a check and has no case. Its money stands still, so it is not clear.
+// Unchecked is the status of a subject that waits for a check and has no case. The subject's money
+// cannot move, so the status is not clear.
 var Unchecked = Screened{Standing: screening.Review}
 
-// ScreenedOf returns how a party or a screening stands now.
+// ScreenedOf returns the current status of a party or a screening.
 func ScreenedOf(r store.Reader, subject store.ID) Screened {
 	s, found := screening.SubjectOf(r, subject)
 	switch {
@@ -26,23 +27,24 @@ func ScreenedOf(r store.Reader, subject store.ID) Screened {
 		return Unchecked
 	case s.Due != 0:
 		return Screened{Standing: s.Standing}
-	case s.Ref.Kind == screening.Party: // A round writes nothing to the parties in which it finds nothing new.
+	case s.Ref.Kind == screening.Party: // A round of rescreening does not update parties without new findings.
 		return Screened{Standing: s.Standing, Set: max(s.Basis.Set, screening.StateOf(r).Finished.Basis.Set)}
 	}
 	return Screened{Standing: s.Standing, Set: s.Basis.Set}
 }
 
-// screeningEvents stand apart from the other events, so that no page or cursor of those shows a trace of them.
+// screeningEvents is separate from the table of other events, so that no page or cursor of those
+// reveals that screening events exist.
 var screeningEvents = store.NewTable("book.screening_events", (*Event).key).Since(screening.Since)
 
-// screened lets the accounts of a party follow a check or a decision, and tells the ledger's program. It also tells
-// of a check without a hit, because the program may have been answered Unchecked.
-func screened(ctx *fsm.Context, c *screening.Change) error {
+// onScreeningChanged runs after a check or a decision. It stops or frees the accounts of a party, and records an event
+// for the client. It records the event even for a check without a hit, because the client may have been told Unchecked.
+func onScreeningChanged(ctx *fsm.Context, c *screening.Change) error {
 	e := Event{Ledger: c.Ref.Tenant, Subject: c.Ref.ID}
 	switch c.Ref.Kind {
 	case screening.Party:
 		p, _ := PartyOf(ctx, c.Ref.ID)
-		followParties(ctx, p.Accounts)
+		updateStopped(ctx, p.Accounts)
 		e.Type = PartyUpdated
 	case screening.Payment:
 		e.Type = ScreeningUpdated
@@ -63,7 +65,8 @@ func nextScreeningEvent(r store.Reader, name string, after store.Time) (Event, b
 	return Event{}, false
 }
 
-// EventsWithScreening is Events with those of parties and screenings, for keys with the scope Screen.
+// EventsWithScreening is like Events, but includes the events of parties and screenings. It is for
+// keys with the scope Screen.
 func EventsWithScreening(r store.Reader, l Ledger, after store.Time) iter.Seq[Event] {
 	return func(yield func(Event) bool) {
 		next, more := nextScreeningEvent(r, l.Name, after)

@@ -20,21 +20,21 @@ func (t *transactionTag) key() store.Pair[store.Bytes16, store.Pair[store.Uint64
 
 var transactionTags = store.NewTable("book.transaction_tags", (*transactionTag).key).Since(2).Scattered(store.ByScan)
 
-// Span is the positions between two, which are both left out, in an order.
+// Span is the range of positions between After and Before, both excluded, and the order in which to read it.
 type Span struct {
 	After, Before ledger.Position
 	Order         store.Order
 }
 
-// Days returns the span of a period, with both of its days.
+// Days returns the span of the days from and through, both included, and of all days between them.
 func Days(from, through ledger.Day, order store.Order) Span {
 	return Span{After: ledger.Position{Day: from}, Before: ledger.Position{Day: through + 1}, Order: order}
 }
 
-// Has tells that a position lies in the span.
+// Has reports whether a position lies in the span.
 func (s Span) Has(at ledger.Position) bool { return s.After.Before(at) && at.Before(s.Before) }
 
-// Past returns what is left of a span of whole days when a position has been visited.
+// Past returns the rest of a span of whole days, after the iteration has reached the position at.
 func (s Span) Past(at ledger.Position) Span {
 	if s.Order == store.Descending {
 		s.Before = at
@@ -44,7 +44,7 @@ func (s Span) Past(at ledger.Position) Span {
 	return s
 }
 
-// Lines visits the lines of an account within a span that Days and Past have made.
+// Lines iterates over the account lines of an account within the span. The span must come from Days or Past.
 func (s Span) Lines(r store.Reader, a *ledger.Account) iter.Seq[ledger.Line] {
 	if s.Order == store.Descending {
 		return a.LinesBack(r, s.Before, s.After.Day)
@@ -59,7 +59,7 @@ func (s Span) journal(r store.Reader, name string) iter.Seq[ledger.Position] {
 	return ledger.Journal(r, name, s.After, s.Before.Day-1)
 }
 
-// cursor is where a scan of positions begins.
+// cursor returns the cursor at which a scan of the span begins.
 func (s Span) cursor() store.Cursor {
 	at := s.After
 	if s.Order == store.Descending {
@@ -68,21 +68,21 @@ func (s Span) cursor() store.Cursor {
 	return store.CursorBefore(store.PairOf(store.Uint64(at.Day), store.Uint64(at.Height)))
 }
 
-// Filter chooses transactions of a ledger within a span. What else is empty chooses all.
+// Filter selects transactions of a ledger within a span. An empty Account, Reference or Tags matches all transactions.
 type Filter struct {
 	Ledger    string
-	Account   *ledger.Account // on which it has a line
+	Account   *ledger.Account // the transaction must have an account line on this account
 	Reference string
 	Tags      []store.Bytes16
 	Span      Span
 }
 
-// Search visits candidates by value date and booking, with a nil entry for one that does not fit,
-// so that the caller can bound its work. It needs ledger.Ready.
+// Search iterates over the transactions that may match the filter, ordered by value date and then by booking. It yields
+// a nil entry for each one that does not match, so that the caller can limit its work. It requires ledger.Ready.
 func Search(r store.Reader, want Filter) iter.Seq2[ledger.Position, *ledger.Fact] {
 	return func(yield func(ledger.Position, *ledger.Fact) bool) {
 		visit := func(at ledger.Position, f *ledger.Fact) bool {
-			if f != nil && !want.fits(r, f) {
+			if f != nil && !want.matches(r, f) {
 				f = nil
 			}
 			return yield(at, f)
@@ -130,9 +130,12 @@ func (want *Filter) candidates(r store.Reader) iter.Seq[ledger.Position] {
 	}
 }
 
-func (want *Filter) fits(r store.Reader, f *ledger.Fact) bool {
+func (want *Filter) matches(r store.Reader, f *ledger.Fact) bool {
+	if f.Erased {
+		return false
+	}
 	moves := func(leg ledger.Leg) bool { return leg.Account == want.Account.ID && leg.Net != 0 }
-	if f.Erased || want.Account != nil && !slices.ContainsFunc(f.Legs, moves) {
+	if want.Account != nil && !slices.ContainsFunc(f.Legs, moves) {
 		return false
 	}
 	if len(want.Tags) == 0 {
@@ -141,5 +144,5 @@ func (want *Filter) fits(r store.Reader, f *ledger.Fact) bool {
 	height := f.Entry.Index + 1
 	d, _ := detailsOf(r, f)
 	texts := textsNow(r, height, d.Texts)
-	return isOf(r, want.Ledger, height) && texts.have(want.Tags)
+	return isTransactionOf(r, want.Ledger, height) && texts.hasTags(want.Tags)
 }

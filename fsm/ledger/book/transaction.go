@@ -10,7 +10,7 @@ import (
 	"coffer/store"
 )
 
-// The kind of a transaction's entry, and its private members beside the date.
+// These are the kind of a transaction's entry, and the names of its private members other than the date.
 const (
 	transactionEntry = "posting"
 	referenceMember  = "reference"
@@ -28,17 +28,17 @@ type Transaction struct {
 	Reference  string     `cbor:"5,keyasint,omitempty"`
 	Texts      string     `cbor:"6,keyasint,omitempty"` // sealed
 	Postings   []Posting  `cbor:"7,keyasint"`
-	Balances   []Balance  `cbor:"8,keyasint,omitempty"` // as its booking has left them; none in a built-in ledger
+	Balances   []Balance  `cbor:"8,keyasint,omitempty"` // right after the booking; none in a built-in ledger
 	Reverses   string     `cbor:"9,keyasint,omitempty"`
 	ReversedBy string     `cbor:"10,keyasint,omitempty"`
-	Hold       store.ID   `cbor:"11,keyasint,omitempty"` // that it captures
+	Hold       store.ID   `cbor:"11,keyasint,omitempty"` // the hold that the transaction captures
 	Kind       string     `cbor:"12,keyasint,omitempty"` // of the entry, in a built-in ledger
-	Repeated   bool       `cbor:"13,keyasint,omitempty"` // Reverse has found it
+	Repeated   bool       `cbor:"13,keyasint,omitempty"` // Reverse found that the request repeated an earlier one
 	Forced     bool       `cbor:"14,keyasint,omitempty" since:"3"`
-	Screening  store.ID   `cbor:"15,keyasint,omitempty" since:"3"` // that was clear when it was booked
+	Screening  store.ID   `cbor:"15,keyasint,omitempty" since:"3"` // the screening that was clear at booking
 }
 
-// ErrNoTransaction answers an id that is unknown, or of another ledger.
+// ErrNoTransaction means that a transaction id is unknown, or belongs to another ledger.
 var ErrNoTransaction = fsm.Reject(fsm.NotFound, "transaction_not_found")
 
 // FindEntry returns the entry of a transaction of a ledger, by the id of any of its legs.
@@ -50,7 +50,8 @@ func FindEntry(r store.Reader, name, id string) (ledger.Fact, error) {
 	return ledger.FactAt(r, m.Height-1), nil
 }
 
-// Summary reads an entry that has legs, without its postings and balances. Its metadata is that of its booking.
+// Summary returns the transaction of an entry, without postings and balances. The entry must have legs. The metadata is
+// as it was booked, without later annotations.
 func Summary(r store.Reader, f *ledger.Fact) Transaction {
 	t, _ := summary(r, f)
 	return t
@@ -82,7 +83,7 @@ func ReferenceOf(f *ledger.Fact) string {
 	return cmp.Or(f.PrivateText(referenceMember), f.PrivateText("paymentRef"))
 }
 
-// OriginalOf returns the id of the transaction that an entry reverses, or nothing.
+// OriginalOf returns the id of the transaction that an entry reverses, or an empty string.
 func OriginalOf(f *ledger.Fact) string {
 	if f.Module != Platform {
 		return ""
@@ -90,7 +91,8 @@ func OriginalOf(f *ledger.Fact) string {
 	return f.PrivateText(reversesMember)
 }
 
-// OpenedBy returns the account that an entry has opened, for whoever has the chain and no accounts.
+// OpenedBy returns the account that an entry opened. It is for callers that have the hash chain but
+// not the table of accounts.
 func OpenedBy(f *ledger.Fact) (a Account, decimals int, ok bool) {
 	kind := slices.Index(KindNames[:], f.PrivateText("type"))
 	if f.Module != Platform || f.Kind != openingEntry || kind < 1 {
@@ -102,14 +104,14 @@ func OpenedBy(f *ledger.Fact) (a Account, decimals int, ok bool) {
 	return Account{State: state, Name: f.PrivateText("name")}, int(count), true
 }
 
-// TransactionOf reads an entry that has legs.
+// TransactionOf returns the transaction of an entry, with its current texts. The entry must have legs.
 func TransactionOf(r store.Reader, f *ledger.Fact) Transaction {
 	t := asBooked(r, f)
 	t.Texts = textsNow(r, f.Entry.Index+1, Texts{Sealed: t.Texts}).Sealed
 	return t
 }
 
-// asBooked is TransactionOf with the texts of the booking.
+// asBooked is like TransactionOf, but returns the texts with which the transaction was booked.
 func asBooked(r store.Reader, f *ledger.Fact) Transaction {
 	t, e := summary(r, f)
 	names := make([]string, len(f.Legs))
@@ -129,8 +131,8 @@ func asBooked(r store.Reader, f *ledger.Fact) Transaction {
 	return t
 }
 
-// PostingsOf returns the postings of a ledger's own transaction that has several, and otherwise none. Unlike
-// the legs of its entry, they show what has entered an account and left it again.
+// PostingsOf returns the postings of a transaction of the ledger API that has more than one. It returns nil for any
+// other entry. Unlike the entry's legs, the postings show money that entered an account and left it again.
 func PostingsOf(r store.Reader, f *ledger.Fact) (postings []ledger.Posting) {
 	e, _ := detailsOf(r, f)
 	for _, s := range e.Splits {
@@ -139,7 +141,7 @@ func PostingsOf(r store.Reader, f *ledger.Fact) (postings []ledger.Posting) {
 	return postings
 }
 
-// pairUp makes postings of legs of one currency: each debit goes to the credits in their order.
+// pairUp derives postings from legs in one currency. It assigns each debit to the credits in their order.
 func pairUp(legs []ledger.Leg) (splits []split) {
 	left := slices.Clone(legs)
 	for debit := range left {
