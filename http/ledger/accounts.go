@@ -83,7 +83,7 @@ type openRequest struct {
 	annotated
 }
 
-// Check judges the name.
+// Check validates the name, the limits and the metadata.
 func (r *openRequest) Check() *api.Violation {
 	return cmp.Or(checkName("name", r.Name), r.limited.Check(), r.annotated.Check())
 }
@@ -115,7 +115,7 @@ type named struct {
 	Name string `path:"name" validate:"max=200"`
 }
 
-// find returns the account that a member of a request names.
+// find returns the account with the given name. If there is none, the error names member as the request's field at fault.
 func find(v *store.View, l book.Ledger, member, name string) (ledger.Account, error) {
 	if found, ok := ledger.Named(v, l.Name, name); ok {
 		return found, nil
@@ -130,7 +130,7 @@ type changeRequest struct {
 	annotated
 }
 
-// Check reads overdraft and metadata.
+// Check parses the limits and the metadata.
 func (r *changeRequest) Check() *api.Violation { return cmp.Or(r.limited.Check(), r.annotated.Check()) }
 
 func (a *area) changeAccount(c *api.Call, in changeRequest) (_ accountView, err error) {

@@ -16,7 +16,7 @@ type assertion struct {
 	AtMost  *ledger.Amount `json:"atMost" doc:"The highest"`
 }
 
-// Check wants something asserted, and bounds that some balance can meet.
+// Check requires a balance or a bound, and refuses an upper bound that is below the lower one.
 func (a *assertion) Check() *api.Violation {
 	switch {
 	case a.Balance == nil && a.AtLeast == nil && a.AtMost == nil:

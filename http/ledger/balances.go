@@ -59,8 +59,8 @@ func (l *sumList) add(a *ledger.Account, balance ledger.Amount) error {
 	return nil
 }
 
-// balances reads one view, unlike a report, because what holds have reserved cannot be taken back to
-// an earlier moment. The view stays open no longer than the sum takes, and only while the client waits.
+// balances adds up the accounts in a single view, unlike a report, because held amounts cannot be reconstructed
+// for an earlier moment. The view stays open only until the sum is complete or the client stops waiting.
 func balances(c *api.Call, in balancesRequest) (out sumList, err error) {
 	err = readHistory(c, func(v *store.View, l book.Ledger) error {
 		out.Items = []sumView{}

@@ -24,7 +24,7 @@ func (a *area) bankRoutes() []api.Route {
 	}
 }
 
-// readBound is read for a ledger that must have a bank account.
+// readBound is like read, but fails if the ledger is not bound to a bank account.
 func readBound(c *api.Call, show func(v *store.View, l book.Ledger) error) error {
 	return read(c, func(v *store.View, l book.Ledger) error {
 		if _, err := book.BankOf(v, l.Name); err != nil {

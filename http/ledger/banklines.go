@@ -55,21 +55,21 @@ type otherParty struct {
 	Account string `json:"account"`
 }
 
-func (l bankLineView) weight() int { return len(l.Text) }
+func (l bankLineView) size() int { return len(l.Text) }
 
 func showBankLine(v *store.View, l *book.ListedLine, people *personal.Reader) bankLineView {
 	stated := l.Stated(v)
-	said := personal.Value[payment.Details](people, stated.Details)
-	payout, _ := payment.LedgerPayout(v, l.State.Payout) // The way back of a rejected credit is no payout of this API.
+	decrypted := personal.Value[payment.Details](people, stated.Details)
+	payout, _ := payment.LedgerPayout(v, l.State.Payout) // This API does not show the return of a rejected credit as a payout.
 	reason := l.State.Reason
 	if reason == payment.WalletClosed {
 		reason = ledger.ErrClosed.Code
 	}
 	postings, _ := postingsAt(v, l.Ledger, l.State.Transaction) // Without the archive, the line is shown without its account.
 	return bankLineView{
-		EndToEnd: said.EndToEnd, Creditor: said.Creditor, Account: accountOf(v, l, postings),
+		EndToEnd: decrypted.EndToEnd, Creditor: decrypted.Creditor, Account: accountOf(v, l, postings),
 		ID: stated.ID(), BankReference: stated.External, Date: l.Day.String(), Amount: l.Amount, Currency: l.Currency,
-		Party: otherParty{Name: said.Name, Account: said.Account}, Text: said.Text,
+		Party: otherParty{Name: decrypted.Name, Account: decrypted.Account}, Text: decrypted.Text,
 		Status: l.State.Status, Reason: orNull(reason), Transaction: orNull(l.State.Transaction), Payout: orNull(string(payout.ID)),
 	}
 }
@@ -87,23 +87,24 @@ func postingsAt(v *store.View, name, transaction string) (postings []book.Postin
 	return book.TransactionOf(v, &f).Postings, nil
 }
 
-// accountOf returns the one account that postings put against the bound account, or nil.
+// accountOf returns the account on the other side of the postings that move the bound account in the
+// line's direction. It returns nil if there is no such account, or more than one.
 func accountOf(v *store.View, l *book.ListedLine, postings []book.Posting) *string {
-	bank, _ := book.BankOf(v, l.Ledger) // A ledger with lines has one.
+	bank, _ := book.BankOf(v, l.Ledger) // A ledger with lines has a bank account.
 	bound, _ := bank.In(l.Currency)
 	name, only := ledger.NameOf(v, bound.ID), ""
 	for _, p := range postings {
-		near, far := p.Debit, p.Credit
+		bankSide, otherSide := p.Debit, p.Credit
 		if l.Amount < 0 {
-			near, far = far, near
+			bankSide, otherSide = otherSide, bankSide
 		}
-		if near != name {
+		if bankSide != name {
 			continue
 		}
-		if only != "" && only != far {
+		if only != "" && only != otherSide {
 			return nil
 		}
-		only = far
+		only = otherSide
 	}
 	return orNull(only)
 }
@@ -156,13 +157,15 @@ type bookLineRequest struct {
 	described
 }
 
-// Check wants a transaction, or else postings, payouts or both.
+// Check requires either a transaction, or else postings, payouts or both.
 func (r *bookLineRequest) Check() *api.Violation {
 	hasTexts := r.Description != "" || len(r.Metadata) > 0
+	describesPostings := r.Postings != nil || r.Force || hasTexts
+	excludesPayouts := r.Transaction != "" || r.NoPayout
 	switch {
-	case r.Transaction != "" && (r.Postings != nil || r.Force || hasTexts):
+	case r.Transaction != "" && describesPostings:
 		return &api.Violation{Field: "transactionId", Reason: "cannot stand beside postings, force, description or metadata"}
-	case len(r.Payouts) > 0 && (r.Transaction != "" || r.NoPayout):
+	case len(r.Payouts) > 0 && excludesPayouts:
 		return &api.Violation{Field: "payoutIds", Reason: "cannot stand beside transactionId or noPayout"}
 	case len(r.Payouts) > 0 && len(r.Postings) == 0 && hasTexts:
 		return &api.Violation{Field: "postings", Reason: "must have at least 1 item if description or metadata is given"}
@@ -185,8 +188,8 @@ func (a *area) bookLine(c *api.Call, in bookLineRequest) (bankLineView, error) {
 	for _, id := range in.Payouts {
 		booking.Payouts = append(booking.Payouts, bankimport.ShareOf(hashes, id))
 	}
-	// What the bank has stated is read first, because this node may not have applied the booking when that is answered.
-	// Refusing is left to the command, which knows of frozen writes and of idempotency keys.
+	// Read the line before submitting, because this node may not have applied the booking yet when its outcome
+	// arrives. A rejection by this read is ignored: only the command knows about frozen writes and idempotency keys.
 	out, errRead := a.previewBooking(c, &booking)
 	if _, refused := fsm.AsRejection(errRead); errRead != nil && !refused {
 		return bankLineView{}, errRead
@@ -195,7 +198,7 @@ func (a *area) bookLine(c *api.Call, in bookLineRequest) (bankLineView, error) {
 	if err != nil {
 		return bankLineView{}, err
 	}
-	if errRead != nil { // The line was imported in between.
+	if errRead != nil { // The line was imported between the read and the command.
 		return a.bankLine(c, in.bankLineID)
 	}
 	out.Status = line.State.Status

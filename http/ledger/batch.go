@@ -32,7 +32,7 @@ type resultView struct {
 type batchView struct {
 	Results []resultView `json:"results" doc:"In the order of the transactions"`
 
-	full []byte // the whole answer, if it was asked for with full results
+	full []byte // the encoded response, if the request asked for full results
 }
 
 // AppendJSON implements binding.Appender.
@@ -51,7 +51,7 @@ func (a *area) postBatch(c *api.Call, in batchRequest) (batchView, error) {
 		batch.Drafts[i], err = a.draftOf(c, &in.Transactions[i], offset)
 	}
 	if err == nil {
-		err = a.nameRows(c, in.Transactions, batch.Drafts)
+		err = a.setRowKeys(c, in.Transactions, batch.Drafts)
 	}
 	if err != nil {
 		return batchView{}, err
@@ -71,8 +71,9 @@ func (a *area) postBatch(c *api.Call, in batchRequest) (batchView, error) {
 	return out, nil
 }
 
-// nameRows gives each draft with an idempotency key the name that it would have as a single request.
-func (a *area) nameRows(c *api.Call, given []draft, drafts []book.Draft) (err error) {
+// setRowKeys gives each draft that has an idempotency key the request id and body hash that it would
+// have as a single request. So a retry is recognized whether it comes alone or in a batch.
+func (a *area) setRowKeys(c *api.Call, given []draft, drafts []book.Draft) (err error) {
 	bodies := c.KeyedRows()
 	if bodies == nil && slices.ContainsFunc(given, func(d draft) bool { return d.Key != nil }) {
 		bodies, err = keyedRowsOf(c.Body())
@@ -89,13 +90,13 @@ func (a *area) nameRows(c *api.Call, given []draft, drafts []book.Draft) (err er
 	return err
 }
 
-// keyedRowsOf is api.Call.KeyedRows for a body that must be read a second time, because a name covers
-// the members as they were sent.
+// keyedRowsOf returns the canonical JSON of each row that has an idempotency key, for a body that api.Call.KeyedRows
+// does not cover. It parses the body again, because the hash of a row covers its fields as they were sent.
 func keyedRowsOf(body string) (bodies [][]byte, err error) {
 	var sent struct {
 		Transactions []struct {
 			Key  *string        `json:"idempotencyKey"`
-			Rest jsontext.Value `json:",embed"` //nolint:staticcheck // It knows only the options of encoding/json, and this one takes all other members.
+			Rest jsontext.Value `json:",embed"` //nolint:staticcheck // The linter knows only the options of encoding/json. This option collects all other fields.
 		} `json:"transactions"`
 	}
 	if err := json.Unmarshal([]byte(body), &sent); err != nil {

@@ -10,8 +10,8 @@ import (
 	"coffer/store"
 )
 
-// caseRoutes only read: people decide cases, and no key does. The cases of a built-in ledger are about the
-// customers and partners of another API, who may hold its keys, so this API shows none of them.
+// caseRoutes returns only routes that read, because staff decide cases and an API key never does. The routes show no case
+// of a built-in ledger. Such cases are about the customers and partners of another API, who may hold the ledger's keys.
 func (a *area) caseRoutes() []api.Route {
 	return []api.Route{
 		api.Get("/cases", a.listCases, screeningSpec(api.Spec{

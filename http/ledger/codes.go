@@ -74,10 +74,10 @@ var codes = api.Codes{
 
 const readOnly = "Another API keeps this ledger, so it can only be read here."
 
-// envelope is RFC 9457 with a detail for every problem.
+// envelope writes errors in the format of RFC 9457, and gives every error a detail.
 type envelope struct{ api.ProblemDetails }
 
-// Problem puts the member at fault and its reason behind the message.
+// Problem appends the error to dst, and adds the detail as its last field.
 func (e envelope) Problem(dst []byte, answer api.Answer, p *api.Problem) []byte {
 	dst = e.ProblemDetails.Problem(dst, answer, p)
 	dst = append(dst[:len(dst)-1], `,"detail":`...)
@@ -106,7 +106,7 @@ func detailOf(answer api.Answer, p *api.Problem) string {
 	return answer.Message
 }
 
-// ProblemSchema has the members that problems have in common.
+// ProblemSchema returns the type that describes the fields which errors have in common.
 func (envelope) ProblemSchema() reflect.Type { return reflect.TypeFor[problem]() }
 
 type problem struct {

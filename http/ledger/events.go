@@ -74,7 +74,8 @@ type eventsRequest struct {
 func (r *eventsRequest) Check() *api.Violation {
 	digits, prefixed := strings.CutPrefix(r.After, eventPrefix)
 	at, err := strconv.ParseUint(digits, 16, 62)
-	if r.After != "" && (!prefixed || len(digits) != 16 || err != nil) {
+	isEventID := prefixed && len(digits) == 16 && err == nil
+	if r.After != "" && !isEventID {
 		return &api.Violation{Field: "after", Reason: "must be the id of an event"}
 	}
 	if len(r.Cursor) == 8 && r.Cursor[0] < 1<<6 {
@@ -94,7 +95,7 @@ type eventList struct {
 func (a *area) events(c *api.Call, in eventsRequest) (out eventList, err error) {
 	err = readHistory(c, func(v *store.View, l book.Ledger) error {
 		visible := book.Events
-		if screens(c, v) {
+		if hasScreeningScope(c, v) {
 			visible = book.EventsWithScreening
 		}
 		rows := func(yield func(store.Time, book.Event) bool) {
@@ -108,8 +109,9 @@ func (a *area) events(c *api.Call, in eventsRequest) (out eventList, err error) 
 	return out, err
 }
 
-// tell makes the webhook of an event, which has the id and the body that the list shows.
-func (a *area) tell(v *store.View, published outbox.Event) []api.Message {
+// webhookMessages returns the webhook message for an event. The message has the same id and body as
+// the event has in the list of events.
+func (a *area) webhookMessages(v *store.View, published outbox.Event) []api.Message {
 	at, _ := published.Number("at")
 	e, ok := book.EventAt(v, published.Tenant, store.Time(at))
 	if !ok {

@@ -21,14 +21,14 @@ func (a *area) financialRoutes() []api.Route {
 	}
 }
 
-// layout is what both financial statements take beside their days.
+// layout holds the query parameters that both financial statements share.
 type layout struct {
 	From   string      `query:"from" doc:"First value date of the result: 1 January of the last day's year unless given"`
 	Depth  api.Integer `query:"depth" validate:"min=1,max=100" doc:"Adds up the accounts that share so many segments, type and currency"`
 	Format string      `query:"format" validate:"omitempty,oneof=json csv pdf"`
 }
 
-// days reads the period, whose last day a member of the request has given.
+// days parses the period of a statement. Its last day is last, which comes from the query parameter that member names.
 func (l *layout) days(member, last string, into *period) *api.Violation {
 	wrong := cmp.Or(books.ReadDay("from", l.From, &into.first), books.ReadDay(member, last, &into.last))
 	if wrong == nil && into.last != 0 && into.last < into.first {
@@ -56,7 +56,7 @@ type incomeStatementView struct {
 	file api.Flow
 }
 
-// Respond writes the statement while it is read.
+// Respond streams the statement while the ledger is being read.
 func (s incomeStatementView) Respond(c *api.Call, w http.ResponseWriter) error {
 	return s.file.Respond(c, w)
 }
@@ -81,7 +81,7 @@ type balanceSheetView struct {
 	file api.Flow
 }
 
-// Respond writes the statement while it is read.
+// Respond streams the statement while the ledger is being read.
 func (s balanceSheetView) Respond(c *api.Call, w http.ResponseWriter) error {
 	return s.file.Respond(c, w)
 }

@@ -55,22 +55,22 @@ type holdView struct {
 	Transaction string            `json:"transactionId,omitempty" doc:"Of the capture that answers"`
 }
 
-func showHold(h book.Hold, said texts) holdView {
+func showHold(h book.Hold, decrypted texts) holdView {
 	s := &h.State
 	return holdView{
 		ID: s.ID, Debit: h.Debit, Credit: orNull(h.Credit), Amount: s.Amount, Captured: s.Taken, Remaining: s.Remaining(), Status: s.Status,
 		Reference: orNull(s.Reference), ExpiresAt: api.Time(s.ExpiresAt), CreatedAt: api.Time(s.CreatedAt), Transaction: h.Transaction,
-		Description: said.Description, Metadata: said.shown(), Screening: h.Screening,
+		Description: decrypted.Description, Metadata: decrypted.shown(), Screening: h.Screening,
 	}
 }
 
-// showChanged is the answer to a command that has returned a hold.
+// showChanged builds the response to a command that returns a hold. It passes on the error of the command.
 func (a *area) showChanged(c *api.Call, h book.Hold, refusal error) (holdView, error) {
 	if refusal != nil {
 		return holdView{}, refusal
 	}
-	said, err := a.open(c, h.Texts)
-	return showHold(h, said), err
+	decrypted, err := a.open(c, h.Texts)
+	return showHold(h, decrypted), err
 }
 
 func showStored(v *store.View, h ledger.Hold, open func(string) texts) holdView {
@@ -86,7 +86,7 @@ type placeRequest struct {
 	screened
 }
 
-// Check refuses what only a transaction takes.
+// Check validates the posting, the metadata and the screening. It refuses upTo, which only a transaction accepts.
 func (r *placeRequest) Check() *api.Violation {
 	return cmp.Or(r.posting.Check(), r.annotated.Check(), r.screened.Check(), checkExact(r.posting))
 }
@@ -98,7 +98,7 @@ func checkExact(postings ...posting) *api.Violation {
 	return nil
 }
 
-// expiryOf reads when a hold ends. It is zero for never.
+// expiryOf returns when a hold expires, or zero if it never does.
 func expiryOf(given api.Optional[api.Time]) (store.Time, error) {
 	expiry := given.Value.Store()
 	if given.Given() && expiry <= 0 {
@@ -119,7 +119,7 @@ func (a *area) placeHold(c *api.Call, in placeRequest) (placedHold, error) {
 	}
 	sealed, errSeal := a.seal(c, books.OfHolds, in.texts())
 	facts := []any{in.posting, int64(expiry)}
-	if sealed.Sealed != "" { // A reference from before holds had texts must keep its facts.
+	if sealed.Sealed != "" { // Empty texts stay out of the hash, so that references stored by releases without hold texts still match.
 		facts = append(facts, in.texts())
 	}
 	reference, errHash := books.Reference(c, a.Personal, in.Reference, facts...)
@@ -146,7 +146,7 @@ type captureRequest struct {
 	screened
 }
 
-// Check wants an amount or postings, or neither.
+// Check accepts an amount, postings or neither, but not both.
 func (r *captureRequest) Check() *api.Violation {
 	if r.Amount.Null { // A client's unset variable must not take the whole hold.
 		return &api.Violation{Field: "amount", Reason: "must be an integer, or left out to capture all that remains"}
@@ -182,9 +182,10 @@ type adjustRequest struct {
 	ExpiresAt api.Optional[api.Time]      `json:"expiresAt,omitzero" doc:"Null for never"`
 }
 
-// Check wants something to change.
+// Check requires an amount or an expiry, and refuses an amount of null.
 func (r *adjustRequest) Check() *api.Violation {
-	if r.Amount.Null || !r.Amount.Set && !r.ExpiresAt.Set {
+	changesNothing := !r.Amount.Set && !r.ExpiresAt.Set
+	if r.Amount.Null || changesNothing {
 		return &api.Violation{Field: "amount", Reason: "must be an integer, or left out to change only expiresAt"}
 	}
 	return nil

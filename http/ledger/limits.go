@@ -25,7 +25,7 @@ func (l *limited) Check() *api.Violation {
 	return cmp.Or(readLimit("overdraft", l.Overdraft, &l.overdraft), readLimit("ceiling", l.Ceiling, &l.ceiling))
 }
 
-// readLimit takes a member that is left out for Unlimited.
+// readLimit parses an overdraft or a ceiling into limit. A field that is left out means book.Unlimited.
 func readLimit(member string, given api.JSON, limit *ledger.Amount) *api.Violation {
 	*limit = book.Unlimited
 	if len(given) == 0 || string(given) == unlimited {

@@ -11,37 +11,37 @@ import (
 	"coffer/store"
 )
 
-const usualLimit = 100
+const defaultLimit = 100
 
-// paging is what every list takes.
+// paging holds the query parameters that select a page of a list.
 type paging struct {
 	Cursor api.Cursor  `query:"cursor" doc:"The nextCursor of the page before"`
 	Limit  api.Integer `query:"limit" validate:"min=1,max=1000" doc:"100 unless given"`
 }
 
-// checkWhole refuses pages of a format that is one file.
-func (p paging) checkWhole() *api.Violation {
+// checkUnpaged refuses a cursor or a limit. It is for the formats that come as one file.
+func (p paging) checkUnpaged() *api.Violation {
 	if len(p.Cursor) > 0 || p.Limit.Value != 0 {
 		return &api.Violation{Field: "format", Reason: "must be json where cursor or limit is given: the other formats have no pages"}
 	}
 	return nil
 }
 
-// ordered is what a list takes that can be read from its end.
+// ordered holds the query parameter of a list that can also be read in reverse.
 type ordered struct {
 	Order string `query:"order" validate:"omitempty,oneof=asc desc" doc:"desc is the exact reverse of asc, which is usual. Send it with every page"`
 }
 
 func (o ordered) order() store.Order { return o.Order == "desc" }
 
-// pageWeight is about how many bytes of postings and texts end a page.
-const pageWeight = 4 << 20
+// maxPageBytes is the approximate size of postings and texts at which a page ends early.
+const maxPageBytes = 4 << 20
 
-// weighty is an item whose size varies much.
-type weighty interface{ weight() int }
+// sized is an item whose size varies widely. Its method estimates that size in bytes.
+type sized interface{ size() int }
 
-// page fills a list from rows. Show returns false for a row that does not fit. A page looks at no more
-// than ledger.MaxExamined rows and ends at pageWeight, so it may be short and still have a next one.
+// page returns one page of rows, and the cursor of the next page. The function show converts a row, and returns false to leave
+// it out. A page examines at most ledger.MaxExamined rows and ends after maxPageBytes, so even a short page may have a next one.
 func page[At, Row, View any](c *api.Call, p paging, rows iter.Seq2[At, Row], cursor func(At) api.Cursor, show func(Row) (View, bool)) (items []View, next api.Cursor) {
 	items, next, examined := fill(p, rows, cursor, show)
 	c.Examined(examined)
@@ -50,17 +50,19 @@ func page[At, Row, View any](c *api.Call, p paging, rows iter.Seq2[At, Row], cur
 
 func fill[At, Row, View any](p paging, rows iter.Seq2[At, Row], cursor func(At) api.Cursor, show func(Row) (View, bool)) (items []View, next api.Cursor, examined int) {
 	items = []View{}
-	weight := 0
+	size := 0
 	var last api.Cursor
 	for at, row := range rows {
 		view, fits := show(row)
-		if fits && len(items) == int(cmp.Or(p.Limit.Value, usualLimit)) || examined == ledger.MaxExamined || weight > pageWeight {
+		exceedsLimit := fits && len(items) == int(cmp.Or(p.Limit.Value, defaultLimit))
+		isBudgetSpent := examined == ledger.MaxExamined || size > maxPageBytes
+		if exceedsLimit || isBudgetSpent {
 			return items, last, examined
 		}
 		if examined, last = examined+1, cursor(at); fits {
 			items = append(items, view)
-			if item, varies := any(view).(weighty); varies {
-				weight += item.weight()
+			if item, varies := any(view).(sized); varies {
+				size += item.size()
 			}
 		}
 	}
@@ -73,7 +75,7 @@ func positionCursor(at ledger.Position) api.Cursor {
 	return binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint32(nil, uint32(at.Day)), at.Height)
 }
 
-// span is what the pages before have left of a period.
+// span returns the part of a period that follows the cursor, or the whole period if there is no cursor.
 func (p paging) span(days period, order store.Order) (book.Span, error) {
 	whole := book.Days(days.first, cmp.Or(days.last, ledger.LastDay), order)
 	if len(p.Cursor) == 0 {
@@ -92,7 +94,7 @@ func (p paging) span(days period, order store.Order) (book.Span, error) {
 
 var errCursor = api.Invalid("cursor", "must be the nextCursor of this list")
 
-func (t transactionView) weight() int {
+func (t transactionView) size() int {
 	bytes := len(t.Description) + len(t.Metadata) + len(t.Balances)
 	for _, p := range t.Postings {
 		bytes += len(p.Debit) + len(p.Credit) + 50
@@ -100,15 +102,15 @@ func (t transactionView) weight() int {
 	return bytes
 }
 
-func (h holdView) weight() int { return len(h.Description) + len(h.Metadata) }
+func (h holdView) size() int { return len(h.Description) + len(h.Metadata) }
 
-func (a accountView) weight() int { return len(a.Metadata) }
+func (a accountView) size() int { return len(a.Metadata) }
 
-func (c caseView) weight() int { return (len(c.Hits) + len(c.Alerts) + len(c.Decisions)) << 10 }
+func (c caseView) size() int { return (len(c.Hits) + len(c.Alerts) + len(c.Decisions)) << 10 }
 
-func (e eventView) weight() int {
-	if data, varies := e.Data.(weighty); varies {
-		return data.weight()
+func (e eventView) size() int {
+	if data, varies := e.Data.(sized); varies {
+		return data.size()
 	}
 	return 0
 }

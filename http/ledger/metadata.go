@@ -34,7 +34,7 @@ func (a *area) transactionMetadataRoute() api.Route {
 
 func (a *area) annotateAccount(c *api.Call, in named) (accountView, error) {
 	var changed book.Account
-	err := a.merge(c, merging{
+	err := a.merge(c, mergeTarget{
 		kind: books.OfAccounts,
 		of:   in.Name,
 		read: func(v *store.View, l book.Ledger) string {
@@ -58,7 +58,7 @@ func (a *area) annotateAccount(c *api.Call, in named) (accountView, error) {
 
 func (a *area) annotateTransaction(c *api.Call, in transactionID) (transactionView, error) {
 	var changed book.Transaction
-	err := a.merge(c, merging{
+	err := a.merge(c, mergeTarget{
 		kind: books.OfTransactions,
 		of:   in.ID,
 		read: func(v *store.View, l book.Ledger) string {
@@ -80,15 +80,16 @@ func (a *area) annotateTransaction(c *api.Call, in transactionID) (transactionVi
 	return showTransaction(&changed, t), err
 }
 
-// merging is the metadata of one account or transaction.
-type merging struct {
+// mergeTarget is the account or transaction whose metadata a request changes.
+type mergeTarget struct {
 	kind, of string
-	// read returns no texts for what it does not find. The command refuses that, since this node may be behind.
+	// read returns the encrypted texts, or an empty string if it does not find the target. Only the
+	// command refuses a missing target, because this node may be behind the leader.
 	read   func(*store.View, book.Ledger) (sealed string)
 	submit func(fsm.Caller, book.Annotation) error
 }
 
-// sameOrigin lets a call propose its one command again after a refusal, under the same request id.
+// sameOrigin lets a call submit its command again after a rejection, under the same request id.
 type sameOrigin struct {
 	*api.Call
 	origin fsm.Origin
@@ -97,17 +98,17 @@ type sameOrigin struct {
 // Origin implements fsm.Caller.
 func (s sameOrigin) Origin() fsm.Origin { return s.origin }
 
-// merge applies the body to the pairs that stand, and does so again if another request has changed them
-// meanwhile. So no pair is lost, whichever nodes take the requests.
-func (a *area) merge(c *api.Call, m merging) error {
+// merge applies the request's body to the stored metadata, and starts again if another request has
+// changed the metadata meanwhile. So no pair is lost, whichever nodes receive the requests.
+func (a *area) merge(c *api.Call, m mergeTarget) error {
 	var patch map[string]*string
 	if json.Unmarshal([]byte(c.Body()), &patch) != nil || !fitPairs(patch, 2*book.MaxPairs) {
 		return api.Invalid("body", "must have at most 64 pairs of texts or nulls, with names of 1 to 64 characters and values of at most 512")
 	}
-	turn := a.merges.turnOf(m.of)
+	lock := a.mergeLocks.stripeOf(m.of)
 	select {
-	case turn <- struct{}{}:
-		defer func() { <-turn }()
+	case lock <- struct{}{}:
+		defer func() { <-lock }()
 	case <-c.Done():
 		return fmt.Errorf("%w: wait for other changes of the metadata", api.ErrNotApplied)
 	}
@@ -128,7 +129,7 @@ func (a *area) merge(c *api.Call, m merging) error {
 
 var errUnreadableTexts = errors.New("the stored metadata cannot be decrypted")
 
-func (a *area) merged(c *api.Call, m merging, patch map[string]*string) (change book.Annotation, err error) {
+func (a *area) merged(c *api.Call, m mergeTarget, patch map[string]*string) (change book.Annotation, err error) {
 	var sealed string
 	var now texts
 	err = read(c, func(v *store.View, l book.Ledger) error {
@@ -143,7 +144,7 @@ func (a *area) merged(c *api.Call, m merging, patch map[string]*string) (change 
 		return change, err
 	}
 	if sealed != "" && now.Description == "" && len(now.Metadata) == 0 {
-		return change, errUnreadableTexts // A merge would drop its pairs.
+		return change, errUnreadableTexts // A merge would drop the stored pairs.
 	}
 	pairs := map[string]string{}
 	maps.Copy(pairs, now.Metadata)
@@ -158,20 +159,21 @@ func (a *area) merged(c *api.Call, m merging, patch map[string]*string) (change 
 	return change, err
 }
 
-// turns let one node merge one change of a thing at a time, since all but one of those at once would have to be repeated.
-type turns struct {
-	seed  maphash.Seed
-	lanes [256]chan struct{}
+// stripedLock lets a node run only one merge at a time for each account or transaction. Of several concurrent merges,
+// all but one would have to be repeated. Each stripe is a channel, so that waiting for it can end with the request.
+type stripedLock struct {
+	seed    maphash.Seed
+	stripes [256]chan struct{}
 }
 
-func newTurns() *turns {
-	t := &turns{seed: maphash.MakeSeed()}
-	for i := range t.lanes {
-		t.lanes[i] = make(chan struct{}, 1)
+func newStripedLock() *stripedLock {
+	l := &stripedLock{seed: maphash.MakeSeed()}
+	for i := range l.stripes {
+		l.stripes[i] = make(chan struct{}, 1)
 	}
-	return t
+	return l
 }
 
-func (t *turns) turnOf(name string) chan struct{} {
-	return t.lanes[maphash.String(t.seed, name)%uint64(len(t.lanes))]
+func (l *stripedLock) stripeOf(name string) chan struct{} {
+	return l.stripes[maphash.String(l.seed, name)%uint64(len(l.stripes))]
 }

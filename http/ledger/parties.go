@@ -34,7 +34,7 @@ type partyRequest struct {
 	Accounts []string `json:"accounts,omitempty" validate:"max=100" doc:"Up to 100 parties may name one account"`
 }
 
-// Check judges the id and all names.
+// Check validates the id, the party's details and the names of its accounts.
 func (r *partyRequest) Check() *api.Violation {
 	wrong := cmp.Or(checkName("id", r.ID), r.stated.Check())
 	for _, name := range r.Accounts {

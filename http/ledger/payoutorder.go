@@ -20,7 +20,7 @@ import (
 	"coffer/store"
 )
 
-// payoutPayee is a payee as it is shown. Older clients rely on its IBAN being there.
+// payoutPayee is a payee in a response. The field iban is always present, because older clients rely on it.
 type payoutPayee struct {
 	payeeDetails
 	IBAN string `json:"iban" validate:"max=64" doc:"Empty if the payee has accountNumber"`
@@ -44,7 +44,7 @@ type payeeDetails struct {
 
 var bankCodeForm = regexp.MustCompile(`^([A-Za-z0-9]+([ -][A-Za-z0-9]+)*)?$`)
 
-// Check wants what any bank needs. What only some routes need is left to checkWritable.
+// Check requires the details that every bank needs. What only some kinds of transfer need is left to checkWritable.
 func (p *newPayee) Check() *api.Violation {
 	_, isIBAN := money.ParseIBAN(p.IBAN)
 	switch {
@@ -70,7 +70,8 @@ func (p *newPayee) Check() *api.Violation {
 
 func (p *newPayee) address() money.Address { return money.Address{Town: p.Town, Country: p.Country} }
 
-// payeeOf shows a stored payee. An IBAN is shown as one however it was given.
+// payeeOf converts a stored payee for a response. A number that is an IBAN appears as iban, even if
+// the request gave it as accountNumber.
 func payeeOf(to payment.BankAccount) payoutPayee {
 	var p payoutPayee
 	p.payeeDetails = payeeDetails{
@@ -90,7 +91,7 @@ type payoutRequest struct {
 	Text      string        `json:"text,omitempty" validate:"max=140" doc:"For the payee's statement"`
 }
 
-// Check wants the name of an account.
+// Check requires debit to be a valid account name.
 func (r *payoutRequest) Check() *api.Violation { return checkName("debit", r.Debit) }
 
 func (r *payoutRequest) destination() payment.BankAccount {
@@ -100,8 +101,8 @@ func (r *payoutRequest) destination() payment.BankAccount {
 	}.Electronic()
 }
 
-// checkWritable refuses a new payout that no pain.001 of the ledger's bank account could carry, or whose reference has
-// paid something else before a restore. The command refuses all else.
+// checkWritable refuses a new payout that cannot be written into a pain.001 file for the ledger's bank account. It
+// also refuses a reference that was used for a different payout before a restore. The command makes all other checks.
 func (r *payoutRequest) checkWritable(v *store.View, l book.Ledger, hashes *secret.Tokens) error {
 	bank, _ := book.BankOf(v, l.Name) // An unbound ledger has no currency.
 	binding, _ := payment.BindingOf(v, l.Name)

@@ -49,7 +49,7 @@ type payoutView struct {
 	CreatedAt   api.Time      `json:"createdAt"`
 }
 
-// showPayout decrypts with open.
+// showPayout converts a payout for a response. It decrypts the payee and the reason with open.
 func showPayout(p book.Payout, open func(sealed string) string) payoutView {
 	s := &p.State
 	to := personal.Parse[payment.BankAccount](open(s.Destination))

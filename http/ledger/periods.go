@@ -32,7 +32,7 @@ func (a *area) periodRoutes() []api.Route {
 type closeRequest struct{ books.Closing }
 
 func (a *area) closePeriod(c *api.Call, in closeRequest) (books.PeriodView, error) {
-	v := a.Latest() // The door has found the key on this node, and its ledger never changes.
+	v := a.Latest() // Authentication has found the key on this node, and the ledger of a key never changes.
 	l, known := book.OfKey(v, store.ID(c.Actor().ID))
 	if v.Close(); !known {
 		return books.PeriodView{}, identity.ErrInvalidKey

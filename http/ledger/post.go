@@ -36,7 +36,8 @@ type posting struct {
 	UpTo   bool          `json:"upTo,omitzero" doc:"In a new transaction: books as much of the amount as fits, and is left out if nothing does"`
 }
 
-// Check wants two different names and an amount. It does without the validator, since a batch has thousands.
+// Check requires two different account names and an amount in range. It does not use the validator's
+// tags, because a batch has thousands of postings.
 func (p *posting) Check() *api.Violation {
 	switch wrong := cmp.Or(checkName("debit", p.Debit), checkName("credit", p.Credit)); {
 	case wrong != nil:
@@ -57,7 +58,7 @@ func postingsOf(given []posting) []book.Posting {
 	return postings
 }
 
-// described is what a request says of a transaction beside its money.
+// described holds the description and the metadata of a request.
 type described struct {
 	Description string `json:"description,omitempty" validate:"max=1000" doc:"Stored encrypted"`
 	annotated
@@ -132,7 +133,8 @@ func (a *area) post(c *api.Call, in draft) (postedTransaction, error) {
 	return showPosted(&in, &d, &done), nil
 }
 
-// showPosted is the answer to a draft. The result of the command leaves out what the request has said.
+// showPosted builds the response for a booked draft. It needs the request too, because the result of
+// the command does not repeat what the request said.
 func showPosted(in *draft, d *book.Draft, done *book.Booked) postedTransaction {
 	if done.Repeated {
 		return postedTransaction{showTransaction(done.First, in.texts()), made{true}}

@@ -29,9 +29,9 @@ func (p period) scope(l book.Ledger) books.Scope {
 	return books.Scope{Ledger: l.Name, From: p.first, To: p.last}
 }
 
-// download answers with a whole report of the key's ledger.
+// download returns a whole report on the caller's ledger as one file.
 func (a *area) download(c *api.Call, p period, pages paging, r books.Request) (file api.Flow, err error) {
-	if wrong := pages.checkWhole(); wrong != nil {
+	if wrong := pages.checkUnpaged(); wrong != nil {
 		return file, api.Violated(wrong)
 	}
 	err = readHistory(c, func(v *store.View, l book.Ledger) error {

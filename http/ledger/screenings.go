@@ -38,7 +38,7 @@ func (s *screened) Check() *api.Violation {
 	return nil
 }
 
-// screeningID is empty if the request names none.
+// screeningID returns the id of the screening, or an empty id if the request names none.
 func (s *screened) screeningID() store.ID {
 	if s.Screening == nil {
 		return ""

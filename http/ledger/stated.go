@@ -24,13 +24,13 @@ func screeningSpec(spec api.Spec) api.Spec {
 	return spec
 }
 
-// screens reports whether the caller's key has the scope screening.
-func screens(c *api.Call, v *store.View) bool {
+// hasScreeningScope reports whether the caller's key has the scope screening.
+func hasScreeningScope(c *api.Call, v *store.View) bool {
 	key, _ := identity.FindKey(v, store.ID(c.Actor().ID))
 	return slices.Contains(key.Scopes, book.Screen)
 }
 
-// stated is who a party or a payee is.
+// stated is the identity of a party or a payee, as the client has stated it.
 type stated struct {
 	Type        list.Type `json:"type" validate:"required,oneof=person company any" doc:"A name of the type any is compared with both"`
 	Name        string    `json:"name" validate:"required,max=500" doc:"Stored encrypted, like birth and identifiers"`
@@ -38,7 +38,7 @@ type stated struct {
 	Identifiers []string  `json:"identifiers,omitempty" validate:"max=20,dive,min=1,max=200" doc:"Numbers of documents, BICs and crypto addresses, which match exactly"`
 }
 
-// Check refuses what no list could match, because that would count as clear.
+// Check refuses a name or a date of birth that no list could match, because the screening would then come out as clear.
 func (s *stated) Check() *api.Violation {
 	if !strings.ContainsFunc(s.Name, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }) {
 		return &api.Violation{Field: "name", Reason: "must have a letter or a digit"}
@@ -57,7 +57,8 @@ func showStated(facts *screener.Stated) stated {
 	return stated{Type: facts.Type, Name: facts.Name, Birth: facts.Birth, Identifiers: facts.Identifiers}
 }
 
-// sealWho encrypts the facts, and hashes them so that applying can tell whether they have changed.
+// sealWho encrypts the details of a party or a payee. It also hashes them, so that the state machine
+// can detect a change without decrypting them.
 func (a *area) sealWho(c *api.Call, facts screener.Stated) (book.Who, error) {
 	key, err := a.Personal.Of(c, "")
 	if err != nil {
@@ -71,7 +72,7 @@ func (a *area) sealWho(c *api.Call, facts screener.Stated) (book.Who, error) {
 	return book.Who{Sealed: personal.SealValue(key, facts), Facts: hashes.Hash(fmt.Sprintf("ledger who %q %q", all, facts.Identifiers))}, nil
 }
 
-// statusView is how a party or a screening stands.
+// statusView is the screening status of a party or a screening.
 type statusView struct {
 	ID     string `json:"id"`
 	Status string `json:"status" validate:"oneof=clear review blocked rejected" doc:"It is review also while a check is due, and in a dry run"`
@@ -88,7 +89,8 @@ func showStatus(id string, s book.Screened) statusView {
 // checkTimeout is how long a write waits for a check that is still due, as it may be when a request is repeated.
 const checkTimeout = 2 * time.Second
 
-// afterCheck returns how the subject of a command stands once the leader has checked it. A dry run reads nothing.
+// afterCheck waits up to checkTimeout for the leader to check the subject of a command, and returns
+// the subject's status. In a dry run it reads nothing, and returns book.Unchecked.
 func (a *area) afterCheck(c *api.Call, subject store.ID) book.Screened {
 	now := book.Unchecked
 	c.Follow(a.Services, checkTimeout, func(v *store.View) bool {

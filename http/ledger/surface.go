@@ -1,5 +1,5 @@
-// Package ledger is Coffer's own API: the accounts, transactions and holds of any ledger, for
-// whoever has one of its keys. It only translates; the rules are in fsm/ledger and fsm/ledger/book.
+// Package ledger is Coffer's own API. It serves the accounts, transactions and holds of a ledger to callers that have
+// one of its keys. It only translates between HTTP and commands; the rules are in fsm/ledger and fsm/ledger/book.
 package ledger
 
 import (
@@ -28,21 +28,21 @@ const Prefix = "/ledger/v1"
 
 const scheme = "ledgerKey"
 
-// strangers is how many requests a minute an address may make without a valid key.
-const strangers = 600
+// anonymousRate is how many requests a minute an address may make without a valid key.
+const anonymousRate = 600
 
 type area struct {
 	api.Services
 	privateTargets func() *bool
 	prover         books.Prover
-	merges         *turns
-	zones          sync.Map // by name of a ledger, that of its zone, which never changes
-	rates          sync.Map // by id of a key, int; likewise
+	mergeLocks     *stripedLock
+	zones          sync.Map // caches the name of each ledger's time zone, which never changes, by ledger name
+	rates          sync.Map // caches each key's rate limit, an int that never changes, by key id
 }
 
 // New makes the surface.
 func New(s api.Services) api.Surface {
-	a := &area{Services: s, merges: newTurns(), prover: books.Prover{Services: s}, privateTargets: api.Settings(s, func(v *store.View) bool { return settings.PrivateTargets.Of(v) })}
+	a := &area{Services: s, mergeLocks: newStripedLock(), prover: books.Prover{Services: s}, privateTargets: api.Settings(s, func(v *store.View) bool { return settings.PrivateTargets.Of(v) })}
 	parts := []api.Area{
 		part("accounts", a.accountRoutes(), a.statementRoutes(), a.balanceRoutes(), a.currencyRoutes()),
 		part("transactions", a.postingRoutes(), a.transactionRoutes()),
@@ -53,7 +53,7 @@ func New(s api.Services) api.Surface {
 		part("bank", a.bankRoutes(), a.lineRoutes(), a.payoutRoutes()),
 		part("documents"),
 	}
-	parts[3].Tellers = map[string]api.Teller{book.Published: a.tell}
+	parts[3].Tellers = map[string]api.Teller{book.Published: a.webhookMessages}
 	surface := api.Surface{
 		Name: book.Platform, Title: "Coffer ledger API", Tenant: book.Platform, Areas: parts, Limits: a.limit, Webhooks: webhooks,
 		Schemes: []api.Scheme{auth.LedgerKeys(s.Tokens).Scheme(scheme)},
@@ -79,7 +79,8 @@ var tags = []openapi.Tag{
 	{Name: "documents", Description: "This document"},
 }
 
-// unknownInPath answers a path that cannot name anything, by its first segment.
+// unknownInPath holds the rejection for an id or a name in a path that identifies nothing. Its key is
+// the first segment of the path.
 var unknownInPath = map[string]*fsm.Rejection{
 	"accounts":     book.ErrNoAccount.With(fsm.Text("field", "name")),
 	"currencies":   errNoCurrency.With(fsm.Text("field", "code")),
@@ -93,7 +94,7 @@ var unknownInPath = map[string]*fsm.Rejection{
 	"webhooks":     outbox.ErrNoSubscription.With(fsm.Text("field", "id")),
 }
 
-// part makes an area. Its reads need the scope read, and its writes the scope write unless they name another.
+// part builds an area from routes. Unless a route names another scope, a read needs the scope read and a write the scope write.
 func part(tag string, routes ...[]api.Route) api.Area {
 	a := api.Area{
 		Name: "ledger-" + tag, Prefix: Prefix, Tag: tag, Routes: slices.Concat(routes...),
@@ -114,17 +115,17 @@ func part(tag string, routes ...[]api.Route) api.Area {
 	return a
 }
 
-// limit counts a key only if the operator has given it a rate.
+// limit returns the rate limit of a caller. A valid key is limited only if the operator has given it a rate.
 func (a *area) limit(_ api.Rate, who *fsm.Actor) api.Limit {
 	if who.Kind == fsm.Anonymous {
-		return api.Limit{Requests: strangers}
+		return api.Limit{Requests: anonymousRate}
 	}
 	rate, known := a.rates.Load(who.ID)
 	if !known {
 		v := a.Latest()
 		defer v.Close()
 		if _, exists := book.OfKey(v, store.ID(who.ID)); !exists {
-			return api.Limit{Requests: strangers}
+			return api.Limit{Requests: anonymousRate}
 		}
 		rate = int(book.RateOf(v, store.ID(who.ID)))
 		a.rates.Store(who.ID, rate)
@@ -132,7 +133,7 @@ func (a *area) limit(_ api.Rate, who *fsm.Actor) api.Limit {
 	return api.Limit{Requests: rate.(int), ByUser: true}
 }
 
-// read shows a handler the ledger of the caller's key.
+// read calls show with a view of the state and the ledger of the caller's key.
 func read(c *api.Call, show func(v *store.View, l book.Ledger) error) error {
 	return books.Read(c, func(v *store.View) error {
 		l, ok := book.OfKey(v, store.ID(c.Actor().ID))
@@ -143,7 +144,8 @@ func read(c *api.Call, show func(v *store.View, l book.Ledger) error) error {
 	})
 }
 
-// readHistory is read for what needs the index of lines.
+// readHistory is like read, for handlers that need the index of account lines. It returns
+// ledger.ErrNotReady until that index is built.
 func readHistory(c *api.Call, show func(v *store.View, l book.Ledger) error) error {
 	return read(c, func(v *store.View, l book.Ledger) error {
 		if !l.Ready(v) {
@@ -153,14 +155,14 @@ func readHistory(c *api.Call, show func(v *store.View, l book.Ledger) error) err
 	})
 }
 
-// offset is how far the zone of the ledger that a call writes to is ahead of UTC.
+// offset returns how far the time zone of the caller's ledger is ahead of UTC. It is for writes, and refuses a built-in ledger.
 func (a *area) offset(c *api.Call) (book.Offset, error) {
 	zone, known := a.zones.Load(c.Actor().Tenant)
 	if !known {
 		v := a.Latest()
 		l, found := book.Find(v, c.Actor().Tenant)
 		if v.Close(); !found {
-			return 0, book.ErrReadOnly // The keys of built-in ledgers belong to no ledger's tenant.
+			return 0, book.ErrReadOnly // The key of a built-in ledger has a tenant under which no ledger is stored.
 		}
 		zone, _ = a.zones.LoadOrStore(l.Name, l.Zone)
 	}

@@ -14,7 +14,7 @@ import (
 	"coffer/store"
 )
 
-// texts are what is stored encrypted.
+// texts are a description and metadata, which are stored encrypted.
 type texts books.Texts
 
 // annotated is the metadata of a request.
@@ -24,7 +24,7 @@ type annotated struct {
 	pairs map[string]string
 }
 
-// Check reads the pairs. Each struct that embeds it asks again, and then it has nothing to do.
+// Check parses and validates the metadata. Each struct that embeds annotated calls it again, and those later calls do nothing.
 func (m *annotated) Check() *api.Violation {
 	if len(m.Metadata) == 0 || m.pairs != nil {
 		return nil
@@ -43,7 +43,7 @@ func (m *annotated) Check() *api.Violation {
 	return nil
 }
 
-// decodePairs reads an object of texts, none of which may be null.
+// decodePairs decodes a JSON object whose values are all strings. It refuses null values.
 func decodePairs(object api.JSON) (pairs map[string]string, ok bool) {
 	var given map[string]*string
 	if json.Unmarshal(object, &given) != nil {
@@ -59,17 +59,17 @@ func decodePairs(object api.JSON) (pairs map[string]string, ok bool) {
 	return pairs, true
 }
 
-// fitPairs tells that there are at most so many pairs, each within its bounds. A value may be nil.
-func fitPairs(pairs map[string]*string, most int) bool {
+// fitPairs reports whether there are at most maxPairs pairs, and no name or value has an invalid length. A value may be nil.
+func fitPairs(pairs map[string]*string, maxPairs int) bool {
 	for name, value := range pairs {
 		if !books.FitsPair(name, *cmp.Or(value, new(string))) {
 			return false
 		}
 	}
-	return len(pairs) <= most
+	return len(pairs) <= maxPairs
 }
 
-// shown is metadata as answers have it: always an object, with its names in order.
+// shown returns the metadata for a response. It is always a JSON object, with its names sorted.
 func (t texts) shown() api.JSON {
 	if len(t.Metadata) == 0 {
 		return api.JSON("{}")
@@ -83,7 +83,7 @@ func textsOf(people *personal.Reader) func(sealed string) texts {
 	return func(sealed string) texts { return personal.Value[texts](people, sealed) }
 }
 
-// seal encrypts texts, and hashes the pairs by which they are found.
+// seal encrypts texts, and hashes the metadata pairs so that lists can filter by them.
 func (a *area) seal(c *api.Call, kind string, t texts) (book.Texts, error) {
 	return books.Texts(t).Stored(c, a.Personal, c.Actor().Tenant, kind)
 }
@@ -100,10 +100,10 @@ func (a *area) open(c *api.Call, sealed string) (texts, error) {
 	return personal.Parse[texts](key.Text(sealed)), nil
 }
 
-// metadataPrefix begins the parameters of a query that name a pair.
+// metadataPrefix begins the name of each query parameter that filters by metadata.
 const metadataPrefix = "metadata."
 
-// wantedTags are the hashes of the pairs that a query names.
+// wantedTags returns the hashes of the metadata pairs by which the query filters.
 func (a *area) wantedTags(c *api.Call, kind string) ([]store.Bytes16, error) {
 	pairs := map[string]string{}
 	for parameter, values := range c.Request().URL.Query() {

@@ -2,8 +2,8 @@ package ledger
 
 import "coffer/http/api"
 
-// introduce adds what a developer sees first. The tour opens the same accounts and sends the same
-// idempotency keys each time, so it can be repeated in one ledger.
+// introduce adds the tour and the notes that a developer sees first. The tour opens the same accounts
+// and sends the same idempotency keys each time, so it can be repeated in one ledger.
 func introduce(surface *api.Surface) {
 	const key = api.LedgerKeyName
 	open := func(say, name, kind string) api.Step {

@@ -46,9 +46,9 @@ type transactionView struct {
 	Screening   store.ID  `json:"screening,omitempty" doc:"The screening that was clear when it was booked"`
 }
 
-func showTransaction(t *book.Transaction, said texts) transactionView {
+func showTransaction(t *book.Transaction, decrypted texts) transactionView {
 	view := transactionView{
-		ID: t.ID, Reference: orNull(t.Reference), Date: t.Day.String(), Description: cmp.Or(t.Kind, said.Description), Metadata: said.shown(),
+		ID: t.ID, Reference: orNull(t.Reference), Date: t.Day.String(), Description: cmp.Or(t.Kind, decrypted.Description), Metadata: decrypted.shown(),
 		Postings: make([]posting, len(t.Postings)), Entry: t.Entry, CreatedAt: api.Time(t.At), Reverses: t.Reverses, ReversedBy: t.ReversedBy, Hold: t.Hold,
 		Force: t.Forced, Screening: t.Screening,
 	}

@@ -22,7 +22,7 @@ type trialRequest struct {
 	paging
 }
 
-// Check wants both ends of the days that are counted, and no pages of a file.
+// Check parses the period, and requires both of its ends if balanceDays is set. It refuses paging for CSV.
 func (r *trialRequest) Check() *api.Violation {
 	wrong := r.period.Check()
 	switch {
@@ -33,7 +33,7 @@ func (r *trialRequest) Check() *api.Violation {
 	case r.BalanceDays && r.last == 0:
 		return &api.Violation{Field: "to", Reason: "is required with balanceDays"}
 	case r.Format == "csv":
-		return r.checkWhole()
+		return r.checkUnpaged()
 	}
 	return nil
 }
@@ -49,11 +49,11 @@ type trialView struct {
 // Respond writes the format that was asked for.
 func (t trialView) Respond(c *api.Call, w http.ResponseWriter) error { return t.file.Answer(c, w, t) }
 
-// placeOf is the cursor before a row. Its bytes sort as the rows do.
-func placeOf(row *books.Row) string { return row.Name + "\x00" + row.Type() + "\x00" + row.Currency }
+// cursorOf returns the cursor of a page that begins with row. Cursors sort in the same order as their rows.
+func cursorOf(row *books.Row) string { return row.Name + "\x00" + row.Type() + "\x00" + row.Currency }
 
-// The totals of a prefix need all of its accounts. So the first page hands them on in its cursor, behind
-// totalsMark, unless they take more than maxTotalBytes.
+// Computing the totals for a prefix reads all accounts with that prefix. So each page passes the
+// totals on in its cursor, after totalsMark, unless they take more than maxTotalBytes.
 const (
 	totalsMark    = "\x01"
 	maxTotalBytes = 700
@@ -86,7 +86,7 @@ func (a *area) trialBalance(c *api.Call, in trialRequest) (out trialView, err er
 		out.Totals, err = totalsOfRows(source, r.Scope, carried)
 	}
 	if err == nil {
-		err = out.fill(source, r, place, int(cmp.Or(in.Limit.Value, usualLimit)))
+		err = out.fill(source, r, place, int(cmp.Or(in.Limit.Value, defaultLimit)))
 	}
 	if err == nil && in.Prefix != "" && len(out.Next) > 0 {
 		err = out.carryTotals()
@@ -94,12 +94,12 @@ func (a *area) trialBalance(c *api.Call, in trialRequest) (out trialView, err er
 	return out, err
 }
 
-// fill lists up to so many rows from a place on.
+// fill lists up to limit rows, starting at the cursor from.
 func (t *trialView) fill(source books.Source, r books.Request, from string, limit int) error {
 	first, _, _ := strings.Cut(from, "\x00")
 	t.Items = []books.RowView{}
 	for row, err := range books.TrialBalance(source, r.Scope, r.Depth, first) {
-		switch place := placeOf(&row); {
+		switch place := cursorOf(&row); {
 		case err != nil:
 			return err
 		case len(t.Items) == limit:

@@ -34,10 +34,11 @@ func (p *period) Check() *api.Violation {
 	return &api.Violation{Field: "to", Reason: "must not be before from"}
 }
 
-// made is a part of an answer that is 201 for something new, and 200 for what an earlier request has made.
+// made is embedded in a response to set its status: 201 if the request created something, and 200 if
+// an earlier request had created it.
 type made struct{ repeated bool }
 
-// StatusCode tells the two apart.
+// StatusCode returns 200 for a repeated request, and otherwise 201.
 func (m made) StatusCode() int {
 	if m.repeated {
 		return http.StatusOK

@@ -25,7 +25,7 @@ const (
 	webhookPrefix = "whk_"
 )
 
-// webhooks are those of the specification Standard Webhooks.
+// webhooks encodes and signs events as the Standard Webhooks specification says.
 var webhooks = api.Webhooks{
 	Types: book.EventNames[:],
 	Write: func(l api.Letter) ([]byte, error) { return binding.AppendJSON(nil, l.Data) },
@@ -88,13 +88,13 @@ func (a *area) addWebhook(c *api.Call, in webhookRequest) (webhookView, error) {
 	secret := secretPrefix + base64.StdEncoding.EncodeToString(random[:])
 	endpoint := outbox.Endpoint{Surface: book.Platform, URL: key.Seal(in.URL), Secret: key.Seal(secret)}
 	v := a.Latest() // The scopes of a key never change.
-	if screens(c, v) {
+	if hasScreeningScope(c, v) {
 		endpoint.Events = []string{outbox.AllTypes, outbox.PartyUpdated, outbox.ScreeningUpdated}
 	}
 	v.Close()
 	s, err := outbox.AddEndpoint.Submit(c, a.Proposer, endpoint)
 	view := showWebhook(&s, in.URL)
-	if s.Secret == endpoint.Secret { // Else the request is repeated.
+	if s.Secret == endpoint.Secret { // Otherwise this is a replay, and the stored secret is not the one made above.
 		view.Secret = secret
 	}
 	return view, err
