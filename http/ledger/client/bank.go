@@ -7,10 +7,10 @@ import (
 	"net/url"
 )
 
-// BankReference says where a payer sends money, and what they write on the transfer so that one account gets it.
+// BankReference says where a payer sends money, and which reference the transfer needs to reach one account of the ledger.
 type BankReference struct {
 	Reference string `json:"reference"`
-	Name      string `json:"name"` // of the holder of the bank account
+	Name      string `json:"name"` // the holder of the bank account
 	IBAN      string `json:"iban"`
 	BIC       string `json:"bic"`
 }
@@ -29,8 +29,8 @@ type BankLine struct {
 	TransactionID   string       `json:"transactionId"`
 	PayoutID        string       `json:"payoutId"`
 	EndToEndID      string       `json:"endToEndId"`
-	Account         string       `json:"account"`         // of the ledger, which its transaction has credited or debited; empty if there are several
-	CreditorAccount string       `json:"creditorAccount"` // at the bank, which may be a virtual one
+	Account         string       `json:"account"`         // the ledger account that its transaction credited or debited; empty if there are several
+	CreditorAccount string       `json:"creditorAccount"` // the creditor's account at the bank, which may be a virtual one
 }
 
 // Counterparty is the payer of a credit, or the payee of a debit.
@@ -39,15 +39,16 @@ type Counterparty struct {
 	Account string `json:"account"`
 }
 
-// LineBooking has the id of a transaction that has no line yet, or else postings, payouts or both.
+// LineBooking says how to book a bank line. It has either the id of a transaction that has no line
+// yet, or else postings, payouts or both.
 type LineBooking struct {
 	TransactionID string            `json:"transactionId,omitempty"`
 	Postings      []Posting         `json:"postings,omitempty"`
 	Description   string            `json:"description,omitempty"`
 	Metadata      map[string]string `json:"metadata,omitempty"`
-	Force         bool              `json:"force,omitempty"`     // passes overdrafts, ceilings and freezes
-	PayoutIDs     []string          `json:"payoutIds,omitempty"` // that the line pays, or the one that it returns
-	NoPayout      bool              `json:"noPayout,omitempty"`  // the line only looks like a payout's
+	Force         bool              `json:"force,omitempty"`     // overrides overdraft limits, ceilings and freezes
+	PayoutIDs     []string          `json:"payoutIds,omitempty"` // the payouts that the line pays, or the one that it returns
+	NoPayout      bool              `json:"noPayout,omitempty"`  // the line neither pays nor returns a payout, though it may look so
 }
 
 // Reconciliation compares the bank's balance with the books at the end of a day.
@@ -56,10 +57,11 @@ type Reconciliation struct {
 	Items []ReconciliationItem `json:"items"`
 }
 
-// ReconciliationItem is one currency. Bank is Books + Unmatched + InTransit + Difference, and Books is Owed + Own.
+// ReconciliationItem is the comparison for one currency. Bank is Books + Unmatched + InTransit +
+// Difference, and Books is Owed + Own.
 type ReconciliationItem struct {
 	Ledger     string     `json:"api"`
-	Account    string     `json:"account"` // at the bank
+	Account    string     `json:"account"` // the account at the bank
 	Currency   string     `json:"currency"`
 	Bank       *int64     `json:"bank"` // nil, like Difference, unless a statement closes on the day
 	Books      int64      `json:"books"`
@@ -69,14 +71,14 @@ type ReconciliationItem struct {
 	InTransit  int64      `json:"inTransit"`
 	Difference *int64     `json:"difference"`
 	Between    []OpenItem `json:"between"`
-	Omitted    int        `json:"omitted"` // open items that the figures count and Between lacks
-	// Shortfall is by how much the bank held less than was owed on the day, and ShortfallNow by how much it
-	// does at present. They are nil while the bank has stated nothing.
+	Omitted    int        `json:"omitted"` // how many open items the figures include but Between does not list
+	// Shortfall is how much less the bank held than was owed on the day. ShortfallNow is the same figure
+	// for the present. Both are nil until the bank has reported a balance or a line.
 	Shortfall    *int64 `json:"shortfall"`
 	ShortfallNow *int64 `json:"shortfallNow"`
 }
 
-// OpenItem stands between the bank's balance and the books.
+// OpenItem is one part of the gap between the bank's balance and the books.
 type OpenItem struct {
 	Figure    string `json:"figure"` // unmatched, inTransit or difference
 	Kind      string `json:"kind"`   // waiting, bank_only, books_only, dismissed or overdue
@@ -86,7 +88,7 @@ type OpenItem struct {
 	PayoutID  string `json:"payment"`
 }
 
-// BankReference returns how to pay into an account, which is always the same. It needs the scope bank.
+// BankReference returns the details for paying into an account. Every call returns the same reference. It needs the scope bank.
 func (c *Client) BankReference(ctx context.Context, name string, options ...Option) (BankReference, error) {
 	return call[BankReference](ctx, c, http.MethodPost, pathOf("/accounts", name, "/bank-reference"), nil, options)
 }
@@ -96,17 +98,18 @@ func (c *Client) BankLine(ctx context.Context, id string) (BankLine, error) {
 	return call[BankLine](ctx, c, http.MethodGet, pathOf("/bank/lines", id, ""), nil, nil)
 }
 
-// BankLines visits the lines in the order of their import.
+// BankLines lists the lines in the order in which they were imported.
 func (c *Client) BankLines(ctx context.Context, query url.Values) iter.Seq2[BankLine, error] {
 	return List[BankLine](ctx, c, "/bank/lines", query)
 }
 
-// BookBankLine posts a line that waits, or matches it with a transaction. It needs the scope bank.
+// BookBankLine posts an unmatched line, or matches it with a transaction. It needs the scope bank.
 func (c *Client) BookBankLine(ctx context.Context, id string, b LineBooking, options ...Option) (BankLine, error) {
 	return call[BankLine](ctx, c, http.MethodPost, pathOf("/bank/lines", id, "/book"), b, options)
 }
 
-// Reconciliation returns that of a date such as 2026-11-30, or of the last stated day if the date is empty.
+// Reconciliation returns the reconciliation for a date such as 2026-11-30. An empty date means the
+// last day that the bank's statements cover.
 func (c *Client) Reconciliation(ctx context.Context, date string) (Reconciliation, error) {
 	path := "/bank/reconciliation"
 	if date != "" {

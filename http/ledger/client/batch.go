@@ -11,35 +11,37 @@ import (
 )
 
 const (
-	// lanes is how many requests with transactions are under way at once. While one is being answered, the next is gathered.
-	lanes = 3
-	// A batch stays far below the limits of a request.
+	// maxInFlight is how many requests with transactions may be in flight at once. Each of them takes a
+	// slot. While all slots are taken, new transactions gather for the next batch.
+	maxInFlight = 3
+	// maxRows and maxBytes keep a batch far below the API's limits for one request.
 	maxRows  = 500
 	maxBytes = 256 << 10
 )
 
-// queue holds the transactions that wait while all lanes are busy.
+// queue holds the transactions that wait while all slots are taken.
 type queue struct {
-	mu      sync.Mutex
-	busy    int
-	waiting []*row
+	mu       sync.Mutex
+	inFlight int
+	waiting  []*row
 }
 
 // row is a transaction that waits for its result.
 type row struct {
 	*request
-	done chan result // with room for one
+	done chan result // buffered, so that the sender never blocks
 }
 
-// result is the answer to a row. With neither transaction nor failure, its caller sends it alone.
+// result is the outcome of a row. If it has neither a transaction nor a failure, the caller of Post
+// sends the row again in a request of its own.
 type result struct {
-	booked  *Transaction
-	failure *Error
-	doubt   bool
+	booked       *Transaction
+	failure      *Error
+	maybeApplied bool
 }
 
-// Post books a transaction. It leaves at once if the client is idle. Otherwise it leaves in one batch
-// with those of other callers, and fares as it would have alone.
+// Post books a transaction. If the client is idle, it sends the transaction at once. Otherwise it
+// sends the transaction in one batch with those of other callers. The result is the same either way.
 func (c *Client) Post(ctx context.Context, t NewTransaction, options ...Option) (Transaction, error) {
 	r, err := newRequest(http.MethodPost, "/transactions", t, options)
 	if err != nil {
@@ -48,65 +50,65 @@ func (c *Client) Post(ctx context.Context, t NewTransaction, options ...Option) 
 	if r.dryRun || len(r.body) > maxBytes/2 {
 		return c.postAlone(ctx, r)
 	}
-	waits := c.queue.join(r)
-	if waits == nil {
-		defer c.passLane()
+	queued := c.queue.join(r)
+	if queued == nil {
+		defer c.passSlot()
 		return c.postAlone(ctx, r)
 	}
-	return c.await(ctx, waits)
+	return c.await(ctx, queued)
 }
 
 func (c *Client) postAlone(ctx context.Context, r *request) (booked Transaction, err error) {
 	answer, failure := c.send(ctx, r)
 	if failure != nil {
-		return booked, r.judge(failure)
+		return booked, r.finalError(failure)
 	}
 	err = r.decode(answer, &booked)
 	return booked, err
 }
 
 func (c *Client) await(ctx context.Context, r *row) (Transaction, error) {
-	ctx, cancel := context.WithTimeout(ctx, c.patience)
+	ctx, cancel := context.WithTimeout(ctx, c.retryTimeout)
 	defer cancel()
 	select {
 	case done := <-r.done:
-		r.doubt = done.doubt
+		r.maybeApplied = done.maybeApplied
 		if done.booked != nil {
 			return *done.booked, nil
 		}
 		if done.failure != nil {
-			return Transaction{}, r.judge(done.failure)
+			return Transaction{}, r.finalError(done.failure)
 		}
 		return c.postAlone(ctx, r.request)
 	case <-ctx.Done():
-		r.doubt = !c.queue.leave(r)
-		return Transaction{}, r.judge(&Error{Code: CodeUnavailable, Detail: "no node has answered", cause: ctx.Err()})
+		r.maybeApplied = !c.queue.leave(r)
+		return Transaction{}, r.finalError(&Error{Code: CodeUnavailable, Detail: "no node has answered", cause: ctx.Err()})
 	}
 }
 
-// join takes a free lane and returns nil, or else returns the caller's place in the queue.
+// join takes a free slot and returns nil. If no slot is free, it adds r to the queue and returns its row.
 func (q *queue) join(r *request) *row {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	if q.busy < lanes {
-		q.busy++
+	if q.inFlight < maxInFlight {
+		q.inFlight++
 		return nil
 	}
-	waits := &row{request: r, done: make(chan result, 1)}
-	q.waiting = append(q.waiting, waits)
-	return waits
+	queued := &row{request: r, done: make(chan result, 1)}
+	q.waiting = append(q.waiting, queued)
+	return queued
 }
 
-// leave tells that a row was still waiting, and will never be sent.
-func (q *queue) leave(waits *row) bool {
+// leave removes a row from the queue. It reports whether the row was still waiting, in which case it will never be sent.
+func (q *queue) leave(queued *row) bool {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	before := len(q.waiting)
-	q.waiting = slices.DeleteFunc(q.waiting, func(other *row) bool { return other == waits })
+	q.waiting = slices.DeleteFunc(q.waiting, func(other *row) bool { return other == queued })
 	return len(q.waiting) < before
 }
 
-// next returns the rows of the next batch, or frees the caller's lane.
+// next removes the rows of the next batch from the queue and returns them. If no row waits, it frees the caller's slot.
 func (q *queue) next() []*row {
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -115,15 +117,16 @@ func (q *queue) next() []*row {
 		size += len(q.waiting[count].body)
 	}
 	if count == 0 {
-		q.busy--
+		q.inFlight--
 	}
 	rows := slices.Clone(q.waiting[:count])
 	q.waiting = slices.Delete(q.waiting, 0, count)
 	return rows
 }
 
-// passLane hands a caller's lane to those who have come meanwhile. The goroutine ends when nobody waits.
-func (c *Client) passLane() {
+// passSlot hands the caller's slot to a goroutine that sends the waiting rows in batches, until the
+// queue is empty. If no row waits, it frees the slot.
+func (c *Client) passSlot() {
 	rows := c.queue.next()
 	if len(rows) == 0 {
 		return
@@ -131,18 +134,19 @@ func (c *Client) passLane() {
 	go func() {
 		for ; len(rows) > 0; rows = c.queue.next() {
 			c.sendBatch(rows)
-			runtime.Gosched() // Those who were just answered may have the next transaction ready.
+			runtime.Gosched() // The callers that just got their results may have another transaction ready.
 		}
 	}()
 }
 
-// sendBatch gives each row its result. A row keeps its key, which Coffer knows again in a single request.
-// So when the whole batch is refused, as for one malformed row, each caller can safely ask alone.
+// sendBatch sends the rows in one request, and gives each row its result. Each row keeps its own
+// idempotency key, which Coffer also recognizes in a single request. So if the whole batch is refused,
+// for example because one row is malformed, each caller can safely send its row alone.
 func (c *Client) sendBatch(rows []*row) {
 	batch, _ := newRequest(http.MethodPost, "/transactions/batch", nil, nil) // Without a body it cannot fail.
 	batch.body = append(batch.body, `{"results":"full","transactions":[`...)
 	for _, r := range rows {
-		batch.body = strconv.AppendQuote(append(batch.body, `{"idempotencyKey":`...), r.key) // For visible ASCII this is JSON.
+		batch.body = strconv.AppendQuote(append(batch.body, `{"idempotencyKey":`...), r.key) // Go quotes visible ASCII as JSON does.
 		batch.body = append(append(append(batch.body, ','), r.body[1:]...), ',')
 	}
 	batch.body = append(batch.body[:len(batch.body)-1], "]}"...)
@@ -153,18 +157,18 @@ func (c *Client) sendBatch(rows []*row) {
 	}
 	for i, r := range rows {
 		switch {
-		case failure != nil && failure.passing:
-			r.done <- result{failure: failure, doubt: batch.doubt}
+		case failure != nil && failure.retryable:
+			r.done <- result{failure: failure, maybeApplied: batch.maybeApplied}
 		case len(results) != len(rows):
-			r.done <- result{doubt: batch.doubt || failure == nil}
+			r.done <- result{maybeApplied: batch.maybeApplied || failure == nil}
 		default:
 			r.done <- results[i]
 		}
 	}
 }
 
-// resultsOf returns nothing for an answer that cannot be read. Decoding is most of a caller's cost, so
-// an answer is read a second time only if it has refusals.
+// resultsOf decodes the response to a batch, and returns nil if it cannot. Decoding is most of the
+// client's work, so resultsOf decodes a response a second time only if it has refusals.
 func resultsOf(answer []byte) []result {
 	var all struct {
 		Results []struct {

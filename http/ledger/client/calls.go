@@ -8,9 +8,9 @@ import (
 	"net/url"
 )
 
-func pathOf(list, id, act string) string { return list + "/" + url.PathEscape(id) + act }
+func pathOf(list, id, action string) string { return list + "/" + url.PathEscape(id) + action }
 
-// OpenAccount opens an account, or returns the one that has the same facts.
+// OpenAccount opens an account. If the same account exists already, OpenAccount returns it.
 func (c *Client) OpenAccount(ctx context.Context, a NewAccount, options ...Option) (Account, error) {
 	return call[Account](ctx, c, http.MethodPost, "/accounts", a, options)
 }
@@ -30,7 +30,7 @@ func (c *Client) Transaction(ctx context.Context, id string) (Transaction, error
 	return call[Transaction](ctx, c, http.MethodGet, pathOf("/transactions", id, ""), nil, nil)
 }
 
-// Reverse books a transaction the other way round, and returns the reversal.
+// Reverse books a transaction again with its debits and credits swapped, and returns the reversal.
 func (c *Client) Reverse(ctx context.Context, id string, r Reversal, options ...Option) (Transaction, error) {
 	return call[Transaction](ctx, c, http.MethodPost, pathOf("/transactions", id, "/reverse"), r, options)
 }
@@ -55,27 +55,29 @@ func (c *Client) ReleaseHold(ctx context.Context, id string, options ...Option) 
 	return call[Hold](ctx, c, http.MethodPost, pathOf("/holds", id, "/release"), nil, options)
 }
 
-// Accounts visits accounts by name. The query of this and every list is the API's, and may be nil.
+// Accounts lists accounts in the order of their names. Here and in the other lists, query holds the
+// API's query parameters, and may be nil.
 func (c *Client) Accounts(ctx context.Context, query url.Values) iter.Seq2[Account, error] {
 	return List[Account](ctx, c, "/accounts", query)
 }
 
-// Transactions visits transactions by value date.
+// Transactions lists transactions in the order of their value dates.
 func (c *Client) Transactions(ctx context.Context, query url.Values) iter.Seq2[Transaction, error] {
 	return List[Transaction](ctx, c, "/transactions", query)
 }
 
-// Statement visits the lines of an account.
+// Statement lists the lines of an account.
 func (c *Client) Statement(ctx context.Context, name string, query url.Values) iter.Seq2[Line, error] {
 	return List[Line](ctx, c, pathOf("/accounts", name, "/statement"), query)
 }
 
-// Holds visits holds in the order of their placing.
+// Holds lists holds in the order in which they were placed.
 func (c *Client) Holds(ctx context.Context, query url.Values) iter.Seq2[Hold, error] {
 	return List[Hold](ctx, c, "/holds", query)
 }
 
-// Events visits the events after the one with an id, or all if that is empty. It ends at the newest.
+// Events lists the events that follow the one with the id after, or all events if after is empty. The
+// list ends at the newest event.
 func (c *Client) Events(ctx context.Context, after string) iter.Seq2[Event, error] {
 	query := url.Values{"limit": {"1000"}}
 	if after != "" {
@@ -84,7 +86,7 @@ func (c *Client) Events(ctx context.Context, after string) iter.Seq2[Event, erro
 	return List[Event](ctx, c, "/events", query)
 }
 
-// List visits the items of any list below /ledger/v1, and fetches each page when it is needed. An error ends it.
+// List iterates over the items of any list below /ledger/v1, and fetches each page when it is needed. An error ends the iteration.
 func List[Item any](ctx context.Context, c *Client, path string, query url.Values) iter.Seq2[Item, error] {
 	return func(yield func(Item, error) bool) {
 		asked := url.Values{}

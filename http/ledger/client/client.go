@@ -1,9 +1,9 @@
 // Package client calls Coffer's ledger API. It needs only the standard library.
 //
-// Every write gets an idempotency key, and is repeated on any of the nodes until its outcome is known,
-// so it counts once through a change of leader. If that is not known in time, the [Error] has the code
-// outcome_unknown and the key: repeat the call [WithKey]. To be safe from a crash of your own program
-// too, give transactions and holds a reference.
+// Every write gets an idempotency key, and is retried on any of the nodes until its outcome is known.
+// So it takes effect once, even if the leader changes. If the outcome is not known in time, the
+// [Error] has the code outcome_unknown and carries the key: repeat the call with [WithKey]. A
+// generated key is lost if your own program crashes, so also give transactions and holds a reference.
 //
 // Amounts are minor units, and dates are written like 2026-11-30. A [Client] is safe for concurrent use.
 package client
@@ -19,12 +19,13 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
 )
 
-// Config says where a ledger is.
+// Config says where a ledger is and how to call it.
 type Config struct {
 	// URLs are the addresses of some nodes of one cluster, such as https://ledger-1.example.org.
 	URLs []string
@@ -32,29 +33,30 @@ type Config struct {
 	Key string
 	// Patience is how long a call is tried, unless its context ends earlier. It is a minute if it is zero.
 	Patience time.Duration
-	// Transport may be nil. Give one for a certificate authority of your own.
+	// Transport sends the requests, and may be nil. Set it to trust a certificate authority of your own.
 	Transport http.RoundTripper
 }
 
-// Client is one ledger.
+// Client calls the API of one ledger.
 type Client struct {
 	nodes         []string
 	authorization string
-	patience      time.Duration
-	web           *http.Client
-	current       atomic.Uint32 // counts the changes of node
+	retryTimeout  time.Duration
+	httpClient    *http.Client
+	current       atomic.Uint32 // counts the failovers; modulo len(nodes), it is the index of the node to call
 	queue         queue
 }
 
-// New checks a configuration, and calls nobody.
+// New checks the configuration and returns a client. It sends no request.
 func New(c Config) (*Client, error) {
-	if len(c.URLs) == 0 || c.Key == "" || !isVisible(strings.TrimSpace(c.Key)) {
+	if len(c.URLs) == 0 || c.Key == "" || !isVisibleASCII(strings.TrimSpace(c.Key)) {
 		return nil, errors.New("coffer: a client needs URLs and a Key")
 	}
-	client := &Client{authorization: "Bearer " + strings.TrimSpace(c.Key), patience: cmp.Or(c.Patience, time.Minute)}
+	client := &Client{authorization: "Bearer " + strings.TrimSpace(c.Key), retryTimeout: cmp.Or(c.Patience, time.Minute)}
 	for i, address := range c.URLs {
 		u, err := url.Parse(address)
-		if err != nil || u.Host == "" || u.RawQuery != "" || u.Scheme != "http" && u.Scheme != "https" {
+		isHTTP := err == nil && slices.Contains([]string{"http", "https"}, u.Scheme)
+		if !isHTTP || u.Host == "" || u.RawQuery != "" {
 			return nil, fmt.Errorf("coffer: URLs[%d] is not like https://HOST", i)
 		}
 		client.nodes = append(client.nodes, strings.TrimSuffix(strings.TrimRight(address, "/"), prefix)+prefix)
@@ -62,33 +64,34 @@ func New(c Config) (*Client, error) {
 	if c.Transport == nil {
 		c.Transport = &http.Transport{Proxy: http.ProxyFromEnvironment, MaxIdleConnsPerHost: 64, IdleConnTimeout: time.Minute}
 	}
-	// A redirect would turn a write into a read, or take the key elsewhere.
-	client.web = &http.Client{Transport: c.Transport, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
+	// The client follows no redirect, which could turn a write into a read, or send the API key to another host.
+	client.httpClient = &http.Client{Transport: c.Transport, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
 	return client, nil
 }
 
 const prefix = "/ledger/v1"
 
-func isVisible(text string) bool {
+func isVisibleASCII(text string) bool {
 	return !strings.ContainsFunc(text, func(r rune) bool { return r <= ' ' || r > '~' })
 }
 
 // Option changes one write.
 type Option func(*request)
 
-// WithKey sets the idempotency key, of up to 255 visible ASCII characters. Coffer remembers it for a day, unless its operator has chosen otherwise.
+// WithKey sets the idempotency key, which has up to 255 visible ASCII characters. Coffer remembers the
+// key for a day, unless its operator has chosen another period.
 func WithKey(key string) Option { return func(r *request) { r.key = key } }
 
-// DryRun answers as if, and changes nothing.
+// DryRun makes a write return the result that it would have, without changing anything.
 func DryRun() Option { return func(r *request) { r.dryRun = true } }
 
-// request is one call, however often it is sent.
+// request is one call. All of its attempts share it.
 type request struct {
 	method, path string
 	body         []byte
-	key          string // empty for a read
+	key          string // the idempotency key; empty for a read
 	dryRun       bool
-	doubt        bool // an attempt may have taken effect
+	maybeApplied bool // an attempt may have taken effect
 }
 
 func newRequest(method, path string, in any, options []Option) (r *request, err error) {
@@ -96,7 +99,7 @@ func newRequest(method, path string, in any, options []Option) (r *request, err 
 	for _, option := range options {
 		option(r)
 	}
-	if !isVisible(r.key) {
+	if !isVisibleASCII(r.key) {
 		return nil, &Error{Code: "invalid_request", Detail: "an idempotency key must be visible ASCII characters"}
 	}
 	if r.key == "" && method != http.MethodGet {
@@ -110,9 +113,9 @@ func newRequest(method, path string, in any, options []Option) (r *request, err 
 	return r, err
 }
 
-// Do makes any call of the API, with the same retries as all others. The path is below /ledger/v1, and may
-// have a query. In is sent as JSON unless it is nil. Out takes the JSON of the answer, or as a *[]byte any
-// answer as it came; it may be nil.
+// Do makes any call of the API, with the same retries as the other methods. The path is relative to
+// /ledger/v1, and may have a query. Do sends in as JSON unless it is nil. It decodes the JSON response
+// into out, which may be nil too. If out is a *[]byte, it receives the raw body, in whatever format.
 func (c *Client) Do(ctx context.Context, method, path string, in, out any, options ...Option) error {
 	r, err := newRequest(method, path, in, options)
 	if err != nil {
@@ -120,7 +123,7 @@ func (c *Client) Do(ctx context.Context, method, path string, in, out any, optio
 	}
 	answer, failure := c.send(ctx, r)
 	if failure != nil {
-		return r.judge(failure)
+		return r.finalError(failure)
 	}
 	return r.decode(answer, out)
 }
@@ -134,8 +137,8 @@ func (r *request) decode(answer []byte, out any) error {
 		return nil
 	}
 	if err := json.Unmarshal(answer, out); err != nil {
-		r.doubt = true
-		return r.judge(&Error{Code: CodeUnavailable, Detail: "the answer cannot be read", cause: err})
+		r.maybeApplied = true
+		return r.finalError(&Error{Code: CodeUnavailable, Detail: "the answer cannot be read", cause: err})
 	}
 	return nil
 }

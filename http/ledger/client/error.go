@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// The codes with which a call gives up. All others are the API's, such as insufficient_funds.
+// These are the codes with which the client gives up on a call. Other codes, such as insufficient_funds, come from the API.
 const (
 	// CodeUnavailable means that nothing has happened.
 	CodeUnavailable = "unavailable"
@@ -16,22 +16,24 @@ const (
 	CodeOutcomeUnknown = "outcome_unknown"
 )
 
-// Error is why a call has no result. Unless its code is CodeOutcomeUnknown, nothing has changed.
+// Error says why a call failed. Unless its code is CodeOutcomeUnknown, nothing has changed.
 type Error struct {
-	Status    int    `json:"status"` // of HTTP; 0 without an answer
+	Status    int    `json:"status"` // the HTTP status, or 0 if there was no response
 	Code      string `json:"code"`
 	Detail    string `json:"detail"`
-	Field     string `json:"field"` // the member at fault
+	Field     string `json:"field"` // the field of the request that caused the error
 	Account   string `json:"account"`
-	Available *int64 `json:"available"` // on that account
+	Available *int64 `json:"available"` // the amount that is available on Account
 	// Key is the idempotency key of a write.
 	Key string `json:"-"`
-	// Problem is the whole answer, which for some codes has more members.
+	// Problem is the whole body of the response, which has more fields for some codes.
 	Problem json.RawMessage `json:"-"`
 
-	cause      error
-	passing    bool // another attempt may fare better
-	settled    bool // the cluster's log has refused it, which would have known the key
+	cause error
+	// retryable means that another attempt may succeed.
+	retryable bool
+	// definitive means that the cluster checked the idempotency key before refusing, so no earlier attempt succeeded.
+	definitive bool
 	retryAfter time.Duration
 }
 
@@ -43,10 +45,10 @@ func (e *Error) Error() string {
 	return "coffer: " + e.Code + ": " + e.Detail
 }
 
-// Unwrap returns what has kept an answer from coming, such as the error of the context.
+// Unwrap returns the error that prevented a response, such as the error of the context.
 func (e *Error) Unwrap() error { return e.cause }
 
-// Code returns the code of an Error, and is empty for any other error.
+// Code returns the code of an [Error], and an empty string for any other error.
 func Code(err error) string {
 	var e *Error
 	if errors.As(err, &e) {
@@ -55,33 +57,39 @@ func Code(err error) string {
 	return ""
 }
 
-// problemOf reads a refusal. An answer without a code is a proxy's, which cannot say what the node has done.
+// problemOf decodes an error response. A response without a code comes from a proxy, which cannot know what the node has done.
 func problemOf(status int, body []byte) *Error {
 	e := &Error{}
 	if json.Unmarshal(body, e) != nil || e.Code == "" {
 		e = &Error{Code: "unexpected_answer", Detail: fmt.Sprintf("status %d without a code", status)}
-		e.passing = status >= http.StatusInternalServerError || status == http.StatusRequestTimeout
+		e.retryable = status >= http.StatusInternalServerError || status == http.StatusRequestTimeout
 	} else {
 		e.Problem = body
-		e.passing = e.Code == CodeUnavailable || e.Code == CodeOutcomeUnknown
+		e.retryable = e.Code == CodeUnavailable || e.Code == CodeOutcomeUnknown
 	}
 	e.Status = status
-	e.passing = e.passing || status == http.StatusTooManyRequests
+	e.retryable = e.retryable || status == http.StatusTooManyRequests
 	return e
 }
 
-// leavesDoubt tells that the attempt which has failed in this way may have taken effect.
-func (e *Error) leavesDoubt() bool {
-	return e.Code == CodeOutcomeUnknown || e.Status == 0 || e.Status >= http.StatusInternalServerError && !e.settled && e.Code != CodeUnavailable && e.Code != "upgrade_not_finalized"
+// mayHaveApplied reports whether the attempt that failed with e may have taken effect.
+func (e *Error) mayHaveApplied() bool {
+	isUnanswered := e.Status == 0
+	isRefusal := e.definitive || e.Code == CodeUnavailable || e.Code == "upgrade_not_finalized"
+	isServerFailure := e.Status >= http.StatusInternalServerError && !isRefusal
+	return e.Code == CodeOutcomeUnknown || isUnanswered || isServerFailure
 }
 
-// judge makes the last failure of a request its error. After a doubtful attempt, a refusal only counts
-// if it is the log's, or if every attempt must have met it.
-func (r *request) judge(last *Error) *Error {
+// finalError turns the failure of the last attempt into the error for the caller. If any attempt of a
+// write may have taken effect, the code becomes CodeOutcomeUnknown. Two kinds of refusal keep their
+// code: a definitive one that is not retryable, and status 400, which every attempt must have received.
+func (r *request) finalError(last *Error) *Error {
 	e := *last
 	e.Key = r.key
-	isFinal := e.settled && !e.passing || e.Status == http.StatusBadRequest
-	if r.doubt && !isFinal && r.key != "" && !r.dryRun {
+	isRejected := e.definitive && !e.retryable
+	isFinal := isRejected || e.Status == http.StatusBadRequest
+	isWrite := r.key != "" && !r.dryRun
+	if isWrite && r.maybeApplied && !isFinal {
 		e.Code = CodeOutcomeUnknown
 	}
 	return &e

@@ -14,33 +14,34 @@ import (
 )
 
 const (
-	// attemptLimit is how long a node may stay silent. It gives up on a write after ten seconds itself.
-	attemptLimit = 15 * time.Second
-	firstPause   = 20 * time.Millisecond
-	maxPause     = time.Second
+	// attemptTimeout is how long one attempt waits for a node. The node itself gives up on a write after ten seconds.
+	attemptTimeout = 15 * time.Second
+	firstPause     = 20 * time.Millisecond
+	maxPause       = time.Second
 )
 
-// send tries one node after the other until one gives a lasting answer, or the time is over.
+// send tries one node after another, until an attempt succeeds or fails with an error that is not
+// retryable. It gives up when the retry timeout or the context ends.
 func (c *Client) send(ctx context.Context, r *request) ([]byte, *Error) {
 	if err := ctx.Err(); err != nil {
 		return nil, &Error{Code: CodeUnavailable, Detail: "the call was not sent", cause: err}
 	}
-	until := time.Now().Add(c.patience)
+	deadline := time.Now().Add(c.retryTimeout)
 	for pause := firstPause; ; pause = min(2*pause, maxPause) {
-		turn := c.current.Load()
-		answer, failure := c.attempt(ctx, c.nodes[turn%uint32(len(c.nodes))], r, until)
+		current := c.current.Load()
+		answer, failure := c.attempt(ctx, c.nodes[current%uint32(len(c.nodes))], r, deadline)
 		if failure == nil {
 			return answer, nil
 		}
-		r.doubt = r.doubt || failure.leavesDoubt()
-		if !failure.passing {
+		r.maybeApplied = r.maybeApplied || failure.mayHaveApplied()
+		if !failure.retryable {
 			return nil, failure
 		}
 		if ctx.Err() == nil {
-			c.current.CompareAndSwap(turn, turn+1)
+			c.current.CompareAndSwap(current, current+1)
 		}
 		wait := max(pause/2+rand.N(pause/2), failure.retryAfter)
-		if time.Until(until) < wait {
+		if time.Until(deadline) < wait {
 			return nil, failure
 		}
 		select {
@@ -52,27 +53,29 @@ func (c *Client) send(ctx context.Context, r *request) ([]byte, *Error) {
 	}
 }
 
-func (c *Client) attempt(ctx context.Context, node string, r *request, until time.Time) ([]byte, *Error) {
-	limit := time.Until(until)
-	if r.key != "" || len(c.nodes) > 1 && !isReport(r.path) {
-		limit = min(limit, attemptLimit)
+func (c *Client) attempt(ctx context.Context, node string, r *request, deadline time.Time) ([]byte, *Error) {
+	timeout := time.Until(deadline)
+	hasKey := r.key != ""
+	canFailOver := len(c.nodes) > 1 && !isReport(r.path)
+	if hasKey || canFailOver {
+		timeout = min(timeout, attemptTimeout)
 	}
-	ctx, cancel := context.WithTimeout(ctx, limit)
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	sent, err := http.NewRequestWithContext(ctx, r.method, node+r.target(), bytes.NewReader(r.body))
 	if err != nil {
 		return nil, &Error{Status: http.StatusBadRequest, Code: "invalid_request", Detail: "the call cannot be sent", cause: err}
 	}
 	sent.Header["Authorization"] = []string{c.authorization}
-	if r.key != "" {
+	if hasKey {
 		sent.Header["Idempotency-Key"] = []string{r.key}
 		sent.Header["Content-Type"] = []string{"application/json"}
 	}
-	response, err := c.web.Do(sent)
+	response, err := c.httpClient.Do(sent)
 	if err != nil {
 		return nil, unanswered(err)
 	}
-	defer func() { _ = response.Body.Close() }() // It is only read.
+	defer func() { _ = response.Body.Close() }() // The body is only read, so an error of Close loses nothing.
 	var body bytes.Buffer
 	body.Grow(int(min(max(response.ContentLength, 0), 1<<20)) + bytes.MinRead)
 	if _, err := io.Copy(&body, response.Body); err != nil {
@@ -82,14 +85,15 @@ func (c *Client) attempt(ctx context.Context, node string, r *request, until tim
 		return body.Bytes(), nil
 	}
 	failure := problemOf(response.StatusCode, body.Bytes())
-	failure.settled = response.Header.Get("Coffer-Index") != ""
+	failure.definitive = response.Header.Get("Coffer-Index") != ""
 	if seconds, err := strconv.Atoi(response.Header.Get("Retry-After")); err == nil && failure.Status == http.StatusTooManyRequests {
 		failure.retryAfter = time.Duration(seconds) * time.Second
 	}
 	return nil, failure
 }
 
-// isReport tells a read that takes as long as the ledger is large, so that silence is no sign of a lost node.
+// isReport reports whether path is a read whose duration grows with the ledger. A long wait for such a
+// read does not mean that the node is down.
 func isReport(path string) bool {
 	for _, report := range [...]string{"/balance", "/trial-balance", "/income-statement", "/journal"} {
 		if strings.HasPrefix(path, report) {
@@ -109,8 +113,9 @@ func (r *request) target() string {
 	return r.path + "?dryRun=true"
 }
 
-// unanswered is the failure of an attempt without an answer. A certificate that is not trusted will stay so.
+// unanswered returns the error of an attempt that got no response. The error is retryable, unless the
+// certificate of the node is not trusted: a retry would not change that.
 func unanswered(cause error) *Error {
 	var untrusted *tls.CertificateVerificationError
-	return &Error{Code: CodeUnavailable, Detail: "no node has answered", cause: cause, passing: !errors.As(cause, &untrusted)}
+	return &Error{Code: CodeUnavailable, Detail: "no node has answered", cause: cause, retryable: !errors.As(cause, &untrusted)}
 }

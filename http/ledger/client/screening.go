@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// NewParty says who stands behind accounts. Its type is person, company or any.
+// NewParty describes the person or company behind some accounts. Its type is person, company or any.
 type NewParty struct {
 	Type        string   `json:"type"`
 	Name        string   `json:"name"`
@@ -17,51 +17,51 @@ type NewParty struct {
 	Accounts    []string `json:"accounts,omitempty"`
 }
 
-// NewScreening asks for the check of a payee or a payer. It begins like a NewParty.
+// NewScreening asks for the check of a payee or a payer. Its first four fields are the same as in NewParty.
 type NewScreening struct {
 	Type        string   `json:"type"`
 	Name        string   `json:"name"`
 	Birth       string   `json:"birth,omitempty"`
 	Identifiers []string `json:"identifiers,omitempty"`
 	Account     string   `json:"account,omitempty"`   // their account number or crypto address
-	Text        string   `json:"text,omitempty"`      // of the payment
-	Reference   string   `json:"reference,omitempty"` // unique among the ledger's screenings for ever
+	Text        string   `json:"text,omitempty"`      // the text of the payment
+	Reference   string   `json:"reference,omitempty"` // permanently unique among the ledger's screenings
 }
 
-// Standing is how a party or a screening stands. Its status is clear, review, blocked or rejected.
+// Standing is the screening status of a party or a screening. Its status is clear, review, blocked or rejected.
 type Standing struct {
 	ID     string `json:"id"`
 	Status string `json:"status"`
-	Set    uint64 `json:"set"` // stands for the versions of all lists; 0 while a check is due
+	Set    uint64 `json:"set"` // identifies the versions of all lists at the last check; 0 while a check is due
 }
 
-// Party is one of a ledger.
+// Party is a stored party with its screening status.
 type Party struct {
 	Standing
 	NewParty
-	CaseID string `json:"caseId"` // of its latest case
+	CaseID string `json:"caseId"` // the id of its latest case
 }
 
-// Screening is one that was asked for.
+// Screening is a stored screening with its status.
 type Screening struct {
 	Standing
 	NewScreening
-	CaseID string `json:"caseId"` // of its latest case
+	CaseID string `json:"caseId"` // the id of its latest case
 }
 
-// Case is what people decide about hits. Its status is open, cleared, blocked, rejected, released or reported.
+// Case holds hits for staff to decide on. Its status is open, cleared, blocked, rejected, released or reported.
 type Case struct {
 	ID       string    `json:"id"`
 	Kind     string    `json:"kind"`    // party, screening, payout, credit or alert
 	Subject  string    `json:"subject"` // the id of a screening, a payout or a credit's line
-	Party    string    `json:"party"`   // for the kind party, the id of that
+	Party    string    `json:"party"`   // the id of the party, if Kind is party
 	Status   string    `json:"status"`
 	Set      uint64    `json:"set"`
 	OpenedAt time.Time `json:"openedAt"`
 	Hits     []Hit     `json:"hits"`
 }
 
-// Hit is an entry of a list that a name may stand for.
+// Hit is an entry of a list that may match the screened name.
 type Hit struct {
 	List  string   `json:"list"`
 	Entry string   `json:"entry"`
@@ -70,7 +70,7 @@ type Hit struct {
 	Why   []string `json:"why"`
 }
 
-// PutParty makes or replaces a party, and has it screened. This and all calls below need the scope screening.
+// PutParty creates or replaces a party, and has it screened. All calls for parties, screenings and cases need the scope screening.
 func (c *Client) PutParty(ctx context.Context, id string, p NewParty, options ...Option) (Standing, error) {
 	return call[Standing](ctx, c, http.MethodPut, pathOf("/parties", id, ""), p, options)
 }
@@ -80,7 +80,8 @@ func (c *Client) Party(ctx context.Context, id string) (Party, error) {
 	return call[Party](ctx, c, http.MethodGet, pathOf("/parties", id, ""), nil, nil)
 }
 
-// Screen checks a payee or a payer. The same reference returns the first screening, which is checked again if the lists have changed.
+// Screen checks a payee or a payer. Repeating a reference returns the first screening, which is
+// checked again if the lists have changed.
 func (c *Client) Screen(ctx context.Context, s NewScreening, options ...Option) (Standing, error) {
 	return call[Standing](ctx, c, http.MethodPost, "/screenings", s, options)
 }
@@ -95,7 +96,7 @@ func (c *Client) Case(ctx context.Context, id string) (Case, error) {
 	return call[Case](ctx, c, http.MethodGet, pathOf("/cases", id, ""), nil, nil)
 }
 
-// Cases visits the cases of the ledger, newest first.
+// Cases lists the cases of the ledger, newest first.
 func (c *Client) Cases(ctx context.Context, query url.Values) iter.Seq2[Case, error] {
 	return List[Case](ctx, c, "/cases", query)
 }

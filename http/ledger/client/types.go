@@ -36,22 +36,22 @@ type NewAccount struct {
 	Name      string            `json:"name"`
 	Type      string            `json:"type"`
 	Currency  string            `json:"currency"`
-	Overdraft *Limit            `json:"overdraft,omitempty"` // nil is 0 for a liability, and otherwise Unlimited
-	Ceiling   *Limit            `json:"ceiling,omitempty"`   // nil is Unlimited
+	Overdraft *Limit            `json:"overdraft,omitempty"` // nil means 0 for a liability, and otherwise Unlimited
+	Ceiling   *Limit            `json:"ceiling,omitempty"`   // nil means Unlimited
 	Metadata  map[string]string `json:"metadata,omitempty"`
 }
 
-// AccountChange leaves as it is what is not set. A status is open, frozen or closed.
+// AccountChange changes the fields that are set, and leaves the others as they are. A status is open, frozen or closed.
 type AccountChange struct {
 	Status    string `json:"status,omitempty"`
 	Overdraft *Limit `json:"overdraft,omitempty"`
 	Ceiling   *Limit `json:"ceiling,omitempty"`
 }
 
-// Account is one of a ledger. Its balance is positive on the side on which it grows.
+// Account is an account of a ledger. Its balance is positive on its normal side, such as the debit side of an asset.
 type Account struct {
 	Name      string            `json:"name"`
-	ID        string            `json:"id"` // by which receipts and exports name it
+	ID        string            `json:"id"` // identifies the account in receipts and exports
 	Type      string            `json:"type"`
 	Currency  string            `json:"currency"`
 	Status    string            `json:"status"`
@@ -69,7 +69,7 @@ type Posting struct {
 	Debit  string `json:"debit"`
 	Credit string `json:"credit"`
 	Amount int64  `json:"amount"`
-	UpTo   bool   `json:"upTo,omitempty"` // books as much of the amount as fits
+	UpTo   bool   `json:"upTo,omitempty"` // books as much of the amount as the limits allow
 }
 
 // Assertion says what the balance of an account must be after a transaction.
@@ -80,19 +80,19 @@ type Assertion struct {
 	AtMost  *int64 `json:"atMost,omitempty"`
 }
 
-// NewTransaction asks for postings, all or none.
+// NewTransaction asks for postings, of which either all or none are booked.
 type NewTransaction struct {
 	Postings    []Posting         `json:"postings"`
-	Reference   string            `json:"reference,omitempty"` // unique in the ledger for ever
+	Reference   string            `json:"reference,omitempty"` // permanently unique in the ledger
 	Date        string            `json:"date,omitempty"`      // today if it is empty
 	Description string            `json:"description,omitempty"`
 	Metadata    map[string]string `json:"metadata,omitempty"`
 	Assert      []Assertion       `json:"assert,omitempty"`
-	Force       bool              `json:"force,omitempty"`     // passes overdrafts, ceilings and freezes
-	Screening   string            `json:"screening,omitempty"` // the id of one that must be clear; an empty one asks for no check
+	Force       bool              `json:"force,omitempty"`     // overrides overdraft limits, ceilings and freezes
+	Screening   string            `json:"screening,omitempty"` // the id of a screening that must be clear; empty for no check
 }
 
-// Reversal has the members of a NewTransaction that do not follow from the original.
+// Reversal has the fields of a NewTransaction that do not follow from the original transaction.
 type Reversal struct {
 	Reference   string            `json:"reference,omitempty"`
 	Date        string            `json:"date,omitempty"`
@@ -101,7 +101,7 @@ type Reversal struct {
 	Force       bool              `json:"force,omitempty"`
 }
 
-// Transaction is one that is booked.
+// Transaction is a booked transaction.
 type Transaction struct {
 	ID          string            `json:"id"`
 	Reference   string            `json:"reference"`
@@ -109,7 +109,7 @@ type Transaction struct {
 	Description string            `json:"description"`
 	Metadata    map[string]string `json:"metadata"`
 	Postings    []Posting         `json:"postings"`
-	Balances    map[string]int64  `json:"balances"` // by account, as its booking has left them
+	Balances    map[string]int64  `json:"balances"` // the balance of each account right after this transaction
 	CreatedAt   time.Time         `json:"createdAt"`
 	Reverses    string            `json:"reverses"`
 	ReversedBy  string            `json:"reversedBy"`
@@ -118,7 +118,7 @@ type Transaction struct {
 	Screening   string            `json:"screening"`
 }
 
-// Line is one of a statement. Its amount is positive if the account grows.
+// Line is a line of an account's statement. Its amount is positive if it raises the balance.
 type Line struct {
 	TransactionID string `json:"transactionId"`
 	Date          string `json:"date"`
@@ -133,30 +133,30 @@ type NewHold struct {
 	Debit       string            `json:"debit"`
 	Credit      string            `json:"credit"`
 	Amount      int64             `json:"amount"`
-	ExpiresAt   *time.Time        `json:"expiresAt,omitempty"` // nil for never
+	ExpiresAt   *time.Time        `json:"expiresAt,omitempty"` // nil if the hold never expires
 	Reference   string            `json:"reference,omitempty"`
 	Description string            `json:"description,omitempty"`
 	Metadata    map[string]string `json:"metadata,omitempty"`
-	Screening   string            `json:"screening,omitempty"` // the id of one that must be clear, now and for each capture
+	Screening   string            `json:"screening,omitempty"` // the id of a screening that must be clear, now and at each capture
 }
 
-// Adjustment leaves as it is what is nil.
+// Adjustment changes a hold. A field that is nil stays as it is.
 type Adjustment struct {
-	Amount    *int64     `json:"amount,omitempty"` // the whole, with what was captured
+	Amount    *int64     `json:"amount,omitempty"` // the new total, including what was captured
 	ExpiresAt *time.Time `json:"expiresAt,omitempty"`
 }
 
-// Capture takes all that remains of a hold, unless it has an amount or postings. The amount is a
-// pointer so that one of 0 is refused, and does not take everything.
+// Capture takes all that remains of a hold, unless it has an amount or postings. Amount is a pointer,
+// so that an amount of 0 is refused instead of capturing everything.
 type Capture struct {
 	Amount      *int64            `json:"amount,omitempty"`
 	Postings    []Posting         `json:"postings,omitempty"`
-	Final       *bool             `json:"final,omitempty"` // nil frees the rest, as true does
+	Final       *bool             `json:"final,omitempty"` // nil or true releases the rest of the hold
 	Reference   string            `json:"reference,omitempty"`
 	Date        string            `json:"date,omitempty"`
 	Description string            `json:"description,omitempty"`
 	Metadata    map[string]string `json:"metadata,omitempty"`
-	Screening   string            `json:"screening,omitempty"` // a newer one of the same payee, in place of the hold's own
+	Screening   string            `json:"screening,omitempty"` // a newer screening of the same payee, in place of the hold's own
 }
 
 // Hold is reserved money. Its status is held, captured, released or expired.
@@ -171,9 +171,9 @@ type Hold struct {
 	Reference     string            `json:"reference"`
 	Description   string            `json:"description"`
 	Metadata      map[string]string `json:"metadata"`
-	ExpiresAt     time.Time         `json:"expiresAt"` // zero for never
+	ExpiresAt     time.Time         `json:"expiresAt"` // zero if the hold never expires
 	CreatedAt     time.Time         `json:"createdAt"`
-	TransactionID string            `json:"transactionId"` // of the capture that has returned it
+	TransactionID string            `json:"transactionId"` // the transaction of the capture that returned this Hold
 	Screening     string            `json:"screening"`
 }
 

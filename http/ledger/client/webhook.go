@@ -11,11 +11,13 @@ import (
 	"time"
 )
 
-// webhookTolerance is how far the time of a webhook may be from this machine's, so that nobody can replay an old one.
+// webhookTolerance is how far the timestamp of a webhook may be from this machine's clock. It keeps an
+// attacker from replaying an old webhook.
 const webhookTolerance = 5 * time.Minute
 
-// VerifyWebhook returns the event of a webhook, given the secret, the headers and the body as it came.
-// Any other request gives the code invalid_signature. An event can arrive twice, so ignore an id that you have seen.
+// VerifyWebhook checks the signature and the timestamp of a webhook, and returns its event. Pass the
+// body exactly as it arrived. A request that fails the check gives an error with the code
+// invalid_signature. An event can arrive twice, so ignore an id that you have seen.
 func VerifyWebhook(secret string, header http.Header, body []byte) (Event, error) {
 	refuse := func(why string) (Event, error) { return Event{}, &Error{Code: "invalid_signature", Detail: why} }
 	key, err := base64.StdEncoding.DecodeString(strings.TrimPrefix(secret, "whsec_"))

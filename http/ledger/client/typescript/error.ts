@@ -1,4 +1,4 @@
-/** The members of a refusal. Some codes have more. */
+/** The fields of an error response. Some codes have more fields. */
 export interface Problem {
   code: string;
   detail: string;
@@ -10,13 +10,13 @@ export interface Problem {
 }
 
 /**
- * Why a call has no result. The code is the API's, such as insufficient_funds, or unavailable if no node
- * has answered. Nothing has changed unless it is outcome_unknown: then repeat the call with idempotencyKey.
+ * Says why a call failed. The code comes from the API, such as insufficient_funds, or is unavailable if no node has
+ * answered. Nothing has changed unless the code is outcome_unknown: then repeat the call with idempotencyKey.
  */
 export class LedgerError extends Error {
   override readonly name = "LedgerError";
   readonly code: string;
-  /** That of HTTP, or 0 without an answer. */
+  /** The HTTP status, or 0 if there was no response. */
   readonly status: number;
   readonly problem: Problem;
   readonly idempotencyKey: string | undefined;

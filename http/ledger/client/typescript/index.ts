@@ -21,7 +21,7 @@ export interface Config {
 export interface Options {
   /** Up to 255 visible ASCII characters. Unless it is given, each write gets a new one. */
   idempotencyKey?: string | undefined;
-  /** Answers as if, and changes nothing. */
+  /** Makes a write return the result that it would have, without changing anything. */
   dryRun?: boolean;
   signal?: AbortSignal;
 }
@@ -30,9 +30,9 @@ const prefix = "/ledger/v1";
 const visible = /^[!-~]+$/;
 
 /**
- * Ledger calls Coffer's ledger API. Every write gets an idempotency key, and is repeated on any of the
- * nodes until its outcome is known, so it counts once through a change of leader. To be safe from a crash
- * of your own program too, give transactions and holds a reference. A call that fails throws a LedgerError.
+ * Ledger calls Coffer's ledger API. Every write gets an idempotency key, and is retried on any of the nodes until its
+ * outcome is known. So it takes effect once, even if the leader changes. A generated key is lost if your own program
+ * crashes, so also give transactions and holds a reference. A call that fails throws a LedgerError.
  */
 export class Ledger {
   readonly #nodes: Nodes;
@@ -46,7 +46,7 @@ export class Ledger {
     this.#nodes = new Nodes(urls, key, config.patienceMs ?? 60_000);
   }
 
-  /** Opens an account, or returns the one that has the same facts. */
+  /** Opens an account. If the same account exists already, returns it. */
   openAccount(account: NewAccount, options?: Options): Promise<Account> {
     return this.request("POST", "/accounts", account, options);
   }
@@ -68,7 +68,7 @@ export class Ledger {
     return this.request("GET", pathOf("/transactions", id), undefined, options);
   }
 
-  /** Books a transaction the other way round, and returns the reversal. */
+  /** Books a transaction again with its debits and credits swapped, and returns the reversal. */
   reverse(id: string, reversal: Reversal = {}, options?: Options): Promise<Transaction> {
     return this.request("POST", pathOf("/transactions", id, "/reverse"), reversal, options);
   }
@@ -89,7 +89,7 @@ export class Ledger {
     return this.request("POST", pathOf("/holds", id, "/release"), {}, options);
   }
 
-  /** Makes or replaces a party, and has it screened. Parties, screenings and cases need the scope screening. */
+  /** Creates or replaces a party, and has it screened. Parties, screenings and cases need the scope screening. */
   putParty(id: string, party: NewParty, options?: Options): Promise<Standing> {
     return this.request("PUT", pathOf("/parties", id), party, options);
   }
@@ -98,7 +98,7 @@ export class Ledger {
     return this.request("GET", pathOf("/parties", id), undefined, options);
   }
 
-  /** Checks a payee or a payer. The same reference returns the first screening, which is checked again if the lists have changed. */
+  /** Checks a payee or a payer. Repeating a reference returns the first screening, which is checked again if the lists have changed. */
   screen(screening: NewScreening, options?: Options): Promise<Standing> {
     return this.request("POST", "/screenings", screening, options);
   }
@@ -115,7 +115,7 @@ export class Ledger {
     return this.list("/cases", query, options);
   }
 
-  /** Returns how to pay into an account, which is always the same. It needs the scope bank. */
+  /** Returns the details for paying into an account. Every call returns the same reference. It needs the scope bank. */
   bankReference(name: string, options?: Options): Promise<BankReference> {
     return this.request("POST", pathOf("/accounts", name, "/bank-reference"), {}, options);
   }
@@ -128,23 +128,26 @@ export class Ledger {
     return this.list("/bank/lines", query, options);
   }
 
-  /** Posts a line that waits, or matches it with a transaction. It needs the scope bank. */
+  /** Posts an unmatched line, or matches it with a transaction. It needs the scope bank. */
   bookBankLine(id: string, booking: LineBooking, options?: Options): Promise<BankLine> {
     return this.request("POST", pathOf("/bank/lines", id, "/book"), booking, options);
   }
 
-  /** Returns that of a date such as 2026-11-30, or else of the last stated day. */
+  /** Returns the reconciliation for a date such as 2026-11-30, or else for the last day that the bank's statements cover. */
   reconciliation(date?: string, options?: Options): Promise<Reconciliation> {
     const query = date ? `?date=${encodeURIComponent(date)}` : "";
     return this.request("GET", `/bank/reconciliation${query}`, undefined, options);
   }
 
-  /** Holds money until the bank has paid it. The same reference returns the first payout. It needs the scope payout. */
+  /**
+   * Orders a payout, and holds its money until the bank has paid it. Repeating a reference returns the first payout. It
+   * needs the scope payout.
+   */
   orderPayout(payout: NewPayout, options?: Options): Promise<Payout> {
     return this.request("POST", "/payouts", payout, options);
   }
 
-  /** Frees the money of a payout that is in no batch yet. It needs the scope payout. */
+  /** Cancels a payout that is not yet in a batch, and releases its money. It needs the scope payout. */
   cancelPayout(id: string, options?: Options): Promise<Payout> {
     return this.request("POST", pathOf("/payouts", id, "/cancel"), {}, options);
   }
@@ -173,12 +176,12 @@ export class Ledger {
     return this.list("/holds", query, options);
   }
 
-  /** Visits the events after the one with an id, or all. It ends at the newest. */
+  /** Lists the events that follow the one with the given id, or else all events. The list ends at the newest event. */
   events(after?: string, options?: Options): AsyncGenerator<LedgerEvent> {
     return this.list("/events", { after, limit: 1000 }, options);
   }
 
-  /** Visits the items of any list below /ledger/v1, and fetches each page when it is needed. */
+  /** Iterates over the items of any list below /ledger/v1, and fetches each page when it is needed. */
   async *list<Item>(path: string, query: Query = {}, options?: Options): AsyncGenerator<Item> {
     const asked = new URLSearchParams();
     for (const [name, value] of Object.entries(query)) {
@@ -196,7 +199,7 @@ export class Ledger {
     }
   }
 
-  /** Makes any call below /ledger/v1, with the same retries as all others. An answer that is no JSON comes as text. */
+  /** Makes any call below /ledger/v1, with the same retries as the other methods. A response that is not JSON is returned as text. */
   async request<Answer>(method: "GET" | "POST" | "PUT" | "PATCH" | "DELETE", path: string, body?: object, options: Options = {}): Promise<Answer> {
     const key = method === "GET" ? undefined : (options.idempotencyKey ?? crypto.randomUUID());
     if (key !== undefined && !visible.test(key)) {
@@ -204,13 +207,13 @@ export class Ledger {
     }
     const dryRun = key !== undefined && options.dryRun === true;
     const target = dryRun ? `${path}${path.includes("?") ? "&" : "?"}dryRun=true` : path;
-    const text = body === undefined || method === "GET" ? undefined : JSON.stringify(body, onlyWhole);
+    const text = body === undefined || method === "GET" ? undefined : JSON.stringify(body, requireIntegers);
     return (await this.#nodes.send({ method, path: target, body: text, key, dryRun, signal: options.signal })) as Answer;
   }
 }
 
-/** JSON would send NaN as null, which the API reads as "no limit given". */
-function onlyWhole(field: string, value: unknown): unknown {
+/** Refuses numbers that are not safe integers. JSON would send NaN as null, which the API reads as "no limit given". */
+function requireIntegers(field: string, value: unknown): unknown {
   if (typeof value === "number" && !Number.isSafeInteger(value)) {
     const units = field === "amount" ? ", in minor units: 10050 is 100.50 in a currency with two decimals" : "";
     throw new LedgerError({ code: "invalid_request", field, detail: `${field} must be a whole number of at most 2^53-1${units}` });
@@ -218,6 +221,6 @@ function onlyWhole(field: string, value: unknown): unknown {
   return value;
 }
 
-function pathOf(list: string, id: string, act = ""): string {
-  return `${list}/${encodeURIComponent(id)}${act}`;
+function pathOf(list: string, id: string, action = ""): string {
+  return `${list}/${encodeURIComponent(id)}${action}`;
 }

@@ -1,14 +1,14 @@
 import { LedgerError, type Problem } from "./error.js";
 
-/** How long a node may stay silent. It gives up on a write after ten seconds itself. */
-const attemptLimitMs = 15_000;
+/** How long one attempt waits for a node. The node itself gives up on a write after ten seconds. */
+const attemptTimeoutMs = 15_000;
 const firstPauseMs = 20;
-const longestPauseMs = 1_000;
+const maxPauseMs = 1_000;
 
-/** These reads take as long as the ledger is large, so silence is no sign of a lost node. */
+/** The duration of these reads grows with the ledger, so a long wait does not mean that the node is down. */
 const reports = /^\/(balance|trial-balance|income-statement|journal)/;
 
-/** One call, however often it is sent. A read has no key. */
+/** One call, which all of its attempts share. The key is the idempotency key, and a read has none. */
 export interface Call {
   method: string;
   path: string;
@@ -21,11 +21,14 @@ export interface Call {
 interface Failure {
   problem: Problem;
   cause?: unknown;
-  /** Another attempt may fare better. */
-  passing: boolean;
+  /** Another attempt may succeed. */
+  retryable: boolean;
   /** The attempt may have taken effect. */
-  doubtful: boolean;
-  /** Every attempt has met this refusal, or the cluster's log has made it, which would have known the key. */
+  maybeApplied: boolean;
+  /**
+   * No earlier attempt succeeded. Either every attempt must have received this refusal, or the cluster checked the
+   * idempotency key before refusing.
+   */
   final: boolean;
   retryAfterMs: number;
 }
@@ -34,45 +37,48 @@ interface Failure {
 export class Nodes {
   readonly #urls: string[];
   readonly #key: string;
-  readonly #patienceMs: number;
-  #turn = 0;
+  readonly #retryTimeoutMs: number;
+  #current = 0;
 
-  constructor(urls: string[], key: string, patienceMs: number) {
+  constructor(urls: string[], key: string, retryTimeoutMs: number) {
     this.#urls = urls;
     this.#key = key;
-    this.#patienceMs = patienceMs;
+    this.#retryTimeoutMs = retryTimeoutMs;
   }
 
-  /** Tries one node after the other until one gives a lasting answer, or the time is over. */
+  /**
+   * Tries one node after another, until an attempt succeeds or fails with an error that is not retryable. It gives up
+   * when the retry timeout ends or the call is aborted.
+   */
   async send(call: Call): Promise<unknown> {
     if (call.signal?.aborted) {
       throw new LedgerError({ code: "unavailable", detail: "the call was not sent" }, call.key, call.signal.reason);
     }
-    const until = performance.now() + this.#patienceMs;
-    let doubt = false;
-    for (let pauseMs = firstPauseMs; ; pauseMs = Math.min(2 * pauseMs, longestPauseMs)) {
-      const turn = this.#turn;
-      const outcome = await this.#attempt(turn, call, until - performance.now());
+    const deadline = performance.now() + this.#retryTimeoutMs;
+    let maybeApplied = false;
+    for (let pauseMs = firstPauseMs; ; pauseMs = Math.min(2 * pauseMs, maxPauseMs)) {
+      const current = this.#current;
+      const outcome = await this.#attempt(current, call, deadline - performance.now());
       if ("answer" in outcome) {
         return outcome.answer;
       }
-      doubt ||= outcome.doubtful;
-      if (outcome.passing && this.#turn === turn && !call.signal?.aborted) {
-        this.#turn++;
+      maybeApplied ||= outcome.maybeApplied;
+      if (outcome.retryable && this.#current === current && !call.signal?.aborted) {
+        this.#current++;
       }
       const waitMs = Math.max((pauseMs * (1 + Math.random())) / 2, outcome.retryAfterMs);
-      const again = outcome.passing && performance.now() + waitMs < until;
+      const again = outcome.retryable && performance.now() + waitMs < deadline;
       if (again) {
         await pause(waitMs, call.signal);
       }
       if (!again || call.signal?.aborted) {
-        const unknown = doubt && !outcome.final && call.key !== undefined && !call.dryRun;
+        const unknown = maybeApplied && !outcome.final && call.key !== undefined && !call.dryRun;
         throw new LedgerError(unknown ? { ...outcome.problem, code: "outcome_unknown" } : outcome.problem, call.key, outcome.cause);
       }
     }
   }
 
-  async #attempt(turn: number, call: Call, leftMs: number): Promise<{ answer: unknown } | Failure> {
+  async #attempt(current: number, call: Call, leftMs: number): Promise<{ answer: unknown } | Failure> {
     const headers: Record<string, string> = { Authorization: `Bearer ${this.#key}` };
     if (call.key !== undefined) {
       headers["Idempotency-Key"] = call.key;
@@ -80,11 +86,11 @@ export class Nodes {
     }
     const stop = new AbortController();
     const abort = (): void => stop.abort(call.signal?.reason);
-    const timer = setTimeout(abort, reports.test(call.path) ? leftMs : Math.min(leftMs, attemptLimitMs));
+    const timer = setTimeout(abort, reports.test(call.path) ? leftMs : Math.min(leftMs, attemptTimeoutMs));
     call.signal?.addEventListener("abort", abort);
     try {
-      const url = this.#urls[turn % this.#urls.length] + call.path;
-      // A redirect would turn a write into a read, or take the key elsewhere.
+      const url = this.#urls[current % this.#urls.length] + call.path;
+      // The client follows no redirect, which could turn a write into a read, or send the API key to another host.
       const response = await fetch(url, { method: call.method, headers, body: call.body ?? null, redirect: "manual", signal: stop.signal });
       const text = await response.text();
       if (!response.ok) {
@@ -93,7 +99,7 @@ export class Nodes {
       const isJSON = response.headers.get("Content-Type")?.startsWith("application/json");
       return { answer: isJSON ? JSON.parse(text) : text };
     } catch (cause) {
-      return { problem: { code: "unavailable", detail: "no node has answered" }, cause, passing: true, doubtful: true, final: false, retryAfterMs: 0 };
+      return { problem: { code: "unavailable", detail: "no node has answered" }, cause, retryable: true, maybeApplied: true, final: false, retryAfterMs: 0 };
     } finally {
       clearTimeout(timer);
       call.signal?.removeEventListener("abort", abort);
@@ -104,16 +110,20 @@ export class Nodes {
 function refusal(response: Response, text: string): Failure {
   const status = response.status;
   const own = problemOf(text);
-  // An answer without a code is a proxy's, which cannot say what the node has done.
+  // A response without a code comes from a proxy, which cannot know what the node has done.
   const problem = own ?? { code: "unexpected_answer", detail: `status ${status} without a code`, status };
   const code = problem.code;
-  const passing = status === 429 || (own ? code === "unavailable" || code === "outcome_unknown" : status >= 500 || status === 408);
-  const settled = response.headers.has("Coffer-Index");
+  const isTemporary = own ? code === "unavailable" || code === "outcome_unknown" : status >= 500 || status === 408;
+  const retryable = status === 429 || isTemporary;
+  const definitive = response.headers.has("Coffer-Index");
+  const isRefusal = definitive || code === "unavailable" || code === "upgrade_not_finalized";
+  const isServerFailure = status >= 500 && !isRefusal;
+  const isRejected = definitive && !retryable;
   return {
     problem,
-    passing,
-    doubtful: code === "outcome_unknown" || (status >= 500 && !settled && code !== "unavailable" && code !== "upgrade_not_finalized"),
-    final: status === 400 || (settled && !passing),
+    retryable,
+    maybeApplied: code === "outcome_unknown" || isServerFailure,
+    final: status === 400 || isRejected,
     retryAfterMs: status === 429 ? 1000 * (Number(response.headers.get("Retry-After")) || 0) : 0,
   };
 }

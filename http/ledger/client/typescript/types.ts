@@ -25,10 +25,10 @@ export interface AccountChange {
 }
 
 export interface Account extends Required<NewAccount> {
-  /** Receipts and exports name the account by it. */
+  /** Identifies the account in receipts and exports. */
   id: string;
   status: AccountStatus;
-  /** It is positive on the side on which the account grows. */
+  /** Positive on the account's normal side, such as the debit side of an asset. */
   balance: Amount;
   held: Amount;
   available: Amount;
@@ -41,9 +41,9 @@ export interface Posting {
   amount: Amount;
 }
 
-/** What a request says of a transaction beside its money. */
+/** The fields of a transaction other than its postings. */
 export interface Details {
-  /** It is unique in the ledger for ever. */
+  /** Permanently unique in the ledger. */
   reference?: string;
   /** The value date, such as 2026-11-30. It is today unless given. */
   date?: string;
@@ -52,12 +52,12 @@ export interface Details {
 }
 
 export interface Reversal extends Details {
-  /** Passes overdrafts, ceilings and freezes. */
+  /** Overrides overdraft limits, ceilings and freezes. */
   force?: boolean;
 }
 
 export interface NewTransaction extends Reversal {
-  /** With upTo, a posting books as much of its amount as fits. */
+  /** With upTo, a posting books as much of its amount as the limits allow. */
   postings: (Posting & { upTo?: boolean })[];
   assert?: { account: string; balance?: Amount; atLeast?: Amount; atMost?: Amount }[];
   /** The id of a screening that must be clear. */
@@ -71,7 +71,7 @@ export interface Transaction {
   description: string;
   metadata: Metadata;
   postings: Posting[];
-  /** By account, as this booking has left them. */
+  /** The balance of each account right after this transaction. */
   balances: Record<string, Amount>;
   createdAt: string;
   reverses?: string;
@@ -81,7 +81,7 @@ export interface Transaction {
   screening?: string;
 }
 
-/** A line of a statement. Its amount is positive if the account grows. */
+/** A line of an account's statement. Its amount is positive if it raises the balance. */
 export interface Line {
   transactionId: string;
   date: string;
@@ -98,17 +98,17 @@ export interface NewHold extends Posting, Omit<Details, "date"> {
 }
 
 export interface Adjustment {
-  /** The whole amount, with what was captured. */
+  /** The new total, including what was captured. */
   amount?: Amount;
-  /** Null for never. */
+  /** Null means that the hold never expires. */
   expiresAt?: string | null;
 }
 
-/** It takes all that remains of a hold, unless it has an amount or postings. */
+/** A capture takes all that remains of a hold, unless it has an amount or postings. */
 export interface Capture extends Details {
   amount?: Amount;
   postings?: Posting[];
-  /** Unless it is false, the rest is freed. */
+  /** Unless this is false, the rest of the hold is released. */
   final?: boolean;
   /** A newer screening of the same payee, in place of the hold's own. */
   screening?: string;
@@ -127,12 +127,12 @@ export interface Hold {
   metadata: Metadata;
   expiresAt: string | null;
   createdAt: string;
-  /** Of the capture that has returned the hold. */
+  /** The transaction of the capture that returned this hold. */
   transactionId?: string;
   screening?: string;
 }
 
-/** Who a party or a payee is. */
+/** The identity of a party or a payee. */
 export interface Who {
   type: "person" | "company" | "any";
   name: string;
@@ -151,37 +151,37 @@ export interface NewScreening extends Who {
   account?: string;
   /** The text of the payment. */
   text?: string;
-  /** It is unique among the ledger's screenings for ever. */
+  /** Permanently unique among the ledger's screenings. */
   reference?: string;
 }
 
-/** How a party or a screening stands. */
+/** The screening status of a party or a screening. */
 export interface Standing {
   id: string;
   status: "clear" | "review" | "blocked" | "rejected";
-  /** It stands for the versions of all lists, and is 0 while a check is due. */
+  /** Identifies the versions of all lists at the last check. It is 0 while a check is due. */
   set: number;
 }
 
 export interface Party extends Standing, Who {
   accounts: string[];
-  /** Of its latest case. */
+  /** The id of its latest case. */
   caseId?: string;
 }
 
 export interface Screening extends Standing, Omit<NewScreening, "reference"> {
   reference: string | null;
-  /** Of its latest case. */
+  /** The id of its latest case. */
   caseId?: string;
 }
 
-/** What people decide about hits. */
+/** A case holds hits for staff to decide on. */
 export interface Case {
   id: string;
   kind: "party" | "screening" | "payout" | "credit" | "alert";
   /** The id of a screening, a payout or a credit's line. */
   subject: string;
-  /** For the kind party, the id of that. */
+  /** The id of the party, if the kind is party. */
   party?: string;
   status: "open" | "cleared" | "blocked" | "rejected" | "released" | "reported";
   set: number;
@@ -189,10 +189,10 @@ export interface Case {
   hits: { list: string; entry: string; name: string; score: number; why: string[] }[];
 }
 
-/** Where a payer sends money, and what they write on the transfer so that one account gets it. */
+/** Where a payer sends money, and which reference the transfer needs to reach one account of the ledger. */
 export interface BankReference {
   reference: string;
-  /** Of the holder of the bank account. */
+  /** The holder of the bank account. */
   name: string;
   iban: string;
   bic: string;
@@ -245,7 +245,7 @@ export interface Payee {
 }
 
 export interface NewPayout {
-  /** It is unique among the ledger's payouts for ever. */
+  /** Permanently unique among the ledger's payouts. */
   reference: string;
   debit: string;
   amount: Amount;
@@ -258,12 +258,12 @@ export interface Payout extends Required<NewPayout> {
   id: string;
   currency: string;
   status: "requested" | "approved" | "submitted" | "settled" | "cancelled" | "failed" | "returned";
-  /** Why it has failed or come back. It begins with the bank's code, if there is one. */
+  /** Why the payout failed or was returned. It begins with the bank's code, if there is one. */
   reason: string | null;
   holdId: string;
-  /** That has settled it. */
+  /** The transaction that settled the payout. */
   transactionId: string | null;
-  /** That has credited it back. */
+  /** The transaction that credited the payout back. */
   returnTransactionId: string | null;
   createdAt: string;
 }
@@ -274,11 +274,11 @@ export interface Reconciliation {
   items: ReconciliationItem[];
 }
 
-/** One currency, in which bank = books + unmatched + inTransit + difference, and books = owed + own. */
+/** The comparison for one currency: bank = books + unmatched + inTransit + difference, and books = owed + own. */
 export interface ReconciliationItem {
   /** The name of the ledger. */
   api: string;
-  /** At the bank. */
+  /** The account at the bank. */
   account: string;
   currency: string;
   /** It is null, like difference, unless a statement closes on the day. */
@@ -290,14 +290,14 @@ export interface ReconciliationItem {
   inTransit: Amount;
   difference: Amount | null;
   between: OpenItem[];
-  /** How many more open items the figures count. */
+  /** How many open items the figures include but between does not list. */
   omitted: number;
-  /** By how much the bank held less than was owed. It is null while the bank has stated nothing. */
+  /** How much less the bank held than was owed. It is null until the bank has reported a balance or a line. */
   shortfall: Amount | null;
   shortfallNow: Amount | null;
 }
 
-/** It stands between the bank's balance and the books, and adds its amount to a figure. */
+/** One part of the gap between the bank's balance and the books. It adds its amount to the figure that it names. */
 export interface OpenItem {
   figure: "unmatched" | "inTransit" | "difference";
   kind: "waiting" | "bank_only" | "books_only" | "dismissed" | "overdue";

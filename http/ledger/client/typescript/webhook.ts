@@ -1,15 +1,16 @@
 import { LedgerError } from "./error.js";
 import type { LedgerEvent } from "./types.js";
 
-/** How far the time of a webhook may be from this machine's, so that nobody can replay an old one. */
+/** How far the timestamp of a webhook may be from this machine's clock. It keeps an attacker from replaying an old webhook. */
 const toleranceSeconds = 300;
 
 /** The headers of a request, as fetch or node:http gives them. */
 export type WebhookHeaders = { get(name: string): string | null } | Record<string, string | string[] | undefined>;
 
 /**
- * Returns the event of a webhook, given the secret, the headers and the body as it came. Any other request
- * gives the code invalid_signature. An event can arrive twice, so ignore an id that you have seen.
+ * Checks the signature and the timestamp of a webhook, and returns its event. Pass the body exactly as it arrived. A
+ * request that fails the check throws a LedgerError with the code invalid_signature. An event can arrive twice, so
+ * ignore an id that you have seen.
  */
 export async function verifyWebhook(secret: string, headers: WebhookHeaders, body: string | Uint8Array): Promise<LedgerEvent> {
   const refuse = (detail: string): LedgerError => new LedgerError({ code: "invalid_signature", detail });
@@ -39,7 +40,7 @@ function headerOf(headers: WebhookHeaders, name: string): string {
   return String(Object.entries(headers).find(([given]) => given.toLowerCase() === name)?.[1] ?? "");
 }
 
-/** It is empty for what is no base64. */
+/** Decodes base64, and returns an empty buffer if the text is not valid. */
 function fromBase64(text: string): ArrayBuffer {
   try {
     return Uint8Array.from(atob(text), (character) => character.charCodeAt(0)).buffer as ArrayBuffer;
