@@ -12,6 +12,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"coffer/http/clock/clocktest"
@@ -38,7 +39,7 @@ func (n *lossyNetwork) RoundTrip(r *http.Request) (*http.Response, error) {
 }
 
 func (b shopBooks) through(network http.RoundTripper, timeout time.Duration) *ledger.Client {
-	c, err := ledger.New(ledger.Config{URLs: []string{b.node.URL()}, Key: b.key, Transport: network, Patience: timeout})
+	c, err := ledger.New(ledger.Config{URLs: []string{b.node.URL()}, Key: b.key, Transport: network, RetryTimeout: timeout})
 	if err != nil {
 		b.t.Fatal(err)
 	}
@@ -96,6 +97,45 @@ func TestAWriteWithoutAnswerIsRepeatedWithItsKey(t *testing.T) {
 	if err != nil || got.Balances["ann"] != 900 || b.available() != 900 || network.requests.Load() != 1 {
 		t.Errorf("got %+v, %v after %d requests, and ann has %d", got, err, network.requests.Load(), b.available())
 	}
+}
+
+// silentNetwork answers no request.
+type silentNetwork struct{}
+
+// RoundTrip implements http.RoundTripper.
+func (silentNetwork) RoundTrip(r *http.Request) (*http.Response, error) {
+	<-r.Context().Done()
+	return nil, r.Context().Err()
+}
+
+func TestTheGoClientTakesItsRetryTimeoutUnderBothNames(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		for _, test := range []struct {
+			name   string
+			config ledger.Config
+			want   time.Duration
+		}{
+			{"neither name", ledger.Config{}, time.Minute},
+			{"the new name", ledger.Config{RetryTimeout: 2 * time.Second}, 2 * time.Second},
+			{"the former name", ledger.Config{Patience: 3 * time.Second}, 3 * time.Second},
+			{"both names", ledger.Config{RetryTimeout: 2 * time.Second, Patience: 3 * time.Second}, 2 * time.Second},
+		} {
+			test.config.URLs = []string{"http://node.invalid"}
+			test.config.Key = "ck_none"
+			test.config.Transport = silentNetwork{}
+			c, err := ledger.New(test.config)
+			if err != nil {
+				t.Fatal(err)
+			}
+			began := time.Now()
+			_, err = c.Account(t.Context(), "ann")
+			took := time.Since(began)
+			if ledger.Code(err) != ledger.CodeUnavailable || took != test.want {
+				t.Errorf("with %s, the call ends after %v with %v, want unavailable after %v", test.name, took, err, test.want)
+			}
+		}
+	})
 }
 
 func TestACallThatHasEndedIsNotSent(t *testing.T) {

@@ -31,10 +31,12 @@ type Config struct {
 	URLs []string
 	// Key is an API key of the ledger.
 	Key string
-	// Patience is how long a call is tried, unless its context ends earlier. It is a minute if it is zero.
+	// Patience is the former name of RetryTimeout. It applies only if RetryTimeout is zero.
 	Patience time.Duration
 	// Transport sends the requests, and may be nil. Set it to trust a certificate authority of your own.
 	Transport http.RoundTripper
+	// RetryTimeout is how long a call is tried, unless its context ends earlier. The default is a minute.
+	RetryTimeout time.Duration
 }
 
 // Client calls the API of one ledger.
@@ -52,7 +54,7 @@ func New(c Config) (*Client, error) {
 	if len(c.URLs) == 0 || c.Key == "" || !isVisibleASCII(strings.TrimSpace(c.Key)) {
 		return nil, errors.New("coffer: a client needs URLs and a Key")
 	}
-	client := &Client{authorization: "Bearer " + strings.TrimSpace(c.Key), retryTimeout: cmp.Or(c.Patience, time.Minute)}
+	client := &Client{authorization: "Bearer " + strings.TrimSpace(c.Key), retryTimeout: cmp.Or(c.RetryTimeout, c.Patience, time.Minute)}
 	for i, address := range c.URLs {
 		u, err := url.Parse(address)
 		isHTTP := err == nil && slices.Contains([]string{"http", "https"}, u.Scheme)

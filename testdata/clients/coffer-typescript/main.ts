@@ -1,6 +1,6 @@
 // This program moves money with the TypeScript client until its standard input ends. It prints the id of
 // each transaction that it was told of, and stops at the first error. It gives no references, so only the
-// client keeps a call from counting twice. At the end it checks errors, pages and a webhook.
+// client keeps a call from counting twice. At the end it checks errors, pages, the retry timeout and a webhook.
 import { Ledger, LedgerError, verifyWebhook } from "coffer-ledger";
 
 declare const process: { env: Record<string, string>; stdin: { on(event: "end", then: () => void): void; resume(): void } };
@@ -13,6 +13,22 @@ function check(holds: boolean, what: string): void {
 
 async function codeOf(call: Promise<unknown>): Promise<string> {
   return call.then(() => "none", (error: unknown) => (error instanceof LedgerError ? error.code : String(error)));
+}
+
+// attemptsWith counts the attempts of a call that always fails. Each attempt takes a minute on a simulated clock.
+async function attemptsWith(timeouts: { retryTimeoutMs?: number; patienceMs?: number }): Promise<number> {
+  const realFetch = globalThis.fetch;
+  const realNow = performance.now;
+  let attempts = 0;
+  performance.now = () => attempts * 60_000;
+  globalThis.fetch = async () => {
+    attempts++;
+    return new Response("", { status: 503 });
+  };
+  await codeOf(new Ledger({ urls: ["http://node.invalid"], key: "ck_none", ...timeouts }).account("ann"));
+  globalThis.fetch = realFetch;
+  performance.now = realNow;
+  return attempts;
 }
 
 const ledger = new Ledger({ urls: process.env.URLS.split(" "), key: process.env.KEY });
@@ -52,9 +68,14 @@ const unbounded = { ...topUp, assert: [{ account: "ann", atLeast: 0, atMost: NaN
 check((await codeOf(ledger.post(unbounded))) === "invalid_request", "a bound that is no number is dropped");
 const decimal = await ledger.post({ postings: [{ debit: "bank", credit: "ann", amount: 100.5 }] }).then(() => "", String);
 check(decimal.includes("minor units"), "a decimal amount is not explained");
-const nowhere = new Ledger({ urls: [process.env.CLOSED_URL], key: "ck_none", patienceMs: 200 });
+const nowhere = new Ledger({ urls: [process.env.CLOSED_URL], key: "ck_none", retryTimeoutMs: 200 });
 check((await codeOf(nowhere.post(topUp))) === "outcome_unknown", "a write without an answer is not in doubt");
 check((await codeOf(nowhere.account("ann"))) === "unavailable", "a read without an answer is in doubt");
+
+check((await attemptsWith({})) === 1, "the default retry timeout is over a minute");
+check((await attemptsWith({ retryTimeoutMs: 90_000 })) === 2, "retryTimeoutMs has no effect");
+check((await attemptsWith({ patienceMs: 150_000 })) === 3, "patienceMs has no effect");
+check((await attemptsWith({ retryTimeoutMs: 90_000, patienceMs: 150_000 })) === 2, "retryTimeoutMs does not win over patienceMs");
 
 const hook = JSON.parse(process.env.WEBHOOK) as { secret: string; headers: Record<string, string>; body: string };
 const realNow = Date.now;

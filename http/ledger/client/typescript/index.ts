@@ -14,7 +14,9 @@ export interface Config {
   urls: string[];
   /** An API key of the ledger. */
   key: string;
-  /** How long a call is tried. It is a minute unless given. */
+  /** How long a call is tried, in milliseconds. The default is a minute. */
+  retryTimeoutMs?: number;
+  /** The former name of retryTimeoutMs. It applies only if retryTimeoutMs is not given. */
   patienceMs?: number;
 }
 
@@ -43,7 +45,7 @@ export class Ledger {
       throw new TypeError("a ledger needs a key, and urls like https://HOST");
     }
     const urls = config.urls.map((url) => url.replace(/(\/ledger\/v1)?\/*$/, "") + prefix);
-    this.#nodes = new Nodes(urls, key, config.patienceMs ?? 60_000);
+    this.#nodes = new Nodes(urls, key, config.retryTimeoutMs ?? config.patienceMs ?? 60_000);
   }
 
   /** Opens an account. If the same account exists already, returns it. */
