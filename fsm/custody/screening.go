@@ -20,10 +20,11 @@ func (w *Withdrawal) held(r store.Reader) bool {
 
 func screened(ctx *fsm.Context, c *screening.Change) error {
 	w, found := withdrawals.Get(ctx, c.Ref.ID)
+	stopsWithdrawal := c.Blocks() || c.Rejects()
 	switch {
 	case !found:
 		return nil
-	case (c.Blocks() || c.Rejects()) && w.Status.State() != Requested:
+	case stopsWithdrawal && w.Status.State() != Requested:
 		return screening.ErrUnfit
 	case c.Rejects():
 		w.Cause = "declined"
