@@ -33,7 +33,8 @@ func (c Customer) refuses(to string) bool {
 	d := c.destination(to)
 	asksForOutcome := strings.HasSuffix(to, revertingSuffix) || strings.HasSuffix(to, pendingSuffix)
 	isMadeUp := to != zeroAddress && address.Burns(d.Network, to)
-	if c.BuiltIn && (asksForOutcome || isMadeUp) {
+	isForTests := asksForOutcome || isMadeUp
+	if c.BuiltIn && isForTests {
 		return d.Own
 	}
 	return d.Fault() != ""

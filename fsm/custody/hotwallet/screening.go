@@ -25,9 +25,13 @@ func (t Transaction) held(r store.Reader) bool {
 	return t.Kind == Withdraw && t.unsigned() && screening.Holds(r, t.ID)
 }
 
-// screenedOut reports whether a payout may not be approved or signed: it is held, or screening stops its customer or who has asked for it.
+// screenedOut reports whether a payout may not be approved or signed: it is held, or screening stops its customer
+// or the person who has asked for it.
 func (t Transaction) screenedOut(r store.Reader) bool {
-	return t.held(r) || t.Kind == Withdraw && screening.StopsCustomer(r, t.Customer, t.Request.Person)
+	if t.held(r) {
+		return true
+	}
+	return t.Kind == Withdraw && screening.StopsCustomer(r, t.Customer, t.Request.Person)
 }
 
 // UnsignedPayouts visits the payouts of all customers that wait for a person or a signature.
@@ -45,14 +49,15 @@ func keeping(all iter.Seq2[store.Cursor, Transaction], keep func(Transaction) bo
 	}
 }
 
-// screen has the address of a new payout checked, and the sender of tokens that come from outside. It tells
-// a case when its transaction ends in spite of it.
+// screen asks for a check of the address of a new payout, and of the sender of tokens that come from outside.
+// If a transaction ends in spite of its case, screen records that in the case.
 func (b *books) screen(before, t *Transaction) {
 	if !screening.On(b.ctx) {
 		return
 	}
 	_, fromUs := b.wallet(t.From)
-	comesIn := (t.Kind == Deposit || t.Kind == Credit) && t.State == custody.Mined && t.From != "" && !fromUs
+	isIncoming := t.Kind == Deposit || t.Kind == Credit
+	comesIn := isIncoming && t.State == custody.Mined && t.From != "" && !fromUs
 	switch {
 	case before.ID == "" && t.Kind == Withdraw, comesIn && before.State != custody.Mined:
 		screening.Ask(b.ctx, t.Ref())
@@ -88,12 +93,18 @@ func screened(ctx *fsm.Context, c *screening.Change) error {
 		}
 		return resumeAfterStop(ctx, c.Ref)
 	}
-	waits := t.Kind == Withdraw && t.unsigned() || t.Kind != Withdraw && t.State == custody.Mined
-	if (c.Blocks() || c.Rejects()) && !waits {
+	waits := t.State == custody.Mined
+	if t.Kind == Withdraw {
+		waits = t.unsigned()
+	}
+	stopsTransaction := c.Blocks() || c.Rejects()
+	if stopsTransaction && !waits {
 		return screening.ErrUnfit
 	}
 	customer, _ := CustomerOf(ctx, t.Customer)
-	if from, amount := customer.parked(t); amount > 0 && (c.Blocks() || c.Unblocks()) {
+	from, amount := customer.parked(t)
+	changesBlock := c.Blocks() || c.Unblocks()
+	if amount > 0 && changesBlock {
 		if err := screening.Park(ctx, c, "hotwallet", from, customer.account(ledger.Blocked, ""), customer.Currency(), amount); err != nil {
 			return err
 		}
@@ -124,13 +135,14 @@ func (b *books) followCase(t *Transaction, c *screening.Change) {
 	}
 }
 
-// resumeAfterStop lets the built-in chain pay what has waited for a customer or a person.
+// resumeAfterStop lets the built-in chain pay the approved payouts that waited while screening stopped a customer or a person.
 func resumeAfterStop(ctx *fsm.Context, who screening.Ref) error {
 	if !identity.Within(ctx, who.Tenant, identity.MyPayVerse) {
 		return nil
 	}
 	for _, t := range rows(UnsignedPayouts(ctx, nil)) {
-		if t.State != custody.Approved || t.Customer != string(who.ID) && t.Request.Person != who.ID {
+		isTheirs := t.Customer == string(who.ID) || t.Request.Person == who.ID
+		if t.State != custody.Approved || !isTheirs {
 			continue
 		}
 		if _, err := changeOne(ctx, t.ID, func(b *books, t Transaction) (Transaction, error) {

@@ -48,13 +48,14 @@ func takenFrom(address string, logs []Log) (total custody.Native) {
 	return total
 }
 
-// paymentIn finds the log of a use that pays a transaction, or returns -1. Bytes of the slot pay with
-// any amount that reaches the recipient. Other bytes with its nonce pay with what a fee may have left.
+// paymentIn finds the log of a use that pays a transaction, or returns -1. If the slot knows the mined hash,
+// any amount that reaches the recipient counts. Under another hash with the same nonce, the amount may lack only a token's fee.
 func (b *books) paymentIn(u Use, s Slot, t Transaction) int {
 	arrives := func(l Log) bool { return l.From == t.From && l.To == t.To && l.Amount != "" }
 	at := slices.IndexFunc(u.Logs, func(l Log) bool { return arrives(l) && l.Amount == t.Amount })
 	if _, known := s.Variant(u.Hash); at < 0 && b.ctx.Version >= 2 {
-		return slices.IndexFunc(u.Logs, func(l Log) bool { return arrives(l) && (known || t.mayArriveAs(l.Amount)) })
+		amountFits := func(l Log) bool { return known || t.mayArriveAs(l.Amount) }
+		return slices.IndexFunc(u.Logs, func(l Log) bool { return arrives(l) && amountFits(l) })
 	}
 	return at
 }
@@ -86,6 +87,9 @@ func (b *books) isTokenFee(l Log, together []Log) bool {
 	taken := takenFrom(l.From, together)
 	covers := func(t Transaction) bool { return t.Moved && t.From == l.From && taken.Compare(t.Amount) <= 0 }
 	return b.ctx.Version >= 2 && slices.ContainsFunc(together, func(other Log) bool {
-		return other.From == l.From && (covers(b.bookedAs(Withdraw, other)) || covers(b.bookedAs(Transfer, other)))
+		if other.From != l.From {
+			return false
+		}
+		return covers(b.bookedAs(Withdraw, other)) || covers(b.bookedAs(Transfer, other))
 	})
 }
