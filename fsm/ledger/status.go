@@ -70,9 +70,10 @@ func (a *Account) Room(sign, change Amount, thawed bool) Amount {
 }
 
 // Restrict stores the status and the limits of a named account that the
-// caller has just read and changed. It closes only one at zero and without holds.
+// caller has just read and changed. It refuses to close an account that has a balance or holds.
 func Restrict(ctx *fsm.Context, a *Account) error {
-	if a.Flags&Closed != 0 && (a.Balance() != 0 || a.Pending != 0) {
+	isEmpty := a.Balance() == 0 && a.Pending == 0
+	if a.Flags&Closed != 0 && !isEmpty {
 		return ErrNotEmpty.With(fsm.Text("account", NameOf(ctx, a.ID)))
 	}
 	a.save(ctx)

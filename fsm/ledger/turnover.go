@@ -72,7 +72,7 @@ func TurnoversWithin(r store.Reader, tenant string, from, through Day) iter.Seq[
 	}
 }
 
-// add gathers a line. The lines of one command mostly share a row, which is stored when the next one differs.
+// add counts a line in the turnover. The lines of one command mostly share a row, which is stored when the next one differs.
 func (t *Turnover) add(ctx *fsm.Context, a *Account, day Day, net Amount) {
 	if t.Day != day || t.Currency != a.Currency || t.Tenant != a.Tenant {
 		t.store(ctx)
@@ -81,7 +81,8 @@ func (t *Turnover) add(ctx *fsm.Context, a *Account, day Day, net Amount) {
 		t.Day = day
 	}
 	t.Debits = t.Debits.Plus(Total(max(-net, 0)))
-	if a.Code == Fees || a.Code == Own && a.Kind == Revenue {
+	isOwnRevenue := a.Code == Own && a.Kind == Revenue
+	if a.Code == Fees || isOwnRevenue {
 		t.Fees = t.Fees.PlusCapped(net)
 	}
 }
