@@ -33,7 +33,8 @@ var DebitTaken = fsm.NewHook[*Taking]("payment.debit_taken")
 // payout is not, because that payout has taken the customer's money already.
 func (u *Unmatched) MayBeTaken(r store.Reader) bool {
 	p, named := payments.Get(r, u.Payment)
-	return u.Debit && (!named || !p.open())
+	namesOpenPayout := named && p.open()
+	return u.Debit && !namesOpenPayout
 }
 
 // takeFrom takes a debit from a customer or a partner. The money has left the bank, so neither a limit nor
@@ -61,8 +62,8 @@ func (u *Unmatched) takeFrom(ctx *fsm.Context, from store.ID) (Payment, error) {
 	return Payment{Tenant: u.Tenant, Owner: taking.Owner}, err
 }
 
-// checkNotPayoutOf refuses a debit that names no payout, and may be that of one which the bank has from
-// the same wallet, customer or partner.
+// checkNotPayoutOf refuses a debit that names no payout, if it may be the debit of a submitted payout
+// of the same wallet, customer or partner.
 func (u *Unmatched) checkNotPayoutOf(r store.Reader, from store.ID) error {
 	l, _ := LineOf(r, u.Tenant, u.External)
 	if !settings.CheckPayouts.Of(r) || l.Reversal || u.Payment != "" || from == "" {
@@ -70,7 +71,8 @@ func (u *Unmatched) checkNotPayoutOf(r store.Reader, from store.ID) error {
 	}
 	var theirs []Payment
 	for _, p := range ByStatus(r, u.Tenant, Out, Submitted, nil) {
-		if p.Currency == u.Currency && (p.Wallet == from || p.Owner == from || p.Tenant == string(from)) {
+		isTheirs := p.Wallet == from || p.Owner == from || p.Tenant == string(from)
+		if p.Currency == u.Currency && isTheirs {
 			theirs = append(theirs, p)
 		}
 	}

@@ -15,7 +15,10 @@ const PayoutVersion = 4
 func (u *Unmatched) AsPayout(r store.Reader) (p Payment, charge ledger.Amount, fits bool) {
 	p, _ = payments.Get(r, u.Payment)
 	l, stated := LineOf(r, u.Tenant, u.External)
-	if !stated || l.Doubt != "" || p.Direction != Out || p.Currency != u.Currency || u.Reason == ReturnFailed || u.Debit && l.Reversal {
+	isUndoubted := stated && l.Doubt == ""
+	namesPayoutInCurrency := p.Direction == Out && p.Currency == u.Currency
+	reversesCredit := u.Debit && l.Reversal
+	if !isUndoubted || !namesPayoutInCurrency || u.Reason == ReturnFailed || reversesCredit {
 		return Payment{}, 0, false
 	}
 	charge = -l.Amount - p.Amount
@@ -25,9 +28,15 @@ func (u *Unmatched) AsPayout(r store.Reader) (p Payment, charge ledger.Amount, f
 		isOpen, endedBy = isOpen || p.Status == Settled, p.Out.ReturnedBy
 	}
 	_, hasLine := LineOf(r, u.Tenant, endedBy)
-	wasEndedByHand := (p.Status == Settled || p.Status == Returned) && (!hasLine || endedBy == u.External)
-	isInState := isOpen && charge >= 0 || wasEndedByHand && charge > 0
-	return p, charge, isInState && (u.Debit || l.MayReturn(r, &p))
+	hasEnded := p.Status == Settled || p.Status == Returned
+	wasEndedByOtherLine := hasLine && endedBy != u.External
+	wasEndedByHand := hasEnded && !wasEndedByOtherLine
+	mayEndPayout := isOpen && charge >= 0
+	mayAddCharge := wasEndedByHand && charge > 0
+	if !mayEndPayout && !mayAddCharge {
+		return p, charge, false
+	}
+	return p, charge, u.Debit || l.MayReturn(r, &p)
 }
 
 // endPayout books a line as its payout's debit or return. With a charge, the line becomes two.

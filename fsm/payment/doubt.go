@@ -49,11 +49,12 @@ func PaidTwice(r store.Reader, tenant string) iter.Seq[Unmatched] {
 	}
 }
 
-// expectsNoDebit is false for a payout that a person has settled, or whose return has overtaken
-// its debit. The bank has yet to state that these have left.
+// expectsNoDebit reports whether no further debit of a payout is due. It is false for a payout that a person
+// has settled, or whose return was stated before its debit. The bank has yet to state the debit of these.
 func (p *Payment) expectsNoDebit(r store.Reader) bool {
 	_, debited := LineOf(r, p.holder(), p.External)
-	return debited || p.Out.SettledBy == ByLine || p.Status == Failed && !p.Out.Bounced
+	failedWithoutBouncing := p.Status == Failed && !p.Out.Bounced
+	return debited || p.Out.SettledBy == ByLine || failedWithoutBouncing
 }
 
 // isCharge reports whether a debit is too small to pay the payout that it names.

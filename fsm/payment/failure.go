@@ -56,7 +56,8 @@ func (r *Reversal) refunded() ledger.Amount {
 // had failed by then, so these are added to it, also if they become known later. Within one second,
 // a failure is taken to come after the sum.
 func (r *Reversal) learnSum(c *Taken) {
-	isNewer := c.At > r.StatedAt || c.At == r.StatedAt && c.Refunded > r.Stated
+	isMoreAtSameTime := c.At == r.StatedAt && c.Refunded > r.Stated
+	isNewer := c.At > r.StatedAt || isMoreAtSameTime
 	if !c.Gross && c.At != 0 && isNewer {
 		r.Stated = c.Refunded
 		r.StatedAt = c.At
@@ -96,8 +97,8 @@ func (r *Reversal) learnFailures(ctx *fsm.Context, c *Taken) (waits bool, err er
 	return waits, nil
 }
 
-// fail books a new failure, and tells whether its money waits for a person. That is so for what an
-// administrator has refunded, who has decided that the wallet must not have it. It stays in Ordered,
+// fail books a new failure, and tells whether its money waits for a person. It waits if an administrator
+// made the refund, because they have decided that the wallet must not have the money. The amount stays in Ordered,
 // so the wallet pays nothing more if the person makes the refund again at the rail.
 func (r *Reversal) fail(ctx *fsm.Context, f *FailedRefund) (waits bool, err error) {
 	refund, own := payments.Get(ctx, f.Own)
@@ -107,7 +108,9 @@ func (r *Reversal) fail(ctx *fsm.Context, f *FailedRefund) (waits bool, err erro
 	}
 	if own && refund.Status == Settled {
 		id := externalOf(r.Tenant, r.Rail, f.External())
-		if u, stated := unmatched.Get(ctx, id); f.Reason != RefundDisputed || stated && !u.Waits() {
+		u, stated := unmatched.Get(ctx, id)
+		waitHasEnded := stated && !u.Waits()
+		if f.Reason != RefundDisputed || waitHasEnded {
 			setAside(ctx, r.Tenant, r.Rail, &Receipt{External: f.External(), Amount: f.Amount, Currency: r.Currency},
 				Credit{Payment: refund.Out.Of, Reason: RefundFailed})
 			r.count(ctx)

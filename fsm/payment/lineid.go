@@ -82,8 +82,10 @@ func (l *Line) mayHaveID(ctx *fsm.Context, r *Receipt) bool {
 // paid once, whatever the day. Other money that the bank books later may be the next payment of a
 // standing order.
 func (l *Line) mayBe(r *Receipt, sameFacts bool, since store.Time, isPayout, isBooked bool) bool {
-	switch later := l.bookedAfter(since); {
-	case sameFacts && (isPayout || !later):
+	later := l.bookedAfter(since)
+	mayBeNextPayment := later && !isPayout
+	switch {
+	case sameFacts && !mayBeNextPayment:
 		l.Doubt = ""
 		l.Like = 0
 		return true

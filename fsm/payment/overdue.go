@@ -31,7 +31,11 @@ func OverduePayouts(r store.Reader, tenant string, now store.Time) iter.Seq[Paym
 				b, _ = BatchOf(r, tenant, p.Out.Batch)
 			}
 			due := DayOf(cmp.Or(b.Date, b.At))
-			isOverdue := due < byClock || due < latest && closesOnOrAfter(r, tenant, p.Currency, due.Plus(days+1))
+			isOverdue := due < byClock
+			mayBeOverdueByStatement := due < latest
+			if !isOverdue && mayBeOverdueByStatement {
+				isOverdue = closesOnOrAfter(r, tenant, p.Currency, due.Plus(days+1))
+			}
 			if isOverdue && p.Rail == Bank && !p.InDoubt() && !yield(p) {
 				return
 			}

@@ -34,7 +34,11 @@ func (l *Line) undoes(ctx *fsm.Context, r *Receipt, former string) Payment {
 	}
 	p, debit, used := booked(ctx, externalOf(l.Tenant, Bank, former))
 	mayBeUndone := used && debit != r.Debit && p.Amount >= r.Amount
-	if !mayBeUndone || p.Amount > r.Amount && l.reused(ctx, PlainReference(former)) {
+	if !mayBeUndone {
+		return Payment{}
+	}
+	undoesPart := p.Amount > r.Amount
+	if undoesPart && l.reused(ctx, PlainReference(former)) {
 		return Payment{}
 	}
 	return p
@@ -55,7 +59,9 @@ func (l *Line) opposites() (clues []Clue) {
 // come first. If the credit is booked, the recall is matched again. If both wait, the credit's
 // reason warns whoever would clear it.
 func (l *Line) followRecall(ctx *fsm.Context, isBooked bool) error {
-	if l.Amount < 0 != l.Reversal || l.Reversal && isBooked {
+	isPlainCredit := l.Amount >= 0 && !l.Reversal
+	isWaitingRecall := l.Amount < 0 && l.Reversal && !isBooked
+	if !isPlainCredit && !isWaitingRecall {
 		return nil
 	}
 	other, u, found := l.waitingOpposite(ctx)
@@ -101,8 +107,8 @@ func (l *Line) waitingOpposite(r store.Reader) (Line, Unmatched, bool) {
 	return Line{}, Unmatched{}, false
 }
 
-// onlyPayment returns the latest payment of a clue's lines that stands. Found tells that the clue has
-// lines. The payment is zero unless all of them were booked for one wallet.
+// onlyPayment returns the latest payment of a clue's lines, and prefers one that is not reversed. Found tells that
+// the clue has lines. The payment is zero unless all of them were booked for one wallet.
 func (l *Line) onlyPayment(r store.Reader, c Clue) (only Payment, found bool) {
 	count, last := 0, l.stated()
 	if l.Undated {
@@ -111,7 +117,8 @@ func (l *Line) onlyPayment(r store.Reader, c Clue) (only Payment, found bool) {
 	for earlier := range Lines(r, c, 0, last) {
 		p, _, used := booked(r, externalOf(l.Tenant, Bank, earlier.External))
 		count++
-		ambiguous := found && (p.Wallet != only.Wallet || p.Direction == Out)
+		agreesWithOthers := p.Wallet == only.Wallet && p.Direction != Out
+		ambiguous := found && !agreesWithOthers
 		if count > maxUndone || !used || ambiguous {
 			return Payment{}, true
 		}

@@ -233,7 +233,8 @@ func (l *Line) book(ctx *fsm.Context, r *Receipt) (credit Credit, err error) {
 		}
 	}
 	doubtEnds := u.Reason == Doubtful && credit.Reason != Doubtful
-	learnsReason := ctx.Version >= 4 && (credit.Reason == Doubtful || credit.Reason == Conflicting)
+	isDoubtfulOrConflicting := credit.Reason == Doubtful || credit.Reason == Conflicting
+	learnsReason := ctx.Version >= 4 && isDoubtfulOrConflicting
 	learnsPayment := u.Payment == "" && credit.Payment != ""
 	switch {
 	case credit.Reason == "":

@@ -172,7 +172,7 @@ func (s *Sent) enter(ctx *fsm.Context, tenant string) (marked int64, err error) 
 	return marked, nil
 }
 
-// Unsent tells that a payout is to leave by the bank, which does not have it for all that the ledger knows.
+// Unsent tells that a payout is to be paid by the bank, and that the ledger has no record of sending it there.
 func (p *Payment) Unsent() bool {
-	return p.Direction == Out && p.Rail == Bank && (p.Status == Requested || p.Status == Approved)
+	return p.Rail == Bank && p.Undispatched()
 }

@@ -12,7 +12,8 @@ const Declined = "declined"
 
 // Undispatched reports whether a payout is open, and no bank has it.
 func (p *Payment) Undispatched() bool {
-	return p.Direction == Out && (p.Status == Requested || p.Status == Approved)
+	awaitsSubmission := p.Status == Requested || p.Status == Approved
+	return p.Direction == Out && awaitsSubmission
 }
 
 // Ref names a payout as a subject of screening.
@@ -23,14 +24,19 @@ func (p *Payment) Ref() screening.Ref {
 // Held reports whether screening keeps a payout from going either way.
 func (p *Payment) Held(r store.Reader) bool { return p.Undispatched() && screening.Holds(r, p.ID) }
 
-// screenPayee has a payout checked that is new, whose payee has been named since, or that is back from its bank.
+// screenPayee asks for a check of a payout if it is new, if its payee's name has changed, or if it is back from its bank.
 func (p *Payment) screenPayee(ctx *fsm.Context, before *Payment) {
+	if !p.Undispatched() {
+		return
+	}
+	isNew := before.ID == ""
+	hasOtherName := before.Out.Name != p.Out.Name
+	isBackFromBank := !before.Undispatched()
 	switch {
-	case !p.Undispatched():
-	case before.ID != "" && (before.Out.Name != p.Out.Name || !before.Undispatched()):
+	case isNew:
+		screening.AskOnce(ctx, p.Ref()) // If another domain carries the payout, that domain may have asked already.
+	case hasOtherName, isBackFromBank:
 		screening.Ask(ctx, p.Ref())
-	case before.ID == "":
-		screening.AskOnce(ctx, p.Ref()) // The domain of a carried one may have asked.
 	}
 }
 
@@ -39,14 +45,16 @@ func screened(ctx *fsm.Context, c *screening.Change) error {
 		return screenedCredit(ctx, c)
 	}
 	p, found := payments.Get(ctx, c.Ref.ID)
+	stopsPayout := c.Blocks() || c.Rejects()
+	changesBlock := c.Blocks() || c.Unblocks()
 	switch {
 	case !found:
 		return nil
-	case (c.Blocks() || c.Rejects()) && !p.Undispatched():
+	case stopsPayout && !p.Undispatched():
 		return screening.ErrUnfit
 	case c.Rejects():
 		return p.release(ctx, Declined, "")
-	case p.Carried() || !c.Blocks() && !c.Unblocks():
+	case p.Carried() || !changesBlock:
 		return nil
 	case p.ReturnsLine():
 		return screening.Park(ctx, c, p.Tenant, ledger.System(p.Tenant, ledger.Returning, p.Currency), blockedCredits(p.Tenant, p.Currency), p.Currency, p.Amount)

@@ -36,7 +36,8 @@ func (u *Unmatched) IsScreened() bool { return u.Rail == Bank && !u.Debit && u.W
 // Held reports whether screening keeps people from clearing a line. They may return one that it has rejected.
 func (u *Unmatched) Held(r store.Reader, as ClearAs) bool {
 	s, _ := screening.SubjectOf(r, u.ID)
-	return u.IsScreened() && screening.Holds(r, u.ID) && (s.Standing != screening.Rejected || as != AsReturn)
+	returnsRejectedLine := s.Standing == screening.Rejected && as == AsReturn
+	return u.IsScreened() && screening.Holds(r, u.ID) && !returnsRejectedLine
 }
 
 // dropLine removes the line that waits under an id, because other facts account for its money. An open case learns that it can
@@ -56,7 +57,8 @@ func (l *Line) bookScreened(ctx *fsm.Context, r *Receipt, basis screening.Basis,
 	id := externalOf(l.Tenant, Bank, l.External)
 	u, stated := unmatched.Get(ctx, id)
 	_, _, used := booked(ctx, id)
-	if r.Debit || !screening.On(ctx) || used || splits.Has(ctx, id) || stated && !u.Waits() {
+	waitHasEnded := stated && !u.Waits()
+	if r.Debit || !screening.On(ctx) || used || splits.Has(ctx, id) || waitHasEnded {
 		return l.book(ctx, r)
 	}
 	isChecked := check != nil && basis.IsCurrent(ctx)
@@ -82,7 +84,7 @@ func (l *Line) bookScreened(ctx *fsm.Context, r *Receipt, basis screening.Basis,
 	check.Ref = u.Ref()
 	check.Asked = s.Asked
 	err := screening.Record(ctx, basis, check)
-	if p, _, used := booked(ctx, id); used { // Its list only opens cases.
+	if p, _, used := booked(ctx, id); used { // The hit is on a list that opens a case and does not stop the credit.
 		return Credit{Payment: p.ID, Transaction: p.Transaction}, err
 	}
 	u, _ = unmatched.Get(ctx, id)

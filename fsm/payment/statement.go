@@ -116,7 +116,8 @@ func (s *Statement) follows(last *Statement, before, behind []Statement) bool {
 	}
 	sharesBalance := s.Opening.Amount == last.Opening.Amount || s.Closing == last.Closing
 	lastHasSeveralDays := last.Opening.Day < last.Closing.Day
-	return sharesBalance || s.coversOpeningDay() && lastHasSeveralDays
+	mayRepeatLastDay := s.coversOpeningDay() && lastHasSeveralDays
+	return sharesBalance || mayRepeatLastDay
 }
 
 // followsClosingAlone tells that a statement without an opening balance stands between the last one

@@ -58,9 +58,13 @@ func (e *ProviderEntry) await(ctx *fsm.Context) error {
 // mayBePayout tells that a line fits nothing else, and that it names Stripe or a person has closed
 // it without a posting. The amount alone is not enough: a customer's transfer may have the same.
 func (l *Line) mayBePayout(u *Unmatched) bool {
-	stray := l.Doubt == "" && u.Payment == "" && (u.Reason == NoCheckout || u.Reason == NoPayout)
-	closedWithoutPosting := u.EndedBy != "" && (u.Cleared == "" || u.Cleared == AsDismissed)
-	return stray && (u.Waits() && l.Stripe || closedWithoutPosting)
+	matchesNothing := u.Reason == NoCheckout || u.Reason == NoPayout
+	stray := l.Doubt == "" && u.Payment == "" && matchesNothing
+	hasNoPosting := u.Cleared == "" || u.Cleared == AsDismissed
+	closedWithoutPosting := u.EndedBy != "" && hasNoPosting
+	waitsAndNamesStripe := u.Waits() && l.Stripe
+	looksLikePayout := waitsAndNamesStripe || closedWithoutPosting
+	return stray && looksLikePayout
 }
 
 // bookAsPayout books a line as the oldest payout that waits for it, if there is one. The row u need

@@ -38,7 +38,7 @@ func UnstatedFundings(r store.Reader, platform string, since Day) (found []Unsta
 }
 
 // UnstatedReturns lists the payouts of a bank account that the bank has had and that have come back, although
-// no stored line says so: a person, a status report or a file of outcomes has. It reads the failed and the returned
+// no stored line says so. A person, a status report or a file of outcomes has reported them. It reads the failed and the returned
 // payouts that were asked for on a day or later, so it is for an import and not for a command.
 func UnstatedReturns(r store.Reader, tenant string, since Day) (found []Payment) {
 	for _, status := range []Status{Returned, Failed} {
@@ -47,7 +47,8 @@ func UnstatedReturns(r store.Reader, tenant string, since Day) (found []Payment)
 				break
 			}
 			_, stated := LineOf(r, tenant, p.Out.ReturnedBy)
-			if !stated && p.Rail == Bank && (status == Returned || p.Out.Batch != 0) {
+			wentToBank := status == Returned || p.Out.Batch != 0
+			if !stated && p.Rail == Bank && wentToBank {
 				found = append(found, p)
 			}
 		}
@@ -94,7 +95,8 @@ func DepositLike(r store.Reader, p *Payment, today Day) (Line, bool) {
 		if !found || deposit.Status != Credited || deposit.CreatedAt < p.CreatedAt {
 			continue
 		}
-		if deposit.Wallet == p.Wallet || deposit.Direction == Funding && deposit.Tenant == p.Tenant {
+		fundsSameTenant := deposit.Direction == Funding && deposit.Tenant == p.Tenant
+		if deposit.Wallet == p.Wallet || fundsSameTenant {
 			return l, true
 		}
 	}

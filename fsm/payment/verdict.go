@@ -108,8 +108,9 @@ func (p *Payment) acceptedLate(f Finding) bool {
 	return f == Accepted && p.Out.Taken != Accepted && p.Status == Failed && !p.Out.Bounced
 }
 
-// heed acts on a verdict that has been weighed.
+// heed applies a verdict to its payout. The caller has already decided which finding counts.
 func (p *Payment) heed(ctx *fsm.Context, v Verdict) error {
+	mayReplaceDoubt := p.Out.Doubt == "" || p.Out.Doubt == NameMismatch
 	switch {
 	case p.acceptedLate(v.Finding):
 		p.Out.Taken = Accepted
@@ -121,7 +122,7 @@ func (p *Payment) heed(ctx *fsm.Context, v Verdict) error {
 		return p.release(ctx, cmp.Or(v.Reason, ReturnedByBank), v.External)
 	case v.Finding.Accepts() && p.Out.Taken != Accepted:
 		p.Out.Taken = v.Finding
-	case !v.Finding.Accepts() && (p.Out.Doubt == "" || p.Out.Doubt == NameMismatch):
+	case !v.Finding.Accepts() && mayReplaceDoubt:
 		p.Out.Doubt = v.Finding
 	default:
 		return nil
