@@ -86,7 +86,8 @@ func Outgoing(r store.Reader, tenant string) (all []Batch) {
 func (b *Batch) unconfirmed() bool { return b.Status != Confirmed && b.Status != Exported && !b.Over }
 
 func (b *Batch) outgoing(r store.Reader) bool {
-	return (b.Status == Made || b.Status == Sending) && b.Epoch == Epoch(r)
+	awaitsDelivery := b.Status == Made || b.Status == Sending
+	return awaitsDelivery && b.Epoch == Epoch(r)
 }
 
 // become stores the batch in a status without an upload.
