@@ -13,7 +13,8 @@ import (
 // screened takes the amount of a blocked transfer out of its account, or brings it back. The charges stay on hold.
 func screened(ctx *fsm.Context, c *screening.Change) error {
 	p, found := payment.Get(ctx, identity.VaultsPay, c.Ref.ID)
-	if !found || !p.Carried() || !c.Blocks() && !c.Unblocks() {
+	changesBlock := c.Blocks() || c.Unblocks()
+	if !found || !p.Carried() || !changesBlock {
 		return nil
 	}
 	t := recordOf(ctx, &p)
