@@ -31,7 +31,11 @@ type Check struct {
 func IsNew(r store.Reader, subject store.ID, f *Finding, now store.Time) bool {
 	s, _ := subjects.Get(r, subject)
 	c, _ := cases.Get(r, s.Case)
-	if c.stands() && slices.ContainsFunc(c.Findings, func(known Finding) bool { return known.Pair == f.Pair && (known.Stops || !f.Stops) }) {
+	isSameHit := func(known Finding) bool {
+		beginsToStop := f.Stops && !known.Stops
+		return known.Pair == f.Pair && !beginsToStop
+	}
+	if c.stands() && slices.ContainsFunc(c.Findings, isSameHit) {
 		return false
 	}
 	return !isCovered(r, subject, f, now)

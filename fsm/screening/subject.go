@@ -91,9 +91,15 @@ func Stops(r store.Reader, id store.ID) bool {
 	return stops
 }
 
-// StopsCustomer reports whether no money of a user may leave, for their own sake or for that of their partner.
+// StopsCustomer reports whether no money of a user may leave, because screening stops the user or their partner.
 func StopsCustomer(r store.Reader, tenant string, user store.ID) bool {
-	return On(r) && (Stops(r, user) || tenant != identity.AEVION && Stops(r, store.ID(tenant)))
+	if !On(r) {
+		return false
+	}
+	if Stops(r, user) {
+		return true
+	}
+	return tenant != identity.AEVION && Stops(r, store.ID(tenant))
 }
 
 // Holds reports whether a payment must stay as it is: it is not clear under the current set.
@@ -103,7 +109,8 @@ func Holds(r store.Reader, id store.ID) bool {
 		return false
 	}
 	s, _ := subjects.Get(r, id)
-	return !s.Exempt && (s.Stops() || s.Basis.Set != set)
+	isClear := !s.Stops() && s.Basis.Set == set
+	return !s.Exempt && !isClear
 }
 
 // IsBlocked reports whether the money of a payment is in the account ledger.Blocked.
