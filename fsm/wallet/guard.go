@@ -41,14 +41,15 @@ func Hold(ctx *fsm.Context, hold, id store.ID, amount ledger.Amount) error {
 	return ledger.SetHold(ctx, hold, id, amount)
 }
 
-// check wants a wallet that is there and takes part.
+// check refuses a wallet that is missing, or that is inactive where the side needs an active one.
 func (s *Side) check(ctx *fsm.Context, a *ledger.Account) error {
+	passesAsFact := s.Fact && ctx.Version >= 2
 	switch {
 	case s.System != "":
 		return nil
 	case a.ID == "":
 		return s.Missing
-	case a.Flags&ledger.Inactive != 0 && s.Inactive != nil && (!s.Fact || ctx.Version < 2):
+	case a.Flags&ledger.Inactive != 0 && s.Inactive != nil && !passesAsFact:
 		return s.Inactive
 	}
 	return nil
