@@ -13,12 +13,18 @@ func (t *Transaction) Ref() screening.Ref {
 	return screening.Ref{ID: t.ID, Kind: screening.Payout, Tenant: identity.VirtuOZ, Owner: t.User}
 }
 
-// screeningAllows reports whether screening lets staff decide so: nothing for a payout that it holds,
-// and nothing that takes money from a customer whom it stops.
+// screeningAllows reports whether screening lets staff choose an outcome. For a payout that screening holds,
+// they may choose only Clear. They may not take money from a customer whom screening stops.
 func (t *Transaction) screeningAllows(r store.Reader, o Outcome) bool {
-	takes := o == Reverse && t.Type != ManualDebit || o == Approve && t.Type == ManualDebit
+	takesBack := o == Reverse && t.Type != ManualDebit
+	approvesDebit := o == Approve && t.Type == ManualDebit
+	takes := takesBack || approvesDebit
 	isHeld := t.Type == BankPayout && isPending(t) && o != Clear && screening.Holds(r, t.ID)
-	return !isHeld && (!takes || !screening.Stops(r, t.User))
+	if isHeld {
+		return false
+	}
+	takesFromStoppedCustomer := takes && screening.Stops(r, t.User)
+	return !takesFromStoppedCustomer
 }
 
 // screened follows the case of a payout. Package payment rejects one that its rail has.
