@@ -45,7 +45,8 @@ func (d Door) Take(c *api.Call, name string, s *Step) (Outcome, error) {
 		}
 		return err
 	})
-	if err != nil || len(found.items) == 0 || len(found.faults) > 0 && !c.DryRun() {
+	isStoppedByFaults := len(found.faults) > 0 && !c.DryRun()
+	if err != nil || len(found.items) == 0 || isStoppedByFaults {
 		return Outcome{Faults: found.faults}, err
 	}
 	step := book.Step{Ledger: name, File: s.File, Originals: found.originals}

@@ -23,7 +23,8 @@ func (r *reader) exchanged(e *entry, legs []leg) ([]leg, bool) {
 		sums[code] = sums[code].PlusCapped(l.debit)
 	}
 	maps.DeleteFunc(sums, func(_ string, sum ledger.Amount) bool { return sum == 0 })
-	isPurchase := len(sums) > 1 || len(sums) == 1 && r.hledger != nil // hledger has checked that its prices balance.
+	isBalancedByPrices := len(sums) == 1 && r.hledger != nil // hledger has checked that its prices balance.
+	isPurchase := len(sums) > 1 || isBalancedByPrices
 	if !isPurchase {
 		return legs, true
 	}

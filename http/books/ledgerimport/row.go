@@ -97,7 +97,9 @@ func (r *reader) accountOf(line int, cell func(string) string) (int, error) {
 	}
 	at := r.place(given)
 	a := &r.Accounts[at]
-	if a.Type = cmp.Or(a.Type, given.Type); a.Currency != given.Currency || given.Type != "" && a.Type != given.Type {
+	a.Type = cmp.Or(a.Type, given.Type)
+	hasOtherType := given.Type != "" && a.Type != given.Type
+	if a.Currency != given.Currency || hasOtherType {
 		return 0, faultAt(line, "%s has another type or currency above, from line %d on", a.Name, a.line)
 	}
 	return at, cmp.Or(r.limit(line, at, "overdraft", cell("overdraft"), r.overdrafts), r.limit(line, at, "ceiling", cell("ceiling"), r.ceilings))
