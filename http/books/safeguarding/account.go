@@ -67,8 +67,13 @@ func (a *account) add(r store.Reader, api string) {
 	}
 	for _, s := range payment.Statements(r, api) {
 		at := closing{s.Currency, dayOf(s.Closing.Day)}
-		if before, known := a.stated[at]; s.Account == a.number && !s.Interim && (!known || follows(&s, &before)) {
-			a.stated[at] = s
+		isOwnAndFinal := s.Account == a.number && !s.Interim
+		if isOwnAndFinal {
+			before, known := a.stated[at]
+			closesDay := !known || follows(&s, &before)
+			if closesDay {
+				a.stated[at] = s
+			}
 		}
 		a.noteIssue(&s)
 	}

@@ -102,7 +102,8 @@ func (s *survey) addLine(v *store.View, u *payment.Unmatched) {
 	}
 	s.of(u.Currency).atBank = true
 	s.lines.waiting[id] = u.Waits() || u.EndedAt > s.moment
-	if u.Debit && (u.Waits() || cmp.Or(u.Cleared, payment.AsDismissed) == payment.AsDismissed) {
+	waitsOrWasDismissed := u.Waits() || cmp.Or(u.Cleared, payment.AsDismissed) == payment.AsDismissed
+	if u.Debit && waitsOrWasDismissed {
 		s.lines.named[u.Payment] = true
 	}
 	switch {
@@ -169,12 +170,17 @@ func (s *survey) countsElsewhere(r store.Reader, l *payment.Line, waits bool) bo
 			day = 0
 		}
 		for twin := range payment.Lines(r, clue, day, day) {
-			if clue.Reference == "" && (twin.Occurrence != l.Occurrence || !sameText(&twin, l)) {
-				continue
+			if clue.Reference == "" {
+				isSameLine := twin.Occurrence == l.Occurrence && sameText(&twin, l)
+				if !isSameLine {
+					continue
+				}
 			}
 			u, stray := payment.FindUnmatched(r, api, payment.Bank, twin.External)
 			booked := !stray || cmp.Or(u.Cleared, payment.AsDismissed) != payment.AsDismissed || bookedAs(r, &u)
-			if booked || u.Waits() && !waits || u.Waits() == waits && at < slices.Index(s.account.apis, l.Tenant) {
+			onlyTwinWaits := u.Waits() && !waits
+			isFirstAmongEquals := u.Waits() == waits && at < slices.Index(s.account.apis, l.Tenant)
+			if booked || onlyTwinWaits || isFirstAmongEquals {
 				return true
 			}
 		}

@@ -168,7 +168,12 @@ func known(amounts map[string]ledger.Amount, currency string) *ledger.Amount {
 
 // listed leaves out a currency in which nothing is held, and tokens, which lie on a chain.
 func (i *Item) listed() bool {
-	return i.Bank != nil || i.Books != nil || i.IsShort() || money.Of(i.Currency).Numeric != "" && (i.Owed != 0 || i.Own != 0 || len(i.Between) > 0)
+	if i.Bank != nil || i.Books != nil || i.IsShort() {
+		return true
+	}
+	isISOCurrency := money.Of(i.Currency).Numeric != ""
+	holdsMoney := i.Owed != 0 || i.Own != 0 || len(i.Between) > 0
+	return isISOCurrency && holdsMoney
 }
 
 // Alarms names each bank account and currency in which the bank holds less than is owed now, or whose latest

@@ -156,7 +156,9 @@ func (s *survey) noteForShortfall(currency string, e Entry) {
 	case BooksOnly, Overdue:
 		// People have confirmed it. Until a statement closes its day, the bank counts as having booked it too,
 		// unless its line waits and so counts already.
-		lineWaits := e.Payment != "" && s.lines.named[e.Payment] || s.lines.awaited[sum{currency, -e.Amount}]
+		debitNamesPayment := e.Payment != "" && s.lines.named[e.Payment]
+		lineHasAmount := s.lines.awaited[sum{currency, -e.Amount}]
+		lineWaits := debitNamesPayment || lineHasAmount
 		if !lineWaits {
 			day, _ := ledger.ParseDay(e.Date) // An entry's date is that of a Day.
 			s.assume(currency, day, -e.Amount)

@@ -83,7 +83,10 @@ func (s *survey) addPayment(r store.Reader, api string, p *payment.Payment, unpa
 	moved := func(amount ledger.Amount, at store.Time, external string) {
 		posting, line := s.inBooks(amount, at), s.atBank(r, api, external)
 		// Version 1 kept no lines. What it has booked under an id of the bank came from a statement.
-		if line.day != 0 || at >= s.account.linesSince[api] || external == "" || p.Direction == payment.Out && amount < 0 && s.lines.named[p.ID] {
+		hasLine := line.day != 0
+		linesWereKept := at >= s.account.linesSince[api]
+		debitNamesPayout := p.Direction == payment.Out && amount < 0 && s.lines.named[p.ID]
+		if hasLine || linesWereKept || external == "" || debitNamesPayout {
 			posting.reference = external
 			if p.Out.Batch != 0 && amount < 0 && line.amount != amount {
 				unpaired.add(batchID{api, p.Currency, p.Out.Batch}, batchedPayout{p.ID, s.calendar.DayAt(p.CreatedAt), posting, line})
@@ -92,7 +95,8 @@ func (s *survey) addPayment(r store.Reader, api string, p *payment.Payment, unpa
 			s.pair(p.Currency, p.ID, posting, line)
 		}
 	}
-	undone := p.Status == payment.Failed || p.Status == payment.Returned && p.ReturnsLine()
+	returnCameBack := p.Status == payment.Returned && p.ReturnsLine()
+	undone := p.Status == payment.Failed || returnCameBack
 	switch {
 	case undone: // Its lines cancel each other, and so do its postings.
 		s.pair(p.Currency, p.ID, s.atBank(r, api, p.External), s.atBank(r, api, p.Out.ReturnedBy))
@@ -109,7 +113,8 @@ func (s *survey) addPayment(r store.Reader, api string, p *payment.Payment, unpa
 		s.pair(p.Currency, p.ID, s.inBooks(p.Amount, p.CreatedAt), line)
 	}
 	amount := p.Amount
-	if p.Direction == payment.Out || p.Direction == payment.Funding && p.Status != payment.Credited {
+	isFundingDebit := p.Direction == payment.Funding && p.Status != payment.Credited
+	if p.Direction == payment.Out || isFundingDebit {
 		amount = -amount
 	}
 	switch p.Status {
@@ -125,7 +130,8 @@ func (s *survey) addPayment(r store.Reader, api string, p *payment.Payment, unpa
 // pair takes two bookings that cancel each other. Between their days the earlier one is in transit. If their amounts
 // differ, the rest becomes a difference.
 func (s *survey) pair(currency string, of store.ID, first, second booking) {
-	if first.day == 0 || second.day != 0 && second.day < first.day {
+	secondIsEarlier := second.day != 0 && second.day < first.day
+	if first.day == 0 || secondIsEarlier {
 		first, second = second, first
 	}
 	if first.day == 0 {
