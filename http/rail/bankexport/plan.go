@@ -50,7 +50,8 @@ func (o Order) Plan(v *store.View, keys *personal.Keys, now store.Time) (Plan, e
 	for _, p := range short {
 		plan.Unfit = append(plan.Unfit, bankfile.Unfit{Payout: string(p.ID), Reason: uncovered})
 	}
-	leavesOut := bankfile.IsPain(o.Format) || o.Format == bankfile.Pacs008 && trial.Version >= 3
+	isSelectivePacs := o.Format == bankfile.Pacs008 && trial.Version >= 3
+	leavesOut := bankfile.IsPain(o.Format) || isSelectivePacs
 	if leavesOut {
 		slices.Reverse(ready)
 		judged = slices.Concat(short, ready)
@@ -72,7 +73,8 @@ func (o Order) Plan(v *store.View, keys *personal.Keys, now store.Time) (Plan, e
 	plan.Left = all - len(trial.Payouts)
 	finalized := trial.Version >= 2
 	selective := leavesOut || o.Currency != "" || o.ApprovedBy != 0
-	if selective && (finalized || plan.Left > 0) {
+	mayListPayouts := finalized || plan.Left > 0
+	if selective && mayListPayouts {
 		for _, p := range trial.Payouts {
 			plan.Export.Only = append(plan.Export.Only, store.ID(p.ID))
 		}
@@ -93,8 +95,9 @@ func (o Order) readyPayouts(v *store.View) (ready, short []payment.Payment, all 
 		}
 		all++
 		inTime := o.ApprovedBy == 0 || p.ApprovedAt <= o.ApprovedBy
+		inCurrency := o.Currency == "" || p.Currency == o.Currency
 		switch {
-		case !inTime || o.Currency != "" && p.Currency != o.Currency:
+		case !inTime || !inCurrency:
 		case isShort(&p):
 			short = append(short, p)
 		default:
