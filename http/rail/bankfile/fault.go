@@ -10,7 +10,7 @@ import (
 	"coffer/fsm/settings"
 )
 
-// painFault says why the batch cannot have a payout in a pain.001, or nothing.
+// painFault says why a payout cannot go into the batch's pain.001. It is empty if the payout can.
 func (b *Batch) painFault(p *Payout) string {
 	reason := p.fault(b.Debtor)
 	if reason != "" || !b.routed() {
@@ -19,16 +19,18 @@ func (b *Batch) painFault(p *Payout) string {
 	r := p.routeFrom(b.Debtor)
 	_, isIBAN, _ := money.ReadAccount(p.To.Number)
 	_, hasQRReference := readQRReference(p.To.Note)
+	isSwissDomestic := r.withinSwitzerland() && !r.abroad
+	needsLatinLetters := r.abroad || isSwiss(r.from)
 	switch {
 	case isSwiss(r.from) && !p.isToAccount():
 		return "goes to no bank account, and a Swiss bank pays to nothing else"
 	case r.withinSwitzerland() && !isIBAN:
 		return "has no IBAN, which a payment within Switzerland and Liechtenstein needs"
-	case isQRIBAN(p.To.Number) && (!r.withinSwitzerland() || r.abroad):
+	case isQRIBAN(p.To.Number) && !isSwissDomestic:
 		return "goes to a QR-IBAN, which takes only CHF and EUR from a bank in Switzerland or Liechtenstein"
 	case isQRIBAN(p.To.Number) && !hasQRReference:
 		return "goes to a QR-IBAN, and its reference is no QR reference of 27 digits with a fitting check digit"
-	case (r.abroad || isSwiss(r.from)) && utf8.RuneCountInString(r.spell(p.To.Note)) > longestText:
+	case needsLatinLetters && utf8.RuneCountInString(r.spell(p.To.Note)) > longestText:
 		return "has a reference of more than 140 characters in Latin letters"
 	}
 	return b.partyFault(p)

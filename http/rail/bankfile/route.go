@@ -37,7 +37,8 @@ func (p *Payout) routeFrom(debtor settings.Account) route {
 	r.sepa = p.isSEPA(debtor) && !isQRIBAN(payee.Number)
 	holder, isIBAN := money.ParseIBAN(debtor.Number)
 	foreignCurrency := isIBAN && holder.InSEPA() && !r.clears(p.Currency)
-	r.abroad = foreignCurrency || r.from != r.to && !r.withinSwitzerland()
+	crossesBorder := r.from != r.to && !r.withinSwitzerland()
+	r.abroad = foreignCurrency || crossesBorder
 	return r
 }
 
@@ -63,7 +64,8 @@ func bankCountry(number, bic string) string {
 // clears tells that banks of the account holder's country, which is in the SEPA area, pay each
 // other in a currency. The code of a national currency begins with that of its country.
 func (r route) clears(currency string) bool {
-	return currency == "EUR" || strings.HasPrefix(currency, r.from) || currency == "CHF" && isSwiss(r.from)
+	isDomesticFranc := currency == "CHF" && isSwiss(r.from)
+	return currency == "EUR" || strings.HasPrefix(currency, r.from) || isDomesticFranc
 }
 
 func (r route) withinEEA() bool {
@@ -73,7 +75,10 @@ func (r route) withinEEA() bool {
 func (r route) withinSwitzerland() bool { return isSwiss(r.from) && isSwiss(r.to) }
 
 // needsHolderAddress is true of all that goes abroad, except by SEPA within the EEA.
-func (r route) needsHolderAddress() bool { return r.abroad && (!r.sepa || !r.withinEEA()) }
+func (r route) needsHolderAddress() bool {
+	isSEPAWithinEEA := r.sepa && r.withinEEA()
+	return r.abroad && !isSEPAWithinEEA
+}
 
 // needsPayeeAddress is also true of all that a Swiss bank pays.
 func (r route) needsPayeeAddress() bool { return r.needsHolderAddress() || isSwiss(r.from) }
