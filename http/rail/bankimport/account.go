@@ -16,7 +16,8 @@ func (j *job) keepOwn() error {
 	var refusal error
 	j.file.Statements = slices.DeleteFunc(j.file.Statements, func(s statement.Statement) bool {
 		needsNoAccount := s.Format == statement.CSV || s.Deletion
-		if len(s.Accounts) == 0 && needsNoAccount || slices.ContainsFunc(s.Accounts, j.isOwn) {
+		isTakenAsOwn := len(s.Accounts) == 0 && needsNoAccount
+		if isTakenAsOwn || slices.ContainsFunc(s.Accounts, j.isOwn) {
 			return false
 		}
 		named := ""

@@ -37,13 +37,22 @@ var sameDay = []rule{
 	// Without references, day, amount, text and occurrence decide.
 	{item: itemHash(func(_ *source, it *item) uint64 { return it.text }), line: lineHashes((*stored).texts),
 		holds: func(s *source, it *item, l *stored) bool {
+			if !notNoticed(s, it, l) || l.dismissed {
+				return false
+			}
+			if !otherReference(it, l) {
+				return true
+			}
 			m, known := l.In(string(s.Format))
-			return notNoticed(s, it, l) && !l.dismissed && (!otherReference(it, l) || known && s.relate(m) == overlaps)
+			return known && s.relate(m) == overlaps
 		}},
 	// Another format words the text differently, but names the same customer or payout.
 	{item: itemHash(func(_ *source, it *item) uint64 { return it.names }), line: lineHashes((*stored).names),
 		holds: func(s *source, it *item, l *stored) bool {
-			return it.names != 0 && !s.knows(l) && !l.dismissed && (!otherReference(it, l) || s.payoutIdentifies(it, l))
+			if it.names == 0 || s.knows(l) || l.dismissed {
+				return false
+			}
+			return !otherReference(it, l) || s.payoutIdentifies(it, l)
 		}},
 	// One file has only the sum of a batch, and the other its parts.
 	{item: itemHash(nothing), line: lineHashes(none), holds: func(s *source, it *item, l *stored) bool {
@@ -57,10 +66,12 @@ var sameDay = []rule{
 var otherDays = []rule{
 	{item: itemHash(nothing), line: lineHashes(none), holds: func(s *source, it *item, l *stored) bool {
 		m, known := l.In(string(s.Format))
-		lacksDay := it.day == 0 || l.Undated && it.day <= l.Day
+		mayDateLine := l.Undated && it.day <= l.Day
+		lacksDay := it.day == 0 || mayDateLine
 		formatHadThisDay := known && m.Day == it.day && l.Day != it.day
 		sameUETR := it.uetr != 0 && it.uetr == l.UETR
-		return lacksDay || formatHadThisDay || sameUETR || !known && sameValueDay(it, l)
+		otherFormatHasValueDay := !known && sameValueDay(it, l)
+		return lacksDay || formatHadThisDay || sameUETR || otherFormatHasValueDay
 	}},
 }
 
@@ -81,7 +92,8 @@ var (
 		{item: itemReferences(func(*item) uint64 { return 0 }), line: lineReferences(none), holds: always, doubts: true},
 		{item: itemHash(func(_ *source, it *item) uint64 { return it.names }), line: lineHashes((*stored).names), doubts: true,
 			holds: func(s *source, it *item, l *stored) bool {
-				return !s.knows(l) || it.names != 0 && s.Format != statement.Camt054
+				isNamedOutsideNotice := it.names != 0 && s.Format != statement.Camt054
+				return !s.knows(l) || isNamedOutsideNotice
 			}},
 		{item: itemHash(nothing), line: lineHashes(none), doubts: true, holds: func(s *source, _ *item, l *stored) bool { return !s.knows(l) }},
 	}
@@ -93,7 +105,10 @@ var (
 			holds: func(_ *source, it *item, l *stored) bool {
 				hasNamesOrText := cmp.Or(it.names, it.text) != 0
 				lacksDay := it.day == 0 || l.Undated
-				return hasNamesOrText && (!otherReference(it, l) || lacksDay || mayBeBookedLater(it, l))
+				if !hasNamesOrText {
+					return false
+				}
+				return !otherReference(it, l) || lacksDay || mayBeBookedLater(it, l)
 			}},
 		{item: itemHash(nothing), line: lineHashes(none), doubts: true,
 			holds: func(_ *source, it *item, l *stored) bool { return sameValueDay(it, l) && !differ(it.party, l.Party) }},
@@ -116,12 +131,14 @@ func mayBeBookedLater(it *item, l *stored) bool {
 		return true
 	}
 	weekday := earlier.Time().Weekday()
-	return (weekday == time.Saturday || weekday == time.Sunday) && later <= earlier.Plus(longWeekend)
+	cameOnWeekend := weekday == time.Saturday || weekday == time.Sunday
+	return cameOnWeekend && later <= earlier.Plus(longWeekend)
 }
 
 // apart tells that an item and a line cannot be the same booking.
 func (s *source) apart(it *item, l *stored) bool {
 	m, known := l.In(string(s.Format))
+	eitherIsCopy := s.paper == copyPaper || m.Paper == copyPaper
 	switch {
 	case differ(it.uetr, l.UETR):
 		return true
@@ -137,7 +154,7 @@ func (s *source) apart(it *item, l *stored) bool {
 		return true
 	case !renamed(it, l) || it.sharesUETR(l) || s.relate(m) == overlaps:
 		return false
-	case (s.paper == copyPaper || m.Paper == copyPaper) && m.Source != s.id:
+	case eitherIsCopy && m.Source != s.id:
 		return false // a copy may have references of its own
 	case s.isBAI2() && m.Source != s.id:
 		// A day has one final file. A second one may be its unmarked interim report or correction.
@@ -172,14 +189,19 @@ func (s *source) oneUndoesReturn(it *item, l *stored) bool {
 		return l.waits == nil && l.Names != 0 // a line that waits may be this reversal, unmarked
 	}
 	m, known := l.In(string(s.Format))
-	return s.isCamt() && (!known || m.Source != s.id)
+	statedHere := known && m.Source == s.id
+	return s.isCamt() && !statedHere
 }
 
 // payoutIdentifies tells that an item and a line of one day are one booking because they name one payout,
 // whatever their references. A bank can debit a payout twice, so for a debit a final statement must
 // show that it has not.
 func (s *source) payoutIdentifies(it *item, l *stored) bool {
-	return it.namesPayout() && (it.amount() > 0 || s.hasFinalStatement(l))
+	if !it.namesPayout() {
+		return false
+	}
+	isReturn := it.amount() > 0
+	return isReturn || s.hasFinalStatement(l)
 }
 
 func (it *item) namesPayout() bool  { return it.named != nil && it.named.payout != "" }
@@ -202,7 +224,9 @@ func renamed(it *item, l *stored) bool {
 
 // isEntryAgainstPart reports whether one of the two is an entry with parts, and the other a part.
 func (it *item) isEntryAgainstPart(l *stored) bool {
-	return it.split() && l.Entry != 0 || it.part != nil && l.Parts > 0
+	itemIsTheEntry := it.split() && l.Entry != 0
+	lineIsTheEntry := it.part != nil && l.Parts > 0
+	return itemIsTheEntry || lineIsTheEntry
 }
 
 func (it *item) sharesUETR(l *stored) bool { return it.uetr != 0 && it.uetr == l.UETR }
@@ -330,7 +354,7 @@ func (s *source) pair(rules []rule, items []*item, lines []*stored) {
 }
 
 // narrow leaves out, for a few items, the lines that cannot be theirs, and most of those that could
-// only raise the same doubt. So a file of thousands of notices for one amount takes no rule over all.
+// only raise the same doubt. So in a file of thousands of notices for one amount, no rule is tried on every line.
 func (s *source) narrow(items []*item, lines []*stored) (left []*stored) {
 	const few = 8
 	if len(items) > few || len(lines) <= maxTried {
@@ -354,7 +378,9 @@ func (s *source) narrow(items []*item, lines []*stored) (left []*stored) {
 			continue
 		}
 		m, known := l.In(string(s.Format))
-		if known && (!notNoticed(s, nil, l) || s.relate(m) == disjoint) {
+		isInOtherNotice := known && !notNoticed(s, nil, l)
+		isInDisjointStatement := known && s.relate(m) == disjoint
+		if isInOtherNotice || isInDisjointStatement {
 			alike := slices.ContainsFunc(items, func(it *item) bool { return it.text == m.Text })
 			if doubtful[alike]++; doubtful[alike] > few {
 				continue

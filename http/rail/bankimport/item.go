@@ -73,7 +73,8 @@ func (it *item) references() (best, other string) {
 func (it *item) stated() (best, other string) {
 	best = it.entry.Reference
 	other = it.detail().OwnReference
-	if it.part != nil && other != "" || best == "" {
+	isPartWithOwnReference := it.part != nil && other != ""
+	if isPartWithOwnReference || best == "" {
 		best, other = other, best
 	}
 	if other == best {
@@ -187,7 +188,9 @@ func (s *source) add(v *store.View, tenant string, h hasher, e *statement.Entry)
 		if iban, ok := money.ParseIBAN(d.Account); ok {
 			it.party = h.of(string(iban))
 		}
-		if n := nameOf(v, tenant, d, it.amount() < 0); n != (named{}) && (it.part != nil || !e.Batch) {
+		n := nameOf(v, tenant, d, it.amount() < 0)
+		isSumOfBatch := it.part == nil && e.Batch
+		if n != (named{}) && !isSumOfBatch {
 			it.named = &n
 			it.names = h.of(n.key(tenant))
 		}

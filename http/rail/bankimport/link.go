@@ -81,15 +81,20 @@ func (j *job) confirmBatches() error {
 	return nil
 }
 
-// afterResend weighs a finding about a batch that the bank may have twice. Only a fault in a payee's
+// afterResend turns a rejection into Duplicate if the bank may have the batch twice. Only a fault in a payee's
 // details holds for both copies, and only if the bank has not refused the whole file.
 func (j *job) afterResend(v *store.View, batch uint64, f payment.Finding, whole statement.Status) payment.Finding {
 	ofFile := strings.EqualFold(whole.Verdict, rejects)
-	if !f.Fails() || f == payment.Unpayable && !ofFile {
+	holdsForBothCopies := f == payment.Unpayable && !ofFile
+	if !f.Fails() || holdsForBothCopies {
 		return f
 	}
 	b, _ := link.BatchOf(v, j.Tenant, batch)
-	if b.Resends > 0 || ofFile && link.MayHaveLostResend(v, j.Tenant, batch) {
+	wasResent := b.Resends > 0
+	if wasResent {
+		return payment.Duplicate
+	}
+	if ofFile && link.MayHaveLostResend(v, j.Tenant, batch) {
 		return payment.Duplicate
 	}
 	return f

@@ -70,13 +70,16 @@ func (s *source) coversOtherDays(l *stored) bool {
 	}
 	return slices.ContainsFunc(l.Mentions, func(m payment.Mention) bool {
 		other := s.chain[m.Source]
-		switch {
-		case other == nil, other.Interim, other.Closing.Day == own.Closing.Day:
+		if other == nil || other.Interim || other.Closing.Day == own.Closing.Day {
 			return false
-		case other.Closing.Day < own.Closing.Day:
-			return s.firstDay > other.Closing.Day && own.Closing.Amount != other.Closing.Amount || follows(own, other)
 		}
-		return m.Day > own.Closing.Day && own.Closing.Amount != other.Closing.Amount || follows(other, own)
+		balanceHasMoved := own.Closing.Amount != other.Closing.Amount
+		if other.Closing.Day < own.Closing.Day {
+			itemsComeLater := s.firstDay > other.Closing.Day && balanceHasMoved
+			return itemsComeLater || follows(own, other)
+		}
+		lineComesLater := m.Day > own.Closing.Day && balanceHasMoved
+		return lineComesLater || follows(other, own)
 	})
 }
 
@@ -124,12 +127,14 @@ func (s *source) relate(m payment.Mention) relation {
 		return unknown
 	}
 	sameBalances := own.Opening == other.Opening && own.Closing == other.Closing
-	if own == other || sameBalances && own.Sequence == other.Sequence {
+	repeatsOther := sameBalances && own.Sequence == other.Sequence
+	if own == other || repeatsOther {
 		return overlaps
 	}
 	followsOther := other.Closing.Amount == own.Opening.Amount
 	precedesOther := own.Closing.Amount == other.Opening.Amount
-	if own.Closing.Day == other.Closing.Day && (followsOther || precedesOther) {
+	adjoinsOther := followsOther || precedesOther
+	if own.Closing.Day == other.Closing.Day && adjoinsOther {
 		return disjoint // one follows the other, even if its entries add up to nothing
 	}
 	opensAlike := own.Opening.Amount == other.Opening.Amount

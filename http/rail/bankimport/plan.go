@@ -97,7 +97,8 @@ func (p *planner) keep(l payment.Line) *stored {
 	if waitsInFull {
 		kept.waits = &payment.Credit{Payment: u.Payment, Reason: u.Reason, Line: l.External}
 	} else if found && l.Doubt != "" && l.Doubt != payment.SeveralPayees {
-		kept.dismissed = u.Cleared == payment.AsDismissed || u.Cleared == "" && u.Ending != ""
+		wasClosedWithNoteOnly := u.Cleared == "" && u.Ending != ""
+		kept.dismissed = u.Cleared == payment.AsDismissed || wasClosedWithNoteOnly
 	}
 	p.lines[l.Number] = kept
 	return kept
@@ -236,10 +237,13 @@ func (p *planner) decide(s *source, it *item) {
 		return
 	}
 	it.number = l.Number
-	it.opens = it.split() && (l.Parts == 0 || l.Open)
+	lineLacksParts := l.Parts == 0 || l.Open
+	it.opens = it.split() && lineLacksParts
 	it.certain = p.isNoRepeat(s, it, l)
 	again := s.line(it)
-	retry := (l.waits != nil || l.planned) && (it.named != nil || it.reversal() || len(it.transactions) > 0)
+	lineMayWait := l.waits != nil || l.planned
+	itemMayMatch := it.named != nil || it.reversal() || len(it.transactions) > 0
+	retry := lineMayWait && itemMayMatch
 	it.send = l.Learn(&again) || it.opens || it.certain || retry
 	it.again = l.planned
 	if it.certain {

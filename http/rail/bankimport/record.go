@@ -121,7 +121,8 @@ func (r *recorder) plan(v *store.View, h hasher) error {
 	withdraws := store.VersionOf(v) >= withdrawalVersion && slices.ContainsFunc(r.sources, (*source).takesBack)
 	for i, s := range r.sources {
 		s.chain = bySource
-		if (s.Format == statement.CSV || withdraws) && !seen {
+		needsFileHash := s.Format == statement.CSV || withdraws
+		if needsFileHash && !seen {
 			r.fileHash = hash
 		}
 		s.seen = seen
@@ -311,7 +312,8 @@ func (r *recorder) flush() (err error) {
 		if credit.Suspense {
 			r.suspense++
 		}
-		credit.Repeated = credit.Repeated || it.again && credit.Reason != ""
+		repeatsUnbookedLine := it.again && credit.Reason != ""
+		credit.Repeated = credit.Repeated || repeatsUnbookedLine
 		if !it.split() {
 			r.result.count(it.amount(), it.entry.Currency, credit)
 		}

@@ -102,7 +102,8 @@ func (j *job) verdictsOf(v *store.View, report *statement.StatusReport) (verdict
 		// An acceptance of the file does not speak of a payout that was rejected singly.
 		ofRest := f.Accepts() && slices.ContainsFunc(payouts, func(p payment.Payment) bool { return p.Status != payment.Failed })
 		for _, p := range payouts {
-			if !listed[p.ID] && (!ofRest || p.Status != payment.Failed) {
+			wasRejectedSingly := ofRest && p.Status == payment.Failed
+			if !listed[p.ID] && !wasRejectedSingly {
 				add(&p, s, f)
 			}
 		}

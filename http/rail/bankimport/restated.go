@@ -115,7 +115,8 @@ func (it *item) mayBeRestated() bool {
 // stillCounts reports whether a line moves money in the item's direction, which the item may repeat.
 func (r *restatements) stillCounts(it *item, l *stored) bool {
 	sameWay := (l.Amount < 0) == (it.amount() < 0)
-	inDoubt := l.dismissed || l.Doubt == payment.Doubtful && l.waits != nil
+	waitsAsDoubtful := l.Doubt == payment.Doubtful && l.waits != nil
+	inDoubt := l.dismissed || waitsAsDoubtful
 	countsInParts := l.Parts > 0 && !l.Whole
 	movesNothing := inDoubt || l.Amount == 0 || countsInParts
 	if !sameWay || movesNothing || isWithdrawal(&l.Line) {
@@ -127,11 +128,16 @@ func (r *restatements) stillCounts(it *item, l *stored) bool {
 		}
 	}
 	// After a recall the bank may book the corrected payment. The same one again may be an old message.
-	if r.source.Copy || it.amount() == l.Amount && it.names == l.Names {
+	isSameAgain := it.amount() == l.Amount && it.names == l.Names
+	if r.source.Copy || isSameAgain {
 		return true
 	}
 	reversal, certain := r.reversalOf(l)
-	return !certain || !reversal.Reversal && !l.Reversal
+	if !certain {
+		return true
+	}
+	eitherIsMarkedAsReversal := reversal.Reversal || l.Reversal
+	return !eitherIsMarkedAsReversal
 }
 
 // doubtCopies finds the items of a marked copy that have the amount and the customer of a line of a near day.
@@ -169,5 +175,6 @@ func (s *source) standsBeside(it *item, l *stored) bool {
 	case m.Source == s.id, s.isOtherPage(m):
 		return true
 	}
-	return (s.relate(m) != unknown || s.coversOtherDays(l)) && !s.reissues(m)
+	hasBalancesToCompare := s.relate(m) != unknown || s.coversOtherDays(l)
+	return hasBalancesToCompare && !s.reissues(m)
 }

@@ -74,7 +74,8 @@ func doubtSums(items []*item, lacking []*stored) bool {
 		ofLines += l.Amount
 	}
 	whole := slices.IndexFunc(lacking, func(l *stored) bool { return l.Amount == ofItems })
-	if len(items) > 1 && (whole >= 0 || ofItems == ofLines) {
+	itemsAddUp := whole >= 0 || ofItems == ofLines
+	if len(items) > 1 && itemsAddUp {
 		for _, it := range items {
 			it.like = lacking[max(whole, 0)]
 		}
@@ -126,7 +127,8 @@ func (r *restatements) mayReplace(it *item, l *stored) bool {
 	case it.amount() == l.Amount: // a report that grows during the day may number its entries anew
 		return it.text == m.Text
 	}
-	return (best == "" || len(l.References) == 0) && differByCharge(it.amount(), l.Amount)
+	eitherLacksReference := best == "" || len(l.References) == 0
+	return eitherLacksReference && differByCharge(it.amount(), l.Amount)
 }
 
 // differByCharge reports whether the smaller amount lacks at most a tenth of the larger one.

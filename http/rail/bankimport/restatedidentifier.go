@@ -44,7 +44,8 @@ func (r *restatements) doubtTwins() {
 		}
 		key := twin{it.uetr, it.amount()}
 		other := first[key]
-		if other == nil || it.same != nil && other.same == nil {
+		onlyThisIsKnown := other != nil && it.same != nil && other.same == nil
+		if other == nil || onlyThisIsKnown {
 			first[key] = it
 		}
 	}
@@ -74,16 +75,19 @@ func (s *source) mayCorrect(it *item, l *stored) bool {
 	case it.txID != 0 && it.txID == l.TxID && it.amount() == l.Amount && !differ(it.names, l.Names) && !differ(it.party, l.Party):
 		return true
 	}
-	sameCustomer := it.names == l.Names && (it.names != 0 || slices.Contains(l.texts(), it.text))
+	sameNames := it.names != 0 && it.names == l.Names
+	sameTextWithoutNames := it.names == 0 && l.Names == 0 && slices.Contains(l.texts(), it.text)
+	sameCustomer := sameNames || sameTextWithoutNames
 	otherCustomer := sameDay && it.amount() == l.Amount && differ(it.names, l.Names)
 	returnsPayout := l.Reversal && l.Amount > 0
+	hasOtherEvidence := sameCustomer || otherCustomer || returnsPayout
 	best, other := it.references()
 	for _, reference := range []string{best, other} {
 		switch {
 		case !slices.Contains(l.References, reference):
 		case sameCustomer && sameDay:
 			return true
-		case !isCounter(reference) && (sameCustomer || otherCustomer || returnsPayout):
+		case !isCounter(reference) && hasOtherEvidence:
 			return true
 		}
 	}

@@ -79,9 +79,11 @@ func (r *restatements) load(key kinKey) (found []*stored) {
 	}
 	days := map[payment.Day]bool{}
 	for number, day := range payment.LinesOfAnyAmount(r.view, payment.Clue{Tenant: r.tenant, Reference: key.reference, UETR: key.uetr}) {
-		isNear := day == 0 || key.day.Plus(-payment.NearDays) <= day && day <= key.day.Plus(payment.NearDays)
+		isWithinNearDays := key.day.Plus(-payment.NearDays) <= day && day <= key.day.Plus(payment.NearDays)
+		isNear := day == 0 || isWithinNearDays
 		days[day] = true
-		if !r.stated[number] && (key.uetr != 0 || isNear) {
+		mayBeRelated := key.uetr != 0 || isNear
+		if !r.stated[number] && mayBeRelated {
 			l, _ := payment.LineAt(r.view, r.tenant, number)
 			found = append(found, r.keep(l))
 		}

@@ -132,7 +132,8 @@ func (p *planner) doubtReversals(s *source) {
 		day := cmp.Or(it.day, p.today)
 		for _, w := range p.withdrawalsOf(p.clue(it)) {
 			line := s.line(it)
-			inTime := (w.Undated || w.Day <= day) && day <= w.Day.Plus(reversalDays)
+			mayFollowWithdrawal := w.Undated || w.Day <= day
+			inTime := mayFollowWithdrawal && day <= w.Day.Plus(reversalDays)
 			if inTime && kinshipOf(&w.Line, &line) != unrelated {
 				it.like = w
 				break

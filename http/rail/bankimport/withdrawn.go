@@ -65,7 +65,10 @@ func (p *planner) original(l *stored) *stored {
 func (q *inquiry) take(s *source, l *stored) bool {
 	l = q.original(l)
 	upheld := slices.ContainsFunc(q.statedBy[l.Number], func(other *source) bool {
-		return other.Member == s.Member && (other.Line >= s.Line || other.Correction && s.Correction)
+		isNotEarlier := other.Line >= s.Line
+		bothAreCorrections := other.Correction && s.Correction
+		prevails := isNotEarlier || bothAreCorrections
+		return other.Member == s.Member && prevails
 	})
 	if upheld || q.taken[l.Number] || l.Amount == 0 {
 		return false
@@ -102,13 +105,17 @@ func (q *inquiry) candidates(it *item) []*stored {
 // wasBookedAs tells that a cancelled entry is a line, and not merely another attempt at the same payment.
 func (q *inquiry) wasBookedAs(s *source, it *item, l *stored) bool {
 	m, known := l.In(string(s.Format))
-	sameDay := it.day == l.Day || known && it.day == m.Day || it.entry.Day == 0 && sameValueDay(it, l)
+	formatHadThisDay := known && it.day == m.Day
+	sharesValueDayInstead := it.entry.Day == 0 && sameValueDay(it, l)
+	sameDay := it.day == l.Day || formatHadThisDay || sharesValueDayInstead
 	best, _ := it.references()
 	if best != "" {
-		return slices.Contains(l.References, best) && !differ(it.names, l.Names) && (sameDay || it.day == 0 || l.Undated)
+		dayFits := sameDay || it.day == 0 || l.Undated
+		return slices.Contains(l.References, best) && !differ(it.names, l.Names) && dayFits
 	}
 	// A text does not tell an attempt from its retry, which may have come after a file that is imported again.
-	mayBeRetry := s.seen || len(q.statedBy[l.Number]) > 0 || len(l.References) > 0 && len(l.Mentions) == 1
+	wasStatedWithReference := len(l.References) > 0 && len(l.Mentions) == 1
+	mayBeRetry := s.seen || len(q.statedBy[l.Number]) > 0 || wasStatedWithReference
 	return known && sameDay && m.Text == it.text && !mayBeRetry
 }
 
@@ -148,7 +155,8 @@ func (q *inquiry) replace(sources []*source) {
 
 // covers tells that a statement replaces a mention of its day. An entry stands for its parts.
 func (q *inquiry) covers(s *source, l *payment.Line, m payment.Mention) bool {
-	replaced := m.Format == string(s.Format) || s.Correction && m.Format == string(statement.BAI2SameDay)
+	correctsSameDayReport := s.Correction && m.Format == string(statement.BAI2SameDay)
+	replaced := m.Format == string(s.Format) || correctsSameDayReport
 	if !replaced || cmp.Or(s.Replaces.Currency, l.Currency) != l.Currency {
 		return false
 	}
