@@ -52,7 +52,8 @@ func (s *sender) liesUntaken(b link.Batch, u *link.Upload) bool {
 	const maxVariation = 16 // bytes by which two encryptions of one file differ
 	file, err := s.bank.Stat(u.Name)
 	missing := u.DirectSize - file.Size
-	isWhole := missing == 0 || len(s.config.BankKey) > 0 && max(missing, -missing) <= maxVariation
+	mayDifferByEncryption := len(s.config.BankKey) > 0 && max(missing, -missing) <= maxVariation
+	isWhole := missing == 0 || mayDifferByEncryption
 	return err == nil && b.Resends > 0 && isWhole
 }
 

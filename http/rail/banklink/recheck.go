@@ -31,17 +31,22 @@ func (c Checker) Recheck(ctx context.Context, b link.Batch) (link.Batch, error) 
 		err := c.Reader.Read(ctx, fsm.Linearizable, func(v *store.View) error {
 			b, _ = link.BatchOf(v, b.Tenant, b.Number)
 			stops := b.Stops(v)
-			if stops.Any() && (b.Status == link.Made || b.Status == link.Sending) {
+			awaitsDelivery := b.Status == link.Made || b.Status == link.Sending
+			if stops.Any() && awaitsDelivery {
 				refusal = b.CheckStops(v)
 			}
 			awaitsCheck = stops.Due > 0
-			canAct = len(stops.Outdated) > 0 || !awaitsCheck && b.MayChange(v)
+			canAct = len(stops.Outdated) > 0
+			if !canAct && !awaitsCheck {
+				canAct = b.MayChange(v)
+			}
 			return nil
 		})
+		staysStopped := !canAct && !awaitsCheck
 		switch {
 		case err != nil || refusal == nil:
 			return b, err
-		case looks == maxLooks || !canAct && !awaitsCheck:
+		case looks == maxLooks || staysStopped:
 			return b, refusal
 		case canAct:
 			_, err = link.Recheck.Submit(step{ctx, c.Actor}, c.Proposer, link.Numbered{Tenant: b.Tenant, Number: b.Number})
