@@ -18,19 +18,21 @@ func (p Provider) Origin() fsm.Origin {
 	return o
 }
 
-// Record takes what an event says to the log, as far as the state-machine version in force knows
-// it. Credited tells that a wallet has got money by it.
+// Record submits what an event says to the log, as far as the state-machine version in force supports
+// it. Credited tells that the event has credited a wallet.
 func (p Provider) Record(log fsm.Proposer, version uint32, e Event) (done payment.Credit, credited bool, err error) {
 	failure := e.Taken != nil && len(e.Taken.Failed) > 0
+	isKnownToVersion := version >= 2 || !failure
 	switch {
-	case e.Taken != nil && (version >= 2 || !failure):
+	case e.Taken != nil && isKnownToVersion:
 		taken := *e.Taken
 		taken.Tenant = p.Tenant
 		if version < 2 {
 			taken.At = 0
 		}
 		done, err = payment.TakeBack.Submit(p, log, taken)
-		return done, done.Transaction != "" && (taken.Dispute.Reinstated || failure), err
+		moneyCameBack := taken.Dispute.Reinstated || failure
+		return done, done.Transaction != "" && moneyCameBack, err
 	case e.Received != nil:
 		credits, err := p.Credit(log, *e.Received)
 		if err != nil {
