@@ -20,7 +20,11 @@ func MarkBusy(next http.Handler) http.Handler {
 			if r.ContentLength == 0 {
 				body.arrived()
 			} else {
-				r.Body = body
+				// net/http looks at the body of its own request to learn whether an early
+				// refusal must wait for the rest. So the wrapped body goes into a copy.
+				body.request = *r
+				body.request.Body = body
+				r = &body.request
 			}
 			client.room.underWay.Add(1)
 			defer client.room.underWay.Add(-1)
@@ -33,6 +37,7 @@ func MarkBusy(next http.Handler) http.Handler {
 // arriving is the body of a request on its way.
 type arriving struct {
 	io.ReadCloser
+	request http.Request // the copy that the handler gets
 	client  *connection
 	stream  bool // of HTTP/2
 	counted bool // among the streams of the client

@@ -32,7 +32,6 @@ type connections struct {
 // connection is that of one client.
 type connection struct {
 	net.Conn
-	leaves departure
 	room   *connections
 	source string
 	busy   atomic.Bool // a whole request has come, and no whole answer has gone
@@ -61,7 +60,6 @@ func (c *connections) Accept() (net.Conn, error) {
 	}
 	address, _, _ := net.SplitHostPort(accepted.RemoteAddr().String())
 	client := &connection{Conn: newLazyConn(accepted), room: c, source: api.SourceOf(address)}
-	client.leaves.socket = client.Conn
 	if !c.admit(client) {
 		return nil, errors.Join(net.ErrClosed, accepted.Close())
 	}
@@ -120,16 +118,10 @@ func (c *connections) remove(client *connection) {
 	c.changed.Signal()
 }
 
-// Read has nothing for the read of one byte by which net/http watches a client during its request, and takes
-// that duty over. Under TLS the read looks like any other, and happens.
 func (c *connection) Read(p []byte) (int, error) {
-	if len(p) == 1 && c.busy.Load() {
-		c.leaves.watch()
-		return 0, nil
-	}
 	c.room.endStage()
 	defer c.room.endStage()
-	return c.leaves.Read(p)
+	return c.Conn.Read(p)
 }
 
 func (c *connection) Write(p []byte) (int, error) {
@@ -159,11 +151,7 @@ type connectionKey struct{}
 
 // Name puts a connection into the context of its requests, for http.Server.ConnContext.
 func (c *connections) Name(ctx context.Context, conn net.Conn) context.Context {
-	client := connectionOf(conn)
-	if client != nil {
-		ctx, client.leaves.cancel = context.WithCancel(ctx)
-	}
-	return context.WithValue(ctx, connectionKey{}, client)
+	return context.WithValue(ctx, connectionKey{}, connectionOf(conn))
 }
 
 func connectionOf(conn net.Conn) *connection {

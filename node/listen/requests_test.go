@@ -2,16 +2,17 @@ package listen
 
 import (
 	"bufio"
-	"context"
 	"crypto/tls"
 	"io"
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"strings"
 	"testing"
-	"testing/synctest"
 	"time"
 )
+
+const readTimeout = time.Minute
 
 // visitor is the one client of a server that waits for as long as the body of a request says.
 type visitor struct {
@@ -28,7 +29,7 @@ func visit(t *testing.T, encrypted bool, idleTimeout time.Duration) *visitor {
 	server.Listener = room
 	server.Config.ConnContext = room.Name
 	server.Config.ConnState = room.Watch
-	server.Config.ReadTimeout = time.Minute
+	server.Config.ReadTimeout = readTimeout
 	server.Config.IdleTimeout = idleTimeout
 	var err error
 	if encrypted {
@@ -47,6 +48,10 @@ func visit(t *testing.T, encrypted bool, idleTimeout time.Duration) *visitor {
 }
 
 func (v *visitor) serve(w http.ResponseWriter, r *http.Request) {
+	if r.URL.Path == "/refused" {
+		w.WriteHeader(http.StatusUnauthorized)
+		return
+	}
 	body, _ := io.ReadAll(r.Body)
 	wait, _ := time.ParseDuration(string(body))
 	select {
@@ -57,17 +62,27 @@ func (v *visitor) serve(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// ask takes a duration of four characters.
+// request takes a duration of four characters.
+func request(wait string) string {
+	return "POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 4\r\n\r\n" + wait
+}
+
 func (v *visitor) ask(wait string) {
-	_, err := io.WriteString(v, "POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 4\r\n\r\n"+wait)
+	_, err := io.WriteString(v, request(wait))
 	check(v.t, err)
 }
 
-func (v *visitor) wantAnswer() {
+func (v *visitor) answer() *http.Response {
 	v.t.Helper()
 	answer, err := http.ReadResponse(v.answers, nil)
 	check(v.t, err)
 	check(v.t, answer.Body.Close())
+	return answer
+}
+
+func (v *visitor) wantAnswer() {
+	v.t.Helper()
+	answer := v.answer()
 	if answer.Header.Get("Method") != http.MethodPost {
 		v.t.Fatalf("the answer is %s, %v", answer.Status, answer.Header)
 	}
@@ -90,11 +105,11 @@ func TestAClientThatLeavesEndsItsRequest(t *testing.T) {
 	}
 }
 
-func TestAWatchedConnectionLosesNoByteAndStillTimesOut(t *testing.T) {
+func TestAConnectionLosesNoByteAndStillTimesOut(t *testing.T) {
 	for _, encrypted := range []bool{false, true} {
 		v := visit(t, encrypted, time.Minute)
 		v.ask("0.2s")
-		<-time.After(4 * watchAfter)
+		<-time.After(100 * time.Millisecond)
 		v.ask("0.1s")
 		v.ask("0.1s")
 		for range 3 {
@@ -103,7 +118,7 @@ func TestAWatchedConnectionLosesNoByteAndStillTimesOut(t *testing.T) {
 		v.ask("0.1s")
 		v.wantAnswer()
 
-		v = visit(t, encrypted, watchAfter)
+		v = visit(t, encrypted, 25*time.Millisecond)
 		v.ask("0.1s")
 		v.wantAnswer()
 		_, err := v.answers.ReadByte()
@@ -113,29 +128,30 @@ func TestAWatchedConnectionLosesNoByteAndStillTimesOut(t *testing.T) {
 	}
 }
 
-// On a busy machine, net/http may set its past deadline while a look waits. To cancel then would
-// fail every later write of that connection.
-func TestADeadlineAtTheEndOfASlowRequestIsNoDeparture(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		socket, client := net.Pipe()
-		ctx, cancel := context.WithCancel(t.Context())
-		defer cancel()
-		d := &departure{socket: socket, cancel: cancel}
-		d.watch()
-		time.Sleep(2 * watchAfter)
-		check(t, socket.SetReadDeadline(time.Unix(1, 0)))
-		synctest.Wait()
-		if ctx.Err() != nil {
-			t.Fatal("the requests of a client that is still there are cancelled")
+// A cancelled context would fail every later write of that connection.
+func TestPipelinedRequestsSpoilNoLaterOne(t *testing.T) {
+	for range 10 {
+		v := visit(t, false, time.Minute)
+		const quick = 100
+		_, err := io.WriteString(v, request("60ms")+strings.Repeat("GET / HTTP/1.1\r\nHost: a\r\n\r\n", quick))
+		check(t, err)
+		for range 1 + quick {
+			v.answer()
 		}
+		for range 2 {
+			v.ask("10ms")
+			v.wantAnswer()
+		}
+	}
+}
 
-		check(t, socket.SetReadDeadline(time.Time{}))
-		d.watch()
-		time.Sleep(2 * watchAfter)
-		check(t, client.Close())
-		synctest.Wait()
-		if ctx.Err() == nil {
-			t.Error("the request of a client that has left goes on")
-		}
-	})
+// The client sends no body before it has 100 Continue, so a server that waited for one would wait for its timeout.
+func TestARefusalDoesNotWaitForABodyThatWasNeverAskedFor(t *testing.T) {
+	v := visit(t, false, time.Minute)
+	check(t, v.SetDeadline(time.Now().Add(readTimeout/2)))
+	_, err := io.WriteString(v, "POST /refused HTTP/1.1\r\nHost: a\r\nExpect: 100-continue\r\nContent-Length: 4\r\n\r\n")
+	check(t, err)
+	if status := v.answer().StatusCode; status != http.StatusUnauthorized {
+		t.Errorf("the status is %d", status)
+	}
 }
