@@ -36,6 +36,8 @@ func (a Archive) Respond(c *Call, w http.ResponseWriter) error {
 	if c.request.Method == http.MethodHead {
 		return nil
 	}
+	clearWriteTimeout(w)
+	defer setWriteTimeout(w, archiveStall)
 	err := a.Export(c, a.Witnesses, pusher{w})
 	if err != nil && c.sent {
 		c.cause = err
@@ -51,6 +53,7 @@ const archiveStall = 30 * time.Second
 type pusher struct{ to http.ResponseWriter }
 
 func (p pusher) Write(part []byte) (int, error) {
-	_ = http.NewResponseController(p.to).SetWriteDeadline(time.Now().Add(archiveStall)) // else that of the server counts
+	setWriteTimeout(p.to, archiveStall)
+	defer clearWriteTimeout(p.to)
 	return p.to.Write(part)
 }

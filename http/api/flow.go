@@ -4,7 +4,6 @@ import (
 	"io"
 	"mime"
 	"net/http"
-	"time"
 )
 
 // Flow is a result of any length that is written while it is made. Browsers save it, and run nothing of it.
@@ -25,6 +24,8 @@ func (f Flow) Respond(c *Call, w http.ResponseWriter) error {
 	if c.request.Method == http.MethodHead {
 		return nil
 	}
+	clearWriteTimeout(w)
+	defer setWriteTimeout(w, archiveStall)
 	err := f.Write(pusher{w})
 	if err != nil && c.sent {
 		c.cause = err
@@ -45,6 +46,6 @@ func (f Flow) Answer(c *Call, w http.ResponseWriter, result any) error {
 	if err != nil {
 		return err
 	}
-	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(archiveStall)) // The result may have taken long to make.
+	setWriteTimeout(w, archiveStall) // The result may have taken long to make.
 	return Content{Media: mediaJSON[0], Body: body}.Respond(c, w)
 }

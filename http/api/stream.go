@@ -67,6 +67,8 @@ func (s Stream) Respond(c *Call, w http.ResponseWriter) error {
 	}
 	connection := http.NewResponseController(c.writer)
 	_ = connection.SetReadDeadline(time.Time{}) // that of the request would end the stream
+	clearWriteTimeout(w)
+	defer setWriteTimeout(w, streamWrite)
 	ctx, cancel := context.WithTimeout(c.Context, streamLife)
 	defer cancel()
 	signal, forget := s.Watch()
@@ -115,7 +117,8 @@ func (s Stream) Respond(c *Call, w http.ResponseWriter) error {
 
 // push sends bytes at once, or fails because the client does not take them.
 func push(connection *http.ResponseController, w http.ResponseWriter, text []byte) error {
-	_ = connection.SetWriteDeadline(time.Now().Add(streamWrite)) // else that of the server counts
+	setWriteTimeout(w, streamWrite)
+	defer clearWriteTimeout(w)
 	if _, err := w.Write(text); err != nil {
 		return err
 	}
