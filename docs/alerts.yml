@@ -1,5 +1,5 @@
 # Prometheus rules: what somebody must be woken for. Scrape all nodes of one
-# cluster under one job, as docs/operate/monitoring.md shows. docs/operate/recovery.md has the procedures.
+# cluster under one job, as docs/operate/monitoring.md shows. docs/reference/alarms.md has the procedures.
 groups:
   - name: coffer
     rules:
@@ -150,7 +150,7 @@ groups:
           severity: page
         annotations:
           summary: A protective setting of {{ $labels.job }} is off in production. Payments go on.
-          action: Run coffer alarm list. Prepare what docs/operate/recovery.md says, then run the coffer settings set that the alarm names.
+          action: Run coffer alarm list. Prepare what docs/reference/alarms.md says, then run the coffer settings set that the alarm names.
       - alert: CofferOverdrawn
         expr: max by (job) (coffer_alarm{type="overdrawn"}) > 0
         labels:
@@ -201,7 +201,7 @@ groups:
           summary: No balance of the bank confirms what {{ $labels.job }} has imported. Payments go on.
           action: Run coffer alarm list, and import a statement with a closing balance for the account that it names.
       - alert: CofferBankLink
-        expr: max by (job, type) (coffer_alarm{type=~"bank_link|bank_silent|bank_file|bank_key"}) > 0
+        expr: max by (job, type) (coffer_alarm{type=~"bank_link|bank_silent|bank_file"}) > 0
         labels:
           severity: page
         annotations:
@@ -360,6 +360,13 @@ groups:
         annotations:
           summary: A certificate of {{ $labels.instance }} ({{ $labels.role }}) ends within 7 days. Its peers or its clients will refuse this node then.
           action: For the cluster port run coffer cert renew. For the public API replace the files of --tls-cert and --tls-key. The node needs no restart.
+      - alert: CofferExpiring
+        expr: max by (job) (coffer_alarm{type="expiring"}) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: A certificate, an OpenPGP key or the key service's token of {{ $labels.job }} expires soon, or has expired.
+          action: Run coffer alarm list, and renew what it names as docs/operate/certificates.md says.
       - alert: CofferHotWalletStopped
         expr: max by (job, code) (coffer_hotwallet_problems{code=~"KEYS_MISSING|FOREIGN_TRANSACTION|CHAIN_CHANGED|RESTORED|HISTORY_MISSING|BROADCAST_REFUSED"}) > 0
         for: 1m

@@ -102,13 +102,7 @@ func raiseAlarm(ctx *Context, c AlarmChange) (Nothing, error) {
 	if ctx.Actor.Kind != Node && ctx.Actor.Kind != Operator {
 		return Nothing{}, ErrNotPermitted
 	}
-	if _, known := freezing[c.Kind]; !known || c.Kind == Safeguarding && ctx.Version < 2 {
-		return Nothing{}, ErrUnknownAlarm
-	}
-	if c.Kind == ArchiveUnreadable && ctx.Version < 3 {
-		return Nothing{}, ErrUnknownAlarm
-	}
-	if IsSiteAlarm(c.Kind) && ctx.Version < OffsiteVersion {
+	if _, known := freezing[c.Kind]; !known || ctx.Version < AlarmVersion(c.Kind) {
 		return Nothing{}, ErrUnknownAlarm
 	}
 	Raise(ctx, Alarm{Kind: c.Kind, Node: c.Node, Reason: c.Reason})

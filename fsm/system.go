@@ -49,7 +49,7 @@ const ArchiveUnreadable = "archive_unreadable"
 
 // freezing tells of each kind of alarm whether it stops business writes.
 var freezing = map[string]bool{Diverged: true, NoSpace: true, ClockSkew: false, RolledBack: false, ActsAlone: false, Safeguarding: false, ArchiveUnreadable: false,
-	OffsiteBehind: false, OffsiteDamaged: false, Superseded: true}
+	OffsiteBehind: false, OffsiteDamaged: false, Superseded: true, Expiring: false}
 
 var (
 	clusters = store.NewTable("system.cluster", func(*Cluster) store.ID { return "cluster" })
@@ -105,7 +105,7 @@ func WithSystem(modules []Module) []Module {
 		Tables: []store.Shape{clusters, terms, alarms, freezes, requests, requestIDs, outcomes, members, tokens, epochs, audit, auditEnds, auditStarts, mentions, beginnings},
 		Commands: []Handler{
 			Handle(Found, found), Handle(BeginTerm, beginTerm), Handle(Assert, assert),
-			Handle(RaiseAlarm, raiseAlarm), Handle(DisarmAlarm, disarmAlarm),
+			Handle(RaiseAlarm, raiseAlarm), Handle(DisarmAlarm, disarmAlarm), Handle(RestateAlarm, restateAlarm),
 			Handle(CreateToken, createToken), Handle(Admit, admit), Handle(RemoveMember, removeMember), Handle(LetVote, letVote),
 			Handle(Announce, announce), Handle(FinalizeUpgrade, finalizeUpgrade), Handle(BeginEpoch, beginEpoch),
 			Handle(RecordAction, recordAction), Handle(BeginLedger, beginLedger), Handle(FillIndexes, fillIndexes),

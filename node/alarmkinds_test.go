@@ -47,10 +47,10 @@ func TestEveryKindOfAlarmHasAMetricARuleAndAProcedure(t *testing.T) {
 	listed, raised := scrapeOfANewNode(t).alarmKinds(), raisedKinds(t)
 	for _, kind := range slices.Sorted(maps.Keys(raised)) {
 		if !slices.Contains(listed, kind) {
-			t.Errorf("%s raises the alarm %s, which is not in the list of node/metrics.go", raised[kind], kind)
+			t.Errorf("%s raises the alarm %s, which is not in modules.AlarmKinds", raised[kind], kind)
 		}
 	}
-	rules, procedures := readAlerts(t), manualPage(t, "operate/recovery.md")
+	rules, procedures := readAlerts(t), manualPage(t, "reference/alarms.md")
 	for _, kind := range listed {
 		if raised[kind] == "" {
 			t.Errorf("nothing raises the alarm %s", kind)
@@ -59,7 +59,7 @@ func TestEveryKindOfAlarmHasAMetricARuleAndAProcedure(t *testing.T) {
 			t.Errorf("the alarm %s has no rule in docs/alerts.yml", kind)
 		}
 		if !strings.Contains(procedures, "\n| `"+kind+"` | ") {
-			t.Errorf("the alarm %s has no row in docs/operate/recovery.md", kind)
+			t.Errorf("the alarm %s has no row in docs/reference/alarms.md: run make golden", kind)
 		}
 	}
 }

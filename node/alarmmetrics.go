@@ -5,17 +5,18 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
+	"coffer/fsm/modules"
 	"coffer/fsm/payment"
 )
 
-// watchAlarms exports how many alarms of each kind are raised, from one look at the state. The
-// given kinds are exported as 0 while there is none.
-func (m *metrics) watchAlarms(n *Node, kinds []string) {
+// watchAlarms exports how many alarms of each kind are raised, from one look at the state. A kind
+// is exported as 0 while there is none.
+func (m *metrics) watchAlarms(n *Node) {
 	raised := describe("coffer_alarm", "Nodes for which an alarm is raised.", "type")
 	m.registry.MustRegister(&optionalGauges{[]*prometheus.Desc{raised}, func(export exporter) {
 		counts := map[string]float64{}
-		for _, kind := range kinds {
-			counts[kind] = 0
+		for _, kind := range modules.AlarmKinds {
+			counts[kind.Name] = 0
 		}
 		for _, alarm := range n.alarms() {
 			counts[alarm.Kind]++

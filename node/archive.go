@@ -26,7 +26,7 @@ func (n *Node) mountArchive() {
 
 // neededArchiveFiles returns the files with rows that have left the state.
 func (n *Node) neededArchiveFiles() (needed []store.ArchiveFile) {
-	defer onDamage(n.fatal)
+	defer store.OnDamage(n.fatal)
 	v := n.db.Latest()
 	defer v.Close()
 	for _, h := range archive.Histories() {

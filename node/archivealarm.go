@@ -45,7 +45,7 @@ func (n *Node) watchArchive() {
 
 func (a *archiveAlarm) step(ctx context.Context) {
 	n := a.node
-	defer onDamage(n.fatal)
+	defer store.OnDamage(n.fatal)
 	a.log(n.archive.Problems())
 	switch {
 	case !n.caughtUp.Load(): // It may not know its own alarm yet.
@@ -83,7 +83,7 @@ func (a *archiveAlarm) alert(problems []*store.ArchiveError) {
 // again at the next step.
 func (a *archiveAlarm) update(ctx context.Context) {
 	n := a.node
-	reason, raised := a.raised()
+	reason, _ := a.raised()
 	if !a.resumed {
 		a.resume(reason)
 	}
@@ -91,11 +91,14 @@ func (a *archiveAlarm) update(ctx context.Context) {
 	if slices.ContainsFunc(problems, func(p *store.ArchiveError) bool { return strings.Contains(reason, p.File) }) {
 		return
 	}
-	if raised && !a.end(ctx) {
-		return
+	var err error
+	if len(problems) == 0 {
+		err = n.raiser.End(ctx, fsm.ArchiveUnreadable, n.dir.Identity.NodeID)
+	} else {
+		err = n.raiser.Raise(ctx, fsm.ArchiveUnreadable, n.dir.Identity.NodeID, fmt.Sprintf("%v; coffer archive list on that node shows all such files", problems[0]))
 	}
-	if len(problems) > 0 {
-		n.raiseAlarm(fsm.ArchiveUnreadable, fmt.Sprintf("%v; coffer archive list on that node shows all such files", problems[0]))
+	if err != nil {
+		n.logger.Warn("an alarm is not changed", "kind", fsm.ArchiveUnreadable, "err", err)
 	}
 }
 
@@ -122,19 +125,6 @@ func (a *archiveAlarm) raised() (reason string, raised bool) {
 		}
 	}
 	return "", false
-}
-
-// end reports whether the alarm is over.
-func (a *archiveAlarm) end(ctx context.Context) bool {
-	n := a.node
-	ctx, cancel := context.WithTimeout(ctx, readPatience)
-	defer cancel()
-	_, err := fsm.DisarmAlarm.Submit(n.self(ctx), n, fsm.AlarmChange{Kind: fsm.ArchiveUnreadable, Node: n.dir.Identity.NodeID})
-	if err != nil && !errors.Is(err, fsm.ErrAlarmNotFound) {
-		n.logger.Warn("an alarm is not ended", "kind", fsm.ArchiveUnreadable, "err", err)
-		return false
-	}
-	return true
 }
 
 // watchArchive exports what this node knows itself, which needs neither a leader nor a finalized upgrade.

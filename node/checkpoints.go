@@ -50,7 +50,7 @@ func (n *Node) publishCheckpoints() task.Task {
 
 // signCheckpoint signs the tree of a view, unless that does not extend the last signed one.
 func (n *Node) signCheckpoint(v *store.View, tiles ledgerchain.TileReader) (none checkpoint.Publication, err error) {
-	defer onDamage(func(damage error) { err = damage })
+	defer store.OnDamage(func(damage error) { err = damage })
 	signer, keys, err := n.signerIn(v)
 	if err != nil {
 		return none, err
@@ -72,26 +72,13 @@ func (n *Node) signCheckpoint(v *store.View, tiles ledgerchain.TileReader) (none
 	return checkpoint.Publication{Note: note, Tree: state.Tree.AppendBytes(nil), Keys: keys.Public()}, err
 }
 
-// onDamage is deferred by a reader that gives up at a damaged row, which the scan of the chain reports.
-func onDamage(tell func(error)) {
-	switch fault := recover().(type) {
-	case nil:
-	case store.Corruption:
-		tell(fault)
-	case *store.ArchiveError:
-		tell(fault)
-	default:
-		panic(fault)
-	}
-}
-
 // watchCheckpoints exports how far signatures reach, and whether this node could go on with them.
 func (m *metrics) watchCheckpoints(n *Node) {
 	size := describe("coffer_checkpoint_size", "Entries that the latest checkpoint covers.")
 	lag := describe("coffer_checkpoint_lag_seconds", "Age of the oldest entry that no checkpoint covers; 0 without one.")
 	able := describe("coffer_checkpoint_can_sign", "1 if this node has the keys in force and the epoch has its origin.")
 	m.registry.MustRegister(&optionalGauges{[]*prometheus.Desc{size, lag, able}, func(export exporter) {
-		defer onDamage(func(damage error) { n.logger.Warn("checkpoints are not measured", "err", damage) })
+		defer store.OnDamage(func(damage error) { n.logger.Warn("checkpoints are not measured", "err", damage) })
 		v := n.db.Latest()
 		defer v.Close()
 		latest, _ := checkpoint.Latest(v)

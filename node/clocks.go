@@ -80,20 +80,17 @@ func (n *Node) judgeClock(ctx context.Context, lead task.Lead, id string, off ti
 	var named, member bool
 	err := lead.Read(ctx, fsm.Stale, func(v *store.View) error {
 		m, known := fsm.MemberOf(v, id)
-		named, member = alarmed(v, fsm.ClockSkew, id), known && m.Removed == 0
+		_, named = fsm.AlarmOf(v, fsm.ClockSkew, id)
+		member = known && m.Removed == 0
 		return nil
 	})
-	change := fsm.AlarmChange{Kind: fsm.ClockSkew, Node: id}
 	switch {
 	case err != nil || !member:
 		return err
 	case !named && off.Abs() >= maxClock:
-		change.Reason = fmt.Sprintf("its clock is %v off those of the others", off.Round(time.Millisecond))
-		_, err = fsm.RaiseAlarm.Submit(lead.Caller(ctx), lead, change)
+		err = n.raiser.Raise(ctx, fsm.ClockSkew, id, fmt.Sprintf("its clock is %v off those of the others", off.Round(time.Millisecond)))
 	case named && off.Abs() < maxClock/2:
-		if _, err = fsm.DisarmAlarm.Submit(lead.Caller(ctx), lead, change); errors.Is(err, fsm.ErrAlarmNotFound) {
-			return nil // an operator was quicker
-		}
+		err = n.raiser.End(ctx, fsm.ClockSkew, id)
 	}
 	return err
 }

@@ -1,7 +1,6 @@
 package node
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -10,7 +9,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"coffer/fsm"
 	"coffer/node/exit"
 	"coffer/store/osfile"
 )
@@ -127,10 +125,10 @@ func (n *Node) guardDisk() {
 		case n.disk.full():
 			n.stopDiskFull()
 			return
-		case n.disk.low() && n.votes() && !n.alarmRaised(fsm.NoSpace) && raising.CompareAndSwap(false, true):
+		case n.votes() && raising.CompareAndSwap(false, true):
 			n.background.Go(func() { // the disk goes on filling meanwhile
 				defer raising.Store(false)
-				n.raiseAlarm(fsm.NoSpace, fmt.Sprintf("%d bytes are left", n.disk.free()))
+				n.disk.report(n.raiser)
 			})
 		}
 	}
@@ -140,13 +138,6 @@ func (n *Node) guardDisk() {
 // else.
 func (n *Node) votes() bool { return n.cluster.Votes(n.dir.Identity.NodeID) }
 
-// alarmRaised tells whether the cluster knows of a condition of this node.
-func (n *Node) alarmRaised(kind string) bool {
-	v := n.db.Latest()
-	defer v.Close()
-	return alarmed(v, kind, n.dir.Identity.NodeID)
-}
-
 // stopDiskFull ends the node with room to spare, its leadership handed over.
 func (n *Node) stopDiskFull() {
 	n.logger.Error("stopping: the disk is nearly full", "free", n.disk.free(), "reserve", n.disk.reserve)
@@ -154,18 +145,4 @@ func (n *Node) stopDiskFull() {
 		n.logger.Error("the ballast is not released", "err", err)
 	}
 	n.end(exit.ErrDiskFull)
-}
-
-// raiseAlarm tells the cluster of a condition of this node; it reports whether the
-// cluster has taken it.
-func (n *Node) raiseAlarm(kind, reason string) bool {
-	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Second)
-	defer cancel()
-	_, err := fsm.RaiseAlarm.Submit(n.self(ctx), n, fsm.AlarmChange{Kind: kind, Node: n.dir.Identity.NodeID, Reason: reason})
-	if err != nil {
-		n.logger.Warn("an alarm is not raised", "kind", kind, "reason", reason, "err", err)
-		return false
-	}
-	n.logger.Error("alarm raised", "kind", kind, "reason", reason)
-	return true
 }

@@ -49,9 +49,8 @@ func (n *Node) beginEpoch(ctx context.Context) error {
 		reason, complete = note.Reason, note.Complete
 	}
 	if controlled { // one person was enough for this
-		alarm := fsm.AlarmChange{Kind: fsm.ActsAlone, Node: fmt.Sprintf("epoch-%d", epoch), Reason: reason}
-		if _, err := fsm.RaiseAlarm.Submit(n.self(ctx), n, alarm); err != nil {
-			return fmt.Errorf("raise an alarm: %w", err)
+		if err := n.raiser.Raise(ctx, fsm.ActsAlone, fmt.Sprintf("epoch-%d", epoch), reason); err != nil {
+			return err
 		}
 	}
 	_, err = fsm.BeginEpoch.Submit(n.self(ctx), n, fsm.EpochReason{Epoch: epoch, Reason: reason, Node: n.dir.Identity.NodeID, Complete: complete})

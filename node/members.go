@@ -91,7 +91,7 @@ func (n *Node) recordMember(ctx context.Context, lead task.Lead, p cluster.Peer)
 	var found, rolledBack bool
 	err := lead.Read(ctx, fsm.Stale, func(v *store.View) error {
 		known, found = fsm.MemberOf(v, p.ID)
-		rolledBack = alarmed(v, fsm.RolledBack, p.ID)
+		_, rolledBack = fsm.AlarmOf(v, fsm.RolledBack, p.ID)
 		return nil
 	})
 	if err != nil || !found || known.Removed != 0 {
@@ -123,16 +123,6 @@ func (n *Node) revokeVote(ctx context.Context, p cluster.Peer) error {
 	}
 	_, err := n.cluster.Demote(ctx, 0, p.ID)
 	return err
-}
-
-// alarmed tells whether an alarm of a kind is raised for a node.
-func alarmed(v *store.View, kind, node string) bool {
-	for _, a := range fsm.Alarms(v) {
-		if a.Kind == kind && a.Node == node {
-			return true
-		}
-	}
-	return false
 }
 
 // announced is what a node says of itself. A log may lose its newest entries when

@@ -12,11 +12,6 @@ import (
 
 	"coffer/cluster"
 	"coffer/fsm"
-	"coffer/fsm/identity/access"
-	"coffer/fsm/modules"
-	"coffer/fsm/payment/link"
-	"coffer/fsm/screening"
-	"coffer/fsm/wallet/account"
 	"coffer/http/console"
 	"coffer/snapshot"
 	"coffer/store"
@@ -241,16 +236,7 @@ func (m *metrics) watch(n *Node) {
 			Name: "coffer_cert_expiry_seconds", Help: "Time until a certificate of this node ends.", ConstLabels: prometheus.Labels{"role": r.what},
 		}, func() float64 { return time.Until(r.expires()).Seconds() }))
 	}
-	// This is the one list of the kinds of alarm. Tests fail for a kind that is raised and not
-	// listed, and for a listed one without a rule in docs/alerts.yml or a row in docs/operate/recovery.md.
-	alarms := []string{
-		fsm.ActsAlone,
-		fsm.Diverged, fsm.NoSpace, fsm.ClockSkew, fsm.RolledBack, fsm.Safeguarding, account.Overdrawn, modules.NoRate, modules.ExportsPaused, modules.LineWithdrawn,
-		modules.PayoutsLeftOut, modules.PayoutInDoubt, modules.PayoutPaidTwice, modules.PayoutAcceptedLate, modules.PayoutOverdue, modules.WrongKeyDepth, access.GuardOff,
-		modules.StatementOverdue, modules.SettingsDisagree, fsm.ArchiveUnreadable, fsm.OffsiteBehind, fsm.OffsiteDamaged, fsm.Superseded,
-		screening.ListStale, screening.Behind, screening.Waiting, link.BankLink, link.BankSilent, link.BankFile, link.BankKey,
-	}
-	m.watchAlarms(n, alarms)
+	m.watchAlarms(n)
 	m.watchFindings(n)
 	gauge("coffer_sm_version", "State-machine version in force.", func() float64 {
 		v := n.db.Latest()

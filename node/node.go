@@ -24,6 +24,7 @@ import (
 	"coffer/http/screening/screener"
 	"coffer/http/secret"
 	"coffer/ledgerchain"
+	"coffer/node/alarm"
 	"coffer/node/archiver"
 	"coffer/node/datadir"
 	"coffer/node/exit"
@@ -50,7 +51,8 @@ type Node struct {
 	gate     egress.Gate  // guards every way out
 	egress   *http.Client // for all calls to others
 	rail     *evm.Rail    // to the chains of customers
-	alerts   chan string  // to the operator's URL
+	raiser   *alarm.Raiser
+	alerts   chan string // to the operator's URL
 	db       *store.DB
 	machine  *fsm.Machine
 	recent   *console.Recent  // what it has applied last
@@ -279,6 +281,10 @@ func (n *Node) openState() error {
 		return err
 	}
 	n.makeChainKey() // of a salt that is known to be right
+	n.raiser = &alarm.Raiser{
+		NodeID: n.dir.Identity.NodeID, Latest: n.db.Latest, Proposer: n, Logger: n.logger,
+		Votes: func(id string) bool { return n.cluster.Votes(id) },
+	}
 	n.recent = console.NewRecent()
 	observe := n.metrics.machine(n.diverged)
 	observe.Answered = n.recent.Answered
@@ -378,7 +384,7 @@ func (n *Node) requestOf(actor fsm.Actor, command string, payload []byte) []byte
 func (n *Node) tasks() []task.Task {
 	all := []task.Task{task.Expiry(), task.Requests(), task.Votes(), task.Cards(), task.Erasure(), task.Approvals(), task.Assertion(), task.ChainScan(n.salts), task.Seals(), task.Days(), n.rewrapDataKeys(),
 		task.Files(), task.Cases(), task.Escrows(), task.Withdrawals(), task.Issuing(), task.Authorizations(), task.Sandbox(), task.Settlements(), task.Rates(n.egress), task.Alerts(n.alertsEgress(), n.alerts)}
-	all = append(all, n.publishCheckpoints(), task.Indexes(n.logger), task.Lines(), task.Calendar(), task.Closings(), task.Safeguarding())
+	all = append(all, n.publishCheckpoints(), task.Indexes(n.logger), task.Lines(), task.Calendar(), task.Closings(), task.Safeguarding(n.raiser))
 	all = append(all, task.Screening(n.screener), task.Rescreening(n.screener), task.Monitoring())
 	all = append(all, n.webhooks()...)
 	all = append(all, n.chains()...)

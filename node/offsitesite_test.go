@@ -1,6 +1,7 @@
 package node
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"maps"
@@ -181,4 +182,9 @@ func contentsOf(t *testing.T, dir string) map[string]string {
 		return nil
 	}))
 	return contents
+}
+
+// raiseAlarm raises an alarm about this node, and reports whether the cluster has taken it.
+func (h *hosted) raiseAlarm(kind, reason string) bool {
+	return h.raiser.Raise(context.Background(), kind, h.dir.Identity.NodeID, reason) == nil
 }

@@ -26,8 +26,11 @@ func (n *Node) diverged(index uint64) {
 	if n.broken.CompareAndSwap(nil, &err) {
 		// Not here: this is the goroutine that applies entries.
 		go func() {
-			if n.hasOpened(context.Background()) {
-				n.raiseAlarm(fsm.Diverged, err.Error())
+			if !n.hasOpened(context.Background()) {
+				return
+			}
+			if failed := n.raiser.Raise(context.Background(), fsm.Diverged, n.dir.Identity.NodeID, err.Error()); failed != nil {
+				n.logger.Warn("an alarm is not raised", "kind", fsm.Diverged, "reason", err.Error(), "err", failed)
 			}
 		}()
 	}

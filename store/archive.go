@@ -120,6 +120,20 @@ func CatchArchiveError(err *error) {
 	}
 }
 
+// OnDamage is deferred by a reader that gives up at a damaged row or an unreadable archive file.
+// It recovers from those two panics, passes the error to report, and lets all other panics pass.
+func OnDamage(report func(error)) {
+	switch fault := recover().(type) {
+	case nil:
+	case Corruption:
+		report(fault)
+	case *ArchiveError:
+		report(fault)
+	default:
+		panic(fault)
+	}
+}
+
 var errNotAttached = errors.New("the command has not brought the row")
 
 // Attach gives the command the archived rows that it may read.

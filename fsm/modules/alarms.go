@@ -9,8 +9,8 @@ import (
 )
 
 // standing lists the functions that find alarms in the state itself, such as a guard that is
-// switched off. Such an alarm is not stored and has no time. It stops no write, cannot be
-// disarmed, and ends with its cause.
+// switched off. Such an alarm is not stored. It stops no write, cannot be disarmed, and ends with
+// its cause. Its Raised is when the cause that it names arose, or zero if the state has no such time.
 var standing = []func(store.Reader) []fsm.Alarm{
 	rateAlarms, entryAlarms, keyAlarms, access.GuardsOff, exportAlarms, leftOutAlarms, payoutAlarms,
 	stripeAlarms, strangerAlarms, addressAlarms, publicAlarms, withdrawnAlarms, overdueAlarms,

@@ -80,6 +80,7 @@ func everything(b *bank.Bank) {
 		alarm := fsm.AlarmChange{Kind: fsm.NoSpace, Node: "node-1", Reason: "disk"}
 		fsmtest.Must(b.Machine, fsm.RaiseAlarm, fsm.AlarmChange{Kind: fsm.Diverged, Node: "node-2"})
 		fsmtest.Must(b.Machine, fsm.RaiseAlarm, alarm)
+		fsmtest.Must(b.Machine, fsm.RestateAlarm, alarm)
 		fsmtest.Must(b.Machine, fsm.DisarmAlarm, alarm)
 		fsmtest.Must(b.Machine, fsm.Admit, fsm.Admission{Node: "node-1", Address: "127.0.0.1:7001"})
 		fsmtest.Must(b.Machine, fsm.Announce, fsm.Announcement{Node: "node-1", Address: "127.0.0.1:7001",

@@ -17,7 +17,7 @@ func exportAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	tenants := payment.BankTenants(r)
 	for _, tenant := range tenants {
 		if payment.Paused(r, tenant) {
-			alarms = append(alarms, fsm.Alarm{Kind: ExportsPaused, Node: tenant,
+			alarms = append(alarms, fsm.Alarm{Kind: ExportsPaused, Node: tenant, Raised: payment.RestoreOf(r, tenant).Time,
 				Reason: "the bank may have batches that a restore has lost; run coffer payment resume --tenant " + tenant})
 		}
 	}

@@ -23,7 +23,7 @@ func overdueAlarms(r store.Reader) (alarms []fsm.Alarm) {
 	for _, tenant := range payment.BankTenants(r) {
 		l, found := payment.Unconfirmed(r, tenant, v.Applied().Time.Add(-days*store.Day))
 		if found {
-			alarms = append(alarms, fsm.Alarm{Kind: StatementOverdue, Node: tenant, Reason: fmt.Sprintf(
+			alarms = append(alarms, fsm.Alarm{Kind: StatementOverdue, Node: tenant, Raised: l.At.Add(days * store.Day), Reason: fmt.Sprintf(
 				"no balance in %s confirms the lines that were imported more than %d days ago; import a statement with a closing balance", l.Currency, days)})
 		}
 	}

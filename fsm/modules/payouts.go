@@ -29,7 +29,7 @@ func payoutAlarms(r store.Reader) (alarms []fsm.Alarm) {
 			break
 		}
 		for u := range payment.PaidTwice(r, tenant) {
-			alarms = append(alarms, fsm.Alarm{Kind: PayoutPaidTwice, Node: tenant, Reason: fmt.Sprintf(
+			alarms = append(alarms, fsm.Alarm{Kind: PayoutPaidTwice, Node: tenant, Raised: u.At, Reason: fmt.Sprintf(
 				"the bank has debited payout %s, which was given back or debited before; recover the money and clear line %s", u.Payment, u.ID)})
 			break
 		}

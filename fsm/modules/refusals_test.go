@@ -44,6 +44,7 @@ func TestEveryRejectionOfTheMachineIsReached(t *testing.T) {
 	begin := func(b *bank.Bank) error { return bank.Submit(b, fsm.BeginTerm, fsm.TermBegun{Term: 2}) }
 	assert := func(b *bank.Bank) error { return bank.Submit(b, fsm.Assert, fsm.Assertion{}) }
 	raise := func(b *bank.Bank) error { return bank.Submit(b, fsm.RaiseAlarm, fsm.AlarmChange{Kind: "tired"}) }
+	restate := func(b *bank.Bank) error { return bank.Submit(b, fsm.RestateAlarm, fsm.AlarmChange{Kind: fsm.NoSpace}) }
 	disarm := func(b *bank.Bank) error { return bank.Submit(b, fsm.DisarmAlarm, fsm.AlarmChange{Kind: fsm.NoSpace}) }
 	admit := func(b *bank.Bank) error { return bank.Submit(b, fsm.Admit, fsm.Admission{Node: "node-1"}) }
 	remove := func(b *bank.Bank) error { return bank.Submit(b, fsm.RemoveMember, fsm.Removal{Node: "node-1"}) }
@@ -98,6 +99,8 @@ func TestEveryRejectionOfTheMachineIsReached(t *testing.T) {
 		bank.On("system.assert/1", "not_permitted", by(fsm.Operator, assert)),
 		bank.On("system.raise_alarm/1", "not_permitted", by(fsm.Service, raise)),
 		bank.On("system.raise_alarm/1", "unknown_alarm", by(fsm.Node, raise)),
+		bank.On("system.restate_alarm/1", "not_permitted", by(fsm.Operator, restate)),
+		bank.On("system.restate_alarm/1", "alarm_not_found", by(fsm.Node, restate)),
 		bank.On("system.disarm_alarm/1", "not_permitted", by(fsm.Service, disarm)),
 		bank.On("system.disarm_alarm/1", "alarm_not_found", by(fsm.Operator, disarm)),
 	})

@@ -89,7 +89,7 @@ var takesNothing = map[string]string{
 	"settings":   "record_configuration update",
 	"sso":        "sign_in sign_out",
 	"system": "admit announce assert begin_epoch begin_ledger begin_term create_token disarm_alarm fill_indexes finalize_upgrade found " +
-		"let_vote raise_alarm record_action remove_member",
+		"let_vote raise_alarm record_action remove_member restate_alarm",
 	"ticket":   "comment create link note",
 	"transfer": "add_contact fund_sandbox remove_contact report_entry",
 	"treasury": "cancel configure create provision rotate speed_up sweep",

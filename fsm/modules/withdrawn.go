@@ -26,7 +26,7 @@ func withdrawnAlarms(r store.Reader) (alarms []fsm.Alarm) {
 			line, _ := payment.LineOf(r, tenant, u.External)
 			_, isWithdrawal := line.In(withdrawalFormat)
 			if isWithdrawal {
-				alarms = append(alarms, fsm.Alarm{Kind: LineWithdrawn, Node: tenant, Reason: fmt.Sprintf(
+				alarms = append(alarms, fsm.Alarm{Kind: LineWithdrawn, Node: tenant, Raised: u.At, Reason: fmt.Sprintf(
 					"the bank has withdrawn an entry that was imported as booked; check it at the bank and clear line %s", u.ID)})
 				break
 			}

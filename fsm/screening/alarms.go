@@ -31,48 +31,77 @@ func Alarms(r store.Reader) (alarms []fsm.Alarm) {
 	}
 	now := v.Applied().Time
 	for _, l := range lists.Scan(r, store.All{}, nil) {
-		if reason := l.staleness(now); reason != "" {
-			alarms = append(alarms, fsm.Alarm{Kind: ListStale, Node: l.Name, Reason: reason})
+		reason, since := l.staleness(now)
+		if reason != "" {
+			alarms = append(alarms, fsm.Alarm{Kind: ListStale, Node: l.Name, Reason: reason, Raised: since})
 		}
 	}
-	if s := StateOf(r); s.Set != 0 && cmp.Or(s.UnscreenedSince, s.nextDay(r)).Add(roundWithin) < now {
-		alarms = append(alarms, fsm.Alarm{Kind: Behind, Node: "customers", Reason: "screening them again is more than an hour late; see the leader's log"})
+	alarms = append(alarms, lateWork(r, now)...)
+	return append(alarms, waitingWork(r)...)
+}
+
+// lateWork returns the alarms about what the leader should have done by now.
+func lateWork(r store.Reader, now store.Time) (alarms []fsm.Alarm) {
+	warnAfter := func(deadline store.Time, about, reason string) {
+		if deadline < now {
+			alarms = append(alarms, fsm.Alarm{Kind: Behind, Node: about, Reason: reason, Raised: deadline})
+		}
 	}
-	if oldest, _ := store.Collect(Due(r), 1); len(oldest) > 0 && oldest[0].DueAt.Add(checkedWithin) < now {
-		alarms = append(alarms, fsm.Alarm{Kind: Behind, Node: "checks", Reason: "a customer or payment has waited for its check for five minutes; see the leader's log"})
+	if s := StateOf(r); s.Set != 0 {
+		due := cmp.Or(s.UnscreenedSince, s.nextDay(r))
+		warnAfter(due.Add(roundWithin), "customers", "screening them again is more than an hour late; see the leader's log")
 	}
-	if isUnjudgedSince(r, now.Add(-judgedWithin)) {
-		alarms = append(alarms, fsm.Alarm{Kind: Behind, Node: "monitoring",
-			Reason: "an entry has waited for the rules of monitoring for an hour; see the leader's log, and whether it has the archive"})
+	if oldest, _ := store.Collect(Due(r), 1); len(oldest) > 0 {
+		warnAfter(oldest[0].DueAt.Add(checkedWithin), "checks", "a customer or payment has waited for its check for five minutes; see the leader's log")
 	}
-	if open, _ := store.Collect(Cases(r, Open, nil), 1); len(open) > 0 {
-		alarms = append(alarms, fsm.Alarm{Kind: Waiting, Node: "cases", Reason: "a case is open; see coffer screening case list --status open"})
-	}
-	if drafts, _ := store.Collect(Unfiled(r, nil), 1); len(drafts) > 0 {
-		alarms = append(alarms, fsm.Alarm{Kind: Waiting, Node: "reports", Reason: "a report is not filed; see coffer screening case list --unfiled"})
+	const unjudged = "an entry has waited for the rules of monitoring for an hour; see the leader's log, and whether it has the archive"
+	height, waits := nextUnjudged(r)
+	switch {
+	case !waits:
+	case ledger.ArchivedAt(r, height): // The entry is old, and its time would have to be read from the archive.
+		alarms = append(alarms, fsm.Alarm{Kind: Behind, Node: "monitoring", Reason: unjudged})
+	default:
+		warnAfter(store.Time(ledger.FactAt(r, height).Entry.Time).Add(judgedWithin), "monitoring", unjudged)
 	}
 	return alarms
 }
 
-// staleness says why an authority's list is stale, or nothing.
-func (l *List) staleness(now store.Time) string {
-	switch {
-	case !l.Official:
-		return ""
-	case l.ImportedAt.Add(importedWithin) < now:
-		return "it was not imported for 48 hours; run coffer screening import"
-	case l.ChangedAt.Add(changedWithin) < now:
-		return "it has not changed for 45 days; check where it is downloaded from"
+// waitingWork returns the alarms about what officers have to do.
+func waitingWork(r store.Reader) (alarms []fsm.Alarm) {
+	open, _ := store.Collect(byStatus.ScanIn(store.Descending, r, store.Text(Open), nil), 1)
+	if len(open) > 0 {
+		alarm := fsm.Alarm{Kind: Waiting, Node: "cases", Reason: "a case is open; see coffer screening case list --status open"}
+		if len(open[0].Decisions) == 0 { // A case that was decided before does not say when it was reopened.
+			alarm.Raised = open[0].OpenedAt
+		}
+		alarms = append(alarms, alarm)
 	}
-	return ""
+	drafts, _ := store.Collect(Unfiled(r, nil), 1)
+	if len(drafts) > 0 {
+		alarms = append(alarms, fsm.Alarm{Kind: Waiting, Node: "reports", Raised: drafts[0].ReportOf(r).CreatedAt,
+			Reason: "a report is not filed; see coffer screening case list --unfiled"})
+	}
+	return alarms
 }
 
-// isUnjudgedSince reports whether an entry from before a time waits for monitoring. It does not read the archive.
-func isUnjudgedSince(r store.Reader, at store.Time) bool {
-	height := MonitorOf(r).Height
-	rules, through := NextToJudge(r)
-	if len(rules.Rules) == 0 || through <= height {
-		return false
+// staleness says why and since when an authority's list is stale. The reason is empty if it is not.
+func (l *List) staleness(now store.Time) (reason string, since store.Time) {
+	importDue := l.ImportedAt.Add(importedWithin)
+	changeDue := l.ChangedAt.Add(changedWithin)
+	switch {
+	case !l.Official:
+		return "", 0
+	case importDue < now:
+		return "it was not imported for 48 hours; run coffer screening import", min(importDue, changeDue)
+	case changeDue < now:
+		return "it has not changed for 45 days; check where it is downloaded from", changeDue
 	}
-	return ledger.ArchivedAt(r, height+1) || store.Time(ledger.FactAt(r, height).Entry.Time) < at
+	return "", 0
+}
+
+// nextUnjudged returns the height of the oldest entry that waits for monitoring.
+func nextUnjudged(r store.Reader) (height uint64, waits bool) {
+	judged := MonitorOf(r).Height
+	rules, through := NextToJudge(r)
+	return judged + 1, len(rules.Rules) > 0 && through > judged
 }

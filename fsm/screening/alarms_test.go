@@ -64,3 +64,13 @@ func TestOpenCasesAndUnfiledReportsRaiseAnAlarm(t *testing.T) {
 	bank.By(o.Bank, o.olga, screening.FileReport, screening.Filing{Case: blocked.ID})
 	o.Equal(alarmsAfter(o.Bank, 0, screening.Waiting), none)
 }
+
+func TestAnAlarmBeginsWithItsCause(t *testing.T) {
+	b := bank.New(t, fsmtest.Options{})
+	official := b.NextVersion("un", screening.Stop)
+	official.Official = true
+	bank.By(b, bank.Root, screening.Switch, official)
+	imported := b.Clock
+	b.Equal(alarmsAfter(b, 9*store.Day, screening.ListStale), []string{"un"})
+	b.Read(func(v *store.View) { b.Equal(screening.Alarms(v)[0].Raised, imported.Add(48*store.Hour)) })
+}

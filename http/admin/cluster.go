@@ -201,6 +201,8 @@ type Alarm struct {
 	Node   string   `json:"node"`
 	Reason string   `json:"reason,omitempty"`
 	Raised api.Time `json:"raisedAt,omitzero"`
+	Remedy string   `json:"remedy,omitempty"` // what an operator has to do
+	Manual string   `json:"manual,omitempty"` // the page of the manual that says more
 }
 
 // Alarms lists what is raised.
@@ -212,7 +214,8 @@ func (a *area) alarms(c *api.Call, _ api.Empty) (out Alarms, err error) {
 	out.Alarms = []Alarm{}
 	err = c.Read(func(v *store.View) error {
 		for _, alarm := range modules.Alarms(v) {
-			out.Alarms = append(out.Alarms, Alarm{alarm.Kind, alarm.Node, alarm.Reason, api.Time(alarm.Raised)})
+			kind := modules.AlarmKindOf(alarm.Kind)
+			out.Alarms = append(out.Alarms, Alarm{alarm.Kind, alarm.Node, alarm.Reason, api.Time(alarm.Raised), kind.RemedyFor(alarm.Node), kind.ManualPath()})
 		}
 		return nil
 	})

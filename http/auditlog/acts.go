@@ -250,6 +250,7 @@ var clusterActs = map[string]string{
 	"system.disarm_alarm":             "disarm the alarm {Kind}",
 	"system.finalize_upgrade":         "finalize the upgrade to version {Version}",
 	"system.let_vote":                 "let {Nodes} vote",
+	"system.restate_alarm":            "restate the cause of the alarm {Kind}",
 	"system.raise_alarm":              "raise the alarm {Kind}",
 	"system.record_action":            "record “{words:Action}” ({About})",
 	"system.record_action=backup":     "take a backup ({About})",

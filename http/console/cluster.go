@@ -36,13 +36,7 @@ func (c *Console) serveCluster(v *Visit) (api.Responder, error) {
 		content.Blocks = append(content.Blocks, Notice{LookAt, h.NodeID + " (this node) is not ready", Plain(strings.Join(h.Reasons, "; "))})
 	}
 	for _, a := range alarms {
-		text := Text("Raised %v: %v. When its cause is gone, end it on a node: %v", v.When(a.Raised), cmp.Or(a.Reason, "no reason given"), Mono("coffer alarm disarm "+a.Kind+" "+a.Node))
-		if a.Kind == fsm.OffsiteBehind || a.Kind == fsm.Superseded { // The first ends by itself, and the second never.
-			text = Text("Raised %v: %v.", v.When(a.Raised), a.Reason)
-		}
-		if a.Raised == 0 {
-			text = Text("It stops no payment, and ends with its cause: %v.", a.Reason)
-		}
+		text := v.alarmText(a)
 		content.Blocks = append(content.Blocks, Notice{Failed, Words(a.Kind) + ": " + cmp.Or(a.Node, "the cluster"), text})
 	}
 	content.Blocks = append(content.Blocks, h.memberTable())

@@ -5,6 +5,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
+	"coffer/fsm/modules"
 )
 
 // overviewAlarms bounds the alarms that the overview names.
@@ -32,6 +33,17 @@ func alarmNotice(alarms []fsm.Alarm) Notice {
 	}
 	notice.Text += Link(Path("cluster"), "See all alarms")
 	return notice
+}
+
+// alarmText says since when an alarm is raised, its present cause, and what to do.
+func (v *Visit) alarmText(a fsm.Alarm) HTML {
+	reason := cmp.Or(a.Reason, "no reason given")
+	cause := Text("Cause: %v.", reason)
+	if a.Raised != 0 {
+		cause = Text("Raised %v: %v.", v.When(a.Raised), reason)
+	}
+	kind := modules.AlarmKindOf(a.Kind)
+	return Text("%v<br>%v<br>The manual has more in %v.", cause, kind.RemedyFor(a.Node), Mono(kind.ManualPath()))
 }
 
 // chainNotices is a notice about a broken chain, or none.

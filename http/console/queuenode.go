@@ -36,7 +36,7 @@ func alarmQueue() Queue {
 			return c
 		},
 		Fill: func(_ *Visit, a fsm.Alarm, c *Card) {
-			c.Facts, c.Note = Facts{F("About", a.Node), F("Reason", a.Reason)}, Link(Path("cluster"), "See the cluster")
+			c.Facts, c.Note = Facts{F("About", a.Node), F("Reason", a.Reason), F("What to do", modules.AlarmKindOf(a.Kind).RemedyFor(a.Node))}, Link(Path("cluster"), "See the cluster")
 		},
 	}
 }

@@ -9,14 +9,14 @@ import (
 
 type alarmCommand struct {
 	running
-	List   alarmListCommand   `cmd:"" help:"List the active alarms."`
+	List   alarmListCommand   `cmd:"" help:"List the active alarms. What to do about each goes to standard error."`
 	Disarm alarmDisarmCommand `cmd:"" help:"Clear an alarm whose cause is gone."`
 }
 
 type alarmListCommand struct{}
 
 func (alarmListCommand) Run(ctx context.Context, a *alarmCommand) error {
-	return operator.ShowAlarms(ctx, a.DataDir, os.Stdout)
+	return operator.ShowAlarmsAndRemedies(ctx, a.DataDir, os.Stdout, os.Stderr)
 }
 
 type alarmDisarmCommand struct {

@@ -180,21 +180,3 @@ func ShowMembers(ctx context.Context, dataDir string, out io.Writer) error {
 	}
 	return nil
 }
-
-// ShowAlarms prints what is raised.
-func ShowAlarms(ctx context.Context, dataDir string, out io.Writer) error {
-	all, err := NewOperator(dataDir).Alarms(ctx)
-	if err != nil {
-		return err
-	}
-	table := visible.NewTable(out)
-	table.Row("KIND", "NODE", "RAISED", "REASON")
-	for _, a := range all.Alarms {
-		raised := "-" // a standing alarm has no time
-		if !a.Raised.IsZero() {
-			raised = time.UnixMicro(int64(a.Raised)).UTC().Format(time.RFC3339)
-		}
-		table.Printf("%s\t%s\t%s\t%s\n", a.Kind, display.OrDash(a.Node), raised, a.Reason)
-	}
-	return table.Flush()
-}

@@ -85,7 +85,7 @@ func (o *Operator) AwaitRun(ctx context.Context, tenant string, run admin.LinkRu
 			return ctx.Err()
 		}
 	}
-	return exit.Refused("The leader has not finished after %v: see coffer alarm list (link_down)", runTimeout)
+	return exit.Refused("The leader has not finished after %v: see coffer alarm list (bank_link)", runTimeout)
 }
 
 // AcceptFile allows the import of a held file, and returns the fetch that will import it.

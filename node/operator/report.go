@@ -101,7 +101,11 @@ func PrintReport(out io.Writer, asJSON bool, r *admin.Report) error {
 	visible.Fprintf(&text, "* Chain: %s\n", chainLine(&r.Chain))
 	visible.Fprintf(&text, "* Alarms: %d\n", len(r.Alarms))
 	for _, a := range r.Alarms {
-		visible.Fprintf(&text, "  * %s about %s since %s: %s\n", a.Kind, a.Node, day(a.Raised), a.Reason)
+		since := ""
+		if !a.Raised.IsZero() {
+			since = " since " + day(a.Raised)
+		}
+		visible.Fprintf(&text, "  * %s about %s%s: %s\n", a.Kind, a.Node, since, a.Reason)
 	}
 	_, err := visible.WriteLines(out, text.String())
 	return err

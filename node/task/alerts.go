@@ -9,6 +9,7 @@ import (
 	"io"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	"coffer/fsm"
@@ -45,8 +46,9 @@ func Alerts(client *http.Client, heard <-chan string) Task {
 					toldURL, told = url, nil
 				}
 				for _, cause := range causes(v) {
-					now[cause] = true
-					if !told[cause] && !slices.Contains(found, cause) {
+					key := causeKey(cause)
+					now[key] = true
+					if !told[key] && !slices.Contains(found, cause) {
 						found = append(found, cause)
 					}
 				}
@@ -101,6 +103,16 @@ func causes(v *store.View) (list []string) {
 		list = append(list, fmt.Sprintf("the chain is broken at height %d: %s", scan.BrokenAt, scan.Reason))
 	}
 	return append(list, payment.Faults(v, identity.AEVION)...)
+}
+
+// causeKey is the part of a cause by which it counts as told. The error behind offsite_behind can
+// change at every attempt, so that alarm is told once, however often it is restated.
+func causeKey(cause string) string {
+	const behind = "alarm " + fsm.OffsiteBehind + " "
+	if strings.HasPrefix(cause, behind) {
+		return behind
+	}
+	return cause
 }
 
 // alertAll posts texts in order, and returns those that are left after a failure. Without a URL it drops them.

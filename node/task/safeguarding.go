@@ -8,6 +8,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/ledger"
 	"coffer/http/books/safeguarding"
+	"coffer/node/alarm"
 	"coffer/store"
 )
 
@@ -22,7 +23,7 @@ const (
 
 // Safeguarding raises an alarm while a bank holds less than is owed, or the books do not explain its latest balance.
 // It ends the alarm with its cause.
-func Safeguarding() Task {
+func Safeguarding(alarms *alarm.Raiser) Task {
 	var compared struct {
 		imports, index uint64
 		ended          time.Time
@@ -32,7 +33,8 @@ func Safeguarding() Task {
 		Name: "safeguarding",
 		Next: func(r store.Reader, now store.Time) (store.Time, bool) {
 			imports, rest := safeguarding.Imports(r), min(max(changeRest*compared.took, minCompareRest), maxCompareRest)
-			if imports == 0 && len(safeguardingAlarms(r)) == 0 || !ledger.Ready(r) {
+			isUnused := imports == 0 && !slices.ContainsFunc(fsm.Alarms(r), isSafeguarding)
+			if isUnused || !ledger.Ready(r) {
 				return 0, false
 			}
 			if imports != compared.imports {
@@ -44,10 +46,9 @@ func Safeguarding() Task {
 		},
 		Pass: func(ctx context.Context, lead Lead) error {
 			var comparison *safeguarding.Comparison
-			var raised []fsm.Alarm
 			began, next := time.Now(), compared
 			if err := lead.Read(ctx, fsm.Stale, func(v *store.View) (err error) {
-				next.imports, next.index, raised = safeguarding.Imports(v), v.Applied().Index, safeguardingAlarms(v)
+				next.imports, next.index = safeguarding.Imports(v), v.Applied().Index
 				comparison, err = safeguarding.Open(ctx, v, lead)
 				return err
 			}); err != nil {
@@ -58,7 +59,7 @@ func Safeguarding() Task {
 				return err
 			}
 			next.ended, next.took = time.Now(), time.Since(began)
-			if err = changeAlarms(ctx, lead, raised, wanted); err == nil {
+			if err = alarms.Sync(ctx, isSafeguarding, wanted); err == nil {
 				compared = next
 			}
 			return err
@@ -66,33 +67,4 @@ func Safeguarding() Task {
 	}
 }
 
-// safeguardingAlarms returns those that are raised, without their times.
-func safeguardingAlarms(r store.Reader) (raised []fsm.Alarm) {
-	for _, a := range fsm.Alarms(r) {
-		if a.Raised = 0; a.Kind == fsm.Safeguarding {
-			raised = append(raised, a)
-		}
-	}
-	return raised
-}
-
-// changeAlarms ends the alarms that are not wanted, and raises the missing ones. One with a new reason is raised anew.
-func changeAlarms(ctx context.Context, lead Lead, raised, wanted []fsm.Alarm) error {
-	for _, a := range raised {
-		if slices.Contains(wanted, a) {
-			continue
-		}
-		if err := submit(ctx, lead, fsm.DisarmAlarm, fsm.AlarmChange{Kind: a.Kind, Node: a.Node}); err != nil && !fsm.ErrAlarmNotFound.Is(err) {
-			return err
-		}
-	}
-	for _, a := range wanted {
-		if slices.Contains(raised, a) {
-			continue
-		}
-		if err := submit(ctx, lead, fsm.RaiseAlarm, fsm.AlarmChange{Kind: a.Kind, Node: a.Node, Reason: a.Reason}); err != nil {
-			return err
-		}
-	}
-	return nil
-}
+func isSafeguarding(a fsm.Alarm) bool { return a.Kind == fsm.Safeguarding }

@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"coffer/fsm"
-	"coffer/fsm/payment"
 	"coffer/store"
 )
 
@@ -13,7 +12,6 @@ const (
 	BankLink   = "bank_link"
 	BankSilent = "bank_silent"
 	BankFile   = "bank_file"
-	BankKey    = "bank_key"
 )
 
 // Alarms returns those of all links.
@@ -31,7 +29,6 @@ func (l *Link) Alarms(r store.Reader) (alarms []fsm.Alarm) {
 		{Kind: BankLink, Node: tenant, Reason: l.whyDown(r)},
 		{Kind: BankSilent, Node: tenant, Reason: l.whySilent(r)},
 		{Kind: BankFile, Node: tenant, Reason: l.whatWaits(r)},
-		{Kind: BankKey, Node: tenant, Reason: l.whatExpires(r)},
 	} {
 		if a.Reason != "" {
 			a.Reason += "; see coffer payment link status --tenant " + tenant
@@ -88,11 +85,4 @@ func (l *Link) whatWaits(r store.Reader) string {
 		return ""
 	}
 	return fmt.Sprintf("files from the bank wait: %d held, %d refused", counts[Held], counts[Refused])
-}
-
-func (l *Link) whatExpires(r store.Reader) string {
-	if l.Silence.KeyExpiry == 0 || !l.Running(r) {
-		return ""
-	}
-	return "the bank's OpenPGP key expires on " + payment.DayOf(l.Silence.KeyExpiry).String() + ", and no payout leaves after that"
 }

@@ -81,8 +81,6 @@ func recordAttempt(ctx *fsm.Context, c Attempt) (fsm.Nothing, error) {
 type Silence struct {
 	Batch      uint64 `cbor:"1,keyasint,omitempty"` // the oldest that has waited too long for an answer
 	Statements bool   `cbor:"2,keyasint,omitempty"` // none has arrived for two banking days
-	// KeyExpiry is when the bank's OpenPGP key expires, from the time at which a new one is due.
-	KeyExpiry store.Time `cbor:"3,keyasint,omitempty" since:"4"`
 }
 
 // Silent is the input of RecordSilence.

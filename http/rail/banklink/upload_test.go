@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"coffer/fsm/payment/link"
+	"coffer/store"
 )
 
 // collectAll is a gateway that takes every file, whatever its name.
@@ -82,19 +83,20 @@ func TestABrokenUploadThatCannotBeRemovedLeavesAgainOnlyByResend(t *testing.T) {
 	s.Equal(times(s.collect(), payout), 1)
 }
 
-func TestAnAlarmWarnsAMonthBeforeTheBanksKeyExpires(t *testing.T) {
+func TestARunningLinkSaysWhenTheBanksKeyExpires(t *testing.T) {
 	s := newSite(t, Values{})
-	s.set(Values{}, s.newKeyPairFor(40*24*60*60).public.Bytes())
-	watcher := s.leader().watching()
-	warnsWithin := func(left time.Duration) bool {
-		s.engine.Clock = func() time.Time { return watcher.keyExpiry.Add(-left) }
-		s.must(watcher.step(t.Context()))
-		return strings.Contains(s.alarms(), link.BankKey)
+	const lifetime = 40 * 24 * time.Hour
+	expiring := func() (keys []ExpiringKey) {
+		s.Read(func(v *store.View) { keys = s.engine.Machine.ExpiringKeys(v) })
+		return keys
 	}
-	s.Equal([]bool{warnsWithin(keyWarning + time.Hour), warnsWithin(keyWarning)}, []bool{false, true})
+	s.set(Values{}, s.newKeyPairFor(uint32(lifetime/time.Second)).public.Bytes())
+	keys := expiring()
+	if len(keys) != 1 || keys[0].Tenant != tenant || (time.Until(keys[0].Expires)-lifetime).Abs() > 24*time.Hour {
+		t.Errorf("the keys are %+v", keys)
+	}
 	s.set(Values{}, s.newKeyPair().public.Bytes())
-	s.watch()
-	s.Equal(strings.Contains(s.alarms(), link.BankKey), false)
+	s.Equal(len(expiring()), 0)
 }
 
 func TestABrokenUploadThatStaysHoldsUpNoOtherBatch(t *testing.T) {

@@ -7,7 +7,6 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/payment"
 	"coffer/fsm/payment/link"
-	"coffer/http/rail/banklink/pgp"
 	"coffer/store"
 )
 
@@ -17,25 +16,15 @@ const (
 	guardEvery = 4 * time.Second
 )
 
-// keyWarning is how long before the bank's key expires the alarm rises.
-const keyWarning = 30 * 24 * time.Hour
-
 // watcher finds the bank's silence. It touches no file, so nothing that hangs delays its alarm. It
 // also works for a stopped link, whose batches still need an answer.
 type watcher struct {
 	*worker
-	steps     uint64     // of the imports, when arrived was found
-	arrived   store.Time // of the last statement
-	keyExpiry time.Time  // zero if the bank has no key that expires
+	steps   uint64     // of the imports, when arrived was found
+	arrived store.Time // of the last statement
 }
 
-func (w *worker) watching() *watcher {
-	key, err := pgp.ReadBankKey(w.config.BankKey)
-	if err != nil {
-		return &watcher{worker: w}
-	}
-	return &watcher{worker: w, keyExpiry: key.Expiry()}
-}
+func (w *worker) watching() *watcher { return &watcher{worker: w} }
 
 func (w *watcher) work(ctx context.Context) {
 	for await(ctx, watchEvery) {
@@ -60,10 +49,6 @@ func (w *watcher) step(ctx context.Context) error {
 		if err == nil && l.Running(v) {
 			since := max(l.StartedAt, w.lastStatement(v))
 			silence.Statements = now.After(days.twoDaysAfter(since.Std()))
-		}
-		expiresSoon := !w.keyExpiry.IsZero() && w.keyExpiry.Sub(now) <= keyWarning
-		if expiresSoon && store.VersionOf(v) >= 4 {
-			silence.KeyExpiry = store.TimeOf(w.keyExpiry)
 		}
 		isNews = isNews || silence != l.Silence
 		return nil

@@ -2,7 +2,6 @@ package shipper
 
 import (
 	"context"
-	"fmt"
 	"sync"
 	"time"
 
@@ -93,22 +92,27 @@ func (s *Shipper) note(ctx context.Context, a activity, err error) {
 	}
 }
 
-// report keeps the alarm offsite_behind as the store stands. What fails is tried again at the next step.
+// report keeps the alarm offsite_behind true to the store. What fails is tried again at the next step.
+// Each new reason is an entry of the log, so the reason changes once in Timing.Behind at most.
 func (s *Shipper) report(ctx context.Context) {
 	timing := s.config.Timing
+	var stated time.Time // when the alarm last got its reason
 	for ; ctx.Err() == nil; pause(ctx, timing.Segment) {
-		lag := s.Lag()
-		troubled, cause := s.health.worst(lag)
+		troubled, cause := s.health.worst(s.Lag())
 		isCurrent := cause == nil && troubled < 2*timing.Look && s.isRestorable()
-		switch {
-		case isCurrent || s.isSuperseded():
+		if isCurrent || s.isSuperseded() {
 			_ = s.config.End(ctx, fsm.OffsiteBehind)
-		case troubled < timing.Behind:
-		case cause == nil:
-			reason := fmt.Sprintf("%s is slow or does not answer, and is %v behind", s.config.Address.Location, troubled.Round(time.Second))
-			_ = s.config.Raise(ctx, fsm.OffsiteBehind, reason)
-		default:
-			_ = s.config.Raise(ctx, fsm.OffsiteBehind, cause.Error())
+			continue
+		}
+		if troubled < timing.Behind || time.Since(stated) < timing.Behind {
+			continue
+		}
+		reason := s.config.Address.Location + " is slow or does not answer"
+		if cause != nil {
+			reason = cause.Error()
+		}
+		if s.config.Raise(ctx, fsm.OffsiteBehind, reason) == nil {
+			stated = time.Now()
 		}
 	}
 }

@@ -2,7 +2,6 @@ package pgp
 
 import (
 	"errors"
-	"sort"
 	"time"
 
 	"github.com/ProtonMail/go-crypto/openpgp/packet"
@@ -46,16 +45,10 @@ func (k *OwnKey) signsAt(at time.Time) bool {
 func whyUnusable(entity *openpgp.Entity, now time.Time, servesAt func(time.Time) bool, purpose string) string {
 	isRevoked := entity.Revoked(now)
 	isWeakKey := isWeak(entity.PrimaryKey)
-	hasServed := servesAt(entity.PrimaryKey.CreationTime)
-	signature, err := entity.PrimarySelfSignature(time.Time{}, newConfig())
-	if err == nil {
-		hasServed = hasServed || servesAt(signature.CreationTime)
-	}
+	_, hasServed := lastUsable(entity, servesAt)
+	_, err := entity.PrimarySelfSignature(time.Time{}, newConfig())
 	for _, subkey := range entity.Subkeys {
 		isWeakKey = isWeakKey || isWeak(subkey.PublicKey)
-		for _, binding := range subkey.Bindings {
-			hasServed = hasServed || servesAt(binding.Packet.CreationTime)
-		}
 	}
 	switch {
 	case isRevoked:
@@ -77,19 +70,4 @@ func isWeak(key *packet.PublicKey) bool {
 	bits, _ := key.BitLength() // An unknown length counts as too short.
 	isShortRSA := key.PubKeyAlgo == packet.PubKeyAlgoRSA && bits < config.MinimumRSABits()
 	return isShortRSA || config.RejectPublicKeyAlgorithm(key.PubKeyAlgo)
-}
-
-// maxLifeSeconds is how far ahead Expiry looks, which is about 34 years.
-const maxLifeSeconds = 1 << 30
-
-// Expiry returns the second from which no file can be encrypted for the bank any more. It is zero
-// for a key that never expires, and for one that Check refuses.
-func (k *BankKey) Expiry() time.Time {
-	now := time.Now().Truncate(time.Second)
-	after := func(seconds int) time.Time { return now.Add(time.Duration(seconds) * time.Second) }
-	seconds := sort.Search(maxLifeSeconds, func(seconds int) bool { return !k.encryptsAt(after(seconds)) })
-	if seconds == 0 || seconds == maxLifeSeconds {
-		return time.Time{}
-	}
-	return after(seconds)
 }

@@ -54,7 +54,7 @@ func TestAKeyThatCannotBeUsedNamesItsOneCause(t *testing.T) {
 func TestAKeyKnowsWhenItExpires(t *testing.T) {
 	made := time.Now().Add(-time.Hour).Truncate(time.Second)
 	const day = 24 * 60 * 60
-	for lifetime, want := range map[uint32]time.Time{0: {}, 60: {}, day: made.Add((day + 1) * time.Second)} {
+	for lifetime, want := range map[uint32]time.Time{0: {}, 60: made.Add(61 * time.Second), day: made.Add((day + 1) * time.Second)} {
 		config := &packet.Config{Algorithm: packet.PubKeyAlgoEdDSA, KeyLifetimeSecs: lifetime, Time: func() time.Time { return made }}
 		entity, err := openpgp.NewEntity("bank", "", "", config)
 		check(t, err)

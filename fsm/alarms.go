@@ -1,0 +1,46 @@
+package fsm
+
+import "coffer/store"
+
+// Expiring is the kind of the alarm about a certificate, key or token that expires soon, or has expired.
+const Expiring = "expiring"
+
+// AlarmVersion is the state-machine version from which RaiseAlarm takes a kind.
+func AlarmVersion(kind string) uint32 {
+	switch {
+	case kind == Safeguarding:
+		return 2
+	case kind == ArchiveUnreadable, IsSiteAlarm(kind):
+		return 3
+	case kind == Expiring:
+		return 4
+	}
+	return 0
+}
+
+// StopsWrites reports whether business writes are refused while an alarm of a kind is raised.
+func StopsWrites(kind string) bool { return freezing[kind] }
+
+// AlarmOf returns the stored alarm of a kind about a node, or about whatever else the kind names.
+func AlarmOf(r store.Reader, kind, about string) (Alarm, bool) {
+	return alarms.Get(r, store.PairOf(store.ID(kind), store.ID(about)))
+}
+
+// RestateAlarm replaces the reason of a raised alarm and keeps its start. It never raises one,
+// so a node that is late cannot undo an operator's disarming.
+var RestateAlarm = Command[AlarmChange, Nothing]{
+	Name: "system.restate_alarm/1", Since: 4, System: true, Rejects: Rejections{ErrNotPermitted, ErrAlarmNotFound},
+}
+
+func restateAlarm(ctx *Context, c AlarmChange) (Nothing, error) {
+	if ctx.Actor.Kind != Node {
+		return Nothing{}, ErrNotPermitted
+	}
+	alarm, raised := AlarmOf(ctx, c.Kind, c.Node)
+	if !raised {
+		return Nothing{}, ErrAlarmNotFound
+	}
+	alarm.Reason = c.Reason
+	alarms.Put(ctx, alarm)
+	return Nothing{}, nil
+}

@@ -1,0 +1,175 @@
+package modules
+
+import (
+	"slices"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/fsm/identity/access"
+	"coffer/fsm/payment/link"
+	"coffer/fsm/screening"
+	"coffer/fsm/wallet/account"
+)
+
+// AlarmKind describes one kind of alarm to operators. Its texts mark commands and settings with backquotes.
+type AlarmKind struct {
+	Name    string
+	Meaning string
+	Remedy  string
+	Page    string // the page of the manual that says more, as a path below docs
+	// NeedsDisarming says that the alarm outlasts its cause, until an operator runs coffer alarm disarm.
+	NeedsDisarming bool
+}
+
+// AlarmKinds is the one list of the kinds of alarm. The metrics, the command line, the console and
+// docs/reference/alarms.md are made from it. A test fails for a kind that is raised and is not listed,
+// and for a listed one without a rule in docs/alerts.yml.
+var AlarmKinds = []AlarmKind{
+	{
+		Name: fsm.NoSpace, NeedsDisarming: true, Page: "operate/sizing.md",
+		Meaning: "A node has less than four times `--disk-reserve` free. Writes get 507.",
+		Remedy:  "Free some space on that node.",
+	}, {
+		Name: fsm.Diverged, NeedsDisarming: true, Page: "operate/cluster.md#replace-a-dead-node",
+		Meaning: "Two nodes computed different states. Writes get 503 `writes_frozen`.",
+		Remedy:  "Replace the node whose digest differs in `coffer cluster status`.",
+	}, {
+		Name: fsm.RolledBack, NeedsDisarming: true, Page: "operate/cluster.md#replace-a-dead-node",
+		Meaning: "A node's files are older than what it reported before.",
+		Remedy:  "Remove the node, and let it join under a new name.",
+	}, {
+		Name: account.Overdrawn, NeedsDisarming: true,
+		Meaning: "An account of a VaultsPay app exceeds its credit limit.",
+		Remedy:  "Have the app fund its negative accounts.",
+	}, {
+		Name: fsm.ActsAlone, NeedsDisarming: true, Page: "operate/dual-control.md#when-no-second-operator-is-available",
+		Meaning: "An operator is bypassing dual control, or a cluster under dual control was recovered or restored.",
+		Remedy:  "See `coffer approval list`, ask the operator, and reject the request if it is not meant. Disarming this alarm takes two operators.",
+	}, {
+		Name: fsm.OffsiteDamaged, NeedsDisarming: true, Page: "operate/losing-a-site.md#trouble",
+		Meaning: "An object of the offsite store is missing or damaged.",
+		Remedy:  "Verify the store.",
+	}, {
+		Name: PayoutAcceptedLate, NeedsDisarming: true, Page: "operate/bank-payouts.md#status-reports",
+		Meaning: "The bank accepted a payout after its money was given back.",
+		Remedy:  "Ask the bank whether it pays, and have it stop the payout.",
+	}, {
+		Name: fsm.ClockSkew, Page: "operate/recovery.md#a-clock-was-wrong",
+		Meaning: "A node's clock is half a second off those of most voters. If the node led, it has handed over.",
+		Remedy:  "Correct the clock of that node.",
+	}, {
+		Name: fsm.Expiring, Page: "operate/certificates.md#what-expires",
+		Meaning: "A certificate, an OpenPGP key or the token of the key service expires soon, or has expired.",
+		Remedy:  "Renew or replace what the alarm names.",
+	}, {
+		Name: NoRate, Page: "accounting/chart-of-accounts.md#currencies",
+		Meaning: "A currency has no rate for limits. AEVION counts its minor unit as one tiyin, and VirtuOZ counts every amount as above all limits.",
+		Remedy:  "Add the rate to the setting that the alarm names.",
+	}, {
+		Name: access.GuardOff, Page: "operate/upgrading.md#settings-that-raise-guard_off",
+		Meaning: "A protective setting is off in production.",
+		Remedy:  "Prepare as the upgrade page of your former release says, and run the command that the alarm names.",
+	}, {
+		Name: WrongKeyDepth, Page: "api/virtuoz-custody.md",
+		Meaning: "An extended public key is not that of an account.",
+		Remedy:  "Set the account's key; customers keep their addresses. If the path is meant, set `VIRTUOZ_REQUIRE_ACCOUNT_KEY` to 0.",
+	}, {
+		Name: ExportsPaused, Page: "operate/bank-payouts-restored.md",
+		Meaning: "After a restore or a recovery, the bank may have payouts that Coffer has forgotten.",
+		Remedy:  "Find out which batches the bank has, and resume the exports with `coffer payment resume`.",
+	}, {
+		Name: PayoutsLeftOut, Page: "operate/bank-payouts.md#payouts-that-are-left-out",
+		Meaning: "An export left out payouts that a bank would refuse, or that are not covered. Their money is held.",
+		Remedy:  "Remove the cause, or fail the payouts.",
+	}, {
+		Name: PayoutInDoubt, Page: "operate/bank-payouts.md#status-reports",
+		Meaning: "A status report leaves open whether the bank pays.",
+		Remedy:  "Ask the bank. Import the debit, or fail the payout by a CSV of outcomes.",
+	}, {
+		Name: PayoutOverdue, Page: "operate/bank-payouts.md#status-reports",
+		Meaning: "No statement has debited a payout in time.",
+		Remedy:  "Ask the bank. Import the debit, or end the payout by a CSV of outcomes.",
+	}, {
+		Name: PayoutPaidTwice, Page: "operate/bank-unmatched-lines.md",
+		Meaning: "The bank debited a payout that was given back or debited before.",
+		Remedy:  "Recover the money, and clear the statement line.",
+	}, {
+		Name: link.BankLink, Page: "operate/bank-link.md",
+		Meaning: "A link to a bank has failed three times in a row, met another host key, or stopped by itself.",
+		Remedy:  "Remove the cause that `coffer payment link status` names.",
+	}, {
+		Name: link.BankSilent, Page: "operate/bank-link.md#sending",
+		Meaning: "A batch is unconfirmed after `--silence`, its upload broke off and may have arrived, or no statement has arrived for two banking days.",
+		Remedy:  "Ask the bank before you resend anything.",
+	}, {
+		Name: link.BankFile, Page: "operate/bank-link.md#files-that-wait",
+		Meaning: "A fetched file is held or refused.",
+		Remedy:  "Accept or dismiss the file.",
+	}, {
+		Name: StatementOverdue, Page: "operate/bank-statements.md#what-only-a-balance-shows",
+		Meaning: "No balance confirms statement lines after `COFFER_STATEMENT_DAYS`.",
+		Remedy:  "Import a statement with a closing balance.",
+	}, {
+		Name: LineWithdrawn, Page: "operate/bank-statements.md#entries-that-the-bank-withdraws",
+		Meaning: "The bank has withdrawn a booked entry.",
+		Remedy:  "Check the entry at the bank, and clear the statement line.",
+	}, {
+		Name: fsm.Safeguarding, Page: "accounting/safeguarding.md#a-difference",
+		Meaning: "A bank holds less than is owed, or the books do not explain its balance.",
+		Remedy:  "Find the cause with `coffer books safeguarding`.",
+	}, {
+		Name: screening.ListStale, Page: "operate/screening.md#import-lists",
+		Meaning: "An authority's list was not imported for 48 hours, or has not changed for 45 days.",
+		Remedy:  "Check the download, and import the list.",
+	}, {
+		Name: screening.Behind, Page: "operate/screening.md",
+		Meaning: "Re-screening or monitoring is an hour late, or a check is five minutes late.",
+		Remedy:  "Read the leader's log.",
+	}, {
+		Name: screening.Waiting, Page: "operate/screening-cases.md",
+		Meaning: "A case is open, or its report is not filed.",
+		Remedy:  "Decide the case, or file the report.",
+	}, {
+		Name: SettingsDisagree, Page: "operate/configuration.md#settings-in-the-configuration",
+		Meaning: "Two nodes configure a setting differently.",
+		Remedy:  "Correct one node, and restart it. A demoted node counts until it votes again or is removed.",
+	}, {
+		Name: fsm.OffsiteBehind, Page: "operate/losing-a-site.md#trouble",
+		Meaning: "The offsite store has not been current for ten seconds.",
+		Remedy:  "Remove the cause that the alarm names. Disarm the alarm only if no node has a store any more.",
+	}, {
+		Name: fsm.Superseded, Page: "operate/losing-a-site.md#take-over",
+		Meaning: "Another site has taken over. Writes get 503 `writes_frozen`.",
+		Remedy:  "Send clients to the other site. This alarm never ends.",
+	}, {
+		Name: fsm.ArchiveUnreadable, Page: "operate/archive.md#the-scan",
+		Meaning: "A node cannot read an archive file.",
+		Remedy:  "Mount the disk, or copy the file back. Disarm the alarm only if the node was removed or demoted.",
+	},
+}
+
+// AlarmKindOf describes a kind. For one that this program does not know, it has only the name.
+func AlarmKindOf(name string) AlarmKind {
+	at := slices.IndexFunc(AlarmKinds, func(k AlarmKind) bool { return k.Name == name })
+	if at < 0 {
+		return AlarmKind{Name: name}
+	}
+	return AlarmKinds[at]
+}
+
+// RemedyFor returns as plain text what to do about one alarm, including the command that disarms it.
+func (k AlarmKind) RemedyFor(about string) string {
+	remedy := strings.ReplaceAll(k.Remedy, "`", "")
+	if !k.NeedsDisarming {
+		return remedy
+	}
+	return remedy + " Then run: " + strings.TrimSpace("coffer alarm disarm "+k.Name+" "+about)
+}
+
+// ManualPath is the page of the manual for this kind, as a path from the top of the sources.
+func (k AlarmKind) ManualPath() string {
+	if k.Page == "" {
+		return "docs/reference/alarms.md"
+	}
+	return "docs/" + k.Page
+}

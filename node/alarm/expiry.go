@@ -1,0 +1,124 @@
+package alarm
+
+import (
+	"context"
+	"strings"
+	"time"
+
+	"coffer/fsm"
+)
+
+const (
+	// maxNotice is how long before its end a credential raises the alarm, at most.
+	maxNotice = 30 * 24 * time.Hour
+	// expiryInterval is the pause between two looks at all credentials.
+	expiryInterval = 10 * time.Second
+)
+
+// Credential is a certificate, a key or a token that expires.
+type Credential struct {
+	// Name is short and has no spaces, such as "api-certificate". The alarm is about OWNER/NAME.
+	Name string
+	// Tenant is the owner of a credential that is the same on all nodes. It is empty for one of this node.
+	Tenant string
+	// What begins the reason of the alarm, such as "the certificate of the API".
+	What string
+	// Issued may be zero if it is not known.
+	Issued, Expires time.Time
+}
+
+// Notice is how long before its end a credential raises the alarm: 30 days, or a quarter of its lifetime
+// if that is shorter. Tools that renew by themselves do so at a third, so they raise none.
+func (c Credential) Notice() time.Duration {
+	if c.Issued.IsZero() {
+		return maxNotice
+	}
+	return min(maxNotice, c.Expires.Sub(c.Issued)/4)
+}
+
+// IsDue reports whether the notice has begun.
+func (c Credential) IsDue(now time.Time) bool { return c.Expires.Sub(now) <= c.Notice() }
+
+func (c Credential) reason(now time.Time) string {
+	end := c.Expires.UTC().Format(time.RFC3339)
+	if now.Before(c.Expires) {
+		return c.What + " expires at " + end
+	}
+	return c.What + " has expired at " + end
+}
+
+// Source lists the credentials of one part of the node. It is called every ten seconds, so it must be quick.
+type Source func(ctx context.Context) []Credential
+
+// ExpiryWatcher raises the alarm expiring ahead of the end of each credential, and ends it when that
+// has been replaced. Each node watches its own credentials, and the leader also those of tenants.
+type ExpiryWatcher struct {
+	Alarms  *Raiser
+	Sources []Source
+	Leads   func() bool
+	// Alert is told once of each alarm that cannot be raised, as without a vote or a leader.
+	Alert func(text string, about ...any)
+	Clock func() time.Time
+
+	alerted map[string]bool // the texts that Alert knows
+}
+
+// Run looks at all credentials until the context ends. It waits before the first look, in which
+// time a node that starts finds its leader.
+func (w *ExpiryWatcher) Run(ctx context.Context) {
+	ticker := time.NewTicker(expiryInterval)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-ticker.C:
+			w.Step(ctx)
+		}
+	}
+}
+
+// Step looks once. What fails is tried again at the next step. It must not run twice at once.
+func (w *ExpiryWatcher) Step(ctx context.Context) {
+	leads := w.Leads()
+	due := w.due(ctx, leads)
+	owns := func(a fsm.Alarm) bool {
+		owner, _, _ := strings.Cut(a.Node, "/")
+		isOwn := owner == w.Alarms.NodeID
+		// A tenant has no vote, and neither has a former node, which cannot end its alarms any more.
+		isLeaders := leads && !w.Alarms.Votes(owner)
+		return a.Kind == fsm.Expiring && (isOwn || isLeaders)
+	}
+	err := w.Alarms.Sync(ctx, owns, due)
+	if err == nil || ctx.Err() != nil {
+		return
+	}
+	alerted := map[string]bool{}
+	for _, a := range due {
+		text := a.Node + ": " + a.Reason
+		if !w.alerted[text] {
+			w.Alert(text, "err", err)
+		}
+		alerted[text] = true
+	}
+	w.alerted = alerted
+}
+
+// due returns the alarms that the credentials need now.
+func (w *ExpiryWatcher) due(ctx context.Context, leads bool) (alarms []fsm.Alarm) {
+	now := w.Clock()
+	for _, source := range w.Sources {
+		for _, c := range source(ctx) {
+			isShared := c.Tenant != ""
+			if !c.IsDue(now) || isShared && !leads {
+				continue
+			}
+			owner := w.Alarms.NodeID
+			if isShared {
+				owner = c.Tenant
+			}
+			alarms = append(alarms, fsm.Alarm{Kind: fsm.Expiring, Node: owner + "/" + c.Name, Reason: c.reason(now)})
+		}
+	}
+	return alarms
+}

@@ -1,0 +1,54 @@
+package operator
+
+import (
+	"context"
+	"io"
+	"strings"
+	"time"
+
+	"coffer/http/admin"
+	"coffer/node/display"
+	"coffer/store/visible"
+)
+
+// ShowAlarms prints the table of the alarms that are raised.
+func ShowAlarms(ctx context.Context, dataDir string, out io.Writer) error {
+	return ShowAlarmsAndRemedies(ctx, dataDir, out, io.Discard)
+}
+
+// ShowAlarmsAndRemedies is ShowAlarms, and also prints what to do about them. That goes to
+// a writer of its own, because scripts read each line of the table as one alarm.
+func ShowAlarmsAndRemedies(ctx context.Context, dataDir string, out, remedies io.Writer) error {
+	all, err := NewOperator(dataDir).Alarms(ctx)
+	if err != nil {
+		return err
+	}
+	table := visible.NewTable(out)
+	table.Row("KIND", "NODE", "RAISED", "REASON")
+	for _, a := range all.Alarms {
+		raised := "-" // The state has no time for its cause.
+		if !a.Raised.IsZero() {
+			raised = time.UnixMicro(int64(a.Raised)).UTC().Format(time.RFC3339)
+		}
+		table.Printf("%s\t%s\t%s\t%s\n", a.Kind, display.OrDash(a.Node), raised, a.Reason)
+	}
+	if err := table.Flush(); err != nil {
+		return err
+	}
+	return printRemedies(remedies, all.Alarms)
+}
+
+// printRemedies prints each remedy once. A node of an earlier release sends none.
+func printRemedies(out io.Writer, alarms []admin.Alarm) error {
+	var text strings.Builder
+	printed := map[string]bool{}
+	for _, a := range alarms {
+		if a.Remedy == "" || printed[a.Remedy] {
+			continue
+		}
+		printed[a.Remedy] = true
+		visible.Fprintf(&text, "\nWhat to do about %s: %s\nSee %s.\n", a.Kind, a.Remedy, a.Manual)
+	}
+	_, err := visible.WriteLines(out, text.String())
+	return err
+}

@@ -1,0 +1,35 @@
+package manual
+
+import (
+	"path"
+	"strings"
+	"testing"
+
+	"coffer/fsm/modules"
+)
+
+func TestTheReferenceOfAlarmsIsCurrent(t *testing.T) {
+	var p page
+	table := func(needsDisarming bool) {
+		p.table("alarm", "meaning", "what to do", "more")
+		for _, kind := range modules.AlarmKinds {
+			if kind.NeedsDisarming == needsDisarming {
+				p.row(code(kind.Name), kind.Meaning, kind.Remedy, linkTo(kind.Page))
+			}
+		}
+	}
+	p.printf("\n## Alarms that you disarm\n\nThese last until you run `coffer alarm disarm KIND NAME`. `NAME` is what the list shows in its column `NODE`.\n")
+	table(true)
+	p.printf("\n## Alarms that end with their cause\n")
+	table(false)
+	p.expectIn(t, "alarms.md")
+}
+
+// linkTo links a reference page to a page below docs. The test of links then checks the target.
+func linkTo(page string) string {
+	if page == "" {
+		return ""
+	}
+	name, _, _ := strings.Cut(path.Base(page), ".md")
+	return "[" + name + "](../" + page + ")"
+}
