@@ -12,6 +12,7 @@ import (
 	"coffer/http/api/binding"
 	"coffer/http/books"
 	"coffer/http/personal"
+	"coffer/http/personal/hide"
 )
 
 // Canonical returns the value of a setting as state holds it. It refuses what only
@@ -60,28 +61,12 @@ func surfaceNames() (names []string) {
 	return names
 }
 
-// Hashed returns a canonical value as state holds it: people are named by hashes of
-// their addresses.
+// Hashed is hide.Hashed.
 func Hashed(ctx context.Context, p *personal.Keys, s *settings.Setting, canonical string) (hashed string, err error) {
-	hashed, _ = s.Canonical(canonical, func(address string) (hash string, ok bool) {
-		hash, err = p.Hash(ctx, personal.Mail, address)
-		return hash, err == nil
-	})
-	return hashed, err
+	return hide.Hashed(ctx, p, s, canonical)
 }
 
-// Hide makes a change to a canonical value fit for the log: only operators can read
-// whom it names.
+// Hide is hide.Setting.
 func Hide(ctx context.Context, p *personal.Keys, c settings.Change) (settings.Change, error) {
-	s, known := settings.Find(c.Name)
-	if !known || !s.Personal() || c.Text == "" {
-		return c, nil
-	}
-	key, err := p.Of(ctx, "")
-	if err != nil {
-		return c, err
-	}
-	c.Shown = key.Seal(c.Text)
-	c.Text, err = Hashed(ctx, p, s, c.Text)
-	return c, err
+	return hide.Setting(ctx, p, c)
 }

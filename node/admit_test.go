@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"coffer/cluster"
+	"coffer/fsm"
 	"coffer/node/datadir"
 	"coffer/node/pki"
 )
@@ -34,7 +35,7 @@ func TestAStrangerFindsANodeThatStarts(t *testing.T) {
 		answer := make(chan error, 1)
 		go func() { answer <- tryToJoin(t.Context(), token, address) }()
 		h := hostPeer(t, dir, address)
-		if err := <-answer; err == nil || !strings.Contains(err.Error(), errTokenInvalid.Error()) {
+		if err := <-answer; err == nil || !strings.Contains(err.Error(), fsm.ErrTokenInvalid.Code) {
 			t.Errorf("the answer is %v", err)
 		}
 		h.end(t)

@@ -53,8 +53,8 @@ func openArchivedBank(t *testing.T) (*archivedBank, *client) {
 		must[any](t, c, "POST", "/api/qpaynet/transfer", b.ann.token, b.transfer)
 	}
 	b.behind.Store(0)
-	root := requester{t.Context(), fsm.Origin{Actor: fsm.Actor{Kind: fsm.Operator, ID: "root"}}}
-	_, err := book.ClosePeriod.Submit(root.caller(), b, book.Closing{Ledger: identity.AEVION, Through: ledger.DayOf(store.TimeOf(time.Now())) - 1})
+	root := fsm.Origin{Actor: fsm.Actor{Kind: fsm.Operator, ID: "root"}}
+	_, err := book.ClosePeriod.Submit(fsm.NewCaller(t.Context(), root), b, book.Closing{Ledger: identity.AEVION, Through: ledger.DayOf(store.TimeOf(time.Now())) - 1})
 	noError(t, err)
 	_, err = reputation.CloseDays.Submit(b.self(t.Context()), b, fsm.Nothing{})
 	noError(t, err)

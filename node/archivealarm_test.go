@@ -18,8 +18,8 @@ import (
 
 // archiveAlarmReason is empty while that alarm is not raised for this node.
 func (h *hosted) archiveAlarmReason() string {
-	reason, _ := (&archiveAlarm{node: h.Node}).raised()
-	return reason
+	alarm, _ := h.raiser.Find(fsm.ArchiveUnreadable, h.dir.Identity.NodeID)
+	return alarm.Reason
 }
 
 // paysAndIsReady makes a transfer, and asks whether the node is ready.
@@ -40,7 +40,7 @@ func TestADamagedArchiveFileRaisesAnAlarmUntilItIsMended(t *testing.T) {
 	skipIfShort(t)
 	b, _ := openArchivedBank(t)
 	noError(t, operator.NewOperator(b.dir).Archive(t.Context(), false, io.Discard, nil))
-	name := b.neededArchiveFiles()[0].Name()
+	name := b.Node.archive.NeededFiles()[0].Name()
 	path := filepath.Join(b.archive, name)
 	b.end(t)
 	content, err := os.ReadFile(path)
@@ -61,13 +61,12 @@ func TestADamagedArchiveFileRaisesAnAlarmUntilItIsMended(t *testing.T) {
 
 	b.start(t)
 	defer b.end(t)
-	(&archiveAlarm{node: b.Node}).step(t.Context())
 	if !slices.Equal(b.alarms(), raised) {
 		t.Errorf("a restart has changed the alarms from %v to %v", raised, b.alarms())
 	}
 	noError(t, os.WriteFile(path, content, 0o600))
 	eventually(t, "the end of the alarm", func() bool {
-		b.Node.archive.Check(t.Context(), b.neededArchiveFiles())
+		b.Node.archive.Check(t.Context(), b.Node.archive.NeededFiles())
 		return b.archiveAlarmReason() == ""
 	})
 }
@@ -114,7 +113,7 @@ func TestANodeStartsPaysAndStopsWhileReadsOfItsArchiveHang(t *testing.T) {
 
 	gate.Store(&second)
 	defer close(second)
-	if _, err := disk.Verify(t.Context(), b.neededArchiveFiles()[0], nil); err == nil {
+	if _, err := disk.Verify(t.Context(), b.Node.archive.NeededFiles()[0], nil); err == nil {
 		t.Error("a file is verified on a disk that hangs")
 	}
 	b.end(t)
@@ -127,24 +126,4 @@ func TestANodeWithoutAnArchiveEndsItsAlarm(t *testing.T) {
 		t.Fatal("the alarm is not raised")
 	}
 	eventually(t, "the end of the alarm", func() bool { return h.archiveAlarmReason() == "" })
-}
-
-// A node that has just joined often lacks the files, and the cluster takes no command of it.
-func TestANodeWithoutAVoteFillsNoAuditLogWithItsAlarm(t *testing.T) {
-	t.Parallel()
-	c, nodes := hostCluster(t)
-	for _, h := range nodes {
-		defer h.end(t)
-	}
-	newcomer := nodes["node-2"]
-	eventually(t, "the newcomer has caught up", newcomer.caughtUp.Load)
-	before, err := c.o.Audit(t.Context(), 0)
-	noError(t, err)
-	newcomer.archive.Failed(store.ArchiveFile{Journal: "chain.entries", End: 256}, os.ErrNotExist)
-	(&archiveAlarm{node: newcomer.Node}).step(t.Context())
-	after, err := c.o.Audit(t.Context(), 0)
-	noError(t, err)
-	if after.Length != before.Length || newcomer.gauge(t, "coffer_archive_unreadable_files") != 1 {
-		t.Errorf("the audit log has grown from %d to %d records, or the metric does not count the file", before.Length, after.Length)
-	}
 }

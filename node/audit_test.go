@@ -17,6 +17,7 @@ import (
 	"coffer/http/admin"
 	"coffer/node/datadir"
 	"coffer/node/exit"
+	"coffer/node/membership"
 	"coffer/node/operator"
 	"coffer/store"
 )
@@ -95,7 +96,7 @@ func TestANodeWithoutAVoteTakesNoOrders(t *testing.T) {
 		defer h.end(t)
 	}
 	change := settings.Update{By: "boss", Changes: []settings.Change{{Name: "QPAYNET_FEE_PPM", Text: "0"}}}
-	forged := nonvoter.requestOf(fsm.Actor{Kind: fsm.Operator, ID: "boss", Node: "node-1"}, settings.UpdateSettings.Name, store.Encode(&change))
+	forged := membership.RequestOf(fsm.Actor{Kind: fsm.Operator, ID: "boss", Node: "node-1"}, settings.UpdateSettings.Name, store.Encode(&change))
 	answer, err := nonvoter.cluster.Propose(t.Context(), forged)
 	if err != nil {
 		t.Fatal(err)

@@ -2,34 +2,27 @@ package node
 
 import (
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"errors"
 	"io"
+	"time"
 
 	"coffer/fsm"
 	"coffer/http/admin"
+	"coffer/http/console"
+	"coffer/node/backup"
 	"coffer/snapshot"
+	"coffer/store"
 )
+
+// BackupPlan says when a node makes backups by itself, and which it keeps.
+type BackupPlan = backup.Plan
 
 // Backup writes a container of the state while the node goes on, and returns the
 // SHA-256 of what it has written. It holds every write that was answered before, also
 // on a follower; only while nobody leads it holds what this node has.
 func (n *Node) Backup(ctx context.Context, to io.Writer, recipients []string) (string, error) {
-	if err := n.catchUp(ctx, fsm.Linearizable); err != nil {
-		n.logger.Warn("the backup may lack the latest writes", "err", err)
-	}
-	hash := sha256.New()
-	summary, err := n.snaps.Backup(ctx, io.MultiWriter(to, hash), recipients, n.jobs.backingUp)
-	if !errors.Is(err, snapshot.ErrBusy) {
-		n.jobs.backedUp(n.Now(), summary.Bytes, err)
-	}
-	if err != nil {
-		return "", backupError(err)
-	}
-	n.logger.Info("backup made", "index", summary.Header.Index, "bytes", summary.Bytes, "sha256", hex.EncodeToString(summary.SHA256[:]))
-	n.metrics.backups.SetToCurrentTime()
-	return hex.EncodeToString(hash.Sum(nil)), nil
+	sum, err := n.backups.Write(ctx, to, recipients)
+	return sum, backupError(err)
 }
 
 // backupError says in the words of the admin API why no backup is made.
@@ -42,4 +35,32 @@ func backupError(err error) error {
 		}
 	}
 	return err
+}
+
+// observeBackups shows backups in the console and the metrics.
+func observeBackups(j *jobs, m *metrics) backup.Observe {
+	return backup.Observe{
+		Progress: j.backingUp,
+		Copied:   func() { j.change(func(all *console.Jobs) { all.Backup = console.Job{} }) },
+		Made: func(at time.Time, bytes int64) {
+			m.backups.SetToCurrentTime()
+			j.change(func(all *console.Jobs) { all.BackupAt, all.BackupBytes = store.TimeOf(at), bytes })
+		},
+		Kept: func(made []time.Time) {
+			m.backupsKept.Set(float64(len(made)))
+			j.change(func(all *console.Jobs) {
+				if all.Schedule.Kept = len(made); len(made) == 0 {
+					return
+				}
+				newest := made[len(made)-1]
+				if all.Schedule.Newest = store.TimeOf(newest); all.BackupAt == 0 { // none since the start
+					m.backups.Set(float64(newest.Unix()))
+				}
+			})
+		},
+		Planned: func(next time.Time, failed bool) {
+			m.backupFailing.Set(oneIf(failed))
+			j.change(func(all *console.Jobs) { all.Schedule.Next, all.Schedule.Failed = store.TimeOf(next), failed })
+		},
+	}
 }

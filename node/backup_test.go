@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"sync"
 	"testing"
+	"time"
 
 	"coffer/node/exit"
 	"coffer/node/offline"
@@ -102,4 +103,32 @@ func TestABackupOfAFollowerHoldsWhatWasAnswered(t *testing.T) {
 			t.Errorf("the backup is of entry %d, entry %d was answered before: %v", header.Index, answered, err)
 		}
 	}
+}
+
+func TestANodeBacksUpByItself(t *testing.T) {
+	t.Parallel()
+	secret, recipient, _ := snapshot.GenerateKey()
+	plan := BackupPlan{Dir: t.TempDir(), Every: 24 * time.Hour, Keep: 2, Recipients: []string{recipient}}
+	h := mustHost(t, t.TempDir(), func(c *Config) { c.Backups = plan })
+	defer h.end(t)
+	eventually(t, "a backup", func() bool { return h.jobs.get().Schedule.Kept > 0 })
+	if kept, failing := h.gauge(t, "coffer_backups_kept"), h.gauge(t, "coffer_backup_failing"); kept != 1 || failing != 0 {
+		t.Errorf("the metrics show %v backups, and %v for failing", kept, failing)
+	}
+	files, _ := filepath.Glob(filepath.Join(plan.Dir, "*.coffer"))
+	if report, err := offline.VerifyBackup(t.Context(), files[0], []string{secret}, h.config.Secrets.Salt, offline.Archive{}, nil); err != nil || !report.Encrypted || !report.Keyed {
+		t.Errorf("%+v, %v", report, err)
+	}
+}
+
+func (h *hosted) gauge(t *testing.T, name string) float64 {
+	t.Helper()
+	families, err := h.metrics.registry.Gather()
+	for _, family := range families {
+		if family.GetName() == name {
+			return family.GetMetric()[0].GetGauge().GetValue()
+		}
+	}
+	t.Fatalf("no %s: %v", name, err)
+	return 0
 }

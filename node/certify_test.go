@@ -20,10 +20,10 @@ func TestTheAuthoritysKeyComesWithAVote(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if nonvoter.lacksCertificate() {
+	if nonvoter.certifier().LacksCertificate() {
 		t.Error("a node that has just joined wants another certificate")
 	}
-	if err := nonvoter.askCertificate(); err != nil {
+	if err := nonvoter.certifier().AskCertificate(); err != nil {
 		t.Fatal(err)
 	}
 	after, err := pki.ReadSecret(nonvoter.dir, pki.CertificateFile)

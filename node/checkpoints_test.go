@@ -163,7 +163,7 @@ func TestNoTreeIsSignedWithoutProofThatItExtendsTheLast(t *testing.T) {
 	sign := func() (p checkpoint.Publication, err error) {
 		o.insist("POST", "entries", ann.token, anyEntry)
 		err = h.Read(t.Context(), fsm.Linearizable, func(v *store.View) (err error) {
-			p, err = h.signCheckpoint(v, otherTiles{})
+			p, err = h.keys.SignCheckpoint(v, otherTiles{})
 			return err
 		})
 		return p, err

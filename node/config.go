@@ -130,9 +130,9 @@ func (c *Config) validate() error {
 		"AEVION_ENV %q is neither %s nor %s", c.Mode, settings.Development, settings.Production)
 	require(c.Mode != settings.Production || runtime.GOOS == "linux",
 		"AEVION_ENV %s %w. On %s run coffer dev", c.Mode, errNeedsLinux, runtime.GOOS)
-	mistakes = append(mistakes, c.checkAddress(), c.checkMetricsAddress(), c.Backups.check(), c.checkLinkDir())
+	mistakes = append(mistakes, c.checkAddress(), c.checkMetricsAddress(), c.Backups.Check(), c.checkLinkDir())
 	if c.Backups.Dir == "" && c.Offsite.URL != "" {
-		mistakes = append(mistakes, c.Backups.checkSchedule())
+		mistakes = append(mistakes, c.Backups.CheckSchedule())
 	}
 	for name, text := range c.Environment {
 		setting, known := settings.Find(name)

@@ -36,7 +36,7 @@ func (n *Node) followEnvironment() {
 	for n.environment.applied.Load() < fsm.NewestVersion || !n.environment.recorded.Load() {
 		// The founder applies its settings between two other steps of leaderLoop.
 		// After a planned move the state is still that of the superseded site, until its new epoch begins.
-		if n.caughtUp.Load() && n.isFounded() && n.environmentIsDue() && !n.hasSiteAlarm(fsm.Superseded) {
+		if n.caughtUp.Load() && n.isFounded() && n.environmentIsDue() && !n.site.IsSuperseded() {
 			n.retryStep(ctx, "the configured settings cannot be applied yet", n.applyEnvironment)
 		}
 		select {
@@ -76,7 +76,7 @@ func (n *Node) applyEnvironment(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if n.isSuperseded() { // It takes no settings, and must still start to serve reads.
+	if n.site.IsSuperseded() { // It takes no settings, and must still start to serve reads.
 		n.environment.recorded.Store(true)
 		n.environment.applied.Store(version)
 		return nil

@@ -2,7 +2,6 @@ package node
 
 import (
 	"context"
-	"crypto/rand"
 	"errors"
 	"fmt"
 
@@ -59,16 +58,4 @@ func (n *Node) beginEpoch(ctx context.Context) error {
 	}
 	n.logger.Warn("a new epoch has begun", "epoch", epoch, "reason", reason, "removed", gone)
 	return nil
-}
-
-// ownToken is a token with which this node admits itself to a restored cluster
-// that knew other members. It stands for the operator who ran the restore.
-func (n *Node) ownToken(ctx context.Context) (store.ID, error) {
-	var secret [32]byte
-	// crypto/rand never fails: the runtime stops the program instead.
-	_, _ = rand.Read(secret[:])
-	hash := store.ID(n.tokenHash(secret[:]))
-	restorer := caller{ctx, fsm.Origin{Actor: fsm.Actor{Kind: fsm.Operator, ID: "restore"}, RequestID: fsm.NewRequestID()}}
-	_, err := fsm.CreateToken.Submit(restorer, n, fsm.TokenCreated{Hash: hash, Node: n.dir.Identity.NodeID, Lifetime: int64(store.Minute)})
-	return hash, err
 }

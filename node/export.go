@@ -55,7 +55,7 @@ func (n *Node) publishNow(ctx context.Context) (size uint64, err error) {
 	err = n.Read(ctx, fsm.Linearizable, func(v *store.View) (err error) {
 		_, published := checkpoint.Latest(v)
 		size, due = ledgerchain.Size(v), !published || checkpoint.Due(v)
-		if signed, err = n.signCheckpoint(v, ledgerchain.StoredTiles{State: v}); err != nil {
+		if signed, err = n.keys.SignCheckpoint(v, ledgerchain.StoredTiles{State: v}); err != nil {
 			return noSnapshot(err.Error())
 		}
 		return nil
@@ -95,7 +95,7 @@ func (n *Node) exportOf(v *store.View, signed checkpoint.Signed) (e *audit.Expor
 		Checkpoint: ledgerchain.Checkpoint{Origin: signed.Origin, Size: signed.Size, Root: signed.Root},
 		Balances:   ledger.Balances(v), BalancesAt: ledgerchain.Size(v), Rows: n.visitRows,
 	}
-	if e.Signer, err = n.snapshotSigner(v); err != nil {
+	if e.Signer, err = n.keys.SnapshotSigner(v); err != nil {
 		return nil, noSnapshot(err.Error())
 	}
 	if seal, ok := ledger.LatestSeal(v); ok {

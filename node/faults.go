@@ -15,7 +15,7 @@ func (n *Node) faults() (f api.Faults) {
 	state := n.readiness()
 	v := n.db.Latest()
 	defer v.Close()
-	if state.broken != nil || missingDataKey(v, n.given) != "" {
+	if state.broken != nil || n.keys.MissingDataKey(v) != "" {
 		f.Storage, state.broken = "this node cannot use its state", nil
 	}
 	for _, alarm := range fsm.Alarms(v) {

@@ -17,7 +17,7 @@ func (n *Node) Reasons(role coffer.Role) []string {
 	reasons := v.reasons(role)
 	view := n.db.Latest()
 	defer view.Close()
-	if missing := missingDataKey(view, n.given); missing != "" { // it was replaced, and this node not told
+	if missing := n.keys.MissingDataKey(view); missing != "" { // it was replaced, and this node not told
 		reasons = append(reasons, missing)
 	}
 	return reasons
@@ -48,7 +48,7 @@ func (n *Node) awaitReady(ctx context.Context, limit time.Duration) error {
 		ctx, cancel = context.WithTimeoutCause(ctx, limit, fmt.Errorf("not ready after %v", limit))
 		defer cancel()
 	}
-	if err := n.checkDataKeys(ctx); err != nil {
+	if err := n.keys.CheckDataKeys(ctx); err != nil {
 		return err
 	}
 	n.caughtUp.Store(true)

@@ -15,8 +15,8 @@ func (n *Node) invite() *console.Invitation {
 		return nil
 	}
 	return console.NewInvitation(func(ctx context.Context, user identity.Subject, role string) error {
-		terminal := func() caller {
-			return caller{ctx, fsm.Origin{Actor: fsm.Actor{Kind: fsm.Operator, ID: console.Inviter}, RequestID: fsm.NewRequestID()}}
+		terminal := func() fsm.Caller {
+			return fsm.NewCaller(ctx, fsm.Origin{Actor: fsm.Actor{Kind: fsm.Operator, ID: console.Inviter}})
 		}
 		if user.Tenant == identity.MyPayVerse { // it signs in verified addresses only
 			if _, err := identity.VerifyEmail.Submit(terminal(), n, user); err != nil {

@@ -42,14 +42,6 @@ func (j *jobs) backingUp(step string, done, total int64) {
 	})
 }
 
-func (j *jobs) backedUp(at time.Time, bytes int64, failed error) {
-	j.change(func(all *console.Jobs) {
-		if all.Backup = (console.Job{}); failed == nil {
-			all.BackupAt, all.BackupBytes = store.TimeOf(at), bytes
-		}
-	})
-}
-
 // verifyFor begins to verify this node's copy of the chain, unless that is under way.
 func (n *Node) verifyFor(ctx context.Context, by console.Requester) error {
 	if err := n.recordRequest(ctx, by, "verify"); err != nil {

@@ -2,7 +2,6 @@ package node
 
 import (
 	"context"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -10,13 +9,10 @@ import (
 	"time"
 
 	"coffer/cluster"
-	"coffer/fsm"
-	"coffer/http/admin"
 	"coffer/node/datadir"
 	"coffer/node/exit"
 	"coffer/node/keystore"
 	"coffer/node/pki"
-	"coffer/store"
 )
 
 // InitFlags are those of `coffer init`.
@@ -131,35 +127,4 @@ func join(d *datadir.DataDir, ctx context.Context, f JoinFlags, token cluster.To
 	// Last: with it, the directory is a node's.
 	d.Identity = datadir.Identity{NodeID: f.NodeID, ClusterID: token.ClusterID, LedgerID: shared.LedgerID, Joined: true}
 	return d.Finish()
-}
-
-// tokenHash is how the state knows the secret of a join token.
-func (n *Node) tokenHash(secret []byte) string {
-	sum := n.salt.BodyHash(append([]byte("coffer join token\n"), secret...))
-	return hex.EncodeToString(sum[:])
-}
-
-// NewToken makes a token that lets one node join, within a lifetime. Only who
-// holds the token can read it: the state keeps a keyed hash.
-func (n *Node) NewToken(caller fsm.Caller, nodeID string, lifetime time.Duration) (string, error) {
-	if n.port == nil {
-		return "", admin.ErrNoPort
-	}
-	trusted, err := pki.ReadSecret(n.dir, pki.AuthorityFile)
-	if err != nil {
-		return "", err
-	}
-	token, err := cluster.NewToken(n.dir.Identity.ClusterID, trusted)
-	if err != nil {
-		return "", err
-	}
-	by := requesterOf(caller)
-	_, err = fsm.CreateToken.Submit(by.caller(), n, fsm.TokenCreated{
-		Hash: store.ID(n.tokenHash(token.Secret)), Node: nodeID, Lifetime: lifetime.Microseconds(),
-	})
-	n.report(by, "token create", []string{nodeID}, err)
-	if err != nil {
-		return "", err
-	}
-	return token.String(), nil
 }

@@ -20,19 +20,20 @@ func (n *Node) leaderLoop(ctx context.Context) {
 	if ctx.Err() != nil {
 		return // The store may be closed already.
 	}
-	for _, step := range []func(context.Context) error{n.dropInheritedAlarms, n.beginLedger, n.beginDataKey, n.applyEnvironment, n.foundCluster, n.beginEpoch, n.admitSelf, n.finalizeAlone} {
+	endInheritedAlarms := func(ctx context.Context) error { return n.site.EndInheritedAlarms(ctx, n.beginEpoch) }
+	for _, step := range []func(context.Context) error{endInheritedAlarms, n.members.BeginLedger, n.keys.BeginDataKey, n.applyEnvironment, n.foundCluster, n.beginEpoch, n.members.AdmitSelf, n.members.FinalizeAlone} {
 		if !n.retryStep(ctx, "leadership cannot begin yet", step) {
 			return
 		}
 	}
-	shipping := n.beginShipping(ctx)
+	shipping := n.site.BeginShipping(ctx)
 	defer func() { <-shipping }()
 	n.prepared.Store(true)
 	defer n.prepared.Store(false)
 	var watching sync.WaitGroup
 	defer watching.Wait()
 	watching.Go(func() { n.runTasks(ctx, true) })
-	n.whileCallsMayLeave(ctx, func(ctx context.Context) { n.runTasks(ctx, false) })
+	n.site.WhileCallsMayLeave(ctx, func(ctx context.Context) { n.runTasks(ctx, false) })
 }
 
 // watchingTasks name the leader's work that goes on after a take-over, and while the offsite store stalls.

@@ -36,11 +36,11 @@ func TestAFailingStoreStopsNoPaymentAndLosesNone(t *testing.T) {
 		s.pay()
 		s.awaitAlarm(t, fsm.OffsiteBehind, cause)
 		s.pay()
-		if lag := s.scrape(t)["coffer_offsite_lag_seconds"]; lag <= 0 || !s.holdsLog() || len(s.blockingReasons()) > 0 {
-			t.Errorf("%s: the lag is %v, the log is held: %v, not ready for %v", cause, lag, s.holdsLog(), s.blockingReasons())
+		if lag := s.scrape(t)["coffer_offsite_lag_seconds"]; lag <= 0 || !s.site.HoldsLog() || len(s.blockingReasons()) > 0 {
+			t.Errorf("%s: the lag is %v, the log is held: %v, not ready for %v", cause, lag, s.site.HoldsLog(), s.blockingReasons())
 		}
 		s.place.Set(offsitetest.Sound)
-		eventually(t, "the alarm ends by itself", func() bool { return !s.hasSiteAlarm(fsm.OffsiteBehind) })
+		eventually(t, "the alarm ends by itself", func() bool { return !s.hasAlarm(fsm.OffsiteBehind) })
 		deposits += 2
 	}
 	s.place.Set(offsitetest.LosesAnswers)
@@ -66,7 +66,7 @@ func TestNothingIsWrittenWhereTheDiskOfTheStoreIsNotMounted(t *testing.T) {
 	unshipped := s.pay()
 	waiting, cancel := context.WithTimeout(t.Context(), time.Second)
 	defer cancel()
-	if s.site.restorable.await(waiting, unshipped.Index) >= unshipped.Index {
+	if s.site.ShippedForPeers()(waiting, unshipped.Index) >= unshipped.Index {
 		t.Error("a deposit counts as shipped while the disk is gone")
 	}
 	noError(t, os.Remove(s.root)) // It fails unless the folder is empty.
@@ -194,7 +194,7 @@ func TestATruncatedBacklogLeavesAGapThatAStandbyCrosses(t *testing.T) {
 	truncated := s.pay()
 
 	// The node's own shipper stays cut off. This one reaches the store, with a log that has lost the backlog.
-	c := s.shipperConfig()
+	c := s.site.ShipperConfig()
 	c.Address = addressOfDirectory(s.root)
 	c.Entry = func(index uint64) (*raft.Log, error) {
 		if index <= truncated.Index {
@@ -234,7 +234,7 @@ func TestOnlyAProofAllowsDeleting(t *testing.T) {
 		t.Errorf("the last proof is of %v", proven)
 	}
 	count := len(s.objects("log"))
-	_, err := fsm.RecordAction.Submit(requester{t.Context(), fsm.Origin{Actor: fsm.Actor{Kind: fsm.Operator, ID: "root"}}}.caller(), s, fsm.Note{Action: "backup"})
+	_, err := fsm.RecordAction.Submit(fsm.NewCaller(t.Context(), fsm.Origin{Actor: fsm.Actor{Kind: fsm.Operator, ID: "root"}}), s, fsm.Note{Action: "backup"})
 	noError(t, err)
 	eventually(t, "one more segment", func() bool { return len(s.objects("log")) > count })
 	segments := s.objects("log")
@@ -287,7 +287,7 @@ func TestABaseThatIsAheadOfTheLogIsNoDamage(t *testing.T) {
 	s.pay()
 	s.ahead.Add(int64(24 * time.Hour))
 	eventually(t, "a verdict", func() bool {
-		return s.hasSiteAlarm(fsm.OffsiteDamaged) || strings.Count(s.log.String(), "base proven") == 2
+		return s.hasAlarm(fsm.OffsiteDamaged) || strings.Count(s.log.String(), "base proven") == 2
 	})
 	if reason, raised := s.siteAlarm(fsm.OffsiteDamaged); raised {
 		t.Error(reason)
@@ -366,12 +366,12 @@ func TestArchivedRowsLeaveOnlyWhenTheStoreHasTheirFile(t *testing.T) {
 	eventually(t, "a proof", func() bool { return strings.Contains(b.log.String(), "base proven") })
 	faulty.Set(offsitetest.Full)
 	err := operator.NewOperator(b.dir).Archive(t.Context(), false, io.Discard, nil)
-	if err == nil || len(b.neededArchiveFiles()) > 0 {
-		t.Errorf("with a full store the run gives %v, and releases %v", err, b.neededArchiveFiles())
+	if err == nil || len(b.Node.archive.NeededFiles()) > 0 {
+		t.Errorf("with a full store the run gives %v, and releases %v", err, b.Node.archive.NeededFiles())
 	}
 	faulty.Set(offsitetest.Sound)
 	noError(t, operator.NewOperator(b.dir).Archive(t.Context(), false, io.Discard, nil))
-	needed := b.neededArchiveFiles()
+	needed := b.Node.archive.NeededFiles()
 	b.end(t)
 
 	flags := offline.OffsiteFlags{Address: addressOfDirectory(root), Keys: b.given, Salt: b.config.Secrets.Salt, Messages: io.Discard}

@@ -110,7 +110,7 @@ func (s *shippingSite) pay() offsite.Position {
 func (s *shippingSite) payShipped() offsite.Position {
 	s.t.Helper()
 	at := s.pay()
-	eventually(s.t, "the deposit is shipped", func() bool { return s.site.restorable.cover(s.t.Context(), at.Index) })
+	eventually(s.t, "the deposit is shipped", func() bool { return s.site.ShippedForPeers()(s.t.Context(), at.Index) >= at.Index })
 	return at
 }
 
@@ -121,6 +121,11 @@ func (h *hosted) siteAlarm(kind string) (reason string, raised bool) {
 		}
 	}
 	return "", false
+}
+
+func (h *hosted) hasAlarm(kind string) bool {
+	_, raised := h.siteAlarm(kind)
+	return raised
 }
 
 func (h *hosted) awaitAlarm(t *testing.T, kind, cause string) {

@@ -2,8 +2,6 @@ package node
 
 import (
 	"bytes"
-	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"net"
@@ -68,7 +66,7 @@ func (n *Node) stream() (raft.StreamLayer, error) {
 		return nil, fmt.Errorf("--cluster-addr: %w (%s is in order for the next start)", err, n.config.DataDir)
 	}
 	port, err := cluster.Listen(cluster.PortConfig{
-		Listener: listener, Advertise: n.config.Advertise, Credentials: credentials, Join: n.admit, Logger: n.logger,
+		Listener: listener, Advertise: n.config.Advertise, Credentials: credentials, Join: n.admitter().Admit, Logger: n.logger,
 		Dial: n.relay(),
 	})
 	if err != nil {
@@ -101,46 +99,6 @@ func (n *Node) recorded() cluster.State {
 	return cluster.State{Index: applied.Index, Term: applied.Term, Installed: applied.Installed}
 }
 
-// removalRequest is the request that makes a removed id stay away, of the operator who
-// wants it or of this node.
-func (n *Node) removalRequest(nodeID string, by cluster.Requester) []byte {
-	actor := n.actor()
-	if by.Name != "" {
-		actor = n.operatorOf(by)
-	}
-	return n.requestOf(actor, fsm.RemoveMember.Name, store.Encode(&fsm.Removal{Node: nodeID}))
-}
-
-// refusalRequest is the request that puts on record what a node without a vote has
-// wanted of the membership.
-func (n *Node) refusalRequest(what string, by cluster.Requester) []byte {
-	actor := n.operatorOf(by)
-	actor.NoVote = true
-	return n.requestOf(actor, fsm.RecordAction.Name, store.Encode(&fsm.Note{Action: "membership", About: what}))
-}
-
-// operatorOf is an operator who has asked for a change of the membership, here or at
-// another node.
-func (n *Node) operatorOf(by cluster.Requester) fsm.Actor {
-	return fsm.Actor{Kind: fsm.Operator, ID: by.Name, From: by.User, Node: cmp.Or(by.Node, n.dir.Identity.NodeID)}
-}
-
-// removed tells whether an id was removed.
-func (n *Node) removed(nodeID string) bool {
-	v := n.db.Latest()
-	defer v.Close()
-	return fsm.Removed(v, nodeID)
-}
-
-// admitted tells whether an id was let in and not removed. A state that knows no
-// member, such as that of a node that has just joined, takes everybody's word.
-func (n *Node) admitted(nodeID string) bool {
-	v := n.db.Latest()
-	defer v.Close()
-	m, known := fsm.MemberOf(v, nodeID)
-	return known && m.Removed == 0 || len(fsm.Members(v)) == 0
-}
-
 // announcement is what peers shall know about this node.
 func (n *Node) announcement() cluster.Announcement {
 	v := n.db.Latest()
@@ -163,45 +121,4 @@ func (n *Node) announcement() cluster.Announcement {
 func (n *Node) digestAt(index uint64) ([]byte, bool) {
 	digest, ok := n.machine.DigestAt(index)
 	return digest[:], ok
-}
-
-// announceAddress tells the cluster under which address this node is reached, if that has
-// changed. It repeats that until it is known, or the node was removed.
-func (n *Node) announceAddress(ctx context.Context) {
-	const longest = 30 * time.Second
-	own, told := n.port.Addr().String(), ""
-	for wait := time.Second; ; wait = min(2*wait, longest) {
-		old, moved := n.outdatedAddress(own)
-		if !moved {
-			return
-		}
-		err := n.cluster.ChangeAddress(ctx, own)
-		if err == nil {
-			n.logger.Info("the address of this node has changed", "old", old, "new", own)
-			return
-		}
-		if text := err.Error(); text != told && ctx.Err() == nil {
-			told = text
-			n.logger.Warn("the cluster keeps the old address of this node", "old", old, "new", own, "err", err)
-		}
-		select {
-		case <-time.After(wait):
-		case <-ctx.Done():
-			return
-		}
-	}
-}
-
-// outdatedAddress is the address that the cluster has of this node, if it is another
-// one and the node belongs to the cluster.
-func (n *Node) outdatedAddress(own string) (old string, moved bool) {
-	if n.removed(n.dir.Identity.NodeID) {
-		return "", false
-	}
-	for _, m := range n.cluster.Membership().Members {
-		if m.ID == n.dir.Identity.NodeID {
-			return m.Address, m.Address != own
-		}
-	}
-	return "", false
 }

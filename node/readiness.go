@@ -7,6 +7,7 @@ import (
 
 	"coffer/fsm"
 	coffer "coffer/http"
+	"coffer/node/membership"
 )
 
 const (
@@ -76,7 +77,7 @@ func (v readiness) reasons(role coffer.Role) []string {
 		// away, and the requests of that node would wait as long, however little it lacks.
 		add(v.starting, "catching up after its start")
 		add(v.leads && !v.prepared, "this leader has not begun its term")
-		add(v.clock.Abs() >= maxClock, "the clock is %v off those of the others", v.clock.Round(time.Millisecond))
+		add(v.clock.Abs() >= membership.MaxClock, "the clock is %v off those of the others", v.clock.Round(time.Millisecond))
 	}
 	add(!v.leads && !v.heard, "no leader has been heard yet")
 	add(!v.leads && v.heard && v.silence > maxSilence*v.heartbeat, "the leader has been silent for %v", v.silence.Round(time.Millisecond))
@@ -132,10 +133,10 @@ func (n *Node) probePeers() {
 
 // probeOnce asks once, and tells whether the leader has answered.
 func (n *Node) probeOnce(leader string) bool {
-	peers := n.askPeers(context.Background())
+	peers := n.members.AskPeers(context.Background())
 	for _, p := range peers {
 		if p.ID == leader && p.Status != nil {
-			n.leaderProbe.Store(&leaderProbe{at: time.Now(), commit: p.Status.Commit, clock: clockOff(peers, n.dir.Identity.NodeID, leader)})
+			n.leaderProbe.Store(&leaderProbe{at: time.Now(), commit: p.Status.Commit, clock: membership.ClockOff(peers, n.dir.Identity.NodeID, leader)})
 			return true
 		}
 	}

@@ -15,12 +15,13 @@ import (
 	coffer "coffer/http"
 	"coffer/http/admin"
 	"coffer/node/keystore"
+	"coffer/node/membership"
 	"coffer/node/operator"
 )
 
 // healthyFollower is a follower against which nothing speaks.
 func healthyFollower() readiness {
-	return readiness{node: "b", leader: "a", heard: true, silence: time.Second, heartbeat: time.Second, probed: true, behind: maxBehind, clock: maxClock - 1}
+	return readiness{node: "b", leader: "a", heard: true, silence: time.Second, heartbeat: time.Second, probed: true, behind: maxBehind, clock: membership.MaxClock - 1}
 }
 
 // TestReadinessOfEachRole goes through every reason and says for which roles it
@@ -48,8 +49,8 @@ func TestReadinessOfEachRole(t *testing.T) {
 		"no look":           {func(v *readiness) { v.probed = false }, "has not said yet", []coffer.Role{usual, leading, stale}},
 		"behind":            {func(v *readiness) { v.behind++ }, "1001 entries behind", []coffer.Role{usual, leading, stale}},
 		"just started":      {func(v *readiness) { v.starting, v.behind = true, 1 }, "catching up", []coffer.Role{usual, leading}},
-		"a fast clock":      {func(v *readiness) { lead(v); v.clock = maxClock }, "clock is 500ms off", []coffer.Role{usual, leading}},
-		"a slow clock":      {func(v *readiness) { lead(v); v.clock = -maxClock }, "clock is -500ms off", []coffer.Role{usual, leading}},
+		"a fast clock":      {func(v *readiness) { lead(v); v.clock = membership.MaxClock }, "clock is 500ms off", []coffer.Role{usual, leading}},
+		"a slow clock":      {func(v *readiness) { lead(v); v.clock = -membership.MaxClock }, "clock is -500ms off", []coffer.Role{usual, leading}},
 		"no space":          {func(v *readiness) { lead(v); alarm(fsm.NoSpace, "c")(v) }, "alarm no_space of c", []coffer.Role{usual, leading}},
 		"another diverged":  {func(v *readiness) { lead(v); alarm(fsm.Diverged, "c")(v) }, "alarm diverged of c", []coffer.Role{usual, leading}},
 		"diverged":          {func(v *readiness) { lead(v); alarm(fsm.Diverged, "b")(v) }, "alarm diverged of b", []coffer.Role{usual, leading, stale}},

@@ -4,8 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"coffer/fsm"
-	"coffer/http/admin"
 	"coffer/http/egress"
 	"coffer/node/datadir"
 	"coffer/node/task"
@@ -18,7 +16,8 @@ var callingTasks = []string{"deliver", "mail", "alerts", "rates", "chains", "wit
 
 // setGate sets the guard of all ways out by the mark of the directory. No configuration has a say.
 func (n *Node) setGate() error {
-	n.gate = egress.Gate{Rehearsal: datadir.IsRehearsal(n.dir.Identity.ClusterID), Admit: n.admitCall}
+	admit := func(ctx context.Context) error { return n.site.AdmitCall(ctx) }
+	n.gate = egress.Gate{Rehearsal: datadir.IsRehearsal(n.dir.Identity.ClusterID), Admit: admit}
 	if n.gate.Check() == nil {
 		return nil
 	}
@@ -35,14 +34,4 @@ func (n *Node) withinGate(all []task.Task) []task.Task {
 		return all
 	}
 	return slices.DeleteFunc(all, func(t task.Task) bool { return slices.Contains(callingTasks, t.Name) })
-}
-
-// archiverWithinGate refuses every run behind a shut gate, because the directory may be that of
-// production, and a run writes, moves and removes files there.
-func (n *Node) archiverWithinGate() admin.Archiver {
-	archiver := n.archiver()
-	if refusal := n.gate.Check(); refusal != nil {
-		archiver.Run = func(context.Context, fsm.Origin, bool, func(admin.ArchiveStep) error) error { return refusal }
-	}
-	return archiver
 }

@@ -251,7 +251,7 @@ func (s *surroundings) tryEveryWayOut(t *testing.T, h *hosted) {
 	_, refusals["the client of surfaces, webhooks, Stripe, chains and rates"] = h.egress.Get(s.callees["webhook"].url())
 	_, refusals["the client of alerts, witnesses and tokens for mail"] = h.operatorsEgress().Get(s.callees["alert"].url())
 	_, refusals["mail"] = h.office.Deliver(t.Context(), []outbox.Waiting{{Number: 0}}, store.TimeOf(time.Now()))
-	refusals["the archive"] = h.archiverWithinGate().Run(t.Context(), fsm.Origin{}, false, func(admin.ArchiveStep) error { return nil })
+	refusals["the archive"] = h.archiveForOperators().Run(t.Context(), fsm.Origin{}, false, func(admin.ArchiveStep) error { return nil })
 	for way, err := range refusals {
 		if !errors.Is(err, egress.ErrRehearsal) {
 			t.Errorf("%s: %v", way, err)

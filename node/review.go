@@ -18,6 +18,7 @@ import (
 	"coffer/http/egress"
 	"coffer/http/mail"
 	"coffer/node/datadir"
+	"coffer/node/keyring"
 	"coffer/node/keystore"
 	"coffer/node/variables"
 	"coffer/store"
@@ -61,7 +62,7 @@ func (c *Config) Review(lookup func(string) (string, bool)) Review {
 	r.tryCertificate(n)
 	r.add(n.linkMachine().CheckSecrets())
 	r.findZoneTables(c.Environment[settings.Timezone.Name], zoneDirs)
-	if hasKeys := r.trySigningKeys(n); c.Mode == settings.Production {
+	if hasKeys := r.trySigningKeys(&keyring.Keyring{Secrets: c.Secrets, Dir: n.dir}); c.Mode == settings.Production {
 		r.findLacks(c, hasKeys)
 	}
 	slices.Sort(r.Mistakes)
@@ -104,7 +105,7 @@ func (c *Config) checkUnused() error {
 	_, proxyErr := egress.NewProxy(lookup)
 	plan := c.Backups
 	plan.Dir = "."
-	return errors.Join(mailErr, proxyErr, plan.check())
+	return errors.Join(mailErr, proxyErr, plan.Check())
 }
 
 // checkSurfaces finds the APIs that a wrong credential would switch off.
@@ -136,17 +137,17 @@ func (r *Review) tryCertificate(n *Node) {
 }
 
 // trySigningKeys reports whether both keys can be read.
-func (r *Review) trySigningKeys(n *Node) bool {
+func (r *Review) trySigningKeys(keys *keyring.Keyring) bool {
 	usable := true
 	for _, key := range []keystore.AuditKey{keystore.LogKey, keystore.SnapshotKey} {
-		_, err := n.privateKey(key)
+		_, err := keys.PrivateKey(key)
 		if _, unreadable := errors.AsType[*os.PathError](err); !unreadable {
 			r.add(err)
 		}
 		usable = usable && err == nil
 	}
 	if usable {
-		_, err := n.auditKeys()
+		_, err := keys.PublicAuditKeys()
 		r.add(about(keystore.SnapshotKey.Variable, err))
 	}
 	return usable

@@ -24,7 +24,6 @@ import (
 	"coffer/http/egress"
 	"coffer/http/mail"
 	nameindex "coffer/http/names"
-	"coffer/http/personal"
 	"coffer/http/screening/screener"
 	"coffer/http/secret"
 	"coffer/node/datadir"
@@ -47,10 +46,6 @@ func (n *Node) openServer() error {
 		return err
 	}
 	n.metrics.watch(n)
-	var err error
-	if n.personal, err = personal.New(personal.Options{Given: n.given, Reader: n}); err != nil {
-		return err
-	}
 	n.names = nameindex.New(n.personal)
 	n.screener = &screener.Screener{Reader: n, Personal: n.personal}
 	n.office = &mail.Office{Reader: n, Personal: n.personal, Link: n.link, Server: n.config.Mail, Refused: n.noteMailRefusals()}
@@ -66,9 +61,9 @@ func (n *Node) openServer() error {
 		return err
 	}
 	operators, err := coffer.NewAdmin(coffer.AdminOptions{
-		Reader: n, Deps: admin.Deps{Proposer: n.acknowledger(), Personal: n.personal, Tokens: tokens, AuditKeys: n.publicAuditKeys, NewestSalt: n.newestSalt(), ResetLink: n.office.ResetLink, Export: n.exporter(), Archiver: n.archiverWithinGate(), Status: n.status, Cluster: n, User: userOf, Describe: n.describe, Logger: n.logger,
+		Reader: n, Deps: admin.Deps{Proposer: n.site.Acknowledger(n), Personal: n.personal, Tokens: tokens, AuditKeys: n.keys.PublicAuditKeys, NewestSalt: n.keys.NewestSalt(), ResetLink: n.office.ResetLink, Export: n.exporter(), Archiver: n.archiveForOperators(), Status: n.status, Cluster: n, User: userOf, Describe: n.describe, Logger: n.logger,
 			Configuration: n.configuration, Screener: n.screener, Link: n.linkMachine(),
-			Services: api.Services{Proposer: n.acknowledger(), Reader: n, Watch: n.machine.Watch, Stopping: n.stopping}}, Epoch: n.epoch, Reasons: n.Reasons,
+			Services: api.Services{Proposer: n.site.Acknowledger(n), Reader: n, Watch: n.machine.Watch, Stopping: n.stopping}}, Epoch: n.epoch, Reasons: n.Reasons,
 		Backup: n.Backup, Metrics: metrics, Profiles: n.config.Pprof, Logger: n.logger, Fatal: n.fatal,
 	})
 	if err != nil {
@@ -126,7 +121,7 @@ func (n *Node) services() (api.Services, error) {
 		return api.Services{}, err
 	}
 	services := api.Services{
-		Proposer: api.FourEyes(n.acknowledger(), n.personal), Reader: n, Tokens: tokens, Latest: n.db.Latest, Revision: n.machine.Revision, Watch: n.machine.Watch, Stopping: n.stopping, Passwords: passwords, Personal: n.personal,
+		Proposer: api.FourEyes(n.site.Acknowledger(n), n.personal), Reader: n, Tokens: tokens, Latest: n.db.Latest, Revision: n.machine.Revision, Watch: n.machine.Watch, Stopping: n.stopping, Passwords: passwords, Personal: n.personal,
 		Secret: n.secret, Name: n.salt.Name, ChainKeys: n.salts, Link: n.link, NoMail: n.mailIsOff(), Faults: n.faults, Export: n.exporter(),
 		Production: n.config.Mode == settings.Production, Version: n.config.Version, Logger: n.logger,
 	}

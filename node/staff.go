@@ -21,20 +21,8 @@ func (n *Node) forStaff() *console.Node {
 
 func (n *Node) jobsForStaff() console.Jobs {
 	jobs := n.jobs.get()
-	jobs.Offsite = n.offsiteStanding()
+	jobs.Offsite = offsiteView(n.site.Status())
 	return jobs
-}
-
-// beside runs work of the console in the background. A node that is stopping begins none.
-func (n *Node) beside(work func(context.Context)) {
-	if !n.running() {
-		return
-	}
-	n.background.Go(func() {
-		ctx, cancel := n.untilStopping(context.Background())
-		defer cancel()
-		work(ctx)
-	})
 }
 
 // health asks no peer: it tells what they have answered last.
@@ -42,10 +30,8 @@ func (n *Node) health() console.Health {
 	h := console.Health{Status: n.status(), Samples: n.samples.list(), Unflushed: n.db.Unflushed(), LogBudget: n.config.LogBudget}
 	if n.port == nil {
 		h.Members = n.Peers(context.Background()).Members
-	} else if peers := n.lastPeers.Load(); peers != nil {
-		for _, p := range *peers {
-			h.Members = append(h.Members, memberView(p))
-		}
+	} else {
+		h.Members = n.members.LastKnown()
 	}
 	if flush := n.metrics.lastFlush.Load(); flush != nil {
 		h.Flush = *flush
@@ -62,13 +48,13 @@ func (n *Node) health() console.Health {
 func (n *Node) probeWithoutLeader() {
 	n.every(probeInterval, func() {
 		if n.cluster.Status().Leader == "" {
-			n.askPeers(context.Background())
+			n.members.AskPeers(context.Background())
 		}
 	})
 }
 
 func (n *Node) transferFor(ctx context.Context, by console.Requester, node string) error {
-	err := n.Transfer(caller{ctx, fsm.Origin{Actor: by.Actor}}, node)
+	err := n.Transfer(fsm.NewCaller(ctx, fsm.Origin{Actor: by.Actor}), node)
 	n.recordResult(ctx, by, "transfer", node, err)
 	return err
 }
@@ -86,8 +72,8 @@ func (n *Node) backupFor(ctx context.Context, by console.Requester, to io.Writer
 func (n *Node) recordRequest(ctx context.Context, by console.Requester, action string) error {
 	ctx, cancel := context.WithTimeout(ctx, readPatience)
 	defer cancel()
-	origin := fsm.Origin{Actor: by.Actor, RequestID: fsm.NewRequestID(), Reason: n.personal.Reason(ctx, by.Reason)}
-	_, err := fsm.RecordAction.Submit(caller{ctx, origin}, n, fsm.Note{Action: action, About: "asked for"})
+	origin := fsm.Origin{Actor: by.Actor, Reason: n.personal.Reason(ctx, by.Reason)}
+	_, err := fsm.RecordAction.Submit(fsm.NewCaller(ctx, origin), n, fsm.Note{Action: action, About: "asked for"})
 	return err
 }
 

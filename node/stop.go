@@ -113,3 +113,28 @@ func (n *Node) closeInOrder(ctx context.Context) error {
 	}
 	return errors.Join(failures...)
 }
+
+// untilStopping returns a context that also ends when the node begins to stop.
+func (n *Node) untilStopping(ctx context.Context) (context.Context, context.CancelFunc) {
+	ctx, cancel := context.WithCancel(ctx)
+	go func() {
+		select {
+		case <-n.stopping:
+			cancel()
+		case <-ctx.Done():
+		}
+	}()
+	return ctx, cancel
+}
+
+// beside runs work in the background, with a context that ends when the node stops. A node that is stopping begins none.
+func (n *Node) beside(work func(context.Context)) {
+	if !n.running() {
+		return
+	}
+	n.background.Go(func() {
+		ctx, cancel := n.untilStopping(context.Background())
+		defer cancel()
+		work(ctx)
+	})
+}

@@ -1,6 +1,6 @@
 // Package archiver moves history from the state of a running node into the files of an archive.
 // The state knows how far that has come, so a run that was cut off at any point goes on with the next.
-// Scan watches the files afterwards.
+// Scan watches the files afterwards, and Service joins both for a node.
 package archiver
 
 import (

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 
 	"coffer/node/exit"
-	"coffer/node/upgrade"
+	"coffer/node/upgrade/legacy"
 	"coffer/snapshot"
 	"coffer/store"
 	"coffer/store/osfile"
@@ -39,7 +39,7 @@ func CheckRelease(dir string) error {
 // InspectLegacy opens state.db for reading if release 8e3049b wrote it. That release has
 // the same format number as the next, so its tables tell.
 func (d *DataDir) InspectLegacy() (*store.DB, error) {
-	return store.Inspect(store.Options{Path: d.File(StateFile), Schema: upgrade.Schema(), Stamp: d.Identity.Stamp()})
+	return store.Inspect(store.Options{Path: d.File(StateFile), Schema: legacy.Schema(), Stamp: d.Identity.Stamp()})
 }
 
 // An upgrade builds and verifies a whole directory in buildingDir, and renames that to

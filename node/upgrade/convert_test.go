@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/modules"
 	"coffer/http/secret"
+	"coffer/node/upgrade/legacy"
 	"coffer/store"
 )
 
@@ -28,9 +29,9 @@ func converted(t *testing.T, fill func(put func(name string, key store.ID, row a
 	writers := map[string]func(*store.Batch, store.ID, any){}
 	for _, old := range tables {
 		var key store.ID
-		switch old.shape(old.name).(type) {
+		switch legacy.Shape(old.name).(type) {
 		case *store.RawJournal:
-			shapes = append(shapes, old.shape(old.name))
+			shapes = append(shapes, legacy.Shape(old.name))
 		case *store.Partitioned[store.ID, struct{}]:
 			table := store.NewPartitioned(old.name, func(*request) store.ID { return key })
 			shapes = append(shapes, table)

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"coffer/fsm/settings"
-	coffer "coffer/http"
+	"coffer/http/personal/hide"
 )
 
 func (c *converter) setting(v *settingValue) error {
@@ -41,5 +41,5 @@ func (c *converter) hidden(name, text string) (settings.Change, error) {
 	if err != nil {
 		return settings.Change{}, err
 	}
-	return coffer.Hide(c.ctx, c.personal, settings.Change{Name: all[at].Name, Text: canonical})
+	return hide.Setting(c.ctx, c.personal, settings.Change{Name: all[at].Name, Text: canonical})
 }

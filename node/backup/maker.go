@@ -1,0 +1,76 @@
+// Package backup makes the backups of a running node: one on request, and others on a schedule.
+package backup
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"io"
+	"log/slog"
+	"time"
+
+	"coffer/node/datadir"
+	"coffer/node/keystore"
+	"coffer/snapshot"
+	"coffer/store"
+)
+
+// catchUpTimeout is how long a scheduled backup waits for the newest state before it tries again later.
+const catchUpTimeout = 5 * time.Second
+
+// Source writes a container of a node's state. It returns snapshot.ErrBusy while it writes another.
+type Source interface {
+	Backup(ctx context.Context, to io.Writer, recipients []string, progress snapshot.Progress) (snapshot.Summary, error)
+}
+
+// Observe hears how backups fare, for the console and the metrics. No function may be nil.
+type Observe struct {
+	Progress snapshot.Progress
+	// Copied says that the copying of a backup has ended, whether or not it has succeeded.
+	Copied func()
+	// Made says that a backup is complete.
+	Made func(at time.Time, bytes int64)
+	// Kept gives the times of the scheduled backups that exist, oldest first.
+	Kept func(made []time.Time)
+	// Planned says when the next scheduled backup is due, and whether the last attempt has failed.
+	Planned func(next time.Time, failed bool)
+}
+
+// Maker makes the backups of one node. Any goroutine may use it, but only one may run the schedule.
+type Maker struct {
+	Plan        Plan
+	Dir         *datadir.DataDir
+	DiskReserve int64
+	Salt        keystore.Secret // with which a scheduled backup is verified
+	DB          *store.DB
+	Source      Source
+	// CatchUp waits until the node has every write that the cluster has acknowledged.
+	CatchUp func(context.Context) error
+	// IsBroken reports whether the node has found its own state to be wrong.
+	IsBroken func() bool
+	Observe  Observe
+	Alert    func(text string, about ...any)
+	Logger   *slog.Logger
+	Clock    func() time.Time
+}
+
+// Write writes a container of the state while the node goes on, and returns the SHA-256 of what
+// it has written. The container holds every write that was acknowledged before, also on a follower.
+// While nobody leads, it holds what this node has.
+func (m *Maker) Write(ctx context.Context, to io.Writer, recipients []string) (string, error) {
+	if err := m.CatchUp(ctx); err != nil {
+		m.Logger.Warn("the backup may lack the latest writes", "err", err)
+	}
+	hash := sha256.New()
+	summary, err := m.Source.Backup(ctx, io.MultiWriter(to, hash), recipients, m.Observe.Progress)
+	if !errors.Is(err, snapshot.ErrBusy) {
+		m.Observe.Copied()
+	}
+	if err != nil {
+		return "", err
+	}
+	m.Observe.Made(m.Clock(), summary.Bytes)
+	m.Logger.Info("backup made", "index", summary.Header.Index, "bytes", summary.Bytes, "sha256", hex.EncodeToString(summary.SHA256[:]))
+	return hex.EncodeToString(hash.Sum(nil)), nil
+}

@@ -1,0 +1,100 @@
+package backup
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"log/slog"
+	"os"
+	"testing"
+	"time"
+
+	"coffer/cluster"
+	"coffer/fsm"
+	"coffer/fsm/fsmtest"
+	"coffer/fsm/fsmtest/bank"
+	"coffer/fsm/modules"
+	"coffer/node/datadir"
+	"coffer/node/offline"
+	"coffer/snapshot"
+)
+
+// host is a Maker on a real state machine, with what it has reported.
+type host struct {
+	*Maker
+	kept    int
+	failing bool
+	made    int
+	alerts  []string
+}
+
+func newHost(t *testing.T, plan Plan) *host {
+	b := bank.New(t, fsmtest.Options{})
+	b.Register("ann@example.org")
+	schema, err := fsm.Schema(modules.All())
+	if err != nil {
+		t.Fatal(err)
+	}
+	logger := slog.New(slog.DiscardHandler)
+	h := &host{}
+	h.Maker = &Maker{
+		Plan: plan,
+		Dir:  &datadir.DataDir{Path: t.TempDir(), Identity: datadir.Identity{ClusterID: "c", NodeID: "n"}},
+		Salt: fsmtest.Secret,
+		DB:   b.DB(),
+		Source: snapshot.NewExchange(snapshot.Config{
+			DB: b.DB(), Schema: schema, Dir: t.TempDir(), Newest: fsm.NewestVersion, Logger: logger,
+			Source: snapshot.Source{ClusterID: "c", Program: "test", Sums: offline.Sums},
+		}),
+		CatchUp:  func(context.Context) error { return nil },
+		IsBroken: func() bool { return false },
+		Observe: Observe{
+			Copied:  func() {},
+			Made:    func(time.Time, int64) { h.made++ },
+			Kept:    func(made []time.Time) { h.kept = len(made) },
+			Planned: func(_ time.Time, failed bool) { h.failing = failed },
+		},
+		Alert:  func(text string, _ ...any) { h.alerts = append(h.alerts, text) },
+		Logger: logger,
+		Clock:  func() time.Time { return b.Clock.Std() },
+	}
+	return h
+}
+
+func (h *host) container(t *testing.T) []byte {
+	t.Helper()
+	var to bytes.Buffer
+	sum, err := h.Write(t.Context(), &to, nil)
+	want := sha256.Sum256(to.Bytes())
+	if err != nil || sum != hex.EncodeToString(want[:]) {
+		t.Fatalf("the backup has the hash %s, want %x: %v", sum, want, err)
+	}
+	return to.Bytes()
+}
+
+// Copies of a stale state would push good backups out. An operator who asks for one gets what there is.
+func TestWithoutALeaderOnlyARequestedBackupIsMade(t *testing.T) {
+	t.Parallel()
+	h := newHost(t, Plan{Dir: t.TempDir(), Every: time.Hour, Keep: 1})
+	h.CatchUp = func(context.Context) error { return cluster.ErrNoMajority }
+	h.newSchedule().step(t.Context(), h.Clock())
+	files, err := os.ReadDir(h.Plan.Dir)
+	if err != nil || len(files) > 0 || h.made > 0 {
+		t.Errorf("the schedule has left %v: %v", files, err)
+	}
+	h.container(t)
+	if h.made != 1 {
+		t.Errorf("%d backups are reported", h.made)
+	}
+}
+
+func TestAFailedBackupIsNotReportedAsMade(t *testing.T) {
+	t.Parallel()
+	h := newHost(t, Plan{})
+	_, err := h.Write(t.Context(), new(bytes.Buffer), []string{"no recipient"})
+	if !errors.Is(err, snapshot.ErrRecipient) || h.made > 0 {
+		t.Errorf("%d backups are reported: %v", h.made, err)
+	}
+}

@@ -1,0 +1,45 @@
+package node
+
+import (
+	"context"
+	"time"
+
+	"coffer/node/alarm"
+	"coffer/node/keyring"
+)
+
+// expiryWatcher lists all that expires on this node. Certificates, OpenPGP keys and tokens
+// are judged by others, so it goes by the clock of the system.
+func (n *Node) expiryWatcher() *alarm.ExpiryWatcher {
+	sources := []alarm.Source{n.certificates, n.linkKeys}
+	if !n.gate.Rehearsal {
+		token := &keyring.TokenWatch{Lookup: n.config.Secrets.LookupToken, Clock: time.Now}
+		sources = append(sources, token.Credentials)
+	}
+	return &alarm.ExpiryWatcher{Alarms: n.raiser, Sources: sources, Leads: n.leads, Alert: n.alert, Clock: time.Now}
+}
+
+func (n *Node) certificates(context.Context) (all []alarm.Credential) {
+	if public := n.public.Load(); public != nil {
+		all = append(all, alarm.Credential{
+			Name: "api-certificate", What: "the certificate of --tls-cert", Issued: public.Leaf.NotBefore, Expires: public.Leaf.NotAfter,
+		})
+	}
+	if n.port != nil {
+		all = append(all, alarm.Credential{Name: "cluster-certificate", What: "the certificate of the cluster port", Expires: n.port.Expiry()})
+	}
+	return all
+}
+
+func (n *Node) linkKeys(context.Context) (all []alarm.Credential) {
+	v := n.db.Latest()
+	defer v.Close()
+	for _, key := range n.linkMachine().ExpiringKeys(v) {
+		c := alarm.Credential{Name: "link-key", What: "the OpenPGP key with which this node signs payouts", Expires: key.Expires}
+		if key.Tenant != "" {
+			c = alarm.Credential{Name: "bank-key", Tenant: key.Tenant, What: "the bank's OpenPGP key, without which no payout leaves,", Expires: key.Expires}
+		}
+		all = append(all, c)
+	}
+	return all
+}

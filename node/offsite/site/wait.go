@@ -1,0 +1,144 @@
+package site
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	"coffer/cluster"
+	"coffer/fsm"
+	"coffer/http/api"
+	"coffer/http/egress"
+)
+
+var errUnshipped = errors.New("the offsite store does not have the newest writes, and --offsite-wait is set")
+
+// askTimeout is how long the leader keeps a follower's question open while the store makes no progress.
+const askTimeout = time.Second
+
+func (s *Site) waitsForStore() bool { return s.config.Plan.Wait && s.ships() }
+
+// Acknowledger wraps the proposer of everything that is answered to the outside. Without --offsite-wait it returns it as it is.
+func (s *Site) Acknowledger(log fsm.Proposer) fsm.Proposer {
+	if !s.waitsForStore() {
+		return log
+	}
+	return waitingProposer{Proposer: log, site: s}
+}
+
+// waitingProposer holds an outcome back until the store can restore it. A repeated request has the
+// index of its first entry, so it waits as well.
+type waitingProposer struct {
+	fsm.Proposer
+	site *Site
+}
+
+func (p waitingProposer) Propose(ctx context.Context, r fsm.Request) (fsm.Outcome, error) {
+	if r.RunsTheCluster() {
+		return p.Proposer.Propose(ctx, r)
+	}
+	if p.site.restorable.isStalled() {
+		if p.site.IsSuperseded() { // Its store stalls for good, and a client must not try again.
+			return fsm.Outcome{Index: p.site.config.Machine.Applied(), Rejection: fsm.ErrWriteFrozen}, nil
+		}
+		return fsm.Outcome{}, fmt.Errorf("%w: %w", api.ErrNotApplied, errUnshipped)
+	}
+	outcome, err := p.Proposer.Propose(ctx, r)
+	// That refusal promises nothing, and after a take-over it is never shipped.
+	isFrozen := outcome.Rejection != nil && fsm.ErrWriteFrozen.Is(outcome.Rejection)
+	if err != nil || isFrozen || p.site.restorable.cover(ctx, outcome.Index) {
+		return outcome, err
+	}
+	return fsm.Outcome{}, fmt.Errorf("%w: %w", api.ErrOutcomeUnknown, errUnshipped)
+}
+
+// AdmitCall is asked by the gate before a call leaves. Whatever led to the call is applied by then.
+func (s *Site) AdmitCall(ctx context.Context) error {
+	if s.waitsForStore() && !s.IsSuperseded() && !s.restorable.cover(ctx, s.config.Machine.Applied()) {
+		return egress.ErrUnshipped
+	}
+	if s.IsSuperseded() {
+		return egress.ErrSuperseded
+	}
+	return nil
+}
+
+// ShippedForPeers returns the function that answers a follower that asks how far the store is, or nil without a store.
+func (s *Site) ShippedForPeers() func(context.Context, uint64) uint64 {
+	if !s.ships() {
+		return nil
+	}
+	return func(ctx context.Context, index uint64) uint64 {
+		ctx, cancel := context.WithTimeout(ctx, askTimeout)
+		defer cancel()
+		return s.restorable.await(ctx, index)
+	}
+}
+
+// Follow learns from the leader how far the store is, until the context ends. That must not be before the node's servers have stopped.
+func (s *Site) Follow(ctx context.Context) {
+	var watching sync.WaitGroup
+	defer watching.Wait()
+	if s.waitsForStore() {
+		watching.Go(func() { s.noticeStalls(ctx) })
+	}
+	if !s.ships() || !s.config.HasPeers {
+		return
+	}
+	var known uint64
+	answered := time.Now()
+	for ctx.Err() == nil {
+		asking, cancel := context.WithTimeout(ctx, 3*askTimeout)
+		shipped, err := s.config.AskShipped(asking, known+1)
+		cancel()
+		if !errors.Is(err, cluster.ErrNotShipping) {
+			answered = time.Now()
+		}
+		if time.Since(answered) > s.config.Plan.Timing.Behind {
+			// A node without a vote cannot raise it. Any other failure is tried again at the next turn.
+			_ = s.raise(ctx, fsm.OffsiteBehind, "the leader "+s.config.RaftStatus().Leader+" was started without --offsite, and ships nothing")
+		}
+		if err != nil {
+			pauseFor(ctx, pollInterval/2)
+			continue
+		}
+		known = max(known, shipped)
+		s.restorable.advance(known)
+	}
+}
+
+// noticeStalls lets a node refuse writes at once, even if no write of its own has met the stalled store.
+func (s *Site) noticeStalls(ctx context.Context) {
+	for pauseFor(ctx, pollInterval) {
+		if !s.restorable.isStalled() {
+			s.restorable.cover(ctx, s.config.Machine.Applied())
+		}
+	}
+}
+
+// WhileCallsMayLeave runs work whenever this site is in service and its store does not stall, until the
+// context ends. A stall ends the work as the end of a leadership does, so webhooks and mails keep their attempts.
+func (s *Site) WhileCallsMayLeave(ctx context.Context, work func(context.Context)) {
+	isHeld := func() bool { return s.IsSuperseded() || s.restorable.isStalled() }
+	if !s.ships() && !isHeld() {
+		work(ctx)
+		return
+	}
+	for ; ctx.Err() == nil; pauseFor(ctx, pollInterval) {
+		if isHeld() {
+			continue
+		}
+		working, cancel := context.WithCancel(ctx)
+		var watching sync.WaitGroup
+		watching.Go(func() {
+			defer cancel()
+			for !isHeld() && pauseFor(working, pollInterval) {
+			}
+		})
+		work(working)
+		cancel()
+		watching.Wait()
+	}
+}

@@ -1,0 +1,180 @@
+package node
+
+import (
+	"cmp"
+	"context"
+	"crypto"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"coffer/cluster"
+	"coffer/fsm"
+	"coffer/http/personal"
+	"coffer/node/alarm"
+	"coffer/node/archiver"
+	"coffer/node/backup"
+	"coffer/node/datadir"
+	"coffer/node/keyring"
+	"coffer/node/membership"
+	"coffer/node/offsite/site"
+	"coffer/store"
+)
+
+// This file gives each part of a node what it needs. Several parts are made before the cluster, which
+// calls them. They reach it through closures, and none of those is called until the cluster is open.
+
+func (n *Node) wireAlarms() {
+	n.raiser = &alarm.Raiser{
+		NodeID:   n.dir.Identity.NodeID,
+		Latest:   n.db.Latest,
+		Proposer: n,
+		Votes:    func(id string) bool { return n.cluster.Votes(id) },
+		Logger:   n.logger,
+	}
+}
+
+// wireArchive also lets views read the archive, on the disk that runs and the scan use.
+func (n *Node) wireArchive() {
+	n.archive = archiver.NewService(archiver.Config{
+		Disk:     cmp.Or(n.config.ArchiveDisk, store.NewArchiveDisk(n.config.ArchiveDir)),
+		Owner:    n.dir.Identity.ClusterID + "-" + n.dir.Identity.NodeID,
+		Salts:    n.salts,
+		Latest:   n.db.Latest,
+		Reader:   n,
+		Proposer: n,
+		Uploader: func(ctx context.Context) (func(context.Context, store.ArchiveFile) error, map[string]bool, error) {
+			return n.site.ArchiveUploader(ctx)
+		},
+		Alarms:      n.raiser,
+		Alert:       n.alert,
+		HasCaughtUp: n.caughtUp.Load,
+		Leads:       n.leads,
+		Fatal:       n.fatal,
+		Logger:      n.logger,
+	})
+	n.db.MountDisk(n.archive.Disk)
+}
+
+func (n *Node) wireKeys() (err error) {
+	n.personal, err = personal.New(personal.Options{Given: n.given, Reader: n})
+	if err != nil {
+		return err
+	}
+	n.keys = &keyring.Keyring{
+		Dir:      n.dir,
+		Mode:     n.config.Mode,
+		Secrets:  n.config.Secrets,
+		Salt:     n.salt,
+		Salts:    n.salts,
+		Given:    n.given,
+		Personal: n.personal,
+		DB:       n.db,
+		Reader:   n,
+		Proposer: n,
+		Broken: func() error {
+			if err := n.broken.Load(); err != nil {
+				return *err
+			}
+			return nil
+		},
+		Logger: n.logger,
+	}
+	return nil
+}
+
+func (n *Node) admitter() *membership.Admitter {
+	return &membership.Admitter{
+		Dir:       n.dir,
+		Keys:      n.keys,
+		Reader:    n,
+		Proposer:  n,
+		HasOpened: n.hasOpened,
+		AddNonvoter: func(ctx context.Context, previous uint64, id, address string) (uint64, error) {
+			return n.cluster.AddNonvoter(ctx, previous, id, address)
+		},
+		Logger: n.logger,
+	}
+}
+
+func (n *Node) certifier() *membership.Certifier {
+	return &membership.Certifier{
+		Dir:     n.dir,
+		Votes:   n.votes,
+		Members: func() []cluster.Member { return n.cluster.Membership().Members },
+		Ask: func(ctx context.Context, m cluster.Member, key crypto.Signer) ([]byte, error) {
+			return n.cluster.AskCertificate(ctx, m, key)
+		},
+		Expiry:      func() time.Time { return n.port.Expiry() },
+		ReloadEvery: reloadEvery,
+		Logger:      n.logger,
+	}
+}
+
+func (n *Node) wireBackups() {
+	n.backups = &backup.Maker{
+		Plan:        n.config.Backups,
+		Dir:         n.dir,
+		DiskReserve: n.config.DiskReserve,
+		Salt:        n.config.Secrets.Salt,
+		DB:          n.db,
+		Source:      n.snaps,
+		CatchUp:     func(ctx context.Context) error { return n.catchUp(ctx, fsm.Linearizable) },
+		IsBroken:    func() bool { return n.broken.Load() != nil },
+		Observe:     observeBackups(&n.jobs, n.metrics),
+		Alert:       n.alert,
+		Logger:      n.logger,
+		Clock:       n.config.Clock,
+	}
+}
+
+func (n *Node) wireSite() {
+	n.site = site.New(site.Config{
+		Plan:       n.config.Offsite,
+		Backups:    n.config.Backups,
+		Rehearsal:  n.gate.Rehearsal,
+		HasPeers:   n.port != nil,
+		Finalizes:  n.config.Finalize,
+		ClusterID:  n.dir.Identity.ClusterID,
+		Keys:       n.given,
+		Salt:       n.config.Secrets.Salt,
+		ScratchDir: n.dir.File(datadir.OffsiteCheckDir),
+		DB:         n.db,
+		Machine:    n.machine,
+		Archive:    n.archive.Disk,
+		Copy:       n.snaps.Copy,
+		CatchUp:    n.backups.CatchUp,
+		CheckRoom:  func() error { return n.backups.CheckRoom(n.config.DataDir) },
+		Entry:      func(index uint64) (*raft.Log, error) { return n.cluster.Entry(index) },
+		RaftStatus: func() cluster.Status { return n.cluster.Status() },
+		AskShipped: func(ctx context.Context, index uint64) (uint64, error) { return n.cluster.AskShipped(ctx, index) },
+		Alarms:     n.raiser,
+		Alert:      n.alert,
+		Proven:     n.metrics.backups.SetToCurrentTime, // A proven base is a backup, so CofferBackupOld needs no other.
+		Logger:     n.logger,
+		Clock:      n.config.Clock,
+	})
+}
+
+func (n *Node) wireMembers() {
+	n.members = &membership.Manager{
+		Dir:       n.dir,
+		Program:   n.config.Version,
+		Rehearsal: n.gate.Rehearsal,
+		Finalizes: n.config.Finalize,
+		Cluster:   n.cluster,
+		Latest:    n.db.Latest,
+		Reader:    n,
+		Proposer:  n,
+		Keys:      n.keys,
+		Alarms:    n.raiser,
+		Alert:     n.alert,
+		Logger:    n.logger,
+		Clock:     n.config.Clock,
+	}
+	if n.port != nil {
+		n.members.Address = n.port.Addr().String()
+	}
+}
+
+func (n *Node) leads() bool { return n.cluster.Status().State == "Leader" }
