@@ -28,7 +28,7 @@ cluster: build ## Build and run three nodes on loopback; Ctrl-C stops all.
 	bin/coffer dev --nodes 3 --data-dir coffer-cluster
 
 build: ## Build bin/coffer.
-	GOGC=400 $(GO) build -ldflags "-w -X main.version=$(VERSION)" -o bin/ .
+	GOGC=400 $(GO) build -ldflags "-s -w -X main.version=$(VERSION)" -o bin/ .
 
 SOURCE_DATE_EPOCH ?= $(shell git log -1 --format=%ct 2>/dev/null || echo 0)
 
