@@ -61,7 +61,7 @@ func isIndexed(r store.Reader, number uint64, row *AuditRecord) bool {
 	return !slices.ContainsFunc(row.People(), func(person string) bool { return !mentions.Has(r, mentionKeyOf(person, number)) })
 }
 
-// AuditPeople visits the People of all records from StaffAuditStart on, each once and in no useful order.
+// AuditPeople iterates over the People of all records from StaffAuditStart on, each once and in no useful order.
 func AuditPeople(r store.Reader) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		m, found := firstMention(r, store.All{}, nil)

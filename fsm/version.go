@@ -73,7 +73,7 @@ func (m *Machine) versionNeeded(command string, payload []byte) uint32 {
 	return needed
 }
 
-// needsInspection tells whether an input must be decoded to know which version it needs.
+// needsInspection reports whether an input must be decoded to know which version it needs.
 func needsInspection(in any) bool {
 	_, versioned := in.(Versioned)
 	_, carrier := in.(Carrier)

@@ -2,7 +2,7 @@ package ledgerchain
 
 import "strings"
 
-// Blinded tells whether a payload of release 8e3049b hides an identifier in a text. That
+// Blinded reports whether a payload of release 8e3049b hides an identifier in a text. That
 // release hashed identifiers in lower case and under the key of the chain, the same way in
 // every entry. So the hash itself is never returned.
 func (s *Salt) Blinded(text, identifier string) bool {

@@ -19,7 +19,7 @@ import (
 	"coffer/node/pki"
 )
 
-// An interrupted join is refused for good if it has written a secret that the directory does not know as its own.
+// An interrupted join is refused permanently if it has written a secret that the directory does not know as its own.
 func TestTheDataDirectoryKnowsEverySecretThatANodeWrites(t *testing.T) {
 	for _, name := range []string{
 		pki.AuthorityFile, pki.AuthorityKeyFile, pki.NodeKeyFile, pki.NextKeyFile, pki.CertificateFile,

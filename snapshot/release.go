@@ -33,7 +33,7 @@ type Migration struct {
 	Convert func(old *store.DB, to store.Options, applied store.Applied) error
 }
 
-// isLegacy tells that a header is the canonical one but for its last two members,
+// isLegacy reports whether a header is the canonical one but for its last two members,
 // Clock and Elapsed, which the decoder has left at zero.
 func isLegacy(payload, canonical []byte) bool {
 	members, cut := bytes.CutSuffix(canonical[1:], []byte{11, 0, 12, 0})

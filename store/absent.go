@@ -7,7 +7,7 @@ import (
 
 var errMisplacedSearch = errors.New("the search for a key has ended between rows that do not enclose it")
 
-// provesAbsence tells that a miss in the tree must be proven. In a table that is looked up by key, such as
+// provesAbsence reports whether a miss in the tree must be proven. In a table that is looked up by key, such as
 // that of references, a row that damage has hidden would let a payment count twice. Until the file is
 // known to be sound, cover verifies the whole leaf instead.
 func (f fileRows) provesAbsence() bool {

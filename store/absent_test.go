@@ -10,7 +10,7 @@ import (
 	"coffer/node/tools/testenv"
 )
 
-// isHidden tells that a read of a stored row neither finds it nor reports damage.
+// isHidden reports whether a read of a stored row neither finds it nor reports damage.
 func (a *atlas) isHidden(v *View, id ID) (hidden bool) {
 	defer onCorruption(func(Corruption) { hidden = false })
 	return !a.notes.Has(v, id)

@@ -70,7 +70,7 @@ var (
 // ArchiveTables are what a schema needs for its journals to have an archive.
 func ArchiveTables() []Shape { return []Shape{archiveFiles, amendments} }
 
-// ArchiveFiles visits the files of a journal that end behind a number, oldest first.
+// ArchiveFiles iterates over the files of a journal that end behind a number, oldest first.
 func (j *RawJournal) ArchiveFiles(r Reader, behind uint64) iter.Seq[ArchiveFile] {
 	return func(yield func(ArchiveFile) bool) {
 		if r.layers().db.schema.names[ArchiveFilesBucket] == nil {
@@ -106,7 +106,7 @@ func (e *ArchiveError) Error() string { return fmt.Sprintf("archive file %s: %v"
 
 func (e *ArchiveError) Unwrap() error { return e.Err }
 
-// Damaged tells that the file is there, with other bytes than those on record.
+// Damaged reports whether the file is there, with other bytes than those on record.
 func (e *ArchiveError) Damaged() bool { return errors.Is(e.Err, archivefile.ErrDamaged) }
 
 // CatchArchiveError is deferred. It turns that panic into the function's error, and lets all others pass.

@@ -21,7 +21,7 @@ const (
 // bundle is blocks, one behind the other. The file has them compressed with S2.
 type bundle []byte
 
-// bundled tells that a state of a version may hold bundles of a journal.
+// bundled reports whether a state of a version may hold bundles of a journal.
 func (b *bucket) bundled(version uint32) bool { return version >= bundleVersion && !b.chained }
 
 // bundleKey is the key of the bundle that would hold a row.

@@ -99,7 +99,7 @@ func Filling(r Reader) (names []string) {
 	return names
 }
 
-// covers tells whether an index has to hold the entry of the row under a primary key.
+// covers reports whether an index has to hold the entry of the row under a primary key.
 func covers(r Reader, table, index *bucket, primary []byte) bool {
 	if !isLate(table, index) {
 		return true
@@ -108,11 +108,11 @@ func covers(r Reader, table, index *bucket, primary []byte) bool {
 	return progress.Done || len(progress.Last) > 0 && bytes.Compare(primary, progress.Last) <= 0
 }
 
-// Ready tells whether the index holds every row of its table. Reading one that does not
+// Ready reports whether the index holds every row of its table. Reading one that does not
 // panics, because its answer would lack rows without saying so.
 func (x *Index[K, T, X]) Ready(r Reader) bool { return ready(r, x.untyped.table.bucket, x.bucket) }
 
-// Ready tells whether the index holds every row of its table, as that of Index does.
+// Ready reports whether the index holds every row of its table, as that of Index does.
 func (x *Unique[K, T, X]) Ready(r Reader) bool { return ready(r, x.untyped.table.bucket, x.bucket) }
 
 func ready(r Reader, table, index *bucket) bool {

@@ -31,7 +31,7 @@ func (db *DB) fullness(g *generation) float64 {
 	return float64(max(g.memory.bytes, g.load.total/pageShare)) / float64(db.options.FlushBytes)
 }
 
-// startsRuns tells that a flush would rewrite so many leaves of a table that runs are cheaper.
+// startsRuns reports whether a flush would rewrite so many leaves of a table that runs are cheaper.
 func (db *DB) startsRuns(g *generation, r rank) bool {
 	mayHaveRuns := db.schema.ranked[r].scattered != 0 && g.applied.Version >= runsVersion
 	isCostly := g.load.pages[r] >= db.options.FlushBytes*pageShare/runShare

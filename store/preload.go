@@ -13,7 +13,7 @@ func (t *Table[K, T]) Preload(w Writer, keys []K) {
 	t.untyped.preload(w.writable(), len(keys), func(dst []byte, i int) []byte { return keys[i].appendKey(dst) })
 }
 
-// IsCold tells that the writer's cache has lately lacked many of the rows that were asked for. The answer
+// IsCold reports whether the writer's cache has lately lacked many of the rows that were asked for. The answer
 // differs from node to node, so it may decide about Preload and about nothing else.
 func (t *Table[K, T]) IsCold(w Writer) bool { return t.untyped.isCold(w.writable()) }
 

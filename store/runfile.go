@@ -144,7 +144,7 @@ func (f fileRows) appendLayers(layers []layer, start []byte) []layer {
 	return append(layers, f.seek(start))
 }
 
-// all visits the sealed rows of runs and tree, in the order of their keys. A key is good until the next.
+// all iterates over the sealed rows of runs and tree, in the order of their keys. A key is good until the next.
 func (f fileRows) all() iter.Seq2[[]byte, []byte] {
 	return func(yield func(key, sealed []byte) bool) {
 		if f.runs == nil {

@@ -20,7 +20,7 @@ const runsVersion = 4
 //
 // A value that was overwritten stays in an older run or in the tree, perhaps until the file is compacted.
 // So does one whose key is deleted and soon put again. A table that erases personal data in either way must
-// not be scattered. Deleting a key for good removes all its values.
+// not be scattered. Deleting a key permanently removes all its values.
 func (t *Table[K, T]) Scattered(access Access) *Table[K, T] {
 	t.bucket.scattered = access
 	return t

@@ -135,7 +135,7 @@ func (x *untypedIndex) scan(order Order, r Reader, prefix Prefix, after Cursor) 
 	}
 }
 
-// keys visits the keys of the entries below prefix.
+// keys iterates over the keys of the entries below prefix.
 func (x *untypedIndex) keys(r Reader, prefix Prefix, after Cursor) iter.Seq[[]byte] {
 	return func(yield func([]byte) bool) {
 		mustBeReady(r, x.table.bucket, x.bucket)

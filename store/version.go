@@ -24,7 +24,7 @@ func (b *Batch) Activate(version uint32) {
 	FillIndexes(b, 0) // those of empty tables are ready at once
 }
 
-// lacks tells that a bucket belongs to a version that is not in force yet. A write to it is
+// lacks reports whether a bucket belongs to a version that is not in force yet. A write to it is
 // left out, since replicas that run the release before do not make it.
 func (b *Batch) lacks(declared *bucket) bool { return declared.since > b.version }
 

@@ -55,7 +55,7 @@ func recordProvider(ctx *fsm.Context, command string, u User, role string) {
 	fsm.Record(ctx, fsm.AuditRecord{Actor: provider, Command: command, Input: store.Encode(&change)})
 }
 
-// Strong tells whether a session is good for a privileged role. While the settings of its tenant
+// Strong reports whether a session is good for a privileged role. While the settings of its tenant
 // ask for a second factor, it must have been opened with the one that the user has now,
 // or with one at the identity provider.
 func Strong(r store.Reader, who fsm.Actor) bool {
@@ -82,7 +82,7 @@ func RoleHolder(r store.Reader, tenant string, id store.ID) (User, bool) {
 	return u, ok && !u.PersonSuspended(r)
 }
 
-// PersonSuspended tells whether the user is suspended, or is a linked user whose person is suspended
+// PersonSuspended reports whether the user is suspended, or is a linked user whose person is suspended
 // in another tenant. Before version 3 only the user's own suspension counts.
 func (u *User) PersonSuspended(r store.Reader) bool {
 	if u.SuspendedAt != 0 {

@@ -29,7 +29,7 @@ func newGrant(ctx *fsm.Context, user store.ID, role string) grant {
 	}
 }
 
-// Holdings visits all that RolesOf reports for the users of a tenant, suspended ones too. A role
+// Holdings iterates over all that RolesOf reports for the users of a tenant, suspended ones too. A role
 // that is both listed and granted comes twice.
 func Holdings(r store.Reader, tenant string) iter.Seq[Holding] {
 	return func(yield func(Holding) bool) {

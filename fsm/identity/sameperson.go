@@ -19,7 +19,7 @@ type linkedAddresses struct {
 
 var addresses = store.NewTable("identity.linked_addresses", func(a *linkedAddresses) store.ID { return a.User }).Since(3)
 
-// SamePerson tells whether two accounts are known to be one person's: they are the same account,
+// SamePerson reports whether two accounts are known to be one person's: they are the same account,
 // or one is a linked user and the other has the same confirmed address. Every check of "not your
 // own" asks here. An answer of true may only ever lead to a refusal: whoever controls an address
 // at the identity provider must gain nothing from it.
@@ -43,14 +43,14 @@ func SamePerson(r store.Reader, one, other store.ID) bool {
 	return false
 }
 
-// AmongPeople tells whether a user is the same person as one of some others, see SamePerson.
+// AmongPeople reports whether a user is the same person as one of some others, see SamePerson.
 func AmongPeople(r store.Reader, user store.ID, others ...store.ID) bool {
 	return slices.ContainsFunc(others, func(other store.ID) bool { return SamePerson(r, user, other) })
 }
 
 func (a *linkedAddresses) has(hash string) bool { return slices.Contains(a.Hashes, hash) }
 
-// confirmedBy tells whether a local user has confirmed one of the addresses. An address that is
+// confirmedBy reports whether a local user has confirmed one of the addresses. An address that is
 // only registered does not count, or a stranger could keep an administrator away from their account.
 func (a *linkedAddresses) confirmedBy(r store.Reader, local store.ID) bool {
 	u, _ := users.Get(r, local)

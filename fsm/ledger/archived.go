@@ -5,7 +5,7 @@ import (
 	"coffer/store"
 )
 
-// ArchivedAt tells that the entry at a height has left the state, so that reading it takes a file
+// ArchivedAt reports whether the entry at a height has left the state, so that reading it takes a file
 // of the archive. All replicas agree on it.
 func ArchivedAt(r store.Reader, height uint64) bool {
 	return height <= ledgerchain.Journal().First(r)

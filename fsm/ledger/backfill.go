@@ -26,7 +26,7 @@ var backfills = store.NewTable("ledger.backfill", func(*backfill) store.ID { ret
 // backfillStep is how many entries, and how many rows of each table, one command works on.
 const backfillStep = 1024
 
-// Indexed tells that lines, journals and turnovers hold every entry.
+// Indexed reports whether lines, journals and turnovers hold every entry.
 func Indexed(r store.Reader) bool {
 	if b, begun := backfills.Get(r, backfillKey); begun {
 		return b.Done
@@ -34,12 +34,12 @@ func Indexed(r store.Reader) bool {
 	return fsm.BeganAt(r) >= 2
 }
 
-// Listed tells that the lists of accounts and holds can be read. Named accounts need no more.
+// Listed reports whether the lists of accounts and holds can be read. Named accounts need no more.
 func Listed(r store.Reader) bool {
 	return builtIn.Ready(r) && holdsOfTenant.Ready(r) && holdsOfAccount.Ready(r)
 }
 
-// Ready tells that the history of the built-in ledgers can be read too. That takes a while after an
+// Ready reports whether the history of the built-in ledgers can be read too. That takes a while after an
 // upgrade and after a change of the time zone.
 func Ready(r store.Reader) bool {
 	return Indexed(r) && Listed(r) && CalendarOf(r).Zone == settings.Timezone.Of(r)

@@ -128,7 +128,7 @@ func namesAccounts(r store.Reader, tenant string) bool {
 // NameAfter returns the least text above a name, from which Chart goes on.
 func NameAfter(name string) string { return name + "\x01" }
 
-// Chart visits the accounts of a tenant by name, from a name on. They must be Listed.
+// Chart iterates over the accounts of a tenant by name, from a name on. They must be Listed.
 func Chart(r store.Reader, tenant, first string) iter.Seq2[string, Account] {
 	return chartIn(store.Ascending, r, tenant, first)
 }

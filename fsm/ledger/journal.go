@@ -55,7 +55,7 @@ func (p *journalPage) store(ctx *fsm.Context) {
 	*p = journalPage{}
 }
 
-// Journal visits the transactions of a tenant behind a position, up to the end of a day. Some may
+// Journal iterates over the transactions of a tenant behind a position, up to the end of a day. Some may
 // be erased. It needs lines to be Ready.
 func Journal(r store.Reader, tenant string, after Position, through Day) iter.Seq[Position] {
 	return func(yield func(Position) bool) {

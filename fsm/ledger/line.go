@@ -65,7 +65,7 @@ func (a *Account) sumsNow(r store.Reader, from, to Day) (s Sums) {
 	return s
 }
 
-// bookedAbove visits the value date and the net of the account's entries above a height, newest first.
+// bookedAbove iterates over the value date and the net of the account's entries above a height, newest first.
 func (a *Account) bookedAbove(r store.Reader, height uint64) iter.Seq2[Day, Amount] {
 	return func(yield func(Day, Amount) bool) {
 		for at := a.Last; at > height; {
@@ -87,7 +87,7 @@ func (a *Account) BalanceAt(r store.Reader, at Position) Amount {
 	return a.Balance()
 }
 
-// Lines visits the lines behind a position, up to the end of a day.
+// Lines iterates over the lines behind a position, up to the end of a day.
 func (a *Account) Lines(r store.Reader, after Position, through Day) iter.Seq[Line] {
 	return func(yield func(Line) bool) {
 		debits, credits := a.Through(r, after.Day-1)
@@ -138,7 +138,7 @@ func (a *Account) stretchOf(r store.Reader, d daySum, number uint64) placed {
 	return p
 }
 
-// daysFrom visits the sums of the days with lines from one on. They include the newest stretch.
+// daysFrom iterates over the sums of the days with lines from one on. They include the newest stretch.
 func (a *Account) daysFrom(r store.Reader, from Day) iter.Seq[daySum] {
 	return func(yield func(daySum) bool) {
 		from = max(from, 0)

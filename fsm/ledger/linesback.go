@@ -8,12 +8,12 @@ import (
 	"coffer/store"
 )
 
-// Before tells that a position comes before another.
+// Before reports whether a position comes before another.
 func (p Position) Before(other Position) bool {
 	return p.Day < other.Day || p.Day == other.Day && p.Height < other.Height
 }
 
-// LinesBack visits the lines before a position, last first, down to the beginning of a day. It reads
+// LinesBack iterates over the lines before a position, last first, down to the beginning of a day. It reads
 // only the entries that it passes, so the newest lines cost the same on an account of any length.
 func (a *Account) LinesBack(r store.Reader, before Position, from Day) iter.Seq[Line] {
 	return func(yield func(Line) bool) {
@@ -47,7 +47,7 @@ func (a *Account) linesOfDayBack(r store.Reader, d daySum, opening Amount, befor
 	return true
 }
 
-// daysBack visits the sums of the days with lines up to one, last first. They include the newest stretch.
+// daysBack iterates over the sums of the days with lines up to one, last first. They include the newest stretch.
 func (a *Account) daysBack(r store.Reader, last Day) iter.Seq[daySum] {
 	return func(yield func(daySum) bool) {
 		newest := uint64(a.Newest.Day / blockDays)
@@ -79,7 +79,7 @@ func (a *Account) daysBack(r store.Reader, last Day) iter.Seq[daySum] {
 	}
 }
 
-// JournalBack visits the transactions of a tenant before a position, last first, down to the beginning of a day.
+// JournalBack iterates over the transactions of a tenant before a position, last first, down to the beginning of a day.
 func JournalBack(r store.Reader, tenant string, before Position, from Day) iter.Seq[Position] {
 	return func(yield func(Position) bool) {
 		end := store.CursorBefore(store.PairOf(store.Uint64(before.Day), store.Uint64(before.Height/pageEntries+1)))

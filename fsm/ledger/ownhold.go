@@ -27,7 +27,7 @@ func (h *Hold) Remaining() Amount {
 	return h.Amount - h.Taken
 }
 
-// Holds visits the holds of a tenant, or those on one of its accounts, oldest first. It needs lines to be Ready.
+// Holds iterates over the holds of a tenant, or those on one of its accounts, oldest first. It needs lines to be Ready.
 func Holds(r store.Reader, tenant string, account store.ID, after store.Cursor) iter.Seq2[store.Cursor, Hold] {
 	return HoldsIn(store.Ascending, r, tenant, account, after)
 }

@@ -11,7 +11,7 @@ type Upcoming struct {
 	Day     Day
 }
 
-// AccountsAreCold tells that Preload is worth its cost. Like store.Table.IsCold it must decide nothing else.
+// AccountsAreCold reports whether Preload is worth its cost. Like store.Table.IsCold it must decide nothing else.
 func AccountsAreCold(ctx *fsm.Context) bool { return accounts.IsCold(ctx) }
 
 // Preload reads the rows that booking these lines will need, side by side. It changes no result.

@@ -103,7 +103,7 @@ func (a *Account) index(ctx *fsm.Context, at Position, net Amount) {
 	s.Credits += max(net, 0)
 }
 
-// endsBefore tells that a line of this day begins a new stretch.
+// endsBefore reports whether a line of this day begins a new stretch.
 func (s *Stretch) endsBefore(day Day) bool {
 	return s.Lines > 0 && (s.Day != day || s.Lines == stretchLines)
 }
@@ -138,7 +138,7 @@ func (s *Stretch) lines(r store.Reader, account store.ID) []Line {
 	return lines
 }
 
-// backward visits the lines of a stretch, newest first and without balances.
+// backward iterates over the lines of a stretch, newest first and without balances.
 func (s *Stretch) backward(r store.Reader, account store.ID) iter.Seq[Line] {
 	return func(yield func(Line) bool) {
 		for next := []uint64{s.Last}; len(next) > 0 && slices.Max(next) >= s.First; {

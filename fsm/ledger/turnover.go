@@ -41,7 +41,7 @@ func (t *Turnover) key() turnoverKey {
 
 var turnovers = store.NewTable("ledger.turnovers", (*Turnover).key).Since(2)
 
-// Turnovers visits those of a tenant by currency and day. It needs lines to be Ready.
+// Turnovers iterates over those of a tenant by currency and day. It needs lines to be Ready.
 func Turnovers(r store.Reader, tenant string) iter.Seq[Turnover] {
 	return func(yield func(Turnover) bool) {
 		turnovers.Scan(r, store.Text(tenant), nil)(func(_ store.Cursor, t Turnover) bool { return yield(t) })

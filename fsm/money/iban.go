@@ -127,7 +127,7 @@ func (n IBAN) Country() string { return string(n[:2]) }
 var sepaCountries = strings.Fields(`AD AL AT BE BG CH CY CZ DE DK EE ES FI FR GB GI GR HR HU IE IS IT LI LT LU LV
 	MC MD ME MK MT NL NO PL PT RO RS SE SI SK SM VA`)
 
-// InSEPA tells that the account is in the Single Euro Payments Area.
+// InSEPA reports whether the account is in the Single Euro Payments Area.
 func (n IBAN) InSEPA() bool { return slices.Contains(sepaCountries, n.Country()) }
 
 // Bank is the code of the bank within its country.

@@ -22,7 +22,7 @@ func keyOfPostponed(lane Lane, event uint64) postponedKey {
 
 var postponed = store.NewTable("outbox.postponed", func(p *Postponed) postponedKey { return keyOfPostponed(p.Lane, p.Next.Event) }).Since(3)
 
-// AllPostponed visits the postponed events behind a cursor, the oldest of each lane first.
+// AllPostponed iterates over the postponed events behind a cursor, the oldest of each lane first.
 func AllPostponed(r store.Reader, after store.Cursor) iter.Seq2[store.Cursor, Postponed] {
 	return postponed.Scan(r, store.All{}, after)
 }

@@ -80,7 +80,7 @@ func (c Clear) Act() approval.Act {
 	return act
 }
 
-// concernsStaff tells whether the payee is a customer's account of somebody who asks or approves.
+// concernsStaff reports whether the payee is a customer's account of somebody who asks or approves.
 // AEVION's payees are wallets, whose owners creditTo and takeFromWallet check.
 func (c *Clear) concernsStaff(ctx *fsm.Context) bool {
 	named := ctx.Version >= 3 && c.Tenant == identity.VirtuOZ && c.To != ""

@@ -29,7 +29,7 @@ type Taking struct {
 // ledger.Payout, whatever the customer has. The listener refuses with ErrNoPayee or ledger.ErrCurrency.
 var DebitTaken = fsm.NewHook[*Taking]("payment.debit_taken")
 
-// MayBeTaken tells that a line is a debit which a customer can be made to bear. The debit of an open
+// MayBeTaken reports whether a line is a debit which a customer can be made to bear. The debit of an open
 // payout is not, because that payout has taken the customer's money already.
 func (u *Unmatched) MayBeTaken(r store.Reader) bool {
 	p, named := payments.Get(r, u.Payment)

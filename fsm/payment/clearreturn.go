@@ -16,7 +16,7 @@ import (
 // ReturnFailed is why a line waits again: its return has not reached the payer.
 const ReturnFailed = "return_failed"
 
-// ReturnsLine tells that a payout sends a line of a statement back to its payer. It has neither
+// ReturnsLine reports whether a payout sends a line of a statement back to its payer. It has neither
 // owner nor wallet, and goes to the bank like any other. Payouts and PayoutsLike leave it out.
 func (p *Payment) ReturnsLine() bool { return p.Out.Line != "" }
 
@@ -27,7 +27,7 @@ var openReturns = store.AddIndex(payments, "open_returns", func(p *Payment) (all
 	return store.PairOf(store.Text(p.Tenant), store.Newest(p.CreatedAt)), p.ReturnsLine() && p.open()
 }).Since(2)
 
-// OpenReturns visits the returns of lines that the bank has not settled yet, newest first.
+// OpenReturns iterates over the returns of lines that the bank has not settled yet, newest first.
 func OpenReturns(r store.Reader, tenant string) iter.Seq2[store.Cursor, Payment] {
 	if !openReturns.Ready(r) {
 		return func(func(store.Cursor, Payment) bool) {}
@@ -51,7 +51,7 @@ func (u *Unmatched) returnID(r store.Reader) store.ID {
 	}
 }
 
-// ReturnWasSent tells that the bank was sent the return of a line that waits, and that a restore
+// ReturnWasSent reports whether the bank was sent the return of a line that waits, and that a restore
 // has lost this. The line can only be returned, which sends nothing again, or dismissed.
 func (u *Unmatched) ReturnWasSent(r store.Reader) bool {
 	return !u.Debit && lostPayouts.Has(r, u.returnID(r))

@@ -16,10 +16,10 @@ var (
 	}).Since(3)
 )
 
-// InDoubt tells that a payout is under way, and that a status report has left open whether the bank pays it.
+// InDoubt reports whether a payout is under way, and that a status report has left open whether the bank pays it.
 func (p *Payment) InDoubt() bool { return p.Status == Submitted && p.Out.Doubt != "" }
 
-// PayoutsInDoubt visits the payouts of a bank account that are InDoubt, newest first.
+// PayoutsInDoubt iterates over the payouts of a bank account that are InDoubt, newest first.
 func PayoutsInDoubt(r store.Reader, tenant string) iter.Seq2[store.Cursor, Payment] {
 	if !inDoubt.Ready(r) {
 		return func(func(store.Cursor, Payment) bool) {}
@@ -27,7 +27,7 @@ func PayoutsInDoubt(r store.Reader, tenant string) iter.Seq2[store.Cursor, Payme
 	return inDoubt.Scan(r, store.Text(tenant), nil)
 }
 
-// PaidTwice visits the waiting debits of payouts that were given back, or that another line has
+// PaidTwice iterates over the waiting debits of payouts that were given back, or that another line has
 // settled, newest first. The customer or the payee then has the money twice.
 func PaidTwice(r store.Reader, tenant string) iter.Seq[Unmatched] {
 	return func(yield func(Unmatched) bool) {

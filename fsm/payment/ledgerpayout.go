@@ -42,7 +42,7 @@ func LedgerPayout(r store.Reader, id store.ID) (Payment, bool) {
 	return p, true
 }
 
-// PayoutsIn visits the payouts of a tenant in one state, or in all for "". Ascending is the oldest first.
+// PayoutsIn iterates over the payouts of a tenant in one state, or in all for "". Ascending is the oldest first.
 func PayoutsIn(order store.Order, r store.Reader, tenant string, s Status, after store.Cursor) iter.Seq2[store.Cursor, Payment] {
 	out := store.Text(tenant + " " + string(Out))
 	if s == "" {

@@ -34,7 +34,7 @@ func (d Day) Time() time.Time {
 func (d Day) String() string { return fmt.Sprintf("%04d-%02d-%02d", d/10000, d/100%100, d%100) }
 
 // Line is an entry of the bank account, or a part of one, as the bank has stated it. It is stored
-// once, however many files mention it, and for good. What became of its money is known by
+// once, however many files mention it, and permanently. What became of its money is known by
 // External: it has a payment, or it waits as Unmatched.
 type Line struct {
 	Tenant string `cbor:"1,keyasint"`
@@ -212,7 +212,7 @@ var (
 		return store.PairOf(store.Text(l.Tenant), store.Text(l.External)), true
 	})
 	// A line with a reference and no date stands under the day of its import here, so that day zero
-	// does not grow for ever.
+	// does not grow forever.
 	linesByAmount = store.AddIndex(lines, "amount", func(l *Line) (cluedOn, bool) {
 		key := l.on("", 0)
 		if len(l.References) > 0 {
@@ -244,7 +244,7 @@ func LineOf(r store.Reader, tenant, external string) (Line, bool) {
 	return linesByExternal.Get(r, store.PairOf(store.Text(tenant), store.Text(external)))
 }
 
-// Lines visits the lines of a clue that were booked in a range of days, the oldest first. Lines
+// Lines iterates over the lines of a clue that were booked in a range of days, the oldest first. Lines
 // without a date are those of day zero.
 func Lines(r store.Reader, c Clue, first, last Day) iter.Seq[Line] {
 	index := linesByAmount

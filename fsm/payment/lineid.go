@@ -36,7 +36,7 @@ func (l *Line) idIsUsed(r store.Reader) bool {
 	return owned || unmatched.Has(r, externalOf(l.Tenant, Bank, l.External)) || (&Payment{Tenant: l.Tenant, Rail: Bank}).taken(r, l.External)
 }
 
-// mayHaveID tells that the id in External is free, or stands for this very money. Where the
+// mayHaveID reports whether the id in External is free, or stands for this very money. Where the
 // id speaks for a repeat but other facts speak against one, it sets Doubt.
 func (l *Line) mayHaveID(ctx *fsm.Context, r *Receipt) bool {
 	id := externalOf(l.Tenant, Bank, l.External)
@@ -78,7 +78,7 @@ func (l *Line) mayHaveID(ctx *fsm.Context, r *Receipt) bool {
 	return l.Parts > 0 || l.Batch
 }
 
-// mayBe tells that a line is the money that has been known under its id since a time. A payout is
+// mayBe reports whether a line is the money that has been known under its id since a time. A payout is
 // paid once, whatever the day. Other money that the bank books later may be the next payment of a
 // standing order.
 func (l *Line) mayBe(r *Receipt, sameFacts bool, since store.Time, isPayout, isBooked bool) bool {

@@ -12,8 +12,8 @@ var linesByNames = store.AddIndex(lines, "names", func(l *Line) (namedOn, bool) 
 	return store.PairOf(lineAt(l.Tenant, l.Names), store.Uint64(l.Day)), l.Names != 0
 }).Since(3)
 
-// LinesNaming visits the lines of one day whose Names is this hash, whatever their amounts.
-// It visits none until version 3 is in force and the older lines are indexed.
+// LinesNaming iterates over the lines of one day whose Names is this hash, whatever their amounts.
+// It iterates over none until version 3 is in force and the older lines are indexed.
 func LinesNaming(r store.Reader, tenant string, names uint64, day Day) iter.Seq2[store.Cursor, Line] {
 	if !linesByNames.Ready(r) {
 		return func(func(store.Cursor, Line) bool) {}
@@ -21,7 +21,7 @@ func LinesNaming(r store.Reader, tenant string, names uint64, day Day) iter.Seq2
 	return linesByNames.Scan(r, store.PairOf(lineAt(tenant, names), store.Uint64(day)), nil)
 }
 
-// LinesOfAnyAmount visits the number and the day of each line that has the UETR of a clue, or
+// LinesOfAnyAmount iterates over the number and the day of each line that has the UETR of a clue, or
 // else its reference. The day of a line without a date is zero.
 func LinesOfAnyAmount(r store.Reader, c Clue) iter.Seq2[uint64, Day] {
 	index := linesByReference
@@ -39,7 +39,7 @@ func LinesOfAnyAmount(r store.Reader, c Clue) iter.Seq2[uint64, Day] {
 
 var linesByTxID = store.AddIndex(lines, "tx_id", func(l *Line) (numbered, bool) { return lineAt(l.Tenant, l.TxID), l.TxID != 0 }).Since(4)
 
-// LinesOfTxID visits the lines whose TxID is this hash, the newest first. It visits none until they are indexed.
+// LinesOfTxID iterates over the lines whose TxID is this hash, the newest first. It visits none until they are indexed.
 func LinesOfTxID(r store.Reader, tenant string, hash uint64) iter.Seq2[store.Cursor, Line] {
 	if !linesByTxID.Ready(r) {
 		return func(func(store.Cursor, Line) bool) {}

@@ -26,7 +26,7 @@ var settledByOutcome = store.AddIndex(payments, "settled_by_outcome", func(p *Pa
 // debitDays is for how long after its outcome the debit of a payout is expected.
 const debitDays = 31
 
-// AwaitingDebit visits the payouts of a ledger's account whose debits the bank has yet to state under their own ids.
+// AwaitingDebit iterates over the payouts of a ledger's account whose debits the bank has yet to state under their own ids.
 func AwaitingDebit(r store.Reader, account store.ID, now store.Time) iter.Seq[Payment] {
 	return func(yield func(Payment) bool) {
 		for _, p := range openOf.Scan(r, account, nil) {

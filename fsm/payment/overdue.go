@@ -14,7 +14,7 @@ const Overdue = "overdue"
 // minOverdueDays is how long a payout is awaited while no statement comes. It spans the longest weekend.
 const minOverdueDays = 5
 
-// OverduePayouts visits the payouts that the bank should have debited by a time, the oldest first. They are overdue
+// OverduePayouts iterates over the payouts that the bank should have debited by a time, the oldest first. They are overdue
 // once a final statement closes more than settings.StatementDays after their day of execution, or that many days
 // have passed. Payouts in doubt are left out. It reads no payout that is too young to be overdue.
 func OverduePayouts(r store.Reader, tenant string, now store.Time) iter.Seq[Payment] {

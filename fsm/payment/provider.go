@@ -72,7 +72,7 @@ func ProviderCheckOf(r store.Reader, tenant string) ProviderCheck {
 	return c
 }
 
-// HasProviderEntry tells that a balance transaction is booked.
+// HasProviderEntry reports whether a balance transaction is booked.
 func HasProviderEntry(r store.Reader, tenant, id string) bool {
 	return providerEntries.Has(r, keyOf(tenant, id))
 }

@@ -130,7 +130,7 @@ func (l *Line) onlyPayment(r store.Reader, c Clue) (only Payment, found bool) {
 	return only, found
 }
 
-// reused tells that several lines in the other direction have a reference.
+// reused reports whether several lines in the other direction have a reference.
 func (l *Line) reused(r store.Reader, reference string) bool {
 	seen, opposite := 0, 0
 	for _, other := range linesByReference.Scan(r, store.PairOf(store.Text(l.Tenant), store.Text(reference)), nil) {

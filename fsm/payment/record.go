@@ -29,7 +29,7 @@ type file struct {
 
 var files = store.NewTable("payment.files", func(f *file) numbered { return lineAt(f.Tenant, f.Hash) }).Since(2)
 
-// HasFile tells that a step has had this File.
+// HasFile reports whether a step has had this File.
 func HasFile(r store.Reader, tenant string, hash uint64) bool {
 	return files.Has(r, lineAt(tenant, hash))
 }

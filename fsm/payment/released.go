@@ -20,7 +20,7 @@ type Released struct {
 
 var releases = store.NewTable("payment.releases", func(r *Released) numbered { return lineAt(r.Tenant, r.Height) }).Since(screening.Since)
 
-// Releases visits those of a bank account, the oldest first. Safeguarding needs them to explain past days.
+// Releases iterates over those of a bank account, the oldest first. Safeguarding needs them to explain past days.
 func Releases(r store.Reader, tenant string, after store.Cursor) iter.Seq2[store.Cursor, Released] {
 	return releases.Scan(r, store.Text(tenant), after)
 }

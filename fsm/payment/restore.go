@@ -51,10 +51,10 @@ func RestoreOf(r store.Reader, tenant string) Restore {
 	return Restore{EpochBegun: begun, Resumed: resumed.Epoch == begun.Epoch, Exported: last.At > begun.Time && !last.Forgotten}
 }
 
-// Open tells that nobody has said which batches the bank has, nor gone on without that.
+// Open reports whether nobody has said which batches the bank has, nor gone on without that.
 func (r Restore) Open() bool { return r.Epoch != 0 && !r.Resumed && !r.Exported }
 
-// Paused tells that a tenant can make no new batch before ResumeExports. It is false at version 1.
+// Paused reports whether a tenant can make no new batch before ResumeExports. It is false at version 1.
 func Paused(r store.Reader, tenant string) bool {
 	return settings.PauseExports.Of(r) && RestoreOf(r, tenant).Open()
 }
@@ -172,7 +172,7 @@ func (s *Sent) enter(ctx *fsm.Context, tenant string) (marked int64, err error) 
 	return marked, nil
 }
 
-// Unsent tells that a payout is to be paid by the bank, and that the ledger has no record of sending it there.
+// Unsent reports whether a payout is to be paid by the bank, and that the ledger has no record of sending it there.
 func (p *Payment) Unsent() bool {
 	return p.Rail == Bank && p.Undispatched()
 }

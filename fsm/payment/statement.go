@@ -91,7 +91,7 @@ func Gaps(all []Statement) (gaps []Gap) {
 // format or order.
 const nearStatements = 50
 
-// follows tells that nothing is missing before a statement that opens when the last has closed.
+// follows reports whether nothing is missing before a statement that opens when the last has closed.
 func (s *Statement) follows(last *Statement, before, behind []Statement) bool {
 	for _, other := range slices.Concat(before, behind) {
 		sameAccount := other.Account == s.Account && other.Currency == s.Currency
@@ -120,7 +120,7 @@ func (s *Statement) follows(last *Statement, before, behind []Statement) bool {
 	return sharesBalance || mayRepeatLastDay
 }
 
-// followsClosingAlone tells that a statement without an opening balance stands between the last one
+// followsClosingAlone reports whether a statement without an opening balance stands between the last one
 // and this one, and closes with the balance with which this one opens.
 func (s *Statement) followsClosingAlone(last *Statement, all []Statement) bool {
 	return slices.ContainsFunc(all, func(o Statement) bool {
@@ -130,7 +130,7 @@ func (s *Statement) followsClosingAlone(last *Statement, all []Statement) bool {
 	})
 }
 
-// skipsNumbers tells that the bank has numbered other statements between an earlier one and this one.
+// skipsNumbers reports whether the bank has numbered other statements between an earlier one and this one.
 // Many banks make the number of the date, or of a year or a day and a counter. So a jump counts only
 // if the numbers are no dates, and if a bank can have issued that many statements in the time between.
 func (s *Statement) skipsNumbers(earlier *Statement) bool {
@@ -145,14 +145,14 @@ func (s *Statement) skipsNumbers(earlier *Statement) bool {
 	return s.Number()-earlier.Number()-1 <= maxPerDay*(uint64(days)+1)
 }
 
-// isNumberedByDate tells that the number ends in the closing day, as the day of the year or as MMDD.
+// isNumberedByDate reports whether the number ends in the closing day, as the day of the year or as MMDD.
 func (s *Statement) isNumberedByDate() bool {
 	endsInYearDay := s.Number()%1000 == uint64(s.Closing.Day.Time().YearDay())
 	endsInMonthAndDay := s.Number()%10000 == uint64(s.Closing.Day%10000)
 	return endsInYearDay || endsInMonthAndDay
 }
 
-// coversOpeningDay tells that the opening balance is that of its day's start. MT940 dates it with
+// coversOpeningDay reports whether the opening balance is that of its day's start. MT940 dates it with
 // the day whose end it is.
 func (s *Statement) coversOpeningDay() bool { return s.Format != "mt940" }
 

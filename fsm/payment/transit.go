@@ -55,7 +55,7 @@ func (e *ProviderEntry) await(ctx *fsm.Context) error {
 	return nil
 }
 
-// mayBePayout tells that a line fits nothing else, and that it names Stripe or a person has closed
+// mayBePayout reports whether a line fits nothing else, and that it names Stripe or a person has closed
 // it without a posting. The amount alone is not enough: a customer's transfer may have the same.
 func (l *Line) mayBePayout(u *Unmatched) bool {
 	matchesNothing := u.Reason == NoCheckout || u.Reason == NoPayout

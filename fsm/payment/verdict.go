@@ -27,10 +27,10 @@ const (
 	NameMismatch Finding = "name_mismatch" // the payee's bank knows the account by another name
 )
 
-// Accepts tells that the bank has taken the payout.
+// Accepts reports whether the bank has taken the payout.
 func (f Finding) Accepts() bool { return f == Checked || f == Accepted }
 
-// Fails tells that the bank will not pay the payout.
+// Fails reports whether the bank will not pay the payout.
 func (f Finding) Fails() bool { return f == Unpayable || f == Rejected }
 
 // Verdict is a finding about one payout.

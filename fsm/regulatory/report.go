@@ -64,7 +64,7 @@ func (r *Report) Deadline() store.Time {
 	return r.Filing.DetectedAt.Add(allowed)
 }
 
-// Overdue tells that a draft has passed its deadline.
+// Overdue reports whether a draft has passed its deadline.
 func (r *Report) Overdue(now store.Time) bool {
 	return r.Status == Draft && r.Deadline() != 0 && r.Deadline() < now
 }

@@ -24,7 +24,7 @@ const (
 	WasReported Status = "reported"
 )
 
-// Case is what people have to decide about a subject. It is kept for good, also when its customer is deleted.
+// Case is what people have to decide about a subject. It is kept permanently, also when its customer is deleted.
 type Case struct {
 	ID       store.ID   `cbor:"1,keyasint"`
 	Subject  Ref        `cbor:"2,keyasint"`
@@ -89,7 +89,7 @@ var ErrNoCase = fsm.Reject(fsm.NotFound, "case_not_found")
 // CaseOf returns a case. The caller asks Sees.
 func CaseOf(r store.Reader, id store.ID) (Case, bool) { return cases.Get(r, id) }
 
-// Cases visits the cases in a state, or all for "", newest first.
+// Cases iterates over the cases in a state, or all for "", newest first.
 func Cases(r store.Reader, status Status, after store.Cursor) iter.Seq2[store.Cursor, Case] {
 	if status == "" {
 		return byAge.Scan(r, store.All{}, after)
@@ -97,7 +97,7 @@ func Cases(r store.Reader, status Status, after store.Cursor) iter.Seq2[store.Cu
 	return byStatus.Scan(r, store.Text(status), after)
 }
 
-// CasesOf visits the cases of a tenant, newest first.
+// CasesOf iterates over the cases of a tenant, newest first.
 func CasesOf(r store.Reader, tenant string, after store.Cursor) iter.Seq2[store.Cursor, Case] {
 	return byTenant.Scan(r, store.Text(tenant), after)
 }

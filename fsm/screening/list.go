@@ -28,7 +28,7 @@ type List struct {
 	Lost   Size `cbor:"7,keyasint,omitempty" since:"4"`
 }
 
-// Version is one import of a list. It is kept for good, with its files.
+// Version is one import of a list. It is kept permanently, with its files.
 type Version struct {
 	List      string `cbor:"1,keyasint"`
 	Number    uint64 `cbor:"2,keyasint"` // from 1
@@ -66,7 +66,7 @@ type Chunk struct {
 	Hash   string     `cbor:"1,keyasint"`
 	Number uint64     `cbor:"2,keyasint,omitempty"` // from 0
 	Sealed []byte     `cbor:"3,keyasint"`           // under the appliance's key
-	Until  store.Time `cbor:"4,keyasint,omitempty"` // it is kept until then, or for good once a version has it
+	Until  store.Time `cbor:"4,keyasint,omitempty"` // it is kept until then, or permanently once a version has it
 }
 
 // State is where screening stands. It is zero while screening is off.
@@ -104,7 +104,7 @@ func StateOf(r store.Reader) State {
 // On reports whether a list has been imported.
 func On(r store.Reader) bool { return states.Has(r, "state") }
 
-// Lists visits the lists by name, each with its newest version.
+// Lists iterates over the lists by name, each with its newest version.
 func Lists(r store.Reader) iter.Seq2[List, Version] {
 	return func(yield func(List, Version) bool) {
 		for _, l := range lists.Scan(r, store.All{}, nil) {

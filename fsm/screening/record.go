@@ -24,7 +24,7 @@ var records = store.NewTable("screening.records", func(r *record) store.Pair[sto
 	return store.PairOf(r.Subject, ^store.Uint64(r.Height))
 }).Since(Since)
 
-// recordsBelow visits the records of a subject below a height, newest first.
+// recordsBelow iterates over the records of a subject below a height, newest first.
 func recordsBelow(r store.Reader, subject store.ID, height uint64) iter.Seq2[store.Cursor, record] {
 	return records.Scan(r, subject, store.CursorBefore(^store.Uint64(height)))
 }

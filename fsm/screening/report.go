@@ -38,7 +38,7 @@ func (c *Case) draftReport(ctx *fsm.Context, made Decided) {
 	c.Filed = false
 }
 
-// Unfiled visits the cases whose report is still a draft, the oldest first.
+// Unfiled iterates over the cases whose report is still a draft, the oldest first.
 func Unfiled(r store.Reader, after store.Cursor) iter.Seq2[store.Cursor, Case] {
 	return func(yield func(store.Cursor, Case) bool) {
 		for at, c := range unfiled.Scan(r, store.All{}, after) {

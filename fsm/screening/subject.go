@@ -26,7 +26,7 @@ const (
 // IsPayment reports whether subjects of the kind are payments, and not people or companies.
 func (k Kind) IsPayment() bool { return k == Payout || k == Credit || k == Deposit || k == Payment }
 
-// Standing is what the cases of a subject have made of it. It is empty for one that is clear.
+// Standing is the screening status of a subject, which follows from its cases. It is empty for one that is clear.
 type Standing string
 
 // The standings.
@@ -79,7 +79,7 @@ var (
 // SubjectOf returns a subject, if it has a row.
 func SubjectOf(r store.Reader, id store.ID) (Subject, bool) { return subjects.Get(r, id) }
 
-// Due visits the subjects that wait for a check, the oldest first.
+// Due iterates over the subjects that wait for a check, the oldest first.
 func Due(r store.Reader) iter.Seq2[store.Cursor, Subject] { return due.Scan(r, store.All{}, nil) }
 
 // Stops reports whether a customer, a partner, a party or a deposit waits for a check, or is stopped by a case.

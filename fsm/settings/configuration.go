@@ -59,7 +59,7 @@ func Configurations(r store.Reader) []Configuration {
 	return all
 }
 
-// IsRecorded tells whether the state has an exact copy of this configuration.
+// IsRecorded reports whether the state has an exact copy of this configuration.
 func (c Configuration) IsRecorded(r store.Reader) bool {
 	recorded, found := configurations.Get(r, store.ID(c.Node))
 	return found && slices.Equal(recorded.Values, c.Values)
@@ -75,7 +75,7 @@ func (c Configuration) Text(name string) (text string, named bool) {
 	return "", false
 }
 
-// Differs tells whether the configuration gives a setting another value than the state. Defaults
+// Differs reports whether the configuration gives a setting another value than the state. Defaults
 // depend on the mode, so a setting that nobody has set is compared with its default in the configured mode.
 func (c Configuration) Differs(r store.Reader, s *Setting) bool {
 	text, named := c.Text(s.Name)
@@ -92,7 +92,7 @@ func (c Configuration) Differs(r store.Reader, s *Setting) bool {
 	return text != s.DefaultIn(r, mode) || s.DefaultWillChange(r)
 }
 
-// Undoes tells whether the next start of the node gives a setting another value than it has now.
+// Undoes reports whether the next start of the node gives a setting another value than it has now.
 // Dual control and a closing protect some settings from that.
 func (c Configuration) Undoes(r store.Reader, s *Setting) bool {
 	text, _ := c.Text(s.Name)

@@ -5,11 +5,11 @@ import (
 	"coffer/store"
 )
 
-// Timezone is the zone in which the days of the built-in ledgers begin. The door checks that it exists.
+// Timezone is the zone in which the days of the built-in ledgers begin. The HTTP layer checks that it exists.
 var Timezone = Since(2, parsed("COFFER_TIMEZONE", "UTC", "", "time zone of the days of the built-in ledgers, such as Asia/Almaty; the first closing of one of them fixes it",
 	matching(`[A-Z][A-Za-z0-9/_+-]{0,63}`, "a zone such as Europe/Berlin")))
 
-// fixing says that a setting keeps its value for good.
+// fixing says that a setting keeps its value permanently.
 type fixing struct {
 	Name string `cbor:"1,keyasint"`
 	By   string `cbor:"2,keyasint"`
@@ -17,7 +17,7 @@ type fixing struct {
 
 var fixings = store.NewTable("settings.fixed", func(f *fixing) store.ID { return store.ID(f.Name) }).Since(2)
 
-// Fix keeps the present value for good. By says what depends on it, in words for whoever tries to change it.
+// Fix keeps the present value permanently. By says what depends on it, in words for whoever tries to change it.
 func (s *Setting) Fix(ctx *fsm.Context, by string) {
 	if !fixings.Has(ctx, store.ID(s.Name)) {
 		fixings.Put(ctx, fixing{s.Name, by})

@@ -69,7 +69,7 @@ func (s *Setting) DefaultIn(r store.Reader, mode string) string {
 	return s.Default(mode)
 }
 
-// DefaultWillChange tells that finalizing an upgrade will give the setting another default.
+// DefaultWillChange reports whether finalizing an upgrade will give the setting another default.
 // Whoever wants to keep the present one has to set it.
 func (s *Setting) DefaultWillChange(r store.Reader) bool {
 	return slices.ContainsFunc(s.defaults, func(d laterDefault) bool { return !d.newLedgers && d.version > store.VersionOf(r) })

@@ -27,12 +27,12 @@ var unclaimed = store.NewTable("wallet.unclaimed", func(u *Unclaimed) store.Pair
 	return store.PairOf(store.Text(u.Platform), u.Wallet)
 }).Since(2)
 
-// AllUnclaimed visits the wallets of a platform whose money waits for staff.
+// AllUnclaimed iterates over the wallets of a platform whose money waits for staff.
 func AllUnclaimed(r store.Reader, platform string, after store.Cursor) iter.Seq2[store.Cursor, Unclaimed] {
 	return unclaimed.Scan(r, store.Text(platform), after)
 }
 
-// Abandoned tells that the owner can no longer use the wallet: it is closed, or the owner is deleted.
+// Abandoned reports whether the owner can no longer use the wallet: it is closed, or the owner is deleted.
 func (w *Wallet) Abandoned(r store.Reader) bool {
 	_, present := identity.Active(r, w.Tenant, w.Owner)
 	return w.Status == Closed || !present

@@ -28,7 +28,7 @@ func (a *area) importRoutes() []api.Route {
 		api.Get("/ledgers/{name}/import/currency", importCurrency, spec("The decimals of a currency in a ledger that takes imports", fsm.Rejections{book.ErrNoLedger, book.ErrReadOnly})),
 		api.Post("/ledgers/{name}/import", a.beginImport, spec("Put an import on the record, and admit its steps for a day", book.BeginImport.Rejects)),
 		api.Post("/ledgers/{name}/import/steps", func(c *api.Call, in stepRequest) (ledgerimport.Outcome, error) {
-			return ledgerimport.Door{Proposer: a.Proposer, Personal: a.Personal}.Take(c, in.Name, &in.Step)
+			return ledgerimport.Receiver{Proposer: a.Proposer, Personal: a.Personal}.Take(c, in.Name, &in.Step)
 		}, step),
 	}
 }

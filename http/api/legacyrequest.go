@@ -7,7 +7,7 @@ import (
 	"coffer/fsm"
 )
 
-// RepeatsLegacy tells that release 8e3049b has answered a request with this idempotency
+// RepeatsLegacy reports whether release 8e3049b has answered a request with this idempotency
 // key, and that the answer is still remembered. The log then gives that answer, whatever
 // command the handler submits.
 func (c *Call) RepeatsLegacy() bool {

@@ -20,7 +20,7 @@ type Filter struct {
 	Since, Until store.Time // both inclusive
 }
 
-// IsAct tells whether a text is something that Filter.Act can be.
+// IsAct reports whether a text is something that Filter.Act can be.
 func IsAct(text string) bool {
 	if text == "" || slices.ContainsFunc(groups, func(g Group) bool { return g.Name == text }) {
 		return true
@@ -53,7 +53,7 @@ func termOf(text string) term {
 	return t
 }
 
-// holdsAll tells whether each of the terms stands in a text.
+// holdsAll reports whether each of the terms stands in a text.
 func holdsAll(text string, terms ...term) bool {
 	lower, plain := strings.ToLower(text), ""
 	for _, t := range terms {
@@ -118,7 +118,7 @@ func (p *people) indexed() (ids []string, helps bool) {
 	return ids, true
 }
 
-// has tells whether each of the words stands in what a reader gets of the line.
+// has reports whether each of the words stands in what a reader gets of the line.
 func (l *Line) has(words []term) bool {
 	if len(words) == 0 {
 		return true

@@ -18,7 +18,7 @@ func shorten(id string) string { return id[:min(len(id), shortID)] }
 // folded is a text without case, accents and punctuation, as the search reads it.
 func folded(text string) string { return strings.Join(names.Words(text), " ") }
 
-// alike tells whether one name has all the words of the other, so that adding a word or a false id hides nothing.
+// alike reports whether one name has all the words of the other, so that adding a word or a false id hides nothing.
 func alike(one, other string) bool {
 	return one == other || names.Fits(one, names.Words(other)) || names.Fits(other, names.Words(one))
 }

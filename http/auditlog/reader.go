@@ -22,7 +22,7 @@ type Reader struct {
 	Address func(identity.User) string
 	// Sees decides on a line that has no people and no words yet. Without it the reader sees all.
 	Sees func(*Line) bool
-	// Secret tells that the reader may not know who has asked for a command. It may be nil.
+	// Secret means that the reader may not know who has asked for a command. It may be nil.
 	Secret func(command string) bool
 
 	staffByName map[string][]string // see staffCalled

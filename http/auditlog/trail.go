@@ -23,7 +23,7 @@ type trailWalk struct {
 	unreadable error
 }
 
-// MayHaveOlderActs tells whether the log may have acts from before version 3, which have no record.
+// MayHaveOlderActs reports whether the log may have acts from before version 3, which have no record.
 func MayHaveOlderActs(v *store.View) bool {
 	return fsm.BeganAt(v) < fsm.StaffAuditVersion && identity.AuditLength(v) > 0
 }

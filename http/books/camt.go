@@ -65,7 +65,7 @@ func statementCamt(out *bufio.Writer, s *Statement) error {
 	return nil
 }
 
-// FitsCamt tells that a statement in this currency can be written as camt.053.
+// FitsCamt reports whether a statement in this currency can be written as camt.053.
 func (c Currency) FitsCamt() bool {
 	return camtCurrency.MatchString(c.Code) && c.Decimals <= camtDecimals
 }

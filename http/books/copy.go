@@ -62,7 +62,7 @@ func (a chartedAccount) cells() []string {
 	return []string{"", "", "", "", a.Name, a.Currency, "", "", "", a.Type(), limit(a.overdraft), status, limit(a.ceiling)}
 }
 
-// chart visits all accounts of one ledger by name, each as it is when it is read.
+// chart iterates over all accounts of one ledger by name, each as it is when it is read.
 func (b *Live) chart(s Scope) iter.Seq2[chartedAccount, error] {
 	return func(yield func(chartedAccount, error) bool) {
 		names, from := newNamer(s), ""

@@ -86,7 +86,7 @@ func isOfResult(kind ledger.Kind) bool { return kind == ledger.Revenue || kind =
 
 func (f Financial) isIncome() bool { return f.Report == IncomeStatementReport }
 
-// Figures visits the statement by name. When it has ended, the totals are complete.
+// Figures iterates over the statement by name. When it has ended, the totals are complete.
 func (f Financial) Figures(totals *BottomLines) iter.Seq2[Figure, error] {
 	return func(yield func(Figure, error) bool) {
 		for row, err := range TrialBalance(f.books, f.Scope, f.Depth, "") {

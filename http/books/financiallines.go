@@ -71,7 +71,7 @@ func (f Financial) Period() string {
 // maxKept is how many figures Lines keeps in memory. A longer statement is read again for each section.
 const maxKept = 10_000
 
-// Lines visits the statement in sections. Any failure but one of reading comes before the first line.
+// Lines iterates over the statement in sections. Any failure but one of reading comes before the first line.
 func (f Financial) Lines() iter.Seq2[FinancialLine, error] {
 	return func(yield func(FinancialLine, error) bool) {
 		var totals BottomLines

@@ -29,7 +29,7 @@ type Branch struct {
 	Name string // empty for all
 }
 
-// Rows visits those of the branch.
+// Rows iterates over those of the branch.
 func (b Branch) Rows(s Scope, first string) iter.Seq2[Row, error] {
 	if b.Name == "" {
 		return b.Source.Rows(s, first)
@@ -53,7 +53,7 @@ type Prefixed struct {
 	Prefix string
 }
 
-// Rows visits those with the prefix.
+// Rows iterates over those with the prefix.
 func (p Prefixed) Rows(s Scope, first string) iter.Seq2[Row, error] {
 	return func(yield func(Row, error) bool) {
 		for row, err := range p.Source.Rows(s, max(first, p.Prefix)) {

@@ -81,7 +81,7 @@ var files = map[string]struct{ media, extension string }{
 	"camt.053": {"application/xml", "xml"},
 }
 
-// Known tells that there is such a report in such a format.
+// Known reports whether there is such a report in such a format.
 func (r Request) Known() bool { return writers[[2]string{r.Report, r.Format}] != nil }
 
 // Media is the type of the file.

@@ -94,7 +94,7 @@ func Reference(ctx context.Context, keys *personal.Keys, text string, facts ...a
 	return book.Reference{Text: text, Facts: hash[:]}, err
 }
 
-// encodeFacts writes a JSON list. Hashes of these bytes are stored for ever, so they must never change.
+// encodeFacts writes a JSON list. Hashes of these bytes are stored forever, so they must never change.
 func encodeFacts(facts []any) ([]byte, error) {
 	list := append(make([]byte, 0, 256), '[')
 	for i, fact := range facts {
@@ -134,7 +134,7 @@ const (
 	MaxPairValue = 512
 )
 
-// FitsPair tells that a name and a value are within their bounds.
+// FitsPair reports whether a name and a value are within their bounds.
 func FitsPair(name, value string) bool {
 	return name != "" && utf8.RuneCountInString(name) <= MaxPairName && utf8.RuneCountInString(value) <= MaxPairValue
 }

@@ -11,7 +11,7 @@ import (
 	"coffer/store"
 )
 
-// TrialBalance visits the rows of a scope, from those of a name on. With a depth it adds up the accounts that
+// TrialBalance iterates over the rows of a scope, from those of a name on. With a depth it adds up the accounts that
 // share so many segments, type and currency. A sum beyond 63 bits is ledger.ErrTooLarge.
 func TrialBalance(books Source, s Scope, depth int, first string) iter.Seq2[Row, error] {
 	if depth == 0 {

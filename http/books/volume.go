@@ -20,7 +20,7 @@ func (s Scope) CurrencyOf(r store.Reader, name, code string) Currency {
 	return Currency{s.Shown(name, Account{Currency: code}, book.Defines(r, name, code)).Currency, decimals}
 }
 
-// Turnovers visits the volume and fees of some ledgers within a scope, by ledger, currency and day.
+// Turnovers iterates over the volume and fees of some ledgers within a scope, by ledger, currency and day.
 // It reads no account. The ledgers must be Ready.
 func Turnovers(r store.Reader, s Scope, ledgers []string) iter.Seq2[Currency, ledger.Turnover] {
 	return func(yield func(Currency, ledger.Turnover) bool) {

@@ -12,7 +12,7 @@ import (
 // bookReaders lists the roles that see the accounts and entries of some ledger.
 func (c *Console) bookReaders() []string { return BookReadersOf(c.Parts) }
 
-// SeesBooks tells whether the reader may see the accounts and entries of a tenant. An accountant sees
+// SeesBooks reports whether the reader may see the accounts and entries of a tenant. An accountant sees
 // those of all tenants, but not their customers.
 func (v *Visit) SeesBooks(tenant string) bool {
 	return v.Sees(tenant) || tenant != "" && v.Holds(identity.Accountant)

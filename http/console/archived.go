@@ -14,7 +14,7 @@ func TryArchive(read func()) (unreadable error) {
 	return nil
 }
 
-// LacksArchive tells that an error comes from a file of the archive that cannot be read.
+// LacksArchive reports whether an error comes from a file of the archive that cannot be read.
 func LacksArchive(err error) bool {
 	return errors.As(err, new(*store.ArchiveError))
 }

@@ -7,7 +7,7 @@ import (
 	"coffer/fsm/identity"
 )
 
-// IsStaff tells that a user has a role, or exists only to sign in through the identity provider.
+// IsStaff reports whether a user has a role, or exists only to sign in through the identity provider.
 func (v *Visit) IsStaff(u *identity.User) bool {
 	return u.Person() != "" || len(identity.RolesOf(v.View, *u)) > 0
 }

@@ -182,7 +182,7 @@ func (v *Visit) apiField() (f Field, home string) {
 	return f, cmp.Or(homes[f.Value], v.console.root)
 }
 
-// Opens tells whether the reader's roles open the page that has a Path in this console.
+// Opens reports whether the reader's roles open the page that has a Path in this console.
 func (v *Visit) Opens(path string) bool {
 	p := v.console.pageAt(path)
 	return p != nil && v.Reads(p.Roles...)

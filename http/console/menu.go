@@ -99,7 +99,7 @@ func (v *Visit) accounts() (all []whoLine) {
 	return all
 }
 
-// searches tells that the search admits the reader.
+// searches reports whether the search admits the reader.
 func (v *Visit) searches() bool {
 	p := v.console.trunk.pageAt("/search")
 	return p != nil && v.opens(p)

@@ -64,7 +64,7 @@ func readableQueues(offices ...*Visit) (all []openQueue) {
 
 func (q openQueue) placeOf(row queueRow) queuePlace { return queuePlace{row.at, q.name, row.key} }
 
-// behind visits the rows behind a place, oldest first.
+// behind iterates over the rows behind a place, oldest first.
 func (q openQueue) behind(p queuePlace) iter.Seq[queueRow] {
 	index := q.dated(q.by)
 	if index == nil {
@@ -105,7 +105,7 @@ func (q openQueue) find(id store.ID) (item, bool) {
 	return item{}, false
 }
 
-// around visits the items among which that of an id must be.
+// around iterates over the items among which that of an id must be.
 func (q openQueue) around(id store.ID) iter.Seq[item] {
 	index := q.dated(q.by)
 	if index == nil {
@@ -128,7 +128,7 @@ type queueHead struct {
 
 func compareHeads(a, b *queueHead) int { return a.queue.placeOf(a.row).compare(b.queue.placeOf(b.row)) }
 
-// oldestFirst visits the rows of all queues behind a place. An item without an ID does not exist for the reader.
+// oldestFirst iterates over the rows of all queues behind a place. An item without an ID does not exist for the reader.
 func oldestFirst(queues []openQueue, after queuePlace) iter.Seq[item] {
 	return func(yield func(item) bool) {
 		var heads []*queueHead

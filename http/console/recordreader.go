@@ -8,7 +8,7 @@ import (
 	"coffer/store"
 )
 
-// readsRecord tells whether the reader's roles in the office of this visit open the audit log.
+// readsRecord reports whether the reader's roles in the office of this visit open the audit log.
 // In a branch the user's own roles decide, because MyPayVerse lets its customers in as well.
 func readsRecord(v *Visit) bool {
 	if v.console.main() {

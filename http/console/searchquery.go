@@ -83,7 +83,7 @@ func readDay(date string) (ledger.Day, bool) {
 	return ledger.ParseDay(date)
 }
 
-// MayBeReference tells whether it is worth a scan to look for the text itself. "Order 17 2026-12-01"
+// MayBeReference reports whether it is worth a scan to look for the text itself. "Order 17 2026-12-01"
 // also reads as an amount, but in no currency that anybody knows.
 func (q *Query) MayBeReference() bool {
 	return q.Address == "" && (q.Date == 0 || q.Amount.Currency != "" && money.Of(q.Amount.Currency).Numeric == "")

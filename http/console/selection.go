@@ -50,10 +50,10 @@ type Selection struct {
 	Since, Until store.Time // both inclusive
 }
 
-// Priced tells that the selection asks for a currency or an amount.
+// Priced reports whether the selection asks for a currency or an amount.
 func (s *Selection) Priced() bool { return s.Currency != "" || s.Least != "" || s.Most != "" }
 
-// Admits tells whether one of the values has the currency and lies in the range of amounts.
+// Admits reports whether one of the values has the currency and lies in the range of amounts.
 func (s *Selection) Admits(values ...Value) bool {
 	return slices.ContainsFunc(values, func(v Value) bool {
 		return (s.Currency == "" || strings.EqualFold(v.Currency, s.Currency)) &&

@@ -14,7 +14,7 @@ import (
 // errNotAdmitted ends the view of a shared page that no session of the reader opens.
 var errNotAdmitted = errors.New("no session opens the shared page")
 
-// opens tells that some session of the reader opens a shared page: one of the main console with
+// opens reports whether some session of the reader opens a shared page: one of the main console with
 // a role of the page, or one of a branch with any role.
 func (v *Visit) opens(p *Page) bool {
 	return slices.ContainsFunc(v.offices(), func(o *Visit) bool {
@@ -67,7 +67,7 @@ func (v *Visit) ended() []*Console {
 	})
 }
 
-// owesFactor tells that the reader has roles which count only with a second factor.
+// owesFactor reports whether the reader has roles which count only with a second factor.
 func (v *Visit) owesFactor(u identity.User) bool {
 	if len(v.roles) > 0 {
 		return false
@@ -92,7 +92,7 @@ func (v *Visit) branchInstead(r *api.Refusal) *Console {
 	return v.offices()[i].console
 }
 
-// onlyBranches tells that the browser has cookies, but none of the main console.
+// onlyBranches reports whether the browser has cookies, but none of the main console.
 func (v *Visit) onlyBranches() bool {
 	claimed := v.claimed()
 	return len(claimed) > 0 && !claimed[0].console.main()

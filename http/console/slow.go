@@ -35,7 +35,7 @@ type Slow[Q comparable, A any] struct {
 type SlowAnswer[A any] struct {
 	Value A
 	Err   error
-	// Pending tells that there is no answer yet, and Renewing that a newer one is being worked out.
+	// Pending means that there is no answer yet, and Renewing that a newer one is being worked out.
 	Pending, Renewing bool
 	// Dated is when the work began, if that is over a minute ago and the state has changed since. Else it is zero.
 	Dated store.Time
@@ -156,7 +156,7 @@ func (s *Slow[Q, A]) forgetOldest() {
 	}
 }
 
-// due tells that there is no result, or that it may have changed and its rest is over.
+// due reports whether there is no result, or that it may have changed and its rest is over.
 func (e *slowEntry[A]) due(index uint64) bool {
 	unchanged := e.index >= index && e.err == nil
 	rested := time.Since(e.began) >= e.took+min(slowRest*e.took, maxSlowRest)

@@ -25,7 +25,7 @@ func (v *Visit) StakeIn(w approval.Wish, customers ...store.ID) Stake {
 	return Stake{Asker: v.owns(w.AskedBy, customers...), Reader: v.owns(store.ID(v.who.ID), customers...)}
 }
 
-// owns tells that kyc.Unconcerned would refuse a member of staff for one of some users.
+// owns reports whether kyc.Unconcerned would refuse a member of staff for one of some users.
 func (v *Visit) owns(staff store.ID, users ...store.ID) bool {
 	if len(users) == 0 || !settings.FourEyes.Of(v.View) {
 		return false

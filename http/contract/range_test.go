@@ -33,7 +33,7 @@ func (e *endpoint) rangeEnd(t testing.TB) (name string, onlyDates bool) {
 	return name, onlyDates
 }
 
-// hidesTimes tells that the rows of a list of VaultsPay show no time, so that none can end a range.
+// hidesTimes reports whether the rows of a list of VaultsPay show no time, so that none can end a range.
 func (e *endpoint) hidesTimes() bool {
 	if !e.ofApps() {
 		return false

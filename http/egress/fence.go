@@ -37,5 +37,5 @@ func Fence(allowed func(netip.AddrPort) bool) Dial {
 	}
 }
 
-// Loopback tells that an address is one of this machine's loopback interface.
+// Loopback reports whether an address is one of this machine's loopback interface.
 func Loopback(to netip.AddrPort) bool { return to.Addr().IsLoopback() }

@@ -79,7 +79,7 @@ func (p *Proxy) String() string {
 	return p.address
 }
 
-// serves tells that calls to a host and port go through the proxy: it is neither an exception nor loopback.
+// serves reports whether calls to a host and port go through the proxy: it is neither an exception nor loopback.
 func (p *Proxy) serves(target string) bool {
 	if p == nil {
 		return false

@@ -41,10 +41,10 @@ func (r *Refusal) Error() string {
 // Is lets errors.Is find ErrNoRecipient in the refusal of a dead address.
 func (r *Refusal) Is(target error) bool { return target == ErrNoRecipient && r.Kind == Dead }
 
-// closing tells that the server has announced the end of the connection.
+// closing reports whether the server has announced the end of the connection.
 func (r *Refusal) closing() bool { return strings.HasPrefix(r.Code, "421") }
 
-// endsConnection tells that the server hears no further command.
+// endsConnection reports whether the server hears no further command.
 func (r *Refusal) endsConnection() bool { return r.closing() || r.Kind == Deferred && r.Code == noCode }
 
 // enhancedCode is a status of RFC 3463 at the start of a reply.

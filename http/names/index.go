@@ -43,7 +43,7 @@ func New(keys *personal.Keys) *Index {
 	return &Index{keys: keys, seed: maphash.MakeSeed(), positions: map[uint64]uint32{}}
 }
 
-// Candidates visits up to most users of a platform and its partners whose names may have all the words,
+// Candidates iterates over up to most users of a platform and its partners whose names may have all the words,
 // the newest first and behind a cursor. A few of them do not, so the caller checks each with Of and
 // Fits. A cursor means the same on every node.
 func (x *Index) Candidates(platform string, words []string, after store.Cursor, most int) iter.Seq2[store.Cursor, store.ID] {

@@ -22,7 +22,7 @@ type Identity struct {
 	NoFactor  string // sentences on what the provider has shown, for whoever is refused without Factor
 	NoGroups  string // sentences on why the provider has given no list of groups; empty if it has
 
-	// EmailDoubted tells that the provider calls the address unverified. Many say nothing either way.
+	// EmailDoubted means that the provider calls the address unverified. Many say nothing either way.
 	EmailDoubted bool
 }
 

@@ -88,12 +88,12 @@ func (p *Provider) checkIssuer() error {
 	return nil
 }
 
-// secure tells that codes, tokens and the secret may go to an address.
+// secure reports whether codes, tokens and the secret may go to an address.
 func (p *Provider) secure(u *url.URL) bool {
 	return u.Scheme == "https" || u.Scheme == "http" && p.development && Loopback(u.Hostname())
 }
 
-// Loopback tells that a host without a port is this machine.
+// Loopback reports whether a host without a port is this machine.
 func Loopback(host string) bool {
 	address, err := netip.ParseAddr(host)
 	return strings.EqualFold(host, "localhost") || err == nil && address.IsLoopback()

@@ -19,7 +19,7 @@ var wellKnownACRs = []string{
 	"http://schemas.openid.net/pape/policies/2007/06/multi-factor", "http://schemas.openid.net/pape/policies/2007/06/multi-factor-physical",
 }
 
-// used tells that amr names one of these methods.
+// used reports whether amr names one of these methods.
 func (c claims) used(methods ...string) bool {
 	return slices.ContainsFunc(c.list("amr"), func(method string) bool { return slices.Contains(methods, method) })
 }

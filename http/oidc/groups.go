@@ -2,7 +2,7 @@ package oidc
 
 import "fmt"
 
-// refersTo tells that a claim is left out and only pointed at: as in OpenID Connect Core 5.6.2, or
+// refersTo reports whether a claim is left out and only pointed at: as in OpenID Connect Core 5.6.2, or
 // by Entra ID's hasgroups.
 func (c claims) refersTo(name string) bool {
 	elsewhere, _ := c["_claim_names"].(map[string]any)

@@ -31,7 +31,7 @@ func Spellings(countryCode, number string) []string {
 	return slices.Compact([]string{country + national, country + trunk + national, country + country + national, typed})
 }
 
-// Same tells that two numbers of one country reach the same telephone.
+// Same reports whether two numbers of one country reach the same telephone.
 func Same(countryCode, one, other string) bool {
 	return Spellings(countryCode, one)[0] == Spellings(countryCode, other)[0]
 }

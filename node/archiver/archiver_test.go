@@ -183,7 +183,7 @@ func TestCommandsReadTheArchiveOrNameItsFile(t *testing.T) {
 	_ = fsmtest.Rejects(s.Machine, book.Reverse, book.Reversal{ID: s.first.ID}, book.ErrReversed)
 }
 
-// fileHas tells whether the file of details on record holds a text.
+// fileHas reports whether the file of details on record holds a text.
 func (s *shop) fileHas(text string) (has bool) {
 	s.Bank.Read(func(v *store.View) {
 		f, _ := book.DetailsHistory.Journal.ArchiveFileOf(v, 0)

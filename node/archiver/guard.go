@@ -45,7 +45,7 @@ func (r *Run) checkPresent(ctx context.Context, f store.ArchiveFile, hasAllRows 
 	return fmt.Errorf("%w: %s is not in place on this node: %w. %s; coffer archive list shows all files", ErrIncomplete, f.Name(), err, remedy)
 }
 
-// isLost tells that a file is missing or damaged on a disk that works.
+// isLost reports whether a file is missing or damaged on a disk that works.
 func isLost(err error) bool {
 	return errors.Is(err, fs.ErrNotExist) || errors.Is(err, archivefile.ErrDamaged)
 }

@@ -169,7 +169,7 @@ func (s *Scan) Failed(f store.ArchiveFile, err error) {
 	}
 }
 
-// isAway tells that an error says nothing about the content of a file.
+// isAway reports whether an error says nothing about the content of a file.
 func isAway(err error) bool { return errors.Is(err, fs.ErrNotExist) || errors.Is(err, store.ErrHung) }
 
 // VerifyNext reads one file that is due at a time, at the scan's pace. It returns false if there is none.

@@ -24,7 +24,7 @@ type Source interface {
 	Backup(ctx context.Context, to io.Writer, recipients []string, progress snapshot.Progress) (snapshot.Summary, error)
 }
 
-// Observe hears how backups fare, for the console and the metrics. No function may be nil.
+// Observe is told of the progress of backups, for the console and the metrics. No function may be nil.
 type Observe struct {
 	Progress snapshot.Progress
 	// Copied says that the copying of a backup has ended, whether or not it has succeeded.

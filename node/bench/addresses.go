@@ -45,7 +45,7 @@ func pageOf(address string) string {
 // kindOf is the same for addresses that differ only in ids.
 func kindOf(address string) string { return objectID.ReplaceAllString(address, "*") }
 
-// isPage tells that an address is of the console, and neither names a file nor begins a sign-in.
+// isPage reports whether an address is of the console, and neither names a file nor begins a sign-in.
 func isPage(address string) bool {
 	path, query, _ := strings.Cut(address, "?")
 	signsIn := strings.HasSuffix(path, "/sign-in") || strings.Contains(path, "/oidc/")

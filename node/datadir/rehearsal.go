@@ -7,8 +7,8 @@ import "strings"
 // So no crash and no edit of one file loses the mark, and no node of production accepts the id.
 const rehearsalPrefix = "rehearsal-"
 
-// NewRehearsalID draws the id of a cluster that is a rehearsal for good.
+// NewRehearsalID draws the id of a cluster that stays a rehearsal.
 func NewRehearsalID() string { return rehearsalPrefix + RandomHex(16) }
 
-// IsRehearsal tells whether a cluster id is that of a rehearsal.
+// IsRehearsal reports whether a cluster id is that of a rehearsal.
 func IsRehearsal(clusterID string) bool { return strings.HasPrefix(clusterID, rehearsalPrefix) }

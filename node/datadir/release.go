@@ -52,7 +52,7 @@ const (
 	LogEndFile  = "raft.end" // says how far the old log has reached
 )
 
-// IsHalfSwapped tells that an upgrade has given up the old files and not placed all new ones.
+// IsHalfSwapped reports whether an upgrade has given up the old files and not placed all new ones.
 func (d *DataDir) IsHalfSwapped() bool {
 	return !d.Has(LogFile) && d.Has(filepath.Join(BuiltDir, LogFile))
 }

@@ -15,7 +15,7 @@ import (
 // announceTimeout is how long finalizing waits for the leader to record what members run.
 const announceTimeout = recordInterval + 2*probeInterval
 
-// Finalize puts a version in force for good. Every member must answer now, with a program
+// Finalize puts a version in force permanently. Every member must answer now, with a program
 // that can run it. The log alone is not enough: it may not know yet that a member has gone
 // back to the release before, and that member would stop at the next entry.
 func (m *Manager) Finalize(asker fsm.Caller, version uint32) error {

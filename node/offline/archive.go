@@ -45,7 +45,7 @@ func listedFiles(files []store.ArchiveFile) (listed []ArchiveFile) {
 	return listed
 }
 
-// skipsArchive tells that what needs an archive file is left out.
+// skipsArchive reports whether what needs an archive file is left out.
 func (v *verifier) skipsArchive() bool { return v.given.Archive.Optional && v.given.Archive.Dir == "" }
 
 // lacks judges a check that could not read a file. A damaged file is a finding, and a missing one

@@ -72,7 +72,7 @@ func (b *exportedBooks) Transactions(s books.Scope) iter.Seq2[books.Transaction,
 	return b.transactions(s, func(a *exportedAccount) bool { return a.in(s) })
 }
 
-// transactions visits those of a period that have a line on a wanted account, with only such legs.
+// transactions iterates over those of a period that have a line on a wanted account, with only such legs.
 func (b *exportedBooks) transactions(s books.Scope, wanted func(*exportedAccount) bool) iter.Seq2[books.Transaction, error] {
 	counts := func(leg ledger.Leg) bool { return leg.Net != 0 && wanted(b.chart[leg.Account]) }
 	return func(yield func(books.Transaction, error) bool) {

@@ -52,7 +52,7 @@ func (o *Operator) LedgerKeys(ctx context.Context, name string) (all admin.Ledge
 	return all, err
 }
 
-// RevokeLedgerKey ends a key for good.
+// RevokeLedgerKey ends a key permanently.
 func (o *Operator) RevokeLedgerKey(ctx context.Context, id string) (key admin.LedgerKey, err error) {
 	err = o.Call(ctx, http.MethodPost, "/admin/v1/ledger-keys/"+url.PathEscape(id)+"/revoke", struct{}{}, &key)
 	return key, err

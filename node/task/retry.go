@@ -20,7 +20,7 @@ const LongestPause = MaxPause
 // alertAfter is how many failures in a row need a person. They take about two minutes.
 const alertAfter = 8
 
-// Observer hears how tasks fare.
+// Observer is told of the failures of tasks.
 type Observer struct {
 	Logger *slog.Logger
 	// Failed hears of each failure.

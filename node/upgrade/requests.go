@@ -13,7 +13,7 @@ import (
 
 // LastRequest is remembered as long as the newest request of 8e3049b. That release made
 // the id of a request in another way, and state does not hold the keys to make them anew.
-// So the door also asks for the old id, but only while this one is remembered.
+// So the HTTP layer also asks for the old id, but only while this one is remembered.
 var LastRequest = fsm.RequestID([]byte("requests 8e3049b"))
 
 var errResult = errors.New("a remembered result is of no command that took an idempotency key")

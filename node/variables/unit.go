@@ -13,7 +13,7 @@ var unitFiles = []string{"etc/systemd/system/coffer.service", "usr/lib/systemd/s
 // dropIns holds what systemctl edit adds to the unit.
 const dropIns = "etc/systemd/system/coffer.service.d"
 
-// ReadBySystemd tells that the machine has a coffer.service which names this file as an EnvironmentFile.
+// ReadBySystemd reports whether the machine has a coffer.service which names this file as an EnvironmentFile.
 // A unit that cannot be read names none.
 func (f *File) ReadBySystemd(root fs.FS) bool {
 	ours, err := os.Stat(f.Path)

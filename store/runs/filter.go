@@ -86,7 +86,7 @@ func (f filter) line(number int) filterLine {
 
 func (l filterLine) checksum() uint32 { return crc32.Update(l.seed, castagnoli, l.bytes[:lineBits/8]) }
 
-// passes tells whether the run may have a key with this hash, by that key's line in a filter of the series.
+// passes reports whether the run may have a key with this hash, by that key's line in a filter of the series.
 func (s series) passes(line filterLine, hash uint64) bool {
 	if len(line.bytes) == 0 {
 		return false

@@ -62,7 +62,7 @@ func (f *memoryFile) Put(key, value []byte) {
 
 func (f *memoryFile) Delete(key []byte) { f.values.Delete(string(key)) }
 
-// holds tells whether some bytes are anywhere in the file.
+// holds reports whether some bytes are anywhere in the file.
 func (f *memoryFile) holds(text []byte) (found bool) {
 	f.values.Scan(func(key string, value []byte) bool {
 		found = bytes.Contains([]byte(key), text) || bytes.Contains(value, text)

@@ -26,7 +26,7 @@ func keep(ctx *fsm.Context, c Keeping) (fsm.Nothing, error) {
 	return fsm.Nothing{}, nil
 }
 
-// Kept tells that the next run may release only files that exist before it begins. Version 2 has
+// Kept reports whether the next run may release only files that exist before it begins. Version 2 has
 // no note of that, so until the first note any file that waits is taken to wait for its copy.
 func Kept(r store.Reader) bool {
 	note, noted := keepings.Get(r, keepingKey)
@@ -36,7 +36,7 @@ func Kept(r store.Reader) bool {
 	return FilesWait(r)
 }
 
-// FilesWait tells that a file on record has rows which have not left the state yet.
+// FilesWait reports whether a file on record has rows which have not left the state yet.
 func FilesWait(r store.Reader) bool {
 	for _, h := range Histories() {
 		if End(r, h.Journal) > h.Journal.First(r) {

@@ -68,7 +68,7 @@ func (e *early) keep(ctx *fsm.Context) {
 	earlies.Put(ctx, *e)
 }
 
-// overtakes tells that the message names, by its reference alone, an authorization that may still come.
+// overtakes reports whether the message names, by its reference alone, an authorization that may still come.
 func (m *Message) overtakes(ctx *fsm.Context) bool {
 	if ctx.Version < 2 || m.Follows == "" || m.Follows == m.Reference || m.Authorization != 0 {
 		return false

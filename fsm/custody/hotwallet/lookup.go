@@ -16,7 +16,7 @@ func (t Transaction) Cursor() store.Cursor {
 	return store.CursorBefore(store.PairOf(store.Newest(t.CreatedAt), t.ID))
 }
 
-// Newest visits the transactions of a filter in the order of List, behind the Cursor of one of them.
+// Newest iterates over the transactions of a filter in the order of List, behind the Cursor of one of them.
 // Unlike List it counts nothing, and reaches any depth.
 func Newest(r store.Reader, f Filter, after store.Cursor) iter.Seq[Transaction] {
 	return func(yield func(Transaction) bool) {

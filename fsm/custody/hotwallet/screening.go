@@ -34,7 +34,7 @@ func (t Transaction) screenedOut(r store.Reader) bool {
 	return t.Kind == Withdraw && screening.StopsCustomer(r, t.Customer, t.Request.Person)
 }
 
-// UnsignedPayouts visits the payouts of all customers that wait for a person or a signature.
+// UnsignedPayouts iterates over the payouts of all customers that wait for a person or a signature.
 func UnsignedPayouts(r store.Reader, after store.Cursor) iter.Seq2[store.Cursor, Transaction] {
 	return keeping(queue.Scan(r, store.All{}, after), func(t Transaction) bool { return t.Kind == Withdraw })
 }

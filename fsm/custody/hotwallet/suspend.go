@@ -43,7 +43,7 @@ func askerBehind(ctx *fsm.Context, suspended store.ID) store.ID {
 	return u.Person().In(identity.MyPayVerse)
 }
 
-// stopped tells that the person who has asked for a payout is suspended.
+// stopped reports whether the person who has asked for a payout is suspended.
 func (t Transaction) stopped(ctx *fsm.Context) bool {
 	u, _ := identity.Active(ctx, identity.MyPayVerse, t.Request.By)
 	return u.PersonSuspended(ctx) && ctx.Version >= 2

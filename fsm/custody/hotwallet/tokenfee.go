@@ -19,7 +19,7 @@ var debitsTo = store.AddIndex(transactions, "recipient", func(t *Transaction) (d
 // maxCompared is with how many of the newest debits to its recipient a payout is compared.
 const maxCompared = 100
 
-// mayArriveAs tells that an amount may be what a token's fee has left of a transaction, if the fee is at most a tenth.
+// mayArriveAs reports whether an amount may be what a token's fee has left of a transaction, if the fee is at most a tenth.
 func (t Transaction) mayArriveAs(arrived custody.Native) bool {
 	tenFees := new(big.Int).Mul(t.Amount.Minus(arrived).Big(), big.NewInt(10))
 	return arrived.Compare(t.Amount) <= 0 && tenFees.Cmp(t.Amount.Big()) <= 0
@@ -82,7 +82,7 @@ func (b *books) bookTokenFee(t *Transaction, arrived Log, together []Log) {
 	}
 }
 
-// isTokenFee tells that a log is a part of a payout or sweep, whose amount covers it.
+// isTokenFee reports whether a log is a part of a payout or sweep, whose amount covers it.
 func (b *books) isTokenFee(l Log, together []Log) bool {
 	taken := takenFrom(l.From, together)
 	covers := func(t Transaction) bool { return t.Moved && t.From == l.From && taken.Compare(t.Amount) <= 0 }

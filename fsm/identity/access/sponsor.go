@@ -70,7 +70,7 @@ func lineOf(r store.Reader, customer, user store.ID) (line []store.ID) {
 	return line
 }
 
-// related tells that two accounts may be one person: one has let the other in, directly or through
+// related reports whether two accounts may be one person: one has let the other in, directly or through
 // others, or one owner has let both in. Two whom an administrator has let in are not related.
 func related(r store.Reader, customer, one, other store.ID) bool {
 	theirs := lineOf(r, customer, other)

@@ -1,6 +1,6 @@
 // Package sso signs staff in on the word of the bank's identity provider, and out again.
 //
-// The door has verified the provider's tokens, and hands over keyed hashes of what they say. A
+// The HTTP layer has verified the provider's tokens, and hands over keyed hashes of what they say. A
 // person has one linked user in each tenant in which they have had a role, see identity.Person.
 // Such a user has no password, no second factor and no API key of their own.
 package sso

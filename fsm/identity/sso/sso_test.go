@@ -324,7 +324,7 @@ func TestATokenIsKeptWhileItsSessionsLast(t *testing.T) {
 	refused(b, in, sso.ErrTokenUsed)
 	b.Advance(2 * store.Hour)
 	signIn(b, arrival(b, "bob", "aevion:auditor"))
-	b.Equal(live(b, signIn(b, in)), "aevion") // it is forgotten, and the door refuses one so old
+	b.Equal(live(b, signIn(b, in)), "aevion") // it is forgotten, and the HTTP layer refuses one so old
 }
 
 func TestSingleSignOnBeginsWhenTheUpgradeIsFinalized(t *testing.T) {

@@ -22,13 +22,13 @@ var (
 // ErrTokenUsed refuses a token of the provider the second time.
 var ErrTokenUsed = fsm.Reject(fsm.Conflict, "sso_token_used")
 
-// remembered is how long a token is known at least. The door takes none that is half as old.
+// remembered is how long a token is known at least. The HTTP layer takes none that is half as old.
 const remembered = store.Hour
 
 // forgottenAtOnce bounds how many old tokens make room for a new one.
 const forgottenAtOnce = 16
 
-// Used tells that the identity provider has ever signed somebody in or out. The newest token is never forgotten.
+// Used reports whether the identity provider has ever signed somebody in or out. The newest token is never forgotten.
 func Used(r store.Reader) bool {
 	for range tokens.Scan(r, store.All{}, nil) {
 		return true

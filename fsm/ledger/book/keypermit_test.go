@@ -32,7 +32,7 @@ func controlled(b *bank.Bank) *bank.Bank {
 	return b
 }
 
-// drawn is the order of a key. The door draws another secret for each attempt.
+// drawn is the order of a key. The HTTP layer draws another secret for each attempt.
 func drawn(secret string, scopes ...string) book.KeyOrder {
 	return book.KeyOrder{Ledger: "shop", Key: identity.NewKey{Prefix: "key", Scopes: scopes, Hash: secret}}
 }

@@ -14,7 +14,7 @@ import (
 	"coffer/store"
 )
 
-// runsHold tells whether a key or a value of the file's sorted runs contains some bytes.
+// runsHold reports whether a key or a value of the file's sorted runs contains some bytes.
 func runsHold(m *fsmtest.Machine, text []byte) (found bool) {
 	m.Edit(func(tx *bbolt.Tx) error {
 		return tx.Bucket([]byte("store.runs")).ForEach(func(key, value []byte) error {

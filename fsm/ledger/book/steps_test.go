@@ -116,7 +116,7 @@ func (t *trial) posting() book.Posting {
 	return move(in[0], in[1], t.amount())
 }
 
-// tags are hashed with the name of the ledger, as the door does it.
+// tags are hashed with the name of the ledger, as the HTTP layer does it.
 func (t *trial) tags() (tags []store.Bytes16) {
 	for pair := range byte(3) {
 		if t.oneIn(3) {

@@ -20,7 +20,7 @@ const (
 	Fetch Direction = "fetch"
 )
 
-// Duty is how one direction fares. Its texts are encrypted, because they may name a file.
+// Duty records the attempts in one direction. Its texts are encrypted, because they may name a file.
 type Duty struct {
 	Asked        uint64 `cbor:"1,keyasint,omitempty"` // how many attempts people have asked for
 	Answered     uint64 `cbor:"2,keyasint,omitempty"` // how many of those are over

@@ -111,18 +111,18 @@ func (b *Batch) hasPayout(r store.Reader, fits func(*payment.Payment) bool) bool
 	return false
 }
 
-// UnderWay tells that a payout of the batch still depends on the bank.
+// UnderWay reports whether a payout of the batch still depends on the bank.
 func (b *Batch) UnderWay(r store.Reader) bool {
 	return b.hasPayout(r, func(p *payment.Payment) bool { return p.Status == payment.Submitted })
 }
 
-// IsOver tells that all payouts of the batch have ended, and none by a debit. Nobody waits for it then.
+// IsOver reports whether all payouts of the batch have ended, and none by a debit. Nobody waits for it then.
 // A batch that a restore has lost with all its payouts is not over, because they may be ordered again.
 func (b *Batch) IsOver(r store.Reader) bool {
 	return !b.UnderWay(r) && !b.Debited(r) && b.hasPayout(r, func(*payment.Payment) bool { return true })
 }
 
-// Debited tells that a statement has shown a payout of the batch.
+// Debited reports whether a statement has shown a payout of the batch.
 func (b *Batch) Debited(r store.Reader) bool {
 	return b.hasPayout(r, func(p *payment.Payment) bool {
 		if p.External == "" {

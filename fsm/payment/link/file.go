@@ -20,7 +20,7 @@ const MaxWaiting = 200
 // Hash is a SHA-256 in lower-case hexadecimal.
 type Hash string
 
-// Valid tells that h has that form.
+// Valid reports whether h has that form.
 func (h Hash) Valid() bool { return len(h) == 64 && strings.Trim(string(h), "0123456789abcdef") == "" }
 
 // FileStatus says what has become of a file from the bank.
@@ -90,7 +90,7 @@ func Waiting(r store.Reader, tenant string) []File {
 	return slices.DeleteFunc(slices.Clone(b.Files), func(f File) bool { return StatusOf(r, tenant, f.SHA256).IsFinal() })
 }
 
-// IsFinal tells that a file needs nobody any more.
+// IsFinal reports whether a file needs nobody any more.
 func (s FileStatus) IsFinal() bool { return s == Imported || s == Dismissed }
 
 // RecordBacklog replaces the list of the files that wait.

@@ -49,7 +49,7 @@ func Epoch(r store.Reader) uint32 {
 	return restores[len(restores)-1].Epoch
 }
 
-// Running tells that a person has started the link since the last restore, and that nothing has stopped it.
+// Running reports whether a person has started the link since the last restore, and that nothing has stopped it.
 func (l *Link) Running(r store.Reader) bool {
 	return l.StartedAt != 0 && l.Unknown == 0 && l.Epoch == Epoch(r)
 }

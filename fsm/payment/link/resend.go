@@ -74,7 +74,7 @@ func resend(ctx *fsm.Context, c Resending) (Batch, error) {
 	return b, nil
 }
 
-// MayHaveLostResend tells that a batch may be the link's, and is older than a restore.
+// MayHaveLostResend reports whether a batch may be the link's, and is older than a restore.
 func MayHaveLostResend(r store.Reader, tenant string, number uint64) bool {
 	b, known := BatchOf(r, tenant, number)
 	if known {

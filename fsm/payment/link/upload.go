@@ -147,5 +147,5 @@ func retryUpload(ctx *fsm.Context, c Renamed) (Batch, error) {
 	return b, nil
 }
 
-// Interrupted tells that the upload of a batch broke off, and that nobody knows how much of it the bank has.
+// Interrupted reports whether the upload of a batch broke off, and that nobody knows how much of it the bank has.
 func (b *Batch) Interrupted() bool { return b.Status == Sent && b.Progress != Whole }

@@ -11,7 +11,7 @@ import (
 	"coffer/store"
 )
 
-// Begun visits the events of the history below a number and within a period, newest first. Each
+// Begun iterates over the events of the history below a number and within a period, newest first. Each
 // comes with the transaction that it has begun, or with a zero one, so that the caller can bound
 // its work. Every transaction comes once. An end of zero leaves the period open.
 func Begun(r store.Reader, below uint64, since, until store.Time) iter.Seq2[uint64, Transaction] {

@@ -9,7 +9,7 @@ import (
 	"coffer/store"
 )
 
-// causedBy tells that a user has caused an entry.
+// causedBy reports whether a user has caused an entry.
 func causedBy(salts *ledgerchain.KeyRing, f *ledger.Fact, user store.ID) bool {
 	if f.Legacy {
 		return hides(salts, f, f.PublicText("actor"), "user:"+string(user))
@@ -17,7 +17,7 @@ func causedBy(salts *ledgerchain.KeyRing, f *ledger.Fact, user store.ID) bool {
 	return f.Actor() == user
 }
 
-// legacyFrom tells that a legacy entry names an identifier as the side that pays.
+// legacyFrom reports whether a legacy entry names an identifier as the side that pays.
 func legacyFrom(salts *ledgerchain.KeyRing, f *ledger.Fact, identifier string) bool {
 	if !f.Legacy {
 		return false

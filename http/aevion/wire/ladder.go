@@ -20,7 +20,7 @@ func Ladder(r store.Reader) []reputation.Rank {
 	}
 }
 
-// HasLegacyLadder tells that answers show other ranks than commands return.
+// HasLegacyLadder reports whether answers show other ranks than commands return.
 func HasLegacyLadder(r store.Reader) bool {
 	return settings.Compat.Of(r) == settings.Legacy && !settings.RankLadder.IsSet(r)
 }

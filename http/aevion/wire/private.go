@@ -11,7 +11,7 @@ import (
 // ErrPrivate answers a stranger who asks about payments while AEVION_PRIVATE_LEDGER is on.
 var ErrPrivate = fsm.Reject(fsm.Forbidden, "ledger_private")
 
-// SeesPayments tells whether the caller may learn of payments that are not their own: everybody
+// SeesPayments reports whether the caller may learn of payments that are not their own: everybody
 // on a public ledger, and otherwise only the roles that see money.
 func SeesPayments(c *api.Call, v *store.View) bool {
 	return !settings.PrivateLedger.Of(v) || identity.Holds(v, c.Presented(v), identity.MoneyAdmin, identity.Accountant, identity.Auditor)

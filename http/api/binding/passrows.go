@@ -8,7 +8,7 @@ import (
 // rowKeyTag marks the member that makes a row of a list a request of its own, as in `rowkey:"true"`.
 const rowKeyTag = "rowkey"
 
-// MayHaveKeyedRows tells whether a Pass over a body may find rows with a key of their own.
+// MayHaveKeyedRows reports whether a Pass over a body may find rows with a key of their own.
 // It finds them only if it writes the canonical form.
 func (p *Plan) MayHaveKeyedRows(body string) bool {
 	for i := range p.Steps {

@@ -85,7 +85,7 @@ func (b *Budget) Give(name string, bytes int64) {
 	b.grant()
 }
 
-// Short tells that somebody waits for bytes that others hold, and not just for their own share.
+// Short reports whether somebody waits for bytes that others hold, and not just for their own share.
 func (b *Budget) Short() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -114,7 +114,7 @@ func (p *Plan) advise(reason string) string {
 	return reason + ": what is booked never changes, so import a correction as a transaction with a new number and reference"
 }
 
-// steps visits those of the accounts, and then those of the transactions.
+// steps iterates over those of the accounts, and then those of the transactions.
 func (p *Plan) steps() iter.Seq[Step] {
 	return func(yield func(Step) bool) {
 		for some := range slices.Chunk(p.Accounts, stepItems) {

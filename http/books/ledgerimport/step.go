@@ -1,6 +1,6 @@
 // Package ledgerimport moves accounts, opening balances or a journal from CSV into a ledger. Read
 // makes a Plan of a file on the operator's side, and Plan.Run sends it to a node in steps: first all
-// as dry runs, then for good. A Door is the node's side, and holds no more than one step.
+// as dry runs, then for real. A Receiver is the node's side, and holds no more than one step.
 package ledgerimport
 
 import (

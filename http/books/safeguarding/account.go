@@ -90,7 +90,7 @@ func (a *account) noteIssue(s *payment.Statement) {
 	}
 }
 
-// hasLowerIssue tells that another issue of the statement that closes a day has a lower balance. Files come in any
+// hasLowerIssue reports whether another issue of the statement that closes a day has a lower balance. Files come in any
 // order, so that one may be the correction.
 func (a *account) hasLowerIssue(at closing) bool {
 	s := a.stated[at]

@@ -54,7 +54,7 @@ type dismissal struct {
 // partRows is how many rows one view serves.
 const partRows = 1024
 
-// scan visits a list in parts.
+// scan iterates over a list in parts.
 func scan[T any](s *survey, list func(*store.View, store.Cursor) iter.Seq2[store.Cursor, T], visit func(*store.View, *T)) error {
 	var after store.Cursor
 	for more := true; more; {
@@ -140,7 +140,7 @@ func (s *survey) wait(u *payment.Unmatched, line booking) {
 	}
 }
 
-// bookedAs tells that a payment has the id of a line, and so accounts for it.
+// bookedAs reports whether a payment has the id of a line, and so accounts for it.
 func bookedAs(r store.Reader, u *payment.Unmatched) bool {
 	_, found := payment.Find(r, u.Tenant, payment.Bank, u.External)
 	p, _ := payment.Get(r, u.Tenant, u.Payment)
@@ -155,7 +155,7 @@ func dayOfLine(calendar ledger.Calendar, l *payment.Line) ledger.Day {
 	return dayOf(l.Day)
 }
 
-// countsElsewhere tells that another API on the bank account has imported the same line, and has a better claim to it.
+// countsElsewhere reports whether another API on the bank account has imported the same line, and has a better claim to it.
 // A booked line comes before a waiting one, that before a dismissed one, and among equals the first API.
 func (s *survey) countsElsewhere(r store.Reader, l *payment.Line, waits bool) bool {
 	for at, api := range s.account.apis {

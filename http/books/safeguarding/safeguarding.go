@@ -48,13 +48,13 @@ type Item struct {
 	ShortfallNow *ledger.Amount `json:"shortfallNow"`
 }
 
-// WasShort tells that the bank held less than was owed at the end of the day.
+// WasShort reports whether the bank held less than was owed at the end of the day.
 func (i *Item) WasShort() bool { return i.Shortfall != nil && *i.Shortfall > 0 }
 
-// IsShort tells that the bank holds less than is owed at present.
+// IsShort reports whether the bank holds less than is owed at present.
 func (i *Item) IsShort() bool { return i.ShortfallNow != nil && *i.ShortfallNow > 0 }
 
-// Differs tells that the bank has stated a balance which the books do not explain.
+// Differs reports whether the bank has stated a balance which the books do not explain.
 func (i *Item) Differs() bool { return i.Difference != nil && *i.Difference != 0 }
 
 // Comparison is the books and the statements of all bank accounts as they stood in one view.

@@ -156,7 +156,7 @@ func (w *week) followAdvice() {
 
 func (w *week) has(h habit) bool { return w.due[h] != 0 }
 
-// shows tells that a habit is due on a day. The caller then lets the bank act on it.
+// shows reports whether a habit is due on a day. The caller then lets the bank act on it.
 func (w *week) shows(h habit, day int) bool {
 	if w.due[h] != day {
 		return false

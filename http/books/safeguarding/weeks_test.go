@@ -58,7 +58,7 @@ func (w *week) standing() standing {
 	return s
 }
 
-// agreesWith tells that a balance covers what is owed, and is exactly what is booked or waits. Each
+// agreesWith reports whether a balance covers what is owed, and is exactly what is booked or waits. Each
 // doubtful line may be money of its own or a repeat, and the debit of a bounced payout may be part of a sum that waits.
 func (s standing) agreesWith(balance int64) bool {
 	explained := []int64{s.Booked + s.Waiting}

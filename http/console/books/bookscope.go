@@ -23,7 +23,7 @@ type bookChoice struct {
 	fields  []console.Field // ledger, from and to
 }
 
-// wrong tells that the period cannot be read. Its fields say why.
+// wrong reports whether the period cannot be read. Its fields say why.
 func (c *bookChoice) wrong() bool {
 	return slices.ContainsFunc(c.fields, func(f console.Field) bool { return f.Wrong != "" })
 }

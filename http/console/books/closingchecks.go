@@ -19,7 +19,7 @@ const maxGaps = 5
 
 // closingChecks keeps the comparisons with the bank that were asked for before closings.
 type closingChecks struct {
-	banks console.Slow[closingQuestion, []safeguarding.Standing]
+	banks console.Slow[closingQuestion, []safeguarding.LatestItem]
 }
 
 // closingQuestion changes with each import and each line that is cleared, so no answer from before these is shown.
@@ -31,7 +31,7 @@ type closingQuestion struct {
 }
 
 // section says what an accountant checks before closing a ledger through a day. None of it stops the closing.
-// Pending tells that the comparison with the bank is still being worked out.
+// Pending reports whether the comparison with the bank is still being worked out.
 func (c *closingChecks) section(v *console.Visit, name string, through ledger.Day) (section console.Section, pending bool) {
 	section = console.Titled("Before you close through " + through.String())
 	l, _ := book.Find(v.View, name)
@@ -68,15 +68,15 @@ func (c *closingChecks) section(v *console.Visit, name string, through ledger.Da
 	return section, known.Pending || known.Renewing
 }
 
-func (c *closingChecks) compare(v *console.Visit, q closingQuestion) console.SlowAnswer[[]safeguarding.Standing] {
+func (c *closingChecks) compare(v *console.Visit, q closingQuestion) console.SlowAnswer[[]safeguarding.LatestItem] {
 	reader := v.Console().Reader
-	return c.banks.Answer(v, q, func(ctx context.Context) ([]safeguarding.Standing, error) {
+	return c.banks.Answer(v, q, func(ctx context.Context) ([]safeguarding.LatestItem, error) {
 		comparison, err := openComparison(ctx, reader)
 		if err != nil {
 			return nil, err
 		}
 		comparison.Only(q.api)
-		return comparison.Standings(q.through)
+		return comparison.LatestItems(q.through)
 	})
 }
 
@@ -117,7 +117,7 @@ func waitingResult(count int, complete bool) console.HTML {
 }
 
 // differenceResult has a line for each currency, with the day of the last statement in the period.
-func differenceResult(all []safeguarding.Standing) (lines console.HTML) {
+func differenceResult(all []safeguarding.LatestItem) (lines console.HTML) {
 	if len(all) == 0 {
 		return "The bank account holds no money on this day"
 	}
@@ -140,7 +140,7 @@ func differenceResult(all []safeguarding.Standing) (lines console.HTML) {
 
 // statementResult names the statements that the period lacks. A day without one, such as a Sunday, lacks nothing
 // if the next statement goes on where the last has ended.
-func statementResult(r store.Reader, l book.Ledger, all []safeguarding.Standing, through ledger.Day) (lines console.HTML) {
+func statementResult(r store.Reader, l book.Ledger, all []safeguarding.LatestItem, through ledger.Day) (lines console.HTML) {
 	var missing []string
 	for _, s := range all {
 		switch {

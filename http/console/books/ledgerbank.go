@@ -41,7 +41,7 @@ func (v ledgerVisit) bankTrail() console.HTML { return console.Text("%v: %v", v.
 
 // keptReconciliations are those of bound ledgers. Each reads all accounts of its ledger.
 type keptReconciliations struct {
-	slow console.Slow[closingQuestion, []safeguarding.Standing]
+	slow console.Slow[closingQuestion, []safeguarding.LatestItem]
 }
 
 // showBank answers: on which terms does this ledger use its bank account, and do the books agree with the bank?
@@ -67,23 +67,23 @@ func (kept *keptReconciliations) showBank(v ledgerVisit) (console.Content, error
 	return page, nil
 }
 
-func (kept *keptReconciliations) compare(v ledgerVisit) console.SlowAnswer[[]safeguarding.Standing] {
+func (kept *keptReconciliations) compare(v ledgerVisit) console.SlowAnswer[[]safeguarding.LatestItem] {
 	reader := v.Console().Reader
 	now := v.Call.Time()
 	q := closingQuestion{api: v.books.Name, through: ledger.CalendarOf(v.View).DayAt(v.Now()), imports: payment.IntakeOf(v.View, v.books.Name).Steps}
 	q.waiting, _ = safeguarding.WaitingThrough(v.View, q.api, ledger.LastDay, console.MaxExamined)
-	return kept.slow.Answer(v.Visit, q, func(ctx context.Context) ([]safeguarding.Standing, error) {
+	return kept.slow.Answer(v.Visit, q, func(ctx context.Context) ([]safeguarding.LatestItem, error) {
 		comparison, err := openComparison(ctx, reader)
 		if err != nil {
 			return nil, err
 		}
 		comparison.Only(q.api)
-		return comparison.Standings(max(q.through, comparison.UsualDay(now)))
+		return comparison.LatestItems(max(q.through, comparison.UsualDay(now)))
 	})
 }
 
 // reconciliation has the figures of each currency on its last stated day.
-func (v ledgerVisit) reconciliation(known console.SlowAnswer[[]safeguarding.Standing]) (blocks []console.Block) {
+func (v ledgerVisit) reconciliation(known console.SlowAnswer[[]safeguarding.LatestItem]) (blocks []console.Block) {
 	switch {
 	case known.Pending:
 		return []console.Block{console.Paragraph("The books are being compared with the bank.")}
@@ -91,7 +91,7 @@ func (v ledgerVisit) reconciliation(known console.SlowAnswer[[]safeguarding.Stan
 		return []console.Block{console.Paragraph(console.Look("The books could not be compared with the bank."))}
 	}
 	for _, s := range known.Value {
-		section := console.Titled("Reconciliation in "+s.Currency, standingFacts(&s))
+		section := console.Titled("Reconciliation in "+s.Currency, latestItemFacts(&s))
 		section.Note = console.Link(safeguardingPath(s.Day), "At the end of "+s.Day.String())
 		if known.Dated != 0 {
 			section.Note += console.Text(" · Compared %v", v.When(known.Dated))
@@ -104,7 +104,7 @@ func (v ledgerVisit) reconciliation(known console.SlowAnswer[[]safeguarding.Stan
 	return blocks
 }
 
-func standingFacts(s *safeguarding.Standing) console.Facts {
+func latestItemFacts(s *safeguarding.LatestItem) console.Facts {
 	fact := func(label string, amount *ledger.Amount) console.Fact {
 		if amount == nil {
 			return console.Fact{}

@@ -68,7 +68,7 @@ func seenLedgers(v *console.Visit) func(store.Cursor) iter.Seq2[store.Cursor, id
 	return func(after store.Cursor) iter.Seq2[store.Cursor, identity.Tenant] { return ledgersAfter(v, after) }
 }
 
-// ledgersAfter visits the tenants whose ledgers the reader sees, the created ones first. A cursor is
+// ledgersAfter iterates over the tenants whose ledgers the reader sees, the created ones first. A cursor is
 // the number of a platform, followed by a place among its partners.
 func ledgersAfter(v *console.Visit, after store.Cursor) iter.Seq2[store.Cursor, identity.Tenant] {
 	return func(yield func(store.Cursor, identity.Tenant) bool) {

@@ -81,7 +81,7 @@ func (v ledgerVisit) trail(name string) console.HTML {
 	return trail
 }
 
-// tree visits the rows directly below a prefix. It jumps over the rest of a large branch, so a page
+// tree iterates over the rows directly below a prefix. It jumps over the rest of a large branch, so a page
 // costs the same however many accounts the ledger has.
 func (v ledgerVisit) tree(prefix string, after store.Cursor) iter.Seq2[store.Cursor, treeRow] {
 	return func(yield func(store.Cursor, treeRow) bool) {

@@ -22,7 +22,7 @@ var everyAPI = append(slices.Clip(console.Platforms), console.Choice{Value: book
 // overview keeps the slow figures of the first page.
 type overview struct {
 	tallies console.Slow[string, *tally] // by API
-	banks   console.Slow[ledger.Day, []safeguarding.Standing]
+	banks   console.Slow[ledger.Day, []safeguarding.LatestItem]
 }
 
 // share is the tally of one API that the reader sees.

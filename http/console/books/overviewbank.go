@@ -25,14 +25,14 @@ func (o *overview) bankBlocks(v *console.Visit) []console.Block {
 	}
 	reader, now := v.Console().Reader, v.Call.Time()
 	today := ledger.CalendarOf(v.View).DayAt(v.Now())
-	known := o.banks.Answer(v, today, func(ctx context.Context) ([]safeguarding.Standing, error) {
+	known := o.banks.Answer(v, today, func(ctx context.Context) ([]safeguarding.LatestItem, error) {
 		comparison, err := openComparison(ctx, reader)
 		if err != nil {
 			return nil, err
 		}
-		return comparison.Standings(max(today, comparison.UsualDay(now)))
+		return comparison.LatestItems(max(today, comparison.UsualDay(now)))
 	})
-	seen := slices.DeleteFunc(slices.Clone(known.Value), func(s safeguarding.Standing) bool {
+	seen := slices.DeleteFunc(slices.Clone(known.Value), func(s safeguarding.LatestItem) bool {
 		return slices.ContainsFunc(s.APIs(), func(api string) bool { return !v.SeesBooks(api) })
 	})
 	table := bankTable(seen)
@@ -64,7 +64,7 @@ func safeguardingPath(day ledger.Day) string {
 	return console.WithQuery(console.Path("books", "safeguarding"), url.Values{"date": {day.String()}})
 }
 
-func bankTable(all []safeguarding.Standing) console.Table {
+func bankTable(all []safeguarding.LatestItem) console.Table {
 	table := console.Table{Empty: "No bank account has a statement or holds money.", Columns: []console.Column{
 		console.Main("Bank account"), console.Free("Result"), console.Free("Statement of"), console.Numeric("At the bank"), console.Numeric("Owed"),
 	}}
@@ -94,7 +94,7 @@ func accountLabel(i *safeguarding.Item) string {
 }
 
 // bankResult is the worst that can be said of an account.
-func bankResult(s *safeguarding.Standing) console.HTML {
+func bankResult(s *safeguarding.LatestItem) console.HTML {
 	switch {
 	case s.IsShort() && s.Differs():
 		return console.Fail("Now short by " + console.Sum(*s.ShortfallNow, s.Currency) + ", and differs by " + console.Sum(*s.Difference, s.Currency))
@@ -111,9 +111,9 @@ func bankResult(s *safeguarding.Standing) console.HTML {
 }
 
 // bankNotices is one notice about the first account that is short and the first that differs, or none.
-func bankNotices(all []safeguarding.Standing) []console.Block {
-	short := slices.IndexFunc(all, func(s safeguarding.Standing) bool { return s.IsShort() })
-	differing := slices.IndexFunc(all, func(s safeguarding.Standing) bool { return s.Differs() })
+func bankNotices(all []safeguarding.LatestItem) []console.Block {
+	short := slices.IndexFunc(all, func(s safeguarding.LatestItem) bool { return s.IsShort() })
+	differing := slices.IndexFunc(all, func(s safeguarding.LatestItem) bool { return s.Differs() })
 	var title string
 	switch {
 	case short >= 0 && differing >= 0:

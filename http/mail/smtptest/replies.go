@@ -16,7 +16,7 @@ const (
 	NoRelay              // reject_unauth_destination
 	DeferRelay           // defer_unauth_destination, the default of smtpd_relay_restrictions
 	UnknownSender        // reject_unlisted_sender
-	NoSenderHost         // reject_unknown_sender_domain, set to refuse for good
+	NoSenderHost         // reject_unknown_sender_domain, set to refuse permanently
 	LoginFirst           // RFC 4954, section 6
 	BareRefusal          // of a server without enhanced status codes
 	NoSendAs             // Microsoft 365, after the text

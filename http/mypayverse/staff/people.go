@@ -14,7 +14,7 @@ func staffPage() console.Page {
 	return console.Staff{Roles: []string{administrator}, More: rolesInCustomers}.Page()
 }
 
-// rolesInCustomers visits the roles of people, and leaves out those of keys.
+// rolesInCustomers iterates over the roles of people, and leaves out those of keys.
 func rolesInCustomers(v *console.Visit) iter.Seq[console.Duty] {
 	return func(yield func(console.Duty) bool) {
 		for customer := range access.Customers(v.View, v.Actor()) {

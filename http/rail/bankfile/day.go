@@ -47,7 +47,7 @@ func (b *Batch) day() store.Time {
 	return BusinessDay(b.At, b.Payouts)
 }
 
-// TargetCloses tells that a day, given as its start in UTC, is a holiday of TARGET.
+// TargetCloses reports whether a day, given as its start in UTC, is a holiday of TARGET.
 func TargetCloses(day time.Time) bool {
 	sunday := easter(day.Year())
 	return slices.Contains([]string{"01-01", "05-01", "12-25", "12-26"}, day.Format("01-02")) ||

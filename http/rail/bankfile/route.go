@@ -61,7 +61,7 @@ func bankCountry(number, bic string) string {
 	return ""
 }
 
-// clears tells that banks of the account holder's country, which is in the SEPA area, pay each
+// clears reports whether banks of the account holder's country, which is in the SEPA area, pay each
 // other in a currency. The code of a national currency begins with that of its country.
 func (r route) clears(currency string) bool {
 	isDomesticFranc := currency == "CHF" && isSwiss(r.from)

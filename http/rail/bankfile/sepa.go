@@ -16,7 +16,7 @@ const (
 	sepaMaxCents    = 999_999_999_99
 )
 
-// isSEPA tells that a payout is in euros, between two IBANs of the area, and within its limit.
+// isSEPA reports whether a payout is in euros, between two IBANs of the area, and within its limit.
 func (p *Payout) isSEPA(debtor settings.Account) bool {
 	from, fromIBAN := money.ParseIBAN(debtor.Number)
 	to, toIBAN := money.ParseIBAN(p.To.Number)

@@ -8,7 +8,7 @@ import (
 	"coffer/fsm/money"
 )
 
-// isSwiss tells that the banks of a country follow the Swiss Payment Standards.
+// isSwiss reports whether the banks of a country follow the Swiss Payment Standards.
 func isSwiss(country string) bool { return country == "CH" || country == "LI" }
 
 // swissText keeps the characters that the Swiss schema allows, and spells each word that has
@@ -28,7 +28,7 @@ func notSwiss(letter rune) bool {
 	return letter > lastOfLatinExtendedA && !strings.ContainsRune("€ȘșȚț", letter)
 }
 
-// isQRIBAN tells that an account takes only payments with a QR reference. The codes of banks
+// isQRIBAN reports whether an account takes only payments with a QR reference. The codes of banks
 // from 30000 to 31999 are kept for such accounts.
 func isQRIBAN(number string) bool {
 	iban, isIBAN := money.ParseIBAN(number)

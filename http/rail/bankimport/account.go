@@ -39,7 +39,7 @@ func (j *job) keepOwn() error {
 	return refusal
 }
 
-// isOwn tells that a file means the account that is set up. Where one of them is an IBAN, the
+// isOwn reports whether a file means the account that is set up. Where one of them is an IBAN, the
 // other may be the national number in it, as MT940 often has it.
 func (j *job) isOwn(named string) bool {
 	sameNumber := plain(named) == plain(j.account) && plain(named) != ""
@@ -56,7 +56,7 @@ func plain(number string) string {
 	}, number), "0")
 }
 
-// within tells that an IBAN ends with a national number, which is written alone or as "bank code/number".
+// within reports whether an IBAN ends with a national number, which is written alone or as "bank code/number".
 func within(iban, national string) bool {
 	const shortest, countryAndCheck = 7, 4 // a shorter number could be the end of any account
 	if _, ok := money.ParseIBAN(iban); !ok {

@@ -127,7 +127,7 @@ func addUpTo(payouts []payment.Payment, rest ledger.Amount) bool {
 	return rest == 0
 }
 
-// settledByHand tells that a payout was settled under a reference that is not that of a line of its amount.
+// settledByHand reports whether a payout was settled under a reference that is not that of a line of its amount.
 func settledByHand(v *store.View, tenant string, p *payment.Payment) bool {
 	l, _ := payment.LineOf(v, tenant, p.External)
 	return p.External != "" && l.Amount != -p.Amount

@@ -63,7 +63,7 @@ func (p *planner) doubtManualEntries(sources []*source) {
 	}
 }
 
-// namesOnly tells that an item has this reference, or none if it is empty, and names no payout.
+// namesOnly reports whether an item has this reference, or none if it is empty, and names no payout.
 func (it *item) namesOnly(reference string) bool {
 	if it.named == nil {
 		return reference == ""

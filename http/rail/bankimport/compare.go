@@ -119,7 +119,7 @@ var (
 	}
 )
 
-// mayBeBookedLater tells that an item and a line with other days and references may still be one
+// mayBeBookedLater reports whether an item and a line with other days and references may still be one
 // payment, which the bank has announced when it came and has booked on a later business day.
 func mayBeBookedLater(it *item, l *stored) bool {
 	const longWeekend = 3 // days from a Saturday to the Tuesday
@@ -135,7 +135,7 @@ func mayBeBookedLater(it *item, l *stored) bool {
 	return cameOnWeekend && later <= earlier.Plus(longWeekend)
 }
 
-// apart tells that an item and a line cannot be the same booking.
+// apart reports whether an item and a line cannot be the same booking.
 func (s *source) apart(it *item, l *stored) bool {
 	m, known := l.In(string(s.Format))
 	eitherIsCopy := s.paper == copyPaper || m.Paper == copyPaper
@@ -164,7 +164,7 @@ func (s *source) apart(it *item, l *stored) bool {
 	return s.Format != statement.CSV || it.text != m.Text || it.day == 0 || m.Day == 0
 }
 
-// mayBeOneReturn tells that two credits of different formats may be one return, although they name
+// mayBeOneReturn reports whether two credits of different formats may be one return, although they name
 // different things: one file gives the payout, and the other only its memo, which names a customer.
 func (s *source) mayBeOneReturn(it *item, l *stored) bool {
 	switch {
@@ -179,7 +179,7 @@ func (s *source) mayBeOneReturn(it *item, l *stored) bool {
 	return it.reversal() || l.Reversal
 }
 
-// oneUndoesReturn tells that of two debits of a payout one has paid it, and the other takes its return
+// oneUndoesReturn reports whether of two debits of a payout one has paid it, and the other takes its return
 // back. They may be alike in all else. Only a camt is trusted to mark every reversal.
 func (s *source) oneUndoesReturn(it *item, l *stored) bool {
 	switch {
@@ -193,7 +193,7 @@ func (s *source) oneUndoesReturn(it *item, l *stored) bool {
 	return s.isCamt() && !statedHere
 }
 
-// payoutIdentifies tells that an item and a line of one day are one booking because they name one payout,
+// payoutIdentifies reports whether an item and a line of one day are one booking because they name one payout,
 // whatever their references. A bank can debit a payout twice, so for a debit a final statement must
 // show that it has not.
 func (s *source) payoutIdentifies(it *item, l *stored) bool {
@@ -215,7 +215,7 @@ func (s *source) isBAI2() bool {
 	return s.Format == statement.BAI2 || s.Format == statement.BAI2SameDay
 }
 
-// renamed tells that both have references, and that the item's best is none of the line's. The
+// renamed reports whether both have references, and that the item's best is none of the line's. The
 // item may add a reference of its own to the one of its entry.
 func renamed(it *item, l *stored) bool {
 	best, other := it.references()
@@ -231,7 +231,7 @@ func (it *item) isEntryAgainstPart(l *stored) bool {
 
 func (it *item) sharesUETR(l *stored) bool { return it.uetr != 0 && it.uetr == l.UETR }
 
-// unsure tells that an item and a line may be the same booking, but that no rule may conclude it.
+// unsure reports whether an item and a line may be the same booking, but that no rule may conclude it.
 func (s *source) unsure(it *item, l *stored) bool {
 	m, known := l.In(string(s.Format))
 	statedHere := known && m.Source == s.id
@@ -261,7 +261,7 @@ func (s *source) unsure(it *item, l *stored) bool {
 
 func differ[T uint64 | payment.Day](a, b T) bool { return a != 0 && b != 0 && a != b }
 
-// knows tells that a file of the source's format has stated a line.
+// knows reports whether a file of the source's format has stated a line.
 func (s *source) knows(l *stored) bool {
 	_, known := l.In(string(s.Format))
 	return known
@@ -274,7 +274,7 @@ func notNoticed(s *source, _ *item, l *stored) bool {
 	return s.Format != statement.Camt054 || !known || m.Source == s.id
 }
 
-// otherReference tells that both have references, and none in common.
+// otherReference reports whether both have references, and none in common.
 func otherReference(it *item, l *stored) bool {
 	best, other := it.references()
 	return best != "" && len(l.References) > 0 && !slices.Contains(l.References, best) && !slices.Contains(l.References, other)

@@ -58,7 +58,7 @@ func (it *item) amount() ledger.Amount {
 	return ledger.Amount(it.entry.Amount)
 }
 
-// split tells that the item moves no money itself, because its parts do.
+// split reports whether the item moves no money itself, because its parts do.
 func (it *item) split() bool { return it.part == nil && len(it.entry.Parts) > 0 }
 
 func (it *item) reversal() bool { return it.entry.Reversal || it.detail().Returned }

@@ -86,7 +86,7 @@ func hasOtherReference(first string, texts ...string) bool {
 	return false
 }
 
-// hasSeveralPayees tells that an item is a credit which only a person can share out.
+// hasSeveralPayees reports whether an item is a credit which only a person can share out.
 func (it *item) hasSeveralPayees() bool {
 	return it.named != nil && it.named.several && it.amount() > 0 && !it.reversal() && !it.split()
 }

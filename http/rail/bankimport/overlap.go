@@ -48,7 +48,7 @@ func (s *source) place(h hasher) {
 	}
 }
 
-// hasFinalStatement tells that the source, or a file that has stated a line, is a final statement
+// hasFinalStatement reports whether the source, or a file that has stated a line, is a final statement
 // with both balances. Such a file leaves out no booking of the time that it covers.
 func (s *source) hasFinalStatement(l *stored) bool {
 	return s.isFinal(s.id) || slices.ContainsFunc(l.Mentions, func(m payment.Mention) bool { return s.isFinal(m.Source) })

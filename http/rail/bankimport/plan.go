@@ -146,7 +146,7 @@ func (p *planner) compare(s *source, more bool) {
 	}
 }
 
-// mayPayTwice tells that a doubtful item may be a second debit of a payout. It is recorded as new:
+// mayPayTwice reports whether a doubtful item may be a second debit of a payout. It is recorded as new:
 // the payout's state makes it wait all the same, and unlike a doubtful line it raises an alarm.
 func (it *item) mayPayTwice() bool {
 	l := it.like
@@ -159,7 +159,7 @@ func (it *item) mayPayTwice() bool {
 	return l.Day == it.day || otherReference(it, l)
 }
 
-// hasOtherParts tells that an entry is paired with one whose parts are all recorded, and worded
+// hasOtherParts reports whether an entry is paired with one whose parts are all recorded, and worded
 // differently. A new part then means that the bank has split one sum in two ways, or that these
 // are two entries.
 func (it *item) hasOtherParts() bool {
@@ -257,7 +257,7 @@ func (p *planner) decide(s *source, it *item) {
 	l.planned = true
 }
 
-// isNoRepeat tells that a statement ends the doubt about a line: it has both that line and the one
+// isNoRepeat reports whether a statement ends the doubt about a line: it has both that line and the one
 // that it is like, or its format has stated that one as another booking.
 func (p *planner) isNoRepeat(s *source, it *item, l *stored) bool {
 	if l.Like == 0 {

@@ -8,7 +8,7 @@ import (
 	"coffer/http/rail/statement"
 )
 
-// takesBack tells that a statement may withdraw what an earlier one has stated as booked.
+// takesBack reports whether a statement may withdraw what an earlier one has stated as booked.
 func (s *source) takesBack() bool { return len(s.Cancelled) > 0 || s.Replaces != nil }
 
 // inquiry finds the lines that the statements of one file withdraw. All of them must have been
@@ -102,7 +102,7 @@ func (q *inquiry) candidates(it *item) []*stored {
 	return q.find(search{clue: q.clue(it), first: it.day, last: it.day})
 }
 
-// wasBookedAs tells that a cancelled entry is a line, and not merely another attempt at the same payment.
+// wasBookedAs reports whether a cancelled entry is a line, and not merely another attempt at the same payment.
 func (q *inquiry) wasBookedAs(s *source, it *item, l *stored) bool {
 	m, known := l.In(string(s.Format))
 	formatHadThisDay := known && it.day == m.Day
@@ -153,7 +153,7 @@ func (q *inquiry) replace(sources []*source) {
 	}
 }
 
-// covers tells that a statement replaces a mention of its day. An entry stands for its parts.
+// covers reports whether a statement replaces a mention of its day. An entry stands for its parts.
 func (q *inquiry) covers(s *source, l *payment.Line, m payment.Mention) bool {
 	correctsSameDayReport := s.Correction && m.Format == string(statement.BAI2SameDay)
 	replaced := m.Format == string(s.Format) || correctsSameDayReport

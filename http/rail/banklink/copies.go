@@ -91,7 +91,7 @@ func (c copies) spoolBytes(content []byte) (path string, err error) {
 	})
 }
 
-// keep moves a spooled file to its place for good.
+// keep moves a spooled file to its place permanently.
 func keep(spooled, path string) error {
 	if err := os.Rename(spooled, path); err != nil {
 		return err

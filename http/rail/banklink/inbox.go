@@ -52,14 +52,14 @@ func (c copies) arrivals() ([]arrival, error) {
 	return all, nil
 }
 
-// receive moves a spooled download into inbox/ for good, and returns its path there.
+// receive moves a spooled download into inbox/ permanently, and returns its path there.
 func (c copies) receive(spooled string, file folder.File, raw link.Hash) (string, error) {
 	_ = os.Chtimes(spooled, file.Modified, file.Modified) // The time only orders the copies.
 	path := c.path(inboxDir, inboxName(raw, file.Name))
 	return path, keep(spooled, path)
 }
 
-// isStartOf tells that the bank was still writing a file when this copy was made, which a later one has whole.
+// isStartOf reports whether the bank was still writing a file when this copy was made, which a later one has whole.
 func (a *arrival) isStartOf(later *original) bool {
 	hasSameName := filepath.Base(a.path) == inboxName(a.raw, later.Name)
 	if !hasSameName || a.Size >= later.Size {

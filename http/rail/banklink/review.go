@@ -46,7 +46,7 @@ func (m Machine) CheckApart(c *link.Config) error {
 	return nil
 }
 
-// Within tells that a path is a directory or lies below it, also by way of symbolic links. Neither has to exist.
+// Within reports whether a path is a directory or lies below it, also by way of symbolic links. Neither has to exist.
 func Within(path, dir string) bool {
 	relative, err := filepath.Rel(resolve(dir), resolve(path))
 	return err == nil && filepath.IsLocal(relative)

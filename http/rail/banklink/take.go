@@ -55,7 +55,7 @@ func (f *fetcher) statusOf(ctx context.Context, h link.Hash) (status link.FileSt
 	return status, err
 }
 
-// isAboutFile tells that the same file would get the same error again.
+// isAboutFile reports whether the same file would get the same error again.
 func isAboutFile(err error) bool {
 	rejection, rejected := fsm.AsRejection(err)
 	if !rejected {

@@ -92,7 +92,7 @@ func (e *camtEntry) partsBy(kind int) (parts []Part, sum runningSum) {
 	return parts, sum
 }
 
-// charged tells that the stated charges come to an amount. Banks state them on the payments, on
+// charged reports whether the stated charges come to an amount. Banks state them on the payments, on
 // the entry, or on both, where the entry may repeat those of its payments. They also disagree on
 // what ChrgInclInd refers to, so the charges are tried with and without regard to it.
 func (e *camtEntry) charged(amount runningSum) bool {

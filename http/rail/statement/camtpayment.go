@@ -101,7 +101,7 @@ func (e *camtEntry) addOrder(id string) {
 // subfamilies for a return, a cancellation and an ACH return, and SWIFT's returned item.
 var returnCodes = []string{"RRTN", "RPCR", "ARET", "NRTI"}
 
-// marksReturn tells that a credit with this transaction code returns a payment. A debit is never
+// marksReturn reports whether a credit with this transaction code returns a payment. A debit is never
 // taken so: banks give the same codes to a return that the owner of the account has ordered.
 func marksReturn(code, indicator string) bool {
 	parts := strings.FieldsFunc(code, func(r rune) bool { return r == '-' || r == '+' })

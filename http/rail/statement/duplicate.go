@@ -20,7 +20,7 @@ var duplicateWords = regexp.MustCompile(strings.Join([]string{
 	`дубл|повтор|уже |вже |ранее|уникал|қайтала|διπλ|ήδη|مكرر|تكرار|重复|重複|二重|중복`,
 }, "|"))
 
-// saysDuplicate tells that a code or an explanation may mean that the bank has had the order before.
+// saysDuplicate reports whether a code or an explanation may mean that the bank has had the order before.
 func saysDuplicate(text string) bool {
 	return duplicateWords.MatchString(strings.ToLower(oneLine(text)) + " ")
 }

@@ -53,7 +53,7 @@ func OpenSheet(in io.Reader, known []string, needs ...[]string) (*Sheet, error) 
 // Line is that of the header.
 func (s *Sheet) Line() int { return s.table.first.line }
 
-// Has tells that the header has one of these columns.
+// Has reports whether the header has one of these columns.
 func (s *Sheet) Has(names ...string) bool {
 	return slices.ContainsFunc(names, func(name string) bool { return s.table.has(columnKey(name)) })
 }

@@ -78,7 +78,7 @@ func checkPage[T any](data []*T) error {
 }
 
 // add translates one transaction. One stops no other if the ledger cannot hold its amount, or if
-// Stripe refuses for good to show its payment or the refunds of that.
+// Stripe permanently refuses to show its payment or the refunds of that.
 func (r *Rail) add(ctx context.Context, page *Balance, t *stripe.BalanceTransaction) (err error) {
 	var u units
 	e := payment.ProviderEntry{

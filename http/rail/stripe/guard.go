@@ -31,7 +31,7 @@ var (
 
 // Guard ties a rail to its node. Each function may be nil.
 type Guard struct {
-	// LiveOnly tells that test mode must not count.
+	// LiveOnly means that test mode must not count.
 	LiveOnly func() bool
 	// Now is the clock by which the signature of an event expires.
 	Now func() time.Time

@@ -73,7 +73,7 @@ func (e *Entry) addBirth(text string) {
 // minNumberLength keeps numbers out that many unrelated documents have.
 const minNumberLength = 6
 
-// addIdentifier tells whether the text can identify anybody.
+// addIdentifier reports whether the text can identify anybody.
 func (e *Entry) addIdentifier(kind, text string) bool {
 	id := Identifier{Kind: kind, Text: strings.TrimSpace(text)}
 	if len(Plain(text)) < minNumberLength || kind == Document && !strings.ContainsFunc(text, unicode.IsDigit) {

@@ -79,7 +79,7 @@ const (
 
 func (d *dictionary) key(clue string) uint64 { return maphash.String(d.seed, clue) << termBits }
 
-// cluesOf visits the word, its folding, each of them without one letter, and its consonants. Words that are one typo apart share a clue.
+// cluesOf iterates over the word, its folding, each of them without one letter, and its consonants. Words that are one typo apart share a clue.
 func cluesOf(plain, folded string) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		more := yield("-" + withoutVowels(folded))

@@ -9,7 +9,7 @@ import (
 	"coffer/store"
 )
 
-// history visits a customer's entries from some heights on backwards, one for each list of links, as long as they lie
+// history iterates over a customer's entries from some heights on backwards, one for each list of links, as long as they lie
 // above a height and after a time. It ends after MaxPayments, and reads the archive only if that may have such entries.
 func (r *reader) history(c *customer, next []uint64, above uint64, after store.Time) iter.Seq[payment] {
 	return func(yield func(payment) bool) {

@@ -35,7 +35,7 @@ func (d *Door) payForRSA(c *api.Call, app uint64) error {
 	return c.RationAll("unwrap", StrangerShares*rules.strangers)
 }
 
-// entitled tells that the token of a call opens its route, as far as this node knows.
+// entitled reports whether the token of a call opens its route, as far as this node knows.
 func (d *Door) entitled(c *api.Call, app uint64) bool {
 	v := d.Latest()
 	defer v.Close()

@@ -12,7 +12,7 @@ import (
 
 // The numbers of a BIN stand in a secret order. A ledger that was never restored draws from the
 // first half of the places. A restore cannot know which of them its lost history has given out,
-// so it leaves that half for good. The second half is a ring that a clock hand goes round, and a
+// so it leaves that half permanently. The second half is a ring that a clock hand goes round, and a
 // restored ledger draws only from the places that the hand has passed since its restore. A later
 // restore of the same backup therefore begins behind all that the earlier one could draw.
 const (

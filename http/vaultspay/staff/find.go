@@ -83,7 +83,7 @@ func addTransaction(s *console.Search, t *account.Transaction) {
 	s.AddIn(t.Tenant, transactionPath(t), transactionName(t), s.Name(t.Tenant, a.Owner))
 }
 
-// downFrom visits the numbers of a list that stand below a place and below an end, the newest first.
+// downFrom iterates over the numbers of a list that stand below a place and below an end, the newest first.
 func downFrom(s *console.Search, list serial.List, after string, end int) iter.Seq2[string, uint64] {
 	return func(yield func(string, uint64) bool) {
 		if below, err := strconv.Atoi(after); err == nil {

@@ -26,7 +26,7 @@ type Place interface {
 	// List visits the names directly below a folder that sort after a name, once each and in no
 	// order. They are given without the folder. The top has the empty name.
 	List(ctx context.Context, folder, after string, visit func(name string)) error
-	// Delete removes an object for good. One that is missing is no error.
+	// Delete removes an object permanently. One that is missing is no error.
 	Delete(ctx context.Context, name string) error
 	// Sweep removes what a Create that began before a time has left unfinished.
 	Sweep(ctx context.Context, before time.Time) error

@@ -186,7 +186,7 @@ func (r *Replay) interruption(segment *offsite.Segment) error {
 	return r.damaged(fmt.Errorf("%w from entry %d to %d, and no base follows yet; --until %s restores what came before", ErrGap, index+1, segment.Last, r.At()))
 }
 
-// compare ends the replay for good if the state is at an index and has another digest than the leader had there.
+// compare ends the replay permanently if the state is at an index and has another digest than the leader had there.
 func (r *Replay) compare(index uint64, digest [32]byte) {
 	if index == r.At().Index && digest != [32]byte{} && digest != r.Applied().Digest {
 		r.diverged(index)

@@ -130,7 +130,7 @@ func (s *Shipper) join(ctx context.Context) (*offsite.Store, error) {
 	return joined, err
 }
 
-// supersede freezes the cluster for good. When it returns nil, this node has applied the alarm.
+// supersede freezes the cluster permanently. When it returns nil, this node has applied the alarm.
 func (s *Shipper) supersede(ctx context.Context, reason string) error {
 	if s.isSuperseded() {
 		return nil

@@ -40,7 +40,7 @@ func (p waitingProposer) Propose(ctx context.Context, r fsm.Request) (fsm.Outcom
 		return p.Proposer.Propose(ctx, r)
 	}
 	if p.site.restorable.isStalled() {
-		if p.site.IsSuperseded() { // Its store stalls for good, and a client must not try again.
+		if p.site.IsSuperseded() { // Its store stalls permanently, and a client must not try again.
 			return fsm.Outcome{Index: p.site.config.Machine.Applied(), Rejection: fsm.ErrWriteFrozen}, nil
 		}
 		return fsm.Outcome{}, fmt.Errorf("%w: %w", api.ErrNotApplied, errUnshipped)

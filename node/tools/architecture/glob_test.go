@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// forTests tells that a file is a test, or belongs to a package that only tests use.
+// forTests reports whether a file is a test, or belongs to a package that only tests use.
 func (s source) forTests() bool {
 	return s.test || strings.HasSuffix(s.folder, "test") || s.folder == "node/tools/rig" || s.folder == "http/rail/stripe/double"
 }

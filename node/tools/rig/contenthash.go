@@ -14,7 +14,7 @@ import (
 	"coffer/snapshot"
 )
 
-// runsTwoReleases tells that the running nodes have different programs.
+// runsTwoReleases reports whether the running nodes have different programs.
 func (c *Cluster) runsTwoReleases() bool {
 	running := c.Others(nil)
 	return slices.ContainsFunc(running, func(n *Node) bool { return n.program != running[0].program })

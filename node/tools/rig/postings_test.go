@@ -93,7 +93,7 @@ func (p *postings) next(random *rand.Rand) *Write {
 	return w
 }
 
-// isFinal tells whether a capture frees the rest of its hold.
+// isFinal reports whether a capture frees the rest of its hold.
 func (m move) isFinal() bool { return m.amount%2 == 0 }
 
 // holdToCapture draws one of the last writes, and returns it if it has placed a hold that nobody has captured.

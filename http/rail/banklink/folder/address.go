@@ -93,7 +93,7 @@ func parseHostKey(line string) (ssh.PublicKey, error) {
 	return key, nil
 }
 
-// isPlain tells that a name stays inside its folder. Banks name their files in any encoding.
+// isPlain reports whether a name stays inside its folder. Banks name their files in any encoding.
 func isPlain(name string) bool {
 	staysInside := name != "." && filepath.IsLocal(name) && !strings.ContainsAny(name, "/\\\x00")
 	return staysInside && len(name) <= maxNameBytes

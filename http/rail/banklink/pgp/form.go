@@ -29,7 +29,7 @@ var firstPackets = map[byte][]byte{
 	11: {'b', 't', 'u'}, // literal data
 }
 
-// isBinary tells that a file begins with a packet. The tag alone does not show that, because a text
+// isBinary reports whether a file begins with a packet. The tag alone does not show that, because a text
 // that begins with an accented letter has one too.
 func isBinary(head []byte) bool {
 	if len(head) < 7 || head[0]&0x80 == 0 {

@@ -152,7 +152,7 @@ func list(w http.ResponseWriter, r *http.Request, all []object) {
 	answer(w, http.StatusOK, object{"object": "list", "data": page[:min(limit, len(page))], "has_more": len(page) > limit})
 }
 
-// passes tells that an object fits the filters of a list.
+// passes reports whether an object fits the filters of a list.
 func passes(r *http.Request, o object) bool {
 	for _, name := range []string{"payment_intent", "status"} {
 		if want := r.FormValue(name); want != "" && o[name] != want {

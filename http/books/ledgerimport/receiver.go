@@ -15,8 +15,11 @@ import (
 	"coffer/store"
 )
 
-// Door takes the steps of imports on a node.
-type Door struct {
+// Door is the former name of Receiver.
+type Door = Receiver
+
+// Receiver takes the steps of imports on a node.
+type Receiver struct {
 	Proposer fsm.Proposer
 	Personal *personal.Keys
 }
@@ -36,7 +39,7 @@ type sorting struct {
 
 // Take submits what is new in a step, with its descriptions encrypted. If another run books the same
 // meanwhile, the references keep it from being booked twice.
-func (d Door) Take(c *api.Call, name string, s *Step) (Outcome, error) {
+func (d Receiver) Take(c *api.Call, name string, s *Step) (Outcome, error) {
 	var found sorting
 	err := c.Read(func(v *store.View) error {
 		l, err := book.Writable(v, name)
@@ -70,7 +73,7 @@ func (d Door) Take(c *api.Call, name string, s *Step) (Outcome, error) {
 	return Outcome{int(done.Opened), int(done.Booked), found.faults}, err
 }
 
-func (d Door) draft(c *api.Call, name string, t *Transaction, offset book.Offset) (book.Draft, error) {
+func (d Receiver) draft(c *api.Call, name string, t *Transaction, offset book.Offset) (book.Draft, error) {
 	texts := books.Texts{Description: t.Description, Metadata: t.Metadata}.Encode()
 	stored, errSeal := texts.Stored(c, d.Personal, name, books.OfTransactions)
 	reference, errHash := books.Reference(c, d.Personal, t.Reference, t.Postings, texts)
@@ -110,7 +113,7 @@ func (f *sorting) sort(s *Step) {
 	}
 }
 
-func (d Door) opening(c *api.Call, name string, a *Account) (o book.Opening, err error) {
+func (d Receiver) opening(c *api.Call, name string, a *Account) (o book.Opening, err error) {
 	o = book.Opening{Name: a.Name, Kind: a.kind(), Currency: a.Currency, Frozen: a.Frozen, Overdraft: *cmp.Or(a.Overdraft, new(book.UsualOverdraft(a.kind())))}
 	if a.Ceiling != nil && *a.Ceiling != book.Unlimited {
 		o.Ceiling = a.Ceiling
@@ -121,7 +124,7 @@ func (d Door) opening(c *api.Call, name string, a *Account) (o book.Opening, err
 	return o, err
 }
 
-// isNamesake tells that the ledger has an account under the same new name for another old one.
+// isNamesake reports whether the ledger has an account under the same new name for another old one.
 func (f *sorting) isNamesake(a *Account, has ledger.Account) bool {
 	if a.Original == "" {
 		return false

@@ -11,14 +11,17 @@ import (
 	"coffer/store"
 )
 
-// Standing is one bank account in one currency, on the last day for which the bank has stated a balance.
-type Standing struct {
+// LatestItem is one bank account in one currency, on the last day for which the bank has stated a balance.
+type LatestItem struct {
 	Item
 	// Day is that of the statement. Without one it is the day that was asked for, and Bank is nil.
 	Day ledger.Day
-	// StatedLater tells that a statement closes after the day that was asked for.
+	// StatedLater means that a statement closes after the day that was asked for.
 	StatedLater bool
 }
+
+// Standing is the former name of LatestItem.
+type Standing = LatestItem
 
 // APIs lists those that share the bank account.
 func (i *Item) APIs() []string { return strings.Split(i.API, "+") }
@@ -28,11 +31,11 @@ func (c *Comparison) Only(api string) {
 	c.accounts = slices.DeleteFunc(c.accounts, func(a *account) bool { return !slices.Contains(a.apis, api) })
 }
 
-// Standings compares each bank account and currency on its own last stated day that is not after until.
+// LatestItems compares each bank account and currency on its own last stated day that is not after until.
 // It costs as much as a Report for each such day, and one for until.
-func (c *Comparison) Standings(until ledger.Day) (all []Standing, err error) {
+func (c *Comparison) LatestItems(until ledger.Day) (all []LatestItem, err error) {
 	for _, a := range c.accounts {
-		own, err := c.standingsOf(a, until)
+		own, err := c.latestItemsOf(a, until)
 		if err != nil {
 			return nil, err
 		}
@@ -41,7 +44,10 @@ func (c *Comparison) Standings(until ledger.Day) (all []Standing, err error) {
 	return all, nil
 }
 
-func (c *Comparison) standingsOf(a *account, until ledger.Day) (all []Standing, err error) {
+// Standings is the former name of LatestItems.
+func (c *Comparison) Standings(until ledger.Day) ([]LatestItem, error) { return c.LatestItems(until) }
+
+func (c *Comparison) latestItemsOf(a *account, until ledger.Day) (all []LatestItem, err error) {
 	dayOfCurrency := func(currency string) ledger.Day { return cmp.Or(a.lastDayUntil(currency, until), until) }
 	lastDays := a.lastDays()
 	days := []ledger.Day{until}
@@ -56,11 +62,11 @@ func (c *Comparison) standingsOf(a *account, until ledger.Day) (all []Standing, 
 		}
 		for _, item := range items {
 			if dayOfCurrency(item.Currency) == day {
-				all = append(all, Standing{Item: item, Day: day, StatedLater: lastDays[item.Currency] > until})
+				all = append(all, LatestItem{Item: item, Day: day, StatedLater: lastDays[item.Currency] > until})
 			}
 		}
 	}
-	slices.SortFunc(all, func(x, y Standing) int { return cmp.Compare(x.Currency, y.Currency) })
+	slices.SortFunc(all, func(x, y LatestItem) int { return cmp.Compare(x.Currency, y.Currency) })
 	return all, nil
 }
 
