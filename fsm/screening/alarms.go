@@ -61,7 +61,7 @@ func lateWork(r store.Reader, now store.Time) (alarms []fsm.Alarm) {
 	case ledger.ArchivedAt(r, height): // The entry is old, and its time would have to be read from the archive.
 		alarms = append(alarms, fsm.Alarm{Kind: Behind, Node: "monitoring", Reason: unjudged})
 	default:
-		warnAfter(store.Time(ledger.FactAt(r, height).Entry.Time).Add(judgedWithin), "monitoring", unjudged)
+		warnAfter(store.Time(ledger.FactAt(r, height-1).Entry.Time).Add(judgedWithin), "monitoring", unjudged)
 	}
 	return alarms
 }

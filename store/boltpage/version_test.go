@@ -11,7 +11,7 @@ import (
 // Before a version changes here, compare the new internal/common (meta and page layout), tx.go (order of writes, a meta
 // page written whole) and node.go (splits) with them, and run the faults T5 and T14 of store and cluster.
 func TestThePagesAreThoseOfTheVersionsThatWereReviewed(t *testing.T) {
-	reviewed := map[string]string{"go.etcd.io/bbolt": "v1.5.0", "github.com/hashicorp/raft-boltdb/v2": "v2.3.1"}
+	reviewed := map[string]string{"go.etcd.io/bbolt": "v1.5.1", "github.com/hashicorp/raft-boltdb/v2": "v2.3.1"}
 	text, err := os.ReadFile("../../go.mod")
 	if err != nil {
 		t.Fatal(err)
