@@ -4,6 +4,8 @@ import (
 	"context"
 	"fmt"
 
+	"github.com/dustin/go-humanize"
+
 	"coffer/fsm"
 	"coffer/node/alarm"
 )
@@ -11,16 +13,16 @@ import (
 // roomAgain is the reason of no_space once its cause has ended. Only an operator lets writes go on.
 const roomAgain = "the disk was nearly full, and has room again"
 
-// report raises no_space while the disk is low, and says in that alarm when it has room again. That
-// takes one reserve more, so a disk near the limit does not change the reason at every look.
+// report raises no_space while the disk is low, and says in that alarm when it has room again. That takes
+// an eighth of the reserve more, so a disk near the limit does not change the reason at every look.
 func (d *disk) report(alarms *alarm.Raiser) {
-	present, raised := alarms.Find(fsm.NoSpace, alarms.NodeID)
-	saysLow := raised && present.Reason != roomAgain
+	limit := 4 * d.reserve
 	var err error
 	switch {
-	case !saysLow && d.low():
-		err = alarms.Raise(context.Background(), fsm.NoSpace, alarms.NodeID, fmt.Sprintf("%d bytes are left", d.free()))
-	case saysLow && d.reserve > 0 && d.free() >= 5*d.reserve:
+	case d.low():
+		reason := fmt.Sprintf("the disk has less than %s free, which is four times --disk-reserve", humanize.IBytes(uint64(limit)))
+		err = alarms.Raise(context.Background(), fsm.NoSpace, alarms.NodeID, reason)
+	case alarms.IsRaised(fsm.NoSpace, alarms.NodeID) && d.free() >= limit+d.reserve/8:
 		err = alarms.Restate(context.Background(), fsm.NoSpace, alarms.NodeID, roomAgain)
 	}
 	if err != nil {

@@ -15,10 +15,11 @@ func TestTheAlarmOfAFullDiskSaysWhenItHasRoomAgain(t *testing.T) {
 	m := fsmtest.New(t, fsmtest.Options{Modules: modules.All()})
 	alarms := alarmtest.Raiser(m, "a", "a")
 	d := newDisk(t.TempDir(), 100, slog.New(slog.DiscardHandler))
+	const low = "the disk has less than 400 B free, which is four times --disk-reserve"
 	for _, step := range []struct {
 		free int64
 		want string
-	}{{900, ""}, {399, "399 bytes are left"}, {398, "399 bytes are left"}, {499, "399 bytes are left"}, {500, roomAgain}, {300, "300 bytes are left"}} {
+	}{{900, ""}, {399, low}, {411, low}, {412, roomAgain}, {400, roomAgain}, {300, low}} {
 		d.ask = func(string) (int64, error) { return step.free, nil }
 		d.report(alarms)
 		alarm, _ := alarms.Find(fsm.NoSpace, "a")

@@ -2,6 +2,8 @@ package node
 
 import (
 	"context"
+	"crypto/tls"
+	"crypto/x509"
 	"time"
 
 	"coffer/node/alarm"
@@ -13,7 +15,8 @@ import (
 func (n *Node) expiryWatcher() *alarm.ExpiryWatcher {
 	sources := []alarm.Source{n.certificates, n.linkKeys}
 	if !n.gate.Rehearsal {
-		token := &keyring.TokenWatch{Lookup: n.config.Secrets.LookupToken, Clock: time.Now}
+		service := func() (keyring.KeyService, bool) { return n.config.Secrets.KeyServiceInUse() }
+		token := &keyring.TokenWatch{Service: service, Clock: time.Now}
 		sources = append(sources, token.Credentials)
 	}
 	return &alarm.ExpiryWatcher{Alarms: n.raiser, Sources: sources, Leads: n.leads, Alert: n.alert, Clock: time.Now}
@@ -21,14 +24,26 @@ func (n *Node) expiryWatcher() *alarm.ExpiryWatcher {
 
 func (n *Node) certificates(context.Context) (all []alarm.Credential) {
 	if public := n.public.Load(); public != nil {
-		all = append(all, alarm.Credential{
-			Name: "api-certificate", What: "the certificate of --tls-cert", Issued: public.Leaf.NotBefore, Expires: public.Leaf.NotAfter,
-		})
+		all = append(all, firstToExpire(public))
 	}
 	if n.port != nil {
 		all = append(all, alarm.Credential{Name: "cluster-certificate", What: "the certificate of the cluster port", Expires: n.port.Expiry()})
 	}
 	return all
+}
+
+// firstToExpire looks at the whole chain, because clients also refuse an expired certificate of an issuer.
+func firstToExpire(public *tls.Certificate) alarm.Credential {
+	first := alarm.Credential{Name: "api-certificate", What: "the certificate of --tls-cert", Issued: public.Leaf.NotBefore, Expires: public.Leaf.NotAfter}
+	for _, raw := range public.Certificate[1:] {
+		issuer, err := x509.ParseCertificate(raw)
+		if err == nil && issuer.NotAfter.Before(first.Expires) {
+			first.What = "the certificate of an issuer in --tls-cert"
+			first.Issued = issuer.NotBefore
+			first.Expires = issuer.NotAfter
+		}
+	}
+	return first
 }
 
 func (n *Node) linkKeys(context.Context) (all []alarm.Credential) {

@@ -3,6 +3,7 @@
 package node
 
 import (
+	"crypto/tls"
 	"encoding/json"
 	"net/http"
 	"path/filepath"
@@ -69,5 +70,20 @@ func TestVaultSaysWhenItsTokenExpires(t *testing.T) {
 	periodic := lookUp(created.Auth.Token)
 	if periodic.Lifetime != 48*time.Hour || (time.Until(periodic.Expires)-48*time.Hour).Abs() > time.Hour || periodic.HasLimitedUses {
 		t.Errorf("a token for two days is %+v", periodic)
+	}
+}
+
+func TestTheCertificateOfAnIssuerCountsIfItExpiresFirst(t *testing.T) {
+	t.Parallel()
+	load := func(expires time.Time) tls.Certificate {
+		loaded, err := tls.LoadX509KeyPair(pair(t, t.TempDir(), 1, expires))
+		noError(t, err)
+		return loaded
+	}
+	end := time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC)
+	chain := load(end.AddDate(1, 0, 0))
+	chain.Certificate = append(chain.Certificate, load(end).Certificate[0], load(end.AddDate(9, 0, 0)).Certificate[0])
+	if first := firstToExpire(&chain); !first.Expires.Equal(end) || !strings.Contains(first.What, "issuer") {
+		t.Errorf("the first to expire is %+v", first)
 	}
 }

@@ -26,9 +26,9 @@ type AlarmKind struct {
 // and for a listed one without a rule in docs/alerts.yml.
 var AlarmKinds = []AlarmKind{
 	{
-		Name: fsm.NoSpace, NeedsDisarming: true, Page: "operate/sizing.md",
+		Name: fsm.NoSpace, NeedsDisarming: true,
 		Meaning: "A node has less than four times `--disk-reserve` free. Writes get 507.",
-		Remedy:  "Free some space on that node.",
+		Remedy:  "Free some space on that node, unless the alarm says that it has room again.",
 	}, {
 		Name: fsm.Diverged, NeedsDisarming: true, Page: "operate/cluster.md#replace-a-dead-node",
 		Meaning: "Two nodes computed different states. Writes get 503 `writes_frozen`.",
@@ -60,7 +60,7 @@ var AlarmKinds = []AlarmKind{
 	}, {
 		Name: fsm.Expiring, Page: "operate/certificates.md#what-expires",
 		Meaning: "A certificate, an OpenPGP key or the token of the key service expires soon, or has expired.",
-		Remedy:  "Renew or replace what the alarm names.",
+		Remedy:  "Renew or replace what the alarm names. The node takes a new certificate, or a new file with a token, without a restart.",
 	}, {
 		Name: NoRate, Page: "accounting/chart-of-accounts.md#currencies",
 		Meaning: "A currency has no rate for limits. AEVION counts its minor unit as one tiyin, and VirtuOZ counts every amount as above all limits.",
@@ -136,7 +136,7 @@ var AlarmKinds = []AlarmKind{
 	}, {
 		Name: fsm.OffsiteBehind, Page: "operate/losing-a-site.md#trouble",
 		Meaning: "The offsite store has not been current for ten seconds.",
-		Remedy:  "Remove the cause that the alarm names. Disarm the alarm only if no node has a store any more.",
+		Remedy:  "Remove the cause that the alarm names. If no node has a store any more, run `coffer alarm disarm offsite_behind` with the id that the alarm is about.",
 	}, {
 		Name: fsm.Superseded, Page: "operate/losing-a-site.md#take-over",
 		Meaning: "Another site has taken over. Writes get 503 `writes_frozen`.",

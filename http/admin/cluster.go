@@ -48,7 +48,7 @@ var clusterCodes = api.Codes{
 	ErrNotEligible.Code:       {Status: http.StatusConflict, Message: "The node is not eligible."},
 	ErrNoPort.Code:            {Status: http.StatusConflict, Message: "This node takes no peers: make it a cluster with coffer init."},
 	fsm.ErrTokenLifetime.Code: {Status: http.StatusUnprocessableEntity, Message: "A token is good for up to 24 hours."},
-	fsm.ErrAlarmNotFound.Code: {Status: http.StatusNotFound, Message: "There is no such alarm, or it is one that ends only with its cause."},
+	fsm.ErrAlarmNotFound.Code: {Status: http.StatusNotFound, Message: "There is no such alarm, or it is one that ends only with its cause. Give the columns KIND and NODE of coffer alarm list."},
 	fsm.ErrNotNewer.Code:      {Status: http.StatusConflict, Message: "A version only goes up."},
 	fsm.ErrMemberTooOld.Code:  {Status: http.StatusConflict, Message: "Not every member is ready for this version."},
 }

@@ -21,14 +21,14 @@ type Credential struct {
 	Name string
 	// Tenant is the owner of a credential that is the same on all nodes. It is empty for one of this node.
 	Tenant string
-	// What begins the reason of the alarm, such as "the certificate of the API".
+	// What describes the credential in the reason of the alarm, such as "the certificate of the API".
 	What string
 	// Issued may be zero if it is not known.
 	Issued, Expires time.Time
 }
 
 // Notice is how long before its end a credential raises the alarm: 30 days, or a quarter of its lifetime
-// if that is shorter. Tools that renew by themselves do so at a third, so they raise none.
+// if that is shorter. Tools that renew a credential do so while a third of its lifetime is left, so they raise no alarm.
 func (c Credential) Notice() time.Duration {
 	if c.Issued.IsZero() {
 		return maxNotice
@@ -36,7 +36,7 @@ func (c Credential) Notice() time.Duration {
 	return min(maxNotice, c.Expires.Sub(c.Issued)/4)
 }
 
-// IsDue reports whether the notice has begun.
+// IsDue reports whether the credential needs the alarm at a time.
 func (c Credential) IsDue(now time.Time) bool { return c.Expires.Sub(now) <= c.Notice() }
 
 func (c Credential) reason(now time.Time) string {
@@ -56,15 +56,15 @@ type ExpiryWatcher struct {
 	Alarms  *Raiser
 	Sources []Source
 	Leads   func() bool
-	// Alert is told once of each alarm that cannot be raised, as without a vote or a leader.
+	// Alert logs each alarm once that cannot be raised, for example without a vote or without a leader.
 	Alert func(text string, about ...any)
 	Clock func() time.Time
 
-	alerted map[string]bool // the texts that Alert knows
+	alerted map[string]bool // the texts that were passed to Alert already
 }
 
-// Run looks at all credentials until the context ends. It waits before the first look, in which
-// time a node that starts finds its leader.
+// Run looks at all credentials until the context ends. The first look comes after one interval,
+// so that a node which has just started has found its leader.
 func (w *ExpiryWatcher) Run(ctx context.Context) {
 	ticker := time.NewTicker(expiryInterval)
 	defer ticker.Stop()
@@ -86,8 +86,8 @@ func (w *ExpiryWatcher) Step(ctx context.Context) {
 		owner, _, _ := strings.Cut(a.Node, "/")
 		isOwn := owner == w.Alarms.NodeID
 		// A tenant has no vote, and neither has a former node, which cannot end its alarms any more.
-		isLeaders := leads && !w.Alarms.Votes(owner)
-		return a.Kind == fsm.Expiring && (isOwn || isLeaders)
+		fallsToLeader := leads && !w.Alarms.Votes(owner)
+		return a.Kind == fsm.Expiring && (isOwn || fallsToLeader)
 	}
 	err := w.Alarms.Sync(ctx, owns, due)
 	if err == nil || ctx.Err() != nil {

@@ -1,8 +1,8 @@
-// Package alarm is the one way in which a node raises and ends alarms. It also watches what expires.
+// Package alarm is the one way in which the parts of a node raise and end alarms. It also watches what expires.
 //
 // An alarm is a row of the replicated state, so every node shows it and it survives a restart.
-// modules.AlarmKinds describes the kinds. A condition that the state itself shows needs nobody to
-// raise it: see modules.Alarms.
+// It has a kind, which modules.AlarmKinds describes, and is about a node, a tenant or a setting, which
+// fsm.Alarm keeps in its field Node. A condition that the state itself shows needs nobody to raise it: see modules.Alarms.
 package alarm
 
 import (
@@ -21,7 +21,7 @@ import (
 const submitTimeout = 5 * time.Second
 
 // Raiser changes the alarms of a cluster on behalf of one node. It submits nothing that would change
-// nothing or that the cluster would refuse, so callers may repeat a call as often as they look.
+// nothing or that the cluster would refuse, so a caller that polls may repeat its call each time.
 // Any goroutine may use it.
 type Raiser struct {
 	NodeID   string
@@ -73,8 +73,9 @@ func (r *Raiser) Raise(ctx context.Context, kind, about, reason string) error {
 	return nil
 }
 
-// mustRaiseAnew reports whether an alarm can get a new reason only by being ended first, which is so until
-// version 4 is in force. The other kinds keep their reason until then, because their end has an effect.
+// mustRaiseAnew reports whether an alarm gets a new reason by being ended and raised again, which loses its start.
+// That is the only way until version 4 is in force. It is safe only for kinds that merely inform. The others keep
+// their reason until then, because ending one would, for example, unfreeze writes or let the log be truncated.
 func (r *Raiser) mustRaiseAnew(kind string) bool {
 	onlyInforms := kind == fsm.Safeguarding || kind == fsm.ArchiveUnreadable
 	return onlyInforms && r.version() < fsm.RestateAlarm.Since

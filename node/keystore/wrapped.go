@@ -106,18 +106,15 @@ func KeyService(lookup func(string) (string, bool)) (*transit.Service, error) {
 	return transit.New(address, token, authorities)
 }
 
-// LookupToken asks the key service about the token that a start would use now. It calls nobody,
-// and returns a zero token, unless this process has needed that service.
-func (s *Secrets) LookupToken(ctx context.Context) (transit.Token, error) {
+// KeyServiceInUse returns the key service, with the token that a start would use now. It returns false
+// if this process has not needed that service, or if the token cannot be read.
+func (s *Secrets) KeyServiceInUse() (*transit.Service, bool) {
 	unwrapped.Lock()
 	isUsed := len(unwrapped.secrets) > 0
 	unwrapped.Unlock()
 	if !isUsed || s.lookup == nil {
-		return transit.Token{}, nil
+		return nil, false
 	}
 	service, err := KeyService(s.lookup)
-	if err != nil {
-		return transit.Token{}, err
-	}
-	return service.LookupToken(ctx)
+	return service, err == nil
 }

@@ -106,6 +106,9 @@ func PrintReport(out io.Writer, asJSON bool, r *admin.Report) error {
 			since = " since " + day(a.Raised)
 		}
 		visible.Fprintf(&text, "  * %s about %s%s: %s\n", a.Kind, a.Node, since, a.Reason)
+		if a.Remedy != "" {
+			visible.Fprintf(&text, "    * What to do: %s\n", a.Remedy)
+		}
 	}
 	_, err := visible.WriteLines(out, text.String())
 	return err

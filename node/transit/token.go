@@ -2,6 +2,7 @@ package transit
 
 import (
 	"context"
+	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -20,6 +21,12 @@ type Token struct {
 	HasLimitedUses bool
 }
 
+// ErrTokenRefused says that the token has expired, or that it may not ask about itself.
+var ErrTokenRefused = errors.New("the key service refuses the lookup of its token")
+
+// TokenHash tells one token from another, and does not reveal it.
+func (s *Service) TokenHash() [sha256.Size]byte { return sha256.Sum256([]byte(s.token)) }
+
 // LookupToken asks the service about its token. The default policy of Vault and OpenBao allows that.
 func (s *Service) LookupToken(ctx context.Context) (Token, error) {
 	server, _, found := strings.Cut(s.base, "/v1/")
@@ -33,6 +40,9 @@ func (s *Service) LookupToken(ctx context.Context) (Token, error) {
 		return Token{}, fmt.Errorf("the key service at %s cannot be reached: %s", request.URL.Host, egress.Reason(err))
 	}
 	defer func() { _ = response.Body.Close() }() // It was only read.
+	if response.StatusCode == http.StatusForbidden {
+		return Token{}, ErrTokenRefused
+	}
 	if response.StatusCode != http.StatusOK {
 		return Token{}, fmt.Errorf("the key service answers %d to the lookup of its token", response.StatusCode)
 	}

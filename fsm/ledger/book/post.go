@@ -39,7 +39,7 @@ type Draft struct {
 	Texts     Texts      `cbor:"4,keyasint,omitempty"`
 	Asserts   []Balance  `cbor:"5,keyasint,omitempty"` // conditions that must hold after the transaction
 	Offset    Offset     `cbor:"6,keyasint,omitempty"`
-	Force     bool       `cbor:"7,keyasint,omitempty" since:"3"` // overrides limits and freezes, which the entry records
+	Force     bool       `cbor:"7,keyasint,omitempty" since:"3"` // overrides limits and freezes, but no stop by screening; the entry records it
 	Bounds    []Bound    `cbor:"8,keyasint,omitempty" since:"3"` // conditions that must hold after the transaction
 	// Once makes a draft in a batch idempotent, as if the draft were a Post request with that id.
 	Once *fsm.Once `cbor:"9,keyasint,omitempty" since:"3"`
@@ -121,7 +121,7 @@ func (c *postingContext) book(d *Draft, t ledger.Transaction) (Booked, error) {
 }
 
 // bookWithoutIDs is like book, but does not compute the ids of a new transaction. A batch calls it directly, because
-// its result keeps only the tag of each new transaction.
+// its result keeps only a short part of each new id.
 func (c *postingContext) bookWithoutIDs(d *Draft, t ledger.Transaction) (Booked, error) {
 	if d.Reference.Text != "" {
 		if first, err := d.Reference.findRepeated(c.ctx, c.ledger, d.Day); err != nil {

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// These are the codes with which the client gives up on a call. Other codes, such as insufficient_funds, come from the API.
+// These are the codes with which the client gives up on a call. Most other codes, such as insufficient_funds, come from the API.
 const (
 	// CodeUnavailable means that nothing has happened.
 	CodeUnavailable = "unavailable"
@@ -82,7 +82,7 @@ func (e *Error) mayHaveApplied() bool {
 
 // finalError turns the failure of the last attempt into the error for the caller. If any attempt of a
 // write may have taken effect, the code becomes CodeOutcomeUnknown. Two kinds of refusal keep their
-// code: a definitive one that is not retryable, and status 400, which every attempt must have received.
+// code: a definitive one that is not retryable, and status 400, which any earlier attempt would have received too.
 func (r *request) finalError(last *Error) *Error {
 	e := *last
 	e.Key = r.key

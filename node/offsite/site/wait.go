@@ -20,7 +20,8 @@ const askTimeout = time.Second
 
 func (s *Site) waitsForStore() bool { return s.config.Plan.Wait && s.ships() }
 
-// Acknowledger wraps the proposer of everything that is answered to the outside. Without --offsite-wait it returns it as it is.
+// Acknowledger returns the proposer for writes that clients get a response to. Under --offsite-wait it holds each outcome
+// back until the offsite store can restore it. Otherwise it is log itself.
 func (s *Site) Acknowledger(log fsm.Proposer) fsm.Proposer {
 	if !s.waitsForStore() {
 		return log
@@ -46,7 +47,7 @@ func (p waitingProposer) Propose(ctx context.Context, r fsm.Request) (fsm.Outcom
 		return fsm.Outcome{}, fmt.Errorf("%w: %w", api.ErrNotApplied, errUnshipped)
 	}
 	outcome, err := p.Proposer.Propose(ctx, r)
-	// That refusal promises nothing, and after a take-over it is never shipped.
+	// A refusal for frozen writes has changed nothing, so it need not wait. After a take-over it would wait forever.
 	isFrozen := outcome.Rejection != nil && fsm.ErrWriteFrozen.Is(outcome.Rejection)
 	if err != nil || isFrozen || p.site.restorable.cover(ctx, outcome.Index) {
 		return outcome, err
@@ -77,7 +78,8 @@ func (s *Site) ShippedForPeers() func(context.Context, uint64) uint64 {
 	}
 }
 
-// Follow learns from the leader how far the store is, until the context ends. That must not be before the node's servers have stopped.
+// Follow keeps asking the leader up to which entry the offsite store can restore, and notices when the store stalls. It raises
+// offsite_behind if the leader ships nothing. Requests wait for what it learns, so its context must outlast the node's servers.
 func (s *Site) Follow(ctx context.Context) {
 	var watching sync.WaitGroup
 	defer watching.Wait()
@@ -110,6 +112,7 @@ func (s *Site) Follow(ctx context.Context) {
 }
 
 // noticeStalls lets a node refuse writes at once, even if no write of its own has met the stalled store.
+// It relies on cover, which records a stall when its time runs out.
 func (s *Site) noticeStalls(ctx context.Context) {
 	for pauseFor(ctx, pollInterval) {
 		if !s.restorable.isStalled() {
@@ -119,7 +122,7 @@ func (s *Site) noticeStalls(ctx context.Context) {
 }
 
 // WhileCallsMayLeave runs work whenever this site is in service and its store does not stall, until the
-// context ends. A stall ends the work as the end of a leadership does, so webhooks and mails keep their attempts.
+// context ends. A stall ends the work as the end of a leadership does, so webhooks and mails use up no attempts.
 func (s *Site) WhileCallsMayLeave(ctx context.Context, work func(context.Context)) {
 	isHeld := func() bool { return s.IsSuperseded() || s.restorable.isStalled() }
 	if !s.ships() && !isHeld() {
