@@ -21,15 +21,12 @@ func statsOf(t testing.TB, db *DB) FileStats {
 func TestFileStatsTellWhoKeepsPages(t *testing.T) {
 	a, db := lived(t, 3, func(int) bool { return true })
 	path := db.options.Path
-	before := statsOf(t, db)
+	before := awaitNoReader(t, db)
 	if info, err := os.Stat(path); err != nil || info.Size() != before.Bytes {
 		t.Errorf("the file has %d bytes, want %v %v", before.Bytes, info.Size(), err)
 	}
 	if before.Free <= 0 || before.Freelist <= 0 || before.Free >= before.Bytes {
 		t.Errorf("a file that was changed often has %d free bytes in a list of %d", before.Free, before.Freelist)
-	}
-	if before.Reads != 1 || before.Oldest != 0 {
-		t.Errorf("nobody reads: %+v", before)
 	}
 	v := db.Latest()
 	if held := statsOf(t, db); held.Reads != 1 || held.Oldest != 0 {
@@ -47,14 +44,20 @@ func TestFileStatsTellWhoKeepsPages(t *testing.T) {
 		t.Errorf("it does not get older: %v, then %v", first.Oldest, second.Oldest)
 	}
 	v.Close()
-	// The flusher lets go of the transaction a moment after the flush counts.
+	awaitNoReader(t, db)
+}
+
+// awaitNoReader returns the stats once only the store itself reads. The flusher lets go of
+// its transaction a moment after the flush counts.
+func awaitNoReader(t *testing.T, db *DB) FileStats {
+	t.Helper()
 	for late := time.Now().Add(time.Minute); ; {
-		after := statsOf(t, db)
-		if after.Reads == 1 && after.Oldest == 0 {
-			return
+		stats := statsOf(t, db)
+		if stats.Reads == 1 && stats.Oldest == 0 {
+			return stats
 		}
 		if time.Now().After(late) {
-			t.Fatalf("it has ended: %+v", after)
+			t.Fatalf("nobody reads: %+v", stats)
 		}
 	}
 }
