@@ -50,7 +50,7 @@ func compress(rows *[bundleRows][]byte) []byte {
 	}
 	*buffer = slices.Grow(blocks, s2.MaxEncodedLen(len(blocks)))
 	room := (*buffer)[len(blocks):cap(*buffer)]
-	return bytes.Clone(s2.Encode(room, blocks))
+	return bytes.Clone(s2.Encode(room, blocks)) //nolint:staticcheck // S2 is the stored format, whatever has superseded it.
 }
 
 // expand reverses compress. What is damaged gives an empty bundle, whose rows fail their checksums.

@@ -47,7 +47,7 @@ func printRemedies(out io.Writer, alarms []admin.Alarm) error {
 			continue
 		}
 		printed[a.Remedy] = true
-		visible.Fprintf(&text, "\nWhat to do about %s: %s\nSee %s.\n", a.Kind, a.Remedy, a.Manual)
+		_, _ = visible.Fprintf(&text, "\nWhat to do about %s: %s\nSee %s.\n", a.Kind, a.Remedy, a.Manual) // A builder never fails.
 	}
 	_, err := visible.WriteLines(out, text.String())
 	return err

@@ -87,7 +87,7 @@ func TestARunningLinkSaysWhenTheBanksKeyExpires(t *testing.T) {
 	s := newSite(t, Values{})
 	const lifetime = 40 * 24 * time.Hour
 	expiring := func() (keys []ExpiringKey) {
-		s.Read(func(v *store.View) { keys = s.engine.Machine.ExpiringKeys(v) })
+		s.Read(func(v *store.View) { keys = s.engine.ExpiringKeys(v) })
 		return keys
 	}
 	s.set(Values{}, s.newKeyPairFor(uint32(lifetime/time.Second)).public.Bytes())
