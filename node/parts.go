@@ -26,8 +26,12 @@ import (
 
 func (n *Node) wireAlarms() {
 	n.raiser = &alarm.Raiser{
-		NodeID:   n.dir.Identity.NodeID,
-		Latest:   n.db.Latest,
+		NodeID: n.dir.Identity.NodeID,
+		Read: func(read func(*store.View)) {
+			v := n.db.Latest()
+			defer v.Close()
+			read(v)
+		},
 		Proposer: n,
 		Votes:    func(id string) bool { return n.cluster.Votes(id) },
 		Logger:   n.logger,

@@ -6,7 +6,7 @@ import "coffer/node/task"
 func (n *Node) tasks() []task.Task {
 	all := []task.Task{task.Expiry(), task.Requests(), task.Votes(), task.Cards(), task.Erasure(), task.Approvals(), task.Assertion(), task.ChainScan(n.salts), task.Seals(), task.Days(), n.keys.RewrapDataKeys(),
 		task.Files(), task.Cases(), task.Escrows(), task.Withdrawals(), task.Issuing(), task.Authorizations(), task.Sandbox(), task.Settlements(), task.Rates(n.egress), task.Alerts(n.alertsEgress(), n.alerts)}
-	all = append(all, n.keys.PublishCheckpoints(), task.Indexes(n.logger), task.Lines(), task.Calendar(), task.Closings(), task.Safeguarding(n.raiser))
+	all = append(all, n.keys.PublishCheckpoints(), task.Indexes(n.logger), task.Lines(), task.Calendar(), task.Closings(), task.SafeguardingWith(n.raiser))
 	all = append(all, task.Screening(n.screener), task.Rescreening(n.screener), task.Monitoring())
 	all = append(all, n.webhooks()...)
 	all = append(all, n.chains()...)

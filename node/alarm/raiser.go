@@ -25,7 +25,7 @@ const submitTimeout = 5 * time.Second
 // Any goroutine may use it.
 type Raiser struct {
 	NodeID   string
-	Latest   func() *store.View // the newest state of this node
+	Read     func(func(*store.View)) // runs a function on the newest state of this node
 	Proposer fsm.Proposer
 	Votes    func(nodeID string) bool
 	Logger   *slog.Logger
@@ -33,9 +33,8 @@ type Raiser struct {
 
 // Find returns the alarm of a kind about something, as far as this node knows it.
 func (r *Raiser) Find(kind, about string) (alarm fsm.Alarm, raised bool) {
-	v := r.Latest()
-	defer v.Close()
-	return fsm.AlarmOf(v, kind, about)
+	r.Read(func(v *store.View) { alarm, raised = fsm.AlarmOf(v, kind, about) })
+	return alarm, raised
 }
 
 // IsRaised reports whether Find finds the alarm.
@@ -131,16 +130,14 @@ func (r *Raiser) Sync(ctx context.Context, owns func(fsm.Alarm) bool, wanted []f
 }
 
 // Stored lists the alarms that nodes and commands have raised.
-func (r *Raiser) Stored() []fsm.Alarm {
-	v := r.Latest()
-	defer v.Close()
-	return fsm.Alarms(v)
+func (r *Raiser) Stored() (all []fsm.Alarm) {
+	r.Read(func(v *store.View) { all = fsm.Alarms(v) })
+	return all
 }
 
-func (r *Raiser) version() uint32 {
-	v := r.Latest()
-	defer v.Close()
-	return store.VersionOf(v)
+func (r *Raiser) version() (version uint32) {
+	r.Read(func(v *store.View) { version = store.VersionOf(v) })
+	return version
 }
 
 func (r *Raiser) submit(ctx context.Context, command fsm.Command[fsm.AlarmChange, fsm.Nothing], change fsm.AlarmChange) error {

@@ -1,7 +1,9 @@
 package task
 
 import (
+	"cmp"
 	"context"
+	"log/slog"
 	"slices"
 	"time"
 
@@ -23,7 +25,10 @@ const (
 
 // Safeguarding raises an alarm while a bank holds less than is owed, or the books do not explain its latest balance.
 // It ends the alarm with its cause.
-func Safeguarding(alarms *alarm.Raiser) Task {
+func Safeguarding() Task { return SafeguardingWith(nil) }
+
+// SafeguardingWith is Safeguarding with the raiser of the node, which also logs each change. The raiser may be nil.
+func SafeguardingWith(alarms *alarm.Raiser) Task {
 	var compared struct {
 		imports, index uint64
 		ended          time.Time
@@ -59,7 +64,8 @@ func Safeguarding(alarms *alarm.Raiser) Task {
 				return err
 			}
 			next.ended, next.took = time.Now(), time.Since(began)
-			if err = alarms.Sync(ctx, isSafeguarding, wanted); err == nil {
+			err = cmp.Or(alarms, raiserOf(ctx, lead)).Sync(ctx, isSafeguarding, wanted)
+			if err == nil {
 				compared = next
 			}
 			return err
@@ -68,3 +74,20 @@ func Safeguarding(alarms *alarm.Raiser) Task {
 }
 
 func isSafeguarding(a fsm.Alarm) bool { return a.Kind == fsm.Safeguarding }
+
+// raiserOf returns a raiser that works through a lead for one pass, and logs nothing.
+func raiserOf(ctx context.Context, lead Lead) *alarm.Raiser {
+	return &alarm.Raiser{
+		NodeID: lead.Caller(ctx).Origin().Actor.ID,
+		Read: func(read func(*store.View)) {
+			// A stale read of the alarms waits for nothing and needs no archive, so it does not fail.
+			_ = lead.Read(ctx, fsm.Stale, func(v *store.View) error {
+				read(v)
+				return nil
+			})
+		},
+		Proposer: lead,
+		Votes:    func(string) bool { return true }, // A leader has a vote.
+		Logger:   slog.New(slog.DiscardHandler),
+	}
+}

@@ -13,7 +13,7 @@ import (
 func Raiser(m *fsmtest.Machine, nodeID string, voters ...string) *alarm.Raiser {
 	return &alarm.Raiser{
 		NodeID:   nodeID,
-		Latest:   m.View,
+		Read:     m.Read,
 		Proposer: m.Proposer(),
 		Votes:    func(id string) bool { return slices.Contains(voters, id) },
 		Logger:   slog.New(slog.DiscardHandler),
