@@ -61,6 +61,7 @@ func TestADamagedArchiveFileRaisesAnAlarmUntilItIsMended(t *testing.T) {
 
 	b.start(t)
 	defer b.end(t)
+	eventually(t, "a look at the alarm", func() bool { return strings.Contains(b.log.String(), "an archive file is not in place") })
 	if !slices.Equal(b.alarms(), raised) {
 		t.Errorf("a restart has changed the alarms from %v to %v", raised, b.alarms())
 	}
@@ -126,4 +127,26 @@ func TestANodeWithoutAnArchiveEndsItsAlarm(t *testing.T) {
 		t.Fatal("the alarm is not raised")
 	}
 	eventually(t, "the end of the alarm", func() bool { return h.archiveAlarmReason() == "" })
+}
+
+// A node that has just joined often lacks the files, and the cluster takes no command of it.
+func TestANodeWithoutAVoteFillsNoAuditLogWithItsAlarm(t *testing.T) {
+	t.Parallel()
+	c, nodes := hostCluster(t)
+	for _, h := range nodes {
+		defer h.end(t)
+	}
+	newcomer := nodes["node-2"]
+	eventually(t, "the newcomer has caught up", newcomer.caughtUp.Load)
+	before, err := c.o.Audit(t.Context(), 0)
+	noError(t, err)
+	newcomer.archive.Failed(store.ArchiveFile{Journal: "chain.entries", End: 256}, os.ErrNotExist)
+	if newcomer.raiseAlarm(fsm.ArchiveUnreadable, "a file is missing") {
+		t.Error("a node without a vote has raised an alarm")
+	}
+	after, err := c.o.Audit(t.Context(), 0)
+	noError(t, err)
+	if after.Length != before.Length || newcomer.gauge(t, "coffer_archive_unreadable_files") != 1 {
+		t.Errorf("the audit log has grown from %d to %d records, or the metric does not count the file", before.Length, after.Length)
+	}
 }

@@ -3,14 +3,22 @@ package node
 import (
 	"net/http"
 	"strings"
+	"sync/atomic"
 	"testing"
+	"time"
 
+	"coffer/fsm/settings"
 	"coffer/node/operator"
 )
 
 func TestADeadVoterReachesTheOperator(t *testing.T) {
 	t.Parallel()
-	c, nodes := hostCluster(t, withMetricsAddress)
+	receiver := newAlertReceiver(t)
+	var ahead atomic.Int64 // of all clocks
+	c, nodes := hostCluster(t, withMetricsAddress, func(c *Config) {
+		c.Environment[settings.AlertURL.Name] = receiver.url
+		c.Clock = func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) }
+	})
 	leader := nodes["node-1"]
 	defer leader.end(t)
 	c.promoteBoth(nodes)
@@ -26,6 +34,10 @@ func TestADeadVoterReachesTheOperator(t *testing.T) {
 	if !strings.Contains(status.String(), "\nwarning: no answer from node-") {
 		t.Errorf("the status has no warning:\n%s", &status)
 	}
+
+	ahead.Store(int64(time.Minute))
+	leader.turn(t)
+	receiver.awaits(t, "voter node-3 has not answered the leader for 60 s")
 
 	// Without a majority nobody calls the URL, but the last node can still be scraped.
 	nodes["node-2"].end(t)

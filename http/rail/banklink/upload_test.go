@@ -83,7 +83,7 @@ func TestABrokenUploadThatCannotBeRemovedLeavesAgainOnlyByResend(t *testing.T) {
 	s.Equal(times(s.collect(), payout), 1)
 }
 
-func TestARunningLinkSaysWhenTheBanksKeyExpires(t *testing.T) {
+func TestARunningLinkSaysWhenItsKeysExpire(t *testing.T) {
 	s := newSite(t, Values{})
 	const lifetime = 40 * 24 * time.Hour
 	expiring := func() (keys []ExpiringKey) {
@@ -97,6 +97,11 @@ func TestARunningLinkSaysWhenTheBanksKeyExpires(t *testing.T) {
 	}
 	s.set(Values{}, s.newKeyPair().public.Bytes())
 	s.Equal(len(expiring()), 0)
+	s.secrets[PGPKeyVariable] = s.newKeyPairFor(uint32(lifetime / time.Second)).private.String()
+	keys = expiring()
+	if len(keys) != 1 || keys[0].Tenant != "" || (time.Until(keys[0].Expires)-lifetime).Abs() > 24*time.Hour {
+		t.Errorf("with an own key that expires, the keys are %+v", keys)
+	}
 }
 
 func TestABrokenUploadThatStaysHoldsUpNoOtherBatch(t *testing.T) {
