@@ -9,10 +9,10 @@ import (
 )
 
 func TestSafeguardingEndsAnAlarmWithoutACauseThroughItsLeadAlone(t *testing.T) {
-	b, lead := openMonitored(t)
+	b, _ := openMonitored(t)
 	b.AsNode(func() {
 		fsmtest.Must(b.Machine, fsm.RaiseAlarm, fsm.AlarmChange{Kind: fsm.Safeguarding, Node: "aevion/EUR"})
 	})
-	b.Equal(Safeguarding().Pass(t.Context(), lead), nil)
+	b.Equal(Safeguarding().Pass(t.Context(), &leadOver{b: b}), nil)
 	b.Read(func(v *store.View) { b.Equal(len(fsm.Alarms(v)), 0) })
 }
