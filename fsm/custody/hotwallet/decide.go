@@ -97,10 +97,21 @@ func (b *books) allUnsigned() []Transaction {
 // reconsider hands each unsigned payout to a person for which there is a remark.
 func (b *books) reconsider(remark func(Transaction) string) {
 	for _, t := range b.allUnsigned() {
-		if t.Remark = remark(t); t.Kind == Withdraw && t.Remark != "" && !screening.IsBlocked(b.ctx, t.ID) {
-			t.Request.Automatic = false
-			b.enter(&t, custody.Requested, "")
+		if t.Remark = remark(t); t.Kind == Withdraw && t.Remark != "" {
+			b.askAgain(&t)
 		}
+	}
+}
+
+// askAgain takes the approval from a payout with a remark. A blocked payout goes on holding its tokens,
+// and waits for a person when it is released.
+func (b *books) askAgain(t *Transaction) {
+	switch {
+	case !screening.IsBlocked(b.ctx, t.ID):
+		t.Request.Automatic = false
+		b.enter(t, custody.Requested, "")
+	case b.ctx.Version >= 4:
+		b.save(t)
 	}
 }
 

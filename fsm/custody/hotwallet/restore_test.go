@@ -1,6 +1,9 @@
 package hotwallet_test
 
 import (
+	"errors"
+	"fmt"
+	"strings"
 	"testing"
 
 	"coffer/fsm"
@@ -53,9 +56,40 @@ func TestNobodyRejectsAPayoutBeforeTheChainIsReadAfterARestore(t *testing.T) {
 	refused(s, decide, hotwallet.Decision{ID: waiting}, hotwallet.ErrUnread)
 	_, err := s.DecideAs(bank.Root, bank.Decision(s.CaseOf(stopped), screening.Reject))
 	s.Equal(screening.ErrUnfit.Is(err), true)
+	rejection, _ := errors.AsType[*fsm.Rejection](err)
+	s.Equal(strings.Contains(fmt.Sprint(rejection.Details), "blockchain"), true)
 
 	s.observe()
 	must(s, decide, hotwallet.Decision{ID: waiting})
 	s.Decide(stopped, screening.Reject)
 	s.Equal([]custody.State{s.get(waiting).State, s.get(stopped).State}, []custody.State{custody.Failed, custody.Failed})
+}
+
+func TestAReleaseDoesNotPayWhatARestoreHasForgotten(t *testing.T) {
+	for name, isBlockedFirst := range map[string]bool{"blocked before the chain is read": true, "blocked after it": false} {
+		t.Run(name, func(t *testing.T) {
+			s := screenedShop(t)
+			s.configure(func(settings *hotwallet.Settings) { settings.AutoLimit = "1" })
+			id := s.pay("5")
+			s.Check(s.get(id).Ref())
+			bank.By(s.Bank, s.Verified("ann"), decide, hotwallet.Decision{ID: id, Approve: true})
+			s.ImportList()
+			s.Stop(s.get(id).Ref())
+			must(s, fsm.BeginEpoch, fsm.EpochReason{Epoch: 2})
+			if isBlockedFirst {
+				s.Decide(id, screening.Block)
+			}
+			s.settle(s.transfer(hot, payee, tokens("5")))
+			if !isBlockedFirst {
+				s.Decide(id, screening.Block)
+			}
+			s.hasBlocked("5")
+			s.Advance(30 * store.Day)
+
+			s.Decide(id, screening.Release)
+			s.Equal(s.get(id).State, custody.Requested)
+			s.Equal(strings.HasPrefix(s.get(id).Remark, "May have been paid already"), true)
+			s.hasBlocked("0")
+		})
+	}
 }

@@ -103,7 +103,7 @@ func screened(ctx *fsm.Context, c *screening.Change) error {
 	}
 	customer, _ := CustomerOf(ctx, t.Customer)
 	if c.Rejects() && t.Kind == Withdraw && customer.mayHavePaidUnseen(ctx) {
-		return screening.ErrUnfit
+		return screening.ErrUnfit.With(fsm.Text("reason", "The payout may have been paid. Wait until the blockchain is read to its end after the restore."))
 	}
 	from, amount := customer.parked(t)
 	changesBlock := c.Blocks() || c.Unblocks()
@@ -132,6 +132,9 @@ func (b *books) followCase(t *Transaction, c *screening.Change) {
 	case c.Blocks(): // An approved payout holds its tokens, so no other can spend them.
 		b.enter(t, custody.Approved, "")
 	case c.Unblocks() && !t.Request.Automatic && t.Request.DecidedBy == "":
+		b.enter(t, custody.Requested, "")
+	case c.Unblocks() && t.Remark != "" && b.ctx.Version >= 4: // Its approval may be older than the remark.
+		t.Request.Automatic = false
 		b.enter(t, custody.Requested, "")
 	case t.State == custody.Approved:
 		b.runBuiltIn(t)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 
 	"coffer/fsm"
-	"coffer/fsm/custody"
 	"coffer/fsm/identity"
 	"coffer/fsm/screening"
 	"coffer/store"
@@ -18,12 +17,12 @@ func askerSuspended(ctx *fsm.Context, s identity.Suspension) error {
 		return nil
 	}
 	for _, t := range rows(queue.Scan(ctx, store.All{}, nil)) {
-		if t.Kind != Withdraw || t.Request.By != asker || screening.IsBlocked(ctx, t.ID) {
+		if t.Kind != Withdraw || t.Request.By != asker || ctx.Version < 4 && screening.IsBlocked(ctx, t.ID) {
 			continue
 		}
 		_, err := changeOne(ctx, t.ID, func(b *books, t Transaction) (Transaction, error) {
-			t.Remark, t.Request.Automatic = cmp.Or(t.Remark, "The person who asked for it was suspended"), false
-			b.enter(&t, custody.Requested, "")
+			t.Remark = cmp.Or(t.Remark, "The person who asked for it was suspended")
+			b.askAgain(&t)
 			return t, nil
 		})
 		if err != nil {

@@ -9,6 +9,7 @@ import (
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/sso"
+	"coffer/fsm/screening"
 	"coffer/store"
 )
 
@@ -47,4 +48,18 @@ func TestASuspensionInAEVIONTakesTheApprovalFromAPayoutOfTheSamePerson(t *testin
 
 	bank.By(s.Bank, s.Admin(), identity.JudgeUser, identity.Verdict{User: atAEVION.User, Suspend: true})
 	s.Equal(s.get(id).State, custody.Requested)
+}
+
+func TestASuspensionTakesTheApprovalFromABlockedPayoutToo(t *testing.T) {
+	s := screenedShop(t)
+	eve := s.Verified("eve")
+	id := bank.By(s.Bank, eve, pay, order("5")).ID
+	s.Stop(s.get(id).Ref())
+	s.Decide(id, screening.Block)
+	s.Suspend(eve, true)
+	s.hasBlocked("5")
+
+	s.Decide(id, screening.Release)
+	s.Equal(s.get(id).State, custody.Requested)
+	s.holds("1000", "0")
 }
