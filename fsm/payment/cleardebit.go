@@ -70,22 +70,13 @@ func (u *Unmatched) checkNotPayoutOf(r store.Reader, from store.ID) error {
 		return nil
 	}
 	var theirs []Payment
-	ofBatch := map[uint64]ledger.Amount{}
 	for _, p := range ByStatus(r, u.Tenant, Out, Submitted, nil) {
-		if p.Currency != u.Currency {
-			continue
-		}
-		ofBatch[p.Out.Batch] = min(ofBatch[p.Out.Batch]+p.Amount, ledger.MaxAmount)
-		if p.Wallet == from || p.Owner == from || p.Tenant == string(from) {
+		isTheirs := p.Wallet == from || p.Owner == from || p.Tenant == string(from)
+		if isTheirs && p.Currency == u.Currency {
 			theirs = append(theirs, p)
 		}
 	}
-	for _, p := range theirs {
-		if mayPay(u.Amount, ofBatch[p.Out.Batch]) {
-			return ErrMayBePayout.With(fsm.Text(payoutID, string(p.ID)))
-		}
-	}
-	return CheckNotPayout(u.Amount, theirs)
+	return CheckNotPayout(r, u.Amount, theirs)
 }
 
 // takeFromWallet refuses the wallet of somebody who asks or approves. Clear.book calls it only since DebitVersion.

@@ -39,16 +39,27 @@ func (u *Unmatched) AsPayout(r store.Reader) (p Payment, charge ledger.Amount, f
 	return p, charge, u.Debit || l.MayReturn(r, &p)
 }
 
+// checkNotOfStaff refuses a payout of somebody who asks or approves. Only the staff of AEVION and VirtuOZ can be customers too.
+func (u *Unmatched) checkNotOfStaff(ctx *fsm.Context, p *Payment) error {
+	switch {
+	case p.Owner == "":
+		return nil
+	case u.Tenant == identity.AEVION:
+		return kyc.Unconcerned(ctx, p.Owner)
+	case u.Tenant == identity.VirtuOZ && identity.AmongPeople(ctx, p.Owner, store.ID(ctx.Actor.ID), ctx.Approver):
+		return identity.ErrSecondPerson
+	}
+	return nil
+}
+
 // endPayout books a line as its payout's debit or return. With a charge, the line becomes two.
 func (u *Unmatched) endPayout(ctx *fsm.Context) (Payment, error) {
 	p, charge, fits := u.AsPayout(ctx)
 	if !fits {
 		return Payment{}, ErrLineUnfit
 	}
-	if u.Tenant == identity.AEVION && p.Owner != "" {
-		if err := kyc.Unconcerned(ctx, p.Owner); err != nil {
-			return Payment{}, err
-		}
+	if err := u.checkNotOfStaff(ctx, &p); err != nil {
+		return Payment{}, err
 	}
 	l, _ := LineOf(ctx, u.Tenant, u.External)
 	if charge == 0 {

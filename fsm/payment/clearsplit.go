@@ -4,8 +4,6 @@ import (
 	"slices"
 
 	"coffer/fsm"
-	"coffer/fsm/identity"
-	"coffer/fsm/identity/kyc"
 	"coffer/fsm/ledger"
 	"coffer/store"
 )
@@ -76,10 +74,8 @@ func (u *Unmatched) split(ctx *fsm.Context, c *Clear) error {
 	}
 	var parts []Line
 	for i, p := range payouts {
-		if u.Tenant == identity.AEVION && p.Owner != "" {
-			if err := kyc.Unconcerned(ctx, p.Owner); err != nil {
-				return err
-			}
+		if err := u.checkNotOfStaff(ctx, &p); err != nil {
+			return err
 		}
 		parts = append(parts, Line{Amount: -p.Amount, Names: c.Payouts[i].Names})
 	}

@@ -56,8 +56,9 @@ func mayPay(debit, amount ledger.Amount) bool {
 	return debit >= amount-amount/10 && debit-amount <= MaxCharges(amount)
 }
 
-// CheckNotPayout returns ErrMayBePayout if an amount is about that of one of the payouts, or of their sum in one batch.
-func CheckNotPayout(taken ledger.Amount, payouts []Payment) error {
+// CheckNotPayout returns ErrMayBePayout if an amount is about that of one of an account's payouts, of their sum
+// in one batch, or of all that is submitted in such a batch.
+func CheckNotPayout(r store.Reader, taken ledger.Amount, payouts []Payment) error {
 	ofBatch := map[uint64]ledger.Amount{}
 	for _, p := range payouts {
 		ofBatch[p.Out.Batch] = min(ofBatch[p.Out.Batch]+p.Amount, ledger.MaxAmount)
@@ -67,7 +68,24 @@ func CheckNotPayout(taken ledger.Amount, payouts []Payment) error {
 			return ErrMayBePayout.With(fsm.Text(payoutID, string(p.ID)))
 		}
 	}
+	isSummed := map[uint64]bool{}
+	for _, p := range payouts {
+		if !isSummed[p.Out.Batch] && mayPay(taken, p.submittedInItsBatch(r)) {
+			return ErrMayBePayout.With(fsm.Text(payoutID, string(p.ID)))
+		}
+		isSummed[p.Out.Batch] = true
+	}
 	return nil
+}
+
+// submittedInItsBatch returns the sum of the submitted payouts that have the batch and the currency of a payout.
+func (p *Payment) submittedInItsBatch(r store.Reader) (sum ledger.Amount) {
+	for _, other := range InBatch(r, p.holder(), p.Out.Batch) {
+		if other.Status == Submitted && other.Currency == p.Currency {
+			sum = min(sum+other.Amount, ledger.MaxAmount)
+		}
+	}
+	return sum
 }
 
 // MayReturn reports whether a credit that names a payout may be its return, less what the banks have kept. The

@@ -159,5 +159,5 @@ func checkNotPayout(ctx *fsm.Context, account store.ID, taken ledger.Amount) err
 			awaited = append(awaited, p)
 		}
 	}
-	return payment.CheckNotPayout(taken, awaited)
+	return payment.CheckNotPayout(ctx, taken, awaited)
 }

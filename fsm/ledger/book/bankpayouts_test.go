@@ -116,6 +116,15 @@ func TestADebitThatMayBeAPayoutIsNotTakenFromItsAccountAgain(t *testing.T) {
 	fsmtest.Must(s.Machine, book.BookLine, posting(s.StateLine(-10, payment.Receipt{}), move("ann", "cash", 10)))
 }
 
+func TestTheSumOfABatchIsNotTakenFromOneOfItsAccounts(t *testing.T) {
+	s := boundShop(t)
+	s.PayOut("the owner's", "owner", 25)
+	s.submitted("ann", 20)
+	sum := s.StateLine(-45, payment.Receipt{})
+	s.refusesBooking(posting(sum, move("ann", "cash", 45)), payment.ErrMayBePayout)
+	fsmtest.Must(s.Machine, book.BookLine, posting(s.StateLine(-35, payment.Receipt{}), move("ann", "cash", 35)))
+}
+
 func TestOnlyAReturnReturnsAPayout(t *testing.T) {
 	for name, c := range map[string]struct {
 		amount   ledger.Amount

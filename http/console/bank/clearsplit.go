@@ -57,16 +57,16 @@ func (c clearer) readParts(call *api.Call, in clearRequest, order *payment.Clear
 
 // payoutsOf returns the payout that an id or its 32 digits name, or up to so many of those that await their debit in a batch.
 // A batch is named by its number or its MsgId.
-func payoutsOf(r store.Reader, line *payment.Unmatched, typed string, most int) (ids []store.ID) {
-	if p, found := payment.PayoutByDigits(r, line.Tenant, typed); found {
+func payoutsOf(v *store.View, line *payment.Unmatched, typed string, most int) (ids []store.ID) {
+	if p, found := payment.PayoutByDigits(v, line.Tenant, typed); found {
 		return []store.ID{p.ID}
 	}
-	number, isBatch := bankimport.BatchNumberOf(typed)
+	number, isBatch := bankimport.BatchNumberOf(v, line.Tenant, typed)
 	if !isBatch {
 		return []store.ID{store.ID(typed)}
 	}
-	for _, p := range payment.InBatch(r, line.Tenant, number) {
-		if len(ids) < most && p.Currency == line.Currency && p.AwaitsDebit(r) {
+	for _, p := range payment.InBatch(v, line.Tenant, number) {
+		if len(ids) < most && p.Currency == line.Currency && p.AwaitsDebit(v) {
 			ids = append(ids, p.ID)
 		}
 	}

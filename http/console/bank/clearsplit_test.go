@@ -19,9 +19,10 @@ func TestTwoPeopleSplitASumIntoThePayoutsOfItsBatch(t *testing.T) {
 
 	dana.Get(consoletest.WaitingPath).
 		Presses("Split 10.05 KZT", "payouts", "2").Reads("Not cleared", `the batch "2", in which no payout awaits a debit`).
+		Presses("Split 10.05 KZT", "payouts", "AEVION-20260302-1").Reads("Not cleared", "payout_awaits_no_debit").
 		Presses("Split 10.05 KZT", "payouts", "1", "amounts", "three").Reads("Not cleared", `"three", which must be an amount`).
 		Presses("Split 10.05 KZT", "payouts", "1", "amounts", "4.00").Reads("Not cleared", "may not exceed the line").
-		Presses("Split 10.05 KZT", "payouts", "AEVION-20260302-1", "amounts", "3.00\r\n").Reads("A second person has to agree")
+		Presses("Split 10.05 KZT", "payouts", "AEVION-20270217-1", "amounts", "3.00\r\n").Reads("A second person has to agree")
 	timur.Get(consoletest.WaitingPath).Reads("Settles 7.00 KZT of batch 1", "Waits on its own 3.00 KZT", "Waits on its own 0.05 KZT").
 		Presses("Split 10.05 KZT").Reads("Unmatched debit B-77#2", "Unmatched debit B-77#3")
 }

@@ -135,11 +135,12 @@ func settledByHand(v *store.View, tenant string, p *payment.Payment) bool {
 	return p.External != "" && l.Amount != -p.Amount
 }
 
-// BatchNumberOf reads what a person has typed for a batch: its number, or its MsgId.
-func BatchNumberOf(typed string) (number uint64, isBatch bool) {
+// BatchNumberOf reads what a person has typed for a batch: its number, or the MsgId of one of the tenant's batches.
+func BatchNumberOf(v *store.View, tenant, typed string) (number uint64, isBatch bool) {
 	number, err := strconv.ParseUint(typed, 10, 64)
 	if err == nil {
 		return number, true
 	}
-	return bankfile.BatchNumber(typed)
+	b, isBatch := batchIn(v, tenant, typed)
+	return b.Number, isBatch
 }
