@@ -25,8 +25,8 @@ func TestOnlyPackageMoneyKnowsDecimalsAndBankDetails(t *testing.T) {
 	}
 }
 
-// A field of the console goes through money.ReadAmount only if it says what its currency is. A textarea has several amounts,
-// which its handler reads one by one.
+// A field of the console goes through money.ReadAmount only if it says what its currency is. The amounts of a split
+// are several, and their handler reads them one by one.
 func TestEveryFieldForAnAmountHasACurrency(t *testing.T) {
 	fields := 0
 	for _, s := range sources(t) {
@@ -35,7 +35,7 @@ func TestEveryFieldForAnAmountHasACurrency(t *testing.T) {
 			if !ok || s.test {
 				return true
 			}
-			keys, amount, isTextarea := map[string]bool{}, false, false
+			keys, amount, isOfSplit := map[string]bool{}, false, false
 			for _, element := range literal.Elts {
 				pair, ok := element.(*ast.KeyValueExpr)
 				if !ok {
@@ -44,11 +44,11 @@ func TestEveryFieldForAnAmountHasACurrency(t *testing.T) {
 				if key, ok := pair.Key.(*ast.Ident); ok {
 					text, isLiteral := pair.Value.(*ast.BasicLit)
 					keys[key.Name] = true
-					isTextarea = isTextarea || isLiteral && key.Name == "Type" && text.Value == `"textarea"`
+					isOfSplit = isOfSplit || isLiteral && s.folder == "http/console/bank" && key.Name == "Name" && text.Value == `"amounts"`
 					amount = amount || isLiteral && (key.Name == "Name" || key.Name == "Label") && strings.Contains(strings.ToLower(text.Value), "amount")
 				}
 			}
-			if amount && !isTextarea && keys["Name"] && keys["Label"] {
+			if amount && !isOfSplit && keys["Name"] && keys["Label"] {
 				if fields++; !keys["Currency"] && !keys["CurrencyIn"] {
 					t.Errorf("%s: the field has neither Currency nor CurrencyIn", s.set.Position(n.Pos()))
 				}

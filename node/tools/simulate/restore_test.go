@@ -107,21 +107,32 @@ func (w *world) copySigningKeys(to string) {
 	}
 }
 
+func (w *world) offsiteFlags() offline.OffsiteFlags {
+	dataKeys, err := secret.NewDataKeys(strings.Join(w.dataKeys, ","))
+	w.must(err)
+	return offline.OffsiteFlags{
+		Address: offsite.Address{Place: place.NewDirectory(w.storeDir), Location: "file://" + w.storeDir},
+		Keys:    dataKeys, Salt: keystore.Secret(w.salt()), Messages: io.Discard,
+	}
+}
+
+// verifyStore tries again while the node is replacing the store's bases.
+func (w *world) verifyStore() {
+	w.await(manualWorks, func() error {
+		_, err := offline.VerifyOffsite(w.ctx, w.offsiteFlags())
+		return err
+	})
+}
+
 // takeOver reports false if the offsite store does not have the backup's point, or has it no longer.
 func (w *world) takeOver(b backup, dataDir string) bool {
 	if w.store == nil || b.storeDir != w.storeDir {
 		return false
 	}
 	w.setStoreAway(false)
-	dataKeys, err := secret.NewDataKeys(strings.Join(w.dataKeys, ","))
-	w.must(err)
-	_, err = offline.RestoreOffsite(w.ctx, offline.OffsiteRestore{
-		OffsiteFlags: offline.OffsiteFlags{
-			Address: offsite.Address{Place: place.NewDirectory(w.storeDir), Location: "file://" + w.storeDir},
-			Keys:    dataKeys, Salt: keystore.Secret(w.salt()), ArchiveDir: w.path("archive"), Messages: io.Discard,
-		},
-		DataDir: dataDir, Until: offsite.Point{Entry: b.point}, TakeOver: true,
-	})
+	flags := w.offsiteFlags()
+	flags.ArchiveDir = w.path("archive")
+	_, err := offline.RestoreOffsite(w.ctx, offline.OffsiteRestore{OffsiteFlags: flags, DataDir: dataDir, Until: offsite.Point{Entry: b.point}, TakeOver: true})
 	hasExpiredMeanwhile := errors.Is(err, place.ErrMissing)
 	if errors.Is(err, offsite.ErrOutside) || errors.Is(err, offsite.ErrEmpty) || hasExpiredMeanwhile {
 		return false

@@ -71,6 +71,12 @@ func (t *tenant) remedy(a admin.Alarm) {
 		if t.tenantOf(a.Node) == nil { // An earlier release has named its bank account, and it has no business.
 			t.resume(a.Node, nil)
 		}
+	case "offsite_damaged":
+		if strings.Contains(a.Reason, "run coffer archive") && !t.isArchiveAway && !t.isStoreAway {
+			t.archive()
+			t.verifyStore()
+			t.must(t.together(func(o *operator.Operator) error { return o.Disarm(t.ctx, a.Kind, a.Node) }))
+		}
 	case "list_stale":
 		t.importList()
 	case "archive_unreadable":
