@@ -71,6 +71,22 @@ func (w *world) importList() {
 		}
 		return err
 	})
+	for _, t := range w.tenants {
+		t.letFormerCustomersGo()
+	}
+}
+
+// letFormerCustomersGo ends the stop of those who have left, are off the list and have no case.
+// Nobody screens a former customer for whom the bank holds no money.
+func (t *tenant) letFormerCustomersGo() {
+	for _, name := range customerNames {
+		if !t.gone[name] || !t.stopped[name] || t.isListed(name) {
+			continue
+		}
+		t.stopped[name] = slices.ContainsFunc(t.cases("open", "blocked"), func(c admin.Case) bool {
+			return c.Kind == "customer" && t.api.owns(c.Tenant) && strings.HasSuffix(c.Hits[0].Entry, "-"+name)
+		})
+	}
 }
 
 func (w *world) cases(statuses ...string) (all []admin.Case) {
