@@ -84,6 +84,7 @@ func (r *reader) nameAccounts() {
 	for i := range r.Accounts {
 		if a := &r.Accounts[i]; a.Name == a.Original {
 			a.Original = ""
+			a.KeepsName = true
 		}
 	}
 }

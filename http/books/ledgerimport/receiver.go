@@ -35,6 +35,7 @@ type sorting struct {
 	originals []book.Original // of the reversals in fresh
 	items     []int           // the places of accounts and fresh in the step
 	faults    []Fault
+	shared    []int // see Outcome.Shared
 }
 
 // Take submits what is new in a step, with its descriptions encrypted. If another run books the same
@@ -50,7 +51,7 @@ func (d Receiver) Take(c *api.Call, name string, s *Step) (Outcome, error) {
 	})
 	isStoppedByFaults := len(found.faults) > 0 && !c.DryRun()
 	if err != nil || len(found.items) == 0 || isStoppedByFaults {
-		return Outcome{Faults: found.faults}, err
+		return Outcome{Faults: found.faults, Shared: found.shared}, err
 	}
 	step := book.Step{Ledger: name, File: s.File, Originals: found.originals}
 	offset, err := books.OffsetAt(found.ledger.Zone, c.Time())
@@ -70,7 +71,7 @@ func (d Receiver) Take(c *api.Call, name string, s *Step) (Outcome, error) {
 	for _, f := range done.Faults {
 		found.faults = append(found.faults, Fault{Item: found.items[f.Item], Reason: reasonOf(f.Refusal), Rule: f.Refusal.Code})
 	}
-	return Outcome{int(done.Opened), int(done.Booked), found.faults}, err
+	return Outcome{int(done.Opened), int(done.Booked), found.faults, found.shared}, err
 }
 
 func (d Receiver) draft(c *api.Call, name string, t *Transaction, offset book.Offset) (book.Draft, error) {
@@ -97,6 +98,9 @@ func (f *sorting) sort(s *Step) {
 	for i := range s.Accounts {
 		if known, fault := f.hasAccount(&s.Accounts[i]); isNew(i, known, fault) {
 			f.accounts = append(f.accounts, &s.Accounts[i])
+		}
+		if f.mayShare(&s.Accounts[i]) {
+			f.shared = append(f.shared, i)
 		}
 	}
 	for i := range s.Transactions {
@@ -126,11 +130,29 @@ func (d Receiver) opening(c *api.Call, name string, a *Account) (o book.Opening,
 
 // isNamesake reports whether the ledger has an account under the same new name for another old one.
 func (f *sorting) isNamesake(a *Account, has ledger.Account) bool {
+	switch {
+	case a.Original != "":
+		old := f.oldNameOf(has)
+		return old != "" && old != a.Original
+	case a.KeepsName:
+		old := f.oldNameOf(has)
+		return old != a.Name && validName(old) == a.Name
+	}
+	return false
+}
+
+// mayShare reports whether a renamed account meets one of the ledger that may have had its name in another journal.
+func (f *sorting) mayShare(a *Account) bool {
 	if a.Original == "" {
 		return false
 	}
-	old := personal.Value[books.Texts](f.people, book.Describe(f.view, has).Texts).Metadata["name"]
-	return old != "" && old != a.Original
+	has, known := ledger.Named(f.view, f.ledger.Name, a.Name)
+	isUsed := known && (has.Debits != 0 || has.Credits != 0)
+	return isUsed && f.oldNameOf(has) == ""
+}
+
+func (f *sorting) oldNameOf(has ledger.Account) string {
+	return personal.Value[books.Texts](f.people, book.Describe(f.view, has).Texts).Metadata["name"]
 }
 
 // faultOf returns a fault that has yet to get its item.

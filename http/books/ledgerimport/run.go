@@ -2,6 +2,7 @@ package ledgerimport
 
 import (
 	"cmp"
+	"fmt"
 	"iter"
 	"slices"
 	"strings"
@@ -82,6 +83,9 @@ func (p *Plan) pass(n Node, dryRun bool, progress func(done, all uint64)) (sum S
 		for i := 0; dryRun && count == &sum.Accounts && i < len(step.Accounts); i++ {
 			fit[step.Accounts[i].Name] = &step.Accounts[i]
 		}
+		if dryRun && count == &sum.Accounts {
+			p.warnOfShared(step.Accounts, out.Shared)
+		}
 		for _, f := range out.Faults {
 			if f.Item < len(step.Accounts) {
 				delete(fit, step.Accounts[f.Item].Name)
@@ -101,6 +105,16 @@ func (p *Plan) pass(n Node, dryRun bool, progress func(done, all uint64)) (sum S
 		progress(uint64(done), uint64(len(p.Accounts)+len(p.Transactions)))
 	}
 	return sum, nil
+}
+
+// maxSharedWarnings keeps the warnings of a large chart of accounts readable.
+const maxSharedWarnings = 20
+
+func (p *Plan) warnOfShared(accounts []Account, shared []int) {
+	for _, item := range shared[:min(len(shared), maxSharedWarnings)] {
+		a := &accounts[item]
+		p.Warnings = append(p.Warnings, fmt.Sprintf("%q is booked to %s, which has other transactions: if that is another account, rename one with hledger's --alias", a.Original, a.Name))
+	}
 }
 
 // advise adds what helps if a reference is taken, as when a second file of hledger has the numbers of the first.

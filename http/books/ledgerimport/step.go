@@ -44,6 +44,7 @@ type Account struct {
 	Ceiling   *ledger.Amount `json:"ceiling,omitempty" doc:"-1 for unlimited"`
 	Guessed   bool           `json:"guessed,omitempty" doc:"The type counts only for a new account"`
 	Original  string         `json:"original,omitempty" validate:"max=512" doc:"Its other name in the file, which becomes metadata.name"`
+	KeepsName bool           `json:"keepsName,omitempty" doc:"It comes from hledger, and has the same name there"`
 	Frozen    bool           `json:"frozen,omitempty"`
 	Twin      bool           `json:"twin,omitempty" doc:"The file also has this number in another spelling, as 01 beside 001, so no spreadsheet has changed it"`
 
@@ -135,6 +136,9 @@ type Outcome struct {
 	Opened int     `json:"opened"`
 	Booked int     `json:"booked"`
 	Faults []Fault `json:"faults,omitempty"`
+	// Shared are the items that have a new name under which the ledger already has an account with transactions, and
+	// without an old name. Only a person can tell whether both are the same.
+	Shared []int `json:"shared,omitempty"`
 }
 
 // Fault says why an item of a step is refused.
