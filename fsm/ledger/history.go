@@ -143,6 +143,9 @@ func (f *Fact) TransactionID() string {
 	return ledgerchain.TransactionID(f.Entry.Index, 0, ledgerchain.TransactionTag(f.row.Blind()))
 }
 
+// IsFirstFor reports whether no earlier entry has the account of one of this entry's legs.
+func (f *Fact) IsFirstFor(leg int) bool { return leg < f.row.Links() && f.row.Link(leg).Account == 0 }
+
 // FactAt reads the entry of an index below ledgerchain.Size.
 func FactAt(r store.Reader, index uint64) Fact {
 	return factOf(ledgerchain.EntryAt(r, index))

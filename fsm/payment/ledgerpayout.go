@@ -51,6 +51,19 @@ func PayoutsIn(order store.Order, r store.Reader, tenant string, s Status, after
 	return byStatus.ScanIn(!order, r, store.PairOf(out, store.Text(s)), after)
 }
 
+var ofAccount = store.AddIndex(payments, "ledger_account", func(p *Payment) (store.Pair[store.ID, store.Newest], bool) {
+	return store.PairOf(p.Wallet, store.Newest(p.CreatedAt)), p.OfLedger()
+}).Since(4)
+
+// PayoutsOfAccount is like PayoutsIn for one account of a ledger. Until an upgraded cluster has built the index, it
+// also yields the payouts of the ledger's other accounts, so the caller must compare the account.
+func PayoutsOfAccount(order store.Order, r store.Reader, tenant string, account store.ID, after store.Cursor) iter.Seq2[store.Cursor, Payment] {
+	if !ofAccount.Ready(r) {
+		return PayoutsIn(order, r, tenant, "", after)
+	}
+	return ofAccount.ScanIn(!order, r, account, after)
+}
+
 // Enter stores a new payout of a ledger, which is Requested or Approved, and whose money the caller has put on hold.
 // If the bank has had it before a restore, it is Submitted at once, and ends by the lines that have waited for it.
 func Enter(ctx *fsm.Context, p Payment) (Payment, error) {

@@ -18,6 +18,7 @@ import (
 	"coffer/fsm/settings"
 	"coffer/http/api"
 	"coffer/http/books"
+	"coffer/http/books/changes"
 	"coffer/http/personal"
 	"coffer/http/rail/banklink"
 	"coffer/http/screening/screener"
@@ -130,6 +131,7 @@ func codes() api.Codes {
 	maps.Copy(all, approvalCodes)
 	maps.Copy(all, ledgerCodes)
 	maps.Copy(all, books.OperatorCodes())
+	maps.Copy(all, changes.Codes)
 	maps.Copy(all, archiveCodes)
 	maps.Copy(all, screeningCodes)
 	maps.Copy(all, linkCodes)

@@ -9,6 +9,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/http/api"
 	"coffer/http/books"
+	"coffer/http/books/changes"
 	"coffer/http/books/safeguarding"
 	"coffer/ledgerchain"
 	"coffer/store"
@@ -28,6 +29,7 @@ func (a *area) bookRoutes() []api.Route {
 		a.safeguardingRoute(),
 		api.Post("/ledgers/{name}/periods", a.closePeriod, closing),
 		api.Get("/ledgers/{name}/periods", periods, spec("The closings of a ledger, oldest first", nil)),
+		api.Get("/ledgers/{name}/changes", a.changes, spec("The versions of accounts and transactions, in the order of booking", changes.Rejections)),
 		api.Get("/ledgers/{name}/proof", func(c *api.Call, in proofRequest) (ledgerchain.BalanceProof, error) {
 			if _, err := books.FindLedger(c, in.Name); err != nil {
 				return ledgerchain.BalanceProof{}, err
@@ -44,6 +46,23 @@ func (a *area) bookReport(c *api.Call, in books.ReportQuery) (api.Flow, error) {
 		return err
 	})
 	return in.Request().Download(source), err
+}
+
+type changesRequest struct {
+	ledgerName
+	changes.Query
+}
+
+func (a *area) changes(c *api.Call, in changesRequest) (out changes.Page, err error) {
+	l, err := books.FindLedger(c, in.Name)
+	if err != nil {
+		return out, err
+	}
+	err = books.Read(c, func(v *store.View) (err error) {
+		out, err = changes.Read(v, a.Personal, l, in.Query)
+		return err
+	})
+	return out, err
 }
 
 // Closing asks for a period to be closed.

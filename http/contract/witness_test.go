@@ -83,11 +83,15 @@ var shownOnce = regexp.MustCompile(`,"(secret|key|notifySecret|apiSecret|signing
 // repeat sends a write again under its key: the same answer, and nothing else.
 func (w *apiWitness) repeat(r *http.Request, body string, first []byte) {
 	response, answer, err := apiSend(r, body)
+	again := first
+	if !strings.HasPrefix(r.URL.Path, "/ledger/") { // The clients of the ledger API repeat by themselves, so they get all again.
+		again = shownOnce.ReplaceAll(first, nil)
+	}
 	switch {
 	case err != nil:
 		w.t.Error(err)
 	case response.StatusCode == http.StatusUnauthorized: // the write has ended the session
-	case response.Header.Get("Idempotent-Replayed") != "true" || !bytes.Equal(shownOnce.ReplaceAll(first, nil), answer):
+	case response.Header.Get("Idempotent-Replayed") != "true" || !bytes.Equal(again, answer):
 		w.t.Errorf("%s %s answers\n%s\nand under the same key %s\n%s", r.Method, r.URL.Path, first, response.Status, answer)
 	}
 }

@@ -25,7 +25,7 @@ func (r *accountsRequest) fits(a *ledger.Account) bool {
 	balance := int64(a.Signed(a.Balance()))
 	switch {
 	case a.ID == "",
-		r.Status != "" && statusOf(a) != r.Status,
+		r.Status != "" && book.StatusOf(a) != r.Status,
 		r.Type != "" && book.KindNames[a.Kind] != r.Type,
 		r.Currency != "" && a.Currency != r.Currency,
 		r.AtLeast.Set && balance < r.AtLeast.Value,

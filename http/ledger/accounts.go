@@ -55,20 +55,10 @@ type accountView struct {
 
 var statuses = map[string]ledger.Flags{"open": 0, "frozen": ledger.Frozen, "closed": ledger.Closed}
 
-func statusOf(a *ledger.Account) string {
-	switch {
-	case a.Flags&ledger.Closed != 0:
-		return "closed"
-	case a.Flags&(ledger.Frozen|ledger.Stopped|ledger.Inactive) != 0:
-		return "frozen"
-	}
-	return "open"
-}
-
 func showAccount(a *book.Account, t texts) accountView {
 	s := &a.State
 	return accountView{
-		Name: a.Name, ID: s.ID, Type: book.KindNames[s.Kind], Currency: s.Currency, Status: statusOf(s),
+		Name: a.Name, ID: s.ID, Type: book.KindNames[s.Kind], Currency: s.Currency, Status: book.StatusOf(s),
 		Overdraft: showLimit(book.OverdraftOf(s)), Ceiling: showLimit(book.CeilingOf(s)),
 		Debits: s.Debits, Credits: s.Credits, Balance: s.Signed(s.Balance()), Held: s.Pending, Available: s.Free(),
 		Metadata: t.shown(), CreatedAt: api.Time(a.CreatedAt),

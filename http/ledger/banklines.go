@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"cmp"
+	"fmt"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
@@ -199,11 +200,26 @@ func (a *area) bookLine(c *api.Call, in bookLineRequest) (bankLineView, error) {
 		return bankLineView{}, err
 	}
 	if errRead != nil { // The line was imported between the read and the command.
-		return a.bankLine(c, in.bankLineID)
+		return a.bookedLine(c, in.ID)
 	}
 	out.Status = line.State.Status
 	out.Reason = orNull(line.State.Reason)
 	out.Transaction = orNull(line.State.Transaction)
+	return out, nil
+}
+
+// bookedLine reads a line that the call has just booked. So a failure must not say that nothing has changed.
+func (a *area) bookedLine(c *api.Call, id store.ID) (out bankLineView, err error) {
+	err = a.readAgain(c, func(v *store.View, l book.Ledger) error {
+		line, err := book.FindLine(v, l.Name, id)
+		if err == nil {
+			out = showBankLine(v, &line, a.Personal.In(v))
+		}
+		return err
+	})
+	if err != nil {
+		return out, fmt.Errorf("%w: read the booked line: %s", api.ErrOutcomeUnknown, err.Error())
+	}
 	return out, nil
 }
 

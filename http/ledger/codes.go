@@ -7,6 +7,7 @@ import (
 
 	"coffer/http/api"
 	"coffer/http/api/binding"
+	"coffer/http/books/changes"
 )
 
 const (
@@ -56,6 +57,7 @@ var codes = api.Codes{
 	"checkpoint_pending":     {Message: "No signed checkpoint covers the entry yet, or too few witnesses have cosigned; try again."},
 	"too_many_subscriptions": {Code: "too_many_webhooks", Message: "The ledger has as many webhooks as there may be."},
 	"history_not_indexed":    {Message: "History is being indexed, after an upgrade or a change of the time zone; try again later."},
+	"history_diverged":       changes.Codes[changes.ErrDiverged.Code],
 	"currency_mismatch":      {Status: unprocessable, Message: "The two accounts of a posting have different currencies."},
 	"format_unsuitable":      {Status: unprocessable, Message: "The format cannot hold this statement."},
 	"unknown_currency":       {Status: unprocessable, Message: "The currency is not one of ISO 4217, and the ledger has not defined it."},

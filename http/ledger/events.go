@@ -53,12 +53,13 @@ func showEvent(v *store.View, e *book.Event, people *personal.Reader) eventView 
 	case book.PayoutCreated, book.PayoutUpdated:
 		view.Data = showPayout(e.Payout(v), people.Text)
 	default:
-		h := book.DescribeHold(v, e.Hold(v))
-		if e.Height != 0 {
+		h := e.Hold(v)
+		h.Transaction = e.Capture
+		if e.Height != 0 && e.Capture == "" {
 			f := ledger.FactAt(v, e.Height-1)
 			h.Transaction = f.TransactionID()
 		}
-		view.Data = showHold(h, open(h.Texts))
+		view.Data = showHold(v, h, open(h.Texts))
 	}
 	return view
 }

@@ -53,14 +53,15 @@ type holdView struct {
 	CreatedAt   api.Time          `json:"createdAt"`
 	Screening   store.ID          `json:"screening,omitempty" doc:"The screening with which it was placed"`
 	Transaction string            `json:"transactionId,omitempty" doc:"Of the capture that answers"`
+	Captures    []string          `json:"captures,omitzero" doc:"The transactions of its latest 100 captures, oldest first. Left out in a built-in ledger, and while an upgrade or a missing archive hides them"`
 }
 
-func showHold(h book.Hold, decrypted texts) holdView {
+func showHold(v *store.View, h book.Hold, decrypted texts) holdView {
 	s := &h.State
 	return holdView{
 		ID: s.ID, Debit: h.Debit, Credit: orNull(h.Credit), Amount: s.Amount, Captured: s.Taken, Remaining: s.Remaining(), Status: s.Status,
 		Reference: orNull(s.Reference), ExpiresAt: api.Time(s.ExpiresAt), CreatedAt: api.Time(s.CreatedAt), Transaction: h.Transaction,
-		Description: decrypted.Description, Metadata: decrypted.shown(), Screening: h.Screening,
+		Description: decrypted.Description, Metadata: decrypted.shown(), Screening: h.Screening, Captures: capturesOf(v, &h),
 	}
 }
 
@@ -70,12 +71,19 @@ func (a *area) showChanged(c *api.Call, h book.Hold, refusal error) (holdView, e
 		return holdView{}, refusal
 	}
 	decrypted, err := a.open(c, h.Texts)
-	return showHold(h, decrypted), err
+	return a.showResult(h, decrypted), err
+}
+
+// showResult converts a hold that a command has returned.
+func (a *area) showResult(h book.Hold, decrypted texts) holdView {
+	v := a.Latest()
+	defer v.Close()
+	return showHold(v, h, decrypted)
 }
 
 func showStored(v *store.View, h ledger.Hold, open func(string) texts) holdView {
 	described := book.DescribeHold(v, h)
-	return showHold(described, open(described.Texts))
+	return showHold(v, described, open(described.Texts))
 }
 
 type placeRequest struct {
@@ -129,51 +137,11 @@ func (a *area) placeHold(c *api.Call, in placeRequest) (placedHold, error) {
 	h, err := book.PlaceHold.Submit(c, a.Proposer, book.Placing{
 		Posting: book.Posting(in.posting), ExpiresAt: expiry, Reference: reference, Texts: sealed, Screening: in.screeningID(),
 	})
-	return placedHold{showHold(h, in.texts()), made{h.Repeated}}, err
+	return placedHold{a.showResult(h, in.texts()), made{h.Repeated}}, err
 }
 
 type holdID struct {
 	ID store.ID `path:"id" validate:"max=200"`
-}
-
-type captureRequest struct {
-	holdID
-	Amount   api.Optional[ledger.Amount] `json:"amount,omitzero" validate:"min=1,max=9007199254740991" doc:"All that remains, unless this or postings is given"`
-	Postings []posting                   `json:"postings,omitempty" validate:"max=128" doc:"A split, of which each debits the held account"`
-	Final    *bool                       `json:"final,omitempty" doc:"Frees the rest; true unless given"`
-	dated
-	described
-	screened
-}
-
-// Check accepts an amount, postings or neither, but not both.
-func (r *captureRequest) Check() *api.Violation {
-	if r.Amount.Null { // A client's unset variable must not take the whole hold.
-		return &api.Violation{Field: "amount", Reason: "must be an integer, or left out to capture all that remains"}
-	}
-	if r.Postings != nil && r.Amount.Set {
-		return &api.Violation{Field: "postings", Reason: "cannot stand beside amount: give one of them, not both"}
-	}
-	if r.Postings != nil && len(r.Postings) == 0 {
-		return &api.Violation{Field: "postings", Reason: "must have at least 1 item"}
-	}
-	return cmp.Or(checkExact(r.Postings...), r.dated.Check(), r.annotated.Check(), r.screened.Check())
-}
-
-func (a *area) captureHold(c *api.Call, in captureRequest) (holdView, error) {
-	offset, errZone := a.offset(c)
-	sealed, errSeal := a.seal(c, books.OfTransactions, in.texts())
-	capture := book.Capture{
-		ID: in.ID, Amount: in.Amount.Value, Postings: postingsOf(in.Postings), Partial: in.Final != nil && !*in.Final, Texts: sealed, Offset: offset, Day: in.day,
-		Screening: in.screeningID(),
-	}
-	reference, errHash := books.Reference(c, a.Personal, in.Reference, in.ID, capture.Amount, in.Postings, capture.Partial, in.texts())
-	if err := cmp.Or(errZone, errSeal, errHash); err != nil {
-		return holdView{}, err
-	}
-	capture.Reference = reference
-	h, err := book.CaptureHold.Submit(c, a.Proposer, capture)
-	return a.showChanged(c, h, err)
 }
 
 type adjustRequest struct {

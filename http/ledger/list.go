@@ -102,7 +102,7 @@ func (t transactionView) size() int {
 	return bytes
 }
 
-func (h holdView) size() int { return len(h.Description) + len(h.Metadata) }
+func (h holdView) size() int { return len(h.Description) + len(h.Metadata) + 50*len(h.Captures) }
 
 func (a accountView) size() int { return len(a.Metadata) }
 

@@ -113,8 +113,8 @@ func (a *area) merge(c *api.Call, m mergeTarget) error {
 		return fmt.Errorf("%w: wait for other changes of the metadata", api.ErrNotApplied)
 	}
 	caller := sameOrigin{c, c.Origin()}
-	for {
-		change, err := a.merged(c, m, patch)
+	for reader := read; ; reader = a.readAgain {
+		change, err := a.merged(c, reader, m, patch)
 		if err == nil {
 			err = m.submit(caller, change)
 		}
@@ -129,10 +129,10 @@ func (a *area) merge(c *api.Call, m mergeTarget) error {
 
 var errUnreadableTexts = errors.New("the stored metadata cannot be decrypted")
 
-func (a *area) merged(c *api.Call, m mergeTarget, patch map[string]*string) (change book.Annotation, err error) {
+func (a *area) merged(c *api.Call, reader reading, m mergeTarget, patch map[string]*string) (change book.Annotation, err error) {
 	var sealed string
 	var now texts
-	err = read(c, func(v *store.View, l book.Ledger) error {
+	err = reader(c, func(v *store.View, l book.Ledger) error {
 		if l.BuiltIn() {
 			return book.ErrReadOnly
 		}

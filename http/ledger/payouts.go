@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"cmp"
+	"iter"
 	"net/http"
 
 	"coffer/fsm"
@@ -28,7 +29,7 @@ func (a *area) payoutRoutes() []api.Route {
 			Summary: "Show a payout", Operation: "getPayout", Version: book.BankVersion, Rejections: fsm.Rejections{book.ErrNoBank, payment.ErrNoPayout},
 		}),
 		api.Get("/payouts", a.payouts, api.Spec{
-			Summary: "List payouts, the oldest first", Operation: "listPayouts", Version: book.BankVersion, Rejections: fsm.Rejections{book.ErrNoBank},
+			Summary: "List payouts, the oldest first", Operation: "listPayouts", Version: book.BankVersion, Rejections: fsm.Rejections{book.ErrNoBank, book.ErrNoAccount},
 		}),
 	}
 }
@@ -93,7 +94,9 @@ func (a *area) payout(c *api.Call, in payoutID) (out payoutView, err error) {
 }
 
 type payoutsRequest struct {
-	Status string `query:"status" validate:"omitempty,oneof=requested approved submitted settled cancelled failed returned"`
+	Debit     string `query:"debit" validate:"max=200" doc:"The account from which they are paid"`
+	Reference string `query:"reference" validate:"max=200"`
+	Status    string `query:"status" validate:"omitempty,oneof=requested approved submitted settled cancelled failed returned"`
 	ordered
 	paging
 }
@@ -103,20 +106,50 @@ type payoutList struct {
 	Next  api.Cursor   `json:"nextCursor,omitzero"`
 }
 
-func (a *area) payouts(c *api.Call, in payoutsRequest) (out payoutList, err error) {
-	stored := payment.Status(in.Status)
-	if in.Status == payment.Cancelled {
-		stored = payment.Failed
+// candidates returns the payouts that may fit the request, from the narrowest index.
+func (r *payoutsRequest) candidates(v *store.View, l book.Ledger, account store.ID) iter.Seq2[store.Cursor, payment.Payment] {
+	switch {
+	case r.Reference != "":
+		return func(yield func(store.Cursor, payment.Payment) bool) {
+			p, found := payment.Ordered(v, l.Name, r.Reference)
+			if found && len(r.Cursor) == 0 { // A single payout is always on the first page.
+				yield(nil, p)
+			}
+		}
+	case account != "":
+		return payment.PayoutsOfAccount(r.order(), v, l.Name, account, r.Cursor.Store())
+	case r.Status == payment.Cancelled:
+		return payment.PayoutsIn(r.order(), v, l.Name, payment.Failed, r.Cursor.Store())
 	}
-	err = readBound(c, func(v *store.View, l book.Ledger) error {
+	return payment.PayoutsIn(r.order(), v, l.Name, payment.Status(r.Status), r.Cursor.Store())
+}
+
+func (r *payoutsRequest) fits(p *book.Payout) bool {
+	switch {
+	case r.Debit != "" && p.Debit != r.Debit,
+		r.Reference != "" && p.State.Out.Reference != r.Reference,
+		r.Status != "" && p.Status() != r.Status:
+		return false
+	}
+	return true
+}
+
+func (a *area) payouts(c *api.Call, in payoutsRequest) (out payoutList, err error) {
+	err = readBound(c, func(v *store.View, l book.Ledger) (err error) {
+		var account ledger.Account
+		if in.Debit != "" {
+			account, err = find(v, l, "debit", in.Debit)
+		}
+		if err != nil {
+			return err
+		}
 		people := a.Personal.In(v)
-		rows := payment.PayoutsIn(in.order(), v, l.Name, stored, in.Cursor.Store())
-		out.Items, out.Next = page(c, in.paging, rows, storeCursor, func(p payment.Payment) (payoutView, bool) {
+		out.Items, out.Next = page(c, in.paging, in.candidates(v, l, account.ID), storeCursor, func(p payment.Payment) (payoutView, bool) {
 			if !p.OfLedger() {
 				return payoutView{}, false
 			}
-			view := showPayout(book.DescribePayout(v, p), people.Text)
-			return view, in.Status == "" || view.Status == in.Status
+			described := book.DescribePayout(v, p)
+			return showPayout(described, people.Text), in.fits(&described)
 		})
 		return nil
 	})

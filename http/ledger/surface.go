@@ -47,7 +47,7 @@ func New(s api.Services) api.Surface {
 		part("accounts", a.accountRoutes(), a.statementRoutes(), a.balanceRoutes(), a.currencyRoutes()),
 		part("transactions", a.postingRoutes(), a.transactionRoutes()),
 		part("holds", a.holdRoutes()),
-		part("events", a.eventRoutes(), a.webhookRoutes()),
+		part("events", a.eventRoutes(), a.changeRoutes(), a.webhookRoutes()),
 		part("books", a.reportRoutes(), a.financialRoutes(), a.periodRoutes()),
 		part("screening", a.partyRoutes(), a.screeningRoutes(), a.caseRoutes()),
 		part("bank", a.bankRoutes(), a.lineRoutes(), a.payoutRoutes()),
@@ -143,6 +143,20 @@ func read(c *api.Call, show func(v *store.View, l book.Ledger) error) error {
 		return show(v, l)
 	})
 }
+
+// readAgain is like read, for a call that has submitted a command. The call has checked its key by then.
+func (a *area) readAgain(c *api.Call, show func(v *store.View, l book.Ledger) error) error {
+	return a.Reader.Read(c, fsm.Linearizable, func(v *store.View) error {
+		l, ok := book.OfKey(v, store.ID(c.Actor().ID))
+		if !ok {
+			return identity.ErrInvalidKey
+		}
+		return show(v, l)
+	})
+}
+
+// reading is read, readHistory or readAgain.
+type reading func(c *api.Call, show func(v *store.View, l book.Ledger) error) error
 
 // readHistory is like read, for handlers that need the index of account lines. It returns
 // ledger.ErrNotReady until that index is built.

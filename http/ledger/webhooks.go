@@ -67,7 +67,7 @@ type webhookRequest struct {
 type webhookView struct {
 	ID        string   `json:"id"`
 	URL       string   `json:"url"`
-	Secret    string   `json:"secret,omitempty" doc:"Shown only by the answer that has made it"`
+	Secret    string   `json:"secret,omitempty" doc:"Shown only by the answer that has made it, and by its repeats under the same Idempotency-Key"`
 	CreatedAt api.Time `json:"createdAt"`
 }
 
@@ -94,9 +94,7 @@ func (a *area) addWebhook(c *api.Call, in webhookRequest) (webhookView, error) {
 	v.Close()
 	s, err := outbox.AddEndpoint.Submit(c, a.Proposer, endpoint)
 	view := showWebhook(&s, in.URL)
-	if s.Secret == endpoint.Secret { // Otherwise this is a replay, and the stored secret is not the one made above.
-		view.Secret = secret
-	}
+	view.Secret = key.Text(s.Secret) // For a repeated Idempotency-Key, that is the secret of the first request.
 	return view, err
 }
 

@@ -54,6 +54,17 @@ var (
 // KindNames holds the names of the account types, indexed by ledger.Kind.
 var KindNames = [...]string{ledger.Asset: "asset", ledger.Liability: "liability", ledger.Revenue: "revenue", ledger.Expense: "expense", ledger.Equity: "equity"}
 
+// StatusOf returns what clients see of an account's flags: open, frozen or closed.
+func StatusOf(a *ledger.Account) string {
+	switch {
+	case a.Flags&ledger.Closed != 0:
+		return "closed"
+	case a.Flags&(ledger.Frozen|ledger.Stopped|ledger.Inactive) != 0:
+		return "frozen"
+	}
+	return "open"
+}
+
 // Describe returns an account together with its name and texts.
 func Describe(r store.Reader, a ledger.Account) Account {
 	title := ledger.TitleOf(r, a.ID)

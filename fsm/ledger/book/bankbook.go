@@ -154,7 +154,7 @@ func (w *waitingLine) post(ctx *fsm.Context, c *LineBooking, named []payment.Pay
 		return "", err
 	}
 	for _, hold := range holds {
-		recordHold(ctx, HoldCaptured, hold, ledger.HeightOf(done.ID))
+		recordCapture(ctx, hold, done.ID)
 	}
 	for i := range ended {
 		ended[i].EndBy(ctx, &w.row, done.ID)

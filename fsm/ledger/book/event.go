@@ -62,6 +62,8 @@ type Event struct {
 
 	Line         *ListedLine    `cbor:"15,keyasint,omitempty" since:"3"` // the statement line after the event
 	PayoutStatus payment.Status `cbor:"16,keyasint,omitempty" since:"3"` // the payout's status after the event
+
+	Capture string `cbor:"17,keyasint,omitempty" since:"4"` // the id of the transaction that a capture posted
 }
 
 // AccountState holds the properties of an account that can change.
@@ -161,7 +163,7 @@ func Events(r store.Reader, l Ledger, after store.Time) iter.Seq[Event] {
 }
 
 // Hold returns the event's hold as it was right after the event.
-func (e *Event) Hold(r store.Reader) ledger.Hold {
+func (e *Event) Hold(r store.Reader) Hold {
 	h, _ := ledger.HoldOf(r, e.Subject)
 	h.Taken = e.Taken
 	h.Status = e.Status
@@ -171,7 +173,7 @@ func (e *Event) Hold(r store.Reader) ledger.Hold {
 		h.Amount = terms.Amount
 		h.ExpiresAt = terms.ExpiresAt
 	}
-	return h
+	return describeHoldAt(r, h, e.At)
 }
 
 // Account returns the event's account as it was right after the event. Events from before version 3 do not store that

@@ -2,7 +2,7 @@ package book
 
 import (
 	"bytes"
-	"cmp"
+	"math"
 
 	"coffer/fsm"
 	"coffer/fsm/ledger"
@@ -18,6 +18,10 @@ type Hold struct {
 	Repeated    bool        `cbor:"5,keyasint,omitempty"`           // the request repeated an earlier one with the same reference
 	Texts       string      `cbor:"6,keyasint,omitempty" since:"3"` // sealed
 	Screening   store.ID    `cbor:"7,keyasint,omitempty" since:"3"` // the screening with which the hold was placed
+	// Captures are the latest ones, oldest first. They count only if HasCaptures is set, which an upgraded cluster
+	// does once it has indexed them.
+	Captures    []Captured `cbor:"8,keyasint,omitempty" since:"4"`
+	HasCaptures bool       `cbor:"9,keyasint,omitempty" since:"4"`
 }
 
 // Rejections of holds.
@@ -26,14 +30,18 @@ var (
 	ErrExceedsHold = fsm.Reject(fsm.Conflict, "exceeds_hold")
 )
 
-// DescribeHold returns a hold together with its account names and texts.
-func DescribeHold(r store.Reader, h ledger.Hold) Hold {
+// DescribeHold returns a hold together with its account names, texts and captures.
+func DescribeHold(r store.Reader, h ledger.Hold) Hold { return describeHoldAt(r, h, math.MaxInt64) }
+
+// describeHoldAt leaves out the captures after a time.
+func describeHoldAt(r store.Reader, h ledger.Hold, at store.Time) Hold {
 	named := Hold{State: h, Debit: ledger.NameOf(r, h.Account)}
 	if h.Credit != "" {
 		named.Credit = ledger.NameOf(r, h.Credit)
 		detail, _ := holdDetails.Get(r, h.ID)
 		named.Texts = detail.Texts.Sealed
 		named.Screening = detail.Screening
+		named.Captures, named.HasCaptures = capturesOf(r, &h, at)
 	}
 	return named
 }
@@ -76,8 +84,10 @@ func placeHold(ctx *fsm.Context, p Placing) (Hold, error) {
 		}
 		if used {
 			h, _ = ledger.HoldOf(ctx, u.Hold)
-			detail, _ := holdDetails.Get(ctx, h.ID)
-			return Hold{State: h, Debit: p.Posting.Debit, Credit: p.Posting.Credit, Repeated: true, Texts: p.Texts.Sealed, Screening: detail.Screening}, nil
+			first := DescribeHold(ctx, h)
+			first.Repeated = true
+			first.Texts = p.Texts.Sealed
+			return first, nil
 		}
 	}
 	if err := checkScreeningClear(ctx, name, p.Screening); err != nil {
@@ -104,21 +114,25 @@ func placeHold(ctx *fsm.Context, p Placing) (Hold, error) {
 		references.Put(ctx, usedReference{Ledger: name, Reference: p.Reference, Hold: h.ID})
 	}
 	storeHoldDetails(ctx, &h, &p)
-	recordHold(ctx, HoldCreated, h, 0)
-	return Hold{State: h, Debit: p.Posting.Debit, Credit: p.Posting.Credit, Texts: p.Texts.Sealed, Screening: p.Screening}, nil
+	recordHold(ctx, HoldCreated, h)
+	return Hold{State: h, Debit: p.Posting.Debit, Credit: p.Posting.Credit, Texts: p.Texts.Sealed, Screening: p.Screening, HasCaptures: captures.Ready(ctx)}, nil
 }
 
-func recordHold(ctx *fsm.Context, what EventType, h ledger.Hold, height uint64) {
+func recordHold(ctx *fsm.Context, what EventType, h ledger.Hold) {
+	record(ctx, holdEvent(ctx, what, h))
+}
+
+func holdEvent(ctx *fsm.Context, what EventType, h ledger.Hold) Event {
 	trackPayee(ctx, &h)
-	e := Event{Ledger: h.Tenant, At: ctx.Tick(), Type: what, Subject: h.ID, Height: height, Taken: h.Taken, Status: h.Status}
+	e := Event{Ledger: h.Tenant, At: ctx.Tick(), Type: what, Subject: h.ID, Taken: h.Taken, Status: h.Status}
 	if detail, _ := holdDetails.Get(ctx, h.ID); detail.Placed.Amount != 0 {
 		e.Terms = &Terms{Amount: h.Amount, ExpiresAt: h.ExpiresAt}
 	}
-	record(ctx, e)
+	return e
 }
 
 func onHoldExpired(ctx *fsm.Context, h ledger.Hold) error {
-	recordHold(ctx, HoldExpired, h, 0)
+	recordHold(ctx, HoldExpired, h)
 	return nil
 }
 
@@ -142,92 +156,6 @@ func findOpenHold(ctx *fsm.Context, id store.ID) (ledger.Hold, error) {
 	return h, err
 }
 
-// Capture is the input of CaptureHold. If it has neither postings nor an amount, all that remains of
-// the hold is captured.
-type Capture struct {
-	ID        store.ID      `cbor:"1,keyasint"`
-	Amount    ledger.Amount `cbor:"2,keyasint,omitempty"`
-	Postings  []Posting     `cbor:"3,keyasint,omitempty"` // each must debit the held account
-	Partial   bool          `cbor:"4,keyasint,omitempty"` // the rest stays held
-	Texts     Texts         `cbor:"5,keyasint,omitempty"`
-	Offset    Offset        `cbor:"6,keyasint,omitempty"`
-	Reference Reference     `cbor:"7,keyasint,omitempty" since:"3"` // of the transaction
-	Day       ledger.Day    `cbor:"8,keyasint,omitempty" since:"3"` // today unless it is set
-	Screening store.ID      `cbor:"9,keyasint,omitempty" since:"3"` // a newer screening of the same payee, used instead of the hold's
-}
-
-// CaptureHold posts held money. It overrides the limit and the freeze of the held account, but of no
-// other account, and it never overrides a stop by screening. A repeated request returns the hold in
-// its current state, with the original transaction.
-var CaptureHold = fsm.Command[Capture, Hold]{Name: "book.capture_hold/1", Since: 2, Rejects: fsm.Rejections{
-	ErrReadOnly, ledger.ErrNoHold, ErrHoldEnded, ErrHoldOfPayout, ErrExceedsHold, ErrInvalid, ErrNoAccount, ErrReference, ErrFuture, ErrPeriodClosed,
-	ledger.ErrCurrency, ledger.ErrFunds, ledger.ErrFrozen, ledger.ErrClosed, ledger.ErrTooLarge, ledger.ErrCeiling, ErrNotClear,
-}}
-
-// findRepeated returns the result for a capture whose reference was used before, or a zero Hold for a new capture. Call
-// it before checking that the hold is open, because the original capture may have ended the hold.
-func (c *Capture) findRepeated(ctx *fsm.Context) (Hold, error) {
-	name, err := writableLedger(ctx)
-	if err != nil || c.Reference.Text == "" {
-		return Hold{}, err
-	}
-	h, err := FindHold(ctx, name, c.ID)
-	if err != nil {
-		return Hold{}, err
-	}
-	first, err := c.Reference.findRepeated(ctx, name, c.Day)
-	if first == nil {
-		return Hold{}, err
-	}
-	named := DescribeHold(ctx, h)
-	named.Transaction = first.TransactionID()
-	named.Repeated = true
-	return named, nil
-}
-
-func captureHold(ctx *fsm.Context, c Capture) (Hold, error) {
-	first, err := c.findRepeated(ctx)
-	if err != nil || first.Repeated {
-		return first, err
-	}
-	h, err := findOpenHold(ctx, c.ID)
-	if err != nil {
-		return Hold{}, err
-	}
-	c.Screening, err = screeningOfCapture(ctx, h.ID, c.Screening)
-	if err != nil {
-		return Hold{}, err
-	}
-	named, member, sum := DescribeHold(ctx, h), "postings", ledger.Amount(0)
-	if len(c.Postings) == 0 {
-		member = "amount"
-		c.Postings = []Posting{{Debit: named.Debit, Credit: named.Credit, Amount: cmp.Or(c.Amount, h.Remaining())}}
-	}
-	for _, p := range c.Postings {
-		sum += p.Amount
-		if p.Debit != named.Debit {
-			return Hold{}, invalid("debit", "must be the account of the hold, "+named.Debit)
-		}
-	}
-	if sum > h.Remaining() {
-		return Hold{}, ErrExceedsHold.With(field(member), fsm.Number("remaining", int64(h.Remaining())))
-	}
-	named.State, err = ledger.Take(ctx, h, sum, !c.Partial)
-	if err != nil {
-		return Hold{}, err
-	}
-	err = withPostingContext(ctx, func(books *postingContext) error {
-		t := ledger.Transaction{Covered: h.Account, Private: []ledger.Member{ledger.Text(holdMember, string(h.ID))}}
-		done, err := books.book(&Draft{Postings: c.Postings, Day: c.Day, Reference: c.Reference, Texts: c.Texts, Offset: c.Offset, Screening: c.Screening}, t)
-		named.Transaction = done.ID
-		if err == nil {
-			recordHold(ctx, HoldCaptured, named.State, books.posted.Height)
-		}
-		return err
-	})
-	return named, err
-}
-
 // Releasing is the input of ReleaseHold.
 type Releasing struct {
 	ID store.ID `cbor:"1,keyasint"`
@@ -246,6 +174,6 @@ func releaseHold(ctx *fsm.Context, c Releasing) (Hold, error) {
 	if err != nil {
 		return Hold{}, err
 	}
-	recordHold(ctx, HoldReleased, h, 0)
+	recordHold(ctx, HoldReleased, h)
 	return DescribeHold(ctx, h), nil
 }

@@ -60,6 +60,6 @@ func adjustHold(ctx *fsm.Context, c Adjustment) (Hold, error) {
 	detail.Hold = h.ID
 	detail.Placed = cmp.Or(detail.Placed, before)
 	holdDetails.Put(ctx, detail)
-	recordHold(ctx, HoldAdjusted, h, 0)
+	recordHold(ctx, HoldAdjusted, h)
 	return DescribeHold(ctx, h), nil
 }

@@ -28,7 +28,7 @@ func onPaymentConcluded(ctx *fsm.Context, p *payment.Payment) error {
 	default:
 		released, err := ledger.Release(ctx, hold.ID)
 		if err == nil {
-			recordHold(ctx, HoldReleased, released, 0)
+			recordHold(ctx, HoldReleased, released)
 		}
 		return err
 	}
@@ -50,7 +50,7 @@ func settlePayout(ctx *fsm.Context, p *payment.Payment, bound store.ID) error {
 		return err
 	}
 	p.Transaction = done.ID
-	recordHold(ctx, HoldCaptured, hold, ledger.HeightOf(done.ID))
+	recordCapture(ctx, hold, done.ID)
 	for _, party := range append(PartiesOf(ctx, p.Wallet), PartiesOf(ctx, bound)...) {
 		screening.Note(ctx, p.Tenant, party, ledger.HeightOf(done.ID))
 	}

@@ -92,7 +92,7 @@ func bodyOf(v *store.View, e *book.Event) string {
 	case book.AccountCreated, book.AccountUpdated:
 		return fmt.Sprint(e.Account(v))
 	}
-	h := e.Hold(v)
+	h := e.Hold(v).State
 	return fmt.Sprint(h.Amount, h.Taken, h.Status, h.ExpiresAt, book.DescribeHold(v, h).Texts)
 }
 

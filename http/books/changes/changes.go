@@ -1,0 +1,117 @@
+// Package changes lists the versions of a ledger's accounts and transactions in the order of booking, a page at a
+// time. A reader that keeps the last cursor gets each version once, and learns if a restore has cut what it has read.
+// The ledger API and the admin socket serve it to coffer ledger export.
+package changes
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/http/api"
+	"coffer/http/personal"
+	"coffer/store"
+)
+
+// Query asks for a page.
+type Query struct {
+	After   string `query:"after" validate:"max=100" doc:"The cursor of the last page that you have"`
+	NoTexts bool   `query:"noTexts" doc:"Leaves out descriptions and metadata"`
+}
+
+// Page has the changes that follow a cursor.
+type Page struct {
+	Ledger       string        `json:"ledger"`
+	CreatedAt    api.Time      `json:"createdAt" nullable:"true" doc:"Of the ledger, which tells it from another of the same name. Null for a built-in ledger"`
+	Accounts     []Account     `json:"accounts"`
+	Transactions []Transaction `json:"transactions"`
+	Cursor       string        `json:"cursor" doc:"Send it as after, now or on another day"`
+	HasMore      bool          `json:"hasMore"`
+	Height       uint64        `json:"height" doc:"The place in the hash chain of the last transaction up to the cursor"`
+	ChainSize    uint64        `json:"chainSize" doc:"How many entries the hash chain has now, for all ledgers"`
+}
+
+// Account is one version of an account.
+type Account struct {
+	Name      string   `json:"name"`
+	Sequence  int64    `json:"sequence" doc:"Rises in the order of booking, with gaps"`
+	Type      string   `json:"type"`
+	Currency  string   `json:"currency"`
+	Decimals  int      `json:"decimals"`
+	Status    string   `json:"status"`
+	Metadata  api.JSON `json:"metadata,omitzero" validate:"omitempty,object"`
+	ChangedAt api.Time `json:"changedAt"`
+}
+
+// Transaction is one version of a transaction.
+type Transaction struct {
+	ID          string    `json:"id"`
+	Sequence    int64     `json:"sequence" doc:"Rises in the order of booking, with gaps"`
+	Date        string    `json:"date"`
+	Reference   string    `json:"reference,omitempty"`
+	Description string    `json:"description,omitempty"`
+	Metadata    api.JSON  `json:"metadata,omitzero" validate:"omitempty,object"`
+	Postings    []Posting `json:"postings,omitempty" doc:"Only the first version has them"`
+	Reverses    string    `json:"reverses,omitempty"`
+	Hold        store.ID  `json:"holdId,omitempty"`
+	CreatedAt   api.Time  `json:"createdAt"`
+	ChangedAt   api.Time  `json:"changedAt"`
+}
+
+// Posting is a posting with its currency.
+type Posting struct {
+	Debit    string        `json:"debit"`
+	Credit   string        `json:"credit"`
+	Amount   ledger.Amount `json:"amount"`
+	Currency string        `json:"currency"`
+}
+
+// ErrDiverged refuses a cursor whose last change the ledger does not have. A restore has cut it off, or the cursor is another ledger's.
+var ErrDiverged = fsm.Reject(fsm.Conflict, "history_diverged")
+
+// Codes words ErrDiverged.
+var Codes = api.Codes{ErrDiverged.Code: {
+	Message: "The ledger does not have the last change that the cursor covers. A restore has cut it off, or the cursor is another ledger's.",
+}}
+
+// Rejections are those of Read.
+var Rejections = fsm.Rejections{ErrDiverged, ledger.ErrNotReady}
+
+// A page ends after MaxEvents of any type, or when its postings and texts have about maxBytes.
+const (
+	MaxEvents = 1000
+	maxBytes  = 2 << 20
+)
+
+// Read returns the page of a ledger that a query asks for.
+func Read(v *store.View, keys *personal.Keys, l book.Ledger, q Query) (Page, error) {
+	if !l.Ready(v) {
+		return Page{}, ledger.ErrNotReady
+	}
+	at, err := resume(v, l, q.After)
+	if err != nil {
+		return Page{}, err
+	}
+	p := newPageWriter(v, l)
+	if !q.NoTexts {
+		p.people = keys.In(v)
+	}
+	count := 0
+	var last book.Event
+	for e := range at.eventsAfter(v, l) {
+		if count == MaxEvents || p.bytes > maxBytes {
+			p.HasMore = true
+			break
+		}
+		p.add(&e)
+		count++
+		last = e
+		at.advance(&e)
+	}
+	p.Cursor = q.After
+	if count > 0 {
+		at.digest = digestOf(v, &last)
+		p.Cursor = at.String()
+	}
+	p.Height = at.height
+	return p.Page, nil
+}

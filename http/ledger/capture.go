@@ -1,0 +1,83 @@
+package ledger
+
+import (
+	"cmp"
+
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/http/api"
+	"coffer/http/books"
+	"coffer/store"
+)
+
+type captureRequest struct {
+	holdID
+	Amount   api.Optional[ledger.Amount] `json:"amount,omitzero" validate:"min=1,max=9007199254740991" doc:"All that remains, unless this or postings is given"`
+	Postings []posting                   `json:"postings,omitempty" validate:"max=128" doc:"A split, of which each debits the held account"`
+	Also     []posting                   `json:"also,omitempty" validate:"max=127" doc:"Further postings of the same transaction, which do not draw on the hold"`
+	Final    *bool                       `json:"final,omitempty" doc:"Frees the rest; true unless given"`
+	dated
+	described
+	screened
+}
+
+// Check accepts an amount, postings or neither, but not both.
+func (r *captureRequest) Check() *api.Violation {
+	if r.Amount.Null { // A client's unset variable must not take the whole hold.
+		return &api.Violation{Field: "amount", Reason: "must be an integer, or left out to capture all that remains"}
+	}
+	if r.Postings != nil && r.Amount.Set {
+		return &api.Violation{Field: "postings", Reason: "cannot stand beside amount: give one of them, not both"}
+	}
+	if r.Postings != nil && len(r.Postings) == 0 {
+		return &api.Violation{Field: "postings", Reason: "must have at least 1 item"}
+	}
+	if len(r.Postings)+len(r.Also) > book.MaxPostings {
+		return &api.Violation{Field: "also", Reason: "must have at most 128 items together with postings"}
+	}
+	return cmp.Or(checkExact(r.Postings...), checkExact(r.Also...), r.dated.Check(), r.annotated.Check(), r.screened.Check())
+}
+
+func (a *area) captureHold(c *api.Call, in captureRequest) (holdView, error) {
+	offset, errZone := a.offset(c)
+	sealed, errSeal := a.seal(c, books.OfTransactions, in.texts())
+	capture := book.Capture{
+		ID: in.ID, Amount: in.Amount.Value, Postings: postingsOf(in.Postings), Partial: in.Final != nil && !*in.Final, Texts: sealed, Offset: offset, Day: in.day,
+		Screening: in.screeningID(),
+	}
+	facts := []any{in.ID, capture.Amount, in.Postings, capture.Partial, in.texts()}
+	if len(in.Also) > 0 { // Otherwise the hash stays that of the releases without this member.
+		capture.Also = postingsOf(in.Also)
+		facts = append(facts, in.Also)
+	}
+	reference, errHash := books.Reference(c, a.Personal, in.Reference, facts...)
+	if err := cmp.Or(errZone, errSeal, errHash); err != nil {
+		return holdView{}, err
+	}
+	capture.Reference = reference
+	h, err := book.CaptureHold.Submit(c, a.Proposer, capture)
+	return a.showChanged(c, h, err)
+}
+
+// capturesOf returns the transaction ids of a hold's captures, or nil if they cannot be told now. A hold stays
+// readable without the archive, which has the ids of captures from before version 4.
+func capturesOf(v *store.View, h *book.Hold) (ids []string) {
+	if !h.HasCaptures {
+		return nil
+	}
+	var unreadable error
+	defer store.CatchArchiveError(&unreadable)
+	found := make([]string, len(h.Captures))
+	for i, c := range h.Captures {
+		found[i] = c.Transaction
+		if c.Transaction != "" {
+			continue
+		}
+		if c.Height > ledger.Size(v) { // This node lags behind.
+			return nil
+		}
+		f := ledger.FactAt(v, c.Height-1)
+		found[i] = f.TransactionID()
+	}
+	return found
+}
