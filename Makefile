@@ -14,7 +14,7 @@ ifeq ($(shell command -v $(firstword $(shell $(GO) env CC))),)
 export CGO_ENABLED = 0
 endif
 
-.PHONY: help run cluster build dist check program test tests race lint golangci bench golden geth provider typescript previous check-faults faults simulate soak fuzz clients screenshots picture clean
+.PHONY: help run cluster build dist check program test tests race lint golangci bench golden geth provider typescript compiled-client lint-python previous check-faults faults simulate soak fuzz clients screenshots picture clean
 .PHONY: format vet slowest test-packages test-releases test-smoke test-system test-system-packages test-slow
 .PHONY: test-race test-dates test-new-year test-summer-time test-deadlines test-faults test-mixed-releases test-other-faults test-all
 
@@ -34,8 +34,7 @@ SOURCE_DATE_EPOCH ?= $(shell git log -1 --format=%ct 2>/dev/null || echo 0)
 
 dist: ## Build static programs and Debian packages for amd64 and arm64, and pack the clients, into bin/dist, reproducibly.
 	rm -rf bin/dist
-	-@$(MAKE) -s typescript
-	GOFLAGS='$(GIVEN_FLAGS)' $(GO) run -trimpath ./node/tools/dist -version $(VERSION) -tags $(TAGS) -time $(SOURCE_DATE_EPOCH) -tsc "$(TSC)" -out bin/dist
+	GOFLAGS='$(GIVEN_FLAGS)' $(GO) run -trimpath ./node/tools/dist -version $(VERSION) -tags $(TAGS) -time $(SOURCE_DATE_EPOCH) -out bin/dist
 
 # The packages whose tests drive a browser.
 PAGES = $(shell grep -rl --include='*_test.go' '"coffer/http/page/pagetest"' * | sed -E 's|^|coffer/|; s|/[^/]*$$||' | sort -u)
@@ -71,7 +70,7 @@ SMOKE := ^TestScripts$$/^tour$$|^TestAClusterSurvivesTheLossOfItsLeader$$|^TestL
 
 # make test leaves these tests of its packages to make test-system. They take long, start a compiler, or race a timeout of the product.
 SLOW := ^TestNoCommandTakesMoneyFromWhomScreeningStops|^TestEveryInvariantFindsWhatItIsFor|^TestEveryTypeIsEncodedAsByTheLibrary
-SLOW := $(SLOW)|^TestProofsAreTheSameWhenTheLowestTiles|^TestTheTypeScriptClient|^TestAPartnerIsAskedOnce
+SLOW := $(SLOW)|^TestProofsAreTheSameWhenTheLowestTiles|^TestTheTypeScriptClient|^TestAPartnerIsAskedOnce|^TestDuckDB
 SLOW_PACKAGES := ./fsm/modules ./http/contract ./node/archiver
 
 # These tests also judge how long the product takes when DEADLINES is set.
@@ -181,6 +180,17 @@ lint: format ## Check format, and vet for Linux, macOS and Windows.
 	$(GO) build -o bin/ ./node/tools/vet
 	nice bin/vet linux/amd64,$(TAGS) linux/amd64,$(TAGS),rig linux/arm64,$(TAGS) darwin/arm64,$(TAGS) windows/amd64,$(TAGS)
 
+# Where .ci/install puts the oldest Python that the client supports, with its linters.
+PYTHON_CLIENT := http/ledger/client/python
+PYTHON_TOOL    = PATH="$(USER_CACHE)/coffer/python/bin:$$PATH"
+
+lint-python: ## Run ruff and mypy --strict on the client for Python and on its test programs. .ci/install python installs both.
+	$(PYTHON_TOOL) ruff check --no-cache --config $(PYTHON_CLIENT)/pyproject.toml $(PYTHON_CLIENT) testdata/clients
+	$(PYTHON_TOOL) ruff format --check --no-cache --config $(PYTHON_CLIENT)/pyproject.toml $(PYTHON_CLIENT) testdata/clients
+	for program in testdata/clients/*-python/main.py; do \
+	  $(PYTHON_TOOL) mypy --strict --python-version 3.10 --cache-dir bin/mypy $(PYTHON_CLIENT)/coffer_ledger $$program || exit; \
+	done
+
 golangci: ## Run golangci-lint on the Go files added after the release b52b99c; installs it once.
 	GOGC=400 GOMEMLIMIT=3GiB .ci/golangci
 
@@ -214,9 +224,18 @@ TYPESCRIPT     := 5.9.3
 TYPESCRIPT_DIR := $(USER_CACHE)/coffer/typescript
 TSC            := $(TYPESCRIPT_DIR)/node_modules/.bin/tsc
 
-typescript: ## Install npm's typescript once. Without it the client for TypeScript is neither packed nor tested.
+typescript: ## Install npm's typescript once. Without it the client for TypeScript is not tested.
 	@"$(TSC)" --version 2>/dev/null | grep -qx 'Version $(TYPESCRIPT)' && exit; \
 	npm install --prefix "$(TYPESCRIPT_DIR)" --ignore-scripts --no-audit --no-fund --loglevel=error typescript@$(TYPESCRIPT)
+
+# The program carries the compiled client, so that neither its build nor its users need a compiler.
+TYPESCRIPT_CLIENT := http/ledger/client/typescript
+COMPILED          ?= $(TYPESCRIPT_CLIENT)/compiled
+
+compiled-client: typescript ## Compile the client for TypeScript after a change of its sources. Commit the result.
+	rm -rf "$(COMPILED)/esm" "$(COMPILED)/cjs"
+	"$(TSC)" --project $(TYPESCRIPT_CLIENT) --outDir "$(COMPILED)/esm"
+	"$(TSC)" --project $(TYPESCRIPT_CLIENT) --outDir "$(COMPILED)/cjs" --module commonjs --moduleResolution node10 --declaration false --removeComments --noCheck
 
 # The release that shares a cluster with these sources in fault T23. node/tools/rig looks for it there.
 PREVIOUS     := 38a5aa41

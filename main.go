@@ -4,6 +4,7 @@ package main
 
 import (
 	"context"
+	_ "embed"
 	"os"
 	"os/signal"
 	"syscall"
@@ -14,9 +15,14 @@ import (
 // version is set by make. Without it the program names the commit that Go has noted.
 var version string
 
+//go:embed LICENSE
+var license []byte
+
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	code := command.Run(ctx, command.BuildOf(version), os.Args[1:])
+	build := command.BuildOf(version)
+	build.License = license
+	code := command.Run(ctx, build, os.Args[1:])
 	stop()
 	os.Exit(code)
 }

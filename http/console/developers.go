@@ -63,10 +63,18 @@ func quickstart(v *Visit) (Content, error) {
 			return content, err
 		}
 		tours = append(tours, example)
+		if s.Tour[0].As == api.LedgerKeyName {
+			tours = append(tours, clientGuide)
+		}
 	}
 	content.Blocks = append(append(content.Blocks, Titled("Which API serves what", apis)), tours...)
 	return content, nil
 }
+
+var clientGuide = Titled("A client that retries safely", Code{
+	Label: "The program carries one for each of three languages, and prints the line that installs it",
+	Text:  "coffer client go coffer-ledger\ncoffer client typescript coffer-ledger\ncoffer client python coffer-ledger",
+})
 
 // Dotted sets parts in one line.
 func Dotted(parts []HTML) (line HTML) {

@@ -44,6 +44,7 @@ var names = map[string]string{
 	"P35": "bank-day",
 	"P36": "full-ledger",
 	"P37": "ten-million",
+	"P38": "warehouse",
 }
 
 func (b benchmark) name() string { return cmp.Or(names[b.id], b.id) }

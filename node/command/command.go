@@ -47,7 +47,8 @@ type program struct {
 	Verify    verifyCommand    `cmd:"" help:"Verify files: those of a stopped node, a snapshot, a receipt, the proof of a balance or of screening, or two checkpoints."`
 	User      userCommand      `cmd:"" help:"List users, give them roles and suspend them."`
 	Roles     rolesCommand     `cmd:"" help:"Print which role of VirtuOZ has which permission."`
-	Ledger    ledgerCommand    `cmd:"" help:"Create ledgers for the ledger API, and manage their keys."`
+	Ledger    ledgerCommand    `cmd:"" help:"Create ledgers for the ledger API, manage their keys, and import or export their books."`
+	Client    clientCommand    `cmd:"" help:"Write a client of the ledger API for Go, TypeScript or Python, and print how to install it."`
 	Books     booksCommand     `cmd:"" help:"Print the trial balance, journal and statements of any ledger, and close periods."`
 	Payment   paymentCommand   `cmd:"" help:"Export payout files for the bank, and import its results and statements."`
 	Screening screeningCommand `cmd:"" help:"Import sanctions lists, check names, decide cases, and set the rules of transaction monitoring."`
@@ -61,7 +62,10 @@ type program struct {
 }
 
 // Build is what the program was built with.
-type Build struct{ Version string }
+type Build struct {
+	Version string
+	License []byte // goes into the clients that the program writes
+}
 
 // Run parses the command line and runs it; it returns the exit code.
 func Run(ctx context.Context, build Build, arguments []string) int {

@@ -16,6 +16,7 @@ type ledgerCommand struct {
 	Create   ledgerCreateCommand   `cmd:"" help:"Create a ledger, and print a key that reads, writes and closes."`
 	List     ledgerListCommand     `cmd:"" help:"List all ledgers, including the built-in ledgers of the payment APIs."`
 	Import   ledgerImportCommand   `cmd:"" help:"Import accounts, opening balances or a journal from CSV. Running it again books nothing twice."`
+	Export   ledgerExportCommand   `cmd:"" help:"Add what is new in a ledger to tables in Parquet, for a data warehouse."`
 	Currency ledgerCurrencyCommand `cmd:"" help:"Define a currency of a ledger's own, such as points or shares."`
 	Key      struct {
 		Create ledgerKeyCreateCommand `cmd:"" help:"Create an API key for a ledger, and print it."`

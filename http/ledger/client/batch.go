@@ -29,7 +29,16 @@ type queue struct {
 // row is a transaction that waits for its result.
 type row struct {
 	*request
-	done chan result // buffered, so that the sender never blocks
+	done   chan result // buffered, so that the sender never blocks
+	flight *flight     // nil while it waits in the queue
+}
+
+// flight is a batch on its way. It ends when none of its callers waits any more, so a node that hangs keeps no slot for long.
+type flight struct {
+	rows    []*row
+	waiting int // callers; the queue's mutex guards it
+	ctx     context.Context
+	cancel  context.CancelFunc
 }
 
 // result is the outcome of a row. If it has neither a transaction nor a failure, the caller of Post
@@ -43,46 +52,40 @@ type result struct {
 // Post books a transaction. If the client is idle, it sends the transaction at once. Otherwise it
 // sends the transaction in one batch with those of other callers. The result is the same either way.
 func (c *Client) Post(ctx context.Context, t NewTransaction, options ...Option) (Transaction, error) {
-	r, err := newRequest(http.MethodPost, "/transactions", t, options)
+	var booked Transaction
+	r, err := c.newRequest(http.MethodPost, "/transactions", t, &booked, options)
 	if err != nil {
 		return Transaction{}, err
 	}
-	if r.dryRun || len(r.body) > maxBytes/2 {
-		return c.postAlone(ctx, r)
+	err = c.conclude(r, c.post(ctx, r, &booked))
+	return booked, err
+}
+
+func (c *Client) post(ctx context.Context, r *request, booked *Transaction) *Error {
+	if r.dryRun || len(r.body) > maxBytes/2 || ctx.Err() != nil {
+		return c.send(ctx, r)
 	}
 	queued := c.queue.join(r)
 	if queued == nil {
 		defer c.passSlot()
-		return c.postAlone(ctx, r)
+		return c.send(ctx, r)
 	}
-	return c.await(ctx, queued)
-}
-
-func (c *Client) postAlone(ctx context.Context, r *request) (booked Transaction, err error) {
-	answer, failure := c.send(ctx, r)
-	if failure != nil {
-		return booked, r.finalError(failure)
-	}
-	err = r.decode(answer, &booked)
-	return booked, err
-}
-
-func (c *Client) await(ctx context.Context, r *row) (Transaction, error) {
 	ctx, cancel := context.WithTimeout(ctx, c.retryTimeout)
 	defer cancel()
 	select {
-	case done := <-r.done:
+	case done := <-queued.done:
 		r.maybeApplied = done.maybeApplied
 		if done.booked != nil {
-			return *done.booked, nil
+			*booked = *done.booked
+			return nil
 		}
 		if done.failure != nil {
-			return Transaction{}, r.finalError(done.failure)
+			return done.failure
 		}
-		return c.postAlone(ctx, r.request)
+		return c.send(ctx, r)
 	case <-ctx.Done():
-		r.maybeApplied = !c.queue.leave(r)
-		return Transaction{}, r.finalError(&Error{Code: CodeUnavailable, Detail: "no node has answered", cause: ctx.Err()})
+		r.maybeApplied = !c.queue.leave(queued)
+		return &Error{Code: CodeUnavailable, Detail: "no node has answered", cause: ctx.Err()}
 	}
 }
 
@@ -103,13 +106,19 @@ func (q *queue) join(r *request) *row {
 func (q *queue) leave(queued *row) bool {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	before := len(q.waiting)
-	q.waiting = slices.DeleteFunc(q.waiting, func(other *row) bool { return other == queued })
-	return len(q.waiting) < before
+	if queued.flight == nil {
+		q.waiting = slices.DeleteFunc(q.waiting, func(other *row) bool { return other == queued })
+		return true
+	}
+	queued.flight.waiting--
+	if queued.flight.waiting == 0 {
+		queued.flight.cancel()
+	}
+	return false
 }
 
-// next removes the rows of the next batch from the queue and returns them. If no row waits, it frees the caller's slot.
-func (q *queue) next() []*row {
+// next removes the rows of the next batch from the queue. If no row waits, it frees the caller's slot and returns nil.
+func (q *queue) next() *flight {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	count := 0
@@ -118,22 +127,28 @@ func (q *queue) next() []*row {
 	}
 	if count == 0 {
 		q.inFlight--
+		return nil
 	}
-	rows := slices.Clone(q.waiting[:count])
+	f := &flight{rows: slices.Clone(q.waiting[:count]), waiting: count}
+	f.ctx, f.cancel = context.WithCancel(context.Background())
+	for _, r := range f.rows {
+		r.flight = f
+	}
 	q.waiting = slices.Delete(q.waiting, 0, count)
-	return rows
+	return f
 }
 
 // passSlot hands the caller's slot to a goroutine that sends the waiting rows in batches, until the
 // queue is empty. If no row waits, it frees the slot.
 func (c *Client) passSlot() {
-	rows := c.queue.next()
-	if len(rows) == 0 {
+	f := c.queue.next()
+	if f == nil {
 		return
 	}
 	go func() {
-		for ; len(rows) > 0; rows = c.queue.next() {
-			c.sendBatch(rows)
+		for ; f != nil; f = c.queue.next() {
+			c.sendBatch(f.ctx, f.rows)
+			f.cancel()
 			runtime.Gosched() // The callers that just got their results may have another transaction ready.
 		}
 	}()
@@ -142,34 +157,35 @@ func (c *Client) passSlot() {
 // sendBatch sends the rows in one request, and gives each row its result. Each row keeps its own
 // idempotency key, which Coffer also recognizes in a single request. So if the whole batch is refused,
 // for example because one row is malformed, each caller can safely send its row alone.
-func (c *Client) sendBatch(rows []*row) {
-	batch, _ := newRequest(http.MethodPost, "/transactions/batch", nil, nil) // Without a body it cannot fail.
+func (c *Client) sendBatch(ctx context.Context, rows []*row) {
+	var results batchResults
+	batch, _ := c.newRequest(http.MethodPost, "/transactions/batch", nil, &results, nil) // Without a body it cannot fail.
 	batch.body = append(batch.body, `{"results":"full","transactions":[`...)
 	for _, r := range rows {
 		batch.body = strconv.AppendQuote(append(batch.body, `{"idempotencyKey":`...), r.key) // Go quotes visible ASCII as JSON does.
 		batch.body = append(append(append(batch.body, ','), r.body[1:]...), ',')
 	}
 	batch.body = append(batch.body[:len(batch.body)-1], "]}"...)
-	answer, failure := c.send(context.Background(), batch)
-	var results []result
-	if failure == nil {
-		results = resultsOf(answer)
-	}
+	failure := c.send(ctx, batch)
 	for i, r := range rows {
 		switch {
-		case failure != nil && failure.retryable:
+		case failure != nil && failure.retryable && !failure.isOfNode:
 			r.done <- result{failure: failure, maybeApplied: batch.maybeApplied}
 		case len(results) != len(rows):
 			r.done <- result{maybeApplied: batch.maybeApplied || failure == nil}
 		default:
+			results[i].maybeApplied = batch.maybeApplied
 			r.done <- results[i]
 		}
 	}
 }
 
-// resultsOf decodes the response to a batch, and returns nil if it cannot. Decoding is most of the
-// client's work, so resultsOf decodes a response a second time only if it has refusals.
-func resultsOf(answer []byte) []result {
+// batchResults are the results of the rows of a batch.
+type batchResults []result
+
+// decode reads the response to a batch. Decoding is most of the client's work, so it decodes
+// a response a second time only if that has refusals.
+func (b *batchResults) decode(answer []byte) error {
 	var all struct {
 		Results []struct {
 			Transaction
@@ -179,8 +195,8 @@ func resultsOf(answer []byte) []result {
 	var raw struct {
 		Results []json.RawMessage `json:"results"`
 	}
-	if json.Unmarshal(answer, &all) != nil {
-		return nil
+	if err := json.Unmarshal(answer, &all); err != nil {
+		return err
 	}
 	results := make([]result, len(all.Results))
 	for i := range all.Results {
@@ -189,10 +205,13 @@ func resultsOf(answer []byte) []result {
 			results[i].booked = &one.Transaction
 			continue
 		}
-		if raw.Results == nil && json.Unmarshal(answer, &raw) != nil {
-			return nil
+		if raw.Results == nil {
+			if err := json.Unmarshal(answer, &raw); err != nil {
+				return err
+			}
 		}
-		results[i].failure = problemOf(one.Status, raw.Results[i])
+		results[i].failure = refusalOf(one.Status, raw.Results[i], true)
 	}
-	return results
+	*b = results
+	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"net/http"
 	"net/url"
+	"strings"
 )
 
 func pathOf(list, id, action string) string { return list + "/" + url.PathEscape(id) + action }
@@ -30,6 +31,15 @@ func (c *Client) Transaction(ctx context.Context, id string) (Transaction, error
 	return call[Transaction](ctx, c, http.MethodGet, pathOf("/transactions", id, ""), nil, nil)
 }
 
+// PostBatch books up to 8,190 transactions in their order, and returns a result for each. An atomic batch
+// books all, or fails with its first refusal.
+func (c *Client) PostBatch(ctx context.Context, b NewBatch, options ...Option) ([]BatchResult, error) {
+	answer, err := call[struct {
+		Results []BatchResult `json:"results"`
+	}](ctx, c, http.MethodPost, "/transactions/batch", b, options)
+	return answer.Results, err
+}
+
 // Reverse books a transaction again with its debits and credits swapped, and returns the reversal.
 func (c *Client) Reverse(ctx context.Context, id string, r Reversal, options ...Option) (Transaction, error) {
 	return call[Transaction](ctx, c, http.MethodPost, pathOf("/transactions", id, "/reverse"), r, options)
@@ -38,6 +48,11 @@ func (c *Client) Reverse(ctx context.Context, id string, r Reversal, options ...
 // PlaceHold reserves money.
 func (c *Client) PlaceHold(ctx context.Context, h NewHold, options ...Option) (Hold, error) {
 	return call[Hold](ctx, c, http.MethodPost, "/holds", h, options)
+}
+
+// Hold returns a hold by its id.
+func (c *Client) Hold(ctx context.Context, id string) (Hold, error) {
+	return call[Hold](ctx, c, http.MethodGet, pathOf("/holds", id, ""), nil, nil)
 }
 
 // AdjustHold changes the amount or the expiry of a hold.
@@ -86,7 +101,22 @@ func (c *Client) Events(ctx context.Context, after string) iter.Seq2[Event, erro
 	return List[Event](ctx, c, "/events", query)
 }
 
-// List iterates over the items of any list below /ledger/v1, and fetches each page when it is needed. An error ends the iteration.
+// withQuery adds parameters to a path. They replace those of the same names that the path has.
+func withQuery(path string, query url.Values) string {
+	path, own, _ := strings.Cut(path, "?")
+	all, err := url.ParseQuery(own)
+	if err != nil {
+		return path + "?" + own // The API says what is wrong with it.
+	}
+	maps.Copy(all, query)
+	if len(all) == 0 {
+		return path
+	}
+	return path + "?" + all.Encode()
+}
+
+// List iterates over the items of any list below /ledger/v1, and fetches each page when it is needed. The path may
+// have a query of its own. An error ends the iteration.
 func List[Item any](ctx context.Context, c *Client, path string, query url.Values) iter.Seq2[Item, error] {
 	return func(yield func(Item, error) bool) {
 		asked := url.Values{}
@@ -95,7 +125,7 @@ func List[Item any](ctx context.Context, c *Client, path string, query url.Value
 			page, err := call[struct {
 				Items []Item `json:"items"`
 				Next  string `json:"nextCursor"`
-			}](ctx, c, http.MethodGet, path+"?"+asked.Encode(), nil, nil)
+			}](ctx, c, http.MethodGet, withQuery(path, asked), nil, nil)
 			if err != nil {
 				var none Item
 				yield(none, err)

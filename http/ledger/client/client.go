@@ -2,17 +2,19 @@
 //
 // Every write gets an idempotency key, and is retried on any of the nodes until its outcome is known.
 // So it takes effect once, even if the leader changes. If the outcome is not known in time, the
-// [Error] has the code outcome_unknown and carries the key: repeat the call with [WithKey]. A
-// generated key is lost if your own program crashes, so also give transactions and holds a reference.
+// [Error] has the code outcome_unknown and carries the key: repeat the call with [WithKey]. An
+// idempotency key counts only under the API key that sent it, and a generated one is lost if your own
+// program crashes. So also give transactions and holds a reference.
 //
 // Amounts are minor units, and dates are written like 2026-11-30. A [Client] is safe for concurrent use.
 package client
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"crypto/rand"
+	"crypto/tls"
+	"crypto/x509"
 	"encoding/hex"
 	"encoding/json"
 	"errors"
@@ -33,10 +35,13 @@ type Config struct {
 	Key string
 	// Patience is the former name of RetryTimeout. It applies only if RetryTimeout is zero.
 	Patience time.Duration
-	// Transport sends the requests, and may be nil. Set it to trust a certificate authority of your own.
+	// Transport sends the requests, and may be nil.
 	Transport http.RoundTripper
 	// RetryTimeout is how long a call is tried, unless its context ends earlier. The default is a minute.
 	RetryTimeout time.Duration
+	// CA is the certificate of a private authority as PEM text, which is then trusted instead of the
+	// system's authorities. It cannot stand beside Transport.
+	CA string
 }
 
 // Client calls the API of one ledger.
@@ -47,6 +52,7 @@ type Client struct {
 	httpClient    *http.Client
 	current       atomic.Uint32 // counts the failovers; modulo len(nodes), it is the index of the node to call
 	queue         queue
+	doubts        doubts
 }
 
 // New checks the configuration and returns a client. It sends no request.
@@ -63,12 +69,32 @@ func New(c Config) (*Client, error) {
 		}
 		client.nodes = append(client.nodes, strings.TrimSuffix(strings.TrimRight(address, "/"), prefix)+prefix)
 	}
-	if c.Transport == nil {
-		c.Transport = &http.Transport{Proxy: http.ProxyFromEnvironment, MaxIdleConnsPerHost: 64, IdleConnTimeout: time.Minute}
+	transport, err := c.transport()
+	if err != nil {
+		return nil, err
 	}
 	// The client follows no redirect, which could turn a write into a read, or send the API key to another host.
-	client.httpClient = &http.Client{Transport: c.Transport, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
+	client.httpClient = &http.Client{Transport: transport, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
 	return client, nil
+}
+
+func (c *Config) transport() (http.RoundTripper, error) {
+	if c.Transport != nil && c.CA != "" {
+		return nil, errors.New("coffer: give either CA or a Transport that trusts it")
+	}
+	if c.Transport != nil {
+		return c.Transport, nil
+	}
+	transport := &http.Transport{Proxy: http.ProxyFromEnvironment, MaxIdleConnsPerHost: 64, IdleConnTimeout: time.Minute}
+	if c.CA == "" {
+		return transport, nil
+	}
+	trusted := x509.NewCertPool()
+	if !trusted.AppendCertsFromPEM([]byte(c.CA)) {
+		return nil, errors.New("coffer: CA must be the text of a certificate, which begins with -----BEGIN CERTIFICATE-----")
+	}
+	transport.TLSClientConfig = &tls.Config{RootCAs: trusted, MinVersion: tls.VersionTLS12}
+	return transport, nil
 }
 
 const prefix = "/ledger/v1"
@@ -93,17 +119,22 @@ type request struct {
 	body         []byte
 	key          string // the idempotency key; empty for a read
 	dryRun       bool
+	out          any  // receives the answer; see Client.Do
 	maybeApplied bool // an attempt may have taken effect
+	wasInDoubt   bool // an earlier call with its key has ended with CodeOutcomeUnknown
 }
 
-func newRequest(method, path string, in any, options []Option) (r *request, err error) {
-	r = &request{method: method, path: path}
+func (r *request) isWrite() bool { return r.key != "" && !r.dryRun }
+
+func (c *Client) newRequest(method, path string, in, out any, options []Option) (r *request, err error) {
+	r = &request{method: method, path: path, out: out}
 	for _, option := range options {
 		option(r)
 	}
 	if !isVisibleASCII(r.key) {
 		return nil, &Error{Code: "invalid_request", Detail: "an idempotency key must be visible ASCII characters"}
 	}
+	r.wasInDoubt = r.isWrite() && c.doubts.has(r.key)
 	if r.key == "" && method != http.MethodGet {
 		var random [16]byte
 		_, _ = rand.Read(random[:]) // It never fails.
@@ -119,30 +150,11 @@ func newRequest(method, path string, in any, options []Option) (r *request, err 
 // /ledger/v1, and may have a query. Do sends in as JSON unless it is nil. It decodes the JSON response
 // into out, which may be nil too. If out is a *[]byte, it receives the raw body, in whatever format.
 func (c *Client) Do(ctx context.Context, method, path string, in, out any, options ...Option) error {
-	r, err := newRequest(method, path, in, options)
+	r, err := c.newRequest(method, path, in, out, options)
 	if err != nil {
 		return err
 	}
-	answer, failure := c.send(ctx, r)
-	if failure != nil {
-		return r.finalError(failure)
-	}
-	return r.decode(answer, out)
-}
-
-func (r *request) decode(answer []byte, out any) error {
-	if raw, isRaw := out.(*[]byte); isRaw {
-		*raw = bytes.Clone(answer)
-		return nil
-	}
-	if out == nil || len(answer) == 0 {
-		return nil
-	}
-	if err := json.Unmarshal(answer, out); err != nil {
-		r.maybeApplied = true
-		return r.finalError(&Error{Code: CodeUnavailable, Detail: "the answer cannot be read", cause: err})
-	}
-	return nil
+	return c.conclude(r, c.send(ctx, r))
 }
 
 func call[Out any](ctx context.Context, c *Client, method, path string, in any, options []Option) (out Out, err error) {

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"net/http"
 	"time"
 )
 
@@ -16,7 +15,7 @@ const (
 	CodeOutcomeUnknown = "outcome_unknown"
 )
 
-// Error says why a call failed. Unless its code is CodeOutcomeUnknown, nothing has changed.
+// Error says why a call failed. Unless its code is CodeOutcomeUnknown, the call has changed nothing.
 type Error struct {
 	Status    int    `json:"status"` // the HTTP status, or 0 if there was no response
 	Code      string `json:"code"`
@@ -28,13 +27,18 @@ type Error struct {
 	Key string `json:"-"`
 	// Problem is the whole body of the response, which has more fields for some codes.
 	Problem json.RawMessage `json:"-"`
+	// Final means that the ledger itself has refused the call, so no earlier call with the same key and
+	// body has taken effect either. Repeat an unknown outcome until it succeeds or its error is final.
+	Final bool `json:"-"`
 
 	cause error
 	// retryable means that another attempt may succeed.
 	retryable bool
-	// definitive means that the cluster checked the idempotency key before refusing, so no earlier attempt succeeded.
-	definitive bool
-	retryAfter time.Duration
+	// isOfNode means that this node will fail again, but that another may answer.
+	isOfNode bool
+	// maybeApplied means that the attempt may have taken effect.
+	maybeApplied bool
+	retryAfter   time.Duration
 }
 
 // Error implements error.
@@ -55,42 +59,4 @@ func Code(err error) string {
 		return e.Code
 	}
 	return ""
-}
-
-// problemOf decodes an error response. A response without a code comes from a proxy, which cannot know what the node has done.
-func problemOf(status int, body []byte) *Error {
-	e := &Error{}
-	if json.Unmarshal(body, e) != nil || e.Code == "" {
-		e = &Error{Code: "unexpected_answer", Detail: fmt.Sprintf("status %d without a code", status)}
-		e.retryable = status >= http.StatusInternalServerError || status == http.StatusRequestTimeout
-	} else {
-		e.Problem = body
-		e.retryable = e.Code == CodeUnavailable || e.Code == CodeOutcomeUnknown
-	}
-	e.Status = status
-	e.retryable = e.retryable || status == http.StatusTooManyRequests
-	return e
-}
-
-// mayHaveApplied reports whether the attempt that failed with e may have taken effect.
-func (e *Error) mayHaveApplied() bool {
-	isUnanswered := e.Status == 0
-	isRefusal := e.definitive || e.Code == CodeUnavailable || e.Code == "upgrade_not_finalized"
-	isServerFailure := e.Status >= http.StatusInternalServerError && !isRefusal
-	return e.Code == CodeOutcomeUnknown || isUnanswered || isServerFailure
-}
-
-// finalError turns the failure of the last attempt into the error for the caller. If any attempt of a
-// write may have taken effect, the code becomes CodeOutcomeUnknown. Two kinds of refusal keep their
-// code: a definitive one that is not retryable, and status 400, which any earlier attempt would have received too.
-func (r *request) finalError(last *Error) *Error {
-	e := *last
-	e.Key = r.key
-	isRejected := e.definitive && !e.retryable
-	isFinal := isRejected || e.Status == http.StatusBadRequest
-	isWrite := r.key != "" && !r.dryRun
-	if isWrite && r.maybeApplied && !isFinal {
-		e.Code = CodeOutcomeUnknown
-	}
-	return &e
 }

@@ -60,7 +60,7 @@ func (c *Client) Payout(ctx context.Context, id string) (Payout, error) {
 	return call[Payout](ctx, c, http.MethodGet, pathOf("/payouts", id, ""), nil, nil)
 }
 
-// Payouts lists payouts, oldest first.
+// Payouts lists payouts, oldest first. The query may name a status, a debit account or a reference.
 func (c *Client) Payouts(ctx context.Context, query url.Values) iter.Seq2[Payout, error] {
 	return List[Payout](ctx, c, "/payouts", query)
 }

@@ -3,12 +3,10 @@ package client
 import (
 	"bytes"
 	"context"
-	"crypto/tls"
-	"errors"
 	"io"
 	"math/rand/v2"
 	"net/http"
-	"strconv"
+	"slices"
 	"strings"
 	"time"
 )
@@ -20,40 +18,45 @@ const (
 	maxPause       = time.Second
 )
 
-// send tries one node after another, until an attempt succeeds or fails with an error that is not
-// retryable. It gives up when the retry timeout or the context ends.
-func (c *Client) send(ctx context.Context, r *request) ([]byte, *Error) {
+// send tries one node after another, until an attempt succeeds or the ledger refuses the call. It gives up when
+// the retry timeout or the context ends, or when every node has a fault that no retry would mend.
+func (c *Client) send(ctx context.Context, r *request) *Error {
 	if err := ctx.Err(); err != nil {
-		return nil, &Error{Code: CodeUnavailable, Detail: "the call was not sent", cause: err}
+		return &Error{Code: CodeUnavailable, Detail: "the call was not sent", cause: err}
 	}
 	deadline := time.Now().Add(c.retryTimeout)
+	var faulty []string
 	for pause := firstPause; ; pause = min(2*pause, maxPause) {
 		current := c.current.Load()
-		answer, failure := c.attempt(ctx, c.nodes[current%uint32(len(c.nodes))], r, deadline)
+		node := c.nodes[current%uint32(len(c.nodes))]
+		failure := c.attempt(ctx, node, r, deadline)
 		if failure == nil {
-			return answer, nil
+			return nil
 		}
-		r.maybeApplied = r.maybeApplied || failure.mayHaveApplied()
+		r.maybeApplied = r.maybeApplied || failure.maybeApplied
 		if !failure.retryable {
-			return nil, failure
+			return failure
 		}
-		if ctx.Err() == nil {
-			c.current.CompareAndSwap(current, current+1)
+		// The client moves on even if this caller's time is up, so that the next caller does not wait for the same node.
+		c.current.CompareAndSwap(current, current+1)
+		if failure.isOfNode {
+			faulty = append(faulty, node)
 		}
+		hasNodeLeft := slices.ContainsFunc(c.nodes, func(other string) bool { return !slices.Contains(faulty, other) })
 		wait := max(pause/2+rand.N(pause/2), failure.retryAfter)
-		if time.Until(deadline) < wait {
-			return nil, failure
+		if !hasNodeLeft || time.Until(deadline) < wait {
+			return failure
 		}
 		select {
 		case <-time.After(wait):
 		case <-ctx.Done():
 			failure.cause = ctx.Err()
-			return nil, failure
+			return failure
 		}
 	}
 }
 
-func (c *Client) attempt(ctx context.Context, node string, r *request, deadline time.Time) ([]byte, *Error) {
+func (c *Client) attempt(ctx context.Context, node string, r *request, deadline time.Time) *Error {
 	timeout := time.Until(deadline)
 	hasKey := r.key != ""
 	canFailOver := len(c.nodes) > 1 && !isReport(r.path)
@@ -64,7 +67,7 @@ func (c *Client) attempt(ctx context.Context, node string, r *request, deadline 
 	defer cancel()
 	sent, err := http.NewRequestWithContext(ctx, r.method, node+r.target(), bytes.NewReader(r.body))
 	if err != nil {
-		return nil, &Error{Status: http.StatusBadRequest, Code: "invalid_request", Detail: "the call cannot be sent", cause: err}
+		return &Error{Status: http.StatusBadRequest, Code: "invalid_request", Detail: "the call cannot be sent", cause: err}
 	}
 	sent.Header["Authorization"] = []string{c.authorization}
 	if hasKey {
@@ -73,23 +76,15 @@ func (c *Client) attempt(ctx context.Context, node string, r *request, deadline 
 	}
 	response, err := c.httpClient.Do(sent)
 	if err != nil {
-		return nil, unanswered(err)
+		return unanswered(err)
 	}
 	defer func() { _ = response.Body.Close() }() // The body is only read, so an error of Close loses nothing.
 	var body bytes.Buffer
 	body.Grow(int(min(max(response.ContentLength, 0), 1<<20)) + bytes.MinRead)
 	if _, err := io.Copy(&body, response.Body); err != nil {
-		return nil, unanswered(err)
+		return unanswered(err)
 	}
-	if response.StatusCode < http.StatusMultipleChoices {
-		return body.Bytes(), nil
-	}
-	failure := problemOf(response.StatusCode, body.Bytes())
-	failure.definitive = response.Header.Get("Coffer-Index") != ""
-	if seconds, err := strconv.Atoi(response.Header.Get("Retry-After")); err == nil && failure.Status == http.StatusTooManyRequests {
-		failure.retryAfter = time.Duration(seconds) * time.Second
-	}
-	return nil, failure
+	return r.read(response, body.Bytes())
 }
 
 // isReport reports whether path is a read whose duration grows with the ledger. A long wait for such a
@@ -111,11 +106,4 @@ func (r *request) target() string {
 		return r.path + "&dryRun=true"
 	}
 	return r.path + "?dryRun=true"
-}
-
-// unanswered returns the error of an attempt that got no response. The error is retryable, unless the
-// certificate of the node is not trusted: a retry would not change that.
-func unanswered(cause error) *Error {
-	var untrusted *tls.CertificateVerificationError
-	return &Error{Code: CodeUnavailable, Detail: "no node has answered", cause: cause, retryable: !errors.As(cause, &untrusted)}
 }

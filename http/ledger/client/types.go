@@ -92,6 +92,23 @@ type NewTransaction struct {
 	Screening   string            `json:"screening,omitempty"` // the id of a screening that must be clear; empty for no check
 }
 
+// NewBatch asks for several transactions in one request.
+type NewBatch struct {
+	Transactions []NewTransaction `json:"transactions"`
+	Atomic       bool             `json:"atomic,omitempty"` // all or none
+}
+
+// BatchResult says what has become of one transaction of a batch. It has either an ID or a Code.
+type BatchResult struct {
+	Status    int    `json:"status"` // 201, 200 for a repeated reference, or that of the refusal
+	ID        string `json:"id"`
+	Code      string `json:"code"`
+	Detail    string `json:"detail"`
+	Field     string `json:"field"`
+	Account   string `json:"account"`
+	Available *int64 `json:"available"`
+}
+
 // Reversal has the fields of a NewTransaction that do not follow from the original transaction.
 type Reversal struct {
 	Reference   string            `json:"reference,omitempty"`
@@ -146,17 +163,18 @@ type Adjustment struct {
 	ExpiresAt *time.Time `json:"expiresAt,omitempty"`
 }
 
-// Capture takes all that remains of a hold, unless it has an amount or postings. Amount is a pointer,
-// so that an amount of 0 is refused instead of capturing everything.
+// Capture takes all that remains of a hold, unless it has an amount or postings. An amount of 0 and an empty
+// list of postings are refused. A nil list counts as not given, so begin a split with []Posting{}.
 type Capture struct {
 	Amount      *int64            `json:"amount,omitempty"`
-	Postings    []Posting         `json:"postings,omitempty"`
+	Postings    []Posting         `json:"postings,omitzero"`
 	Final       *bool             `json:"final,omitempty"` // nil or true releases the rest of the hold
 	Reference   string            `json:"reference,omitempty"`
 	Date        string            `json:"date,omitempty"`
 	Description string            `json:"description,omitempty"`
 	Metadata    map[string]string `json:"metadata,omitempty"`
 	Screening   string            `json:"screening,omitempty"` // a newer screening of the same payee, in place of the hold's own
+	Also        []Posting         `json:"also,omitempty"`      // further postings of the same transaction, which do not draw on the hold
 }
 
 // Hold is reserved money. Its status is held, captured, released or expired.
@@ -175,6 +193,7 @@ type Hold struct {
 	CreatedAt     time.Time         `json:"createdAt"`
 	TransactionID string            `json:"transactionId"` // the transaction of the capture that returned this Hold
 	Screening     string            `json:"screening"`
+	Captures      []string          `json:"captures"` // the transactions of its latest 100 captures, oldest first
 }
 
 // Event is one change of a ledger. The first word of its type says whether Data is a Transaction, an Account, a Hold,

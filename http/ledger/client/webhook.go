@@ -1,6 +1,7 @@
 package client
 
 import (
+	"context"
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/base64"
@@ -10,6 +11,29 @@ import (
 	"strings"
 	"time"
 )
+
+// Webhook is an address to which a ledger sends its events.
+type Webhook struct {
+	ID        string    `json:"id"`
+	URL       string    `json:"url"`
+	Secret    string    `json:"secret"` // only AddWebhook returns it
+	CreatedAt time.Time `json:"createdAt"`
+}
+
+// AddWebhook has all later events sent to an address. Keep the secret of the result for [VerifyWebhook].
+func (c *Client) AddWebhook(ctx context.Context, address string, options ...Option) (Webhook, error) {
+	return call[Webhook](ctx, c, http.MethodPost, "/webhooks", map[string]string{"url": address}, options)
+}
+
+// Webhooks returns the webhooks of the ledger.
+func (c *Client) Webhooks(ctx context.Context) ([]Webhook, error) {
+	return allItems[Webhook](ctx, c, "/webhooks")
+}
+
+// RemoveWebhook ends a webhook, and drops the events that wait for it.
+func (c *Client) RemoveWebhook(ctx context.Context, id string, options ...Option) error {
+	return c.Do(ctx, http.MethodDelete, pathOf("/webhooks", id, ""), nil, nil, options...)
+}
 
 // webhookTolerance is how far the timestamp of a webhook may be from this machine's clock. It keeps an
 // attacker from replaying an old webhook.

@@ -28,7 +28,7 @@ type rule struct {
 // rules are the architecture. The first rule whose folder matches counts.
 var rules = []rule{
 	{"", list("node/command"), nil},
-	{"node/command", list("fsm/ledger fsm/money fsm/screening http/admin http/books node node/display node/variables node/exit node/keystore node/offline node/operator node/pki snapshot/audit node/bench node/probe node/witness node/offsite/... node/transit http/egress http/secret"), list("github.com/alecthomas/kong github.com/dustin/go-humanize/...")},
+	{"node/command", list("fsm/ledger fsm/money fsm/screening http/admin http/books node node/clients node/warehouse node/display node/variables node/exit node/keystore node/offline node/operator node/pki snapshot/audit node/bench node/probe node/witness node/offsite/... node/transit http/egress http/secret"), list("github.com/alecthomas/kong github.com/dustin/go-humanize/...")},
 	{"node/probe", list("node node/exit http http/api"), nil},
 	{"store/osfile", nil, list("golang.org/x/sys/...")},
 	{"store/visible", nil, list("golang.org/x/text/width")},
@@ -118,7 +118,9 @@ var rules = []rule{
 	{"node/upgrade/legacy", list("store"), nil},
 	{"node/upgrade", list("node/upgrade/legacy fsm/... store store/osfile snapshot http/api http/personal/... http/secret ledgerchain"), nil},
 	{"node/archiver", list("node/alarm fsm fsm/audit/archive fsm/ledger ledgerchain store/..."), nil},
-	{"node/tools/dist", nil, nil},
+	{"node/tools/dist", list("node/clients"), nil},
+	{"node/clients", list("node/exit http/ledger"), nil},
+	{"node/warehouse", list("node/display node/exit http/api http/books/changes http/ledger/client store/osfile"), list("github.com/parquet-go/parquet-go")},
 	{"node/tools/simulate", nil, nil},
 	{"node/tools/testenv", nil, nil},
 	{"node/tools/testreport", nil, nil},

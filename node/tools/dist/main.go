@@ -24,8 +24,7 @@ type release struct {
 	tags          string
 	time          time.Time
 	architectures []string
-	tsc           string // the compiler of TypeScript
-	extras        tree   // further files, which the sums cover too
+	extras        tree // further files, which the sums cover too
 }
 
 func main() {
@@ -34,12 +33,10 @@ func main() {
 	flag.StringVar(&r.tags, "tags", "", "build tags")
 	seconds := flag.Int64("time", 0, "time of the packaged files, in Unix seconds")
 	out := flag.String("out", "bin/dist", "directory of the results")
-	flag.StringVar(&r.tsc, "tsc", "tsc", "compiler of TypeScript")
-	onlyClients := flag.Bool("only-clients", false, "pack the clients of the ledger API, and nothing else")
 	flag.Parse()
 	r.time = time.Unix(*seconds, 0).UTC()
 	files, err := r.clients()
-	if err == nil && !*onlyClients {
+	if err == nil {
 		r.extras = files
 		files, err = r.build()
 	}

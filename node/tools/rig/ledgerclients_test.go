@@ -9,9 +9,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/url"
-	"os"
 	"os/exec"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -22,24 +20,17 @@ import (
 	ledger "coffer/http/ledger/client"
 )
 
-const checkout = "../../.."
-
-// TestT26ClientsCountEachCallOnce installs the clients as make dist packs them, each in an empty project,
-// and lets both move money on three nodes while the leader is killed again and again.
+// TestT26ClientsCountEachCallOnce installs each client in an empty project, and lets all of them move money
+// on three nodes while the leader is killed again and again.
 func TestT26ClientsCountEachCallOnce(t *testing.T) {
 	t.Parallel()
-	packs, tsc := t.TempDir(), typeScriptCompiler()
-	shell(t, checkout, nil, `go run ./node/tools/dist -only-clients -tsc "$1" -out "$2"`, tsc, packs)
-	builders := []*builder{install(t, "coffer-go", "./program", `tar -xzf "$1"/coffer-ledger-go_*.tar.gz
-		go mod init shop
-		go mod edit -require coffer/http/ledger/client@v0.0.0 -replace coffer/http/ledger/client=./coffer-ledger
-		go build -o program`, packs)}
-	if _, err := exec.LookPath(tsc); err == nil {
-		builders = append(builders, install(t, "coffer-typescript", "node main.js", `echo '{"type":"module"}' > package.json
-			npm install --offline --no-audit --no-fund "$1"/coffer-ledger-*.tgz
-			"$2" --strict --target es2022 --module nodenext main.ts`, packs, tsc))
-	} else {
-		t.Log("there is no tsc, so the client for TypeScript is not tried: make typescript installs it")
+	var builders []*builder
+	for _, l := range languages {
+		if !newProject(t).has(t, l.tool) {
+			t.Logf("there is no %s, so the client for %s is not tried: .ci/install installs it", l.tool, l.name)
+			continue
+		}
+		builders = append(builders, &builder{language: l, project: installProgram(t, l, "coffer"), ended: make(chan struct{})})
 	}
 	c := New(t)
 	hook := catchWebhook(t, c)
@@ -60,25 +51,10 @@ func TestT26ClientsCountEachCallOnce(t *testing.T) {
 	}
 }
 
-// typeScriptCompiler is where make typescript installs it.
-func typeScriptCompiler() string {
-	cache, _ := os.UserCacheDir() // Without one, the path leads nowhere.
-	return filepath.Join(cache, "coffer", "typescript", "node_modules", ".bin", "tsc")
-}
-
-func shell(t *testing.T, dir string, variables []string, script string, arguments ...string) {
-	t.Helper()
-	command := exec.CommandContext(t.Context(), "sh", append([]string{"-ec", script, "sh"}, arguments...)...)
-	command.Dir = dir
-	command.Env = append(os.Environ(), variables...)
-	if out, err := command.CombinedOutput(); err != nil {
-		t.Fatalf("%s: %v\n%s", script, err, out)
-	}
-}
-
 // builder is a program that uses one of the clients, with a ledger of its own.
 type builder struct {
-	name, dir, run string
+	language
+	project *project
 
 	books    *ledger.Client
 	process  *exec.Cmd
@@ -87,16 +63,6 @@ type builder struct {
 	ended    chan struct{}
 	mu       sync.Mutex
 	told     []string // ids of transactions
-}
-
-func install(t *testing.T, name, run, script string, arguments ...string) *builder {
-	t.Helper()
-	b := &builder{name: name, dir: t.TempDir(), run: run, ended: make(chan struct{})}
-	if err := os.CopyFS(b.dir, os.DirFS(filepath.Join(checkout, "testdata", "clients", name))); err != nil {
-		t.Fatal(err)
-	}
-	shell(t, b.dir, []string{"GOPROXY=off"}, script, arguments...)
-	return b
 }
 
 // createLedger returns its key, and a client on all nodes.
@@ -159,10 +125,8 @@ func catchWebhook(t *testing.T, c *Cluster) string {
 func (b *builder) start(t *testing.T, c *Cluster, hook string) {
 	key, urls, books := createLedger(t, c, b.name)
 	b.books = books
-	words := strings.Fields(b.run)
-	b.process = exec.CommandContext(t.Context(), words[0], words[1:]...)
-	b.process.Dir = b.dir
-	b.process.Env = append(os.Environ(), "KEY="+key, "URLS="+strings.Join(urls, " "), "WEBHOOK="+hook, "CLOSED_URL=http://"+c.address(9))
+	b.process = b.project.command(t, "exec "+b.run)
+	b.process.Env = append(b.process.Env, "KEY="+key, "URLS="+strings.Join(urls, " "), "WEBHOOK="+hook, "CLOSED_URL=http://"+c.address(9))
 	b.process.Stderr = &b.messages
 	input, errInput := b.process.StdinPipe()
 	output, errOutput := b.process.StdoutPipe()

@@ -36,6 +36,7 @@ func (w *world) closeMonth(step) {
 		w.must(err)
 		w.closings = append(w.closings, closing{through: through, trialBalances: w.trialBalances(through)})
 		w.meetings.noteOnAllOpen(closings)
+		w.exportTables()
 	})
 }
 
@@ -136,6 +137,7 @@ func (s *shop) judgeTexts() {
 func (w *world) judgeHistory() {
 	w.archive()
 	w.judgeClosings(w.closings)
+	w.exportTables()
 	var policyText bytes.Buffer
 	w.must(operator.ShowPolicy(w.ctx, w.dataDir, &policyText))
 	policy, unread := audit.ReadPolicy(w.write("policy", policyText.Bytes()))

@@ -84,6 +84,7 @@ func (w *world) restore(s step) {
 	w.must(os.RemoveAll(w.dataDir))
 	w.dataDir = restored
 	w.start()
+	w.restores++
 	w.meetings.noteOnAllOpen(restores)
 	clear(w.logins)
 	w.closings = w.closings[:b.closings]

@@ -150,17 +150,30 @@ func (s *shop) placeHold(next step) {
 
 func (s *shop) endHold(next step) {
 	h, _, found := fromNewest(s.holds, next.number(0))
+	var tip int64
+	if next.arguments[1] == "capture" && h.amount%2 == 0 {
+		tip = h.amount / 2
+	}
 	if found {
-		s.request(func() { s.endThisHold(h, next.arguments[1]) })
+		s.request(func() { s.endThisHold(h, next.arguments[1], tip) })
 	}
 }
 
-func (s *shop) endThisHold(h hold, how string) {
+// endThisHold takes a tip, which the hold does not cover, in the same transaction as a capture.
+func (s *shop) endThisHold(h hold, how string, tip int64) {
+	in := object{}
+	if tip > 0 {
+		in["also"] = posting(accountOf(h.customer), "sales", tip)
+	}
 	s.meetStop(h.id, h.customer)
-	if !slices.Contains(s.holds, h) || !s.program.post("/holds/"+h.id+"/"+how, object{}, nil, cannotPay...) {
+	if !slices.Contains(s.holds, h) || !s.program.post("/holds/"+h.id+"/"+how, in, nil, cannotPay...) {
 		return
 	}
 	s.takeHold(h)
+	if tip > 0 {
+		s.noteLeaving(h.customer, "the tip of "+h.id)
+		s.move(h.customer, "", tip)
+	}
 	if how == "release" {
 		s.move("", h.customer, h.amount)
 	} else if s.stopped[h.customer] { // A freeze lets a hold be captured, because that does not lower what is available.
@@ -252,6 +265,6 @@ func (*shop) undone() error { return nil }
 
 func (s *shop) calmDown() {
 	for _, h := range slices.Clone(s.holds) {
-		s.endThisHold(h, "release")
+		s.endThisHold(h, "release", 0)
 	}
 }

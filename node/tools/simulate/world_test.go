@@ -72,6 +72,8 @@ type world struct {
 	logins   map[string]login // by API and person
 	requests []func()         // that programs and people repeat after a restore, in their order
 	closings []closing
+	tables   map[string]tables // by ledger
+	restores int
 	hasList  bool
 	listed   []listing
 	meetings *meetings
@@ -92,7 +94,7 @@ func play(ctx context.Context, s story, o options) (broken *violation) {
 	if err != nil {
 		return &violation{rule: manualWorks, during: "the start", detail: err.Error()}
 	}
-	w := &world{ctx: ctx, root: root, clock: clocktest.At(firstDay), today: firstDay, logins: map[string]login{}, meetings: cmp.Or(o.meetings, newMeetings())}
+	w := &world{ctx: ctx, root: root, clock: clocktest.At(firstDay), today: firstDay, logins: map[string]login{}, tables: map[string]tables{}, meetings: cmp.Or(o.meetings, newMeetings())}
 	defer func() {
 		caught := recover()
 		w.abandonNode()

@@ -11,7 +11,7 @@ export interface Problem {
 
 /**
  * Says why a call failed. The code comes from the API, such as insufficient_funds, or is unavailable if no node has
- * answered. Nothing has changed unless the code is outcome_unknown: then repeat the call with idempotencyKey.
+ * answered. The call has changed nothing unless the code is outcome_unknown: then repeat it with idempotencyKey.
  */
 export class LedgerError extends Error {
   override readonly name = "LedgerError";
@@ -20,12 +20,26 @@ export class LedgerError extends Error {
   readonly status: number;
   readonly problem: Problem;
   readonly idempotencyKey: string | undefined;
+  /**
+   * The ledger itself has refused the call, so no earlier call with the same key and body has taken effect either.
+   * Repeat an unknown outcome until it succeeds or its error is final.
+   */
+  final?: boolean;
 
   constructor(problem: Problem, idempotencyKey?: string, cause?: unknown) {
-    super(`${problem.code}: ${problem.detail}`, cause === undefined ? undefined : { cause });
+    super([problem.code, problem.detail, ...messagesOf(cause)].join(": "), cause === undefined ? undefined : { cause });
     this.code = problem.code;
     this.status = problem.status ?? 0;
     this.problem = problem;
     this.idempotencyKey = idempotencyKey;
   }
+}
+
+/** Returns the messages of an error and of its causes. That of fetch says only that it has failed. */
+function messagesOf(error: unknown): string[] {
+  const messages: string[] = [];
+  for (let at = error; at instanceof Object && "message" in at && messages.length < 3; at = (at as Error).cause) {
+    messages.push(String(at.message || (at as { code?: string }).code));
+  }
+  return messages;
 }

@@ -1,11 +1,15 @@
 import { LedgerError } from "./error.js";
+import type { BalanceSheet, IncomeStatement, Sum, TrialBalance, TrialRow } from "./reports.js";
 import { Nodes } from "./retry.js";
+import { byFetch, trusting } from "./transport.js";
 import type {
-  Account, AccountChange, Adjustment, BankLine, BankReference, Capture, Case, Hold, LedgerEvent, Line, LineBooking, NewAccount, NewHold,
-  NewParty, NewPayout, NewScreening, NewTransaction, Party, Payout, Query, Reconciliation, Reversal, Screening, Standing, Transaction,
+  Account, AccountChange, Adjustment, BankLine, BankReference, BatchResult, Capture, Case, Hold, LedgerEvent, Line, LineBooking, NewAccount,
+  NewBatch, NewHold, NewParty, NewPayout, NewScreening, NewTransaction, Party, Payout, Query, Reconciliation, Reversal, Screening, Standing,
+  Transaction, Webhook,
 } from "./types.js";
 
 export { LedgerError, type Problem } from "./error.js";
+export type * from "./reports.js";
 export type * from "./types.js";
 export { verifyWebhook, type WebhookHeaders } from "./webhook.js";
 
@@ -18,6 +22,8 @@ export interface Config {
   retryTimeoutMs?: number;
   /** The former name of retryTimeoutMs. It applies only if retryTimeoutMs is not given. */
   patienceMs?: number;
+  /** The certificate of a private authority as PEM text, which is then trusted instead of the usual authorities. It needs Node.js. */
+  ca?: string | undefined;
 }
 
 export interface Options {
@@ -28,13 +34,21 @@ export interface Options {
   signal?: AbortSignal;
 }
 
+/** One page of a list. Only that of the trial balance has totals. */
+interface Page<Item, Totals> {
+  items: Item[];
+  totals: Totals;
+  nextCursor?: string;
+}
+
 const prefix = "/ledger/v1";
 const visible = /^[!-~]+$/;
 
 /**
  * Ledger calls Coffer's ledger API. Every write gets an idempotency key, and is retried on any of the nodes until its
- * outcome is known. So it takes effect once, even if the leader changes. A generated key is lost if your own program
- * crashes, so also give transactions and holds a reference. A call that fails throws a LedgerError.
+ * outcome is known. So it takes effect once, even if the leader changes. An idempotency key counts only under the API
+ * key that sent it, and a generated one is lost if your own program crashes. So also give transactions and holds a
+ * reference. A call that fails throws a LedgerError.
  */
 export class Ledger {
   readonly #nodes: Nodes;
@@ -45,7 +59,10 @@ export class Ledger {
       throw new TypeError("a ledger needs a key, and urls like https://HOST");
     }
     const urls = config.urls.map((url) => url.replace(/(\/ledger\/v1)?\/*$/, "") + prefix);
-    this.#nodes = new Nodes(urls, key, config.retryTimeoutMs ?? config.patienceMs ?? 60_000);
+    if (config.ca && !config.ca.includes("-----BEGIN CERTIFICATE-----")) {
+      throw new TypeError("ca must be the text of a certificate, which begins with -----BEGIN CERTIFICATE-----");
+    }
+    this.#nodes = new Nodes(urls, key, config.retryTimeoutMs ?? config.patienceMs ?? 60_000, config.ca ? trusting(config.ca) : byFetch);
   }
 
   /** Opens an account. If the same account exists already, returns it. */
@@ -66,6 +83,11 @@ export class Ledger {
     return this.request("POST", "/transactions", transaction, options);
   }
 
+  /** Books up to 8,190 transactions in their order. An atomic batch books all, or throws its first refusal. */
+  async postBatch(batch: NewBatch, options?: Options): Promise<BatchResult[]> {
+    return (await this.request<{ results: BatchResult[] }>("POST", "/transactions/batch", batch, options)).results;
+  }
+
   transaction(id: string, options?: Options): Promise<Transaction> {
     return this.request("GET", pathOf("/transactions", id), undefined, options);
   }
@@ -77,6 +99,10 @@ export class Ledger {
 
   placeHold(hold: NewHold, options?: Options): Promise<Hold> {
     return this.request("POST", "/holds", hold, options);
+  }
+
+  hold(id: string, options?: Options): Promise<Hold> {
+    return this.request("GET", pathOf("/holds", id), undefined, options);
   }
 
   adjustHold(id: string, adjustment: Adjustment, options?: Options): Promise<Hold> {
@@ -183,25 +209,76 @@ export class Ledger {
     return this.list("/events", { after, limit: 1000 }, options);
   }
 
-  /** Iterates over the items of any list below /ledger/v1, and fetches each page when it is needed. */
-  async *list<Item>(path: string, query: Query = {}, options?: Options): AsyncGenerator<Item> {
-    const asked = new URLSearchParams();
-    for (const [name, value] of Object.entries(query)) {
-      if (value !== undefined) {
-        asked.set(name, String(value));
-      }
+  /** Has all later events sent to an address. Keep the secret for verifyWebhook, because no other call returns it. */
+  addWebhook(url: string, options?: Options): Promise<Webhook & { secret: string }> {
+    return this.request("POST", "/webhooks", { url }, options);
+  }
+
+  async webhooks(options?: Options): Promise<Webhook[]> {
+    return (await this.request<{ items: Webhook[] }>("GET", "/webhooks", undefined, options)).items;
+  }
+
+  /** Ends a webhook, and drops the events that wait for it. */
+  async removeWebhook(id: string, options?: Options): Promise<void> {
+    await this.request("DELETE", pathOf("/webhooks", id), undefined, options);
+  }
+
+  /** Adds up accounts by currency and type, at one moment. The query may name a prefix and a date. */
+  async balances(query?: Query, options?: Options): Promise<Sum[]> {
+    return (await this.request<{ items: Sum[] }>("GET", withQuery("/balances", query), undefined, options)).items;
+  }
+
+  /**
+   * Returns all pages of the trial balance. Each page shows its own moment, so name a period in which nobody books any
+   * more. The query may have from, to, prefix, depth and balanceDays.
+   */
+  async trialBalance(query?: Query, options?: Options): Promise<TrialBalance> {
+    const whole: TrialBalance = { items: [], totals: [] };
+    for await (const page of this.#pages<TrialRow, TrialBalance["totals"]>("/trial-balance", { limit: 1000, ...query }, options)) {
+      whole.items.push(...page.items);
+      whole.totals = page.totals;
     }
-    for (;;) {
-      const page = await this.request<{ items: Item[]; nextCursor?: string }>("GET", `${path}?${asked}`, undefined, options);
+    return whole;
+  }
+
+  /** The query may have from, to and depth. */
+  incomeStatement(query?: Query, options?: Options): Promise<IncomeStatement> {
+    return this.request("GET", withQuery("/income-statement", query), undefined, options);
+  }
+
+  /** The query may have date, from and depth. */
+  balanceSheet(query?: Query, options?: Options): Promise<BalanceSheet> {
+    return this.request("GET", withQuery("/balance-sheet", query), undefined, options);
+  }
+
+  /** Returns the bytes of any read below /ledger/v1, such as a statement with the format pdf. */
+  async download(path: string, query?: Query, options?: Options): Promise<Uint8Array> {
+    const call = { method: "GET", path: withQuery(path, query), body: undefined, key: undefined, dryRun: false, signal: options?.signal };
+    return (await this.#nodes.send(call)).bytes;
+  }
+
+  /** Iterates over the items of any list below /ledger/v1, and fetches each page when it is needed. The path may have a query of its own. */
+  async *list<Item>(path: string, query: Query = {}, options?: Options): AsyncGenerator<Item> {
+    for await (const page of this.#pages<Item, never>(path, query, options)) {
       yield* page.items;
-      if (!page.nextCursor) {
-        return;
-      }
-      asked.set("cursor", page.nextCursor);
     }
   }
 
-  /** Makes any call below /ledger/v1, with the same retries as the other methods. A response that is not JSON is returned as text. */
+  async *#pages<Item, Totals>(path: string, query: Query, options: Options | undefined): AsyncGenerator<Page<Item, Totals>> {
+    for (let asked = query; ; ) {
+      const page = await this.request<Page<Item, Totals>>("GET", withQuery(path, asked), undefined, options);
+      yield page;
+      if (!page.nextCursor) {
+        return;
+      }
+      asked = { ...query, cursor: page.nextCursor };
+    }
+  }
+
+  /**
+   * Makes any call below /ledger/v1, with the same retries as the other methods. A response of text, CSV or XML is
+   * returned as a string, and any other that is not JSON as a Uint8Array.
+   */
   async request<Answer>(method: "GET" | "POST" | "PUT" | "PATCH" | "DELETE", path: string, body?: object, options: Options = {}): Promise<Answer> {
     const key = method === "GET" ? undefined : (options.idempotencyKey ?? crypto.randomUUID());
     if (key !== undefined && !visible.test(key)) {
@@ -210,7 +287,7 @@ export class Ledger {
     const dryRun = key !== undefined && options.dryRun === true;
     const target = dryRun ? `${path}${path.includes("?") ? "&" : "?"}dryRun=true` : path;
     const text = body === undefined || method === "GET" ? undefined : JSON.stringify(body, requireIntegers);
-    return (await this.#nodes.send({ method, path: target, body: text, key, dryRun, signal: options.signal })) as Answer;
+    return (await this.#nodes.send({ method, path: target, body: text, key, dryRun, signal: options.signal })).value as Answer;
   }
 }
 
@@ -221,6 +298,18 @@ function requireIntegers(field: string, value: unknown): unknown {
     throw new LedgerError({ code: "invalid_request", field, detail: `${field} must be a whole number of at most 2^53-1${units}` });
   }
   return value;
+}
+
+/** Adds parameters to a path. They replace those of the same names that the path has. */
+function withQuery(path: string, query: Query = {}): string {
+  const [bare = "", ...own] = path.split("?");
+  const all = new URLSearchParams(own.join("?"));
+  for (const [name, value] of Object.entries(query)) {
+    if (value !== undefined) {
+      all.set(name, String(value));
+    }
+  }
+  return String(all) ? `${bare}?${all}` : bare;
 }
 
 function pathOf(list: string, id: string, action = ""): string {

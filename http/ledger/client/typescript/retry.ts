@@ -1,9 +1,13 @@
-import { LedgerError, type Problem } from "./error.js";
+import { type Answer, type Failure, read, unanswered } from "./answer.js";
+import { LedgerError } from "./error.js";
+import type { Transport } from "./transport.js";
 
 /** How long one attempt waits for a node. The node itself gives up on a write after ten seconds. */
 const attemptTimeoutMs = 15_000;
 const firstPauseMs = 20;
 const maxPauseMs = 1_000;
+/** How many keys of unknown outcomes a client remembers. */
+const maxDoubts = 10_000;
 
 /** The duration of these reads grows with the ledger, so a long wait does not mean that the node is down. */
 const reports = /^\/(balance|trial-balance|income-statement|journal)/;
@@ -18,67 +22,96 @@ export interface Call {
   signal: AbortSignal | undefined;
 }
 
-interface Failure {
-  problem: Problem;
-  cause?: unknown;
-  /** Another attempt may succeed. */
-  retryable: boolean;
-  /** The attempt may have taken effect. */
-  maybeApplied: boolean;
-  /**
-   * No earlier attempt succeeded. Either every attempt must have received this refusal, or the cluster checked the
-   * idempotency key before refusing.
-   */
-  final: boolean;
-  retryAfterMs: number;
-}
-
 /** Nodes sends calls to one cluster. */
 export class Nodes {
   readonly #urls: string[];
   readonly #key: string;
   readonly #retryTimeoutMs: number;
+  readonly #transport: Transport;
+  /** The idempotency keys of the calls that have ended with outcome_unknown, oldest first. */
+  readonly #doubts = new Set<string>();
   #current = 0;
 
-  constructor(urls: string[], key: string, retryTimeoutMs: number) {
+  constructor(urls: string[], key: string, retryTimeoutMs: number, transport: Transport) {
     this.#urls = urls;
     this.#key = key;
     this.#retryTimeoutMs = retryTimeoutMs;
+    this.#transport = transport;
   }
 
   /**
-   * Tries one node after another, until an attempt succeeds or fails with an error that is not retryable. It gives up
-   * when the retry timeout ends or the call is aborted.
+   * Makes a call. If it or an earlier call with its key may have taken effect, only a final refusal keeps its code, and
+   * any other failure becomes outcome_unknown.
    */
-  async send(call: Call): Promise<unknown> {
+  async send(call: Call): Promise<Answer> {
+    const outcome = await this.#tryNodes(call);
+    const isAnswered = "bytes" in outcome || outcome.final === true;
+    const key = call.dryRun ? undefined : call.key;
+    if (isAnswered && key !== undefined) {
+      this.#doubts.delete(key);
+    }
+    if ("bytes" in outcome) {
+      return outcome;
+    }
+    let problem = outcome.problem;
+    if (key !== undefined && !isAnswered && (outcome.maybeApplied || this.#doubts.has(key))) {
+      problem = { ...problem, code: "outcome_unknown" };
+      this.#rememberDoubt(key);
+    }
+    const error = new LedgerError(problem, call.key, outcome.cause);
+    error.final = isAnswered;
+    throw error;
+  }
+
+  #rememberDoubt(key: string): void {
+    this.#doubts.add(key);
+    for (const oldest of this.#doubts) {
+      if (this.#doubts.size <= maxDoubts) {
+        return;
+      }
+      this.#doubts.delete(oldest);
+    }
+  }
+
+  /**
+   * Tries one node after another, until an attempt succeeds or the ledger refuses the call. It gives up when the retry
+   * timeout ends or the call is aborted, or when every node has a fault that no retry would mend.
+   */
+  async #tryNodes(call: Call): Promise<Answer | Failure> {
     if (call.signal?.aborted) {
-      throw new LedgerError({ code: "unavailable", detail: "the call was not sent" }, call.key, call.signal.reason);
+      return { problem: { code: "unavailable", detail: "the call was not sent" }, cause: call.signal.reason, retryable: false, maybeApplied: false };
     }
     const deadline = performance.now() + this.#retryTimeoutMs;
+    const faulty = new Set<string>();
     let maybeApplied = false;
     for (let pauseMs = firstPauseMs; ; pauseMs = Math.min(2 * pauseMs, maxPauseMs)) {
       const current = this.#current;
-      const outcome = await this.#attempt(current, call, deadline - performance.now());
-      if ("answer" in outcome) {
-        return outcome.answer;
+      const url = this.#urls[current % this.#urls.length] as string;
+      const outcome = await this.#attempt(url, call, deadline - performance.now());
+      if ("bytes" in outcome) {
+        return outcome;
       }
       maybeApplied ||= outcome.maybeApplied;
-      if (outcome.retryable && this.#current === current && !call.signal?.aborted) {
+      // The client moves on even if this caller's time is up, so that the next caller does not wait for the same node.
+      if (outcome.retryable && this.#current === current) {
         this.#current++;
       }
-      const waitMs = Math.max((pauseMs * (1 + Math.random())) / 2, outcome.retryAfterMs);
-      const again = outcome.retryable && performance.now() + waitMs < deadline;
+      if (outcome.isOfNode) {
+        faulty.add(url);
+      }
+      const hasNodeLeft = this.#urls.some((other) => !faulty.has(other));
+      const waitMs = Math.max((pauseMs * (1 + Math.random())) / 2, outcome.retryAfterMs ?? 0);
+      const again = outcome.retryable && hasNodeLeft && performance.now() + waitMs < deadline;
       if (again) {
         await pause(waitMs, call.signal);
       }
       if (!again || call.signal?.aborted) {
-        const unknown = maybeApplied && !outcome.final && call.key !== undefined && !call.dryRun;
-        throw new LedgerError(unknown ? { ...outcome.problem, code: "outcome_unknown" } : outcome.problem, call.key, outcome.cause);
+        return { ...outcome, maybeApplied };
       }
     }
   }
 
-  async #attempt(current: number, call: Call, leftMs: number): Promise<{ answer: unknown } | Failure> {
+  async #attempt(url: string, call: Call, leftMs: number): Promise<Answer | Failure> {
     const headers: Record<string, string> = { Authorization: `Bearer ${this.#key}` };
     if (call.key !== undefined) {
       headers["Idempotency-Key"] = call.key;
@@ -89,51 +122,13 @@ export class Nodes {
     const timer = setTimeout(abort, reports.test(call.path) ? leftMs : Math.min(leftMs, attemptTimeoutMs));
     call.signal?.addEventListener("abort", abort);
     try {
-      const url = this.#urls[current % this.#urls.length] + call.path;
-      // The client follows no redirect, which could turn a write into a read, or send the API key to another host.
-      const response = await fetch(url, { method: call.method, headers, body: call.body ?? null, redirect: "manual", signal: stop.signal });
-      const text = await response.text();
-      if (!response.ok) {
-        return refusal(response, text);
-      }
-      const isJSON = response.headers.get("Content-Type")?.startsWith("application/json");
-      return { answer: isJSON ? JSON.parse(text) : text };
+      return await read(await this.#transport(url + call.path, { method: call.method, headers, body: call.body ?? null, signal: stop.signal }));
     } catch (cause) {
-      return { problem: { code: "unavailable", detail: "no node has answered" }, cause, retryable: true, maybeApplied: true, final: false, retryAfterMs: 0 };
+      return unanswered(cause);
     } finally {
       clearTimeout(timer);
       call.signal?.removeEventListener("abort", abort);
     }
-  }
-}
-
-function refusal(response: Response, text: string): Failure {
-  const status = response.status;
-  const own = problemOf(text);
-  // A response without a code comes from a proxy, which cannot know what the node has done.
-  const problem = own ?? { code: "unexpected_answer", detail: `status ${status} without a code`, status };
-  const code = problem.code;
-  const isTemporary = own ? code === "unavailable" || code === "outcome_unknown" : status >= 500 || status === 408;
-  const retryable = status === 429 || isTemporary;
-  const definitive = response.headers.has("Coffer-Index");
-  const isRefusal = definitive || code === "unavailable" || code === "upgrade_not_finalized";
-  const isServerFailure = status >= 500 && !isRefusal;
-  const isRejected = definitive && !retryable;
-  return {
-    problem,
-    retryable,
-    maybeApplied: code === "outcome_unknown" || isServerFailure,
-    final: status === 400 || isRejected,
-    retryAfterMs: status === 429 ? 1000 * (Number(response.headers.get("Retry-After")) || 0) : 0,
-  };
-}
-
-function problemOf(text: string): Problem | undefined {
-  try {
-    const problem = JSON.parse(text) as Partial<Problem> | null;
-    return typeof problem?.code === "string" ? { ...problem, code: problem.code, detail: problem.detail ?? "" } : undefined;
-  } catch {
-    return undefined;
   }
 }
 

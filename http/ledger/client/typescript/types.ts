@@ -81,6 +81,25 @@ export interface Transaction {
   screening?: string;
 }
 
+/** Several transactions in one request. */
+export interface NewBatch {
+  transactions: NewTransaction[];
+  /** All or none. */
+  atomic?: boolean;
+}
+
+/** What has become of one transaction of a batch. It has either an id or a code. */
+export interface BatchResult {
+  /** 201, 200 for a repeated reference, or that of the refusal. */
+  status: number;
+  id?: string;
+  code?: string;
+  detail?: string;
+  field?: string;
+  account?: string;
+  available?: Amount;
+}
+
 /** A line of an account's statement. Its amount is positive if it raises the balance. */
 export interface Line {
   transactionId: string;
@@ -112,6 +131,8 @@ export interface Capture extends Details {
   final?: boolean;
   /** A newer screening of the same payee, in place of the hold's own. */
   screening?: string;
+  /** Further postings of the same transaction, which do not draw on the hold. */
+  also?: Posting[];
 }
 
 export interface Hold {
@@ -130,6 +151,8 @@ export interface Hold {
   /** The transaction of the capture that returned this hold. */
   transactionId?: string;
   screening?: string;
+  /** The transactions of its latest 100 captures, oldest first. */
+  captures?: string[];
 }
 
 /** The identity of a party or a payee. */
@@ -306,6 +329,13 @@ export interface OpenItem {
   reference?: string;
   /** The id of a payout. */
   payment?: string;
+}
+
+/** An address to which a ledger sends its events. */
+export interface Webhook {
+  id: string;
+  url: string;
+  createdAt: string;
 }
 
 /** One change of a ledger. A later release may add types. */

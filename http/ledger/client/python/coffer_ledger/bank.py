@@ -1,0 +1,140 @@
+"""The lines and payouts of a ledger with a bank account, with the members of the API."""
+
+from collections.abc import Sequence
+from typing import Literal, TypedDict
+
+from .models import Metadata, Posting
+
+
+class BankReference(TypedDict):
+    """Where a payer sends money, and which reference the transfer needs to reach one account of the ledger."""
+
+    reference: str
+    name: str  # the holder of the bank account
+    iban: str
+    bic: str
+
+
+class Counterparty(TypedDict):
+    """The payer of a credit, or the payee of a debit."""
+
+    name: str
+    account: str
+
+
+class BankLine(TypedDict):
+    """A line of the bank's statements. Its amount is below zero for a debit."""
+
+    id: str
+    bankReference: str
+    date: str
+    amount: int
+    currency: str
+    party: Counterparty
+    text: str
+    status: Literal["waiting", "booked", "dismissed"]
+    reason: str | None  # why it is not booked
+    transactionId: str | None
+    payoutId: str | None
+    endToEndId: str
+    account: str | None  # that its transaction has credited or debited; None if there are several
+    creditorAccount: str  # the account at the bank to which the payer has sent it, which may be a virtual one
+
+
+class LineBooking(TypedDict, total=False):
+    """Has either the id of a transaction that has no line yet, or else postings, payouts or both."""
+
+    transactionId: str
+    postings: Sequence[Posting]
+    payoutIds: Sequence[str]  # the payouts that the line pays, or the one that it returns
+    noPayout: bool  # the line neither pays nor returns a payout, though it may look so
+    description: str
+    metadata: Metadata
+    force: bool
+
+
+class _Payee(TypedDict):
+    name: str
+
+
+class Payee(_Payee, total=False):
+    """The recipient of a payout. Banks need town and country for most payouts that leave the European Economic Area."""
+
+    iban: str
+    accountNumber: str  # a national number in place of iban, which needs bankCode or bic
+    bankCode: str
+    bic: str
+    town: str
+    country: str  # two capital letters
+    birth: str  # a date or a year; only screening reads it
+
+
+class _NewPayout(TypedDict):
+    reference: str  # permanently unique among the ledger's payouts
+    debit: str
+    amount: int
+    payee: Payee
+
+
+class NewPayout(_NewPayout, total=False):
+    """Asks the bank to pay out money from the account debit."""
+
+    text: str  # for the payee's statement
+
+
+class Payout(TypedDict):
+    """A payout that was ordered."""
+
+    id: str
+    reference: str
+    debit: str
+    amount: int
+    currency: str
+    payee: Payee
+    text: str
+    status: Literal["requested", "approved", "submitted", "settled", "cancelled", "failed", "returned"]
+    reason: str | None  # why it failed or was returned; begins with the bank's code, if there is one
+    holdId: str
+    transactionId: str | None  # that has settled it
+    returnTransactionId: str | None  # that has credited it back
+    createdAt: str
+
+
+class _OpenItem(TypedDict):
+    figure: Literal["unmatched", "inTransit", "difference"]
+    kind: Literal["waiting", "bank_only", "books_only", "dismissed", "overdue"]
+    date: str
+    amount: int
+
+
+class OpenItem(_OpenItem, total=False):
+    """One part of the gap between the bank's balance and the books. It adds its amount to the figure that it names."""
+
+    reference: str
+    payment: str  # the id of a payout
+
+
+class ReconciliationItem(TypedDict):
+    """The comparison for one currency: bank = books + unmatched + inTransit + difference, and books = owed + own."""
+
+    api: str  # the name of the ledger
+    account: str  # at the bank
+    currency: str
+    bank: int | None  # None, like difference, unless a statement closes on the day
+    books: int
+    owed: int
+    own: int
+    unmatched: int
+    inTransit: int
+    difference: int | None
+    between: list[OpenItem]
+    omitted: int  # how many open items the figures include but between does not list
+    shortfall: int | None  # how much less the bank held than was owed; None until the bank has reported anything
+    shortfallNow: int | None
+
+
+class Reconciliation(TypedDict):
+    """The bank's balance and the books at the end of a day."""
+
+    date: str
+    items: list[ReconciliationItem]

@@ -1,0 +1,199 @@
+"use strict";
+Object.defineProperty(exports, "__esModule", { value: true });
+exports.Ledger = exports.verifyWebhook = exports.LedgerError = void 0;
+const error_js_1 = require("./error.js");
+const retry_js_1 = require("./retry.js");
+const transport_js_1 = require("./transport.js");
+var error_js_2 = require("./error.js");
+Object.defineProperty(exports, "LedgerError", { enumerable: true, get: function () { return error_js_2.LedgerError; } });
+var webhook_js_1 = require("./webhook.js");
+Object.defineProperty(exports, "verifyWebhook", { enumerable: true, get: function () { return webhook_js_1.verifyWebhook; } });
+const prefix = "/ledger/v1";
+const visible = /^[!-~]+$/;
+class Ledger {
+    #nodes;
+    constructor(config) {
+        const key = (config.key ?? "").trim();
+        if (!visible.test(key) || !config.urls?.length || !config.urls.every((url) => /^https?:\/\/[^\s/?][^\s?]*$/.test(url))) {
+            throw new TypeError("a ledger needs a key, and urls like https://HOST");
+        }
+        const urls = config.urls.map((url) => url.replace(/(\/ledger\/v1)?\/*$/, "") + prefix);
+        if (config.ca && !config.ca.includes("-----BEGIN CERTIFICATE-----")) {
+            throw new TypeError("ca must be the text of a certificate, which begins with -----BEGIN CERTIFICATE-----");
+        }
+        this.#nodes = new retry_js_1.Nodes(urls, key, config.retryTimeoutMs ?? config.patienceMs ?? 60_000, config.ca ? (0, transport_js_1.trusting)(config.ca) : transport_js_1.byFetch);
+    }
+    openAccount(account, options) {
+        return this.request("POST", "/accounts", account, options);
+    }
+    account(name, options) {
+        return this.request("GET", pathOf("/accounts", name), undefined, options);
+    }
+    changeAccount(name, change, options) {
+        return this.request("PATCH", pathOf("/accounts", name), change, options);
+    }
+    post(transaction, options) {
+        return this.request("POST", "/transactions", transaction, options);
+    }
+    async postBatch(batch, options) {
+        return (await this.request("POST", "/transactions/batch", batch, options)).results;
+    }
+    transaction(id, options) {
+        return this.request("GET", pathOf("/transactions", id), undefined, options);
+    }
+    reverse(id, reversal = {}, options) {
+        return this.request("POST", pathOf("/transactions", id, "/reverse"), reversal, options);
+    }
+    placeHold(hold, options) {
+        return this.request("POST", "/holds", hold, options);
+    }
+    hold(id, options) {
+        return this.request("GET", pathOf("/holds", id), undefined, options);
+    }
+    adjustHold(id, adjustment, options) {
+        return this.request("POST", pathOf("/holds", id, "/adjust"), adjustment, options);
+    }
+    captureHold(id, capture = {}, options) {
+        return this.request("POST", pathOf("/holds", id, "/capture"), capture, options);
+    }
+    releaseHold(id, options) {
+        return this.request("POST", pathOf("/holds", id, "/release"), {}, options);
+    }
+    putParty(id, party, options) {
+        return this.request("PUT", pathOf("/parties", id), party, options);
+    }
+    party(id, options) {
+        return this.request("GET", pathOf("/parties", id), undefined, options);
+    }
+    screen(screening, options) {
+        return this.request("POST", "/screenings", screening, options);
+    }
+    screening(id, options) {
+        return this.request("GET", pathOf("/screenings", id), undefined, options);
+    }
+    case(id, options) {
+        return this.request("GET", pathOf("/cases", id), undefined, options);
+    }
+    cases(query, options) {
+        return this.list("/cases", query, options);
+    }
+    bankReference(name, options) {
+        return this.request("POST", pathOf("/accounts", name, "/bank-reference"), {}, options);
+    }
+    bankLine(id, options) {
+        return this.request("GET", pathOf("/bank/lines", id), undefined, options);
+    }
+    bankLines(query, options) {
+        return this.list("/bank/lines", query, options);
+    }
+    bookBankLine(id, booking, options) {
+        return this.request("POST", pathOf("/bank/lines", id, "/book"), booking, options);
+    }
+    reconciliation(date, options) {
+        const query = date ? `?date=${encodeURIComponent(date)}` : "";
+        return this.request("GET", `/bank/reconciliation${query}`, undefined, options);
+    }
+    orderPayout(payout, options) {
+        return this.request("POST", "/payouts", payout, options);
+    }
+    cancelPayout(id, options) {
+        return this.request("POST", pathOf("/payouts", id, "/cancel"), {}, options);
+    }
+    payout(id, options) {
+        return this.request("GET", pathOf("/payouts", id), undefined, options);
+    }
+    payouts(query, options) {
+        return this.list("/payouts", query, options);
+    }
+    accounts(query, options) {
+        return this.list("/accounts", query, options);
+    }
+    transactions(query, options) {
+        return this.list("/transactions", query, options);
+    }
+    statement(name, query, options) {
+        return this.list(pathOf("/accounts", name, "/statement"), query, options);
+    }
+    holds(query, options) {
+        return this.list("/holds", query, options);
+    }
+    events(after, options) {
+        return this.list("/events", { after, limit: 1000 }, options);
+    }
+    addWebhook(url, options) {
+        return this.request("POST", "/webhooks", { url }, options);
+    }
+    async webhooks(options) {
+        return (await this.request("GET", "/webhooks", undefined, options)).items;
+    }
+    async removeWebhook(id, options) {
+        await this.request("DELETE", pathOf("/webhooks", id), undefined, options);
+    }
+    async balances(query, options) {
+        return (await this.request("GET", withQuery("/balances", query), undefined, options)).items;
+    }
+    async trialBalance(query, options) {
+        const whole = { items: [], totals: [] };
+        for await (const page of this.#pages("/trial-balance", { limit: 1000, ...query }, options)) {
+            whole.items.push(...page.items);
+            whole.totals = page.totals;
+        }
+        return whole;
+    }
+    incomeStatement(query, options) {
+        return this.request("GET", withQuery("/income-statement", query), undefined, options);
+    }
+    balanceSheet(query, options) {
+        return this.request("GET", withQuery("/balance-sheet", query), undefined, options);
+    }
+    async download(path, query, options) {
+        const call = { method: "GET", path: withQuery(path, query), body: undefined, key: undefined, dryRun: false, signal: options?.signal };
+        return (await this.#nodes.send(call)).bytes;
+    }
+    async *list(path, query = {}, options) {
+        for await (const page of this.#pages(path, query, options)) {
+            yield* page.items;
+        }
+    }
+    async *#pages(path, query, options) {
+        for (let asked = query;;) {
+            const page = await this.request("GET", withQuery(path, asked), undefined, options);
+            yield page;
+            if (!page.nextCursor) {
+                return;
+            }
+            asked = { ...query, cursor: page.nextCursor };
+        }
+    }
+    async request(method, path, body, options = {}) {
+        const key = method === "GET" ? undefined : (options.idempotencyKey ?? crypto.randomUUID());
+        if (key !== undefined && !visible.test(key)) {
+            throw new error_js_1.LedgerError({ code: "invalid_request", detail: "an idempotency key must be visible ASCII characters" });
+        }
+        const dryRun = key !== undefined && options.dryRun === true;
+        const target = dryRun ? `${path}${path.includes("?") ? "&" : "?"}dryRun=true` : path;
+        const text = body === undefined || method === "GET" ? undefined : JSON.stringify(body, requireIntegers);
+        return (await this.#nodes.send({ method, path: target, body: text, key, dryRun, signal: options.signal })).value;
+    }
+}
+exports.Ledger = Ledger;
+function requireIntegers(field, value) {
+    if (typeof value === "number" && !Number.isSafeInteger(value)) {
+        const units = field === "amount" ? ", in minor units: 10050 is 100.50 in a currency with two decimals" : "";
+        throw new error_js_1.LedgerError({ code: "invalid_request", field, detail: `${field} must be a whole number of at most 2^53-1${units}` });
+    }
+    return value;
+}
+function withQuery(path, query = {}) {
+    const [bare = "", ...own] = path.split("?");
+    const all = new URLSearchParams(own.join("?"));
+    for (const [name, value] of Object.entries(query)) {
+        if (value !== undefined) {
+            all.set(name, String(value));
+        }
+    }
+    return String(all) ? `${bare}?${all}` : bare;
+}
+function pathOf(list, id, action = "") {
+    return `${list}/${encodeURIComponent(id)}${action}`;
+}

@@ -1,0 +1,28 @@
+/** The fields of an error response. Some codes have more fields. */
+export interface Problem {
+    code: string;
+    detail: string;
+    status?: number;
+    field?: string;
+    account?: string;
+    available?: number;
+    [member: string]: unknown;
+}
+/**
+ * Says why a call failed. The code comes from the API, such as insufficient_funds, or is unavailable if no node has
+ * answered. The call has changed nothing unless the code is outcome_unknown: then repeat it with idempotencyKey.
+ */
+export declare class LedgerError extends Error {
+    readonly name = "LedgerError";
+    readonly code: string;
+    /** The HTTP status, or 0 if there was no response. */
+    readonly status: number;
+    readonly problem: Problem;
+    readonly idempotencyKey: string | undefined;
+    /**
+     * The ledger itself has refused the call, so no earlier call with the same key and body has taken effect either.
+     * Repeat an unknown outcome until it succeeds or its error is final.
+     */
+    final?: boolean;
+    constructor(problem: Problem, idempotencyKey?: string, cause?: unknown);
+}

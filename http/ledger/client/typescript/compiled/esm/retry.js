@@ -1,0 +1,127 @@
+import { read, unanswered } from "./answer.js";
+import { LedgerError } from "./error.js";
+/** How long one attempt waits for a node. The node itself gives up on a write after ten seconds. */
+const attemptTimeoutMs = 15_000;
+const firstPauseMs = 20;
+const maxPauseMs = 1_000;
+/** How many keys of unknown outcomes a client remembers. */
+const maxDoubts = 10_000;
+/** The duration of these reads grows with the ledger, so a long wait does not mean that the node is down. */
+const reports = /^\/(balance|trial-balance|income-statement|journal)/;
+/** Nodes sends calls to one cluster. */
+export class Nodes {
+    #urls;
+    #key;
+    #retryTimeoutMs;
+    #transport;
+    /** The idempotency keys of the calls that have ended with outcome_unknown, oldest first. */
+    #doubts = new Set();
+    #current = 0;
+    constructor(urls, key, retryTimeoutMs, transport) {
+        this.#urls = urls;
+        this.#key = key;
+        this.#retryTimeoutMs = retryTimeoutMs;
+        this.#transport = transport;
+    }
+    /**
+     * Makes a call. If it or an earlier call with its key may have taken effect, only a final refusal keeps its code, and
+     * any other failure becomes outcome_unknown.
+     */
+    async send(call) {
+        const outcome = await this.#tryNodes(call);
+        const isAnswered = "bytes" in outcome || outcome.final === true;
+        const key = call.dryRun ? undefined : call.key;
+        if (isAnswered && key !== undefined) {
+            this.#doubts.delete(key);
+        }
+        if ("bytes" in outcome) {
+            return outcome;
+        }
+        let problem = outcome.problem;
+        if (key !== undefined && !isAnswered && (outcome.maybeApplied || this.#doubts.has(key))) {
+            problem = { ...problem, code: "outcome_unknown" };
+            this.#rememberDoubt(key);
+        }
+        const error = new LedgerError(problem, call.key, outcome.cause);
+        error.final = isAnswered;
+        throw error;
+    }
+    #rememberDoubt(key) {
+        this.#doubts.add(key);
+        for (const oldest of this.#doubts) {
+            if (this.#doubts.size <= maxDoubts) {
+                return;
+            }
+            this.#doubts.delete(oldest);
+        }
+    }
+    /**
+     * Tries one node after another, until an attempt succeeds or the ledger refuses the call. It gives up when the retry
+     * timeout ends or the call is aborted, or when every node has a fault that no retry would mend.
+     */
+    async #tryNodes(call) {
+        if (call.signal?.aborted) {
+            return { problem: { code: "unavailable", detail: "the call was not sent" }, cause: call.signal.reason, retryable: false, maybeApplied: false };
+        }
+        const deadline = performance.now() + this.#retryTimeoutMs;
+        const faulty = new Set();
+        let maybeApplied = false;
+        for (let pauseMs = firstPauseMs;; pauseMs = Math.min(2 * pauseMs, maxPauseMs)) {
+            const current = this.#current;
+            const url = this.#urls[current % this.#urls.length];
+            const outcome = await this.#attempt(url, call, deadline - performance.now());
+            if ("bytes" in outcome) {
+                return outcome;
+            }
+            maybeApplied ||= outcome.maybeApplied;
+            // The client moves on even if this caller's time is up, so that the next caller does not wait for the same node.
+            if (outcome.retryable && this.#current === current) {
+                this.#current++;
+            }
+            if (outcome.isOfNode) {
+                faulty.add(url);
+            }
+            const hasNodeLeft = this.#urls.some((other) => !faulty.has(other));
+            const waitMs = Math.max((pauseMs * (1 + Math.random())) / 2, outcome.retryAfterMs ?? 0);
+            const again = outcome.retryable && hasNodeLeft && performance.now() + waitMs < deadline;
+            if (again) {
+                await pause(waitMs, call.signal);
+            }
+            if (!again || call.signal?.aborted) {
+                return { ...outcome, maybeApplied };
+            }
+        }
+    }
+    async #attempt(url, call, leftMs) {
+        const headers = { Authorization: `Bearer ${this.#key}` };
+        if (call.key !== undefined) {
+            headers["Idempotency-Key"] = call.key;
+            headers["Content-Type"] = "application/json";
+        }
+        const stop = new AbortController();
+        const abort = () => stop.abort(call.signal?.reason);
+        const timer = setTimeout(abort, reports.test(call.path) ? leftMs : Math.min(leftMs, attemptTimeoutMs));
+        call.signal?.addEventListener("abort", abort);
+        try {
+            return await read(await this.#transport(url + call.path, { method: call.method, headers, body: call.body ?? null, signal: stop.signal }));
+        }
+        catch (cause) {
+            return unanswered(cause);
+        }
+        finally {
+            clearTimeout(timer);
+            call.signal?.removeEventListener("abort", abort);
+        }
+    }
+}
+function pause(ms, signal) {
+    return new Promise((resolve) => {
+        const end = () => {
+            clearTimeout(timer);
+            signal?.removeEventListener("abort", end);
+            resolve();
+        };
+        const timer = setTimeout(end, signal?.aborted ? 0 : ms);
+        signal?.addEventListener("abort", end);
+    });
+}

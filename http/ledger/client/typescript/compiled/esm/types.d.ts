@@ -1,0 +1,366 @@
+/** Minor units, such as cents. A number is exact up to 2^53-1, which is also the most that one posting moves. */
+export type Amount = number;
+export type Limit = Amount | "unlimited";
+export type Metadata = Record<string, string>;
+export type AccountType = "asset" | "liability" | "equity" | "revenue" | "expense";
+export type AccountStatus = "open" | "frozen" | "closed";
+/** The parameters of a read, as the API names them. */
+export type Query = Record<string, string | number | boolean | undefined>;
+export interface NewAccount {
+    name: string;
+    type: AccountType;
+    currency: string;
+    /** Unless given, it is 0 for a liability, and otherwise unlimited. */
+    overdraft?: Limit;
+    ceiling?: Limit;
+    metadata?: Metadata;
+}
+export interface AccountChange {
+    status?: AccountStatus;
+    overdraft?: Limit;
+    ceiling?: Limit;
+}
+export interface Account extends Required<NewAccount> {
+    /** Identifies the account in receipts and exports. */
+    id: string;
+    status: AccountStatus;
+    /** Positive on the account's normal side, such as the debit side of an asset. */
+    balance: Amount;
+    held: Amount;
+    available: Amount;
+    createdAt: string | null;
+}
+export interface Posting {
+    debit: string;
+    credit: string;
+    amount: Amount;
+}
+/** The fields of a transaction other than its postings. */
+export interface Details {
+    /** Permanently unique in the ledger. */
+    reference?: string;
+    /** The value date, such as 2026-11-30. It is today unless given. */
+    date?: string;
+    description?: string;
+    metadata?: Metadata;
+}
+export interface Reversal extends Details {
+    /** Overrides overdraft limits, ceilings and freezes. */
+    force?: boolean;
+}
+export interface NewTransaction extends Reversal {
+    /** With upTo, a posting books as much of its amount as the limits allow. */
+    postings: (Posting & {
+        upTo?: boolean;
+    })[];
+    assert?: {
+        account: string;
+        balance?: Amount;
+        atLeast?: Amount;
+        atMost?: Amount;
+    }[];
+    /** The id of a screening that must be clear. */
+    screening?: string;
+}
+export interface Transaction {
+    id: string;
+    reference: string | null;
+    date: string;
+    description: string;
+    metadata: Metadata;
+    postings: Posting[];
+    /** The balance of each account right after this transaction. */
+    balances: Record<string, Amount>;
+    createdAt: string;
+    reverses?: string;
+    reversedBy?: string;
+    holdId?: string;
+    force?: boolean;
+    screening?: string;
+}
+/** Several transactions in one request. */
+export interface NewBatch {
+    transactions: NewTransaction[];
+    /** All or none. */
+    atomic?: boolean;
+}
+/** What has become of one transaction of a batch. It has either an id or a code. */
+export interface BatchResult {
+    /** 201, 200 for a repeated reference, or that of the refusal. */
+    status: number;
+    id?: string;
+    code?: string;
+    detail?: string;
+    field?: string;
+    account?: string;
+    available?: Amount;
+}
+/** A line of an account's statement. Its amount is positive if it raises the balance. */
+export interface Line {
+    transactionId: string;
+    date: string;
+    reference: string | null;
+    description: string;
+    amount: Amount;
+    balance: Amount;
+}
+export interface NewHold extends Posting, Omit<Details, "date"> {
+    expiresAt?: string;
+    /** The id of a screening that must be clear, now and for each capture. */
+    screening?: string;
+}
+export interface Adjustment {
+    /** The new total, including what was captured. */
+    amount?: Amount;
+    /** Null means that the hold never expires. */
+    expiresAt?: string | null;
+}
+/** A capture takes all that remains of a hold, unless it has an amount or postings. */
+export interface Capture extends Details {
+    amount?: Amount;
+    postings?: Posting[];
+    /** Unless this is false, the rest of the hold is released. */
+    final?: boolean;
+    /** A newer screening of the same payee, in place of the hold's own. */
+    screening?: string;
+    /** Further postings of the same transaction, which do not draw on the hold. */
+    also?: Posting[];
+}
+export interface Hold {
+    id: string;
+    debit: string;
+    credit: string | null;
+    amount: Amount;
+    captured: Amount;
+    remaining: Amount;
+    status: "held" | "captured" | "released" | "expired";
+    reference: string | null;
+    description: string;
+    metadata: Metadata;
+    expiresAt: string | null;
+    createdAt: string;
+    /** The transaction of the capture that returned this hold. */
+    transactionId?: string;
+    screening?: string;
+    /** The transactions of its latest 100 captures, oldest first. */
+    captures?: string[];
+}
+/** The identity of a party or a payee. */
+export interface Who {
+    type: "person" | "company" | "any";
+    name: string;
+    /** A date, a year or a range of years. */
+    birth?: string;
+    /** Numbers of documents, BICs and crypto addresses. */
+    identifiers?: string[];
+}
+export interface NewParty extends Who {
+    accounts?: string[];
+}
+export interface NewScreening extends Who {
+    /** Their account number or crypto address. */
+    account?: string;
+    /** The text of the payment. */
+    text?: string;
+    /** Permanently unique among the ledger's screenings. */
+    reference?: string;
+}
+/** The screening status of a party or a screening. */
+export interface Standing {
+    id: string;
+    status: "clear" | "review" | "blocked" | "rejected";
+    /** Identifies the versions of all lists at the last check. It is 0 while a check is due. */
+    set: number;
+}
+export interface Party extends Standing, Who {
+    accounts: string[];
+    /** The id of its latest case. */
+    caseId?: string;
+}
+export interface Screening extends Standing, Omit<NewScreening, "reference"> {
+    reference: string | null;
+    /** The id of its latest case. */
+    caseId?: string;
+}
+/** A case holds hits for staff to decide on. */
+export interface Case {
+    id: string;
+    kind: "party" | "screening" | "payout" | "credit" | "alert";
+    /** The id of a screening, a payout or a credit's line. */
+    subject: string;
+    /** The id of the party, if the kind is party. */
+    party?: string;
+    status: "open" | "cleared" | "blocked" | "rejected" | "released" | "reported";
+    set: number;
+    openedAt: string;
+    hits: {
+        list: string;
+        entry: string;
+        name: string;
+        score: number;
+        why: string[];
+    }[];
+}
+/** Where a payer sends money, and which reference the transfer needs to reach one account of the ledger. */
+export interface BankReference {
+    reference: string;
+    /** The holder of the bank account. */
+    name: string;
+    iban: string;
+    bic: string;
+}
+/** A line of the bank's statements. Its amount is below zero for a debit. */
+export interface BankLine {
+    id: string;
+    bankReference: string;
+    date: string;
+    amount: Amount;
+    currency: string;
+    /** The payer of a credit, or the payee of a debit. */
+    party: {
+        name: string;
+        account: string;
+    };
+    text: string;
+    status: "waiting" | "booked" | "dismissed";
+    /** Why it is not booked. */
+    reason: string | null;
+    transactionId: string | null;
+    payoutId: string | null;
+    endToEndId: string;
+    /** The account of the ledger that its transaction has credited or debited. It is null if there are several. */
+    account: string | null;
+    /** The account at the bank to which the payer has sent it, which may be a virtual one. */
+    creditorAccount: string;
+}
+/** New postings, the payouts that the line pays or returns, or a transaction that has no line yet. */
+export type LineBooking = {
+    postings: Posting[];
+    description?: string;
+    metadata?: Metadata;
+    force?: boolean;
+    payoutIds?: string[];
+    noPayout?: boolean;
+    transactionId?: never;
+} | {
+    payoutIds: string[];
+    force?: boolean;
+    postings?: never;
+    transactionId?: never;
+} | {
+    transactionId: string;
+    noPayout: boolean;
+    postings?: never;
+} | {
+    postings: Posting[];
+    description?: string;
+    metadata?: Metadata;
+    force?: boolean;
+    transactionId?: never;
+} | {
+    transactionId: string;
+    postings?: never;
+};
+/** Banks need town and country for most payouts that leave the European Economic Area. */
+export interface Payee {
+    name: string;
+    /** Empty if accountNumber is given. */
+    iban: string;
+    /** A national number, which needs bankCode or bic. */
+    accountNumber?: string;
+    bankCode?: string;
+    bic?: string;
+    town?: string;
+    /** Two capital letters. */
+    country?: string;
+    /** A date such as 1980-02-01, or a year. Only screening reads it, and no bank gets it. */
+    birth?: string;
+}
+export interface NewPayout {
+    /** Permanently unique among the ledger's payouts. */
+    reference: string;
+    debit: string;
+    amount: Amount;
+    payee: Payee;
+    /** For the payee's statement. */
+    text?: string;
+}
+export interface Payout extends Required<NewPayout> {
+    id: string;
+    currency: string;
+    status: "requested" | "approved" | "submitted" | "settled" | "cancelled" | "failed" | "returned";
+    /** Why the payout failed or was returned. It begins with the bank's code, if there is one. */
+    reason: string | null;
+    holdId: string;
+    /** The transaction that settled the payout. */
+    transactionId: string | null;
+    /** The transaction that credited the payout back. */
+    returnTransactionId: string | null;
+    createdAt: string;
+}
+/** The bank's balance and the books at the end of a day. */
+export interface Reconciliation {
+    date: string;
+    items: ReconciliationItem[];
+}
+/** The comparison for one currency: bank = books + unmatched + inTransit + difference, and books = owed + own. */
+export interface ReconciliationItem {
+    /** The name of the ledger. */
+    api: string;
+    /** The account at the bank. */
+    account: string;
+    currency: string;
+    /** It is null, like difference, unless a statement closes on the day. */
+    bank: Amount | null;
+    books: Amount;
+    owed: Amount;
+    own: Amount;
+    unmatched: Amount;
+    inTransit: Amount;
+    difference: Amount | null;
+    between: OpenItem[];
+    /** How many open items the figures include but between does not list. */
+    omitted: number;
+    /** How much less the bank held than was owed. It is null until the bank has reported a balance or a line. */
+    shortfall: Amount | null;
+    shortfallNow: Amount | null;
+}
+/** One part of the gap between the bank's balance and the books. It adds its amount to the figure that it names. */
+export interface OpenItem {
+    figure: "unmatched" | "inTransit" | "difference";
+    kind: "waiting" | "bank_only" | "books_only" | "dismissed" | "overdue";
+    date: string;
+    amount: Amount;
+    reference?: string;
+    /** The id of a payout. */
+    payment?: string;
+}
+/** An address to which a ledger sends its events. */
+export interface Webhook {
+    id: string;
+    url: string;
+    createdAt: string;
+}
+/** One change of a ledger. A later release may add types. */
+export type LedgerEvent = {
+    id: string;
+    createdAt: string;
+} & ({
+    type: "transaction.created" | "transaction.updated";
+    data: Transaction;
+} | {
+    type: "account.created" | "account.updated";
+    data: Account;
+} | {
+    type: "hold.created" | "hold.adjusted" | "hold.captured" | "hold.released" | "hold.expired";
+    data: Hold;
+} | {
+    type: "party.updated" | "screening.updated";
+    data: Standing;
+} | {
+    type: "line.created" | "line.updated";
+    data: BankLine;
+} | {
+    type: "payout.created" | "payout.updated";
+    data: Payout;
+});

@@ -1,0 +1,43 @@
+import { LedgerError } from "./error.js";
+/** How far the timestamp of a webhook may be from this machine's clock. It keeps an attacker from replaying an old webhook. */
+const toleranceSeconds = 300;
+/**
+ * Checks the signature and the timestamp of a webhook, and returns its event. Pass the body exactly as it arrived. A
+ * request that fails the check throws a LedgerError with the code invalid_signature. An event can arrive twice, so
+ * ignore an id that you have seen.
+ */
+export async function verifyWebhook(secret, headers, body) {
+    const refuse = (detail) => new LedgerError({ code: "invalid_signature", detail });
+    const secretBytes = fromBase64(secret.replace(/^whsec_/, ""));
+    if (secretBytes.byteLength === 0) {
+        throw refuse("the secret is not one of a webhook");
+    }
+    const timestamp = headerOf(headers, "webhook-timestamp");
+    if (!/^\d+$/.test(timestamp) || Math.abs(Date.now() / 1000 - Number(timestamp)) > toleranceSeconds) {
+        throw refuse("the webhook was not sent within five minutes of now");
+    }
+    const text = typeof body === "string" ? body : new TextDecoder().decode(body);
+    const signed = new TextEncoder().encode(`${headerOf(headers, "webhook-id")}.${timestamp}.${text}`);
+    const key = await crypto.subtle.importKey("raw", secretBytes, { name: "HMAC", hash: "SHA-256" }, false, ["verify"]);
+    for (const signature of headerOf(headers, "webhook-signature").split(" ")) {
+        if (signature.startsWith("v1,") && (await crypto.subtle.verify("HMAC", key, fromBase64(signature.slice(3)), signed))) {
+            return JSON.parse(text);
+        }
+    }
+    throw refuse("no signature fits the body");
+}
+function headerOf(headers, name) {
+    if (typeof headers.get === "function") {
+        return headers.get(name) ?? "";
+    }
+    return String(Object.entries(headers).find(([given]) => given.toLowerCase() === name)?.[1] ?? "");
+}
+/** Decodes base64, and returns an empty buffer if the text is not valid. */
+function fromBase64(text) {
+    try {
+        return Uint8Array.from(atob(text), (character) => character.charCodeAt(0)).buffer;
+    }
+    catch {
+        return new ArrayBuffer(0);
+    }
+}

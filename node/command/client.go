@@ -1,0 +1,29 @@
+package command
+
+import (
+	"os"
+
+	"coffer/node/clients"
+	"coffer/store/visible"
+)
+
+type clientCommand struct {
+	Language string `arg:"" enum:"go,typescript,python" help:"go, typescript or python."`
+	Dir      string `arg:"" help:"Directory for the package, such as coffer-ledger. Keep it with your project."`
+}
+
+// Help says what to do with the output.
+func (clientCommand) Help() string {
+	return `The command needs no node, no registry and no compiler. It prints the line that installs the package:
+run that line in your project. Run the command again after an upgrade to get the newer client.`
+}
+
+func (c clientCommand) Run(build Build) error {
+	install, err := clients.Release{Version: build.Version, License: build.License}.Write(c.Language, c.Dir)
+	if err != nil {
+		return err
+	}
+	_, _ = visible.Fprintf(os.Stderr, "The client is in %s. Install it with:\n", c.Dir)
+	_, err = visible.Fprintf(os.Stdout, "%s\n", install)
+	return err
+}

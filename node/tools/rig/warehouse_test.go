@@ -1,0 +1,68 @@
+//go:build linux
+
+package rig
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	ledger "coffer/http/ledger/client"
+)
+
+// TestAKilledExportIsRepeatedAsTheManualSays kills the real program in the middle of a run from another machine,
+// and then follows the manual's page from top to bottom.
+func TestAKilledExportIsRepeatedAsTheManualSays(t *testing.T) {
+	t.Parallel()
+	p := newProject(t)
+	p.require(t, "duckdb")
+	c := New(t)
+	key, _, books := createLedger(t, c, "shop")
+	openAccounts(t, books, map[string]string{"bank": "asset", "fees": "revenue"})
+	for date, count := range map[string]int{"2025-10-31": 1500, "2025-11-03": 2000} {
+		fee := paying("bank", "fees", 2)
+		fee.Date = date
+		fee.Description = "Private words"
+		if _, err := books.PostBatch(t.Context(), ledger.NewBatch{Transactions: slices.Repeat([]ledger.NewTransaction{fee}, count), Atomic: true}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	started := make(chan *os.Process, 1)
+	kills := func(http.ResponseWriter, *http.Request, func() *httptest.ResponseRecorder) { _ = (<-started).Kill() } // Wait reports it.
+	address, _ := doing(passes, passes, kills, passes).start(t, c.Leader())
+	p.variables = append(p.variables, "COFFER_DATA_DIR="+c.Leader().Dir, "COFFER_LEDGER_KEY="+key, "URL="+address)
+	killed := p.command(t, `exec coffer ledger export shop --to tables --url "$URL"`)
+	if err := killed.Start(); err != nil {
+		t.Fatal(err)
+	}
+	started <- killed.Process
+	if err := killed.Wait(); err == nil {
+		t.Fatal("the run was not killed")
+	}
+
+	got := p.shell(t, strings.Join(blocksOf(t, "docs/accounting/warehouse.md", "sh"), ""))
+	for _, want := range []string{"new rows: 3500 postings, 3500 transactions, 2 accounts\n", "2025-10,EUR,3000\n2025-11,EUR,4000\n", "bank,EUR,7000\nfees,EUR,-7000\n"} {
+		if !strings.Contains(got, want) {
+			t.Errorf("%q is not in:\n%s", want, got)
+		}
+	}
+	got = p.shell(t, `coffer ledger export shop --to tables --url "$URL"
+		coffer ledger export shop --to bare --no-texts --json
+		duckdb -csv -noheader -c "SELECT count(description), count(metadata) FROM 'bare/transactions/*.parquet'"
+		coffer ledger export club --to other --url "$URL" 2>&1 || echo "exit $?"
+		coffer ledger export shop --to tables --url "$URL" --key ck_wrong 2>&1 || echo "exit $?"`)
+	want := `new rows: 0 postings, 0 transactions, 0 accounts
+{"postings":3500,"transactions":3500,"accounts":2}
+0,0
+coffer: refused: the key is one of the ledger shop, not of club
+exit 3
+coffer: refused: unauthorized: The key is unknown or revoked.
+exit 3
+`
+	if got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+}

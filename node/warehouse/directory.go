@@ -1,0 +1,212 @@
+package warehouse
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+
+	"coffer/node/exit"
+	"coffer/store/osfile"
+)
+
+const (
+	stateName   = "export.json"
+	lockName    = ".lock"
+	partialName = ".partial"
+)
+
+// The tables, which are also the names of their folders.
+const (
+	postingsTable     = "postings"
+	transactionsTable = "transactions"
+	accountsTable     = "accounts"
+)
+
+var tableNames = [...]string{postingsTable, transactionsTable, accountsTable}
+
+// stateFormat is the only format of export.json so far.
+const stateFormat = 1
+
+// state is the content of export.json. Every later release must read it.
+type state struct {
+	Format    int    `json:"format"`
+	Ledger    string `json:"ledger"`
+	CreatedAt int64  `json:"ledgerCreatedAt"` // in microseconds
+	NoTexts   bool   `json:"noTexts"`
+	Part      int64  `json:"part"` // the number of the last part that was committed
+	Cursor    string `json:"cursor"`
+}
+
+// directory is that of an export, locked by this run.
+type directory struct {
+	path  string
+	lock  *os.File
+	state state // zero before the first part
+}
+
+// openDirectory creates or locks a directory, and finishes or discards what a killed run has left.
+func openDirectory(path string) (*directory, error) {
+	d := &directory{path: path}
+	// The files have a bank's books in clear, so only their owner and the owner's group may read them.
+	if err := os.MkdirAll(path, 0o750); err != nil {
+		return nil, fmt.Errorf("create the directory of the export: %w", err)
+	}
+	var err error
+	d.lock, err = os.OpenFile(filepath.Join(path, lockName), os.O_CREATE|os.O_RDWR, 0o600)
+	if err != nil {
+		return nil, fmt.Errorf("lock the directory of the export: %w", err)
+	}
+	err = osfile.Lock(d.lock)
+	if errors.Is(err, osfile.ErrLocked) {
+		err = exit.Refused("another export is writing to %s", path)
+	}
+	if err == nil {
+		err = d.recover()
+	}
+	if err != nil {
+		return nil, errors.Join(err, d.lock.Close())
+	}
+	return d, nil
+}
+
+func (d *directory) recover() error {
+	if err := d.readState(); err != nil {
+		return err
+	}
+	if err := d.publish(); err != nil {
+		return err
+	}
+	if err := d.checkNoLaterFile(); err != nil {
+		return err
+	}
+	if err := os.RemoveAll(d.partial("")); err != nil {
+		return err
+	}
+	return os.Mkdir(d.partial(""), 0o700)
+}
+
+func (d *directory) readState() error {
+	path := filepath.Join(d.path, stateName)
+	text, err := os.ReadFile(path)
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		return nil
+	case err != nil:
+		return err
+	case json.Unmarshal(text, &d.state) != nil || d.state.Format < 1 || d.state.Ledger == "" || d.state.Part < 1:
+		return exit.Refused("%s is damaged, or not that of an export: export into a new directory", path)
+	case d.state.Format > stateFormat:
+		return exit.Refused("%s was written by a later release: run that one", path)
+	}
+	return nil
+}
+
+// checkNoLaterFile refuses files of which export.json does not know, because the run would write their rows again.
+// Earlier files may be missing, so a loader can move them away.
+func (d *directory) checkNoLaterFile() error {
+	for _, table := range tableNames {
+		entries, err := os.ReadDir(filepath.Join(d.path, table))
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+		for _, entry := range entries {
+			var number int64
+			_, _ = fmt.Sscanf(entry.Name(), "%d.parquet", &number) // Another name leaves it 0.
+			isForeign := d.state.Part == 0 && filepath.Ext(entry.Name()) == ".parquet"
+			if isForeign || number > d.state.Part {
+				return exit.Refused("%s does not know of %s, so it is lost or old: export into a new directory",
+					filepath.Join(d.path, stateName), filepath.Join(table, entry.Name()))
+			}
+		}
+	}
+	return nil
+}
+
+func (d *directory) checkSameExport(ledger string, noTexts bool) error {
+	switch {
+	case d.state.Ledger == "":
+		return nil
+	case d.state.Ledger != ledger:
+		return exit.Refused("%s has the tables of another ledger, %s: give each ledger a directory of its own", d.path, d.state.Ledger)
+	case d.state.NoTexts && !noTexts:
+		return exit.Refused("%s was begun with --no-texts: give that flag again, or export into a new directory", d.path)
+	case !d.state.NoTexts && noTexts:
+		return exit.Refused("%s has texts already: export into a new directory for --no-texts", d.path)
+	}
+	return nil
+}
+
+func (d *directory) partial(name string) string { return filepath.Join(d.path, partialName, name) }
+
+func fileName(part int64) string { return fmt.Sprintf("%08d.parquet", part) }
+
+// partialFile is where the file of a table is written, and waits for its part to be committed.
+func (d *directory) partialFile(table string, part int64) string {
+	return d.partial(table + "-" + fileName(part))
+}
+
+// commit makes a part durable, together with the state after it. A part without rows only moves the cursor,
+// except that the first part gives every table a file, so that a query of an empty table works.
+func (d *directory) commit(p *part, next state) error {
+	next.Format = stateFormat
+	next.Part = d.state.Part
+	if p.rows != (Added{}) || d.state.Part == 0 {
+		next.Part = p.number
+		if err := p.finish(); err != nil {
+			return err
+		}
+	}
+	if next == d.state {
+		return nil
+	}
+	text, err := json.MarshalIndent(next, "", "  ")
+	if err != nil {
+		return err
+	}
+	if err := osfile.WriteDurably(d.partial(stateName), append(text, '\n')); err != nil {
+		return err
+	}
+	// This is the point of no return. After a crash from here on, the next run publishes the part.
+	if err := os.Rename(d.partial(stateName), filepath.Join(d.path, stateName)); err != nil {
+		return err
+	}
+	d.state = next
+	if err := osfile.SyncDir(d.path); err != nil {
+		return err
+	}
+	return d.publish()
+}
+
+// publish moves the files of the last committed part into their folders, unless they are there.
+// Postings come last, so a query that runs meanwhile finds the accounts and the transaction of each.
+func (d *directory) publish() error {
+	for _, table := range [...]string{accountsTable, transactionsTable, postingsTable} {
+		waiting := d.partialFile(table, d.state.Part)
+		if _, err := os.Stat(waiting); errors.Is(err, fs.ErrNotExist) {
+			continue
+		}
+		folder := filepath.Join(d.path, table)
+		if err := os.MkdirAll(folder, 0o750); err != nil {
+			return err
+		}
+		if err := os.Rename(waiting, filepath.Join(folder, fileName(d.state.Part))); err != nil {
+			return err
+		}
+		if err := errors.Join(osfile.SyncDir(folder), osfile.SyncDir(d.path)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// close discards a part that was not committed. The files of a committed one stay if they could not be published.
+func (d *directory) close() error {
+	var err error
+	if d.publish() == nil {
+		err = os.RemoveAll(d.partial(""))
+	}
+	return errors.Join(err, d.lock.Close())
+}

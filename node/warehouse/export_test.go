@@ -1,0 +1,218 @@
+package warehouse
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"syscall"
+	"testing"
+
+	"github.com/parquet-go/parquet-go"
+
+	"coffer/http/api"
+	"coffer/http/books/changes"
+	"coffer/node/exit"
+)
+
+// script is a ledger with one transaction on each page. The tests with real nodes are in http/contract and node/tools.
+type script struct {
+	name         string
+	createdAt    api.Time
+	transactions int
+	// before is called for each page, and may fail it.
+	before func(height int) error
+}
+
+func (s *script) page(_ context.Context, q changes.Query) (changes.Page, error) {
+	height, _ := strconv.Atoi(q.After) // The beginning is 0.
+	if height > s.transactions {
+		return changes.Page{}, errDiverged
+	}
+	if s.before != nil {
+		if err := s.before(height); err != nil {
+			return changes.Page{}, err
+		}
+	}
+	page := changes.Page{Ledger: s.name, CreatedAt: s.createdAt, ChainSize: uint64(s.transactions)}
+	if height < s.transactions {
+		height++
+		posting := changes.Posting{Debit: "bank", Credit: "ann", Amount: 1, Currency: "EUR"}
+		page.Transactions = []changes.Transaction{{ID: "tx", Sequence: int64(height), Date: "2026-11-30", Postings: []changes.Posting{posting}}}
+	}
+	page.Cursor = strconv.Itoa(height)
+	page.Height = uint64(height)
+	page.HasMore = height < s.transactions
+	return page, nil
+}
+
+func newExport(t *testing.T, transactions int) (Export, *script) {
+	s := &script{name: "shop", createdAt: 1000, transactions: transactions}
+	return Export{Ledger: "shop", Dir: filepath.Join(t.TempDir(), "tables"), Source: s.page, PartRows: 2}, s
+}
+
+func check(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func run(t *testing.T, e Export) Added {
+	t.Helper()
+	added, err := e.Run(t.Context())
+	check(t, err)
+	return added
+}
+
+// expectRows wants the sequences from 1 on in both tables, each once, and no file that is half written.
+func expectRows(t *testing.T, dir string, count int) {
+	t.Helper()
+	for _, table := range []string{postingsTable, transactionsTable} {
+		entries, err := os.ReadDir(filepath.Join(dir, table))
+		check(t, err)
+		var got, want []int64
+		for _, entry := range entries {
+			rows, err := parquet.ReadFile[struct {
+				Sequence int64 `parquet:"sequence"`
+			}](filepath.Join(dir, table, entry.Name()))
+			check(t, err)
+			for _, row := range rows {
+				got = append(got, row.Sequence)
+			}
+		}
+		for i := range count {
+			want = append(want, int64(i+1))
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("%s has %v, want %v", table, got, want)
+		}
+	}
+	if _, err := os.Stat(filepath.Join(dir, partialName)); !errors.Is(err, fs.ErrNotExist) {
+		t.Errorf("%s is left: %v", partialName, err)
+	}
+}
+
+func TestAnEmptyLedgerGivesEveryTableAFile(t *testing.T) {
+	e, _ := newExport(t, 0)
+	run(t, e)
+	run(t, e)
+	expectRows(t, e.Dir, 0)
+	files, err := fs.Glob(os.DirFS(e.Dir), "*/*")
+	check(t, err)
+	if got := strings.Join(files, " "); got != "accounts/00000001.parquet postings/00000001.parquet transactions/00000001.parquet" {
+		t.Errorf("the files are %s", got)
+	}
+}
+
+func TestARunAddsOnlyWhatIsNewAndEndsOnABusyLedger(t *testing.T) {
+	e, s := newExport(t, 3)
+	run(t, e)
+	s.before = func(int) error {
+		s.transactions += 2
+		return nil
+	}
+	if added := run(t, e); added != (Added{Postings: 3, Transactions: 3}) {
+		t.Errorf("the second run adds %+v", added)
+	}
+	expectRows(t, e.Dir, 6)
+}
+
+func TestARunThatIsKilledAroundItsCommitIsFinishedByTheNext(t *testing.T) {
+	for name, c := range map[string]struct {
+		unpublished []string
+		isCommitted bool
+	}{
+		"before the commit":          {[]string{postingsTable, transactionsTable}, false},
+		"before any file has moved":  {[]string{postingsTable, transactionsTable}, true},
+		"before the last file moves": {[]string{postingsTable}, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			e, s := newExport(t, 2)
+			run(t, e)
+			d := &directory{path: e.Dir}
+			earlier, err := os.ReadFile(filepath.Join(e.Dir, stateName))
+			check(t, err)
+			s.transactions = 4
+			run(t, e)
+			check(t, os.Mkdir(d.partial(""), 0o700))
+			for _, table := range c.unpublished {
+				check(t, os.Rename(filepath.Join(e.Dir, table, fileName(2)), d.partialFile(table, 2)))
+			}
+			if !c.isCommitted {
+				check(t, os.WriteFile(filepath.Join(e.Dir, stateName), earlier, 0o600))
+			}
+
+			s.transactions = 5
+			run(t, e)
+			expectRows(t, e.Dir, 5)
+		})
+	}
+}
+
+func TestAFailedRunKeepsItsWholePartsAndNoHalfFile(t *testing.T) {
+	e, s := newExport(t, 5)
+	s.before = func(height int) error {
+		if height == 3 {
+			return fmt.Errorf("write: %w", syscall.ENOSPC)
+		}
+		return nil
+	}
+	_, err := e.Run(t.Context())
+	if exit.CodeOf(err) != exit.ExitDiskFull {
+		t.Errorf("got %v", err)
+	}
+	expectRows(t, e.Dir, 2)
+	s.before = nil
+	run(t, e)
+	expectRows(t, e.Dir, 5)
+}
+
+func TestALoaderMayMoveFilesAway(t *testing.T) {
+	e, s := newExport(t, 2)
+	run(t, e)
+	check(t, os.RemoveAll(filepath.Join(e.Dir, postingsTable)))
+	s.transactions = 3
+	if added := run(t, e); added.Postings != 1 {
+		t.Errorf("the run adds %+v", added)
+	}
+}
+
+func TestADirectoryThatDoesNotFitIsRefusedWithItsCause(t *testing.T) {
+	writeState := func(text string) func(*Export, *script) error {
+		return func(e *Export, _ *script) error {
+			return os.WriteFile(filepath.Join(e.Dir, stateName), []byte(text), 0o600)
+		}
+	}
+	for cause, change := range map[string]func(*Export, *script) error{
+		"the tables of another ledger, shop":   func(e *Export, _ *script) error { e.Ledger = "club"; return nil },
+		"the key is one of the ledger club":    func(_ *Export, s *script) error { s.name = "club"; return nil },
+		"another ledger that is also named":    func(_ *Export, s *script) error { s.createdAt, s.transactions = 2000, 1; return nil },
+		"because a restore has cut them off":   func(_ *Export, s *script) error { s.transactions = 1; return nil },
+		"has texts already":                    func(e *Export, _ *script) error { e.NoTexts = true; return nil },
+		"does not know of postings/00000001":   func(e *Export, _ *script) error { return os.Remove(filepath.Join(e.Dir, stateName)) },
+		"does not know of postings/00000002":   writeState(`{"format":1,"ledger":"shop","ledgerCreatedAt":1000,"part":1,"cursor":"2"}`),
+		"was begun with --no-texts":            writeState(`{"format":1,"ledger":"shop","ledgerCreatedAt":1000,"part":2,"cursor":"3","noTexts":true}`),
+		"is damaged, or not that of an export": writeState(`{"format":1,"led`),
+		"was written by a later release":       writeState(`{"format":2,"ledger":"shop","part":2}`),
+		"another export is writing to": func(e *Export, _ *script) error {
+			other, err := openDirectory(e.Dir)
+			t.Cleanup(func() { check(t, other.close()) })
+			return errors.Join(err, os.Remove(other.partial("")))
+		},
+	} {
+		e, s := newExport(t, 3)
+		run(t, e)
+		check(t, change(&e, s))
+		_, err := e.Run(t.Context())
+		if exit.CodeOf(err) != exit.ExitRefused || !strings.Contains(filepath.ToSlash(fmt.Sprint(err)), cause) {
+			t.Errorf("got %v, want %s", err, cause)
+		}
+		expectRows(t, e.Dir, 3)
+	}
+}

@@ -1,0 +1,93 @@
+package warehouse
+
+import (
+	"fmt"
+	"time"
+
+	"coffer/http/api"
+	"coffer/http/books/changes"
+)
+
+// The rows of the three tables. A later release may add columns, and changes none.
+// An optional column is null for an empty text. Times are milliseconds, and dates are days since 1970.
+type (
+	postingRow struct {
+		TransactionID string `parquet:"transaction_id"`
+		Sequence      int64  `parquet:"sequence"`
+		Position      int32  `parquet:"position"` // within its transaction, from 1
+		Date          int32  `parquet:"date,date"`
+		CreatedAt     int64  `parquet:"created_at,timestamp(millisecond)"`
+		Debit         string `parquet:"debit"`
+		Credit        string `parquet:"credit"`
+		Amount        int64  `parquet:"amount"`
+		Currency      string `parquet:"currency"`
+	}
+
+	transactionRow struct {
+		ID          string `parquet:"id"`
+		Sequence    int64  `parquet:"sequence"`
+		Date        int32  `parquet:"date,date"`
+		CreatedAt   int64  `parquet:"created_at,timestamp(millisecond)"`
+		ChangedAt   int64  `parquet:"changed_at,timestamp(millisecond)"`
+		Reference   string `parquet:"reference,optional"`
+		Description string `parquet:"description,optional"`
+		Metadata    string `parquet:"metadata,optional,json"`
+		Reverses    string `parquet:"reverses,optional"`
+		HoldID      string `parquet:"hold_id,optional"`
+	}
+
+	accountRow struct {
+		Name      string `parquet:"name"`
+		Sequence  int64  `parquet:"sequence"`
+		ChangedAt int64  `parquet:"changed_at,timestamp(millisecond)"`
+		Type      string `parquet:"type"`
+		Currency  string `parquet:"currency"`
+		Decimals  int32  `parquet:"decimals"`
+		Status    string `parquet:"status"`
+		Metadata  string `parquet:"metadata,optional,json"`
+	}
+)
+
+type pageRows struct {
+	postings     []postingRow
+	transactions []transactionRow
+	accounts     []accountRow
+}
+
+func rowsOf(page *changes.Page) (rows pageRows, err error) {
+	for _, a := range page.Accounts {
+		rows.accounts = append(rows.accounts, accountRow{
+			Name: a.Name, Sequence: a.Sequence, ChangedAt: milliseconds(a.ChangedAt), Type: a.Type, Currency: a.Currency,
+			Decimals: int32(a.Decimals), Status: a.Status, Metadata: string(a.Metadata),
+		})
+	}
+	for _, t := range page.Transactions {
+		date, err := daysOf(t.Date)
+		if err != nil {
+			return rows, err
+		}
+		createdAt := milliseconds(t.CreatedAt)
+		rows.transactions = append(rows.transactions, transactionRow{
+			ID: t.ID, Sequence: t.Sequence, Date: date, CreatedAt: createdAt, ChangedAt: milliseconds(t.ChangedAt), Reference: t.Reference,
+			Description: t.Description, Metadata: string(t.Metadata), Reverses: t.Reverses, HoldID: string(t.Hold),
+		})
+		for i, p := range t.Postings {
+			rows.postings = append(rows.postings, postingRow{
+				TransactionID: t.ID, Sequence: t.Sequence, Position: int32(i + 1), Date: date, CreatedAt: createdAt,
+				Debit: p.Debit, Credit: p.Credit, Amount: int64(p.Amount), Currency: p.Currency,
+			})
+		}
+	}
+	return rows, nil
+}
+
+func milliseconds(t api.Time) int64 { return t.Store().Std().UnixMilli() }
+
+func daysOf(date string) (int32, error) {
+	const secondsPerDay = 24 * 60 * 60
+	day, err := time.Parse(time.DateOnly, date)
+	if err != nil {
+		return 0, fmt.Errorf("read a value date: %w", err)
+	}
+	return int32(day.Unix() / secondsPerDay), nil
+}
