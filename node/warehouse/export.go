@@ -111,7 +111,7 @@ type reader struct {
 
 // While others write to the cluster, an export rests restFactor times as long as it has worked on a page, up to maxRest.
 const (
-	restFactor = 9
+	restFactor = 19
 	maxRest    = 2 * time.Second
 )
 
