@@ -74,8 +74,11 @@ func (a *area) showChanged(c *api.Call, h book.Hold, refusal error) (holdView, e
 	return a.showResult(h, decrypted), err
 }
 
-// showResult converts a hold that a command has returned.
+// showResult converts a hold that a command has returned. Only a capture from before version 4 needs a view.
 func (a *area) showResult(h book.Hold, decrypted texts) holdView {
+	if !slices.ContainsFunc(h.Captures, func(c book.Captured) bool { return c.Transaction == "" }) {
+		return showHold(nil, h, decrypted)
+	}
 	v := a.Latest()
 	defer v.Close()
 	return showHold(v, h, decrypted)

@@ -81,17 +81,21 @@ func captureHold(ctx *fsm.Context, c Capture) (Hold, error) {
 	if sum > h.Remaining() {
 		return Hold{}, ErrExceedsHold.With(field(member), fsm.Number("remaining", int64(h.Remaining())))
 	}
-	before, _ := ledger.Get(ctx, h.Account)
+	var before ledger.Account
+	isCovered := c.isCovered(named.Debit, sum)
+	if !isCovered {
+		before, _ = ledger.Get(ctx, h.Account)
+	}
 	named.State, err = ledger.Take(ctx, h, sum, !c.Partial)
 	if err != nil {
 		return Hold{}, err
 	}
 	err = withPostingContext(ctx, func(books *postingContext) error {
 		t := ledger.Transaction{Private: []ledger.Member{ledger.Text(holdMember, string(h.ID))}}
-		if c.isCovered(named.Debit, sum) {
+		if isCovered {
 			t.Covered = h.Account
 		}
-		postings := slices.Concat(c.Postings, c.Also)
+		postings := append(slices.Clip(c.Postings), c.Also...)
 		done, err := books.book(&Draft{Postings: postings, Day: c.Day, Reference: c.Reference, Texts: c.Texts, Offset: c.Offset, Screening: c.Screening}, t)
 		if err != nil {
 			return err
