@@ -143,8 +143,19 @@ func (f *Fact) TransactionID() string {
 	return ledgerchain.TransactionID(f.Entry.Index, 0, ledgerchain.TransactionTag(f.row.Blind()))
 }
 
-// IsFirstFor reports whether no earlier entry has the account of one of this entry's legs.
-func (f *Fact) IsFirstFor(leg int) bool { return leg < f.row.Links() && f.row.Link(leg).Account == 0 }
+// IsFirstFor reports whether no earlier entry is known to have the account of one of this entry's legs. An entry
+// that version 1 has erased does not count, because its legs are lost.
+func (f *Fact) IsFirstFor(r store.Reader, leg int) bool {
+	if leg >= f.row.Links() {
+		return false
+	}
+	earlier := f.row.Link(leg).Account
+	if earlier == 0 {
+		return true
+	}
+	e, isErased := erasures.Get(r, store.Uint64(^(earlier - 1)))
+	return isErased && len(e.Legs) == 0
+}
 
 // FactAt reads the entry of an index below ledgerchain.Size.
 func FactAt(r store.Reader, index uint64) Fact {

@@ -170,7 +170,7 @@ func (c *Call) Origin() fsm.Origin {
 	origin := fsm.Origin{
 		Actor:         c.actor,
 		BodyHash:      c.bodyHash,
-		KeepRejection: c.area.KeepRejections,
+		KeepRejection: c.area.KeepRejections || c.isRepeat(),
 		DryRun:        c.dryRun,
 	}
 	if c.actor.Kind == fsm.Operator {

@@ -21,7 +21,7 @@ var (
 	anyOrigin      = []string{"*"}
 	varyOrigin     = []string{headerOrigin}
 	allowedHeaders = []string{"Authorization, Content-Type, Idempotency-Key, X-API-Key, X-Request-Id, " +
-		headerMinIndex + ", " + headerConsistency}
+		headerMinIndex + ", " + headerConsistency + ", " + headerRepeat}
 	exposedHeaders = []string{"Coffer-Consistency, Coffer-Next-Cursor, Coffer-Dry-Run, Coffer-Ignored, Coffer-Index, Idempotent-Replayed, " +
 		"RateLimit-Limit, RateLimit-Policy, RateLimit-Remaining, RateLimit-Reset, Retry-After, X-Request-Id"}
 	preflightMaxAge = []string{"600"}

@@ -14,6 +14,15 @@ import (
 
 const headerKey = "Idempotency-Key"
 
+// headerRepeat says that an earlier request with the same idempotency key has an unknown outcome. That request may still
+// be on its way, as in a paused node. So a rejection of the repeat is remembered, and the earlier one then gets it too.
+const headerRepeat = "Coffer-Repeat"
+
+func (c *Call) isRepeat() bool {
+	values := c.request.Header[headerRepeat]
+	return c.key != "" && len(values) == 1 && values[0] == "true"
+}
+
 // MaxKey is the longest idempotency key, in characters.
 const MaxKey = 255
 

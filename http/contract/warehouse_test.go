@@ -203,8 +203,9 @@ func (b *randomBooks) compareWithTheTransactions() {
 			b.t.Fatalf("DuckDB has %+v, and the ledger %+v", got, want[got.ID])
 		}
 	}
-	type counts struct{ Transactions, Doubled int }
-	got := askDuckDB[counts](b.t, b.tables, `SELECT count(DISTINCT id) AS transactions, count(*) - count(DISTINCT sequence) AS doubled FROM transactions`)
+	type counts struct{ Transactions, Doubled, Empty int }
+	got := askDuckDB[counts](b.t, b.tables, `SELECT count(DISTINCT id) AS transactions, count(*) - count(DISTINCT sequence) AS doubled,
+		count(*) FILTER ('' IN (reference, description, reverses, hold_id)) AS empty FROM transactions`)
 	if got[0] != (counts{Transactions: len(want)}) {
 		b.t.Errorf("DuckDB counts %+v, and the ledger has %d transactions", got, len(want))
 	}

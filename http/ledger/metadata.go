@@ -113,6 +113,7 @@ func (a *area) merge(c *api.Call, m mergeTarget) error {
 		return fmt.Errorf("%w: wait for other changes of the metadata", api.ErrNotApplied)
 	}
 	caller := sameOrigin{c, c.Origin()}
+	caller.origin.KeepRejection = false // Otherwise each further try would get the rejection of the first.
 	for reader := read; ; reader = a.readAgain {
 		change, err := a.merged(c, reader, m, patch)
 		if err == nil {

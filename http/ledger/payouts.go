@@ -135,6 +135,11 @@ func (r *payoutsRequest) fits(p *book.Payout) bool {
 }
 
 func (a *area) payouts(c *api.Call, in payoutsRequest) (out payoutList, err error) {
+	for _, filter := range []string{"debit", "reference"} { // A client's unset variable must not find somebody else's payout.
+		if query := c.Request().URL.Query(); query.Has(filter) && query.Get(filter) == "" {
+			return out, api.Invalid(filter, "must not be empty")
+		}
+	}
 	err = readBound(c, func(v *store.View, l book.Ledger) (err error) {
 		var account ledger.Account
 		if in.Debit != "" {

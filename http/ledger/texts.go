@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"cmp"
+	"fmt"
 	"strings"
 
 	"github.com/go-json-experiment/json"
@@ -88,14 +89,14 @@ func (a *area) seal(c *api.Call, kind string, t texts) (book.Texts, error) {
 	return books.Texts(t).Stored(c, a.Personal, c.Actor().Tenant, kind)
 }
 
-// open decrypts the texts in the result of a command.
+// open decrypts the texts in the result of a command. That has run, so a failure must not say that nothing has changed.
 func (a *area) open(c *api.Call, sealed string) (texts, error) {
 	if sealed == "" {
 		return texts{}, nil
 	}
 	key, err := a.Personal.Of(c, "")
 	if err != nil {
-		return texts{}, err
+		return texts{}, fmt.Errorf("%w: decrypt the result: %s", api.ErrOutcomeUnknown, err.Error())
 	}
 	return personal.Parse[texts](key.Text(sealed)), nil
 }

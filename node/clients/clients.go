@@ -24,15 +24,15 @@ type Release struct {
 // goModule is the path under which programs import the client for Go.
 const goModule = "coffer/http/ledger/client"
 
-// Go returns a module of its own, so that a program which uses it requires nothing else.
-func (r Release) Go() Files {
+// ForGo returns a module of its own, so that a program which uses it requires nothing else.
+func (r Release) ForGo() Files {
 	files := Files{"go.mod": []byte("module " + goModule + "\n\ngo 1.24\n"), "LICENSE": r.License}
 	files.add("", "client/*.go")
 	return files
 }
 
-// TypeScript returns a package for npm with an ES module, a CommonJS module, and the declarations of both.
-func (r Release) TypeScript() Files {
+// ForTypeScript returns a package for npm with an ES module, a CommonJS module, and the declarations of both.
+func (r Release) ForTypeScript() Files {
 	const compiled = "client/typescript/compiled/"
 	files := Files{"cjs/package.json": []byte(`{ "type": "commonjs" }` + "\n"), "LICENSE": r.License}
 	files.add("", "client/typescript/package.json", compiled+"esm/*")
@@ -41,8 +41,8 @@ func (r Release) TypeScript() Files {
 	return files
 }
 
-// Python returns the folder coffer_ledger, and beside it a wheel with the same files.
-func (r Release) Python() (Files, error) {
+// ForPython returns the folder coffer_ledger, and beside it a wheel with the same files.
+func (r Release) ForPython() (Files, error) {
 	files := Files{"coffer_ledger/LICENSE": r.License}
 	files.add("coffer_ledger", "client/python/coffer_ledger/*")
 	wheel, err := r.wheelOf(files)

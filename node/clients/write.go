@@ -27,17 +27,17 @@ type language struct {
 func (r Release) languages() map[string]language {
 	return map[string]language{
 		"go": {
-			files: func() (Files, error) { return r.Go(), nil }, marker: "go.mod", mark: "module " + goModule + "\n",
+			files: func() (Files, error) { return r.ForGo(), nil }, marker: "go.mod", mark: "module " + goModule + "\n",
 			install: func(dir string) string {
 				return "go mod edit -require " + goModule + "@v0.0.0 -replace " + quote(goModule+"="+dir)
 			},
 		},
 		"typescript": {
-			files: func() (Files, error) { return r.TypeScript(), nil }, marker: "package.json", mark: `"name": "coffer-ledger",`,
+			files: func() (Files, error) { return r.ForTypeScript(), nil }, marker: "package.json", mark: `"name": "coffer-ledger",`,
 			install: func(dir string) string { return "npm install --no-audit " + quote(dir) },
 		},
 		"python": {
-			files: r.Python, home: "coffer_ledger", marker: "__init__.py", mark: "The client of Coffer's ledger API",
+			files: r.ForPython, home: "coffer_ledger", marker: "__init__.py", mark: "The client of Coffer's ledger API",
 			install: func(dir string) string { return "python3 -m pip install --no-index " + quote(dir+"/"+r.WheelName()) },
 		},
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"os"
+	"strings"
 
 	"coffer/node/exit"
 	"coffer/node/warehouse"
@@ -39,6 +40,10 @@ func (c ledgerExportCommand) source(l *ledgerCommand) (warehouse.Source, error) 
 	switch {
 	case c.To == "":
 		return nil, exit.Usage{Err: errors.New("--to is empty: name a directory")}
+	case strings.Contains(c.To, "://"):
+		return nil, exit.Usage{Err: errors.New("--to must be a directory of this machine: copy its files to a bucket afterwards")}
+	case len(c.URL) == 0 && c.CA != "":
+		return nil, exit.Usage{Err: errors.New("--ca needs --url")}
 	case len(c.URL) == 0:
 		return warehouse.FromSocket(l.operator().Call, c.Ledger), nil
 	case c.Key == "":

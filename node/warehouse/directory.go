@@ -35,6 +35,7 @@ type state struct {
 	Format    int    `json:"format"`
 	Ledger    string `json:"ledger"`
 	CreatedAt int64  `json:"ledgerCreatedAt"` // in microseconds
+	TimeZone  string `json:"timeZone"`
 	NoTexts   bool   `json:"noTexts"`
 	Part      int64  `json:"part"` // the number of the last part that was committed
 	Cursor    string `json:"cursor"`
@@ -43,18 +44,19 @@ type state struct {
 // directory is that of an export, locked by this run.
 type directory struct {
 	path  string
+	isNew bool // this run has created it
 	lock  *os.File
 	state state // zero before the first part
 }
 
 // openDirectory creates or locks a directory, and finishes or discards what a killed run has left.
 func openDirectory(path string) (*directory, error) {
-	d := &directory{path: path}
+	_, err := os.Stat(path)
+	d := &directory{path: path, isNew: errors.Is(err, fs.ErrNotExist)}
 	// The files have a bank's books in clear, so only their owner and the owner's group may read them.
 	if err := os.MkdirAll(path, 0o750); err != nil {
 		return nil, fmt.Errorf("create the directory of the export: %w", err)
 	}
-	var err error
 	d.lock, err = os.OpenFile(filepath.Join(path, lockName), os.O_CREATE|os.O_RDWR, 0o600)
 	if err != nil {
 		return nil, fmt.Errorf("lock the directory of the export: %w", err)
@@ -112,12 +114,14 @@ func (d *directory) checkNoLaterFile() error {
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
+		if err == nil && d.state.Part == 0 {
+			return exit.Refused("%s has the folder %s, but no %s that says what it has had: export into a new directory", d.path, table, stateName)
+		}
 		for _, entry := range entries {
 			var number int64
 			_, _ = fmt.Sscanf(entry.Name(), "%d.parquet", &number) // Another name leaves it 0.
-			isForeign := d.state.Part == 0 && filepath.Ext(entry.Name()) == ".parquet"
-			if isForeign || number > d.state.Part {
-				return exit.Refused("%s does not know of %s, so it is lost or old: export into a new directory",
+			if number > d.state.Part {
+				return exit.Refused("%s does not know of %s, so it is an old copy: export into a new directory",
 					filepath.Join(d.path, stateName), filepath.Join(table, entry.Name()))
 			}
 		}
@@ -208,5 +212,11 @@ func (d *directory) close() error {
 	if d.publish() == nil {
 		err = os.RemoveAll(d.partial(""))
 	}
-	return errors.Join(err, d.lock.Close())
+	err = errors.Join(err, d.lock.Close())
+	if d.isNew && d.state.Part == 0 {
+		// A failure leaves an empty directory, which does no harm.
+		_ = os.Remove(filepath.Join(d.path, lockName))
+		_ = os.Remove(d.path)
+	}
+	return err
 }

@@ -146,6 +146,7 @@ func (r *reader) next(ctx context.Context) (changes.Page, error) {
 	r.chainSize = page.ChainSize
 	r.state.Ledger = page.Ledger
 	r.state.CreatedAt = int64(page.CreatedAt)
+	r.state.TimeZone = page.TimeZone
 	r.state.NoTexts = r.NoTexts
 	r.state.Cursor = page.Cursor
 	r.isDone = !page.HasMore || page.Height > r.goal
@@ -161,6 +162,9 @@ func (r *reader) checkLedger(page *changes.Page) error {
 	}
 	if r.state.Ledger != "" && r.state.CreatedAt != int64(page.CreatedAt) {
 		return exit.Refused("%s has the tables of another ledger that is also named %s: export this one into a new directory", r.Dir, r.Ledger)
+	}
+	if r.state.Ledger != "" && r.state.TimeZone != page.TimeZone {
+		return exit.Refused("%s has the dates of the time zone %s, and the ledger now has those of %s: export into a new directory", r.Dir, r.state.TimeZone, page.TimeZone)
 	}
 	return nil
 }

@@ -22,7 +22,7 @@ import (
 
 // script is a ledger with one transaction on each page. The tests with real nodes are in http/contract and node/tools.
 type script struct {
-	name         string
+	name, zone   string
 	createdAt    api.Time
 	transactions int
 	// before is called for each page, and may fail it.
@@ -39,7 +39,7 @@ func (s *script) page(_ context.Context, q changes.Query) (changes.Page, error) 
 			return changes.Page{}, err
 		}
 	}
-	page := changes.Page{Ledger: s.name, CreatedAt: s.createdAt, ChainSize: uint64(s.transactions)}
+	page := changes.Page{Ledger: s.name, CreatedAt: s.createdAt, TimeZone: s.zone, ChainSize: uint64(s.transactions)}
 	if height < s.transactions {
 		height++
 		posting := changes.Posting{Debit: "bank", Credit: "ann", Amount: 1, Currency: "EUR"}
@@ -195,7 +195,8 @@ func TestADirectoryThatDoesNotFitIsRefusedWithItsCause(t *testing.T) {
 		"another ledger that is also named":    func(_ *Export, s *script) error { s.createdAt, s.transactions = 2000, 1; return nil },
 		"because a restore has cut them off":   func(_ *Export, s *script) error { s.transactions = 1; return nil },
 		"has texts already":                    func(e *Export, _ *script) error { e.NoTexts = true; return nil },
-		"does not know of postings/00000001":   func(e *Export, _ *script) error { return os.Remove(filepath.Join(e.Dir, stateName)) },
+		"now has those of Europe/Berlin":       func(_ *Export, s *script) error { s.zone = "Europe/Berlin"; return nil },
+		"but no export.json":                   func(e *Export, _ *script) error { return os.Remove(filepath.Join(e.Dir, stateName)) },
 		"does not know of postings/00000002":   writeState(`{"format":1,"ledger":"shop","ledgerCreatedAt":1000,"part":1,"cursor":"2"}`),
 		"was begun with --no-texts":            writeState(`{"format":1,"ledger":"shop","ledgerCreatedAt":1000,"part":2,"cursor":"3","noTexts":true}`),
 		"is damaged, or not that of an export": writeState(`{"format":1,"led`),
@@ -214,5 +215,45 @@ func TestADirectoryThatDoesNotFitIsRefusedWithItsCause(t *testing.T) {
 			t.Errorf("got %v, want %s", err, cause)
 		}
 		expectRows(t, e.Dir, 3)
+	}
+}
+
+func TestEveryEmptyTextIsNull(t *testing.T) {
+	const rows = 8
+	var pages []changes.Page
+	var want []bool
+	for pattern := range 1 << rows {
+		page := changes.Page{Ledger: "shop", Cursor: "1", HasMore: pattern < 1<<rows-1}
+		for row := range rows {
+			isReversal := pattern>>row&1 == 1
+			transaction := changes.Transaction{Date: "2026-11-30"}
+			if isReversal {
+				transaction.Reverses = "tx"
+			}
+			page.Transactions = append(page.Transactions, transaction)
+			want = append(want, isReversal)
+		}
+		pages = append(pages, page)
+	}
+	e := Export{Ledger: "shop", Dir: t.TempDir(), Source: func(context.Context, changes.Query) (page changes.Page, err error) {
+		page, pages = pages[0], pages[1:]
+		return page, nil
+	}}
+	run(t, e)
+	got, err := parquet.ReadFile[transactionRow](filepath.Join(e.Dir, transactionsTable, fileName(1)))
+	check(t, err)
+	for i, isReversal := range want {
+		if hasValue := got[i].Reverses != nil; hasValue != isReversal {
+			t.Fatalf("row %d of the pattern %08b has a value: %v", i%rows, i/rows, hasValue)
+		}
+	}
+}
+
+func TestAFirstRunThatFailsLeavesNoDirectory(t *testing.T) {
+	e, s := newExport(t, 1)
+	s.name = "club"
+	_, errRun := e.Run(t.Context())
+	if _, err := os.Stat(e.Dir); errRun == nil || !errors.Is(err, fs.ErrNotExist) {
+		t.Errorf("the run ends with %v, and the directory is there: %v", errRun, err == nil)
 	}
 }

@@ -9,7 +9,8 @@ import (
 )
 
 // The rows of the three tables. A later release may add columns, and changes none.
-// An optional column is null for an empty text. Times are milliseconds, and dates are days since 1970.
+// An optional column is a pointer, because the library writes some empty strings of such a column as values.
+// Times are milliseconds, and dates are days since 1970.
 type (
 	postingRow struct {
 		TransactionID string `parquet:"transaction_id"`
@@ -24,27 +25,27 @@ type (
 	}
 
 	transactionRow struct {
-		ID          string `parquet:"id"`
-		Sequence    int64  `parquet:"sequence"`
-		Date        int32  `parquet:"date,date"`
-		CreatedAt   int64  `parquet:"created_at,timestamp(millisecond)"`
-		ChangedAt   int64  `parquet:"changed_at,timestamp(millisecond)"`
-		Reference   string `parquet:"reference,optional"`
-		Description string `parquet:"description,optional"`
-		Metadata    string `parquet:"metadata,optional,json"`
-		Reverses    string `parquet:"reverses,optional"`
-		HoldID      string `parquet:"hold_id,optional"`
+		ID          string  `parquet:"id"`
+		Sequence    int64   `parquet:"sequence"`
+		Date        int32   `parquet:"date,date"`
+		CreatedAt   int64   `parquet:"created_at,timestamp(millisecond)"`
+		ChangedAt   int64   `parquet:"changed_at,timestamp(millisecond)"`
+		Reference   *string `parquet:"reference,optional"`
+		Description *string `parquet:"description,optional"`
+		Metadata    *string `parquet:"metadata,optional,json"`
+		Reverses    *string `parquet:"reverses,optional"`
+		HoldID      *string `parquet:"hold_id,optional"`
 	}
 
 	accountRow struct {
-		Name      string `parquet:"name"`
-		Sequence  int64  `parquet:"sequence"`
-		ChangedAt int64  `parquet:"changed_at,timestamp(millisecond)"`
-		Type      string `parquet:"type"`
-		Currency  string `parquet:"currency"`
-		Decimals  int32  `parquet:"decimals"`
-		Status    string `parquet:"status"`
-		Metadata  string `parquet:"metadata,optional,json"`
+		Name      string  `parquet:"name"`
+		Sequence  int64   `parquet:"sequence"`
+		ChangedAt int64   `parquet:"changed_at,timestamp(millisecond)"`
+		Type      string  `parquet:"type"`
+		Currency  string  `parquet:"currency"`
+		Decimals  int32   `parquet:"decimals"`
+		Status    string  `parquet:"status"`
+		Metadata  *string `parquet:"metadata,optional,json"`
 	}
 )
 
@@ -58,7 +59,7 @@ func rowsOf(page *changes.Page) (rows pageRows, err error) {
 	for _, a := range page.Accounts {
 		rows.accounts = append(rows.accounts, accountRow{
 			Name: a.Name, Sequence: a.Sequence, ChangedAt: milliseconds(a.ChangedAt), Type: a.Type, Currency: a.Currency,
-			Decimals: int32(a.Decimals), Status: a.Status, Metadata: string(a.Metadata),
+			Decimals: int32(a.Decimals), Status: a.Status, Metadata: orNull(string(a.Metadata)),
 		})
 	}
 	for _, t := range page.Transactions {
@@ -68,8 +69,8 @@ func rowsOf(page *changes.Page) (rows pageRows, err error) {
 		}
 		createdAt := milliseconds(t.CreatedAt)
 		rows.transactions = append(rows.transactions, transactionRow{
-			ID: t.ID, Sequence: t.Sequence, Date: date, CreatedAt: createdAt, ChangedAt: milliseconds(t.ChangedAt), Reference: t.Reference,
-			Description: t.Description, Metadata: string(t.Metadata), Reverses: t.Reverses, HoldID: string(t.Hold),
+			ID: t.ID, Sequence: t.Sequence, Date: date, CreatedAt: createdAt, ChangedAt: milliseconds(t.ChangedAt), Reference: orNull(t.Reference),
+			Description: orNull(t.Description), Metadata: orNull(string(t.Metadata)), Reverses: orNull(t.Reverses), HoldID: orNull(string(t.Hold)),
 		})
 		for i, p := range t.Postings {
 			rows.postings = append(rows.postings, postingRow{
@@ -79,6 +80,13 @@ func rowsOf(page *changes.Page) (rows pageRows, err error) {
 		}
 	}
 	return rows, nil
+}
+
+func orNull(text string) *string {
+	if text == "" {
+		return nil
+	}
+	return &text
 }
 
 func milliseconds(t api.Time) int64 { return t.Store().Std().UnixMilli() }

@@ -22,6 +22,7 @@ type Query struct {
 type Page struct {
 	Ledger       string        `json:"ledger"`
 	CreatedAt    api.Time      `json:"createdAt" nullable:"true" doc:"Of the ledger, which tells it from another of the same name. Null for a built-in ledger"`
+	TimeZone     string        `json:"timeZone" doc:"Of its dates. That of a built-in ledger can change, and all its dates with it"`
 	Accounts     []Account     `json:"accounts"`
 	Transactions []Transaction `json:"transactions"`
 	Cursor       string        `json:"cursor" doc:"Send it as after, now or on another day"`

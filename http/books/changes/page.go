@@ -22,7 +22,7 @@ type pageWriter struct {
 }
 
 func newPageWriter(v *store.View, l book.Ledger) *pageWriter {
-	page := Page{Ledger: l.Name, CreatedAt: api.Time(l.CreatedAt), Accounts: []Account{}, Transactions: []Transaction{}, ChainSize: ledger.Size(v)}
+	page := Page{Ledger: l.Name, CreatedAt: api.Time(l.CreatedAt), TimeZone: cmp.Or(l.Zone, "UTC"), Accounts: []Account{}, Transactions: []Transaction{}, ChainSize: ledger.Size(v)}
 	return &pageWriter{Page: page, view: v, ledger: l, currencies: map[string]string{}}
 }
 
@@ -46,7 +46,7 @@ func (p *pageWriter) addBuiltIn(e *book.Event) {
 		return
 	}
 	for i, leg := range f.Legs {
-		if f.IsFirstFor(i) {
+		if f.IsFirstFor(p.view, i) {
 			a, _ := ledger.Get(p.view, leg.Account)
 			p.addAccount(book.Describe(p.view, a), e, int64(e.Height))
 		}

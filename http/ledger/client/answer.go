@@ -84,13 +84,14 @@ func refusalOf(status int, body []byte, isFromLog bool) *Error {
 func foreign(status int) *Error {
 	isRefusal := status >= http.StatusMultipleChoices && status < http.StatusInternalServerError && status != http.StatusRequestTimeout
 	return &Error{
-		Status: status, Code: "unexpected_answer", Detail: fmt.Sprintf("an answer with status %d is not the ledger's", status),
+		Status: status, Code: "unexpected_answer", Detail: fmt.Sprintf("an answer with status %d is not the ledger's: check the URL, its https, and any proxy", status),
 		retryable: true, isOfNode: isRefusal && status != http.StatusTooManyRequests, maybeApplied: !isRefusal,
 	}
 }
 
-// unanswered returns the error of an attempt that got no whole response.
-func unanswered(cause error) *Error {
+// unanswered returns the error of an attempt that got no whole response. Nothing is sent to a node whose certificate is not trusted.
+func unanswered(cause error, wasConnected bool) *Error {
 	var untrusted *tls.CertificateVerificationError
-	return &Error{Code: CodeUnavailable, Detail: "no node has answered", cause: cause, retryable: true, isOfNode: errors.As(cause, &untrusted), maybeApplied: true}
+	isUntrusted := errors.As(cause, &untrusted)
+	return &Error{Code: CodeUnavailable, Detail: "no node has answered", cause: cause, retryable: true, isOfNode: isUntrusted, maybeApplied: !isUntrusted || wasConnected}
 }

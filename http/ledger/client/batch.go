@@ -52,6 +52,10 @@ type result struct {
 // Post books a transaction. If the client is idle, it sends the transaction at once. Otherwise it
 // sends the transaction in one batch with those of other callers. The result is the same either way.
 func (c *Client) Post(ctx context.Context, t NewTransaction, options ...Option) (Transaction, error) {
+	if t.IdempotencyKey != "" {
+		options = append(slices.Clip(options), WithKey(t.IdempotencyKey))
+		t.IdempotencyKey = ""
+	}
 	var booked Transaction
 	r, err := c.newRequest(http.MethodPost, "/transactions", t, &booked, options)
 	if err != nil {
@@ -62,7 +66,7 @@ func (c *Client) Post(ctx context.Context, t NewTransaction, options ...Option) 
 }
 
 func (c *Client) post(ctx context.Context, r *request, booked *Transaction) *Error {
-	if r.dryRun || len(r.body) > maxBytes/2 || ctx.Err() != nil {
+	if r.dryRun || r.wasInDoubt || len(r.body) > maxBytes/2 || ctx.Err() != nil {
 		return c.send(ctx, r)
 	}
 	queued := c.queue.join(r)
@@ -173,8 +177,9 @@ func (c *Client) sendBatch(ctx context.Context, rows []*row) {
 			r.done <- result{failure: failure, maybeApplied: batch.maybeApplied}
 		case len(results) != len(rows):
 			r.done <- result{maybeApplied: batch.maybeApplied || failure == nil}
+		case batch.maybeApplied && results[i].failure != nil: // Coffer remembers only the refusal of a single request.
+			r.done <- result{maybeApplied: true}
 		default:
-			results[i].maybeApplied = batch.maybeApplied
 			r.done <- results[i]
 		}
 	}

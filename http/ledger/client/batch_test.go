@@ -2,6 +2,7 @@ package client
 
 import (
 	"bytes"
+	"context"
 	"encoding/json"
 	"io"
 	"net/http"
@@ -58,5 +59,46 @@ func TestCallersAtOnceShareRequestsButNotResults(t *testing.T) {
 		if sent := network.requests.Load(); sent >= callers*rounds {
 			t.Errorf("%d calls took %d requests", callers*rounds, sent)
 		}
+	})
+}
+
+// freezing is a network on which the node first.invalid stops to answer after some requests.
+type freezing struct {
+	echo
+	after int64
+}
+
+// RoundTrip implements http.RoundTripper.
+func (f *freezing) RoundTrip(r *http.Request) (*http.Response, error) {
+	if r.URL.Host == "first.invalid" && f.requests.Load() >= f.after {
+		<-r.Context().Done()
+		return nil, r.Context().Err()
+	}
+	return f.echo.RoundTrip(r)
+}
+
+func TestBatchesLeaveANodeThatHangsWhenTheirCallersDo(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c, err := New(Config{URLs: []string{"http://first.invalid", "http://second.invalid"}, Key: "key", Transport: &freezing{after: 10}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		var running sync.WaitGroup
+		for range 64 {
+			running.Go(func() {
+				failures := 0
+				for range 20 {
+					ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+					if _, err := c.Post(ctx, NewTransaction{}); err != nil {
+						failures++
+					}
+					cancel()
+				}
+				if failures > 2 {
+					t.Errorf("a caller has failed %d times", failures)
+				}
+			})
+		}
+		running.Wait()
 	})
 }

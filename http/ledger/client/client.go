@@ -124,6 +124,8 @@ type request struct {
 	wasInDoubt   bool // an earlier call with its key has ended with CodeOutcomeUnknown
 }
 
+func (r *request) isInDoubt() bool { return r.maybeApplied || r.wasInDoubt }
+
 func (r *request) isWrite() bool { return r.key != "" && !r.dryRun }
 
 func (c *Client) newRequest(method, path string, in, out any, options []Option) (r *request, err error) {

@@ -50,8 +50,7 @@ func (c *Client) conclude(r *request, last *Error) error {
 	}
 	e := *last
 	e.Key = r.key
-	isInDoubt := r.maybeApplied || r.wasInDoubt
-	if r.isWrite() && isInDoubt && !isAnswered {
+	if r.isWrite() && r.isInDoubt() && !isAnswered {
 		e.Code = CodeOutcomeUnknown
 		c.doubts.add(r.key)
 	}

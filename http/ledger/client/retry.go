@@ -2,12 +2,17 @@ package client
 
 import (
 	"bytes"
+	"cmp"
 	"context"
+	"errors"
+	"fmt"
 	"io"
 	"math/rand/v2"
 	"net/http"
+	"net/http/httptrace"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 )
 
@@ -50,7 +55,7 @@ func (c *Client) send(ctx context.Context, r *request) *Error {
 		select {
 		case <-time.After(wait):
 		case <-ctx.Done():
-			failure.cause = ctx.Err()
+			failure.cause = fmt.Errorf("%w, after: %w", ctx.Err(), cmp.Or(failure.cause, errors.New(failure.Code)))
 			return failure
 		}
 	}
@@ -65,6 +70,11 @@ func (c *Client) attempt(ctx context.Context, node string, r *request, deadline 
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
+	// The transport may try a second connection by itself, so only this tells that nothing was sent on a first one.
+	var wasConnected atomic.Bool
+	if strings.HasPrefix(node, "https:") {
+		ctx = httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { wasConnected.Store(true) }})
+	}
 	sent, err := http.NewRequestWithContext(ctx, r.method, node+r.target(), bytes.NewReader(r.body))
 	if err != nil {
 		return &Error{Status: http.StatusBadRequest, Code: "invalid_request", Detail: "the call cannot be sent", cause: err}
@@ -74,15 +84,18 @@ func (c *Client) attempt(ctx context.Context, node string, r *request, deadline 
 		sent.Header["Idempotency-Key"] = []string{r.key}
 		sent.Header["Content-Type"] = []string{"application/json"}
 	}
+	if r.isWrite() && r.isInDoubt() {
+		sent.Header["Coffer-Repeat"] = []string{"true"} // An earlier attempt that is still on its way then cannot overturn a refusal.
+	}
 	response, err := c.httpClient.Do(sent)
 	if err != nil {
-		return unanswered(err)
+		return unanswered(err, wasConnected.Load())
 	}
 	defer func() { _ = response.Body.Close() }() // The body is only read, so an error of Close loses nothing.
 	var body bytes.Buffer
 	body.Grow(int(min(max(response.ContentLength, 0), 1<<20)) + bytes.MinRead)
 	if _, err := io.Copy(&body, response.Body); err != nil {
-		return unanswered(err)
+		return unanswered(err, wasConnected.Load())
 	}
 	return r.read(response, body.Bytes())
 }

@@ -82,14 +82,15 @@ type Assertion struct {
 
 // NewTransaction asks for postings, of which either all or none are booked.
 type NewTransaction struct {
-	Postings    []Posting         `json:"postings"`
-	Reference   string            `json:"reference,omitempty"` // permanently unique in the ledger
-	Date        string            `json:"date,omitempty"`      // today if it is empty
-	Description string            `json:"description,omitempty"`
-	Metadata    map[string]string `json:"metadata,omitempty"`
-	Assert      []Assertion       `json:"assert,omitempty"`
-	Force       bool              `json:"force,omitempty"`     // overrides overdraft limits, ceilings and freezes
-	Screening   string            `json:"screening,omitempty"` // the id of a screening that must be clear; empty for no check
+	Postings       []Posting         `json:"postings"`
+	Reference      string            `json:"reference,omitempty"` // permanently unique in the ledger
+	Date           string            `json:"date,omitempty"`      // today if it is empty
+	Description    string            `json:"description,omitempty"`
+	Metadata       map[string]string `json:"metadata,omitempty"`
+	Assert         []Assertion       `json:"assert,omitempty"`
+	Force          bool              `json:"force,omitempty"`          // overrides overdraft limits, ceilings and freezes
+	Screening      string            `json:"screening,omitempty"`      // the id of a screening that must be clear; empty for no check
+	IdempotencyKey string            `json:"idempotencyKey,omitempty"` // lets a transaction of a batch have a key of its own; for Post it is WithKey
 }
 
 // NewBatch asks for several transactions in one request.

@@ -187,7 +187,7 @@ func allowed(folder, path string) bool {
 // but no other surface.
 func allowedInSurface(surface, path string) bool {
 	name, _, _ := strings.Cut(surface, "/")
-	patterns := list("coffer/http/api coffer/http/auth coffer/http/books coffer/http/books/safeguarding coffer/http/rail/bankfile coffer/http/rail/bankimport coffer/http/console coffer/http/console/bank coffer/http/egress coffer/http/rail/evm coffer/http/markdown coffer/http/notice coffer/http/openapi coffer/http/page coffer/http/payee coffer/http/screening/... coffer/http/secret coffer/http/personal coffer/http/phone coffer/http/rail/stripe coffer/fsm/... coffer/store coffer/ledgerchain " +
+	patterns := list("coffer/http/api coffer/http/auth coffer/http/books coffer/http/books/changes coffer/http/books/safeguarding coffer/http/rail/bankfile coffer/http/rail/bankimport coffer/http/console coffer/http/console/bank coffer/http/egress coffer/http/rail/evm coffer/http/markdown coffer/http/notice coffer/http/openapi coffer/http/page coffer/http/payee coffer/http/screening/... coffer/http/secret coffer/http/personal coffer/http/phone coffer/http/rail/stripe coffer/fsm/... coffer/store coffer/ledgerchain " +
 		"github.com/hashicorp/golang-lru/v2 github.com/go-json-experiment/json/... coffer/http/" + name + "/...")
 	return slices.ContainsFunc(patterns, func(p string) bool { return matches(p, path) })
 }
@@ -420,6 +420,8 @@ var skips = map[string]string{
 	"node/tools/dist/main_test.go TestDebianReadsThePackage":                      "needs dpkg-deb",
 	"node/tools/dist/main_test.go TestThePackageHasWhatDebianPolicyAsksFor":       "needs dpkg-deb",
 	"node/tools/release/record_test.go TestRecord":                                "it runs once for each release",
+	"http/contract/warehouse_test.go findDuckDB":                                  "needs DuckDB",
+	"node/tools/rig/clientinstall_test.go require":                                "needs npm, tsc, Python with mypy, or DuckDB",
 	"node/tools/rig/rig_test.go needsTime":                                        "make faults runs what calls it",
 	"node/tools/rig/disk_test.go diskErrors":                                      "needs strace",
 	"node/tools/rig/disk_test.go mount":                                           "needs the right to mount a disk",

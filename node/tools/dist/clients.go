@@ -14,9 +14,9 @@ func (r release) clients() (tree, error) {
 		return nil, err
 	}
 	of := clients.Release{Version: r.version, License: license}
-	forGo, errGo := r.pack("coffer-ledger/", of.Go())
-	forNpm, errNpm := r.pack("package/", of.TypeScript())
-	forPython, errPython := of.Python()
+	forGo, errGo := r.pack("coffer-ledger/", of.ForGo())
+	forNpm, errNpm := r.pack("package/", of.ForTypeScript())
+	forPython, errPython := of.ForPython()
 	return tree{
 		"coffer-ledger-go_" + r.packageVersion() + ".tar.gz": {0o644, forGo},
 		"coffer-ledger-" + of.NpmVersion() + ".tgz":          {0o644, forNpm},

@@ -126,3 +126,21 @@ func TestVersionsBecomeThoseOfDebian(t *testing.T) {
 		}
 	}
 }
+
+func TestTheClientsArePackedUnderTheirReleasedNames(t *testing.T) {
+	enterModule(t)
+	packs, err := example.clients()
+	if err == nil {
+		err = write("packs", packs)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	out, err := exec.Command("sh", "-ec", `cd packs; test -s coffer_ledger-1.2.3-py3-none-any.whl
+		tar -xzOf coffer-ledger-go_1.2.3.tar.gz coffer-ledger/LICENSE
+		tar -xzOf coffer-ledger-1.2.3.tgz package/package.json | grep -o '"version.*'
+		tar -tzf coffer-ledger-1.2.3.tgz package/cjs/index.js`).CombinedOutput()
+	if err != nil || string(out) != "ours\"version\": \"1.2.3\",\npackage/cjs/index.js\n" {
+		t.Errorf("%v: %s", err, out)
+	}
+}

@@ -82,6 +82,15 @@ func refusesAs(status int, code string, headers ...string) behaviour {
 	return answers(status, fmt.Sprintf(`{"status":%d,"code":%q,"detail":"as the test says"}`, status, code), headers...)
 }
 
+// onlyAsRepeat passes a request only if it asks the ledger to remember a refusal.
+func onlyAsRepeat(w http.ResponseWriter, r *http.Request, forward func() *httptest.ResponseRecorder) {
+	if r.Header.Get("Coffer-Repeat") != "true" {
+		refusesAs(http.StatusBadRequest, "not_marked_as_repeat")(w, r, forward)
+		return
+	}
+	passes(w, r, forward)
+}
+
 var (
 	limits          = refusesAs(http.StatusTooManyRequests, "rate_limit_exceeded", "Retry-After", "3600")
 	maintenancePage = answers(http.StatusOK, "<h1>Back soon</h1>", "Content-Type", "text/html")
@@ -132,7 +141,7 @@ func failures(killLeader func()) []clientFailure {
 		{name: "a node hangs", proxies: []proxy{doing(hangs, mustNotBeAsked), doing(passes)}, calls: []attempt{timesOut, succeeds}, booked: 1},
 		{name: "a private authority", proxies: []proxy{trustedNode}, calls: []attempt{succeeds}, booked: 1},
 		{name: "one bad certificate", proxies: []proxy{badNode, trustedNode}, calls: []attempt{succeeds}, booked: 1},
-		{name: "only bad certificates", proxies: []proxy{badNode, badNode}, calls: []attempt{{code: "outcome_unknown", says: "cert"}}},
+		{name: "only bad certificates", proxies: []proxy{badNode, badNode}, calls: []attempt{{code: "unavailable", says: "cert"}}},
 		{name: "a maintenance page", proxies: []proxy{doing(maintenancePage)}, calls: []attempt{timesOut}},
 		{name: "a foreign 200, then a node", proxies: []proxy{doing(maintenancePage), doing(passes)}, calls: []attempt{succeeds}, booked: 1},
 		{name: "an empty 200", proxies: []proxy{doing(answers(200, ""), passes)}, calls: []attempt{succeeds}, booked: 1},
@@ -140,7 +149,7 @@ func failures(killLeader func()) []clientFailure {
 		{name: "a firewall before one node", proxies: []proxy{doing(answers(403, `{"code":"denied"}`)), doing(passes)}, calls: []attempt{succeeds}, booked: 1},
 		{name: "a redirect", proxies: []proxy{doing(answers(307, "", "Location", "/elsewhere"), mustNotBeAsked)}, calls: []attempt{{code: "unexpected_answer"}}},
 		{name: "a proxy drops headers", proxies: []proxy{doing(dropsHeaders, mustNotBeAsked)}, calls: []attempt{succeeds}, booked: 1},
-		{name: "a cut answer", proxies: []proxy{doing(cuts(false), cuts(true), passes)}, calls: []attempt{succeeds}, booked: 1},
+		{name: "a cut answer", proxies: []proxy{doing(cuts(false), cuts(true), onlyAsRepeat)}, calls: []attempt{succeeds}, booked: 1},
 		{name: "429", proxies: []proxy{doing(limits)}, calls: []attempt{{code: "rate_limit_exceeded"}}},
 		{name: "429 after a doubt", proxies: []proxy{doing(losesTheAnswer, limits, limits, passes)}, calls: []attempt{isUnknown, isUnknown, succeeds}, booked: 1},
 		{name: "a foreign 400 after a doubt", proxies: []proxy{doing(losesTheAnswer, answers(400, "no"))}, calls: []attempt{isUnknown, isUnknown}, booked: 1},
@@ -150,7 +159,7 @@ func failures(killLeader func()) []clientFailure {
 		},
 		{name: "a node fails inside", proxies: []proxy{doing(refusesAs(500, "internal_error", "Coffer-Index", "1:9"))}, calls: []attempt{isUnknown}},
 		{
-			name: "the ledger refuses after a doubt", proxies: []proxy{doing(losesTheAnswer, limits, passes, limits)}, debit: "seller",
+			name: "the ledger refuses after a doubt", proxies: []proxy{doing(losesTheAnswer, limits, onlyAsRepeat, limits)}, debit: "seller",
 			calls: []attempt{isUnknown, {code: "insufficient_funds", isFinal: true}, {code: "rate_limit_exceeded"}},
 		},
 		{name: "the leader is killed", proxies: []proxy{doing(killsTheLeader, passes)}, calls: []attempt{succeeds}, booked: 1},

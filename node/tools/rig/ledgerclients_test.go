@@ -5,6 +5,7 @@ package rig
 import (
 	"bufio"
 	"encoding/json"
+	"fmt"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -187,5 +188,27 @@ func (b *builder) finish(t *testing.T) {
 	}
 	if ann, err := b.books.Account(t.Context(), "ann"); err != nil || ann.Held != 0 {
 		t.Errorf("%s has captured each of its holds, and %d are still held (%v)", b.name, ann.Held, err)
+	}
+}
+
+func TestMetadataThatIsMergedOnAllNodesAtOnceLosesNoPair(t *testing.T) {
+	t.Parallel()
+	key, urls, books := createLedger(t, New(t), "shop")
+	openAccounts(t, books, map[string]string{"ann": "liability"})
+	var callers sync.WaitGroup
+	for i := range 30 {
+		callers.Go(func() {
+			one, err := ledger.New(ledger.Config{URLs: []string{urls[i%len(urls)]}, Key: key})
+			if err == nil {
+				err = one.Do(t.Context(), "PATCH", "/accounts/ann/metadata", map[string]string{fmt.Sprint("pair", i): "x"}, nil)
+			}
+			if err != nil {
+				t.Error(err)
+			}
+		})
+	}
+	callers.Wait()
+	if ann, err := books.Account(t.Context(), "ann"); err != nil || len(ann.Metadata) != 30 {
+		t.Errorf("ann has %v, %v", ann.Metadata, err)
 	}
 }

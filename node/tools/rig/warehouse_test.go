@@ -44,7 +44,7 @@ func TestAKilledExportIsRepeatedAsTheManualSays(t *testing.T) {
 	}
 
 	got := p.shell(t, strings.Join(blocksOf(t, "docs/accounting/warehouse.md", "sh"), ""))
-	for _, want := range []string{"new rows: 3500 postings, 3500 transactions, 2 accounts\n", "2025-10,EUR,3000\n2025-11,EUR,4000\n", "bank,EUR,7000\nfees,EUR,-7000\n"} {
+	for _, want := range []string{"new rows: 3500 postings, 3500 transactions, 2 accounts\n", "2025-10,EUR,3000\n2025-11,EUR,4000\n", "bank,EUR,7000\nfees,EUR,-7000\n", "NULL,EUR,7000\n"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is not in:\n%s", want, got)
 		}

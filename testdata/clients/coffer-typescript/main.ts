@@ -68,6 +68,7 @@ const unbounded = { ...topUp, assert: [{ account: "ann", atLeast: 0, atMost: NaN
 check((await codeOf(ledger.post(unbounded))) === "invalid_request", "a bound that is no number is dropped");
 const decimal = await ledger.post({ postings: [{ debit: "bank", credit: "ann", amount: 100.5 }] }).then(() => "", String);
 check(decimal.includes("minor units"), "a decimal amount is not explained");
+check((await codeOf(ledger.post(topUp, { dry_run: true } as object))).includes("dryRun"), "a misspelt dry run books");
 const nowhere = new Ledger({ urls: [process.env.CLOSED_URL], key: "ck_none", retryTimeoutMs: 200 });
 check((await codeOf(nowhere.post(topUp))) === "outcome_unknown", "a write without an answer is not in doubt");
 check((await codeOf(nowhere.account("ann"))) === "unavailable", "a read without an answer is in doubt");

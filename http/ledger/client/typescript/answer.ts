@@ -89,16 +89,16 @@ function isFinal(status: number, isFromLog: boolean): boolean {
 function foreign(status: number): Failure {
   const isRefusal = status >= 300 && status < 500 && status !== 408;
   return {
-    problem: { code: "unexpected_answer", detail: `an answer with status ${status} is not the ledger's`, status },
+    problem: { code: "unexpected_answer", detail: `an answer with status ${status} is not the ledger's: check the URL, its https, and any proxy`, status },
     retryable: true,
     isOfNode: isRefusal && status !== 429,
     maybeApplied: !isRefusal,
   };
 }
 
-/** Returns the failure of an attempt that got no whole response. */
+/** Returns the failure of an attempt that got no whole response. Nothing is sent to a node whose certificate is not trusted. */
 export function unanswered(cause: unknown): Failure {
   const error = cause as { code?: unknown; cause?: { code?: unknown } } | undefined;
   const isUntrusted = /CERT|UNABLE_TO_VERIFY/.test(String(error?.cause?.code ?? error?.code));
-  return { problem: { code: "unavailable", detail: "no node has answered" }, cause, retryable: true, isOfNode: isUntrusted, maybeApplied: true };
+  return { problem: { code: "unavailable", detail: "no node has answered" }, cause, retryable: true, isOfNode: isUntrusted, maybeApplied: !isUntrusted };
 }

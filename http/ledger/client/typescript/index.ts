@@ -280,6 +280,7 @@ export class Ledger {
    * returned as a string, and any other that is not JSON as a Uint8Array.
    */
   async request<Answer>(method: "GET" | "POST" | "PUT" | "PATCH" | "DELETE", path: string, body?: object, options: Options = {}): Promise<Answer> {
+    checkOptions(options);
     const key = method === "GET" ? undefined : (options.idempotencyKey ?? crypto.randomUUID());
     if (key !== undefined && !visible.test(key)) {
       throw new LedgerError({ code: "invalid_request", detail: "an idempotency key must be visible ASCII characters" });
@@ -288,6 +289,19 @@ export class Ledger {
     const target = dryRun ? `${path}${path.includes("?") ? "&" : "?"}dryRun=true` : path;
     const text = body === undefined || method === "GET" ? undefined : JSON.stringify(body, requireIntegers);
     return (await this.#nodes.send({ method, path: target, body: text, key, dryRun, signal: options.signal })).value as Answer;
+  }
+}
+
+/** Refuses a misspelt option, with which a dry run would book or a repeat would book twice. No compiler checks plain JavaScript. */
+function checkOptions(options: Options): void {
+  if (typeof options !== "object") {
+    throw new TypeError("the options of a call must be an object, such as { idempotencyKey }");
+  }
+  for (const name of Object.keys(options)) {
+    const meant = ["idempotencyKey", "dryRun"].find((option) => option.toLowerCase() === name.toLowerCase().replace(/[-_]/g, ""));
+    if (meant !== undefined && meant !== name) {
+      throw new TypeError(`the option ${name} must be written ${meant}`);
+    }
   }
 }
 

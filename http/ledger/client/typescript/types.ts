@@ -22,6 +22,8 @@ export interface AccountChange {
   status?: AccountStatus;
   overdraft?: Limit;
   ceiling?: Limit;
+  /** Replaces all pairs. */
+  metadata?: Metadata;
 }
 
 export interface Account extends Required<NewAccount> {
@@ -83,7 +85,8 @@ export interface Transaction {
 
 /** Several transactions in one request. */
 export interface NewBatch {
-  transactions: NewTransaction[];
+  /** Each may have an idempotency key of its own. */
+  transactions: (NewTransaction & { idempotencyKey?: string })[];
   /** All or none. */
   atomic?: boolean;
 }

@@ -14,6 +14,9 @@ export type WebhookHeaders = { get(name: string): string | null } | Record<strin
  */
 export async function verifyWebhook(secret: string, headers: WebhookHeaders, body: string | Uint8Array): Promise<LedgerEvent> {
   const refuse = (detail: string): LedgerError => new LedgerError({ code: "invalid_signature", detail });
+  if (typeof body !== "string" && !ArrayBuffer.isView(body) && !((body as unknown) instanceof ArrayBuffer)) {
+    throw new TypeError("pass the body as it has arrived, as bytes or text, and not as parsed JSON");
+  }
   const secretBytes = fromBase64(secret.replace(/^whsec_/, ""));
   if (secretBytes.byteLength === 0) {
     throw refuse("the secret is not one of a webhook");

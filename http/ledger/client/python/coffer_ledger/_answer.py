@@ -58,7 +58,8 @@ def read(response: Response) -> Answer | Failure:
 def unanswered(cause: Exception) -> Failure:
     """Returns the failure of an attempt that got no whole response."""
     problem: dict[str, object] = {"code": "unavailable", "detail": f"no node has answered: {cause}"}
-    return Failure(problem, retryable=True, maybe_applied=True, is_of_node=isinstance(cause, ssl.SSLCertVerificationError), cause=cause)
+    is_untrusted = isinstance(cause, ssl.SSLCertVerificationError)  # Then nothing was sent.
+    return Failure(problem, retryable=True, maybe_applied=not is_untrusted, is_of_node=is_untrusted, cause=cause)
 
 
 def _members(body: bytes) -> dict[str, object]:
@@ -101,6 +102,6 @@ def _is_final(status: int, is_from_log: bool) -> bool:
 def _foreign(status: int) -> Failure:
     """A response that is not the ledger's comes from a proxy, which cannot know what the node has done."""
     is_refusal = 300 <= status < 500 and status != 408
-    detail = f"an answer with status {status} is not the ledger's"
+    detail = f"an answer with status {status} is not the ledger's: check the URL, its https, and any proxy"
     problem: dict[str, object] = {"code": "unexpected_answer", "detail": detail, "status": status}
     return Failure(problem, retryable=True, maybe_applied=not is_refusal, is_of_node=is_refusal and status != 429)

@@ -91,7 +91,7 @@ class Cluster:
         while True:
             current = self._current
             node = self._nodes[current % len(self._nodes)]
-            outcome = self._attempt(node, call, deadline - time.monotonic())
+            outcome = self._attempt(node, call, deadline - time.monotonic(), maybe_applied or call.key in self._doubts)
             if isinstance(outcome, Answer):
                 return outcome
             maybe_applied = maybe_applied or outcome.maybe_applied
@@ -109,12 +109,15 @@ class Cluster:
             time.sleep(wait)
             pause = min(2 * pause, MAX_PAUSE_SECONDS)
 
-    def _attempt(self, node: Node, call: Call, left: float) -> Answer | Failure:
+    def _attempt(self, node: Node, call: Call, left: float, is_in_doubt: bool) -> Answer | Failure:
         headers = {"Authorization": self._authorization}
         if call.key is not None:
             headers["Idempotency-Key"] = call.key
             headers["Content-Type"] = "application/json"
-        timeout = left if call.path.startswith(REPORTS) else min(left, ATTEMPT_SECONDS)
+        if call.key is not None and not call.dry_run and is_in_doubt:
+            headers["Coffer-Repeat"] = "true"  # An earlier attempt that is still on its way then cannot overturn a refusal.
+        may_take_long = call.key is None and (len(self._nodes) == 1 or call.path.startswith(REPORTS))
+        timeout = left if may_take_long else min(left, ATTEMPT_SECONDS)
         try:
             return read(node.send(call.method, call.path, headers, call.body, timeout))
         except (OSError, http.client.HTTPException) as cause:

@@ -72,8 +72,8 @@ class Ledger:
         key = (key or "").strip()
         if not _VISIBLE.fullmatch(key) or not urls or not all(_ADDRESS.fullmatch(url) for url in urls):
             raise ValueError("a ledger needs a key, and a list of urls like https://HOST")
-        if ca and "-----BEGIN CERTIFICATE-----" not in ca:
-            raise ValueError("ca must be the text of a certificate, which begins with -----BEGIN CERTIFICATE-----")
+        if ca and not (isinstance(ca, str) and "-----BEGIN CERTIFICATE-----" in ca):
+            raise ValueError("ca must be the text of a certificate as a str, which begins with -----BEGIN CERTIFICATE-----")
         has_tls = any(url.startswith("https:") for url in urls)
         tls = ssl.create_default_context(cadata=ca or None) if has_tls else None
         self._cluster = Cluster([Node(url.rstrip("/").removesuffix(_PREFIX) + _PREFIX, tls) for url in urls], key)
@@ -290,9 +290,11 @@ class Ledger:
     ) -> Call:
         seconds = self._retry_timeout if timeout is None else timeout
         path = quote(path, safe="%/?&=:+,@")
+        if method == "GET" and body is not None:
+            raise LedgerError({"code": "invalid_request", "detail": "a GET has no body: put its query into the path"})
         if method == "GET":
             return Call(method, path, seconds)
-        key = str(uuid.uuid4()) if idempotency_key is None else idempotency_key
+        key = str(uuid.uuid4() if idempotency_key is None else idempotency_key)
         if not _VISIBLE.fullmatch(key):
             raise LedgerError({"code": "invalid_request", "detail": "an idempotency key must be visible ASCII characters"})
         if dry_run:

@@ -31,6 +31,7 @@ class AccountChange(TypedDict, total=False):
     status: AccountStatus
     overdraft: Limit
     ceiling: Limit
+    metadata: Metadata  # replaces all pairs
 
 
 class Account(TypedDict):
@@ -100,6 +101,7 @@ class NewTransaction(_NewTransaction, total=False):
     """Asks for postings, of which either all or none are booked."""
 
     screening: str  # the id of a screening that must be clear
+    idempotencyKey: str  # only in a batch, where each transaction may have a key of its own
 
 
 class _Transaction(TypedDict):

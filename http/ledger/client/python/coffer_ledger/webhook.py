@@ -29,6 +29,8 @@ def verify_webhook(secret: str, headers: WebhookHeaders, body: bytes | str) -> L
     Pass the body exactly as it arrived. A request that fails the check raises a LedgerError with the code
     invalid_signature. An event can arrive twice, so ignore an id that you have seen.
     """
+    if not isinstance(body, bytes | bytearray | str):
+        raise TypeError("pass the body as it has arrived, as bytes or str, and not as parsed JSON")
     try:
         key = base64.b64decode(secret.removeprefix("whsec_"), validate=True)
     except ValueError:

@@ -166,6 +166,7 @@ class Ledger {
         }
     }
     async request(method, path, body, options = {}) {
+        checkOptions(options);
         const key = method === "GET" ? undefined : (options.idempotencyKey ?? crypto.randomUUID());
         if (key !== undefined && !visible.test(key)) {
             throw new error_js_1.LedgerError({ code: "invalid_request", detail: "an idempotency key must be visible ASCII characters" });
@@ -177,6 +178,17 @@ class Ledger {
     }
 }
 exports.Ledger = Ledger;
+function checkOptions(options) {
+    if (typeof options !== "object") {
+        throw new TypeError("the options of a call must be an object, such as { idempotencyKey }");
+    }
+    for (const name of Object.keys(options)) {
+        const meant = ["idempotencyKey", "dryRun"].find((option) => option.toLowerCase() === name.toLowerCase().replace(/[-_]/g, ""));
+        if (meant !== undefined && meant !== name) {
+            throw new TypeError(`the option ${name} must be written ${meant}`);
+        }
+    }
+}
 function requireIntegers(field, value) {
     if (typeof value === "number" && !Number.isSafeInteger(value)) {
         const units = field === "amount" ? ", in minor units: 10050 is 100.50 in a currency with two decimals" : "";

@@ -59,7 +59,7 @@ class Nodes {
         for (let pauseMs = firstPauseMs;; pauseMs = Math.min(2 * pauseMs, maxPauseMs)) {
             const current = this.#current;
             const url = this.#urls[current % this.#urls.length];
-            const outcome = await this.#attempt(url, call, deadline - performance.now());
+            const outcome = await this.#attempt(url, call, deadline - performance.now(), maybeApplied || this.#doubts.has(call.key ?? ""));
             if ("bytes" in outcome) {
                 return outcome;
             }
@@ -81,15 +81,19 @@ class Nodes {
             }
         }
     }
-    async #attempt(url, call, leftMs) {
+    async #attempt(url, call, leftMs, isInDoubt) {
         const headers = { Authorization: `Bearer ${this.#key}` };
         if (call.key !== undefined) {
             headers["Idempotency-Key"] = call.key;
             headers["Content-Type"] = "application/json";
         }
+        if (call.key !== undefined && !call.dryRun && isInDoubt) {
+            headers["Coffer-Repeat"] = "true";
+        }
+        const mayTakeLong = call.key === undefined && (this.#urls.length === 1 || reports.test(call.path));
         const stop = new AbortController();
         const abort = () => stop.abort(call.signal?.reason);
-        const timer = setTimeout(abort, reports.test(call.path) ? leftMs : Math.min(leftMs, attemptTimeoutMs));
+        const timer = setTimeout(abort, mayTakeLong ? leftMs : Math.min(leftMs, attemptTimeoutMs));
         call.signal?.addEventListener("abort", abort);
         try {
             return await (0, answer_js_1.read)(await this.#transport(url + call.path, { method: call.method, headers, body: call.body ?? null, signal: stop.signal }));

@@ -20,5 +20,5 @@ export interface Failure {
 }
 /** Reads the response to an attempt. It throws if the body is cut off. */
 export declare function read(response: Response): Promise<Answer | Failure>;
-/** Returns the failure of an attempt that got no whole response. */
+/** Returns the failure of an attempt that got no whole response. Nothing is sent to a node whose certificate is not trusted. */
 export declare function unanswered(cause: unknown): Failure;

@@ -19,6 +19,8 @@ export interface AccountChange {
     status?: AccountStatus;
     overdraft?: Limit;
     ceiling?: Limit;
+    /** Replaces all pairs. */
+    metadata?: Metadata;
 }
 export interface Account extends Required<NewAccount> {
     /** Identifies the account in receipts and exports. */
@@ -80,7 +82,10 @@ export interface Transaction {
 }
 /** Several transactions in one request. */
 export interface NewBatch {
-    transactions: NewTransaction[];
+    /** Each may have an idempotency key of its own. */
+    transactions: (NewTransaction & {
+        idempotencyKey?: string;
+    })[];
     /** All or none. */
     atomic?: boolean;
 }

@@ -8,6 +8,9 @@ const toleranceSeconds = 300;
  */
 export async function verifyWebhook(secret, headers, body) {
     const refuse = (detail) => new LedgerError({ code: "invalid_signature", detail });
+    if (typeof body !== "string" && !ArrayBuffer.isView(body) && !(body instanceof ArrayBuffer)) {
+        throw new TypeError("pass the body as it has arrived, as bytes or text, and not as parsed JSON");
+    }
     const secretBytes = fromBase64(secret.replace(/^whsec_/, ""));
     if (secretBytes.byteLength === 0) {
         throw refuse("the secret is not one of a webhook");
