@@ -7,7 +7,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 
 	"coffer/node/exit"
@@ -20,52 +19,54 @@ type language struct {
 	home string
 	// The file marker of home has the text mark if an earlier run has written the package there.
 	marker, mark string
-	// install returns the command that installs the package in a directory.
-	install func(dir string) string
+	// install returns the words of the command that installs the package in a directory.
+	install func(dir string) []string
 }
 
 func (r Release) languages() map[string]language {
 	return map[string]language{
 		"go": {
 			files: func() (Files, error) { return r.ForGo(), nil }, marker: "go.mod", mark: "module " + goModule + "\n",
-			install: func(dir string) string {
-				return "go mod edit -require " + goModule + "@v0.0.0 -replace " + quote(goModule+"="+dir)
+			install: func(dir string) []string {
+				return []string{"go", "mod", "edit", "-require", goModule + "@v0.0.0", "-replace", goModule + "=" + dir}
 			},
 		},
 		"typescript": {
 			files: func() (Files, error) { return r.ForTypeScript(), nil }, marker: "package.json", mark: `"name": "coffer-ledger",`,
-			install: func(dir string) string { return "npm install --no-audit " + quote(dir) },
+			install: func(dir string) []string { return []string{"npm", "install", "--no-audit", dir} },
 		},
 		"python": {
 			files: r.ForPython, home: "coffer_ledger", marker: "__init__.py", mark: "The client of Coffer's ledger API",
-			install: func(dir string) string { return "python3 -m pip install --no-index " + quote(dir+"/"+r.WheelName()) },
+			install: func(dir string) []string {
+				return []string{"python3", "-m", "pip", "install", "--no-index", dir + "/" + r.WheelName()}
+			},
 		},
 	}
 }
 
-// Write writes the package for go, typescript or python into a directory, and returns the command that installs it
-// from the working directory. It replaces the package of an earlier run, and refuses to mix one with other files.
-func (r Release) Write(name, dir string) (install string, err error) {
+// Write writes the package for go, typescript or python into a directory, and returns the words of the command that
+// installs it from the working directory. It replaces the package of an earlier run, and refuses to mix one with other files.
+func (r Release) Write(name, dir string) (install []string, err error) {
 	l, known := r.languages()[name]
 	if !known || dir == "" {
-		return "", exit.Usage{Err: errors.New("give go, typescript or python, and a directory")}
+		return nil, exit.Usage{Err: errors.New("give go, typescript or python, and a directory")}
 	}
 	if err := l.checkHome(filepath.Join(dir, l.home)); err != nil {
-		return "", err
+		return nil, err
 	}
 	files, err := l.files()
 	if err != nil {
-		return "", err
+		return nil, err
 	}
 	// The marker comes first, so that a run which was cut short can be repeated.
 	marker := filepath.ToSlash(filepath.Join(l.home, l.marker))
 	if err := writeFile(filepath.Join(dir, marker), files[marker]); err != nil {
-		return "", err
+		return nil, err
 	}
 	delete(files, marker)
 	for path, content := range files {
 		if err := writeFile(filepath.Join(dir, path), content); err != nil {
-			return "", err
+			return nil, err
 		}
 	}
 	return l.install(asPath(dir)), nil
@@ -97,14 +98,4 @@ func asPath(dir string) string {
 		return clean
 	}
 	return "./" + clean
-}
-
-var plainWord = regexp.MustCompile(`^[\w./:=+@-]+$`)
-
-// quote makes one word of a shell from any text.
-func quote(word string) string {
-	if plainWord.MatchString(word) {
-		return word
-	}
-	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 }

@@ -2,6 +2,7 @@ package command
 
 import (
 	"os"
+	"strings"
 
 	"coffer/node/clients"
 	"coffer/store/visible"
@@ -23,7 +24,10 @@ func (c clientCommand) Run(build Build) error {
 	if err != nil {
 		return err
 	}
+	for i, word := range install {
+		install[i] = shellWord(word)
+	}
 	_, _ = visible.Fprintf(os.Stderr, "The client is in %s. Install it with:\n", c.Dir)
-	_, err = visible.Fprintf(os.Stdout, "%s\n", install)
+	_, err = visible.Fprintf(os.Stdout, "%s\n", strings.Join(install, " "))
 	return err
 }
