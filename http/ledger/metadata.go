@@ -130,7 +130,7 @@ func (a *area) merge(c *api.Call, m mergeTarget) error {
 
 var errUnreadableTexts = errors.New("the stored metadata cannot be decrypted")
 
-func (a *area) merged(c *api.Call, reader reading, m mergeTarget, patch map[string]*string) (change book.Annotation, err error) {
+func (a *area) merged(c *api.Call, reader readFunc, m mergeTarget, patch map[string]*string) (change book.Annotation, err error) {
 	var sealed string
 	var now texts
 	err = reader(c, func(v *store.View, l book.Ledger) error {

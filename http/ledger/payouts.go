@@ -135,8 +135,9 @@ func (r *payoutsRequest) fits(p *book.Payout) bool {
 }
 
 func (a *area) payouts(c *api.Call, in payoutsRequest) (out payoutList, err error) {
+	query := c.Request().URL.Query()
 	for _, filter := range []string{"debit", "reference"} { // A client's unset variable must not find somebody else's payout.
-		if query := c.Request().URL.Query(); query.Has(filter) && query.Get(filter) == "" {
+		if query.Has(filter) && query.Get(filter) == "" {
 			return out, api.Invalid(filter, "must not be empty")
 		}
 	}

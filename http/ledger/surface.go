@@ -135,28 +135,26 @@ func (a *area) limit(_ api.Rate, who *fsm.Actor) api.Limit {
 
 // read calls show with a view of the state and the ledger of the caller's key.
 func read(c *api.Call, show func(v *store.View, l book.Ledger) error) error {
-	return books.Read(c, func(v *store.View) error {
-		l, ok := book.OfKey(v, store.ID(c.Actor().ID))
-		if !ok {
-			return identity.ErrInvalidKey
-		}
-		return show(v, l)
-	})
+	return books.Read(c, withLedger(c, show))
 }
 
 // readAgain is like read, for a call that has submitted a command. The call has checked its key by then.
 func (a *area) readAgain(c *api.Call, show func(v *store.View, l book.Ledger) error) error {
-	return a.Reader.Read(c, fsm.Linearizable, func(v *store.View) error {
+	return a.Reader.Read(c, fsm.Linearizable, withLedger(c, show))
+}
+
+// readFunc is read or readAgain.
+type readFunc func(c *api.Call, show func(v *store.View, l book.Ledger) error) error
+
+func withLedger(c *api.Call, show func(v *store.View, l book.Ledger) error) func(*store.View) error {
+	return func(v *store.View) error {
 		l, ok := book.OfKey(v, store.ID(c.Actor().ID))
 		if !ok {
 			return identity.ErrInvalidKey
 		}
 		return show(v, l)
-	})
+	}
 }
-
-// reading is read, readHistory or readAgain.
-type reading func(c *api.Call, show func(v *store.View, l book.Ledger) error) error
 
 // readHistory is like read, for handlers that need the index of account lines. It returns
 // ledger.ErrNotReady until that index is built.

@@ -97,7 +97,8 @@ func (b *books) allUnsigned() []Transaction {
 // reconsider hands each unsigned payout to a person for which there is a remark.
 func (b *books) reconsider(remark func(Transaction) string) {
 	for _, t := range b.allUnsigned() {
-		if t.Remark = remark(t); t.Kind == Withdraw && t.Remark != "" {
+		t.Remark = remark(t)
+		if t.Kind == Withdraw && t.Remark != "" {
 			b.askAgain(&t)
 		}
 	}
