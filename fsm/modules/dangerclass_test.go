@@ -64,7 +64,7 @@ var takesOne = map[string][]string{
 		"alarm list", "approval list", "archive list", "audit export", "audit list", "audit policy", "backup create", "backup inspect", "backup key",
 		"backup status", "backup verify", "books balance-sheet", "books income-statement", "books journal", "books periods", "books proof",
 		"books safeguarding", "books statement", "books trial-balance", "check", "cluster members", "cluster status", "config check", "keys list",
-		"ledger key list", "ledger list", "payment left-out", "payment link status", "payment statements", "payment waiting", "report", "roles",
+		"client", "ledger export", "ledger key list", "ledger list", "payment left-out", "payment link status", "payment statements", "payment waiting", "report", "roles",
 		"screening backtest", "screening case list", "screening case show", "screening check", "screening files", "screening proof",
 		"screening status", "settings get", "settings list", "user list", "user show", "verify balance", "verify consistency", "verify node",
 		"verify receipt", "verify screening", "verify snapshot", "version", "witness request", "witness status",
