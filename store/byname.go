@@ -50,7 +50,7 @@ func (t *untypedTable) putEncoded(w Writer, value []byte) error {
 	if err := Decode(value, row); err != nil {
 		return err
 	}
-	t.put(w, row, true)
+	t.put(w, row, anyChange)
 	return nil
 }
 

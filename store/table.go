@@ -48,7 +48,15 @@ func (t *Table[K, T]) Has(r Reader, key K) bool {
 func (t *Table[K, T]) Put(w Writer, row T) {
 	incoming := t.untyped.incoming(w)
 	*incoming.(*T) = row
-	t.untyped.put(w, incoming, true)
+	t.untyped.put(w, incoming, anyChange)
+}
+
+// Insert is Put for a row under a key that the table has never had, such as one that contains the command's time.
+// It saves the search for an older row. If there is one after all, its index entries stay, and Check reports them.
+func (t *Table[K, T]) Insert(w Writer, row T) {
+	incoming := t.untyped.incoming(w)
+	*incoming.(*T) = row
+	t.untyped.put(w, incoming, unusedKey)
 }
 
 // Amend is Put for a caller who has changed no member that an index of the table reads. The entries
@@ -56,7 +64,7 @@ func (t *Table[K, T]) Put(w Writer, row T) {
 func (t *Table[K, T]) Amend(w Writer, row *T) {
 	incoming := t.untyped.incoming(w)
 	*incoming.(*T) = *row
-	t.untyped.put(w, incoming, false)
+	t.untyped.put(w, incoming, sameIndexKeys)
 }
 
 // Delete removes the row under key and its index entries, if it is there.

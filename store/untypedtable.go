@@ -103,9 +103,18 @@ func (t *untypedTable) incoming(w Writer) any {
 	return t.cells(b).incoming
 }
 
+// changeKind is what the caller of put promises about a row.
+type changeKind uint8
+
+const (
+	anyChange     changeKind = iota
+	sameIndexKeys            // If the row exists, no member that an index reads has changed.
+	unusedKey                // The table has no row under that key.
+)
+
 // put stores a copy of a row. Unless the row is new, its index
 // entries are computed only if they may move.
-func (t *untypedTable) put(w Writer, row any, moves bool) {
+func (t *untypedTable) put(w Writer, row any, kind changeKind) {
 	b := w.writable()
 	if b.lacks(t.bucket) {
 		return
@@ -114,8 +123,8 @@ func (t *untypedTable) put(w Writer, row any, moves bool) {
 		Trim(row, b.version)
 	}
 	set := t.cells(b)
-	c := t.open(b, set, t.keyOf(keyRoom(b), row))
-	if moves || !c.exists {
+	c := t.open(b, set, t.keyOf(keyRoom(b), row), kind)
+	if kind != sameIndexKeys || !c.exists {
 		t.reindex(b, c, row)
 	}
 	set.replace(c, row)
@@ -127,20 +136,20 @@ func (t *untypedTable) delete(w Writer, key []byte) {
 		return
 	}
 	set := t.cells(b)
-	c := t.open(b, set, key)
+	c := t.open(b, set, key, anyChange)
 	t.reindex(b, c, nil)
 	set.replace(c, nil)
 }
 
 // open returns the cell to change. If the table has indexes, it holds the row as it stands.
-func (t *untypedTable) open(b *Batch, set *cells, key []byte) *cell {
+func (t *untypedTable) open(b *Batch, set *cells, key []byte, kind changeKind) *cell {
 	c := set.find(key)
 	absent := c == nil
 	if absent || !c.exists {
 		checkLength(t.bucket, key)
 	}
 	switch {
-	case absent && len(t.indexes) > 0:
+	case absent && len(t.indexes) > 0 && kind != unusedKey:
 		c = set.add(key, t.loadCell(b.under, set, key))
 		c.read = c.exists // a new row may never be asked for
 	case absent:

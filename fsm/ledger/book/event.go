@@ -88,7 +88,7 @@ var events = store.NewTable("book.events", (*Event).key).Since(2)
 const Published = "book.event"
 
 func record(ctx *fsm.Context, e Event) {
-	events.Put(ctx, e)
+	events.Insert(ctx, e) // Its time is a tick, which no other event has.
 	publish(ctx, e.Ledger, e.At)
 }
 
