@@ -24,6 +24,7 @@ var workloads = []workload{
 	{"transfers", 1, func(ctx context.Context, b *bank) (phase, error) { return b.singles(), b.open(ctx, b.Wallets) }},
 	{"batches", 1, batchedPostings},
 	{"bank-batches", 1, batchedBankPostings},
+	{holdsAndCaptures, 1, placedHolds},
 	{"cluster", 3, singlePostings},
 	{forwarded, 3, singlePostings},
 	{"lone", 1, func(ctx context.Context, b *bank) (phase, error) {

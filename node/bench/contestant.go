@@ -62,7 +62,11 @@ func (c *contestant) connect(ctx context.Context, l workload) error {
 			return err
 		}
 		c.clients = append(c.clients, connected)
-		c.streams = append(c.streams, c.load.stream())
+		requests := c.load.stream()
+		if l.id == holdsAndCaptures {
+			requests = withCaptures(connected, requests)
+		}
+		c.streams = append(c.streams, requests)
 	}
 	return nil
 }
