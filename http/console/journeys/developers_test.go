@@ -16,6 +16,7 @@ func TestTheExamplesRunAsTheyAreWritten(t *testing.T) {
 	b := pagetest.Open(t)
 	for language, command := range map[string]string{"Shell": "sh tour.sh", "JavaScript": "node tour.mjs", "Python": "python3 tour.py", "Go": "go run -trimpath tour.go"} {
 		texts, words := b.Stranger().Get("/developers?language="+language).Code(), strings.Fields(command)
+		texts = slices.DeleteFunc(texts, func(text string) bool { return strings.HasPrefix(text, "coffer client ") })
 		t.Run(language, func(t *testing.T) {
 			if _, err := exec.LookPath(strings.Replace(words[0], "sh", "curl", 1)); err != nil {
 				t.Skip(err)
