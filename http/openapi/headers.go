@@ -39,7 +39,8 @@ func header(description string, schema map[string]any) openapi31.Header {
 }
 
 func keyHeader(pattern string) openapi31.ParameterOrReference {
-	return parameter("Idempotency-Key", "header", "Repeating a request with its key repeats the answer and nothing else.",
+	return parameter("Idempotency-Key", "header", "Repeating a request with its key repeats the answer and nothing else. "+
+		"After an unknown outcome, also send `Coffer-Repeat: true`, so that a refusal is remembered too.",
 		map[string]any{"type": "string", "minLength": 1, "maxLength": 255, "pattern": pattern})
 }
 
