@@ -244,6 +244,13 @@ groups:
         annotations:
           summary: An export of {{ $labels.job }} has left out approved payouts that a bank would refuse. Their money is held.
           action: Run coffer alarm list, then the coffer payment left-out that it names. Remove the cause and export again, or run coffer payment fail ID.
+      - alert: CofferRiskModelDeclines
+        expr: max by (job) (coffer_alarm{type="risk_model_declines"}) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: A risk model of {{ $labels.job }} declines far more card charges than it did in training.
+          action: Run coffer risk status. Unless it is a wave of fraud, train again or run coffer risk remove.
       - alert: CofferArchiveUnreadable
         expr: max by (job) (coffer_alarm{type="archive_unreadable"}) > 0 or max by (job) (coffer_archive_unreadable_files) > 0
         labels:

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"coffer/fsm"
+	"coffer/fsm/card/risk"
 	"coffer/fsm/identity/access"
 	"coffer/fsm/payment/link"
 	"coffer/fsm/screening"
@@ -85,6 +86,10 @@ var AlarmKinds = []AlarmKind{
 		Name: PayoutsLeftOut, Page: "operate/bank-payouts.md#payouts-that-are-left-out",
 		Meaning: "An export left out payouts that a bank would refuse, or that are not covered. Their money is held.",
 		Remedy:  "Remove the cause, or fail the payouts.",
+	}, {
+		Name: risk.DeclinesTooMany, Page: "operate/risk.md#watch-a-model",
+		Meaning: "Since yesterday, a risk model has declined over three times its share of card charges in training.",
+		Remedy:  "Look at `coffer risk status`. Unless it is a wave of fraud, train again or run `coffer risk remove`.",
 	}, {
 		Name: PayoutInDoubt, Page: "operate/bank-payouts.md#status-reports",
 		Meaning: "A status report leaves open whether the bank pays.",

@@ -40,6 +40,8 @@ var takesTwo = map[string]guarded{
 	"payment link set":      {credits, "link.set"},
 	"payment link start":    {releases, "link.start"},
 	"payment resume":        {releases, "payment.resume_exports"},
+	"risk install":          {weakens, "risk.install"},
+	"risk remove":           {weakens, "risk.remove"},
 	"screening case decide": {releases, "screening.decide"},
 	"screening import":      {weakens, "screening.switch"},
 	"screening rules set":   {weakens, "screening.set_rules"},
@@ -65,6 +67,7 @@ var takesOne = map[string][]string{
 		"backup status", "backup verify", "books balance-sheet", "books income-statement", "books journal", "books periods", "books proof",
 		"books safeguarding", "books statement", "books trial-balance", "check", "cluster members", "cluster status", "config check", "keys list",
 		"client", "ledger export", "ledger key list", "ledger list", "payment left-out", "payment link status", "payment statements", "payment waiting", "report", "roles",
+		"risk export", "risk score", "risk status", "risk train",
 		"screening backtest", "screening case list", "screening case show", "screening check", "screening files", "screening proof",
 		"screening status", "settings get", "settings list", "user list", "user show", "verify balance", "verify consistency", "verify node",
 		"verify receipt", "verify screening", "verify snapshot", "version", "witness request", "witness status",
@@ -95,4 +98,5 @@ const harmlessSettings = `AEVION_COMPAT AEVION_RATE_CSV AEVION_RATE_EVENTS AEVIO
 	QASH_HOLDER_ADDRESS QASH_RATE_LIMIT_PER_MIN QCHAINGOV_VOTING_DAYS QMASKCARD_OFF_HOURS QPAYNET_CURRENCIES QPAYNET_HIDE_COUNTERPARTY_BALANCE
 	QPAYNET_HOLDER_ADDRESS QPAYNET_RATE_TIERS QPAYNET_WEBHOOK_RETRY VAULTSPAY_BINS VAULTSPAY_HOLDER_ADDRESS VAULTSPAY_MAX_CARDS_PER_USER
 	VAULTSPAY_RATE_LIMIT_NO_TOKEN VAULTSPAY_RATE_LIMIT_RPM VAULTSPAY_TIMEZONE VIRTUOZ_DOCS_ENABLED VIRTUOZ_HOLDER_ADDRESS VIRTUOZ_OPENING_BALANCE
-	VIRTUOZ_RATE_MONEY VIRTUOZ_RATE_READ VIRTUOZ_RATE_WRITE VIRTUOZ_SUSPENSE ZTIDE_PUBLIC_SCORES ZTIDE_RANKS`
+	VIRTUOZ_RATE_MONEY VIRTUOZ_RATE_READ VIRTUOZ_RATE_WRITE VIRTUOZ_SUSPENSE ZTIDE_PUBLIC_SCORES ZTIDE_RANKS
+	VIRTUOZ_FILING_DAYS VIRTUOZ_VASP`

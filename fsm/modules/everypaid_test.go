@@ -3,6 +3,7 @@ package modules_test
 import (
 	"coffer/fsm"
 	"coffer/fsm/card/mask"
+	"coffer/fsm/card/risk"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/wallet"
@@ -26,6 +27,11 @@ func paidByCard(b *bank.Bank, ann fsm.Actor) {
 	short := issue("short", func(in *mask.Issue) { in.ExpiresAt = b.Clock + 20 })
 	fsmtest.Must(b.Machine, mask.RevokeCard, mask.Subject{ID: issue("revoked", func(*mask.Issue) {}).ID})
 
+	model := bank.RiskModel(risk.Amount, 5000)
+	bank.By(b, bank.Root, risk.Install, risk.Installation{Model: model})
+	bank.By(b, bank.Root, risk.Remove, risk.Removal{})
+	bank.By(b, bank.Root, risk.Install, risk.Installation{Model: model, Shadow: true})
+
 	b.Register("merchant@example.org")
 	order := mask.Order{Proof: "monthly", Amount: 900, Merchant: mask.Name{Hash: "hash", Text: "sealed"}, Category: mask.Name{Hash: "other", Text: "sealed"},
 		Country: "SE", Channel: "online", Reference: "first", Booking: wallet.Booking{Module: "bank", Score: "risk", Weight: -2}}
@@ -40,4 +46,6 @@ func paidByCard(b *bank.Bank, ann fsm.Actor) {
 	b.AsNode(func() { fsmtest.Must(b.Machine, mask.RenewCard, mask.Subject{ID: short.ID}) })
 	b.As(ann)
 	fsmtest.Must(b.Machine, mask.RevokeCard, mask.Subject{ID: monthly.ID})
+	fsmtest.Must(b.Machine, mask.ReportCharge, mask.Subject{ID: paid.ID})
+	bank.By(b, b.Admin(), mask.DismissReport, mask.Dismissal{Charge: paid.ID, Reason: "sealed"})
 }

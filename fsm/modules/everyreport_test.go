@@ -23,6 +23,7 @@ func complianceWork(b *bank.Bank) {
 	draft := fsmtest.Must(b.Machine, compliance.AddReport, filing)
 	filing.Supersedes, filing.Filed, filing.Reference = draft.ID, true, "sealed"
 	fsmtest.Must(b.Machine, compliance.AddReport, filing)
+	fsmtest.Must(b.Machine, compliance.ExportReport, compliance.Export{Report: draft.ID, Format: "csv"})
 	fsmtest.Must(b.Machine, compliance.SaveTransfer, compliance.Exchange{
 		Status: compliance.Accepted, Version: 1,
 		Facts:       compliance.Facts{Direction: "incoming", Asset: "BTC", Network: "bitcoin", Amount: 25_000_000, External: "keyed hash"},

@@ -11,6 +11,7 @@ import (
 	"coffer/fsm/card/clearing"
 	"coffer/fsm/card/issuing"
 	"coffer/fsm/card/mask"
+	"coffer/fsm/card/risk"
 	"coffer/fsm/custody"
 	"coffer/fsm/custody/hotwallet"
 	"coffer/fsm/custody/treasury"
@@ -83,6 +84,7 @@ func All() []fsm.Module {
 		platform.Module(),
 		content.Module(),
 		client.Module(),
+		risk.Module(),
 		mask.Module(),
 		clearing.Module(),
 		escrow.Module(),

@@ -62,6 +62,12 @@ var byCode = func() map[string]Currency {
 	return index
 }()
 
+// Known reports whether a code in upper case is that of a listed currency.
+func Known(code string) bool {
+	_, known := byCode[code]
+	return known
+}
+
 // Of returns the currency of a code in upper case. An unknown code that is no token's gets two decimals.
 func Of(code string) Currency {
 	if c, known := byCode[code]; known {

@@ -5,6 +5,7 @@ package regulatory
 import (
 	"coffer/fsm"
 	"coffer/fsm/outbox/history"
+	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -31,6 +32,8 @@ type Filing struct {
 	PeriodTo     string     `cbor:"9,keyasint,omitempty"`
 	Reference    string     `cbor:"10,keyasint,omitempty"` // the authority's number, encrypted
 	Supersedes   store.ID   `cbor:"11,keyasint,omitempty"`
+	// Identity is what the subject's KYC said when the report was filed, encrypted. See package http/screening/identified.
+	Identity string `cbor:"12,keyasint,omitempty" since:"4"`
 }
 
 // Report is a filing on the record.
@@ -46,6 +49,31 @@ type Report struct {
 	Case     store.ID   `cbor:"7,keyasint,omitempty" since:"3"`
 	Due      store.Time `cbor:"8,keyasint,omitempty" since:"3"`
 	Platform string     `cbor:"9,keyasint,omitempty" since:"3"` // empty for VirtuOZ, whose API lists no others
+	// Frozen is set for a report that was filed under version 4 or later.
+	Frozen *Evidence `cbor:"10,keyasint,omitempty" since:"4"`
+}
+
+// Evidence says which facts a report rests on, as they stood at one moment. The entries of the chain never change, so
+// it only has to hold what can.
+type Evidence struct {
+	Height uint64        `cbor:"1,keyasint,omitempty"` // of the chain's last entry
+	Zone   string        `cbor:"2,keyasint,omitempty"` // in which the days of its period count
+	Listed []Transaction `cbor:"3,keyasint,omitempty"`
+}
+
+// Freezing is fired with a report that is about to be stored as filed, by whichever command. A listener sets Frozen.
+var Freezing = fsm.NewHook[*Report]("regulatory.freezing")
+
+// Transaction is one that a report lists.
+type Transaction struct {
+	ID        store.ID   `cbor:"1,keyasint"`
+	Type      string     `cbor:"2,keyasint"`
+	Status    string     `cbor:"3,keyasint"`
+	User      store.ID   `cbor:"4,keyasint,omitempty"`
+	Amount    int64      `cbor:"5,keyasint"`
+	Currency  string     `cbor:"6,keyasint"`
+	CreatedAt store.Time `cbor:"7,keyasint"`
+	Height    uint64     `cbor:"8,keyasint,omitempty"` // of its entry, if money has moved
 }
 
 // dueAfter is FinCEN's time from detection to filing.
@@ -62,6 +90,23 @@ func (r *Report) Deadline() store.Time {
 		return 0
 	}
 	return r.Filing.DetectedAt.Add(allowed)
+}
+
+// DueAt returns the deadline that VIRTUOZ_FILING_DAYS sets for a filing, or zero if the usual one holds.
+func (f *Filing) DueAt(r store.Reader) store.Time {
+	usual, hasDeadline := dueAfter[f.Type]
+	if !hasDeadline || f.DetectedAt == 0 {
+		return 0
+	}
+	days, isSet := settings.FilingDays.Number(r, f.Jurisdiction+"."+f.Type)
+	if isSet {
+		return f.DetectedAt.Add(days * store.Day)
+	}
+	days, isSet = settings.FilingDays.Number(r, f.Jurisdiction)
+	if !isSet || f.Type == "CTR" && days*store.Day > usual {
+		return 0 // US:30 must not give a CTR more than its 15 days.
+	}
+	return f.DetectedAt.Add(days * store.Day)
 }
 
 // Overdue reports whether a draft has passed its deadline.

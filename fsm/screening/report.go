@@ -55,7 +55,8 @@ func (c *Case) ReportOf(r store.Reader) regulatory.Report { return regulatory.La
 // Filing is the input of FileReport.
 type Filing struct {
 	Case      store.ID `cbor:"1,keyasint"`
-	Reference string   `cbor:"2,keyasint"` // the authority's number, under the appliance's key
+	Reference string   `cbor:"2,keyasint"`                     // the authority's number, under the appliance's key
+	Identity  string   `cbor:"3,keyasint,omitempty" since:"4"` // see regulatory.Filing
 }
 
 // ErrNoDraft answers a case whose report is filed, or that has none.
@@ -82,6 +83,11 @@ func fileReport(ctx *fsm.Context, f Filing) (Case, error) {
 	filed.Filing.Filed = true
 	filed.Filing.Reference = f.Reference
 	filed.Filing.Supersedes = draft.ID
+	filed.Filing.Identity = f.Identity
+	err = regulatory.Freezing.Fire(ctx, &filed)
+	if err != nil {
+		return Case{}, err
+	}
 	filed.Put(ctx)
 	draft.Status = regulatory.Superseded
 	draft.SupersededBy = filed.ID

@@ -19,7 +19,7 @@ var unrecorded = map[string]string{
 	"approval":   "expire",
 	"archive":    "add_file keep release",
 	"book":       "adjust_hold annotate_account annotate_transaction ask_screening book_line cancel_payout capture_hold change_account give_reference hash_balances import_step open_account order_payout place_hold post post_batch put_party release_hold reverse",
-	"card":       "charge issue refund renew revoke",
+	"card":       "charge issue refund renew report revoke",
 	"clearing":   "authorize clear decide expire open_dispute refund reverse set_controls set_limit set_security",
 	"client":     "claim_nonce create_credential delete_credential log_in refresh use_key_pair",
 	"compliance": "submit_kyc",

@@ -17,8 +17,10 @@ import (
 var kept = map[string]string{
 	"access.grant/1":              "Customer Role",
 	"access.revoke/1":             "Customer Grant",
+	"card.dismiss_report/1":       "Charge Reason",
 	"compliance.add_report/1":     "Jurisdiction Type Filed Subject",
 	"compliance.decide_kyc/1":     "User Status Note",
+	"compliance.export_report/1":  "Report Format",
 	"compliance.save_transfer/1":  "Transfer Status",
 	"compliance.view_kyc/1":       "User File",
 	"content.move/1":              "Name Number Action",

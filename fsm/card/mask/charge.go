@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"coffer/fsm"
+	"coffer/fsm/card/risk"
 	"coffer/fsm/ledger"
 	"coffer/fsm/outbox"
 	"coffer/fsm/wallet"
@@ -49,6 +50,13 @@ type Charge struct {
 	Left        ledger.Amount `cbor:"19,keyasint,omitempty"` // of the card's limit, after it
 	Ended       bool          `cbor:"20,keyasint,omitempty"` // the card was for one payment
 
+	// Inputs are the risk.Inputs of a charge that was scored. Verdict is set if a model has given Risk, and
+	// RulesRisk is then what the rules would have given. Shadow is what a model has said without effect.
+	Inputs    []int64       `cbor:"21,keyasint,omitempty" since:"4"`
+	Verdict   *risk.Verdict `cbor:"22,keyasint,omitempty" since:"4"`
+	Shadow    *risk.Verdict `cbor:"23,keyasint,omitempty" since:"4"`
+	RulesRisk int64         `cbor:"24,keyasint,omitempty" since:"4"`
+
 	Refunded ledger.Amount `cbor:"-"`
 }
 
@@ -72,7 +80,20 @@ func (c *Charge) Status() ChargeStatus {
 }
 
 // Flagged tells that the charge looked unusual. What a control has refused was not judged.
-func (c *Charge) Flagged() bool { return len(c.Fired) > 0 && c.Risk >= FlaggedFrom }
+func (c *Charge) Flagged() bool { return c.WasScored() && c.Risk >= FlaggedFrom }
+
+// WasScored reports whether the charge has passed the card's status, locks and limits, after which it gets a score.
+func (c *Charge) WasScored() bool {
+	return c.Refusal == "" || c.Refusal == ErrRisk.Code || c.Refusal == ErrNoFunds.Code
+}
+
+// MerchantAccount is who has charged, unless that is the owner.
+func (c *Charge) MerchantAccount() store.ID {
+	if c.By == c.Owner {
+		return ""
+	}
+	return c.By
+}
 
 // Received is the transaction by which the merchant was paid; empty without one.
 func (c *Charge) Received() string {

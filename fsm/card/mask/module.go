@@ -10,10 +10,11 @@ import (
 func Module() fsm.Module {
 	return fsm.Module{
 		Name:   "card",
-		Tables: []store.Shape{cards, usages, charges, refundeds, references, stats},
+		Tables: []store.Shape{cards, usages, charges, refundeds, references, stats, reports},
 		Commands: []fsm.Handler{
 			fsm.Handle(IssueCard, issue), fsm.Handle(RevokeCard, revoke), fsm.Handle(RenewCard, renew),
 			fsm.Handle(ChargeCard, charge), fsm.Handle(RefundCharge, refund),
+			fsm.Handle(ReportCharge, report), fsm.Handle(DismissReport, dismissReport),
 		},
 		Listens: []fsm.Listener{wallet.Returned.Listen(returned)},
 		Invariants: []fsm.Invariant{

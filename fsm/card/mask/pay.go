@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"coffer/fsm"
+	"coffer/fsm/card/risk"
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/reputation"
 	"coffer/fsm/ledger"
@@ -62,13 +63,17 @@ type Charged struct {
 	Transaction string        `cbor:"9,keyasint,omitempty"` // of a wallet of theirs
 	Entry       string        `cbor:"10,keyasint"`
 	At          store.Time    `cbor:"11,keyasint"`
-	Repeated    bool          `cbor:"12,keyasint,omitempty"` // answered from the reference
+	Repeated    bool          `cbor:"12,keyasint,omitempty"`           // answered from the reference
+	Model       string        `cbor:"13,keyasint,omitempty" since:"4"` // that has scored it
 }
 
 // result is the charge for who has made it.
 func (c *Charge) result() Charged {
 	out := Charged{ID: c.ID, Card: c.Card, Amount: c.Amount, Currency: c.Currency, Risk: c.Risk, Flagged: c.Flagged(),
 		Left: c.Left, Ended: c.Ended, Transaction: c.Transaction, Entry: c.Entry, At: c.At}
+	if c.Verdict != nil {
+		out.Model = c.Verdict.Model
+	}
 	if c.By != c.Owner {
 		out.Transaction = c.Received()
 	}
@@ -89,6 +94,8 @@ type attempt struct {
 	usage    Usage
 	merchant store.ID // who has charged, unless it is the owner
 	charge   Charge
+
+	assessment risk.Assessment // counts if the charge has Inputs
 }
 
 func charge(ctx *fsm.Context, o Order) (Charged, error) {
@@ -161,7 +168,8 @@ func (a *attempt) decide(ctx *fsm.Context) (refusal *fsm.Rejection, err error) {
 		a.charge.Risk = MaxRisk
 		return refusal, nil
 	}
-	if a.charge.Risk, a.charge.Fired = a.assess(ctx); a.charge.Risk >= DeclinedFrom {
+	a.assess(ctx)
+	if a.charge.Risk >= DeclinedFrom {
 		return ErrRisk, nil
 	}
 	err = a.pay(ctx)
@@ -214,6 +222,9 @@ func (a *attempt) settle(ctx *fsm.Context, refusal *fsm.Rejection) {
 		outbox.Emit(ctx, outbox.Event{Kind: DeclinedEvent, Users: []store.ID{c.Owner}, Facts: []fsm.Detail{fsm.Text(wallet.ChargeID, string(c.ID))}})
 	}
 	c.save(ctx, &a.usage)
+	if c.Inputs != nil {
+		a.assessment.Keep(ctx, refusal == nil)
+	}
 	if !c.Flagged() {
 		return
 	}

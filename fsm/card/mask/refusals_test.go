@@ -49,7 +49,7 @@ func TestEveryRejectionOfACardIsReached(t *testing.T) {
 		b.AsNode(func() { err = bank.Submit(b, mask.RenewCard, mask.Subject{ID: id}) })
 		return err
 	}
-	bank.CheckRefusals(t, "card.", []bank.Refusal{
+	bank.CheckRefusals(t, "card.", append(reportRefusals(), []bank.Refusal{
 		bank.On("card.issue/1", "auth_required", func(b *bank.Bank) error { return bank.Submit(b, mask.IssueCard, mask.Issue{}) }),
 		bank.On("card.issue/1", "wallet_not_found", issuing("KZT", func(s *shop) store.ID { return s.till })),
 		bank.On("card.issue/1", "currency_mismatch", issuing("USD", func(s *shop) store.ID { return s.purse })),
@@ -108,5 +108,5 @@ func TestEveryRejectionOfACardIsReached(t *testing.T) {
 			fsmtest.Must(s.Machine, wallet.FreezeWallet, wallet.Freeze{ID: s.till, Reason: "strange"})
 			s.As(s.bob)
 		})),
-	})
+	}...))
 }

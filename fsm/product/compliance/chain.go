@@ -19,3 +19,9 @@ func (t *Transfer) OnChain(r store.Reader) OnChain {
 	w, _ := custody.GetWithdrawal(r, t.Withdrawal)
 	return OnChain{Address: w.Terms.To, TxID: cmp.Or(w.TxID, t.DepositTxID)}
 }
+
+// HasLeft reports whether the transfer has a withdrawal whose money has left.
+func (t *Transfer) HasLeft(r store.Reader) bool {
+	w, _ := custody.GetWithdrawal(r, t.Withdrawal)
+	return w.Left()
+}

@@ -20,7 +20,8 @@ func travelling(ctx *fsm.Context, m custody.Movement) error {
 // alters tells that an exchange says more than a note or a txid: too much once the money has left.
 func (e *Exchange) alters(t *Transfer) bool {
 	p := &e.Particulars
-	return e.Status != "" && e.Status != t.Status || p.Originator != "" || p.Beneficiary != "" || p.VASP != ""
+	namesParties := p.Originator != "" || p.Beneficiary != "" || p.VASP != ""
+	return e.Status != "" && e.Status != t.Status || namesParties && e.Extends != t.Version
 }
 
 // govern lets a withdrawal follow its transfer.

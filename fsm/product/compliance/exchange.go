@@ -26,6 +26,9 @@ type Exchange struct {
 	Facts       Facts          `cbor:"3,keyasint"`
 	Particulars Particulars    `cbor:"4,keyasint"`
 	Version     uint64         `cbor:"5,keyasint,omitempty"` // that this must become; zero for any
+	// The API sets Extends to the stored version after it has checked that the request only fills empty fields. That is
+	// allowed after the money has left, so that an older transfer can get what IVMS101 needs.
+	Extends uint64 `cbor:"6,keyasint,omitempty" since:"4"`
 }
 
 // Named returns the transfer that an exchange names, by our id or else by the other side's.

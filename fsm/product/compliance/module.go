@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/custody"
 	"coffer/fsm/identity/kyc"
 	"coffer/fsm/outbox/history"
+	"coffer/fsm/regulatory"
 	"coffer/store"
 )
 
@@ -20,9 +21,9 @@ func Module() fsm.Module {
 		Tables: []store.Shape{transfers},
 		Commands: []fsm.Handler{
 			fsm.Handle(SubmitKYC, submitKYC), fsm.Handle(DecideKYC, decideKYC), fsm.Handle(ViewKYC, viewKYC),
-			fsm.Handle(AddReport, addReport), fsm.Handle(SaveTransfer, saveTransfer),
+			fsm.Handle(AddReport, addReport), fsm.Handle(ExportReport, exportReport), fsm.Handle(SaveTransfer, saveTransfer),
 		},
-		Listens: []fsm.Listener{kyc.Stepped.Listen(recordStep), custody.Travelling.Listen(travelling)},
+		Listens: []fsm.Listener{kyc.Stepped.Listen(recordStep), custody.Travelling.Listen(travelling), regulatory.Freezing.Listen(freeze)},
 		Invariants: []fsm.Invariant{
 			{Name: "Travel Rule transfers are complete, with an event for each version", Check: transfersRecorded},
 		},

@@ -35,7 +35,7 @@ func unpermitted[In, Out any](c fsm.Command[In, Out]) []bank.Refusal {
 func TestEveryRejectionOfComplianceIsReached(t *testing.T) {
 	bank.CheckRefusals(t, "compliance.", slices.Concat(
 		unpermitted(compliance.SubmitKYC), unpermitted(compliance.DecideKYC), unpermitted(compliance.ViewKYC),
-		unpermitted(compliance.AddReport), unpermitted(compliance.SaveTransfer), kycRefusals(), recordRefusals(),
+		unpermitted(compliance.AddReport), unpermitted(compliance.ExportReport), unpermitted(compliance.SaveTransfer), kycRefusals(), recordRefusals(),
 	))
 }
 
@@ -93,6 +93,11 @@ func recordRefusals() []bank.Refusal {
 		refusal(add, compliance.ErrSuperseded, func(d desk) regulatory.Filing {
 			first := bank.By(d.Bank, d.Actor, add, regulatory.Filing{})
 			return bank.By(d.Bank, d.Actor, add, regulatory.Filing{Supersedes: first.ID}).Filing
+		}),
+		refusal(compliance.ExportReport, compliance.ErrNoReport, func(d desk) compliance.Export {
+			r := bank.By(d.Bank, d.Actor, add, regulatory.Filing{Subject: d.Join("ann")})
+			d.hire(r.Filing.Subject)
+			return compliance.Export{Report: r.ID}
 		}),
 		update(compliance.ErrNoTransfer, compliance.Exchange{Transfer: "trv_0", Facts: facts}),
 		update(compliance.ErrVersion, compliance.Exchange{Facts: facts, Version: 1}),

@@ -38,6 +38,15 @@ func addReport(ctx *fsm.Context, c regulatory.Filing) (regulatory.Report, error)
 	if c.Filed {
 		r.Status = regulatory.Filed
 	}
+	if ctx.Version >= 4 {
+		r.Due = c.DueAt(ctx)
+	}
+	if c.Filed {
+		err := regulatory.Freezing.Fire(ctx, &r)
+		if err != nil {
+			return regulatory.Report{}, err
+		}
+	}
 	r.Put(ctx)
 	if c.Supersedes == "" {
 		return r, nil

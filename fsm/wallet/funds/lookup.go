@@ -1,6 +1,7 @@
 package funds
 
 import (
+	"cmp"
 	"iter"
 	"slices"
 	"sort"
@@ -61,4 +62,9 @@ func PayerOf(r store.Reader, text string) store.ID {
 	reference, _ := payment.FindReference(text)
 	p, _ := byReference.Get(r, store.Text(reference))
 	return p.User
+}
+
+// OfFact returns the transaction that an entry of the chain has posted.
+func OfFact(r store.Reader, f *ledger.Fact) (Transaction, bool) {
+	return Get(r, store.ID(cmp.Or(f.PrivateText(transactionID), f.TransactionID())))
 }
