@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/screening"
 	"coffer/http/api"
 	"coffer/http/screening/cases"
+	"coffer/http/screening/identified"
 	"coffer/store"
 )
 
@@ -154,7 +155,12 @@ func (a *area) fileReport(c *api.Call, in reportFiling) (Case, error) {
 	if err != nil {
 		return Case{}, err
 	}
-	filed, err := screening.FileReport.Submit(c, a.Proposer, screening.Filing{Case: store.ID(in.ID), Reference: key.Seal(in.Reference)})
+	filing := screening.Filing{Case: store.ID(in.ID), Reference: key.Seal(in.Reference)}
+	filing.Identity, err = identified.SealForCase(c, a.Personal, filing.Case)
+	if err != nil {
+		return Case{}, err
+	}
+	filed, err := screening.FileReport.Submit(c, a.Proposer, filing)
 	if err != nil {
 		return Case{}, err
 	}

@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/screening"
 	"coffer/http/api"
 	"coffer/http/console"
+	"coffer/http/screening/identified"
 	"coffer/store"
 )
 
@@ -129,6 +130,11 @@ func (o officer) file(call *api.Call, in fileRequest) (answer, error) {
 	if err != nil {
 		return answer{}, err
 	}
-	_, err = screening.FileReport.Submit(call, o.Proposer, screening.Filing{Case: in.Case, Reference: reference})
+	filing := screening.Filing{Case: in.Case, Reference: reference}
+	filing.Identity, err = identified.SealForCase(call, o.Personal, in.Case)
+	if err != nil {
+		return answer{}, err
+	}
+	_, err = screening.FileReport.Submit(call, o.Proposer, filing)
 	return answer{}, err
 }

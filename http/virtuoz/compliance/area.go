@@ -4,7 +4,9 @@ package compliance
 import (
 	"net/http"
 
+	"coffer/fsm"
 	"coffer/fsm/identity/rbac"
+	"coffer/fsm/ledger"
 	"coffer/fsm/product/compliance"
 	"coffer/http/api"
 	"coffer/http/virtuoz/wire"
@@ -12,6 +14,8 @@ import (
 
 // institution stands for the appliance where a data key is asked for.
 const institution = ""
+
+const mediaJSON = "application/json"
 
 type area struct{ api.Services }
 
@@ -23,6 +27,8 @@ var words = api.Codes{
 	compliance.ErrIncomplete.Code:    wire.ValidationFailed,
 	compliance.ErrFactsChanged.Code:  wire.InvalidState,
 	compliance.ErrVersion.Code:       wire.VersionConflict,
+	ledger.ErrNotReady.Code:          {Status: http.StatusServiceUnavailable, Code: api.CodeUnavailable, Message: "The history is being indexed; try again later."},
+	codeIncomplete:                   {Status: http.StatusUnprocessableEntity, Message: "IVMS101 needs more than this transfer has; details.missing names it."},
 }
 
 // New makes the area.
@@ -37,11 +43,21 @@ func New(s api.Services) []api.Area {
 			Summary: "List the reports of one jurisdiction", Permission: rbac.ReadCompliance, NotFound: compliance.ErrNoReport,
 		}),
 		api.Get("/admin/compliance/reports", a.allReports, api.Spec{Summary: "List the reports of all jurisdictions", Permission: rbac.ReadCompliance}),
+		api.Get("/admin/compliance/reports/{report_id}/export", a.exportReport, api.Spec{
+			Summary: "Export a report with its evidence", Permission: rbac.ReadCompliance, Version: 4, Media: []string{mediaJSON, "text/csv"},
+			Description: "The subject's KYC, the transactions with their entries on the chain, and totals for each currency. " +
+				"A filed report gives what stood when it was filed. Each export goes into the audit log.",
+			Rejections: fsm.Rejections{compliance.ErrNoReport, ledger.ErrNotReady}, NotFound: compliance.ErrNoReport,
+		}),
 		api.Post("/compliance/travel-rule", a.saveTransfer, api.Spec{
 			Summary: "Create or update a Travel Rule exchange", Permission: rbac.WriteCompliance, Status: http.StatusCreated, Repeats: true,
 			Description: "A new one needs direction, asset, network and amount, which never change. An update answers 200 and keeps what it leaves out.",
 			Rejections:  compliance.SaveTransfer.Rejects, Codes: []string{wire.CurrencyUnsupported.Code},
 		}),
 		api.Get("/compliance/travel-rule/recent", a.transfers, api.Spec{Summary: "List the latest Travel Rule exchanges", Permission: rbac.ReadCompliance}),
+		api.Get("/compliance/travel-rule/{transfer_id}/ivms101", a.exportTransfer, api.Spec{
+			Summary: "Export the parties of a transfer as IVMS101.2023", Permission: rbac.ReadCompliance, Media: []string{mediaJSON},
+			Rejections: fsm.Rejections{compliance.ErrNoTransfer}, NotFound: compliance.ErrNoTransfer, Codes: []string{codeIncomplete},
+		}),
 	)}
 }

@@ -5,6 +5,9 @@ import (
 	"net/http"
 	"slices"
 
+	"github.com/go-json-experiment/json/jsontext"
+
+	"coffer/fsm"
 	"coffer/fsm/money/asset"
 	"coffer/fsm/product/compliance"
 	"coffer/http/api"
@@ -25,6 +28,7 @@ type exchangeRequest struct {
 	Originator  *Person                   `json:"originator"`
 	Beneficiary *Person                   `json:"beneficiary"`
 	VASP        *VASP                     `json:"counterparty_vasp"`
+	IVMS101     jsontext.Value            `json:"ivms101,omitzero" validate:"omitempty,object" doc:"A message of IVMS101, of 2020 or 2023, from which both sides and the counterparty VASP are taken"`
 	TxID        string                    `json:"txid" validate:"max=128"`
 	Status      compliance.TransferStatus `json:"status" validate:"omitempty,oneof=pending accepted rejected" doc:"accepted needs originator and beneficiary"`
 	Note        string                    `json:"note" mod:"trim" validate:"max=1000"`
@@ -40,17 +44,14 @@ func (r *exchangeRequest) Check() *api.Violation {
 	case r.Network != "" && !slices.Contains(a.Networks, r.Network):
 		return binding.NotOneOf("network", a.Networks)
 	}
-	return nil
+	return cmp.Or(r.Originator.check("originator"), r.Beneficiary.check("beneficiary"))
 }
 
-// seal makes the exchange, but for the amount and the hash of the external id.
+// seal makes the exchange, but for the amount, the parties and the hash of the external id.
 func (r *exchangeRequest) seal(key *secret.Key) compliance.Exchange {
 	e := compliance.Exchange{
 		Transfer: r.Transfer, Status: r.Status, Facts: compliance.Facts{Direction: r.Direction, Asset: r.Asset, Network: r.Network},
-		Particulars: compliance.Particulars{
-			ExternalID: key.Seal(r.ExternalID), Originator: sealGiven(key, r.Originator), Beneficiary: sealGiven(key, r.Beneficiary),
-			VASP: sealGiven(key, r.VASP), TxID: key.Seal(r.TxID), Note: key.Seal(r.Note),
-		},
+		Particulars: compliance.Particulars{ExternalID: key.Seal(r.ExternalID), TxID: key.Seal(r.TxID), Note: key.Seal(r.Note)},
 	}
 	if r.Version.Set {
 		e.Version = uint64(r.Version.Value) + 1
@@ -58,11 +59,43 @@ func (r *exchangeRequest) seal(key *secret.Key) compliance.Exchange {
 	return e
 }
 
-func sealGiven[T any](key *secret.Key, value *T) string {
-	if value == nil {
-		return ""
+func (r *exchangeRequest) imports() bool { return len(r.IVMS101) > 0 && r.IVMS101.Kind() != 'n' }
+
+// needsVersion4 reports whether the request has what a node of release 0.3 would drop.
+func (r *exchangeRequest) needsVersion4() bool {
+	return r.imports() || r.Originator.hasIVMS101Fields() || r.Beneficiary.hasIVMS101Fields()
+}
+
+// sealParties gives an exchange the parties that the request names. What an officer types wins over an imported message.
+func (r *exchangeRequest) sealParties(key *secret.Key, old parties, e *compliance.Exchange) (now parties, err error) {
+	now = old
+	now.isOursTyped = now.isOutgoing && r.Originator != nil || !now.isOutgoing && r.Beneficiary != nil
+	imports := r.imports()
+	if imports {
+		err = now.take(r.IVMS101)
+		if err != nil {
+			return now, err
+		}
 	}
-	return personal.SealValue(key, value)
+	if r.Originator != nil {
+		now.originator = r.Originator.typedOver(now.originator)
+	}
+	if r.Beneficiary != nil {
+		now.beneficiary = r.Beneficiary.typedOver(now.beneficiary)
+	}
+	if r.VASP != nil {
+		now.vasp = r.VASP.typedOver(now.vasp)
+	}
+	sealNamed := func(isTyped bool, name string, value any) string {
+		if name == "" || !isTyped && !imports {
+			return ""
+		}
+		return personal.SealValue(key, value)
+	}
+	e.Particulars.Originator = sealNamed(r.Originator != nil, now.originator.Name, now.originator)
+	e.Particulars.Beneficiary = sealNamed(r.Beneficiary != nil, now.beneficiary.Name, now.beneficiary)
+	e.Particulars.VASP = sealNamed(r.VASP != nil, now.vasp.Name, now.vasp)
+	return now, nil
 }
 
 type savedTransfer struct{ Transfer }
@@ -89,8 +122,20 @@ func (a area) saveTransfer(c *api.Call, in exchangeRequest) (savedTransfer, erro
 	}
 	var chain compliance.OnChain
 	err = c.Read(func(v *store.View) error {
+		if in.needsVersion4() && store.VersionOf(v) < 4 {
+			return fsm.ErrNotFinalized.With(fsm.Number("version", 4))
+		}
 		known, _ := e.Named(v)
 		chain = known.OnChain(v)
+		known.Facts.Direction = cmp.Or(known.Facts.Direction, in.Direction)
+		old := partiesOf(v, a.Personal.In(v), &known)
+		now, err := in.sealParties(key, old, &e)
+		if err != nil {
+			return err
+		}
+		if known.HasLeft(v) && now.extends(&old) && store.VersionOf(v) >= 4 {
+			e.Extends = known.Version
+		}
 		if in.Amount == nil {
 			return nil
 		}

@@ -4,6 +4,7 @@ import (
 	"coffer/fsm/product/compliance"
 	"coffer/fsm/regulatory"
 	"coffer/http/api"
+	"coffer/http/screening/identified"
 	"coffer/http/virtuoz/wire"
 	"coffer/store"
 )
@@ -22,7 +23,7 @@ type Report struct {
 	PeriodTo     *string                 `json:"period_to"`
 	Reference    *string                 `json:"reference"`
 	Supersedes   *string                 `json:"supersedes_report_id"`
-	Deadline     *api.Time               `json:"filing_deadline" doc:"30 days after detected_at for SAR and STR, 15 for CTR"`
+	Deadline     *api.Time               `json:"filing_deadline" doc:"30 days after detected_at for SAR and STR, 15 for CTR, unless VIRTUOZ_FILING_DAYS says otherwise"`
 	Overdue      bool                    `json:"overdue" doc:"Still a draft after its deadline"`
 	SupersededBy *string                 `json:"superseded_by"`
 	CreatedBy    store.ID                `json:"created_by"`
@@ -71,11 +72,18 @@ func (a area) addReport(c *api.Call, in reportRequest) (Report, error) {
 	if err != nil {
 		return Report{}, err
 	}
-	r, err := compliance.AddReport.Submit(c, a.Proposer, regulatory.Filing{
+	filing := regulatory.Filing{
 		Jurisdiction: in.Jurisdiction, Type: in.Type, Filed: in.Status == regulatory.Filed, Narrative: key.Seal(in.Narrative),
 		Subject: in.Subject, Transactions: in.Transactions, DetectedAt: in.DetectedAt.Store(),
 		PeriodFrom: in.PeriodFrom, PeriodTo: in.PeriodTo, Reference: key.Seal(in.Reference), Supersedes: in.Supersedes,
-	})
+	}
+	if filing.Filed && filing.Subject != "" {
+		filing.Identity, err = identified.Seal(c, a.Personal, filing.Subject)
+		if err != nil {
+			return Report{}, err
+		}
+	}
+	r, err := compliance.AddReport.Submit(c, a.Proposer, filing)
 	return ShowReport(r, key.Text, r.CreatedAt), err
 }
 

@@ -11,13 +11,6 @@ import (
 	"coffer/store"
 )
 
-// Person is the originator or the beneficiary of a transfer.
-type Person struct {
-	Name    string  `json:"name" mod:"trim" validate:"required,max=140"`
-	Account string  `json:"account" mod:"trim" validate:"required,max=100"`
-	Address *string `json:"address" mod:"trim" validate:"min=1,max=300"`
-}
-
 // VASP is the provider on the other side.
 type VASP struct {
 	Name    string `json:"name" mod:"trim" validate:"required,max=140"`
@@ -40,6 +33,7 @@ type Transfer struct {
 	Amount      string                    `json:"amount"`
 	Originator  *Person                   `json:"originator"`
 	Beneficiary *Person                   `json:"beneficiary"`
+	Stated      *string                   `json:"stated_customer_name,omitzero" doc:"The name that an imported IVMS101 message gives our own customer"`
 	VASP        *Provider                 `json:"counterparty_vasp"`
 	TxID        *string                   `json:"txid" doc:"What the signer has reported, or else what an officer has entered"`
 	To          *string                   `json:"to_address" doc:"That its withdrawal pays, whatever the beneficiary's account says; null without a withdrawal"`
@@ -63,6 +57,11 @@ func ShowTransfer(t compliance.Transfer, chain compliance.OnChain, text func(str
 		Status: t.Status, Note: wire.Text(text(p.Note)),
 		Withdrawal: wire.Text(t.Withdrawal), Version: t.Version, UpdatedBy: wire.Text(t.UpdatedBy), CreatedAt: api.Time(t.CreatedAt), UpdatedAt: api.Time(t.UpdatedAt),
 	}
+	ours := p.Beneficiary
+	if f.Direction == outgoing {
+		ours = p.Originator
+	}
+	shown.Stated = wire.Text(personal.Parse[side](text(ours)).Stated)
 	if t.USD != asset.Unrated {
 		shown.USD = wire.Text(wire.Format(t.USD, "USD"))
 	}

@@ -16,6 +16,7 @@ func reportPages() []console.Page {
 	return []console.Page{
 		{Path: "/reports", Title: "Reports", Menu: console.People, Roles: roles, Show: showReports},
 		{Path: "/reports/{id}", Title: "Report", Under: "/reports", Roles: roles, Show: showReport},
+		{Path: "/reports/{id}/{file}", Under: "/reports", Roles: roles, Serve: download("/admin/compliance/reports/%v/export?format=%v")},
 	}
 }
 
@@ -71,6 +72,10 @@ func showReport(v *console.Visit) (console.Content, error) {
 			console.F("Period from", f.PeriodFrom), console.F("Period to", f.PeriodTo), console.F("Authority’s number", v.People.Text(f.Reference)),
 			console.F("Transactions", named), console.F("Supersedes", linkTo("reports", f.Supersedes)), console.F("Superseded by", linkTo("reports", r.SupersededBy)),
 		}, trace(v, "report", r.ID)...),
+	}
+	if store.VersionOf(v.View) >= 4 {
+		formats := []console.HTML{console.Link(path("reports", r.ID, "json"), "JSON"), console.Link(path("reports", r.ID, "csv"), "CSV")}
+		page.Aside = append(page.Aside, console.F("Export with evidence", console.Dotted(formats)))
 	}
 	if r.Case != "" {
 		page.Lead = console.Text("%v. Written for a decision on a case %v.", reportState(v, &r), v.When(r.CreatedAt))

@@ -19,6 +19,7 @@ func travelPages() []console.Page {
 	return []console.Page{
 		{Path: "/travel-rule", Title: "Travel Rule", Menu: console.Money, Roles: roles, Show: showTransfers},
 		{Path: "/travel-rule/{id}", Title: "Transfer", Under: "/travel-rule", Roles: roles, Show: showTransfer},
+		{Path: "/travel-rule/{id}/{file}", Under: "/travel-rule", Roles: roles, Serve: download("/compliance/travel-rule/%v/%v")},
 	}
 }
 
@@ -81,13 +82,21 @@ func transferHead(v *console.Visit, t compliance.Transfer) console.Card {
 func fillTransfer(v *console.Visit, row compliance.Transfer, c *console.Card) {
 	t := complianceapi.ShowTransfer(row, row.OnChain(v.View), v.People.Text)
 	side := func(p complianceapi.Person) console.HTML {
-		return console.Typed(strings.TrimSpace(p.Name + "\n" + p.Account + "\n" + given(p.Address)))
+		return console.Typed(strings.TrimSpace(p.Name + "\n" + p.Account + "\n" + given(p.Address) + "\n" + strings.TrimSpace(p.Town+" "+p.Country)))
 	}
 	c.Facts = console.Facts{
 		console.F("Originator", side(given(t.Originator))), console.F("Beneficiary", side(given(t.Beneficiary))),
 		console.F("Counterparty VASP", given(t.VASP).Name), console.F("Country of the VASP", given(given(t.VASP).Country)), console.F("External id", given(t.ExternalID)),
 		console.F("On the chain", given(t.TxID)), console.F("Note", given(t.Note)), console.F("Withdrawal", linkTo("withdrawals", row.Withdrawal)),
 	}
+	if t.Stated != nil {
+		c.Facts = append(c.Facts, console.F("Our customer, as the other side names them", *t.Stated))
+	}
+	export := console.Link(path("travel-rule", row.ID, "ivms101"), "Download")
+	if missing := complianceapi.MissingForIVMS101(v.View, v.People, &row); len(missing) > 0 {
+		export = console.Text("Needs %v", strings.Join(missing, ", "))
+	}
+	c.Facts = append(c.Facts, console.F("IVMS101", export))
 	if t.To != nil {
 		c.Facts = append(c.Facts, console.F("Address paid", console.Mono(*t.To)))
 	}
@@ -130,6 +139,13 @@ func particulars(t *complianceapi.Transfer) (fields []console.Field) {
 		add(side+".name", "Name of the "+side, p.Name)
 		add(side+".account", "Account of the "+side, p.Account)
 		add(side+".address", "Address of the "+side, given(p.Address))
+		add(side+".town", "Town of the "+side, p.Town)
+		add(side+".country", "Country of the "+side+", such as DE", p.Country)
+		add(side+".family_name", "Family name of the "+side, p.FamilyName)
+		add(side+".given_name", "Given names of the "+side, p.GivenName)
+		fields = append(fields, console.Field{Name: side + ".type", Label: "The " + side + " is", Value: p.Type, Optional: true, Choices: []console.Choice{
+			{Label: "Not known"}, {Value: "natural", Label: "A person"}, {Value: "legal", Label: "A company"},
+		}})
 	}
 	addSide("originator", given(t.Originator))
 	addSide("beneficiary", given(t.Beneficiary))

@@ -63,7 +63,7 @@ func Show(t funds.Transaction, text func(string) string) Transaction {
 		Reconciliation: reconciliation{cmp.Or(line.Status, "open"), wire.Text(line.External), unlessZero(line.Difference, t.Currency)},
 	}
 	for _, leg := range t.Legs {
-		out.Postings = append(out.Postings, posting{accountOf(leg), wallet.Side(leg.Net), wire.Format(leg.Net, t.Currency)})
+		out.Postings = append(out.Postings, posting{AccountOf(leg), wallet.Side(leg.Net), wire.Format(leg.Net, t.Currency)})
 	}
 	return out
 }
@@ -75,7 +75,8 @@ func unlessZero(amount ledger.Amount, currency string) *string {
 	return new(wire.Format(amount, currency))
 }
 
-func accountOf(leg funds.Leg) string {
+// AccountOf is the name by which staff know the account of a leg.
+func AccountOf(leg funds.Leg) string {
 	switch code := funds.CodeOf(leg.Account); {
 	case code == ledger.Customer:
 		return code + ":" + string(leg.Owner)

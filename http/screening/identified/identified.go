@@ -1,0 +1,93 @@
+// Package identified copies what the KYC of a VirtuOZ customer says into a report to an authority. The copy is
+// encrypted under the appliance's key, so that it stays as it was filed when the customer changes it or is erased.
+package identified
+
+import (
+	"coffer/fsm/identity"
+	"coffer/fsm/identity/kyc"
+	"coffer/fsm/screening"
+	"coffer/http/api"
+	"coffer/http/personal"
+	"coffer/store"
+)
+
+// Subject is whom a report is about. What is not known is empty.
+type Subject struct {
+	User        store.ID `json:"user_id"`
+	Email       string   `json:"email"`
+	DisplayName string   `json:"display_name"`
+	KYC         *KYC     `json:"kyc" doc:"null if the customer has handed nothing in"`
+}
+
+// KYC is a customer's latest submission.
+type KYC struct {
+	Status   string `json:"status"`
+	FullName string `json:"full_name"`
+	Address  string `json:"address"`
+	details
+}
+
+// details is the form in which VirtuOZ stores the rest of a submission.
+type details struct {
+	BirthDate string   `json:"birth_date"`
+	Country   string   `json:"country"`
+	Document  Document `json:"document"`
+}
+
+// Document is the identity document of a submission.
+type Document struct {
+	Type      string `json:"type"`
+	Number    string `json:"number"`
+	Country   string `json:"country"`
+	ExpiresOn string `json:"expires_on"`
+}
+
+// Of returns a customer as they stand, also if their account is closed and their data retained. It is nil for anybody
+// who is no customer of VirtuOZ.
+func Of(v *store.View, keys *personal.Keys, user store.ID, now store.Time) *Subject {
+	u, found := identity.Get(v, identity.VirtuOZ, user)
+	if !found {
+		return nil
+	}
+	people := keys.In(v)
+	people.Auditor = true
+	s := &Subject{User: user, Email: people.Text(u.Address), DisplayName: people.Text(u.Name)}
+	k := kyc.Of(v, identity.VirtuOZ, user)
+	if k.ID != "" {
+		s.KYC = &KYC{
+			Status:   kyc.SummaryOf(v, identity.VirtuOZ, user, now).Status.Word(),
+			FullName: people.Text(k.FullName),
+			Address:  people.Text(k.Address),
+			details:  personal.Value[details](people, k.Details),
+		}
+	}
+	return s
+}
+
+// Seal returns the value of regulatory.Filing.Identity for a report about a user. It is empty before version 4.
+func Seal(c *api.Call, keys *personal.Keys, user store.ID) (string, error) {
+	return seal(c, keys, func(*store.View) store.ID { return user })
+}
+
+// SealForCase is Seal for the report of a case of screening.
+func SealForCase(c *api.Call, keys *personal.Keys, id store.ID) (string, error) {
+	return seal(c, keys, func(v *store.View) store.ID {
+		found, _ := screening.CaseOf(v, id)
+		return found.ReportOf(v).Filing.Subject
+	})
+}
+
+func seal(c *api.Call, keys *personal.Keys, user func(*store.View) store.ID) (sealed string, err error) {
+	key, err := keys.Of(c, "")
+	if err != nil {
+		return "", err
+	}
+	err = c.Read(func(v *store.View) error {
+		subject := Of(v, keys, user(v), store.TimeOf(c.Time()))
+		if subject != nil && store.VersionOf(v) >= 4 {
+			sealed = personal.SealValue(key, subject)
+		}
+		return nil
+	})
+	return sealed, err
+}

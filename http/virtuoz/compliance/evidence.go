@@ -1,0 +1,216 @@
+package compliance
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"coffer/fsm"
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/fsm/product/compliance"
+	"coffer/fsm/regulatory"
+	"coffer/fsm/wallet/funds"
+	"coffer/http/api"
+	"coffer/http/books"
+	"coffer/http/personal"
+	"coffer/http/screening/identified"
+	"coffer/http/virtuoz/transactions"
+	"coffer/http/virtuoz/wire"
+	"coffer/store"
+)
+
+// dossier is a report with what is needed to read its evidence, in as many views as that takes.
+type dossier struct {
+	Report  Report              `json:"report"`
+	Frozen  bool                `json:"frozen"`
+	Height  uint64              `json:"chain_height"`
+	Subject *identified.Subject `json:"subject"`
+
+	filing regulatory.Filing
+	listed []regulatory.Transaction
+	zone   *time.Location
+	reader fsm.Reader
+}
+
+func (a area) openDossier(v *store.View, r regulatory.Report, now store.Time) (*dossier, error) {
+	people := a.Personal.In(v)
+	d := &dossier{Frozen: r.Frozen != nil, filing: r.Filing, reader: a.Reader}
+	e := r.Frozen
+	if d.Frozen {
+		// A later report must not change this one's export.
+		r.Status = regulatory.Filed
+		r.SupersededBy = ""
+		d.Subject = personal.Value[*identified.Subject](people, r.Filing.Identity)
+	} else {
+		e = compliance.EvidenceOf(v, &r.Filing)
+		d.Subject = identified.Of(v, a.Personal, r.Filing.Subject, now)
+	}
+	d.Report = ShowReport(r, people.Text, now)
+	d.Height = e.Height
+	d.listed = e.Listed
+	var err error
+	d.zone, err = books.LoadZone(cmp.Or(e.Zone, "UTC"))
+	return d, err
+}
+
+// evidence is one transaction of a report.
+type evidence struct {
+	ID        string   `json:"tx_id"`
+	Type      string   `json:"type"`
+	Status    string   `json:"status"`
+	User      *string  `json:"user_id"`
+	Amount    string   `json:"amount"`
+	Currency  string   `json:"currency"`
+	CreatedAt api.Time `json:"created_at"`
+	Entry     *entry   `json:"entry"` // nil if no money has moved
+}
+
+// entry is what the chain holds of a transaction.
+type entry struct {
+	ID       string    `json:"entry_id"`
+	Height   uint64    `json:"height"`
+	Hash     string    `json:"entry_hash"`
+	BookedAt api.Time  `json:"booked_at"`
+	Date     string    `json:"date"`
+	Postings []posting `json:"postings"`
+}
+
+type posting struct {
+	Account  string `json:"account"`
+	Side     string `json:"side"`
+	Amount   string `json:"amount"`
+	Currency string `json:"currency"`
+
+	net   ledger.Amount
+	owner store.ID
+}
+
+func (d *dossier) entryOf(v *store.View, f *ledger.Fact) *entry {
+	booked := store.Time(f.Entry.Time)
+	e := &entry{
+		ID: f.ID, Height: f.Entry.Index + 1, Hash: f.Entry.Chain.String(), BookedAt: api.Time(booked),
+		Date: d.dateOf(booked),
+	}
+	for _, leg := range f.Legs {
+		account, _ := ledger.Get(v, leg.Account)
+		side := "credit"
+		if leg.Net < 0 {
+			side = "debit"
+		}
+		e.Postings = append(e.Postings, posting{
+			Account: transactions.AccountOf(funds.Leg{Account: leg.Account, Owner: account.Owner}), Side: side,
+			Amount: wire.Format(leg.Net, account.Currency), Currency: account.Currency, net: leg.Net, owner: account.Owner,
+		})
+	}
+	return e
+}
+
+func (d *dossier) dateOf(t store.Time) string { return t.Std().In(d.zone).Format(time.DateOnly) }
+
+// each visits the listed transactions in their order, and then the others of a periodic report, oldest first.
+func (d *dossier) each(ctx context.Context, visit func([]evidence) error) error {
+	var part []evidence
+	err := d.reader.Read(ctx, fsm.Stale, func(v *store.View) error {
+		part = d.readListed(v)
+		return nil
+	})
+	after, through, isPeriodic := d.days()
+	for hasMore := isPeriodic; err == nil && hasMore; {
+		err = d.reader.Read(ctx, fsm.Stale, func(v *store.View) error {
+			if !ledger.Ready(v) {
+				return ledger.ErrNotReady
+			}
+			part, hasMore = d.readPeriod(v, part, &after, through)
+			return nil
+		})
+		if err == nil && hasMore {
+			err = visit(part)
+			part = nil
+		}
+	}
+	if err != nil {
+		return err
+	}
+	return visit(part)
+}
+
+func (d *dossier) readListed(v *store.View) (all []evidence) {
+	for _, t := range d.listed {
+		shown := evidence{
+			ID: string(t.ID), Type: t.Type, Status: t.Status, User: wire.Text(t.User),
+			Amount: wire.Format(ledger.Amount(t.Amount), t.Currency), Currency: t.Currency, CreatedAt: api.Time(t.CreatedAt),
+		}
+		if t.Height != 0 {
+			shown.Entry = d.entryOf(v, new(ledger.FactAt(v, t.Height-1)))
+		}
+		all = append(all, shown)
+	}
+	return all
+}
+
+// days bounds the part of the journal in which a periodic report's transactions lie. The bounds are two days wider than
+// its period, since the ledger's time zone may have changed since it was filed.
+func (d *dossier) days() (after ledger.Position, through ledger.Day, isPeriodic bool) {
+	const margin = 2
+	from, hasFrom := ledger.ParseDay(d.filing.PeriodFrom)
+	to, hasTo := ledger.ParseDay(d.filing.PeriodTo)
+	through = ledger.LastDay
+	if hasTo {
+		through = min(to, ledger.LastDay-margin) + margin
+	}
+	if hasFrom {
+		after.Day = max(from, margin) - margin
+	}
+	return after, through, d.filing.Type == "PERIODIC" && d.filing.PeriodFrom+d.filing.PeriodTo != ""
+}
+
+// entriesInPart is how many entries one view reads, so that a long period holds none for long.
+const entriesInPart = 1000
+
+func (d *dossier) readPeriod(v *store.View, part []evidence, after *ledger.Position, through ledger.Day) (_ []evidence, hasMore bool) {
+	read := 0
+	for at := range ledger.Journal(v, identity.VirtuOZ, *after, through) {
+		if at.Height > d.Height {
+			break
+		}
+		if read == entriesInPart {
+			return part, true
+		}
+		read++
+		*after = at
+		f := ledger.FactAt(v, at.Height-1)
+		e := d.entryOf(v, &f)
+		if d.selects(e) {
+			part = append(part, bookedAs(v, &f, e))
+		}
+	}
+	return part, false
+}
+
+// selects reports whether an entry lies in the period, moves the money of the subject if there is one, and is not listed.
+func (d *dossier) selects(e *entry) bool {
+	f := &d.filing
+	isInPeriod := e.Date >= f.PeriodFrom && (f.PeriodTo == "" || e.Date <= f.PeriodTo)
+	concerns := f.Subject == "" || slices.ContainsFunc(e.Postings, func(p posting) bool { return p.owner == f.Subject })
+	isListed := slices.ContainsFunc(d.listed, func(t regulatory.Transaction) bool { return t.Height == e.Height })
+	return isInPeriod && concerns && !isListed
+}
+
+// bookedAs describes an entry by what never changes. So it counts as posted, and a later reversal is an entry of its own.
+func bookedAs(v *store.View, f *ledger.Fact, e *entry) evidence {
+	shown := evidence{ID: f.TransactionID(), Type: f.Kind, Status: string(funds.Posted), Currency: f.Currency, CreatedAt: e.BookedAt, Entry: e}
+	shown.Amount = wire.Format(ledger.Amount(f.Amount), f.Currency)
+	t, found := funds.OfFact(v, f)
+	if found {
+		shown.ID = string(t.ID)
+		shown.Type = string(t.Type)
+		shown.CreatedAt = api.Time(t.CreatedAt)
+	}
+	at := slices.IndexFunc(e.Postings, func(p posting) bool { return p.owner != "" })
+	if at >= 0 {
+		shown.User = wire.Text(e.Postings[at].owner)
+	}
+	return shown
+}
