@@ -9,6 +9,7 @@ import (
 	"coffer/fsm/approval"
 	"coffer/fsm/audit/archive"
 	"coffer/fsm/audit/seal"
+	"coffer/fsm/card/risk"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
@@ -46,6 +47,7 @@ func (a *area) approvalRoutes() []api.Route {
 			Acts: changeRejections.And(seal.ErrNeeded, seal.ErrSaltUsed, errSaltMissing, payment.ErrNoRestore).And(linkActs...).
 				And(settings.UpdateSettings.Rejects...).And(identity.GrantRole.Rejects...).And(fsm.DisarmAlarm.Rejects...).
 				And(screening.Switch.Rejects...).And(screening.Decide.Rejects...).
+				And(risk.ErrDecides, risk.ErrNoModel).
 				And(book.Bind.Rejects...).And(book.ApprovePayout.Rejects...).And(payment.ErrNoUnmatched, payment.ErrLineScreened),
 			Words: payoutApprovalCodes,
 		}),
@@ -141,6 +143,10 @@ func (a *area) describeAct(v *store.View, people *personal.Reader, act approval.
 		return describeDecision(approval.InputOf(act, screening.Decide)), nil
 	case screening.SetRules.Name:
 		return describeRules(approval.InputOf(act, screening.SetRules)), nil
+	case risk.Install.Name:
+		return describeInstallation(approval.InputOf(act, risk.Install)), nil
+	case risk.Remove.Name:
+		return describeRemoval(approval.InputOf(act, risk.Remove)), nil
 	case link.Set.Name, link.Start.Name, link.Accept.Name, link.Dismiss.Name, link.Resend.Name:
 		return describeLinkAct(v, act), nil
 	case seal.RotateSalt.Name:

@@ -25,6 +25,13 @@ var workloads = []workload{
 	{"batches", 1, batchedPostings},
 	{"bank-batches", 1, batchedBankPostings},
 	{holdsAndCaptures, 1, placedHolds},
+	{"charges", 1, func(ctx context.Context, b *bank) (phase, error) {
+		err := b.open(ctx, b.Wallets)
+		if err != nil {
+			return phase{}, err
+		}
+		return cardCharges(ctx, b)
+	}},
 	{"cluster", 3, singlePostings},
 	{forwarded, 3, singlePostings},
 	{"lone", 1, func(ctx context.Context, b *bank) (phase, error) {

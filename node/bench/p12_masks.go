@@ -14,12 +14,10 @@ var masks = benchmark{id: "P12", measure: func(ctx context.Context, b *bank) ([]
 	if err != nil {
 		return nil, err
 	}
-	numbers, err := b.issue(ctx)
+	p, err := cardCharges(ctx, b)
 	if err != nil {
 		return nil, err
 	}
-	p := b.singles()
-	p.stream = func() stream { return b.charges(numbers) }
 	charged, err := b.transfer(ctx, p)
 	return append(charged.rate("mask charges, durable", 0),
 		figure{what: "  of the processor time of a transfer", value: charged.server / moved.server, unit: "x", atMost: 1.3}), err

@@ -52,6 +52,7 @@ type program struct {
 	Books     booksCommand     `cmd:"" help:"Print the trial balance, journal and statements of any ledger, and close periods."`
 	Payment   paymentCommand   `cmd:"" help:"Export payout files for the bank, and import its results and statements."`
 	Screening screeningCommand `cmd:"" help:"Import sanctions lists, check names, decide cases, and set the rules of transaction monitoring."`
+	Risk      riskCommand      `cmd:"" help:"Train, try and install a model that scores the charges of virtual cards."`
 	Settings  settingsCommand  `cmd:"" help:"Show and change the settings of a running cluster."`
 	Witness   witnessCommand   `cmd:"" help:"Cosign checkpoints on an auditor's machine, over HTTP or by files."`
 	Smoke     smokeCommand     `cmd:"" help:"Run a smoke test of each module of a running server."`

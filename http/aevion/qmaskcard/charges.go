@@ -67,6 +67,7 @@ type chargeResponse struct {
 	AmountCents    ledger.Amount     `json:"amountCents"`
 	Currency       string            `json:"currency"`
 	RiskScore      int64             `json:"riskScore"`
+	RiskModel      string            `json:"riskModel,omitzero" doc:"The model that has given the score; absent if the rules have"`
 	RemainingCents ledger.Amount     `json:"remainingCents" doc:"Of the mask's limit"`
 	AutoRevoked    bool              `json:"autoRevoked" doc:"The mask was for one payment"`
 	Flagged        bool              `json:"flagged"`
@@ -97,7 +98,7 @@ func (a *Area) charge(c *api.Call, in chargeRequest) (chargeResponse, error) {
 		return chargeResponse{}, declined(err)
 	}
 	return chargeResponse{
-		ID: done.ID, MaskID: done.Card, Status: mask.Authorized, AmountCents: done.Amount, Currency: done.Currency, RiskScore: done.Risk,
+		ID: done.ID, MaskID: done.Card, Status: mask.Authorized, AmountCents: done.Amount, Currency: done.Currency, RiskScore: done.Risk, RiskModel: done.Model,
 		RemainingCents: done.Left, AutoRevoked: done.Ended, Flagged: done.Flagged, TransactionID: wire.Given(done.Transaction),
 		LedgerEntryID: done.Entry, CreatedAt: api.Time(done.At), Idempotent: done.Repeated,
 	}, nil

@@ -34,10 +34,20 @@ type chargeView struct {
 	DeclineReason    *string           `json:"declineReason"`
 	RiskScore        int64             `json:"riskScore"`
 	RiskRules        []string          `json:"riskRules,omitzero" doc:"What makes up the score, for the owner of the mask"`
+	RiskModel        string            `json:"riskModel,omitzero" doc:"The model that has given the score; absent if the rules have"`
+	RiskInputs       []string          `json:"riskInputs,omitzero" doc:"The three inputs that have raised the model's score most, for the owner of the mask"`
+	ShadowRisk       *shadowView       `json:"shadowRisk,omitzero" doc:"What a model on trial has said, without effect, for the owner of the mask"`
+	Report           *reportView       `json:"report,omitzero" doc:"The owner's report of fraud, for the owner"`
 	Flagged          bool              `json:"flagged"`
 	PaymentRef       *string           `json:"paymentRef" doc:"For who has charged"`
 	LedgerEntryID    *string           `json:"ledgerEntryId"`
 	CreatedAt        api.Time          `json:"createdAt"`
+}
+
+type shadowView struct {
+	Model  string   `json:"model"`
+	Score  int64    `json:"score"`
+	Inputs []string `json:"inputs"`
 }
 
 // chargeOf shows a charge to one of its two sides.
@@ -53,8 +63,18 @@ func chargeOf(c *mask.Charge, to store.ID, text func(string) string) chargeView 
 	if to == c.By {
 		view.PaymentRef = wire.Given(c.Reference)
 	}
-	if to == c.Owner {
-		view.RiskRules = c.Fired
+	if c.Verdict != nil {
+		view.RiskModel = c.Verdict.Model
+	}
+	if to != c.Owner {
+		return view
+	}
+	view.RiskRules = c.Fired
+	if c.Verdict != nil {
+		view.RiskInputs = c.Verdict.Reasons()
+	}
+	if c.Shadow != nil {
+		view.ShadowRisk = &shadowView{Model: c.Shadow.Model, Score: c.Shadow.Score, Inputs: c.Shadow.Reasons()}
 	}
 	return view
 }
@@ -95,7 +115,11 @@ func (a *Area) charges(c *api.Call, in chargesRequest) (chargesResponse, error) 
 			}
 			examined, last = examined+1, number
 			if (in.Status == "" || in.Status == charge.Status()) && (in.MaskID == "" || in.MaskID == charge.Card) {
-				out.Charges = append(out.Charges, chargeOf(&charge, user(c), people.Text))
+				view := chargeOf(&charge, user(c), people.Text)
+				if charge.Owner == user(c) {
+					view.Report = reportOf(mask.ReportOf(v, charge.ID))
+				}
+				out.Charges = append(out.Charges, view)
 			}
 		}
 		c.Examined(examined)

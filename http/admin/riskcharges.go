@@ -1,0 +1,86 @@
+package admin
+
+import (
+	"cmp"
+
+	"coffer/fsm/card/mask"
+	"coffer/fsm/card/risk"
+	"coffer/fsm/ledger"
+	"coffer/http/api"
+	"coffer/http/books"
+	"coffer/store"
+)
+
+// RiskQuery says which charges are wanted.
+type RiskQuery struct {
+	Currency string `query:"currency" validate:"required,max=16"`
+	From     string `query:"from" validate:"max=10" doc:"The first day, in UTC"`
+	Next     int    `query:"next" validate:"min=0" doc:"The member next of the page before"`
+}
+
+// RiskCharges is a page of charges. It may be empty and yet have a next one.
+type RiskCharges struct {
+	Charges []RiskCharge `json:"charges"`
+	Next    int64        `json:"next,omitempty"`
+}
+
+// RiskCharge is a charge that has got a score, as training needs it.
+type RiskCharge struct {
+	ID       store.ID `json:"id"`
+	Time     int64    `json:"time" doc:"Seconds since 1970"`
+	Owner    store.ID `json:"owner"`
+	Merchant store.ID `json:"merchant,omitempty" doc:"Absent if the owner has charged"`
+	Amount   int64    `json:"amount"`
+	Fraud    bool     `json:"fraud,omitzero"`
+	Declined bool     `json:"declined,omitzero"`
+	Rules    int64    `json:"rules,omitempty" doc:"The score of the fixed rules"`
+	Inputs   []int64  `json:"inputs,omitempty" doc:"Absent for a charge from before version 4"`
+	Model    string   `json:"model,omitempty" doc:"The shadow model, or else the deciding one"`
+	Sum      int64    `json:"sum,omitempty" doc:"Of that model"`
+}
+
+func (a *area) riskCharges(c *api.Call, in RiskQuery) (RiskCharges, error) {
+	out := RiskCharges{Charges: []RiskCharge{}}
+	var from ledger.Day
+	wrong := books.ReadDay("from", in.From, &from)
+	if wrong != nil {
+		return out, api.Violated(wrong)
+	}
+	err := checkCardCurrency(in.Currency)
+	if err != nil {
+		return out, err
+	}
+	err = c.Read(func(v *store.View) error {
+		first := uint64(in.Next)
+		if first == 0 {
+			first = mask.FirstChargeAt(v, store.Time(int64(from)*store.Day))
+		}
+		for number, charge := range mask.ChargesFrom(v, first) {
+			if number-first == ledger.MaxExamined {
+				out.Next = int64(number)
+				break
+			}
+			if charge.Currency == in.Currency && charge.WasScored() {
+				out.Charges = append(out.Charges, riskChargeOf(v, &charge))
+			}
+		}
+		return nil
+	})
+	return out, err
+}
+
+func riskChargeOf(v *store.View, c *mask.Charge) RiskCharge {
+	shown := RiskCharge{
+		ID: c.ID, Time: risk.Seconds(c.At), Owner: c.Owner, Merchant: c.MerchantAccount(), Amount: int64(c.Amount),
+		Fraud: mask.ReportOf(v, c.ID).Stands(), Declined: c.Refusal != "", Rules: c.Risk, Inputs: c.Inputs,
+	}
+	if c.Verdict != nil {
+		shown.Rules = c.RulesRisk
+	}
+	verdict := cmp.Or(c.Shadow, c.Verdict)
+	if verdict != nil {
+		shown.Model = verdict.Model
+		shown.Sum = verdict.Sum
+	}
+	return shown
+}

@@ -1,0 +1,91 @@
+package qmaskcard
+
+import (
+	"net/http"
+
+	"coffer/fsm"
+	"coffer/fsm/card/mask"
+	"coffer/fsm/card/risk"
+	"coffer/fsm/identity"
+	"coffer/http/api"
+	"coffer/store"
+)
+
+func (a *Area) reportRoutes() []api.Route {
+	return []api.Route{
+		api.Post("/charges/{id}/report", a.report, api.Spec{
+			Summary:     "Report a charge as fraud",
+			Description: "By the owner of the mask, within 120 days. It moves no money and leaves the mask in force. A repeat returns the first report.",
+			Auth:        api.Bearer, Version: risk.Since, NotFound: mask.ErrNoCharge,
+			Rejections: fsm.Rejections{identity.ErrAuthRequired, mask.ErrNoCharge, mask.ErrTooOld, mask.ErrTooManyReports},
+			Words:      api.Codes{mask.ErrNoCharge.Code: {Status: http.StatusNotFound, Message: "None of your masks has such a charge."}},
+		}),
+		api.Post("/charges/{id}/report/dismiss", a.dismissReport, api.Spec{
+			Summary:     "Dismiss a report of fraud",
+			Description: "The charge then counts as a good one again, for its merchant and for training.",
+			Auth:        api.Bearer, Roles: []string{identity.MoneyAdmin}, Version: risk.Since,
+			Rejections: mask.DismissReport.Rejects, NotFound: mask.ErrNoReport,
+		}),
+	}
+}
+
+type reportView struct {
+	ChargeID    store.ID  `json:"chargeId"`
+	Status      string    `json:"status" validate:"oneof=reported dismissed"`
+	ReportedAt  api.Time  `json:"reportedAt"`
+	DismissedAt *api.Time `json:"dismissedAt"`
+}
+
+// reportOf returns nil for a charge that nobody has reported.
+func reportOf(r mask.Report) *reportView {
+	if r.At == 0 {
+		return nil
+	}
+	view := &reportView{ChargeID: r.Charge, Status: "reported", ReportedAt: api.Time(r.At)}
+	if !r.Stands() {
+		view.Status = "dismissed"
+		view.DismissedAt = new(api.Time(r.DismissedAt))
+	}
+	return view
+}
+
+type reportResponse struct {
+	OK bool `json:"ok"`
+	reportView
+}
+
+func answerReport(r mask.Report, err error) (reportResponse, error) {
+	if err != nil {
+		return reportResponse{}, err
+	}
+	return reportResponse{OK: true, reportView: *reportOf(r)}, nil
+}
+
+type reportRequest struct {
+	ID store.ID `path:"id" validate:"id"`
+}
+
+func (a *Area) report(c *api.Call, in reportRequest) (reportResponse, error) {
+	return answerReport(mask.ReportCharge.Submit(c, a.Proposer, mask.Subject{ID: in.ID}))
+}
+
+type dismissalRequest struct {
+	ID     store.ID `path:"id" validate:"id"`
+	Reason string   `json:"reason" mod:"trim" validate:"required,min=5,max=500"`
+}
+
+func (a *Area) dismissReport(c *api.Call, in dismissalRequest) (reportResponse, error) {
+	dismissal := mask.Dismissal{Charge: in.ID}
+	err := c.Read(func(v *store.View) error {
+		// The reason is about the owner, so it is erased with the owner's data.
+		key, err := a.Personal.Find(v, mask.ReportOf(v, in.ID).Owner)
+		if err == nil {
+			dismissal.Reason = key.Seal(in.Reason)
+		}
+		return err
+	})
+	if err != nil {
+		return reportResponse{}, err
+	}
+	return answerReport(mask.DismissReport.Submit(c, a.Proposer, dismissal))
+}
