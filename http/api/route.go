@@ -13,7 +13,6 @@ type Spec struct {
 	Summary     string
 	Description string
 	Operation   string // operationId of OpenAPI; made of method and path when empty
-	Since       string // the release that has brought it; empty for the first
 	Version     uint32 // of the state machine that it needs; before that it answers CodeNotFinalized
 	Deprecated  bool
 

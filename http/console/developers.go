@@ -18,13 +18,16 @@ func developerPages() []Page {
 	return []Page{
 		{Path: "/start", Title: "Quickstart", Public: true, Show: start},
 		{Path: "/developers", Title: "Quickstart", Menu: Build, Public: true, Show: quickstart},
-		{Path: "/developers/reference", Title: "API reference", Menu: Build, Public: true, Serve: func(*Visit) (api.Responder, error) { return Redirect("/docs"), nil }},
+		{Path: "/developers/reference", Title: "API reference", Menu: Build, Public: true, Serve: toAPIBrowser},
+		{Path: "/developers/openapi", Title: "API reference", Public: true, Serve: toAPIBrowser},
 		{Path: "/developers/errors", Title: "Error codes", Menu: Build, Public: true, Show: errorCodes},
 		{Path: "/developers/webhooks", Title: "Webhooks", Menu: Build, Public: true, Show: webhookGuide},
 		{Path: "/developers/limits", Title: "Rate limits", Menu: Build, Public: true, Show: rateLimits},
 		{Path: "/developers/changelog", Title: "Changelog", Menu: Build, Public: true, Show: changelog},
 	}
 }
+
+func toAPIBrowser(*Visit) (api.Responder, error) { return Redirect("/docs"), nil }
 
 // start is what a browser gets at /. A developer needs no sign-in to begin.
 func start(v *Visit) (Content, error) {
@@ -210,24 +213,4 @@ func limitOf(s *api.Surface, class api.Rate, caller fsm.ActorKind) string {
 
 func routeList(routes []string) HTML {
 	return Text(`<details><summary>%v</summary><code class="lines">%v</code></details>`, Count(len(routes), "route", "routes"), strings.Join(routes, "\n"))
-}
-
-func changelog(v *Visit) (Content, error) {
-	return v.bySurface(Content{
-		Headline: "This node runs Coffer " + v.console.Version, Lead: "Which release has brought which routes, and which of them will go.",
-	}, func(s *api.Surface) ([]Block, error) {
-		routes := map[[2]string][]string{}
-		for area, route := range published(s) {
-			change := [2]string{"Added in " + cmp.Or(route.Spec.Since, "the first release"), area.Tag}
-			if route.Spec.Deprecated {
-				change[0] = "Deprecated"
-			}
-			routes[change] = append(routes[change], routeName(area, route))
-		}
-		table := Table{Columns: []Column{Main("Area"), State("Change"), Free("Routes")}}
-		for _, change := range slices.SortedFunc(maps.Keys(routes), func(a, b [2]string) int { return cmp.Or(cmp.Compare(b[0], a[0]), cmp.Compare(a[1], b[1])) }) {
-			table.Add(change[1], change[0], routeList(routes[change]))
-		}
-		return []Block{table}, nil
-	})
 }

@@ -71,7 +71,7 @@ func TestADeveloperEntersOnceAndReadsTheGuide(t *testing.T) {
 	b.Stranger().Get(strings.TrimPrefix(b.Node.ConsoleLink(), b.URL)).Reads("This link was used").Lacks("Sign out")
 
 	for name, says := range map[string]string{
-		"": "A first transfer", "errors": "insufficient_balance", "webhooks": "X-Aevion-Signature", "limits": "1,234 for each address", "changelog": "the first release",
+		"": "A first transfer", "errors": "insufficient_balance", "webhooks": "X-Aevion-Signature", "limits": "1,234 for each address", "changelog": "Added in 0.0",
 	} {
 		r.Open(b.URL + "/developers/" + name + "?api=aevion")
 		r.Reads(says)

@@ -1,0 +1,56 @@
+package console
+
+import (
+	"cmp"
+	_ "embed"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+
+	"coffer/http/api"
+)
+
+// releasedRoutes has a line for each route of a release: the first release that offered it, its surface, its method and
+// its path. A test in http/contract makes it from the OpenAPI documents that the releases have served.
+//
+//go:embed releasedroutes.txt
+var releasedRoutes string
+
+var firstReleases = sync.OnceValue(func() map[string]string {
+	releases := map[string]string{}
+	for line := range strings.Lines(releasedRoutes) {
+		release, route, _ := strings.Cut(strings.TrimSpace(line), " ")
+		releases[route] = release
+	}
+	return releases
+})
+
+func changeOf(s *api.Surface, area *api.Area, route api.Route) string {
+	release, isReleased := firstReleases()[s.Name+" "+routeName(area, route)]
+	switch {
+	case route.Spec.Deprecated:
+		return "Deprecated"
+	case isReleased:
+		return "Added in " + release
+	}
+	return "Added in this version"
+}
+
+func changelog(v *Visit) (Content, error) {
+	return v.bySurface(Content{
+		Headline: "This node runs Coffer " + v.console.Version, Lead: "Which release has brought which routes. A deprecated route keeps working.",
+	}, func(s *api.Surface) ([]Block, error) {
+		routes := map[[2]string][]string{}
+		for area, route := range published(s) {
+			change := [2]string{changeOf(s, area, route), area.Tag}
+			routes[change] = append(routes[change], routeName(area, route))
+		}
+		newestFirst := func(a, b [2]string) int { return cmp.Or(cmp.Compare(b[0], a[0]), cmp.Compare(a[1], b[1])) }
+		table := Table{Columns: []Column{Main("Area"), State("Change"), Free("Routes")}}
+		for _, change := range slices.SortedFunc(maps.Keys(routes), newestFirst) {
+			table.Add(change[1], change[0], routeList(routes[change]))
+		}
+		return []Block{table}, nil
+	})
+}
