@@ -30,7 +30,7 @@ var surfaces = []struct {
 }
 
 // Trials are how operators try the surfaces of a running server.
-var Trials = []api.Trial{aevion.Trial}
+var Trials = []api.Trial{aevion.Trial, ledger.Trial, qash.Trial, vaultspay.Trial, virtuoz.Trial, mypayverse.Trial}
 
 // Surfaces makes every surface, those that are off included.
 func Surfaces(s api.Services) []api.Surface {

@@ -16,6 +16,7 @@ const (
 // Trial is the critical path of each module. With accounts of the operator's it moves the
 // smallest amount there is, and back.
 var Trial = api.Trial{
+	Surface: "aevion",
 	Register: api.Step{
 		Say: "register", Method: "POST", Path: "/api/auth/register",
 		Body: `{"email":"$EMAIL","password":"$PASSWORD"}`, Member: "token",

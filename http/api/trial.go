@@ -1,5 +1,7 @@
 package api
 
+import "net/http"
+
 // Trial is how operators try a surface on a running server: who acts, and the critical
 // path of each module. It knows a server by its public API only.
 //
@@ -7,6 +9,7 @@ package api
 // by Login if the operator has named an account for them, else by Register, on test
 // installations only. Both find $EMAIL and $PASSWORD.
 type Trial struct {
+	Surface         string // Naming it chooses all of its modules.
 	Register, Login Step
 	// Close ends an account that Register has opened, Logout the session of another one.
 	Close, Logout Step
@@ -20,7 +23,20 @@ type Walk struct {
 	Module string  // "qpaynet"
 	Health string  // path of its health; a server without it does not have the module
 	Checks []Check // in order, up to the first that fails
+
+	// Locked is a path of everyday use that refuses a caller without a credential. A proxy may fail it and yet let Health
+	// through, and an earlier release has it even if it lacks Health.
+	Locked string
+	// Credential names the words of the module's line in the file of accounts. Without that line no check is made.
+	// Those in brackets are optional.
+	Credential []string
+	// Prepare sets what every check of the module sends beyond its step, from what was kept. It may return a function
+	// that decodes the body of the answer.
+	Prepare func(r *http.Request, kept func(name string) string) (decode Decoder, err error)
 }
+
+// Decoder returns the plain body of an answer.
+type Decoder func(h http.Header, body []byte) ([]byte, error)
 
 // Check is a step, and what its answer must be besides a success. It may use $NAME for
 // what was kept in path, key and body, also by a module before: a step that keeps what
@@ -33,4 +49,9 @@ type Check struct {
 	Want  string // "valid=true": a member of the answer, and its value
 	// Unless is the code of a refusal that passes too, because a setting may ask for it.
 	Unless string
+	// Choose keeps values that take more than one member of the answer. If it returns a reason, the walk ends there
+	// without a fault.
+	Choose func(body []byte, kept func(name string) string) (values map[string]string, reason string)
+	// Declined is why the walk ends without a fault if the answer is 403, as for a key that may only read.
+	Declined string
 }

@@ -53,6 +53,7 @@ func New(s api.Services) api.Surface {
 		part("bank", a.bankRoutes(), a.lineRoutes(), a.payoutRoutes()),
 		part("documents"),
 	}
+	parts[len(parts)-1].Routes = []api.Route{api.HealthRoute()}
 	parts[3].Tellers = map[string]api.Teller{book.Published: a.webhookMessages}
 	surface := api.Surface{
 		Name: book.Platform, Title: "Coffer ledger API", Tenant: book.Platform, Areas: parts, Limits: a.limit, Webhooks: webhooks,
@@ -76,7 +77,7 @@ var tags = []openapi.Tag{
 	{Name: "books", Description: "Trial balance, financial statements, journal, closed periods and the proofs of their balances"},
 	{Name: "screening", Description: "Parties and payees that are checked against sanctions lists, and the cases that follow"},
 	{Name: "bank", Description: "The lines, payouts and reconciliation of a ledger that coffer payment bind has given a bank account"},
-	{Name: "documents", Description: "This document"},
+	{Name: "documents", Description: "This document, and the health of the API"},
 }
 
 // unknownInPath holds the rejection for an id or a name in a path that identifies nothing. Its key is

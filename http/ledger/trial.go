@@ -1,145 +1,68 @@
 package ledger
 
 import (
-	"cmp"
-	"net/http"
-	"strings"
+	"encoding/json"
+	"time"
 
-	"github.com/go-json-experiment/json"
-
-	"coffer/fsm/ledger/book"
 	"coffer/http/api"
-	"coffer/http/books"
-	"coffer/store"
 )
 
-type trialRequest struct {
-	period
-	Prefix      string      `query:"prefix" validate:"max=200" doc:"With which names begin, such as customers:. The totals are then those of these accounts"`
-	BalanceDays bool        `query:"balanceDays" doc:"Gives each item the sum of its daily balances, for interest. It needs from and to"`
-	Depth       api.Integer `query:"depth" validate:"min=1,max=100" doc:"Adds up the accounts that share so many segments, type and currency"`
-	Format      string      `query:"format" validate:"omitempty,oneof=json csv"`
-	paging
+// Trial reads a ledger, and holds one minor unit for a moment. It books nothing.
+var Trial = api.Trial{Surface: "ledger", Walks: []api.Walk{{
+	Module: "ledger", Health: Prefix + "/health", Locked: Prefix + "/accounts", Credential: []string{"KEY", "[DEBIT]", "[CREDIT]"},
+	Checks: []api.Check{
+		{Step: api.Step{Say: "list transactions", Method: "GET", Path: Prefix + "/transactions?limit=1", As: "KEY"}},
+		{Choose: chooseAccounts, Step: api.Step{Say: "list accounts", Method: "GET", Path: Prefix + "/accounts?status=open&limit=200", As: "KEY"}},
+		{Choose: chooseExpiry, Step: api.Step{Say: "read the clock", Method: "GET", Path: Prefix + "/health"}},
+		{Want: "status=held", Declined: "the key may not place a hold", Step: api.Step{
+			Say: "hold one minor unit", Method: "POST", Path: Prefix + "/holds", As: "KEY", Key: "smoke-$RUN",
+			Body: trialHold, Keep: "HOLD", Member: "id",
+		}},
+		{Want: "id=$HOLD", Step: api.Step{
+			Say: "repeat it under the same key: nothing is held twice", Method: "POST", Path: Prefix + "/holds", As: "KEY", Key: "smoke-$RUN", Body: trialHold,
+		}},
+		{Want: "status=released", Step: api.Step{Say: "release the hold", Method: "POST", Path: Prefix + "/holds/$HOLD/release", As: "KEY", Body: "{}"}},
+	},
+}}}
+
+const trialHold = `{"debit":"$DEBIT","credit":"$CREDIT","amount":1,"expiresAt":"$EXPIRY","description":"smoke test"}`
+
+type trialAccount struct {
+	Name, Type, Currency string
+	Available            int64
+	Overdraft            json.RawMessage
 }
 
-// Check parses the period, and requires both of its ends if balanceDays is set. It refuses paging for CSV.
-func (r *trialRequest) Check() *api.Violation {
-	wrong := r.period.Check()
-	switch {
-	case wrong != nil:
-		return wrong
-	case r.BalanceDays && r.first == 0:
-		return &api.Violation{Field: "from", Reason: "is required with balanceDays"}
-	case r.BalanceDays && r.last == 0:
-		return &api.Violation{Field: "to", Reason: "is required with balanceDays"}
-	case r.Format == "csv":
-		return r.checkUnpaged()
-	}
-	return nil
+func (a *trialAccount) canPay() bool {
+	growsByCredits := a.Type != "asset" && a.Type != "expense"
+	return growsByCredits && (a.Available > 0 || string(a.Overdraft) == `"unlimited"`)
 }
 
-type trialView struct {
-	Items  []books.RowView `json:"items"`
-	Totals books.Totals    `json:"totals"`
-	Next   api.Cursor      `json:"nextCursor,omitzero"`
-
-	file api.Flow
-}
-
-// Respond writes the format that was asked for.
-func (t trialView) Respond(c *api.Call, w http.ResponseWriter) error { return t.file.Answer(c, w, t) }
-
-// cursorOf returns the cursor of a page that begins with row. Cursors sort in the same order as their rows.
-func cursorOf(row *books.Row) string { return row.Name + "\x00" + row.Type() + "\x00" + row.Currency }
-
-// Computing the totals for a prefix reads all accounts with that prefix. So each page passes the
-// totals on in its cursor, after totalsMark, unless they take more than maxTotalBytes.
-const (
-	totalsMark    = "\x01"
-	maxTotalBytes = 700
-)
-
-func (a *area) trialBalance(c *api.Call, in trialRequest) (out trialView, err error) {
-	place, carried, _ := strings.Cut(string(in.Cursor), totalsMark)
-	if len(in.Cursor) > 0 && strings.Count(place, "\x00") != 2 {
-		return out, errCursor
+// chooseAccounts takes two listed accounts unless the operator has named them. It prefers the ledger's own money to a customer's.
+func chooseAccounts(body []byte, kept func(string) string) (map[string]string, string) {
+	if kept("CREDIT") != "" {
+		return nil, ""
 	}
-	var source books.Source
-	r := books.Request{Report: books.TrialBalanceReport, Format: in.Format, Depth: int(in.Depth.Value)}
-	err = readHistory(c, func(v *store.View, l book.Ledger) error {
-		r.Scope = in.scope(l)
-		r.BalanceDays = in.BalanceDays
-		live, err := books.Open(c.Context, v, a.Reader, nil, l.Name)
-		source = books.Prefixed{Source: live, Prefix: in.Prefix}
-		if err == nil && in.Prefix == "" && in.Format != "csv" {
-			out.Totals, err = books.TotalsOf(v, r.Scope)
-		}
-		return err
-	})
-	switch {
-	case err != nil:
-		return out, err
-	case in.Format == "csv":
-		out.file = r.Download(source)
-		return out, nil
-	case in.Prefix != "":
-		out.Totals, err = totalsOfRows(source, r.Scope, carried)
-	}
-	if err == nil {
-		err = out.fill(source, r, place, int(cmp.Or(in.Limit.Value, defaultLimit)))
-	}
-	if err == nil && in.Prefix != "" && len(out.Next) > 0 {
-		err = out.carryTotals()
-	}
-	return out, err
-}
-
-// fill lists up to limit rows, starting at the cursor from.
-func (t *trialView) fill(source books.Source, r books.Request, from string, limit int) error {
-	first, _, _ := strings.Cut(from, "\x00")
-	t.Items = []books.RowView{}
-	for row, err := range books.TrialBalance(source, r.Scope, r.Depth, first) {
-		switch place := cursorOf(&row); {
-		case err != nil:
-			return err
-		case len(t.Items) == limit:
-			t.Next = api.Cursor(place)
-			return nil
-		case place >= from:
-			view := row.View()
-			if r.BalanceDays {
-				view.BalanceDays = &row.BalanceDays
+	var page struct{ Items []trialAccount }
+	_ = json.Unmarshal(body, &page) // An answer that is no list has no accounts.
+	for _, wantsOwn := range []bool{true, false} {
+		for _, debit := range page.Items {
+			if !debit.canPay() || wantsOwn && debit.Type == "liability" {
+				continue
 			}
-			t.Items = append(t.Items, view)
+			for _, credit := range page.Items {
+				if credit.Currency == debit.Currency && credit.Name != debit.Name {
+					return map[string]string{"DEBIT": debit.Name, "CREDIT": credit.Name}, ""
+				}
+			}
 		}
 	}
-	return nil
+	return nil, "none of the first 200 accounts can take a hold: name two in --accounts, as ledger KEY DEBIT CREDIT"
 }
 
-func totalsOfRows(source books.Source, s books.Scope, carried string) (books.Totals, error) {
-	totals := books.Totals{}
-	if carried != "" {
-		if json.Unmarshal([]byte(carried), &totals) != nil {
-			return nil, errCursor
-		}
-		return totals, nil
-	}
-	s.BalanceDays = false
-	for row, err := range source.Rows(s, "") {
-		if err == nil {
-			err = totals.Add(row)
-		}
-		if err != nil {
-			return nil, err
-		}
-	}
-	return totals, nil
-}
-
-func (t *trialView) carryTotals() error {
-	encoded, err := json.Marshal(t.Totals)
-	if len(encoded) <= maxTotalBytes {
-		t.Next = append(append(t.Next, totalsMark...), encoded...)
-	}
-	return err
+// chooseExpiry lets the hold end by itself if the test is killed.
+func chooseExpiry(body []byte, _ func(string) string) (map[string]string, string) {
+	var health struct{ Time time.Time }
+	_ = json.Unmarshal(body, &health) // Without a time the hold is refused, which fails the test.
+	return map[string]string{"EXPIRY": health.Time.Add(5 * time.Minute).Format(time.RFC3339)}, ""
 }

@@ -37,6 +37,7 @@ func New(s api.Services) api.Surface {
 		return surface
 	}
 	keys, documents := wire.NewKeys(s.Tokens), wire.Area(wire.Surface, "Documents")
+	documents.Routes = []api.Route{api.HealthRoute()}
 	surface.Schemes = []api.Scheme{wire.Scheme(tokens, keys)}
 	surface.Areas = []api.Area{accounts.New(s, tokens), customers.New(s, keys, rail), payouts.New(s, rail), documents}
 	openapi.Serve(&surface, openapi.Served{Area: documents.Name, Pattern: "/openapi.json", Options: func(string) openapi.Options {
@@ -52,7 +53,7 @@ var tags = []openapi.Tag{
 	{Name: "Accounts", Description: "People register, prove their address and sign in"},
 	{Name: "Customers", Description: "Businesses with their settings, people, keys and wallets"},
 	{Name: "Transactions", Description: "Payouts, and all else that moves a customer's token"},
-	{Name: "Documents", Description: "This document"},
+	{Name: "Documents", Description: "This document, and the health of the API"},
 }
 
 // keyRequests is how many a key may make in a minute, unless everybody may make more.
@@ -61,7 +62,10 @@ const keyRequests = 600
 // limits counts by key, and all others by address.
 func limits(s api.Services) api.Limits {
 	requests := api.Settings(s, func(v *store.View) int { return int(settings.MyPayVerseRequests.Of(v)) })
-	return func(_ api.Rate, who *fsm.Actor) api.Limit {
+	return func(class api.Rate, who *fsm.Actor) api.Limit {
+		if class == api.RatePublic {
+			return api.Limit{Requests: api.HealthRequests}
+		}
 		limit := api.Limit{Requests: *requests(), Bucket: true}
 		if who.Kind == fsm.Key && limit.Requests > 0 {
 			limit.Requests, limit.ByUser = max(keyRequests, limit.Requests), true

@@ -45,7 +45,9 @@ func New(s api.Services) api.Surface {
 
 	keys := wire.NewKeys(s.Tokens)
 	surface.Schemes = wire.Schemes(keys, tokens, operators)
-	surface.Areas = []api.Area{partner.New(s, tokens), user.New(s), operator.New(s, keys), wire.Area("qash", "/api/v1/qash", "Documents")}
+	documents := wire.Area("qash", "/api/v1/qash", "Documents")
+	documents.Routes = []api.Route{api.HealthRoute()}
+	surface.Areas = []api.Area{partner.New(s, tokens), user.New(s), operator.New(s, keys), documents}
 	surface.Areas = append(surface.Areas, inquiry.New(s)...)
 	openapi.Serve(&surface, openapi.Served{Area: "qash", Pattern: "/openapi.json", Options: func(string) openapi.Options {
 		return openapi.Options{Title: surface.Title, Version: s.Version, Description: description, Tags: tags, Servers: []string{"/"}}
@@ -61,7 +63,7 @@ var tags = []openapi.Tag{
 	{Name: "User", Description: "What a partner does for one of its users"},
 	{Name: inquiry.Tag, Description: "A partner starts one, its user hands in documents, an operator decides"},
 	{Name: "Operator", Description: "Partners, keys, and what the bank says"},
-	{Name: "Documents", Description: "This document"},
+	{Name: "Documents", Description: "This document, and the health of the API"},
 }
 
 // strangers is how many requests a minute an address may make without a valid key.
@@ -70,7 +72,10 @@ const strangers = 30
 // limits counts by key or operator, and all others by address.
 func limits(s api.Services) api.Limits {
 	requests := api.Settings(s, func(v *store.View) int { return int(settings.QashRequests.Of(v)) })
-	return func(_ api.Rate, who *fsm.Actor) api.Limit {
+	return func(class api.Rate, who *fsm.Actor) api.Limit {
+		if class == api.RatePublic {
+			return api.Limit{Requests: api.HealthRequests}
+		}
 		if who.Kind == fsm.Anonymous {
 			return api.Limit{Requests: min(strangers, *requests())}
 		}

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"io"
@@ -13,17 +14,28 @@ import (
 )
 
 type smokeCommand struct {
-	Base     string   `required:"" env:"COFFER_BASE" placeholder:"URL" help:"Base URL of the server, such as https://api.bank.example."`
-	Accounts string   `env:"COFFER_SMOKE_ACCOUNTS" placeholder:"FILE" help:"File of test accounts without a second factor. Each line has payer, payee or admin, then an e-mail address and a password."`
+	Base     string   `required:"" env:"COFFER_BASE,SMOKE_BASE" placeholder:"URL" help:"Base URL of the server, such as https://api.bank.example."`
+	Accounts string   `env:"COFFER_SMOKE_ACCOUNTS" placeholder:"FILE" help:"File of test accounts and keys, one on a line. Accounts must have no second factor."`
 	JSON     bool     `name:"json" help:"Print all steps as JSON at the end."`
-	Modules  []string `arg:"" optional:"" name:"module" help:"Modules to test, such as qpaynet. The test fails if the server lacks one that you name. Default: all."`
+	Modules  []string `arg:"" optional:"" name:"module" help:"What to test: ledger, qash, vaultspay, virtuoz, mypayverse, aevion, or one of its modules such as qpaynet. The test fails if the server lacks one that you name. Default: all."`
 }
 
 // Help says what a test leaves behind, for whoever wants to run it against production.
 func (smokeCommand) Help() string {
 	return `The exit code is 0 if every step succeeds in every module that the server has.
 
-On a test installation the command registers its own users, gives them test money (which needs
+The file of --accounts has these lines. Without its line, an API is only asked for its health.
+
+  ledger KEY [DEBIT CREDIT]
+  qash KEY SECRET
+  vaultspay APP CLIENT_ID SECRET
+  virtuoz EMAIL PASSWORD
+  mypayverse KEY
+  payer EMAIL PASSWORD       (also payee and admin, for AEVION)
+
+The first five APIs are only read, except that one minor unit of the ledger is held and released.
+
+For AEVION on a test installation, the command registers its own users, gives them test money (which needs
 QPAYNET_STUB_DEPOSIT), and closes their accounts at the end. Their entries stay in the ledger. If
 --accounts names an admin, a decided proposal and a closed campaign stay too. Without an admin,
 proposals and campaigns are only read.
@@ -45,7 +57,7 @@ func (s *smokeCommand) Run(ctx context.Context) error {
 		if err != nil {
 			return exit.Usage{Err: err}
 		}
-		if test.Accounts, err = probe.ReadAccounts(string(text)); err != nil {
+		if test.Accounts, err = probe.ReadAccounts(bytes.NewReader(text)); err != nil {
 			return err
 		}
 	}
@@ -60,7 +72,7 @@ func (s *smokeCommand) Run(ctx context.Context) error {
 		err = display.PrintJSON(os.Stdout, report)
 	}
 	if err == nil && !report.OK {
-		return coded{exit.ExitFailed, fmt.Errorf("%s fails", report.Base)}
+		return coded{exit.ExitFailed, fmt.Errorf("%s: %s fails", strings.Join(report.Failures(), ", "), report.Base)}
 	}
 	return err
 }

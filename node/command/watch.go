@@ -12,14 +12,17 @@ import (
 )
 
 type watchCommand struct {
-	Base  []string      `required:"" env:"COFFER_BASE" placeholder:"URL,..." help:"Base URLs of the servers, such as https://a.bank.example,https://b.bank.example."`
+	Base  []string      `required:"" env:"COFFER_BASE,SMOKE_BASE" placeholder:"URL,..." help:"Base URLs of the servers, such as https://a.bank.example,https://b.bank.example."`
 	Every time.Duration `default:"5s" help:"Time between two requests to a module, at least a second. They count towards the rate limit of reads."`
 	Once  bool          `help:"Send ten requests and print the table. If something is not healthy, print it at once and exit with 1."`
 }
 
 // Help says what the times are.
 func (watchCommand) Help() string {
-	return `The command sends each module a small read that a majority of the cluster confirms, and reports it
+	return `The modules are ledger, qash, vaultspay, virtuoz, mypayverse and those of AEVION. A server that has none
+of them ends the command with 1.
+
+The command sends each module a small read that a majority of the cluster confirms, and reports it
 if there is no majority. The times cover the latest 100 responses. They are measured on this machine,
 so they include the network. For the times of customers' own calls, including writes, see the node's
 metric coffer_http_seconds. On a terminal the table is redrawn in place; otherwise the command prints

@@ -2,6 +2,7 @@ package probe
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -10,6 +11,7 @@ import (
 	"net/http"
 	"os"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -28,6 +30,7 @@ type answer struct {
 	took    time.Duration
 	status  int
 	sandbox bool // a test installation
+	header  http.Header
 	body    []byte
 	err     error // why there is none
 }
@@ -40,7 +43,42 @@ func (t *trial) ask(ctx context.Context, s api.Step) answer {
 	if err != nil {
 		return answer{err: err}
 	}
+	if t.prepare == nil {
+		return send(request)
+	}
+	decode, err := t.prepare(request, t.kept.text)
+	if err != nil {
+		return answer{err: err}
+	}
+	a := send(request)
+	if decode != nil && a.err == nil {
+		a.body, a.err = decode(a.header, a.body)
+	}
+	return a
+}
+
+// get reads a path without a credential, at a level of consistency.
+func get(ctx context.Context, base, path, level string) answer {
+	request, err := api.Step{Method: http.MethodGet, Path: path}.Request(ctx, base, "")
+	if err != nil {
+		return answer{err: err}
+	}
+	request.Header.Set("Coffer-Consistency", level)
 	return send(request)
+}
+
+// isRefusal reports whether the API itself has turned a caller without a credential away.
+func (a *answer) isRefusal() bool {
+	refusals := []int{http.StatusBadRequest, http.StatusUnauthorized, http.StatusForbidden, http.StatusTooManyRequests}
+	return a.err == nil && slices.Contains(refusals, a.status) && json.Valid(a.body)
+}
+
+// lockFault says what is wrong with the answer to a Walk's Locked; it is empty if nothing is.
+func (a *answer) lockFault() string {
+	if a.isRefusal() {
+		return ""
+	}
+	return cmp.Or(a.fault(""), "answered without asking for a credential")
 }
 
 func send(request *http.Request) (a answer) {
@@ -51,6 +89,7 @@ func send(request *http.Request) (a answer) {
 	}
 	a.body, err = io.ReadAll(io.LimitReader(response.Body, 1<<20))
 	a.err = errors.Join(err, response.Body.Close())
+	a.header = response.Header
 	a.took, a.status, a.sandbox = time.Since(began), response.StatusCode, response.Header.Get("Coffer-Sandbox") != ""
 	return a
 }
@@ -108,6 +147,8 @@ type value struct {
 
 func (v values) has(name string) bool { return v[name].text != "" }
 
+func (v values) text(name string) string { return v[name].text }
+
 // fill replaces $NAME by what was kept.
 func (v values) fill(text string, as func(string) string) string {
 	return os.Expand(text, func(name string) string { return as(v[name].text) })
@@ -135,7 +176,7 @@ func (v values) show(s api.Step) string {
 // secretMember is a member of answers that nobody should see.
 var secretMember = regexp.MustCompile(`(?i)(token|secret|password|virtualPan|otpauthUrl)$`)
 
-var secretText = regexp.MustCompile(`(?i)("[a-z]*(?:token|secret|password|virtualPan|otpauthUrl)"\s*:\s*)"[^"]*"`)
+var secretText = regexp.MustCompile(`(?i)("[a-z_]*(?:token|secret|password|virtualPan|otpauthUrl)"\s*:\s*)"[^"]*"`)
 
 // hide takes secrets out of an answer.
 func (v values) hide(answer string) string {

@@ -40,6 +40,28 @@ type Module struct {
 	State State  `json:"state"`
 	Note  string `json:"note,omitempty"` // why it was not walked to its end
 	Steps []Step `json:"steps"`
+
+	isNamed bool // The operator has asked for it, so the server must have it.
+}
+
+// module returns the module of a name, which it adds if the report has none.
+func (r *Report) module(name string) *Module {
+	at := slices.IndexFunc(r.Modules, func(m *Module) bool { return m.Name == name })
+	if at < 0 {
+		at = len(r.Modules)
+		r.Modules = append(r.Modules, &Module{Name: name, State: Passed, Steps: []Step{}})
+	}
+	return r.Modules[at]
+}
+
+// Failures names the modules that have failed, or that were asked for and are absent.
+func (r *Report) Failures() (names []string) {
+	for _, m := range r.Modules {
+		if m.State == Failed || m.State == Absent && m.isNamed {
+			names = append(names, m.Name)
+		}
+	}
+	return names
 }
 
 // State is how a walk has ended.
@@ -77,10 +99,7 @@ func (s *Smoke) Run(ctx context.Context) (*Report, error) {
 			return report, err
 		}
 	}
-	for _, m := range report.Modules {
-		asked := slices.Contains(s.Modules, m.Name)
-		report.OK = report.OK && m.State != Failed && (m.State != Absent || !asked)
-	}
+	report.OK = len(report.Failures()) == 0
 	if !slices.ContainsFunc(report.Modules, func(m *Module) bool { return m.State != Absent }) {
 		return report, fmt.Errorf("%s answers, and has none of these modules", s.Base)
 	}
@@ -102,7 +121,8 @@ func known(modules []string) error {
 		names = append(names, w.Module)
 	}
 	for _, name := range modules {
-		if !slices.Contains(names, name) {
+		isSurface := slices.ContainsFunc(coffer.Trials, func(t api.Trial) bool { return t.Surface == name })
+		if !slices.Contains(names, name) && !isSurface {
 			return exit.Usage{Err: fmt.Errorf("there is no module %s: choose from %s", name, strings.Join(names, ", "))}
 		}
 	}

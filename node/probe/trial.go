@@ -16,10 +16,12 @@ import (
 // trial is one surface while it is tried.
 type trial struct {
 	*api.Trial
-	smoke   *Smoke
-	report  *Report
-	kept    values
-	entered []person
+	smoke     *Smoke
+	report    *Report
+	kept      values
+	entered   []person
+	hasHealth bool                                                          // The server answers the health of the walk that is under way.
+	prepare   func(*http.Request, func(string) string) (api.Decoder, error) // of the walk that is under way
 }
 
 // person is somebody who has signed in.
@@ -32,7 +34,8 @@ type person struct {
 // fresh tells that people are registered, and not the operator's.
 func (t *trial) fresh() bool {
 	for who := range t.smoke.Accounts {
-		if !slices.Contains(t.Staff, who) {
+		isOfAnotherAPI := slices.ContainsFunc(walks(), func(w api.Walk) bool { return strings.EqualFold(w.Module, who) })
+		if !slices.Contains(t.Staff, who) && !isOfAnotherAPI {
 			return false
 		}
 	}
@@ -42,10 +45,11 @@ func (t *trial) fresh() bool {
 func (t *trial) run(ctx context.Context) error {
 	for i := range t.Walks {
 		w := &t.Walks[i]
-		if len(t.smoke.Modules) > 0 && !slices.Contains(t.smoke.Modules, w.Module) {
+		isNamed := slices.Contains(t.smoke.Modules, w.Module) || slices.Contains(t.smoke.Modules, t.Surface)
+		if len(t.smoke.Modules) > 0 && !isNamed {
 			continue
 		}
-		m := &Module{Name: w.Module, State: Passed, Steps: []Step{}}
+		m := &Module{Name: w.Module, State: Passed, Steps: []Step{}, isNamed: isNamed}
 		t.report.Modules = append(t.report.Modules, m)
 		if err := t.walk(ctx, w, m); err != nil {
 			return err
@@ -57,22 +61,60 @@ func (t *trial) run(ctx context.Context) error {
 	return nil
 }
 
-// walk makes the steps of a module up to the first that fails.
-func (t *trial) walk(ctx context.Context, w *api.Walk, m *Module) error {
-	health := api.Check{Step: api.Step{Say: "be healthy", Method: http.MethodGet, Path: w.Health}, Want: "status=ok"}
-	a := t.ask(ctx, health.Step)
-	switch {
-	case a.err != nil && len(t.report.Modules) == 1 && ctx.Err() == nil:
-		return fmt.Errorf("%w: %w", exit.ErrUnreachable, a.err)
-	case a.status == http.StatusNotFound:
+// greet reports whether the server has a module, and that is healthy.
+func (t *trial) greet(ctx context.Context, w *api.Walk, m *Module) (bool, error) {
+	health := api.Check{Step: api.Step{Say: "be healthy", Method: http.MethodGet, Path: w.Health}}
+	a := get(ctx, t.smoke.Base, w.Health, "linearizable")
+	if a.err != nil && len(t.report.Modules) == 1 && ctx.Err() == nil {
+		return false, fmt.Errorf("%w: %w", exit.ErrUnreachable, a.err)
+	}
+	locked := answer{status: http.StatusNotFound}
+	if w.Locked != "" && (a.status == http.StatusOK || a.status == http.StatusNotFound) {
+		locked = get(ctx, t.smoke.Base, w.Locked, "stale")
+	}
+	t.hasHealth = a.status != http.StatusNotFound
+	if !t.hasHealth && locked.status == http.StatusNotFound {
 		t.smoke.end(m, Absent, "this server does not have the module")
-		return nil
+		return false, nil
 	}
 	t.report.Sandbox = a.sandbox
-	if !t.judge(m, health, a) {
+	if t.hasHealth && !t.note(m, health, a, a.healthFault()) {
+		return false, nil
+	}
+	refuse := api.Check{Step: api.Step{Say: "refuse a stranger", Method: http.MethodGet, Path: w.Locked}}
+	return w.Locked == "" || t.note(m, refuse, locked, locked.lockFault()), nil
+}
+
+// lendCredential keeps the words of a module's line. It reports false if the file has none.
+func (t *trial) lendCredential(w *api.Walk) bool {
+	account := t.smoke.Accounts[strings.ToUpper(w.Module)]
+	if account == nil {
+		return false
+	}
+	const maxAppDigits = 12 // A longer word is a misplaced secret.
+	for i, word := range account.Words {
+		name := w.Credential[i]
+		t.kept[strings.Trim(name, "[]")] = value{text: word, secret: !isOptional(name) && (name != "APP" || len(word) > maxAppDigits)}
+	}
+	return true
+}
+
+// walk makes the steps of a module up to the first that fails.
+func (t *trial) walk(ctx context.Context, w *api.Walk, m *Module) error {
+	isHealthy, err := t.greet(ctx, w, m)
+	if !isHealthy {
+		return err
+	}
+	if w.Credential != nil && !t.lendCredential(w) {
+		t.smoke.end(m, Partly, "the rest needs this line in --accounts: "+lineOf(w))
 		return nil
 	}
+	t.prepare = w.Prepare
 	for _, c := range w.Checks {
+		if c.Path == w.Health && !t.hasHealth {
+			t.smoke.end(m, Partly, "the rest needs a server of a later release")
+			return nil
+		}
 		if c.Keep != "" && t.kept.has(c.Keep) || c.Fresh && !t.fresh() {
 			continue
 		}
@@ -81,11 +123,34 @@ func (t *trial) walk(ctx context.Context, w *api.Walk, m *Module) error {
 				return err
 			}
 		}
-		if !t.judge(m, c, t.ask(ctx, c.Step)) {
+		if !t.check(ctx, m, c) {
 			return nil
 		}
 	}
 	return nil
+}
+
+// check makes one step, and reports whether the walk goes on.
+func (t *trial) check(ctx context.Context, m *Module, c api.Check) bool {
+	a := t.ask(ctx, c.Step)
+	if c.Declined != "" && a.status == http.StatusForbidden && a.isRefusal() {
+		t.smoke.end(m, Partly, c.Declined)
+		return false
+	}
+	if !t.judge(m, c, a) {
+		return false
+	}
+	if c.Choose == nil {
+		return true
+	}
+	chosen, reason := c.Choose(a.body, t.kept.text)
+	for name, text := range chosen {
+		t.kept[name] = value{text: text}
+	}
+	if reason != "" {
+		t.smoke.end(m, Partly, reason)
+	}
+	return reason == ""
 }
 
 // enter signs a person in. The error is that the operator has to name an account.
@@ -100,7 +165,7 @@ func (t *trial) enter(ctx context.Context, m *Module, who string) (bool, error) 
 	case !t.fresh():
 		return false, exit.Usage{Err: fmt.Errorf("%s needs an account for %s: name it in --accounts. New ones are made on test installations only", m.Name, name)}
 	default:
-		p.registered, p.Account = true, &Account{"smoke-" + t.kept["RUN"].text + "-" + name + "@example.org", rand.Text()}
+		p.registered, p.Account = true, &Account{Email: "smoke-" + t.kept["RUN"].text + "-" + name + "@example.org", Password: rand.Text()}
 		step = t.Register
 	}
 	t.lend(&p)
@@ -112,9 +177,9 @@ func (t *trial) enter(ctx context.Context, m *Module, who string) (bool, error) 
 	return true, nil
 }
 
-// lend gives the next steps the address and the password of a person.
+// lend gives the next steps the address and the password of a person. What is no address may be a misplaced password.
 func (t *trial) lend(p *person) {
-	t.kept["EMAIL"], t.kept["PASSWORD"] = value{text: p.Email}, value{text: p.Password, secret: true}
+	t.kept["EMAIL"], t.kept["PASSWORD"] = value{text: p.Email, secret: !strings.Contains(p.Email, "@")}, value{text: p.Password, secret: true}
 }
 
 // leave closes what was opened for the trial, and signs everybody else out.
@@ -122,8 +187,7 @@ func (t *trial) leave(ctx context.Context) {
 	if len(t.entered) == 0 {
 		return
 	}
-	m := &Module{Name: "accounts", State: Passed, Steps: []Step{}}
-	t.report.Modules = append(t.report.Modules, m)
+	m := t.report.module("accounts")
 	for i := range t.entered {
 		p, step := &t.entered[i], t.Logout
 		if p.registered {
@@ -148,7 +212,12 @@ func (t *trial) judge(m *Module, c api.Check, a answer) bool {
 		}
 		t.kept[c.Keep] = value{text, secretMember.MatchString(c.Member)}
 	}
-	if c.As != "" {
+	return t.note(m, c, a, fault)
+}
+
+// note records a step, and reports whether it has passed.
+func (t *trial) note(m *Module, c api.Check, a answer, fault string) bool {
+	if slices.ContainsFunc(t.entered, func(p person) bool { return p.who == c.As }) {
 		c.Step = named(strings.ToLower(c.As), c.Step)
 	}
 	step := Step{Say: c.Say, Milliseconds: float64(a.took.Round(100*time.Microsecond)) / float64(time.Millisecond), Fault: fault}

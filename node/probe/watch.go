@@ -1,16 +1,17 @@
 package probe
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"net/http"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
-	"coffer/http/api"
 	"coffer/store/visible"
 )
 
@@ -26,12 +27,18 @@ type Watch struct {
 const (
 	watchPatience = 5 * time.Second
 	remembered    = 100 // latest times of a module
-	onceRounds    = 10  // without the first one
+	// lockInterval is the time between two requests without a credential, of which an API allows few.
+	lockInterval = 15 * time.Second
+	onceRounds   = 10 // without the first one
 )
 
 // health is how a module of a server has answered.
 type health struct {
 	base, module, path string
+	locked, lockFault  string // see api.Walk
+	cause              string // of no answer, in brackets
+	lockAskedAt        time.Time
+	isLockAbsent       bool
 	state              string          // as the module says, or why it says nothing
 	times              []time.Duration // of good answers, the latest last
 }
@@ -44,29 +51,63 @@ var errUnhealthy = errors.New("not everything is healthy")
 // Once prints how all modules stand after a few rounds. The first one that finds fault is
 // the last: whoever is silent would be waited for each time.
 func (w *Watch) Once(ctx context.Context) error {
-	all, ill := w.modules(), -1
-	for range onceRounds + 1 {
+	all := w.modules()
+	var fault error
+	for round := 0; round <= onceRounds && fault == nil; round++ {
 		w.round(ctx, all)
-		if ill = slices.IndexFunc(all, func(h *health) bool { return !h.healthy() }); ill >= 0 {
-			break
+		fault = cmp.Or(w.checkPresent(all), w.checkHealthy(all))
+	}
+	return cmp.Or(w.table(all), fault)
+}
+
+// checkHealthy names each module that is not healthy, and why a server does not answer.
+func (w *Watch) checkHealthy(all []*health) error {
+	var servers []string
+	for _, base := range w.Bases {
+		var ill []string
+		cause := ""
+		for _, h := range all {
+			if h.base == base && !h.healthy() {
+				ill = append(ill, h.module)
+				cause = cmp.Or(cause, h.cause)
+			}
+		}
+		if ill != nil {
+			servers = append(servers, strings.Join(ill, ", ")+" of "+base+cause)
 		}
 	}
-	if err := w.table(all); err != nil || ill < 0 {
-		return err
+	if servers == nil {
+		return nil
 	}
-	return fmt.Errorf("%w: %s of %s", errUnhealthy, all[ill].module, all[ill].base)
+	return fmt.Errorf("%w: %s", errUnhealthy, strings.Join(servers, "; "))
+}
+
+// checkPresent fails for a server that has no module at all, as when its URL leads elsewhere.
+func (w *Watch) checkPresent(all []*health) error {
+	for _, base := range w.Bases {
+		if !slices.ContainsFunc(all, func(h *health) bool { return h.base == base && h.state != string(Absent) }) {
+			return fmt.Errorf("%s answers, and has no module of Coffer", base)
+		}
+	}
+	return nil
 }
 
 // Run prints how all modules stand after each round, until the context ends.
 func (w *Watch) Run(ctx context.Context) error {
 	ticker := time.NewTicker(w.Every)
 	defer ticker.Stop()
-	for all := w.modules(); ; {
+	all := w.modules()
+	for isFirst := true; ; isFirst = false {
 		w.round(ctx, all)
 		if ctx.Err() != nil {
 			return nil
 		}
 		if err := w.print(all); err != nil {
+			return err
+		}
+		// Later on, a proxy may answer 404 for a moment, which must not end the watch.
+		err := w.checkPresent(all)
+		if isFirst && err != nil {
 			return err
 		}
 		select {
@@ -80,7 +121,7 @@ func (w *Watch) Run(ctx context.Context) error {
 func (w *Watch) modules() (all []*health) {
 	for _, base := range w.Bases {
 		for _, walk := range walks() {
-			all = append(all, &health{base: base, module: walk.Module, path: walk.Health})
+			all = append(all, &health{base: base, module: walk.Module, path: walk.Health, locked: walk.Locked})
 		}
 	}
 	return all
@@ -111,34 +152,53 @@ func (w *Watch) round(ctx context.Context, all []*health) {
 // ask puts one question. What it returns is why the server need not be asked more.
 func (h *health) ask(ctx context.Context) (silent string) {
 	connected := h.state != ""
-	a := h.get(ctx, "strong")
+	a := h.get(ctx, h.path, "strong")
 	if a.err != nil || a.status == http.StatusServiceUnavailable {
-		if alone := h.get(ctx, "stale"); alone.err == nil && alone.status == http.StatusOK {
+		if alone := h.get(ctx, h.path, "stale"); alone.err == nil && alone.status == http.StatusOK {
 			h.state = "no majority"
 			return h.state
 		}
 	}
 	if a.err != nil {
 		h.state = "no answer"
+		h.cause = " (" + a.err.Error() + ")"
 		return h.state
 	}
 	h.state = a.health()
+	if h.locked != "" && h.healthy() {
+		h.tryLock(ctx)
+	}
 	if connected && a.status == http.StatusOK { // the first answer had to open the connection
 		h.times = append(h.times[max(0, len(h.times)+1-remembered):], a.took)
 	}
 	return ""
 }
 
-// get reads the health of a module at a level of consistency.
-func (h *health) get(ctx context.Context, level string) answer {
+// tryLock lets a path of everyday use decide on the state, if its health has found no fault.
+func (h *health) tryLock(ctx context.Context) {
+	if time.Since(h.lockAskedAt) >= lockInterval {
+		a := h.get(ctx, h.locked, "stale")
+		h.lockAskedAt = time.Now()
+		h.isLockAbsent = a.status == http.StatusNotFound
+		h.lockFault = a.lockFault()
+	}
+	if h.state != string(Absent) || !h.isLockAbsent {
+		h.state = cmp.Or(h.lockFault, string(Passed))
+	}
+}
+
+func (h *health) get(ctx context.Context, path, level string) answer {
 	ctx, cancel := context.WithTimeout(ctx, watchPatience)
 	defer cancel()
-	request, err := api.Step{Method: http.MethodGet, Path: h.path}.Request(ctx, h.base, "")
-	if err != nil {
-		return answer{err: err}
+	return get(ctx, h.base, path, level)
+}
+
+// healthFault says what is wrong with the answer to a Walk's Health; it is empty if nothing is.
+func (a *answer) healthFault() string {
+	if a.err == nil && a.health() == string(Passed) {
+		return ""
 	}
-	request.Header.Set("Coffer-Consistency", level)
-	return send(request)
+	return a.fault("status=ok")
 }
 
 // health is what an answer says of a module, or the code of a refusal.
@@ -146,7 +206,16 @@ func (a *answer) health() string {
 	if a.status == http.StatusNotFound {
 		return string(Absent)
 	}
-	for _, name := range []string{"status", "error"} {
+	status, hasStatus := member(a.body, "status")
+	_, isPing := member(a.body, "data.message") // VaultsPay's contract has no status.
+	switch {
+	case a.status != http.StatusOK:
+	case hasStatus:
+		return status
+	case isPing:
+		return string(Passed)
+	}
+	for _, name := range []string{"error.code", "error", "message", "code"} {
 		if text, said := member(a.body, name); said {
 			return text
 		}
