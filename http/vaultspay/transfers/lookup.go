@@ -43,13 +43,21 @@ type ibanResponse struct {
 	Valid     bool         `json:"valid"`
 	Reference string       `json:"uniqueReference"`
 	Details   payeeDetails `json:"details"`
+	NameMatch nameMatch    `json:"nameMatch" validate:"oneof=MATCH CLOSE_MATCH NO_MATCH NOT_CHECKED" doc:"How accountTitle fits the holder of one of our accounts. Other banks' are NOT_CHECKED, and valid only says that the number is"`
 }
 
 func (a *area) validateIBAN(c *api.Call, in ibanRequest) (out ibanResponse, err error) {
 	err = c.Read(func(v *store.View) error {
 		payee, err := a.lookUp(v, in)
-		out = ibanResponse{true, payee.Number, detailsOf(payee)}
-		return err
+		if err != nil {
+			return err
+		}
+		out = ibanResponse{Valid: true, Reference: payee.Number, Details: detailsOf(payee), NameMatch: notChecked}
+		ours, found := account.ByIBAN(v, payee.Number)
+		if found {
+			out.NameMatch = matchNames(in.Owner, a.Personal.In(v).Text(ours.Title(v)))
+		}
+		return nil
 	})
 	return out, err
 }
