@@ -14,7 +14,7 @@ ifeq ($(shell command -v $(firstword $(shell $(GO) env CC))),)
 export CGO_ENABLED = 0
 endif
 
-.PHONY: help run cluster build dist check program test tests race lint golangci bench golden geth provider typescript compiled-client lint-python previous check-faults faults simulate soak fuzz clients screenshots picture clean
+.PHONY: help run cluster build dist check program test tests race lint golangci bench golden geth provider typescript ivms101 compiled-client lint-python previous check-faults faults simulate soak fuzz clients screenshots picture clean
 .PHONY: format vet slowest test-packages test-releases test-smoke test-system test-system-packages test-slow
 .PHONY: test-race test-dates test-new-year test-summer-time test-deadlines test-faults test-mixed-releases test-other-faults test-all
 
@@ -125,7 +125,7 @@ test-race: program ## Test the packages with goroutines under the race detector.
 
 # DATED has the packages whose results depend on the day, and UNDATED their tests that do not.
 DATED   := ./http/contract ./http/console/books ./http/console/bank ./http/vaultspay ./http/virtuoz/staff
-UNDATED := ^TestAPI$$/^road$$|^TestOpenAPI$$|$(SLOW)
+UNDATED := ^TestAPI$$/^road$$|^TestIVMS101|^TestACustomerReadsHelp|^TestOpenAPI$$|$(SLOW)
 
 test-dates: program ## Run the dated tests at 23:30 on 31 December, and while Europe's summer time ends.
 	@$(EACH) test-new-year test-summer-time
@@ -227,6 +227,14 @@ TSC            := $(TYPESCRIPT_DIR)/node_modules/.bin/tsc
 typescript: ## Install npm's typescript once. Without it the client for TypeScript is not tested.
 	@"$(TSC)" --version 2>/dev/null | grep -qx 'Version $(TYPESCRIPT)' && exit; \
 	npm install --prefix "$(TYPESCRIPT_DIR)" --ignore-scripts --no-audit --no-fund --loglevel=error typescript@$(TYPESCRIPT)
+
+# Where http/virtuoz/staff looks for the judge of Travel Rule exports.
+IVMS101     := 2.0.0
+IVMS101_DIR := $(USER_CACHE)/coffer/ivms101
+
+ivms101: ## Install npm's ivms101 once. Without it no outside validator judges the Travel Rule exports.
+	@grep -qs '"version": "$(IVMS101)"' "$(IVMS101_DIR)/node_modules/ivms101/package.json" && exit; \
+	npm install --prefix "$(IVMS101_DIR)" --ignore-scripts --no-audit --no-fund --loglevel=error ivms101@$(IVMS101)
 
 # The program carries the compiled client, so that neither its build nor its users need a compiler.
 TYPESCRIPT_CLIENT := http/ledger/client/typescript

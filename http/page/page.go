@@ -17,6 +17,11 @@ import (
 //go:embed style.css
 var Style []byte
 
+// DOM is the script dom.js, with which pages make their elements, notices and forms.
+//
+//go:embed dom.js
+var DOM []byte
+
 // policy lets a page load its own files and call its own server, and nothing else. No
 // text becomes markup: browsers that know trusted types refuse it.
 const policy = "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self'; img-src data:; " +
@@ -36,6 +41,12 @@ func GuardFramed(h http.Header, origins []string) {
 	if len(origins) > 0 {
 		h.Set("Content-Security-Policy", strings.Replace(policy, "frame-ancestors 'none'", "frame-ancestors "+strings.Join(origins, " "), 1))
 	}
+}
+
+// GuardWithImages is Guard for a page with a published text, whose images may be on any host.
+func GuardWithImages(h http.Header) {
+	Guard(h)
+	h.Set("Content-Security-Policy", strings.Replace(policy, "img-src data:", "img-src data: https:", 1))
 }
 
 // File answers a page, or a file that pages load. The name says its type. Browsers ask

@@ -16,6 +16,11 @@ import (
 // who is that column of the contract. A party to a contract is a customer.
 var who = map[string]string{
 	"GET /health":                                       "public",
+	"GET /help":                                         "public",
+	"GET /help/{slug}":                                  "public",
+	"GET /help-files/style.css":                         "public",
+	"GET /help-files/dom.js":                            "public",
+	"GET /help-files/tickets.js":                        "public",
 	"GET /readiness":                                    "public",
 	"GET status":                                        "public",
 	"GET openapi.json":                                  "public",
@@ -120,6 +125,8 @@ var who = map[string]string{
 	"POST admin/transactions/{tx_id}/flag":                      "compliance, operator",
 	"POST admin/transactions/{tx_id}/resolve":                   "compliance, operator (2F)",
 	"POST admin/transactions/{tx_id}/reconcile":                 "operator",
+	"GET admin/compliance/reports/{report_id}/export":           "compliance",
+	"GET compliance/travel-rule/{transfer_id}/ivms101":          "compliance",
 	"GET admin/compliance/reports":                              "compliance",
 	"GET admin/escrow/contracts":                                "support, compliance, operator",
 	"GET admin/events/export/{aggregate_type}/{aggregate_id}":   "compliance",

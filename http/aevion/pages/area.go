@@ -1,5 +1,5 @@
 // Package pages is where the links of the AEVION surface lead: payment requests,
-// receipts, top-ups, campaigns, confirmed addresses and new passwords. A page holds no
+// receipts, top-ups, campaigns, the dashboard, confirmed addresses and new passwords. A page holds no
 // data. Its script asks the public API, as its reader.
 package pages
 
@@ -33,6 +33,8 @@ var views = []view{
 	{Name: "receipt", Title: "Receipt", patterns: []string{"/qpaynet/receipts/{id}"}},
 	{Name: "deposit", Title: "Top-up", patterns: []string{"/qpaynet/deposit", "/qpaynet/deposit/success"}},
 	{Name: "campaign", Title: "Campaign", Opens: true, patterns: []string{"/qgood/{id}", "/qgood/{id}/thanks/{donation}"}},
+	{Name: "campaigns", Title: "Campaigns", patterns: []string{"/qgood"}},
+	{Name: "dashboard", Title: "Your money", Opens: true, patterns: []string{"/dashboard"}},
 	{Name: "verify", Title: "Confirm your address", patterns: []string{"/auth/verify"}},
 	{Name: "reset", Title: "Choose a new password", patterns: []string{"/auth/reset"}},
 }
@@ -44,6 +46,7 @@ func New() api.Area {
 		area.Routes = append(area.Routes, api.Raw(pattern, page.File(name, content), api.Spec{Auth: api.Public, Rate: rate, Hidden: true}))
 	}
 	add("/pages/style.css", "style.css", page.Style, api.RateRead)
+	add("/pages/dom.js", "dom.js", page.DOM, api.RateRead)
 	add("/pages/currencies.js", "currencies.js", currenciesScript(), api.RateRead)
 	area.Routes = append(area.Routes, api.Raw("/pages/amount", http.HandlerFunc(readAmount), api.Spec{Auth: api.Public, Rate: api.RateRead, Hidden: true}))
 	scripts, _ := fs.Glob(files, "*.js") // fails for a wrong pattern only

@@ -124,6 +124,16 @@ func Call[T any](b *Bank, who Person, path string, body any) (out T) {
 	return out
 }
 
+// Read sends a GET of somebody and reads its answer.
+func Read[T any](b *Bank, who Person, path string) (out T) {
+	b.T.Helper()
+	err := json.Unmarshal(b.Send(http.MethodGet, who, path, nil), &out)
+	if err != nil {
+		b.T.Fatal(err)
+	}
+	return out
+}
+
 // Send makes a call of somebody, which has to succeed.
 func (b *Bank) Send(method string, who Person, path string, body any) []byte {
 	b.T.Helper()

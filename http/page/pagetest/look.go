@@ -18,7 +18,7 @@ import (
 )
 
 // Sizes of screens, in pixels.
-const narrow, wide, high = 390, 1280, 800
+const narrow, wide, high = 360, 1280, 800
 
 //go:embed testdata/axe.min.js.gz
 var packedAxe []byte

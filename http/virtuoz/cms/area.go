@@ -30,7 +30,7 @@ func New(s api.Services) []api.Area {
 		a.readerRoutes(), a.mailRoutes(), utilityRoutes(),
 		desk[legalContent]{s, content.Legal}.routes(), desk[helpContent]{s, content.Help}.routes(),
 		desk[emailContent]{s, content.Email}.routes(), desk[landingContent]{s, content.Landing}.routes(),
-	)...)}
+	)...), a.helpCentre()}
 }
 
 // language is embedded in a body that may choose one.

@@ -43,9 +43,13 @@ func (a area) landing(c *api.Call, in slugPath) (out landingPage, err error) {
 }
 
 // read asks the state which edition is live. Only its first reader renders it.
-func (a area) read(c *api.Call, kind content.Kind, slug string) (out ready, err error) {
+func (a area) read(c *api.Call, kind content.Kind, slug string) (ready, error) {
+	return a.readAs(c, kind, slug, rendition{page: kind != content.Landing && api.WantsPage(c.Header("Accept"))})
+}
+
+func (a area) readAs(c *api.Call, kind content.Kind, slug string, form rendition) (out ready, err error) {
 	var text content.Content
-	out.page = kind != content.Landing && api.WantsPage(c.Header("Accept"))
+	out.rendition = form
 	err = c.Read(func(v *store.View) error {
 		var ok bool
 		if out.document, ok = content.Live(v, kind, slug, language{}.locales(c)); !ok {

@@ -50,8 +50,9 @@ type renderedSection struct {
 
 // rendition is a published document as JSON or as a page.
 type rendition struct {
-	document content.Document
-	page     bool
+	document   content.Document
+	page       bool
+	isInCentre bool // as a page of the help centre
 }
 
 // ready is a rendition with its bytes.
@@ -70,6 +71,9 @@ func (r rendition) render(c content.Content) ([]byte, error) {
 	head := edition{Slug: name.Slug, Locale: name.Locale, Version: live.Number, Title: c.Title, PublishedAt: api.Time(live.At)}
 	text := legalText{head, c.Body, markdown.HTML(c.Body)}
 	switch {
+	case r.isInCentre:
+		article, err := renderCentre(http.StatusOK, "article", text)
+		return article.body, err
 	case r.page:
 		var out bytes.Buffer
 		err := pageTemplate.Execute(&out, text)
