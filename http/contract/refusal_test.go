@@ -148,7 +148,8 @@ func walkLimits(t *testing.T, c *apiContract) {
 	r := newRoad(t, c, startAPI(t, withLimits("1", map[string]string{})))
 	const attempts = 3 // two are enough, unless a new minute begins between them
 	for _, e := range c.reached() {
-		if e.ofLedgers() && !e.protected() {
+		isHealth := e.route.Spec.Operation == api.HealthRoute().Spec.Operation && e.route.Spec.Rate == api.RatePublic
+		if isHealth || e.ofLedgers() && !e.protected() {
 			useUpAllowance(r, e)
 			continue
 		}

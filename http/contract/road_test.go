@@ -43,6 +43,7 @@ func walkRoads(t *testing.T, c *apiContract) (left int) {
 		"expired":     walkExpired,
 		"otp":         walkExpiredOTP,
 		"masks":       walkExpiredMask,
+		"reports":     walkReportLimits,
 		"quotes":      walkExpiredQuote,
 		"turnover":    walkTurnover,
 		"encryption":  walkEncryption,

@@ -132,6 +132,7 @@ const (
 var apiEnvironment = withLimits("0", withSecrets(map[string]string{
 	"AEVION_CHAIN_VERIFY_INTERVAL": "0", "COFFER_CHECKPOINT_INTERVAL": "0", "FRONTEND_URL": "https://aevion.app", "QMASKCARD_OFF_HOURS": "",
 	"QPAYNET_ADMIN_EMAILS": "admin@example.org", "ZTIDE_ADMIN_EMAILS": "admin@example.org", "QGOOD_ADMIN_EMAILS": "admin@example.org", "QCHAINGOV_ADMIN_EMAILS": "admin@example.org",
+	"VIRTUOZ_VASP":          "Example Bank AG;Hauptstrasse;1;10115;Berlin;DE",
 	"VIRTUOZ_OPERATOR_KEYS": operatorKeys, "VIRTUOZ_CLUSTER_ID": "virtuoz-test", "COFFER_HOST_VIRTUOZ": virtuozHost,
 	"QASH_ADMIN_TOKEN":  "ana:ana-" + apiTokenKey + ",ben:ben-" + apiTokenKey,
 	"ZTIDE_SERVICE_KEY": apiServiceKey, "AUTH_JWT_SECRET": apiTokenKey, "VEILNETX_SALT": apiSalt, "COFFER_DATA_KEY": apiDataKey,

@@ -28,8 +28,8 @@ type rule struct {
 // rules are the architecture. The first rule whose folder matches counts.
 var rules = []rule{
 	{"", list("node/command"), nil},
-	{"node/command", list("fsm/ledger fsm/money fsm/screening http/admin http/books node node/clients node/warehouse node/display node/variables node/exit node/keystore node/offline node/operator node/pki snapshot/audit node/bench node/probe node/witness node/offsite/... node/transit http/egress http/secret"), list("github.com/alecthomas/kong github.com/dustin/go-humanize/...")},
-	{"node/probe", list("node node/exit http http/api"), nil},
+	{"node/command", list("fsm/ledger fsm/money fsm/screening http/admin http/books node node/clients node/risk node/warehouse node/display node/variables node/exit node/keystore node/offline node/operator node/pki snapshot/audit node/bench node/probe node/witness node/offsite/... node/transit http/egress http/secret"), list("github.com/alecthomas/kong github.com/dustin/go-humanize/...")},
+	{"node/probe", list("node node/exit http http/api http/rail/statement"), nil},
 	{"store/osfile", nil, list("golang.org/x/sys/...")},
 	{"store/visible", nil, list("golang.org/x/text/width")},
 	{"store/boltpage", nil, nil},
@@ -83,6 +83,7 @@ var rules = []rule{
 	{"http/screening/list", list("http/rail/statement"), list("golang.org/x/text/...")},
 	{"http/screening/match", list("http/latin http/screening/list"), list("golang.org/x/text/...")},
 	{"http/screening/screener", list("http/collector http/personal http/screening/list http/screening/match http/secret fsm/... store"), nil},
+	{"http/screening/identified", list("http/api http/personal fsm/... store"), nil},
 	{"http/screening/monitor", list("fsm/... ledgerchain store"), nil},
 	{"http/screening/cases", list("http/api http/personal http/screening/screener fsm/... ledgerchain store"), nil},
 	{"http/ledger/client", nil, nil},
@@ -121,6 +122,7 @@ var rules = []rule{
 	{"node/tools/dist", list("node/clients"), nil},
 	{"node/clients", list("node/exit http/ledger"), nil},
 	{"node/warehouse", list("node/display node/exit http/api http/books/changes http/ledger/client store/osfile"), list("github.com/parquet-go/parquet-go")},
+	{"node/risk", list("node/display node/exit http/admin http/rail/statement fsm/card/mask fsm/card/risk fsm/ledger fsm/money"), list("golang.org/x/text/width")},
 	{"node/tools/simulate", nil, nil},
 	{"node/tools/testenv", nil, nil},
 	{"node/tools/testreport", nil, nil},
@@ -149,7 +151,7 @@ var rules = []rule{
 
 // cores stand in the order in which they may know each other.
 var cores = list("money settings serial identity identity/rbac wallet/limits outbox outbox/history file identity/kyc identity/reputation ledger approval regulatory screening money/asset wallet " +
-	"identity/access payment/settlement payment ledger/book identity/member wallet/funds custody custody/hotwallet identity/holder wallet/account card/issuing")
+	"identity/access payment/settlement payment ledger/book identity/member wallet/funds custody custody/hotwallet identity/holder wallet/account card/issuing card/risk")
 
 func list(names string) []string { return strings.Fields(names) }
 
@@ -187,7 +189,7 @@ func allowed(folder, path string) bool {
 // but no other surface.
 func allowedInSurface(surface, path string) bool {
 	name, _, _ := strings.Cut(surface, "/")
-	patterns := list("coffer/http/api coffer/http/auth coffer/http/books coffer/http/books/changes coffer/http/books/safeguarding coffer/http/rail/bankfile coffer/http/rail/bankimport coffer/http/console coffer/http/console/bank coffer/http/egress coffer/http/rail/evm coffer/http/markdown coffer/http/notice coffer/http/openapi coffer/http/page coffer/http/payee coffer/http/screening/... coffer/http/secret coffer/http/personal coffer/http/phone coffer/http/rail/stripe coffer/fsm/... coffer/store coffer/ledgerchain " +
+	patterns := list("coffer/http/api coffer/http/auth coffer/http/books coffer/http/books/changes coffer/http/books/safeguarding coffer/http/rail/bankfile coffer/http/rail/bankimport coffer/http/console coffer/http/console/bank coffer/http/egress coffer/http/latin coffer/http/rail/evm coffer/http/markdown coffer/http/notice coffer/http/openapi coffer/http/page coffer/http/payee coffer/http/screening/... coffer/http/secret coffer/http/personal coffer/http/phone coffer/http/rail/stripe coffer/fsm/... coffer/store coffer/ledgerchain " +
 		"github.com/hashicorp/golang-lru/v2 github.com/go-json-experiment/json/... coffer/http/" + name + "/...")
 	return slices.ContainsFunc(patterns, func(p string) bool { return matches(p, path) })
 }
@@ -431,6 +433,8 @@ var skips = map[string]string{
 	"http/page/pagetest/reader.go NewReader":                                      "needs Chromium",
 	"http/oidc/oidctest/certified.go StartCertified":                              "needs oidc-provider, which make provider installs",
 	"snapshot/audit/interop_test.go TestTheSecondVerifierAgrees":                  "needs Python",
+	"http/virtuoz/staff/evidence_test.go hledgerDebits":                           "needs hledger",
+	"http/virtuoz/staff/ivms101_test.go validateIVMS101":                          "needs npm's ivms101, which make ivms101 installs",
 	"http/books/hledger_test.go hledger":                                          "needs hledger",
 	"node/tools/manual/recipes_linux_test.go newMachine":                          "needs openssl",
 	"http/rail/evm/keys_test.go recoverKeys":                                      "needs openssl",

@@ -137,15 +137,20 @@ func (a *aevionAPI) chargeMask(s step) {
 		return
 	}
 	number := masks[0].VirtualPan
+	var charge struct{ ID string }
 	a.request(func() {
 		a.meetings.note(reference, aevion, cards)
 		a.meetStop(reference, customer)
 		in := object{"virtualPan": number, "merchantName": "Books", "amountCents": amount, "paymentRef": reference}
-		if a.canSignIn(heir) && a.as(heir).post("/qmaskcard/charges", in, nil, "declined", "mask_not_found") {
+		if a.canSignIn(heir) && a.as(heir).post("/qmaskcard/charges", in, &charge, "declined", "mask_not_found") {
 			a.noteCardPaying(number, customer, reference)
 			a.move(customer, heir, amount)
 		}
 	})
+	// The owner reports every third charge as fraud, which must move no money. Before version 4 they cannot.
+	if charge.ID != "" && amount%3 == 0 && a.canSignIn(customer) {
+		a.as(customer).post("/qmaskcard/charges/"+charge.ID+"/report", object{}, nil, "upgrade_not_finalized", "charge_not_found")
+	}
 }
 
 func (a *aevionAPI) revokeMask(s step) {
