@@ -18,7 +18,10 @@ import (
 )
 
 // Sizes of screens, in pixels.
-const narrow, wide, high = 360, 1280, 800
+const narrow, wide, high = 390, 1280, 800
+
+// narrowest is the width that the pages for customers must fit.
+const narrowest = 360
 
 //go:embed testdata/axe.min.js.gz
 var packedAxe []byte
@@ -27,7 +30,11 @@ var packedAxe []byte
 // labels. Where SCREENSHOTS names a folder it leaves pictures there, by day and by night.
 func (r *Reader) Fits(name string) {
 	r.t.Helper()
-	for _, width := range []int64{narrow, wide} {
+	widths := []int64{narrow, wide}
+	if Ask[bool](r, `document.body.classList.contains("door")`) {
+		widths[0] = narrowest
+	}
+	for _, width := range widths {
 		r.do(chromedp.EmulateViewport(width, high))
 		if needs := Ask[int64](r, "document.documentElement.scrollWidth"); needs > width {
 			r.t.Errorf("%s needs %d pixels of %d", name, needs, width)
