@@ -78,7 +78,7 @@ func TestAModelDecidesInPlaceOfTheRulesAndSaysWhy(t *testing.T) {
 	s.Equal([]any{tried.Risk, tried.Verdict == nil, tried.Shadow.Score, tried.Shadow.Reasons()[0]}, []any{int64(0), true, int64(90), "amount_ratio"})
 
 	s.install(model, false)
-	s.declines(order(card, 9000), mask.ErrRisk)
+	_ = s.declines(order(card, 9000), mask.ErrRisk)
 	paid := s.pay(s.issue(func(t *mask.Terms) { t.Limits[0].Amount = 400 }), 400)
 	s.Equal([]any{paid.Risk, paid.RulesRisk, len(paid.Fired), paid.Verdict.Model}, []any{int64(10), int64(25), 0, model.ID})
 
@@ -89,10 +89,10 @@ func TestAModelDecidesInPlaceOfTheRulesAndSaysWhy(t *testing.T) {
 func TestLocksAndLimitsHoldWhateverTheModelSays(t *testing.T) {
 	s := open(bank.New(t, fsmtest.Options{}))
 	s.install(bank.RiskModel(risk.Amount, risk.MaxAmount), false)
-	s.declines(order(s.issue(nil), 10_001), mask.ErrAboveLimit)
+	_ = s.declines(order(s.issue(nil), 10_001), mask.ErrAboveLimit)
 	locked := s.issue(func(t *mask.Terms) { t.Controls = []mask.Control{{Fact: mask.Merchant, Values: []string{"other"}}} })
-	s.declines(order(locked, 1), mask.ErrMerchant)
-	s.declines(order(s.issue(func(t *mask.Terms) { t.Limits[0].Amount = 90_000_000 }), 10_000_001), mask.ErrNoFunds)
+	_ = s.declines(order(locked, 1), mask.ErrMerchant)
+	_ = s.declines(order(s.issue(func(t *mask.Terms) { t.Limits[0].Amount = 90_000_000 }), 10_000_001), mask.ErrNoFunds)
 }
 
 func TestOneOwnerCannotHaveAMerchantDeclined(t *testing.T) {
@@ -109,7 +109,7 @@ func TestOneOwnerCannotHaveAMerchantDeclined(t *testing.T) {
 
 	before := s.Balance(s.purse)
 	s.report(second)
-	s.declines(order(card, 10), mask.ErrRisk)
+	_ = s.declines(order(card, 10), mask.ErrRisk)
 	s.Equal(s.Balance(s.purse), before)
 
 	bank.By(s.Bank, s.Admin(), mask.DismissReport, mask.Dismissal{Charge: second.ID, Reason: "sealed"})
@@ -131,7 +131,7 @@ func TestAModelThatDeclinesTooManyRaisesAnAlarmUntilItIsRemoved(t *testing.T) {
 	card := s.issue(nil)
 	for range 30 {
 		s.Equal(alarms(), 0)
-		s.declines(order(card, 10), mask.ErrRisk)
+		_ = s.declines(order(card, 10), mask.ErrRisk)
 	}
 	s.Equal(alarms(), 1)
 	bank.By(s.Bank, bank.Root, risk.Remove, risk.Removal{})

@@ -86,7 +86,7 @@ func TestAShadowModelLeavesTheDecidingOneInPlace(t *testing.T) {
 	bank.By(b, fsm.Actor{Kind: fsm.Operator, ID: "coffer", From: "finn@b"}, settings.UpdateSettings, dualControl)
 	b.As(fsm.Actor{Kind: fsm.Operator, ID: "coffer", From: "erin@a"})
 	fsmtest.Must(b.Machine, risk.Remove, risk.Removal{OnlyShadow: true})
-	fsmtest.Rejects(b.Machine, risk.Remove, risk.Removal{}, fsm.ErrSecondOperator)
+	_ = fsmtest.Rejects(b.Machine, risk.Remove, risk.Removal{}, fsm.ErrSecondOperator)
 	b.Equal(roles(), [2]string{second.ID, ""})
 	b.As(fsm.Actor{Kind: fsm.Operator, ID: "coffer", From: "finn@b"})
 	fsmtest.Must(b.Machine, risk.Remove, risk.Removal{})
