@@ -57,7 +57,8 @@ func (s *smokeCommand) Run(ctx context.Context) error {
 		if err != nil {
 			return exit.Usage{Err: err}
 		}
-		if test.Accounts, err = probe.ReadAccounts(bytes.NewReader(text)); err != nil {
+		test.Accounts, err = probe.ReadAccounts(bytes.NewReader(text))
+		if err != nil {
 			return err
 		}
 	}
