@@ -3,6 +3,10 @@ package staff_test
 import (
 	"encoding/csv"
 	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
 	"os/exec"
 	"slices"
 	"strings"
@@ -13,8 +17,10 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/rbac"
+	"coffer/fsm/ledger"
 	"coffer/http/books"
 	"coffer/http/page/pagetest"
+	"coffer/node"
 )
 
 type reportExport struct {
@@ -137,6 +143,76 @@ func TestTheTotalsOfAPeriodicReportAreHledgers(t *testing.T) {
 	}
 	if diff := cmp.Diff(hledgerDebits(t, journal.String(), days[1]), got); diff != "" || len(got) != 2 {
 		t.Errorf("the totals are %v: %s", got, diff)
+	}
+}
+
+func TestAFiledReportOutlastsItsSubject(t *testing.T) {
+	h := open(t, "VIRTUOZ_OPENING_BALANCE", "")
+	subject, admin := h.joins("zarina", rbac.Customer), h.joins("aigul", rbac.Admin)
+	report := h.post(admin, "/compliance/reports", body{
+		"jurisdiction": "US", "type": "SAR", "status": "filed", "narrative": "Layering", "subject_user_id": subject.ID,
+	}, "report_id")
+	before := h.exports(admin, report, "json")
+	for _, status := range []string{"closed", "erased"} {
+		h.post(admin, "/admin/users/"+subject.ID+"/status", body{"status": status, "reason": "She has asked for it."}, "")
+	}
+	after := h.exports(admin, report, "json")
+	if after != before || !strings.Contains(after, subject.Email) {
+		t.Errorf("the export was\n%s\nand is\n%s", before, after)
+	}
+}
+
+func TestALongPeriodIsExportedWholeOrNotAtAll(t *testing.T) {
+	const customers, currencies = 150, 7
+	h := open(t, append(pagetest.Secrets(), "VIRTUOZ_OPENING_BALANCE", "USD:1,EUR:1,GBP:1,CHF:1,CAD:1,AUD:1,JPY:1")...)
+	day := h.Clock.Now().UTC().Format(time.DateOnly)
+	for i := range customers - 2 { // The officer and the demo user have balances too.
+		h.registers(fmt.Sprint("customer", i), rbac.Customer)
+	}
+	officer := h.joins("cora", rbac.Compliance)
+	report := h.post(officer, "/compliance/reports", body{
+		"jurisdiction": "DE", "type": "PERIODIC", "status": "filed", "narrative": "A day", "period_from": day, "period_to": day,
+	}, "report_id")
+	whole := h.exportOf(officer, report)
+	if len(whole.Transactions) != customers*currencies || len(whole.Totals) != currencies || whole.Totals[0].Amount != "150.00" {
+		t.Fatalf("%d transactions with the totals %v", len(whole.Transactions), whole.Totals)
+	}
+
+	h.Clock.Advance(48 * time.Hour)
+	archive := t.TempDir()
+	h = house{h.Restored(h.BacksUp(), func(c *node.Config) { c.ArchiveDir = archive })}
+	h.archives(day)
+	officer.Token = h.post(officer, "/auth/login", body{"email": officer.Email, "password": pagetest.Password}, "access_token")
+	check(t, os.Rename(archive, archive+".away"))
+	request, err := http.NewRequestWithContext(t.Context(), http.MethodGet, h.URL+"/api/v1/admin/compliance/reports/"+report+"/export", http.NoBody)
+	check(t, err)
+	request.Header.Set("Authorization", "Bearer "+officer.Token)
+	response, err := http.DefaultClient.Do(request)
+	check(t, err)
+	check(t, response.Body.Close())
+	if response.StatusCode != http.StatusServiceUnavailable {
+		t.Errorf("without the archive the export answers %s", response.Status)
+	}
+	check(t, os.Rename(archive+".away", archive))
+	if diff := cmp.Diff(whole, h.exportOf(officer, report)); diff != "" {
+		t.Errorf("a restore and the archive have changed the export: %s", diff)
+	}
+}
+
+// archives closes the books through a day, and moves their history into the archive.
+func (h house) archives(day string) {
+	through, _ := ledger.ParseDay(day)
+	_, err := h.Operator.CloseAll(h.T.Context(), through, nil)
+	check(h.T, err)
+	_, err = h.Operator.Seal(h.T.Context())
+	check(h.T, err)
+	check(h.T, h.Operator.Archive(h.T.Context(), false, io.Discard, nil))
+}
+
+func check(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
 	}
 }
 
