@@ -8,6 +8,9 @@ const Expiring = "expiring"
 // RestartBlocked is the kind of the alarm about a node that runs, but could not start again, because the key service does not unwrap its secrets.
 const RestartBlocked = "restart_blocked"
 
+// NotSigning is the kind of the alarm about a node that cannot sign checkpoints, although it has keys or the cluster has signed before.
+const NotSigning = "not_signing"
+
 // AlarmVersion is the state-machine version from which RaiseAlarm takes a kind.
 func AlarmVersion(kind string) uint32 {
 	switch {
@@ -15,7 +18,7 @@ func AlarmVersion(kind string) uint32 {
 		return 2
 	case kind == ArchiveUnreadable, IsSiteAlarm(kind):
 		return 3
-	case kind == Expiring, kind == RestartBlocked:
+	case kind == Expiring, kind == RestartBlocked, kind == NotSigning:
 		return 4
 	}
 	return 0

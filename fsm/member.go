@@ -18,6 +18,8 @@ type Member struct {
 	AdmittedBy string `cbor:"6,keyasint,omitempty"`
 	RemovedBy  string `cbor:"7,keyasint,omitempty"`
 	MayVote    bool   `cbor:"8,keyasint,omitempty"` // see LetVote
+
+	Planned *Planned `cbor:"9,keyasint,omitempty" since:"4"`
 }
 
 // Announced is what a node says of itself when it connects to the leader.
@@ -97,7 +99,8 @@ func Epochs(r store.Reader) []EpochBegun {
 // log's time decides, which a view may be behind: Admit has the last word.
 func TokenAdmits(v *store.View, hash store.ID, node string) bool {
 	t, known := tokens.Get(v, hash)
-	return known && t.admits(node, v.Applied().Time)
+	m, _ := MemberOf(v, node)
+	return known && t.admits(node, v.Applied().Time) || m.HasToken(hash)
 }
 
 // admits tells whether the token lets a node in at a time.

@@ -60,6 +60,8 @@ type Admission struct {
 	Node    string   `cbor:"1,keyasint"`
 	Address string   `cbor:"2,keyasint"`           // of the cluster port
 	Token   store.ID `cbor:"3,keyasint,omitempty"` // keyed hash; empty for the founder
+
+	Key store.ID `cbor:"4,keyasint,omitempty" since:"4"` // only of a planned member, see Planned
 }
 
 // Admit makes a node known. It uses up the token; the founder of a cluster needs
@@ -80,6 +82,8 @@ func admit(ctx *Context, c Admission) (Nothing, error) {
 		return Nothing{}, ErrMemberRemoved
 	case known && (m.Seen.Boots > 0 || c.Token == ""):
 		return Nothing{}, ErrMemberExists
+	case m.HasToken(c.Token):
+		return Nothing{}, admitPlanned(ctx, m, c)
 	}
 	admitted := Member{ID: c.Node, Address: c.Address, Admitted: ctx.Now}
 	if c.Token != "" || len(Members(ctx)) > 0 {

@@ -49,7 +49,7 @@ const ArchiveUnreadable = "archive_unreadable"
 
 // freezing tells of each kind of alarm whether it stops business writes.
 var freezing = map[string]bool{Diverged: true, NoSpace: true, ClockSkew: false, RolledBack: false, ActsAlone: false, Safeguarding: false, ArchiveUnreadable: false,
-	OffsiteBehind: false, OffsiteDamaged: false, Superseded: true, Expiring: false, RestartBlocked: false}
+	OffsiteBehind: false, OffsiteDamaged: false, Superseded: true, Expiring: false, RestartBlocked: false, NotSigning: false}
 
 var (
 	clusters = store.NewTable("system.cluster", func(*Cluster) store.ID { return "cluster" })
@@ -109,6 +109,7 @@ func WithSystem(modules []Module) []Module {
 			Handle(CreateToken, createToken), Handle(Admit, admit), Handle(RemoveMember, removeMember), Handle(LetVote, letVote),
 			Handle(Announce, announce), Handle(FinalizeUpgrade, finalizeUpgrade), Handle(BeginEpoch, beginEpoch),
 			Handle(RecordAction, recordAction), Handle(BeginLedger, beginLedger), Handle(FillIndexes, fillIndexes),
+			Handle(PlanMembers, planMembers), Handle(EndPlan, endPlan),
 		},
 		Invariants: []Invariant{
 			{Name: "the freeze counts the alarms", Check: freezeCounts},

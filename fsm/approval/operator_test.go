@@ -66,7 +66,10 @@ func TestDangerousActsOfOperatorsNeedTwo(t *testing.T) {
 	})
 	customer := identity.Subject{Tenant: identity.AEVION, User: store.ID(o.customer.ID)}
 	administrator := identity.Subject{Tenant: identity.AEVION, User: store.ID(o.first.ID)}
+	invitee := fsmtest.Must(o.Machine, identity.OpenAccount, identity.Invitee{Tenant: identity.AEVION, User: identity.Register{Email: "new"}, Role: identity.OnCall})
+	invitation := identity.RoleChange{Subject: identity.Subject{Tenant: identity.AEVION, User: invitee.ID}, Role: identity.OnCall}
 	for command, act := range map[string]func() error{
+		identity.Invite.Name:         func() error { return bank.Submit(o.Bank, identity.Invite, invitation) },
 		settings.UpdateSettings.Name: func() error { return o.change("QPAYNET_FEE_PPM", "0") },
 		fsm.RemoveMember.Name:        func() error { return bank.Submit(o.Bank, fsm.RemoveMember, fsm.Removal{Node: "node-1"}) },
 		fsm.LetVote.Name:             func() error { return bank.Submit(o.Bank, fsm.LetVote, fsm.Voters{Nodes: []string{"node-2"}}) },

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"coffer/fsm"
+	"coffer/fsm/settings"
 	"coffer/store"
 )
 
@@ -12,6 +13,8 @@ var (
 	ErrEmailTaken     = fsm.Reject(fsm.Conflict, "email_already_exists")
 	ErrBadCredentials = fsm.Reject(fsm.Unauthenticated, "invalid_credentials")
 	ErrNoSession      = fsm.Reject(fsm.NotFound, "session_not_found")
+
+	ErrRegistrationClosed = fsm.Reject(fsm.Forbidden, "registration_closed")
 )
 
 // Register is the input of RegisterUser. The password is already hashed, and Key
@@ -34,10 +37,13 @@ type LoggedIn struct {
 
 // RegisterUser creates a user in the caller's tenant and opens a session.
 var RegisterUser = fsm.Command[Register, LoggedIn]{
-	Name: "identity.register/1", Rejects: fsm.Rejections{ErrEmailTaken},
+	Name: "identity.register/1", Rejects: fsm.Rejections{ErrEmailTaken, ErrRegistrationClosed},
 }
 
 func register(ctx *fsm.Context, c Register) (LoggedIn, error) {
+	if !settings.Registration.Of(ctx) {
+		return LoggedIn{}, ErrRegistrationClosed
+	}
 	u, err := create(ctx, c)
 	if err != nil {
 		return LoggedIn{}, err
@@ -65,10 +71,14 @@ func create(ctx *fsm.Context, c Register) (User, error) {
 	if !HasTenant(ctx, ctx.Actor.Tenant) {
 		return User{}, ErrAuthRequired // nodes and operators belong to none
 	}
-	if _, taken := ByEmail(ctx, ctx.Actor.Tenant, c.Email); taken {
+	return createIn(ctx, ctx.Actor.Tenant, c)
+}
+
+func createIn(ctx *fsm.Context, tenant string, c Register) (User, error) {
+	if _, taken := ByEmail(ctx, tenant, c.Email); taken {
 		return User{}, ErrEmailTaken
 	}
-	u := User{ID: newUserID(ctx), Tenant: ctx.Actor.Tenant, Email: c.Email, Address: c.Address, Name: c.Name, CreatedAt: ctx.Now}
+	u := User{ID: newUserID(ctx, tenant), Tenant: tenant, Email: c.Email, Address: c.Address, Name: c.Name, CreatedAt: ctx.Now}
 	users.Put(ctx, u)
 	Identified(ctx, u.ID)
 	credentials.Put(ctx, Credential{User: u.ID, Hash: c.Hash, Version: 1, ChangedAt: ctx.Now, Visits: []store.Bytes16{c.Visit}})

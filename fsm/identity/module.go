@@ -27,7 +27,7 @@ func Module() fsm.Module {
 			fsm.Handle(OfferFactor, offerFactor), fsm.Handle(ConfirmFactor, confirmFactor),
 			fsm.Handle(RemoveFactor, removeFactor), fsm.Handle(ResetFactor, resetFactor), fsm.Handle(OfferReset, offerReset),
 			fsm.Handle(RequestLetter, requestLetter), fsm.Handle(ReplacePassword, replacePassword),
-			fsm.Handle(ProveAddress, proveAddressOf),
+			fsm.Handle(ProveAddress, proveAddressOf), fsm.Handle(OpenAccount, openAccount), fsm.Handle(Invite, invite),
 			fsm.Handle(AddPartner, addPartner), fsm.Handle(SuspendPartner, suspendPartner),
 			fsm.Handle(IssuePartnerKey, issuePartnerKey), fsm.Handle(RevokePartnerKey, revokePartnerKey),
 			fsm.Handle(Apply, apply), fsm.Handle(RequestOTP, requestOTP), fsm.Handle(RedeemOTP, redeemOTP),

@@ -63,18 +63,34 @@ func grantRole(ctx *fsm.Context, c RoleChange) (Standing, error) {
 	if err != nil {
 		return Standing{}, err
 	}
-	if known := RoleNamesAt(u.Tenant, ctx.Version); !slices.Contains(known, c.Role) {
-		return Standing{}, ErrUnknownRole.With(fsm.Text("reason", "must be one of "+strings.Join(known, ", ")))
+	if err := checkRole(ctx, u.Tenant, c.Role); err != nil {
+		return Standing{}, err
 	}
-	if key := store.PairOf(u.ID, store.Text(c.Role)); !grants.Has(ctx, key) {
+	if !isGranted(ctx, u.ID, c.Role) {
 		if err := GrantRole.Agreed(ctx, c); err != nil {
 			return Standing{}, err
 		}
-		grants.Put(ctx, newGrant(ctx, u.ID, c.Role))
-		Audit(ctx, AuthTrail, u.ID, "role.grant", fsm.Text("role", c.Role))
-		tell(ctx, Changed, Change{User: u.ID, Of: OfRole, Granted: c.Role})
+		giveRole(ctx, u.ID, c.Role)
 	}
 	return StandingOf(ctx, u), nil
+}
+
+func checkRole(ctx *fsm.Context, tenant, role string) error {
+	known := RoleNamesAt(tenant, ctx.Version)
+	if !slices.Contains(known, role) {
+		return ErrUnknownRole.With(fsm.Text("reason", "must be one of "+strings.Join(known, ", ")))
+	}
+	return nil
+}
+
+func isGranted(r store.Reader, user store.ID, role string) bool {
+	return grants.Has(r, store.PairOf(user, store.Text(role)))
+}
+
+func giveRole(ctx *fsm.Context, user store.ID, role string) {
+	grants.Put(ctx, newGrant(ctx, user, role))
+	Audit(ctx, AuthTrail, user, "role.grant", fsm.Text("role", role))
+	tell(ctx, Changed, Change{User: user, Of: OfRole, Granted: role})
 }
 
 // RevokeRole takes a granted role back. Who stands on the role's list keeps it,

@@ -22,9 +22,9 @@ var (
 	ErrOTPExpired      = fsm.Reject(fsm.Invalid, "otp_expired")
 )
 
-func newUserID(ctx *fsm.Context) store.ID {
+func newUserID(ctx *fsm.Context, tenant string) store.ID {
 	id := ctx.NewID("usr")
-	if ctx.Actor.Tenant == MyPayVerse {
+	if tenant == MyPayVerse {
 		return id[:len("usr_")+ShortDigits]
 	}
 	return id

@@ -4,6 +4,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/outbox"
+	"coffer/fsm/settings"
 	"coffer/ledgerchain"
 	"coffer/store"
 )
@@ -34,12 +35,12 @@ type Appended struct {
 // AppendExternal puts a fact from outside the platform on the chain. It moves
 // no money.
 var AppendExternal = fsm.Command[External, Appended]{
-	Name: "ledger.append_external/1", Rejects: fsm.Rejections{identity.ErrAuthRequired, ErrUnfounded},
+	Name: "ledger.append_external/1", Rejects: fsm.Rejections{identity.ErrAuthRequired, identity.ErrForbidden, ErrUnfounded},
 }
 
 func appendExternal(ctx *fsm.Context, c External) (Appended, error) {
-	if ctx.Actor.Kind != fsm.User {
-		return Appended{}, identity.ErrAuthRequired
+	if err := checkAppender(ctx); err != nil {
+		return Appended{}, err
 	}
 	t := Transaction{
 		Module: ExternalModule, Kind: c.Kind, Currency: c.Currency, Amount: c.Amount,
@@ -52,6 +53,19 @@ func appendExternal(ctx *fsm.Context, c External) (Appended, error) {
 	outbox.Emit(ctx, outbox.Event{Kind: "ledger.appended", First: posted.Height, Count: 1, Users: []store.ID{t.Actor}})
 	f := FactAt(ctx, posted.Height-1)
 	return Appended{Height: posted.Height, ID: f.ID, PrevHash: f.Entry.Prev.String(), Hash: f.Entry.Chain.String(), At: posted.At, SaltID: f.Entry.SaltID}, nil
+}
+
+// checkAppender admits the service key, and the users whom AEVION_STAFF_ENTRIES allows.
+func checkAppender(ctx *fsm.Context) error {
+	switch {
+	case ctx.Actor.Kind == fsm.Service && ctx.Version >= 4:
+		return nil
+	case ctx.Actor.Kind != fsm.User:
+		return identity.ErrAuthRequired
+	case settings.StaffEntries.Of(ctx) && !identity.Holds(ctx, ctx.Actor, identity.MoneyAdmin):
+		return identity.ErrForbidden
+	}
+	return nil
 }
 
 // members takes a canonical object apart. The actor is the server's to name.

@@ -209,6 +209,11 @@ func TestEveryRejectionOfTheLedgerIsReached(t *testing.T) {
 		bank.On("ledger.append_external/1", "auth_required", func(b *bank.Bank) error {
 			return bank.Submit(b, ledger.AppendExternal, ledger.External{Kind: "transfer", Amount: 1, Currency: "USD"})
 		}),
+		bank.On("ledger.append_external/1", "forbidden", func(b *bank.Bank) error {
+			b.Set("AEVION_STAFF_ENTRIES", "1")
+			user(b)
+			return bank.Submit(b, ledger.AppendExternal, ledger.External{Kind: "transfer", Amount: 1, Currency: "USD"})
+		}),
 		bank.On("ledger.append_external/1", "ledger_not_founded", func(b *bank.Bank) error {
 			user(b)
 			return bank.Submit(b, ledger.AppendExternal, ledger.External{Kind: "transfer", Amount: 1, Currency: "USD"})

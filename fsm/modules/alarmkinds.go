@@ -61,11 +61,19 @@ var AlarmKinds = []AlarmKind{
 	}, {
 		Name: fsm.Expiring, Page: "operate/certificates.md#what-expires",
 		Meaning: "A certificate, an OpenPGP key or the token of the key service expires soon, or has expired.",
-		Remedy:  "Renew or replace what the alarm names. The node takes a new certificate, or a new file with a token, without a restart.",
+		Remedy:  "Renew or replace what the alarm names. `coffer cert renew --config FILE` renews the certificates that Coffer has issued. The node takes a new certificate, or a new file with a token, without a restart.",
 	}, {
 		Name: fsm.RestartBlocked, Page: "operate/keys.md#a-key-service",
 		Meaning: "The key service no longer unwraps a node's secrets. The node still runs, but could not start again.",
 		Remedy:  "Do not restart that node. Repair the key service or replace the token, as the alarm says. The node reads a new file with a token without a restart.",
+	}, {
+		Name: fsm.NotSigning, Page: "operate/checkpoints.md#keys",
+		Meaning: "A node cannot sign checkpoints. While it leads, payments get no receipts.",
+		Remedy:  "Remove the cause that the alarm names. The node needs no restart.",
+	}, {
+		Name: VoterMissing, Page: "operate/setup.md#when-something-goes-wrong",
+		Meaning: "A node that `coffer setup` has named has no vote yet. Until then, the first node alone keeps the data.",
+		Remedy:  "Start all nodes, which then get their votes together. If they already run in another cluster, `coffer init` was run twice: stop this node.",
 	}, {
 		Name: NoRate, Page: "accounting/chart-of-accounts.md#currencies",
 		Meaning: "A currency has no rate for limits. AEVION counts its minor unit as one tiyin, and VirtuOZ counts every amount as above all limits.",

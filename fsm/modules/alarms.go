@@ -16,7 +16,7 @@ var standing = []func(store.Reader) []fsm.Alarm{
 	rateAlarms, entryAlarms, keyAlarms, access.GuardsOff, exportAlarms, leftOutAlarms, payoutAlarms,
 	stripeAlarms, strangerAlarms, addressAlarms, publicAlarms, withdrawnAlarms, overdueAlarms,
 	disagreementAlarms, overduePayoutAlarms, payoutGuardAlarms, strictAlarms,
-	factorAlarms, screening.Alarms, link.Alarms, risk.Alarms,
+	factorAlarms, screening.Alarms, link.Alarms, risk.Alarms, plannedAlarms, openEntryAlarms,
 }
 
 // Alarms returns all that an operator has to look at: the alarms that were raised, then the

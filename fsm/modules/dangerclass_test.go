@@ -48,6 +48,7 @@ var takesTwo = map[string]guarded{
 	"settings reset":        {weakens, "settings.update"},
 	"settings set":          {weakens, "settings.update"},
 	"user grant":            {releases, "identity.grant_role"},
+	"user invite":           {releases, "identity.invite"},
 	"user reset-mfa":        {weakens, "identity.reset_factor"},
 	"user reset-password":   {releases, "identity.offer_reset"},
 	"user resume":           {releases, "identity.resume_user"},
@@ -69,7 +70,7 @@ var takesOne = map[string][]string{
 		"client", "ledger export", "ledger key list", "ledger list", "payment left-out", "payment link status", "payment statements", "payment waiting", "report", "roles",
 		"risk export", "risk score", "risk status", "risk train",
 		"screening backtest", "screening case list", "screening case show", "screening check", "screening files", "screening proof",
-		"screening status", "settings get", "settings list", "user list", "user show", "verify balance", "verify consistency", "verify node",
+		"screening status", "completion", "settings get", "settings list", "status", "user list", "user show", "verify balance", "verify consistency", "verify node",
 		"verify receipt", "verify screening", "verify snapshot", "version", "witness request", "witness status",
 	},
 	"it only forbids, seals or ends something": {
@@ -82,7 +83,7 @@ var takesOne = map[string][]string{
 	"it keeps the cluster running, and changes no rule": {
 		"backup init", "cert renew", "cluster demote", "cluster finalize-upgrade", "cluster transfer", "compact", "keys rotate", "token create", "upgrade",
 	},
-	"it makes a key that counts only once it is put in use": {"audit make-keys", "cert authority new", "keys wrap"},
+	"it makes a key that counts only once it is put in use": {"audit make-keys", "cert authority new", "keys wrap", "setup"},
 	"it is a client, with the rights of any other": {
 		"bench", "smoke", "watch", "witness checkpoint", "witness cosign", "witness follow", "witness init", "witness serve",
 	},

@@ -68,6 +68,7 @@ func everything(b *bank.Bank) {
 	singleSignOns(b)
 	bankLinks(b)
 	screenings(b)
+	invitations(b)
 	restored(b)
 	b.AsNode(func() {
 		fsmtest.Must(b.Machine, ledger.RecordScan, ledger.Scan{To: 3, OK: true, Head: []byte{1, 2}})
@@ -82,7 +83,11 @@ func everything(b *bank.Bank) {
 		fsmtest.Must(b.Machine, fsm.RaiseAlarm, alarm)
 		fsmtest.Must(b.Machine, fsm.RestateAlarm, alarm)
 		fsmtest.Must(b.Machine, fsm.DisarmAlarm, alarm)
-		fsmtest.Must(b.Machine, fsm.Admit, fsm.Admission{Node: "node-1", Address: "127.0.0.1:7001"})
+		fsmtest.Must(b.Machine, fsm.PlanMembers, fsm.Founding{
+			Founder: fsm.Admission{Node: "node-1", Address: "127.0.0.1:7001"}, Others: []fsm.Admission{{Node: "b", Token: "0b"}, {Node: "c", Token: "0c"}},
+		})
+		fsmtest.Must(b.Machine, fsm.Admit, fsm.Admission{Node: "b", Token: "0b", Key: "key-b"})
+		fsmtest.Must(b.Machine, fsm.EndPlan, fsm.Voters{Nodes: []string{"c"}})
 		fsmtest.Must(b.Machine, fsm.Announce, fsm.Announcement{Node: "node-1", Address: "127.0.0.1:7001",
 			Seen: fsm.Announced{Boots: 1, Index: 9, Epoch: 1, Oldest: 1, Newest: 1, Program: "v1"}})
 	})
@@ -96,6 +101,13 @@ func everything(b *bank.Bank) {
 	fsmtest.Must(b.Machine, fsm.RemoveMember, fsm.Removal{Node: "node-2"})
 	checkpoints(b)
 	b.As(before)
+}
+
+func invitations(b *bank.Bank) {
+	defer b.As(b.Actor)
+	b.As(fsm.Actor{Kind: fsm.Operator, ID: "root"})
+	invitee := fsmtest.Must(b.Machine, identity.OpenAccount, identity.Invitee{Tenant: identity.AEVION, User: identity.Register{Email: "invited"}, Role: identity.OnCall})
+	fsmtest.Must(b.Machine, identity.Invite, identity.RoleChange{Subject: identity.Subject{Tenant: identity.AEVION, User: invitee.ID}, Role: identity.OnCall})
 }
 
 func approvals(b *bank.Bank, ann, admin fsm.Actor) {

@@ -25,3 +25,16 @@ func publicAlarms(r store.Reader) []fsm.Alarm {
 	}
 	return nil
 }
+
+// openEntryAlarms names a production ledger in which every user of AEVION may append to the hash chain, although
+// no operator has chosen that. Either value of the setting ends the alarm.
+func openEntryAlarms(r store.Reader) []fsm.Alarm {
+	guard := settings.StaffEntries
+	isChosen := guard.Of(r) || guard.IsSet(r)
+	isExposed := settings.Mode.Of(r) == settings.Production && settings.Serves(r, identity.AEVION)
+	if isChosen || !isExposed || store.VersionOf(r) < guard.Since() {
+		return nil
+	}
+	reason := guard.Danger() + "; run coffer settings set " + guard.Name + " 1, or 0 if that is meant"
+	return []fsm.Alarm{{Kind: access.GuardOff, Node: guard.Name, Reason: reason}}
+}

@@ -49,6 +49,8 @@ func TestEveryRejectionOfTheMachineIsReached(t *testing.T) {
 	admit := func(b *bank.Bank) error { return bank.Submit(b, fsm.Admit, fsm.Admission{Node: "node-1"}) }
 	remove := func(b *bank.Bank) error { return bank.Submit(b, fsm.RemoveMember, fsm.Removal{Node: "node-1"}) }
 	vote := func(b *bank.Bank) error { return bank.Submit(b, fsm.LetVote, fsm.Voters{Nodes: []string{"node-1"}}) }
+	plan := func(b *bank.Bank) error { return bank.Submit(b, fsm.PlanMembers, fsm.Founding{}) }
+	endPlan := func(b *bank.Bank) error { return bank.Submit(b, fsm.EndPlan, fsm.Voters{}) }
 	token := func(b *bank.Bank) error { return bank.Submit(b, fsm.CreateToken, fsm.TokenCreated{}) }
 	announce := func(b *bank.Bank) error { return bank.Submit(b, fsm.Announce, fsm.Announcement{Node: "node-1"}) }
 	finalize := func(version uint32) func(*bank.Bank) error {
@@ -70,6 +72,9 @@ func TestEveryRejectionOfTheMachineIsReached(t *testing.T) {
 	bank.CheckRefusals(t, "system.", []bank.Refusal{
 		bank.On("system.let_vote/1", "not_permitted", by(fsm.Node, vote)),
 		bank.On("system.let_vote/1", "member_unknown", by(fsm.Operator, vote)),
+		bank.On("system.plan_members/1", "not_permitted", by(fsm.Operator, plan)),
+		bank.On("system.plan_members/1", "member_exists", after(admit, plan)),
+		bank.On("system.end_plan/1", "not_permitted", by(fsm.Operator, endPlan)),
 		bank.On("system.admit/1", "not_permitted", by(fsm.Operator, admit)),
 		bank.On("system.admit/1", "member_exists", after(admit, admit)),
 		bank.On("system.admit/1", "member_removed", after(admit, after(remove, admit))),

@@ -65,7 +65,7 @@ var takesNothing = map[string]string{
 	"holder":     "decide delete hand_in register state_address state_personal update view_file",
 	"hotwallet":  "expire note pin rewind",
 	"identity": "add_partner apply change_status confirm_factor create_key create_tenant delete_account destroy_data_keys enrol " +
-		"issue_partner_key judge_user offer_factor offer_reset prove_address record_failure redeem_otp register remove_factor rename " +
+		"invite issue_partner_key judge_user offer_factor offer_reset open_account prove_address record_failure redeem_otp register remove_factor rename " +
 		"replace_password request_letter request_otp reset_by_otp reset_factor resume_user revoke_key revoke_others revoke_partner_key " +
 		"revoke_role revoke_session rewrap_data_keys set_password start_session start_verified suspend_partner suspend_user " +
 		"use_key_version verify_email",
@@ -90,7 +90,7 @@ var takesNothing = map[string]string{
 	"settings":   "record_configuration update",
 	"sso":        "sign_in sign_out",
 	"system": "admit announce assert begin_epoch begin_ledger begin_term create_token disarm_alarm fill_indexes finalize_upgrade found " +
-		"let_vote raise_alarm record_action remove_member restate_alarm",
+		"end_plan let_vote plan_members raise_alarm record_action remove_member restate_alarm",
 	"ticket":   "comment create link note",
 	"transfer": "add_contact fund_sandbox remove_contact report_entry",
 	"treasury": "cancel configure create provision rotate speed_up sweep",

@@ -3,6 +3,7 @@ package settings
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"time"
 
 	"coffer/store"
@@ -125,6 +126,19 @@ var StripeReconcileFrom = Since(2, parsed("QPAYNET_STRIPE_RECONCILE_FROM", "", "
 
 // Surfaces switches APIs off that could answer.
 var Surfaces = wordList("COFFER_SURFACES", "", "APIs that are served; empty means all whose secrets are set")
+
+// Serves reports whether Surfaces leaves an API on.
+func Serves(r store.Reader, surface string) bool {
+	chosen := Surfaces.Of(r)
+	return len(chosen) == 0 || slices.Contains(chosen, surface)
+}
+
+// Registration lets strangers open accounts at AEVION.
+var Registration = Since(4, boolean("AEVION_REGISTRATION", true, true, "anybody can open an account; otherwise only coffer user invite opens one"))
+
+// StaffEntries closes a hole of release 38a5aa41, as PauseExports does.
+var StaffEntries = DefaultForNewLedgers(4, "0", "1", Since(4, boolean("AEVION_STAFF_ENTRIES", false, false,
+	"only a qpaynet-admin or the service key can append external entries to the hash chain; otherwise every user can")))
 
 // Values of the AEVION surface (contract, Configuration).
 var (
@@ -258,6 +272,8 @@ var dangers = []struct {
 	{PauseExports.Setting, "after a restore the bank would get payouts a second time"},
 	{StripeLiveOnly.Setting, "payments with test cards would be credited as real money"},
 	{PrivateLedger.Setting, "everybody could read the amount and time of each payment"},
+	{StaffEntries.Setting, "any user could write entries that look like deposits into the hash chain"},
+	{Registration.Setting, "strangers could open accounts"},
 	{QashBankAccount.Setting, "partners pay to the account that it names"},
 	{QashCheckEntries.Setting, "a manual entry could count a line of a statement a second time"},
 	{CheckPayouts.Setting, "a payout could take recalled money, or be charged twice"},

@@ -22,7 +22,7 @@ func Module() fsm.Module {
 		},
 		Listens: []fsm.Listener{
 			identity.Changed.Listen(userChanged), identity.SessionEnded.Listen(sessionEnded), identity.Suspended.Listen(userSuspended),
-			identity.AccountDeleted.Listen(Closed.follow), identity.Erased.Listen(Erased.follow),
+			identity.AccountDeleted.Listen(Closed.follow), identity.Erased.Listen(Erased.follow), identity.AccountOpened.Listen(enlist),
 		},
 		Invariants: []fsm.Invariant{{Name: "members stand as their users do", Check: standAlike}},
 	}

@@ -1,0 +1,73 @@
+package identity
+
+import "coffer/fsm"
+
+// An invitation takes two commands. The first holds encrypted texts, which differ at each try, and gives nobody any power.
+// The second is the same whoever sends it, so that a second operator can agree by running the same command line.
+
+// ErrHasPassword refuses to invite somebody whose account is in use, because the link would open that account.
+var ErrHasPassword = fsm.Reject(fsm.Conflict, "account_in_use")
+
+// Invitee is the input of OpenAccount.
+type Invitee struct {
+	Tenant string   `cbor:"1,keyasint"`
+	User   Register `cbor:"2,keyasint"` // its Hash is not used
+	Role   string   `cbor:"3,keyasint"` // is only checked, so that a misspelt one leaves no account behind
+}
+
+// AccountOpened is fired when an operator has opened an account.
+var AccountOpened = fsm.NewHook[User]("identity.account_opened")
+
+// OpenAccount creates a user without a password, a role or a verified address.
+var OpenAccount = fsm.Command[Invitee, User]{
+	Name: "identity.open_account/1", Since: 4, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrUnknownRole, ErrEmailTaken},
+}
+
+func openAccount(ctx *fsm.Context, c Invitee) (User, error) {
+	if ctx.Actor.Kind != fsm.Operator {
+		return User{}, fsm.ErrNotPermitted
+	}
+	err := checkRole(ctx, c.Tenant, c.Role)
+	if err != nil {
+		return User{}, err
+	}
+	c.User.Hash = ""
+	u, err := createIn(ctx, c.Tenant, c.User)
+	if err != nil {
+		return User{}, err
+	}
+	Audit(ctx, AuthTrail, u.ID, "register")
+	return u, AccountOpened.Fire(ctx, u)
+}
+
+// Invite gives a role to a user who has never had a password, and notes that an operator hands them the link for
+// choosing one. It ends the links of earlier invitations.
+var Invite = fsm.Command[RoleChange, Standing]{
+	Name: "identity.invite/1", Since: 4, Rejects: fsm.Rejections{fsm.ErrNotPermitted, ErrNoUser, ErrUnknownRole, ErrHasPassword},
+}
+
+func invite(ctx *fsm.Context, c RoleChange) (Standing, error) {
+	u, err := subject(ctx, c.Subject)
+	if err != nil {
+		return Standing{}, err
+	}
+	err = checkRole(ctx, u.Tenant, c.Role)
+	if err != nil {
+		return Standing{}, err
+	}
+	credential, isLocal := CredentialOf(ctx, u)
+	if !isLocal || credential.Hash != "" {
+		return Standing{}, ErrHasPassword
+	}
+	err = Invite.Agreed(ctx, c)
+	if err != nil {
+		return Standing{}, err
+	}
+	if !isGranted(ctx, u.ID, c.Role) {
+		giveRole(ctx, u.ID, c.Role)
+	}
+	credential.Version++
+	credentials.Put(ctx, credential)
+	Audit(ctx, AuthTrail, u.ID, ResetPassword+".offer")
+	return StandingOf(ctx, u), nil
+}
