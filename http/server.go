@@ -57,11 +57,11 @@ func New(o Options) (*Server, error) {
 	var able []api.Surface
 	for i := range s.surfaces {
 		surface := &s.surfaces[i]
+		surface.On = func() bool { return len(*chosen()) == 0 || slices.Contains(*chosen(), surface.Name) }
 		if surface.Off != "" {
 			o.Logger.Warn("a surface is off", "surface", surface.Name, "reason", surface.Off)
 			continue
 		}
-		surface.On = func() bool { return len(*chosen()) == 0 || slices.Contains(*chosen(), surface.Name) }
 		able = append(able, *surface)
 	}
 	var err error
@@ -173,11 +173,11 @@ func whyOff(surface *api.Surface) string {
 	return surface.Off
 }
 
-// off says of each surface that does not answer why.
+// off says why a surface does not answer, unless COFFER_SURFACES has left it out.
 func (s *Server) off() (reasons []string) {
 	for i := range s.surfaces {
-		if why := whyOff(&s.surfaces[i]); why != "" {
-			reasons = append(reasons, s.surfaces[i].Title+" is off: "+why)
+		if surface := &s.surfaces[i]; surface.Off != "" && surface.On() {
+			reasons = append(reasons, surface.Title+" is off: "+surface.Off)
 		}
 	}
 	return reasons

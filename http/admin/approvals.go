@@ -47,7 +47,7 @@ func (a *area) approvalRoutes() []api.Route {
 			Acts: changeRejections.And(seal.ErrNeeded, seal.ErrSaltUsed, errSaltMissing, payment.ErrNoRestore).And(linkActs...).
 				And(settings.UpdateSettings.Rejects...).And(identity.GrantRole.Rejects...).And(fsm.DisarmAlarm.Rejects...).
 				And(screening.Switch.Rejects...).And(screening.Decide.Rejects...).
-				And(risk.ErrDecides, risk.ErrNoModel).
+				And(risk.ErrDecides, risk.ErrNoModel, identity.ErrHasPassword).
 				And(book.Bind.Rejects...).And(book.ApprovePayout.Rejects...).And(payment.ErrNoUnmatched, payment.ErrLineScreened),
 			Words: payoutApprovalCodes,
 		}),
@@ -119,6 +119,9 @@ func (a *area) describeAct(v *store.View, people *personal.Reader, act approval.
 		var change identity.RoleChange
 		err := store.Decode(act.Payload, &change)
 		return "give " + change.Role + " to " + subjectOf(v, people, change.Subject), err
+	case identity.Invite.Name:
+		change := approval.InputOf(act, identity.Invite)
+		return "invite " + subjectOf(v, people, change.Subject) + " as " + change.Role, nil
 	case seal.EraseOpenings.Name:
 		return "erase for good the openings of " + strings.Join(approval.InputOf(act, seal.EraseOpenings).Entries, ", "), nil
 	case payment.ResumeExports.Name:
@@ -218,13 +221,10 @@ func (a *area) approve(c *api.Call, in decision) (out Approval, err error) {
 			return out, err
 		}
 	}
-	if _, err = approval.ApproveDanger.Submit(c, a.Proposer, approval.Decide{ID: in.ID}); err != nil || w.Act.Command != identity.OfferReset.Name {
+	if _, err = approval.ApproveDanger.Submit(c, a.Proposer, approval.Decide{ID: in.ID}); err != nil {
 		return out, err
 	}
-	var subject identity.Subject
-	if err = store.Decode(w.Act.Payload, &subject); err == nil {
-		out.Link, err = a.ResetLink(c, subject)
-	}
+	out.Link, err = a.linkFor(c, w.Act)
 	return out, err
 }
 

@@ -211,15 +211,20 @@ type Alarms struct {
 }
 
 func (a *area) alarms(c *api.Call, _ api.Empty) (out Alarms, err error) {
-	out.Alarms = []Alarm{}
 	err = c.Read(func(v *store.View) error {
-		for _, alarm := range modules.Alarms(v) {
-			kind := modules.AlarmKindOf(alarm.Kind)
-			out.Alarms = append(out.Alarms, Alarm{alarm.Kind, alarm.Node, alarm.Reason, api.Time(alarm.Raised), kind.RemedyFor(alarm.Node), kind.ManualPath()})
-		}
+		out.Alarms = alarmsIn(v)
 		return nil
 	})
 	return out, err
+}
+
+func alarmsIn(v *store.View) []Alarm {
+	all := []Alarm{}
+	for _, alarm := range modules.Alarms(v) {
+		kind := modules.AlarmKindOf(alarm.Kind)
+		all = append(all, Alarm{alarm.Kind, alarm.Node, alarm.Reason, api.Time(alarm.Raised), kind.RemedyFor(alarm.Node), kind.ManualPath()})
+	}
+	return all
 }
 
 // Disarm names an alarm.

@@ -35,7 +35,8 @@ type relay struct {
 }
 
 // Relay answers another request of the same client, without the network. A refusal is
-// not written but returned, as a *Refusal.
+// not written but returned, as a *Refusal. It also reaches the routes of a surface that is switched
+// off, because staff sign in through those of AEVION.
 func (c *Call) Relay(w http.ResponseWriter, r *http.Request, as Credential) error {
 	r.Host, r.RemoteAddr, r.TLS = c.request.Host, c.request.RemoteAddr, c.request.TLS
 	r.Header.Set("User-Agent", c.Header("User-Agent"))
@@ -43,6 +44,7 @@ func (c *Call) Relay(w http.ResponseWriter, r *http.Request, as Credential) erro
 		Context: c.Context, mux: c.mux, area: c.mux.fallback, request: r, writer: w, header: w.Header(),
 		start: time.Now(), now: c.mux.options.Now(), trace: c.trace, ip: c.ip, relay: &relay{as: as},
 	}
+	inner.slot.FindsOff = true
 	c.mux.answer(inner)
 	return inner.relay.refusal
 }

@@ -77,7 +77,7 @@ func bodyMembers(in reflect.Type) (names []string) {
 // named is the rival whose surface the call names, else its target.
 func (c *Call) named() *target {
 	for _, rival := range c.target.rivals {
-		if rival.area.surface.on() && c.names(rival.area.surface) {
+		if (c.slot.FindsOff || rival.On()) && c.names(rival.area.surface) {
 			return rival
 		}
 	}

@@ -56,6 +56,8 @@ type Area struct {
 	// Rejections are those every route may answer, such as that of a revoked
 	// session.
 	Rejections fsm.Rejections
+	// AlwaysOn keeps the area served while its surface is switched off.
+	AlwaysOn bool
 	// StrictFields refuses unknown members of a body; otherwise HeaderIgnored names them.
 	StrictFields bool
 	// StrictQuery refuses unknown parameters on every route, so that a misspelt dryRun changes nothing.

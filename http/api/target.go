@@ -167,5 +167,5 @@ func (t *target) codes() (map[string]bool, error) {
 // Pattern returns the method and the pattern under which the router keeps the target.
 func (t *target) Pattern() (method, pattern string) { return t.Method, t.full }
 
-// On reports whether the surface of the target is switched on.
-func (t *target) On() bool { return t.area.surface.on() }
+// On reports whether the target answers requests from outside.
+func (t *target) On() bool { return t.area.AlwaysOn || t.area.surface.on() }

@@ -15,7 +15,7 @@ func (c *Console) bookReaders() []string { return BookReadersOf(c.Parts) }
 // SeesBooks reports whether the reader may see the accounts and entries of a tenant. An accountant sees
 // those of all tenants, but not their customers.
 func (v *Visit) SeesBooks(tenant string) bool {
-	return v.Sees(tenant) || tenant != "" && v.Holds(identity.Accountant)
+	return v.Sees(tenant) || tenant != "" && v.Holds(identity.Accountant) && v.HasBooks(identity.PlatformOf(v.View, tenant))
 }
 
 // OnlyBooks reports whether the page shows a tenant to an accountant who may not know its customers.

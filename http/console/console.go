@@ -116,6 +116,8 @@ func New(o Options) api.Surface {
 	for _, part := range parts {
 		if part.Office != nil {
 			c.branches = append(c.branches, c.branch(part))
+		} else if part.Platform != "" {
+			c.add(onlyWith(part.Pages, part.Platform))
 		} else {
 			c.add(part.Pages)
 		}

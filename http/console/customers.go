@@ -11,7 +11,7 @@ import (
 
 func (c *Console) customerPages() []Page {
 	return []Page{
-		{Path: "/customers", Title: "Customers", Menu: People, Roles: c.staff(), Show: showCustomers},
+		{Path: "/customers", Title: "Customers", Menu: People, Roles: c.staff(), Needs: CustomerPlatforms, Listed: (*Visit).seesCustomers, Show: showCustomers},
 		{Path: "/customers/{id}", Title: "Customer", Under: "/customers", Roles: c.staff(), Show: showCustomer},
 	}
 }

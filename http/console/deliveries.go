@@ -28,6 +28,13 @@ var deliveryStates = []Choice{
 }
 
 func showDeliveries(v *Visit) (Content, error) {
+	if !v.seesCustomers() && v.Param("tenant") == "" { // Each ledger of the ledger API has a page for its webhooks.
+		page := v.deliverySummary(nil)
+		if v.Reads(mailReaders...) {
+			page.Blocks = append(page.Blocks, v.mailSummary())
+		}
+		return page, nil
+	}
 	tenant, err := v.chooseTenant()
 	if err != nil {
 		return Content{}, err

@@ -88,7 +88,7 @@ func (v *Visit) entryFacts(f *ledger.Fact) Facts {
 		if refunded := wallet.RefundedOf(v.View, &m); refunded > 0 {
 			facts = append(facts, F("Refunded", Sum(refunded, f.Currency)))
 		}
-		for _, part := range v.console.Parts {
+		for _, part := range v.console.ServedParts() {
 			if part.EntryFacts != nil {
 				facts = append(facts, part.EntryFacts(v, m.ID)...)
 			}

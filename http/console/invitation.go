@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/rand"
 	"net/http"
-	"slices"
 	"sync/atomic"
 
 	"coffer/fsm"
@@ -60,10 +59,7 @@ func accept(v *Visit) (api.Responder, error) {
 		return v.Answer(refusalOf(err).Answer.Status, Content{Door: true, Headline: "Not signed in", Blocks: []Block{v.Explain(err)}}), nil
 	}
 	sessions := map[string]Session{mainTenant: done.session()}
-	for _, b := range v.console.branches {
-		if !slices.ContainsFunc(v.console.Surfaces(), func(s *api.Surface) bool { return s.Tenant == b.tenant }) {
-			continue
-		}
+	for _, b := range v.console.servedBranches() {
 		if s, err := v.at(b).signInAdministrator(); err != nil {
 			v.console.Logger.Warn("the developer's link does not open a console", "console", b.tenant, "err", err)
 		} else {

@@ -185,5 +185,5 @@ func (v *Visit) apiField() (f Field, home string) {
 // Opens reports whether the reader's roles open the page that has a Path in this console.
 func (v *Visit) Opens(path string) bool {
 	p := v.console.pageAt(path)
-	return p != nil && v.Reads(p.Roles...)
+	return p != nil && v.console.shows(p) && v.Reads(p.Roles...)
 }

@@ -10,6 +10,7 @@ const mainTenant = identity.AEVION
 // mainOffice signs in the staff of the appliance, who are users of AEVION.
 var mainOffice = Office{
 	Name: "Coffer", Logout: "/api/auth/logout",
+	Recovery: Recovery{Reset: "/api/auth/password/reset/complete", Code: "token", Password: "newPassword", Hint: "At least 8 characters"},
 	SignIn: func(v *Visit, email, password, code string) (Session, error) {
 		var done loggedIn
 		err := v.Send(Post("/api/auth/login", map[string]any{"email": email, "password": password, "code": code}), &done)

@@ -57,7 +57,7 @@ func (v *Visit) wholeMenu() []menuGroup {
 // listed returns the pages of one office's menu that the reader may open, from the top.
 func (v *Visit) listed() (pages []*Page) {
 	for i := range v.console.pages {
-		if p := &v.console.pages[i]; p.Menu != 0 && (p.Public || v.Reads(p.Roles...)) && (p.Listed == nil || p.Listed(v)) {
+		if p := &v.console.pages[i]; p.Menu != 0 && v.console.shows(p) && (p.Public || v.Reads(p.Roles...)) && (p.Listed == nil || p.Listed(v)) {
 			pages = append(pages, p)
 		}
 	}

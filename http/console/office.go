@@ -25,6 +25,9 @@ type Office struct {
 	OfferFactor   func(v *Visit, password string) (secret, uri string, err error)
 	ConfirmFactor func(v *Visit, code string) (recoveryCodes []string, err error)
 
+	// Recovery sets a password with the token of a link.
+	Recovery Recovery
+
 	// Register is the call that opens the account of a developer, see Invitation.
 	Register func(email, password string) Request
 

@@ -8,9 +8,9 @@ import (
 	"coffer/store"
 )
 
-// consoles lists the main console and then its branches.
+// consoles lists the main console and then the branches whose API is on.
 func (c *Console) consoles() []*Console {
-	return append([]*Console{c.trunk}, c.trunk.branches...)
+	return append([]*Console{c.trunk}, c.servedBranches()...)
 }
 
 // at is the same request as another console gets it, with nobody recognised yet.

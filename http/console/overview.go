@@ -38,7 +38,7 @@ func showOverview(v *Visit) (Content, error) {
 			}
 		}
 	}
-	for _, part := range v.console.Parts {
+	for _, part := range v.console.ServedParts() {
 		if part.Offers != nil {
 			content.Acts = append(content.Acts, part.Offers(v)...)
 		}

@@ -20,6 +20,8 @@ type Page struct {
 	Under string // Path of the page that lists what this one shows
 	// Listed keeps it out of the menu of some who have one of its Roles. It may be nil.
 	Listed func(*Visit) bool
+	// Needs names platforms, one of whose APIs must be on for the page to exist. The pages of a Part need its Platform.
+	Needs []string
 
 	Roles   []string // one of them opens it; auditors read every page
 	Anybody bool     // who has signed in opens it, without a role
@@ -81,6 +83,9 @@ func (c *Console) routes(p *Page) (routes []api.Route) {
 			spec.Permission = permission{c.office, p.Roles, method == http.MethodGet}
 		}
 		routes = append(routes, api.Unbound(method, p.Path, func(call *api.Call, r *http.Request) (api.Responder, error) {
+			if !c.shows(p) {
+				return nil, ErrNotFound
+			}
 			v := c.visit(call, r, p)
 			v.renew()
 			return p.share(answer)(v)

@@ -135,11 +135,14 @@ type labelled struct {
 	api string
 }
 
-func (c *Console) queues() (all []labelled) {
+// queues lists those of the APIs that are on.
+func (c *Console) queues() []labelled { return c.queuesOf(c.ServedParts()) }
+
+func (c *Console) queuesOf(parts []Part) (all []labelled) {
 	if c.main() {
 		all = []labelled{{alarmQueue(), "Cluster"}, {dangerQueue(), "Cluster"}}
 	}
-	for _, part := range c.Parts {
+	for _, part := range parts {
 		api := part.Platform
 		if i := slices.IndexFunc(Platforms, func(p Choice) bool { return p.Value == part.Platform }); i >= 0 {
 			api = Platforms[i].Label

@@ -151,7 +151,7 @@ func (s *Search) run() {
 	if s.console.main() && (!s.Reads(s.console.bookReaders()...) || s.byID()) {
 		return
 	}
-	for _, part := range s.console.Parts {
+	for _, part := range s.console.ServedParts() {
 		if !s.Reads(part.Staff...) {
 			continue
 		}

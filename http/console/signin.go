@@ -31,18 +31,22 @@ func (c *Console) identify(r *http.Request) (fsm.Actor, error) {
 	if !c.kept(r, c.named(sessionCookie), &s) || !clock.Now(c.Reader).Before(s.Until) {
 		return fsm.Actor{}, api.ErrNoCredential
 	}
-	return fsm.Actor{Kind: fsm.User, ID: s.User, Session: s.ID, Tenant: c.tenant}, nil
+	return c.actorOf(s.Session), nil
+}
+
+func (c *Console) actorOf(s Session) fsm.Actor {
+	return fsm.Actor{Kind: fsm.User, ID: s.User, Session: s.ID, Tenant: c.tenant}
 }
 
 // sessionPages are those that every console has.
 func (c *Console) sessionPages() []Page {
-	return []Page{
+	return append([]Page{
 		{Path: "/sign-in", Title: "Sign in", Public: true, Show: showSignIn, Do: signIn},
 		{Path: "/sign-out", Public: true, Do: signOut},
 		{Path: actPath, Anybody: true, Do: relayAct},
 		preferencesPage(),
 		factorPage(),
-	}
+	}, linkPages()...)
 }
 
 // signInFor is where a stranger signs in to come back to a page.
@@ -91,7 +95,7 @@ func (v *Visit) signInForm(above ...Block) Content {
 		above = append(above, ssoButton("Sign in with single sign-on", cmp.Or(v.ssoNext(), v.console.root), false))
 	}
 	links := []HTML{Link(v.path("password"), "Forgot your password?"), Link("/developers", "For developers")}
-	for _, b := range v.console.branches {
+	for _, b := range v.console.servedBranches() {
 		links = append(links, Link(b.root+"/sign-in", "For staff of "+b.office.Name))
 	}
 	fields := []Field{

@@ -58,6 +58,11 @@ func OfTenant(list, tenant string) string {
 // PartnersOffered bounds a choice of tenants. Others are reached from their own pages.
 const PartnersOffered = 200
 
+// seesCustomers reports whether chooseTenant has anything to offer.
+func (v *Visit) seesCustomers() bool {
+	return slices.ContainsFunc(v.console.Parts, func(p Part) bool { return v.Sees(p.Platform) })
+}
+
 // chooseTenant is the field that offers the tenants whom the reader sees. Its value is the
 // one that is asked for, else the first.
 func (v *Visit) chooseTenant() (Field, error) {

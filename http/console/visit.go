@@ -122,6 +122,9 @@ func (v *Visit) Reads(roles ...string) bool { return v.Holds(roles...) || v.Hold
 // ledgers have no staff of their own: AEVION's administrators and auditors see them.
 func (v *Visit) Sees(tenant string) bool {
 	platform := identity.PlatformOf(v.View, tenant)
+	if !v.console.Serves(platform) {
+		return false
+	}
 	if platform == book.Platform {
 		return v.console.main() && v.Reads(identity.MoneyAdmin)
 	}

@@ -14,7 +14,7 @@ const queuePath, queueTitle = "/waiting", "Waiting for you"
 
 func (c *Console) waitingPages() []Page {
 	var roles []string
-	for _, q := range c.queues() {
+	for _, q := range c.queuesOf(c.Parts) {
 		roles = append(roles, q.deciders()...)
 	}
 	slices.Sort(roles)
@@ -119,7 +119,7 @@ func findMatter(v *Visit, id store.ID) (item, bool) {
 
 // findBooking returns the second approval that stands in the place of a bank's line or a payment.
 func findBooking(v *Visit, id store.ID) (item, bool) {
-	for _, part := range v.console.Parts {
+	for _, part := range v.console.ServedParts() {
 		if part.Platform == "" || id == "" {
 			continue
 		}

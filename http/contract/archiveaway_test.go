@@ -31,7 +31,7 @@ var historyRoutes = []string{
 	"/api/qpaynet/transactions", "/api/qpaynet/transactions.csv", "/api/qpaynet/transactions/{id}", "/api/qpaynet/transactions/{id}/receipt",
 	"/api/veilnetx-ledger/entries/{id}/proof", "/api/ztide/me", "/api/ztide/stats",
 	"/api/v1/user/transactions", "/api/v1/user/transactions/{id}", "/api/v1/wallet/activity",
-	"/ledger/v1/accounts/{name}/statement", "/ledger/v1/changes", "/ledger/v1/events", "/ledger/v1/journal",
+	"/ledger/v1/accounts/{name}/statement", "/ledger/v1/changes", "/ledger/v1/entries/{id}/proof", "/ledger/v1/events", "/ledger/v1/journal",
 	"/ledger/v1/transactions", "/ledger/v1/transactions/{id}", "/ledger/v1/transactions/{id}/receipt",
 }
 

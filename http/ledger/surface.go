@@ -51,6 +51,7 @@ func New(s api.Services) api.Surface {
 		part("books", a.reportRoutes(), a.financialRoutes(), a.periodRoutes()),
 		part("screening", a.partyRoutes(), a.screeningRoutes(), a.caseRoutes()),
 		part("bank", a.bankRoutes(), a.lineRoutes(), a.payoutRoutes()),
+		chainPart(s),
 		part("documents"),
 	}
 	parts[len(parts)-1].Routes = []api.Route{api.HealthRoute()}
@@ -77,6 +78,7 @@ var tags = []openapi.Tag{
 	{Name: "books", Description: "Trial balance, financial statements, journal, closed periods and the proofs of their balances"},
 	{Name: "screening", Description: "Parties and payees that are checked against sanctions lists, and the cases that follow"},
 	{Name: "bank", Description: "The lines, payouts and reconciliation of a ledger that coffer payment bind has given a bank account"},
+	{Name: "chain", Description: "The signed checkpoint of the installation's hash chain and its proofs, which need no key"},
 	{Name: "documents", Description: "This document, and the health of the API"},
 }
 

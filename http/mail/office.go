@@ -103,6 +103,9 @@ func (o *Office) link(ctx context.Context, v *store.View, kind string, u identit
 	if u.Tenant == identity.VirtuOZ || u.Tenant == identity.MyPayVerse {
 		return token, nil // they have no page for a link, and take the token in place of a mailed code
 	}
+	if kind == identity.ResetPassword && !settings.Serves(v, identity.AEVION) {
+		return o.consoleLink(v, u.Tenant, "reset", token, address), nil // AEVION's page is off, and only staff can use their accounts.
+	}
 	return o.Link(settings.Frontend(v), drafts[kind].link(token, address)), nil
 }
 

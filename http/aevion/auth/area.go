@@ -41,5 +41,6 @@ var codes = api.Codes{
 	"wrong_code":           {Status: http.StatusBadRequest, Code: api.CodeValidation, Message: "The request is not valid."},
 	"wrong_token":          {Status: http.StatusBadRequest, Code: api.CodeValidation, Message: "The request is not valid."},
 	"account_suspended":    {Status: http.StatusForbidden, Message: "The account is suspended; contact support."},
+	"registration_closed":  {Status: http.StatusForbidden, Message: "This service opens no accounts on request."},
 	"session_not_found":    {Status: http.StatusNotFound, Code: "not_found", Message: "There is no such open session."},
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/fsm/ledger"
+	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/store"
 )
@@ -116,9 +117,10 @@ func (m *meta) Check() *api.Violation {
 
 func (a *Area) appendRoute() api.Route {
 	return api.Post("/entries", a.append, api.Spec{
-		Summary: "Append an entry (module external only)", Auth: api.Bearer, Status: http.StatusCreated,
-		Rejections: ledger.AppendExternal.Rejects,
-		Codes:      []string{"module_reserved", "invalid_module", "invalid_kind", "invalid_currency", "meta_too_large"},
+		Summary: "Append an entry (module external only)", Auth: api.Require("bearerAuth", wire.ServiceKey), Status: http.StatusCreated,
+		Description: "While AEVION_STAFF_ENTRIES is on, it needs a qpaynet-admin or the service key.",
+		Rejections:  ledger.AppendExternal.Rejects,
+		Codes:       []string{"module_reserved", "invalid_module", "invalid_kind", "invalid_currency", "meta_too_large"},
 	})
 }
 

@@ -8,14 +8,12 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/http/api"
-	"coffer/ledgerchain"
 )
 
 // Area answers /api/veilnetx-ledger and the legacy /api/veilnetx.
 type Area struct {
 	api.Services
 	verifications verifications
-	tiles         ledgerchain.TileCache
 }
 
 // New makes the area and the one of the legacy paths.

@@ -54,8 +54,9 @@ func newChain(t *testing.T) *chain {
 	nobody := api.Scheme{Name: "bearerAuth", BearerFormat: "JWT", Identify: func(*http.Request) (fsm.Actor, error) {
 		return fsm.Actor{}, api.ErrNoCredential
 	}}
+	noService := api.Scheme{Name: wire.ServiceKey, Header: "X-ZTide-Service-Key", Identify: nobody.Identify}
 	c.mux, err = api.NewMux(api.Options{
-		Surfaces: []api.Surface{{Name: "aevion", Areas: areas, Schemes: []api.Scheme{nobody}}}, Reader: c, Proposer: c.Proposer(),
+		Surfaces: []api.Surface{{Name: "aevion", Areas: areas, Schemes: []api.Scheme{nobody, noService}}}, Reader: c, Proposer: c.Proposer(),
 		Authorise: func(*store.View, *fsm.Actor, *api.Route) error { return nil }, Fatal: func(err error) { t.Error(err) }, Strict: true,
 		BodyHash: func([]byte) [32]byte { return [32]byte{} }, Logger: slog.New(slog.DiscardHandler),
 	})

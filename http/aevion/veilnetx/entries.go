@@ -10,6 +10,7 @@ import (
 	"coffer/fsm/ledger"
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
+	"coffer/http/chainlog"
 	"coffer/ledgerchain"
 	"coffer/store"
 )
@@ -17,7 +18,7 @@ import (
 const forbidden = fsm.Forbidden
 
 // errEntry answers an entry that is not there.
-var errEntry = fsm.Reject(fsm.NotFound, "entry_not_found")
+var errEntry = chainlog.ErrNoEntry
 
 func (a *Area) entryRoutes() []api.Route {
 	return []api.Route{

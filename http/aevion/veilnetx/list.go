@@ -12,6 +12,7 @@ import (
 	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/http/api/binding"
+	"coffer/http/chainlog"
 	"coffer/ledgerchain"
 	"coffer/store"
 )
@@ -144,7 +145,7 @@ func (a *Area) entries(c *api.Call, in entriesRequest) (out entriesResponse, err
 	wanted.identifier, wanted.salts = in.FromIdentifier, a.ChainKeys
 	err = c.Read(func(v *store.View) error {
 		owned := in.ActorUserID != "" || in.FromIdentifier != "" // source keeps such a list to its owner
-		if !owned && !isAnnouncement(in.Kind) && !wire.SeesPayments(c, v) {
+		if !owned && !chainlog.IsAnnouncement(in.Kind) && !wire.SeesPayments(c, v) {
 			return wire.ErrPrivate
 		}
 		source, err := a.source(v, c.Actor(), &in, &wanted)

@@ -1,15 +1,15 @@
 package wire
 
 import (
-	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/settings"
 	"coffer/http/api"
+	"coffer/http/chainlog"
 	"coffer/store"
 )
 
 // ErrPrivate answers a stranger who asks about payments while AEVION_PRIVATE_LEDGER is on.
-var ErrPrivate = fsm.Reject(fsm.Forbidden, "ledger_private")
+var ErrPrivate = chainlog.ErrPrivate
 
 // SeesPayments reports whether the caller may learn of payments that are not their own: everybody
 // on a public ledger, and otherwise only the roles that see money.

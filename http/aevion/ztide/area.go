@@ -8,6 +8,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/reputation"
+	"coffer/http/aevion/wire"
 	"coffer/http/api"
 )
 
@@ -21,7 +22,7 @@ type Area struct {
 }
 
 // ServiceKey is the scheme of the key that other services ingest events with.
-const ServiceKey = "serviceKey"
+const ServiceKey = wire.ServiceKey
 
 // New makes the area.
 func New(s api.Services) api.Area {

@@ -45,6 +45,9 @@ type candidate[T Target[T]] struct {
 type Slot[T Target[T]] struct {
 	http.ResponseWriter // never used, the router wants one
 	leaf                *leaf[T]
+
+	// FindsOff lets Find return targets that are switched off too.
+	FindsOff bool
 }
 
 // placed is a pattern on its way into the router.
@@ -187,7 +190,7 @@ func (t *Tree[T]) Find(s *Slot[T], method, path string) (none T, values []string
 	handle(s, nil, nil)
 	for i := range s.leaf.candidates {
 		found := &s.leaf.candidates[i]
-		if found.target.On() && found.fits(wildcards) {
+		if (s.FindsOff || found.target.On()) && found.fits(wildcards) {
 			return found.target, found.values(wildcards)
 		}
 	}

@@ -3,7 +3,8 @@ package books
 import (
 	"slices"
 
-	"coffer/fsm/identity"
+	"github.com/dustin/go-humanize/english"
+
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/http/books"
@@ -122,8 +123,19 @@ func bookFilter(v *console.Visit, c *bookChoice, more ...console.Field) []consol
 		link("This month", first, last), link("Last month", before, first-1),
 		link("This year", c.today-ledger.Day(console.DateOf(c.today).YearDay()-1), last), link("All time", 0, 0),
 	}))}
-	if c.Ledger == "" && !v.Holds(identity.Accountant) {
-		blocks = append(blocks, console.Paragraph(console.Quiet("The ledgers of VirtuOZ and MyPayVerse are left out. Only an accountant reads them here.")))
+	unseen := unseenAPIs(v)
+	if c.Ledger == "" && len(unseen) > 0 {
+		blocks = append(blocks, console.Paragraph(console.Quiet("The ledgers of "+english.WordSeries(unseen, "and")+" are left out. Only an accountant reads them here.")))
 	}
 	return blocks
+}
+
+// unseenAPIs names those that have books which the reader does not see.
+func unseenAPIs(v *console.Visit) (labels []string) {
+	for _, api := range everyAPI {
+		if v.HasBooks(api.Value) && !v.SeesBooks(api.Value) {
+			labels = append(labels, api.Label)
+		}
+	}
+	return labels
 }

@@ -46,7 +46,7 @@ func (v ledgerVisit) keysLink() console.HTML {
 }
 
 func keyTable(v ledgerVisit, keys []identity.Key) console.Table {
-	table := console.Table{Empty: "It has no key of the ledger API.", Columns: []console.Column{
+	table := console.Table{Empty: "It has no key.", Columns: []console.Column{
 		console.Main("Key"), console.Free("Scopes"), console.Free("Requests a minute"), console.Free("Issued"), console.Free("Last write"), console.State("State"),
 	}}
 	for _, k := range keys {

@@ -66,16 +66,16 @@ func (o *overview) sharesOf(v *console.Visit) (shares []share, note console.HTML
 		covered = append(covered, api.Value)
 		shares = append(shares, share{known.Value, strings.Replace(api.Label, "the ledger", "Ledger", 1)})
 	}
-	return shares, coverage(covered) + note
+	return shares, coverage(v, covered) + note
 }
 
 // coverage says which APIs some sums have and which they lack.
-func coverage(covered []string) console.HTML {
+func coverage(v *console.Visit, covered []string) console.HTML {
 	var in, out []string
 	for _, api := range everyAPI {
 		if slices.Contains(covered, api.Value) {
 			in = append(in, api.Label)
-		} else {
+		} else if v.HasBooks(api.Value) {
 			out = append(out, api.Label)
 		}
 	}

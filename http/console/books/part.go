@@ -20,7 +20,7 @@ func Part(s api.Services, surfaces []console.Part) console.Part {
 	periods := func(v *console.Visit) (console.Content, error) { return showPeriods(v, checks) }
 	return console.Part{
 		Pages: []console.Page{
-			{Path: "/supply", Title: "Reconciliation", Menu: console.Money, After: "/transactions", Roles: staff, Show: showSupply},
+			{Path: "/supply", Title: "Reconciliation", Menu: console.Money, After: "/transactions", Roles: staff, Needs: console.CustomerPlatforms, Show: showSupply},
 			{Path: "/books", Title: "Books", Menu: console.Money, After: "/supply", Roles: accountants, Serve: new(keptTrials).serve},
 			{Path: "/books/income-statement", Title: "Income statement", Under: "/books", Roles: accountants, Serve: financial.serve(books.IncomeStatementReport)},
 			{Path: "/books/balance-sheet", Title: "Balance sheet", Under: "/books", Roles: accountants, Serve: financial.serve(books.BalanceSheetReport)},

@@ -13,7 +13,7 @@ import (
 
 // seenPlatforms lists those whose money the reader sees.
 func seenPlatforms(v *console.Visit) (platforms []string) {
-	for _, part := range v.Console().Parts {
+	for _, part := range v.Console().ServedParts() {
 		if v.Reads(part.Staff...) {
 			platforms = append(platforms, part.Platform)
 		}
@@ -98,7 +98,7 @@ func showSupply(v *console.Visit) (console.Content, error) {
 	}
 	content.Blocks = append(
 		content.Blocks,
-		console.Paragraph(console.Quiet(coverage(seenPlatforms(v))+" An accountant finds all of them in the trial balance.")),
+		console.Paragraph(console.Quiet(coverage(v, seenPlatforms(v))+" An accountant finds all of them in the trial balance.")),
 	)
 	return content, nil
 }

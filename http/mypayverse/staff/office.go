@@ -31,9 +31,10 @@ var members = []string{member, administrator}
 // live is how often pages follow the chain.
 const live = 5 * time.Second
 
+var recovery = console.Recovery{Forgot: "/api/auth/forgot-password", Reset: "/api/auth/reset-password", Code: "otp", Password: "password", Hint: "At least 6 characters"}
+
 // Part makes the console.
 func Part(tokens *auth.Tokens) console.Part {
-	recovery := console.Recovery{Forgot: "/api/auth/forgot-password", Reset: "/api/auth/reset-password", Code: "otp", Password: "password", Hint: "At least 6 characters"}
 	return console.Part{
 		Platform: identity.MyPayVerse, Staff: members, Office: office(tokens), Queues: []console.Queue{decisions()}, Find: find,
 		Pages: slices.Concat(recovery.Pages(), listPages(), []console.Page{transactionPage()}, customerPages(), []console.Page{staffPage()}),
@@ -42,7 +43,7 @@ func Part(tokens *auth.Tokens) console.Part {
 
 func office(tokens *auth.Tokens) *console.Office {
 	return console.Office{
-		Name: "MyPayVerse", Logout: "/api/auth/sign-out", Waits: waits,
+		Name: "MyPayVerse", Logout: "/api/auth/sign-out", Waits: waits, Recovery: recovery,
 		Role: func(r store.Reader, who fsm.Actor, now store.Time) (string, error) {
 			role := member
 			if access.IsAdmin(r, who) {

@@ -20,7 +20,7 @@ import (
 func Office(s api.Services) *console.Office {
 	return &console.Office{
 		Name: "VirtuOZ", Logout: route("/auth/logout"), Role: role, SignIn: signIn, OfferFactor: enrol, ConfirmFactor: verify,
-		StepUpCode: wire.StepUpRequired.Code, Waits: waits,
+		StepUpCode: wire.StepUpRequired.Code, Waits: waits, Recovery: recovery,
 		Register: func(email, password string) console.Request {
 			return console.Post(route("/auth/register"), body{"email": email, "password": password, "display_name": "Developer"})
 		},
@@ -108,8 +108,8 @@ func waits(answer []byte) bool {
 	return json.Unmarshal(answer, &object) == nil && object.Approvals.Given < object.Approvals.Required
 }
 
-func passwordPages() []console.Page {
-	return console.Recovery{
-		Forgot: route("/auth/password/forgot"), Reset: route("/auth/password/reset"), Code: "code", Password: "new_password", Hint: "At least 12 characters",
-	}.Pages()
+var recovery = console.Recovery{
+	Forgot: route("/auth/password/forgot"), Reset: route("/auth/password/reset"), Code: "code", Password: "new_password", Hint: "At least 12 characters",
 }
+
+func passwordPages() []console.Page { return recovery.Pages() }

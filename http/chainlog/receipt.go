@@ -1,15 +1,12 @@
-package veilnetx
+package chainlog
 
 import (
-	"slices"
 	"time"
 
 	"coffer/fsm"
 	"coffer/fsm/audit/checkpoint"
-	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/settings"
-	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/ledgerchain"
 	"coffer/store"
@@ -28,7 +25,7 @@ const (
 )
 
 // awaitCoverage returns once a checkpoint reaches a size, the time is up, or client or node leave.
-func (a *Area) awaitCoverage(c *api.Call, wanted coverage, size uint64) {
+func (a *log) awaitCoverage(c *api.Call, wanted coverage, size uint64) {
 	defer c.Insist() // waiting has used up the time of the call
 	began := time.Now()
 	for time.Since(began) < coveragePatience && a.worthWaiting(wanted, size) {
@@ -43,7 +40,7 @@ func (a *Area) awaitCoverage(c *api.Call, wanted coverage, size uint64) {
 }
 
 // worthWaiting tells that a checkpoint is missing, and may come without an operator.
-func (a *Area) worthWaiting(wanted coverage, size uint64) bool {
+func (a *log) worthWaiting(wanted coverage, size uint64) bool {
 	v := a.Latest()
 	defer v.Close()
 	_, ok := checkpoint.Cosigned(v, size, wanted.Witnesses)
@@ -60,7 +57,7 @@ type receiptRequest struct {
 	coverage
 }
 
-func (a *Area) receipt(c *api.Call, in receiptRequest) (api.Content, error) {
+func (a *log) receipt(c *api.Call, in receiptRequest) (api.Content, error) {
 	if in.Wait {
 		var size uint64
 		err := c.Read(func(v *store.View) error {
@@ -81,15 +78,15 @@ func (a *Area) receipt(c *api.Call, in receiptRequest) (api.Content, error) {
 	return cached(c, mediaText, control, func(v *store.View) ([]byte, error) { return a.receiptIn(c, v, in) })
 }
 
-func (a *Area) receiptIn(c *api.Call, v *store.View, in receiptRequest) ([]byte, error) {
+func (a *log) receiptIn(c *api.Call, v *store.View, in receiptRequest) ([]byte, error) {
 	f, err := factOf(v, in.ID)
 	if err != nil {
 		return nil, err
 	}
 	// The id of an entry follows from the public tiles of hashes. That of a transaction is known
 	// only to its parties, who on other APIs have no token of AEVION.
-	if in.ID == f.ID && !wire.SeesPayments(c, v) && !a.concerns(v, c.Actor(), &f) {
-		return nil, wire.ErrPrivate
+	if in.ID == f.ID && !a.SeesAll(c, v) && !a.Concerns(v, c.Actor(), &f) {
+		return nil, ErrPrivate
 	}
 	index := f.Entry.Index
 	signed, ok := checkpoint.Covering(v, index+1)
@@ -101,7 +98,7 @@ func (a *Area) receiptIn(c *api.Call, v *store.View, in receiptRequest) ([]byte,
 	if receipt.Proof, err = ledgerchain.InclusionProof(a.tilesOf(v), signed.Size, index); err != nil {
 		return nil, err
 	}
-	if a.mayOpen(v, c.Actor(), &f) {
+	if a.MayOpen(v, c.Actor(), &f) {
 		receipt.Opening = row.Opening
 	}
 	c.SetHeader("Content-Disposition", `attachment; filename="`+f.ID+`.tlog-proof"`)
@@ -116,33 +113,11 @@ func factOf(v *store.View, id string) (ledger.Fact, error) {
 	if m, ok := ledger.Find(v, id); ok {
 		return ledger.FactAt(v, m.Height-1), nil
 	}
-	return ledger.Fact{}, errEntry
+	return ledger.Fact{}, ErrNoEntry
 }
 
-// mayOpen tells who sees the accounts that an entry names. Only a transfer is open to both
-// sides: a donor or the holder of a mask stays hidden from whom they pay.
-func (a *Area) mayOpen(v *store.View, who fsm.Actor, f *ledger.Fact) bool {
-	if who.Kind != fsm.User {
-		return false
-	}
-	return causedBy(a.ChainKeys, f, store.ID(who.ID)) || f.Kind == "transfer" && ownsLeg(v, who, f) || identity.Holds(v, who, identity.Auditor)
-}
-
-// concerns tells who sees an entry of a private ledger without a role: its parties, and
-// everybody if it is an announcement.
-func (a *Area) concerns(v *store.View, who fsm.Actor, f *ledger.Fact) bool {
-	return isAnnouncement(f.Kind) || who.Kind == fsm.User && (causedBy(a.ChainKeys, f, store.ID(who.ID)) || ownsLeg(v, who, f))
-}
-
-// isAnnouncement tells the kinds that move no money and are meant for everybody: a restore, and
+// IsAnnouncement tells the kinds that move no money and are meant for everybody: a restore, and
 // the result of a public vote.
-func isAnnouncement(kind string) bool {
+func IsAnnouncement(kind string) bool {
 	return kind == ledgerchain.KindEpoch || kind == "governance-decision"
-}
-
-func ownsLeg(v *store.View, user fsm.Actor, f *ledger.Fact) bool {
-	return slices.ContainsFunc(f.Legs, func(leg ledger.Leg) bool {
-		account, _ := ledger.Get(v, leg.Account)
-		return string(account.Owner) == user.ID
-	})
 }

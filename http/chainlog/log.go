@@ -1,4 +1,4 @@
-package veilnetx
+package chainlog
 
 import (
 	"encoding/base64"
@@ -7,7 +7,6 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/audit/checkpoint"
 	"coffer/fsm/settings"
-	"coffer/http/aevion/wire"
 	"coffer/http/api"
 	"coffer/ledgerchain"
 	"coffer/store"
@@ -28,29 +27,29 @@ const (
 )
 
 // logRoutes serve the Merkle log in the formats of C2SP.
-func (a *Area) logRoutes() []api.Route {
+func (a *log) logRoutes() []api.Route {
 	text := []string{"text/plain"}
 	return []api.Route{
 		api.Get("/checkpoint", a.checkpoint, api.Spec{
 			Summary: "The latest signed tree head", Description: "C2SP tlog-checkpoint, with the cosignatures that have arrived.",
 			Auth: api.Public, Media: text, Rejections: fsm.Rejections{errPending},
 		}),
-		api.Get("/tile/{path...}", a.tile, wire.Private(api.Spec{
+		api.Get("/tile/{path...}", a.tile, a.Declare(api.Spec{
 			Summary: "A tile of hashes or entries", Description: "C2SP tlog-tiles, such as 0/x001/234, 1/000.p/7 or entries/000. Tiles of hashes are always public.", Operation: "getTile",
 			Media: []string{mediaBytes}, Rejections: fsm.Rejections{errTile}, NotFound: errTile,
-		})),
+		}, false)),
 		api.Get("/consistency", a.consistency, api.Spec{
 			Summary: "Proof that one tree extends another", Description: "The hashes of RFC 6962, one in base64 on each line.",
 			Auth: api.Public, Media: text, Rejections: fsm.Rejections{errTree},
 		}),
-		api.Get("/entries/{id}/proof", a.receipt, wire.Private(api.Spec{
-			Summary: "Receipt of an entry", Auth: api.BearerOptional, Media: text, Rejections: fsm.Rejections{errEntry, errPending}, NotFound: errEntry,
-			Description: "C2SP tlog-proof. It holds the content for both sides of a transfer, for whoever caused the entry, and for auditors.",
-		})),
+		api.Get("/entries/{id}/proof", a.receipt, a.Declare(api.Spec{
+			Summary: "Receipt of an entry", Media: text, Rejections: fsm.Rejections{ErrNoEntry, errPending}, NotFound: ErrNoEntry,
+			Description: "C2SP tlog-proof.",
+		}, true)),
 	}
 }
 
-func (a *Area) tilesOf(v *store.View) ledgerchain.StoredTiles {
+func (a *log) tilesOf(v *store.View) ledgerchain.StoredTiles {
 	return ledgerchain.StoredTiles{State: v, Cache: &a.tiles}
 }
 
@@ -67,7 +66,7 @@ func cached(c *api.Call, media, control string, read func(*store.View) ([]byte, 
 	return out, err
 }
 
-func (a *Area) checkpoint(c *api.Call, in coverage) (api.Content, error) {
+func (a *log) checkpoint(c *api.Call, in coverage) (api.Content, error) {
 	var size uint64
 	if in.Wait {
 		if err := c.Read(func(v *store.View) error { size = ledgerchain.Size(v); return nil }); err != nil {
@@ -88,16 +87,17 @@ type tileRequest struct {
 	Path string `path:"path"`
 }
 
-func (a *Area) tile(c *api.Call, in tileRequest) (api.Content, error) {
+func (a *log) tile(c *api.Call, in tileRequest) (api.Content, error) {
 	private := false
 	out, err := cached(c, mediaBytes, cacheForGood, func(v *store.View) ([]byte, error) {
 		tile, err := ledgerchain.ParseTile(string(ledgerchain.HashTile) + in.Path) // never one of openings
 		if err != nil {
 			return nil, errTile
 		}
-		private = tile.Kind == ledgerchain.EntriesTile && settings.PrivateLedger.Of(v) // it has each entry's kind and time
-		if private && !wire.SeesPayments(c, v) {
-			return nil, wire.ErrPrivate
+		hasEntries := tile.Kind == ledgerchain.EntriesTile // it has each entry's kind and time
+		private = hasEntries && settings.PrivateLedger.Of(v)
+		if hasEntries && !a.SeesAll(c, v) {
+			return nil, ErrPrivate
 		}
 		body, err := a.tilesOf(v).AppendTile(nil, tile)
 		if errors.Is(err, ledgerchain.ErrNoTile) {
@@ -124,7 +124,7 @@ func (r *consistencyRequest) Check() *api.Violation {
 	return nil
 }
 
-func (a *Area) consistency(c *api.Call, in consistencyRequest) (api.Content, error) {
+func (a *log) consistency(c *api.Call, in consistencyRequest) (api.Content, error) {
 	return cached(c, mediaText, cacheForGood, func(v *store.View) (lines []byte, err error) {
 		if uint64(in.New) > ledgerchain.Size(v) {
 			return nil, errTree

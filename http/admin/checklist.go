@@ -1,0 +1,69 @@
+package admin
+
+import (
+	"slices"
+
+	"coffer/fsm/identity"
+	"coffer/fsm/payment"
+	"coffer/fsm/screening"
+	"coffer/fsm/settings"
+	"coffer/store"
+)
+
+// Todo is an item of the production checklist that an installation lacks.
+type Todo struct {
+	Name   string `json:"name" doc:"A short name that stays the same"`
+	Text   string `json:"text"`
+	Manual string `json:"manual"`
+}
+
+// checklist has the items of docs/operate/checklist.md that a node can see. Rehearsals and copies of secrets are not among them.
+func checklist(r store.Reader, node NodeOverview, members []Member) []Todo {
+	todo := []Todo{}
+	lacks := func(missing bool, name, page, text string) {
+		if missing {
+			todo = append(todo, Todo{Name: name, Text: text, Manual: "docs/operate/" + page + ".md"})
+		}
+	}
+	voters := len(slices.DeleteFunc(slices.Clone(members), func(m Member) bool { return !m.Voter }))
+	needsBank := !slices.Equal(settings.Surfaces.Of(r), []string{identity.MyPayVerse})
+	lacks(settings.Mode.Of(r) != settings.Production, "production", "install", "Run coffer serve: this cluster is in development mode.")
+	lacks(settings.Sandbox.Of(r), "sandbox", "checklist", "Set COFFER_SANDBOX to 0: payments settle without money.")
+	lacks(!settings.RequireFactor.Of(r), "second-factor", "staff", "Set AEVION_ADMIN_REQUIRE_MFA to 1.")
+	lacks(!node.HasTLS, "tls", "network", "Give the API a certificate, or put it behind a proxy.")
+	lacks(voters < 3, "three-voters", "cluster", "Run three voters, to survive the loss of a machine.")
+	lacks(node.Offsite == nil && node.Backups == nil, "backups", "backups", "Ship to an offsite store, or schedule backups.")
+	lacks(node.Offsite == nil && node.Backups != nil, "offsite", "losing-a-site", "Ship to an offsite store, or copy the backups away.")
+	lacks(node.Backups != nil && node.Backups.Failing, "backups-fail", "backups", "Mend the scheduled backups: the log says why they fail.")
+	lacks(!node.HasSigningKeys, "signing-keys", "checkpoints", "Make the signing keys: coffer audit make-keys.")
+	lacks(len(settings.Surfaces.Of(r)) == 0, "surfaces", "checklist", "Limit COFFER_SURFACES to the APIs that you use.")
+	lacks(!node.HasSSO && countStaff(r) < 2, "staff", "staff", "Invite two administrators: coffer user invite.")
+	lacks(!settings.DualControl.Of(r), "dual-control", "dual-control", "Switch on dual control for operators.")
+	lacks(settings.Frontend(r) == "", "frontend-url", "mail", "Set FRONTEND_URL to the address that links lead to.")
+	lacks(!node.HasMail, "mail", "mail", "Name a mail server.")
+	lacks(needsBank && len(payment.BankTenants(r)) == 0, "bank", "payments", "Connect a bank account.")
+	lacks(!screening.On(r), "sanctions-lists", "screening", "Import sanctions lists every day.")
+	lacks(settings.AlertURL.Of(r) == "", "alerts", "monitoring", "Set QPAYNET_ALERT_URL, so that somebody hears of alarms.")
+	lacks(!node.HasMetrics, "metrics", "monitoring", "Set COFFER_METRICS_ADDR, and load the alert rules.")
+	return todo
+}
+
+// administrators are the roles that can be the second person in a decision about money.
+var administrators = []string{identity.MoneyAdmin, identity.QashOperator, identity.CardStaff, identity.Admin}
+
+// countStaff counts the administrators of the directory that has most of them, up to two.
+func countStaff(r store.Reader) (most int) {
+	for _, tenant := range identity.StaffTenants {
+		people := map[store.ID]bool{}
+		for h := range identity.Holdings(r, tenant) {
+			if slices.Contains(administrators, h.Role) {
+				people[h.User] = true
+			}
+			if len(people) == 2 {
+				break
+			}
+		}
+		most = max(most, len(people))
+	}
+	return most
+}

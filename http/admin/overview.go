@@ -1,0 +1,121 @@
+package admin
+
+import (
+	"slices"
+	"sync"
+
+	"coffer/fsm"
+	"coffer/fsm/payment/link"
+	"coffer/fsm/screening"
+	"coffer/http/api"
+	"coffer/store"
+)
+
+// Overview is one look at a cluster, from one of its nodes. Its lists are never null.
+type Overview struct {
+	Well     bool        `json:"well" doc:"No alarm is raised, a node leads, and every voter answers"`
+	Time     api.Time    `json:"time" doc:"By the clock of the node"`
+	Node     Status      `json:"node"`
+	Members  []Member    `json:"members"`
+	Alarms   []Alarm     `json:"alarms"`
+	Waiting  []Queue     `json:"waiting"`
+	Links    []LinkState `json:"links"`
+	Lists    []ListAge   `json:"sanctionsLists"`
+	Todo     []Todo      `json:"todo" doc:"What the production checklist still lacks"`
+	Backups  *Backups    `json:"backups,omitempty"`
+	Offsite  *Offsite    `json:"offsite,omitempty"`
+	Expiring *Expiry     `json:"nextExpiry,omitempty"`
+}
+
+// NodeOverview is the part of an Overview that depends on a node's own configuration.
+type NodeOverview struct {
+	Backups *Backups // nil without a schedule
+	Offsite *Offsite // nil without a store
+	Expiry  *Expiry  // nil if nothing expires
+
+	HasTLS, HasMail, HasSSO, HasMetrics, HasSigningKeys bool
+}
+
+// Backups describes the scheduled backups of a node, each of which is verified before it is kept.
+type Backups struct {
+	Dir     string   `json:"dir"`
+	Proven  api.Time `json:"provenAt,omitzero"`
+	Failing bool     `json:"failing"`
+}
+
+// Offsite describes the offsite store.
+type Offsite struct {
+	Location   string   `json:"location"`
+	LagSeconds float64  `json:"lagSeconds"`
+	Proven     api.Time `json:"provenAt,omitzero"`
+	Problem    string   `json:"problem,omitempty" doc:"Why this node knows neither"`
+}
+
+// Expiry names a certificate, a key or a token.
+type Expiry struct {
+	Name   string   `json:"name"`
+	Tenant string   `json:"tenant,omitempty"`
+	At     api.Time `json:"at"`
+}
+
+// LinkState is the state of a link to a bank.
+type LinkState struct {
+	Tenant string `json:"tenant"`
+	State  string `json:"state" validate:"oneof=running failing stopped"`
+}
+
+// ListAge says when a sanctions list was last imported.
+type ListAge struct {
+	Name     string   `json:"name"`
+	Imported api.Time `json:"importedAt"`
+}
+
+// overviewRoute answers without a leader too, since that is when operators look.
+func (a *area) overviewRoute() api.Route {
+	return api.Get("/overview", a.overview, api.Spec{Summary: "Whether all is well", Auth: api.Require(operator), Read: fsm.Stale})
+}
+
+func (a *area) overview(c *api.Call, _ api.Empty) (Overview, error) {
+	var own NodeOverview
+	var asking sync.WaitGroup
+	asking.Go(func() { own = a.Overview(c.Context) })
+	members := a.Cluster.Peers(c).Members
+	asking.Wait()
+	out := Overview{
+		Time: api.Time(store.TimeOf(c.Time())), Node: a.Deps.Status(), Members: members, Backups: own.Backups, Offsite: own.Offsite, Expiring: own.Expiry,
+	}
+	err := c.Read(func(v *store.View) error {
+		out.Alarms = alarmsIn(v)
+		out.Waiting = queuesIn(v)
+		out.Links = linksIn(v)
+		out.Lists = listAges(v)
+		out.Todo = checklist(v, own, members)
+		return nil
+	})
+	lacksVoter := slices.ContainsFunc(members, func(m Member) bool { return m.Voter && !m.Reachable })
+	out.Well = len(out.Alarms) == 0 && !lacksVoter && out.Node.Leader != ""
+	return out, err
+}
+
+func linksIn(r store.Reader) []LinkState {
+	lines := []LinkState{}
+	for _, l := range link.All(r) {
+		state := "running"
+		switch {
+		case !l.Running(r):
+			state = "stopped"
+		case l.Sending.Failures+l.Fetching.Failures > 0:
+			state = "failing"
+		}
+		lines = append(lines, LinkState{Tenant: l.Config.Tenant, State: state})
+	}
+	return lines
+}
+
+func listAges(r store.Reader) []ListAge {
+	ages := []ListAge{}
+	for list := range screening.Lists(r) {
+		ages = append(ages, ListAge{Name: list.Name, Imported: api.Time(list.ImportedAt)})
+	}
+	return ages
+}

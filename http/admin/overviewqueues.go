@@ -1,0 +1,55 @@
+package admin
+
+import (
+	"iter"
+	"slices"
+
+	"coffer/fsm/approval"
+	"coffer/fsm/identity"
+	"coffer/fsm/payment"
+	"coffer/fsm/payment/link"
+	"coffer/fsm/screening"
+	"coffer/store"
+)
+
+// MaxCounted is how far an Overview counts each kind of what waits.
+const MaxCounted = 1000
+
+// Queue counts one kind of what waits for a person.
+type Queue struct {
+	Kind  string `json:"kind"`
+	Count int    `json:"count" doc:"At most 1000"`
+	Where string `json:"where" doc:"The command or the page that shows them"`
+}
+
+// queuesIn lists the kinds of which something waits. The console's own queue also has what only staff see, such as identity checks.
+func queuesIn(r store.Reader) []Queue {
+	var requests, lines, payouts, files int
+	for _, tenant := range slices.Concat(identity.StaffTenants, []string{identity.Qash, identity.VaultsPay}, payment.BoundLedgers(r)) {
+		requests += countUpTo(approval.In(r, tenant, approval.Waiting, nil), MaxCounted-requests)
+		lines += countUpTo(payment.AllUnmatched(r, tenant, true, nil), MaxCounted-lines)
+		payouts += countUpTo(payment.ByStatus(r, tenant, payment.Out, payment.Requested, nil), MaxCounted-payouts)
+	}
+	for _, l := range link.All(r) {
+		files = min(files+len(link.Waiting(r, l.Config.Tenant)), MaxCounted)
+	}
+	queues := []Queue{
+		{"requests for a second operator", countUpTo(approval.In(r, "", approval.Waiting, nil), MaxCounted), "coffer approval list"},
+		{"requests for a second member of staff", requests, "the console"},
+		{"payouts to approve", payouts, "the console"},
+		{"statement lines", lines, "coffer payment waiting"},
+		{"bank files", files, "coffer payment link status"},
+		{"screening cases", countUpTo(screening.Cases(r, screening.Open, nil), MaxCounted), "coffer screening case list"},
+	}
+	return slices.DeleteFunc(queues, func(q Queue) bool { return q.Count == 0 })
+}
+
+func countUpTo[T any](rows iter.Seq2[store.Cursor, T], limit int) (count int) {
+	for range rows {
+		if count == limit {
+			break
+		}
+		count++
+	}
+	return count
+}
