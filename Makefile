@@ -16,13 +16,13 @@ endif
 
 .PHONY: help run cluster build dist check program test tests race lint golangci bench golden geth provider typescript ivms101 compiled-client lint-python previous check-faults faults simulate soak fuzz clients screenshots picture clean
 .PHONY: format vet slowest test-packages test-releases test-smoke test-system test-system-packages test-slow
-.PHONY: test-race test-dates test-new-year test-summer-time test-deadlines test-faults test-mixed-releases test-other-faults test-all
+.PHONY: test-race test-dates test-new-year test-summer-time test-deadlines test-faults test-mixed-releases test-other-faults test-all test-image
 
 help: ## Show the targets.
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed 's/:.*## /\t/' | expand -t 16
 
 run: build ## Build, start one node on 127.0.0.1:4001 and walk the main job once.
-	bin/coffer dev --tour --no-access-log --log-level warn
+	bin/coffer dev --tour --brief --log-level warn
 
 cluster: build ## Build and run three nodes on loopback; Ctrl-C stops all.
 	bin/coffer dev --nodes 3 --data-dir coffer-cluster
@@ -32,7 +32,7 @@ build: ## Build bin/coffer.
 
 SOURCE_DATE_EPOCH ?= $(shell git log -1 --format=%ct 2>/dev/null || echo 0)
 
-dist: ## Build static programs and Debian packages for amd64 and arm64, and pack the clients, into bin/dist, reproducibly.
+dist: ## Build static programs, Debian packages and an OCI image for amd64 and arm64, and pack the clients, into bin/dist, reproducibly.
 	rm -rf bin/dist
 	GOFLAGS='$(GIVEN_FLAGS)' $(GO) run -trimpath ./node/tools/dist -version $(VERSION) -tags $(TAGS) -time $(SOURCE_DATE_EPOCH) -out bin/dist
 
@@ -51,8 +51,8 @@ PROGRAM := $(CURDIR)/bin/test/coffer
 # The packages in which goroutines share memory. make test-race runs them a second time, under the race
 # detector and with -short, which leaves out their slow tests that make one call at a time.
 CONCURRENT := ./node ./cluster ./store ./snapshot ./snapshot/audit ./fsm ./ledgerchain \
-  ./node/archiver ./node/command ./node/dev ./node/display ./node/listen ./node/logging ./node/offline ./node/offsite ./node/offsite/place ./node/offsite/replay ./node/offsite/shipper ./node/offsite/site ./node/task ./node/witness ./http/rail/banklink \
-  ./http/api ./http/api/budget ./http/api/ratelimit ./http/apitest ./http/auth ./http/console ./http/egress ./http/ledger/client ./http/mail ./http/names ./http/phone ./http/secret \
+  ./node/archiver ./node/command ./node/dev ./node/display ./node/listen ./node/logging ./node/offline ./node/offsite ./node/offsite/place ./node/offsite/replay ./node/offsite/shipper ./node/offsite/site ./node/setup ./node/task ./node/witness ./http/rail/banklink \
+  ./http/admin ./http/api ./http/api/budget ./http/api/ratelimit ./http/apitest ./http/auth ./http/console ./http/egress ./http/ledger/client ./http/mail ./http/names ./http/phone ./http/secret \
   ./http/rail/evm ./http/rail/evm/eth ./http/rail/stripe ./http/aevion/veilnetx ./http/vaultspay/atlas ./http/vaultspay/webhooks/decision
 
 # Long tests start early, so that short ones fill the time in which they wait.
@@ -149,6 +149,9 @@ test-mixed-releases test-other-faults: program
 
 test-all: program ## Run all test targets above and lint, with the tools that are installed.
 	@$(EACH) TESTFLAGS=-count=1 test test-system test-dates test-race lint test-deadlines test-faults
+
+test-image: dist ## Unpack the image with skopeo and umoci, and set up three nodes from it.
+	IMAGE=$$(ls $(CURDIR)/bin/dist/*.oci.tar) $(GO) test -count=1 -tags $(TAGS),image -v -run TestThreeNodesRunFromTheImage ./node/tools/rig
 
 tests: program
 	@$(EACH) TESTFLAGS=-count=1 test-packages test-releases test-system test-race

@@ -21,6 +21,7 @@ import (
 	"coffer/http/secret"
 	"coffer/node/keystore"
 	"coffer/node/listen"
+	"coffer/node/setup"
 	"coffer/store"
 )
 
@@ -56,6 +57,8 @@ type Config struct {
 	ArchiveDir string `name:"archive-dir" env:"COFFER_ARCHIVE_DIR" placeholder:"DIR" help:"Directory in which coffer archive writes old history, and from which the node reads it."`
 	LinkDir    string `name:"link-dir" env:"COFFER_LINK_DIR" placeholder:"DIR" help:"Directory in which links keep the files to and from banks. All nodes should share it."`
 
+	SetupDir string `name:"setup-dir" env:"COFFER_SETUP_DIR" placeholder:"DIR" help:"The folder that coffer setup has written for this machine. With it, a start never founds a bank, and joins by itself if the folder has a token."`
+
 	Backups BackupPlan  `embed:""`
 	Offsite OffsitePlan `embed:""`
 
@@ -64,6 +67,7 @@ type Config struct {
 	// Isolated is for rehearsals and tests too: their webhooks, chains and alerts name hosts that must never be called.
 	Isolated bool `name:"isolated" env:"COFFER_ISOLATED" hidden:"" help:"Allow outgoing HTTP calls to loopback addresses only, and make no DNS queries for them."`
 
+	Setup       *setup.Folder     `kong:"-"` // of SetupDir; nil without one
 	Mode        string            `kong:"-"` // settings.Development or settings.Production
 	Secrets     keystore.Secrets  `kong:"-"`
 	Environment map[string]string `kong:"-"` // proposed values of settings, by name

@@ -13,7 +13,24 @@ import (
 // prints each call as a curl line, ready to be pasted, with its answer. A
 // directory that has been used is left alone.
 func Tour(ctx context.Context, n *Node, out io.Writer) error {
-	host := dev.Host{
+	return dev.Tour(ctx, tourHost(n), out)
+}
+
+// RunBriefTour runs a node with a tour that fits a screen. The terminal shows mails only after the tour.
+func RunBriefTour(ctx context.Context, c Config, out io.Writer) error {
+	terminal := &dev.Muted{Out: out}
+	c.Terminal = terminal
+	c.AccessLog = false
+	return Run(ctx, c, func(ctx context.Context, n *Node) error {
+		err := dev.BriefTour(ctx, tourHost(n), n.ConsoleLink(), out)
+		terminal.Unmute()
+		PlayBank(ctx, n)
+		return err
+	})
+}
+
+func tourHost(n *Node) dev.Host {
+	return dev.Host{
 		URL:        n.URL(),
 		DataDir:    n.config.DataDir,
 		TLS:        n.config.TLSCert != "",
@@ -23,7 +40,6 @@ func Tour(ctx context.Context, n *Node, out io.Writer) error {
 		AwaitMails: n.awaitMails,
 		Node:       n,
 	}
-	return dev.Tour(ctx, host, out)
 }
 
 // PlayBank plays the bank of the tour's ledger, if there is one, until the node stops.

@@ -16,8 +16,10 @@ func (n *Node) watchCredentials() {
 	if !n.gate.Rehearsal {
 		keyService := n.config.Secrets.WatchKeyService(func(text string) { n.logger.Warn(text) })
 		watcher.Sources = append(watcher.Sources, func(context.Context) []alarm.Credential { return tokenCredential(keyService.Status()) })
+		watcher.Sources = append(watcher.Sources, func(context.Context) []alarm.Credential { return signingCredential(n.keys.SigningFailure()) })
 		n.beside(keyService.Run)
 	}
+	n.credentials.Store(watcher)
 	n.beside(watcher.Run)
 }
 
@@ -39,6 +41,14 @@ func tokenCredential(s transit.Status) []alarm.Credential {
 		Expires: s.Token.Expires,
 		Failure: s.Failure,
 	}}
+}
+
+// signingCredential returns none for keys that sign, since those never expire.
+func signingCredential(failure error) []alarm.Credential {
+	if failure == nil {
+		return nil
+	}
+	return []alarm.Credential{{Name: "signing-keys", Failure: failure, Signs: true}}
 }
 
 func (n *Node) certificates(context.Context) (all []alarm.Credential) {

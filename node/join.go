@@ -2,7 +2,6 @@ package node
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net"
@@ -12,6 +11,7 @@ import (
 	"coffer/node/datadir"
 	"coffer/node/exit"
 	"coffer/node/keystore"
+	"coffer/node/membership"
 	"coffer/node/pki"
 )
 
@@ -25,10 +25,18 @@ type InitFlags struct {
 // sole node take peers: it makes the authority that signs node certificates.
 func Init(f InitFlags) (datadir.Identity, error) { return initAs(f, "") }
 
+// CheckLedgerID refuses a name that no hash chain can have. It takes an empty one, for which a name is made up.
+func CheckLedgerID(name string) error {
+	if name != "" && !ledgerName.MatchString(name) {
+		return fmt.Errorf("the name %q: 1 to 200 printable characters without space and +", name)
+	}
+	return nil
+}
+
 // initAs makes a node with a name of its own.
 func initAs(f InitFlags, nodeID string) (datadir.Identity, error) {
-	if f.LedgerID != "" && !ledgerName.MatchString(f.LedgerID) {
-		return datadir.Identity{}, exit.Usage{Err: fmt.Errorf("the name %q: 1 to 200 printable characters without space and +", f.LedgerID)}
+	if err := CheckLedgerID(f.LedgerID); err != nil {
+		return datadir.Identity{}, exit.Usage{Err: err}
 	}
 	if err := pki.CheckNoStrayCredentials(f.DataDir); err != nil {
 		return datadir.Identity{}, err
@@ -82,7 +90,7 @@ func Join(ctx context.Context, f JoinFlags) (datadir.Identity, error) {
 		return datadir.Identity{}, err
 	}
 	f.NodeID = d.Identity.NodeID
-	err = join(d, ctx, f, token)
+	err = join(ctx, d, f, token)
 	var refusal *exit.RefusedError
 	if errors.As(err, &refusal) {
 		return d.Identity, errors.Join(err, d.Clear(), d.Leave())
@@ -90,41 +98,15 @@ func Join(ctx context.Context, f JoinFlags) (datadir.Identity, error) {
 	return d.Identity, errors.Join(err, d.Close())
 }
 
-func join(d *datadir.DataDir, ctx context.Context, f JoinFlags, token cluster.Token) error {
+func join(ctx context.Context, d *datadir.DataDir, f JoinFlags, token cluster.Token) error {
 	key, err := cluster.NewKey()
 	if err != nil {
 		return err
 	}
-	encoded, err := cluster.EncodeKey(key)
-	if err != nil {
-		return err
-	}
-	reply, err := cluster.Join(ctx, token, f.Peer, f.NodeID, f.Advertise, key)
-	switch {
-	case errors.Is(err, cluster.ErrJoinRefused):
-		return exit.Refused("%v", err)
-	case err != nil:
-		return fmt.Errorf("%w: %w; --peer must be the --cluster-addr of a running member, not the address of its API", exit.ErrUnreachable, err)
-	}
-	var shared keystore.JoinSecrets
-	if err := json.Unmarshal(reply.Extra, &shared); err != nil {
-		return fmt.Errorf("read the reply of %s: %w", f.Peer, err)
-	}
-	if err := f.Secrets.Fit(shared); err != nil {
+	err = membership.Join(ctx, d, membership.Joiner{Token: token, Peer: f.Peer, Advertise: f.Advertise, Key: key, Secrets: f.Secrets})
+	if errors.Is(err, membership.ErrOtherSecrets) {
 		return fmt.Errorf("%w. The token is used up, and the cluster lists this node: run coffer cluster remove %s on a voter, "+
 			"then join with the cluster's secrets, a new token and another node id", err, f.NodeID)
 	}
-	if err := keystore.KeepSecrets(d, shared); err != nil {
-		return err
-	}
-	files := pki.CredentialFiles{Authority: reply.Authority, Key: encoded, Certificate: reply.Certificate}
-	if err := files.Check(token); err != nil {
-		return fmt.Errorf("the reply of %s: %w", f.Peer, err)
-	}
-	if err := pki.SaveCredentials(d, files); err != nil {
-		return err
-	}
-	// Last: with it, the directory is a node's.
-	d.Identity = datadir.Identity{NodeID: f.NodeID, ClusterID: token.ClusterID, LedgerID: shared.LedgerID, Joined: true}
-	return d.Finish()
+	return err
 }

@@ -21,7 +21,11 @@ func (n *Node) leaderLoop(ctx context.Context) {
 		return // The store may be closed already.
 	}
 	endInheritedAlarms := func(ctx context.Context) error { return n.site.EndInheritedAlarms(ctx, n.beginEpoch) }
-	for _, step := range []func(context.Context) error{endInheritedAlarms, n.members.BeginLedger, n.keys.BeginDataKey, n.applyEnvironment, n.foundCluster, n.beginEpoch, n.members.AdmitSelf, n.members.FinalizeAlone} {
+	steps := []func(context.Context) error{
+		endInheritedAlarms, n.members.BeginLedger, n.keys.BeginDataKey, n.applyFirstSettings, n.applyEnvironment, n.foundCluster, n.beginEpoch,
+		n.members.PlanMembers, n.members.AdmitSelf, n.members.FinalizeAlone, n.keys.BeginOrigin,
+	}
+	for _, step := range steps {
 		if !n.retryStep(ctx, "leadership cannot begin yet", step) {
 			return
 		}

@@ -76,7 +76,8 @@ type Node struct {
 	invitation *console.Invitation // of a developer; nil in production
 	printed    atomic.Uint64       // mails that the developer's terminal has got, or that came before this start
 
-	public      atomic.Pointer[tls.Certificate] // of the public API, nil without TLS
+	public      atomic.Pointer[tls.Certificate]     // of the public API, nil without TLS
+	credentials atomic.Pointer[alarm.ExpiryWatcher] // nil until the start has come that far
 	reloadables []*reloadable
 	hangups     chan os.Signal
 
@@ -144,6 +145,9 @@ func (n *Node) Cluster() *cluster.Cluster { return n.cluster }
 // start goes config, store, machine, cluster, HTTP; each step leaves what it
 // opened to stop.
 func (n *Node) start(ctx context.Context) error {
+	if err := n.config.prepareDir(ctx, n.logger); err != nil {
+		return err
+	}
 	for _, step := range []func() error{n.openDir, n.setGate, n.openState, n.openCluster, n.openServer} {
 		if err := step(); err != nil {
 			return err

@@ -101,6 +101,7 @@ func (n *Node) openState() error {
 }
 
 func (n *Node) openCluster() error {
+	n.keys.TightenKeyFiles()
 	if err := n.keys.GenerateAuditKeys(); err != nil {
 		return err
 	}

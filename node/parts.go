@@ -166,6 +166,7 @@ func (n *Node) wireMembers() {
 		Program:   n.config.Version,
 		Rehearsal: n.gate.Rehearsal,
 		Finalizes: n.config.Finalize,
+		Planned:   n.config.Setup.Planned(n.dir.Identity.NodeID),
 		Cluster:   n.cluster,
 		Latest:    n.db.Latest,
 		Reader:    n,

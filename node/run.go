@@ -20,6 +20,7 @@ import (
 	"coffer/node/datadir"
 	"coffer/node/exit"
 	"coffer/node/keystore"
+	"coffer/node/setup"
 )
 
 // stopLimit is how long a graceful stop may take behind its drain delay.
@@ -122,6 +123,8 @@ func (c *Config) complete(usual string, lookup func(string) (string, bool)) erro
 		c.HTTPAddr = net.JoinHostPort("127.0.0.1", port)
 	}
 	var err error
+	c.Setup, err = setup.Read(c.SetupDir)
+	mistakes = append(mistakes, err)
 	c.Secrets, err = keystore.SecretsFrom(lookup)
 	mistakes = append(mistakes, err)
 	variable := func(name string) string {

@@ -62,7 +62,7 @@ func (n *Node) openServer() error {
 	}
 	operators, err := coffer.NewAdmin(coffer.AdminOptions{
 		Reader: n, Deps: admin.Deps{Proposer: n.site.Acknowledger(n), Personal: n.personal, Tokens: tokens, AuditKeys: n.keys.PublicAuditKeys, NewestSalt: n.keys.NewestSalt(), ResetLink: n.office.ResetLink, Export: n.exporter(), Archiver: n.archiveForOperators(), Status: n.status, Cluster: n, User: userOf, Describe: n.describe, Logger: n.logger,
-			Configuration: n.configuration, Screener: n.screener, Link: n.linkMachine(),
+			InvitationLink: n.office.InvitationLink, Overview: n.overview, Configuration: n.configuration, Screener: n.screener, Link: n.linkMachine(),
 			Services: api.Services{Proposer: n.site.Acknowledger(n), Reader: n, Watch: n.machine.Watch, Stopping: n.stopping}}, Epoch: n.epoch, Reasons: n.Reasons,
 		Backup: n.Backup, Metrics: metrics, Profiles: n.config.Pprof, Logger: n.logger, Fatal: n.fatal,
 	})
@@ -245,7 +245,7 @@ func (n *Node) urlOf(address net.Addr) string {
 		scheme = "https"
 	}
 	if tcp, ok := address.(*net.TCPAddr); ok && tcp.IP.IsUnspecified() {
-		host = net.JoinHostPort("localhost", strconv.Itoa(tcp.Port)) // every address is no address
+		host = net.JoinHostPort(n.config.ownHost(), strconv.Itoa(tcp.Port)) // every address is no address
 	}
 	return scheme + "://" + host
 }

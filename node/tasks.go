@@ -22,7 +22,7 @@ func (n *Node) tasks() []task.Task {
 		all = append(all, n.printMails())
 	}
 	if n.port != nil {
-		all = append(all, n.members.RecordMembers())
+		all = append(all, n.members.RecordMembers(), n.members.PromotePlanned())
 	}
 	if n.config.Finalize {
 		all = append(all, n.members.FinalizeWhenAllCan())

@@ -28,6 +28,8 @@ type Credential struct {
 	// Failure says that the credential does not work now, so that the node could not start again. It
 	// raises the alarm restart_blocked in place of expiring.
 	Failure error
+	// Signs says that the credential is no condition of a start, but signs checkpoints. Its Failure raises not_signing.
+	Signs bool
 }
 
 // Notice is how long before its end a credential raises the alarm: 30 days, or a quarter of its lifetime
@@ -46,6 +48,9 @@ func (c Credential) IsDue(now time.Time) bool {
 
 func (c Credential) alarm(owner string, now time.Time) fsm.Alarm {
 	about := owner + "/" + c.Name
+	if c.Failure != nil && c.Signs {
+		return fsm.Alarm{Kind: fsm.NotSigning, Node: about, Reason: c.Failure.Error()}
+	}
 	if c.Failure != nil {
 		return fsm.Alarm{Kind: fsm.RestartBlocked, Node: about, Reason: "this node could not start again: " + c.Failure.Error()}
 	}
@@ -100,7 +105,7 @@ func (w *ExpiryWatcher) Step(ctx context.Context) {
 		isOwn := owner == w.Alarms.NodeID
 		// A tenant has no vote, and neither has a former node, which cannot end its alarms any more.
 		fallsToLeader := leads && !w.Alarms.Votes(owner)
-		isWatched := a.Kind == fsm.Expiring || a.Kind == fsm.RestartBlocked
+		isWatched := a.Kind == fsm.Expiring || a.Kind == fsm.RestartBlocked || a.Kind == fsm.NotSigning
 		return isWatched && (isOwn || fallsToLeader)
 	}
 	err := w.Alarms.Sync(ctx, owns, due)
@@ -116,6 +121,18 @@ func (w *ExpiryWatcher) Step(ctx context.Context) {
 		alerted[text] = true
 	}
 	w.alerted = alerted
+}
+
+// NextToExpire returns the credential that ends first, and false if none has an end.
+func (w *ExpiryWatcher) NextToExpire(ctx context.Context) (next Credential, found bool) {
+	for _, source := range w.Sources {
+		for _, c := range source(ctx) {
+			if !c.Expires.IsZero() && (!found || c.Expires.Before(next.Expires)) {
+				next, found = c, true
+			}
+		}
+	}
+	return next, found
 }
 
 // due returns the alarms that the credentials need now.

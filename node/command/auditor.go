@@ -104,7 +104,7 @@ type verifyConsistencyCommand struct {
 	offlineFlags
 	Old   string `arg:"" help:"File of the earlier checkpoint."`
 	New   string `arg:"" help:"File of the later checkpoint."`
-	Proof string `arg:"" help:"File with the response of GET /api/veilnetx-ledger/consistency?old=&new=."`
+	Proof string `arg:"" help:"File with the response of GET /ledger/v1/consistency?old=&new=."`
 }
 
 func (v *verifyConsistencyCommand) Run() error {

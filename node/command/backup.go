@@ -119,6 +119,7 @@ type backupRestoreCommand struct {
 	Rehearsal   bool    `help:"Mark the directory for good as a rehearsal. Its node takes payments, but calls nobody except single sign-on, and writes to no offsite store, backup directory or archive."`
 	TakeOver    bool    `name:"take-over" help:"With a URL: go live in a new epoch of the store, and shut the old site out for good."`
 	Until       *string `placeholder:"POINT" help:"With a URL: the last entry to replay, such as 1:812, or an instant of RFC 3339. Default: the end."`
+	NoOrigin    bool    `name:"no-origin" help:"With --take-over and a folder of coffer setup: leave coffer audit begin-origin to an operator, who can give it an auditor's later checkpoint."`
 	SameCluster bool    `name:"same-cluster" help:"Keep the identity of the backup's cluster. None of its old nodes may ever start again."`
 	Epoch       uint32  `help:"With --same-cluster: the new epoch, which must be higher than that of every old node."`
 	Advertise   string  `name:"cluster-addr" env:"COFFER_CLUSTER_ADVERTISE,COFFER_CLUSTER_ADDR" placeholder:"HOST:PORT" help:"Address of the cluster port, for a node that will have peers."`
@@ -136,6 +137,10 @@ func (b *backupRestoreCommand) Run(ctx context.Context, from *sources) error {
 	if err != nil {
 		return err
 	}
+	folder, err := setupFolder()
+	if err != nil {
+		return err
+	}
 	report, err := offline.RestoreBackup(ctx, offline.RestoreFlags{
 		DataDir: b.DataDir, File: b.File, Secrets: secrets, Salt: salt, SameCluster: b.SameCluster, Epoch: b.Epoch, Rehearsal: b.Rehearsal,
 		Advertise: b.Advertise, ArchiveDir: b.ArchiveDir, Terminal: os.Stderr, Lookup: os.LookupEnv,
@@ -149,7 +154,11 @@ func (b *backupRestoreCommand) Run(ctx context.Context, from *sources) error {
 		visible.Eprintln("  Without --archive-dir, archived entries were not verified, and the balances were compared with the latest seal.")
 	}
 	_, _ = visible.WriteLines(os.Stderr, b.whomItCalls()+"\n")
-	printSteps(os.Stderr, b.stepsAfterRestore(from))
+	if folder != nil && !b.Rehearsal {
+		printSteps(os.Stderr, b.finishWith(folder, from, false, false))
+	} else {
+		printSteps(os.Stderr, b.stepsAfterRestore(from))
+	}
 	return report.Print(os.Stdout)
 }
 

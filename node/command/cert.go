@@ -1,8 +1,12 @@
 package command
 
 import (
+	"errors"
+	"os"
 	"time"
 
+	"coffer/node/datadir"
+	"coffer/node/exit"
 	"coffer/node/pki"
 	"coffer/store/visible"
 )
@@ -14,13 +18,33 @@ type member struct {
 
 type certCommand struct {
 	member
-	Renew     certRenewCommand     `cmd:"" help:"Give a node a new key and certificate. A running node loads them without a restart."`
+	Renew     certRenewCommand     `cmd:"" help:"Give a node a new key and certificate for its peers. With the --config of a folder of coffer setup, also renew the API's certificate. A running node loads them without a restart."`
 	Authority certAuthorityCommand `cmd:"" help:"Replace the certificate authority (CA) that signs the certificates of all nodes."`
 }
 
-type certRenewCommand struct{}
+type certRenewCommand struct {
+	Hosts []string `name:"host" placeholder:"HOST" help:"A further name or address for the API's certificate. Only the recovery folder can sign for one that coffer setup was not given."`
+}
 
-func (certRenewCommand) Run(c *certCommand) error {
+func (r *certRenewCommand) Run(c *certCommand) error {
+	folder, err := setupFolder()
+	if err != nil {
+		return err
+	}
+	issues := folder.IssuesCertificate(os.Getenv("COFFER_TLS_CERT"))
+	if !issues && len(r.Hosts) > 0 {
+		return exit.Usage{Err: errors.New("--host needs the --config of a folder in which coffer setup has issued the API's certificate")}
+	}
+	if issues {
+		expires, err := folder.RenewCertificate(r.Hosts, time.Now())
+		if err != nil {
+			return err
+		}
+		visible.Println("the API's certificate is valid until", expires.UTC().Format(time.RFC3339))
+	}
+	if issues && !pki.HasCredentials(&datadir.DataDir{Path: c.DataDir}) {
+		return nil
+	}
 	expires, err := pki.Renew(c.DataDir)
 	if err == nil {
 		sayValid(expires)

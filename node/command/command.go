@@ -26,40 +26,50 @@ import (
 type program struct {
 	File string `name:"config" env:"COFFER_CONFIG" placeholder:"FILE" help:"Configuration file with lines of NAME=value, for any variable. Flags and environment variables override it."`
 
-	Dev       devCommand       `cmd:"" help:"Run a single node in development mode, with the same code as in production."`
-	Serve     serveCommand     `cmd:"" help:"Run a node in production mode."`
-	Config    configCommand    `cmd:"" help:"Check the configuration of a node before it starts."`
-	Init      initCommand      `cmd:"" help:"Create the first node of a cluster, or prepare a stopped single node for peers."`
-	Join      joinCommand      `cmd:"" help:"Create another node of a cluster, with a join token."`
-	Token     tokenCommand     `cmd:"" help:"Let another node join."`
-	Cluster   clusterCommand   `cmd:"" help:"Show and change the members of the cluster."`
-	Backup    backupCommand    `cmd:"" help:"Make, inspect, verify and restore backups."`
-	Archive   archiveCommand   `cmd:"" help:"Move the history of closed periods out of state.db into compressed files, and list them."`
-	Approval  approvalCommand  `cmd:"" help:"List, approve and reject the requests that wait for a second operator (dual control)."`
-	Audit     auditCommand     `cmd:"" help:"Read the audit log, export the hash chain for auditors, and manage seals and signing keys."`
-	Alarm     alarmCommand     `cmd:"" help:"List and clear alarms."`
-	Cert      certCommand      `cmd:"" help:"Renew the certificates of the cluster port, or replace their certificate authority."`
-	Recover   recoverCommand   `cmd:"" help:"After a lost quorum, inspect a stopped node or continue with it alone."`
-	Check     checkCommand     `cmd:"" help:"Check the files of a stopped node: pages, rows, log and invariants."`
-	Compact   compactCommand   `cmd:"" help:"Shrink the state file of a stopped node by rewriting it without its free pages."`
-	Upgrade   upgradeCommand   `cmd:"" help:"Convert the directory of a stopped node of release 8e3049b."`
-	Keys      keysCommand      `cmd:"" help:"Show and rotate the key that encrypts personal data, and wrap secrets."`
-	Verify    verifyCommand    `cmd:"" help:"Verify files: those of a stopped node, a snapshot, a receipt, the proof of a balance or of screening, or two checkpoints."`
-	User      userCommand      `cmd:"" help:"List users, give them roles and suspend them."`
-	Roles     rolesCommand     `cmd:"" help:"Print which role of VirtuOZ has which permission."`
-	Ledger    ledgerCommand    `cmd:"" help:"Create ledgers for the ledger API, manage their keys, and import or export their books."`
-	Client    clientCommand    `cmd:"" help:"Write a client of the ledger API for Go, TypeScript or Python, and print how to install it."`
-	Books     booksCommand     `cmd:"" help:"Print the trial balance, journal and statements of any ledger, and close periods."`
-	Payment   paymentCommand   `cmd:"" help:"Export payout files for the bank, and import its results and statements."`
-	Screening screeningCommand `cmd:"" help:"Import sanctions lists, check names, decide cases, and set the rules of transaction monitoring."`
-	Risk      riskCommand      `cmd:"" help:"Train, try and install a model that scores the charges of virtual cards."`
-	Settings  settingsCommand  `cmd:"" help:"Show and change the settings of a running cluster."`
-	Witness   witnessCommand   `cmd:"" help:"Cosign checkpoints on an auditor's machine, over HTTP or by files."`
-	Smoke     smokeCommand     `cmd:"" help:"Run a smoke test of each module of a running server."`
-	Watch     watchCommand     `cmd:"" help:"Show health and response times of all modules of running servers."`
-	Report    reportCommand    `cmd:"" help:"Print a report of the last days as Markdown or JSON."`
-	Bench     bench.Command    `cmd:"" help:"Measure a node's throughput and latency, and compare them with PostgreSQL."`
-	Version   versionCommand   `cmd:"" help:"Print the version."`
+	Dev    devCommand    `cmd:"" topic:"Start a node" summary:"Run a node for development, with a tour" help:"Run a single node in development mode, with the same code as in production."`
+	Setup  setupCommand  `cmd:"" topic:"Start a node" summary:"Write the folders for a new installation" help:"Write the folders from which a new installation starts: one for each machine and one for recovery, with secrets, certificates and join tokens. It needs no node."`
+	Init   initCommand   `cmd:"" topic:"Start a node" summary:"Found a bank on its first node" help:"Create the first node of a cluster, or prepare a stopped single node for peers."`
+	Serve  serveCommand  `cmd:"" topic:"Start a node" summary:"Run a node in production" help:"Run a node in production mode."`
+	Config configCommand `cmd:"" topic:"Start a node" summary:"Check a configuration" help:"Check the configuration of a node before it starts."`
+
+	Status statusCommand `cmd:"" topic:"Watch it" summary:"Show whether all is well" help:"Show on one screen whether all is well, and what production still lacks. It exits with 1 for an alarm or a missing voter, and with 4 if the node does not run."`
+	Alarm  alarmCommand  `cmd:"" topic:"Watch it" summary:"List and clear alarms" help:"List and clear alarms."`
+	Watch  watchCommand  `cmd:"" topic:"Watch it" summary:"Show health and response times from outside" help:"Show health and response times of all modules of running servers."`
+	Smoke  smokeCommand  `cmd:"" topic:"Watch it" summary:"Try each API of a running server" help:"Run a smoke test of each module of a running server."`
+	Report reportCommand `cmd:"" topic:"Watch it" summary:"Print a report of the last days" help:"Print a report of the last days as Markdown or JSON."`
+
+	User     userCommand     `cmd:"" topic:"Staff and settings" summary:"Invite staff, give roles, suspend users" help:"List users, give them roles and suspend them."`
+	Roles    rolesCommand    `cmd:"" topic:"Staff and settings" summary:"Print the permissions of VirtuOZ's roles" help:"Print which role of VirtuOZ has which permission."`
+	Approval approvalCommand `cmd:"" topic:"Staff and settings" summary:"Decide what waits for a second operator" help:"List, approve and reject the requests that wait for a second operator (dual control)."`
+	Settings settingsCommand `cmd:"" topic:"Staff and settings" summary:"Show and change settings" help:"Show and change the settings of a running cluster."`
+
+	Ledger    ledgerCommand    `cmd:"" topic:"Money" summary:"Create ledgers and their keys; import and export" help:"Create ledgers for the ledger API, manage their keys, and import or export their books."`
+	Client    clientCommand    `cmd:"" topic:"Money" summary:"Write a client for Go, TypeScript or Python" help:"Write a client of the ledger API for Go, TypeScript or Python, and print how to install it."`
+	Books     booksCommand     `cmd:"" topic:"Money" summary:"Print reports, and close periods" help:"Print the trial balance, journal and statements of any ledger, and close periods."`
+	Payment   paymentCommand   `cmd:"" topic:"Money" summary:"Exchange payouts and statements with the bank" help:"Export payout files for the bank, and import its results and statements."`
+	Screening screeningCommand `cmd:"" topic:"Money" summary:"Import sanctions lists, and decide cases" help:"Import sanctions lists, check names, decide cases, and set the rules of transaction monitoring."`
+	Risk      riskCommand      `cmd:"" topic:"Money" summary:"Train and install a model for card fraud" help:"Train, try and install a model that scores the charges of virtual cards."`
+
+	Cluster clusterCommand `cmd:"" topic:"Cluster and keys" summary:"Show and change the members" help:"Show and change the members of the cluster."`
+	Token   tokenCommand   `cmd:"" topic:"Cluster and keys" summary:"Let another node join" help:"Let another node join."`
+	Join    joinCommand    `cmd:"" topic:"Cluster and keys" summary:"Create another node with a token" help:"Create another node of a cluster, with a join token."`
+	Cert    certCommand    `cmd:"" topic:"Cluster and keys" summary:"Renew certificates" help:"Renew the certificates of the cluster port, or replace their certificate authority."`
+	Keys    keysCommand    `cmd:"" topic:"Cluster and keys" summary:"Rotate the data key, and wrap secrets" help:"Show and rotate the key that encrypts personal data, and wrap secrets."`
+
+	Backup  backupCommand  `cmd:"" topic:"Backups and repair" summary:"Make, verify and restore backups; take over" help:"Make, inspect, verify and restore backups."`
+	Archive archiveCommand `cmd:"" topic:"Backups and repair" summary:"Move old history into files" help:"Move the history of closed periods out of state.db into compressed files, and list them."`
+	Recover recoverCommand `cmd:"" topic:"Backups and repair" summary:"Go on after a lost quorum" help:"After a lost quorum, inspect a stopped node or continue with it alone."`
+	Check   checkCommand   `cmd:"" topic:"Backups and repair" summary:"Check a stopped node's files" help:"Check the files of a stopped node: pages, rows, log and invariants."`
+	Compact compactCommand `cmd:"" topic:"Backups and repair" summary:"Shrink a stopped node's state file" help:"Shrink the state file of a stopped node by rewriting it without its free pages."`
+	Upgrade upgradeCommand `cmd:"" topic:"Backups and repair" summary:"Convert a directory of the first release" help:"Convert the directory of a stopped node of release 8e3049b."`
+
+	Audit   auditCommand   `cmd:"" topic:"Audit" summary:"Read the audit log; export, seal and sign the chain" help:"Read the audit log, export the hash chain for auditors, and manage seals and signing keys."`
+	Verify  verifyCommand  `cmd:"" topic:"Audit" summary:"Verify snapshots, receipts and proofs" help:"Verify files: those of a stopped node, a snapshot, a receipt, the proof of a balance or of screening, or two checkpoints."`
+	Witness witnessCommand `cmd:"" topic:"Audit" summary:"Cosign checkpoints on an auditor's machine" help:"Cosign checkpoints on an auditor's machine, over HTTP or by files."`
+
+	Bench      bench.Command     `cmd:"" topic:"This program" summary:"Measure throughput and latency" help:"Measure a node's throughput and latency, and compare them with PostgreSQL."`
+	Completion completionCommand `cmd:"" topic:"This program" summary:"Print the completion for bash, zsh or fish" help:"Print the script that lets bash, zsh or fish complete commands and flags."`
+	Version    versionCommand    `cmd:"" topic:"This program" summary:"Print the version" help:"Print the version."`
 }
 
 // Build is what the program was built with.
@@ -73,7 +83,8 @@ func Run(ctx context.Context, build Build, arguments []string) int {
 	var p program
 	parser, err := kong.New(&p,
 		kong.Name("coffer"),
-		kong.Description("A fintech appliance in one binary: wallets and a provable ledger, replicated, with no external database."),
+		kong.Description(description),
+		kong.Help(printHelp),
 		kong.UsageOnError(),
 		kong.BindTo(ctx, (*context.Context)(nil)),
 		kong.Bind(build, &sources{}),

@@ -5,7 +5,7 @@ import "github.com/alecthomas/kong"
 // Grammar returns all commands with their flags, arguments and variables. Tests
 // compare it with what earlier releases offered.
 func Grammar() (*kong.Node, error) {
-	parser, err := kong.New(&program{}, kong.NamedMapper("size", kong.MapperFunc(size)))
+	parser, err := kong.New(&program{}, kong.Name("coffer"), kong.Description(description), kong.NamedMapper("size", kong.MapperFunc(size)))
 	if err != nil {
 		return nil, err
 	}

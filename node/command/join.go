@@ -19,7 +19,18 @@ type initCommand struct {
 	Cluster string `name:"cluster" placeholder:"NAME" help:"Permanent name of the hash chain. Default coffer.local/<cluster id>."`
 }
 
-func (c *initCommand) Run(from *sources) error {
+func (c *initCommand) Run(ctx context.Context, from *sources) error {
+	folder, err := setupFolder()
+	if err != nil {
+		return err
+	}
+	if folder != nil {
+		return c.initWith(ctx, folder, from)
+	}
+	return c.init(from)
+}
+
+func (c *initCommand) init(from *sources) error {
 	id, err := node.Init(node.InitFlags{DataDir: c.DataDir, LedgerID: c.Cluster})
 	if err != nil {
 		return err

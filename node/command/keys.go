@@ -23,5 +23,9 @@ func (keysListCommand) Run(ctx context.Context, k *keysCommand) error {
 type keysRotateCommand struct{}
 
 func (keysRotateCommand) Run(ctx context.Context, k *keysCommand) error {
-	return operator.RotateKeys(ctx, k.DataDir, os.Stdout)
+	err := operator.RotateKeys(ctx, k.DataDir, os.Stdout)
+	if err == nil {
+		sayRecoveryIsOutdated("the file data, while it has both keys,")
+	}
+	return err
 }

@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"strings"
 
+	"coffer/node/keystore"
 	"coffer/node/offline"
 	"coffer/store/visible"
 )
@@ -71,8 +72,12 @@ func (b *backupRestoreCommand) whomItCalls() string {
 // stepsAfterRehearsal lead to a node that runs. It gets signing keys of its own, because a checkpoint
 // under those of production would contradict the ones that are signed after a real restore.
 func stepsAfterRehearsal(dir string) []string {
+	keys := "Make new signing keys, and do not give it those of production:\n  coffer audit make-keys" + dir
+	if os.Getenv(keystore.LogKey.Variable+"_FILE") != "" {
+		keys = "Set COFFER_LOG_KEY_FILE and COFFER_SNAPSHOT_KEY_FILE to nothing for this node.\n" + keys
+	}
 	return []string{
-		"Make new signing keys, and do not give it those of production:\n  coffer audit make-keys" + dir,
+		keys,
 		"Start it with the old AUTH_JWT_SECRET, VEILNETX_SALT and COFFER_DATA_KEY:\n  coffer serve" + dir,
 		"Give no file that it exports to a bank, and delete the directory when you are done.",
 	}

@@ -243,6 +243,11 @@ func (b *backupRestoreCommand) restoreOffsite(ctx context.Context, from *sources
 	if err != nil {
 		return err
 	}
+	folder, err := setupFolder()
+	if err != nil {
+		return err
+	}
+	f.BeginsOrigin = folder != nil && b.TakeOver && b.Until == nil && !b.NoOrigin
 	report, err := offline.RestoreOffsite(ctx, f)
 	if err != nil {
 		return offsiteError(err)
@@ -252,7 +257,11 @@ func (b *backupRestoreCommand) restoreOffsite(ctx context.Context, from *sources
 		visible.Eprintln("  Without --archive-dir the archive was not fetched, so old history cannot be read.")
 	}
 	_, _ = visible.WriteLines(os.Stderr, b.whatItIs(&report)+"\n")
-	printSteps(os.Stderr, b.stepsAfterOffsite(from, report.Complete))
+	if folder != nil && b.TakeOver {
+		printSteps(os.Stderr, b.finishWith(folder, from, true, report.Complete))
+	} else {
+		printSteps(os.Stderr, b.stepsAfterOffsite(from, report.Complete))
+	}
 	return display.PrintJSON(os.Stdout, report)
 }
 

@@ -42,6 +42,7 @@ func (rotateSaltCommand) Run(ctx context.Context, a *auditCommand) error {
 	done, err := operator.NewOperator(a.DataDir).RotateSalt(ctx)
 	if err == nil {
 		visible.Printf("after entry %s the chain goes on under salt %s\n", done.Entry, done.SaltID)
+		sayRecoveryIsOutdated("the file salt")
 	}
 	return err
 }

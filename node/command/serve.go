@@ -2,9 +2,11 @@ package command
 
 import (
 	"context"
+	"errors"
 	"os"
 
 	"coffer/node"
+	"coffer/node/exit"
 	"coffer/node/operator"
 	"coffer/store/visible"
 )
@@ -13,6 +15,7 @@ type devCommand struct {
 	node.Config
 	Nodes int  `placeholder:"N" help:"Run a cluster of this many nodes on this machine, each in a directory below the data directory. They choose their own cluster ports and log no requests. Of the flags for a node, only --data-dir, --http-addr, --metrics-addr and --config count; set the others as environment variables."`
 	Tour  bool `help:"Make a split payment, a hold, a deposit, a payout and a transfer through the API, and print each call. This happens only on an empty directory."`
+	Brief bool `help:"With --tour: tell each step in one line, and end with the key, the console's link and a call to paste. It logs no requests."`
 
 	Attached bool `hidden:"" help:"Stop when standard input ends, and leave Ctrl-C to the process that holds it."`
 }
@@ -24,11 +27,17 @@ func (d *devCommand) Run(ctx context.Context, build Build, from *sources) error 
 	d.Version = build.Version
 	d.Finalize = d.Mode == operator.Development
 	d.Terminal = os.Stdout
+	if d.Brief && !d.Tour {
+		return exit.Usage{Err: errors.New("--brief needs --tour")}
+	}
 	if d.Attached {
 		ctx = node.Attach(ctx)
 	}
 	if d.Nodes > 1 {
 		return node.RunLocalCluster(ctx, d.Config, d.Nodes, os.Stdout)
+	}
+	if d.Brief {
+		return node.RunBriefTour(ctx, d.Config, os.Stdout)
 	}
 	return node.Run(ctx, d.Config, func(ctx context.Context, n *node.Node) error {
 		if d.Tour {

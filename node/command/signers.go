@@ -6,11 +6,18 @@ import (
 
 	"coffer/node/keystore"
 	"coffer/node/operator"
+	"coffer/store/visible"
 )
 
 type makeAuditKeysCommand struct{}
 
 func (*makeAuditKeysCommand) Run(a *auditCommand) error {
+	for _, key := range []keystore.AuditKey{keystore.LogKey, keystore.SnapshotKey} {
+		path := os.Getenv(key.Variable + "_FILE")
+		if path != "" {
+			visible.Eprintf("warning: a node with this configuration signs with %s, and not with the file below\n", path)
+		}
+	}
 	return keystore.MakeAuditKeys(a.DataDir, os.Stdout)
 }
 
@@ -31,5 +38,9 @@ func (b *beginOriginCommand) Run(ctx context.Context, a *auditCommand) error {
 type rotateAuditKeysCommand struct{}
 
 func (*rotateAuditKeysCommand) Run(ctx context.Context, a *auditCommand) error {
-	return operator.RotateAuditKeys(ctx, a.DataDir, os.Stdout)
+	err := operator.RotateAuditKeys(ctx, a.DataDir, os.Stdout)
+	if err == nil {
+		sayRecoveryIsOutdated("the files log.key and snapshot.key")
+	}
+	return err
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
+	"coffer/http/admin"
 	"coffer/node/operator"
 	"coffer/store/visible"
 )
@@ -16,7 +17,8 @@ type userCommand struct {
 	JSON    bool              `name:"json" help:"Print users as JSON."`
 	List    userListCommand   `cmd:"" help:"List all users with their roles, newest first."`
 	Show    userShowCommand   `cmd:"" help:"Show one user."`
-	Grant   userRoleCommand   `cmd:"" help:"Give a user a role. This is how a new installation gets its first administrator."`
+	Invite  userInviteCommand `cmd:"" help:"Open an account with a role, and print a link at which its owner chooses a password and a second factor. The link works once, within three days. This is how a new installation gets its first administrator."`
+	Grant   userRoleCommand   `cmd:"" help:"Give a user a role."`
 	Revoke  userRoleCommand   `cmd:"" help:"Revoke a role."`
 	Verify  userChangeCommand `cmd:"" help:"Mark a user's e-mail address as verified, without sending mail."`
 	Suspend userChangeCommand `cmd:"" help:"End a user's sessions, lock the wallets and refuse further logins."`
@@ -82,6 +84,24 @@ func (r *userResetCommand) Run(ctx context.Context, u *userCommand) error {
 	if err == nil {
 		_, err = visible.Fprintln(os.Stdout, out.Link)
 	}
+	return err
+}
+
+type userInviteCommand struct {
+	Email string `arg:"" help:"E-mail address. No mail is sent."`
+	Role  string `required:"" placeholder:"ROLE" help:"A role such as qpaynet-admin, accountant, on-call or auditor. For virtuoz and mypayverse, also give --tenant."`
+	Name  string `placeholder:"NAME" help:"The name that the console and the audit log show. Default: the address up to the @."`
+}
+
+func (i *userInviteCommand) Run(ctx context.Context, u *userCommand) error {
+	out, err := u.operator().Invite(ctx, admin.Invitation{Tenant: u.Tenant, Email: i.Email, Name: i.Name, Role: i.Role})
+	if err != nil {
+		return err
+	}
+	if u.JSON {
+		return operator.PrintAsAPI(os.Stdout, out)
+	}
+	_, err = visible.Fprintln(os.Stdout, out.Link)
 	return err
 }
 

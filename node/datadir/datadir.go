@@ -29,6 +29,8 @@ type Identity struct {
 	// Epoch says why the directory was made anew, for the record that its first
 	// leader makes; nil if it was not.
 	Epoch *EpochNote `json:"epoch,omitempty"`
+	// Setup is the id of the run of coffer setup whose folder has made the directory, if one has.
+	Setup string `json:"setup,omitempty"`
 }
 
 // EpochNote is what began an epoch: a restore or a recovery.
@@ -37,6 +39,8 @@ type EpochNote struct {
 	Reason string `json:"reason"`
 	// Complete says that it was a planned move through an offsite store, which has forgotten nothing.
 	Complete bool `json:"complete,omitempty"`
+	// BeginsOrigin lets the node run coffer audit begin-origin itself, if that needs nobody's judgement.
+	BeginsOrigin bool `json:"beginsOrigin,omitempty"`
 }
 
 // Stamp binds state.db to its directory and to every id in node.json. That of a rehearsal is one that
@@ -172,7 +176,7 @@ func (d *DataDir) Finish() error {
 	if err := d.Save(); err != nil {
 		return err
 	}
-	return errors.Join(d.removeStandby(), d.removeMaking())
+	return errors.Join(d.removeStandby(), d.removeMaking(), d.ForgetAttempt())
 }
 
 func (d *DataDir) removeMaking() error {

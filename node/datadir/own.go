@@ -111,7 +111,7 @@ func (d *DataDir) clearSnapshots() error {
 
 // removeUnfinished removes small files that a crash has left half written.
 func (d *DataDir) removeUnfinished() error {
-	err := d.remove(append(secretPaths(SecretFiles, Unfinished), IdentityFile+Unfinished, MakingFile+Unfinished))
+	err := d.remove(append(secretPaths(SecretFiles, Unfinished), IdentityFile+Unfinished, MakingFile+Unfinished, AttemptFile))
 	if err != nil {
 		return fmt.Errorf("remove unfinished file: %w", err)
 	}
@@ -159,7 +159,7 @@ func (d *DataDir) checkEmpty() error {
 	if d.Has(IdentityFile) {
 		return d.notEmpty(IdentityFile)
 	}
-	allowed := []string{LockFile, VolumeDir, SnapshotDir}
+	allowed := []string{LockFile, VolumeDir, SnapshotDir, AttemptFile, AttemptFile + Unfinished}
 	note, err := os.ReadFile(d.File(MakingFile + Unfinished))
 	if err == nil && (len(note) == 0 || nodeIDIn(note) != "") {
 		allowed = append(allowed, MakingFile+Unfinished) // An attempt has crashed at its first step.
@@ -169,7 +169,7 @@ func (d *DataDir) checkEmpty() error {
 
 // checkOnlyAttempt refuses a half-made directory into which somebody has put a file.
 func (d *DataDir) checkOnlyAttempt() error {
-	allowed := []string{LockFile, VolumeDir, SnapshotDir, SecretsDir, MakingFile}
+	allowed := []string{LockFile, VolumeDir, SnapshotDir, SecretsDir, MakingFile, AttemptFile, AttemptFile + Unfinished}
 	aside, err := d.attemptSnapshots()
 	if err != nil {
 		return fmt.Errorf("look into %s: %w", d.Path, err)

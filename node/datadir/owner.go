@@ -17,7 +17,7 @@ import (
 // GiveToOwner gives what root has restored to the directory's owner, as whom the node will run.
 // It does nothing for any other user, and nothing in a directory of root.
 func (d *DataDir) GiveToOwner() error {
-	for _, name := range slices.Concat(attemptFiles, d.attemptSecrets(), []string{LockFile, MakingFile, StandbyFile, SnapshotDir, SecretsDir}) {
+	for _, name := range slices.Concat(attemptFiles, d.attemptSecrets(), []string{LockFile, MakingFile, AttemptFile, StandbyFile, SnapshotDir, SecretsDir}) {
 		err := osfile.GiveToOwnerOf(d.Path, d.File(name))
 		if err != nil {
 			return fmt.Errorf("give %s to the owner of its directory: %w", d.File(name), err)

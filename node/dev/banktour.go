@@ -57,7 +57,7 @@ func (t *tour) visitBank(dataDir string) error {
 	if err := b.link(t.ctx); err != nil {
 		return err
 	}
-	t.say("coffer payment bind has tied that asset to the bank account, and coffer payment link carries the files.")
+	t.explain("coffer payment bind has tied that asset to the bank account, and coffer payment link carries the files.")
 	if err := t.deposit(b); err != nil {
 		return err
 	}
@@ -71,7 +71,7 @@ func (t *tour) deposit(b *playedBank) error {
 	}
 	transfer := fmt.Sprint("80.00 ", answer["reference"])
 	path := filepath.Join(b.dataDir, bankDir, depositsDir, "Cleo")
-	t.say("She transfers 80.00 EUR. Paste this to play another deposit.\necho %s > %s", transfer, quoted(path))
+	t.explain("She transfers 80.00 EUR. Paste this to play another deposit.\necho %s > %s", transfer, quoted(path))
 	if err := os.WriteFile(path, []byte(transfer), 0o600); err != nil {
 		return err
 	}
@@ -86,7 +86,7 @@ func (t *tour) payOut(b *playedBank) error {
 	if _, err := t.call(orderPayout); err != nil {
 		return err
 	}
-	t.say("This sends all approved payouts as a pain.001. The files are kept in %s.\ncoffer payment link run --tenant %s --data-dir %s",
+	t.explain("This sends all approved payouts as a pain.001. The files are kept in %s.\ncoffer payment link run --tenant %s --data-dir %s",
 		filepath.Join(b.dataDir, bankDir, copiesDir), tourLedger, quoted(b.dataDir))
 	for range 2 { // The first exchange sends the file, and the second fetches its answers.
 		if err := t.exchangeFiles(b); err != nil {

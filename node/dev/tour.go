@@ -36,6 +36,14 @@ type Host struct {
 // directory that has been used is left alone.
 func Tour(ctx context.Context, h Host, out io.Writer) error {
 	t := &tour{ctx: ctx, now: clock.Of(h.Node), url: h.URL, out: out, kept: map[string]string{}}
+	err := t.visitAll(h)
+	if err == nil {
+		t.say("The node is up at %s - browse its API at %s/docs - Ctrl-C stops it, a restart keeps everything.", t.url, t.url)
+	}
+	return err
+}
+
+func (t *tour) visitAll(h Host) error {
 	switch used := h.users(); {
 	case used > 0:
 		t.say("%d accounts exist in %s: the tour is for an empty directory.", used, h.DataDir)
@@ -48,9 +56,8 @@ func Tour(ctx context.Context, h Host, out io.Writer) error {
 				return fmt.Errorf("tour of %s: %w", surface.Name, err)
 			}
 		}
-		h.AwaitMails(ctx) // They would otherwise come behind the last lines.
+		h.AwaitMails(t.ctx) // They would otherwise come behind the last lines.
 	}
-	t.say("The node is up at %s - browse its API at %s/docs - Ctrl-C stops it, a restart keeps everything.", t.url, t.url)
 	return nil
 }
 
@@ -67,12 +74,24 @@ type tour struct {
 	url  string
 	out  io.Writer
 	kept map[string]string // tokens and ids, by name
+	// brief gets one line for each step, while out gets nothing. It is nil for the full tour.
+	brief io.Writer
 }
 
 // tokenMember is the member of an answer that is shown once.
 const tokenMember = "token"
 
-func (t *tour) say(format string, values ...any) { fmt.Fprintf(t.out, "\n# "+format+"\n", values...) }
+func (t *tour) say(format string, values ...any) {
+	t.explain(format, values...)
+	if t.brief != nil {
+		fmt.Fprintf(t.brief, "# "+format+"\n", values...)
+	}
+}
+
+// explain says what only the full tour has room for.
+func (t *tour) explain(format string, values ...any) {
+	fmt.Fprintf(t.out, "\n# "+format+"\n", values...)
+}
 
 // tourLedger is the ledger that the tour creates.
 const tourLedger = "tour"
@@ -102,7 +121,7 @@ func (t *tour) visit(h Host, surface *api.Surface) error {
 		made = wider
 	}
 	t.kept[api.LedgerKeyName] = made.Key
-	t.say("coffer ledger create %s has made a ledger, and this is a key of it. Paste this to make the calls below yourself.\n%s=%s", tourLedger, api.LedgerKeyName, made.Key)
+	t.explain("coffer ledger create %s has made a ledger, and this is a key of it. Paste this to make the calls below yourself.\n%s=%s", tourLedger, api.LedgerKeyName, made.Key)
 	if err := t.walk(surface.Tour); err != nil {
 		return err
 	}

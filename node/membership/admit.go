@@ -2,6 +2,7 @@ package membership
 
 import (
 	"context"
+	"crypto/x509"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -49,13 +50,18 @@ func (a *Admitter) Admit(ctx context.Context, r cluster.JoinRequest) (reply clus
 		return reply, errNotNow
 	}
 	token := store.ID(a.Keys.TokenHash(r.Secret))
-	if err := a.checkToken(ctx, token, r.NodeID); err != nil {
+	isPlanned, err := a.checkToken(ctx, token, r.NodeID)
+	if err != nil {
 		return reply, err
 	}
 	if reply, err = a.joinReply(r); err != nil {
 		return reply, err
 	}
-	_, err = fsm.Admit.Submit(fsm.AsNode(ctx, a.Dir.Identity.NodeID), a.Proposer, fsm.Admission{Node: r.NodeID, Address: r.Address, Token: token})
+	admission := fsm.Admission{Node: r.NodeID, Address: r.Address, Token: token}
+	if isPlanned {
+		admission.Key = keyOf(r)
+	}
+	_, err = fsm.Admit.Submit(fsm.AsNode(ctx, a.Dir.Identity.NodeID), a.Proposer, admission)
 	if err != nil {
 		return reply, a.joinError(r, err)
 	}
@@ -66,21 +72,36 @@ func (a *Admitter) Admit(ctx context.Context, r cluster.JoinRequest) (reply clus
 	return reply, nil
 }
 
-// checkToken looks a token up as the cluster knows it now.
-func (a *Admitter) checkToken(ctx context.Context, token store.ID, nodeID string) error {
-	good := false
-	err := a.Reader.Read(ctx, fsm.Linearizable, func(v *store.View) error {
+// checkToken looks a token up as the cluster knows it now, and says whether it is that of a planned member.
+func (a *Admitter) checkToken(ctx context.Context, token store.ID, nodeID string) (isPlanned bool, err error) {
+	var good, hasMembers bool
+	err = a.Reader.Read(ctx, fsm.Linearizable, func(v *store.View) error {
 		good = fsm.TokenAdmits(v, token, nodeID)
+		hasMembers = len(fsm.Members(v)) > 0
+		member, _ := fsm.MemberOf(v, nodeID)
+		isPlanned = member.HasToken(token)
 		return nil
 	})
 	switch {
 	case err != nil:
 		a.Logger.Warn("the token of a node that wants to join cannot be looked up", "id", nodeID, "err", err)
-		return errNotNow
+		return false, errNotNow
+	case !good && !hasMembers: // The founder has not named its planned members yet.
+		return false, errNotNow
 	case !good:
-		return errTokenInvalid
+		return false, errTokenInvalid
 	}
-	return nil
+	return isPlanned, nil
+}
+
+// keyOf returns the fingerprint of the key for which a node asks a certificate. It is empty for a request that cannot be read.
+func keyOf(r cluster.JoinRequest) store.ID {
+	request, err := x509.ParseCertificateRequest(r.Request)
+	if err != nil {
+		return ""
+	}
+	fingerprint, _ := pki.KeyFingerprint(request.PublicKey) // A key that was parsed can be encoded.
+	return store.ID(fingerprint)
 }
 
 // joinReply is what a node gets that is let in.

@@ -61,6 +61,8 @@ type Manager struct {
 	Program   string // the release that this node runs
 	Rehearsal bool
 	Finalizes bool // an upgrade is finalized without an operator, as soon as all members can
+	// Planned are the other nodes of the setup whose cluster this node founds. It is empty on all other nodes.
+	Planned []fsm.Admission
 
 	Cluster  Cluster
 	Latest   func() *store.View // the newest state of this node

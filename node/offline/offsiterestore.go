@@ -29,6 +29,8 @@ type OffsiteRestore struct {
 	Advertise string // of the cluster port; empty for a node without peers
 	// DiskReserve is the --disk-reserve of the node that will run here. A take-over makes sure that it leaves room for that.
 	DiskReserve int64
+	// BeginsOrigin is that of datadir.EpochNote.
+	BeginsOrigin bool
 }
 
 // UnfinishedError is the failure of a restore that has left something behind, with what a person has to know of that.
@@ -218,7 +220,7 @@ func (r *restoration) finish(ctx context.Context) (OffsiteReport, error) {
 	report.Rehearsal = !r.flags.TakeOver
 	report.Complete = r.complete
 	report.WithoutArchives = r.withoutArchives || len(report.Archives) > 0 && r.flags.ArchiveDir == ""
-	return report, begin(r.dir, applied, datadir.EpochNote{Reason: r.reason(report.At), Complete: r.complete})
+	return report, begin(r.dir, applied, datadir.EpochNote{Reason: r.reason(report.At), Complete: r.complete, BeginsOrigin: r.flags.BeginsOrigin})
 }
 
 // install renames before it relabels, so that no crash leaves a replay file which is not one.

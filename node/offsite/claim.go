@@ -185,7 +185,8 @@ func (s *Store) own(ctx context.Context, epoch uint32, own Claim) error {
 	if err != nil {
 		return err
 	}
-	foreign := refused(ErrForeign, "%s belongs to another cluster: give this one a new store", s.Location)
+	foreign := refused(ErrForeign, "%s belongs to another cluster. If this node should be that cluster, stop it, because its data directory is the wrong one "+
+		"or is not mounted. Only a bank that is meant to be another one, or was restored from a file, needs a new store", s.Location)
 	switch {
 	case newest > 0 && newestOwn == 0:
 		return foreign

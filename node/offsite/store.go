@@ -129,6 +129,18 @@ func Open(ctx context.Context, a Address, keys *secret.DataKeys) (*Store, error)
 	return s, nil
 }
 
+// MarkName is the object that makes a place a store.
+const MarkName = markName
+
+// IsUsed reports whether any cluster has written to a store. It needs no data key. A place that is no store gives ErrNoMark.
+func IsUsed(ctx context.Context, a Address) (bool, error) {
+	_, err := a.readMark(ctx)
+	if err != nil {
+		return false, err
+	}
+	return a.Place.Has(ctx, firstKeyName)
+}
+
 func (a Address) readMark(ctx context.Context) (id string, err error) {
 	var m mark
 	err = a.readPlain(ctx, markName, &m)

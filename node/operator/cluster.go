@@ -167,14 +167,7 @@ func ShowMembers(ctx context.Context, dataDir string, out io.Writer) error {
 		return err
 	}
 	for _, one := range m.Members {
-		role := "non-voter"
-		switch {
-		case one.ID == m.Leader:
-			role = "leader"
-		case one.Voter:
-			role = "voter"
-		}
-		if _, err := visible.Fprintf(out, "%s %s %s\n", one.ID, one.Address, role); err != nil {
+		if _, err := visible.Fprintf(out, "%s %s %s\n", one.ID, one.Address, roleOf(one, m.Leader)); err != nil {
 			return err
 		}
 	}

@@ -41,6 +41,11 @@ func (o *Operator) ResetLink(ctx context.Context, tenant, who string) (out admin
 	return out, o.Call(ctx, http.MethodPost, userPath(tenant, who, "/reset-password"), map[string]string{}, &out)
 }
 
+// Invite opens an account with a role, and makes the link at which its owner chooses a password.
+func (o *Operator) Invite(ctx context.Context, in admin.Invitation) (out admin.ResetLink, err error) {
+	return out, o.Call(ctx, http.MethodPost, "/admin/v1/user/invite", in, &out)
+}
+
 // ChangeUser does one of grant, revoke, verify, suspend, resume and reset-mfa to a user and
 // returns how they stand then. Only the first two take a role.
 func (o *Operator) ChangeUser(ctx context.Context, verb, tenant, who, role string) (u admin.User, err error) {

@@ -55,7 +55,11 @@ func SaveCredentials(d *datadir.DataDir, f CredentialFiles) error {
 
 // WriteSecret writes a secret of the directory durably.
 func WriteSecret(d *datadir.DataDir, name string, content []byte) error {
-	return osfile.WriteDurably(d.File(SecretFile(name)), content)
+	err := osfile.WriteDurably(d.File(SecretFile(name)), content)
+	if err != nil {
+		return err
+	}
+	return osfile.GiveToOwnerOf(d.Path, d.File(SecretFile(name))) // The node must be able to read what root has renewed.
 }
 
 // ReadCredentials reads what a node shows and whom it trusts. Of two keys it

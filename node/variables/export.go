@@ -22,6 +22,7 @@ const FileVariable = "COFFER_CONFIG"
 // and child processes find them. A variable that is set already wins, under any of its names.
 // It describes the entries that are unknown or overridden, and keeps only the others.
 func (f *File) Export(names Names) (unknown, overridden []string) {
+	f.relocate()
 	f.Entries = slices.DeleteFunc(f.Entries, func(e Entry) bool {
 		winner := slices.IndexFunc(names[e.Name], func(name string) bool {
 			text, set := os.LookupEnv(name)

@@ -28,7 +28,7 @@ type rule struct {
 // rules are the architecture. The first rule whose folder matches counts.
 var rules = []rule{
 	{"", list("node/command"), nil},
-	{"node/command", list("fsm/ledger fsm/money fsm/screening http/admin http/books node node/clients node/risk node/warehouse node/display node/variables node/exit node/keystore node/offline node/operator node/pki snapshot/audit node/bench node/probe node/witness node/offsite/... node/transit http/egress http/secret"), list("github.com/alecthomas/kong github.com/dustin/go-humanize/...")},
+	{"node/command", list("node/datadir node/help node/setup fsm/ledger fsm/money fsm/screening http/admin http/books node node/clients node/risk node/warehouse node/display node/variables node/exit node/keystore node/offline node/operator node/pki snapshot/audit node/bench node/probe node/witness node/offsite/... node/transit http/egress http/secret"), list("github.com/alecthomas/kong github.com/dustin/go-humanize/...")},
 	{"node/probe", list("node node/exit http http/api http/rail/statement"), nil},
 	{"store/osfile", nil, list("golang.org/x/sys/...")},
 	{"store/visible", nil, list("golang.org/x/text/width")},
@@ -98,7 +98,7 @@ var rules = []rule{
 	{"http/page/pagetest", list("node node/offline node/operator node/tools/testenv http/secret fsm/identity fsm/settings"), list("github.com/chromedp/... golang.org/x/net/html")},
 	{"http/auditlog", list("http/api http/names fsm/... store"), nil},
 	{"http/console", list("http/admin http/api http/auditlog http/rail/bankimport http/mail http/names http/oidc http/page http/screening/screener http/personal http/secret fsm/... store ledgerchain"), list("github.com/mileusna/useragent github.com/boombuler/barcode/qr github.com/dustin/go-humanize")},
-	{"http/console/books", list("http/console http/api http/books/... http/personal fsm/... store"), list("github.com/dustin/go-humanize")},
+	{"http/console/books", list("http/console http/api http/books/... http/personal fsm/... store"), list("github.com/dustin/go-humanize/...")},
 	{"http/console/bank", list("http/console http/api http/rail/bankimport http/rail/banklink http/payee http/personal fsm/... store"), nil},
 	{"http/console/screening", list("http/console http/api http/names http/screening/... fsm/... store"), nil},
 	{"http/console/consoletest", list("http/page/pagetest fsm/identity ledgerchain"), nil},
@@ -109,7 +109,7 @@ var rules = []rule{
 	{"node/alarm", list("fsm store"), nil},
 	{"node/alarm/alarmtest", list("node/alarm fsm/fsmtest"), nil},
 	{"node/keyring", list("cluster node/datadir node/exit node/keystore node/offline node/pki node/task fsm fsm/audit/checkpoint fsm/identity fsm/settings http/personal http/secret ledgerchain snapshot store"), list("github.com/hashicorp/raft golang.org/x/mod/sumdb/note")},
-	{"node/membership", list("cluster node/alarm node/datadir node/keystore node/pki node/task fsm fsm/settings http/admin store"), nil},
+	{"node/membership", list("cluster node/alarm node/datadir node/exit node/keystore node/pki node/task fsm fsm/settings http/admin store"), nil},
 	{"node/backup", list("node/datadir node/keystore node/offline fsm snapshot store store/osfile"), list("filippo.io/age")},
 	{"node/offsite/site", list("cluster node/alarm node/backup node/datadir node/keystore node/offline node/offsite/... fsm http/api http/egress http/secret snapshot store"), list("github.com/hashicorp/raft")},
 	{"node/task", list("fsm/... store ledgerchain node/alarm http/api http/books/... http/egress http/personal http/rail/stripe http/screening/... http/secret"), nil},
@@ -119,7 +119,10 @@ var rules = []rule{
 	{"node/upgrade/legacy", list("store"), nil},
 	{"node/upgrade", list("node/upgrade/legacy fsm/... store store/osfile snapshot http/api http/personal/... http/secret ledgerchain"), nil},
 	{"node/archiver", list("node/alarm fsm fsm/audit/archive fsm/ledger ledgerchain store/..."), nil},
-	{"node/tools/dist", list("node/clients"), nil},
+	{"node/tools/dist", list("node/clients node/command node/help"), list("github.com/google/go-containerregistry/pkg/v1/... golang.org/x/crypto/x509roots/fallback/bundle")},
+	{"node/help", list("node/display"), list("github.com/alecthomas/kong")},
+	{"node/setup", list("cluster node/datadir node/exit node/keyring node/keystore node/membership node/offsite node/offsite/place node/pki node/transit node/variables fsm fsm/identity fsm/settings http/rail/evm store store/osfile"), nil},
+	{"http/chainlog", list("http/api fsm fsm/audit/checkpoint fsm/ledger fsm/settings ledgerchain store"), nil},
 	{"node/clients", list("node/exit http/ledger"), nil},
 	{"node/warehouse", list("node/display node/exit http/api http/books/changes http/ledger/client store/osfile"), list("github.com/parquet-go/parquet-go")},
 	{"node/risk", list("node/display node/exit http/admin http/rail/statement fsm/card/mask fsm/card/risk fsm/ledger fsm/money"), list("golang.org/x/text/width")},
@@ -144,7 +147,7 @@ var rules = []rule{
 	{"node/keystore", list("node/datadir node/exit node/pki node/transit fsm/audit/... fsm/identity fsm/settings http/rail/evm http/secret ledgerchain store store/osfile"), nil},
 	{"node/adminsocket", list("node/datadir node/exit http/api"), nil},
 	{"node/dev", list("node/adminsocket node/datadir node/exit http/admin http/api http/rail/banklink/double fsm fsm/identity fsm/ledger/book store store/osfile"), nil},
-	{"node/operator", list("node/adminsocket node/archiver node/datadir node/display node/exit http/admin http/api http/auditlog http/books/... http/rail/bankfile http/rail/statement http/screening/... ledgerchain fsm/... snapshot/... store/..."), nil},
+	{"node/operator", list("node/adminsocket node/archiver node/datadir node/display node/exit http/admin http/api http/auditlog http/books/... http/rail/bankfile http/rail/statement http/screening/... ledgerchain fsm/... snapshot/... store/..."), list("github.com/dustin/go-humanize/...")},
 	{"node/offline", list("node/archiver node/datadir node/display node/exit node/keystore node/listen node/offsite/... node/pki node/upgrade cluster fsm/... http/books http/secret ledgerchain snapshot/... store/..."), list("github.com/hashicorp/raft")},
 	{"node", list("..."), list("...")},
 }
@@ -189,7 +192,7 @@ func allowed(folder, path string) bool {
 // but no other surface.
 func allowedInSurface(surface, path string) bool {
 	name, _, _ := strings.Cut(surface, "/")
-	patterns := list("coffer/http/api coffer/http/auth coffer/http/books coffer/http/books/changes coffer/http/books/safeguarding coffer/http/rail/bankfile coffer/http/rail/bankimport coffer/http/console coffer/http/console/bank coffer/http/egress coffer/http/latin coffer/http/rail/evm coffer/http/markdown coffer/http/notice coffer/http/openapi coffer/http/page coffer/http/payee coffer/http/screening/... coffer/http/secret coffer/http/personal coffer/http/phone coffer/http/rail/stripe coffer/fsm/... coffer/store coffer/ledgerchain " +
+	patterns := list("coffer/http/api coffer/http/auth coffer/http/books coffer/http/books/changes coffer/http/books/safeguarding coffer/http/chainlog coffer/http/rail/bankfile coffer/http/rail/bankimport coffer/http/console coffer/http/console/bank coffer/http/egress coffer/http/latin coffer/http/rail/evm coffer/http/markdown coffer/http/notice coffer/http/openapi coffer/http/page coffer/http/payee coffer/http/screening/... coffer/http/secret coffer/http/personal coffer/http/phone coffer/http/rail/stripe coffer/fsm/... coffer/store coffer/ledgerchain " +
 		"github.com/hashicorp/golang-lru/v2 github.com/go-json-experiment/json/... coffer/http/" + name + "/...")
 	return slices.ContainsFunc(patterns, func(p string) bool { return matches(p, path) })
 }
@@ -421,6 +424,8 @@ var skips = map[string]string{
 	"node/tools/dist/main_test.go built":                                          "needs the licence of Go, which some distributions move",
 	"node/tools/dist/main_test.go TestDebianReadsThePackage":                      "needs dpkg-deb",
 	"node/tools/dist/main_test.go TestThePackageHasWhatDebianPolicyAsksFor":       "needs dpkg-deb",
+	"node/tools/dist/image_test.go needs":                                         "needs skopeo, umoci, groff, zsh or fish",
+	"node/tools/rig/machines_test.go runMachines":                                 "needs user namespaces, iproute2 and curl",
 	"node/tools/release/record_test.go TestRecord":                                "it runs once for each release",
 	"http/contract/warehouse_test.go findDuckDB":                                  "needs DuckDB",
 	"node/tools/rig/clientinstall_test.go require":                                "needs npm, tsc, Python with mypy, or DuckDB",

@@ -10,7 +10,8 @@ import (
 // An API that reads one of these itself would have a check of its own beside identity.Admit.
 func TestOneCheckDecidesOnTheSecondFactor(t *testing.T) {
 	guarded := list("RequireFactor StaffMFA MyPayVerseMFA")
-	readers := list("fsm/identity/admit.go fsm/identity/access/sponsor.go") // the second raises the alarm
+	// The second raises the alarm, and the third tells operators what is still to do.
+	readers := list("fsm/identity/admit.go fsm/identity/access/sponsor.go http/admin/checklist.go")
 	for _, s := range sources(t) {
 		if s.test || slices.Contains(readers, filepath.ToSlash(s.path)) {
 			continue

@@ -54,6 +54,7 @@ var knownWaysOut = map[string]string{
 	"http/oidc/discovery.go oidc.NewRemoteKeySet":          "it is given that client",
 	"http/rail/stripe/rail.go stripe.GetBackendWithConfig": "it is given the node's client",
 	"cluster/portserve.go net.Dialer":                      "a node behind a shut gate opens no cluster port",
+	"node/pki/presetkey.go tls.Dialer":                     "only init and a node that joins ask, and neither holds a rehearsal",
 	"node/relay_rig.go net.Dialer":                         "a node behind a shut gate opens no cluster port",
 	"node/linksteps_rig.go net.Dial":                       "it reaches a Unix socket of a test, and no release has it",
 	"node/listen/address.go net.LookupPort":                "it reads the name of a port from this machine",

@@ -1,0 +1,167 @@
+package command
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/dustin/go-humanize/english"
+
+	"coffer/node"
+	"coffer/node/exit"
+	"coffer/node/keystore"
+	"coffer/node/setup"
+	"coffer/node/transit"
+	"coffer/store/visible"
+)
+
+type setupCommand struct {
+	Dir        string   `arg:"" help:"Directory to write. It must be empty or missing."`
+	Cluster    string   `placeholder:"NAME" help:"Permanent name of the hash chain, such as bank.example/main. Default coffer.local/<cluster id>."`
+	Surfaces   []string `default:"ledger" placeholder:"API" help:"The APIs to serve, separated by commas: ledger, aevion, qash, vaultspay, virtuoz, mypayverse."`
+	Nodes      []string `name:"node" placeholder:"NAME=HOST:PORT" help:"A node and its cluster port. Give 1, 3, 5 or 7, of which the first founds the bank. Default: a single node named a, without a cluster port."`
+	Offsite    string   `placeholder:"URL" help:"Offsite store to prepare: file:///DIR or s3://BUCKET/PREFIX?region=R. The nodes' folders get the access key of your environment."`
+	Hosts      []string `name:"host" placeholder:"HOST" help:"A further name or address for the certificates, such as that of a load balancer. A single node without one listens only on loopback."`
+	APIPort    int      `name:"api-port" default:"4001" placeholder:"PORT" help:"Port of the API and the console. Nodes that share a host get the next ones."`
+	TLSCert    string   `name:"tls-cert" type:"existingfile" placeholder:"FILE" help:"Your own certificate for the API of all nodes, PEM. Default: certificates from a new authority, ca.pem."`
+	TLSKey     string   `name:"tls-key" type:"existingfile" placeholder:"FILE" help:"Private key of that certificate, PEM."`
+	TransitKey string   `name:"transit-key" default:"coffer" placeholder:"NAME" help:"With COFFER_TRANSIT_URL: the key with which the key service wraps the secrets."`
+}
+
+func (c *setupCommand) Run(ctx context.Context) error {
+	options, err := c.options()
+	if err != nil {
+		return exit.Usage{Err: err}
+	}
+	made, err := setup.Make(ctx, options)
+	if err != nil {
+		return offsiteError(err)
+	}
+	visible.Printf("%s has the folders for %s.\n", c.Dir, english.WordSeries(append(slices.Clone(made.Nodes), setup.RecoveryFolder), "and"))
+	for _, warning := range made.Warnings {
+		visible.Eprintln("warning:", warning)
+	}
+	printSteps(os.Stdout, c.steps(options, made))
+	return nil
+}
+
+func (c *setupCommand) options() (o setup.Options, err error) {
+	o = setup.Options{Dir: c.Dir, Cluster: c.Cluster, Nodes: c.Nodes, Hosts: c.Hosts, APIPort: c.APIPort, OffsiteURL: c.Offsite}
+	if c.Dir == "" {
+		return o, errors.New("the name of the directory is empty")
+	}
+	o.Surfaces, err = node.CheckSurfaces(c.Surfaces)
+	err = errors.Join(err, node.CheckLedgerID(c.Cluster), c.readCertificate(&o), c.addKeyService(&o))
+	if err != nil || c.Offsite == "" {
+		return o, err
+	}
+	o.Offsite, err = addressOf(c.Offsite)
+	if err == nil && strings.HasPrefix(c.Offsite, "s3:") {
+		o.StoreCredentials, err = lastingAccessKey()
+	}
+	return o, err
+}
+
+func (c *setupCommand) readCertificate(o *setup.Options) (err error) {
+	if (c.TLSCert == "") != (c.TLSKey == "") {
+		return errors.New("--tls-cert and --tls-key belong together")
+	}
+	if c.TLSCert == "" {
+		return nil
+	}
+	o.Certificate, err = os.ReadFile(c.TLSCert)
+	if err != nil {
+		return err
+	}
+	o.Key, err = os.ReadFile(c.TLSKey)
+	return err
+}
+
+func (c *setupCommand) addKeyService(o *setup.Options) error {
+	address := os.Getenv(transit.URLVariable)
+	if address == "" {
+		return nil
+	}
+	service, err := keystore.KeyService(os.LookupEnv)
+	err = errors.Join(err, transit.CheckName(c.TransitKey))
+	if err != nil {
+		return err
+	}
+	o.KeyService = &setup.KeyService{URL: address, Wrap: func(ctx context.Context, secret []byte) (string, error) {
+		ctx, cancel := context.WithTimeout(ctx, transit.CallTimeout)
+		defer cancel()
+		line, err := service.Wrap(ctx, c.TransitKey, secret)
+		if err != nil {
+			return "", coded{exit.ExitUnreachable, fmt.Errorf("wrap the secrets with --transit-key %s: %w", c.TransitKey, err)}
+		}
+		return line, nil
+	}}
+	authorities := os.Getenv(transit.CAVariable)
+	if authorities != "" {
+		o.KeyService.Authorities, err = os.ReadFile(authorities)
+	}
+	return err
+}
+
+// lastingAccessKey returns the variables of the environment's access key, and none of a key that will expire.
+func lastingAccessKey() (map[string]string, error) {
+	session, err := keystore.LookupSecret(os.LookupEnv, "AWS_SESSION_TOKEN")
+	if err != nil || session != "" {
+		return nil, err
+	}
+	key := map[string]string{}
+	for _, name := range []string{"AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"} {
+		key[name], err = keystore.LookupSecret(os.LookupEnv, name)
+		if err != nil || key[name] == "" {
+			return nil, err
+		}
+	}
+	return key, nil
+}
+
+func (c *setupCommand) steps(o setup.Options, made setup.Made) []string {
+	first := made.Nodes[0]
+	in := func(name string) string { return shellWord(filepath.Join(c.Dir, name)) }
+	config := " --config /etc/coffer/" + setup.EnvironmentFile
+	steps := []string{
+		"Keep " + in(setup.RecoveryFolder) + " in a safe and at the other site. Without it no backup can be restored.",
+		"Copy each folder to its machine, and install it there as root:\n  install -o coffer -g coffer -m 600 " + first + "/* /etc/coffer/\n" +
+			"Without the package, leave it anywhere, and give each command its --config and a --data-dir.",
+	}
+	switch {
+	case len(o.StoreCredentials) > 0:
+		steps = append(steps, "The machines' folders have the access key of your environment. Keep one for the store with the recovery folder.")
+	case strings.HasPrefix(c.Offsite, "s3:"):
+		steps = append(steps, "Give each machine an access key for the store: AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.")
+	case c.Offsite != "":
+		steps = append(steps, "Mount "+o.Offsite.Location+" at that path on each machine, for the user who runs the node.")
+	}
+	if o.KeyService != nil {
+		steps = append(steps, "Give each machine a token for the key service, in "+transit.TokenVariable+"_FILE.")
+	}
+	steps = append(steps,
+		"Found the bank, once, on "+first+" alone:\n  coffer init"+config,
+		"Start each node, in any order:\n  systemctl enable --now coffer      (or: coffer serve"+config+")",
+		"On any node, see that all is well, and invite the first administrator:\n  coffer status"+config+"\n  coffer user invite EMAIL "+firstRole(o.Surfaces)+config)
+	if c.TLSCert == "" {
+		steps = append(steps, "Let browsers and clients trust "+in(setup.AuthorityFile)+". The console is at "+made.URL+"/console.")
+	}
+	return append(steps, "Delete the machines' folders here, since they hold the secrets.")
+}
+
+// firstRole returns the flags that invite an administrator of the first API.
+func firstRole(surfaces []string) string {
+	switch surfaces[0] {
+	case "virtuoz", "mypayverse":
+		return "--tenant " + surfaces[0] + " --role admin"
+	case "qash":
+		return "--role qash-operator"
+	case "vaultspay":
+		return "--role vaultspay-staff"
+	}
+	return "--role qpaynet-admin"
+}

@@ -1,0 +1,102 @@
+package command
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"os"
+	"time"
+
+	"coffer/node"
+	"coffer/node/datadir"
+	"coffer/node/exit"
+	"coffer/node/pki"
+	"coffer/node/setup"
+	"coffer/node/variables"
+	"coffer/store/visible"
+)
+
+// This file has what other commands do differently with a configuration that coffer setup has written.
+
+// setupFolder returns the folder of the configuration, or nil if it names none.
+func setupFolder() (*setup.Folder, error) {
+	folder, err := setup.Read(os.Getenv(variables.SetupVariable))
+	if err != nil {
+		return nil, exit.Usage{Err: err}
+	}
+	return folder, nil
+}
+
+// initWith founds the bank of a folder. Pasted twice, it changes nothing.
+func (c *initCommand) initWith(ctx context.Context, folder *setup.Folder, from *sources) error {
+	founding := setup.Founding{DataDir: c.DataDir, LedgerID: os.Getenv("COFFER_LEDGER_ID"), Listen: os.Getenv("COFFER_CLUSTER_ADDR")}
+	if c.Cluster != "" && c.Cluster != founding.LedgerID {
+		return exit.Usage{Err: fmt.Errorf("--cluster %s differs from the name that coffer setup was given: leave it out", c.Cluster)}
+	}
+	url := os.Getenv("COFFER_OFFSITE")
+	if url != "" {
+		address, err := addressOf(url)
+		if err != nil {
+			return err
+		}
+		founding.Offsite = &address
+	}
+	done, err := folder.Found(ctx, founding)
+	if err != nil {
+		return offsiteError(err)
+	}
+	takesPeersNow := done.Before && founding.Listen != "" && !pki.HasCredentials(&datadir.DataDir{Path: c.DataDir})
+	switch {
+	case takesPeersNow:
+		return c.init(from)
+	case done.Before:
+		visible.Printf("%s is node %s of ledger %s already, so nothing has changed.\n", c.DataDir, done.NodeID, done.LedgerID)
+	default:
+		visible.Printf("%s is node %s, the first of cluster %s with ledger %s.\n", c.DataDir, done.NodeID, done.ClusterID, done.LedgerID)
+	}
+	if done.Unnoted != nil {
+		visible.Eprintf("warning: the folder cannot note that it has founded the bank, so take care not to run coffer init with it again: %v\n", done.Unnoted)
+	}
+	printSteps(os.Stderr, []string{"Start each node, in any order:\n  systemctl enable --now coffer      (or: coffer serve" + from.nodeFlags(c.DataDir) + ")"})
+	return nil
+}
+
+// finishWith does the mechanical steps after a live restore, and returns those that need a person.
+func (b *backupRestoreCommand) finishWith(folder *setup.Folder, from *sources, isStore, complete bool) (steps []string) {
+	flags := from.nodeFlags(b.DataDir)
+	if !complete {
+		steps = append(steps, "Make sure that no node of the old site runs or starts again, and that no client reaches it.")
+	}
+	switch configured := os.Getenv("COFFER_OFFSITE"); {
+	case isStore && configured != b.File:
+		steps = append(steps, "Set COFFER_OFFSITE in "+from.file.Path+" to this store.")
+	case !isStore && configured != "":
+		steps = append(steps, "This is a new cluster, so give it a new store with coffer backup init, and set COFFER_OFFSITE in "+from.file.Path+".")
+	}
+	if b.Advertise != "" {
+		_, err := node.Init(node.InitFlags{DataDir: b.DataDir})
+		if err != nil {
+			steps = append(steps, "Prepare the node for peers, which has failed ("+err.Error()+"):\n  coffer init"+flags)
+		}
+	}
+	if folder.IsRecovery() && folder.IssuesCertificate(os.Getenv("COFFER_TLS_CERT")) {
+		_, err := folder.RenewCertificate(setup.HostsOfThisMachine(), time.Now())
+		if err != nil {
+			steps = append(steps, "Renew the API's certificate for this machine, which has failed ("+err.Error()+"):\n  coffer cert renew --host HOST"+flags)
+		}
+	}
+	steps = append(steps, "Start the node:\n  coffer serve"+flags, "Do what each alarm says before customers come back:\n  coffer status"+flags)
+	if !complete {
+		steps = append(steps,
+			"With a bank account, say which files of payouts the bank has had, import its statements again, and start the link:\n  coffer payment resume --tenant TENANT"+flags,
+			"Repeat what was revoked, frozen or rejected since that entry: see step 7 of docs/operate/restore.md.")
+	}
+	return append(steps, "This node is alone. Add two more under new names: see step 9 of that page.")
+}
+
+// sayRecoveryIsOutdated follows the replacement of a key. Only an operator can reach the copies, so it is said each time.
+func sayRecoveryIsOutdated(files string) {
+	folder := cmp.Or(os.Getenv(variables.SetupVariable), "this node's folder")
+	visible.Eprintf("The recovery folder, and any other copy of the keys, is out of date now. Copy %s from %s into it, in the safe and at the other site.\n", files, folder)
+	visible.Eprintln("With an offsite store, try it then: coffer backup verify URL --config RECOVERY/environment")
+}

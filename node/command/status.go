@@ -1,0 +1,30 @@
+package command
+
+import (
+	"context"
+	"os"
+
+	"coffer/node/exit"
+	"coffer/node/operator"
+)
+
+type statusCommand struct {
+	running
+	JSON bool `name:"json" help:"Print all of it as JSON, with the lists members, alarms and todo."`
+}
+
+func (s *statusCommand) Run(ctx context.Context) error {
+	overview, err := s.operator().Overview(ctx, s.DataDir)
+	if err != nil {
+		return err
+	}
+	if s.JSON {
+		err = operator.PrintAsAPI(os.Stdout, overview)
+	} else {
+		err = operator.PrintOverview(os.Stdout, &overview)
+	}
+	if err == nil && !overview.Well {
+		return coded{code: exit.ExitFailed}
+	}
+	return err
+}

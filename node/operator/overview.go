@@ -1,0 +1,240 @@
+package operator
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"path"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/dustin/go-humanize"
+	"github.com/dustin/go-humanize/english"
+
+	"coffer/http/admin"
+	"coffer/http/api"
+	"coffer/http/api/binding"
+	"coffer/node/datadir"
+	"coffer/node/display"
+	"coffer/node/exit"
+	"coffer/store/visible"
+)
+
+// Overview returns one look at the cluster. If no node answers in a directory that is still joining, the error says so.
+func (o *Operator) Overview(ctx context.Context, dataDir string) (all admin.Overview, err error) {
+	err = o.Call(ctx, http.MethodGet, "/admin/v1/overview", nil, &all)
+	d := datadir.DataDir{Path: dataDir}
+	if errors.Is(err, exit.ErrUnreachable) && d.Has(datadir.AttemptFile) {
+		return all, fmt.Errorf("%w: %s has not joined its cluster yet, and the log of coffer serve says why", exit.ErrUnreachable, dataDir)
+	}
+	return all, err
+}
+
+// These keep the overview to one screen.
+const (
+	maxAlarmKinds    = 4
+	maxAlarmsOfAKind = 3
+	maxListed        = 4
+)
+
+// PrintAsAPI prints an answer as the admin API has encoded it, so an empty list is a list.
+func PrintAsAPI(out io.Writer, answer any) error {
+	text, err := binding.AppendJSON(nil, answer)
+	if err != nil {
+		return err
+	}
+	return display.PrintJSON(out, json.RawMessage(text))
+}
+
+// PrintOverview prints an overview for people.
+func PrintOverview(out io.Writer, o *admin.Overview) error {
+	s := screen{width: cmp.Or(display.Width(out), 100), now: o.Time.Store().Std()}
+	s.say(0, "%s Ledger %s, coffer %s, asked at node %s.", verdict(o), o.Node.LedgerID, o.Node.Version, o.Node.NodeID)
+	s.text.WriteString("\n")
+	err := printMembers(&s.text, o)
+	if err != nil {
+		return err
+	}
+	s.alarms(o.Alarms)
+	s.text.WriteString("\n")
+	s.facts(o)
+	if len(o.Todo) > 0 {
+		s.text.WriteString("\nFor production, with the page in docs/operate:\n")
+	}
+	for _, todo := range o.Todo {
+		s.say(2, "%s (%s)", todo.Text, path.Base(todo.Manual))
+	}
+	_, err = visible.WriteLines(out, s.text.String())
+	return err
+}
+
+func verdict(o *admin.Overview) string {
+	switch {
+	case o.Well:
+		return "All is well."
+	case o.Node.Leader == "":
+		return "No node leads, so nothing can be written."
+	case len(o.Alarms) > 0:
+		return english.Plural(len(o.Alarms), "alarm is", "alarms are") + " raised."
+	}
+	return "A voter is missing."
+}
+
+func printMembers(out io.Writer, o *admin.Overview) error {
+	var newest uint64
+	for _, m := range o.Members {
+		newest = max(newest, m.LastIndex)
+	}
+	table := visible.NewTable(out)
+	table.Row("NODE", "ADDRESS", "ROLE", "LAG", "DISK FREE", "VERSION")
+	for _, m := range o.Members {
+		if m.Reachable {
+			table.Printf("%s\t%s\t%s\t%d\t%.1f GiB\t%s\n", m.ID, m.Address, roleOf(m, o.Node.Leader), newest-min(newest, m.Applied), float64(m.DiskFree)/(1<<30), m.Version)
+		} else {
+			table.Printf("%s\t%s\t%s\tdoes not answer\n", m.ID, m.Address, roleOf(m, o.Node.Leader))
+		}
+	}
+	err := table.Flush()
+	if err != nil {
+		return err
+	}
+	_, err = visible.WriteLines(out, voterWarning(o.Members))
+	return err
+}
+
+func roleOf(m admin.Member, leader string) string {
+	switch {
+	case m.ID == leader:
+		return "leader"
+	case m.Voter:
+		return "voter"
+	}
+	return "non-voter"
+}
+
+// screen is the text of an overview.
+type screen struct {
+	text  strings.Builder
+	width int
+	now   time.Time
+}
+
+func (s *screen) say(indent int, format string, values ...any) {
+	s.text.WriteString(display.Wrap(fmt.Sprintf(format, values...), s.width, indent, indent+2))
+}
+
+// alarms shows each kind with its remedy once.
+func (s *screen) alarms(all []admin.Alarm) {
+	var kinds []string
+	for _, a := range all {
+		if !slices.Contains(kinds, a.Kind) {
+			kinds = append(kinds, a.Kind)
+		}
+	}
+	hidden := len(all)
+	for _, kind := range kinds[:min(len(kinds), maxAlarmKinds)] {
+		raised := slices.DeleteFunc(slices.Clone(all), func(a admin.Alarm) bool { return a.Kind != kind })
+		s.text.WriteString("\n")
+		for _, a := range raised[:min(len(raised), maxAlarmsOfAKind)] {
+			s.say(0, "ALARM %s %s: %s", a.Kind, a.Node, cmp.Or(a.Reason, "no reason given"))
+			hidden--
+		}
+		s.say(2, "%s (%s)", raised[0].Remedy, raised[0].Manual)
+	}
+	if hidden > 0 {
+		s.say(0, "coffer alarm list shows %d more.", hidden)
+	}
+}
+
+func (s *screen) facts(o *admin.Overview) {
+	var waiting, links, lists []string
+	for _, q := range o.Waiting {
+		waiting = append(waiting, fmt.Sprintf("%s: %s (%s)", q.Kind, counted(q.Count), q.Where))
+	}
+	for _, l := range o.Links {
+		links = append(links, l.Tenant+" is "+l.State)
+	}
+	for _, l := range o.Lists {
+		lists = append(lists, l.Name+" imported "+s.age(l.Imported))
+	}
+	s.fact("Waiting", cmp.Or(strings.Join(waiting, "; "), "nothing"))
+	s.fact("Backup", s.backup(o))
+	s.fact("Offsite", offsiteLag(o.Offsite))
+	s.fact("Bank link", some(links))
+	s.fact("Sanctions", some(lists))
+	if o.Expiring != nil {
+		name := path.Join(cmp.Or(o.Expiring.Tenant, o.Node.NodeID), o.Expiring.Name)
+		s.fact("Expires", name+" on "+o.Expiring.At.Store().Std().UTC().Format(time.DateOnly)+", "+s.age(o.Expiring.At))
+	}
+	if o.Node.MachineVersion < o.Node.NewestMachineVersion {
+		s.fact("Upgrade", "not finalized: see coffer cluster status")
+	}
+	if o.Node.Rehearsal {
+		s.fact("Rehearsal", "this node calls nobody, and never becomes a live node")
+	}
+	if len(o.Node.Reasons) > 0 {
+		s.fact("Not ready", some(o.Node.Reasons))
+	}
+}
+
+func (s *screen) fact(label, text string) {
+	const column = 11
+	wrapped := display.Wrap(text, s.width, column, column)
+	s.text.WriteString(label + wrapped[len(label):])
+}
+
+func (s *screen) age(t api.Time) string {
+	return humanize.RelTime(t.Store().Std(), s.now, "ago", "from now")
+}
+
+func (s *screen) backup(o *admin.Overview) string {
+	var parts []string
+	describe := func(proven api.Time, where string) {
+		if proven.IsZero() {
+			parts = append(parts, "none proven yet in "+where)
+		} else {
+			parts = append(parts, "last proven at "+proven.Store().Std().UTC().Format("2006-01-02 15:04 UTC")+" in "+where)
+		}
+	}
+	if o.Offsite != nil && o.Offsite.Problem == "" {
+		describe(o.Offsite.Proven, "the offsite store")
+	}
+	if o.Offsite != nil && o.Offsite.Problem != "" {
+		parts = append(parts, "unknown for the offsite store")
+	}
+	if o.Backups != nil {
+		describe(o.Backups.Proven, o.Backups.Dir)
+	}
+	return cmp.Or(strings.Join(parts, "; "), "none is scheduled")
+}
+
+func offsiteLag(o *admin.Offsite) string {
+	switch {
+	case o == nil:
+		return "no store"
+	case o.Problem != "":
+		return o.Location + " has an unknown lag: " + o.Problem
+	}
+	return fmt.Sprintf("%s is %.1f s behind", o.Location, o.LagSeconds)
+}
+
+func counted(count int) string {
+	if count >= admin.MaxCounted {
+		return fmt.Sprint(count, " or more")
+	}
+	return fmt.Sprint(count)
+}
+
+// some joins the first few items, and says how many others there are.
+func some(items []string) string {
+	text := strings.Join(items[:min(len(items), maxListed)], "; ")
+	if len(items) > maxListed {
+		text += fmt.Sprintf("; and %d more", len(items)-maxListed)
+	}
+	return cmp.Or(text, "none")
+}

@@ -1,0 +1,61 @@
+package node
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"strings"
+
+	"coffer/fsm"
+	"coffer/fsm/settings"
+	coffer "coffer/http"
+	"coffer/node/setup"
+)
+
+// prepareDir lets the folder of coffer setup check the data directory, or fill it by joining.
+func (c *Config) prepareDir(ctx context.Context, logger *slog.Logger) error {
+	if c.Setup == nil {
+		return nil
+	}
+	return c.Setup.Prepare(ctx, setup.Start{DataDir: c.DataDir, Listen: c.Cluster, Advertise: cmp.Or(c.Advertise, c.Cluster), Secrets: c.Secrets, Logger: logger})
+}
+
+// ownHost is the name for links of a node that listens on every address.
+func (c *Config) ownHost() string {
+	if c.Setup == nil || c.Setup.Host == "" {
+		return "localhost"
+	}
+	return c.Setup.Host
+}
+
+// applyFirstSettings stores the settings of coffer setup before the cluster is founded, so that no request meets another API.
+func (n *Node) applyFirstSettings(ctx context.Context) error {
+	changes := n.config.Setup.FirstSettings()
+	if len(changes) == 0 || n.environment.applied.Load() > 0 {
+		return nil
+	}
+	err := n.catchUp(ctx, fsm.Linearizable)
+	if err != nil || n.isFounded() {
+		return err
+	}
+	_, err = settings.UpdateSettings.Submit(n.self(ctx), n, settings.Update{By: "coffer setup", Changes: changes})
+	if err != nil {
+		return fmt.Errorf("apply the settings of coffer setup: %w", err)
+	}
+	return nil
+}
+
+// CheckSurfaces returns the names of APIs as COFFER_SURFACES takes them, and refuses unknown ones or none.
+func CheckSurfaces(names []string) ([]string, error) {
+	text, err := coffer.Canonical(settings.Surfaces.Setting, strings.ToLower(strings.Join(names, ",")))
+	if err != nil {
+		return nil, fmt.Errorf("--surfaces: %w", err)
+	}
+	names = settings.Surfaces.Parse(text)
+	if len(names) == 0 {
+		return nil, errors.New("--surfaces names no API")
+	}
+	return names, nil
+}
