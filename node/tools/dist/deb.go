@@ -51,6 +51,7 @@ func (r release) deb(architecture string, program, unit, notices []byte) ([]byte
 	if err := errors.Join(
 		data.add("etc/coffer", 0o600, debian, "debian/environment"),
 		data.add("usr/share/doc/coffer", 0o644, debian, "debian/copyright"),
+		r.addHelp(data),
 		data.addManual("usr/share/doc/coffer", os.DirFS("docs")),
 		control.add("", 0o755, debian, "debian/postinst", "debian/prerm", "debian/postrm"),
 		control.add("", 0o644, debian, "debian/control"),
@@ -99,18 +100,38 @@ func (r release) tarball(files tree) ([]byte, error) { return r.tarballBelow("./
 
 // tarballBelow puts a prefix before each name.
 func (r release) tarballBelow(prefix string, files tree) ([]byte, error) {
-	all := maps.Clone(files)
+	archive, err := r.tar(prefix, files, nil)
+	if err != nil {
+		return nil, err
+	}
+	return compress(archive)
+}
+
+func compress(content []byte) ([]byte, error) {
+	var out bytes.Buffer
+	packed := gzip.NewWriter(&out)
+	_, err := packed.Write(content)
+	err = errors.Join(err, packed.Close())
+	return out.Bytes(), err
+}
+
+// tar takes a name that ends with a slash for a directory. Owners has the user of each name that is not root's.
+func (r release) tar(prefix string, files tree, owners map[string]int) ([]byte, error) {
+	all := tree{}
 	for name := range files {
 		for dir := path.Dir(name); dir != "."; dir = path.Dir(dir) {
 			all[dir+"/"] = file{mode: 0o755}
 		}
 	}
+	maps.Copy(all, files)
 	var out bytes.Buffer
-	packed := gzip.NewWriter(&out)
-	w := tar.NewWriter(packed)
+	w := tar.NewWriter(&out)
 	for _, name := range all.paths() {
 		f := all[name]
 		header := &tar.Header{Name: prefix + name, Mode: int64(f.mode), Size: int64(len(f.content)), ModTime: r.time, Uname: "root", Gname: "root", Format: tar.FormatGNU}
+		if owners[name] != 0 {
+			header.Uid, header.Uname = owners[name], ""
+		}
 		if err := w.WriteHeader(header); err != nil {
 			return nil, err
 		}
@@ -118,6 +139,6 @@ func (r release) tarballBelow(prefix string, files tree) ([]byte, error) {
 			return nil, err
 		}
 	}
-	err := errors.Join(w.Close(), packed.Close())
+	err := w.Close()
 	return out.Bytes(), err
 }

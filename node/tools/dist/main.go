@@ -72,6 +72,8 @@ func (r release) build() (tree, error) {
 	}
 	files := tree{"NOTICES": {0o644, notices}, "coffer.service": {0o644, unit}}
 	maps.Copy(files, r.extras)
+	name := "coffer_" + r.packageVersion()
+	programs := map[string][]byte{}
 	for _, architecture := range r.architectures {
 		program, err := r.compile(architecture)
 		if err != nil {
@@ -81,10 +83,15 @@ func (r release) build() (tree, error) {
 		if err != nil {
 			return nil, err
 		}
-		name := "coffer_" + r.packageVersion()
+		programs[architecture] = program
 		files[name+"_linux_"+architecture] = file{0o755, program}
 		files[name+"_"+architecture+".deb"] = file{0o644, deb}
 	}
+	image, err := r.image(programs, notices)
+	if err != nil {
+		return nil, err
+	}
+	files[name+".oci.tar"] = file{0o644, image}
 	var sums []byte
 	for _, name := range files.paths() {
 		sums = fmt.Appendf(sums, "%x  %s\n", sha256.Sum256(files[name].content), name)
