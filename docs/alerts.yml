@@ -381,6 +381,21 @@ groups:
         annotations:
           summary: The key service no longer unwraps the secrets of a node of {{ $labels.job }}, so that node could not start again.
           action: Do not restart it. Run coffer alarm list, and repair the key service or its token as docs/operate/keys.md says.
+      - alert: CofferNotSigning
+        expr: max by (job) (coffer_alarm{type="not_signing"}) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: A node of {{ $labels.job }} cannot sign checkpoints, so payments get no receipts while it leads.
+          action: Run coffer alarm list, and remove the cause as docs/operate/checkpoints.md says.
+      - alert: CofferVoterMissing
+        expr: max by (job) (coffer_alarm{type="voter_missing"}) > 0
+        for: 5m
+        labels:
+          severity: page
+        annotations:
+          summary: A node that the setup of {{ $labels.job }} has named has no vote, so one machine alone keeps the data.
+          action: Run coffer status, and start the missing nodes as docs/operate/setup.md says.
       - alert: CofferHotWalletStopped
         expr: max by (job, code) (coffer_hotwallet_problems{code=~"KEYS_MISSING|FOREIGN_TRANSACTION|CHAIN_CHANGED|RESTORED|HISTORY_MISSING|BROADCAST_REFUSED"}) > 0
         for: 1m
