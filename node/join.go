@@ -104,6 +104,9 @@ func join(ctx context.Context, d *datadir.DataDir, f JoinFlags, token cluster.To
 		return err
 	}
 	err = membership.Join(ctx, d, membership.Joiner{Token: token, Peer: f.Peer, Advertise: f.Advertise, Key: key, Secrets: f.Secrets})
+	if errors.Is(err, exit.ErrUnreachable) {
+		return fmt.Errorf("%w; --peer must be the --cluster-addr of a running member, not the address of its API", err)
+	}
 	if errors.Is(err, membership.ErrOtherSecrets) {
 		return fmt.Errorf("%w. The token is used up, and the cluster lists this node: run coffer cluster remove %s on a voter, "+
 			"then join with the cluster's secrets, a new token and another node id", err, f.NodeID)

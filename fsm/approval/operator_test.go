@@ -126,6 +126,16 @@ func TestACustomersAccountAndLimitsTakeTwoOnlyUnderTheStrictGuard(t *testing.T) 
 
 // TestVerifyingAnAddressIsNoWayToARole registers the address of an administrator that was
 // listed and never came.
+func TestOneOperatorCannotTakeAnInvitedAccountByAReset(t *testing.T) {
+	b := bank.New(t, fsmtest.Options{})
+	b.Set(settings.StrictDualControl.Name, "0")
+	o := control(b)
+	invitee := fsmtest.Must(o.Machine, identity.OpenAccount, identity.Invitee{Tenant: identity.AEVION, User: identity.Register{Email: "cfo"}, Role: identity.Auditor})
+	o.wants(identity.OfferReset.Name, func() error {
+		return bank.Submit(b, identity.OfferReset, identity.Subject{Tenant: identity.AEVION, User: invitee.ID})
+	})
+}
+
 func TestVerifyingAnAddressIsNoWayToARole(t *testing.T) {
 	b := bank.New(t, fsmtest.Options{})
 	b.Set("AEVION_REQUIRE_VERIFIED_EMAIL", "1")

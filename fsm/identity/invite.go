@@ -71,3 +71,10 @@ func invite(ctx *fsm.Context, c RoleChange) (Standing, error) {
 	Audit(ctx, AuthTrail, u.ID, ResetPassword+".offer")
 	return StandingOf(ctx, u), nil
 }
+
+// awaitsOwner reports whether an operator has opened an account that its owner has not yet taken. Whoever sets
+// its password first holds the address, and with it any role that is given to that address later.
+func awaitsOwner(ctx *fsm.Context, u User) bool {
+	credential, isLocal := CredentialOf(ctx, u)
+	return ctx.Version >= 4 && isLocal && credential.Hash == ""
+}

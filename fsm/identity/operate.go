@@ -167,7 +167,7 @@ func offerReset(ctx *fsm.Context, c Subject) (Standing, error) {
 	if err != nil {
 		return Standing{}, err
 	}
-	if len(RolesOf(ctx, u)) > 0 || settings.StrictDualControl.Of(ctx) { // whoever has the link has the roles, and the money
+	if len(RolesOf(ctx, u)) > 0 || awaitsOwner(ctx, u) || settings.StrictDualControl.Of(ctx) { // whoever has the link has the roles, and the money
 		if err := OfferReset.Agreed(ctx, c); err != nil {
 			return Standing{}, err
 		}

@@ -1,6 +1,7 @@
 package modules_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -49,4 +50,22 @@ func TestAnUpgradedLedgerHearsOfEachStrictGuardThatConcernsIt(t *testing.T) {
 	_ = fsmtest.Rejects(b.Machine, settings.UpdateSettings, update, fsm.ErrSecondOperator)
 	bank.By(b, secondOperator, settings.UpdateSettings, update)
 	b.Equal(strictAlarmsOf(b), []string(nil))
+}
+
+func TestAnUpgradedLedgerHearsThatAnyUserCanWriteToItsChain(t *testing.T) {
+	for _, chosen := range []string{"0", "1"} {
+		b := bank.New(t, fsmtest.Options{Version: 3})
+		isRaised := func() (raised bool) {
+			b.Read(func(v *store.View) {
+				raised = slices.ContainsFunc(modules.Alarms(v), func(a fsm.Alarm) bool { return a.Node == settings.StaffEntries.Name })
+			})
+			return raised
+		}
+		b.Set(settings.Mode.Name, settings.Production)
+		b.Equal(isRaised(), false)
+		bank.By(b, bank.Root, fsm.FinalizeUpgrade, fsm.Upgrade{Version: 4})
+		b.Equal(isRaised(), true)
+		b.Set(settings.StaffEntries.Name, chosen)
+		b.Equal(isRaised(), false)
+	}
 }

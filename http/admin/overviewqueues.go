@@ -24,11 +24,16 @@ type Queue struct {
 
 // queuesIn lists the kinds of which something waits. The console's own queue also has what only staff see, such as identity checks.
 func queuesIn(r store.Reader) []Queue {
-	var requests, lines, payouts, files int
-	for _, tenant := range slices.Concat(identity.StaffTenants, []string{identity.Qash, identity.VaultsPay}, payment.BoundLedgers(r)) {
+	var requests, lines, payouts, ledgerPayouts, files int
+	platforms := slices.Concat(identity.StaffTenants, []string{identity.Qash, identity.VaultsPay})
+	for _, tenant := range slices.Concat(platforms, payment.BoundLedgers(r)) {
 		requests += countUpTo(approval.In(r, tenant, approval.Waiting, nil), MaxCounted-requests)
 		lines += countUpTo(payment.AllUnmatched(r, tenant, true, nil), MaxCounted-lines)
-		payouts += countUpTo(payment.ByStatus(r, tenant, payment.Out, payment.Requested, nil), MaxCounted-payouts)
+		count := &ledgerPayouts
+		if slices.Contains(platforms, tenant) {
+			count = &payouts
+		}
+		*count += countUpTo(payment.ByStatus(r, tenant, payment.Out, payment.Requested, nil), MaxCounted-*count)
 	}
 	for _, l := range link.All(r) {
 		files = min(files+len(link.Waiting(r, l.Config.Tenant)), MaxCounted)
@@ -37,6 +42,7 @@ func queuesIn(r store.Reader) []Queue {
 		{"requests for a second operator", countUpTo(approval.In(r, "", approval.Waiting, nil), MaxCounted), "coffer approval list"},
 		{"requests for a second member of staff", requests, "the console"},
 		{"payouts to approve", payouts, "the console"},
+		{"payouts of ledgers to approve", ledgerPayouts, "coffer payment approve"},
 		{"statement lines", lines, "coffer payment waiting"},
 		{"bank files", files, "coffer payment link status"},
 		{"screening cases", countUpTo(screening.Cases(r, screening.Open, nil), MaxCounted), "coffer screening case list"},

@@ -129,7 +129,7 @@ func (c *setupCommand) steps(o setup.Options, made setup.Made) []string {
 	config := " --config /etc/coffer/" + setup.EnvironmentFile
 	steps := []string{
 		"Keep " + in(setup.RecoveryFolder) + " in a safe and at the other site. Without it no backup can be restored.",
-		"Copy each folder to its machine, and install it there as root:\n  install -o coffer -g coffer -m 600 " + first + "/* /etc/coffer/\n" +
+		"Copy each folder to its machine, and install it there as root:\n  install -C --backup=numbered -o coffer -g coffer -m 600 " + first + "/* /etc/coffer/\n" +
 			"Without the package, leave it anywhere, and give each command its --config and a --data-dir.",
 	}
 	switch {

@@ -88,7 +88,8 @@ func (b *backupRestoreCommand) finishWith(folder *setup.Folder, from *sources, i
 	steps = append(steps, "Start the node:\n  coffer serve"+flags, "Do what each alarm says before customers come back:\n  coffer status"+flags)
 	if !complete {
 		steps = append(steps,
-			"With a bank account, say which files of payouts the bank has had, import its statements again, and start the link:\n  coffer payment resume --tenant TENANT"+flags,
+			"With a bank account, say which files of payouts the bank has had, import its statements again, and start the link:\n  coffer payment resume --tenant TENANT"+flags+
+				"\n  coffer payment link start --tenant TENANT"+flags,
 			"Repeat what was revoked, frozen or rejected since that entry: see step 7 of docs/operate/restore.md.")
 	}
 	return append(steps, "This node is alone. Add two more under new names: see step 9 of that page.")

@@ -39,7 +39,7 @@ func Join(ctx context.Context, d *datadir.DataDir, j Joiner) error {
 	case errors.Is(err, cluster.ErrJoinRefused):
 		return &exit.RefusedError{Reason: err.Error(), Cause: err}
 	case err != nil:
-		return fmt.Errorf("%w: %w; --peer must be the --cluster-addr of a running member, not the address of its API", exit.ErrUnreachable, err)
+		return fmt.Errorf("%w: %w", exit.ErrUnreachable, err)
 	}
 	var shared keystore.JoinSecrets
 	if err := json.Unmarshal(reply.Extra, &shared); err != nil {

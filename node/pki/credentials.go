@@ -39,6 +39,9 @@ func SaveCredentials(d *datadir.DataDir, f CredentialFiles) error {
 	if err := datadir.MakeDir(d.File(datadir.SecretsDir)); err != nil {
 		return fmt.Errorf("save credentials: %w", err)
 	}
+	if err := osfile.GiveToOwnerOf(d.Path, d.File(datadir.SecretsDir)); err != nil {
+		return fmt.Errorf("save credentials: %w", err)
+	}
 	for _, file := range []struct {
 		name    string
 		content []byte

@@ -42,7 +42,7 @@ type Founded struct {
 func (f *Folder) Found(ctx context.Context, o Founding) (Founded, error) {
 	id, err := datadir.ReadIdentity(o.DataDir)
 	if err == nil {
-		return Founded{Identity: id, Before: true}, f.checkDirectory(o.DataDir, id)
+		return f.foundBefore(o.DataDir, id)
 	}
 	if !errors.Is(err, fs.ErrNotExist) {
 		return Founded{}, err
@@ -60,6 +60,15 @@ func (f *Folder) Found(ctx context.Context, o Founding) (Founded, error) {
 		return Founded{}, errors.Join(err, d.Clear(), d.ForgetAttempt(), d.Leave())
 	}
 	return done, errors.Join(err, d.GiveToOwner(), d.Close())
+}
+
+// foundBefore completes a founding that was killed after it had written the identity.
+func (f *Folder) foundBefore(dataDir string, id datadir.Identity) (Founded, error) {
+	err := f.checkDirectory(dataDir, id)
+	if err == nil {
+		err = (&datadir.DataDir{Path: dataDir}).GiveToOwner()
+	}
+	return Founded{Identity: id, Before: true}, err
 }
 
 func (f *Folder) checkMayFound(ctx context.Context, o Founding) error {
@@ -145,6 +154,7 @@ func (f *Folder) makeAuthority(d *datadir.DataDir) error {
 
 // founding is the note that a folder has founded its bank.
 type founding struct {
+	Setup     string    `json:"setup"`
 	ClusterID string    `json:"clusterId"`
 	Machine   string    `json:"machine"`
 	DataDir   string    `json:"dataDir"`
@@ -157,18 +167,26 @@ func (n founding) String() string {
 
 var errFounded = errors.New("the folder has founded a bank before")
 
-// readFounding returns the note of the folder, and whether it has one.
+// readFounding returns the note of the folder, and whether it has one. One that an earlier setup has left in the same place does not count.
 func (f *Folder) readFounding() (note founding, exists bool) {
 	text, err := os.ReadFile(f.path(foundedFile))
 	_ = json.Unmarshal(text, &note) // A note that cannot be read still counts.
-	return note, !errors.Is(err, fs.ErrNotExist)
+	return note, !errors.Is(err, fs.ErrNotExist) && !f.isForeign(note)
+}
+
+func (f *Folder) isForeign(note founding) bool {
+	return note.Setup != "" && note.Setup != f.ID
 }
 
 // noteFounding marks the folder as used by a directory, or refuses with errFounded if another one has used it.
 func (f *Folder) noteFounding(d *datadir.DataDir) error {
-	own := founding{ClusterID: d.Identity.ClusterID, Time: time.Now()}
+	own := founding{Setup: f.ID, ClusterID: d.Identity.ClusterID, Time: time.Now()}
 	own.Machine, _ = os.Hostname()        // The note is only for people.
 	own.DataDir, _ = filepath.Abs(d.Path) // Likewise.
+	earlier, _ := f.readFounding()
+	if f.isForeign(earlier) {
+		_ = os.Remove(f.path(foundedFile)) // If it stays, createNote fails and says why.
+	}
 	failure := f.createNote(own)
 	held, exists := f.readFounding()
 	if !exists {
