@@ -165,6 +165,11 @@ func (s *Server) On() (on []*api.Surface) {
 	return on
 }
 
+// isChosen reports whether COFFER_SURFACES is empty or names the API of a platform.
+func (s *Server) isChosen(platform string) bool {
+	return slices.ContainsFunc(s.surfaces, func(surface api.Surface) bool { return surface.Tenant == platform && surface.On() })
+}
+
 // whyOff says why a surface does not answer; it is empty while it does.
 func whyOff(surface *api.Surface) string {
 	if surface.Off == "" && !surface.On() {

@@ -48,6 +48,7 @@ func (s *Server) console() api.Surface {
 	o.Services, o.Surfaces = s.options.Services, s.On
 	o.Reasons = func() []string { return s.options.Reasons(RoleAny) }
 	o.Off = s.off
+	o.Chosen = s.isChosen
 	for _, surface := range surfaces {
 		if surface.console == nil {
 			continue

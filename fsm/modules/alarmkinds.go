@@ -73,7 +73,7 @@ var AlarmKinds = []AlarmKind{
 	}, {
 		Name: VoterMissing, Page: "operate/setup.md#when-something-goes-wrong",
 		Meaning: "A node that `coffer setup` has named has no vote yet. Until then, the first node alone keeps the data.",
-		Remedy:  "Start all nodes, which then get their votes together. If they already run in another cluster, `coffer init` was run twice: stop this node.",
+		Remedy:  "Start all nodes, and wait ten seconds after the last has joined. If a running node never joins because it is in another cluster, `coffer init` was run twice: stop this node.",
 	}, {
 		Name: NoRate, Page: "accounting/chart-of-accounts.md#currencies",
 		Meaning: "A currency has no rate for limits. AEVION counts its minor unit as one tiyin, and VirtuOZ counts every amount as above all limits.",

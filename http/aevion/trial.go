@@ -65,11 +65,11 @@ var moneyWalk = api.Walk{Module: "qpaynet", Health: "/api/qpaynet/health", Check
 }...)}
 
 var chainWalk = api.Walk{Module: "veilnetx-ledger", Health: "/api/veilnetx-ledger/health", Checks: []api.Check{
-	{Fresh: true, Step: api.Step{Say: "append an entry", Method: "POST", Path: "/api/veilnetx-ledger/entries", As: payer,
-		Body: `{"module":"external","kind":"transfer","fromIdentifier":"smoke","amountCents":1}`, Keep: "NOTE", Member: "id"}},
-	{Fresh: true, Want: "integrity=ok", Step: api.Step{Say: "read it", Method: "GET", Path: "/api/veilnetx-ledger/entries/$NOTE", As: payer}},
 	{Step: api.Step{Say: "read the head", Method: "GET", Path: "/api/veilnetx-ledger/chain/head"}},
 	{Want: "valid=true", Step: api.Step{Say: "verify the chain", Method: "GET", Path: "/api/veilnetx-ledger/chain/verify"}},
+	{Fresh: true, Declined: "only staff append entries", Step: api.Step{Say: "append an entry", Method: "POST", Path: "/api/veilnetx-ledger/entries", As: payer,
+		Body: `{"module":"external","kind":"transfer","fromIdentifier":"smoke","amountCents":1}`, Keep: "NOTE", Member: "id"}},
+	{Fresh: true, Want: "integrity=ok", Step: api.Step{Say: "read it", Method: "GET", Path: "/api/veilnetx-ledger/entries/$NOTE", As: payer}},
 }}
 
 var scoreWalk = api.Walk{Module: "ztide", Health: "/api/ztide/health", Checks: []api.Check{

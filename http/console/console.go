@@ -40,7 +40,9 @@ type Options struct {
 	Parts    []Part
 	Surfaces func() []*api.Surface // that answer now
 	Off      func() []string       // why the others do not
-	Reasons  func() []string       // why this node is not ready
+	// Chosen reports whether COFFER_SURFACES lets the API of a platform be served. Without it all are chosen.
+	Chosen  func(platform string) bool
+	Reasons func() []string // why this node is not ready
 
 	Invitation *Invitation    // nil in production
 	SSO        *oidc.Provider // nil without single sign-on

@@ -5,19 +5,15 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
-	"coffer/http/api"
 	"coffer/store"
 )
 
 // The console shows nothing of an API that is switched off. Routes are fixed when a node starts, but COFFER_SURFACES
 // changes while it runs, so each request asks anew.
 
-// Serves reports whether the API of a platform is switched on.
+// Serves reports whether the API of a platform is switched on. One that only lacks a secret counts, because its money still needs staff.
 func (c *Console) Serves(platform string) bool {
-	if c.trunk == nil || c.trunk.Surfaces == nil {
-		return true
-	}
-	return slices.ContainsFunc(c.trunk.Surfaces(), func(s *api.Surface) bool { return s.Tenant == platform })
+	return c.trunk == nil || c.trunk.Chosen == nil || c.trunk.Chosen(platform)
 }
 
 // ServedParts are those of Parts whose API is switched on.

@@ -70,7 +70,7 @@ func isWrongToken(code string) bool {
 
 func (v *Visit) deadLink() Content {
 	return Content{Door: true, Headline: "This link does not work", Lead: Text(
-		"It was used, has expired, or was not copied whole. If you have chosen a password, %v. Otherwise ask an operator for a new link.", Link(v.path("sign-in"), "sign in"))}
+		"It was used, has expired, was replaced by a newer one, or was not copied whole. If you have chosen a password, %v. Otherwise ask an operator for a new link.", Link(v.path("sign-in"), "sign in"))}
 }
 
 func resetByLink(v *Visit) (api.Responder, error) {

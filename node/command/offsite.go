@@ -13,6 +13,7 @@ import (
 	"coffer/http/egress"
 	"coffer/http/secret"
 	"coffer/node"
+	"coffer/node/datadir"
 	"coffer/node/display"
 	"coffer/node/exit"
 	"coffer/node/keystore"
@@ -248,7 +249,12 @@ func (b *backupRestoreCommand) restoreOffsite(ctx context.Context, from *sources
 		return err
 	}
 	f.BeginsOrigin = folder != nil && b.TakeOver && b.Until == nil && !b.NoOrigin
+	before, unknown := datadir.ReadIdentity(b.DataDir)
 	report, err := offline.RestoreOffsite(ctx, f)
+	if _, isRefused := errors.AsType[*exit.RefusedError](err); isRefused && unknown == nil {
+		return fmt.Errorf("%w. It is node %s of ledger %s, and nothing has changed. If a restore has made it, that restore is complete: start it with coffer serve%s",
+			err, before.NodeID, before.LedgerID, from.nodeFlags(b.DataDir))
+	}
 	if err != nil {
 		return offsiteError(err)
 	}

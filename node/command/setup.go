@@ -55,6 +55,9 @@ func (c *setupCommand) options() (o setup.Options, err error) {
 		return o, errors.New("the name of the directory is empty")
 	}
 	o.Surfaces, err = node.CheckSurfaces(c.Surfaces)
+	if strings.HasSuffix(c.Cluster, "/") {
+		return o, errors.New("--cluster ends with a slash, and the name is permanent: leave the slash out")
+	}
 	err = errors.Join(err, node.CheckLedgerID(c.Cluster), c.readCertificate(&o), c.addKeyService(&o))
 	if err != nil || c.Offsite == "" {
 		return o, err

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"strings"
 	"time"
 
 	"coffer/node"
@@ -68,7 +69,7 @@ func (b *backupRestoreCommand) finishWith(folder *setup.Folder, from *sources, i
 		steps = append(steps, "Make sure that no node of the old site runs or starts again, and that no client reaches it.")
 	}
 	switch configured := os.Getenv("COFFER_OFFSITE"); {
-	case isStore && configured != b.File:
+	case isStore && strings.TrimRight(configured, "/") != strings.TrimRight(b.File, "/"):
 		steps = append(steps, "Set COFFER_OFFSITE in "+from.file.Path+" to this store.")
 	case !isStore && configured != "":
 		steps = append(steps, "This is a new cluster, so give it a new store with coffer backup init, and set COFFER_OFFSITE in "+from.file.Path+".")

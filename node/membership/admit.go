@@ -86,7 +86,7 @@ func (a *Admitter) checkToken(ctx context.Context, token store.ID, nodeID string
 	case err != nil:
 		a.Logger.Warn("the token of a node that wants to join cannot be looked up", "id", nodeID, "err", err)
 		return false, errNotNow
-	case !good && !hasMembers: // The founder has not named its planned members yet.
+	case !good && !hasMembers && a.Dir.Identity.Setup != "": // The founder has not named its planned members yet.
 		return false, errNotNow
 	case !good:
 		return false, errTokenInvalid

@@ -96,7 +96,7 @@ func printMembers(out io.Writer, o *admin.Overview) error {
 		if m.Reachable {
 			table.Printf("%s\t%s\t%s\t%d\t%.1f GiB\t%s\n", m.ID, m.Address, roleOf(m, o.Node.Leader), newest-min(newest, m.Applied), float64(m.DiskFree)/(1<<30), m.Version)
 		} else {
-			table.Printf("%s\t%s\t%s\tdoes not answer\n", m.ID, m.Address, roleOf(m, o.Node.Leader))
+			table.Printf("%s\t%s\t%s\tdoes not answer\t\t\n", m.ID, m.Address, roleOf(m, o.Node.Leader))
 		}
 	}
 	err := table.Flush()

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"net"
 	"os"
 	"path/filepath"
 	"sync"
@@ -84,10 +85,25 @@ func (f *Folder) checkMayFound(ctx context.Context, o Founding) error {
 	if err == nil {
 		err = f.checkNobodyRuns(ctx)
 	}
+	if err == nil {
+		err = checkPortFree(ctx, o.Listen)
+	}
 	if err != nil || o.Offsite == nil {
 		return err
 	}
 	return checkStoreUnused(ctx, *o.Offsite)
+}
+
+// checkPortFree refuses to found a node whose cluster port is taken, as it is by a running node of another setup.
+func checkPortFree(ctx context.Context, listen string) error {
+	if listen == "" {
+		return nil
+	}
+	listener, err := new(net.ListenConfig).Listen(ctx, "tcp", listen)
+	if err != nil {
+		return exit.Refused("nothing was founded, because the node could not listen: %v. If a node of another setup runs here, its bank exists already", err)
+	}
+	return listener.Close()
 }
 
 // hasData reports whether a directory without an identity holds something that neither founding nor joining has written.

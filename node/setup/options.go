@@ -91,7 +91,10 @@ func (o *Options) machines() ([]machine, error) {
 		}
 		m.apiPort = o.APIPort + sharing[m.host]
 		sharing[m.host]++
-		for _, claim := range []string{"the name " + m.id, "the address " + m.address(), "the address " + net.JoinHostPort(m.host, strconv.Itoa(m.apiPort))} {
+		if slices.ContainsFunc(all, func(other machine) bool { return other.id == m.id }) {
+			return nil, fmt.Errorf("--node %s: the name %s is taken by another node", text, m.id)
+		}
+		for _, claim := range []string{"the address " + m.address(), "the address " + net.JoinHostPort(m.host, strconv.Itoa(m.apiPort))} {
 			if taken[claim] != "" {
 				return nil, fmt.Errorf("--node %s: %s is taken by node %s, for its cluster port or for its API at --api-port", text, claim, taken[claim])
 			}

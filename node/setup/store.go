@@ -20,6 +20,10 @@ func (s *site) prepareStore(ctx context.Context) error {
 	if isUsed {
 		return exit.Refused("%s holds the backups of a bank. To go on with that bank, take over with its recovery folder; a new bank needs an empty store", s.Offsite.Location)
 	}
+	if err == nil {
+		s.warnings = append(s.warnings, s.Offsite.Location+" was prepared before, and no bank has written to it yet. "+
+			"If an earlier coffer setup did that, delete its folders, because only one bank can have the store")
+	}
 	if errors.Is(err, offsite.ErrNoMark) || errors.Is(err, place.ErrAbsent) {
 		err = offsite.Init(ctx, s.Offsite)
 	}

@@ -52,7 +52,7 @@ func TestThePagesForDevelopersOpenOnTheLedgerAPI(t *testing.T) {
 
 func TestTheFrontPageSaysWhatRuns(t *testing.T) {
 	t.Parallel()
-	front := pagetest.Open(t, "COFFER_SURFACES", "aevion").Stranger().Get("/").Reads("This node is ready", "Qash partner API is off: COFFER_SURFACES", "curl -s http://127.0.0.1")
+	front := pagetest.Open(t, "COFFER_SURFACES", "aevion").Stranger().Get("/").Reads("This node is ready", "curl -s http://127.0.0.1").Lacks("is off")
 	if links := front.Links(); !slices.Contains(links, "/docs") || !slices.Contains(links, "/api/qpaynet/openapi.json") {
 		t.Errorf("it leads to %q", links)
 	}
