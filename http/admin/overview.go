@@ -93,7 +93,8 @@ func (a *area) overview(c *api.Call, _ api.Empty) (Overview, error) {
 		return nil
 	})
 	lacksVoter := slices.ContainsFunc(members, func(m Member) bool { return m.Voter && !m.Reachable })
-	out.Well = len(out.Alarms) == 0 && !lacksVoter && out.Node.Leader != ""
+	isInformed := out.Node.Leader != "" && len(members) > 0 && len(out.Node.Reasons) == 0 // A node that catches up has not heard of the newest alarms.
+	out.Well = isInformed && len(out.Alarms) == 0 && !lacksVoter
 	return out, err
 }
 

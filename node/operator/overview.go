@@ -81,6 +81,8 @@ func verdict(o *admin.Overview) string {
 		return "No node leads, so nothing can be written."
 	case len(o.Alarms) > 0:
 		return english.Plural(len(o.Alarms), "alarm is", "alarms are") + " raised."
+	case len(o.Node.Reasons) > 0 || len(o.Members) == 0:
+		return "This node is not ready, so it cannot tell."
 	}
 	return "A voter is missing."
 }
