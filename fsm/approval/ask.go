@@ -48,14 +48,27 @@ func askFor(ctx *fsm.Context, c Act) (Asked, error) {
 		return Asked{Result: result}, err
 	}
 	ctx.Undo()
+	return Asked{Wish: Keep(ctx, c)}, nil
+}
+
+// Keep stores an act as a wish of the actor. The caller has tried the act, and has undone it.
+func Keep(ctx *fsm.Context, c Act) Wish {
+	operator := ctx.Actor.Kind == fsm.Operator
 	w := Wish{
 		ID: ctx.NewID("apr"), Tenant: ctx.Actor.Tenant, Status: Waiting, Act: c, Operator: operator,
 		AskedBy: store.ID(ctx.Actor.ID), From: ctx.Actor.From, Session: ctx.Actor.Session, CreatedAt: ctx.Now, ExpiresAt: ctx.Now.Add(Lifetime),
 	}
 	wishes.Put(ctx, w)
 	if operator {
-		return Asked{Wish: w}, nil // it stands on the record of operators
+		return w // it stands on the record of operators
 	}
 	identity.Audit(ctx, identity.MoneyTrail, w.AskedBy, "approval_asked", fsm.Text("approvalId", string(w.ID)), fsm.Text("kind", c.Kind))
-	return Asked{Wish: w}, nil
+	return w
+}
+
+// Withdraw ends a wish that waits, because its author has asked for something else in its place.
+func Withdraw(ctx *fsm.Context, w Wish) {
+	w.Status = Expired
+	w.DecidedAt = ctx.Now
+	wishes.Put(ctx, w)
 }

@@ -22,9 +22,10 @@ const (
 	OnCall       = "on-call"         // looks after nodes, and sees no customer
 	QashOperator = "qash-operator"   // acts as an operator of Qash
 	CardStaff    = "vaultspay-staff" // sees the holders and cards of all apps
-	Accountant   = "accountant"      // reads all books and closes periods, and moves no money
+	Accountant   = "accountant"      // reads all books and closes periods; it corrects entries only under settings.StaffTasks
 
 	ScreeningOfficer = "screening-officer" // decides the cases of screening and monitoring on all APIs
+	Treasurer        = "treasurer"         // works on the payouts and statement lines of created ledgers, and on all bank files
 )
 
 // The staff roles of VirtuOZ, beside Auditor. Package rbac says what they may do.
@@ -53,6 +54,7 @@ var roles = []role{
 	{AEVION, QashOperator, settings.Words{}},
 	{AEVION, Accountant, settings.Words{}},
 	{AEVION, ScreeningOfficer, settings.Words{}},
+	{AEVION, Treasurer, settings.Words{}},
 	{VirtuOZ, Support, settings.Words{}},
 	{VirtuOZ, Editor, settings.Words{}},
 	{VirtuOZ, Compliance, settings.Words{}},
@@ -141,8 +143,11 @@ func RoleNames(tenant string) []string {
 
 // RoleSince is the state-machine version from which a role can be held.
 func RoleSince(name string) uint32 {
-	if name == ScreeningOfficer {
+	switch name {
+	case ScreeningOfficer:
 		return 3
+	case Treasurer:
+		return 4
 	}
 	return fsm.FirstVersion
 }

@@ -3,6 +3,7 @@ package modules_test
 import (
 	"coffer/fsm"
 	"coffer/fsm/approval"
+	"coffer/fsm/clerk"
 	"coffer/fsm/fsmtest"
 	"coffer/fsm/fsmtest/bank"
 	"coffer/fsm/identity"
@@ -69,6 +70,7 @@ func everything(b *bank.Bank) {
 	bankLinks(b)
 	screenings(b)
 	invitations(b)
+	staffTasks(b)
 	restored(b)
 	b.AsNode(func() {
 		fsmtest.Must(b.Machine, ledger.RecordScan, ledger.Scan{To: 3, OK: true, Head: []byte{1, 2}})
@@ -108,6 +110,22 @@ func invitations(b *bank.Bank) {
 	b.As(fsm.Actor{Kind: fsm.Operator, ID: "root"})
 	invitee := fsmtest.Must(b.Machine, identity.OpenAccount, identity.Invitee{Tenant: identity.AEVION, User: identity.Register{Email: "invited"}, Role: identity.OnCall})
 	fsmtest.Must(b.Machine, identity.Invite, identity.RoleChange{Subject: identity.Subject{Tenant: identity.AEVION, User: invitee.ID}, Role: identity.OnCall})
+}
+
+// staffTasks leaves one request that waits, and one import that has not ended.
+func staffTasks(b *bank.Bank) {
+	defer b.As(b.Actor)
+	treasurer := b.Register("treasurer@example.org")
+	bank.By(b, bank.Root, identity.GrantRole, identity.RoleChange{Subject: identity.Subject{Tenant: identity.AEVION, User: store.ID(treasurer.ID)}, Role: identity.Treasurer})
+	upload := func(hash string) clerk.Task {
+		return clerk.TaskOf("", payment.AllowFile, payment.WantedFile{Tenant: identity.AEVION, SHA256: hash})
+	}
+	bank.By(b, treasurer, clerk.Do, upload("ended"))
+	bank.By(b, treasurer, clerk.Do, upload("open"))
+	bank.By(b, bank.Root, clerk.EndImport, clerk.FileID{Tenant: identity.AEVION, SHA256: "ended"})
+	b.Set("AEVION_FOUR_EYES", "1")
+	bank.By(b, treasurer, clerk.Do, upload("asked"))
+	b.Set("AEVION_FOUR_EYES", "0")
 }
 
 func approvals(b *bank.Bank, ann, admin fsm.Actor) {

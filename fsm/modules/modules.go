@@ -12,6 +12,7 @@ import (
 	"coffer/fsm/card/issuing"
 	"coffer/fsm/card/mask"
 	"coffer/fsm/card/risk"
+	"coffer/fsm/clerk"
 	"coffer/fsm/custody"
 	"coffer/fsm/custody/hotwallet"
 	"coffer/fsm/custody/treasury"
@@ -98,6 +99,7 @@ func All() []fsm.Module {
 		sso.Module(),
 		archive.Module(),
 		link.Module(),
+		clerk.Module(),
 		staff.Module(),
 	}
 }

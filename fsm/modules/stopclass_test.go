@@ -53,6 +53,7 @@ var takesNothing = map[string]string{
 	"card":       "dismiss_report issue renew report revoke",
 	"checkpoint": "begin_origin cosign publish rotate_keys",
 	"clearing":   "decide expire open_dispute refund reverse set_controls set_limit set_security",
+	"clerk":      "do end_import", // The commands that do runs have their own lines.
 	"client":     "change_app claim_nonce create_app create_credential delete_credential found_app log_in refresh use_key_pair",
 	"compliance": "add_report decide_kyc export_report save_transfer submit_kyc view_kyc",
 	"content":    "move roll_back save send_trial",

@@ -28,12 +28,16 @@ var (
 // rounds and never guesses: "1.000" and "2,500" are refused in every currency. The text of the
 // error continues a sentence that begins with the name of the field.
 func ReadAmount(text, currency string) (int64, error) {
+	return ReadAmountWith(text, currency, Decimals(currency))
+}
+
+// ReadAmountWith is ReadAmount for a currency whose decimals the caller knows, such as a ledger's own.
+func ReadAmountWith(text, currency string, decimals int) (int64, error) {
 	text = strings.TrimPrefix(strings.TrimSuffix(plain(text), currency), currency)
 	text = apostrophes.Replace(strings.TrimSpace(text))
-	decimals := Decimals(currency)
 	if parts := ambiguous.FindStringSubmatch(text); parts != nil {
 		advice := "is ambiguous: write " + parts[1] + parts[2] + " if you mean thousands"
-		if units, ok := ParseDecimal(parts[1]+"."+parts[2], decimals); ok {
+		if units, ok := ParseDecimal(parts[1]+"."+parts[2], decimals); ok && decimals == Decimals(currency) {
 			advice += ", or " + Editable(units, currency) + " if you mean decimals"
 		}
 		return 0, errors.New(advice)

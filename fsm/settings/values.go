@@ -140,6 +140,10 @@ var Registration = Since(4, boolean("AEVION_REGISTRATION", true, true, "anybody 
 var StaffEntries = DefaultForNewLedgers(4, "0", "1", Since(4, boolean("AEVION_STAFF_ENTRIES", false, false,
 	"only a qpaynet-admin or the service key can append external entries to the hash chain; otherwise every user can")))
 
+// StaffTasks gives roles of earlier releases their powers over money in the console. It is opt-in, and coffer setup switches it on.
+var StaffTasks = Since(4, boolean("COFFER_STAFF_TASKS", true, false,
+	"in the console, accountants can correct entries, and screening officers can import lists and freeze accounts"))
+
 // Values of the AEVION surface (contract, Configuration).
 var (
 	Compat = oneOf("AEVION_COMPAT", Seed, Seed, "legacy repeats some response fields under their older names", Seed, Legacy)

@@ -95,7 +95,7 @@ func (s *site) hostOf(m machine) string {
 
 // addPlans writes setup.json and the configuration of each folder, and what founding and joining need.
 func (s *site) addPlans(context.Context) error {
-	plan := Folder{ID: datadir.RandomHex(16), Settings: map[string]string{settings.Surfaces.Name: strings.Join(s.Surfaces, ",")}}
+	plan := Folder{ID: datadir.RandomHex(16), Settings: map[string]string{settings.Surfaces.Name: strings.Join(s.Surfaces, ","), settings.StaffTasks.Name: "1"}}
 	for _, m := range s.machines {
 		plan.Nodes = append(plan.Nodes, Node{ID: m.id, Address: m.address()})
 	}

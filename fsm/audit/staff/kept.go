@@ -18,6 +18,7 @@ var kept = map[string]string{
 	"access.grant/1":              "Customer Role",
 	"access.revoke/1":             "Customer Grant",
 	"card.dismiss_report/1":       "Charge Reason",
+	"clerk.do/1":                  "Command Payload Ledger Note",
 	"compliance.add_report/1":     "Jurisdiction Type Filed Subject",
 	"compliance.decide_kyc/1":     "User Status Note",
 	"compliance.export_report/1":  "Report Format",
@@ -115,6 +116,8 @@ func waits(h fsm.Handler, encoded []byte) bool {
 	switch h.Name() {
 	case member.Appoint.Name:
 		return store.Decode(encoded, result) == nil && result.(*member.Appointed).Approvals.Waits()
+	case "clerk.do/1":
+		return store.Decode(encoded, result) == nil && Member(reflect.ValueOf(result).Elem(), "Wish").Len() > 0
 	case "treasury.configure/1", "treasury.rotate/1": // No other domain may import theirs.
 		return store.Decode(encoded, result) == nil && Member(reflect.ValueOf(result).Elem(), "Waiting").Bool()
 	}

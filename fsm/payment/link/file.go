@@ -47,11 +47,13 @@ type File struct {
 	At     store.Time `cbor:"6,keyasint,omitempty"` // of its import
 	// DebitWaits says that its import has left a debit waiting, which a later status report may explain.
 	DebitWaits bool `cbor:"7,keyasint,omitempty"`
+	// Preview says what a held file would have booked when it was fetched. It is encrypted.
+	Preview string `cbor:"8,keyasint,omitempty" since:"4"`
 }
 
 func (f *File) fits() bool {
 	isUnread := f.Status == Refused && f.SHA256 == ""
-	return (isUnread || f.SHA256.Valid()) && max(len(f.Name), len(f.Reason)) <= MaxSealed
+	return (isUnread || f.SHA256.Valid()) && max(len(f.Name), len(f.Reason), len(f.Preview)) <= MaxSealed
 }
 
 // Backlog is the held and the refused files that wait for a person. It is also the input of RecordBacklog.

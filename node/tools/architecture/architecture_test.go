@@ -98,9 +98,10 @@ var rules = []rule{
 	{"http/page/pagetest", list("node node/offline node/operator node/tools/testenv http/secret fsm/identity fsm/settings"), list("github.com/chromedp/... golang.org/x/net/html")},
 	{"http/auditlog", list("http/api http/names fsm/... store"), nil},
 	{"http/console", list("http/admin http/api http/auditlog http/rail/bankimport http/mail http/names http/oidc http/page http/screening/screener http/personal http/secret fsm/... store ledgerchain"), list("github.com/mileusna/useragent github.com/boombuler/barcode/qr github.com/dustin/go-humanize")},
-	{"http/console/books", list("http/console http/api http/books/... http/personal fsm/... store"), list("github.com/dustin/go-humanize/...")},
-	{"http/console/bank", list("http/console http/api http/rail/bankimport http/rail/banklink http/payee http/personal fsm/... store"), nil},
-	{"http/console/screening", list("http/console http/api http/names http/screening/... fsm/... store"), nil},
+	{"http/console/tasks", list("http/console http/api fsm/... store"), nil},
+	{"http/console/books", list("http/console http/console/bank http/console/tasks http/payee http/rail/bankimport http/api http/books/... http/personal fsm/... store"), list("github.com/dustin/go-humanize/...")},
+	{"http/console/bank", list("http/console http/console/tasks http/rail/statement http/api http/rail/bankimport http/rail/banklink http/payee http/personal fsm/... store"), nil},
+	{"http/console/screening", list("http/console http/console/tasks http/api http/names http/screening/... fsm/... store"), nil},
 	{"http/console/consoletest", list("http/page/pagetest fsm/identity ledgerchain"), nil},
 	{"http/console/journeys", nil, nil},
 	{"http/openapi", list("http/api http/secret fsm store fsm/identity fsm/settings"), list("github.com/swaggest/... github.com/go-json-experiment/json/...")},
@@ -154,7 +155,7 @@ var rules = []rule{
 
 // cores stand in the order in which they may know each other.
 var cores = list("money settings serial identity identity/rbac wallet/limits outbox outbox/history file identity/kyc identity/reputation ledger approval regulatory screening money/asset wallet " +
-	"identity/access payment/settlement payment ledger/book identity/member wallet/funds custody custody/hotwallet identity/holder wallet/account card/issuing card/risk")
+	"identity/access payment/settlement payment ledger/book identity/member wallet/funds custody custody/hotwallet identity/holder wallet/account card/issuing card/risk payment/link")
 
 func list(names string) []string { return strings.Fields(names) }
 
