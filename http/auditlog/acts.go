@@ -34,6 +34,7 @@ var groups = []Group{
 var variants = map[string]string{
 	trailCommand: "Action",
 
+	"book.change_account":      "Status",
 	"client.change_app":        "Suspend",
 	"funds.enter":              "Debit",
 	"holder.decide":            "Verify",
@@ -99,6 +100,13 @@ var moneyActs = map[string]string{
 	"payment.book_by_hand=payout_returned": "mark payout {Payout} as returned",
 	"payment.book_by_hand=payout_settled":  "mark payout {Payout} as paid",
 	"book.approve_payout":                  "approve {ledgerPayout:ID}",
+	"book.book_line":                       "book {ledgerLine:Line} in the ledger {ledger:Ledger}{lineBooking:Postings}",
+	"book.change_account":                  "freeze the account {Name} in the ledger {ledger:Ledger}",
+	"book.change_account=0":                "thaw the account {Name} in the ledger {ledger:Ledger}",
+	"book.post":                            "book a correction in the ledger {ledger:Ledger} on {Day}{postings:Postings}",
+	"book.reverse":                         "reverse transaction {transaction:ID} in the ledger {ledger:Ledger} on {Draft.Day}{postings:Draft.Postings}",
+	"clerk.do":                             "carry out a task in the console",
+	"clerk.end_import":                     "end the import of the bank file {SHA256} for {Tenant}",
 	"book.reject_payout":                   "reject {ledgerPayout:ID}",
 	"payment.clear_line":                   "clear {line:ID}",
 	"payment.clear_line=charge":            "book {line:ID} as a charge of the bank",
@@ -192,6 +200,7 @@ var accessActs = map[string]string{
 	"book.allow_key":              "make a key{scopes:Scopes} for the ledger {Ledger}",
 	"book.issue_key":              "issue {ledgerKey:Ledger}{scopes:Key.Scopes} for the ledger {ledger:Ledger}",
 	"book.revoke_key":             "revoke the ledger key {ID}",
+	"system.record_action=denied": "try what their roles do not allow ({About})",
 	"identity.create_tenant":      "create the tenant {ID}",
 	"identity.grant_role":         "give {user:Subject.User} the role {Role} in {Subject.Tenant}",
 	"identity.issue_partner_key":  "issue {partnerKey:Partner}{scopes:Key.Scopes} for {party:Partner}",
@@ -308,6 +317,7 @@ func wordingOf(command string, in input) wording {
 }
 
 var irregular = map[string]string{
+	"carry": "carried", "try": "tried",
 	"admit": "admitted", "cancel": "cancelled", "flag": "flagged", "freeze": "froze", "give": "gave", "leave": "left", "let": "let",
 	"make": "made", "pay": "paid", "permit": "permitted", "run": "ran", "send": "sent", "set": "set", "stop": "stopped", "sweep": "swept",
 	"take": "took", "unfreeze": "unfroze", "verify": "verified", "write": "wrote",

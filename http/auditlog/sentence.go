@@ -8,6 +8,7 @@ import (
 	"coffer/fsm"
 	"coffer/fsm/approval"
 	"coffer/fsm/audit/staff"
+	"coffer/fsm/clerk"
 	"coffer/fsm/identity"
 	"coffer/fsm/screening"
 	"coffer/store"
@@ -57,12 +58,28 @@ func (a *act) open() {
 		a.in = decode(a.Command, carried)
 		a.Waits = a.Refused == ""
 	}
+	if a.Command == clerk.Do.Name {
+		a.openTask()
+	}
 	a.words = wordingOf(unversioned(a.Command), a.in)
 	if a.Command == fsm.RecordAction.Name && a.in.text("Action") != "look" {
 		a.readAbout(a.in.text("About"))
 	}
 	if a.Command == fsm.RecordAction.Name && a.in.text("Action") == "backup" {
 		a.in.texts = map[string]string{"About": backupWords.Replace(a.in.text("About"))}
+	}
+}
+
+// openTask makes the act the command that a task of staff has carried, with the task's ledger and note.
+func (a *act) openTask() {
+	task := a.in
+	carried, _ := task.value("Payload").([]byte)
+	a.Command = task.text("Command")
+	a.in = decode(a.Command, carried)
+	a.in.texts = map[string]string{"Note": task.text("Note")}
+	if name := task.text("Ledger"); name != "" {
+		a.in.texts["Ledger"] = name
+		a.in.texts["Tenant"] = name
 	}
 }
 

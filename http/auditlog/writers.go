@@ -46,6 +46,10 @@ var writers = map[string]func(s *sentence, path string){
 	"lineName": func(s *sentence, path string) { s.lineName(s.bankLine(path)) },
 	"lineSum":  writeLineSum,
 
+	"ledgerLine":  writeLedgerLine,
+	"lineBooking": writeLineBooking,
+	"postings":    writePostings,
+
 	"campaign":    writeID("campaign"),
 	"contract":    writeID("contract"),
 	"ledger":      writeID("ledger"),
@@ -145,6 +149,10 @@ func (s *sentence) tenants() []string {
 func writePayment(noun string) func(*sentence, string) {
 	return func(s *sentence, path string) {
 		id := s.id(path)
+		if _, isLedgers := payment.LedgerPayout(s.View, id); isLedgers {
+			writeLedgerPayout(s, path)
+			return
+		}
 		for _, tenant := range s.tenants() {
 			if p, found := payment.Get(s.View, tenant, id); found {
 				s.user(p.Owner)

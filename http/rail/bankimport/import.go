@@ -37,6 +37,8 @@ type Request struct {
 	Columns string
 	// Progress is told after each step how many lines are done. It may be nil.
 	Progress func(done, all int)
+	// Described is told what the file is, once it has been read. It may be nil.
+	Described func(payment.WantedFile)
 	// Unattended says that nobody reads the notes, so a status report for another sender is refused.
 	// Only a link may set it, because no second operator is asked for such a file.
 	Unattended bool
@@ -71,6 +73,9 @@ func (i Importer) Import(ctx context.Context, r Request) (Result, error) {
 	job := job{Importer: i, Request: r, ctx: ctx}
 	if err := job.read(file); err != nil {
 		return Result{}, err
+	}
+	if r.Described != nil {
+		r.Described(job.wanted())
 	}
 	if err := job.refuseForeignReports(); err != nil || r.ReadOnly {
 		return Result{}, err

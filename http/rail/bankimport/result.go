@@ -3,6 +3,7 @@ package bankimport
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/money"
@@ -51,6 +52,15 @@ func (s *Sum) add(amount ledger.Amount) {
 func (t Totals) String() string {
 	in := func(s Sum) string { return fmt.Sprintf("%s (%d)", money.Format(s.Amount, t.Currency), s.Lines) }
 	return fmt.Sprintf("%s: %s in the file = %s booked + %s waiting + %s known before", t.Currency, in(t.File), in(t.Booked), in(t.Waiting), in(t.Known))
+}
+
+// Summary says in one line what has become of a file's lines and outcomes. It holds nothing personal.
+func (r *Result) Summary() string {
+	parts := []string{fmt.Sprintf("%d new, %d known", r.New, r.Known)}
+	for _, t := range r.Totals {
+		parts = append(parts, t.String())
+	}
+	return strings.Join(parts, "; ")
 }
 
 // The most lines that wait, and the most notes, that a result lists.

@@ -61,6 +61,7 @@ func (w *worker) sealed(ctx context.Context, f link.File) (link.File, error) {
 	}
 	f.Name = key.Seal(f.Name)
 	f.Reason = key.Seal(f.Reason)
+	f.Preview = key.Seal(f.Preview)
 	return f, nil
 }
 
@@ -69,6 +70,7 @@ func inClear(people *personal.Reader, files []link.File) []link.File {
 	for i, f := range files {
 		files[i].Name = people.Text(f.Name)
 		files[i].Reason = people.Text(f.Reason)
+		files[i].Preview = people.Text(f.Preview)
 	}
 	return files
 }

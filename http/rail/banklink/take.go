@@ -42,9 +42,29 @@ func (f *fetcher) take(ctx context.Context, o *original) (err error) {
 			result.Status = status
 		}
 	}
+	if result.Status == link.Held {
+		result.Preview = f.preview(ctx, d.hash)
+	}
 	o.result = result
 	f.copies.release(o)
 	return nil
+}
+
+// preview says what a held file would book, for whoever decides on it at another node. It is empty until the upgrade is finalized.
+func (f *fetcher) preview(ctx context.Context, h link.Hash) string {
+	var canStore bool
+	err := f.view(ctx, func(v *store.View) error {
+		canStore = store.VersionOf(v) >= link.Dismiss.Since
+		return nil
+	})
+	if err != nil || !canStore {
+		return ""
+	}
+	would, err := f.importFile(ctx, f.copies.path(heldDir, string(h)), bankimport.Request{Origin: fsm.Origin{DryRun: true}})
+	if err != nil {
+		return "a trial of its import has failed" // The import itself will say why.
+	}
+	return clip(would.Summary())
 }
 
 func (f *fetcher) statusOf(ctx context.Context, h link.Hash) (status link.FileStatus, err error) {
@@ -134,7 +154,7 @@ func (f *fetcher) importFile(ctx context.Context, path string, r bankimport.Requ
 		return bankimport.Result{}, err
 	}
 	defer func() { _ = file.Close() }()
-	r.Origin = fsm.Origin{Actor: link.Operator}
+	r.Origin.Actor = link.Operator
 	r.Tenant = f.ref.Tenant
 	r.File = file
 	r.Unattended = true

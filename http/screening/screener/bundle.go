@@ -4,8 +4,12 @@ import (
 	"archive/zip"
 	"bytes"
 	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
 
 	"coffer/fsm"
@@ -59,22 +63,57 @@ func placeOf(hash string, number uint64) []byte {
 }
 
 // Bundle returns the files of a version as one ZIP.
-func (s *Screener) Bundle(ctx context.Context, version *screening.Version) (packed []byte, err error) {
+func (s *Screener) Bundle(ctx context.Context, version *screening.Version) ([]byte, error) {
+	packed, isKept, err := s.Kept(ctx, version.Bundle)
+	if err == nil && !isKept {
+		err = errors.New("a chunk is missing")
+	}
+	if err != nil {
+		return nil, fmt.Errorf("version %d of the list %s: %w", version.Number, version.List, err)
+	}
+	return packed, nil
+}
+
+// Keep stores bytes in the state, encrypted, so that every node can read them. Unless a version of a list takes them, they may
+// be removed after two days. So it also serves for a bank's file that waits for a second person.
+func (s *Screener) Keep(ctx context.Context, p fsm.Proposer, by fsm.Origin, packed []byte) (b screening.Bundle, err error) {
 	key, err := s.Personal.Of(ctx, "")
 	if err != nil {
-		return nil, err
+		return b, err
+	}
+	sum := sha256.Sum256(packed)
+	b.Hash = hex.EncodeToString(sum[:])
+	for plain := range slices.Chunk(packed, chunkBytes) {
+		chunk := screening.Chunk{Hash: b.Hash, Number: b.Chunks, Sealed: key.SealBytes(plain, placeOf(b.Hash, b.Chunks))}
+		if _, err := submitStep(ctx, p, by, screening.AddChunk, chunk); err != nil {
+			return b, err
+		}
+		b.Chunks++
+	}
+	return b, nil
+}
+
+// Kept returns what Keep has stored, and whether this node has all of it.
+func (s *Screener) Kept(ctx context.Context, b screening.Bundle) (packed []byte, isKept bool, err error) {
+	key, err := s.Personal.Of(ctx, "")
+	if err != nil {
+		return nil, false, err
 	}
 	err = s.Reader.Read(ctx, fsm.Stale, func(v *store.View) error {
-		for number := range version.Bundle.Chunks {
-			sealed := screening.ChunkOf(v, version.Bundle.Hash, number)
-			packed, err = key.OpenBytes(packed, sealed, placeOf(version.Bundle.Hash, number))
+		for number := range b.Chunks {
+			sealed := screening.ChunkOf(v, b.Hash, number)
+			if len(sealed) == 0 {
+				return nil
+			}
+			packed, err = key.OpenBytes(packed, sealed, placeOf(b.Hash, number))
 			if err != nil {
-				return fmt.Errorf("version %d of the list %s: %w", version.Number, version.List, err)
+				return err
 			}
 		}
+		isKept = true
 		return nil
 	})
-	return packed, err
+	return packed, isKept, err
 }
 
 // stored reads a version from the state. It is the one whose hash the chain has, or an error.

@@ -3,11 +3,8 @@ package screener
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"fmt"
 	"regexp"
-	"slices"
 
 	"coffer/fsm"
 	"coffer/fsm/screening"
@@ -53,41 +50,31 @@ var ImportRejections = screening.Switch.Rejects.And(ErrList, ErrOlder)
 
 var listName = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{0,39}$`)
 
+// maxExamples is how many names of added and of removed entries a Prepared has.
+const maxExamples = 20
+
+// Prepared is an import whose files are stored, and that has changed no list yet.
+type Prepared struct {
+	Switch  screening.Import // completes it
+	Before  screening.Version
+	Skipped int
+	Missing []string
+	// Added and Removed have the main names of the first such entries.
+	Added, Removed []string
+
+	set uint64
+}
+
 // Import stores the files in steps, and switches to them with its last command. Until then the version before counts.
 func (s *Screener) Import(ctx context.Context, p fsm.Proposer, in Import) (Imported, error) {
-	defer collector.LowerGCPercent()()
-	l, err := list.Read(in.Files)
-	if err != nil {
-		return Imported{}, ErrList.With(fsm.Text("reason", err.Error()))
-	}
-	name := cmp.Or(in.List, l.Format)
-	if !listName.MatchString(name) {
-		return Imported{}, ErrList.With(fsm.Text("reason", "the name of a list has up to 40 small letters, digits and hyphens"))
-	}
-	var before screening.Version
-	var set uint64
-	var rules importRules
-	err = s.Reader.Read(ctx, fsm.Linearizable, func(v *store.View) error {
-		before, _ = screening.VersionOf(v, name, 0)
-		set = screening.StateOf(v).Set
-		rules = importRulesOf(v, l, &before)
-		return nil
-	})
+	prepared, err := s.Prepare(ctx, p, in)
 	if err != nil {
 		return Imported{}, err
 	}
-	next := screening.Version{
-		List: name, Number: before.Number + 1, Effect: cmp.Or(in.Effect, before.Effect, screening.Stop),
-		SHA256: l.SHA256(), Entries: int64(len(l.Entries)), Aliases: int64(l.Aliases()),
-	}
-	wanted := screening.Import{Version: next, Official: l.Format != list.Own, Shrink: in.Shrink}
-	if err := s.prepare(ctx, p, &in, l, &before, &wanted, rules); err != nil {
-		return Imported{}, err
-	}
-	made, err := submitStep(ctx, p, in.Origin, screening.Switch, wanted)
+	made, err := submitStep(ctx, p, in.Origin, screening.Switch, prepared.Switch)
 	done := Imported{
-		List: name, Version: made.Number, Set: max(set, made.Set), Effect: made.Effect, Entries: made.Entries, Aliases: made.Aliases,
-		Skipped: l.Skipped, Missing: l.Missing, SHA256: made.SHA256, Unchanged: made.Number == before.Number,
+		List: prepared.Switch.Version.List, Version: made.Number, Set: max(prepared.set, made.Set), Effect: made.Effect, Entries: made.Entries, Aliases: made.Aliases,
+		Skipped: prepared.Skipped, Missing: prepared.Missing, SHA256: made.SHA256, Unchanged: made.Number == prepared.Before.Number,
 	}
 	if !done.Unchanged {
 		done.Added = made.Added
@@ -99,9 +86,40 @@ func (s *Screener) Import(ctx context.Context, p fsm.Proposer, in Import) (Impor
 	return done, err
 }
 
-// prepare compares a version with the one before, and stores its files unless it is refused.
-func (s *Screener) prepare(ctx context.Context, p fsm.Proposer, in *Import, l *list.List, before *screening.Version, wanted *screening.Import, rules importRules) (err error) {
-	next := &wanted.Version
+// Prepare is Import without its last command.
+func (s *Screener) Prepare(ctx context.Context, p fsm.Proposer, in Import) (Prepared, error) {
+	defer collector.LowerGCPercent()()
+	l, err := list.Read(in.Files)
+	if err != nil {
+		return Prepared{}, ErrList.With(fsm.Text("reason", err.Error()))
+	}
+	name := cmp.Or(in.List, l.Format)
+	if !listName.MatchString(name) {
+		return Prepared{}, ErrList.With(fsm.Text("reason", "the name of a list has up to 40 small letters, digits and hyphens"))
+	}
+	out := Prepared{Skipped: l.Skipped, Missing: l.Missing}
+	var rules importRules
+	err = s.Reader.Read(ctx, fsm.Linearizable, func(v *store.View) error {
+		out.Before, _ = screening.VersionOf(v, name, 0)
+		out.set = screening.StateOf(v).Set
+		rules = importRulesOf(v, l, &out.Before)
+		return nil
+	})
+	if err != nil {
+		return Prepared{}, err
+	}
+	next := screening.Version{
+		List: name, Number: out.Before.Number + 1, Effect: cmp.Or(in.Effect, out.Before.Effect, screening.Stop),
+		SHA256: l.SHA256(), Entries: int64(len(l.Entries)), Aliases: int64(l.Aliases()),
+	}
+	out.Switch = screening.Import{Version: next, Official: l.Format != list.Own, Shrink: in.Shrink}
+	err = s.compareAndStore(ctx, p, &in, l, &out, rules)
+	return out, err
+}
+
+// compareAndStore compares a version with the one before, and stores its files unless it is refused.
+func (s *Screener) compareAndStore(ctx context.Context, p fsm.Proposer, in *Import, l *list.List, out *Prepared, rules importRules) (err error) {
+	next, before := &out.Switch.Version, &out.Before
 	next.AllFresh = next.Effect != before.Effect
 	if next.SHA256 == before.SHA256 {
 		next.Bundle = before.Bundle
@@ -115,7 +133,7 @@ func (s *Screener) prepare(ctx context.Context, p fsm.Proposer, in *Import, l *l
 			return err
 		}
 	}
-	wanted.Older, err = rules.checkAge(old, l, in.Older)
+	out.Switch.Older, err = rules.checkAge(old, l, in.Older)
 	if err != nil {
 		return err
 	}
@@ -127,27 +145,26 @@ func (s *Screener) prepare(ctx context.Context, p fsm.Proposer, in *Import, l *l
 		return screening.ErrShrinks.With(fsm.Text("reason", fmt.Sprintf("%s would lose %d of %d entries, %d of %d aliases and %d of %d crypto addresses",
 			next.List, next.Removed, before.Entries, next.LostAliases, before.Aliases, next.LostAddresses, before.Addresses)))
 	}
-	next.Bundle, err = s.store(ctx, p, in.Origin, l.Files)
+	out.Added = namesOnlyIn(l.Entries, old.Entries)
+	out.Removed = namesOnlyIn(old.Entries, l.Entries)
+	packed, err := pack(l.Files)
+	if err != nil {
+		return err
+	}
+	next.Bundle, err = s.Keep(ctx, p, in.Origin, packed)
 	return err
 }
 
-func (s *Screener) store(ctx context.Context, p fsm.Proposer, by fsm.Origin, files []list.File) (b screening.Bundle, err error) {
-	key, err := s.Personal.Of(ctx, "")
-	if err != nil {
-		return b, err
+// namesOnlyIn returns the main names of the first entries that the others lack.
+func namesOnlyIn(entries, others []list.Entry) (names []string) {
+	known := make(map[string]bool, len(others))
+	for i := range others {
+		known[others[i].ID] = true
 	}
-	packed, err := pack(files)
-	if err != nil {
-		return b, err
-	}
-	sum := sha256.Sum256(packed)
-	b.Hash = hex.EncodeToString(sum[:])
-	for plain := range slices.Chunk(packed, chunkBytes) {
-		chunk := screening.Chunk{Hash: b.Hash, Number: b.Chunks, Sealed: key.SealBytes(plain, placeOf(b.Hash, b.Chunks))}
-		if _, err := submitStep(ctx, p, by, screening.AddChunk, chunk); err != nil {
-			return b, err
+	for i := 0; i < len(entries) && len(names) < maxExamples; i++ {
+		if e := &entries[i]; !known[e.ID] && len(e.Names) > 0 {
+			names = append(names, e.Names[0].Text)
 		}
-		b.Chunks++
 	}
-	return b, nil
+	return names
 }
