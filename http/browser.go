@@ -32,8 +32,9 @@ func (s *Server) browse(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	config := swgui.Config{Title: "Coffer", SwaggerJSON: documents[0].Path, BasePath: "/docs", ShowTopBar: len(documents) > 1}
+	makeAccessible(&config)
 	if config.ShowTopBar {
-		config.SettingsUI = map[string]string{"urls": string(urls)}
+		config.SettingsUI["urls"] = string(urls)
 	}
 	w.Header().Set("Content-Security-Policy", "frame-ancestors 'none'")
 	w.Header().Set("X-Content-Type-Options", "nosniff")

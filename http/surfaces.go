@@ -7,6 +7,7 @@ import (
 	"coffer/http/console/bank"
 	"coffer/http/console/books"
 	"coffer/http/console/screening"
+	"coffer/http/console/tasks"
 	"coffer/http/ledger"
 	"coffer/http/mypayverse"
 	"coffer/http/qash"
@@ -62,6 +63,6 @@ func (s *Server) console() api.Surface {
 
 func init() {
 	console.RegisterCommonParts(func(s api.Services, surfaces []console.Part) []console.Part {
-		return []console.Part{books.Part(s, surfaces), bank.Part(), screening.Part()}
+		return []console.Part{books.Part(s, surfaces), bank.Part(), screening.Part(), tasks.Part()}
 	})
 }

@@ -20,7 +20,11 @@ func (v *Visit) SeesBooks(tenant string) bool {
 
 // OnlyBooks reports whether the page shows a tenant to an accountant who may not know its customers.
 func (v *Visit) OnlyBooks(tenant string) bool {
-	return v.Holds(identity.Accountant) && slices.Contains(v.page.Roles, identity.Accountant) && !v.Sees(tenant)
+	if !v.Holds(identity.Accountant) {
+		return false
+	}
+	isQueue := v.page.Path == queuePath || v.page.Under == queuePath // Each of its cards has roles of its own.
+	return slices.Contains(v.page.Roles, identity.Accountant) && !isQueue && !v.Sees(tenant)
 }
 
 // StatementPath is the address of an account's page in its ledger.

@@ -27,6 +27,7 @@ type Ask struct {
 	Done    HTML   // stands on the next page, such as "<b>Sent 480,000.00 KZT.</b>"
 	Refused string // begins the headline of a refusal, such as "Not sent"
 	Then    string // path of the next page; the one that asks when empty
+	LeadsOn bool   `json:"-"` // Then counts in the queue too, whose acts otherwise lead back to it
 
 	// To is the path of a Page whose Do acts, in place of a Request. Its form has the
 	// fields, and an idempotency key as "key".

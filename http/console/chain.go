@@ -14,7 +14,7 @@ import (
 func (c *Console) chainPages() []Page {
 	auditors := []string{identity.Auditor}
 	return c.withNode(
-		Page{Path: "/ledger", Title: "Ledger", Menu: Money, Roles: auditors, Show: c.showChain, Do: c.verifyChain},
+		Page{Path: "/ledger", Title: "Hash chain", Menu: Money, Roles: auditors, Show: c.showChain, Do: c.verifyChain},
 		Page{Path: "/backup", Under: "/ledger", Roles: auditors, Do: c.downloadBackup},
 	)
 }

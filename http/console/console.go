@@ -63,6 +63,7 @@ type Console struct {
 	branches []*Console // of the parts that have offices
 	trunk    *Console   // the main console, also of itself
 
+	denials    denials
 	codeTables sync.Map // Table of error codes, by the name of a surface
 }
 

@@ -28,6 +28,15 @@ addEventListener("keydown", (e) => {
   }
 });
 
+// An upload may take minutes, so its form says that it is under way.
+addEventListener("submit", ({ target }) => {
+  if (target.enctype !== "multipart/form-data" || target.querySelector("progress")) return;
+  const line = Object.assign(document.createElement("label"), { className: "progress", textContent: "The file is being sent and read." });
+  line.append(document.createElement("progress"));
+  target.append(line);
+  addEventListener("pageshow", () => line.remove());
+});
+
 // A live page asks for itself again. What is new waits while somebody reads or decides.
 function live(line) {
   const content = document.getElementById("content"), says = line.firstElementChild;

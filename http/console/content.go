@@ -203,7 +203,8 @@ type Field struct {
 	List     bool     `json:",omitzero"` // it is sent as the list of its words
 	Suffix   string   `json:",omitzero"` // is sent behind the text, such as the time of a date
 	Optional bool     `json:",omitzero"`
-	Wrong    string   `json:"-"` // why the value was refused
+	Multiple bool     `json:",omitzero"` // it takes several files
+	Wrong    string   `json:"-"`         // why the value was refused
 
 	CurrencyIn string `json:",omitzero"` // names the field in which the Currency of this one is chosen
 	Decimal    bool   `json:",omitzero"` // an amount is sent as a text such as "12.50", not in minor units

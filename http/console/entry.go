@@ -31,7 +31,7 @@ func showEntry(v *Visit) (Content, error) {
 	content := v.entryContent(&f)
 	content.Blocks = append(content.Blocks, v.entryTimeline(&f))
 	content.Lead = Text("Entry %v, written %v.", Number(f.Entry.Index+1), v.TimeAs(at, exactTime))
-	if a, kept := v.findCommand(func(a fsm.Answered) bool { return a.At <= at && at <= a.Until }); kept && v.Sees(EntryTenant(v.View, &f)) {
+	if a, kept := v.findCommand(func(a fsm.Answered) bool { return a.At <= at && at <= a.Until }); kept && v.Sees(EntryTenant(v.View, &f)) && v.Opens("/commands/{id}") {
 		content.Aside = append(content.Aside, F("Log index", Link(Path("commands", commandID(a)), Number(a.Index))))
 		content.Blocks = append(content.Blocks, v.requestBlocks(a)...)
 	}

@@ -19,12 +19,12 @@ var lapseWords = map[approval.Lapse]HTML{
 // first finding. The other acts stay, so that the request can be rejected. Call it once the acts are set.
 func (c *Card) Lapsed(lapse approval.Lapse) {
 	if lapse != "" {
-		c.barApproval(lapseWords[lapse])
+		c.BarApproval(lapseWords[lapse])
 	}
 }
 
-// barApproval removes the approval, and puts the reason first unless the card has it already.
-func (c *Card) barApproval(why HTML) {
+// BarApproval removes the approval, and puts the reason first unless the card has it already.
+func (c *Card) BarApproval(why HTML) {
 	c.Acts = slices.DeleteFunc(c.Acts, func(a Ask) bool { return a.Open == approveOpens })
 	if !slices.Contains(c.Unusual, why) {
 		c.Unusual = slices.Insert(c.Unusual, 0, why)

@@ -9,6 +9,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/http/api"
+	"coffer/store"
 )
 
 // Page is one address of the console. It says who may open it, or no node starts.
@@ -141,6 +142,22 @@ func (p *Page) do(v *Visit) (api.Responder, error) {
 		return nil, err
 	}
 	return p.Do(v)
+}
+
+// AnswerLate makes a page in a view of its own, for work that may have outlasted the deadline of its call.
+func (v *Visit) AnswerLate(page func() (status int, content Content)) api.Responder {
+	var status int
+	var content Content
+	err := v.console.Reader.Read(v.Request.Context(), fsm.Linearizable, func(view *store.View) error {
+		return v.in(view, func() error {
+			status, content = page()
+			return nil
+		})
+	})
+	if err != nil {
+		return v.Refused("This page cannot be shown", err)
+	}
+	return v.Answer(status, content)
 }
 
 // Redirect sends the browser to another path of this server.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"coffer/fsm"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
@@ -50,6 +51,8 @@ type Common struct {
 	Entry func(*Visit, *ledger.Fact) (Content, bool)
 	// Wallet adds to the page with the history of a wallet.
 	Wallet func(*Visit, *ledger.Account) []Block
+	// Alarm adds to the card of an alarm.
+	Alarm func(*Visit, fsm.Alarm, *Card)
 	// LineQueues makes the queues that a surface has asked for with the function LineQueues.
 	LineQueues func(platform string, offer func(*Visit, payment.Unmatched, *Card)) []Queue
 }
@@ -81,7 +84,9 @@ func StaffOf(parts []Part) (roles []string) {
 }
 
 // BookReadersOf lists the roles of the main console that see the accounts and entries of some ledger.
-func BookReadersOf(parts []Part) []string { return append(StaffOf(parts), identity.Accountant) }
+func BookReadersOf(parts []Part) []string {
+	return append(StaffOf(parts), identity.Accountant, identity.Treasurer)
+}
 
 // add gives the console the pages of a part, each at the place that its After asks for.
 func (c *Console) add(pages []Page) {

@@ -208,7 +208,10 @@ func (it *item) card(recorded bool) Card {
 	}
 	c.AtStake(Stake{Reader: it.Own})
 	for i := range c.Acts {
-		c.Acts[i].Then, c.Acts[i].by = WithQuery(Prefix+queuePath, queueQuery(it.by)), it.by
+		c.Acts[i].by = it.by
+		if !c.Acts[i].LeadsOn {
+			c.Acts[i].Then = WithQuery(Prefix+queuePath, queueQuery(it.by))
+		}
 	}
 	return c
 }

@@ -35,8 +35,13 @@ func alarmQueue() Queue {
 			}
 			return c
 		},
-		Fill: func(_ *Visit, a fsm.Alarm, c *Card) {
+		Fill: func(v *Visit, a fsm.Alarm, c *Card) {
 			c.Facts, c.Note = Facts{F("About", a.Node), F("Reason", a.Reason), F("What to do", modules.AlarmKindOf(a.Kind).RemedyFor(a.Node))}, Link(Path("cluster"), "See the cluster")
+			for _, common := range v.console.trunk.common {
+				if common.Alarm != nil {
+					common.Alarm(v, a, c)
+				}
+			}
 		},
 	}
 }

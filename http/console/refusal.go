@@ -80,6 +80,9 @@ func (c *Console) refuse(call *api.Call, w http.ResponseWriter, r *http.Request,
 			// Without a state the page has no menu.
 			_ = c.Reader.Read(r.Context(), fsm.Stale, func(view *store.View) error { return v.in(view, func() error { return nil }) })
 		}
+		if code == api.CodeForbidden {
+			v.recordDenial(r.Method, call.Route().Pattern)
+		}
 		answer = v.Answer(refusal.Answer.Status, v.whyNot(refusal))
 	}
 	if err := answer.Respond(call, w); err != nil {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"net/http"
+	"strings"
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
@@ -56,7 +57,11 @@ func (v *Visit) relay(w http.ResponseWriter, r Request, key string) error {
 	if key != "" {
 		request.Header.Set("Idempotency-Key", key+r.Step)
 	}
-	return v.Call.Relay(w, request, as)
+	err = v.Call.Relay(w, request, as)
+	if err != nil && refusalOf(err).Problem.Code == api.CodeForbidden {
+		v.recordDenial(r.Method, strings.TrimPrefix(request.URL.Path, v.console.root))
+	}
+	return err
 }
 
 // credential is the reader as the API knows them.

@@ -53,10 +53,10 @@ func isOutdatedDecision(r *api.Refusal) bool {
 func (v *Visit) AwaitScreening(c *Card, owner store.ID, left ...Ask) {
 	c.Acts = left
 	if owner != "" && v.Is(owner) {
-		c.barApproval(ReadersOwn)
+		c.BarApproval(ReadersOwn)
 		return
 	}
-	c.barApproval(waitsForScreening)
+	c.BarApproval(waitsForScreening)
 }
 
 // IsScreened reports whether screening holds a payout that no bank has, or stops its owner.

@@ -68,6 +68,7 @@ func (v *Visit) next(user string) string {
 // startPages are what people with only one role come for.
 var startPages = map[string]string{
 	identity.Auditor: Path("ledger"), identity.OnCall: Path("cluster"), identity.Accountant: Path("books"), identity.ScreeningOfficer: Prefix + queuePath,
+	identity.Treasurer: Prefix + queuePath,
 }
 
 // startOf is the first page of a user; the overview where their roles cannot be read.

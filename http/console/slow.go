@@ -63,7 +63,7 @@ func (s *Slow[Q, A]) Answer(v *Visit, question Q, work func(context.Context) (A,
 		}
 		return value, err
 	}
-	answer := s.answer(v.View.Index(), v.console.beside, question, logged)
+	answer := s.answer(v.View.Index(), v.console.Beside, question, logged)
 	if answer.Dated != 0 { // Its age is measured, but the page shows a time of the node's clock.
 		age := time.Since(answer.Dated.Std())
 		answer.Dated = store.TimeOf(clock.Now(v.console.Reader).Add(-age))
@@ -71,8 +71,8 @@ func (s *Slow[Q, A]) Answer(v *Visit, question Q, work func(context.Context) (A,
 	return answer
 }
 
-// beside starts work with the node's help, or on its own in a console whose Node offers none.
-func (c *Console) beside(work func(context.Context)) {
+// Beside starts work with the node's help, or on its own in a console whose Node offers none.
+func (c *Console) Beside(work func(context.Context)) {
 	if c.Node == nil || c.Node.Beside == nil {
 		go work(context.Background())
 		return

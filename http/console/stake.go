@@ -45,8 +45,8 @@ func (v *Visit) owns(staff store.ID, users ...store.ID) bool {
 func (c *Card) AtStake(s Stake) {
 	switch {
 	case s.Asker:
-		c.barApproval(askersOwn)
+		c.BarApproval(askersOwn)
 	case s.Reader:
-		c.barApproval(ReadersOwn)
+		c.BarApproval(ReadersOwn)
 	}
 }

@@ -171,6 +171,11 @@ func (v *Visit) Name(tenant string, user store.ID) string {
 	if v.OnlyBooks(tenant) {
 		return string(user)
 	}
+	return v.colleague(tenant, user)
+}
+
+// colleague is Name for a member of staff, whose name accountants may know too.
+func (v *Visit) colleague(tenant string, user store.ID) string {
 	u, _ := identity.Get(v.View, tenant, user)
 	if name := v.People.Text(u.Name); name != "" {
 		return name

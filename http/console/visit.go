@@ -119,14 +119,14 @@ func (v *Visit) Holds(roles ...string) bool {
 func (v *Visit) Reads(roles ...string) bool { return v.Holds(roles...) || v.Holds(identity.Auditor) }
 
 // Sees tells whether the reader may see the customers and the money of a tenant. Created
-// ledgers have no staff of their own: AEVION's administrators and auditors see them.
+// ledgers have no staff of their own: AEVION's administrators, treasurers and auditors see them.
 func (v *Visit) Sees(tenant string) bool {
 	platform := identity.PlatformOf(v.View, tenant)
 	if !v.console.Serves(platform) {
 		return false
 	}
 	if platform == book.Platform {
-		return v.console.main() && v.Reads(identity.MoneyAdmin)
+		return v.console.main() && v.Reads(identity.MoneyAdmin, identity.Treasurer)
 	}
 	return slices.ContainsFunc(v.console.Parts, func(p Part) bool { return p.Platform == platform && v.Reads(p.Staff...) })
 }

@@ -27,7 +27,7 @@ func (v *Visit) Is(users ...store.ID) bool {
 
 // WishAsked says who has asked and when, for the head of a card.
 func (v *Visit) WishAsked(w approval.Wish) HTML {
-	name := v.Name(v.console.tenant, w.AskedBy)
+	name := v.colleague(v.console.tenant, w.AskedBy)
 	if string(w.AskedBy) == v.who.ID {
 		name = "You"
 	}

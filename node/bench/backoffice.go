@@ -2,6 +2,7 @@ package bench
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -42,7 +43,8 @@ func lastName(customer int) string {
 }
 
 // fillBackOffice makes one customer for 100 of --transfers, one transaction for 10, and one waiting item and
-// one act of staff for 2,000. The defaults give 100,000 customers, a million transactions and 5,000 waiting items.
+// one act of staff for 2,000. The defaults give 100,000 customers, a million transactions and 5,000 waiting items
+// of the payment APIs. As many wait in a bound ledger.
 func (b *bank) fillBackOffice(ctx context.Context) error {
 	customers := max(1, int(b.Transfers/100))
 	transactions := max(1, int(b.Transfers/10))
@@ -59,6 +61,7 @@ func (b *bank) fillBackOffice(ctx context.Context) error {
 		{"payouts of AEVION", waiting - 3*(waiting/5), b.requestPayouts},
 		{"unmatched lines of AEVION's bank", waiting / 5, b.linesOf("aevion", "KZT")},
 		{"unmatched lines of VaultsPay's bank", waiting / 5, b.linesOf("vaultspay", "AED")},
+		{"lines and payouts of a bound ledger", waiting, b.fillTreasury},
 		{"transfers of AEVION", transactions / 2, b.transferInBatches},
 	} {
 		began := time.Now()
@@ -156,6 +159,41 @@ func (b *bank) linesOf(tenant, currency string) func(context.Context, int) error
 		_, err := b.execute(ctx, "payment", "import", file, "--tenant", tenant, "--data-dir", b.nodes[0].dir)
 		return err
 	}
+}
+
+// fillTreasury binds a ledger without a daily limit, so that each of its payouts waits. Half of the count are unmatched lines.
+func (b *bank) fillTreasury(ctx context.Context, count int) error {
+	const name = "treasury"
+	operate := func(arguments ...string) (string, error) {
+		out, err := b.execute(ctx, append(arguments, "--data-dir", b.nodes[0].dir)...)
+		return strings.TrimSpace(string(out)), err
+	}
+	_, errLedger := operate("ledger", "create", name)
+	key, errKey := operate("ledger", "key", "create", name, "--scope", "write", "--scope", "payout")
+	if err := errors.Join(errLedger, errKey); err != nil {
+		return err
+	}
+	err := b.each(ctx, 1, func(c *client, _ int) error {
+		return errors.Join(
+			c.call("POST", "/ledger/v1/accounts", key, object{"name": "bank", "type": "asset", "currency": "EUR"}, new(any)),
+			c.call("POST", "/ledger/v1/accounts", key, object{"name": "suppliers", "type": "expense", "currency": "EUR"}, new(any)),
+		)
+	})
+	if err != nil {
+		return err
+	}
+	_, err = operate("payment", "bind", "--tenant", name, "--bank", "Example Ltd;DE89370400440532013000;COBADEFF", "--account", "bank")
+	if err != nil {
+		return err
+	}
+	err = b.each(ctx, count/2, func(c *client, i int) error {
+		payee := object{"name": "Example SA", "iban": "FR7630006000011234567890189"}
+		return c.call("POST", "/ledger/v1/payouts", key, object{"reference": fmt.Sprint("invoice-", i), "debit": "suppliers", "amount": anyAmount(), "payee": payee}, new(any))
+	})
+	if err != nil {
+		return err
+	}
+	return b.linesOf(name, "EUR")(ctx, count-count/2)
 }
 
 func (b *bank) transferInBatches(ctx context.Context, count int) error {

@@ -32,7 +32,7 @@ func TestTheWalkOpensThePagesOfAllConsoles(t *testing.T) {
 	}
 	for _, page := range strings.Fields(`
 		/search /waiting /waiting/* /record /transactions /ledger/* /customers /customers/* /books /books/safeguarding /books/periods
-		/ledgers/bench /ledgers/bench/accounts/bank /apps/*/cards/* /cluster /virtuoz/contracts/* /virtuoz/users/* /mypayverse/transactions`) {
+		/ledgers/treasury/several-payouts /ledgers/bench /ledgers/bench/accounts/bank /apps/*/cards/* /cluster /virtuoz/contracts/* /virtuoz/users/* /mypayverse/transactions`) {
 		if !reached["/console"+page] {
 			t.Errorf("the walk does not reach /console%s", page)
 		}

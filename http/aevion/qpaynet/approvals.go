@@ -7,6 +7,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"coffer/fsm/approval"
+	"coffer/fsm/clerk"
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/payment"
@@ -103,7 +104,7 @@ func (a *Area) approvals(c *api.Call, in approvalsRequest) (approvalsResponse, e
 
 // ofConsole tells a wish that no route here has made. The console shows its facts, and decides it.
 func ofConsole(w *approval.Wish) bool {
-	return w.Act.Command == payment.ClearLine.Name || w.Act.Command == screening.Decide.Name
+	return w.Act.Command == payment.ClearLine.Name || w.Act.Command == screening.Decide.Name || w.Act.Command == clerk.Do.Name
 }
 
 func wishOf(w *approval.Wish, people *personal.Reader) wishView {

@@ -10,7 +10,7 @@ import (
 	"coffer/http/page/pagetest"
 )
 
-func TestABankFileIsPreviewedAndNotImported(t *testing.T) {
+func TestOnCallPreviewsABankFileAndCannotImportIt(t *testing.T) {
 	o := consoletest.OpenOffice(t)
 	const path = "/console/bank-files"
 	upload := func(c *pagetest.Client, file string) *pagetest.Page {

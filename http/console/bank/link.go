@@ -3,13 +3,15 @@ package bank
 import (
 	"slices"
 
+	"coffer/fsm/clerk"
 	"coffer/fsm/payment/link"
 	"coffer/http/console"
+	"coffer/http/console/tasks"
 	"coffer/http/rail/banklink"
 )
 
-// linkBlocks show the link of a bank account, if it has one. Only operators change a link.
-func linkBlocks(v *console.Visit, tenant string) []console.Block {
+// linkBlocks show the link of a bank account, if it has one. A treasurer can stop it, and decide on its files.
+func (f *files) linkBlocks(v *console.Visit, tenant string) []console.Block {
 	const latest = 5
 	l, known := link.Of(v.View, tenant)
 	if !known {
@@ -21,8 +23,12 @@ func linkBlocks(v *console.Visit, tenant string) []console.Block {
 		state += console.Text(" Its next cut-off is %v.", banklink.NextCutoff(&l).Format("2006-01-02 15:04 MST"))
 	}
 	blocks := []console.Block{console.Paragraph(state)}
+	if l.Running(v.View) && tasks.May(v, link.Stop) {
+		stop := clerk.TaskOf("", link.Stop, link.Named{Tenant: tenant})
+		blocks = append(blocks, console.Acts{f.desk.Ask(v, "Stop the link…", stop, tasks.NoteField("Reason", false))})
+	}
 	for _, alarm := range l.Alarms(v.View) {
-		blocks = append(blocks, console.Notice{Tone: console.Failed, Title: "An operator has to act", Text: console.Plain(alarm.Reason)})
+		blocks = append(blocks, console.Notice{Tone: console.Failed, Title: "Somebody has to act", Text: console.Plain(alarm.Reason)})
 	}
 	batches := console.Table{
 		Columns: []console.Column{console.Main("Batch"), console.Numeric("Payouts"), console.Free("Status"), console.Free("Note")},
@@ -31,12 +37,31 @@ func linkBlocks(v *console.Visit, tenant string) []console.Block {
 	for _, b := range slices.Backward(status.Batches) {
 		batches.Add(console.Mono(b.MessageID), console.Number(b.Payouts), string(b.Status), b.Reason)
 	}
-	files := console.Table{
+	fetched := console.Table{
 		Columns: []console.Column{console.Main("File"), console.Free("Status"), console.Free("Note")},
 		Empty:   "The link has fetched no file.",
 	}
-	for _, f := range slices.Backward(status.Files) {
-		files.Add(console.Mono(f.Name), string(f.Status), f.Reason)
+	for _, file := range slices.Backward(status.Files) {
+		fetched.Add(console.Mono(file.Name), string(file.Status), file.Reason)
 	}
-	return append(blocks, batches, files)
+	return append(append(blocks, batches, fetched), f.heldFileCards(v, tenant)...)
+}
+
+// heldFileCards show a treasurer the first files of a link that wait. The queue has all.
+func (f *files) heldFileCards(v *console.Visit, tenant string) (blocks []console.Block) {
+	const maxCards = 5
+	if !tasks.May(v, link.Accept) {
+		return nil
+	}
+	waiting := waitingFiles(v.View, tenant)
+	for _, file := range waiting[:min(len(waiting), maxCards)] {
+		if tasks.IsAsked(v, subjectOf(&file)) {
+			blocks = append(blocks, f.desk.Blocks(v, subjectOf(&file))...)
+			continue
+		}
+		card := console.Card{ID: string(heldFileID(&file)), Title: console.Text("%v file", console.Words(file.Status)), Acts: f.heldFileActs(v, &file)}
+		fillHeldFile(v, &file, &card)
+		blocks = append(blocks, card)
+	}
+	return blocks
 }

@@ -25,8 +25,21 @@ const (
 	accountDigits   = 14
 )
 
-// mayCountTwice has the reasons for which a line is first of all not to be credited.
-var mayCountTwice = []string{payment.Doubtful, payment.Recalled, payment.BatchTotal, payment.OtherFacts}
+// MayCountTwice reports whether a line waits for a reason that speaks against crediting it at all.
+func MayCountTwice(u *payment.Unmatched) bool {
+	return slices.Contains([]string{payment.Doubtful, payment.Recalled, payment.BatchTotal, payment.OtherFacts}, u.Reason)
+}
+
+// NearReferences returns the valid references that a payer may have meant by a text, with at most one typing error.
+func NearReferences(text string) (references []string) {
+	for _, number := range nearNumbers(text, referenceDigits) {
+		reference, valid := payment.FindReference("RF" + number)
+		if valid {
+			references = append(references, reference)
+		}
+	}
+	return references
+}
 
 // suggestion is somebody to whom a credit may belong.
 type suggestion struct {
@@ -47,7 +60,7 @@ type suggester struct {
 func Suggest(v *console.Visit, u payment.Unmatched, c *console.Card) {
 	stated, details := v.Stated(u)
 	isCustomersMoney := !u.Debit && u.Rail == payment.Bank && !stated.Stripe
-	if !isCustomersMoney || slices.Contains(mayCountTwice, u.Reason) {
+	if !isCustomersMoney || MayCountTwice(&u) {
 		return
 	}
 	s := suggester{v: v, line: u, rules: rulesOf(v.Console(), u.Tenant)}
@@ -68,11 +81,8 @@ func (s *suggester) byText(text string) {
 		return
 	}
 	exact := slices.Collect(payment.References(text))
-	for _, number := range nearNumbers(text, referenceDigits) {
-		reference, valid := payment.FindReference("RF" + number)
-		if valid {
-			s.add(s.named(reference), fitOf("reference", reference, slices.Contains(exact, reference)))
-		}
+	for _, reference := range NearReferences(text) {
+		s.add(s.named(reference), fitOf("reference", reference, slices.Contains(exact, reference)))
 	}
 }
 

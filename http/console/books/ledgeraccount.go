@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -51,18 +52,20 @@ func showAccount(v ledgerVisit) (console.Content, error) {
 	holds := console.Path("ledgers", v.books.Name, "holds") + "?" + url.Values{"account": {described.Name}}.Encode()
 	return console.Content{
 		Headline: described.Name, Lead: v.trail(described.Name),
-		Blocks: append([]console.Block{
+		Blocks: slices.Concat([]console.Block{
 			console.Figures{
 				console.F("Balance", console.AmountOn(v.View, &a, a.Signed(a.Balance()))), console.F("Held", console.AmountOn(v.View, &a, a.Pending)),
 				console.F("Available", console.AmountOn(v.View, &a, a.Free())),
 			},
+		}, freezeBlocks(v.Visit, v.books, described.Name, &a), []console.Block{
 			console.Section{Title: "Statement", Note: console.Text("By value date in %v, oldest first", v.books.Zone), Blocks: v.statementOrFilter(&a)},
-		}, metadataBlocks(texts)...),
+		}, metadataBlocks(texts)),
 		Aside: console.Facts{
 			console.F("Type", console.Words(book.KindNames[a.Kind])), console.F("Status", cmp.Or(accountStatus(&a), "Open")), console.F("Overdraft", overdraft),
 			console.F("Ceiling", ceiling),
 			console.F("Holds", console.Link(holds, "Holds on this account")), console.F("Owner", v.Person(a.Tenant, a.Owner)),
 			console.F("Description", console.Typed(texts.Description)), console.F("Created", v.Day(described.CreatedAt)),
+			console.F("To correct it", v.correctionLink(url.Values{"debit": {described.Name}})),
 		},
 	}, nil
 }

@@ -123,7 +123,7 @@ func (v ledgerVisit) boundAccounts(bank *book.Bank) console.Block {
 		a, _ := ledger.Get(v.View, bound.ID)
 		table.Add(statementLink(v.Visit, a.ID), console.Amount(bound.DailyLimit, a.Currency), console.Amount(a.Signed(a.Balance()), a.Currency))
 	}
-	return console.Section{Title: "Bound accounts", Note: "Payouts above the limit wait for an operator", Blocks: []console.Block{table}}
+	return console.Section{Title: "Bound accounts", Note: "Payouts above the limit wait for an approval", Blocks: []console.Block{table}}
 }
 
 // statusField chooses one of some statuses, or all.

@@ -3,9 +3,11 @@ package books
 import (
 	"slices"
 
+	"coffer/fsm/clerk"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
 	"coffer/http/console"
+	"coffer/http/console/tasks"
 )
 
 // entryContent is the page of an entry that only the books have. It reports whether the entry is one.
@@ -62,10 +64,13 @@ func bookEntry(v *console.Visit, f *ledger.Fact) console.Content {
 		stated := line.Stated(v.View)
 		facts = append(facts, console.F("Bank line", lineLink(&stated)), console.F("Payout", payoutLink(v, line.State.Payout)))
 	}
+	if t.ReversedBy == "" && !hasLine && tasks.May(v, book.Reverse) {
+		facts = append(facts, console.F("To undo it", console.Link(console.Path("ledgers", tenant, "reversals", t.ID), "Reverse it")))
+	}
 	accounts := console.Section{Title: "Accounts", Note: "Balances as in their statements", Blocks: []console.Block{v.PostingTable(f)}}
 	return console.Content{
 		Headline: "Transaction in " + tenant,
-		Blocks:   slices.Concat([]console.Block{console.Titled("Postings", postings), accounts}, metadataBlocks(texts)),
+		Blocks:   slices.Concat([]console.Block{console.Titled("Postings", postings), accounts}, desk.Blocks(v, clerk.ReversalSubject(t.ID)), metadataBlocks(texts)),
 		Aside:    append(facts, console.F("Transaction", console.Mono(t.ID)), console.F("Ledger entry", console.Mono(f.ID))),
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/http/console"
+	"coffer/http/console/tasks"
 	"coffer/http/personal"
 	"coffer/store"
 )
@@ -57,7 +58,7 @@ func showLine(v ledgerVisit) (console.Content, error) {
 		},
 	}
 	if l.State.Status == payment.LineWaiting {
-		page.Blocks = append(page.Blocks, v.lineDecisions(&stated))
+		page.Blocks = append(page.Blocks, v.lineDecisions(&stated)...)
 	}
 	return page, nil
 }
@@ -109,13 +110,18 @@ func (v ledgerVisit) accountLinks(transaction string) (links console.HTML) {
 	return links
 }
 
-func (v ledgerVisit) lineDecisions(l *payment.Line) console.Block {
+func (v ledgerVisit) lineDecisions(l *payment.Line) []console.Block {
 	u, _ := payment.FindUnmatched(v.View, l.Tenant, payment.Bank, l.External)
-	if u.Held(v.View, payment.AsCredit) {
-		return console.Paragraph("Nobody can book or dismiss it while screening holds it.")
+	switch {
+	case u.Held(v.View, payment.AsCredit):
+		return []console.Block{console.Paragraph("Nobody can book or dismiss it while screening holds it.")}
+	case tasks.May(v.Visit, book.BookLine):
+		suggestions := suggest(v.Visit, &u)
+		return append([]console.Block{suggestionFacts(suggestions)}, desk.Blocks(v.Visit, string(u.ID), lineActs(v.Visit, &u, suggestions)...)...)
 	}
-	return console.Titled("To decide it",
+	return append(desk.Blocks(v.Visit, string(u.ID)), console.Titled("To decide it",
+		console.Paragraph("A treasurer decides it on this page."),
 		console.Code{Label: "The ledger’s program books it, with the scope bank", Text: "POST /ledger/v1/bank/lines/" + string(l.ID()) + "/book"},
 		console.Code{Label: "An operator closes it without a posting", Text: "coffer payment dismiss " + string(u.ID) + " --reason TEXT"},
-	)
+	))
 }

@@ -2,11 +2,13 @@ package books
 
 import (
 	"encoding/hex"
+	"slices"
 	"strings"
 
 	"coffer/fsm/ledger/book"
 	"coffer/fsm/payment"
 	"coffer/http/console"
+	"coffer/http/console/tasks"
 	"coffer/http/personal"
 	"coffer/store"
 )
@@ -15,7 +17,8 @@ import (
 func showPayouts(v ledgerVisit) (console.Content, error) {
 	status := statusField(v, payment.Requested, payment.Approved, payment.Submitted, payment.Settled, payment.Cancelled, payment.Failed, payment.Returned)
 	return console.Content{
-		Headline: "Payouts of " + v.books.Name, Lead: v.bankTrail(), Blocks: []console.Block{v.Filter(status), v.payoutTable(status.Value)},
+		Headline: "Payouts of " + v.books.Name, Lead: v.bankTrail(),
+		Blocks: append([]console.Block{v.Filter(status), v.payoutTable(status.Value)}, v.choiceBlocks()...),
 	}, nil
 }
 
@@ -44,7 +47,7 @@ func (v ledgerVisit) payoutTable(status string) console.Table {
 		}
 		p := book.DescribePayout(v.View, row)
 		if status == "" || p.Status() == status {
-			what := console.Text("%v %v", payoutLink(v.Visit, row.ID), console.Quiet(v.payee(&row).Owner))
+			what := console.Text("%v%v %v", v.tick(&row), payoutLink(v.Visit, row.ID), console.Quiet(v.payee(&row).Owner))
 			table.Add(what, p.Debit, payoutStatus(&p), v.Time(row.CreatedAt), console.Amount(row.Amount, row.Currency))
 		}
 	}
@@ -72,7 +75,8 @@ func showPayout(v ledgerVisit) (console.Content, error) {
 	}
 	figures := console.Figures{console.F("Amount", console.Amount(p.Amount, p.Currency)), console.F("Status", payoutStatus(&found))}
 	return console.Content{
-		Headline: "Payout " + p.Out.Reference, Lead: v.bankTrail(), Blocks: append([]console.Block{figures, facts}, v.payoutSteps(p)...),
+		Headline: "Payout " + p.Out.Reference, Lead: v.bankTrail(),
+		Blocks: slices.Concat([]console.Block{figures, facts}, v.payoutSteps(p), desk.Blocks(v.Visit, string(p.ID), payoutActs(v.Visit, p)...)),
 		Aside: console.Facts{
 			console.F("From", statementLink(v.Visit, p.Wallet)), console.F("Settled by", transactionLink(v.Visit, p.Transaction)),
 			console.F("Credited back by", transactionLink(v.Visit, p.Out.ReturnTransaction)),
@@ -85,8 +89,11 @@ func showPayout(v ledgerVisit) (console.Content, error) {
 func (v ledgerVisit) payoutSteps(p *payment.Payment) []console.Block {
 	next := console.Titled("What comes next")
 	cause, isLeftOut := payment.CauseOfOmission(v.View, p.Tenant, p.ID)
+	isTreasurer := tasks.May(v.Visit, book.ApprovePayout)
 	var step console.Block
 	switch {
+	case p.InDoubt():
+		step = console.Paragraph(console.Look("The bank’s report leaves open whether it pays. Its money stays held until that is known."))
 	case p.Status == payment.Submitted:
 		step = console.Paragraph("Its money stays held until a statement debits it, or the bank rejects it.")
 	case !p.Undispatched():
@@ -95,15 +102,17 @@ func (v ledgerVisit) payoutSteps(p *payment.Payment) []console.Block {
 		step = console.Paragraph("It waits for screening, and its money stays held.")
 	case p.Waits(v.View):
 		step = console.Paragraph("It waits while its account is frozen.")
+	case p.Status == payment.Requested && isTreasurer:
+		step = console.Paragraph("It did not fit into the daily limit, so it needs an approval.")
 	case p.Status == payment.Requested:
-		step = console.Code{Label: "It did not fit into the daily limit, so an operator approves it", Text: "coffer payment approve " + string(p.ID)}
+		step = console.Code{Label: "It did not fit into the daily limit, so a treasurer or an operator approves it", Text: "coffer payment approve " + string(p.ID)}
 	case isLeftOut:
 		step = console.Paragraph(console.Look("The export has left it out, because it " + cause))
 	default:
 		step = console.Paragraph("It goes to the bank with the next batch.")
 	}
 	next.Blocks = []console.Block{step}
-	if p.Undispatched() && !p.Held(v.View) {
+	if p.Undispatched() && !p.Held(v.View) && !isTreasurer {
 		next.Blocks = append(next.Blocks, console.Code{Label: "An operator can cancel it, as the ledger’s program can", Text: "coffer payment reject " + string(p.ID)})
 	}
 	return []console.Block{next}

@@ -10,8 +10,8 @@ import (
 	"coffer/store"
 )
 
-// backlog is one kind of what waits in bound ledgers. Nobody decides it in the console, and no index orders it
-// across ledgers. So the queue has one matter for each ledger, which leads to that ledger's list.
+// backlog is one kind of what waits in bound ledgers. Staff who cannot decide it get one matter for each
+// ledger, which leads to that ledger's list.
 type backlog struct {
 	kind, title, decider string
 	page, status         string
@@ -20,11 +20,11 @@ type backlog struct {
 
 var (
 	waitingLines = backlog{
-		kind: "Unmatched lines", title: "Waiting bank lines", decider: "The ledger’s program books them, or an operator dismisses them.",
+		kind: "Unmatched lines", title: "Waiting bank lines", decider: "A treasurer decides them, or the ledger’s program books them.",
 		page: "lines", status: string(payment.LineWaiting), oldest: oldestWaitingLine,
 	}
 	requestedPayouts = backlog{
-		kind: "Payouts", title: "Requested payouts", decider: "An operator approves or rejects them, at a node.",
+		kind: "Payouts", title: "Requested payouts", decider: "A treasurer or an operator approves or rejects them.",
 		page: "payouts", status: string(payment.Requested), oldest: oldestRequestedPayout,
 	}
 )
@@ -48,7 +48,7 @@ func ledgerQueues(c *console.Console) []console.Queue {
 	if c.Tenant() != identity.AEVION {
 		return nil
 	}
-	return []console.Queue{waitingLines.queue(), requestedPayouts.queue()}
+	return append(treasuryQueues(), waitingLines.queue(), requestedPayouts.queue(), desk.Queue())
 }
 
 // path is that of the list of what waits in a ledger.
@@ -61,7 +61,7 @@ func (b *backlog) queue() console.Queue {
 		Kind: b.kind, Roles: []string{identity.MoneyAdmin}, Rows: boundLedgers,
 		Matter: func(v *console.Visit, name string) console.Matter {
 			since := b.oldest(v.View, name)
-			if since == 0 {
+			if since == 0 || v.Holds(identity.Treasurer) {
 				return console.Matter{}
 			}
 			return console.Matter{ID: store.ID(b.page + "-of-" + name), Since: since, Others: true}

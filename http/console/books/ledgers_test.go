@@ -19,7 +19,7 @@ func TestADeveloperReadsALedgerFromItsTreeToATransaction(t *testing.T) {
 	r.Open(b.Node.ConsoleLink())
 	r.Reads("shop: Cake "+pagetest.Hostile, "+1,234")
 	r.Looks("ledger-overview")
-	r.Presses("Ledgers and accounts")
+	r.Presses("Ledgers")
 	r.Reads("Europe/Berlin", "AEVION, built in")
 	r.Looks("ledgers")
 	r.Presses("shop")

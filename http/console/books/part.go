@@ -5,6 +5,7 @@
 package books
 
 import (
+	"coffer/fsm/ledger/book"
 	"coffer/http/api"
 	"coffer/http/books"
 	"coffer/http/console"
@@ -21,14 +22,14 @@ func Part(s api.Services, surfaces []console.Part) console.Part {
 	return console.Part{
 		Pages: []console.Page{
 			{Path: "/supply", Title: "Reconciliation", Menu: console.Money, After: "/transactions", Roles: staff, Needs: console.CustomerPlatforms, Show: showSupply},
-			{Path: "/books", Title: "Books", Menu: console.Money, After: "/supply", Roles: accountants, Serve: new(keptTrials).serve},
+			{Path: "/books", Title: "Financial reports", Menu: console.Money, After: "/supply", Roles: accountants, Serve: new(keptTrials).serve},
 			{Path: "/books/income-statement", Title: "Income statement", Under: "/books", Roles: accountants, Serve: financial.serve(books.IncomeStatementReport)},
 			{Path: "/books/balance-sheet", Title: "Balance sheet", Under: "/books", Roles: accountants, Serve: financial.serve(books.BalanceSheetReport)},
 			{Path: "/books/volume", Title: "Volume and fees", Under: "/books", Roles: accountants, Show: showVolume},
 			{Path: "/books/periods", Title: "Closed periods", Under: "/books", Roles: accountants, Show: periods},
 			{Path: "/books/download", Under: "/books", Roles: accountants, Serve: serveReport},
 			{Path: "/books/safeguarding", Title: "Safeguarding", Roles: readers, Serve: new(keptReports).serve},
-			{Path: "/ledgers", Title: "Ledgers and accounts", Menu: console.Money, After: "/ledger", Roles: readers, Show: showLedgers},
+			{Path: "/ledgers", Title: "Ledgers", Menu: console.Money, After: "/ledger", Roles: readers, Show: showLedgers},
 			{Path: "/ledgers/{ledger}", Title: "Accounts", Under: "/ledgers", Roles: readers, Show: inLedger(showAccounts)},
 			{Path: "/ledgers/{ledger}/accounts/{account}", Title: "Account", Under: "/ledgers", Roles: readers, Show: inLedger(showAccount)},
 			{Path: "/ledgers/{ledger}/accounts/{account}/statement", Under: "/ledgers", Roles: readers, Serve: serveStatement},
@@ -40,7 +41,11 @@ func Part(s api.Services, surfaces []console.Part) console.Part {
 			{Path: "/ledgers/{ledger}/lines/{id}", Title: "Bank line", Under: "/ledgers", Roles: readers, Show: inBoundLedger(showLine)},
 			{Path: "/ledgers/{ledger}/payouts", Title: "Payouts", Under: "/ledgers", Roles: readers, Show: inBoundLedger(showPayouts)},
 			{Path: "/ledgers/{ledger}/payouts/{id}", Title: "Payout", Under: "/ledgers", Roles: readers, Show: inBoundLedger(showPayout)},
+			{Path: "/ledgers/{ledger}/several-payouts", Title: "Several payouts", Under: "/ledgers", Roles: treasurers, Show: inBoundLedger(showSeveral)},
+			{Path: "/ledgers/{ledger}/correction", Title: "Correcting entry", Under: "/ledgers", Roles: accountants, Show: inLedger(showCorrection)},
+			{Path: "/ledgers/{ledger}/reversals/{id}", Title: "Reversal", Under: "/ledgers", Roles: accountants, Show: inLedger(showReversal)},
+			{Path: "/freeze", Title: "Freeze an account", Menu: console.Money, Listed: isFreezeListed, Roles: freezers, Needs: []string{book.Platform}, Show: showFreeze},
 		},
-		Common: console.Common{Areas: closingAreas, Overview: first.blocks, Entry: entryContent, Wallet: walletFiles, Queues: ledgerQueues, Label: "Ledger API"},
+		Common: console.Common{Areas: areas, Overview: first.blocks, Entry: entryContent, Wallet: walletFiles, Queues: ledgerQueues, Label: "Ledger API"},
 	}
 }

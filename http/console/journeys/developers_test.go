@@ -89,3 +89,13 @@ func TestADeveloperEntersOnceAndReadsTheGuide(t *testing.T) {
 		t.Error("axe-core does not miss a label")
 	}
 }
+
+func TestTheAPIReferenceHasNoFindingOfAxe(t *testing.T) {
+	t.Parallel()
+	r := pagetest.NewReader(t)
+	r.Open(pagetest.Open(t).URL + "/docs")
+	r.Reads("Open an account")
+	if found := r.Violations(); len(found) > 0 {
+		t.Errorf("axe-core finds %q", found)
+	}
+}

@@ -114,7 +114,7 @@ func TestTheKindsOfTheQueueAreKnown(t *testing.T) {
 	b := pagetest.Open(t)
 	c := b.Stranger()
 	c.Get(strings.TrimPrefix(b.Node.ConsoleLink(), b.URL))
-	c.Get(consoletest.WaitingPath + "?min=1").Reads("Kind All Alarms Campaigns Cases Deposits Disputes Identity checks Payouts Reports Returns to payers Roles " +
+	c.Get(consoletest.WaitingPath + "?min=1").Reads("Kind All Alarms Bank files Campaigns Cases Deposits Disputes Identity checks Payouts Reports Returns to payers Roles " +
 		"Second approvals Texts Transactions Travel Rule Unclaimed money Unmatched lines Webhooks Withdrawals Currency")
 }
 

@@ -97,7 +97,7 @@ func TestNoLinkLeadsWhereItsReaderMayNotGo(t *testing.T) {
 			}
 			if role != identity.MoneyAdmin && role != identity.Auditor {
 				page.Lacks("zarina")
-				if role != identity.Accountant {
+				if role != identity.Accountant && role != identity.Treasurer {
 					page.Lacks("customers:ann")
 				}
 			}

@@ -9,7 +9,10 @@ import (
 
 	"coffer/fsm/identity"
 	"coffer/fsm/screening"
+	"coffer/http/api"
 	"coffer/http/console"
+	"coffer/http/console/tasks"
+	"coffer/http/screening/list"
 	"coffer/store"
 )
 
@@ -17,7 +20,13 @@ const casesPath = "/cases"
 
 // Part is what screening adds to the console.
 func Part() console.Part {
-	return console.Part{Common: console.Common{Label: "Screening", Pages: pages, Queues: queues, Areas: areas}}
+	return console.Part{Common: console.Common{
+		Label: "Screening", Pages: pages,
+		Queues: func(c *console.Console) []console.Queue {
+			return append(queues(c), tasks.MainQueues(listDesk.Queue())(c)...)
+		},
+		Areas: func(c *console.Console) []api.Area { return append(areas(c), listDesk.Areas(c)...) },
+	}}
 }
 
 // officersOf lists the roles that decide cases in a console. MyPayVerse's has none, because its users are customers.
@@ -33,11 +42,18 @@ func pages(c *console.Console) []console.Page {
 	if roles == nil {
 		return nil
 	}
-	return []console.Page{
+	all := []console.Page{
 		{Path: casesPath, Title: "Screening", Menu: console.People, Roles: roles, Show: showCases},
 		{Path: casesPath + "/{id}", Title: "Case", Under: casesPath, Roles: roles, Show: showCase},
 		{Path: severalPath, Title: "Several cases", Under: casesPath, Roles: roles, Show: showSeveral},
 	}
+	if c.Tenant() != identity.AEVION { // The lists count for all APIs, so the officers of one office do not change them.
+		return all
+	}
+	return append(all, console.Page{
+		Path: listsPath, Title: "Sanctions lists", Menu: console.People, Roles: roles,
+		Show: showLists, Do: previewList, FormLimit: list.MaxBytes + tasks.FormOverhead,
+	})
 }
 
 // pathIn is the address of an object's page in the reader's console.

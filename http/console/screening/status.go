@@ -12,7 +12,7 @@ var effectWords = map[screening.Effect]string{screening.Stop: "Stops money", scr
 func statusSection(v *console.Visit) console.Section {
 	if !screening.On(v.View) {
 		return console.Titled("Lists", console.Notice{
-			Title: "No names are screened", Text: console.Text("Screening is off until an operator imports a list with %v.", console.Mono("coffer screening import")),
+			Title: "No names are screened", Text: console.Text("Screening is off until an officer uploads a list, or an operator imports one with %v.", console.Mono("coffer screening import")),
 		})
 	}
 	section := console.Section{Title: "Lists", Note: console.Text("Set %v", screening.StateOf(v.View).Set)}

@@ -82,7 +82,7 @@ func (c *clerks) waitingLines() (lines []line) {
 }
 
 // mayRefuseLine are the words of the refusals after which a line waits, or needs another remedy.
-var mayRefuseLine = []string{"The wallet is closed", "No such customer", "waits for screening", "would pay for it twice"}
+var mayRefuseLine = []string{"The wallet is closed", "No such customer", "waits for screening", "would pay for it twice", "The account is frozen"}
 
 // ask has the first clerk ask for a line to be cleared, and returns the page of that request.
 func (c *clerks) ask(l line, button string, fields ...string) (request string, isAsked bool) {

@@ -17,6 +17,7 @@ type shop struct {
 	*tenant
 	program, bankKey, readKey caller
 	references                map[string]string // that payers write, by customer
+	treasurers                *clerks           // nil in a ledger that an earlier release has founded
 }
 
 func accountOf(customer string) string { return "customers:" + customer }
@@ -72,6 +73,10 @@ func (s *shop) open() {
 		var given struct{ Reference string }
 		s.program.post("/accounts/"+accountOf(name)+"/bank-reference", object{}, &given)
 		s.references[name] = given.Reference
+	}
+	if s.hasGuards {
+		s.treasurers = &clerks{tenant: s.tenant}
+		s.treasurers.hire("treasurer")
 	}
 }
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 )
 
-// A ledger's accountants clear statement lines through the ledger API.
+// A ledger's accountants clear statement lines through the ledger API. Its treasurers book charges and own money in the console.
 
 func (s *shop) waitingLines() []line { return listAll[line](s, "/bank/lines?status=waiting") }
 
@@ -21,6 +21,10 @@ var mayWait = []string{"account_frozen", "payout_not_found", "line_waits_for_scr
 
 func (s *shop) book(l line, p purpose) bool {
 	account := map[purposeKind]string{customersMoney: accountOf(p.customer), ownMoney: "capital", bankCharge: "charges"}[p.kind]
+	needsNoForce := p.kind != customersMoney && (l.Amount < 0) == (p.kind == bankCharge)
+	if needsNoForce && s.treasurers != nil {
+		return s.treasurers.decide(l, "Book ", "account", account)
+	}
 	postings := posting("bank", account, l.Amount)
 	if l.Amount < 0 {
 		postings = posting(account, "bank", -l.Amount)

@@ -1,0 +1,216 @@
+package bank
+
+import (
+	"bytes"
+	"compress/gzip"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+
+	"coffer/fsm"
+	"coffer/fsm/approval"
+	"coffer/fsm/clerk"
+	"coffer/fsm/payment"
+	"coffer/fsm/screening"
+	"coffer/http/api"
+	"coffer/http/console"
+	"coffer/http/console/tasks"
+	"coffer/http/rail/bankimport"
+	"coffer/http/rail/statement"
+)
+
+// maxPackedBytes bounds an upload once it is compressed, because every node stores it until a second person has decided.
+const maxPackedBytes = 32 << 20
+
+var bankFilesPath = console.Path("bank-files")
+
+func uploadForm(v *console.Visit) console.Form {
+	var accounts []console.Choice
+	for _, tenant := range payment.BankTenants(v.View) {
+		account, _ := payment.BankOf(v.View, tenant)
+		accounts = append(accounts, console.Choice{Value: tenant, Label: tenant + ", " + account.Number})
+	}
+	return console.Form{Path: bankFilesPath, Button: "Preview", Fields: []console.Field{
+		{Name: "tenant", Label: "Bank account", Choices: accounts},
+		{Name: "columns", Label: "Columns", Optional: true, Hint: "Only for a bank’s own CSV whose columns were not named before, as for --columns."},
+		{Name: "file", Label: "File", Type: "file", Hint: fmt.Sprintf("Up to %d MiB. The preview books nothing.", statement.MaxBytes>>20)},
+	}}
+}
+
+func importerOf(c *console.Console) bankimport.Importer {
+	return bankimport.Importer{Reader: c.Personal.Reader, Proposer: c.Proposer, Personal: c.Personal, Screener: c.Screener}
+}
+
+// trial is what a dry run has found.
+type trial struct {
+	file   payment.WantedFile
+	result bankimport.Result
+}
+
+func dryRun(v *console.Visit, r bankimport.Request) (found trial, err error) {
+	r.Origin = fsm.Origin{Actor: v.AsOperator(), DryRun: true}
+	r.Described = func(file payment.WantedFile) { found.file = file }
+	found.result, err = importerOf(v.Console()).Import(v.Request.Context(), r)
+	return found, err
+}
+
+// previewUpload makes a dry run. For a treasurer it keeps the file, and offers its import.
+func (f *files) previewUpload(v *console.Visit) (api.Responder, error) {
+	return tasks.AnswerUpload(v, func(form *tasks.Upload) api.Responder {
+		found, packed, err := readUpload(v, form)
+		var upload screening.Bundle
+		if err == nil && v.Holds(treasurers...) {
+			upload, err = v.Console().Screener.Keep(v.Request.Context(), v.Console().Proposer, fsm.Origin{Actor: v.AsOperator()}, packed)
+		}
+		return v.AnswerLate(func() (int, console.Content) {
+			if err != nil {
+				return refusalPage(v, err, form.Refill(uploadForm(v)))
+			}
+			return http.StatusOK, f.previewPage(v, &found, upload)
+		})
+	})
+}
+
+// readUpload returns the file compressed, if the reader may import it.
+func readUpload(v *console.Visit, form *tasks.Upload) (found trial, packed []byte, err error) {
+	part, err := form.NextFile()
+	if err != nil {
+		return found, nil, api.Invalid("file", "is required")
+	}
+	request := bankimport.Request{Tenant: console.Key(form.Fields.Get("tenant")), Columns: form.Fields.Get("columns"), File: part}
+	if !v.Holds(treasurers...) {
+		found, err = dryRun(v, request)
+		return found, nil, err
+	}
+	kept := &limitedBuffer{}
+	packer := gzip.NewWriter(kept)
+	request.File = io.TeeReader(part, packer)
+	found, err = dryRun(v, request)
+	if err == nil {
+		err = packer.Close()
+	}
+	if err == nil && kept.overflows {
+		err = bankimport.ErrFile.With(fsm.Text("reason", fmt.Sprintf("the console keeps up to %d MiB once compressed: use coffer payment import", maxPackedBytes>>20)))
+	}
+	return found, kept.Bytes(), err
+}
+
+// limitedBuffer drops what goes beyond maxPackedBytes, and notes that.
+type limitedBuffer struct {
+	bytes.Buffer
+	overflows bool
+}
+
+func (b *limitedBuffer) Write(p []byte) (int, error) {
+	b.overflows = b.overflows || b.Len()+len(p) > maxPackedBytes
+	if b.overflows {
+		return len(p), nil
+	}
+	return b.Buffer.Write(p)
+}
+
+// errGone means that the chunks of an upload were removed, which happens after two days.
+var errGone = bankimport.ErrFile.With(fsm.Text("reason", "the file is no longer stored: upload it again"))
+
+// openUpload returns a request for the import of a file that was kept.
+func openUpload(ctx context.Context, c *console.Console, file *payment.WantedFile, upload screening.Bundle) (bankimport.Request, error) {
+	packed, isKept, err := c.Screener.Kept(ctx, upload)
+	if err != nil {
+		return bankimport.Request{}, err
+	}
+	if !isKept {
+		return bankimport.Request{}, errGone
+	}
+	content, err := gzip.NewReader(bytes.NewReader(packed))
+	return bankimport.Request{Tenant: file.Tenant, Columns: file.Columns, File: content}, err
+}
+
+// previewAgain answers: what would the file that waits for a second person book now?
+func (f *files) previewAgain(v *console.Visit) (api.Responder, error) {
+	var t clerk.Task
+	err := v.Read(func() error {
+		w, waits := clerk.Waiting(v.View, clerk.FileSubject(v.Param("tenant"), v.Param("sha256")), v.Now())
+		t = approval.InputOf(w.Act, clerk.Do)
+		if !waits || t.Command != payment.AllowFile.Name {
+			return console.ErrNotFound
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	return tasks.AnswerSlowly(v, func() api.Responder {
+		var found trial
+		request, err := openUpload(v.Request.Context(), v.Console(), new(clerk.InputOf(&t, payment.AllowFile)), t.Upload)
+		if err == nil {
+			found, err = dryRun(v, request)
+		}
+		return v.AnswerLate(func() (int, console.Content) {
+			if err != nil {
+				return refusalPage(v, err, uploadForm(v))
+			}
+			return http.StatusOK, f.previewPage(v, &found, t.Upload)
+		})
+	}), nil
+}
+
+// refusalNotice says why a file was not taken, in the words of the command line.
+func refusalNotice(v *console.Visit, err error) console.Notice {
+	if _, tooLarge := errors.AsType[*http.MaxBytesError](err); tooLarge {
+		err = bankimport.ErrFile.With(fsm.Text("reason", fmt.Sprintf("the file has more than %d MiB", statement.MaxBytes>>20)))
+	}
+	refusal, refused := fsm.AsRejection(err)
+	if !refused || !bankimport.ErrFile.Is(err) {
+		return v.Explain(err)
+	}
+	at, _ := refusal.Detail("name")
+	why, _ := refusal.Detail("reason")
+	return console.Notice{Tone: console.Failed, Title: "Nothing was taken from the file", Text: console.Plain(at.Text + " " + why.Text)}
+}
+
+func refusalPage(v *console.Visit, err error, form console.Form) (int, console.Content) {
+	return http.StatusUnprocessableEntity, console.Content{Headline: "This file would be refused", Blocks: []console.Block{refusalNotice(v, err), form}}
+}
+
+func (f *files) previewPage(v *console.Visit, found *trial, upload screening.Bundle) console.Content {
+	page := console.Content{
+		Headline: console.Count(int(found.result.New), "line", "lines") + " would be booked", Blocks: resultBlocks(&found.result, wouldWords),
+		Lead: console.Text("Nothing has changed. A treasurer imports the file here, or an operator with %v.", console.Mono("coffer payment import --tenant "+found.file.Tenant+" FILE")),
+	}
+	subject := clerk.FileSubject(found.file.Tenant, found.file.SHA256)
+	if !tasks.May(v, payment.AllowFile) {
+		page.Blocks = append(page.Blocks, console.Paragraph(console.Link(bankFilesPath, "Back")))
+		return page
+	}
+	page.Lead = "Nothing has changed."
+	if tasks.IsAsked(v, subject) {
+		page.Blocks = append(page.Blocks, f.desk.Blocks(v, subject)...)
+		return page
+	}
+	t := clerk.TaskOf("", payment.AllowFile, found.file)
+	t.Upload = upload
+	t.Seen = found.result.Summary()
+	page.Blocks = append(page.Blocks, v.Confirm(f.desk.Ask(v, "", t, tasks.NoteField("Where the file is from", true)), bankFilesPath))
+	return page
+}
+
+func describeUpload(_ *console.Visit, t *clerk.Task) tasks.Description {
+	file := clerk.InputOf(t, payment.AllowFile)
+	path := importPath(clerk.FileID{Tenant: file.Tenant, SHA256: file.SHA256})
+	return tasks.Description{
+		Title: "Import of a bank file for " + file.Tenant, Button: "Import the file", Done: "The import has begun", Then: path,
+		Effect: "Its credits become money that can be spent. Lines that are known count once.",
+		Fill: func(c *console.Card) {
+			for _, sum := range file.Sums {
+				c.Facts = append(c.Facts, console.F("Credits", console.Amount(sum.Credits, sum.Currency)), console.F("Debits", console.Amount(sum.Debits, sum.Currency)))
+			}
+			c.Facts = append(c.Facts,
+				console.F("At the upload", t.Seen), console.F("Now", console.Link(path+"/preview", "See what it would book")),
+				console.F("Columns", file.Columns), console.F("SHA-256", console.Mono(file.SHA256)),
+			)
+			c.Check(true, "Anybody can write such a file. Compare its sums with what the bank itself shows you", "")
+		},
+	}
+}

@@ -1,0 +1,212 @@
+package books
+
+import (
+	"cmp"
+	"net/url"
+
+	"coffer/fsm/clerk"
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/fsm/money"
+	"coffer/http/api"
+	"coffer/http/books"
+	"coffer/http/console"
+	"coffer/http/console/tasks"
+	"coffer/store"
+)
+
+// correctionLink leads to the form of a correcting entry, if the reader may ask for one.
+func (v ledgerVisit) correctionLink(query url.Values) console.HTML {
+	if v.books.BuiltIn() || !tasks.May(v.Visit, book.Post) {
+		return ""
+	}
+	return console.Link(console.WithQuery(console.Path("ledgers", v.books.Name, "correction"), query), "Book a correcting entry")
+}
+
+// showCorrection answers: what would this correcting entry do to the balances?
+func showCorrection(v ledgerVisit) (console.Content, error) {
+	if v.books.BuiltIn() {
+		return console.Content{}, console.ErrNotFound
+	}
+	draft, date, err := v.datedDraft()
+	if err != nil {
+		return console.Content{}, err
+	}
+	posting, fields := v.typedPosting()
+	form := v.Filter(append(fields, date)...)
+	form.Button = "Preview"
+	page := console.Content{Headline: "Correcting entry in " + v.books.Name, Lead: v.link(), Blocks: []console.Block{form}}
+	if posting.Amount == 0 || date.Wrong != "" {
+		return page, nil
+	}
+	draft.Postings = []book.Posting{posting}
+	page.Blocks = append(page.Blocks, v.confirmation(clerk.TaskOf(v.books.Name, book.Post, draft), draft.Postings))
+	return page, nil
+}
+
+// showReversal answers: what would reversing this transaction do to the balances?
+func showReversal(v ledgerVisit) (console.Content, error) {
+	f, err := book.FindEntry(v.View, v.books.Name, v.Param("id"))
+	if err != nil || v.books.BuiltIn() {
+		return console.Content{}, console.ErrNotFound
+	}
+	original := book.TransactionOf(v.View, &f)
+	page := console.Content{Headline: "Reversal in " + v.books.Name, Lead: console.Text("%v: %v", v.link(), transactionLink(v.Visit, original.ID))}
+	if original.ReversedBy != "" {
+		page.Blocks = []console.Block{console.Paragraph(console.Text("%v has reversed it.", transactionLink(v.Visit, original.ReversedBy)))}
+		return page, nil
+	}
+	draft, date, err := v.datedDraft()
+	if err != nil {
+		return console.Content{}, err
+	}
+	form := v.Filter(date)
+	form.Button = "Preview"
+	page.Blocks = append(desk.Blocks(v.Visit, clerk.ReversalSubject(original.ID)), form)
+	if date.Wrong != "" {
+		return page, nil
+	}
+	// The command reads the postings from the original. These let a card show them without the archive.
+	for _, p := range original.Postings {
+		draft.Postings = append(draft.Postings, book.Posting{Debit: p.Credit, Credit: p.Debit, Amount: p.Amount})
+	}
+	t := clerk.TaskOf(v.books.Name, book.Reverse, book.Reversal{ID: original.ID, Draft: draft})
+	page.Blocks = append(page.Blocks, v.confirmation(t, draft.Postings))
+	return page, nil
+}
+
+// datedDraft has the value date of the query, which is today unless one is typed.
+func (v ledgerVisit) datedDraft() (book.Draft, console.Field, error) {
+	offset, err := books.OffsetAt(v.books.Zone, v.Call.Time())
+	field, day := v.DateField("date", "Value date")
+	today, locked := offset.DayAt(v.Now()), ledger.LockOf(v.View, v.books.Name).Through
+	day = cmp.Or(day, today)
+	switch {
+	case field.Wrong != "":
+	case day > today:
+		field.Wrong = "This is after today in the ledger’s time zone."
+	case day <= locked:
+		field.Wrong = "The books are closed through " + locked.String() + "."
+	default:
+		field.Value = day.String()
+	}
+	return book.Draft{Day: day, Offset: offset}, field, err
+}
+
+// typedPosting reads a posting from the query. Its amount is zero while a field is empty or wrong.
+func (v ledgerVisit) typedPosting() (book.Posting, []console.Field) {
+	debit, from := v.accountField("debit", "Debit account")
+	credit, to := v.accountField("credit", "Credit account")
+	amount := console.Field{Name: "amount", Label: "Amount", Value: v.Param("amount")}
+	posting := book.Posting{Debit: debit.Value, Credit: credit.Value}
+	switch {
+	case from.ID == "" || to.ID == "" || amount.Value == "":
+	case from.ID == to.ID:
+		credit.Wrong = "This is the debit account too."
+	case from.Currency != to.Currency:
+		credit.Wrong = "This is in " + to.Currency + ", and the debit account in " + from.Currency + "."
+	default:
+		posting.Amount, amount.Wrong = v.readAmount(amount.Value, from.Currency)
+	}
+	return posting, []console.Field{debit, credit, amount}
+}
+
+func (v ledgerVisit) readAmount(text, currency string) (amount ledger.Amount, wrong string) {
+	decimals, _ := book.Decimals(v.View, v.books.Name, currency)
+	units, err := money.ReadAmountWith(text, currency, decimals)
+	switch {
+	case err != nil:
+		return 0, "This " + err.Error() + "."
+	case units == 0:
+		return 0, "This must be above zero."
+	case ledger.Amount(units) > ledger.MaxAmount:
+		return 0, "This is too large."
+	}
+	return ledger.Amount(units), ""
+}
+
+// accountField reads the name of an account from the query. The account is zero unless the ledger has it.
+func (v ledgerVisit) accountField(name, label string) (console.Field, ledger.Account) {
+	f := console.Field{Name: name, Label: label, Value: v.Param(name)}
+	if f.Value == "" {
+		return f, ledger.Account{}
+	}
+	a, found := ledger.Named(v.View, v.books.Name, f.Value)
+	if !found {
+		f.Wrong = "The ledger has no such account."
+	}
+	return f, a
+}
+
+// confirmation shows what a task would book, above the form that asks for it.
+func (v ledgerVisit) confirmation(t clerk.Task, postings []book.Posting) console.Section {
+	t.Seen = balancesOf(v.View, v.books.Name, postings)
+	section := console.Titled("What will be booked", previewTables(v.Visit, v.books.Name, postings)...)
+	if !tasks.May(v.Visit, book.Post) {
+		section.Blocks = append(section.Blocks, console.Paragraph("An accountant can book it while the setting COFFER_STAFF_TASKS is on."))
+		return section
+	}
+	why := console.Field{Name: "note", Label: "Description", Hint: "It stands on the accounts’ statements, and in the audit log."}
+	ask := desk.AskAt(v.Visit, "/correction", "", t, why)
+	ask.Then = console.Path("ledgers", v.books.Name, "accounts", postings[0].Debit)
+	section.Blocks = append(section.Blocks, v.Confirm(ask, console.Path("ledgers", v.books.Name)))
+	return section
+}
+
+// draftOf returns what a correction or a reversal books.
+func draftOf(t *clerk.Task) book.Draft {
+	if t.Command == book.Reverse.Name {
+		return clerk.InputOf(t, book.Reverse).Draft
+	}
+	return clerk.InputOf(t, book.Post)
+}
+
+func balancesSeen(r store.Reader, t *clerk.Task) string {
+	return balancesOf(r, t.Ledger, draftOf(t).Postings)
+}
+
+func describeCorrection(v *console.Visit, t *clerk.Task) tasks.Description {
+	draft := draftOf(t)
+	value := valueOn(v.View, t.Ledger, draft.Postings[0])
+	return tasks.Description{
+		Title: "Correcting entry in " + t.Ledger, Value: value, Button: "Book " + value.String(), Done: "Booked " + value.String(),
+		Effect: console.Text("It is booked with the value date %v.", draft.Day),
+		Fill:   func(c *console.Card) { c.Blocks = previewTables(v, t.Ledger, draft.Postings) },
+	}
+}
+
+func describeReversal(v *console.Visit, t *clerk.Task) tasks.Description {
+	reversal := clerk.InputOf(t, book.Reverse)
+	postings := reversal.Draft.Postings
+	words := tasks.Description{
+		Title: "Reversal in " + t.Ledger, Button: "Reverse the transaction", Done: "Reversed the transaction",
+		Effect: console.Text("It is booked with the value date %v. A transaction can be reversed only once.", reversal.Draft.Day),
+		Fill: func(c *console.Card) {
+			c.Blocks = previewTables(v, t.Ledger, postings)
+			c.Facts = append(c.Facts, console.F("Reverses", transactionLink(v, reversal.ID)))
+		},
+	}
+	if len(postings) == 1 {
+		words.Value = valueOn(v.View, t.Ledger, postings[0])
+	}
+	return words
+}
+
+// completeCorrection gives a correction or a reversal its description.
+func (f forms) completeCorrection(call *api.Call, in tasks.Form) (clerk.Task, error) {
+	t, err := in.Decode()
+	if err != nil {
+		return t, err
+	}
+	if in.Note == "" {
+		return t, api.Invalid("note", "must be given")
+	}
+	draft := draftOf(&t)
+	draft.Texts, err = books.Texts{Description: in.Note}.Stored(call, f.Personal, t.Ledger, books.OfTransactions)
+	complete := clerk.TaskOf(t.Ledger, book.Post, draft)
+	if t.Command == book.Reverse.Name {
+		complete = clerk.TaskOf(t.Ledger, book.Reverse, book.Reversal{ID: clerk.InputOf(&t, book.Reverse).ID, Draft: draft})
+	}
+	complete.Seen = t.Seen
+	return complete, err
+}

@@ -1,0 +1,73 @@
+package books
+
+import (
+	"cmp"
+
+	"coffer/fsm/clerk"
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/http/console"
+	"coffer/http/console/tasks"
+	"coffer/store"
+)
+
+// freezeBlocks offer to freeze or thaw an account of a created ledger.
+func freezeBlocks(v *console.Visit, l book.Ledger, name string, a *ledger.Account) []console.Block {
+	var acts []console.Ask
+	if !l.BuiltIn() && a.Flags&ledger.Closed == 0 && tasks.May(v, book.ChangeAccount) {
+		open, change := "Freeze…", book.Change{Name: name, SetStatus: true, Status: ledger.Frozen}
+		if a.Flags&ledger.Frozen != 0 {
+			open, change.Status = "Thaw…", 0
+		}
+		acts = append(acts, desk.Ask(v, open, clerk.TaskOf(l.Name, book.ChangeAccount, change), tasks.NoteField("Reason", false)))
+	}
+	return desk.Blocks(v, clerk.AccountSubject(a.ID), acts...)
+}
+
+func describeFreeze(v *console.Visit, t *clerk.Task) tasks.Description {
+	change := clerk.InputOf(t, book.ChangeAccount)
+	words := tasks.Description{
+		Title: "Freezing " + change.Name + " in " + t.Ledger, Button: "Freeze the account", Done: "Froze the account",
+		Effect: "No money can leave it, and its payouts that are in no batch wait. Money can still come in. Thawing takes two people.",
+	}
+	if change.Status == 0 {
+		words = tasks.Description{
+			Title: "Thawing " + change.Name + " in " + t.Ledger, Button: "Thaw the account", Done: "Thawed the account",
+			Effect: "Money can leave it again, and its payouts go on. A stop by screening stays.",
+		}
+	}
+	words.Fill = func(c *console.Card) {
+		a, _ := ledger.Named(v.View, t.Ledger, change.Name)
+		c.Facts = append(c.Facts, console.F("Available", console.AmountOn(v.View, &a, a.Free())))
+	}
+	return words
+}
+
+// isFreezeListed keeps the page out of the menu of who has an account's own page for it, and of who may not freeze.
+func isFreezeListed(v *console.Visit) bool {
+	return !v.Holds(identity.Treasurer) && tasks.May(v, book.ChangeAccount)
+}
+
+// showFreeze answers: is this account frozen? It is for screening officers, who cannot open the ledgers.
+func showFreeze(v *console.Visit) (console.Content, error) {
+	page := console.Content{Headline: "Freeze an account", Lead: "This is for the accounts of created ledgers."}
+	created, _ := store.Collect(identity.Partners(v.View, book.Platform, nil), console.PartnersOffered)
+	if len(created) == 0 {
+		page.Lead = "No ledger has been created."
+		return page, nil
+	}
+	var choices []console.Choice
+	for _, t := range created {
+		choices = append(choices, console.Choice{Value: string(t.ID), Label: string(t.ID)})
+	}
+	chosen := v.Choose("ledger", "Ledger", choices...)
+	l, _ := book.Find(v.View, chosen.Value)
+	field, a := ledgerVisit{v, l}.accountField("account", "Account")
+	page.Blocks = []console.Block{v.Filter(chosen, field)}
+	if a.ID != "" {
+		page.Blocks = append(page.Blocks, console.Figures{console.F("Account", field.Value), console.F("Status", cmp.Or(accountStatus(&a), "Open"))})
+		page.Blocks = append(page.Blocks, freezeBlocks(v, l, field.Value, &a)...)
+	}
+	return page, nil
+}

@@ -1,0 +1,142 @@
+package books
+
+import (
+	"slices"
+
+	"coffer/fsm/approval"
+	"coffer/fsm/clerk"
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/fsm/payment"
+	"coffer/http/console"
+	"coffer/http/console/tasks"
+	"coffer/store"
+)
+
+const (
+	// maxSeveral is how many payouts one form decides.
+	maxSeveral = console.PageRows
+	// choiceForm is the id of the form to which the ticks in the list of payouts belong.
+	choiceForm = "chosen-payouts"
+)
+
+func severalPath(name string) string { return console.Path("ledgers", name, "several-payouts") }
+
+// tick is the box by which a treasurer chooses a payout in the list.
+func (v ledgerVisit) tick(p *payment.Payment) console.HTML {
+	if p.Status != payment.Requested || !tasks.May(v.Visit, book.ApprovePayout) {
+		return ""
+	}
+	return console.Text(`<input type="checkbox" form="%v" name="payout" value="%v" aria-label="Choose payout %v"> `, choiceForm, p.ID, p.Out.Reference)
+}
+
+// choiceBlocks lead from the ticks to showSeveral.
+func (v ledgerVisit) choiceBlocks() []console.Block {
+	if oldestRequestedPayout(v.View, v.books.Name) == 0 || !tasks.May(v.Visit, book.ApprovePayout) {
+		return nil
+	}
+	form := console.Form{ID: choiceForm, Path: severalPath(v.books.Name), Get: true, Button: "Review the ticked payouts"}
+	return []console.Block{console.Section{
+		Title: "Decide several at once", Note: console.Link(severalPath(v.books.Name), "Review the oldest that wait"), Blocks: []console.Block{form},
+	}}
+}
+
+// chosenPayouts are the requested payouts that the query names, or else the oldest that the reader can decide.
+func (v ledgerVisit) chosenPayouts() (chosen []payment.Payment, leftOut int) {
+	ids := slices.Compact(slices.Sorted(slices.Values(v.Request.URL.Query()["payout"])))
+	candidates, _ := store.Collect(payment.PayoutsIn(store.Ascending, v.View, v.books.Name, payment.Requested, nil), console.MaxExamined)
+	if len(ids) > 0 {
+		candidates = nil
+	}
+	for _, id := range ids[:min(len(ids), maxSeveral)] {
+		p, _ := book.FindPayout(v.View, v.books.Name, store.ID(console.Key(id)))
+		candidates = append(candidates, p.State)
+	}
+	for _, p := range candidates {
+		if len(chosen) < maxSeveral && p.Status == payment.Requested && v.canDecide(&p) {
+			chosen = append(chosen, p)
+		}
+	}
+	return chosen, max(len(ids)-len(chosen), 0)
+}
+
+// canDecide is false for a payout that cannot leave now, and for one about which another request waits.
+func (v ledgerVisit) canDecide(p *payment.Payment) bool {
+	w, waits := clerk.Waiting(v.View, string(p.ID), v.Now())
+	isColleaguesApproval := approval.InputOf(w.Act, clerk.Do).Command == book.ApprovePayout.Name && !v.Is(w.AskedBy)
+	return !p.Waits(v.View) && (!waits || isColleaguesApproval)
+}
+
+// showSeveral answers: may all these payouts go to the bank?
+func showSeveral(v ledgerVisit) (console.Content, error) {
+	chosen, leftOut := v.chosenPayouts()
+	page := console.Content{Headline: console.Count(len(chosen), "payout waits", "payouts wait") + " for your decision", Lead: v.bankTrail()}
+	if leftOut > 0 {
+		page.Blocks = append(page.Blocks, console.Notice{
+			Tone: console.LookAt, Title: console.Count(leftOut, "payout is", "payouts are") + " left out",
+			Text: console.Text("One form takes up to %v. It takes none that is decided, frozen, screened, or waits for another person.", maxSeveral),
+		})
+	}
+	if len(chosen) == 0 {
+		return page, nil
+	}
+	page.Blocks = append(page.Blocks, v.severalTable(chosen), sumsOf(chosen))
+	if tasks.May(v.Visit, book.ApprovePayout) {
+		page.Blocks = append(page.Blocks, v.severalActs(chosen))
+	}
+	return page, nil
+}
+
+func (v ledgerVisit) severalTable(chosen []payment.Payment) console.Table {
+	table := console.Table{Columns: []console.Column{
+		console.Main("Payout"), console.Free("Payee"), console.Free("Payee’s account"), console.Free("From"), console.Amounts("Amount"),
+	}}
+	for _, p := range chosen {
+		to, what := v.payee(&p), payoutLink(v.Visit, p.ID)
+		w, waits := clerk.Waiting(v.View, string(p.ID), v.Now())
+		if waits {
+			what += console.Text(" <small>%v has approved it</small>", v.Name(w.Tenant, w.AskedBy))
+		}
+		table.Add(what, to.Owner, to.Number, ledger.NameOf(v.View, p.Wallet), console.Amount(p.Amount, p.Currency))
+	}
+	return table
+}
+
+func sumsOf(payouts []payment.Payment) (figures console.Figures) {
+	var currencies []string
+	sums := map[string]ledger.Amount{}
+	for _, p := range payouts {
+		if !slices.Contains(currencies, p.Currency) {
+			currencies = append(currencies, p.Currency)
+		}
+		sums[p.Currency] = sums[p.Currency].PlusCapped(p.Amount)
+	}
+	for _, currency := range currencies {
+		figures = append(figures, console.F("Together in "+currency, console.Amount(sums[currency], currency)))
+	}
+	return figures
+}
+
+// severalActs approve a colleague's request where one waits, so that the second person can take many at once too.
+func (v ledgerVisit) severalActs(chosen []payment.Payment) console.Acts {
+	var approvals, rejections []console.Item
+	for _, p := range chosen {
+		label := console.Text("%v, %v", payoutLink(v.Visit, p.ID), console.Sum(p.Amount, p.Currency))
+		request := desk.Request("/ask", approvalOf(&p))
+		w, waits := clerk.Waiting(v.View, string(p.ID), v.Now())
+		if waits {
+			request = desk.Decision(&w, true)
+		}
+		approvals = append(approvals, console.Item{Label: label, Request: request})
+		rejections = append(rejections, console.Item{Label: label, Request: desk.Request("/ask", rejectionOf(&p))})
+	}
+	count := console.Count(len(chosen), "payout", "payouts")
+	back := requestedPayouts.path(v.books.Name)
+	return console.Acts{{
+		Open: "Approve all…", Question: console.Text("<b>Approve %v?</b> Each goes to the bank with the next batch, once nobody else has to agree.", count),
+		Button: "Approve " + count, Items: approvals, Done: "<b>Approved.</b>", Refused: "Not approved", Then: back,
+	}, {
+		Open: "Reject all…", Question: console.Text("<b>Reject %v?</b> Their money is free again.", count), Fields: []console.Field{tasks.NoteField("Reason", false)},
+		Button: "Reject " + count, Items: rejections, Done: "<b>Rejected.</b>", Refused: "Not rejected", Then: back,
+	}}
+}

@@ -1,0 +1,71 @@
+package tasks
+
+import (
+	"coffer/fsm"
+	"coffer/fsm/approval"
+	"coffer/fsm/clerk"
+	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/fsm/payment"
+	"coffer/fsm/payment/link"
+	"coffer/fsm/screening"
+	"coffer/fsm/wallet"
+	"coffer/http/api"
+)
+
+// codes word the refusals of all tasks for staff.
+var codes = api.Codes{
+	clerk.ErrNoTask.Code:          {Message: "Staff cannot do this in the console."},
+	clerk.ErrSwitchedOff.Code:     {Message: "Your role can do this only once an operator has set COFFER_STAFF_TASKS to 1."},
+	clerk.ErrAsked.Code:           {Message: "A colleague has asked for something about this already. Approve or reject that request first."},
+	clerk.ErrAccountState.Code:    {Message: "The account has been frozen, thawed or closed since."},
+	errFactsChanged.Code:          {Message: "The balances have changed since this was asked for. Look at the request again."},
+	identity.ErrSecondPerson.Code: {Message: "Another person has to do this, because you have asked for it."},
+	approval.ErrLapsed.Code:       {Message: "The person who has asked for this is suspended, or has lost the role or the second factor for it. It can only be rejected."},
+	approval.ErrNotFound.Code:     {Message: "There is no such request."},
+	payment.ErrPayoutState.Code:   {Message: "It has been decided since, or has ended."},
+	fsm.ErrUnknownOperator.Code:   {Message: "This needs two operators, at a node."},
+	fsm.ErrNotPermitted.Code:      {Message: "Staff cannot do this in the console."},
+	fsm.ErrAlarmNotFound.Code:     {Message: "The alarm is not raised any more."},
+
+	book.ErrReadOnly.Code:      {Message: "Another API keeps this ledger."},
+	book.ErrInvalid.Code:       {Message: "The request is not valid."},
+	book.ErrNoAccount.Code:     {Message: "The ledger has no such account."},
+	book.ErrNoTransaction.Code: {Message: "The ledger has no such transaction."},
+	book.ErrReversed.Code:      {Message: "The transaction is reversed already."},
+	book.ErrReference.Code:     {Message: "Another transaction has this reference."},
+	book.ErrFuture.Code:        {Message: "The date is after today in the ledger’s time zone."},
+	book.ErrPeriodClosed.Code:  {Message: "The books are closed for this date. Book it on a later one."},
+	book.ErrAssertion.Code:     {Message: "An account would not have the balance that was expected."},
+	book.ErrNotClear.Code:      {Message: "Screening has not cleared this."},
+	ledger.ErrCurrency.Code:    {Message: "The two accounts have different currencies."},
+	ledger.ErrFunds.Code:       {Message: "The account has too little available."},
+	ledger.ErrFrozen.Code:      {Message: "The account is frozen, or the payment waits for screening."},
+	ledger.ErrClosed.Code:      {Message: "The account is closed."},
+	ledger.ErrCeiling.Code:     {Message: "The balance would exceed the account’s ceiling."},
+	ledger.ErrTooLarge.Code:    {Message: "The books cannot take this amount."},
+	ledger.ErrNotEmpty.Code:    {Message: "The account is not empty."},
+	ledger.ErrUnfounded.Code:   {Message: "The hash chain is not founded yet."},
+
+	book.ErrNoBank.Code:          {Message: "The ledger has no bank account."},
+	book.ErrNoLine.Code:          {Message: "The ledger has no such line."},
+	book.ErrLineEnded.Code:       {Message: "The line has been booked or dismissed since."},
+	payment.ErrNoUnmatched.Code:  {Message: "The line has been booked or dismissed since."},
+	book.ErrLineMismatch.Code:    {Message: "This does not explain the line’s amount."},
+	book.ErrBeyondLine.Code:      {Message: "This would move more than the line explains."},
+	book.ErrHasLine.Code:         {Message: "The transaction stands for a booking of the bank. Correct it by an entry between other accounts."},
+	payment.ErrLineScreened.Code: {Message: "The line waits for screening. Only the decision on its case lets it go on."},
+	payment.ErrMayBePayout.Code:  {Message: "The account has a payout of about this amount at the bank, and would pay for it twice. Match the line with that payout, or say that it is none."},
+	payment.ErrNoPayout.Code:     {Message: "The ledger has no such payout."},
+	payment.ErrWalletClosed.Code: {Message: "The account to which the money returns is closed."},
+	wallet.ErrRefConflict.Code:   {Message: "The bank’s reference is that of another payment."},
+
+	link.ErrNoLink.Code:     {Message: "This bank account has no link."},
+	link.ErrNotHeld.Code:    {Message: "The file is not held any more."},
+	link.ErrNotWaiting.Code: {Message: "The file has been accepted or dismissed since."},
+
+	screening.ErrOtherImport.Code:  {Message: "The list has changed meanwhile, or the request is too old. Upload the files again."},
+	screening.ErrShrinks.Code:      {Message: "The list would lose more than was confirmed."},
+	screening.ErrTooManyLists.Code: {Message: "There are 16 lists already. Add the entries to one of them."},
+}
