@@ -278,6 +278,7 @@ var dangers = []struct {
 	{PrivateLedger.Setting, "everybody could read the amount and time of each payment"},
 	{StaffEntries.Setting, "any user could write entries that look like deposits into the hash chain"},
 	{Registration.Setting, "strangers could open accounts"},
+	{StaffTasks.Setting, "accountants could move money, and screening officers could weaken lists"},
 	{QashBankAccount.Setting, "partners pay to the account that it names"},
 	{QashCheckEntries.Setting, "a manual entry could count a line of a statement a second time"},
 	{CheckPayouts.Setting, "a payout could take recalled money, or be charged twice"},

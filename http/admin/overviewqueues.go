@@ -42,7 +42,7 @@ func queuesIn(r store.Reader) []Queue {
 		{"requests for a second operator", countUpTo(approval.In(r, "", approval.Waiting, nil), MaxCounted), "coffer approval list"},
 		{"requests for a second member of staff", requests, "the console"},
 		{"payouts to approve", payouts, "the console"},
-		{"payouts of ledgers to approve", ledgerPayouts, "coffer payment approve"},
+		{"payouts of ledgers to approve", ledgerPayouts, "the console, or coffer payment approve"},
 		{"statement lines", lines, "coffer payment waiting"},
 		{"bank files", files, "coffer payment link status"},
 		{"screening cases", countUpTo(screening.Cases(r, screening.Open, nil), MaxCounted), "coffer screening case list"},

@@ -18,7 +18,7 @@ var unrecorded = map[string]string{
 	"account":    "close_days open update",
 	"approval":   "expire",
 	"archive":    "add_file keep release",
-	"book":       "adjust_hold annotate_account annotate_transaction ask_screening book_line cancel_payout capture_hold change_account give_reference hash_balances import_step open_account order_payout place_hold post post_batch put_party release_hold reverse",
+	"book":       "adjust_hold annotate_account annotate_transaction ask_screening cancel_payout capture_hold give_reference hash_balances import_step open_account order_payout place_hold post_batch put_party release_hold",
 	"card":       "charge issue refund renew report revoke",
 	"clearing":   "authorize clear decide expire open_dispute refund reverse set_controls set_limit set_security",
 	"client":     "claim_nonce create_credential delete_credential log_in refresh use_key_pair",
@@ -69,6 +69,9 @@ func TestEveryCommandOfStaffOrOperatorsHasASentence(t *testing.T) {
 
 var braces = regexp.MustCompile(`\{(?:(\w+):)?([\w.]+)\}`)
 
+// ofTasks are the commands of keys that get on the record only inside a task of staff, which names the ledger.
+var ofTasks = []string{"book.book_line", "book.change_account", "book.post", "book.reverse"}
+
 func TestSentencesNameOnlyWhatARecordHolds(t *testing.T) {
 	for _, g := range groups {
 		for key, words := range g.acts {
@@ -93,6 +96,9 @@ func TestSentencesNameOnlyWhatARecordHolds(t *testing.T) {
 			}
 			kept := staff.Kept(h.Name())
 			for _, path := range paths {
+				if path == "Ledger" && slices.Contains(ofTasks, command) {
+					continue
+				}
 				outer, _, _ := strings.Cut(path, ".")
 				isKept := len(kept) == 0 || slices.Contains(kept, path) || slices.Contains(kept, outer)
 				if !staff.Member(reflect.ValueOf(h.Input()).Elem(), path).IsValid() || !isKept {

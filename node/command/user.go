@@ -89,7 +89,7 @@ func (r *userResetCommand) Run(ctx context.Context, u *userCommand) error {
 
 type userInviteCommand struct {
 	Email string `arg:"" help:"E-mail address. No mail is sent."`
-	Role  string `required:"" placeholder:"ROLE" help:"A role such as qpaynet-admin, accountant, on-call or auditor. For virtuoz and mypayverse, also give --tenant."`
+	Role  string `required:"" placeholder:"ROLE" help:"A role such as qpaynet-admin, treasurer, accountant, on-call or auditor. For virtuoz and mypayverse, also give --tenant."`
 	Name  string `placeholder:"NAME" help:"The name that the console and the audit log show. Default: the address up to the @."`
 }
 

@@ -97,7 +97,7 @@ func (v ledgerVisit) datedDraft() (book.Draft, console.Field, error) {
 func (v ledgerVisit) typedPosting() (book.Posting, []console.Field) {
 	debit, from := v.accountField("debit", "Debit account")
 	credit, to := v.accountField("credit", "Credit account")
-	amount := console.Field{Name: "amount", Label: "Amount", Value: v.Param("amount")}
+	amount := console.Field{Name: "amount", Label: "Amount", Value: v.Param("amount"), Currency: from.Currency}
 	posting := book.Posting{Debit: debit.Value, Credit: credit.Value}
 	switch {
 	case from.ID == "" || to.ID == "" || amount.Value == "":

@@ -42,7 +42,7 @@ func lineActs(v *console.Visit, u *payment.Unmatched, suggestions []suggestion) 
 	}
 }
 
-var noPayoutField = console.Field{Name: "noPayout", Label: "If the account has a payout of about this amount", Flag: true, Choices: []console.Choice{
+var noPayoutField = console.Field{Name: "noPayout", Label: "If the account has a payout of about as much", Flag: true, Choices: []console.Choice{
 	{Value: "false", Label: "Book nothing"}, {Value: "true", Label: "Book it, because the line is not that payout"},
 }}
 

@@ -1,12 +1,14 @@
 package journeys_test
 
 import (
+	"context"
 	"net/http"
 	"strings"
 	"testing"
 
+	"coffer/fsm"
 	"coffer/fsm/identity"
-	"coffer/http/admin"
+	"coffer/fsm/settings"
 	"coffer/http/console/consoletest"
 	"coffer/http/page/pagetest"
 )
@@ -167,12 +169,21 @@ func TestATreasurerDecidesPayoutsOneByOneOrManyAtOnce(t *testing.T) {
 	o.auditLog().Reads("tess approved payout "+ids[3]+" of 21.00 EUR in the ledger shop", "on second thought")
 }
 
+// namedOperator has a name at the machine, which whoever runs the tests may lack.
+type namedOperator struct{ context.Context }
+
+func (namedOperator) Origin() fsm.Origin {
+	return fsm.Origin{Actor: fsm.Actor{Kind: fsm.Operator, ID: "coffer", From: "ann@a"}, RequestID: fsm.NewRequestID()}
+}
+
+func (namedOperator) Settled(fsm.Outcome) {}
+
 func TestUnderDualControlAPayoutTakesTwoTreasurers(t *testing.T) {
 	t.Parallel()
 	o := openTreasury(t, identity.Treasurer)
 	id := o.shop.PaysOut("one", "Eva Example", 21_00)
-	update := admin.Update{Changes: []admin.Change{{Name: "COFFER_DUAL_CONTROL", Value: new("1")}}}
-	err := o.Operator.Call(t.Context(), http.MethodPost, "/admin/v1/settings", update, new(map[string]any))
+	update := settings.Update{By: "ann", Changes: []settings.Change{{Name: settings.DualControl.Name, Text: "1"}}}
+	_, err := settings.UpdateSettings.Submit(namedOperator{t.Context()}, o.Node, update)
 	if err != nil {
 		t.Fatal(err)
 	}
