@@ -85,7 +85,6 @@ func listImport(o *office, removed int64) clerk.Task {
 	in := o.NextVersion(o.ImportList().List, screening.Stop)
 	in.Version.Removed = removed
 	in.Shrink = true
-	in.ByStaff = true
 	return clerk.TaskOf("", screening.Switch, in)
 }
 
@@ -125,7 +124,7 @@ var guards = map[string]guard{
 		return freezing("ann", 0)
 	}},
 	"import a list": {identity.ScreeningOfficer, false, func(o *office) clerk.Task { return listImport(o, 0) }},
-	"weaken a list": {identity.ScreeningOfficer, true, func(o *office) clerk.Task { return listImport(o, 50) }},
+	"weaken a list": {identity.ScreeningOfficer, true, func(o *office) clerk.Task { return listImport(o, 1) }},
 	"disarm an alarm that has frozen writes": {identity.OnCall, false, func(o *office) clerk.Task {
 		alarm := fsm.AlarmChange{Kind: fsm.NoSpace, Node: "node-1"}
 		o.AsNode(func() { fsmtest.Must(o.Machine, fsm.RaiseAlarm, alarm) })
@@ -177,7 +176,6 @@ func TestStaffAskForNoMoreThanTheirTask(t *testing.T) {
 		clerk.TaskOf("shop", book.ChangeAccount, book.Change{Name: "bob", SetStatus: true, Status: ledger.Frozen, SetOverdraft: true, Overdraft: book.Unlimited}),
 		freezing("bob", ledger.Closed),
 		clerk.TaskOf("shop", book.Bind, bank.Binding("shop")),
-		clerk.TaskOf("", screening.Switch, o.NextVersion("own", screening.Stop)),
 	} {
 		_ = fsmtest.Rejects(o.Machine, clerk.Do, task, clerk.ErrNoTask)
 	}
@@ -202,14 +200,25 @@ func TestACorrectionIsNotBookedIntoAMonthThatWasClosedMeanwhile(t *testing.T) {
 	_ = fsmtest.Rejects(o.Machine, approval.ApproveWish, approval.Decide{ID: wish}, book.ErrPeriodClosed)
 }
 
-func TestOneOfficerCannotEmptyAListInSmallSteps(t *testing.T) {
-	o := open(bank.New(t, fsmtest.Options{}), identity.ScreeningOfficer)
-	task := listImport(o, 3)
-	o.Equal(bank.By(o.Bank, o.first, clerk.Do, task).Wish, store.ID(""))
-	again := clerk.InputOf(&task, screening.Switch)
-	again.Version.Number++
-	again.Version.SHA256 = strings.Repeat("f", 64)
-	o.Equal(bank.By(o.Bank, o.first, clerk.Do, clerk.TaskOf("", screening.Switch, again)).Wish != "", true)
+func TestEndingADoubtEndsTheWaitOfNoLine(t *testing.T) {
+	o := open(bank.New(t, fsmtest.Options{}), identity.Treasurer)
+	o.As(o.program)
+	outcome := payment.Outcome{Payout: payoutInDoubt(o), Returned: true}
+	line := o.StateLine(50, payment.Receipt{})
+	o.Read(func(v *store.View) { outcome.External = payment.UnmatchedByID(v, line).External })
+	o.As(o.first)
+	task := clerk.TaskOf("shop", payment.ImportOutcomes, payment.Outcomes{Tenant: "shop", Rows: []payment.Outcome{outcome}})
+	_ = fsmtest.Rejects(o.Machine, clerk.Do, task, clerk.ErrNamesLine)
+}
+
+func TestAnOfficerApprovesNothingOnceTheSettingIsOff(t *testing.T) {
+	o := open(bank.New(t, fsmtest.Options{}), identity.Treasurer)
+	officer := o.hire("officer", identity.ScreeningOfficer)
+	bank.By(o.Bank, o.first, clerk.Do, freezing("bob", ledger.Frozen))
+	wish := bank.By(o.Bank, o.first, clerk.Do, freezing("bob", 0)).Wish
+	o.Set(settings.StaffTasks.Name, "0")
+	o.As(officer)
+	_ = fsmtest.Rejects(o.Machine, approval.ApproveWish, approval.Decide{ID: wish}, clerk.ErrSwitchedOff)
 }
 
 func TestRefusals(t *testing.T) {

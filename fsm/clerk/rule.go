@@ -56,13 +56,16 @@ var kinds = map[string]kind{
 
 // Rejections are all that Do can answer, with those of the commands that it runs.
 var Rejections = slices.Concat(
-	Do.Rejects, fsm.Rejections{ErrAccountState, fsm.ErrUnknownOperator}, book.ApprovePayout.Rejects, payment.ImportOutcomes.Rejects, book.BookLine.Rejects,
+	Do.Rejects, fsm.Rejections{ErrAccountState, ErrNamesLine, fsm.ErrUnknownOperator}, book.ApprovePayout.Rejects, payment.ImportOutcomes.Rejects, book.BookLine.Rejects,
 	payment.EndUnmatched.Rejects, link.Accept.Rejects, link.Dismiss.Rejects, book.Post.Rejects, book.Reverse.Rejects, book.ChangeAccount.Rejects,
 	screening.Switch.Rejects, fsm.DisarmAlarm.Rejects,
 )
 
 // ErrAccountState refuses to freeze an account that is not open, and to thaw one that nobody has frozen.
 var ErrAccountState = fsm.Reject(fsm.Conflict, "account_in_other_state")
+
+// ErrNamesLine refuses to end a doubt under the bank's id of a waiting line. The command would end that line's wait too, even under screening.
+var ErrNamesLine = fsm.Reject(fsm.Conflict, "reference_of_waiting_line")
 
 func rolesOf(command string) []string { return kinds[command].roles }
 
@@ -120,6 +123,10 @@ func outcomeRule(r store.Reader, t *Task) (Rule, error) {
 	rows := InputOf(t, payment.ImportOutcomes).Rows
 	if len(rows) != 1 {
 		return Rule{}, ErrNoTask
+	}
+	line, _ := payment.FindUnmatched(r, t.Ledger, payment.Bank, rows[0].External)
+	if line.ID != "" && line.Waits() {
+		return Rule{}, ErrNamesLine
 	}
 	return payoutRule(r, t, rows[0].Payout, (*payment.Payment).InDoubt)
 }
@@ -183,24 +190,32 @@ func heldFileRule(r store.Reader, t *Task) (Rule, error) {
 }
 
 // correctionRule gives equal postings on one day the same subject, so that two accountants who find one mistake correct it once.
-func correctionRule(_ store.Reader, t *Task) (Rule, error) {
+func correctionRule(r store.Reader, t *Task) (Rule, error) {
 	d := InputOf(t, book.Post)
 	if d.Force || len(d.Postings) == 0 || d.Day == 0 {
 		return Rule{}, ErrNoTask
 	}
 	sum := sha256.Sum256(store.Encode(&book.Draft{Postings: d.Postings, Day: d.Day}))
-	return Rule{Subject: fmt.Sprintf("correction %s %x", t.Ledger, sum), TakesTwo: true, needsKey: true}, nil
+	return Rule{Subject: fmt.Sprintf("correction %s %x", t.Ledger, sum), TakesTwo: true, needsKey: true}, checkOpen(r, t.Ledger, d.Day)
+}
+
+// checkOpen lets a card tell of a closing before somebody tries to approve it.
+func checkOpen(r store.Reader, name string, day ledger.Day) error {
+	if day <= ledger.LockOf(r, name).Through {
+		return book.ErrPeriodClosed
+	}
+	return nil
 }
 
 // ReversalSubject is the subject of the task that reverses a transaction.
 func ReversalSubject(transaction string) string { return "reversal " + transaction }
 
-func reversalRule(_ store.Reader, t *Task) (Rule, error) {
+func reversalRule(r store.Reader, t *Task) (Rule, error) {
 	reversal := InputOf(t, book.Reverse)
 	if reversal.Force || reversal.Draft.Day == 0 {
 		return Rule{}, ErrNoTask
 	}
-	return Rule{Subject: ReversalSubject(reversal.ID), TakesTwo: true, needsKey: true}, nil
+	return Rule{Subject: ReversalSubject(reversal.ID), TakesTwo: true, needsKey: true}, checkOpen(r, t.Ledger, reversal.Draft.Day)
 }
 
 // AccountSubject is the subject of the task that thaws an account.
@@ -229,14 +244,15 @@ func freezeRule(r store.Reader, t *Task) (Rule, error) {
 // ListSubject is the subject of the task that imports a list.
 func ListSubject(name string) string { return "list " + name }
 
+// listRule is stricter than the command, which lets an operator's daily job remove a few entries. An officer could choose which.
 func listRule(r store.Reader, t *Task) (Rule, error) {
 	in := InputOf(t, screening.Switch)
-	if !in.ByStaff {
-		return Rule{}, ErrNoTask
-	}
-	rule := Rule{Subject: ListSubject(in.Version.List), TakesTwo: in.Weakens(r)}
-	before, _ := screening.VersionOf(r, in.Version.List, 0)
-	if in.Version.Number != before.Number+1 {
+	next := &in.Version
+	before, _ := screening.VersionOf(r, next.List, 0)
+	losses := next.Removed + next.Weakened + next.Narrowed + next.LostAliases + next.LostAddresses
+	endsStops := before.Effect == screening.Stop && next.Effect != screening.Stop
+	rule := Rule{Subject: ListSubject(next.List), TakesTwo: losses > 0 || endsStops || in.Older}
+	if next.Number != before.Number+1 {
 		return rule, screening.ErrOtherImport
 	}
 	return rule, nil

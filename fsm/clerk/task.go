@@ -1,6 +1,8 @@
 package clerk
 
 import (
+	"slices"
+
 	"coffer/fsm"
 	"coffer/fsm/approval"
 	"coffer/fsm/identity"
@@ -88,10 +90,19 @@ func (t *Task) permittedRule(ctx *fsm.Context) (Rule, error) {
 		return Rule{}, ErrNoTask
 	case ctx.Actor.Tenant != identity.AEVION || !identity.Holds(ctx, ctx.Actor, all...):
 		return Rule{}, identity.ErrForbidden
-	case !identity.Holds(ctx, ctx.Actor, allowed...):
+	case !identity.Holds(ctx, ctx.Actor, allowed...) || !approverHolds(ctx, allowed):
 		return Rule{}, ErrSwitchedOff
 	}
 	return t.Rule(ctx)
+}
+
+// approverHolds is true without an approver. A wish names the roles of the time at which it was made, and a setting may have ended one.
+func approverHolds(ctx *fsm.Context, roles []string) bool {
+	if ctx.Approver == "" {
+		return true
+	}
+	approver, _ := identity.RoleHolder(ctx, identity.AEVION, ctx.Approver)
+	return slices.ContainsFunc(identity.RolesOf(ctx, approver), func(role string) bool { return slices.Contains(roles, role) })
 }
 
 // ask tries the task as if it were approved, and keeps it as a wish.

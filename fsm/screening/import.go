@@ -51,8 +51,6 @@ type Import struct {
 	Official bool    `cbor:"2,keyasint,omitempty"`
 	Shrink   bool    `cbor:"3,keyasint,omitempty"`           // the operator expects it to lose much
 	Older    bool    `cbor:"4,keyasint,omitempty" since:"4"` // the operator wants it although it is older than the version before
-	// ByStaff makes the losses of several imports add up whatever the settings say, so that one officer cannot empty a list in steps.
-	ByStaff bool `cbor:"5,keyasint,omitempty" since:"4"`
 }
 
 // Switch makes a version the one that counts, and begins a new set. The same files with the same effect make no
@@ -120,34 +118,21 @@ func (in Import) check(ctx *fsm.Context, before *Version) error {
 
 // agree refuses an import that weakens a list to one operator under dual control, and keeps the list's count of losses.
 func (in Import) agree(ctx *fsm.Context, l *List, before *Version) error {
-	if !in.countLosses(ctx, l, before) {
-		return nil
-	}
-	return Switch.Agreed(ctx, in)
-}
-
-// countLosses updates a list's count of losses, and reports whether the import weakens the list.
-func (in Import) countLosses(r store.Reader, l *List, before *Version) (weakens bool) {
 	v := &in.Version
 	isRewritten := 100*(v.Removed+v.Weakened) > maxLost*before.Entries
 	endsStops := before.Effect == Stop && v.Effect != Stop
-	weakens = v.Shrinks(before) || isRewritten || endsStops || in.Older
-	if (settings.WantsTwoStrictly(r) || in.ByStaff) && !weakens {
+	weakens := v.Shrinks(before) || isRewritten || endsStops || in.Older
+	if settings.WantsTwoStrictly(ctx) && !weakens {
 		l.addLosses(before, v)
 		weakens = l.Lost.exceeds(l.Agreed)
 		if !weakens {
-			return false
+			return nil
 		}
 	}
 	l.Agreed = Size{}
 	l.Lost = Size{}
-	return weakens
-}
-
-// Weakens reports whether the import would take so much from its list that two people have to agree.
-func (in Import) Weakens(r store.Reader) bool {
-	l, _ := lists.Get(r, store.Text(in.Version.List))
-	before, _ := VersionOf(r, in.Version.List, 0)
-	isUnchanged := before.SHA256 == in.Version.SHA256 && before.Effect == in.Version.Effect
-	return !isUnchanged && in.countLosses(r, &l, &before)
+	if !weakens {
+		return nil
+	}
+	return Switch.Agreed(ctx, in)
 }

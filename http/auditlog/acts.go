@@ -269,7 +269,7 @@ var clusterActs = map[string]string{
 	"system.create_token":             "create a token with which a node can join",
 	"system.disarm_alarm":             "disarm the alarm {Kind}",
 	"system.finalize_upgrade":         "finalize the upgrade to version {Version}",
-	"system.plan_members":             "found the cluster on the node {Founder.Node}, and name its other nodes",
+	"system.plan_members":             "found the cluster on the node {Founder.Node}, with the names of its other nodes",
 	"system.end_plan":                 "note that {Nodes} vote, as the setup has planned",
 	"system.let_vote":                 "let {Nodes} vote",
 	"system.restate_alarm":            "restate the cause of the alarm {Kind}",

@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"slices"
 
+	"coffer/fsm/clerk"
 	"coffer/fsm/payment"
 	"coffer/http/api"
 	"coffer/store"
@@ -119,6 +120,10 @@ func findMatter(v *Visit, id store.ID) (item, bool) {
 
 // findBooking returns the second approval that stands in the place of a bank's line or a payment.
 func findBooking(v *Visit, id store.ID) (item, bool) {
+	task, isAsked := clerk.Waiting(v.View, string(id), v.Now())
+	if isAsked {
+		return findMatter(v, task.ID)
+	}
 	for _, part := range v.console.ServedParts() {
 		if part.Platform == "" || id == "" {
 			continue

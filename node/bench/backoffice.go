@@ -176,7 +176,7 @@ func (b *bank) fillTreasury(ctx context.Context, count int) error {
 	err := b.each(ctx, 1, func(c *client, _ int) error {
 		return errors.Join(
 			c.call("POST", "/ledger/v1/accounts", key, object{"name": "bank", "type": "asset", "currency": "EUR"}, new(any)),
-			c.call("POST", "/ledger/v1/accounts", key, object{"name": "suppliers", "type": "expense", "currency": "EUR"}, new(any)),
+			c.call("POST", "/ledger/v1/accounts", key, object{"name": "suppliers", "type": "revenue", "currency": "EUR"}, new(any)),
 		)
 	})
 	if err != nil {

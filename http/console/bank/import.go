@@ -20,6 +20,7 @@ import (
 const (
 	// shortImport is how long a form waits for its import, so that the next page has the result of a small file.
 	shortImport = 2 * time.Second
+	stepTimeout = 10 * time.Second
 	// maxRuns bounds the results that a node remembers.
 	maxRuns = 16
 )
@@ -74,7 +75,21 @@ func (r *runs) update(id clerk.FileID, now run) {
 
 // importApproved starts the import of a file once its task has taken effect.
 func (f *files) importApproved(c *console.Console, by fsm.Actor, t *clerk.Task) {
-	f.start(c, fsm.Actor{Kind: fsm.Operator, ID: by.ID, From: console.FromConsole}, clerk.Import{File: clerk.InputOf(t, payment.AllowFile), Upload: t.Upload})
+	file := clerk.InputOf(t, payment.AllowFile)
+	ctx, cancel := context.WithTimeout(context.Background(), stepTimeout)
+	defer cancel()
+	approved, isOpen, err := findImport(ctx, c, clerk.FileID{Tenant: file.Tenant, SHA256: file.SHA256})
+	if err == nil && isOpen { // A form that is sent again finds none. After an error, the queue has the import.
+		f.start(c, fsm.Actor{Kind: fsm.Operator, ID: by.ID, From: console.FromConsole}, approved)
+	}
+}
+
+func findImport(ctx context.Context, c *console.Console, id clerk.FileID) (approved clerk.Import, isOpen bool, err error) {
+	err = c.Reader.Read(ctx, fsm.Linearizable, func(v *store.View) error {
+		approved, isOpen = clerk.ImportOf(v, id)
+		return nil
+	})
+	return approved, isOpen, err
 }
 
 // start imports a file beside the request, so that it goes on when the browser leaves.
@@ -98,7 +113,16 @@ func (f *files) importFile(ctx context.Context, c *console.Console, by fsm.Actor
 		return bankimport.Result{}, err
 	}
 	request.Origin = fsm.Origin{Actor: by}
-	request.Progress = func(done, all int) { f.runs.update(approved.ID(), run{done: done, all: all}) }
+	request.Agreed = true
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	request.Progress = func(done, all int) {
+		f.runs.update(approved.ID(), run{done: done, all: all})
+		_, isOpen, err := findImport(ctx, c, approved.ID())
+		if err == nil && !isOpen { // Somebody has given it up, or another node has finished it.
+			stop()
+		}
+	}
 	result, err := importerOf(c).Import(ctx, request)
 	if err != nil {
 		return result, err
@@ -118,8 +142,7 @@ func (o operatorCall) Origin() fsm.Origin {
 func (operatorCall) Settled(fsm.Outcome) {}
 
 func endImport(ctx context.Context, c *console.Console, by fsm.Actor, id clerk.FileID) error {
-	const timeout = 10 * time.Second
-	ctx, cancel := context.WithTimeout(ctx, timeout)
+	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
 	defer cancel()
 	_, err := clerk.EndImport.Submit(operatorCall{ctx, by}, c.Proposer, id)
 	return err
@@ -138,6 +161,9 @@ func (f *files) showImport(v *console.Visit) (console.Content, error) {
 	switch {
 	case ranHere && !here.hasEnded:
 		progress := console.Progress{Text: console.Number(here.done) + " of " + console.Number(here.all) + " lines", Done: uint64(here.done), Total: uint64(max(here.all, 1))}
+		if here.all == 0 {
+			progress.Text = "The file is being read."
+		}
 		return console.Content{Headline: "The file is being imported", Lead: "You can leave this page.", Live: time.Second, Blocks: []console.Block{progress}}, nil
 	case ranHere && here.err == nil:
 		headline := console.Count(int(here.result.New), "line was", "lines were") + " booked"

@@ -2,6 +2,7 @@ package bank
 
 import (
 	"bytes"
+	"cmp"
 	"compress/gzip"
 	"context"
 	"errors"
@@ -45,15 +46,25 @@ func importerOf(c *console.Console) bankimport.Importer {
 
 // trial is what a dry run has found.
 type trial struct {
-	file   payment.WantedFile
-	result bankimport.Result
+	file    payment.WantedFile
+	result  bankimport.Result
+	summary string // of the result, encrypted
 }
 
 func dryRun(v *console.Visit, r bankimport.Request) (found trial, err error) {
 	r.Origin = fsm.Origin{Actor: v.AsOperator(), DryRun: true}
 	r.Described = func(file payment.WantedFile) { found.file = file }
+	r.SumsOutcomes = true
 	found.result, err = importerOf(v.Console()).Import(v.Request.Context(), r)
-	return found, err
+	if err != nil {
+		return found, err
+	}
+	key, err := v.Console().Personal.Of(v.Request.Context(), "")
+	if err != nil {
+		return found, err
+	}
+	found.summary = key.Seal(found.result.Summary())
+	return found, nil
 }
 
 // previewUpload makes a dry run. For a treasurer it keeps the file, and offers its import.
@@ -73,40 +84,33 @@ func (f *files) previewUpload(v *console.Visit) (api.Responder, error) {
 	})
 }
 
-// readUpload returns the file compressed, if the reader may import it.
+// readUpload returns the file compressed. It reads all of it before the dry run, because other imports wait while one runs.
 func readUpload(v *console.Visit, form *tasks.Upload) (found trial, packed []byte, err error) {
 	part, err := form.NextFile()
 	if err != nil {
 		return found, nil, api.Invalid("file", "is required")
 	}
-	request := bankimport.Request{Tenant: console.Key(form.Fields.Get("tenant")), Columns: form.Fields.Get("columns"), File: part}
-	if !v.Holds(treasurers...) {
-		found, err = dryRun(v, request)
+	var kept limitedBuffer
+	packer := gzip.NewWriter(&kept)
+	_, err = io.Copy(packer, part)
+	err = cmp.Or(err, packer.Close())
+	if err != nil {
 		return found, nil, err
 	}
-	kept := &limitedBuffer{}
-	packer := gzip.NewWriter(kept)
-	request.File = io.TeeReader(part, packer)
+	request, err := unpack(&payment.WantedFile{Tenant: console.Key(form.Fields.Get("tenant")), Columns: form.Fields.Get("columns")}, kept.Bytes())
+	if err != nil {
+		return found, nil, err
+	}
 	found, err = dryRun(v, request)
-	if err == nil {
-		err = packer.Close()
-	}
-	if err == nil && kept.overflows {
-		err = bankimport.ErrFile.With(fsm.Text("reason", fmt.Sprintf("the console keeps up to %d MiB once compressed: use coffer payment import", maxPackedBytes>>20)))
-	}
 	return found, kept.Bytes(), err
 }
 
-// limitedBuffer drops what goes beyond maxPackedBytes, and notes that.
-type limitedBuffer struct {
-	bytes.Buffer
-	overflows bool
-}
+// limitedBuffer refuses what goes beyond maxPackedBytes.
+type limitedBuffer struct{ bytes.Buffer }
 
 func (b *limitedBuffer) Write(p []byte) (int, error) {
-	b.overflows = b.overflows || b.Len()+len(p) > maxPackedBytes
-	if b.overflows {
-		return len(p), nil
+	if b.Len()+len(p) > maxPackedBytes {
+		return 0, bankimport.ErrFile.With(fsm.Text("reason", fmt.Sprintf("the console takes %d MiB once compressed: use coffer payment import", maxPackedBytes>>20)))
 	}
 	return b.Buffer.Write(p)
 }
@@ -123,6 +127,10 @@ func openUpload(ctx context.Context, c *console.Console, file *payment.WantedFil
 	if !isKept {
 		return bankimport.Request{}, errGone
 	}
+	return unpack(file, packed)
+}
+
+func unpack(file *payment.WantedFile, packed []byte) (bankimport.Request, error) {
 	content, err := gzip.NewReader(bytes.NewReader(packed))
 	return bankimport.Request{Tenant: file.Tenant, Columns: file.Columns, File: content}, err
 }
@@ -191,25 +199,27 @@ func (f *files) previewPage(v *console.Visit, found *trial, upload screening.Bun
 	}
 	t := clerk.TaskOf("", payment.AllowFile, found.file)
 	t.Upload = upload
-	t.Seen = found.result.Summary()
+	t.Seen = found.summary
 	page.Blocks = append(page.Blocks, v.Confirm(f.desk.Ask(v, "", t, tasks.NoteField("Where the file is from", true)), bankFilesPath))
 	return page
 }
 
-func describeUpload(_ *console.Visit, t *clerk.Task) tasks.Description {
+func describeUpload(v *console.Visit, t *clerk.Task) tasks.Description {
 	file := clerk.InputOf(t, payment.AllowFile)
 	path := importPath(clerk.FileID{Tenant: file.Tenant, SHA256: file.SHA256})
 	return tasks.Description{
 		Title: "Import of a bank file for " + file.Tenant, Button: "Import the file", Done: "The import has begun", Then: path,
-		Effect: "Its credits become money that can be spent. Lines that are known count once.",
+		Effect: "Its credits become money that can be spent, and its answers end payouts. Lines that are known count once.",
 		Fill: func(c *console.Card) {
 			for _, sum := range file.Sums {
 				c.Facts = append(c.Facts, console.F("Credits", console.Amount(sum.Credits, sum.Currency)), console.F("Debits", console.Amount(sum.Debits, sum.Currency)))
 			}
 			c.Facts = append(c.Facts,
-				console.F("At the upload", t.Seen), console.F("Now", console.Link(path+"/preview", "See what it would book")),
+				console.F("Now", console.Link(path+"/preview", "See what it would book")),
 				console.F("Columns", file.Columns), console.F("SHA-256", console.Mono(file.SHA256)),
 			)
+			c.Check(t.Seen != "", console.Text("At the upload: %v", v.People.Text(t.Seen)), "")
+			c.Check(file.Outcomes+file.Reports > 0, "It settles payouts or fails them. If the bank pays one that the file fails, the money leaves twice", "")
 			c.Check(true, "Anybody can write such a file. Compare its sums with what the bank itself shows you", "")
 		},
 	}

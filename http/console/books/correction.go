@@ -142,6 +142,9 @@ func (v ledgerVisit) accountField(name, label string) (console.Field, ledger.Acc
 func (v ledgerVisit) confirmation(t clerk.Task, postings []book.Posting) console.Section {
 	t.Seen = balancesOf(v.View, v.books.Name, postings)
 	section := console.Titled("What will be booked", previewTables(v.Visit, v.books.Name, postings)...)
+	for _, warning := range warningsOf(v.View, v.books.Name, postings) {
+		section.Blocks = append(section.Blocks, console.Notice{Tone: console.LookAt, Title: "Look at this first", Text: warning + "."})
+	}
 	if !tasks.May(v.Visit, book.Post) {
 		section.Blocks = append(section.Blocks, console.Paragraph("An accountant can book it while the setting COFFER_STAFF_TASKS is on."))
 		return section
@@ -165,13 +168,18 @@ func balancesSeen(r store.Reader, t *clerk.Task) string {
 	return balancesOf(r, t.Ledger, draftOf(t).Postings)
 }
 
+func fillPostings(v *console.Visit, name string, postings []book.Posting, c *console.Card) {
+	c.Blocks = previewTables(v, name, postings)
+	c.Unusual = append(c.Unusual, warningsOf(v.View, name, postings)...)
+}
+
 func describeCorrection(v *console.Visit, t *clerk.Task) tasks.Description {
 	draft := draftOf(t)
 	value := valueOn(v.View, t.Ledger, draft.Postings[0])
 	return tasks.Description{
 		Title: "Correcting entry in " + t.Ledger, Value: value, Button: "Book " + value.String(), Done: "Booked " + value.String(),
 		Effect: console.Text("It is booked with the value date %v.", draft.Day),
-		Fill:   func(c *console.Card) { c.Blocks = previewTables(v, t.Ledger, draft.Postings) },
+		Fill:   func(c *console.Card) { fillPostings(v, t.Ledger, draft.Postings, c) },
 	}
 }
 
@@ -182,7 +190,7 @@ func describeReversal(v *console.Visit, t *clerk.Task) tasks.Description {
 		Title: "Reversal in " + t.Ledger, Button: "Reverse the transaction", Done: "Reversed the transaction",
 		Effect: console.Text("It is booked with the value date %v. A transaction can be reversed only once.", reversal.Draft.Day),
 		Fill: func(c *console.Card) {
-			c.Blocks = previewTables(v, t.Ledger, postings)
+			fillPostings(v, t.Ledger, postings, c)
 			c.Facts = append(c.Facts, console.F("Reverses", transactionLink(v, reversal.ID)))
 		},
 	}

@@ -91,7 +91,7 @@ func suggestTransactions(v *console.Visit, l *payment.Line) (found []suggestion)
 	return found
 }
 
-// suggestPayouts returns the payout that a line names, or else those of its amount that await a debit.
+// suggestPayouts returns the payout that a line names, or else those of its amount, alone or as a batch, that await a debit.
 func suggestPayouts(v *console.Visit, u *payment.Unmatched) (found []suggestion) {
 	named, isNamed := payment.LedgerPayout(v.View, u.Payment)
 	if isNamed {
@@ -106,5 +106,22 @@ func suggestPayouts(v *console.Visit, u *payment.Unmatched) (found []suggestion)
 			found = append(found, suggestion{"payouts", string(p.ID), console.Text("Payout %v, which has this amount and awaits its debit", payoutLink(v, p.ID))})
 		}
 	}
-	return found
+	return append(found, suggestBatch(submitted, u)...)
+}
+
+// suggestBatch returns the first batch of several payouts that add up to a debit.
+func suggestBatch(submitted []payment.Payment, u *payment.Unmatched) []suggestion {
+	sums, ids := map[uint64]ledger.Amount{}, map[uint64][]string{}
+	for _, p := range submitted {
+		if p.Currency == u.Currency {
+			sums[p.Out.Batch] = sums[p.Out.Batch].PlusCapped(p.Amount)
+			ids[p.Out.Batch] = append(ids[p.Out.Batch], string(p.ID))
+		}
+	}
+	for _, p := range submitted {
+		if batch := p.Out.Batch; sums[batch] == u.Amount && len(ids[batch]) > 1 {
+			return []suggestion{{"payouts", strings.Join(ids[batch], ", "), console.Text("The %v payouts of batch %v, which add up to this amount", len(ids[batch]), batch)}}
+		}
+	}
+	return nil
 }

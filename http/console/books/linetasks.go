@@ -123,7 +123,7 @@ type bookingForm struct {
 	tasks.Form
 	Account     string   `json:"account,omitempty" mod:"trim" validate:"max=200"`
 	Transaction string   `json:"transaction,omitempty" mod:"trim" validate:"max=200"`
-	Payouts     []string `json:"payouts,omitempty" validate:"max=100,dive,max=200"`
+	Payouts     []string `json:"payouts,omitempty" validate:"max=300,dive,max=200"`
 	NoPayout    bool     `json:"noPayout,omitzero"`
 }
 
@@ -164,7 +164,7 @@ func (in *bookingForm) resolve(r store.Reader, name string, booking *book.LineBo
 	case in.Account != "":
 		booking.Postings, err = postingsFor(r, name, booking.Line, in.Account)
 	case in.Transaction != "":
-		booking.Transaction, err = findTransaction(r, name, in.Transaction)
+		booking.Transaction, err = findTransaction(r, name, booking.Line, in.Transaction)
 	case len(in.Payouts) > 0:
 		payouts, err = findPayouts(r, name, in.Payouts)
 	default:
@@ -196,17 +196,22 @@ func postingsFor(r store.Reader, name string, line store.ID, account string) ([]
 	return []book.Posting{{Debit: ledger.NameOf(r, bound.ID), Credit: account, Amount: l.Amount}}, nil
 }
 
-func findTransaction(r store.Reader, name, typed string) (id string, err error) {
+func findTransaction(r store.Reader, name string, line store.ID, typed string) (id string, err error) {
 	height, isReference := book.ByReference(r, name, typed)
 	if isReference {
-		f := ledger.FactAt(r, height-1)
-		return f.TransactionID(), nil
+		named := ledger.FactAt(r, height-1)
+		typed = named.TransactionID()
 	}
 	f, err := book.FindEntry(r, name, typed)
 	if err != nil {
 		return "", api.Invalid("transaction", "must be the id or the reference of a transaction of the ledger")
 	}
-	return f.TransactionID(), nil
+	l, err := book.FindLine(r, name, line)
+	bank, _ := book.BankOf(r, name) // A ledger with lines has a bank account.
+	if err == nil && !bank.Moves(f.Legs, l.Amount, l.Currency) {
+		err = api.Invalid("transaction", "must change the bank account by "+console.Sum(l.Amount, l.Currency))
+	}
+	return f.TransactionID(), err
 }
 
 func findPayouts(r store.Reader, name string, typed []string) (ids []store.ID, err error) {

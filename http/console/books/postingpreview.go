@@ -61,6 +61,23 @@ func previewTables(v *console.Visit, name string, postings []book.Posting) []con
 	return []console.Block{booked, balances}
 }
 
+// warningsOf says what speaks against a correction.
+func warningsOf(r store.Reader, name string, postings []book.Posting) (warnings []console.HTML) {
+	bank, _ := book.BankOf(r, name) // Without one, no account is bound.
+	for _, c := range changesBy(r, name, postings) {
+		a := &c.account
+		bound, isBound := bank.In(a.Currency)
+		if isBound && bound.ID == a.ID {
+			warnings = append(warnings, console.Text("%v mirrors the bank account. Unless a statement has this movement, the books will differ from the bank", c.name))
+		}
+		overdraft := book.OverdraftOf(a)
+		if change := a.Signed(c.net); change < 0 && overdraft != book.Unlimited && a.Free()+change < -overdraft {
+			warnings = append(warnings, console.Text("%v has only %v available, so this would be refused", c.name, console.AmountOn(r, a, a.Free())))
+		}
+	}
+	return warnings
+}
+
 // valueOn is the amount of a posting in the currency of its accounts, which may be the ledger's own.
 func valueOn(r store.Reader, name string, p book.Posting) console.Value {
 	debit, _ := ledger.Named(r, name, p.Debit)

@@ -92,10 +92,10 @@ func TestTwoTreasurersTakeAStatementToAReconciledDay(t *testing.T) {
 	o.tess.Get(waiting).Reads("Waiting for another person").Lacks("Approve…")
 	o.has("customers:ann", 100_00)
 
-	card := o.theo.Get(waiting).Reads("Import of a bank file for shop", "Credits 27.00 EUR", "Debits 1.50 EUR")
+	card := o.theo.Get(waiting).Reads("Import of a bank file for shop", "Credits 27.00 EUR", "Debits 1.50 EUR", "It would book 20.00 EUR")
 	card.Follows("See what it would book").Reads("1 line would be booked")
 	card.Presses("Import the file").Reads("1 line was booked", "What waits for a person")
-	card.Presses("Import the file")
+	card.Presses("Import the file").Reads("1 line was booked")
 	o.has("customers:ann", 120_00)
 
 	lines := o.tess.Get(waiting).Reads("2 decisions wait", "because the text resembles its reference")
@@ -113,6 +113,24 @@ func TestTwoTreasurersTakeAStatementToAReconciledDay(t *testing.T) {
 		"theo approved tess’s request to book the bank line B3 of 7.00 EUR in the ledger shop (7.00 EUR from bank to customers:ann)",
 		"credits of 27.00 EUR, debits of 1.50 EUR",
 	)
+}
+
+func TestTheSecondTreasurerSeesAGapAndWhatAFileGivesBack(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	payout := o.shop.PaysOut("one", "Eva Example", 5_00)
+	forged := strings.NewReplacer("EUR100,00", "EUR200,00", "EUR125,50", "EUR225,50").Replace(o.morning())
+	for _, file := range []string{forged, "payout_id,outcome,reference,reason\n" + payout + ",returned,BACK,closed\n"} {
+		upload(o.tess, bankFiles, "tenant", "shop", "@file", file).Presses("Import the file").Reads(asked)
+	}
+	o.theo.Get(waiting).Reads("A statement in EUR is missing", "It gives back payouts of 5.00 EUR", "the money leaves twice")
+	o.tess.Get(bankFiles).Reads("No statement is missing")
+}
+
+func TestACorrectionWarnsOfTheBankAccountAndOfAnOverdraft(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Accountant)
+	o.tess.Get("/console/ledgers/shop/correction?debit=customers:ann&credit=bank&amount=101").Reads("the books will differ from the bank", "has only 100.00 EUR available")
 }
 
 func TestARequestAboutALineEndsWhenTheProgramBooksIt(t *testing.T) {

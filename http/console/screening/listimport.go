@@ -81,7 +81,7 @@ func previewList(v *console.Visit) (api.Responder, error) {
 				blocks := []console.Block{listRefusal(v, err), form.Refill(listForm())}
 				return http.StatusUnprocessableEntity, console.Content{Headline: "The list is as it was", Blocks: blocks}
 			}
-			return http.StatusOK, listPreview(v, &prepared, key.Seal(strings.Join(prepared.Removed, "\n")))
+			return http.StatusOK, listPreview(v, &prepared, key.Seal(strings.Join(slices.Concat(prepared.Removed, prepared.Weakened), "\n")))
 		})
 	})
 }
@@ -101,7 +101,7 @@ func prepareList(v *console.Visit, form *tasks.Upload) (screener.Prepared, error
 	}
 	return v.Console().Screener.Prepare(v.Request.Context(), v.Console().Proposer, screener.Import{
 		Origin: fsm.Origin{Actor: v.AsOperator()}, Files: files, List: strings.TrimSpace(form.Fields.Get("list")), Effect: effect,
-		Shrink: form.Fields.Get("shrink") == "true", Older: form.Fields.Get("older") == "true",
+		Shrink: form.Fields.Get("shrink") == "true", Older: form.Fields.Get("older") == "true", ChecksAge: true,
 	})
 }
 
@@ -143,9 +143,8 @@ func listRefusal(v *console.Visit, err error) console.Notice {
 	return console.Notice{Tone: console.Failed, Title: listRefusals[refusal.Code], Text: console.Plain(why.Text)}
 }
 
-// listPreview takes the names of the removed entries encrypted too, because the second officer's card shows them.
+// listPreview takes the names of the removed and the weakened entries encrypted too, because the second officer's card shows them.
 func listPreview(v *console.Visit, p *screener.Prepared, removed string) console.Content {
-	p.Switch.ByStaff = true
 	next := &p.Switch.Version
 	t := clerk.TaskOf("", screening.Switch, p.Switch)
 	t.Seen = removed
@@ -162,7 +161,7 @@ func listPreview(v *console.Visit, p *screener.Prepared, removed string) console
 	}
 	facts := append(importFacts(next), console.F("Rows that were skipped", p.Skipped))
 	ask := listDesk.Ask(v, "", t, tasks.NoteField("Where the files are from", true))
-	page.Blocks = slices.Concat(page.Blocks, []console.Block{facts}, nameTable("Added", p.Added, next.Added), nameTable("Removed", p.Removed, next.Removed))
+	page.Blocks = slices.Concat(page.Blocks, []console.Block{facts}, nameTable("Added", p.Added), nameTable("Removed", p.Removed), nameTable("Weakened", p.Weakened))
 	page.Blocks = append(page.Blocks, v.Confirm(ask, console.Prefix+listsPath))
 	return page
 }
@@ -176,11 +175,11 @@ func importFacts(v *screening.Version) console.Facts {
 	}
 }
 
-func nameTable(what string, names []string, count int64) []console.Block {
+func nameTable(what string, names []string) []console.Block {
 	if len(names) == 0 {
 		return nil
 	}
-	table := console.Table{Columns: []console.Column{console.Main(fmt.Sprintf("%s: %d of %s", what, len(names), console.Number(count)))}}
+	table := console.Table{Columns: []console.Column{console.Main(what + ", from the top of the list")}}
 	for _, name := range names {
 		table.Add(name)
 	}
@@ -196,8 +195,8 @@ func describeImport(v *console.Visit, t *clerk.Task) tasks.Description {
 		Fill: func(c *console.Card) {
 			before, _ := screening.VersionOf(v.View, next.List, 0)
 			c.Facts = append(c.Facts, importFacts(next)...)
-			c.Blocks = nameTable("Removed", strings.FieldsFunc(v.People.Text(t.Seen), func(r rune) bool { return r == '\n' }), next.Removed)
-			c.Check(true, "It weakens the list, alone or together with earlier imports", "")
+			c.Blocks = nameTable("Removed or weakened", strings.FieldsFunc(v.People.Text(t.Seen), func(r rune) bool { return r == '\n' }))
+			c.Check(true, "It weakens the list. Compare it with what its authority has published", "")
 			c.Check(cmp.Or(before.Effect, next.Effect) != next.Effect, "It changes what a hit does", "")
 			c.Check(in.Older, "Its files are older than those of the list", "")
 		},

@@ -20,6 +20,7 @@ var codes = api.Codes{
 	clerk.ErrSwitchedOff.Code:     {Message: "Your role can do this only once an operator has set COFFER_STAFF_TASKS to 1."},
 	clerk.ErrAsked.Code:           {Message: "A colleague has asked for something about this already. Approve or reject that request first."},
 	clerk.ErrAccountState.Code:    {Message: "The account has been frozen, thawed or closed since."},
+	clerk.ErrNamesLine.Code:       {Message: "A line of the statement waits under this reference. If it is that of the payout, match it with the payout."},
 	errFactsChanged.Code:          {Message: "The balances have changed since this was asked for. Look at the request again."},
 	identity.ErrSecondPerson.Code: {Message: "Another person has to do this, because you have asked for it."},
 	approval.ErrLapsed.Code:       {Message: "The person who has asked for this is suspended, or has lost the role or the second factor for it. It can only be rejected."},

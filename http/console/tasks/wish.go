@@ -77,6 +77,9 @@ func (d *Desk) fill(v *console.Visit, w *approval.Wish, c *console.Card) {
 	if mayDecide(v, w) {
 		c.Acts = d.decisions(w, &kind, &words)
 	}
+	if v.Is(w.AskedBy) {
+		c.Note += " If it is wrong, have a colleague reject it."
+	}
 	c.Facts = append(c.Facts, console.F("Effect", words.Effect), console.F("Note", console.Typed(v.People.Text(t.Note))))
 	c.Check(kind.hasChanged(v.View, &t), "The balances have changed since this was asked for. Those below are the present ones", "")
 	_, err := t.Rule(v.View)

@@ -39,6 +39,10 @@ type Request struct {
 	Progress func(done, all int)
 	// Described is told what the file is, once it has been read. It may be nil.
 	Described func(payment.WantedFile)
+	// Agreed says that two members of staff have agreed on this very file, so no operator is asked.
+	Agreed bool
+	// SumsOutcomes adds a note with the sums of the payouts that a file of outcomes settles and returns.
+	SumsOutcomes bool
 	// Unattended says that nobody reads the notes, so a status report for another sender is refused.
 	// Only a link may set it, because no second operator is asked for such a file.
 	Unattended bool
@@ -87,6 +91,9 @@ func (i Importer) Import(ctx context.Context, r Request) (Result, error) {
 	// An import on another node has come between two steps. What both have recorded is known now.
 	for tries := 1; tries < 5 && payment.ErrOtherImport.Is(err); tries++ {
 		err = job.statements()
+	}
+	if err == nil && r.SumsOutcomes {
+		err = job.sumOutcomes()
 	}
 	if err == nil {
 		err = job.outcomes()

@@ -1,7 +1,12 @@
 package bankimport
 
 import (
+	"maps"
+	"slices"
+
 	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/fsm/money"
 	"coffer/fsm/payment"
 	"coffer/http/rail/statement"
 	"coffer/store"
@@ -60,4 +65,24 @@ func refuseReturnOfDeposit(v *store.View, o statement.Outcome, p *payment.Paymen
 	}
 	return refuse(o.Place, "the line %q has credited this amount to the payout's owner, and may be this return. If it is other money, import the row after %s",
 		l.External, l.Day.Plus(payment.NearDays))
+}
+
+// sumOutcomes tells whoever approves a file how much it settles, and how much it gives back.
+func (j *job) sumOutcomes() error {
+	sums := map[[2]string]ledger.Amount{}
+	err := j.view(func(v *store.View) error {
+		for _, o := range j.file.Outcomes {
+			p, _ := payment.PayoutByDigits(v, j.Tenant, o.Payout) // The import refuses an unknown one.
+			kind := [2]string{"settles", p.Currency}
+			if o.Returned {
+				kind[0] = "gives back"
+			}
+			sums[kind] = sums[kind].PlusCapped(p.Amount)
+		}
+		return nil
+	})
+	for _, kind := range slices.SortedFunc(maps.Keys(sums), func(a, b [2]string) int { return slices.Compare(a[:], b[:]) }) {
+		j.result.note("It %s payouts of %s %s.", kind[0], money.Format(sums[kind], kind[1]), kind[1])
+	}
+	return err
 }

@@ -13,7 +13,7 @@ import (
 // askPermit refuses a file that a person brings until a second operator has agreed, if settings want that.
 // A link has its own rules for which files it trusts.
 func (j *job) askPermit() error {
-	if j.Unattended || j.Origin.DryRun {
+	if j.Unattended || j.Agreed || j.Origin.DryRun {
 		return nil
 	}
 	var needsTwo bool

@@ -54,13 +54,18 @@ func (t Totals) String() string {
 	return fmt.Sprintf("%s: %s in the file = %s booked + %s waiting + %s known before", t.Currency, in(t.File), in(t.Booked), in(t.Waiting), in(t.Known))
 }
 
-// Summary says in one line what has become of a file's lines and outcomes. It holds nothing personal.
+// Summary says in sentences what a dry run has found, with its first notes.
 func (r *Result) Summary() string {
-	parts := []string{fmt.Sprintf("%d new, %d known", r.New, r.Known)}
-	for _, t := range r.Totals {
-		parts = append(parts, t.String())
+	const maxSummarized = 5
+	sentences := slices.Clone(r.Notes[:min(len(r.Notes), maxSummarized)])
+	if len(r.Notes) > maxSummarized {
+		sentences = append(sentences, "The preview has more notes.")
 	}
-	return strings.Join(parts, "; ")
+	for _, t := range r.Totals {
+		in := func(s Sum) string { return money.Format(s.Amount, t.Currency) + " " + t.Currency }
+		sentences = append(sentences, fmt.Sprintf("It would book %s, %s would wait, and %s is known.", in(t.Booked), in(t.Waiting), in(t.Known)))
+	}
+	return strings.Join(sentences, " ")
 }
 
 // The most lines that wait, and the most notes, that a result lists.

@@ -60,7 +60,7 @@ func (f *fetcher) preview(ctx context.Context, h link.Hash) string {
 	if err != nil || !canStore {
 		return ""
 	}
-	would, err := f.importFile(ctx, f.copies.path(heldDir, string(h)), bankimport.Request{Origin: fsm.Origin{DryRun: true}})
+	would, err := f.importFile(ctx, f.copies.path(heldDir, string(h)), bankimport.Request{Origin: fsm.Origin{DryRun: true}, SumsOutcomes: true})
 	if err != nil {
 		return "a trial of its import has failed" // The import itself will say why.
 	}

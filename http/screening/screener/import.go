@@ -21,6 +21,8 @@ type Import struct {
 	Effect screening.Effect // if it is empty, the one that the list has; a new list stops
 	Shrink bool             // the operator expects the list to lose much
 	Older  bool             // the operator wants the files even if they are older than the list
+	// ChecksAge refuses older files, unless Older is set, whatever the settings say.
+	ChecksAge bool
 }
 
 // Imported is the version that counts after an import. Its differences are zero if the import has made none.
@@ -50,7 +52,7 @@ var ImportRejections = screening.Switch.Rejects.And(ErrList, ErrOlder)
 
 var listName = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{0,39}$`)
 
-// maxExamples is how many names of added and of removed entries a Prepared has.
+// maxExamples is how many names of each kind of change a Prepared has.
 const maxExamples = 20
 
 // Prepared is an import whose files are stored, and that has changed no list yet.
@@ -59,8 +61,8 @@ type Prepared struct {
 	Before  screening.Version
 	Skipped int
 	Missing []string
-	// Added and Removed have the main names of the first such entries.
-	Added, Removed []string
+	// These have the main names of the first such entries. Weakened ones stay, but fewer names may hit them.
+	Added, Removed, Weakened []string
 
 	set uint64
 }
@@ -103,6 +105,7 @@ func (s *Screener) Prepare(ctx context.Context, p fsm.Proposer, in Import) (Prep
 		out.Before, _ = screening.VersionOf(v, name, 0)
 		out.set = screening.StateOf(v).Set
 		rules = importRulesOf(v, l, &out.Before)
+		rules.refusesOlder = rules.refusesOlder || in.ChecksAge
 		return nil
 	})
 	if err != nil {
@@ -147,6 +150,7 @@ func (s *Screener) compareAndStore(ctx context.Context, p fsm.Proposer, in *Impo
 	}
 	out.Added = namesOnlyIn(l.Entries, old.Entries)
 	out.Removed = namesOnlyIn(old.Entries, l.Entries)
+	out.Weakened = weakenedNames(old.Entries, l.Entries)
 	packed, err := pack(l.Files)
 	if err != nil {
 		return err
@@ -164,6 +168,21 @@ func namesOnlyIn(entries, others []list.Entry) (names []string) {
 	for i := 0; i < len(entries) && len(names) < maxExamples; i++ {
 		if e := &entries[i]; !known[e.ID] && len(e.Names) > 0 {
 			names = append(names, e.Names[0].Text)
+		}
+	}
+	return names
+}
+
+func weakenedNames(old, fresh []list.Entry) (names []string) {
+	byID := make(map[string]*list.Entry, len(old))
+	for i := range old {
+		byID[old[i].ID] = &old[i]
+	}
+	for i := 0; i < len(fresh) && len(names) < maxExamples; i++ {
+		e := &fresh[i]
+		was, known := byID[e.ID]
+		if known && len(was.Names) > 0 && (isWeaker(e, was) || isNarrower(e, was) || lostAliases(was, e.Names) > 0) {
+			names = append(names, was.Names[0].Text)
 		}
 	}
 	return names
