@@ -40,7 +40,7 @@ func TestMistakesInTheVariablesAreNamed(t *testing.T) {
 		{RolesVariable, ",", true, "has no entry"},
 		{RolesVariable, "ops", true, `"ops" is not group=role`},
 		{RolesVariable, "=auditor", true, "is not group=role"},
-		{RolesVariable, "ops=admin", true, "accountant, screening-officer, virtuoz:support"},
+		{RolesVariable, "ops=admin", true, "screening-officer, treasurer, virtuoz:support"},
 		{RolesVariable, "ops=virtuoz:customer", true, `"virtuoz:customer" is no role`},
 		{RolesVariable, `"ops=on-call`, true, "double quotes"},
 	} {
