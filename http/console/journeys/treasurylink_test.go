@@ -1,0 +1,112 @@
+package journeys_test
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"coffer/fsm/identity"
+	"coffer/http/admin"
+	"coffer/http/console/consoletest"
+	"coffer/http/rail/banklink/double"
+)
+
+// links gives the shop a running link to a simulated bank.
+func (o *treasury) links(trust string) *double.Gateway {
+	o.T.Helper()
+	day := time.Date(2026, time.March, 3, 0, 0, 0, 0, time.UTC)
+	g := &double.Gateway{Bank: double.New(consoletest.ShopIBAN, "EUR", day), In: o.T.TempDir(), Out: o.T.TempDir()}
+	values := admin.LinkValues{Send: "file://" + g.In, Fetch: "file://" + g.Out, Trust: trust}
+	err := errors.Join(
+		o.Operator.SetLink(o.T.Context(), "shop", values, ""),
+		o.Operator.StartLink(o.T.Context(), "shop"),
+	)
+	if err != nil {
+		o.T.Fatal(err)
+	}
+	return g
+}
+
+func (o *treasury) runsLink() {
+	o.T.Helper()
+	err := o.Operator.RunLink(o.T.Context(), "shop")
+	if err != nil {
+		o.T.Fatal(err)
+	}
+}
+
+// fetches lets the link find one file in the bank's folder.
+func (o *treasury) fetches(g *double.Gateway, name, content string) {
+	o.T.Helper()
+	err := os.WriteFile(filepath.Join(g.Out, name), []byte(content), 0o600)
+	if err != nil {
+		o.T.Fatal(err)
+	}
+	o.runsLink()
+}
+
+func TestTwoTreasurersAcceptOrDismissAFileThatTheLinkHolds(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	g := o.links("")
+	o.fetches(g, "day.sta", o.morning())
+	o.tess.Get(waiting).Reads("Held file day.sta of shop", "20.00 EUR", "Nothing in it is booked").Presses("Accept the file", "note", "compared online").Reads(asked)
+	o.runsLink()
+	o.has("customers:ann", 100_00)
+	o.theo.Get(bankFiles).Reads("compared online").Presses("Accept the file").Reads("Accepted the file")
+	o.runsLink()
+	o.has("customers:ann", 120_00)
+
+	o.fetches(g, "letter.pdf", "%PDF-1.7")
+	o.tess.Get(bankFiles).Reads("is a PDF").Lacks("Accept…").Presses("Dismiss the file", "note", "a letter").Reads(asked)
+	o.theo.Get(waiting).Presses("Dismiss the file").Reads("Dismissed the file")
+	o.runsLink()
+	_, err := os.Stat(filepath.Join(g.Out, "letter.pdf"))
+	if !errors.Is(err, os.ErrNotExist) {
+		t.Errorf("the dismissed file is still in the bank's folder: %v", err)
+	}
+}
+
+func TestOneTreasurerStopsTheLink(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	o.links("channel")
+	o.tess.Get(bankFiles).Presses("Stop the link", "note", "the bank has called").Reads("Stopped the link")
+	o.theo.Get(bankFiles).Reads("The link to the bank is stopped").Lacks("Stop the link…")
+	if o.Operator.RunLink(t.Context(), "shop") == nil {
+		t.Error("the stopped link has run")
+	}
+	o.auditLog().Reads("tess stopped the", "the bank has called")
+}
+
+func TestTwoTreasurersEndTheDoubtAboutAPayout(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	g := o.links("channel")
+	paid := o.shop.PaysOut("one", "Eva Example", 5_00)
+	unpaid := o.shop.PaysOut("two", "Eva Example", 7_00)
+	o.runsLink()
+	receipts, err := g.Collect(double.Handling{})
+	if err != nil || len(receipts) != 1 {
+		t.Fatalf("the bank has received %v: %v", receipts, err)
+	}
+	g.Outbox = nil // The acceptance is lost.
+	g.Report(receipts[0].ID, double.DuplicateFile)
+	err = g.Deliver()
+	if err != nil {
+		t.Fatal(err)
+	}
+	o.runsLink()
+
+	const payouts = "/console/ledgers/shop/payouts/"
+	o.tess.Get(waiting).Reads("2 decisions wait", "Ask the bank, and never guess").Lacks("Reject…")
+	o.tess.Get(payouts+paid).Presses("Settle 5.00 EUR", "reference", "DEBIT-1", "note", "by letter").Reads(asked)
+	o.tess.Get(payouts+unpaid).Presses("Give 7.00 EUR back", "reference", "LETTER-2", "note", "by letter").Reads(asked)
+	o.has("customers:ann", 100_00)
+	o.theo.Get(waiting).Reads("LETTER-2", "it has left twice").Presses("Settle 5.00 EUR").Presses("Give 7.00 EUR back").Reads("Nothing waits for you")
+	o.payoutIs(paid, "settled")
+	o.payoutIs(unpaid, "failed")
+	o.has("customers:ann", 95_00)
+}
