@@ -3,6 +3,7 @@ package command
 import (
 	"cmp"
 	"context"
+	"errors"
 	"os"
 
 	"coffer/node/display"
@@ -61,16 +62,23 @@ type verifySnapshotCommand struct {
 func (v *verifySnapshotCommand) Run(ctx context.Context) error {
 	return v.run(func(policy *audit.Policy) (*audit.Report, error) {
 		report, err := offline.VerifySnapshot(ctx, audit.Snapshot{Dir: os.DirFS(v.Dir), Policy: policy, Pin: v.Pin, Cosigned: v.Checkpoint}, v.SaltFile, os.Stderr)
-		if err == nil && report.Finding != nil && isRegular(v.Dir) {
-			report.Finding.Advice = cmp.Or(audit.AdviceOnPath(v.Dir), "This is a file, and a snapshot is a folder.")
+		if err == nil && report.Finding != nil {
+			report.Finding.Advice = cmp.Or(adviceOnFolder(v.Dir), report.Finding.Advice)
 		}
 		return report, err
 	})
 }
 
-func isRegular(path string) bool {
+// adviceOnFolder is empty unless the path of a snapshot names a file, or nothing at all.
+func adviceOnFolder(path string) string {
 	info, err := os.Stat(path)
-	return err == nil && info.Mode().IsRegular()
+	switch {
+	case errors.Is(err, os.ErrNotExist):
+		return "There is no folder " + path + "."
+	case err == nil && info.Mode().IsRegular():
+		return cmp.Or(audit.AdviceOnPath(path), "This is a file, and a snapshot is a folder.")
+	}
+	return ""
 }
 
 type verifyReceiptCommand struct {

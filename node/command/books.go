@@ -52,7 +52,7 @@ type reportFlags struct {
 
 // exportFlags let a report read an auditor's export.
 type exportFlags struct {
-	Snapshot string `placeholder:"PATH" help:"Verify and read this directory of coffer audit export instead of a node. Exit codes are those of verify snapshot."`
+	Snapshot string `placeholder:"PATH" help:"Verify and read this directory of coffer audit export instead of a node. A refused snapshot gives the exit code of verify snapshot."`
 	Policy   string `placeholder:"FILE" help:"With --snapshot: file with the trusted keys, as coffer audit policy prints it."`
 }
 

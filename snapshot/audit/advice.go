@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 
 	"golang.org/x/mod/sumdb/note"
 )
@@ -22,6 +23,9 @@ const adviceOnQuorum = "The file may have been fetched before your witnesses cos
 
 // adviceOnOrder is for two checkpoints of which the first is the larger.
 const adviceOnOrder = "The older checkpoint goes first. If you gave them in that order, the history was rolled back."
+
+// adviceOnContent explains a commitment_mismatch, whose hashes mean nothing to a reader.
+const adviceOnContent = "The content of this entry, in the folder openings, is not what the company has signed. It was changed or damaged afterwards."
 
 // unknownSigners returns the signatures of a note that was refused only because the policy has
 // none of its keys.
@@ -47,6 +51,16 @@ func (p *Policy) adviceOnPolicy(unknown []note.Signature) string {
 		}
 	}
 	return ""
+}
+
+// namesOfSigners says whom a note claims to be from. The names prove nothing, because the policy has none of their keys.
+func namesOfSigners(unknown []note.Signature) string {
+	const maxNames = 3
+	var names []string
+	for _, signature := range unknown[:min(len(unknown), maxNames)] {
+		names = append(names, fmt.Sprintf("%.200q", signature.Name))
+	}
+	return strings.Join(names, ", ")
 }
 
 // ledgerIDOf is an origin without its epoch.

@@ -48,6 +48,15 @@ func TestAnOldPolicyIsNamedAsACauseAndTheFileStaysRefused(t *testing.T) {
 	}
 }
 
+func TestAFileOfAnotherCompanyIsRefusedWithTheNameThatItClaims(t *testing.T) {
+	h := newHistory(5)
+	h.witnesses = nil
+	receipt := h.receipt(2)
+	h.origin = "stranger.example"
+	receipt.Checkpoint = h.files()[checkpointFile].Data
+	expect(t, VerifyReceipt(policy, fileWith(t, receipt.Append(nil))), ExitSignature, `only keys that the policy lacks, under the names "stranger.example"`)
+}
+
 func TestAMissingCosignatureIsRefusedWithTheWayToGetIt(t *testing.T) {
 	h := newHistory(5)
 	h.witnesses = nil

@@ -140,7 +140,7 @@ func (c *screeningCheck) checkScreening() (string, *Finding) {
 	if len(c.events) == 0 {
 		return "", found(ExitAccounts, "not_screened", "an entry of screening", "none").at(payment.Index)
 	}
-	return "all lie before the payment", nil
+	return "all its entries are older than the payment", nil
 }
 
 // customerID keeps words out of the report that could pass for a result, since nothing signs the list of customers.

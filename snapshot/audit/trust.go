@@ -16,8 +16,12 @@ import (
 func (p *Policy) open(file string, signed []byte) (*note.Note, *Finding) {
 	opened, err := note.Open(signed, note.VerifierList(slices.Concat(p.logs, p.witnesses)...))
 	if err != nil {
-		advice := p.adviceOnPolicy(unknownSigners(err))
-		return nil, found(ExitSignature, "bad_signature", "a signature by a key of the policy", err).in(file).advise(advice)
+		unknown := unknownSigners(err)
+		wrong := found(ExitSignature, "bad_signature", "a signature by a key of the policy", err)
+		if len(unknown) > 0 {
+			wrong.Found = "only keys that the policy lacks, under the names " + namesOfSigners(unknown)
+		}
+		return nil, wrong.in(file).advise(p.adviceOnPolicy(unknown))
 	}
 	for _, signature := range opened.Sigs {
 		if _, err := base64.StdEncoding.Strict().DecodeString(signature.Base64); err != nil {
