@@ -141,9 +141,10 @@ func (b *backupRestoreCommand) Run(ctx context.Context, from *sources) error {
 	if err != nil {
 		return err
 	}
+	dataKeys, _ := readDataKeys() // A backup file is restored without them, and the node's start names what is wrong with them.
 	report, err := offline.RestoreBackup(ctx, offline.RestoreFlags{
 		DataDir: b.DataDir, File: b.File, Secrets: secrets, Salt: salt, SameCluster: b.SameCluster, Epoch: b.Epoch, Rehearsal: b.Rehearsal,
-		Advertise: b.Advertise, ArchiveDir: b.ArchiveDir, Terminal: os.Stderr, Lookup: os.LookupEnv,
+		Advertise: b.Advertise, ArchiveDir: b.ArchiveDir, Terminal: os.Stderr, Lookup: os.LookupEnv, DataKeys: dataKeys,
 	})
 	if err != nil {
 		return err
@@ -152,6 +153,9 @@ func (b *backupRestoreCommand) Run(ctx context.Context, from *sources) error {
 	visible.Eprintln("  The report's sha256 is not the file's, but the checksum inside the backup.")
 	if report.WithoutArchives {
 		visible.Eprintln("  Without --archive-dir, archived entries were not verified, and the balances were compared with the latest seal.")
+	}
+	if report.MissingDataKey != "" {
+		visible.Eprintf("warning: the node will not start yet, because %s. Find that key; the restore need not be repeated.\n", report.MissingDataKey)
 	}
 	_, _ = visible.WriteLines(os.Stderr, b.whomItCalls()+"\n")
 	if folder != nil && !b.Rehearsal {

@@ -86,7 +86,11 @@ func (b *backupRestoreCommand) finishWith(folder *setup.Folder, from *sources, i
 			steps = append(steps, "Renew the API's certificate for this machine, which has failed ("+err.Error()+"):\n  coffer cert renew --host HOST"+flags)
 		}
 	}
-	steps = append(steps, "Start the node:\n  coffer serve"+flags, "Do what each alarm says before customers come back:\n  coffer status"+flags)
+	steps = append(steps, "Start the node:\n  coffer serve"+flags)
+	if !isStore {
+		steps = append(steps, "Sign checkpoints again:\n  coffer audit begin-origin"+flags)
+	}
+	steps = append(steps, "Do what each alarm says before customers come back:\n  coffer status"+flags)
 	if !complete {
 		steps = append(steps,
 			"With a bank account, say which files of payouts the bank has had, import its statements again, and start the link:\n  coffer payment resume --tenant TENANT"+flags+

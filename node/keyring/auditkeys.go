@@ -61,6 +61,8 @@ func (k *Keyring) PrivateKey(key keystore.AuditKey) (ed25519.PrivateKey, error) 
 	text, err := k.Secrets.Named(key.Variable)
 	if err == nil && text == "" {
 		text, err = keystore.PrivateSecret(k.Dir.File(pki.SecretFile(key.File)))
+	} else if errors.Is(err, os.ErrNotExist) {
+		return nil, fmt.Errorf("%w: copy the file from another node; if it is lost, unset %s_FILE and run coffer audit make-keys", err, key.Variable)
 	}
 	if errors.Is(err, os.ErrNotExist) {
 		return nil, fmt.Errorf("%w: set %s, copy the file from another node, or run coffer audit make-keys", err, key.Variable)

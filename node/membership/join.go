@@ -36,6 +36,8 @@ func Join(ctx context.Context, d *datadir.DataDir, j Joiner) error {
 	}
 	reply, err := cluster.Join(ctx, j.Token, j.Peer, d.Identity.NodeID, j.Advertise, j.Key)
 	switch {
+	case errors.Is(err, cluster.ErrJoinRefused) && strings.Contains(err.Error(), fsm.ErrMemberRemoved.Code):
+		return &exit.RefusedError{Reason: err.Error() + ": a former node had this name, so choose another --node-id", Cause: err}
 	case errors.Is(err, cluster.ErrJoinRefused):
 		return &exit.RefusedError{Reason: err.Error(), Cause: err}
 	case err != nil:

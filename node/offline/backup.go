@@ -49,6 +49,8 @@ type BackupReport struct {
 	Archives []ArchiveFile `json:"archives,omitempty"`
 	// WithoutArchives says that it was verified without them: the chain from their end on, and the balances against the latest seal.
 	WithoutArchives bool `json:"verifiedWithoutArchives,omitempty"`
+	// MissingDataKey says why no node would start on the restored directory with the data keys that the restore was given.
+	MissingDataKey string `json:"missingDataKey,omitempty"`
 	// Rehearsal says that the backup is of a rehearsal, or was restored as one.
 	Rehearsal bool `json:"rehearsal,omitempty"`
 

@@ -13,6 +13,7 @@ import (
 	"coffer/cluster"
 	"coffer/fsm"
 	"coffer/fsm/modules"
+	"coffer/http/secret"
 	"coffer/node/datadir"
 	"coffer/node/display"
 	"coffer/node/exit"
@@ -34,6 +35,8 @@ type RestoreFlags struct {
 	Advertise   string // of the cluster port; empty for a node without peers
 	ArchiveDir  string // without it, archived history is not verified
 	Terminal    *os.File
+	// DataKeys may be nil. If no node would start with them, the report says so, and the backup is restored all the same.
+	DataKeys *secret.DataKeys
 	// Lookup is the environment, which has the keys for a backup of 8e3049b; nil for none.
 	Lookup func(string) (string, bool)
 }
@@ -115,7 +118,7 @@ func restore(d *datadir.DataDir, ctx context.Context, f RestoreFlags, r *BackupR
 	summary, applied, err := snapshot.Restore(ctx, read, snapshot.Restoration{
 		DataDir: d.Path, Ignore: []string{datadir.LockFile, datadir.MakingFile, datadir.VolumeDir}, Schema: schema, Stamp: d.Identity.Stamp(), Sums: Sums, Newest: fsm.NewestVersion,
 		Secrets: f.Secrets, ClusterID: d.Identity.ClusterID, SameCluster: f.SameCluster, Epoch: f.Epoch,
-		NodeID: d.Identity.NodeID, Address: address, Check: checkState(ctx, f.Salt, Archive{Dir: f.ArchiveDir, Optional: true}), Legacy: c.migration(ctx),
+		NodeID: d.Identity.NodeID, Address: address, Check: f.checkRestored(ctx, r), Legacy: c.migration(ctx),
 		Progress: func(step string, done, total int64) { show(step, uint64(done), uint64(max(0, total))) },
 	})
 	finish()
@@ -129,6 +132,21 @@ func restore(d *datadir.DataDir, ctx context.Context, f RestoreFlags, r *BackupR
 	r.FileSHA256, r.Keyed = hex.EncodeToString(whole.Sum(nil)), r.Verified && f.Salt != ""
 	r.WithoutArchives = len(r.Archives) > 0 && f.ArchiveDir == ""
 	return applied, errors.Join(containerError(err), file.Close())
+}
+
+// checkRestored verifies the restored state, and notes in the report a data key that it needs.
+func (f *RestoreFlags) checkRestored(ctx context.Context, r *BackupReport) func(*store.DB) error {
+	verify := checkState(ctx, f.Salt, Archive{Dir: f.ArchiveDir, Optional: true})
+	return func(db *store.DB) error {
+		err := verify(db)
+		if err != nil || f.DataKeys == nil {
+			return err
+		}
+		v := db.Latest()
+		defer v.Close()
+		r.MissingDataKey = keystore.MissingDataKey(v, f.DataKeys)
+		return nil
+	}
 }
 
 // begin completes a directory whose state.db was restored: an empty log, and a

@@ -48,7 +48,7 @@ func (v *verifier) chain(done *Check) error {
 		done.addFault(fault)
 	}
 	if n := run.Unkeyed(); n > 0 && v.salts != nil {
-		done.add(fmt.Errorf("%d entries are under another salt than %s, the one given; the chain goes on under %s",
+		done.add(fmt.Errorf("%d entries are under another salt than %s, the one given; the chain goes on under %s: check VEILNETX_SALT or --salt-file",
 			n, strings.Join(keystore.SaltIDs(v.salts), " or "), run.End().SaltID))
 	}
 	return nil
