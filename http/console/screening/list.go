@@ -24,7 +24,7 @@ func showCases(v *console.Visit) (console.Content, error) {
 	status := v.Choose("status", "Status", choices...)
 	order := v.Choose("order", "Order", orderChoices...)
 	search := console.Field{Name: "find", Label: "Name, listed name or id", Value: v.Param("find"), Optional: true}
-	page := console.Content{Lead: "Whom a case is about never sees it.", Blocks: []console.Block{v.Filter(search, status, order)}}
+	page := console.Content{Lead: "Nobody sees a case about themselves.", Blocks: []console.Block{v.Filter(search, status, order)}}
 	if search.Value == "" && strings.TrimSpace(v.Request.URL.Query().Get(search.Name)) != "" { // Param has dropped it.
 		search.Wrong = "Give a short text."
 		return console.Content{Headline: "The filter cannot be read", Blocks: []console.Block{v.Filter(search, status, order)}}, nil

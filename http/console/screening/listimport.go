@@ -162,6 +162,9 @@ func listPreview(v *console.Visit, p *screener.Prepared, removed string) console
 	facts := append(importFacts(next), console.F("Rows that were skipped", p.Skipped))
 	ask := listDesk.Ask(v, "", t, tasks.NoteField("Where the files are from", true))
 	page.Blocks = slices.Concat(page.Blocks, []console.Block{facts}, nameTable("Added", p.Added), nameTable("Removed", p.Removed), nameTable("Weakened", p.Weakened))
+	if len(p.Weakened) > 0 {
+		page.Blocks = append(page.Blocks, console.Paragraph("A weakened entry stays listed, but its main name, an identifier, a date of birth or its type has been replaced or removed. What matched the old one may now pass."))
+	}
 	page.Blocks = append(page.Blocks, v.Confirm(ask, console.Prefix+listsPath))
 	return page
 }
@@ -191,7 +194,7 @@ func describeImport(v *console.Visit, t *clerk.Task) tasks.Description {
 	next := &in.Version
 	return tasks.Description{
 		Title: "Import of the list " + next.List, Button: "Import the list", Done: "Imported the list",
-		Effect: "From then on all customers and payments are screened against it. Whom it no longer names, it no longer finds.",
+		Effect: "From then on all customers and payments are screened against it. Entries that it has lost raise no more hits.",
 		Fill: func(c *console.Card) {
 			before, _ := screening.VersionOf(v.View, next.List, 0)
 			c.Facts = append(c.Facts, importFacts(next)...)

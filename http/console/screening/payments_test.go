@@ -84,6 +84,8 @@ func TestThePartiesAndPaymentsOfALedgerHaveCases(t *testing.T) {
 	b := openBank(t)
 	shop := consoletest.CreateLedger(b.Bank, "shop")
 	shop.Opens("liability", "EUR", "customers:temur")
+	shop.Opens("asset", "EUR", "bank")
+	shop.Posts("/transactions", object{"postings": []object{consoletest.Posting("bank", "customers:temur", 12_50)}})
 	var made struct{ Key string }
 	if err := b.Operator.Call(t.Context(), http.MethodPost, "/admin/v1/ledgers/shop/keys", object{"scopes": []string{"read", "write", "screening"}}, &made); err != nil {
 		t.Fatal(err)
@@ -94,7 +96,7 @@ func TestThePartiesAndPaymentsOfALedgerHaveCases(t *testing.T) {
 	})
 	shop.Posts("/screenings", object{"type": "company", "name": "Brindlewick Shipping", "account": iban, "reference": "pay-17"})
 
-	caseOf(b.olga, "Party temur").Reads("Ledger API: shop", "Born 1971-04-02 1971-04-02", "the dates of birth agree")
+	caseOf(b.olga, "Party temur").Reads("Ledger API: shop", "Born 1971-04-02 1971-04-02", "the dates of birth agree", "customers:temur has 12.50 EUR")
 	b.decide("Payment pay-17", "Reject the payment").Reads("Rejected. The payment is forbidden", "Not filed")
 }
 

@@ -41,6 +41,7 @@ type Party struct {
 	Bank          []string `json:"bank,omitempty" doc:"Its name, BIC and code, or the provider of a crypto address"`
 	Numbers       []string `json:"numbers,omitempty" doc:"Of documents, and other identifiers"`
 	IdentityCheck string   `json:"identityCheck,omitempty" doc:"The status of a customer's latest one"`
+	Balances      []string `json:"balances,omitempty" doc:"The accounts of a ledger's party, each with its balance"`
 }
 
 // The roles of a Party.
@@ -118,6 +119,7 @@ func (f *Facts) Lines() (lines []Line) {
 		add("Bank or provider", p.Bank...)
 		add("Documents and numbers", p.Numbers...)
 		add("Identity check", strings.ReplaceAll(p.IdentityCheck, "_", " "))
+		add("Accounts in the ledger", p.Balances...)
 	}
 	if p := f.Payment; p != nil {
 		add("Amount", joined(" ", p.Amount, p.Currency))

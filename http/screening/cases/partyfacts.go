@@ -6,7 +6,9 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/identity/holder"
 	"coffer/fsm/identity/kyc"
+	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
+	"coffer/fsm/money"
 	"coffer/fsm/screening"
 	"coffer/http/personal"
 	"coffer/http/screening/screener"
@@ -16,6 +18,7 @@ import (
 func (r factReader) party(ref screening.Ref) *Party {
 	if p, isParty := book.PartyOf(r.state, ref.ID); isParty {
 		shown, _ := r.stated(asParty, p.Who)
+		shown.Balances = r.balancesOf(&p)
 		return shown
 	}
 	if u, isUser := identity.Get(r.state, identity.TenantOf(r.state, ref.Owner), ref.Owner); isUser {
@@ -25,6 +28,17 @@ func (r factReader) party(ref screening.Ref) *Party {
 		return &Party{Role: asPartner, Names: known(r.people.Text(partner.Name))}
 	}
 	return nil
+}
+
+// balancesOf lists the accounts that a case stops, because a report of blocked property has to name their amounts.
+func (r factReader) balancesOf(p *book.Party) (balances []string) {
+	for _, id := range p.Accounts {
+		a, _ := ledger.Get(r.state, id) // No account is ever deleted.
+		decimals, _ := book.Decimals(r.state, p.Ledger, a.Currency)
+		amount := money.FormatDecimal(int64(a.Signed(a.Balance())), decimals)
+		balances = append(balances, ledger.NameOf(r.state, id)+" has "+amount+" "+a.Currency)
+	}
+	return balances
 }
 
 // stated returns what a ledger's program has said of somebody, and the text of its payment if it has given one.

@@ -85,7 +85,7 @@ func ofacRecords(f File, b *budget) (records [][]string, columns int, err error)
 	text, whole := bytes.CutSuffix(bytes.TrimRight(f.Content, "\r\n"), []byte(endOfFile))
 	switch {
 	case !isOFAC(f):
-		return nil, 0, errors.New("it is none of OFAC's files")
+		return nil, 0, errors.New("it is none of OFAC's files: import one list at a time")
 	case !whole:
 		return nil, 0, errors.New("it is cut: OFAC's files end with the byte 0x1A. Download it again; a list of your own needs a header")
 	case !utf8.Valid(text):
