@@ -131,7 +131,7 @@ var AlarmKinds = []AlarmKind{
 		Meaning: "The bank has withdrawn a booked entry.",
 		Remedy:  "Check the entry at the bank, and clear the statement line.",
 	}, {
-		Name: fsm.Safeguarding, Page: "accounting/safeguarding.md#a-difference",
+		Name: fsm.Safeguarding, Page: "accounting/safeguarding.md#a-shortfall",
 		Meaning: "A bank holds less than is owed, or the books do not explain its balance.",
 		Remedy:  "Find the cause with `coffer books safeguarding`.",
 	}, {

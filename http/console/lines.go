@@ -72,7 +72,7 @@ var whyUnmatched = map[string]string{
 	payment.PayoutLost:    "It names a payout that a restore has lost. The ledger’s program has to order that again",
 	payment.ReturnFailed:  "It was sent back to its payer, and the bank has refused or returned that",
 
-	payment.Doubtful:   "This may be a second mention of money that is booked already. If it is the same money, dismiss it with “Close…”: anything else counts it twice",
+	payment.Doubtful:   "This may be a second mention of money that is booked already. If it is the same money, close or dismiss the line: anything else counts it twice",
 	payment.Recalled:   "The bank has taken this money back by a debit that waits too. Close both",
 	payment.BatchTotal: "This is the sum of a batch, whose parts may come in another file. Import that first: they could count a second time",
 

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"strings"
 
 	"coffer/fsm"
 	"coffer/fsm/approval"
@@ -35,7 +36,7 @@ func uploadForm(v *console.Visit) console.Form {
 	}
 	return console.Form{Path: bankFilesPath, Button: "Preview", Fields: []console.Field{
 		{Name: "tenant", Label: "Bank account", Choices: accounts},
-		{Name: "columns", Label: "Columns", Optional: true, Hint: "Only for a bank’s own CSV whose columns were not named before, as for --columns."},
+		{Name: "columns", Label: "Columns", Optional: true, Hint: "Only for a bank’s own CSV whose columns were not named before, as in date=Booking date,amount=Amount."},
 		{Name: "file", Label: "File", Type: "file", Hint: fmt.Sprintf("Up to %d MiB. The preview books nothing.", statement.MaxBytes>>20)},
 	}}
 }
@@ -97,12 +98,22 @@ func readUpload(v *console.Visit, form *tasks.Upload) (found trial, packed []byt
 	if err != nil {
 		return found, nil, err
 	}
-	request, err := unpack(&payment.WantedFile{Tenant: console.Key(form.Fields.Get("tenant")), Columns: form.Fields.Get("columns")}, kept.Bytes())
+	request, err := unpack(&payment.WantedFile{Tenant: console.Key(form.Fields.Get("tenant")), Columns: bareColumns(form.Fields.Get("columns"))}, kept.Bytes())
 	if err != nil {
 		return found, nil, err
 	}
 	found, err = dryRun(v, request)
 	return found, kept.Bytes(), err
+}
+
+// bareColumns takes the flag and its quotes off columns that were pasted from a message or a command line.
+func bareColumns(typed string) string {
+	bare := strings.TrimSpace(typed)
+	bare = strings.TrimLeft(strings.TrimPrefix(bare, "--columns"), " =")
+	if len(bare) > 1 && strings.Contains(`'"`, bare[:1]) && strings.HasSuffix(bare, bare[:1]) {
+		return bare[1 : len(bare)-1]
+	}
+	return bare
 }
 
 // limitedBuffer refuses what goes beyond maxPackedBytes.
@@ -209,7 +220,7 @@ func describeUpload(v *console.Visit, t *clerk.Task) tasks.Description {
 	path := importPath(clerk.FileID{Tenant: file.Tenant, SHA256: file.SHA256})
 	return tasks.Description{
 		Title: "Import of a bank file for " + file.Tenant, Button: "Import the file", Done: "The import has begun", Then: path,
-		Effect: "Its credits become money that can be spent, and its answers end payouts. Lines that are known count once.",
+		Effect: "Its credits become money that can be spent, and it settles or fails the payouts that it names. Lines that were imported before are skipped.",
 		Fill: func(c *console.Card) {
 			for _, sum := range file.Sums {
 				c.Facts = append(c.Facts, console.F("Credits", console.Amount(sum.Credits, sum.Currency)), console.F("Debits", console.Amount(sum.Debits, sum.Currency)))

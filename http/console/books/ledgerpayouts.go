@@ -109,7 +109,7 @@ func (v ledgerVisit) payoutSteps(p *payment.Payment) []console.Block {
 	case isLeftOut:
 		step = console.Paragraph(console.Look("The export has left it out, because it " + cause))
 	default:
-		step = console.Paragraph("It goes to the bank with the next batch.")
+		step = console.Paragraph("It goes to the bank with the next batch, which the link sends or an operator exports.")
 	}
 	next.Blocks = []console.Block{step}
 	if p.Undispatched() && !p.Held(v.View) && !isTreasurer {

@@ -1,6 +1,8 @@
 package books
 
 import (
+	"strings"
+
 	"coffer/fsm/clerk"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
@@ -26,12 +28,14 @@ func lineActs(v *console.Visit, u *payment.Unmatched, suggestions []suggestion) 
 		a.Question = console.Text("<b>%v?</b> %v %v", button, effect, tasks.Counts(v, &booking))
 		return a
 	}
-	account := console.Field{Name: "account", Label: "Account", Value: firstOf(suggestions, "account"), Hint: "Its name in the ledger."}
+	account := console.Field{Name: "account", Label: "Account", Value: firstOf(suggestions, "account"), Hint: "Its name in the ledger. The ledger’s program opens new accounts."}
 	transaction := console.Field{Name: "transaction", Label: "Transaction", Value: firstOf(suggestions, "transaction"), Hint: "Its id or its reference."}
-	payouts := console.Field{Name: "payouts", Label: "Payouts", List: true, Value: firstOf(suggestions, "payouts"), Hint: "Their ids or references, apart by commas."}
-	effect, fields := console.HTML("It is debited to the bank account, and credited to the account that you name."), []console.Field{account}
+	payouts := console.Field{Name: "payouts", Label: "Payouts", List: true, Value: firstOf(suggestions, "payouts"), Hint: "Their ids or references, separated by commas."}
+	effect := "It is debited to the bank account, and credited to the account that you name." + safeguardedWords(v.View, u.Tenant)
+	fields := []console.Field{account}
 	if u.Debit {
-		effect, fields = "It is debited to the account that you name, and credited to the bank account.", append(fields, noPayoutField)
+		effect = "It is debited to the account that you name, and credited to the bank account."
+		fields = append(fields, noPayoutField)
 	}
 	dismissal := clerk.TaskOf(u.Tenant, payment.EndUnmatched, payment.Ending{ID: u.ID})
 	return []console.Ask{
@@ -40,6 +44,15 @@ func lineActs(v *console.Visit, u *payment.Unmatched, suggestions []suggestion) 
 		ask("Match payouts…", "Match with the payouts", "A debit settles them, and a credit returns one.", payouts),
 		desk.AskAt(v, "/dismissal", "Dismiss…", dismissal, tasks.NoteField("What was done", false)),
 	}
+}
+
+// safeguardedWords is empty for a ledger whose liabilities are all safeguarded.
+func safeguardedWords(r store.Reader, name string) console.HTML {
+	bank, _ := book.BankOf(r, name) // A ledger with lines has a bank account.
+	if len(bank.Safeguard) == 0 {
+		return ""
+	}
+	return console.Text(" It counts as your own money, unless that is a liability whose name begins with %v.", console.Mono(strings.Join(bank.Safeguard, " or ")))
 }
 
 var noPayoutField = console.Field{Name: "noPayout", Label: "If the account has a payout of about as much", Flag: true, Choices: []console.Choice{
@@ -97,6 +110,9 @@ func fillBooking(v *console.Visit, name string, booking *book.LineBooking, c *co
 	c.Check(booking.NoPayout, "The first person says that it is not the debit of a payout", "")
 	if len(booking.Postings) > 0 {
 		c.Blocks = previewTables(v, name, booking.Postings)
+		for _, warning := range safeguardingWarnings(v.View, name, booking.Postings) {
+			c.Check(true, warning, "")
+		}
 	}
 	for _, share := range booking.Payouts {
 		p, _ := payment.LedgerPayout(v.View, share.Payout)

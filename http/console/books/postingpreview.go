@@ -75,6 +75,17 @@ func warningsOf(r store.Reader, name string, postings []book.Posting) (warnings 
 			warnings = append(warnings, console.Text("%v has only %v available, so this would be refused", c.name, console.AmountOn(r, a, a.Free())))
 		}
 	}
+	return append(warnings, safeguardingWarnings(r, name, postings)...)
+}
+
+// safeguardingWarnings name the credited liabilities that the bank account need not cover. Money that is parked there can hide a shortfall.
+func safeguardingWarnings(r store.Reader, name string, postings []book.Posting) (warnings []console.HTML) {
+	bank, _ := book.BankOf(r, name) // Without one, Safeguards holds for every name.
+	for _, c := range changesBy(r, name, postings) {
+		if c.net > 0 && c.account.Kind == ledger.Liability && !bank.Safeguards(c.name) {
+			warnings = append(warnings, console.Text("%v is not safeguarded, so its money counts as your own", c.name))
+		}
+	}
 	return warnings
 }
 

@@ -133,6 +133,33 @@ func TestACorrectionWarnsOfTheBankAccountAndOfAnOverdraft(t *testing.T) {
 	o.tess.Get("/console/ledgers/shop/correction?debit=customers:ann&credit=bank&amount=101").Reads("the books will differ from the bank", "has only 100.00 EUR available")
 }
 
+func TestACreditToALiabilityThatIsNotSafeguardedIsFlagged(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	o.shop.Opens("liability", "EUR", "suspense")
+	terms := map[string]any{"tenant": "shop", "bank": "Example Ltd;" + consoletest.ShopIBAN + ";COBADEFF", "accounts": []string{"bank"}, "safeguard": []string{"customers:"}}
+	err := o.Operator.Call(t.Context(), http.MethodPost, "/admin/v1/payments/bind", terms, new(any))
+	if err != nil {
+		t.Fatal(err)
+	}
+	consoletest.BankSays(o.Bank, "shop", o.morning())
+	const warning = "is not safeguarded, so its money counts as your own"
+	line := o.tess.Get("/console/ledgers/shop/lines").Follows("Credit B3").Reads("a liability whose name begins with customers:")
+	line = line.Presses("Book 7.00 EUR", "account", "customers:ann").Reads(asked).Lacks(warning)
+	line.Presses("Book 7.00 EUR", "account", "suspense").Reads(asked)
+	o.theo.Get(waiting).Reads("suspense " + warning)
+}
+
+func TestColumnsAreTakenAsTheMessageWritesThem(t *testing.T) {
+	t.Parallel()
+	o := openTreasury(t, identity.Treasurer)
+	const columns = "date=Day,amount=Sum,currency=In,reference=No,text=Why"
+	file := "Day,Sum,In,No,Why\n2026-03-03,20.00,EUR,B2," + o.reference + "\n"
+	for _, typed := range []string{columns, "'" + columns + "'", "--columns '" + columns + "'", `--columns="` + columns + `"`} {
+		upload(o.tess, bankFiles, "tenant", "shop", "columns", typed, "@day.csv", file).Reads("1 line would be booked")
+	}
+}
+
 func TestARequestAboutALineEndsWhenTheProgramBooksIt(t *testing.T) {
 	t.Parallel()
 	o := openTreasury(t, identity.Treasurer)
