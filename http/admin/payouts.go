@@ -32,7 +32,7 @@ var payoutCodes = api.Codes{
 	payment.ErrUnbindable.Code:      {Message: "Nothing has changed:"},
 	errNoBatch.Code:                 {Message: "There is no such batch."},
 	errFile.Code:                    {Status: http.StatusUnprocessableEntity, Message: "Nothing was taken from the file:"},
-	payment.ErrNothingApproved.Code: {Message: "No approved payout waits for the bank. Those of partners need --tenant qash or vaultspay, and those of suspended users or stopped accounts are held back, as are those that wait for screening."},
+	payment.ErrNothingApproved.Code: {Message: "No approved payout waits for the bank. Those of a ledger or of partners need --tenant, as in --tenant qash. coffer payment waiting lists those that need an approval, and --batch N prints an earlier batch again. Those of suspended users or stopped accounts are held back, as are those that wait for screening."},
 	payment.ErrNoPayout.Code:        {Message: "Nothing was taken from the file: there is no such payout at a bank."},
 	payment.ErrWalletClosed.Code:    {Message: "Nothing was taken from the file: the wallet to which the money returns is closed."},
 	ledger.ErrUnfounded.Code:        {Status: http.StatusServiceUnavailable, Message: "The ledger is not founded yet."},

@@ -103,7 +103,8 @@ func detailOf(answer api.Answer, p *api.Problem) string {
 	case text("field") == "amount" && text("reason") == "must be an integer":
 		return "amount must be an integer of minor units, without quotes: 10050 is 100.50 in a currency with two decimals"
 	case p.Code == "scope_missing":
-		return "The key lacks the scope " + text("required") + ". An operator makes one with: coffer ledger key create LEDGER --scope " + text("required")
+		return "The key lacks the scope " + text("required") + ". An operator makes one with: coffer ledger key create LEDGER --scope " + text("required") +
+			", and --scope for each other scope that you need"
 	case text("reason") != "":
 		return strings.TrimSpace(text("field") + " " + text("reason"))
 	case account != "":
