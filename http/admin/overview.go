@@ -82,7 +82,7 @@ func (a *area) overview(c *api.Call, _ api.Empty) (Overview, error) {
 	members := a.Cluster.Peers(c).Members
 	asking.Wait()
 	out := Overview{
-		Time: api.Time(store.TimeOf(c.Time())), Node: a.Deps.Status(), Members: members, Backups: own.Backups, Offsite: own.Offsite, Expiring: own.Expiry,
+		Time: api.Time(store.TimeOf(c.Time())), Node: a.Status(), Members: members, Backups: own.Backups, Offsite: own.Offsite, Expiring: own.Expiry,
 	}
 	err := c.Read(func(v *store.View) error {
 		out.Alarms = alarmsIn(v)
