@@ -19,6 +19,16 @@ type TrialPage struct {
 
 // Read fills the page with about so many rows. Where a roll-up needs more than maxAccounts, it lists them instead.
 func (p *TrialPage) Read(source *Live, s Scope, rows, maxAccounts int) error {
+	err := p.ReadAtDepth(source, s, rows, maxAccounts)
+	if err == nil && p.Unrolled {
+		err = p.ReadAtDepth(source, s, rows, maxAccounts)
+	}
+	return err
+}
+
+// ReadAtDepth is Read without its second pass. Where a roll-up needs more than maxAccounts, it leaves an Unrolled page
+// without rows, which another call fills.
+func (p *TrialPage) ReadAtDepth(source *Live, s Scope, rows, maxAccounts int) error {
 	source.Bound(maxAccounts)
 	for row, err := range TrialBalance(Branch{Source: source, Name: p.Branch}, s, p.Depth, p.First) {
 		switch bound := errors.Is(err, ErrBound); {
@@ -26,7 +36,7 @@ func (p *TrialPage) Read(source *Live, s Scope, rows, maxAccounts int) error {
 			p.Rows = nil
 			p.Depth = 0
 			p.Unrolled = true
-			return p.Read(source, s, rows, maxAccounts)
+			return nil
 		case bound:
 			p.Cut = true
 			p.Next = ledger.NameAfter(source.Reached())

@@ -25,6 +25,7 @@ import (
 	"coffer/http/page"
 	"coffer/http/screening/screener"
 	"coffer/http/secret"
+	"coffer/ledgerchain"
 )
 
 // Prefix is the path below which all pages lie.
@@ -64,7 +65,8 @@ type Console struct {
 	trunk    *Console   // the main console, also of itself
 
 	denials    denials
-	codeTables sync.Map // Table of error codes, by the name of a surface
+	codeTables sync.Map              // Table of error codes, by the name of a surface
+	tiles      ledgerchain.TileCache // spares the proof on an entry's page up to 65,000 hashes
 }
 
 // own lists the pages that belong to no part, in the order of the menu.

@@ -37,7 +37,7 @@ func (v *Visit) prove(f *ledger.Fact) (inclusion, error) {
 		return inclusion{}, err
 	}
 	size, root := state.Tree.Size(), state.Tree.Root()
-	path, err := ledgerchain.InclusionProof(ledgerchain.StoredTiles{State: v.View}, size, index)
+	path, err := ledgerchain.InclusionProof(ledgerchain.StoredTiles{State: v.View, Cache: &v.console.trunk.tiles}, size, index)
 	if err != nil {
 		return inclusion{}, err
 	}

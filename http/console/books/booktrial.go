@@ -13,9 +13,9 @@ import (
 	"coffer/store"
 )
 
-// maxInTrial bounds the accounts that a request reads to add them up, and again to list them.
-// An account takes about 12 us, so both passes fit into the 100 ms of a page.
-const maxInTrial = 3_000
+// maxInTrial bounds the accounts that a request reads to add them up or to list them.
+// An account takes 12 to 70 us, depending on the processor, so they fit into the 100 ms of a page.
+const maxInTrial = 800
 
 // trialPage is one page of a trial balance, and the choice that has led to it.
 type trialPage struct {
@@ -42,10 +42,13 @@ func (kept *keptTrials) serve(v *console.Visit) (api.Responder, error) {
 	})
 	depth := p.Depth
 	if source != nil {
-		err = p.Read(source, p.Scope, console.PageRows, maxInTrial)
+		err = p.ReadAtDepth(source, p.Scope, console.PageRows, maxInTrial)
 	}
 	if err == nil && p.Unrolled {
 		err = v.Read(func() error { return kept.addUp(v, &p, source, depth) })
+	}
+	if err == nil && p.Unrolled && !p.pending { // Not even the work beside the request can add them up.
+		err = p.ReadAtDepth(source, p.Scope, console.PageRows, maxInTrial)
 	}
 	if ledger.ErrNotReady.Is(err) || err == nil && !p.ready {
 		return v.Answer(http.StatusOK, beingIndexed()), nil

@@ -33,7 +33,7 @@ type datedTrial struct {
 	at   store.Time
 }
 
-// addUp replaces a page that lists its accounts one by one with the latest sums, if there are any yet.
+// addUp replaces an Unrolled page with the latest sums, if there are any yet.
 // The source is the one that the page was read from. It needs an open view.
 func (kept *keptTrials) addUp(v *console.Visit, p *trialPage, source *books.Live, depth int) error {
 	seen := ledgersOf(source)
