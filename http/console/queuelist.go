@@ -4,8 +4,7 @@ import "slices"
 
 // Limits of one list on the queue's page. It goes on behind them on its next page.
 const (
-	maxQueueRows = 2000 // that the list of the reader's own decisions looks at
-	maxOtherRows = 1000 // that each of the other two lists looks at
+	maxQueueRows = 1500 // that it looks at, so that all lists together fit into the 100 ms of a page
 	maxTotalled  = 1000 // that the headline counts
 )
 
@@ -17,26 +16,25 @@ type queueList struct {
 	count     int    // of all that were found, from the first of items on
 	cut       bool   // rows follow that were not looked at
 	next      queuePlace
-	maxRows   int // that it looks at
 }
 
 func (f *queueFilter) yours(v *Visit) queueList {
 	held := func(q openQueue) bool { return q.counted() && q.by.Holds(q.deciders()...) }
-	return f.list(v, yoursAfter, maxQueueRows, maxTotalled, held, (*item).decidable)
+	return f.list(v, yoursAfter, maxTotalled, held, (*item).decidable)
 }
 
 func (f *queueFilter) others(v *Visit) queueList {
-	return f.list(v, othersAfter, maxOtherRows, PageRows, openQueue.counted, func(it *item) bool { return !it.decidable() })
+	return f.list(v, othersAfter, PageRows, openQueue.counted, func(it *item) bool { return !it.decidable() })
 }
 
 func (f *queueFilter) bank(v *Visit) queueList {
-	return f.list(v, bankAfter, maxOtherRows, PageRows, func(q openQueue) bool { return !q.counted() }, func(*item) bool { return true })
+	return f.list(v, bankAfter, PageRows, func(q openQueue) bool { return !q.counted() }, func(*item) bool { return true })
 }
 
-// list looks at up to maxRows of the queues that it reads, and counts up to most of the items that belong to it and fit the filter.
-func (f *queueFilter) list(v *Visit, parameter string, maxRows, most int, reads func(openQueue) bool, belongs func(*item) bool) queueList {
+// list counts up to most of the items that belong to it and fit the filter, in the queues that it reads.
+func (f *queueFilter) list(v *Visit, parameter string, most int, reads func(openQueue) bool, belongs func(*item) bool) queueList {
 	after := parseQueuePlace(v.Request.URL.Query().Get(parameter))
-	l := queueList{parameter: parameter, paged: after != queuePlace{}, maxRows: maxRows}
+	l := queueList{parameter: parameter, paged: after != queuePlace{}}
 	if after.at < f.Since {
 		after = queuePlace{at: f.Since}
 	}
@@ -47,7 +45,7 @@ func (f *queueFilter) list(v *Visit, parameter string, maxRows, most int, reads 
 			break
 		}
 		wanted := it.ID != "" && belongs(&it) && f.fits(&it)
-		if examined == maxRows || wanted && l.count == most {
+		if examined == maxQueueRows || wanted && l.count == most {
 			l.cut = true
 			break
 		}
@@ -79,7 +77,7 @@ func (l *queueList) empty() bool { return l.whole() && len(l.items) == 0 }
 func (l *queueList) table(v *Visit) []Block {
 	table := Table{Columns: []Column{Main("What"), State("API"), State("Since"), Amounts("Amount")}, Empty: "There is nothing newer."}
 	if l.cut {
-		table.Empty = "There is none among the " + Number(l.maxRows) + " records that this page has looked at."
+		table.Empty = "There is none among the " + Number(maxQueueRows) + " records that this page has looked at."
 	}
 	for _, it := range l.items {
 		head := it.head()

@@ -81,7 +81,7 @@ func timesWithin(random *rand.Rand, count int, span int64) []store.Time {
 
 func pageBehind(f *queueFilter, place string, belongs func(*item) bool) queueList {
 	v := &Visit{Request: httptest.NewRequest(http.MethodGet, "/?after="+place, nil)}
-	return f.list(v, yoursAfter, maxQueueRows, PageRows, func(openQueue) bool { return true }, belongs)
+	return f.list(v, yoursAfter, PageRows, func(openQueue) bool { return true }, belongs)
 }
 
 func anyItem(*item) bool { return true }
