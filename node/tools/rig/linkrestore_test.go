@@ -31,6 +31,7 @@ func (s *shop) restoreTwice() {
 		n := s.c.restoreInto(name, s.path("backup"))
 		s.c.setNodes([]*Node{n})
 		s.wantIdleAfterStart(n)
+		mustRun(s.t, "audit", "begin-origin", "--data-dir", n.Dir) // Without it, the alarm not_signing stays.
 		fetched := slices.DeleteFunc(s.filesIn(s.path("link/shop/fetched")), func(path string) bool { return slices.Contains(inBackup, path) })
 		s.catchUp(s.payouts[known:], fetched)
 	}
