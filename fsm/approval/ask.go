@@ -66,7 +66,7 @@ func Keep(ctx *fsm.Context, c Act) Wish {
 	return w
 }
 
-// Withdraw ends a wish that waits, because its author has asked for something else in its place.
+// Withdraw ends a wish that waits, because a later request has taken its place.
 func Withdraw(ctx *fsm.Context, w Wish) {
 	w.Status = Expired
 	w.DecidedAt = ctx.Now

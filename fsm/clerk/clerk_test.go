@@ -190,6 +190,31 @@ func TestThawingReopensNoAccountThatWasClosedMeanwhile(t *testing.T) {
 	_ = fsmtest.Rejects(o.Machine, approval.ApproveWish, approval.Decide{ID: wish}, clerk.ErrAccountState)
 }
 
+func TestARequestToThawLiftsNoNewerFreeze(t *testing.T) {
+	freeze := book.Change{Name: "bob", SetStatus: true, Status: ledger.Frozen}
+	thaw := book.Change{Name: "bob", SetStatus: true}
+	for name, freezeAgain := range map[string]func(*office){
+		"by staff after a thaw": func(o *office) {
+			bank.By(o.Bank, o.program, book.ChangeAccount, thaw)
+			bank.By(o.Bank, o.second, clerk.Do, freezing("bob", ledger.Frozen))
+		},
+		"by the ledger's program": func(o *office) { bank.By(o.Bank, o.program, book.ChangeAccount, freeze) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			o := open(bank.New(t, fsmtest.Options{}), identity.Treasurer)
+			bank.By(o.Bank, o.first, clerk.Do, freezing("bob", ledger.Frozen))
+			older := bank.By(o.Bank, o.first, clerk.Do, freezing("bob", 0)).Wish
+			freezeAgain(o)
+			o.As(o.second)
+			_ = fsmtest.Rejects(o.Machine, approval.ApproveWish, approval.Decide{ID: older}, approval.ErrDecided)
+
+			newer := bank.By(o.Bank, o.first, clerk.Do, freezing("bob", 0)).Wish
+			bank.By(o.Bank, o.first, clerk.Do, freezing("ann", ledger.Frozen))
+			bank.By(o.Bank, o.second, approval.ApproveWish, approval.Decide{ID: newer})
+		})
+	}
+}
+
 func TestACorrectionIsNotBookedIntoAMonthThatWasClosedMeanwhile(t *testing.T) {
 	o := open(bank.New(t, fsmtest.Options{}), identity.Accountant)
 	day := ledger.DayOf(o.Clock)

@@ -5,6 +5,7 @@ package clerk
 
 import (
 	"coffer/fsm"
+	"coffer/fsm/ledger/book"
 	"coffer/store"
 )
 
@@ -16,5 +17,6 @@ func Module() fsm.Module {
 	return fsm.Module{
 		Name: "clerk", Tables: []store.Shape{requests, imports},
 		Commands: []fsm.Handler{fsm.Handle(Do, do), fsm.Handle(EndImport, endImport)},
+		Listens:  []fsm.Listener{book.Frozen.Listen(withdrawThaw)},
 	}
 }

@@ -159,3 +159,12 @@ func Waiting(r store.Reader, subject string, now store.Time) (approval.Wish, boo
 	w, _ := approval.Get(r, identity.AEVION, latest.Wish)
 	return w, w.Status == approval.Waiting && w.ExpiresAt > now
 }
+
+// withdrawThaw ends a waiting request to thaw an account. Its author has not seen the reason for the newer freeze.
+func withdrawThaw(ctx *fsm.Context, account store.ID) error {
+	thaw, waits := Waiting(ctx, AccountSubject(account), ctx.Now)
+	if waits {
+		approval.Withdraw(ctx, thaw)
+	}
+	return nil
+}

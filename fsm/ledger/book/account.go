@@ -238,6 +238,9 @@ var ChangeAccount = fsm.Command[Change, Account]{
 	Name: "book.change_account/1", Since: 2, Rejects: fsm.Rejections{ErrReadOnly, ErrNoAccount, ledger.ErrNotEmpty, ledger.ErrFrozen},
 }
 
+// Frozen is fired for each order to freeze an account, also if the account is frozen already.
+var Frozen = fsm.NewHook[store.ID]("book.frozen")
+
 // writableAccount returns an account of the acting key's ledger.
 func writableAccount(ctx *fsm.Context, account string) (ledger.Account, error) {
 	name, err := writableLedger(ctx)
@@ -279,6 +282,11 @@ func changeAccount(ctx *fsm.Context, c Change) (Account, error) {
 	}
 	if c.SetTexts {
 		setTexts(ctx, a.ID, c.Name, c.Texts)
+	}
+	if c.SetStatus && c.Status&ledger.Frozen != 0 {
+		if err := Frozen.Fire(ctx, a.ID); err != nil {
+			return Account{}, err
+		}
 	}
 	changed := Describe(ctx, a)
 	recordAccount(ctx, AccountUpdated, &changed)
