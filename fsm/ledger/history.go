@@ -105,6 +105,9 @@ type Fact struct {
 	kept string // see BookedAt
 }
 
+// IsClosing reports whether the entry has the root of a closed period.
+func (f *Fact) IsClosing() bool { return f.Module == AuditModule && f.Kind == ledgerchain.KindClosing }
+
 // Actor returns the user who caused the entry, "" for nobody.
 func (f *Fact) Actor() store.ID { return store.ID(memberText(f.Private, "actor")) }
 

@@ -39,6 +39,13 @@ func ShowPeriod(p *book.Period) PeriodView {
 	return view
 }
 
+// PeriodOfEntry shows the closing whose root a chain entry has.
+func PeriodOfEntry(f *ledger.Fact) PeriodView {
+	digits, _ := ledgerchain.Member(f.Private, "accounts")
+	accounts, _ := ledgerchain.ParseInt(digits)
+	return PeriodView{Through: f.PrivateText("through"), Root: new(f.PrivateText("root")), Entry: new(f.ID), Accounts: uint64(accounts), ClosedAt: api.Time(f.Entry.Time)}
+}
+
 // Close closes a ledger through a day, and waits a while for the root. The route must say that it Follows.
 func Close(c *api.Call, s api.Services, l book.Ledger, through ledger.Day) (PeriodView, error) {
 	offset, err := OffsetAt(l.Zone, c.Time())

@@ -6,16 +6,10 @@ import (
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
-	"coffer/ledgerchain"
 )
 
 // OfCreatedLedger reports whether an entry is one of the ledger API: a transaction, or without legs a new account.
 func OfCreatedLedger(f *ledger.Fact) bool { return f.Module == book.Platform }
-
-// IsClosing reports whether an entry has the root of a closed period.
-func IsClosing(f *ledger.Fact) bool {
-	return f.Module == ledger.AuditModule && f.Kind == ledgerchain.KindClosing
-}
 
 // BookTexts are what a client of a ledger has written about an account or a transaction.
 type BookTexts struct {

@@ -16,7 +16,7 @@ func entryPath(f *ledger.Fact) string { return Path("ledger", f.Entry.Index+1) }
 // EntryTenant says in whose books an entry is. What moves no money and has no actor is
 // the main tenant's, whose API shows the chain.
 func EntryTenant(r store.Reader, f *ledger.Fact) string {
-	if len(f.Legs) == 0 && OfCreatedLedger(f) || IsClosing(f) {
+	if len(f.Legs) == 0 && OfCreatedLedger(f) || f.IsClosing() {
 		return f.PrivateText("ledger")
 	}
 	if len(f.Legs) == 0 {
@@ -28,7 +28,7 @@ func EntryTenant(r store.Reader, f *ledger.Fact) string {
 
 // seesEntry shows an accountant only what belongs to the books: no note of a customer, no act of staff.
 func (v *Visit) seesEntry(f *ledger.Fact) bool {
-	if len(f.Legs) > 0 || OfCreatedLedger(f) || IsClosing(f) {
+	if len(f.Legs) > 0 || OfCreatedLedger(f) || f.IsClosing() {
 		return v.SeesBooks(EntryTenant(v.View, f))
 	}
 	return v.Sees(EntryTenant(v.View, f))

@@ -11,6 +11,7 @@ import (
 	"github.com/alecthomas/kong"
 
 	"coffer/fsm/ledger"
+	"coffer/http/admin"
 	"coffer/http/books"
 	"coffer/node/display"
 	"coffer/node/exit"
@@ -56,6 +57,13 @@ type exportFlags struct {
 	Policy   string `placeholder:"FILE" help:"With --snapshot: file with the trusted keys, as coffer audit policy prints it."`
 }
 
+func (f exportFlags) check() error {
+	if (f.Snapshot == "") != (f.Policy == "") {
+		return exit.Usage{Err: errors.New("--snapshot and --policy must be given together")}
+	}
+	return nil
+}
+
 // days reads the period.
 func (f reportFlags) days() (from, to ledger.Day, err error) {
 	if f.Month != "" {
@@ -83,8 +91,8 @@ func (f reportFlags) print(ctx context.Context, b *booksCommand, r books.Request
 	if r.From, r.To, err = f.days(); err != nil {
 		return exit.Usage{Err: err}
 	}
-	if (f.Snapshot == "") != (f.Policy == "") {
-		return exit.Usage{Err: errors.New("--snapshot and --policy must be given together")}
+	if err := f.check(); err != nil {
+		return err
 	}
 	if f.Snapshot != "" {
 		code, err := offline.WriteBooks(ctx, f.Snapshot, f.Policy, r, os.Stdout, os.Stderr)
@@ -200,14 +208,29 @@ func (c closeCommand) closeAll(ctx context.Context, o *operator.Operator) error 
 type periodsCommand struct {
 	Ledger string `required:"" placeholder:"NAME" help:"Ledger whose closings are listed."`
 	JSON   bool   `name:"json" help:"Print JSON."`
+	exportFlags
 }
 
 func (c periodsCommand) Run(ctx context.Context, b *booksCommand) error {
-	all, err := b.operator().Periods(ctx, c.Ledger)
-	switch {
-	case err != nil:
+	if err := c.check(); err != nil {
 		return err
-	case c.JSON:
+	}
+	if c.Snapshot != "" {
+		periods, code, err := offline.ExportedPeriods(ctx, c.Snapshot, c.Policy, c.Ledger, os.Stderr)
+		if code != 0 {
+			return coded{code, err}
+		}
+		return c.print(admin.Periods{Items: periods})
+	}
+	all, err := b.operator().Periods(ctx, c.Ledger)
+	if err != nil {
+		return err
+	}
+	return c.print(all)
+}
+
+func (c periodsCommand) print(all admin.Periods) error {
+	if c.JSON {
 		return display.PrintJSON(os.Stdout, all)
 	}
 	return operator.PrintPeriods(os.Stdout, all.Items...)

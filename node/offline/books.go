@@ -20,6 +20,35 @@ import (
 // coffer verify snapshot. An export that is refused leaves out untouched: its findings go to the
 // terminal, as progress and remarks do.
 func WriteBooks(ctx context.Context, dir, policyFile string, r books.Request, out io.Writer, terminal *os.File) (int, error) {
+	return readExport(ctx, dir, policyFile, terminal, func(b *exportedBooks) error {
+		if err := b.introduce(r.Scope, terminal); err != nil {
+			return err
+		}
+		return display.Document(out, r.Format, func(to io.Writer) error { return r.Write(to, b) })
+	})
+}
+
+// ExportedPeriods verifies an auditor's export and returns the closings of a ledger in it, the oldest first.
+// The exit code and the terminal are as for WriteBooks. The time of a closing is that of its chain entry.
+func ExportedPeriods(ctx context.Context, dir, policyFile, name string, terminal *os.File) (periods []books.PeriodView, code int, err error) {
+	periods = []books.PeriodView{}
+	code, err = readExport(ctx, dir, policyFile, terminal, func(b *exportedBooks) error {
+		err := b.scan("closings", func(f *ledger.Fact) error {
+			if f.IsClosing() && f.PrivateText("ledger") == name {
+				periods = append(periods, books.PeriodOfEntry(f))
+			}
+			return nil
+		})
+		if err != nil || len(periods) > 0 {
+			return err
+		}
+		return b.introduce(books.Scope{Ledger: name}, io.Discard)
+	})
+	return periods, code, err
+}
+
+// readExport calls read only with an export that it has verified.
+func readExport(ctx context.Context, dir, policyFile string, terminal *os.File, read func(*exportedBooks) error) (int, error) {
 	bar := display.NewProgressBar(terminal)
 	defer bar.Clear()
 	var export *audit.Verified
@@ -34,10 +63,7 @@ func WriteBooks(ctx context.Context, dir, policyFile string, r books.Request, ou
 	b := &exportedBooks{ctx: ctx, export: export, bar: bar, chart: exportedChart{}}
 	err := b.learn()
 	if err == nil {
-		err = b.introduce(r.Scope, terminal)
-	}
-	if err == nil {
-		err = display.Document(out, r.Format, func(to io.Writer) error { return r.Write(to, b) })
+		err = read(b)
 	}
 	if err != nil {
 		return audit.ExitUsage, err

@@ -15,7 +15,7 @@ func entryContent(v *console.Visit, f *ledger.Fact) (console.Content, bool) {
 	switch {
 	case console.OfCreatedLedger(f):
 		return bookEntry(v, f), true
-	case console.IsClosing(f):
+	case f.IsClosing():
 		return closingEntry(f), true
 	}
 	return console.Content{}, false
