@@ -7,12 +7,13 @@ import (
 	"coffer/fsm/identity"
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
+	"coffer/fsm/screening"
 	"coffer/http/console"
 	"coffer/http/console/tasks"
 	"coffer/store"
 )
 
-// freezeBlocks offer to freeze or thaw an account of a created ledger.
+// freezeBlocks say what stops an account of a created ledger, and offer to freeze or thaw it.
 func freezeBlocks(v *console.Visit, l book.Ledger, name string, a *ledger.Account) []console.Block {
 	var acts []console.Ask
 	if !l.BuiltIn() && a.Flags&ledger.Closed == 0 && tasks.May(v, book.ChangeAccount) {
@@ -22,7 +23,21 @@ func freezeBlocks(v *console.Visit, l book.Ledger, name string, a *ledger.Accoun
 		}
 		acts = append(acts, desk.Ask(v, open, clerk.TaskOf(l.Name, book.ChangeAccount, change), tasks.NoteField("Reason", false)))
 	}
-	return desk.Blocks(v, clerk.AccountSubject(a.ID), acts...)
+	return append(stopNotices(v, a), desk.Blocks(v, clerk.AccountSubject(a.ID), acts...)...)
+}
+
+// stopNotices link to the cases that stop an account. Readers who may not know of a case get none.
+func stopNotices(v *console.Visit, a *ledger.Account) (notices []console.Block) {
+	for _, party := range book.PartiesOf(v.View, a.ID) {
+		subject, _ := screening.SubjectOf(v.View, party)
+		c, _ := screening.CaseOf(v.View, subject.Case)
+		if subject.Standing == screening.Clear || !v.SeesCase(&c) {
+			continue
+		}
+		link := console.Link(console.Path("cases", c.ID), "Open the case")
+		notices = append(notices, console.Notice{Tone: console.LookAt, Title: "Screening stops this account", Text: console.Text("Only a decision on its case ends that. %v", link)})
+	}
+	return notices
 }
 
 func describeFreeze(v *console.Visit, t *clerk.Task) tasks.Description {

@@ -97,6 +97,11 @@ func TestThePartiesAndPaymentsOfALedgerHaveCases(t *testing.T) {
 	shop.Posts("/screenings", object{"type": "company", "name": "Brindlewick Shipping", "account": iban, "reference": "pay-17"})
 
 	caseOf(b.olga, "Party temur").Reads("Ledger API: shop", "Born 1971-04-02 1971-04-02", "the dates of birth agree", "customers:temur has 12.50 EUR")
+	const account = "/console/ledgers/shop/accounts/customers:temur"
+	b.Grants(b.Dana, identity.Treasurer)
+	b.Enters(b.Dana).Get(account).Reads("Frozen").Lacks("Screening stops", "Open the case")
+	b.Grants(b.Timur, identity.Auditor)
+	b.Enters(b.Timur).Get(account).Reads("Screening stops this account").Follows("Open the case").Reads("Party temur")
 	b.decide("Payment pay-17", "Reject the payment").Reads("Rejected. The payment is forbidden", "Not filed")
 }
 
