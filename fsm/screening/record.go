@@ -56,24 +56,42 @@ func isInRounds(r store.Reader, subject Ref, height uint64) bool {
 // Evidence returns the heights of the entries that say how a subject stood at a height: its last check or, for a customer, a
 // later round; the decisions on it; and the imports that have begun their sets. It is empty if nothing had screened the subject.
 func Evidence(r store.Reader, subject Ref, height uint64) (heights []uint64) {
-	var checks []record
 	for _, earlier := range recordsBelow(r, subject.ID, height) {
 		if earlier.Set == 0 && len(heights) < maxKept {
 			heights = append(heights, earlier.Height)
 		}
-		if earlier.Set != 0 && len(checks) == 0 {
+	}
+	for _, check := range lastChecks(r, subject, height) {
+		v, _ := VersionAt(r, check.Set)
+		heights = append(heights, check.Height, v.Height)
+	}
+	return heights
+}
+
+// lastChecks returns the last check of a subject below a height, and then a later round that has covered it. Either may be missing.
+func lastChecks(r store.Reader, subject Ref, height uint64) (checks []record) {
+	for _, earlier := range recordsBelow(r, subject.ID, height) {
+		if earlier.Set != 0 {
 			checks = append(checks, earlier)
+			break
 		}
 	}
 	round, _ := store.Collect(recordsBelow(r, everybody, height), 1)
 	if len(round) > 0 && isInRounds(r, subject, height) && (len(checks) == 0 || round[0].Height > checks[0].Height) {
 		checks = append(checks, round[0])
 	}
-	for _, check := range checks {
-		v, _ := VersionAt(r, check.Set)
-		heights = append(heights, check.Height, v.Height)
+	return checks
+}
+
+// LastScreened returns the set of the latest check or finished round that has covered a subject, and the height of its chain entry.
+// Both are zero if nothing has screened the subject. A proof would name the same entry.
+func LastScreened(r store.Reader, subject Ref) (set, height uint64) {
+	checks := lastChecks(r, subject, ledgerchain.Size(r)+1)
+	if len(checks) == 0 {
+		return 0, 0
 	}
-	return heights
+	last := checks[len(checks)-1]
+	return last.Set, last.Height
 }
 
 func post(ctx *fsm.Context, event string, members ...ledger.Member) (height uint64, err error) {

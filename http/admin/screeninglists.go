@@ -165,8 +165,9 @@ type Name struct {
 
 // NamesChecked has the hits of each name, in order.
 type NamesChecked struct {
-	Set  uint64           `json:"set"`
-	Hits [][]screener.Hit `json:"hits"`
+	Set            uint64           `json:"set"`
+	Hits           [][]screener.Hit `json:"hits"`
+	ClearedByBirth [][]screener.Hit `json:"clearedByBirth" doc:"The further hits that each name would get without its date of birth"`
 }
 
 func (a *area) checkNames(c *api.Call, in NameCheck) (out NamesChecked, err error) {
@@ -175,6 +176,11 @@ func (a *area) checkNames(c *api.Call, in NameCheck) (out NamesChecked, err erro
 		identifier := list.Identifier{Kind: list.KindOf(n.Name), Text: n.Name}
 		names = append(names, screener.Name{Name: n.Name, Type: n.Type, Birth: n.Birth, Identifiers: []list.Identifier{identifier}})
 	}
-	out.Set, out.Hits, err = a.Screener.Try(c.Context, names, in.Threshold)
+	set, results, err := a.Screener.Try(c.Context, names, in.Threshold)
+	out = NamesChecked{Set: set, Hits: [][]screener.Hit{}, ClearedByBirth: [][]screener.Hit{}}
+	for _, result := range results {
+		out.Hits = append(out.Hits, result.Hits)
+		out.ClearedByBirth = append(out.ClearedByBirth, result.ClearedByBirth)
+	}
 	return out, err
 }

@@ -3,6 +3,7 @@ package command
 import (
 	"context"
 	"errors"
+	"io"
 	"os"
 	"strings"
 
@@ -16,14 +17,15 @@ import (
 
 type screeningCommand struct {
 	running
-	Import   screeningImportCommand `cmd:"" help:"Import a sanctions list. The first one switches screening on. A damaged file changes nothing, and neither does importing the same files again."`
-	Status   screeningStatusCommand `cmd:"" help:"Show the lists, how far re-screening has come, and the rules of monitoring."`
-	Check    screeningCheckCommand  `cmd:"" help:"Match the names in a file against the lists, and store nothing."`
-	Files    screeningFilesCommand  `cmd:"" help:"Save the files of a version of a list as a ZIP."`
-	Case     caseCommand            `cmd:"" help:"List, show and decide cases."`
-	Rules    rulesCommand           `cmd:"" help:"Set the rules of transaction monitoring."`
-	Backtest backtestCommand        `cmd:"" help:"Show which alerts rules would have raised in the past, and change nothing."`
-	Proof    screeningProofCommand  `cmd:"" help:"Print the proof of how a payment was screened, for coffer verify screening."`
+	Import    screeningImportCommand    `cmd:"" help:"Import a sanctions list. The first one switches screening on. A damaged file changes nothing, and neither does importing the same files again."`
+	Status    screeningStatusCommand    `cmd:"" help:"Show the lists, how far re-screening has come, and the rules of monitoring."`
+	Check     screeningCheckCommand     `cmd:"" help:"Match the names in a file against the lists, and store nothing."`
+	Files     screeningFilesCommand     `cmd:"" help:"Save the files of a version of a list as a ZIP."`
+	Customers screeningCustomersCommand `cmd:"" help:"Print as CSV when each customer, party and partner was last screened, and with which result."`
+	Case      caseCommand               `cmd:"" help:"List, show and decide cases."`
+	Rules     rulesCommand              `cmd:"" help:"Set the rules of transaction monitoring."`
+	Backtest  backtestCommand           `cmd:"" help:"Show which alerts rules would have raised in the past, and change nothing."`
+	Proof     screeningProofCommand     `cmd:"" help:"Print the proof of how a payment was screened, for coffer verify screening."`
 }
 
 // jsonLines is the flag of the commands that print one object on a line.
@@ -80,6 +82,15 @@ func (c *screeningStatusCommand) Run(ctx context.Context, s *screeningCommand) e
 		return operator.PrintLine(os.Stdout, status)
 	}
 	return operator.PrintScreeningStatus(os.Stdout, &status)
+}
+
+type screeningCustomersCommand struct{ jsonLines }
+
+func (c *screeningCustomersCommand) Run(ctx context.Context, s *screeningCommand) error {
+	if c.JSON {
+		return s.operator().EachScreenedCustomer(ctx, func(each *admin.ScreenedCustomer) error { return operator.PrintLine(os.Stdout, each) })
+	}
+	return display.Document(os.Stdout, "csv", func(out io.Writer) error { return s.operator().WriteScreenedCustomers(ctx, out) })
 }
 
 type screeningCheckCommand struct {

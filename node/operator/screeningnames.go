@@ -25,6 +25,8 @@ type CheckedName struct {
 	Result string         `json:"result"` // clear, hit or invalid
 	Hits   []screener.Hit `json:"hits"`
 	Reason string         `json:"reason,omitempty"` // why it is invalid
+	// ClearedByBirth has the further hits that the name would get without its date of birth.
+	ClearedByBirth []screener.Hit `json:"clearedByBirth,omitempty"`
 
 	name admin.Name
 }
@@ -34,6 +36,9 @@ func (c *CheckedName) String() string {
 	text := strings.TrimSpace(visible.Sprintf("line %d: %s %s", c.Line, c.Result, c.Reason))
 	for _, h := range c.Hits {
 		text += "\n  " + hitText(&h)
+	}
+	for _, h := range c.ClearedByBirth {
+		text += visible.Sprintf("\n  only the date of birth rules out %s (%s, entry %s)", h.Name, h.List, h.Entry)
 	}
 	return text
 }
@@ -162,12 +167,16 @@ func (c *nameChecker) flush(ctx context.Context) error {
 	if err := c.operator.callWithLongTimeout(ctx, screeningPath+"/check", request, &checked); err != nil {
 		return err
 	}
+	next := 0
 	for _, line := range c.lines {
 		line.Set = checked.Set
 		if line.Reason == "" {
-			line.Hits = checked.Hits[0]
+			line.Hits = checked.Hits[next]
 			line.Result = resultOf(line.Hits)
-			checked.Hits = checked.Hits[1:]
+			if next < len(checked.ClearedByBirth) { // A node of release 0.3 sends none.
+				line.ClearedByBirth = checked.ClearedByBirth[next]
+			}
+			next++
 		} else {
 			c.invalid++
 		}

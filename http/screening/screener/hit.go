@@ -118,18 +118,39 @@ func (l *lists) lookUp(q match.Query, threshold int, among func(list, id string)
 	return hits
 }
 
+// Tried is the result for one name.
+type Tried struct {
+	Hits []Hit
+	// ClearedByBirth has the further hits that the name would get without its date of birth.
+	ClearedByBirth []Hit
+}
+
 // Try matches names, and stores nothing. A threshold of zero stands for the setting.
-func (s *Screener) Try(ctx context.Context, names []Name, threshold int64) (set uint64, hits [][]Hit, err error) {
+func (s *Screener) Try(ctx context.Context, names []Name, threshold int64) (set uint64, results []Tried, err error) {
 	l, basis, err := s.current(ctx, fsm.Linearizable)
 	if err != nil {
 		return 0, nil, err
 	}
-	hits = make([][]Hit, len(names))
-	for i := range names {
-		hits[i] = []Hit{}
-		for _, h := range l.match(&names[i], cmp.Or(threshold, basis.Threshold), nil) {
-			hits[i] = append(hits[i], hitOf(&h))
+	for _, name := range names {
+		results = append(results, l.try(name, cmp.Or(threshold, basis.Threshold)))
+	}
+	return basis.Set, results, nil
+}
+
+func (l *lists) try(name Name, threshold int64) Tried {
+	result := Tried{Hits: []Hit{}, ClearedByBirth: []Hit{}}
+	hits := l.match(&name, threshold, nil)
+	for _, h := range hits {
+		result.Hits = append(result.Hits, hitOf(&h))
+	}
+	if name.Birth == "" {
+		return result
+	}
+	name.Birth = ""
+	for _, h := range l.match(&name, threshold, nil) {
+		if !slices.ContainsFunc(hits, func(kept match.Hit) bool { return kept.Entry == h.Entry }) {
+			result.ClearedByBirth = append(result.ClearedByBirth, hitOf(&h))
 		}
 	}
-	return basis.Set, hits, nil
+	return result
 }

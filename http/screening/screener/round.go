@@ -157,25 +157,41 @@ type placed struct {
 
 // from reads a bounded number of rows behind a place. It returns the place behind them, which is nil at the end of the round.
 func (r *reading) from(place []byte) (rows []placed, next []byte) {
+	seen := 0
+	for at, ref := range walk(stages, r.view, place) {
+		if r.needsCheck(ref) {
+			rows = append(rows, placed{r.subject(ref), at})
+		}
+		seen++
+		if seen == subjectsAtOnce {
+			return rows, at
+		}
+	}
+	return rows, nil
+}
+
+// walk visits the rows of some stages behind a place, which is empty for the beginning. Each row comes with the place behind it.
+func walk(stages []stage, r store.Reader, place []byte) iter.Seq2[[]byte, screening.Ref] {
 	if len(place) == 0 {
 		place = []byte{0}
 	}
-	seen := 0
-	after := store.Cursor(place[1:])
-	for number := int(place[0]); number < len(stages); number++ {
-		for at, ref := range stages[number](r.view, after) {
-			next = append([]byte{byte(number)}, at...)
-			if r.needsCheck(ref) {
-				rows = append(rows, placed{r.subject(ref), next})
+	return func(yield func([]byte, screening.Ref) bool) {
+		after := store.Cursor(place[1:])
+		for number := int(place[0]); number < len(stages); number++ {
+			for at, ref := range stages[number](r, after) {
+				if !yield(append([]byte{byte(number)}, at...), ref) {
+					return
+				}
 			}
-			seen++
-			if seen == subjectsAtOnce {
-				return rows, next
-			}
+			after = nil
 		}
-		after = nil
 	}
-	return rows, nil
+}
+
+// Customers visits the customers, parties and partners that a round checks, behind a place that it has given before.
+// A row that rounds leave out has a zero Ref, so that a caller can bound its work.
+func Customers(r store.Reader, place []byte) iter.Seq2[[]byte, screening.Ref] {
+	return walk(customerStages(), r, place)
 }
 
 // needsCheck leaves out a payment that was checked under this set.

@@ -1,0 +1,92 @@
+package admin
+
+import (
+	"cmp"
+
+	"coffer/fsm"
+	"coffer/fsm/ledger"
+	"coffer/fsm/ledger/book"
+	"coffer/fsm/screening"
+	"coffer/http/api"
+	"coffer/http/screening/screener"
+	"coffer/store"
+)
+
+// ScreenedCustomer says when a customer, a party or a partner was last screened, and how it stands.
+type ScreenedCustomer struct {
+	ID         store.ID         `json:"id"`
+	Kind       screening.Kind   `json:"kind"`
+	Tenant     string           `json:"tenant"`
+	Party      string           `json:"party,omitempty" doc:"The id that the ledger's program has given it, if it is a party"`
+	Status     string           `json:"status" doc:"clear, review or blocked; pending while a check is due; unscreened before the first; withheld for the operator's own account"`
+	Set        uint64           `json:"set,omitzero" doc:"Of its latest check or finished re-screening"`
+	ScreenedAt *api.Time        `json:"screenedAt,omitempty"`
+	Entry      string           `json:"entry,omitempty" doc:"The entry of the hash chain that records that"`
+	Case       store.ID         `json:"case,omitempty" doc:"Its latest case about a list"`
+	CaseStatus screening.Status `json:"caseStatus,omitempty"`
+}
+
+// ScreenedCustomers is one page of them. A page may be empty and still have a next one.
+type ScreenedCustomers struct {
+	Customers []ScreenedCustomer `json:"customers"`
+	Next      api.Cursor         `json:"next,omitzero" doc:"As after, it gives the next page"`
+}
+
+const customersPerPage = 500
+
+type screenedRequest struct {
+	After api.Cursor `query:"after"`
+}
+
+func listScreenedCustomers(c *api.Call, in screenedRequest) (out ScreenedCustomers, err error) {
+	out.Customers = []ScreenedCustomer{}
+	err = c.Read(func(v *store.View) error {
+		if !screening.On(v) {
+			return screening.ErrNoList
+		}
+		seen := 0
+		for place, ref := range screener.Customers(v, in.After.Store()) {
+			if ref.ID != "" {
+				out.Customers = append(out.Customers, screenedCustomer(v, ref, c.Actor()))
+			}
+			seen++
+			if seen == customersPerPage {
+				out.Next = api.Cursor(place)
+				break
+			}
+		}
+		return nil
+	})
+	return out, err
+}
+
+func screenedCustomer(v *store.View, ref screening.Ref, reader fsm.Actor) ScreenedCustomer {
+	party, _ := book.PartyOf(v, ref.ID)
+	row := ScreenedCustomer{ID: ref.ID, Kind: ref.Kind, Tenant: ref.Tenant, Party: party.Name}
+	anyCase := screening.Case{Subject: ref}
+	if !anyCase.Sees(v, reader) { // The row is withheld with or without a case, so that it gives none away.
+		row.Status = "withheld"
+		return row
+	}
+	set, height := screening.LastScreened(v, ref)
+	if height != 0 {
+		check := ledger.FactAt(v, height-1)
+		row.Set = set
+		row.ScreenedAt = new(api.Time(check.Entry.Time))
+		row.Entry = check.ID
+	}
+	subject, _ := screening.SubjectOf(v, ref.ID)
+	if latest, found := screening.CaseOf(v, subject.Case); found {
+		row.Case = latest.ID
+		row.CaseStatus = latest.Status
+	}
+	switch {
+	case subject.Standing == screening.Clear && subject.Due != 0:
+		row.Status = "pending"
+	case subject.Standing == screening.Clear && height == 0:
+		row.Status = "unscreened"
+	default:
+		row.Status = cmp.Or(string(subject.Standing), "clear")
+	}
+	return row
+}
