@@ -25,7 +25,7 @@ const adviceOnQuorum = "The file may have been fetched before your witnesses cos
 const adviceOnOrder = "The older checkpoint goes first. If you gave them in that order, the history was rolled back."
 
 // adviceOnContent explains a commitment_mismatch, whose hashes mean nothing to a reader.
-const adviceOnContent = "The content of this entry, in the folder openings, is not what the company has signed. It was changed or damaged afterwards."
+const adviceOnContent = "The content of this entry is not what the company has signed. It was changed or damaged afterwards."
 
 // unknownSigners returns the signatures of a note that was refused only because the policy has
 // none of its keys.

@@ -57,6 +57,12 @@ func TestAFileOfAnotherCompanyIsRefusedWithTheNameThatItClaims(t *testing.T) {
 	expect(t, VerifyReceipt(policy, fileWith(t, receipt.Append(nil))), ExitSignature, `only keys that the policy lacks, under the names "stranger.example"`)
 }
 
+func TestAChangedEntryIsRefusedInWordsThatNeedNoHashes(t *testing.T) {
+	receipt := newHistory(5).receipt(2)
+	receipt.Opening[31]++
+	expect(t, VerifyReceipt(policy, fileWith(t, receipt.Append(nil))), ExitChain, "is not what the company has signed")
+}
+
 func TestAMissingCosignatureIsRefusedWithTheWayToGetIt(t *testing.T) {
 	h := newHistory(5)
 	h.witnesses = nil
