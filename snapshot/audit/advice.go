@@ -24,8 +24,19 @@ const adviceOnQuorum = "The file may have been fetched before your witnesses cos
 // adviceOnOrder is for two checkpoints of which the first is the larger.
 const adviceOnOrder = "The older checkpoint goes first. If you gave them in that order, the history was rolled back."
 
-// adviceOnContent explains a commitment_mismatch, whose hashes mean nothing to a reader.
-const adviceOnContent = "The content of this entry is not what the company has signed. It was changed or damaged afterwards."
+// meanings say in plain words what a reason means, where its finding shows only hashes and numbers.
+var meanings = map[string]string{
+	"commitment_mismatch": "The content of this entry is not what the company has signed. It was changed or damaged afterwards.",
+	"file_mismatch":       "This file is not the one that the company has signed. It was changed or damaged afterwards.",
+	"fork":                "The two histories are not shown to be one: the later does not begin with the earlier. Keep all files as evidence.",
+	"rollback":            "This history is shorter than the one that you have seen before. Either these files are older, or entries were removed.",
+}
+
+// Meanings of findings whose reason has several causes.
+const (
+	meaningOfUnknownKeys = "Another installation has signed this file, or a key that you were not given."
+	meaningOfMissingFile = "A file is missing. Check the path, and that the copy is complete."
+)
 
 // unknownSigners returns the signatures of a note that was refused only because the policy has
 // none of its keys.

@@ -63,6 +63,35 @@ func TestAChangedEntryIsRefusedInWordsThatNeedNoHashes(t *testing.T) {
 	expect(t, VerifyReceipt(policy, fileWith(t, receipt.Append(nil))), ExitChain, "is not what the company has signed")
 }
 
+func TestARefusedSnapshotIsExplainedInPlainWords(t *testing.T) {
+	pin := fileWith(t, newHistory(5).export(5).Signed)
+	fork := newHistory(4).append("note", "{}")
+	withoutManifest := newHistory(5).files()
+	delete(withoutManifest, manifestFile)
+	expect(t, verify(t, Snapshot{Dir: newHistory(4).files(), Pin: pin}), ExitPin, "these files are older, or entries were removed.\nREFUSED")
+	expect(t, verify(t, Snapshot{Dir: fork.files(), Pin: pin}), ExitPin, "Keep all files as evidence.\nREFUSED")
+	expect(t, verify(t, Snapshot{Dir: fork.files(), Pin: fileWith(t, nil)}), ExitSignature, "This file is empty.")
+	expect(t, verify(t, Snapshot{Dir: withoutManifest}), ExitUsage, "A file is missing.")
+}
+
+func TestThePinOfAnotherInstallationIsNamed(t *testing.T) {
+	other := newHistory(9)
+	other.origin = "other.example"
+	both := must(ParsePolicy([]byte(logLine(other.origin) + policyText)))
+	report := Snapshot{Dir: newHistory(5).files(), Policy: both, Pin: fileWith(t, other.export(9).Signed)}.Verify(t.Context())
+	expect(t, report, ExitPin, "Your pin is of other.example, and this snapshot is of "+ledgerID+".")
+}
+
+func TestAPolicyAndAPinThatWereSavedOnWindowsAreRead(t *testing.T) {
+	onWindows := func(text string) string { return fileWith(t, []byte("\ufeff"+strings.ReplaceAll(text, "\n", "\r\n"))) }
+	saved, refusal := ReadPolicy(onWindows(policyText))
+	if saved == nil {
+		t.Fatal(refusal.Finding)
+	}
+	pin := onWindows(string(newHistory(5).export(3).Signed))
+	expect(t, Snapshot{Dir: newHistory(5).files(), Policy: saved, Pin: pin}.Verify(t.Context()), ExitOK, "moved from 3 to 5")
+}
+
 func TestAMissingCosignatureIsRefusedWithTheWayToGetIt(t *testing.T) {
 	h := newHistory(5)
 	h.witnesses = nil

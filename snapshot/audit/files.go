@@ -48,6 +48,13 @@ func readGiven(path string) ([]byte, *Finding) {
 	return readBounded(file, path, new(bytes.Buffer))
 }
 
+// readKept is readGiven for a text that the auditor keeps, and may have saved on Windows.
+func readKept(path string) ([]byte, *Finding) {
+	text, wrong := readGiven(path)
+	text = bytes.TrimPrefix(text, []byte("\ufeff"))
+	return bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")), wrong
+}
+
 func readBounded(file io.Reader, path string, buffer *bytes.Buffer) ([]byte, *Finding) {
 	buffer.Reset()
 	if _, err := buffer.ReadFrom(io.LimitReader(file, maxFile+1)); err != nil {
@@ -61,7 +68,7 @@ func readBounded(file io.Reader, path string, buffer *bytes.Buffer) ([]byte, *Fi
 
 // ReadPolicy reads a policy file. If it cannot, the report says why.
 func ReadPolicy(path string) (*Policy, *Report) {
-	text, wrong := readGiven(path)
+	text, wrong := readKept(path)
 	if wrong == nil {
 		policy, err := ParsePolicy(text)
 		if err == nil {

@@ -20,11 +20,14 @@ func (v *verification) readPin() (ledgerchain.Checkpoint, *Finding) {
 
 // readEarlier reads a checkpoint that the auditor has kept.
 func (p *Policy) readEarlier(path string) (ledgerchain.Checkpoint, *Finding) {
-	signed, wrong := readGiven(path)
+	signed, wrong := readKept(path)
 	if wrong != nil {
 		return ledgerchain.Checkpoint{}, wrong
 	}
 	c, wrong := p.openCheckpoint(path, signed)
+	if wrong != nil && len(signed) == 0 {
+		wrong.advise("This file is empty. Put back your copy of the last audit's checkpoint.")
+	}
 	return c.Checkpoint, wrong
 }
 
@@ -39,14 +42,24 @@ func (v *verification) checkPin() (string, *Finding) {
 	case v.pinned.Origin == "":
 		note = fmt.Sprintf("none yet: set to %d", v.manifest.size)
 	case v.pinned.Size > v.manifest.size:
-		return "", rollback(v.pinned.Size, v.manifest.size)
+		return "", rollback(v.pinned.Size, v.manifest.size).advise(v.adviceOnPin())
 	case v.pinnedRoot() != v.pinned.Root:
-		return "", found(ExitPin, "fork", describeTree(v.pinned.Size, v.pinned.Root), v.pinnedRoot())
+		return "", found(ExitPin, "fork", describeTree(v.pinned.Size, v.pinned.Root), v.pinnedRoot()).advise(v.adviceOnPin())
+	case v.pinned.Size == v.manifest.size:
+		note += ": these files have nothing that is newer than your pin"
 	}
 	if err := osfile.Replace(v.Pin, v.signed); err != nil {
 		return "", failedIO(err)
 	}
 	return note, nil
+}
+
+// adviceOnPin is empty unless the pin and the snapshot are of different installations.
+func (v *verification) adviceOnPin() string {
+	if isOriginOf(v.manifest.ledgerID, v.pinned.Origin) {
+		return ""
+	}
+	return fmt.Sprintf("Your pin is of %s, and this snapshot is of %s. Keep a pin for each installation.", v.pinned.Origin, v.manifest.ledgerID)
 }
 
 // pinnedRoot is the root that the entries give at the size of the pin.

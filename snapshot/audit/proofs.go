@@ -65,7 +65,7 @@ func (c *receiptCheck) checkContent() (string, *Finding) {
 		return "content not shown", nil
 	}
 	if commit := ledgerchain.Commitment(row.Blind(), row.Payload()); commit != c.entry.Commit {
-		return "", found(ExitChain, string(ledgerchain.CommitmentMismatch), c.entry.Commit, commit).at(c.Index).advise(adviceOnContent)
+		return "", found(ExitChain, string(ledgerchain.CommitmentMismatch), c.entry.Commit, commit).at(c.Index)
 	}
 	if err := ledgerchain.CheckCanonical(row.Payload()); err != nil {
 		return "", found(ExitChain, string(ledgerchain.PayloadNotCanonical), "canonical JSON", err).at(c.Index)

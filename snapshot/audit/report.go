@@ -2,8 +2,10 @@ package audit
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"strings"
 
 	"coffer/ledgerchain"
@@ -63,21 +65,28 @@ type Finding struct {
 	Index    *uint64 `json:"index,omitempty"` // of the first bad entry
 	Expected string  `json:"expected"`
 	Found    string  `json:"found"`
-	Advice   string  `json:"advice,omitempty"` // an honest cause to rule out first
+	Meaning  string  `json:"meaning,omitempty"` // in plain words
+	Advice   string  `json:"advice,omitempty"`  // an honest cause to rule out first
 
 	code     int
 	mistaken bool // the file is not of the kind that the command verifies
 }
 
 func found(code int, reason string, expected, actual any) *Finding {
-	return &Finding{code: code, Reason: reason, Expected: fmt.Sprint(expected), Found: fmt.Sprint(actual)}
+	return &Finding{code: code, Reason: reason, Expected: fmt.Sprint(expected), Found: fmt.Sprint(actual), Meaning: meanings[reason]}
 }
 
 func damaged(file string, cause any) *Finding {
 	return found(ExitDamaged, "damaged_file", "a well-formed file", cause).in(file)
 }
 
-func failedIO(err error) *Finding { return found(ExitUsage, "io", "access to the file", err) }
+func failedIO(err error) *Finding {
+	wrong := found(ExitUsage, "io", "access to the file", err)
+	if errors.Is(err, fs.ErrNotExist) {
+		wrong.Meaning = meaningOfMissingFile
+	}
+	return wrong
+}
 
 func (f *Finding) in(file string) *Finding {
 	f.File = file
@@ -151,6 +160,9 @@ func (r *Report) Print(out io.Writer) error {
 	}
 	if len(r.Screened) > 1 {
 		visible.Fprintln(&text, customersCaveat)
+	}
+	if r.Finding != nil && r.Finding.Meaning != "" {
+		visible.Fprintln(&text, r.Finding.Meaning)
 	}
 	if r.Finding != nil && r.Finding.Advice != "" {
 		visible.Fprintln(&text, r.Finding.Advice)

@@ -120,9 +120,6 @@ func (s *stretch) add(index uint64, entry, opening []byte) {
 		wrong := found(ExitChain, string(fault.Reason), fault.Expected, fault.Found).at(index)
 		switch fault.Reason {
 		case ledgerchain.CommitmentMismatch, ledgerchain.PayloadNotCanonical:
-			if fault.Reason == ledgerchain.CommitmentMismatch {
-				wrong.advise(adviceOnContent)
-			}
 			s.opening, opening = cmp.Or(s.opening, wrong), nil
 		case ledgerchain.EntryHashMismatch:
 			s.keyed = wrong

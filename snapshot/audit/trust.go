@@ -20,6 +20,7 @@ func (p *Policy) open(file string, signed []byte) (*note.Note, *Finding) {
 		wrong := found(ExitSignature, "bad_signature", "a signature by a key of the policy", err)
 		if len(unknown) > 0 {
 			wrong.Found = "only keys that the policy lacks, under the names " + namesOfSigners(unknown)
+			wrong.Meaning = meaningOfUnknownKeys
 		}
 		return nil, wrong.in(file).advise(p.adviceOnPolicy(unknown))
 	}

@@ -16,8 +16,9 @@ import (
 func TestThePinFollowsAGrowingLedger(t *testing.T) {
 	h, pin := newHistory(1100), filepath.Join(t.TempDir(), "pin")
 	words := "none yet: set to"
-	for _, size := range []int{0, 1, 1, 255, 256, 257, 512, 700, 1100} {
+	for _, size := range []int{0, 1, 255, 256, 257, 512, 700, 1100} {
 		expect(t, verify(t, Snapshot{Dir: filesOf(h.export(size)), Pin: pin}), ExitOK, fmt.Sprintln(words, size))
+		expect(t, verify(t, Snapshot{Dir: filesOf(h.export(size)), Pin: pin}), ExitOK, "nothing that is newer than your pin")
 		words = fmt.Sprintf("moved from %d to", size)
 	}
 	h.origin += "/e2"
