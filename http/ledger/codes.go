@@ -45,7 +45,7 @@ var codes = api.Codes{
 	"insufficient_funds":     {Message: "The account has too little available."},
 	"ceiling_exceeded":       {Message: "The balance would exceed the account's ceiling."},
 	"assertion_failed":       {Message: "The account would not have the asserted balance."},
-	"reference_conflict":     {Message: "Something with other facts has this reference."},
+	"reference_conflict":     {Message: "This reference has been used with different content."},
 	"already_reversed":       {Message: "The transaction is reversed already."},
 	"period_closed":          {Message: "The books are closed for this date."},
 	"period_not_found":       {Message: "No closed period ends with this day."},

@@ -34,6 +34,9 @@ func (m *annotated) Check() *api.Violation {
 	if !ok {
 		pairs, ok = decodePairs(m.Metadata)
 	}
+	if !ok {
+		return &api.Violation{Field: "metadata", Reason: "must have only strings as values"}
+	}
 	for name, value := range pairs {
 		ok = ok && books.FitsPair(name, value)
 	}

@@ -27,7 +27,7 @@ func (c clientCommand) Run(build Build) error {
 	for i, word := range install {
 		install[i] = shellWord(word)
 	}
-	_, _ = visible.Fprintf(os.Stderr, "The client is in %s. Install it with:\n", c.Dir)
+	_, _ = visible.Fprintf(os.Stderr, "The client is in the folder \"%s\". Install it with:\n", c.Dir)
 	_, err = visible.Fprintf(os.Stdout, "%s\n", strings.Join(install, " "))
 	return err
 }
