@@ -143,13 +143,20 @@ func decide(ctx *fsm.Context, d Decision) (Case, error) {
 	return c, c.tellSubject(ctx)
 }
 
+// nameOfActor is a user's id, or an operator's account.
+func nameOfActor(ctx *fsm.Context) string {
+	if ctx.Actor.Kind == fsm.Operator {
+		return cmp.Or(ctx.Actor.From, ctx.Actor.ID)
+	}
+	return ctx.Actor.ID
+}
+
 // madeBy names who decides. Where an operator has asked before, the reason is theirs.
 func (d Decision) madeBy(ctx *fsm.Context) Decided {
-	made := Decided{Verdict: d.Verdict, Reason: d.Reason, By: ctx.Actor.ID, Second: string(ctx.Approver), At: ctx.Now}
+	made := Decided{Verdict: d.Verdict, Reason: d.Reason, By: nameOfActor(ctx), Second: string(ctx.Approver), At: ctx.Now}
 	if ctx.Actor.Kind != fsm.Operator {
 		return made
 	}
-	made.By = cmp.Or(ctx.Actor.From, ctx.Actor.ID)
 	made.Reason = ctx.Reason
 	w, waits := approval.Wanted(ctx, fsm.Danger{Command: Decide.Name, Payload: store.Encode(&d)}, ctx.Now)
 	if waits {

@@ -80,6 +80,9 @@ func fileReport(ctx *fsm.Context, f Filing) (Case, error) {
 	filed.ID = ctx.NewID("rpt")
 	filed.Status = regulatory.Filed
 	filed.CreatedAt = ctx.Now
+	if ctx.Version >= 4 {
+		filed.CreatedBy = store.ID(nameOfActor(ctx))
+	}
 	filed.Filing.Filed = true
 	filed.Filing.Reference = f.Reference
 	filed.Filing.Supersedes = draft.ID

@@ -34,6 +34,7 @@ func TestAReportIsFiledOnce(t *testing.T) {
 	filing := screening.Filing{Case: blocked.ID, Reference: "sealed number"}
 	filed := o.reportOf(bank.By(o.Bank, o.olga, screening.FileReport, filing))
 	o.Equal([]any{filed.Status, filed.Filing.Reference, filed.Filing.Supersedes}, []any{regulatory.Filed, "sealed number", draft.ID})
+	o.Equal(filed.CreatedBy, store.ID(o.olga.ID))
 	_ = refuses(o.Bank, o.olga, screening.FileReport, filing, screening.ErrNoDraft)
 }
 

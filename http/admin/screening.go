@@ -5,6 +5,7 @@ import (
 
 	"coffer/fsm"
 	"coffer/fsm/identity"
+	"coffer/fsm/ledger"
 	"coffer/fsm/screening"
 	"coffer/http/api"
 	"coffer/http/books"
@@ -55,7 +56,7 @@ func (a *area) screeningRoutes() []api.Route {
 		api.Post("/screening/import", a.importList, importing),
 		api.Get("/screening/lists/{name}/files", a.listFiles, files),
 		api.Post("/screening/check", a.checkNames, checking),
-		api.Get("/screening/customers", listScreenedCustomers, spec("When each customer was last screened, and how it stands", screening.ErrNoList)),
+		api.Get("/screening/customers", listScreenedCustomers, spec("When each customer was last screened, and how it stands", screening.ErrNoList, ledger.ErrNotReady)),
 		api.Get("/screening/cases", a.listCases, spec("Cases, newest first")),
 		api.Get("/screening/cases/{id}", a.showCase, spec("One case", screening.ErrNoCase)),
 		api.Post("/screening/cases/{id}/decide", a.decideCase, deciding),

@@ -18,6 +18,7 @@ type ScreenedCustomer struct {
 	Kind       screening.Kind   `json:"kind"`
 	Tenant     string           `json:"tenant"`
 	Party      string           `json:"party,omitempty" doc:"The id that the ledger's program has given it, if it is a party"`
+	Account    string           `json:"account,omitempty" doc:"The name of a liability account that has no party, so that nothing screens its holder"`
 	Status     string           `json:"status" doc:"clear, review or blocked; pending while a check is due; unscreened before the first; withheld for the operator's own account"`
 	Set        uint64           `json:"set,omitzero" doc:"Of its latest check or finished re-screening"`
 	ScreenedAt *api.Time        `json:"screenedAt,omitempty"`
@@ -44,6 +45,9 @@ func listScreenedCustomers(c *api.Call, in screenedRequest) (out ScreenedCustome
 		if !screening.On(v) {
 			return screening.ErrNoList
 		}
+		if !ledger.Listed(v) {
+			return ledger.ErrNotReady
+		}
 		seen := 0
 		for place, ref := range screener.Customers(v, in.After.Store()) {
 			if ref.ID != "" {
@@ -61,6 +65,9 @@ func listScreenedCustomers(c *api.Call, in screenedRequest) (out ScreenedCustome
 }
 
 func screenedCustomer(v *store.View, ref screening.Ref, reader fsm.Actor) ScreenedCustomer {
+	if ref.Kind == screener.AccountWithoutParty {
+		return ScreenedCustomer{ID: ref.ID, Kind: ref.Kind, Tenant: ref.Tenant, Account: ledger.NameOf(v, ref.ID), Status: "unscreened"}
+	}
 	party, _ := book.PartyOf(v, ref.ID)
 	row := ScreenedCustomer{ID: ref.ID, Kind: ref.Kind, Tenant: ref.Tenant, Party: party.Name}
 	anyCase := screening.Case{Subject: ref}

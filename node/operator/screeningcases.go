@@ -117,6 +117,9 @@ func PrintCase(out io.Writer, c *admin.Case) error {
 	if r := c.Report; r != nil {
 		lines = append(lines, joinKnown(", ", "report: "+string(r.ID), string(r.Status), "due at "+r.DueAt.Store().String(), r.Reference))
 	}
+	if r := c.Report; r != nil && r.FiledAt != 0 {
+		lines = append(lines, joinKnown(" by ", "recorded as filed at "+r.FiledAt.Store().String(), r.FiledBy))
+	}
 	for _, w := range c.Waiting {
 		lines = append(lines, fmt.Sprintf("waits: %s, asked by %s as %s", w.Decision, w.AskedBy, w.Approval))
 	}

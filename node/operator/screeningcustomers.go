@@ -13,7 +13,8 @@ import (
 	"coffer/http/api"
 )
 
-// EachScreenedCustomer visits every customer, party and partner that screening covers. It reads them page by page,
+// EachScreenedCustomer visits every customer, party and partner that screening covers, and each account of a ledger that
+// it does not cover. It reads them page by page,
 // so later rows may show a later state.
 func (o *Operator) EachScreenedCustomer(ctx context.Context, visit func(*admin.ScreenedCustomer) error) error {
 	query := url.Values{}
@@ -37,7 +38,7 @@ func (o *Operator) EachScreenedCustomer(ctx context.Context, visit func(*admin.S
 // WriteScreenedCustomers writes them as CSV. It writes nothing if the first page is refused.
 func (o *Operator) WriteScreenedCustomers(ctx context.Context, out io.Writer) error {
 	file := csv.NewWriter(out)
-	err := file.Write([]string{"id", "kind", "tenant", "party", "status", "set", "screenedAt", "entry", "case", "caseStatus"})
+	err := file.Write([]string{"id", "kind", "tenant", "party", "status", "set", "screenedAt", "entry", "case", "caseStatus", "account"})
 	if err != nil {
 		return err
 	}
@@ -58,5 +59,7 @@ func customerCells(c *admin.ScreenedCustomer) []string {
 		set = strconv.FormatUint(c.Set, 10)
 		screenedAt = c.ScreenedAt.Store().String()
 	}
-	return []string{string(c.ID), string(c.Kind), api.Cell(c.Tenant), api.Cell(c.Party), c.Status, set, screenedAt, c.Entry, string(c.Case), string(c.CaseStatus)}
+	return []string{
+		string(c.ID), string(c.Kind), api.Cell(c.Tenant), api.Cell(c.Party), c.Status, set, screenedAt, c.Entry, string(c.Case), string(c.CaseStatus), api.Cell(c.Account),
+	}
 }

@@ -127,6 +127,13 @@ func history(v *console.Visit, c *cases.Case, wishes []approval.Wish) console.Se
 		}
 		t.Add(store.Time(d.At), console.Text("<b>%v</b> by %v<br>%v", verdicts[d.Decision].done, by, console.Typed(d.Reason)))
 	}
+	if r := c.Report; r != nil && r.FiledAt != 0 {
+		filed := console.HTML("<b>Report recorded as filed</b>")
+		if r.FiledBy != "" {
+			filed += console.Text(" by %v", officerName(v, r.FiledBy))
+		}
+		t.Add(store.Time(r.FiledAt), filed)
+	}
 	table := console.Table{Columns: []console.Column{console.Main("What"), console.State("When")}}
 	for _, step := range t {
 		table.Add(step.What, v.Time(step.At))

@@ -72,6 +72,8 @@ type Report struct {
 	Status    regulatory.ReportStatus `json:"status" doc:"draft or filed"`
 	DueAt     api.Time                `json:"dueAt,omitzero"`
 	Reference string                  `json:"reference,omitempty" doc:"The authority's number"`
+	FiledAt   api.Time                `json:"filedAt,omitzero" doc:"When it was recorded as filed"`
+	FiledBy   string                  `json:"filedBy,omitempty" doc:"An officer's id, or an operator's account. Release 0.3 did not keep it"`
 }
 
 // Show decrypts a case.
@@ -95,6 +97,10 @@ func Show(r store.Reader, people *personal.Reader, c *screening.Case) Case {
 	}
 	if report := c.ReportOf(r); report.ID != "" {
 		shown.Report = &Report{ID: report.ID, Status: report.Status, DueAt: api.Time(report.Deadline()), Reference: people.Text(report.Filing.Reference)}
+		if report.Status == regulatory.Filed {
+			shown.Report.FiledAt = api.Time(report.CreatedAt)
+			shown.Report.FiledBy = string(report.CreatedBy)
+		}
 	}
 	return shown
 }

@@ -3,6 +3,7 @@ package screener
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"time"
 
 	"coffer/fsm"
@@ -34,8 +35,8 @@ func importRulesOf(r store.Reader, l *list.List, before *screening.Version) impo
 	return rules
 }
 
-// checkAge refuses files that are older than the list's, unless the operator insists. OFAC's files state no date, so
-// only those are known to be older that the list has had before.
+// checkAge refuses files that are older than the list's, unless the operator insists. OFAC's files state no date. They count as
+// older if the list has had them before, or if they lack its newest entry, since OFAC numbers its entries upwards.
 func (rules importRules) checkAge(old, fresh *list.List, insists bool) (isOlder bool, err error) {
 	var reason string
 	switch {
@@ -45,6 +46,8 @@ func (rules importRules) checkAge(old, fresh *list.List, insists bool) (isOlder 
 		reason = fmt.Sprintf("they are of %s, and the list is of %s", fresh.Published.Format(time.DateTime), old.Published.Format(time.DateTime))
 	case fresh.Published.IsZero() && rules.repeats != 0:
 		reason = fmt.Sprintf("they are those of version %d", rules.repeats)
+	case fresh.Format == old.Format && newestOfOFAC(fresh) < newestOfOFAC(old):
+		reason = fmt.Sprintf("their highest entry is %d, and that of the list is %d, which OFAC may also have delisted", newestOfOFAC(fresh), newestOfOFAC(old))
 	default:
 		return false, nil
 	}
@@ -52,6 +55,18 @@ func (rules importRules) checkAge(old, fresh *list.List, insists bool) (isOlder 
 		return false, ErrOlder.With(fsm.Text("reason", reason))
 	}
 	return true, nil
+}
+
+// newestOfOFAC is the highest number of an entry. It is zero for a list of anybody else.
+func newestOfOFAC(l *list.List) (highest int) {
+	if l.Format != list.SDN && l.Format != list.NonSDN {
+		return 0
+	}
+	for i := range l.Entries {
+		number, _ := strconv.Atoi(l.Entries[i].ID) // An id that is no number counts as zero.
+		highest = max(highest, number)
+	}
+	return highest
 }
 
 // compare counts what a version changes. Aliases that go with their entry count as lost too.

@@ -38,6 +38,9 @@ func TestAnotherBirthOrTypeNarrowsAnEntry(t *testing.T) {
 
 func TestOlderFilesReplaceAListOnlyIfTheOperatorInsists(t *testing.T) {
 	of := func(day int) *list.List { return &list.List{Published: time.Date(2026, 3, day, 0, 0, 0, 0, time.UTC)} }
+	upTo := func(format, id string) *list.List {
+		return &list.List{Format: format, Entries: []list.Entry{{ID: id}, {ID: "36"}}}
+	}
 	for name, c := range map[string]struct {
 		rules      importRules
 		old, fresh *list.List
@@ -48,6 +51,9 @@ func TestOlderFilesReplaceAListOnlyIfTheOperatorInsists(t *testing.T) {
 		"no date, and an earlier version's":   {importRules{refusesOlder: true, repeats: 1}, new(list.List), new(list.List), true},
 		"no date":                             {importRules{refusesOlder: true}, of(2), new(list.List), false},
 		"a later date, and an earlier import": {importRules{refusesOlder: true, repeats: 1}, of(1), of(2), false},
+		"OFAC's newest entry is missing":      {importRules{refusesOlder: true}, upTo(list.SDN, "10001"), upTo(list.SDN, "9999"), true},
+		"OFAC has a newer entry":              {importRules{refusesOlder: true}, upTo(list.SDN, "9999"), upTo(list.SDN, "10001"), false},
+		"an own list ends lower":              {importRules{refusesOlder: true}, upTo(list.Own, "10001"), upTo(list.Own, "9999"), false},
 		"the guard is off":                    {importRules{}, of(2), of(1), false},
 	} {
 		_, refusal := c.rules.checkAge(c.old, c.fresh, false)

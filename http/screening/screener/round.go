@@ -62,7 +62,7 @@ func ofBankAccounts(stageOf func(tenant string) stage) (all []stage) {
 	for _, platform := range platforms {
 		all = append(all, stageOf(platform))
 	}
-	return append(all, ofLedgers(stageOf))
+	return append(all, ofLedgers(payment.BoundLedgers, stageOf))
 }
 
 func payoutStage(status payment.Status) func(tenant string) stage {
@@ -79,12 +79,12 @@ func creditStage(tenant string) stage {
 	}
 }
 
-// ofLedgers goes through a stage of each ledger that has a bank account. Its cursors begin with the ledger's name and a space.
-func ofLedgers(stageOf func(tenant string) stage) stage {
+// ofLedgers goes through a stage of each ledger that has one of some names. Its cursors begin with the ledger's name and a space.
+func ofLedgers(names func(store.Reader) []string, stageOf func(tenant string) stage) stage {
 	return func(r store.Reader, after store.Cursor) iter.Seq2[store.Cursor, screening.Ref] {
 		return func(yield func(store.Cursor, screening.Ref) bool) {
 			reached, within, _ := bytes.Cut(after, []byte(" "))
-			ledgers := payment.BoundLedgers(r)
+			ledgers := names(r)
 			for _, name := range ledgers[max(slices.Index(ledgers, string(reached)), 0):] {
 				for at, ref := range stageOf(name)(r, within) {
 					if !yield(append(store.Cursor(name+" "), at...), ref) {
@@ -186,12 +186,6 @@ func walk(stages []stage, r store.Reader, place []byte) iter.Seq2[[]byte, screen
 			after = nil
 		}
 	}
-}
-
-// Customers visits the customers, parties and partners that a round checks, behind a place that it has given before.
-// A row that rounds leave out has a zero Ref, so that a caller can bound its work.
-func Customers(r store.Reader, place []byte) iter.Seq2[[]byte, screening.Ref] {
-	return walk(customerStages(), r, place)
 }
 
 // needsCheck leaves out a payment that was checked under this set.
