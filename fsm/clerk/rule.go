@@ -20,9 +20,10 @@ import (
 // Rule is how a task is carried out now.
 type Rule struct {
 	// Subject names what the task is about. It is the id of a payout or of a waiting line, or what a function below returns.
-	Subject  string
-	TakesTwo bool
-	needsKey bool // the command is one of a ledger's keys, and not one of operators
+	Subject   string
+	TakesTwo  bool
+	needsKey  bool // the command is one of a ledger's keys, and not one of operators
+	keepsNote bool // as a Remark
 }
 
 // kind is one command that staff may submit.
@@ -38,7 +39,7 @@ var (
 
 var kinds = map[string]kind{
 	book.ApprovePayout.Name:     {treasurers, approvalRule},
-	book.RejectPayout.Name:      {treasurers, aloneRule},
+	book.RejectPayout.Name:      {treasurers, rejectionRule},
 	payment.SupplyAddress.Name:  {treasurers, addressRule},
 	payment.ImportOutcomes.Name: {treasurers, outcomeRule},
 	book.BookLine.Name:          {treasurers, bookingRule},
@@ -113,6 +114,10 @@ func approvalRule(r store.Reader, t *Task) (Rule, error) {
 	rule, err := payoutRule(r, t, InputOf(t, book.ApprovePayout).ID, isRequested)
 	rule.TakesTwo = settings.DualControl.Of(r)
 	return rule, err
+}
+
+func rejectionRule(_ store.Reader, t *Task) (Rule, error) {
+	return Rule{Subject: string(InputOf(t, book.RejectPayout).ID), keepsNote: true}, nil
 }
 
 func addressRule(r store.Reader, t *Task) (Rule, error) {
@@ -233,7 +238,7 @@ func freezeRule(r store.Reader, t *Task) (Rule, error) {
 		return Rule{}, book.ErrNoAccount
 	}
 	thaws := change.Status == 0
-	rule := Rule{Subject: AccountSubject(a.ID), TakesTwo: thaws, needsKey: true}
+	rule := Rule{Subject: AccountSubject(a.ID), TakesTwo: thaws, needsKey: true, keepsNote: !thaws}
 	isFrozen := a.Flags&ledger.Frozen != 0
 	if a.Flags&ledger.Closed != 0 || isFrozen != thaws {
 		return rule, ErrAccountState.With(fsm.Text("currentStatus", book.StatusOf(&a)))

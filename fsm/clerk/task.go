@@ -76,6 +76,9 @@ func do(ctx *fsm.Context, t Task) (Done, error) {
 	if ctx.Approver != "" {
 		requests.Delete(ctx, store.Text(rule.Subject))
 	}
+	if rule.keepsNote {
+		remarks.Put(ctx, Remark{Subject: rule.Subject, By: store.ID(ctx.Actor.ID), At: ctx.Now, Note: t.Note})
+	}
 	if t.Command == payment.AllowFile.Name {
 		imports.Put(ctx, Import{File: InputOf(&t, payment.AllowFile), Upload: t.Upload, AskedBy: store.ID(ctx.Actor.ID), At: ctx.Now})
 	}

@@ -10,9 +10,9 @@ import (
 	"coffer/store"
 )
 
-// describeBankEntry says what a transaction is that was posted for a payout or a statement line. Without keys it names
+// DescribeBankEntry says what a transaction is that was posted for a payout or a statement line. Without keys it names
 // neither party nor text. It is empty for any other transaction.
-func describeBankEntry(v *store.View, keys *personal.Keys, f *ledger.Fact) string {
+func DescribeBankEntry(v *store.View, keys *personal.Keys, f *ledger.Fact) string {
 	payout, line := book.OriginOf(v, f)
 	open := func(sealed string) string {
 		if keys == nil {

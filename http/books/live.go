@@ -177,7 +177,7 @@ func EntryOf(v *store.View, keys *personal.Keys, f *ledger.Fact) Entry {
 		}](keys.In(v), t.Texts).Description
 	}
 	if e.Description == "" {
-		e.Description = describeBankEntry(v, keys, f)
+		e.Description = DescribeBankEntry(v, keys, f)
 	}
 	return e
 }

@@ -58,7 +58,12 @@ func entryKind(f *ledger.Fact) string {
 
 // EntryLine is an entry in a row of a table.
 func (v *Visit) EntryLine(f *ledger.Fact) HTML {
-	return Text("%v %v", Link(entryPath(f), entryKind(f)), Quiet(v.entryStory(f)))
+	return v.EntryLineWith(f, v.entryStory(f))
+}
+
+// EntryLineWith is EntryLine with the caller's words for what the entry is about.
+func (v *Visit) EntryLineWith(f *ledger.Fact, story string) HTML {
+	return Text("%v %v", Link(entryPath(f), entryKind(f)), Quiet(story))
 }
 
 // EntryMention is EntryLine for a page whose reader may be unable to open the entry, and the amounts that it has moved.

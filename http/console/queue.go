@@ -15,6 +15,7 @@ type Queue interface {
 	kind() string
 	items(v *Visit) iter.Seq[item] // in any order
 	dated(v *Visit) *datedRows     // nil without an index by time
+	rejected(v *Visit) []Block
 }
 
 // QueueOf is a queue of rows. Index, Rows and Matter run for the menu of every page, so they must
@@ -32,6 +33,8 @@ type QueueOf[T any] struct {
 	Value  func(*Visit, T) Value  // the Sum of Head, for the filter; nil or zero without one
 	Head   func(*Visit, T) Card   // Title, Asked and Sum
 	Fill   func(*Visit, T, *Card) // the rest
+	// Rejected says which of the reader's own requests a colleague has rejected lately. It may be nil.
+	Rejected func(*Visit) []Block
 }
 
 // Matter is one thing that waits. The zero value does not exist for the reader.
@@ -61,6 +64,13 @@ func (q QueueOf[T]) deciders() []string { return q.Roles }
 func (q QueueOf[T]) counted() bool      { return !q.Bank }
 
 func (q QueueOf[T]) kind() string { return cmp.Or(q.Kind, "Other") }
+
+func (q QueueOf[T]) rejected(v *Visit) []Block {
+	if q.Rejected == nil {
+		return nil
+	}
+	return q.Rejected(v)
+}
 
 func (q QueueOf[T]) items(v *Visit) iter.Seq[item] {
 	return func(yield func(item) bool) {

@@ -184,6 +184,9 @@ func (v *Visit) colleague(tenant string, user store.ID) string {
 	return cmp.Or(p.Name, p.Email, string(user))
 }
 
+// Colleague is the name of a member of this console's staff.
+func (v *Visit) Colleague(user store.ID) string { return v.colleague(v.console.tenant, user) }
+
 // Person is the name of a user, which leads to their page if the reader may open it.
 func (v *Visit) Person(tenant string, user store.ID) HTML {
 	if _, known := identity.Get(v.View, tenant, user); !known || !v.Sees(tenant) || !v.console.main() {

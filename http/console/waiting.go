@@ -53,6 +53,13 @@ func showWaiting(v *Visit) (Content, error) {
 			Title: "Waiting for the bank", Note: "Open one to confirm it by hand.", Blocks: append(bank.table(v), bankSteps),
 		})
 	}
+	var rejected []Block
+	for _, q := range f.queues {
+		rejected = append(rejected, q.rejected(q.by)...)
+	}
+	if len(rejected) > 0 {
+		page.Blocks = append(page.Blocks, Titled("Your requests that were rejected", rejected...))
+	}
 	return page, nil
 }
 

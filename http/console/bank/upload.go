@@ -186,8 +186,15 @@ func refusalNotice(v *console.Visit, err error) console.Notice {
 	}
 	at, _ := refusal.Detail("name")
 	why, _ := refusal.Detail("reason")
-	return console.Notice{Tone: console.Failed, Title: "Nothing was taken from the file", Text: console.Plain(at.Text + " " + why.Text)}
+	text := fieldsForFlags.Replace(why.Text)
+	if at.Text != "" {
+		text = at.Text + ": " + text
+	}
+	return console.Notice{Tone: console.Failed, Title: "Nothing was taken from the file", Text: console.Plain(text)}
 }
+
+// fieldsForFlags words a refusal of the command line for the form.
+var fieldsForFlags = strings.NewReplacer("see --tenant", "check which bank account you have chosen", "--columns", "the field Columns")
 
 func refusalPage(v *console.Visit, err error, form console.Form) (int, console.Content) {
 	return http.StatusUnprocessableEntity, console.Content{Headline: "This file would be refused", Blocks: []console.Block{refusalNotice(v, err), form}}

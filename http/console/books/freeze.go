@@ -23,7 +23,20 @@ func freezeBlocks(v *console.Visit, l book.Ledger, name string, a *ledger.Accoun
 		}
 		acts = append(acts, desk.Ask(v, open, clerk.TaskOf(l.Name, book.ChangeAccount, change), tasks.NoteField("Reason", false)))
 	}
-	return append(stopNotices(v, a), desk.Blocks(v, clerk.AccountSubject(a.ID), acts...)...)
+	blocks := stopNotices(v, a)
+	if why := lastFreeze(v, a); why.Value != "" && !tasks.IsAsked(v, clerk.AccountSubject(a.ID)) { // The card of a request has it too.
+		blocks = append(blocks, console.Facts{why})
+	}
+	return append(blocks, desk.Blocks(v, clerk.AccountSubject(a.ID), acts...)...)
+}
+
+// lastFreeze has no value unless the account is frozen, and staff have frozen it at some time.
+func lastFreeze(v *console.Visit, a *ledger.Account) console.Fact {
+	fact := console.Fact{Label: "Last freeze by staff"}
+	if a.Flags&ledger.Frozen != 0 {
+		fact.Value = tasks.Remark(v, clerk.AccountSubject(a.ID), book.ChangeAccount)
+	}
+	return fact
 }
 
 // stopNotices link to the cases that stop an account. Readers who may not know of a case get none.
@@ -54,7 +67,7 @@ func describeFreeze(v *console.Visit, t *clerk.Task) tasks.Description {
 	}
 	words.Fill = func(c *console.Card) {
 		a, _ := ledger.Named(v.View, t.Ledger, change.Name)
-		c.Facts = append(c.Facts, console.F("Available", console.AmountOn(v.View, &a, a.Free())))
+		c.Facts = append(c.Facts, console.F("Available", console.AmountOn(v.View, &a, a.Free())), lastFreeze(v, &a))
 	}
 	return words
 }

@@ -10,6 +10,7 @@ import (
 
 	"coffer/fsm/ledger"
 	"coffer/fsm/ledger/book"
+	"coffer/http/books"
 	"coffer/http/console"
 )
 
@@ -108,7 +109,7 @@ func (v ledgerVisit) statement(a *ledger.Account) []console.Block {
 		what := console.Quiet("Erased entry")
 		at = line.Position
 		if !line.Fact.Erased {
-			what = v.EntryLine(line.Fact)
+			what = v.statementLine(line.Fact)
 		}
 		table.Add(what, valueDate(line.Day), console.ChangeOn(v.View, a, a.Signed(line.Net)), console.AmountOn(v.View, a, a.Signed(line.Balance)))
 	}
@@ -116,6 +117,16 @@ func (v ledgerVisit) statement(a *ledger.Account) []console.Block {
 		v.Filter(first, last), console.Facts{console.F("Opening balance", through(from-1)), console.F("Closing balance", through(to))},
 		table,
 	}, files...)
+}
+
+// statementLine describes a payout or a bank's line as the files of the statement do.
+func (v ledgerVisit) statementLine(f *ledger.Fact) console.HTML {
+	if console.OfCreatedLedger(f) && book.Summary(v.View, f).Texts == "" {
+		if description := books.DescribeBankEntry(v.View, v.Console().Personal, f); description != "" {
+			return v.EntryLineWith(f, description)
+		}
+	}
+	return v.EntryLine(f)
 }
 
 // lineAfter is where the page before has ended, but never before the first day of the period.

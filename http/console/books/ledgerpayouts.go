@@ -73,6 +73,7 @@ func showPayout(v ledgerVisit) (console.Content, error) {
 	if p.Reason != payment.Cancelled {
 		facts = append(facts, console.F("Reason", v.personal(p.Reason)))
 	}
+	facts = append(facts, console.F("Rejected by", tasks.Remark(v.Visit, string(p.ID), book.RejectPayout)))
 	figures := console.Figures{console.F("Amount", console.Amount(p.Amount, p.Currency)), console.F("Status", payoutStatus(&found))}
 	return console.Content{
 		Headline: "Payout " + p.Out.Reference, Lead: v.bankTrail(),

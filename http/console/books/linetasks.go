@@ -143,6 +143,7 @@ type bookingForm struct {
 	NoPayout    bool     `json:"noPayout,omitzero"`
 }
 
+// completeBooking gives the transaction no description, so the customer's statement has the bank's text and never the note of staff.
 func (f forms) completeBooking(call *api.Call, in bookingForm) (clerk.Task, error) {
 	t, err := in.Decode()
 	if err != nil {
@@ -168,9 +169,6 @@ func (f forms) completeBooking(call *api.Call, in bookingForm) (clerk.Task, erro
 		booking.Payouts = append(booking.Payouts, bankimport.ShareOf(hashes, id))
 	}
 	booking.Offset, err = books.OffsetAt(zone, call.Time())
-	if err == nil && len(booking.Postings) > 0 {
-		booking.Texts, err = books.Texts{Description: in.Note}.Stored(call, f.Personal, t.Ledger, books.OfTransactions)
-	}
 	return clerk.TaskOf(t.Ledger, book.BookLine, booking), err
 }
 

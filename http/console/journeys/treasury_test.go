@@ -88,6 +88,8 @@ func TestTwoTreasurersTakeAStatementToAReconciledDay(t *testing.T) {
 	t.Parallel()
 	o := openTreasury(t, identity.Treasurer)
 	upload(o.tess, bankFiles, "tenant", "shop", "columns", "amount=Sum", "@day.sta", "nonsense").Reads("This file would be refused", "Nothing was taken")
+	foreign := strings.Replace(o.morning(), consoletest.ShopIBAN, consoletest.PayeeIBAN, 1)
+	upload(o.tess, bankFiles, "tenant", "shop", "@day.sta", foreign).Reads("check which bank account you have chosen").Lacks("--tenant")
 	upload(o.tess, bankFiles, "tenant", "shop", "@day.sta", o.morning()).Reads("1 line would be booked", "Would wait").Presses("Import the file").Reads(asked)
 	o.tess.Get(waiting).Reads("Waiting for another person").Lacks("Approve…")
 	o.has("customers:ann", 100_00)
@@ -160,6 +162,31 @@ func TestColumnsAreTakenAsTheMessageWritesThem(t *testing.T) {
 	}
 }
 
+func TestTheNoteOfABookingStaysOffTheCustomersStatement(t *testing.T) {
+	t.Parallel()
+	const note = "tell compliance"
+	o := openTreasury(t, identity.Treasurer)
+	consoletest.BankSays(o.Bank, "shop", o.morning())
+	o.tess.Get("/console/ledgers/shop/lines").Follows("Credit B3").Presses("Book 7.00 EUR", "note", note).Reads(asked)
+	o.theo.Get(waiting).Reads(note).Presses("Book 7.00 EUR").Reads("Booked 7.00 EUR")
+
+	o.tess.Get(annsPage).Reads("Bank credit: " + o.reference).Lacks(note)
+	statement := string(o.Send(http.MethodGet, o.shop.Key, "/ledger/v1/accounts/customers:ann/statement?format=csv", nil))
+	if strings.Contains(statement, note) || strings.Count(statement, "Bank credit") != 3 {
+		t.Errorf("the statement is\n%s", statement)
+	}
+	o.auditLog().Reads(note)
+}
+
+func TestTheAuthorOfARejectedRequestLearnsWhy(t *testing.T) {
+	t.Parallel()
+	const heading = "Your requests that were rejected"
+	o := openTreasury(t, identity.Treasurer)
+	upload(o.tess, bankFiles, "tenant", "shop", "@day.sta", o.morning()).Presses("Import the file").Reads(asked)
+	o.theo.Get(waiting).Presses("Reject request", "reason", "wrong file").Lacks(heading)
+	o.tess.Get(waiting).Reads(heading, "Import of a bank file for shop", "theo", "wrong file")
+}
+
 func TestARequestAboutALineEndsWhenTheProgramBooksIt(t *testing.T) {
 	t.Parallel()
 	o := openTreasury(t, identity.Treasurer)
@@ -202,6 +229,7 @@ func TestATreasurerDecidesPayoutsOneByOneOrManyAtOnce(t *testing.T) {
 	late.Presses("Reject 21.00 EUR", "note", "on second thought").Reads("Rejected 21.00 EUR")
 	first.Presses("Pay 21.00 EUR")
 	o.payoutIs(ids[0], "cancelled")
+	o.tess.Get("/console/ledgers/shop/payouts/"+ids[0]).Reads("Rejected by theo", "on second thought")
 
 	page := "/console/ledgers/shop/payouts/" + ids[1]
 	o.tess.Get(page).Presses("Supply the address", "address.town", "Lyon", "address.country", "XX").Reads("Nothing was done").
@@ -281,9 +309,9 @@ func TestOnePersonFreezesAnAccountAndTwoThawIt(t *testing.T) {
 	officer := o.Enters(o.Hires("olga", identity.ScreeningOfficer))
 	officer.Get(officer.Get(waiting).Follows("Freeze an account").Path+"?account=customers:ann").Lacks("100.00").
 		Presses("Freeze the account", "note", "a court order").Reads("Froze the account", "Status Frozen")
-	o.tess.Get(annsPage).Presses("Thaw the account", "note", "lifted").Reads(asked, "Status Frozen")
-	officer.Get(waiting).Reads("Thawing customers:ann in shop", "lifted").Presses("Thaw the account").Reads("Thawed the account")
-	o.tess.Get(annsPage).Reads("Status Open")
+	o.tess.Get(annsPage).Reads("Last freeze by staff olga", "a court order").Presses("Thaw the account", "note", "lifted").Reads(asked, "Status Frozen")
+	officer.Get(waiting).Reads("Thawing customers:ann in shop", "lifted", "a court order").Presses("Thaw the account").Reads("Thawed the account")
+	o.tess.Get(annsPage).Reads("Status Open").Lacks("a court order")
 	o.auditLog().Reads("olga froze the account customers:ann in the ledger shop", "a court order", "request to thaw the account customers:ann")
 }
 

@@ -69,3 +69,13 @@ func Counts(v *console.Visit, t *clerk.Task) string {
 	}
 	return "It counts at once."
 }
+
+// Remark says who has last acted alone on a subject, when and why. It is empty if nobody has, and for a reader
+// who holds none of the command's roles and is no auditor.
+func Remark[In, Out any](v *console.Visit, subject string, command fsm.Command[In, Out]) console.HTML {
+	remark, found := clerk.RemarkOn(v.View, subject)
+	if !found || !v.Reads(clerk.RolesFor(v.View, command.Name)...) {
+		return ""
+	}
+	return console.Text("%v, %v: %v", v.Colleague(remark.By), v.When(remark.At), console.Typed(v.People.Text(remark.Note)))
+}

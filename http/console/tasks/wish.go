@@ -25,9 +25,10 @@ func (d *Desk) Queue() console.Queue {
 			}
 			return console.Matter{ID: w.ID, Since: w.CreatedAt, Others: !mayDecide(v, &w)}
 		},
-		Value: func(v *console.Visit, w approval.Wish) console.Value { return describe(v, &w).Value },
-		Head:  func(v *console.Visit, w approval.Wish) console.Card { return headOf(v, &w, describe(v, &w)) },
-		Fill:  func(v *console.Visit, w approval.Wish, c *console.Card) { d.fill(v, &w, c) },
+		Value:    func(v *console.Visit, w approval.Wish) console.Value { return describe(v, &w).Value },
+		Head:     func(v *console.Visit, w approval.Wish) console.Card { return headOf(v, &w, describe(v, &w)) },
+		Fill:     func(v *console.Visit, w approval.Wish, c *console.Card) { d.fill(v, &w, c) },
+		Rejected: d.rejected,
 	}
 }
 
