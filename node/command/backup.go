@@ -63,6 +63,9 @@ type verifiable struct {
 
 // read reads the keys of the backup and the salt.
 func (v *verifiable) read() (secrets []string, salt keystore.Secret, err error) {
+	if v.File == "" {
+		return nil, "", exit.Usage{Err: errors.New("<file> is empty: give a backup, or the URL of an offsite store")}
+	}
 	v.File = kong.ExpandPath(v.File)
 	if info, err := os.Stat(v.File); err != nil {
 		return nil, "", exit.Usage{Err: fmt.Errorf("<file>: %w", err)}
@@ -150,7 +153,7 @@ func (b *backupRestoreCommand) Run(ctx context.Context, from *sources) error {
 		return err
 	}
 	printVerdict(os.Stderr, "verified, and restored to "+b.DataDir, &report)
-	visible.Eprintln("  The report's sha256 is not the file's, but the checksum inside the backup.")
+	visible.Eprintln("  The report's sha256 is the checksum inside the backup, so it is meant to differ from the file's.")
 	if report.WithoutArchives {
 		visible.Eprintln("  Without --archive-dir, archived entries were not verified, and the balances were compared with the latest seal.")
 	}

@@ -74,7 +74,10 @@ func PrintOverview(out io.Writer, o *admin.Overview) error {
 }
 
 func verdict(o *admin.Overview) string {
+	isSilent := func(m admin.Member) bool { return !m.Reachable }
 	switch {
+	case o.Well && slices.ContainsFunc(o.Members, isSilent):
+		return "The cluster serves, but a node without a vote does not answer."
 	case o.Well:
 		return "All is well."
 	case o.Node.Leader == "":
