@@ -27,7 +27,7 @@ func TestOnCallPreviewsABankFileAndCannotImportIt(t *testing.T) {
 	for range 2 {
 		upload(operator, file).Reads("1 line would be booked", "700.00", "<i>FEE</i>", "It names no payout")
 	}
-	upload(operator, "reference,amount_minor,currency,details\nA,0.5,KZT,\n").Reads("This file would be refused", "line 2 amount_minor")
+	upload(operator, "reference,amount_minor,currency,details\nA,0.5,KZT,\n").Reads("This file would be refused", "line 2: amount_minor")
 	if page := upload(o.Enters(o.Ann), file); page.Status != http.StatusForbidden {
 		t.Errorf("a customer's preview is answered %d", page.Status)
 	}
