@@ -69,7 +69,7 @@ var takesOne = map[string][]string{
 		"books safeguarding", "books statement", "books trial-balance", "check", "cluster members", "cluster status", "config check", "keys list",
 		"client", "ledger export", "ledger key list", "ledger list", "payment left-out", "payment link status", "payment statements", "payment waiting", "report", "roles",
 		"risk export", "risk score", "risk status", "risk train",
-		"screening backtest", "screening case list", "screening case show", "screening check", "screening files", "screening proof",
+		"screening backtest", "screening case list", "screening case show", "screening check", "screening customers", "screening files", "screening proof",
 		"screening status", "completion", "settings get", "settings list", "status", "user list", "user show", "verify balance", "verify consistency", "verify node",
 		"verify receipt", "verify screening", "verify snapshot", "version", "witness request", "witness status",
 	},

@@ -41,6 +41,7 @@ type person struct {
 	deleted   bool
 	kyc       kyc.Status
 	body      string // who it is, as KYC tells
+	withdrawn bool   // An administrator has withdrawn a verification, so the case outlasts the account.
 	deposits  []deposited
 	outgoing  map[int64]int64 // by month
 	moves     map[int64]int64

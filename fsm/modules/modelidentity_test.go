@@ -69,6 +69,9 @@ func (m *model) ownAccount(r fsm.Request, actor *person, got fsm.Outcome) string
 		actor.deleted, actor.body = true, ""
 		if actor.kyc != kyc.Verified {
 			actor.kyc = kyc.None
+			if actor.withdrawn {
+				actor.kyc = kyc.Rejected
+			}
 		}
 		m.closeSessions(actor, "")
 		m.abandon(actor)
@@ -130,6 +133,7 @@ func (m *model) decide(r fsm.Request) string {
 	if in.Verify && m.verified(p.body) {
 		return "iin_already_verified"
 	}
+	p.withdrawn = p.withdrawn || p.kyc == kyc.Verified
 	p.kyc = kyc.Rejected
 	if in.Verify {
 		p.kyc = kyc.Verified

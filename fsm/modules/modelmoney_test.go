@@ -260,7 +260,7 @@ func (m *model) moved(p *person, now store.Time) { p.moves[month(now)]++ }
 func (m *model) vault(r fsm.Request, now store.Time, got fsm.Outcome) (string, int) {
 	switch r.Command {
 	case ledger.AppendExternal.Name:
-		if r.Actor.Kind != fsm.User {
+		if r.Actor.Kind != fsm.User && r.Actor.Kind != fsm.Service {
 			return "auth_required", 0
 		}
 		return "", 1
