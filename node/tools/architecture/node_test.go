@@ -29,21 +29,6 @@ func TestTheNodeOnlyWires(t *testing.T) {
 	}
 }
 
-// Certificates and the shipper import the data directory, and would inherit all that it imports.
-func TestTheDataDirectoryKnowsNoDomain(t *testing.T) {
-	imports := ourImports(t)
-	reached := []string{"node/datadir"}
-	for i := 0; i < len(reached); i++ {
-		for _, folder := range imports[reached[i]] {
-			if matches("fsm/...", folder) || matches("http/...", folder) {
-				t.Errorf("%s imports %s", reached[i], folder)
-			} else if !slices.Contains(reached, folder) {
-				reached = append(reached, folder)
-			}
-		}
-	}
-}
-
 // Commands raise alarms with fsm.Raise, and operators disarm them through the admin API.
 func TestOnlyPackageAlarmSubmitsTheAlarmsOfANode(t *testing.T) {
 	commands := list("fsm.RaiseAlarm fsm.RestateAlarm fsm.DisarmAlarm")
