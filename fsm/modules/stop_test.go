@@ -17,37 +17,45 @@ import (
 )
 
 // Each entry of the histories that lowers a stake is tried again on the state before it: with screening on and its
-// subject clear, then under review, then blocked. A new command fails here until stopclass_test.go has it.
+// subject clear, then under review, then blocked.
 func TestNoCommandTakesMoneyFromWhomScreeningStopsUnlessItBooksAFact(t *testing.T) {
-	took, passed := map[string]bool{}, map[string]bool{}
-	for _, story := range []func(*bank.Bank){everything, waysRound} {
-		for _, try := range takings(t, story) {
-			took[try.command] = true
-			t.Run(try.command+" from a "+string(try.from.Kind), func(t *testing.T) {
-				if lost, _ := try.with(t, screening.Clear); !lost {
-					t.Fatal("it takes nothing although its subject is clear, so a refusal would prove nothing")
+	passed := map[string]bool{}
+	for _, try := range allTakings(t) {
+		t.Run(try.name(), func(t *testing.T) {
+			if lost, _ := try.with(t, screening.Clear); !lost {
+				t.Fatal("it takes nothing although its subject is clear, so a refusal would prove nothing")
+			}
+			for _, standing := range []screening.Standing{screening.Review, screening.Blocked} {
+				if try.judge(t, standing) {
+					passed[try.command] = true
 				}
-				for _, standing := range []screening.Standing{screening.Review, screening.Blocked} {
-					lost, c := try.with(t, standing)
-					passed[try.command] = passed[try.command] || lost
-					switch {
-					case !lost, staysHere[try.command] != "":
-					case happenedOutside[try.command] == "":
-						t.Errorf("it takes money in spite of %s: let it ask wallet.Stopped, or list it in happenedOutside", standing)
-					case len(c.Booked) == 0:
-						t.Errorf("it is not noted in the case that is %s", c.Status)
-					}
-				}
-			})
-		}
+			}
+		})
 	}
 	for name := range handlers(t) {
 		command, _, _ := strings.Cut(name, "/")
-		mayPass := happenedOutside[command] != "" || staysHere[command] != ""
-		switch {
-		case mayPass && !passed[command]:
+		if mayPassStops(command) && !passed[command] {
 			t.Errorf("%s passes no stop: take it off its list", command)
-		case !mayPass && took[command] && !listed(obeysStops, command):
+		}
+	}
+}
+
+// This quick form belongs to make test. It tries each command once for each kind of subject, which is under review.
+// A new command fails here until stopclass_test.go has it.
+func TestNoCommandTakesMoneyFromWhomScreeningStopsAtItsFirstTry(t *testing.T) {
+	took, tried := map[string]bool{}, map[string]bool{}
+	for _, try := range allTakings(t) {
+		if tried[try.name()] {
+			continue
+		}
+		tried[try.name()] = true
+		took[try.command] = true
+		t.Run(try.name(), func(t *testing.T) { try.judge(t, screening.Review) })
+	}
+	for name := range handlers(t) {
+		command, _, _ := strings.Cut(name, "/")
+		switch {
+		case !mayPassStops(command) && took[command] && !listed(obeysStops, command):
 			t.Errorf("%s takes money: list it in obeysStops", command)
 		case listed(obeysStops, command) && !took[command]:
 			t.Errorf("%s takes no money in any history: let it do so in waysRound", command)
@@ -65,6 +73,29 @@ type taking struct {
 	command string // without its version; of a wish that is carried out, that of the wish
 	from    screening.Ref
 	key     fsm.Actor // of the ledger of a party
+}
+
+func (try *taking) name() string { return try.command + " from a " + string(try.from.Kind) }
+
+// judge reports whether the request takes money in spite of a stop, and fails the test if it may not.
+func (try *taking) judge(t *testing.T, standing screening.Standing) bool {
+	lost, c := try.with(t, standing)
+	switch {
+	case !lost, staysHere[try.command] != "":
+	case happenedOutside[try.command] == "":
+		t.Errorf("it takes money in spite of %s: let it ask wallet.Stopped, or list it in happenedOutside", standing)
+	case len(c.Booked) == 0:
+		t.Errorf("it is not noted in the case that is %s", c.Status)
+	}
+	return lost
+}
+
+func mayPassStops(command string) bool {
+	return happenedOutside[command] != "" || staysHere[command] != ""
+}
+
+func allTakings(t *testing.T) []taking {
+	return append(takings(t, everything), takings(t, waysRound)...)
 }
 
 func replayed(t *testing.T, history []*raft.Log) *bank.Bank {
