@@ -1,14 +1,15 @@
 // Command vet runs the analyzers of go vet from source, for each target OS/ARCH[,TAG...].
 // It compiles nothing. Every target has the whole module type-checked; a package is
-// analyzed once for each set of files that it has.
+// analyzed once for each set of files that it has. With -after TARGET, it leaves out
+// what go vet has already seen for that target.
 package main
 
 import (
 	"errors"
+	"flag"
 	"fmt"
 	"go/token"
 	"log"
-	"os"
 	"strings"
 	"sync"
 
@@ -19,10 +20,12 @@ import (
 
 func main() {
 	log.SetFlags(0)
-	if len(os.Args) < 2 {
-		log.Fatal("usage: vet OS/ARCH[,TAG...] ...")
+	after := flag.String("after", "", "the target that go vet has checked")
+	flag.Parse()
+	if flag.NArg() == 0 {
+		log.Fatal("usage: vet [-after TARGET] OS/ARCH[,TAG...] ...")
 	}
-	if err := run(".", os.Args[1:]...); err != nil {
+	if err := run(".", *after, flag.Args()...); err != nil {
 		log.Fatal(err)
 	}
 }
@@ -35,9 +38,21 @@ type module struct {
 	analyzed map[string]bool // lists of files
 }
 
-func run(dir string, targets ...string) error {
+func run(dir, after string, targets ...string) error {
 	m := &module{dir: dir, set: token.NewFileSet(), analyzed: map[string]bool{}}
+	if after != "" {
+		vetted, err := m.list(after)
+		if err != nil {
+			return fmt.Errorf("%s:\n%w", after, err)
+		}
+		for _, p := range vetted {
+			m.analyzed[strings.Join(p.GoFiles, " ")] = true
+		}
+	}
 	for _, target := range targets {
+		if target == after {
+			continue
+		}
 		if err := m.vet(target); err != nil {
 			return fmt.Errorf("%s:\n%w", target, err)
 		}

@@ -19,16 +19,35 @@ func TestEveryTargetIsVetted(t *testing.T) {
 		{"b/b.go", `package b; import "a"; func f() { a.OnLinux() }`, "undefined: a.OnLinux"},
 		{"b_windows.go", `package a; import _ "a/missing"`, "a/missing"},
 	} {
-		dir := t.TempDir()
-		if err := os.CopyFS(dir, fstest.MapFS{
-			"go.mod": {Data: []byte("module a\ngo 1.26\n")}, "a.go": {Data: []byte("package a")},
-			"a_linux.go": {Data: []byte("package a; func OnLinux() {}")}, c.file: {Data: []byte(c.source)},
-		}); err != nil {
-			t.Fatal(err)
-		}
-		err := run(dir, "linux/amd64", "windows/amd64,other,rig")
+		err := run(moduleWith(t, c.file, c.source), "", "linux/amd64", "windows/amd64,other,rig")
 		if (err == nil) != (c.finding == "") || err != nil && !strings.Contains(err.Error(), c.finding) {
 			t.Errorf("%s with %q: %v, want %q", c.file, c.source, err, c.finding)
 		}
 	}
+}
+
+func TestWhatGoVetHasSeenIsOnlyTypeChecked(t *testing.T) {
+	const mistake = "package b; func f(n int) { n = n }"
+	for _, c := range []struct{ file, source, finding string }{
+		{"b/b.go", mistake, ""},
+		{"b/b_windows.go", mistake, "self-assignment"},
+		{"b/b.go", `package b; import "a"; func f() { a.OnLinux() }`, "undefined: a.OnLinux"},
+	} {
+		err := run(moduleWith(t, c.file, c.source), "linux/amd64", "linux/amd64", "windows/amd64")
+		if (err == nil) != (c.finding == "") || err != nil && !strings.Contains(err.Error(), c.finding) {
+			t.Errorf("%s with %q: %v, want %q", c.file, c.source, err, c.finding)
+		}
+	}
+}
+
+func moduleWith(t *testing.T, file, source string) string {
+	dir := t.TempDir()
+	err := os.CopyFS(dir, fstest.MapFS{
+		"go.mod": {Data: []byte("module a\ngo 1.26\n")}, "a.go": {Data: []byte("package a")},
+		"a_linux.go": {Data: []byte("package a; func OnLinux() {}")}, file: {Data: []byte(source)},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return dir
 }
