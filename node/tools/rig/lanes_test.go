@@ -5,13 +5,13 @@ package rig
 import (
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"runtime"
-	"strconv"
 	"strings"
 	"sync"
 	"testing"
 	"time"
+
+	"coffer/node/tools/testenv"
 )
 
 // longRun inflicts a fault for long. Clusters are idle most of the time they are
@@ -138,8 +138,5 @@ func randomOf(seed uint64) *rand.Rand { return rand.New(rand.NewPCG(seed, 1)) }
 
 // wish is a positive number that whoever runs the tests asks for.
 func wish(variable string, otherwise int) int {
-	if number, err := strconv.Atoi(os.Getenv(variable)); err == nil && number > 0 {
-		return number
-	}
-	return otherwise
+	return int(testenv.Faults.Number(variable, uint64(otherwise)))
 }

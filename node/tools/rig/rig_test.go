@@ -4,6 +4,7 @@ package rig
 
 import (
 	"flag"
+	"log"
 	"math/rand/v2"
 	"os"
 	"testing"
@@ -17,6 +18,9 @@ const clustersAtOnce = "4"
 func TestMain(m *testing.M) {
 	if err := flag.Set("test.parallel", clustersAtOnce); err != nil {
 		panic(err)
+	}
+	if err := testenv.Faults.Check(); err != nil {
+		log.Fatal(err)
 	}
 	code := m.Run()
 	Clean()

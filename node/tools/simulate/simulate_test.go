@@ -5,19 +5,16 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
+
+	"coffer/node/tools/testenv"
 )
 
-// wish is a number that whoever runs make simulate has given. The Makefile has checked it.
+// wish is a number that whoever runs make simulate has given.
 func wish(variable string, otherwise uint64) uint64 {
-	number, err := strconv.ParseUint(os.Getenv(variable), 10, 64)
-	if err != nil {
-		return otherwise
-	}
-	return number
+	return testenv.Years.Number(variable, otherwise)
 }
 
 // TestYears is make simulate. Without YEARS it runs six weeks of one seed.
@@ -25,6 +22,10 @@ func TestYears(t *testing.T) {
 	first, count, days := uint64(1), uint64(1), uint64(42)
 	isWished := os.Getenv("YEARS") != ""
 	if isWished {
+		err := testenv.Years.Check()
+		if err != nil {
+			t.Fatal(err)
+		}
 		first, count, days = wish("SEED", 1), wish("COUNT", 1), wish("DAYS", 365)
 	}
 	if !hasTwoOperators() {
@@ -35,7 +36,8 @@ func TestYears(t *testing.T) {
 		tell(t, path, readStory(t, path), options{meetings: met, keepIn: os.Getenv("KEEP"), keepsAlways: true})
 		count = 0
 	}
-	for seed := first; seed < first+count; seed++ {
+	for year := range count {
+		seed := first + year
 		o := options{meetings: met}
 		if dir := os.Getenv("KEEP"); isWished && dir != "" {
 			o.keepIn = filepath.Join(dir, fmt.Sprint(seed))
