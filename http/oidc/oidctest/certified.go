@@ -12,7 +12,7 @@ import (
 	"testing"
 )
 
-// certifiedVersion is that of testdata/package.json, and names the folder that the Makefile fills.
+// certifiedVersion is that of testdata/package.json, and names the folder that .ci/install fills.
 const certifiedVersion = "8.8.1"
 
 //go:embed testdata/provider.mjs

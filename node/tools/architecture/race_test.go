@@ -2,11 +2,7 @@ package architecture
 
 import (
 	"go/ast"
-	"os"
-	"path/filepath"
-	"regexp"
 	"slices"
-	"strings"
 	"testing"
 )
 
@@ -15,9 +11,6 @@ var withoutDetector = map[string]string{
 	"node/bench": "its tests measure other processes",
 	"node/probe": "only the scripts test it, as a process",
 }
-
-// concurrentList finds the value of CONCURRENT, with its continued lines.
-var concurrentList = regexp.MustCompile(`(?m)^CONCURRENT :=((?:.*\\\n)*.*)`)
 
 // startsGoroutine reports whether a file has a go statement, or calls a method Go as a wait group has it.
 func startsGoroutine(file *ast.File) bool {
@@ -35,19 +28,11 @@ func startsGoroutine(file *ast.File) bool {
 }
 
 func TestWhatStartsGoroutinesRunsUnderTheRaceDetector(t *testing.T) {
-	makefile, err := os.ReadFile(filepath.Join(root, "Makefile"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	found := concurrentList.FindSubmatch(makefile)
-	if found == nil {
-		t.Fatal("the Makefile has no list CONCURRENT")
-	}
-	listed := strings.Fields(string(found[1]))
+	listed := tierList(t, "CONCURRENT")
 	for _, s := range sources(t) {
 		isCovered := slices.Contains(listed, "./"+s.folder) || withoutDetector[s.folder] != ""
 		if !s.test && isProduct(s.folder) && !isCovered && startsGoroutine(s.file) {
-			t.Errorf("%s starts a goroutine: add ./%s to CONCURRENT in the Makefile", s.path, s.folder)
+			t.Errorf("%s starts a goroutine: add ./%s to CONCURRENT in .ci/tiers", s.path, s.folder)
 		}
 	}
 }

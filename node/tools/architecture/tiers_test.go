@@ -10,25 +10,28 @@ import (
 	"testing"
 )
 
-// testPattern finds the patterns by which the Makefile picks tests.
-var testPattern = regexp.MustCompile(`\^Test\w+\$?`)
-
-// makeVariable returns all that the Makefile assigns to a variable.
-func makeVariable(t *testing.T, name string) string {
-	makefile, err := os.ReadFile(filepath.Join(root, "Makefile"))
+// textOf returns a file of the checkout.
+func textOf(t *testing.T, path string) string {
+	text, err := os.ReadFile(filepath.Join(root, path))
 	if err != nil {
 		t.Fatal(err)
 	}
-	lines := regexp.MustCompile(`(?m)^`+name+` +:=.*`).FindAllString(string(makefile), -1)
-	if len(lines) == 0 {
-		t.Fatalf("the Makefile has no %s", name)
+	return string(text)
+}
+
+// tierList returns the words of a list in .ci/tiers.
+func tierList(t *testing.T, name string) []string {
+	found := regexp.MustCompile(`(?m)^` + name + `='([^']+)'`).FindStringSubmatch(textOf(t, ".ci/tiers"))
+	if found == nil {
+		t.Fatalf(".ci/tiers has no %s", name)
 	}
-	return strings.Join(lines, " ")
+	return strings.Fields(found[1])
 }
 
 // foldersWithTest returns the folder of each test whose name matches a pattern.
 func foldersWithTest(t *testing.T, pattern string) []string {
-	wanted := regexp.MustCompile(pattern)
+	withoutSubtests, _, _ := strings.Cut(pattern, "/")
+	wanted := regexp.MustCompile(withoutSubtests)
 	var folders []string
 	for _, s := range sources(t) {
 		for _, declaration := range s.file.Decls {
@@ -42,9 +45,9 @@ func foldersWithTest(t *testing.T, pattern string) []string {
 }
 
 // A pattern that matches no test would pass in silence.
-func TestEveryTestThatTheMakefileNamesExists(t *testing.T) {
+func TestEveryTestThatATierNamesExists(t *testing.T) {
 	for _, variable := range list("SMOKE SLOW TIMED UNDATED") {
-		for _, pattern := range testPattern.FindAllString(makeVariable(t, variable), -1) {
+		for _, pattern := range tierList(t, variable) {
 			if len(foldersWithTest(t, pattern)) == 0 {
 				t.Errorf("no test matches %s of %s", pattern, variable)
 			}
@@ -54,8 +57,8 @@ func TestEveryTestThatTheMakefileNamesExists(t *testing.T) {
 
 // Go does not report a test that -skip has left out, so the list of skips would not show it.
 func TestTheSystemTierHasEverySlowTest(t *testing.T) {
-	packages := list(makeVariable(t, "SLOW_PACKAGES"))
-	for _, pattern := range testPattern.FindAllString(makeVariable(t, "SLOW"), -1) {
+	packages := tierList(t, "SLOW_PACKAGES")
+	for _, pattern := range tierList(t, "SLOW") {
 		for _, folder := range foldersWithTest(t, pattern) {
 			if !slices.Contains(packages, "./"+folder) {
 				t.Errorf("no tier runs %s of %s: add the package to SLOW_PACKAGES", pattern, folder)
@@ -64,17 +67,18 @@ func TestTheSystemTierHasEverySlowTest(t *testing.T) {
 	}
 }
 
-func TestTheManualAndTheMakefileGiveFaultsTheSameNames(t *testing.T) {
-	page, err := os.ReadFile(filepath.Join(root, "docs", "contribute", "faults.md"))
-	if err != nil {
-		t.Fatal(err)
+// make faults takes its codes from the manual, and one without a test would pass in silence.
+func TestEveryFaultOfTheManualHasATest(t *testing.T) {
+	rows := regexp.MustCompile("(?m)^\\| `.*?` \\| (.*?) \\|").FindAllStringSubmatch(textOf(t, "docs/contribute/faults.md"), -1)
+	if len(rows) == 0 {
+		t.Fatal("the manual has no table of faults")
 	}
-	var inManual []string
-	for _, row := range regexp.MustCompile("(?m)^\\| `([a-z-]+)` \\| (\\w+) \\|").FindAllStringSubmatch(string(page), -1) {
-		inManual = append(inManual, row[1]+":"+row[2])
-	}
-	inMakefile := regexp.MustCompile(`[a-z-]+:\w+`).FindAllString(makeVariable(t, "FAULT_NAMES"), -1)
-	if len(inManual) == 0 || !slices.Equal(inManual, inMakefile) {
-		t.Errorf("the manual has %v\nthe Makefile has %v", inManual, inMakefile)
+	subtests := textOf(t, "node/tools/rig/faults_test.go")
+	for _, row := range rows {
+		code := row[1]
+		isSubtest := strings.Contains(subtests, `name: "`+code+"_")
+		if !isSubtest && len(foldersWithTest(t, "^Test"+code+"[A-Z]")) == 0 {
+			t.Errorf("no test has the code %s", code)
+		}
 	}
 }

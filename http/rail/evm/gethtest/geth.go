@@ -20,7 +20,7 @@ import (
 )
 
 const (
-	version  = "1.16.9" // as in the Makefile
+	version  = "1.16.9" // .ci/install reads this line.
 	patience = time.Minute
 )
 
