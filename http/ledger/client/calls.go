@@ -62,6 +62,9 @@ func (c *Client) AdjustHold(ctx context.Context, id string, a Adjustment, option
 
 // CaptureHold posts some or all of a hold.
 func (c *Client) CaptureHold(ctx context.Context, id string, capture Capture, options ...Option) (Hold, error) {
+	if capture.Amount != nil && len(capture.Postings) == 0 {
+		capture.Postings = nil // The amount says what to take, and a node refuses an empty list.
+	}
 	return call[Hold](ctx, c, http.MethodPost, pathOf("/holds", id, "/capture"), capture, options)
 }
 

@@ -164,8 +164,8 @@ type Adjustment struct {
 	ExpiresAt *time.Time `json:"expiresAt,omitempty"`
 }
 
-// Capture takes all that remains of a hold, unless it has an amount or postings. An amount of 0 and an empty
-// list of postings are refused. A nil list counts as not given, so begin a split with []Posting{}.
+// Capture takes all that remains of a hold, unless it has an amount or postings. An amount of 0 is refused, and so is
+// an empty list of postings without an amount. A nil list counts as not given, so begin a split with []Posting{}.
 type Capture struct {
 	Amount      *int64            `json:"amount,omitempty"`
 	Postings    []Posting         `json:"postings,omitzero"`
