@@ -89,7 +89,7 @@ func TestTheChangelogKnowsTheFirstReleaseOfEachAPIRoute(t *testing.T) {
 	}
 	for route, want := range map[string]string{
 		"aevion POST /api/auth/login": "0.0", "mypayverse POST /api/auth/login": "0.1", "ledger POST /ledger/v1/holds": "0.2",
-		"ledger POST /ledger/v1/payouts": "0.3", "ledger GET /ledger/v1/changes": "",
+		"ledger POST /ledger/v1/payouts": "0.3", "ledger GET /ledger/v1/changes": "0.4",
 	} {
 		if first[route] != want {
 			t.Errorf("%s came with release %q, want %q", route, first[route], want)

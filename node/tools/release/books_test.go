@@ -105,7 +105,7 @@ func TestTheHistoryOfEachReleaseIsReportedAndClosed(t *testing.T) {
 func convertedNode(t *testing.T) (p program, dir string) {
 	folder := filepath.Join(releases, "8e3049b")
 	dir = unpack(t, filepath.Join(folder, "serve.tar.gz"))
-	p = program{t, []string{"COFFER_DATA_DIR=" + dir, "COFFER_DATA_KEY=data-key-of-a-recorded-release-not-for-production"}}
+	p = program{t: t, environment: []string{"COFFER_DATA_DIR=" + dir, "COFFER_DATA_KEY=data-key-of-a-recorded-release-not-for-production"}}
 	for name, value := range decode[struct{ Environment map[string]string }](t, read(t, filepath.Join(folder, "serve.json.gz"))).Environment {
 		p = p.with(name + "=" + value)
 	}

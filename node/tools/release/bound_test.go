@@ -34,7 +34,7 @@ type boundAnswers struct {
 
 // boundProgram is programFor without the archive, which belongs to the other installation.
 func boundProgram(t *testing.T, folder, dir string) program {
-	return program{t, readLines(t, filepath.Join(folder, "environment.txt"))}.with("COFFER_DATA_DIR=" + dir)
+	return program{t: t, environment: readLines(t, filepath.Join(folder, "environment.txt"))}.with("COFFER_DATA_DIR=" + dir)
 }
 
 // boundNode is today's program on a copy of a release's bound ledger.

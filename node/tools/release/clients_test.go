@@ -13,16 +13,17 @@ import (
 // clientsFixture lists what the clients of the ledger API export. Releases before 38a5aa41 have none.
 const clientsFixture = "clients.txt"
 
-// clientSources holds the client for Go, and below it the one for TypeScript.
+// clientSources holds the client for Go, and below it those for TypeScript and Python.
 var clientSources = os.DirFS(root + "/http/ledger/client")
 
-// exported lists what programs can use of both clients.
+// exported lists what programs can use of the clients.
 func exported(t *testing.T, sources fs.FS) inventory {
 	typescript, err := fs.Sub(sources, "typescript")
 	check(t, err)
 	in := inventory{}
 	in.addGoClient(t, sources)
 	in.addTypeScriptModule(t, typescript, "index")
+	in.addPythonClient(t, sources)
 	return in
 }
 
@@ -38,6 +39,15 @@ var sampleClients = map[string]string{
 const Unlimited = -1
 type Hold struct { Amount int64; secret string }
 func (h *Hold) Release(reason string) error { return nil }
+`,
+	"python/coffer_ledger/models.py": `class Payout(TypedDict):
+    state: Literal["sent", "paid"]
+
+    def cancel(
+        self,
+        cause: str,
+    ) -> None:
+        find()
 `,
 	"typescript/index.ts": `export { type Hold, verify } from "./types.js";
 
@@ -78,6 +88,9 @@ func TestABrokenClientIsNoticed(t *testing.T) {
 		{"id: string", "id: number", "typescript member of Ledger: hold(id: string): Hold"},
 		{"text?", "text", "typescript member of Hold: text?: string"},
 		{` | "released"`, "", `typescript member of Hold: status: "released"`},
+		{`, "paid"`, "", `python models.Payout: state: Literal["paid"]`},
+		{"cause", "motive", "python models.Payout: def cancel(self,cause: str) -> None"},
+		{from: `"sent"`, to: `"sent", "lost"`},
 		{from: "reason", to: "why"},
 		{from: "secret", to: "Added"},
 		{from: `"open"`, to: `"open" | "expired"`},

@@ -41,6 +41,16 @@ var offeredDifferences = map[string][]difference{
 // clientDifferences are by release. Only a change with which all callers still compile belongs here, such as a new optional parameter.
 var clientDifferences = map[string][]difference{}
 
+// requestDifferences are by release: the calls of its client for Go that make another request today.
+var requestDifferences = map[string][]difference{
+	"38a5aa41": {
+		{`^CaptureHold .* now sends \S+ \S+ \{"postings":\[\]`, "a split that had stayed empty took the whole hold, and is refused"},
+	},
+	"a5479d73": {
+		{`^CaptureHold sent \S+ \S+ \{"amount":\d+,"postings":\[\]`, "the node refused that request"},
+	},
+}
+
 var keyWithSpaces = difference{"`Idempotency-Key` from " + regexp.QuoteMeta("`^[!-~]+$` to `^[ -~]+$`"), "the new pattern takes all that the old one took"}
 
 // apiDifferences are by release. The document for partners has the paths of QPayNet without their prefix.

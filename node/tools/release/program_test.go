@@ -29,6 +29,7 @@ func TestMain(m *testing.M) {
 type program struct {
 	t           *testing.T
 	environment []string
+	login       int // the user id under which the operator has logged in; 0 for none
 }
 
 // archiveFixture holds the files of a release's archive. Releases before 55a99afe have none.
@@ -37,7 +38,7 @@ const archiveFixture = "archive.tar.gz"
 // programFor returns the program under test with the environment that a release ran in,
 // and with a copy of its archive.
 func programFor(t *testing.T, folder string) program {
-	p := program{t, readLines(t, filepath.Join(folder, "environment.txt"))}
+	p := program{t: t, environment: readLines(t, filepath.Join(folder, "environment.txt"))}
 	archive := filepath.Join(folder, archiveFixture)
 	if _, err := os.Stat(archive); err != nil {
 		return p
@@ -47,11 +48,22 @@ func programFor(t *testing.T, folder string) program {
 
 // with returns the same program with more variables.
 func (p program) with(variables ...string) program {
-	return program{p.t, slices.Concat(p.environment, variables)}
+	p.environment = slices.Concat(p.environment, variables)
+	return p
+}
+
+// loggedIn returns the same program for an operator whom the system knows. Only root can run it.
+func (p program) loggedIn(user int) program {
+	p.login = user
+	return p
 }
 
 func (p program) command(arguments []string) *exec.Cmd {
 	command := exec.Command(rig.Program(p.t), arguments...)
+	if p.login != 0 {
+		login := fmt.Sprintf(`echo %d >/proc/self/loginuid && exec "$@"`, p.login)
+		command = exec.Command("sh", append([]string{"-c", login, "sh"}, command.Args...)...)
+	}
 	command.Env = p.environment
 	command.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	return command
@@ -81,7 +93,8 @@ func (p program) run(arguments ...string) []byte {
 type server struct {
 	t       *testing.T
 	url     string
-	output  string // the file with all that it prints
+	client  *http.Client // nil for the default
+	output  string       // the file with all that it prints
 	process *os.Process
 	ended   chan struct{}
 	exit    error             // set before ended is closed
@@ -173,7 +186,7 @@ func (s *server) try(c call) (int, []byte, http.Header) {
 	for name, value := range c.Header {
 		request.Header.Set(name, s.expand(value))
 	}
-	response, err := http.DefaultClient.Do(request)
+	response, err := cmp.Or(s.client, http.DefaultClient).Do(request)
 	check(s.t, err)
 	body, err := io.ReadAll(response.Body)
 	check(s.t, cmp.Or(err, response.Body.Close()))

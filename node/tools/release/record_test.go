@@ -14,6 +14,7 @@ import (
 	"io/fs"
 	"maps"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -44,6 +45,17 @@ func TestRecord(t *testing.T) {
 	recordUpgradeLog(t, folder)
 	recordData(t, folder)
 	recordBound(t, folder)
+	recordSite(t, folder)
+	recordPrograms(t, folder)
+}
+
+// recordPrograms keeps the committed programs that use the clients, and the client for Go.
+func recordPrograms(t *testing.T, folder string) {
+	git := exec.Command("git", "archive", "HEAD", "testdata/clients/coffer-*", "testdata/clients/calls-*", "http/ledger/client/*.go")
+	git.Dir = root
+	archive, err := git.Output()
+	check(t, err)
+	write(t, filepath.Join(folder, programsFixture), archive)
 }
 
 func recordDocuments(t *testing.T, folder string) {

@@ -211,9 +211,9 @@ type callResult struct {
 }
 
 // startCaller starts such a program, and returns the function that gives it an order.
-func startCaller(t *testing.T, l language) func(*testing.T, callOrder) callResult {
+func startCaller(t *testing.T, l Language) func(*testing.T, callOrder) callResult {
 	var messages strings.Builder
-	process := installProgram(t, l, "calls").command(t, "exec "+l.run)
+	process := installProgram(t, l, "calls").Command(t, "exec "+l.Run)
 	process.Stderr = &messages
 	input, errInput := process.StdinPipe()
 	output, errOutput := process.StdoutPipe()
@@ -246,9 +246,9 @@ func TestEveryClientHasTheSameCallsAndGetsThroughTheSameFailures(t *testing.T) {
 	t.Parallel()
 	c := New(t)
 	for _, l := range languages {
-		t.Run(l.name, func(t *testing.T) {
+		t.Run(l.Name, func(t *testing.T) {
 			call := startCaller(t, l)
-			key, urls, books := createLedger(t, c, l.name)
+			key, urls, books := createLedger(t, c, l.Name)
 			openAccounts(t, books, map[string]string{"bank": "asset", "ann": "liability", "seller": "liability", "fees": "revenue"})
 			if _, err := books.Post(t.Context(), paying("bank", "ann", 1000)); err != nil {
 				t.Fatal(err)

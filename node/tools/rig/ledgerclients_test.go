@@ -28,10 +28,10 @@ func TestT26ClientsCountEachCallOnce(t *testing.T) {
 	var builders []*builder
 	for _, l := range languages {
 		if !newProject(t).has(t, l.tool) {
-			t.Logf("there is no %s, so the client for %s is not tried: .ci/install installs it", l.tool, l.name)
+			t.Logf("there is no %s, so the client for %s is not tried: .ci/install installs it", l.tool, l.Name)
 			continue
 		}
-		builders = append(builders, &builder{language: l, project: installProgram(t, l, "coffer"), ended: make(chan struct{})})
+		builders = append(builders, &builder{Language: l, project: installProgram(t, l, "coffer"), ended: make(chan struct{})})
 	}
 	c := New(t)
 	hook := catchWebhook(t, c)
@@ -48,14 +48,14 @@ func TestT26ClientsCountEachCallOnce(t *testing.T) {
 	}
 	for _, b := range builders {
 		b.finish(t)
-		t.Logf("%s: %d transactions, %d leaders killed", b.name, len(b.told), kills)
+		t.Logf("%s: %d transactions, %d leaders killed", b.Name, len(b.told), kills)
 	}
 }
 
 // builder is a program that uses one of the clients, with a ledger of its own.
 type builder struct {
-	language
-	project *project
+	Language
+	project *Project
 
 	books    *ledger.Client
 	process  *exec.Cmd
@@ -124,9 +124,9 @@ func catchWebhook(t *testing.T, c *Cluster) string {
 }
 
 func (b *builder) start(t *testing.T, c *Cluster, hook string) {
-	key, urls, books := createLedger(t, c, b.name)
+	key, urls, books := createLedger(t, c, b.Name)
 	b.books = books
-	b.process = b.project.command(t, "exec "+b.run)
+	b.process = b.project.Command(t, "exec "+b.Run)
 	b.process.Env = append(b.process.Env, "KEY="+key, "URLS="+strings.Join(urls, " "), "WEBHOOK="+hook, "CLOSED_URL=http://"+c.address(9))
 	b.process.Stderr = &b.messages
 	input, errInput := b.process.StdinPipe()
@@ -156,10 +156,10 @@ func awaitBookings(t *testing.T, builders []*builder) {
 	t.Helper()
 	for _, b := range builders {
 		goal := b.count() + 50
-		Eventually(t, b.name+" books transactions", func() bool {
+		Eventually(t, b.Name+" books transactions", func() bool {
 			select {
 			case <-b.ended:
-				t.Fatalf("%s has ended: %v\n%s", b.name, b.process.Wait(), &b.messages)
+				t.Fatalf("%s has ended: %v\n%s", b.Name, b.process.Wait(), &b.messages)
 			default:
 			}
 			return b.count() >= goal
@@ -172,7 +172,7 @@ func (b *builder) finish(t *testing.T) {
 	_ = b.input.Close() // The program's end shows whether it has noticed.
 	<-b.ended
 	if err := b.process.Wait(); err != nil {
-		t.Fatalf("%s: %v\n%s", b.name, err, &b.messages)
+		t.Fatalf("%s: %v\n%s", b.Name, err, &b.messages)
 	}
 	var listed []string
 	for booked, err := range b.books.Transactions(t.Context(), url.Values{"limit": {"1000"}}) {
@@ -184,10 +184,10 @@ func (b *builder) finish(t *testing.T) {
 	slices.Sort(listed)
 	slices.Sort(b.told)
 	if !slices.Equal(listed, b.told) {
-		t.Errorf("%s was told of %d transactions, and the ledger has %d others", b.name, len(b.told), len(listed))
+		t.Errorf("%s was told of %d transactions, and the ledger has %d others", b.Name, len(b.told), len(listed))
 	}
 	if ann, err := b.books.Account(t.Context(), "ann"); err != nil || ann.Held != 0 {
-		t.Errorf("%s has captured each of its holds, and %d are still held (%v)", b.name, ann.Held, err)
+		t.Errorf("%s has captured each of its holds, and %d are still held (%v)", b.Name, ann.Held, err)
 	}
 }
 

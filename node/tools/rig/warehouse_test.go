@@ -33,8 +33,8 @@ func TestAKilledExportIsRepeatedAsTheManualSays(t *testing.T) {
 	started := make(chan *os.Process, 1)
 	kills := func(http.ResponseWriter, *http.Request, func() *httptest.ResponseRecorder) { _ = (<-started).Kill() } // Wait reports it.
 	address, _ := doing(passes, passes, kills, passes).start(t, c.Leader())
-	p.variables = append(p.variables, "COFFER_DATA_DIR="+c.Leader().Dir, "COFFER_LEDGER_KEY="+key, "URL="+address)
-	killed := p.command(t, `exec coffer ledger export shop --to tables --url "$URL"`)
+	p.Variables = append(p.Variables, "COFFER_DATA_DIR="+c.Leader().Dir, "COFFER_LEDGER_KEY="+key, "URL="+address)
+	killed := p.Command(t, `exec coffer ledger export shop --to tables --url "$URL"`)
 	if err := killed.Start(); err != nil {
 		t.Fatal(err)
 	}
@@ -43,13 +43,13 @@ func TestAKilledExportIsRepeatedAsTheManualSays(t *testing.T) {
 		t.Fatal("the run was not killed")
 	}
 
-	got := p.shell(t, strings.Join(blocksOf(t, "docs/accounting/warehouse.md", "sh"), ""))
+	got := p.Shell(t, strings.Join(blocksOf(t, "docs/accounting/warehouse.md", "sh"), ""))
 	for _, want := range []string{"new rows: 3500 postings, 3500 transactions, 2 accounts\n", "2025-10,EUR,3000\n2025-11,EUR,4000\n", "bank,EUR,7000\nfees,EUR,-7000\n", "NULL,EUR,7000\n"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is not in:\n%s", want, got)
 		}
 	}
-	got = p.shell(t, `coffer ledger export shop --to tables --url "$URL"
+	got = p.Shell(t, `coffer ledger export shop --to tables --url "$URL"
 		coffer ledger export shop --to bare --no-texts --json
 		duckdb -csv -noheader -c "SELECT count(description), count(metadata) FROM 'bare/transactions/*.parquet'"
 		coffer ledger export club --to other --url "$URL" 2>&1 || echo "exit $?"
