@@ -122,7 +122,7 @@ func NewMachine(o Options) (*Machine, error) {
 // stops the node before it is applied.
 const (
 	FirstVersion  = store.FirstVersion
-	NewestVersion = 4
+	NewestVersion = 5
 )
 
 func (m *Machine) add(module Module) error {

@@ -157,3 +157,6 @@ func fillIndexes(ctx *Context, _ Nothing) (Nothing, error) {
 	store.FillIndexes(ctx, fillStep)
 	return Nothing{}, nil
 }
+
+// ReleaseOf returns the number of the release that brings a version, such as 0.4 for version 4.
+func ReleaseOf(version uint32) string { return fmt.Sprintf("0.%d", version) }

@@ -261,6 +261,7 @@ func (n *Node) status() admin.Status {
 	id, s := n.dir.Identity, n.cluster.Status()
 	return admin.Status{
 		NodeID: id.NodeID, ClusterID: id.ClusterID, LedgerID: id.LedgerID, Version: n.config.Version, Mode: n.config.Mode,
+		Release:        fsm.ReleaseOf(fsm.NewestVersion),
 		MachineVersion: n.machine.Version(), NewestMachineVersion: fsm.NewestVersion, Filling: n.filling(), Rehearsal: n.gate.Rehearsal,
 		State: s.State, Leader: s.Leader, Term: s.Term, Commit: s.Commit, Applied: s.Applied, Flushed: n.db.Durable(),
 		LogFirst: s.LogFirst, LogLast: s.LogLast, LogBytes: s.LogBytes, Reasons: append([]string{}, n.Reasons(coffer.RoleAny)...),

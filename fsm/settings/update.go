@@ -95,7 +95,10 @@ func update(ctx *fsm.Context, c Update) (Updated, error) {
 		if differs && setting == DualControl.Setting && ctx.Actor.Person() == "" {
 			return Updated{}, fsm.ErrUnknownOperator // nobody could switch it off again
 		}
-		news, dangerous = append(news, change), dangerous || differs && setting.DangerIn(ctx) != ""
+		news = append(news, change)
+		if differs && setting.DangerIn(ctx) != "" && setting.weakenedBy(ctx, c.Changes) {
+			dangerous = true
+		}
 	}
 	if dangerous {
 		if err := UpdateSettings.Agreed(ctx, c); err != nil {

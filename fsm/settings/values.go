@@ -255,6 +255,7 @@ var dangers = []struct {
 	why     string
 }{
 	{DualControl.Setting, "an operator who switches it off can act alone from then on"},
+	{GuardLevel.Setting, "a lower level opens the holes that the higher one has closed; one operator may raise it"},
 	{DualControlKeys.Setting, "one operator alone could make a key and book anything with it"},
 	{StrictDualControl.Setting, "one operator alone could type a credit, or take over a customer's account"},
 	{StrictScopes.Setting, "a key that only books lines could move any sum between any accounts"},

@@ -37,6 +37,7 @@ func DefaultSince[S typed](version uint32, development, production string, s S) 
 
 // DefaultForNewLedgers gives a setting other defaults in ledgers that begin at a version or
 // later. An upgraded ledger keeps the old ones, so a stricter guard breaks none of its clients.
+// A further guard gets no setting of its own: it is a Guard under GuardLevel.
 func DefaultForNewLedgers[S typed](version uint32, development, production string, s S) S {
 	s.setting().addDefault(laterDefault{version: version, development: development, production: production, newLedgers: true})
 	return s

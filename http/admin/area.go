@@ -68,6 +68,7 @@ type Status struct {
 	ClusterID string   `json:"clusterId"`
 	LedgerID  string   `json:"ledgerId"`
 	Version   string   `json:"version"`
+	Release   string   `json:"release" doc:"Number of the release that this node runs, such as 0.5"`
 	Mode      string   `json:"mode"`
 	State     string   `json:"state" doc:"Follower, Candidate, Leader or Shutdown"`
 	Leader    string   `json:"leader"`

@@ -1,7 +1,9 @@
 package admin
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 
 	"coffer/fsm/identity"
 	"coffer/fsm/payment"
@@ -30,6 +32,7 @@ func checklist(r store.Reader, node NodeOverview, members []Member) []Todo {
 	lacks(settings.Mode.Of(r) != settings.Production, "production", "install", "Run coffer serve: this cluster is in development mode.")
 	lacks(settings.Sandbox.Of(r), "sandbox", "checklist", "Set COFFER_SANDBOX to 0: payments settle without money.")
 	lacks(!settings.RequireFactor.Of(r), "second-factor", "staff", "Set AEVION_ADMIN_REQUIRE_MFA to 1.")
+	lacks(settings.GuardLevel.Of(r) < settings.MaxGuardLevel, "guard-level", "upgrading", guardLevelAdvice(r, settings.Guards()))
 	lacks(!node.HasTLS, "tls", "network", "Give the API a certificate, or put it behind a proxy.")
 	lacks(voters < 3, "three-voters", "cluster", "Run three voters, to survive the loss of a machine.")
 	lacks(node.Offsite == nil && node.Backups == nil, "backups", "backups", "Ship to an offsite store, or schedule backups.")
@@ -46,6 +49,25 @@ func checklist(r store.Reader, node NodeOverview, members []Member) []Todo {
 	lacks(settings.AlertURL.Of(r) == "", "alerts", "monitoring", "Set QPAYNET_ALERT_URL, so that somebody hears of alarms.")
 	lacks(!node.HasMetrics, "metrics", "monitoring", "Set COFFER_METRICS_ADDR, and load the alert rules.")
 	return todo
+}
+
+// guardLevelAdvice says how to reach the highest guard level, and which holes that would close.
+func guardLevelAdvice(r store.Reader, guards []settings.Guard) string {
+	verb := "Set"
+	if store.VersionOf(r) < settings.MaxGuardLevel {
+		verb = "After finalizing, set"
+	}
+	advice := fmt.Sprintf("%s %s to %d.", verb, settings.GuardLevel.Name, settings.MaxGuardLevel)
+	var holes []string
+	for _, guard := range guards {
+		if !guard.On(r) {
+			holes = append(holes, guard.Hole)
+		}
+	}
+	if len(holes) == 0 {
+		return advice + " In this program it refuses nothing more."
+	}
+	return advice + " It closes these holes: " + strings.Join(holes, "; ") + "."
 }
 
 // administrators are the roles that can be the second person in a decision about money.

@@ -98,6 +98,7 @@ type Member struct {
 	Digest    string   `json:"digest,omitempty"`
 	DigestAt  uint64   `json:"digestIndex,omitzero"`
 	Version   string   `json:"version,omitempty"`
+	Release   string   `json:"release,omitempty"`
 	Machine   string   `json:"machineVersions,omitempty"`
 	RoundTrip float64  `json:"roundTripMs,omitzero"`
 	Offset    float64  `json:"clockOffsetMs,omitzero"`

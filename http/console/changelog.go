@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 
+	"coffer/fsm"
 	"coffer/http/api"
 )
 
@@ -39,7 +40,7 @@ func changeOf(s *api.Surface, area *api.Area, route api.Route) string {
 
 func changelog(v *Visit) (Content, error) {
 	return v.bySurface(Content{
-		Headline: "This node runs Coffer " + v.console.Version, Lead: "Which release has brought which routes. A deprecated route keeps working.",
+		Headline: "This node runs Coffer " + programName(fsm.ReleaseOf(fsm.NewestVersion), v.console.Version), Lead: "Which release has brought which routes. A deprecated route keeps working.",
 	}, func(s *api.Surface) ([]Block, error) {
 		routes := map[[2]string][]string{}
 		for area, route := range published(s) {
@@ -53,4 +54,12 @@ func changelog(v *Visit) (Content, error) {
 		}
 		return []Block{table}, nil
 	})
+}
+
+// programName names a program by its release and its commit, as far as they are known.
+func programName(release, version string) string {
+	if release == "" || version == "" {
+		return release + version
+	}
+	return release + " (" + version + ")"
 }

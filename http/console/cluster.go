@@ -78,7 +78,7 @@ func (h Health) memberTable() Table {
 		if !h.keepsUp(m) {
 			behind = Look(behind)
 		}
-		t.Add(m.ID, role, Number(m.Applied), behind, trip, clock, byteSize(m.DiskFree), m.Version)
+		t.Add(m.ID, role, Number(m.Applied), behind, trip, clock, byteSize(m.DiskFree), programName(m.Release, m.Version))
 	}
 	return t
 }

@@ -42,7 +42,7 @@ func start(v *Visit) (Content, error) {
 func quickstart(v *Visit) (Content, error) {
 	c := v.console
 	content := Content{Headline: "This node is ready for your first call", Lead: Text(
-		"Coffer %v keeps a provable double-entry ledger for any product. Try every call in the %v.", c.Version, Link("/docs", "API reference"))}
+		"Coffer %v keeps a provable double-entry ledger for any product. Try every call in the %v.", programName(fsm.ReleaseOf(fsm.NewestVersion), c.Version), Link("/docs", "API reference"))}
 	reasons := c.Reasons()
 	if len(reasons) > 0 {
 		content.Headline = "This node runs, but is not ready"

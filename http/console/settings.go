@@ -59,7 +59,11 @@ func showSetting(v *Visit) (Content, error) {
 	}
 	label := "An operator runs this on a node"
 	if s.Setting.DangerIn(v.View) != "" && settings.DualControl.Of(v.View) {
-		label += ", and a second one has to approve it"
+		approved := "it"
+		if s.Setting == settings.GuardLevel.Setting {
+			approved = "a lower level"
+		}
+		label += ", and a second one has to approve " + approved
 	}
 	content.Blocks = []Block{facts, history, Titled("Change it", Code{Label: label, Text: "coffer settings set " + name + " VALUE"})}
 	return content, nil

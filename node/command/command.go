@@ -182,10 +182,3 @@ func exitCode(err error) int {
 func printError(err error) {
 	_, _ = visible.WriteLines(os.Stderr, "coffer: "+visible.Error(err)+"\n")
 }
-
-type versionCommand struct{}
-
-func (versionCommand) Run(build Build) error {
-	visible.Println("coffer", build.Version)
-	return nil
-}

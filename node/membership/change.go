@@ -53,6 +53,7 @@ func memberView(p cluster.Peer) admin.Member {
 	}
 	m.State, m.Term, m.LastIndex, m.Applied = s.State, s.Term, s.Last, s.Applied
 	m.Version, m.Machine = s.Version, fmt.Sprintf("%d-%d", s.MachineMin, s.MachineMax)
+	m.Release = fsm.ReleaseOf(uint32(s.MachineMax))
 	m.DiskFree, m.Alarms, m.DataKeys, m.Salts = s.DiskFree, s.Alarms, s.DataKeys, s.Salts
 	m.RoundTrip, m.Offset = milliseconds(p.RoundTrip), milliseconds(p.ClockOffset)
 	if len(s.Digest) > 0 {

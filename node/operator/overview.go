@@ -16,6 +16,7 @@ import (
 	"github.com/dustin/go-humanize"
 	"github.com/dustin/go-humanize/english"
 
+	"coffer/fsm"
 	"coffer/http/admin"
 	"coffer/http/api"
 	"coffer/http/api/binding"
@@ -54,7 +55,8 @@ func PrintAsAPI(out io.Writer, answer any) error {
 // PrintOverview prints an overview for people.
 func PrintOverview(out io.Writer, o *admin.Overview) error {
 	s := screen{width: cmp.Or(display.Width(out), 100), now: o.Time.Store().Std()}
-	s.say(0, "%s Ledger %s, coffer %s, asked at node %s.", verdict(o), o.Node.LedgerID, o.Node.Version, o.Node.NodeID)
+	release := fsm.ReleaseOf(o.Node.NewestMachineVersion) // A node of release 0.4 does not name its release.
+	s.say(0, "%s Ledger %s, coffer %s, asked at node %s. It runs release %s.", verdict(o), o.Node.LedgerID, o.Node.Version, o.Node.NodeID, release)
 	s.text.WriteString("\n")
 	err := printMembers(&s.text, o)
 	if err != nil {

@@ -16,10 +16,10 @@ import (
 )
 
 // previousRelease is the commit that make previous builds.
-const previousRelease = "38a5aa41"
+const previousRelease = "a5479d73"
 
 // previousVersion is the state-machine version of that release.
-const previousVersion = 3
+const previousVersion = 4
 
 // release is one of the two programs of a mixed cluster.
 type release struct {

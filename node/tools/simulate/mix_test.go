@@ -19,7 +19,7 @@ type mix struct {
 // newMix leaves out half of the APIs, a quarter of the features and a third of the words, so that the others meet more often.
 func newMix(seed uint64) *mix {
 	m := &mix{random: rand.New(rand.NewPCG(seed, 0)), words: map[string][]string{}}
-	m.release = []string{"0.1", "0.2", "0.3", "0.3", "", "", "", "", "", "", "", ""}[m.random.IntN(12)]
+	m.release = []string{"0.1", "0.2", "0.3", "0.4", "", "", "", "", "", "", "", ""}[m.random.IntN(12)]
 	for len(m.apis) == 0 {
 		m.apis = those(allAPIs, func(api string) bool {
 			return m.random.IntN(2) == 0 && !slices.Contains(releases[m.release].inherited, api)

@@ -22,12 +22,15 @@ type release struct {
 	// mayWait says that the release can serve the story's APIs before the upgrade is finalized.
 	mayWait bool
 	hasList bool
+	// hasGuards says that its ledgers began with all settings of guards switched on.
+	hasGuards bool
 }
 
 var releases = map[string]release{
 	"0.1": {commit: "b52b99c", data: "stopped.tar.gz", inherited: []string{qash, vaultsPay, virtuOZ, myPayVerse}},
 	"0.2": {commit: "55a99afe", data: "stopped.tar.gz", archive: "archive.tar.gz", inherited: []string{qash, vaultsPay, virtuOZ, myPayVerse}},
 	"0.3": {commit: "38a5aa41", data: "bound.tar.gz", inherited: []string{"rent"}, mayWait: true, hasList: true},
+	"0.4": {commit: "a5479d73", data: "bound.tar.gz", inherited: []string{"rent"}, mayWait: true, hasList: true, hasGuards: true},
 }
 
 // beginWith replaces the new installation by one of an earlier release. It does nothing once the story has begun.
@@ -46,7 +49,7 @@ func (w *world) beginWith(s step) {
 	w.adoptSecrets(filepath.Join(folder, "environment.txt"))
 	w.inherited = r.inherited
 	w.isUnfinalized = true
-	w.hasGuards = false
+	w.hasGuards = r.hasGuards
 	w.hasList = r.hasList
 	w.start()
 	w.set("COFFER_SANDBOX", "0")
@@ -113,6 +116,7 @@ func (w *world) finalize() {
 	}
 	w.set("COFFER_PAYOUTS_WITHOUT_ADDRESS", "0")
 	w.set("VAULTSPAY_RATE_LIMIT_NO_TOKEN", "30")
+	w.set("COFFER_GUARD_LEVEL", "5")
 	w.hasGuards = true
 	w.meetings.noteOnAllOpen(upgrades)
 }

@@ -1,0 +1,43 @@
+package settings
+
+import (
+	"strconv"
+
+	"coffer/store"
+)
+
+// A level has the number of the version that brings its guards.
+const (
+	minGuardLevel = 4
+	// MaxGuardLevel has all guards of this program. A new ledger begins with it.
+	MaxGuardLevel = 5
+)
+
+// GuardLevel is the one switch for all guards that refuse what release 0.4 allowed. An upgraded ledger
+// keeps level 4 until an operator raises it, so that its programs keep working.
+var GuardLevel = DefaultForNewLedgers(5, "5", "5", Since(5, integer("COFFER_GUARD_LEVEL", minGuardLevel, minGuardLevel, MaxGuardLevel,
+	"which stricter guards apply: 4 allows what release 0.4 allowed, and 5 adds the guards of release 0.5")))
+
+// Guard is a refusal that closes a hole of an earlier release.
+type Guard struct {
+	Level int64
+	// Hole says in a clause what is possible without the guard. Operators read it in coffer status.
+	Hole string
+}
+
+// On reports whether the guard applies. A level cannot be set before its version is in force,
+// so a handler that asks needs no check of the version.
+func (g Guard) On(r store.Reader) bool { return GuardLevel.Of(r) >= g.Level }
+
+// Guards lists every Guard of this program.
+func Guards() []Guard { return []Guard{} }
+
+// weakenedBy reports whether some changes may weaken what a setting protects. Only the values of
+// GuardLevel have an order, so any change of another setting counts.
+func (s *Setting) weakenedBy(r store.Reader, changes []Change) bool {
+	if s != GuardLevel.Setting {
+		return true
+	}
+	after, err := strconv.ParseInt(s.TextAfter(r, changes), 10, 64)
+	return err != nil || after < GuardLevel.Of(r)
+}
