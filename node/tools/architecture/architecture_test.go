@@ -251,7 +251,7 @@ func TestEverySkipIsListed(t *testing.T) {
 	for _, s := range sources(t) {
 		for _, declaration := range s.file.Decls {
 			function, ok := declaration.(*ast.FuncDecl)
-			if !ok || !s.test && !strings.HasSuffix(s.folder, "test") {
+			if !ok || !s.test && isProduct(s.folder) {
 				continue
 			}
 			name := filepath.ToSlash(s.path) + " " + function.Name.Name
