@@ -65,7 +65,7 @@ func guardLevelAdvice(r store.Reader, guards []settings.Guard) string {
 		}
 	}
 	if len(holes) == 0 {
-		return advice + " In this program it refuses nothing more."
+		return advice + " That level has no guard yet, so no program will notice."
 	}
 	return advice + " It closes these holes: " + strings.Join(holes, "; ") + "."
 }
