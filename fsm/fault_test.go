@@ -201,7 +201,7 @@ func TestADamagedRowStopsTheMachineThatReadsIt(t *testing.T) {
 		p.Apply(p.ask(byte(10+i), fmt.Sprintf("c%030d", i), 1))
 	}
 	p.Rot(fsmtest.SealRow("probe.counters", []byte("a\x00"), store.Encode(&counter{"a", 5})))
-	p.Equal(code(p.Apply(p.ask(3, "b", 5))[0]), "") // the damage is elsewhere
+	p.Equal(code(p.Apply(p.ask(3, "z", 5))[0]), "") // the damage is in another page
 	p.Deliver(p.Sealed(p.ask(4, "a", 5)))
 	p.halted("damaged data in probe.counters")
 }

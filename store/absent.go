@@ -2,45 +2,28 @@ package store
 
 import (
 	"bytes"
-	"errors"
+
+	"coffer/store/boltpage"
 )
 
-var errMisplacedSearch = errors.New("the search for a key has ended between rows that do not enclose it")
-
-// provesAbsence reports whether a miss in the tree must be proven. In a table that is looked up by key, such as
-// that of references, a row that damage has hidden would let a payment count twice. Until the file is
-// known to be sound, cover verifies the whole leaf instead.
-func (f fileRows) provesAbsence() bool {
-	return f.bucket.scattered == ByKey && f.base.file.sound.Load()
-}
-
-// getOrProveAbsent reads one row of the tree. A damaged key that misleads the search lies next to the place
-// where the search ends, so a key counts as absent only between two rows that pass their checksums.
-func (f fileRows) getOrProveAbsent(key []byte) (sealed []byte, found bool) {
-	cursor := f.rows.Cursor()
-	next, sealed := cursor.Seek(key)
-	if next != nil && bytes.Equal(next, key) {
-		return sealed, true
+// proveAbsent is for a key that its leaf lacks, in a table such as that of references, where a hidden row would let
+// a payment count twice. It finds a key that was damaged since the last comparison of its page: such a key lies
+// next to the place where the search ends. Next is the first key behind the leaf, or nil.
+func (f *fileRows) proveAbsent(key []byte, leaf boltpage.Page, next []byte) {
+	at := leaf.Covering(key)
+	for i := at; i < min(at+2, leaf.Count()); i++ {
+		_, neighbour, sealed := leaf.Item(i)
+		err := f.bucket.verify(f.hour, neighbour, sealed)
+		if err != nil {
+			f.damaged(neighbour, err)
+		}
 	}
-	var before []byte
-	if next == nil {
-		before, sealed = cursor.Last()
-	} else {
-		f.verifyNeighbour(next, sealed, bytes.Compare(key, next) < 0)
-		before, sealed = cursor.Prev()
+	if at+1 < leaf.Count() || next == nil {
+		return
 	}
-	if before != nil {
-		f.verifyNeighbour(before, sealed, bytes.Compare(before, key) < 0)
-	}
-	return nil, false
-}
-
-func (f fileRows) verifyNeighbour(key, sealed []byte, isInOrder bool) {
-	err := f.bucket.verify(f.hour, key, sealed)
-	if err == nil && !isInOrder {
-		err = errMisplacedSearch
-	}
-	if err != nil {
-		Corrupt(f.bucket.name, key, err)
+	// The key may belong to the next leaf, if a branch names the first key of that leaf wrongly.
+	following, _ := f.leaf(next)
+	if !bytes.Equal(following.Key(0), next) {
+		f.damaged(next, boltpage.ErrKeyOrder)
 	}
 }

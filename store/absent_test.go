@@ -73,7 +73,7 @@ func TestAnEmptyTreeDoesNotHoldTheEmptyKey(t *testing.T) {
 	view := db.Latest()
 	defer view.Close()
 	stored := view.base.rows[a.schema.rank(a.notes.bucket)]
-	if _, found := stored.getOrProveAbsent(nil); found {
+	if _, found := stored.get(nil); found {
 		t.Error("the empty key is found")
 	}
 }

@@ -3,6 +3,7 @@ package store
 import (
 	"bytes"
 	"errors"
+	"math/bits"
 
 	"coffer/store/boltpage"
 )
@@ -33,6 +34,13 @@ func newPageSet(high uint64) pageSet { return make(pageSet, high/64+1) }
 
 func (s pageSet) has(id uint64) bool { return s[id/64]&(1<<(id%64)) != 0 }
 func (s pageSet) add(id uint64)      { s[id/64] |= 1 << (id % 64) }
+
+func (s pageSet) count() (pages int) {
+	for _, word := range s {
+		pages += bits.OnesCount64(word)
+	}
+	return pages
+}
 
 // accountPages reports every page without exactly one use.
 func accountPages(p *pages, schema *Schema, report func(error)) {

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"runtime/debug"
+	"slices"
 	"sync/atomic"
 
 	"go.etcd.io/bbolt"
@@ -19,21 +20,24 @@ import (
 // what is needed to read its pages past bbolt.
 type stateFile struct {
 	bolt  *bbolt.DB
-	bytes *os.File     // the one bbolt has open
-	sound *atomic.Bool // every page was verified since the database was opened
-	// soundRuns is the same for the pages of the sorted runs, which are verified first.
-	soundRuns *atomic.Bool
+	bytes *os.File // the one bbolt has open
+	*fileChecks
 }
 
 // base is one read transaction of the file, shared by all views of its time.
 type base struct {
-	tx     *bbolt.Tx
-	file   *stateFile
-	pages  *pages
-	rows   []fileRows // by rank
-	ends   []uint64   // by rank: length of each journal
-	floors []int64    // by rank
-	refs   int        // guarded by DB.viewMu; the database holds one
+	tx      *bbolt.Tx
+	file    *stateFile
+	schema  *Schema
+	pages   *pages
+	free    pageSet
+	sums    fileSums
+	applied Applied
+	top     fileRows   // the tree of buckets
+	rows    []fileRows // by rank
+	ends    []uint64   // by rank: length of each journal
+	floors  []int64    // by rank
+	refs    int        // guarded by DB.viewMu; the database holds one
 
 	blocks []atomic.Pointer[fileLayer] // by rank: in the block of a journal that was read last
 
@@ -44,10 +48,10 @@ type base struct {
 	popular []atomic.Value // by rank: the popularRows of a table
 }
 
-// openBase begins a read transaction. What it reads is verified before, unless
-// the whole file is known to be sound.
-func openBase(file *stateFile, schema *Schema) (b *base, err error) {
-	tx, err := file.bolt.Begin(false)
+// openBase begins a read transaction. What it reads is verified before. After a flush,
+// last describes that flush, and otherwise it is nil.
+func openBase(file *stateFile, schema *Schema, last *flushed) (b *base, err error) {
+	tx, err := file.begin(false)
 	if err != nil {
 		return nil, fmt.Errorf("begin a read transaction: %w", err)
 	}
@@ -59,13 +63,12 @@ func openBase(file *stateFile, schema *Schema) (b *base, err error) {
 	defer onCorruption(func(damage Corruption) { b, err = nil, damage })
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	n := len(schema.ranked)
-	b = &base{tx: tx, file: file, rows: make([]fileRows, n), ends: make([]uint64, n), floors: make([]int64, n), refs: 1}
+	b = &base{tx: tx, file: file, schema: schema, rows: make([]fileRows, n), ends: make([]uint64, n), floors: make([]int64, n), refs: 1}
 	b.blocks, b.popular = make([]atomic.Pointer[fileLayer], n), make([]atomic.Value, n)
-	if b.pages, err = openPages(file, tx); err != nil {
-		return nil, err
-	}
-	if !file.sound.Load() {
-		b.pages.verifyBuckets(schema, panicOn)
+	b.top = fileRows{base: b, bucket: rootRows, rows: tx.Cursor().Bucket()}
+	defer b.top.catch(nil)
+	if err := b.openTop(last); err != nil {
+		return nil, asDamage(err)
 	}
 	if err := b.openRuns(schema); err != nil {
 		return nil, err
@@ -76,7 +79,41 @@ func openBase(file *stateFile, schema *Schema) (b *base, err error) {
 		}
 	}
 	b.checkRunNames(schema)
+	if last == nil {
+		b.checkTrees()
+	}
 	return b, nil
+}
+
+// begin begins a transaction. bbolt panics if it finds no sound meta page.
+func (file *stateFile) begin(writable bool) (*bbolt.Tx, error) {
+	top := fileRows{base: &base{file: file}, bucket: rootRows}
+	defer top.catch(nil)
+	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
+	return file.bolt.Begin(writable)
+}
+
+// openTop reads and verifies what lies above the trees.
+func (b *base) openTop(last *flushed) (err error) {
+	b.pages, err = openPages(b.file, b.tx)
+	if err != nil {
+		return err
+	}
+	b.top.root = b.pages.Root
+	b.free, err = b.pages.freePages()
+	if err != nil {
+		return err
+	}
+	if last != nil {
+		last.check(b)
+	}
+	b.coverTop()
+	b.sums, err = readSums(b.tx, b.tx.ID())
+	if err != nil {
+		return err
+	}
+	b.applied, err = readApplied(b.tx)
+	return err
 }
 
 // openPages finds the meta page of a transaction. It is still there as long as
@@ -94,14 +131,15 @@ func openPages(file *stateFile, tx *bbolt.Tx) (*pages, error) {
 	if p.Transaction != uint64(tx.ID()) {
 		return nil, boltpage.ErrMeta
 	}
+	p.mapped = mappedBytes(tx)
+	p.sums = file.pageSums.below(p.High)
 	return p, nil
 }
 
 func (b *base) openRows(r rank, declared *bucket) error {
-	defer asCorruption(declared, nil)
-	rows := b.tx.Bucket([]byte(declared.name))
-	b.rows[r] = fileRows{base: b, bucket: declared, rows: rows, parent: declared.kind == partitionBucket}
-	if rows == nil {
+	b.rows[r] = b.top.child([]byte(declared.name), declared)
+	b.rows[r].parent = declared.kind == partitionBucket
+	if b.rows[r].rows == nil {
 		return checkAbsent(b.tx, declared)
 	}
 	if !b.rows[r].parent {
@@ -122,69 +160,47 @@ type fileRows struct {
 	parent bool          // its rows are partitions
 	rows   *bbolt.Bucket // nil before its version: it reads as empty
 	runs   *runs.Reader  // newer than the rows of the tree; nil without runs
+
+	root   uint64 // its first page; 0 for a small tree, which lies inline
+	inline boltpage.Page
+	// holder is the leaf of a tree of buckets that names it, and holderSeed the seed of that tree.
+	holder, holderSeed uint64
 }
 
 // get reads one row of the file. bbolt asserts what its pages must look like;
 // such a panic is damage.
-func (f fileRows) get(key []byte) (value []byte, found bool) {
+func (f *fileRows) get(key []byte) (value []byte, found bool) {
 	if f.rows == nil {
 		return nil, false
 	}
-	defer asCorruption(f.bucket, key)
+	defer f.catch(key)
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	if f.runs != nil {
 		if value, found = f.runs.Get(key); found {
 			return value, true
 		}
 	}
-	if f.provesAbsence() {
-		return f.getOrProveAbsent(key)
+	leaf, next := f.leaf(key)
+	value = leaf.Value(key)
+	if value == nil && f.bucket.scattered == ByKey {
+		f.proveAbsent(key, leaf, next)
 	}
-	f.cover(key, 1, false)
-	value = f.rows.Get(key)
-	return value, value != nil
-}
-
-// cover verifies the leaf that holds key, or would, and the way to it; with
-// leaves, that many from it on. It returns the first key not covered, nil at
-// the end. In a sound file there is nothing to do.
-func (f fileRows) cover(key []byte, leaves int, wide bool) (next []byte) {
-	isSound := f.base.file.sound.Load() || f.bucket == runRows && f.base.file.soundRuns.Load()
-	if isSound || f.rows == nil || f.rows.Root() == 0 {
-		return nil // an inline bucket was verified with the page it is in
-	}
-	w := newWalk(f.base.pages)
-	w.from = key
-	w.leaves = leaves
-	w.wide = wide
-	w.isLookup = true
-	w.report = func(key []byte, err error) {
-		Corrupt(f.bucket.name, append(append([]byte(nil), f.hour...), key...), err)
-	}
-	if f.parent {
-		w.inner = func(name []byte) (*bucket, []byte, error) { return f.bucket, name, checkHour(name) }
-	} else {
-		w.bucket, w.prefix = f.bucket, f.hour
-	}
-	return w.run(uint64(f.rows.Root()))
+	return slices.Clip(value), value != nil
 }
 
 // partition returns one partition; found is false if the file has none of that
 // hour.
-func (f fileRows) partition(hour []byte) (p fileRows, found bool) {
+func (f *fileRows) partition(hour []byte) (p fileRows, found bool) {
 	if f.rows == nil {
 		return fileRows{base: f.base, bucket: f.bucket, hour: hour}, false
 	}
-	f.cover(hour, 1, false)
-	defer asCorruption(f.bucket, hour)
-	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
-	rows := f.rows.Bucket(hour)
-	p = fileRows{base: f.base, bucket: f.bucket, hour: hour, rows: rows}
+	p = f.child(hour, f.bucket)
+	p.hour = hour
 	p.runs = f.base.runs[p.runName()]
-	if p.runs != nil && rows == nil {
-		Corrupt(f.bucket.name, hour, errRunsWithoutTree)
+	if p.runs != nil && p.rows == nil {
+		f.damaged(hour, errRunsWithoutTree)
 	}
-	return p, rows != nil
+	return p, p.rows != nil
 }
 
 // hours lists the partitions, oldest first.
@@ -211,7 +227,7 @@ var lastJournalKey = []byte{0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff}
 
 func (f fileRows) journalEnd() uint64 {
 	f.cover(lastJournalKey, 1, false)
-	defer asCorruption(f.bucket, nil)
+	defer f.catch(nil)
 	last, _ := f.rows.Cursor().Last()
 	if last == nil {
 		return 0
@@ -232,19 +248,23 @@ type fileLayer struct {
 	end        []byte // first key behind the current leaf; nil if there is none, or nothing to verify
 	ahead      []byte // first key behind the leaf after it
 
+	sum *uint64 // gets the hash of each stored row that the cursor reaches; may be nil
+
 	packed   packed  // of a journal, while the current row is in a block or a bundle
 	sequence uint64  // of that row
 	room     [8]byte // for its key, which next overwrites
 }
 
 // seek starts at the first key of the tree that is not before start. It leaves the runs out.
-func (f fileRows) seek(start []byte) *fileLayer {
-	l := &fileLayer{rows: f, ahead: f.cover(start, 1, false)}
+func (f fileRows) seek(start []byte) *fileLayer { return f.seekSumming(start, nil) }
+
+func (f fileRows) seekSumming(start []byte, sum *uint64) *fileLayer {
+	l := &fileLayer{rows: f, sum: sum, ahead: f.cover(start, 1, false)}
 	if f.rows == nil {
 		return l
 	}
 	l.coverNext()
-	defer asCorruption(f.bucket, start)
+	defer f.catch(start)
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	l.cursor = f.rows.Cursor()
 	l.arrive(l.cursor.Seek(start))
@@ -262,7 +282,7 @@ func (l *fileLayer) next() {
 		l.unpack(l.sequence + 1)
 		return
 	}
-	defer asCorruption(l.rows.bucket, l.key)
+	defer l.rows.catch(l.key)
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	l.arrive(l.cursor.Next())
 }
@@ -271,6 +291,9 @@ func (l *fileLayer) next() {
 func (l *fileLayer) arrive(key, value []byte) {
 	l.key, l.value, l.packed = key, value, packed{}
 	l.coverMore()
+	if l.sum != nil && key != nil {
+		*l.sum += rowHash(l.rows.seed(), key, value)
+	}
 	if l.rows.bucket.kind != journalBucket {
 		return
 	}

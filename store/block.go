@@ -6,8 +6,6 @@ import (
 	"iter"
 	"math"
 	"slices"
-
-	"go.etcd.io/bbolt"
 )
 
 // A busy journal is stored in blocks: bbolt pays for each key, and makes a system
@@ -119,8 +117,8 @@ func Unpack(key, value []byte) iter.Seq2[[]byte, []byte] {
 }
 
 // putTail appends rows to the bucket of a journal.
-func putTail(to *bbolt.Bucket, t tail, bundled bool) error {
-	to.FillPercent = appendFill
+func putTail(to *summedTree, t tail, bundled bool) error {
+	to.rows.FillPercent = appendFill
 	for len(t.rows) > 0 {
 		key, value, count := t.front(bundled)
 		if err := to.Put(key, value); err != nil {
@@ -147,9 +145,9 @@ func (t tail) front(bundled bool) (key, value []byte, count int) {
 }
 
 // putRewritten replaces a row in the bucket of a journal by one that is not longer.
-func putRewritten(to *bbolt.Bucket, journal *bucket, sequence uint64, sealed []byte) error {
+func putRewritten(to *summedTree, journal *bucket, sequence uint64, sealed []byte) error {
 	for _, under := range [][]byte{blockKey(sequence), bundleKey(sequence)} {
-		before := to.Get(under)
+		before := to.rows.Get(under)
 		if before == nil {
 			continue
 		}

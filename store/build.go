@@ -22,12 +22,13 @@ type Builder struct {
 	tx      *bbolt.Tx
 	bytes   int // put since the transaction began
 	memory  arena
+	sums    sumWriter
 
 	declared *bucket
-	rows     *bbolt.Bucket // of the bucket or partition
-	hour     []byte        // of the partition
-	last     []byte        // key of the row before, in the same bucket
-	tail     tail          // of a journal: rows that are not put yet
+	rows     *summedTree // of the bucket or partition
+	hour     []byte      // of the partition
+	last     []byte      // key of the row before, in the same bucket
+	tail     tail        // of a journal: rows that are not put yet
 	first    map[*bucket]int64
 	floors   map[*bucket]int64
 	needs    uint32 // highest version of a bucket with rows
@@ -60,6 +61,7 @@ func Build(o Options) (*Builder, error) {
 		return nil, fmt.Errorf("build %s: %w", o.Path, err)
 	}
 	b := &Builder{options: o, file: file, first: map[*bucket]int64{}, floors: map[*bucket]int64{}}
+	b.sums = sumWriter{sums: fileSums{Complete: true}, onlyAppends: true}
 	if err := file.Update(func(tx *bbolt.Tx) error { return initialise(tx, o) }); err != nil {
 		return nil, errors.Join(fmt.Errorf("build %s: %w", o.Path, err), b.Discard())
 	}
@@ -115,8 +117,7 @@ func (b *Builder) add(r Row) error {
 		key = key[8:]
 	}
 	if b.rows == nil {
-		b.rows = b.tx.Bucket([]byte(b.declared.name))
-		b.rows.FillPercent = buildFill
+		b.fill(b.tx.Bucket([]byte(b.declared.name)))
 	}
 	sealed := append(b.memory.grow(len(r.Sealed)), r.Sealed...)
 	if b.declared.kind == journalBucket {
@@ -179,11 +180,17 @@ func (b *Builder) openPartition(key []byte) (err error) {
 		b.first[b.declared] = int64(binary.BigEndian.Uint64(key))
 	}
 	b.hour = append(b.hour[:0], key[:8]...)
-	b.rows, err = b.tx.Bucket([]byte(b.declared.name)).CreateBucketIfNotExists(b.hour)
+	rows, err := b.tx.Bucket([]byte(b.declared.name)).CreateBucketIfNotExists(b.hour)
 	if err == nil {
-		b.rows.FillPercent = buildFill
+		b.fill(rows)
 	}
 	return err
+}
+
+// fill makes a tree the one that gets the next rows.
+func (b *Builder) fill(rows *bbolt.Bucket) {
+	rows.FillPercent = buildFill
+	b.rows = b.sums.tree(rows, b.declared, b.hour)
 }
 
 func (b *Builder) addFloor(r Row) error {
@@ -206,6 +213,9 @@ func (b *Builder) commit() error {
 		return nil
 	}
 	if err := b.putTail(); err != nil {
+		return err
+	}
+	if err := putSums(b.tx, b.sums.sums); err != nil {
 		return err
 	}
 	tx := b.tx

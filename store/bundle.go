@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/klauspost/compress/s2"
-	"go.etcd.io/bbolt"
 )
 
 // From version 2 on, the blocks of a journal are compressed four at a time: its rows repeat their
@@ -80,7 +79,7 @@ func (u bundle) block(sequence uint64) block {
 
 // completeBundle joins the last rows of the file with the first of a tail, so that the size of a
 // journal does not depend on how many rows a flush brings. It returns the rest of the tail.
-func completeBundle(to *bbolt.Bucket, stored fileRows, t tail) (rest tail, err error) {
+func completeBundle(to *summedTree, stored fileRows, t tail) (rest tail, err error) {
 	held := int(t.first % bundleRows)
 	if held == 0 || held+len(t.rows) < bundleRows {
 		return t, nil

@@ -64,9 +64,13 @@ func checkShape(v *View, shape Shape, report func(Problem)) (rows uint64) {
 }
 
 // CheckPages verifies the pages of the file: every one used exactly once, laid
-// out as written, keys in order and every row as its checksum says. It ends at
+// out as written, keys in order, every row as its checksum says and every tree as its sum does. It ends at
 // the first ten findings. Flushes may go on meanwhile.
 func (v *View) CheckPages(report func(error)) {
+	first := v.base.verifyWhole()
+	if first == nil {
+		return
+	}
 	found := 0
 	v.base.pages.verifyAll(v.db.schema, func(p Problem) {
 		if found++; found <= 10 {
@@ -74,7 +78,7 @@ func (v *View) CheckPages(report func(error)) {
 		}
 	})
 	if found == 0 {
-		v.base.file.sound.Store(true)
+		report(first)
 	}
 }
 

@@ -39,6 +39,7 @@ func (db *DB) abandon() error {
 	}
 	db.flusher.Wait()
 	db.scrubber.Wait()
+	db.rescrubber.Wait()
 	db.mu.Lock()
 	if db.failed == nil {
 		db.failed = ErrClosed

@@ -15,6 +15,9 @@ type Corruption struct {
 }
 
 func (c Corruption) Error() string {
+	if len(c.Key) == 0 {
+		return fmt.Sprintf("damaged data in %s: %v", c.Bucket, c.Err)
+	}
 	return fmt.Sprintf("damaged data in %s, key %x: %v", c.Bucket, c.Key, c.Err)
 }
 
@@ -26,24 +29,13 @@ func Corrupt(bucket string, key []byte, err error) {
 }
 
 var (
-	errShortRow = errors.New("row is shorter than its checksum")
-	errChecksum = errors.New("checksum does not match")
+	errShortRow = asDamage(errors.New("row is shorter than its checksum"))
+	errChecksum = asDamage(errors.New("checksum does not match"))
 )
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
 const checksumLength = 4
-
-// asCorruption turns a panic of bbolt into a Corruption. It is to be deferred.
-func asCorruption(declared *bucket, key []byte) {
-	switch damage := recover().(type) {
-	case nil:
-	case Corruption:
-		panic(damage)
-	default:
-		Corrupt(declared.name, key, fmt.Errorf("page: %v", damage))
-	}
-}
 
 // onCorruption hands a Corruption to handle and lets every other panic pass.
 // It is to be deferred.

@@ -198,5 +198,6 @@ func (a *archive) emptyLeaf(t *testing.T, path string, leaf boltpage.Page) error
 	}
 	b.Merge()
 	db.Commit(Applied{Index: db.Published() + 1})
-	return db.writeGeneration(db.live.active)
+	_, err = db.writeGeneration(db.live.active)
+	return err
 }

@@ -45,16 +45,18 @@ type DB struct {
 	mapped int        // bytes of the file that are mapped
 
 	shelf shelf
+	watch scrubWatch
 
 	write   *Batch // reused by the writer
 	filters []*partitionFilters
 
-	wake      chan struct{}
-	accounted chan struct{} // closed when no page that is in use counts as free: a flush may write
-	flusher   sync.WaitGroup
-	scrubber  sync.WaitGroup
-	stop      chan struct{}
-	stopOnce  sync.Once
+	wake       chan struct{}
+	accounted  chan struct{} // closed when no page that is in use counts as free: a flush may write
+	flusher    sync.WaitGroup
+	scrubber   sync.WaitGroup
+	rescrubber sync.WaitGroup // of the regular passes, which the scrubber begins
+	stop       chan struct{}
+	stopOnce   sync.Once
 }
 
 // Published is the index of the last entry that views can show.
@@ -77,7 +79,7 @@ func (db *DB) Durable() uint64 { return db.durable.Load() }
 func (db *DB) DurableApplied() (Applied, error) {
 	b := db.hold()
 	defer db.release(b)
-	return readApplied(b.tx)
+	return b.applied.clone(), nil
 }
 
 // Unflushed is how many bytes are applied but not yet in the file.

@@ -17,7 +17,8 @@
 // Rows carry checksums, bbolt's pages do not: a flipped bit in one could hide
 // rows. So every page of the file is verified before it is first relied on:
 // all at open in a small file, in a large one each as it is read or rewritten,
-// and the rest by a scrub in the background.
+// and the rest by a scrub in the background. From then on it is compared with its hash
+// in memory (pagesum.go). The sum of each tree exposes a page that is sound but old (treesum.go).
 //
 // A table, an index or a member of a row may say since which version of the
 // state machine it exists. Until that version is in force it stays empty, writes

@@ -7,29 +7,26 @@ import (
 )
 
 // examine verifies a small file whole, of a large one the pages that all reads
-// begin with. It tells whether all of the file was verified.
-func examine(o Options) (sound bool, err error) {
+// begin with. It returns what it has found out.
+func examine(o Options) (checks *fileChecks, err error) {
 	file, err := openReadable(o)
 	if err != nil {
-		return false, err
+		return nil, err
 	}
 	defer func() { err = errors.Join(err, file.bolt.Close()) }()
-	tx, err := file.bolt.Begin(false)
+	b, err := openBase(file, o.Schema, nil)
 	if err != nil {
-		return false, fmt.Errorf("open %s: %w", o.Path, err)
+		return nil, fmt.Errorf("open %s: %w", o.Path, err)
 	}
-	defer func() { err = errors.Join(err, tx.Rollback()) }()
-	defer onCorruption(func(damage Corruption) { err = fmt.Errorf("open %s: %w", o.Path, damage) })
-	p, err := openPages(file, tx)
-	if err != nil {
-		return false, fmt.Errorf("open %s: %w", o.Path, err)
+	defer func() { err = errors.Join(err, b.tx.Rollback()) }()
+	if b.tx.Size() > o.verifyLimit {
+		return file.fileChecks, nil
 	}
-	if tx.Size() > o.verifyLimit {
-		return false, nil
+	readAhead(file.bytes, b.tx.Size())
+	if err := b.verifyWhole(); err != nil {
+		return nil, fmt.Errorf("open %s: %w", o.Path, err)
 	}
-	readAhead(file.bytes, tx.Size())
-	p.verifyAll(o.Schema, panicOn)
-	return true, nil
+	return file.fileChecks, nil
 }
 
 // readAhead reads the file once in order, so that what follows in the order of

@@ -31,12 +31,7 @@ func (r Row) Value() []byte { return r.Sealed[:len(r.Sealed)-checksumLength] }
 // is not in it.
 func (db *DB) Export() (*Export, error) {
 	b := db.hold()
-	applied, err := readApplied(b.tx)
-	if err != nil {
-		db.release(b)
-		return nil, fmt.Errorf("export %s: %w", db.options.Path, err)
-	}
-	return &Export{view: &View{db: db, base: b, active: emptyGeneration(b, applied)}}, nil
+	return &Export{view: &View{db: db, base: b, active: emptyGeneration(b, b.applied.clone())}}, nil
 }
 
 // View reads the same state; it is good until Close and must not be closed.
@@ -51,12 +46,8 @@ func (e *Export) Size() int64 { return e.view.base.tx.Size() }
 // Used is how many bytes of the file hold something: no copy of the rows is
 // larger.
 func (e *Export) Used() (int64, error) {
-	p := e.view.base.pages
-	free, err := p.FreePages()
-	if err != nil {
-		return 0, fmt.Errorf("export %s: %w", e.view.db.options.Path, err)
-	}
-	used := e.Size() - int64(len(free)*p.PageSize)
+	b := e.view.base
+	used := e.Size() - int64(b.free.count())*int64(b.pages.PageSize)
 	for _, set := range e.view.base.catalog.Sets {
 		used += set.Rows()*boltpage.ElementSize + set.Bytes()/4 // A copy puts the rows of runs into leaves, which keep some room.
 	}
@@ -67,7 +58,7 @@ func (e *Export) Used() (int64, error) {
 func (e *Export) Close() { e.view.Close() }
 
 // Rows visits every row in order of bucket and key, each verified against its
-// checksum. It ends with the first error; damage is a Corruption.
+// checksum, and each tree against its sum. It ends with the first error; damage is a Corruption.
 func (e *Export) Rows(visit func(Row) error) (err error) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer func() {
@@ -85,6 +76,10 @@ func (e *Export) Rows(visit func(Row) error) (err error) {
 		}
 	}()
 	x := exporter{base: e.view.base, visit: visit}
+	if parts := x.base.parts.stored; parts.rows != nil {
+		sum, _ := parts.addUp(x.base.pages, nil, allLeaves)
+		parts.checkSum(sum)
+	}
 	floored := false
 	for i, declared := range e.view.db.schema.ranked {
 		if !floored && declared.name > metaBucket {
@@ -147,7 +142,7 @@ func (x *exporter) rows(stored fileRows, hour []byte) error {
 	declared := stored.bucket
 	for key, sealed := range stored.all() {
 		if err := declared.verify(hour, key, sealed); err != nil {
-			Corrupt(declared.name, append(bytes.Clone(hour), key...), err)
+			stored.damaged(key, err)
 		}
 		row := Row{Bucket: declared.name, Key: key, Sealed: sealed}
 		if hour != nil {

@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"runtime"
 	"runtime/debug"
-	"sync/atomic"
 	"time"
 
 	"go.etcd.io/bbolt"
@@ -44,15 +43,15 @@ func openState(o Options, mapped int) (*stateFile, error) {
 			return nil, fmt.Errorf("create %s: %w", o.Path, err)
 		}
 	}
-	sound, err := examine(o)
+	checks, err := examine(o)
 	if err != nil {
-		return nil, err
+		return nil, judgeOpening(err)
 	}
 	file, err := openWritable(o.Path, mapped)
 	if err != nil {
 		return nil, err
 	}
-	file.sound.Store(sound)
+	file.fileChecks = checks
 	return file, nil
 }
 
@@ -74,6 +73,7 @@ func openReadable(o Options) (*stateFile, error) {
 	if err != nil {
 		return nil, err
 	}
+	file.fileChecks = &fileChecks{opened: time.Now(), recheckInterval: o.recheckInterval}
 	if err := file.check(o); err != nil {
 		return nil, errors.Join(fmt.Errorf("open %s: %w", o.Path, err), file.bolt.Close())
 	}
@@ -83,7 +83,7 @@ func openReadable(o Options) (*stateFile, error) {
 // openBolt opens a file that exists. bbolt maps it, and asserts what it finds
 // there, so reading a damaged one may fault or panic.
 func openBolt(path string, options *bbolt.Options) (file *stateFile, err error) {
-	file = &stateFile{sound: new(atomic.Bool), soundRuns: new(atomic.Bool)}
+	file = &stateFile{}
 	options.OpenFile = func(name string, flag int, mode os.FileMode) (*os.File, error) {
 		opened, err := os.OpenFile(name, flag&^os.O_CREATE, mode)
 		if err != nil {

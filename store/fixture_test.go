@@ -124,7 +124,7 @@ func pagesOf(t testing.TB, file []byte) *pages {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return &pages{File: boltpage.File{Bytes: bytes.NewReader(file), PageSize: size, Meta: head}}
+	return &pages{File: boltpage.File{Bytes: bytes.NewReader(file), PageSize: size, Meta: head}, sums: new(pageSums).below(head.High)}
 }
 
 func mustRead(t testing.TB, path string) []byte {

@@ -4,8 +4,6 @@ import (
 	"bytes"
 	"encoding/binary"
 	"sort"
-
-	"go.etcd.io/bbolt"
 )
 
 // DropRows is the unit in which a journal loses its oldest rows. No block or bundle lies across it.
@@ -54,19 +52,19 @@ func (b *Batch) floor(r rank) int64 {
 }
 
 // deleteRowsBelow removes the keys of a journal's dropped rows from the file.
-func deleteRowsBelow(rows *bbolt.Bucket, stored fileRows, floor uint64) error {
+func deleteRowsBelow(to *summedTree, stored fileRows, floor uint64) error {
 	limit := journalKey(floor)
 	for next := stored.cover(nil, 1, false); next != nil && bytes.Compare(next, limit) < 0; {
 		next = stored.cover(next, 1, false)
 	}
 	stored.cover(limit, 2, true) // A leaf that becomes small is merged with the next.
 	var keys [][]byte
-	cursor := rows.Cursor()
+	cursor := to.rows.Cursor()
 	for key, _ := cursor.First(); len(key) >= 8 && binary.BigEndian.Uint64(key) < floor; key, _ = cursor.Next() {
 		keys = append(keys, key)
 	}
 	for _, key := range keys {
-		if err := rows.Delete(key); err != nil {
+		if err := to.Delete(key); err != nil {
 			return err
 		}
 	}

@@ -75,19 +75,22 @@ func (db *DB) flushDue() error {
 // file. A crash before the commit leaves the file at the index before; the raft
 // log holds the rest.
 func (db *DB) flush(g *generation) error {
+	db.watch.flushing.Lock()
+	defer db.watch.flushing.Unlock()
 	started := time.Now()
 	writing := started
-	err := db.writeGeneration(g)
+	sums, err := db.writeGeneration(g)
 	for errors.Is(err, bberrors.ErrMaxSizeReached) {
 		if err = db.remap(); err == nil {
 			writing = time.Now()
-			err = db.writeGeneration(g)
+			sums, err = db.writeGeneration(g)
 		}
 	}
 	if err != nil {
 		return err
 	}
-	fresh, err := openBase(db.file, db.schema)
+	db.watch.note(sums.changes)
+	fresh, err := openBase(db.file, db.schema, &flushed{before: db.base, added: sums.added})
 	if err != nil {
 		return err
 	}
@@ -116,10 +119,10 @@ func (db *DB) switchBase(fresh *base, g *generation) {
 
 // writeGeneration writes all rows and Applied in one fsynced transaction. If
 // bbolt finds what it would not expect, the file stays as it was.
-func (db *DB) writeGeneration(g *generation) (err error) {
-	tx, err := db.file.bolt.Begin(true)
+func (db *DB) writeGeneration(g *generation) (sums *sumWriter, err error) {
+	tx, err := db.file.begin(true)
 	if err != nil {
-		return fmt.Errorf("begin a transaction: %w", err)
+		return nil, fmt.Errorf("begin a transaction: %w", err)
 	}
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer func() {
@@ -127,13 +130,17 @@ func (db *DB) writeGeneration(g *generation) (err error) {
 			err = errors.Join(fmt.Errorf("bbolt gave up: %w", faultError(fault)), tx.Rollback())
 		}
 	}()
-	if err := db.writeRows(tx, g); err != nil {
-		return errors.Join(fmt.Errorf("write rows: %w", err), tx.Rollback())
+	if tx.ID() != db.base.tx.ID()+1 {
+		db.base.top.damaged(nil, errLostCommit)
+	}
+	sums = &sumWriter{sums: db.base.sums, scrubbed: db.watch.watched()}
+	if err := db.writeRows(tx, sums, g); err != nil {
+		return nil, errors.Join(fmt.Errorf("write rows: %w", err), tx.Rollback())
 	}
 	if err := tx.Commit(); err != nil {
-		return fmt.Errorf("commit: %w", err)
+		return nil, fmt.Errorf("commit: %w", err)
 	}
-	return nil
+	return sums, nil
 }
 
 // fail records a failed flush or damage, and tells of the first. The file still

@@ -14,23 +14,27 @@ const appendFill = 0.95
 // writeRows writes a generation into an open transaction. bbolt takes over what
 // it finds in the pages it changes, so these are verified first: else a damaged
 // page would be made whole around the rows it has lost.
-func (db *DB) writeRows(tx *bbolt.Tx, g *generation) error {
+func (db *DB) writeRows(tx *bbolt.Tx, sums *sumWriter, g *generation) error {
+	db.base.coverTop()
+	if err := sums.complete(tx, db.base); err != nil {
+		return err
+	}
 	if err := putVersion(tx, db.options, g.applied.Version); err != nil {
 		return err
 	}
-	sorted, err := newRunWriter(tx, db.base)
+	sorted, err := newRunWriter(tx, sums, db.base)
 	if err != nil {
 		return err
 	}
 	for i, declared := range db.schema.ranked {
-		if err := writeTail(tx, db.base.rows[i], g.tails[i], g.applied.Version); err != nil {
+		if err := writeTail(tx, sums, db.base.rows[i], g.tails[i], g.applied.Version); err != nil {
 			return err
 		}
 		// The tree of a journal holds rewritten rows, which may be of that tail.
-		if err := db.writeTree(tx, sorted, g, rank(i)); err != nil {
+		if err := db.writeTree(tx, sums, sorted, g, rank(i)); err != nil {
 			return err
 		}
-		if err := writeFloor(tx, db.base.rows[i], g.floors[i]); err != nil {
+		if err := writeFloor(tx, sums, db.base.rows[i], g.floors[i]); err != nil {
 			return err
 		}
 		if declared.kind == partitionBucket {
@@ -40,11 +44,14 @@ func (db *DB) writeRows(tx *bbolt.Tx, g *generation) error {
 	if err := sorted.finish(db.sweptParts()); err != nil {
 		return err
 	}
-	return putMeta(tx.Bucket([]byte(metaBucket)), appliedKey, Encode(g.applied))
+	if err := putMeta(tx.Bucket([]byte(metaBucket)), appliedKey, Encode(g.applied)); err != nil {
+		return err
+	}
+	return putSums(tx, sums.sums)
 }
 
 // writeTree puts the rows of a table, an index or partitions in key order.
-func (db *DB) writeTree(tx *bbolt.Tx, sorted *runWriter, g *generation, r rank) error {
+func (db *DB) writeTree(tx *bbolt.Tx, sums *sumWriter, sorted *runWriter, g *generation, r rank) error {
 	if !g.holds(r) {
 		return nil
 	}
@@ -55,7 +62,7 @@ func (db *DB) writeTree(tx *bbolt.Tx, sorted *runWriter, g *generation, r rank) 
 	}
 	w := treeWriter{sorted: sorted, startsRuns: db.startsRuns(g, r)}
 	if !stored.parent {
-		return w.write(rows, stored, g.below(r, nil))
+		return w.write(sums.tree(rows, stored.bucket, nil), stored, g.below(r, nil))
 	}
 	for _, hour := range g.hours(r) {
 		if hour < g.floors[r] {
@@ -67,7 +74,7 @@ func (db *DB) writeTree(tx *bbolt.Tx, sorted *runWriter, g *generation, r rank) 
 		if err != nil {
 			return err
 		}
-		if err := w.write(partition, before, g.below(r, name)); err != nil {
+		if err := w.write(sums.tree(partition, stored.bucket, name), before, g.below(r, name)); err != nil {
 			return err
 		}
 	}
@@ -82,7 +89,7 @@ type treeWriter struct {
 
 // write stores the rows of one table or partition, which stored shows as it is before. Once it has runs
 // it keeps them, because they hide what its tree holds under the same keys.
-func (w treeWriter) write(to *bbolt.Bucket, stored fileRows, rows iter.Seq2[[]byte, []byte]) error {
+func (w treeWriter) write(to *summedTree, stored fileRows, rows iter.Seq2[[]byte, []byte]) error {
 	inRuns := w.startsRuns || stored.runs != nil
 	if inRuns {
 		if err := w.sorted.write(stored.runName(), stored.bucket.scattered, rows); err != nil {
@@ -107,7 +114,7 @@ func (w treeWriter) write(to *bbolt.Bucket, stored fileRows, rows iter.Seq2[[]by
 	return nil
 }
 
-func putRow(to *bbolt.Bucket, stored fileRows, key, sealed []byte) error {
+func putRow(to *summedTree, stored fileRows, key, sealed []byte) error {
 	if stored.bucket.kind != journalBucket {
 		return to.Put(key, sealed) // bbolt copies the key.
 	}
@@ -139,12 +146,14 @@ func (c *coverage) remove(key []byte) {
 	}
 }
 
-// writeTail appends to a journal, whose last leaf was verified with the base.
-func writeTail(tx *bbolt.Tx, stored fileRows, t tail, version uint32) (err error) {
+// writeTail appends to a journal.
+func writeTail(tx *bbolt.Tx, sums *sumWriter, stored fileRows, t tail, version uint32) (err error) {
 	if len(t.rows) == 0 {
 		return nil
 	}
-	to, bundled := tx.Bucket([]byte(stored.bucket.name)), stored.bucket.bundled(version)
+	stored.cover(lastJournalKey, 1, false)
+	to := sums.tree(tx.Bucket([]byte(stored.bucket.name)), stored.bucket, nil)
+	bundled := stored.bucket.bundled(version)
 	if bundled {
 		if t, err = completeBundle(to, stored, t); err != nil {
 			return err
@@ -154,14 +163,14 @@ func writeTail(tx *bbolt.Tx, stored fileRows, t tail, version uint32) (err error
 }
 
 // writeFloor deletes the partitions, or the rows of a journal, below the floor.
-func writeFloor(tx *bbolt.Tx, stored fileRows, floor int64) (err error) {
+func writeFloor(tx *bbolt.Tx, sums *sumWriter, stored fileRows, floor int64) (err error) {
 	if floor == 0 || floor <= readFloor(tx, stored.bucket) {
 		return nil
 	}
 	if rows := tx.Bucket([]byte(stored.bucket.name)); stored.parent {
-		err = deletePartitionsBelow(rows, stored, floor)
+		err = deletePartitionsBelow(rows, sums, stored, floor)
 	} else {
-		err = deleteRowsBelow(rows, stored, uint64(floor))
+		err = deleteRowsBelow(sums.tree(rows, stored.bucket, nil), stored, uint64(floor))
 	}
 	if err != nil {
 		return err
@@ -170,16 +179,13 @@ func writeFloor(tx *bbolt.Tx, stored fileRows, floor int64) (err error) {
 }
 
 // deletePartitionsBelow deletes them whole.
-func deletePartitionsBelow(parent *bbolt.Bucket, stored fileRows, floor int64) error {
+func deletePartitionsBelow(parent *bbolt.Bucket, sums *sumWriter, stored fileRows, floor int64) error {
 	for _, hour := range stored.hours() {
 		if hour >= floor {
 			break
 		}
-		name := appendHour(nil, hour)
-		if old, found := stored.partition(name); found {
-			old.cover(nil, allLeaves, false)
-		}
-		if err := parent.DeleteBucket(name); err != nil {
+		old, _ := stored.partition(appendHour(nil, hour))
+		if err := sums.dropPartition(parent, old); err != nil {
 			return err
 		}
 	}

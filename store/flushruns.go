@@ -18,15 +18,17 @@ func (db *DB) sweptParts() int { return 64 + int(db.options.FlushBytes/(4<<10)) 
 type runWriter struct {
 	runFile
 	tx      *bbolt.Tx
+	sums    *sumWriter
+	to      *summedTree
 	catalog *runs.Catalog // its own copy: a flush that fails leaves nothing changed
 	err     error         // the first that bbolt has returned
 
 	coveredFrom, coveredTo []byte // the keys of the leaf that was verified for the last put
 }
 
-func newRunWriter(tx *bbolt.Tx, before *base) (*runWriter, error) {
+func newRunWriter(tx *bbolt.Tx, sums *sumWriter, before *base) (*runWriter, error) {
 	catalog, err := readCatalog(tx)
-	w := &runWriter{tx: tx, catalog: catalog}
+	w := &runWriter{tx: tx, sums: sums, catalog: catalog}
 	w.stored = before.parts.stored
 	w.use(tx.Bucket([]byte(runsBucket)))
 	return w, err
@@ -34,6 +36,7 @@ func newRunWriter(tx *bbolt.Tx, before *base) (*runWriter, error) {
 
 func (w *runWriter) use(rows *bbolt.Bucket) {
 	w.rows = rows
+	w.to = w.sums.tree(rows, runRows, nil)
 	if rows != nil {
 		rows.FillPercent = 1 // No key ever comes between two parts of a finished run.
 	}
@@ -79,11 +82,11 @@ func (w *runWriter) Put(key, value []byte) {
 		w.coveredFrom = key
 		w.coveredTo = w.stored.cover(key, 1, false)
 	}
-	w.err = cmp.Or(w.err, w.rows.Put(key, runRows.seal(key, value)))
+	w.err = cmp.Or(w.err, w.to.Put(key, runRows.seal(key, value)))
 }
 
 // Delete implements runs.WritableFile.
 func (w *runWriter) Delete(key []byte) {
 	w.stored.cover(key, 2, true) // A leaf that becomes small is merged with a neighbour.
-	w.err = cmp.Or(w.err, w.rows.Delete(key))
+	w.err = cmp.Or(w.err, w.to.Delete(key))
 }

@@ -44,7 +44,7 @@ func initialise(tx *bbolt.Tx, o Options) error {
 			return err
 		}
 	}
-	return nil
+	return putSums(tx, fileSums{Complete: true})
 }
 
 func checkMeta(tx *bbolt.Tx, stamp []byte) error {

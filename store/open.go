@@ -11,7 +11,7 @@ import (
 // Open opens or creates the database and starts its flusher. A file of up to
 // 256 MiB is verified whole; of a larger one what is used is verified as it is
 // used, until a scrub in the background has read all. A damaged file is
-// refused; damage found later is told to Options.Fatal.
+// refused with ErrDamaged; damage found later is told to Options.Damaged.
 func Open(o Options) (*DB, error) {
 	o.setDefaults()
 	mapped := o.mappedBytes()
@@ -26,6 +26,7 @@ func Open(o Options) (*DB, error) {
 	if db.filters, err = notedFilters(db.base, db.schema); err != nil {
 		return nil, errors.Join(fmt.Errorf("open %s: %w", o.Path, err), db.Abandon())
 	}
+	file.report = o.Damaged
 	db.mapped = mapped
 	db.write = newBatch(db)
 	db.writtenAt = make([]atomic.Uint64, len(db.schema.ranked))
@@ -42,7 +43,7 @@ func Inspect(o Options) (*DB, error) {
 	o.setDefaults()
 	file, err := openReadable(o)
 	if err != nil {
-		return nil, err
+		return nil, judgeOpening(err)
 	}
 	return newDB(o, file)
 }
@@ -68,20 +69,11 @@ func newDB(o Options, file *stateFile) (*DB, error) {
 }
 
 func (db *DB) openLive() (err error) {
-	b, err := openBase(db.file, db.schema)
+	b, err := openBase(db.file, db.schema, nil)
 	if err != nil {
 		return err
 	}
-	defer func() {
-		if err != nil {
-			err = errors.Join(err, b.tx.Rollback())
-		}
-	}()
-	defer onCorruption(func(damage Corruption) { err = damage })
-	applied, err := readApplied(b.tx)
-	if err != nil {
-		return err
-	}
+	applied := b.applied.clone()
 	db.base = b
 	db.live = &View{db: db, base: b, active: emptyGeneration(b, applied)}
 	db.publish(&applied)

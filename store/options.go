@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"log/slog"
 	"time"
 
@@ -22,6 +23,11 @@ type Options struct {
 	// once. The state in memory must not be served any more; the process exits.
 	// Panics when nil.
 	Fatal func(error)
+	// Damaged is told of damage to the file by whichever goroutine finds it, before that one panics
+	// with the Corruption. It may be told more than once, must not use the database, and may be nil.
+	Damaged func(error)
+	// ScrubInterval is how often the whole file is read from the disk and verified; a day when zero.
+	ScrubInterval time.Duration
 	// Observe is told of each flush that reached the disk; may be nil.
 	Observe func(Flushed)
 	// EagerRuns gives scattered tables sorted runs however small they are. It is for tests.
@@ -30,6 +36,9 @@ type Options struct {
 	mapFloor    int           // bytes that are mapped at least
 	verifyLimit int64         // size up to which a file is verified before it is opened
 	patience    time.Duration // how long readers wait for those that keep the file from being mapped anew
+
+	recheckInterval time.Duration // how long the comparison of a page counts; not at all when negative
+	scrubStep       int           // leaves that the scrub reads in one transaction
 }
 
 // Flushed describes one finished flush.
@@ -46,6 +55,9 @@ const (
 	defaultCacheBytes    = 48 << 20
 	defaultPatience      = time.Second
 )
+
+// DefaultScrubInterval is Options.ScrubInterval unless that is set.
+const DefaultScrubInterval = 24 * time.Hour
 
 func (o *Options) setDefaults() {
 	if o.FlushBytes == 0 {
@@ -72,6 +84,9 @@ func (o *Options) setDefaults() {
 	if o.CacheBytes == 0 {
 		o.CacheBytes = defaultCacheBytes
 	}
+	o.ScrubInterval = cmp.Or(o.ScrubInterval, DefaultScrubInterval)
+	o.recheckInterval = cmp.Or(o.recheckInterval, defaultRecheckInterval)
+	o.scrubStep = cmp.Or(o.scrubStep, scrubStep)
 	if o.patience == 0 {
 		o.patience = defaultPatience
 	}

@@ -14,6 +14,8 @@ const maxHeight = 24 // of a tree
 // mapping and crash, loop or miss a row in silence.
 type pages struct {
 	boltpage.File
+	mapped   []byte
+	sums     []*[pagesPerChunk]pageSum
 	branches [1024]atomic.Pointer[branch] // by page id modulo their number
 }
 
@@ -35,7 +37,7 @@ func (p *pages) readBetween(buffer *[]byte, id uint64, low, high []byte) (boltpa
 	return page, nil
 }
 
-// recallBetween is readBetween for lookups, which pass the same branches again and again.
+// recallBetween is readBetween for lookups in the sorted runs, which pass the same branches again and again.
 func (p *pages) recallBetween(buffer *[]byte, id uint64, low, high []byte) (boltpage.Page, error) {
 	slot := &p.branches[id%uint64(len(p.branches))]
 	known := slot.Load()

@@ -24,8 +24,12 @@ func Relabel(o Options, stamp []byte, applied Applied) error {
 		return err
 	}
 	err = file.bolt.Update(func(tx *bbolt.Tx) error {
+		sums, err := readSums(tx, tx.ID()-1)
+		if err != nil {
+			return err
+		}
 		meta := tx.Bucket([]byte(metaBucket))
-		return errors.Join(putMeta(meta, stampKey, stamp), putMeta(meta, appliedKey, Encode(applied)))
+		return errors.Join(putMeta(meta, stampKey, stamp), putMeta(meta, appliedKey, Encode(applied)), putSums(tx, sums))
 	})
 	err = errors.Join(err, file.bolt.Close())
 	if err != nil {

@@ -29,9 +29,8 @@ func (db *DB) remap() error {
 	if err != nil {
 		return err
 	}
-	file.sound = before.sound
-	file.soundRuns = before.soundRuns
-	fresh, err := openBase(file, db.schema)
+	file.fileChecks = before.fileChecks
+	fresh, err := openBase(file, db.schema, nil)
 	if err != nil {
 		return errors.Join(err, file.bolt.Close())
 	}

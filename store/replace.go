@@ -73,11 +73,11 @@ func (db *DB) openNext(path string) (*nextState, error) {
 	if n.file, err = openState(o, n.mapped); err != nil {
 		return nil, err
 	}
-	if n.base, err = openBase(n.file, db.schema); err != nil {
+	if n.base, err = openBase(n.file, db.schema, nil); err != nil {
 		return nil, errors.Join(err, n.file.bolt.Close())
 	}
-	n.applied, err = readApplied(n.base.tx)
-	if err == nil && n.applied.Index < db.Published() {
+	n.applied = n.base.applied.clone()
+	if n.applied.Index < db.Published() {
 		err = fmt.Errorf("%w: %d, not %d", ErrBehind, n.applied.Index, db.Published())
 	}
 	if err == nil {
@@ -94,6 +94,7 @@ func (db *DB) pause() {
 	close(db.stop)
 	db.flusher.Wait()
 	db.scrubber.Wait()
+	db.rescrubber.Wait()
 	db.stop = make(chan struct{})
 }
 
@@ -117,6 +118,7 @@ func (db *DB) resume() {
 func (db *DB) adopt(n *nextState) {
 	db.mu.Lock()
 	defer db.mu.Unlock()
+	n.file.report = db.options.Damaged
 	db.file, db.mapped = n.file, n.mapped
 	db.live = &View{db: db, base: n.base, active: emptyGeneration(n.base, n.applied)}
 	db.demanded = false

@@ -55,7 +55,7 @@ func (b *base) openRuns(schema *Schema) (err error) {
 	if err != nil {
 		return err
 	}
-	stored := fileRows{base: b, bucket: runRows, rows: b.tx.Bucket([]byte(runsBucket))}
+	stored := b.top.child([]byte(runsBucket), runRows)
 	b.parts = &runFile{stored: stored, rows: stored.rows}
 	b.runs = make(map[runs.Name]*runs.Reader, len(b.catalog.Sets))
 	for i := range b.catalog.Sets {
@@ -96,14 +96,14 @@ func (f *runFile) Seek(key []byte) (found, value []byte) { return f.seek(key, tr
 func (f *runFile) Peek(key []byte) (found, value []byte) { return f.seek(key, false) }
 
 // Damaged implements runs.File.
-func (f *runFile) Damaged(key []byte, err error) { Corrupt(runsBucket, key, err) }
+func (f *runFile) Damaged(key []byte, err error) { f.stored.damaged(key, err) }
 
 func (f *runFile) seek(key []byte, verified bool) (found, value []byte) {
 	if f.rows == nil {
 		return nil, nil
 	}
 	f.stored.cover(key, 2, false) // The key that is found may be the first of the next leaf.
-	defer asCorruption(runRows, key)
+	defer f.stored.catch(key)
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	cursor := f.spare.Swap(nil)
 	if cursor == nil {
@@ -145,20 +145,28 @@ func (f fileRows) appendLayers(layers []layer, start []byte) []layer {
 }
 
 // all iterates over the sealed rows of runs and tree, in the order of their keys. A key is good until the next.
+// At the end it compares the sum of the tree.
 func (f fileRows) all() iter.Seq2[[]byte, []byte] {
 	return func(yield func(key, sealed []byte) bool) {
-		if f.runs == nil {
-			for l := f.seek(nil); l.key != nil && yield(l.key, l.value); {
-				l.next()
-			}
-			return
+		var sum uint64
+		if f.rows != nil && f.yieldAll(f.seekSumming(nil, &sum), yield) {
+			f.checkSum(sum)
 		}
-		layers := f.appendLayers(nil, nil)
-		for {
-			key, sealed, ok := step(layers, nil)
-			if !ok || !yield(key, sealed) {
-				return
-			}
+	}
+}
+
+func (f fileRows) yieldAll(tree *fileLayer, yield func(key, sealed []byte) bool) (reachedEnd bool) {
+	if f.runs == nil {
+		for tree.key != nil && yield(tree.key, tree.value) {
+			tree.next()
+		}
+		return tree.key == nil
+	}
+	layers := []layer{runLayer{f.runs.Seek(nil)}, tree}
+	for {
+		key, sealed, ok := step(layers, nil)
+		if !ok || !yield(key, sealed) {
+			return !ok
 		}
 	}
 }

@@ -114,16 +114,19 @@ func openBackTree(tree *btree.BTreeG[item], end []byte) backTree {
 func (l backTree) next() { l.more = l.rows.Prev() }
 
 // backFile is the rows of the file, last first. Its cursor only ever moves within leaves that were verified.
-type backFile struct{ *fileLayer }
+type backFile struct {
+	*fileLayer
+	first []byte // the first key of the current leaf; nil until it is needed
+}
 
 // seekBack starts at the last key that is before end.
-func (f fileRows) seekBack(end []byte) backFile {
+func (f fileRows) seekBack(end []byte) *backFile {
 	f.cover(end, 1, true)
-	l := backFile{f.seek(end)}
+	l := &backFile{fileLayer: f.seek(end)}
 	if l.cursor == nil {
 		return l
 	}
-	defer asCorruption(f.bucket, nil)
+	defer f.catch(nil)
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	if l.key == nil {
 		l.key, l.value = l.cursor.Last()
@@ -133,10 +136,17 @@ func (f fileRows) seekBack(end []byte) backFile {
 	return l
 }
 
-// next verifies the leaf before the current one at each step. That is slow, but ends when the whole file is known to be sound.
-func (l backFile) next() {
-	l.rows.cover(l.key, 1, true)
-	defer asCorruption(l.rows.bucket, l.key)
+// next verifies the leaf before the current one when it gets there.
+func (l *backFile) next() {
+	defer l.rows.catch(l.key)
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
+	if l.first == nil {
+		leaf, _ := l.rows.leaf(l.key)
+		l.first = leaf.Key(0)
+	}
+	if bytes.Compare(l.key, l.first) <= 0 {
+		l.rows.cover(l.key, 1, true)
+		l.first = nil
+	}
 	l.key, l.value = l.cursor.Prev()
 }

@@ -70,7 +70,7 @@ func TestScrubEnds(t *testing.T) {
 	path := a.place(t, a.file)
 	db := a.openLarge(t, path, fatal)
 	random := newRandom()
-	for sound := db.file.sound; !sound.Load(); {
+	for sound := &db.file.sound; !sound.Load(); {
 		a.churn(db, random, 30)
 		if err := db.Flush(); err != nil {
 			t.Fatal(err)

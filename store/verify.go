@@ -6,9 +6,9 @@ import (
 )
 
 // newWalk readies a walk over everything from the first leaf on.
-func newWalk(p *pages) *walk {
+func newWalk(p *pages, seed uint64) *walk {
 	w := walks.Get().(*walk)
-	*w = walk{pages: p, leaves: allLeaves, buffers: w.buffers}
+	*w = walk{pages: p, seed: seed, leaves: allLeaves, buffers: w.buffers}
 	return w
 }
 
@@ -32,14 +32,9 @@ func reportTo(report func(Problem), bucket string, prefix []byte) func([]byte, e
 // verifyBuckets verifies the tree of buckets and the meta rows. It returns the
 // buckets with a tree of their own.
 func (p *pages) verifyBuckets(schema *Schema, report func(Problem)) (found []place) {
-	w := newWalk(p)
+	w := newWalk(p, treeSeed(rootRows, nil))
 	w.report = reportTo(report, rootName, nil)
-	w.inner = func(name []byte) (*bucket, []byte, error) {
-		if b := schema.named(name); b != nil {
-			return b, nil, nil
-		}
-		return nil, nil, fmt.Errorf("%w %q", errUnknownBucket, name)
-	}
+	w.inner = schema.inRoot
 	w.found = func(name []byte, root uint64) { found = append(found, place{bytes.Clone(name), root}) }
 	w.run(p.Root)
 	for _, b := range found {
@@ -50,12 +45,23 @@ func (p *pages) verifyBuckets(schema *Schema, report func(Problem)) (found []pla
 	return found
 }
 
+// inRoot is walk.inner for the tree of buckets.
+func (s *Schema) inRoot(name []byte) (*bucket, []byte, error) {
+	if b := s.named(name); b != nil {
+		return b, nil, nil
+	}
+	return nil, nil, fmt.Errorf("%w %q", errUnknownBucket, name)
+}
+
+// inParent is walk.inner for a tree of partitions.
+func (b *bucket) inParent(name []byte) (*bucket, []byte, error) { return b, name, checkHour(name) }
+
 // rootName stands for the tree of buckets in findings.
 const rootName = "state.db"
 
 // verifyRows verifies one tree of rows; prefix is the hour of a partition.
 func (p *pages) verifyRows(b *bucket, prefix []byte, root uint64, report func(Problem)) {
-	w := newWalk(p)
+	w := newWalk(p, treeSeed(b, prefix))
 	w.bucket, w.prefix, w.report = b, prefix, reportTo(report, b.name, prefix)
 	w.run(root)
 }
@@ -63,9 +69,9 @@ func (p *pages) verifyRows(b *bucket, prefix []byte, root uint64, report func(Pr
 // verifyPartitions verifies the partitions of one bucket.
 func (p *pages) verifyPartitions(b *bucket, root uint64, report func(Problem)) {
 	var found []place
-	w := newWalk(p)
+	w := newWalk(p, treeSeed(b, nil))
 	w.report = reportTo(report, b.name, nil)
-	w.inner = func(name []byte) (*bucket, []byte, error) { return b, name, checkHour(name) }
+	w.inner = b.inParent
 	w.found = func(name []byte, root uint64) { found = append(found, place{bytes.Clone(name), root}) }
 	w.run(root)
 	for _, hour := range found {
@@ -82,8 +88,7 @@ func (p *pages) verifyBucket(b *bucket, root uint64, report func(Problem)) {
 	p.verifyRows(b, nil, root, report)
 }
 
-// verifyAll verifies every page and every row: afterwards no read of this file
-// can go wrong in silence.
+// verifyAll reports every page and row that is damaged in itself. It compares no sums.
 func (p *pages) verifyAll(schema *Schema, report func(Problem)) {
 	for _, found := range p.verifyBuckets(schema, report) {
 		if b := schema.named(found.name); b != nil && b != metaRows {

@@ -26,7 +26,11 @@ type walk struct {
 	report func(key []byte, err error)
 
 	buffers  [maxHeight][]byte
-	isLookup bool // it may trust the branches that others have verified in the same transaction
+	isLookup bool    // it may trust the pages that others have verified
+	tick     uint32  // of a lookup
+	seed     uint64  // of the tree
+	sum      *uint64 // gets the hash of each row from the key from on; may be nil
+	findings int
 }
 
 const allLeaves = -1
@@ -37,13 +41,16 @@ var walks = sync.Pool{New: func() any { return new(walk) }}
 // including, high. It reports what is wrong and goes on beside it.
 func (w *walk) visit(depth int, id uint64, low, high []byte) {
 	if depth == maxHeight {
-		w.report(low, boltpage.At(id, boltpage.ErrHeight))
+		w.fail(low, boltpage.At(id, boltpage.ErrHeight))
 		return
 	}
-	page, err := w.read(depth, id, low, high)
+	page, isKnown, err := w.read(depth, id, low, high)
 	if err != nil {
-		w.report(low, err)
+		w.fail(low, err)
 		return
+	}
+	if !isKnown {
+		w.verify(page, low)
 	}
 	if page.Kind() == boltpage.Leaf {
 		w.visitLeaf(page, high)
@@ -58,12 +65,43 @@ func (w *walk) visit(depth int, id uint64, low, high []byte) {
 	}
 }
 
-// read returns a page whose layout and keys are verified.
-func (w *walk) read(depth int, id uint64, low, high []byte) (boltpage.Page, error) {
-	if w.isLookup {
-		return w.pages.recallBetween(&w.buffers[depth], id, low, high)
+func (w *walk) fail(key []byte, err error) {
+	w.findings++
+	w.report(key, err)
+}
+
+// read returns a page whose layout and keys are verified. If it is known, so are its rows.
+func (w *walk) read(depth int, id uint64, low, high []byte) (page boltpage.Page, isKnown bool, err error) {
+	if w.isLookup && w.bucket == runRows {
+		page, err = w.pages.recallBetween(&w.buffers[depth], id, low, high)
+		return page, false, err
 	}
-	return w.pages.readBetween(&w.buffers[depth], id, low, high)
+	if w.isLookup {
+		page, err = w.pages.known(id, w.seed, w.tick)
+		if err != nil || page != nil && beginsWith(page, low) {
+			return page, true, err
+		}
+	}
+	page, err = w.pages.readBetween(&w.buffers[depth], id, low, high)
+	return page, false, err
+}
+
+// verify checks what a page holds. A sound page is known from then on.
+func (w *walk) verify(page boltpage.Page, low []byte) {
+	before := w.findings
+	switch {
+	case page.Kind() != boltpage.Leaf:
+	case w.bucket != nil:
+		w.verifyRows(page, w.bucket, w.prefix)
+	default:
+		w.verifyBuckets(page)
+	}
+	if w.findings > before || w.bucket == runRows {
+		return
+	}
+	if err := w.pages.confirm(page, w.seed); err != nil {
+		w.fail(low, err)
+	}
 }
 
 // start is the child that covers from, or the one before it.
@@ -75,10 +113,11 @@ func (w *walk) start(page boltpage.Page) int {
 }
 
 func (w *walk) visitLeaf(page boltpage.Page, high []byte) {
-	if w.bucket != nil {
-		w.verifyRows(page, w.bucket, w.prefix)
-	} else {
-		w.verifyBuckets(page)
+	for i := 0; w.sum != nil && i < page.Count(); i++ {
+		_, key, value := page.Item(i)
+		if bytes.Compare(key, w.from) >= 0 {
+			*w.sum += rowHash(w.seed, key, value)
+		}
 	}
 	if w.leaves > 0 && (high == nil || bytes.Compare(w.from, high) < 0) {
 		w.leaves--
@@ -90,7 +129,7 @@ func (w *walk) verifyRows(page boltpage.Page, b *bucket, prefix []byte) {
 	for i := range page.Count() {
 		switch flags, key, value := page.Item(i); {
 		case flags != boltpage.RowElement:
-			w.report(key, boltpage.ErrElement)
+			w.fail(key, boltpage.ErrElement)
 		case b.kind == journalBucket:
 			for key, sealed := range Unpack(key, value) {
 				w.verifyRow(b, nil, key, sealed)
@@ -103,7 +142,7 @@ func (w *walk) verifyRows(page boltpage.Page, b *bucket, prefix []byte) {
 
 func (w *walk) verifyRow(b *bucket, prefix, key, sealed []byte) {
 	if err := b.verify(prefix, key, sealed); err != nil {
-		w.report(key, err)
+		w.fail(key, err)
 	}
 }
 
@@ -111,12 +150,12 @@ func (w *walk) verifyBuckets(page boltpage.Page) {
 	for i := range page.Count() {
 		flags, name, value := page.Item(i)
 		if flags != boltpage.BucketElement || len(value) < boltpage.BucketSize {
-			w.report(name, boltpage.ErrElement)
+			w.fail(name, boltpage.ErrElement)
 			continue
 		}
 		rows, prefix, err := w.inner(name)
 		if err != nil {
-			w.report(name, err)
+			w.fail(name, err)
 			continue
 		}
 		root, inline := boltpage.Bucket(value)
@@ -127,7 +166,7 @@ func (w *walk) verifyBuckets(page boltpage.Page) {
 			continue
 		}
 		if err := inline.VerifyInline(); err != nil {
-			w.report(name, err)
+			w.fail(name, err)
 			continue
 		}
 		w.verifyRows(inline, rows, prefix)

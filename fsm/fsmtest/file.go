@@ -56,7 +56,7 @@ func (m *Machine) fileRows(path string) (rows []string) {
 
 const metaBucket = "store.meta"
 
-// fileLayout returns the meta rows of a file but for its list of runs, and the buckets that have partitions.
+// fileLayout returns the meta rows of a file but for its runs and its sums, and the buckets that have partitions.
 func fileLayout(path string) (meta []string, partitioned map[string]bool, err error) {
 	file, err := bbolt.Open(path, 0o600, &bbolt.Options{ReadOnly: true})
 	if err != nil {
@@ -65,7 +65,7 @@ func fileLayout(path string) (meta []string, partitioned map[string]bool, err er
 	partitioned = map[string]bool{}
 	err = file.View(func(tx *bbolt.Tx) error {
 		for key, value := range pairs(tx.Bucket([]byte(metaBucket))) {
-			if string(key) != "runs" {
+			if string(key) != "runs" && string(key) != "sums" {
 				meta = append(meta, fmt.Sprintf("%s %x = %x", metaBucket, key, value))
 			}
 		}

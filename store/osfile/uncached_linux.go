@@ -1,0 +1,5 @@
+package osfile
+
+import "syscall"
+
+const directFlag = syscall.O_DIRECT

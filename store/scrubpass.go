@@ -1,0 +1,160 @@
+package store
+
+import (
+	"errors"
+	"math/rand/v2"
+	"os"
+	"time"
+
+	"coffer/store/osfile"
+)
+
+const (
+	// The pass after a start rests as long as it works, because an old page can be used until it ends.
+	firstPassRest = 1
+	// A later pass takes 2 % of a core, and half of the disk's time at most.
+	laterPassRest = 49
+	// minScrubWork is how long a pass works before it rests. Timers cannot wait for much less.
+	minScrubWork = time.Millisecond
+)
+
+// scrubPass verifies the whole file once, while flushes go on.
+type scrubPass struct {
+	db          *DB
+	disk        *osfile.Uncached // nil if the pass reads through the system's cache
+	corrections corrections
+	rested      time.Time
+}
+
+// Scrubbed returns when the whole file was last verified. It is zero until that has happened since the file was opened.
+func (db *DB) Scrubbed() time.Time {
+	b := db.hold()
+	defer db.release(b)
+	at := b.file.scrubbed.Load()
+	if at == nil {
+		return time.Time{}
+	}
+	return *at
+}
+
+// scrubRegularly returns only with an error. The first wait is random, so that nodes do not scrub at the same time.
+func (db *DB) scrubRegularly() error {
+	interval := db.options.ScrubInterval
+	timer := time.NewTimer(interval - rand.N(interval/2+1))
+	defer timer.Stop()
+	for {
+		select {
+		case <-db.stop:
+			return errStopped
+		case <-timer.C:
+		}
+		timer.Reset(interval)
+		err := db.scrubDisk()
+		if err != nil {
+			return err
+		}
+	}
+}
+
+// scrubDisk makes a pass that reads what the disk has, although the system may have a sound copy in its cache.
+func (db *DB) scrubDisk() (err error) {
+	disk, err := osfile.OpenUncached(db.options.Path)
+	if errors.Is(err, os.ErrNotExist) {
+		return asDamage(err)
+	}
+	if err != nil {
+		db.options.Logger.Warn("the state file cannot be scrubbed now", "err", err)
+		return nil
+	}
+	defer func() { err = errors.Join(err, disk.Close()) }()
+	return (&scrubPass{db: db, disk: disk}).run()
+}
+
+func (p *scrubPass) run() error {
+	started := time.Now()
+	p.rested = started
+	p.corrections = corrections{}
+	checks, names := p.begin()
+	for _, name := range names {
+		if name.bucket != runRows {
+			checks.soundRuns.Store(true) // They come first.
+		}
+		err := p.tree(name)
+		if err != nil {
+			return err
+		}
+	}
+	checks.notePass(p.corrections)
+	p.db.options.Logger.Info("the state file is sound", "took", time.Since(started))
+	return nil
+}
+
+// begin verifies what lies above the trees, and lists them.
+func (p *scrubPass) begin() (checks *fileChecks, names []treeName) {
+	b := p.db.hold()
+	defer p.db.release(b)
+	b.verifyTop(p.pagesOf(b))
+	for _, stored := range b.trees() {
+		names = append(names, stored.name())
+	}
+	return b.file.fileChecks, names
+}
+
+func (p *scrubPass) pagesOf(b *base) *pages {
+	if p.disk == nil {
+		return b.pages
+	}
+	fromDisk := &pages{File: b.pages.File, sums: b.pages.sums}
+	fromDisk.Bytes = p.disk
+	return fromDisk
+}
+
+func (p *scrubPass) rest() error {
+	worked := time.Since(p.rested)
+	if worked < minScrubWork {
+		return nil
+	}
+	pause := firstPassRest * worked
+	if p.disk != nil {
+		pause = max(worked, laterPassRest*(worked-p.disk.TakeWaited()))
+	}
+	select {
+	case <-p.db.stop:
+		return errStopped
+	case <-time.After(min(pause, maxScrubRest)):
+	}
+	p.rested = time.Now()
+	return nil
+}
+
+// maxScrubRest keeps a wait for a flush, or a paused machine, from counting as much work.
+const maxScrubRest = 2 * time.Second
+
+// verifyTop reads the trees of buckets, the meta rows and the free list anew.
+func (b *base) verifyTop(p *pages) {
+	p.verifyBuckets(b.schema, func(found Problem) { b.file.raise(Corruption(found)) })
+	for _, stored := range b.rows {
+		if stored.parent && stored.root != 0 {
+			stored.newWalk(p, nil, allLeaves).run(stored.root)
+		}
+	}
+	_, err := p.FreePages()
+	if err != nil {
+		b.top.damaged(nil, err)
+	}
+	b.checkTrees()
+}
+
+// verifyWhole verifies every page, row and sum in one go, and returns the first damage.
+func (b *base) verifyWhole() (err error) {
+	defer onCorruption(func(damage Corruption) { err = damage })
+	b.verifyTop(b.pages)
+	found := corrections{}
+	for _, stored := range b.trees() {
+		sum, _ := stored.addUp(b.pages, nil, allLeaves)
+		found[stored.name()] = stored.checkSum(sum)
+	}
+	accountPages(b.pages, b.schema, func(err error) { b.top.damaged(nil, err) })
+	b.file.notePass(found)
+	return nil
+}
