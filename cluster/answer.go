@@ -29,6 +29,10 @@ func (c *Cluster) receiveCalls() {
 		if err != nil {
 			return
 		}
+		if conn.protocol == protocolDonate {
+			serving.Go(func() { c.serveDonation(conn) })
+			continue
+		}
 		serving.Go(func() { c.serveCalls(conn) })
 	}
 }
@@ -104,6 +108,8 @@ func (c *Cluster) answer(ctx context.Context, peer string, f frame) *frame {
 		return replyTo(c.answerAddresses(f.body))
 	case askShipped:
 		return replyTo(c.answerShipped(ctx, f.body))
+	case askOpinion:
+		return replyTo(c.answerOpinion(ctx, f.body))
 	case askCertificate:
 		return replyTo(c.cfg.Certify(peer, c.Votes(peer), f.body))
 	}

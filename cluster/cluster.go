@@ -46,6 +46,7 @@ type Cluster struct {
 	notify     chan bool // raft's notifications
 	budget     *budget
 	reloading  sync.Mutex
+	donating   sync.Mutex
 
 	stop     chan struct{} // closed when waits end
 	retired  chan struct{} // closed when no leadership begins any more

@@ -3,6 +3,7 @@ package cluster
 import (
 	"context"
 	"errors"
+	"io"
 	"log/slog"
 	"strings"
 	"time"
@@ -66,6 +67,10 @@ type Config struct {
 	Announce func() Announcement
 	// DigestAt returns the machine's digest at a recent entry. With it, only nodes of equal state are promoted. Optional.
 	DigestAt func(index uint64) (digest []byte, ok bool)
+	// Opinion returns what this node has computed up to an entry, for which it may wait. Optional.
+	Opinion func(ctx context.Context, index uint64) Opinion
+	// Donate returns a copy of the state for a damaged member, and its length. See StateRequest for fresh. Optional.
+	Donate func(ctx context.Context, fresh bool) (state io.ReadCloser, bytes int64, err error)
 
 	// HoldLog says that entries wait to be copied elsewhere. While it does, only the byte budget truncates the log.
 	// Optional, asked every few seconds.

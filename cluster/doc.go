@@ -24,6 +24,7 @@
 //   - authorizer.go: a certificate proves a name; whether its node belongs here is asked of the membership, or of a member.
 //   - directory.go: members that have all moved at once find each other again.
 //   - member.go, health.go, transfer.go: no change of the membership costs the quorum, no removed id comes back.
+//   - survey.go, mend.go, donate.go, ahead.go: a member with a damaged state or log comes back under its own id.
 //   - budget.go: raft.db stays within a byte budget, whatever the size of its entries.
 //   - shipping.go: committed entries can be copied elsewhere, and stay in the log for that as far as the budget allows.
 //

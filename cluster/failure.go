@@ -61,7 +61,7 @@ func storageCall(f *failure, limit time.Duration, name string, observe func(stri
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer func() {
 		if p := recover(); p != nil {
-			err = fmt.Errorf("damaged page: %v", p)
+			err = fmt.Errorf("damaged page: %v: %w", p, ErrLogDamaged)
 		}
 	}()
 	start := time.Now()

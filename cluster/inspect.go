@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"syscall"
 
 	bbolterrors "go.etcd.io/bbolt/errors"
 
@@ -48,6 +49,9 @@ func openInspected(path string) (_ raftFile, held extent, torn bool, err error) 
 
 // judgeError tells a file that cannot be read just now from one that is damaged.
 func judgeError(err error) error {
+	if errors.Is(err, syscall.EIO) {
+		return fmt.Errorf("read raft.db: %w: %w", err, ErrLogDamaged)
+	}
 	var system *fs.PathError
 	if errors.As(err, &system) {
 		return fmt.Errorf("read raft.db: %w", err)

@@ -61,7 +61,7 @@ func (s *logStore) GetLog(index uint64, log *raft.Log) error {
 		err = checkLog(index, log)
 	}
 	if err != nil {
-		return s.fail(fmt.Errorf("read raft log entry %d: %w", index, err))
+		return s.fail(fmt.Errorf("read raft log entry %d: %w: %w", index, err, ErrLogDamaged))
 	}
 	return nil
 }

@@ -108,7 +108,7 @@ func (p *Port) handOn(conn *portConn) {
 	switch conn.protocol {
 	case protocolRaft, protocolSnapshot:
 		to = p.streams
-	case protocolCall:
+	case protocolCall, protocolDonate:
 		to = p.calls
 	case protocolJoin:
 		p.serving.Go(func() { p.serveJoin(conn) })
@@ -133,7 +133,7 @@ func (p *Port) serverConfig(ctx context.Context, peer *string) *tls.Config {
 	mine := p.credentials.Load()
 	mutual := &tls.Config{
 		MinVersion: tls.VersionTLS13, Certificates: []tls.Certificate{mine.own}, SessionTicketsDisabled: true,
-		NextProtos: []string{protocolRaft, protocolCall, protocolSnapshot},
+		NextProtos: []string{protocolRaft, protocolCall, protocolSnapshot, protocolDonate},
 		ClientAuth: tls.RequireAnyClientCert, // VerifyConnection does the rest
 		VerifyConnection: func(state tls.ConnectionState) error {
 			if state.NegotiatedProtocol == "" {

@@ -69,6 +69,9 @@ func (r *reader) pump() {
 		if !r.transport.flow.wait(rpc, r.closed) || !r.transport.stickiness.prepare(rpc, r.closed) {
 			return
 		}
+		if call, ok := rpc.Command.(*raft.AppendEntriesRequest); ok && r.transport.skipHeld != nil {
+			r.transport.skipHeld(call)
+		}
 		select {
 		case r.transport.incoming <- rpc:
 		case <-r.closed:

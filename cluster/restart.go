@@ -81,7 +81,10 @@ func judgeFile(cfg Config, path string, snapshots raft.SnapshotStore, f *failure
 }
 
 // reaches refuses a log without an entry that is known to have been in it, or with one that was cut off.
-func (s *storage) reaches(dir string) error {
+func (s *storage) reaches(dir string) error { return s.reachesBehind(dir, 0) }
+
+// reachesBehind is reaches for a log that will lose its entries up to a damaged one.
+func (s *storage) reachesBehind(dir string, damaged uint64) error {
 	end, err := readWatermark(dir)
 	if err != nil {
 		return err
@@ -98,7 +101,7 @@ func (s *storage) reaches(dir string) error {
 		return err
 	}
 	for _, known := range append(termBounds{end}, bounds.upTo(end.index)...) {
-		if known.term == 0 || known.index < first {
+		if known.term == 0 || known.index < max(first, damaged+1) {
 			continue
 		}
 		switch term, err := s.logs.termAt(known.index); {
@@ -126,7 +129,7 @@ func (s *storage) judge(cfg Config) (plan, error) {
 	case decided == planReplay:
 		return decided, s.scan(max(first, cfg.State.Index+1), last, cfg.State)
 	case decided == planEmpty && cfg.Bootstrap && (s.votes.term > 1 || s.votes.vote.candidate != nil):
-		return 0, refuse(nil, "this node took part in elections of another cluster, up to term %d", s.votes.term)
+		return 0, refuse(errForeign, "this node took part in elections of another cluster, up to term %d", s.votes.term)
 	}
 	return decided, s.checkTerm(cfg.State.Term)
 }

@@ -131,13 +131,19 @@ func wrapForWriting(bolt raftFile, held extent, cfg Config, f *failure, s testHo
 }
 
 // createFile makes raft.db under a temporary name first: bbolt cannot open a file whose initialisation was cut short.
-func createFile(cfg Config) error {
+func createFile(cfg Config) error { return createFileWith(cfg, nil) }
+
+// createFileWith is createFile for a node that has made promises.
+func createFileWith(cfg Config, promises map[string][]byte) error {
 	temp := filepath.Join(cfg.Dir, tempName)
 	bolt, err := openBolt(temp)
 	if err != nil {
 		return err
 	}
 	err = bolt.Set([]byte(keyIdentity), sealStable([]byte(keyIdentity), identity(cfg)))
+	for key, value := range promises {
+		err = errors.Join(err, bolt.Set([]byte(key), sealStable([]byte(key), value)))
+	}
 	if err = errors.Join(err, bolt.Close()); err != nil {
 		return fmt.Errorf("create: %w", err)
 	}
@@ -168,7 +174,7 @@ func checkIdentity(bolt raftFile, cfg Config) error {
 		return nil
 	}
 	cluster, node, _ := strings.Cut(string(found), "\x00")
-	return refuse(nil, "raft.db belongs to node %q of cluster %q, this is node %q of cluster %q", node, cluster, cfg.NodeID, cfg.ClusterID)
+	return refuse(errForeign, "raft.db belongs to node %q of cluster %q, this is node %q of cluster %q", node, cluster, cfg.NodeID, cfg.ClusterID)
 }
 
 // close closes raft.db; wrappers answer with errors from now on.

@@ -19,13 +19,14 @@ const snapshotScale = 4 << 20
 // maxPool is how many idle connections to one peer are kept.
 const maxPool = 3
 
-// transport is raft's network transport, with seven differences.
+// transport is raft's network transport, with eight differences.
 //
 //   - Heartbeats take the same path as every other call. Beside raft's main goroutine they change term and state under a
 //     running leader or candidate, and logs diverge. The embedded type keeps pre-vote and close.
 //   - A peer is called by id and address, and must prove its id.
 //   - A call is refused unless it names the node that its connection proved. So each accepted connection has its own reader.
 //   - Calls that bring entries are under flow control.
+//   - Entries that a repaired state holds are taken out of them.
 //   - A candidate is not refused for the sake of a leader that is silent.
 //   - A pipeline ends with its first refusal.
 //   - What decides an election has a fresh connection: a pooled one may have been closed by its idle peer, and a candidate
@@ -36,6 +37,7 @@ type transport struct {
 	snapshots              *raft.NetworkTransport // outgoing snapshots, nil without a port
 	named                  bool                   // targets carry the peer's id
 	flow                   *flowControl
+	skipHeld               func(*raft.AppendEntriesRequest) // may be nil
 	stickiness             leaderStickiness
 	settings               raft.NetworkTransportConfig // of readers
 	logger                 hclog.Logger

@@ -37,11 +37,23 @@ func (c *Copy) Reader(ctx context.Context) io.Reader {
 // Close removes the file.
 func (c *Copy) Close() error { return c.file.Close() }
 
+// Donate writes the present state aside for a damaged member, as fast as it goes. It returns the stream and its length.
+func (v *Virtual) Donate(ctx context.Context) (io.ReadCloser, int64, error) {
+	file, err := v.config.spool(ctx, unpaced, nil)
+	if err != nil {
+		return nil, 0, fmt.Errorf("copy the state: %w", err)
+	}
+	return file, file.summary.Bytes, nil
+}
+
 // Load builds the state file of a stream exactly as the stream records it, so that a log can be
 // replayed on it. The file is built in o.Dir and verified, and then takes the place of the one at
 // path. After an error or a crash that one is unchanged.
 func Load(ctx context.Context, from io.Reader, path string, stamp []byte, o Verification) (Summary, error) {
 	_, err := Clean(o.Dir)
+	if err == nil && len(o.Secrets) > 0 {
+		from, _, err = decrypt(from, o.Secrets)
+	}
 	if err != nil {
 		return Summary{}, err
 	}

@@ -78,6 +78,9 @@ type Marker struct {
 const markerFile = "install.json"
 
 func (v *Virtual) install(r *receipt) (store.Applied, error) {
+	if err := ask(v.config.Installing); err != nil {
+		return store.Applied{}, fmt.Errorf("install a snapshot: %w", err)
+	}
 	marker := Marker{Index: r.applied.Index, Term: r.applied.Term, SHA256: hex.EncodeToString(r.summary.SHA256[:])}
 	if err := writeMarker(v.config.Dir, marker); err != nil {
 		return store.Applied{}, fmt.Errorf("install a snapshot: %w", err)

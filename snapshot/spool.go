@@ -37,6 +37,9 @@ const keepsOpenFiles = runtime.GOOS == "windows"
 // spool flushes and copies the state to a file at a rate of our own, so that
 // its pages are not pinned while a slow peer reads.
 func (c *Config) spool(ctx context.Context, rate int64, progress func(done, total int64)) (_ *spooled, err error) {
+	if err := ask(c.Distrust); err != nil {
+		return nil, err
+	}
 	if err := c.DB.Flush(); err != nil {
 		return nil, fmt.Errorf("flush before a snapshot: %w", err)
 	}
@@ -69,6 +72,9 @@ func (c *Config) spool(ctx context.Context, rate int64, progress func(done, tota
 		}
 	}
 	if s.summary, err = c.write(ctx, paced(ctx, file, rate), e, used, progress); err != nil {
+		return nil, err
+	}
+	if err := ask(c.Distrust); err != nil {
 		return nil, err
 	}
 	if _, err := file.Seek(0, io.SeekStart); err != nil {
@@ -119,4 +125,12 @@ func (m *meter) Write(b []byte) (int, error) {
 	m.done += int64(n)
 	m.tell(m.done)
 	return n, err
+}
+
+// ask calls an optional function of the Config.
+func ask(optional func() error) error {
+	if optional == nil {
+		return nil
+	}
+	return optional()
 }

@@ -28,6 +28,10 @@ type Config struct {
 	BackupRate int64
 	Logger     *slog.Logger // slog.Default when nil
 	Observe    Observe
+	// Distrust says why the state must not be copied now, or returns nil. It may be nil.
+	Distrust func() error
+	// Installing is told before a received state takes the place of this one. Its error ends that. It may be nil.
+	Installing func() error
 
 	free  func() (int64, error) // bytes on the disk; asks the system when nil
 	reach func(step string)     // for tests; may be nil

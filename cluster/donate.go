@@ -1,0 +1,201 @@
+package cluster
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"slices"
+	"time"
+)
+
+// A member whose state is damaged asks a voter for a copy before its raft starts. Raft would send none, since its
+// log looks complete. The connection carries one frame each way, and then the bytes of the copy.
+const (
+	protocolDonate = "coffer-donate/1"
+
+	askState kind = 10 // body: JSON of StateRequest; reply: JSON of Donation
+	// replyWorking is sent at each workingInterval until the copy is made, so that silence means a dead donor.
+	replyWorking    kind = 0x90
+	workingInterval      = time.Second
+	donationTimeout      = time.Minute // of one read or write
+)
+
+// StateRequest says which state a damaged member needs.
+type StateRequest struct {
+	MinIndex uint64
+	// Fresh asks for a state with an entry that the others commit now, without the member. Whatever the member has
+	// ever acknowledged is then in that state, or will never be committed. So it may forget its log.
+	Fresh bool
+}
+
+// Donation describes the copy that follows it.
+type Donation struct {
+	Bytes int64
+	// Term is not below the term in which the state was committed. After a Fresh request it is also
+	// not below that of any other voter, and so of any election in which the member's vote can count.
+	Term uint64
+}
+
+// donate answers one request for the state.
+func (c *Cluster) donate(conn *portConn) {
+	defer func() { _ = conn.Close() }() // The receiver notices a copy that is cut short.
+	conn.age.Stop()
+	peer := timedConn{conn}
+	ctx, cancel := context.WithCancel(context.Background())
+	defer cancel()
+	var donation Donation
+	var state io.ReadCloser
+	var err error
+	made := work(func() { donation, state, err = c.makeDonation(ctx, conn) })
+	if sayWorking(peer, made) != nil {
+		cancel()
+		<-made
+	}
+	if err != nil {
+		_, _ = peer.Write(replyTo(nil, err).appendTo(nil)) // The member asks again.
+		return
+	}
+	_, err = peer.Write(replyTo(json.Marshal(donation)).appendTo(nil))
+	if err == nil {
+		_, err = io.Copy(peer, state)
+	}
+	c.logger.Warn("a damaged member has asked for the state", "node", conn.peer, "bytes", donation.Bytes, "error", errors.Join(err, state.Close()))
+}
+
+func sayWorking(to io.Writer, until <-chan struct{}) error {
+	ticker := time.NewTicker(workingInterval)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-until:
+			return nil
+		case <-ticker.C:
+		}
+		_, err := to.Write((&frame{kind: replyWorking}).appendTo(nil))
+		if err != nil {
+			return err
+		}
+	}
+}
+
+// serveDonation lets one member at a time have the state, since each copy takes room on the disk.
+func (c *Cluster) serveDonation(conn *portConn) {
+	if !c.donating.TryLock() {
+		_, _ = readFrame(conn, maxReason) // Closing with unread bytes would cut the answer off.
+		_, _ = timedConn{conn}.Write(replyTo(nil, errors.New("it serves another member")).appendTo(nil))
+		_ = conn.Close()
+		return
+	}
+	defer c.donating.Unlock()
+	c.donate(conn)
+}
+
+func (c *Cluster) makeDonation(ctx context.Context, conn *portConn) (donation Donation, state io.ReadCloser, err error) {
+	var request StateRequest
+	asked, err := readFrame(conn, maxReason)
+	if err == nil {
+		err = json.Unmarshal(asked.body, &request)
+	}
+	switch {
+	case err != nil:
+		return donation, nil, err
+	case c.cfg.Donate == nil || !c.Votes(string(c.id)):
+		return donation, nil, errors.New("only a voter gives its state")
+	case c.applied() < request.MinIndex:
+		return donation, nil, fmt.Errorf("it has not reached entry %d", request.MinIndex)
+	}
+	if request.Fresh {
+		donation.Term, err = c.highestTerm(ctx, conn.peer)
+		if err != nil {
+			return donation, nil, err
+		}
+	}
+	state, donation.Bytes, err = c.cfg.Donate(ctx, request.Fresh)
+	donation.Term = max(donation.Term, c.raft().CurrentTerm())
+	return donation, state, err
+}
+
+// highestTerm asks all voters but one for their terms. Each of them has to answer.
+func (c *Cluster) highestTerm(ctx context.Context, without string) (term uint64, err error) {
+	ctx, cancel := context.WithTimeout(ctx, confirmLimit)
+	defer cancel()
+	others := slices.DeleteFunc(c.Membership().Members, func(m Member) bool { return !m.Voter || m.ID == without })
+	for _, p := range c.poll(ctx, others) {
+		if p.Status == nil {
+			return 0, fmt.Errorf("a lost log needs all other voters: %w", p.Err)
+		}
+		term = max(term, p.Status.Term)
+	}
+	return term, nil
+}
+
+// FetchState asks a voter for its state, and hands the copy to receive. The caller's raft must not run.
+// Of cfg it needs Credentials, and Dial if that is not TCP.
+func FetchState(ctx context.Context, cfg PortConfig, from Member, request StateRequest, receive func(Donation, io.Reader) error) error {
+	if cfg.Dial == nil {
+		cfg.Dial = dialTCP
+	}
+	port := &Port{cfg: cfg, open: map[*portConn]struct{}{}}
+	port.credentials.Store(cfg.Credentials)
+	dialing, cancel := context.WithTimeout(ctx, handshakeLimit)
+	defer cancel()
+	conn, err := port.dialAt(dialing, protocolDonate, from.ID, from.Address)
+	if err != nil {
+		return err
+	}
+	hangUp := func() { _ = conn.Close() } // Nothing waits to be written.
+	defer hangUp()
+	defer context.AfterFunc(ctx, hangUp)()
+	conn.(*portConn).age.Stop()
+	peer := timedConn{conn}
+	donation, err := askForState(peer, request)
+	if err != nil {
+		return err
+	}
+	return receive(donation, io.LimitReader(peer, donation.Bytes))
+}
+
+func askForState(peer io.ReadWriter, request StateRequest) (donation Donation, err error) {
+	body, err := json.Marshal(request)
+	if err == nil {
+		_, err = peer.Write((&frame{kind: askState, body: body}).appendTo(nil))
+	}
+	reply := frame{kind: replyWorking}
+	for err == nil && reply.kind == replyWorking {
+		reply, err = readFrame(peer, maxReason+1)
+	}
+	if err == nil {
+		err = bodyJSON(reply, &donation)
+	}
+	return donation, err
+}
+
+// bodyJSON reads the answer of a question that asked for JSON.
+func bodyJSON(f frame, into any) error {
+	if f.kind != replyDone {
+		return decodeReason(f.body)
+	}
+	return json.Unmarshal(f.body, into)
+}
+
+// timedConn gives each read and write donationTimeout, however long the whole copy takes.
+type timedConn struct{ conn net.Conn }
+
+func (c timedConn) Read(p []byte) (int, error) {
+	err := c.conn.SetReadDeadline(time.Now().Add(donationTimeout))
+	if err != nil {
+		return 0, err
+	}
+	return c.conn.Read(p)
+}
+
+func (c timedConn) Write(p []byte) (int, error) {
+	err := c.conn.SetWriteDeadline(time.Now().Add(donationTimeout))
+	if err != nil {
+		return 0, err
+	}
+	return c.conn.Write(p)
+}
