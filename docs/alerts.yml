@@ -121,8 +121,8 @@ groups:
         labels:
           severity: page
         annotations:
-          summary: Two nodes of {{ $labels.job }} have computed different states. Business writes are refused.
-          action: Keep all directories. Run coffer cluster status and see whose digest is alone, remove that node, join a new one, then coffer alarm disarm diverged NODE.
+          summary: Two nodes of {{ $labels.job }} have computed different states.
+          action: If coffer alarm list shows diverged, writes are refused. Bring a missing voter back. Otherwise keep all directories, run coffer cluster status and see whose digest is alone, remove that node, join a new one, then coffer alarm disarm diverged NODE.
       - alert: CofferRolledBack
         expr: max by (job) (coffer_alarm{type="rolled_back"}) > 0
         labels:
@@ -388,6 +388,13 @@ groups:
         annotations:
           summary: A node of {{ $labels.job }} cannot sign checkpoints, so payments get no receipts while it leads.
           action: Run coffer alarm list, and remove the cause as docs/operate/checkpoints.md says.
+      - alert: CofferRepaired
+        expr: max by (job) (coffer_alarm{type="repaired"}) > 0
+        labels:
+          severity: page
+        annotations:
+          summary: A node of {{ $labels.job }} has repaired its damaged files.
+          action: Run coffer alarm list, and check the disk of that node.
       - alert: CofferVoterMissing
         expr: max by (job) (coffer_alarm{type="voter_missing"}) > 0
         for: 5m

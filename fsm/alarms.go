@@ -11,6 +11,9 @@ const RestartBlocked = "restart_blocked"
 // NotSigning is the kind of the alarm about a node that cannot sign checkpoints, although it has keys or the cluster has signed before.
 const NotSigning = "not_signing"
 
+// Repaired is the kind of the alarm about a node that has found its files damaged, and has repaired them.
+const Repaired = "repaired"
+
 // AlarmVersion is the state-machine version from which RaiseAlarm takes a kind.
 func AlarmVersion(kind string) uint32 {
 	switch {
@@ -20,6 +23,8 @@ func AlarmVersion(kind string) uint32 {
 		return 3
 	case kind == Expiring, kind == RestartBlocked, kind == NotSigning:
 		return 4
+	case kind == Repaired:
+		return 5
 	}
 	return 0
 }

@@ -3,13 +3,16 @@ package node
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"time"
 
 	"coffer/fsm"
 	"coffer/http/admin"
+	"coffer/http/api"
 	"coffer/http/console"
 	"coffer/node/backup"
+	"coffer/node/repair"
 	"coffer/snapshot"
 	"coffer/store"
 )
@@ -27,6 +30,9 @@ func (n *Node) Backup(ctx context.Context, to io.Writer, recipients []string) (s
 
 // backupError says in the words of the admin API why no backup is made.
 func backupError(err error) error {
+	if errors.Is(err, repair.ErrDisputed) {
+		return fmt.Errorf("%w: %w", api.ErrNotApplied, err)
+	}
 	for cause, answer := range map[error]*fsm.Rejection{
 		snapshot.ErrBusy: admin.ErrBackupBusy, snapshot.ErrNoSpace: admin.ErrBackupRoom, snapshot.ErrRecipient: admin.ErrRecipient,
 	} {

@@ -46,6 +46,7 @@ type Config struct {
 	DrainDelay  time.Duration `name:"drain-delay" env:"COFFER_DRAIN_DELAY" default:"0s" help:"How long a stopping node still serves while it reports not ready."`
 	FlushBytes  int64         `name:"flush-bytes" env:"COFFER_FLUSH_BYTES" type:"size" default:"64MiB" help:"Flush to state.db when this much new state is in memory, or when the pages that it changes take twice as much."`
 	FlushEvery  time.Duration `name:"flush-interval" env:"COFFER_FLUSH_INTERVAL" default:"1s" help:"Flush to state.db when new state in memory is this old. 0 flushes before every response."`
+	ScrubEvery  time.Duration `name:"scrub-interval" env:"COFFER_SCRUB_INTERVAL" default:"24h" help:"How often the node reads state.db and raft.db from the disk and verifies them."`
 	LogBudget   int64         `name:"log-budget" env:"COFFER_LOG_BUDGET" type:"size" default:"1GiB" help:"Size up to which raft.db keeps the Raft log."`
 	TwoSyncs    bool          `name:"log-two-syncs" env:"COFFER_LOG_TWO_SYNCS" help:"Let bbolt sync each append to raft.db itself, which takes two syncs instead of one."`
 	DiskReserve int64         `name:"disk-reserve" env:"COFFER_DISK_RESERVE" type:"size" default:"64MiB" help:"The node stops when less disk space than this is free. Business writes stop at four times as much. 0 turns the check off."`
@@ -111,6 +112,7 @@ func (c *Config) validate() error {
 			mistakes = append(mistakes, fmt.Errorf(format, values...))
 		}
 	}
+	require(c.ScrubEvery == 0 || c.ScrubEvery >= time.Second, "--scrub-interval %v is below 1s", c.ScrubEvery)
 	require(c.DataDir != "", "--data-dir is empty")
 	require(c.LedgerID == "" || ledgerName.MatchString(c.LedgerID),
 		"--ledger-id %q: 1 to 200 printable characters without space and +", c.LedgerID)

@@ -144,7 +144,11 @@ func TestT14Truncated(t *testing.T) {
 			}
 		}
 		t.Logf("seed %d: %s cut off: %d refused, %d stopped, %d served as before", seed, name, counts.refused, counts.stopped, counts.served)
-		if counts.refused == 0 || name == datadir.StateFile && verified.refused == 0 {
+		found := counts.refused
+		if name == datadir.StateFile { // A start rebuilds it from the log.
+			found = verified.refused
+		}
+		if found == 0 {
 			t.Errorf("seed %d: %+v, %+v proves too little", seed, counts, verified)
 		}
 	}

@@ -2,12 +2,14 @@ package node
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
 	"coffer/fsm"
 	"coffer/fsm/modules"
 	coffer "coffer/http"
+	"coffer/node/repair"
 )
 
 // Reasons lists why this node is not ready for a role; empty means ready.
@@ -24,10 +26,13 @@ func (n *Node) Reasons(role coffer.Role) []string {
 }
 
 // blockingReasons are the reasons that end by themselves or never. An alarm is ended
-// by an operator, who needs a running node for it, and so is a wrong clock.
+// by an operator, who needs a running node for it, and so are a wrong clock and some disputes.
 func (n *Node) blockingReasons() []string {
 	v := n.readiness()
 	v.clock = 0
+	if errors.Is(v.broken, repair.ErrDisputed) {
+		v.broken = nil
+	}
 	return v.reasons(coffer.RoleAny)
 }
 

@@ -9,6 +9,7 @@ import (
 	"os"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"coffer/cluster"
 	"coffer/fsm"
@@ -31,6 +32,7 @@ import (
 	"coffer/node/logging"
 	"coffer/node/membership"
 	"coffer/node/offsite/site"
+	"coffer/node/repair"
 	"coffer/snapshot"
 	"coffer/store"
 )
@@ -72,6 +74,7 @@ type Node struct {
 	site    *site.Site
 	keys    *keyring.Keyring
 	members *membership.Manager
+	judge   repair.Judge
 
 	invitation *console.Invitation // of a developer; nil in production
 	printed    atomic.Uint64       // mails that the developer's terminal has got, or that came before this start
@@ -88,6 +91,10 @@ type Node struct {
 	draining    atomic.Bool
 	broken      atomic.Pointer[error]
 	leaderProbe atomic.Pointer[leaderProbe] // nil until the leader has answered
+
+	marking     sync.Mutex // held while the directory is marked as damaged
+	firstDamage sync.Once
+	logScrubbed atomic.Pointer[time.Time] // nil before the first pass
 
 	environment  environment
 	samples      samples
@@ -109,6 +116,28 @@ func Start(ctx context.Context, c Config) (*Node, error) {
 	if err := c.validate(); err != nil {
 		return nil, err
 	}
+	for {
+		n := newNode(c)
+		err := n.start(ctx)
+		if err == nil {
+			err = ctx.Err() // A start that was given up fails, even if the node had nothing to wait for.
+		}
+		if err == nil {
+			return n, nil
+		}
+		// The next turn repairs the damage, or refuses. Repairs are limited, so this ends.
+		isRepairable := n.markDamage(err)
+		if !isRepairable {
+			n.logger.Error("start failed", "err", err)
+		}
+		errStop := n.stop(context.WithoutCancel(ctx))
+		if !isRepairable || errStop != nil {
+			return nil, errors.Join(err, errStop)
+		}
+	}
+}
+
+func newNode(c Config) *Node {
 	n := &Node{
 		config: c, logger: c.Logger, flushLog: func() {}, metrics: newMetrics(c.Version),
 		hangups: make(chan os.Signal, 1), opened: make(chan struct{}), alerts: make(chan string, 64), stopping: make(chan struct{}), ended: make(chan error, 1),
@@ -125,15 +154,7 @@ func Start(ctx context.Context, c Config) (*Node, error) {
 	}
 	n.disk = newDisk(c.DataDir, c.DiskReserve, n.logger)
 	n.config.limitMemory()
-	err := n.start(ctx)
-	if err == nil {
-		err = ctx.Err() // A start that was given up fails, even if the node had nothing to wait for.
-	}
-	if err != nil {
-		n.logger.Error("start failed", "err", err)
-		return nil, errors.Join(err, n.stop(context.WithoutCancel(ctx)))
-	}
-	return n, nil
+	return n
 }
 
 // Personal are the data keys of everybody. Tests sign people up with them.
@@ -148,7 +169,11 @@ func (n *Node) start(ctx context.Context) error {
 	if err := n.config.prepareDir(ctx, n.logger); err != nil {
 		return err
 	}
-	for _, step := range []func() error{n.openDir, n.setGate, n.openState, n.openCluster, n.openServer} {
+	repairFiles := func() error {
+		_, err := n.repairFiles(ctx, repair.Options{})
+		return err
+	}
+	for _, step := range []func() error{n.openDir, n.setGate, repairFiles, n.openState, n.openCluster, n.openServer} {
 		if err := step(); err != nil {
 			return err
 		}
@@ -159,6 +184,9 @@ func (n *Node) start(ctx context.Context) error {
 	n.background.Go(n.guardDisk)
 	n.background.Go(n.watchTrialBalance)
 	n.beside(n.archive.Watch)
+	n.beside(n.judge.Run)
+	n.beside(n.keeper().Run)
+	n.beside(n.scrubLog)
 	n.watchCredentials()
 	if !n.gate.Rehearsal {
 		n.beside(n.backups.RunSchedule)

@@ -76,10 +76,11 @@ func (n *Node) openState() error {
 	n.db, err = store.Open(store.Options{
 		Path: n.dir.File(datadir.StateFile), Schema: schema, Stamp: n.dir.Identity.Stamp(), Program: n.config.Version,
 		FlushBytes: n.config.FlushBytes, FlushInterval: interval, CacheBytes: n.config.cacheBytes(), EagerRuns: n.config.EagerRuns || eagerRuns,
+		Damaged: n.damaged, ScrubInterval: n.config.ScrubEvery,
 		Logger: n.logger, Fatal: n.fatal, Observe: func(f store.Flushed) { n.metrics.flushed(f, n.Now()) },
 	})
 	if err != nil {
-		return exit.Refused("%v", err)
+		return &exit.RefusedError{Reason: err.Error(), Cause: err}
 	}
 	n.wireAlarms()
 	n.wireArchive()
@@ -91,7 +92,7 @@ func (n *Node) openState() error {
 	}
 	n.makeChainKey() // of a salt that is known to be right
 	n.recent = console.NewRecent()
-	observe := n.metrics.machine(n.diverged)
+	observe := n.metrics.machine(func(uint64) { n.judge.Dispute() })
 	observe.Answered = n.recent.Answered
 	n.machine, err = fsm.NewMachine(fsm.Options{
 		DB: n.db, Modules: modules.All(), Salt: n.salt, Salts: n.salts, Node: n.dir.Identity.NodeID,
@@ -112,6 +113,7 @@ func (n *Node) openCluster() error {
 	if n.snaps, err = n.exchange(); err != nil {
 		return errors.Join(err, stream.Close())
 	}
+	n.wireJudge()
 	n.wireBackups()
 	n.wireSite()
 	register := membership.Register{NodeID: n.dir.Identity.NodeID, Latest: n.db.Latest}
@@ -137,6 +139,8 @@ func (n *Node) openCluster() error {
 		Admitted:     register.Admitted,
 		Announce:     n.announcement,
 		DigestAt:     n.digestAt,
+		Opinion:      donor{n}.opinion,
+		Donate:       donor{n}.donate,
 		HoldLog:      n.site.HoldsLog,
 		Shipped:      n.site.ShippedForPeers(),
 		Drained:      n.site.FinishShipping,

@@ -18,6 +18,7 @@ import (
 	"coffer/node/keyring"
 	"coffer/node/membership"
 	"coffer/node/offsite/site"
+	"coffer/node/repair"
 	"coffer/store"
 )
 
@@ -115,6 +116,31 @@ func (n *Node) certifier() *membership.Certifier {
 	}
 }
 
+func (n *Node) wireJudge() {
+	n.judge = repair.Judge{
+		Dir:      n.dir,
+		Program:  n.config.Version,
+		Digests:  n.machine,
+		Ask:      func(ctx context.Context, index uint64) []cluster.Opinion { return n.cluster.Opinions(ctx, index) },
+		Alarms:   n.raiser,
+		IsBehind: func() bool { return !n.caughtUp.Load() || n.readiness().behind > maxBehind },
+		Outvoted: n.damaged,
+		Logger:   n.logger,
+	}
+	n.judge.Resume()
+}
+
+func (n *Node) keeper() *repair.Keeper {
+	return &repair.Keeper{
+		Dir:         n.dir,
+		Membership:  n.cluster.Membership,
+		Alarms:      n.raiser,
+		Alert:       n.alert,
+		HasCaughtUp: n.caughtUp.Load,
+		Logger:      n.logger,
+	}
+}
+
 func (n *Node) wireBackups() {
 	n.backups = &backup.Maker{
 		Plan:        n.config.Backups,
@@ -124,7 +150,7 @@ func (n *Node) wireBackups() {
 		DB:          n.db,
 		Source:      n.snaps,
 		CatchUp:     func(ctx context.Context) error { return n.catchUp(ctx, fsm.Linearizable) },
-		IsBroken:    func() bool { return n.broken.Load() != nil },
+		IsBroken:    func() bool { return n.distrust() != nil },
 		Observe:     observeBackups(&n.jobs, n.metrics),
 		Alert:       n.alert,
 		Logger:      n.logger,

@@ -19,6 +19,7 @@ import (
 	"coffer/node/keystore"
 	"coffer/node/offline"
 	"coffer/node/pki"
+	"coffer/node/repair"
 	"coffer/snapshot"
 	"coffer/store"
 )
@@ -53,13 +54,9 @@ func (n *Node) stream() (raft.StreamLayer, error) {
 		return nil, exit.Refused("%s is a member of a cluster: give --cluster-addr", n.config.DataDir)
 	}
 	n.watchPeerCredentials()
-	files, err := pki.ReadCredentials(n.dir)
+	credentials, err := peerCredentials(n.dir)
 	if err != nil {
-		return nil, exit.Refused("the credentials do not hold: %v", err)
-	}
-	credentials, err := files.Credentials(time.Now())
-	if err != nil {
-		return nil, exit.Refused("the credentials do not hold: %v", err)
+		return nil, err
 	}
 	listener, err := net.Listen("tcp", n.config.Cluster)
 	if err != nil {
@@ -76,6 +73,18 @@ func (n *Node) stream() (raft.StreamLayer, error) {
 	return port, nil
 }
 
+func peerCredentials(dir *datadir.DataDir) (*cluster.Credentials, error) {
+	files, err := pki.ReadCredentials(dir)
+	if err != nil {
+		return nil, exit.Refused("the credentials do not hold: %v", err)
+	}
+	credentials, err := files.Credentials(time.Now())
+	if err != nil {
+		return nil, exit.Refused("the credentials do not hold: %v", err)
+	}
+	return credentials, nil
+}
+
 // exchange is raft's snapshot store: states travel between peers, and into
 // backups.
 func (n *Node) exchange() (*snapshot.Virtual, error) {
@@ -86,7 +95,8 @@ func (n *Node) exchange() (*snapshot.Virtual, error) {
 	return snapshot.NewExchange(snapshot.Config{
 		DB: n.db, Schema: schema, Stamp: n.dir.Identity.Stamp(), Dir: n.dir.File(datadir.SnapshotDir),
 		Source: snapshot.Source{ClusterID: n.dir.Identity.ClusterID, Program: n.config.Version, Sums: offline.Sums}, Newest: fsm.NewestVersion, BackupRate: n.config.BackupRate,
-		Logger: n.logger, Observe: n.metrics.exchange(),
+		Logger: n.logger, Observe: n.metrics.exchange(), Distrust: n.distrust,
+		Installing: func() error { return repair.NoteCopied(n.dir) },
 	}), nil
 }
 

@@ -45,8 +45,8 @@ func (n *Node) readiness() readiness {
 		node: n.dir.Identity.NodeID, draining: n.draining.Load(), broken: n.machine.Err(), leads: s.State == "Leader",
 		prepared: n.prepared.Load(), leader: s.Leader, heard: !s.Contact.IsZero(), silence: time.Since(s.Contact), heartbeat: n.timing().Heartbeat,
 	}
-	if err := n.broken.Load(); err != nil {
-		v.broken = *err
+	if err := n.distrust(); err != nil {
+		v.broken = err
 	}
 	commit := s.Commit
 	if o := n.leaderProbe.Load(); o != nil {

@@ -121,7 +121,7 @@ func (n *Node) services() (api.Services, error) {
 		return api.Services{}, err
 	}
 	services := api.Services{
-		Proposer: api.FourEyes(n.site.Acknowledger(n), n.personal), Reader: n, Tokens: tokens, Latest: n.db.Latest, Revision: n.machine.Revision, Watch: n.machine.Watch, Stopping: n.stopping, Passwords: passwords, Personal: n.personal,
+		Proposer: api.FourEyes(n.site.Acknowledger(trusted{n}), n.personal), Reader: trusted{n}, Tokens: tokens, Latest: n.db.Latest, Revision: n.machine.Revision, Watch: n.machine.Watch, Stopping: n.stopping, Passwords: passwords, Personal: n.personal,
 		Secret: n.secret, Name: n.salt.Name, ChainKeys: n.salts, Link: n.link, NoMail: n.mailIsOff(), Faults: n.faults, Export: n.exporter(),
 		Production: n.config.Mode == settings.Production, Version: n.config.Version, Logger: n.logger,
 	}

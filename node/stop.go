@@ -7,33 +7,17 @@ import (
 	"os/signal"
 	"time"
 
-	"coffer/fsm"
 	"coffer/node/exit"
 )
 
 // fatal ends the process: after a failed write the disk's state is unknown, and
-// what is acknowledged is safe in the log.
+// what is acknowledged is safe in the log. Damage is noted for the next start.
 func (n *Node) fatal(err error) {
 	n.broken.CompareAndSwap(nil, &err)
 	n.logger.Error("stopping at once", "err", err)
+	n.markDamage(err)
 	n.flushLog()
 	n.config.exit(exit.ExitStorage)
-}
-
-// diverged stops serving and tells the others.
-func (n *Node) diverged(index uint64) {
-	err := fmt.Errorf("this node computed another state than the leader at entry %d", index)
-	if n.broken.CompareAndSwap(nil, &err) {
-		// Not here: this is the goroutine that applies entries.
-		go func() {
-			if !n.hasOpened(context.Background()) {
-				return
-			}
-			if failed := n.raiser.Raise(context.Background(), fsm.Diverged, n.dir.Identity.NodeID, err.Error()); failed != nil {
-				n.logger.Warn("an alarm is not raised", "kind", fsm.Diverged, "reason", err.Error(), "err", failed)
-			}
-		}()
-	}
 }
 
 // end asks whoever runs the node to stop it, once.

@@ -31,9 +31,13 @@ var AlarmKinds = []AlarmKind{
 		Meaning: "A node has less than four times `--disk-reserve` free. Writes get 507.",
 		Remedy:  "Free some space on that node, unless the alarm says that it has room again.",
 	}, {
-		Name: fsm.Diverged, NeedsDisarming: true, Page: "operate/cluster.md#replace-a-dead-node",
-		Meaning: "Two nodes computed different states. Writes get 503 `writes_frozen`.",
-		Remedy:  "Replace the node whose digest differs in `coffer cluster status`.",
+		Name: fsm.Diverged, NeedsDisarming: true, Page: "operate/bad-disk.md#when-nodes-disagree",
+		Meaning: "Two nodes computed different states, and no majority has decided between them. Writes get 503.",
+		Remedy:  "Bring the missing voter back, which ends the alarm. Otherwise replace the node whose digest differs in `coffer cluster status`.",
+	}, {
+		Name: fsm.Repaired, Page: "operate/bad-disk.md",
+		Meaning: "A node has found its files damaged within the last day, and has repaired them.",
+		Remedy:  "Check its disk and its memory. The node's log names the damage.",
 	}, {
 		Name: fsm.RolledBack, NeedsDisarming: true, Page: "operate/cluster.md#replace-a-dead-node",
 		Meaning: "A node's files are older than what it reported before.",

@@ -58,7 +58,7 @@ var takesTwo = map[string]guarded{
 // onFiles are those that change the files of a node and not the cluster, so that no approval can hold them back.
 // The manual says how to keep them from one person.
 var onFiles = []string{
-	"backup restore", "backup follow", "cert authority drop", "cert authority trust", "cert authority use", "dev", "init", "join", "recover", "serve",
+	"backup restore", "backup follow", "cert authority drop", "cert authority trust", "cert authority use", "dev", "init", "join", "recover", "repair", "serve",
 }
 
 // takesOne lists, by the reason why one operator is enough, those that have no danger.

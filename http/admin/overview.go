@@ -25,6 +25,13 @@ type Overview struct {
 	Backups  *Backups    `json:"backups,omitempty"`
 	Offsite  *Offsite    `json:"offsite,omitempty"`
 	Expiring *Expiry     `json:"nextExpiry,omitempty"`
+	Scrubs   *Scrubs     `json:"scrubs,omitempty"`
+}
+
+// Scrubs says when a node has last verified each of its files whole, since its start.
+type Scrubs struct {
+	State api.Time `json:"stateAt,omitzero"`
+	Log   api.Time `json:"logAt,omitzero"`
 }
 
 // NodeOverview is the part of an Overview that depends on a node's own configuration.
@@ -32,6 +39,7 @@ type NodeOverview struct {
 	Backups *Backups // nil without a schedule
 	Offsite *Offsite // nil without a store
 	Expiry  *Expiry  // nil if nothing expires
+	Scrubs  *Scrubs
 
 	HasTLS, HasMail, HasSSO, HasMetrics, HasSigningKeys bool
 }
@@ -83,6 +91,7 @@ func (a *area) overview(c *api.Call, _ api.Empty) (Overview, error) {
 	asking.Wait()
 	out := Overview{
 		Time: api.Time(store.TimeOf(c.Time())), Node: a.Status(), Members: members, Backups: own.Backups, Offsite: own.Offsite, Expiring: own.Expiry,
+		Scrubs: own.Scrubs,
 	}
 	err := c.Read(func(v *store.View) error {
 		out.Alarms = alarmsIn(v)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -33,7 +34,19 @@ type backupSchedule struct {
 }
 
 func (m *Maker) newSchedule() *backupSchedule {
-	return &backupSchedule{maker: m, plan: m.Plan, prefix: m.Dir.Identity.ClusterID + "-" + m.Dir.Identity.NodeID + "-"}
+	return &backupSchedule{maker: m, plan: m.Plan, prefix: prefixOf(m.Dir.Identity)}
+}
+
+func prefixOf(id datadir.Identity) string { return id.ClusterID + "-" + id.NodeID + "-" }
+
+// Newest returns the paths of a node's two newest scheduled backups, the newest first.
+func (p Plan) Newest(id datadir.Identity, now time.Time) (paths []string) {
+	s := &backupSchedule{plan: p, prefix: prefixOf(id)}
+	made, _ := s.list(now) // A directory that cannot be read has none.
+	for _, at := range slices.Backward(lastTimes(made, 2)) {
+		paths = append(paths, s.path(at))
+	}
+	return paths
 }
 
 // RunSchedule runs until the context ends, which cuts a backup short. Without a directory it returns at once.

@@ -279,15 +279,21 @@ func (d *DataDir) identify(ledgerID string) error {
 	return d.Save()
 }
 
-// CheckIdentity refuses another ledger's id, and a directory that has lost its state or its log.
+// CheckIdentity refuses another ledger's id, and a directory that has lost its log.
 func (d *DataDir) CheckIdentity(ledgerID string) error {
 	if ledgerID != "" && ledgerID != d.Identity.LedgerID {
 		return exit.Refused("the ledger is %s and never gets another name, --ledger-id says %s", d.Identity.LedgerID, ledgerID)
 	}
-	for _, name := range []string{StateFile, LogFile} {
-		if d.Identity.Started && !d.Has(name) {
-			return exit.Refused("%s has vanished from %s: this node has forgotten what it promised and must not come back under its id", name, d.Path)
-		}
+	if d.Identity.Started && !d.Has(LogFile) {
+		return exit.Refused("%s has vanished from %s: this node has forgotten what it promised and must not come back under its id", LogFile, d.Path)
+	}
+	return nil
+}
+
+// CheckHasState refuses a directory that has lost its state. Its promises are in the log, so a start repairs it.
+func (d *DataDir) CheckHasState() error {
+	if d.Identity.Started && !d.Has(StateFile) {
+		return exit.Refused("%s has vanished from %s: start the node, which rebuilds it", StateFile, d.Path)
 	}
 	return nil
 }
@@ -300,13 +306,7 @@ func (d *DataDir) MarkStarted(boot uint64) error {
 }
 
 // Save writes the identity durably.
-func (d *DataDir) Save() error {
-	encoded, err := json.MarshalIndent(d.Identity, "", "  ")
-	if err != nil {
-		return fmt.Errorf("encode %s: %w", IdentityFile, err)
-	}
-	return osfile.WriteDurably(d.File(IdentityFile), append(encoded, '\n'))
-}
+func (d *DataDir) Save() error { return d.WriteJSON(IdentityFile, d.Identity) }
 
 // ReadIdentity reads the identity of a directory without locking it.
 func ReadIdentity(dir string) (Identity, error) {

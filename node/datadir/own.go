@@ -15,6 +15,9 @@ import (
 // BackupCheckDir is where a node verifies a scheduled backup.
 const BackupCheckDir = "backup-check"
 
+// RepairDir is where a repair builds a state.
+const RepairDir = "repair-build"
+
 // SecretFiles are the files that this program writes below SecretsDir. Any other file there is the operator's.
 var SecretFiles = []string{"ca.crt", "ca.key", "node.crt", "node.key", "node.key.next", "jwt.key", "chain.salt", "data.key", "log.key", "snapshot.key"}
 
@@ -22,7 +25,7 @@ var SecretFiles = []string{"ca.crt", "ca.key", "node.crt", "node.key", "node.key
 var restoredSecrets = []string{"chain.salt"}
 
 // scratchDirs are the folders in which a node deletes files.
-var scratchDirs = []string{SnapshotDir, BackupCheckDir, OffsiteCheckDir, BuildingDir, BuiltDir}
+var scratchDirs = []string{SnapshotDir, BackupCheckDir, OffsiteCheckDir, BuildingDir, BuiltDir, RepairDir}
 
 // attemptFiles are the files that a restore or a join writes beside its secrets. The identity
 // comes first, so that a crash while they are removed leaves a directory that is nobody's.

@@ -20,7 +20,7 @@ func Compact(ctx context.Context, dir string, terminal *os.File) (before, after 
 	if err != nil {
 		return 0, 0, err
 	}
-	if err := datadir.CheckRelease(dir); err != nil {
+	if err := errors.Join(datadir.CheckRelease(dir), datadir.CheckUnmarked(dir)); err != nil {
 		return 0, 0, errors.New(err.Error()) // compact exits with 1 for every state that it cannot open
 	}
 	lock, err := datadir.LockDir(dir, os.O_RDWR)

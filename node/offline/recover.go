@@ -120,7 +120,7 @@ func recoveryCandidate(dir string, id datadir.Identity, v *store.View, r cluster
 		LastTerm: r.LastTerm, LastIndex: r.LastIndex, Applied: applied.Index, Digest: hex.EncodeToString(applied.Digest[:]),
 		CurrentTerm: r.CurrentTerm, LogFirst: r.First, LogLast: r.Last, Torn: r.Torn, LedgerEnd: ledgerchain.Size(v), Members: []string{},
 	}
-	members, err := newestMembers(applied, r)
+	members, err := NewestMembers(applied, r)
 	s.MembershipAt = members.Index
 	for _, m := range members.Members {
 		s.Members = append(s.Members, fmt.Sprintf("%s %s %s", m.ID, m.Address, map[bool]string{true: "voter", false: "non-voter"}[m.Voter]))
@@ -128,8 +128,8 @@ func recoveryCandidate(dir string, id datadir.Identity, v *store.View, r cluster
 	return s, err
 }
 
-// newestMembers is the membership of the log, else that of the state.
-func newestMembers(applied store.Applied, r cluster.LogSummary) (cluster.Membership, error) {
+// NewestMembers is the membership of the log, else that of the state.
+func NewestMembers(applied store.Applied, r cluster.LogSummary) (cluster.Membership, error) {
 	if r.Membership.Index > applied.MembershipIndex {
 		return r.Membership, nil
 	}
@@ -163,7 +163,7 @@ func Recover(ctx context.Context, f RecoverFlags) (done Recovered, err error) {
 }
 
 func recoverDir(d *datadir.DataDir, ctx context.Context, f RecoverFlags) (done Recovered, err error) {
-	if err := d.CheckIdentity(""); err != nil {
+	if err := errors.Join(d.CheckIdentity(""), d.CheckHasState(), datadir.CheckUnmarked(d.Path)); err != nil {
 		return done, err
 	}
 	if _, err := snapshot.Clean(d.File(datadir.SnapshotDir)); err != nil {

@@ -40,7 +40,7 @@ func (r *recovery) before(done *Recovered) (err error) {
 	if done.Before, err = recoveryCandidate(r.dir.Path, id, v, r.log.Summary()); err != nil {
 		return err
 	}
-	members, err := newestMembers(applied, r.log.Summary())
+	members, err := NewestMembers(applied, r.log.Summary())
 	if err != nil {
 		return err
 	}

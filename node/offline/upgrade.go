@@ -210,7 +210,7 @@ func (u *Upgrading) plan(ctx context.Context, old *store.DB, id *datadir.Identit
 		return applied, 0, exit.Refused("%d entries in the log of %s are not in its state yet, and only the release that wrote them can apply them: "+
 			"start %s once and stop it (in a cluster together with its peers), then run coffer upgrade again", tail, u.DataDir, snapshot.LegacyRelease)
 	}
-	members, err := newestMembers(applied, held)
+	members, err := NewestMembers(applied, held)
 	if err != nil {
 		return applied, 0, err
 	}

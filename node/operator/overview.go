@@ -29,6 +29,7 @@ import (
 // Overview returns one look at the cluster. If no node answers in a directory that is still joining, the error says so.
 func (o *Operator) Overview(ctx context.Context, dataDir string) (all admin.Overview, err error) {
 	err = o.Call(ctx, http.MethodGet, "/admin/v1/overview", nil, &all)
+	all.Node.Release = fsm.ReleaseOf(all.Node.NewestMachineVersion) // A node of release 0.4 does not name it.
 	d := datadir.DataDir{Path: dataDir}
 	if errors.Is(err, exit.ErrUnreachable) && d.Has(datadir.AttemptFile) {
 		return all, fmt.Errorf("%w: %s has not joined its cluster yet, and the log of coffer serve says why", exit.ErrUnreachable, dataDir)
@@ -55,8 +56,7 @@ func PrintAsAPI(out io.Writer, answer any) error {
 // PrintOverview prints an overview for people.
 func PrintOverview(out io.Writer, o *admin.Overview) error {
 	s := screen{width: cmp.Or(display.Width(out), 100), now: o.Time.Store().Std()}
-	release := fsm.ReleaseOf(o.Node.NewestMachineVersion) // A node of release 0.4 does not name its release.
-	s.say(0, "%s Ledger %s, coffer %s, asked at node %s. It runs release %s.", verdict(o), o.Node.LedgerID, o.Node.Version, o.Node.NodeID, release)
+	s.say(0, "%s Ledger %s, coffer %s, asked at node %s. It runs release %s.", verdict(o), o.Node.LedgerID, o.Node.Version, o.Node.NodeID, o.Node.Release)
 	s.text.WriteString("\n")
 	err := printMembers(&s.text, o)
 	if err != nil {
@@ -172,6 +172,9 @@ func (s *screen) facts(o *admin.Overview) {
 	s.fact("Waiting", cmp.Or(strings.Join(waiting, "; "), "nothing"))
 	s.fact("Backup", s.backup(o))
 	s.fact("Offsite", offsiteLag(o.Offsite))
+	if o.Scrubs != nil {
+		s.fact("Scrub", "state.db "+s.scrubbed(o.Scrubs.State)+"; raft.db "+s.scrubbed(o.Scrubs.Log))
+	}
 	s.fact("Bank link", some(links))
 	s.fact("Sanctions", some(lists))
 	if o.Expiring != nil {
@@ -197,6 +200,13 @@ func (s *screen) fact(label, text string) {
 
 func (s *screen) age(t api.Time) string {
 	return humanize.RelTime(t.Store().Std(), s.now, "ago", "from now")
+}
+
+func (s *screen) scrubbed(at api.Time) string {
+	if at.IsZero() {
+		return "not yet since the start"
+	}
+	return "verified at " + at.Store().Std().UTC().Format("2006-01-02 15:04 UTC")
 }
 
 func (s *screen) backup(o *admin.Overview) string {

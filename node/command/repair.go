@@ -1,0 +1,45 @@
+package command
+
+import (
+	"context"
+	"path/filepath"
+
+	"coffer/node"
+	"coffer/node/datadir"
+	"coffer/node/offline"
+	"coffer/node/operator"
+	"coffer/store/visible"
+)
+
+type repairCommand struct {
+	From []string `name:"from" type:"existingfile" sep:"none" placeholder:"BACKUP" help:"A backup of this cluster, on which the node's log is replayed."`
+	Key  string   `name:"key-file" type:"existingfile" placeholder:"FILE" help:"Secret key of encrypted backups, also of the scheduled ones."`
+	node.Config
+}
+
+func (r *repairCommand) Run(ctx context.Context, build Build, from *sources) error {
+	mode := operator.Production
+	dir := datadir.DataDir{Path: r.DataDir}
+	if dir.Has(filepath.Join(datadir.SecretsDir, "data.key")) {
+		mode = operator.Development // Only coffer dev keeps its secrets in the directory.
+	}
+	err := from.complete(&r.Config, mode)
+	if err != nil {
+		return err
+	}
+	keys, err := offline.ReadBackupKeys(r.Key)
+	if err != nil {
+		return err
+	}
+	r.Version = build.Version
+	source, err := node.Repair(ctx, r.Config, r.From, keys)
+	if err != nil {
+		return err
+	}
+	if source == "" {
+		visible.Println("Both files hold what was written, so nothing has changed.")
+		return nil
+	}
+	visible.Printf("The node is repaired from %s, and has lost nothing. Start it.\n", source)
+	return nil
+}

@@ -1,0 +1,108 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"os"
+	"time"
+
+	"coffer/cluster"
+	"coffer/node/datadir"
+	"coffer/node/exit"
+	"coffer/node/offsite"
+	"coffer/node/pki"
+	"coffer/node/repair"
+	"coffer/store"
+)
+
+// damageOf tells which file an error proves wrong. A panic, a broken invariant or a failed write proves none.
+func damageOf(err error) (kind datadir.DamageKind, isDamage bool) {
+	switch {
+	case errors.Is(err, repair.ErrOutvoted):
+		return datadir.Outvoted, true
+	case errors.Is(err, store.ErrDamaged):
+		return datadir.DamagedState, true
+	case errors.Is(err, cluster.ErrLogDamaged), cluster.IsDamage(err):
+		return datadir.DamagedLog, true
+	}
+	return "", false
+}
+
+// markDamage makes the next start repair what an error has found, and reports whether it has
+// newly marked the directory. The first finding stays, since later ones follow from it.
+func (n *Node) markDamage(cause error) bool {
+	n.marking.Lock()
+	defer n.marking.Unlock()
+	kind, isDamage := damageOf(cause)
+	if !isDamage || n.dir == nil || n.dir.Has(datadir.DamageFile) {
+		return false
+	}
+	err := n.dir.WriteJSON(datadir.DamageFile, datadir.Damage{Kind: kind, Cause: cause.Error(), Found: time.Now()})
+	if err != nil {
+		n.logger.Error("the damage cannot be noted for the next start", "err", err)
+	}
+	return err == nil
+}
+
+// damaged ends the node at the first damage to its state, whoever has found it.
+func (n *Node) damaged(err error) { n.firstDamage.Do(func() { n.fatal(err) }) }
+
+// repairFiles repairs a marked directory. The options have what an operator has added to the configuration.
+func (n *Node) repairFiles(ctx context.Context, o repair.Options) (source string, err error) {
+	if n.dir.Identity.Started && !n.dir.Has(datadir.StateFile) {
+		lost := fmt.Errorf("%w: %s has vanished", store.ErrDamaged, datadir.StateFile)
+		n.markDamage(lost)
+		if !n.dir.Has(datadir.DamageFile) {
+			return "", exit.Refused("%v", lost)
+		}
+	}
+	if o.ByOperator && n.dir.Identity.Started && !n.dir.Has(datadir.DamageFile) {
+		err = repair.Find(n.dir)
+		if err != nil && !n.markDamage(err) {
+			return "", exit.Refused("%v", err)
+		}
+	}
+	if !n.dir.Has(datadir.DamageFile) {
+		return "", nil
+	}
+	o.Dir = n.dir
+	o.Salt = n.config.Secrets.Salt
+	o.Logger = n.logger
+	o.Reserve = 4 * n.config.DiskReserve // Below it, this node would stop the writes of all.
+	o.Backups = append(o.Backups, n.config.Backups.Newest(n.dir.Identity, n.Now())...)
+	if !n.gate.Rehearsal && n.config.Offsite.URL != "" {
+		o.Offsite = func(ctx context.Context) (*offsite.Store, error) {
+			return offsite.Open(ctx, n.config.Offsite.Address, n.given)
+		}
+	}
+	if !n.gate.Rehearsal && pki.HasCredentials(n.dir) {
+		o.Addresses = n.config.Peers
+		o.Port.Dial = n.relay()
+		o.Port.Credentials, err = peerCredentials(n.dir)
+		if err != nil {
+			return "", err
+		}
+	}
+	return repair.Run(ctx, o)
+}
+
+// Repair is an operator's repair of a stopped node. It tries some backups beside
+// the node's own sources, and returns the one that has helped. That is empty if the files are sound.
+func Repair(ctx context.Context, c Config, backups, keys []string) (source string, err error) {
+	_, err = datadir.ReadIdentity(c.DataDir)
+	if errors.Is(err, os.ErrNotExist) {
+		return "", exit.Refused("%s is not the directory of a node", c.DataDir)
+	}
+	c.Logger = slog.New(slog.DiscardHandler)
+	n := newNode(c)
+	defer func() { err = errors.Join(err, n.stop(context.WithoutCancel(ctx))) }()
+	for _, step := range []func() error{n.openDir, n.setGate} {
+		err = step()
+		if err != nil {
+			return "", err
+		}
+	}
+	return n.repairFiles(ctx, repair.Options{Backups: backups, BackupKeys: keys, ByOperator: true})
+}

@@ -1,0 +1,166 @@
+// Package repair brings a node with a bad disk back under its own id, and finds out whether its state is the majority's.
+//
+// A node that finds damage marks its directory and ends. The repair runs at the next start, before raft opens. It
+// builds a state aside, verifies it, and only then moves it into place. The old file stays as evidence, and the mark
+// goes last, so a crash at any point leaves a directory that the next start repairs again.
+package repair
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"os"
+	"strings"
+	"time"
+
+	"coffer/cluster"
+	"coffer/fsm"
+	"coffer/fsm/modules"
+	"coffer/node/datadir"
+	"coffer/node/exit"
+	"coffer/node/keystore"
+	"coffer/node/offsite"
+	"coffer/store"
+)
+
+// Options say where a repair may find a sound state.
+type Options struct {
+	Dir    *datadir.DataDir
+	Salt   keystore.Secret
+	Logger *slog.Logger
+	// Reserve is how many bytes must stay free on the disk.
+	Reserve int64
+
+	// Port has the credentials with which peers are called. They are nil for a node without peers.
+	Port cluster.PortConfig
+	// Addresses are further places where a peer may be.
+	Addresses []string
+
+	Backups    []string // paths, the best one first
+	BackupKeys []string
+	// Offsite opens the offsite store. It is nil without one.
+	Offsite func(context.Context) (*offsite.Store, error)
+
+	// ByOperator makes one attempt with all sources, however many repairs this day has seen.
+	ByOperator bool
+}
+
+const (
+	// peersFirst is how long a member asks only its peers. Their copy is quicker than a replay.
+	peersFirst = 30 * time.Second
+	minBackoff = 200 * time.Millisecond
+	maxBackoff = 10 * time.Second
+)
+
+// repair is the work on one marked directory.
+type repair struct {
+	Options
+	damage datadir.Damage
+	schema *store.Schema
+	log    cluster.LogSurvey
+	voters []cluster.Member // the others
+}
+
+// Run repairs a marked directory, and returns from what. It does nothing to one that is not marked. A member waits for a
+// sound peer until the context ends. Any other node without a source is refused, and its files stay as they are.
+func Run(ctx context.Context, o Options) (source string, err error) {
+	damage, isMarked := datadir.ReadDamage(o.Dir.Path)
+	if !isMarked {
+		return "", nil
+	}
+	o.Logger.Error("the files of this node are damaged, and are repaired now", "kind", damage.Kind, "cause", damage.Cause)
+	r := &repair{Options: o, damage: damage}
+	source, err = r.run(ctx)
+	if ctx.Err() != nil && err != nil {
+		return "", ctx.Err()
+	}
+	if err != nil {
+		r.noteObstacle(err)
+		return "", r.refusal(err)
+	}
+	o.Logger.Warn("the files of this node are repaired", "from", source)
+	err = record(o.Dir, Record{Found: damage.Found, At: time.Now(), Kind: damage.Kind, Source: source})
+	if err != nil {
+		return "", err
+	}
+	return source, o.Dir.Remove(datadir.DamageFile)
+}
+
+func (r *repair) run(ctx context.Context) (source string, err error) {
+	if !r.ByOperator && len(earlierRepairs(r.Dir, r.damage.Found, time.Now())) >= maxRepairsPerDay {
+		return "", fmt.Errorf("this would be its third repair in a day. Replace the disk, copy the directory to the new one, and run coffer repair --data-dir %s", r.Dir.Path)
+	}
+	r.schema, err = fsm.Schema(modules.All())
+	if err != nil {
+		return "", err
+	}
+	r.log, err = cluster.SurveyLog(r.files(store.Applied{}))
+	if err != nil {
+		return "", err
+	}
+	r.voters = otherVoters(r.Dir, r.log.Membership)
+	if r.damage.LosesLog {
+		r.log.Broken = errors.New("an earlier attempt has given the log up")
+	}
+	if r.damage.Kind == datadir.DamagedLog {
+		isMended, err := r.mendLog()
+		if isMended || err != nil {
+			return "its own state", err
+		}
+	}
+	err = r.checkRoom(0)
+	if err != nil {
+		return "", err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(r.Dir.File(datadir.RepairDir))) }()
+	if r.Port.Credentials == nil || len(r.voters) == 0 {
+		return r.rebuild(ctx)
+	}
+	return r.awaitSource(ctx)
+}
+
+// awaitSource asks the peers again and again. It tries this node's own sources once, since they do not change.
+func (r *repair) awaitSource(ctx context.Context) (string, error) {
+	began := time.Now()
+	var errOwn error
+	for backoff := minBackoff; ; backoff = min(2*backoff, maxBackoff) {
+		source, err := r.copyFromPeer(ctx)
+		if err == nil || errors.Is(err, exit.ErrDiskFull) {
+			return source, err
+		}
+		if errOwn == nil && (r.ByOperator || time.Since(began) > peersFirst) {
+			source, errOwn = r.rebuild(ctx)
+			if errOwn == nil {
+				return source, nil
+			}
+		}
+		err = errors.Join(err, errOwn)
+		if r.ByOperator || ctx.Err() != nil {
+			return "", err
+		}
+		r.noteObstacle(err)
+		select {
+		case <-ctx.Done():
+			return "", ctx.Err()
+		case <-time.After(backoff):
+		}
+	}
+}
+
+// noteObstacle lets coffer status say what the repair waits for.
+func (r *repair) noteObstacle(obstacle error) {
+	text := strings.ReplaceAll(obstacle.Error(), "\n", "; ")
+	if text == r.damage.Obstacle {
+		return
+	}
+	r.damage.Obstacle = text
+	r.Logger.Error("the repair cannot go on yet", "err", errors.Join(obstacle, r.Dir.WriteJSON(datadir.DamageFile, r.damage)))
+}
+
+func (r *repair) refusal(err error) error {
+	if errors.Is(err, exit.ErrDiskFull) {
+		return err
+	}
+	return &exit.RefusedError{Reason: "this node cannot start, since " + r.damage.String(), Cause: err}
+}

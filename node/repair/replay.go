@@ -1,0 +1,70 @@
+package repair
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"coffer/cluster"
+	"coffer/fsm"
+	"coffer/fsm/modules"
+	"coffer/node/keystore"
+	"coffer/node/offline"
+	"coffer/snapshot"
+	"coffer/store"
+)
+
+// replayLog applies this node's log to the state at a path, which is empty if there is no file. The result must have
+// the digests that the log asserts. Only a sole voter knows that all its entries count. For any other node, replayLog
+// only checks that the log continues the state, and raft applies what is committed.
+func (r *repair) replayLog(ctx context.Context, path string) error {
+	ctx, fail := context.WithCancelCause(ctx)
+	defer fail(nil)
+	options := r.stateAt(path)
+	options.Fatal = fail
+	db, err := store.Open(options)
+	if err != nil {
+		return err
+	}
+	err = r.replayOn(ctx, db, fail)
+	if ctx.Err() != nil {
+		err = context.Cause(ctx)
+	}
+	if err != nil {
+		return errors.Join(err, db.Abandon())
+	}
+	return db.Close()
+}
+
+func (r *repair) replayOn(ctx context.Context, db *store.DB, fail func(error)) (err error) {
+	applied, err := db.DurableApplied()
+	if err != nil {
+		return err
+	}
+	log, err := cluster.OpenRecovery(r.files(applied), snapshot.NewExchange(snapshot.Config{DB: db}))
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, log.Close()) }()
+	members, err := offline.NewestMembers(applied, log.Summary())
+	if err != nil || len(votersBeside(r.Dir.Identity.NodeID, members)) > 0 {
+		return err
+	}
+	salt, salts, err := keystore.ParseSalts(r.Salt)
+	if err != nil {
+		return err
+	}
+	diverged := func(index uint64) { fail(fmt.Errorf("the log leads to another state than it did at entry %d", index)) }
+	halted := func(err error) {
+		fail(fmt.Errorf("check that VEILNETX_SALT and the program are those that the node ran with: %w", err))
+	}
+	machine, err := fsm.NewMachine(fsm.Options{
+		DB: db, Modules: modules.All(), Salt: salt, Salts: salts, Node: r.Dir.Identity.NodeID, Retention: modules.Retention,
+		Logger: r.Logger, Halt: halted, Observe: fsm.Observer{Diverged: diverged},
+	})
+	if err != nil {
+		return err
+	}
+	_, err = log.Replay(ctx, machine, nil)
+	return err
+}
