@@ -27,11 +27,10 @@ func TestT15Foreign(t *testing.T) {
 		says   string
 	}{
 		{"without raft.db", without("raft.db"), "raft.db"},
-		{"without state.db", without("state.db"), "state.db"},
 		{"with the state.db of another", ofAnother("state.db"), "state.db"},
 		{"with the raft.db of another", ofAnother("raft.db"), "raft.db"},
 	} {
-		if i%2 == 1 && !atLength {
+		if i > 1 && !atLength {
 			continue
 		}
 		t.Run(one.name, func(t *testing.T) {

@@ -49,6 +49,7 @@ var faults = []fault{
 	{name: "T25_site_lost", stated: 200, inflict: loseSite, lap: 1, lanes: 2, pace: 30 * time.Millisecond, before: startOutside, found: foundShipping(), destroys: true},
 	{name: "T25_site_lost_waiting", stated: 200, inflict: loseSite, lap: 1, lanes: 2, pace: 30 * time.Millisecond, before: startOutside, found: foundShipping("--offsite-wait"), destroys: true},
 	{name: "T27_bank_link", stated: 300, inflict: breakLink, lap: linkLap, lanes: 2, destroys: true},
+	{name: "T28_bad_disk", stated: 300, inflict: damageDisks, lap: 6, lanes: 2, pace: 40 * time.Millisecond, found: foundScrubbing},
 }
 
 // TestFaults inflicts all of them. As a test they meet two clusters, one after the

@@ -254,6 +254,10 @@ func (l *Load) next(random *rand.Rand) *Write {
 	if l.job != nil {
 		return l.job.next(random)
 	}
+	return l.nextMove(random)
+}
+
+func (l *Load) nextMove(random *rand.Rand) *Write {
 	m := move{from: random.IntN(places), to: random.IntN(places), amount: 1 + random.Int64N(2_000)}
 	key := fmt.Sprintf("k%d-%d", l.Seed, l.names.Add(1))
 	if m.from == m.to || random.IntN(10) == 0 {

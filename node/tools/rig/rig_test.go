@@ -54,4 +54,4 @@ func newSeed(t testing.TB) (uint64, *rand.Rand) {
 	return seed, randomOf(seed)
 }
 
-func anyOf(random *rand.Rand, nodes []*Node) *Node { return nodes[random.IntN(len(nodes))] }
+func anyOf[T any](random *rand.Rand, all []T) T { return all[random.IntN(len(all))] }

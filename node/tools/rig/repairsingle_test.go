@@ -1,0 +1,144 @@
+//go:build linux
+
+package rig
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"coffer/node/datadir"
+	"coffer/node/exit"
+	"coffer/store/osfile"
+)
+
+// single is a node without peers under coffer serve.
+type single struct {
+	*Node
+	t    *testing.T
+	load *Load
+}
+
+func newSingle(t *testing.T) *single {
+	t.Parallel()
+	c := newCluster(t)
+	c.production = true
+	c.setEnv("AUTH_JWT_SECRET=token-key-of-a-single-node-with-a-bad-disk", "VEILNETX_SALT=chain-salt-of-a-single-node-with-a-bad-disk",
+		"COFFER_DATA_KEY=data-key-of-a-single-node-with-a-bad-disk", "COFFER_SANDBOX=1", "QPAYNET_STUB_DEPOSIT=1")
+	n := c.add(0, nil)
+	n.Port = ""
+	n.known = ""
+	n.Start()
+	seed, _ := newSeed(t)
+	s := &single{Node: n, t: t, load: NewLoad(t, c, seed)}
+	pay(s.load)
+	return s
+}
+
+// command runs one that must succeed, with the node's secrets.
+func (s *single) command(arguments ...string) {
+	config := filepath.Join(s.t.TempDir(), "environment")
+	check(s.t, os.WriteFile(config, []byte(strings.Join(append(s.env, "COFFER_DATA_DIR="+s.Dir), "\n")), 0o600))
+	mustRun(s.t, append(arguments, "--config", config)...)
+}
+
+func (s *single) expectEnd(code int, words string, flags ...string) {
+	s.t.Helper()
+	before := hashFiles(s.t, s.Dir)
+	s.Launch(flags...)
+	got := s.Wait()
+	if got != code || !strings.Contains(s.Log(), words) {
+		s.t.Fatalf("it ends with %d, want %d and %q\n%s", got, code, words, s.Log())
+	}
+	after := hashFiles(s.t, s.Dir)
+	if before[datadir.StateFile] != after[datadir.StateFile] || before[datadir.LogFile] != after[datadir.LogFile] {
+		s.t.Error("a repair that is refused has changed the files")
+	}
+}
+
+// expectRepair starts the node, whose further payments must continue all earlier ones.
+func (s *single) expectRepair(source string, flags ...string) {
+	s.t.Helper()
+	s.Start(flags...)
+	Eventually(s.t, "the alarm names "+source, func() bool {
+		alarms, _ := s.Operator().Alarms(s.t.Context()) // It is asked again.
+		return strings.Contains(fmt.Sprint(alarms), "repaired from "+source)
+	})
+	pay(s.load)
+}
+
+// shortenLog damages an entry that the state holds, so that the log no longer begins with entry 1.
+func (s *single) shortenLog(flags ...string) {
+	s.Stop()
+	spoil(s.t, s.Node, datadir.LogFile, "/logs")
+	s.Launch("--scrub-interval", "1s")
+	s.Wait()
+	s.expectRepair("its own state", flags...)
+}
+
+func (s *single) stopDamaged() {
+	s.Stop()
+	spoilState(s.t, s.Node)
+}
+
+func TestT28ASingleNodeReplaysItsLogTwiceADay(t *testing.T) {
+	s := newSingle(t)
+	for range 2 {
+		s.stopDamaged()
+		damaged := hashFiles(t, s.Dir)[datadir.StateFile]
+		s.expectRepair("its log")
+		s.Stop()
+		if hashFiles(t, s.Dir)[datadir.StateFile+".damaged"] != damaged {
+			t.Error("the damaged file is not kept")
+		}
+		s.Start()
+	}
+	s.stopDamaged()
+	s.expectEnd(exit.ExitRefused, "third repair in a day")
+	s.command("repair")
+	s.expectRepair("its log")
+}
+
+func TestT28ARepairWithoutRoomDeletesNothing(t *testing.T) {
+	s := newSingle(t)
+	s.stopDamaged()
+	free, err := osfile.Free(s.Dir)
+	check(t, err)
+	s.expectEnd(exit.ExitDiskFull, "the repair needs", "--disk-reserve", fmt.Sprint(free/2))
+}
+
+func TestT28ASingleNodeNamesTheBackupThatItNeeds(t *testing.T) {
+	s := newSingle(t)
+	s.shortenLog()
+	backup := filepath.Join(t.TempDir(), "backup")
+	s.command("backup", "create", backup)
+	pay(s.load)
+	s.stopDamaged()
+	s.expectEnd(exit.ExitRefused, "coffer repair --from BACKUP --data-dir "+s.Dir)
+	s.command("repair", "--from", backup)
+	s.expectRepair("the backup " + backup)
+}
+
+func TestT28ASingleNodeUsesItsScheduledBackup(t *testing.T) {
+	s := newSingle(t)
+	flags := []string{"--backup-dir", t.TempDir()}
+	s.shortenLog(flags...)
+	Eventually(t, "a backup", func() bool { return strings.Contains(s.run.log.String(), "backup made and verified") })
+	pay(s.load)
+	s.stopDamaged()
+	s.expectRepair("the backup", flags...)
+}
+
+func TestT28ASingleNodeUsesItsOffsiteStore(t *testing.T) {
+	s := newSingle(t)
+	flags := []string{"--offsite", "file://" + t.TempDir()}
+	s.command("backup", "init", flags[1])
+	s.shortenLog(flags...)
+	Eventually(t, "a base", func() bool { return strings.Contains(s.run.log.String(), "base proven") })
+	pay(s.load)
+	s.Kill()
+	check(t, os.Remove(s.File(datadir.StateFile)))
+	s.expectRepair("the offsite store", flags...)
+}
