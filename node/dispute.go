@@ -24,8 +24,10 @@ func (n *Node) distrust() error {
 // trusted is the node as its public API sees it. Operators still reach a node that is distrusted.
 type trusted struct{ *Node }
 
+// check refuses for a state that is damaged or disputed. A machine that has stopped for another cause says so itself.
 func (t trusted) check() error {
-	if t.distrust() != nil {
+	_, isDamaged := damageOf(t.distrust())
+	if isDamaged || t.judge.Err() != nil {
 		return fmt.Errorf("%w: this node cannot use its state", api.ErrNotApplied)
 	}
 	return nil
