@@ -76,7 +76,15 @@ func (a *area) annotateTransaction(c *api.Call, in transactionID) (transactionVi
 	if err != nil {
 		return transactionView{}, err
 	}
-	t, err := a.open(c, changed.Texts)
+	var sealed string
+	err = a.Reader.Read(c, fsm.Linearizable, func(v *store.View) (err error) {
+		sealed, err = book.AnnotatedTexts(v, c.Actor().Tenant, &changed)
+		return err
+	})
+	if err != nil { // The command has run, so the error must not say that nothing has changed.
+		return transactionView{}, fmt.Errorf("%w: read the new metadata: %s", api.ErrOutcomeUnknown, err.Error())
+	}
+	t, err := a.open(c, sealed)
 	return showTransaction(&changed, t), err
 }
 

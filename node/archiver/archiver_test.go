@@ -174,7 +174,7 @@ func TestCommandsReadTheArchiveOrNameItsFile(t *testing.T) {
 	s.Equal(os.Rename(s.dir+".away", s.dir), nil)
 	s.Equal(s.files("ledgerchain*"), []string{filepath.Join(s.dir, file.Text)})
 	again := fsmtest.Must(s.Machine, book.Post, firstDraft)
-	s.Equal([]any{again.Repeated, again.ID, again.First.Texts}, []any{true, s.first.ID, secret})
+	s.Equal([]any{again.Repeated, again.ID, again.First.Balances[0].Amount}, []any{true, s.first.ID, s.first.Balances[0]})
 	other := firstDraft
 	other.Reference.Facts = []byte{2}
 	_ = fsmtest.Rejects(s.Machine, book.Post, other, book.ErrReference)

@@ -115,8 +115,11 @@ func annotateTransaction(ctx *fsm.Context, c Annotation) (Transaction, error) {
 	d, _ := detailsOf(ctx, &f)
 	now := textsNow(ctx, height, d.Texts)
 	changes, err := c.checkChange(now)
+	if err != nil {
+		return Transaction{}, err
+	}
 	if !changes {
-		return TransactionOf(ctx, &f), err
+		return annotated(ctx, &f), nil
 	}
 	at := ctx.Tick()
 	latest := revision{Height: height, Until: openEnded, Texts: c.Texts}
@@ -126,7 +129,36 @@ func annotateTransaction(ctx *fsm.Context, c Annotation) (Transaction, error) {
 	revisions.Put(ctx, latest)
 	retag(ctx, &f, now.Tags, c.Texts.Tags)
 	record(ctx, Event{Ledger: name, At: at, Type: TransactionUpdated, Height: height})
-	return TransactionOf(ctx, &f), nil
+	return annotated(ctx, &f), nil
+}
+
+// annotated returns the result of an annotation, which names the current texts by a time at which they hold.
+func annotated(ctx *fsm.Context, f *ledger.Fact) Transaction {
+	t := resultOf(ctx, f)
+	if ctx.Version < 5 {
+		return t
+	}
+	t.TextsAt = t.At
+	if revisions.Has(ctx, store.PairOf(store.Uint64(f.Entry.Index+1), openEnded)) {
+		t.TextsAt = ctx.Tick()
+	}
+	return t
+}
+
+// AnnotatedTexts returns the sealed texts that an annotation has left, given its result. Later annotations do not change
+// them, and an erasure empties them. The reader must have applied the annotation.
+func AnnotatedTexts(r store.Reader, name string, result *Transaction) (string, error) {
+	if result.TextsAt == 0 {
+		return result.Texts, nil
+	}
+	f, err := FindEntry(r, name, result.ID)
+	if err != nil {
+		return "", err
+	}
+	if result.TextsAt == result.At {
+		return Summary(r, &f).Texts, nil
+	}
+	return revisedAt(r, f.Entry.Index+1, result.TextsAt).Sealed, nil
 }
 
 // retag replaces the tags under which a search finds a transaction.

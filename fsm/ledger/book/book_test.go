@@ -67,11 +67,19 @@ func TestErasingATransactionTakesOnlyItsTexts(t *testing.T) {
 		Reference: reference("order", 1), Texts: book.Texts{Sealed: "sealed", Tags: tags},
 	}
 	done := fsmtest.Must(s.Machine, book.Post, d)
-	want := fsmtest.Must(s.Machine, book.Post, d).First
+	stored := func() (found book.Transaction) {
+		s.Read(func(v *store.View) {
+			f, _ := book.FindEntry(v, "shop", done.ID)
+			found = book.TransactionOf(v, &f)
+		})
+		return found
+	}
+	want := stored()
 	s.Equal(want.Texts, "sealed")
 	s.Erase(done.Entry)
 	want.Texts = ""
-	s.Equal(fsmtest.Must(s.Machine, book.Post, d).First, want)
+	s.Equal(stored(), want)
+	s.Equal(*fsmtest.Must(s.Machine, book.Post, d).First, want)
 	var opening string
 	s.Read(func(v *store.View) {
 		for range book.Search(v, book.Filter{Ledger: "shop", Tags: tags[1:], Span: book.Days(0, ledger.LastDay, store.Ascending)}) {

@@ -87,7 +87,7 @@ func (c *postingContext) post(d *Draft) (Booked, error) {
 	if done.Repeated {
 		height, _ := ByReference(c.ctx, c.ledger, d.Reference.Text)
 		f := ledger.FactAt(c.ctx, height-1)
-		done.First = new(TransactionOf(c.ctx, &f))
+		done.First = new(resultOf(c.ctx, &f))
 	}
 	return done, err
 }

@@ -35,7 +35,7 @@ func reverse(ctx *fsm.Context, r Reversal) (reversal Transaction, err error) {
 		return Transaction{}, err
 	}
 	f, err := FindEntry(ctx, ctx.Actor.Tenant, done.ID)
-	reversal = TransactionOf(ctx, &f)
+	reversal = resultOf(ctx, &f)
 	reversal.Repeated = done.Repeated
 	return reversal, err
 }

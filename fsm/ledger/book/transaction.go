@@ -36,6 +36,7 @@ type Transaction struct {
 	Repeated   bool       `cbor:"13,keyasint,omitempty"` // Reverse found that the request repeated an earlier one
 	Forced     bool       `cbor:"14,keyasint,omitempty" since:"3"`
 	Screening  store.ID   `cbor:"15,keyasint,omitempty" since:"3"` // the screening that was clear at booking
+	TextsAt    store.Time `cbor:"16,keyasint,omitempty" since:"5"` // in the result of an annotation; see AnnotatedTexts
 }
 
 // ErrNoTransaction means that a transaction id is unknown, or belongs to another ledger.
@@ -108,6 +109,16 @@ func OpenedBy(f *ledger.Fact) (a Account, decimals int, ok bool) {
 func TransactionOf(r store.Reader, f *ledger.Fact) Transaction {
 	t := asBooked(r, f)
 	t.Texts = textsNow(r, f.Entry.Index+1, Texts{Sealed: t.Texts}).Sealed
+	return t
+}
+
+// resultOf returns a transaction for the result of a command. From version 5 on it has no texts, because
+// results are remembered for repeats, where an erasure would not find them.
+func resultOf(ctx *fsm.Context, f *ledger.Fact) Transaction {
+	t := TransactionOf(ctx, f)
+	if ctx.Version >= 5 {
+		t.Texts = ""
+	}
 	return t
 }
 
