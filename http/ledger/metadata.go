@@ -58,6 +58,7 @@ func (a *area) annotateAccount(c *api.Call, in named) (accountView, error) {
 
 func (a *area) annotateTransaction(c *api.Call, in transactionID) (transactionView, error) {
 	var changed book.Transaction
+	var sealed string
 	err := a.merge(c, mergeTarget{
 		kind: books.OfTransactions,
 		of:   in.ID,
@@ -69,23 +70,45 @@ func (a *area) annotateTransaction(c *api.Call, in transactionID) (transactionVi
 			return book.TransactionOf(v, &f).Texts
 		},
 		submit: func(caller fsm.Caller, change book.Annotation) (err error) {
-			changed, err = book.AnnotateTransaction.Submit(caller, a.Proposer, change)
+			watched := &replayWatch{Caller: caller}
+			changed, err = book.AnnotateTransaction.Submit(watched, a.Proposer, change)
+			sealed = change.Texts.Sealed
+			if err == nil && watched.isReplay {
+				sealed, err = a.firstTexts(c, &changed)
+			}
 			return err
 		},
 	})
 	if err != nil {
 		return transactionView{}, err
 	}
-	var sealed string
-	err = a.Reader.Read(c, fsm.Linearizable, func(v *store.View) (err error) {
-		sealed, err = book.AnnotatedTexts(v, c.Actor().Tenant, &changed)
-		return err
-	})
-	if err != nil { // The command has run, so the error must not say that nothing has changed.
-		return transactionView{}, fmt.Errorf("%w: read the new metadata: %s", api.ErrOutcomeUnknown, err.Error())
-	}
 	t, err := a.open(c, sealed)
 	return showTransaction(&changed, t), err
+}
+
+// replayWatch notes whether a command was answered with its remembered result.
+type replayWatch struct {
+	fsm.Caller
+	isReplay bool
+}
+
+// Settled implements fsm.Caller.
+func (w *replayWatch) Settled(o fsm.Outcome) {
+	w.isReplay = o.Replayed
+	w.Caller.Settled(o)
+}
+
+// firstTexts returns the sealed texts of the first response to a repeated annotation, unless they were erased since.
+// The command has run, so a failure must not say that nothing has changed.
+func (a *area) firstTexts(c *api.Call, result *book.Transaction) (sealed string, err error) {
+	err = a.Reader.Read(c, fsm.Linearizable, func(v *store.View) (err error) {
+		sealed, err = book.AnnotatedTexts(v, c.Actor().Tenant, result)
+		return err
+	})
+	if err != nil {
+		return "", fmt.Errorf("%w: read the metadata: %s", api.ErrOutcomeUnknown, err.Error())
+	}
+	return sealed, nil
 }
 
 // mergeTarget is the account or transaction whose metadata a request changes.
