@@ -92,7 +92,7 @@ func leavesByKey(t *testing.T, db *DB) map[string]boltpage.Page {
 		}
 		for _, id := range leaves(t, b.pages, tree.root) {
 			page, _ := b.pages.mappedPage(id) // leaves has read it.
-			found[fmt.Sprint(tree.bucket.name, tree.hour, page.Key(0))] = bytes.Clone(page)
+			found[fmt.Sprintf("%s %x %x", tree.bucket.name, tree.hour, page.Key(0))] = bytes.Clone(page)
 		}
 	}
 	return found
@@ -181,7 +181,7 @@ func (d *badDisk) expectNoOldRow(db *DB) {
 }
 
 func (d *badDisk) firstNotes(lost map[string]lostWrite) lostWrite {
-	return lost[fmt.Sprint(d.notes.bucket.name, []byte(nil), noteID(0).appendKey(nil))]
+	return lost[fmt.Sprintf("%s %x %x", d.notes.bucket.name, "", noteID(0).appendKey(nil))]
 }
 
 func TestOverwritingDoesNotHideALostWrite(t *testing.T) {

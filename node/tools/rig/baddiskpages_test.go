@@ -28,7 +28,7 @@ type usedPage struct {
 }
 
 // place is the same for the older and the newer form of a page.
-func (p usedPage) place() string { return fmt.Sprint(p.tree, p.Kind(), p.Key(0)) }
+func (p usedPage) place() string { return fmt.Sprintf("%s %v %x", p.tree, p.Kind(), p.Key(0)) }
 
 func readImage(t *testing.T, path string) *diskImage {
 	file, err := os.Open(path)
