@@ -13,9 +13,12 @@ func (c *Cluster) skipHeldEntries(call *raft.AppendEntriesRequest, held State) {
 	}
 	first, _, _ := c.storage.logs.measure()
 	beginsBehind := first == held.Index+1 || first == 0 && c.applied() == held.Index
-	if !beginsBehind {
-		return
+	if beginsBehind {
+		skipThrough(call, held)
 	}
+}
+
+func skipThrough(call *raft.AppendEntriesRequest, held State) {
 	index, term, rest := call.PrevLogEntry, call.PrevLogTerm, call.Entries
 	for len(rest) > 0 && rest[0].Index <= held.Index {
 		index = rest[0].Index

@@ -128,9 +128,7 @@ type pendingCall struct {
 func (c *caller) run(port *Port, peer peerLane) {
 	ctx, cancel := context.WithTimeout(context.Background(), handshakeLimit)
 	defer cancel()
-	stop := port.untilClosed(cancel)
 	conn, err := port.dial(ctx, protocolCall, peer.id, peer.address)
-	stop()
 	if err != nil {
 		c.end(err)
 		return

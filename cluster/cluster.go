@@ -46,7 +46,7 @@ type Cluster struct {
 	notify     chan bool // raft's notifications
 	budget     *budget
 	reloading  sync.Mutex
-	donating   sync.Mutex
+	donatesTo  atomic.Pointer[string] // the member that is copying the state
 
 	stop     chan struct{} // closed when waits end
 	retired  chan struct{} // closed when no leadership begins any more

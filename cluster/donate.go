@@ -83,13 +83,13 @@ func sayWorking(to io.Writer, until <-chan struct{}) error {
 
 // serveDonation lets one member at a time have the state, since each copy takes room on the disk.
 func (c *Cluster) serveDonation(conn *portConn) {
-	if !c.donating.TryLock() {
+	if !c.donatesTo.CompareAndSwap(nil, &conn.peer) {
 		_, _ = readFrame(conn, maxReason) // Closing with unread bytes would cut the answer off.
 		_, _ = timedConn{conn}.Write(replyTo(nil, errors.New("it serves another member")).appendTo(nil))
 		_ = conn.Close()
 		return
 	}
-	defer c.donating.Unlock()
+	defer c.donatesTo.Store(nil)
 	c.donate(conn)
 }
 
@@ -116,6 +116,28 @@ func (c *Cluster) makeDonation(ctx context.Context, conn *portConn) (donation Do
 	state, donation.Bytes, err = c.cfg.Donate(ctx, request.Fresh)
 	donation.Term = max(donation.Term, c.raft().CurrentTerm())
 	return donation, state, err
+}
+
+// noteRepairs follows each member from its request for a copy until it has caught up. The leader holds its log
+// meanwhile, within the log's budget, so that a slow copy is not followed by a second one.
+func (h *health) noteRepairs(peers []Peer) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	var repairing []string
+	for _, p := range peers {
+		isCopying := slices.ContainsFunc(peers, func(donor Peer) bool { return donor.Status != nil && donor.Status.DonatesTo == p.ID })
+		isBack := p.Status != nil && h.peers[p.ID].lag < maxLag
+		if isCopying || slices.Contains(h.repairing, p.ID) && !isBack {
+			repairing = append(repairing, p.ID)
+		}
+	}
+	h.repairing = repairing
+}
+
+func (h *health) awaitsRepair() bool {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return len(h.repairing) > 0
 }
 
 // highestTerm asks all voters but one for their terms. Each of them has to answer.

@@ -29,17 +29,19 @@ type Announcement struct {
 	Epoch       uint64
 	DataKeys    []string // fingerprints of those it was given
 	Salts       []string // ids of those it was given
+	Scrubbed    bool     // it has verified its whole state since its start
 }
 
 // PeerStatus is what a node says about itself.
 type PeerStatus struct {
-	NodeID  string
-	State   string // Follower, Candidate, Leader or Shutdown
-	Term    uint64
-	Last    uint64    // newest entry
-	Commit  uint64    // highest entry it knows to be on a quorum
-	Applied uint64    // visible index of its machine
-	Clock   time.Time // its wall clock
+	NodeID    string
+	State     string // Follower, Candidate, Leader or Shutdown
+	Term      uint64
+	Last      uint64    // newest entry
+	Commit    uint64    // highest entry it knows to be on a quorum
+	Applied   uint64    // visible index of its machine
+	Clock     time.Time // its wall clock
+	DonatesTo string    // the damaged member that is copying its state, if any
 	Announcement
 }
 
@@ -66,6 +68,9 @@ func (c *Cluster) ownStatus() PeerStatus {
 	}
 	if c.cfg.Announce != nil {
 		s.Announcement = c.cfg.Announce()
+	}
+	if to := c.donatesTo.Load(); to != nil {
+		s.DonatesTo = *to
 	}
 	return s
 }
@@ -135,6 +140,8 @@ func (c *Cluster) checkQuorum(ctx context.Context, next []Member) error {
 type health struct {
 	mu    sync.Mutex
 	peers map[string]observed
+	// repairing has the members that have asked for a copy, and have not caught up since.
+	repairing []string
 }
 
 type observed struct {
@@ -193,8 +200,11 @@ func (c *Cluster) watchPeers(ctx context.Context) {
 	c.health.forget()
 	ticker := time.NewTicker(c.cfg.Timing.Probe)
 	defer ticker.Stop()
+	defer c.health.noteRepairs(nil)
+	hasYielded := false // It is tried once in a term, because raft takes no proposals meanwhile.
 	for {
-		c.lookAtPeers(ctx)
+		peers := c.lookAtPeers(ctx)
+		hasYielded = hasYielded || c.yieldIfUnscrubbed(ctx, peers)
 		select {
 		case <-ctx.Done():
 			return
@@ -203,15 +213,17 @@ func (c *Cluster) watchPeers(ctx context.Context) {
 	}
 }
 
-func (c *Cluster) lookAtPeers(ctx context.Context) {
+func (c *Cluster) lookAtPeers(ctx context.Context) []Peer {
 	limited, cancel := context.WithTimeout(ctx, c.cfg.Timing.Probe)
 	defer cancel()
 	members := c.Membership().Members
-	for _, p := range c.poll(limited, members) {
+	peers := c.poll(limited, members)
+	for _, p := range peers {
 		if p.ID != string(c.id) {
 			c.health.note(p.ID, c.judge(p))
 		}
 	}
+	c.health.noteRepairs(peers)
 	for _, m := range members {
 		if c.cfg.Removed(m.ID) && ctx.Err() == nil {
 			if _, err := c.change(ctx, change{Verb: verbRemove, IDs: []string{m.ID}}); err != nil {
@@ -219,6 +231,7 @@ func (c *Cluster) lookAtPeers(ctx context.Context) {
 			}
 		}
 	}
+	return peers
 }
 
 // judge turns an answer into what it means.

@@ -165,6 +165,13 @@ func splitTarget(target raft.ServerAddress) (nodeID, address string) {
 
 // dial connects to a node, which must prove its id. Without an id it takes any member.
 func (p *Port) dial(ctx context.Context, protocol, nodeID, address string) (net.Conn, error) {
+	if !p.beginDial() {
+		return nil, fmt.Errorf("dial node %s: %w", nodeID, net.ErrClosed)
+	}
+	defer p.serving.Done()
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	defer p.untilClosed(cancel)()
 	if a := p.authorizer.Load(); a != nil && nodeID != "" {
 		if err := a.check(nodeID, isMember); err != nil {
 			return nil, fmt.Errorf("dial node %s: %w", nodeID, err)
@@ -176,6 +183,17 @@ func (p *Port) dial(ctx context.Context, protocol, nodeID, address string) (net.
 		p.book.forget(nodeID) // the next attempt goes where the membership says
 	}
 	return conn, err
+}
+
+// beginDial makes Close wait for a dial, which asks the state about its peer. The state is closed after the port.
+func (p *Port) beginDial() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.ended() {
+		return false
+	}
+	p.serving.Add(1)
+	return true
 }
 
 func (p *Port) dialAt(ctx context.Context, protocol, nodeID, address string) (net.Conn, error) {

@@ -61,7 +61,7 @@ func (c *Cluster) answerShipped(ctx context.Context, body []byte) ([]byte, error
 
 // maxTrailing is how many entries a truncation leaves if the byte budget allows it.
 func (c *Cluster) maxTrailing() uint64 {
-	if c.cfg.HoldLog != nil && c.cfg.HoldLog() {
+	if c.cfg.HoldLog != nil && c.cfg.HoldLog() || c.health.awaitsRepair() {
 		return math.MaxUint32
 	}
 	return c.budget.timing.TrailingLogs

@@ -111,12 +111,13 @@ func (n *Node) recorded() cluster.State {
 
 // announcement is what peers shall know about this node.
 func (n *Node) announcement() cluster.Announcement {
+	isScrubbed := !n.db.Scrubbed().IsZero() // This must not be asked while a view is open.
 	v := n.db.Latest()
 	defer v.Close()
 	a := cluster.Announcement{
 		Version: n.config.Version, MachineMin: uint64(store.VersionOf(v)), MachineMax: fsm.NewestVersion,
 		DiskFree: n.disk.free(), Boot: n.boot, Epoch: uint64(v.Applied().Epoch),
-		DataKeys: n.given.Fingerprints(), Salts: keystore.SaltIDs(n.salts),
+		DataKeys: n.given.Fingerprints(), Salts: keystore.SaltIDs(n.salts), Scrubbed: isScrubbed,
 	}
 	if index, digest, ok := n.machine.Digest(); ok {
 		a.DigestIndex, a.Digest = index, bytes.Clone(digest[:])

@@ -80,6 +80,8 @@ func verdict(o *admin.Overview) string {
 	switch {
 	case o.Well && slices.ContainsFunc(o.Members, isSilent):
 		return "The cluster serves, but a node without a vote does not answer."
+	case o.Well && o.Scrubs != nil && o.Scrubs.State.IsZero():
+		return "The cluster serves, but this node has not yet verified all of state.db since its start."
 	case o.Well:
 		return "All is well."
 	case o.Node.Leader == "":
