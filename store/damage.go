@@ -62,6 +62,9 @@ func (c *fileChecks) notePass(found corrections) {
 
 // damaged reports damage to a tree, and panics with a Corruption.
 func (f *fileRows) damaged(key []byte, err error) {
+	if f.base.tx != nil && f.base.tx.DB() == nil {
+		panic(ErrClosed) // A read after Close is the program's mistake, and must start no repair.
+	}
 	f.base.file.raise(Corruption{Bucket: f.bucket.name, Key: slices.Concat(f.hour, key), Err: err})
 }
 

@@ -208,6 +208,7 @@ func TestFlippedBytes(t *testing.T) {
 // TestEveryPageIsAccountedFor changes the free list, a branch and the length of
 // a leaf so that each page by itself looks right.
 func TestEveryPageIsAccountedFor(t *testing.T) {
+	skipIfShort(t)
 	t.Parallel()
 	a := newArchive(t)
 	p := pagesOf(t, a.file)

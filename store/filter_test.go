@@ -13,11 +13,12 @@ import (
 // request that is not found would be applied twice.
 func TestFiltersNeverMiss(t *testing.T) {
 	t.Parallel()
-	rounds := 12
+	rounds, seeds := 12, max(2, longCount(4))
 	if raceDetector {
 		rounds = 5 // each asks for all that was put before
+		seeds = 2
 	}
-	for seed := range uint64(max(2, longCount(4))) {
+	for seed := range uint64(seeds) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			random := rand.New(rand.NewPCG(seed, 9))
 			k := newKeeper(t, seed%2 == 1)

@@ -60,7 +60,7 @@ func checkMeta(tx *bbolt.Tx, stamp []byte) error {
 		return err
 	}
 	if !bytes.Equal(stored, stamp) {
-		return fmt.Errorf("%w: stamped %x, expected %x", ErrStamp, stored, stamp)
+		return fmt.Errorf("%w: stamped %q, expected %q", ErrStamp, stored, stamp)
 	}
 	_, err = readApplied(tx)
 	return err

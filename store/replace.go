@@ -73,7 +73,8 @@ func (db *DB) openNext(path string) (*nextState, error) {
 	if n.file, err = openState(o, n.mapped); err != nil {
 		return nil, err
 	}
-	if n.base, err = openBase(n.file, db.schema, nil); err != nil {
+	n.base, err = openBase(n.file, db.schema, nil)
+	if err != nil {
 		return nil, errors.Join(err, n.file.bolt.Close())
 	}
 	n.applied = n.base.applied.clone()

@@ -18,6 +18,8 @@ type walk struct {
 	// of those with a tree of their own.
 	inner func(name []byte) (rows *bucket, prefix []byte, err error)
 	found func(name []byte, root uint64)
+	// sound is told of each row that passes its checksum. It may be nil.
+	sound func(of *bucket, prefix, key, sealed []byte)
 
 	from   []byte // where to start: the leaf that covers this key
 	wide   bool   // the leaf before it, too
@@ -143,6 +145,8 @@ func (w *walk) verifyRows(page boltpage.Page, b *bucket, prefix []byte) {
 func (w *walk) verifyRow(b *bucket, prefix, key, sealed []byte) {
 	if err := b.verify(prefix, key, sealed); err != nil {
 		w.fail(key, err)
+	} else if w.sound != nil {
+		w.sound(b, prefix, key, sealed)
 	}
 }
 
