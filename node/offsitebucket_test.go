@@ -150,9 +150,11 @@ func seldomListedWhileIdle(t *testing.T, s *bucketSite) {
 	if listings := count(s.near, 2*30); listings > 2 {
 		t.Errorf("thirty looks of the leader have made %d listings", listings)
 	}
-	if listings := count(s.far, 2*3); listings > 6 {
-		t.Errorf("the looks of the standby have made %d listings", listings)
-	}
+	// It lists at intervals, and on a busy machine one of those may end at any time.
+	eventually(t, "three looks of the standby with one listing at most", func() bool {
+		s.far.Requests()
+		return count(s.far, 2*3) <= 1
+	})
 }
 
 func presentTroubleInTheAlarm(t *testing.T, s *bucketSite) {

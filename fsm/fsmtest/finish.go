@@ -2,6 +2,7 @@ package fsmtest
 
 import (
 	"fmt"
+	"testing"
 
 	"coffer/fsm"
 	"coffer/store"
@@ -25,6 +26,9 @@ func (m *Machine) finish() {
 	want := m.Digest()
 	if err := m.db.Close(); err != nil {
 		m.Error(err)
+	}
+	if testing.Short() {
+		return // The run with the race detector leaves the replays to make test.
 	}
 	rows := m.fileRows(m.file())
 	for _, variant := range []struct {

@@ -212,6 +212,7 @@ func (tr *traffic) pay() {
 }
 
 func TestTheLeaderRaisesTheAlertsOfTheBacktest(t *testing.T) {
+	skipIfShort(t)
 	seed := testenv.Seed(t)
 	b, lead := openMonitored(t)
 	tr := newTraffic(b, rand.New(rand.NewPCG(seed, 0)))
