@@ -21,6 +21,8 @@ type plan struct {
 	progress func(bytes int64)     // may be nil
 	check    func(*store.DB) error // of the finished file; may be nil
 	legacy   *Migration            // nil refuses a legacy stream
+
+	takesDamaged bool // a salvaged copy is built too, without any check of what its rows mean
 }
 
 // ErrNewer is returned for a state that only a newer program can go on with.
@@ -39,6 +41,9 @@ func (p *plan) build(from io.Reader) (Summary, error) {
 	}
 	if h.Legacy && p.legacy == nil {
 		return Summary{}, ErrOlder
+	}
+	if h.Damage != "" && !p.takesDamaged {
+		return Summary{}, fmt.Errorf("%w: %s", ErrSalvaged, h.Damage)
 	}
 	applied, err := p.admit(h)
 	if err != nil {
@@ -105,6 +110,9 @@ func (p *plan) verify(said Summary, applied store.Applied) (err error) {
 	defer v.Close()
 	if found := v.Applied(); !bytes.Equal(store.Encode(&found), store.Encode(&applied)) {
 		return fmt.Errorf("the new state file records entry %d, not %d", found.Index, applied.Index)
+	}
+	if said.Header.Damage != "" {
+		return nil
 	}
 	err = guarded(func() error { return p.compare(said, v) })
 	if err == nil && p.check != nil {

@@ -28,6 +28,8 @@ type Header struct {
 	// Program is the version of the program that wrote the stream. It is empty below
 	// state-machine version 2.
 	Program string `cbor:"13,keyasint,omitempty" since:"2"`
+	// Damage marks a salvaged copy, and says what was wrong with its source. Earlier releases refuse such a header.
+	Damage string `cbor:"14,keyasint,omitempty" since:"5"`
 	// Legacy tells that LegacyRelease wrote the stream.
 	Legacy bool `cbor:"-"`
 }

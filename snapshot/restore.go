@@ -34,6 +34,9 @@ type Restoration struct {
 	Progress Progress              // may be nil
 	Check    func(*store.DB) error // as in Verification; may be nil
 	Legacy   *Migration            // likewise
+
+	// TakesDamaged also restores a salvaged copy, for which Check is not called.
+	TakesDamaged bool
 }
 
 // ErrNotEmpty is returned for a data directory with files in it.
@@ -73,6 +76,7 @@ func restore(ctx context.Context, from io.Reader, o *Restoration) (summary Summa
 	p := &plan{
 		options: store.Options{Path: path, Schema: o.Schema, Stamp: o.Stamp},
 		source:  Source{Sums: o.Sums}, newest: o.Newest, check: o.Check, legacy: o.Legacy, progress: o.Progress.bytes("read"),
+		takesDamaged: o.TakesDamaged,
 		admit: func(h Header) (store.Applied, error) {
 			applied, err = o.admit(h)
 			return applied, err

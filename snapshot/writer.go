@@ -33,7 +33,7 @@ func Write(ctx context.Context, to io.Writer, e *store.Export, source Source) (S
 		return Summary{}, fmt.Errorf("write the snapshot: %w", err)
 	}
 	w := &writer{ctx: ctx, frames: frames}
-	if err := w.all(e, &summary); err != nil {
+	if err := w.all(e.Rows, &summary); err != nil {
 		return Summary{}, fmt.Errorf("write the snapshot: %w", err)
 	}
 	return summary, nil
@@ -90,11 +90,11 @@ type writer struct {
 	block  []byte
 }
 
-func (w *writer) all(e *store.Export, summary *Summary) error {
+func (w *writer) all(rows func(visit func(store.Row) error) error, summary *Summary) error {
 	if err := w.part(headerFrame, &summary.Header); err != nil {
 		return err
 	}
-	if err := e.Rows(w.row); err != nil {
+	if err := rows(w.row); err != nil {
 		return err
 	}
 	if err := w.flush(); err != nil {

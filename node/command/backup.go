@@ -22,6 +22,7 @@ type backupCommand struct {
 	Inspect backupInspectCommand `cmd:"" help:"Print a backup's description without verifying it."`
 	Verify  backupVerifyCommand  `cmd:"" help:"Verify everything in a backup, or in an offsite store, without a node."`
 	Restore backupRestoreCommand `cmd:"" help:"Create the data directory of a new single node from a backup or an offsite store."`
+	Salvage backupSalvageCommand `cmd:"" help:"Copy what can be read of the state of a stopped node that cannot be repaired."`
 	Key     backupKeyCommand     `cmd:"" help:"Make a key for encrypted backups."`
 	Init    backupInitCommand    `cmd:"" help:"Make an offsite store of an empty directory or bucket."`
 	Status  backupStatusCommand  `cmd:"" help:"List what an offsite store can restore."`
@@ -151,6 +152,10 @@ func (b *backupRestoreCommand) Run(ctx context.Context, from *sources) error {
 	})
 	if err != nil {
 		return err
+	}
+	if report.Damage != "" {
+		visible.Eprintf("%s: DAMAGED, and restored to %s without any check. Start it to read what is left.\n", b.File, b.DataDir)
+		return report.Print(os.Stdout)
 	}
 	printVerdict(os.Stderr, "verified, and restored to "+b.DataDir, &report)
 	visible.Eprintln("  The report's sha256 is the checksum inside the backup, so it is meant to differ from the file's.")

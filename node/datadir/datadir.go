@@ -285,7 +285,7 @@ func (d *DataDir) CheckIdentity(ledgerID string) error {
 		return exit.Refused("the ledger is %s and never gets another name, --ledger-id says %s", d.Identity.LedgerID, ledgerID)
 	}
 	if d.Identity.Started && !d.Has(LogFile) {
-		return exit.Refused("%s has vanished from %s: this node has forgotten what it promised and must not come back under its id", LogFile, d.Path)
+		return exit.Refused("%s has vanished from %s: this node has forgotten what it promised and must not come back under its id. If it has no peers, coffer backup salvage copies its state for a restore", LogFile, d.Path)
 	}
 	return nil
 }

@@ -53,6 +53,8 @@ type BackupReport struct {
 	MissingDataKey string `json:"missingDataKey,omitempty"`
 	// Rehearsal says that the backup is of a rehearsal, or was restored as one.
 	Rehearsal bool `json:"rehearsal,omitempty"`
+	// Damage is what was wrong with the state of a salvaged copy.
+	Damage string `json:"damage,omitempty"`
 
 	FileSHA256 string `json:"-"` // as sha256sum and coffer backup create print it
 }
@@ -65,6 +67,7 @@ func reportOf(path string, h snapshot.Header, encrypted bool) BackupReport {
 		File: path, Encrypted: encrypted, ClusterID: h.ClusterID, LedgerID: h.Chain.LedgerID, Epoch: max(snapshot.FirstEpoch, h.Epoch), Index: h.Index, Term: h.Term,
 		Time: h.Time.Std(), Version: h.Version, WrittenBy: h.Program, Digest: hex.EncodeToString(h.Digest[:]), Entries: h.Chain.Entries,
 		Head: hex.EncodeToString(h.Chain.Head[:]), Root: hex.EncodeToString(h.Chain.Root[:]), Rehearsal: datadir.IsRehearsal(h.ClusterID),
+		Damage: h.Damage,
 	}
 }
 

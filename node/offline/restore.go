@@ -54,6 +54,9 @@ func RestoreBackup(ctx context.Context, f RestoreFlags) (r BackupReport, err err
 	if r.Rehearsal && !f.Rehearsal {
 		return r, exit.Refused("%s is the backup of a rehearsal, whose payments never happened: it is restored only with --rehearsal", f.File)
 	}
+	if r.Damage != "" && !f.Rehearsal {
+		return r, exit.Refused("%s is a salvaged copy, whose rows may be missing or old: it is restored only with --rehearsal", f.File)
+	}
 	d, err := datadir.EmptyForRestore(f.DataDir)
 	if err != nil {
 		return r, err
@@ -67,7 +70,7 @@ func RestoreBackup(ctx context.Context, f RestoreFlags) (r BackupReport, err err
 	}
 	applied, err := restore(d, ctx, f, &r)
 	if err == nil {
-		err = begin(d, applied, datadir.EpochNote{Reason: fmt.Sprintf("restored from a backup of cluster %s at entry %d", r.ClusterID, r.Index)})
+		err = begin(d, applied, datadir.EpochNote{Reason: RestoreReason(r.ClusterID, r.Index)})
 		r.ClusterID, r.Epoch = d.Identity.ClusterID, applied.Epoch
 		r.Rehearsal = f.Rehearsal
 	}
@@ -75,6 +78,11 @@ func RestoreBackup(ctx context.Context, f RestoreFlags) (r BackupReport, err err
 		return r, errors.Join(err, d.Clear(), d.Leave())
 	}
 	return r, d.Close()
+}
+
+// RestoreReason is the reason of the epoch that a restore begins. A repair knows the backup by it, so its words must stay.
+func RestoreReason(clusterID string, index uint64) string {
+	return fmt.Sprintf("restored from a backup of cluster %s at entry %d", clusterID, index)
 }
 
 func (f *RestoreFlags) check() error {
@@ -118,7 +126,7 @@ func restore(d *datadir.DataDir, ctx context.Context, f RestoreFlags, r *BackupR
 	summary, applied, err := snapshot.Restore(ctx, read, snapshot.Restoration{
 		DataDir: d.Path, Ignore: []string{datadir.LockFile, datadir.MakingFile, datadir.VolumeDir}, Schema: schema, Stamp: d.Identity.Stamp(), Sums: Sums, Newest: fsm.NewestVersion,
 		Secrets: f.Secrets, ClusterID: d.Identity.ClusterID, SameCluster: f.SameCluster, Epoch: f.Epoch,
-		NodeID: d.Identity.NodeID, Address: address, Check: f.checkRestored(ctx, r), Legacy: c.migration(ctx),
+		NodeID: d.Identity.NodeID, Address: address, Check: f.checkRestored(ctx, r), Legacy: c.migration(ctx), TakesDamaged: f.Rehearsal,
 		Progress: func(step string, done, total int64) { show(step, uint64(done), uint64(max(0, total))) },
 	})
 	finish()
@@ -128,7 +136,7 @@ func restore(d *datadir.DataDir, ctx context.Context, f RestoreFlags, r *BackupR
 	if err == nil {
 		err = c.keepSalt(f.Salt)
 	}
-	r.SHA256, r.Bytes, r.Verified = hex.EncodeToString(summary.SHA256[:]), summary.Bytes, err == nil
+	r.SHA256, r.Bytes, r.Verified = hex.EncodeToString(summary.SHA256[:]), summary.Bytes, err == nil && r.Damage == ""
 	r.FileSHA256, r.Keyed = hex.EncodeToString(whole.Sum(nil)), r.Verified && f.Salt != ""
 	r.WithoutArchives = len(r.Archives) > 0 && f.ArchiveDir == ""
 	return applied, errors.Join(containerError(err), file.Close())

@@ -168,6 +168,9 @@ func Verify(ctx context.Context, given Verification) (*VerifyReport, error) {
 	v := &verifier{ctx: ctx, given: given, db: db, view: db.Latest(), salts: salts, report: report, identity: identity}
 	err = v.run()
 	v.view.Close()
+	if damage, isMarked := datadir.ReadDamage(given.DataDir); isMarked {
+		report.Checks = append(report.Checks, Check{Name: "mark", Code: VerifyDamaged, Problems: []string{damage.String()}})
+	}
 	return report, errors.Join(err, db.Close())
 }
 

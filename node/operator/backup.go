@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 
@@ -16,19 +17,28 @@ import (
 // CreateBackup asks a running node for a backup and leaves it in a file, which
 // appears when it is whole and durable.
 func CreateBackup(ctx context.Context, dataDir, path string, recipients []string, terminal *os.File) (sum string, err error) {
+	err = WriteBackupFile(path, func(file io.Writer) (err error) {
+		bar := display.NewProgressBar(terminal)
+		sum, err = NewOperator(dataDir).Backup(ctx, file, recipients, func(received int64) { bar.Show("backup", uint64(received), 0) })
+		bar.Clear()
+		return err
+	})
+	return sum, err
+}
+
+// WriteBackupFile makes a new file, which gets its name only when it is whole and durable.
+func WriteBackupFile(path string, write func(io.Writer) error) error {
 	if err := checkNoBackupAt(path); err != nil {
-		return "", err
+		return err
 	}
 	file, err := os.OpenFile(path+datadir.Unfinished, os.O_CREATE|os.O_WRONLY|os.O_EXCL, 0o600)
 	if errors.Is(err, os.ErrExist) {
-		return "", exit.Refused("%s exists: another backup writes it, or one has left it behind", path+datadir.Unfinished)
+		return exit.Refused("%s exists: another backup writes it, or one has left it behind", path+datadir.Unfinished)
 	}
 	if err != nil {
-		return "", fmt.Errorf("make backup: %w", err)
+		return fmt.Errorf("make backup: %w", err)
 	}
-	bar := display.NewProgressBar(terminal)
-	sum, err = NewOperator(dataDir).Backup(ctx, file, recipients, func(received int64) { bar.Show("backup", uint64(received), 0) })
-	bar.Clear()
+	err = write(file)
 	if err == nil {
 		err = file.Sync()
 	}
@@ -36,12 +46,12 @@ func CreateBackup(ctx context.Context, dataDir, path string, recipients []string
 		err = checkNoBackupAt(path) // The copy may have taken hours.
 	}
 	if err := errors.Join(err, file.Close()); err != nil {
-		return "", errors.Join(err, os.Remove(path+datadir.Unfinished))
+		return errors.Join(err, os.Remove(path+datadir.Unfinished))
 	}
 	if err := os.Rename(path+datadir.Unfinished, path); err != nil {
-		return "", fmt.Errorf("make backup: %w", err)
+		return fmt.Errorf("make backup: %w", err)
 	}
-	return sum, osfile.SyncDir(filepath.Dir(filepath.Clean(path)))
+	return osfile.SyncDir(filepath.Dir(filepath.Clean(path)))
 }
 
 func checkNoBackupAt(path string) error {

@@ -1,12 +1,11 @@
 package repair
 
 import (
-	"fmt"
-
 	"coffer/cluster"
 	"coffer/fsm"
 	"coffer/fsm/modules"
 	"coffer/node/datadir"
+	"coffer/node/offline"
 	"coffer/snapshot"
 	"coffer/store"
 )
@@ -19,22 +18,11 @@ func Find(dir *datadir.DataDir) error {
 	}
 	r := &repair{Options: Options{Dir: dir}, schema: schema}
 	return r.inspect(dir.File(datadir.StateFile), func(db *store.DB, applied store.Applied) error {
-		err := checkPages(db)
+		err := offline.CheckPages(db)
 		if err != nil {
 			return err
 		}
 		_, err = cluster.Verify(r.files(applied), snapshot.NewExchange(snapshot.Config{DB: db}))
 		return err
 	})
-}
-
-func checkPages(db *store.DB) error {
-	var findings []error
-	v := db.Latest()
-	defer v.Close()
-	v.CheckPages(func(finding error) { findings = append(findings, finding) })
-	if len(findings) == 0 {
-		return nil
-	}
-	return fmt.Errorf("%w: %w", store.ErrDamaged, findings[0])
 }

@@ -61,8 +61,7 @@ func (r *repair) copyFrom(ctx context.Context, donor cluster.Member) error {
 	term := r.log.Term
 	err = cluster.FetchState(ctx, r.Port, donor, request, func(d cluster.Donation, stream io.Reader) error {
 		term = max(term, d.Term)
-		_, err := r.load(ctx, stream, d.Bytes, aside)
-		return err
+		return r.load(ctx, stream, d.Bytes, aside)
 	})
 	if err == nil {
 		err = errors.Join(r.markInstalled(aside), NoteCopied(r.Dir))

@@ -6,8 +6,10 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 
 	"coffer/cluster"
+	"coffer/fsm"
 	"coffer/node/datadir"
 	"coffer/node/exit"
 	"coffer/node/offline"
@@ -103,9 +105,6 @@ func (r *repair) loadBackup(ctx context.Context, backup, path string) error {
 	if errors.Is(err, snapshot.ErrEncrypted) {
 		return fmt.Errorf("%w, which coffer repair takes as --key-file", err)
 	}
-	if err == nil {
-		err = errors.Join(r.checkOrigin(header), r.checkReachesLog(header.Index))
-	}
 	if err != nil {
 		return err
 	}
@@ -113,7 +112,32 @@ func (r *repair) loadBackup(ctx context.Context, backup, path string) error {
 	if err != nil {
 		return err
 	}
-	_, err = r.load(ctx, io.NewSectionReader(file, 0, size), size, path)
+	whole := io.NewSectionReader(file, 0, size)
+	if r.wasRestoredFrom(header) {
+		return r.restoreAgain(ctx, whole, header, path)
+	}
+	err = errors.Join(r.checkOrigin(header), r.checkReachesLog(header.Index))
+	if err != nil {
+		return err
+	}
+	return r.load(ctx, whole, size, path)
+}
+
+// wasRestoredFrom reports whether a restore has made this node of a backup, and the log still has every entry since.
+func (r *repair) wasRestoredFrom(h snapshot.Header) bool {
+	note := r.Dir.Identity.Epoch
+	return note != nil && note.Reason == offline.RestoreReason(h.ClusterID, h.Index) && h.Epoch < note.Number && r.oldestUsable() == h.Index+1
+}
+
+// restoreAgain builds the state with which this node has begun.
+func (r *repair) restoreAgain(ctx context.Context, backup io.Reader, h snapshot.Header, path string) error {
+	id := r.Dir.Identity
+	_, _, err := snapshot.Restore(ctx, backup, snapshot.Restoration{
+		DataDir: filepath.Dir(path), Schema: r.schema, Stamp: id.Stamp(), Sums: offline.Sums, Newest: fsm.NewestVersion, Secrets: r.BackupKeys,
+		ClusterID: id.ClusterID, SameCluster: id.ClusterID == h.ClusterID, Epoch: id.Epoch.Number,
+		NodeID: id.NodeID, Address: id.NodeID, // A node with a port announces its address at its start.
+		Check: offline.CheckWithoutArchive(ctx, r.Salt),
+	})
 	return err
 }
 
@@ -152,20 +176,17 @@ func (r *repair) verifyOwnState(ctx context.Context) error {
 		return err
 	}
 	return r.inspect(path, func(db *store.DB, _ store.Applied) error {
-		err := checkPages(db)
-		if err != nil {
-			return err
-		}
-		return offline.CheckWithoutArchive(ctx, r.Salt)(db)
+		return offline.CheckFile(ctx, db, r.Salt)
 	})
 }
 
 // advice names the commands that are left. Only a person may choose a loss.
 func (r *repair) advice() error {
 	const restore = "coffer backup restore BACKUP --data-dir NEW_DIR makes a new node, and loses every entry after the backup's"
+	salvage := "coffer backup salvage FILE --data-dir " + r.Dir.Path + " copies what can be read of state.db"
 	if r.log.Broken != nil || r.oldestUsable() > r.log.Last {
-		return errors.New("its log is too damaged to continue a backup, so " + restore)
+		return errors.New("its log is too damaged to continue a backup, so " + restore + ". " + salvage)
 	}
-	return fmt.Errorf("with a backup of entry %d or later, coffer repair --from BACKUP --data-dir %s loses nothing. With an older one, %s, up to entry %d",
-		r.oldestUsable(), r.Dir.Path, restore, r.log.Last)
+	return fmt.Errorf("with a backup of entry %d or later, coffer repair --from BACKUP --data-dir %s loses nothing. With an older one, %s, up to entry %d. Without a backup, %s",
+		r.oldestUsable(), r.Dir.Path, restore, r.log.Last, salvage)
 }

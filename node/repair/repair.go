@@ -125,7 +125,9 @@ func (r *repair) awaitSource(ctx context.Context) (string, error) {
 	began := time.Now()
 	var errOwn error
 	for backoff := minBackoff; ; backoff = min(2*backoff, maxBackoff) {
+		asked := time.Now()
 		source, err := r.copyFromPeer(ctx)
+		pause := max(backoff, time.Since(asked)) // Copies that fail their checks take half of the donors' time at most.
 		if err == nil || errors.Is(err, exit.ErrDiskFull) {
 			return source, err
 		}
@@ -143,7 +145,7 @@ func (r *repair) awaitSource(ctx context.Context) (string, error) {
 		select {
 		case <-ctx.Done():
 			return "", ctx.Err()
-		case <-time.After(backoff):
+		case <-time.After(pause):
 		}
 	}
 }

@@ -84,26 +84,28 @@ func (r *repair) newAside() (path string, err error) {
 	return filepath.Join(dir, datadir.StateFile), errors.Join(os.RemoveAll(dir), os.Mkdir(dir, 0o700))
 }
 
-// load builds and verifies the state of a stream of about so many bytes.
-func (r *repair) load(ctx context.Context, stream io.Reader, bytes int64, path string) (snapshot.Header, error) {
+// load builds and verifies the state of a stream of about so many bytes. Sums prove only that a file holds what was written
+// since it got them, so the chain, the books and the invariants are checked too.
+func (r *repair) load(ctx context.Context, stream io.Reader, bytes int64, path string) error {
 	err := r.checkRoom(2 * bytes) // Pages take more room than their rows.
 	if err != nil {
-		return snapshot.Header{}, err
+		return err
 	}
 	summary, err := snapshot.Load(ctx, stream, path, r.Dir.Identity.Stamp(), snapshot.Verification{
 		Dir: r.Dir.File(datadir.SnapshotDir), Schema: r.schema, Sums: offline.Sums, Newest: fsm.NewestVersion, Secrets: r.BackupKeys,
+		Check: offline.CheckWithoutArchive(ctx, r.Salt),
 	})
 	if err != nil {
-		return snapshot.Header{}, err
+		return err
 	}
-	return summary.Header, r.checkOrigin(summary.Header)
+	return r.checkOrigin(summary.Header)
 }
 
 // checkOrigin refuses the state of another history, whose entries may have the same numbers and terms.
 func (r *repair) checkOrigin(h snapshot.Header) error {
 	id := r.Dir.Identity
 	if h.ClusterID != id.ClusterID {
-		return fmt.Errorf("%w, as each backup from before a restore does", snapshot.ErrForeign)
+		return fmt.Errorf("%w, as the backups from before a restore do", snapshot.ErrForeign)
 	}
 	if id.Epoch != nil && h.Epoch < id.Epoch.Number {
 		return snapshot.ErrEpoch

@@ -208,3 +208,19 @@ func TestT28WithoutAMajorityNothingIsReplacedUntilTheThirdReturns(t *testing.T) 
 	}
 	c.Finish(l)
 }
+
+// The donor's file has got its sums after the damage, as one of release 0.4 does.
+func TestT28ACopyWithGoodSumsAndWrongBooksIsRefused(t *testing.T) {
+	c, l := paidCluster(t)
+	victim, wrong, sound := c.Nodes[0], c.Nodes[1], c.Nodes[2]
+	forgetPayments(t, c, l, wrong)
+	sound.Kill()
+	victim.Kill()
+	check(t, os.Remove(victim.File(datadir.StateFile)))
+	victim.Launch()
+	awaitObstacle(t, victim, "balances:")
+	sound.Start()
+	supervise(t, victim)
+	wrong.Kill()
+	pay(l)
+}

@@ -11,6 +11,7 @@ import (
 
 	"coffer/node/datadir"
 	"coffer/node/exit"
+	"coffer/node/offline"
 	"coffer/store/osfile"
 )
 
@@ -141,4 +142,44 @@ func TestT28ASingleNodeUsesItsOffsiteStore(t *testing.T) {
 	s.Kill()
 	check(t, os.Remove(s.File(datadir.StateFile)))
 	s.expectRepair("the offsite store", flags...)
+}
+
+// restore puts a restored directory in the place of the stopped node's own.
+func (s *single) restore(backup string, flags ...string) {
+	check(s.t, os.RemoveAll(s.Dir))
+	s.command(append([]string{"backup", "restore", backup}, flags...)...)
+	s.Start()
+}
+
+func TestT28ASoundStateIsSalvagedWithoutItsLogAndRepairsTheRestoredNode(t *testing.T) {
+	s := newSingle(t)
+	s.Stop()
+	check(t, os.Remove(s.File(datadir.LogFile)))
+	backup := filepath.Join(t.TempDir(), "backup")
+	s.command("backup", "salvage", backup)
+	s.restore(backup)
+	pay(s.load)
+	s.stopDamaged()
+	s.command("repair", "--from", backup)
+	s.expectRepair("the backup " + backup)
+}
+
+func TestT28ADamagedStateIsSalvagedOnlyForARehearsal(t *testing.T) {
+	s := newSingle(t)
+	s.stopDamaged()
+	backup := filepath.Join(t.TempDir(), "backup")
+	expect := func(code int, words string, arguments ...string) {
+		t.Helper()
+		got, said := Run(t, arguments...)
+		if got != code || !strings.Contains(said, words) {
+			t.Fatalf("%v ends with %d, want %d and %q\n%s", arguments, got, code, words, said)
+		}
+	}
+	expect(offline.VerifyDamaged, "ledgerchain.entries", "backup", "salvage", backup, "--data-dir", s.Dir)
+	expect(offline.VerifyDamaged, "salvaged copy", "backup", "verify", backup)
+	expect(exit.ExitRefused, "only with --rehearsal", "backup", "restore", backup, "--data-dir", t.TempDir())
+	s.restore(backup, "--rehearsal")
+	if !s.load.read(t.Context(), randomOf(s.load.Seed), s.Node, s.load.client) {
+		t.Errorf("the rehearsal shows no balance\n%s", s.Log())
+	}
 }

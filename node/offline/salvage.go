@@ -1,0 +1,123 @@
+package offline
+
+import (
+	"context"
+	"errors"
+	"io"
+	"path/filepath"
+	"strings"
+
+	"coffer/cluster"
+	"coffer/fsm"
+	"coffer/fsm/modules"
+	"coffer/node/datadir"
+	"coffer/node/exit"
+	"coffer/snapshot"
+	"coffer/store"
+)
+
+// SalvageReport says what a salvaged copy holds.
+type SalvageReport struct {
+	Index     uint64 // the last entry that it holds
+	LastInLog uint64 // zero if the log cannot be read
+	// Damage is what the copy is marked with. It is empty for a state that has passed every check.
+	Damage string
+	// Lost names the first few places whose rows could not be read, and Places counts them all.
+	Lost   []string
+	Places int
+}
+
+// Salvage copies the state of a stopped node, whatever has happened to its log. It changes nothing in the directory.
+func Salvage(ctx context.Context, dir string, to io.Writer, recipients []string, program string) (SalvageReport, error) {
+	identity, err := datadir.ReadIdentity(dir)
+	if err == nil {
+		err = datadir.CheckRelease(dir)
+	}
+	if err != nil {
+		return SalvageReport{}, err
+	}
+	unlock, err := datadir.LockToRead(dir)
+	if err != nil {
+		return SalvageReport{}, err
+	}
+	defer unlock()
+	schema, err := fsm.Schema(modules.All())
+	if err != nil {
+		return SalvageReport{}, err
+	}
+	s := &salvage{
+		state: store.Options{Path: filepath.Join(dir, datadir.StateFile), Schema: schema, Stamp: identity.Stamp()},
+		copy: snapshot.Salvage{
+			Source:     snapshot.Source{ClusterID: identity.ClusterID, Program: program, Sums: Sums},
+			LedgerID:   identity.LedgerID,
+			Recipients: recipients,
+		},
+	}
+	log, err := cluster.SurveyLog(ClusterFiles(dir, identity, store.Applied{}))
+	if err == nil && log.Broken == nil {
+		s.LastInLog = log.Last
+	}
+	s.Damage = s.findDamage(ctx, dir)
+	switch {
+	case ctx.Err() != nil:
+		err = ctx.Err()
+	case s.Damage == "":
+		err = s.writeSound(ctx, to)
+	default:
+		err = s.writeDamaged(ctx, to)
+	}
+	return s.SalvageReport, err
+}
+
+type salvage struct {
+	SalvageReport
+	state store.Options
+	copy  snapshot.Salvage
+}
+
+// findDamage returns the first thing that is known or found to be wrong with the state.
+func (s *salvage) findDamage(ctx context.Context, dir string) string {
+	mark, isMarked := datadir.ReadDamage(dir)
+	if isMarked && mark.Kind == datadir.Outvoted {
+		return "the state is not the majority's: " + mark.Cause
+	}
+	db, err := store.Inspect(s.state)
+	if err == nil {
+		err = errors.Join(CheckFile(ctx, db, ""), db.Close())
+	}
+	if err == nil {
+		return ""
+	}
+	first, _, _ := strings.Cut(err.Error(), "\n")
+	return strings.ToValidUTF8(first, "?")
+}
+
+func (s *salvage) writeSound(ctx context.Context, to io.Writer) (err error) {
+	db, err := store.Inspect(s.state)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, db.Close()) }()
+	state, err := db.Export()
+	if err != nil {
+		return err
+	}
+	defer state.Close()
+	s.Index = state.Applied().Index
+	return s.copy.WriteSound(ctx, to, state)
+}
+
+func (s *salvage) writeDamaged(ctx context.Context, to io.Writer) error {
+	state, err := store.OpenSalvage(s.state)
+	if err != nil {
+		return exit.Refused("nothing can be salvaged, since the file does not say which state it holds: %v", err)
+	}
+	s.Index = state.Applied().Index
+	err = s.copy.WriteDamaged(ctx, to, state, s.Damage, func(lost store.Problem) {
+		s.Places++
+		if len(s.Lost) < shownProblems {
+			s.Lost = append(s.Lost, lost.Error())
+		}
+	})
+	return errors.Join(err, state.Close())
+}

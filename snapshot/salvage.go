@@ -1,0 +1,57 @@
+package snapshot
+
+import (
+	"context"
+	"errors"
+	"io"
+
+	"coffer/store"
+)
+
+// ErrSalvaged is returned for a stream that is marked as damaged. Only a Restoration with TakesDamaged builds its state.
+var ErrSalvaged = errors.New("this is a salvaged copy of a damaged state")
+
+// Salvage describes the copy of a stopped node's state.
+type Salvage struct {
+	Source
+	LedgerID   string
+	Recipients []string
+}
+
+// WriteSound writes an ordinary container of a state that has passed all checks.
+func (s Salvage) WriteSound(ctx context.Context, to io.Writer, e *store.Export) error {
+	sealed, err := encrypt(to, s.Recipients)
+	if err != nil {
+		return err
+	}
+	_, err = Write(ctx, sealed, e, s.Source)
+	if err != nil {
+		return err
+	}
+	return sealed.Close()
+}
+
+// WriteDamaged writes a container of the rows that can be read, and marks it with a cause. It states neither the chain's end nor sums.
+func (s Salvage) WriteDamaged(ctx context.Context, to io.Writer, from *store.Salvage, cause string, report func(store.Problem)) error {
+	summary := Summary{Header: newHeader(s.ClusterID, from.Applied(), Chain{LedgerID: s.LedgerID})}
+	summary.Header.Program = s.Program
+	summary.Header.Damage = cause
+	err := summary.Header.validate()
+	if err != nil {
+		return err
+	}
+	sealed, err := encrypt(to, s.Recipients)
+	if err != nil {
+		return err
+	}
+	frames, err := newFrameWriter(sealed)
+	if err != nil {
+		return err
+	}
+	w := &writer{ctx: ctx, frames: frames}
+	err = w.all(func(visit func(store.Row) error) error { return from.Rows(visit, report) }, &summary)
+	if err != nil {
+		return err
+	}
+	return sealed.Close()
+}
