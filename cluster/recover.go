@@ -84,6 +84,18 @@ func OpenRecovery(cfg Config, snapshots raft.SnapshotStore) (*Recovery, error) {
 // Summary tells what the node has left.
 func (r *Recovery) Summary() LogSummary { return r.summary }
 
+// LastAppliedCommand returns the data of the newest command at or below the state's index. It is nil if the log has none.
+func (r *Recovery) LastAppliedCommand() ([]byte, error) {
+	for index := r.cfg.State.Index; index >= max(1, r.summary.First) && index <= r.summary.Last; index-- {
+		var entry raft.Log
+		err := r.files.logs.GetLog(index, &entry)
+		if err != nil || entry.Type == raft.LogCommand {
+			return entry.Data, err
+		}
+	}
+	return nil, nil
+}
+
 // Replay hands every entry behind the state to the machine, whether it was committed or not. It returns how many of them
 // were commands.
 func (r *Recovery) Replay(ctx context.Context, machine raft.FSM, progress func(done, total uint64)) (commands uint64, err error) {

@@ -99,6 +99,7 @@ func compareRows(a, b Row) int {
 
 // walkTrees enters each tree as it meets it, so that all rows come in order.
 func (s *Salvage) walkTrees(report func(Problem), visit func(Row)) {
+	met := map[string]bool{}
 	var enter func(declared *bucket, hour []byte, root uint64)
 	enter = func(declared *bucket, hour []byte, root uint64) {
 		w := newWalk(s.base.pages, treeSeed(declared, hour))
@@ -106,7 +107,10 @@ func (s *Salvage) walkTrees(report func(Problem), visit func(Row)) {
 		w.sound = func(of *bucket, prefix, key, sealed []byte) { visit(Row{of.name, slices.Concat(prefix, key), sealed}) }
 		switch {
 		case declared == rootRows:
-			w.inner = s.base.schema.inRoot
+			w.inner = func(name []byte) (*bucket, []byte, error) {
+				met[string(name)] = true
+				return s.base.schema.inRoot(name)
+			}
 			w.found = func(name []byte, root uint64) { enter(s.base.schema.named(name), nil, root) }
 		case declared.kind == partitionBucket && hour == nil:
 			w.inner = declared.inParent
@@ -118,6 +122,11 @@ func (s *Salvage) walkTrees(report func(Problem), visit func(Row)) {
 		w.run(root)
 	}
 	enter(rootRows, nil, s.base.pages.Root)
+	for _, declared := range s.base.schema.ranked {
+		if !met[declared.name] && checkAbsent(s.base.tx, declared) != nil {
+			report(Problem{Bucket: declared.name, Err: errors.New("its whole tree is lost")})
+		}
+	}
 }
 
 // runRows yields the sorted runs of each table and partition up to their first damage.

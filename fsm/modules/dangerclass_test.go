@@ -65,7 +65,7 @@ var onFiles = []string{
 var takesOne = map[string][]string{
 	"it only reads": {
 		"alarm list", "approval list", "archive list", "audit export", "audit list", "audit policy", "backup create", "backup inspect", "backup key",
-		"backup status", "backup verify", "books balance-sheet", "books income-statement", "books journal", "books periods", "books proof",
+		"backup salvage", "backup status", "backup verify", "books balance-sheet", "books income-statement", "books journal", "books periods", "books proof",
 		"books safeguarding", "books statement", "books trial-balance", "check", "cluster members", "cluster status", "config check", "keys list",
 		"client", "ledger export", "ledger key list", "ledger list", "payment left-out", "payment link status", "payment statements", "payment waiting", "report", "roles",
 		"risk export", "risk score", "risk status", "risk train",

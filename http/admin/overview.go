@@ -26,6 +26,7 @@ type Overview struct {
 	Offsite  *Offsite    `json:"offsite,omitempty"`
 	Expiring *Expiry     `json:"nextExpiry,omitempty"`
 	Scrubs   *Scrubs     `json:"scrubs,omitempty"`
+	Salvaged bool        `json:"salvaged,omitzero" doc:"This is the rehearsal of a damaged copy, whose rows may be missing or old"`
 }
 
 // Scrubs says when a node has last verified each of its files whole, since its start.
@@ -40,6 +41,8 @@ type NodeOverview struct {
 	Offsite *Offsite // nil without a store
 	Expiry  *Expiry  // nil if nothing expires
 	Scrubs  *Scrubs
+
+	IsSalvaged bool
 
 	HasTLS, HasMail, HasSSO, HasMetrics, HasSigningKeys bool
 }
@@ -91,7 +94,7 @@ func (a *area) overview(c *api.Call, _ api.Empty) (Overview, error) {
 	asking.Wait()
 	out := Overview{
 		Time: api.Time(store.TimeOf(c.Time())), Node: a.Status(), Members: members, Backups: own.Backups, Offsite: own.Offsite, Expiring: own.Expiry,
-		Scrubs: own.Scrubs,
+		Scrubs: own.Scrubs, Salvaged: own.IsSalvaged,
 	}
 	err := c.Read(func(v *store.View) error {
 		out.Alarms = alarmsIn(v)
@@ -103,7 +106,7 @@ func (a *area) overview(c *api.Call, _ api.Empty) (Overview, error) {
 	})
 	lacksVoter := slices.ContainsFunc(members, func(m Member) bool { return m.Voter && !m.Reachable })
 	isInformed := out.Node.Leader != "" && len(members) > 0 && len(out.Node.Reasons) == 0 // A node that catches up has not heard of the newest alarms.
-	out.Well = isInformed && len(out.Alarms) == 0 && !lacksVoter
+	out.Well = isInformed && len(out.Alarms) == 0 && !lacksVoter && !out.Salvaged
 	return out, err
 }
 

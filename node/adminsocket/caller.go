@@ -88,7 +88,7 @@ func (c Caller) Call(ctx context.Context, method, path string, in, out any) erro
 // Unreachable is the exit.ErrUnreachable for a request without an answer. It names the next step if no connection was made.
 func (c Caller) Unreachable(cause error) error {
 	if damage, isMarked := datadir.ReadDamage(filepath.Dir(c.Socket)); isMarked {
-		return fmt.Errorf("%w, since %s", exit.ErrUnreachable, damage)
+		return fmt.Errorf("%w, since %w", exit.ErrUnreachable, damage.Err())
 	}
 	err := fmt.Errorf("%w through %s: %w", exit.ErrUnreachable, c.Socket, cause)
 	failed, ok := errors.AsType[*net.OpError](cause)

@@ -3,6 +3,7 @@ package command
 import (
 	"context"
 	"path/filepath"
+	"strings"
 
 	"coffer/node"
 	"coffer/node/datadir"
@@ -37,8 +38,13 @@ func (r *repairCommand) Run(ctx context.Context, build Build, from *sources) err
 		return err
 	}
 	if source == "" {
-		visible.Println("Both files hold what was written, so nothing has changed.")
+		visible.Println("state.db and raft.db pass their checksums, so nothing has changed.")
 		return nil
+	}
+	for _, backup := range r.From {
+		if !strings.HasSuffix(source, backup) {
+			visible.Printf("%s was not used.\n", backup)
+		}
 	}
 	visible.Printf("The node is repaired from %s, and has lost nothing. Start it.\n", source)
 	return nil

@@ -4,7 +4,11 @@ import (
 	"context"
 	"errors"
 	"io"
+	"path/filepath"
 
+	"github.com/alecthomas/kong"
+
+	"coffer/node/exit"
 	"coffer/node/offline"
 	"coffer/node/operator"
 	"coffer/store/visible"
@@ -17,6 +21,9 @@ type backupSalvageCommand struct {
 }
 
 func (b *backupSalvageCommand) Run(ctx context.Context, build Build) error {
+	if filepath.Dir(b.File) == kong.ExpandPath(b.DataDir) {
+		return exit.Usage{Err: errors.New("<file> is in the data directory: put it on another disk")}
+	}
 	var report offline.SalvageReport
 	err := operator.WriteBackupFile(b.File, func(file io.Writer) (err error) {
 		report, err = offline.Salvage(ctx, b.DataDir, file, b.Recipients, build.Version)

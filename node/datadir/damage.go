@@ -6,10 +6,12 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"coffer/node/exit"
 	"coffer/store/osfile"
+	"coffer/store/visible"
 )
 
 // DamageFile is there from the finding of damage until its repair. No node serves such a directory.
@@ -39,13 +41,13 @@ type Damage struct {
 	Obstacle string `json:"obstacle,omitempty"`
 }
 
-// String describes the damage to an operator.
-func (d Damage) String() string {
-	text := "its files are damaged: " + d.Cause
-	if d.Obstacle != "" {
-		return text + ". They are not repaired yet: " + d.Obstacle
+// Err describes the damage to an operator, with a line for each obstacle and each way out.
+func (d Damage) Err() error {
+	cause := "its files are damaged: " + d.Cause
+	if d.Obstacle == "" {
+		return visible.ErrorOfLines(cause, "a start of the node repairs them")
 	}
-	return text + ". A start of the node repairs them"
+	return errors.Join(errors.New(cause), visible.ErrorOfLines(strings.Split(d.Obstacle, "\n")...))
 }
 
 // ReadDamage returns the damage that a directory is marked with. A mark that cannot be read counts as the worst kind.
@@ -69,7 +71,7 @@ func ReadDamage(dir string) (d Damage, isMarked bool) {
 func CheckUnmarked(dir string) error {
 	damage, isMarked := ReadDamage(dir)
 	if isMarked && damage.Kind != DamagedLog {
-		return exit.Refused("%s cannot be used, since %s", dir, damage)
+		return exit.Refused("%s cannot be used, since its files are damaged: %s. A start of the node or coffer repair mends them", dir, damage.Cause)
 	}
 	return nil
 }

@@ -41,6 +41,8 @@ type EpochNote struct {
 	Complete bool `json:"complete,omitempty"`
 	// BeginsOrigin lets the node run coffer audit begin-origin itself, if that needs nobody's judgement.
 	BeginsOrigin bool `json:"beginsOrigin,omitempty"`
+	// Salvaged says that it began with a copy that is marked as damaged.
+	Salvaged bool `json:"salvaged,omitempty"`
 }
 
 // Stamp binds state.db to its directory and to every id in node.json. That of a rehearsal is one that

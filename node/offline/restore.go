@@ -70,7 +70,7 @@ func RestoreBackup(ctx context.Context, f RestoreFlags) (r BackupReport, err err
 	}
 	applied, err := restore(d, ctx, f, &r)
 	if err == nil {
-		err = begin(d, applied, datadir.EpochNote{Reason: RestoreReason(r.ClusterID, r.Index)})
+		err = begin(d, applied, datadir.EpochNote{Reason: fmt.Sprintf(restoreReason, r.ClusterID, r.Index), Salvaged: r.Damage != ""})
 		r.ClusterID, r.Epoch = d.Identity.ClusterID, applied.Epoch
 		r.Rehearsal = f.Rehearsal
 	}
@@ -80,9 +80,15 @@ func RestoreBackup(ctx context.Context, f RestoreFlags) (r BackupReport, err err
 	return r, d.Close()
 }
 
-// RestoreReason is the reason of the epoch that a restore begins. A repair knows the backup by it, so its words must stay.
-func RestoreReason(clusterID string, index uint64) string {
-	return fmt.Sprintf("restored from a backup of cluster %s at entry %d", clusterID, index)
+// restoreReason is the reason of the epoch that a restore begins. RestoredFrom reads it, also from earlier releases, so its words must stay.
+const restoreReason = "restored from a backup of cluster %s at entry %d"
+
+// RestoredFrom names the backup with which a node's epoch has begun. The index is 0 if it has begun otherwise.
+func RestoredFrom(id datadir.Identity) (clusterID string, index uint64) {
+	if id.Epoch != nil {
+		_, _ = fmt.Sscanf(id.Epoch.Reason, restoreReason, &clusterID, &index) // Another reason leaves the index 0.
+	}
+	return clusterID, index
 }
 
 func (f *RestoreFlags) check() error {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"os"
 	"path/filepath"
 	"strings"
 
@@ -15,6 +16,9 @@ import (
 	"coffer/snapshot"
 	"coffer/store"
 )
+
+// maxLostPlaces is enough for all tables that one page names.
+const maxLostPlaces = 100
 
 // SalvageReport says what a salvaged copy holds.
 type SalvageReport struct {
@@ -30,6 +34,9 @@ type SalvageReport struct {
 // Salvage copies the state of a stopped node, whatever has happened to its log. It changes nothing in the directory.
 func Salvage(ctx context.Context, dir string, to io.Writer, recipients []string, program string) (SalvageReport, error) {
 	identity, err := datadir.ReadIdentity(dir)
+	if errors.Is(err, os.ErrNotExist) {
+		return SalvageReport{}, exit.Refused("%s is not the directory of a node", dir)
+	}
 	if err == nil {
 		err = datadir.CheckRelease(dir)
 	}
@@ -115,7 +122,7 @@ func (s *salvage) writeDamaged(ctx context.Context, to io.Writer) error {
 	s.Index = state.Applied().Index
 	err = s.copy.WriteDamaged(ctx, to, state, s.Damage, func(lost store.Problem) {
 		s.Places++
-		if len(s.Lost) < shownProblems {
+		if len(s.Lost) < maxLostPlaces {
 			s.Lost = append(s.Lost, lost.Error())
 		}
 	})

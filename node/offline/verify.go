@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"runtime/debug"
 	"slices"
+	"strings"
 	"time"
 
 	"coffer/cluster"
@@ -169,7 +170,7 @@ func Verify(ctx context.Context, given Verification) (*VerifyReport, error) {
 	err = v.run()
 	v.view.Close()
 	if damage, isMarked := datadir.ReadDamage(given.DataDir); isMarked {
-		report.Checks = append(report.Checks, Check{Name: "mark", Code: VerifyDamaged, Problems: []string{damage.String()}})
+		report.Checks = append(report.Checks, Check{Name: "mark", Code: VerifyDamaged, Problems: strings.Split(damage.Err().Error(), "\n")})
 	}
 	return report, errors.Join(err, db.Close())
 }

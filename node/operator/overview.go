@@ -78,6 +78,8 @@ func PrintOverview(out io.Writer, o *admin.Overview) error {
 func verdict(o *admin.Overview) string {
 	isSilent := func(m admin.Member) bool { return !m.Reachable }
 	switch {
+	case o.Salvaged:
+		return "This is a salvaged copy of a damaged state, so rows may be missing or old."
 	case o.Well && slices.ContainsFunc(o.Members, isSilent):
 		return "The cluster serves, but a node without a vote does not answer."
 	case o.Well && o.Scrubs != nil && o.Scrubs.State.IsZero():

@@ -1,6 +1,7 @@
 package repair
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -41,6 +42,7 @@ func (r *repair) rebuild(ctx context.Context) (source string, err error) {
 			return b.name, err
 		}
 		failures = append(failures, fmt.Errorf("%s does not help: %w", b.name, err))
+		r.Logger.Warn("a source of the repair is passed over", "source", b.name, "err", err)
 	}
 	return "", errors.Join(append(failures, r.advice())...)
 }
@@ -116,7 +118,7 @@ func (r *repair) loadBackup(ctx context.Context, backup, path string) error {
 	if r.wasRestoredFrom(header) {
 		return r.restoreAgain(ctx, whole, header, path)
 	}
-	err = errors.Join(r.checkOrigin(header), r.checkReachesLog(header.Index))
+	err = cmp.Or(r.checkOrigin(header), r.checkReachesLog(header.Index))
 	if err != nil {
 		return err
 	}
@@ -125,8 +127,8 @@ func (r *repair) loadBackup(ctx context.Context, backup, path string) error {
 
 // wasRestoredFrom reports whether a restore has made this node of a backup, and the log still has every entry since.
 func (r *repair) wasRestoredFrom(h snapshot.Header) bool {
-	note := r.Dir.Identity.Epoch
-	return note != nil && note.Reason == offline.RestoreReason(h.ClusterID, h.Index) && h.Epoch < note.Number && r.oldestUsable() == h.Index+1
+	clusterID, index := offline.RestoredFrom(r.Dir.Identity)
+	return r.hasLogSinceRestore() && h.ClusterID == clusterID && h.Index == index && h.Epoch < r.Dir.Identity.Epoch.Number
 }
 
 // restoreAgain builds the state with which this node has begun.
@@ -178,15 +180,4 @@ func (r *repair) verifyOwnState(ctx context.Context) error {
 	return r.inspect(path, func(db *store.DB, _ store.Applied) error {
 		return offline.CheckFile(ctx, db, r.Salt)
 	})
-}
-
-// advice names the commands that are left. Only a person may choose a loss.
-func (r *repair) advice() error {
-	const restore = "coffer backup restore BACKUP --data-dir NEW_DIR makes a new node, and loses every entry after the backup's"
-	salvage := "coffer backup salvage FILE --data-dir " + r.Dir.Path + " copies what can be read of state.db"
-	if r.log.Broken != nil || r.oldestUsable() > r.log.Last {
-		return errors.New("its log is too damaged to continue a backup, so " + restore + ". " + salvage)
-	}
-	return fmt.Errorf("with a backup of entry %d or later, coffer repair --from BACKUP --data-dir %s loses nothing. With an older one, %s, up to entry %d. Without a backup, %s",
-		r.oldestUsable(), r.Dir.Path, restore, r.log.Last, salvage)
 }

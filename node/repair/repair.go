@@ -11,7 +11,6 @@ import (
 	"fmt"
 	"log/slog"
 	"os"
-	"strings"
 	"time"
 
 	"coffer/cluster"
@@ -152,7 +151,7 @@ func (r *repair) awaitSource(ctx context.Context) (string, error) {
 
 // noteObstacle lets coffer status say what the repair waits for.
 func (r *repair) noteObstacle(obstacle error) {
-	text := strings.ReplaceAll(obstacle.Error(), "\n", "; ")
+	text := obstacle.Error()
 	if text == r.damage.Obstacle {
 		return
 	}
@@ -164,5 +163,6 @@ func (r *repair) refusal(err error) error {
 	if errors.Is(err, exit.ErrDiskFull) {
 		return err
 	}
-	return &exit.RefusedError{Reason: "this node cannot start, since " + r.damage.String(), Cause: err}
+	lines := errors.Join(errors.New("this node cannot start, since its files are damaged: "+r.damage.Cause), err)
+	return &exit.RefusedError{Reason: lines.Error(), Cause: lines}
 }

@@ -46,6 +46,10 @@ func (r *repair) replayOn(ctx context.Context, db *store.DB, fail func(error)) (
 		return err
 	}
 	defer func() { err = errors.Join(err, log.Close()) }()
+	err = checkSameHistory(log, applied)
+	if err != nil {
+		return err
+	}
 	members, err := offline.NewestMembers(applied, log.Summary())
 	if err != nil || len(votersBeside(r.Dir.Identity.NodeID, members)) > 0 {
 		return err
@@ -67,4 +71,21 @@ func (r *repair) replayOn(ctx context.Context, db *store.DB, fail func(error)) (
 	}
 	_, err = log.Replay(ctx, machine, nil)
 	return err
+}
+
+// checkSameHistory refuses the state of a clone of this node, whose entries have the same numbers and terms as its own.
+// A state records the leader's clock at its last command to the microsecond, and that tells them apart.
+func checkSameHistory(log *cluster.Recovery, applied store.Applied) error {
+	command, err := log.LastAppliedCommand()
+	if err != nil || command == nil {
+		return err
+	}
+	entry, err := fsm.OpenEntry(command)
+	if err != nil {
+		return err
+	}
+	if entry.Time != applied.Clock {
+		return fmt.Errorf("its entry %d is not the one in this node's log, so it comes from a copy of the directory that has run by itself", applied.Index)
+	}
+	return nil
 }

@@ -5,6 +5,7 @@ package rig
 import (
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -160,6 +161,7 @@ func TestT28ASoundStateIsSalvagedWithoutItsLogAndRepairsTheRestoredNode(t *testi
 	s.restore(backup)
 	pay(s.load)
 	s.stopDamaged()
+	s.expectEnd(exit.ExitRefused, "that this node was restored from")
 	s.command("repair", "--from", backup)
 	s.expectRepair("the backup " + backup)
 }
@@ -179,7 +181,26 @@ func TestT28ADamagedStateIsSalvagedOnlyForARehearsal(t *testing.T) {
 	expect(offline.VerifyDamaged, "salvaged copy", "backup", "verify", backup)
 	expect(exit.ExitRefused, "only with --rehearsal", "backup", "restore", backup, "--data-dir", t.TempDir())
 	s.restore(backup, "--rehearsal")
+	expect(exit.ExitFailed, "salvaged copy", "status", "--data-dir", s.Dir)
 	if !s.load.read(t.Context(), randomOf(s.load.Seed), s.Node, s.load.client) {
 		t.Errorf("the rehearsal shows no balance\n%s", s.Log())
 	}
+}
+
+func TestT28TheBackupOfACloneRepairsNothing(t *testing.T) {
+	s := newSingle(t)
+	s.Stop()
+	original, backup := s.Dir+".original", filepath.Join(t.TempDir(), "backup")
+	check(t, exec.Command("cp", "-a", s.Dir, original).Run())
+	s.Start()
+	must[struct{}](t, s.load.client, s.Node, s.load.deposit(0, 7, "only-at-the-clone"))
+	s.command("backup", "create", backup)
+	s.Stop()
+	check(t, os.RemoveAll(s.Dir))
+	check(t, os.Rename(original, s.Dir))
+	s.Start()
+	pay(s.load)
+	s.stopDamaged()
+	s.command("repair", "--from", backup)
+	s.expectRepair("its log")
 }
