@@ -90,5 +90,8 @@ func (l lead) Caller(ctx context.Context) fsm.Caller { return l.self(ctx) }
 // Watch signals new entries.
 func (l lead) Watch() (<-chan struct{}, func()) { return l.machine.Watch() }
 
-// Digest is the newest digest of this node.
-func (l lead) Digest() (uint64, [32]byte, bool) { return l.machine.Digest() }
+// Digest is the newest digest of this node, unless a voter contradicts it. A wrong one in the log would stop every replay.
+func (l lead) Digest() (uint64, [32]byte, bool) {
+	index, digest, ok := l.machine.Digest()
+	return index, digest, ok && l.judge.Check(context.Background()) == nil
+}

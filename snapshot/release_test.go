@@ -16,7 +16,7 @@ func TestAStreamThatIsTooNewNamesItsRelease(t *testing.T) {
 	later := func() []part { return rehead(func(h *Header) { h.Version, h.Program = 3, "v9" })(split(t, container)) }
 	oneMore := func(parts []part) []byte {
 		parts[0].payload[0]++
-		parts[0].payload = append(parts[0].payload, 14, 1)
+		parts[0].payload = append(parts[0].payload, 23, 1)
 		return join(parts)
 	}
 	format := func(number string, stream []byte) []byte {

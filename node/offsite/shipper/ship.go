@@ -127,6 +127,9 @@ func (s *session) findTail(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if s.hasDivergedDigest(tail.Last) {
+		tail = offsite.Tail{Next: tail.Next, Damage: s.store.Damaged(offsite.SegmentName(s.epoch, tail.Next-1), errDivergedLeader)}
+	}
 	switch {
 	case tail.Damage != nil:
 		err = s.raiseDamage(ctx, tail.Damage)
@@ -141,6 +144,23 @@ func (s *session) findTail(ctx context.Context) error {
 	}
 	s.setTail(tail)
 	return nil
+}
+
+var errDivergedLeader = errors.New("the leader that wrote it had computed another state from the same entries")
+
+// hasDivergedDigest reports whether a segment ends with this node's own entry, but with another digest.
+// That is no other history. No replay passes such a segment, so the log goes on with a new base.
+func (s *session) hasDivergedDigest(h offsite.Header) bool {
+	digest, known := s.config.Machine.DigestAt(h.Last)
+	if !known || h.IsEnd() || h.Digest == [32]byte{} || h.Digest == digest {
+		return false
+	}
+	entry, err := s.config.Entry(h.Last)
+	if err != nil {
+		return false
+	}
+	at, err := fsm.TimeOfEntry(entry.Data)
+	return err == nil && entry.Term == h.Term && at == h.Time
 }
 
 // checkHistory makes sure that the store's last segment is part of this node's own log. A copy of a

@@ -5,7 +5,9 @@ package rig
 import (
 	"bytes"
 	"errors"
+	"net/http"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -15,6 +17,7 @@ import (
 	"coffer/fsm"
 	"coffer/node/datadir"
 	"coffer/node/exit"
+	"coffer/node/keystore"
 	"coffer/store/boltpage"
 )
 
@@ -164,7 +167,10 @@ func forgetPayments(t *testing.T, c *Cluster, l *Load, n *Node) {
 
 // depositAt pays in without judging the response, which a wrong leader may give.
 func depositAt(t *testing.T, l *Load, n *Node, key string) {
-	must[struct{}](t, l.client, n, l.deposit(0, 1, key))
+	Eventually(t, "the deposit is confirmed", func() bool { // A leader that is outvoted may end before it answers.
+		r, err := l.client.doWhenAvailable(t.Context(), n, l.deposit(0, 1, key))
+		return err == nil && r.status < http.StatusMultipleChoices
+	})
 	l.balances[0]++
 	l.height++
 }
@@ -183,6 +189,30 @@ func TestT28TheMajorityOutvotesItsLeader(t *testing.T) {
 	pay(l)
 	supervise(t, wrong)
 	c.Finish(l)
+}
+
+func TestT28TheOffsiteStoreRestoresPastAnOutvotedLeader(t *testing.T) {
+	t.Parallel()
+	seed, _ := newSeed(t)
+	url := "file://" + t.TempDir() // It is removed after the nodes have ended.
+	c := Prepare(t)
+	mustRun(t, "backup", "init", url)
+	c.setEnv("COFFER_OFFSITE="+url, "COFFER_OFFSITE_WAIT=1")
+	c.begin()
+	l := NewLoad(t, c, seed)
+	pay(l)
+	wrong := c.Nodes[1]
+	forgetPayments(t, c, l, wrong)
+	(&mixed{Cluster: c}).lead(wrong)
+	depositAt(t, l, c.Nodes[0], "diverging")
+	wrong.Wait()
+	pay(l)
+	secrets := wrong.File(datadir.SecretsDir)
+	keys := []string{"COFFER_DATA_KEY_FILE=" + filepath.Join(secrets, "data.key"), "VEILNETX_SALT_FILE=" + filepath.Join(secrets, keystore.SaltFile)}
+	code, said := runWith(t, keys, nil, "backup", "restore", url, "--rehearsal", "--data-dir", t.TempDir())
+	if code != exit.ExitOK {
+		t.Errorf("the restore ends with %d\n%s", code, said)
+	}
 }
 
 func TestT28WithoutAMajorityNothingIsReplacedUntilTheThirdReturns(t *testing.T) {
