@@ -24,6 +24,8 @@ var workloads = []workload{
 	{"transfers", 1, func(ctx context.Context, b *bank) (phase, error) { return b.singles(), b.open(ctx, b.Wallets) }},
 	{"batches", 1, batchedPostings},
 	{"bank-batches", 1, batchedBankPostings},
+	{"full-postings", 1, postingsOnFullLedger},
+	{"full-batches", 1, batchesOnFullLedger},
 	{holdsAndCaptures, 1, placedHolds},
 	{"charges", 1, func(ctx context.Context, b *bank) (phase, error) {
 		err := b.open(ctx, b.Wallets)
@@ -59,6 +61,16 @@ func batchedPostings(ctx context.Context, b *bank) (phase, error) {
 func batchedBankPostings(ctx context.Context, b *bank) (p phase, err error) {
 	l := new(fullLedger)
 	l.books, l.customers, err = b.fundedBooks(ctx, daysAgo(1))
+	return phase{clients: 4, stream: func() stream { return l.bankBatches("") }, weight: bankBatchRows}, err
+}
+
+func postingsOnFullLedger(ctx context.Context, b *bank) (phase, error) {
+	l, err := b.openFullLedger(ctx, b.fullSize())
+	return phase{clients: b.Clients, stream: func() stream { return l.bankPostings("") }, weight: 1}, err
+}
+
+func batchesOnFullLedger(ctx context.Context, b *bank) (phase, error) {
+	l, err := b.openFullLedger(ctx, b.fullSize())
 	return phase{clients: 4, stream: func() stream { return l.bankBatches("") }, weight: bankBatchRows}, err
 }
 

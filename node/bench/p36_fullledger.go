@@ -12,7 +12,7 @@ import (
 // full against empty: 1.5 and 2 times the processor time for single postings and for batches, and 1.8 and 2.2
 // times the bytes written. It also reads balances and statements of the full ledger, for --against.
 var fullAgainstEmpty = benchmark{id: "P36", verb: "ledger", empty: true, served: true, measure: func(ctx context.Context, b *bank) ([]figure, error) {
-	size := ledgerSize{accounts: max(2, int(b.Transfers/50)), postings: int(b.Transfers / 20), days: 4, measuredDays: 1}
+	size := b.fullSize()
 	none := ledgerSize{accounts: max(2, size.accounts/100), measuredDays: 1}
 	empty, full, err := b.compareLedgers(ctx, none, size, rounds, func(l *fullLedger, _ int) error {
 		if err := l.sendSingles(ctx, size.postings/10/rounds, ""); err != nil {
@@ -39,6 +39,10 @@ var fullAgainstEmpty = benchmark{id: "P36", verb: "ledger", empty: true, served:
 		statements.rate("reads of a statement, full ledger", 0),
 	), nil
 }}
+
+func (b *bank) fullSize() ledgerSize {
+	return ledgerSize{accounts: max(2, int(b.Transfers/50)), postings: int(b.Transfers / 20), days: 4, measuredDays: 1}
+}
 
 // tenTimesAsFull is P37: the same load on a million accounts with ten million postings of ten days, against a
 // tenth of both. Targets: 0.7 of the rates, and those of steadiness.
