@@ -59,16 +59,21 @@ func TestAProofReadsTheArchiveAndReplacesWhatIsLost(t *testing.T) {
 	}
 }
 
-// slowToDelete holds each deletion of a segment until it is released, and counts those that wait.
+// slowToDelete holds each deletion of a segment until it is released, and counts those that wait. It begins
+// with the pruning that deletes a base, because the first base may leave a few segments to delete too.
 type slowToDelete struct {
 	place.Place
 	released chan struct{}
 	waiting  atomic.Int64
+	holds    atomic.Bool
 }
 
 // Delete implements place.Place.
 func (p *slowToDelete) Delete(ctx context.Context, name string) error {
-	if strings.HasPrefix(name, "log/") {
+	if strings.HasPrefix(name, "base/") {
+		p.holds.Store(true)
+	}
+	if strings.HasPrefix(name, "log/") && p.holds.Load() {
 		p.waiting.Add(1)
 		select {
 		case <-p.released:
