@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -23,7 +24,10 @@ func (g *group) connected(m *groupMember) {
 
 func TestATransferThatHappenedSucceedsWithoutItsAnswer(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 3, nil)
+	var hasLed sync.Map // On a busy machine a leader may lose its lease before the test looks.
+	g := newGroup(t, 3, func(cfg *Config) {
+		cfg.Observe.Leader = func(id string) { hasLed.Store(id, true) }
+	})
 	for _, named := range []bool{true, false} {
 		old := g.leader()
 		asker, to := g.followers(old)[0], g.followers(old)[1]
@@ -38,7 +42,10 @@ func TestATransferThatHappenedSucceedsWithoutItsAnswer(t *testing.T) {
 		}
 		g.network.hold(old.id, asker.id, false)
 		if named {
-			eventually(t, "the named node leads", func() bool { return to.Ready() })
+			eventually(t, "the named node has led", func() bool {
+				_, found := hasLed.Load(to.id)
+				return found
+			})
 		}
 		g.agree()
 	}
