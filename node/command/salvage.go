@@ -40,7 +40,8 @@ func (b *backupSalvageCommand) Run(ctx context.Context, build Build) error {
 		visible.Printf("It lacks the entries %d to %d, which only the log has.\n", report.Index+1, report.LastInLog)
 	}
 	if report.Damage == "" {
-		visible.Println("That state passes every check, so the file is an ordinary backup.")
+		visible.Println("Its pages, chain, books and invariants are sound, so the file is an ordinary backup.")
+		visible.Println("Keyed hashes and archived entries were not checked: run coffer backup verify with the salt and the archive.")
 		return nil
 	}
 	visible.Printf("It is marked as damaged: %s\n", report.Damage)

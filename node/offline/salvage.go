@@ -24,7 +24,7 @@ const maxLostPlaces = 100
 type SalvageReport struct {
 	Index     uint64 // the last entry that it holds
 	LastInLog uint64 // zero if the log cannot be read
-	// Damage is what the copy is marked with. It is empty for a state that has passed every check.
+	// Damage is what the copy is marked with. It is empty for a state that has passed CheckFile without a salt.
 	Damage string
 	// Lost names the first few places whose rows could not be read, and Places counts them all.
 	Lost   []string
