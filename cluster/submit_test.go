@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -24,9 +23,9 @@ func (g *group) connected(m *groupMember) {
 
 func TestATransferThatHappenedSucceedsWithoutItsAnswer(t *testing.T) {
 	t.Parallel()
-	var hasLed sync.Map // On a busy machine a leader may lose its lease before the test looks.
 	g := newGroup(t, 3, func(cfg *Config) {
-		cfg.Observe.Leader = func(id string) { hasLed.Store(id, true) }
+		const timeout = 3 * time.Second // It outlasts a stall of a busy machine, which would move the leadership again.
+		cfg.Timing.Heartbeat, cfg.Timing.Election, cfg.Timing.LeaderLease = timeout, timeout, timeout
 	})
 	for _, named := range []bool{true, false} {
 		old := g.leader()
@@ -42,10 +41,7 @@ func TestATransferThatHappenedSucceedsWithoutItsAnswer(t *testing.T) {
 		}
 		g.network.hold(old.id, asker.id, false)
 		if named {
-			eventually(t, "the named node has led", func() bool {
-				_, found := hasLed.Load(to.id)
-				return found
-			})
+			eventually(t, "the named node leads", func() bool { return to.Ready() })
 		}
 		g.agree()
 	}

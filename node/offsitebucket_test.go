@@ -155,6 +155,9 @@ func seldomListedWhileIdle(t *testing.T, s *bucketSite) {
 		s.far.Requests()
 		return count(s.far, 2*3) <= 1
 	})
+	if listings := count(s.far, 2*3); listings > 6 {
+		t.Errorf("the looks of the standby have made %d listings", listings)
+	}
 }
 
 func presentTroubleInTheAlarm(t *testing.T, s *bucketSite) {
