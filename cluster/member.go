@@ -116,16 +116,6 @@ func (c *Cluster) Remove(ctx context.Context, previous uint64, id string) (uint6
 	return c.submit(ctx, change{Verb: verbRemove, IDs: []string{id}, Prev: previous})
 }
 
-// Transfer makes another voter lead: the one named, or with an empty id the most caught-up healthy one.
-func (c *Cluster) Transfer(ctx context.Context, id string) error {
-	asked := change{Verb: verbTransfer}
-	if id != "" {
-		asked.IDs = []string{id}
-	}
-	_, err := c.submit(ctx, asked)
-	return err
-}
-
 // submit carries a change out here or lets the leader do it.
 func (c *Cluster) submit(ctx context.Context, asked change) (uint64, error) {
 	asked.By = requesterOf(ctx)

@@ -17,6 +17,43 @@ const (
 	handOverLimit    = 5 * time.Second // for the transfer when a leader stops
 )
 
+// Transfer makes another voter lead: the one named, or with an empty id the most caught-up healthy one. It succeeds only
+// when this node knows that leader, because raft reports success as soon as the old one steps down, whoever is elected then.
+func (c *Cluster) Transfer(ctx context.Context, id string) error {
+	asked := change{Verb: verbTransfer}
+	if id != "" {
+		asked.IDs = []string{id}
+	}
+	_, before := c.raft().LeaderWithID()
+	term := c.raft().CurrentTerm()
+	if _, err := c.submit(ctx, asked); err != nil {
+		return err
+	}
+	leader, err := c.leaderAfter(ctx, term)
+	switch {
+	case err != nil:
+		return unknown(fmt.Errorf("wait for the new leader: %w", err))
+	case id != "" && leader != raft.ServerID(id):
+		return fmt.Errorf("%w: %s has lost the election, and %s leads", ErrNotEligible, id, leader)
+	case leader == before:
+		return fmt.Errorf("%w: %s was elected again", ErrNotEligible, leader)
+	}
+	return nil
+}
+
+// leaderAfter waits until this node knows the leader of a later term.
+func (c *Cluster) leaderAfter(ctx context.Context, term uint64) (raft.ServerID, error) {
+	for pause := minBackoff; ; pause = min(2*pause, maxBackoff) {
+		later := c.raft().CurrentTerm() > term // Raft forgets its leader before it raises the term.
+		if _, leader := c.raft().LeaderWithID(); later && leader != "" {
+			return leader, nil
+		}
+		if !c.backOff(ctx, pause) {
+			return "", cmp.Or(c.ended(ctx), context.Canceled)
+		}
+	}
+}
+
 // transfer makes one of the named voters lead, or any: the most caught-up healthy one first. While raft hands over it
 // refuses proposals, which is certainly without effect.
 func (c *Cluster) transfer(ctx context.Context, ids []string) error {
