@@ -31,13 +31,19 @@ type groupMember struct {
 	up               bool
 }
 
-// testTiming are clocks for tests: short, but long enough for two busy processors.
+// testTiming are clocks for tests. A new leader must shake hands with its peers within its lease, which can take
+// a second on a busy machine.
 func testTiming() Timing {
 	t := LAN()
-	t.Heartbeat, t.Election, t.LeaderLease = 500*time.Millisecond, 500*time.Millisecond, 400*time.Millisecond
+	t.Heartbeat, t.Election, t.LeaderLease = 3*time.Second, 3*time.Second, 3*time.Second
 	t.Commit, t.RPCTimeout = 20*time.Millisecond, 2*time.Second
 	t.Probe, t.Probation = 50*time.Millisecond, 150*time.Millisecond
 	return t
+}
+
+// electsQuickly is for tests of many elections. A busy machine may depose any of their leaders at any time.
+func electsQuickly(cfg *Config) {
+	cfg.Timing.Heartbeat, cfg.Timing.Election, cfg.Timing.LeaderLease = 500*time.Millisecond, 500*time.Millisecond, 400*time.Millisecond
 }
 
 // keepsLeader is for tests in which no leader fails. Its timeouts outlast any stall of a busy machine,

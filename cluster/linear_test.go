@@ -192,7 +192,7 @@ func TestLongHistories(t *testing.T) {
 
 // checkHistory lets clients work for a while under faults and checks what they saw.
 func checkHistory(t *testing.T, seed uint64, duration time.Duration) {
-	g := newGroup(t, 3, nil)
+	g := newGroup(t, 3, electsQuickly)
 	firstTerm := g.leader().Status().Term
 	h := &history{began: time.Now()}
 	done := make(chan struct{})

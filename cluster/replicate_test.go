@@ -178,7 +178,7 @@ func TestALeaderThatClosesHandsOver(t *testing.T) {
 	g.stop(old)
 	fresh := g.leaderAmong(rest...)
 	took := time.Since(began)
-	if testenv.Deadlines() && took > old.config.Timing.Heartbeat+2*time.Second {
+	if testenv.Deadlines() && took > 2500*time.Millisecond {
 		t.Errorf("the next leader was ready after %s", took)
 	}
 	if fresh.Status().Term != old.config.State.Term && fresh.Status().Leader != fresh.id {

@@ -11,7 +11,10 @@ import (
 func TestTheFirstCandidateAfterALeadersDeathIsNotRefused(t *testing.T) {
 	t.Parallel()
 	said := &voteLog{Handler: slog.DiscardHandler, about: "since we have a leader"}
-	g := newGroup(t, 3, func(cfg *Config) { cfg.Logger = slog.New(said) })
+	g := newGroup(t, 3, func(cfg *Config) {
+		electsQuickly(cfg)
+		cfg.Logger = slog.New(said)
+	})
 	g.network.refuseDials()
 	var took []time.Duration
 	refused := 0
@@ -36,7 +39,7 @@ func TestTheFirstCandidateAfterALeadersDeathIsNotRefused(t *testing.T) {
 		eventually(t, before.id+" is back", func() bool { return before.Status().Leader == g.leader().id })
 	}
 	slices.Sort(took)
-	t.Logf("%d failovers with a heartbeat timeout of %s: p50 %s, max %s, %d with a refusal", len(took), testTiming().Heartbeat, took[len(took)/2], took[len(took)-1], refused)
+	t.Logf("%d failovers with a heartbeat timeout of %s: p50 %s, max %s, %d with a refusal", len(took), g.leader().config.Timing.Heartbeat, took[len(took)/2], took[len(took)-1], refused)
 	if mostRefused() { // without the hold it is all of them
 		t.Errorf("%d of %d first candidates were refused", refused, len(took))
 	}

@@ -23,10 +23,7 @@ func (g *group) connected(m *groupMember) {
 
 func TestATransferThatHappenedSucceedsWithoutItsAnswer(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 3, func(cfg *Config) {
-		const timeout = 3 * time.Second // It outlasts a stall of a busy machine, which would move the leadership again.
-		cfg.Timing.Heartbeat, cfg.Timing.Election, cfg.Timing.LeaderLease = timeout, timeout, timeout
-	})
+	g := newGroup(t, 3, nil)
 	for _, named := range []bool{true, false} {
 		old := g.leader()
 		asker, to := g.followers(old)[0], g.followers(old)[1]
