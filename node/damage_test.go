@@ -121,6 +121,7 @@ func (s *crashedDir) verifyFlipped(t *testing.T, dir, name string, seed uint64) 
 
 // TestT14Truncated cuts both databases off.
 func TestT14Truncated(t *testing.T) {
+	skipIfShort(t)
 	t.Parallel()
 	s := crashedDirOf(t, 0)
 	seed := testenv.Seed(t)

@@ -12,6 +12,7 @@ import (
 // hours, restarts and drops, while filters are still built and afterwards: a
 // request that is not found would be applied twice.
 func TestFiltersNeverMiss(t *testing.T) {
+	skipIfShort(t)
 	t.Parallel()
 	rounds, seeds := 12, max(2, longCount(4))
 	if raceDetector {

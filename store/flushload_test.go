@@ -39,6 +39,7 @@ func mustFlush(t *testing.T, db *DB) {
 }
 
 func TestThePagesOfAFlushAreEstimated(t *testing.T) {
+	skipIfShort(t)
 	t.Parallel()
 	a, db := largeTable(t)
 	random := newRandom()
@@ -69,6 +70,7 @@ func TestThePagesOfAFlushAreEstimated(t *testing.T) {
 }
 
 func TestRandomRowsFillAGenerationByTheirPages(t *testing.T) {
+	skipIfShort(t)
 	t.Parallel()
 	a, db := largeTable(t)
 	db.options.FlushBytes = 2 << 20
@@ -83,6 +85,7 @@ func TestRandomRowsFillAGenerationByTheirPages(t *testing.T) {
 }
 
 func TestAScatteredTableTakesRunsOnceAFlushWouldRewriteManyLeaves(t *testing.T) {
+	skipIfShort(t)
 	t.Parallel()
 	a, db := largeTable(t)
 	a.scatter()
@@ -102,6 +105,7 @@ func TestAScatteredTableTakesRunsOnceAFlushWouldRewriteManyLeaves(t *testing.T) 
 }
 
 func TestTheWriterKeepsItsRowsWithinCacheBytes(t *testing.T) {
+	skipIfShort(t)
 	t.Parallel()
 	a, db := largeTable(t)
 	db.options.CacheBytes = 1 << 20

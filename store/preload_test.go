@@ -38,6 +38,7 @@ func TestPreloadedRowsAreThoseThatGetWouldRead(t *testing.T) {
 }
 
 func TestATableIsColdWhileItsRowsAreMissed(t *testing.T) {
+	skipIfShort(t)
 	t.Parallel()
 	a, db := largeTable(t)
 	for _, wantCold := range []bool{true, false} {

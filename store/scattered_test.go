@@ -128,6 +128,7 @@ func TestFlippedBytesInRunsNeverGiveAWrongAnswer(t *testing.T) {
 }
 
 func TestALostCatalogOrBucketOfRunsIsRefused(t *testing.T) {
+	skipIfShort(t)
 	t.Parallel()
 	a, db, path := mergingArchive(t, 1)
 	mustClose(t, db)
@@ -236,6 +237,7 @@ func TestADroppedPartitionLeavesNoRun(t *testing.T) {
 
 // The writer asks only those hours whose filter may have a key. After a start it builds the filters from the file.
 func TestTheWriterFindsKeysInTheRunsOfAPartitionAfterAStart(t *testing.T) {
+	skipIfShort(t)
 	t.Parallel()
 	a, db, path := mergingArchive(t, 1)
 	want := a.states[db.Published()]
