@@ -24,6 +24,10 @@ type BackupPlan = backup.Plan
 // SHA-256 of what it has written. It holds every write that was answered before, also
 // on a follower; only while nobody leads it holds what this node has.
 func (n *Node) Backup(ctx context.Context, to io.Writer, recipients []string) (string, error) {
+	if n.dir.Identity.IsSalvaged() {
+		const reason = "this rehearsal began with a salvaged copy, and its backup would pass for sound: keep that copy instead"
+		return "", admin.ErrSalvaged.With(fsm.Text("reason", reason))
+	}
 	sum, err := n.backups.Write(ctx, to, recipients)
 	return sum, backupError(err)
 }

@@ -19,7 +19,7 @@ func (n *Node) overview(ctx context.Context) admin.NodeOverview {
 		HasTLS: n.config.TLSCert != "" || n.config.Plain, HasMail: n.config.Mail != nil, HasSSO: n.config.SSO != nil,
 		HasMetrics: n.config.MetricsAddr != "", HasSigningKeys: unusable == nil,
 		Scrubs:     scrubsOf(n.db.Scrubbed(), n.logScrubbed.Load()),
-		IsSalvaged: n.dir.Identity.Epoch != nil && n.dir.Identity.Epoch.Salvaged,
+		IsSalvaged: n.dir.Identity.IsSalvaged(),
 	}
 	if n.config.Backups.Dir != "" {
 		schedule := n.jobs.get().Schedule

@@ -38,6 +38,7 @@ var (
 	ErrBackupBusy = fsm.Reject(fsm.Conflict, "backup_busy")
 	ErrBackupRoom = fsm.Reject(fsm.Conflict, "no_room_for_backup")
 	ErrRecipient  = fsm.Reject(fsm.Invalid, "invalid_recipient")
+	ErrSalvaged   = fsm.Reject(fsm.Conflict, "salvaged_state")
 )
 
 var changeRejections = fsm.Rejections{ErrMembershipChanged, ErrUnsafeChange, ErrNotEligible}

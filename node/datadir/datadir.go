@@ -45,6 +45,9 @@ type EpochNote struct {
 	Salvaged bool `json:"salvaged,omitempty"`
 }
 
+// IsSalvaged reports whether the state comes from a copy that is marked as damaged.
+func (i Identity) IsSalvaged() bool { return i.Epoch != nil && i.Epoch.Salvaged }
+
 // Stamp binds state.db to its directory and to every id in node.json. That of a rehearsal is one that
 // older releases do not compute, so they refuse the directory: they would call out.
 func (i Identity) Stamp() []byte {

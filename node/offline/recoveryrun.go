@@ -85,7 +85,7 @@ func (r *recovery) record(done *Recovered, commands uint64) error {
 		done.LedgerFrom, done.LedgerTo = done.Before.LedgerEnd+1, ledgerEnd
 	}
 	// The note counts only once the state is in this epoch, so it may come first.
-	r.dir.Identity.Epoch = &datadir.EpochNote{Number: applied.Epoch, Reason: done.reason()}
+	r.dir.Identity.Epoch = &datadir.EpochNote{Number: applied.Epoch, Reason: done.reason(), Salvaged: r.dir.Identity.IsSalvaged()}
 	if err := r.dir.Save(); err != nil {
 		return err
 	}

@@ -64,7 +64,7 @@ func Salvage(ctx context.Context, dir string, to io.Writer, recipients []string,
 	if err == nil && log.Broken == nil {
 		s.LastInLog = log.Last
 	}
-	s.Damage = s.findDamage(ctx, dir)
+	s.Damage = s.findDamage(ctx, dir, identity)
 	switch {
 	case ctx.Err() != nil:
 		err = ctx.Err()
@@ -83,7 +83,10 @@ type salvage struct {
 }
 
 // findDamage returns the first thing that is known or found to be wrong with the state.
-func (s *salvage) findDamage(ctx context.Context, dir string) string {
+func (s *salvage) findDamage(ctx context.Context, dir string, identity datadir.Identity) string {
+	if identity.IsSalvaged() {
+		return "the state comes from a salvaged copy"
+	}
 	mark, isMarked := datadir.ReadDamage(dir)
 	if isMarked && mark.Kind == datadir.Outvoted {
 		return "the state is not the majority's: " + mark.Cause

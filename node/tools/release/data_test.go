@@ -73,6 +73,19 @@ func TestAStoppedDirectoryHasEverything(t *testing.T) {
 	})
 }
 
+func TestAStateThatIsSalvagedWithoutItsLogVerifies(t *testing.T) {
+	eachWithData(t, func(t *testing.T, folder string) {
+		p := programFor(t, folder)
+		dir := unpack(t, filepath.Join(folder, "stopped.tar.gz"))
+		check(t, os.Remove(filepath.Join(dir, "raft.db")))
+		backup := filepath.Join(t.TempDir(), "backup")
+		p.run("backup", "salvage", backup, "--data-dir", dir)
+		if report := p.run("backup", "verify", backup); member(t, report, "keyedHashesVerified") != "true" {
+			t.Errorf("the copy is not verified: %s", report)
+		}
+	})
+}
+
 func TestAKilledDirectoryHasEverything(t *testing.T) {
 	eachWithData(t, func(t *testing.T, folder string) {
 		dir := unpack(t, filepath.Join(folder, "killed.tar.gz"))

@@ -185,6 +185,11 @@ func TestT28ADamagedStateIsSalvagedOnlyForARehearsal(t *testing.T) {
 	if !s.load.read(t.Context(), randomOf(s.load.Seed), s.Node, s.load.client) {
 		t.Errorf("the rehearsal shows no balance\n%s", s.Log())
 	}
+
+	// No further copy loses the mark.
+	expect(exit.ExitRefused, "salvaged copy", "backup", "create", backup+"-2", "--data-dir", s.Dir)
+	s.Stop()
+	expect(offline.VerifyDamaged, "salvaged copy", "backup", "salvage", backup+"-3", "--data-dir", s.Dir)
 }
 
 func TestT28TheBackupOfACloneRepairsNothing(t *testing.T) {
