@@ -39,7 +39,7 @@ type base struct {
 	floors  []int64    // by rank
 	refs    int        // guarded by DB.viewMu; the database holds one
 
-	blocks []atomic.Pointer[fileLayer] // by rank: in the block of a journal that was read last
+	blocks []atomic.Pointer[packed] // by rank: the block of a journal that was read last
 
 	catalog *runs.Catalog
 	parts   *runFile
@@ -64,7 +64,7 @@ func openBase(file *stateFile, schema *Schema, last *flushed) (b *base, err erro
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	n := len(schema.ranked)
 	b = &base{tx: tx, file: file, schema: schema, rows: make([]fileRows, n), ends: make([]uint64, n), floors: make([]int64, n), refs: 1}
-	b.blocks, b.popular = make([]atomic.Pointer[fileLayer], n), make([]atomic.Value, n)
+	b.blocks, b.popular = make([]atomic.Pointer[packed], n), make([]atomic.Value, n)
 	b.top = fileRows{base: b, bucket: rootRows, rows: tx.Cursor().Bucket()}
 	defer b.top.catch(nil)
 	if err := b.openTop(last); err != nil {

@@ -1,10 +1,10 @@
 package store
 
 import (
-	"bytes"
 	"encoding/binary"
 	"iter"
 	"math"
+	"runtime/debug"
 	"slices"
 )
 
@@ -166,16 +166,32 @@ func putRewritten(to *summedTree, journal *bucket, sequence uint64, sealed []byt
 // journalRow reads one sealed row of a journal from the file, nil for none. The block
 // is remembered, since most readers ask for a neighbour next.
 func (b *base) journalRow(r rank, sequence uint64) []byte {
-	if l := b.blocks[r].Load(); l != nil && l.packed.has(sequence) {
-		return l.packed.row(sequence)
+	if last := b.blocks[r].Load(); last != nil && last.has(sequence) {
+		return last.row(sequence)
 	}
-	key := journalKey(sequence)
-	l := b.rows[r].seek(key)
-	if !bytes.Equal(l.key, key) {
-		return nil
+	stored := &b.rows[r]
+	if found := stored.packedWith(sequence); found != nil {
+		b.blocks[r].Store(found)
+		return found.row(sequence)
 	}
-	if l.packed.rows > 0 {
-		b.blocks[r].Store(l)
+	sealed, _ := stored.get(journalKey(sequence))
+	return sealed
+}
+
+// packedWith returns the bundle or block that holds a row, or nil. It looks their keys up, because
+// a cursor would also compare the neighbouring leaves with their hashes, and those of a journal are large.
+func (f *fileRows) packedWith(sequence uint64) *packed {
+	keys := [][]byte{bundleKey(sequence), blockKey(sequence)}
+	if f.bucket.chained {
+		keys = keys[1:]
 	}
-	return l.value
+	defer f.catch(journalKey(sequence))
+	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
+	for _, key := range keys {
+		if value, found := f.get(key); found {
+			rows := packedUnder(key, value)
+			return &rows
+		}
+	}
+	return nil
 }
