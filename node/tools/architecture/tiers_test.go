@@ -46,7 +46,7 @@ func foldersWithTest(t *testing.T, pattern string) []string {
 
 // A pattern that matches no test would pass in silence.
 func TestEveryTestThatATierNamesExists(t *testing.T) {
-	for _, variable := range list("SMOKE SLOW TIMED UNDATED") {
+	for _, variable := range list("SMOKE SLOW TIMED UNDATED UNDATED_PAGES") {
 		for _, pattern := range tierList(t, variable) {
 			if len(foldersWithTest(t, pattern)) == 0 {
 				t.Errorf("no test matches %s of %s", pattern, variable)
