@@ -129,6 +129,9 @@ func (c *connection) Write(p []byte) (int, error) {
 	return c.Conn.Write(p)
 }
 
+// CloseWrite lets net/http end a response to a request that it has not read to its end, without a reset.
+func (c *connection) CloseWrite() error { return closeWrite(c.Conn) }
+
 // Close makes room for the next client.
 func (c *connection) Close() error {
 	c.room.mu.Lock()

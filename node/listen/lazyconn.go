@@ -47,3 +47,13 @@ func (c *lazyConn) Write(p []byte) (written int, err error) {
 		}
 	}
 }
+
+func (c *lazyConn) CloseWrite() error { return closeWrite(c.Conn) }
+
+func closeWrite(conn net.Conn) error {
+	half, canClose := conn.(interface{ CloseWrite() error })
+	if !canClose {
+		return errors.ErrUnsupported
+	}
+	return half.CloseWrite()
+}
