@@ -2,6 +2,7 @@ package main
 
 import (
 	"archive/zip"
+	"encoding/json"
 	"encoding/pem"
 	"errors"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"strings"
 
@@ -19,6 +21,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/mutate"
 	"github.com/google/go-containerregistry/pkg/v1/partial"
 	"github.com/google/go-containerregistry/pkg/v1/static"
+	"github.com/google/go-containerregistry/pkg/v1/tarball"
 	"github.com/google/go-containerregistry/pkg/v1/types"
 	"golang.org/x/crypto/x509roots/fallback/bundle"
 )
@@ -30,7 +33,7 @@ const (
 	imageDataDir = "var/lib/coffer/"
 )
 
-// image returns an OCI archive with the programs of all architectures, under the tag "latest".
+// image returns an OCI archive with the programs of all architectures, under the tag "latest". Container engines load it under imageName.
 func (r release) image(programs map[string][]byte, notices []byte) ([]byte, error) {
 	common, err := r.imageFiles(notices)
 	if err != nil {
@@ -147,14 +150,42 @@ func (r release) archiveOf(index v1.ImageIndex) (archive []byte, err error) {
 	if err != nil {
 		return nil, err
 	}
-	err = folder.AppendIndex(index, layout.WithAnnotations(map[string]string{"org.opencontainers.image.ref.name": "latest"}))
+	err = folder.AppendIndex(index, layout.WithAnnotations(map[string]string{
+		"org.opencontainers.image.ref.name": "latest", "org.opencontainers.image.version": r.version, "io.containerd.image.name": "docker.io/library/" + r.imageName(),
+	}))
 	if err != nil {
 		return nil, err
 	}
-	files := tree{}
+	manifest, err := r.dockerManifest(index)
+	if err != nil {
+		return nil, err
+	}
+	files := tree{"manifest.json": {0o644, manifest}}
 	err = files.addAll("", os.DirFS(dir))
 	if err != nil {
 		return nil, err
 	}
 	return r.tar("", files, nil)
+}
+
+var notInTag = regexp.MustCompile(`[^\w.-]`)
+
+func (r release) imageName() string { return "coffer:" + notInTag.ReplaceAllString(r.version, "_") }
+
+// dockerManifest makes the archive one of Docker's too. That format knows no platforms, so it has the first architecture.
+func (r release) dockerManifest(index v1.ImageIndex) ([]byte, error) {
+	all, err := index.IndexManifest()
+	if err != nil {
+		return nil, err
+	}
+	image, err := index.Image(all.Manifests[0].Digest)
+	if err != nil {
+		return nil, err
+	}
+	manifest, err := image.Manifest()
+	if err != nil {
+		return nil, err
+	}
+	blob := func(d v1.Descriptor) string { return path.Join("blobs", d.Digest.Algorithm, d.Digest.Hex) }
+	return json.Marshal(tarball.Manifest{{Config: blob(manifest.Config), RepoTags: []string{r.imageName()}, Layers: []string{blob(manifest.Layers[0])}}})
 }

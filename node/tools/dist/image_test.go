@@ -35,6 +35,9 @@ func TestSkopeoAndUmociUnpackTheImageOfEachArchitecture(t *testing.T) {
 			cat $arch.bundle/rootfs/usr/bin/coffer
 		done
 		skopeo inspect --config oci:amd64:latest | jq -c '.config | [.User, .Entrypoint + .Cmd]'
+		skopeo --insecure-policy copy --quiet docker-archive:image.tar:`+both.imageName()+` oci:docker:latest
+		umoci unpack --rootless --image docker:latest docker.bundle
+		cat docker.bundle/rootfs/usr/bin/coffer
 		cd amd64.bundle/rootfs
 		stat -c %a tmp var/lib/coffer usr/bin/coffer
 		head -c 4 usr/share/zoneinfo/Europe/Berlin; echo
@@ -42,6 +45,7 @@ func TestSkopeoAndUmociUnpackTheImageOfEachArchitecture(t *testing.T) {
 	const want = `for amd64
 for arm64
 ["65532:65532",["/usr/bin/coffer","serve","--config","/etc/coffer/environment"]]
+for amd64
 1777
 770
 755
