@@ -16,6 +16,8 @@ var (
 	inlineCode = regexp.MustCompile("`([^`]+)`")
 	// writesSecret matches a command that puts random bytes into a file, or writes to one of the files of secrets.
 	writesSecret = regexp.MustCompile(`openssl rand[^;]*[>|]|> ?/etc/coffer/(jwt|salt|data)\b|\btar .*/etc/coffer|> ?\S+\.keys?\b`)
+	// callsOut matches a command that must never be run here, because the addresses of the manual may be somebody's.
+	callsOut = regexp.MustCompile(`\b(ssh|scp|sftp|rsync|curl) `)
 	// appends matches a redirection that keeps what a file holds.
 	appends = regexp.MustCompile(`>> ?\S+`)
 )
@@ -57,6 +59,9 @@ type machine struct {
 func (m machine) paste(command string) {
 	m.t.Helper()
 	here := strings.NewReplacer("ssh $1 tar -C /etc/coffer", "tar -C peer", "/etc/coffer", ".", "-o coffer ", "")
+	if callsOut.MatchString(here.Replace(command)) {
+		m.t.Fatalf("%s\nwould call another machine: teach this test a stand-in for it", command)
+	}
 	shell := exec.Command("sh", "-c", here.Replace(command))
 	shell.Dir = m.dir
 	out, err := shell.CombinedOutput()
